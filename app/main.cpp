@@ -47,7 +47,7 @@ constexpr Subcommand subcommands[] = {
     {"drill", "try each failure on a simulated copy, and find the one that loses an alert", halab::app::drillDeployment, Loop::Plain},
     {"watch", "show what happens in a running cluster", halab::app::watchCluster, Loop::Plain},
     {"export", "write a lab as files for real servers", halab::app::exportLab, Loop::Plain},
-    {"draw", "draw a lab or a deployment as SVG or PNG", [](const Arguments& words) { return halab::app::drawPicture(words, {}); }, Loop::Plain},
+    {"draw", "draw a lab or a deployment as SVG or PNG", [](const Arguments& words) { return halab::app::drawDiagram(words, {}); }, Loop::Plain},
     {"labs", "list the labs", halab::app::listLabs, Loop::Plain},
     {"explain", "explain duplicate or missing notifications from your Alertmanagers' logs", halab::app::explainMessages, Loop::Plain},
     {"prometheus", "run one Prometheus with the real program's flags", halab::app::runPrometheus, Loop::Plain},
@@ -157,11 +157,11 @@ int dispatch(int argc, char** argv)
         std::setlocale(LC_NUMERIC, "C"); // Qt took the user's; the originals' formats know no decimal comma
         return subcommand.run(rest);
     }
-    if (halab::app::linkNamedBy(first)) // before addresses: nobody asks the page's server
+    if (halab::app::linkFromArgument(first)) // before addresses: nobody asks the page's server
         return halab::app::openWindow(arguments);
-    if (halab::running::isAddress(first)) {
+    if (halab::running::hasHttpScheme(first)) {
         QCoreApplication application(argc, argv);
-        return halab::app::rehearse(arguments);
+        return halab::app::openClusterCopyInWindow(arguments);
     }
     // Files that describe a cluster are read by the window, which shows what is wrong with them.
     if (isWindowFlag(first) || isLab(first) || (!first.starts_with('-') && isThere(first)))
@@ -175,6 +175,6 @@ int dispatch(int argc, char** argv)
 
 int main(int argc, char** argv)
 {
-    halab::app::terminal::begin();
+    halab::app::terminal::initialize();
     return halab::app::terminal::finish(dispatch(argc, argv));
 }

@@ -11,7 +11,7 @@ int main(int argc, char** argv)
     const halab::app::Arguments arguments(argv + 1, argv + argc);
     if (arguments.empty() || (arguments.front() != "report" && arguments.front() != "draw"))
         return halab::app::runWindow(arguments);
-    halab::app::terminal::begin();
-    const auto command = arguments.front() == "draw" ? halab::app::drawWithFonts : halab::app::writeReports;
+    halab::app::terminal::initialize();
+    const auto command = arguments.front() == "draw" ? halab::app::runDrawCommandWithFonts : halab::app::writeReports;
     return halab::app::terminal::finish(command({arguments.begin() + 1, arguments.end()}));
 }

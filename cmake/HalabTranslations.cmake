@@ -37,7 +37,7 @@ if(HALAB_LUPDATE)
     file(GLOB engine RELATIVE ${CMAKE_SOURCE_DIR} CONFIGURE_DEPENDS
         ${CMAKE_SOURCE_DIR}/engine/* ${CMAKE_SOURCE_DIR}/engine/base/*)
     list(REMOVE_ITEM engine engine/base engine/CMakeLists.txt)
-    set(update ${HALAB_LUPDATE} -silent -extensions cpp,h -tr-function-alias tr+=marked -locations none -no-obsolete
+    set(update ${HALAB_LUPDATE} -silent -extensions cpp,h -tr-function-alias tr+=trNoop -locations none -no-obsolete
         app ${engine} -I app)
     file(GLOB languages CONFIGURE_DEPENDS ${halab_translations}/halab_*.ts)
     list(REMOVE_ITEM languages ${halab_translations}/halab_en.ts)

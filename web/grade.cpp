@@ -8,7 +8,7 @@
 int main(int argc, char** argv)
 {
     // Without this variable the folder is read from the settings, for which Qt needs a browser.
-    qputenv(halab::app::ownLabsVariable, "/no-own-labs");
-    halab::app::terminal::begin();
+    qputenv(halab::app::userLabsEnvVariable, "/no-own-labs");
+    halab::app::terminal::initialize();
     return halab::app::terminal::finish(halab::app::gradeLabs({argv + 1, argv + argc}));
 }

@@ -12,25 +12,25 @@
 namespace {
 
 /// Appends the element and its descendants to the array, if they are visible and have a name.
-void add(QAccessibleInterface* one, QJsonArray& places)
+void collectElements(QAccessibleInterface* element, QJsonArray& elements)
 {
-    if (one == nullptr || !one->isValid() || one->state().invisible)
+    if (element == nullptr || !element->isValid() || element->state().invisible)
         return;
-    const auto at = one->rect().center();
-    if (const auto name = one->text(QAccessible::Name); !name.isEmpty() && !one->rect().isEmpty())
-        places.append(
-            QJsonObject{{"name", name}, {"text", one->text(QAccessible::Value)}, {"role", one->role()}, {"x", at.x()},
-                {"y", at.y()}, {"disabled", bool(one->state().disabled)}, {"checked", bool(one->state().checked)}});
-    for (int i = 0; i < one->childCount(); ++i)
-        add(one->child(i), places);
+    const auto center = element->rect().center();
+    if (const auto name = element->text(QAccessible::Name); !name.isEmpty() && !element->rect().isEmpty())
+        elements.append(QJsonObject{{"name", name}, {"text", element->text(QAccessible::Value)},
+            {"role", element->role()}, {"x", center.x()}, {"y", center.y()},
+            {"disabled", bool(element->state().disabled)}, {"checked", bool(element->state().checked)}});
+    for (int i = 0; i < element->childCount(); ++i)
+        collectElements(element->child(i), elements);
 }
 
 /// Returns all visible, named elements as JSON: [{"name": "Silences", "x": 900, "y": 120, …}]
 std::string places()
 {
-    QJsonArray all;
-    add(QAccessible::queryAccessibleInterface(qApp), all);
-    return QJsonDocument(all).toJson(QJsonDocument::Compact).toStdString();
+    QJsonArray elements;
+    collectElements(QAccessible::queryAccessibleInterface(qApp), elements);
+    return QJsonDocument(elements).toJson(QJsonDocument::Compact).toStdString();
 }
 
 } // namespace

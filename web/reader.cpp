@@ -13,14 +13,17 @@ namespace {
 using namespace halab::app;
 
 /// Returns the changes to the accessible elements since the last call, as JSON.
-std::string readerNews(bool isUrgent)
+std::string takeReaderUpdates(bool isUrgent)
 {
-    static auto* const news = new PageNews; // Never deleted, because it lives as long as the page.
-    return QJsonDocument(news->take(isUrgent)).toJson(QJsonDocument::Compact).toStdString();
+    static auto* const updates = new ScreenReaderBridge; // Never deleted, because it lives as long as the page.
+    return QJsonDocument(updates->takeUpdates(isUrgent)).toJson(QJsonDocument::Compact).toStdString();
 }
 
 /// Calls `Action` for the element `id`.
-template <void (*Action)(const QString&)> void readerDoes(const std::string& id) { Action(QString::fromStdString(id)); }
+template <void (*Action)(const QString&)> void invokeElementAction(const std::string& id)
+{
+    Action(QString::fromStdString(id));
+}
 
 void readerSelect(const std::string& id, int anchor, int caret)
 {
@@ -29,7 +32,7 @@ void readerSelect(const std::string& id, int anchor, int caret)
 
 void readerWrite(const std::string& id, const std::string& text, int caret)
 {
-    writeInElement(QString::fromStdString(id), QString::fromStdString(text), caret);
+    setElementText(QString::fromStdString(id), QString::fromStdString(text), caret);
 }
 
 } // namespace
@@ -38,10 +41,10 @@ EMSCRIPTEN_BINDINGS(reader)
 {
     // Disables Qt's own accessibility bridge from the start.
     QAccessible::installUpdateHandler([](QAccessibleEvent*) {});
-    emscripten::function("readerNews", &readerNews);
-    emscripten::function("readerPress", &readerDoes<pressElement>);
-    emscripten::function("readerMenu", &readerDoes<openMenuOfElement>);
-    emscripten::function("readerFocus", &readerDoes<focusElement>);
+    emscripten::function("readerNews", &takeReaderUpdates);
+    emscripten::function("readerPress", &invokeElementAction<pressElement>);
+    emscripten::function("readerMenu", &invokeElementAction<openMenuOfElement>);
+    emscripten::function("readerFocus", &invokeElementAction<focusElement>);
     emscripten::function("readerSelect", &readerSelect);
     emscripten::function("readerWrite", &readerWrite);
 }

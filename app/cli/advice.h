@@ -12,6 +12,6 @@ namespace halab::app {
 bool lintLab(const Disk& disk, const std::string& folder);
 
 /// Formats a loader's errors, one per line, each with file, line and column. `file` is used if the error names no file.
-std::string mistakeLines(Error error, const std::string& file);
+std::string formatLoadErrors(Error error, const std::string& file);
 
 } // namespace halab::app

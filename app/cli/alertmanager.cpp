@@ -8,7 +8,7 @@ namespace halab::app {
 
 int runAlertmanager(const Arguments& arguments)
 {
-    alertmanager::Options options(alertmanager::usualRelease());
+    alertmanager::Options options(alertmanager::defaultRelease());
     Flags flags("halab alertmanager",
         "Runs one Alertmanager with the flags, the API, the configuration file and the gossip protocol of the real "
         "program. --like sets the release that it imitates.");

@@ -11,98 +11,103 @@
 
 namespace halab::app {
 
-namespace asking_detail {
+namespace {
 
-bool isSomebodyThere() { return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0; }
+bool canPromptUser() { return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0; }
 
 /// Prompts for permission to query `servers`. Anything but an explicit yes counts as no.
-bool askUser(const std::vector<running::Further>& servers)
+bool confirmDiscoveredServers(const std::vector<running::DiscoveredServer>& servers)
 {
-    terminal::errorPage("These servers also belong to the cluster:\n" + listOf(servers) + "Ask them, too? [y/N] ");
+    terminal::errorPage(
+        "These servers also belong to the cluster:\n" + formatDiscoveredServers(servers) + "Ask them, too? [y/N] ");
     std::string answer;
     std::getline(std::cin, answer);
     return answer.starts_with('y') || answer.starts_with('Y');
 }
 
-} // namespace asking_detail
+} // namespace
 
-void AskingOptions::bindTo(Flags& flags)
+void ServerQueryOptions::registerFlags(Flags& flags)
 {
-    flags.boolean("follow", follows,
+    flags.boolean("follow", followDiscovered,
         "For addresses: also ask the servers that the named ones name, such as the peers of an Alertmanager. Without "
         "this "
         "flag they are listed, and on a terminal you are asked first.");
-    flags.string("http.config.file", clientFile,
+    flags.string("http.config.file", httpConfigFile,
         "For addresses: a file with the user, the token, the client certificate or the proxy, as for amtool and "
         "promtool.");
 }
 
-std::string listOf(const std::vector<running::Further>& servers)
+std::string formatDiscoveredServers(const std::vector<running::DiscoveredServer>& servers)
 {
     std::string out;
-    for (const auto& one : servers)
-        out += "  " + visibleLine(one.address.text()) + ", named by " + visibleLine(one.namedBy) +
-            (one.isGuessed ? " (the port is a guess)" : "") + "\n";
+    for (const auto& server : servers)
+        out += "  " + escapeLineForDisplay(server.address.text()) + ", named by " +
+            escapeLineForDisplay(server.discoveredBy) + (server.isAddressGuessed ? " (the port is a guess)" : "") +
+            "\n";
     return out;
 }
 
-bool isMeantAsAddress(const std::string& word)
+bool looksLikeAddress(const std::string& argument)
 {
-    return running::isAddress(word) || (running::lacksScheme(word) && !makeMachineHost()->host().disk().exists(word));
+    return running::hasHttpScheme(argument) ||
+        (running::isAddressWithoutScheme(argument) && !makeMachineHost()->host().disk().exists(argument));
 }
 
-Result<SeenCluster> askServers(const std::vector<std::string>& addresses, const AskingOptions& options)
+Result<ObservedCluster> queryServers(const std::vector<std::string>& addresses, const ServerQueryOptions& options)
 {
-    const auto file = std::ranges::find_if_not(addresses, isMeantAsAddress);
+    const auto file = std::ranges::find_if_not(addresses, looksLikeAddress);
     if (file != addresses.end())
         return fail(ErrorKind::InvalidInput, "name files or addresses, not both: " + *file + " is no address");
-    LookOptions look{.clientFile = options.clientFile, .confirm = {}, .progress = {}};
+    ObserveClusterOptions observeOptions{
+        .httpConfigFile = options.httpConfigFile, .confirmDiscovered = {}, .progress = {}};
     if (::isatty(STDOUT_FILENO) != 0)
-        look.progress = terminal::live;
-    if (options.follows)
-        look.confirm = [](const auto&) { return true; };
-    else if (asking_detail::isSomebodyThere())
-        look.confirm = asking_detail::askUser;
-    return lookAtCluster(addresses, look);
+        observeOptions.progress = terminal::status;
+    if (options.followDiscovered)
+        observeOptions.confirmDiscovered = [](const auto&) { return true; };
+    else if (canPromptUser())
+        observeOptions.confirmDiscovered = confirmDiscoveredServers;
+    return observeCluster(addresses, observeOptions);
 }
 
-Result<std::string> copyServers(
-    const std::vector<std::string>& addresses, const AskingOptions& options, std::vector<std::string>& notes)
+Result<std::string> copyRunningCluster(
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, std::vector<std::string>& notes)
 {
-    const auto seen = askServers(addresses, options);
-    HALAB_TRY(seen);
-    if (!seen->unasked.empty())
-        terminal::errorPage("Not copied, although they belong to the cluster:\n" + listOf(seen->unasked));
-    return writeTwin(seen->observation, &notes);
+    const auto cluster = queryServers(addresses, options);
+    HALAB_TRY(cluster);
+    if (!cluster->unqueried.empty())
+        terminal::errorPage(
+            "Not copied, although they belong to the cluster:\n" + formatDiscoveredServers(cluster->unqueried));
+    return writeClusterCopy(cluster->observation, &notes);
 }
 
-int rehearse(const Arguments& arguments)
+int openClusterCopyInWindow(const Arguments& arguments)
 {
-    AskingOptions options;
+    ServerQueryOptions options;
     std::vector<std::string> addresses;
-    Arguments forWindow;
-    constexpr std::string_view file = "--http.config.file";
+    Arguments windowArguments;
+    constexpr std::string_view configFlag = "--http.config.file";
     for (std::size_t i = 0; i < arguments.size(); ++i) {
-        const std::string& word = arguments[i];
-        if (running::isAddress(word))
-            addresses.push_back(word);
-        else if (word == "--follow")
-            options.follows = true;
-        else if (word == file && i + 1 < arguments.size())
-            options.clientFile = arguments[++i];
-        else if (word.starts_with(std::string(file) + "="))
-            options.clientFile = word.substr(file.size() + 1);
+        const std::string& argument = arguments[i];
+        if (running::hasHttpScheme(argument))
+            addresses.push_back(argument);
+        else if (argument == "--follow")
+            options.followDiscovered = true;
+        else if (argument == configFlag && i + 1 < arguments.size())
+            options.httpConfigFile = arguments[++i];
+        else if (argument.starts_with(std::string(configFlag) + "="))
+            options.httpConfigFile = argument.substr(configFlag.size() + 1);
         else
-            forWindow.push_back(word);
+            windowArguments.push_back(argument);
     }
     std::vector<std::string> notes;
-    const auto folder = copyServers(addresses, options, notes);
+    const auto folder = copyRunningCluster(addresses, options, notes);
     if (!folder) {
         terminal::error("halab", folder.error().toString());
         return 2;
     }
-    forWindow.insert(forWindow.begin(), *folder);
-    return openWindow(forWindow);
+    windowArguments.insert(windowArguments.begin(), *folder);
+    return openWindow(windowArguments);
 }
 
 } // namespace halab::app

@@ -29,9 +29,9 @@
 
 namespace halab::app {
 
-namespace check_command {
+namespace {
 
-constexpr char about[] =
+constexpr char checkDescription[] =
     "Finds what keeps your Prometheus servers and Alertmanagers from being highly available. It reads compose files, "
     "scripts with docker run, systemd units, Kubernetes manifests, resources of prometheus-operator, values of "
     "kube-prometheus-stack, and plain configuration files. It reports only what the files show, and ends with what it "
@@ -42,11 +42,11 @@ constexpr char about[] =
     "from them, a few requests a second. Exit code: 0 no errors, 1 errors or a broken file, 2 nothing could be read.";
 
 /// Returns `prefix` and `text`, wrapped at 100 columns, with continuation lines indented.
-std::string paragraph(std::string_view head, std::string_view text)
+std::string wrapRuleParagraph(std::string_view prefix, std::string_view text)
 {
     constexpr std::size_t columns = 100;
     std::string out;
-    std::string line(head);
+    std::string line(prefix);
     while (!text.empty()) {
         const auto word = text.substr(0, text.find(' '));
         text.remove_prefix(std::min(word.size() + 1, text.size()));
@@ -59,13 +59,14 @@ std::string paragraph(std::string_view head, std::string_view text)
     return out + line + "\n";
 }
 
-std::string explanationOf(const deploy::lint::Rule& rule)
+std::string formatRuleExplanation(const deploy::lint::LintRule& rule)
 {
     std::string out = std::string(rule.id) + " (" + std::string(deploy::lint::severityName(rule.severity)) + ")\n";
-    out += paragraph("   ", rule.found);
-    out += paragraph(rule.isMeasured ? "    What happens, as measured:" : "    What happens:", rule.happens);
-    out += paragraph("    How to fix it:", rule.fix);
-    for (const auto& link : deploy::lint::evidenceOf(rule))
+    out += wrapRuleParagraph("   ", rule.description);
+    out +=
+        wrapRuleParagraph(rule.isMeasured ? "    What happens, as measured:" : "    What happens:", rule.consequence);
+    out += wrapRuleParagraph("    How to fix it:", rule.fix);
+    for (const auto& link : deploy::lint::evidenceUrls(rule))
         out += "    " + link + "\n";
     return out;
 }
@@ -75,32 +76,32 @@ std::string describeCause(std::string_view name)
 {
     if (const auto* cause = halab::explain::findCause(name))
         return std::string(cause->description);
-    return reasonOf(lab::drill::findExcuse(name));
+    return describeExemption(lab::drill::parseExemption(name));
 }
 
 /// Prints the explanation of the named rules and causes, or of all rules if `names` is empty. Returns the exit code.
-int explain(std::vector<std::string> names)
+int printExplanations(std::vector<std::string> names)
 {
     for (auto& name : names)
         name = std::string(halab::explain::canonicalCauseName(name));
     std::string page;
-    for (const deploy::lint::Rule& rule : deploy::lint::rules())
+    for (const deploy::lint::LintRule& rule : deploy::lint::rules())
         if (names.empty() || std::ranges::find(names, rule.id) != names.end())
-            page += (page.empty() ? "" : "\n") + explanationOf(rule);
+            page += (page.empty() ? "" : "\n") + formatRuleExplanation(rule);
     for (const auto& name : names) {
         if (deploy::lint::findRule(name) != nullptr)
             continue;
         const auto description = describeCause(name);
         if (description.empty())
-            return complainOfCheck("there is no rule " + name + "; halab check --explain lists all rules");
-        page += (page.empty() ? "" : "\n") + name + " (cause)\n" + paragraph("   ", description);
+            return reportCheckError("there is no rule " + name + "; halab check --explain lists all rules");
+        page += (page.empty() ? "" : "\n") + name + " (cause)\n" + wrapRuleParagraph("   ", description);
     }
     terminal::page(page);
     return 0;
 }
 
 /// Reads the deployment under the given paths. A lab, given by name or folder, is read as the nodes that it starts.
-Result<deploy::Reading> read(const Disk& disk, std::vector<std::string> names)
+Result<deploy::DeploymentInput> readCheckInput(const Disk& disk, std::vector<std::string> names)
 {
     if (names.empty())
         names.emplace_back(".");
@@ -108,91 +109,94 @@ Result<deploy::Reading> read(const Disk& disk, std::vector<std::string> names)
     auto files = deploy::collectFiles(disk, lab ? std::vector{*lab} : names);
     HALAB_TRY(files);
     if (!lab) {
-        deploy::addNamedFiles(disk, std::nullopt, *files);
+        deploy::addReferencedFiles(disk, std::nullopt, *files);
         return deploy::readDeployment(std::move(*files));
     }
     auto deployment = deploy::readLabFolder(disk, *lab);
     HALAB_TRY(deployment);
-    deploy::Reading out;
+    deploy::DeploymentInput out;
     out.files = std::move(files->texts); // Their comments may suppress a rule.
     out.deployment = std::move(*deployment);
     return out;
 }
 
 /// Removes the findings of rules that a lab breaks on purpose. Returns the IDs of those rules, separated by commas.
-std::string takeMeant(
-    const Disk& disk, const std::vector<std::string>& names, std::vector<deploy::lint::Finding>& findings)
+std::string removeIntentionalFindings(
+    const Disk& disk, const std::vector<std::string>& names, std::vector<deploy::lint::CheckFinding>& findings)
 {
     const auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     std::string out;
     for (const auto& rule : lab ? lab::loadExpected(disk, *lab) : std::vector<std::string>()) {
-        if (std::erase_if(findings, [&](const deploy::lint::Finding& one) { return one.rule == rule; }) > 0)
+        if (std::erase_if(findings, [&](const deploy::lint::CheckFinding& finding) { return finding.rule == rule; }) >
+            0)
             out += (out.empty() ? "" : ", ") + rule;
     }
     return out;
 }
 
 /// Checks the files or the lab in `names` and prints the findings. Returns the exit code.
-int check(const std::vector<std::string>& names, const CheckOutput& output)
+int checkDeploymentFiles(const std::vector<std::string>& names, const CheckOutputOptions& output)
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
-    const auto read = check_command::read(disk, names);
-    if (!read)
-        return complainOfCheck(read.error().toString());
-    const auto& reading = *read;
-    for (const Error& error : reading.errors)
+    const auto readResult = readCheckInput(disk, names);
+    if (!readResult)
+        return reportCheckError(readResult.error().toString());
+    const auto& input = *readResult;
+    for (const Error& error : input.errors)
         terminal::error("halab check", error.toString());
-    auto findings = deploy::lint::check(reading);
-    const auto meant = takeMeant(disk, names, findings);
+    auto findings = deploy::lint::checkDeployment(input);
+    const auto intentional = removeIntentionalFindings(disk, names, findings);
     const bool isLab = names.size() == 1 && findLab(names.front());
-    const auto accepted = isLab ? Result<std::string>() : takeAccepted(disk, names, reading, findings);
+    const auto accepted = isLab ? Result<std::string>() : removeAcceptedFindings(disk, names, input, findings);
     if (!accepted)
-        return complainOfCheck(accepted.error().toString());
-    const auto isOurs = [](const deploy::Server& one) { return one.kind != deploy::Kind::Other; };
-    const auto& deployment = reading.deployment;
-    const bool isNobodyThere =
-        std::ranges::none_of(deployment.servers, isOurs) && findings.empty() && accepted->empty();
-    if (isNobodyThere && !reading.errors.empty())
+        return reportCheckError(accepted.error().toString());
+    const auto isSupportedServer = [](const deploy::DeployedServer& server) {
+        return server.kind != deploy::ServerKind::Other;
+    };
+    const auto& deployment = input.deployment;
+    const bool foundNothing =
+        std::ranges::none_of(deployment.servers, isSupportedServer) && findings.empty() && accepted->empty();
+    if (foundNothing && !input.errors.empty())
         return 2;
     for (const deploy::Gap& gap : deployment.gaps)
-        if (isNobodyThere && gap.why == deploy::Gap::Why::Unreadable)
-            terminal::error("halab check", deploy::asLine({.gap = gap, .servers = {}}));
-    if (isNobodyThere)
-        return complainOfCheck(deploy::whyNothingIsThere(reading));
+        if (foundNothing && gap.reason == deploy::Gap::Reason::Unreadable)
+            terminal::error("halab check", deploy::formatGapLine({.gap = gap, .servers = {}}));
+    if (foundNothing)
+        return reportCheckError(deploy::explainNoServers(input));
 
-    return tellFindings(reading, findings, {.accepted = *accepted, .meant = meant}, output);
+    return printCheckFindings(input, findings, {.accepted = *accepted, .intentional = intentional}, output);
 }
 
 /// Splits `--explain=RULE` into `--explain RULE`.
-Arguments spread(const Arguments& arguments)
+Arguments splitExplainFlag(const Arguments& arguments)
 {
-    constexpr std::string_view start = "--explain=";
+    constexpr std::string_view prefix = "--explain=";
     Arguments out;
     for (const auto& argument : arguments) {
-        const bool isBoth = argument.starts_with(start);
-        out.push_back(isBoth ? "--explain" : argument);
-        if (isBoth)
-            out.push_back(argument.substr(start.size()));
+        const bool hasValue = argument.starts_with(prefix);
+        out.push_back(hasValue ? "--explain" : argument);
+        if (hasValue)
+            out.push_back(argument.substr(prefix.size()));
     }
     return out;
 }
 
-} // namespace check_command
+} // namespace
 
 int checkDeployment(const Arguments& arguments)
 {
-    running::addLiveRules();
+    running::registerLiveRules();
     std::vector<std::string> names;
     std::string format = "text";
     std::string failOn = "error";
     bool isExplaining = false;
-    AskingOptions asking;
-    Flags flags("halab check", check_command::about);
+    ServerQueryOptions queryOptions;
+    Flags flags("halab check", checkDescription);
     std::vector<std::string> choices;
-    choices.reserve(deploy::lint::formats.size());
-    for (const auto& one : deploy::lint::formats)
-        choices.emplace_back(one.name);
+    choices.reserve(deploy::lint::outputFormats.size());
+    for (const auto& outputFormat : deploy::lint::outputFormats)
+        choices.emplace_back(outputFormat.name);
     flags.choice("format", format, choices,
         "Output format: for people, for scripts, for code scanning, for GitHub, or as a test report.");
     flags.choice("fail-on", failOn, {"error", "warning", "hint"},
@@ -201,20 +205,20 @@ int checkDeployment(const Arguments& arguments)
         "Explain the rules or causes that you name: what they look for, what can happen, and how to fix it. Without a "
         "name: all "
         "rules.");
-    asking.bindTo(flags);
+    queryOptions.registerFlags(flags);
     flags.arguments("PATH", names,
         "Folders and files of one deployment, a lab, or the addresses of running servers. Without a path: the current "
         "folder.");
     flags.offer("PATH", [&] {
         std::vector<Flags::Offer> out;
         if (isExplaining)
-            for (const deploy::lint::Rule& rule : deploy::lint::rules())
-                out.push_back(
-                    {std::string(rule.id), std::string(rule.found.substr(0, rule.found.find_first_of(".:,")))});
+            for (const deploy::lint::LintRule& rule : deploy::lint::rules())
+                out.push_back({std::string(rule.id),
+                    std::string(rule.description.substr(0, rule.description.find_first_of(".:,")))});
         return out;
     });
-    if (const auto status = flags.parse(check_command::spread(arguments)); !status)
-        return complainOfCheck(status.error().toString() + ", try --help");
+    if (const auto status = flags.parse(splitExplainFlag(arguments)); !status)
+        return reportCheckError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
@@ -224,10 +228,10 @@ int checkDeployment(const Arguments& arguments)
         : failOn == "warning"                  ? Severity::Warning
                                                : Severity::Error;
     if (isExplaining)
-        return check_command::explain(names);
-    const CheckOutput output{.format = format, .failOn = severity};
-    const bool isRunning = std::ranges::any_of(names, isMeantAsAddress);
-    return isRunning ? checkRunning(names, asking, output) : check_command::check(names, output);
+        return printExplanations(names);
+    const CheckOutputOptions output{.format = format, .failOn = severity};
+    const bool hasAddresses = std::ranges::any_of(names, looksLikeAddress);
+    return hasAddresses ? checkRunningServers(names, queryOptions, output) : checkDeploymentFiles(names, output);
 }
 
 } // namespace halab::app

@@ -7,24 +7,25 @@
 
 namespace halab::app {
 
-int checkRunning(const std::vector<std::string>& addresses, const AskingOptions& options, const CheckOutput& output)
+int checkRunningServers(
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, const CheckOutputOptions& output)
 {
-    const auto seen = askServers(addresses, options);
-    if (!seen)
-        return complainOfCheck(seen.error().toString());
-    const auto& servers = seen->observation.servers;
-    if (std::ranges::none_of(servers, &running::SeenServer::answered)) {
+    const auto cluster = queryServers(addresses, options);
+    if (!cluster)
+        return reportCheckError(cluster.error().toString());
+    const auto& servers = cluster->observation.servers;
+    if (std::ranges::none_of(servers, &running::ObservedServer::isAvailable)) {
         for (const auto& server : servers)
-            complainOfCheck(server.address.text() + ": " + server.trouble);
+            reportCheckError(server.address.text() + ": " + server.error);
         return 2;
     }
-    const auto reading = running::readingOf(seen->observation, seen->unasked);
-    auto findings = running::check(seen->observation, reading);
+    const auto input = running::toDeploymentInput(cluster->observation, cluster->unqueried);
+    auto findings = running::checkRunningCluster(cluster->observation, input);
     const auto machine = makeMachineHost();
-    const auto accepted = takeAccepted(machine->host().disk(), addresses, reading, findings);
+    const auto accepted = removeAcceptedFindings(machine->host().disk(), addresses, input, findings);
     if (!accepted)
-        return complainOfCheck(accepted.error().toString());
-    return tellFindings(reading, findings, {.accepted = *accepted, .meant = {}}, output);
+        return reportCheckError(accepted.error().toString());
+    return printCheckFindings(input, findings, {.accepted = *accepted, .intentional = {}}, output);
 }
 
 } // namespace halab::app

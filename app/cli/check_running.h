@@ -11,6 +11,7 @@
 namespace halab::app {
 
 /// Checks the servers at `addresses`, prints the findings and returns the exit code of `halab check`.
-int checkRunning(const std::vector<std::string>& addresses, const AskingOptions& options, const CheckOutput& output);
+int checkRunningServers(
+    const std::vector<std::string>& addresses, const ServerQueryOptions& options, const CheckOutputOptions& output);
 
 } // namespace halab::app

@@ -20,19 +20,19 @@
 
 namespace halab::app {
 
-namespace draw_detail {
+namespace {
 
-constexpr char about[] =
+constexpr char drawDescription[] =
     "Draws a lab, a saved cluster or your own deployment as SVG or PNG: its nodes, machines and zones, and the links "
     "that its files name. No display is needed. Exit code: 0 success, 2 the picture could not be written.";
 
-int complain(const std::string& message)
+int reportDrawError(const std::string& message)
 {
     terminal::error("halab draw", message);
     return exitUnknown;
 }
 
-Result<lab::Exercise> open(const std::vector<std::string>& paths)
+Result<lab::Exercise> loadLabOrDeployment(const std::vector<std::string>& paths)
 {
     auto folder = paths.size() == 1 ? findLab(paths.front()) : fail(ErrorKind::NotFound, {});
     if (!folder && (paths.size() > 1 || QFileInfo::exists(QString::fromStdString(paths.front()))))
@@ -41,55 +41,55 @@ Result<lab::Exercise> open(const std::vector<std::string>& paths)
     return lab::loadExercise(makeMachineHost()->host().disk(), *folder);
 }
 
-} // namespace draw_detail
+} // namespace
 
-int drawPicture(const Arguments& arguments, const PaintPng& png)
+int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng)
 {
-    using draw_detail::complain;
     std::vector<std::string> paths;
-    std::string to, title, theme = "light", language = "en";
-    Flags flags("halab draw", draw_detail::about);
-    flags.string("to", to, "The file to write. Its name must end with .svg or .png.");
+    std::string outputPath, title, theme = "light", language = "en";
+    Flags flags("halab draw", drawDescription);
+    flags.string("to", outputPath, "The file to write. Its name must end with .svg or .png.");
     flags.string("title", title, "A heading above the picture.");
     flags.choice("theme", theme, {"light", "dark"}, "The colours.");
     flags.choice("language", language, languageCodes(), "Language of the words in the picture.");
     flags.arguments("PATH", paths,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster.");
-    offerLabs(flags, paths);
+    addLabCompletions(flags, paths);
     if (const auto status = flags.parse(arguments); !status)
-        return complain(status.error().toString() + ", try --help");
+        return reportDrawError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return exitPass;
     }
-    const auto endsWith = [&](const char* ending) {
-        return QString::fromStdString(to).endsWith(QLatin1String(ending), Qt::CaseInsensitive);
+    const auto endsWith = [&](const char* suffix) {
+        return QString::fromStdString(outputPath).endsWith(QLatin1String(suffix), Qt::CaseInsensitive);
     };
     if (paths.empty())
-        return complain("name a PATH, try --help");
+        return reportDrawError("name a PATH, try --help");
     if (!endsWith(".svg") && !endsWith(".png"))
-        return complain("--to must name a file that ends with .svg or .png");
-    if (const auto status = checkReportFile(to); !status)
-        return complain(status.error().toString());
-    if (endsWith(".png") && !png) {
+        return reportDrawError("--to must name a file that ends with .svg or .png");
+    if (const auto status = checkReportFile(outputPath); !status)
+        return reportDrawError(status.error().toString());
+    if (endsWith(".png") && !renderPng) {
         ::setenv("QT_QPA_PLATFORM", "offscreen", 1);
-        auto words = arguments;
-        words.insert(words.begin(), "draw");
-        openWindow(words); // Returns only on failure, after printing the error.
+        auto windowArguments = arguments;
+        windowArguments.insert(windowArguments.begin(), "draw");
+        openWindow(windowArguments); // Returns only on failure, after printing the error.
         return exitUnknown;
     }
     if (language != "en")
-        speak(languageFor(QString::fromStdString(language)));
-    const auto exercise = draw_detail::open(paths);
+        applyLanguage(resolveLanguage(QString::fromStdString(language)));
+    const auto exercise = loadLabOrDeployment(paths);
     if (!exercise)
-        return complain(exercise.error().toString());
-    const auto sheet = lab::picture::sheetOf(lab::stillSnapshot(*exercise), title);
-    const auto bytes = endsWith(".png") ? png(sheet, theme == "dark") : lab::picture::svgOf(sheet, theme == "dark");
+        return reportDrawError(exercise.error().toString());
+    const auto sheet = lab::picture::buildDiagramSheet(lab::staticSnapshotOf(*exercise), title);
+    const auto bytes =
+        endsWith(".png") ? renderPng(sheet, theme == "dark") : lab::picture::renderSvg(sheet, theme == "dark");
     if (!bytes)
-        return complain(bytes.error().toString());
-    if (const auto status = writeReportFile(to, *bytes); !status)
-        return complain(status.error().toString());
-    terminal::line(to);
+        return reportDrawError(bytes.error().toString());
+    if (const auto status = writeReportFile(outputPath, *bytes); !status)
+        return reportDrawError(status.error().toString());
+    terminal::line(outputPath);
     return exitPass;
 }
 

@@ -11,10 +11,10 @@
 namespace halab::app {
 
 /// Renders a diagram and returns the bytes of the PNG file.
-using PaintPng = std::function<Result<std::string>(const lab::picture::Sheet& sheet, bool isDark)>;
+using PngRenderer = std::function<Result<std::string>(const lab::picture::DiagramSheet& sheet, bool isDark)>;
 
 /// Runs `halab draw` and returns the exit code. The halab executable has no fonts and passes an empty `renderPng`; for
 /// PNG output the process is then replaced by halab-window.
-int drawPicture(const Arguments& arguments, const PaintPng& png);
+int drawDiagram(const Arguments& arguments, const PngRenderer& renderPng);
 
 } // namespace halab::app

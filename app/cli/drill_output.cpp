@@ -13,54 +13,55 @@
 
 namespace halab::app {
 
-namespace drill_output {
+namespace {
 
-using deploy::lint::compilerPlace;
-using lab::drill::Cell, lab::drill::Finding, lab::drill::promises, lab::drill::Report, lab::drill::Row;
+using deploy::lint::formatCompilerLocation;
+using lab::drill::DrillCell, lab::drill::DrillFinding, lab::drill::promises, lab::drill::DrillReport,
+    lab::drill::DrillRow;
 
 /// Returns the indexes of the avoidable findings that are not accepted, grouped by cause.
-std::vector<std::vector<std::size_t>> openFindings(const DrillOutput& output)
+std::vector<std::vector<std::size_t>> groupOpenFindings(const DrillOutput& output)
 {
-    const auto& drilled = output.drilled;
+    const auto& result = output.result;
     std::vector<std::vector<std::size_t>> out;
-    for (std::size_t i = 0; i < drilled.report.findings.size(); ++i) {
-        if (drilled.report.findings[i].isUnavoidable() || output.accepted.contains(i))
+    for (std::size_t i = 0; i < result.report.findings.size(); ++i) {
+        if (result.report.findings[i].isUnavoidable() || output.acceptanceReasons.contains(i))
             continue;
-        const auto* cause = drilled.causeOf(i);
-        const auto same = std::ranges::find_if(
-            out, [&](const auto& others) { return cause != nullptr && drilled.causeOf(others.front()) == cause; });
-        (same == out.end() ? out.emplace_back() : *same).push_back(i);
+        const auto* cause = result.causeOf(i);
+        const auto sameCause = std::ranges::find_if(
+            out, [&](const auto& group) { return cause != nullptr && result.causeOf(group.front()) == cause; });
+        (sameCause == out.end() ? out.emplace_back() : *sameCause).push_back(i);
     }
     return out;
 }
 
-std::int64_t secondsOf(Duration span) { return std::chrono::round<std::chrono::seconds>(span).count(); }
+std::int64_t roundedSeconds(Duration duration) { return std::chrono::round<std::chrono::seconds>(duration).count(); }
 
-std::string clockText(Duration at)
+std::string formatMinutesSeconds(Duration at)
 {
     const auto twoDigits = [](std::int64_t number) { return (number < 10 ? "0" : "") + std::to_string(number); };
-    return twoDigits(secondsOf(at) / 60) + ":" + twoDigits(secondsOf(at) % 60);
+    return twoDigits(roundedSeconds(at) / 60) + ":" + twoDigits(roundedSeconds(at) % 60);
 }
 
-std::string paragraph(const std::string& head, std::string_view text)
+std::string wrapSanitizedParagraph(const std::string& prefix, std::string_view text)
 {
-    return deploy::lint::wrappedLines(head, visibleLine(text));
+    return deploy::lint::wrapWithPrefix(prefix, escapeLineForDisplay(text));
 }
 
 /// Returns a sentence such as "If prometheus-1 is killed: The receiver pager does not get the alert DiskFull."
-std::string sentenceOf(const Finding& finding)
+std::string formatFindingSentence(const DrillFinding& finding)
 {
     if (finding.run.failures.empty())
         return "Without any failure: " + finding.headline;
-    const std::string failures = textOf(finding.run.failures);
+    const std::string failures = describeFailures(finding.run.failures);
     if (finding.headline.find(failures) != std::string::npos)
         return finding.headline;
-    return "If " + failures + (finding.isAfterwards ? ", and that ends: " : ": ") + finding.headline;
+    return "If " + failures + (finding.isAfterRecovery ? ", and that ends: " : ": ") + finding.headline;
 }
 
-std::string runsSentence(const DrillOutput& output)
+std::string formatRunCounts(const DrillOutput& output)
 {
-    const Report& report = output.drilled.report;
+    const DrillReport& report = output.result.report;
     const auto& options = output.options;
     std::string out = output.isInterrupted ? "Interrupted after " : "";
     out += std::to_string(report.runsDone) + " of " + std::to_string(report.runs) + " simulated runs";
@@ -69,87 +70,93 @@ std::string runsSentence(const DrillOutput& output)
     return out + ", seed " + std::to_string(options.seed) + ".";
 }
 
-std::string causeText(const deploy::Cause& cause)
+std::string formatCause(const deploy::RootCause& cause)
 {
-    std::string out = paragraph("  Why:   ", cause.why);
-    for (const auto& [place, line] : cause.places)
-        out += "         " + visibleLine(compilerPlace(place) + (line.empty() ? "" : ": " + trimSpace(line))) + "\n";
-    out += paragraph("  Helps: ", cause.helps);
+    std::string out = wrapSanitizedParagraph("  Why:   ", cause.explanation);
+    for (const auto& [location, line] : cause.locations)
+        out += "         " +
+            escapeLineForDisplay(formatCompilerLocation(location) + (line.empty() ? "" : ": " + trimSpace(line))) +
+            "\n";
+    out += wrapSanitizedParagraph("  Helps: ", cause.advice);
     if (!cause.repair)
         return out;
-    for (const auto& lines : cause.repair->lines) {
-        out += "         " + visibleLine(compilerPlace(lines.place)) + "\n";
+    for (const auto& lines : cause.repair->changedLines) {
+        out += "         " + escapeLineForDisplay(formatCompilerLocation(lines.location)) + "\n";
         for (const auto& line : lines.before)
-            out += "         - " + visibleLine(line) + "\n";
+            out += "         - " + escapeLineForDisplay(line) + "\n";
         for (const auto& line : lines.after)
-            out += "         + " + visibleLine(line) + "\n";
+            out += "         + " + escapeLineForDisplay(line) + "\n";
     }
-    return out + paragraph("         ", cause.repair->tried);
+    return out + wrapSanitizedParagraph("         ", cause.repair->resultText);
 }
 
 /// Returns the command that opens a finding's recording: "halab findings/once-nothing.halab (the story begins at
 /// 03:51)".
-std::string watchText(const DrillOutput& output, std::size_t finding)
+std::string formatReplayCommand(const DrillOutput& output, std::size_t finding)
 {
-    const auto from = clockText(output.drilled.report.findings[finding].storyBegins);
-    return "halab " + visibleLine(output.recordings.at(finding)) + " (the story begins at " + from + ")";
+    const auto from = formatMinutesSeconds(output.result.report.findings[finding].storyStart);
+    return "halab " + escapeLineForDisplay(output.recordingPaths.at(finding)) + " (the story begins at " + from + ")";
 }
 
-std::string recordingText(const DrillOutput& output, std::size_t finding)
+std::string formatRecordingLine(const DrillOutput& output, std::size_t finding)
 {
-    return output.recordings.contains(finding) ? "  Watch: " + watchText(output, finding) + "\n" : "";
+    return output.recordingPaths.contains(finding) ? "  Watch: " + formatReplayCommand(output, finding) + "\n" : "";
 }
 
 /// Formats findings that share a cause: the story of the first one, the cause, and one line for each of the others.
-std::string findingsText(const DrillOutput& output, const std::vector<std::size_t>& alike)
+std::string formatFindingGroup(const DrillOutput& output, const std::vector<std::size_t>& group)
 {
-    const auto& findings = output.drilled.report.findings;
-    const Finding& first = findings[alike.front()];
-    std::string out = paragraph("", sentenceOf(first) + " [" + first.id + "]");
+    const auto& findings = output.result.report.findings;
+    const DrillFinding& first = findings[group.front()];
+    std::string out = wrapSanitizedParagraph("", formatFindingSentence(first) + " [" + first.id + "]");
     for (const auto& line : first.story)
-        out += paragraph("  " + clockText(line.at) + "  ", line.text);
-    if (const auto* cause = output.drilled.causeOf(alike.front()))
-        out += causeText(*cause);
-    out += recordingText(output, alike.front());
-    for (std::size_t i = 1; i < alike.size(); ++i)
-        out += paragraph("  Also:  ", sentenceOf(findings[alike[i]]) + " [" + findings[alike[i]].id + "]") +
-            recordingText(output, alike[i]);
+        out += wrapSanitizedParagraph("  " + formatMinutesSeconds(line.at) + "  ", line.text);
+    if (const auto* cause = output.result.causeOf(group.front()))
+        out += formatCause(*cause);
+    out += formatRecordingLine(output, group.front());
+    for (std::size_t i = 1; i < group.size(); ++i)
+        out += wrapSanitizedParagraph(
+                   "  Also:  ", formatFindingSentence(findings[group[i]]) + " [" + findings[group[i]].id + "]") +
+            formatRecordingLine(output, group[i]);
     return out;
 }
 
-std::string cellText(const Cell& cell)
+std::string formatVerdictCell(const DrillCell& cell)
 {
-    const auto word = [&](const char* otherwise) { return cell.text.empty() ? otherwise : visibleLine(cell.text); };
+    const auto textOr = [&](const char* fallback) {
+        return cell.text.empty() ? fallback : escapeLineForDisplay(cell.text);
+    };
     switch (cell.verdict) {
-    case Cell::Verdict::Waiting:
+    case DrillCell::Verdict::Waiting:
         return "?";
-    case Cell::Verdict::NotJudged:
-        return word("-");
-    case Cell::Verdict::Kept:
-        return word("kept");
-    case Cell::Verdict::Unavoidable:
-        return "(" + word("broken") + ")";
-    case Cell::Verdict::Broken:
+    case DrillCell::Verdict::NotEvaluated:
+        return textOr("-");
+    case DrillCell::Verdict::Kept:
+        return textOr("kept");
+    case DrillCell::Verdict::Unavoidable:
+        return "(" + textOr("broken") + ")";
+    case DrillCell::Verdict::Broken:
         break;
     }
-    return "!" + word("broken");
+    return "!" + textOr("broken");
 }
 
 /// Formats the table of verdicts by failure and promise. The failure is the last column, since it can have any length.
 /// Pairs of failures are numerous, so they are listed only if they break a promise.
-std::string tableText(const Report& report)
+std::string formatVerdictTable(const DrillReport& report)
 {
     std::vector<std::array<std::string, promises.size() + 1>> lines(1);
-    std::ranges::transform(promises, lines.front().begin(), [](auto one) { return std::string(wordOf(one)); });
+    std::ranges::transform(
+        promises, lines.front().begin(), [](auto promise) { return std::string(keywordOf(promise)); });
     lines.front().back() = "if this fails";
     std::size_t otherPairs = 0;
-    for (const Row& row : report.rows) {
-        if (row.section == Row::Section::Pairs &&
-            std::ranges::count(row.cells, Cell::Verdict::Broken, &Cell::verdict) == 0) {
+    for (const DrillRow& row : report.rows) {
+        if (row.section == DrillRow::Section::Pairs &&
+            std::ranges::count(row.cells, DrillCell::Verdict::Broken, &DrillCell::verdict) == 0) {
             otherPairs += row.runsDone > 0 ? 1 : 0;
         } else if (row.runsDone > 0) {
-            std::ranges::transform(row.cells, lines.emplace_back().begin(), cellText);
-            lines.back().back() = visibleLine(row.title);
+            std::ranges::transform(row.cells, lines.emplace_back().begin(), formatVerdictCell);
+            lines.back().back() = escapeLineForDisplay(row.title);
         }
     }
     if (lines.size() == 1)
@@ -170,51 +177,55 @@ std::string tableText(const Report& report)
     return out + "The worst found. !broken: a configuration can prevent it. (broken): none can. -: not judged.\n";
 }
 
-std::string listText(const std::string& title, const std::vector<std::string>& sentences)
+std::string formatBulletList(const std::string& title, const std::vector<std::string>& sentences)
 {
     std::string out = sentences.empty() ? "" : "\n" + title + ":\n";
     for (const auto& sentence : sentences)
-        out += paragraph("  - ", sentence);
+        out += wrapSanitizedParagraph("  - ", sentence);
     return out;
 }
 
 /// Returns titled lists of the accepted findings, the unavoidable findings and the drill's assumptions.
-std::vector<std::pair<std::string, std::vector<std::string>>> notesOf(const DrillOutput& output)
+std::vector<std::pair<std::string, std::vector<std::string>>> collectNoteSections(const DrillOutput& output)
 {
-    const Report& report = output.drilled.report;
+    const DrillReport& report = output.result.report;
     std::vector<std::string> accepted, unavoidable;
     for (std::size_t i = 0; i < report.findings.size(); ++i) {
-        const Finding& one = report.findings[i];
-        const auto watch = output.recordings.contains(i) ? " Watch: " + watchText(output, i) : "";
-        if (one.isUnavoidable())
-            unavoidable.push_back(sentenceOf(one) + " " + reasonOf(one.excuse) + watch);
-        else if (output.accepted.contains(i))
-            accepted.push_back(sentenceOf(one) + " [" + one.id + "] " + output.accepted.at(i) + watch);
+        const DrillFinding& finding = report.findings[i];
+        const auto watch = output.recordingPaths.contains(i) ? " Watch: " + formatReplayCommand(output, i) : "";
+        if (finding.isUnavoidable())
+            unavoidable.push_back(formatFindingSentence(finding) + " " + describeExemption(finding.exemption) + watch);
+        else if (output.acceptanceReasons.contains(i))
+            accepted.push_back(
+                formatFindingSentence(finding) + " [" + finding.id + "] " + output.acceptanceReasons.at(i) + watch);
     }
     return {{"Accepted in .halab.yaml", accepted}, {"No configuration can prevent", unavoidable},
-        {"Assumed", report.assumed}};
+        {"Assumed", report.assumptions}};
 }
 
-std::string verdictText(const Report& report) { return paragraph("", report.headline) + paragraph("", report.summary); }
+std::string formatDrillVerdict(const DrillReport& report)
+{
+    return wrapSanitizedParagraph("", report.headline) + wrapSanitizedParagraph("", report.summary);
+}
 
 /// Formats the end of the report: the notes, what was not tried, and the run counts.
-std::string limitsText(const DrillOutput& output)
+std::string formatDrillFooter(const DrillOutput& output)
 {
     std::string out;
-    for (const auto& [title, sentences] : notesOf(output))
-        out += listText(title, sentences);
-    return out + listText("Not tried", output.drilled.report.notTried) + "\n" + runsSentence(output) + "\n";
+    for (const auto& [title, sentences] : collectNoteSections(output))
+        out += formatBulletList(title, sentences);
+    return out + formatBulletList("Not tried", output.result.report.notTested) + "\n" + formatRunCounts(output) + "\n";
 }
 
-std::string asText(const DrillOutput& output)
+std::string renderDrillText(const DrillOutput& output)
 {
-    std::string out = verdictText(output.drilled.report);
-    for (const auto& alike : openFindings(output))
-        out += "\n" + findingsText(output, alike);
-    return out + tableText(output.drilled.report) + limitsText(output);
+    std::string out = formatDrillVerdict(output.result.report);
+    for (const auto& group : groupOpenFindings(output))
+        out += "\n" + formatFindingGroup(output, group);
+    return out + formatVerdictTable(output.result.report) + formatDrillFooter(output);
 }
 
-void writeTexts(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
+void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
 {
     out.key(key).beginArray();
     for (const std::string& text : texts)
@@ -222,33 +233,33 @@ void writeTexts(json::Writer& out, std::string_view key, const std::vector<std::
     out.endArray();
 }
 
-void writeFailures(json::Writer& out, const std::vector<lab::drill::Failure>& failures)
+void writeFailures(json::Writer& out, const std::vector<lab::drill::DrillFailure>& failures)
 {
     out.key("failures").beginArray();
-    for (const auto& one : failures)
+    for (const auto& failure : failures)
         out.beginObject()
-            .field("kind", wordOf(one.kind))
-            .field("what", whatOf(one))
-            .field("text", textOf(one))
+            .field("kind", keywordOf(failure.kind))
+            .field("what", formatFailureTargets(failure))
+            .field("text", describeFailure(failure))
             .endObject();
     out.endArray();
 }
 
-void writeCause(json::Writer& out, const deploy::Cause& cause)
+void writeCause(json::Writer& out, const deploy::RootCause& cause)
 {
     out.field("cause", cause.keyword).field("cause_name", explain::canonicalCauseName(cause.keyword));
-    out.field("why", cause.why).field("helps", cause.helps).key("places").beginArray();
-    for (const auto& [place, line] : cause.places)
-        out.beginObject().field("file", place.file).field("line", place.line).field("text", line).endObject();
+    out.field("why", cause.explanation).field("helps", cause.advice).key("places").beginArray();
+    for (const auto& [location, line] : cause.locations)
+        out.beginObject().field("file", location.file).field("line", location.line).field("text", line).endObject();
     out.endArray();
     if (!cause.repair)
         return;
-    out.key("repair").beginObject().field("works", cause.repair->works).field("tried", cause.repair->tried);
+    out.key("repair").beginObject().field("works", cause.repair->isEffective).field("tried", cause.repair->resultText);
     out.key("changes").beginArray();
-    for (const auto& lines : cause.repair->lines) {
-        out.beginObject().field("file", lines.place.file).field("line", lines.place.line);
-        writeTexts(out, "before", lines.before);
-        writeTexts(out, "after", lines.after);
+    for (const auto& lines : cause.repair->changedLines) {
+        out.beginObject().field("file", lines.location.file).field("line", lines.location.line);
+        writeStringArray(out, "before", lines.before);
+        writeStringArray(out, "after", lines.after);
         out.endObject();
     }
     out.endArray().endObject();
@@ -256,34 +267,37 @@ void writeCause(json::Writer& out, const deploy::Cause& cause)
 
 void writeFinding(json::Writer& out, const DrillOutput& output, std::size_t index)
 {
-    const Finding& one = output.drilled.report.findings[index];
-    out.beginObject().field("id", one.id).field("promise", wordOf(one.promise));
-    out.field("unavoidable", one.isUnavoidable()).field("message", one.headline).field("afterwards", one.isAfterwards);
-    writeFailures(out, one.run.failures);
-    writeTexts(out, "alerts", one.alerts);
-    writeTexts(out, "receivers", one.receivers);
+    const DrillFinding& finding = output.result.report.findings[index];
+    out.beginObject().field("id", finding.id).field("promise", keywordOf(finding.promise));
+    out.field("unavoidable", finding.isUnavoidable())
+        .field("message", finding.headline)
+        .field("afterwards", finding.isAfterRecovery);
+    writeFailures(out, finding.run.failures);
+    writeStringArray(out, "alerts", finding.alerts);
+    writeStringArray(out, "receivers", finding.receivers);
     out.key("story").beginArray();
-    for (const auto& line : one.story)
+    for (const auto& line : finding.story)
         out.beginObject()
-            .field("seconds", secondsOf(line.at))
+            .field("seconds", roundedSeconds(line.at))
             .field("text", line.text)
-            .field("harm", line.isHarm)
+            .field("harm", line.isViolation)
             .endObject();
     out.endArray();
-    if (one.isUnavoidable())
-        out.field("cause", wordOf(one.excuse))
-            .field("cause_name", wordOf(one.excuse))
-            .field("why", reasonOf(one.excuse));
-    else if (const auto* cause = output.drilled.causeOf(index))
+    if (finding.isUnavoidable())
+        out.field("cause", keywordOf(finding.exemption))
+            .field("cause_name", keywordOf(finding.exemption))
+            .field("why", describeExemption(finding.exemption));
+    else if (const auto* cause = output.result.causeOf(index))
         writeCause(out, *cause);
-    if (output.accepted.contains(index))
-        out.field("reason", output.accepted.at(index));
-    if (output.recordings.contains(index))
-        out.field("recording", output.recordings.at(index)).field("storyBegins", secondsOf(one.storyBegins));
+    if (output.acceptanceReasons.contains(index))
+        out.field("reason", output.acceptanceReasons.at(index));
+    if (output.recordingPaths.contains(index))
+        out.field("recording", output.recordingPaths.at(index))
+            .field("storyBegins", roundedSeconds(finding.storyStart));
     out.endObject();
 }
 
-void writeRow(json::Writer& out, const Report& report, const Row& row)
+void writeRow(json::Writer& out, const DrillReport& report, const DrillRow& row)
 {
     static constexpr std::array verdicts{"not-tried", "not-judged", "kept", "unavoidable", "broken"};
     writeFailures(out.beginObject(), row.failures);
@@ -294,119 +308,125 @@ void writeRow(json::Writer& out, const Report& report, const Row& row)
         .key("promises")
         .beginObject();
     for (const auto promise : promises) {
-        const Cell& cell = row.cells.at(indexOf(promise));
-        out.key(wordOf(promise)).beginObject().field("verdict", verdicts.at(static_cast<std::size_t>(cell.verdict)));
-        out.field("text", cell.text).field("seconds", secondsOf(cell.span));
-        if (cell.finding)
-            out.field("finding", report.findings.at(*cell.finding).id);
+        const DrillCell& cell = row.cells.at(indexOf(promise));
+        out.key(keywordOf(promise)).beginObject().field("verdict", verdicts.at(static_cast<std::size_t>(cell.verdict)));
+        out.field("text", cell.text).field("seconds", roundedSeconds(cell.delay));
+        if (cell.findingIndex)
+            out.field("finding", report.findings.at(*cell.findingIndex).id);
         out.endObject();
     }
     out.endObject().endObject();
 }
 
-std::string asJson(const DrillOutput& output)
+std::string renderDrillJson(const DrillOutput& output)
 {
     static constexpr std::array outcomes{"nothing-found", "broken", "not-judged"};
-    const Report& report = output.drilled.report;
+    const DrillReport& report = output.result.report;
     const auto& options = output.options;
     json::Writer out;
     out.beginObject().field("version", 1).field("outcome", outcomes.at(static_cast<std::size_t>(output.exitCode())));
     out.field("headline", report.headline).field("summary", report.summary).field("complete", report.isComplete);
     out.key("runs").unsignedInteger(report.runs).key("runsDone").unsignedInteger(report.runsDone);
-    out.key("options").beginObject().field("failures", options.failures).field("within", secondsOf(options.within));
+    out.key("options")
+        .beginObject()
+        .field("failures", options.simultaneousFailures)
+        .field("within", roundedSeconds(options.allowedDelay));
     out.key("seed").unsignedInteger(options.seed).key("shard").unsignedInteger(options.shard);
     out.key("shards").unsignedInteger(options.shards).endObject();
     for (const bool areAccepted : {false, true}) {
         out.key(areAccepted ? "accepted" : "findings").beginArray();
         for (std::size_t i = 0; i < report.findings.size(); ++i)
-            if (output.accepted.contains(i) == areAccepted)
+            if (output.acceptanceReasons.contains(i) == areAccepted)
                 writeFinding(out, output, i);
         out.endArray();
     }
     out.key("rows").beginArray();
-    for (const Row& row : report.rows)
+    for (const DrillRow& row : report.rows)
         writeRow(out, report, row);
-    writeTexts(out.endArray(), "assumed", report.assumed);
-    writeTexts(out, "notTried", report.notTried);
+    writeStringArray(out.endArray(), "assumed", report.assumptions);
+    writeStringArray(out, "notTried", report.notTested);
     return out.endObject().take() + "\n";
 }
 
 /// Returns the promise named `id` as a lint rule, which is what code-scanning formats expect.
-const deploy::lint::Rule* promiseRule(std::string_view id)
+const deploy::lint::LintRule* promiseRule(std::string_view id)
 {
     static const auto meanings = [] {
         std::array<std::string, promises.size()> out;
-        std::ranges::transform(promises, out.begin(), lab::drill::meaningOf);
+        std::ranges::transform(promises, out.begin(), lab::drill::describePromise);
         return out;
     }();
     static const auto rules = [] {
-        std::array<deploy::lint::Rule, promises.size()> out;
+        std::array<deploy::lint::LintRule, promises.size()> out;
         for (const auto promise : promises)
-            out.at(indexOf(promise)) = {.id = wordOf(promise),
+            out.at(indexOf(promise)) = {.id = keywordOf(promise),
                 .severity = deploy::lint::Severity::Error,
-                .found = meanings.at(indexOf(promise)),
-                .happens = "A simulated run broke this promise.",
+                .description = meanings.at(indexOf(promise)),
+                .consequence = "A simulated run broke this promise.",
                 .fix = "halab drill --save FOLDER writes a recording of that run.",
                 .evidence = {}};
         return out;
     }();
-    return &rules.at(indexOf(*lab::drill::promiseNamed(id)));
+    return &rules.at(indexOf(*lab::drill::parsePromise(id)));
 }
 
 /// Converts the drill result to the common input of the SARIF, GitHub and JUnit writers.
-deploy::lint::Listing listingOf(const DrillOutput& output)
+deploy::lint::CiReport buildDrillListing(const DrillOutput& output)
 {
-    const Report& report = output.drilled.report;
+    const DrillReport& report = output.result.report;
     const bool isJudged = output.exitCode() != exitUnknown;
-    deploy::lint::Listing out{.tool = "halab drill",
+    deploy::lint::CiReport out{.tool = "halab drill",
         .findings = {},
-        .ruleOf = promiseRule,
-        .done = "tried",
-        .notes = {trimSpace(report.headline + " " + report.summary), runsSentence(output)},
-        .summary = verdictText(report) + limitsText(output),
-        .passed = isJudged ? "all failures that were tried" : "nothing could be judged",
-        .isJudged = isJudged};
-    for (const auto& alike : openFindings(output)) {
-        const auto* cause = output.drilled.causeOf(alike.front());
-        const auto told = [&](std::size_t i) {
-            return sentenceOf(report.findings[i]) + " [" + report.findings[i].id + "]";
+        .lookUpRule = promiseRule,
+        .actionVerb = "tried",
+        .notes = {trimSpace(report.headline + " " + report.summary), formatRunCounts(output)},
+        .summary = formatDrillVerdict(report) + formatDrillFooter(output),
+        .placeholderTestName = isJudged ? "all failures that were tried" : "nothing could be judged",
+        .hasVerdict = isJudged};
+    for (const auto& group : groupOpenFindings(output)) {
+        const auto* cause = output.result.causeOf(group.front());
+        const auto describeFinding = [&](std::size_t i) {
+            return formatFindingSentence(report.findings[i]) + " [" + report.findings[i].id + "]";
         };
-        const auto tried = cause != nullptr && cause->repair ? cause->repair->tried : "";
-        out.findings.push_back({.rule = std::string(wordOf(report.findings[alike.front()].promise)),
+        const auto tried = cause != nullptr && cause->repair ? cause->repair->resultText : "";
+        out.findings.push_back({.rule = std::string(keywordOf(report.findings[group.front()].promise)),
             .severity = deploy::lint::Severity::Error,
-            .place = cause != nullptr && !cause->places.empty() ? cause->places.front().place : output.place,
-            .message = joined(alike, " ", told),
-            .fix = cause == nullptr ? "" : trimSpace(cause->why + " " + cause->helps + " " + tried),
+            .location = cause != nullptr && !cause->locations.empty() ? cause->locations.front().location
+                                                                      : output.defaultLocation,
+            .message = joined(group, " ", describeFinding),
+            .fix = cause == nullptr ? "" : trimSpace(cause->explanation + " " + cause->advice + " " + tried),
             .repair = {}});
     }
-    for (const auto& [title, sentences] : notesOf(output))
+    for (const auto& [title, sentences] : collectNoteSections(output))
         for (const auto& sentence : sentences)
             out.notes.push_back(title + ": " + sentence);
-    for (const auto& sentence : report.notTried)
-        out.limits.push_back({.place = {}, .name = sentence, .text = sentence});
+    for (const auto& sentence : report.notTested)
+        out.skippedItems.push_back({.location = {}, .name = sentence, .text = sentence});
     return out;
 }
 
-} // namespace drill_output
+} // namespace
 
 int DrillOutput::exitCode() const
 {
-    const auto& report = drilled.report;
-    if (report.outcome == lab::drill::Report::Outcome::NotJudged)
+    const auto& report = result.report;
+    if (report.outcome == lab::drill::DrillReport::Outcome::NotEvaluated)
         return exitUnknown;
-    if (!drill_output::openFindings(*this).empty())
+    if (!groupOpenFindings(*this).empty())
         return exitFail;
     return isInterrupted || report.notifiesNobody ? exitUnknown : exitPass;
 }
 
-std::string DrillOutput::printed(std::string_view format) const
+std::string DrillOutput::render(std::string_view format) const
 {
     if (format == "text")
-        return drill_output::asText(*this);
+        return renderDrillText(*this);
     if (format == "json")
-        return drill_output::asJson(*this);
-    const auto listing = drill_output::listingOf(*this);
-    return format == "sarif" ? sarifOf(listing) : format == "github" ? githubOf(listing) : junitOf(listing);
+        return renderDrillJson(*this);
+    const auto listing = buildDrillListing(*this);
+    return format == "sarif" ? renderSarif(listing)
+        : format == "github" ? renderGithubCommands(listing)
+                             : renderJunit(listing);
 }
 
 } // namespace halab::app

@@ -12,18 +12,19 @@
 namespace halab::app {
 
 struct DrillOutput {
-    deploy::Drilled drilled;
-    lab::drill::Options options = {};
-    deploy::Place place = {}; ///< Used for findings without a source location.
-    std::map<std::size_t, std::string> accepted = {}; ///< Reasons from .halab.yaml, by index in DrillReport::findings.
-    std::map<std::size_t, std::string> recordings = {}; ///< Saved recordings, by index in DrillReport::findings.
+    deploy::DeploymentDrillResult result;
+    lab::drill::DrillOptions options = {};
+    SourceLocation defaultLocation = {}; ///< Used for findings without a source location.
+    /// Reasons from .halab.yaml, by index in DrillReport::findings.
+    std::map<std::size_t, std::string> acceptanceReasons = {};
+    std::map<std::size_t, std::string> recordingPaths = {}; ///< Saved recordings, by index in DrillReport::findings.
     bool isInterrupted = false;
 
     /// Returns 0 (pass), 1 (an avoidable finding that is not accepted) or 2 (inconclusive). An interrupted drill
     /// without findings is inconclusive.
     int exitCode() const;
     /// Returns the report in `format`, a name from deploy::lint::formats.
-    std::string printed(std::string_view format) const;
+    std::string render(std::string_view format) const;
 };
 
 } // namespace halab::app

@@ -12,9 +12,9 @@
 
 namespace halab::app {
 
-namespace explain_command_detail {
+namespace {
 
-constexpr char about[] =
+constexpr char explainDescription[] =
     "Explains why a notification came twice, or not at all. It reads the logs of your Alertmanagers as you have saved "
     "them: from files, kubectl, stern, docker, journalctl, Loki or Grafana, also compressed. It also reads the files "
     "\"nflog\" and \"silences\" from their storage. It prints the reason for each unexpected notification, and one "
@@ -25,14 +25,14 @@ constexpr char about[] =
 
 /// Registers a flag that takes an RFC 3339 time. An omitted time of day or seconds field is zero, and the default zone
 /// is UTC.
-void bindTime(Flags& flags, const std::string& name, Time& out, const std::string& help)
+void registerTimeFlag(Flags& flags, const std::string& name, Time& out, const std::string& help)
 {
-    const auto read = [&out](std::string_view given) -> Status {
-        static constexpr std::string_view whole = "0000-00-00T00:00:00";
-        std::string text(given);
+    const auto parse = [&out](std::string_view value) -> Status {
+        static constexpr std::string_view zeroTimestamp = "0000-00-00T00:00:00";
+        std::string text(value);
         std::ranges::replace(text, ' ', 'T');
-        if (text.size() == whole.find('T') || text.size() == whole.rfind(':'))
-            text += whole.substr(text.size());
+        if (text.size() == zeroTimestamp.find('T') || text.size() == zeroTimestamp.rfind(':'))
+            text += zeroTimestamp.substr(text.size());
         const auto time = parseRfc3339(text).or_else([&](const Error&) { return parseRfc3339(text + "Z"); });
         if (!time)
             return fail(
@@ -40,23 +40,23 @@ void bindTime(Flags& flags, const std::string& name, Time& out, const std::strin
         out = time->instant;
         return {};
     };
-    flags.custom(name, read, help);
+    flags.custom(name, parse, help);
 }
 
-} // namespace explain_command_detail
+} // namespace
 
 int explainMessages(const Arguments& arguments)
 {
     std::vector<std::string> paths;
     std::string format = "text";
-    Flags flags("halab explain", explain_command_detail::about);
+    Flags flags("halab explain", explainDescription);
     flags.arguments("PATH", paths,
         "Logs, nflog or silences files, or folders with them. NAME=PATH sets the name of the Alertmanager.");
     flags.choice("format", format, {"text", "json"}, "Output format.");
-    explain::TimeRange range;
-    explain_command_detail::bindTime(flags, "since", range.since,
+    explain::LogTimeRange range;
+    registerTimeFlag(flags, "since", range.since,
         "Read only the lines from this time on, such as 2026-03-02T14:30 (UTC) or 2026-03-02T15:30:00+01:00.");
-    explain_command_detail::bindTime(flags, "until", range.until, "Read only the lines up to this time.");
+    registerTimeFlag(flags, "until", range.until, "Read only the lines up to this time.");
     if (const auto status = flags.parse(arguments); !status) {
         terminal::error("halab explain", status.error().toString() + ", try --help");
         return 2;
@@ -74,18 +74,18 @@ int explainMessages(const Arguments& arguments)
         return 2;
     }
     const auto machine = makeMachineHost();
-    const auto logs = explain::readPacked(machine->host().disk(), paths, {.lineKept = 0}, range);
+    const auto logs = explain::readPackedLogs(machine->host().disk(), paths, {.storedLineBytesMax = 0}, range);
     if (!logs) {
         terminal::error("halab explain", logs.error().toString());
         return 2;
     }
-    explain::JsonOfParts asJson;
-    explain::explainInParts(*logs, [&](const explain::Account& account, const explain::Part& part) {
+    explain::MultipartJsonWriter jsonWriter;
+    explain::explainInParts(*logs, [&](const explain::DiagnosisReport& report, const explain::LogPart& part) {
         if (format == "json")
-            return terminal::line(asJson.add(account, part));
+            return terminal::line(jsonWriter.add(report, part));
         for (const auto& line : explain::writeHeading(part))
             terminal::line(line);
-        for (const auto& line : explain::writeText(account))
+        for (const auto& line : explain::writeText(report))
             terminal::line(line);
     });
     return 0;

@@ -22,29 +22,29 @@
 
 namespace halab::app {
 
-namespace export_command_detail {
+namespace {
 
-constexpr char about[] =
+constexpr char exportDescription[] =
     "Writes a lab as files for real servers. The folder is ready to use: it contains your configuration files and all "
     "settings that keep the servers highly available. You can also export a folder with your own deployment: a compose "
     "file, manifests, systemd units or configurations. Secrets are never written. Exit code: 0 success, 1 the export "
     "failed, 2 wrong use.";
 
-int wrongUse(const std::string& message)
+int reportExportUsageError(const std::string& message)
 {
     terminal::error("halab export", message + ", try --help");
     return 2;
 }
 
-void listTargets()
+void printExportTargets()
 {
-    for (const deploy::Target& target : deploy::targets())
+    for (const deploy::ExportTarget& target : deploy::exportTargets())
         terminal::line(
-            std::string(target.name) + std::string(22 - target.name.size(), ' ') + std::string(target.about));
+            std::string(target.name) + std::string(22 - target.name.size(), ' ') + std::string(target.description));
 }
 
 /// Reads the lab with this name or folder, or otherwise the deployment under this path.
-Result<deploy::Deployment> read(const std::string& name)
+Result<deploy::Deployment> readExportSource(const std::string& name)
 {
     const auto machine = makeMachineHost();
     const Disk& disk = machine->host().disk();
@@ -55,64 +55,65 @@ Result<deploy::Deployment> read(const std::string& name)
         return tl::unexpected(lab.error());
     auto files = deploy::collectFiles(disk, {name});
     HALAB_TRY(files);
-    deploy::addNamedFiles(disk, std::nullopt, *files);
-    const auto reading = deploy::readDeployment(std::move(*files));
-    auto deployment = deploy::oneDeploymentOf(reading);
+    deploy::addReferencedFiles(disk, std::nullopt, *files);
+    const auto input = deploy::readDeployment(std::move(*files));
+    auto deployment = deploy::selectDeploymentVariant(input);
     HALAB_TRY(deployment);
-    for (const Error& error : reading.errors)
+    for (const Error& error : input.errors)
         terminal::error("halab export", error.toString() + "; the export does not include this file");
     return deployment;
 }
 
-Status check(const deploy::Answers& answers)
+Status validateExportOptions(const deploy::ExportOptions& options)
 {
-    for (const std::string& machine : answers.machines)
-        if (!deploy::checkMachine(machine))
+    for (const std::string& machine : options.machineAddresses)
+        if (!deploy::validateMachineAddress(machine))
             return fail(
                 ErrorKind::InvalidInput, "--machine takes an IPv4 address, such as 192.0.2.11, not '" + machine + "'");
     for (const auto& [flag, text] :
-        {std::pair{"--notifications", answers.notifications}, std::pair{"--heartbeat", answers.heartbeat}}) {
-        if (!text.empty() && !deploy::checkAddress(text))
+        {std::pair{"--notifications", options.notificationUrl}, std::pair{"--heartbeat", options.heartbeatUrl}}) {
+        if (!text.empty() && !deploy::validateReceiverUrl(text))
             return fail(
                 ErrorKind::InvalidInput, std::string(flag) + " takes a URL that starts with http:// or https://");
     }
     return {};
 }
 
-void report(const deploy::Export& what, const Saved& saved, const std::string& folder)
+void printExportSummary(const deploy::ExportResult& exported, const SavedExport& saved, const std::string& folder)
 {
     std::size_t width = 0;
-    for (const deploy::WrittenFile& file : what.files)
+    for (const deploy::ExportedFile& file : exported.files)
         width = std::max(width, file.path.size());
     terminal::line("Written to " + folder + ":");
-    for (const deploy::WrittenFile& file : what.files)
-        terminal::line("  " + file.path + std::string(width + 2 - file.path.size(), ' ') + deploy::changesOf(file));
-    const auto list = [](const std::string& title, const std::vector<std::string>& items) {
+    for (const deploy::ExportedFile& file : exported.files)
+        terminal::line(
+            "  " + file.path + std::string(width + 2 - file.path.size(), ' ') + deploy::summarizeChanges(file));
+    const auto printList = [](const std::string& title, const std::vector<std::string>& items) {
         if (!items.empty())
             terminal::line(title);
         for (const std::string& item : items)
             terminal::line("  " + item);
     };
-    list("Left out:", what.leftOut);
-    list("Changed:", what.changed);
+    printList("Left out:", exported.omissionNotes);
+    printList("Changed:", exported.changeNotes);
     std::vector<std::string> findings;
-    findings.reserve(what.findings.size());
-    for (const deploy::lint::Finding& finding : what.findings)
-        findings.push_back(deploy::placeText(finding.place) + ": " + finding.message);
-    list("Still to do, according to halab check:", findings);
-    list("Secrets to add:", what.secrets);
+    findings.reserve(exported.findings.size());
+    for (const deploy::lint::CheckFinding& finding : exported.findings)
+        findings.push_back(deploy::formatFileAndLine(finding.location) + ": " + finding.message);
+    printList("Still to do, according to halab check:", findings);
+    printList("Secrets to add:", exported.secretNotes);
     constexpr std::size_t leftoversMax = 20;
     auto leftovers = saved.leftovers;
     if (leftovers.size() > leftoversMax) {
         leftovers.resize(leftoversMax);
         leftovers.push_back("and " + std::to_string(saved.leftovers.size() - leftoversMax) + " more");
     }
-    list("Other files in this folder, which are not part of this export:", leftovers);
+    printList("Other files in this folder, which are not part of this export:", leftovers);
     std::vector<std::string> outcomes;
-    outcomes.reserve(what.outcomes.size());
-    for (const deploy::Outcome& outcome : what.outcomes)
-        outcomes.push_back(deploy::sentenceOf(outcome));
-    list("Tried in the simulated world, with stand-ins for receivers and targets:", outcomes);
+    outcomes.reserve(exported.outcomes.size());
+    for (const deploy::PromiseOutcome& outcome : exported.outcomes)
+        outcomes.push_back(deploy::describeOutcome(outcome));
+    printList("Tried in the simulated world, with stand-ins for receivers and targets:", outcomes);
     if (outcomes.empty())
         terminal::line("These files were not tried.");
     terminal::line("README.md explains how to start it and how to test it.");
@@ -120,90 +121,91 @@ void report(const deploy::Export& what, const Saved& saved, const std::string& f
 
 /// Tests the export in the simulated world and returns it with the outcomes. On a terminal, prints a progress line for
 /// each promise.
-deploy::Export triedAloud(deploy::Export what)
+deploy::ExportResult runTrialWithProgress(deploy::ExportResult exported)
 {
-    std::size_t said = 0;
-    const bool isWatched = isatty(STDERR_FILENO) == 1;
-    return deploy::tried(std::move(what), [&](deploy::Promise now, std::size_t done, std::size_t all) {
-        if (isWatched && std::exchange(said, done + 1) != done + 1)
-            terminal::errorPage("Trying " + std::to_string(done + 1) + " of " + std::to_string(all) + ": " +
-                deploy::sentenceOf(now) + "\n");
-        return true;
-    });
+    std::size_t lastReported = 0;
+    const bool isTerminal = isatty(STDERR_FILENO) == 1;
+    return deploy::runExportTrial(
+        std::move(exported), [&](deploy::ExportPromise promise, std::size_t done, std::size_t total) {
+            if (isTerminal && std::exchange(lastReported, done + 1) != done + 1)
+                terminal::errorPage("Trying " + std::to_string(done + 1) + " of " + std::to_string(total) + ": " +
+                    deploy::describePromise(promise) + "\n");
+            return true;
+        });
 }
 
-} // namespace export_command_detail
+} // namespace
 
 int exportLab(const Arguments& arguments)
 {
-    namespace detail = export_command_detail;
-    deploy::Answers answers;
+    deploy::ExportOptions options;
     std::string target = "compose", timings = "production", folder;
     std::vector<std::string> names;
     bool mayReplace = false, wantsList = false, wantsTrial = true;
-    std::vector<std::string> all;
-    for (const deploy::Target& one : deploy::targets())
-        all.emplace_back(one.name);
-    Flags flags("halab export", detail::about);
-    flags.choice("target", target, all, "How the servers will run. --list describes the targets.");
+    std::vector<std::string> targetNames;
+    for (const deploy::ExportTarget& candidate : deploy::exportTargets())
+        targetNames.emplace_back(candidate.name);
+    Flags flags("halab export", exportDescription);
+    flags.choice("target", target, targetNames, "How the servers will run. --list describes the targets.");
     flags.string("to", folder, "The folder to write to. It must be new or empty.");
     flags.boolean(
         "replace", mayReplace, "Overwrite an older export. A folder with anything else in it is never overwritten.");
     flags.choice("timings", timings, {"production", "lab"}, "Use production intervals, or the lab's short ones.");
-    flags.strings("machine", answers.machines,
+    flags.strings("machine", options.machineAddresses,
         "The address of a machine. Give one for each machine, with the targets debian and compose-two-machines.");
-    flags.string("notifications", answers.notifications,
+    flags.string("notifications", options.notificationUrl,
         "The URL of the webhook that gets the notifications. Empty: the lab's webhook.");
-    flags.string("heartbeat", answers.heartbeat,
+    flags.string("heartbeat", options.heartbeatUrl,
         "The URL of a service that alerts you when the heartbeat stops for 15 minutes. Empty: the lab's webhook.");
     flags.boolean("trial", wantsTrial,
         "Run the files in the simulated world before they are written, and stop a Prometheus and an Alertmanager "
         "there.");
     flags.boolean("list", wantsList, "List the targets.");
     flags.arguments("LAB", names, "A lab's name or folder, or a folder that holds a deployment.");
-    offerLabs(flags, names);
+    addLabCompletions(flags, names);
     flags.offer("target", [] {
         std::vector<Flags::Offer> offers;
-        for (const deploy::Target& one : deploy::targets())
-            offers.push_back({std::string(one.name), std::string(one.about)});
+        for (const deploy::ExportTarget& candidate : deploy::exportTargets())
+            offers.push_back({std::string(candidate.name), std::string(candidate.description)});
         return offers;
     });
     if (const auto status = flags.parse(arguments); !status)
-        return detail::wrongUse(status.error().toString());
+        return reportExportUsageError(status.error().toString());
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
     if (wantsList) {
-        detail::listTargets();
+        printExportTargets();
         return 0;
     }
     if (names.size() != 1)
-        return detail::wrongUse("one lab or folder is needed");
+        return reportExportUsageError("one lab or folder is needed");
     if (folder.empty())
-        return detail::wrongUse("--to=FOLDER is needed");
-    if (const auto status = detail::check(answers); !status)
-        return detail::wrongUse(status.error().message);
-    answers.isAsInLab = timings == "lab";
+        return reportExportUsageError("--to=FOLDER is needed");
+    if (const auto status = validateExportOptions(options); !status)
+        return reportExportUsageError(status.error().message);
+    options.keepLabTimings = timings == "lab";
 
-    const auto complain = [](const Error& error, const std::string& more = {}) {
-        terminal::error("halab export", error.toString() + more);
+    const auto reportError = [](const Error& error, const std::string& suffix = {}) {
+        terminal::error("halab export", error.toString() + suffix);
         return 1;
     };
-    const auto deployment = detail::read(names.front());
+    const auto deployment = readExportSource(names.front());
     if (!deployment)
-        return complain(deployment.error());
-    auto made = deploy::picturedExport(*deployment, *deploy::targetNamed(target), answers);
-    if (!made)
-        return complain(made.error());
-    const FolderState state = stateOfFolder(folder);
-    const bool isOlder = !mayReplace && state == FolderState::HoldsExport;
-    if (wantsTrial && !isOlder && state != FolderState::Taken) // Skip the trial if saving is going to fail.
-        made = detail::triedAloud(std::move(*made));
-    const auto saved = saveExport(*made, folder, mayReplace);
+        return reportError(deployment.error());
+    auto exported = deploy::exportWithDiagram(*deployment, *deploy::findExportTarget(target), options);
+    if (!exported)
+        return reportError(exported.error());
+    const ExportFolderState state = exportFolderState(folder);
+    const bool needsReplaceFlag = !mayReplace && state == ExportFolderState::HoldsExport;
+    // Skip the trial if saving is going to fail.
+    if (wantsTrial && !needsReplaceFlag && state != ExportFolderState::Occupied)
+        exported = runTrialWithProgress(std::move(*exported));
+    const auto saved = saveExport(*exported, folder, mayReplace);
     if (!saved)
-        return complain(saved.error(), isOlder ? "; add --replace to overwrite it" : "");
-    detail::report(*made, *saved, folder);
+        return reportError(saved.error(), needsReplaceFlag ? "; add --replace to overwrite it" : "");
+    printExportSummary(*exported, *saved, folder);
     return 0;
 }
 

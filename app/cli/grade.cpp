@@ -42,9 +42,9 @@ std::string suite(const Run& run)
             cases += "    <testcase classname=\"" + escapeXml(run.lab + "." + run.runtime + "." + run.timing) + "\" name=\""
                 + escapeXml(step.id + "." + check.id) + "\" time=\"" + std::to_string(seconds(check.elapsed)) + "\"";
             const auto says = escapeXml(check.text.empty() ? check.title : check.text);
-            if (check.verdict == lab::Verdict::Pass) {
+            if (check.verdict == lab::ExerciseVerdict::Pass) {
                 cases += "/>\n";
-            } else if (check.verdict == lab::Verdict::Fail) {
+            } else if (check.verdict == lab::ExerciseVerdict::Fail) {
                 ++failures;
                 cases += "><failure message=\"" + says + "\"/></testcase>\n";
             } else {
@@ -103,9 +103,9 @@ void print(const Run& run)
         terminal::lines(indent, run.result.why);
     for (const auto& step : run.result.guide.steps) {
         for (const auto& check : step.checks) {
-            if ((run.result.code != exitPass && check.verdict != lab::Verdict::Pass) || check.verdict == lab::Verdict::Unknown)
+            if ((run.result.code != exitPass && check.verdict != lab::ExerciseVerdict::Pass) || check.verdict == lab::ExerciseVerdict::Unknown)
                 terminal::line(std::string(indent) + step.id + "." + check.id +
-                    (check.verdict == lab::Verdict::Fail ? " failed: " : " could not be judged: ") + check.text);
+                    (check.verdict == lab::ExerciseVerdict::Fail ? " failed: " : " could not be judged: ") + check.text);
         }
     }
 }
@@ -159,7 +159,7 @@ Run judgeRecording(const std::string& path)
         return run;
     }
     run.result.took = recording->length();
-    const auto grade = lab::Regrade::begin(*recording);
+    const auto grade = lab::Regrader::create(*recording);
     if (!grade) {
         run.result.why = grade.error().toString();
         return run;
@@ -169,7 +169,7 @@ Run judgeRecording(const std::string& path)
     run.timing = recording->lab.timing;
     run.result.guide = (*grade)->guide();
     const auto& guide = run.result.guide;
-    run.result.code = guide.verdict == lab::Verdict::Pass ? exitPass : guide.verdict == lab::Verdict::Fail ? exitFail : exitUnknown;
+    run.result.code = guide.verdict == lab::ExerciseVerdict::Pass ? exitPass : guide.verdict == lab::ExerciseVerdict::Fail ? exitFail : exitUnknown;
     if (!guide.finished)
         run.result.why = "the recording was saved before the exercise was finished";
     else if (guide.score != recording->result.score)
@@ -222,10 +222,10 @@ int gradeLabs(const Arguments& arguments)
     flags.string("junit", junit, "Write the results to this file, in JUnit format.");
     flags.string("recording", recording,
         "Grade this recorded run instead of playing a lab. You can name more recordings after it.");
-    OpeningFlags opening;
-    opening.bindTo(flags);
+    LabAccessFlags opening;
+    opening.registerFlags(flags);
     flags.arguments("LAB", names, "Names of labs, their folders or their lab.yaml files.");
-    offerLabs(flags, names);
+    addLabCompletions(flags, names);
     if (const auto status = flags.parse(arguments); !status)
         return grade_detail::complain(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
@@ -253,7 +253,7 @@ int gradeLabs(const Arguments& arguments)
         if (!folder)
             return grade_detail::complain(folder.error().message);
         options.labFolder = *folder;
-        announceOpening(options);
+        printLabAccessNotice(options);
         grade_detail::gradeLab(*folder, runtime, options, runs);
         if (wasInterrupted())
             break;

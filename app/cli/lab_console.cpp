@@ -28,102 +28,110 @@
 
 namespace halab::app {
 
-namespace lab_console_detail {
+namespace {
 
 /// The text to print in response to a console command (possibly empty), or the reason for rejecting it.
-using Said = Result<std::string>;
-using Target = lab::Fault::Target;
+using CommandResponse = Result<std::string>;
+using FaultTarget = lab::FaultDefinition::Target;
 
-tl::unexpected<Error> refuse(std::string sentence) { return fail(ErrorKind::InvalidInput, std::move(sentence)); }
+tl::unexpected<Error> rejectCommand(std::string sentence) { return fail(ErrorKind::InvalidInput, std::move(sentence)); }
 
-Said said(const Status& status) { return status ? Said() : refuse(status.error().message + "."); }
+CommandResponse toCommandResponse(const Status& status)
+{
+    return status ? CommandResponse() : rejectCommand(status.error().message + ".");
+}
 
 /// Returns the syntax of a fault's command, such as "block.port NODE NODE PORT". Empty if the fault is available only
 /// in lab files.
-std::string usageOf(const lab::Fault& fault)
+std::string faultUsage(const lab::FaultDefinition& fault)
 {
-    const bool isOfNode = fault.target == Target::Node || fault.target == Target::Clock;
-    if (!isOfNode && !fault.isOfPlace() && fault.target != Target::Pair)
+    const bool targetsNode = fault.target == FaultTarget::Node || fault.target == FaultTarget::Clock;
+    if (!targetsNode && !fault.targetsMachineOrZone() && fault.target != FaultTarget::Pair)
         return {};
-    auto out = std::string(fault.word);
-    out += isOfNode ? " NODE" : !fault.isOfPlace() ? " NODE NODE" : fault.target == Target::Zone ? " ZONE" : " MACHINE";
-    if (fault.value.key.empty())
+    auto out = std::string(fault.keyword);
+    out += targetsNode                      ? " NODE"
+        : !fault.targetsMachineOrZone()     ? " NODE NODE"
+        : fault.target == FaultTarget::Zone ? " ZONE"
+                                            : " MACHINE";
+    if (fault.parameter.key.empty())
         return out;
-    return out + " " + (fault.value.isSpan ? "DURATION" : QByteArray(fault.value.key.data()).toUpper().toStdString());
+    return out + " " +
+        (fault.parameter.isDuration ? "DURATION" : QByteArray(fault.parameter.key.data()).toUpper().toStdString());
 }
 
-Said perform(lab::Session& session, const lab::Fault& fault, const std::string& rest)
+CommandResponse runFaultCommand(lab::Session& session, const lab::FaultDefinition& fault, const std::string& arguments)
 {
-    const auto words = typedWords(rest);
-    if (words.size() + 1 != typedWords(usageOf(fault)).size())
-        return refuse("Write it so: " + usageOf(fault) + ".");
-    lab::LabCommand command{.fault = std::string(fault.word), .node = {}, .other = {}};
-    (fault.isOfPlace() ? command.place : command.node) = words.front();
-    if (fault.target == Target::Pair)
-        command.other = words[1];
-    if (!fault.value.key.empty())
-        HALAB_TRY(said(lab::readValue(fault, words.back(), command)));
-    return said(session.perform(command, lab::Actor::Student));
+    const auto words = splitCommandWords(arguments);
+    if (words.size() + 1 != splitCommandWords(faultUsage(fault)).size())
+        return rejectCommand("Write it so: " + faultUsage(fault) + ".");
+    lab::LabCommand command{.fault = std::string(fault.keyword), .node = {}, .otherNode = {}};
+    (fault.targetsMachineOrZone() ? command.machineOrZone : command.node) = words.front();
+    if (fault.target == FaultTarget::Pair)
+        command.otherNode = words[1];
+    if (!fault.parameter.key.empty())
+        HALAB_TRY(toCommandResponse(lab::parseFaultParameter(fault, words.back(), command)));
+    return toCommandResponse(session.perform(command, lab::Actor::Student));
 }
 
 /// Posts an alert to all Alertmanagers and keeps resending it, as a Prometheus would.
-Said fire(lab::Session& session, const std::string& rest)
+CommandResponse runFireCommand(lab::Session& session, const std::string& arguments)
 {
-    const auto labels = readNamedAlert(rest);
+    const auto labels = readNamedAlert(arguments);
     if (!labels)
-        return refuse("Write it so: fire NAME [LABEL=VALUE …]. In this line, " + labels.error().message + ".");
+        return rejectCommand("Write it so: fire NAME [LABEL=VALUE …]. In this line, " + labels.error().message + ".");
     lab::PostedAlert alert{.nodes = {}, .labels = *labels};
     for (const auto& node : session.exercise().nodes)
         if (node.kind == lab::NodeKind::Alertmanager)
             alert.nodes.push_back(node.name);
     if (alert.nodes.empty())
-        return refuse("This lab has no Alertmanager that could take the alert.");
-    const auto fired = session.fire(alert, [](const Status& taken) {
-        if (!taken)
-            terminal::lines("", taken.error().message + ".");
+        return rejectCommand("This lab has no Alertmanager that could take the alert.");
+    const auto fired = session.fire(alert, [](const Status& status) {
+        if (!status)
+            terminal::lines("", status.error().message + ".");
     });
-    return fired ? Said() : refuse(fired.error().message + ".");
+    return fired ? CommandResponse() : rejectCommand(fired.error().message + ".");
 }
 
-Said resolve(lab::Session& session, const std::string& rest)
+CommandResponse runResolveCommand(lab::Session& session, const std::string& arguments)
 {
-    const auto words = typedWords(rest);
+    const auto words = splitCommandWords(arguments);
     if (words.size() != 1)
-        return refuse("Write it so: resolve NAME.");
-    bool isKnown = false;
-    for (const auto& alert : session.snapshot().fired) {
+        return rejectCommand("Write it so: resolve NAME.");
+    bool found = false;
+    for (const auto& alert : session.snapshot().manualAlerts) {
         const auto name = alert.labels.find("alertname");
         if (name == alert.labels.end() || name->second != words.front())
             continue;
-        HALAB_TRY(said(session.resolve(alert.id)));
-        isKnown = true;
+        HALAB_TRY(toCommandResponse(session.resolve(alert.id)));
+        found = true;
     }
-    return isKnown ? Said() : refuse("No alert “" + words.front() + "” that you have fired is still firing.");
+    return found ? CommandResponse()
+                 : rejectCommand("No alert “" + words.front() + "” that you have fired is still firing.");
 }
 
-const lab::QuestionView* openQuestion(const lab::GuideView& guide)
+const lab::GuideQuestionView* findOpenQuestion(const lab::GuideView& guide)
 {
     if (guide.currentStep < 0)
         return nullptr;
     for (const auto& check : guide.steps[static_cast<std::size_t>(guide.currentStep)].checks) {
-        if (check.verdict != lab::Verdict::Pass && !check.questions.empty())
+        if (check.verdict != lab::ExerciseVerdict::Pass && !check.questions.empty())
             return &check.questions.front();
     }
     return nullptr;
 }
 
-Said answer(lab::Session& session, const std::string& text)
+CommandResponse runAnswerCommand(lab::Session& session, const std::string& text)
 {
     const auto guide = session.snapshot().guide;
-    const auto* question = openQuestion(guide);
+    const auto* question = findOpenQuestion(guide);
     if (!question)
-        return refuse("There is no open question.");
+        return rejectCommand("There is no open question.");
     auto value = text;
     if (!question->choices.empty()) {
         std::size_t number = 0;
         std::from_chars(text.data(), text.data() + text.size(), number);
         if (number < 1 || number > question->choices.size())
-            return refuse(
+            return rejectCommand(
                 "Enter the number of your choice, from 1 to " + std::to_string(question->choices.size()) + ".");
         value = question->choices[number - 1];
     }
@@ -131,7 +139,7 @@ Said answer(lab::Session& session, const std::string& text)
     return {};
 }
 
-Said hint(lab::Session& session)
+CommandResponse runHintCommand(lab::Session& session)
 {
     const auto guide = session.snapshot().guide;
     if (guide.currentStep < 0)
@@ -146,255 +154,261 @@ Said hint(lab::Session& session)
     return "There is no hint yet.";
 }
 
-Said redesign(lab::Session& session, const lab::Redesign& change, const std::string& done)
+CommandResponse applyTopologyChange(
+    lab::Session& session, const lab::SiteEdit& change, const std::string& successPrefix)
 {
     const auto result = session.redesign(change, lab::Actor::Student);
-    return result ? Said(result->empty() ? "" : done + *result + ".") : refuse(result.error().message + ".");
+    return result ? CommandResponse(result->empty() ? "" : successPrefix + *result + ".")
+                  : rejectCommand(result.error().message + ".");
 }
 
 /// Splits `text` into its first word and the remainder, which may be empty.
-std::pair<std::string, std::string> twoWords(const std::string& text)
+std::pair<std::string, std::string> splitFirstWord(const std::string& text)
 {
-    const auto blank = std::min(text.find(' '), text.size());
-    return {text.substr(0, blank), text.substr(std::min(text.find_first_not_of(' ', blank), text.size()))};
+    const auto space = std::min(text.find(' '), text.size());
+    return {text.substr(0, space), text.substr(std::min(text.find_first_not_of(' ', space), text.size()))};
 }
 
-Said move(lab::Session& session, const std::string& rest)
+CommandResponse runMoveCommand(lab::Session& session, const std::string& arguments)
 {
-    const auto [name, to] = twoWords(rest);
-    return to.empty() ? refuse("Name a node and a machine or zone: move NODE PLACE.")
-                      : redesign(session, {.verb = lab::Redesign::move, .name = name, .to = to}, "Moved to ");
+    const auto [name, to] = splitFirstWord(arguments);
+    return to.empty()
+        ? rejectCommand("Name a node and a machine or zone: move NODE PLACE.")
+        : applyTopologyChange(session, {.verb = lab::SiteEdit::move, .name = name, .to = to}, "Moved to ");
 }
 
-Said remove(lab::Session& session, const std::string& name)
+CommandResponse runRemoveCommand(lab::Session& session, const std::string& name)
 {
     const auto& exercise = session.exercise();
-    const bool isPlace = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
-    return isPlace && !exercise.node(name)
-        ? redesign(session, {.verb = lab::Redesign::remove, .name = name}, "Removed ")
-        : said(session.removeNode(name, lab::Actor::Student));
+    const bool isMachineOrZone = exercise.site.machine(name) || std::ranges::count(exercise.site.zones, name) > 0;
+    return isMachineOrZone && !exercise.node(name)
+        ? applyTopologyChange(session, {.verb = lab::SiteEdit::remove, .name = name}, "Removed ")
+        : toCommandResponse(session.removeNode(name, lab::Actor::Student));
 }
 
-Said add(lab::Session& session, const std::string& word)
+CommandResponse runAddCommand(lab::Session& session, const std::string& word)
 {
-    if (const auto [what, zone] = twoWords(word); what == "machine" || word == "zone")
-        return redesign(session, {.verb = "add-" + what, .to = zone}, "Added ");
+    if (const auto [noun, zone] = splitFirstWord(word); noun == "machine" || word == "zone")
+        return applyTopologyChange(session, {.verb = "add-" + noun, .to = zone}, "Added ");
     const auto* kind = lab::kindNamed(word);
     if (!kind)
-        return refuse("Name the kind of node: add " + joined(lab::kinds(), "|", &lab::KindInfo::word) + ".");
+        return rejectCommand(
+            "Name the kind of node: add " + joined(lab::kinds(), "|", &lab::NodeKindInfo::keyword) + ".");
     const auto name = session.addNode(kind->kind, lab::Actor::Student);
-    return name ? Said("Added " + *name + ".") : refuse(name.error().message + ".");
+    return name ? CommandResponse("Added " + *name + ".") : rejectCommand(name.error().message + ".");
 }
 
 /// Saves the lab as a folder that `halab run` and the GUI can open.
-Said save(const lab::Session& session, const std::string& folder)
+CommandResponse runSaveCommand(const lab::Session& session, const std::string& folder)
 {
     const auto machine = makeMachineHost();
     Disk& disk = machine->host().disk();
     if (folder.empty())
-        return refuse("Name a folder: save FOLDER.");
+        return rejectCommand("Name a folder: save FOLDER.");
     if (disk.exists(folder + "/lab.yaml"))
-        return refuse(folder + " already contains a lab. Choose another folder.");
+        return rejectCommand(folder + " already contains a lab. Choose another folder.");
     const auto files = session.asLabFiles();
     for (const auto& [path, text] : files) {
         if (disk.exists(folder + "/" + path))
-            return refuse(folder + "/" + path + " already exists and will not be overwritten. Choose an empty folder.");
+            return rejectCommand(
+                folder + "/" + path + " already exists and will not be overwritten. Choose an empty folder.");
     }
     const auto written = deploy::writeCluster(disk, folder, {.files = files, .notes = {}});
-    return written ? Said("Saved to " + folder + ".") : refuse(written.error().toString() + ".");
+    return written ? CommandResponse("Saved to " + folder + ".") : rejectCommand(written.error().toString() + ".");
 }
 
 /// Exports the lab in its current state as files for real servers.
-Said exportTo(const lab::Session& session, const std::string& rest)
+CommandResponse runExportCommand(const lab::Session& session, const std::string& arguments)
 {
-    std::istringstream words(rest);
-    std::string word, folder;
-    words >> word;
+    std::istringstream words(arguments);
+    std::string targetName, folder;
+    words >> targetName;
     std::getline(words >> std::ws, folder);
-    const auto* target = deploy::targetNamed(word);
+    const auto* target = deploy::findExportTarget(targetName);
     if (!target || folder.empty())
-        return refuse(
-            "Name a target and a folder: export " + joined(deploy::targets(), "|", &deploy::Target::name) + " FOLDER.");
+        return rejectCommand("Name a target and a folder: export " +
+            joined(deploy::exportTargets(), "|", &deploy::ExportTarget::name) + " FOLDER.");
     const auto machine = makeMachineHost();
     const auto& exercise = session.exercise();
-    const auto now =
+    const auto deployment =
         deploy::readRunningLab(machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
-    auto made = now ? deploy::picturedExport(*now, *target, {}) : tl::unexpected(now.error());
-    std::string doubts;
-    if (made) {
-        made = deploy::tried(std::move(*made));
-        for (const deploy::Outcome& outcome : made->outcomes)
-            if (outcome.verdict != deploy::Outcome::Verdict::Held)
-                doubts += " " + deploy::sentenceOf(outcome);
+    auto exported =
+        deployment ? deploy::exportWithDiagram(*deployment, *target, {}) : tl::unexpected(deployment.error());
+    std::string warnings;
+    if (exported) {
+        exported = deploy::runExportTrial(std::move(*exported));
+        for (const deploy::PromiseOutcome& outcome : exported->outcomes)
+            if (outcome.verdict != deploy::PromiseOutcome::Verdict::Held)
+                warnings += " " + deploy::describeOutcome(outcome);
     }
-    const auto saved = made ? saveExport(*made, folder, false) : tl::unexpected(made.error());
+    const auto saved = exported ? saveExport(*exported, folder, false) : tl::unexpected(exported.error());
     if (!saved)
-        return refuse(saved.error().toString() + ".");
-    return "Exported " + std::to_string(made->files.size()) + " files to " + folder + ". Start with its README.md." +
-        doubts;
+        return rejectCommand(saved.error().toString() + ".");
+    return "Exported " + std::to_string(exported->files.size()) + " files to " + folder +
+        ". Start with its README.md." + warnings;
 }
 
-} // namespace lab_console_detail
+} // namespace
 
-std::string LabConsole::help(bool isCluster)
+std::string LabConsole::helpText(bool isCluster)
 {
     std::string out = "Commands: ";
     for (const auto& fault : lab::faults())
-        if (const auto usage = lab_console_detail::usageOf(fault); !usage.empty())
+        if (const auto usage = faultUsage(fault); !usage.empty())
             out += usage + ", ";
     out += "fire NAME [LABEL=VALUE …], resolve NAME, wait DURATION, ";
     out += "log NODE, show NODE [FILE], edit NODE FILE YOUR-FILE, set NODE FILE PATH VALUE, flag NODE NAME=VALUE …, ";
     return out +
-        (isCluster ? "add " + joined(lab::kinds(), "|", &lab::KindInfo::word) +
+        (isCluster ? "add " + joined(lab::kinds(), "|", &lab::NodeKindInfo::keyword) +
                     "|machine|zone, move NODE PLACE, undo, remove NAME, restore NODE, save FOLDER, "
                    : "answer VALUE, play, chart, hint, again, solve, skip, ") +
         "export TARGET FOLDER, quit.";
 }
 
-Result<std::string> LabConsole::obey(lab::Session& session, const std::string& line)
+Result<std::string> LabConsole::executeLine(lab::Session& session, const std::string& line)
 {
-    namespace detail = lab_console_detail;
     std::istringstream words(line);
-    std::string verb, rest;
+    std::string verb, arguments;
     words >> verb;
-    std::getline(words >> std::ws, rest);
+    std::getline(words >> std::ws, arguments);
     if (verb == "quit" || verb == "exit") {
-        m_left = true;
+        m_hasQuit = true;
         return {};
     }
-    if (const auto* fault = lab::faultNamed(verb); fault && !detail::usageOf(*fault).empty())
-        return detail::perform(session, *fault, rest);
+    if (const auto* fault = lab::faultNamed(verb); fault && !faultUsage(*fault).empty())
+        return runFaultCommand(session, *fault, arguments);
     if (verb == "wait")
-        return wait(session, rest);
+        return startWait(session, arguments);
     if (verb == "log")
-        return logOfNode(session, typedWords(rest));
+        return showNodeLog(session, splitCommandWords(arguments));
     if (verb == "show")
-        return showNodeFile(session, typedWords(rest));
+        return showNodeFile(session, splitCommandWords(arguments));
     if (verb == "edit" || verb == "set")
-        return changeNodeFile(session, typedWords(rest), verb == "edit");
+        return changeNodeFile(session, splitCommandWords(arguments), verb == "edit");
     if (verb == "flag")
-        return changeNodeFlags(session, typedWords(rest));
+        return changeNodeFlags(session, splitCommandWords(arguments));
     if (verb == "fire")
-        return detail::fire(session, rest);
+        return runFireCommand(session, arguments);
     if (verb == "resolve")
-        return detail::resolve(session, rest);
+        return runResolveCommand(session, arguments);
     if (verb == "add")
-        return detail::add(session, rest);
+        return runAddCommand(session, arguments);
     if (verb == "remove")
-        return detail::remove(session, rest);
+        return runRemoveCommand(session, arguments);
     if (verb == "move")
-        return detail::move(session, rest);
+        return runMoveCommand(session, arguments);
     if (verb == "undo")
-        return detail::redesign(session, {.verb = lab::Redesign::undo}, {});
+        return applyTopologyChange(session, {.verb = lab::SiteEdit::undo}, {});
     if (verb == "restore")
-        return detail::said(session.restoreNode(rest, lab::Actor::Student));
+        return toCommandResponse(session.restoreNode(arguments, lab::Actor::Student));
     if (verb == "save")
-        return detail::save(session, rest);
+        return runSaveCommand(session, arguments);
     if (verb == "export")
-        return detail::exportTo(session, rest);
+        return runExportCommand(session, arguments);
     if (verb == "answer")
-        return detail::answer(session, rest);
+        return runAnswerCommand(session, arguments);
     if (verb == "play")
-        return detail::said(session.play());
+        return toCommandResponse(session.play());
     if (verb == "chart")
-        return chart(session);
+        return printCharts(session);
     if (verb == "hint")
-        return detail::hint(session);
+        return runHintCommand(session);
     if (verb == "again" || verb == "solve")
-        return repeat(session, verb == "solve");
+        return restartOrSolveStep(session, verb == "solve");
     if (verb == "skip")
-        return detail::said(session.skipStep());
-    const auto all = help(session.exercise().isCluster());
-    return verb == "help" ? detail::Said(all) : detail::refuse("There is no command “" + verb + "”.\n" + all);
+        return toCommandResponse(session.skipStep());
+    const auto usage = helpText(session.exercise().isCluster());
+    return verb == "help" ? CommandResponse(usage) : rejectCommand("There is no command “" + verb + "”.\n" + usage);
 }
 
-Result<std::string> LabConsole::repeat(const lab::Session& session, bool solve)
+Result<std::string> LabConsole::restartOrSolveStep(const lab::Session& session, bool solve)
 {
     if (session.runner().currentStep() < 0)
-        return lab_console_detail::refuse("No step is running.");
+        return rejectCommand("No step is running.");
     if (solve)
-        m_pilot.solveStep();
+        m_controller.solveStep();
     else
-        m_pilot.beginStepAgain(lab::journal::Beginning::AsItWas);
+        m_controller.restartStep(lab::journal::StepRestartMode::ExactReplay);
     return {};
 }
 
-Result<std::string> LabConsole::chart(lab::Session& session)
+Result<std::string> LabConsole::printCharts(lab::Session& session)
 {
     std::vector<lab::StepChart> charts;
     for (const auto& step : session.runner().view().steps)
         if (step.state != lab::StepState::Waiting && !step.charts.empty())
             charts = step.charts;
     if (charts.empty())
-        return lab_console_detail::refuse("No step has offered a chart so far.");
-    for (const auto& one : charts)
-        printChart(session, one);
-    m_waitsUntil = session.world().now() + std::chrono::milliseconds{500}; // Allow time for the query responses.
+        return rejectCommand("No step has offered a chart so far.");
+    for (const auto& stepChart : charts)
+        printChart(session, stepChart);
+    m_waitDeadline = session.world().now() + std::chrono::milliseconds{500}; // Allow time for the query responses.
     return {};
 }
 
-Result<std::string> LabConsole::wait(lab::Session& session, const std::string& span)
+Result<std::string> LabConsole::startWait(lab::Session& session, const std::string& durationText)
 {
     constexpr Duration waitMax = std::chrono::hours{24};
-    const auto time = parseGoDuration(span);
+    const auto time = parseGoDuration(durationText);
     if (!time || *time < Duration::zero() || *time > waitMax)
-        return lab_console_detail::refuse("wait needs a duration such as 30s or 5m, of at most 24h.");
-    m_waitsUntil = session.world().now() + *time;
+        return rejectCommand("wait needs a duration such as 30s or 5m, of at most 24h.");
+    m_waitDeadline = session.world().now() + *time;
     return {};
 }
 
-bool LabConsole::isSimulated() const { return m_pilot.run()->world().kind() == "simulated"; }
+bool LabConsole::isSimulated() const { return m_controller.run()->world().kind() == "simulated"; }
 
 bool LabConsole::isBusy() const
 {
-    auto& session = *m_pilot.run();
+    auto& session = *m_controller.run();
     const auto& runner = session.runner();
-    if (session.world().now() < m_waitsUntil || runner.isFinished())
+    if (session.world().now() < m_waitDeadline || runner.isFinished())
         return true;
     // In a simulation or a script, nobody can choose the moment for the next line, so wait until the lab is ready for
     // it.
     // Also true while the final checks run.
     const bool awaitsStep = runner.currentStep() < 0 && !session.exercise().isCluster();
     return (isSimulated() || m_lines.isScript()) &&
-        (!runner.isReady() || awaitsStep || session.isSolving() || m_pilot.mode() != lab::LabMode::Student);
+        (!runner.isReady() || awaitsStep || session.isSolving() || m_controller.mode() != lab::LabMode::Student);
 }
 
-Duration LabConsole::patience() const
+Duration LabConsole::maxPollDelay() const
 {
-    const auto now = m_pilot.run()->world().now();
-    if (now < m_waitsUntil)
-        return m_waitsUntil - now;
+    const auto now = m_controller.run()->world().now();
+    if (now < m_waitDeadline)
+        return m_waitDeadline - now;
     return isSimulated() && !isBusy() ? Duration::zero() : Duration::max();
 }
 
-bool LabConsole::attend()
+bool LabConsole::processInput()
 {
-    constexpr int linesInARow = 1000; // Keeps endless input from starving the lab.
+    constexpr int linesPerCallMax = 1000; // Keeps endless input from starving the lab.
     // Print the effects of each line before executing the next.
-    const bool isInTurns = isSimulated() || m_lines.isScript();
-    for (int i = 0; i < (isInTurns ? 1 : linesInARow) && !m_left && !m_pilot.needsNewRun() && !isBusy(); ++i) {
+    const bool isLockstep = isSimulated() || m_lines.isScript();
+    for (int i = 0; i < (isLockstep ? 1 : linesPerCallMax) && !m_hasQuit && !m_controller.needsNewRun() && !isBusy();
+         ++i) {
         const auto line = m_lines.next(isSimulated());
         if (!line) {
             // On real sockets, external clients can still act after the input ends.
-            m_left = isInTurns && m_lines.isOver();
+            m_hasQuit = isLockstep && m_lines.atEnd();
             break;
         }
         const auto command = trimSpace(*line);
         if (command.empty() || command.starts_with('#'))
             continue;
-        if (m_lines.isScript() || (isInTurns && isatty(STDIN_FILENO) == 0))
+        if (m_lines.isScript() || (isLockstep && isatty(STDIN_FILENO) == 0))
             terminal::line("> " + command);
-        const auto answer = obey(*m_pilot.run(), command);
-        if (!answer && m_lines.isScript()) {
-            m_outcome = lab_console_detail::refuse(m_lines.place() + ": " + answer.error().message);
-            m_left = true;
-        } else if (const auto& text = answer ? *answer : answer.error().message; !text.empty()) {
+        const auto response = executeLine(*m_controller.run(), command);
+        if (!response && m_lines.isScript()) {
+            m_scriptStatus = rejectCommand(m_lines.location() + ": " + response.error().message);
+            m_hasQuit = true;
+        } else if (const auto& text = response ? *response : response.error().message; !text.empty()) {
             terminal::lines("", text);
         }
     }
-    if (!m_pilot.needsNewRun())
-        return !m_left;
-    m_waitsUntil = zeroTime;
+    if (!m_controller.needsNewRun())
+        return !m_hasQuit;
+    m_waitDeadline = zeroTime;
     return false;
 }
 

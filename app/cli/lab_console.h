@@ -14,40 +14,40 @@ namespace halab::app {
 class LabConsole {
 public:
     /// `controller` must have an active run whenever the console is used.
-    LabConsole(lab::Pilot& pilot, TypedLines lines)
-        : m_pilot(pilot)
+    LabConsole(lab::LessonController& controller, CommandReader lines)
+        : m_controller(controller)
         , m_lines(std::move(lines))
     {
     }
 
     /// Executes the pending input lines; in the simulated world, blocks until there is one. Returns false if the
     /// student quits, the current step must restart, or a script has ended.
-    bool attend();
+    bool processInput();
     /// Returns the maximum lab time that may pass before the next call of processInput().
-    Duration patience() const;
+    Duration maxPollDelay() const;
     /// Returns the error of a rejected script line, with its location, or success.
-    const Status& outcome() const { return m_outcome; }
+    const Status& scriptStatus() const { return m_scriptStatus; }
 
-    static std::string help(bool isCluster);
+    static std::string helpText(bool isCluster);
 
 private:
     /// Executes one command and returns the response to print. Error messages are complete sentences.
-    Result<std::string> obey(lab::Session& session, const std::string& line);
+    Result<std::string> executeLine(lab::Session& session, const std::string& line);
     /// Restarts the current step or, if `solve` is true, plays its solution.
-    Result<std::string> repeat(const lab::Session& session, bool solve);
+    Result<std::string> restartOrSolveStep(const lab::Session& session, bool solve);
     /// Prints the charts of the current step, or of the latest earlier step that has any.
-    Result<std::string> chart(lab::Session& session);
+    Result<std::string> printCharts(lab::Session& session);
     /// Delays the next command by a duration of lab time, such as "30s".
-    Result<std::string> wait(lab::Session& session, const std::string& span);
+    Result<std::string> startWait(lab::Session& session, const std::string& durationText);
     bool isSimulated() const;
     /// Returns true while the previous command is still running, so that the next line must wait.
     bool isBusy() const;
 
-    lab::Pilot& m_pilot;
-    TypedLines m_lines;
-    Status m_outcome;
-    Time m_waitsUntil = zeroTime;
-    bool m_left = false;
+    lab::LessonController& m_controller;
+    CommandReader m_lines;
+    Status m_scriptStatus;
+    Time m_waitDeadline = zeroTime;
+    bool m_hasQuit = false;
 };
 
 } // namespace halab::app

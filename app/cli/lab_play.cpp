@@ -59,9 +59,9 @@ private:
     int m_done = -1;
 };
 
-ExitCode codeOf(lab::Verdict verdict)
+ExitCode codeOf(lab::ExerciseVerdict verdict)
 {
-    return verdict == lab::Verdict::Pass ? exitPass : verdict == lab::Verdict::Fail ? exitFail : exitUnknown;
+    return verdict == lab::ExerciseVerdict::Pass ? exitPass : verdict == lab::ExerciseVerdict::Fail ? exitFail : exitUnknown;
 }
 
 PlayResult resultOf(lab::Session& session, const PlayOptions& options, std::string why)
@@ -70,7 +70,7 @@ PlayResult resultOf(lab::Session& session, const PlayOptions& options, std::stri
     const auto snapshot = session.snapshot();
     out.guide = snapshot.guide;
     out.speed = snapshot.speed;
-    out.speedReached = snapshot.speedReached;
+    out.speedReached = snapshot.actualSpeed;
     out.took = snapshot.now - snapshot.startedAt;
     out.why = std::move(why);
     const auto& runner = session.runner();

@@ -20,10 +20,10 @@
 
 namespace halab::app {
 
-namespace labs_detail {
+namespace {
 
 /// Returns the built-in chapters in teaching order, followed by a chapter with the user's own labs, if any.
-lab::Course wholeCourse()
+lab::Course loadCourseWithUserLabs()
 {
     // Completion runs before the command has created an event loop, which the machine host needs.
     std::optional<QCoreApplication> application;
@@ -33,24 +33,24 @@ lab::Course wholeCourse()
     if (QCoreApplication::instance() == nullptr)
         application.emplace(argc, argv);
     const auto machine = makeMachineHost();
-    auto course = lab::findCourse(machine->host().disk(), labsFolder());
+    auto course = lab::loadCourse(machine->host().disk(), labsFolder());
     for (auto& chapter : course.chapters)
-        for (auto& one : chapter.exercises) // `halab run` identifies a lab by its folder name.
-            one.id = QFileInfo(QString::fromStdString(one.folder)).fileName().toStdString();
-    lab::Chapter own{.title = "Your own labs", .needs = {}, .exercises = {}};
-    for (const auto& folder : ownLabFolders()) {
-        own.exercises.push_back(lab::summarizeExercise(machine->host().disk(), folder.toStdString()));
-        own.exercises.back().id = ownLabName(folder).toStdString();
+        for (auto& summary : chapter.exercises) // `halab run` identifies a lab by its folder name.
+            summary.id = QFileInfo(QString::fromStdString(summary.folder)).fileName().toStdString();
+    lab::CourseChapter userLabs{.title = "Your own labs", .prerequisites = {}, .exercises = {}};
+    for (const auto& folder : listUserLabs()) {
+        userLabs.exercises.push_back(lab::summarizeExercise(machine->host().disk(), folder.toStdString()));
+        userLabs.exercises.back().id = userLabName(folder).toStdString();
     }
-    if (!own.exercises.empty())
-        course.chapters.push_back(std::move(own));
+    if (!userLabs.exercises.empty())
+        course.chapters.push_back(std::move(userLabs));
     return course;
 }
 
 std::vector<lab::ExerciseSummary> allLabs()
 {
     std::vector<lab::ExerciseSummary> labs;
-    auto course = wholeCourse();
+    auto course = loadCourseWithUserLabs();
     for (auto& chapter : course.chapters)
         std::move(chapter.exercises.begin(), chapter.exercises.end(), std::back_inserter(labs));
     return labs;
@@ -59,38 +59,39 @@ std::vector<lab::ExerciseSummary> allLabs()
 /// Prints one line per lab: its name, padded to `width`, and its title.
 void printLabs(const std::vector<lab::ExerciseSummary>& labs, std::size_t width, const std::string& indent)
 {
-    for (const auto& one : labs) {
-        const auto about =
-            one.error.empty() ? one.title : "cannot be read: " + one.error.substr(0, one.error.find('\n'));
+    for (const auto& summary : labs) {
+        const auto description = summary.error.empty()
+            ? summary.title
+            : "cannot be read: " + summary.error.substr(0, summary.error.find('\n'));
         auto line = indent;
-        line += one.id;
-        line.append(width + 2 - one.id.size(), ' ');
-        line += about;
+        line += summary.id;
+        line.append(width + 2 - summary.id.size(), ' ');
+        line += description;
         terminal::line(line);
     }
 }
 
-} // namespace labs_detail
+} // namespace
 
-void offerLabs(Flags& flags, const std::vector<std::string>& given)
+void addLabCompletions(Flags& flags, const std::vector<std::string>& given)
 {
     const auto isGiven = [&given](const std::string& name) {
         return std::find(given.begin(), given.end(), name) != given.end();
     };
     flags.offer("LAB", [isGiven] {
         std::vector<Flags::Offer> offers;
-        for (const auto& one : labs_detail::allLabs())
-            if (!isGiven(one.id))
-                offers.push_back({one.id, visibleLine(one.title)});
+        for (const auto& summary : allLabs())
+            if (!isGiven(summary.id))
+                offers.push_back({summary.id, escapeLineForDisplay(summary.title)});
         return offers;
     });
     flags.offer("timing", [isGiven, &given] {
         std::vector<Flags::Offer> offers;
-        for (const auto& one : labs_detail::allLabs()) {
-            for (const auto& timing : one.timings) {
+        for (const auto& summary : allLabs()) {
+            for (const auto& timing : summary.timings) {
                 const auto isTiming = [&](const Flags::Offer& offer) { return offer.word == timing; };
-                if ((given.empty() || isGiven(one.id)) && std::none_of(offers.begin(), offers.end(), isTiming))
-                    offers.push_back({visibleLine(timing), {}});
+                if ((given.empty() || isGiven(summary.id)) && std::none_of(offers.begin(), offers.end(), isTiming))
+                    offers.push_back({escapeLineForDisplay(timing), {}});
             }
         }
         return offers;
@@ -108,19 +109,19 @@ int listLabs(const Arguments& arguments)
         terminal::page(flags.help());
         return 0;
     }
-    const auto course = labs_detail::wholeCourse();
+    const auto course = loadCourseWithUserLabs();
     if (course.chapters.empty()) {
         terminal::error("halab labs",
             "no labs found, neither next to this program nor in the data folders of this system; install HA Lab again");
         return 1;
     }
-    if (course.mistake)
+    if (course.error)
         terminal::error("halab labs",
-            "the labs are listed without chapters, because course.yaml cannot be read: " + course.mistake->toString());
+            "the labs are listed without chapters, because course.yaml cannot be read: " + course.error->toString());
     std::size_t width = 0;
     for (const auto& chapter : course.chapters)
-        for (const auto& one : chapter.exercises)
-            width = std::max(width, one.id.size());
+        for (const auto& summary : chapter.exercises)
+            width = std::max(width, summary.id.size());
     // Piped output lists only the labs.
     const bool hasHeadings = isatty(STDOUT_FILENO) == 1 && course.chapters.size() > 1;
     for (const auto& chapter : course.chapters) {
@@ -129,7 +130,7 @@ int listLabs(const Arguments& arguments)
                 terminal::line("");
             terminal::line(chapter.title.empty() ? "More exercises" : chapter.title);
         }
-        labs_detail::printLabs(chapter.exercises, width, hasHeadings ? "  " : "");
+        printLabs(chapter.exercises, width, hasHeadings ? "  " : "");
     }
     return 0;
 }

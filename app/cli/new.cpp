@@ -10,27 +10,26 @@
 
 namespace halab::app {
 
-namespace new_command_detail {
+namespace {
 
-int complain(const std::string& message, int code)
+int reportNewLabError(const std::string& message, int code)
 {
     terminal::error("halab new", message);
     return code;
 }
 
 /// Returns `word`, quoted if a shell requires it.
-std::string typed(const std::string& word)
+std::string quoteShellArgument(const std::string& word)
 {
     static const QRegularExpression plain(QStringLiteral("\\A[\\w./-]+\\z"));
     auto text = QString::fromStdString(word);
     return plain.match(text).hasMatch() ? word : "'" + text.replace(u'\'', QStringLiteral("'\\''")).toStdString() + "'";
 }
 
-} // namespace new_command_detail
+} // namespace
 
 int newLab(const Arguments& arguments)
 {
-    namespace detail = new_command_detail;
     std::vector<std::string> names;
     Flags flags("halab new",
         "Writes a small lab that works, for you to change: an app, a Prometheus, two Alertmanagers, an action and a "
@@ -39,27 +38,27 @@ int newLab(const Arguments& arguments)
         "The name of the lab, such as first-steps. It is written to your folder of own labs, and appears on the start "
         "page. To write it somewhere else, give a path with a slash: ./first-steps.");
     if (const auto status = flags.parse(arguments); !status)
-        return detail::complain(status.error().toString() + ", try --help", 2);
+        return reportNewLabError(status.error().toString() + ", try --help", 2);
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
     if (names.size() != 1)
-        return detail::complain("give one name or folder, such as: halab new first-steps", 2);
+        return reportNewLabError("give one name or folder, such as: halab new first-steps", 2);
     const auto& name = names.front();
     const bool isPath = name == "." || name.find('/') != std::string::npos;
     const auto folder = isPath ? Result<std::string>(QDir(QString::fromStdString(name)).absolutePath().toStdString())
                                : folderForNewLab(name);
     if (!folder)
-        return detail::complain(folder.error().toString(), 2);
+        return reportNewLabError(folder.error().toString(), 2);
     if (const auto written = writeNewLab(*folder); !written)
-        return detail::complain("the lab was not written: " + written.error().toString(), 1);
-    const auto word = detail::typed(name);
+        return reportNewLabError("the lab was not written: " + written.error().toString(), 1);
+    const auto quotedName = quoteShellArgument(name);
     terminal::line("Wrote a new lab to " + *folder);
     terminal::line("Edit its lab.yaml, then:");
-    terminal::line("  halab lint " + word + "     finds mistakes");
-    terminal::line("  halab grade " + word + "    checks that its solution works");
-    terminal::line(isPath ? "  halab " + word + "          opens it in the window"
+    terminal::line("  halab lint " + quotedName + "     finds mistakes");
+    terminal::line("  halab grade " + quotedName + "    checks that its solution works");
+    terminal::line(isPath ? "  halab " + quotedName + "          opens it in the window"
                           : "It is on the start page of halab, under “Your own labs”.");
     return 0;
 }

@@ -21,21 +21,21 @@
 
 namespace halab::app {
 
-namespace pack_command {
+namespace {
 
-constexpr char about[] =
+constexpr char packDescription[] =
     "Writes HA Lab's web page with only the exercises that you name, in this order. Your own labs can be among them. "
     "The result is a folder for any web server, or with --scorm a SCORM 1.2 package for a learning platform. Exit "
     "code: 0 written, 1 not written, 2 wrong use.";
 
-int complain(const std::string& message, int code)
+int reportPackError(const std::string& message, int code)
 {
     terminal::error("halab pack", message + (code == 2 ? ", try --help" : ""));
     return code;
 }
 
 /// Returns a message if the arguments are invalid, otherwise an empty string.
-std::string whatIsWrong(const CoursePack& pack, const std::vector<std::string>& names, const std::string& output)
+std::string findPackUsageError(const CoursePack& pack, const std::vector<std::string>& names, const std::string& output)
 {
     if (names.empty())
         return "name the labs to pack";
@@ -45,19 +45,19 @@ std::string whatIsWrong(const CoursePack& pack, const std::vector<std::string>& 
         return pack.isScorm ? "--output=FILE.zip is needed" : "--output=FOLDER is needed";
     if (QString::fromStdString(output).endsWith(u".zip", Qt::CaseInsensitive) != pack.isScorm)
         return pack.isScorm ? "with --scorm, --output must end with .zip" : "--output names a .zip, so add --scorm";
-    if (visibleLine(pack.title) != pack.title ||
-        std::size_t(QString::fromStdString(pack.title).size()) > CoursePack::titleLettersMax)
-        return "--title must be one line of at most " + std::to_string(CoursePack::titleLettersMax) + " letters";
+    if (escapeLineForDisplay(pack.title) != pack.title ||
+        std::size_t(QString::fromStdString(pack.title).size()) > CoursePack::titleLengthMax)
+        return "--title must be one line of at most " + std::to_string(CoursePack::titleLengthMax) + " letters";
     return {};
 }
 
 /// Loads a lab for packing. For a user's own lab, prints its lint diagnostics and warns about likely secrets.
-Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
+Result<CoursePack::Lab> readLabForPack(const Disk& disk, const std::string& name)
 {
     const auto folder = findLab(name);
     HALAB_TRY(folder);
     const auto path = QDir::cleanPath(QString::fromStdString(*folder));
-    if (isProgramsOwn(*folder))
+    if (isBuiltInLab(*folder))
         return CoursePack::Lab{.name = QFileInfo(path).fileName().toStdString()};
     if (!lintLab(disk, *folder))
         return fail(ErrorKind::InvalidInput, name + " has errors, so nothing was written");
@@ -65,8 +65,8 @@ Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
         return fail(ErrorKind::InvalidInput, name + " is a cluster without steps. Only exercises can be packed");
     const auto bundle = lab::LabBundle::read(disk, *folder);
     HALAB_TRY(bundle);
-    CoursePack::Lab lab{.name = ownLabId(path).section(u'.', 1).toStdString(), .own = bundle->withoutNotes()};
-    for (const auto& [file, text] : lab.own->files())
+    CoursePack::Lab lab{.name = userLabId(path).section(u'.', 1).toStdString(), .bundle = bundle->withoutNotes()};
+    for (const auto& [file, text] : lab.bundle->files())
         for (const int line : redact::findLinesWithSecrets(file, text))
             terminal::line(path.toStdString() + "/" + file + ":" + std::to_string(line) +
                 ": warning: this looks like a secret, and everybody who gets the page can read it [secret]");
@@ -74,21 +74,22 @@ Result<CoursePack::Lab> readForPack(const Disk& disk, const std::string& name)
 }
 
 /// Returns true if `output` was written by `halab pack`.
-bool isEarlierPack(const Disk& disk, const std::string& output, bool isZip)
+bool isExistingPack(const Disk& disk, const std::string& output, bool isZip)
 {
-    constexpr std::size_t firstName = 30; // Where the name of a zip's first entry starts.
-    return isZip ? disk.readRange(output, firstName, packListName.size()).value_or("") == packListName
+    constexpr std::size_t firstNameOffset = 30; // Where the name of a zip's first entry starts.
+    return isZip ? disk.readRange(output, firstNameOffset, packListName.size()).value_or("") == packListName
                  : disk.exists(output + "/" + std::string(packListName));
 }
 
 /// Fails unless `output` is missing, an empty folder, or an existing pack that may be replaced.
-Status checkOutput(const Disk& disk, const std::string& output, bool isZip, bool mayReplace)
+Status checkPackOutput(const Disk& disk, const std::string& output, bool isZip, bool mayReplace)
 {
-    const QFileInfo there(QString::fromStdString(output));
-    const auto everything = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
-    if (there.exists() ? !isZip && there.isDir() && QDir(there.filePath()).isEmpty(everything) : !there.isSymLink())
+    const QFileInfo outputInfo(QString::fromStdString(output));
+    const auto allEntries = QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot;
+    if (outputInfo.exists() ? !isZip && outputInfo.isDir() && QDir(outputInfo.filePath()).isEmpty(allEntries)
+                            : !outputInfo.isSymLink())
         return {};
-    if (!isEarlierPack(disk, output, isZip))
+    if (!isExistingPack(disk, output, isZip))
         return fail(ErrorKind::InvalidInput,
             output + " is there already, and halab pack has not written it. Choose " +
                 (isZip ? "another name" : "a new or empty folder"));
@@ -99,75 +100,74 @@ Status checkOutput(const Disk& disk, const std::string& output, bool isZip, bool
 
 /// Writes `files` into the folder `output` and removes the obsolete files of a previous pack. Leaves unrelated files
 /// alone.
-Status writeFolder(Disk& disk, const std::string& output, const std::vector<ZipEntry>& files)
+Status writePackFolder(Disk& disk, const std::string& output, const std::vector<ZipEntry>& files)
 {
     const QDir folder(QString::fromStdString(output));
-    const auto earlier = QString::fromStdString(disk.read(output + "/" + std::string(packListName)).value_or(""));
+    const auto previousList = QString::fromStdString(disk.read(output + "/" + std::string(packListName)).value_or(""));
     FileChanges changes;
     for (const auto& name : folder.entryList(QDir::Files))
-        if (earlier.split(u'\n').contains(name))
+        if (previousList.split(u'\n').contains(name))
             changes.files[output + "/" + name.toStdString()] = {std::nullopt};
     for (const auto& file : files)
         changes.files[output + "/" + file.name] = {file.bytes};
     return disk.apply(changes);
 }
 
-Status packInto(const std::string& output, CoursePack pack, const std::vector<std::string>& names,
-    const std::string& page, bool mayReplace)
+Status writePack(const std::string& output, CoursePack pack, const std::vector<std::string>& names,
+    const std::string& pageFolder, bool mayReplace)
 {
-    if (page.empty())
+    if (pageFolder.empty())
         return fail(ErrorKind::NotFound,
             "this installation has no web page. Unpack halab-VERSION-web.tar.gz of this release, or run web/build.sh "
             "in the source of HA Lab. Then name the page's folder with --folder");
     const auto machine = makeMachineHost();
     auto& disk = machine->host().disk();
-    HALAB_TRY(checkOutput(disk, output, pack.isScorm, mayReplace));
+    HALAB_TRY(checkPackOutput(disk, output, pack.isScorm, mayReplace));
     for (const auto& name : names) {
-        auto lab = readForPack(disk, name);
+        auto lab = readLabForPack(disk, name);
         HALAB_TRY(lab);
         if (std::ranges::count(pack.labs, lab->name, &CoursePack::Lab::name) > 0)
             return fail(ErrorKind::InvalidInput,
                 "two labs are called " + lab->name + ". Name each lab once, or rename one of the folders");
         pack.labs.push_back(std::move(*lab));
     }
-    const auto files = packedPage(pack, disk, page);
+    const auto files = buildPackFiles(pack, disk, pageFolder);
     HALAB_TRY(files);
-    HALAB_TRY(pack.isScorm ? disk.replace(output, zipOf(*files)) : writeFolder(disk, output, *files));
+    HALAB_TRY(pack.isScorm ? disk.replace(output, makeZipArchive(*files)) : writePackFolder(disk, output, *files));
     terminal::line("Wrote " + output + " with these exercises:");
     for (const auto& lab : pack.labs)
-        terminal::line("  " + lab.name + (lab.own ? " (your own)" : ""));
+        terminal::line("  " + lab.name + (lab.bundle ? " (your own)" : ""));
     terminal::line(pack.isScorm ? "Upload it to your learning platform as a SCORM 1.2 package, and try it as a learner."
                                 : "Copy the folder to a web server. To try it here: halab serve --folder " + output);
     return {};
 }
 
-} // namespace pack_command
+} // namespace
 
 int packPage(const Arguments& arguments)
 {
-    namespace detail = pack_command;
     CoursePack pack;
     std::vector<std::string> names;
-    std::string output, page;
+    std::string output, pageFolder;
     bool mayReplace = false;
-    Flags flags("halab pack", detail::about);
+    Flags flags("halab pack", packDescription);
     flags.string("output", output, "The folder to write, which must be new or empty. With --scorm, the .zip file.");
     flags.boolean("scorm", pack.isScorm, "Write a SCORM 1.2 package, which reports progress and points.");
     flags.string("title", pack.title, "The title of the course, on its start page and in a learning platform.");
     flags.boolean("replace", mayReplace, "Overwrite an earlier pack. Nothing else is ever overwritten.");
-    flags.string("folder", page, "Folder with the page. Default: the page that came with HA Lab.");
+    flags.string("folder", pageFolder, "Folder with the page. Default: the page that came with HA Lab.");
     flags.arguments("LAB", names, "Names of labs, or the folders of your own.");
-    offerLabs(flags, names);
+    addLabCompletions(flags, names);
     if (const auto status = flags.parse(arguments); !status)
-        return detail::complain(status.error().toString(), 2);
+        return reportPackError(status.error().toString(), 2);
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
-    if (const auto wrong = detail::whatIsWrong(pack, names, output); !wrong.empty())
-        return detail::complain(wrong, 2);
-    const auto packed = detail::packInto(output, pack, names, page.empty() ? webFolder() : page, mayReplace);
-    return packed ? 0 : detail::complain(packed.error().toString(), 1);
+    if (const auto usageError = findPackUsageError(pack, names, output); !usageError.empty())
+        return reportPackError(usageError, 2);
+    const auto packed = writePack(output, pack, names, pageFolder.empty() ? webFolder() : pageFolder, mayReplace);
+    return packed ? 0 : reportPackError(packed.error().toString(), 1);
 }
 
 } // namespace halab::app

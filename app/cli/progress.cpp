@@ -22,9 +22,9 @@ namespace halab::app {
 
 namespace progress_detail {
 
-const char* mark(lab::Verdict verdict)
+const char* mark(lab::ExerciseVerdict verdict)
 {
-    return verdict == lab::Verdict::Pass ? "✔" : verdict == lab::Verdict::Fail ? "✖" : "○";
+    return verdict == lab::ExerciseVerdict::Pass ? "✔" : verdict == lab::ExerciseVerdict::Fail ? "✖" : "○";
 }
 
 /// Fits a terminal: `width` columns of UTF-8 text.
@@ -78,7 +78,7 @@ std::string laidOut(const std::string& text, std::size_t width)
 {
     std::string out;
     std::size_t at = 0;
-    for (const auto& block : lab::codeBlocksIn(text)) {
+    for (const auto& block : lab::findCodeBlocks(text)) {
         if (const auto before = wrapped(plain(text.substr(at, block.begin - at)), width); !before.empty())
             out += before + "\n";
         for (const auto& line : block.lines)
@@ -91,10 +91,10 @@ std::string laidOut(const std::string& text, std::size_t width)
 std::string whole(Duration d) { return std::to_string(static_cast<long long>(seconds(d))) + " s"; }
 
 /// "  (prometheus-1, prometheus.yml, line 8)"
-std::string placeOf(const lab::QuestionView& question, const std::string& choice)
+std::string placeOf(const lab::GuideQuestionView& question, const std::string& choice)
 {
-    const auto place = question.places.find(choice);
-    if (place == question.places.end())
+    const auto place = question.choiceLocations.find(choice);
+    if (place == question.choiceLocations.end())
         return {};
     const auto& [node, file, line] = place->second;
     return "  (" + node + ", " + (file.empty() ? "flags" : file.substr(file.rfind('/') + 1) + ", line " + std::to_string(line)) +
@@ -108,13 +108,13 @@ std::string lineOf(const lab::RoundView& round, const std::vector<lab::RoundView
     for (const auto& one : all)
         width = std::max(width, one.title.size());
     auto out = std::string(mark(round.verdict)) + " " + round.title;
-    if (round.told < 0)
+    if (round.notificationCount < 0)
         return out;
-    out += std::string(width - round.title.size() + 2, ' ') + std::to_string(round.told) +
-        (round.told == 1 ? " notification" : " notifications");
-    if (round.told > 0)
-        out += "  after " + formatHumanDuration(round.after);
-    return out + (round.verdict == lab::Verdict::Fail && !round.text.empty() ? "  " + round.text : "");
+    out += std::string(width - round.title.size() + 2, ' ') + std::to_string(round.notificationCount) +
+        (round.notificationCount == 1 ? " notification" : " notifications");
+    if (round.notificationCount > 0)
+        out += "  after " + formatHumanDuration(round.timeToFirstNotification);
+    return out + (round.verdict == lab::ExerciseVerdict::Fail && !round.text.empty() ? "  " + round.text : "");
 }
 
 /// "prometheus-1, rules.yml, line 4"
@@ -179,8 +179,8 @@ void Progress::say(const Event& event)
 {
     if (m_session->isSecret(event) || m_session->isResuming())
         return;
-    if (const auto text = lab::sentenceOf(event); !text.empty())
-        terminal::line("  " + clock() + "  " + redact::redactMessage(lab::withNode(event, text), m_secrets));
+    if (const auto text = lab::formatNotableEvent(event); !text.empty())
+        terminal::line("  " + clock() + "  " + redact::redactMessage(lab::prefixWithNode(event, text), m_secrets));
 }
 
 void Progress::begin()
@@ -226,10 +226,10 @@ void Progress::steps(const lab::GuideView& guide)
                 terminal::line("    The command “chart” draws: " + chart.title);
             for (const auto& check : step.checks) {
                 for (const auto& question : check.questions) {
-                    terminal::line("    ? " + question.ask +
-                        (question.wantsAll ? " (several answers are right; enter them one by one)" : ""));
+                    terminal::line("    ? " + question.prompt +
+                        (question.requiresAllCorrect ? " (several answers are right; enter them one by one)" : ""));
                     for (std::size_t c = 0; c < question.choices.size(); ++c)
-                        terminal::line("      " + std::to_string(c + 1) + ") " + question.shown(question.choices[c]) +
+                        terminal::line("      " + std::to_string(c + 1) + ") " + question.displayText(question.choices[c]) +
                             progress_detail::placeOf(question, question.choices[c]));
                 }
             }
@@ -239,10 +239,10 @@ void Progress::steps(const lab::GuideView& guide)
         for (const auto& check : step.checks) {
             if (!check.round.empty())
                 continue; // in a line of its round
-            if (static_cast<int>(i) == guide.currentStep && check.lintWish)
+            if (static_cast<int>(i) == guide.currentStep && check.lintFilter)
                 findings(check);
             auto& before = m_checks[check.id];
-            const bool newWord = begun && (check.verdict == lab::Verdict::Unknown || step.moves) && check.text != before.second && !check.text.empty();
+            const bool newWord = begun && (check.verdict == lab::ExerciseVerdict::Unknown || step.moves) && check.text != before.second && !check.text.empty();
             if (check.verdict != before.first || newWord) {
                 const auto end = check.text.find('\n');
                 terminal::line("  " + std::string(progress_detail::mark(check.verdict)) + " " + check.title +
@@ -261,11 +261,11 @@ void Progress::moves(const lab::StepView& step)
 {
     if (!step.moves)
         return;
-    if (m_moves.empty() && !step.play.empty())
-        terminal::line("    Enter “play” for “" + step.play + "”, “hint” for a hint, “again” to begin again.");
+    if (m_moves.empty() && !step.playButtonText.empty())
+        terminal::line("    Enter “play” for “" + step.playButtonText + "”, “hint” for a hint, “again” to begin again.");
     if (std::exchange(m_moves, step.moves->text) != step.moves->text)
         terminal::line("    " + step.moves->text);
-    if (std::exchange(m_again, step.again) != step.again && !step.again.empty())
+    if (std::exchange(m_again, step.retryInstructions) != step.retryInstructions && !step.retryInstructions.empty())
         terminal::line("    Enter “again” to begin with a fresh cluster.");
 }
 
@@ -286,7 +286,7 @@ void Progress::rounds(const lab::StepView& step)
 {
     for (const auto& round : step.rounds) {
         auto& before = m_rounds[step.id + "/" + round.name];
-        if (round.verdict != before && round.verdict != lab::Verdict::Unknown)
+        if (round.verdict != before && round.verdict != lab::ExerciseVerdict::Unknown)
             terminal::line("  " + progress_detail::lineOf(round, step.rounds));
         before = round.verdict;
     }
@@ -314,7 +314,7 @@ void Progress::liveLine(const lab::GuideView& guide)
     } else {
         text += "  waiting for the last checks";
     }
-    terminal::live(progress_detail::cut(visibleLine(text), 118));
+    terminal::status(progress_detail::cut(escapeLineForDisplay(text), 118));
 }
 
 void Progress::end()

@@ -45,8 +45,8 @@ private:
     bool m_live;
     int m_subscription = 0;
     int m_step = -1;
-    std::map<std::string, std::pair<lab::Verdict, std::string>> m_checks;
-    std::map<std::string, lab::Verdict> m_rounds; ///< by step and name
+    std::map<std::string, std::pair<lab::ExerciseVerdict, std::string>> m_checks;
+    std::map<std::string, lab::ExerciseVerdict> m_rounds; ///< by step and name
     std::vector<lab::LintFinding> m_findings; ///< those that were told last
     std::string m_waiting;
     std::string m_moves, m_again; ///< of a challenge, as they were told last

@@ -11,7 +11,7 @@ namespace halab::app {
 
 int runPrometheus(const Arguments& arguments)
 {
-    prometheus::Options options(prometheus::usualRelease());
+    prometheus::Options options(prometheus::defaultRelease());
     Flags flags("halab prometheus",
         "Runs one Prometheus with the flags, the API and the configuration files of the real program. --like sets the "
         "release that it imitates. Samples are kept in memory and in a write-ahead log.");
@@ -32,7 +32,7 @@ int runPrometheus(const Arguments& arguments)
         return wrongMode;
     }
     options.environment = ownEnvironment();
-    options.fqdn = machineFullName();
+    options.fqdn = machineFqdn();
     std::string level = options.logLevel;
     options.onLogLevel = [&level](const std::string& ofFile) { level = ofFile; };
     return runNode({.name = "halab prometheus",

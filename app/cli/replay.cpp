@@ -13,21 +13,21 @@
 
 namespace halab::app {
 
-namespace replay_detail {
+namespace {
 
-constexpr char about[] =
+constexpr char replayDescription[] =
     "Shows what happened in a recorded run. It lists the events and checks of each step, and judges the checks again "
     "from the file. No node is started. With --compare, it shows the points and times of two runs of the same lab side "
     "by side, and the first difference between them. Exit code: 0 success, 2 a file cannot be read.";
 
-int complain(const std::string& message)
+int reportReplayError(const std::string& message)
 {
     terminal::error("halab replay", message);
     return exitUnknown;
 }
 
 /// Formats the time from `start` to `at` as "MM:SS.s".
-std::string clock(Time at, Time start)
+std::string formatReplayTime(Time at, Time start)
 {
     char out[32];
     const double s = seconds(at - start);
@@ -36,114 +36,114 @@ std::string clock(Time at, Time start)
     return out;
 }
 
-const char* mark(lab::Verdict verdict)
+const char* verdictSymbol(lab::ExerciseVerdict verdict)
 {
-    return verdict == lab::Verdict::Pass ? "✔" : verdict == lab::Verdict::Fail ? "✖" : "○";
+    return verdict == lab::ExerciseVerdict::Pass ? "✔" : verdict == lab::ExerciseVerdict::Fail ? "✖" : "○";
 }
 
-void tellStep(const lab::StepAccount& step, std::size_t number, Time start)
+void printRecordedStep(const lab::RecordedStepSummary& step, std::size_t number, Time start)
 {
     if (!step.step.title.empty())
         terminal::line("▶ " + std::to_string(number) + " " + step.step.title);
     for (const auto& moment : step.moments)
-        terminal::line("  " + clock(moment.at, start) + "  " + moment.text);
-    if (step.omitted > 0)
-        terminal::line("           and " + std::to_string(step.omitted) + " more");
+        terminal::line("  " + formatReplayTime(moment.at, start) + "  " + moment.text);
+    if (step.omittedMoments > 0)
+        terminal::line("           and " + std::to_string(step.omittedMoments) + " more");
     for (const auto& check : step.step.checks) {
         for (const auto& question : check.questions) {
             if (!question.answer.empty())
-                terminal::line("  ? " + question.ask + " “" + question.answer + "”" +
-                    (question.truth.empty() ? "" : "; it was " + question.truth));
+                terminal::line("  ? " + question.prompt + " “" + question.answer + "”" +
+                    (question.actualAnswer.empty() ? "" : "; it was " + question.actualAnswer));
         }
-        terminal::line("  " + std::string(mark(check.verdict)) + " " + check.title + ", " +
+        terminal::line("  " + std::string(verdictSymbol(check.verdict)) + " " + check.title + ", " +
             std::to_string(check.earned) + " of " + std::to_string(check.points) +
             (check.text.empty() ? "" : ": " + check.text));
     }
 }
 
-void tell(const lab::Account& account)
+void printRunSummary(const lab::RecordingSummary& summary)
 {
-    terminal::line(account.guide.title + "  [" + aboutRun(account.lab, account.length) + "]");
+    terminal::line(summary.guide.title + "  [" + describeRecordedRun(summary.lab, summary.length) + "]");
     std::size_t number = 0;
-    for (const auto& step : account.steps)
-        tellStep(step, ++number, account.lab.startedAt);
-    if (account.guide.isCluster)
+    for (const auto& step : summary.steps)
+        printRecordedStep(step, ++number, summary.lab.startedAt);
+    if (summary.guide.isCluster)
         return;
-    const auto score = std::to_string(account.guide.score) + " of " + std::to_string(account.guide.scoreMax);
-    terminal::line((account.guide.finished ? "Score " : "Not finished. Score so far: ") + score);
-    if (!account.isSame)
+    const auto score = std::to_string(summary.guide.score) + " of " + std::to_string(summary.guide.scoreMax);
+    terminal::line((summary.guide.finished ? "Score " : "Not finished. Score so far: ") + score);
+    if (!summary.matchesRecordedResult)
         terminal::line("The saved result was different. Another version of the program judged it.");
 }
 
 /// Formats one run's result of a check: verdict, points and, if it passed, the time taken.
-std::string sideText(const lab::ComparedCheck::Side& side)
+std::string formatComparedResult(const lab::ComparedCheck::Side& side)
 {
-    const bool hasTime = side.verdict == lab::Verdict::Pass && side.elapsed > Duration::zero();
-    return std::string(mark(side.verdict)) + " " + std::to_string(side.earned) +
+    const bool hasTime = side.verdict == lab::ExerciseVerdict::Pass && side.elapsed > Duration::zero();
+    return std::string(verdictSymbol(side.verdict)) + " " + std::to_string(side.earnedPoints) +
         (hasTime ? " (" + formatHumanDuration(side.elapsed) + ")" : "");
 }
 
-int tellComparison(const lab::Account& one, const lab::Account& other, const std::string& otherName)
+int printRunComparison(
+    const lab::RecordingSummary& first, const lab::RecordingSummary& second, const std::string& secondPath)
 {
-    const auto comparison = lab::compare(one, other);
+    const auto comparison = lab::compareRuns(first, second);
     if (!comparison)
-        return complain(otherName + ": " + comparison.error().message);
-    terminal::line(one.guide.title + ": " + std::to_string(one.guide.score) + " and " +
-        std::to_string(other.guide.score) + " of " + std::to_string(one.guide.scoreMax) + " points");
+        return reportReplayError(secondPath + ": " + comparison.error().message);
+    terminal::line(first.guide.title + ": " + std::to_string(first.guide.score) + " and " +
+        std::to_string(second.guide.score) + " of " + std::to_string(first.guide.scoreMax) + " points");
     for (const auto& check : comparison->checks)
-        terminal::line("  " + sideText(check.one) + "  |  " + sideText(check.other) + "  of " +
+        terminal::line("  " + formatComparedResult(check.left) + "  |  " + formatComparedResult(check.right) + "  of " +
             std::to_string(check.points) + "  " + check.title);
-    if (!comparison->first) {
+    if (!comparison->firstDifference) {
         terminal::line("There is no difference in what happened.");
         return exitPass;
     }
     terminal::line("The first difference:");
-    const auto side = [](const lab::ToldMoment& moment, Time start) {
-        return moment.text.empty() ? "nothing" : clock(moment.at, start) + "  " + moment.text;
+    const auto formatMoment = [](const lab::NarratedMoment& moment, Time start) {
+        return moment.text.empty() ? "nothing" : formatReplayTime(moment.at, start) + "  " + moment.text;
     };
-    terminal::line("  this run:  " + side(comparison->first->one, one.lab.startedAt));
-    terminal::line("  other run: " + side(comparison->first->other, other.lab.startedAt));
+    terminal::line("  this run:  " + formatMoment(comparison->firstDifference->left, first.lab.startedAt));
+    terminal::line("  other run: " + formatMoment(comparison->firstDifference->right, second.lab.startedAt));
     return exitPass;
 }
 
-Result<lab::Account> accountOfFile(const std::string& path)
+Result<lab::RecordingSummary> loadRunSummary(const std::string& path)
 {
     const auto recording = openRecording(path);
     HALAB_TRY(recording);
-    auto account = lab::accountOf(*recording);
-    if (!account)
+    auto summary = lab::summarizeRecording(*recording);
+    if (!summary)
         return fail(
-            account.error().kind, path + ": the lab in this recording cannot be read: " + account.error().toString());
-    return account;
+            summary.error().kind, path + ": the lab in this recording cannot be read: " + summary.error().toString());
+    return summary;
 }
 
-} // namespace replay_detail
+} // namespace
 
 int replayRun(const Arguments& arguments)
 {
-    namespace detail = replay_detail;
     std::vector<std::string> files;
-    std::string other;
-    Flags flags("halab replay", detail::about);
+    std::string comparePath;
+    Flags flags("halab replay", replayDescription);
     flags.arguments("FILE", files, "A recording, saved by the window or by halab run --record.");
-    flags.string("compare", other, "Another recording of the same lab.");
+    flags.string("compare", comparePath, "Another recording of the same lab.");
     if (const auto status = flags.parse(arguments); !status)
-        return detail::complain(status.error().toString() + ", try --help");
+        return reportReplayError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
     if (files.size() != 1)
-        return detail::complain("name exactly one FILE, try --help");
-    const auto account = detail::accountOfFile(files.front());
-    if (!account)
-        return detail::complain(account.error().toString());
-    if (other.empty()) {
-        detail::tell(*account);
+        return reportReplayError("name exactly one FILE, try --help");
+    const auto summary = loadRunSummary(files.front());
+    if (!summary)
+        return reportReplayError(summary.error().toString());
+    if (comparePath.empty()) {
+        printRunSummary(*summary);
         return exitPass;
     }
-    const auto second = detail::accountOfFile(other);
-    return second ? detail::tellComparison(*account, *second, other) : detail::complain(second.error().toString());
+    const auto second = loadRunSummary(comparePath);
+    return second ? printRunComparison(*summary, *second, comparePath) : reportReplayError(second.error().toString());
 }
 
 } // namespace halab::app

@@ -10,45 +10,45 @@
 
 namespace halab::app {
 
-namespace report_command_detail {
+namespace {
 
-constexpr char about[] =
+constexpr char reportDescription[] =
     "Writes a report of a recorded run, as PDF and as a web page in a single file. The report contains the questions, "
     "your predictions and answers, the events, the points with their reasons, and pictures of the cluster at the "
     "important moments. No display is needed. Exit code: 0 success, 2 a report could not be written.";
 
-int complain(const std::string& message)
+int printReportUsageError(const std::string& message)
 {
     terminal::error("halab report", message);
     return exitUnknown;
 }
 
-} // namespace report_command_detail
+} // namespace
 
-std::optional<ReportOptions> readReportOptions(const Arguments& arguments, int& code)
+std::optional<ReportOptions> parseReportOptions(const Arguments& arguments, int& exitCode)
 {
-    namespace detail = report_command_detail;
     ReportOptions out;
-    Flags flags("halab report", detail::about);
+    Flags flags("halab report", reportDescription);
     flags.arguments("FILE", out.recordings, "Recordings, saved by the window or by halab run --record.");
     flags.choice("format", out.format, {"both", "pdf", "html"}, "Which files to write next to each recording.");
     flags.choice("language", out.language, languageCodes(), "Language of the report.");
     flags.string(
         "output", out.output, "Write only this file, which must end with .pdf or .html. For a single recording.");
-    code = exitUnknown;
+    exitCode = exitUnknown;
     if (const auto status = flags.parse(arguments); !status) {
-        detail::complain(status.error().toString() + ", try --help");
+        printReportUsageError(status.error().toString() + ", try --help");
     } else if (flags.helpWanted()) {
         terminal::page(flags.help());
-        code = exitPass;
+        exitCode = exitPass;
     } else if (out.recordings.empty()) {
-        detail::complain("at least one FILE is needed, try --help");
+        printReportUsageError("at least one FILE is needed, try --help");
     } else if (!out.output.empty() && out.recordings.size() > 1) {
-        detail::complain("--output takes a single recording; leave it out to write the reports next to the recordings");
+        printReportUsageError(
+            "--output takes a single recording; leave it out to write the reports next to the recordings");
     } else if (!out.output.empty() && !out.output.ends_with(".pdf") && !out.output.ends_with(".html")) {
-        detail::complain("--output must end with .pdf or .html");
+        printReportUsageError("--output must end with .pdf or .html");
     } else {
-        code = exitPass;
+        exitCode = exitPass;
         return out;
     }
     return std::nullopt;
@@ -57,12 +57,12 @@ std::optional<ReportOptions> readReportOptions(const Arguments& arguments, int& 
 int reportRuns(const Arguments& arguments)
 {
     int code = exitPass;
-    if (!readReportOptions(arguments, code))
+    if (!parseReportOptions(arguments, code))
         return code;
     ::setenv("QT_QPA_PLATFORM", "offscreen", 1);
-    auto words = arguments;
-    words.insert(words.begin(), "report");
-    return openWindow(words);
+    auto windowArguments = arguments;
+    windowArguments.insert(windowArguments.begin(), "report");
+    return openWindow(windowArguments);
 }
 
 } // namespace halab::app

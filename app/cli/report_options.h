@@ -19,6 +19,6 @@ struct ReportOptions {
 
 /// Parses the command line. Returns std::nullopt after printing the help or a usage error; the caller should then exit
 /// with `exitCode`.
-std::optional<ReportOptions> readReportOptions(const Arguments& arguments, int& code);
+std::optional<ReportOptions> parseReportOptions(const Arguments& arguments, int& exitCode);
 
 } // namespace halab::app

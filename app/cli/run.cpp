@@ -29,9 +29,9 @@
 
 namespace halab::app {
 
-namespace run_detail {
+namespace {
 
-int complain(const std::string& message)
+int reportRunError(const std::string& message)
 {
     terminal::error("halab run", message);
     return exitUnknown;
@@ -39,17 +39,17 @@ int complain(const std::string& message)
 
 /// Returns the lab folder to run: that of the named lab, or one generated from deployment files or from running
 /// servers.
-Result<std::string> folderFor(
-    const std::vector<std::string>& names, const AskingOptions& asking, std::vector<std::string>& notes)
+Result<std::string> resolveLabFolder(
+    const std::vector<std::string>& names, const ServerQueryOptions& queryOptions, std::vector<std::string>& notes)
 {
-    if (running::isAddress(names.front()))
-        return copyServers(names, asking, notes);
+    if (running::hasHttpScheme(names.front()))
+        return copyRunningCluster(names, queryOptions, notes);
     auto lab = names.size() == 1 ? findLab(names.front()) : fail(ErrorKind::NotFound, {});
     const bool isPath = names.size() > 1 || QFileInfo::exists(QString::fromStdString(names.front()));
     return lab || !isPath ? lab : openAsCluster(names, &notes);
 }
 
-Status save(lab::Session& session, const std::string& path)
+Status saveSessionRecording(lab::Session& session, const std::string& path)
 {
     const auto recording = session.recording({});
     HALAB_TRY(recording);
@@ -57,13 +57,13 @@ Status save(lab::Session& session, const std::string& path)
 }
 
 /// Opens the recording to resume if `names` is a single recording file. Returns nullptr otherwise.
-Result<std::unique_ptr<lab::Recording>> recordingIn(const std::vector<std::string>& names)
+Result<std::unique_ptr<lab::Recording>> openRecordingArgument(const std::vector<std::string>& names)
 {
     const auto path = QString::fromStdString(names.size() == 1 ? names.front() : std::string());
     QFile file(path);
-    const bool isOne = QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
-        lab::looksLikeRecording(file.read(qint64(lab::beginBytes)).toStdString());
-    if (!isOne)
+    const bool isRecording = QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
+        lab::looksLikeRecording(file.read(qint64(lab::recordingPrefixBytes)).toStdString());
+    if (!isRecording)
         return nullptr;
     auto recording = openRecording(names.front());
     HALAB_TRY(recording);
@@ -72,65 +72,66 @@ Result<std::unique_ptr<lab::Recording>> recordingIn(const std::vector<std::strin
 }
 
 /// Writes the recording's lab files into `folder` and returns the lab's path.
-Result<std::string> layOut(const lab::Recording& recording, const QTemporaryDir& folder)
+Result<std::string> extractRecordedLab(const lab::Recording& recording, const QTemporaryDir& folder)
 {
     const auto machine = makeMachineHost();
-    return lab::layOutLab(machine->host().disk(), folder.path().toStdString(), recording.lab);
+    return lab::extractRecordedLab(machine->host().disk(), folder.path().toStdString(), recording.lab);
 }
 
 /// Prints why the LessonController declines a request, and stores the error of a failed run.
-class Terminal final : public lab::Pilot::Listener {
+class TerminalLessonListener final : public lab::LessonController::Listener {
 public:
-    void runFailed(const Error& error) override { failure = tl::unexpected(error); }
-    void declined(const std::string& why) override { terminal::lines("", why); }
+    void onRunFailed(const Error& error) override { failure = tl::unexpected(error); }
+    void onRequestRejected(const std::string& reason) override { terminal::lines("", reason); }
 
     Status failure;
 };
 
 /// Plays the lab with typed or scripted commands. Restarting a step starts a new run.
-Result<PlayResult> playByHand(lab::Pilot& pilot, const Terminal& told, Progress& progress, TypedLines lines)
+Result<PlayResult> playWithConsole(
+    lab::LessonController& controller, const TerminalLessonListener& listener, Progress& progress, CommandReader lines)
 {
-    const bool isTyped = !lines.isScript();
-    LabConsole console(pilot, std::move(lines));
-    if (isTyped)
-        terminal::line(LabConsole::help(pilot.run()->exercise().isCluster()));
-    if (isTyped && pilot.run()->world().kind() == "simulated")
+    const bool isInteractive = !lines.isScript();
+    LabConsole console(controller, std::move(lines));
+    if (isInteractive)
+        terminal::line(LabConsole::helpText(controller.run()->exercise().isCluster()));
+    if (isInteractive && controller.run()->world().kind() == "simulated")
         terminal::line("Lab time passes only while you wait. Type wait 5m, for example.");
     for (;;) {
-        auto result = play(*pilot.run(),
+        auto result = play(*controller.run(),
             {.between =
                     [&](lab::Session&) {
                         progress.update();
-                        return !terminal::isLost() && console.attend();
+                        return !terminal::hasOutputFailed() && console.processInput();
                     },
-                .patience = [&] { return console.patience(); }});
-        HALAB_TRY(console.outcome());
-        if (wasInterrupted() || !pilot.needsNewRun())
+                .patience = [&] { return console.maxPollDelay(); }});
+        HALAB_TRY(console.scriptStatus());
+        if (wasInterrupted() || !controller.needsNewRun())
             return result;
         progress.leave();
-        pilot.attend();
-        HALAB_TRY(told.failure);
-        if (pilot.run()->world().speed() <= 0) // A replayed run starts paused, as the GUI needs it.
-            pilot.run()->run(1, lab::RunUntil::Nothing);
-        progress.goOn(*pilot.run());
+        controller.processRequests();
+        HALAB_TRY(listener.failure);
+        if (controller.run()->world().speed() <= 0) // A replayed run starts paused, as the GUI needs it.
+            controller.run()->run(1, lab::RunUntil::Nothing);
+        progress.goOn(*controller.run());
     }
 }
 
-PlayResult playSolved(lab::Session& session, Progress& progress)
+PlayResult playSolution(lab::Session& session, Progress& progress)
 {
     return play(session, {.solve = true, .between = [&](lab::Session&) {
                               progress.update();
-                              return !terminal::isLost();
+                              return !terminal::hasOutputFailed();
                           }});
 }
 
-const char* verdictText(ExitCode code)
+const char* runVerdictText(ExitCode code)
 {
     return code == exitPass ? "Passed." : code == exitFail ? "Not passed." : "Could not be judged.";
 }
 
 /// Returns why the run did not pass, for callers such as scripts that read only standard error.
-std::string whyNot(const PlayResult& result)
+std::string formatRunFailure(const PlayResult& result)
 {
     const auto verdict = std::string(result.code == exitFail ? "not passed" : "could not be judged");
     return verdict + ": " +
@@ -139,7 +140,7 @@ std::string whyNot(const PlayResult& result)
                 : result.why);
 }
 
-} // namespace run_detail
+} // namespace
 
 int runLab(const Arguments& arguments)
 {
@@ -148,7 +149,7 @@ int runLab(const Arguments& arguments)
     bool solve = false;
     std::string language = "en";
     long long seed = 0;
-    std::string record, script;
+    std::string recordingPath, script;
     std::vector<std::string> labs;
     Flags flags("halab run",
         "Plays a lab on the command line. A lab without steps is a cluster that runs until you type quit; with --solve "
@@ -167,86 +168,91 @@ int runLab(const Arguments& arguments)
     flags.string("script", script,
         "Read the commands from this file, one a line, such as machine.off a, fire DiskFull or wait 5m. They begin "
         "when the lab is ready. The run ends after the last one, or with exit code 2 at one that is refused.");
-    flags.string("record", record,
+    flags.string("record", recordingPath,
         "Save the run to this file when it ends. halab replay, halab report and halab grade --recording read it.");
-    OpeningFlags opening;
-    opening.bindTo(flags);
-    AskingOptions asking;
-    asking.bindTo(flags);
+    LabAccessFlags accessFlags;
+    accessFlags.registerFlags(flags);
+    ServerQueryOptions queryOptions;
+    queryOptions.registerFlags(flags);
     flags.arguments("LAB", labs,
         "The name of a lab, its folder or its lab.yaml. Or files and folders that describe your own cluster, or the "
         "addresses of "
         "running servers, which are copied. Or a recording of a simulated run, which continues where it was saved. Or "
         "a "
         "link, which is played as it says and compared with its maker's run: exit code 0 the same, 1 different.");
-    offerLabs(flags, labs);
+    addLabCompletions(flags, labs);
     if (const auto status = flags.parse(arguments); !status)
-        return run_detail::complain(status.error().toString() + ", try --help");
+        return reportRunError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
     if (labs.empty())
-        return run_detail::complain("name a LAB, try --help");
-    if (const auto link = labs.size() == 1 ? linkNamedBy(labs.front()) : std::nullopt) {
-        speak(languageFor(QString::fromStdString(language)));
-        return tellLink("halab run", *link);
+        return reportRunError("name a LAB, try --help");
+    if (const auto link = labs.size() == 1 ? linkFromArgument(labs.front()) : std::nullopt) {
+        applyLanguage(resolveLanguage(QString::fromStdString(language)));
+        return verifyLink("halab run", *link);
     }
-    const auto recorded = run_detail::recordingIn(labs);
+    const auto recorded = openRecordingArgument(labs);
     if (!recorded)
-        return run_detail::complain(recorded.error().toString());
+        return reportRunError(recorded.error().toString());
     if (solve && !script.empty())
-        return run_detail::complain("use either --solve or --script; a script can say solve");
-    const auto lines = script.empty() ? Result<TypedLines>() : TypedLines::ofScript(script);
+        return reportRunError("use either --solve or --script; a script can say solve");
+    const auto lines = script.empty() ? Result<CommandReader>() : CommandReader::fromScript(script);
     if (!lines)
-        return run_detail::complain(lines.error().toString());
-    if (const auto status = record.empty() ? Status{} : checkReportFile(record); !status)
-        return run_detail::complain(status.error().toString()); // Fail before the run rather than after it.
-    options.records = !record.empty();
+        return reportRunError(lines.error().toString());
+    if (const auto status = recordingPath.empty() ? Status{} : checkReportFile(recordingPath); !status)
+        return reportRunError(status.error().toString()); // Fail before the run rather than after it.
+    options.records = !recordingPath.empty();
     if (language != "en")
-        speak(languageFor(QString::fromStdString(language)));
+        applyLanguage(resolveLanguage(QString::fromStdString(language)));
     std::vector<std::string> notes;
-    std::optional<QTemporaryDir> laidOut; // Created only if needed, because a killed process leaves it behind.
-    if (*recorded && !laidOut.emplace(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX"))).isValid())
-        return run_detail::complain(laidOut->errorString().toStdString());
-    const auto folder = laidOut ? run_detail::layOut(**recorded, *laidOut) : run_detail::folderFor(labs, asking, notes);
+    std::optional<QTemporaryDir> extractionFolder; // Created only if needed, because a killed process leaves it behind.
+    if (*recorded &&
+        !extractionFolder.emplace(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX"))).isValid())
+        return reportRunError(extractionFolder->errorString().toStdString());
+    const auto folder = extractionFolder ? extractRecordedLab(**recorded, *extractionFolder)
+                                         : resolveLabFolder(labs, queryOptions, notes);
     if (!folder)
-        return run_detail::complain(folder.error().toString());
+        return reportRunError(folder.error().toString());
     if (!notes.empty())
-        terminal::line(Words::tr("What is different here, and which faults are kept:"));
+        terminal::line(I18n::tr("What is different here, and which faults are kept:"));
     for (const auto& note : notes)
         terminal::line("- " + note);
     options.labFolder = *folder;
     options.seed = static_cast<std::uint64_t>(seed);
     options.solveCounts = solve;
     watchInterrupt();
-    opening.applyTo(options);
-    announceOpening(options);
-    auto session = *recorded ? lab::goOnFrom(**recorded, (*recorded)->result.at, options) : lab::journal::open(options);
+    accessFlags.applyTo(options);
+    printLabAccessNotice(options);
+    auto session =
+        *recorded ? lab::resumeRecordingAt(**recorded, (*recorded)->result.at, options) : lab::journal::open(options);
     if (!session)
-        return run_detail::complain(session.error().toString());
+        return reportRunError(session.error().toString());
 
-    run_detail::Terminal told;
-    lab::Pilot pilot(told);
-    pilot.adopt(std::move(*session), options);
-    Progress progress(*pilot.run(), isatty(STDOUT_FILENO) == 1);
+    TerminalLessonListener listener;
+    lab::LessonController controller(listener);
+    controller.adopt(std::move(*session), options);
+    Progress progress(*controller.run(), isatty(STDOUT_FILENO) == 1);
     progress.begin();
     const auto played =
-        solve ? run_detail::playSolved(*pilot.run(), progress) : run_detail::playByHand(pilot, told, progress, *lines);
+        solve ? playSolution(*controller.run(), progress) : playWithConsole(controller, listener, progress, *lines);
     if (!played)
-        return run_detail::complain(played.error().toString());
+        return reportRunError(played.error().toString());
     const auto& result = *played;
     progress.end();
-    if (const auto status = record.empty() ? Status{} : run_detail::save(*pilot.run(), record); !status)
-        return run_detail::complain(status.error().toString());
+    if (const auto status = recordingPath.empty() ? Status{} : saveSessionRecording(*controller.run(), recordingPath);
+        !status)
+        return reportRunError(status.error().toString());
     if (!result.why.empty())
         terminal::lines("", result.why);
-    if (pilot.run()->exercise().isCluster() && result.code == exitPass)
+    if (controller.run()->exercise().isCluster() && result.code == exitPass)
         terminal::line(solve ? "The cluster is ready." : "The cluster has stopped.");
     else
-        terminal::line(run_detail::verdictText(result.code));
-    if (result.code != exitPass && !terminal::isLost()) // If output failed, that ended the run and is reported on exit.
-        run_detail::complain(run_detail::whyNot(result));
+        terminal::line(runVerdictText(result.code));
+    // If output failed, that ended the run and is reported on exit.
+    if (result.code != exitPass && !terminal::hasOutputFailed())
+        reportRunError(formatRunFailure(result));
     return result.code;
 }
 

@@ -17,88 +17,87 @@
 
 namespace halab::app {
 
-namespace serve_command {
+namespace {
 
-constexpr char about[] =
+constexpr char serveDescription[] =
     "Gives HA Lab to browsers, as a web page. The exercises run in the browser, and nothing is installed. Without an "
     "address, only this machine can open the page. ADDRESS is an address of this machine, a port, or both: "
     "192.168.178.23, 8080, 192.168.178.23:8080. With :8080, every address of this machine is used. The folder holds "
     "static files, so any other web server can serve it as well.";
-constexpr std::uint16_t usualPort = 7411; ///< Adjacent to the port of the classroom server.
+constexpr std::uint16_t defaultServePort = 7411; ///< Adjacent to the port of the classroom server.
 
-int complain(const std::string& message, int code)
+int reportServeError(const std::string& message, int code)
 {
     terminal::error("halab serve", message);
     return code;
 }
 
-Result<SocketAddress> addressOf(Host& host, const std::string& typed)
+Result<SocketAddress> parseServeAddress(Host& host, const std::string& text)
 {
     const auto local = IpAddress::v4(127, 0, 0, 1);
-    if (typed.empty())
-        return SocketAddress{local, usualPort};
-    if (const auto ip = IpAddress::parse(typed))
-        return SocketAddress{*ip, usualPort};
-    if (typed.find_first_not_of("0123456789") == std::string::npos)
-        return http::parseListenAddress(host, local.toString() + ":" + typed);
-    const bool hasPort = typed.find(':') != std::string::npos;
-    return http::parseListenAddress(host, hasPort ? typed : typed + ":" + std::to_string(usualPort));
+    if (text.empty())
+        return SocketAddress{local, defaultServePort};
+    if (const auto ip = IpAddress::parse(text))
+        return SocketAddress{*ip, defaultServePort};
+    if (text.find_first_not_of("0123456789") == std::string::npos)
+        return http::parseListenAddress(host, local.toString() + ":" + text);
+    const bool hasPort = text.find(':') != std::string::npos;
+    return http::parseListenAddress(host, hasPort ? text : text + ":" + std::to_string(defaultServePort));
 }
 
 /// Returns `folderFlag`, which may hold any web page, or the folder of HA Lab's web build if it is empty.
-Result<std::string> folderOf(const std::string& named)
+Result<std::string> resolvePageFolder(const std::string& folderFlag)
 {
-    if (named.empty())
-        return findPage();
-    if (const auto checked = checkPage(named); !checked && checked.error().kind != ErrorKind::Unsupported)
+    if (folderFlag.empty())
+        return findWebBuild();
+    if (const auto checked = validateWebBuild(folderFlag); !checked && checked.error().kind != ErrorKind::Unsupported)
         return tl::unexpected(checked.error());
-    return named;
+    return folderFlag;
 }
 
 /// Prints one line for each URL that a browser can open.
-void tellWhere(Host& host, const SocketAddress& at)
+void printPageUrls(Host& host, const SocketAddress& listenAddress)
 {
-    std::vector<IpAddress> addresses{at.ip};
-    if (at.ip.isUnspecified()) {
+    std::vector<IpAddress> addresses{listenAddress.ip};
+    if (listenAddress.ip.isUnspecified()) {
         addresses.clear();
-        for (const auto& one : host.network().interfaces())
-            if (one.address.isV4())
-                addresses.push_back(one.address);
+        for (const auto& networkInterface : host.network().interfaces())
+            if (networkInterface.address.isV4())
+                addresses.push_back(networkInterface.address);
     }
     for (const auto& ip : addresses)
-        terminal::line("http://" + SocketAddress{ip, at.port}.toString() + "/  " +
+        terminal::line("http://" + SocketAddress{ip, listenAddress.port}.toString() + "/  " +
             (ip.isLoopback() ? "for browsers on this machine" : "for every machine in this network"));
     terminal::line("Press Ctrl+C to stop.");
 }
 
-} // namespace serve_command
+} // namespace
 
 int servePage(const Arguments& arguments)
 {
-    using namespace serve_command;
     std::vector<std::string> addresses;
-    std::string named;
-    Flags flags("halab serve", about);
-    flags.string("folder", named,
+    std::string folderFlag;
+    Flags flags("halab serve", serveDescription);
+    flags.string("folder", folderFlag,
         "Folder with the page. Default: the page that came with HA Lab, or the one chosen for a class.");
     flags.arguments("ADDRESS", addresses, "Where to listen. Default: 127.0.0.1:7411.");
     if (const auto parsed = flags.parse(arguments); !parsed)
-        return complain(parsed.error().toString() + ", try --help", 2);
+        return reportServeError(parsed.error().toString() + ", try --help", 2);
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
     if (addresses.size() > 1)
-        return complain("only one address is possible. With :8080, every address of this machine is used", 2);
+        return reportServeError("only one address is possible. With :8080, every address of this machine is used", 2);
 
     const auto machine = makeMachineHost();
     auto& host = machine->host();
-    const auto folder = folderOf(named);
+    const auto folder = resolvePageFolder(folderFlag);
     if (!folder)
-        return complain(folder.error().message + " Name the folder of the page with --folder", 1);
-    const auto address = addressOf(host, addresses.empty() ? std::string() : addresses.front());
+        return reportServeError(folder.error().message + " Name the folder of the page with --folder", 1);
+    const auto address = parseServeAddress(host, addresses.empty() ? std::string() : addresses.front());
     if (!address)
-        return complain(address.error().message, 2);
+        return reportServeError(address.error().message, 2);
     const web::StaticFiles files(host.disk(), *folder);
     const http::Limits limits{.headerBytesMax = 16 * 1024,
         .bodyBytesMax = 1024,
@@ -108,11 +107,11 @@ int servePage(const Arguments& arguments)
         .idleTimeout = std::chrono::seconds{30}};
     const auto server = http::Server::listen(
         host, *address,
-        [&files](const http::Request& request, const http::Responder& responder) { files.answer(request, responder); },
+        [&files](const http::Request& request, const http::Responder& responder) { files.serve(request, responder); },
         limits);
     if (!server)
-        return complain(server.error().message, 1);
-    tellWhere(host, (*server)->address());
+        return reportServeError(server.error().message, 1);
+    printPageUrls(host, (*server)->address());
     return QCoreApplication::exec();
 }
 

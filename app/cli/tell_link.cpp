@@ -10,20 +10,21 @@
 
 namespace halab::app {
 
-int tellLink(const std::string& command, const std::string& text)
+int verifyLink(const std::string& command, const std::string& text)
 {
-    const auto link = links::readLink(text);
-    const auto arrival = link.and_then([](const auto& one) { return finished(links::LinkPlayer(one, labsFolder())); });
-    if (!arrival) {
-        terminal::error(command, arrival.error().toString());
+    const auto link = links::decodeLink(text);
+    const auto playback =
+        link.and_then([](const auto& parsed) { return runToCompletion(links::LinkPlayer(parsed, labsFolder())); });
+    if (!playback) {
+        terminal::error(command, playback.error().toString());
         return exitUnknown;
     }
     // Indented, so that link content cannot imitate the verdict.
-    terminal::lines("  ", trimSpace(links::actionsOf(*link)));
+    terminal::lines("  ", trimSpace(links::describeLink(*link)));
     for (const auto& [path, contents] : link->files)
         terminal::line("  file " + path + ", " + std::to_string(contents.size()) + " bytes");
-    terminal::line(links::verdictOn(*link, arrival->digest));
-    return arrival->digest == link->digest ? exitPass : exitFail;
+    terminal::line(links::describeDigestMatch(*link, playback->traceDigest));
+    return playback->traceDigest == link->traceDigest ? exitPass : exitFail;
 }
 
 } // namespace halab::app

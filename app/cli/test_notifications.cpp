@@ -13,7 +13,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr char testNotificationsAbout[] =
+constexpr char testNotificationsDescription[] =
     "Runs unit tests for an Alertmanager configuration. A test file lists alerts, or series for your rules, and\n"
     "what you expect: receivers, inhibition, muting, groups, and the text and time of notifications. A failed case\n"
     "shows the route or rule that decided. Nothing is sent, and files of secrets are not read.\n"
@@ -23,46 +23,49 @@ constexpr char testNotificationsAbout[] =
 
 int testNotifications(const Arguments& arguments)
 {
-    const auto wrong = [](const std::string& message) {
+    const auto reportError = [](const std::string& message) {
         terminal::error("halab test", message);
         return 1;
     };
-    Arguments files, run;
-    std::string configFile, junitFile, like(alertmanager::newestComparedRelease().name);
-    prometheus::Options options(prometheus::newestComparedRelease());
-    Flags flags("halab test notifications", testNotificationsAbout);
+    Arguments files, runPatterns;
+    std::string configFile, junitFile, like(alertmanager::newestVerifiedRelease().name);
+    prometheus::Options options(prometheus::newestVerifiedRelease());
+    Flags flags("halab test notifications", testNotificationsDescription);
     flags.string(
         "config.file", configFile, "The Alertmanager configuration to test, in place of a test file's config_file.");
     flags.choice("like", like, alertmanager::releaseNames(),
-        "The release of Alertmanager. A later one runs as the newest.", alertmanager::namesLaterRelease);
+        "The release of Alertmanager. A later one runs as the newest.", alertmanager::isFutureReleaseName);
     flags.choice("rules.like", options.like, prometheus::releaseNames(),
-        "The release of Prometheus that evaluates rule_files.", prometheus::namesLaterRelease);
-    flags.strings("run", run, "Run only cases whose name matches this regular expression. Can be repeated.");
+        "The release of Prometheus that evaluates rule_files.", prometheus::isFutureReleaseName);
+    flags.strings("run", runPatterns, "Run only cases whose name matches this regular expression. Can be repeated.");
     flags.string("junit", junitFile, "Write the results as JUnit XML to this file.");
     flags.arguments("FILE", files, "A test file.");
     if (const auto status = flags.parse(arguments); !status)
-        return wrong(status.error().message + ", try --help");
+        return reportError(status.error().message + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
     if (files.empty())
-        return wrong("no test file is named: halab test notifications FILE..., try --help");
+        return reportError("no test file is named: halab test notifications FILE..., try --help");
     if (const auto status = junitFile.empty() ? Status() : checkReportFile(junitFile); !status)
-        return wrong(status.error().message);
+        return reportError(status.error().message);
     const auto machine = makeMachineHost();
-    const auto suites = deploy::routetest::runTests(machine->host(), files,
-        {.out = terminal::page, .error = terminal::errorPage},
-        {.configFile = configFile, .run = run, .alertmanager = alertmanager::releaseFor(like), .prometheus = options});
+    const auto suites =
+        deploy::routetest::runTests(machine->host(), files, {.out = terminal::page, .error = terminal::errorPage},
+            {.configFile = configFile,
+                .casePatterns = runPatterns,
+                .alertmanagerTraits = alertmanager::releaseFor(like),
+                .prometheusOptions = options});
     if (!suites)
-        return wrong("--run: " + suites.error().message);
+        return reportError("--run: " + suites.error().message);
     if (const auto status = junitFile.empty() ? Status() : writeReportFile(junitFile, prometheus::junitReport(*suites));
         !status)
-        return wrong(status.error().message);
-    if (!std::ranges::all_of(*suites, &prometheus::RuleTestSuite::isGood))
+        return reportError(status.error().message);
+    if (!std::ranges::all_of(*suites, &prometheus::RuleTestSuite::hasPassed))
         return 1;
     const bool hasTested = std::ranges::any_of(*suites, [](const auto& suite) { return !suite.cases.empty(); });
-    return hasTested ? 0 : wrong("nothing was tested, because no case matches --run");
+    return hasTested ? 0 : reportError("nothing was tested, because no case matches --run");
 }
 
 } // namespace halab::app

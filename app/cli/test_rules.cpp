@@ -19,45 +19,46 @@ namespace {
 
 using prometheus::RuleTestChoices;
 
-constexpr char testRulesAbout[] =
+constexpr char testRulesDescription[] =
     "Runs unit tests for Prometheus rules, in the format of promtool. A test file names the rule files, the input\n"
     "series, and the alerts and query results that you expect at certain times. The format is described at\n"
     "https://prometheus.io/docs/prometheus/latest/configuration/unit_testing_rules/.\n"
     "For tests of routes and notifications, see halab test notifications --help.\n"
     "Exit code: 0 all tests passed, 1 a test failed or a file has an error.";
 
-void bindChoices(Flags& flags, RuleTestChoices& choices, std::string& junitFile)
+void registerRuleTestFlags(Flags& flags, RuleTestChoices& testOptions, std::string& junitFile)
 {
-    flags.strings("run", choices.run,
+    flags.strings("run", testOptions.run,
         "Run only test groups whose name matches this regular expression. Can be repeated. Since 2.49.");
-    flags.boolean("diff", choices.showsDifference,
+    flags.boolean("diff", testOptions.showsDifference,
         "Print expected and received alerts as one list, with the differences in colour. Since 2.50.");
     flags.string("junit", junitFile, "Write the results as JUnit XML to this file. Since 2.55.");
-    flags.boolean("debug", choices.isDebugging, "Print all series that each test group leaves behind. Since 3.0.");
-    flags.boolean("ignore-unknown-fields", choices.ignoresUnknownFields,
+    flags.boolean("debug", testOptions.isDebugging, "Print all series that each test group leaves behind. Since 3.0.");
+    flags.boolean("ignore-unknown-fields", testOptions.ignoresUnknownFields,
         "Ignore unknown fields in rule files, such as those that other programs read. Since 3.2.");
 }
 
 /// Rejects flags that were introduced after the selected Prometheus release.
-Status checkChoices(const RuleTestChoices& choices, const std::string& junitFile, const prometheus::Traits& traits)
+Status checkFlagsSupported(
+    const RuleTestChoices& testOptions, const std::string& junitFile, const prometheus::Traits& traits)
 {
-    struct Given {
+    struct VersionedFlag {
         bool isGiven;
         const char* flag;
         /// The first release with this flag: 249 means 2.49.
         int since;
     };
-    const std::array<Given, 5> all{
-        {{!choices.run.empty(), "run", 249}, {choices.showsDifference, "diff", 250}, {!junitFile.empty(), "junit", 255},
-            {choices.isDebugging, "debug", 300}, {choices.ignoresUnknownFields, "ignore-unknown-fields", 302}}};
-    for (const auto& [isGiven, flag, since] : all)
-        if (isGiven && !traits.knows(since))
+    const std::array<VersionedFlag, 5> versionedFlags{{{!testOptions.run.empty(), "run", 249},
+        {testOptions.showsDifference, "diff", 250}, {!junitFile.empty(), "junit", 255},
+        {testOptions.isDebugging, "debug", 300}, {testOptions.ignoresUnknownFields, "ignore-unknown-fields", 302}}};
+    for (const auto& [isGiven, flag, since] : versionedFlags)
+        if (isGiven && !traits.isAtLeast(since))
             return fail(ErrorKind::InvalidInput,
                 std::string("unknown long flag '--") + flag + "': " + prometheus::knownSinceText(since));
     return {};
 }
 
-Status checkFiles(const Arguments& files)
+Status checkTestFilesExist(const Arguments& files)
 {
     if (files.empty())
         return fail(ErrorKind::InvalidInput, "required argument 'test-rule-file' not provided");
@@ -83,57 +84,58 @@ int testRules(const Arguments& arguments)
         rest.erase(rest.begin() + (kind - arguments.begin()));
         return testNotifications(rest);
     }
-    const auto wrong = [](const std::string& message) {
+    const auto reportUsageError = [](const std::string& message) {
         terminal::error("halab test", message + ", try --help");
         return 1;
     };
-    std::vector<std::string> words; // "rules" and the files
-    RuleTestChoices choices;
+    std::vector<std::string> positional; // "rules" and the files
+    RuleTestChoices testOptions;
     std::string junitFile;
-    prometheus::Options options(prometheus::usualRelease());
-    Flags flags("halab test rules", testRulesAbout);
+    prometheus::Options options(prometheus::defaultRelease());
+    Flags flags("halab test rules", testRulesDescription);
     flags.choice("like", options.like, prometheus::releaseNames(),
         "The release of Prometheus that evaluates the rules. A later one runs as the newest.",
-        prometheus::namesLaterRelease);
+        prometheus::isFutureReleaseName);
     flags.strings("enable-feature", options.features,
         "Comma separated feature names to enable: promql-experimental-functions, promql-duration-expr.");
-    bindChoices(flags, choices, junitFile);
-    flags.arguments("FILE", words, "A test file.");
-    flags.offer("FILE", [&words] {
-        return words.empty() ? std::vector<Flags::Offer>{{"rules", "unit tests of Prometheus rules"},
-                                   {"notifications", "unit tests of routes and notifications"}}
-                             : std::vector<Flags::Offer>{};
+    registerRuleTestFlags(flags, testOptions, junitFile);
+    flags.arguments("FILE", positional, "A test file.");
+    flags.offer("FILE", [&positional] {
+        return positional.empty() ? std::vector<Flags::Offer>{{"rules", "unit tests of Prometheus rules"},
+                                        {"notifications", "unit tests of routes and notifications"}}
+                                  : std::vector<Flags::Offer>{};
     });
     if (const auto status = flags.parse(arguments); !status)
-        return wrong(status.error().message);
+        return reportUsageError(status.error().message);
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
-    if (words.empty() || words.front() != "rules")
-        return wrong(words.empty() ? "the word rules or notifications is missing: halab test rules FILE..."
-                : words.front() == "notifications" ? "the word notifications must stand before the flags"
-                                                   : "unexpected " + words.front());
-    const Arguments files(words.begin() + 1, words.end());
-    if (const auto status = checkFiles(files); !status)
-        return wrong(status.error().message);
-    if (const auto status = checkChoices(choices, junitFile, options.traits()); !status)
-        return wrong(status.error().message);
+    if (positional.empty() || positional.front() != "rules")
+        return reportUsageError(positional.empty()
+                ? "the word rules or notifications is missing: halab test rules FILE..."
+                : positional.front() == "notifications" ? "the word notifications must stand before the flags"
+                                                        : "unexpected " + positional.front());
+    const Arguments files(positional.begin() + 1, positional.end());
+    if (const auto status = checkTestFilesExist(files); !status)
+        return reportUsageError(status.error().message);
+    if (const auto status = checkFlagsSupported(testOptions, junitFile, options.traits()); !status)
+        return reportUsageError(status.error().message);
     if (const auto status = junitFile.empty() ? Status() : checkReportFile(junitFile); !status)
-        return wrong(status.error().message);
+        return reportUsageError(status.error().message);
     const auto machine = makeMachineHost();
     const auto suites = prometheus::runRuleTests(machine->host(), files,
         {.out = [](std::string_view text) { terminal::page(text); },
-            .error = choices.showsDifference ? terminal::colouredErrorPage : terminal::errorPage},
-        options, choices);
+            .error = testOptions.showsDifference ? terminal::colouredErrorPage : terminal::errorPage},
+        options, testOptions);
     if (!suites)
-        return wrong("--run: " + suites.error().message);
+        return reportUsageError("--run: " + suites.error().message);
     if (!junitFile.empty())
         if (const auto written = writeReportFile(junitFile, prometheus::junitReport(*suites)); !written) {
             terminal::error("halab test", written.error().message);
             return 1;
         }
-    return std::ranges::all_of(*suites, &prometheus::RuleTestSuite::isGood) ? 0 : 1;
+    return std::ranges::all_of(*suites, &prometheus::RuleTestSuite::hasPassed) ? 0 : 1;
 }
 
 } // namespace halab::app

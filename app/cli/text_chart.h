@@ -12,7 +12,7 @@ namespace halab::app {
 
 /// Renders the `result` of a range query from `start` to `end` (Unix seconds). Each bar shows the maximum of its time
 /// bucket, all bars share one scale, and a dot marks a bucket without samples.
-std::string textChart(const json::Value& result, double start, double end);
+std::string renderTextChart(const json::Value& result, double start, double end);
 
 /// Queries the chart's node and prints the chart when the response arrives.
 void printChart(lab::Session& session, const lab::StepChart& chart);

@@ -10,16 +10,16 @@
 namespace halab::app {
 
 /// The argument that selects the chapter texts (course.yaml) instead of a lab.
-inline constexpr std::string_view courseName = "course";
+inline constexpr std::string_view courseArgument = "course";
 
 /// Prints warnings for the translation files next to lab.yaml. Returns false if the lab or a translation cannot be
 /// read.
-bool adviseOnTranslations(const Disk& disk, const std::string& folder);
+bool lintLabTranslations(const Disk& disk, const std::string& folder);
 /// Like lintLabTranslations(), for course.yaml.
-bool adviseOnCourse(const Disk& disk);
+bool lintCourseTranslations(const Disk& disk);
 
 /// Prints the texts that have no translation into `language`, in the format of a translation file. `name` is a lab
 /// folder or courseArgument. Returns false if a file cannot be read.
-bool printMissing(const Disk& disk, const std::string& name, const std::string& language);
+bool printMissingTranslations(const Disk& disk, const std::string& name, const std::string& language);
 
 } // namespace halab::app

@@ -10,29 +10,29 @@
 
 namespace halab::app {
 
-class TypedLines {
+class CommandReader {
 public:
     static constexpr std::size_t lineBytesMax = 64 * 1024, scriptBytesMax = 1024 * 1024;
 
     /// Creates a reader for standard input.
-    TypedLines() = default;
-    static Result<TypedLines> ofScript(const std::string& path);
+    CommandReader() = default;
+    static Result<CommandReader> fromScript(const std::string& path);
 
     /// Returns the next line, or std::nullopt if no complete line is available. If `blocking` is true, that happens
     /// only after a signal, after an overlong line, or at the end of the input.
-    std::optional<std::string> next(bool waits);
-    bool isOver() const { return !m_isOpen && m_text.empty(); }
-    bool isScript() const { return !m_script.empty(); }
+    std::optional<std::string> next(bool blocking);
+    bool atEnd() const { return !m_isStdinOpen && m_buffer.empty(); }
+    bool isScript() const { return !m_scriptPath.empty(); }
     /// Returns the location of the script line read last, such as "drill.txt:3".
-    std::string place() const { return m_script + ":" + std::to_string(m_number); }
+    std::string location() const { return m_scriptPath + ":" + std::to_string(m_lineNumber); }
 
 private:
-    std::string m_script, m_text;
-    int m_number = 0;
-    bool m_isOpen = true;
+    std::string m_scriptPath, m_buffer;
+    int m_lineNumber = 0;
+    bool m_isStdinOpen = true;
 };
 
 /// Splits `line` at spaces and tabs, except within double quotes. Removes the quotes.
-std::vector<std::string> typedWords(const std::string& line);
+std::vector<std::string> splitCommandWords(const std::string& line);
 
 } // namespace halab::app

@@ -21,9 +21,9 @@
 
 namespace halab::app {
 
-namespace watch_command {
+namespace {
 
-constexpr char about[] =
+constexpr char watchDescription[] =
     "Watches Prometheus servers and Alertmanagers that are running. It prints how they are, and then what happens: "
     "alerts that fire, notifications, silences, servers that stop answering. Each line says what was observed, and "
     "what "
@@ -33,45 +33,45 @@ constexpr char about[] =
     "all servers answer, 1 some do not or their alerts or targets cannot be read, 2 none answers.";
 
 /// The --log path that stands for standard input.
-constexpr char input[] = "-";
+constexpr char stdinLogPath[] = "-";
 
-struct Wish {
+struct WatchArguments {
     std::vector<std::string> addresses, logs;
-    std::string clientFile;
+    std::string httpConfigFile;
     /// The flags --once, --format=json and --follow.
-    bool isOnce = false, isJson = false, follows = false;
+    bool isOnce = false, isJson = false, followDiscovered = false;
     Duration interval = std::chrono::seconds{5};
 };
 
-int complain(const std::string& message)
+int reportWatchError(const std::string& message)
 {
     terminal::error("halab watch", message);
     return 2;
 }
 
 /// Parses the value of --log: "NAME=PATH" or just a path.
-running::LogFile logOf(const std::string& word)
+running::WatchedLogFile parseLogArgument(const std::string& argument)
 {
-    const auto equals = word.find('=');
-    const bool isNamed = equals != std::string::npos && equals > 0 && word.find('/') > equals;
-    return isNamed ? running::LogFile{.path = word.substr(equals + 1), .server = word.substr(0, equals)}
-                   : running::LogFile{.path = word, .server = {}};
+    const auto equals = argument.find('=');
+    const bool isNamed = equals != std::string::npos && equals > 0 && argument.find('/') > equals;
+    return isNamed ? running::WatchedLogFile{.path = argument.substr(equals + 1), .server = argument.substr(0, equals)}
+                   : running::WatchedLogFile{.path = argument, .server = {}};
 }
 
-Result<running::WatchOptions> optionsOf(const Wish& wish, const Disk& disk)
+Result<running::WatchOptions> buildWatchOptions(const WatchArguments& parsed, const Disk& disk)
 {
     running::WatchOptions out;
-    out.follows = wish.follows;
-    out.interval = wish.interval;
-    auto asker = askerOptions(wish.clientFile);
-    HALAB_TRY(asker);
-    out.asker = std::move(*asker);
-    auto servers = running::readAddresses(wish.addresses);
+    out.followsDiscoveredServers = parsed.followDiscovered;
+    out.interval = parsed.interval;
+    auto clientOptions = loadClientOptions(parsed.httpConfigFile);
+    HALAB_TRY(clientOptions);
+    out.apiClient = std::move(*clientOptions);
+    auto servers = running::parseServerAddresses(parsed.addresses);
     HALAB_TRY(servers);
     out.servers = std::move(*servers);
-    for (const auto& word : wish.logs) {
-        auto log = logOf(word);
-        if (log.path != input && !disk.exists(log.path))
+    for (const auto& argument : parsed.logs) {
+        auto log = parseLogArgument(argument);
+        if (log.path != stdinLogPath && !disk.exists(log.path))
             return fail(ErrorKind::NotFound, log.path + ": there is no such log");
         out.logs.push_back(std::move(log));
     }
@@ -79,109 +79,110 @@ Result<running::WatchOptions> optionsOf(const Wish& wish, const Disk& disk)
 }
 
 /// Prints the result of each poll: the cluster's state the first time, and then new events and errors.
-class Printer {
+class WatchPrinter {
 public:
-    explicit Printer(const Wish& wish)
-        : m_wish(wish)
+    explicit WatchPrinter(const WatchArguments& parsed)
+        : m_arguments(parsed)
     {
     }
 
-    void show(running::Watch& watch)
+    void printPoll(running::WatchLoop& watch)
     {
-        const auto unread = running::unreadText(watch.watcher().look());
-        if (std::exchange(m_isFirst, false)) {
-            showDoubles(watch.seen());
-            showState(watch.watcher());
+        const auto readErrors = running::formatReadErrors(watch.watcher().lastPoll());
+        if (std::exchange(m_isFirstPoll, false)) {
+            printDuplicateAddresses(watch.observation());
+            printState(watch.watcher());
         } else {
-            showUnread(unread);
+            printNewReadErrors(readErrors);
         }
-        m_unread = unread;
-        const auto columns = running::nameColumns(watch.watcher());
+        m_readErrors = readErrors;
+        const auto columns = running::serverNameWidth(watch.watcher());
         for (const auto& event : watch.takeEvents()) {
-            if (m_wish.isJson)
-                terminal::line(running::eventJson(event));
-            else if (const auto text = running::eventText(event, columns))
+            if (m_arguments.isJson)
+                terminal::line(running::formatWatchEventJson(event));
+            else if (const auto text = running::formatWatchEvent(event, columns))
                 terminal::line(*text);
         }
-        for (const auto& [path, trouble] : watch.logTroubles())
-            if (m_troubles.insert(path).second)
-                terminal::error("halab watch", trouble);
-        if (!m_wish.isJson)
-            explain(watch.watcher());
+        for (const auto& [path, error] : watch.logErrors())
+            if (m_reportedLogPaths.insert(path).second)
+                terminal::error("halab watch", error);
+        if (!m_arguments.isJson)
+            printExplanations(watch.watcher());
     }
 
 private:
-    static void showDoubles(const running::Observation& seen)
+    static void printDuplicateAddresses(const running::ClusterObservation& observation)
     {
-        for (const auto& server : seen.servers)
-            for (const auto& other : server.alsoAt)
+        for (const auto& server : observation.servers)
+            for (const auto& other : server.aliasAddresses)
                 terminal::error("halab watch", other.text() + " leads to " + server.name + ", too. It is shown once");
     }
 
-    void showState(const running::Watcher& watcher) const
+    void printState(const running::ClusterWatcher& watcher) const
     {
-        if (m_wish.isJson)
-            return terminal::line(running::stateJson(watcher));
-        for (const auto& line : running::stateText(watcher))
+        if (m_arguments.isJson)
+            return terminal::line(running::formatClusterStateJson(watcher));
+        for (const auto& line : running::formatClusterState(watcher))
             terminal::line(line);
-        if (!m_wish.isOnce)
+        if (!m_arguments.isOnce)
             terminal::line("");
     }
 
     /// Reports data that has become unreadable. Otherwise the absence of events would look like a healthy cluster.
-    void showUnread(const std::vector<std::string>& unread) const
+    void printNewReadErrors(const std::vector<std::string>& readErrors) const
     {
-        for (const auto& line : unread)
-            if (std::ranges::find(m_unread, line) == m_unread.end())
+        for (const auto& line : readErrors)
+            if (std::ranges::find(m_readErrors, line) == m_readErrors.end())
                 terminal::error("halab watch", line + ". Changes there do not show until it can be read again");
     }
 
     /// With --once, prints the full analysis of the logs. Otherwise prints the reason for each additional notification
     /// as soon as it is known.
-    void explain(const running::Watcher& watcher)
+    void printExplanations(const running::ClusterWatcher& watcher)
     {
-        const auto record = watcher.logs().record();
-        if (record.facts.empty())
+        const auto history = watcher.logs().history();
+        if (history.events.empty())
             return;
-        const auto account = explain::explain(record);
-        if (m_wish.isOnce) {
+        const auto report = explain::explain(history);
+        if (m_arguments.isOnce) {
             terminal::line("");
-            for (const auto& line : explain::writeText(account))
+            for (const auto& line : explain::writeText(report))
                 terminal::line(line);
             return;
         }
-        for (const auto& story : account.stories)
+        for (const auto& story : report.stories)
             for (const auto& explanation : story.explanations) {
                 const auto& target = story.target;
                 const auto key = target.group + "\n" + target.receiver + "\n" + target.integration + "\n" +
-                    std::to_string(explanation.message);
-                if (!m_told.insert(key).second || story.messages.empty())
+                    std::to_string(explanation.notificationIndex);
+                if (!m_printedExplanations.insert(key).second || story.notifications.empty())
                     continue;
                 terminal::lines("              ",
-                    target.receiver + ", " + lab::groupInWords(target.group) + ": " + explanation.ruling.answer);
-                if (!explanation.ruling.because.empty())
-                    terminal::lines("              ", explanation.ruling.because);
+                    target.receiver + ", " + lab::formatGroupLabels(target.group) + ": " +
+                        explanation.diagnosis.summary);
+                if (!explanation.diagnosis.details.empty())
+                    terminal::lines("              ", explanation.diagnosis.details);
             }
     }
 
-    const Wish& m_wish;
-    bool m_isFirst = true;
+    const WatchArguments& m_arguments;
+    bool m_isFirstPoll = true;
     /// The keys of the explanations, and the logs with errors, that have been reported already.
-    std::set<std::string> m_told, m_troubles;
-    std::vector<std::string> m_unread; ///< From the previous poll.
+    std::set<std::string> m_printedExplanations, m_reportedLogPaths;
+    std::vector<std::string> m_readErrors; ///< From the previous poll.
 };
 
 /// Passes standard input to a callback as it arrives.
-class Input {
+class StdinReader {
 public:
-    explicit Input(std::function<void(std::string_view)> take)
-        : m_take(std::move(take))
+    explicit StdinReader(std::function<void(std::string_view)> onData)
+        : m_onData(std::move(onData))
         , m_notifier(STDIN_FILENO, QSocketNotifier::Read)
     {
         QObject::connect(&m_notifier, &QSocketNotifier::activated, &m_notifier, [this] { read(); });
     }
 
-    bool isOver() const { return m_isOver; }
+    bool atEnd() const { return m_atEnd; }
 
 private:
     void read()
@@ -189,94 +190,96 @@ private:
         std::array<char, 65536> buffer{};
         const auto count = ::read(STDIN_FILENO, buffer.data(), buffer.size());
         if (count > 0)
-            return m_take({buffer.data(), std::size_t(count)});
+            return m_onData({buffer.data(), std::size_t(count)});
         m_notifier.setEnabled(false);
-        m_take("\n"); // Terminate a last line that has no newline.
-        m_isOver = true;
+        m_onData("\n"); // Terminate a last line that has no newline.
+        m_atEnd = true;
     }
 
-    std::function<void(std::string_view)> m_take;
+    std::function<void(std::string_view)> m_onData;
     QSocketNotifier m_notifier;
-    bool m_isOver = false;
+    bool m_atEnd = false;
 };
 
 /// Returns 0 if the alerts and targets of all servers were read, 2 if no server responded, and 1 otherwise.
-int exitCode(const running::Watcher& watcher)
+int watchOnceExitCode(const running::ClusterWatcher& watcher)
 {
-    const auto& servers = watcher.look().servers;
-    const auto up = std::ranges::count_if(servers, [](const auto& one) { return one.second.isUp; });
-    const auto isRead = [](const auto& one) {
-        return one.second.knows(running::Topic::Alerts) && one.second.knows(running::Topic::Targets);
+    const auto& servers = watcher.lastPoll().servers;
+    const auto up = std::ranges::count_if(servers, [](const auto& server) { return server.second.isUp; });
+    const auto isFullyRead = [](const auto& server) {
+        return server.second.hasCurrentData(running::WatchTopic::Alerts) &&
+            server.second.hasCurrentData(running::WatchTopic::Targets);
     };
-    return up == 0 ? 2 : std::ranges::all_of(servers, isRead) ? 0 : 1;
+    return up == 0 ? 2 : std::ranges::all_of(servers, isFullyRead) ? 0 : 1;
 }
 
-int watch(const Wish& wish)
+int runWatch(const WatchArguments& parsed)
 {
     const auto machine = makeMachineHost();
     auto& host = machine->host();
-    auto options = optionsOf(wish, host.disk());
+    auto options = buildWatchOptions(parsed, host.disk());
     if (!options)
-        return complain(options.error().toString());
-    const auto piped = std::ranges::find(options->logs, input, &running::LogFile::path);
-    const auto owner = piped == options->logs.end() ? std::string() : piped->server;
-    std::unique_ptr<Input> standard;
+        return reportWatchError(options.error().toString());
+    const auto piped = std::ranges::find(options->logs, stdinLogPath, &running::WatchedLogFile::path);
+    const auto pipedServer = piped == options->logs.end() ? std::string() : piped->server;
+    std::unique_ptr<StdinReader> stdinReader;
     const bool isPiped = piped != options->logs.end();
-    std::erase_if(options->logs, [](const running::LogFile& log) { return log.path == input; });
+    std::erase_if(options->logs, [](const running::WatchedLogFile& log) { return log.path == stdinLogPath; });
 
-    running::Watch watch(host, std::move(*options));
+    running::WatchLoop watch(host, std::move(*options));
     if (isPiped)
-        standard = std::make_unique<Input>([&](std::string_view text) { watch.addLog(input, owner, text); });
-    Printer printer(wish);
+        stdinReader = std::make_unique<StdinReader>(
+            [&](std::string_view text) { watch.addLog(stdinLogPath, pipedServer, text); });
+    WatchPrinter printer(parsed);
     watch.start([&] {
-        if (wish.isOnce && standard && !standard->isOver())
+        if (parsed.isOnce && stdinReader && !stdinReader->atEnd())
             return; // Wait for the rest of the piped log.
-        printer.show(watch);
-        if (wish.isOnce)
-            QCoreApplication::exit(exitCode(watch.watcher()));
-        else if (terminal::isLost())
+        printer.printPoll(watch);
+        if (parsed.isOnce)
+            QCoreApplication::exit(watchOnceExitCode(watch.watcher()));
+        else if (terminal::hasOutputFailed())
             QCoreApplication::exit(2);
     });
     return QCoreApplication::exec();
 }
 
-} // namespace watch_command
+} // namespace
 
 int watchCluster(const Arguments& arguments)
 {
-    auto words = arguments;
-    for (std::size_t i = 0; i + 1 < words.size(); ++i)
+    auto normalized = arguments;
+    for (std::size_t i = 0; i + 1 < normalized.size(); ++i)
         // The parser would mistake a lone "-" for a flag.
-        if (words[i] == "--log" && words[i + 1] == watch_command::input) {
-            words[i] = "--log=-";
-            words.erase(words.begin() + static_cast<std::ptrdiff_t>(i) + 1);
+        if (normalized[i] == "--log" && normalized[i + 1] == stdinLogPath) {
+            normalized[i] = "--log=-";
+            normalized.erase(normalized.begin() + static_cast<std::ptrdiff_t>(i) + 1);
         }
-    watch_command::Wish wish;
+    WatchArguments parsed;
     std::string format = "text";
-    Flags flags("halab watch", watch_command::about);
-    flags.boolean("once", wish.isOnce, "Print how the cluster is now, and end.");
+    Flags flags("halab watch", watchDescription);
+    flags.boolean("once", parsed.isOnce, "Print how the cluster is now, and end.");
     flags.choice("format", format, {"text", "json"}, "Output format. With json, each thing that happens is a line.");
-    flags.strings("log", wish.logs,
+    flags.strings("log", parsed.logs,
         "Log of an Alertmanager: a file that grows, or - for standard input. NAME=PATH says which server writes it. "
         "You can repeat this flag.");
-    flags.boolean("follow", wish.follows, "Also ask the Alertmanagers and peers that these servers name.");
-    flags.goDuration("interval", wish.interval, "Time between two looks at the servers.");
-    flags.string("http.config.file", wish.clientFile,
+    flags.boolean("follow", parsed.followDiscovered, "Also ask the Alertmanagers and peers that these servers name.");
+    flags.goDuration("interval", parsed.interval, "Time between two looks at the servers.");
+    flags.string("http.config.file", parsed.httpConfigFile,
         "File with users, tokens, certificates and proxies for the requests, as promtool and amtool take it.");
-    flags.arguments("ADDRESS", wish.addresses,
+    flags.arguments("ADDRESS", parsed.addresses,
         "Addresses of running servers, such as http://prometheus-1:9090 or http://alertmanager-1:9093.");
-    if (const auto status = flags.parse(words); !status)
-        return watch_command::complain(status.error().toString() + ", try --help");
+    if (const auto status = flags.parse(normalized); !status)
+        return reportWatchError(status.error().toString() + ", try --help");
     if (flags.helpWanted()) {
         terminal::page(flags.help());
         return 0;
     }
-    if (wish.addresses.empty())
-        return watch_command::complain("name the address of a running server, such as http://alertmanager-1:9093");
-    if (wish.interval < std::chrono::seconds{1})
-        return watch_command::complain("--interval must be at least 1s");
-    wish.isJson = format == "json";
-    return watch_command::watch(wish);
+    if (parsed.addresses.empty())
+        return reportWatchError("name the address of a running server, such as http://alertmanager-1:9093");
+    if (parsed.interval < std::chrono::seconds{1})
+        return reportWatchError("--interval must be at least 1s");
+    parsed.isJson = format == "json";
+    return runWatch(parsed);
 }
 
 } // namespace halab::app

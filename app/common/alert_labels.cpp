@@ -17,11 +17,11 @@ Status addLabels(std::string_view text, AlertLabels& labels)
     text = trimmed(text, " \t\r,");
     const auto matchers = alertmanager::parseMatchers(text, alertmanager::MatcherMode::Fallback);
     if (!matchers || otherQuote.matches(quoted.replaceAll(text, "x")))
-        return fail(ErrorKind::InvalidInput, Words::tr("write labels as name=\"value\""));
+        return fail(ErrorKind::InvalidInput, I18n::tr("write labels as name=\"value\""));
     for (const auto& matcher : *matchers) {
         if (matcher.type() != model::Matcher::Type::Equal)
             return fail(
-                ErrorKind::InvalidInput, Words::tr("a label needs one exact value: ") + matcher.name() + "=\"…\"");
+                ErrorKind::InvalidInput, I18n::tr("a label needs one exact value: ") + matcher.name() + "=\"…\"");
         if (matcher.value().empty()) // the same as a missing label
             labels.erase(matcher.name());
         else
@@ -38,11 +38,11 @@ Result<AlertLabels> readLabels(const std::string& text)
     for (int number = 1; const auto& line : splitAt(text, '\n')) {
         if (const auto added = addLabels(line, labels); !added)
             return fail(ErrorKind::InvalidInput,
-                filled(Words::tr("line %1: "), {std::to_string(number)}) + added.error().message);
+                formatText(I18n::tr("line %1: "), {std::to_string(number)}) + added.error().message);
         ++number;
     }
     if (labels.empty())
-        return fail(ErrorKind::InvalidInput, Words::tr("an alert needs at least one label"));
+        return fail(ErrorKind::InvalidInput, I18n::tr("an alert needs at least one label"));
     return labels;
 }
 

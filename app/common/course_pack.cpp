@@ -9,15 +9,15 @@
 
 namespace halab::app {
 
-namespace course_pack_detail {
+namespace {
 
 /// Precedes the pack's JSON in index.html; web/page/pack.js reads it.
-constexpr std::string_view declaration = "<script>const pack = ";
+constexpr std::string_view packScriptPrefix = "<script>const pack = ";
 
 /// Returns a SCORM 1.2 manifest with one item, whose resource consists of all `files`.
-std::string manifestOf(const std::string& title, const std::vector<ZipEntry>& files)
+std::string buildScormManifest(const std::string& title, const std::vector<ZipEntry>& files)
 {
-    const auto titled = "<title>" + escapeXml(title.empty() ? "HA Lab" : title) + "</title>\n";
+    const auto titleElement = "<title>" + escapeXml(title.empty() ? "HA Lab" : title) + "</title>\n";
     std::string text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
                        "<manifest identifier=\"halab-" +
         sha256Hex(title).substr(0, 16) +
@@ -30,7 +30,7 @@ std::string manifestOf(const std::string& title, const std::vector<ZipEntry>& fi
         "  </metadata>\n"
         "  <organizations default=\"course\">\n"
         "    <organization identifier=\"course\">\n      " +
-        titled + "      <item identifier=\"exercises\" identifierref=\"page\">\n        " + titled +
+        titleElement + "      <item identifier=\"exercises\" identifierref=\"page\">\n        " + titleElement +
         "      </item>\n"
         "    </organization>\n"
         "  </organizations>\n"
@@ -43,7 +43,7 @@ std::string manifestOf(const std::string& title, const std::vector<ZipEntry>& fi
 
 /// Reads the files that accompany index.html, whose content is `index`. Skips unrelated files in the folder, and those
 /// of earlier releases.
-Result<std::vector<ZipEntry>> filesBeside(const std::string& index, const Disk& disk, const std::string& folder)
+Result<std::vector<ZipEntry>> readPageAssets(const std::string& index, const Disk& disk, const std::string& folder)
 {
     std::vector<std::string> names{"icon.png", "service-worker.js"};
     if (disk.exists(folder + "/copyright.txt"))
@@ -63,7 +63,7 @@ Result<std::vector<ZipEntry>> filesBeside(const std::string& index, const Disk& 
     return files;
 }
 
-} // namespace course_pack_detail
+} // namespace
 
 std::string toJson(const CoursePack& pack)
 {
@@ -71,14 +71,14 @@ std::string toJson(const CoursePack& pack)
     out.beginObject().field("title", pack.title).field("scorm", pack.isScorm).key("labs").beginArray();
     for (const auto& lab : pack.labs) {
         out.beginObject().field("name", lab.name);
-        if (lab.own)
-            out.field("files", base64Encode(lab.own->bytes()));
+        if (lab.bundle)
+            out.field("files", base64Encode(lab.bundle->toBytes()));
         out.endObject();
     }
     return out.endArray().endObject().take();
 }
 
-Result<CoursePack> coursePackFrom(std::string_view text)
+Result<CoursePack> parseCoursePack(std::string_view text)
 {
     if (text.size() > CoursePack::bytesMax)
         return fail(ErrorKind::Limit, "the list of exercises is too large");
@@ -93,41 +93,40 @@ Result<CoursePack> coursePackFrom(std::string_view text)
         if (lab.name.empty() || lab.name.starts_with('.') || lab.name.find('/') != std::string::npos)
             return fail(ErrorKind::InvalidInput, "“" + lab.name + "” is not the name of a lab");
         if (const auto* files = labs.at(i)["files"].string()) {
-            auto own = lab::LabBundle::fromBytes(base64Decode(*files).value_or(""));
-            if (!own)
-                return fail(own.error().kind, lab.name + ": " + own.error().toString());
-            lab.own = std::move(*own);
+            auto bundle = lab::LabBundle::fromBytes(base64Decode(*files).value_or(""));
+            if (!bundle)
+                return fail(bundle.error().kind, lab.name + ": " + bundle.error().toString());
+            lab.bundle = std::move(*bundle);
         }
         pack.labs.push_back(std::move(lab));
     }
     return pack;
 }
 
-Result<std::vector<ZipEntry>> packedPage(const CoursePack& pack, const Disk& disk, const std::string& pageFolder)
+Result<std::vector<ZipEntry>> buildPackFiles(const CoursePack& pack, const Disk& disk, const std::string& pageFolder)
 {
-    namespace detail = course_pack_detail;
     auto index = disk.read(pageFolder + "/index.html");
     if (!index)
         return fail(ErrorKind::NotFound, pageFolder + " has no index.html. Name the folder of the page with --folder");
-    if (index->find(detail::declaration) != std::string::npos)
+    if (index->find(packScriptPrefix) != std::string::npos)
         return fail(ErrorKind::InvalidInput, pageFolder + " is packed already. Name the page that came with HA Lab");
-    const auto place = index->find("</head>");
-    if (place == std::string::npos || index->find("var packing = ") == std::string::npos)
+    const auto headEnd = index->find("</head>");
+    if (headEnd == std::string::npos || index->find("var packing = ") == std::string::npos)
         return fail(ErrorKind::InvalidInput, pageFolder + " does not hold the page of this release of HA Lab");
     const auto json = toJson(pack); // Contains no "<", which could end the script element.
     if (json.size() > CoursePack::bytesMax)
         return fail(ErrorKind::Limit,
             "your own labs take more than " + std::to_string(CoursePack::bytesMax >> 20U) + " MiB. Pack fewer of them");
-    auto files = detail::filesBeside(*index, disk, pageFolder);
+    auto files = readPageAssets(*index, disk, pageFolder);
     HALAB_TRY(files);
-    index->insert(place, std::string(detail::declaration) + json + ";</script>\n");
+    index->insert(headEnd, std::string(packScriptPrefix) + json + ";</script>\n");
     files->push_back({.name = "index.html", .bytes = std::move(*index)});
     std::string list;
     for (const auto& file : *files)
         list += file.name + "\n";
     files->insert(files->begin(), {.name = std::string(packListName), .bytes = list});
     if (pack.isScorm)
-        files->insert(files->begin() + 1, {.name = "imsmanifest.xml", .bytes = detail::manifestOf(pack.title, *files)});
+        files->insert(files->begin() + 1, {.name = "imsmanifest.xml", .bytes = buildScormManifest(pack.title, *files)});
     return files;
 }
 

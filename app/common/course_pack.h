@@ -18,11 +18,11 @@ namespace halab::app {
 struct CoursePack {
     struct Lab {
         std::string name; ///< The name of the lab's folder.
-        std::optional<lab::LabBundle> own = {}; ///< The files of a user's own lab; std::nullopt for a built-in lab.
+        std::optional<lab::LabBundle> bundle = {}; ///< The files of a user's own lab; std::nullopt for a built-in lab.
     };
 
     static constexpr std::size_t labsMax = 100; ///< The scores of this many labs fit into a learning platform's record.
-    static constexpr std::size_t titleLettersMax = 200; ///< In characters; the limit of a SCORM manifest.
+    static constexpr std::size_t titleLengthMax = 200; ///< In characters; the limit of a SCORM manifest.
     static constexpr std::size_t bytesMax = 8UL * 1024 * 1024; ///< The maximum size of the pack as JSON.
 
     std::string title; ///< may be empty
@@ -31,13 +31,13 @@ struct CoursePack {
 };
 
 std::string toJson(const CoursePack& pack);
-Result<CoursePack> coursePackFrom(std::string_view text);
+Result<CoursePack> parseCoursePack(std::string_view text);
 
 /// The name of a pack's first file. It lists the other files, and marks the folder or zip as safe to replace.
 inline constexpr std::string_view packListName = "halab-pack.txt";
 
 /// Returns the files of the web build in `pageFolder` with `pack` embedded, plus a manifest for SCORM. index.html comes
 /// last.
-Result<std::vector<ZipEntry>> packedPage(const CoursePack& pack, const Disk& disk, const std::string& pageFolder);
+Result<std::vector<ZipEntry>> buildPackFiles(const CoursePack& pack, const Disk& disk, const std::string& pageFolder);
 
 } // namespace halab::app

@@ -21,11 +21,11 @@ namespace {
 
 /// Searches for halab/`name` relative to the executable and then in the system's data folders. Returns an empty string
 /// if not found.
-std::string dataFolder(const QString& name)
+std::string findDataFolder(const QString& name)
 {
-    const auto programs = QString::fromStdString(programFolder());
+    const auto binFolder = QString::fromStdString(programFolder());
     QStringList candidates{
-        programs + QStringLiteral("/" HALAB_DATA_FROM_PROGRAMS), programs + QStringLiteral("/../share")};
+        binFolder + QStringLiteral("/" HALAB_DATA_FROM_PROGRAMS), binFolder + QStringLiteral("/../share")};
     candidates << QStandardPaths::standardLocations(QStandardPaths::GenericDataLocation);
     for (const auto& candidate : candidates)
         if (const QFileInfo folder(candidate + QStringLiteral("/halab/") + name); folder.isDir())
@@ -35,11 +35,11 @@ std::string dataFolder(const QString& name)
 
 } // namespace
 
-std::string labsFolder() { return dataFolder(QStringLiteral("labs")); }
+std::string labsFolder() { return findDataFolder(QStringLiteral("labs")); }
 
-std::string webFolder() { return dataFolder(QStringLiteral("web")); }
+std::string webFolder() { return findDataFolder(QStringLiteral("web")); }
 
-std::string fontsFolder() { return dataFolder(QStringLiteral("fonts")); }
+std::string fontsFolder() { return findDataFolder(QStringLiteral("fonts")); }
 
 Result<std::string> findLab(const std::string& name)
 {
@@ -47,19 +47,19 @@ Result<std::string> findLab(const std::string& name)
     const QFileInfo given(text);
     if (given.isFile() && given.fileName() == QLatin1String("lab.yaml"))
         return given.absolutePath().toStdString();
-    if (given.isFile() && isNamedLikeAZip(name))
+    if (given.isFile() && hasZipExtension(name))
         return unpackLab(name);
     if (given.isDir() && QFileInfo::exists(text + QStringLiteral("/lab.yaml")))
         return given.absoluteFilePath().toStdString();
-    const auto all = labsFolder();
-    const QString folder = QString::fromStdString(all) + QStringLiteral("/") + text;
-    if (!all.empty() && !name.empty() && QFileInfo::exists(folder + QStringLiteral("/lab.yaml")))
+    const auto builtInFolder = labsFolder();
+    const QString folder = QString::fromStdString(builtInFolder) + QStringLiteral("/") + text;
+    if (!builtInFolder.empty() && !name.empty() && QFileInfo::exists(folder + QStringLiteral("/lab.yaml")))
         return folder.toStdString();
-    auto names = QDir(QString::fromStdString(all)).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
-    for (const auto& own : ownLabFolders()) {
-        if (text == ownLabId(own) || text == QFileInfo(own).fileName())
-            return own.toStdString();
-        names << ownLabName(own);
+    auto names = QDir(QString::fromStdString(builtInFolder)).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    for (const auto& userLab : listUserLabs()) {
+        if (text == userLabId(userLab) || text == QFileInfo(userLab).fileName())
+            return userLab.toStdString();
+        names << userLabName(userLab);
     }
     return fail(ErrorKind::NotFound,
         "there is no lab '" + name + "'; the labs are: " + names.join(QStringLiteral(", ")).toStdString());

@@ -10,19 +10,19 @@
 
 namespace halab::app {
 
-enum class FolderState {
+enum class ExportFolderState {
     Free, ///< Missing or empty.
     HoldsExport, ///< Contains an earlier HA Lab export.
-    Taken, ///< Contains other files, or is not a folder.
+    Occupied, ///< Contains other files, or is not a folder.
 };
-FolderState stateOfFolder(const std::string& folder);
+ExportFolderState exportFolderState(const std::string& folder);
 
-struct Saved {
+struct SavedExport {
     std::vector<std::string> leftovers; ///< Files in the folder that are not part of this export.
 };
 
 /// Writes the export to `folder`. Replaces an older export only if `mayReplace` is true. On error, leaves the folder
 /// unchanged.
-Result<Saved> saveExport(const deploy::Export& what, const std::string& folder, bool mayReplace);
+Result<SavedExport> saveExport(const deploy::ExportResult& exported, const std::string& folder, bool mayReplace);
 
 } // namespace halab::app

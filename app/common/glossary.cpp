@@ -10,42 +10,43 @@
 
 namespace halab::app {
 
-namespace glossary_detail {
+namespace {
 
-QString textOf(const yaml::Node& map, std::string_view key)
+QString scalarField(const yaml::Node& map, std::string_view key)
 {
     const auto* value = map.find(key);
     return value ? QString::fromStdString(value->scalar) : QString();
 }
 
-Term termOf(const yaml::Node& languages, const std::string& language)
+GlossaryTerm parseGlossaryTerm(const yaml::Node& languages, const std::string& language)
 {
     const auto* english = languages.find("en");
-    const auto* own = languages.find(language);
-    const auto& map = own ? *own : english ? *english : languages;
-    Term out{.name = textOf(map, "term"), .text = textOf(map, "text"), .english = {}, .forms = {}};
+    const auto* translated = languages.find(language);
+    const auto& map = translated ? *translated : english ? *english : languages;
+    GlossaryTerm out{
+        .name = scalarField(map, "term"), .text = scalarField(map, "text"), .englishName = {}, .forms = {}};
     out.forms << out.name;
     if (const auto* also = map.find("also"))
         for (const auto& form : also->items)
             out.forms << QString::fromStdString(form.scalar);
-    if (const auto name = english ? textOf(*english, "term") : QString();
+    if (const auto name = english ? scalarField(*english, "term") : QString();
         name.compare(out.name, Qt::CaseInsensitive) != 0)
-        out.english = name;
+        out.englishName = name;
     return out;
 }
 
-bool isNamed(const Term& term, const QString& letters)
+bool termNameContains(const GlossaryTerm& term, const QString& query)
 {
-    const auto has = [&](const QString& name) { return name.contains(letters, Qt::CaseInsensitive); };
-    return has(term.english) || std::ranges::any_of(term.forms, has);
+    const auto matches = [&](const QString& name) { return name.contains(query, Qt::CaseInsensitive); };
+    return matches(term.englishName) || std::ranges::any_of(term.forms, matches);
 }
 
-} // namespace glossary_detail
+} // namespace
 
 const Glossary& Glossary::instance()
 {
-    static std::map<std::string, Glossary> all;
-    return all.try_emplace(Words::language(), Words::language()).first->second;
+    static std::map<std::string, Glossary> cache;
+    return cache.try_emplace(I18n::language(), I18n::language()).first->second;
 }
 
 Glossary::Glossary(const std::string& language)
@@ -55,40 +56,41 @@ Glossary::Glossary(const std::string& language)
     if (!terms)
         return;
     for (const auto& term : terms->items)
-        m_terms << glossary_detail::termOf(term, language);
-    std::ranges::sort(
-        m_terms, [](const Term& a, const Term& b) { return QString::localeAwareCompare(a.name, b.name) < 0; });
+        m_terms << parseGlossaryTerm(term, language);
+    std::ranges::sort(m_terms,
+        [](const GlossaryTerm& a, const GlossaryTerm& b) { return QString::localeAwareCompare(a.name, b.name) < 0; });
     QStringList forms;
     for (int i = 0; i < int(m_terms.size()); ++i)
         for (const auto& form : m_terms[i].forms) {
-            m_places.insert(form.toLower(), i);
+            m_indexByForm.insert(form.toLower(), i);
             forms << QRegularExpression::escape(form);
         }
     // Longest first, so that "group wait" wins over "group".
     std::ranges::sort(forms, [](const QString& a, const QString& b) { return a.size() > b.size(); });
-    m_forms = QRegularExpression(QStringLiteral("(?<![\\w.-])(?:%1)(?!\\w|-\\w)").arg(forms.join(u'|')),
+    m_formsPattern = QRegularExpression(QStringLiteral("(?<![\\w.-])(?:%1)(?!\\w|-\\w)").arg(forms.join(u'|')),
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::UseUnicodePropertiesOption);
 }
 
-QList<Term> Glossary::search(const QString& letters) const
+QList<GlossaryTerm> Glossary::search(const QString& query) const
 {
-    const auto wanted = letters.simplified();
-    QList<Term> out, others;
+    const auto needle = query.simplified();
+    QList<GlossaryTerm> out, definitionMatches;
     for (const auto& term : m_terms) {
-        if (glossary_detail::isNamed(term, wanted))
+        if (termNameContains(term, needle))
             out << term;
-        else if (term.text.contains(wanted, Qt::CaseInsensitive))
-            others << term;
+        else if (term.text.contains(needle, Qt::CaseInsensitive))
+            definitionMatches << term;
     }
-    return out + others;
+    return out + definitionMatches;
 }
 
-QList<Glossary::Use> Glossary::usesIn(const QString& text) const
+QList<Glossary::Occurrence> Glossary::findOccurrences(const QString& text) const
 {
-    QList<Use> out;
-    for (auto found = m_forms.globalMatch(text); found.hasNext();) {
-        const auto use = found.next();
-        out << Use{use.capturedStart(), use.capturedLength(), m_places.value(use.captured().toLower())};
+    QList<Occurrence> out;
+    for (auto found = m_formsPattern.globalMatch(text); found.hasNext();) {
+        const auto match = found.next();
+        out << Occurrence{
+            match.capturedStart(), match.capturedLength(), m_indexByForm.value(match.captured().toLower())};
     }
     return out;
 }

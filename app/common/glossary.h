@@ -12,10 +12,10 @@
 
 namespace halab::app {
 
-struct Term {
+struct GlossaryTerm {
     /// The term and its definition.
     QString name, text;
-    QString english; ///< Empty unless it differs from `name`.
+    QString englishName; ///< Empty unless it differs from `name`.
     QStringList forms; ///< The word forms to recognize in texts: "peer", "peers".
 };
 
@@ -26,23 +26,23 @@ public:
     /// Loads the glossary in `language`, falling back to English for untranslated terms.
     explicit Glossary(const std::string& language);
 
-    const QList<Term>& terms() const { return m_terms; } ///< Sorted alphabetically.
+    const QList<GlossaryTerm>& terms() const { return m_terms; } ///< Sorted alphabetically.
     /// Returns the terms whose name contains `query`, followed by those whose definition does. An empty query matches
     /// all terms.
-    QList<Term> search(const QString& letters) const;
+    QList<GlossaryTerm> search(const QString& query) const;
 
-    struct Use {
-        qsizetype at = 0, size = 0;
-        int term = 0; ///< Index into terms().
+    struct Occurrence {
+        qsizetype offset = 0, size = 0;
+        int termIndex = 0; ///< Index into terms().
     };
     /// Finds the glossary terms in `text`, ignoring case. Parts of longer words, such as "peer-timeout", do not match.
-    QList<Use> usesIn(const QString& text) const;
+    QList<Occurrence> findOccurrences(const QString& text) const;
 
 private:
-    QList<Term> m_terms;
-    QHash<QString, int> m_places; ///< Maps a lowercase word form to its index in terms().
+    QList<GlossaryTerm> m_terms;
+    QHash<QString, int> m_indexByForm; ///< Maps a lowercase word form to its index in terms().
     /// Matches any word form of any term.
-    QRegularExpression m_forms;
+    QRegularExpression m_formsPattern;
 };
 
 } // namespace halab::app

@@ -15,68 +15,69 @@
 
 namespace halab::app {
 
-namespace lab_opening_detail {
+namespace {
 
 /// Returns one line of the notice, or an empty string if there are no items.
-std::string lineOf(const std::string& verb, const std::vector<std::string>& things)
+std::string formatNoticeLine(const std::string& verb, const std::vector<std::string>& items)
 {
     static constexpr std::size_t shownMax = 20;
     std::string line;
-    for (std::size_t i = 0; i < things.size() && i < shownMax; ++i)
-        line += (i == 0 ? "" : ", ") + visibleLine(things[i]);
-    if (things.size() > shownMax)
-        line += " and " + std::to_string(things.size() - shownMax) + " more";
+    for (std::size_t i = 0; i < items.size() && i < shownMax; ++i)
+        line += (i == 0 ? "" : ", ") + escapeLineForDisplay(items[i]);
+    if (items.size() > shownMax)
+        line += " and " + std::to_string(items.size() - shownMax) + " more";
     return line.empty() ? line : "  " + verb + std::string(14 - verb.size(), ' ') + line + "\n";
 }
 
-} // namespace lab_opening_detail
+} // namespace
 
-void OpeningFlags::bindTo(Flags& flags)
+void LabAccessFlags::registerFlags(Flags& flags)
 {
-    flags.choice("allow-network", m_network, {"lab", "loopback", "all"},
+    flags.choice("allow-network", m_allowedNetwork, {"lab", "loopback", "all"},
         "What the nodes may connect to: only each other (lab), also other programs on this machine (loopback), or "
         "every address (all).");
     flags.boolean("open-to-pages", m_openToPages,
         "Let web pages from any site send requests to the nodes, as the real programs do. Without this flag, only "
         "pages of this machine and of the lab can.");
-    flags.strings("binaries", m_binaries,
+    flags.strings("binaries", m_binaryFolders,
         "For --runtime=binaries: a folder with prometheus and alertmanager, looked into before the PATH (repeatable).");
 }
 
-void OpeningFlags::applyTo(lab::SessionOptions& options) const
+void LabAccessFlags::applyTo(lab::SessionOptions& options) const
 {
-    options.reach = m_network == "all" ? Reach::All : m_network == "loopback" ? Reach::Loopback : Reach::Lab;
+    options.reach = m_allowedNetwork == "all" ? Reach::All
+        : m_allowedNetwork == "loopback"      ? Reach::Loopback
+                                              : Reach::Lab;
     options.openToPages = m_openToPages;
-    options.binaries = m_binaries;
+    options.binaries = m_binaryFolders;
 }
 
-bool isProgramsOwn(const std::string& folder)
+bool isBuiltInLab(const std::string& folder)
 {
-    const auto own = QFileInfo(QString::fromStdString(labsFolder())).canonicalFilePath();
-    const auto real = QFileInfo(QString::fromStdString(folder)).canonicalFilePath();
-    return !own.isEmpty() && QFileInfo(real).path() == own;
+    const auto builtInFolder = QFileInfo(QString::fromStdString(labsFolder())).canonicalFilePath();
+    const auto canonical = QFileInfo(QString::fromStdString(folder)).canonicalFilePath();
+    return !builtInFolder.isEmpty() && QFileInfo(canonical).path() == builtInFolder;
 }
 
-void announceOpening(const lab::SessionOptions& options)
+void printLabAccessNotice(const lab::SessionOptions& options)
 {
-    namespace detail = lab_opening_detail;
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), options.labFolder, options.timing);
     if (!exercise)
         return;
-    const auto opening = lab::openingOf(*exercise);
-    const bool isOwn = isProgramsOwn(options.labFolder) || isWrittenCluster(options.labFolder) ||
-        isOwnLab(QString::fromStdString(options.labFolder));
-    if (isOwn && opening.outside.empty())
+    const auto opening = lab::footprintOf(*exercise);
+    const bool isTrusted = isBuiltInLab(options.labFolder) || isGeneratedCluster(options.labFolder) ||
+        isUserLab(QString::fromStdString(options.labFolder));
+    if (isTrusted && opening.externalAddresses.empty())
         return;
-    auto page = "The lab " + exercise->id +
-        (isOwn ? "" : " did not come with HA Lab: " + visibleLine(options.labFolder)) + "\n" +
-        detail::lineOf("starts", opening.nodes) + detail::lineOf("publishes", opening.ports) +
-        detail::lineOf("reads", opening.files) + detail::lineOf("refers to", opening.outside);
-    if (opening.wanted > options.reach)
-        page += "                Its nodes cannot connect to these addresses. Add --allow-network=" +
-            std::string(opening.wanted == Reach::All ? "all" : "loopback") + " to allow it.\n";
-    terminal::errorPage(page);
+    auto notice = "The lab " + exercise->id +
+        (isTrusted ? "" : " did not come with HA Lab: " + escapeLineForDisplay(options.labFolder)) + "\n" +
+        formatNoticeLine("starts", opening.nodes) + formatNoticeLine("publishes", opening.ports) +
+        formatNoticeLine("reads", opening.files) + formatNoticeLine("refers to", opening.externalAddresses);
+    if (opening.requiredReach > options.reach)
+        notice += "                Its nodes cannot connect to these addresses. Add --allow-network=" +
+            std::string(opening.requiredReach == Reach::All ? "all" : "loopback") + " to allow it.\n";
+    terminal::errorPage(notice);
 }
 
 } // namespace halab::app

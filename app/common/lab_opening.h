@@ -13,24 +13,24 @@ namespace halab::app {
 
 /// The flags that control access between a lab and its environment: --allow-network, --open-to-pages and --binaries.
 /// Shared by all commands that open a lab.
-class OpeningFlags {
+class LabAccessFlags {
 public:
-    void bindTo(Flags& flags);
+    void registerFlags(Flags& flags);
     void applyTo(lab::SessionOptions& options) const;
 
 private:
-    std::string m_network = "lab";
+    std::string m_allowedNetwork = "lab";
     /// Whether web pages of any origin may send requests to the nodes.
     bool m_openToPages = false;
-    std::vector<std::string> m_binaries;
+    std::vector<std::string> m_binaryFolders;
 };
 
 /// Returns true if the lab in `folder` ships with HA Lab.
-bool isProgramsOwn(const std::string& folder);
+bool isBuiltInLab(const std::string& folder);
 
 /// Prints to standard error what a lab starts, publishes and reads, if it is a third-party lab or refers to external
 /// addresses. `options` are those that it is opened with. Prints nothing for an unreadable lab, since opening it
 /// reports the error.
-void announceOpening(const lab::SessionOptions& options);
+void printLabAccessNotice(const lab::SessionOptions& options);
 
 } // namespace halab::app

@@ -13,14 +13,14 @@
 
 namespace halab::app {
 
-namespace language_detail {
+namespace {
 
-QString folder() { return QStringLiteral(":/translations"); }
+QString translationsFolder() { return QStringLiteral(":/translations"); }
 
-QString settingsKey() { return QStringLiteral("language"); }
+QString languageSettingsKey() { return QStringLiteral("language"); }
 
 /// Returns a capitalized name such as "Deutsch" or "Français".
-QString nameOf(const QString& code)
+QString nativeLanguageName(const QString& code)
 {
     auto name = QLocale(code).nativeLanguageName();
     if (!name.isEmpty())
@@ -30,9 +30,9 @@ QString nameOf(const QString& code)
 
 /// Translates one of the engine's texts. Returns an empty string if Qt returns the source text, so that the engine
 /// chooses between singular and plural itself.
-std::string translated(const char* text, const char* note, int number)
+std::string translateEngineText(const char* text, const char* disambiguation, int number)
 {
-    const auto out = QCoreApplication::translate("Words", text, note, number);
+    const auto out = QCoreApplication::translate("I18n", text, disambiguation, number);
     auto original = QString::fromUtf8(text);
     if (number >= 0)
         original.replace(QStringLiteral("%n"), QString::number(number));
@@ -40,24 +40,23 @@ std::string translated(const char* text, const char* note, int number)
 }
 
 /// Loads `file` into `translator` and installs it, replacing its previous translations.
-void install(QTranslator& translator, const QString& file, const QString& where)
+void reloadTranslator(QTranslator& translator, const QString& file, const QString& directory)
 {
     QCoreApplication::removeTranslator(&translator);
-    if (translator.load(file, where))
+    if (translator.load(file, directory))
         QCoreApplication::installTranslator(&translator);
 }
 
-} // namespace language_detail
+} // namespace
 
-QList<Language> languages()
+QList<UiLanguage> availableLanguages()
 {
-    QList<Language> out{{QStringLiteral("en"), QStringLiteral("English")}};
-    const auto files =
-        QDir(language_detail::folder()).entryList({QStringLiteral("halab_*.qm")}, QDir::Files, QDir::Name);
+    QList<UiLanguage> out{{QStringLiteral("en"), QStringLiteral("English")}};
+    const auto files = QDir(translationsFolder()).entryList({QStringLiteral("halab_*.qm")}, QDir::Files, QDir::Name);
     for (const auto& file : files) {
         const auto code = file.section(u'.', 0, 0).section(u'_', 1);
         if (code != u"en")
-            out << Language{code, language_detail::nameOf(code)};
+            out << UiLanguage{code, nativeLanguageName(code)};
     }
     return out;
 }
@@ -65,47 +64,48 @@ QList<Language> languages()
 std::vector<std::string> languageCodes()
 {
     std::vector<std::string> out{"system"};
-    for (const auto& language : languages())
+    for (const auto& language : availableLanguages())
         out.push_back(language.code.toStdString());
     return out;
 }
 
-QString languageFor(const QString& asked)
+QString resolveLanguage(const QString& requested)
 {
-    const auto all = languages();
-    QStringList wishes{asked, qEnvironmentVariable("HALAB_LANGUAGE"), keptLanguage()};
-    wishes << QLocale::system().uiLanguages().value(0).section(u'-', 0, 0);
-    for (const auto& wish : wishes)
-        if (std::any_of(all.begin(), all.end(), [&](const Language& one) { return one.code == wish; }))
-            return wish;
-    return all.front().code;
+    const auto available = availableLanguages();
+    QStringList candidates{requested, qEnvironmentVariable("HALAB_LANGUAGE"), savedLanguage()};
+    candidates << QLocale::system().uiLanguages().value(0).section(u'-', 0, 0);
+    for (const auto& candidate : candidates)
+        if (std::any_of(available.begin(), available.end(),
+                [&](const UiLanguage& language) { return language.code == candidate; }))
+            return candidate;
+    return available.front().code;
 }
 
-void speak(const QString& language)
+void applyLanguage(const QString& language)
 {
-    static QTranslator window, qt;
+    static QTranslator appTranslator, qtTranslator;
     const bool isEnglish = language == u"en";
     const QLocale locale = isEnglish ? QLocale(QLocale::English, QLocale::UnitedStates) : QLocale(language);
-    language_detail::install(
+    reloadTranslator(
         // English also has a file, for its plural forms.
-        window, QStringLiteral("halab_") + language, language_detail::folder());
-    language_detail::install(
-        qt, QStringLiteral("qtbase_") + language, QLibraryInfo::path(QLibraryInfo::TranslationsPath));
+        appTranslator, QStringLiteral("halab_") + language, translationsFolder());
+    reloadTranslator(
+        qtTranslator, QStringLiteral("qtbase_") + language, QLibraryInfo::path(QLibraryInfo::TranslationsPath));
     QLocale::setDefault(locale);
     const auto point = locale.decimalPoint();
-    Words::speak(language.toStdString(), isEnglish ? nullptr : language_detail::translated,
+    I18n::setLanguage(language.toStdString(), isEnglish ? nullptr : translateEngineText,
         point.size() == 1 && point.front().unicode() < 0x80 ? char(point.front().unicode()) : '.');
 }
 
-QString keptLanguage() { return QSettings().value(language_detail::settingsKey()).toString(); }
+QString savedLanguage() { return QSettings().value(languageSettingsKey()).toString(); }
 
-void keepLanguage(const QString& language)
+void saveLanguage(const QString& language)
 {
     QSettings settings;
     if (language.isEmpty())
-        settings.remove(language_detail::settingsKey());
+        settings.remove(languageSettingsKey());
     else
-        settings.setValue(language_detail::settingsKey(), language);
+        settings.setValue(languageSettingsKey(), language);
 }
 
 } // namespace halab::app

@@ -7,23 +7,23 @@
 
 namespace halab::app {
 
-std::optional<std::string> linkInFile(const std::string& path)
+std::optional<std::string> readLinkFile(const std::string& path)
 {
-    constexpr qint64 beginBytes = 1024, bytesMax = 2 * links::fileLettersMax; // Allows for added line breaks.
+    constexpr qint64 prefixBytes = 1024, bytesMax = 2 * links::linkFileLengthMax; // Allows for added line breaks.
     QFile file(QString::fromStdString(path));
     if (!QFileInfo(file).isFile() || !file.open(QIODevice::ReadOnly))
         return std::nullopt;
-    const auto begin = file.peek(beginBytes).trimmed();
-    if (path.ends_with(linkEnding) || (!begin.contains(' ') && links::isLink(begin.toStdString())))
+    const auto prefix = file.peek(prefixBytes).trimmed();
+    if (path.ends_with(linkFileSuffix) || (!prefix.contains(' ') && links::containsLink(prefix.toStdString())))
         return file.read(bytesMax).toStdString();
     return std::nullopt;
 }
 
-std::optional<std::string> linkNamedBy(const std::string& word)
+std::optional<std::string> linkFromArgument(const std::string& argument)
 {
-    if (QFileInfo::exists(QString::fromStdString(word)))
-        return linkInFile(word);
-    return links::isLink(word) ? std::optional(word) : std::nullopt;
+    if (QFileInfo::exists(QString::fromStdString(argument)))
+        return readLinkFile(argument);
+    return links::containsLink(argument) ? std::optional(argument) : std::nullopt;
 }
 
 } // namespace halab::app

@@ -7,11 +7,11 @@
 
 namespace halab::app {
 
-inline constexpr char linkEnding[] = ".halablink";
+inline constexpr char linkFileSuffix[] = ".halablink";
 
 /// Returns the file's text if it holds only a link or has the suffix of a link file, otherwise std::nullopt.
-std::optional<std::string> linkInFile(const std::string& path);
+std::optional<std::string> readLinkFile(const std::string& path);
 /// Returns the link in the file that `argument` names, or `argument` itself if it is a link, otherwise std::nullopt.
-std::optional<std::string> linkNamedBy(const std::string& word);
+std::optional<std::string> linkFromArgument(const std::string& argument);
 
 } // namespace halab::app

@@ -11,70 +11,70 @@
 
 namespace halab::app {
 
-namespace look_at_cluster_detail {
+namespace {
 
 /// Limits the rounds of discovering servers through other servers. This many reach every member of a cluster.
-constexpr int roundsMax = 4;
+constexpr int discoveryRoundsMax = 4;
 
-running::Observation lookOnce(running::Observer& observer)
+running::ClusterObservation observeOnce(running::ClusterObserver& observer)
 {
     QEventLoop loop;
-    running::Observation out;
-    observer.look([&](running::Observation seen) {
-        out = std::move(seen);
+    running::ClusterObservation out;
+    observer.poll([&](running::ClusterObservation observation) {
+        out = std::move(observation);
         loop.quit();
     });
     loop.exec();
     return out;
 }
 
-} // namespace look_at_cluster_detail
+} // namespace
 
-Result<running::AskerOptions> askerOptions(const std::string& clientFile)
+Result<running::ClusterApiClientOptions> loadClientOptions(const std::string& httpConfigFile)
 {
-    running::AskerOptions out;
-    if (!clientFile.empty()) {
+    running::ClusterApiClientOptions out;
+    if (!httpConfigFile.empty()) {
         const auto machine = makeMachineHost();
-        auto client = running::readClientFile(machine->host().disk(), clientFile);
+        auto client = running::loadHttpConfigFile(machine->host().disk(), httpConfigFile);
         HALAB_TRY(client);
         out.client = std::move(*client);
     }
     std::map<std::string, std::string> environment;
-    const auto own = QProcessEnvironment::systemEnvironment();
-    for (const QString& name : own.keys())
-        environment[name.toStdString()] = own.value(name).toStdString();
-    out.proxies = outbound::proxiesOf(environment);
+    const auto processEnvironment = QProcessEnvironment::systemEnvironment();
+    for (const QString& name : processEnvironment.keys())
+        environment[name.toStdString()] = processEnvironment.value(name).toStdString();
+    out.proxies = outbound::readProxyEnvironment(environment);
     return out;
 }
 
-Result<SeenCluster> lookAtCluster(const std::vector<std::string>& addresses, const LookOptions& options)
+Result<ObservedCluster> observeCluster(const std::vector<std::string>& addresses, const ObserveClusterOptions& options)
 {
-    using namespace look_at_cluster_detail;
     const auto machine = makeMachineHost();
     auto& host = machine->host();
-    const auto asking = askerOptions(options.clientFile);
-    HALAB_TRY(asking);
-    running::Asker asker(host, *asking);
-    running::Observer observer(host, asker);
+    const auto clientOptions = loadClientOptions(options.httpConfigFile);
+    HALAB_TRY(clientOptions);
+    running::ClusterApiClient client(host, *clientOptions);
+    running::ClusterObserver observer(host, client);
     std::size_t count = addresses.size();
-    const auto named = running::readAddresses(addresses);
-    HALAB_TRY(named);
-    for (const running::Address& address : *named)
+    const auto parsedAddresses = running::parseServerAddresses(addresses);
+    HALAB_TRY(parsedAddresses);
+    for (const running::ServerAddress& address : *parsedAddresses)
         observer.add(address);
-    SeenCluster out;
+    ObservedCluster out;
     for (int round = 1;; ++round) {
         if (options.progress)
             options.progress("Asking " + std::to_string(count) + (count == 1 ? " server…" : " servers…"));
-        out.observation = running::withoutDoubles(lookOnce(observer));
+        out.observation = running::withoutDuplicateServers(observeOnce(observer));
         if (options.progress)
             options.progress({}); // Clear the status line, because a prompt may follow.
-        out.unasked = running::furtherServers(out.observation);
-        std::erase_if(out.unasked, [&](const auto& one) { return asker.isAllowed(one.address); });
-        if (out.unasked.empty() || round == roundsMax || !options.confirm || !options.confirm(out.unasked))
+        out.unqueried = running::discoverServers(out.observation);
+        std::erase_if(out.unqueried, [&](const auto& server) { return client.isAllowed(server.address); });
+        if (out.unqueried.empty() || round == discoveryRoundsMax || !options.confirmDiscovered ||
+            !options.confirmDiscovered(out.unqueried))
             break;
-        count += out.unasked.size();
-        for (const running::Further& one : out.unasked)
-            observer.add(one.address, one.namedBy, one.isGuessed);
+        count += out.unqueried.size();
+        for (const running::DiscoveredServer& server : out.unqueried)
+            observer.add(server.address, server.discoveredBy, server.isAddressGuessed);
     }
     return out;
 }

@@ -15,23 +15,23 @@ namespace halab::app {
 
 /// Returns the HTTP client options for querying running servers: the settings in `httpConfigFile` (may be empty) and
 /// the proxies from the environment.
-Result<running::AskerOptions> askerOptions(const std::string& clientFile);
+Result<running::ClusterApiClientOptions> loadClientOptions(const std::string& httpConfigFile);
 
-struct LookOptions {
-    std::string clientFile{}; ///< The value of --http.config.file; may be empty.
+struct ObserveClusterOptions {
+    std::string httpConfigFile{}; ///< The value of --http.config.file; may be empty.
     /// Decides whether to also query the servers discovered through the queried ones. If unset, they are not queried.
-    std::function<bool(const std::vector<running::Further>&)> confirm{};
+    std::function<bool(const std::vector<running::DiscoveredServer>&)> confirmDiscovered{};
     /// Optional. Receives a status line, or an empty string to clear it.
     std::function<void(const std::string&)> progress{};
 };
 
-struct SeenCluster {
-    running::Observation observation{};
-    std::vector<running::Further> unasked{}; ///< Servers that were discovered but not queried.
+struct ObservedCluster {
+    running::ClusterObservation observation{};
+    std::vector<running::DiscoveredServer> unqueried{}; ///< Servers that were discovered but not queried.
 };
 
 /// Queries the servers, running an event loop until all have responded or timed out. Fails only for an invalid address
 /// or HTTP configuration file.
-Result<SeenCluster> lookAtCluster(const std::vector<std::string>& addresses, const LookOptions& options);
+Result<ObservedCluster> observeCluster(const std::vector<std::string>& addresses, const ObserveClusterOptions& options);
 
 } // namespace halab::app

@@ -13,9 +13,10 @@
 
 namespace halab::app {
 
-namespace new_lab_detail {
+namespace {
 
-constexpr char exercise[] = R"(# Change this file, then run "halab lint" and "halab grade" with the name of this folder.
+constexpr char labYamlTemplate[] =
+    R"(# Change this file, then run "halab lint" and "halab grade" with the name of this folder.
 # docs/labs.md ("Writing a lab") explains every key.
 halab: 2
 id: "@ID@"
@@ -107,7 +108,7 @@ finish:
 grading: {pass: 70}
 )";
 
-constexpr char prometheus[] = R"(# The intervals are short, so that nobody has to wait.
+constexpr char prometheusConfigTemplate[] = R"(# The intervals are short, so that nobody has to wait.
 global:
   scrape_interval: 2s
   scrape_timeout: 1s
@@ -126,7 +127,7 @@ scrape_configs:
       - targets: ["app:8080"]
 )";
 
-constexpr char rules[] = R"(groups:
+constexpr char rulesTemplate[] = R"(groups:
   - name: apps
     rules:
       - alert: AppDown
@@ -134,7 +135,7 @@ constexpr char rules[] = R"(groups:
         for: 4s
 )";
 
-constexpr char alertmanager[] = R"(route:
+constexpr char alertmanagerConfigTemplate[] = R"(route:
   receiver: webhook
   group_by: [alertname]
   group_wait: 2s
@@ -148,48 +149,47 @@ receivers:
 
 /// Returns the YAML comment that points editors to the lab schema, or an empty string if the schema is not found. It is
 /// next to the labs in an installation, and in resources/ in the source tree.
-std::string schemaLine()
+std::string schemaComment()
 {
     const QDir labs(QString::fromStdString(labsFolder()));
-    for (const auto* place : {"../halab-lab.schema.json", "../resources/halab-lab.schema.json"})
-        if (const QFileInfo schema(labs, QLatin1String(place)); schema.isFile())
+    for (const auto* path : {"../halab-lab.schema.json", "../resources/halab-lab.schema.json"})
+        if (const QFileInfo schema(labs, QLatin1String(path)); schema.isFile())
             return "# yaml-language-server: $schema=" +
                 QUrl::fromLocalFile(schema.canonicalFilePath()).toEncoded().toStdString() + "\n";
     return {};
 }
 
-} // namespace new_lab_detail
+} // namespace
 
 Result<std::string> folderForNewLab(const std::string& name)
 {
-    if (name != lab::idFor(name))
+    if (name != lab::labIdFromTitle(name))
         return fail(ErrorKind::InvalidInput,
             "“" + name +
                 "” is not a name for a lab. Use up to 60 lowercase letters and digits, with a dash between words: "
                 "first-steps");
-    const auto ours = QString::fromStdString(labsFolder() + "/" + name);
-    if (QFileInfo::exists(ours) || QFileInfo::exists(ours + QStringLiteral(".yaml")))
+    const auto builtInPath = QString::fromStdString(labsFolder() + "/" + name);
+    if (QFileInfo::exists(builtInPath) || QFileInfo::exists(builtInPath + QStringLiteral(".yaml")))
         return fail(ErrorKind::InvalidInput, "HA Lab itself uses the name “" + name + "”. Choose another one");
-    return ownLabsFolder().toStdString() + "/" + name;
+    return userLabsFolder().toStdString() + "/" + name;
 }
 
 Status writeNewLab(const std::string& folder)
 {
-    namespace detail = new_lab_detail;
-    if (const QFileInfo there(QString::fromStdString(folder)); there.exists() && !there.isDir())
+    if (const QFileInfo existing(QString::fromStdString(folder)); existing.exists() && !existing.isDir())
         return fail(ErrorKind::InvalidInput, folder + " is a file, not a folder");
-    const auto id = lab::idFor(std::string(fileNameOf(folder)));
+    const auto id = lab::labIdFromTitle(std::string(fileNameOf(folder)));
     auto title = QString::fromStdString(id).replace(u'-', u' ');
     title.front() = title.front().toUpper();
-    std::string exercise = detail::exercise;
+    std::string exercise = labYamlTemplate;
     replaceAll(exercise, "@ID@", id);
     replaceAll(exercise, "@TITLE@", title.toStdString());
-    const auto lab =
-        lab::LabBundle::of({{"lab.yaml", detail::schemaLine() + exercise}, {"prometheus.yml", detail::prometheus},
-            {"rules.yml", detail::rules}, {"alertmanager.yml", detail::alertmanager}});
+    const auto lab = lab::LabBundle::fromFiles(
+        {{"lab.yaml", schemaComment() + exercise}, {"prometheus.yml", prometheusConfigTemplate},
+            {"rules.yml", rulesTemplate}, {"alertmanager.yml", alertmanagerConfigTemplate}});
     HALAB_TRY(lab);
     const auto machine = makeMachineHost();
-    return lab->layOut(machine->host().disk(), folder);
+    return lab->extractTo(machine->host().disk(), folder);
 }
 
 } // namespace halab::app

@@ -13,40 +13,39 @@
 
 namespace halab::app {
 
-namespace own_labs_detail {
+namespace {
 
-constexpr char settingsKey[] = "ownLabsFolder";
+constexpr char userLabsSettingsKey[] = "ownLabsFolder";
 
-} // namespace own_labs_detail
+} // namespace
 
-QString ownLabsFolder()
+QString userLabsFolder()
 {
-    auto folder = qEnvironmentVariable(ownLabsVariable);
+    auto folder = qEnvironmentVariable(userLabsEnvVariable);
     if (folder.isEmpty())
-        folder = userSettings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
+        folder = userSettings().value(QLatin1String(userLabsSettingsKey)).toString();
     if (folder.isEmpty()) // Not "labs": an installation in the home folder has the built-in labs there.
         folder =
             QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/own-labs");
     return QDir(folder).absolutePath();
 }
 
-bool isOwnLabsFolderLost()
+bool isUserLabsFolderMissing()
 {
-    const auto chosen = userSettings().value(QLatin1String(own_labs_detail::settingsKey)).toString();
-    return !chosen.isEmpty() && qEnvironmentVariableIsEmpty(ownLabsVariable) && !QFileInfo(chosen).isDir();
+    const auto chosen = userSettings().value(QLatin1String(userLabsSettingsKey)).toString();
+    return !chosen.isEmpty() && qEnvironmentVariableIsEmpty(userLabsEnvVariable) && !QFileInfo(chosen).isDir();
 }
 
-void keepOwnLabsFolder(const QString& folder)
-{
-    userSettings().setValue(QLatin1String(own_labs_detail::settingsKey), folder);
-}
+void setUserLabsFolder(const QString& folder) { userSettings().setValue(QLatin1String(userLabsSettingsKey), folder); }
 
 QStringList labFoldersIn(const QString& folder)
 {
-    const QStringList nearlyRight{QStringLiteral("lab.yaml"), QStringLiteral("lab.yml")}; // Matched case-insensitively.
+    // Matched case-insensitively.
+    const QStringList labFileNames{QStringLiteral("lab.yaml"), QStringLiteral("lab.yml")};
     QStringList labs;
     for (const auto& entry : QDir(folder).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name)) {
-        if (!entry.isReadable() || !QDir(entry.filePath()).entryList(nearlyRight, QDir::Files | QDir::System).isEmpty())
+        if (!entry.isReadable() ||
+            !QDir(entry.filePath()).entryList(labFileNames, QDir::Files | QDir::System).isEmpty())
             labs << entry.filePath();
         if (labs.size() > labsInFolderMax)
             break;
@@ -54,32 +53,32 @@ QStringList labFoldersIn(const QString& folder)
     return labs;
 }
 
-QStringList ownLabFolders()
+QStringList listUserLabs()
 {
-    const auto folder = ownLabsFolder();
-    const bool isOurs = QFileInfo(folder).canonicalFilePath().toStdString() == labsFolder();
-    return isOurs ? QStringList() : labFoldersIn(folder);
+    const auto folder = userLabsFolder();
+    const bool isBuiltInFolder = QFileInfo(folder).canonicalFilePath().toStdString() == labsFolder();
+    return isBuiltInFolder ? QStringList() : labFoldersIn(folder);
 }
 
-QString ownLabId(const QString& labFolder)
+QString userLabId(const QString& labFolder)
 {
-    constexpr std::size_t digits = 8;
+    constexpr std::size_t hashDigits = 8;
     const auto name = QFileInfo(labFolder).fileName().toStdString();
-    const auto plain = lab::idFor(name);
-    return QString::fromStdString("own." + (plain == name ? name : plain + "--" + sha256Hex(name).substr(0, digits)));
+    const auto slug = lab::labIdFromTitle(name);
+    return QString::fromStdString("own." + (slug == name ? name : slug + "--" + sha256Hex(name).substr(0, hashDigits)));
 }
 
-QString ownLabName(const QString& labFolder)
+QString userLabName(const QString& labFolder)
 {
-    const auto name = QFileInfo(labFolder).fileName(), id = ownLabId(labFolder);
+    const auto name = QFileInfo(labFolder).fileName(), id = userLabId(labFolder);
     const bool isTaken = QFileInfo::exists(QString::fromStdString(labsFolder()) + u'/' + name);
     return isTaken || id.section(u'.', 1) != name ? id : name;
 }
 
-bool isOwnLab(const QString& labFolder)
+bool isUserLab(const QString& labFolder)
 {
     const QFileInfo lab(labFolder);
-    return std::ranges::any_of(ownLabFolders(), [&](const QString& own) { return QFileInfo(own) == lab; });
+    return std::ranges::any_of(listUserLabs(), [&](const QString& userLab) { return QFileInfo(userLab) == lab; });
 }
 
 } // namespace halab::app

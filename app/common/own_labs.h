@@ -7,29 +7,29 @@
 
 namespace halab::app {
 
-inline constexpr char ownLabsVariable[] = "HALAB_OWN_LABS";
+inline constexpr char userLabsEnvVariable[] = "HALAB_OWN_LABS";
 inline constexpr qsizetype labsInFolderMax = 200;
 
 /// Returns the folder from HALAB_OWN_LABS, or else the one chosen in the GUI, or else a default in the user's data
 /// folder. It may not exist.
-QString ownLabsFolder();
+QString userLabsFolder();
 /// Returns true if the folder chosen in the GUI is in effect but no longer exists.
-bool isOwnLabsFolderLost();
+bool isUserLabsFolderMissing();
 /// Saves the chosen folder in the settings. An empty string restores the default.
-void keepOwnLabsFolder(const QString& folder);
+void setUserLabsFolder(const QString& folder);
 
 /// Returns the subfolders that look like labs or are unreadable, sorted by name. Stops at labsInFolderMax + 1 entries,
 /// which signals that there are too many.
 QStringList labFoldersIn(const QString& folder);
 /// Returns the lab folders in userLabsFolder(). Empty if that is the folder of the built-in labs.
-QStringList ownLabFolders();
+QStringList listUserLabs();
 
 /// Returns a unique ID such as "own.first-steps". It derives from the folder name, so editing lab.yaml does not change
 /// it. It has at most 80 characters: lowercase letters, digits, dashes and that one dot.
-QString ownLabId(const QString& labFolder);
+QString userLabId(const QString& labFolder);
 /// Returns the lab's name on the command line: its folder name, or its ID if that name is not a valid lab name or
 /// belongs to a built-in lab.
-QString ownLabName(const QString& labFolder);
-bool isOwnLab(const QString& labFolder);
+QString userLabName(const QString& labFolder);
+bool isUserLab(const QString& labFolder);
 
 } // namespace halab::app

@@ -15,28 +15,28 @@
 
 namespace halab::app {
 
-namespace page_folder_detail {
+namespace {
 
-constexpr qint64 fileBytesMax = 512LL * 1024 * 1024;
+constexpr qint64 assetBytesMax = 512LL * 1024 * 1024;
 
 /// Provides tr() with the translation context of this file.
-struct PageText {
+struct WebBuildText {
     Q_DECLARE_TR_FUNCTIONS(PageFolder)
 };
 
 /// Returns the file's content, or an empty array if it is unreadable or too large.
-QByteArray bytesOf(const QString& path)
+QByteArray readAssetFile(const QString& path)
 {
     QFile file(path);
-    return QFileInfo(path).isFile() && file.size() <= fileBytesMax && file.open(QIODevice::ReadOnly) ? file.readAll()
-                                                                                                     : QByteArray();
+    return QFileInfo(path).isFile() && file.size() <= assetBytesMax && file.open(QIODevice::ReadOnly) ? file.readAll()
+                                                                                                      : QByteArray();
 }
 
-QStringList partsNamedIn(const QString& index)
+QStringList findReferencedAssets(const QString& index)
 {
-    static const QRegularExpression part(QStringLiteral("halab\\.[0-9a-f]+\\.(?:wasm|data|js)"));
+    static const QRegularExpression assetPattern(QStringLiteral("halab\\.[0-9a-f]+\\.(?:wasm|data|js)"));
     QStringList names;
-    for (const auto& found : part.globalMatch(index))
+    for (const auto& found : assetPattern.globalMatch(index))
         names << found.captured() + QStringLiteral(".gz");
     if (index.contains(u"src=\"halab.js\"")) // Older releases have no hash in their file names.
         names << QStringLiteral("halab.wasm.gz halab.data.gz halab.js qtloader.js start.js").split(u' ');
@@ -45,61 +45,62 @@ QStringList partsNamedIn(const QString& index)
 
 /// Returns false if the file is missing, empty or a damaged gzip file, such as a truncated copy. Caches successes,
 /// because decompressing is slow.
-bool isWhole(const QFileInfo& file)
+bool isAssetIntact(const QFileInfo& file)
 {
-    static QSet<QString> whole;
-    const auto stamp = QStringLiteral("%1 %2 ").arg(file.size()).arg(file.lastModified().toMSecsSinceEpoch()) +
+    static QSet<QString> verified;
+    const auto cacheKey = QStringLiteral("%1 %2 ").arg(file.size()).arg(file.lastModified().toMSecsSinceEpoch()) +
         file.absoluteFilePath();
-    if (whole.contains(stamp))
+    if (verified.contains(cacheKey))
         return true;
-    const auto bytes = bytesOf(file.filePath());
-    const bool isPacked = file.suffix() == u"gz";
-    if (bytes.isEmpty() || (isPacked && !gunzip({bytes.constData(), std::size_t(bytes.size())}, fileBytesMax)))
+    const auto bytes = readAssetFile(file.filePath());
+    const bool isCompressed = file.suffix() == u"gz";
+    if (bytes.isEmpty() || (isCompressed && !gunzip({bytes.constData(), std::size_t(bytes.size())}, assetBytesMax)))
         return false;
-    whole << stamp;
+    verified << cacheKey;
     return true;
 }
 
-} // namespace page_folder_detail
+} // namespace
 
-Status checkPage(const std::string& folder)
+Status validateWebBuild(const std::string& folder)
 {
-    using namespace page_folder_detail;
-    const auto in = QString::fromStdString(folder);
-    const auto index = QString::fromUtf8(bytesOf(in + QStringLiteral("/index.html")));
+    const auto folderPath = QString::fromStdString(folder);
+    const auto index = QString::fromUtf8(readAssetFile(folderPath + QStringLiteral("/index.html")));
     if (index.isEmpty())
-        return fail(ErrorKind::NotFound, PageText::tr("%1 has no index.html.").arg(in).toStdString());
-    const auto parts = partsNamedIn(index);
-    if (parts.isEmpty())
-        return fail(ErrorKind::Unsupported, PageText::tr("The page in %1 is not HA Lab.").arg(in).toStdString());
-    for (const auto& name : parts)
-        if (!isWhole(QFileInfo(in + u'/' + name)))
+        return fail(ErrorKind::NotFound, WebBuildText::tr("%1 has no index.html.").arg(folderPath).toStdString());
+    const auto assets = findReferencedAssets(index);
+    if (assets.isEmpty())
+        return fail(
+            ErrorKind::Unsupported, WebBuildText::tr("The page in %1 is not HA Lab.").arg(folderPath).toStdString());
+    for (const auto& name : assets)
+        if (!isAssetIntact(QFileInfo(folderPath + u'/' + name)))
             return fail(ErrorKind::InvalidInput,
-                PageText::tr("The page in %1 is incomplete: %2 is missing or damaged.").arg(in, name).toStdString());
+                WebBuildText::tr("The page in %1 is incomplete: %2 is missing or damaged.")
+                    .arg(folderPath, name)
+                    .toStdString());
     return {};
 }
 
-Result<std::string> findPage()
+Result<std::string> findWebBuild()
 {
-    using namespace page_folder_detail;
     Status checked = fail(ErrorKind::NotFound,
-        PageText::tr("This installation has no page for browsers. A release has it as an archive.").toStdString());
+        WebBuildText::tr("This installation has no page for browsers. A release has it as an archive.").toStdString());
     for (const auto& folder :
         {webFolder(), userSettings().value(QStringLiteral("pageFolder")).toString().toStdString()}) {
         if (folder.empty())
             continue;
-        checked = checkPage(folder);
+        checked = validateWebBuild(folder);
         if (checked)
             return folder;
     }
     return tl::unexpected(checked.error());
 }
 
-Status keepPageFolder(const std::string& folder)
+Status saveWebBuildFolder(const std::string& folder)
 {
-    HALAB_TRY(checkPage(folder));
-    const auto whole = QFileInfo(QString::fromStdString(folder)).absoluteFilePath();
-    userSettings().setValue(QStringLiteral("pageFolder"), whole);
+    HALAB_TRY(validateWebBuild(folder));
+    const auto absolutePath = QFileInfo(QString::fromStdString(folder)).absoluteFilePath();
+    userSettings().setValue(QStringLiteral("pageFolder"), absolutePath);
     return {};
 }
 

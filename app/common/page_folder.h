@@ -11,12 +11,12 @@ namespace halab::app {
 
 /// Checks that all program files referenced by index.html exist and are intact. Fails with ErrorKind::Unsupported if it
 /// references none.
-Status checkPage(const std::string& folder);
+Status validateWebBuild(const std::string& folder);
 
 /// Returns the folder of a valid web build: the installed one, or else the one saved with saveWebBuildFolder().
-Result<std::string> findPage();
+Result<std::string> findWebBuild();
 
 /// Validates the folder and stores it in the settings.
-Status keepPageFolder(const std::string& folder);
+Status saveWebBuildFolder(const std::string& folder);
 
 } // namespace halab::app

@@ -12,7 +12,7 @@ Result<lab::Recording> openRecording(const std::string& path)
     return lab::readRecordingFile(machine->host().disk(), path);
 }
 
-std::string aboutRun(const lab::RecordedLab& lab, Duration length)
+std::string describeRecordedRun(const lab::RecordedLab& lab, Duration length)
 {
     return formatHumanDuration(length) + " of lab time, timing " + lab.timing + ", " + lab.runtime + ", seed " +
         std::to_string(lab.seed);

@@ -12,6 +12,6 @@ namespace halab::app {
 Result<lab::Recording> openRecording(const std::string& path);
 
 /// Returns a text such as "2 min 3 s of lab time, timing classroom, simulated, seed 7".
-std::string aboutRun(const lab::RecordedLab& lab, Duration length);
+std::string describeRecordedRun(const lab::RecordedLab& lab, Duration length);
 
 } // namespace halab::app

@@ -12,6 +12,7 @@ namespace halab::app {
 
 /// Writes a copy of the observed cluster into clustersFolder() and returns its lab folder. The same servers give the
 /// same folder. Fails if no server responded. `notes` receives what was filled in or replaced by stand-ins.
-Result<std::string> writeTwin(const running::Observation& observation, std::vector<std::string>* notes = nullptr);
+Result<std::string> writeClusterCopy(
+    const running::ClusterObservation& observation, std::vector<std::string>* notes = nullptr);
 
 } // namespace halab::app

@@ -17,34 +17,34 @@ namespace halab::app::terminal {
 
 namespace {
 
-int lostFor = 0; ///< The errno of the first failed write to standard output, or 0.
-std::FILE* liveStream = nullptr; ///< The stream that shows a status line, or nullptr.
+int stdoutErrno = 0; ///< The errno of the first failed write to standard output, or 0.
+std::FILE* statusStream = nullptr; ///< The stream that shows a status line, or nullptr.
 
 void write(std::FILE* stream, std::string_view text)
 {
-    if (stream == stdout && lostFor != 0)
+    if (stream == stdout && stdoutErrno != 0)
         return;
     errno = 0;
-    const bool taken = std::fwrite(text.data(), 1, text.size(), stream) == text.size() && std::fflush(stream) == 0;
-    if (!taken && stream == stdout)
-        lostFor = errno != 0 ? errno : EIO;
+    const bool written = std::fwrite(text.data(), 1, text.size(), stream) == text.size() && std::fflush(stream) == 0;
+    if (!written && stream == stdout)
+        stdoutErrno = errno != 0 ? errno : EIO;
 }
 
-void clearLiveLine()
+void clearStatusLine()
 {
-    if (auto* stream = std::exchange(liveStream, nullptr))
+    if (auto* stream = std::exchange(statusStream, nullptr))
         write(stream, "\r\033[K");
 }
 
-std::string indented(std::string_view first, std::string_view others, std::string_view text)
+std::string prefixLines(std::string_view firstPrefix, std::string_view otherPrefix, std::string_view text)
 {
     while (text.ends_with('\n'))
         text.remove_suffix(1);
     std::string out;
     for (std::size_t at = 0; at <= text.size();) {
         const auto end = std::min(text.find('\n', at), text.size());
-        out += at == 0 ? first : others;
-        out += visibleLine(text.substr(at, end - at)) + "\n";
+        out += at == 0 ? firstPrefix : otherPrefix;
+        out += escapeLineForDisplay(text.substr(at, end - at)) + "\n";
         at = end + 1;
     }
     return out;
@@ -52,7 +52,7 @@ std::string indented(std::string_view first, std::string_view others, std::strin
 
 } // namespace
 
-void begin()
+void initialize()
 {
     for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
         if (::fcntl(stream, F_GETFD) == -1)
@@ -63,45 +63,45 @@ void begin()
 
 void line(std::string_view text)
 {
-    clearLiveLine();
-    write(stdout, visibleLine(text) + "\n");
+    clearStatusLine();
+    write(stdout, escapeLineForDisplay(text) + "\n");
 }
 
 void lines(std::string_view indent, std::string_view text)
 {
-    clearLiveLine();
-    write(stdout, indented(indent, indent, text));
+    clearStatusLine();
+    write(stdout, prefixLines(indent, indent, text));
 }
 
 void page(std::string_view text)
 {
-    clearLiveLine();
-    write(stdout, visibleText(text));
+    clearStatusLine();
+    write(stdout, escapeForDisplay(text));
 }
 
-void live(std::string_view text)
+void status(std::string_view text)
 {
-    write(stdout, "\r\033[K" + visibleLine(text));
-    liveStream = stdout;
+    write(stdout, "\r\033[K" + escapeLineForDisplay(text));
+    statusStream = stdout;
 }
 
-void liveError(std::string_view text)
+void statusOnStderr(std::string_view text)
 {
-    write(stderr, "\r\033[K" + visibleLine(text));
-    liveStream = stderr;
+    write(stderr, "\r\033[K" + escapeLineForDisplay(text));
+    statusStream = stderr;
 }
 
 void error(std::string_view program, std::string_view message)
 {
-    clearLiveLine();
-    write(stderr, indented(std::string(program) + ": error: ", "    ", redact::redactMessage(message)));
+    clearStatusLine();
+    write(stderr, prefixLines(std::string(program) + ": error: ", "    ", redact::redactMessage(message)));
 }
 
 void errorPage(std::string_view text)
 {
-    if (liveStream == stderr)
-        clearLiveLine();
-    write(stderr, visibleText(text));
+    if (statusStream == stderr)
+        clearStatusLine();
+    write(stderr, escapeForDisplay(text));
 }
 
 void colouredErrorPage(std::string_view text)
@@ -109,22 +109,23 @@ void colouredErrorPage(std::string_view text)
     static constexpr std::array<std::string_view, 4> colours{"\033[0m", "\033[0;31m", "\033[0;32m", "\033[0;33m"};
     std::string out;
     while (!text.empty()) {
-        const auto* colour = std::ranges::find_if(colours, [text](auto one) { return text.starts_with(one); });
+        const auto* colour =
+            std::ranges::find_if(colours, [text](auto sequence) { return text.starts_with(sequence); });
         const auto length = colour != colours.end() ? colour->size() : std::min(text.find('\033', 1), text.size());
-        out += colour != colours.end() ? std::string(*colour) : visibleText(text.substr(0, length));
+        out += colour != colours.end() ? std::string(*colour) : escapeForDisplay(text.substr(0, length));
         text.remove_prefix(length);
     }
     write(stderr, out);
 }
 
-bool isLost() { return lostFor != 0; }
+bool hasOutputFailed() { return stdoutErrno != 0; }
 
 int finish(int code)
 {
-    clearLiveLine();
-    if (lostFor == 0)
+    clearStatusLine();
+    if (stdoutErrno == 0)
         return code;
-    error("halab", std::string("standard output: ") + std::strerror(lostFor));
+    error("halab", std::string("standard output: ") + std::strerror(stdoutErrno));
     return code == 0 ? 2 : code;
 }
 

@@ -14,7 +14,7 @@ namespace halab::app::terminal {
 /// Prepares the standard streams; call it first in main(). A closed pipe (`| head -1`) then causes a write error
 /// instead of killing the process, and the descriptor of a closed standard stream is not reused for the next opened
 /// file.
-void begin();
+void initialize();
 
 /// Prints one line to standard output, replacing any status line.
 void line(std::string_view text);
@@ -23,9 +23,9 @@ void lines(std::string_view indent, std::string_view text);
 /// Prints preformatted multi-line text, such as help or a test report, to standard output.
 void page(std::string_view text);
 /// Shows a temporary status line, which the next output replaces. Call it only if standard output is a terminal.
-void live(std::string_view text);
+void status(std::string_view text);
 /// Like status(), but on standard error, which must be a terminal. Useful when standard output is redirected.
-void liveError(std::string_view text);
+void statusOnStderr(std::string_view text);
 
 /// Prints `halab run: error: message` to standard error, with secrets redacted and continuation lines indented.
 void error(std::string_view program, std::string_view message);
@@ -36,7 +36,7 @@ void errorPage(std::string_view text);
 void colouredErrorPage(std::string_view text);
 
 /// Returns true if a write to standard output has failed, for example on a closed pipe or a full disk.
-bool isLost();
+bool hasOutputFailed();
 /// Returns the final exit code; call it last in main(). If output has failed, prints an error and turns a `code` of 0
 /// into 2.
 int finish(int code);

@@ -13,43 +13,44 @@
 
 namespace halab::app {
 
-namespace zipped_lab {
+namespace {
 
-constexpr std::size_t filesMax = 1000, bytesMax = 16UL * 1024 * 1024;
-constexpr qsizetype keptMax = 24; ///< Matches the length of the list of recent clusters.
-constexpr std::string_view labFile = "/lab.yaml";
+constexpr std::size_t zipFilesMax = 1000, unpackedBytesMax = 16UL * 1024 * 1024;
+constexpr qsizetype unpackedLabsMax = 24; ///< Matches the length of the list of recent clusters.
+constexpr std::string_view labFileSuffix = "/lab.yaml";
 
 /// Returns the lab's folder within the zip, such as "/labs/first", or an empty string for the root.
-Result<std::string> placeIn(const Unzipped& zip)
+Result<std::string> findLabInZip(const ZipContents& zip)
 {
-    std::vector<std::string> places;
+    std::vector<std::string> labPaths;
     std::size_t bytes = 0;
     for (const auto& [path, content] : zip.files) {
         bytes += content.size();
-        if (const auto whole = '/' + path; whole.ends_with(labFile))
-            places.push_back(whole.substr(0, whole.size() - labFile.size()));
+        if (const auto rootedPath = '/' + path; rootedPath.ends_with(labFileSuffix))
+            labPaths.push_back(rootedPath.substr(0, rootedPath.size() - labFileSuffix.size()));
     }
-    if (places.empty())
-        return fail(ErrorKind::NotFound, Words::tr("This zip has no lab.yaml."));
-    if (zip.files.size() > filesMax || bytes > bytesMax)
+    if (labPaths.empty())
+        return fail(ErrorKind::NotFound, I18n::tr("This zip has no lab.yaml."));
+    if (zip.files.size() > zipFilesMax || bytes > unpackedBytesMax)
         return fail(ErrorKind::Limit,
-            filled(Words::tr("A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab's folder."),
-                {std::to_string(filesMax), std::to_string(bytesMax >> 20U)}));
+            formatText(
+                I18n::tr("A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab's folder."),
+                {std::to_string(zipFilesMax), std::to_string(unpackedBytesMax >> 20U)}));
     if (zip.files.contains("lab.yaml"))
         return std::string();
-    if (places.size() > 1)
-        return fail(ErrorKind::Unsupported, Words::tr("This zip has several labs. Unpack it, and open one of them."));
-    return places.front();
+    if (labPaths.size() > 1)
+        return fail(ErrorKind::Unsupported, I18n::tr("This zip has several labs. Unpack it, and open one of them."));
+    return labPaths.front();
 }
 
-void makeRoom(const QString& parent)
+void evictOldUnpackedLabs(const QString& parent)
 {
-    const auto all = QDir(parent).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks, QDir::Time);
-    for (const auto& folder : all.mid(keptMax - 1))
+    const auto folders = QDir(parent).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks, QDir::Time);
+    for (const auto& folder : folders.mid(unpackedLabsMax - 1))
         QDir(folder.filePath()).removeRecursively();
 }
 
-} // namespace zipped_lab
+} // namespace
 
 Result<std::string> unpackLab(const std::string& zip)
 {
@@ -59,21 +60,24 @@ Result<std::string> unpackLab(const std::string& zip)
     HALAB_TRY(bytes);
     const auto unzipped = unzip(*bytes);
     HALAB_TRY(unzipped);
-    const auto place = zipped_lab::placeIn(*unzipped);
-    HALAB_TRY(place);
+    const auto labPath = findLabInZip(*unzipped);
+    HALAB_TRY(labPath);
     const auto parent =
         QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/unpacked/");
-    const auto own = parent.toStdString() + sha256Hex(*bytes).substr(0, 16);
-    if (disk.list(own).empty())
-        zipped_lab::makeRoom(parent);
+    const auto cacheFolder = parent.toStdString() + sha256Hex(*bytes).substr(0, 16);
+    if (disk.list(cacheFolder).empty())
+        evictOldUnpackedLabs(parent);
     const auto name = QFileInfo(QString::fromStdString(zip)).baseName().toStdString(); // up to its first dot
-    const auto folder = own + '/' + (!unzipped->top.empty() ? unzipped->top : !name.empty() ? name : "lab");
+    const auto folder = cacheFolder + '/' +
+        (!unzipped->rootFolder.empty() ? unzipped->rootFolder
+                : !name.empty()        ? name
+                                       : "lab");
     FileChanges changes;
     for (const auto& [path, content] : unzipped->files)
-        if (const auto there = disk.read(folder + '/' + path); !there || *there != content)
+        if (const auto existing = disk.read(folder + '/' + path); !existing || *existing != content)
             changes.files[folder + '/' + path] = {content};
     HALAB_TRY(disk.apply(changes));
-    return folder + *place;
+    return folder + *labPath;
 }
 
 } // namespace halab::app

@@ -7,9 +7,9 @@
 
 namespace halab::alertmanager::alertlog {
 
-namespace alert_log_detail {
+namespace {
 
-std::string markOf(const Alert& alert, Time now)
+std::string formatAlert(const Alert& alert, Time now)
 {
     constexpr std::size_t idLength = 7;
     return std::string(alert.labels.get(model::alertNameLabel)) + "[" +
@@ -17,15 +17,15 @@ std::string markOf(const Alert& alert, Time now)
         (alert.isResolvedAt(now) ? "][resolved]" : "][active]");
 }
 
-std::string marksOf(const Alerts& alerts, Time now)
+std::string formatAlertList(const Alerts& alerts, Time now)
 {
     std::string out;
     for (const auto& alert : alerts)
-        out += (out.empty() ? "" : " ") + markOf(*alert, now);
+        out += (out.empty() ? "" : " ") + formatAlert(*alert, now);
     return "[" + out + "]";
 }
 
-std::string countsOf(const Alerts& alerts)
+std::string formatCountsByName(const Alerts& alerts)
 {
     std::map<std::string, int, std::less<>> counts;
     for (const auto& alert : alerts)
@@ -36,55 +36,53 @@ std::string countsOf(const Alerts& alerts)
     return out;
 }
 
-constexpr char component[] = "dispatcher";
+constexpr char logComponent[] = "dispatcher";
 
-} // namespace alert_log_detail
+} // namespace
 
-using namespace alert_log_detail;
-
-Fields fieldsOf(const Traits& traits, const Alerts& alerts, Time now)
+Fields alertFields(const Traits& traits, const Alerts& alerts, Time now)
 {
-    if (!traits.countsLoggedAlerts)
-        return {{"alerts", marksOf(alerts, now)}};
-    return {{"numAlerts", static_cast<std::int64_t>(alerts.size())}, {"alerts", countsOf(alerts)}};
+    if (!traits.logsAlertCounts)
+        return {{"alerts", formatAlertList(alerts, now)}};
+    return {{"numAlerts", static_cast<std::int64_t>(alerts.size())}, {"alerts", formatCountsByName(alerts)}};
 }
 
-void received(Tracer& trace, const Alert& alert, Time now)
+void logReceived(Tracer& trace, const Alert& alert, Time now)
 {
-    trace.log("debug", component, "Received alert", {{"alert", markOf(alert, now)}});
+    trace.log("debug", logComponent, "Received alert", {{"alert", formatAlert(alert, now)}});
 }
 
-void flushing(Tracer& trace, const Traits& traits, const std::string& groupKey, const Alerts& alerts, Time now)
+void logFlushing(Tracer& trace, const Traits& traits, const std::string& groupKey, const Alerts& alerts, Time now)
 {
     if (!trace.isHeard(kind::log))
         return;
     Fields fields{{"aggrGroup", groupKey}};
-    std::ranges::move(fieldsOf(traits, alerts, now), std::back_inserter(fields));
-    trace.log("debug", component, "flushing", std::move(fields));
+    std::ranges::move(alertFields(traits, alerts, now), std::back_inserter(fields));
+    trace.log("debug", logComponent, "flushing", std::move(fields));
 }
 
-void muted(
-    Tracer& trace, const Traits& traits, const Alerts& all, const Alerts& open, const std::string& reason, Time now)
+void logMutedAlerts(Tracer& trace, const Traits& traits, const Alerts& alerts, const Alerts& unmuted,
+    const std::string& reason, Time now)
 {
-    if (!traits.logsAsSlog || open.size() == all.size() || !trace.isHeard(kind::log))
+    if (!traits.logsAsSlog || unmuted.size() == alerts.size() || !trace.isHeard(kind::log))
         return;
-    Alerts out;
-    auto next = open.begin(); // `unmuted` has the same order as `alerts`.
-    for (const auto& alert : all)
-        if (next != open.end() && *next == alert)
+    Alerts mutedAlerts;
+    auto next = unmuted.begin(); // `unmuted` has the same order as `alerts`.
+    for (const auto& alert : alerts)
+        if (next != unmuted.end() && *next == alert)
             ++next;
         else
-            out.push_back(alert);
-    trace.log("debug", component, "Notifications will not be sent for muted alerts",
-        {{"alerts", marksOf(out, now)}, {"reason", reason}});
+            mutedAlerts.push_back(alert);
+    trace.log("debug", logComponent, "Notifications will not be sent for muted alerts",
+        {{"alerts", formatAlertList(mutedAlerts, now)}, {"reason", reason}});
 }
 
-void mutedRoute(Tracer& trace, const Traits& traits, const std::string& when, std::size_t alerts)
+void logMutedRoute(Tracer& trace, const Traits& traits, const std::string& condition, std::size_t alertCount)
 {
     Fields fields;
     if (traits.logsAsSlog)
-        fields.emplace_back("alerts", static_cast<std::int64_t>(alerts));
-    trace.log("debug", component, "Notifications not sent, route is " + when + " time", std::move(fields));
+        fields.emplace_back("alerts", static_cast<std::int64_t>(alertCount));
+    trace.log("debug", logComponent, "Notifications not sent, route is " + condition + " time", std::move(fields));
 }
 
 } // namespace halab::alertmanager::alertlog

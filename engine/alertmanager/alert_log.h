@@ -11,16 +11,16 @@
 
 namespace halab::alertmanager::alertlog {
 
-void received(Tracer& trace, const Alert& alert, Time now);
-void flushing(Tracer& trace, const Traits& traits, const std::string& groupKey, const Alerts& alerts, Time now);
+void logReceived(Tracer& trace, const Alert& alert, Time now);
+void logFlushing(Tracer& trace, const Traits& traits, const std::string& groupKey, const Alerts& alerts, Time now);
 /// Logs the `alerts` that are not in `unmuted`. `reason` is "silence" or "inhibition". The oldest release does not log
 /// this.
-void muted(
-    Tracer& trace, const Traits& traits, const Alerts& all, const Alerts& open, const std::string& reason, Time now);
+void logMutedAlerts(Tracer& trace, const Traits& traits, const Alerts& alerts, const Alerts& unmuted,
+    const std::string& reason, Time now);
 /// Logs that a time interval mutes a route. `condition` is "within mute" or "not within active".
-void mutedRoute(Tracer& trace, const Traits& traits, const std::string& when, std::size_t alerts);
+void logMutedRoute(Tracer& trace, const Traits& traits, const std::string& condition, std::size_t alertCount);
 /// Returns the log fields that describe `alerts`: a list such as "[InstanceDown[1d4ac79][active]]", or since 0.33 the
 /// count per alert name.
-Fields fieldsOf(const Traits& traits, const Alerts& alerts, Time now);
+Fields alertFields(const Traits& traits, const Alerts& alerts, Time now);
 
 } // namespace halab::alertmanager::alertlog

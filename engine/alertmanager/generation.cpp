@@ -74,7 +74,7 @@ void Generation::report(const Surroundings& around) const
                 "repeat_interval is less than group_interval. Notifications will not repeat until the next "
                 "group_interval.",
                 spans);
-        if (!around.traits.repeatsByTick && options.repeatInterval <= peerTimeout)
+        if (!around.traits.measuresRepeatAtTick && options.repeatInterval <= peerTimeout)
             trace.log("warn", "configuration",
                 "repeat_interval is not longer than --cluster.peer-timeout. An Alertmanager that waits for its turn "
                 "finds the reminder of its peer too old, and sends it again.",
@@ -97,7 +97,7 @@ void Generation::report(const Surroundings& around) const
     }
     around.metrics.gauge("alertmanager_receivers", "Number of configured receivers.")
         .set(static_cast<double>(used.size()));
-    if (around.traits.countsReasons)
+    if (around.traits.hasReasonMetrics)
         around.metrics.gauge("alertmanager_inhibition_rules", "Number of configured inhibition rules.")
             .set(static_cast<double>(config.inhibitRules.size()));
     around.metrics.gauge("alertmanager_integrations", "Number of configured integrations.").set(integrations);

@@ -26,7 +26,7 @@ struct Surroundings {
     std::string externalUrl;
     Duration retention{};
     const Traits& traits;
-    outbound::ProcessProxies proxies = {};
+    outbound::ProxyEnvironment proxies = {};
     std::optional<Time> flushesFrom = {}; ///< see Dispatcher::Parts
     Duration groupMaintenanceInterval = std::chrono::seconds{30};
     bool showsDebugLines = true; ///< see Dispatcher::Parts

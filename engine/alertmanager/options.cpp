@@ -130,7 +130,7 @@ const std::array<Feature, 9> allFeatures{{
 
 constexpr ReleaseFlag taken(std::string_view name, int since = ReleaseFlag::never)
 {
-    return {name, since, ReleaseFlag::never, {}, ReleaseFlag::Note::Taken};
+    return {name, since, ReleaseFlag::never, {}, ReleaseFlag::Note::AlwaysAccepted};
 }
 
 /// The flags that not all releases have.
@@ -212,12 +212,12 @@ Result<Features> featuresOf(const std::vector<std::string>& flags, const Traits&
     for (const auto& name : options_detail::namesIn(flags)) {
         const auto* feature = std::ranges::find(options_detail::allFeatures, std::string_view(name),
             [](const auto& one) { return std::string_view(one.name); });
-        const bool exists = feature != options_detail::allFeatures.end() && (feature->until == 0 || !traits.knows(feature->until));
-        if (!exists && traits.isLater) {
+        const bool exists = feature != options_detail::allFeatures.end() && (feature->until == 0 || !traits.isAtLeast(feature->until));
+        if (!exists && traits.isFutureRelease) {
             features.notices.push_back(name + " has no effect here: " + std::string(traits.name) + " does not have it");
             continue;
         }
-        if (!exists || !traits.knows(feature->since))
+        if (!exists || !traits.isAtLeast(feature->since))
             return fail(ErrorKind::InvalidInput,
                 "unknown option '" + name + "' for --enable-feature" + (exists ? ": " + knownSinceText(feature->since) : ""));
         if (feature->isOn)
@@ -242,11 +242,11 @@ Status checkRelease(const Options& options)
     const auto usual = valuesOf(Options(options.traits())), given = valuesOf(options);
     for (std::size_t i = 0; i < given.size(); ++i) {
         const ReleaseFlag* row = given[i] == usual[i] ? nullptr : rowOf(given[i].first);
-        if (row != nullptr && row->note != ReleaseFlag::Note::Taken && !row->isOf(options.traits().minor))
+        if (row != nullptr && row->note != ReleaseFlag::Note::AlwaysAccepted && !row->existsIn(options.traits().minor))
             return fail(
                 ErrorKind::InvalidInput, "unknown long flag '--" + given[i].first + "': " + knownSinceText(row->since));
     }
-    return options.traits().knows(v0_34) ? checkDurations(options) : Status{};
+    return options.traits().isAtLeast(v0_34) ? checkDurations(options) : Status{};
 }
 
 std::optional<ReleaseFlag> releaseFlag(std::string_view name)
@@ -288,9 +288,9 @@ void bindFlags(Flags& flags, Options& options)
         "The release of Alertmanager that this node imitates, in API, configuration file, timing and clustering. " +
             std::string(newestRelease().name) + " is the closest to the servers that people run today, but was made " +
             "from the source and not compared with the real program. " +
-            std::string(usualRelease().name) + " suits programs that expect an old release. A later release, such as " +
+            std::string(defaultRelease().name) + " suits programs that expect an old release. A later release, such as " +
             "0.35, runs as the newest one and ignores keys that it does not know.",
-        namesLaterRelease);
+        isFutureReleaseName);
     flags.string("config.file", options.configFile, "Alertmanager configuration file name.");
     flags.string("storage.path", options.storagePath, "Base path for data storage.");
     flags.goDuration("data.retention", options.retention, "How long to keep data for.");

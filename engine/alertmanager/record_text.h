@@ -9,7 +9,7 @@
 
 namespace halab::alertmanager {
 
-std::string recordText(const pb::MeshEntry& record, const Traits& traits);
-std::string recordText(const pb::MeshSilence& record, const Traits& traits);
+std::string formatGossipRecord(const pb::MeshEntry& record, const Traits& traits);
+std::string formatGossipRecord(const pb::MeshSilence& record, const Traits& traits);
 
 } // namespace halab::alertmanager

@@ -79,7 +79,7 @@ private:
     std::unique_ptr<NotifyMetrics> m_notifyMetrics;
     exposition::Scalar& m_configHash = m_metrics.gauge("alertmanager_config_hash",
         std::string("Hash of the currently loaded alertmanager configuration.") +
-            (m_traits.countsReasons ? " Note that this is not a cryptographically strong hash." : ""));
+            (m_traits.hasReasonMetrics ? " Note that this is not a cryptographically strong hash." : ""));
     exposition::Scalar& m_reloadOk = m_metrics.gauge(
         "alertmanager_config_last_reload_successful", "Whether the last configuration reload attempt was successful.");
     exposition::Scalar& m_reloadTime = m_metrics.gauge("alertmanager_config_last_reload_success_timestamp_seconds",
@@ -104,7 +104,7 @@ private:
 Status AlertmanagerNode::start()
 {
     Status started = startParts();
-    if (!started && m_traits.endsAsApp) {
+    if (!started && m_traits.usesNewShutdownSequence) {
         Error error = started.error();
         error.message.insert(0, m_failedStep.empty() ? "" : m_failedStep + ": ");
         logFailure("", "alertmanager exited with error", error);
@@ -141,7 +141,7 @@ Status AlertmanagerNode::startParts()
 /// Without a component it is a step of the start.
 Status AlertmanagerNode::failed(std::string_view component, std::string_view what, const Error& error)
 {
-    if (component.empty() && m_traits.endsAsApp)
+    if (component.empty() && m_traits.usesNewShutdownSequence)
         m_failedStep = what;
     else
         logFailure(component, what, error);
@@ -169,7 +169,7 @@ Status AlertmanagerNode::checkFeatures()
     if (!features)
         return failed("", "error parsing the feature flag list", features.error());
     m_features = std::move(*features);
-    if (m_traits.isLater)
+    if (m_traits.isFutureRelease)
         m_host.trace().log("warn", "", "This release is newer than all that are known here. It runs as the newest one",
             {{"like", m_options.like}, {"runs_as", std::string(m_traits.name)}});
     for (const auto& notice : m_features.notices)
@@ -198,8 +198,8 @@ Status AlertmanagerNode::startGossip()
         return {};
     auto& cluster = m_options.cluster;
     cluster.forgetLeftNodes = cluster.forgetLeftNodes || m_traits.forgetsLeftMembers;
-    cluster.countsConflicts = m_traits.countsRequests;
-    if (m_traits.knows(v0_30) && cluster.resolveTimeout == Duration{})
+    cluster.countsConflicts = m_traits.hasApiResponseMetrics;
+    if (m_traits.isAtLeast(v0_30) && cluster.resolveTimeout == Duration{})
         cluster.resolveTimeout = resolveTimeoutDefault;
     if (!m_options.clusterTlsConfig.empty()) {
         auto transport = makeTlsTransportFactory(m_host, m_options.clusterTlsConfig, m_metrics);
@@ -264,7 +264,7 @@ Status AlertmanagerNode::joinAndServe()
     m_alerts = std::make_unique<AlertStore>(m_host, m_options.alertGcInterval, *m_marker, m_metrics,
         AlertStore::Limits{
             .traits = m_traits, .perName = m_options.alertsPerName, .tellsNames = m_features.alertNames});
-    if (m_traits.countsRequests)
+    if (m_traits.hasApiResponseMetrics)
         countAlertsInGroups();
     const ApiV2::Parts parts{.host = m_host,
         .alerts = *m_alerts,
@@ -334,7 +334,7 @@ void AlertmanagerNode::declareMetrics()
     std::vector<std::string> names{"branch", "goarch", "goos", "goversion", "revision", "version"};
     exposition::LabelValues values{api::versionBranch, api::versionArchitecture, "linux", api::versionLanguage,
         api::versionRevision, std::string(m_traits.version)};
-    if (m_traits.countsReasons) {
+    if (m_traits.hasReasonMetrics) {
         names.emplace_back("tags");
         values.emplace_back("unknown");
     }
@@ -344,7 +344,7 @@ void AlertmanagerNode::declareMetrics()
             "alertmanager was built, and the goos and goarch for the build.",
             names, values)
         .set(1);
-    exposition::declareProcessMetrics(m_host, m_metrics, m_traits.knows(v0_28));
+    exposition::declareProcessMetrics(m_host, m_metrics, m_traits.isAtLeast(v0_28));
 }
 
 /// As 0.33 counts: what has not been flushed is unprocessed, and before --dispatch.start-delay is over there is nothing.
@@ -451,7 +451,7 @@ void AlertmanagerNode::replaceGeneration(Config config, std::shared_ptr<const Te
             .externalUrl = m_externalUrl.toString(),
             .retention = m_options.retention,
             .traits = m_traits,
-            .proxies = outbound::proxiesOf(m_options.environment),
+            .proxies = outbound::readProxyEnvironment(m_options.environment),
             .flushesFrom = m_options.startDelay > Duration::zero() ? std::optional(m_started + m_options.startDelay)
                                                                    : std::nullopt,
             .groupMaintenanceInterval = m_options.groupMaintenanceInterval,
@@ -485,17 +485,17 @@ void AlertmanagerNode::scheduleMaintenance()
 // HTTP, dispatcher, cluster, then the last snapshots. Since 0.34 the cluster comes last.
 void AlertmanagerNode::stop(std::function<void()> done)
 {
-    m_host.trace().log("info", "", m_traits.endsAsApp ? "Shutting down gracefully" : "Received SIGTERM, exiting gracefully...");
+    m_host.trace().log("info", "", m_traits.usesNewShutdownSequence ? "Shutting down gracefully" : "Received SIGTERM, exiting gracefully...");
     m_maintenance.stop();
     for (const auto& server : m_servers)
         server->finish();
     if (m_generation)
         m_generation->dispatcher.stop();
-    if (m_traits.endsAsApp && m_silences && m_log)
+    if (m_traits.usesNewShutdownSequence && m_silences && m_log)
         maintain(true);
     auto finish = [this, done = std::move(done)] {
         m_unwind = m_host.clock().after({}, [this, done] {
-            if (m_traits.endsAsApp)
+            if (m_traits.usesNewShutdownSequence)
                 m_host.trace().log("info", "", "Received shutdown signal, exiting gracefully...");
             else if (m_silences && m_log)
                 maintain(true);

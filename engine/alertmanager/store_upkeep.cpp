@@ -44,7 +44,7 @@ StoreUpkeep::StoreUpkeep(
     , m_propagated(metrics.counter(metric(names, "gossip_messages_propagated_total"),
           "Number of received gossip messages that have been further gossiped."))
 {
-    if (!traits.countsReasons)
+    if (!traits.hasReasonMetrics)
         return;
     const auto help = std::string("How many maintenances were executed for ") + names.kept;
     m_maintenances = &metrics.counter(metric(names, "maintenance_total"), help + ".");

@@ -9,154 +9,154 @@ namespace halab::alertmanager {
 
 namespace {
 
-constexpr Traits v0_25{
+constexpr Traits release25{
     .name = "0.25",
     .version = "0.25.0",
     .minor = 25,
-    .isCompared = true,
-    .isLater = false,
-    .readsUtf8 = false,
+    .isVerified = true,
+    .isFutureRelease = false,
+    .supportsUtf8 = false,
     .emptyGroupByResets = false,
     .hasRouteLabels = false,
-    .emptyGroupsEnd = false,
-    .onlyFounderHurries = false,
-    .repeatsByTick = false,
-    .tellsReason = false,
-    .keepsLastAnswer = false,
-    .countsLastLook = true,
+    .deletesEmptyGroupsAtOnce = false,
+    .onlyFirstAlertSkipsGroupWait = false,
+    .measuresRepeatAtTick = false,
+    .hasNotificationReason = false,
+    .keepsErrorOnTimeout = false,
+    .countsTimeoutAsAttempt = true,
     .inhibitsByOneSource = false,
     .servesApiV1 = true,
-    .tellsMutedBy = false,
-    .saysInvalidSilence = false,
+    .reportsMutedBy = false,
+    .usesInvalidSilencePrefix = false,
     .hasMatcherSets = false,
     .hasSilenceAnnotations = false,
     .hasReceiverLabels = false,
-    .missesSilencesWith404 = false,
+    .returns404ForUnknownSilence = false,
     .joinsErrorsByLine = false,
-    .takesPreflightsLiterally = false,
-    .letsCacheMissing = false,
-    .takesDates = false,
-    .readsJsonV2 = false,
+    .hasStrictPreflight = false,
+    .allowsCachingNotFound = false,
+    .acceptsDateOnly = false,
+    .usesJsonV2 = false,
     .forbidsCaching = false,
-    .readsLaterReceivers = true,
+    .acceptsNewerIntegrations = true,
     .listsHoldPointers = true,
     .splitsPackages = false,
     .printsTlsNames = false,
     .printsNullSecrets = false,
     .checksEqualInRule = false,
-    .trustsRedirects = true,
-    .saysLaterTls = false,
+    .forwardsCredentialsOnRedirect = true,
+    .usesNewTlsErrors = false,
     .redactsWebhooks = false,
-    .readsSlackAnswers = false,
+    .checksSlackResponseBody = false,
     .trimsOpsgenieKeys = false,
-    .showsPairs = false,
-    .cutsDiscordTexts = false,
-    .knowsWechatErrors = false,
-    .refusesBadTelegrams = false,
+    .printsLabelsAsPairs = false,
+    .truncatesDiscordTexts = false,
+    .readsWechatErrcode = false,
+    .failsOnTelegramTemplateError = false,
     .rendersWebexRoom = false,
     .usesAwsSdkV2 = false,
     .rendersWebhookUrl = false,
-    .sendsHalfSlackMessages = false,
-    .explainsLongTelegrams = false,
-    .mailsNameHttps = false,
+    .ignoresSlackTemplateErrors = false,
+    .replacesLongTelegramHtml = false,
+    .usesHttpsEmailSchema = false,
     .forgetsLeftMembers = false,
     .readsConfigFirst = false,
     .warnsOfShortRepeats = false,
-    .countsReasons = false,
-    .countsRequests = false,
-    .countsLoggedAlerts = false,
-    .namesRefusals = false,
-    .endsAsApp = false,
+    .hasReasonMetrics = false,
+    .hasApiResponseMetrics = false,
+    .logsAlertCounts = false,
+    .hasAuthAndRateLimitReasons = false,
+    .usesNewShutdownSequence = false,
     .logsAsSlog = false,
 };
 
-constexpr Traits since28()
+constexpr Traits makeRelease28()
 {
-    auto traits = v0_25;
+    auto traits = release25;
     traits.name = "0.28";
     traits.version = "0.28.1";
     traits.minor = 28;
-    traits.readsUtf8 = true;
-    traits.keepsLastAnswer = true;
+    traits.supportsUtf8 = true;
+    traits.keepsErrorOnTimeout = true;
     traits.servesApiV1 = false;
-    traits.tellsMutedBy = true;
-    traits.saysInvalidSilence = true;
-    traits.missesSilencesWith404 = true;
-    traits.takesDates = true;
+    traits.reportsMutedBy = true;
+    traits.usesInvalidSilencePrefix = true;
+    traits.returns404ForUnknownSilence = true;
+    traits.acceptsDateOnly = true;
     traits.forbidsCaching = true;
-    traits.readsLaterReceivers = false;
+    traits.acceptsNewerIntegrations = false;
     traits.listsHoldPointers = false;
     traits.printsTlsNames = true;
     traits.printsNullSecrets = true;
     traits.checksEqualInRule = true;
-    traits.saysLaterTls = true;
+    traits.usesNewTlsErrors = true;
     traits.redactsWebhooks = true;
-    traits.readsSlackAnswers = true;
+    traits.checksSlackResponseBody = true;
     traits.trimsOpsgenieKeys = true;
-    traits.showsPairs = true;
-    traits.cutsDiscordTexts = true;
-    traits.knowsWechatErrors = true;
-    traits.refusesBadTelegrams = true;
+    traits.printsLabelsAsPairs = true;
+    traits.truncatesDiscordTexts = true;
+    traits.readsWechatErrcode = true;
+    traits.failsOnTelegramTemplateError = true;
     traits.rendersWebexRoom = true;
-    traits.mailsNameHttps = true;
+    traits.usesHttpsEmailSchema = true;
     traits.forgetsLeftMembers = true;
     traits.warnsOfShortRepeats = true;
-    traits.countsReasons = true;
+    traits.hasReasonMetrics = true;
     traits.logsAsSlog = true;
     return traits;
 }
 
-constexpr Traits since33()
+constexpr Traits makeRelease33()
 {
-    auto traits = since28();
+    auto traits = makeRelease28();
     traits.name = "0.33";
     traits.version = "0.33.1";
     traits.minor = 33;
     traits.emptyGroupByResets = true;
-    traits.emptyGroupsEnd = true;
-    traits.onlyFounderHurries = true;
-    traits.repeatsByTick = true;
-    traits.tellsReason = true;
-    traits.countsLastLook = false;
+    traits.deletesEmptyGroupsAtOnce = true;
+    traits.onlyFirstAlertSkipsGroupWait = true;
+    traits.measuresRepeatAtTick = true;
+    traits.hasNotificationReason = true;
+    traits.countsTimeoutAsAttempt = false;
     traits.inhibitsByOneSource = true;
     traits.hasMatcherSets = true;
     traits.hasSilenceAnnotations = true;
     traits.hasReceiverLabels = true;
     traits.joinsErrorsByLine = true;
-    traits.readsJsonV2 = true;
-    traits.takesPreflightsLiterally = true;
-    traits.letsCacheMissing = true;
+    traits.usesJsonV2 = true;
+    traits.hasStrictPreflight = true;
+    traits.allowsCachingNotFound = true;
     traits.splitsPackages = true;
-    traits.trustsRedirects = false;
+    traits.forwardsCredentialsOnRedirect = false;
     traits.usesAwsSdkV2 = true;
     traits.rendersWebhookUrl = true;
-    traits.sendsHalfSlackMessages = true;
-    traits.explainsLongTelegrams = true;
+    traits.ignoresSlackTemplateErrors = true;
+    traits.replacesLongTelegramHtml = true;
     traits.readsConfigFirst = true;
-    traits.countsRequests = true;
-    traits.countsLoggedAlerts = true;
+    traits.hasApiResponseMetrics = true;
+    traits.logsAlertCounts = true;
     return traits;
 }
 
-constexpr Traits since34()
+constexpr Traits makeRelease34()
 {
-    auto traits = since33();
+    auto traits = makeRelease33();
     traits.name = "0.34";
     traits.version = "0.34.0";
     traits.minor = 34;
-    traits.isCompared = false;
+    traits.isVerified = false;
     traits.hasRouteLabels = true;
-    traits.namesRefusals = true;
-    traits.endsAsApp = true;
+    traits.hasAuthAndRateLimitReasons = true;
+    traits.usesNewShutdownSequence = true;
     return traits;
 }
 
 /// All emulated releases, oldest first. Append a new release, starting from a copy of its predecessor.
-constexpr std::array allReleases{v0_25, since28(), since33(), since34()};
+constexpr std::array allReleases{release25, makeRelease28(), makeRelease33(), makeRelease34()};
 
-constexpr Traits laterRelease = [] {
+constexpr Traits futureRelease = [] {
     auto traits = allReleases.back();
-    traits.isLater = true;
+    traits.isFutureRelease = true;
     return traits;
 }();
 
@@ -166,9 +166,9 @@ std::span<const Traits> releases() { return allReleases; }
 
 const Traits& newestRelease() { return allReleases.back(); }
 
-const Traits& usualRelease() { return allReleases.front(); }
+const Traits& defaultRelease() { return allReleases.front(); }
 
-const Traits* releaseNamed(std::string_view name)
+const Traits* findRelease(std::string_view name)
 {
     const auto* found = std::ranges::find(allReleases, name, &Traits::name);
     return found == allReleases.end() ? nullptr : found;
@@ -176,29 +176,32 @@ const Traits* releaseNamed(std::string_view name)
 
 const Traits& releaseFor(std::string_view like)
 {
-    if (const Traits* named = releaseNamed(like))
+    if (const Traits* named = findRelease(like))
         return *named;
-    return namesLaterRelease(like) ? laterRelease : usualRelease();
+    return isFutureReleaseName(like) ? futureRelease : defaultRelease();
 }
 
-const Traits& newestComparedRelease()
+const Traits& newestVerifiedRelease()
 {
-    return *std::find_if(allReleases.rbegin(), allReleases.rend(), [](const Traits& one) { return one.isCompared; });
+    return *std::find_if(
+        allReleases.rbegin(), allReleases.rend(), [](const Traits& release) { return release.isVerified; });
 }
 
-bool isLaterRelease(int number) { return number > newestRelease().minor; }
+bool isFutureReleaseNumber(int number) { return number > newestRelease().minor; }
 
-bool namesLaterRelease(std::string_view like) { return isLaterRelease(releaseNumber(like)); }
+bool isFutureReleaseName(std::string_view like) { return isFutureReleaseNumber(releaseNumber(like)); }
 
-std::string likeOf(int number)
+std::string likeFlagValue(int number)
 {
-    return isLaterRelease(number) ? releaseText(std::min(number, 9999)) : std::string(closestRelease(number).name);
+    return isFutureReleaseNumber(number) ? releaseText(std::min(number, 9999))
+                                         : std::string(closestRelease(number).name);
 }
 
 const Traits& closestRelease(int number)
 {
-    const auto* next = std::ranges::find_if(allReleases, [number](const Traits& one) { return one.knows(number); });
-    return next == allReleases.end() ? laterRelease : *next;
+    const auto* next =
+        std::ranges::find_if(allReleases, [number](const Traits& release) { return release.isAtLeast(number); });
+    return next == allReleases.end() ? futureRelease : *next;
 }
 
 std::vector<std::string> releaseNames()
@@ -213,7 +216,7 @@ std::vector<std::string> releaseNames()
 std::string knownSinceText(int since)
 {
     return "it is known since " + releaseText(since) +
-        ", start with --like=" + likeOf(std::max(since, newestComparedRelease().minor));
+        ", start with --like=" + likeFlagValue(std::max(since, newestVerifiedRelease().minor));
 }
 
 } // namespace halab::alertmanager

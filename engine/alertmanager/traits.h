@@ -19,49 +19,51 @@ struct Traits {
     std::string_view name; ///< The value of --like, such as "0.33".
     std::string_view version; ///< The version that the API reports, such as "0.33.1".
     int minor; ///< The minor version number, such as 33.
-    bool isCompared; ///< Whether the emulation was compared with the real program.
+    bool isVerified; ///< Whether the emulation was compared with the real program.
     /// True for the entry that represents all releases after the newest known one. It has the newest one's name and
     /// behaviours, and ignores unknown keys and features (Config::unknownKeys).
-    bool isLater;
+    bool isFutureRelease;
 
     // Matchers and routes
     /// Since 0.27: matchers and label names may be any UTF-8. The classic parser wins if the two parsers disagree.
-    bool readsUtf8;
+    bool supportsUtf8;
     bool emptyGroupByResets; ///< Since 0.31: `group_by: []` in a child route clears the inherited list.
     bool hasRouteLabels; ///< Since 0.34: routes have labels, which are templates and are sent with each notification.
 
     // Groups and notifications
     /// Since 0.32: a group is deleted once its last alert is notified as resolved, not by a later cleanup.
-    bool emptyGroupsEnd;
-    bool onlyFounderHurries; ///< Since 0.30: only the alert that creates a group can trigger an immediate first flush.
-    bool repeatsByTick; ///< Since 0.32: repeat_interval is measured at the flush's timer tick, not after the peer wait.
-    bool tellsReason; ///< Since 0.32: a notification states why it is sent (notification_reason).
-    bool keepsLastAnswer; ///< Since 0.28: an attempt that times out does not replace the previous attempt's error.
-    bool countsLastLook; ///< Before 0.33: the timeout error reports one attempt more than there were requests.
+    bool deletesEmptyGroupsAtOnce;
+    /// Since 0.30: only the alert that creates a group can trigger an immediate first flush.
+    bool onlyFirstAlertSkipsGroupWait;
+    /// Since 0.32: repeat_interval is measured at the flush's timer tick, not after the peer wait.
+    bool measuresRepeatAtTick;
+    bool hasNotificationReason; ///< Since 0.32: a notification states why it is sent (notification_reason).
+    bool keepsErrorOnTimeout; ///< Since 0.28: an attempt that times out does not replace the previous attempt's error.
+    bool countsTimeoutAsAttempt; ///< Before 0.33: the timeout error reports one attempt more than there were requests.
     /// Since 0.30: among source alerts with equal labels, an inhibit rule remembers only the one that ends last.
     bool inhibitsByOneSource;
 
     // API
     bool servesApiV1; ///< Before 0.27: API v1 is served. Later releases respond with 410.
-    bool tellsMutedBy; ///< Since 0.28: an alert's status has mutedBy, and a query for groups can exclude muted ones.
-    bool saysInvalidSilence; ///< Since 0.28: errors start with "invalid silence: …", not "silence invalid: …".
+    bool reportsMutedBy; ///< Since 0.28: an alert's status has mutedBy, and a query for groups can exclude muted ones.
+    bool usesInvalidSilencePrefix; ///< Since 0.28: errors start with "invalid silence: …", not "silence invalid: …".
     /// Since 0.32: silences are stored as sets of matchers, and error messages refer to those sets.
     bool hasMatcherSets;
     bool hasSilenceAnnotations; ///< Since 0.32: the API accepts and returns annotations on silences.
     bool hasReceiverLabels; ///< Since 0.33: receivers have labels, by which API lists can be filtered.
-    bool missesSilencesWith404; ///< Since 0.26: expiring an unknown silence returns 404, not 500.
+    bool returns404ForUnknownSilence; ///< Since 0.26: expiring an unknown silence returns 404, not 500.
     bool joinsErrorsByLine; ///< Since 0.32: multiple errors are separated by newlines, not by semicolons.
     /// Since 0.33: a CORS preflight gets status 204, and its method and header names must match exactly, including
     /// case.
-    bool takesPreflightsLiterally;
+    bool hasStrictPreflight;
     /// Since 0.33: the 404 response for a missing file of the web UI has no headers that forbid caching.
-    bool letsCacheMissing;
-    bool takesDates; ///< Since 0.28: a timestamp may be a date without a time.
-    bool readsJsonV2; ///< Since Debian's 0.33: built with Go's encoding/json v2, whose errors include the location.
+    bool allowsCachingNotFound;
+    bool acceptsDateOnly; ///< Since 0.28: a timestamp may be a date without a time.
+    bool usesJsonV2; ///< Since Debian's 0.33: built with Go's encoding/json v2, whose errors include the location.
     bool forbidsCaching; ///< Since 0.26: every API v2 response has Cache-Control: no-store.
 
     // Configuration
-    bool readsLaterReceivers; ///< Integration types that later versions introduced are also parsed and notified.
+    bool acceptsNewerIntegrations; ///< Integration types that later versions introduced are also parsed and notified.
     /// Before 0.28: `receivers` and `inhibit_rules` are lists of pointers, and a null entry crashes the real program.
     bool listsHoldPointers;
     /// Since 0.32: error messages name separate Go packages for some types: webhook.plain, not config.plain.
@@ -72,42 +74,45 @@ struct Traits {
     bool checksEqualInRule;
 
     // Receivers and templates
-    bool trustsRedirects; ///< Before 0.33: passwords and tokens follow a redirect to any host.
-    bool saysLaterTls; ///< Since 0.28: newer libraries word the errors about certificates and their files differently.
+    bool forwardsCredentialsOnRedirect; ///< Before 0.33: passwords and tokens follow a redirect to any host.
+    /// Since 0.28: newer libraries word the errors about certificates and their files differently.
+    bool usesNewTlsErrors;
     bool redactsWebhooks; ///< Since 0.26: a webhook's error message omits the URL.
     /// Since 0.26: Slack's response body is checked, because Slack can reject a message with status 200.
-    bool readsSlackAnswers;
+    bool checksSlackResponseBody;
     bool trimsOpsgenieKeys; ///< Since 0.26: an Opsgenie key that is read from a file loses its trailing newline.
-    bool showsPairs; ///< Since 0.26: a template can print a complete set of labels or annotations as name/value pairs.
-    bool cutsDiscordTexts; ///< Since 0.27: texts are truncated to Discord's limits.
-    bool knowsWechatErrors; ///< Since 0.28: errors are read from the fields that WeCom really uses (errcode, not code).
-    bool refusesBadTelegrams; ///< Since 0.28: a failing Telegram template is an error, not an empty message.
+    /// Since 0.26: a template can print a complete set of labels or annotations as name/value pairs.
+    bool printsLabelsAsPairs;
+    bool truncatesDiscordTexts; ///< Since 0.27: texts are truncated to Discord's limits.
+    /// Since 0.28: errors are read from the fields that WeCom really uses (errcode, not code).
+    bool readsWechatErrcode;
+    bool failsOnTelegramTemplateError; ///< Since 0.28: a failing Telegram template is an error, not an empty message.
     bool rendersWebexRoom; ///< Since 0.28: Webex's room_id is a template.
     bool usesAwsSdkV2; ///< Since 0.29: SNS requests have additional headers, and a failing template is an error.
     bool rendersWebhookUrl; ///< Since 0.31: a webhook's url is a template.
     /// Since 0.33: if a template fails, the message is still sent, with that text and all later ones empty.
-    bool sendsHalfSlackMessages;
+    bool ignoresSlackTemplateErrors;
     /// Since 0.32: HTML that is too long for Telegram cannot be truncated, so an explanation is sent instead.
-    bool explainsLongTelegrams;
-    bool mailsNameHttps; ///< Since 0.28: the default e-mail template refers to schema.org with https.
+    bool replacesLongTelegramHtml;
+    bool usesHttpsEmailSchema; ///< Since 0.28: the default e-mail template refers to schema.org with https.
 
     // Cluster and program
     bool forgetsLeftMembers; ///< Since Debian's 0.28: members that left the cluster are forgotten after 30 s.
     bool readsConfigFirst; ///< Since 0.33: with an invalid configuration, a node joins no cluster and writes no files.
     /// Since 0.26: loading the configuration warns if repeat_interval is below group_interval.
     bool warnsOfShortRepeats;
-    bool countsReasons; ///< Since 0.28: /metrics counts maintenance runs, muted alerts, and failures by reason.
+    bool hasReasonMetrics; ///< Since 0.28: /metrics counts maintenance runs, muted alerts, and failures by reason.
     /// Since 0.33: /metrics covers API v2 responses, limits and alerts in groups, and no longer marked alerts.
-    bool countsRequests;
-    bool countsLoggedAlerts; ///< Since 0.33: a flush logs the number of alerts per name instead of listing them.
+    bool hasApiResponseMetrics;
+    bool logsAlertCounts; ///< Since 0.33: a flush logs the number of alerts per name instead of listing them.
     /// Since 0.34: a failure with status 401 or 403 has the reason authError, and one with 429 rateLimited.
-    bool namesRefusals;
+    bool hasAuthAndRateLimitReasons;
     /// Since 0.34: shutdown and a failed start log different lines, and the node leaves the cluster last.
-    bool endsAsApp;
+    bool usesNewShutdownSequence;
     bool logsAsSlog; ///< Since 0.28: log lines read time=… level=INFO source=… msg=…, not ts=… caller=… level=info.
 
     /// Returns true if this is version 0.`minorVersion` or later, and so has the keys and flags introduced then.
-    bool knows(int since) const { return since <= minor; }
+    bool isAtLeast(int minorVersion) const { return minorVersion <= minor; }
 };
 
 /// Returns the releases that a node can emulate, oldest first.
@@ -115,26 +120,26 @@ std::span<const Traits> releases();
 const Traits& newestRelease();
 /// Returns the release for `halab alertmanager` without --like, and for lab nodes without `like`. It is the oldest one,
 /// because labs and programs that name no release rely on its behaviour.
-const Traits& usualRelease();
+const Traits& defaultRelease();
 /// Returns the release with exactly this name, such as "0.33", or nullptr if there is none.
-const Traits* releaseNamed(std::string_view name);
+const Traits* findRelease(std::string_view name);
 /// Returns the release selected by --like, which may name a newer release than we know. Falls back to the default if
 /// the value is empty or unknown.
 const Traits& releaseFor(std::string_view like);
 std::vector<std::string> releaseNames();
 
 /// Returns the newest release that was compared with the real program. The course and the workshop run it.
-const Traits& newestComparedRelease();
+const Traits& newestVerifiedRelease();
 /// Returns true if release `number` (see base/release_flag.h) is newer than all that a node can emulate.
-bool isLaterRelease(int number);
+bool isFutureReleaseNumber(int number);
 /// Returns true if `like` names a release newer than all that a node can emulate, such as "0.35".
-bool namesLaterRelease(std::string_view like);
+bool isFutureReleaseName(std::string_view like);
 /// Returns the release to emulate for a server of release `number`: the oldest one that is at least as new, and so
 /// knows all of its keys. If there is none, returns the newest one with `isFutureRelease` set.
 const Traits& closestRelease(int number);
 /// Returns the --like value for release `number`: the name of closestRelease(), or the version itself ("0.35") for a
 /// future release.
-std::string likeOf(int number);
+std::string likeFlagValue(int number);
 
 /// Returns the hint for a key or flag of a later release: "it is known since 0.31, start with --like=0.33".
 std::string knownSinceText(int since);

@@ -10,7 +10,7 @@ Result<Deployment> readLabFolder(const Disk& disk, const std::string& folder)
     const auto nodes = lab::loadNodes(disk, folder);
     HALAB_TRY(nodes);
     const auto exercise = lab::loadExercise(disk, folder);
-    auto out = deploymentOf(*nodes, folder, exercise ? exercise->site : lab::Site{});
+    auto out = makeLabDeployment(*nodes, folder, exercise ? exercise->site : lab::Site{});
     if (exercise)
         out.isLab = hasLabTimings(*exercise);
     return out;

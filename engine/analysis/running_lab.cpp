@@ -14,35 +14,36 @@
 
 namespace halab::deploy {
 
-namespace running_lab_detail {
+namespace {
 
 using lab::NodeSpec;
 using yaml::Node;
 
 /// A value that a timing has changed.
-struct Change {
+struct TimingChange {
     std::string path; ///< The path as timings write it, such as "route.group_wait".
     /// The value that the timing set.
     std::string timed;
-    std::string written; ///< The author's value; empty if the author's file has no such key.
+    std::string original; ///< The author's value; empty if the author's file has no such key.
 };
 
-void compare(const Node& timed, const Node* written, const std::string& path, std::vector<Change>& out)
+void collectTimingChanges(
+    const Node& timed, const Node* original, const std::string& path, std::vector<TimingChange>& out)
 {
-    const auto below = [&](const std::string& name) { return path.empty() ? name : path + "." + name; };
-    if (timed.kind == Node::Kind::Scalar && (written == nullptr || written->scalar != timed.scalar))
+    const auto childPath = [&](const std::string& name) { return path.empty() ? name : path + "." + name; };
+    if (timed.kind == Node::Kind::Scalar && (original == nullptr || original->scalar != timed.scalar))
         out.push_back(
-            {.path = path, .timed = timed.scalar, .written = written == nullptr ? std::string() : written->scalar});
+            {.path = path, .timed = timed.scalar, .original = original == nullptr ? std::string() : original->scalar});
     for (std::size_t i = 0; i < timed.items.size(); ++i)
-        if (written != nullptr && i < written->items.size())
-            compare(timed.items[i], &written->items[i], below(std::to_string(i)), out);
+        if (original != nullptr && i < original->items.size())
+            collectTimingChanges(timed.items[i], &original->items[i], childPath(std::to_string(i)), out);
     for (const yaml::Member& member : timed.members)
-        if (written != nullptr)
-            compare(member.value, written->find(member.key.scalar), below(member.key.scalar), out);
+        if (original != nullptr)
+            collectTimingChanges(member.value, original->find(member.key.scalar), childPath(member.key.scalar), out);
 }
 
 /// Returns the value at the dotted `path` and the last map key on that path. Either can be nullptr.
-std::pair<const Node*, const Node*> find(const Node& root, std::string_view path)
+std::pair<const Node*, const Node*> findAtPath(const Node& root, std::string_view path)
 {
     const Node* value = &root;
     const Node* key = nullptr;
@@ -63,45 +64,48 @@ std::pair<const Node*, const Node*> find(const Node& root, std::string_view path
 
 /// Removes the line `member` that starts at `key`. A timing inserts a missing key on its own line, before the other
 /// keys of its map. Returns `text` unchanged if it does not have that form.
-std::string withoutLine(const std::string& text, const Node& key, const std::string& member)
+std::string removeInsertedLine(const std::string& text, const Node& key, const std::string& member)
 {
     std::size_t begin = 0;
     for (int line = 1; line < key.line && begin != std::string::npos; ++line)
         begin = text.find('\n', begin) + 1;
     const auto at = begin + static_cast<std::size_t>(std::max(key.column, 1) - 1);
     const auto indent = std::string(at - begin, ' ');
-    const bool isIt = text.compare(at, member.size() + 1 + indent.size(), member + "\n" + indent) == 0;
-    return isIt ? text.substr(0, at) + text.substr(at + member.size() + 1 + indent.size()) : text;
+    const bool isInsertedLine = text.compare(at, member.size() + 1 + indent.size(), member + "\n" + indent) == 0;
+    return isInsertedLine ? text.substr(0, at) + text.substr(at + member.size() + 1 + indent.size()) : text;
 }
 
 /// Returns the entry of `nodes` with the name of `node`. For a node that was added later, returns the first one of the
 /// same kind, or nullptr.
-const NodeSpec* originOf(const std::vector<NodeSpec>& nodes, const NodeSpec& node)
+const NodeSpec* findOriginalNode(const std::vector<NodeSpec>& nodes, const NodeSpec& node)
 {
     const auto named = std::ranges::find(nodes, node.name, &NodeSpec::name);
     const auto found = named != nodes.end() ? named : std::ranges::find(nodes, node.kind, &NodeSpec::kind);
     return found == nodes.end() ? nullptr : &*found;
 }
 
-std::string nameOf(const std::string& argument) { return argument.substr(0, argument.find('=')); }
+std::string argumentFlagName(const std::string& argument) { return argument.substr(0, argument.find('=')); }
 
 /// Removes from `arguments` the flags that the timing set, and restores those that it replaced.
-void takeBackFlags(std::vector<std::string>& now, const NodeSpec& written, const NodeSpec& timed)
+void revertTimingFlags(std::vector<std::string>& arguments, const NodeSpec& original, const NodeSpec& timed)
 {
-    const auto has = [](const std::vector<std::string>& all, const std::string& one) {
-        return std::ranges::find(all, one) != all.end();
+    const auto contains = [](const std::vector<std::string>& list, const std::string& argument) {
+        return std::ranges::find(list, argument) != list.end();
     };
-    std::erase_if(
-        now, [&](const std::string& one) { return has(timed.arguments, one) && !has(written.arguments, one); });
-    for (const std::string& one : written.arguments) {
-        const auto isSame = [&](const std::string& other) { return nameOf(other) == nameOf(one); };
-        if (!has(timed.arguments, one) && std::ranges::none_of(now, isSame))
-            now.push_back(one);
+    std::erase_if(arguments, [&](const std::string& argument) {
+        return contains(timed.arguments, argument) && !contains(original.arguments, argument);
+    });
+    for (const std::string& argument : original.arguments) {
+        const auto isSameFlag = [&](const std::string& other) {
+            return argumentFlagName(other) == argumentFlagName(argument);
+        };
+        if (!contains(timed.arguments, argument) && std::ranges::none_of(arguments, isSameFlag))
+            arguments.push_back(argument);
     }
 }
 
 /// Loads the nodes of the lab folder that consists of `files`, and sets `site` to the lab's site.
-Result<std::vector<NodeSpec>> nodesIn(const std::map<std::string, std::string>& files, lab::Site& site)
+Result<std::vector<NodeSpec>> loadNodesFromFiles(const std::map<std::string, std::string>& files, lab::Site& site)
 {
     const std::string folder = "/lab";
     const auto world = makeSimulatedWorld();
@@ -113,9 +117,9 @@ Result<std::vector<NodeSpec>> nodesIn(const std::map<std::string, std::string>& 
     return lab::loadNodes(disk, folder);
 }
 
-void write(std::vector<NodeSpec>& nodes, const std::vector<lab::LabCommand>& written)
+void applyPendingEdits(std::vector<NodeSpec>& nodes, const std::vector<lab::LabCommand>& pendingEdits)
 {
-    for (const lab::LabCommand& command : written) {
+    for (const lab::LabCommand& command : pendingEdits) {
         const auto node = std::ranges::find(nodes, command.node, &NodeSpec::name);
         if (node == nodes.end())
             continue;
@@ -125,61 +129,59 @@ void write(std::vector<NodeSpec>& nodes, const std::vector<lab::LabCommand>& wri
     }
 }
 
-} // namespace running_lab_detail
+} // namespace
 
-std::string withoutTiming(std::string now, const std::string& written, const std::string& timed)
+std::string revertTiming(std::string current, const std::string& original, const std::string& timed)
 {
-    using namespace running_lab_detail;
-    if (now == timed || written == timed)
-        return now == timed ? written : now;
-    const auto before = yaml::load(written, {}, yaml::Dialect::GoV2);
-    const auto after = yaml::load(timed, {}, yaml::Dialect::GoV2);
-    std::vector<Change> changes;
-    if (before && after)
-        compare(*after, &*before, {}, changes);
-    for (const Change& change : changes) {
-        const auto root = yaml::load(now, {}, yaml::Dialect::GoV2);
-        const auto [value, key] = root ? find(*root, change.path) : std::pair<const Node*, const Node*>();
+    if (current == timed || original == timed)
+        return current == timed ? original : current;
+    const auto originalRoot = yaml::load(original, {}, yaml::Dialect::GoV2);
+    const auto timedRoot = yaml::load(timed, {}, yaml::Dialect::GoV2);
+    std::vector<TimingChange> changes;
+    if (originalRoot && timedRoot)
+        collectTimingChanges(*timedRoot, &*originalRoot, {}, changes);
+    for (const TimingChange& change : changes) {
+        const auto root = yaml::load(current, {}, yaml::Dialect::GoV2);
+        const auto [value, key] = root ? findAtPath(*root, change.path) : std::pair<const Node*, const Node*>();
         if (value == nullptr || value->scalar != change.timed)
             continue;
-        if (change.written.empty() && key != nullptr)
-            now = withoutLine(now, *key, key->scalar + ": " + change.timed);
-        else if (auto text = lab::substituteScalar(now, change.path, change.written))
-            now = std::move(*text);
+        if (change.original.empty() && key != nullptr)
+            current = removeInsertedLine(current, *key, key->scalar + ": " + change.timed);
+        else if (auto text = lab::substituteScalar(current, change.path, change.original))
+            current = std::move(*text);
     }
-    return now;
+    return current;
 }
 
 Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
-    const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& written)
+    const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits)
 {
-    using namespace running_lab_detail;
-    const auto before = lab::loadNodes(disk, folder);
-    HALAB_TRY(before);
+    const auto originalNodes = lab::loadNodes(disk, folder);
+    HALAB_TRY(originalNodes);
     const auto timed = lab::loadExercise(disk, folder, timing);
     HALAB_TRY(timed);
     lab::Site site;
-    auto now = nodesIn(files, site);
-    HALAB_TRY(now);
-    write(*now, written);
-    for (NodeSpec& node : *now) {
-        const auto* asWritten = originOf(*before, node);
-        const auto* asTimed = originOf(timed->nodes, node);
-        if (asWritten == nullptr || asTimed == nullptr)
+    auto currentNodes = loadNodesFromFiles(files, site);
+    HALAB_TRY(currentNodes);
+    applyPendingEdits(*currentNodes, pendingEdits);
+    for (NodeSpec& node : *currentNodes) {
+        const auto* originalNode = findOriginalNode(*originalNodes, node);
+        const auto* timedNode = findOriginalNode(timed->nodes, node);
+        if (originalNode == nullptr || timedNode == nullptr)
             continue;
         for (auto& [path, text] : node.originalFiles)
-            if (const auto found = asTimed->files.find(path); found != asTimed->files.end())
-                text = withoutTiming(text, asTimed->originalFiles.at(path), found->second);
-        takeBackFlags(node.arguments, *asWritten, *asTimed);
-        if (asWritten->name != node.name)
+            if (const auto found = timedNode->files.find(path); found != timedNode->files.end())
+                text = revertTiming(text, timedNode->originalFiles.at(path), found->second);
+        revertTimingFlags(node.arguments, *originalNode, *timedNode);
+        if (originalNode->name != node.name)
             continue;
-        node.sharesDisk = asWritten->sharesDisk;
-        node.isWatched = asWritten->isWatched;
-        for (const auto& [path, source] : asWritten->sources)
+        node.sharesDisk = originalNode->sharesDisk;
+        node.isWatched = originalNode->isWatched;
+        for (const auto& [path, source] : originalNode->sources)
             if (node.sources.contains(path))
                 node.sources[path] = source;
     }
-    auto deployment = deploymentOf(*now, folder, site);
+    auto deployment = makeLabDeployment(*currentNodes, folder, site);
     deployment.isLab = hasLabTimings(*timed);
     return deployment;
 }

@@ -16,10 +16,10 @@ namespace halab::deploy {
 /// Builds the deployment from `files`, the lab's current state as a lab folder (Session::asLabFiles). `folder` and
 /// `timing` are what the lab was opened with. `pendingEdits` are edits that the nodes have not received yet.
 Result<Deployment> readRunningLab(const Disk& disk, const std::string& folder, const std::string& timing,
-    const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& written = {});
+    const std::map<std::string, std::string>& files, const std::vector<lab::LabCommand>& pendingEdits = {});
 
 /// Returns the file text `current` with each value that still comes from the timing reverted. `original` is the
 /// author's file, and `timed` is that file with the timing applied.
-std::string withoutTiming(std::string now, const std::string& written, const std::string& timed);
+std::string revertTiming(std::string current, const std::string& original, const std::string& timed);
 
 } // namespace halab::deploy

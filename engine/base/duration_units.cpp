@@ -10,13 +10,13 @@
 
 namespace halab {
 
-Result<Duration> parseDurationNamingUnits(std::string_view text)
+Result<Duration> parseDurationWithUnitErrors(std::string_view text)
 {
-    auto span = parseDuration(text);
-    if (span)
-        return span;
+    auto duration = parseDuration(text);
+    if (duration)
+        return duration;
     static constexpr std::array<std::string_view, 7> units{"y", "w", "d", "h", "m", "s", "ms"};
-    const auto* lastUnit = units.begin();
+    const auto* firstAllowedUnit = units.begin();
     for (const auto* at = text.begin(); at != text.end() && isAsciiDigit(*at);) {
         const auto* begin = std::find_if_not(at, text.end(), isAsciiDigit<char>);
         if (std::uint64_t count = 0; std::from_chars(at, begin, count).ec != std::errc{})
@@ -26,11 +26,11 @@ Result<Duration> parseDurationNamingUnits(std::string_view text)
         const auto* known = std::ranges::find(units, unit);
         if (!unit.empty() && known == units.end())
             return fail(ErrorKind::InvalidInput, "unknown unit " + goQuote(unit) + " in duration " + goQuote(text));
-        if (unit.empty() || known < lastUnit) // The generic error takes precedence.
+        if (unit.empty() || known < firstAllowedUnit) // The generic error takes precedence.
             break;
-        lastUnit = known + 1;
+        firstAllowedUnit = known + 1;
     }
-    return span;
+    return duration;
 }
 
 } // namespace halab

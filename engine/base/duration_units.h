@@ -8,6 +8,6 @@ namespace halab {
 
 /// Parses like parseDuration(), but reports an unknown unit as prometheus/common does since 2024: `unknown unit "x" in
 /// duration "5x"`.
-Result<Duration> parseDurationNamingUnits(std::string_view text);
+Result<Duration> parseDurationWithUnitErrors(std::string_view text);
 
 } // namespace halab

@@ -11,7 +11,7 @@ namespace halab {
 namespace {
 
 /// Escapes the characters that roff would interpret as commands or replace with typographic ones.
-std::string roff(std::string_view text)
+std::string escapeRoff(std::string_view text)
 {
     std::string out;
     for (const char c : text) {
@@ -45,24 +45,25 @@ std::string roff(std::string_view text)
 
 std::string Flags::manualPage() const
 {
-    auto page = m_program; // "halab run" is described in halab-run(1)
-    std::replace(page.begin(), page.end(), ' ', '-');
+    auto pageName = m_program; // "halab run" is described in halab-run(1)
+    std::replace(pageName.begin(), pageName.end(), ' ', '-');
     auto summary = m_about.substr(0, m_about.find(". "));
     if (summary.ends_with('.'))
         summary.pop_back();
-    std::string out = ".TH " + roff(upperAscii(page)) + " 1 \"\" \"halab " HALAB_VERSION "\" \"HA Lab\"\n.SH NAME\n" +
-        roff(page) + " \\- " + roff(summary) + "\n.SH SYNOPSIS\n.B " + roff(m_program) + "\n[\\fIflags\\fR]";
+    std::string out = ".TH " + escapeRoff(upperAscii(pageName)) +
+        " 1 \"\" \"halab " HALAB_VERSION "\" \"HA Lab\"\n.SH NAME\n" + escapeRoff(pageName) + " \\- " +
+        escapeRoff(summary) + "\n.SH SYNOPSIS\n.B " + escapeRoff(m_program) + "\n[\\fIflags\\fR]";
     if (m_arguments != nullptr)
-        out += " [\\fI" + roff(m_argumentsName) + "\\fR...]";
-    out += "\n.SH DESCRIPTION\n" + roff(m_about) + "\n.SH OPTIONS\n";
-    const auto entry = [&out](const std::string& head, std::string_view text) {
-        out += ".TP\n" + head + "\n" + roff(text) + "\n";
+        out += " [\\fI" + escapeRoff(m_argumentsName) + "\\fR...]";
+    out += "\n.SH DESCRIPTION\n" + escapeRoff(m_about) + "\n.SH OPTIONS\n";
+    const auto addOption = [&out](const std::string& head, std::string_view text) {
+        out += ".TP\n" + head + "\n" + escapeRoff(text) + "\n";
     };
-    entry(R"(\fB\-h\fR, \fB\-\-help\fR)", "Show this help.");
+    addOption(R"(\fB\-h\fR, \fB\-\-help\fR)", "Show this help.");
     for (const auto& flag : m_flags) {
-        auto head = R"(\fB\-\-)" + roff((flag.isBoolean ? "[no-]" : "") + flag.name) + "\\fR";
+        auto head = R"(\fB\-\-)" + escapeRoff((flag.isBoolean ? "[no-]" : "") + flag.name) + "\\fR";
         if (!flag.isBoolean)
-            head += "=\\fI" + roff(flag.defaultText.empty() ? upperAscii(flag.name) : flag.defaultText) + "\\fR";
+            head += "=\\fI" + escapeRoff(flag.defaultText.empty() ? upperAscii(flag.name) : flag.defaultText) + "\\fR";
         auto text = flag.help;
         for (const auto& choice : flag.choices)
             text += (&choice == &flag.choices.front() ? " One of: " : ", ") + choice;
@@ -70,10 +71,10 @@ std::string Flags::manualPage() const
             text += '.';
         if (flag.isRepeatable)
             text += " Can be repeated.";
-        entry(head, text);
+        addOption(head, text);
     }
     if (m_arguments != nullptr)
-        entry("\\fI" + roff(m_argumentsName) + "\\fR", m_argumentsHelp);
+        addOption("\\fI" + escapeRoff(m_argumentsName) + "\\fR", m_argumentsHelp);
     return out;
 }
 

@@ -7,33 +7,33 @@
 
 namespace halab {
 
-namespace gzip_stream_detail {
+namespace {
 
-constexpr int windowBits = 15 + 16; // Adding 16 selects the gzip format in zlib.
-constexpr int level = 6;
-constexpr std::size_t chunkBytes = 64 * 1024;
+constexpr int gzipStreamWindowBits = 15 + 16; // Adding 16 selects the gzip format in zlib.
+constexpr int gzipStreamLevel = 6;
+constexpr std::size_t gzipChunkBytes = 64 * 1024;
 
-Bytef* inputOf(std::string_view bytes) { return reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data())); }
+Bytef* asZlibInput(std::string_view bytes) { return reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data())); }
 
 /// Compresses the stream's pending input and appends the output to `out`.
-void pump(z_stream& stream, int flush, std::string& out)
+void deflatePending(z_stream& stream, int flush, std::string& out)
 {
-    std::array<char, chunkBytes> room{};
+    std::array<char, gzipChunkBytes> buffer{};
     do {
-        stream.next_out = reinterpret_cast<Bytef*>(room.data());
-        stream.avail_out = static_cast<uInt>(room.size());
+        stream.next_out = reinterpret_cast<Bytef*>(buffer.data());
+        stream.avail_out = static_cast<uInt>(buffer.size());
         deflate(&stream, flush);
-        out.append(room.data(), room.size() - stream.avail_out);
+        out.append(buffer.data(), buffer.size() - stream.avail_out);
     } while (stream.avail_out == 0);
 }
 
 /// Owns a zlib stream for gzip decompression.
-class Inflater {
+class GzipInflateStream {
 public:
-    Inflater() { m_isReady = inflateInit2(&m_stream, windowBits) == Z_OK; }
-    ~Inflater() { inflateEnd(&m_stream); }
-    Inflater(const Inflater&) = delete;
-    Inflater& operator=(const Inflater&) = delete;
+    GzipInflateStream() { m_isReady = inflateInit2(&m_stream, gzipStreamWindowBits) == Z_OK; }
+    ~GzipInflateStream() { inflateEnd(&m_stream); }
+    GzipInflateStream(const GzipInflateStream&) = delete;
+    GzipInflateStream& operator=(const GzipInflateStream&) = delete;
 
     bool isReady() const { return m_isReady; }
     z_stream& stream() { return m_stream; }
@@ -44,53 +44,53 @@ private:
 };
 
 /// Splits a text that arrives in chunks into lines, and enforces the size limits.
-class Lines {
+class LineSplitter {
 public:
-    Lines(const LineBounds& bounds, const std::function<Status(std::string_view)>& take)
-        : m_bounds(bounds)
-        , m_take(take)
+    LineSplitter(const GzipLineLimits& limits, const std::function<Status(std::string_view)>& consume)
+        : m_limits(limits)
+        , m_consume(consume)
     {
     }
 
-    Status add(std::string_view piece)
+    Status add(std::string_view chunk)
     {
-        m_bytes += piece.size();
-        if (m_bytes > m_bounds.textBytesMax)
-            return fail(ErrorKind::Limit, "it holds more than " + std::to_string(m_bounds.textBytesMax) + " bytes");
-        for (auto end = piece.find('\n'); end != std::string_view::npos; end = piece.find('\n')) {
-            m_line += piece.substr(0, end);
-            HALAB_TRY(take());
-            piece.remove_prefix(end + 1);
+        m_totalBytes += chunk.size();
+        if (m_totalBytes > m_limits.textBytesMax)
+            return fail(ErrorKind::Limit, "it holds more than " + std::to_string(m_limits.textBytesMax) + " bytes");
+        for (auto end = chunk.find('\n'); end != std::string_view::npos; end = chunk.find('\n')) {
+            m_line += chunk.substr(0, end);
+            HALAB_TRY(emitLine());
+            chunk.remove_prefix(end + 1);
         }
-        m_line += piece;
-        return checkLine();
+        m_line += chunk;
+        return checkLineLength();
     }
 
-    Status end() { return m_line.empty() ? Status{} : take(); }
+    Status end() { return m_line.empty() ? Status{} : emitLine(); }
 
 private:
-    Status checkLine() const
+    Status checkLineLength() const
     {
-        if (m_line.size() > m_bounds.lineBytesMax)
+        if (m_line.size() > m_limits.lineBytesMax)
             return fail(
-                ErrorKind::Limit, "a line of it has more than " + std::to_string(m_bounds.lineBytesMax) + " bytes");
+                ErrorKind::Limit, "a line of it has more than " + std::to_string(m_limits.lineBytesMax) + " bytes");
         return {};
     }
-    Status take()
+    Status emitLine()
     {
-        HALAB_TRY(checkLine());
-        auto status = m_take(m_line);
+        HALAB_TRY(checkLineLength());
+        auto status = m_consume(m_line);
         m_line.clear();
         return status;
     }
 
-    const LineBounds& m_bounds;
-    const std::function<Status(std::string_view)>& m_take;
+    const GzipLineLimits& m_limits;
+    const std::function<Status(std::string_view)>& m_consume;
     std::string m_line;
-    std::size_t m_bytes = 0;
+    std::size_t m_totalBytes = 0;
 };
 
-} // namespace gzip_stream_detail
+} // namespace
 
 struct GzipWriter::Stream {
     z_stream zlib{};
@@ -99,48 +99,46 @@ struct GzipWriter::Stream {
 GzipWriter::GzipWriter()
     : m_stream(std::make_unique<Stream>())
 {
-    namespace detail = gzip_stream_detail;
-    deflateInit2(&m_stream->zlib, detail::level, Z_DEFLATED, detail::windowBits, 9, Z_DEFAULT_STRATEGY);
+    deflateInit2(&m_stream->zlib, gzipStreamLevel, Z_DEFLATED, gzipStreamWindowBits, 9, Z_DEFAULT_STRATEGY);
 }
 
 GzipWriter::~GzipWriter() { deflateEnd(&m_stream->zlib); }
 
 void GzipWriter::append(std::string_view text)
 {
-    m_stream->zlib.next_in = gzip_stream_detail::inputOf(text);
+    m_stream->zlib.next_in = asZlibInput(text);
     m_stream->zlib.avail_in = static_cast<uInt>(text.size());
-    gzip_stream_detail::pump(m_stream->zlib, Z_NO_FLUSH, m_packed);
+    deflatePending(m_stream->zlib, Z_NO_FLUSH, m_compressed);
 }
 
-std::string GzipWriter::whole(std::string_view tail) const
+std::string GzipWriter::snapshot(std::string_view tail) const
 {
-    auto out = m_packed;
+    auto out = m_compressed;
     z_stream copy{};
     if (deflateCopy(&copy, &m_stream->zlib) != Z_OK)
         return {};
-    copy.next_in = gzip_stream_detail::inputOf(tail);
+    copy.next_in = asZlibInput(tail);
     copy.avail_in = static_cast<uInt>(tail.size());
-    gzip_stream_detail::pump(copy, Z_FINISH, out);
+    deflatePending(copy, Z_FINISH, out);
     deflateEnd(&copy);
     return out;
 }
 
-Status eachPieceOf(std::string_view packed, const std::function<Status(std::string_view piece)>& take)
+Status forEachGzipChunk(std::string_view compressed, const std::function<Status(std::string_view chunk)>& consume)
 {
-    namespace detail = gzip_stream_detail;
-    detail::Inflater inflater;
+    GzipInflateStream inflater;
     if (!inflater.isReady())
         return fail(ErrorKind::Internal, "gzip: cannot start");
     auto& stream = inflater.stream();
-    stream.next_in = detail::inputOf(packed);
-    stream.avail_in = static_cast<uInt>(packed.size());
-    std::string room(detail::chunkBytes, '\0');
+    stream.next_in = asZlibInput(compressed);
+    stream.avail_in = static_cast<uInt>(compressed.size());
+    std::string buffer(gzipChunkBytes, '\0');
     for (int state = Z_OK; state != Z_STREAM_END;) {
-        stream.next_out = reinterpret_cast<Bytef*>(room.data());
-        stream.avail_out = static_cast<uInt>(room.size());
+        stream.next_out = reinterpret_cast<Bytef*>(buffer.data());
+        stream.avail_out = static_cast<uInt>(buffer.size());
         state = inflate(&stream, Z_NO_FLUSH);
         // Also deliver the data that precedes any damage.
-        HALAB_TRY(take(std::string_view(room.data(), room.size() - stream.avail_out)));
+        HALAB_TRY(consume(std::string_view(buffer.data(), buffer.size() - stream.avail_out)));
         if (state != Z_OK && state != Z_STREAM_END)
             return fail(ErrorKind::InvalidInput,
                 state == Z_BUF_ERROR ? "it ends too early" : "its bytes are not what was written");
@@ -148,11 +146,11 @@ Status eachPieceOf(std::string_view packed, const std::function<Status(std::stri
     return {};
 }
 
-Status eachLineOf(
-    std::string_view packed, const LineBounds& bounds, const std::function<Status(std::string_view line)>& take)
+Status forEachGzipLine(std::string_view compressed, const GzipLineLimits& limits,
+    const std::function<Status(std::string_view line)>& consume)
 {
-    gzip_stream_detail::Lines lines(bounds, take);
-    HALAB_TRY(eachPieceOf(packed, [&](std::string_view piece) { return lines.add(piece); }));
+    LineSplitter lines(limits, consume);
+    HALAB_TRY(forEachGzipChunk(compressed, [&](std::string_view chunk) { return lines.add(chunk); }));
     return lines.end();
 }
 

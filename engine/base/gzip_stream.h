@@ -22,30 +22,30 @@ public:
 
     void append(std::string_view text);
     /// Returns the size of the output so far, excluding the most recent input that zlib still buffers.
-    std::size_t bytes() const { return m_packed.size(); }
+    std::size_t compressedSize() const { return m_compressed.size(); }
     /// Returns a complete gzip file of everything appended so far, followed by `tail`. The writer is unaffected and can
     /// continue.
-    std::string whole(std::string_view tail) const;
+    std::string snapshot(std::string_view tail) const;
 
 private:
     struct Stream;
 
     std::unique_ptr<Stream> m_stream;
-    std::string m_packed;
+    std::string m_compressed;
 };
 
 /// Decompresses `compressed` and passes it to `consume` in chunks, stopping at the first error. Returns InvalidInput
 /// for damaged data; that message starts with "it".
-Status eachPieceOf(std::string_view packed, const std::function<Status(std::string_view piece)>& take);
+Status forEachGzipChunk(std::string_view compressed, const std::function<Status(std::string_view chunk)>& consume);
 
-struct LineBounds {
+struct GzipLineLimits {
     std::size_t textBytesMax = 0; ///< Limit for the entire decompressed text.
     std::size_t lineBytesMax = 0;
 };
 
 /// Decompresses `compressed` and passes each line, without its newline, to `consume`. Stops at the first error:
 /// InvalidInput for data that is damaged or not gzip, Limit if `limits` are exceeded, or the error from `consume`.
-Status eachLineOf(
-    std::string_view packed, const LineBounds& bounds, const std::function<Status(std::string_view line)>& take);
+Status forEachGzipLine(std::string_view compressed, const GzipLineLimits& limits,
+    const std::function<Status(std::string_view line)>& consume);
 
 } // namespace halab

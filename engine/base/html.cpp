@@ -35,7 +35,7 @@ std::string escapeHtml(std::string_view text)
 std::string escapeXml(std::string_view text)
 {
     std::string out;
-    for (const char c : escapeHtml(visibleText(text))) {
+    for (const char c : escapeHtml(escapeForDisplay(text))) {
         if (c == '\n' || c == '\t')
             out += c == '\n' ? "&#10;" : "&#9;";
         else

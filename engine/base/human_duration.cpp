@@ -12,7 +12,7 @@ namespace {
 std::string formatTenths(double value)
 {
     const auto tenths = std::llround(value * 10);
-    return Words::number(static_cast<double>(tenths) / 10, tenths % 10 == 0 ? 0 : 1);
+    return I18n::formatNumber(static_cast<double>(tenths) / 10, tenths % 10 == 0 ? 0 : 1);
 }
 
 /// Formats `count` small units, 60 of which make a large unit: "1 min 15 s".

@@ -44,7 +44,7 @@ namespace {
         out += '"';
         for (std::size_t i = 0; i < text.size();) {
             const auto rest = text.substr(i);
-            const auto plain = isHtmlSafe ? plainLength<'<', '>', '&'>(rest) : plainLength(rest);
+            const auto plain = isHtmlSafe ? plainPrefixLength<'<', '>', '&'>(rest) : plainPrefixLength(rest);
             out += rest.substr(0, plain);
             i += plain;
             if (i == text.size())

@@ -170,7 +170,7 @@ namespace {
     {
         ++m_at;
         while (!isCut()) {
-            const auto plain = plainLength(m_text.substr(m_at));
+            const auto plain = plainPrefixLength(m_text.substr(m_at));
             out.append(m_text, m_at, plain);
             m_at += plain;
             if (isCut())

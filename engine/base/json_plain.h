@@ -13,7 +13,7 @@ namespace halab::json {
 
 /// Returns the number of leading bytes that are ASCII and not a quote, a backslash, a control character or one of
 /// `others`.
-template <char... others> std::size_t plainLength(std::string_view text)
+template <char... others> std::size_t plainPrefixLength(std::string_view text)
 {
     using Bytes [[gnu::vector_size(16)]] = unsigned char;
     std::size_t at = 0;
@@ -23,8 +23,8 @@ template <char... others> std::size_t plainLength(std::string_view text)
             std::memcpy(&bytes, text.data() + at, sizeof bytes);
             const auto equals = [&](char c) { return bytes == static_cast<unsigned char>(c); };
             // Bytes below the space wrap around, so one comparison finds both them and non-ASCII bytes.
-            const auto isNoText = (bytes - ' ') >= static_cast<unsigned char>(0x80 - ' ');
-            const auto special = ((isNoText | equals('"') | equals('\\')) | ... | equals(others));
+            const auto isControlOrNonAscii = (bytes - ' ') >= static_cast<unsigned char>(0x80 - ' ');
+            const auto special = ((isControlOrNonAscii | equals('"') | equals('\\')) | ... | equals(others));
             const auto halves = std::bit_cast<std::array<std::uint64_t, 2>>(special);
             if (halves[0] != 0)
                 return at + static_cast<std::size_t>(std::countr_zero(halves[0])) / 8;

@@ -15,20 +15,20 @@ struct ReleaseFlag {
     enum class Note {
         None,
         /// Introduced in `since` or slightly earlier, which is too vague to tell users that their release rejects it.
-        About,
-        Debian, ///< Only Debian's packages have it.
-        Taken, ///< Our nodes accept it with every --like.
+        Approximate,
+        DebianOnly, ///< Only Debian's packages have it.
+        AlwaysAccepted, ///< Our nodes accept it with every --like.
     };
     static constexpr int never = 99'999; ///< A release number greater than any other, including "latest".
 
     std::string_view name; ///< Without the leading dashes.
     int since = 0, until = never; ///< The release that introduced it, and the first release without it.
-    std::string_view instead = {}; ///< The flag that replaced it, if any.
+    std::string_view replacement = {}; ///< The flag that replaced it, if any.
     Note note = Note::None;
 
-    constexpr bool isOf(int release) const { return since <= release && release < until; }
+    constexpr bool existsIn(int release) const { return since <= release && release < until; }
     /// Returns true if only HA Lab's nodes have this flag.
-    constexpr bool isOurs() const { return since == never; }
+    constexpr bool isLabOnly() const { return since == never; }
 };
 
 /// Formats a release number: 305 becomes "3.5".
@@ -37,11 +37,11 @@ inline std::string releaseText(int number) { return std::to_string(number / 100)
 /// Parses a release: "3.5" becomes 305. Returns 0 for any text that releaseText() would not produce.
 inline int releaseNumber(std::string_view text)
 {
-    unsigned char first = 0, second = 0;
+    unsigned char majorVersion = 0, minorVersion = 0;
     const char* const end = text.data() + text.size();
-    if (const char* const dot = std::from_chars(text.data(), end, first).ptr; dot != end)
-        std::from_chars(dot + 1, end, second);
-    const int number = first * 100 + second;
+    if (const char* const dot = std::from_chars(text.data(), end, majorVersion).ptr; dot != end)
+        std::from_chars(dot + 1, end, minorVersion);
+    const int number = majorVersion * 100 + minorVersion;
     return releaseText(number) == text ? number : 0;
 }
 

@@ -4,10 +4,10 @@
 
 namespace halab {
 
-std::string_view trimmed(std::string_view text, std::string_view blanks)
+std::string_view trimmed(std::string_view text, std::string_view whitespace)
 {
-    text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
-    return text.substr(0, text.find_last_not_of(blanks) + 1); // npos + 1 = 0
+    text.remove_prefix(std::min(text.find_first_not_of(whitespace), text.size()));
+    return text.substr(0, text.find_last_not_of(whitespace) + 1); // npos + 1 = 0
 }
 
 std::string trimSpace(std::string_view text) { return std::string(trimmed(text, asciiSpace)); }
@@ -23,11 +23,11 @@ std::vector<std::string> splitAt(std::string_view text, char separator)
     return out;
 }
 
-void replaceAll(std::string& text, std::string_view what, std::string_view with)
+void replaceAll(std::string& text, std::string_view needle, std::string_view replacement)
 {
-    for (auto at = what.empty() ? std::string::npos : text.find(what); at != std::string::npos;
-         at = text.find(what, at + with.size()))
-        text.replace(at, what.size(), with);
+    for (auto at = needle.empty() ? std::string::npos : text.find(needle); at != std::string::npos;
+         at = text.find(needle, at + replacement.size()))
+        text.replace(at, needle.size(), replacement);
 }
 
 std::string folderOf(std::string_view path)

@@ -16,7 +16,7 @@ constexpr std::string_view asciiSpace = " \t\n\v\f\r";
 constexpr std::string_view lineSpace = " \t\r";
 
 /// Returns `text` without leading and trailing characters from `whitespace`.
-std::string_view trimmed(std::string_view text, std::string_view blanks = " \t");
+std::string_view trimmed(std::string_view text, std::string_view whitespace = " \t");
 
 /// Returns a copy of `text` without leading and trailing ASCII whitespace.
 std::string trimSpace(std::string_view text);
@@ -24,16 +24,16 @@ std::string trimSpace(std::string_view text);
 /// Splits `text` at each `separator`. Empty parts are included, so there is one more part than separators.
 std::vector<std::string> splitAt(std::string_view text, char separator);
 
-void replaceAll(std::string& text, std::string_view what, std::string_view with);
+void replaceAll(std::string& text, std::string_view needle, std::string_view replacement);
 
 /// Joins `items` into a text such as "a, b, c". `toText` is a function or member pointer that gives an item's text.
 template <class Items, class ToText = std::identity>
-std::string joined(const Items& items, std::string_view between = ", ", const ToText& toText = {})
+std::string joined(const Items& items, std::string_view separator = ", ", const ToText& toText = {})
 {
     std::string out;
     for (bool isFirst = true; const auto& item : items) {
         if (!std::exchange(isFirst, false))
-            out += between;
+            out += separator;
         out += std::invoke(toText, item);
     }
     return out;

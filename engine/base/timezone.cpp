@@ -14,7 +14,7 @@ std::int64_t secondsOf(std::chrono::sys_seconds t) { return t.time_since_epoch()
 std::int64_t monthStart(std::string_view zone, std::chrono::year_month month)
 {
     const auto local = secondsOf(std::chrono::sys_days{month / 1});
-    return local - zones::offset(zone, local - zones::offset(zone, local));
+    return local - zones::utcOffset(zone, local - zones::utcOffset(zone, local));
 }
 
 int hoursOfMonth(std::string_view zone, std::chrono::year_month month)
@@ -42,7 +42,7 @@ LocalTime localTime(Time t, std::string_view zone)
     if (isUtc(zone) || !zones::isKnown(zone))
         zone = {};
     else
-        whole += std::chrono::seconds{zones::offset(zone, secondsOf(whole))};
+        whole += std::chrono::seconds{zones::utcOffset(zone, secondsOf(whole))};
     const auto day = std::chrono::floor<std::chrono::days>(whole);
     const std::chrono::year_month_day date{day};
     const std::chrono::hh_mm_ss clock{whole - day};
@@ -65,7 +65,7 @@ ZoneOffset zoneOffset(Time t, std::string_view zone)
     if (isUtc(zone) || !zones::isKnown(zone))
         return {};
     const auto moment = secondsOf(std::chrono::floor<std::chrono::seconds>(t));
-    return {zones::offset(zone, moment), zones::abbreviation(zone, moment)};
+    return {zones::utcOffset(zone, moment), zones::abbreviation(zone, moment)};
 }
 
 } // namespace halab

@@ -14,24 +14,24 @@ namespace halab {
 
 /// The contents of an archive. No path is empty, starts with a slash, or has a "." or ".." component. macOS metadata
 /// (__MACOSX) is omitted.
-struct Unzipped {
+struct ZipContents {
     static constexpr std::size_t entriesMax = 10'000, depthMax = 32, pathBytesMax = 1024;
     static constexpr std::size_t bytesMax = 128UL * 1024 * 1024; ///< Limit for the total size of the extracted files.
     /// Maximum ratio of extracted size to archive size. It applies only above `ratioExemptBytes`.
-    static constexpr std::size_t ratioMax = 200, smallBytes = 4UL * 1024 * 1024;
+    static constexpr std::size_t compressionRatioMax = 200, ratioExemptBytes = 4UL * 1024 * 1024;
 
     /// The single folder that contains everything, which is stripped from the paths. Empty if there is none.
-    std::string top;
+    std::string rootFolder;
     /// File contents by path.
     std::map<std::string, std::string> files;
-    std::set<std::string> links; ///< Paths of symbolic links, which are not followed.
+    std::set<std::string> symlinks; ///< Paths of symbolic links, which are not followed.
 };
 
 /// Extracts `archive`. Fails with Limit, with InvalidInput, or with Unsupported if another program could extract it.
 /// The messages are complete sentences without the archive's name.
-Result<Unzipped> unzip(std::string_view archive);
+Result<ZipContents> unzip(std::string_view archive);
 
 /// Returns true if `path` ends with ".zip", ignoring case.
-bool isNamedLikeAZip(std::string_view path);
+bool hasZipExtension(std::string_view path);
 
 } // namespace halab

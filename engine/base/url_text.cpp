@@ -12,20 +12,20 @@ namespace halab {
 namespace {
 
 /// Returns true if Go accepts `c` in an already encoded path or fragment.
-bool isKeptInUrl(char c)
+bool isValidEncodedChar(char c)
 {
-    static constexpr std::string_view kept = "!$&'()*+,;=:@[]%-_.~/";
+    static constexpr std::string_view allowed = "!$&'()*+,;=:@[]%-_.~/";
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-        kept.find(c) != std::string_view::npos;
+        allowed.find(c) != std::string_view::npos;
 }
 
-std::string escaped(std::string_view text, std::string_view plain)
+std::string percentEncodeExcept(std::string_view text, std::string_view unescaped)
 {
     static constexpr char digits[] = "0123456789ABCDEF";
     std::string out;
     for (const char c : text) {
         const auto byte = static_cast<unsigned char>(c);
-        if (std::isalnum(byte) || plain.find(c) != std::string_view::npos)
+        if (std::isalnum(byte) || unescaped.find(c) != std::string_view::npos)
             out += c;
         else
             (((out += '%') += digits[byte >> 4]) += digits[byte & 15]);
@@ -34,11 +34,11 @@ std::string escaped(std::string_view text, std::string_view plain)
 }
 
 /// Formats a path or fragment like Go's URL.String: it is re-encoded only if it contains an invalid character.
-std::string spellUrlPart(std::string_view part)
+std::string formatUrlPart(std::string_view part)
 {
-    if (std::ranges::all_of(part, isKeptInUrl))
+    if (std::ranges::all_of(part, isValidEncodedChar))
         return std::string(part);
-    return escaped(percentDecode(part), "-_.~$&+,/:;=@");
+    return percentEncodeExcept(percentDecode(part), "-_.~$&+,/:;=@");
 }
 
 } // namespace
@@ -60,15 +60,18 @@ std::string canonicalUrl(std::string_view text)
     }
     const auto hash = rest.find('#');
     const auto question = rest.substr(0, hash).find('?');
-    out += spellUrlPart(rest.substr(0, std::min(hash, question)));
+    out += formatUrlPart(rest.substr(0, std::min(hash, question)));
     if (question != std::string_view::npos)
         out += rest.substr(question, hash == std::string_view::npos ? hash : hash - question);
     if (hash != std::string_view::npos && hash + 1 < rest.size())
-        out += "#" + spellUrlPart(rest.substr(hash + 1));
+        out += "#" + formatUrlPart(rest.substr(hash + 1));
     return out;
 }
 
-std::string escapeHost(std::string_view hostAndPort) { return escaped(hostAndPort, "-_.~!$&'()*+,;=:[]<>\""); }
+std::string escapeHost(std::string_view hostAndPort)
+{
+    return percentEncodeExcept(hostAndPort, "-_.~!$&'()*+,;=:[]<>\"");
+}
 
 std::string asciiHost(const std::string& host)
 {

@@ -7,14 +7,14 @@
 
 namespace halab {
 
-namespace visible {
+namespace {
 
-struct Range {
+struct CodePointRange {
     char32_t first, last;
 };
 
 /// Code points that control a display or are invisible.
-constexpr std::array<Range, 13> hidden{{
+constexpr std::array<CodePointRange, 13> invisibleRanges{{
     {0x00, 0x1f}, // control characters
     {0x7f, 0x9f}, // DEL and C1 controls, including one-character escapes
     {0xad, 0xad}, // soft hyphen
@@ -30,60 +30,60 @@ constexpr std::array<Range, 13> hidden{{
     {0xe0000, 0xe007f}, // tags
 }};
 
-bool isHidden(char32_t rune)
+bool isControlOrInvisible(char32_t rune)
 {
-    return std::any_of(
-        hidden.begin(), hidden.end(), [&](const Range& range) { return rune >= range.first && rune <= range.last; });
+    return std::any_of(invisibleRanges.begin(), invisibleRanges.end(),
+        [&](const CodePointRange& range) { return rune >= range.first && rune <= range.last; });
 }
 
 /// Returns true for the zero-width joiner and non-joiner. Persian, Indic scripts and emoji need them, but after an
 /// ASCII character they are merely invisible.
 bool isJoiner(char32_t rune) { return rune == 0x200c || rune == 0x200d; }
 
-void spellHex(std::string& out, std::string_view head, char32_t value, int digits)
+void appendHexEscape(std::string& out, std::string_view prefix, char32_t value, int digits)
 {
-    out += head;
+    out += prefix;
     for (int shift = 4 * (digits - 1); shift >= 0; shift -= 4)
         out += "0123456789abcdef"[value >> shift & 0xf];
 }
 
-void spell(std::string& out, char32_t rune)
+void appendCodePointEscape(std::string& out, char32_t rune)
 {
     if (rune < 0x20)
-        return spellHex(out, "\\x", rune, 2);
+        return appendHexEscape(out, "\\x", rune, 2);
     if (rune < 0x10000)
-        return spellHex(out, "\\u", rune, 4);
-    spellHex(out, "\\u", 0xd7c0 + (rune >> 10), 4); // A surrogate pair, as in JSON.
-    spellHex(out, "\\u", 0xdc00 + (rune & 0x3ff), 4);
+        return appendHexEscape(out, "\\u", rune, 4);
+    appendHexEscape(out, "\\u", 0xd7c0 + (rune >> 10), 4); // A surrogate pair, as in JSON.
+    appendHexEscape(out, "\\u", 0xdc00 + (rune & 0x3ff), 4);
 }
 
-std::string shown(std::string_view text, bool keepsLines)
+std::string escapeInvisible(std::string_view text, bool preservesLines)
 {
     std::string out;
     out.reserve(text.size());
-    char32_t before = 0;
+    char32_t previous = 0;
     for (std::size_t i = 0; i < text.size();) {
         const auto rune = decodeUtf8(text.substr(i));
         const auto bytes = text.substr(i, rune.size);
         i += rune.size;
-        if (keepsLines && rune.value == '\r' && text.substr(i).starts_with('\n'))
+        if (preservesLines && rune.value == '\r' && text.substr(i).starts_with('\n'))
             continue; // Drop the CR of a Windows line ending.
         if (!rune.valid)
-            spellHex(out, "\\x", static_cast<unsigned char>(bytes.front()), 2);
+            appendHexEscape(out, "\\x", static_cast<unsigned char>(bytes.front()), 2);
         else if (rune.value == '\n' || rune.value == '\t')
-            out += keepsLines ? bytes : rune.value == '\n' ? "\\n" : "\\t";
-        else if (isHidden(rune.value) || (isJoiner(rune.value) && before < 0x80))
-            spell(out, rune.value);
+            out += preservesLines ? bytes : rune.value == '\n' ? "\\n" : "\\t";
+        else if (isControlOrInvisible(rune.value) || (isJoiner(rune.value) && previous < 0x80))
+            appendCodePointEscape(out, rune.value);
         else
             out += bytes;
-        before = rune.value;
+        previous = rune.value;
     }
     return out;
 }
 
-} // namespace visible
+} // namespace
 
-std::string visibleLine(std::string_view text) { return visible::shown(text, false); }
-std::string visibleText(std::string_view text) { return visible::shown(text, true); }
+std::string escapeLineForDisplay(std::string_view text) { return escapeInvisible(text, false); }
+std::string escapeForDisplay(std::string_view text) { return escapeInvisible(text, true); }
 
 } // namespace halab

@@ -13,9 +13,9 @@ namespace halab {
 
 /// Escapes `text` for display on one line. Newlines and tabs are escaped too, so the text cannot start a line of its
 /// own.
-std::string visibleLine(std::string_view text);
+std::string escapeLineForDisplay(std::string_view text);
 
 /// Escapes `text` for a multi-line display. Newlines and tabs are preserved.
-std::string visibleText(std::string_view text);
+std::string escapeForDisplay(std::string_view text);
 
 } // namespace halab

@@ -7,72 +7,73 @@
 
 namespace halab {
 
-namespace words_detail {
+namespace {
 
-struct Speaker {
+struct LanguageSettings {
     std::string language = "en";
-    Words::Translator translator = nullptr;
+    I18n::Translator translator = nullptr;
     char decimalPoint = '.';
 };
 
-Speaker& speaker()
+LanguageSettings& languageSettings()
 {
-    static Speaker one;
-    return one;
+    static LanguageSettings settings;
+    return settings;
 }
 
 /// Returns the half of "singular|plural" that fits `count`. Returns all of `text` if `count` is negative.
-std::string_view formFor(std::string_view text, int number)
+std::string_view selectPluralForm(std::string_view text, int count)
 {
-    const auto bar = number < 0 ? std::string_view::npos : text.find('|');
+    const auto bar = count < 0 ? std::string_view::npos : text.find('|');
     if (bar == std::string_view::npos)
         return text;
-    return number == 1 ? text.substr(0, bar) : text.substr(bar + 1);
+    return count == 1 ? text.substr(0, bar) : text.substr(bar + 1);
 }
 
-} // namespace words_detail
+} // namespace
 
-void Words::speak(std::string language, Translator translator, char decimalPoint)
+void I18n::setLanguage(std::string language, Translator translator, char decimalPoint)
 {
-    words_detail::speaker() = {.language = std::move(language), .translator = translator, .decimalPoint = decimalPoint};
+    languageSettings() = {.language = std::move(language), .translator = translator, .decimalPoint = decimalPoint};
 }
 
-const std::string& Words::language() { return words_detail::speaker().language; }
+const std::string& I18n::language() { return languageSettings().language; }
 
-std::string Words::tr(const char* text, const char* note, int number)
+std::string I18n::tr(const char* text, const char* note, int count)
 {
-    const auto translator = words_detail::speaker().translator;
-    std::string out = translator != nullptr ? translator(text, note, number) : std::string();
+    const auto translator = languageSettings().translator;
+    std::string out = translator != nullptr ? translator(text, note, count) : std::string();
     if (out.empty())
-        out = words_detail::formFor(text, number);
-    const auto place = number < 0 ? std::string::npos : out.find("%n");
-    return place == std::string::npos ? out : out.replace(place, 2, std::to_string(number));
+        out = selectPluralForm(text, count);
+    const auto placeholder = count < 0 ? std::string::npos : out.find("%n");
+    return placeholder == std::string::npos ? out : out.replace(placeholder, 2, std::to_string(count));
 }
 
-std::string Words::number(double value, int digits)
+std::string I18n::formatNumber(double value, int digits)
 {
     std::array<char, 64> text{};
     const auto size = std::snprintf(text.data(), text.size(), "%.*f", digits, value);
-    return number(std::string(text.data(), std::min(static_cast<std::size_t>(std::max(size, 0)), text.size() - 1)));
+    return formatNumber(
+        std::string(text.data(), std::min(static_cast<std::size_t>(std::max(size, 0)), text.size() - 1)));
 }
 
-std::string Words::number(std::string written)
+std::string I18n::formatNumber(std::string formatted)
 {
-    std::ranges::replace(written, '.', words_detail::speaker().decimalPoint);
-    return written;
+    std::ranges::replace(formatted, '.', languageSettings().decimalPoint);
+    return formatted;
 }
 
-std::string filled(std::string_view sentence, std::initializer_list<std::string_view> values)
+std::string formatText(std::string_view pattern, std::initializer_list<std::string_view> values)
 {
-    const std::vector<std::string_view> all(values);
+    const std::vector<std::string_view> arguments(values);
     std::string out;
-    for (std::size_t at = 0; at < sentence.size(); ++at) {
-        const auto digit = sentence[at] == '%' && at + 1 < sentence.size() ? sentence[at + 1] - '1' : -1;
-        if (digit < 0 || static_cast<std::size_t>(digit) >= all.size()) {
-            out += sentence[at];
+    for (std::size_t at = 0; at < pattern.size(); ++at) {
+        const auto digit = pattern[at] == '%' && at + 1 < pattern.size() ? pattern[at + 1] - '1' : -1;
+        if (digit < 0 || static_cast<std::size_t>(digit) >= arguments.size()) {
+            out += pattern[at];
             continue;
         }
-        out += all[static_cast<std::size_t>(digit)];
+        out += arguments[static_cast<std::size_t>(digit)];
         ++at;
     }
     return out;

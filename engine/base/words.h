@@ -12,32 +12,32 @@
 
 namespace halab {
 
-class Words {
+class I18n {
 public:
     /// Returns the translation of `text`, or an empty string if there is none. May be called from any thread.
-    using Translator = std::string (*)(const char* text, const char* note, int number);
+    using Translator = std::string (*)(const char* text, const char* note, int count);
 
     /// Sets the language code (such as "de"), its translator and its decimal separator. Call it once, at startup.
-    static void speak(std::string language, Translator translator, char decimalPoint = '.');
+    static void setLanguage(std::string language, Translator translator, char decimalPoint = '.');
     /// Returns the language code, which is "en" by default.
     static const std::string& language();
 
     /// Translates `text`. `note` explains a short text to translators. `count` replaces %n and selects the singular or
     /// plural form of "%n alert|%n alerts"; each form is translated separately.
-    static std::string tr(const char* text, const char* note = nullptr, int number = -1);
+    static std::string tr(const char* text, const char* note = nullptr, int count = -1);
     /// Marks a text in a table for translation and returns it unchanged. Pass it to tr() with the same note when it is
     /// displayed.
-    static constexpr const char* marked(const char* text, const char* /*note*/ = nullptr, int /*number*/ = -1)
+    static constexpr const char* trNoop(const char* text, const char* /*note*/ = nullptr, int /*number*/ = -1)
     {
         return text;
     }
     /// Formats `value` with `digits` decimals and the language's decimal separator: "2.5" or "2,5".
-    static std::string number(double value, int digits);
+    static std::string formatNumber(double value, int digits);
     /// Replaces the decimal point in `formatted` with the language's decimal separator.
-    static std::string number(std::string written);
+    static std::string formatNumber(std::string formatted);
 };
 
 /// Replaces %1, %2 … in `pattern` with `values`. A translation can use the placeholders in any order.
-std::string filled(std::string_view sentence, std::initializer_list<std::string_view> values);
+std::string formatText(std::string_view pattern, std::initializer_list<std::string_view> values);
 
 } // namespace halab

@@ -10,19 +10,21 @@
 
 namespace halab {
 
-namespace workbook_detail {
+namespace {
 
 // Indices of the cell formats in xl/styles.xml.
-constexpr int plainStyle = 0, titleStyle = 1, dayStyle = 2, textStyle = 3;
+constexpr int numberCellStyle = 0, titleCellStyle = 1, dateCellStyle = 2, textCellStyle = 3;
 
-constexpr std::string_view head = "<?xml version='1.0' encoding='UTF-8' standalone='yes'?>\n";
-constexpr std::string_view mainSpace = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
-constexpr std::string_view relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-constexpr std::string_view packageRelations = "http://schemas.openxmlformats.org/package/2006/relationships";
-constexpr std::string_view contentTypes = "http://schemas.openxmlformats.org/package/2006/content-types";
-constexpr std::string_view types = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
+constexpr std::string_view xmlDeclaration = "<?xml version='1.0' encoding='UTF-8' standalone='yes'?>\n";
+constexpr std::string_view spreadsheetNamespace = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
+constexpr std::string_view relationshipsNamespace =
+    "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+constexpr std::string_view packageRelationshipsNamespace =
+    "http://schemas.openxmlformats.org/package/2006/relationships";
+constexpr std::string_view contentTypesNamespace = "http://schemas.openxmlformats.org/package/2006/content-types";
+constexpr std::string_view spreadsheetMimePrefix = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
 
-std::string joined(std::initializer_list<std::string_view> parts)
+std::string concatenate(std::initializer_list<std::string_view> parts)
 {
     std::string out;
     for (const auto part : parts)
@@ -30,28 +32,28 @@ std::string joined(std::initializer_list<std::string_view> parts)
     return out;
 }
 
-bool isLetterStart(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U; }
+bool startsUtf8Character(char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U; }
 
-std::size_t letterCount(std::string_view text)
+std::size_t utf8CharacterCount(std::string_view text)
 {
-    return static_cast<std::size_t>(std::ranges::count_if(text, isLetterStart));
+    return static_cast<std::size_t>(std::ranges::count_if(text, startsUtf8Character));
 }
 
-std::string firstLetters(std::string_view text, std::size_t count)
+std::string firstCharacters(std::string_view text, std::size_t count)
 {
     std::size_t end = 0;
-    while (end < text.size() && (!isLetterStart(text[end]) || count-- > 0))
+    while (end < text.size() && (!startsUtf8Character(text[end]) || count-- > 0))
         ++end;
     return std::string(text.substr(0, end));
 }
 
 /// Truncates and escapes a cell's text. Excel reads _x0041_ as the letter A, so the first underscore of such a sequence
 /// is escaped too.
-std::string textOf(std::string_view text)
+std::string escapeCellText(std::string_view text)
 {
-    constexpr std::size_t lettersMax = 32'767; // Excel's limit for one cell.
+    constexpr std::size_t charactersMax = 32'767; // Excel's limit for one cell.
     constexpr std::string_view escaped = "_x005F";
-    std::string out = escapeXml(firstLetters(text, lettersMax));
+    std::string out = escapeXml(firstCharacters(text, charactersMax));
     for (auto at = out.find("_x"); at != std::string::npos; at = out.find("_x", at + 1)) {
         const auto digits = std::string_view(out).substr(at + 2, 4);
         const bool isCode = digits.size() == 4 && at + 6 < out.size() && out[at + 6] == '_' &&
@@ -65,7 +67,7 @@ std::string textOf(std::string_view text)
 }
 
 /// Returns a reference such as "AB12" for a 0-based column and row.
-std::string placeOf(std::size_t column, std::size_t row)
+std::string cellReference(std::size_t column, std::size_t row)
 {
     constexpr std::size_t letters = 26;
     std::string name;
@@ -74,90 +76,92 @@ std::string placeOf(std::size_t column, std::size_t row)
     return name + std::to_string(row + 1);
 }
 
-std::string textCell(const std::string& place, std::string_view text, int style)
+std::string textCellXml(const std::string& reference, std::string_view text, int style)
 {
-    return joined({"<c r='", place, "' s='", std::to_string(style), "' t='inlineStr'><is><t xml:space='preserve'>",
-        textOf(text), "</t></is></c>"});
+    return concatenate({"<c r='", reference, "' s='", std::to_string(style),
+        "' t='inlineStr'><is><t xml:space='preserve'>", escapeCellText(text), "</t></is></c>"});
 }
 
-std::string numberCell(const std::string& place, double number, int style)
+std::string numberCellXml(const std::string& reference, double number, int style)
 {
     auto text = std::to_string(number);
     text.erase(text.find_last_not_of('0') + 1);
     if (text.back() == '.')
         text.pop_back();
-    return joined({"<c r='", place, "' s='", std::to_string(style), "'><v>", text, "</v></c>"});
+    return concatenate({"<c r='", reference, "' s='", std::to_string(style), "'><v>", text, "</v></c>"});
 }
 
-std::string cellOf(const std::string& place, const SheetCell& cell)
+std::string cellXml(const std::string& reference, const SheetCell& cell)
 {
     constexpr int epoch = 25'569; // Excel's serial day number of 1970-01-01.
     if (const auto* text = std::get_if<std::string>(&cell))
-        return textCell(place, *text, textStyle);
+        return textCellXml(reference, *text, textCellStyle);
     if (const auto* number = std::get_if<double>(&cell))
-        return numberCell(place, *number, plainStyle);
+        return numberCellXml(reference, *number, numberCellStyle);
     if (const auto* day = std::get_if<std::chrono::sys_days>(&cell))
-        return numberCell(place, static_cast<double>(day->time_since_epoch().count() + epoch), dayStyle);
+        return numberCellXml(reference, static_cast<double>(day->time_since_epoch().count() + epoch), dateCellStyle);
     return {};
 }
 
-std::size_t lettersOf(const SheetCell& cell)
+std::size_t cellWidthInCharacters(const SheetCell& cell)
 {
     constexpr std::size_t day = 10, number = 6;
     if (const auto* text = std::get_if<std::string>(&cell))
-        return letterCount(*text);
+        return utf8CharacterCount(*text);
     return std::holds_alternative<std::chrono::sys_days>(cell) ? day : number;
 }
 
 /// Returns the <col> elements. Each column fits its longest text, within limits, and leaves space for the filter arrow
 /// beside its title.
-std::string widthsOf(const Sheet& sheet)
+std::string columnWidthsXml(const Worksheet& sheet)
 {
     constexpr std::size_t narrowest = 8, widest = 60, arrow = 4;
     std::string out;
-    for (std::size_t column = 0; column < sheet.columns.size(); ++column) {
-        auto letters = letterCount(sheet.columns[column]) + arrow;
+    for (std::size_t column = 0; column < sheet.columnTitles.size(); ++column) {
+        auto width = utf8CharacterCount(sheet.columnTitles[column]) + arrow;
         for (const auto& row : sheet.rows)
-            letters = std::max(letters, column < row.size() ? lettersOf(row[column]) + 2 : 0);
+            width = std::max(width, column < row.size() ? cellWidthInCharacters(row[column]) + 2 : 0);
         const auto number = std::to_string(column + 1);
-        out += joined({"<col min='", number, "' max='", number, "' width='",
-            std::to_string(std::clamp(letters, narrowest, widest)), "' customWidth='1'/>"});
+        out += concatenate({"<col min='", number, "' max='", number, "' width='",
+            std::to_string(std::clamp(width, narrowest, widest)), "' customWidth='1'/>"});
     }
     return out;
 }
 
-std::string rowOf(std::size_t number, const std::string& cells)
+std::string rowXml(std::size_t number, const std::string& cells)
 {
-    return joined({"<row r='", std::to_string(number + 1), "'>", cells, "</row>"});
+    return concatenate({"<row r='", std::to_string(number + 1), "'>", cells, "</row>"});
 }
 
-constexpr std::string_view titlesStay = "<pane ySplit='1' topLeftCell='A2' activePane='bottomLeft' state='frozen'/>";
+constexpr std::string_view frozenHeaderXml =
+    "<pane ySplit='1' topLeftCell='A2' activePane='bottomLeft' state='frozen'/>";
 
-std::string sheetOf(const Sheet& sheet, bool isFirst)
+std::string worksheetXml(const Worksheet& sheet, bool isFirst)
 {
     std::string titles, rows;
-    for (std::size_t column = 0; column < sheet.columns.size(); ++column)
-        titles += textCell(placeOf(column, 0), sheet.columns[column], titleStyle);
+    for (std::size_t column = 0; column < sheet.columnTitles.size(); ++column)
+        titles += textCellXml(cellReference(column, 0), sheet.columnTitles[column], titleCellStyle);
     for (std::size_t row = 0; row < sheet.rows.size(); ++row) {
         std::string cells;
         for (std::size_t column = 0; column < sheet.rows[row].size(); ++column)
-            cells += cellOf(placeOf(column, row + 1), sheet.rows[row][column]);
-        rows += rowOf(row + 1, cells);
+            cells += cellXml(cellReference(column, row + 1), sheet.rows[row][column]);
+        rows += rowXml(row + 1, cells);
     }
-    const auto last = placeOf(std::max<std::size_t>(sheet.columns.size(), 1) - 1, sheet.rows.size());
-    return joined({head, "<worksheet xmlns='", mainSpace, "'><sheetViews><sheetView workbookViewId='0'",
-        isFirst ? " tabSelected='1'" : "", ">", titlesStay, "</sheetView></sheetViews><cols>", widthsOf(sheet),
-        "</cols><sheetData>", rowOf(0, titles), rows, "</sheetData><autoFilter ref='A1:", last, "'/></worksheet>"});
+    const auto last = cellReference(std::max<std::size_t>(sheet.columnTitles.size(), 1) - 1, sheet.rows.size());
+    return concatenate({xmlDeclaration, "<worksheet xmlns='", spreadsheetNamespace,
+        "'><sheetViews><sheetView workbookViewId='0'", isFirst ? " tabSelected='1'" : "", ">", frozenHeaderXml,
+        "</sheetView></sheetViews><cols>", columnWidthsXml(sheet), "</cols><sheetData>", rowXml(0, titles), rows,
+        "</sheetData><autoFilter ref='A1:", last, "'/></worksheet>"});
 }
 
 /// Returns unique sheet names without the characters that Excel rejects.
-std::vector<std::string> namesOf(const std::vector<Sheet>& sheets)
+std::vector<std::string> validSheetNames(const std::vector<Worksheet>& sheets)
 {
-    constexpr std::size_t lettersMax = 28;
+    constexpr std::size_t charactersMax = 28;
     std::vector<std::string> names;
     names.reserve(sheets.size());
     for (const auto& sheet : sheets) {
-        auto name = firstLetters(sheet.name, lettersMax);
+        auto name = firstCharacters(sheet.name, charactersMax);
         std::ranges::replace_if(
             name, [](char c) { return std::string_view("[]:*?/\\'").find(c) != std::string_view::npos; }, ' ');
         if (name.find_first_not_of(' ') == std::string::npos || std::ranges::find(names, name) != names.end())
@@ -169,7 +173,7 @@ std::vector<std::string> namesOf(const std::vector<Sheet>& sheets)
 
 /// The content of xl/styles.xml. The third cell format is Excel's locale-dependent date. The last one keeps a text from
 /// being reinterpreted when it is edited.
-constexpr std::string_view formats =
+constexpr std::string_view stylesXml =
     "<fonts count='2'><font><sz val='11'/><name val='Calibri'/></font><font><b/><sz val='11'/><name "
     "val='Calibri'/></font>"
     "</fonts><fills count='2'><fill><patternFill patternType='none'/></fill><fill><patternFill patternType='gray125'/>"
@@ -178,57 +182,63 @@ constexpr std::string_view formats =
     "count='1'><xf/></cellStyleXfs><cellXfs count='4'><xf/><xf fontId='1' applyFont='1'/><xf numFmtId='14' "
     "applyNumberFormat='1'/><xf quotePrefix='1'/></cellXfs>";
 
-constexpr std::string_view defaults =
+constexpr std::string_view defaultContentTypesXml =
     "<Default Extension='rels' ContentType='application/vnd.openxmlformats-package.relationships+xml'/><Default "
     "Extension='xml' ContentType='application/xml'/>";
 
-std::string typeOf(std::string_view part, std::string_view kind)
+std::string contentTypeOverrideXml(std::string_view part, std::string_view kind)
 {
-    return joined({"<Override PartName='/xl/", part, "' ContentType='", types, kind, "+xml'/>"});
+    return concatenate({"<Override PartName='/xl/", part, "' ContentType='", spreadsheetMimePrefix, kind, "+xml'/>"});
 }
 
-std::string relationTo(std::string_view id, std::string_view kind, std::string_view target)
+std::string relationshipXml(std::string_view id, std::string_view kind, std::string_view target)
 {
-    return joined({"<Relationship Id='", id, "' Type='", relations, "/", kind, "' Target='", target, "'/>"});
+    return concatenate(
+        {"<Relationship Id='", id, "' Type='", relationshipsNamespace, "/", kind, "' Target='", target, "'/>"});
 }
 
-std::string relationsOf(std::string_view inside)
+std::string relationshipsDocument(std::string_view content)
 {
-    return joined({head, "<Relationships xmlns='", packageRelations, "'>", inside, "</Relationships>"});
+    return concatenate(
+        {xmlDeclaration, "<Relationships xmlns='", packageRelationshipsNamespace, "'>", content, "</Relationships>"});
 }
 
 /// Returns all files of the package except the worksheets.
-std::vector<ZipEntry> frameOf(const std::vector<Sheet>& sheets)
+std::vector<ZipEntry> packageMetadataFiles(const std::vector<Worksheet>& sheets)
 {
-    const auto names = namesOf(sheets);
-    std::string overrides = typeOf("workbook.xml", "sheet.main") + typeOf("styles.xml", "styles");
-    std::string targets = relationTo("styles", "styles", "styles.xml"), entries;
+    const auto names = validSheetNames(sheets);
+    std::string overrides =
+        contentTypeOverrideXml("workbook.xml", "sheet.main") + contentTypeOverrideXml("styles.xml", "styles");
+    std::string targets = relationshipXml("styles", "styles", "styles.xml"), entries;
     for (std::size_t i = 0; i < sheets.size(); ++i) {
         const auto number = std::to_string(i + 1), id = "r" + number, file = "worksheets/sheet" + number + ".xml";
-        overrides += typeOf(file, "worksheet");
-        targets += relationTo(id, "worksheet", file);
-        entries += joined({"<sheet name='", escapeXml(names[i]), "' sheetId='", number, "' r:id='", id, "'/>"});
+        overrides += contentTypeOverrideXml(file, "worksheet");
+        targets += relationshipXml(id, "worksheet", file);
+        entries += concatenate({"<sheet name='", escapeXml(names[i]), "' sheetId='", number, "' r:id='", id, "'/>"});
     }
     return {{.name = "[Content_Types].xml",
-                .bytes = joined({head, "<Types xmlns='", contentTypes, "'>", defaults, overrides, "</Types>"})},
-        {.name = "_rels/.rels", .bytes = relationsOf(relationTo("r1", "officeDocument", "xl/workbook.xml"))},
+                .bytes = concatenate({xmlDeclaration, "<Types xmlns='", contentTypesNamespace, "'>",
+                    defaultContentTypesXml, overrides, "</Types>"})},
+        {.name = "_rels/.rels",
+            .bytes = relationshipsDocument(relationshipXml("r1", "officeDocument", "xl/workbook.xml"))},
         {.name = "xl/workbook.xml",
-            .bytes = joined({head, "<workbook xmlns='", mainSpace, "' xmlns:r='", relations, "'><sheets>", entries,
-                "</sheets></workbook>"})},
-        {.name = "xl/_rels/workbook.xml.rels", .bytes = relationsOf(targets)},
+            .bytes = concatenate({xmlDeclaration, "<workbook xmlns='", spreadsheetNamespace, "' xmlns:r='",
+                relationshipsNamespace, "'><sheets>", entries, "</sheets></workbook>"})},
+        {.name = "xl/_rels/workbook.xml.rels", .bytes = relationshipsDocument(targets)},
         {.name = "xl/styles.xml",
-            .bytes = joined({head, "<styleSheet xmlns='", mainSpace, "'>", formats, "</styleSheet>"})}};
+            .bytes = concatenate(
+                {xmlDeclaration, "<styleSheet xmlns='", spreadsheetNamespace, "'>", stylesXml, "</styleSheet>"})}};
 }
 
-} // namespace workbook_detail
+} // namespace
 
-std::string workbookOf(const std::vector<Sheet>& sheets, Time writtenAt)
+std::string makeXlsxWorkbook(const std::vector<Worksheet>& sheets, Time writtenAt)
 {
-    auto parts = workbook_detail::frameOf(sheets);
+    auto parts = packageMetadataFiles(sheets);
     for (std::size_t i = 0; i < sheets.size(); ++i)
-        parts.push_back({.name = "xl/worksheets/sheet" + std::to_string(i + 1) + ".xml",
-            .bytes = workbook_detail::sheetOf(sheets[i], i == 0)});
-    return zipOf(parts, writtenAt);
+        parts.push_back(
+            {.name = "xl/worksheets/sheet" + std::to_string(i + 1) + ".xml", .bytes = worksheetXml(sheets[i], i == 0)});
+    return makeZipArchive(parts, writtenAt);
 }
 
 } // namespace halab

@@ -15,13 +15,13 @@ namespace halab {
 /// An empty cell, a text, a number, or a date, which the spreadsheet program formats for the user's locale.
 using SheetCell = std::variant<std::monostate, std::string, double, std::chrono::sys_days>;
 
-struct Sheet {
+struct Worksheet {
     std::string name; ///< The tab's label. Characters that are not allowed there are replaced.
-    std::vector<std::string> columns; ///< Shown in a frozen header row.
+    std::vector<std::string> columnTitles; ///< Shown in a frozen header row.
     std::vector<std::vector<SheetCell>> rows;
 };
 
 /// Returns the bytes of an .xlsx file with these sheets.
-std::string workbookOf(const std::vector<Sheet>& sheets, Time writtenAt = zeroTime);
+std::string makeXlsxWorkbook(const std::vector<Worksheet>& sheets, Time writtenAt = zeroTime);
 
 } // namespace halab

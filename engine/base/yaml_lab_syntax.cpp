@@ -20,18 +20,19 @@ namespace halab::yaml {
 namespace {
 
 /// The exception that carries one of our errors out of a yaml-cpp callback.
-struct Refused {
+struct SyntaxException {
     Error error;
 };
 
-[[noreturn]] void refuse(const YAML::Mark& mark, const std::string& why, ErrorKind kind = ErrorKind::InvalidInput)
+[[noreturn]] void throwSyntaxError(
+    const YAML::Mark& mark, const std::string& message, ErrorKind kind = ErrorKind::InvalidInput)
 {
-    throw Refused{failAt(mark.line + 1, mark.column + 1, "yaml: " + why, kind).value()};
+    throw SyntaxException{failAt(mark.line + 1, mark.column + 1, "yaml: " + message, kind).value()};
 }
 
 /// Returns the 1-based line of `mark`, limited to the last line, because yaml-cpp reports some errors past the end of
 /// the text.
-int lineOf(const YAML::Mark& mark, std::string_view text)
+int clampedErrorLine(const YAML::Mark& mark, std::string_view text)
 {
     const auto end = text.find_last_not_of('\n');
     const auto lines = 1 +
@@ -41,9 +42,9 @@ int lineOf(const YAML::Mark& mark, std::string_view text)
 }
 
 /// Builds a SyntaxTree from yaml-cpp's events.
-class TreeWriter final : public YAML::EventHandler {
+class SyntaxTreeBuilder final : public YAML::EventHandler {
 public:
-    explicit TreeWriter(std::string_view text)
+    explicit SyntaxTreeBuilder(std::string_view text)
         : m_text(text)
     {
     }
@@ -57,13 +58,13 @@ public:
     void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override
     {
         requireColon(mark);
-        add(mark, anchor, {.text = {}, .tag = {}, .isPlain = true, .children = {}});
+        addNode(mark, anchor, {.text = {}, .tag = {}, .isPlain = true, .children = {}});
     }
 
     void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override
     {
         const auto& [target, name] = m_anchors[anchor];
-        add(mark, 0, {.kind = SyntaxNode::Kind::Alias, .text = name, .tag = {}, .children = {}, .target = target});
+        addNode(mark, 0, {.kind = SyntaxNode::Kind::Alias, .text = name, .tag = {}, .children = {}, .target = target});
     }
 
     void OnScalar(
@@ -71,61 +72,63 @@ public:
     {
         requireClosingQuote(mark);
         const bool isPlain = tag == "?", isQuoted = tag == "!";
-        add(mark, anchor, {.text = value, .tag = isPlain || isQuoted ? "" : tag, .isPlain = isPlain, .children = {}});
+        addNode(
+            mark, anchor, {.text = value, .tag = isPlain || isQuoted ? "" : tag, .isPlain = isPlain, .children = {}});
     }
 
     void OnSequenceStart(const YAML::Mark& mark, const std::string& /*tag*/, YAML::anchor_t anchor,
         YAML::EmitterStyle::value style) override
     {
-        open(mark, anchor, SyntaxNode::Kind::Sequence, style);
+        openCollection(mark, anchor, SyntaxNode::Kind::Sequence, style);
     }
     void OnMapStart(const YAML::Mark& mark, const std::string& /*tag*/, YAML::anchor_t anchor,
         YAML::EmitterStyle::value style) override
     {
-        open(mark, anchor, SyntaxNode::Kind::Map, style);
+        openCollection(mark, anchor, SyntaxNode::Kind::Map, style);
     }
-    void OnSequenceEnd() override { m_open.pop_back(); }
-    void OnMapEnd() override { m_open.pop_back(); }
+    void OnSequenceEnd() override { m_openCollections.pop_back(); }
+    void OnMapEnd() override { m_openCollections.pop_back(); }
 
 private:
     /// A map or sequence whose end has not been reached yet.
-    struct Open {
+    struct OpenCollection {
         std::size_t node = 0;
         bool isFlow = false;
     };
 
-    void open(const YAML::Mark& mark, YAML::anchor_t anchor, SyntaxNode::Kind kind, YAML::EmitterStyle::value style)
+    void openCollection(
+        const YAML::Mark& mark, YAML::anchor_t anchor, SyntaxNode::Kind kind, YAML::EmitterStyle::value style)
     {
-        if (m_open.size() >= depthMax)
-            refuse(mark, "exceeded max depth of 200", ErrorKind::Limit);
-        add(mark, anchor, {.kind = kind, .text = {}, .tag = {}, .children = {}});
-        m_open.push_back({m_nodes.size() - 1, style == YAML::EmitterStyle::Flow});
+        if (m_openCollections.size() >= depthMax)
+            throwSyntaxError(mark, "exceeded max depth of 200", ErrorKind::Limit);
+        addNode(mark, anchor, {.kind = kind, .text = {}, .tag = {}, .children = {}});
+        m_openCollections.push_back({m_nodes.size() - 1, style == YAML::EmitterStyle::Flow});
     }
 
-    void add(const YAML::Mark& mark, YAML::anchor_t anchor, SyntaxNode node)
+    void addNode(const YAML::Mark& mark, YAML::anchor_t anchor, SyntaxNode node)
     {
         if (m_nodes.size() >= nodesMax)
-            refuse(mark, "document has too many nodes", ErrorKind::Limit);
+            throwSyntaxError(mark, "document has too many nodes", ErrorKind::Limit);
         node.line = mark.line + 1;
         node.column = mark.column + 1;
         if (anchor != 0)
             m_anchors[anchor] = {m_nodes.size(), m_anchorName};
-        if (!m_open.empty())
-            m_nodes[m_open.back().node].children.push_back(m_nodes.size());
+        if (!m_openCollections.empty())
+            m_nodes[m_openCollections.back().node].children.push_back(m_nodes.size());
         m_nodes.push_back(std::move(node));
     }
 
     /// Rejects a key without a colon. yaml-cpp accepts it, and reports a null value at the key's own position.
     void requireColon(const YAML::Mark& mark) const
     {
-        if (m_open.empty() || m_open.back().isFlow)
+        if (m_openCollections.empty() || m_openCollections.back().isFlow)
             return;
-        const auto& parent = m_nodes[m_open.back().node];
+        const auto& parent = m_nodes[m_openCollections.back().node];
         if (parent.kind != SyntaxNode::Kind::Map || parent.children.size() % 2 == 0)
             return;
         const auto& key = m_nodes[parent.children.back()];
         if (key.line == mark.line + 1 && key.column == mark.column + 1 && key.kind == SyntaxNode::Kind::Scalar)
-            refuse(mark, "could not find expected ':'");
+            throwSyntaxError(mark, "could not find expected ':'");
     }
 
     /// Rejects an unterminated quoted scalar, which yaml-cpp would end at the end of the text.
@@ -142,12 +145,12 @@ private:
             else if (m_text[i] == quote)
                 return;
         }
-        refuse(mark, "this quote has no end");
+        throwSyntaxError(mark, "this quote has no end");
     }
 
     std::string_view m_text;
     SyntaxTree m_nodes;
-    std::vector<Open> m_open;
+    std::vector<OpenCollection> m_openCollections;
     std::map<YAML::anchor_t, std::pair<std::size_t, std::string>> m_anchors;
     std::string m_anchorName;
 };
@@ -156,19 +159,19 @@ private:
 
 Result<SyntaxTree> parseLabSyntax(std::string_view text)
 {
-    const auto read = toUtf8(text) + "\n"; // Without a final newline, the last key would have no value.
-    if (!isValidUtf8(read))
+    const auto utf8Text = toUtf8(text) + "\n"; // Without a final newline, the last key would have no value.
+    if (!isValidUtf8(utf8Text))
         return fail(ErrorKind::InvalidInput, "yaml: this is not text in UTF-8");
     try {
-        std::istringstream stream(read);
+        std::istringstream stream(utf8Text);
         YAML::Parser parser(stream);
-        TreeWriter writer(read);
-        parser.HandleNextDocument(writer);
-        return writer.takeTree();
-    } catch (Refused& refused) {
-        return tl::unexpected(std::move(refused.error));
+        SyntaxTreeBuilder builder(utf8Text);
+        parser.HandleNextDocument(builder);
+        return builder.takeTree();
+    } catch (SyntaxException& exception) {
+        return tl::unexpected(std::move(exception.error));
     } catch (const YAML::Exception& exception) {
-        return failAt(lineOf(exception.mark, read), exception.mark.column + 1, "yaml: " + exception.msg);
+        return failAt(clampedErrorLine(exception.mark, utf8Text), exception.mark.column + 1, "yaml: " + exception.msg);
     } catch (const std::exception& exception) {
         return fail(ErrorKind::Internal, std::string("yaml: ") + exception.what());
     }

@@ -17,13 +17,13 @@ namespace halab::yaml {
 
 namespace {
 
-std::string textOf(const yaml_char_t* text)
+std::string fromYamlChars(const yaml_char_t* text)
 {
     return text == nullptr ? std::string() : reinterpret_cast<const char*>(text);
 }
 
 /// Converts a character index in the UTF-8 `text` to a byte offset.
-std::size_t byteOf(std::string_view text, std::size_t character)
+std::size_t byteOffsetOfCharacter(std::string_view text, std::size_t character)
 {
     std::size_t at = 0;
     for (; at < text.size(); ++at)
@@ -52,7 +52,7 @@ public:
     SyntaxParser& operator=(const SyntaxParser&) = delete;
 
     /// Parses the first document. Upstream ignores any others.
-    Result<SyntaxTree> document()
+    Result<SyntaxTree> parseDocument()
     {
         if (!m_isReady)
             return fail(ErrorKind::Internal, "yaml: no memory for the parser");
@@ -60,21 +60,22 @@ public:
             yaml_event_delete(&m_event);
             if (yaml_parser_parse(&m_parser, &m_event) == 0)
                 return syntaxError();
-            HALAB_TRY(take());
+            HALAB_TRY(handleEvent());
         } while (m_event.type != YAML_DOCUMENT_END_EVENT && m_event.type != YAML_STREAM_END_EVENT);
         // In libyaml a directive ends the document, and the rest would be dropped silently.
-        const bool isCut = m_event.type == YAML_DOCUMENT_END_EVENT && m_event.data.document_end.implicit != 0 &&
-            m_text.substr(byteOf(m_text, m_event.start_mark.index)).starts_with('%');
-        if (m_dialect == Dialect::GoV3 && isCut)
+        const bool endsAtDirective = m_event.type == YAML_DOCUMENT_END_EVENT &&
+            m_event.data.document_end.implicit != 0 &&
+            m_text.substr(byteOffsetOfCharacter(m_text, m_event.start_mark.index)).starts_with('%');
+        if (m_dialect == Dialect::GoV3 && endsAtDirective)
             return failAt(line(), column(), goMessage(line(), "mapping values are not allowed in this context"));
-        if (m_dialect == Dialect::GoV3 && m_event.type == YAML_DOCUMENT_END_EVENT && !readsAhead())
+        if (m_dialect == Dialect::GoV3 && m_event.type == YAML_DOCUMENT_END_EVENT && !scanAhead())
             return syntaxError();
         return std::move(m_nodes);
     }
 
     /// If libyaml rejected a colon in a plain scalar, returns the character offsets of the scalar's start and of the
     /// colon.
-    std::optional<std::pair<std::size_t, std::size_t>> refusedColon() const
+    std::optional<std::pair<std::size_t, std::size_t>> rejectedColon() const
     {
         if (m_parser.error != YAML_SCANNER_ERROR || m_parser.problem != std::string_view("found unexpected ':'"))
             return std::nullopt;
@@ -83,7 +84,7 @@ public:
 
 private:
     /// A map or sequence whose end has not been reached yet.
-    struct Open {
+    struct OpenCollection {
         std::size_t node = 0;
         bool isFlow = false;
     };
@@ -93,7 +94,7 @@ private:
 
     /// Scans the next tokens and returns false on an error. Go's yaml.v3 reads them before it ends a document, and so
     /// reports errors in them.
-    bool readsAhead()
+    bool scanAhead()
     {
         const int tokens = m_event.data.document_end.implicit != 0 ? 3 : 2;
         for (int i = 0; i < tokens; ++i) {
@@ -108,7 +109,7 @@ private:
         return true;
     }
 
-    Status take()
+    Status handleEvent()
     {
         switch (m_event.type) {
         case YAML_DOCUMENT_START_EVENT:
@@ -116,82 +117,83 @@ private:
                 return failAt(line(), column(), goMessage(line() - 1, "found incompatible YAML document"));
             return {};
         case YAML_ALIAS_EVENT:
-            return alias();
+            return addAlias();
         case YAML_SCALAR_EVENT:
-            return scalar();
+            return addScalar();
         case YAML_SEQUENCE_START_EVENT:
-            return open(SyntaxNode::Kind::Sequence, m_event.data.sequence_start.anchor, m_event.data.sequence_start.tag,
-                m_event.data.sequence_start.style == YAML_FLOW_SEQUENCE_STYLE);
+            return openCollection(SyntaxNode::Kind::Sequence, m_event.data.sequence_start.anchor,
+                m_event.data.sequence_start.tag, m_event.data.sequence_start.style == YAML_FLOW_SEQUENCE_STYLE);
         case YAML_MAPPING_START_EVENT:
-            return open(SyntaxNode::Kind::Map, m_event.data.mapping_start.anchor, m_event.data.mapping_start.tag,
-                m_event.data.mapping_start.style == YAML_FLOW_MAPPING_STYLE);
+            return openCollection(SyntaxNode::Kind::Map, m_event.data.mapping_start.anchor,
+                m_event.data.mapping_start.tag, m_event.data.mapping_start.style == YAML_FLOW_MAPPING_STYLE);
         case YAML_SEQUENCE_END_EVENT:
         case YAML_MAPPING_END_EVENT:
-            m_open.pop_back();
+            m_openCollections.pop_back();
             return {};
         default:
             return {};
         }
     }
 
-    Status alias()
+    Status addAlias()
     {
-        auto name = textOf(m_event.data.alias.anchor);
+        auto name = fromYamlChars(m_event.data.alias.anchor);
         const auto found = m_anchors.find(name);
         if (found == m_anchors.end())
             return failAt(line(), column(), "yaml: unknown anchor '" + name + "' referenced");
-        return add({.kind = SyntaxNode::Kind::Alias,
+        return addNode({.kind = SyntaxNode::Kind::Alias,
             .text = std::move(name),
             .tag = {},
             .children = {},
             .target = found->second});
     }
 
-    Status scalar()
+    Status addScalar()
     {
         const auto& event = m_event.data.scalar;
         std::string text(reinterpret_cast<const char*>(event.value), event.length);
         const bool isPlain = event.style == YAML_PLAIN_SCALAR_STYLE;
         // In a flow collection, the Go ports still treat a question mark as the start of a key.
-        if (isPlain && !m_open.empty() && m_open.back().isFlow && text.find('?', 1) != std::string::npos) {
-            const bool isMap = m_nodes[m_open.back().node].kind == SyntaxNode::Kind::Map;
+        if (isPlain && !m_openCollections.empty() && m_openCollections.back().isFlow &&
+            text.find('?', 1) != std::string::npos) {
+            const bool isMap = m_nodes[m_openCollections.back().node].kind == SyntaxNode::Kind::Map;
             return failAt(line(), column(),
                 goMessage(line() - 1, isMap ? "did not find expected ',' or '}'" : "did not find expected ',' or ']'"));
         }
-        remember(event.anchor);
-        return add({.kind = SyntaxNode::Kind::Scalar,
+        registerAnchor(event.anchor);
+        return addNode({.kind = SyntaxNode::Kind::Scalar,
             .text = std::move(text),
-            .tag = textOf(event.tag),
+            .tag = fromYamlChars(event.tag),
             .isPlain = event.plain_implicit != 0,
             .children = {}});
     }
 
-    Status open(SyntaxNode::Kind kind, const yaml_char_t* anchor, const yaml_char_t* tag, bool isFlow)
+    Status openCollection(SyntaxNode::Kind kind, const yaml_char_t* anchor, const yaml_char_t* tag, bool isFlow)
     {
-        if (m_open.size() >= depthMax)
+        if (m_openCollections.size() >= depthMax)
             return failAt(
                 line(), column(), goMessage(line() > 1 ? line() : 0, "exceeded max depth of 200"), ErrorKind::Limit);
-        remember(anchor);
-        HALAB_TRY(add({.kind = kind, .text = {}, .tag = textOf(tag), .children = {}}));
-        m_open.push_back({m_nodes.size() - 1, isFlow});
+        registerAnchor(anchor);
+        HALAB_TRY(addNode({.kind = kind, .text = {}, .tag = fromYamlChars(tag), .children = {}}));
+        m_openCollections.push_back({m_nodes.size() - 1, isFlow});
         return {};
     }
 
     /// Binds `anchor`, unless it is nullptr, to the next node that is added.
-    void remember(const yaml_char_t* anchor)
+    void registerAnchor(const yaml_char_t* anchor)
     {
         if (anchor != nullptr)
-            m_anchors[textOf(anchor)] = m_nodes.size();
+            m_anchors[fromYamlChars(anchor)] = m_nodes.size();
     }
 
-    Status add(SyntaxNode node)
+    Status addNode(SyntaxNode node)
     {
         if (m_nodes.size() >= nodesMax)
             return failAt(line(), column(), "yaml: document has too many nodes", ErrorKind::Limit);
         node.line = line();
         node.column = column();
-        if (!m_open.empty())
-            m_nodes[m_open.back().node].children.push_back(m_nodes.size());
+        if (!m_openCollections.empty())
+            m_nodes[m_openCollections.back().node].children.push_back(m_nodes.size());
         m_nodes.push_back(std::move(node));
         return {};
     }
@@ -217,9 +219,9 @@ private:
         const auto& context = m_parser.context_mark;
         const bool isContext = m_dialect == Dialect::GoV3 ? context.line != 0 : mark.line == 0;
         const auto line = static_cast<int>(isContext ? context.line : mark.line);
-        const bool isFromOne = m_parser.error == YAML_SCANNER_ERROR && (!isContext || m_dialect == Dialect::GoV3);
+        const bool isOneBased = m_parser.error == YAML_SCANNER_ERROR && (!isContext || m_dialect == Dialect::GoV3);
         return failAt(static_cast<int>(mark.line) + 1, static_cast<int>(mark.column) + 1,
-            goMessage(line != 0 && isFromOne ? line + 1 : line, problem));
+            goMessage(line != 0 && isOneBased ? line + 1 : line, problem));
     }
 
     std::string_view m_text;
@@ -228,15 +230,15 @@ private:
     yaml_event_t m_event{};
     bool m_isReady = false;
     SyntaxTree m_nodes;
-    std::vector<Open> m_open;
+    std::vector<OpenCollection> m_openCollections;
     std::unordered_map<std::string, std::size_t> m_anchors;
 };
 
 /// Puts quotes around the plain scalar of a flow collection that begins at `start` and has a colon at `colon`.
-std::string withQuotes(std::string text, std::size_t start, std::size_t colon)
+std::string quoteFlowScalar(std::string text, std::size_t start, std::size_t colon)
 {
-    const auto from = byteOf(text, start);
-    auto end = std::min(text.find_first_of(",?[]{}\n", byteOf(text, colon)), text.size());
+    const auto from = byteOffsetOfCharacter(text, start);
+    auto end = std::min(text.find_first_of(",?[]{}\n", byteOffsetOfCharacter(text, colon)), text.size());
     end = text.find_last_not_of(" \t\r", end - 1) + 1;
     std::string scalar;
     for (const char c : std::string_view(text).substr(from, end - from))
@@ -259,11 +261,11 @@ Result<SyntaxTree> parseSyntax(std::string_view text, Dialect dialect)
     std::string quoted;
     for (int i = 0;; ++i) {
         SyntaxParser parser(text, dialect);
-        auto tree = parser.document();
-        const auto refused = parser.refusedColon();
-        if (tree || !refused || i == quotedMax)
+        auto tree = parser.parseDocument();
+        const auto rejected = parser.rejectedColon();
+        if (tree || !rejected || i == quotedMax)
             return tree;
-        quoted = withQuotes(toUtf8(text), refused->first, refused->second);
+        quoted = quoteFlowScalar(toUtf8(text), rejected->first, rejected->second);
         text = quoted;
     }
 }

@@ -10,22 +10,22 @@
 
 namespace halab {
 
-namespace zip_detail {
+namespace {
 
 // Names follow PKWARE's APPNOTE.TXT, chapter 4.
 constexpr std::uint32_t localSignature = 0x04034b50, centralSignature = 0x02014b50, endSignature = 0x06054b50;
-constexpr std::uint16_t version = 20, madeOnUnix = 3U << 8U, utf8Names = 1U << 11U, storedMethod = 0,
+constexpr std::uint16_t zipFormatVersion = 20, madeOnUnix = 3U << 8U, utf8NamesFlag = 1U << 11U, storedMethod = 0,
                         deflatedMethod = 8;
-constexpr std::uint32_t fileMode = 0100644, programMode = 0100755;
-constexpr int bestLevel = 9;
+constexpr std::uint32_t regularFileMode = 0100644, executableFileMode = 0100755;
+constexpr int bestCompressionLevel = 9;
 
-void put(std::string& out, std::uint32_t value, std::size_t bytes)
+void appendLittleEndian(std::string& out, std::uint32_t value, std::size_t bytes)
 {
     for (std::size_t i = 0; i < bytes; ++i)
         out += static_cast<char>((value >> (8 * i)) & 0xffU);
 }
-void put16(std::string& out, std::size_t value) { put(out, static_cast<std::uint32_t>(value), 2); }
-void put32(std::string& out, std::size_t value) { put(out, static_cast<std::uint32_t>(value), 4); }
+void appendLe16(std::string& out, std::size_t value) { appendLittleEndian(out, static_cast<std::uint32_t>(value), 2); }
+void appendLe32(std::string& out, std::size_t value) { appendLittleEndian(out, static_cast<std::uint32_t>(value), 4); }
 
 /// Encodes `at` as a DOS date and time, which has a resolution of two seconds and starts on 1980-01-01.
 std::uint32_t dosTime(Time at)
@@ -44,62 +44,63 @@ std::uint32_t dosTime(Time at)
 }
 
 /// Compresses `bytes` to a raw deflate stream, by stripping zlib's header and checksum.
-std::string deflated(std::string_view bytes)
+std::string rawDeflate(std::string_view bytes)
 {
-    constexpr std::size_t before = 2, after = 4;
-    const auto whole = zlibDeflate(bytes, bestLevel);
-    return whole.size() <= before + after ? std::string() : whole.substr(before, whole.size() - before - after);
+    constexpr std::size_t headerBytes = 2, trailerBytes = 4;
+    const auto zlibStream = zlibDeflate(bytes, bestCompressionLevel);
+    return zlibStream.size() <= headerBytes + trailerBytes
+        ? std::string()
+        : zlibStream.substr(headerBytes, zlibStream.size() - headerBytes - trailerBytes);
 }
 
 /// Returns the fields that an entry's local and central headers share.
-std::string headOf(const ZipEntry& entry, const std::string& packed, bool isPacked, Time at)
+std::string commonHeaderFields(const ZipEntry& entry, const std::string& payload, bool isCompressed, Time at)
 {
-    std::string head;
-    put16(head, version);
-    put16(head, utf8Names);
-    put16(head, isPacked ? deflatedMethod : storedMethod);
-    put32(head, dosTime(at));
-    put32(head, crc32(entry.bytes));
-    put32(head, packed.size());
-    put32(head, entry.bytes.size());
-    put16(head, entry.name.size());
-    put16(head, 0); // extra field length
-    return head;
+    std::string header;
+    appendLe16(header, zipFormatVersion);
+    appendLe16(header, utf8NamesFlag);
+    appendLe16(header, isCompressed ? deflatedMethod : storedMethod);
+    appendLe32(header, dosTime(at));
+    appendLe32(header, crc32(entry.bytes));
+    appendLe32(header, payload.size());
+    appendLe32(header, entry.bytes.size());
+    appendLe16(header, entry.name.size());
+    appendLe16(header, 0); // extra field length
+    return header;
 }
 
-} // namespace zip_detail
+} // namespace
 
-std::string zipOf(const std::vector<ZipEntry>& entries, Time writtenAt)
+std::string makeZipArchive(const std::vector<ZipEntry>& entries, Time writtenAt)
 {
-    using namespace zip_detail;
     std::string out, central;
     for (const auto& entry : entries) {
-        auto packed = deflated(entry.bytes);
-        const bool isPacked = !packed.empty() && packed.size() < entry.bytes.size();
-        if (!isPacked)
-            packed = entry.bytes;
-        const auto head = headOf(entry, packed, isPacked, writtenAt);
-        put32(central, centralSignature);
-        put16(central, madeOnUnix | version);
-        central += head;
-        put16(central, 0); // comment length
-        put16(central, 0); // disk number
-        put16(central, 0); // internal attributes
-        put32(central, (entry.isProgram ? programMode : fileMode) << 16U);
-        put32(central, out.size());
+        auto payload = rawDeflate(entry.bytes);
+        const bool isCompressed = !payload.empty() && payload.size() < entry.bytes.size();
+        if (!isCompressed)
+            payload = entry.bytes;
+        const auto header = commonHeaderFields(entry, payload, isCompressed, writtenAt);
+        appendLe32(central, centralSignature);
+        appendLe16(central, madeOnUnix | zipFormatVersion);
+        central += header;
+        appendLe16(central, 0); // comment length
+        appendLe16(central, 0); // disk number
+        appendLe16(central, 0); // internal attributes
+        appendLe32(central, (entry.isExecutable ? executableFileMode : regularFileMode) << 16U);
+        appendLe32(central, out.size());
         central += entry.name;
-        put32(out, localSignature);
-        out += head + entry.name + packed;
+        appendLe32(out, localSignature);
+        out += header + entry.name + payload;
     }
     const auto centralAt = out.size();
     out += central;
-    put32(out, endSignature);
-    put32(out, 0); // disk numbers
-    put16(out, entries.size());
-    put16(out, entries.size());
-    put32(out, central.size());
-    put32(out, centralAt);
-    put16(out, 0); // comment length
+    appendLe32(out, endSignature);
+    appendLe32(out, 0); // disk numbers
+    appendLe16(out, entries.size());
+    appendLe16(out, entries.size());
+    appendLe32(out, central.size());
+    appendLe32(out, centralAt);
+    appendLe16(out, 0); // comment length
     return out;
 }
 

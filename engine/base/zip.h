@@ -12,11 +12,11 @@ namespace halab {
 struct ZipEntry {
     std::string name; ///< UTF-8 path from the archive's root, such as "folder/file.txt".
     std::string bytes;
-    bool isProgram = false; ///< Gets the executable permission when it is extracted.
+    bool isExecutable = false; ///< Gets the executable permission when it is extracted.
 };
 
 /// Returns an archive of `entries` in the given order, each compressed if that makes it smaller. Without `writtenAt`,
 /// the output is reproducible. Entries and the archive must be smaller than 4 GiB.
-std::string zipOf(const std::vector<ZipEntry>& entries, Time writtenAt = zeroTime);
+std::string makeZipArchive(const std::vector<ZipEntry>& entries, Time writtenAt = zeroTime);
 
 } // namespace halab

@@ -12,11 +12,11 @@ namespace halab::zones {
 namespace {
 
 /// Returns the zone `name` from a per-thread cache, because loading it reads files.
-const QTimeZone& load(std::string_view name)
+const QTimeZone& loadZone(std::string_view name)
 {
     thread_local std::map<std::string, QTimeZone, std::less<>> zones;
-    if (const auto known = zones.find(name); known != zones.end())
-        return known->second;
+    if (const auto cached = zones.find(name); cached != zones.end())
+        return cached->second;
     constexpr std::size_t zonesMax = 1000;
     if (zones.size() >= zonesMax)
         zones.clear();
@@ -29,22 +29,25 @@ const QTimeZone& load(std::string_view name)
     return zones.emplace(std::string(name), zone).first->second;
 }
 
-QDateTime at(std::int64_t moment) { return QDateTime::fromSecsSinceEpoch(moment, QTimeZone::utc()); }
+QDateTime toUtcDateTime(std::int64_t unixSeconds)
+{
+    return QDateTime::fromSecsSinceEpoch(unixSeconds, QTimeZone::utc());
+}
 
 } // namespace
 
-bool isKnown(std::string_view zone) { return load(zone).isValid(); }
+bool isKnown(std::string_view zone) { return loadZone(zone).isValid(); }
 
-int offset(std::string_view zone, std::int64_t moment)
+int utcOffset(std::string_view zone, std::int64_t unixSeconds)
 {
-    const auto& loaded = load(zone);
-    return loaded.isValid() ? loaded.offsetFromUtc(at(moment)) : 0;
+    const auto& loaded = loadZone(zone);
+    return loaded.isValid() ? loaded.offsetFromUtc(toUtcDateTime(unixSeconds)) : 0;
 }
 
-std::string abbreviation(std::string_view zone, std::int64_t moment)
+std::string abbreviation(std::string_view zone, std::int64_t unixSeconds)
 {
-    const auto& loaded = load(zone);
-    return loaded.isValid() ? loaded.abbreviation(at(moment)).toStdString() : std::string();
+    const auto& loaded = loadZone(zone);
+    return loaded.isValid() ? loaded.abbreviation(toUtcDateTime(unixSeconds)).toStdString() : std::string();
 }
 
 } // namespace halab::zones

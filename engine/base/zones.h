@@ -13,9 +13,9 @@ namespace halab::zones {
 bool isKnown(std::string_view zone);
 
 /// Returns the zone's offset from UTC in seconds at `unixSeconds`, or 0 for an unknown zone.
-int offset(std::string_view zone, std::int64_t moment);
+int utcOffset(std::string_view zone, std::int64_t unixSeconds);
 
 /// Returns the zone's abbreviation at `unixSeconds`, such as "CET", or an empty string for an unknown zone.
-std::string abbreviation(std::string_view zone, std::int64_t moment);
+std::string abbreviation(std::string_view zone, std::int64_t unixSeconds);
 
 } // namespace halab::zones

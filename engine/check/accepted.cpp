@@ -12,10 +12,10 @@
 
 namespace halab::deploy::lint {
 
-namespace accepted {
+namespace {
 
 /// Matches `path` against `pattern`, in which "*" matches any text. A folder matches everything in it.
-bool matches(std::string_view pattern, std::string_view path)
+bool matchesPathPattern(std::string_view pattern, std::string_view path)
 {
     while (!pattern.empty() && pattern.front() != '*') {
         if (path.empty() || path.front() != pattern.front())
@@ -26,97 +26,104 @@ bool matches(std::string_view pattern, std::string_view path)
     if (pattern.empty())
         return path.empty() || path.front() == '/';
     for (std::size_t skipped = 0; skipped <= path.size(); ++skipped)
-        if (matches(pattern.substr(1), path.substr(skipped)))
+        if (matchesPathPattern(pattern.substr(1), path.substr(skipped)))
             return true;
     return false;
 }
 
 /// Returns true if `sentence` contains the complete name `node`: "alertmanager-1" does not match "alertmanager-10".
-bool names(std::string_view sentence, std::string_view node)
+bool mentionsName(std::string_view sentence, std::string_view node)
 {
-    const auto isPart = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_'; };
+    const auto isNameCharacter = [](char c) {
+        return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_';
+    };
     for (auto at = sentence.find(node); at != std::string_view::npos; at = sentence.find(node, at + 1)) {
         const auto end = at + node.size();
-        if ((at == 0 || !isPart(sentence[at - 1])) && (end == sentence.size() || !isPart(sentence[end])))
+        if ((at == 0 || !isNameCharacter(sentence[at - 1])) &&
+            (end == sentence.size() || !isNameCharacter(sentence[end])))
             return true;
     }
     return false;
 }
 
-bool isAbout(const Finding& finding, const std::string& node, const Deployment& deployment)
+bool isFindingAboutServer(const CheckFinding& finding, const std::string& node, const Deployment& deployment)
 {
-    return names(finding.message, node) || std::ranges::any_of(deployment.servers, [&](const Server& one) {
-        return one.name == node && one.place == finding.place;
-    });
+    return mentionsName(finding.message, node) ||
+        std::ranges::any_of(deployment.servers,
+            [&](const DeployedServer& server) { return server.name == node && server.location == finding.location; });
 }
 
-Error errorAt(const Place& place, std::string message)
+Error acceptFileError(const SourceLocation& location, std::string message)
 {
     return {.kind = ErrorKind::InvalidInput,
         .message = std::move(message),
-        .file = place.file,
-        .line = place.line,
-        .column = place.column};
+        .file = location.file,
+        .line = location.line,
+        .column = location.column};
 }
 
 /// Formats an entry as "single for alertmanager-2 in clusters/test".
-std::string textOf(const Accepted& one)
+std::string formatAcceptEntry(const AcceptEntry& entry)
 {
-    return one.rule + (one.node.empty() ? "" : " for " + one.node) + (one.path.empty() ? "" : " in " + one.path);
+    return entry.rule + (entry.node.empty() ? "" : " for " + entry.node) +
+        (entry.path.empty() ? "" : " in " + entry.path);
 }
 
 /// Returns true if this check would have reported the entry's finding, if it still occurred.
-bool wasLookedFor(const Accepted& one, const Scope& scope)
+bool isCoveredByCheck(const AcceptEntry& entry, const AcceptScope& scope)
 {
-    const Rule* rule = findRule(one.rule);
-    if (rule == nullptr || rule->look == nullptr)
+    const LintRule* rule = findRule(entry.rule);
+    if (rule == nullptr || rule->check == nullptr)
         return false; // The rule cannot be evaluated on files.
-    return scope.isWhole || (!one.path.empty() && std::ranges::any_of(scope.reading.files, [&](const auto& file) {
-        return matches(one.path, scope.pathOf(file.first));
-    }));
+    return scope.coversWholeFolder ||
+        (!entry.path.empty() && std::ranges::any_of(scope.input.files, [&](const auto& file) {
+            return matchesPathPattern(entry.path, scope.relativePathOf(file.first));
+        }));
 }
 
-Result<Accepted> readEntry(const yaml::Node& node, const std::string& file)
+Result<AcceptEntry> parseAcceptEntry(const yaml::Node& node, const std::string& file)
 {
-    yaml::Complaints complaints(file);
-    yaml::Map map(node, "entry of accept", complaints);
-    Accepted out;
+    yaml::Complaints errors(file);
+    yaml::Map map(node, "entry of accept", errors);
+    AcceptEntry out;
     map.string("rule", out.rule);
     map.string("drill", out.drill);
     map.string("path", out.path);
     map.string("node", out.node);
     map.string("reason", out.reason);
     map.finish();
-    out.place = placeOf(node, file);
-    if (!complaints.empty())
-        return tl::unexpected(complaints.all().front());
+    out.location = locationOf(node, file);
+    if (!errors.empty())
+        return tl::unexpected(errors.all().front());
     if (out.rule.empty() && out.drill.empty())
-        return tl::unexpected(errorAt(out.place,
+        return tl::unexpected(acceptFileError(out.location,
             "rule is missing: name the rule whose findings you accept, or with drill a finding of halab drill"));
     if (!out.drill.empty() && (!out.rule.empty() || !out.node.empty()))
-        return tl::unexpected(errorAt(out.place, "an entry with drill cannot have rule or node: write two entries"));
+        return tl::unexpected(
+            acceptFileError(out.location, "an entry with drill cannot have rule or node: write two entries"));
     if (out.reason.empty())
-        return tl::unexpected(errorAt(out.place, "reason is missing: say why you accept " + out.rule + out.drill));
+        return tl::unexpected(
+            acceptFileError(out.location, "reason is missing: say why you accept " + out.rule + out.drill));
     if (!out.path.empty())
-        out.path = tidyPath(out.path);
+        out.path = normalizePath(out.path);
     return out;
 }
 
-} // namespace accepted
+} // namespace
 
-Result<std::vector<Accepted>> readAccepted(std::string_view text, const std::string& file)
+Result<std::vector<AcceptEntry>> parseAcceptEntries(std::string_view text, const std::string& file)
 {
     const auto root = yaml::load(text, file);
     HALAB_TRY(root);
-    yaml::Complaints complaints(file);
-    yaml::Map map(*root, "file", complaints);
-    std::vector<Accepted> out;
+    yaml::Complaints errors(file);
+    yaml::Map map(*root, "file", errors);
+    std::vector<AcceptEntry> out;
     std::optional<Error> error;
     map.read("accept", [&](const yaml::Node& list) {
         if (list.kind != yaml::Node::Kind::Sequence && !list.isNull())
-            error = accepted::errorAt(placeOf(list, file), "accept must be a list of entries with rule and reason");
+            error = acceptFileError(locationOf(list, file), "accept must be a list of entries with rule and reason");
         for (const yaml::Node& item : list.items) {
-            auto entry = accepted::readEntry(item, file);
+            auto entry = parseAcceptEntry(item, file);
             if (entry)
                 out.push_back(std::move(*entry));
             else if (!error)
@@ -124,38 +131,39 @@ Result<std::vector<Accepted>> readAccepted(std::string_view text, const std::str
         }
     });
     map.finish();
-    if (!complaints.empty())
-        return tl::unexpected(complaints.all().front());
+    if (!errors.empty())
+        return tl::unexpected(errors.all().front());
     if (error)
         return tl::unexpected(*error);
     return out;
 }
 
-bool isMeantBy(std::string_view pattern, std::string_view path) { return accepted::matches(pattern, path); }
+bool matchesAcceptPattern(std::string_view pattern, std::string_view path) { return matchesPathPattern(pattern, path); }
 
-Judged judge(const std::vector<Accepted>& all, std::vector<Finding> findings, const Scope& scope)
+AcceptResult applyAcceptEntries(
+    const std::vector<AcceptEntry>& entries, std::vector<CheckFinding> findings, const AcceptScope& scope)
 {
-    Judged out;
-    std::vector<bool> areUsed(all.size());
-    for (Finding& finding : findings) {
-        const std::string path = scope.pathOf(finding.place.file);
+    AcceptResult out;
+    std::vector<bool> areUsed(entries.size());
+    for (CheckFinding& finding : findings) {
+        const std::string path = scope.relativePathOf(finding.location.file);
         bool isAccepted = false;
-        for (std::size_t i = 0; i < all.size(); ++i) {
-            const Accepted& one = all[i];
-            if (one.rule != finding.rule || (!one.path.empty() && !accepted::matches(one.path, path)) ||
-                (!one.node.empty() && !accepted::isAbout(finding, one.node, scope.reading.deployment)))
+        for (std::size_t i = 0; i < entries.size(); ++i) {
+            const AcceptEntry& entry = entries[i];
+            if (entry.rule != finding.rule || (!entry.path.empty() && !matchesPathPattern(entry.path, path)) ||
+                (!entry.node.empty() && !isFindingAboutServer(finding, entry.node, scope.input.deployment)))
                 continue;
             areUsed[i] = isAccepted = true;
         }
         (isAccepted ? out.accepted : out.findings).push_back(std::move(finding));
     }
-    for (std::size_t i = 0; i < all.size(); ++i)
-        if (all[i].drill.empty() && findRule(all[i].rule) == nullptr)
-            out.complaints.push_back(accepted::errorAt(
-                all[i].place, "there is no rule " + all[i].rule + "; halab check --explain lists all rules"));
-        else if (!areUsed[i] && accepted::wasLookedFor(all[i], scope))
-            out.complaints.push_back(accepted::errorAt(
-                all[i].place, accepted::textOf(all[i]) + " no longer occurs, so you can remove this entry"));
+    for (std::size_t i = 0; i < entries.size(); ++i)
+        if (entries[i].drill.empty() && findRule(entries[i].rule) == nullptr)
+            out.staleEntries.push_back(acceptFileError(entries[i].location,
+                "there is no rule " + entries[i].rule + "; halab check --explain lists all rules"));
+        else if (!areUsed[i] && isCoveredByCheck(entries[i], scope))
+            out.staleEntries.push_back(acceptFileError(entries[i].location,
+                formatAcceptEntry(entries[i]) + " no longer occurs, so you can remove this entry"));
     return out;
 }
 

@@ -21,39 +21,42 @@
 
 namespace halab::deploy::lint {
 
-inline constexpr char acceptedFile[] = ".halab.yaml";
+inline constexpr char acceptFileName[] = ".halab.yaml";
 
 /// One entry of the `accept` list.
-struct Accepted {
+struct AcceptEntry {
     std::string rule; ///< The ID of a `halab check` rule; empty in a drill entry.
     std::string path; ///< A file or folder, in which "*" matches any text. Empty matches all files.
     std::string node; ///< The name of a server. Empty matches all servers.
     std::string reason;
-    Place place;
+    SourceLocation location;
     std::string drill = {}; ///< The name of a drill finding, in which "*" matches any text; empty in a `check` entry.
 };
 
 /// Parses the `accept` list. Returns an error with the line for an unknown key, or a missing rule or reason.
-Result<std::vector<Accepted>> readAccepted(std::string_view text, const std::string& file);
+Result<std::vector<AcceptEntry>> parseAcceptEntries(std::string_view text, const std::string& file);
 
-struct Judged {
-    std::vector<Finding> findings; ///< The findings that no entry accepts.
-    std::vector<Finding> accepted;
-    std::vector<Error> complaints; ///< Entries whose rule does not exist, or whose finding no longer occurs.
+struct AcceptResult {
+    std::vector<CheckFinding> findings; ///< The findings that no entry accepts.
+    std::vector<CheckFinding> accepted;
+    std::vector<Error> staleEntries; ///< Entries whose rule does not exist, or whose finding no longer occurs.
 };
 
 /// What was checked, relative to the folder that contains the accept file.
-struct Scope {
-    const Reading& reading;
-    std::function<std::string(const std::string& file)> pathOf; ///< Returns a file's path relative to that folder.
-    bool isWhole = true; ///< False if only part of that folder was checked, so that a finding may occur elsewhere.
+struct AcceptScope {
+    const DeploymentInput& input;
+    /// Returns a file's path relative to that folder.
+    std::function<std::string(const std::string& file)> relativePathOf;
+    /// False if only part of that folder was checked, so that a finding may occur elsewhere.
+    bool coversWholeFolder = true;
 };
 
 /// Returns true if an entry's `path` or `drill` pattern matches `path`. "*" matches any text, and a folder matches
 /// everything in it.
-bool isMeantBy(std::string_view pattern, std::string_view path);
+bool matchesAcceptPattern(std::string_view pattern, std::string_view path);
 
 /// Splits `findings` into accepted and remaining ones, and reports stale entries. Drill entries are ignored.
-Judged judge(const std::vector<Accepted>& all, std::vector<Finding> findings, const Scope& scope);
+AcceptResult applyAcceptEntries(
+    const std::vector<AcceptEntry>& entries, std::vector<CheckFinding> findings, const AcceptScope& scope);
 
 } // namespace halab::deploy::lint

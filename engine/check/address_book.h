@@ -17,29 +17,30 @@ class AddressBook {
 public:
     explicit AddressBook(const Deployment& deployment);
 
-    struct Entry {
-        const Server* server;
+    struct Listener {
+        const DeployedServer* server;
         std::uint16_t port; ///< The server's own port, to which the requested port is forwarded.
     };
     /// Returns the servers that listen at this address. The result is empty if the address could mean several machines.
-    std::vector<Entry> at(std::string_view host, std::uint16_t port) const;
+    std::vector<Listener> resolve(std::string_view host, std::uint16_t port) const;
 
     /// Returns an identifier shared by all connected sites. Two sites are connected if one refers to a machine of the
     /// other.
-    std::string_view realmOf(const Server& server) const;
+    std::string_view siteGroupOf(const DeployedServer& server) const;
 
 private:
-    struct Listed {
-        const Server* server;
+    struct ServerOnMachine {
+        const DeployedServer* server;
         std::string machine; ///< Identifies the machine across all sites.
     };
 
     /// Fills m_siteGroups from the peer, Alertmanager and target addresses that lead to other sites.
-    void joinSites(const Deployment& deployment);
+    void groupConnectedSites(const Deployment& deployment);
 
-    std::multimap<std::string, Listed, std::less<>> m_servers; ///< Keyed by the address or name of their machine.
+    /// Keyed by the address or name of their machine.
+    std::multimap<std::string, ServerOnMachine, std::less<>> m_servers;
     /// The group of each site. A site without an entry is a group of its own.
-    std::map<std::string_view, std::string_view> m_realms;
+    std::map<std::string_view, std::string_view> m_siteGroups;
 };
 
 } // namespace halab::deploy::lint

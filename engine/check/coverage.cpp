@@ -12,207 +12,216 @@
 
 namespace halab::deploy::lint {
 
-namespace coverage {
+namespace {
 
 /// Collects the gaps of one server: facts that rules need but that the deployment model lacks. The rules report nothing
 /// in those cases.
-class OpenQuestions {
+class ServerGapCollector {
 public:
-    OpenQuestions(const View& view, const Server& server)
+    ServerGapCollector(const DeploymentView& view, const DeployedServer& server)
         : m_view(view)
         , m_server(server)
         , m_gaps(gapsOf(view.deployment(), server))
     {
     }
 
-    std::vector<Gap> gaps() &&
+    std::vector<Gap> collect() &&
     {
-        askRelease();
-        askSurroundings();
-        askOthers();
+        collectReleaseGaps();
+        collectInfrastructureGaps();
+        collectPeerGaps();
         if (m_server.prometheus) {
-            askAlerting(*m_server.prometheus);
-            askWork(*m_server.prometheus);
+            collectAlertingGaps(*m_server.prometheus);
+            collectJobAndRuleGaps(*m_server.prometheus);
         }
         if (m_server.alertmanager)
-            askRoute(m_server.alertmanager->route);
+            collectRouteGaps(m_server.alertmanager->route);
         return std::move(m_gaps);
     }
 
 private:
     /// Adds a gap, unless its aspect already has one with this key, or one without a key at this location.
-    void add(Aspect aspect, const std::string& key, const Place& place, std::string text)
+    void addGap(ServerAspect aspect, const std::string& key, const SourceLocation& location, std::string text)
     {
-        const bool isSaid = std::ranges::any_of(m_gaps, [&](const Gap& gap) {
+        const bool isDuplicate = std::ranges::any_of(m_gaps, [&](const Gap& gap) {
             return gap.aspect == aspect &&
-                ((gap.key == key && aspect != Aspect::Other) ||
-                    (gap.key.empty() && gap.place == place && key != "pair"));
+                ((gap.key == key && aspect != ServerAspect::Other) ||
+                    (gap.key.empty() && gap.location == location && key != "pair"));
         });
-        if (!isSaid)
-            m_gaps.push_back(
-                {.why = Gap::Why::Unknown, .aspect = aspect, .place = place, .text = std::move(text), .key = key});
+        if (!isDuplicate)
+            m_gaps.push_back({.reason = Gap::Reason::Unknown,
+                .aspect = aspect,
+                .location = location,
+                .text = std::move(text),
+                .key = key});
     }
 
-    void askRelease()
+    void collectReleaseGaps()
     {
         if (m_view.deployment().isRunning)
             return;
-        const std::string none;
-        const Loader loader(m_server, none);
+        const std::string emptyText;
+        const ServerFileValidator loader(m_server, emptyText);
         const auto& version = m_server.version;
-        const bool isTold = version && (m_server.image.empty() || releaseOf(m_server));
-        if (!isTold)
-            add(Aspect::Release, {}, m_server.place,
-                releaseOf(m_server) ? Words::tr("The image has no fixed release. HA Lab takes it for the newest one.")
-                                    : Words::tr("The release is not known."));
-        else if (isAncient(m_server) || loader.mayBeNewer())
-            add(Aspect::Release, {}, m_server.place,
-                filled(Words::tr("HA Lab does not know %1."), {releaseName(m_server)}));
-        else if (!releaseName(m_server).ends_with(" " + loader.speaker()))
-            add(Aspect::Release, "loader", m_server.place,
-                filled(Words::tr("HA Lab reads the files of %1 as release %2 does."),
-                    {releaseName(m_server), loader.speaker()}));
+        const bool isReleaseKnown = version && (m_server.image.empty() || releaseOf(m_server));
+        if (!isReleaseKnown)
+            addGap(ServerAspect::Release, {}, m_server.location,
+                releaseOf(m_server) ? I18n::tr("The image has no fixed release. HA Lab takes it for the newest one.")
+                                    : I18n::tr("The release is not known."));
+        else if (isLegacyRelease(m_server) || loader.mayBeNewer())
+            addGap(ServerAspect::Release, {}, m_server.location,
+                formatText(I18n::tr("HA Lab does not know %1."), {releaseName(m_server)}));
+        else if (!releaseName(m_server).ends_with(" " + loader.primaryReleaseText()))
+            addGap(ServerAspect::Release, "loader", m_server.location,
+                formatText(I18n::tr("HA Lab reads the files of %1 as release %2 does."),
+                    {releaseName(m_server), loader.primaryReleaseText()}));
     }
 
-    void askSurroundings()
+    void collectInfrastructureGaps()
     {
         // A running deployment reports this once for all servers.
-        if (m_server.data.outlivesServer == Answer::Unknown && !m_view.deployment().isRunning)
-            add(Aspect::Storage, {}, m_server.place, Words::tr("It is not known where the data is kept."));
-        const Text* web = m_server.flag("web.config.file");
-        if (web != nullptr && web->from == Origin::Read && !web->value.empty() && !m_view.deployment().isRunning)
-            add(Aspect::Other, {}, web->place,
-                Words::tr("HA Lab does not check whether others have the passwords and certificates for this server."));
-        const Resource* resource = m_view.resourceOf(m_server);
+        if (m_server.storage.outlivesServer == Tristate::Unknown && !m_view.deployment().isRunning)
+            addGap(ServerAspect::Storage, {}, m_server.location, I18n::tr("It is not known where the data is kept."));
+        const SourceValue* web = m_server.flag("web.config.file");
+        if (web != nullptr && web->originIfKnown == ValueOrigin::Read && !web->value.empty() &&
+            !m_view.deployment().isRunning)
+            addGap(ServerAspect::Other, {}, web->location,
+                I18n::tr("HA Lab does not check whether others have the passwords and certificates for this server."));
+        const WorkloadResource* resource = m_view.resourceOf(m_server);
         if (resource != nullptr && resource->isKubernetes && resource->replicas.value_or(1) > 1 &&
-            (resource->areKeptApart == Resource::Apart::Unknown || resource->mayBeDrainedTogether == Answer::Unknown))
-            add(Aspect::Placement, {}, resource->place,
-                Words::tr("It is not known whether the pods are kept apart and protected from eviction."));
+            (resource->antiAffinity == WorkloadResource::AntiAffinity::Unknown ||
+                resource->mayBeDrainedTogether == Tristate::Unknown))
+            addGap(ServerAspect::Placement, {}, resource->location,
+                I18n::tr("It is not known whether the pods are kept apart and protected from eviction."));
     }
 
-    void askOthers()
+    void collectPeerGaps()
     {
         const auto& groups = m_view.groups();
-        if (m_view.groupOf(m_server).servers.size() == 1 && std::ranges::count(groups, m_server.kind, &Group::kind) > 1)
-            add(Aspect::Replicas, "pair", m_server.place,
-                Words::tr("No other server was taken for its replica, so it was compared with none."));
-        for (const Text* peer : m_server.flagsNamed("cluster.peer"))
-            if (peer->known && !m_view.reach(m_server, *peer, Kind::Alertmanager).isKnown)
-                add(Aspect::Flags, "cluster.peer", peer->place, unknownAddress(*peer));
+        if (m_view.groupOf(m_server).servers.size() == 1 &&
+            std::ranges::count(groups, m_server.kind, &ReplicaGroup::kind) > 1)
+            addGap(ServerAspect::Replicas, "pair", m_server.location,
+                I18n::tr("No other server was taken for its replica, so it was compared with none."));
+        for (const SourceValue* peer : m_server.flagsNamed("cluster.peer"))
+            if (peer->known && !m_view.resolveAddress(m_server, *peer, ServerKind::Alertmanager).isKnown)
+                addGap(ServerAspect::Flags, "cluster.peer", peer->location, unknownAddressText(*peer));
     }
 
-    static std::string unknownAddress(const Text& address)
+    static std::string unknownAddressText(const SourceValue& address)
     {
-        return filled(Words::tr("It is not known which server answers at %1."), {hostAndPort(address.value).host});
+        return formatText(
+            I18n::tr("It is not known which server answers at %1."), {parseHostAndPort(address.value).host});
     }
 
-    void askAlerting(const PrometheusSetup& setup)
+    void collectAlertingGaps(const PrometheusSetup& setup)
     {
-        const std::string relabelling = Words::tr("A rule in alert_relabel_configs is not understood.");
+        const std::string relabelling = I18n::tr("A rule in alert_relabel_configs is not understood.");
         if (!setup.isAlertRelabellingKnown)
-            add(Aspect::Configuration, "alert_relabel_configs", setup.place, relabelling);
+            addGap(ServerAspect::Configuration, "alert_relabel_configs", setup.location, relabelling);
         if (!externalLabelsOf(m_server))
-            add(Aspect::Environment, "external_labels", setup.place,
-                Words::tr("The value of an external label is not known."));
+            addGap(ServerAspect::Environment, "external_labels", setup.location,
+                I18n::tr("The value of an external label is not known."));
         for (const AlertmanagerTargets& entry : setup.alertmanagers) {
             if (!entry.isAlertRelabellingKnown)
-                add(Aspect::Configuration, "alert_relabel_configs", entry.place, relabelling);
+                addGap(ServerAspect::Configuration, "alert_relabel_configs", entry.location, relabelling);
             const auto& targets = entry.targets;
-            if (entry.relabels || targets.discovered.size() > (targets.lookedUp.empty() ? 0U : 1U))
-                add(Aspect::Configuration, "alertmanagers", entry.place,
-                    Words::tr("Service discovery or relabelling decides which Alertmanagers get the alerts."));
-            for (const auto* list : {&targets.fixed, &targets.lookedUp})
-                for (const Text& target : *list)
-                    if (!m_view.reach(m_server, target, Kind::Alertmanager).isKnown)
-                        add(Aspect::Configuration, "alertmanagers", target.place, unknownAddress(target));
+            if (entry.relabelsTargets || targets.discoveryKeys.size() > (targets.dnsTargets.empty() ? 0U : 1U))
+                addGap(ServerAspect::Configuration, "alertmanagers", entry.location,
+                    I18n::tr("Service discovery or relabelling decides which Alertmanagers get the alerts."));
+            for (const auto* list : {&targets.staticTargets, &targets.dnsTargets})
+                for (const SourceValue& target : *list)
+                    if (!m_view.resolveAddress(m_server, target, ServerKind::Alertmanager).isKnown)
+                        addGap(
+                            ServerAspect::Configuration, "alertmanagers", target.location, unknownAddressText(target));
         }
     }
 
-    void askWork(const PrometheusSetup& setup)
+    void collectJobAndRuleGaps(const PrometheusSetup& setup)
     {
         for (const ScrapeJob& job : setup.jobs)
-            if (!job.targets.discovered.empty())
-                add(Aspect::Jobs, "targets", job.place,
-                    Words::tr("Service discovery decides which targets are scraped."));
+            if (!job.targets.discoveryKeys.empty())
+                addGap(ServerAspect::Jobs, "targets", job.location,
+                    I18n::tr("Service discovery decides which targets are scraped."));
         for (const AlertRule& alert : setup.alerts)
             if (m_view.expressionOf(alert) == nullptr)
-                add(Aspect::Rules, "expr", alert.expression.place,
-                    filled(Words::tr("The expression of %1 is not understood."), {alert.name.value}));
+                addGap(ServerAspect::Rules, "expr", alert.expression.location,
+                    formatText(I18n::tr("The expression of %1 is not understood."), {alert.name.value}));
     }
 
-    void askRoute(const Route& route)
+    void collectRouteGaps(const DeployedRoute& route)
     {
         if (!route.areMatchersKnown)
-            add(Aspect::Configuration, "matchers", route.place,
-                Words::tr("The matchers of a route are not understood."));
-        for (const Route& below : route.routes)
-            askRoute(below);
+            addGap(ServerAspect::Configuration, "matchers", route.location,
+                I18n::tr("The matchers of a route are not understood."));
+        for (const DeployedRoute& child : route.routes)
+            collectRouteGaps(child);
     }
 
-    const View& m_view;
-    const Server& m_server;
+    const DeploymentView& m_view;
+    const DeployedServer& m_server;
     std::vector<Gap> m_gaps;
 };
 
 /// The servers that have a gap, and their kinds.
-struct Having {
+struct ServersWithGap {
     std::vector<std::string> servers;
-    std::set<Kind> kinds;
+    std::set<ServerKind> kinds;
 };
 
-} // namespace coverage
+} // namespace
 
-Coverage coverageOf(const Reading& reading)
+CheckCoverage coverageOf(const DeploymentInput& input)
 {
-    const View view(reading);
-    Coverage out;
-    std::map<Gap, coverage::Having> all;
-    for (const Gap& gap : reading.deployment.gaps)
-        all[gap].kinds.insert(Kind::Other);
-    for (const Group& group : view.groups()) {
+    const DeploymentView view(input);
+    CheckCoverage out;
+    std::map<Gap, ServersWithGap> serversByGap;
+    for (const Gap& gap : input.deployment.gaps)
+        serversByGap[gap].kinds.insert(ServerKind::Other);
+    for (const ReplicaGroup& group : view.groups()) {
         out.groups.push_back({.kind = group.kind, .servers = {}});
-        for (const Server* server : group.servers) {
+        for (const DeployedServer* server : group.servers) {
             out.groups.back().servers.push_back(server->name);
-            for (const Gap& gap : coverage::OpenQuestions(view, *server).gaps()) {
-                all[gap].servers.push_back(server->name);
-                all[gap].kinds.insert(server->kind);
+            for (const Gap& gap : ServerGapCollector(view, *server).collect()) {
+                serversByGap[gap].servers.push_back(server->name);
+                serversByGap[gap].kinds.insert(server->kind);
             }
         }
     }
-    for (const auto& entry : all) {
+    for (const auto& entry : serversByGap) {
         const Gap& gap = entry.first;
-        Coverage::Unchecked one{.listed = {.gap = gap, .servers = entry.second.servers}, .rules = {}};
-        for (const Rule& rule : rules())
-            if ((rule.look != nullptr || reading.deployment.isRunning) &&
-                std::ranges::any_of(entry.second.kinds, [&](Kind kind) { return isHindered(rule, kind, gap); }))
-                one.rules.emplace_back(rule.id);
+        CheckCoverage::UncheckedGap unchecked{.listed = {.gap = gap, .servers = entry.second.servers}, .rules = {}};
+        for (const LintRule& rule : rules())
+            if ((rule.check != nullptr || input.deployment.isRunning) &&
+                std::ranges::any_of(
+                    entry.second.kinds, [&](ServerKind kind) { return isRuleAffectedByGap(rule, kind, gap); }))
+                unchecked.rules.emplace_back(rule.id);
         // The value of a flag that no rule uses cannot change the result.
-        if (gap.key.empty() || !one.rules.empty())
-            out.gaps.push_back(std::move(one));
+        if (gap.key.empty() || !unchecked.rules.empty())
+            out.gaps.push_back(std::move(unchecked));
     }
     std::ranges::stable_sort(
-        out.gaps, [](const auto& a, const auto& b) { return a.listed.gap.place < b.listed.gap.place; });
+        out.gaps, [](const auto& a, const auto& b) { return a.listed.gap.location < b.listed.gap.location; });
     return out;
 }
 
-std::vector<std::string> groupSentences(const Coverage& coverage)
+std::vector<std::string> describeCheckedGroups(const CheckCoverage& coverage)
 {
     std::vector<std::string> out;
     for (const auto& group : coverage.groups)
         if (group.servers.size() > 1)
             out.push_back(
-                filled(group.kind == Kind::Prometheus ? Words::tr("%1 were checked as replicas of each other.")
-                                                      : Words::tr("%1 were checked as one cluster."),
-                    {spokenList(group.servers)}));
+                formatText(group.kind == ServerKind::Prometheus ? I18n::tr("%1 were checked as replicas of each other.")
+                                                                : I18n::tr("%1 were checked as one cluster."),
+                    {joinWithAnd(group.servers)}));
     return out;
 }
 
-std::string rulesSentence(const std::vector<std::string>& rules)
+std::string describeIncompleteRules(const std::vector<std::string>& rules)
 {
     std::string names;
     for (const std::string& rule : rules)
         names += (names.empty() ? "" : ", ") + rule;
-    return names.empty() ? names : filled(Words::tr("Rules that could not be applied in full: %1."), {names});
+    return names.empty() ? names : formatText(I18n::tr("Rules that could not be applied in full: %1."), {names});
 }
 
 } // namespace halab::deploy::lint

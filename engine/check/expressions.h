@@ -10,22 +10,22 @@
 namespace halab::deploy::lint {
 
 /// Returns the selector if `expr` tests for `up == 0`, `up != 1` or `up < 1`, otherwise nullptr.
-const promql::VectorSelector* asksWhoIsDown(const promql::Expr& expr);
+const promql::VectorSelector* findTargetDownSelector(const promql::Expr& expr);
 
 /// Returns the selectors whose latest scraped sample decides the result. Excludes range selectors, recorded series, and
 /// selectors within absent().
-std::vector<const promql::VectorSelector*> newestSamples(const promql::Expr& expr);
+std::vector<const promql::VectorSelector*> instantSelectors(const promql::Expr& expr);
 
 /// Returns all selectors, including range selectors and those within absent().
 std::vector<const promql::VectorSelector*> allSelectors(const promql::Expr& expr);
 
 /// Returns the selectors whose missing series can make the alert fire, as in absent(x) or count(x) < 2.
-std::vector<const promql::VectorSelector*> missedSeries(const promql::Expr& expr);
+std::vector<const promql::VectorSelector*> findAbsenceSelectors(const promql::Expr& expr);
 
 /// Returns true if `expr` would detect that the job's targets are gone, by counting them or testing for their absence.
-bool noticesAbsence(const promql::Expr& expr, const ScrapeJob& job);
+bool detectsMissingJob(const promql::Expr& expr, const ScrapeJob& job);
 
 /// Returns true if `selector` may match series of `job`.
-bool mayMean(const promql::VectorSelector& selector, const ScrapeJob& job);
+bool mayMatchJob(const promql::VectorSelector& selector, const ScrapeJob& job);
 
 } // namespace halab::deploy::lint

@@ -7,37 +7,40 @@
 namespace halab::deploy::lint {
 
 // replica_labels.cpp: external labels that distinguish Prometheus replicas and must not reach Alertmanager
-extern const Rule replicaLabelInAlerts, sameExternalLabels, replicaVariableUnset, replicaVariableNotExpanded;
+extern const LintRule replicaLabelInAlerts, sameExternalLabels, replicaVariableUnset, replicaVariableNotExpanded;
 // alert_delivery.cpp: the path of an alert from every Prometheus to every Alertmanager
-extern const Rule alertsThroughLoadBalancer, alertmanagerNotTold, gossipPortAsTarget, pathPrefixMissing,
+extern const LintRule alertsThroughLoadBalancer, alertmanagerNotTargeted, gossipPortAsTarget, pathPrefixMissing,
     alertmanagerUnknown;
 // gossip.cpp: Alertmanagers that cannot reach each other
-extern const Rule clusterNotConnected, gossipHalfOpen, clusterSwitchedOff, clusterPeerOnce, peerNotResolvable;
+extern const LintRule clusterNotConnected, gossipHalfOpen, clusterSwitchedOff, duplicatePeerKeyInHelmValues,
+    peerNotResolvable;
 // membership.cpp: advertised addresses, cluster labels and peer names
-extern const Rule advertiseAddressMissing, advertiseAddressIsAName, advertisedAddressUnreachable, clusterWithoutALabel,
-    clusterLabelsDiffer, peerNamesEqual;
+extern const LintRule advertiseAddressMissing, advertiseAddressIsAName, advertisedAddressUnreachable,
+    clusterWithoutALabel, clusterLabelsDiffer, peerNamesEqual;
 // notifying.cpp: routes, receivers and their timings
-extern const Rule alertmanagerConfigsDiffer, repeatBeyondRetention, peerTimeoutTooShort, flushBeforeLastInLine;
+extern const LintRule alertmanagerConfigsDiffer, repeatBeyondRetention, peerTimeoutTooShort,
+    peerWaitExceedsGroupInterval;
 // receivers.cpp: receivers that do not reach a person
-extern const Rule labReceiverLeft, nobodyIsTold;
+extern const LintRule leftoverLabReceiver, nobodyIsNotified;
 // ended_services.cpp: integrations whose service is being discontinued
-extern const Rule opsgenieEnds, teamsWebhooksEnded;
+extern const LintRule opsgenieEnds, teamsWebhooksEnded;
 // heartbeat.cpp: the always-firing alert that shows that monitoring works
-extern const Rule noDeadMansSwitch, deadMansSwitchMuted;
+extern const LintRule noDeadMansSwitch, deadMansSwitchMuted;
 // placement.cpp: replicas that fail together, disruption budgets and scheduling
-extern const Rule oneMachine, oneZone, sameNode, single, drainedTogether, queriesTakeTurns;
-extern const Rule budgetBlocksDrains, budgetRefused, podUnschedulable;
+extern const LintRule replicasOnOneMachine, replicasInOneZone, replicasOnSameNode, singleReplica, drainedTogether,
+    queriesAlternateBetweenReplicas;
+extern const LintRule budgetBlocksDrains, disruptionBudgetRejected, podUnschedulable;
 // storage.cpp: data directories, volumes and mounts
-extern const Rule sharedDataFolder, forgetful, fileMountedAlone, networkFileSystem, killedWhileReplaying;
+extern const LintRule sharedDataFolder, storageNotPersistent, fileMountedAlone, networkFileSystem, killedWhileReplaying;
 // alerts.cpp: alerts that fail to fire, or fire falsely
-extern const Rule goneTargetNotDown, forShorterThanAScrape, ruleFileMissing, valueInLabel;
+extern const LintRule vanishedTargetNotDetected, forShorterThanAScrape, ruleFileMissing, valueInLabel;
 // pairs.cpp: replicas that should have the same configuration and monitor each other
-extern const Rule prometheusServersDiffer, nobodyWatches, downWithoutAlert;
+extern const LintRule prometheusServersDiffer, serverNotMonitored, downWithoutAlert;
 // refusals.cpp: flags and files that the deployed release rejects
-extern const Rule flagRefused, keyRefused, fileRefused, alertApiRefused;
+extern const LintRule flagRejected, configKeyRejected, fileRejected, alertApiVersionRejected;
 // scrapes.cpp: the path at which a server of the deployment is scraped
-extern const Rule scrapePathWrong;
+extern const LintRule scrapePathWrong;
 // surroundings.cpp: the operator, Helm charts and exposed endpoints
-extern const Rule namespaceMatcher, chartIgnoresIt, openToBeStopped;
+extern const LintRule namespaceMatcher, chartIgnoresValue, lifecycleApiExposed;
 
 } // namespace halab::deploy::lint

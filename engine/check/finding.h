@@ -22,17 +22,17 @@ enum class Severity {
 /// Returns "error", "warning" or "hint".
 std::string_view severityName(Severity severity);
 
-struct Finding {
+struct CheckFinding {
     std::string rule; ///< rule ID, such as "replica-label-in-alerts"
     Severity severity = Severity::Warning;
-    Place place;
+    SourceLocation location;
     std::string message;
     /// Advice for the user on how to fix the problem.
     std::string fix;
     /// An automatic fix, if one is certain to be right. Its `before` text was verified against the file.
     std::optional<edit::TextEdit> repair;
     std::vector<std::string> servers = {}; ///< servers that the finding is based on; empty means all
-    std::optional<Aspect> aspect = {}; ///< the affected aspect, if the rule compares several
+    std::optional<ServerAspect> aspect = {}; ///< the affected aspect, if the rule compares several
 };
 
 } // namespace halab::deploy::lint

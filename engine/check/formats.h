@@ -15,54 +15,56 @@
 namespace halab::deploy::lint {
 
 /// An output format that `halab check --format` can select.
-struct Format {
-    std::string_view name, about;
-    std::string (*print)(const std::vector<Finding>& findings, const Coverage& coverage);
+struct CheckOutputFormat {
+    std::string_view name, description;
+    std::string (*print)(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 };
 
 /// Formats each finding like a compiler diagnostic, "file:line:column: error: … [rule]", with the fix on the next line.
 /// The coverage follows the findings.
-std::string asText(const std::vector<Finding>& findings, const Coverage& coverage);
-std::string asJson(const std::vector<Finding>& findings, const Coverage& coverage);
+std::string formatAsText(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
+std::string formatAsJson(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 /// Formats the findings as SARIF 2.1.0, for code scanning.
-std::string asSarif(const std::vector<Finding>& findings, const Coverage& coverage);
+std::string formatAsSarif(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 /// Formats the findings as GitHub Actions workflow commands, which annotate the changed lines.
-std::string asGithub(const std::vector<Finding>& findings, const Coverage& coverage);
+std::string formatAsGithub(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 /// Formats the findings as JUnit XML. Errors become failed tests. Warnings, hints and gaps become skipped tests with a
 /// reason.
-std::string asJunit(const std::vector<Finding>& findings, const Coverage& coverage);
+std::string formatAsJunit(const std::vector<CheckFinding>& findings, const CheckCoverage& coverage);
 
-inline constexpr std::array<Format, 5> formats{{{"text", "as a compiler", asText}, {"json", "for scripts", asJson},
-    {"sarif", "for code scanning", asSarif}, {"github", "beside the lines of a change on GitHub", asGithub},
-    {"junit", "a test report, as GitLab shows it", asJunit}}};
+inline constexpr std::array<CheckOutputFormat, 5> outputFormats{{{"text", "as a compiler", formatAsText},
+    {"json", "for scripts", formatAsJson}, {"sarif", "for code scanning", formatAsSarif},
+    {"github", "beside the lines of a change on GitHub", formatAsGithub},
+    {"junit", "a test report, as GitLab shows it", formatAsJunit}}};
 
 /// The input of the SARIF, GitHub and JUnit renderers, independent of the command that produced the results.
-struct Listing {
+struct CiReport {
     /// Something that the command could not examine.
-    struct Limit {
-        Place place;
+    struct SkippedItem {
+        SourceLocation location;
         std::string name, text;
     };
 
     std::string tool; ///< command name, such as "halab check"
-    std::vector<Finding> findings;
-    const Rule* (*ruleOf)(std::string_view id) = findRule; ///< must return a rule for the rule ID of every finding
-    std::string done; ///< completes the label "Not …" of skipped items: "checked" or "tried"
-    std::vector<Limit> limits = {};
+    std::vector<CheckFinding> findings;
+    /// must return a rule for the rule ID of every finding
+    const LintRule* (*lookUpRule)(std::string_view id) = findRule;
+    std::string actionVerb; ///< completes the label "Not …" of skipped items: "checked" or "tried"
+    std::vector<SkippedItem> skippedItems = {};
     std::vector<std::string> notes = {}; ///< sentences that describe what was examined
     std::string summary = {}; ///< the notes and skipped items as human-readable lines
-    std::string passed = {}; ///< name of the JUnit test case that is emitted if there are no findings
+    std::string placeholderTestName = {}; ///< name of the JUnit test case that is emitted if there are no findings
     /// False if the command could not evaluate anything. `placeholderTestName` then gives the reason.
-    bool isJudged = true;
+    bool hasVerdict = true;
 };
-std::string sarifOf(const Listing& listing);
-std::string githubOf(const Listing& listing);
-std::string junitOf(const Listing& listing);
+std::string renderSarif(const CiReport& report);
+std::string renderGithubCommands(const CiReport& report);
+std::string renderJunit(const CiReport& report);
 
 /// Formats a location as "conf/rules.yml:9:3".
-std::string compilerPlace(const Place& place);
+std::string formatCompilerLocation(const SourceLocation& location);
 /// Wraps `text` into lines of at most 100 columns, unless a word is longer. The first line starts with `prefix`, and
 /// the others are indented by its length.
-std::string wrappedLines(const std::string& head, std::string_view text);
+std::string wrapWithPrefix(const std::string& prefix, std::string_view text);
 
 } // namespace halab::deploy::lint

@@ -11,6 +11,6 @@ namespace halab::deploy::lint {
 
 /// Registers additional rules, skipping any that are already registered. Call it before the first call to rules(). The
 /// rules have no `check` function.
-void addRules(std::span<const Rule> more);
+void registerRules(std::span<const LintRule> extraRules);
 
 } // namespace halab::deploy::lint

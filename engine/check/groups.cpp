@@ -14,22 +14,22 @@
 
 namespace halab::deploy::lint {
 
-namespace groups {
+namespace {
 
 /// A union-find structure over the indices 0 to count - 1.
-class Joined {
+class DisjointSets {
 public:
-    explicit Joined(std::size_t count)
+    explicit DisjointSets(std::size_t count)
         : m_parents(count)
     {
         std::iota(m_parents.begin(), m_parents.end(), std::size_t{0});
     }
 
-    std::size_t rootOf(std::size_t one) const
+    std::size_t rootOf(std::size_t index) const
     {
-        while (m_parents[one] != one)
-            one = m_parents[one];
-        return one;
+        while (m_parents[index] != index)
+            index = m_parents[index];
+        return index;
     }
     void join(std::size_t a, std::size_t b)
     {
@@ -44,90 +44,91 @@ private:
 
 /// Returns the name without its replica suffix: "prometheus-" for "prometheus-1", "am_" for "am_b". Returns an empty
 /// string if there is no such suffix.
-std::string_view stemOf(std::string_view name)
+std::string_view replicaNamePrefix(std::string_view name)
 {
     const auto end = name.find_last_not_of("0123456789");
     if (end != std::string_view::npos && end + 1 < name.size())
         return name.substr(0, end + 1);
-    const bool hasLetter = name.size() > 2 && (name[name.size() - 2] == '-' || name[name.size() - 2] == '_');
-    return hasLetter ? name.substr(0, name.size() - 1) : std::string_view{};
+    const bool hasLetterSuffix = name.size() > 2 && (name[name.size() - 2] == '-' || name[name.size() - 2] == '_');
+    return hasLetterSuffix ? name.substr(0, name.size() - 1) : std::string_view{};
 }
 
 /// Returns the contents of the server's --config.file, or nullptr if the file is missing or empty.
-const std::string* configurationOf(const Server& server)
+const std::string* configTextOf(const DeployedServer& server)
 {
-    const Text* path = server.flag("config.file");
-    const File* file = path == nullptr ? nullptr : server.file(path->value);
+    const SourceValue* path = server.flag("config.file");
+    const ServerFile* file = path == nullptr ? nullptr : server.file(path->value);
     return file == nullptr || file->document.text.empty() ? nullptr : &file->document.text;
 }
 
 /// The targets of a Prometheus, excluding loopback addresses and Prometheus servers, which often scrape each other.
-struct Scraped {
-    std::set<std::string> all; ///< also has a placeholder for each job that uses service discovery
-    std::set<std::string> named; ///< targets listed in the files, except Alertmanagers, which several sites may share
+struct ScrapedTargets {
+    std::set<std::string> allTargets; ///< also has a placeholder for each job that uses service discovery
+    /// targets listed in the files, except Alertmanagers, which several sites may share
+    std::set<std::string> explicitTargets;
     bool isKnown = true; ///< false if service discovery supplies some targets
 };
 
-Scraped scrapedBy(const View& view, const Server& server)
+ScrapedTargets scrapedTargetsOf(const DeploymentView& view, const DeployedServer& server)
 {
-    Scraped out;
+    ScrapedTargets out;
     if (!server.prometheus)
         return out;
-    const auto isOf = [&](const Text& target, Kind kind) {
-        return std::ranges::any_of(
-            view.reach(server, target, kind).servers, [&](const Server* one) { return one->kind == kind; });
+    const auto resolvesToKind = [&](const SourceValue& target, ServerKind kind) {
+        return std::ranges::any_of(view.resolveAddress(server, target, kind).servers,
+            [&](const DeployedServer* resolved) { return resolved->kind == kind; });
     };
-    const auto add = [&](const Text& target) {
-        if (isLoopback(hostAndPort(target.value).host) || isOf(target, Kind::Prometheus))
+    const auto add = [&](const SourceValue& target) {
+        if (isLoopback(parseHostAndPort(target.value).host) || resolvesToKind(target, ServerKind::Prometheus))
             return;
-        out.all.insert(target.value);
-        if (!isOf(target, Kind::Alertmanager))
-            out.named.insert(target.value);
+        out.allTargets.insert(target.value);
+        if (!resolvesToKind(target, ServerKind::Alertmanager))
+            out.explicitTargets.insert(target.value);
     };
     for (const ScrapeJob& job : server.prometheus->jobs) {
-        std::ranges::for_each(job.targets.fixed, add);
-        for (const std::string& target : job.targets.listed)
-            add({.value = target, .place = {}});
-        if (job.targets.discovered.empty() || job.targets.areListsKnown)
+        std::ranges::for_each(job.targets.staticTargets, add);
+        for (const std::string& target : job.targets.fileSdTargets)
+            add({.value = target, .location = {}});
+        if (job.targets.discoveryKeys.empty() || job.targets.isFileSdComplete)
             continue;
-        out.all.insert(job.name.value + " " + job.settings);
+        out.allTargets.insert(job.name.value + " " + job.canonicalSettings);
         out.isKnown = false;
     }
     return out;
 }
 
-bool isShare(const Server& server)
+bool isShard(const DeployedServer& server)
 {
-    return server.prometheus && std::ranges::any_of(server.prometheus->jobs, &ScrapeJob::isShare);
+    return server.prometheus && std::ranges::any_of(server.prometheus->jobs, &ScrapeJob::isSharded);
 }
 
 /// Returns true if the sets share more than half of the larger one. Exactly half is enough if `areReplicas` is true.
-bool scrapeMostlyTheSame(const std::set<std::string>& a, const std::set<std::string>& b, bool areReplicas)
+bool targetsMostlyOverlap(const std::set<std::string>& a, const std::set<std::string>& b, bool areReplicas)
 {
-    std::vector<std::string> both;
-    std::ranges::set_intersection(a, b, std::back_inserter(both));
-    return !both.empty() && 2 * both.size() + (areReplicas ? 1 : 0) > std::max(a.size(), b.size());
+    std::vector<std::string> common;
+    std::ranges::set_intersection(a, b, std::back_inserter(common));
+    return !common.empty() && 2 * common.size() + (areReplicas ? 1 : 0) > std::max(a.size(), b.size());
 }
 
 /// Returns true if the external labels of the two servers differ in, and only in, a label with "replica" in its name.
-bool areReplicas(const Server& a, const Server& b)
+bool areLabelledAsReplicas(const DeployedServer& a, const DeployedServer& b)
 {
     if (!a.prometheus || !b.prometheus)
         return false;
-    const auto& its = a.prometheus->externalLabels;
-    const auto& others = b.prometheus->externalLabels;
+    const auto& labelsA = a.prometheus->externalLabels;
+    const auto& labelsB = b.prometheus->externalLabels;
     bool haveReplica = false;
-    const bool areAlike = std::ranges::equal(its, others, [&](const auto& one, const auto& other) {
-        const bool isReplica = one.first.find("replica") != std::string::npos;
-        haveReplica = haveReplica || (isReplica && one.second.value != other.second.value);
-        return one.first == other.first && (isReplica || one.second.value == other.second.value);
+    const bool areAlike = std::ranges::equal(labelsA, labelsB, [&](const auto& labelA, const auto& labelB) {
+        const bool isReplica = labelA.first.find("replica") != std::string::npos;
+        haveReplica = haveReplica || (isReplica && labelA.second.value != labelB.second.value);
+        return labelA.first == labelB.first && (isReplica || labelA.second.value == labelB.second.value);
     });
     return areAlike && haveReplica;
 }
 
 /// Returns true if the name suggests a label that distinguishes replicas. Other labels ("site", "region") identify
 /// where an alert comes from.
-bool namesReplica(std::string_view label)
+bool isReplicaLabelName(std::string_view label)
 {
     constexpr std::array<std::string_view, 10> words{
         "replica", "prom", "monitor", "host", "instance", "machine", "node", "server", "pod", "member"};
@@ -137,36 +138,36 @@ bool namesReplica(std::string_view label)
 
 /// Returns the external labels that identify the server's site. The values of known environment variables are appended
 /// to the labels that use them.
-std::map<std::string, std::string> placeLabelsOf(const Server& server)
+std::map<std::string, std::string> siteLabelsOf(const DeployedServer& server)
 {
     std::map<std::string, std::string> out;
     if (!server.prometheus)
         return out;
-    for (const auto& [label, written] : server.prometheus->externalLabels) {
-        if (namesReplica(label))
+    for (const auto& [label, labelValue] : server.prometheus->externalLabels) {
+        if (isReplicaLabelName(label))
             continue;
-        out[label] = written.value;
-        for (const std::string& name : variablesIn(written.value))
-            if (const auto given = server.environment.find(name); given != server.environment.end())
-                out[label] += "|" + given->second.value;
+        out[label] = labelValue.value;
+        for (const std::string& name : variablesIn(labelValue.value))
+            if (const auto variable = server.environment.find(name); variable != server.environment.end())
+                out[label] += "|" + variable->second.value;
     }
     return out;
 }
 
 /// The properties of a server that the pairwise replica comparison needs, computed once.
-struct Candidate {
+struct ReplicaCandidate {
     /// Index into Deployment::servers.
     std::size_t index;
-    const Server* server;
-    std::string_view stem;
-    const std::string* configuration;
-    std::size_t textHash;
-    Scraped scraped;
-    std::map<std::string, std::string> placeLabels;
+    const DeployedServer* server;
+    std::string_view namePrefix;
+    const std::string* configText;
+    std::size_t configHash;
+    ScrapedTargets scraped;
+    std::map<std::string, std::string> siteLabels;
 };
 
 /// Returns true for names such as "prometheus0_west" and "prometheus1_west".
-bool differInNumbers(std::string a, std::string b)
+bool areEqualIgnoringDigits(std::string a, std::string b)
 {
     std::erase_if(a, [](char c) { return c >= '0' && c <= '9'; });
     std::erase_if(b, [](char c) { return c >= '0' && c <= '9'; });
@@ -175,122 +176,125 @@ bool differInNumbers(std::string a, std::string b)
 
 /// Returns true if the servers scrape the same hosts and differ in a replica label. All targets must have qualified
 /// names, because "app:80" is a different host in each network.
-bool watchTheSameMachines(const Candidate& a, const Candidate& b)
+bool scrapeSameHosts(const ReplicaCandidate& a, const ReplicaCandidate& b)
 {
-    const auto hasWholeName = [](const std::string& target) { return target.find('.') != std::string::npos; };
-    const auto valuesOf = [](const Server& server) {
+    const auto isQualifiedName = [](const std::string& target) { return target.find('.') != std::string::npos; };
+    const auto valuesOf = [](const DeployedServer& server) {
         std::vector<std::string> out;
         for (const auto& label : server.prometheus->externalLabels)
             out.push_back(label.second.value);
         return out;
     };
-    return !a.scraped.named.empty() && a.scraped.named == b.scraped.named && a.placeLabels == b.placeLabels &&
-        std::ranges::all_of(a.scraped.named, hasWholeName) && valuesOf(*a.server) != valuesOf(*b.server);
+    return !a.scraped.explicitTargets.empty() && a.scraped.explicitTargets == b.scraped.explicitTargets &&
+        a.siteLabels == b.siteLabels && std::ranges::all_of(a.scraped.explicitTargets, isQualifiedName) &&
+        valuesOf(*a.server) != valuesOf(*b.server);
 }
 
 /// Returns true if the two servers may run together as replicas. Configuration files without a deployment may also be
 /// variants that never run together, so their names or labels must indicate a pair.
-bool mayBePair(const Candidate& a, const Candidate& b)
+bool mayBePair(const ReplicaCandidate& a, const ReplicaCandidate& b)
 {
     if ((a.server->areNamesKnown && b.server->areNamesKnown) || !a.server->machine.empty())
         return true;
     return a.server->prometheus && b.server->prometheus &&
-        (differInNumbers(a.server->name, b.server->name) || areReplicas(*a.server, *b.server) ||
-            watchTheSameMachines(a, b));
+        (areEqualIgnoringDigits(a.server->name, b.server->name) || areLabelledAsReplicas(*a.server, *b.server) ||
+            scrapeSameHosts(a, b));
 }
 
 /// Decides whether two servers belong to the same replica group. `areNamedTogether` is true for running servers that
 /// the user passed to one check.
-bool standInForEachOther(const Candidate& a, const Candidate& b, bool areNamedTogether)
+bool areLikelyReplicas(const ReplicaCandidate& a, const ReplicaCandidate& b, bool areNamedTogether)
 {
     if (!a.server->resource.empty() && a.server->resource == b.server->resource)
         return true;
-    if (areNamedTogether && areReplicas(*a.server, *b.server))
+    if (areNamedTogether && areLabelledAsReplicas(*a.server, *b.server))
         return true; // the labels decide, whatever targets each has discovered
-    const bool areNumbered = areNamedTogether || (!a.stem.empty() && a.stem == b.stem);
+    const bool areNumbered = areNamedTogether || (!a.namePrefix.empty() && a.namePrefix == b.namePrefix);
     if (!areNumbered && !mayBePair(a, b))
         return false;
-    const std::set<std::string>&its = a.scraped.all, &others = b.scraped.all;
+    const std::set<std::string>&targetsA = a.scraped.allTargets, &targetsB = b.scraped.allTargets;
     // Two sites may have the same configuration, and even use the same discovery service.
-    if (a.server->kind == Kind::Prometheus && a.placeLabels != b.placeLabels)
-        return scrapeMostlyTheSame(a.scraped.named, b.scraped.named, false);
-    const bool isSameText = a.configuration != nullptr && b.configuration != nullptr && a.textHash == b.textHash &&
-        *a.configuration == *b.configuration;
+    if (a.server->kind == ServerKind::Prometheus && a.siteLabels != b.siteLabels)
+        return targetsMostlyOverlap(a.scraped.explicitTargets, b.scraped.explicitTargets, false);
+    const bool isSameText = a.configText != nullptr && b.configText != nullptr && a.configHash == b.configHash &&
+        *a.configText == *b.configText;
     const bool areKnown = a.scraped.isKnown && b.scraped.isKnown;
-    if (isSameText && (!areKnown || its == others || scrapeMostlyTheSame(its, others, true)))
+    if (isSameText && (!areKnown || targetsA == targetsB || targetsMostlyOverlap(targetsA, targetsB, true)))
         return true;
-    if (areNumbered && areKnown && scrapeMostlyTheSame(a.scraped.named, b.scraped.named, false))
+    if (areNumbered && areKnown && targetsMostlyOverlap(a.scraped.explicitTargets, b.scraped.explicitTargets, false))
         return true; // one of them may not scrape the Alertmanagers yet
-    return scrapeMostlyTheSame(its, others, areNumbered && areReplicas(*a.server, *b.server)) ||
-        (areNumbered && its.empty() && others.empty());
+    return targetsMostlyOverlap(targetsA, targetsB, areNumbered && areLabelledAsReplicas(*a.server, *b.server)) ||
+        (areNumbered && targetsA.empty() && targetsB.empty());
 }
 
-} // namespace groups
+} // namespace
 
-void View::findGroups()
+void DeploymentView::findGroups()
 {
     const auto& servers = deployment().servers;
-    groups::Joined joined(servers.size());
-    const auto indexOf = [&](const Server* server) { return static_cast<std::size_t>(server - servers.data()); };
-    std::vector<std::size_t> ours;
+    DisjointSets replicaSets(servers.size());
+    const auto indexOf = [&](const DeployedServer* server) {
+        return static_cast<std::size_t>(server - servers.data());
+    };
+    std::vector<std::size_t> monitoringIndices;
     for (std::size_t i = 0; i < servers.size(); ++i)
-        if (servers[i].kind != Kind::Other)
-            ours.push_back(i);
+        if (servers[i].kind != ServerKind::Other)
+            monitoringIndices.push_back(i);
 
     // Only servers of the same kind, realm and shard can be replicas.
-    std::map<std::tuple<Kind, std::string_view, std::string_view>, std::vector<groups::Candidate>> candidates;
-    for (const auto i : ours) {
-        const Server& server = servers[i];
-        if (groups::isShare(server))
+    std::map<std::tuple<ServerKind, std::string_view, std::string_view>, std::vector<ReplicaCandidate>> candidates;
+    for (const auto i : monitoringIndices) {
+        const DeployedServer& server = servers[i];
+        if (isShard(server))
             continue;
-        const auto* text = groups::configurationOf(server);
-        candidates[{server.kind, m_addresses.realmOf(server), server.share}].push_back({.index = i,
+        const auto* text = configTextOf(server);
+        candidates[{server.kind, m_addresses.siteGroupOf(server), server.shard}].push_back({.index = i,
             .server = &server,
-            .stem = groups::stemOf(server.name),
-            .configuration = text,
-            .textHash = text == nullptr ? 0 : std::hash<std::string>()(*text),
-            .scraped = groups::scrapedBy(*this, server),
-            .placeLabels = groups::placeLabelsOf(server)});
+            .namePrefix = replicaNamePrefix(server.name),
+            .configText = text,
+            .configHash = text == nullptr ? 0 : std::hash<std::string>()(*text),
+            .scraped = scrapedTargetsOf(*this, server),
+            .siteLabels = siteLabelsOf(server)});
     }
-    for (const auto& [place, all] : candidates)
-        for (auto a = all.begin(); a != all.end(); ++a)
-            for (auto b = a + 1; b != all.end(); ++b)
-                if (joined.rootOf(a->index) != joined.rootOf(b->index) &&
-                    groups::standInForEachOther(*a, *b, deployment().isRunning))
-                    joined.join(a->index, b->index);
+    for (const auto& [key, bucket] : candidates)
+        for (auto a = bucket.begin(); a != bucket.end(); ++a)
+            for (auto b = a + 1; b != bucket.end(); ++b)
+                if (replicaSets.rootOf(a->index) != replicaSets.rootOf(b->index) &&
+                    areLikelyReplicas(*a, *b, deployment().isRunning))
+                    replicaSets.join(a->index, b->index);
 
-    const auto joinAll = [&](const std::vector<const Server*>& members) {
-        for (const Server* member : members)
-            joined.join(indexOf(members.front()), indexOf(member));
+    const auto joinAll = [&](const std::vector<const DeployedServer*>& members) {
+        for (const DeployedServer* member : members)
+            replicaSets.join(indexOf(members.front()), indexOf(member));
     };
-    for (const auto i : ours) {
-        const Server& server = servers[i];
-        for (const Text* peer : server.flagsNamed("cluster.peer"))
-            for (const Server* other : reach(server, *peer, Kind::Alertmanager).servers)
+    for (const auto i : monitoringIndices) {
+        const DeployedServer& server = servers[i];
+        for (const SourceValue* peer : server.flagsNamed("cluster.peer"))
+            for (const DeployedServer* other : resolveAddress(server, *peer, ServerKind::Alertmanager).servers)
                 if (other->kind == server.kind)
-                    joined.join(i, indexOf(other));
+                    replicaSets.join(i, indexOf(other));
         if (!server.prometheus)
             continue;
-        for (const AlertmanagerTargets& told : server.prometheus->alertmanagers) {
-            std::vector<const Server*> members;
-            for (const Text& target : told.targets.fixed)
-                for (const Server* member : reach(server, target, Kind::Alertmanager).servers)
-                    if (member->kind == Kind::Alertmanager)
+        for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers) {
+            std::vector<const DeployedServer*> members;
+            for (const SourceValue& target : entry.targets.staticTargets)
+                for (const DeployedServer* member : resolveAddress(server, target, ServerKind::Alertmanager).servers)
+                    if (member->kind == ServerKind::Alertmanager)
                         members.push_back(member);
             joinAll(members);
         }
     }
 
     std::map<std::size_t, std::size_t> groupOfRoot;
-    for (const auto i : ours) {
-        const auto [known, isNew] = groupOfRoot.emplace(joined.rootOf(i), m_groups.size());
+    for (const auto i : monitoringIndices) {
+        const auto [known, isNew] = groupOfRoot.emplace(replicaSets.rootOf(i), m_groups.size());
         if (isNew)
             m_groups.push_back({.kind = servers[i].kind, .servers = {}});
-        Group& group = m_groups[known->second];
+        ReplicaGroup& group = m_groups[known->second];
         group.servers.push_back(&servers[i]);
-        m_groupOf[&servers[i]] = known->second;
-        const Resource* resource = resourceOf(servers[i]);
-        group.isCounted = group.isCounted && (resource == nullptr || resource->replicas.has_value());
+        m_groupIndexByServer[&servers[i]] = known->second;
+        const WorkloadResource* resource = resourceOf(servers[i]);
+        group.isSizeKnown = group.isSizeKnown && (resource == nullptr || resource->replicas.has_value());
     }
 }
 

@@ -12,34 +12,35 @@
 
 namespace halab::deploy::lint {
 
-namespace heartbeat {
+namespace {
 
-bool alwaysFires(const View& view, const AlertRule& alert)
+bool alwaysFires(const DeploymentView& view, const AlertRule& alert)
 {
     return prometheus::isHeartbeatRule(alert.name.value, view.expressionOf(alert));
 }
 
-void lookForNone(const View& view, Report& report)
+void checkHeartbeatMissing(const DeploymentView& view, RuleReporter& report)
 {
     const auto isHeartbeat = [&](const AlertRule& alert) { return alwaysFires(view, alert); };
     const PrometheusSetup* first = nullptr;
-    for (const Server& server : view.deployment().servers) {
+    for (const DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
         const PrometheusSetup& setup = *server.prometheus;
-        if (!areRulesAtHand(setup) || std::ranges::any_of(setup.alerts, isHeartbeat))
+        if (!areAllRulesLoaded(setup) || std::ranges::any_of(setup.alerts, isHeartbeat))
             return;
         if (first == nullptr && maySendAlerts(setup))
             first = &setup;
     }
     if (first != nullptr)
-        report.add(first->ruleFiles.empty() ? first->place : first->ruleFiles.front().place,
-            Words::tr("There is no heartbeat alert. If the whole monitoring fails, nobody is notified."));
+        report.add(first->ruleFiles.empty() ? first->location : first->ruleFiles.front().location,
+            I18n::tr("There is no heartbeat alert. If the whole monitoring fails, nobody is notified."));
 }
 
 /// Returns the alert's labels after external labels and relabelling are applied. Returns std::nullopt if a label is
 /// templated or unknown, or if relabelling drops the alert.
-std::optional<std::map<std::string, std::string>> labelsOf(const Server& server, const AlertRule& alert)
+std::optional<std::map<std::string, std::string>> labelsSentToAlertmanager(
+    const DeployedServer& server, const AlertRule& alert)
 {
     auto out = externalLabelsOf(server);
     if (!out || !server.prometheus->isAlertRelabellingKnown)
@@ -60,80 +61,85 @@ std::optional<std::map<std::string, std::string>> labelsOf(const Server& server,
 }
 
 /// Returns why the route is unsuitable for a heartbeat, or an empty string if no problem is known.
-std::string complaintAbout(const AlertRule& alert, const AlertmanagerSetup& setup, const Route& route)
+std::string describeHeartbeatRouteProblem(
+    const AlertRule& alert, const AlertmanagerSetup& setup, const DeployedRoute& route)
 {
-    constexpr Duration rare = std::chrono::hours{1};
-    const Receiver* receiver = setup.receiver(route.receiver.value);
+    constexpr Duration repeatIntervalMax = std::chrono::hours{1};
+    const DeployedReceiver* receiver = setup.receiver(route.receiver.value);
     if (receiver == nullptr || !route.receiver.known)
         return {};
     if (receiver->integrations.empty())
-        return filled(Words::tr("The heartbeat alert %1 goes to the receiver %2, which notifies nobody."),
+        return formatText(I18n::tr("The heartbeat alert %1 goes to the receiver %2, which notifies nobody."),
             {alert.name.value, route.receiver.value});
-    if (route.repeatInterval > rare)
-        return filled(
-            Words::tr("The heartbeat alert %1 is only sent every %2. A failure would be noticed just as late."),
+    if (route.repeatInterval > repeatIntervalMax)
+        return formatText(
+            I18n::tr("The heartbeat alert %1 is only sent every %2. A failure would be noticed just as late."),
             {alert.name.value, formatDuration(route.repeatInterval)});
     return {};
 }
 
 /// Reports a finding if the Alertmanager `to` has no suitable route for the heartbeat alert of the Prometheus `from`.
-void follow(const Server& from, const AlertRule& alert, const Server& to, Report& report)
+void checkHeartbeatRoutes(
+    const DeployedServer& from, const AlertRule& alert, const DeployedServer& to, RuleReporter& report)
 {
-    const auto labels = labelsOf(from, alert);
+    const auto labels = labelsSentToAlertmanager(from, alert);
     if (!labels || !to.alertmanager)
         return;
-    const auto routes = to.alertmanager->routesOf(*labels);
-    std::string complaint;
-    for (const Route* route : routes) {
-        complaint = complaintAbout(alert, *to.alertmanager, *route);
-        if (complaint.empty())
+    const auto routes = to.alertmanager->matchingRoutes(*labels);
+    std::string problem;
+    for (const DeployedRoute* route : routes) {
+        problem = describeHeartbeatRouteProblem(alert, *to.alertmanager, *route);
+        if (problem.empty())
             return; // one working route is enough
     }
-    if (!complaint.empty())
-        report.add(routes.front()->place, complaint);
+    if (!problem.empty())
+        report.add(routes.front()->location, problem);
 }
 
-void lookForMuted(const View& view, Report& report)
+void checkHeartbeatMuted(const DeploymentView& view, RuleReporter& report)
 {
-    for (const Server& server : view.deployment().servers) {
+    for (const DeployedServer& server : view.deployment().servers) {
         if (!server.prometheus)
             continue;
         const auto alert = std::ranges::find_if(
-            server.prometheus->alerts, [&](const AlertRule& one) { return alwaysFires(view, one); });
+            server.prometheus->alerts, [&](const AlertRule& rule) { return alwaysFires(view, rule); });
         if (alert == server.prometheus->alerts.end())
             continue;
         for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
-            for (const auto* targets : {&entry.targets.fixed, &entry.targets.lookedUp})
-                for (const Text& target : *targets)
-                    for (const Server* member : view.reach(server, target, Kind::Alertmanager).servers)
-                        follow(server, *alert, *member, report);
+            for (const auto* targets : {&entry.targets.staticTargets, &entry.targets.dnsTargets})
+                for (const SourceValue& target : *targets)
+                    for (const DeployedServer* member :
+                        view.resolveAddress(server, target, ServerKind::Alertmanager).servers)
+                        checkHeartbeatRoutes(server, *alert, *member, report);
     }
 }
 
-} // namespace heartbeat
+} // namespace
 
-const Rule noDeadMansSwitch{
+const LintRule noDeadMansSwitch{
     .id = "no-dead-mans-switch",
     .severity = Severity::Warning,
-    .found = "No alert fires all the time. Such a heartbeat alert needs no metric: its expression is vector(1).",
-    .happens = "If both Prometheus servers, all Alertmanagers or the connection to the pager fail, you hear nothing. "
-               "That looks the same as a quiet day.",
-    .fix = Words::marked("Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns "
-                         "you when the notifications stop."),
+    .description = "No alert fires all the time. Such a heartbeat alert needs no metric: its expression is vector(1).",
+    .consequence =
+        "If both Prometheus servers, all Alertmanagers or the connection to the pager fail, you hear nothing. "
+        "That looks the same as a quiet day.",
+    .fix = I18n::trNoop("Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns "
+                        "you when the notifications stop."),
     .evidence = "AM#1593 P#1879 https://github.com/ministryofjustice/cloud-platform/issues/146",
-    .look = heartbeat::lookForNone,
+    .check = checkHeartbeatMissing,
 };
 
-const Rule deadMansSwitchMuted{
+const LintRule deadMansSwitchMuted{
     .id = "dead-mans-switch-muted",
     .severity = Severity::Warning,
-    .found = "The heartbeat alert goes to a receiver without integrations, or is repeated less than once an hour.",
-    .happens = "Nobody notices in time when the monitoring fails. This is the default in kube-prometheus-stack.",
-    .fix = Words::marked("Give the heartbeat alert its own route to a heartbeat service, with repeat_interval: 5m."),
+    .description =
+        "The heartbeat alert goes to a receiver without integrations, or is repeated less than once an hour.",
+    .consequence = "Nobody notices in time when the monitoring fails. This is the default in kube-prometheus-stack.",
+    .fix = I18n::trNoop("Give the heartbeat alert its own route to a heartbeat service, with repeat_interval: 5m."),
     .evidence =
         "https://github.com/alexbakker/alertmanager-ntfy/issues/17 "
         "https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/values.yaml",
-    .look = heartbeat::lookForMuted,
+    .check = checkHeartbeatMuted,
 };
 
 } // namespace halab::deploy::lint

@@ -18,20 +18,20 @@ std::vector<LintFinding> lintNodes(const std::vector<NodeSpec>& nodes);
 bool isLintRule(std::string_view name);
 
 /// Caches the result of lintNodes() until a file or a flag changes.
-class LintedNodes {
+class NodeLintCache {
 public:
     /// Returns the findings, linting again if the nodes have changed. The cache owns the result, which is never
     /// nullptr.
-    const std::vector<LintFinding>* look(const std::vector<NodeSpec>& nodes);
+    const std::vector<LintFinding>* findingsFor(const std::vector<NodeSpec>& nodes);
 
 private:
-    struct Written {
+    struct NodeInputs {
         std::vector<std::string> flags;
         std::map<std::string, std::string> files;
-        bool operator==(const Written&) const = default;
+        bool operator==(const NodeInputs&) const = default;
     };
 
-    std::map<std::string, Written> m_asked; ///< the inputs that produced m_findings, by node name
+    std::map<std::string, NodeInputs> m_lintedInputs; ///< the inputs that produced m_findings, by node name
     std::vector<LintFinding> m_findings;
 };
 

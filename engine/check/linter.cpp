@@ -9,23 +9,23 @@
 
 namespace halab::deploy::lint {
 
-namespace linter {
+namespace {
 
-bool isAllowed(const View& view, const Finding& finding)
+bool isSuppressedByComment(const DeploymentView& view, const CheckFinding& finding)
 {
-    const int line = std::max(finding.place.line, 1);
-    const auto allowsAt = [&](int at) {
-        return allows(view.files().lineAt({.file = finding.place.file, .line = at}), finding.rule);
+    const int line = std::max(finding.location.line, 1);
+    const auto isSuppressedAt = [&](int at) {
+        return lineSuppressesRule(view.files().lineAt({.file = finding.location.file, .line = at}), finding.rule);
     };
-    return allowsAt(line) || allowsAt(line - 1);
+    return isSuppressedAt(line) || isSuppressedAt(line - 1);
 }
 
 /// Findings end up in the logs of pipelines. A repair that contains a secret is dropped, since it must match the file.
-void redactFindings(const Deployment& deployment, std::vector<Finding>& findings)
+void redactFindings(const Deployment& deployment, std::vector<CheckFinding>& findings)
 {
     const auto secrets = findings.empty() ? redact::SecretSet() : findSecrets(deployment);
     const auto hasSecret = [&](const std::string& text) { return redact::redactMessage(text, secrets) != text; };
-    for (Finding& finding : findings) {
+    for (CheckFinding& finding : findings) {
         finding.message = redact::redactMessage(finding.message, secrets);
         finding.fix = redact::redactMessage(finding.fix, secrets);
         if (finding.repair && (hasSecret(finding.repair->before) || hasSecret(finding.repair->after)))
@@ -33,21 +33,24 @@ void redactFindings(const Deployment& deployment, std::vector<Finding>& findings
     }
 }
 
-} // namespace linter
+} // namespace
 
-bool isOfLoader(const Finding& finding) { return finding.rule == keyRefused.id || finding.rule == fileRefused.id; }
-
-bool allows(std::string_view line, std::string_view rule)
+bool isLoaderFinding(const CheckFinding& finding)
 {
-    constexpr std::string_view words = "halab: allow ";
-    constexpr std::string_view blanks = " \t,";
-    const auto at = line.find(words);
+    return finding.rule == configKeyRejected.id || finding.rule == fileRejected.id;
+}
+
+bool lineSuppressesRule(std::string_view line, std::string_view rule)
+{
+    constexpr std::string_view marker = "halab: allow ";
+    constexpr std::string_view separators = " \t,";
+    const auto at = line.find(marker);
     if (at == std::string_view::npos)
         return false;
-    line.remove_prefix(at + words.size());
+    line.remove_prefix(at + marker.size());
     while (!line.empty()) {
-        line.remove_prefix(std::min(line.find_first_not_of(blanks), line.size()));
-        const auto name = line.substr(0, line.find_first_of(blanks));
+        line.remove_prefix(std::min(line.find_first_not_of(separators), line.size()));
+        const auto name = line.substr(0, line.find_first_of(separators));
         if (name == rule)
             return true;
         line.remove_prefix(name.size());
@@ -55,22 +58,22 @@ bool allows(std::string_view line, std::string_view rule)
     return false;
 }
 
-std::vector<Finding> check(const Reading& reading)
+std::vector<CheckFinding> checkDeployment(const DeploymentInput& input)
 {
-    const View view(reading);
-    std::vector<Finding> findings;
-    for (const Rule& rule : rules()) {
-        Report report(rule, findings);
-        if (rule.look != nullptr) // otherwise another module checks this rule
-            rule.look(view, report);
+    const DeploymentView view(input);
+    std::vector<CheckFinding> findings;
+    for (const LintRule& rule : rules()) {
+        RuleReporter report(rule, findings);
+        if (rule.check != nullptr) // otherwise another module checks this rule
+            rule.check(view, report);
     }
-    std::erase_if(findings, [&](const Finding& finding) { return linter::isAllowed(view, finding); });
-    weigh(reading.deployment, findings);
-    linter::redactFindings(reading.deployment, findings);
-    std::ranges::stable_sort(findings, {}, &Finding::place);
-    std::ranges::stable_partition(findings, [](const Finding& finding) {
+    std::erase_if(findings, [&](const CheckFinding& finding) { return isSuppressedByComment(view, finding); });
+    downgradeUncertainErrors(input.deployment, findings);
+    redactFindings(input.deployment, findings);
+    std::ranges::stable_sort(findings, {}, &CheckFinding::location);
+    std::ranges::stable_partition(findings, [](const CheckFinding& finding) {
         return finding.severity == Severity::Error &&
-            (isOfLoader(finding) || finding.rule == flagRefused.id || finding.rule == advertiseAddressIsAName.id);
+            (isLoaderFinding(finding) || finding.rule == flagRejected.id || finding.rule == advertiseAddressIsAName.id);
     });
     return findings;
 }

@@ -12,13 +12,13 @@ namespace halab::deploy::lint {
 
 /// Returns the findings of all rules. Errors that prevent a server from starting come first, then the rest by file and
 /// line. In any kind of file, a comment "halab: allow RULE" on a finding's line or the line above suppresses it.
-std::vector<Finding> check(const Reading& reading);
+std::vector<CheckFinding> checkDeployment(const DeploymentInput& input);
 
 /// Returns true if the finding is an error from a configuration loader. An editor that runs the loaders itself omits
 /// these.
-bool isOfLoader(const Finding& finding);
+bool isLoaderFinding(const CheckFinding& finding);
 
 /// Returns true if `line` has a comment that suppresses `rule`, such as "# halab: allow same-node, single".
-bool allows(std::string_view line, std::string_view rule);
+bool lineSuppressesRule(std::string_view line, std::string_view rule);
 
 } // namespace halab::deploy::lint

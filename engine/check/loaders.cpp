@@ -16,11 +16,11 @@
 
 namespace halab::deploy::lint {
 
-namespace loaders {
+namespace {
 
-constexpr char fileName[] = "FILE"; ///< stripped from messages, because findings carry their own location
+constexpr char placeholderFileName[] = "FILE"; ///< stripped from messages, because findings carry their own location
 
-int numberAt(std::string_view text)
+int parseLeadingNumber(std::string_view text)
 {
     int number = 0;
     std::from_chars(text.data(), text.data() + text.size(), number);
@@ -29,44 +29,45 @@ int numberAt(std::string_view text)
 
 /// Parses one line of a loader's message, such as "  line 3: field x not found in type config.plain" or "4:11: group
 /// "a", rule 1, …". The first line falls back to the position in `error`.
-Complaint complaintOf(std::string_view line, const Error& error, bool isFirst)
+LoaderError parseLoaderError(std::string_view line, const Error& error, bool isFirst)
 {
-    static const Regex inList = *Regex::compile(R"(^\s*(yaml: )?line (\d+): )");
-    static const Regex inRule = *Regex::compile(R"(^(\d+:\d+: )+)");
-    static const Regex ourAdvice = *Regex::compile(R"(: it is known since .*$)");
+    static const Regex yamlLinePrefix = *Regex::compile(R"(^\s*(yaml: )?line (\d+): )");
+    static const Regex rulePositionPrefix = *Regex::compile(R"(^(\d+:\d+: )+)");
+    static const Regex releaseHintSuffix = *Regex::compile(R"(: it is known since .*$)");
     static const Regex field = *Regex::compile(R"(^field (.*) not found in type \S+$)");
-    Complaint out{.line = isFirst ? error.line : 0, .column = isFirst ? error.column : 0, .words = {}};
-    if (inList.matches(line)) {
-        out.line = numberAt(line.substr(line.find("line ") + 5));
+    LoaderError out{.line = isFirst ? error.line : 0, .column = isFirst ? error.column : 0, .message = {}};
+    if (yamlLinePrefix.matches(line)) {
+        out.line = parseLeadingNumber(line.substr(line.find("line ") + 5));
         out.column = 0;
-    } else if (inRule.matches(line) && numberAt(line) > 0) {
-        out.line = numberAt(line);
-        out.column = numberAt(line.substr(line.find(':') + 1));
+    } else if (rulePositionPrefix.matches(line) && parseLeadingNumber(line) > 0) {
+        out.line = parseLeadingNumber(line);
+        out.column = parseLeadingNumber(line.substr(line.find(':') + 1));
     }
-    out.words = ourAdvice.replaceAll(inRule.replaceAll(inList.replaceAll(line, ""), ""), "");
-    if (field.matches(out.words))
-        out.unknownKey = field.replaceAll(out.words, "$1");
+    out.message =
+        releaseHintSuffix.replaceAll(rulePositionPrefix.replaceAll(yamlLinePrefix.replaceAll(line, ""), ""), "");
+    if (field.matches(out.message))
+        out.unknownKey = field.replaceAll(out.message, "$1");
     return out;
 }
 
-std::vector<Complaint> complaintsOf(const Status& status)
+std::vector<LoaderError> parseLoaderErrors(const Status& status)
 {
-    constexpr std::size_t complaintsMax = 100;
-    std::vector<Complaint> out;
-    const std::string head = std::string(fileName) + ": ";
+    constexpr std::size_t errorsMax = 100;
+    std::vector<LoaderError> out;
+    const std::string prefix = std::string(placeholderFileName) + ": ";
     std::string_view rest = status ? std::string_view() : std::string_view(status.error().message);
-    while (!rest.empty() && out.size() < complaintsMax) {
+    while (!rest.empty() && out.size() < errorsMax) {
         auto line = rest.substr(0, rest.find('\n'));
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
-        const bool isNew = out.empty() || line.starts_with(head) || line.starts_with("  line ");
-        if (line.starts_with(head))
-            line.remove_prefix(head.size());
+        const bool isNew = out.empty() || line.starts_with(prefix) || line.starts_with("  line ");
+        if (line.starts_with(prefix))
+            line.remove_prefix(prefix.size());
         if (line.ends_with("unmarshal errors:"))
             continue;
         if (isNew)
-            out.push_back(complaintOf(line, status.error(), out.empty()));
+            out.push_back(parseLoaderError(line, status.error(), out.empty()));
         else
-            out.back().words += " " + std::string(line);
+            out.back().message += " " + std::string(line);
     }
     return out;
 }
@@ -77,105 +78,110 @@ template <class T> Status statusOf(const Result<T>& result)
 }
 
 /// Returns the numbers of the emulated releases of this server kind, oldest first.
-std::vector<int> numbersOf(Kind kind)
+std::vector<int> emulatedReleaseNumbers(ServerKind kind)
 {
     std::vector<int> out;
-    if (kind == Kind::Prometheus)
+    if (kind == ServerKind::Prometheus)
         std::ranges::transform(prometheus::releases(), std::back_inserter(out), &prometheus::Traits::number);
     else
         std::ranges::transform(alertmanager::releases(), std::back_inserter(out), &alertmanager::Traits::minor);
     return out;
 }
 
-} // namespace loaders
+} // namespace
 
-Loader::Loader(const Server& server, const std::string& configuration)
+ServerFileValidator::ServerFileValidator(const DeployedServer& server, const std::string& mainConfigText)
     : m_server(server)
-    , m_configuration(configuration)
+    , m_mainConfigText(mainConfigText)
 {
-    const auto all = loaders::numbersOf(server.kind);
+    const auto emulated = emulatedReleaseNumbers(server.kind);
     const auto release = server.image.empty() ? server.version : releaseOf(server);
     if (!release) {
-        m_releases.assign(all.rbegin(), all.rend());
+        m_releases.assign(emulated.rbegin(), emulated.rend());
         m_mayBeNewer = true;
         return;
     }
     const auto number = 100LL * release->major + release->minor;
-    const auto next = std::ranges::find_if(all, [&](int one) { return one >= number; });
-    m_mayBeNewer = next == all.end();
-    m_releases.push_back(m_mayBeNewer ? all.back() : *next);
-    if (!m_mayBeNewer && *next != number && next != all.begin())
+    const auto next = std::ranges::find_if(emulated, [&](int candidate) { return candidate >= number; });
+    m_mayBeNewer = next == emulated.end();
+    m_releases.push_back(m_mayBeNewer ? emulated.back() : *next);
+    if (!m_mayBeNewer && *next != number && next != emulated.begin())
         m_releases.push_back(*(next - 1));
 }
 
-std::string Loader::speaker() const { return releaseText(m_releases.front()); }
+std::string ServerFileValidator::primaryReleaseText() const { return releaseText(m_releases.front()); }
 
-std::string Loader::identity() const
+std::string ServerFileValidator::cacheKey() const
 {
     std::string out = m_mayBeNewer ? "+" : "";
     for (const int release : m_releases)
         out += std::to_string(release) + " ";
-    for (const Text* features : m_server.flagsNamed("enable-feature"))
+    for (const SourceValue* features : m_server.flagsNamed("enable-feature"))
         out += features->value + ",";
     return out + (m_server.areFlagsKnown ? "" : "?") + (isAgent(m_server) ? "agent" : "");
 }
 
-bool Loader::hasFeature(std::string_view name) const
+bool ServerFileValidator::hasFeature(std::string_view name) const
 {
     return std::ranges::any_of(m_server.flagsNamed("enable-feature"),
-        [&](const Text* features) { return features->value.find(name) != std::string::npos; });
+        [&](const SourceValue* features) { return features->value.find(name) != std::string::npos; });
 }
 
-Status Loader::load(const std::string& text, Loads loads, int release) const
+Status ServerFileValidator::load(const std::string& text, ValidatedFileKind fileKind, int release) const
 {
-    using loaders::fileName, loaders::statusOf;
-    if (m_server.kind == Kind::Alertmanager) {
+    if (m_server.kind == ServerKind::Alertmanager) {
         using alertmanager::MatcherMode;
         const auto& traits = alertmanager::closestRelease(release);
-        if (loads == Loads::Template)
-            return alertmanager::Templates::check(fileName, text, traits);
-        const auto mode = hasFeature("classic-mode")             ? MatcherMode::Classic
-            : hasFeature("utf8-strict-mode") && traits.readsUtf8 ? MatcherMode::Utf8
-                                                                 : alertmanager::matcherModeOf(traits);
-        return statusOf(alertmanager::loadConfig(text, fileName, mode, traits));
+        if (fileKind == ValidatedFileKind::Template)
+            return alertmanager::Templates::check(placeholderFileName, text, traits);
+        const auto mode = hasFeature("classic-mode")                ? MatcherMode::Classic
+            : hasFeature("utf8-strict-mode") && traits.supportsUtf8 ? MatcherMode::Utf8
+                                                                    : alertmanager::matcherModeOf(traits);
+        return statusOf(alertmanager::loadConfig(text, placeholderFileName, mode, traits));
     }
     const auto& traits = prometheus::closestRelease(release);
-    const bool passesOver = hasFeature(prometheus::passOverFeature);
-    std::vector<std::string> passedOver;
-    if (loads == Loads::Configuration) {
-        const auto config = passesOver ? prometheus::readConfigPassingOver(text, fileName, passedOver, traits)
-                                       : prometheus::readConfig(text, fileName, traits);
+    const bool skipsUnsupported = hasFeature(prometheus::skipUnsupportedFeature);
+    std::vector<std::string> skipped;
+    if (fileKind == ValidatedFileKind::Configuration) {
+        const auto config = skipsUnsupported
+            ? prometheus::readConfigSkippingUnsupported(text, placeholderFileName, skipped, traits)
+            : prometheus::readConfig(text, placeholderFileName, traits);
         // Prometheus 3 needs --agent, and only warns about --enable-feature=agent.
-        const bool runsAsAgent = traits.knows(prometheus::v3_0) ? m_server.flag("agent") != nullptr : isAgent(m_server);
+        const bool runsAsAgent =
+            traits.isAtLeast(prometheus::v3_0) ? m_server.flag("agent") != nullptr : isAgent(m_server);
         return config && runsAsAgent ? prometheus::checkAgentConfig(*config) : statusOf(config);
     }
-    if (loads == Loads::Jobs) {
-        const auto main = prometheus::readConfigPassingOver(m_configuration, fileName, passedOver, traits);
-        return main ? statusOf(prometheus::readScrapeConfigs(text, fileName, main->global, traits, nullptr, passesOver))
+    if (fileKind == ValidatedFileKind::ScrapeConfigs) {
+        const auto main =
+            prometheus::readConfigSkippingUnsupported(m_mainConfigText, placeholderFileName, skipped, traits);
+        return main ? statusOf(prometheus::readScrapeConfigs(
+                          text, placeholderFileName, main->global, traits, nullptr, skipsUnsupported))
                     : Status();
     }
     // If the flags are not fully known, assume that optional features are enabled.
-    const bool mayHaveAny = !m_server.areFlagsKnown || m_server.isOperated ||
-        !std::ranges::all_of(m_server.flagsNamed("enable-feature"), &Text::known);
+    const bool mayHaveAnyFeature = !m_server.areFlagsKnown || m_server.isOperatorManaged ||
+        !std::ranges::all_of(m_server.flagsNamed("enable-feature"), &SourceValue::known);
     auto semantics =
-        hasFeature("promql-3") && !traits.knows(prometheus::v3_0) ? promql::Semantics::v3 : *traits.semantics;
+        hasFeature("promql-3") && !traits.isAtLeast(prometheus::v3_0) ? promql::Semantics::v3 : *traits.semantics;
     if (m_mayBeNewer && release == m_releases.front()) // announced features need no flag in a newer release
         semantics = *prometheus::closestRelease(release + 1).semantics;
-    semantics.hasExperimentalFunctions = mayHaveAny || hasFeature("promql-experimental-functions");
-    semantics.calculatesDurations = semantics.calculatesDurations || mayHaveAny || hasFeature("promql-duration-expr");
-    return statusOf(prometheus::readRuleFile(text, fileName, traits, semantics, loads == Loads::RuleResource));
+    semantics.hasExperimentalFunctions = mayHaveAnyFeature || hasFeature("promql-experimental-functions");
+    semantics.allowsDurationExpressions =
+        semantics.allowsDurationExpressions || mayHaveAnyFeature || hasFeature("promql-duration-expr");
+    return statusOf(prometheus::readRuleFile(
+        text, placeholderFileName, traits, semantics, fileKind == ValidatedFileKind::RuleResource));
 }
 
-std::vector<Complaint> Loader::complaintsAbout(const std::string& text, Loads loads) const
+std::vector<LoaderError> ServerFileValidator::validate(const std::string& text, ValidatedFileKind fileKind) const
 {
-    auto out = loaders::complaintsOf(load(text, loads, m_releases.front()));
+    auto out = parseLoaderErrors(load(text, fileKind, m_releases.front()));
     for (std::size_t i = 1; i < m_releases.size() && !out.empty(); ++i) {
         // An older release may stop at a key that it does not know yet, before it reaches the same error.
-        const auto others = loaders::complaintsOf(load(text, loads, m_releases[i]));
-        std::erase_if(out, [&](const Complaint& one) {
-            return one.unknownKey.empty()
-                ? others.empty()
-                : std::ranges::find(others, one.unknownKey, &Complaint::unknownKey) == others.end();
+        const auto olderErrors = parseLoaderErrors(load(text, fileKind, m_releases[i]));
+        std::erase_if(out, [&](const LoaderError& error) {
+            return error.unknownKey.empty()
+                ? olderErrors.empty()
+                : std::ranges::find(olderErrors, error.unknownKey, &LoaderError::unknownKey) == olderErrors.end();
         });
     }
     return out;

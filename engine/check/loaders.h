@@ -13,38 +13,38 @@
 namespace halab::deploy::lint {
 
 /// Selects the loader for a text. RuleResource is the spec of a PrometheusRule resource.
-enum class Loads { Configuration, Jobs, Rules, RuleResource, Template };
+enum class ValidatedFileKind { Configuration, ScrapeConfigs, Rules, RuleResource, Template };
 
 /// One error that a loader reports for a file.
-struct Complaint {
+struct LoaderError {
     int line = 0, column = 0; ///< position in the validated text; 0 if unknown
-    std::string words; ///< the upstream error message, without file and line
+    std::string message; ///< the upstream error message, without file and line
     /// The key of a "field … not found" error. Empty for other errors.
     std::string unknownKey = {};
 };
 
 /// Validates the files of one server as its release and feature flags would.
-class Loader {
+class ServerFileValidator {
 public:
     /// `mainConfigText` is the server's main configuration, from which its other files inherit. Both arguments must
     /// outlive this object.
-    Loader(const Server& server, const std::string& configuration);
+    ServerFileValidator(const DeployedServer& server, const std::string& mainConfigText);
 
-    std::vector<Complaint> complaintsAbout(const std::string& text, Loads loads) const;
+    std::vector<LoaderError> validate(const std::string& text, ValidatedFileKind fileKind) const;
 
     /// Returns true if the server may run a newer release than any that we emulate.
     bool mayBeNewer() const { return m_mayBeNewer; }
     /// Returns the release whose error messages validate() uses, such as "3.5".
-    std::string speaker() const;
+    std::string primaryReleaseText() const;
     /// Returns a key that is equal for validators with the same releases, features and mode.
-    std::string identity() const;
+    std::string cacheKey() const;
 
 private:
-    Status load(const std::string& text, Loads loads, int release) const;
+    Status load(const std::string& text, ValidatedFileKind fileKind, int release) const;
     bool hasFeature(std::string_view name) const;
 
-    const Server& m_server;
-    const std::string& m_configuration;
+    const DeployedServer& m_server;
+    const std::string& m_mainConfigText;
     /// The releases to validate with, numbered as in base/release_flag.h. The first one supplies the error messages.
     std::vector<int> m_releases;
     bool m_mayBeNewer = false;

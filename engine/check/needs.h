@@ -12,14 +12,14 @@
 namespace halab::deploy::lint {
 
 /// Returns true if the table has an entry for the rule. A rule without one is assumed to depend on everything.
-bool hasNeeds(const Rule& rule);
+bool hasDeclaredRequirements(const LintRule& rule);
 
 /// Returns true if the rule depends on facts that `gap` hides for a server of this kind. ServerKind::Other means any
 /// server.
-bool isHindered(const Rule& rule, Kind kind, const Gap& gap);
+bool isRuleAffectedByGap(const LintRule& rule, ServerKind kind, const Gap& gap);
 
 /// Turns errors that a gap makes uncertain into warnings that name the gap. An error is uncertain if it is based on an
 /// assumption, or on the absence of something that an unread input may contain.
-void weigh(const Deployment& deployment, std::vector<Finding>& findings);
+void downgradeUncertainErrors(const Deployment& deployment, std::vector<CheckFinding>& findings);
 
 } // namespace halab::deploy::lint

@@ -11,32 +11,33 @@
 
 namespace halab::deploy::lint {
 
-namespace receivers {
+namespace {
 
-void lookForLabReceiver(const View& view, Report& report)
+void checkLeftoverLabReceiver(const DeploymentView& view, RuleReporter& report)
 {
     constexpr std::string_view labName = "webhook";
     constexpr std::uint16_t labPort = 8080;
-    for (const Server& server : view.deployment().servers) {
+    for (const DeployedServer& server : view.deployment().servers) {
         if (!server.alertmanager)
             continue;
-        for (const Receiver& receiver : server.alertmanager->receivers)
-            for (const Integration& one : receiver.integrations) {
-                const auto url = parseUrl(one.url.value);
+        for (const DeployedReceiver& receiver : server.alertmanager->receivers)
+            for (const DeployedIntegration& integration : receiver.integrations) {
+                const auto url = parseUrl(integration.url.value);
                 if (!url || url->host != labName || url->port != labPort)
                     continue;
-                const Reach reach = view.reach(server, {.value = "webhook:8080", .place = {}}, Kind::Other);
-                if (!reach.servers.empty() || reach.front != nullptr)
+                const ResolvedAddress reach =
+                    view.resolveAddress(server, {.value = "webhook:8080", .location = {}}, ServerKind::Other);
+                if (!reach.servers.empty() || reach.frontend != nullptr)
                     continue;
-                report.add({&server}, one.url.place,
-                    Words::tr("Notifications still go to the lab's webhook, which does not exist here."));
+                report.add({&server}, integration.url.location,
+                    I18n::tr("Notifications still go to the lab's webhook, which does not exist here."));
                 return; // one finding is enough
             }
     }
 }
 
 /// Returns true if a name such as "null" or "blackhole" shows that the receiver discards alerts on purpose.
-bool meansToDrop(std::string_view name)
+bool isDiscardReceiverName(std::string_view name)
 {
     constexpr std::array<std::string_view, 9> words{
         "null", "none", "blackhole", "black-hole", "black_hole", "silent", "drop", "devnull", "noop"};
@@ -44,70 +45,73 @@ bool meansToDrop(std::string_view name)
     return std::ranges::any_of(words, [&](std::string_view word) { return lower.find(word) != std::string::npos; });
 }
 
-bool isEmpty(const AlertmanagerSetup& setup, const Route& route)
+bool hasEmptyReceiver(const AlertmanagerSetup& setup, const DeployedRoute& route)
 {
-    const Receiver* receiver = setup.receiver(route.receiver.value);
+    const DeployedReceiver* receiver = setup.receiver(route.receiver.value);
     return route.receiver.known && receiver != nullptr && receiver->integrations.empty();
 }
 
 /// Returns false if a child route without matchers takes all alerts.
-bool isRootReached(const Route& root)
+bool isRootReceiverUsed(const DeployedRoute& root)
 {
-    return std::ranges::none_of(
-        root.routes, [](const Route& one) { return one.matchers.empty() && one.areMatchersKnown && !one.continues; });
+    return std::ranges::none_of(root.routes, [](const DeployedRoute& child) {
+        return child.matchers.empty() && child.areMatchersKnown && !child.continues;
+    });
 }
 
-void add(const Route& route, Report& report)
+void reportEmptyReceiver(const DeployedRoute& route, RuleReporter& report)
 {
-    report.add(route.receiver.place.line > 0 ? route.receiver.place : route.place,
-        filled(Words::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."),
+    report.add(route.receiver.location.line > 0 ? route.receiver.location : route.location,
+        formatText(I18n::tr("The receiver %1 has no integrations, so nobody is notified of these alerts."),
             {route.receiver.value}));
 }
 
-void lookForNobodyTold(const View& view, Report& report)
+void checkNobodyIsNotified(const DeploymentView& view, RuleReporter& report)
 {
-    for (const Server& server : view.deployment().servers) {
+    for (const DeployedServer& server : view.deployment().servers) {
         if (!server.alertmanager)
             continue;
         const AlertmanagerSetup& setup = *server.alertmanager;
-        if (isRootReached(setup.route) && isEmpty(setup, setup.route)) {
-            add(setup.route, report);
+        if (isRootReceiverUsed(setup.route) && hasEmptyReceiver(setup, setup.route)) {
+            reportEmptyReceiver(setup.route, report);
             continue;
         }
         for (const std::string severity : {"critical", "page"}) {
-            const auto routes = setup.routesOf({{"alertname", "Any"}, {"severity", severity}});
-            const bool isToldToNobody = !routes.empty() && std::ranges::all_of(routes, [&](const Route* route) {
-                return isEmpty(setup, *route) && !meansToDrop(route->receiver.value);
+            const auto routes = setup.matchingRoutes({{"alertname", "Any"}, {"severity", severity}});
+            const bool notifiesNobody = !routes.empty() && std::ranges::all_of(routes, [&](const DeployedRoute* route) {
+                return hasEmptyReceiver(setup, *route) && !isDiscardReceiverName(route->receiver.value);
             });
-            if (isToldToNobody)
-                add(*routes.front(), report);
+            if (notifiesNobody)
+                reportEmptyReceiver(*routes.front(), report);
         }
     }
 }
 
-} // namespace receivers
+} // namespace
 
-const Rule labReceiverLeft{
+const LintRule leftoverLabReceiver{
     .id = "lab-receiver-left",
     .severity = Severity::Error,
-    .found = "Notifications go to the webhook of the labs, http://webhook:8080. The deployment has no such server.",
-    .happens = "The notifications fail. Alertmanager retries for a while and then drops them.",
-    .fix = Words::marked("Configure your own receiver, for example e-mail, chat or an on-call service."),
+    .description =
+        "Notifications go to the webhook of the labs, http://webhook:8080. The deployment has no such server.",
+    .consequence = "The notifications fail. Alertmanager retries for a while and then drops them.",
+    .fix = I18n::trNoop("Configure your own receiver, for example e-mail, chat or an on-call service."),
     .evidence = "",
-    .look = receivers::lookForLabReceiver,
+    .check = checkLeftoverLabReceiver,
 };
 
-const Rule nobodyIsTold{
+const LintRule nobodyIsNotified{
     .id = "nobody-is-told",
     .severity = Severity::Warning,
-    .found = "Alerts end at a receiver without integrations. The rule checks the root route, and the routes of alerts "
-             "with severity critical or page. Below the root route, it accepts receivers with a name such as null, "
-             "none, blackhole, silent or drop.",
-    .happens = "Alertmanager flushes the groups and logs them as done, but nobody is notified.",
-    .fix = Words::marked("Add an integration to the receiver. If nobody should be notified, add the comment \"# halab: "
-                         "allow nobody-is-told\"."),
+    .description =
+        "Alerts end at a receiver without integrations. The rule checks the root route, and the routes of alerts "
+        "with severity critical or page. Below the root route, it accepts receivers with a name such as null, "
+        "none, blackhole, silent or drop.",
+    .consequence = "Alertmanager flushes the groups and logs them as done, but nobody is notified.",
+    .fix = I18n::trNoop("Add an integration to the receiver. If nobody should be notified, add the comment \"# halab: "
+                        "allow nobody-is-told\"."),
     .evidence = "",
-    .look = receivers::lookForNobodyTold,
+    .check = checkNobodyIsNotified,
 };
 
 } // namespace halab::deploy::lint

@@ -14,20 +14,20 @@
 
 namespace halab::deploy::lint {
 
-namespace refused_files {
+namespace {
 
-using Doubt = Refusal::Doubt;
+using Uncertainty = FileRejection::Uncertainty;
 
-constexpr int readingsMax = 8; ///< per file
-constexpr std::size_t refusalsMax = 10; ///< per file
-constexpr int setAside = -1; ///< stored in the `part` field of a key to mark it for removeMarkedKeys()
+constexpr int validationPassesMax = 8; ///< per file
+constexpr std::size_t rejectionsMax = 10; ///< per file
+constexpr int removalMarker = -1; ///< stored in the `part` field of a key to mark it for removeMarkedKeys()
 
 /// A value of the user's YAML tree, with its position in the text that was passed to the loader.
-struct Spot {
+struct LocatedValue {
     yaml::Node* key; ///< nullptr for a list element or the root
     yaml::Node* value;
     int keyLine, line, column;
-    bool isAtTop;
+    bool isTopLevel;
 
     std::string_view name() const { return key == nullptr ? std::string_view() : key->text(); }
     bool isScalar() const { return value->kind == yaml::Node::Kind::Scalar; }
@@ -35,74 +35,78 @@ struct Spot {
 
 /// Walks both trees in parallel, and appends each value of `source` with the position of its counterpart in
 /// `validated`.
-void addSpots(const yaml::Node& read, yaml::Node& users, bool isRoot, std::vector<Spot>& out)
+void collectLocatedValues(const yaml::Node& validated, yaml::Node& source, bool isRoot, std::vector<LocatedValue>& out)
 {
-    if (read.items.size() != users.items.size() || read.members.size() != users.members.size())
+    if (validated.items.size() != source.items.size() || validated.members.size() != source.members.size())
         return;
-    for (std::size_t i = 0; i < read.items.size(); ++i) {
-        const yaml::Node& item = read.items[i];
-        out.push_back({nullptr, &users.items[i], item.line, item.line, item.column, false});
-        addSpots(item, users.items[i], false, out);
+    for (std::size_t i = 0; i < validated.items.size(); ++i) {
+        const yaml::Node& item = validated.items[i];
+        out.push_back({nullptr, &source.items[i], item.line, item.line, item.column, false});
+        collectLocatedValues(item, source.items[i], false, out);
     }
-    for (std::size_t i = 0; i < read.members.size(); ++i) {
-        const yaml::Member& one = read.members[i];
-        yaml::Member& its = users.members[i];
-        out.push_back({&its.key, &its.value, one.key.line, one.value.line, one.value.column, isRoot});
-        addSpots(one.value, its.value, false, out);
+    for (std::size_t i = 0; i < validated.members.size(); ++i) {
+        const yaml::Member& member = validated.members[i];
+        yaml::Member& sourceMember = source.members[i];
+        out.push_back(
+            {&sourceMember.key, &sourceMember.value, member.key.line, member.value.line, member.value.column, isRoot});
+        collectLocatedValues(member.value, sourceMember.value, false, out);
     }
 }
 
 /// Returns the value that the error refers to, or nullptr if no value is at its position.
-const Spot* spotOf(const std::vector<Spot>& spots, const Complaint& complaint)
+const LocatedValue* findOffendingValue(const std::vector<LocatedValue>& locatedValues, const LoaderError& error)
 {
-    constexpr std::size_t shown = 7; // characters of a value that appear in "cannot unmarshal !!str `abcdefg...`"
-    const auto rankOf = [&](const Spot& spot) {
-        if (spot.line != complaint.line && spot.keyLine != complaint.line)
+    // characters of a value that appear in "cannot unmarshal !!str `abcdefg...`"
+    constexpr std::size_t quotedLengthMax = 7;
+    const auto rankOf = [&](const LocatedValue& located) {
+        if (located.line != error.line && located.keyLine != error.line)
             return 0;
-        if (!complaint.unknownKey.empty())
-            return spot.name() == complaint.unknownKey ? 3 : 0;
-        if (spot.line == complaint.line && spot.column == complaint.column)
+        if (!error.unknownKey.empty())
+            return located.name() == error.unknownKey ? 3 : 0;
+        if (located.line == error.line && located.column == error.column)
             return 3;
-        const bool isQuoted = spot.isScalar() && !spot.value->scalar.empty() &&
-            complaint.words.find(spot.value->scalar.substr(0, shown)) != std::string::npos;
-        return isQuoted || isBarePlaceholder(*spot.value) ? 2 : 1;
+        const bool isQuoted = located.isScalar() && !located.value->scalar.empty() &&
+            error.message.find(located.value->scalar.substr(0, quotedLengthMax)) != std::string::npos;
+        return isQuoted || isUnquotedPlaceholder(*located.value) ? 2 : 1;
     };
-    const auto best = std::ranges::max_element(spots, {}, rankOf);
-    return best == spots.end() || rankOf(*best) == 0 ? nullptr : &*best;
+    const auto best = std::ranges::max_element(locatedValues, {}, rankOf);
+    return best == locatedValues.end() || rankOf(*best) == 0 ? nullptr : &*best;
 }
 
-bool says(const Complaint& complaint, const Regex& words) { return words.matches(complaint.words); }
+bool messageMatches(const LoaderError& error, const Regex& pattern) { return pattern.matches(error.message); }
 
-bool blamesPlaceholder(const Complaint& complaint, const Spot* spot, const std::vector<Spot>& spots)
+bool isCausedByPlaceholder(
+    const LoaderError& error, const LocatedValue* located, const std::vector<LocatedValue>& locatedValues)
 {
     static const Regex aboutTemplate = *Regex::compile(R"(: (label|annotation) "[^"]*": )");
-    if (complaint.words.starts_with("undefined ")) // a receiver or a time interval
-        return hasPlaceholder(complaint.words) || std::ranges::any_of(spots, [](const Spot& one) {
-            return one.name() == "name" && hasPlaceholder(one.value->scalar);
+    if (error.message.starts_with("undefined ")) // a receiver or a time interval
+        return hasPlaceholder(error.message) || std::ranges::any_of(locatedValues, [](const LocatedValue& candidate) {
+            return candidate.name() == "name" && hasPlaceholder(candidate.value->scalar);
         });
-    if (!complaint.unknownKey.empty())
-        return hasPlaceholder(complaint.unknownKey);
-    if (complaint.words.find(" already ") != std::string::npos) // a duplicate key
+    if (!error.unknownKey.empty())
+        return hasPlaceholder(error.unknownKey);
+    if (error.message.find(" already ") != std::string::npos) // a duplicate key
         return false;
-    if (spot == nullptr)
-        return hasPlaceholder(complaint.words);
-    if (isBarePlaceholder(*spot->value))
+    if (located == nullptr)
+        return hasPlaceholder(error.message);
+    if (isUnquotedPlaceholder(*located->value))
         return true;
-    if (spot->isScalar())
-        return spot->name() == "expr" ? hasPlaceholder(spot->value->scalar) : mayBePlaceholder(spot->value->scalar);
+    if (located->isScalar())
+        return located->name() == "expr" ? hasPlaceholder(located->value->scalar)
+                                         : mayBePlaceholder(located->value->scalar);
     const auto isBlamed = [&](const yaml::Node& value) {
-        const bool isQuoted = complaint.words.find(value.scalar) != std::string::npos;
-        return isQuoted ? mayBePlaceholder(value.scalar) && !says(complaint, aboutTemplate)
+        const bool isQuoted = error.message.find(value.scalar) != std::string::npos;
+        return isQuoted ? mayBePlaceholder(value.scalar) && !messageMatches(error, aboutTemplate)
                         : hasPlaceholder(value.scalar);
     };
-    return std::ranges::any_of(spot->value->items, isBlamed) ||
-        std::ranges::any_of(spot->value->members, [&](const yaml::Member& one) {
-            return one.key.text() != "alert" && one.key.text() != "name" && isBlamed(one.value);
+    return std::ranges::any_of(located->value->items, isBlamed) ||
+        std::ranges::any_of(located->value->members, [&](const yaml::Member& member) {
+            return member.key.text() != "alert" && member.key.text() != "name" && isBlamed(member.value);
         });
 }
 
 /// Returns a valid value to substitute for a placeholder under this key, or std::nullopt if there is none.
-std::optional<std::string> standInFor(std::string_view key)
+std::optional<std::string> dummyValueFor(std::string_view key)
 {
     if (key.ends_with("url"))
         return "https://placeholder.example/";
@@ -115,151 +119,162 @@ std::optional<std::string> standInFor(std::string_view key)
 
 /// Replaces all placeholders that have a dummy value, and marks the offending key for removal if it has a default.
 /// Returns false if the offending placeholder remains, so that validation cannot continue past it.
-bool fillIn(const std::vector<Spot>& spots, const Spot* blamed, const Complaint& complaint)
+bool replacePlaceholders(
+    const std::vector<LocatedValue>& locatedValues, const LocatedValue* offending, const LoaderError& error)
 {
     static const Regex hasDefault = *Regex::compile("duration|into bool");
-    for (const Spot& spot : spots)
-        if (const auto text = standInFor(spot.name()); text && spot.isScalar() &&
-            (&spot == blamed || (spot.name() == "expr" ? hasPlaceholder : mayBePlaceholder)(spot.value->scalar))) {
-            spot.value->scalar = *text;
-            spot.value->quoted = false;
+    for (const LocatedValue& located : locatedValues)
+        if (const auto text = dummyValueFor(located.name()); text && located.isScalar() &&
+            (&located == offending ||
+                (located.name() == "expr" ? hasPlaceholder : mayBePlaceholder)(located.value->scalar))) {
+            located.value->scalar = *text;
+            located.value->quoted = false;
         }
-    if (blamed == nullptr || blamed->key == nullptr || !blamed->isScalar())
+    if (offending == nullptr || offending->key == nullptr || !offending->isScalar())
         return false;
-    if (!standInFor(blamed->name()) && says(complaint, hasDefault))
-        blamed->key->part = setAside;
-    return standInFor(blamed->name()) || blamed->key->part == setAside;
+    if (!dummyValueFor(offending->name()) && messageMatches(error, hasDefault))
+        offending->key->part = removalMarker;
+    return dummyValueFor(offending->name()) || offending->key->part == removalMarker;
 }
 
-void removeSetAside(yaml::Node& node)
+void removeMarkedKeys(yaml::Node& node)
 {
-    std::erase_if(node.members, [](const yaml::Member& one) { return one.key.part == setAside; });
+    std::erase_if(node.members, [](const yaml::Member& member) { return member.key.part == removalMarker; });
     for (auto& item : node.items)
-        removeSetAside(item);
+        removeMarkedKeys(item);
     for (auto& member : node.members)
-        removeSetAside(member.value);
+        removeMarkedKeys(member.value);
 }
 
 /// Validates one file of one server, and retries after each uncertain error to find the errors behind it.
-class Reader {
+class FileRejectionFinder {
 public:
-    Reader(const Server& server, const Loader& loader, const Document& document, Loads loads)
+    FileRejectionFinder(const DeployedServer& server, const ServerFileValidator& validator,
+        const SourceDocument& document, ValidatedFileKind fileKind)
         : m_server(server)
-        , m_loader(loader)
+        , m_validator(validator)
         , m_document(document)
-        , m_loads(loads)
+        , m_fileKind(fileKind)
     {
     }
 
-    std::vector<Refusal> refusals() &&
+    std::vector<FileRejection> findRejections() &&
     {
-        if (m_loads == Loads::Template)
-            readTemplate();
+        if (m_fileKind == ValidatedFileKind::Template)
+            validateTemplate();
         else if (!m_document.root)
-            readBroken();
+            reportSyntaxError();
         else
-            read();
-        return std::move(m_refusals);
+            validateYaml();
+        return std::move(m_rejections);
     }
 
 private:
-    void add(Place place, std::string words, Doubt doubt, bool isAboutKeys = false)
+    void addRejection(SourceLocation location, std::string message, Uncertainty uncertainty, bool isKeyError = false)
     {
         // Report only the first placeholder of a file.
-        const bool isSaid = doubt == Doubt::Placeholder && std::ranges::count(m_refusals, doubt, &Refusal::doubt) > 0;
-        if (isSaid || m_refusals.size() >= refusalsMax)
+        const bool isAlreadyReported = uncertainty == Uncertainty::Placeholder &&
+            std::ranges::count(m_rejections, uncertainty, &FileRejection::uncertainty) > 0;
+        if (isAlreadyReported || m_rejections.size() >= rejectionsMax)
             return;
-        m_refusals.push_back({.server = &m_server,
-            .place = std::move(place),
-            .words = std::move(words),
-            .speaker = m_loader.speaker(),
-            .isAboutKeys = isAboutKeys,
-            .isOfResource = m_loads == Loads::RuleResource,
-            .doubt = doubt == Doubt::None && !m_server.getsFlags ? Doubt::AddedLater : doubt});
+        m_rejections.push_back({.server = &m_server,
+            .location = std::move(location),
+            .message = std::move(message),
+            .release = m_validator.primaryReleaseText(),
+            .isKeyError = isKeyError,
+            .isInRuleResource = m_fileKind == ValidatedFileKind::RuleResource,
+            .uncertainty = uncertainty == Uncertainty::None && !m_server.receivesFlagsDirectly
+                ? Uncertainty::CompletedAtDeployment
+                : uncertainty});
     }
 
-    void readBroken()
+    void reportSyntaxError()
     {
-        if (const auto fault = isTemplateFile(m_document) ? std::nullopt : faultIn(m_document))
-            add({.file = m_document.place.file, .line = fault->line, .column = fault->column}, fault->message,
-                Doubt::None);
+        if (const auto fault = isTemplateFile(m_document) ? std::nullopt : findYamlError(m_document))
+            addRejection({.file = m_document.location.file, .line = fault->line, .column = fault->column},
+                fault->message, Uncertainty::None);
     }
 
-    void readTemplate()
+    void validateTemplate()
     {
         // Double braces belong to the Alertmanager template itself. These patterns belong to Jinja, ERB and Helm.
         static const Regex foreign = *Regex::compile(R"(\{%|<%|[^\w)]\.(Values|Release)\.)");
-        static const Regex place = *Regex::compile(R"(^template: FILE:(\d+):(?s:.*))");
-        for (const Complaint& complaint : m_loader.complaintsAbout(m_document.text, m_loads)) {
-            const bool isLater = m_loader.mayBeNewer() && complaint.words.ends_with("not defined");
-            Place at{.file = m_document.place.file, .line = std::max(m_document.place.line, 1), .column = 1};
-            std::string words = complaint.words;
-            if (place.matches(words)) {
-                at.line += std::stoi(place.replaceAll(words, "$1")) - 1;
-                words = "template:" + words.substr(words.find(": ", words.find("FILE")) + 1);
+        static const Regex linePrefix = *Regex::compile(R"(^template: FILE:(\d+):(?s:.*))");
+        for (const LoaderError& error : m_validator.validate(m_document.text, m_fileKind)) {
+            const bool isLater = m_validator.mayBeNewer() && error.message.ends_with("not defined");
+            SourceLocation at{
+                .file = m_document.location.file, .line = std::max(m_document.location.line, 1), .column = 1};
+            std::string message = error.message;
+            if (linePrefix.matches(message)) {
+                at.line += std::stoi(linePrefix.replaceAll(message, "$1")) - 1;
+                message = "template:" + message.substr(message.find(": ", message.find("FILE")) + 1);
             }
-            add(at, words,
-                foreign.matches(m_document.text) ? Doubt::Placeholder
-                    : isLater                    ? Doubt::LaterRelease
-                                                 : Doubt::None);
+            addRejection(at, message,
+                foreign.matches(m_document.text) ? Uncertainty::Placeholder
+                    : isLater                    ? Uncertainty::LaterRelease
+                                                 : Uncertainty::None);
         }
     }
 
-    void read()
+    void validateYaml()
     {
         const bool hasText = !m_document.text.empty() || m_document.root->isNull();
-        std::string text = hasText ? m_document.text : writtenYaml(*m_document.root);
+        std::string text = hasText ? m_document.text : toBlockYaml(*m_document.root);
         std::optional<yaml::Node> tree;
-        for (int reading = 0; reading < readingsMax; ++reading) {
-            const auto complaints = m_loader.complaintsAbout(text, m_loads);
-            const auto own = complaints.empty() ? nullptr : makeDocument(text, {.file = {}, .line = 1}).root;
-            if (!own)
+        for (int pass = 0; pass < validationPassesMax; ++pass) {
+            const auto errors = m_validator.validate(text, m_fileKind);
+            const auto parsed = errors.empty() ? nullptr : makeDocument(text, {.file = {}, .line = 1}).root;
+            if (!parsed)
                 return;
             if (!tree)
                 tree = *m_document.root;
-            std::vector<Spot> spots;
-            addSpots(*own, *tree, true, spots);
-            if (!take(complaints, spots))
+            std::vector<LocatedValue> locatedValues;
+            collectLocatedValues(*parsed, *tree, true, locatedValues);
+            if (!handleErrors(errors, locatedValues))
                 return;
-            removeSetAside(*tree);
-            text = writtenYaml(*tree);
+            removeMarkedKeys(*tree);
+            text = toBlockYaml(*tree);
         }
     }
 
     /// Records the errors, and edits the tree to get past the uncertain ones. Returns false if another pass would find
     /// nothing new.
-    bool take(const std::vector<Complaint>& complaints, const std::vector<Spot>& spots)
+    bool handleErrors(const std::vector<LoaderError>& errors, const std::vector<LocatedValue>& locatedValues)
     {
         static const Regex aboutKeys = *Regex::compile("can only be used with|at most one of ");
-        std::vector<std::pair<const Complaint*, const Spot*>> placeholders;
-        bool goesOn = true;
-        for (const Complaint& complaint : complaints) {
-            const Spot* spot = spotOf(spots, complaint);
-            const bool isKey = !complaint.unknownKey.empty();
-            const bool isBuiltIn = isKey && mayBeKnownKey(m_server, complaint.unknownKey);
-            const Doubt doubt = isBuiltIn ? Doubt::LaterRelease : doubtOf(complaint, spot, spots);
-            const yaml::Node* node = spot == nullptr ? nullptr : isKey ? spot->key : spot->value;
+        std::vector<std::pair<const LoaderError*, const LocatedValue*>> placeholders;
+        bool canRetry = true;
+        for (const LoaderError& error : errors) {
+            const LocatedValue* located = findOffendingValue(locatedValues, error);
+            const bool isKey = !error.unknownKey.empty();
+            const bool isBuiltIn = isKey && mayBeSupportedByBuild(m_server, error.unknownKey);
+            const Uncertainty uncertainty =
+                isBuiltIn ? Uncertainty::LaterRelease : uncertaintyOf(error, located, locatedValues);
+            const yaml::Node* node = located == nullptr ? nullptr : isKey ? located->key : located->value;
             if (!isBuiltIn)
-                add(node == nullptr ? m_document.place : placeOf(*node, m_document.place.file), complaint.words, doubt,
-                    isKey || says(complaint, aboutKeys));
+                addRejection(node == nullptr ? m_document.location : locationOf(*node, m_document.location.file),
+                    error.message, uncertainty, isKey || messageMatches(error, aboutKeys));
             // Without an image or version, an unknown top-level key suggests that the file is for another program.
-            const bool mayBeOthers = spot != nullptr && spot->isAtTop && m_server.image.empty() && !m_server.version;
-            if (doubt == Doubt::LaterRelease && isKey && mayBeOthers)
+            const bool mayBelongToOtherProgram =
+                located != nullptr && located->isTopLevel && m_server.image.empty() && !m_server.version;
+            if (uncertainty == Uncertainty::LaterRelease && isKey && mayBelongToOtherProgram)
                 return false;
-            if (doubt == Doubt::LaterRelease && isKey && spot != nullptr) {
-                spot->key->part = setAside;
-                m_hasLostKeys = true;
-            } else if (doubt == Doubt::Placeholder) {
-                placeholders.emplace_back(&complaint, spot);
+            if (uncertainty == Uncertainty::LaterRelease && isKey && located != nullptr) {
+                located->key->part = removalMarker;
+                m_hasRemovedKeys = true;
+            } else if (uncertainty == Uncertainty::Placeholder) {
+                placeholders.emplace_back(&error, located);
             } else {
-                goesOn = false;
+                canRetry = false;
             }
         }
-        return goesOn &&
-            std::ranges::all_of(placeholders, [&](const auto& one) { return fillIn(spots, one.second, *one.first); });
+        return canRetry && std::ranges::all_of(placeholders, [&](const auto& placeholder) {
+            return replacePlaceholders(locatedValues, placeholder.second, *placeholder.first);
+        });
     }
 
-    Doubt doubtOf(const Complaint& complaint, const Spot* spot, const std::vector<Spot>& spots)
+    Uncertainty uncertaintyOf(
+        const LoaderError& error, const LocatedValue* located, const std::vector<LocatedValue>& locatedValues)
     {
         static const Regex unknown = *Regex::compile(
             R"(unknown (function|relabel action|scrape protocol|.*role)|is not enabled|is experimental|function "\w+" not defined)");
@@ -267,70 +282,72 @@ private:
             "^no (global|Slack|discord) |^missing .*(URL|url|key|token|chat_id|authorization)|^(either|one of) ");
         if (!m_isTemplate)
             m_isTemplate = isTemplateFile(m_document);
-        if (*m_isTemplate || blamesPlaceholder(complaint, spot, spots))
-            return Doubt::Placeholder;
-        const std::string& key = complaint.unknownKey;
-        const bool isNew =
-            key.empty() ? says(complaint, unknown) : !isNeverKey(m_server.kind, key, spot != nullptr && spot->isAtTop);
-        if ((m_loader.mayBeNewer() && isNew) || (m_hasLostKeys && says(complaint, missing)))
-            return Doubt::LaterRelease;
+        if (*m_isTemplate || isCausedByPlaceholder(error, located, locatedValues))
+            return Uncertainty::Placeholder;
+        const std::string& key = error.unknownKey;
+        const bool isNew = key.empty()
+            ? messageMatches(error, unknown)
+            : !isInvalidInFutureReleases(m_server.kind, key, located != nullptr && located->isTopLevel);
+        if ((m_validator.mayBeNewer() && isNew) || (m_hasRemovedKeys && messageMatches(error, missing)))
+            return Uncertainty::LaterRelease;
         // Secrets are often separate values that are passed when the chart is installed.
-        const bool isOfChart = says(complaint, missing) &&
-            (!m_document.source.empty() || m_document.text == writtenYaml(*m_document.root));
-        return isOfChart ? Doubt::AddedLater : Doubt::None;
+        const bool isFromChart = messageMatches(error, missing) &&
+            (!m_document.originalText.empty() || m_document.text == toBlockYaml(*m_document.root));
+        return isFromChart ? Uncertainty::CompletedAtDeployment : Uncertainty::None;
     }
 
-    const Server& m_server;
-    const Loader& m_loader;
-    const Document& m_document;
-    Loads m_loads;
-    std::vector<Refusal> m_refusals;
+    const DeployedServer& m_server;
+    const ServerFileValidator& m_validator;
+    const SourceDocument& m_document;
+    ValidatedFileKind m_fileKind;
+    std::vector<FileRejection> m_rejections;
     /// Cached result: whether a templating tool processes the file before deployment.
     std::optional<bool> m_isTemplate;
-    bool m_hasLostKeys = false;
+    bool m_hasRemovedKeys = false;
 };
 
-std::vector<std::pair<const Document*, Loads>> filesOf(const Server& server, const File* main)
+std::vector<std::pair<const SourceDocument*, ValidatedFileKind>> filesLoadedBy(
+    const DeployedServer& server, const ServerFile* main)
 {
-    std::vector<std::pair<const Document*, Loads>> out;
-    const auto addNamed = [&](std::string_view key, Loads loads) {
-        for (const Document* document : documentsNamed(server, *main, key))
-            out.emplace_back(document, loads);
+    std::vector<std::pair<const SourceDocument*, ValidatedFileKind>> out;
+    const auto addNamed = [&](std::string_view key, ValidatedFileKind fileKind) {
+        for (const SourceDocument* document : referencedDocuments(server, *main, key))
+            out.emplace_back(document, fileKind);
     };
     if (main != nullptr) {
-        out.emplace_back(&main->document, Loads::Configuration);
-        if (server.kind == Kind::Prometheus) {
-            addNamed("scrape_config_files", Loads::Jobs);
-            addNamed("rule_files", Loads::Rules);
+        out.emplace_back(&main->document, ValidatedFileKind::Configuration);
+        if (server.kind == ServerKind::Prometheus) {
+            addNamed("scrape_config_files", ValidatedFileKind::ScrapeConfigs);
+            addNamed("rule_files", ValidatedFileKind::Rules);
         } else {
-            addNamed("templates", Loads::Template);
+            addNamed("templates", ValidatedFileKind::Template);
         }
     }
     if (server.prometheus)
-        for (const Document& document : server.prometheus->ruleResources)
-            out.emplace_back(&document, Loads::RuleResource);
+        for (const SourceDocument& document : server.prometheus->ruleResources)
+            out.emplace_back(&document, ValidatedFileKind::RuleResource);
     return out;
 }
 
-} // namespace refused_files
+} // namespace
 
-std::vector<Refusal> refusalsIn(const Deployment& deployment)
+std::vector<FileRejection> findFileRejections(const Deployment& deployment)
 {
-    std::vector<Refusal> out;
+    std::vector<FileRejection> out;
     if (deployment.isRunning)
         return out; // running servers have accepted their files, and serve them reformatted
-    const std::string none;
-    std::set<std::tuple<Place, std::size_t, std::string>> seen;
-    for (const Server& server : deployment.servers) {
-        if (server.kind == Kind::Other || isAncient(server))
+    const std::string emptyText;
+    std::set<std::tuple<SourceLocation, std::size_t, std::string>> seen;
+    for (const DeployedServer& server : deployment.servers) {
+        if (server.kind == ServerKind::Other || isLegacyRelease(server))
             continue;
-        const File* main = configurationFile(server);
-        const Loader loader(server, main == nullptr ? none : main->document.text);
-        for (const auto& [document, loads] : refused_files::filesOf(server, main))
+        const ServerFile* main = configurationFile(server);
+        const ServerFileValidator validator(server, main == nullptr ? emptyText : main->document.text);
+        for (const auto& [document, fileKind] : filesLoadedBy(server, main))
             if (document->known &&
-                seen.emplace(document->place, std::hash<std::string>()(document->text), loader.identity()).second)
-                std::ranges::move(
-                    refused_files::Reader(server, loader, *document, loads).refusals(), std::back_inserter(out));
+                seen.emplace(document->location, std::hash<std::string>()(document->text), validator.cacheKey()).second)
+                std::ranges::move(FileRejectionFinder(server, validator, *document, fileKind).findRejections(),
+                    std::back_inserter(out));
     }
     return out;
 }

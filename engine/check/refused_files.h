@@ -12,25 +12,25 @@
 namespace halab::deploy::lint {
 
 /// An error that a server would report when it loads one of its files.
-struct Refusal {
+struct FileRejection {
     /// Why the error may not occur in the real deployment.
-    enum class Doubt {
+    enum class Uncertainty {
         None,
         Placeholder, ///< the value may be substituted before deployment
         LaterRelease, ///< a newer release may know the key or function
-        AddedLater, ///< a wrapper script or additional Helm values may add what is missing
+        CompletedAtDeployment, ///< a wrapper script or additional Helm values may add what is missing
     };
 
-    const Server* server = nullptr;
-    Place place;
-    std::string words; ///< the upstream error message
-    std::string speaker; ///< the release that produces the message, such as "0.28"
-    bool isAboutKeys = false; ///< a key is unknown, or two keys are mutually exclusive
-    bool isOfResource = false; ///< the error is in a PrometheusRule, which the operator reads
-    Doubt doubt = Doubt::None;
+    const DeployedServer* server = nullptr;
+    SourceLocation location;
+    std::string message; ///< the upstream error message
+    std::string release; ///< the release that produces the message, such as "0.28"
+    bool isKeyError = false; ///< a key is unknown, or two keys are mutually exclusive
+    bool isInRuleResource = false; ///< the error is in a PrometheusRule, which the operator reads
+    Uncertainty uncertainty = Uncertainty::None;
 };
 
 /// Validates every file that the servers load. A file that servers of the same release share is reported once.
-std::vector<Refusal> refusalsIn(const Deployment& deployment);
+std::vector<FileRejection> findFileRejections(const Deployment& deployment);
 
 } // namespace halab::deploy::lint

@@ -12,31 +12,32 @@
 namespace halab::deploy::lint {
 
 /// Returns true if the files name no release, so that a likely one was assumed.
-bool isReleaseAssumed(const Server& server);
+bool isReleaseAssumed(const DeployedServer& server);
 /// Returns the release that the server runs, or std::nullopt for a custom image or an unknown release. "latest" yields
 /// a version above all known ones.
-std::optional<Version> releaseOf(const Server& server);
+std::optional<Version> releaseOf(const DeployedServer& server);
 /// Returns a name such as "Prometheus 3.5", without the version if it is unknown.
-std::string releaseName(const Server& server);
+std::string releaseName(const DeployedServer& server);
 
 /// Returns a sentence that explains why the server's release rejects the flag, or an empty string if it may accept it.
-std::string refusalOf(const Server& server, const Flag& flag);
+std::string flagRejectionReason(const DeployedServer& server, const ServerFlag& flag);
 
 /// Returns true for Prometheus 1 and for Alertmanager before 0.15, which have different flags and file formats.
-bool isAncient(const Server& server);
+bool isLegacyRelease(const DeployedServer& server);
 
 /// Returns true for a key that our loaders reject but that the server's build may support.
-bool mayBeKnownKey(const Server& server, std::string_view key);
+bool mayBeSupportedByBuild(const DeployedServer& server, std::string_view key);
 /// Returns true for a misplaced or removed key, which no later release will accept either.
-bool isNeverKey(Kind kind, std::string_view key, bool isAtTop);
+bool isInvalidInFutureReleases(ServerKind kind, std::string_view key, bool isTopLevel);
 
 /// A configuration key that is newer than the server's release.
-struct LaterKey {
-    Text key;
-    std::string since; ///< such as "0.26"
+struct UnsupportedKey {
+    SourceValue key;
+    std::string addedInRelease; ///< such as "0.26"
 };
 
 /// Returns the integration keys in the receivers that were added after the server's exact release.
-std::vector<LaterKey> laterReceivers(const Server& server, const Document& configuration);
+std::vector<UnsupportedKey> findUnsupportedIntegrations(
+    const DeployedServer& server, const SourceDocument& configuration);
 
 } // namespace halab::deploy::lint

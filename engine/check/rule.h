@@ -14,34 +14,36 @@
 
 namespace halab::deploy::lint {
 
-struct Rule;
+struct LintRule;
 
 /// Collects the findings of one rule. Keeps only the first finding at each location.
-class Report {
+class RuleReporter {
 public:
-    Report(const Rule& rule, std::vector<Finding>& findings)
+    RuleReporter(const LintRule& rule, std::vector<CheckFinding>& findings)
         : m_rule(rule)
         , m_findings(findings)
     {
     }
 
     /// Adds a finding with the rule's severity and fix, and returns it so that the caller can override them.
-    Finding& add(const Place& place, std::string message);
+    CheckFinding& add(const SourceLocation& location, std::string message);
     /// Adds a finding that is based only on these servers, so that gaps in others do not make it uncertain (see
     /// rule_requirements.h).
-    Finding& add(const std::vector<const Server*>& servers, const Place& place, std::string message);
+    CheckFinding& add(
+        const std::vector<const DeployedServer*>& servers, const SourceLocation& location, std::string message);
 
 private:
-    const Rule& m_rule;
-    std::vector<Finding>& m_findings;
-    Finding m_repeated; ///< add() returns this for a duplicate, so that the caller can still assign to the result.
+    const LintRule& m_rule;
+    std::vector<CheckFinding>& m_findings;
+    /// add() returns this for a duplicate, so that the caller can still assign to the result.
+    CheckFinding m_discardedDuplicate;
 };
 
-struct Rule {
+struct LintRule {
     std::string_view id;
     Severity severity = Severity::Warning; ///< the default; an individual finding may be less severe
-    std::string_view found; ///< the problem that the rule detects
-    std::string_view happens; ///< what goes wrong if it is not fixed
+    std::string_view description; ///< the problem that the rule detects
+    std::string_view consequence; ///< what goes wrong if it is not fixed
     /// True if the consequence was reproduced with the real programs, false if it comes from their documentation or
     /// source.
     bool isMeasured = false;
@@ -49,14 +51,14 @@ struct Rule {
     std::string_view fix;
     std::string_view evidence; ///< space-separated references, such as "AM#2210 P#9218 https://…"; see evidenceUrls()
     /// Reports the violations of the rule. nullptr if another module checks it.
-    void (*look)(const View& view, Report& report) = nullptr;
+    void (*check)(const DeploymentView& view, RuleReporter& report) = nullptr;
 };
 
 /// Returns all rules, those for the most common problems first.
-std::span<const Rule> rules();
+std::span<const LintRule> rules();
 /// Returns the rule with this ID, or nullptr.
-const Rule* findRule(std::string_view id);
+const LintRule* findRule(std::string_view id);
 /// Returns the URLs of the issues and pages that a rule is based on.
-std::vector<std::string> evidenceOf(const Rule& rule);
+std::vector<std::string> evidenceUrls(const LintRule& rule);
 
 } // namespace halab::deploy::lint

@@ -14,38 +14,40 @@ std::string_view severityName(Severity severity)
     return severity == Severity::Error ? "error" : severity == Severity::Warning ? "warning" : "hint";
 }
 
-Finding& Report::add(const Place& place, std::string message)
+CheckFinding& RuleReporter::add(const SourceLocation& location, std::string message)
 {
-    Finding finding{.rule = std::string(m_rule.id),
+    CheckFinding finding{.rule = std::string(m_rule.id),
         .severity = m_rule.severity,
-        .place = place,
+        .location = location,
         .message = std::move(message),
-        .fix = m_rule.fix.empty() ? std::string() : Words::tr(m_rule.fix.data()),
+        .fix = m_rule.fix.empty() ? std::string() : I18n::tr(m_rule.fix.data()),
         .repair = {}};
-    const bool isKnown = std::ranges::any_of(m_findings, [&](const Finding& one) {
-        return one.place.line == place.line && one.place == place && one.rule == finding.rule;
+    const bool isDuplicate = std::ranges::any_of(m_findings, [&](const CheckFinding& existing) {
+        return existing.location.line == location.line && existing.location == location &&
+            existing.rule == finding.rule;
     });
-    if (isKnown) {
-        m_repeated = std::move(finding);
-        return m_repeated;
+    if (isDuplicate) {
+        m_discardedDuplicate = std::move(finding);
+        return m_discardedDuplicate;
     }
     m_findings.push_back(std::move(finding));
     return m_findings.back();
 }
 
-Finding& Report::add(const std::vector<const Server*>& servers, const Place& place, std::string message)
+CheckFinding& RuleReporter::add(
+    const std::vector<const DeployedServer*>& servers, const SourceLocation& location, std::string message)
 {
-    Finding& finding = add(place, std::move(message));
-    for (const Server* server : servers)
+    CheckFinding& finding = add(location, std::move(message));
+    for (const DeployedServer* server : servers)
         finding.servers.push_back(server->name);
     return finding;
 }
 
-namespace rules_detail {
+namespace {
 
-std::vector<Rule>& table()
+std::vector<LintRule>& ruleRegistry()
 {
-    static std::vector<Rule> all{
+    static std::vector<LintRule> registered{
         replicaLabelInAlerts,
         alertsThroughLoadBalancer,
         clusterNotConnected,
@@ -54,35 +56,35 @@ std::vector<Rule>& table()
         deadMansSwitchMuted,
         advertiseAddressMissing,
         alertmanagerConfigsDiffer,
-        oneMachine,
-        oneZone,
-        sameNode,
-        single,
+        replicasOnOneMachine,
+        replicasInOneZone,
+        replicasOnSameNode,
+        singleReplica,
         repeatBeyondRetention,
         sharedDataFolder,
-        alertmanagerNotTold,
+        alertmanagerNotTargeted,
         gossipPortAsTarget,
-        goneTargetNotDown,
-        forgetful,
+        vanishedTargetNotDetected,
+        storageNotPersistent,
         drainedTogether,
         budgetBlocksDrains,
-        budgetRefused,
+        disruptionBudgetRejected,
         podUnschedulable,
         killedWhileReplaying,
         peerTimeoutTooShort,
-        flushBeforeLastInLine,
+        peerWaitExceedsGroupInterval,
         sameExternalLabels,
         replicaVariableUnset,
         replicaVariableNotExpanded,
         prometheusServersDiffer,
-        nobodyWatches,
+        serverNotMonitored,
         downWithoutAlert,
-        flagRefused,
-        keyRefused,
-        fileRefused,
-        alertApiRefused,
+        flagRejected,
+        configKeyRejected,
+        fileRejected,
+        alertApiVersionRejected,
         clusterSwitchedOff,
-        clusterPeerOnce,
+        duplicatePeerKeyInHelmValues,
         advertiseAddressIsAName,
         advertisedAddressUnreachable,
         pathPrefixMissing,
@@ -93,42 +95,42 @@ std::vector<Rule>& table()
         peerNotResolvable,
         forShorterThanAScrape,
         valueInLabel,
-        queriesTakeTurns,
+        queriesAlternateBetweenReplicas,
         fileMountedAlone,
         namespaceMatcher,
-        chartIgnoresIt,
-        labReceiverLeft,
+        chartIgnoresValue,
+        leftoverLabReceiver,
         networkFileSystem,
-        openToBeStopped,
+        lifecycleApiExposed,
         alertmanagerUnknown,
         ruleFileMissing,
-        nobodyIsTold,
+        nobodyIsNotified,
         teamsWebhooksEnded,
         opsgenieEnds,
     };
-    return all;
+    return registered;
 }
 
-} // namespace rules_detail
+} // namespace
 
-std::span<const Rule> rules() { return rules_detail::table(); }
+std::span<const LintRule> rules() { return ruleRegistry(); }
 
-void addRules(std::span<const Rule> more)
+void registerRules(std::span<const LintRule> extraRules)
 {
-    auto& all = rules_detail::table();
-    for (const Rule& rule : more)
+    auto& registered = ruleRegistry();
+    for (const LintRule& rule : extraRules)
         if (findRule(rule.id) == nullptr)
-            all.push_back(rule);
+            registered.push_back(rule);
 }
 
-const Rule* findRule(std::string_view id)
+const LintRule* findRule(std::string_view id)
 {
-    const auto all = rules();
-    const auto found = std::ranges::find(all, id, &Rule::id);
-    return found == all.end() ? nullptr : &*found;
+    const auto registered = rules();
+    const auto found = std::ranges::find(registered, id, &LintRule::id);
+    return found == registered.end() ? nullptr : &*found;
 }
 
-std::vector<std::string> evidenceOf(const Rule& rule)
+std::vector<std::string> evidenceUrls(const LintRule& rule)
 {
     constexpr std::array<std::pair<std::string_view, std::string_view>, 4> trackers{
         {{"AM#", "prometheus/alertmanager"}, {"P#", "prometheus/prometheus"},
@@ -139,7 +141,7 @@ std::vector<std::string> evidenceOf(const Rule& rule)
         const auto word = rest.substr(0, rest.find(' '));
         rest.remove_prefix(std::min(word.size() + 1, rest.size()));
         const auto* const tracker =
-            std::ranges::find_if(trackers, [&](const auto& one) { return word.starts_with(one.first); });
+            std::ranges::find_if(trackers, [&](const auto& entry) { return word.starts_with(entry.first); });
         if (tracker == trackers.end())
             out.emplace_back(word);
         else

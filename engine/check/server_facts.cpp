@@ -10,49 +10,50 @@
 
 namespace halab::deploy::lint {
 
-namespace server_facts {
+namespace {
 
-constexpr std::uint16_t prometheusPort = 9090;
-constexpr std::uint16_t alertmanagerPort = 9093;
-constexpr std::uint16_t gossipPort = 9094;
+constexpr std::uint16_t defaultPrometheusPort = 9090;
+constexpr std::uint16_t defaultAlertmanagerPort = 9093;
+constexpr std::uint16_t defaultGossipPort = 9094;
 
 /// Calls `onVariable` with the name of each variable ("$NAME", "${NAME}") and `onLiteral` with the text between them.
 /// "$$" is a literal dollar sign.
-template <class Use, class Keep> void eachVariable(std::string_view text, Use use, Keep keep)
+template <class OnVariable, class OnLiteral>
+void scanVariables(std::string_view text, OnVariable onVariable, OnLiteral onLiteral)
 {
-    const auto isName = [](char c) {
+    const auto isNameChar = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
     };
     while (!text.empty()) {
         const auto dollar = std::min(text.find('$'), text.size());
-        keep(text.substr(0, dollar));
+        onLiteral(text.substr(0, dollar));
         text.remove_prefix(dollar);
         if (text.size() < 2) {
-            keep(text);
+            onLiteral(text);
             return;
         }
         text.remove_prefix(1);
         if (text.front() == '$') {
-            keep(text.substr(0, 1));
+            onLiteral(text.substr(0, 1));
             text.remove_prefix(1);
         } else if (const auto end = text.find('}'); text.front() == '{' && end != std::string_view::npos) {
-            use(std::string(text.substr(1, end - 1)));
+            onVariable(std::string(text.substr(1, end - 1)));
             text.remove_prefix(end + 1);
         } else {
-            const auto* const stop = std::ranges::find_if_not(text, isName);
+            const auto* const stop = std::ranges::find_if_not(text, isNameChar);
             const auto size = static_cast<std::size_t>(stop - text.begin());
             if (size == 0)
-                keep("$"); // Prometheus does not expand "$(NAME)"
+                onLiteral("$"); // Prometheus does not expand "$(NAME)"
             else
-                use(std::string(text.substr(0, size)));
+                onVariable(std::string(text.substr(0, size)));
             text.remove_prefix(size);
         }
     }
 }
 
-} // namespace server_facts
+} // namespace
 
-HostAndPort hostAndPort(std::string_view address)
+HostAndPort parseHostAndPort(std::string_view address)
 {
     if (const auto scheme = address.find("://"); scheme != std::string_view::npos)
         address.remove_prefix(scheme + 3);
@@ -67,176 +68,183 @@ HostAndPort hostAndPort(std::string_view address)
 
 bool isLoopback(std::string_view host) { return host == "localhost" || host == "::1" || host.starts_with("127."); }
 
-std::string ownLoopbackOf(const Server& server)
+std::string dedicatedLoopbackOf(const DeployedServer& server)
 {
-    const Text* listens = server.flag("web.listen-address");
-    const std::string host = listens != nullptr && listens->known ? hostAndPort(listens->value).host : "";
+    const SourceValue* listenAddress = server.flag("web.listen-address");
+    const std::string host =
+        listenAddress != nullptr && listenAddress->known ? parseHostAndPort(listenAddress->value).host : "";
     const bool isOwn =
         host.starts_with("127.") && host != "127.0.0.1" && (!isContainer(server) || isOnHostNetwork(server));
     return isOwn ? host : "";
 }
 
-bool isAddress(std::string_view host) { return IpAddress::parse(host).has_value(); }
+bool isIpLiteral(std::string_view host) { return IpAddress::parse(host).has_value(); }
 
-std::uint16_t webPortOf(const Server& server)
+std::uint16_t webPortOf(const DeployedServer& server)
 {
-    const Text* given = server.flag("web.listen-address");
-    const std::uint16_t port = given == nullptr ? std::uint16_t{0} : hostAndPort(given->value).port;
+    const SourceValue* flagValue = server.flag("web.listen-address");
+    const std::uint16_t port = flagValue == nullptr ? std::uint16_t{0} : parseHostAndPort(flagValue->value).port;
     if (port != 0)
         return port;
-    return server.kind == Kind::Prometheus ? server_facts::prometheusPort : server_facts::alertmanagerPort;
+    return server.kind == ServerKind::Prometheus ? defaultPrometheusPort : defaultAlertmanagerPort;
 }
 
-std::uint16_t gossipPortOf(const Server& server)
+std::uint16_t gossipPortOf(const DeployedServer& server)
 {
-    const Text* given = server.flag("cluster.listen-address");
-    const std::uint16_t port = given == nullptr ? std::uint16_t{0} : hostAndPort(given->value).port;
-    return port != 0 ? port : server_facts::gossipPort;
+    const SourceValue* flagValue = server.flag("cluster.listen-address");
+    const std::uint16_t port = flagValue == nullptr ? std::uint16_t{0} : parseHostAndPort(flagValue->value).port;
+    return port != 0 ? port : defaultGossipPort;
 }
 
-bool isGossipOff(const Server& server)
+bool isGossipOff(const DeployedServer& server)
 {
-    const Text* given = server.flag("cluster.listen-address");
-    return given != nullptr && given->known && given->value.empty();
+    const SourceValue* flagValue = server.flag("cluster.listen-address");
+    return flagValue != nullptr && flagValue->known && flagValue->value.empty();
 }
 
-std::string webPathOf(const Server& server)
+std::string webPathOf(const DeployedServer& server)
 {
     std::string path;
-    if (const Text* prefix = server.flag("web.route-prefix"))
+    if (const SourceValue* prefix = server.flag("web.route-prefix"))
         path = prefix->value;
-    else if (const Text* outside = server.flag("web.external-url")) {
-        const auto scheme = outside->value.find("://");
-        const auto slash = outside->value.find('/', scheme == std::string::npos ? 0 : scheme + 3);
-        if (const auto url = parseUrl(outside->value))
+    else if (const SourceValue* externalUrl = server.flag("web.external-url")) {
+        const auto scheme = externalUrl->value.find("://");
+        const auto slash = externalUrl->value.find('/', scheme == std::string::npos ? 0 : scheme + 3);
+        if (const auto url = parseUrl(externalUrl->value))
             path = url->path;
-        else if (!outside->known) // the host is a variable, but the path may be literal
-            path = slash == std::string::npos ? "$" : outside->value.substr(slash);
+        else if (!externalUrl->known) // the host is a variable, but the path may be literal
+            path = slash == std::string::npos ? "$" : externalUrl->value.substr(slash);
     }
     while (path.ends_with('/'))
         path.pop_back();
     return path.empty() || path.starts_with('/') ? path : "/" + path;
 }
 
-std::optional<Duration> spanOfFlag(const Server& server, std::string_view flag, Duration usual)
+std::optional<Duration> durationOfFlag(const DeployedServer& server, std::string_view flag, Duration defaultValue)
 {
-    const Text* given = server.flag(flag);
-    if (given == nullptr)
-        return server.areFlagsKnown ? std::optional(usual) : std::nullopt;
-    if (!given->known)
+    const SourceValue* flagValue = server.flag(flag);
+    if (flagValue == nullptr)
+        return server.areFlagsKnown ? std::optional(defaultValue) : std::nullopt;
+    if (!flagValue->known)
         return std::nullopt;
-    if (const auto span = parseGoDuration(given->value))
-        return *span;
-    const auto span = parseDuration(given->value);
-    return span ? std::optional(*span) : std::nullopt;
+    if (const auto duration = parseGoDuration(flagValue->value))
+        return *duration;
+    const auto duration = parseDuration(flagValue->value);
+    return duration ? std::optional(*duration) : std::nullopt;
 }
 
-bool isAgent(const Server& server)
+bool isAgent(const DeployedServer& server)
 {
     return server.flag("agent") != nullptr ||
-        std::ranges::any_of(server.flagsNamed("enable-feature"),
-            [](const Text* one) { return ("," + one->value + ",").find(",agent,") != std::string::npos; });
+        std::ranges::any_of(server.flagsNamed("enable-feature"), [](const SourceValue* features) {
+            return ("," + features->value + ",").find(",agent,") != std::string::npos;
+        });
 }
 
-bool isContainer(const Server& server) { return !server.image.empty(); }
+bool isContainer(const DeployedServer& server) { return !server.image.empty(); }
 
-bool isOnHostNetwork(const Server& server)
+bool isOnHostNetwork(const DeployedServer& server)
 {
     return std::ranges::find(server.names, "localhost") != server.names.end();
 }
 
-Answer fillsInVariables(const Server& server)
+Tristate expandsExternalLabels(const DeployedServer& server)
 {
-    for (const Text* features : server.flagsNamed("enable-feature"))
+    for (const SourceValue* features : server.flagsNamed("enable-feature"))
         if (features->value.find("expand-external-labels") != std::string::npos)
-            return Answer::Yes;
+            return Tristate::Yes;
     if (server.version)
-        return server.version->major >= 3 ? Answer::Yes : server.areFlagsKnown ? Answer::No : Answer::Unknown;
+        return server.version->major >= 3 ? Tristate::Yes : server.areFlagsKnown ? Tristate::No : Tristate::Unknown;
     // An image without a version is the latest release. The version of a package is unknown.
-    return isContainer(server) ? Answer::Yes : Answer::Unknown;
+    return isContainer(server) ? Tristate::Yes : Tristate::Unknown;
 }
 
 std::vector<std::string> variablesIn(std::string_view text)
 {
     std::vector<std::string> out;
-    server_facts::eachVariable(
+    scanVariables(
         text, [&](std::string name) { out.push_back(std::move(name)); }, [](std::string_view) {});
     return out;
 }
 
-Answer hasVariable(const Server& server, const std::string& name)
+Tristate hasVariable(const DeployedServer& server, const std::string& name)
 {
-    const auto given = server.environment.find(name);
-    if (given != server.environment.end())
-        return !given->second.known ? Answer::Unknown : given->second.value.empty() ? Answer::No : Answer::Yes;
+    const auto variable = server.environment.find(name);
+    if (variable != server.environment.end())
+        return !variable->second.known       ? Tristate::Unknown
+            : variable->second.value.empty() ? Tristate::No
+                                             : Tristate::Yes;
     if (isContainer(server) && name == "HOSTNAME")
-        return Answer::Yes;
-    return server.isEnvironmentKnown ? Answer::No : Answer::Unknown;
+        return Tristate::Yes;
+    return server.isEnvironmentKnown ? Tristate::No : Tristate::Unknown;
 }
 
-std::optional<std::map<std::string, std::string>> externalLabelsOf(const Server& server)
+std::optional<std::map<std::string, std::string>> externalLabelsOf(const DeployedServer& server)
 {
     if (!server.prometheus)
         return std::nullopt;
     std::map<std::string, std::string> out;
-    for (const auto& [label, written] : server.prometheus->externalLabels) {
-        if (!written.known)
+    for (const auto& [label, labelValue] : server.prometheus->externalLabels) {
+        if (!labelValue.known)
             return std::nullopt;
-        const auto variables = variablesIn(written.value);
-        const Answer isFilledIn = variables.empty() ? Answer::No : fillsInVariables(server);
-        if (isFilledIn == Answer::Unknown)
+        const auto variables = variablesIn(labelValue.value);
+        const Tristate isExpanded = variables.empty() ? Tristate::No : expandsExternalLabels(server);
+        if (isExpanded == Tristate::Unknown)
             return std::nullopt;
-        if (isFilledIn == Answer::No) {
-            out[label] = written.value;
+        if (isExpanded == Tristate::No) {
+            out[label] = labelValue.value;
             continue;
         }
         for (const auto& name : variables)
-            if (hasVariable(server, name) == Answer::Unknown)
+            if (hasVariable(server, name) == Tristate::Unknown)
                 return std::nullopt;
         std::string value;
-        const auto fillIn = [&](const std::string& name) {
-            const auto given = server.environment.find(name);
-            value += given != server.environment.end() ? given->second.value : name == "HOSTNAME" ? server.name : "";
+        const auto expand = [&](const std::string& name) {
+            const auto variable = server.environment.find(name);
+            value += variable != server.environment.end() ? variable->second.value
+                : name == "HOSTNAME"                      ? server.name
+                                                          : "";
         };
-        server_facts::eachVariable(written.value, fillIn, [&](std::string_view text) { value += text; });
+        scanVariables(labelValue.value, expand, [&](std::string_view text) { value += text; });
         out[label] = std::move(value);
     }
     return out;
 }
 
-bool areRulesAtHand(const PrometheusSetup& setup) { return setup.areRulesKnown && setup.missingRuleFiles.empty(); }
+bool areAllRulesLoaded(const PrometheusSetup& setup) { return setup.areRulesKnown && setup.missingRuleFiles.empty(); }
 
-bool tellsAnybody(const AlertmanagerTargets& entry)
+bool hasAlertmanagerTargets(const AlertmanagerTargets& entry)
 {
-    return !entry.targets.fixed.empty() || !entry.targets.discovered.empty();
+    return !entry.targets.staticTargets.empty() || !entry.targets.discoveryKeys.empty();
 }
 
 bool maySendAlerts(const PrometheusSetup& setup)
 {
-    return std::ranges::any_of(setup.alertmanagers, tellsAnybody) && (!setup.alerts.empty() || !areRulesAtHand(setup));
+    return std::ranges::any_of(setup.alertmanagers, hasAlertmanagerTargets) &&
+        (!setup.alerts.empty() || !areAllRulesLoaded(setup));
 }
 
-std::string spokenList(const std::vector<std::string>& names)
+std::string joinWithAnd(const std::vector<std::string>& names)
 {
     std::string out;
     for (std::size_t i = 0; i < names.size(); ++i)
-        out += (i == 0 ? "" : i + 1 == names.size() ? Words::tr(" and ") : ", ") + names[i];
+        out += (i == 0 ? "" : i + 1 == names.size() ? I18n::tr(" and ") : ", ") + names[i];
     return out;
 }
 
-std::string spokenNames(const std::vector<const Server*>& servers)
+std::string formatServerNames(const std::vector<const DeployedServer*>& servers)
 {
     std::vector<std::string> names;
     names.reserve(servers.size());
-    for (const Server* server : servers)
+    for (const DeployedServer* server : servers)
         names.push_back(server->name);
-    return spokenList(names);
+    return joinWithAnd(names);
 }
 
-std::string kindName(Kind kind, std::size_t count)
+std::string kindName(ServerKind kind, std::size_t count)
 {
-    if (kind == Kind::Prometheus)
-        return count == 1 ? "Prometheus" : Words::tr("Prometheus servers");
+    if (kind == ServerKind::Prometheus)
+        return count == 1 ? "Prometheus" : I18n::tr("Prometheus servers");
     return count == 1 ? "Alertmanager" : "Alertmanagers";
 }
 

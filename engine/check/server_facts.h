@@ -19,49 +19,49 @@ struct HostAndPort {
     std::string host;
     std::uint16_t port = 0;
 };
-HostAndPort hostAndPort(std::string_view address);
+HostAndPort parseHostAndPort(std::string_view address);
 
 bool isLoopback(std::string_view host);
 /// Returns the server's listen address if it is a dedicated loopback address such as "127.0.0.2", which lets several
 /// servers share one computer. Otherwise returns an empty string.
-std::string ownLoopbackOf(const Server& server);
-bool isAddress(std::string_view host);
+std::string dedicatedLoopbackOf(const DeployedServer& server);
+bool isIpLiteral(std::string_view host);
 
-std::uint16_t webPortOf(const Server& server);
-std::uint16_t gossipPortOf(const Server& server);
+std::uint16_t webPortOf(const DeployedServer& server);
+std::uint16_t gossipPortOf(const DeployedServer& server);
 /// Returns true if an empty --cluster.listen-address disables gossip.
-bool isGossipOff(const Server& server);
+bool isGossipOff(const DeployedServer& server);
 /// Returns the server's route prefix, such as "/alertmanager", or an empty string for the root.
-std::string webPathOf(const Server& server);
+std::string webPathOf(const DeployedServer& server);
 /// Returns the value of a duration flag, or `defaultValue` if it is not set. Returns std::nullopt if the value is
 /// unknown or invalid.
-std::optional<Duration> spanOfFlag(const Server& server, std::string_view flag, Duration usual);
-bool isContainer(const Server& server);
+std::optional<Duration> durationOfFlag(const DeployedServer& server, std::string_view flag, Duration defaultValue);
+bool isContainer(const DeployedServer& server);
 /// Returns true if the server shares the network namespace of its machine.
-bool isOnHostNetwork(const Server& server);
+bool isOnHostNetwork(const DeployedServer& server);
 
 /// Returns whether the server expands `${NAME}` in external labels.
-Answer fillsInVariables(const Server& server);
+Tristate expandsExternalLabels(const DeployedServer& server);
 /// Returns the names of the $NAME and ${NAME} variables in `text`.
 std::vector<std::string> variablesIn(std::string_view text);
 /// Returns whether the server's process has a non-empty environment variable of this name.
-Answer hasVariable(const Server& server, const std::string& name);
+Tristate hasVariable(const DeployedServer& server, const std::string& name);
 /// Returns the external labels after variable expansion, or std::nullopt if any of them is unknown.
-std::optional<std::map<std::string, std::string>> externalLabelsOf(const Server& server);
+std::optional<std::map<std::string, std::string>> externalLabelsOf(const DeployedServer& server);
 
 /// Returns true if all rule files exist and were read.
-bool areRulesAtHand(const PrometheusSetup& setup);
+bool areAllRulesLoaded(const PrometheusSetup& setup);
 /// Returns true if the Prometheus has Alertmanager targets and has, or may have, alerting rules.
 bool maySendAlerts(const PrometheusSetup& setup);
-bool tellsAnybody(const AlertmanagerTargets& entry); ///< `targets:` without entries counts as no targets
+bool hasAlertmanagerTargets(const AlertmanagerTargets& entry); ///< `targets:` without entries counts as no targets
 
 /// Joins names as "a", "a and b" or "a, b and c".
-std::string spokenList(const std::vector<std::string>& names);
-std::string spokenNames(const std::vector<const Server*>& servers);
+std::string joinWithAnd(const std::vector<std::string>& names);
+std::string formatServerNames(const std::vector<const DeployedServer*>& servers);
 /// Returns "Prometheus", "Prometheus servers", "Alertmanager" or "Alertmanagers".
-std::string kindName(Kind kind, std::size_t count);
+std::string kindName(ServerKind kind, std::size_t count);
 
 /// Returns true for a Prometheus in agent mode, which only forwards samples and has no rules.
-bool isAgent(const Server& server);
+bool isAgent(const DeployedServer& server);
 
 } // namespace halab::deploy::lint

@@ -4,212 +4,219 @@
 
 namespace halab::classroom {
 
-namespace attendance_detail {
+namespace {
 
 /// Returns the server's error message, or the status code as text if the body is empty.
-std::string sentenceOf(const Line::Answer& answer)
+std::string errorMessageOf(const ClassTransport::Response& response)
 {
-    const auto text = bounded(answer.body, textBytesMax);
-    return text.empty() ? "the answer was " + std::to_string(answer.status) : text;
+    const auto text = truncateToLine(response.body, textBytesMax);
+    return text.empty() ? "the answer was " + std::to_string(response.status) : text;
 }
 
-} // namespace attendance_detail
+} // namespace
 
-Attendance::Attendance(Line line, Joining joining, Events events)
-    : m_line(std::move(line))
-    , m_joining(std::move(joining))
-    , m_events(std::move(events))
+ClassClient::ClassClient(ClassTransport transport, JoinRequest joinRequest, Callbacks callbacks)
+    : m_transport(std::move(transport))
+    , m_joinRequest(std::move(joinRequest))
+    , m_callbacks(std::move(callbacks))
 {
-    m_joining.attempt = std::to_string(m_line.random()) + std::to_string(m_line.random());
-    m_timer = m_line.clock.after(Duration::zero(), [this] { join(); });
+    m_joinRequest.clientId = std::to_string(m_transport.random()) + std::to_string(m_transport.random());
+    m_nextRequestTimer = m_transport.clock.after(Duration::zero(), [this] { sendJoinRequest(); });
 }
 
-void Attendance::post(const char* path, std::string body, void (Attendance::*taken)(const Result<Line::Answer>&))
+void ClassClient::post(
+    const char* path, std::string body, void (ClassClient::*onResponse)(const Result<ClassTransport::Response>&))
 {
-    m_call = m_line.post(path, std::move(body), [this, taken](const Result<Line::Answer>& answer) {
-        const auto call = std::move(m_call); // keeps the finished call alive until this callback returns
-        (this->*taken)(answer);
-    });
+    m_pendingRequest =
+        m_transport.post(path, std::move(body), [this, onResponse](const Result<ClassTransport::Response>& response) {
+            const auto call = std::move(m_pendingRequest); // keeps the finished call alive until this callback returns
+            (this->*onResponse)(response);
+        });
 }
 
 /// Uses exponential backoff with jitter, so that a whole class does not reconnect at the same moment.
-void Attendance::retry(const std::string& why)
+void ClassClient::scheduleRetry(const std::string& reason)
 {
-    const bool isNews = !m_isLost, wasFrozen = m_isFrozen;
-    m_isLost = true;
+    const bool wasConnected = !m_isConnectionLost, wasFrozen = m_isFrozen;
+    m_isConnectionLost = true;
     m_isFrozen = false; // an unreachable teacher could never unfreeze the lab
-    const auto wait =
-        Duration{static_cast<Duration::rep>(static_cast<double>(m_wait.count()) * (0.5 + m_line.random.uniform()))};
-    m_wait = std::min<Duration>(2 * m_wait, retryMost);
-    m_timer = m_line.clock.after(wait, [this] { m_isJoining ? join() : report(); });
-    if (wasFrozen && m_events.frozen)
-        m_events.frozen(false);
+    const auto wait = Duration{
+        static_cast<Duration::rep>(static_cast<double>(m_retryDelay.count()) * (0.5 + m_transport.random.uniform()))};
+    m_retryDelay = std::min<Duration>(2 * m_retryDelay, retryDelayMax);
+    m_nextRequestTimer = m_transport.clock.after(wait, [this] { m_isJoining ? sendJoinRequest() : sendReport(); });
+    if (wasFrozen && m_callbacks.onFrozenChanged)
+        m_callbacks.onFrozenChanged(false);
     setWatched(false);
-    if (isNews && m_events.lost)
-        m_events.lost(why);
+    if (wasConnected && m_callbacks.onConnectionLost)
+        m_callbacks.onConnectionLost(reason);
 }
 
-void Attendance::displace() const
+void ClassClient::notifyDisplaced() const
 {
-    if (m_events.displaced)
-        m_events.displaced();
+    if (m_callbacks.onDisplaced)
+        m_callbacks.onDisplaced();
 }
 
-void Attendance::rename(const std::string& name)
+void ClassClient::rename(const std::string& name)
 {
-    m_joining.name = name;
-    m_timer.stop();
-    join();
+    m_joinRequest.name = name;
+    m_nextRequestTimer.stop();
+    sendJoinRequest();
 }
 
-void Attendance::fetch(const Task& task, LabFetch::Done done)
+void ClassClient::downloadLab(const ClassTask& task, LabDownload::DoneCallback done)
 {
-    m_fetch = done ? std::make_unique<LabFetch>(m_line, m_joining.ticket, task, std::move(done)) : nullptr;
+    m_labDownload =
+        done ? std::make_unique<LabDownload>(m_transport, m_joinRequest.ticket, task, std::move(done)) : nullptr;
 }
 
-void Attendance::join()
+void ClassClient::sendJoinRequest()
 {
     m_isJoining = true;
-    post(joinPath, toJson(m_joining), &Attendance::takeJoined);
+    post(joinPath, toJson(m_joinRequest), &ClassClient::onJoinResponse);
 }
 
-void Attendance::takeJoined(const Result<Line::Answer>& answer)
+void ClassClient::onJoinResponse(const Result<ClassTransport::Response>& response)
 {
-    if (!answer)
-        return retry(answer.error().message);
-    if (answer->status == 409)
-        return displace();
-    if (answer->status == 429) { // the class is reachable but cannot assign the seat yet
-        m_timer = m_line.clock.after(2 * reportSoon, [this] { join(); });
+    if (!response)
+        return scheduleRetry(response.error().message);
+    if (response->status == 409)
+        return notifyDisplaced();
+    if (response->status == 429) { // the class is reachable but cannot assign the seat yet
+        m_nextRequestTimer = m_transport.clock.after(2 * reportIntervalMin, [this] { sendJoinRequest(); });
         return;
     }
-    if (answer->status >= 500)
-        return retry(attendance_detail::sentenceOf(*answer));
-    const auto welcome = answer->status == 200
-        ? welcomeFrom(answer->body)
-        : Result<Welcome>(fail(ErrorKind::InvalidInput, attendance_detail::sentenceOf(*answer)));
+    if (response->status >= 500)
+        return scheduleRetry(errorMessageOf(*response));
+    const auto welcome = response->status == 200
+        ? parseJoinResponse(response->body)
+        : Result<JoinResponse>(fail(ErrorKind::InvalidInput, errorMessageOf(*response)));
     if (!welcome)
-        return m_events.ended ? m_events.ended(welcome.error().message) : void();
-    if (welcome->ticket != m_joining.ticket)
-        m_seen = 0; // a different class restarts its command numbers
-    m_joining.ticket = welcome->ticket;
+        return m_callbacks.onEnded ? m_callbacks.onEnded(welcome.error().message) : void();
+    if (welcome->ticket != m_joinRequest.ticket)
+        m_lastCommandNumber = 0; // a different class restarts its command numbers
+    m_joinRequest.ticket = welcome->ticket;
     m_isSeated = true;
     m_isJoining = false;
-    m_wait = reportSoon;
-    if (m_isLost && m_events.back)
-        m_events.back();
-    m_isLost = false;
-    reportAfter(Duration::zero());
-    if (m_events.joined)
-        m_events.joined(*welcome);
+    m_retryDelay = reportIntervalMin;
+    if (m_isConnectionLost && m_callbacks.onReconnected)
+        m_callbacks.onReconnected();
+    m_isConnectionLost = false;
+    scheduleReport(Duration::zero());
+    if (m_callbacks.onJoined)
+        m_callbacks.onJoined(*welcome);
 }
 
-void Attendance::reportAfter(Duration delay)
+void ClassClient::scheduleReport(Duration delay)
 {
-    m_timer = m_line.clock.after(delay, [this] { report(); });
+    m_nextRequestTimer = m_transport.clock.after(delay, [this] { sendReport(); });
 }
 
-void Attendance::tell(const Progress& progress)
+void ClassClient::setProgress(const StudentProgress& progress)
 {
     if (progress == m_progress)
         return;
-    const bool isLeft = progress.lab != m_progress.lab || (m_progress.isDone() && !progress.isDone());
-    if (isLeft && m_progress.steps > 0 && m_progress != m_heard && m_untold.size() < untoldMax)
-        m_untold.push_back(m_progress);
+    const bool hasLeftExercise = progress.lab != m_progress.lab || (m_progress.isDone() && !progress.isDone());
+    if (hasLeftExercise && m_progress.stepCount > 0 && m_progress != m_acknowledgedProgress &&
+        m_queuedProgress.size() < queuedProgressMax)
+        m_queuedProgress.push_back(m_progress);
     m_progress = progress;
-    m_isNew = true;
-    if (m_isJoining || m_isLost || m_call || m_hasLeft)
+    m_hasUnreportedProgress = true;
+    if (m_isJoining || m_isConnectionLost || m_pendingRequest || m_hasLeft)
         return; // the next report will include it
-    const auto since = m_line.clock.elapsed() - m_reportedAt;
-    reportAfter(std::max<Duration>(Duration::zero(), reportSoon - since));
+    const auto since = m_transport.clock.elapsed() - m_reportedAt;
+    scheduleReport(std::max<Duration>(Duration::zero(), reportIntervalMin - since));
 }
 
-void Attendance::report()
+void ClassClient::sendReport()
 {
-    m_reportedAt = m_line.clock.elapsed();
-    m_isNew = !m_untold.empty();
-    m_sent = m_isNew ? m_untold.front() : m_progress;
-    Report report{.ticket = m_joining.ticket,
-        .seen = m_seen,
-        .progress = m_sent,
-        .attempt = m_joining.attempt,
-        .hindrance = m_hindrance};
+    m_reportedAt = m_transport.clock.elapsed();
+    m_hasUnreportedProgress = !m_queuedProgress.empty();
+    m_sentProgress = m_hasUnreportedProgress ? m_queuedProgress.front() : m_progress;
+    StudentReport report{.ticket = m_joinRequest.ticket,
+        .lastCommandNumber = m_lastCommandNumber,
+        .progress = m_sentProgress,
+        .clientId = m_joinRequest.clientId,
+        .taskBlocker = m_taskBlocker};
     auto text = toJson(report);
-    if (m_isWatched && m_events.picture) {
-        report.picture = m_events.picture();
-        if (auto whole = toJson(report); whole.size() <= bodyBytesMax) // the server would reject a larger body
-            text = std::move(whole);
+    if (m_isWatched && m_callbacks.captureLabPreview) {
+        report.labPreview = m_callbacks.captureLabPreview();
+        // the server would reject a larger body
+        if (auto withPreview = toJson(report); withPreview.size() <= bodyBytesMax)
+            text = std::move(withPreview);
     }
-    post(reportPath, std::move(text), &Attendance::takeReported);
+    post(reportPath, std::move(text), &ClassClient::onReportResponse);
 }
 
-void Attendance::takeReported(const Result<Line::Answer>& answer)
+void ClassClient::onReportResponse(const Result<ClassTransport::Response>& response)
 {
-    if (!answer)
-        return retry(answer.error().message);
-    if (answer->status == 404) { // the teacher has restarted the class
+    if (!response)
+        return scheduleRetry(response.error().message);
+    if (response->status == 404) { // the teacher has restarted the class
         m_isSeated = false;
-        return join();
+        return sendJoinRequest();
     }
-    if (answer->status == 409)
-        return displace();
-    if (answer->status == 410)
-        return m_events.ended ? m_events.ended(attendance_detail::sentenceOf(*answer)) : void();
-    if (answer->status != 200)
-        return retry(attendance_detail::sentenceOf(*answer));
-    const auto reply = replyFrom(answer->body);
+    if (response->status == 409)
+        return notifyDisplaced();
+    if (response->status == 410)
+        return m_callbacks.onEnded ? m_callbacks.onEnded(errorMessageOf(*response)) : void();
+    if (response->status != 200)
+        return scheduleRetry(errorMessageOf(*response));
+    const auto reply = parseReportResponse(response->body);
     if (!reply)
-        return retry(reply.error().message);
-    if (m_isLost && m_events.back)
-        m_events.back();
-    m_isLost = false;
-    m_wait = reportSoon;
-    m_heard = m_sent;
-    if (!m_untold.empty() && m_untold.front() == m_heard)
-        m_untold.pop_front();
-    reportAfter(m_isNew ? reportSoon : reportEvery);
-    take(*reply);
+        return scheduleRetry(reply.error().message);
+    if (m_isConnectionLost && m_callbacks.onReconnected)
+        m_callbacks.onReconnected();
+    m_isConnectionLost = false;
+    m_retryDelay = reportIntervalMin;
+    m_acknowledgedProgress = m_sentProgress;
+    if (!m_queuedProgress.empty() && m_queuedProgress.front() == m_acknowledgedProgress)
+        m_queuedProgress.pop_front();
+    scheduleReport(m_hasUnreportedProgress ? reportIntervalMin : reportInterval);
+    applyReply(*reply);
 }
 
-void Attendance::setWatched(bool on)
+void ClassClient::setWatched(bool on)
 {
     if (on == m_isWatched)
         return;
     m_isWatched = on;
-    if (m_events.watched)
-        m_events.watched(on);
+    if (m_callbacks.onWatchedChanged)
+        m_callbacks.onWatchedChanged(on);
 }
 
-void Attendance::take(const Reply& reply)
+void ClassClient::applyReply(const ReportResponse& reply)
 {
     if (reply.isWatched && !m_isWatched)
-        reportAfter(reportSoon); // the teacher is waiting for the preview
+        scheduleReport(reportIntervalMin); // the teacher is waiting for the preview
     setWatched(reply.isWatched);
     if (reply.isFrozen != m_isFrozen) {
         m_isFrozen = reply.isFrozen;
-        if (m_events.frozen)
-            m_events.frozen(m_isFrozen);
+        if (m_callbacks.onFrozenChanged)
+            m_callbacks.onFrozenChanged(m_isFrozen);
     }
-    for (const auto& order : reply.orders) {
-        if (order.number <= m_seen)
+    for (const auto& command : reply.commands) {
+        if (command.number <= m_lastCommandNumber)
             continue;
-        m_seen = order.number;
-        if (m_events.ordered)
-            m_events.ordered(order);
+        m_lastCommandNumber = command.number;
+        if (m_callbacks.onCommand)
+            m_callbacks.onCommand(command);
     }
 }
 
-void Attendance::leave(std::function<void()> done)
+void ClassClient::leave(std::function<void()> done)
 {
-    m_timer.stop();
-    m_fetch.reset();
+    m_nextRequestTimer.stop();
+    m_labDownload.reset();
     m_hasLeft = true;
     if (!m_isSeated) {
-        m_call.reset(); // cancels a pending join request
+        m_pendingRequest.reset(); // cancels a pending join request
         return done();
     }
-    const Report report{.ticket = m_joining.ticket, .seen = m_seen, .attempt = m_joining.attempt};
-    m_call = m_line.post(leavePath, toJson(report), [done = std::move(done)](const Result<Line::Answer>&) { done(); });
+    const StudentReport report{
+        .ticket = m_joinRequest.ticket, .lastCommandNumber = m_lastCommandNumber, .clientId = m_joinRequest.clientId};
+    m_pendingRequest = m_transport.post(
+        leavePath, toJson(report), [done = std::move(done)](const Result<ClassTransport::Response>&) { done(); });
 }
 
 } // namespace halab::classroom

@@ -22,13 +22,13 @@ namespace halab::classroom {
 class Classroom {
 public:
     /// Rate limits, in requests per second. The size limits are in messages.h.
-    static constexpr std::size_t reportsOfSeatMax = 10, piecesOfSeatMax = 20, joinsMax = 60;
+    static constexpr std::size_t reportsPerSeatMax = 10, chunksPerSeatMax = 20, joinsMax = 60;
 
     /// Starts the server. Port 0 selects a free port. `webAppFolder` contains the browser build; without it, browsers
     /// get instructions for joining with the installed program. Returns the system's error, for example if the port is
     /// in use.
     static Result<std::unique_ptr<Classroom>> open(
-        Host& host, SocketAddress address, const Task& task, const std::string& page = {});
+        Host& host, SocketAddress address, const ClassTask& task, const std::string& webAppFolder = {});
 
     Classroom(const Classroom&) = delete;
     Classroom& operator=(const Classroom&) = delete;
@@ -37,41 +37,41 @@ public:
     const Roster& roster() const { return m_roster; }
     Time now() const { return m_host.clock().now(); }
     SocketAddress address() const { return m_server->address(); }
-    bool hasPage() const { return m_page.has_value(); }
-    void setPage(const std::string& folder); ///< an empty string disables the web app
+    bool servesWebApp() const { return m_webApp.has_value(); }
+    void setWebAppFolder(const std::string& folder); ///< an empty string disables the web app
 
     /// Offers a lab for seated students to download, replacing the previous one, and returns `task` with the lab's
     /// digest and size. Offers no lab if `bytes` is empty or larger than labBytesMax.
-    Task withLab(Task task, std::string bytes);
+    ClassTask offerLab(ClassTask task, std::string bytes);
 
 private:
     /// Limits requests within a sliding window of one second.
-    class Rate {
+    class RateLimiter {
     public:
-        bool takes(Duration now, std::size_t most);
+        bool tryAcquire(Duration now, std::size_t perSecondMax);
 
     private:
-        std::deque<Duration> m_asked;
+        std::deque<Duration> m_requestTimes;
     };
 
-    Classroom(Host& host, const Task& task, const std::string& page);
+    Classroom(Host& host, const ClassTask& task, const std::string& webAppFolder);
 
-    void answer(const http::Request& request, const http::Responder& responder);
-    http::Response answerStudent(const http::Request& request);
-    http::Response join(const http::Request& request);
-    http::Response report(const http::Request& request);
-    http::Response piece(const http::Request& request);
-    http::Response howToJoin(const http::Request& request) const;
-    void look();
+    void handleRequest(const http::Request& request, const http::Responder& responder);
+    http::Response handleApiRequest(const http::Request& request);
+    http::Response handleJoin(const http::Request& request);
+    http::Response handleReportOrLeave(const http::Request& request);
+    http::Response handleLabChunk(const http::Request& request);
+    http::Response joinInstructionsPage(const http::Request& request) const;
+    void pollAbsentSeats();
 
     Host& m_host;
     Roster m_roster;
-    std::optional<web::StaticFiles> m_page;
+    std::optional<web::StaticFiles> m_webApp;
     std::unique_ptr<http::Server> m_server;
-    std::string m_lab, m_digest;
-    std::map<std::string, Rate> m_rates, m_pieces; ///< by ticket, for known tickets only
-    Rate m_joins;
-    Timer m_look;
+    std::string m_labBytes, m_labDigest;
+    std::map<std::string, RateLimiter> m_reportLimiters, m_chunkLimiters; ///< by ticket, for known tickets only
+    RateLimiter m_joinLimiter;
+    Timer m_pollTimer;
 };
 
 } // namespace halab::classroom

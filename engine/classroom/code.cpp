@@ -11,104 +11,105 @@
 
 namespace halab::classroom {
 
-namespace code_detail {
+namespace {
 
 /// Crockford's base 32, which omits I, L, O and U because they are easily misread.
-constexpr std::string_view letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-constexpr std::size_t shortCode = 8, longCode = 12, group = 4;
-constexpr int bitsOfLetter = 5, bitsOfCheck = 8, bitsOfLongCheck = 12, bitsOfPort = 16;
+constexpr std::string_view codeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+constexpr std::size_t shortCodeLength = 8, longCodeLength = 12, charactersPerGroup = 4;
+constexpr int bitsPerCharacter = 5, shortChecksumBits = 8, longChecksumBits = 12, portBits = 16;
 
 /// Returns a checksum of `bits` bits that detects wrong or swapped characters.
-std::uint64_t checkOf(std::uint64_t value, int bits)
+std::uint64_t checksumOf(std::uint64_t value, int bits)
 {
-    constexpr std::uint64_t spread = 0x9E3779B97F4A7C15; // Fibonacci hashing
-    return ((value + 1) * spread) >> (64 - bits);
+    constexpr std::uint64_t multiplier = 0x9E3779B97F4A7C15; // Fibonacci hashing
+    return ((value + 1) * multiplier) >> (64 - bits);
 }
 
-std::optional<std::uint64_t> valueOf(char c)
+std::optional<std::uint64_t> decodeBase32Digit(char c)
 {
     if (c >= 'a' && c <= 'z')
         c = static_cast<char>(c - 'a' + 'A');
     c = c == 'O' ? '0' : c == 'I' || c == 'L' ? '1' : c;
-    const auto at = letters.find(c);
+    const auto at = codeAlphabet.find(c);
     return at == std::string_view::npos ? std::nullopt : std::optional<std::uint64_t>(at);
 }
 
 /// Returns std::nullopt if the text does not look like a join code, and an error if its checksum is wrong.
-std::optional<Result<Endpoint>> readCode(std::string_view typed)
+std::optional<Result<Endpoint>> decodeJoinCode(std::string_view input)
 {
     std::uint64_t value = 0;
     std::size_t count = 0;
-    for (const char c : typed) {
+    for (const char c : input) {
         if (c == '-' || c == ' ')
             continue;
-        const auto letter = valueOf(c);
-        if (!letter || ++count > longCode)
+        const auto digit = decodeBase32Digit(c);
+        if (!digit || ++count > longCodeLength)
             return std::nullopt;
-        value = (value << bitsOfLetter) | *letter;
+        value = (value << bitsPerCharacter) | *digit;
     }
-    if (count != shortCode && count != longCode)
+    if (count != shortCodeLength && count != longCodeLength)
         return std::nullopt;
-    const int bits = count == shortCode ? bitsOfCheck : bitsOfLongCheck;
-    const auto place = value >> bits;
-    const bool isRight = checkOf(place, bits) == (value & ((1U << bits) - 1));
-    if (!isRight && typed.find_first_of("-0123456789") == std::string_view::npos)
+    const int bits = count == shortCodeLength ? shortChecksumBits : longChecksumBits;
+    const auto packedAddress = value >> bits;
+    const bool isChecksumValid = checksumOf(packedAddress, bits) == (value & ((1U << bits) - 1));
+    if (!isChecksumValid && input.find_first_of("-0123456789") == std::string_view::npos)
         return std::nullopt; // more likely a host name
-    if (!isRight)
+    if (!isChecksumValid)
         return fail(ErrorKind::InvalidInput,
             "this code has a mistake: please compare it with the one on the wall. If it is a machine's name, add the "
             "port: NAME:7410");
-    const auto port = count == shortCode ? usualPort : static_cast<std::uint16_t>(place & 0xFFFF);
-    const auto ip = count == shortCode ? place : place >> bitsOfPort;
+    const auto port = count == shortCodeLength ? defaultClassPort : static_cast<std::uint16_t>(packedAddress & 0xFFFF);
+    const auto ip = count == shortCodeLength ? packedAddress : packedAddress >> portBits;
     const auto byte = [ip](int at) { return static_cast<std::uint8_t>((ip >> at) & 0xFF); };
     return Endpoint{.host = IpAddress::v4(byte(24), byte(16), byte(8), byte(0)).toString(), .port = port};
 }
 
-} // namespace code_detail
+} // namespace
 
-std::string codeOf(const SocketAddress& address)
+std::string joinCodeOf(const SocketAddress& address)
 {
-    using namespace code_detail;
     if (!address.ip.isV4())
         return {};
-    std::uint64_t place = 0;
+    std::uint64_t packedAddress = 0;
     for (const char byte : address.ip.bytes())
-        place = (place << 8) | static_cast<std::uint8_t>(byte);
-    const bool isShort = address.port == usualPort;
+        packedAddress = (packedAddress << 8) | static_cast<std::uint8_t>(byte);
+    const bool isShort = address.port == defaultClassPort;
     if (!isShort)
-        place = (place << bitsOfPort) | address.port;
-    const int bits = isShort ? bitsOfCheck : bitsOfLongCheck;
-    const auto value = (place << bits) | checkOf(place, bits);
-    const auto count = isShort ? shortCode : longCode;
+        packedAddress = (packedAddress << portBits) | address.port;
+    const int bits = isShort ? shortChecksumBits : longChecksumBits;
+    const auto value = (packedAddress << bits) | checksumOf(packedAddress, bits);
+    const auto count = isShort ? shortCodeLength : longCodeLength;
     std::string code;
     for (std::size_t i = 0; i < count; ++i) {
-        if (i > 0 && i % group == 0)
+        if (i > 0 && i % charactersPerGroup == 0)
             code += '-';
-        code += letters[(value >> (bitsOfLetter * (count - 1 - i))) & 31];
+        code += codeAlphabet[(value >> (bitsPerCharacter * (count - 1 - i))) & 31];
     }
     return code;
 }
 
-Result<Endpoint> placeOf(std::string_view typed)
+Result<Endpoint> parseClassAddress(std::string_view input)
 {
-    while (!typed.empty() && typed.front() == ' ')
-        typed.remove_prefix(1);
-    while (!typed.empty() && (typed.back() == ' ' || typed.back() == '/'))
-        typed.remove_suffix(1);
-    if (typed.starts_with("http://"))
-        typed.remove_prefix(7);
-    if (typed.empty())
+    while (!input.empty() && input.front() == ' ')
+        input.remove_prefix(1);
+    while (!input.empty() && (input.back() == ' ' || input.back() == '/'))
+        input.remove_suffix(1);
+    if (input.starts_with("http://"))
+        input.remove_prefix(7);
+    if (input.empty())
         return fail(ErrorKind::InvalidInput, "an address or the code on the wall is missing");
-    if (const auto code = code_detail::readCode(typed))
+    if (const auto code = decodeJoinCode(input))
         return *code;
-    if (const auto ip = IpAddress::parse(typed))
-        return Endpoint{.host = ip->toString(), .port = usualPort};
-    const auto isOdd = [](char c) { return c == '/' || c == '@' || c == '?' || c == '#' || c == '%' || c <= ' '; };
-    if (std::ranges::any_of(typed, isOdd))
+    if (const auto ip = IpAddress::parse(input))
+        return Endpoint{.host = ip->toString(), .port = defaultClassPort};
+    const auto isInvalidInHost = [](char c) {
+        return c == '/' || c == '@' || c == '?' || c == '#' || c == '%' || c <= ' ';
+    };
+    if (std::ranges::any_of(input, isInvalidInHost))
         return fail(ErrorKind::InvalidInput, "this is neither an address nor a code");
-    if (typed.find(':') == std::string_view::npos)
-        return Endpoint{.host = std::string(typed), .port = usualPort};
-    const auto parts = splitHostPort(typed);
+    if (input.find(':') == std::string_view::npos)
+        return Endpoint{.host = std::string(input), .port = defaultClassPort};
+    const auto parts = splitHostPort(input);
     HALAB_TRY(parts);
     std::uint16_t port = 0;
     const auto& digits = parts->second;

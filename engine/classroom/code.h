@@ -12,10 +12,10 @@ namespace halab::classroom {
 
 /// Encodes the address as a code such as "K7QM-2XHP", or as twelve characters if the port is not the default. A
 /// checksum detects typos. Returns an empty string for IPv6.
-std::string codeOf(const SocketAddress& address);
+std::string joinCodeOf(const SocketAddress& address);
 
 /// Parses what a student types: a join code (case and dashes are ignored), or an IP address or host name with an
 /// optional port. Errors are user-facing messages.
-Result<Endpoint> placeOf(std::string_view typed);
+Result<Endpoint> parseClassAddress(std::string_view input);
 
 } // namespace halab::classroom

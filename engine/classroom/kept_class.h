@@ -12,15 +12,15 @@
 
 namespace halab::classroom {
 
-struct KeptClass {
-    Time at = zeroTime;
-    Task task = {};
-    std::uint64_t lastOrder = 0;
+struct SavedClass {
+    Time savedAt = zeroTime;
+    ClassTask task = {};
+    std::uint64_t lastCommandNumber = 0;
     std::vector<std::pair<Seat, std::string>> seats = {}; ///< each seat with its ticket, without its activity log
 };
 
 /// Returns the current state of the class as JSON.
-std::string keptClassOf(const Roster& roster, Time now);
-Result<KeptClass> keptClassFrom(std::string_view json);
+std::string serializeClass(const Roster& roster, Time now);
+Result<SavedClass> parseSavedClass(std::string_view json);
 
 } // namespace halab::classroom

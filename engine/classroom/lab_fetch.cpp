@@ -6,42 +6,43 @@
 
 namespace halab::classroom {
 
-LabFetch::LabFetch(Line line, std::string ticket, Task task, Done done)
-    : m_line(std::move(line))
+LabDownload::LabDownload(ClassTransport transport, std::string ticket, ClassTask task, DoneCallback done)
+    : m_transport(std::move(transport))
     , m_ticket(std::move(ticket))
     , m_task(std::move(task))
-    , m_done(std::move(done))
+    , m_onDone(std::move(done))
 {
-    m_timer = m_line.clock.after(Duration::zero(), [this] { ask(); });
+    m_nextRequestTimer = m_transport.clock.after(Duration::zero(), [this] { requestNextChunk(); });
 }
 
-void LabFetch::ask()
+void LabDownload::requestNextChunk()
 {
-    if (m_task.bytes > labBytesMax)
+    if (m_task.labSizeBytes > labBytesMax)
         return finish(fail(ErrorKind::Limit, "the exercise is too large"));
-    const PieceWanted wanted{.ticket = m_ticket, .digest = m_task.digest, .from = m_bytes.size()};
-    m_call = m_line.post(labPath, toJson(wanted), [this](const Result<Line::Answer>& answer) {
-        const auto call = std::move(m_call); // keeps the finished call alive until this callback returns
-        take(answer);
-    });
+    const LabChunkRequest request{.ticket = m_ticket, .labDigest = m_task.labDigest, .offset = m_receivedBytes.size()};
+    m_pendingRequest =
+        m_transport.post(labPath, toJson(request), [this](const Result<ClassTransport::Response>& response) {
+            const auto call = std::move(m_pendingRequest); // keeps the finished call alive until this callback returns
+            onChunkResponse(response);
+        });
 }
 
-void LabFetch::take(const Result<Line::Answer>& answer)
+void LabDownload::onChunkResponse(const Result<ClassTransport::Response>& response)
 {
-    if (!answer || answer->status == 429 || answer->status >= 500) {
-        m_timer = m_line.clock.after(againAfter, [this] { ask(); });
+    if (!response || response->status == 429 || response->status >= 500) {
+        m_nextRequestTimer = m_transport.clock.after(retryDelay, [this] { requestNextChunk(); });
         return;
     }
-    if (answer->status != 200)
-        return finish(fail(ErrorKind::NotFound, bounded(answer->body, textBytesMax)));
-    m_bytes += answer->body;
-    if (answer->body.size() == bodyBytesMax && m_bytes.size() < m_task.bytes)
-        return ask();
-    if (m_bytes.size() != m_task.bytes || sha256Hex(m_bytes) != m_task.digest)
+    if (response->status != 200)
+        return finish(fail(ErrorKind::NotFound, truncateToLine(response->body, textBytesMax)));
+    m_receivedBytes += response->body;
+    if (response->body.size() == bodyBytesMax && m_receivedBytes.size() < m_task.labSizeBytes)
+        return requestNextChunk();
+    if (m_receivedBytes.size() != m_task.labSizeBytes || sha256Hex(m_receivedBytes) != m_task.labDigest)
         return finish(fail(ErrorKind::InvalidInput, "the exercise was damaged on its way"));
-    finish(std::move(m_bytes));
+    finish(std::move(m_receivedBytes));
 }
 
-void LabFetch::finish(const Result<std::string>& result) { std::exchange(m_done, nullptr)(result); }
+void LabDownload::finish(const Result<std::string>& result) { std::exchange(m_onDone, nullptr)(result); }
 
 } // namespace halab::classroom

@@ -10,29 +10,29 @@
 
 namespace halab::classroom {
 
-class LabFetch {
+class LabDownload {
 public:
-    static constexpr std::chrono::seconds againAfter{1};
+    static constexpr std::chrono::seconds retryDelay{1};
     /// Receives the lab, verified against the task's size and digest. Called once, asynchronously. It may destroy the
     /// LabDownload.
-    using Done = std::function<void(const Result<std::string>&)>;
+    using DoneCallback = std::function<void(const Result<std::string>&)>;
 
-    LabFetch(Line line, std::string ticket, Task task, Done done);
-    LabFetch(const LabFetch&) = delete;
-    LabFetch& operator=(const LabFetch&) = delete;
+    LabDownload(ClassTransport transport, std::string ticket, ClassTask task, DoneCallback done);
+    LabDownload(const LabDownload&) = delete;
+    LabDownload& operator=(const LabDownload&) = delete;
 
 private:
-    void ask();
-    void take(const Result<Line::Answer>& answer);
+    void requestNextChunk();
+    void onChunkResponse(const Result<ClassTransport::Response>& response);
     void finish(const Result<std::string>& result);
 
-    Line m_line;
+    ClassTransport m_transport;
     std::string m_ticket;
-    Task m_task;
-    Done m_done;
-    std::string m_bytes;
-    Call m_call;
-    Timer m_timer;
+    ClassTask m_task;
+    DoneCallback m_onDone;
+    std::string m_receivedBytes;
+    Call m_pendingRequest;
+    Timer m_nextRequestTimer;
 };
 
 } // namespace halab::classroom

@@ -9,18 +9,18 @@
 
 namespace halab::classroom {
 
-struct Line {
-    struct Answer {
+struct ClassTransport {
+    struct Response {
         int status = 0; ///< HTTP status code
         std::string body;
     };
-    using Answered = std::function<void(const Result<Answer>&)>;
+    using ResponseCallback = std::function<void(const Result<Response>&)>;
 
     Clock& clock;
     Random& random;
     /// Posts `body` to a path of the class server. Calls the callback once, asynchronously, unless the returned handle
     /// is destroyed first.
-    std::function<Call(const char* path, std::string body, Answered answered)> post;
+    std::function<Call(const char* path, std::string body, ResponseCallback onResponse)> post;
 };
 
 } // namespace halab::classroom

@@ -16,7 +16,7 @@
 
 namespace halab::classroom {
 
-inline constexpr std::uint16_t usualPort = 7410;
+inline constexpr std::uint16_t defaultClassPort = 7410;
 /// A web page sends GET to this path to detect that its server is a class. Students POST to the paths below.
 inline constexpr char classPath[] = "/class/1";
 inline constexpr char joinPath[] = "/class/1/join", reportPath[] = "/class/1/report", leavePath[] = "/class/1/leave";
@@ -25,129 +25,129 @@ inline constexpr char labPath[] = "/class/1/lab";
 // Size limits that both sides enforce.
 inline constexpr std::size_t bodyBytesMax = 48 * 1024;
 inline constexpr std::size_t nameBytesMax = 80, idBytesMax = 80, answerBytesMax = 160, textBytesMax = 1000;
-inline constexpr std::size_t answersMax = 40, ordersMax = 20, courseBytesMax = 160;
+inline constexpr std::size_t answersMax = 40, commandsMax = 20, courseBytesMax = 160;
 inline constexpr std::size_t labBytesMax = 1024 * 1024; ///< transferred in chunks of bodyBytesMax
 inline constexpr int stepsMax = 100, pointsMax = 1000;
-inline constexpr std::chrono::seconds answerWithin{5}; ///< the request is retried after this time
+inline constexpr std::chrono::seconds responseTimeout{5}; ///< the request is retried after this time
 
 /// A student's latest answer to one question.
-struct Answer {
+struct StudentAnswer {
     std::string value = {};
     bool isRight = false;
-    int wrong = 0;
+    int wrongAttempts = 0;
 
-    bool operator==(const Answer&) const = default;
+    bool operator==(const StudentAnswer&) const = default;
 };
 
 /// A student's progress in the open exercise.
-struct Progress {
+struct StudentProgress {
     std::string lab = {}; ///< lab ID; empty if no lab is open
     int step = -1; ///< zero-based; -1 while the lab starts, stepCount when it is done
-    int steps = 0;
+    int stepCount = 0;
     int points = 0;
-    int passed = 0; ///< summed over all steps
-    int hints = 0;
+    int checksPassed = 0; ///< summed over all steps
+    int hintsTaken = 0;
     bool isWaiting = false; ///< the student can only wait for a check to finish
     /// By question ID.
-    std::map<std::string, Answer> answers = {};
+    std::map<std::string, StudentAnswer> answers = {};
 
-    bool isDone() const { return steps > 0 && step >= steps; }
+    bool isDone() const { return stepCount > 0 && step >= stepCount; }
     /// Returns true if this is less progress than `other` in the same exercise. Compares completion, then the step,
     /// then the points.
-    bool isBehind(const Progress& other) const;
-    bool operator==(const Progress&) const = default;
+    bool isBehind(const StudentProgress& other) const;
+    bool operator==(const StudentProgress&) const = default;
 };
 
 /// The exercise that the class works on, and the step at which it starts.
-struct Task {
+struct ClassTask {
     /// The lab ID and the name of the timing to run it with.
     std::string lab = {}, timing = {};
     int step = 0;
     std::string course = {}; ///< the teacher's name for the course, shown on the student's certificate
-    std::string digest = {}; ///< SHA-256 of the lab that students can download; empty if none is offered
-    std::size_t bytes = 0;
-    bool isOwn = false; ///< if true, a student's local lab with the same ID is a different lab
+    std::string labDigest = {}; ///< SHA-256 of the lab that students can download; empty if none is offered
+    std::size_t labSizeBytes = 0;
+    bool isTeachersOwnLab = false; ///< if true, a student's local lab with the same ID is a different lab
 
-    bool operator==(const Task&) const = default;
+    bool operator==(const ClassTask&) const = default;
 };
 
 /// A message or instruction from the teacher to a seat.
-struct Order {
+struct TeacherCommand {
     enum class Kind {
         Hint, ///< a text for this student
         Explanation, ///< the reason for the correct answer, sent to everyone
-        Task, ///< opens an exercise, possibly at a later step
+        OpenTask, ///< opens an exercise, possibly at a later step
     };
 
     std::uint64_t number = 0; ///< increasing sequence number, so that each command runs once
     Kind kind = Kind::Hint;
     std::string text = {};
-    Task task = {};
+    ClassTask task = {};
 
-    bool operator==(const Order&) const = default;
+    bool operator==(const TeacherCommand&) const = default;
 };
 
-struct Joining {
+struct JoinRequest {
     std::string name;
     std::string ticket = {}; ///< the ticket of a seat to reclaim; may be empty
     /// A random ID that is constant while a window is in the class. Each ID gets only one seat.
-    std::string attempt = {};
+    std::string clientId = {};
 };
 
-struct Welcome {
+struct JoinResponse {
     std::string ticket; ///< authenticates all further requests for this seat
     int seat = 0;
-    Task task = {};
+    ClassTask task = {};
 };
 
 /// Why a student has not opened the exercise of the class.
-enum class Hindrance { None, Missing, Fetching, Broken, Asked };
+enum class TaskBlocker { None, LabMissing, Downloading, LoadFailed, AwaitingConfirmation };
 
 /// The periodic status message from a student to the teacher.
-struct Report {
+struct StudentReport {
     std::string ticket;
-    std::uint64_t seen = 0; ///< acknowledges all commands up to this number
-    Progress progress = {};
-    std::optional<Picture> picture = {}; ///< set only while the teacher is watching this lab
-    std::string attempt = {}; ///< As in the JoinRequest. Empty for older clients, which cannot download labs either.
-    Hindrance hindrance = Hindrance::None;
+    std::uint64_t lastCommandNumber = 0; ///< acknowledges all commands up to this number
+    StudentProgress progress = {};
+    std::optional<LabPreview> labPreview = {}; ///< set only while the teacher is watching this lab
+    std::string clientId = {}; ///< As in the JoinRequest. Empty for older clients, which cannot download labs either.
+    TaskBlocker taskBlocker = TaskBlocker::None;
 };
 
 /// Requests a chunk of the task's lab, starting at `offset`. The response body is the raw bytes.
-struct PieceWanted {
-    std::string ticket, digest;
-    std::size_t from = 0;
+struct LabChunkRequest {
+    std::string ticket, labDigest;
+    std::size_t offset = 0;
 };
 
-struct Reply {
-    std::vector<Order> orders;
+struct ReportResponse {
+    std::vector<TeacherCommand> commands;
     /// True while the teacher has frozen this student's lab.
     bool isFrozen = false;
     bool isWatched = false; ///< the teacher is watching, so the next reports must include a LabPreview
 };
 
-void write(json::Writer& out, const Progress& progress);
-void write(json::Writer& out, const Task& task);
-Progress progressFrom(const json::Value& value);
-Task taskFrom(const json::Value& value);
+void writeJson(json::Writer& out, const StudentProgress& progress);
+void writeJson(json::Writer& out, const ClassTask& task);
+StudentProgress parseProgress(const json::Value& value);
+ClassTask parseTask(const json::Value& value);
 
-std::string toJson(const Joining& joining);
-std::string toJson(const Welcome& welcome);
-std::string toJson(const Report& report);
-std::string toJson(const Reply& reply);
-std::string toJson(const PieceWanted& piece);
+std::string toJson(const JoinRequest& request);
+std::string toJson(const JoinResponse& response);
+std::string toJson(const StudentReport& report);
+std::string toJson(const ReportResponse& reply);
+std::string toJson(const LabChunkRequest& request);
 
 // These parsers return user-facing errors. They truncate long texts, drop excess elements and clamp numbers.
-Result<Joining> joiningFrom(std::string_view json);
-Result<Welcome> welcomeFrom(std::string_view json);
-Result<Report> reportFrom(std::string_view json);
-Result<Reply> replyFrom(std::string_view json);
-Result<PieceWanted> pieceWantedFrom(std::string_view json);
+Result<JoinRequest> parseJoinRequest(std::string_view json);
+Result<JoinResponse> parseJoinResponse(std::string_view json);
+Result<StudentReport> parseStudentReport(std::string_view json);
+Result<ReportResponse> parseReportResponse(std::string_view json);
+Result<LabChunkRequest> parseLabChunkRequest(std::string_view json);
 
 /// Truncates `text` to at most `bytesMax` bytes at a UTF-8 character boundary, replaces control characters with spaces,
 /// and trims it.
-std::string bounded(std::string_view text, std::size_t bytesMax);
+std::string truncateToLine(std::string_view text, std::size_t bytesMax);
 /// Works like truncateToLine(), but preserves line breaks.
-std::string boundedText(std::string_view text, std::size_t bytesMax);
+std::string truncateMultiline(std::string_view text, std::size_t bytesMax);
 
 } // namespace halab::classroom

@@ -11,6 +11,6 @@ namespace halab::classroom {
 /// Returns true if the request comes from an installed program, which sends no origin headers, or from a page of this
 /// server. A browser must address the server by IP address or by the machine's own name, because an attacker could
 /// point any other name here (DNS rebinding).
-bool isFromStudent(const http::Request& request, const std::string& machine);
+bool hasTrustedOrigin(const http::Request& request, const std::string& machineName);
 
 } // namespace halab::classroom

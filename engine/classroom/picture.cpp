@@ -8,134 +8,133 @@
 
 namespace halab::classroom {
 
-namespace picture_detail {
+namespace {
 
 constexpr int secondsMax = 10'000'000;
 
-std::string nameFrom(const json::Value& value) { return bounded(value.text(), pictureNameBytesMax); }
-std::string textFrom(const json::Value& value) { return bounded(value.text(), pictureTextBytesMax); }
+std::string parsePreviewName(const json::Value& value) { return truncateToLine(value.text(), previewNameBytesMax); }
+std::string parsePreviewText(const json::Value& value) { return truncateToLine(value.text(), previewTextBytesMax); }
 
-int numberFrom(const json::Value& value, int least, int most, int otherwise)
+int parsePreviewNumber(const json::Value& value, int minimum, int maximum, int fallback)
 {
-    const double number = value.numberOr(otherwise);
-    return std::isnan(number) ? otherwise : static_cast<int>(std::clamp<double>(number, least, most));
+    const double number = value.numberOr(fallback);
+    return std::isnan(number) ? fallback : static_cast<int>(std::clamp<double>(number, minimum, maximum));
 }
 
 /// Omits the default value to keep reports small: most links are healthy, and most nodes have no text.
-void writeIf(json::Writer& out, std::string_view name, const std::string& text, std::size_t most = pictureTextBytesMax)
+void writeIfNotEmpty(
+    json::Writer& out, std::string_view name, const std::string& text, std::size_t maximum = previewTextBytesMax)
 {
     if (!text.empty())
-        out.field(name, bounded(text, most));
+        out.field(name, truncateToLine(text, maximum));
 }
 
-void writeIfSo(json::Writer& out, std::string_view name, bool holds)
+void writeIfTrue(json::Writer& out, std::string_view name, bool value)
 {
-    if (holds)
+    if (value)
         out.field(name, true);
 }
 
-void write(json::Writer& out, const PictureNode& node)
+void writePreviewItem(json::Writer& out, const PreviewNode& node)
 {
     out.beginObject()
-        .field("name", bounded(node.name, pictureNameBytesMax))
+        .field("name", truncateToLine(node.name, previewNameBytesMax))
         .field("kind", node.kind)
         .field("state", node.state);
-    writeIf(out, "about", node.about);
-    writeIf(out, "badge", node.badge);
-    writeIf(out, "meaning", node.badgeKind);
+    writeIfNotEmpty(out, "about", node.statusText);
+    writeIfNotEmpty(out, "badge", node.badge);
+    writeIfNotEmpty(out, "meaning", node.badgeKind);
     if (node.position >= 0)
         out.field("position", node.position);
     out.endObject();
 }
 
-void write(json::Writer& out, const PictureLink& link)
+void writePreviewItem(json::Writer& out, const PreviewLink& link)
 {
     out.beginObject().field("from", link.from).field("to", link.to).field("layer", link.layer);
-    writeIfSo(out, "busy", link.isBusy);
-    writeIfSo(out, "cut", link.isCut);
-    writeIfSo(out, "bad", link.isBad);
-    writeIf(out, "fault", link.fault);
+    writeIfTrue(out, "busy", link.isBusy);
+    writeIfTrue(out, "cut", link.isCut);
+    writeIfTrue(out, "bad", link.isDegraded);
+    writeIfNotEmpty(out, "fault", link.faultText);
     out.endObject();
 }
 
-void write(json::Writer& out, const PictureCheck& check)
+void writePreviewItem(json::Writer& out, const PreviewCheck& check)
 {
-    out.beginObject().field("title", bounded(check.title, pictureTextBytesMax)).field("verdict", check.verdict);
-    writeIf(out, "text", check.text);
+    out.beginObject().field("title", truncateToLine(check.title, previewTextBytesMax)).field("verdict", check.verdict);
+    writeIfNotEmpty(out, "text", check.text);
     out.endObject();
 }
 
 template <typename T>
-void writeAll(json::Writer& out, std::string_view name, const std::vector<T>& all, std::size_t most)
+void writeLimitedArray(json::Writer& out, std::string_view name, const std::vector<T>& items, std::size_t maximum)
 {
     out.key(name).beginArray();
-    for (std::size_t i = 0; i < std::min(most, all.size()); ++i)
-        write(out, all[i]);
+    for (std::size_t i = 0; i < std::min(maximum, items.size()); ++i)
+        writePreviewItem(out, items[i]);
     out.endArray();
 }
 
-PictureNode nodeFrom(const json::Value& value)
+PreviewNode parsePreviewNode(const json::Value& value)
 {
-    return {.name = nameFrom(value["name"]),
-        .kind = nameFrom(value["kind"]),
-        .state = nameFrom(value["state"]),
-        .about = textFrom(value["about"]),
-        .badge = textFrom(value["badge"]),
-        .badgeKind = nameFrom(value["meaning"]),
-        .position = numberFrom(value["position"], -1, pointsMax, -1)};
+    return {.name = parsePreviewName(value["name"]),
+        .kind = parsePreviewName(value["kind"]),
+        .state = parsePreviewName(value["state"]),
+        .statusText = parsePreviewText(value["about"]),
+        .badge = parsePreviewText(value["badge"]),
+        .badgeKind = parsePreviewName(value["meaning"]),
+        .position = parsePreviewNumber(value["position"], -1, pointsMax, -1)};
 }
 
-PictureLink linkFrom(const json::Value& value)
+PreviewLink parsePreviewLink(const json::Value& value)
 {
-    return {.from = numberFrom(value["from"], -1, pointsMax, -1),
-        .to = numberFrom(value["to"], -1, pointsMax, -1),
-        .layer = nameFrom(value["layer"]),
+    return {.from = parsePreviewNumber(value["from"], -1, pointsMax, -1),
+        .to = parsePreviewNumber(value["to"], -1, pointsMax, -1),
+        .layer = parsePreviewName(value["layer"]),
         .isBusy = value["busy"].boolOr(false),
         .isCut = value["cut"].boolOr(false),
-        .isBad = value["bad"].boolOr(false),
-        .fault = textFrom(value["fault"])};
+        .isDegraded = value["bad"].boolOr(false),
+        .faultText = parsePreviewText(value["fault"])};
 }
 
-} // namespace picture_detail
+} // namespace
 
-void write(json::Writer& out, const Picture& picture)
+void writeJson(json::Writer& out, const LabPreview& preview)
 {
-    using namespace picture_detail;
-    out.beginObject().field("seconds", picture.seconds);
-    writeIfSo(out, "paused", picture.isPaused);
-    writeIf(out, "said", picture.said, textBytesMax);
-    writeAll(out, "nodes", picture.nodes, pictureNodesMax);
-    writeAll(out, "links", picture.links, pictureLinksMax);
-    writeAll(out, "checks", picture.checks, pictureChecksMax);
+    out.beginObject().field("seconds", preview.elapsedSeconds);
+    writeIfTrue(out, "paused", preview.isPaused);
+    writeIfNotEmpty(out, "said", preview.lastMessage, textBytesMax);
+    writeLimitedArray(out, "nodes", preview.nodes, previewNodesMax);
+    writeLimitedArray(out, "links", preview.links, previewLinksMax);
+    writeLimitedArray(out, "checks", preview.checks, previewChecksMax);
     out.endObject();
 }
 
-Picture pictureFrom(const json::Value& value)
+LabPreview parseLabPreview(const json::Value& value)
 {
-    using namespace picture_detail;
-    Picture out;
-    out.seconds = numberFrom(value["seconds"], 0, secondsMax, 0);
+    LabPreview out;
+    out.elapsedSeconds = parsePreviewNumber(value["seconds"], 0, secondsMax, 0);
     out.isPaused = value["paused"].boolOr(false);
-    out.said = bounded(value["said"].text(), textBytesMax);
+    out.lastMessage = truncateToLine(value["said"].text(), textBytesMax);
     const auto& nodes = value["nodes"];
-    const auto nodeCount = std::min(nodes.size(), pictureNodesMax);
+    const auto nodeCount = std::min(nodes.size(), previewNodesMax);
     out.nodes.reserve(nodeCount);
     for (std::size_t i = 0; i < nodeCount; ++i)
-        out.nodes.push_back(nodeFrom(nodes.at(i)));
-    const auto isNode = [&](int place) { return place >= 0 && place < static_cast<int>(out.nodes.size()); };
+        out.nodes.push_back(parsePreviewNode(nodes.at(i)));
+    const auto isNode = [&](int index) { return index >= 0 && index < static_cast<int>(out.nodes.size()); };
     const auto& links = value["links"];
-    const auto linkCount = std::min(links.size(), pictureLinksMax);
+    const auto linkCount = std::min(links.size(), previewLinksMax);
     out.links.reserve(linkCount);
     for (std::size_t i = 0; i < linkCount; ++i)
-        if (auto link = linkFrom(links.at(i)); isNode(link.from) && isNode(link.to))
+        if (auto link = parsePreviewLink(links.at(i)); isNode(link.from) && isNode(link.to))
             out.links.push_back(std::move(link));
     const auto& checks = value["checks"];
-    const auto checkCount = std::min(checks.size(), pictureChecksMax);
+    const auto checkCount = std::min(checks.size(), previewChecksMax);
     out.checks.reserve(checkCount);
     for (std::size_t i = 0; i < checkCount; ++i)
-        out.checks.push_back({.title = textFrom(checks.at(i)["title"]),
-            .verdict = nameFrom(checks.at(i)["verdict"]),
-            .text = textFrom(checks.at(i)["text"])});
+        out.checks.push_back({.title = parsePreviewText(checks.at(i)["title"]),
+            .verdict = parsePreviewName(checks.at(i)["verdict"]),
+            .text = parsePreviewText(checks.at(i)["text"])});
     return out;
 }
 

@@ -11,53 +11,53 @@
 namespace halab::classroom {
 
 // Size limits that both sides enforce.
-inline constexpr std::size_t pictureNodesMax = 40, pictureLinksMax = 240, pictureChecksMax = 12;
-inline constexpr std::size_t pictureNameBytesMax = 80, pictureTextBytesMax = 160;
+inline constexpr std::size_t previewNodesMax = 40, previewLinksMax = 240, previewChecksMax = 12;
+inline constexpr std::size_t previewNameBytesMax = 80, previewTextBytesMax = 160;
 
-struct PictureNode {
+struct PreviewNode {
     std::string name = {};
     std::string kind = {}; ///< "alertmanager"
     std::string state = {}; ///< "running"
-    std::string about = {}; ///< "ready, 2 of 2 peers"
+    std::string statusText = {}; ///< "ready, 2 of 2 peers"
     /// The short label on the node's card, and its category, such as "notification".
     std::string badge = {}, badgeKind = {};
     int position = -1; ///< an Alertmanager's position in its cluster; -1 if it has none
 
-    bool operator==(const PictureNode&) const = default;
+    bool operator==(const PreviewNode&) const = default;
 };
 
-struct PictureLink {
+struct PreviewLink {
     int from = 0, to = 0; ///< indices into LabPreview::nodes
     std::string layer = {}; ///< the kind of traffic, such as "alert"
     bool isBusy = false; ///< the link carried traffic in the last few seconds
-    bool isCut = false, isBad = false;
-    std::string fault = {}; ///< "cut by you, 00:24"
+    bool isCut = false, isDegraded = false;
+    std::string faultText = {}; ///< "cut by you, 00:24"
 
-    bool operator==(const PictureLink&) const = default;
+    bool operator==(const PreviewLink&) const = default;
 };
 
 /// A check of the student's current step.
-struct PictureCheck {
+struct PreviewCheck {
     std::string title = {};
     std::string verdict = {}; ///< "pass"
     std::string text = {}; ///< the check's current status message
 
-    bool operator==(const PictureCheck&) const = default;
+    bool operator==(const PreviewCheck&) const = default;
 };
 
-struct Picture {
-    int seconds = 0; ///< in lab time
+struct LabPreview {
+    int elapsedSeconds = 0; ///< in lab time
     bool isPaused = false;
-    std::string said = {}; ///< the latest message that the lab has shown
-    std::vector<PictureNode> nodes = {}; ///< empty if no lab is open
-    std::vector<PictureLink> links = {};
-    std::vector<PictureCheck> checks = {};
+    std::string lastMessage = {}; ///< the latest message that the lab has shown
+    std::vector<PreviewNode> nodes = {}; ///< empty if no lab is open
+    std::vector<PreviewLink> links = {};
+    std::vector<PreviewCheck> checks = {};
 
-    bool operator==(const Picture&) const = default;
+    bool operator==(const LabPreview&) const = default;
 };
 
-void write(json::Writer& out, const Picture& picture);
+void writeJson(json::Writer& out, const LabPreview& preview);
 /// Parses a preview and applies the size limits. Drops links whose nodes are missing.
-Picture pictureFrom(const json::Value& value);
+LabPreview parseLabPreview(const json::Value& value);
 
 } // namespace halab::classroom

@@ -7,15 +7,16 @@
 
 namespace halab::classroom {
 
-Result<std::unique_ptr<ReachTest>> ReachTest::open(
-    Host& host, SocketAddress address, const std::string& title, const std::string& text, Arrived arrived)
+Result<std::unique_ptr<ReachabilityTest>> ReachabilityTest::open(
+    Host& host, SocketAddress address, const std::string& title, const std::string& text, VisitorCallback onVisitor)
 {
-    const auto answer = [&host, page = plainPage(title, text), arrived = std::move(arrived)](
-                            const http::Request& request, const http::Responder& responder) {
+    const auto handler = [&host, page = plainPage(title, text), arrived = std::move(onVisitor)](
+                             const http::Request& request, const http::Responder& responder) {
         responder.send(page);
-        const auto own = host.network().interfaces();
+        const auto interfaces = host.network().interfaces();
         const auto& from = request.peer.ip;
-        arrived(from, !from.isLoopback() && std::ranges::find(own, from, &InterfaceAddress::address) == own.end());
+        arrived(from,
+            !from.isLoopback() && std::ranges::find(interfaces, from, &InterfaceAddress::address) == interfaces.end());
     };
     const http::Limits limits{.headerBytesMax = 16 * 1024,
         .bodyBytesMax = 0,
@@ -23,9 +24,9 @@ Result<std::unique_ptr<ReachTest>> ReachTest::open(
         .pipelineMax = 4,
         .requestTimeout = std::chrono::seconds{10},
         .idleTimeout = std::chrono::seconds{10}};
-    auto server = http::Server::listen(host, address, answer, limits);
+    auto server = http::Server::listen(host, address, handler, limits);
     HALAB_TRY(server);
-    std::unique_ptr<ReachTest> test(new ReachTest);
+    std::unique_ptr<ReachabilityTest> test(new ReachabilityTest);
     test->m_server = std::move(*server);
     return test;
 }

@@ -12,20 +12,20 @@
 
 namespace halab::classroom {
 
-class ReachTest {
+class ReachabilityTest {
 public:
     /// Called for each request. `isRemote` is true if it comes from another machine.
-    using Arrived = std::function<void(const IpAddress& from, bool isOther)>;
+    using VisitorCallback = std::function<void(const IpAddress& from, bool isRemote)>;
 
     /// Starts the server, which shows `title` and `text` to visitors. Returns the system's error, for example if the
     /// port is in use.
-    static Result<std::unique_ptr<ReachTest>> open(
-        Host& host, SocketAddress address, const std::string& title, const std::string& text, Arrived arrived);
+    static Result<std::unique_ptr<ReachabilityTest>> open(Host& host, SocketAddress address, const std::string& title,
+        const std::string& text, VisitorCallback onVisitor);
 
     SocketAddress address() const { return m_server->address(); }
 
 private:
-    ReachTest() = default;
+    ReachabilityTest() = default;
 
     std::unique_ptr<http::Server> m_server;
 };

@@ -8,14 +8,14 @@
 
 namespace halab::classroom {
 
-std::string cellOf(std::string_view text)
+std::string escapeCsvCell(std::string_view text)
 {
     // Includes the full-width forms of East Asian keyboards, which some spreadsheets treat the same way.
-    static constexpr std::array<std::string_view, 11> beginnings{
+    static constexpr std::array<std::string_view, 11> formulaPrefixes{
         "=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠"};
     const auto first = std::min(text.find_first_not_of(' '), text.size());
-    const auto begins = [&](std::string_view one) { return text.substr(first).starts_with(one); };
-    std::string cell = std::ranges::any_of(beginnings, begins) ? "'" : "";
+    const auto hasPrefix = [&](std::string_view prefix) { return text.substr(first).starts_with(prefix); };
+    std::string cell = std::ranges::any_of(formulaPrefixes, hasPrefix) ? "'" : "";
     cell += text;
     if (cell.find_first_of(",;\"\r\n\t") == std::string::npos)
         return cell;
@@ -25,24 +25,24 @@ std::string cellOf(std::string_view text)
     return quoted + '"';
 }
 
-namespace results_detail {
+namespace {
 
 /// Returns the seat's results, oldest first. A seat that has started no exercise still gets one entry.
-std::vector<Standing> exercisesOf(const Seat& seat)
+std::vector<ExerciseResult> resultsInStartOrder(const Seat& seat)
 {
-    std::vector<Standing> all;
-    all.reserve(seat.results.size() + 1);
+    std::vector<ExerciseResult> results;
+    results.reserve(seat.results.size() + 1);
     for (const auto& [lab, result] : seat.results)
-        all.push_back(result);
-    std::ranges::stable_sort(all, {}, &Standing::begunAt);
-    if (all.empty())
-        all.push_back({.progress = seat.progress});
-    return all;
+        results.push_back(result);
+    std::ranges::stable_sort(results, {}, &ExerciseResult::begunAt);
+    if (results.empty())
+        results.push_back({.progress = seat.progress});
+    return results;
 }
 
-} // namespace results_detail
+} // namespace
 
-std::string resultsOf(const Roster& roster)
+std::string formatResultsCsv(const Roster& roster)
 {
     std::set<std::string> questions;
     for (const auto& [number, seat] : roster.seats())
@@ -51,20 +51,20 @@ std::string resultsOf(const Roster& roster)
                 questions.insert(question);
     std::string out = "seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent";
     for (const auto& question : questions)
-        out += ',' + cellOf(question);
+        out += ',' + escapeCsvCell(question);
     out += "\r\n";
     for (const auto& [number, seat] : roster.seats()) {
-        for (const auto& [progress, begunAt, workedUntil] : results_detail::exercisesOf(seat)) {
+        for (const auto& [progress, begunAt, workedUntil] : resultsInStartOrder(seat)) {
             const auto minutes = static_cast<int>(std::lround(seconds(workedUntil - begunAt) / 60));
             const auto sent = seat.hintsSent.find(progress.lab);
             const int hintsSent = sent == seat.hintsSent.end() ? 0 : sent->second;
-            out += std::to_string(number) + ',' + cellOf(seat.name) + ',' + cellOf(progress.lab);
-            for (const int figure :
-                {std::max(0, progress.step), progress.steps, progress.points, minutes, progress.hints, hintsSent})
-                out += ',' + std::to_string(figure);
+            out += std::to_string(number) + ',' + escapeCsvCell(seat.name) + ',' + escapeCsvCell(progress.lab);
+            for (const int value : {std::max(0, progress.step), progress.stepCount, progress.points, minutes,
+                     progress.hintsTaken, hintsSent})
+                out += ',' + std::to_string(value);
             for (const auto& question : questions) {
                 const auto answer = progress.answers.find(question);
-                out += ',' + (answer == progress.answers.end() ? std::string() : cellOf(answer->second.value));
+                out += ',' + (answer == progress.answers.end() ? std::string() : escapeCsvCell(answer->second.value));
             }
             out += "\r\n";
         }

@@ -11,9 +11,9 @@ namespace halab::classroom {
 
 /// Returns the results as CSV (RFC 4180), with one row per seat and exercise: seat, name, exercise, steps, points,
 /// minutes, hints and the answer to each question. Cells are protected against formula injection.
-std::string resultsOf(const Roster& roster);
+std::string formatResultsCsv(const Roster& roster);
 
 /// Quotes a cell if necessary, and prepends an apostrophe if a spreadsheet would evaluate the text as a formula.
-std::string cellOf(std::string_view text);
+std::string escapeCsvCell(std::string_view text);
 
 } // namespace halab::classroom

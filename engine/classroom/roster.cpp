@@ -7,51 +7,52 @@
 
 namespace halab::classroom {
 
-namespace roster_detail {
+namespace {
 
-constexpr char inUse[] = "this seat is in use in another window";
+constexpr char seatInUseMessage[] = "this seat is in use in another window";
 
-} // namespace roster_detail
+} // namespace
 
-const Progress* Seat::standingIn(const std::string& lab) const
+const StudentProgress* Seat::effectiveProgressIn(const std::string& lab) const
 {
     const auto result = results.find(lab);
     const auto* best = result == results.end() ? nullptr : &result->second.progress;
     return progress.lab == lab && !(best && (best->isDone() || progress.step < 0)) ? &progress : best;
 }
 
-const Answer* Seat::answerTo(const std::string& lab, const std::string& question) const
+const StudentAnswer* Seat::answerTo(const std::string& lab, const std::string& question) const
 {
     const auto result = results.find(lab);
-    for (const auto* one : {standingIn(lab), &progress, result == results.end() ? nullptr : &result->second.progress})
-        if (one && one->lab == lab && one->answers.contains(question))
-            return &one->answers.at(question);
+    for (const auto* candidate :
+        {effectiveProgressIn(lab), &progress, result == results.end() ? nullptr : &result->second.progress})
+        if (candidate && candidate->lab == lab && candidate->answers.contains(question))
+            return &candidate->answers.at(question);
     return nullptr;
 }
 
 Duration Seat::stuckFor(Time now) const
 {
-    if (progress.isDone() || progress.isWaiting || isFrozen || !isHere || progress.step < 0)
+    if (progress.isDone() || progress.isWaiting || isFrozen || !isConnected || progress.step < 0)
         return Duration::zero();
-    const auto still = now - movedAt;
-    return still >= Roster::stuckAfter ? still : Duration::zero();
+    const auto idleTime = now - lastProgressAt;
+    return idleTime >= Roster::stuckAfter ? idleTime : Duration::zero();
 }
 
 Duration Seat::timeTaken(Time now) const
 {
-    const auto until = !isZero(doneAt) ? doneAt : isHere ? now : heardAt;
-    const auto standing = results.find(progress.lab);
-    return std::max(Duration::zero(), until - (standing == results.end() ? joinedAt : standing->second.begunAt));
+    const auto until = !isZero(doneAt) ? doneAt : isConnected ? now : lastContactAt;
+    const auto bestResult = results.find(progress.lab);
+    return std::max(Duration::zero(), until - (bestResult == results.end() ? joinedAt : bestResult->second.begunAt));
 }
 
-Roster::Roster(Task task, std::function<std::string()> makeTicket)
+Roster::Roster(ClassTask task, std::function<std::string()> makeTicket)
     : m_task(std::move(task))
     , m_makeTicket(std::move(makeTicket))
 {
 }
 
 /// Appends a number, such as " (2)", if another seat has the same name.
-std::string Roster::freeName(const std::string& wanted, int seat) const
+std::string Roster::uniqueName(const std::string& wanted, int seat) const
 {
     const auto isTaken = [&](const std::string& name) {
         return std::ranges::any_of(
@@ -63,172 +64,183 @@ std::string Roster::freeName(const std::string& wanted, int seat) const
     return name;
 }
 
-void Roster::rename(Seat& seat, const std::string& typed)
+void Roster::rename(Seat& seat, const std::string& enteredName)
 {
-    if (typed == seat.typed)
+    if (enteredName == seat.enteredName)
         return;
-    seat.typed = typed;
-    seat.name = freeName(typed, seat.number);
-    ++m_changes;
+    seat.enteredName = enteredName;
+    seat.name = uniqueName(enteredName, seat.number);
+    ++m_revision;
 }
 
-void Roster::note(Seat& seat, Note note)
+void Roster::logEntry(Seat& seat, SeatActivity logEntry)
 {
-    seat.notes.push_back(std::move(note));
-    if (seat.notes.size() > notesMax)
-        seat.notes.pop_front();
-    ++m_changes;
+    seat.activityLog.push_back(std::move(logEntry));
+    if (seat.activityLog.size() > activitiesMax)
+        seat.activityLog.pop_front();
+    ++m_revision;
 }
 
 /// A reloaded page and a duplicated tab present the same ticket. Only a further report from the first window
 /// distinguishes them.
-Status Roster::claim(Post& post, const std::string& attempt, Time now)
+Status Roster::claimSeat(SeatSession& session, const std::string& clientId, Time now)
 {
-    const auto& seat = m_seats.at(post.seat);
-    if (post.isHeldAgainst(attempt) && seat.isHere && now - seat.heardAt < freeAfter) {
-        if (std::exchange(post.claimant, attempt) != attempt)
-            post.claimedAt = now;
-        constexpr std::chrono::milliseconds onItsWay{500}; // the last report of a closed window may still be in flight
-        if (seat.heardAt > post.claimedAt + onItsWay)
-            return fail(ErrorKind::Unsupported, roster_detail::inUse);
+    const auto& seat = m_seats.at(session.seat);
+    if (session.isHeldByOtherThan(clientId) && seat.isConnected && now - seat.lastContactAt < takeoverTimeout) {
+        if (std::exchange(session.claimant, clientId) != clientId)
+            session.claimedAt = now;
+        // the last report of a closed window may still be in flight
+        constexpr std::chrono::milliseconds inFlightGrace{500};
+        if (seat.lastContactAt > session.claimedAt + inFlightGrace)
+            return fail(ErrorKind::Unsupported, seatInUseMessage);
         return fail(ErrorKind::Timeout, "this seat was in use a moment ago");
     }
-    post.holder = attempt;
+    session.holder = clientId;
     return {};
 }
 
-Result<Welcome> Roster::join(const Joining& joining, Time now)
+Result<JoinResponse> Roster::join(const JoinRequest& request, Time now)
 {
-    auto known = m_tickets.find(joining.ticket);
-    if (const auto before = m_attempts.find(joining.attempt); known == m_tickets.end() && before != m_attempts.end())
-        known = m_tickets.find(before->second);
-    if (known != m_tickets.end()) {
-        HALAB_TRY(claim(known->second, joining.attempt, now));
-        auto& seat = m_seats.at(known->second.seat);
-        if (!seat.isHere)
-            note(seat, {.at = now, .kind = Note::Kind::Back, .question = {}, .value = {}});
-        rename(seat, joining.name);
-        seat.isHere = true;
+    auto found = m_sessionsByTicket.find(request.ticket);
+    if (const auto before = m_ticketsByClientId.find(request.clientId);
+        found == m_sessionsByTicket.end() && before != m_ticketsByClientId.end())
+        found = m_sessionsByTicket.find(before->second);
+    if (found != m_sessionsByTicket.end()) {
+        HALAB_TRY(claimSeat(found->second, request.clientId, now));
+        auto& seat = m_seats.at(found->second.seat);
+        if (!seat.isConnected)
+            logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
+        rename(seat, request.name);
+        seat.isConnected = true;
         seat.hasLeft = false;
-        seat.heardAt = seat.movedAt = seat.taskAt = now;
-        return Welcome{.ticket = known->first, .seat = seat.number, .task = m_task};
+        seat.lastContactAt = seat.lastProgressAt = seat.taskAssignedAt = now;
+        return JoinResponse{.ticket = found->first, .seat = seat.number, .task = m_task};
     }
     if (m_seats.size() >= seatsMax)
         return fail(ErrorKind::Limit, "this class is full");
     Seat seat;
-    seat.number = ++m_lastSeat;
-    rename(seat, joining.name);
-    seat.joinedAt = seat.heardAt = seat.movedAt = seat.taskAt = now;
+    seat.number = ++m_lastSeatNumber;
+    rename(seat, request.name);
+    seat.joinedAt = seat.lastContactAt = seat.lastProgressAt = seat.taskAssignedAt = now;
     seat.isFrozen = m_isFrozen;
-    note(seat, {.at = now, .kind = Note::Kind::Joined, .question = {}, .value = {}});
+    logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Joined, .question = {}, .value = {}});
     auto ticket = m_makeTicket();
-    m_tickets[ticket] = {.seat = seat.number, .orders = {}, .holder = joining.attempt};
-    if (!joining.attempt.empty())
-        m_attempts[joining.attempt] = ticket;
+    m_sessionsByTicket[ticket] = {.seat = seat.number, .pendingCommands = {}, .holder = request.clientId};
+    if (!request.clientId.empty())
+        m_ticketsByClientId[request.clientId] = ticket;
     const int number = seat.number;
     m_seats.emplace(number, std::move(seat));
-    return Welcome{.ticket = std::move(ticket), .seat = number, .task = m_task};
+    return JoinResponse{.ticket = std::move(ticket), .seat = number, .task = m_task};
 }
 
 /// Derives activity log entries from the difference to the previous report.
-void Roster::compare(Seat& seat, const Progress& now, Time at)
+void Roster::logProgressChanges(Seat& seat, const StudentProgress& current, Time at)
 {
     const auto& before = seat.progress;
-    const bool isAnew = now.lab != before.lab || now.steps != before.steps;
-    if (isAnew || now.step != before.step || now.passed != before.passed || now.isWaiting || before.isWaiting)
-        seat.movedAt = at;
-    const auto standing = seat.results.find(now.lab);
-    const auto isIn = [](const Progress& progress, const auto& entry) {
+    const bool isOtherExercise = current.lab != before.lab || current.stepCount != before.stepCount;
+    if (isOtherExercise || current.step != before.step || current.checksPassed != before.checksPassed ||
+        current.isWaiting || before.isWaiting)
+        seat.lastProgressAt = at;
+    const auto bestResult = seat.results.find(current.lab);
+    const auto containsAnswer = [](const StudentProgress& progress, const auto& entry) {
         const auto old = progress.answers.find(entry.first);
         return old != progress.answers.end() && old->second == entry.second;
     };
-    for (const auto& entry : now.answers) {
+    for (const auto& entry : current.answers) {
         const auto& [question, answer] = entry;
         // A resumed lab reports its earlier answers again.
-        const bool isKnown = (!isAnew && isIn(before, entry)) ||
-            (standing != seat.results.end() && isIn(standing->second.progress, entry));
+        const bool isKnown = (!isOtherExercise && containsAnswer(before, entry)) ||
+            (bestResult != seat.results.end() && containsAnswer(bestResult->second.progress, entry));
         if (!isKnown && !answer.value.empty())
-            note(seat,
+            logEntry(seat,
                 {.at = at,
-                    .kind = answer.isRight ? Note::Kind::Right : Note::Kind::Wrong,
+                    .kind = answer.isRight ? SeatActivity::Kind::AnsweredRight : SeatActivity::Kind::AnsweredWrong,
                     .step = before.step,
                     .question = question,
                     .value = answer.value,
-                    .lab = now.lab});
+                    .lab = current.lab});
     }
-    if (!isAnew && now.hints > before.hints)
-        note(seat, {.at = at, .kind = Note::Kind::Hint, .step = now.step, .question = {}, .value = {}, .lab = now.lab});
-    if (now.step == before.step && !isAnew)
+    if (!isOtherExercise && current.hintsTaken > before.hintsTaken)
+        logEntry(seat,
+            {.at = at,
+                .kind = SeatActivity::Kind::HintTaken,
+                .step = current.step,
+                .question = {},
+                .value = {},
+                .lab = current.lab});
+    if (current.step == before.step && !isOtherExercise)
         return;
-    if (!now.isDone())
+    if (!current.isDone())
         seat.doneAt = zeroTime;
     else if (isZero(seat.doneAt))
         seat.doneAt = at;
     const bool isRepeated =
-        isAnew && standing != seat.results.end() && now.isDone() && standing->second.progress.isDone();
-    if (now.step >= 0 && !isRepeated)
-        note(seat,
+        isOtherExercise && bestResult != seat.results.end() && current.isDone() && bestResult->second.progress.isDone();
+    if (current.step >= 0 && !isRepeated)
+        logEntry(seat,
             {.at = at,
-                .kind = now.isDone() ? Note::Kind::Done : Note::Kind::Step,
-                .step = now.step,
+                .kind = current.isDone() ? SeatActivity::Kind::ExerciseDone : SeatActivity::Kind::StepReached,
+                .step = current.step,
                 .question = {},
                 .value = {},
-                .lab = now.lab});
+                .lab = current.lab});
 }
 
-Result<Reply> Roster::report(const Report& report, Time now)
+Result<ReportResponse> Roster::report(const StudentReport& report, Time now)
 {
-    if (m_removed.contains(report.ticket))
+    if (m_revokedTickets.contains(report.ticket))
         return fail(ErrorKind::Canceled, "your teacher has taken this seat out of the class");
-    const auto known = m_tickets.find(report.ticket);
-    if (known == m_tickets.end())
+    const auto found = m_sessionsByTicket.find(report.ticket);
+    if (found == m_sessionsByTicket.end())
         return fail(ErrorKind::NotFound, "this class does not know you: please join again");
-    auto& post = known->second;
-    if (post.isHeldAgainst(report.attempt))
-        return fail(ErrorKind::Unsupported, roster_detail::inUse);
-    if (post.holder.empty()) // the class was restored
-        post.holder = report.attempt;
-    auto& seat = m_seats.at(post.seat);
-    if (!seat.isHere) {
-        seat.movedAt = now; // time spent disconnected does not count as being stuck
-        note(seat, {.at = now, .kind = Note::Kind::Back, .question = {}, .value = {}});
+    auto& session = found->second;
+    if (session.isHeldByOtherThan(report.clientId))
+        return fail(ErrorKind::Unsupported, seatInUseMessage);
+    if (session.holder.empty()) // the class was restored
+        session.holder = report.clientId;
+    auto& seat = m_seats.at(session.seat);
+    if (!seat.isConnected) {
+        seat.lastProgressAt = now; // time spent disconnected does not count as being stuck
+        logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Reconnected, .question = {}, .value = {}});
     }
-    seat.isHere = true;
+    seat.isConnected = true;
     seat.hasLeft = false;
-    seat.heardAt = now;
+    seat.lastContactAt = now;
     if (seat.isFrozen)
-        seat.movedAt = now;
+        seat.lastProgressAt = now;
     if (seat.progress != report.progress) {
-        compare(seat, report.progress, now);
+        logProgressChanges(seat, report.progress, now);
         seat.progress = report.progress;
-        ++m_changes;
+        ++m_revision;
     }
-    keepResult(seat, now);
-    seat.takesLabs = !report.attempt.empty();
-    seat.hindrance = report.hindrance;
-    const bool isWatched = seat.number == m_watched;
+    storeBestResult(seat, now);
+    seat.canDownloadLabs = !report.clientId.empty();
+    seat.taskBlocker = report.taskBlocker;
+    const bool isWatched = seat.number == m_watchedSeat;
     if (isWatched)
-        see(report);
-    while (!post.orders.empty() && post.orders.front().number <= report.seen)
-        post.orders.pop_front();
-    constexpr std::size_t atOnce = 2; // limits the response size; the rest follow in later responses
-    const auto end = post.orders.begin() + static_cast<std::ptrdiff_t>(std::min(atOnce, post.orders.size()));
-    return Reply{.orders = {post.orders.begin(), end}, .isFrozen = seat.isFrozen, .isWatched = isWatched};
+        updatePreview(report);
+    while (!session.pendingCommands.empty() && session.pendingCommands.front().number <= report.lastCommandNumber)
+        session.pendingCommands.pop_front();
+    constexpr std::size_t commandsPerResponse = 2; // limits the response size; the rest follow in later responses
+    const auto end = session.pendingCommands.begin() +
+        static_cast<std::ptrdiff_t>(std::min(commandsPerResponse, session.pendingCommands.size()));
+    return ReportResponse{
+        .commands = {session.pendingCommands.begin(), end}, .isFrozen = seat.isFrozen, .isWatched = isWatched};
 }
 
 /// Once an exercise is completed, later work on it changes neither its time nor its answers.
-void Roster::keepResult(Seat& seat, Time now)
+void Roster::storeBestResult(Seat& seat, Time now)
 {
     const auto& progress = seat.progress;
-    const auto known = seat.results.find(progress.lab);
-    if (progress.steps == 0 || (known == seat.results.end() && seat.results.size() >= resultsOfSeatMax))
+    const auto found = seat.results.find(progress.lab);
+    if (progress.stepCount == 0 || (found == seat.results.end() && seat.results.size() >= resultsPerSeatMax))
         return;
-    if (known == seat.results.end()) {
+    if (found == seat.results.end()) {
         const auto begunAt = seat.results.empty() ? seat.joinedAt : now;
         seat.results[progress.lab] = {.progress = progress, .begunAt = begunAt, .workedUntil = now};
         return;
     }
-    auto& result = known->second;
+    auto& result = found->second;
     if (!result.progress.isDone())
         result.workedUntil = now;
     if (progress.isBehind(result.progress))
@@ -240,58 +252,62 @@ void Roster::keepResult(Seat& seat, Time now)
 
 void Roster::watch(int seat)
 {
-    if (seat == m_watched)
+    if (seat == m_watchedSeat)
         return;
-    m_watched = seat;
-    m_askedInVain = 0;
-    m_picture.reset();
-    ++m_pictures;
+    m_watchedSeat = seat;
+    m_reportsWithoutPreview = 0;
+    m_labPreview.reset();
+    ++m_previewRevision;
 }
 
 /// Tolerates a few reports without a preview: the first one after watching starts has none, and a response may be lost.
-void Roster::see(const Report& report)
+void Roster::updatePreview(const StudentReport& report)
 {
-    m_askedInVain = report.picture ? 0 : std::min(m_askedInVain + 1, asksMax);
-    if (report.picture)
-        m_picture = report.picture;
-    ++m_pictures;
+    m_reportsWithoutPreview = report.labPreview ? 0 : std::min(m_reportsWithoutPreview + 1, missingPreviewsMax);
+    if (report.labPreview)
+        m_labPreview = report.labPreview;
+    ++m_previewRevision;
 }
 
-void Roster::leave(const std::string& ticket, Time now, const std::string& attempt)
+void Roster::leave(const std::string& ticket, Time now, const std::string& clientId)
 {
-    const auto known = m_tickets.find(ticket);
-    if (known == m_tickets.end() || known->second.isHeldAgainst(attempt))
+    const auto found = m_sessionsByTicket.find(ticket);
+    if (found == m_sessionsByTicket.end() || found->second.isHeldByOtherThan(clientId))
         return;
-    auto& seat = m_seats.at(known->second.seat);
-    seat.isHere = false;
+    auto& seat = m_seats.at(found->second.seat);
+    seat.isConnected = false;
     seat.hasLeft = true;
-    seat.heardAt = now;
-    note(seat, {.at = now, .kind = Note::Kind::Gone, .question = {}, .value = {}});
+    seat.lastContactAt = now;
+    logEntry(seat, {.at = now, .kind = SeatActivity::Kind::Disconnected, .question = {}, .value = {}});
 }
 
-void Roster::send(const std::vector<int>& seats, Order order)
+void Roster::send(const std::vector<int>& seats, TeacherCommand command)
 {
-    order.number = ++m_lastOrder;
-    order.text = boundedText(order.text, textBytesMax);
-    for (auto& [ticket, post] : m_tickets) {
-        if (std::ranges::find(seats, post.seat) == seats.end())
+    command.number = ++m_lastCommandNumber;
+    command.text = truncateMultiline(command.text, textBytesMax);
+    for (auto& [ticket, session] : m_sessionsByTicket) {
+        if (std::ranges::find(seats, session.seat) == seats.end())
             continue;
-        auto& seat = m_seats.at(post.seat);
-        if (order.kind == Order::Kind::Task) { // a new task replaces pending ones
-            std::erase_if(post.orders, [](const Order& other) { return other.kind == Order::Kind::Task; });
-            seat.taskAt = m_lookedAt;
+        auto& seat = m_seats.at(session.seat);
+        if (command.kind == TeacherCommand::Kind::OpenTask) { // a new task replaces pending ones
+            std::erase_if(session.pendingCommands,
+                [](const TeacherCommand& other) { return other.kind == TeacherCommand::Kind::OpenTask; });
+            seat.taskAssignedAt = m_lastPollAt;
         }
-        post.orders.push_back(order);
-        if (post.orders.size() > ordersMax)
-            post.orders.pop_front();
-        if (order.kind != Order::Kind::Hint)
+        session.pendingCommands.push_back(command);
+        if (session.pendingCommands.size() > commandsMax)
+            session.pendingCommands.pop_front();
+        if (command.kind != TeacherCommand::Kind::Hint)
             continue;
         const auto& lab = seat.progress.lab.empty() ? m_task.lab : seat.progress.lab;
         ++seat.hintsSent[lab];
-        note(seat,
-            {.at = m_lookedAt, .kind = Note::Kind::HintSent, .value = bounded(order.text, answerBytesMax), .lab = lab});
+        logEntry(seat,
+            {.at = m_lastPollAt,
+                .kind = SeatActivity::Kind::HintSent,
+                .value = truncateToLine(command.text, answerBytesMax),
+                .lab = lab});
     }
-    ++m_changes;
+    ++m_revision;
 }
 
 void Roster::freeze(const std::vector<int>& seats, bool isFrozen)
@@ -299,70 +315,73 @@ void Roster::freeze(const std::vector<int>& seats, bool isFrozen)
     for (const int number : seats)
         if (const auto seat = m_seats.find(number); seat != m_seats.end())
             seat->second.isFrozen = isFrozen;
-    ++m_changes;
+    ++m_revision;
 }
 
 void Roster::freezeAll(bool isFrozen)
 {
     m_isFrozen = isFrozen;
-    freeze(numbers(), isFrozen);
+    freeze(seatNumbers(), isFrozen);
 }
 
-void Roster::setTask(const Task& task)
+void Roster::setTask(const ClassTask& task)
 {
     m_task = task;
-    send(numbers(), {.kind = Order::Kind::Task, .text = {}, .task = task});
+    send(seatNumbers(), {.kind = TeacherCommand::Kind::OpenTask, .text = {}, .task = task});
 }
 
 void Roster::remove(int seat)
 {
-    const auto found = std::ranges::find_if(m_tickets, [seat](const auto& entry) { return entry.second.seat == seat; });
-    if (found == m_tickets.end())
+    const auto found =
+        std::ranges::find_if(m_sessionsByTicket, [seat](const auto& entry) { return entry.second.seat == seat; });
+    if (found == m_sessionsByTicket.end())
         return;
-    if (m_removed.size() >= seatsMax)
-        m_removed.erase(m_removed.begin());
-    m_removed.insert(found->first);
-    if (seat == m_watched)
+    if (m_revokedTickets.size() >= seatsMax)
+        m_revokedTickets.erase(m_revokedTickets.begin());
+    m_revokedTickets.insert(found->first);
+    if (seat == m_watchedSeat)
         watch(0);
-    m_tickets.erase(found);
+    m_sessionsByTicket.erase(found);
     m_seats.erase(seat);
-    ++m_changes;
+    ++m_revision;
 }
 
 std::string Roster::ticketOf(int seat) const
 {
-    const auto found = std::ranges::find_if(m_tickets, [seat](const auto& entry) { return entry.second.seat == seat; });
-    return found == m_tickets.end() ? std::string() : found->first;
+    const auto found =
+        std::ranges::find_if(m_sessionsByTicket, [seat](const auto& entry) { return entry.second.seat == seat; });
+    return found == m_sessionsByTicket.end() ? std::string() : found->first;
 }
 
-void Roster::goOnWith(const KeptClass& before)
+void Roster::restore(const SavedClass& saved)
 {
-    constexpr std::uint64_t lostMax = 1000; // skips the numbers of commands sent after the last save
-    m_lastOrder = before.lastOrder + lostMax;
-    for (const auto& [seat, ticket] : before.seats) {
-        if (ticket.empty() || m_tickets.contains(ticket) || !m_seats.emplace(seat.number, seat).second)
+    constexpr std::uint64_t unsavedCommandsMax = 1000; // skips the numbers of commands sent after the last save
+    m_lastCommandNumber = saved.lastCommandNumber + unsavedCommandsMax;
+    for (const auto& [seat, ticket] : saved.seats) {
+        if (ticket.empty() || m_sessionsByTicket.contains(ticket) || !m_seats.emplace(seat.number, seat).second)
             continue;
-        m_seats.at(seat.number).isHere = false;
-        m_tickets[ticket] = {.seat = seat.number, .orders = {}};
-        m_lastSeat = std::max(m_lastSeat, seat.number);
+        m_seats.at(seat.number).isConnected = false;
+        m_sessionsByTicket[ticket] = {.seat = seat.number, .pendingCommands = {}};
+        m_lastSeatNumber = std::max(m_lastSeatNumber, seat.number);
     }
-    ++m_changes;
+    ++m_revision;
 }
 
-bool Roster::look(Time now)
+bool Roster::markAbsentSeats(Time now)
 {
-    m_lookedAt = now;
-    const auto before = m_changes;
+    m_lastPollAt = now;
+    const auto before = m_revision;
     for (auto& [number, seat] : m_seats) {
-        if (!seat.isHere || now - seat.heardAt < goneAfter)
+        if (!seat.isConnected || now - seat.lastContactAt < disconnectTimeout)
             continue;
-        seat.isHere = false;
-        note(seat, {.at = seat.heardAt, .kind = Note::Kind::Gone, .question = {}, .value = {}});
+        seat.isConnected = false;
+        logEntry(
+            seat, {.at = seat.lastContactAt, .kind = SeatActivity::Kind::Disconnected, .question = {}, .value = {}});
     }
-    return m_changes != before;
+    return m_revision != before;
 }
 
-std::vector<int> Roster::numbers() const
+std::vector<int> Roster::seatNumbers() const
 {
     std::vector<int> numbers;
     numbers.reserve(m_seats.size());

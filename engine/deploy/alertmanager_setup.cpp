@@ -9,7 +9,7 @@
 
 namespace halab::deploy {
 
-namespace alertmanager_reader {
+namespace {
 
 /// The parser continues after an error, so a file with placeholders or mistakes still yields its other settings.
 alertmanager::RouteConfig parseRoute(
@@ -24,7 +24,7 @@ alertmanager::RouteConfig parseRoute(
 }
 
 /// Returns whether the keys that decide which alerts a route takes are valid and have no placeholders.
-bool areMatchersKnown(const yaml::Node& node, const alertmanager::Traits& traits)
+bool hasKnownMatchers(const yaml::Node& node, const alertmanager::Traits& traits)
 {
     yaml::Node matching;
     matching.kind = node.kind;
@@ -33,34 +33,34 @@ bool areMatchersKnown(const yaml::Node& node, const alertmanager::Traits& traits
     });
     bool hasErrors = false;
     parseRoute(matching, traits, &hasErrors);
-    return !hasErrors && !isTemplate(settingsOf(matching));
+    return !hasErrors && !isTemplate(canonicalYaml(matching));
 }
 
 /// Adds source positions to a route that the server's own code has parsed from `node`.
-Route locateRoute(const alertmanager::Route& parsed, const yaml::Node& node, const std::string& file,
-    const Text& inheritedReceiver, const alertmanager::Traits& traits)
+DeployedRoute locateRoute(const alertmanager::Route& parsed, const yaml::Node& node, const std::string& file,
+    const SourceValue& inheritedReceiver, const alertmanager::Traits& traits)
 {
-    const auto placeOfKey = [&](std::string_view key) {
+    const auto locationOfKey = [&](std::string_view key) {
         const auto* value = memberOf(&node, key);
-        return placeOf(value != nullptr ? *value : node, file);
+        return locationOf(value != nullptr ? *value : node, file);
     };
     const auto& options = parsed.options();
     const auto* receiver = memberOf(&node, "receiver");
     const bool inheritsReceiver =
         receiver == nullptr || (receiver->kind == yaml::Node::Kind::Scalar && receiver->scalar.empty());
-    Route route{.receiver = inheritsReceiver ? inheritedReceiver : textOf(receiver, file),
+    DeployedRoute route{.receiver = inheritsReceiver ? inheritedReceiver : scalarOf(receiver, file),
         .matchers = parsed.matchers(),
-        .areMatchersKnown = areMatchersKnown(node, traits),
+        .areMatchersKnown = hasKnownMatchers(node, traits),
         .groupBy = options.groupByAll ? std::vector<std::string>{"..."} : options.groupBy,
         .groupWait = options.groupWait,
         .groupInterval = options.groupInterval,
         .repeatInterval = options.repeatInterval,
-        .groupWaitPlace = placeOfKey("group_wait"),
-        .groupIntervalPlace = placeOfKey("group_interval"),
-        .repeatIntervalPlace = placeOfKey("repeat_interval"),
+        .groupWaitLocation = locationOfKey("group_wait"),
+        .groupIntervalLocation = locationOfKey("group_interval"),
+        .repeatIntervalLocation = locationOfKey("repeat_interval"),
         .continues = parsed.continues(),
         .routes = {},
-        .place = placeOf(node, file)};
+        .location = locationOf(node, file)};
     for (const auto& child : itemsOf(memberOf(&node, "routes")))
         if (!child.isNull() && route.routes.size() < parsed.children().size()) // the parser skips null entries
             route.routes.push_back(
@@ -69,37 +69,38 @@ Route locateRoute(const alertmanager::Route& parsed, const yaml::Node& node, con
 }
 
 /// Returns the integration's URL. Opsgenie falls back to the global opsgenie_api_url.
-Text addressOf(std::string_view type, const yaml::Node& node, const yaml::Node* global, const std::string& file)
+SourceValue integrationUrlOf(
+    std::string_view type, const yaml::Node& node, const yaml::Node* global, const std::string& file)
 {
     if (type != "opsgenie")
-        return textOf(memberOf(&node, type == "msteams" ? "webhook_url" : "url"), file);
-    const auto* own = memberOf(&node, "api_url");
-    return textOf(own != nullptr ? own : memberOf(global, "opsgenie_api_url"), file);
+        return scalarOf(memberOf(&node, type == "msteams" ? "webhook_url" : "url"), file);
+    const auto* apiUrl = memberOf(&node, "api_url");
+    return scalarOf(apiUrl != nullptr ? apiUrl : memberOf(global, "opsgenie_api_url"), file);
 }
 
-Receiver readReceiver(const yaml::Node& node, const std::string& file, const yaml::Node* global)
+DeployedReceiver readReceiver(const yaml::Node& node, const std::string& file, const yaml::Node* global)
 {
-    constexpr std::string_view ending = "_configs";
-    Receiver receiver{.name = textOf(memberOf(&node, "name"), file), .integrations = {}};
+    constexpr std::string_view suffix = "_configs";
+    DeployedReceiver receiver{.name = scalarOf(memberOf(&node, "name"), file), .integrations = {}};
     if (node.kind != yaml::Node::Kind::Map)
         return receiver;
     for (const auto& [key, value] : node.members) {
-        if (!key.text().ends_with(ending))
+        if (!key.text().ends_with(suffix))
             continue;
-        const auto type = key.scalar.substr(0, key.scalar.size() - ending.size());
-        for (const auto& one : itemsOf(&value))
+        const auto type = key.scalar.substr(0, key.scalar.size() - suffix.size());
+        for (const auto& entry : itemsOf(&value))
             receiver.integrations.push_back({.type = type,
-                .settings = settingsOf(one),
-                .url = addressOf(type, one, global, file),
-                .timeout = spanOf(memberOf(&one, "timeout")),
-                .place = placeOf(one, file)});
+                .settings = canonicalYaml(entry),
+                .url = integrationUrlOf(type, entry, global, file),
+                .timeout = durationOf(memberOf(&entry, "timeout")),
+                .location = locationOf(entry, file)});
     }
     return receiver;
 }
 
 /// Returns the input for the server's router, and lists the routes in the order of alertmanager::Route::index().
 /// A route with unknown matchers takes every alert, so the result shows whether an alert gets that far.
-alertmanager::RouteConfig toRouterConfig(const Route& route, std::vector<const Route*>& byIndex)
+alertmanager::RouteConfig toRouterConfig(const DeployedRoute& route, std::vector<const DeployedRoute*>& byIndex)
 {
     byIndex.push_back(&route);
     alertmanager::RouteConfig config;
@@ -107,41 +108,44 @@ alertmanager::RouteConfig toRouterConfig(const Route& route, std::vector<const R
         return config;
     config.matchers = route.matchers;
     config.continues = route.continues;
-    for (const Route& child : route.routes)
+    for (const DeployedRoute& child : route.routes)
         config.routes.push_back(toRouterConfig(child, byIndex));
     return config;
 }
 
-} // namespace alertmanager_reader
+} // namespace
 
-const Receiver* AlertmanagerSetup::receiver(std::string_view name) const
+const DeployedReceiver* AlertmanagerSetup::receiver(std::string_view name) const
 {
-    const auto found = std::ranges::find_if(receivers, [name](const Receiver& one) { return one.name.value == name; });
+    const auto found =
+        std::ranges::find_if(receivers, [name](const DeployedReceiver& entry) { return entry.name.value == name; });
     return found == receivers.end() ? nullptr : &*found;
 }
 
-std::vector<const Route*> AlertmanagerSetup::routesOf(const std::map<std::string, std::string>& labels) const
+std::vector<const DeployedRoute*> AlertmanagerSetup::matchingRoutes(
+    const std::map<std::string, std::string>& labels) const
 {
-    std::vector<const Route*> byIndex, matched;
-    const auto router = alertmanager::Route::build(alertmanager_reader::toRouterConfig(route, byIndex));
+    std::vector<const DeployedRoute*> byIndex, matched;
+    const auto router = alertmanager::Route::build(toRouterConfig(route, byIndex));
     for (const auto* match : router->match(model::Labels::from({labels.begin(), labels.end()})))
         matched.push_back(byIndex[static_cast<std::size_t>(match->index())]);
-    return std::ranges::all_of(matched, &Route::areMatchersKnown) ? matched : std::vector<const Route*>();
+    return std::ranges::all_of(matched, &DeployedRoute::areMatchersKnown) ? matched
+                                                                          : std::vector<const DeployedRoute*>();
 }
 
-AlertmanagerSetup readAlertmanagerSetup(const Document& document, const alertmanager::Traits& release)
+AlertmanagerSetup readAlertmanagerSetup(const SourceDocument& document, const alertmanager::Traits& release)
 {
     AlertmanagerSetup setup;
-    setup.place = document.place;
+    setup.location = document.location;
     const yaml::Node* root = document.root.get();
-    const std::string& file = document.place.file;
-    setup.route.place = document.place;
+    const std::string& file = document.location.file;
+    setup.route.location = document.location;
     if (const auto* node = memberOf(root, "route")) {
-        const auto parsed = alertmanager::Route::build(alertmanager_reader::parseRoute(*node, release));
-        setup.route = alertmanager_reader::locateRoute(*parsed, *node, file, {}, release);
+        const auto parsed = alertmanager::Route::build(parseRoute(*node, release));
+        setup.route = locateRoute(*parsed, *node, file, {}, release);
     }
-    for (const auto& one : itemsOf(memberOf(root, "receivers")))
-        setup.receivers.push_back(alertmanager_reader::readReceiver(one, file, memberOf(root, "global")));
+    for (const auto& entry : itemsOf(memberOf(root, "receivers")))
+        setup.receivers.push_back(readReceiver(entry, file, memberOf(root, "global")));
     return setup;
 }
 

@@ -16,22 +16,22 @@
 
 namespace halab::deploy {
 
-struct Integration {
+struct DeployedIntegration {
     std::string type; ///< "webhook"
     std::string settings; ///< all settings as canonical text, for comparison
-    Text url; ///< the destination of a webhook, Opsgenie or Teams; empty if the file does not set it
+    SourceValue url; ///< the destination of a webhook, Opsgenie or Teams; empty if the file does not set it
     std::optional<Duration> timeout;
-    Place place;
+    SourceLocation location;
 };
 
-struct Receiver {
-    Text name;
-    std::vector<Integration> integrations;
+struct DeployedReceiver {
+    SourceValue name;
+    std::vector<DeployedIntegration> integrations;
 };
 
 /// A node of the routing tree, with inherited settings filled in.
-struct Route {
-    Text receiver;
+struct DeployedRoute {
+    SourceValue receiver;
     std::vector<model::Matcher> matchers; ///< without those of its parents
     bool areMatchersKnown = true;
     std::vector<std::string> groupBy;
@@ -39,25 +39,25 @@ struct Route {
     Duration groupInterval = alertmanager::defaultGroupInterval;
     Duration repeatInterval = alertmanager::defaultRepeatInterval;
     /// Where each value is set, or the route's own location if it is inherited or the default.
-    Place groupWaitPlace, groupIntervalPlace, repeatIntervalPlace;
+    SourceLocation groupWaitLocation, groupIntervalLocation, repeatIntervalLocation;
     bool continues = false;
-    std::vector<Route> routes;
-    Place place;
+    std::vector<DeployedRoute> routes;
+    SourceLocation location;
 };
 
 struct AlertmanagerSetup {
-    Place place;
-    Route route;
-    std::vector<Receiver> receivers;
+    SourceLocation location;
+    DeployedRoute route;
+    std::vector<DeployedReceiver> receivers;
 
-    const Receiver* receiver(std::string_view name) const;
+    const DeployedReceiver* receiver(std::string_view name) const;
     /// Returns the routes that Alertmanager would select for an alert with these labels. Empty if that cannot be
     /// determined.
-    std::vector<const Route*> routesOf(const std::map<std::string, std::string>& labels) const;
+    std::vector<const DeployedRoute*> matchingRoutes(const std::map<std::string, std::string>& labels) const;
 };
 
 /// Reads the routes with the parser of `release`, but tolerates placeholders and mistakes.
 AlertmanagerSetup readAlertmanagerSetup(
-    const Document& document, const alertmanager::Traits& release = alertmanager::newestRelease());
+    const SourceDocument& document, const alertmanager::Traits& release = alertmanager::newestRelease());
 
 } // namespace halab::deploy

@@ -4,69 +4,70 @@
 
 namespace halab::deploy {
 
-const Text* Server::flag(std::string_view flagName) const
+const SourceValue* DeployedServer::flag(std::string_view flagName) const
 {
-    const auto given = flagsNamed(flagName);
-    return given.empty() ? nullptr : given.back();
+    const auto values = flagsNamed(flagName);
+    return values.empty() ? nullptr : values.back();
 }
 
-std::vector<const Text*> Server::flagsNamed(std::string_view flagName) const
+std::vector<const SourceValue*> DeployedServer::flagsNamed(std::string_view flagName) const
 {
-    std::vector<const Text*> out;
-    for (const Flag& one : flags)
-        if (one.name == flagName)
-            out.push_back(&one.value);
+    std::vector<const SourceValue*> out;
+    for (const ServerFlag& entry : flags)
+        if (entry.name == flagName)
+            out.push_back(&entry.value);
     return out;
 }
 
-const alertmanager::Traits& Server::alertmanagerRelease() const
+const alertmanager::Traits& DeployedServer::alertmanagerRelease() const
 {
     return version && version->major == 0 ? alertmanager::closestRelease(version->minor)
                                           : alertmanager::newestRelease();
 }
 
-void Server::placeAsWritten()
+void DeployedServer::setPlacementFromFiles()
 {
     const auto zone = environment.find(zoneVariable);
     placement = {.machine = machine, .zone = zone != environment.end() && zone->second.known ? zone->second.value : ""};
 }
 
-const File* Server::file(std::string_view path) const
+const ServerFile* DeployedServer::file(std::string_view path) const
 {
-    const auto found = std::ranges::find(files, path, &File::path);
+    const auto found = std::ranges::find(files, path, &ServerFile::path);
     return found == files.end() ? nullptr : &*found;
 }
 
-std::vector<const Server*> Deployment::ofKind(Kind kind) const
+std::vector<const DeployedServer*> Deployment::serversOfKind(ServerKind kind) const
 {
-    std::vector<const Server*> out;
-    for (const Server& server : servers)
+    std::vector<const DeployedServer*> out;
+    for (const DeployedServer& server : servers)
         if (server.kind == kind)
             out.push_back(&server);
     return out;
 }
 
-const Server* Deployment::server(std::string_view name) const
+const DeployedServer* Deployment::server(std::string_view name) const
 {
-    const auto found = std::ranges::find(servers, name, &Server::name);
+    const auto found = std::ranges::find(servers, name, &DeployedServer::name);
     return found == servers.end() ? nullptr : &*found;
 }
 
-bool Deployment::mayBeElsewhere(std::string_view site, std::string_view name) const
+bool Deployment::mayResolveExternally(std::string_view site, std::string_view name) const
 {
-    const auto isDecided = [&](const Domain& domain) {
+    const auto isCoveredBy = [&](const KnownDnsDomain& domain) {
         if (domain.site != site)
             return false;
-        const std::string ending = domain.name.empty() ? "" : "." + domain.name;
-        if (!name.ends_with(ending))
+        const std::string suffix = domain.name.empty() ? "" : "." + domain.name;
+        if (!name.ends_with(suffix))
             return false;
-        const auto own = name.substr(0, name.size() - ending.size());
-        const auto letters = own.find_last_not_of("0123456789");
-        const bool isNumbered = letters != std::string_view::npos && letters + 1 < own.size() && own[letters] == '-';
-        return own.find('.') == std::string_view::npos && (isNumbered || !domain.isOfPods);
+        const auto label = name.substr(0, name.size() - suffix.size());
+        const auto lastNonDigit = label.find_last_not_of("0123456789");
+        const bool isNumbered =
+            lastNonDigit != std::string_view::npos && lastNonDigit + 1 < label.size() && label[lastNonDigit] == '-';
+        return label.find('.') == std::string_view::npos && (isNumbered || !domain.coversOnlyPodNames);
     };
-    return std::ranges::find(sitesWithOtherNames, site) != sitesWithOtherNames.end() &&
-        std::ranges::none_of(domains, isDecided);
+    return std::ranges::find(sitesWithExternalNames, site) != sitesWithExternalNames.end() &&
+        std::ranges::none_of(knownDomains, isCoveredBy);
 }
 
 } // namespace halab::deploy

@@ -20,7 +20,7 @@
 
 namespace halab::deploy {
 
-enum class Kind { Prometheus, Alertmanager, Other };
+enum class ServerKind { Prometheus, Alertmanager, Other };
 
 struct Version {
     int major = 0, minor = 0, patch = 0;
@@ -28,43 +28,44 @@ struct Version {
     auto operator<=>(const Version&) const = default;
 };
 
-struct Flag {
+struct ServerFlag {
     std::string name; ///< without dashes: "cluster.peer"
-    Text value;
+    SourceValue value;
     bool hasOneDash = false; ///< written like "-config.file", which only the oldest releases accept
 };
 
 /// A file at the path where the server sees it.
-struct File {
+struct ServerFile {
     std::string path; ///< "/etc/prometheus/rules.yml"
-    Document document;
+    SourceDocument document;
     bool isMountedAlone = false; ///< mounted without its folder, so the server misses edits that replace the file
-    Place mount;
+    SourceLocation mountLocation;
 };
 
 /// A port that is reachable from outside the server's own network.
-struct Published {
+struct PublishedPort {
     std::uint16_t port = 0; ///< the port on which the server listens
     std::string address; ///< the external bind address; empty means every address of the machine
-    std::uint16_t outside = 0; ///< the external port; 0 if unknown
+    std::uint16_t hostPort = 0; ///< the external port; 0 if unknown
     bool tcp = true, udp = false;
-    Place place;
+    SourceLocation location;
 };
 
 /// The data directory of a server.
-struct Storage {
+struct ServerStorage {
     std::string path; ///< as the server sees it
     std::string identity; ///< equal for servers that write to the same directory; empty if unknown
-    Answer outlivesServer = Answer::Unknown; ///< whether the data survives replacing the container or pod
-    bool isCarriedOver = false; ///< Compose passes it to the next container, but it is lost after `docker compose down`
-    Answer isNetworkFileSystem = Answer::Unknown;
-    Place place;
+    Tristate outlivesServer = Tristate::Unknown; ///< whether the data survives replacing the container or pod
+    /// Compose passes it to the next container, but it is lost after `docker compose down`
+    bool isAnonymousVolume = false;
+    Tristate isNetworkFileSystem = Tristate::Unknown;
+    SourceLocation location;
 };
 
 /// The machine and zone that a server fails together with. The names are unique only within its site.
-struct Placement {
+struct ServerPlacement {
     /// How the placement was determined.
-    enum class By {
+    enum class Source {
         Files, ///< stated in the files
         Scheduler, ///< a scheduler decides; this is one outcome that the files allow, with invented names
         Address, ///< inferred from the queried address; different addresses may be the same machine
@@ -72,61 +73,63 @@ struct Placement {
     };
 
     std::string machine = {}, zone = {}; ///< empty if unknown
-    By by = By::Files;
+    Source source = Source::Files;
     bool isZoneAssumed = false; ///< the files require separate zones but name none
-    bool mayShare = false; ///< nothing prevents it from sharing a machine with another server of its kind
+    bool mayShareMachine = false; ///< nothing prevents it from sharing a machine with another server of its kind
 };
 
 /// The time after its start at which a probe restarts a server that is not yet ready.
-struct StartLimit {
+struct StartupDeadline {
     Duration time{};
     std::string probe; ///< "livenessProbe"
-    Place place;
+    SourceLocation location;
 };
 
 /// The environment variable that gives a server's zone on platforms without a concept of zones.
 inline constexpr char zoneVariable[] = "AVAILABILITY_ZONE";
 
 /// One process, container or pod of a deployment.
-struct Server {
-    Kind kind = Kind::Other;
+struct DeployedServer {
+    ServerKind kind = ServerKind::Other;
     std::string name; ///< "alertmanager-1"
-    Place place;
+    SourceLocation location;
     std::string image;
     std::optional<Version> version;
 
-    std::vector<Flag> flags;
+    std::vector<ServerFlag> flags;
     bool areFlagsKnown = true; ///< false if an image, a wrapper or a template adds flags
-    bool getsFlags = true; ///< false if `flags` go to a wrapper, which may not pass them on unchanged
-    std::map<std::string, Text> environment;
+    bool receivesFlagsDirectly = true; ///< false if `flags` go to a wrapper, which may not pass them on unchanged
+    std::map<std::string, SourceValue> environment;
     bool isEnvironmentKnown = true;
-    std::vector<File> files;
+    std::vector<ServerFile> files;
     bool areFilesKnown = true; ///< false if a mount refers to files that are not available
-    bool isOperated = false; ///< an operator starts the server and adds its own flags
-    std::vector<File> made = {}; ///< the files that the operator would write, needed to run the server elsewhere
+    bool isOperatorManaged = false; ///< an operator starts the server and adds its own flags
+    /// the files that the operator would write, needed to run the server elsewhere
+    std::vector<ServerFile> operatorGeneratedFiles = {};
 
-    Storage data;
-    std::vector<Published> published;
+    ServerStorage storage;
+    std::vector<PublishedPort> publishedPorts;
     /// The ports that let peers reach the gossip listener through a NetworkPolicy or a port mapping. Empty if access is
     /// not restricted.
-    std::vector<Published> gossipWays;
-    Answer knowsItsAddress = Answer::Unknown; ///< whether it finds the address that peers can reach without a flag
-    bool isBehindPorts =
+    std::vector<PublishedPort> gossipIngressPorts;
+    /// whether it finds the address that peers can reach without a flag
+    Tristate detectsOwnAddress = Tristate::Unknown;
+    bool needsPublishedPorts =
         false; ///< a container on a machine-local network, which other machines reach only through published ports
     bool areNamesKnown = true; ///< false if the files do not state its host names, so that `names` may be incomplete
     /// In a lab: an alert must fire when this server stops. If false, the lab has only the alerts that its lesson
     /// needs.
-    bool isWatched = true;
+    bool expectsDownAlert = true;
 
     std::string machine; ///< the machine whose network it is on; empty if a scheduler decides
-    Placement placement = {};
-    std::optional<StartLimit> startLimit = {};
+    ServerPlacement placement = {};
+    std::optional<StartupDeadline> startupDeadline = {};
     std::string site; ///< the scope in which names resolve: a Compose project, a cluster or a set of machines
     /// The host names under which others in its site reach it, without ports. Servers on one machine may share names
     /// and differ by port.
     std::vector<std::string> names;
     std::string resource; ///< the name of its entry in Deployment::resources; empty for a standalone server
-    std::string share; ///< identifies its part of sharded targets; servers of different shards are not replicas
+    std::string shard; ///< identifies its part of sharded targets; servers of different shards are not replicas
 
     // The configuration, parsed from the files or derived from an operator resource.
     std::optional<PrometheusSetup> prometheus;
@@ -135,82 +138,83 @@ struct Server {
     std::vector<Gap> gaps = {}; ///< only those that readers recorded; gapsOf() returns all
 
     /// Returns the flag's last value, which wins as it does in the programs, or nullptr if it is not set.
-    const Text* flag(std::string_view flagName) const;
-    std::vector<const Text*> flagsNamed(std::string_view flagName) const;
-    const File* file(std::string_view path) const;
+    const SourceValue* flag(std::string_view flagName) const;
+    std::vector<const SourceValue*> flagsNamed(std::string_view flagName) const;
+    const ServerFile* file(std::string_view path) const;
     /// Returns the release whose parser reads the files of this Alertmanager: the newest, if its version is unknown.
     const alertmanager::Traits& alertmanagerRelease() const;
     /// Sets `placement` to `machine` and to the zone in the server's environment.
-    void placeAsWritten();
+    void setPlacementFromFiles();
 };
 
 /// Something that creates a number of equal servers: a StatefulSet, an operator resource or a service with replicas.
-struct Resource {
-    enum class Apart { Unknown, No, Preferred, Required };
+struct WorkloadResource {
+    enum class AntiAffinity { Unknown, No, Preferred, Required };
 
     std::string name, site;
-    Kind kind = Kind::Other;
-    Place place;
+    ServerKind kind = ServerKind::Other;
+    SourceLocation location;
     std::optional<int> replicas;
-    Apart areKeptApart = Apart::Unknown; ///< whether the pods are kept on separate nodes
-    Answer mayBeDrainedTogether = Answer::Unknown; ///< no disruption budget prevents evicting all pods at once
+    AntiAffinity antiAffinity = AntiAffinity::Unknown; ///< whether the pods are kept on separate nodes
+    Tristate mayBeDrainedTogether = Tristate::Unknown; ///< no disruption budget prevents evicting all pods at once
     bool isKubernetes = false;
     int pendingPods = 0; ///< The number of pods for which the placement rules leave no node.
-    std::optional<Place> blockingBudget = {}; ///< A disruption budget that allows no eviction at all.
-    std::optional<Text> refusedBudget = {}; ///< Why Kubernetes rejects a disruption budget for these pods.
+    std::optional<SourceLocation> blockingBudget = {}; ///< A disruption budget that allows no eviction at all.
+    std::optional<SourceValue> rejectedBudget = {}; ///< Why Kubernetes rejects a disruption budget for these pods.
 };
 
 /// A Service, proxy or DNS name in front of several servers.
-struct Front {
-    enum class Leads { ToAnyOne, ToEach }; ///< a load balancer, or a name that resolves to every server's address
+struct ServiceFrontend {
+    /// a load balancer, or a name that resolves to every server's address
+    enum class Routing { LoadBalanced, AddressPerServer };
 
     std::vector<std::string> names;
     std::string site;
-    Leads leads = Leads::ToAnyOne;
-    Answer keepsToOne = Answer::Unknown; ///< whether a client always reaches the same server
+    Routing routing = Routing::LoadBalanced;
+    Tristate hasSessionAffinity = Tristate::Unknown; ///< whether a client always reaches the same server
     /// whether the name includes starting servers, so that they can find each other
-    Answer namesTheUnready = Answer::Unknown;
+    Tristate publishesNotReadyAddresses = Tristate::Unknown;
     std::vector<std::string> servers; ///< the names of the backends
     std::map<std::uint16_t, std::uint16_t> ports; ///< maps frontend ports to server ports; empty if they are the same
-    Place place;
+    SourceLocation location;
 };
 
 /// A DNS domain whose direct children all appear in the files. For example, "alertmanager-3.alertmanager" cannot exist
 /// if the Service "alertmanager" has two pods.
-struct Domain {
+struct KnownDnsDomain {
     std::string name; ///< empty for names without a dot
     std::string site;
     /// Only names that end in a number are known, because "x.alertmanager" may be x in the namespace "alertmanager".
-    bool isOfPods = false;
+    bool coversOnlyPodNames = false;
 };
 
 /// A setting that appears to take effect but does not.
-struct Ignored {
+struct IgnoredSetting {
     /// NamespaceMatcher means that the operator's implicit namespace matcher keeps a route from matching.
-    enum class Why { ChartDoesNotReadIt, MapHoldsOnlyTheLast, NamespaceMatcher };
+    enum class Reason { NotReadByChart, DuplicateMapKey, NamespaceMatcher };
 
-    Why why = Why::ChartDoesNotReadIt;
-    Text key;
-    std::string about; ///< the server or alert that the setting was meant for
+    Reason reason = Reason::NotReadByChart;
+    SourceValue key;
+    std::string subject; ///< the server or alert that the setting was meant for
 };
 
 struct Deployment {
     bool isLab = false; ///< read from a lab, whose intervals are shortened for teaching
-    std::vector<Server> servers;
-    std::vector<Resource> resources;
-    std::vector<Front> fronts;
-    std::vector<Ignored> ignored;
+    std::vector<DeployedServer> servers;
+    std::vector<WorkloadResource> resources;
+    std::vector<ServiceFrontend> frontends;
+    std::vector<IgnoredSetting> ignoredSettings;
     /// sites in which names that the files do not define may still resolve
-    std::vector<std::string> sitesWithOtherNames;
-    std::vector<Domain> domains;
+    std::vector<std::string> sitesWithExternalNames;
+    std::vector<KnownDnsDomain> knownDomains;
     /// gaps that belong to no server, such as a script that may start one, or an address that did not respond
     std::vector<Gap> gaps = {};
     bool isRunning = false; ///< read from the servers themselves, not from files
 
-    std::vector<const Server*> ofKind(Kind kind) const;
-    const Server* server(std::string_view name) const;
+    std::vector<const DeployedServer*> serversOfKind(ServerKind kind) const;
+    const DeployedServer* server(std::string_view name) const;
     /// Returns true if a name that no server or frontend of the site has may still resolve to an unknown host.
-    bool mayBeElsewhere(std::string_view site, std::string_view name) const;
+    bool mayResolveExternally(std::string_view site, std::string_view name) const;
 };
 
 } // namespace halab::deploy

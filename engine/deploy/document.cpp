@@ -11,27 +11,27 @@ namespace halab::deploy {
 namespace {
 
 /// Calls `adjust` with the line and column of the node and of all its descendants.
-template <class Move> void moveAll(yaml::Node& node, const Move& move)
+template <class Adjust> void adjustPositions(yaml::Node& node, const Adjust& adjust)
 {
-    move(node.line, node.column);
+    adjust(node.line, node.column);
     if (node.anchorLine > 0)
-        move(node.anchorLine, node.anchorColumn);
+        adjust(node.anchorLine, node.anchorColumn);
     for (yaml::Node& item : node.items)
-        moveAll(item, move);
+        adjustPositions(item, adjust);
     for (yaml::Member& member : node.members) {
-        moveAll(member.key, move);
-        moveAll(member.value, move);
+        adjustPositions(member.key, adjust);
+        adjustPositions(member.value, adjust);
     }
 }
 
 /// Upstream reads rule files with yaml.v3 and other files with yaml.v2, which accepts merge keys that v3 rejects.
-Result<yaml::Node> loadAny(const std::string& text, const std::string& file)
+Result<yaml::Node> loadInEitherDialect(const std::string& text, const std::string& file)
 {
     auto root = yaml::load(text, file, yaml::Dialect::GoV3);
     return root ? std::move(root) : yaml::load(text, file, yaml::Dialect::GoV2);
 }
 
-std::string_view lineOf(std::string_view text, int line)
+std::string_view nthLineOf(std::string_view text, int line)
 {
     for (; line > 1; --line) {
         const auto end = text.find('\n');
@@ -42,57 +42,60 @@ std::string_view lineOf(std::string_view text, int line)
     return text.substr(0, text.find('\n'));
 }
 
-std::string_view fromColumn(std::string_view line, int column)
+std::string_view suffixFromColumn(std::string_view line, int column)
 {
     for (; column > 1 && !line.empty(); --column)
         line.remove_prefix(decodeUtf8(line).size);
     return line;
 }
 
-int blanksBefore(std::string_view line) { return static_cast<int>(std::min(line.find_first_not_of(' '), line.size())); }
+int leadingSpaceCount(std::string_view line)
+{
+    return static_cast<int>(std::min(line.find_first_not_of(' '), line.size()));
+}
 
 /// Returns true for the header of a literal block, which may have an anchor and a tag: "&rules !!str |-".
-bool isLiteral(std::string_view head)
+bool isLiteralBlockHeader(std::string_view header)
 {
-    while (head.starts_with('&') || head.starts_with('!')) {
-        head.remove_prefix(std::min(head.find(' '), head.size()));
-        head.remove_prefix(std::min(head.find_first_not_of(' '), head.size()));
+    while (header.starts_with('&') || header.starts_with('!')) {
+        header.remove_prefix(std::min(header.find(' '), header.size()));
+        header.remove_prefix(std::min(header.find_first_not_of(' '), header.size()));
     }
-    return head.starts_with('|');
+    return header.starts_with('|');
 }
 
 /// Returns how far the block `text` is indented in `outer`, judging by its first non-blank line.
-int indentOf(std::string_view outer, std::string_view text)
+int blockIndentOf(std::string_view outer, std::string_view text)
 {
     while (!text.empty() && !outer.empty()) {
         const auto inner = text.substr(0, text.find('\n'));
         if (inner.find_first_not_of(' ') != std::string_view::npos)
-            return std::max(0, blanksBefore(outer) - blanksBefore(inner));
+            return std::max(0, leadingSpaceCount(outer) - leadingSpaceCount(inner));
         text.remove_prefix(std::min(inner.size() + 1, text.size()));
         outer.remove_prefix(std::min(outer.find('\n'), outer.size() - 1) + 1);
     }
     return 0;
 }
 
-bool isMarker(std::string_view line)
+bool isDocumentSeparator(std::string_view line)
 {
     return line.starts_with("---") && (line.size() == 3 || line[3] == ' ' || line[3] == '\t');
 }
 
-std::vector<Document> splitDocuments(const std::string& text, const std::string& name)
+std::vector<SourceDocument> splitDocuments(const std::string& text, const std::string& name)
 {
-    std::vector<Document> out;
+    std::vector<SourceDocument> out;
     const auto add = [&](std::size_t from, std::size_t end, int line) {
-        auto one = makeDocument(text.substr(from, end - from), {.file = name, .line = line, .column = 1});
-        if (one.root == nullptr || !one.root->isNull())
-            out.push_back(std::move(one));
+        auto document = makeDocument(text.substr(from, end - from), {.file = name, .line = line, .column = 1});
+        if (document.root == nullptr || !document.root->isNull())
+            out.push_back(std::move(document));
     };
     std::size_t begin = 0;
     int beginLine = 1;
     int line = 1;
     for (std::size_t at = 0; at < text.size(); ++line) {
         const auto end = std::min(text.find('\n', at), text.size());
-        if (at > begin && isMarker(std::string_view(text).substr(at, end - at))) {
+        if (at > begin && isDocumentSeparator(std::string_view(text).substr(at, end - at))) {
             add(begin, at, beginLine);
             begin = at;
             beginLine = line;
@@ -105,87 +108,88 @@ std::vector<Document> splitDocuments(const std::string& text, const std::string&
 
 } // namespace
 
-Document makeDocument(std::string text, Place place, int indent)
+SourceDocument makeDocument(std::string text, SourceLocation location, int indent)
 {
-    Document out;
-    if (auto root = loadAny(text, place.file)) {
-        const int before = std::max(place.line, 1) - 1;
-        if (before > 0 || indent > 0)
-            moveAll(*root, [&](int& line, int& column) {
-                line += before;
+    SourceDocument out;
+    if (auto root = loadInEitherDialect(text, location.file)) {
+        const int lineOffset = std::max(location.line, 1) - 1;
+        if (lineOffset > 0 || indent > 0)
+            adjustPositions(*root, [&](int& line, int& column) {
+                line += lineOffset;
                 column += indent;
             });
         out.root = std::make_shared<const yaml::Node>(std::move(*root));
     }
     out.text = std::move(text);
-    out.place = std::move(place);
+    out.location = std::move(location);
     return out;
 }
 
-Document embeddedDocument(const Document& outer, const yaml::Node& value)
+SourceDocument embeddedDocument(const SourceDocument& outer, const yaml::Node& value)
 {
     const int line = value.anchorLine > 0 ? value.anchorLine : value.line;
     const int column = value.anchorLine > 0 ? value.anchorColumn : value.column;
-    const int outerLine = std::max(outer.place.line, 1);
-    const int outerIndent = std::max(outer.place.column, 1) - 1;
-    const auto head = lineOf(outer.text, line - outerLine + 1);
-    if (value.quoted && isLiteral(fromColumn(head, column - outerIndent))) {
-        const auto end = static_cast<std::size_t>(head.data() - outer.text.data()) + head.size() + 1;
+    const int outerLine = std::max(outer.location.line, 1);
+    const int outerIndent = std::max(outer.location.column, 1) - 1;
+    const auto header = nthLineOf(outer.text, line - outerLine + 1);
+    if (value.quoted && isLiteralBlockHeader(suffixFromColumn(header, column - outerIndent))) {
+        const auto end = static_cast<std::size_t>(header.data() - outer.text.data()) + header.size() + 1;
         const auto block = std::string_view(outer.text).substr(std::min(end, outer.text.size()));
-        const int indent = outerIndent + indentOf(block, value.scalar);
-        return makeDocument(value.scalar, {.file = outer.place.file, .line = line + 1, .column = indent + 1}, indent);
+        const int indent = outerIndent + blockIndentOf(block, value.scalar);
+        return makeDocument(
+            value.scalar, {.file = outer.location.file, .line = line + 1, .column = indent + 1}, indent);
     }
-    Document out;
+    SourceDocument out;
     out.text = value.scalar;
-    out.place = {.file = outer.place.file, .line = line, .column = column};
-    if (auto root = loadAny(out.text, out.place.file)) {
-        moveAll(*root, [&](int& itsLine, int& itsColumn) {
-            itsLine = line;
-            itsColumn = column;
+    out.location = {.file = outer.location.file, .line = line, .column = column};
+    if (auto root = loadInEitherDialect(out.text, out.location.file)) {
+        adjustPositions(*root, [&](int& nodeLine, int& nodeColumn) {
+            nodeLine = line;
+            nodeColumn = column;
         });
         out.root = std::make_shared<const yaml::Node>(std::move(*root));
     }
     return out;
 }
 
-std::optional<Error> faultIn(const Document& document)
+std::optional<Error> findYamlError(const SourceDocument& document)
 {
-    auto loaded = yaml::load(document.text, document.place.file, yaml::Dialect::GoV2);
+    auto loaded = yaml::load(document.text, document.location.file, yaml::Dialect::GoV2);
     if (loaded)
         return std::nullopt;
     Error error = std::move(loaded).error();
     if (error.line > 0)
-        error.line += std::max(document.place.line, 1) - 1;
+        error.line += std::max(document.location.line, 1) - 1;
     // Remove Go's line number from the message, because Go counts lines differently.
-    constexpr std::string_view head = "yaml: ";
-    std::string_view says = error.message;
-    if (!says.starts_with(head))
+    constexpr std::string_view prefix = "yaml: ";
+    std::string_view message = error.message;
+    if (!message.starts_with(prefix))
         return error;
-    says.remove_prefix(head.size());
-    if (const auto colon = says.find(": "); says.starts_with("line ") && colon != std::string_view::npos)
-        says.remove_prefix(colon + 2);
-    error.message = "this is not valid YAML: " + std::string(says);
+    message.remove_prefix(prefix.size());
+    if (const auto colon = message.find(": "); message.starts_with("line ") && colon != std::string_view::npos)
+        message.remove_prefix(colon + 2);
+    error.message = "this is not valid YAML: " + std::string(message);
     return error;
 }
 
-const std::vector<Document>& documentsOf(Reading& reading, const std::string& name)
+const std::vector<SourceDocument>& documentsOf(DeploymentInput& input, const std::string& name)
 {
-    const auto known = reading.documents.find(name);
-    if (known != reading.documents.end())
-        return known->second;
-    const auto file = reading.files.find(name);
-    auto all = file == reading.files.end() ? std::vector<Document>{} : splitDocuments(file->second, name);
-    return reading.documents.emplace(name, std::move(all)).first->second;
+    const auto cached = input.documents.find(name);
+    if (cached != input.documents.end())
+        return cached->second;
+    const auto file = input.files.find(name);
+    auto documents = file == input.files.end() ? std::vector<SourceDocument>{} : splitDocuments(file->second, name);
+    return input.documents.emplace(name, std::move(documents)).first->second;
 }
 
-Document documentOf(Reading& reading, const std::string& name)
+SourceDocument documentOf(DeploymentInput& input, const std::string& name)
 {
-    const auto file = reading.files.find(name);
-    if (file == reading.files.end())
-        return {.text = {}, .place = {.file = name}, .root = nullptr, .known = false};
-    const auto& all = documentsOf(reading, name);
-    if (all.size() == 1 && all.front().text.size() == file->second.size())
-        return all.front();
+    const auto file = input.files.find(name);
+    if (file == input.files.end())
+        return {.text = {}, .location = {.file = name}, .root = nullptr, .known = false};
+    const auto& documents = documentsOf(input, name);
+    if (documents.size() == 1 && documents.front().text.size() == file->second.size())
+        return documents.front();
     return makeDocument(file->second, {.file = name, .line = 1, .column = 1});
 }
 

@@ -7,7 +7,7 @@
 
 namespace halab::deploy {
 
-using edit::EditedYaml;
+using edit::YamlEditor;
 using edit::YamlPath;
 using edit::operator/;
 

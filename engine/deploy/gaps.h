@@ -13,10 +13,10 @@
 namespace halab::deploy {
 
 struct Deployment;
-struct Server;
+struct DeployedServer;
 
 /// A category of facts about a server.
-enum class Aspect {
+enum class ServerAspect {
     Release,
     Flags, ///< including peers
     Environment,
@@ -33,17 +33,17 @@ enum class Aspect {
 };
 
 struct Gap {
-    enum class Why {
+    enum class Reason {
         Unknown, ///< no input provides the fact
         Unreadable, ///< the input exists but could not be opened, fetched or parsed
-        PassedOver, ///< the reader does not understand the input
-        CutOff, ///< reading stopped at a limit, which `text` states
+        Skipped, ///< the reader does not understand the input
+        Truncated, ///< reading stopped at a limit, which `text` states
         Assumed, ///< the reader used a likely value, which `text` states
     };
 
-    Why why = Why::Unknown;
-    Aspect aspect = Aspect::Other;
-    Place place = {}; ///< a file and its line, or an address
+    Reason reason = Reason::Unknown;
+    ServerAspect aspect = ServerAspect::Other;
+    SourceLocation location = {}; ///< a file and its line, or an address
     /// The explanation in complete sentences: "The number of replicas is ${REPLICAS}, which has no value here. HA Lab
     /// assumes 1." It omits the location and the server's name, because replicas share it. It must not contain secrets.
     std::string text = {};
@@ -53,22 +53,22 @@ struct Gap {
 };
 
 /// A gap together with all servers that have it.
-struct ListedGap {
+struct GapWithServers {
     Gap gap;
     std::vector<std::string> servers; ///< empty if the gap belongs to the deployment itself
 };
 
 /// Returns the server's recorded gaps, plus one for each unknown or assumed fact that no reader has explained:
 /// incomplete flags, an unknown flag value, a missing configuration or an unknown replica count.
-std::vector<Gap> gapsOf(const Deployment& deployment, const Server& server);
+std::vector<Gap> gapsOf(const Deployment& deployment, const DeployedServer& server);
 /// Returns the gaps of the deployment and of each Prometheus and Alertmanager, ordered by location.
-std::vector<ListedGap> gapsOf(const Deployment& deployment);
+std::vector<GapWithServers> gapsOf(const Deployment& deployment);
 
 /// Formats a gap as "compose.yaml:12: alertmanager-1, alertmanager-2: The number of replicas …".
-std::string asLine(const ListedGap& listed);
+std::string formatGapLine(const GapWithServers& listed);
 
 /// Returns the machine-readable name, such as "passed-over" or "flags".
-std::string_view keywordOf(Gap::Why why);
-std::string_view keywordOf(Aspect aspect);
+std::string_view keywordOf(Gap::Reason reason);
+std::string_view keywordOf(ServerAspect aspect);
 
 } // namespace halab::deploy

@@ -6,14 +6,14 @@
 
 namespace halab::deploy {
 
+using edit::AnnotatedLine;
+using edit::AnnotatedLines;
+using edit::EditReason;
 using edit::indented;
 using edit::indentOf;
 using edit::isComment;
 using edit::isListItem;
-using edit::Line;
-using edit::Lines;
 using edit::linesOf;
-using edit::Reason;
 using edit::splitLines;
 using edit::textOf;
 

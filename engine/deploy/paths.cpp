@@ -4,20 +4,20 @@
 
 namespace halab::deploy {
 
-std::string tidyPath(std::string_view path)
+std::string normalizePath(std::string_view path)
 {
     auto out = cleanFilePath(path);
     return out == "." ? std::string() : out;
 }
 
-std::string pathFrom(std::string_view folder, std::string_view path)
+std::string resolvePath(std::string_view folder, std::string_view path)
 {
     if (path.starts_with('/') || folder.empty())
-        return tidyPath(path);
-    return tidyPath(std::string(folder) + "/" + std::string(path));
+        return normalizePath(path);
+    return normalizePath(std::string(folder) + "/" + std::string(path));
 }
 
-std::string_view below(std::string_view folder, std::string_view path)
+std::string_view relativeToFolder(std::string_view folder, std::string_view path)
 {
     if (folder.empty())
         return path.starts_with('/') || path.starts_with("../") ? std::string_view{} : path;

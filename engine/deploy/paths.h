@@ -10,13 +10,13 @@
 namespace halab::deploy {
 
 /// Removes "." and repeated slashes, and resolves "..". Returns an empty string for the working directory.
-std::string tidyPath(std::string_view path);
+std::string normalizePath(std::string_view path);
 
 /// Resolves `path` against `folder`: "./conf" in "lab" is "lab/conf".
-std::string pathFrom(std::string_view folder, std::string_view path);
+std::string resolvePath(std::string_view folder, std::string_view path);
 
 /// Returns `path` relative to `folder` ("a/b.yml" for "conf/a/b.yml" in "conf"), or an empty string if it is not inside
 /// `folder`.
-std::string_view below(std::string_view folder, std::string_view path);
+std::string_view relativeToFolder(std::string_view folder, std::string_view path);
 
 } // namespace halab::deploy

@@ -10,10 +10,8 @@
 
 namespace halab::deploy {
 
-using Place = SourceLocation;
-
 /// Where a value comes from, ordered from most to least certain.
-enum class Origin {
+enum class ValueOrigin {
     Read, ///< Read from a file or from a running server.
     Default, ///< Not specified; the default of the release or chart.
     Assumed, ///< HA Lab guessed the likely value.
@@ -21,25 +19,25 @@ enum class Origin {
 };
 
 /// A string from the user's deployment, with its location and how certain it is.
-struct Text {
+struct SourceValue {
     std::string value;
-    Place place;
+    SourceLocation location;
     bool known = true; ///< False if the value contains a template or an unresolved variable.
-    Origin from = Origin::Read; ///< Only meaningful if `known` is true. See origin().
+    ValueOrigin originIfKnown = ValueOrigin::Read; ///< Only meaningful if `known` is true. See origin().
 
-    Origin origin() const { return known ? from : Origin::Unknown; }
+    ValueOrigin origin() const { return known ? originIfKnown : ValueOrigin::Unknown; }
 };
 
-enum class Answer { Unknown, No, Yes };
+enum class Tristate { Unknown, No, Yes };
 
 /// The content of a file as a server sees it. It may be embedded in another file, such as a ConfigMap or Helm values.
-struct Document {
+struct SourceDocument {
     std::string text; ///< The content that the server reads.
-    Place place; ///< Location of the first line.
+    SourceLocation location; ///< Location of the first line.
     /// The parsed YAML, or nullptr if the text is not valid YAML. Node positions refer to `location.file`.
     std::shared_ptr<const yaml::Node> root;
     bool known = true; ///< False if the file is referenced but its content is not available.
-    std::string source = {}; ///< The user's own lines if a chart generated `text` from them; otherwise empty.
+    std::string originalText = {}; ///< The user's own lines if a chart generated `text` from them; otherwise empty.
 };
 
 } // namespace halab::deploy

@@ -18,15 +18,15 @@ bool hasPlaceholder(std::string_view text);
 /// "changeme".
 bool mayBePlaceholder(std::string_view text);
 /// Returns true if the whole document is a template that another tool renders into YAML.
-bool isTemplateFile(const Document& document);
+bool isTemplateFile(const SourceDocument& document);
 
 /// Returns true for the unquoted value in `key: {{ name }}`, which YAML parses as a map inside a map.
-bool isBarePlaceholder(const yaml::Node& node);
+bool isUnquotedPlaceholder(const yaml::Node& node);
 
 /// What a file is used for. It determines which aspect of the deployment a placeholder hides.
-enum class FileRole { PrometheusConfiguration, AlertmanagerConfiguration, Rules, Jobs, ComposeService, Manifest };
+enum class FileRole { PrometheusConfiguration, AlertmanagerConfiguration, Rules, ScrapeJobs, ComposeService, Manifest };
 
 /// Returns one gap for each aspect that placeholders in `document` hide, located at the first such placeholder.
-std::vector<Gap> placeholdersIn(const Document& document, FileRole role);
+std::vector<Gap> findPlaceholderGaps(const SourceDocument& document, FileRole role);
 
 } // namespace halab::deploy

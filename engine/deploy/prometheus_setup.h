@@ -16,72 +16,74 @@
 namespace halab::deploy {
 
 /// The static targets and service discovery settings of a scrape job or an `alertmanagers` entry.
-struct Targets {
-    std::vector<Text> fixed; ///< For example "prometheus-1:9090".
-    std::vector<Text> discovered; ///< The service discovery keys in use, such as "dns_sd_configs".
-    std::vector<Text> lookedUp; ///< A and AAAA names from dns_sd_configs, with port: "tasks.alertmanager:9093".
-    std::vector<std::string> files; ///< File patterns from file_sd_configs: "targets/*.yml".
-    std::set<std::string> listed; ///< Targets listed in the available file_sd files.
-    bool areListsKnown = false; ///< True if all file_sd files were read and no other service discovery is used.
+struct TargetSources {
+    std::vector<SourceValue> staticTargets; ///< For example "prometheus-1:9090".
+    std::vector<SourceValue> discoveryKeys; ///< The service discovery keys in use, such as "dns_sd_configs".
+    /// A and AAAA names from dns_sd_configs, with port: "tasks.alertmanager:9093".
+    std::vector<SourceValue> dnsTargets;
+    std::vector<std::string> fileSdPatterns; ///< File patterns from file_sd_configs: "targets/*.yml".
+    std::set<std::string> fileSdTargets; ///< Targets listed in the available file_sd files.
+    bool isFileSdComplete = false; ///< True if all file_sd files were read and no other service discovery is used.
 };
 
 struct ScrapeJob {
-    Text name;
-    Targets targets;
+    SourceValue name;
+    TargetSources targets;
     std::optional<Duration> interval; ///< std::nullopt if the job has no valid scrape_interval of its own.
     /// All settings except the name and the static targets, in canonical form. Equal for jobs that behave the same.
-    std::string settings;
-    std::string path = "/metrics"; ///< Empty if relabelling or a template may change it.
-    Place place;
-    bool isShare = false; ///< True if the job uses hashmod, so other servers scrape the remaining targets.
+    std::string canonicalSettings;
+    std::string metricsPath = "/metrics"; ///< Empty if relabelling or a template may change it.
+    SourceLocation location;
+    bool isSharded = false; ///< True if the job uses hashmod, so other servers scrape the remaining targets.
 };
 
 /// One entry of `alerting.alertmanagers`.
 struct AlertmanagerTargets {
-    Targets targets;
+    TargetSources targets;
     std::string scheme = "http", pathPrefix;
-    Text apiVersion; ///< Empty for the release's default, which is v2 except in old releases.
-    bool relabels = false; ///< True if relabel_configs may rewrite the targets.
+    SourceValue apiVersion; ///< Empty for the release's default, which is v2 except in old releases.
+    bool relabelsTargets = false; ///< True if relabel_configs may rewrite the targets.
     /// Applies to this entry only, after the global alert relabelling. Supported since Prometheus 2.51.
     prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
-    Place place;
+    SourceLocation location;
 };
 
 struct AlertRule {
-    Text name, expression;
-    std::optional<Duration> holds; ///< The rule's `for` clause.
-    Place holdsPlace; ///< Location of the `for` value.
+    SourceValue name, expression;
+    std::optional<Duration> forDuration; ///< The rule's `for` clause.
+    SourceLocation forLocation; ///< Location of the `for` value.
     std::map<std::string, std::string> labels;
     std::string group;
-    Place place;
+    SourceLocation location;
 };
 
 /// What was read from a prometheus.yml and the rule and scrape files that it refers to.
 struct PrometheusSetup {
-    Place place;
+    SourceLocation location;
     Duration scrapeInterval = std::chrono::minutes{1}; ///< Zero if unknown.
     Duration evaluationInterval = std::chrono::minutes{1};
-    std::map<std::string, Text> externalLabels; ///< Values are not expanded: "${REPLICA}".
+    std::map<std::string, SourceValue> externalLabels; ///< Values are not expanded: "${REPLICA}".
     prometheus::RelabelConfigs alertRelabelling;
     bool isAlertRelabellingKnown = true;
     /// Location of the `alertingLocation` map, for inserting `alert_relabel_configs`. The line is 0 if the map is
     /// missing or already has that key.
-    Place alerting;
+    SourceLocation alertingLocation;
     std::vector<AlertmanagerTargets> alertmanagers;
-    std::vector<Text> ruleFiles;
-    std::vector<Text> missingRuleFiles; ///< Entries of `ruleFiles` that match no file although their folder was read.
+    std::vector<SourceValue> ruleFiles;
+    /// Entries of `ruleFiles` that match no file although their folder was read.
+    std::vector<SourceValue> missingRuleFiles;
     std::vector<AlertRule> alerts;
-    std::set<std::string> recordings; ///< One string per rule, made of its name, expression and labels.
+    std::set<std::string> recordingRules; ///< One string per rule, made of its name, expression and labels.
     bool areRulesKnown = true; ///< False if a rule file is not available.
     std::vector<ScrapeJob> jobs;
     bool areJobsKnown = true; ///< False if some jobs are in files that are not available.
-    std::vector<Place> sendsTo; ///< One per remote_write entry.
-    std::vector<Document> ruleResources = {}; ///< Operator resources that take the place of rule files.
+    std::vector<SourceLocation> remoteWriteLocations; ///< One per remote_write entry.
+    std::vector<SourceDocument> ruleResources = {}; ///< Operator resources that take the place of rule files.
 };
 
 /// Parses a prometheus.yml of any release. Use addRules() and addJobs() for the files that it refers to.
-PrometheusSetup readPrometheusSetup(const Document& document);
+PrometheusSetup readPrometheusSetup(const SourceDocument& document);
 /// Adds the rules under `groups` of a rule file or rule resource to `setup`.
 void addRules(const yaml::Node& root, const std::string& file, PrometheusSetup& setup);
 /// Adds the `scrape_configs` of a prometheus.yml or a separate scrape config file to `setup`.

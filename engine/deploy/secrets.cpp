@@ -7,19 +7,19 @@
 
 namespace halab::deploy {
 
-redact::Redactor makeRedactor(const Deployment& deployment, redact::Policy policy)
+redact::Redactor makeRedactor(const Deployment& deployment, redact::RedactionPolicy policy)
 {
     redact::Redactor redactor(std::move(policy));
     std::set<std::string_view> seenFiles; // replicas share most of them
-    for (const Server& server : deployment.servers) {
+    for (const DeployedServer& server : deployment.servers) {
         redactor.redactValue(server.name, "name", server.name);
-        if (server.kind == Kind::Other)
+        if (server.kind == ServerKind::Other)
             continue;
-        for (const auto* files : {&server.files, &server.made})
-            for (const File& file : *files)
+        for (const auto* files : {&server.files, &server.operatorGeneratedFiles})
+            for (const ServerFile& file : *files)
                 if (seenFiles.insert(file.document.text).second)
                     redactor.redactFile(file.path, file.document.text);
-        for (const Flag& flag : server.flags)
+        for (const ServerFlag& flag : server.flags)
             redactor.redactValue(server.name, flag.name, flag.value.value);
         for (const auto& [name, text] : server.environment)
             redactor.redactValue(server.name, name, text.value);

@@ -8,7 +8,7 @@
 namespace halab::deploy {
 
 /// Returns a Redactor that has seen the files, flags and variables of every Prometheus and Alertmanager.
-redact::Redactor makeRedactor(const Deployment& deployment, redact::Policy policy);
+redact::Redactor makeRedactor(const Deployment& deployment, redact::RedactionPolicy policy);
 
 /// Returns the secrets of a deployment for redact::redactMessage() and redact::redactExcerpt().
 redact::SecretSet findSecrets(const Deployment& deployment);

@@ -14,11 +14,11 @@
 
 namespace halab::deploy {
 
-namespace setups {
+namespace {
 
 /// Converts a glob to a regular expression. As in Go, `*` and `?` do not match a slash. Prometheus allows `*` only in
 /// the file name.
-std::string expressionOf(std::string_view pattern)
+std::string globToRegex(std::string_view pattern)
 {
     std::string expression;
     for (const char c : pattern) {
@@ -33,67 +33,68 @@ std::string expressionOf(std::string_view pattern)
 }
 
 /// Returns true if all files in the server's `folder` are known, which requires that no unreadable mount covers it.
-bool isAtHand(const Server& server, const std::string& folder)
+bool isFolderKnown(const DeployedServer& server, const std::string& folder)
 {
-    bool isThere = server.areFilesKnown;
-    for (const File& file : server.files) {
+    bool isKnown = server.areFilesKnown;
+    for (const ServerFile& file : server.files) {
         if (!file.document.known && (folder + "/").starts_with(file.path + "/"))
             return false;
-        isThere = isThere || (!file.isMountedAlone && folderOf(file.path) == folder);
+        isKnown = isKnown || (!file.isMountedAlone && folderOf(file.path) == folder);
     }
-    return isThere;
+    return isKnown;
 }
 
 /// Calls `visit` with the document of each server file that matches the glob `pattern`. Returns the number of matches.
-template <class Use> int eachFile(const Server& server, const std::string& pattern, Use use)
+template <class Visitor>
+int forEachMatchingFile(const DeployedServer& server, const std::string& pattern, Visitor visit)
 {
-    const auto wanted = Regex::compileAnchored(expressionOf(pattern));
+    const auto regex = Regex::compileAnchored(globToRegex(pattern));
     int count = 0;
-    for (const File& file : server.files) {
-        if (file.path != pattern && (!wanted || !wanted->matches(file.path)))
+    for (const ServerFile& file : server.files) {
+        if (file.path != pattern && (!regex || !regex->matches(file.path)))
             continue;
         ++count;
-        use(file.document);
+        visit(file.document);
     }
     return count;
 }
 
 /// Reads the files that file_sd_configs refers to and adds their targets to `targets`.
-void readLists(const Server& server, const std::string& folder, Targets& targets)
+void readFileSdTargets(const DeployedServer& server, const std::string& folder, TargetSources& targets)
 {
-    targets.areListsKnown = !targets.files.empty() && targets.discovered.size() == 1;
-    for (const std::string& name : targets.files) {
-        const int count = eachFile(server, pathFrom(folder, name), [&](const Document& document) {
-            targets.areListsKnown = targets.areListsKnown && document.root;
+    targets.isFileSdComplete = !targets.fileSdPatterns.empty() && targets.discoveryKeys.size() == 1;
+    for (const std::string& name : targets.fileSdPatterns) {
+        const int count = forEachMatchingFile(server, resolvePath(folder, name), [&](const SourceDocument& document) {
+            targets.isFileSdComplete = targets.isFileSdComplete && document.root;
             for (const auto& group : itemsOf(document.root.get()))
                 for (const auto& target : itemsOf(memberOf(&group, "targets")))
-                    targets.listed.insert(target.scalar);
+                    targets.fileSdTargets.insert(target.scalar);
         });
-        targets.areListsKnown = targets.areListsKnown && count > 0;
+        targets.isFileSdComplete = targets.isFileSdComplete && count > 0;
     }
 }
 
 /// Returns true if `document` was parsed. Adds gaps to `server` if it is missing, invalid or has placeholders.
 /// `reference` is the flag value or configuration entry that names the file.
-bool isReadable(Server& server, const Document& document, FileRole role, const Text& named)
+bool checkReadable(DeployedServer& server, const SourceDocument& document, FileRole role, const SourceValue& reference)
 {
-    const Aspect aspect = role == FileRole::Rules ? Aspect::Rules
-        : role == FileRole::Jobs                  ? Aspect::Jobs
-                                                  : Aspect::Configuration;
-    std::vector<Gap> gaps = placeholdersIn(document, role);
-    if (!document.known && server.isOperated) // the operator reader already reported the Secret
+    const ServerAspect aspect = role == FileRole::Rules ? ServerAspect::Rules
+        : role == FileRole::ScrapeJobs                  ? ServerAspect::Jobs
+                                                        : ServerAspect::Configuration;
+    std::vector<Gap> gaps = findPlaceholderGaps(document, role);
+    if (!document.known && server.isOperatorManaged) // the operator reader already reported the Secret
         return false;
     if (!document.known)
-        gaps.push_back({.why = Gap::Why::Unreadable,
+        gaps.push_back({.reason = Gap::Reason::Unreadable,
             .aspect = aspect,
-            .place = named.place,
-            .text = filled(Words::tr("%1 is not among the files that were read."), {named.value})});
+            .location = reference.location,
+            .text = formatText(I18n::tr("%1 is not among the files that were read."), {reference.value})});
     else if (!document.root)
-        gaps.push_back({.why = Gap::Why::Unreadable,
+        gaps.push_back({.reason = Gap::Reason::Unreadable,
             .aspect = aspect,
-            .place = document.place,
-            .text = isTemplateFile(document) ? Words::tr("This file is a template. Check the file that is made of it.")
-                                             : Words::tr("This file is not valid YAML.")});
+            .location = document.location,
+            .text = isTemplateFile(document) ? I18n::tr("This file is a template. Check the file that is made of it.")
+                                             : I18n::tr("This file is not valid YAML.")});
     for (Gap& gap : gaps)
         if (std::ranges::find(server.gaps, gap) == server.gaps.end())
             server.gaps.push_back(std::move(gap));
@@ -101,144 +102,147 @@ bool isReadable(Server& server, const Document& document, FileRole role, const T
 }
 
 /// Adds gaps for placeholders in the rules or configuration of an operator-managed server.
-void notePlaceholders(Server& server)
+void addOperatorPlaceholderGaps(DeployedServer& server)
 {
     if (server.prometheus)
-        for (const Document& rules : server.prometheus->ruleResources)
-            isReadable(server, rules, FileRole::Rules, {});
-    else if (const File* file = configurationFile(server); file != nullptr && file->document.root)
-        isReadable(server, file->document, FileRole::AlertmanagerConfiguration, {});
+        for (const SourceDocument& rules : server.prometheus->ruleResources)
+            checkReadable(server, rules, FileRole::Rules, {});
+    else if (const ServerFile* file = configurationFile(server); file != nullptr && file->document.root)
+        checkReadable(server, file->document, FileRole::AlertmanagerConfiguration, {});
 }
 
 /// Returns a shared document that represents a file whose content is not available.
-const Document& notAtHand()
+const SourceDocument& unavailableDocument()
 {
-    static const Document none{.text = {}, .place = {}, .root = nullptr, .known = false};
-    return none;
+    static const SourceDocument document{.text = {}, .location = {}, .root = nullptr, .known = false};
+    return document;
 }
 
 /// Falls back to the prometheus.yml shipped in the official image, unless a mount may hide it. Returns true if the
 /// fallback applies.
-bool takeImagesFile(Server& server, const Text& named)
+bool useImageDefaultConfig(DeployedServer& server, const SourceValue& reference)
 {
     const std::string path = "/etc/prometheus/prometheus.yml";
-    const auto mayHideIt = [&](const File& file) {
-        return (path + "/").starts_with(tidyPath(file.path) + "/") ||
+    const auto mayHideDefault = [&](const ServerFile& file) {
+        return (path + "/").starts_with(normalizePath(file.path) + "/") ||
             (!file.isMountedAlone && file.path.starts_with("/etc/"));
     };
-    if (server.kind != Kind::Prometheus || named.value != path || !server.areFilesKnown || !isOfficial(server.image) ||
-        std::ranges::any_of(server.files, mayHideIt))
+    if (server.kind != ServerKind::Prometheus || reference.value != path || !server.areFilesKnown ||
+        !isOfficialImage(server.image) || std::ranges::any_of(server.files, mayHideDefault))
         return false;
-    const bool isOfToday = !server.version || *server.version >= Version{.major = 3, .minor = 14};
+    const bool scrapesNativeHistograms = !server.version || *server.version >= Version{.major = 3, .minor = 14};
     const std::string text = "global:\n  scrape_interval: 15s\n  evaluation_interval: 15s\nscrape_configs:\n"
                              "- job_name: prometheus\n  static_configs:\n  - targets: [localhost:9090]\n";
-    server.made = {{.path = path,
-        .document = makeDocument(text + (isOfToday ? "  scrape_native_histograms: true\n" : ""), {.file = path}),
-        .mount = server.place}};
-    server.gaps.push_back({.why = Gap::Why::Unknown,
-        .aspect = Aspect::Configuration,
-        .place = named.place,
-        .text =
-            filled(Words::tr("Nothing is mounted at %1. The image's example file has no rules and no Alertmanagers."),
-                {path})});
+    server.operatorGeneratedFiles = {{.path = path,
+        .document =
+            makeDocument(text + (scrapesNativeHistograms ? "  scrape_native_histograms: true\n" : ""), {.file = path}),
+        .mountLocation = server.location}};
+    server.gaps.push_back({.reason = Gap::Reason::Unknown,
+        .aspect = ServerAspect::Configuration,
+        .location = reference.location,
+        .text = formatText(
+            I18n::tr("Nothing is mounted at %1. The image's example file has no rules and no Alertmanagers."),
+            {path})});
     return true;
 }
 
 /// Reads the rule, scrape config and file_sd files that `configuration` refers to into `setup`.
-void readOtherFiles(Server& server, const File& configuration, PrometheusSetup& setup)
+void readReferencedFiles(DeployedServer& server, const ServerFile& configuration, PrometheusSetup& setup)
 {
     const std::string folder = folderOf(configuration.path);
-    const auto pathOf = [&](const std::string& name) { return pathFrom(folder, name); };
-    for (const Text& name : setup.ruleFiles) {
+    const auto pathOf = [&](const std::string& name) { return resolvePath(folder, name); };
+    for (const SourceValue& name : setup.ruleFiles) {
         const std::string pattern = pathOf(name.value);
-        const int count = eachFile(server, pattern, [&](const Document& document) {
-            if (isReadable(server, document, FileRole::Rules, name))
-                addRules(*document.root, document.place.file, setup);
+        const int count = forEachMatchingFile(server, pattern, [&](const SourceDocument& document) {
+            if (checkReadable(server, document, FileRole::Rules, name))
+                addRules(*document.root, document.location.file, setup);
             setup.areRulesKnown = setup.areRulesKnown && document.root;
         });
         if (count > 0)
             continue;
-        if (!hasPlaceholder(name.value) && isAtHand(server, folderOf(pattern)))
+        if (!hasPlaceholder(name.value) && isFolderKnown(server, folderOf(pattern)))
             setup.missingRuleFiles.push_back(name);
         else
-            setup.areRulesKnown = isReadable(server, notAtHand(), FileRole::Rules, name);
+            setup.areRulesKnown = checkReadable(server, unavailableDocument(), FileRole::Rules, name);
     }
     for (const auto& name : itemsOf(memberOf(configuration.document.root.get(), "scrape_config_files"))) {
         const std::string pattern = pathOf(name.scalar);
-        const int count = eachFile(server, pattern, [&](const Document& document) {
-            if (isReadable(server, document, FileRole::Jobs, textOf(&name, setup.place.file)))
-                addJobs(*document.root, document.place.file, setup);
+        const int count = forEachMatchingFile(server, pattern, [&](const SourceDocument& document) {
+            if (checkReadable(server, document, FileRole::ScrapeJobs, scalarOf(&name, setup.location.file)))
+                addJobs(*document.root, document.location.file, setup);
             setup.areJobsKnown = setup.areJobsKnown && document.root;
         });
-        setup.areJobsKnown = setup.areJobsKnown && (count > 0 || isAtHand(server, folderOf(pattern)));
+        setup.areJobsKnown = setup.areJobsKnown && (count > 0 || isFolderKnown(server, folderOf(pattern)));
     }
     for (ScrapeJob& job : setup.jobs)
-        readLists(server, folder, job.targets);
+        readFileSdTargets(server, folder, job.targets);
     for (AlertmanagerTargets& entry : setup.alertmanagers)
-        readLists(server, folder, entry.targets);
+        readFileSdTargets(server, folder, entry.targets);
 }
 
-} // namespace setups
+} // namespace
 
-const File* configurationFile(const Server& server)
+const ServerFile* configurationFile(const DeployedServer& server)
 {
-    const std::string name = server.kind == Kind::Prometheus ? "prometheus" : "alertmanager";
-    const Text* given = server.flag("config.file");
-    if (given != nullptr && given->known) {
-        if (const File* file = server.file(given->value))
+    const std::string name = server.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
+    const SourceValue* configFlag = server.flag("config.file");
+    if (configFlag != nullptr && configFlag->known) {
+        if (const ServerFile* file = server.file(configFlag->value))
             return file;
-        const std::string wanted = tidyPath(given->value);
-        const auto found =
-            std::ranges::find_if(server.files, [&](const File& one) { return tidyPath(one.path) == wanted; });
+        const std::string configPath = normalizePath(configFlag->value);
+        const auto found = std::ranges::find_if(
+            server.files, [&](const ServerFile& candidate) { return normalizePath(candidate.path) == configPath; });
         return found == server.files.end() ? nullptr : &*found;
     }
-    if (given != nullptr)
+    if (configFlag != nullptr)
         return nullptr;
-    const File* only = nullptr;
-    for (const File& file : server.files) {
-        const std::string_view last = fileNameOf(file.path);
-        if (last != name + ".yml" && last != name + ".yaml")
+    const ServerFile* match = nullptr;
+    for (const ServerFile& file : server.files) {
+        const std::string_view fileName = fileNameOf(file.path);
+        if (fileName != name + ".yml" && fileName != name + ".yaml")
             continue;
-        if (only != nullptr)
+        if (match != nullptr)
             return nullptr;
-        only = &file;
+        match = &file;
     }
-    return only;
+    return match;
 }
 
-std::vector<const Document*> documentsNamed(const Server& server, const File& configuration, std::string_view key)
+std::vector<const SourceDocument*> referencedDocuments(
+    const DeployedServer& server, const ServerFile& configuration, std::string_view key)
 {
-    std::vector<const Document*> out;
+    std::vector<const SourceDocument*> out;
     for (const auto& name : itemsOf(memberOf(configuration.document.root.get(), key)))
-        setups::eachFile(server, pathFrom(folderOf(configuration.path), name.scalar),
-            [&](const Document& document) { out.push_back(&document); });
+        forEachMatchingFile(server, resolvePath(folderOf(configuration.path), name.scalar),
+            [&](const SourceDocument& document) { out.push_back(&document); });
     return out;
 }
 
 void readSetups(Deployment& deployment)
 {
-    for (Server& server : deployment.servers) {
-        if (server.kind == Kind::Other)
+    for (DeployedServer& server : deployment.servers) {
+        if (server.kind == ServerKind::Other)
             continue;
         if (server.prometheus || server.alertmanager) {
-            setups::notePlaceholders(server);
+            addOperatorPlaceholderGaps(server);
             continue;
         }
-        const bool isPrometheus = server.kind == Kind::Prometheus;
-        const File* file = configurationFile(server);
-        const Text* given = server.flag("config.file");
-        if (file == nullptr && (given == nullptr || !given->known))
+        const bool isPrometheus = server.kind == ServerKind::Prometheus;
+        const ServerFile* file = configurationFile(server);
+        const SourceValue* configFlag = server.flag("config.file");
+        if (file == nullptr && (configFlag == nullptr || !configFlag->known))
             continue;
-        const Text named = given != nullptr ? *given : Text{.value = file->path, .place = file->mount};
-        if (file == nullptr && setups::takeImagesFile(server, named))
+        const SourceValue reference =
+            configFlag != nullptr ? *configFlag : SourceValue{.value = file->path, .location = file->mountLocation};
+        if (file == nullptr && useImageDefaultConfig(server, reference))
             continue;
         const auto role = isPrometheus ? FileRole::PrometheusConfiguration : FileRole::AlertmanagerConfiguration;
-        if (!setups::isReadable(server, file == nullptr ? setups::notAtHand() : file->document, role, named) ||
+        if (!checkReadable(server, file == nullptr ? unavailableDocument() : file->document, role, reference) ||
             file == nullptr)
             continue;
         if (isPrometheus) {
             server.prometheus = readPrometheusSetup(file->document);
-            setups::readOtherFiles(server, *file, *server.prometheus);
+            readReferencedFiles(server, *file, *server.prometheus);
         } else {
             server.alertmanager = readAlertmanagerSetup(file->document, server.alertmanagerRelease());
         }

@@ -8,10 +8,11 @@ namespace halab::deploy {
 
 /// Returns the file named by --config.file or, without that flag, the only file with the default name. Returns nullptr
 /// if there is no such file. The content of the returned file may be unknown.
-const File* configurationFile(const Server& server);
+const ServerFile* configurationFile(const DeployedServer& server);
 
 /// Returns the documents that match the patterns under `key` ("rule_files", "templates") in the configuration. The
 /// content of some may be unknown.
-std::vector<const Document*> documentsNamed(const Server& server, const File& configuration, std::string_view key);
+std::vector<const SourceDocument*> referencedDocuments(
+    const DeployedServer& server, const ServerFile& configuration, std::string_view key);
 
 } // namespace halab::deploy

@@ -2,43 +2,43 @@
 
 namespace halab::deploy {
 
-namespace yaml_writer {
+namespace {
 
-void write(const yaml::Node& node, std::size_t indent, std::string& out)
+void appendBlockYaml(const yaml::Node& node, std::size_t indent, std::string& out)
 {
     const std::string pad(indent, ' ');
-    const auto value = [&](const yaml::Node& one) {
-        if (!one.items.empty() || !one.members.empty()) {
+    const auto appendValue = [&](const yaml::Node& child) {
+        if (!child.items.empty() || !child.members.empty()) {
             out += '\n';
-            write(one, indent + 2, out);
+            appendBlockYaml(child, indent + 2, out);
             return;
         }
         const std::size_t column = out.size() - (out.rfind('\n') + 1) + 1;
         out += ' ';
-        if (one.kind == yaml::Node::Kind::Sequence || one.kind == yaml::Node::Kind::Map)
-            out += one.kind == yaml::Node::Kind::Map ? "{}" : "[]";
-        else if (one.kind == yaml::Node::Kind::Scalar)
-            out += one.quoted ? yaml::blockScalar(one.scalar, indent + 2, column) : one.scalar;
+        if (child.kind == yaml::Node::Kind::Sequence || child.kind == yaml::Node::Kind::Map)
+            out += child.kind == yaml::Node::Kind::Map ? "{}" : "[]";
+        else if (child.kind == yaml::Node::Kind::Scalar)
+            out += child.quoted ? yaml::blockScalar(child.scalar, indent + 2, column) : child.scalar;
         else
             out += "null";
         out += '\n';
     };
     for (const auto& item : node.items) {
         out += pad + "-";
-        value(item);
+        appendValue(item);
     }
-    for (const auto& [key, its] : node.members) {
+    for (const auto& [key, memberValue] : node.members) {
         out += pad + yaml::quoteScalar(key.text()) + ":";
-        value(its);
+        appendValue(memberValue);
     }
 }
 
-} // namespace yaml_writer
+} // namespace
 
-std::string writtenYaml(const yaml::Node& node)
+std::string toBlockYaml(const yaml::Node& node)
 {
     std::string out;
-    yaml_writer::write(node, 0, out);
+    appendBlockYaml(node, 0, out);
     return out;
 }
 

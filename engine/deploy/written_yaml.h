@@ -10,6 +10,6 @@
 namespace halab::deploy {
 
 /// Returns a map or list as block-style YAML.
-std::string writtenYaml(const yaml::Node& node);
+std::string toBlockYaml(const yaml::Node& node);
 
 } // namespace halab::deploy

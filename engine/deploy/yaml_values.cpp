@@ -17,23 +17,23 @@ const yaml::Node* memberOf(const yaml::Node* node, std::string_view key)
 
 const std::vector<yaml::Node>& itemsOf(const yaml::Node* node)
 {
-    static const std::vector<yaml::Node> none;
-    return node != nullptr && node->kind == yaml::Node::Kind::Sequence ? node->items : none;
+    static const std::vector<yaml::Node> empty;
+    return node != nullptr && node->kind == yaml::Node::Kind::Sequence ? node->items : empty;
 }
 
-Place placeOf(const yaml::Node& node, const std::string& file)
+SourceLocation locationOf(const yaml::Node& node, const std::string& file)
 {
     return {.file = file, .line = node.line, .column = node.column};
 }
 
-Text textOf(const yaml::Node* node, const std::string& file)
+SourceValue scalarOf(const yaml::Node* node, const std::string& file)
 {
     if (node == nullptr || node->kind != yaml::Node::Kind::Scalar)
         return {};
-    return {.value = node->scalar, .place = placeOf(*node, file), .known = !isTemplate(node->scalar)};
+    return {.value = node->scalar, .location = locationOf(*node, file), .known = !isTemplate(node->scalar)};
 }
 
-std::map<std::string, std::string> textsOf(const yaml::Node* node)
+std::map<std::string, std::string> stringMapOf(const yaml::Node* node)
 {
     std::map<std::string, std::string> out;
     if (node != nullptr && node->kind == yaml::Node::Kind::Map)
@@ -42,12 +42,12 @@ std::map<std::string, std::string> textsOf(const yaml::Node* node)
     return out;
 }
 
-std::optional<Duration> spanOf(const yaml::Node* node)
+std::optional<Duration> durationOf(const yaml::Node* node)
 {
     if (node == nullptr || node->kind != yaml::Node::Kind::Scalar)
         return std::nullopt;
-    const auto span = parseDuration(node->scalar);
-    return span ? std::optional(*span) : std::nullopt;
+    const auto duration = parseDuration(node->scalar);
+    return duration ? std::optional(*duration) : std::nullopt;
 }
 
 bool isTemplate(std::string_view text)
@@ -55,7 +55,7 @@ bool isTemplate(std::string_view text)
     return text.find("{{") != std::string_view::npos || text.find("${") != std::string_view::npos;
 }
 
-std::string settingsOf(const yaml::Node& node, const std::vector<std::string_view>& without)
+std::string canonicalYaml(const yaml::Node& node, const std::vector<std::string_view>& excludedKeys)
 {
     if (node.kind == yaml::Node::Kind::Null)
         return "null";
@@ -64,15 +64,15 @@ std::string settingsOf(const yaml::Node& node, const std::vector<std::string_vie
     std::string out;
     if (node.kind == yaml::Node::Kind::Sequence) {
         for (const auto& item : node.items)
-            out += settingsOf(item) + ",";
+            out += canonicalYaml(item) + ",";
         return "[" + out + "]";
     }
     std::map<std::string_view, const yaml::Node*> members; // the last duplicate key wins
     for (const auto& [key, value] : node.members)
-        if (std::ranges::find(without, key.text()) == without.end())
+        if (std::ranges::find(excludedKeys, key.text()) == excludedKeys.end())
             members[key.text()] = &value;
     for (const auto& [key, value] : members)
-        out += goQuote(key) + ":" + settingsOf(*value) + ",";
+        out += goQuote(key) + ":" + canonicalYaml(*value) + ",";
     return "{" + out + "}";
 }
 

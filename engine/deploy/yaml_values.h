@@ -19,20 +19,20 @@ const yaml::Node* memberOf(const yaml::Node* node, std::string_view key);
 /// Returns the items of a list, or an empty vector if `node` is not a list.
 const std::vector<yaml::Node>& itemsOf(const yaml::Node* node);
 
-Place placeOf(const yaml::Node& node, const std::string& file);
+SourceLocation locationOf(const yaml::Node& node, const std::string& file);
 /// Returns a scalar with its location, or an empty value for other nodes. It is marked as unknown if it contains a
 /// template such as `{{ .Values.x }}` or `${X}`.
-Text textOf(const yaml::Node* node, const std::string& file);
+SourceValue scalarOf(const yaml::Node* node, const std::string& file);
 /// Returns the scalar values of a map by key, or an empty map for other nodes.
-std::map<std::string, std::string> textsOf(const yaml::Node* node);
+std::map<std::string, std::string> stringMapOf(const yaml::Node* node);
 /// Parses a duration such as "30s" or "5m". Returns std::nullopt if `node` is not a valid duration.
-std::optional<Duration> spanOf(const yaml::Node* node);
+std::optional<Duration> durationOf(const yaml::Node* node);
 
 /// Returns true if `text` contains "{{" or "${".
 bool isTemplate(std::string_view text);
 
 /// Serializes `node` with sorted keys, so that equivalent nodes give equal strings. Omits `excludedKeys` from the
 /// top-level map.
-std::string settingsOf(const yaml::Node& node, const std::vector<std::string_view>& without = {});
+std::string canonicalYaml(const yaml::Node& node, const std::vector<std::string_view>& excludedKeys = {});
 
 } // namespace halab::deploy

@@ -10,46 +10,46 @@
 
 namespace halab::lab::drill {
 
-namespace condition_detail {
+namespace {
 
 /// Returns the expressions from `root` down to the first vector selector, or an empty vector if there is none.
-std::vector<const promql::Expr*> pathToSelector(const promql::Expr& top)
+std::vector<const promql::Expr*> pathToSelector(const promql::Expr& root)
 {
     std::vector<const promql::Expr*> path;
-    std::vector<std::pair<const promql::Expr*, std::size_t>> open{{&top, 0}};
-    while (!open.empty()) {
-        const auto [expr, depth] = open.back();
-        open.pop_back();
+    std::vector<std::pair<const promql::Expr*, std::size_t>> pending{{&root, 0}};
+    while (!pending.empty()) {
+        const auto [expr, depth] = pending.back();
+        pending.pop_back();
         path.resize(depth);
         path.push_back(expr);
         if (expr->as<promql::VectorSelector>() != nullptr)
             return path;
         const auto children = promql::childrenOf(*expr);
         for (std::size_t i = children.size(); i > 0; --i)
-            open.emplace_back(children[i - 1]->get(), depth + 1);
+            pending.emplace_back(children[i - 1]->get(), depth + 1);
     }
     return {};
 }
 
 /// Returns true for aggregations that select series and leave their labels unchanged.
-bool picksSeries(promql::Token op)
+bool preservesLabels(promql::Token op)
 {
     using promql::Token;
     return op == Token::Topk || op == Token::Bottomk || op == Token::Limitk || op == Token::LimitRatio;
 }
 
-bool isOfTarget(const model::Matcher& matcher) { return matcher.name() == "job" || matcher.name() == "instance"; }
+bool isTargetMatcher(const model::Matcher& matcher) { return matcher.name() == "job" || matcher.name() == "instance"; }
 
-} // namespace condition_detail
+} // namespace
 
-Condition::Condition(const std::string& expression)
+AlertCondition::AlertCondition(const std::string& expression)
 {
     const auto parsed = promql::parseOfAnyRelease(expression);
-    const auto path = parsed ? condition_detail::pathToSelector(*parsed) : std::vector<const promql::Expr*>();
+    const auto path = parsed ? pathToSelector(*parsed) : std::vector<const promql::Expr*>();
     if (path.empty())
         return;
-    m_selects = true;
-    std::vector<std::string> asked;
+    m_selectsSeries = true;
+    std::vector<std::string> equalityLabels;
     for (const model::Matcher& matcher : path.back()->as<promql::VectorSelector>()->matchers) {
         const bool isEqual = matcher.type() == model::Matcher::Type::Equal;
         if (matcher.name() != model::metricNameLabel)
@@ -57,43 +57,43 @@ Condition::Condition(const std::string& expression)
         else if (isEqual)
             m_metric = matcher.value();
         if (isEqual)
-            asked.push_back(matcher.name());
+            equalityLabels.push_back(matcher.name());
     }
     for (const promql::Expr* expr : path) {
         const auto* aggregate = expr->as<promql::Aggregate>();
         const auto* call = expr->as<promql::Call>();
-        if (aggregate != nullptr && !condition_detail::picksSeries(aggregate->op))
+        if (aggregate != nullptr && !preservesLabels(aggregate->op))
             m_groupings.push_back({.labels = aggregate->grouping, .without = aggregate->without});
         else if (call != nullptr && call->function->name.starts_with("absent"))
-            m_groupings.push_back({.labels = asked});
+            m_groupings.push_back({.labels = equalityLabels});
     }
 }
 
-bool Condition::namesTargets() const
+bool AlertCondition::selectsTargets() const
 {
-    return m_metric == "up" || std::ranges::any_of(m_matchers, condition_detail::isOfTarget);
+    return m_metric == "up" || std::ranges::any_of(m_matchers, isTargetMatcher);
 }
 
-bool Condition::mayMean(const model::Labels& target) const
+bool AlertCondition::mayMatchTarget(const model::Labels& target) const
 {
     return std::ranges::all_of(m_matchers, [&](const model::Matcher& matcher) {
         return matcher.matches(target) || (m_metric != "up" && !target.has(matcher.name()));
     });
 }
 
-model::Labels Condition::seriesOf(const model::Labels& target, const model::Labels& more) const
+model::Labels AlertCondition::seriesOf(const model::Labels& target, const model::Labels& extraLabels) const
 {
     model::Labels out = target;
     for (const model::Matcher& matcher : m_matchers)
         if (matcher.type() == model::Matcher::Type::Equal && !out.has(matcher.name()))
             out.set(matcher.name(), matcher.value());
-    for (const auto& [name, value] : more)
+    for (const auto& [name, value] : extraLabels)
         if (!out.has(name))
             out.set(name, value);
     return out;
 }
 
-model::Labels Condition::kept(const model::Labels& series) const
+model::Labels AlertCondition::retainedLabels(const model::Labels& series) const
 {
     model::Labels out = series;
     for (const Grouping& grouping : m_groupings)

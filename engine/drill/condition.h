@@ -12,24 +12,24 @@ namespace halab::lab::drill {
 
 /// Predicts which targets an alert expression is about and which labels its alerts have, from its first vector selector
 /// and the aggregations around it.
-class Condition {
+class AlertCondition {
 public:
-    explicit Condition(const std::string& expression);
+    explicit AlertCondition(const std::string& expression);
 
     /// Returns true if the expression is valid and contains a vector selector.
-    bool selectsSeries() const { return m_selects; }
+    bool selectsSeries() const { return m_selectsSeries; }
     /// Returns the metric name of the first selector, which gives the alerts their labels.
     const std::string& metric() const { return m_metric; }
     /// Returns true if the selector is for `up`, or has a `job` or `instance` matcher.
-    bool namesTargets() const;
+    bool selectsTargets() const;
     /// Returns true if the selector may match a series of a target with these labels.
-    bool mayMean(const model::Labels& target) const;
+    bool mayMatchTarget(const model::Labels& target) const;
 
     /// Returns the labels of a sample series: those of `target`, completed by the selector's equality matchers and
     /// `extraLabels`.
-    model::Labels seriesOf(const model::Labels& target, const model::Labels& more) const;
+    model::Labels seriesOf(const model::Labels& target, const model::Labels& extraLabels) const;
     /// Returns the labels of `series` that survive the expression's aggregations.
-    model::Labels kept(const model::Labels& series) const;
+    model::Labels retainedLabels(const model::Labels& series) const;
 
 private:
     /// The `by` or `without` clause of an aggregation around the selector.
@@ -38,7 +38,7 @@ private:
         bool without = false;
     };
 
-    bool m_selects = false;
+    bool m_selectsSeries = false;
     std::string m_metric;
     /// The matchers of the first selector, except for the metric name.
     std::vector<model::Matcher> m_matchers;

@@ -10,102 +10,102 @@
 
 namespace halab::lab::drill {
 
-namespace cues_detail {
+namespace {
 
-constexpr Duration firstSilence = std::chrono::seconds{20};
-constexpr Duration laterSilence = std::chrono::minutes{1}; ///< Counted from the start of the failures.
-constexpr int refusal = 503;
+constexpr Duration initialSilenceTime = std::chrono::seconds{20};
+constexpr Duration laterSilenceDelay = std::chrono::minutes{1}; ///< Counted from the start of the failures.
+constexpr int failingReceiverStatus = 503;
 
-std::string silenceOf(std::size_t alert)
+std::string makeSilenceJson(std::size_t alertIndex)
 {
     const Time start = SimulatedOptions().start;
     json::Writer out;
     out.beginObject().key("matchers").beginArray().beginObject();
-    out.field("name", numberLabel).field("value", std::to_string(alert)).field("isRegex", false);
+    out.field("name", alertIndexLabel).field("value", std::to_string(alertIndex)).field("isRegex", false);
     out.endObject().endArray();
     out.field("startsAt", formatRfc3339Milli(start))
         .field("endsAt", formatRfc3339Milli(start + std::chrono::hours{24}));
-    out.field("createdBy", "halab drill").field("comment", std::to_string(alert)).endObject();
+    out.field("createdBy", "halab drill").field("comment", std::to_string(alertIndex)).endObject();
     return out.take();
 }
 
 /// Returns the lab commands that inject `failure`.
-std::vector<LabCommand> commandsOf(const Cluster& cluster, const Failure& failure)
+std::vector<LabCommand> faultCommands(const DrillCluster& cluster, const DrillFailure& failure)
 {
-    using Kind = Failure::Kind;
+    using Kind = DrillFailure::Kind;
     const std::string& name = failure.names.front();
     const auto command = [](std::string fault, const std::string& node, const std::string& other = {}) {
-        return LabCommand{.fault = std::move(fault), .node = node, .other = other};
+        return LabCommand{.fault = std::move(fault), .node = node, .otherNode = other};
     };
     std::vector<LabCommand> out;
     switch (failure.kind) {
     case Kind::Kill:
     case Kind::Stop:
     case Kind::Pause:
-        return {command(std::string(wordOf(failure.kind)), name)};
+        return {command(std::string(keywordOf(failure.kind)), name)};
     case Kind::Restart:
-    case Kind::RestartInTurn:
+    case Kind::RollingRestart:
         for (const std::string& node : failure.names)
-            out.push_back({.fault = "restart.slow", .node = node, .other = {}, .by = restartTakes});
+            out.push_back({.fault = "restart.slow", .node = node, .otherNode = {}, .duration = restartDuration});
         break;
     case Kind::MachineOff:
-        return {{.fault = "machine.off", .node = {}, .other = {}, .place = name}};
+        return {{.fault = "machine.off", .node = {}, .otherNode = {}, .machineOrZone = name}};
     case Kind::ZoneOff:
-        return {{.fault = "zone.off", .node = {}, .other = {}, .place = name}};
-    case Kind::MachinesApart:
-    case Kind::ZonesApart:
+        return {{.fault = "zone.off", .node = {}, .otherNode = {}, .machineOrZone = name}};
+    case Kind::MachinePartition:
+    case Kind::ZonePartition:
     case Kind::Cut:
-        for (const auto& [one, other] : Damage(cluster, {failure}).cut)
-            out.push_back(command("partition", one, other));
+        for (const auto& [node, other] : FailureEffects(cluster, {failure}).cutLinks)
+            out.push_back(command("partition", node, other));
         break;
     case Kind::BlockUdp:
-        for (const std::string& one : failure.names)
+        for (const std::string& node : failure.names)
             for (const std::string& other : failure.names)
-                if (one < other)
-                    out.push_back(command("block.udp", one, other));
+                if (node < other)
+                    out.push_back(command("block.udp", node, other));
         break;
     case Kind::SlowReceiver:
-        return {{.fault = "receiver.slow", .node = name, .other = {}, .by = failure.span}};
+        return {{.fault = "receiver.slow", .node = name, .otherNode = {}, .duration = failure.delay}};
     case Kind::FailingReceiver:
-        return {{.fault = "receiver.fail", .node = name, .other = {}, .number = refusal}};
+        return {{.fault = "receiver.fail", .node = name, .otherNode = {}, .number = failingReceiverStatus}};
     }
     return out;
 }
 
 /// Schedules the silences of the test alerts. Each is posted to a single Alertmanager, as a user would do.
-void addSilences(const Scenario& scenario, const Run& run, std::vector<Cue>& out)
+void addSilences(const Scenario& scenario, const DrillRun& run, std::vector<ScheduledAction>& out)
 {
     for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
-        const bool isLater = scenario.alerts[i].part == TestAlert::Part::SilencedLater;
-        if (!isLater && scenario.alerts[i].part != TestAlert::Part::Silenced)
+        const bool isLater = scenario.alerts[i].role == DrillTestAlert::Role::SilencedLater;
+        if (!isLater && scenario.alerts[i].role != DrillTestAlert::Role::Silenced)
             continue;
-        Names nodes = nodesOf(scenario.cluster, NodeKind::Alertmanager);
-        const Damage damage(scenario.cluster, run.failures);
-        std::erase_if(nodes, [&](const std::string& node) { return isLater && damage.gone.contains(node); });
+        DrillNodeNames nodes = nodesOf(scenario.cluster, NodeKind::Alertmanager);
+        const FailureEffects effects(scenario.cluster, run.failures);
+        std::erase_if(nodes, [&](const std::string& node) { return isLater && effects.down.contains(node); });
         if (!nodes.empty())
-            out.push_back({.at = isLater ? run.at + laterSilence : firstSilence,
-                .command = {.fault = {}, .node = nodes.front(), .other = {}},
-                .silence = silenceOf(i)});
+            out.push_back({.at = isLater ? run.failureStart + laterSilenceDelay : initialSilenceTime,
+                .command = {.fault = {}, .node = nodes.front(), .otherNode = {}},
+                .silenceJson = makeSilenceJson(i)});
     }
 }
 
-} // namespace cues_detail
+} // namespace
 
-std::vector<Cue> cuesOf(const Scenario& scenario, const Run& run)
+std::vector<ScheduledAction> scheduleActions(const Scenario& scenario, const DrillRun& run)
 {
-    std::vector<Cue> out;
-    cues_detail::addSilences(scenario, run, out);
-    for (const Failure& failure : run.failures) {
-        Duration at = run.at;
-        for (LabCommand& command : cues_detail::commandsOf(scenario.cluster, failure)) {
+    std::vector<ScheduledAction> out;
+    addSilences(scenario, run, out);
+    for (const DrillFailure& failure : run.failures) {
+        Duration at = run.failureStart;
+        for (LabCommand& command : faultCommands(scenario.cluster, failure)) {
             out.push_back({.at = at, .command = command});
-            at += failure.kind == Failure::Kind::RestartInTurn ? failure.span : Duration{};
-            command.fault = faultNamed(command.fault)->undo;
-            if (run.end > run.until && !command.fault.empty())
-                out.push_back({.at = run.until, .command = command});
+            at += failure.kind == DrillFailure::Kind::RollingRestart ? failure.delay : Duration{};
+            command.fault = faultNamed(command.fault)->undoKeyword;
+            if (run.end > run.failureEnd && !command.fault.empty())
+                out.push_back({.at = run.failureEnd, .command = command});
         }
     }
-    std::ranges::stable_sort(out, {}, &Cue::at);
+    std::ranges::stable_sort(out, {}, &ScheduledAction::at);
     return out;
 }
 

@@ -11,17 +11,17 @@ namespace halab::lab::drill {
 
 inline constexpr char silencesPath[] = "/api/v2/silences";
 /// How long a restarting node is down.
-inline constexpr Duration restartTakes = std::chrono::seconds{10};
+inline constexpr Duration restartDuration = std::chrono::seconds{10};
 
 /// A fault to inject, or a silence to post to `command.node`. The comment of a silence is the index of its test alert.
-struct Cue {
+struct ScheduledAction {
     /// Time since the cluster started.
     Duration at{};
     LabCommand command;
-    std::string silence = {}; ///< The silence as JSON; empty for a fault.
+    std::string silenceJson = {}; ///< The silence as JSON; empty for a fault.
 };
 
 /// Returns the actions of `run` in chronological order. Those before the failures begin are the same for all runs.
-std::vector<Cue> cuesOf(const Scenario& scenario, const Run& run);
+std::vector<ScheduledAction> scheduleActions(const Scenario& scenario, const DrillRun& run);
 
 } // namespace halab::lab::drill

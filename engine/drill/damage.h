@@ -11,30 +11,33 @@
 
 namespace halab::lab::drill {
 
-using Names = std::vector<std::string>;
+using DrillNodeNames = std::vector<std::string>;
 
 /// Returns the names of the started nodes of this kind, in cluster order.
-Names nodesOf(const Cluster& cluster, NodeKind kind);
+DrillNodeNames nodesOf(const DrillCluster& cluster, NodeKind kind);
 /// Returns the names of the started nodes on a machine or, if `isZone`, in a zone.
-Names nodesAt(const Cluster& cluster, bool isZone, const std::string& place);
+DrillNodeNames nodesAt(const DrillCluster& cluster, bool isZone, const std::string& machineOrZone);
 /// Returns the node with this name, or nullptr.
-const NodeSpec* nodeNamed(const Cluster& cluster, const std::string& name);
+const NodeSpec* nodeNamed(const DrillCluster& cluster, const std::string& name);
 
 /// The nodes and links that a set of simultaneous failures affects.
-struct Damage {
-    Damage(const Cluster& cluster, const std::vector<Failure>& failures);
+struct FailureEffects {
+    FailureEffects(const DrillCluster& cluster, const std::vector<DrillFailure>& failures);
 
-    std::set<std::string> away; ///< Nodes that are down at any time, including those that only restart.
-    std::set<std::string> gone; ///< The subset of `interrupted` that stays down until the failures end.
+    std::set<std::string> interrupted; ///< Nodes that are down at any time, including those that only restart.
+    std::set<std::string> down; ///< The subset of `interrupted` that stays down until the failures end.
     std::set<std::string> killed; ///< The subset of `down` that had no chance to save its state.
-    std::set<std::string> refusing; ///< Receivers that respond with an error.
-    std::set<std::pair<std::string, std::string>> cut; ///< Pairs of node names, the smaller name first.
+    std::set<std::string> failingReceivers; ///< Receivers that respond with an error.
+    std::set<std::pair<std::string, std::string>> cutLinks; ///< Pairs of node names, the smaller name first.
 
-    bool isCut(const std::string& one, const std::string& other) const { return cut.contains(std::minmax(one, other)); }
-    /// Returns true if both nodes and the link between them stay up throughout.
-    bool joins(const std::string& one, const std::string& other) const
+    bool isCut(const std::string& node, const std::string& other) const
     {
-        return !away.contains(one) && !away.contains(other) && !isCut(one, other);
+        return cutLinks.contains(std::minmax(node, other));
+    }
+    /// Returns true if both nodes and the link between them stay up throughout.
+    bool stayConnected(const std::string& node, const std::string& other) const
+    {
+        return !interrupted.contains(node) && !interrupted.contains(other) && !isCut(node, other);
     }
 };
 

@@ -16,183 +16,183 @@
 
 namespace halab::lab::drill {
 
-namespace drill_detail {
+namespace {
 
 constexpr std::size_t pairsMax = 20'000; ///< Maximum number of failure pairs that one shard tries.
 
-using Asked = std::bitset<promises.size()>;
+using PromiseSet = std::bitset<promises.size()>;
 
 /// One row of the report: a combination of failures and the promises to evaluate for it.
 struct PlannedRow {
-    std::vector<Failure> failures;
-    Asked asked;
+    std::vector<DrillFailure> failures;
+    PromiseSet promisesToCheck;
 };
 
 /// Plays the failure-free run, from which the runs with failures branch off.
-class DrillTrunk final : public Trunk {
+class DrillTrunk final : public SimulationTrunk {
 public:
     // Plays a branch to its end and returns its serialized result.
-    using Finish = std::function<std::string(Player& player, std::size_t branch)>;
+    using FinishBranch = std::function<std::string(RunSimulator& player, std::size_t branch)>;
 
-    DrillTrunk(const Scenario& scenario, std::vector<Duration> moments, Finish finish)
+    DrillTrunk(const Scenario& scenario, std::vector<Duration> branchTimes, FinishBranch finish)
         : m_player(scenario)
-        , m_moments(std::move(moments))
-        , m_finish(std::move(finish))
+        , m_branchTimes(std::move(branchTimes))
+        , m_finishBranch(std::move(finish))
     {
     }
 
-    void reach(std::size_t branch) override
+    void advanceToBranch(std::size_t branch) override
     {
-        const Duration at = m_moments[branch];
-        m_player.playTo({.failures = {}, .at = at, .until = at, .end = at}, at);
+        const Duration at = m_branchTimes[branch];
+        m_player.runUntil({.failures = {}, .failureStart = at, .failureEnd = at, .end = at}, at);
     }
-    std::string finish(std::size_t branch) override { return m_finish(m_player, branch); }
+    std::string finishBranch(std::size_t branch) override { return m_finishBranch(m_player, branch); }
 
 private:
-    Player m_player;
+    RunSimulator m_player;
     /// The time at which each branch leaves the trunk.
-    std::vector<Duration> m_moments;
-    Finish m_finish;
+    std::vector<Duration> m_branchTimes;
+    FinishBranch m_finishBranch;
 };
 
 /// Returns true if all nodes, machines and zones that `failure` names exist in the cluster.
-bool fits(const Cluster& cluster, const Failure& failure)
+bool isApplicable(const DrillCluster& cluster, const DrillFailure& failure)
 {
     return !failure.names.empty() && std::ranges::all_of(failure.names, [&](const std::string& name) {
         return nodeNamed(cluster, name) != nullptr || cluster.site.has(false, name) || cluster.site.has(true, name);
     });
 }
 
-} // namespace drill_detail
+} // namespace
 
 struct Drill::State {
-    enum class Phase { Prepare, Usual, Singles, Pairs, Done };
-    using Asked = drill_detail::Asked;
+    enum class Phase { Prepare, Baseline, SingleFailures, FailurePairs, Done };
+    using RequestedPromises = PromiseSet;
 
-    Cluster cluster;
-    Options options;
+    DrillCluster cluster;
+    DrillOptions options;
     Phase phase = Phase::Prepare;
-    bool isCalledOff = false;
-    Duration begun{}; ///< Steady-clock time, not simulated time.
+    bool isCancelled = false;
+    Duration startTime{}; ///< Steady-clock time, not simulated time.
     std::string error = {}; ///< Why the cluster cannot be drilled; empty if it can.
     std::shared_ptr<const Scenario> scenario = {};
     /// Created from the result of the baseline run.
-    std::optional<Judges> judges = {};
-    std::vector<drill_detail::PlannedRow> rows = {};
-    std::vector<Trial> trials = {};
-    std::size_t next = 0; ///< Index into `trials`; all earlier ones have finished.
-    std::size_t done = 0;
-    std::size_t pairsToCome = 0; ///< Upper estimate of the number of failure pairs; 0 once they are planned.
+    std::optional<PromiseEvaluator> evaluator = {};
+    std::vector<PlannedRow> rows = {};
+    std::vector<PlannedRun> trials = {};
+    std::size_t nextTrial = 0; ///< Index into `trials`; all earlier ones have finished.
+    std::size_t completedRuns = 0;
+    std::size_t estimatedPairs = 0; ///< Upper estimate of the number of failure pairs; 0 once they are planned.
     /// Failure pairs skipped because of pairsMax.
-    std::size_t pairsLeftOut = 0;
-    std::vector<std::string> mishaps = {}; ///< Descriptions of failures that could not be run or gave no result.
-    std::unique_ptr<Player> player = {}; ///< Plays the trial at `nextTrial`; nullptr between trials.
+    std::size_t skippedPairs = 0;
+    std::vector<std::string> failedRuns = {}; ///< Descriptions of failures that could not be run or gave no result.
+    std::unique_ptr<RunSimulator> player = {}; ///< Plays the trial at `nextTrial`; nullptr between trials.
 
-    Asked asked() const;
+    RequestedPromises requestedPromises() const;
     /// Returns true if the drill is done or cancelled. Cancels it if the time budget is used up.
     bool isOver();
     bool isInShard(std::size_t number) const
     {
         return options.shards < 2 || number % options.shards + 1 == options.shard;
     }
-    bool wantsPairs() const { return options.failures > 1 && options.only.empty(); }
+    bool wantsPairs() const { return options.simultaneousFailures > 1 && options.explicitFailures.empty(); }
     /// Builds the scenario and plans the baseline run.
     void prepare();
     /// Plans a report row and its trials.
-    void addRow(const std::vector<Failure>& failures, Asked its);
+    void addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises);
     void planSingles();
-    std::vector<drill_detail::PlannedRow> pairs() const;
+    std::vector<PlannedRow> candidatePairs() const;
     void planPairs();
-    void goOn();
+    void advancePhase();
     /// Returns the callback that decides whether the trial's failures must last longer because a promise is still
     /// undecided.
-    Player::IsOpen isOpen(const Trial& trial) const;
+    RunSimulator::ShouldExtend makeExtendCallback(const PlannedRun& trial) const;
     /// Evaluates the promises for a finished trial and stores the result in it.
-    void take(Trial& trial, const Seen& seen);
+    void recordResult(PlannedRun& trial, const RunResult& result);
     /// Does one short step of work on the calling thread.
-    void playSome();
+    void playStep();
     /// Plays all remaining trials of the current phase in parallel.
-    void playAll(const std::function<void()>& progress, const std::function<bool()>& isEnded);
+    void playRemaining(const std::function<void()>& progress, const std::function<bool()>& shouldStop);
     /// Lists in `report` what was not tried because of options, limits, errors or cancellation.
-    void tellOfOptions(Report& report) const;
+    void reportUntried(DrillReport& report) const;
 };
 
-Drill::State::Asked Drill::State::asked() const
+Drill::State::RequestedPromises Drill::State::requestedPromises() const
 {
-    Asked out;
-    for (const Promise promise : options.promises)
+    RequestedPromises out;
+    for (const DrillPromise promise : options.promises)
         out.set(indexOf(promise));
     return out.none() ? out.set() : out;
 }
 
 bool Drill::State::isOver()
 {
-    if (phase != Phase::Prepare && phase != Phase::Done && options.budget > Duration{})
-        isCalledOff = isCalledOff || steadyTime() - begun >= options.budget;
-    return phase == Phase::Done || isCalledOff;
+    if (phase != Phase::Prepare && phase != Phase::Done && options.timeBudget > Duration{})
+        isCancelled = isCancelled || steadyTime() - startTime >= options.timeBudget;
+    return phase == Phase::Done || isCancelled;
 }
 
 void Drill::State::prepare()
 {
-    begun = steadyTime();
-    auto made = scenarioOf(cluster, options.seed);
-    if (!made) {
-        error = made.error().toString();
+    startTime = steadyTime();
+    auto built = buildScenario(cluster, options.seed);
+    if (!built) {
+        error = built.error().toString();
         phase = Phase::Done;
         return;
     }
-    scenario = std::make_shared<const Scenario>(std::move(*made));
-    rows.push_back({.failures = {}, .asked = asked()});
-    trials.push_back({.run = usualRun(*scenario)});
-    phase = Phase::Usual;
+    scenario = std::make_shared<const Scenario>(std::move(*built));
+    rows.push_back({.failures = {}, .promisesToCheck = requestedPromises()});
+    trials.push_back({.run = planBaselineRun(*scenario)});
+    phase = Phase::Baseline;
 }
 
-void Drill::State::addRow(const std::vector<Failure>& failures, Asked its)
+void Drill::State::addRow(const std::vector<DrillFailure>& failures, RequestedPromises rowPromises)
 {
-    for (Run& run : runsOf(*scenario, *judges, failures, options.isBrief))
+    for (DrillRun& run : planRuns(*scenario, *evaluator, failures, options.isBrief))
         trials.push_back({.row = rows.size(), .run = std::move(run)});
-    rows.push_back({.failures = failures, .asked = its});
+    rows.push_back({.failures = failures, .promisesToCheck = rowPromises});
 }
 
 void Drill::State::planSingles()
 {
-    for (const std::vector<Failure>& failures : options.only) {
-        const auto isThere = [&](const Failure& one) { return drill_detail::fits(scenario->cluster, one); };
-        if (!std::ranges::all_of(failures, isThere))
-            mishaps.push_back(textOf(failures));
+    for (const std::vector<DrillFailure>& failures : options.explicitFailures) {
+        const auto isInCluster = [&](const DrillFailure& failure) { return isApplicable(scenario->cluster, failure); };
+        if (!std::ranges::all_of(failures, isInCluster))
+            failedRuns.push_back(describeFailures(failures));
         else if (!failures.empty())
-            addRow(failures, asked());
+            addRow(failures, requestedPromises());
     }
-    if (!options.only.empty() || options.failures < 1)
+    if (!options.explicitFailures.empty() || options.simultaneousFailures < 1)
         return;
     std::size_t number = 0;
-    for (const Failure& failure : singleFailures(*scenario, *judges)) {
-        const bool isOfKind = options.kinds.empty() || std::ranges::count(options.kinds, failure.kind) > 0;
-        const auto isAsked = [&](const std::string& name) { return containsValue(options.names, name); };
-        if (isOfKind && (options.names.empty() || std::ranges::any_of(failure.names, isAsked)) &&
+    for (const DrillFailure& failure : listSingleFailures(*scenario, *evaluator)) {
+        const bool isRequestedKind = options.kinds.empty() || std::ranges::count(options.kinds, failure.kind) > 0;
+        const auto isRequestedName = [&](const std::string& name) { return containsValue(options.targetNames, name); };
+        if (isRequestedKind && (options.targetNames.empty() || std::ranges::any_of(failure.names, isRequestedName)) &&
             (wantsPairs() || isInShard(number++)))
-            addRow({failure}, asked());
+            addRow({failure}, requestedPromises());
     }
-    pairsToCome = wantsPairs() ? std::min(pairs().size(), drill_detail::pairsMax) : 0;
+    estimatedPairs = wantsPairs() ? std::min(candidatePairs().size(), pairsMax) : 0;
 }
 
 /// Returns the failure pairs of this shard. A pair is not checked for promises that fewer failures already break.
-std::vector<drill_detail::PlannedRow> Drill::State::pairs() const
+std::vector<PlannedRow> Drill::State::candidatePairs() const
 {
-    std::vector<Asked> open(rows.size(), asked());
-    for (const Trial& trial : trials)
-        for (std::size_t i = 0; i < promises.size() && trial.judgements; ++i)
-            if (isBroken(trial.judgements->at(i)))
-                open[trial.row].reset(i);
-    std::vector<drill_detail::PlannedRow> out;
+    std::vector<RequestedPromises> unbroken(rows.size(), requestedPromises());
+    for (const PlannedRun& trial : trials)
+        for (std::size_t i = 0; i < promises.size() && trial.results; ++i)
+            if (hasAvoidableViolation(trial.results->at(i)))
+                unbroken[trial.row].reset(i);
+    std::vector<PlannedRow> out;
     std::size_t number = 0;
     for (std::size_t i = 1; i < rows.size(); ++i)
         for (std::size_t k = i + 1; k < rows.size(); ++k) {
-            const Failure &one = rows[i].failures.front(), &other = rows[k].failures.front();
-            const Asked its = open[0] & open[i] & open[k];
-            if (joinsPairs(one) && joinsPairs(other) && areDistinct(scenario->cluster, one, other) &&
-                isInShard(number++) && its.any())
-                out.push_back({.failures = {one, other}, .asked = its});
+            const DrillFailure &first = rows[i].failures.front(), &second = rows[k].failures.front();
+            const RequestedPromises rowPromises = unbroken[0] & unbroken[i] & unbroken[k];
+            if (isTestedInPairs(first) && isTestedInPairs(second) &&
+                haveDistinctEffects(scenario->cluster, first, second) && isInShard(number++) && rowPromises.any())
+                out.push_back({.failures = {first, second}, .promisesToCheck = rowPromises});
         }
     // Server failures come first, because they are the simplest and the time budget may end the drill.
     std::ranges::stable_sort(out, {}, [](const auto& row) { return sectionOf({row.failures.back()}); });
@@ -201,134 +201,137 @@ std::vector<drill_detail::PlannedRow> Drill::State::pairs() const
 
 void Drill::State::planPairs()
 {
-    const auto all = pairs();
-    const std::size_t count = std::min(all.size(), drill_detail::pairsMax);
+    const auto candidates = candidatePairs();
+    const std::size_t count = std::min(candidates.size(), pairsMax);
     for (std::size_t i = 0; i < count; ++i)
-        addRow(all[i].failures, all[i].asked);
-    pairsLeftOut = all.size() - count;
-    pairsToCome = 0;
+        addRow(candidates[i].failures, candidates[i].promisesToCheck);
+    skippedPairs = candidates.size() - count;
+    estimatedPairs = 0;
 }
 
 /// Moves on to the next phase that has work, once all planned trials have finished.
-void Drill::State::goOn()
+void Drill::State::advancePhase()
 {
-    while (next == trials.size() && phase != Phase::Done) {
-        if (phase == Phase::Usual && !judges->due().empty()) {
+    while (nextTrial == trials.size() && phase != Phase::Done) {
+        if (phase == Phase::Baseline && !evaluator->expectedNotifications().empty()) {
             planSingles();
-            phase = Phase::Singles;
-        } else if (phase == Phase::Singles && wantsPairs()) {
+            phase = Phase::SingleFailures;
+        } else if (phase == Phase::SingleFailures && wantsPairs()) {
             planPairs();
-            phase = Phase::Pairs;
+            phase = Phase::FailurePairs;
         } else {
             phase = Phase::Done;
         }
     }
 }
 
-Player::IsOpen Drill::State::isOpen(const Trial& trial) const
+RunSimulator::ShouldExtend Drill::State::makeExtendCallback(const PlannedRun& trial) const
 {
-    if (!judges)
+    if (!evaluator)
         return {};
-    return [this, its = rows[trial.row].asked](const Run& run, const Seen& seen) {
-        const bool asksArrival = its[indexOf(Promise::Notified)] || its[indexOf(Promise::InTime)];
-        return (asksArrival && judges->isOpen(Promise::Notified, run, seen)) ||
-            (its[indexOf(Promise::Noticed)] && judges->isOpen(Promise::Noticed, run, seen));
+    return [this, rowPromises = rows[trial.row].promisesToCheck](const DrillRun& run, const RunResult& result) {
+        const bool checksDelivery =
+            rowPromises[indexOf(DrillPromise::Notified)] || rowPromises[indexOf(DrillPromise::InTime)];
+        return (checksDelivery && evaluator->isUndecided(DrillPromise::Notified, run, result)) ||
+            (rowPromises[indexOf(DrillPromise::Noticed)] && evaluator->isUndecided(DrillPromise::Noticed, run, result));
     };
 }
 
-void Drill::State::take(Trial& trial, const Seen& seen)
+void Drill::State::recordResult(PlannedRun& trial, const RunResult& result)
 {
-    if (!judges)
-        judges.emplace(*scenario, seen, options.within);
-    trial.run.until = seen.until;
-    trial.run.end = seen.end;
-    trial.judgements = judges->judge(trial.run, seen);
+    if (!evaluator)
+        evaluator.emplace(*scenario, result, options.allowedDelay);
+    trial.run.failureEnd = result.failureEnd;
+    trial.run.end = result.end;
+    trial.results = evaluator->evaluate(trial.run, result);
     for (std::size_t i = 0; i < promises.size(); ++i)
-        if (!rows[trial.row].asked[i] || judges->due().empty())
-            trial.judgements->at(i) = {};
-    ++done;
+        if (!rows[trial.row].promisesToCheck[i] || evaluator->expectedNotifications().empty())
+            trial.results->at(i) = {};
+    ++completedRuns;
 }
 
-void Drill::State::playSome()
+void Drill::State::playStep()
 {
     if (phase == Phase::Prepare)
         return prepare();
     if (!player)
-        player = std::make_unique<Player>(*scenario);
-    if (!player->started()) {
-        error = player->started().error().toString();
+        player = std::make_unique<RunSimulator>(*scenario);
+    if (!player->startStatus()) {
+        error = player->startStatus().error().toString();
         phase = Phase::Done;
         return;
     }
-    if (!player->advance(trials[next].run, isOpen(trials[next])))
+    if (!player->advance(trials[nextTrial].run, makeExtendCallback(trials[nextTrial])))
         return;
-    take(trials[next++], player->seen());
+    recordResult(trials[nextTrial++], player->result());
     player.reset();
-    goOn();
+    advancePhase();
 }
 
-void Drill::State::playAll(const std::function<void()>& progress, const std::function<bool()>& isEnded)
+void Drill::State::playRemaining(const std::function<void()>& progress, const std::function<bool()>& shouldStop)
 {
-    std::vector<Trial> batch(trials.begin() + static_cast<std::ptrdiff_t>(next), trials.end());
+    std::vector<PlannedRun> batch(trials.begin() + static_cast<std::ptrdiff_t>(nextTrial), trials.end());
     std::vector<std::size_t> order(batch.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    std::ranges::stable_sort(order, {}, [&](std::size_t i) { return batch[i].run.at; });
-    std::vector<Duration> moments;
-    moments.reserve(order.size());
+    std::ranges::stable_sort(order, {}, [&](std::size_t i) { return batch[i].run.failureStart; });
+    std::vector<Duration> branchTimes;
+    branchTimes.reserve(order.size());
     for (const std::size_t i : order)
-        moments.push_back(batch[i].run.at);
-    const auto finish = [&](Player& own, std::size_t branch) {
-        Run run = batch[order[branch]].run;
-        const auto isWaiting = isOpen(batch[order[branch]]);
-        while (!own.advance(run, isWaiting)) { }
-        return packed(own.seen());
+        branchTimes.push_back(batch[i].run.failureStart);
+    const auto finish = [&](RunSimulator& branchPlayer, std::size_t branch) {
+        DrillRun run = batch[order[branch]].run;
+        const auto shouldExtend = makeExtendCallback(batch[order[branch]]);
+        while (!branchPlayer.advance(run, shouldExtend)) { }
+        return serializeRunResult(branchPlayer.result());
     };
-    const auto takeBranch = [&](std::size_t branch, const Result<std::string>& bytes) {
-        Trial& trial = trials[next + order[branch]];
-        if (const auto seen = bytes.and_then(unpacked))
-            take(trial, *seen);
+    const auto onBranchDone = [&](std::size_t branch, const Result<std::string>& bytes) {
+        PlannedRun& trial = trials[nextTrial + order[branch]];
+        if (const auto result = bytes.and_then(parseRunResult))
+            recordResult(trial, *result);
         else
-            mishaps.push_back(textOf(trial.run.failures) + " (" + seen.error().message + ")");
+            failedRuns.push_back(describeFailures(trial.run.failures) + " (" + result.error().message + ")");
         if (progress)
             progress();
     };
-    branchOut({.count = batch.size(),
-        .begin = [&] { return std::make_unique<drill_detail::DrillTrunk>(*scenario, moments, finish); },
-        .done = takeBranch,
-        .isCalledOff = isEnded,
+    runBranches({.count = batch.size(),
+        .makeTrunk = [&] { return std::make_unique<DrillTrunk>(*scenario, branchTimes, finish); },
+        .onBranchDone = onBranchDone,
+        .isCancelled = shouldStop,
         .cores = options.cores});
-    if (isCalledOff)
+    if (isCancelled)
         return;
-    next = trials.size();
-    goOn();
+    nextTrial = trials.size();
+    advancePhase();
 }
 
-void Drill::State::tellOfOptions(Report& report) const
+void Drill::State::reportUntried(DrillReport& report) const
 {
-    const auto tell = [&](bool isSo, std::string sentence) {
-        if (isSo)
-            report.notTried.insert(report.notTried.begin(), std::move(sentence));
+    const auto addIf = [&](bool condition, std::string sentence) {
+        if (condition)
+            report.notTested.insert(report.notTested.begin(), std::move(sentence));
     };
-    const auto left = static_cast<int>(report.runs - report.runsDone);
-    tell(!wantsPairs(), Words::tr("Two failures at once."));
-    tell(wantsPairs(),
-        Words::tr("Three failures at once. Pairs at other moments, and what follows their end. Pairs with a stop, with "
-                  "restarts in turn, or with a receiver that answers after 5 s."));
-    tell(pairsLeftOut > 0,
-        Words::tr("%n more pair of failures.|%n more pairs of failures.", nullptr, static_cast<int>(pairsLeftOut)));
-    tell(options.isBrief, Words::tr("Other moments for each failure, and what follows its end."));
-    tell(!options.kinds.empty() || !options.names.empty() || !options.only.empty() || options.failures < 1,
-        Words::tr("Failures that were not asked for."));
-    tell(options.shards > 1,
-        filled(Words::tr("The failures of the other shards. This is shard %1 of %2."),
+    const auto remainingRuns = static_cast<int>(report.runs - report.runsDone);
+    addIf(!wantsPairs(), I18n::tr("Two failures at once."));
+    addIf(wantsPairs(),
+        I18n::tr("Three failures at once. Pairs at other moments, and what follows their end. Pairs with a stop, with "
+                 "restarts in turn, or with a receiver that answers after 5 s."));
+    addIf(skippedPairs > 0,
+        I18n::tr("%n more pair of failures.|%n more pairs of failures.", nullptr, static_cast<int>(skippedPairs)));
+    addIf(options.isBrief, I18n::tr("Other moments for each failure, and what follows its end."));
+    addIf(!options.kinds.empty() || !options.targetNames.empty() || !options.explicitFailures.empty() ||
+            options.simultaneousFailures < 1,
+        I18n::tr("Failures that were not asked for."));
+    addIf(options.shards > 1,
+        formatText(I18n::tr("The failures of the other shards. This is shard %1 of %2."),
             {std::to_string(options.shard), std::to_string(options.shards)}));
-    tell(!mishaps.empty(), filled(Words::tr("Failures that could not be played: %1."), {fewOf(mishaps)}));
-    tell(isCalledOff && left > 0,
-        Words::tr(
-            "%n run, because the drill was ended early.|%n runs, because the drill was ended early.", nullptr, left));
+    addIf(!failedRuns.empty(),
+        formatText(I18n::tr("Failures that could not be played: %1."), {formatShortList(failedRuns)}));
+    addIf(isCancelled && remainingRuns > 0,
+        I18n::tr("%n run, because the drill was ended early.|%n runs, because the drill was ended early.", nullptr,
+            remainingRuns));
 }
 
-Drill::Drill(Cluster cluster, Options options)
+Drill::Drill(DrillCluster cluster, DrillOptions options)
     : m_state(std::make_unique<State>(State{.cluster = std::move(cluster), .options = std::move(options)}))
 {
 }
@@ -338,67 +341,68 @@ Drill::~Drill() = default;
 bool Drill::advance()
 {
     if (!m_state->isOver())
-        m_state->playSome();
+        m_state->playStep();
     return m_state->isOver();
 }
 
-void Drill::finish(const std::function<void()>& progress, const std::function<bool()>& isCalledOff)
+void Drill::finish(const std::function<void()>& progress, const std::function<bool()>& isCancelled)
 {
     State& state = *m_state;
-    const auto isEnded = [&] {
-        state.isCalledOff = state.isCalledOff || (isCalledOff && isCalledOff());
+    const auto shouldStop = [&] {
+        state.isCancelled = state.isCancelled || (isCancelled && isCancelled());
         return state.isOver();
     };
-    while (!isEnded()) {
-        const std::size_t before = state.done;
-        if (state.judges && !state.player) {
-            state.playAll(progress, isEnded);
+    while (!shouldStop()) {
+        const std::size_t before = state.completedRuns;
+        if (state.evaluator && !state.player) {
+            state.playRemaining(progress, shouldStop);
             continue;
         }
-        state.playSome();
-        if (progress && state.done > before)
+        state.playStep();
+        if (progress && state.completedRuns > before)
             progress();
     }
 }
 
-std::size_t Drill::runs() const { return m_state->trials.size() + m_state->pairsToCome; }
-std::size_t Drill::runsDone() const { return m_state->done; }
+std::size_t Drill::runs() const { return m_state->trials.size() + m_state->estimatedPairs; }
+std::size_t Drill::runsDone() const { return m_state->completedRuns; }
 std::shared_ptr<const Scenario> Drill::scenario() const { return m_state->scenario; }
 
-Report Drill::report() const
+DrillReport Drill::report() const
 {
     const State& state = *m_state;
-    Report out{.headline = state.error, .assumed = state.cluster.notes, .runs = runs(), .runsDone = runsDone()};
+    DrillReport out{
+        .headline = state.error, .assumptions = state.cluster.notes, .runs = runs(), .runsDone = runsDone()};
     if (!state.error.empty())
         return out;
-    for (const drill_detail::PlannedRow& row : state.rows)
+    for (const PlannedRow& row : state.rows)
         out.rows.push_back(
-            {.section = sectionOf(row.failures), .failures = row.failures, .title = textOf(row.failures)});
-    out.isComplete = state.phase == State::Phase::Done && out.runsDone == out.runs && state.mishaps.empty();
-    if (state.judges) {
+            {.section = sectionOf(row.failures), .failures = row.failures, .title = describeFailures(row.failures)});
+    out.isComplete = state.phase == State::Phase::Done && out.runsDone == out.runs && state.failedRuns.empty();
+    if (state.evaluator) {
         const Scenario& scenario = *state.scenario;
-        out.assumed.insert(out.assumed.begin(), scenario.assumed.begin(), scenario.assumed.end());
-        out.notTried = scenario.notTried;
+        out.assumptions.insert(out.assumptions.begin(), scenario.assumptions.begin(), scenario.assumptions.end());
+        out.notTested = scenario.notTested;
         addFindings(scenario, state.trials, out);
-        out.notifiesNobody = state.judges->due().empty();
+        out.notifiesNobody = state.evaluator->expectedNotifications().empty();
         if (out.notifiesNobody) {
-            out.findings = {nobodyNotified(scenario, state.trials.front().run)};
+            out.findings = {makeNobodyNotifiedFinding(scenario, state.trials.front().run)};
             out.rows.front().cells.front() = {
-                .verdict = Cell::Verdict::Broken, .text = Words::tr("nobody", "is notified"), .finding = 0};
+                .verdict = DrillCell::Verdict::Broken, .text = I18n::tr("nobody", "is notified"), .findingIndex = 0};
         } else {
-            tellOfPlan(scenario, *state.judges, out);
+            addPlanNotes(scenario, *state.evaluator, out);
         }
     }
-    state.tellOfOptions(out);
-    conclude(out);
+    state.reportUntried(out);
+    summarizeReport(out);
     return out;
 }
 
-Status repeat(const Scenario& scenario, const Run& run, const Trace::Subscriber& listener)
+Status replayRun(const Scenario& scenario, const DrillRun& run, const Trace::Subscriber& listener)
 {
-    Player player(scenario, listener);
-    HALAB_TRY(player.started());
-    player.playTo(run, run.end);
+    RunSimulator player(scenario, listener);
+    HALAB_TRY(player.startStatus());
+    player.runUntil(run, run.end);
     return {};
 }
 

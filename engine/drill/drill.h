@@ -23,21 +23,22 @@
 
 namespace halab::lab::drill {
 
-struct Options {
-    int failures = 1; ///< 1 or 2. With 0, only the baseline runs.
+struct DrillOptions {
+    int simultaneousFailures = 1; ///< 1 or 2. With 0, only the baseline runs.
     /// How much later than in the baseline a notification may arrive under the `in-time` promise.
-    Duration within = std::chrono::seconds{60};
+    Duration allowedDelay = std::chrono::seconds{60};
     std::uint64_t seed = 1;
-    std::vector<Promise> promises = {}; ///< The promises to evaluate; empty means all.
-    std::vector<Failure::Kind> kinds = {}; ///< The failure kinds to try; empty means all.
-    std::vector<std::string> names = {}; ///< Tries only failures of these nodes, machines or zones; empty means all.
+    std::vector<DrillPromise> promises = {}; ///< The promises to evaluate; empty means all.
+    std::vector<DrillFailure::Kind> kinds = {}; ///< The failure kinds to try; empty means all.
+    /// Tries only failures of these nodes, machines or zones; empty means all.
+    std::vector<std::string> targetNames = {};
     /// If not empty, exactly these failure combinations are tried, and `kinds`, `targetNames` and
     /// `simultaneousFailures` are ignored. Used to verify a repair against the failures of a finding.
-    std::vector<std::vector<Failure>> only = {};
+    std::vector<std::vector<DrillFailure>> explicitFailures = {};
     bool isBrief = false; ///< Tries each failure at only one moment, and does not check the recovery from it.
     /// Runs part `shard` (1-based) of `shards`. When pairs are tried, every shard also runs all single failures.
     std::size_t shard = 1, shards = 1;
-    Duration budget{}; ///< Wall-clock limit; zero means unlimited.
+    Duration timeBudget{}; ///< Wall-clock limit; zero means unlimited.
     std::size_t cores = 0; ///< Number of cores that finish() uses; 0 means all.
 };
 
@@ -45,7 +46,7 @@ struct Options {
 class Drill {
 public:
     /// Does no work yet. If the cluster cannot be drilled, the report's outcome and headline say so.
-    Drill(Cluster cluster, Options options);
+    Drill(DrillCluster cluster, DrillOptions options);
     ~Drill();
     Drill(const Drill&) = delete;
     Drill& operator=(const Drill&) = delete;
@@ -55,11 +56,11 @@ public:
     /// Executes the remaining runs in parallel. `progress` is called after each run and may call report().
     /// `isCancelled` is polled often; true ends the drill with the results so far. Both are called on the calling
     /// thread.
-    void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCalledOff = {});
+    void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCancelled = {});
 
     std::size_t runs() const; ///< Returns the number of planned runs, without the cost of report().
     std::size_t runsDone() const;
-    Report report() const;
+    DrillReport report() const;
     /// Returns the scenario, or nullptr before the first step or if the cluster cannot be drilled.
     std::shared_ptr<const Scenario> scenario() const;
 
@@ -70,6 +71,6 @@ private:
 
 /// Replays the run of a finding exactly. `listener` receives the entire trace, whose clock begins at
 /// SimulatedOptions::start. Replay it without its failures to get a baseline for comparison.
-Status repeat(const Scenario& scenario, const Run& run, const Trace::Subscriber& listener);
+Status replayRun(const Scenario& scenario, const DrillRun& run, const Trace::Subscriber& listener);
 
 } // namespace halab::lab::drill

@@ -8,194 +8,207 @@
 
 namespace halab::lab::drill {
 
-namespace excuses_detail {
+namespace {
 
-constexpr Duration gossipTakes = std::chrono::seconds{1}; ///< Five default gossip intervals.
+constexpr Duration gossipPropagationTime = std::chrono::seconds{1}; ///< Five default gossip intervals.
 /// A cut link counts as unused if nothing is sent over it within this time. A later send may fail too late for a rule
 /// to report it within deliveryDeadline.
-constexpr Duration firstUseMax = std::chrono::minutes{5};
+constexpr Duration linkFirstUseMax = std::chrono::minutes{5};
 
-} // namespace excuses_detail
+} // namespace
 
-Excuses::Excuses(const Scenario& scenario, const Run& run, const Seen& seen, const Names& listeners)
+Exemptions::Exemptions(
+    const Scenario& scenario, const DrillRun& run, const RunResult& result, const DrillNodeNames& activeReceivers)
     : m_scenario(scenario)
     , m_run(run)
-    , m_seen(seen)
-    , m_listeners(listeners)
-    , m_damage(scenario.cluster, run.failures)
-    , m_prometheus(nodesOf(scenario.cluster, NodeKind::Prometheus))
+    , m_result(result)
+    , m_activeReceivers(activeReceivers)
+    , m_effects(scenario.cluster, run.failures)
+    , m_prometheusServers(nodesOf(scenario.cluster, NodeKind::Prometheus))
     , m_alertmanagers(nodesOf(scenario.cluster, NodeKind::Alertmanager))
 {
 }
 
-bool Excuses::has(Failure::Kind kind) const
+bool Exemptions::hasFailure(DrillFailure::Kind kind) const
 {
-    return std::ranges::find(m_run.failures, kind, &Failure::kind) != m_run.failures.end();
+    return std::ranges::find(m_run.failures, kind, &DrillFailure::kind) != m_run.failures.end();
 }
 
 /// Ignores servers that a scheduler may have placed on one machine, because an anti-affinity rule would separate them.
-bool Excuses::isOnlyMachine() const
+bool Exemptions::isOnlyMachineDown() const
 {
-    return std::ranges::any_of(m_run.failures, [&](const Failure& failure) {
-        const Damage damage(m_scenario.cluster, {failure});
-        const auto isThere = [&](const std::string& node) {
-            return damage.killed.contains(node) && !nodeNamed(m_scenario.cluster, node)->mayShareMachine;
+    return std::ranges::any_of(m_run.failures, [&](const DrillFailure& failure) {
+        const FailureEffects effects(m_scenario.cluster, {failure});
+        const auto isKilledWithMachine = [&](const std::string& node) {
+            return effects.killed.contains(node) && !nodeNamed(m_scenario.cluster, node)->mayShareMachine;
         };
-        return failure.kind == Failure::Kind::MachineOff && std::ranges::all_of(m_prometheus, isThere) &&
-            std::ranges::all_of(m_alertmanagers, isThere);
+        return failure.kind == DrillFailure::Kind::MachineOff &&
+            std::ranges::all_of(m_prometheusServers, isKilledWithMachine) &&
+            std::ranges::all_of(m_alertmanagers, isKilledWithMachine);
     });
 }
 
-bool Excuses::isFed(const std::string& alertmanager) const
+bool Exemptions::receivesAlerts(const std::string& alertmanager) const
 {
-    return std::ranges::any_of(m_prometheus,
-        [&](const std::string& node) { return !m_damage.away.contains(node) && !m_damage.isCut(node, alertmanager); });
+    return std::ranges::any_of(m_prometheusServers, [&](const std::string& node) {
+        return !m_effects.interrupted.contains(node) && !m_effects.isCut(node, alertmanager);
+    });
 }
 
 /// Applies only to pairs of failures: after a single failure, a second Prometheus would still deliver the alerts.
-bool Excuses::isOneStarved() const
+bool Exemptions::anyAlertmanagerWithoutAlerts() const
 {
     return m_run.failures.size() > 1 &&
-        !std::ranges::all_of(m_alertmanagers, [&](const std::string& node) { return isFed(node); });
+        !std::ranges::all_of(m_alertmanagers, [&](const std::string& node) { return receivesAlerts(node); });
 }
 
-bool Excuses::hasWayTo(const std::string& receiver) const
+bool Exemptions::hasPathTo(const std::string& receiver) const
 {
-    return std::ranges::any_of(
-        m_alertmanagers, [&](const std::string& node) { return isFed(node) && m_damage.joins(node, receiver); });
+    return std::ranges::any_of(m_alertmanagers,
+        [&](const std::string& node) { return receivesAlerts(node) && m_effects.stayConnected(node, receiver); });
 }
 
-bool Excuses::isGossipCut() const
+bool Exemptions::isGossipCut() const
 {
-    const auto isApart = [&](const auto& ends) {
+    const auto isGossipLink = [&](const auto& ends) {
         return containsValue(m_alertmanagers, ends.first) && containsValue(m_alertmanagers, ends.second);
     };
-    return has(Failure::Kind::BlockUdp) || std::ranges::any_of(m_damage.cut, isApart);
+    return hasFailure(DrillFailure::Kind::BlockUdp) || std::ranges::any_of(m_effects.cutLinks, isGossipLink);
 }
 
-Duration Excuses::delayOf(const std::string& receiver) const
+Duration Exemptions::receiverDelay(const std::string& receiver) const
 {
-    for (const Failure& failure : m_run.failures)
-        if (failure.kind == Failure::Kind::SlowReceiver && failure.names.front() == receiver)
-            return failure.span;
+    for (const DrillFailure& failure : m_run.failures)
+        if (failure.kind == DrillFailure::Kind::SlowReceiver && failure.names.front() == receiver)
+            return failure.delay;
     return {};
 }
 
-bool Excuses::isSenderLost(const Notification& first) const
+bool Exemptions::isSenderLost(const DrillNotification& first) const
 {
-    const auto isClose = [&](Duration at) {
-        return at >= first.at - excuses_detail::gossipTakes &&
-            at <= first.at + delayOf(first.node) + excuses_detail::gossipTakes;
+    const auto isNearSendTime = [&](Duration at) {
+        return at >= first.at - gossipPropagationTime &&
+            at <= first.at + receiverDelay(first.receiverNode) + gossipPropagationTime;
     };
-    for (const Failure& failure : m_run.failures)
-        if (failure.kind == Failure::Kind::RestartInTurn && containsValue(failure.names, first.sender))
-            return isClose(
-                m_run.at + (std::ranges::find(failure.names, first.sender) - failure.names.begin()) * failure.span);
-    return (m_damage.away.contains(first.sender) || m_damage.isCut(first.sender, first.node)) && isClose(m_run.at);
+    for (const DrillFailure& failure : m_run.failures)
+        if (failure.kind == DrillFailure::Kind::RollingRestart && containsValue(failure.names, first.sender))
+            return isNearSendTime(m_run.failureStart +
+                (std::ranges::find(failure.names, first.sender) - failure.names.begin()) * failure.delay);
+    return (m_effects.interrupted.contains(first.sender) || m_effects.isCut(first.sender, first.receiverNode)) &&
+        isNearSendTime(m_run.failureStart);
 }
 
 /// The peer waits of two senders can end together if one of them receives its alerts late, because it has restarted or
 /// is cut off from a Prometheus.
-bool Excuses::doTurnsMeet(const Harm& harm) const
+bool Exemptions::peerWaitsCoincide(const PromiseViolation& violation) const
 {
-    const auto isFedLate = [&](const std::string& sender) {
-        const auto isMissed = [&](const std::string& node) { return m_damage.isCut(node, sender); };
-        return m_damage.away.contains(sender) || has(Failure::Kind::RestartInTurn) ||
-            std::ranges::any_of(m_prometheus, isMissed);
+    const auto receivesAlertsLate = [&](const std::string& sender) {
+        const auto isCutFromSender = [&](const std::string& node) { return m_effects.isCut(node, sender); };
+        return m_effects.interrupted.contains(sender) || hasFailure(DrillFailure::Kind::RollingRestart) ||
+            std::ranges::any_of(m_prometheusServers, isCutFromSender);
     };
-    return harm.wrong.sender != harm.earlier.sender && harm.wrong.at - harm.earlier.at <= excuses_detail::gossipTakes &&
-        (isFedLate(harm.wrong.sender) || isFedLate(harm.earlier.sender));
+    return violation.offending.sender != violation.reference.sender &&
+        violation.offending.at - violation.reference.at <= gossipPropagationTime &&
+        (receivesAlertsLate(violation.offending.sender) || receivesAlertsLate(violation.reference.sender));
 }
 
-Excuse Excuses::ofLoss(const Harm& harm) const
+Exemption Exemptions::forLostNotification(const PromiseViolation& violation) const
 {
-    if (m_damage.refusing.contains(harm.wrong.node))
-        return Excuse::ReceiverRefuses;
-    return m_run.failures.size() > 1 && !hasWayTo(harm.wrong.node) ? Excuse::NoWayLeft : Excuse::None;
+    if (m_effects.failingReceivers.contains(violation.offending.receiverNode))
+        return Exemption::ReceiverRejects;
+    return m_run.failures.size() > 1 && !hasPathTo(violation.offending.receiverNode) ? Exemption::NoPathLeft
+                                                                                     : Exemption::None;
 }
 
 /// One copy per Alertmanager can be unavoidable. Further copies come from retries, which depend on the configuration.
-Excuse Excuses::ofCopies(const Harm& harm) const
+Exemption Exemptions::forDuplicate(const PromiseViolation& violation) const
 {
-    const bool isFew = harm.copies <= std::max<std::ptrdiff_t>(std::ssize(m_alertmanagers), 2);
-    if (isFew && isGossipCut())
-        return Excuse::GossipCut;
-    if (isOneStarved())
-        return Excuse::NoAlertsLeft;
-    if (!isFew)
-        return Excuse::None;
-    if (isSenderLost(harm.earlier))
-        return Excuse::SenderLost;
-    if (doTurnsMeet(harm))
-        return Excuse::TurnsMeet;
-    const bool isSlow = delayOf(harm.earlier.node) >= alertmanager::defaultPeerTimeout;
-    return isSlow && harm.wrong.sender != harm.earlier.sender ? Excuse::SlowReceiver : Excuse::None;
+    const bool isAtMostOnePerPeer = violation.copies <= std::max<std::ptrdiff_t>(std::ssize(m_alertmanagers), 2);
+    if (isAtMostOnePerPeer && isGossipCut())
+        return Exemption::GossipCut;
+    if (anyAlertmanagerWithoutAlerts())
+        return Exemption::NoAlertsLeft;
+    if (!isAtMostOnePerPeer)
+        return Exemption::None;
+    if (isSenderLost(violation.reference))
+        return Exemption::SenderLost;
+    if (peerWaitsCoincide(violation))
+        return Exemption::PeerWaitsCoincide;
+    const bool isSlow = receiverDelay(violation.reference.receiverNode) >= alertmanager::defaultPeerTimeout;
+    return isSlow && violation.offending.sender != violation.reference.sender ? Exemption::SlowReceiver
+                                                                              : Exemption::None;
 }
 
 /// A restarted server is expected to rejoin cleanly. A server that never stopped cannot know what it has missed, so it
 /// is exempt.
-Excuse Excuses::ofEnd(Promise promise) const
+Exemption Exemptions::forRecovery(DrillPromise promise) const
 {
-    const auto isKilled = [&](const std::string& node) { return m_damage.killed.contains(node); };
-    if (promise != Promise::Truthful && std::ranges::all_of(m_alertmanagers, isKilled))
-        return Excuse::NotSavedYet;
-    if (isOnlyMachine())
-        return Excuse::OnlyMachine;
-    return m_damage.killed.empty() && !has(Failure::Kind::Stop) ? Excuse::FailureEnds : Excuse::None;
+    const auto isKilled = [&](const std::string& node) { return m_effects.killed.contains(node); };
+    if (promise != DrillPromise::Truthful && std::ranges::all_of(m_alertmanagers, isKilled))
+        return Exemption::NotSavedYet;
+    if (isOnlyMachineDown())
+        return Exemption::OnlyMachine;
+    return m_effects.killed.empty() && !hasFailure(DrillFailure::Kind::Stop) ? Exemption::StaleAfterRecovery
+                                                                             : Exemption::None;
 }
 
-Excuse Excuses::ofSilence() const
+Exemption Exemptions::forUnnoticedFailure() const
 {
-    const bool isWorking = std::ranges::any_of(
-        m_alertmanagers, [&](const std::string& node) { return isFed(node) && !m_damage.gone.contains(node); });
+    const bool isWorking = std::ranges::any_of(m_alertmanagers,
+        [&](const std::string& node) { return receivesAlerts(node) && !m_effects.down.contains(node); });
     if (!isWorking) // a missing heartbeat would reveal the failure
-        return Excuse::None;
-    const auto canBeTold = [&](const std::string& node) { return !m_damage.refusing.contains(node) && hasWayTo(node); };
-    if (std::ranges::none_of(m_listeners, canBeTold) && (m_run.failures.size() > 1 || !m_damage.refusing.empty()))
-        return Excuse::NoReceiverLeft;
-    Excuse out = Excuse::None;
-    for (const Failure& failure : m_run.failures) {
-        const auto isStuck = [&](const Notification& one) {
-            return one.sender == failure.names.front() && one.node.empty() && one.at >= m_run.at &&
-                one.at < m_run.at + excuses_detail::firstUseMax;
+        return Exemption::None;
+    const auto canBeNotified = [&](const std::string& node) {
+        return !m_effects.failingReceivers.contains(node) && hasPathTo(node);
+    };
+    if (std::ranges::none_of(m_activeReceivers, canBeNotified) &&
+        (m_run.failures.size() > 1 || !m_effects.failingReceivers.empty()))
+        return Exemption::NoReceiverLeft;
+    Exemption out = Exemption::None;
+    for (const DrillFailure& failure : m_run.failures) {
+        const auto isUndelivered = [&](const DrillNotification& notification) {
+            return notification.sender == failure.names.front() && notification.receiverNode.empty() &&
+                notification.at >= m_run.failureStart && notification.at < m_run.failureStart + linkFirstUseMax;
         };
-        const NodeSpec* end = nodeNamed(m_scenario.cluster, failure.names.back());
-        const bool isToReceiver =
-            failure.kind == Failure::Kind::Cut && end != nullptr && end->kind == NodeKind::Receiver;
-        if (failure.kind == Failure::Kind::BlockUdp)
-            out = Excuse::HiddenByTcp;
-        else if (isToReceiver && std::ranges::none_of(m_seen.notifications, isStuck))
-            out = Excuse::LinkUnused;
-        else if (!Damage(m_scenario.cluster, {failure}).gone.empty() || m_run.failures.size() == 1)
-            return Excuse::None;
+        const NodeSpec* destination = nodeNamed(m_scenario.cluster, failure.names.back());
+        const bool isToReceiver = failure.kind == DrillFailure::Kind::Cut && destination != nullptr &&
+            destination->kind == NodeKind::Receiver;
+        if (failure.kind == DrillFailure::Kind::BlockUdp)
+            out = Exemption::HiddenByTcp;
+        else if (isToReceiver && std::ranges::none_of(m_result.notifications, isUndelivered))
+            out = Exemption::LinkUnused;
+        else if (!FailureEffects(m_scenario.cluster, {failure}).down.empty() || m_run.failures.size() == 1)
+            return Exemption::None;
     }
     return out;
 }
 
-Excuse Excuses::of(Promise promise, const Harm& harm) const
+Exemption Exemptions::find(DrillPromise promise, const PromiseViolation& violation) const
 {
     if (m_run.failures.empty())
-        return Excuse::None;
-    if (promise == Promise::Noticed)
-        return ofSilence();
-    if (harm.isAfterwards)
-        return ofEnd(promise);
-    if (isOnlyMachine())
-        return Excuse::OnlyMachine;
+        return Exemption::None;
+    if (promise == DrillPromise::Noticed)
+        return forUnnoticedFailure();
+    if (violation.isAfterRecovery)
+        return forRecovery(promise);
+    if (isOnlyMachineDown())
+        return Exemption::OnlyMachine;
     switch (promise) {
-    case Promise::Notified:
-    case Promise::InTime:
-        return ofLoss(harm);
-    case Promise::Once:
-        return ofCopies(harm);
-    case Promise::Truthful:
-        return m_run.failures.size() > 1 && !isFed(harm.wrong.sender) ? Excuse::NoAlertsLeft : Excuse::None;
-    case Promise::Silenced:
-    case Promise::Noticed:
+    case DrillPromise::Notified:
+    case DrillPromise::InTime:
+        return forLostNotification(violation);
+    case DrillPromise::Once:
+        return forDuplicate(violation);
+    case DrillPromise::Truthful:
+        return m_run.failures.size() > 1 && !receivesAlerts(violation.offending.sender) ? Exemption::NoAlertsLeft
+                                                                                        : Exemption::None;
+    case DrillPromise::Silenced:
+    case DrillPromise::Noticed:
         break;
     }
-    const bool isNew = m_scenario.alerts[*harm.alert].part == TestAlert::Part::SilencedLater;
-    return isNew && isGossipCut() ? Excuse::GossipCut : Excuse::None;
+    const bool isSilencedDuringFailure =
+        m_scenario.alerts[*violation.alertIndex].role == DrillTestAlert::Role::SilencedLater;
+    return isSilencedDuringFailure && isGossipCut() ? Exemption::GossipCut : Exemption::None;
 }
 
 } // namespace halab::lab::drill

@@ -9,165 +9,177 @@
 
 namespace halab::lab::drill {
 
-namespace findings_detail {
+namespace {
 
-using Verdict = Cell::Verdict;
-using Victims = std::set<std::pair<std::string, std::string>>; ///< Pairs of alert name and receiver.
+using CellVerdict = DrillCell::Verdict;
+using AffectedAlerts = std::set<std::pair<std::string, std::string>>; ///< Pairs of alert name and receiver.
 
 /// The properties that decide whether two violations have the same cause.
-struct Marks {
-    Victims victims;
-    std::set<std::pair<std::size_t, std::string>> tests; ///< Pairs of test alert index and receiver.
-    std::set<NodeKind> kinds;
+struct CauseSignature {
+    AffectedAlerts affectedAlerts;
+    std::set<std::pair<std::size_t, std::string>> affectedTestAlerts; ///< Pairs of test alert index and receiver.
+    std::set<NodeKind> failedNodeKinds;
 };
 
-Marks marksOf(const Scenario& scenario, const Run& run, const Judgement& judgement, Excuse excuse)
+CauseSignature computeCauseSignature(
+    const Scenario& scenario, const DrillRun& run, const PromiseResult& result, Exemption exemption)
 {
-    Marks out;
-    for (const Harm& harm : judgement.harms)
-        if (harm.alert && harm.excuse == excuse) {
-            out.victims.emplace(scenario.alerts[*harm.alert].name, harm.wrong.receiver);
-            out.tests.emplace(*harm.alert, harm.wrong.receiver);
+    CauseSignature out;
+    for (const PromiseViolation& violation : result.violations)
+        if (violation.alertIndex && violation.exemption == exemption) {
+            out.affectedAlerts.emplace(scenario.alerts[*violation.alertIndex].name, violation.offending.receiver);
+            out.affectedTestAlerts.emplace(*violation.alertIndex, violation.offending.receiver);
         }
-    for (const std::string& name : judgement.untold)
-        out.victims.emplace(name, std::string());
-    const Damage damage(scenario.cluster, run.failures);
-    Names nodes(damage.away.begin(), damage.away.end());
-    for (const auto& [one, other] : damage.cut)
-        nodes.insert(nodes.end(), {one, other});
-    for (const Failure& failure : run.failures)
+    for (const std::string& name : result.undeliveredAlerts)
+        out.affectedAlerts.emplace(name, std::string());
+    const FailureEffects effects(scenario.cluster, run.failures);
+    DrillNodeNames nodes(effects.interrupted.begin(), effects.interrupted.end());
+    for (const auto& [first, second] : effects.cutLinks)
+        nodes.insert(nodes.end(), {first, second});
+    for (const DrillFailure& failure : run.failures)
         nodes.insert(nodes.end(), failure.names.begin(), failure.names.end());
     for (const std::string& name : nodes)
         if (const NodeSpec* node = nodeNamed(scenario.cluster, name))
-            out.kinds.insert(node->kind);
+            out.failedNodeKinds.insert(node->kind);
     return out;
 }
 
-template <class Set> bool overlap(const Set& one, const Set& other)
+template <class Set> bool setsIntersect(const Set& first, const Set& second)
 {
-    return std::ranges::any_of(one, [&](const auto& member) { return other.contains(member); });
+    return std::ranges::any_of(first, [&](const auto& member) { return second.contains(member); });
 }
 
 /// Returns true if the violations in `run` belong to the existing finding `known`.
-bool explains(const Finding& known, const Marks& its, const Run& run, const Marks& marks, Excuse excuse)
+bool hasSameCause(const DrillFinding& known, const CauseSignature& knownSignature, const DrillRun& run,
+    const CauseSignature& signature, Exemption exemption)
 {
     if (known.run.failures.empty())
-        return std::ranges::includes(its.tests, marks.tests);
-    if (known.excuse != excuse || known.isUnavoidable())
-        return known.excuse == excuse;
+        return std::ranges::includes(knownSignature.affectedTestAlerts, signature.affectedTestAlerts);
+    if (known.exemption != exemption || known.isUnavoidable())
+        return known.exemption == exemption;
     if (known.run.failures.size() != run.failures.size())
         return false;
-    if (known.promise == Promise::Noticed) // the same alerts reach nobody, or none fires
-        return overlap(its.victims, marks.victims) ||
-            (its.victims.empty() == marks.victims.empty() && overlap(its.kinds, marks.kinds));
+    if (known.promise == DrillPromise::Noticed) // the same alerts reach nobody, or none fires
+        return setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts) ||
+            (knownSignature.affectedAlerts.empty() == signature.affectedAlerts.empty() &&
+                setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds));
     // Which alerts are lost follows from the cause. Which are late or repeated depends on the moment, too.
-    return overlap(its.kinds, marks.kinds) &&
-        (known.promise == Promise::Notified ? std::ranges::includes(its.victims, marks.victims)
-                                            : overlap(its.victims, marks.victims));
+    return setsIntersect(knownSignature.failedNodeKinds, signature.failedNodeKinds) &&
+        (known.promise == DrillPromise::Notified
+                ? std::ranges::includes(knownSignature.affectedAlerts, signature.affectedAlerts)
+                : setsIntersect(knownSignature.affectedAlerts, signature.affectedAlerts));
 }
 
 /// Returns a sort key for choosing the violation to report; the greatest wins. Prefers avoidable violations, then
 /// severe ones, then the one with the shortest story.
-auto weightOf(const Scenario& scenario, Promise promise, const Run& run, const Harm& harm)
+auto violationRank(
+    const Scenario& scenario, DrillPromise promise, const DrillRun& run, const PromiseViolation& violation)
 {
-    const Duration late = promise == Promise::InTime ? harm.wrong.at - harm.earlier.at : Duration{};
-    const Duration begins = harm.alert ? scenario.alerts[*harm.alert].begins : run.at;
-    const bool isPlain = promise != Promise::Notified || begins >= run.at;
-    return std::tuple(harm.excuse == Excuse::None, !harm.isAfterwards, harm.copies,
-        std::chrono::round<std::chrono::seconds>(late), isPlain, -harm.wrong.at);
+    const Duration delay =
+        promise == DrillPromise::InTime ? violation.offending.at - violation.reference.at : Duration{};
+    const Duration startsAt = violation.alertIndex ? scenario.alerts[*violation.alertIndex].startsAt : run.failureStart;
+    const bool isSimpleExample = promise != DrillPromise::Notified || startsAt >= run.failureStart;
+    return std::tuple(violation.exemption == Exemption::None, !violation.isAfterRecovery, violation.copies,
+        std::chrono::round<std::chrono::seconds>(delay), isSimpleExample, -violation.offending.at);
 }
 
 /// Fills the cells of a report, merging violations with the same cause into one finding.
-class Collector {
+class FindingCollector {
 public:
-    Collector(const Scenario& scenario, Report& report)
+    FindingCollector(const Scenario& scenario, DrillReport& report)
         : m_scenario(scenario)
         , m_report(report)
     {
     }
 
-    void fill(std::size_t row, Promise promise, const std::vector<const Trial*>& trials);
+    void fillCell(std::size_t row, DrillPromise promise, const std::vector<const PlannedRun*>& plannedRuns);
 
 private:
     /// Returns the index of the finding with the same cause as `violation`, adding one if necessary.
-    std::size_t findingFor(Promise promise, const Trial& trial, const Harm& harm);
+    std::size_t findOrAddFinding(DrillPromise promise, const PlannedRun& planned, const PromiseViolation& violation);
 
     const Scenario& m_scenario;
-    Report& m_report;
-    std::vector<Marks> m_marks; ///< Parallel to m_report.findings.
+    DrillReport& m_report;
+    std::vector<CauseSignature> m_signatures; ///< Parallel to m_report.findings.
 };
 
-std::size_t Collector::findingFor(Promise promise, const Trial& trial, const Harm& harm)
+std::size_t FindingCollector::findOrAddFinding(
+    DrillPromise promise, const PlannedRun& planned, const PromiseViolation& violation)
 {
-    const Judgement& judgement = trial.judgements->at(indexOf(promise));
-    Marks marks = marksOf(m_scenario, trial.run, judgement, harm.excuse);
+    const PromiseResult& result = planned.results->at(indexOf(promise));
+    CauseSignature signature = computeCauseSignature(m_scenario, planned.run, result, violation.exemption);
     auto& findings = m_report.findings;
     for (std::size_t i = 0; i < findings.size(); ++i)
-        if (findings[i].promise == promise && explains(findings[i], m_marks[i], trial.run, marks, harm.excuse))
+        if (findings[i].promise == promise &&
+            hasSameCause(findings[i], m_signatures[i], planned.run, signature, violation.exemption))
             return i;
-    findings.push_back(findingOf(m_scenario, promise, trial.run, judgement, harm));
-    m_marks.push_back(std::move(marks));
+    findings.push_back(makeFinding(m_scenario, promise, planned.run, result, violation));
+    m_signatures.push_back(std::move(signature));
     return findings.size() - 1;
 }
 
-void Collector::fill(std::size_t row, Promise promise, const std::vector<const Trial*>& trials)
+void FindingCollector::fillCell(
+    std::size_t row, DrillPromise promise, const std::vector<const PlannedRun*>& plannedRuns)
 {
-    Judgement all;
-    const Trial* shown = nullptr;
-    const Harm* worst = nullptr;
-    for (const Trial* trial : trials) {
-        const Judgement& judgement = trial->judgements->at(indexOf(promise));
-        all.isJudged = all.isJudged || judgement.isJudged;
-        all.span = std::max(all.span, judgement.span);
-        for (const Harm& harm : judgement.harms)
+    PromiseResult combined;
+    const PlannedRun* worstRun = nullptr;
+    const PromiseViolation* worst = nullptr;
+    for (const PlannedRun* planned : plannedRuns) {
+        const PromiseResult& result = planned->results->at(indexOf(promise));
+        combined.isEvaluated = combined.isEvaluated || result.isEvaluated;
+        combined.delay = std::max(combined.delay, result.delay);
+        for (const PromiseViolation& violation : result.violations)
             if (worst == nullptr ||
-                weightOf(m_scenario, promise, trial->run, harm) > weightOf(m_scenario, promise, shown->run, *worst)) {
-                shown = trial;
-                worst = &harm;
+                violationRank(m_scenario, promise, planned->run, violation) >
+                    violationRank(m_scenario, promise, worstRun->run, *worst)) {
+                worstRun = planned;
+                worst = &violation;
             }
     }
-    Cell& cell = m_report.rows[row].cells.at(indexOf(promise));
-    cell = {.verdict = all.isJudged ? Verdict::Kept : Verdict::NotJudged,
-        .text = cellTextOf(promise, all, worst),
-        .span = all.span};
+    DrillCell& cell = m_report.rows[row].cells.at(indexOf(promise));
+    cell = {.verdict = combined.isEvaluated ? CellVerdict::Kept : CellVerdict::NotEvaluated,
+        .text = formatCellText(promise, combined, worst),
+        .delay = combined.delay};
     // the baseline shows latency, not added delay
     if (m_report.rows[row].failures.empty() && cell.text.starts_with('+'))
         cell.text.erase(0, 1);
     if (worst == nullptr)
         return;
-    cell.finding = findingFor(promise, *shown, *worst);
-    Finding& finding = m_report.findings[*cell.finding];
+    cell.findingIndex = findOrAddFinding(promise, *worstRun, *worst);
+    DrillFinding& finding = m_report.findings[*cell.findingIndex];
     finding.rows.push_back(row);
-    cell.verdict = finding.isUnavoidable() ? Verdict::Unavoidable : Verdict::Broken;
+    cell.verdict = finding.isUnavoidable() ? CellVerdict::Unavoidable : CellVerdict::Broken;
 }
 
-} // namespace findings_detail
+} // namespace
 
-void addFindings(const Scenario& scenario, const std::vector<Trial>& trials, Report& report)
+void addFindings(const Scenario& scenario, const std::vector<PlannedRun>& plannedRuns, DrillReport& report)
 {
-    std::vector<std::vector<const Trial*>> done(report.rows.size());
-    for (const Trial& trial : trials) {
-        ++report.rows[trial.row].runs;
-        if (trial.judgements)
-            done[trial.row].push_back(&trial);
+    std::vector<std::vector<const PlannedRun*>> finishedByRow(report.rows.size());
+    for (const PlannedRun& planned : plannedRuns) {
+        ++report.rows[planned.row].runs;
+        if (planned.results)
+            finishedByRow[planned.row].push_back(&planned);
     }
-    findings_detail::Collector collector(scenario, report);
-    for (std::size_t row = 0; row < done.size(); ++row) {
-        report.rows[row].runsDone = done[row].size();
-        for (const Promise promise : promises)
-            if (!done[row].empty())
-                collector.fill(row, promise, done[row]);
+    FindingCollector collector(scenario, report);
+    for (std::size_t row = 0; row < finishedByRow.size(); ++row) {
+        report.rows[row].runsDone = finishedByRow[row].size();
+        for (const DrillPromise promise : promises)
+            if (!finishedByRow[row].empty())
+                collector.fillCell(row, promise, finishedByRow[row]);
     }
-    std::ranges::stable_sort(report.findings, {},
-        [](const Finding& one) { return std::tuple(one.isUnavoidable(), one.run.failures.size(), one.promise); });
+    std::ranges::stable_sort(report.findings, {}, [](const DrillFinding& finding) {
+        return std::tuple(finding.isUnavoidable(), finding.run.failures.size(), finding.promise);
+    });
     for (std::size_t i = 0; i < report.findings.size(); ++i)
         for (const std::size_t row : report.findings[i].rows)
-            report.rows[row].cells.at(indexOf(report.findings[i].promise)).finding = i;
+            report.rows[row].cells.at(indexOf(report.findings[i].promise)).findingIndex = i;
 }
 
-bool isBroken(const Judgement& judgement)
+bool hasAvoidableViolation(const PromiseResult& result)
 {
-    return std::ranges::find(judgement.harms, Excuse::None, &Harm::excuse) != judgement.harms.end();
+    return std::ranges::find(result.violations, Exemption::None, &PromiseViolation::exemption) !=
+        result.violations.end();
 }
 
 } // namespace halab::lab::drill

@@ -14,18 +14,18 @@
 namespace halab::lab::drill {
 
 /// A planned run and, once it has finished, its evaluation.
-struct Trial {
+struct PlannedRun {
     /// Index into DrillReport::rows.
     std::size_t row = 0;
-    Run run;
-    std::optional<Judgements> judgements = {}; ///< std::nullopt until the run has finished.
+    DrillRun run;
+    std::optional<PromiseResults> results = {}; ///< std::nullopt until the run has finished.
 };
 
 /// Fills in the cells and findings of `report`, whose rows must already exist. `plannedRuns` must be sorted by row, so
 /// that the simplest failure illustrates each cause.
-void addFindings(const Scenario& scenario, const std::vector<Trial>& trials, Report& report);
+void addFindings(const Scenario& scenario, const std::vector<PlannedRun>& plannedRuns, DrillReport& report);
 
 /// Returns true if a better configuration could have prevented at least one of the violations.
-bool isBroken(const Judgement& judgement);
+bool hasAvoidableViolation(const PromiseResult& result);
 
 } // namespace halab::lab::drill

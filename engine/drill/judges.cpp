@@ -10,180 +10,194 @@
 
 namespace halab::lab::drill {
 
-namespace judges_detail {
+namespace {
 
-using Part = TestAlert::Part;
+using AlertRole = DrillTestAlert::Role;
 
-bool isSilenced(const TestAlert& alert) { return alert.part == Part::Silenced || alert.part == Part::SilencedLater; }
+bool isSilenced(const DrillTestAlert& alert)
+{
+    return alert.role == AlertRole::Silenced || alert.role == AlertRole::SilencedLater;
+}
 
 /// Returns true if the failure ends before any rule could detect it, or has no effect that a metric shows.
-bool isPassing(const Cluster& cluster, const Failure& failure)
+bool isUndetectable(const DrillCluster& cluster, const DrillFailure& failure)
 {
-    using Kind = Failure::Kind;
+    using Kind = DrillFailure::Kind;
     if (failure.kind == Kind::Cut) { // a third Alertmanager relays gossip between the two
-        const Names members = nodesOf(cluster, NodeKind::Alertmanager);
+        const DrillNodeNames members = nodesOf(cluster, NodeKind::Alertmanager);
         return members.size() > 2 && containsValue(members, failure.names.front()) &&
             containsValue(members, failure.names.back());
     }
-    return failure.kind == Kind::Restart || failure.kind == Kind::RestartInTurn || failure.kind == Kind::SlowReceiver;
+    return failure.kind == Kind::Restart || failure.kind == Kind::RollingRestart || failure.kind == Kind::SlowReceiver;
 }
 
 /// Looks in [from, to) for copies of an alert that arrive too close together to be reminders. Returns a violation with
 /// the highest copy count, or std::nullopt. One notification holds several copies if replicas label the alert
 /// differently.
-std::optional<Harm> repetition(std::vector<Notification> all, Duration repeatInterval, Duration from, Duration to)
+std::optional<PromiseViolation> findDuplicates(
+    std::vector<DrillNotification> deliveries, Duration repeatInterval, Duration from, Duration to)
 {
-    const auto isDuplicate = [&](const Notification& later, const Notification& earlier) {
+    const auto isDuplicate = [&](const DrillNotification& later, const DrillNotification& earlier) {
         return explain::classify({.repeatsPrevious = true,
                    .sincePrevious = later.at - earlier.at,
                    .repeatInterval = repeatInterval}) == explain::NotificationKind::Duplicate;
     };
     // The alert never ends, so one that fires again after a "resolved" is a copy, too.
-    std::erase_if(all, [](const Notification& one) { return one.firing == 0; });
-    std::optional<Harm> out;
-    for (std::size_t first = 0, last = 0; last < all.size(); ++last) {
-        while (first < last && !isDuplicate(all[last], all[first]))
+    std::erase_if(deliveries, [](const DrillNotification& notification) { return notification.firing == 0; });
+    std::optional<PromiseViolation> out;
+    for (std::size_t first = 0, last = 0; last < deliveries.size(); ++last) {
+        while (first < last && !isDuplicate(deliveries[last], deliveries[first]))
             ++first;
-        const int copies = std::max(static_cast<int>(last - first) + 1, all[last].firing);
-        if (copies < 2 || all[last].at < from || all[last].at >= to)
+        const int copies = std::max(static_cast<int>(last - first) + 1, deliveries[last].firing);
+        if (copies < 2 || deliveries[last].at < from || deliveries[last].at >= to)
             continue;
         if (!out)
-            out = Harm{.wrong = all[last], .earlier = all[first]};
-        out->notifications = std::max(out->notifications, static_cast<int>(last - first) + 1);
+            out = PromiseViolation{.offending = deliveries[last], .reference = deliveries[first]};
+        out->notificationCount = std::max(out->notificationCount, static_cast<int>(last - first) + 1);
         out->copies = std::max(out->copies, copies);
     }
     return out;
 }
 
-} // namespace judges_detail
+} // namespace
 
-Judges::Judges(const Scenario& scenario, Seen usual, Duration within)
+PromiseEvaluator::PromiseEvaluator(const Scenario& scenario, RunResult baseline, Duration delayMax)
     : m_scenario(scenario)
-    , m_usual(std::move(usual))
-    , m_within(within)
+    , m_baseline(std::move(baseline))
+    , m_delayMax(delayMax)
 {
     for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
-        if (judges_detail::isSilenced(scenario.alerts[i]))
+        if (isSilenced(scenario.alerts[i]))
             continue;
-        for (Notification& one : arrivals(m_usual, i)) {
-            one.alert = i;
-            const auto isIt = [&](const Notification& due) { return due.alert == i && isSamePlace(due, one); };
-            if (one.firing > 0 && std::ranges::none_of(m_due, isIt))
-                m_due.push_back(one);
-            addOnce(m_listeners, one.node);
+        for (DrillNotification& notification : deliveriesOf(m_baseline, i)) {
+            notification.alertIndex = i;
+            const auto isSameDelivery = [&](const DrillNotification& expected) {
+                return expected.alertIndex == i && hasSameDestination(expected, notification);
+            };
+            if (notification.firing > 0 && std::ranges::none_of(m_expectedNotifications, isSameDelivery))
+                m_expectedNotifications.push_back(notification);
+            appendUnique(m_receiverNodes, notification.receiverNode);
         }
     }
-    std::vector<Duration> newest;
-    for (const Notification& one : m_usual.notifications) {
-        if (!isBeat(one))
+    std::vector<Duration> lastHeartbeatTimes;
+    for (const DrillNotification& notification : m_baseline.notifications) {
+        if (!isDeliveredHeartbeat(notification))
             continue;
-        const auto beat = std::ranges::find_if(m_beats, [&](const Beat& old) { return isSamePlace(old.first, one); });
-        if (beat == m_beats.end()) {
-            m_beats.push_back({.first = one});
-            newest.push_back(one.at);
+        const auto heartbeat = std::ranges::find_if(m_heartbeats,
+            [&](const HeartbeatSchedule& known) { return hasSameDestination(known.first, notification); });
+        if (heartbeat == m_heartbeats.end()) {
+            m_heartbeats.push_back({.first = notification});
+            lastHeartbeatTimes.push_back(notification.at);
         } else {
-            Duration& before = newest[static_cast<std::size_t>(beat - m_beats.begin())];
-            beat->period = std::max(beat->period, one.at - std::exchange(before, one.at));
+            Duration& previous = lastHeartbeatTimes[static_cast<std::size_t>(heartbeat - m_heartbeats.begin())];
+            heartbeat->period = std::max(heartbeat->period, notification.at - std::exchange(previous, notification.at));
         }
     }
     // Drop heartbeats that arrived only once, apart from duplicates: a run is too short to miss them.
-    std::erase_if(m_beats, [&](const Beat& beat) {
-        return std::ranges::none_of(m_usual.notifications,
-                   [&](const Notification& one) {
-                       return isBeat(one) && isSamePlace(beat.first, one) && one.at > m_usual.end - m_usual.end / 2;
+    std::erase_if(m_heartbeats, [&](const HeartbeatSchedule& heartbeat) {
+        return std::ranges::none_of(m_baseline.notifications,
+                   [&](const DrillNotification& notification) {
+                       return isDeliveredHeartbeat(notification) && hasSameDestination(heartbeat.first, notification) &&
+                           notification.at > m_baseline.end - m_baseline.end / 2;
                    }) ||
-            beat.period == Duration{};
+            heartbeat.period == Duration{};
     });
 }
 
-std::vector<std::string> Judges::usedReceivers() const
+std::vector<std::string> PromiseEvaluator::usedReceivers() const
 {
-    Names out = nodesOf(m_scenario.cluster, NodeKind::Receiver);
+    DrillNodeNames out = nodesOf(m_scenario.cluster, NodeKind::Receiver);
     std::erase_if(out, [&](const std::string& node) {
-        return std::ranges::find(m_usual.notifications, node, &Notification::node) == m_usual.notifications.end();
+        return std::ranges::find(m_baseline.notifications, node, &DrillNotification::receiverNode) ==
+            m_baseline.notifications.end();
     });
     return out;
 }
 
 /// Mail relays, and bridges on the servers' own machines, count as one destination because they forward to the same
 /// people.
-bool Judges::isSamePlace(const Notification& one, const Notification& other) const
+bool PromiseEvaluator::hasSameDestination(const DrillNotification& notification, const DrillNotification& other) const
 {
-    const auto isRelay = [&](const Notification& it) {
-        const NodeSpec* node = nodeNamed(m_scenario.cluster, it.node);
-        return it.integration.starts_with("email") || (node != nullptr && !node->machine.empty());
+    const auto isRelay = [&](const DrillNotification& candidate) {
+        const NodeSpec* node = nodeNamed(m_scenario.cluster, candidate.receiverNode);
+        return candidate.integration.starts_with("email") || (node != nullptr && !node->machine.empty());
     };
-    return one.receiver == other.receiver && one.integration == other.integration &&
-        (one.node == other.node || (isRelay(one) && isRelay(other)));
+    return notification.receiver == other.receiver && notification.integration == other.integration &&
+        (notification.receiverNode == other.receiverNode || (isRelay(notification) && isRelay(other)));
 }
 
-bool Judges::isBeat(const Notification& one) const
+bool PromiseEvaluator::isDeliveredHeartbeat(const DrillNotification& notification) const
 {
-    return !one.node.empty() && std::ranges::any_of(one.names, [&](const std::string& name) {
-        return containsValue(m_scenario.heartbeats, name);
-    });
+    return !notification.receiverNode.empty() &&
+        std::ranges::any_of(notification.firingNames,
+            [&](const std::string& name) { return containsValue(m_scenario.heartbeats, name); });
 }
 
-std::vector<Notification> Judges::arrivals(const Seen& seen, std::size_t alert, const Notification* like) const
+std::vector<DrillNotification> PromiseEvaluator::deliveriesOf(
+    const RunResult& result, std::size_t alert, const DrillNotification* sameDestinationAs) const
 {
-    const TestAlert& test = m_scenario.alerts[alert];
-    std::vector<Notification> out;
-    std::ranges::copy_if(seen.notifications, std::back_inserter(out), [&](const Notification& one) {
-        const bool isOfIt = test.part == TestAlert::Part::Mixed
-            ? one.at >= test.begins && containsValue(one.names, test.name)
-            : one.alert == alert;
-        return isOfIt && !one.node.empty() && (like == nullptr || isSamePlace(one, *like));
+    const DrillTestAlert& testAlert = m_scenario.alerts[alert];
+    std::vector<DrillNotification> out;
+    std::ranges::copy_if(result.notifications, std::back_inserter(out), [&](const DrillNotification& notification) {
+        const bool containsAlert = testAlert.role == DrillTestAlert::Role::SharedGroup
+            ? notification.at >= testAlert.startsAt && containsValue(notification.firingNames, testAlert.name)
+            : notification.alertIndex == alert;
+        return containsAlert && !notification.receiverNode.empty() &&
+            (sameDestinationAs == nullptr || hasSameDestination(notification, *sameDestinationAs));
     });
-    std::ranges::stable_sort(out, {}, &Notification::at);
+    std::ranges::stable_sort(out, {}, &DrillNotification::at);
     return out;
 }
 
-std::optional<Notification> Judges::firstLike(const Notification& due, const Run& run, const Seen& seen) const
+std::optional<DrillNotification> PromiseEvaluator::findFirstDelivery(
+    const DrillNotification& expected, const DrillRun& run, const RunResult& result) const
 {
-    for (const Notification& one : arrivals(seen, *due.alert, &due))
-        if (one.firing > 0 && one.at <= std::min(run.until, due.at + patience))
-            return one;
+    for (const DrillNotification& notification : deliveriesOf(result, *expected.alertIndex, &expected))
+        if (notification.firing > 0 && notification.at <= std::min(run.failureEnd, expected.at + deliveryDeadline))
+            return notification;
     return std::nullopt;
 }
 
-Judgement Judges::notified(const Run& run, const Seen& seen) const
+PromiseResult PromiseEvaluator::checkNotified(const DrillRun& run, const RunResult& result) const
 {
-    Judgement out{.isJudged = true};
-    for (const Notification& due : m_due)
-        if (!firstLike(due, run, seen))
-            out.harms.push_back({.alert = due.alert, .wrong = due});
+    PromiseResult out{.isEvaluated = true};
+    for (const DrillNotification& expected : m_expectedNotifications)
+        if (!findFirstDelivery(expected, run, result))
+            out.violations.push_back({.alertIndex = expected.alertIndex, .offending = expected});
     return out;
 }
 
-Judgement Judges::inTime(const Run& run, const Seen& seen) const
+PromiseResult PromiseEvaluator::checkInTime(const DrillRun& run, const RunResult& result) const
 {
-    Judgement out;
-    for (const Notification& due : m_due) {
-        const auto first = firstLike(due, run, seen);
-        if (!first || (!run.failures.empty() && due.at < run.at))
+    PromiseResult out;
+    for (const DrillNotification& expected : m_expectedNotifications) {
+        const auto first = findFirstDelivery(expected, run, result);
+        if (!first || (!run.failures.empty() && expected.at < run.failureStart))
             continue;
-        out.isJudged = true;
-        const Duration late = std::chrono::round<std::chrono::seconds>(first->at - due.at);
-        out.span = std::max(out.span, run.failures.empty() ? due.at - m_scenario.alerts[*due.alert].begins : late);
-        if (late > m_within)
-            out.harms.push_back({.alert = due.alert, .wrong = *first, .earlier = due});
+        out.isEvaluated = true;
+        const Duration delay = std::chrono::round<std::chrono::seconds>(first->at - expected.at);
+        out.delay = std::max(
+            out.delay, run.failures.empty() ? expected.at - m_scenario.alerts[*expected.alertIndex].startsAt : delay);
+        if (delay > m_delayMax)
+            out.violations.push_back({.alertIndex = expected.alertIndex, .offending = *first, .reference = expected});
     }
     return out;
 }
 
-Judgement Judges::once(const Run& run, const Seen& seen) const
+PromiseResult PromiseEvaluator::checkOnce(const DrillRun& run, const RunResult& result) const
 {
-    Judgement out{.isJudged = true};
-    for (const Notification& due : m_due) {
-        const TestAlert& test = m_scenario.alerts[*due.alert];
-        if (test.part == TestAlert::Part::Mixed) // other alerts in its group cause further notifications
+    PromiseResult out{.isEvaluated = true};
+    for (const DrillNotification& expected : m_expectedNotifications) {
+        const DrillTestAlert& testAlert = m_scenario.alerts[*expected.alertIndex];
+        // other alerts in its group cause further notifications
+        if (testAlert.role == DrillTestAlert::Role::SharedGroup)
             continue;
-        const auto all = arrivals(seen, *due.alert, &due);
-        const Duration from = run.failures.empty() ? Duration{} : run.at;
-        for (const auto& [begin, end] : {std::pair(from, run.until), std::pair(run.until, run.end)})
-            if (auto harm = judges_detail::repetition(all, test.repeatInterval, begin, end)) {
-                harm->alert = due.alert;
-                out.harms.push_back(std::move(*harm));
+        const auto deliveries = deliveriesOf(result, *expected.alertIndex, &expected);
+        const Duration from = run.failures.empty() ? Duration{} : run.failureStart;
+        for (const auto& [begin, end] : {std::pair(from, run.failureEnd), std::pair(run.failureEnd, run.end)})
+            if (auto violation = findDuplicates(deliveries, testAlert.repeatInterval, begin, end)) {
+                violation->alertIndex = expected.alertIndex;
+                out.violations.push_back(std::move(*violation));
             }
     }
     return out;
@@ -191,110 +205,122 @@ Judgement Judges::once(const Run& run, const Seen& seen) const
 
 /// A test alert stays active until the run ends, so every delivered "resolved" is false. The promise holds trivially if
 /// no receiver is sent resolved notifications.
-Judgement Judges::truthful(const Run& run, const Seen& seen) const
+PromiseResult PromiseEvaluator::checkTruthful(const DrillRun& run, const RunResult& result) const
 {
-    Judgement out{.isJudged = true};
-    for (const Notification& one : seen.notifications)
-        if (explain::classify({.saysResolved = one.resolved > 0,
-                .isAlertStillActive = one.alert && *one.alert < m_scenario.alerts.size()}) ==
-                explain::NotificationKind::FalseResolved &&
-            !one.node.empty() && (run.failures.empty() || one.at >= run.at))
-            out.harms.push_back({.alert = one.alert, .wrong = one});
+    PromiseResult out{.isEvaluated = true};
+    for (const DrillNotification& notification : result.notifications)
+        if (explain::classify({.saysResolved = notification.resolved > 0,
+                .isAlertStillActive = notification.alertIndex &&
+                    *notification.alertIndex < m_scenario.alerts.size()}) == explain::NotificationKind::FalseResolved &&
+            !notification.receiverNode.empty() && (run.failures.empty() || notification.at >= run.failureStart))
+            out.violations.push_back({.alertIndex = notification.alertIndex, .offending = notification});
     return out;
 }
 
-Judgement Judges::silenced(const Run& run, const Seen& seen) const
+PromiseResult PromiseEvaluator::checkSilenced(const DrillRun& run, const RunResult& result) const
 {
-    Judgement out;
+    PromiseResult out;
     // The silenced alerts are copies of the first test alert. If that one reaches no receiver, their absence proves
     // nothing.
-    const bool isTelling = std::ranges::any_of(m_due, [](const Notification& due) { return due.alert == 0U; });
-    for (std::size_t i = 0; i < m_scenario.alerts.size() && isTelling; ++i) {
-        if (!judges_detail::isSilenced(m_scenario.alerts[i]) || !containsValue(seen.silences, std::to_string(i)))
+    const bool isConclusive = std::ranges::any_of(
+        m_expectedNotifications, [](const DrillNotification& expected) { return expected.alertIndex == 0U; });
+    for (std::size_t i = 0; i < m_scenario.alerts.size() && isConclusive; ++i) {
+        if (!isSilenced(m_scenario.alerts[i]) || !containsValue(result.silenceComments, std::to_string(i)))
             continue;
-        out.isJudged = true;
-        for (const Notification& one : arrivals(seen, i))
-            if (one.firing > 0 && (run.failures.empty() || one.at >= run.at))
-                out.harms.push_back({.alert = i, .wrong = one});
+        out.isEvaluated = true;
+        for (const DrillNotification& notification : deliveriesOf(result, i))
+            if (notification.firing > 0 && (run.failures.empty() || notification.at >= run.failureStart))
+                out.violations.push_back({.alertIndex = i, .offending = notification});
     }
     return out;
 }
 
-bool Judges::isNews(const Notification& one) const
+bool PromiseEvaluator::revealsFailure(const DrillNotification& notification) const
 {
-    const auto isUsualName = [&](const std::string& name) {
-        return std::ranges::any_of(m_usual.notifications,
-            [&](const Notification& usual) { return usual.group == one.group && containsValue(usual.names, name); });
+    const auto isInBaseline = [&](const std::string& name) {
+        return std::ranges::any_of(m_baseline.notifications, [&](const DrillNotification& baseline) {
+            return baseline.groupKey == notification.groupKey && containsValue(baseline.firingNames, name);
+        });
     };
-    const auto isAsLarge = [&](const Notification& usual) {
-        return usual.group == one.group && usual.firing >= one.firing;
+    const auto isAsLarge = [&](const DrillNotification& baseline) {
+        return baseline.groupKey == notification.groupKey && baseline.firing >= notification.firing;
     };
-    return !one.alert && !one.node.empty() && one.firing > 0 &&
-        !(std::ranges::all_of(one.names, isUsualName) && std::ranges::any_of(m_usual.notifications, isAsLarge));
+    return !notification.alertIndex && !notification.receiverNode.empty() && notification.firing > 0 &&
+        !(std::ranges::all_of(notification.firingNames, isInBaseline) &&
+            std::ranges::any_of(m_baseline.notifications, isAsLarge));
 }
 
-std::optional<Duration> Judges::missedAt(const Beat& beat, const Run& run, const Seen& seen) const
+std::optional<Duration> PromiseEvaluator::heartbeatAlarmTime(
+    const HeartbeatSchedule& heartbeat, const DrillRun& run, const RunResult& result) const
 {
-    if (Damage(m_scenario.cluster, run.failures).gone.contains(beat.first.node)) // the heartbeat monitor is down too
+    // the heartbeat monitor is down too
+    if (FailureEffects(m_scenario.cluster, run.failures).down.contains(heartbeat.first.receiverNode))
         return std::nullopt;
-    Duration alarm = beat.first.at + beat.period + heartbeatGrace;
-    for (const Notification& one : seen.notifications)
-        if (isBeat(one) && isSamePlace(beat.first, one) && one.at <= alarm)
-            alarm = std::max(alarm, one.at + beat.period + heartbeatGrace);
+    Duration alarm = heartbeat.first.at + heartbeat.period + heartbeatGrace;
+    for (const DrillNotification& notification : result.notifications)
+        if (isDeliveredHeartbeat(notification) && hasSameDestination(heartbeat.first, notification) &&
+            notification.at <= alarm)
+            alarm = std::max(alarm, notification.at + heartbeat.period + heartbeatGrace);
     return alarm;
 }
 
-Judgement Judges::noticed(const Run& run, const Seen& seen) const
+PromiseResult PromiseEvaluator::checkNoticed(const DrillRun& run, const RunResult& result) const
 {
-    const auto isPassing = [&](const Failure& one) { return judges_detail::isPassing(m_scenario.cluster, one); };
-    if (std::ranges::all_of(run.failures, isPassing))
+    const auto cannotBeNoticed = [&](const DrillFailure& failure) {
+        return isUndetectable(m_scenario.cluster, failure);
+    };
+    if (std::ranges::all_of(run.failures, cannotBeNoticed))
         return {};
     Duration first = Duration::max();
-    for (const Notification& one : seen.notifications)
-        if (one.at >= run.at && one.at < first && isNews(one))
-            first = one.at;
-    for (const Beat& beat : m_beats)
-        first = std::min(first, missedAt(beat, run, seen).value_or(first));
-    if (first <= std::min(run.until, run.at + patience))
-        return {.isJudged = true, .span = first - run.at};
-    Judgement out{.isJudged = true, .harms = {Harm{}}};
-    out.harms.front().wrong.at = std::min(run.until, run.at + patience);
-    for (const auto& [name, at] : seen.fired)
-        if (!m_usual.fired.contains(name) && at < run.until)
-            out.untold.push_back(name);
-    return out.untold.empty() && !m_scenario.blindJobs.empty() ? Judgement() : out;
+    for (const DrillNotification& notification : result.notifications)
+        if (notification.at >= run.failureStart && notification.at < first && revealsFailure(notification))
+            first = notification.at;
+    for (const HeartbeatSchedule& heartbeat : m_heartbeats)
+        first = std::min(first, heartbeatAlarmTime(heartbeat, run, result).value_or(first));
+    if (first <= std::min(run.failureEnd, run.failureStart + deliveryDeadline))
+        return {.isEvaluated = true, .delay = first - run.failureStart};
+    PromiseResult out{.isEvaluated = true, .violations = {PromiseViolation{}}};
+    out.violations.front().offending.at = std::min(run.failureEnd, run.failureStart + deliveryDeadline);
+    for (const auto& [name, at] : result.lastFiredAt)
+        if (!m_baseline.lastFiredAt.contains(name) && at < run.failureEnd)
+            out.undeliveredAlerts.push_back(name);
+    return out.undeliveredAlerts.empty() && !m_scenario.jobsWithoutTargets.empty() ? PromiseResult() : out;
 }
 
-Judgement Judges::judgeOne(Promise promise, const Run& run, const Seen& seen) const
+PromiseResult PromiseEvaluator::evaluatePromise(
+    DrillPromise promise, const DrillRun& run, const RunResult& result) const
 {
-    static constexpr std::array judges{
-        &Judges::notified, &Judges::inTime, &Judges::once, &Judges::truthful, &Judges::silenced, &Judges::noticed};
-    Judgement out = (this->*judges.at(indexOf(promise)))(run, seen);
-    const Excuses excuses(m_scenario, run, seen, m_listeners);
-    for (Harm& harm : out.harms) {
-        harm.isAfterwards = promise != Promise::Notified && promise != Promise::InTime && promise != Promise::Noticed &&
-            harm.wrong.at >= run.until;
-        harm.excuse = excuses.of(promise, harm);
+    static constexpr std::array checks{&PromiseEvaluator::checkNotified, &PromiseEvaluator::checkInTime,
+        &PromiseEvaluator::checkOnce, &PromiseEvaluator::checkTruthful, &PromiseEvaluator::checkSilenced,
+        &PromiseEvaluator::checkNoticed};
+    PromiseResult out = (this->*checks.at(indexOf(promise)))(run, result);
+    const Exemptions exemptions(m_scenario, run, result, m_receiverNodes);
+    for (PromiseViolation& violation : out.violations) {
+        violation.isAfterRecovery = promise != DrillPromise::Notified && promise != DrillPromise::InTime &&
+            promise != DrillPromise::Noticed && violation.offending.at >= run.failureEnd;
+        violation.exemption = exemptions.find(promise, violation);
     }
     return out;
 }
 
-Judgements Judges::judge(const Run& run, const Seen& seen) const
+PromiseResults PromiseEvaluator::evaluate(const DrillRun& run, const RunResult& result) const
 {
-    Judgements out;
-    for (const Promise promise : promises)
-        out.at(indexOf(promise)) = judgeOne(promise, run, seen);
+    PromiseResults out;
+    for (const DrillPromise promise : promises)
+        out.at(indexOf(promise)) = evaluatePromise(promise, run, result);
     return out;
 }
 
-bool Judges::isOpen(Promise promise, const Run& run, const Seen& seen) const
+bool PromiseEvaluator::isUndecided(DrillPromise promise, const DrillRun& run, const RunResult& result) const
 {
-    if (promise != Promise::Notified && promise != Promise::Noticed)
+    if (promise != DrillPromise::Notified && promise != DrillPromise::Noticed)
         return false;
-    return std::ranges::any_of(judgeOne(promise, run, seen).harms, [&](const Harm& harm) {
-        return harm.excuse == Excuse::None &&
-            run.until < (promise == Promise::Notified ? harm.wrong.at : run.at) + patience;
-    });
+    return std::ranges::any_of(
+        evaluatePromise(promise, run, result).violations, [&](const PromiseViolation& violation) {
+            return violation.exemption == Exemption::None &&
+                run.failureEnd <
+                (promise == DrillPromise::Notified ? violation.offending.at : run.failureStart) + deliveryDeadline;
+        });
 }
 
 } // namespace halab::lab::drill

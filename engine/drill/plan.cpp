@@ -11,236 +11,244 @@
 
 namespace halab::lab::drill {
 
-namespace plan_detail {
+namespace {
 
-using std::chrono::milliseconds, std::chrono::minutes, std::chrono::seconds;
-using Kind = Failure::Kind;
+using std::chrono::milliseconds, std::chrono::minutes;
+using FailureKind = DrillFailure::Kind;
 
 /// Long enough for an alert to expire (4 minutes) and for its group to flush (5 minutes by default).
-constexpr Duration lasting = minutes{11};
+constexpr Duration failureDurationMin = minutes{11};
 /// How long a run continues after the failures end, so that all alerts are resent and their new groups flush.
-constexpr Duration afterwards = seconds{150};
+constexpr Duration recoveryTime = std::chrono::seconds{150};
 /// Long enough for a restarted Alertmanager to receive its alerts again.
-constexpr Duration turnDistance = seconds{90};
-constexpr Duration shortDelay = seconds{5}, longDelay = seconds{20}; ///< Below and above the default peer timeout.
+constexpr Duration rollingRestartInterval = std::chrono::seconds{90};
+/// Below and above the default peer timeout.
+constexpr Duration shortReceiverDelay = std::chrono::seconds{5}, longReceiverDelay = std::chrono::seconds{20};
 
-bool isServer(const Cluster& cluster, const std::string& name)
+bool isServer(const DrillCluster& cluster, const std::string& name)
 {
     const NodeKind kind = nodeNamed(cluster, name)->kind;
     return kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
 }
 
-void addPrograms(const Scenario& scenario, std::vector<Failure>& out)
+void addProcessFailures(const Scenario& scenario, std::vector<DrillFailure>& out)
 {
     for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager}) {
-        const Names nodes = nodesOf(scenario.cluster, kind);
+        const DrillNodeNames nodes = nodesOf(scenario.cluster, kind);
         for (const std::string& node : nodes)
-            for (const Kind what : {Kind::Kill, Kind::Stop, Kind::Pause, Kind::Restart})
-                out.push_back({.kind = what, .names = {node}});
+            for (const FailureKind failureKind :
+                {FailureKind::Kill, FailureKind::Stop, FailureKind::Pause, FailureKind::Restart})
+                out.push_back({.kind = failureKind, .names = {node}});
         // A restart resets the `for` timer, so the next restart waits until the alerts fire again.
-        const Duration refiring = std::chrono::ceil<minutes>(scenario.refiring + restartTakes);
+        const Duration refireTime = std::chrono::ceil<minutes>(scenario.refireTime + restartDuration);
         if (nodes.size() > 1)
-            out.push_back({.kind = Kind::RestartInTurn,
+            out.push_back({.kind = FailureKind::RollingRestart,
                 .names = nodes,
-                .span = kind == NodeKind::Prometheus ? std::max(refiring, turnDistance) : turnDistance});
+                .delay = kind == NodeKind::Prometheus ? std::max(refireTime, rollingRestartInterval)
+                                                      : rollingRestartInterval});
     }
 }
 
 /// Adds outages and partitions of the machines, or zones, that host servers. Skips zone failures that are equivalent to
 /// machine failures.
-void addPlaces(const Cluster& cluster, bool isZone, std::vector<Failure>& offs, std::vector<Failure>& cuts)
+void addMachineOrZoneFailures(
+    const DrillCluster& cluster, bool isZone, std::vector<DrillFailure>& outages, std::vector<DrillFailure>& partitions)
 {
-    Names places = isZone ? cluster.site.zones : Names();
+    DrillNodeNames domains = isZone ? cluster.site.zones : DrillNodeNames();
     for (const MachineSpec& machine : isZone ? std::vector<MachineSpec>() : cluster.site.machines)
-        places.push_back(machine.name);
-    std::erase_if(places, [&](const std::string& place) {
+        domains.push_back(machine.name);
+    std::erase_if(domains, [&](const std::string& domain) {
         return std::ranges::none_of(
-            nodesAt(cluster, isZone, place), [&](const std::string& node) { return isServer(cluster, node); });
+            nodesAt(cluster, isZone, domain), [&](const std::string& node) { return isServer(cluster, node); });
     });
-    const auto isMachine = [&](const std::string& zone) {
-        const Names nodes = nodesAt(cluster, true, zone);
+    const auto isSingleMachine = [&](const std::string& zone) {
+        const DrillNodeNames nodes = nodesAt(cluster, true, zone);
         return nodes == nodesAt(cluster, false, nodeNamed(cluster, nodes.front())->machine);
     };
-    for (auto one = places.begin(); one != places.end(); ++one) {
-        if (!isZone || (!isMachine(*one) && places.size() > 1))
-            offs.push_back({.kind = isZone ? Kind::ZoneOff : Kind::MachineOff, .names = {*one}});
-        for (auto other = one + 1; other != places.end(); ++other)
-            if (!isZone || !isMachine(*one) || !isMachine(*other))
-                cuts.push_back({.kind = isZone ? Kind::ZonesApart : Kind::MachinesApart, .names = {*one, *other}});
+    for (auto first = domains.begin(); first != domains.end(); ++first) {
+        if (!isZone || (!isSingleMachine(*first) && domains.size() > 1))
+            outages.push_back({.kind = isZone ? FailureKind::ZoneOff : FailureKind::MachineOff, .names = {*first}});
+        for (auto second = first + 1; second != domains.end(); ++second)
+            if (!isZone || !isSingleMachine(*first) || !isSingleMachine(*second))
+                partitions.push_back({.kind = isZone ? FailureKind::ZonePartition : FailureKind::MachinePartition,
+                    .names = {*first, *second}});
     }
 }
 
-void addLinks(const Cluster& cluster, const Names& receivers, std::vector<Failure>& out)
+void addLinkFailures(const DrillCluster& cluster, const DrillNodeNames& receivers, std::vector<DrillFailure>& out)
 {
     Exercise exercise;
     exercise.nodes = cluster.nodes;
     const auto links = wiringOf(exercise);
-    const Names alertmanagers = nodesOf(cluster, NodeKind::Alertmanager);
-    const auto addCuts = [&](const Names& senders, const Names& others) {
+    const DrillNodeNames alertmanagers = nodesOf(cluster, NodeKind::Alertmanager);
+    const auto addCuts = [&](const DrillNodeNames& senders, const DrillNodeNames& destinations) {
         for (const std::string& from : senders)
-            for (const std::string& to : others)
+            for (const std::string& to : destinations)
                 if (std::ranges::any_of(
                         links, [&](const LinkView& link) { return link.from == from && link.to == to; }))
-                    out.push_back({.kind = Kind::Cut, .names = {from, to}});
+                    out.push_back({.kind = FailureKind::Cut, .names = {from, to}});
     };
     addCuts(nodesOf(cluster, NodeKind::Prometheus), alertmanagers);
-    for (auto one = alertmanagers.begin(); one != alertmanagers.end(); ++one)
-        for (auto other = one + 1; other != alertmanagers.end(); ++other)
-            out.push_back({.kind = Kind::Cut, .names = {*one, *other}});
+    for (auto first = alertmanagers.begin(); first != alertmanagers.end(); ++first)
+        for (auto second = first + 1; second != alertmanagers.end(); ++second)
+            out.push_back({.kind = FailureKind::Cut, .names = {*first, *second}});
     if (alertmanagers.size() > 1)
-        out.push_back({.kind = Kind::BlockUdp, .names = alertmanagers});
+        out.push_back({.kind = FailureKind::BlockUdp, .names = alertmanagers});
     addCuts(alertmanagers, receivers);
 }
 
 /// Returns when the baseline run first delivers the DueAtFailure test alert. Falls back to Scenario::failuresAt.
-Duration edgeOf(const Scenario& scenario, const Judges& judges)
+Duration boundaryNotificationTime(const Scenario& scenario, const PromiseEvaluator& evaluator)
 {
-    for (const Notification& due : judges.due()) {
-        const bool isNear = due.at > scenario.failuresAt / 2 && due.at < scenario.failuresAt + minutes{1};
-        if (scenario.alerts[*due.alert].part == TestAlert::Part::Edge && isNear)
-            return due.at;
+    for (const DrillNotification& expected : evaluator.expectedNotifications()) {
+        const bool isNear = expected.at > scenario.failuresAt / 2 && expected.at < scenario.failuresAt + minutes{1};
+        if (scenario.alerts[*expected.alertIndex].role == DrillTestAlert::Role::DueAtFailure && isNear)
+            return expected.at;
     }
     return scenario.failuresAt;
 }
 
 /// Returns true if the failure can make requests from Prometheus hang. Its effect then depends on the phase of the
 /// alert resend cycle.
-bool makesWait(const Cluster& cluster, const Failure& failure)
+bool makesRequestsHang(const DrillCluster& cluster, const DrillFailure& failure)
 {
-    const auto is = [&](NodeKind kind) { return containsValue(nodesOf(cluster, kind), failure.names.front()); };
-    return sectionOf({failure}) == Row::Section::Machines || failure.kind == Kind::MachinesApart ||
-        failure.kind == Kind::ZonesApart || (failure.kind == Kind::Pause && is(NodeKind::Alertmanager)) ||
-        (failure.kind == Kind::Cut && is(NodeKind::Prometheus));
+    const auto affects = [&](NodeKind kind) { return containsValue(nodesOf(cluster, kind), failure.names.front()); };
+    return sectionOf({failure}) == DrillRow::Section::Machines || failure.kind == FailureKind::MachinePartition ||
+        failure.kind == FailureKind::ZonePartition ||
+        (failure.kind == FailureKind::Pause && affects(NodeKind::Alertmanager)) ||
+        (failure.kind == FailureKind::Cut && affects(NodeKind::Prometheus));
 }
 
-} // namespace plan_detail
+} // namespace
 
-Run usualRun(const Scenario& scenario)
+DrillRun planBaselineRun(const Scenario& scenario)
 {
     // The last test alert starts 3 minutes after the failures, and takes less than `failuresAt` to be delivered.
-    const Duration end = scenario.failuresAt + std::max(patience, scenario.failuresAt + std::chrono::minutes{3}) +
-        std::chrono::minutes{2};
-    return {.failures = {}, .at = scenario.failuresAt, .until = end, .end = end};
+    const Duration end = scenario.failuresAt +
+        std::max(deliveryDeadline, scenario.failuresAt + std::chrono::minutes{3}) + std::chrono::minutes{2};
+    return {.failures = {}, .failureStart = scenario.failuresAt, .failureEnd = end, .end = end};
 }
 
-std::vector<Failure> singleFailures(const Scenario& scenario, const Judges& judges)
+std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const PromiseEvaluator& evaluator)
 {
-    using namespace plan_detail;
-    std::vector<Failure> out, network;
-    addPrograms(scenario, out);
+    std::vector<DrillFailure> out, network;
+    addProcessFailures(scenario, out);
     for (const bool isZone : {false, true})
-        addPlaces(scenario.cluster, isZone, out, network);
-    const Names receivers = judges.usedReceivers();
-    addLinks(scenario.cluster, receivers, network);
+        addMachineOrZoneFailures(scenario.cluster, isZone, out, network);
+    const DrillNodeNames receivers = evaluator.usedReceivers();
+    addLinkFailures(scenario.cluster, receivers, network);
     out.insert(out.end(), network.begin(), network.end());
     for (const std::string& node : receivers) {
-        for (const Duration delay : {shortDelay, longDelay})
-            out.push_back({.kind = Kind::SlowReceiver, .names = {node}, .span = delay});
-        out.push_back({.kind = Kind::FailingReceiver, .names = {node}});
+        for (const Duration delay : {shortReceiverDelay, longReceiverDelay})
+            out.push_back({.kind = FailureKind::SlowReceiver, .names = {node}, .delay = delay});
+        out.push_back({.kind = FailureKind::FailingReceiver, .names = {node}});
     }
-    for (Failure& failure : out) {
-        Names called;
-        for (const Notification& one : judges.usual().notifications)
-            if (one.node == failure.names.back() && one.receiver != one.node)
-                addOnce(called, one.receiver);
-        failure.receivers = fewOf(called);
+    for (DrillFailure& failure : out) {
+        DrillNodeNames receiverNames;
+        for (const DrillNotification& notification : evaluator.baseline().notifications)
+            if (notification.receiverNode == failure.names.back() && notification.receiver != notification.receiverNode)
+                appendUnique(receiverNames, notification.receiver);
+        failure.receiverNames = formatShortList(receiverNames);
     }
     return out;
 }
 
-bool joinsPairs(const Failure& failure)
+bool isTestedInPairs(const DrillFailure& failure)
 {
-    using namespace plan_detail;
-    return failure.kind != Kind::Stop && failure.kind != Kind::RestartInTurn &&
-        !(failure.kind == Kind::SlowReceiver && failure.span == shortDelay);
+    return failure.kind != FailureKind::Stop && failure.kind != FailureKind::RollingRestart &&
+        !(failure.kind == FailureKind::SlowReceiver && failure.delay == shortReceiverDelay);
 }
 
-bool areDistinct(const Cluster& cluster, const Failure& one, const Failure& other)
+bool haveDistinctEffects(const DrillCluster& cluster, const DrillFailure& first, const DrillFailure& second)
 {
-    const auto isWithin = [&](const Failure& small, const Failure& large) {
-        const Damage its(cluster, {small}), all(cluster, {large});
-        const auto isCovered = [&](const auto& ends) { return all.cut.contains(ends); };
-        if (!its.away.empty())
-            return std::ranges::includes(all.away, its.away);
-        return !its.cut.empty() && std::ranges::all_of(its.cut, isCovered);
+    const auto isWithin = [&](const DrillFailure& small, const DrillFailure& large) {
+        const FailureEffects smallEffects(cluster, {small}), largeEffects(cluster, {large});
+        const auto isCovered = [&](const auto& ends) { return largeEffects.cutLinks.contains(ends); };
+        if (!smallEffects.interrupted.empty())
+            return std::ranges::includes(largeEffects.interrupted, smallEffects.interrupted);
+        return !smallEffects.cutLinks.empty() && std::ranges::all_of(smallEffects.cutLinks, isCovered);
     };
-    const auto isOfReceiver = [](const Failure& failure) {
-        return failure.kind == Failure::Kind::SlowReceiver || failure.kind == Failure::Kind::FailingReceiver;
+    const auto isReceiverFailure = [](const DrillFailure& failure) {
+        return failure.kind == DrillFailure::Kind::SlowReceiver || failure.kind == DrillFailure::Kind::FailingReceiver;
     };
-    return !isWithin(one, other) && !isWithin(other, one) &&
-        !(isOfReceiver(one) && isOfReceiver(other) && one.names == other.names);
+    return !isWithin(first, second) && !isWithin(second, first) &&
+        !(isReceiverFailure(first) && isReceiverFailure(second) && first.names == second.names);
 }
 
-Row::Section sectionOf(const std::vector<Failure>& failures)
+DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures)
 {
     if (failures.size() != 1)
-        return failures.empty() ? Row::Section::Nothing : Row::Section::Pairs;
-    const Failure::Kind kind = failures.front().kind;
-    if (kind <= Failure::Kind::RestartInTurn)
-        return Row::Section::Programs;
-    return kind <= Failure::Kind::ZoneOff ? Row::Section::Machines : Row::Section::Network;
+        return failures.empty() ? DrillRow::Section::Baseline : DrillRow::Section::Pairs;
+    const DrillFailure::Kind kind = failures.front().kind;
+    if (kind <= DrillFailure::Kind::RollingRestart)
+        return DrillRow::Section::Programs;
+    return kind <= DrillFailure::Kind::ZoneOff ? DrillRow::Section::Machines : DrillRow::Section::Network;
 }
 
-std::vector<Run> runsOf(
-    const Scenario& scenario, const Judges& judges, const std::vector<Failure>& failures, bool isBrief)
+std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator& evaluator,
+    const std::vector<DrillFailure>& failures, bool isBrief)
 {
-    using namespace plan_detail;
-    const Failure& failure = failures.front();
-    const Duration edge = edgeOf(scenario, judges), before = std::chrono::floor<seconds>(edge) - seconds{2};
+    const DrillFailure& failure = failures.front();
+    const Duration boundary = boundaryNotificationTime(scenario, evaluator),
+                   before = std::chrono::floor<std::chrono::seconds>(boundary) - std::chrono::seconds{2};
     const bool isThorough = !isBrief && failures.size() == 1;
-    const Damage damage(scenario.cluster, failures);
-    std::vector<Duration> moments{before};
-    const auto isKilled = [&](const std::string& node) { return damage.killed.contains(node); };
+    const FailureEffects effects(scenario.cluster, failures);
+    std::vector<Duration> startTimes{before};
+    const auto isKilled = [&](const std::string& node) { return effects.killed.contains(node); };
     if (isThorough && std::ranges::any_of(nodesOf(scenario.cluster, NodeKind::Alertmanager), isKilled))
-        moments.push_back(edge + milliseconds{10}); // before the notification log entry is gossiped
-    if (isThorough && (makesWait(scenario.cluster, failure) || failure.kind == Kind::Restart))
-        moments.push_back(before + seconds{30});
-    if (isThorough && makesWait(scenario.cluster, failure))
-        moments.push_back(before + seconds{60});
-    const bool isRestart = failure.kind == Kind::Restart || failure.kind == Kind::RestartInTurn;
-    const Duration turns = failure.kind == Kind::RestartInTurn ? std::ssize(failure.names) * failure.span : Duration{};
-    std::vector<Run> out;
-    for (const Duration at : moments) {
-        Duration until = at + std::max(lasting, turns + minutes{3});
-        for (const Notification& due : judges.due())
-            until = std::max(until, due.at + minutes{1});
-        const bool ends = isThorough && out.empty() && !isRestart;
-        out.push_back(
-            {.failures = failures, .at = at, .until = until, .end = until + (ends ? afterwards : Duration{})});
+        startTimes.push_back(boundary + milliseconds{10}); // before the notification log entry is gossiped
+    if (isThorough && (makesRequestsHang(scenario.cluster, failure) || failure.kind == FailureKind::Restart))
+        startTimes.push_back(before + std::chrono::seconds{30});
+    if (isThorough && makesRequestsHang(scenario.cluster, failure))
+        startTimes.push_back(before + std::chrono::seconds{60});
+    const bool isRestart = failure.kind == FailureKind::Restart || failure.kind == FailureKind::RollingRestart;
+    const Duration rolloutDuration =
+        failure.kind == FailureKind::RollingRestart ? std::ssize(failure.names) * failure.delay : Duration{};
+    std::vector<DrillRun> out;
+    for (const Duration at : startTimes) {
+        Duration until = at + std::max(failureDurationMin, rolloutDuration + minutes{3});
+        for (const DrillNotification& expected : evaluator.expectedNotifications())
+            until = std::max(until, expected.at + minutes{1});
+        const bool includesRecovery = isThorough && out.empty() && !isRestart;
+        out.push_back({.failures = failures,
+            .failureStart = at,
+            .failureEnd = until,
+            .end = until + (includesRecovery ? recoveryTime : Duration{})});
     }
     return out;
 }
 
-void tellOfPlan(const Scenario& scenario, const Judges& judges, Report& report)
+void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, DrillReport& report)
 {
-    report.assumed.push_back(
-        Words::tr("A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is "
-                  "15 minutes late counts as lost, and so does the news of a failure."));
-    report.assumed.push_back(Words::tr(
+    report.assumptions.push_back(
+        I18n::tr("A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is "
+                 "15 minutes late counts as lost, and so does the news of a failure."));
+    report.assumptions.push_back(I18n::tr(
         "Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing."));
-    if (judges.hasHeartbeat())
-        report.assumed.push_back(Words::tr("Somebody is notified when a heartbeat is 2 minutes overdue."));
-    Names silent, unused = nodesOf(scenario.cluster, NodeKind::Receiver), unplaced;
+    if (evaluator.hasHeartbeat())
+        report.assumptions.push_back(I18n::tr("Somebody is notified when a heartbeat is 2 minutes overdue."));
+    DrillNodeNames undelivered, unused = nodesOf(scenario.cluster, NodeKind::Receiver), unplaced;
     for (std::size_t i = 0; i < scenario.alerts.size(); ++i) {
-        const auto isIts = [&](const Notification& due) { return due.alert == i; };
-        if (scenario.alerts[i].part == TestAlert::Part::Edge && std::ranges::none_of(judges.due(), isIts))
-            silent.push_back(scenario.alerts[i].name);
+        const auto isForAlert = [&](const DrillNotification& expected) { return expected.alertIndex == i; };
+        if (scenario.alerts[i].role == DrillTestAlert::Role::DueAtFailure &&
+            std::ranges::none_of(evaluator.expectedNotifications(), isForAlert))
+            undelivered.push_back(scenario.alerts[i].name);
     }
     std::erase_if(
-        unused, [used = judges.usedReceivers()](const std::string& node) { return containsValue(used, node); });
+        unused, [used = evaluator.usedReceivers()](const std::string& node) { return containsValue(used, node); });
     for (const NodeSpec& node : scenario.cluster.nodes)
-        if (node.start && node.machine.empty() && plan_detail::isServer(scenario.cluster, node.name))
+        if (node.start && node.machine.empty() && isServer(scenario.cluster, node.name))
             unplaced.push_back(node.name);
-    const auto tell = [&](const Names& names, const std::string& sentence) {
+    const auto addNote = [&](const DrillNodeNames& names, const std::string& sentence) {
         if (!names.empty())
-            report.notTried.push_back(filled(sentence, {fewOf(names)}));
+            report.notTested.push_back(formatText(sentence, {formatShortList(names)}));
     };
-    tell(scenario.blindJobs,
-        Words::tr("Whether the targets of these jobs tell of a failure. Service discovery finds none here: %1."));
-    tell(silent, Words::tr("Alerts that reach nobody even without a failure: %1."));
-    tell(unused, Words::tr("Failures of receivers that got no notification: %1."));
-    tell(unplaced, Words::tr("The loss of the machines of these servers, which are not known: %1."));
-    report.notTried.push_back(Words::tr("Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts "
+    addNote(scenario.jobsWithoutTargets,
+        I18n::tr("Whether the targets of these jobs tell of a failure. Service discovery finds none here: %1."));
+    addNote(undelivered, I18n::tr("Alerts that reach nobody even without a failure: %1."));
+    addNote(unused, I18n::tr("Failures of receivers that got no notification: %1."));
+    addNote(unplaced, I18n::tr("The loss of the machines of these servers, which are not known: %1."));
+    report.notTested.push_back(I18n::tr("Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts "
                                         "with a new address. Alerts that end."));
 }
 

@@ -10,24 +10,24 @@
 namespace halab::lab::drill {
 
 /// Returns the run without a failure, with which all other runs are compared.
-Run usualRun(const Scenario& scenario);
+DrillRun planBaselineRun(const Scenario& scenario);
 
 /// Returns the failures to test one at a time, in table order. Equivalent failures are listed only once.
-std::vector<Failure> singleFailures(const Scenario& scenario, const Judges& judges);
+std::vector<DrillFailure> listSingleFailures(const Scenario& scenario, const PromiseEvaluator& evaluator);
 
 /// Returns false for rolling restarts, and for failures so similar to another one that pairing them would add nothing.
-bool joinsPairs(const Failure& failure);
+bool isTestedInPairs(const DrillFailure& failure);
 /// Returns true if each of the two failures has an effect that the other lacks.
-bool areDistinct(const Cluster& cluster, const Failure& one, const Failure& other);
+bool haveDistinctEffects(const DrillCluster& cluster, const DrillFailure& first, const DrillFailure& second);
 
-Row::Section sectionOf(const std::vector<Failure>& failures);
+DrillRow::Section sectionOf(const std::vector<DrillFailure>& failures);
 
 /// Returns one run for each start time that matters for these failures, or a single run if `isBrief`. The end times are
 /// minimums, which the simulation may extend.
-std::vector<Run> runsOf(
-    const Scenario& scenario, const Judges& judges, const std::vector<Failure>& failures, bool isBrief);
+std::vector<DrillRun> planRuns(const Scenario& scenario, const PromiseEvaluator& evaluator,
+    const std::vector<DrillFailure>& failures, bool isBrief);
 
 /// Adds the plan's assumptions, and the cases that it does not test, to `report`.
-void tellOfPlan(const Scenario& scenario, const Judges& judges, Report& report);
+void addPlanNotes(const Scenario& scenario, const PromiseEvaluator& evaluator, DrillReport& report);
 
 } // namespace halab::lab::drill

@@ -6,48 +6,48 @@
 
 namespace halab::lab::drill {
 
-Player::Player(const Scenario& scenario, const Trace::Subscriber& listener)
+RunSimulator::RunSimulator(const Scenario& scenario, const Trace::Subscriber& listener)
     : m_scenario(scenario)
     , m_stage(scenario.cluster.nodes, scenario.cluster.site, scenario.seed)
 {
-    for (const std::string_view kind : Witness::kinds())
-        m_stage.listen(kind, [this](const Event& event) { m_witness.hear(event); });
+    for (const std::string_view kind : RunRecorder::eventKinds())
+        m_stage.subscribe(kind, [this](const Event& event) { m_recorder.onEvent(event); });
     if (listener)
-        m_stage.listen({}, listener);
-    m_started = m_stage.start();
+        m_stage.subscribe({}, listener);
+    m_startStatus = m_stage.start();
 }
 
-void Player::playTo(const Run& run, Duration time)
+void RunSimulator::runUntil(const DrillRun& run, Duration time)
 {
-    const auto passTo = [this](Duration at) {
-        if (const Duration left = SimulatedOptions().start + at - m_stage.now(); left > Duration{})
-            m_stage.pass(left);
+    const auto advanceClockTo = [this](Duration at) {
+        if (const Duration remaining = SimulatedOptions().start + at - m_stage.now(); remaining > Duration{})
+            m_stage.advanceTime(remaining);
     };
-    for (const Cue& cue : cuesOf(m_scenario, run)) {
-        if (cue.at < m_played || cue.at >= time)
+    for (const ScheduledAction& action : scheduleActions(m_scenario, run)) {
+        if (action.at < m_elapsed || action.at >= time)
             continue;
-        passTo(cue.at);
-        if (cue.silence.empty())
-            (void)m_stage.perform(cue.command); // in a pair, the other failure may have done this already
+        advanceClockTo(action.at);
+        if (action.silenceJson.empty())
+            (void)m_stage.applyFault(action.command); // in a pair, the other failure may have done this already
         else
-            m_stage.post(cue.command.node, silencesPath, cue.silence);
+            m_stage.post(action.command.node, silencesPath, action.silenceJson);
     }
-    passTo(time);
-    m_played = std::max(m_played, time);
+    advanceClockTo(time);
+    m_elapsed = std::max(m_elapsed, time);
 }
 
-bool Player::advance(Run& run, const IsOpen& isOpen)
+bool RunSimulator::advance(DrillRun& run, const ShouldExtend& shouldExtend)
 {
-    constexpr Duration slice = std::chrono::seconds{30}, longer = std::chrono::minutes{1};
-    const bool isLasting = m_played < run.until;
-    playTo(run, std::min(m_played + slice, isLasting ? run.until : run.end));
-    if (isLasting && m_played == run.until && isOpen && isOpen(run, seen())) {
-        run.until += longer;
-        run.end += longer;
+    constexpr Duration slice = std::chrono::seconds{30}, extension = std::chrono::minutes{1};
+    const bool isBeforeFailureEnd = m_elapsed < run.failureEnd;
+    runUntil(run, std::min(m_elapsed + slice, isBeforeFailureEnd ? run.failureEnd : run.end));
+    if (isBeforeFailureEnd && m_elapsed == run.failureEnd && shouldExtend && shouldExtend(run, result())) {
+        run.failureEnd += extension;
+        run.end += extension;
     }
-    m_witness.seen().until = run.until;
-    m_witness.seen().end = run.end;
-    return m_played >= run.end;
+    m_recorder.result().failureEnd = run.failureEnd;
+    m_recorder.result().end = run.end;
+    return m_elapsed >= run.end;
 }
 
 } // namespace halab::lab::drill

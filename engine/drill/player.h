@@ -11,28 +11,28 @@
 
 namespace halab::lab::drill {
 
-class Player {
+class RunSimulator {
 public:
     /// Called when the failures are due to end. Return true to extend them by one minute.
-    using IsOpen = std::function<bool(const Run& run, const Seen& seen)>;
+    using ShouldExtend = std::function<bool(const DrillRun& run, const RunResult& result)>;
 
     /// `scenario` must outlive the simulator. `listener` receives every trace event.
-    explicit Player(const Scenario& scenario, const Trace::Subscriber& listener = {});
+    explicit RunSimulator(const Scenario& scenario, const Trace::Subscriber& listener = {});
 
     /// Returns an error if a node failed to start.
-    const Status& started() const { return m_started; }
+    const Status& startStatus() const { return m_startStatus; }
     /// Advances the simulation to `time`, performing the actions scheduled before it.
-    void playTo(const Run& run, Duration time);
+    void runUntil(const DrillRun& run, Duration time);
     /// Simulates up to 30 more seconds, and may postpone the end times in `run`. Returns true once the run has ended.
-    bool advance(Run& run, const IsOpen& isOpen);
-    const Seen& seen() { return m_witness.seen(); }
+    bool advance(DrillRun& run, const ShouldExtend& shouldExtend);
+    const RunResult& result() { return m_recorder.result(); }
 
 private:
     const Scenario& m_scenario;
-    Witness m_witness;
-    Stage m_stage; ///< The simulated cluster. Declared after m_recorder, which its listeners write to.
-    Status m_started;
-    Duration m_played{};
+    RunRecorder m_recorder;
+    HeadlessCluster m_stage; ///< The simulated cluster. Declared after m_recorder, which its listeners write to.
+    Status m_startStatus;
+    Duration m_elapsed{};
 };
 
 } // namespace halab::lab::drill

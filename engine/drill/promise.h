@@ -10,7 +10,7 @@
 
 namespace halab::lab::drill {
 
-enum class Promise {
+enum class DrillPromise {
     Notified, ///< Each alert reaches every receiver that gets it in the baseline run.
     InTime, ///< No alert is delayed by more than the drill's limit.
     Once, ///< Each alert is delivered only once.
@@ -19,23 +19,23 @@ enum class Promise {
     Noticed, ///< The failure itself is reported, by an alert or a missing heartbeat.
 };
 
-inline constexpr std::array promises{
-    Promise::Notified, Promise::InTime, Promise::Once, Promise::Truthful, Promise::Silenced, Promise::Noticed};
+inline constexpr std::array promises{DrillPromise::Notified, DrillPromise::InTime, DrillPromise::Once,
+    DrillPromise::Truthful, DrillPromise::Silenced, DrillPromise::Noticed};
 
-constexpr std::size_t indexOf(Promise promise) { return static_cast<std::size_t>(promise); }
+constexpr std::size_t indexOf(DrillPromise promise) { return static_cast<std::size_t>(promise); }
 
-std::string_view wordOf(Promise promise); ///< Returns e.g. "in-time".
-std::optional<Promise> promiseNamed(std::string_view word);
-std::string titleOf(Promise promise); ///< Returns the translated column title, e.g. "In time".
-std::string meaningOf(Promise promise); ///< Returns one translated sentence.
+std::string_view keywordOf(DrillPromise promise); ///< Returns e.g. "in-time".
+std::optional<DrillPromise> parsePromise(std::string_view keyword);
+std::string titleOf(DrillPromise promise); ///< Returns the translated column title, e.g. "In time".
+std::string describePromise(DrillPromise promise); ///< Returns one translated sentence.
 
 /// The reason why no configuration could have prevented a violation.
-enum class Excuse {
+enum class Exemption {
     None, ///< The violation is avoidable.
     OnlyMachine, ///< All servers run on the machine that failed.
-    NoWayLeft, ///< Two failures leave no path from a Prometheus to the receiver.
+    NoPathLeft, ///< Two failures leave no path from a Prometheus to the receiver.
     NoAlertsLeft, ///< Two failures leave an Alertmanager without any Prometheus.
-    ReceiverRefuses,
+    ReceiverRejects,
     NoReceiverLeft, ///< No working receiver can be reached to report the failure.
     GossipCut,
     SenderLost, ///< The sender failed after notifying, but before gossiping the log entry.
@@ -43,12 +43,12 @@ enum class Excuse {
     NotSavedYet, ///< All Alertmanagers were killed before they saved their state.
     LinkUnused, ///< Nothing was sent over the cut link, so the cut could not be detected.
     HiddenByTcp, ///< Blocked UDP goes unnoticed because the peers fall back to TCP.
-    FailureEnds, ///< Work held up by a pause, a cut or a failing receiver resumes with outdated state.
-    TurnsMeet, ///< The Alertmanagers got the alert at different times, so their peer waits ended together.
+    StaleAfterRecovery, ///< Work held up by a pause, a cut or a failing receiver resumes with outdated state.
+    PeerWaitsCoincide, ///< The Alertmanagers got the alert at different times, so their peer waits ended together.
 };
 
-std::string_view wordOf(Excuse excuse); ///< Returns e.g. "gossip-cut", or an empty string for None.
-Excuse findExcuse(std::string_view word); ///< Returns Exemption::None for an unknown keyword.
-std::string reasonOf(Excuse excuse); ///< Returns a translated explanation, or an empty string for None.
+std::string_view keywordOf(Exemption exemption); ///< Returns e.g. "gossip-cut", or an empty string for None.
+Exemption parseExemption(std::string_view keyword); ///< Returns Exemption::None for an unknown keyword.
+std::string describeExemption(Exemption exemption); ///< Returns a translated explanation, or an empty string for None.
 
 } // namespace halab::lab::drill

@@ -16,11 +16,11 @@
 namespace halab::lab::drill {
 
 /// The worst result for one promise over all runs of a table row.
-struct Cell {
+struct DrillCell {
     /// In order of increasing severity.
     enum class Verdict {
         Waiting, ///< No run of this row has finished.
-        NotJudged, ///< The promise was not selected, or does not apply to this failure.
+        NotEvaluated, ///< The promise was not selected, or does not apply to this failure.
         Kept,
         Unavoidable,
         Broken,
@@ -30,48 +30,48 @@ struct Cell {
     std::string text = {}; ///< E.g. "lost", "+15 s", "2 times" or "nobody". Empty if the verdict is enough.
     /// For DrillPromise::InTime, the delay relative to the baseline; in the baseline row, the time from an alert's
     /// cause to its delivery. For DrillPromise::Noticed, the time until the failure was noticed.
-    Duration span{};
-    std::optional<std::size_t> finding = {}; ///< Index into DrillReport::findings. Set if Broken or Unavoidable.
+    Duration delay{};
+    std::optional<std::size_t> findingIndex = {}; ///< Index into DrillReport::findings. Set if Broken or Unavoidable.
 };
 
 /// A row of the report table: the results for the baseline, one failure or a pair of failures.
-struct Row {
+struct DrillRow {
     /// The table section, by what fails: nothing, a process, a machine or zone, a link or receiver, or two things at
     /// once.
-    enum class Section { Nothing, Programs, Machines, Network, Pairs };
+    enum class Section { Baseline, Programs, Machines, Network, Pairs };
 
-    Section section = Section::Nothing;
-    std::vector<Failure> failures = {};
+    Section section = Section::Baseline;
+    std::vector<DrillFailure> failures = {};
     std::string title = {}; ///< "prometheus-1 is killed"
-    std::array<Cell, promises.size()> cells = {}; ///< Indexed by indexOf(DrillPromise).
+    std::array<DrillCell, promises.size()> cells = {}; ///< Indexed by indexOf(DrillPromise).
     std::size_t runs = 0, runsDone = 0; ///< Planned and finished runs. There is one run per failure start time.
 };
 
-std::string titleOf(Row::Section section); ///< Returns e.g. "Network and receivers". Empty for Baseline.
+std::string titleOf(DrillRow::Section section); ///< Returns e.g. "Network and receivers". Empty for Baseline.
 
 /// One event in the timeline of a finding.
-struct Happening {
+struct DrillStoryLine {
     Duration at{}; ///< Time since DrillFinding::storyStart, rounded to seconds. The failures start on a full minute.
     std::string text;
-    bool isHarm = false;
+    bool isViolation = false;
 };
 
 /// One cause of violations of a promise, with an example run.
-struct Finding {
+struct DrillFinding {
     /// Stable across drills of the same files, e.g. "notified:kill:prometheus-1", "once:nothing" or "once:gossip-cut".
     std::string id = {};
-    Promise promise = Promise::Notified;
-    Excuse excuse = Excuse::None;
+    DrillPromise promise = DrillPromise::Notified;
+    Exemption exemption = Exemption::None;
     /// The run that shows the violation with the fewest and simplest failures. May be the baseline run.
-    Run run = {};
-    bool isAfterwards = false; ///< The violation happens after the failures were reverted.
+    DrillRun run = {};
+    bool isAfterRecovery = false; ///< The violation happens after the failures were reverted.
     std::string headline = {}; ///< "The receiver pager does not get the alert DiskFull."
-    std::vector<Happening> story = {};
-    Duration storyBegins{}; ///< The zero point of the times in `story`, relative to the start of the run.
+    std::vector<DrillStoryLine> story = {};
+    Duration storyStart{}; ///< The zero point of the times in `story`, relative to the start of the run.
     /// When the offending notification arrived or the missing one was due, relative to the start of the run.
-    Duration harmAt{};
+    Duration violationAt{};
     /// Index of the story's test alert in Scenario::alerts. std::nullopt for DrillPromise::Noticed.
-    std::optional<std::size_t> alert = {};
+    std::optional<std::size_t> alertIndex = {};
     std::string receiver = {}; ///< The receiver in the story, as named in alertmanager.yml.
     std::string sender = {}; ///< The Alertmanager that sent the offending notification. Empty if none arrived.
     /// All alerts and receivers affected in `run`. For DrillPromise::Noticed, the alerts that fired because of the
@@ -79,19 +79,20 @@ struct Finding {
     std::vector<std::string> alerts = {}, receivers = {};
     std::vector<std::size_t> rows = {}; ///< Indexes of all DrillReport::rows that show this finding.
 
-    bool isUnavoidable() const { return excuse != Excuse::None; }
+    bool isUnavoidable() const { return exemption != Exemption::None; }
 };
 
-struct Report {
+struct DrillReport {
     /// The overall result. The values correspond to exit codes 0, 1 and 2.
-    enum class Outcome { NothingFound, Broken, NotJudged };
+    enum class Outcome { NothingFound, Broken, NotEvaluated };
 
-    Outcome outcome = Outcome::NotJudged;
+    Outcome outcome = Outcome::NotEvaluated;
     std::string headline = {}; ///< "One failure is enough to lose the alert DiskFull."
     std::string summary = {}; ///< "The worst delay found is 15 s."
-    std::vector<Row> rows = {}; ///< The baseline comes first. Pairs are added once the single failures are done.
-    std::vector<Finding> findings = {}; ///< Avoidable findings come first. Indexes change while the drill runs.
-    std::vector<std::string> assumed = {}, notTried = {}; ///< Sentences about the limits of the drill, for display.
+    std::vector<DrillRow> rows = {}; ///< The baseline comes first. Pairs are added once the single failures are done.
+    std::vector<DrillFinding> findings = {}; ///< Avoidable findings come first. Indexes change while the drill runs.
+    /// Sentences about the limits of the drill, for display.
+    std::vector<std::string> assumptions = {}, notTested = {};
     /// Planned and finished runs. If pairs are tested, `runs` may shrink once the single failures are done.
     std::size_t runs = 0, runsDone = 0;
     bool isComplete = false; ///< All runs have finished.

@@ -11,104 +11,110 @@
 
 namespace halab::lab::drill {
 
-namespace scenario_detail {
+namespace {
 
-using std::chrono::minutes, std::chrono::seconds;
-using Part = TestAlert::Part;
+using std::chrono::minutes;
+using Part = DrillTestAlert::Role;
 
-constexpr std::size_t waysMax = 12;
-constexpr Duration holdMax = minutes{2}; ///< A longer `for` is shortened, by the same amount on all servers.
-constexpr Duration leadMax = minutes{30}; ///< Alerts that take longer until their first notification are not tested.
+constexpr std::size_t alertPathsMax = 12;
+constexpr Duration holdDurationMax = minutes{2}; ///< A longer `for` is shortened, by the same amount on all servers.
+/// Alerts that take longer until their first notification are not tested.
+constexpr Duration timeToNotifyMax = minutes{30};
 /// By this time the Alertmanagers have formed a cluster and have the first silence.
-constexpr Duration firstBegin = seconds{30};
-constexpr Duration standing = seconds{90}; ///< The first alerts are delivered this long before the failures start.
+constexpr Duration firstAlertStart = std::chrono::seconds{30};
+/// The first alerts are delivered this long before the failures start.
+constexpr Duration notifiedAlertAge = std::chrono::seconds{90};
 /// The last test alerts start this long after the failures, which by then have raised their own, possibly inhibiting,
 /// alerts.
-constexpr Duration later = minutes{3};
+constexpr Duration lateAlertOffset = minutes{3};
 
 /// Returns by how much the rule's `for` exceeds holdDurationMax, or zero.
-Duration shortening(const Way& way) { return std::max(way.hold() - holdMax, Duration{}); }
+Duration holdReduction(const AlertPath& path) { return std::max(path.holdDuration() - holdDurationMax, Duration{}); }
 
 /// Returns the worst-case time from the start of the condition until the fastest server fires.
-Duration firingOf(const Way& way)
+Duration timeToFire(const AlertPath& path)
 {
     Duration out = Duration::max();
-    for (const Source& source : way.sources)
-        out = std::min(out, source.seen() + source.rule->holdDuration - shortening(way));
+    for (const AlertSource& source : path.sources)
+        out = std::min(out, source.detectionDelayMax() + source.rule->holdDuration - holdReduction(path));
     return out;
 }
 
 /// Returns the worst-case time from the start of the condition until all receivers are notified.
-Duration leadOf(const Way& way)
+Duration timeToNotify(const AlertPath& path)
 {
     Duration wait{};
-    for (const alertmanager::Route* route : way.routes)
+    for (const alertmanager::Route* route : path.routes)
         wait = std::max(wait, route->options().groupWait);
-    return std::chrono::ceil<seconds>(firingOf(way) + wait);
+    return std::chrono::ceil<std::chrono::seconds>(timeToFire(path) + wait);
 }
 
-bool losesLabels(const Way& way)
+bool dropsTestLabels(const AlertPath& path)
 {
-    return std::ranges::any_of(way.sources, [](const Source& source) {
-        return std::ranges::any_of(source.sent,
-            [](const model::Labels& labels) { return !labels.has(testLabel) || !labels.has(numberLabel); });
+    return std::ranges::any_of(path.sources, [](const AlertSource& source) {
+        return std::ranges::any_of(source.sentLabels,
+            [](const model::Labels& labels) { return !labels.has(testLabel) || !labels.has(alertIndexLabel); });
     });
 }
 
 /// Removes the matching paths and lists their alerts in Scenario::notTested. `sentence` takes the names as %1.
-void leaveOut(std::vector<Way>& ways, const std::function<bool(const Way&)>& isLeft, const std::string& sentence,
-    Scenario& scenario)
+void excludePaths(std::vector<AlertPath>& paths, const std::function<bool(const AlertPath&)>& shouldExclude,
+    const std::string& sentence, Scenario& scenario)
 {
     std::vector<std::string> names;
-    std::vector<Way> kept;
-    for (Way& way : ways) {
-        if (!isLeft(way)) {
-            kept.push_back(std::move(way));
-        } else if (way.assumedLabels.empty() || !way.routes.empty()) {
-            names.push_back(way.name);
-            names.insert(names.end(), way.alike.begin(), way.alike.end());
+    std::vector<AlertPath> kept;
+    for (AlertPath& path : paths) {
+        if (!shouldExclude(path)) {
+            kept.push_back(std::move(path));
+        } else if (path.assumedLabels.empty() || !path.routes.empty()) {
+            names.push_back(path.alertName);
+            names.insert(names.end(), path.equivalentRules.begin(), path.equivalentRules.end());
         }
     }
-    ways = std::move(kept);
+    paths = std::move(kept);
     if (!names.empty())
-        scenario.notTried.push_back(filled(sentence, {fewOf(names)}));
+        scenario.notTested.push_back(formatText(sentence, {formatShortList(names)}));
 }
 
 /// Removes the paths that cannot be tested, and those beyond alertPathsMax.
-void choose(std::vector<Way>& ways, Scenario& scenario)
+void selectPaths(std::vector<AlertPath>& paths, Scenario& scenario)
 {
-    leaveOut(ways, losesLabels, Words::tr("Alerts whose relabelling drops the labels of the drill: %1."), scenario);
-    leaveOut(
-        ways, [](const Way& way) { return leadOf(way) > leadMax; },
-        Words::tr("Alerts whose intervals add up to more than 30 minutes: %1."), scenario);
+    excludePaths(
+        paths, dropsTestLabels, I18n::tr("Alerts whose relabelling drops the labels of the drill: %1."), scenario);
+    excludePaths(
+        paths, [](const AlertPath& path) { return timeToNotify(path) > timeToNotifyMax; },
+        I18n::tr("Alerts whose intervals add up to more than 30 minutes: %1."), scenario);
     std::size_t count = 0; // always keep the first path, to show the problem if no path has a receiver
-    leaveOut(
-        ways, [&](const Way& way) { return ++count > 1 && way.routes.empty(); },
-        Words::tr("Alerts that your configuration sends to nobody: %1."), scenario);
+    excludePaths(
+        paths, [&](const AlertPath& path) { return ++count > 1 && path.routes.empty(); },
+        I18n::tr("Alerts that your configuration sends to nobody: %1."), scenario);
     count = 0;
-    leaveOut(
-        ways, [&](const Way& /*way*/) { return ++count > waysMax; },
-        Words::tr("Alerts that take further ways, beyond the first 12: %1."), scenario);
+    excludePaths(
+        paths, [&](const AlertPath& /*way*/) { return ++count > alertPathsMax; },
+        I18n::tr("Alerts that take further ways, beyond the first 12: %1."), scenario);
 }
 
-void addAlert(const Way& way, Part part, Duration begins, Scenario& scenario, std::vector<TestRule>& rules)
+void addTestAlert(const AlertPath& path, Part role, Duration startsAt, Scenario& scenario, std::vector<TestRule>& rules)
 {
-    const std::size_t number = scenario.alerts.size();
-    TestAlert alert{.name = way.name, .part = part, .begins = std::chrono::floor<seconds>(begins), .alike = way.alike};
+    const std::size_t index = scenario.alerts.size();
+    DrillTestAlert alert{.name = path.alertName,
+        .role = role,
+        .startsAt = std::chrono::floor<std::chrono::seconds>(startsAt),
+        .equivalentRules = path.equivalentRules};
     alert.repeatInterval = Duration::max();
-    for (const alertmanager::Route* route : way.routes)
+    for (const alertmanager::Route* route : path.routes)
         alert.repeatInterval = std::min(alert.repeatInterval, route->options().repeatInterval);
-    for (const Source& source : way.sources) {
+    for (const AlertSource& source : path.sources) {
         alert.servers.push_back(source.server->name);
-        if (alert.labels.empty() && !source.sent.empty())
-            alert.labels = source.sent.front();
+        if (alert.labels.empty() && !source.sentLabels.empty())
+            alert.labels = source.sentLabels.front();
         rules.push_back({.source = &source,
-            .number = part == Part::Mixed ? std::nullopt : std::optional(number),
-            .begins = SimulatedOptions().start + alert.begins,
-            .hold = source.rule->holdDuration - shortening(way)});
+            .alertIndex = role == Part::SharedGroup ? std::nullopt : std::optional(index),
+            .startsAt = SimulatedOptions().start + alert.startsAt,
+            .holdDuration = source.rule->holdDuration - holdReduction(path)});
     }
-    alert.labels.set(numberLabel, part == Part::Mixed ? std::string() : std::to_string(number));
-    if (const Servers::Target* target = way.sources.front().target) {
+    alert.labels.set(alertIndexLabel, role == Part::SharedGroup ? std::string() : std::to_string(index));
+    if (const ServerInventory::Target* target = path.sources.front().target) {
         alert.job = target->labels.get("job");
         alert.instance = target->labels.get("instance");
     }
@@ -117,114 +123,113 @@ void addAlert(const Way& way, Part part, Duration begins, Scenario& scenario, st
 
 /// Schedules the test alerts and returns their rules. When the failures start, each path has one alert that is already
 /// delivered, one about to be delivered, one pending, one just starting and one still to come.
-std::vector<TestRule> addAlerts(const std::vector<Way>& ways, Scenario& scenario)
+std::vector<TestRule> addTestAlerts(const std::vector<AlertPath>& paths, Scenario& scenario)
 {
-    for (const Way& way : ways) {
-        scenario.failuresAt = std::max(scenario.failuresAt, firstBegin + leadOf(way) + standing);
-        scenario.refiring = std::max(scenario.refiring, firingOf(way));
+    for (const AlertPath& path : paths) {
+        scenario.failuresAt = std::max(scenario.failuresAt, firstAlertStart + timeToNotify(path) + notifiedAlertAge);
+        scenario.refireTime = std::max(scenario.refireTime, timeToFire(path));
     }
     const Duration at = scenario.failuresAt;
     std::vector<TestRule> out;
-    std::vector<std::string> mixed;
-    for (const Way& way : ways) {
-        const Duration lead = leadOf(way);
-        addAlert(way, Part::Plain, at - lead - standing, scenario, out);
-        addAlert(way, Part::Edge, at - lead, scenario, out);
-        for (const Duration begins : {at - lead / 2, at, at + later})
-            addAlert(way, Part::Plain, begins, scenario, out);
+    std::vector<std::string> usedGroups;
+    for (const AlertPath& path : paths) {
+        const Duration leadTime = timeToNotify(path);
+        addTestAlert(path, Part::Plain, at - leadTime - notifiedAlertAge, scenario, out);
+        addTestAlert(path, Part::DueAtFailure, at - leadTime, scenario, out);
+        for (const Duration startsAt : {at - leadTime / 2, at, at + lateAlertOffset})
+            addTestAlert(path, Part::Plain, startsAt, scenario, out);
         // Two test alerts in one group would wait for each other.
-        const auto isTaken = [&](const std::string& group) { return containsValue(mixed, group); };
-        if (!way.mixedGroups.empty() && std::ranges::none_of(way.mixedGroups, isTaken)) {
-            mixed.insert(mixed.end(), way.mixedGroups.begin(), way.mixedGroups.end());
-            addAlert(way, Part::Mixed, at + later, scenario, out);
+        const auto isTaken = [&](const std::string& group) { return containsValue(usedGroups, group); };
+        if (!path.sharedGroupKeys.empty() && std::ranges::none_of(path.sharedGroupKeys, isTaken)) {
+            usedGroups.insert(usedGroups.end(), path.sharedGroupKeys.begin(), path.sharedGroupKeys.end());
+            addTestAlert(path, Part::SharedGroup, at + lateAlertOffset, scenario, out);
         }
     }
-    addAlert(ways.front(), Part::Silenced, at - leadOf(ways.front()) - standing, scenario, out);
-    addAlert(ways.front(), Part::SilencedLater, at + later, scenario, out);
+    addTestAlert(paths.front(), Part::Silenced, at - timeToNotify(paths.front()) - notifiedAlertAge, scenario, out);
+    addTestAlert(paths.front(), Part::SilencedLater, at + lateAlertOffset, scenario, out);
     return out;
 }
 
-std::vector<std::string> blindJobsOf(const Servers& servers)
+std::vector<std::string> findJobsWithoutTargets(const ServerInventory& servers)
 {
     std::vector<std::string> out, scraped;
-    for (const Servers::Prometheus& server : servers.prometheus) {
-        for (const Servers::Target& target : server.targets)
+    for (const ServerInventory::Prometheus& server : servers.prometheus) {
+        for (const ServerInventory::Target& target : server.targets)
             if (!target.server.empty())
-                addOnce(scraped, target.server);
+                appendUnique(scraped, target.server);
         for (const prometheus::ScrapeConfig& job : server.config.scrapeConfigs)
             if (job.staticConfigs.empty() &&
-                std::ranges::count(server.targets, job.jobName, &Servers::Target::pool) == 0)
-                addOnce(out, job.jobName);
+                std::ranges::count(server.targets, job.jobName, &ServerInventory::Target::scrapePool) == 0)
+                appendUnique(out, job.jobName);
     }
     if (scraped.size() == servers.prometheus.size() + servers.alertmanagers.size())
         out.clear();
     return out;
 }
 
-void tellOf(const std::vector<Way>& ways, Scenario& scenario)
+void addScenarioAssumptions(const std::vector<AlertPath>& paths, Scenario& scenario)
 {
-    std::vector<std::string> copied, alike, shortened, targetless, labels;
-    for (const Way& way : ways) {
-        copied.push_back(way.name);
-        alike.insert(alike.end(), way.alike.begin(), way.alike.end());
-        if (shortening(way) > Duration{})
-            shortened.push_back(way.name);
-        if (way.sources.front().target == nullptr)
-            targetless.push_back(way.name);
-        if (!way.assumedLabels.empty())
-            labels.push_back(way.name + way.assumedLabels.toString());
+    std::vector<std::string> copied, equivalent, shortened, targetless, labels;
+    for (const AlertPath& path : paths) {
+        copied.push_back(path.alertName);
+        equivalent.insert(equivalent.end(), path.equivalentRules.begin(), path.equivalentRules.end());
+        if (holdReduction(path) > Duration{})
+            shortened.push_back(path.alertName);
+        if (path.sources.front().target == nullptr)
+            targetless.push_back(path.alertName);
+        if (!path.assumedLabels.empty())
+            labels.push_back(path.alertName + path.assumedLabels.toString());
     }
-    std::erase_if(alike, [&](const std::string& name) { return containsValue(copied, name); });
-    const auto tell = [&](const std::vector<std::string>& names, const std::string& sentence) {
+    std::erase_if(equivalent, [&](const std::string& name) { return containsValue(copied, name); });
+    const auto addAssumption = [&](const std::vector<std::string>& names, const std::string& sentence) {
         if (!names.empty())
-            scenario.assumed.push_back(filled(sentence, {fewOf(names)}));
+            scenario.assumptions.push_back(formatText(sentence, {formatShortList(names)}));
     };
-    tell(copied,
-        Words::tr("Copies of these rules were made to fire, on each server that has the rule and its target: %1. The "
-                  "copies inhibit nothing, and do not wait for each other in a group."));
-    tell(alike, Words::tr("These alerts take the same ways, so they were not made to fire: %1."));
-    tell(shortened, Words::tr("The “for” of these alerts was shortened to 2 minutes: %1."));
-    tell(targetless,
-        Words::tr("No target is known for these alerts, so all servers with the rule see their cause: %1."));
-    tell(labels, Words::tr("These alerts got labels that your routes ask for: %1."));
-    scenario.assumed.push_back(Words::tr("Each run begins on Thursday, 1 January 2026, at 00:00 UTC."));
+    addAssumption(copied,
+        I18n::tr("Copies of these rules were made to fire, on each server that has the rule and its target: %1. The "
+                 "copies inhibit nothing, and do not wait for each other in a group."));
+    addAssumption(equivalent, I18n::tr("These alerts take the same ways, so they were not made to fire: %1."));
+    addAssumption(shortened, I18n::tr("The “for” of these alerts was shortened to 2 minutes: %1."));
+    addAssumption(
+        targetless, I18n::tr("No target is known for these alerts, so all servers with the rule see their cause: %1."));
+    addAssumption(labels, I18n::tr("These alerts got labels that your routes ask for: %1."));
+    scenario.assumptions.push_back(I18n::tr("Each run begins on Thursday, 1 January 2026, at 00:00 UTC."));
 }
 
-} // namespace scenario_detail
+} // namespace
 
-Result<Scenario> scenarioOf(Cluster cluster, std::uint64_t seed)
+Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed)
 {
-    using namespace scenario_detail;
     for (NodeSpec& node : cluster.nodes) // a kill must lose the same state as in the real Alertmanager
         if (node.kind == NodeKind::Alertmanager)
             node.arguments = withFlags(node.arguments, {{"data.snapshots-only", {}}});
     cluster.site = cluster.site.completedBy(cluster.nodes);
-    const auto servers = serversOf(cluster, seed);
+    const auto servers = inspectServers(cluster, seed);
     HALAB_TRY(servers);
     if (servers->prometheus.empty() || servers->alertmanagers.empty())
-        return fail(ErrorKind::NotFound, Words::tr("A drill needs a Prometheus and an Alertmanager."));
-    for (const Servers::Prometheus& server : servers->prometheus)
-        if (server.isAstray)
+        return fail(ErrorKind::NotFound, I18n::tr("A drill needs a Prometheus and an Alertmanager."));
+    for (const ServerInventory::Prometheus& server : servers->prometheus)
+        if (server.discoversNoAlertmanager)
             return fail(ErrorKind::Unsupported,
-                filled(Words::tr("%1 looks for Alertmanagers by service discovery, which finds none here."),
+                formatText(I18n::tr("%1 looks for Alertmanagers by service discovery, which finds none here."),
                     {server.name}));
-    Scenario out{.cluster = std::move(cluster), .seed = seed, .blindJobs = blindJobsOf(*servers)};
-    auto [ways, heartbeats] = waysOf(*servers);
+    Scenario out{.cluster = std::move(cluster), .seed = seed, .jobsWithoutTargets = findJobsWithoutTargets(*servers)};
+    auto [paths, heartbeats] = findAlertPaths(*servers);
     out.heartbeats = std::move(heartbeats);
-    if (ways.empty())
-        return fail(ErrorKind::NotFound, Words::tr("No Prometheus has an alerting rule that could be made to fire."));
-    choose(ways, out);
-    if (ways.empty())
-        return fail(ErrorKind::Unsupported, Words::tr("No alert can be tried.") + " " + out.notTried.front());
-    const std::vector<TestRule> rules = addAlerts(ways, out);
+    if (paths.empty())
+        return fail(ErrorKind::NotFound, I18n::tr("No Prometheus has an alerting rule that could be made to fire."));
+    selectPaths(paths, out);
+    if (paths.empty())
+        return fail(ErrorKind::Unsupported, I18n::tr("No alert can be tried.") + " " + out.notTested.front());
+    const std::vector<TestRule> rules = addTestAlerts(paths, out);
     const auto nodeOf = [&](const std::string& name) -> NodeSpec& {
         return *std::ranges::find(out.cluster.nodes, name, &NodeSpec::name);
     };
-    for (const Servers::Prometheus& server : servers->prometheus)
+    for (const ServerInventory::Prometheus& server : servers->prometheus)
         HALAB_TRY(addTestRules(nodeOf(server.name), server, rules));
-    for (const Servers::Alertmanager& server : servers->alertmanagers)
-        HALAB_TRY(setTestAlertsApart(nodeOf(server.name), server));
-    tellOf(ways, out);
+    for (const ServerInventory::Alertmanager& server : servers->alertmanagers)
+        HALAB_TRY(isolateTestAlerts(nodeOf(server.name), server));
+    addScenarioAssumptions(paths, out);
     return out;
 }
 

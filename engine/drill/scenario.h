@@ -21,46 +21,46 @@ namespace halab::lab::drill {
 inline constexpr char testLabel[] = "halab_drill";
 /// The label that holds a test alert's index in Scenario::alerts. Routes also group by it, so that no test alert waits
 /// for another.
-inline constexpr char numberLabel[] = "halab_drill_alert";
+inline constexpr char alertIndexLabel[] = "halab_drill_alert";
 
-struct TestAlert {
+struct DrillTestAlert {
     /// The situation that the alert tests.
-    enum class Part {
+    enum class Role {
         /// An unsilenced alert in a group of its own.
         Plain,
-        Edge, ///< Its first notification is due just as the failures start.
-        Mixed, ///< Has no alertIndexLabel, so its route groups it with alerts of other names.
+        DueAtFailure, ///< Its first notification is due just as the failures start.
+        SharedGroup, ///< Has no alertIndexLabel, so its route groups it with alerts of other names.
         Silenced, ///< Silenced before the failures start.
         SilencedLater, ///< Silenced during the failures.
     };
 
     std::string name;
-    Part part = Part::Plain;
-    Duration begins{}; ///< When its condition becomes true, relative to the start of the cluster.
+    Role role = Role::Plain;
+    Duration startsAt{}; ///< When its condition becomes true, relative to the start of the cluster.
     model::Labels labels = {}; ///< As sent by the first of `servers` that does not drop the alert.
     std::string job = {}, instance = {}; ///< Identify the target. Empty if no server has a target for the rule.
     std::vector<std::string> servers = {}; ///< the Prometheus nodes that have both the rule and the target
-    std::vector<std::string> alike = {}; ///< Names of other rules whose alerts take the same path.
+    std::vector<std::string> equivalentRules = {}; ///< Names of other rules whose alerts take the same path.
     Duration repeatInterval{}; ///< The shortest repeat_interval of its routes.
 };
 
 /// The cluster and test alerts shared by all runs of a drill.
 struct Scenario {
-    Cluster cluster; ///< Its configuration files include the test alerts.
+    DrillCluster cluster; ///< Its configuration files include the test alerts.
     std::uint64_t seed = 1;
-    std::vector<TestAlert> alerts = {};
+    std::vector<DrillTestAlert> alerts = {};
     std::vector<std::string> heartbeats = {}; ///< names of alerts that always fire
     Duration failuresAt{}; ///< Approximate start of the failures. The exact times are derived from the baseline run.
-    Duration refiring{}; ///< How long a restarted Prometheus needs to fire the test alerts again.
+    Duration refireTime{}; ///< How long a restarted Prometheus needs to fire the test alerts again.
     /// Jobs for which service discovery finds no target, and which might monitor the servers in production. Empty if
     /// every server is scraped anyway.
-    std::vector<std::string> blindJobs = {};
+    std::vector<std::string> jobsWithoutTargets = {};
     /// Sentences about the limits of the drill, for the report.
-    std::vector<std::string> assumed = {}, notTried = {};
+    std::vector<std::string> assumptions = {}, notTested = {};
 };
 
 /// Runs the cluster briefly to discover its targets, then adds the test alerts. Returns a user-facing error if, for
 /// example, a server fails to start or there is no usable alerting rule.
-Result<Scenario> scenarioOf(Cluster cluster, std::uint64_t seed);
+Result<Scenario> buildScenario(DrillCluster cluster, std::uint64_t seed);
 
 } // namespace halab::lab::drill

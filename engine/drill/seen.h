@@ -18,44 +18,46 @@
 namespace halab::lab::drill {
 
 /// One attempt by an Alertmanager to send a notification.
-struct Notification {
+struct DrillNotification {
     Duration at{}; ///< The time of delivery, or of sending if it was not delivered.
     std::string sender, receiver, integration;
-    std::string node = {}; ///< Empty if the notification did not arrive or was rejected.
-    std::optional<std::size_t> alert = {}; ///< Index into Scenario::alerts, if this is a test alert's dedicated group.
-    std::string group = {}; ///< Set only if `alertIndex` is not.
+    std::string receiverNode = {}; ///< Empty if the notification did not arrive or was rejected.
+    /// Index into Scenario::alerts, if this is a test alert's dedicated group.
+    std::optional<std::size_t> alertIndex = {};
+    std::string groupKey = {}; ///< Set only if `alertIndex` is not.
     /// Names of the firing alerts. Set only if `alertIndex` is not, once the sender has a response.
-    std::vector<std::string> names = {};
+    std::vector<std::string> firingNames = {};
     /// Numbers of alerts in the notification.
     int firing = 0, resolved = 0;
 };
 
-struct Seen {
-    std::vector<Notification> notifications; ///< In the order of sending.
-    std::map<std::string, Duration> fired; ///< When each of the user's own alerts last started firing, by alert name.
-    std::vector<std::string> silences; ///< Comments of the silences that an Alertmanager accepted.
-    Duration until{}, end{}; ///< When the failures and the run ended, including any extension.
+struct RunResult {
+    std::vector<DrillNotification> notifications; ///< In the order of sending.
+    /// When each of the user's own alerts last started firing, by alert name.
+    std::map<std::string, Duration> lastFiredAt;
+    std::vector<std::string> silenceComments; ///< Comments of the silences that an Alertmanager accepted.
+    Duration failureEnd{}, end{}; ///< When the failures and the run ended, including any extension.
 };
 
-std::string packed(const Seen& seen);
-Result<Seen> unpacked(std::string_view bytes);
+std::string serializeRunResult(const RunResult& result);
+Result<RunResult> parseRunResult(std::string_view bytes);
 
 /// Builds a RunResult from trace events.
-class Witness {
+class RunRecorder {
 public:
     static constexpr std::size_t notificationsMax = 50'000; ///< Per run. Further notifications are not recorded.
     /// Returns the kinds of events that must be passed to onEvent().
-    static std::array<std::string_view, 5> kinds();
+    static std::array<std::string_view, 5> eventKinds();
 
-    void hear(const Event& event);
-    Seen& seen() { return m_seen; }
+    void onEvent(const Event& event);
+    RunResult& result() { return m_result; }
 
 private:
-    void hearSend(const Event& event, Duration at);
+    void onSend(const Event& event, Duration at);
 
-    Seen m_seen;
-    std::map<EventId, std::size_t> m_byEvent; ///< Indexes into RunResult::notifications.
-    explain::Deliveries m_deliveries;
+    RunResult m_result;
+    std::map<EventId, std::size_t> m_indexBySendEvent; ///< Indexes into RunResult::notifications.
+    explain::DeliveryTracker m_deliveries;
 };
 
 } // namespace halab::lab::drill

@@ -15,12 +15,12 @@
 
 namespace halab::lab::drill {
 
-namespace servers_detail {
+namespace {
 
-constexpr Duration lookEvery = std::chrono::seconds{20};
-constexpr int looksMax = 4; ///< A target that is still unscraped after these polls counts as healthy.
+constexpr Duration targetPollInterval = std::chrono::seconds{20};
+constexpr int targetPollsMax = 4; ///< A target that is still unscraped after these polls counts as healthy.
 
-template <class Options> Result<Options> withArguments(Options options, const NodeSpec& node)
+template <class Options> Result<Options> applyNodeArguments(Options options, const NodeSpec& node)
 {
     Flags flags("", "");
     bindFlags(flags, options);
@@ -28,9 +28,9 @@ template <class Options> Result<Options> withArguments(Options options, const No
     return options;
 }
 
-Result<Servers::Prometheus> readPrometheus(const NodeSpec& node, Host& host)
+Result<ServerInventory::Prometheus> readPrometheus(const NodeSpec& node, Host& host)
 {
-    const auto options = withArguments(prometheus::Options(prometheus::usualRelease()), node);
+    const auto options = applyNodeArguments(prometheus::Options(prometheus::defaultRelease()), node);
     HALAB_TRY(options);
     const prometheus::Traits& release = options->traits();
     auto config = prometheus::loadConfigFile(host.disk(), options->configFile, release, true);
@@ -42,73 +42,73 @@ Result<Servers::Prometheus> readPrometheus(const NodeSpec& node, Host& host)
     model::Labels& external = config->global.externalLabels;
     if (release.expandsExternalLabels || options->hasFeature("expand-external-labels"))
         external = prometheus::expandExternalLabels(external, environment, host.trace());
-    return Servers::Prometheus{.name = node.name,
+    return ServerInventory::Prometheus{.name = node.name,
         .configFile = options->configFile,
         .config = std::move(*config),
         .release = &release,
         .groups = std::move(*groups)};
 }
 
-Result<Servers::Alertmanager> readAlertmanager(const NodeSpec& node, Host& host)
+Result<ServerInventory::Alertmanager> readAlertmanager(const NodeSpec& node, Host& host)
 {
-    const auto options = withArguments(alertmanagerDefaults(), node);
+    const auto options = applyNodeArguments(alertmanagerDefaults(), node);
     HALAB_TRY(options);
     const auto text = host.disk().read(options->configFile);
     HALAB_TRY(text);
     auto config = alertmanager::loadConfig(*text, options->configFile, options->traits());
     HALAB_TRY(config);
     std::shared_ptr<const alertmanager::Route> route = alertmanager::Route::build(config->route);
-    return Servers::Alertmanager{.name = node.name, .config = std::move(*config), .route = std::move(route)};
+    return ServerInventory::Alertmanager{.name = node.name, .config = std::move(*config), .route = std::move(route)};
 }
 
 /// Refreshes `server.targets` from its API. Returns false if a target has not been scraped yet.
-bool readTargets(Stage& stage, const std::vector<NodeSpec>& nodes, Servers::Prometheus& server)
+bool readTargets(HeadlessCluster& stage, const std::vector<NodeSpec>& nodes, ServerInventory::Prometheus& server)
 {
-    const auto body = stage.ask(server.name, "/api/v1/targets?state=active");
-    const json::Value answer = json::parse(body.value_or("{}")).value_or(json::Value());
-    const json::Value& found = answer["data"]["activeTargets"];
-    const NodeNames names(nodes);
-    const NodeSpec& asking = *std::ranges::find(nodes, server.name, &NodeSpec::name);
+    const auto body = stage.fetch(server.name, "/api/v1/targets?state=active");
+    const json::Value response = json::parse(body.value_or("{}")).value_or(json::Value());
+    const json::Value& activeTargets = response["data"]["activeTargets"];
+    const NodeNameResolver names(nodes);
+    const NodeSpec& scraper = *std::ranges::find(nodes, server.name, &NodeSpec::name);
     const auto isServer = [&](const std::string& name) {
         const NodeKind kind = std::ranges::find(nodes, name, &NodeSpec::name)->kind;
         return kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
     };
     bool areScraped = true;
     server.targets.clear();
-    for (std::size_t i = 0; i < found.size(); ++i) {
-        const json::Value& one = found.at(i);
-        Servers::Target& target = server.targets.emplace_back();
-        if (const auto* labels = one["labels"].object())
+    for (std::size_t i = 0; i < activeTargets.size(); ++i) {
+        const json::Value& entry = activeTargets.at(i);
+        ServerInventory::Target& target = server.targets.emplace_back();
+        if (const auto* labels = entry["labels"].object())
             for (const auto& [name, value] : *labels)
                 target.labels.set(name, value.text());
-        target.pool = one["scrapePool"].text();
-        target.interval = parseDuration(one["scrapeInterval"].text()).value_or(server.config.global.scrapeInterval);
-        target.isDown = one["health"].text() == "down";
-        if (const auto url = parseUrl(one["scrapeUrl"].text()))
-            for (const std::string& name : names.at(asking, Endpoint{url->host, url->portOrDefault()}))
+        target.scrapePool = entry["scrapePool"].text();
+        target.scrapeInterval =
+            parseDuration(entry["scrapeInterval"].text()).value_or(server.config.global.scrapeInterval);
+        target.isDown = entry["health"].text() == "down";
+        if (const auto url = parseUrl(entry["scrapeUrl"].text()))
+            for (const std::string& name : names.resolve(scraper, Endpoint{url->host, url->portOrDefault()}))
                 target.server = isServer(name) ? name : target.server;
-        areScraped = areScraped && one["health"].text() != "unknown";
+        areScraped = areScraped && entry["health"].text() != "unknown";
     }
     return areScraped;
 }
 
-bool isAstray(Stage& stage, const Servers::Prometheus& server)
+bool discoversNoAlertmanager(HeadlessCluster& stage, const ServerInventory::Prometheus& server)
 {
     const auto discovers = [](const prometheus::AlertmanagerConfig& entry) { return entry.staticConfigs.empty(); };
     if (std::ranges::none_of(server.config.alertmanagers, discovers))
         return false;
-    const auto answer = json::parse(stage.ask(server.name, "/api/v1/alertmanagers").value_or(""));
-    return answer && (*answer)["data"]["activeAlertmanagers"].size() == 0;
+    const auto response = json::parse(stage.fetch(server.name, "/api/v1/alertmanagers").value_or(""));
+    return response && (*response)["data"]["activeAlertmanagers"].size() == 0;
 }
 
-} // namespace servers_detail
+} // namespace
 
-Result<Servers> serversOf(const Cluster& cluster, std::uint64_t seed)
+Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_t seed)
 {
-    using namespace servers_detail;
-    Stage stage(cluster.nodes, cluster.site, seed);
+    HeadlessCluster stage(cluster.nodes, cluster.site, seed);
     HALAB_TRY(stage.start());
-    Servers out;
+    ServerInventory out;
     for (const NodeSpec& node : cluster.nodes) {
         if (node.start && node.kind == NodeKind::Prometheus) {
             auto server = readPrometheus(node, *stage.world().host(node.name));
@@ -121,14 +121,14 @@ Result<Servers> serversOf(const Cluster& cluster, std::uint64_t seed)
         }
     }
     bool areScraped = false;
-    for (int look = 0; look < looksMax && !areScraped; ++look) {
-        stage.pass(lookEvery);
+    for (int poll = 0; poll < targetPollsMax && !areScraped; ++poll) {
+        stage.advanceTime(targetPollInterval);
         areScraped = true;
-        for (Servers::Prometheus& server : out.prometheus)
+        for (ServerInventory::Prometheus& server : out.prometheus)
             areScraped = readTargets(stage, cluster.nodes, server) && areScraped;
     }
-    for (Servers::Prometheus& server : out.prometheus)
-        server.isAstray = isAstray(stage, server);
+    for (ServerInventory::Prometheus& server : out.prometheus)
+        server.discoversNoAlertmanager = discoversNoAlertmanager(stage, server);
     return out;
 }
 

@@ -15,11 +15,11 @@
 namespace halab::lab::drill {
 
 /// The configuration and scrape targets of a cluster's Prometheus servers and Alertmanagers.
-struct Servers {
+struct ServerInventory {
     struct Target {
         model::Labels labels;
-        std::string pool; ///< The job_name of its scrape config.
-        Duration interval{};
+        std::string scrapePool; ///< The job_name of its scrape config.
+        Duration scrapeInterval{};
         bool isDown = false;
         /// The node name if the target is a Prometheus or Alertmanager of the cluster, otherwise empty.
         std::string server;
@@ -30,7 +30,7 @@ struct Servers {
         const prometheus::Traits* release = nullptr;
         std::vector<prometheus::RuleGroupConfig> groups = {};
         std::vector<Target> targets = {};
-        bool isAstray = false; ///< It uses service discovery for Alertmanagers and finds none.
+        bool discoversNoAlertmanager = false; ///< It uses service discovery for Alertmanagers and finds none.
     };
     struct Alertmanager {
         std::string name;
@@ -43,6 +43,6 @@ struct Servers {
 };
 
 /// Runs the cluster until its targets have been scraped. Returns an error if a node fails to start.
-Result<Servers> serversOf(const Cluster& cluster, std::uint64_t seed);
+Result<ServerInventory> inspectServers(const DrillCluster& cluster, std::uint64_t seed);
 
 } // namespace halab::lab::drill

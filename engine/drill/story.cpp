@@ -10,212 +10,219 @@
 
 namespace halab::lab::drill {
 
-namespace story_detail {
+namespace {
 
-using Verdict = Cell::Verdict;
+using ReportVerdict = DrillCell::Verdict;
 
 /// Appends the events at the receiver to `story` and returns the finding's headline. Times are relative to the start of
 /// the run.
-std::string tellHarm(const Scenario& scenario, const Finding& finding, const Harm& harm, std::vector<Happening>& story)
+std::string addViolationToStory(const Scenario& scenario, const DrillFinding& finding,
+    const PromiseViolation& violation, std::vector<DrillStoryLine>& story)
 {
-    const std::string alert = harm.alert ? scenario.alerts[*harm.alert].name : fewOf(finding.alerts);
-    const Notification &wrong = harm.wrong, &earlier = harm.earlier;
-    const std::string late = formatHumanDuration(std::chrono::round<std::chrono::seconds>(wrong.at - earlier.at)),
-                      copies = std::to_string(harm.notifications > 1 ? harm.notifications : harm.copies);
-    const auto say = [&](const std::string& text) {
-        return filled(text, {alert, wrong.receiver, wrong.sender, earlier.sender, late, copies});
+    const std::string alert =
+        violation.alertIndex ? scenario.alerts[*violation.alertIndex].name : formatShortList(finding.alerts);
+    const DrillNotification &offending = violation.offending, &reference = violation.reference;
+    const std::string delay =
+                          formatHumanDuration(std::chrono::round<std::chrono::seconds>(offending.at - reference.at)),
+                      copies = std::to_string(
+                          violation.notificationCount > 1 ? violation.notificationCount : violation.copies);
+    const auto format = [&](const std::string& text) {
+        return formatText(text, {alert, offending.receiver, offending.sender, reference.sender, delay, copies});
     };
-    const auto add = [&](Duration at, const std::string& text, bool isHarm) {
-        story.push_back({.at = at, .text = say(text), .isHarm = isHarm});
+    const auto add = [&](Duration at, const std::string& text, bool isViolation) {
+        story.push_back({.at = at, .text = format(text), .isViolation = isViolation});
     };
     switch (finding.promise) {
-    case Promise::Notified:
-        add(wrong.at, Words::tr("without the failure, %2 is notified now"), false);
-        add(std::min(finding.run.until, wrong.at + patience), Words::tr("%2 has not been notified"), true);
-        return say(Words::tr("The receiver %2 does not get the alert %1."));
-    case Promise::InTime:
-        add(earlier.at, Words::tr("without the failure, %2 is notified now"), false);
-        add(wrong.at, Words::tr("%3 notifies %2, %5 late"), true);
-        return say(Words::tr("The receiver %2 gets the alert %1 %5 late."));
-    case Promise::Once:
-        if (earlier.at != wrong.at || earlier.sender != wrong.sender)
-            add(earlier.at, Words::tr("%4 notifies %2"), false);
-        add(wrong.at,
-            wrong.firing > 1 ? Words::tr("%3 sends %2 the alert with different labels, as several alerts")
-                             : Words::tr("%3 notifies %2 again"),
+    case DrillPromise::Notified:
+        add(offending.at, I18n::tr("without the failure, %2 is notified now"), false);
+        add(std::min(finding.run.failureEnd, offending.at + deliveryDeadline), I18n::tr("%2 has not been notified"),
             true);
-        return say(harm.notifications > 1
-                ? Words::tr("The receiver %2 gets the alert %1 %6 times.")
-                : Words::tr("The receiver %2 gets the alert %1 as %6 alerts in one notification."));
-    case Promise::Truthful:
-        add(wrong.at, Words::tr("%3 sends “resolved” to %2, but %1 is still true"), true);
-        return say(Words::tr("The receiver %2 gets a false “resolved” for the alert %1."));
-    case Promise::Silenced:
-        add(wrong.at, Words::tr("%3 notifies %2 in spite of the silence"), true);
-        return say(Words::tr("The receiver %2 gets the silenced alert %1."));
-    case Promise::Noticed:
+        return format(I18n::tr("The receiver %2 does not get the alert %1."));
+    case DrillPromise::InTime:
+        add(reference.at, I18n::tr("without the failure, %2 is notified now"), false);
+        add(offending.at, I18n::tr("%3 notifies %2, %5 late"), true);
+        return format(I18n::tr("The receiver %2 gets the alert %1 %5 late."));
+    case DrillPromise::Once:
+        if (reference.at != offending.at || reference.sender != offending.sender)
+            add(reference.at, I18n::tr("%4 notifies %2"), false);
+        add(offending.at,
+            offending.firing > 1 ? I18n::tr("%3 sends %2 the alert with different labels, as several alerts")
+                                 : I18n::tr("%3 notifies %2 again"),
+            true);
+        return format(violation.notificationCount > 1
+                ? I18n::tr("The receiver %2 gets the alert %1 %6 times.")
+                : I18n::tr("The receiver %2 gets the alert %1 as %6 alerts in one notification."));
+    case DrillPromise::Truthful:
+        add(offending.at, I18n::tr("%3 sends “resolved” to %2, but %1 is still true"), true);
+        return format(I18n::tr("The receiver %2 gets a false “resolved” for the alert %1."));
+    case DrillPromise::Silenced:
+        add(offending.at, I18n::tr("%3 notifies %2 in spite of the silence"), true);
+        return format(I18n::tr("The receiver %2 gets the silenced alert %1."));
+    case DrillPromise::Noticed:
         break;
     }
-    add(wrong.at,
-        alert.empty() ? Words::tr("no alert has reported it, and no heartbeat was missed")
-                      : Words::tr("nobody has been notified, although these alerts fired: %1"),
+    add(offending.at,
+        alert.empty() ? I18n::tr("no alert has reported it, and no heartbeat was missed")
+                      : I18n::tr("nobody has been notified, although these alerts fired: %1"),
         true);
-    return filled(Words::tr("Nobody is notified when %1."), {textOf(finding.run.failures)});
+    return formatText(I18n::tr("Nobody is notified when %1."), {describeFailures(finding.run.failures)});
 }
 
 /// Adds the events that lead up to the violation: the failures, the start of the alert and its silence.
-void tellCauses(const Scenario& scenario, Finding& finding)
+void addCausesToStory(const Scenario& scenario, DrillFinding& finding)
 {
-    const Run& run = finding.run;
+    const DrillRun& run = finding.run;
     if (!run.failures.empty())
-        finding.story.push_back({.at = run.at, .text = textOf(run.failures)});
-    if (finding.isAfterwards)
-        finding.story.push_back({.at = run.until, .text = Words::tr("the failure ends")});
-    if (!finding.alert)
+        finding.story.push_back({.at = run.failureStart, .text = describeFailures(run.failures)});
+    if (finding.isAfterRecovery)
+        finding.story.push_back({.at = run.failureEnd, .text = I18n::tr("the failure ends")});
+    if (!finding.alertIndex)
         return;
-    const TestAlert& alert = scenario.alerts[*finding.alert];
+    const DrillTestAlert& alert = scenario.alerts[*finding.alertIndex];
     finding.story.push_back(
-        {.at = alert.begins, .text = filled(Words::tr("the condition of %1 becomes true"), {alert.name})});
-    const std::string comment = R"("comment":")" + std::to_string(*finding.alert) + '"';
-    for (const Cue& cue : cuesOf(scenario, run))
-        if (cue.silence.find(comment) != std::string::npos)
-            finding.story.push_back(
-                {.at = cue.at, .text = filled(Words::tr("%1 is silenced at %2"), {alert.name, cue.command.node})});
+        {.at = alert.startsAt, .text = formatText(I18n::tr("the condition of %1 becomes true"), {alert.name})});
+    const std::string comment = R"("comment":")" + std::to_string(*finding.alertIndex) + '"';
+    for (const ScheduledAction& action : scheduleActions(scenario, run))
+        if (action.silenceJson.find(comment) != std::string::npos)
+            finding.story.push_back({.at = action.at,
+                .text = formatText(I18n::tr("%1 is silenced at %2"), {alert.name, action.command.node})});
 }
 
 /// Sorts the story and shifts its times so that the failures start on a full minute.
-void setTimes(Finding& finding)
+void normalizeStoryTimes(DrillFinding& finding)
 {
-    std::ranges::stable_sort(finding.story, {}, &Happening::at);
-    const Duration first = finding.story.front().at, at = finding.run.failures.empty() ? first : finding.run.at;
-    finding.storyBegins = at - std::chrono::ceil<std::chrono::minutes>(at - first);
-    for (Happening& line : finding.story)
-        line.at = std::chrono::round<std::chrono::seconds>(line.at - finding.storyBegins);
+    std::ranges::stable_sort(finding.story, {}, &DrillStoryLine::at);
+    const Duration first = finding.story.front().at,
+                   at = finding.run.failures.empty() ? first : finding.run.failureStart;
+    finding.storyStart = at - std::chrono::ceil<std::chrono::minutes>(at - first);
+    for (DrillStoryLine& line : finding.story)
+        line.at = std::chrono::round<std::chrono::seconds>(line.at - finding.storyStart);
 }
 
-std::string idOf(const Finding& finding)
+std::string makeFindingId(const DrillFinding& finding)
 {
-    const auto wordsOf = [](const Failure& one) {
-        return std::string(wordOf(one.kind)) + ":" + joined(one.names, ",");
+    const auto failureId = [](const DrillFailure& failure) {
+        return std::string(keywordOf(failure.kind)) + ":" + joined(failure.names, ",");
     };
-    const std::string cause =
-        finding.isUnavoidable() ? std::string(wordOf(finding.excuse)) : joined(finding.run.failures, "+", wordsOf);
-    return std::string(wordOf(finding.promise)) + ":" + (cause.empty() ? "nothing" : cause);
+    const std::string cause = finding.isUnavoidable() ? std::string(keywordOf(finding.exemption))
+                                                      : joined(finding.run.failures, "+", failureId);
+    return std::string(keywordOf(finding.promise)) + ":" + (cause.empty() ? "nothing" : cause);
 }
 
-std::string headlineOf(const Finding& worst)
+std::string reportHeadline(const DrillFinding& worst)
 {
     const std::size_t count = worst.run.failures.size();
     if (count == 0)
-        return Words::tr("A promise is broken even without a failure.") + " " + worst.headline;
-    if (worst.promise == Promise::Notified)
-        return filled(count == 1 ? Words::tr("One failure is enough to lose the alert %1.")
-                                 : Words::tr("Two failures are enough to lose the alert %1."),
+        return I18n::tr("A promise is broken even without a failure.") + " " + worst.headline;
+    if (worst.promise == DrillPromise::Notified)
+        return formatText(count == 1 ? I18n::tr("One failure is enough to lose the alert %1.")
+                                     : I18n::tr("Two failures are enough to lose the alert %1."),
             {worst.alerts.front()});
-    if (worst.promise == Promise::Noticed)
+    if (worst.promise == DrillPromise::Noticed)
         return worst.headline;
-    return filled(Words::tr("If %1:"), {textOf(worst.run.failures)}) + " " + worst.headline;
+    return formatText(I18n::tr("If %1:"), {describeFailures(worst.run.failures)}) + " " + worst.headline;
 }
 
-} // namespace story_detail
+} // namespace
 
-std::string cellTextOf(Promise promise, const Judgement& judgement, const Harm* harm)
+std::string formatCellText(DrillPromise promise, const PromiseResult& result, const PromiseViolation* violation)
 {
-    if (promise == Promise::InTime)
-        return judgement.isJudged ? "+" + formatHumanDuration(std::chrono::round<std::chrono::seconds>(judgement.span))
+    if (promise == DrillPromise::InTime)
+        return result.isEvaluated ? "+" + formatHumanDuration(std::chrono::round<std::chrono::seconds>(result.delay))
                                   : std::string();
-    if (harm == nullptr)
+    if (violation == nullptr)
         return {};
     switch (promise) {
-    case Promise::Notified:
-        return Words::tr("lost", "an alert");
-    case Promise::Once:
-        return harm->notifications > 1 ? filled(Words::tr("%1 times"), {std::to_string(harm->notifications)})
-                                       : filled(Words::tr("%1 alerts"), {std::to_string(harm->copies)});
-    case Promise::Truthful:
-        return Words::tr("false", "a notification");
-    case Promise::Silenced:
-        return Words::tr("notifies", "a silenced alert");
-    case Promise::InTime:
-    case Promise::Noticed:
+    case DrillPromise::Notified:
+        return I18n::tr("lost", "an alert");
+    case DrillPromise::Once:
+        return violation->notificationCount > 1
+            ? formatText(I18n::tr("%1 times"), {std::to_string(violation->notificationCount)})
+            : formatText(I18n::tr("%1 alerts"), {std::to_string(violation->copies)});
+    case DrillPromise::Truthful:
+        return I18n::tr("false", "a notification");
+    case DrillPromise::Silenced:
+        return I18n::tr("notifies", "a silenced alert");
+    case DrillPromise::InTime:
+    case DrillPromise::Noticed:
         break;
     }
-    return Words::tr("nobody", "is notified");
+    return I18n::tr("nobody", "is notified");
 }
 
-Finding findingOf(
-    const Scenario& scenario, Promise promise, const Run& run, const Judgement& judgement, const Harm& harm)
+DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const DrillRun& run,
+    const PromiseResult& result, const PromiseViolation& violation)
 {
-    Finding out{.promise = promise,
-        .excuse = harm.excuse,
+    DrillFinding out{.promise = promise,
+        .exemption = violation.exemption,
         .run = run,
-        .isAfterwards = harm.isAfterwards,
-        .harmAt = harm.wrong.at,
-        .alert = harm.alert,
-        .receiver = harm.wrong.receiver,
-        .sender = promise == Promise::Notified ? std::string() : harm.wrong.sender,
-        .alerts = judgement.untold};
-    const auto add = [&](const Harm& one) {
-        if (!one.alert || one.excuse != harm.excuse)
+        .isAfterRecovery = violation.isAfterRecovery,
+        .violationAt = violation.offending.at,
+        .alertIndex = violation.alertIndex,
+        .receiver = violation.offending.receiver,
+        .sender = promise == DrillPromise::Notified ? std::string() : violation.offending.sender,
+        .alerts = result.undeliveredAlerts};
+    const auto add = [&](const PromiseViolation& candidate) {
+        if (!candidate.alertIndex || candidate.exemption != violation.exemption)
             return;
-        addOnce(out.alerts, scenario.alerts[*one.alert].name);
-        addOnce(out.receivers, one.wrong.receiver);
+        appendUnique(out.alerts, scenario.alerts[*candidate.alertIndex].name);
+        appendUnique(out.receivers, candidate.offending.receiver);
     };
-    add(harm);
-    std::ranges::for_each(judgement.harms, add);
-    out.id = story_detail::idOf(out);
-    story_detail::tellCauses(scenario, out);
-    out.headline = story_detail::tellHarm(scenario, out, harm, out.story);
-    story_detail::setTimes(out);
+    add(violation);
+    std::ranges::for_each(result.violations, add);
+    out.id = makeFindingId(out);
+    addCausesToStory(scenario, out);
+    out.headline = addViolationToStory(scenario, out, violation, out.story);
+    normalizeStoryTimes(out);
     return out;
 }
 
-Finding nobodyNotified(const Scenario& scenario, const Run& run)
+DrillFinding makeNobodyNotifiedFinding(const Scenario& scenario, const DrillRun& run)
 {
-    Finding out{.run = run, .harmAt = run.until, .alert = 0, .rows = {0}};
-    for (const TestAlert& alert : scenario.alerts)
-        addOnce(out.alerts, alert.name);
-    out.id = story_detail::idOf(out);
-    out.headline = Words::tr("Nobody is notified, even without a failure.");
-    story_detail::tellCauses(scenario, out);
-    out.story.push_back({.at = run.until, .text = Words::tr("no receiver has been notified of it"), .isHarm = true});
-    story_detail::setTimes(out);
+    DrillFinding out{.run = run, .violationAt = run.failureEnd, .alertIndex = 0, .rows = {0}};
+    for (const DrillTestAlert& alert : scenario.alerts)
+        appendUnique(out.alerts, alert.name);
+    out.id = makeFindingId(out);
+    out.headline = I18n::tr("Nobody is notified, even without a failure.");
+    addCausesToStory(scenario, out);
+    out.story.push_back(
+        {.at = run.failureEnd, .text = I18n::tr("no receiver has been notified of it"), .isViolation = true});
+    normalizeStoryTimes(out);
     return out;
 }
 
-void conclude(Report& report)
+void summarizeReport(DrillReport& report)
 {
-    using story_detail::Verdict;
-    const auto avoidable = std::ranges::count(report.findings, Excuse::None, &Finding::excuse);
+    const auto avoidable = std::ranges::count(report.findings, Exemption::None, &DrillFinding::exemption);
     std::optional<Duration> delay;
-    bool isJudged = false, hasPairs = false;
-    for (const Row& row : report.rows) {
-        const auto hasVerdict = [](const Cell& cell) { return cell.verdict > Verdict::NotJudged; };
-        const bool counts = !row.failures.empty() || (report.rows.size() == 1 && report.isComplete);
-        isJudged = isJudged || (counts && std::ranges::any_of(row.cells, hasVerdict));
+    bool isEvaluated = false, hasPairs = false;
+    for (const DrillRow& row : report.rows) {
+        const auto hasVerdict = [](const DrillCell& cell) { return cell.verdict > ReportVerdict::NotEvaluated; };
+        const bool isRelevant = !row.failures.empty() || (report.rows.size() == 1 && report.isComplete);
+        isEvaluated = isEvaluated || (isRelevant && std::ranges::any_of(row.cells, hasVerdict));
         hasPairs = hasPairs || (row.failures.size() > 1 && row.runsDone > 0);
-        const Cell& cell = row.cells[indexOf(Promise::InTime)];
-        if (!row.failures.empty() && (cell.verdict == Verdict::Kept || cell.verdict == Verdict::Broken))
-            delay = std::max(delay.value_or(Duration{}), cell.span);
+        const DrillCell& cell = row.cells[indexOf(DrillPromise::InTime)];
+        if (!row.failures.empty() && (cell.verdict == ReportVerdict::Kept || cell.verdict == ReportVerdict::Broken))
+            delay = std::max(delay.value_or(Duration{}), cell.delay);
     }
-    report.outcome = avoidable > 0 ? Report::Outcome::Broken
-        : isJudged                 ? Report::Outcome::NothingFound
-                                   : Report::Outcome::NotJudged;
+    report.outcome = avoidable > 0 ? DrillReport::Outcome::Broken
+        : isEvaluated              ? DrillReport::Outcome::NothingFound
+                                   : DrillReport::Outcome::NotEvaluated;
     if (avoidable > 0)
-        report.headline = report.notifiesNobody ? report.findings.front().headline
-                                                : story_detail::headlineOf(report.findings.front());
-    else if (!isJudged)
-        report.headline = Words::tr("No failure has been judged.");
+        report.headline =
+            report.notifiesNobody ? report.findings.front().headline : reportHeadline(report.findings.front());
+    else if (!isEvaluated)
+        report.headline = I18n::tr("No failure has been judged.");
     else if (!report.isComplete)
-        report.headline = Words::tr("So far, no failure has broken a promise that a configuration can keep.");
+        report.headline = I18n::tr("So far, no failure has broken a promise that a configuration can keep.");
     else
         report.headline = hasPairs
-            ? Words::tr("No failure or pair of failures that was tried broke a promise that a configuration can keep.")
-            : Words::tr("No failure that was tried broke a promise that a configuration can keep.");
+            ? I18n::tr("No failure or pair of failures that was tried broke a promise that a configuration can keep.")
+            : I18n::tr("No failure that was tried broke a promise that a configuration can keep.");
     if (report.notifiesNobody)
-        report.summary = Words::tr("No failure was tried, and no promise counts as kept.");
+        report.summary = I18n::tr("No failure was tried, and no promise counts as kept.");
     else if (delay)
-        report.summary = filled(Words::tr("The worst delay found is %1."),
+        report.summary = formatText(I18n::tr("The worst delay found is %1."),
             {formatHumanDuration(std::chrono::round<std::chrono::seconds>(*delay))});
 }
 

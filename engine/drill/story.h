@@ -8,16 +8,16 @@
 namespace halab::lab::drill {
 
 /// Returns the text of a table cell, such as "lost" or "2 times". `violation` is nullptr if there is none.
-std::string cellTextOf(Promise promise, const Judgement& judgement, const Harm* harm);
+std::string formatCellText(DrillPromise promise, const PromiseResult& result, const PromiseViolation* violation);
 
 /// Builds the finding for a violation. The caller fills in DrillFinding::rows.
-Finding findingOf(
-    const Scenario& scenario, Promise promise, const Run& run, const Judgement& judgement, const Harm& harm);
+DrillFinding makeFinding(const Scenario& scenario, DrillPromise promise, const DrillRun& run,
+    const PromiseResult& result, const PromiseViolation& violation);
 
 /// Builds the finding that no receiver is notified even in the baseline run.
-Finding nobodyNotified(const Scenario& scenario, const Run& run);
+DrillFinding makeNobodyNotifiedFinding(const Scenario& scenario, const DrillRun& run);
 
 /// Sets the report's outcome, headline and summary from its rows and findings.
-void conclude(Report& report);
+void summarizeReport(DrillReport& report);
 
 } // namespace halab::lab::drill

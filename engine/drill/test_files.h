@@ -12,17 +12,17 @@ namespace halab::lab::drill {
 
 /// The copy of a user's rule that fires one test alert on one Prometheus.
 struct TestRule {
-    const Source* source = nullptr;
-    std::optional<std::size_t> number; ///< The value of alertIndexLabel, or std::nullopt to omit the label.
-    Time begins = zeroTime;
-    Duration hold{};
+    const AlertSource* source = nullptr;
+    std::optional<std::size_t> alertIndex; ///< The value of alertIndexLabel, or std::nullopt to omit the label.
+    Time startsAt = zeroTime;
+    Duration holdDuration{};
 };
 
 /// Adds a rule file to `node` with those of `rules` that belong to `server`.
-Status addTestRules(NodeSpec& node, const Servers::Prometheus& server, const std::vector<TestRule>& rules);
+Status addTestRules(NodeSpec& node, const ServerInventory::Prometheus& server, const std::vector<TestRule>& rules);
 
 /// Edits the Alertmanager configuration so that routes also group by alertIndexLabel and test alerts inhibit nothing.
 /// Other alerts are unaffected.
-Status setTestAlertsApart(NodeSpec& node, const Servers::Alertmanager& server);
+Status isolateTestAlerts(NodeSpec& node, const ServerInventory::Alertmanager& server);
 
 } // namespace halab::lab::drill

@@ -14,45 +14,45 @@
 
 namespace halab::lab::drill {
 
-namespace ways_detail {
+namespace {
 
 constexpr std::size_t labelSetsMax = 16; ///< Limit on the label sets derived from route matchers.
-constexpr std::size_t triedMax = 20'000; ///< Limit on the combinations of rule, target and labels to try.
-constexpr Duration lookBack = std::chrono::minutes{5}; ///< Queries do not find samples older than this.
+constexpr std::size_t combinationsMax = 20'000; ///< Limit on the combinations of rule, target and labels to try.
+constexpr Duration lookbackDelta = std::chrono::minutes{5}; ///< Queries do not find samples older than this.
 
-using Sources = std::vector<Source>;
+using Sources = std::vector<AlertSource>;
 
 /// Returns one list per alerting rule, with a source for each server that has it. Rules are matched by name, and also
 /// by expression and severity if a server uses the name twice.
-std::vector<Sources> rulesOf(const Servers& servers)
+std::vector<Sources> collectAlertingRules(const ServerInventory& servers)
 {
-    Sources all;
+    Sources allSources;
     std::map<std::pair<std::string, std::string>, int> counts;
     std::set<std::string> ambiguous;
-    for (const Servers::Prometheus& server : servers.prometheus)
+    for (const ServerInventory::Prometheus& server : servers.prometheus)
         for (const auto& group : server.groups)
             for (const auto& rule : group.rules) {
                 if (rule.alert.empty())
                     continue;
-                all.push_back({.server = &server, .group = &group, .rule = &rule});
+                allSources.push_back({.server = &server, .group = &group, .rule = &rule});
                 if (++counts[{server.name, rule.alert}] > 1)
                     ambiguous.insert(rule.alert);
             }
     std::vector<Sources> out;
-    std::map<std::string, std::size_t> places;
-    for (const Source& one : all) {
-        std::string key = one.rule->alert;
+    std::map<std::string, std::size_t> indexByKey;
+    for (const AlertSource& source : allSources) {
+        std::string key = source.rule->alert;
         if (ambiguous.contains(key))
-            key += "\n" + one.rule->expr + "\n" + std::string(one.rule->labels.get("severity"));
-        const std::size_t place = places.try_emplace(key, out.size()).first->second;
-        out.resize(places.size());
-        if (out[place].empty() || out[place].back().server != one.server)
-            out[place].push_back(one);
+            key += "\n" + source.rule->expr + "\n" + std::string(source.rule->labels.get("severity"));
+        const std::size_t index = indexByKey.try_emplace(key, out.size()).first->second;
+        out.resize(indexByKey.size());
+        if (out[index].empty() || out[index].back().server != source.server)
+            out[index].push_back(source);
     }
     return out;
 }
 
-bool records(const Servers::Prometheus& server, const std::string& metric)
+bool hasRecordingRule(const ServerInventory::Prometheus& server, const std::string& metric)
 {
     return std::ranges::any_of(server.groups, [&](const prometheus::RuleGroupConfig& group) {
         return std::ranges::find(group.rules, metric, &prometheus::RuleConfig::record) != group.rules.end();
@@ -60,28 +60,31 @@ bool records(const Servers::Prometheus& server, const std::string& metric)
 }
 
 /// Returns true if the server would ingest the condition's metric from `target`.
-bool stores(const Servers::Prometheus& server, const Servers::Target& target, const Condition& condition)
+bool storesMetric(
+    const ServerInventory::Prometheus& server, const ServerInventory::Target& target, const AlertCondition& condition)
 {
     if (condition.metric() == "up")
         return true;
     const auto& jobs = server.config.scrapeConfigs;
-    const auto job = std::ranges::find(jobs, target.pool, &prometheus::ScrapeConfig::jobName);
+    const auto job = std::ranges::find(jobs, target.scrapePool, &prometheus::ScrapeConfig::jobName);
     model::Labels series = condition.seriesOf(target.labels, {{model::metricNameLabel, condition.metric()}});
     return !target.isDown && (job == jobs.end() || prometheus::relabel(series, job->metricRelabelConfigs));
 }
 
 /// Returns one list per instance that the rule may apply to, with a source for each server that scrapes it.
-std::vector<Sources> instancesOf(const Sources& rule, const std::function<bool(const Servers::Target&)>& isMeant)
+std::vector<Sources> groupSourcesByInstance(
+    const Sources& rule, const std::function<bool(const ServerInventory::Target&)>& isCandidate)
 {
     std::map<std::string_view, Sources> found;
-    for (const Source& one : rule) {
-        const Condition condition(one.rule->expr);
-        for (const Servers::Target& target : one.server->targets) {
-            if (!isMeant(target) || !condition.mayMean(target.labels) || !stores(*one.server, target, condition))
+    for (const AlertSource& source : rule) {
+        const AlertCondition condition(source.rule->expr);
+        for (const ServerInventory::Target& target : source.server->targets) {
+            if (!isCandidate(target) || !condition.mayMatchTarget(target.labels) ||
+                !storesMetric(*source.server, target, condition))
                 continue;
             Sources& sources = found[target.labels.get("instance")];
-            if (sources.empty() || sources.back().server != one.server) {
-                sources.push_back(one);
+            if (sources.empty() || sources.back().server != source.server) {
+                sources.push_back(source);
                 sources.back().target = &target;
             }
         }
@@ -94,40 +97,47 @@ std::vector<Sources> instancesOf(const Sources& rule, const std::function<bool(c
 }
 
 /// The instances that a rule monitors, each with one source per server.
-struct Subjects {
+struct RuleTargets {
     std::vector<Sources> instances;
-    bool areServers = false; ///< The rule monitors Prometheus or Alertmanager.
+    bool isSelfMonitoring = false; ///< The rule monitors Prometheus or Alertmanager.
 };
 
 /// Selects the instances to test a rule with. If the rule does not identify its targets, avoids guesses that could
 /// produce a false finding.
-Subjects subjectsOf(Sources rule, const Servers& servers)
+RuleTargets findRuleTargets(Sources rule, const ServerInventory& servers)
 {
-    const Condition condition(rule.front().rule->expr);
+    const AlertCondition condition(rule.front().rule->expr);
     const std::string& metric = condition.metric();
-    const auto isRecording = [&](const Servers::Prometheus& one) { return !metric.empty() && records(one, metric); };
+    const auto isRecording = [&](const ServerInventory::Prometheus& server) {
+        return !metric.empty() && hasRecordingRule(server, metric);
+    };
     if (std::ranges::any_of(servers.prometheus, isRecording))
-        std::erase_if(rule, [&](const Source& one) { return !isRecording(*one.server); });
+        std::erase_if(rule, [&](const AlertSource& source) { return !isRecording(*source.server); });
     const std::string exporter = metric.substr(0, metric.find('_'));
     if (rule.empty() || exporter == "prometheus" || exporter == "alertmanager")
-        return {.instances = rule.empty() ? std::vector<Sources>() : std::vector<Sources>(1, rule), .areServers = true};
-    auto meant = instancesOf(rule, [&](const Servers::Target& target) {
-        return target.server.empty() && (condition.namesTargets() || target.pool.find(exporter) != std::string::npos);
+        return {.instances = rule.empty() ? std::vector<Sources>() : std::vector<Sources>(1, rule),
+            .isSelfMonitoring = true};
+    auto matching = groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) {
+        return target.server.empty() &&
+            (condition.selectsTargets() || target.scrapePool.find(exporter) != std::string::npos);
     });
-    if (!meant.empty())
-        return {.instances = std::move(meant)};
-    const auto own = instancesOf(rule, [&](const Servers::Target& one) { return !one.server.empty(); });
+    if (!matching.empty())
+        return {.instances = std::move(matching)};
+    const auto serverInstances =
+        groupSourcesByInstance(rule, [&](const ServerInventory::Target& target) { return !target.server.empty(); });
     const auto sizeOf = [](const Sources& sources) { return sources.size(); };
-    if (!condition.namesTargets() || own.empty())
+    if (!condition.selectsTargets() || serverInstances.empty())
         return {.instances = std::vector<Sources>(1, rule)};
-    return {.instances = std::vector<Sources>(1, *std::ranges::max_element(own, {}, sizeOf)), .areServers = true};
+    return {.instances = std::vector<Sources>(1, *std::ranges::max_element(serverInstances, {}, sizeOf)),
+        .isSelfMonitoring = true};
 }
 
 /// Sets `source.series` and `source.sentLabels` as the server's rule evaluation and notifier would.
-void send(Source& source, const Condition& condition, const model::Labels& more)
+void computeSentLabels(AlertSource& source, const AlertCondition& condition, const model::Labels& extraLabels)
 {
     const prometheus::Config& config = source.server->config;
-    source.series = condition.kept(condition.seriesOf(source.target ? source.target->labels : model::Labels(), more));
+    source.series = condition.retainedLabels(
+        condition.seriesOf(source.target ? source.target->labels : model::Labels(), extraLabels));
     prometheus::TemplateData data;
     data.labels = source.series;
     data.externalLabels = config.global.externalLabels;
@@ -140,19 +150,19 @@ void send(Source& source, const Condition& condition, const model::Labels& more)
         labels.set(name, text.find("{{") == std::string::npos ? text : expandOrError(name, text, data, &failure));
     labels.set(model::alertNameLabel, source.rule->alert);
     labels.set(testLabel, "test");
-    labels.set(numberLabel, "0");
+    labels.set(alertIndexLabel, "0");
     for (const auto& [name, value] : config.global.externalLabels)
         if (!labels.has(name))
             labels.set(name, value);
     if (!prometheus::relabel(labels, config.alertRelabelConfigs))
         return;
     for (const prometheus::AlertmanagerConfig& entry : config.alertmanagers)
-        if (model::Labels own = labels; prometheus::relabel(own, entry.alertRelabelConfigs))
-            source.sent.push_back(std::move(own));
+        if (model::Labels relabelled = labels; prometheus::relabel(relabelled, entry.alertRelabelConfigs))
+            source.sentLabels.push_back(std::move(relabelled));
 }
 
 /// Adds the matching routes of `server` to `path`. Returns a key that encodes which routes and inhibit rules match.
-std::string route(Way& way, const model::Labels& labels, const Servers::Alertmanager& server)
+std::string matchRoutes(AlertPath& path, const model::Labels& labels, const ServerInventory::Alertmanager& server)
 {
     std::string out;
     for (const alertmanager::Route* route : server.route->match(labels)) {
@@ -160,9 +170,9 @@ std::string route(Way& way, const model::Labels& labels, const Servers::Alertman
         out += " " + std::to_string(route->index());
         if (server.config.receiver(options.receiver)->integrations.empty())
             continue;
-        way.routes.push_back(route);
+        path.routes.push_back(route);
         if (!options.groupByAll && !containsValue(options.groupBy, model::alertNameLabel))
-            addOnce(way.mixedGroups, route->groupKey(route->groupLabels(labels)));
+            appendUnique(path.sharedGroupKeys, route->groupKey(route->groupLabels(labels)));
     }
     for (const alertmanager::InhibitRuleConfig& rule : server.config.inhibitRules)
         out += model::matchesAll(rule.allTargetMatchers(), labels) ? '+' : '-';
@@ -170,130 +180,132 @@ std::string route(Way& way, const model::Labels& labels, const Servers::Alertman
 }
 
 /// Fills in the labels and routes of `path`. Returns a key that is equal for equivalent paths.
-std::string follow(Way& way, const Servers& servers)
+std::string resolveAlertPath(AlertPath& path, const ServerInventory& servers)
 {
     std::string out;
-    const Source& first = way.sources.front();
-    for (Source& source : way.sources) {
-        send(source, Condition(source.rule->expr), way.assumedLabels);
-        const Duration later = source.seen() + source.rule->holdDuration - first.seen() - first.rule->holdDuration;
-        out += "\n" + source.server->name + " " + std::to_string(later.count());
-        out += source.target != nullptr && source.target->interval >= lookBack ? " stale" : "";
-        for (const model::Labels& labels : source.sent) {
-            out += !first.sent.empty() && labels == first.sent.front() ? "=" : "!";
-            for (const Servers::Alertmanager& server : servers.alertmanagers)
-                out += route(way, labels, server);
+    const AlertSource& first = path.sources.front();
+    for (AlertSource& source : path.sources) {
+        computeSentLabels(source, AlertCondition(source.rule->expr), path.assumedLabels);
+        const Duration relativeDelay = source.detectionDelayMax() + source.rule->holdDuration -
+            first.detectionDelayMax() - first.rule->holdDuration;
+        out += "\n" + source.server->name + " " + std::to_string(relativeDelay.count());
+        out += source.target != nullptr && source.target->scrapeInterval >= lookbackDelta ? " stale" : "";
+        for (const model::Labels& labels : source.sentLabels) {
+            out += !first.sentLabels.empty() && labels == first.sentLabels.front() ? "=" : "!";
+            for (const ServerInventory::Alertmanager& server : servers.alertmanagers)
+                out += matchRoutes(path, labels, server);
         }
     }
     return out;
 }
 
 /// Adds the label sets that the equality matchers of the route and its descendants require, omitting `knownNames`.
-void addAskedLabels(const alertmanager::Route& route, model::Labels labels, const std::set<std::string_view>& given,
-    std::vector<model::Labels>& out)
+void addRouteLabelSets(const alertmanager::Route& route, model::Labels labels,
+    const std::set<std::string_view>& knownNames, std::vector<model::Labels>& out)
 {
     for (const model::Matcher& matcher : route.matchers())
-        if (matcher.type() == model::Matcher::Type::Equal && !given.contains(matcher.name()))
+        if (matcher.type() == model::Matcher::Type::Equal && !knownNames.contains(matcher.name()))
             labels.set(matcher.name(), matcher.value());
     if (out.size() < labelSetsMax && std::ranges::find(out, labels) == out.end())
         out.push_back(labels);
     for (const auto& child : route.children())
-        addAskedLabels(*child, labels, given, out);
+        addRouteLabelSets(*child, labels, knownNames, out);
 }
 
 /// Returns the label sets that routes match on but only real series could supply. The first set is empty.
-std::vector<model::Labels> askedLabelsOf(const Servers& servers)
+std::vector<model::Labels> routeOnlyLabelSets(const ServerInventory& servers)
 {
-    std::set<std::string_view> given{model::alertNameLabel, "severity", "job", "instance"};
+    std::set<std::string_view> knownNames{model::alertNameLabel, "severity", "job", "instance"};
     const auto add = [&](const model::Labels& labels) {
         for (const auto& [name, value] : labels)
-            given.insert(name);
+            knownNames.insert(name);
     };
-    for (const Servers::Prometheus& server : servers.prometheus) {
+    for (const ServerInventory::Prometheus& server : servers.prometheus) {
         add(server.config.global.externalLabels);
-        for (const Servers::Target& target : server.targets)
+        for (const ServerInventory::Target& target : server.targets)
             add(target.labels);
         for (const auto& group : server.groups)
             for (const auto& rule : group.rules)
                 add(rule.labels);
     }
     std::vector<model::Labels> out(1);
-    for (const Servers::Alertmanager& server : servers.alertmanagers)
-        addAskedLabels(*server.route, {}, given, out);
+    for (const ServerInventory::Alertmanager& server : servers.alertmanagers)
+        addRouteLabelSets(*server.route, {}, knownNames, out);
     return out;
 }
 
 /// Returns one representative of each set of equivalent paths, preferring one that has a target and fires early.
-std::vector<Way> distinct(const std::vector<Sources>& instances, const Servers& servers)
+std::vector<AlertPath> findDistinctPaths(const std::vector<Sources>& instances, const ServerInventory& servers)
 {
-    const auto rankOf = [](const Way& way) {
-        return std::tuple(way.assumedLabels.size(), way.sources.front().target == nullptr, way.hold());
+    const auto rankOf = [](const AlertPath& path) {
+        return std::tuple(path.assumedLabels.size(), path.sources.front().target == nullptr, path.holdDuration());
     };
-    std::vector<Way> out;
-    std::map<std::string, std::size_t> places;
+    std::vector<AlertPath> out;
+    std::map<std::string, std::size_t> indexByKey;
     std::size_t tried = 0;
-    for (const model::Labels& more : askedLabelsOf(servers))
+    for (const model::Labels& extraLabels : routeOnlyLabelSets(servers))
         for (const Sources& sources : instances) {
-            if (++tried > triedMax && !more.empty())
+            if (++tried > combinationsMax && !extraLabels.empty())
                 return out;
-            Way way{.name = sources.front().rule->alert, .sources = sources, .assumedLabels = more};
-            const auto [place, isNew] = places.try_emplace(follow(way, servers), out.size());
+            AlertPath path{.alertName = sources.front().rule->alert, .sources = sources, .assumedLabels = extraLabels};
+            const auto [entry, isNew] = indexByKey.try_emplace(resolveAlertPath(path, servers), out.size());
             if (isNew) {
-                out.push_back(std::move(way));
+                out.push_back(std::move(path));
                 continue;
             }
-            Way& known = out[place->second];
-            if (rankOf(way) < rankOf(known)) {
-                std::swap(way, known);
-                known.alike = std::move(way.alike);
+            AlertPath& known = out[entry->second];
+            if (rankOf(path) < rankOf(known)) {
+                std::swap(path, known);
+                known.equivalentRules = std::move(path.equivalentRules);
             }
-            addOnce(known.alike, way.name);
-            std::erase(known.alike, known.name);
+            appendUnique(known.equivalentRules, path.alertName);
+            std::erase(known.equivalentRules, known.alertName);
         }
     return out;
 }
 
-} // namespace ways_detail
+} // namespace
 
-Duration Source::evaluation() const
+Duration AlertSource::evaluationInterval() const
 {
     return group->interval > Duration{} ? group->interval : server->config.global.evaluationInterval;
 }
 
-Duration Source::seen() const
+Duration AlertSource::detectionDelayMax() const
 {
-    return evaluation() + (target != nullptr ? target->interval : Duration{}) +
+    return evaluationInterval() + (target != nullptr ? target->scrapeInterval : Duration{}) +
         group->queryOffset.value_or(server->config.global.ruleQueryOffset);
 }
 
-Duration Way::hold() const
+Duration AlertPath::holdDuration() const
 {
-    const auto holdOf = [](const Source& source) { return source.rule->holdDuration; };
+    const auto holdOf = [](const AlertSource& source) { return source.rule->holdDuration; };
     return holdOf(*std::ranges::min_element(sources, {}, holdOf));
 }
 
-Ways waysOf(const Servers& servers)
+AlertPaths findAlertPaths(const ServerInventory& servers)
 {
-    using namespace ways_detail;
-    Ways out;
-    std::vector<Sources> ofServices, ofServers;
-    for (const Sources& rule : rulesOf(servers)) {
+    AlertPaths out;
+    std::vector<Sources> serviceInstances, serverInstances;
+    for (const Sources& rule : collectAlertingRules(servers)) {
         const prometheus::RuleConfig& first = *rule.front().rule;
         if (prometheus::isHeartbeatRule(first.alert, promql::parseOfAnyRelease(first.expr).get())) {
-            addOnce(out.heartbeats, first.alert);
+            appendUnique(out.heartbeats, first.alert);
             continue;
         }
-        if (!Condition(first.expr).selectsSeries()) // such as a reminder at a fixed hour
+        if (!AlertCondition(first.expr).selectsSeries()) // such as a reminder at a fixed hour
             continue;
-        Subjects subjects = subjectsOf(rule, servers);
-        std::ranges::move(subjects.instances, std::back_inserter(subjects.areServers ? ofServers : ofServices));
+        RuleTargets targets = findRuleTargets(rule, servers);
+        std::ranges::move(
+            targets.instances, std::back_inserter(targets.isSelfMonitoring ? serverInstances : serviceInstances));
     }
-    const auto isMute = [](const Way& way) { return way.routes.empty(); };
-    out.ways = distinct(ofServices, servers);
-    if (std::ranges::all_of(out.ways, isMute))
-        std::ranges::move(distinct(ofServers, servers), std::back_inserter(out.ways));
-    std::ranges::stable_sort(out.ways, {},
-        [&](const Way& way) { return std::tuple(isMute(way), !way.assumedLabels.empty(), -std::ssize(way.sources)); });
+    const auto hasNoReceiver = [](const AlertPath& path) { return path.routes.empty(); };
+    out.paths = findDistinctPaths(serviceInstances, servers);
+    if (std::ranges::all_of(out.paths, hasNoReceiver))
+        std::ranges::move(findDistinctPaths(serverInstances, servers), std::back_inserter(out.paths));
+    std::ranges::stable_sort(out.paths, {}, [&](const AlertPath& path) {
+        return std::tuple(hasNoReceiver(path), !path.assumedLabels.empty(), -std::ssize(path.sources));
+    });
     return out;
 }
 

@@ -12,42 +12,42 @@
 namespace halab::lab::drill {
 
 /// An alerting rule and one of its targets on one Prometheus.
-struct Source {
-    const Servers::Prometheus* server = nullptr;
+struct AlertSource {
+    const ServerInventory::Prometheus* server = nullptr;
     const prometheus::RuleGroupConfig* group = nullptr;
     const prometheus::RuleConfig* rule = nullptr;
-    const Servers::Target* target = nullptr; ///< nullptr if no server has a target for the rule.
+    const ServerInventory::Target* target = nullptr; ///< nullptr if no server has a target for the rule.
     model::Labels series = {}; ///< Labels of the series that the expression returns.
     /// The alert's final labels, for each `alertmanagers` entry that does not drop it.
-    std::vector<model::Labels> sent = {};
+    std::vector<model::Labels> sentLabels = {};
 
-    Duration evaluation() const;
+    Duration evaluationInterval() const;
     /// Returns the worst-case time until a rule evaluation sees a change at the target.
-    Duration seen() const;
+    Duration detectionDelayMax() const;
 };
 
 /// The path of an alert from its rule to its receivers. Holds pointers into the ServerInventory that it was built from.
-struct Way {
-    std::string name;
-    std::vector<Source> sources;
+struct AlertPath {
+    std::string alertName;
+    std::vector<AlertSource> sources;
     model::Labels assumedLabels = {}; ///< Labels assumed to be on the series because routes match on them.
     /// The matching routes of all Alertmanagers whose receiver has an integration.
     std::vector<const alertmanager::Route*> routes = {};
-    std::vector<std::string> mixedGroups = {}; ///< Keys of the alert's groups that alerts of other names can join.
+    std::vector<std::string> sharedGroupKeys = {}; ///< Keys of the alert's groups that alerts of other names can join.
     /// Names of other rules whose alerts take the same path.
-    std::vector<std::string> alike = {};
+    std::vector<std::string> equivalentRules = {};
 
-    Duration hold() const; ///< Returns the shortest `for` among the sources.
+    Duration holdDuration() const; ///< Returns the shortest `for` among the sources.
 };
 
-struct Ways {
-    std::vector<Way> ways; ///< Paths with the most servers come first, and those without a receiver last.
+struct AlertPaths {
+    std::vector<AlertPath> paths; ///< Paths with the most servers come first, and those without a receiver last.
     /// Names of the alerts that always fire.
     std::vector<std::string> heartbeats;
 };
 
 /// Returns the distinct alert paths. Rules that monitor the servers themselves are used only if no other rule reaches a
 /// receiver.
-Ways waysOf(const Servers& servers);
+AlertPaths findAlertPaths(const ServerInventory& servers);
 
 } // namespace halab::lab::drill

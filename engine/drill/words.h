@@ -10,8 +10,8 @@
 namespace halab::lab::drill {
 
 /// Joins the first six distinct names with commas, adding "…" if there are more.
-std::string fewOf(const std::vector<std::string>& names);
+std::string formatShortList(const std::vector<std::string>& names);
 /// Appends `name` unless `names` already contains it.
-void addOnce(std::vector<std::string>& names, const std::string& name);
+void appendUnique(std::vector<std::string>& names, const std::string& name);
 
 } // namespace halab::lab::drill

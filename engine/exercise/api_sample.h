@@ -13,8 +13,8 @@
 namespace halab::lab {
 
 /// One HTTP response from a node.
-struct Sample {
-    Time askedAt = zeroTime; ///< The response reflects the node's state at this time or later.
+struct ApiResponse {
+    Time requestedAt = zeroTime; ///< The response reflects the node's state at this time or later.
     int status = 0;
     json::Value json; ///< The parsed body, if it is JSON.
     /// The response body.

@@ -6,13 +6,13 @@
 
 namespace halab::lab {
 
-int lineOf(const ChoicePlace& place, const Exercise& exercise)
+int lineOf(const ChoiceLocation& location, const Exercise& exercise)
 {
-    const auto* node = exercise.node(place.node);
-    if (!node || !node->files.contains(place.file))
+    const auto* node = exercise.node(location.node);
+    if (!node || !node->files.contains(location.file))
         return 0;
-    const auto* document = documentOf(node->files.at(place.file));
-    const auto* value = document ? valueAt(*document, place.path) : nullptr;
+    const auto* document = parseYamlCached(node->files.at(location.file));
+    const auto* value = document ? valueAt(*document, location.path) : nullptr;
     return value ? value->line : 0;
 }
 

@@ -9,13 +9,13 @@ namespace halab::lab {
 struct Exercise;
 
 /// The setting of a node that a question's choice refers to.
-struct ChoicePlace {
+struct ChoiceLocation {
     std::string node;
     std::string file; ///< Empty if the choice refers to the node's flags.
     std::string path; ///< YAML path of the value, e.g. "alerting.alertmanagers.0".
 };
 
 /// Returns the 1-based line of the value in the file's current text, or 0 if it is not found.
-int lineOf(const ChoicePlace& place, const Exercise& exercise);
+int lineOf(const ChoiceLocation& location, const Exercise& exercise);
 
 } // namespace halab::lab

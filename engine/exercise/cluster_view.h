@@ -31,7 +31,7 @@ struct NodeView {
     int members = 0; ///< Number of cluster members that this Alertmanager sees.
     int membersExpected = 0;
     bool clusterReady = false;
-    double turn = -1; ///< How long an Alertmanager waits for earlier peers before sending, or -1 if unknown.
+    double peerWaitSeconds = -1; ///< How long an Alertmanager waits for earlier peers before sending, or -1 if unknown.
     int targetsUp = 0, targetsTotal = 0; ///< Prometheus only.
     int alertsPending = 0, alertsFiring = 0; ///< Alerts of a Prometheus. An Alertmanager's alerts count as firing.
     int silencesActive = 0, silencesExpired = 0; ///< Alertmanager only.
@@ -41,12 +41,12 @@ struct NodeView {
     std::string badge;
     std::string badgeKind; ///< "notification" | "pending" | "alert" | "gossip" | ""
     double waitFraction = -1; ///< Progress of the current wait, from 0 to 1, or -1 if not waiting.
-    Duration skew{};
-    std::string plays = {}; ///< The host that a stand-in replaces, e.g. "hooks.slack.com". Empty for other nodes.
+    Duration clockSkew{};
+    std::string standsInFor = {}; ///< The host that a stand-in replaces, e.g. "hooks.slack.com". Empty for other nodes.
     std::string machine = {}; ///< The machine that it runs on. Empty if the lab does not specify one.
     bool hasVolume = true; ///< Its data survives a restart.
     bool mayShareMachine = false; ///< Its placement is unknown, so it may share a machine with another such node.
-    std::string trouble = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
+    std::string receiverFault = {}; ///< The fault injected into a receiver, e.g. "answers 503". Also part of stateText.
 
     bool operator==(const NodeView&) const = default;
 };
@@ -87,22 +87,22 @@ struct LinkView {
     LinkLayer layer = LinkLayer::Scrape;
     bool cut = false; ///< This direction is cut. For request-response traffic, either direction is.
     bool degraded = false; ///< The link has a fault such as delay or packet loss.
-    double perSecond = 0; ///< Averaged over the last few seconds.
+    double messagesPerSecond = 0; ///< Averaged over the last few seconds.
     std::string fault = {}; ///< Describes a cut or degraded link, e.g. "cut by you, 00:24".
     bool isOneWay = false; ///< The cut drops only what one end sends, whether requests or responses.
-    bool areStrangers = false; ///< For gossip links: neither end lists the other as a peer.
+    bool areNotPeers = false; ///< For gossip links: neither end lists the other as a peer.
     /// What a firewall drops between the two nodes: "UDP", "port 9094", "UDP, port 9093". The link is then `cut` if it
     /// needs that port, `degraded` if it is gossip without UDP, and else neither.
-    std::string blocked = {};
+    std::string blockedTraffic = {};
     std::string job = {}; ///< The job of a scrape link. Empty if it is unknown or there are several.
-    int addresses = 1; ///< Number of addresses at which `to` is scraped. A stand-in can serve many targets.
+    int addressCount = 1; ///< Number of addresses at which `to` is scraped. A stand-in can serve many targets.
     static constexpr int addressesMax = 1000;
 
     bool operator==(const LinkView&) const = default;
 };
 
 /// A node's latest response to GET `path`. The `body` pointer stays the same while the text is unchanged.
-struct AnswerView {
+struct ResponseView {
     std::string node, path;
     std::shared_ptr<const std::string> body;
 };

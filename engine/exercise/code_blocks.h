@@ -17,7 +17,7 @@ struct CodeBlock {
 };
 
 /// Returns the code blocks in order. An unclosed block extends to the end of the text.
-std::vector<CodeBlock> codeBlocksIn(std::string_view text);
+std::vector<CodeBlock> findCodeBlocks(std::string_view text);
 
 /// Returns `text` with its code blocks overwritten by spaces, so that all offsets stay valid.
 std::string withoutCodeBlocks(std::string_view text);

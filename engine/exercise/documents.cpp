@@ -6,34 +6,33 @@
 
 namespace halab::lab {
 
-namespace documents_detail {
+namespace {
 
-constexpr std::size_t knownMax = 32; ///< More than the number of files in a lab.
-constexpr std::size_t knownBytesMax = 64 * 1024; ///< Longer texts are evicted at the next cache miss.
+constexpr std::size_t cachedDocumentsMax = 32; ///< More than the number of files in a lab.
+constexpr std::size_t cachedTextBytesMax = 64 * 1024; ///< Longer texts are evicted at the next cache miss.
 
-struct Known {
+struct CachedDocument {
     std::string text;
     std::optional<yaml::Node> document;
 };
 
-std::optional<yaml::Node> read(const std::string& text)
+std::optional<yaml::Node> parseDocument(const std::string& text)
 {
     auto document = yaml::load(text, {}, yaml::Dialect::GoV2);
     return document ? std::optional(std::move(*document)) : std::nullopt;
 }
 
-} // namespace documents_detail
+} // namespace
 
-const yaml::Node* documentOf(const std::string& text)
+const yaml::Node* parseYamlCached(const std::string& text)
 {
-    namespace detail = documents_detail;
-    thread_local std::vector<detail::Known> known; // each lab runs on its own thread
-    auto found = std::ranges::find(known, text, &detail::Known::text);
-    if (found == known.end()) {
-        std::erase_if(known, [](const auto& one) { return one.text.size() > detail::knownBytesMax; });
-        if (known.size() == detail::knownMax)
-            known.erase(known.begin());
-        found = known.insert(known.end(), {.text = text, .document = detail::read(text)});
+    thread_local std::vector<CachedDocument> cache; // each lab runs on its own thread
+    auto found = std::ranges::find(cache, text, &CachedDocument::text);
+    if (found == cache.end()) {
+        std::erase_if(cache, [](const auto& entry) { return entry.text.size() > cachedTextBytesMax; });
+        if (cache.size() == cachedDocumentsMax)
+            cache.erase(cache.begin());
+        found = cache.insert(cache.end(), {.text = text, .document = parseDocument(text)});
     }
     return found->document ? &*found->document : nullptr;
 }

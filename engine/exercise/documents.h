@@ -10,6 +10,6 @@ namespace halab::lab {
 
 /// Returns the first YAML document in `text`, parsed as Prometheus and Alertmanager do, or nullptr if it is invalid.
 /// The pointer is valid until the next call on this thread.
-const yaml::Node* documentOf(const std::string& text);
+const yaml::Node* parseYamlCached(const std::string& text);
 
 } // namespace halab::lab

@@ -35,11 +35,11 @@ Status Site::has(bool isZone, const std::string& name) const
 {
     if (isZone ? std::ranges::find(zones, name) != zones.end() : machine(name) != nullptr)
         return {};
-    const std::string what = isZone ? "zone" : "machine";
+    const std::string noun = isZone ? "zone" : "machine";
     const auto known = isZone ? joined(zones) : joined(machines, ", ", &MachineSpec::name);
     return fail(ErrorKind::NotFound,
-        "there is no " + what + " “" + name + "”; " +
-            (known.empty() ? "this lab has no " + what + "s" : "the " + what + "s are: " + known));
+        "there is no " + noun + " “" + name + "”; " +
+            (known.empty() ? "this lab has no " + noun + "s" : "the " + noun + "s are: " + known));
 }
 
 Site Site::completedBy(const std::vector<NodeSpec>& nodes) const
@@ -48,16 +48,16 @@ Site Site::completedBy(const std::vector<NodeSpec>& nodes) const
     for (const NodeSpec& node : nodes)
         if (!node.machine.empty() && !out.machine(node.machine))
             out.machines.push_back({.name = node.machine});
-    for (const MachineSpec& one : out.machines)
-        if (!one.zone.empty() && std::ranges::find(out.zones, one.zone) == out.zones.end())
-            out.zones.push_back(one.zone);
+    for (const MachineSpec& machineSpec : out.machines)
+        if (!machineSpec.zone.empty() && std::ranges::find(out.zones, machineSpec.zone) == out.zones.end())
+            out.zones.push_back(machineSpec.zone);
     return out;
 }
 
 bool Exercise::hidesBySeed() const
 {
-    const auto dependsOnIt = [](const Variable& variable) { return variable.bySeed; };
-    return !setup.empty() && std::any_of(variables.begin(), variables.end(), dependsOnIt);
+    const auto dependsOnSeed = [](const Variable& variable) { return variable.bySeed; };
+    return !setup.empty() && std::any_of(variables.begin(), variables.end(), dependsOnSeed);
 }
 
 const NodeSpec* Exercise::node(const std::string& name) const
@@ -93,16 +93,16 @@ const Question* Exercise::question(const std::string& id) const
 
 std::string Exercise::variable(const std::string& name, std::uint64_t seed) const
 {
-    const auto named = [this](const std::string& wanted) {
+    const auto findVariable = [this](const std::string& wanted) {
         return std::find_if(
-            variables.begin(), variables.end(), [&](const Variable& one) { return one.name == wanted; });
+            variables.begin(), variables.end(), [&](const Variable& candidate) { return candidate.name == wanted; });
     };
-    const auto variable = named(name);
+    const auto variable = findVariable(name);
     if (variable == variables.end() || variable->pool.empty())
         return {};
     auto leader = variable;
     while (!leader->like.empty()) // always refers to an earlier variable, so the loop ends
-        leader = named(leader->like);
+        leader = findVariable(leader->like);
     const auto index = leader->bySeed ? fnv1a(leader->name + std::to_string(seed)) % leader->pool.size() : 0;
     return variable->pool[index];
 }

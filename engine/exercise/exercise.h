@@ -175,7 +175,7 @@ struct Step {
     std::vector<Pause> pauses;
     std::vector<Round> rounds; ///< that `play` goes through; each has checks of its own
     std::optional<EventPattern> roundAnchor; ///< from which their clocks run
-    std::optional<PictureParts> picture = {}; ///< none: as the exercise says
+    std::optional<TopologyDisplayOptions> picture = {}; ///< none: as the exercise says
     std::optional<Slider> slider = {}; ///< offered once the step is done
     std::optional<Challenge> challenge = {}; ///< of the kind "challenge"
     std::vector<StepChart> charts = {};
@@ -217,7 +217,7 @@ struct Exercise {
     std::vector<Check> ready, invariants;
     std::vector<Narration> narration;
     std::vector<Step> steps;
-    PictureParts picture; ///< of the steps that say nothing about it
+    TopologyDisplayOptions picture; ///< of the steps that say nothing about it
     std::string finishText;
     std::vector<Fork> forks; ///< offered at the end
     int passPoints = 70;
@@ -226,7 +226,7 @@ struct Exercise {
     std::string translationFault; ///< why it is not there although its file is
 
     /// In the reader's language. What the file says stays what answers, checks and saved runs go by.
-    const std::string& shown(const std::string& text) const { return translation ? translation->of(text) : text; }
+    const std::string& shown(const std::string& text) const { return translation ? translation->translate(text) : text; }
 
     /// Without steps: a cluster to play with, which is never finished and has no score.
     bool isCluster() const { return steps.empty(); }

@@ -17,53 +17,54 @@
 namespace halab::lab {
 
 /// One phase in the breakdown of a measured time.
-struct SumPart {
+struct LatencyPart {
     std::string text; ///< Names the phase, e.g. "the rule holds".
-    std::string meaning; ///< One of scrape, pending, alert, notification or gossip.
-    Duration took{}; ///< Rounded to tenths of a second, so that the parts add up exactly to the total.
+    std::string colorRole; ///< One of scrape, pending, alert, notification or gossip.
+    Duration duration{}; ///< Rounded to tenths of a second, so that the parts add up exactly to the total.
     EventId from = 0, to = 0; ///< The events that start and end the phase.
-    std::string between; ///< Describes the events `from` and `to`.
+    std::string boundsText; ///< Describes the events `from` and `to`.
 };
 
 /// The location in a node's configuration that a question's choice refers to.
-struct PlaceView {
+struct ChoiceLocationView {
     std::string node;
     std::string file; ///< Empty if the choice refers to the node's flags.
     int line = 0; ///< 1-based, or 0 if the setting no longer exists.
 };
 
-struct QuestionView {
+struct GuideQuestionView {
     std::string id;
-    std::string ask;
+    std::string prompt;
     /// Shuffled by the lab's seed, or sorted by location. Empty if the answer is a number in [min, max].
     std::vector<std::string> choices;
     double min = 0, max = 0;
     std::string answer; ///< given by the student; empty if none
     std::string name = {}; ///< A short label for what is asked.
-    std::string told = {}; ///< The feedback on `answer`, if it is wrong.
-    std::string truth = {}; ///< The measured outcome of a prediction. Empty if not known yet or not measured.
+    std::string feedback = {}; ///< The feedback on `answer`, if it is wrong.
+    std::string actualAnswer = {}; ///< The measured outcome of a prediction. Empty if not known yet or not measured.
     bool isTime = false; ///< the numbers are seconds
-    std::vector<SumPart> sum = {}; ///< Breakdown of the measured time, if the trace provides one.
-    std::string because = {}; ///< Explains `actualAnswer` when there are no `latencyParts`.
-    bool wantsAll = false; ///< Several choices are correct, and each must be submitted separately.
-    std::vector<std::string> found = {}, missed = {}; ///< The choices submitted so far, if `requiresAllCorrect`.
-    std::map<std::string, PlaceView> places = {}; ///< Keyed by choice.
+    std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the measured time, if the trace provides one.
+    std::string explanation = {}; ///< Explains `actualAnswer` when there are no `latencyParts`.
+    bool requiresAllCorrect = false; ///< Several choices are correct, and each must be submitted separately.
+    /// The choices submitted so far, if `requiresAllCorrect`.
+    std::vector<std::string> correctChoices = {}, wrongChoices = {};
+    std::map<std::string, ChoiceLocationView> choiceLocations = {}; ///< Keyed by choice.
     /// Keyed by choice, for choices that have an id or a translation.
-    std::map<std::string, std::string> shownTexts = {};
+    std::map<std::string, std::string> displayTexts = {};
 
     /// Returns the text to display for a choice, `answer` or `actualAnswer`. Answers are submitted as the choice, not
     /// as this text.
-    const std::string& shown(const std::string& choice) const
+    const std::string& displayText(const std::string& choice) const
     {
-        const auto found = shownTexts.find(choice);
-        return found == shownTexts.end() ? choice : found->second;
+        const auto found = displayTexts.find(choice);
+        return found == displayTexts.end() ? choice : found->second;
     }
 };
 
 struct CheckView {
     std::string id;
     std::string title; ///< short, e.g. "Alert firing"
-    Verdict verdict = Verdict::Unknown;
+    ExerciseVerdict verdict = ExerciseVerdict::Unknown;
     std::string text; ///< The pass message, or feedback on why the check has not passed.
     int points = 0;
     Duration elapsed{}; ///< Time since the step's anchor event. Frozen once the check passes.
@@ -71,25 +72,25 @@ struct CheckView {
     Duration windowTo{}; ///< End of the expected time window, or 0 if there is none.
     double progress = 0; ///< Elapsed fraction of the window, from 0 to 1.
     bool running = false; ///< The check's timer is running.
-    std::vector<QuestionView> questions;
+    std::vector<GuideQuestionView> questions;
     int earned = 0; ///< Points earned, out of `points`.
     int wrongAnswers = 0; ///< Number of wrong answers before the correct one.
-    bool isLasting = false; ///< The condition must hold for the entire window, not just once.
-    Duration left{}; ///< Time until the verdict, while the check is only waiting for time to pass.
+    bool mustHoldThroughout = false; ///< The condition must hold for the entire window, not just once.
+    Duration remaining{}; ///< Time until the verdict, while the check is only waiting for time to pass.
     std::string round = {}; ///< The round that the check belongs to, if the step has rounds.
-    std::optional<LintWish> lintWish = {}; ///< Set if the check uses the linter.
+    std::optional<LintFilter> lintFilter = {}; ///< Set if the check uses the linter.
     std::vector<LintFinding> findings = {}; ///< The lint findings that prevent the check from passing.
-    std::vector<SumPart> sum = {}; ///< Breakdown of the time until the notification, once it has arrived.
+    std::vector<LatencyPart> latencyParts = {}; ///< Breakdown of the time until the notification, once it has arrived.
 };
 
 /// One round of a step that repeats an experiment with a different failure each time.
 struct RoundView {
     std::string name;
     std::string title; ///< "prometheus-1 stopped"
-    Verdict verdict = Verdict::Unknown; ///< The combined verdict of the round's checks.
+    ExerciseVerdict verdict = ExerciseVerdict::Unknown; ///< The combined verdict of the round's checks.
     bool running = false;
-    int told = -1; ///< -1 if the round has not started.
-    Duration after{};
+    int notificationCount = -1; ///< -1 if the round has not started.
+    Duration timeToFirstNotification{};
     std::string text = {}; ///< Describes what went wrong in the round.
     int earned = 0, points = 0;
 };
@@ -103,9 +104,9 @@ struct HintView {
 };
 
 /// The feedback that a step gave on a student's mistake.
-struct WrongWay {
+struct MistakeFeedback {
     std::string answer; ///< Quotes the wrong answer, if there was one: "You answered “3”."
-    std::string said;
+    std::string message;
 };
 
 /// A problem that blocks progress, such as a required node that is down or a link that was cut unexpectedly.
@@ -113,22 +114,22 @@ struct Obstacle {
     std::string text; ///< "prometheus-2 is stopped."
     std::string node;
     /// The command from nodes/faults.h that fixes it, such as start or heal. Empty if the step explains what to do.
-    std::string cure;
-    std::string other = {}; ///< the other end of a link
-    std::string place = {}; ///< The target of `repairAction`, if it is not a node.
+    std::string repairAction;
+    std::string otherNode = {}; ///< the other end of a link
+    std::string machineOrZone = {}; ///< The target of `repairAction`, if it is not a node.
 };
 
 /// A variation that the student can try in a new run after finishing the exercise.
 struct ForkView {
-    std::string title, say;
-    std::string from; ///< The step at which the new run diverges.
+    std::string title, description;
+    std::string stepId; ///< The step at which the new run diverges.
 };
 
 /// A setting for which the student can try other values, each in a separate run.
 struct SliderView {
-    std::string title, say, setting;
+    std::string title, description, setting;
     std::vector<std::string> values;
-    int start = 0;
+    int initialIndex = 0;
 };
 
 /// A summary of the student's actions in a challenge.
@@ -145,19 +146,21 @@ struct StepView {
     std::string title;
     std::string text; ///< Markdown
     std::string kind; ///< do | observe | predict | quiz | explain
-    std::string production; ///< The equivalent command line on a real cluster. May be empty.
-    std::string play = {}; ///< Label of the button that runs the step's scripted actions. Empty if there is no button.
+    std::string productionCommand; ///< The equivalent command line on a real cluster. May be empty.
+    /// Label of the button that runs the step's scripted actions. Empty if there is no button.
+    std::string playButtonText = {};
     StepState state = StepState::Waiting;
     bool solved = false; ///< The step was completed with "Solve this step".
     std::vector<CheckView> checks;
     std::vector<RoundView> rounds = {}; ///< In order. If there are rounds, each check belongs to one.
     std::vector<HintView> hints;
-    std::vector<WrongWay> wrongWays = {};
+    std::vector<MistakeFeedback> mistakes = {};
     std::vector<std::string> commands = {}; ///< What the lab did to solve the step, e.g. "Stopped prometheus-2."
     int earned = 0, points = 0;
-    std::string again = {}; ///< Tells the student how to try again after a failed check.
-    PictureParts picture = {};
-    std::vector<QuestionView> predictions = {}; ///< The student's earlier predictions whose outcome this step revealed.
+    std::string retryInstructions = {}; ///< Tells the student how to try again after a failed check.
+    TopologyDisplayOptions topologyOptions = {};
+    /// The student's earlier predictions whose outcome this step revealed.
+    std::vector<GuideQuestionView> predictions = {};
     /// The step was replayed to resume a session, so its times and names are not from the student's own run.
     bool isReplayed = false;
     std::optional<SliderView> slider = {};
@@ -174,10 +177,10 @@ struct SettingView {
 };
 
 /// Initial values for the configuration editor and the silence form.
-struct FormsView {
+struct FormDefaultsView {
     std::vector<SettingView> settings; ///< The current step's settings, at which the editor opens.
     /// Taken from the latest step so far that creates a silence, otherwise from the next one that does.
-    std::string silence;
+    std::string silenceMatchers;
 };
 
 /// Whether the student or the LessonController is driving the lab.
@@ -185,7 +188,7 @@ enum class LabMode {
     Student,
     Solving, ///< The lab is solving the current step.
     Resuming, ///< The lab is replaying the finished steps of a returning student.
-    Repeating, ///< The lab is fast-forwarding a simulated run to a given moment.
+    Replaying, ///< The lab is fast-forwarding a simulated run to a given moment.
     Rehearsing, ///< The lab is trying the current step in a hidden run.
 };
 
@@ -201,10 +204,10 @@ struct GuideView {
     int passPoints = 70; ///< Points needed to pass, out of 100.
     bool ready = false;
     bool finished = false;
-    Verdict verdict = Verdict::Unknown;
+    ExerciseVerdict verdict = ExerciseVerdict::Unknown;
     std::string finishText;
     std::vector<ForkView> forks; ///< Variations offered once the exercise is finished.
-    FormsView forms = {};
+    FormDefaultsView formDefaults = {};
     std::vector<std::string> warnings; ///< invariants that do not hold
     std::vector<Obstacle> obstacles; ///< Problems that block progress, and how to repair them.
     int hintCost = 0; ///< Total points deducted for hints.
@@ -214,10 +217,10 @@ struct GuideView {
     std::string solveError; ///< Why automatic solving failed. Empty if it did not.
     std::string narration; ///< The latest sentence of narration.
     std::uint64_t narrationNumber = 0; ///< Changes with each narrated sentence, even a repeated one.
-    std::string translation; ///< Says who translated the texts, or why they are untranslated. May be empty.
+    std::string translationNote; ///< Says who translated the texts, or why they are untranslated. May be empty.
 
     /// Returns true while the lab replays earlier progress, which the student has already seen.
-    bool isCatchingUp() const { return mode == LabMode::Resuming || mode == LabMode::Repeating; }
+    bool isCatchingUp() const { return mode == LabMode::Resuming || mode == LabMode::Replaying; }
 };
 
 } // namespace halab::lab

@@ -7,16 +7,16 @@ namespace halab::lab {
 
 /// The intervals that determine alert timing, read from the nodes' configuration and flags. Unset values have the
 /// upstream defaults.
-struct Intervals {
+struct AlertingIntervals {
     Duration scrape = std::chrono::minutes{1};
     Duration evaluation = std::chrono::minutes{1};
-    Duration hold{}; ///< The `for` of the first alerting rule.
+    Duration holdDuration{}; ///< The `for` of the first alerting rule.
     Duration groupWait = std::chrono::seconds{30};
     Duration groupInterval = std::chrono::minutes{5};
     Duration peerTimeout = alertmanager::defaultPeerTimeout;
 
     /// Returns the worst-case time until a rule evaluation sees that a target is down.
-    Duration seen() const { return scrape + evaluation; }
+    Duration detectionDelayMax() const { return scrape + evaluation; }
 };
 
 } // namespace halab::lab

@@ -29,14 +29,14 @@ using FlagValues = std::map<std::string, std::vector<std::string>>;
 struct LabCommand {
     std::string fault; ///< The command's keyword, e.g. "kill".
     std::string node; ///< The target node, or the source of a link.
-    std::string other; ///< The destination of a link.
+    std::string otherNode; ///< The destination of a link.
     LinkFaults link{}; ///< The argument of the "link" command.
-    Duration by{}; ///< The argument of commands such as "skew" and "restart.slow".
+    Duration duration{}; ///< The argument of commands such as "skew" and "restart.slow".
     std::string file{}; ///< For "config.set": the node's file to change.
     std::string path{}; ///< For "config.set": a YAML path such as "route.group_wait", or empty for the entire file.
     std::string text{}; ///< For "config.set": the new value or file content.
     FlagValues flags{}; ///< For "args.set": the flags to change.
-    std::string place{}; ///< The target of a machine or zone command.
+    std::string machineOrZone{}; ///< The target of a machine or zone command.
     int number = 0; ///< A numeric argument, such as a port or an HTTP status.
 };
 

@@ -19,28 +19,28 @@ public:
     LabFiles(const Disk& disk, std::string folder);
 
     /// Reads a path chosen by the program, not by a lab. Checks the file's type and size, but not its folder.
-    static Result<std::string> readPlain(const Disk& disk, const std::string& path);
+    static Result<std::string> readRegularFile(const Disk& disk, const std::string& path);
 
     /// Reads lab.yaml.
     Result<std::string> readExercise() const;
     /// Reads a file that lab.yaml refers to. Error messages are worded to follow the file name.
     Result<std::string> read(const std::string& source);
     /// Returns the contents of all files loaded by read(), keyed by `source`.
-    const std::map<std::string, std::string>& taken() const { return m_taken; }
+    const std::map<std::string, std::string>& filesRead() const { return m_filesRead; }
 
 private:
     static constexpr std::uint64_t fileBytesMax = 4ULL * 1024 * 1024;
-    static constexpr std::uint64_t allBytesMax = 64ULL * 1024 * 1024; ///< Limit for the files of all nodes together.
+    static constexpr std::uint64_t totalBytesMax = 64ULL * 1024 * 1024; ///< Limit for the files of all nodes together.
 
-    void allow(const std::string& folder);
-    bool isInside(const std::string& path) const;
-    static Status checkPlain(const RealFile& file);
+    void allowFolder(const std::string& folder);
+    bool isInAllowedFolder(const std::string& path) const;
+    static Status checkTypeAndSize(const RealFile& file);
 
     const Disk& m_disk;
     std::string m_folder;
-    std::vector<std::string> m_allowed; ///< With symlinks resolved.
-    std::uint64_t m_bytes = 0;
-    std::map<std::string, std::string> m_taken;
+    std::vector<std::string> m_allowedFolders; ///< With symlinks resolved.
+    std::uint64_t m_bytesRead = 0;
+    std::map<std::string, std::string> m_filesRead;
 };
 
 } // namespace halab::lab

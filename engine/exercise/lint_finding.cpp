@@ -4,14 +4,14 @@
 
 namespace halab::lab {
 
-bool LintWish::wants(const LintFinding& finding) const
+bool LintFilter::matches(const LintFinding& finding) const
 {
-    if (finding.rule == LintFinding::unreadable)
+    if (finding.rule == LintFinding::unreadableRule)
         return false; // The node reports its own load errors.
     const auto isNamed = [&](const std::vector<std::string>& names) {
         return std::ranges::find(names, finding.rule) != names.end();
     };
-    return finding.weight <= atLeast && (rules.empty() || isNamed(rules)) && !isNamed(except);
+    return finding.severity <= minSeverity && (rules.empty() || isNamed(rules)) && !isNamed(excludedRules);
 }
 
 } // namespace halab::lab

@@ -9,29 +9,29 @@ namespace halab::lab {
 
 /// A problem that the linter found in the nodes' configuration.
 struct LintFinding {
-    enum class Weight { Error, Warning, Hint };
+    enum class Severity { Error, Warning, Hint };
 
     std::string rule; ///< The rule name, as in `halab check`.
-    Weight weight = Weight::Warning;
+    Severity severity = Severity::Warning;
     std::string message, fix;
     std::string node = {}; ///< The node whose configuration has the problem.
     std::string file = {}; ///< Empty if the problem is in the node's flags.
     int line = 0; ///< 1-based, or 0 for the entire file.
 
     /// The value of `rule` for a file that cannot be parsed, and so cannot be linted, e.g. while it is being edited.
-    static constexpr char unreadable[] = "unreadable";
+    static constexpr char unreadableRule[] = "unreadable";
 
     bool operator==(const LintFinding&) const = default;
 };
 
 /// Selects lint findings by rule and severity.
-struct LintWish {
+struct LintFilter {
     std::vector<std::string> rules; ///< The rules to include. Empty means all.
-    std::vector<std::string> except;
-    LintFinding::Weight atLeast = LintFinding::Weight::Warning;
+    std::vector<std::string> excludedRules;
+    LintFinding::Severity minSeverity = LintFinding::Severity::Warning;
 
-    bool wants(const LintFinding& finding) const;
-    bool operator==(const LintWish&) const = default;
+    bool matches(const LintFinding& finding) const;
+    bool operator==(const LintFilter&) const = default;
 };
 
 } // namespace halab::lab

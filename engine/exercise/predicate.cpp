@@ -2,15 +2,16 @@
 
 namespace halab::lab {
 
-std::optional<Span> Predicate::expected(Moment /*moment*/, const Intervals& /*intervals*/) const
+std::optional<ExpectedWindow> Predicate::expectedWindow(
+    AnchorKind /*moment*/, const AlertingIntervals& /*intervals*/) const
 {
     return std::nullopt;
 }
 
 std::vector<const Question*> Predicate::questions() const
 {
-    const auto* own = question();
-    return own ? std::vector{own} : std::vector<const Question*>{};
+    const auto* ownQuestion = question();
+    return ownQuestion ? std::vector{ownQuestion} : std::vector<const Question*>{};
 }
 
 } // namespace halab::lab

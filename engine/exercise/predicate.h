@@ -16,50 +16,50 @@
 namespace halab::lab {
 
 class Evidence;
-class Occurrence;
-struct Intervals;
-struct LintWish;
+class OccurrencePredicate;
+struct AlertingIntervals;
+struct LintFilter;
 struct Question;
 
 enum class Truth { Unknown, False, True };
 
 /// The result of evaluating a Predicate.
-struct Finding {
+struct PredicateResult {
     Truth truth = Truth::Unknown;
     Time at = zeroTime; ///< When it became true according to the trace, otherwise when it was observed.
     /// Values for {{placeholders}} in the lab's texts, such as `from` and `count`.
-    std::map<std::string, std::string> facts;
+    std::map<std::string, std::string> templateValues;
     // The next fields are for long-running predicates. Only checks without a timer use them.
-    std::string words = {}; ///< The predicate's own status text.
+    std::string message = {}; ///< The predicate's own status text.
     double progress = 0; ///< 0–1
     bool isFinal = false; ///< The result is false and will stay false.
 
-    static Finding unknown() { return {}; }
-    static Finding no() { return {.truth = Truth::False, .facts = {}}; }
+    static PredicateResult unknown() { return {}; }
+    static PredicateResult no() { return {.truth = Truth::False, .templateValues = {}}; }
     /// Returns a false result that waiting cannot change.
-    static Finding never(const std::string& why)
+    static PredicateResult never(const std::string& reason)
     {
-        return {.truth = Truth::False, .facts = {}, .words = why, .isFinal = true};
+        return {.truth = Truth::False, .templateValues = {}, .message = reason, .isFinal = true};
     }
-    static Finding yes(Time at) { return {.truth = Truth::True, .at = at, .facts = {}}; }
+    static PredicateResult yes(Time at) { return {.truth = Truth::True, .at = at, .templateValues = {}}; }
 };
 
 /// Limits an evaluation to recent events and API responses.
-struct Scope {
+struct EvidenceScope {
     EventId since = 0; ///< The first event that counts.
     Time notBefore = zeroTime; ///< Only responses requested at or after this time count.
 };
 
 /// The kinds of event that start a step's timer and from which expected times can be calculated.
-enum class Moment {
-    TargetEnds, ///< A scrape target goes down.
+enum class AnchorKind {
+    TargetStops, ///< A scrape target goes down.
     TargetStarts,
     MemberStops, ///< One of two Alertmanagers leaves the cluster gracefully.
     MemberDies, ///< One of two Alertmanagers dies, and the other has not noticed by the time it must notify.
 };
 
 /// The earliest and latest time at which a predicate should become true, relative to the step's anchor event.
-struct Span {
+struct ExpectedWindow {
     Duration from{}, to{};
 };
 
@@ -72,35 +72,35 @@ public:
     Predicate& operator=(const Predicate&) = delete;
 
     /// Evaluates the current state. For an Occurrence, tests whether the event happened within `scope`.
-    virtual Finding judge(const Scope& scope, Evidence& evidence) const = 0;
+    virtual PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const = 0;
 
     /// Returns true if the nodes of this run report the data needed to evaluate the predicate.
-    virtual bool canBeTold(const Evidence& /*evidence*/) const { return true; }
+    virtual bool isObservable(const Evidence& /*evidence*/) const { return true; }
 
     /// Returns the node names and roles that the predicate mentions.
-    virtual std::vector<std::string> names() const { return {}; }
+    virtual std::vector<std::string> referencedNodes() const { return {}; }
     /// Returns the nodes that must respond or send a message for the predicate to become true.
-    virtual std::vector<std::string> needs() const { return {}; }
+    virtual std::vector<std::string> requiredNodes() const { return {}; }
     /// Returns the nodes without which the predicate stays false whatever happens. While they are down, a false result
     /// proves nothing.
-    virtual std::vector<std::string> silentWithout() const { return needs(); }
+    virtual std::vector<std::string> evidenceSourceNodes() const { return requiredNodes(); }
     /// Returns the nodes that must be running if the predicate has to hold for the entire exercise. In a step, starting
     /// them may be the student's task.
-    virtual std::vector<std::string> wantsUp() const { return needs(); }
+    virtual std::vector<std::string> nodesRequiredByInvariant() const { return requiredNodes(); }
     /// Returns true if the predicate depends on data that a Prometheus has scraped.
     virtual bool needsScrape() const { return false; }
     /// Returns when the predicate should become true after `anchor`, or std::nullopt if that cannot be calculated.
-    virtual std::optional<Span> expected(Moment moment, const Intervals& intervals) const;
+    virtual std::optional<ExpectedWindow> expectedWindow(AnchorKind anchor, const AlertingIntervals& intervals) const;
 
     /// Returns this predicate if it tests countable events, or nullptr if it tests state.
-    virtual const Occurrence* occurrence() const { return nullptr; }
+    virtual const OccurrencePredicate* asOccurrence() const { return nullptr; }
     /// Returns the question if the predicate consists only of a question to the student, otherwise nullptr.
     virtual const Question* question() const { return nullptr; }
     /// Returns all questions, including those of nested predicates.
     virtual std::vector<const Question*> questions() const;
     /// Returns the filter for the lint findings to list below the check, or nullptr if the predicate does not use the
     /// linter.
-    virtual const LintWish* lintWish() const { return nullptr; }
+    virtual const LintFilter* lintFilter() const { return nullptr; }
 };
 
 using PredicatePtr = std::shared_ptr<const Predicate>;

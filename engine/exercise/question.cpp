@@ -4,20 +4,20 @@
 
 namespace halab::lab {
 
-const std::string& Question::textOf(const std::string& choice) const
+const std::string& Question::choiceText(const std::string& choice) const
 {
-    const auto found = texts.find(choice);
-    return found == texts.end() ? choice : found->second;
+    const auto found = choiceTexts.find(choice);
+    return found == choiceTexts.end() ? choice : found->second;
 }
 
-std::string Question::choiceFor(const std::string& said) const
+std::string Question::resolveChoice(const std::string& answer) const
 {
-    if (texts.contains(said))
-        return said;
-    if (const auto old = was.find(said); old != was.end())
-        return old->second;
-    const auto now = std::ranges::find(texts, said, &std::pair<const std::string, std::string>::second);
-    return now == texts.end() ? said : now->first;
+    if (choiceTexts.contains(answer))
+        return answer;
+    if (const auto legacy = legacyChoiceIds.find(answer); legacy != legacyChoiceIds.end())
+        return legacy->second;
+    const auto current = std::ranges::find(choiceTexts, answer, &std::pair<const std::string, std::string>::second);
+    return current == choiceTexts.end() ? answer : current->first;
 }
 
 } // namespace halab::lab

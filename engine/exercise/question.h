@@ -11,12 +11,12 @@
 namespace halab::lab {
 
 /// Specifies how later checks determine the actual answer to a prediction.
-struct LaterTruth {
+struct PredictionOutcome {
     enum class Kind {
         None,
         Time, ///< Seconds from the step's anchor event until the check's condition was met.
         Count, ///< The number of events that the checks matched.
-        Apart, ///< Seconds between the first and the last event that the check counted.
+        Interval, ///< Seconds between the first and the last event that the check counted.
         Choice, ///< The answer is `choice` if the check passes.
     };
     Kind kind = Kind::None;
@@ -27,21 +27,22 @@ struct LaterTruth {
 };
 
 struct Question {
-    std::string id, ask;
+    std::string id, prompt;
     std::vector<std::string> choices; ///< Each choice's id, or its text if it has no id. Empty for a numeric question.
-    std::vector<std::string> right;
+    std::vector<std::string> correctChoices;
     double min = 0, max = 0; ///< The range of a numeric answer.
-    std::map<std::string, std::string> wrong; ///< Keyed by choice.
-    LaterTruth truth = {};
-    bool wantsAll = false; ///< Every correct choice must be submitted, each separately.
-    std::map<std::string, ChoicePlace> places = {}; ///< Keyed by choice.
-    std::map<std::string, std::string> texts = {}; ///< Display texts of the choices that have an id, keyed by id.
-    std::map<std::string, std::string> was = {}; ///< Maps the choice texts stored by older runs to current ids.
+    std::map<std::string, std::string> wrongChoiceFeedback; ///< Keyed by choice.
+    PredictionOutcome outcome = {};
+    bool requiresAllCorrect = false; ///< Every correct choice must be submitted, each separately.
+    std::map<std::string, ChoiceLocation> choiceLocations = {}; ///< Keyed by choice.
+    std::map<std::string, std::string> choiceTexts = {}; ///< Display texts of the choices that have an id, keyed by id.
+    /// Maps the choice texts stored by older runs to current ids.
+    std::map<std::string, std::string> legacyChoiceIds = {};
 
     /// Returns the untranslated display text of a choice.
-    const std::string& textOf(const std::string& choice) const;
+    const std::string& choiceText(const std::string& choice) const;
     /// Returns the choice whose id, text or legacy text is `answer`, or `answer` itself if there is none.
-    std::string choiceFor(const std::string& said) const;
+    std::string resolveChoice(const std::string& answer) const;
 };
 
 } // namespace halab::lab

@@ -7,7 +7,7 @@
 namespace halab::lab {
 
 /// A request to change the machines or zones of a cluster.
-struct Redesign {
+struct SiteEdit {
     /// Moves the node or machine `name` to the machine or zone `to`. An empty `to` unassigns it.
     static constexpr char move[] = "move";
     /// Adds a machine to the zone `to` or, if `to` is empty, to the zone with the fewest machines.

@@ -20,9 +20,9 @@ struct PauseView {
     std::uint64_t number = 0; ///< Sequence number of the pause, or 0 if there has been none.
     EventId event = 0; ///< The event that triggered the pause.
     std::string text; ///< Describes the event, or gives the exercise's comment on it.
-    std::string asWritten = {}; ///< The exercise's comment before names are substituted. Empty if it has none.
+    std::string textTemplate = {}; ///< The exercise's comment before names are substituted. Empty if it has none.
     bool byLab = false; ///< True if the exercise defines this pause, false if the user requested it.
-    std::string question = {}; ///< The question that the automatic solution answers next, if any.
+    std::string questionId = {}; ///< The question that the automatic solution answers next, if any.
     /// Index of the step that must be shown before time resumes, or -1 if the pause has another reason.
     int beforeStep = -1;
 };
@@ -34,18 +34,18 @@ struct Snapshot {
     std::string timing; ///< "workshop" | "classroom"
     std::uint64_t seed = 0;
     double speed = 1; ///< 0 = paused
-    double speedReached = 1; ///< Less than `speed` if this machine cannot keep up.
+    double actualSpeed = 1; ///< Less than `speed` if this machine cannot keep up.
     Duration clockBehind{}; ///< How far the lab's clock is behind the system clock. Negative if it is ahead.
     Time startedAt = zeroTime;
     Time now = zeroTime; ///< the world's time
     std::vector<NodeView> nodes;
     std::vector<LinkView> links;
     SiteView site;
-    std::vector<AnswerView> answers; ///< The latest responses of the public API paths that the lab polls.
-    std::vector<FiredAlert> fired; ///< Oldest first.
+    std::vector<ResponseView> responses; ///< The latest responses of the public API paths that the lab polls.
+    std::vector<FiredAlert> manualAlerts; ///< Oldest first.
     GuideView guide;
     PauseView pause;
-    bool hasSecrets = false; ///< Links may have faults that are not displayed, for the student to diagnose.
+    bool hasHiddenFaults = false; ///< Links may have faults that are not displayed, for the student to diagnose.
     std::uint64_t eventsDropped = 0;
     std::string error; ///< A fatal error that stops the lab, or empty.
 };

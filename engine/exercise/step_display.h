@@ -9,20 +9,20 @@
 namespace halab::lab {
 
 /// Selects the node details that the topology view shows during a step. Parsed from the `picture` key of lab.yaml.
-struct PictureParts {
+struct TopologyDisplayOptions {
     bool samples = false; ///< Show the samples of each Prometheus, and which servers scrape a target.
-    bool log = false; ///< Show the notification log of each Alertmanager.
+    bool notificationLog = false; ///< Show the notification log of each Alertmanager.
     bool silences = false;
     bool phone = false; ///< Draw a receiver as a phone.
     bool heartbeat = false; ///< the phone expects its notifications at regular intervals
 
-    bool operator==(const PictureParts&) const = default;
+    bool operator==(const TopologyDisplayOptions&) const = default;
 };
 
 /// A PromQL expression that a step offers to plot over the run so far.
 struct StepChart {
     static constexpr std::size_t countMax = 4; ///< Maximum number of charts per step.
-    static constexpr std::chrono::seconds reach{3600}, step{1};
+    static constexpr std::chrono::seconds queryRange{3600}, queryStep{1};
 
     std::string title, node, expression;
 };

@@ -10,7 +10,7 @@
 
 namespace halab::lab {
 
-namespace substitute_detail {
+namespace {
 
 /// Returns the map value or list item that the path segment `name` selects, or nullptr.
 const yaml::Node* childOf(const yaml::Node& node, const std::string& name)
@@ -24,7 +24,7 @@ const yaml::Node* childOf(const yaml::Node& node, const std::string& name)
     return nullptr;
 }
 
-} // namespace substitute_detail
+} // namespace
 
 const yaml::Node* valueAt(const yaml::Node& root, std::string_view path)
 {
@@ -33,17 +33,17 @@ const yaml::Node* valueAt(const yaml::Node& root, std::string_view path)
         return node;
     for (const auto& name : splitAt(path, '.')) {
         if (node)
-            node = substitute_detail::childOf(*node, name);
+            node = childOf(*node, name);
     }
     return node;
 }
 
 Result<std::string> substituteScalar(const std::string& file, std::string_view path, const std::string& value)
 {
-    auto edited = edit::EditedYaml::openVerbatim(file, "configuration");
-    HALAB_TRY(edited);
-    HALAB_TRY(edited->substitute(splitAt(path, '.'), value));
-    auto text = edit::textOf(edited->lines());
+    auto editor = edit::YamlEditor::openVerbatim(file, "configuration");
+    HALAB_TRY(editor);
+    HALAB_TRY(editor->substitute(splitAt(path, '.'), value));
+    auto text = edit::textOf(editor->lines());
     if (!toUtf8(file).ends_with('\n'))
         text.pop_back();
     return text;
@@ -51,20 +51,20 @@ Result<std::string> substituteScalar(const std::string& file, std::string_view p
 
 Result<std::string> replaceValue(const std::string& file, std::string_view path, const std::string& value)
 {
-    auto edited = edit::EditedYaml::open(file, "the file");
-    HALAB_TRY(edited);
-    const auto before = edit::textOf(edited->lines());
+    auto editor = edit::YamlEditor::open(file, "the file");
+    HALAB_TRY(editor);
+    const auto before = edit::textOf(editor->lines());
     const auto names = splitAt(path, '.');
-    const edit::YamlPath place(names.begin(), names.end()), above(names.begin(), names.end() - 1);
-    if (!edited->has(place)) {
+    const edit::YamlPath valuePath(names.begin(), names.end()), parentPath(names.begin(), names.end() - 1);
+    if (!editor->has(valuePath)) {
         const bool isItem = names.back().find_first_not_of("0123456789") == std::string::npos;
-        const auto* owner = edited->at(above);
-        if (isItem || (owner && owner->kind != yaml::Node::Kind::Map))
+        const auto* parent = editor->at(parentPath);
+        if (isItem || (parent && parent->kind != yaml::Node::Kind::Map))
             return fail(ErrorKind::NotFound, "the file has no “" + std::string(path) + "”");
-        HALAB_TRY(edited->addMembers(above, names.back() + ": new\n", {}));
+        HALAB_TRY(editor->addMembers(parentPath, names.back() + ": new\n", {}));
     }
-    HALAB_TRY(edited->set(place, value, {}));
-    auto after = edit::textOf(edited->lines());
+    HALAB_TRY(editor->set(valuePath, value, {}));
+    auto after = edit::textOf(editor->lines());
     return after == before ? file : after;
 }
 

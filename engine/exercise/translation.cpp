@@ -7,18 +7,18 @@
 
 namespace halab::lab {
 
-namespace translation_detail {
+namespace {
 
-constexpr std::size_t pairsMax = 20'000; ///< Per file. A long lab has about 150.
+constexpr std::size_t translationPairsMax = 20'000; ///< Per file. A long lab has about 150.
 
 /// Trims `text` and collapses each run of whitespace into one space.
-std::string keyOf(std::string_view text)
+std::string normalizeWhitespace(std::string_view text)
 {
     std::string out;
     out.reserve(text.size());
     for (const char c : text) {
-        const bool isBlank = c == ' ' || c == '\n' || c == '\t' || c == '\r';
-        if (!isBlank)
+        const bool isSpace = c == ' ' || c == '\n' || c == '\t' || c == '\r';
+        if (!isSpace)
             out += c;
         else if (!out.empty() && out.back() != ' ')
             out += ' ';
@@ -28,18 +28,18 @@ std::string keyOf(std::string_view text)
     return out;
 }
 
-bool isSmall(char c) { return c >= 'a' && c <= 'z'; }
-bool isCapital(char c) { return c >= 'A' && c <= 'Z'; }
+bool isLowercaseLetter(char c) { return c >= 'a' && c <= 'z'; }
+bool isUppercaseLetter(char c) { return c >= 'A' && c <= 'Z'; }
 
-void pairs(const yaml::Node& list, Translation& out, Reading& reading)
+void readTranslationPairs(const yaml::Node& list, LabTranslation& out, Reading& context)
 {
     if (list.kind != yaml::Node::Kind::Sequence)
-        return reading.complain(list, "“texts” must be a list of {en, " + out.language + "}");
-    if (list.items.size() > pairsMax)
-        return reading.complain(list, "“texts” has more than " + std::to_string(pairsMax) + " elements");
+        return context.complain(list, "“texts” must be a list of {en, " + out.language + "}");
+    if (list.items.size() > translationPairsMax)
+        return context.complain(list, "“texts” has more than " + std::to_string(translationPairsMax) + " elements");
     for (const auto& item : list.items) {
-        MapReader fields(item, "a text", reading);
-        Translation::Pair pair{.source = {}, .text = {}, .line = item.line};
+        MapReader fields(item, "a text", context);
+        LabTranslation::Pair pair{.source = {}, .text = {}, .line = item.line};
         fields.required("en");
         fields.required(out.language);
         fields.string("en", pair.source);
@@ -47,34 +47,34 @@ void pairs(const yaml::Node& list, Translation& out, Reading& reading)
         fields.finish();
         const auto source = pair.source;
         if (!out.add(std::move(pair)))
-            reading.complain(item, "“" + source + "” is translated twice");
+            context.complain(item, "“" + source + "” is translated twice");
     }
 }
 
-} // namespace translation_detail
+} // namespace
 
-bool Translation::add(Pair pair)
+bool LabTranslation::add(Pair pair)
 {
-    auto& known = m_pairs[translation_detail::keyOf(pair.source)];
-    if (!known.text.empty())
+    auto& existing = m_pairs[normalizeWhitespace(pair.source)];
+    if (!existing.text.empty())
         return false;
-    known = std::move(pair);
+    existing = std::move(pair);
     return true;
 }
 
-const Translation::Pair* Translation::find(std::string_view source) const
+const LabTranslation::Pair* LabTranslation::find(std::string_view source) const
 {
-    const auto found = m_pairs.find(translation_detail::keyOf(source));
+    const auto found = m_pairs.find(normalizeWhitespace(source));
     return found == m_pairs.end() || found->second.text.empty() ? nullptr : &found->second;
 }
 
-const std::string& Translation::of(const std::string& source) const
+const std::string& LabTranslation::translate(const std::string& source) const
 {
     const auto* pair = find(source);
     return pair ? pair->text : source;
 }
 
-std::vector<const Translation::Pair*> Translation::pairs() const
+std::vector<const LabTranslation::Pair*> LabTranslation::pairs() const
 {
     std::vector<const Pair*> out;
     out.reserve(m_pairs.size());
@@ -84,27 +84,26 @@ std::vector<const Translation::Pair*> Translation::pairs() const
     return out;
 }
 
-bool isLanguage(std::string_view name)
+bool isValidLanguageCode(std::string_view name)
 {
-    namespace detail = translation_detail;
     const auto country = name.find('_');
     const auto language = name.substr(0, country);
-    if (language.size() < 2 || language.size() > 3 || !std::ranges::all_of(language, detail::isSmall))
+    if (language.size() < 2 || language.size() > 3 || !std::ranges::all_of(language, isLowercaseLetter))
         return false;
     return country == std::string_view::npos ||
-        (name.size() == country + 3 && std::ranges::all_of(name.substr(country + 1), detail::isCapital));
+        (name.size() == country + 3 && std::ranges::all_of(name.substr(country + 1), isUppercaseLetter));
 }
 
 std::string translationFile(std::string_view file, std::string_view language)
 {
-    const std::string_view ending = ".yaml";
-    const auto name = file.ends_with(ending) ? file.substr(0, file.size() - ending.size()) : file;
-    return std::string(name) + "." + std::string(language) + std::string(ending);
+    const std::string_view extension = ".yaml";
+    const auto name = file.ends_with(extension) ? file.substr(0, file.size() - extension.size()) : file;
+    return std::string(name) + "." + std::string(language) + std::string(extension);
 }
 
 Result<TranslationPtr> loadTranslation(const Disk& disk, const std::string& file, const std::string& language)
 {
-    if (language == "en" || !isLanguage(language))
+    if (language == "en" || !isValidLanguageCode(language))
         return TranslationPtr();
     const auto path = translationFile(file, language);
     if (!disk.exists(path))
@@ -115,24 +114,24 @@ Result<TranslationPtr> loadTranslation(const Disk& disk, const std::string& file
         return fail(text.error().kind, path + " " + text.error().message);
     const auto root = yaml::load(*text, path);
     HALAB_TRY(root);
-    Reading reading(path);
-    const auto out = std::make_shared<Translation>();
+    Reading context(path);
+    const auto out = std::make_shared<LabTranslation>();
     out->file = path;
     out->language = language;
-    MapReader fields(*root, "the translation", reading);
-    std::string itsLanguage = language, maker;
+    MapReader fields(*root, "the translation", context);
+    std::string declaredLanguage = language, madeBy;
     fields.required("language");
-    if (fields.string("language", itsLanguage) && itsLanguage != language)
-        reading.complain(*fields.optional("language"),
-            "“language” is “" + itsLanguage + "”, but the file name says “" + language + "”");
+    if (fields.string("language", declaredLanguage) && declaredLanguage != language)
+        context.complain(*fields.optional("language"),
+            "“language” is “" + declaredLanguage + "”, but the file name says “" + language + "”");
     fields.required("made_by");
-    fields.choice("made_by", maker, {"model", "people"});
-    out->isByModel = maker == "model";
+    fields.choice("made_by", madeBy, {"model", "people"});
+    out->isMachineTranslated = madeBy == "model";
     if (const auto* list = fields.required("texts"))
-        translation_detail::pairs(*list, *out, reading);
+        readTranslationPairs(*list, *out, context);
     fields.finish();
-    if (!reading.complaints.empty())
-        return tl::unexpected(reading.asError());
+    if (!context.complaints.empty())
+        return tl::unexpected(context.asError());
     return TranslationPtr(out);
 }
 

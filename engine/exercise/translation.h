@@ -22,7 +22,7 @@ struct SourceText {
 };
 
 /// The contents of one translation file.
-class Translation {
+class LabTranslation {
 public:
     /// An original text (`source`) and its translation (`text`).
     struct Pair {
@@ -31,7 +31,7 @@ public:
     };
 
     std::string file, language;
-    bool isByModel = false; ///< Translated by a model and not confirmed by a person.
+    bool isMachineTranslated = false; ///< Translated by a model and not confirmed by a person.
 
     /// Adds a pair, or returns false if its source already has one. An empty translation counts as missing. Spaces and
     /// line breaks compare equal, because files may wrap long texts anywhere.
@@ -39,17 +39,17 @@ public:
     /// Returns the pair for `source`, or nullptr if it is untranslated.
     const Pair* find(std::string_view source) const;
     /// Returns the translation of `source`, or `source` itself if there is none.
-    const std::string& of(const std::string& source) const;
+    const std::string& translate(const std::string& source) const;
     std::vector<const Pair*> pairs() const; ///< Returns all pairs in file order.
 
 private:
     std::map<std::string, Pair, std::less<>> m_pairs; ///< Keyed by the source text with normalized whitespace.
 };
 
-using TranslationPtr = std::shared_ptr<const Translation>;
+using TranslationPtr = std::shared_ptr<const LabTranslation>;
 
 /// Returns true for a code such as "de" or "pt_BR", which is safe to use in a file name.
-bool isLanguage(std::string_view name);
+bool isValidLanguageCode(std::string_view name);
 /// Returns the path of the translation, e.g. "labs/ghost/lab.de.yaml" for "labs/ghost/lab.yaml" and "de".
 std::string translationFile(std::string_view file, std::string_view language);
 /// Loads a translation, or returns nullptr if there is none. Errors include the file, line and column.

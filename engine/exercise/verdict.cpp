@@ -2,14 +2,14 @@
 
 namespace halab::lab {
 
-std::string_view verdictName(Verdict verdict)
+std::string_view verdictName(ExerciseVerdict verdict)
 {
     switch (verdict) {
-    case Verdict::Unknown:
+    case ExerciseVerdict::Unknown:
         return "unknown";
-    case Verdict::Pass:
+    case ExerciseVerdict::Pass:
         return "pass";
-    case Verdict::Fail:
+    case ExerciseVerdict::Fail:
         return "fail";
     }
     return {};

@@ -6,8 +6,8 @@
 
 namespace halab::lab {
 
-enum class Verdict { Unknown, Pass, Fail };
+enum class ExerciseVerdict { Unknown, Pass, Fail };
 
-std::string_view verdictName(Verdict verdict);
+std::string_view verdictName(ExerciseVerdict verdict);
 
 } // namespace halab::lab

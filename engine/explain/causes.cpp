@@ -12,115 +12,117 @@
 
 namespace halab::explain {
 
-namespace causes_detail {
+namespace {
 
-struct Cause {
+struct RepeatCause {
     std::string_view name;
-    Ruling (*rule)(const Repeat& repeat);
+    Diagnosis (*diagnose)(const RepeatedNotification& repeat);
 };
 
 /// The causes to test, in order, if both notifications belong to one group history.
-constexpr std::array withinGroup{
-    Cause{"servers-disagree", rulings::serversDisagree},
-    Cause{"ran-out", rulings::ranOut},
-    Cause{"resolved-missed", rulings::resolvedMissed},
-    Cause{"overtaken", rulings::overtaken},
-    Cause{"news", rulings::news},
-    Cause{"reminder", rulings::reminder},
-    Cause{"two-alerts", rulings::twoAlerts},
-    Cause{"two-routes", rulings::twoRoutes},
-    Cause{"unconfirmed", rulings::unconfirmed},
-    Cause{"forgotten", rulings::forgotten},
-    Cause{"not-connected", rulings::apart},
-    Cause{"udp-blocked", rulings::udpBlocked},
-    Cause{"gossip-lost", rulings::gossipLost},
-    Cause{"short-turn", rulings::shortTurn},
-    Cause{"slept", rulings::slept},
+constexpr std::array sameGroupCauses{
+    RepeatCause{"servers-disagree", rulings::checkServersDisagree},
+    RepeatCause{"ran-out", rulings::checkAlertExpired},
+    RepeatCause{"resolved-missed", rulings::checkResolvedMissed},
+    RepeatCause{"overtaken", rulings::checkOvertaken},
+    RepeatCause{"news", rulings::checkContentChanged},
+    RepeatCause{"reminder", rulings::checkReminder},
+    RepeatCause{"two-alerts", rulings::checkLabelsDiffer},
+    RepeatCause{"two-routes", rulings::checkTwoRoutes},
+    RepeatCause{"unconfirmed", rulings::checkUnconfirmed},
+    RepeatCause{"forgotten", rulings::checkNflogLost},
+    RepeatCause{"not-connected", rulings::checkNotConnected},
+    RepeatCause{"udp-blocked", rulings::checkUdpBlocked},
+    RepeatCause{"gossip-lost", rulings::checkGossipLost},
+    RepeatCause{"short-turn", rulings::checkPeerWaitTooShort},
+    RepeatCause{"slept", rulings::checkSenderPaused},
 };
 
-constexpr std::array acrossGroups{
-    Cause{"new-receiver", rulings::newReceiver},
-    Cause{"two-integrations", rulings::twoIntegrations},
-    Cause{"two-configurations", rulings::twoConfigurations},
-    Cause{"regrouped", rulings::regrouped},
-    Cause{"two-alerts", rulings::twoAlerts},
-    Cause{"two-routes", rulings::twoRoutes},
+constexpr std::array crossGroupCauses{
+    RepeatCause{"new-receiver", rulings::checkNewReceiver},
+    RepeatCause{"two-integrations", rulings::checkTwoIntegrations},
+    RepeatCause{"two-configurations", rulings::checkConfigsDiffer},
+    RepeatCause{"regrouped", rulings::checkRegrouped},
+    RepeatCause{"two-alerts", rulings::checkLabelsDiffer},
+    RepeatCause{"two-routes", rulings::checkTwoRoutes},
 };
 
-std::span<const Cause> causesOf(const Repeat& repeat)
+std::span<const RepeatCause> candidateCauses(const RepeatedNotification& repeat)
 {
-    if (&repeat.history == &repeat.earlier)
-        return withinGroup;
-    return acrossGroups;
+    if (&repeat.history == &repeat.previousHistory)
+        return sameGroupCauses;
+    return crossGroupCauses;
 }
 
 /// Returns the fallback diagnosis for a trace, for which there are no further logs to ask for.
-Ruling whatIsSeen(const Repeat& repeat)
+Diagnosis unknownCauseInTrace(const RepeatedNotification& repeat)
 {
-    return {.answer = filled(Words::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),
-                {rulings::theMessage(repeat), repeat.again.member,
-                    formatHumanDuration(repeat.again.cameAt() - repeat.before.cameAt()), repeat.before.member}),
-        .because = Words::tr("None of the causes that it knows fits the events below.")};
+    return {.summary = formatText(I18n::tr("%1 came from %2, %3 after one from %4. HA Lab does not know why."),
+                {rulings::notificationSubject(repeat), repeat.current.member,
+                    formatHumanDuration(repeat.current.deliveryTime() - repeat.previous.deliveryTime()),
+                    repeat.previous.member}),
+        .details = I18n::tr("None of the causes that it knows fits the events below.")};
 }
 
 /// Returns the fallback diagnosis, which names the logs that would help.
-Ruling whatIsMissing(const Repeat& repeat)
+Diagnosis unknownCauseDiagnosis(const RepeatedNotification& repeat)
 {
-    if (repeat.again.source.event != 0)
-        return whatIsSeen(repeat);
-    const auto quiet = quietMembers(repeat.record);
-    const bool isLogMissing = repeat.before.member.empty() || repeat.again.member.empty();
+    if (repeat.current.source.traceEventId != 0)
+        return unknownCauseInTrace(repeat);
+    const auto withoutDebugLog = formatMembersWithoutDebugLog(repeat.clusterHistory);
+    const bool isLogMissing = repeat.previous.member.empty() || repeat.current.member.empty();
     return {
-        .answer = filled(Words::tr("The logs do not say why the %1 notification came."), {ordinalWords(repeat.number)}),
-        .because = !quiet.empty()
-            ? filled(Words::tr("To find out, you need a log of %1 with --log.level=debug."), {quiet})
-            : isLogMissing ? Words::tr("To find out, you also need the log of the other Alertmanager.")
-                           : Words::tr("None of the known causes fits these logs. The receiver's log may say more."),
+        .summary =
+            formatText(I18n::tr("The logs do not say why the %1 notification came."), {formatOrdinal(repeat.number)}),
+        .details = !withoutDebugLog.empty()
+            ? formatText(I18n::tr("To find out, you need a log of %1 with --log.level=debug."), {withoutDebugLog})
+            : isLogMissing ? I18n::tr("To find out, you also need the log of the other Alertmanager.")
+                           : I18n::tr("None of the known causes fits these logs. The receiver's log may say more."),
     };
 }
 
-} // namespace causes_detail
+} // namespace
 
-std::string quietMembers(const Record& record)
+std::string formatMembersWithoutDebugLog(const ClusterHistory& clusterHistory)
 {
     std::string out;
-    for (const auto& [name, member] : record.members)
-        if (!member.tellsAll)
+    for (const auto& [name, member] : clusterHistory.members)
+        if (!member.hasDebugLog)
             out += (out.empty() ? "" : ", ") + name;
     return out;
 }
 
-std::string rulings::theMessage(const Repeat& repeat)
+std::string rulings::notificationSubject(const RepeatedNotification& repeat)
 {
-    return filled(Words::tr("The %1 notification"), {ordinalWords(repeat.number)});
+    return formatText(I18n::tr("The %1 notification"), {formatOrdinal(repeat.number)});
 }
 
 std::string rulings::networkAdvice()
 {
-    return Words::tr("Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for "
-                     "UDP and TCP.");
+    return I18n::tr("Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for "
+                    "UDP and TCP.");
 }
 
-std::string rulings::expectDuplicates()
+std::string rulings::expectDuplicatesAdvice()
 {
-    return Words::tr("No setting rules this out. A receiver should expect duplicates: they have the same groupKey.");
+    return I18n::tr("No setting rules this out. A receiver should expect duplicates: they have the same groupKey.");
 }
 
-Explanation explainRepeat(const Repeat& repeat)
+NotificationExplanation explainRepeat(const RepeatedNotification& repeat)
 {
-    Explanation out;
-    for (const auto& cause : causes_detail::causesOf(repeat)) {
-        auto ruling = cause.rule(repeat);
-        if (ruling.is == Answer::Yes) {
+    NotificationExplanation out;
+    for (const auto& cause : candidateCauses(repeat)) {
+        auto diagnosis = cause.diagnose(repeat);
+        if (diagnosis.applies == Certainty::Yes) {
             out.cause = cause.name;
-            out.ruling = std::move(ruling);
+            out.diagnosis = std::move(diagnosis);
             return out;
         }
-        if (!ruling.text.empty())
-            (ruling.is == Answer::No ? out.excluded : out.missing).push_back(std::move(ruling.text));
+        if (!diagnosis.note.empty())
+            (diagnosis.applies == Certainty::No ? out.ruledOut : out.unknowns).push_back(std::move(diagnosis.note));
     }
     out.cause = "unknown";
-    out.ruling = causes_detail::whatIsMissing(repeat);
+    out.diagnosis = unknownCauseDiagnosis(repeat);
     return out;
 }
 

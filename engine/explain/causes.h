@@ -16,62 +16,63 @@
 namespace halab::explain {
 
 /// The input of a diagnosis: a notification, the previous one at the same receiver, and their context.
-struct Repeat {
-    const Record& record;
-    const Cluster& cluster;
-    const Reports& reports;
+struct RepeatedNotification {
+    const ClusterHistory& clusterHistory;
+    const ClusterTimeline& cluster;
+    const ReceivedAlertIndex& receivedAlerts;
     const GroupHistory& history; ///< The history that contains `current`.
-    const GroupHistory& earlier; ///< The history that contains `previous`. May be the same as `history`.
-    const Message& before;
-    const Message& again;
+    const GroupHistory& previousHistory; ///< The history that contains `previous`. May be the same as `history`.
+    const SentNotification& previous;
+    const SentNotification& current;
     std::size_t number = 2; ///< 1-based position of `current` in its story.
 };
 
 /// A timeline event that is deduced from other log lines, such as the moment when a member checked its notification
 /// log.
-struct Conclusion {
+struct InferredEvent {
     Time at = zeroTime;
-    std::string member = {}, what = {}, how = {};
+    std::string member = {}, description = {}, evidence = {};
     bool isObserved = false; ///< True if a trace confirms the event directly.
 };
 
 /// The settings needed to reproduce a duplicate notification in a lab.
-struct Replay {
-    std::size_t members = 2;
-    Duration turn{}; ///< The --cluster.peer-timeout that caused the duplicate.
-    Duration better{}; ///< A peer timeout that avoids the duplicate.
-    Duration answer{}; ///< How long the receiver takes to respond.
-    std::string alert = {}; ///< Empty if unknown.
+struct ReproductionSettings {
+    std::size_t memberCount = 2;
+    Duration peerTimeout{}; ///< The --cluster.peer-timeout that caused the duplicate.
+    Duration sufficientPeerTimeout{}; ///< A peer timeout that avoids the duplicate.
+    Duration responseTime{}; ///< How long the receiver takes to respond.
+    std::string alertName = {}; ///< Empty if unknown.
 };
 
 /// The result of testing one possible cause.
-struct Ruling {
-    Answer is = Answer::Unknown;
-    std::string text = {}; ///< If `applies` is No, what rules the cause out. If Unknown, what information is missing.
+struct Diagnosis {
+    Certainty applies = Certainty::Unknown;
+    std::string note = {}; ///< If `applies` is No, what rules the cause out. If Unknown, what information is missing.
     // The remaining fields describe a cause that applies.
-    std::string answer = {}, because = {}; ///< One sentence that names the cause, and a further explanation.
+    std::string summary = {}, details = {}; ///< One sentence that names the cause, and a further explanation.
     std::string brief = {}; ///< One short sentence for the guide on why the sender had no log entry. May be empty.
     std::string advice = {}; ///< How to prevent the problem.
     bool isExpected = false; ///< The behavior is normal, as for an update or a reminder.
-    std::vector<Conclusion> conclusions = {};
-    std::optional<Replay> replay = {};
-    std::vector<const Fact*> facts = {}; ///< Supporting evidence, in addition to the notifications' flushes.
+    std::vector<InferredEvent> inferredEvents = {};
+    std::optional<ReproductionSettings> reproduction = {};
+    std::vector<const HistoryEvent*> events = {}; ///< Supporting evidence, in addition to the notifications' flushes.
 };
 
 /// The diagnosed cause of a repeated, failed or missing notification.
-struct Explanation {
+struct NotificationExplanation {
     std::string cause = {}; ///< A name or alias from the cause catalogue, e.g. "short-turn" or "unknown".
-    std::size_t message = 0; ///< Index of the explained notification in its story, or 0 if the story has none.
+    /// Index of the explained notification in its story, or 0 if the story has none.
+    std::size_t notificationIndex = 0;
     /// The notification that it is compared with, if any, followed by the explained one.
-    std::vector<Place> about = {};
-    Ruling ruling = {};
+    std::vector<NotificationRef> notifications = {};
+    Diagnosis diagnosis = {};
     /// Notes on the causes that were excluded, and on those that could not be checked.
-    std::vector<std::string> excluded = {}, missing = {};
+    std::vector<std::string> ruledOut = {}, unknowns = {};
 };
 
-Explanation explainRepeat(const Repeat& repeat);
+NotificationExplanation explainRepeat(const RepeatedNotification& repeat);
 
 /// Lists the members that did not log at debug level, e.g. "am-1, am-2".
-std::string quietMembers(const Record& record);
+std::string formatMembersWithoutDebugLog(const ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

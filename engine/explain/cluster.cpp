@@ -5,202 +5,222 @@
 
 namespace halab::explain {
 
-Cluster::Cluster(const Record& record)
-    : m_links(record.links)
+ClusterTimeline::ClusterTimeline(const ClusterHistory& clusterHistory)
+    : m_links(clusterHistory.links)
 {
-    for (const auto& fact : record.facts)
-        take(fact, record.members.contains(fact.member) && record.members.at(fact.member).tellsAll);
+    for (const auto& event : clusterHistory.events)
+        addEvent(event,
+            clusterHistory.members.contains(event.member) && clusterHistory.members.at(event.member).hasDebugLog);
 }
 
-void Cluster::take(const Fact& fact, bool tellsAll)
+void ClusterTimeline::addEvent(const HistoryEvent& event, bool hasDebugLog)
 {
-    if (isOfLife(fact.what))
-        m_lives[fact.member].push_back(&fact);
-    if (fact.what == What::JoinFailed || fact.what == What::LabelRefused)
-        m_joinFailures[fact.member].push_back(&fact);
-    if (fact.what == What::Slept && fact.took)
-        m_silences.push_back({.name = fact.member, .from = fact.at - *fact.took, .until = fact.at});
-    if (fact.what == What::PeerSuspected)
-        m_silences.push_back({.name = fact.peer, .from = fact.at, .until = fact.at});
-    if (fact.what == What::UdpBlocked)
-        m_blocks.push_back({.member = fact.member, .peer = fact.peer, .at = fact.at});
-    const bool changes = fact.what == What::Started || fact.what == What::PeerSeen || fact.what == What::PeerGone ||
-        fact.what == What::MembersCounted || fact.position.has_value();
-    if (!changes)
+    if (isLifecycleEvent(event.kind))
+        m_lifecycleEvents[event.member].push_back(&event);
+    if (event.kind == HistoryEventKind::JoinFailed || event.kind == HistoryEventKind::ClusterLabelRejected)
+        m_joinFailures[event.member].push_back(&event);
+    if (event.kind == HistoryEventKind::Paused && event.duration)
+        m_unresponsivePeriods.push_back({.name = event.member, .from = event.at - *event.duration, .until = event.at});
+    if (event.kind == HistoryEventKind::PeerSuspected)
+        m_unresponsivePeriods.push_back({.name = event.peer, .from = event.at, .until = event.at});
+    if (event.kind == HistoryEventKind::UdpBlocked)
+        m_udpBlocks.push_back({.member = event.member, .peer = event.peer, .at = event.at});
+    const bool changesMembership = event.kind == HistoryEventKind::Started ||
+        event.kind == HistoryEventKind::PeerJoined || event.kind == HistoryEventKind::PeerLeft ||
+        event.kind == HistoryEventKind::MembersCounted || event.position.has_value();
+    if (!changesMembership)
         return;
-    auto& states = m_states[fact.member];
-    auto next = states.empty() ? State{} : states.back();
-    next.since = fact.at;
-    if (fact.position)
-        next.position = fact.position;
-    if (fact.what == What::MembersCounted)
-        next.counted = fact.number;
-    if (fact.what == What::Started && fact.source.line > 0) {
-        next = {.since = fact.at, .own = {}, .isWhole = tellsAll, .names = {}, .counted = 0, .position = {}};
-    } else if (fact.what == What::Started) { // in a trace, the peer name is the node name
-        next = {.since = fact.at,
-            .own = fact.member,
-            .isWhole = true,
-            .names = {fact.member},
-            .counted = 0,
+    auto& states = m_memberships[event.member];
+    auto next = states.empty() ? Membership{} : states.back();
+    next.since = event.at;
+    if (event.position)
+        next.position = event.position;
+    if (event.kind == HistoryEventKind::MembersCounted)
+        next.loggedMemberCount = event.number;
+    if (event.kind == HistoryEventKind::Started && event.source.line > 0) {
+        next = {.since = event.at,
+            .ownName = {},
+            .isComplete = hasDebugLog,
+            .peerNames = {},
+            .loggedMemberCount = 0,
             .position = {}};
-    } else if (fact.what == What::PeerSeen) {
-        if (next.own.empty() && next.names.empty() && next.isWhole)
-            next.own = fact.peer; // a member that starts joins itself first
-        next.names.insert(fact.peer);
-    } else if (fact.what == What::PeerGone) {
-        next.names.erase(fact.peer);
+    } else if (event.kind == HistoryEventKind::Started) { // in a trace, the peer name is the node name
+        next = {.since = event.at,
+            .ownName = event.member,
+            .isComplete = true,
+            .peerNames = {event.member},
+            .loggedMemberCount = 0,
+            .position = {}};
+    } else if (event.kind == HistoryEventKind::PeerJoined) {
+        if (next.ownName.empty() && next.peerNames.empty() && next.isComplete)
+            next.ownName = event.peer; // a member that starts joins itself first
+        next.peerNames.insert(event.peer);
+    } else if (event.kind == HistoryEventKind::PeerLeft) {
+        next.peerNames.erase(event.peer);
     }
     states.push_back(std::move(next));
 }
 
-const Cluster::State* Cluster::state(const std::string& member, Time at) const
+const ClusterTimeline::Membership* ClusterTimeline::membershipAt(const std::string& member, Time at) const
 {
-    const auto found = m_states.find(member);
-    if (found == m_states.end())
+    const auto found = m_memberships.find(member);
+    if (found == m_memberships.end())
         return nullptr;
     const auto& states = found->second;
-    const auto after =
-        std::upper_bound(states.begin(), states.end(), at, [](Time t, const State& state) { return t < state.since; });
+    const auto after = std::upper_bound(
+        states.begin(), states.end(), at, [](Time t, const Membership& state) { return t < state.since; });
     return after == states.begin() ? nullptr : &*std::prev(after);
 }
 
-std::optional<int> Cluster::position(const std::string& member, Time at) const
+std::optional<int> ClusterTimeline::position(const std::string& member, Time at) const
 {
-    const auto* now = state(member, at);
-    if (now == nullptr || now->position)
-        return now == nullptr ? std::nullopt : now->position;
-    if (now->isWhole && now->own.empty())
+    const auto* current = membershipAt(member, at);
+    if (current == nullptr || current->position)
+        return current == nullptr ? std::nullopt : current->position;
+    if (current->isComplete && current->ownName.empty())
         return 0;
-    const auto own = now->names.find(now->own);
-    return own == now->names.end() ? std::nullopt
-                                   : std::optional(static_cast<int>(std::distance(now->names.begin(), own)));
+    const auto ownEntry = current->peerNames.find(current->ownName);
+    return ownEntry == current->peerNames.end()
+        ? std::nullopt
+        : std::optional(static_cast<int>(std::distance(current->peerNames.begin(), ownEntry)));
 }
 
-std::optional<std::size_t> Cluster::size(const std::string& member, Time at) const
+std::optional<std::size_t> ClusterTimeline::size(const std::string& member, Time at) const
 {
-    const auto* now = state(member, at);
-    if (now == nullptr || (now->own.empty() && !now->isWhole))
+    const auto* current = membershipAt(member, at);
+    if (current == nullptr || (current->ownName.empty() && !current->isComplete))
         return std::nullopt;
-    return std::max<std::size_t>(now->names.size(), 1);
+    return std::max<std::size_t>(current->peerNames.size(), 1);
 }
 
-Answer Cluster::saw(const std::string& member, const std::string& other, Time at) const
+Certainty ClusterTimeline::sawPeer(const std::string& member, const std::string& other, Time at) const
 {
-    const auto* now = state(member, at);
-    const auto* its = state(other, at);
-    if (now == nullptr)
-        return Answer::Unknown;
-    if (now->isWhole && now->own.empty())
-        return Answer::No;
-    if (its != nullptr && !its->own.empty()) {
-        if (now->names.contains(its->own))
-            return Answer::Yes;
-        if (!now->own.empty())
-            return Answer::No;
+    const auto* current = membershipAt(member, at);
+    const auto* peerState = membershipAt(other, at);
+    if (current == nullptr)
+        return Certainty::Unknown;
+    if (current->isComplete && current->ownName.empty())
+        return Certainty::No;
+    if (peerState != nullptr && !peerState->ownName.empty()) {
+        if (current->peerNames.contains(peerState->ownName))
+            return Certainty::Yes;
+        if (!current->ownName.empty())
+            return Certainty::No;
     }
-    if (now->own.empty())
-        return now->counted == 0 ? Answer::Unknown : now->counted > 1 ? Answer::Yes : Answer::No;
-    return now->names.size() > 1 ? Answer::Yes : Answer::No;
+    if (current->ownName.empty())
+        return current->loggedMemberCount == 0 ? Certainty::Unknown
+            : current->loggedMemberCount > 1   ? Certainty::Yes
+                                               : Certainty::No;
+    return current->peerNames.size() > 1 ? Certainty::Yes : Certainty::No;
 }
 
-bool Cluster::wasUdpBlocked(const std::string& member, const std::string& other, Time after, Time before) const
+bool ClusterTimeline::wasUdpBlocked(const std::string& member, const std::string& other, Time after, Time before) const
 {
-    const auto isCalled = [&](const std::string& name, const std::string& peer, Time at) {
-        const auto* its = state(name, at);
-        return its == nullptr || its->own.empty() || its->own == peer;
+    const auto mayHavePeerName = [&](const std::string& name, const std::string& peer, Time at) {
+        const auto* peerState = membershipAt(name, at);
+        return peerState == nullptr || peerState->ownName.empty() || peerState->ownName == peer;
     };
-    return std::any_of(m_blocks.begin(), m_blocks.end(), [&](const Block& block) {
-        const bool isBetween = (block.member == member && isCalled(other, block.peer, block.at)) ||
-            (block.member == other && isCalled(member, block.peer, block.at));
+    return std::any_of(m_udpBlocks.begin(), m_udpBlocks.end(), [&](const UdpBlock& block) {
+        const bool isBetween = (block.member == member && mayHavePeerName(other, block.peer, block.at)) ||
+            (block.member == other && mayHavePeerName(member, block.peer, block.at));
         return isBetween && block.at >= after && block.at <= before;
     });
 }
 
-const std::vector<const Fact*>& Cluster::life(const std::string& member) const
+const std::vector<const HistoryEvent*>& ClusterTimeline::lifecycleEvents(const std::string& member) const
 {
-    static const std::vector<const Fact*> none;
-    const auto found = m_lives.find(member);
-    return found == m_lives.end() ? none : found->second;
+    static const std::vector<const HistoryEvent*> noEvents;
+    const auto found = m_lifecycleEvents.find(member);
+    return found == m_lifecycleEvents.end() ? noEvents : found->second;
 }
 
-const Fact* Cluster::first(What what, const std::string& member, Time after, Time before) const
+const HistoryEvent* ClusterTimeline::firstLifecycleEvent(
+    HistoryEventKind kind, const std::string& member, Time after, Time before) const
 {
-    const auto& facts = life(member);
-    for (auto it = std::ranges::upper_bound(facts, after, {}, &Fact::at); it != facts.end() && (*it)->at < before; ++it)
-        if ((*it)->what == what)
+    const auto& events = lifecycleEvents(member);
+    for (auto it = std::ranges::upper_bound(events, after, {}, &HistoryEvent::at);
+         it != events.end() && (*it)->at < before; ++it)
+        if ((*it)->kind == kind)
             return *it;
     return nullptr;
 }
 
-bool Cluster::wasStarted(const std::string& member, Time after, Time before) const
+bool ClusterTimeline::wasStarted(const std::string& member, Time after, Time before) const
 {
-    return first(What::Started, member, after, before) != nullptr;
+    return firstLifecycleEvent(HistoryEventKind::Started, member, after, before) != nullptr;
 }
 
-const Fact* Cluster::lastLoad(const std::string& member, Time at) const
+const HistoryEvent* ClusterTimeline::lastStartOrReload(const std::string& member, Time at) const
 {
-    const auto& facts = life(member);
-    const auto found = std::find_if(std::make_reverse_iterator(std::ranges::upper_bound(facts, at, {}, &Fact::at)),
-        facts.rend(), [](const Fact* fact) { return fact->what == What::Started || fact->what == What::ConfigLoaded; });
-    return found == facts.rend() ? nullptr : *found;
+    const auto& events = lifecycleEvents(member);
+    const auto found =
+        std::find_if(std::make_reverse_iterator(std::ranges::upper_bound(events, at, {}, &HistoryEvent::at)),
+            events.rend(), [](const HistoryEvent* event) {
+                return event->kind == HistoryEventKind::Started || event->kind == HistoryEventKind::ConfigLoaded;
+            });
+    return found == events.rend() ? nullptr : *found;
 }
 
-const Fact* Cluster::joinFailure(const std::string& member, Time at) const
+const HistoryEvent* ClusterTimeline::findJoinFailure(const std::string& member, Time at) const
 {
-    static constexpr Duration around = std::chrono::minutes{1};
+    static constexpr Duration window = std::chrono::minutes{1};
     const auto found = m_joinFailures.find(member);
     if (found == m_joinFailures.end())
         return nullptr;
-    const auto begin = std::ranges::lower_bound(found->second, at - around, {}, &Fact::at);
-    const auto end = std::ranges::upper_bound(found->second, at + around, {}, &Fact::at);
-    const auto label = std::ranges::find(begin, end, What::LabelRefused, &Fact::what);
+    const auto begin = std::ranges::lower_bound(found->second, at - window, {}, &HistoryEvent::at);
+    const auto end = std::ranges::upper_bound(found->second, at + window, {}, &HistoryEvent::at);
+    const auto label = std::ranges::find(begin, end, HistoryEventKind::ClusterLabelRejected, &HistoryEvent::kind);
     return label != end ? *label : begin != end ? *std::prev(end) : nullptr;
 }
 
-bool Cluster::wasDown(const std::string& member, Time at) const
+bool ClusterTimeline::wasDown(const std::string& member, Time at) const
 {
-    const auto* loaded = lastLoad(member, at);
+    const auto* loaded = lastStartOrReload(member, at);
     const auto since = loaded == nullptr ? Time::min() : loaded->at;
-    return first(What::Stopping, member, since, at) != nullptr || first(What::Killed, member, since, at) != nullptr;
+    return firstLifecycleEvent(HistoryEventKind::Stopping, member, since, at) != nullptr ||
+        firstLifecycleEvent(HistoryEventKind::Killed, member, since, at) != nullptr;
 }
 
-const Fact* Cluster::pause(const std::string& member, Time from, Time until) const
+const HistoryEvent* ClusterTimeline::findPause(const std::string& member, Time from, Time until) const
 {
-    const auto* next = first(What::Slept, member, from - Duration{1}, Time::max());
-    return next != nullptr && next->at - next->took.value_or(Duration{}) <= until ? next : nullptr;
+    const auto* next = firstLifecycleEvent(HistoryEventKind::Paused, member, from - Duration{1}, Time::max());
+    return next != nullptr && next->at - next->duration.value_or(Duration{}) <= until ? next : nullptr;
 }
 
-const Link* Cluster::badLink(const std::string& member, const std::string& other, Time from, Time until) const
+const LinkStateChange* ClusterTimeline::findFaultyLink(
+    const std::string& member, const std::string& other, Time from, Time until) const
 {
-    const Link* out = nullptr;
+    const LinkStateChange* out = nullptr;
     for (const auto& link : m_links)
         if (link.from == member && link.to == other && link.at <= until && (link.at <= from || !link.isHealthy))
             out = link.isHealthy ? nullptr : &link;
     return out;
 }
 
-std::optional<Time> Cluster::lostSince(const std::string& member, const std::string& other, Time at) const
+std::optional<Time> ClusterTimeline::lostSince(const std::string& member, const std::string& other, Time at) const
 {
-    const auto* now = state(member, at);
-    const auto* its = state(other, at);
-    if (now == nullptr || its == nullptr || its->own.empty() || now->names.contains(its->own))
+    const auto* current = membershipAt(member, at);
+    const auto* peerState = membershipAt(other, at);
+    if (current == nullptr || peerState == nullptr || peerState->ownName.empty() ||
+        current->peerNames.contains(peerState->ownName))
         return std::nullopt;
     // Search backwards for the change that removed the peer. A restart clears all peers and does not count.
-    const auto& states = m_states.at(member);
-    for (const auto* since = now; since != states.data(); --since)
-        if (std::prev(since)->names.contains(its->own))
+    const auto& states = m_memberships.at(member);
+    for (const auto* since = current; since != states.data(); --since)
+        if (std::prev(since)->peerNames.contains(peerState->ownName))
             return wasStarted(member, since->since - Duration{1}, at) ? std::nullopt : std::optional(since->since);
     return std::nullopt;
 }
 
-std::ptrdiff_t Cluster::timesMissed(const std::string& member, Time from, Time until) const
+std::ptrdiff_t ClusterTimeline::countUnresponsive(const std::string& member, Time from, Time until) const
 {
-    const auto* its = state(member, from);
-    return std::count_if(m_silences.begin(), m_silences.end(), [&](const Silence& silence) {
-        const bool isIt = silence.name == member || (its != nullptr && !its->own.empty() && silence.name == its->own);
-        return isIt && silence.until >= from && silence.from <= until;
-    });
+    const auto* peerState = membershipAt(member, from);
+    return std::count_if(
+        m_unresponsivePeriods.begin(), m_unresponsivePeriods.end(), [&](const UnresponsivePeriod& period) {
+            const bool isAboutMember = period.name == member ||
+                (peerState != nullptr && !peerState->ownName.empty() && period.name == peerState->ownName);
+            return isAboutMember && period.until >= from && period.from <= until;
+        });
 }
 
 } // namespace halab::explain

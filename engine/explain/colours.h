@@ -9,6 +9,6 @@ namespace halab::explain {
 
 /// Returns `line` without the escape sequences written by tools such as stern, kubetail and `grep --color`. The result
 /// points into `buffer` if anything was removed.
-std::string_view withoutColours(std::string_view line, std::string& room);
+std::string_view withoutColours(std::string_view line, std::string& buffer);
 
 } // namespace halab::explain

@@ -5,9 +5,9 @@
 
 namespace halab::explain {
 
-namespace contents_detail {
+namespace {
 
-std::vector<std::string> keys(const std::vector<double>& hashes)
+std::vector<std::string> sortedHashKeys(const std::vector<double>& hashes)
 {
     std::vector<std::string> out;
     out.reserve(hashes.size());
@@ -18,41 +18,41 @@ std::vector<std::string> keys(const std::vector<double>& hashes)
 }
 
 /// Builds the content from the flushed alerts. Empty for releases that log no fingerprints.
-Content markedContent(const Message& message)
+NotificationContent contentFromFingerprints(const SentNotification& notification)
 {
-    Content out;
-    for (const auto& alert : message.alerts)
-        if (!alert.id.empty())
-            (alert.isFiring ? out.firing : out.resolved).push_back(alert.id);
+    NotificationContent out;
+    for (const auto& alert : notification.alerts)
+        if (!alert.fingerprint.empty())
+            (alert.isFiring ? out.firing : out.resolved).push_back(alert.fingerprint);
     std::sort(out.firing.begin(), out.firing.end());
     std::sort(out.resolved.begin(), out.resolved.end());
     return out;
 }
 
-} // namespace contents_detail
+} // namespace
 
-std::pair<Content, Content> contentsOf(const Repeat& repeat)
+std::pair<NotificationContent, NotificationContent> contentsOf(const RepeatedNotification& repeat)
 {
-    using namespace contents_detail;
-    const auto& before = repeat.before;
-    const auto& again = repeat.again;
-    if (before.entry && again.entry && (!before.entry->firing.empty() || !before.entry->resolved.empty()))
-        return {{keys(before.entry->firing), keys(before.entry->resolved)},
-            {keys(again.entry->firing), keys(again.entry->resolved)}};
-    return {markedContent(before), markedContent(again)};
+    const auto& previous = repeat.previous;
+    const auto& current = repeat.current;
+    if (previous.entry && current.entry && (!previous.entry->firing.empty() || !previous.entry->resolved.empty()))
+        return {{sortedHashKeys(previous.entry->firing), sortedHashKeys(previous.entry->resolved)},
+            {sortedHashKeys(current.entry->firing), sortedHashKeys(current.entry->resolved)}};
+    return {contentFromFingerprints(previous), contentFromFingerprints(current)};
 }
 
 /// If the previous notification is known only from its log entry, the entry can still show that all alerts were
 /// resolved.
-std::vector<AlertMark> firingAgain(const Repeat& repeat)
+std::vector<AlertRef> alertsFiringAgain(const RepeatedNotification& repeat)
 {
-    const auto& before = repeat.before;
-    const auto& entry = before.entry;
-    const bool wasOver = before.alerts.empty() && entry && entry->firing.empty() && !entry->resolved.empty();
-    std::vector<AlertMark> out;
-    std::ranges::copy_if(repeat.again.alerts, std::back_inserter(out), [&](const AlertMark& alert) {
-        const AlertMark resolved{.name = alert.name, .id = alert.id, .isFiring = false};
-        return alert.isFiring && !alert.id.empty() && (wasOver || std::ranges::binary_search(before.alerts, resolved));
+    const auto& previous = repeat.previous;
+    const auto& entry = previous.entry;
+    const bool wasAllResolved = previous.alerts.empty() && entry && entry->firing.empty() && !entry->resolved.empty();
+    std::vector<AlertRef> out;
+    std::ranges::copy_if(repeat.current.alerts, std::back_inserter(out), [&](const AlertRef& alert) {
+        const AlertRef resolved{.name = alert.name, .fingerprint = alert.fingerprint, .isFiring = false};
+        return alert.isFiring && !alert.fingerprint.empty() &&
+            (wasAllResolved || std::ranges::binary_search(previous.alerts, resolved));
     });
     return out;
 }

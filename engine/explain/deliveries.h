@@ -15,76 +15,78 @@
 namespace halab::explain {
 
 /// The trace events of one attempt to notify a receiver.
-struct Attempt {
+struct DeliveryAttempt {
     Event begin; ///< The notification.send event, or notification.request if the trace starts after it.
     std::optional<Event> request = {}; ///< The notification.request event, with the rendered payload.
     std::optional<Event> arrival = {}; ///< notification.received, at the receiver
-    std::optional<Event> answer = {}; ///< notification.sent or notification.failed
+    std::optional<Event> outcome = {}; ///< notification.sent or notification.failed
 
     int number() const { return static_cast<int>(begin.fieldInteger("attempt", 1)); }
     bool isFailed() const;
 };
-using AttemptPtr = std::shared_ptr<const Attempt>;
+using AttemptPtr = std::shared_ptr<const DeliveryAttempt>;
 
 /// The progress of one flush through one integration.
-struct Delivery {
+struct IntegrationDelivery {
     /// The events for the peer wait and for the final decision (sent, skipped or failed).
     std::optional<Event> wait, decision;
-    std::deque<std::shared_ptr<Attempt>> attempts; ///< The most recent attempts, oldest first.
+    std::deque<std::shared_ptr<DeliveryAttempt>> attempts; ///< The most recent attempts, oldest first.
 };
 
 /// The delivery state of one alert group for one receiver.
-struct GroupState {
+struct GroupDeliveryState {
     std::string group, receiver;
-    std::optional<Event> received; ///< The alert.received event that caused the group's creation or latest flush.
+    /// The alert.received event that caused the group's creation or latest flush.
+    std::optional<Event> triggeringAlert;
     /// The events for the group's creation and its latest flush.
     std::optional<Event> created, flush;
-    std::map<std::string, Delivery> deliveries; ///< by integration, "webhook[0]"
+    std::map<std::string, IntegrationDelivery> deliveries; ///< by integration, "webhook[0]"
     /// The state at the end of the last earlier flush that reached a decision.
-    std::shared_ptr<const GroupState> before;
+    std::shared_ptr<const GroupDeliveryState> previous;
 };
 
 /// The delivery state of one Alertmanager.
-struct MemberState {
-    std::map<std::string, GroupState> groups; ///< by group key and receiver
-    std::map<std::string, Event> log; ///< The latest entry for each group key and receiver.
-    std::map<std::string, Event> savedLog; ///< The entries on disk, which survive a kill.
+struct MemberDeliveryState {
+    std::map<std::string, GroupDeliveryState> groups; ///< by group key and receiver
+    std::map<std::string, Event> notificationLog; ///< The latest entry for each group key and receiver.
+    std::map<std::string, Event> savedNotificationLog; ///< The entries on disk, which survive a kill.
     std::optional<Event> settled; ///< The cluster.settled event, once gossip has settled.
     std::deque<AttemptPtr> requests; ///< The most recent attempts that sent a request, oldest first.
 
     /// Returns the log entry received from a peer since the group's flush began, or nullptr. The member will find it
     /// when its peer wait ends.
-    const Event* peerEntry(const GroupState& group) const;
+    const Event* peerEntry(const GroupDeliveryState& group) const;
 };
 
 /// Maintains the delivery state of all Alertmanagers from a stream of trace events.
-class Deliveries {
+class DeliveryTracker {
 public:
-    static constexpr std::size_t attemptsKept = 50; ///< Per delivery and per member.
+    static constexpr std::size_t retainedAttemptsMax = 50; ///< Per delivery and per member.
 
     /// The group, delivery and attempt that an event belongs to. Each is null if it does not apply.
-    struct Place {
-        const GroupState* group = nullptr;
-        const Delivery* delivery = nullptr;
+    struct EventContext {
+        const GroupDeliveryState* group = nullptr;
+        const IntegrationDelivery* delivery = nullptr;
         AttemptPtr attempt = {};
     };
 
     /// Updates the state. The returned pointers are valid until the next call.
-    Place take(const Event& event);
+    EventContext onEvent(const Event& event);
     void clear();
 
     /// Returns the state of an Alertmanager, or nullptr if no event has mentioned it.
-    const MemberState* member(const std::string& name) const;
+    const MemberDeliveryState* member(const std::string& name) const;
 
 private:
-    void noteMember(const Event& event);
-    Place noteGroup(const Event& event);
-    Place noteArrival(const Event& event);
-    const Event* cause(const Event& event) const;
+    void onMemberEvent(const Event& event);
+    EventContext onGroupEvent(const Event& event);
+    EventContext onNotificationReceived(const Event& event);
+    const Event* findTriggeringAlert(const Event& event) const;
 
-    std::map<std::string, MemberState> m_members;
-    std::map<EventId, std::weak_ptr<Attempt>> m_inFlight; ///< Recent attempts that have not arrived, by first event.
-    std::deque<Event> m_received; ///< Recent alert.received events, for finding the cause of a flush.
+    std::map<std::string, MemberDeliveryState> m_members;
+    std::map<EventId, std::weak_ptr<DeliveryAttempt>>
+        m_inFlight; ///< Recent attempts that have not arrived, by first event.
+    std::deque<Event> m_receivedAlerts; ///< Recent alert.received events, for finding the cause of a flush.
 };
 
 } // namespace halab::explain

@@ -11,51 +11,51 @@
 
 namespace halab::explain {
 
-namespace doubts_detail {
+namespace {
 
 /// Lists up to three other groups that the failures may belong to, e.g. `{job="a"}, {job="b"}`.
-std::string otherGroups(const GroupHistory& history)
+std::string formatOtherCandidateGroups(const GroupHistory& history)
 {
     static constexpr std::size_t shownMax = 3;
     std::set<std::string> others;
-    for (const auto* fact : history.doubts)
-        others.insert(fact->perhaps.begin(), fact->perhaps.end());
+    for (const auto* event : history.ambiguousFailures)
+        others.insert(event->candidateGroups.begin(), event->candidateGroups.end());
     others.erase(history.target.group);
     std::string out;
     std::size_t shown = 0;
     for (const auto& group : others)
         if (++shown <= shownMax)
-            out += (out.empty() ? "" : ", ") + readGroupKey(group).labels;
+            out += (out.empty() ? "" : ", ") + parseGroupKey(group).labels;
     return others.size() > shownMax ? out + ", …" : out;
 }
 
-} // namespace doubts_detail
+} // namespace
 
 /// A GaveUp event counts all attempts. If the log ends before it, the AttemptFailed events are used.
-int doubtfulAttempts(const GroupHistory& history)
+int countAmbiguousAttempts(const GroupHistory& history)
 {
-    const auto sum = [&](What what) {
+    const auto sum = [&](HistoryEventKind kind) {
         int out = 0;
-        for (const auto* fact : history.doubts)
-            out += fact->what == what && mayHaveArrived(*fact) ? std::max(fact->number, 1) : 0;
+        for (const auto* event : history.ambiguousFailures)
+            out += event->kind == kind && mayHaveArrived(*event) ? std::max(event->number, 1) : 0;
         return out;
     };
-    return std::max(sum(What::GaveUp), sum(What::AttemptFailed));
+    return std::max(sum(HistoryEventKind::GaveUp), sum(HistoryEventKind::AttemptFailed));
 }
 
-Ruling rulingOfDoubts(const GroupHistory& history)
+Diagnosis diagnoseAmbiguousFailures(const GroupHistory& history)
 {
     std::set<std::string> members, receivers;
-    for (const auto* fact : history.doubts) {
-        members.insert(fact->member);
-        receivers.insert(fact->target.receiver);
+    for (const auto* event : history.ambiguousFailures) {
+        members.insert(event->member);
+        receivers.insert(event->target.receiver);
     }
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("%1 failed to notify %2, but the log does not say for which group."),
+    return {.applies = Certainty::Yes,
+        .summary = formatText(I18n::tr("%1 failed to notify %2, but the log does not say for which group."),
             {joined(members, ", "), joined(receivers, ", ")}),
-        .because = filled(Words::tr("It may have been this group or %1. The error was: %2"),
-            {doubts_detail::otherGroups(history), errorOf(*history.doubts.back())}),
-        .advice = Words::tr("Update Alertmanager: from version 0.33 on, the log names the group of each failure.")};
+        .details = formatText(I18n::tr("It may have been this group or %1. The error was: %2"),
+            {formatOtherCandidateGroups(history), errorOf(*history.ambiguousFailures.back())}),
+        .advice = I18n::tr("Update Alertmanager: from version 0.33 on, the log names the group of each failure.")};
 }
 
 } // namespace halab::explain

@@ -8,12 +8,12 @@
 
 namespace halab::explain {
 
-inline constexpr std::string_view doubtful = "group-not-named";
+inline constexpr std::string_view ambiguousGroupCause = "group-not-named";
 
 /// Counts the attempts among the group's ambiguous failures that may have been delivered.
-int doubtfulAttempts(const GroupHistory& history);
+int countAmbiguousAttempts(const GroupHistory& history);
 
 /// Builds the diagnosis for a group with at least one ambiguous failure.
-Ruling rulingOfDoubts(const GroupHistory& history);
+Diagnosis diagnoseAmbiguousFailures(const GroupHistory& history);
 
 } // namespace halab::explain

@@ -12,39 +12,39 @@
 
 namespace halab::explain {
 
-namespace entry_text_detail {
+namespace {
 
 /// Parses the Protocol Buffers text format and reports each value with its path, such as "entry.receiver.group_name".
-class ProtoText {
+class ProtoTextParser {
 public:
-    using Take = std::function<void(std::string_view path, const std::string& value)>;
+    using ValueCallback = std::function<void(std::string_view path, const std::string& value)>;
 
-    explicit ProtoText(std::string_view text)
+    explicit ProtoTextParser(std::string_view text)
         : m_rest(text)
     {
     }
 
     /// Calls `onValue` for each scalar. Returns false on a syntax error.
-    bool walk(const Take& take, const std::string& path = {}, int depth = 0)
+    bool walk(const ValueCallback& onValue, const std::string& path = {}, int depth = 0)
     {
         static constexpr int depthMax = 8;
-        while (skipBlanks(), !m_rest.empty() && m_rest.front() != '>' && m_rest.front() != '}') {
+        while (skipSpaces(), !m_rest.empty() && m_rest.front() != '>' && m_rest.front() != '}') {
             const auto colon = m_rest.find(':');
             if (colon == std::string_view::npos || depth > depthMax)
                 return false;
             const auto name = path + std::string(m_rest.substr(0, colon));
             m_rest.remove_prefix(colon + 1);
-            skipBlanks();
+            skipSpaces();
             if (m_rest.starts_with('<') || m_rest.starts_with('{')) {
                 m_rest.remove_prefix(1);
-                if (!walk(take, name + ".", depth + 1) || m_rest.empty())
+                if (!walk(onValue, name + ".", depth + 1) || m_rest.empty())
                     return false;
                 m_rest.remove_prefix(1);
             } else if (m_rest.starts_with('"')) {
-                take(name, quoted());
+                onValue(name, readQuoted());
             } else {
                 const auto end = std::min(m_rest.find_first_of(" >}"), m_rest.size());
-                take(name, std::string(m_rest.substr(0, end)));
+                onValue(name, std::string(m_rest.substr(0, end)));
                 m_rest.remove_prefix(end);
             }
         }
@@ -52,10 +52,10 @@ public:
     }
 
 private:
-    void skipBlanks() { m_rest.remove_prefix(std::min(m_rest.find_first_not_of(' '), m_rest.size())); }
+    void skipSpaces() { m_rest.remove_prefix(std::min(m_rest.find_first_not_of(' '), m_rest.size())); }
 
     /// Consumes a quoted string with C escapes. Non-ASCII bytes are written as three octal digits.
-    std::string quoted()
+    std::string readQuoted()
     {
         std::string out;
         std::size_t i = 1;
@@ -82,14 +82,14 @@ private:
     std::string_view m_rest;
 };
 
-std::int64_t integer(const std::string& text)
+std::int64_t parseIntegerOrZero(const std::string& text)
 {
     std::int64_t value = 0;
     std::from_chars(text.data(), text.data() + text.size(), value);
     return value;
 }
 
-double hash(const std::string& text)
+double parseAlertHash(const std::string& text)
 {
     double value = 0;
     goParseFloat(text, value);
@@ -97,30 +97,31 @@ double hash(const std::string& text)
 }
 
 /// A Protocol Buffers timestamp. Its fields are parsed separately, and either may be absent.
-struct Instant {
+struct ProtoTimestamp {
     std::int64_t seconds = 0, nanoseconds = 0;
 
     Time time() const
     {
-        static constexpr std::int64_t last = 9'000'000'000; // fits into a Time
-        return seconds <= 0 || seconds > last ? zeroTime : Time(std::chrono::seconds(seconds)) + Duration(nanoseconds);
+        static constexpr std::int64_t secondsMax = 9'000'000'000; // fits into a Time
+        return seconds <= 0 || seconds > secondsMax ? zeroTime
+                                                    : Time(std::chrono::seconds(seconds)) + Duration(nanoseconds);
     }
 };
 
-std::string bytesOf(const json::Value& value) { return base64Decode(value.text()).value_or(value.text()); }
+std::string decodeBytesField(const json::Value& value) { return base64Decode(value.text()).value_or(value.text()); }
 
 /// Parses "2026-12-20T12:40:25Z" or, since 0.33, an object with seconds and nanoseconds.
-Time timeOf(const json::Value& value)
+Time parseEntryTime(const json::Value& value)
 {
     if (value.object() != nullptr)
-        return Instant{.seconds = static_cast<std::int64_t>(value["seconds"].numberOr(0)),
+        return ProtoTimestamp{.seconds = static_cast<std::int64_t>(value["seconds"].numberOr(0)),
             .nanoseconds = static_cast<std::int64_t>(value["nanos"].numberOr(0))}
             .time();
     const auto time = parseRfc3339(value.text());
     return time ? time->instant : zeroTime;
 }
 
-std::vector<double> hashesOf(const json::Value& values)
+std::vector<double> readAlertHashes(const json::Value& values)
 {
     std::vector<double> out;
     for (std::size_t i = 0; i < values.size(); ++i)
@@ -128,21 +129,20 @@ std::vector<double> hashesOf(const json::Value& values)
     return out;
 }
 
-} // namespace entry_text_detail
+} // namespace
 
 std::string integrationName(std::string_view integration, std::uint32_t index)
 {
     return std::string(integration) + "[" + std::to_string(index) + "]";
 }
 
-std::optional<Entry> readEntryText(std::string_view text)
+std::optional<NflogEntry> parseNflogEntryText(std::string_view text)
 {
-    using namespace entry_text_detail;
-    Entry out;
-    Instant at, expires;
+    NflogEntry out;
+    ProtoTimestamp at, expires;
     std::string integration;
     std::uint32_t index = 0;
-    const auto take = [&](std::string_view path, const std::string& value) {
+    const auto onValue = [&](std::string_view path, const std::string& value) {
         if (path == "entry.group_key")
             out.target.group = value;
         else if (path == "entry.receiver.group_name")
@@ -150,21 +150,21 @@ std::optional<Entry> readEntryText(std::string_view text)
         else if (path == "entry.receiver.integration")
             integration = value;
         else if (path == "entry.receiver.idx")
-            index = static_cast<std::uint32_t>(integer(value));
+            index = static_cast<std::uint32_t>(parseIntegerOrZero(value));
         else if (path == "entry.firing_alerts")
-            out.firing.push_back(hash(value));
+            out.firing.push_back(parseAlertHash(value));
         else if (path == "entry.resolved_alerts")
-            out.resolved.push_back(hash(value));
+            out.resolved.push_back(parseAlertHash(value));
         else if (path == "entry.timestamp.seconds")
-            at.seconds = integer(value);
+            at.seconds = parseIntegerOrZero(value);
         else if (path == "entry.timestamp.nanos")
-            at.nanoseconds = integer(value);
+            at.nanoseconds = parseIntegerOrZero(value);
         else if (path == "expires_at.seconds")
-            expires.seconds = integer(value);
+            expires.seconds = parseIntegerOrZero(value);
         else if (path == "expires_at.nanos")
-            expires.nanoseconds = integer(value);
+            expires.nanoseconds = parseIntegerOrZero(value);
     };
-    if (!ProtoText(text).walk(take) || out.target.group.empty())
+    if (!ProtoTextParser(text).walk(onValue) || out.target.group.empty())
         return std::nullopt;
     out.target.integration = integrationName(integration, index);
     out.at = at.time();
@@ -172,21 +172,20 @@ std::optional<Entry> readEntryText(std::string_view text)
     return out;
 }
 
-std::optional<Entry> readEntryJson(const json::Value& value)
+std::optional<NflogEntry> parseNflogEntryJson(const json::Value& value)
 {
-    using namespace entry_text_detail;
     const auto& entry = value["entry"];
     if (entry["group_key"].string() == nullptr)
         return std::nullopt;
     const auto& receiver = entry["receiver"];
     const auto index = static_cast<std::uint32_t>(std::clamp(receiver["idx"].numberOr(0), 0.0, 1e6));
-    return Entry{.target = {.group = bytesOf(entry["group_key"]),
-                     .receiver = receiver["group_name"].text(),
-                     .integration = integrationName(receiver["integration"].text(), index)},
-        .at = timeOf(entry["timestamp"]),
-        .expires = timeOf(value["expires_at"]),
-        .firing = hashesOf(entry["firing_alerts"]),
-        .resolved = hashesOf(entry["resolved_alerts"])};
+    return NflogEntry{.target = {.group = decodeBytesField(entry["group_key"]),
+                          .receiver = receiver["group_name"].text(),
+                          .integration = integrationName(receiver["integration"].text(), index)},
+        .at = parseEntryTime(entry["timestamp"]),
+        .expires = parseEntryTime(value["expires_at"]),
+        .firing = readAlertHashes(entry["firing_alerts"]),
+        .resolved = readAlertHashes(entry["resolved_alerts"])};
 }
 
 } // namespace halab::explain

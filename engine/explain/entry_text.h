@@ -12,11 +12,11 @@ namespace halab::explain {
 
 /// Parses the Protocol Buffers text format, which nests with <> up to 0.27 and with {} later. Returns std::nullopt if
 /// `text` is not an entry.
-std::optional<Entry> readEntryText(std::string_view text);
+std::optional<NflogEntry> parseNflogEntryText(std::string_view text);
 
 /// Parses the object that 0.28 writes to JSON logs, with bytes in base64. Returns std::nullopt if `value` is not an
 /// entry.
-std::optional<Entry> readEntryJson(const json::Value& value);
+std::optional<NflogEntry> parseNflogEntryJson(const json::Value& value);
 
 /// Returns e.g. "webhook[0]".
 std::string integrationName(std::string_view integration, std::uint32_t index);

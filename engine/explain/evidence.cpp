@@ -4,19 +4,19 @@
 
 namespace halab::explain {
 
-bool isConcluded(const Event& event)
+bool isInferred(const Event& event)
 {
-    const auto part = event.fieldText(concludedField);
+    const auto part = event.fieldText(inferredField);
     return !part.empty() && part != "group";
 }
 
-std::string concludedWords(const Event& event)
+std::string describeInference(const Event& event)
 {
-    const auto part = event.fieldText(concludedField);
+    const auto part = event.fieldText(inferredField);
     return part.empty()   ? std::string()
-        : part == "from"  ? Words::tr("its sender is concluded")
-        : part == "group" ? Words::tr("its group is concluded")
-                          : Words::tr("concluded", "an event that nobody saw");
+        : part == "from"  ? I18n::tr("its sender is concluded")
+        : part == "group" ? I18n::tr("its group is concluded")
+                          : I18n::tr("concluded", "an event that nobody saw");
 }
 
 } // namespace halab::explain

@@ -12,11 +12,11 @@ namespace halab::explain {
 inline constexpr char sourceField[] = "source";
 /// The event field that names the inferred part: "all", "from" (the sender) or "group". Absent if everything was
 /// observed.
-inline constexpr char concludedField[] = "concluded";
+inline constexpr char inferredField[] = "concluded";
 
 /// Returns true if the event or its sender was inferred. An inferred group alone does not count.
-bool isConcluded(const Event& event);
+bool isInferred(const Event& event);
 /// Returns display text such as "its group is concluded", or an empty string if everything was observed.
-std::string concludedWords(const Event& event);
+std::string describeInference(const Event& event);
 
 } // namespace halab::explain

@@ -9,6 +9,6 @@ namespace halab::explain {
 
 /// Sets the group, or else the candidate groups, of each failure that has none. All other events must already have
 /// their groups.
-void nameFailedGroups(Record& record);
+void inferFailedGroups(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

@@ -10,47 +10,49 @@
 
 namespace halab::explain {
 
-namespace file_names_detail {
+namespace {
 
-constexpr std::array<std::string_view, 3> packers{"gz", "zst", "zstd"};
-constexpr std::array<std::string_view, 10> forms{
+constexpr std::array<std::string_view, 3> compressionExtensions{"gz", "zst", "zstd"};
+constexpr std::array<std::string_view, 10> formatExtensions{
     "log", "json", "jsonl", "ndjson", "csv", "txt", "nflog", "silences", "stderr", "stdout"};
 
 /// Returns true for a logrotate suffix such as "2" or "20261220".
-bool isNumber(std::string_view text) { return text.find_first_not_of("0123456789-") == std::string_view::npos; }
+bool isRotationSuffix(std::string_view text) { return text.find_first_not_of("0123456789-") == std::string_view::npos; }
 
 /// Returns "am-1" for "am-1.log.2.gz" or "am-1.log-20261220".
-std::string_view withoutEndings(std::string_view name)
+std::string_view stripKnownExtensions(std::string_view name)
 {
     while (true) {
         const auto dot = name.rfind('.');
         if (dot == std::string_view::npos || dot == 0)
             return name;
-        const auto ending = name.substr(dot + 1);
-        const bool isDated = ending.starts_with("log-") && isNumber(ending.substr(4));
-        if (!isNumber(ending) && !isDated && !containsValue(forms, ending) && !containsValue(packers, ending))
+        const auto extension = name.substr(dot + 1);
+        const bool isDated = extension.starts_with("log-") && isRotationSuffix(extension.substr(4));
+        if (!isRotationSuffix(extension) && !isDated && !containsValue(formatExtensions, extension) &&
+            !containsValue(compressionExtensions, extension))
             return name;
         name = name.substr(0, dot);
     }
 }
 
 /// Returns "am-1.log" for "am-1.log.2.gz".
-std::string_view unrotated(std::string_view name)
+std::string_view stripRotationSuffixes(std::string_view name)
 {
     for (auto dot = name.rfind('.'); dot != std::string_view::npos && dot > 0; dot = name.rfind('.')) {
-        const auto ending = name.substr(dot + 1);
-        if (!containsValue(packers, ending) && !isNumber(ending))
+        const auto extension = name.substr(dot + 1);
+        if (!containsValue(compressionExtensions, extension) && !isRotationSuffix(extension))
             break;
         name = name.substr(0, dot);
     }
     const auto dash = name.rfind('-');
-    return dash != std::string_view::npos && name.substr(0, dash).ends_with(".log") && isNumber(name.substr(dash + 1))
+    return dash != std::string_view::npos && name.substr(0, dash).ends_with(".log") &&
+            isRotationSuffix(name.substr(dash + 1))
         ? name.substr(0, dash)
         : name;
 }
 
 /// Returns "am-0" for the pod log folder "monitoring_am-0_0f3c9a4e-…". Other names are returned unchanged.
-std::string_view podIn(std::string_view name)
+std::string_view podNameFromFolder(std::string_view name)
 {
     static constexpr std::size_t idLength = 36;
     const auto first = name.find('_'), last = name.rfind('_');
@@ -58,39 +60,40 @@ std::string_view podIn(std::string_view name)
     return isPod ? name.substr(first + 1, last - first - 1) : name;
 }
 
-} // namespace file_names_detail
+} // namespace
 
 bool isNamedLikeALog(std::string_view path)
 {
-    const auto name = file_names_detail::unrotated(fileNameOf(path));
-    static constexpr std::array<std::string_view, 7> endings{
+    const auto name = stripRotationSuffixes(fileNameOf(path));
+    static constexpr std::array<std::string_view, 7> extensions{
         ".log", ".jsonl", ".ndjson", ".nflog", ".silences", ".stderr", ".stdout"};
     // "Explore-logs-2026-12-20 10_00_00.txt"
     const bool isDownload = name.find("-logs-") != std::string_view::npos &&
         (name.ends_with(".txt") || name.ends_with(".json") || name.ends_with(".csv"));
     return name == "nflog" || name == "silences" || isDownload ||
-        std::any_of(endings.begin(), endings.end(), [&](std::string_view ending) { return name.ends_with(ending); });
+        std::any_of(extensions.begin(), extensions.end(),
+            [&](std::string_view extension) { return name.ends_with(extension); });
 }
 
-bool saysNothing(std::string_view name)
+bool isGenericName(std::string_view name)
 {
     static const std::set<std::string, std::less<>> names{"", ".", "..", "nflog", "silences", "data", "log", "logs",
         "storage", "stdout", "stderr", "output", "current", "messages", "syslog", "alertmanager",
         "prometheus-alertmanager", "alertmanager.service", "prometheus-alertmanager.service", "docker.service",
         "localhost", "-", "var", "lib", "tmp"};
-    return file_names_detail::isNumber(name) || names.contains(lowerAscii(std::string(name)));
+    return isRotationSuffix(name) || names.contains(lowerAscii(std::string(name)));
 }
 
-std::string memberNamed(const std::string& path)
+std::string memberNameFromPath(const std::string& path)
 {
     std::string_view rest = path;
     while (!rest.empty()) {
         const auto slash = rest.rfind('/');
         auto name = rest.substr(slash == std::string_view::npos ? 0 : slash + 1);
         if (rest.size() == path.size())
-            name = file_names_detail::withoutEndings(name);
-        if (!saysNothing(name))
-            return std::string(file_names_detail::podIn(name));
+            name = stripKnownExtensions(name);
+        if (!isGenericName(name))
+            return std::string(podNameFromFolder(name));
         rest = slash == std::string_view::npos ? std::string_view() : rest.substr(0, slash);
     }
     return "alertmanager";

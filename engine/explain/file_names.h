@@ -13,9 +13,9 @@ bool isNamedLikeALog(std::string_view path);
 
 /// Returns "alertmanager-1" for "logs/alertmanager-1.log.2.gz" or "alertmanager-1/data/nflog". Falls back to
 /// "alertmanager".
-std::string memberNamed(const std::string& path);
+std::string memberNameFromPath(const std::string& path);
 
 /// Returns true for names that identify no particular server, such as "alertmanager" or "stdout".
-bool saysNothing(std::string_view name);
+bool isGenericName(std::string_view name);
 
 } // namespace halab::explain

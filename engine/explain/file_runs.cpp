@@ -9,13 +9,13 @@
 
 namespace halab::explain {
 
-namespace file_runs_detail {
+namespace {
 
 /// How far the lines of one process may be out of chronological order.
-constexpr Duration disorder = std::chrono::seconds{1};
+constexpr Duration reorderTolerance = std::chrono::seconds{1};
 
 /// Returns a hash that does not depend on the format in which the line was saved.
-std::uint64_t hashOf(const LogLine& line)
+std::uint64_t hashLogLine(const LogLine& line)
 {
     static constexpr std::array<const char*, 14> keys{"msg", "received", "memberlist", "aggrGroup", "receiver",
         "integration", "attempts", "alert", "alerts", "entry", "node", "peer", "alertmanager", "addr"};
@@ -25,77 +25,77 @@ std::uint64_t hashOf(const LogLine& line)
     return out;
 }
 
-} // namespace file_runs_detail
+} // namespace
 
-void FileRuns::add(const SavedLine& saved, std::optional<Fact> fact, bool dropsRoutine)
+void LogSegmenter::add(const SavedLine& saved, std::optional<HistoryEvent> event, bool dropsRepetitions)
 {
-    auto& row = m_rows.emplace_back(Row{.at = saved.line.at,
-        .origin = m_origins.try_emplace(saved.origin, static_cast<std::uint32_t>(m_origins.size())).first->second,
+    auto& lineInfo = m_lines.emplace_back(LineInfo{.at = saved.line.at,
+        .originId = m_originIds.try_emplace(saved.origin, static_cast<std::uint32_t>(m_originIds.size())).first->second,
         .isDebug = saved.line.isDebug(),
-        .isAlertmanagers = saved.line.isAlertmanagers(),
-        .isOfPrometheus = saved.line.isOfPrometheus() || (fact && isOfPrometheus(fact->what)),
-        .fact = {}});
-    if (!fact)
+        .isFromAlertmanager = saved.line.isFromAlertmanager(),
+        .isFromPrometheus = saved.line.isFromPrometheus() || (event && isPrometheusEvent(event->kind)),
+        .eventIndex = {}});
+    if (!event)
         return;
     // Other programs also log shutdowns, configuration loads and gossip connections.
-    const bool isCommon =
-        fact->what == What::Stopping || fact->what == What::ConfigLoaded || fact->what == What::Visited;
-    row.isAlertmanagers = row.isAlertmanagers || (!isCommon && !row.isOfPrometheus);
-    if (dropsRoutine)
-        for (const auto number : m_routines[row.origin].take(*fact, m_rows.size() - 1))
-            m_free.push_back(*std::exchange(m_rows[number].fact, std::nullopt));
-    if (m_free.empty()) {
-        m_free.push_back(static_cast<std::uint32_t>(m_facts.size()));
-        m_facts.emplace_back();
+    const bool isCommon = event->kind == HistoryEventKind::Stopping || event->kind == HistoryEventKind::ConfigLoaded ||
+        event->kind == HistoryEventKind::PeerConnected;
+    lineInfo.isFromAlertmanager = lineInfo.isFromAlertmanager || (!isCommon && !lineInfo.isFromPrometheus);
+    if (dropsRepetitions)
+        for (const auto index : m_repetitionFilters[lineInfo.originId].add(*event, m_lines.size() - 1))
+            m_freeSlots.push_back(*std::exchange(m_lines[index].eventIndex, std::nullopt));
+    if (m_freeSlots.empty()) {
+        m_freeSlots.push_back(static_cast<std::uint32_t>(m_events.size()));
+        m_events.emplace_back();
     }
-    row.fact = m_free.back();
-    m_free.pop_back();
-    m_facts[*row.fact] = {.fact = PackedFact(std::move(*fact)), .line = file_runs_detail::hashOf(saved.line)};
+    lineInfo.eventIndex = m_freeSlots.back();
+    m_freeSlots.pop_back();
+    m_events[*lineInfo.eventIndex] = {.event = PackedEvent(std::move(*event)), .lineHash = hashLogLine(saved.line)};
 }
 
-bool FileRuns::isNewestFirst() const
+bool LogSegmenter::isNewestFirst() const
 {
     std::size_t later = 0, earlier = 0;
-    for (std::size_t i = 1; i < m_rows.size(); ++i) {
-        later += m_rows[i].at > m_rows[i - 1].at ? 1 : 0;
-        earlier += m_rows[i].at < m_rows[i - 1].at ? 1 : 0;
+    for (std::size_t i = 1; i < m_lines.size(); ++i) {
+        later += m_lines[i].at > m_lines[i - 1].at ? 1 : 0;
+        earlier += m_lines[i].at < m_lines[i - 1].at ? 1 : 0;
     }
     return earlier > later;
 }
 
-void FileRuns::add(const Row& row, Run& run)
+void LogSegmenter::appendToSegment(const LineInfo& lineInfo, LogSegment& segment)
 {
-    run.from = std::min(run.from, row.at);
-    run.until = std::max(run.until, row.at);
-    run.isDebug = run.isDebug || row.isDebug;
-    run.isAlertmanagers = run.isAlertmanagers || row.isAlertmanagers;
-    run.isOfPrometheus = run.isOfPrometheus || row.isOfPrometheus;
-    if (row.fact) {
-        run.facts.push_back(std::move(m_facts[*row.fact].fact));
-        run.lines.push_back(m_facts[*row.fact].line);
+    segment.from = std::min(segment.from, lineInfo.at);
+    segment.until = std::max(segment.until, lineInfo.at);
+    segment.isDebug = segment.isDebug || lineInfo.isDebug;
+    segment.isFromAlertmanager = segment.isFromAlertmanager || lineInfo.isFromAlertmanager;
+    segment.isFromPrometheus = segment.isFromPrometheus || lineInfo.isFromPrometheus;
+    if (lineInfo.eventIndex) {
+        segment.events.push_back(std::move(m_events[*lineInfo.eventIndex].event));
+        segment.lineHashes.push_back(m_events[*lineInfo.eventIndex].lineHash);
     }
 }
 
-void FileRuns::finish(std::vector<Run>& runs)
+void LogSegmenter::finish(std::vector<LogSegment>& segments)
 {
     if (isNewestFirst())
-        std::reverse(m_rows.begin(), m_rows.end());
-    std::vector<const Origin*> origins(m_origins.size());
-    for (const auto& [origin, number] : m_origins)
-        origins[number] = &origin;
-    std::map<std::size_t, std::size_t> open; // by origin
-    for (const auto& row : m_rows) {
-        const auto& origin = *origins[row.origin];
-        const auto known = open.find(row.origin);
-        const bool goesOn = known != open.end() &&
-            (!origin.empty() || row.at + file_runs_detail::disorder >= runs[known->second].until);
-        if (!goesOn) {
-            open[row.origin] = runs.size();
-            runs.push_back(m_common);
-            runs.back().origin = origin;
-            runs.back().from = runs.back().until = row.at;
+        std::reverse(m_lines.begin(), m_lines.end());
+    std::vector<const LogOrigin*> origins(m_originIds.size());
+    for (const auto& [origin, index] : m_originIds)
+        origins[index] = &origin;
+    std::map<std::size_t, std::size_t> currentSegments; // by origin
+    for (const auto& lineInfo : m_lines) {
+        const auto& origin = *origins[lineInfo.originId];
+        const auto known = currentSegments.find(lineInfo.originId);
+        const bool continuesSegment = known != currentSegments.end() &&
+            (!origin.empty() || lineInfo.at + reorderTolerance >= segments[known->second].until);
+        if (!continuesSegment) {
+            currentSegments[lineInfo.originId] = segments.size();
+            segments.push_back(m_prototype);
+            segments.back().origin = origin;
+            segments.back().from = segments.back().until = lineInfo.at;
         }
-        add(row, runs[open.at(row.origin)]);
+        appendToSegment(lineInfo, segments[currentSegments.at(lineInfo.originId)]);
     }
 }
 

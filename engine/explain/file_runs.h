@@ -17,42 +17,42 @@
 
 namespace halab::explain {
 
-class FileRuns {
+class LogSegmenter {
 public:
     /// `prototype` holds the fields that all segments of the file share.
-    explicit FileRuns(Run common)
-        : m_common(std::move(common))
+    explicit LogSegmenter(LogSegment prototype)
+        : m_prototype(std::move(prototype))
     {
     }
 
     /// Adds a line and the event parsed from it, if any. If `dropsRepetitions`, discards earlier events that
     /// RepetitionFilter finds redundant.
-    void add(const SavedLine& saved, std::optional<Fact> fact, bool dropsRoutine);
-    std::size_t facts() const { return m_facts.size() - m_free.size(); }
+    void add(const SavedLine& saved, std::optional<HistoryEvent> event, bool dropsRepetitions);
+    std::size_t eventCount() const { return m_events.size() - m_freeSlots.size(); }
     /// Appends the file's segments to `segments`. Call once, after the last line.
-    void finish(std::vector<Run>& runs);
+    void finish(std::vector<LogSegment>& segments);
 
 private:
-    struct Row {
+    struct LineInfo {
         Time at = zeroTime;
-        std::uint32_t origin = 0;
-        bool isDebug = false, isAlertmanagers = false, isOfPrometheus = false;
-        std::optional<std::uint32_t> fact;
+        std::uint32_t originId = 0;
+        bool isDebug = false, isFromAlertmanager = false, isFromPrometheus = false;
+        std::optional<std::uint32_t> eventIndex;
     };
-    struct Held {
-        PackedFact fact;
-        std::uint64_t line = 0;
+    struct StoredEvent {
+        PackedEvent event;
+        std::uint64_t lineHash = 0;
     };
 
     bool isNewestFirst() const;
-    void add(const Row& row, Run& run);
+    void appendToSegment(const LineInfo& lineInfo, LogSegment& segment);
 
-    Run m_common;
-    std::map<Origin, std::uint32_t> m_origins;
-    std::map<std::uint32_t, Routine> m_routines; ///< By origin id.
-    std::deque<Row> m_rows;
-    std::deque<Held> m_facts;
-    std::vector<std::uint32_t> m_free; ///< Reusable indexes in m_events.
+    LogSegment m_prototype;
+    std::map<LogOrigin, std::uint32_t> m_originIds;
+    std::map<std::uint32_t, RepetitionFilter> m_repetitionFilters; ///< By origin id.
+    std::deque<LineInfo> m_lines;
+    std::deque<StoredEvent> m_events;
+    std::vector<std::uint32_t> m_freeSlots; ///< Reusable indexes in m_events.
 };
 
 } // namespace halab::explain

@@ -15,15 +15,15 @@
 
 namespace halab::explain {
 
-namespace files_detail {
+namespace {
 
 constexpr std::size_t mebibyte = std::size_t{1024} * 1024;
-constexpr int foldersMax = 6; ///< How many levels of subfolders are searched.
+constexpr int folderDepthMax = 6; ///< How many levels of subfolders are searched.
 
-struct Given {
+struct InputPath {
     std::string member; ///< The member name given by the user, or empty to detect it.
     std::string path;
-    bool wasNamed = true; ///< The user named this file, so an unknown format is an error instead of being skipped.
+    bool isExplicit = true; ///< The user named this file, so an unknown format is an error instead of being skipped.
 };
 
 /// Returns true for a folder, even an empty one. A pipe counts as a file: `halab explain <(docker logs
@@ -34,105 +34,108 @@ bool isFolder(const Disk& disk, const std::string& path)
     return !disk.list(path).empty() || (real && !real->isRegular && disk.exists(path + "/."));
 }
 
-void search(const Disk& disk, const Given& folder, int depth, std::size_t most, std::vector<Given>& out)
+void findLogFiles(
+    const Disk& disk, const InputPath& folder, int depth, std::size_t filesMax, std::vector<InputPath>& out)
 {
     for (const auto& name : disk.list(folder.path)) {
-        const Given inner{.member = folder.member, .path = folder.path + "/" + name, .wasNamed = false};
-        if (out.size() > most)
+        const InputPath inner{.member = folder.member, .path = folder.path + "/" + name, .isExplicit = false};
+        if (out.size() > filesMax)
             return;
-        if (name.ends_with('/') && depth < foldersMax && !name.starts_with('.'))
-            search(disk, {inner.member, inner.path.substr(0, inner.path.size() - 1), false}, depth + 1, most, out);
+        if (name.ends_with('/') && depth < folderDepthMax && !name.starts_with('.'))
+            findLogFiles(
+                disk, {inner.member, inner.path.substr(0, inner.path.size() - 1), false}, depth + 1, filesMax, out);
         else if (isNamedLikeALog(name))
             out.push_back(inner);
     }
 }
 
 /// Splits a "NAME=PATH" argument, unless a file with that literal name exists.
-Given given(const Disk& disk, const std::string& word)
+InputPath parseInputPath(const Disk& disk, const std::string& argument)
 {
-    const auto equals = word.find('=');
-    const bool isNamed = equals != std::string::npos && equals > 0 && word.find('/') > equals && !disk.exists(word);
-    Given out = isNamed ? Given{.member = word.substr(0, equals), .path = word.substr(equals + 1)}
-                        : Given{.member = {}, .path = word};
+    const auto equals = argument.find('=');
+    const bool isNamed =
+        equals != std::string::npos && equals > 0 && argument.find('/') > equals && !disk.exists(argument);
+    InputPath out = isNamed ? InputPath{.member = argument.substr(0, equals), .path = argument.substr(equals + 1)}
+                            : InputPath{.member = {}, .path = argument};
     while (out.path.size() > 1 && out.path.ends_with('/'))
         out.path.pop_back();
     return out;
 }
 
 /// Accumulates the contents of log and snapshot files into PackedLogs.
-class Reader {
+class LogFileReader {
 public:
-    Reader(const Disk& disk, const FileLimits& limits, const TimeRange& range)
+    LogFileReader(const Disk& disk, const LogReadLimits& limits, const LogTimeRange& range)
         : m_disk(disk)
         , m_limits(limits)
         , m_range(range)
     {
     }
 
-    Status read(const Given& file)
+    Status read(const InputPath& file)
     {
-        auto saved = bytesOf(file);
+        auto saved = readBytes(file);
         HALAB_TRY(saved);
-        auto content = unpacked(std::move(*saved), m_limits.bytes - m_bytes, tooMuch());
+        auto content = decodeFile(std::move(*saved), m_limits.bytesMax - m_bytesRead, tooLargeMessage());
         if (!content)
-            return file.wasNamed ? refuse(file, content.error().message) : Status{};
-        m_bytes += content->bytes.size();
-        if (m_bytes > m_limits.bytes)
-            return refuse(file, tooMuch());
+            return file.isExplicit ? fileError(file, content.error().message) : Status{};
+        m_bytesRead += content->bytes.size();
+        if (m_bytesRead > m_limits.bytesMax)
+            return fileError(file, tooLargeMessage());
         const bool isRead = readLog(file, *content) || readSnapshot(file, content->bytes);
-        if (m_facts > m_limits.facts)
-            return refuse(file,
-                filled(
-                    Words::tr("the files have more than %1 events, without those that only repeat others. Read fewer "
-                              "hours with --since and --until"),
-                    {std::to_string(m_limits.facts)}));
+        if (m_eventCount > m_limits.eventsMax)
+            return fileError(file,
+                formatText(
+                    I18n::tr("the files have more than %1 events, without those that only repeat others. Read fewer "
+                             "hours with --since and --until"),
+                    {std::to_string(m_limits.eventsMax)}));
         if (isRead)
-            m_record.files.push_back(file.path);
-        else if (file.wasNamed)
-            return refuse(file, Words::tr("this is not a log or a snapshot (nflog, silences) of an Alertmanager"));
+            m_clusterHistory.files.push_back(file.path);
+        else if (file.isExplicit)
+            return fileError(file, I18n::tr("this is not a log or a snapshot (nflog, silences) of an Alertmanager"));
         return {};
     }
 
-    Result<PackedLogs> take()
+    Result<PackedLogs> finish()
     {
-        if (m_record.files.empty())
+        if (m_clusterHistory.files.empty())
             return fail(ErrorKind::NotFound, "no Alertmanager logs or snapshots (nflog, silences) found here");
-        if (m_seen.since <= m_seen.until && !m_hasLineInRange)
+        if (m_loggedRange.since <= m_loggedRange.until && !m_hasLineInRange)
             return fail(ErrorKind::NotFound,
-                "no line lies in this time range: the logs go from " + formatRfc3339Milli(m_seen.since) + " to " +
-                    formatRfc3339Milli(m_seen.until));
-        PackedLogs out{.frame = std::move(m_record), .facts = {}, .owners = {{}}};
-        for (Fact& kept : std::exchange(out.frame.facts, {})) // events from snapshots
-            if (isInRange(kept.at))
-                out.facts.emplace_back(std::move(kept));
-        addRuns(std::move(m_runs), out);
-        std::ranges::stable_sort(out.facts, {}, &PackedFact::at);
+                "no line lies in this time range: the logs go from " + formatRfc3339Milli(m_loggedRange.since) +
+                    " to " + formatRfc3339Milli(m_loggedRange.until));
+        PackedLogs out{.metadata = std::move(m_clusterHistory), .events = {}, .owners = {{}}};
+        for (HistoryEvent& event : std::exchange(out.metadata.events, {})) // events from snapshots
+            if (isInRange(event.at))
+                out.events.emplace_back(std::move(event));
+        addSegments(std::move(m_segments), out);
+        std::ranges::stable_sort(out.events, {}, &PackedEvent::at);
         return out;
     }
 
 private:
-    static tl::unexpected<Error> refuse(const Given& file, std::string message)
+    static tl::unexpected<Error> fileError(const InputPath& file, std::string message)
     {
         return tl::unexpected(Error{.kind = ErrorKind::InvalidInput, .message = std::move(message), .file = file.path});
     }
 
-    std::string tooMuch() const
+    std::string tooLargeMessage() const
     {
-        return filled(
-            Words::tr("the files are too large: more than %1 MiB together, when unpacked. Keep only the hours "
-                      "that you need"),
-            {std::to_string(m_limits.bytes / mebibyte)});
+        return formatText(
+            I18n::tr("the files are too large: more than %1 MiB together, when unpacked. Keep only the hours "
+                     "that you need"),
+            {std::to_string(m_limits.bytesMax / mebibyte)});
     }
 
-    Result<std::string> bytesOf(const Given& file) const
+    Result<std::string> readBytes(const InputPath& file) const
     {
         if (const auto real = m_disk.follow(file.path); real && real->isRegular && real->bytes > 0)
-            return real->bytes > m_limits.bytes - m_bytes
-                ? refuse(file, tooMuch())
+            return real->bytes > m_limits.bytesMax - m_bytesRead
+                ? fileError(file, tooLargeMessage())
                 : m_disk.readRange(file.path, 0, static_cast<std::size_t>(real->bytes));
         auto bytes = m_disk.read(file.path);
         if (!bytes && bytes.error().kind == ErrorKind::Limit)
-            return refuse(file, Words::tr("more than 64 MiB from a pipe: save it as a file first"));
+            return fileError(file, I18n::tr("more than 64 MiB from a pipe: save it as a file first"));
         return bytes;
     }
 
@@ -140,107 +143,107 @@ private:
 
     /// Records a line's timestamp and returns true if the line should be kept. `event` is the event parsed from it, if
     /// any.
-    bool takes(Time at, const std::optional<Fact>& fact)
+    bool acceptLine(Time at, const std::optional<HistoryEvent>& event)
     {
-        m_seen = {.since = std::min(m_seen.since, at), .until = std::max(m_seen.until, at)};
+        m_loggedRange = {.since = std::min(m_loggedRange.since, at), .until = std::max(m_loggedRange.until, at)};
         m_hasLineInRange = m_hasLineInRange || isInRange(at);
-        if (at >= m_range.since || !fact)
+        if (at >= m_range.since || !event)
             return isInRange(at);
-        if (fact->what == What::Flushed && m_record.olderGroups.size() < m_limits.facts)
-            m_record.olderGroups.insert(fact->target.group);
-        return isOfMembers(fact->what);
+        if (event->kind == HistoryEventKind::Flushed && m_clusterHistory.olderGroups.size() < m_limits.eventsMax)
+            m_clusterHistory.olderGroups.insert(event->target.group);
+        return affectsMembership(event->kind);
     }
 
-    static std::string memberOf(const Given& file)
+    static std::string memberOf(const InputPath& file)
     {
-        return file.member.empty() ? memberNamed(file.path) : file.member;
+        return file.member.empty() ? memberNameFromPath(file.path) : file.member;
     }
 
     /// Reads `content` as a log and frees its bytes. Returns false, leaving it intact, if it is not a log.
-    bool readLog(const Given& file, Unpacked& content)
+    bool readLog(const InputPath& file, DecodedFile& content)
     {
-        FileRuns runs({.name = memberOf(file),
+        LogSegmenter segmenter({.name = memberOf(file),
             .folder = std::string(fileNameOf(folderOf(file.path))),
             .file = file.path,
-            .isNamed = !file.member.empty()});
+            .isNamedByUser = !file.member.empty()});
         bool isLog = false;
-        eachSavedLine(content.bytes, [&](const SavedLine& saved) {
+        forEachSavedLine(content.bytes, [&](const SavedLine& saved) {
             isLog = true;
-            const auto held = m_facts + runs.facts();
-            auto fact = held > m_limits.facts ? std::nullopt : readFact(saved.line);
-            if (!takes(saved.line.at, fact))
+            const auto eventCount = m_eventCount + segmenter.eventCount();
+            auto event = eventCount > m_limits.eventsMax ? std::nullopt : parseHistoryEvent(saved.line);
+            if (!acceptLine(saved.line.at, event))
                 return;
-            if (fact) {
-                fact->source.line = saved.number;
-                fact->source.offset = saved.offset;
-                if (!content.isAsSaved)
-                    fact->source.text = saved.text.substr(0, m_limits.lineKept);
+            if (event) {
+                event->source.line = saved.number;
+                event->source.offset = saved.offset;
+                if (!content.isUnchanged)
+                    event->source.text = saved.text.substr(0, m_limits.storedLineBytesMax);
             }
-            runs.add(saved, std::move(fact), held >= m_limits.routineKept);
+            segmenter.add(saved, std::move(event), eventCount >= m_limits.repetitionFilterThreshold);
         });
         if (!isLog)
             return false;
         std::string().swap(content.bytes);
-        m_facts += runs.facts();
-        runs.finish(m_runs);
+        m_eventCount += segmenter.eventCount();
+        segmenter.finish(m_segments);
         return true;
     }
 
     /// Reads a snapshot or silence list, or returns false if `bytes` is neither. An empty snapshot is valid.
-    bool readSnapshot(const Given& file, std::string_view bytes)
+    bool readSnapshot(const InputPath& file, std::string_view bytes)
     {
         const auto name = fileNameOf(file.path);
-        if (readSilenceList(bytes, m_record))
+        if (readSilenceList(bytes, m_clusterHistory))
             return true;
-        const auto before = m_record.facts.size();
+        const auto before = m_clusterHistory.events.size();
         const bool isSilences = name.find("silences") != std::string_view::npos;
-        if (!isSilences && readNotificationLog(bytes, memberOf(file), file.path, m_record) &&
+        if (!isSilences && readNotificationLog(bytes, memberOf(file), file.path, m_clusterHistory) &&
             (!bytes.empty() || name.find("nflog") != std::string_view::npos)) {
-            m_record.members.try_emplace(memberOf(file));
-            m_facts += m_record.facts.size() - before;
+            m_clusterHistory.members.try_emplace(memberOf(file));
+            m_eventCount += m_clusterHistory.events.size() - before;
             return true;
         }
-        m_record.facts.resize(before);
-        return (isSilences || !bytes.empty()) && readSilences(bytes, m_record).has_value();
+        m_clusterHistory.events.resize(before);
+        return (isSilences || !bytes.empty()) && readSilences(bytes, m_clusterHistory).has_value();
     }
 
     const Disk& m_disk;
-    const FileLimits& m_limits;
-    TimeRange m_range;
-    TimeRange m_seen{.since = Time::max(), .until = Time::min()}; ///< The range of all lines, including skipped ones.
+    const LogReadLimits& m_limits;
+    LogTimeRange m_range;
+    /// The range of all lines, including skipped ones.
+    LogTimeRange m_loggedRange{.since = Time::max(), .until = Time::min()};
     bool m_hasLineInRange = false;
-    std::size_t m_bytes = 0, m_facts = 0;
-    std::vector<Run> m_runs;
-    Record m_record;
+    std::size_t m_bytesRead = 0, m_eventCount = 0;
+    std::vector<LogSegment> m_segments;
+    ClusterHistory m_clusterHistory;
 };
 
-} // namespace files_detail
+} // namespace
 
-Result<PackedLogs> readPacked(
-    const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits, const TimeRange& range)
+Result<PackedLogs> readPackedLogs(
+    const Disk& disk, const std::vector<std::string>& paths, const LogReadLimits& limits, const LogTimeRange& range)
 {
-    using namespace files_detail;
-    std::vector<Given> files;
-    for (const auto& word : paths) {
-        const auto one = given(disk, word);
-        if (isFolder(disk, one.path))
-            search(disk, one, 0, limits.files, files);
+    std::vector<InputPath> files;
+    for (const auto& argument : paths) {
+        const auto input = parseInputPath(disk, argument);
+        if (isFolder(disk, input.path))
+            findLogFiles(disk, input, 0, limits.filesMax, files);
         else
-            files.push_back(one);
+            files.push_back(input);
     }
-    if (files.size() > limits.files)
+    if (files.size() > limits.filesMax)
         return fail(
-            ErrorKind::Limit, "more than " + std::to_string(limits.files) + " files: name only those that you need");
-    Reader reader(disk, limits, range);
+            ErrorKind::Limit, "more than " + std::to_string(limits.filesMax) + " files: name only those that you need");
+    LogFileReader reader(disk, limits, range);
     for (const auto& file : files)
         HALAB_TRY(reader.read(file));
-    return reader.take();
+    return reader.finish();
 }
 
-Result<Record> readFiles(
-    const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits, const TimeRange& range)
+Result<ClusterHistory> readFiles(
+    const Disk& disk, const std::vector<std::string>& paths, const LogReadLimits& limits, const LogTimeRange& range)
 {
-    return readPacked(disk, paths, limits, range).map(&PackedLogs::whole);
+    return readPackedLogs(disk, paths, limits, range).map(&PackedLogs::unpackAll);
 }
 
 } // namespace halab::explain

@@ -12,17 +12,18 @@
 
 namespace halab::explain {
 
-struct FileLimits {
-    std::size_t files = 200;
-    std::size_t bytes = std::size_t{256} * 1024 * 1024; ///< Total for all files, after decompression.
-    std::size_t facts = 500'000; ///< Limit on the retained events.
+struct LogReadLimits {
+    std::size_t filesMax = 200;
+    std::size_t bytesMax = std::size_t{256} * 1024 * 1024; ///< Total for all files, after decompression.
+    std::size_t eventsMax = 500'000; ///< Limit on the retained events.
     /// Once this many events are retained, repetitive ones are dropped (see RepetitionFilter).
-    std::size_t routineKept = 5'000;
-    std::size_t lineKept = 1500; ///< How much of an event's line is copied if the file is compressed or transcoded.
+    std::size_t repetitionFilterThreshold = 5'000;
+    /// How much of an event's line is copied if the file is compressed or transcoded.
+    std::size_t storedLineBytesMax = 1500;
 };
 
 /// Selects log lines by timestamp. Earlier lines about lifecycle and membership are read too.
-struct TimeRange {
+struct LogTimeRange {
     Time since = Time::min(), until = Time::max();
 };
 
@@ -31,10 +32,10 @@ struct TimeRange {
 /// saved_lines.h), or from the file or its folder.
 ///
 /// Returns an error that names the file if it is unreadable, has an unknown format or exceeds `limits`.
-Result<Record> readFiles(const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits = {},
-    const TimeRange& range = {});
+Result<ClusterHistory> readFiles(const Disk& disk, const std::vector<std::string>& paths,
+    const LogReadLimits& limits = {}, const LogTimeRange& range = {});
 /// Works like readFiles(), but leaves the events packed for explainInParts().
-Result<PackedLogs> readPacked(const Disk& disk, const std::vector<std::string>& paths, const FileLimits& limits = {},
-    const TimeRange& range = {});
+Result<PackedLogs> readPackedLogs(const Disk& disk, const std::vector<std::string>& paths,
+    const LogReadLimits& limits = {}, const LogTimeRange& range = {});
 
 } // namespace halab::explain

@@ -7,11 +7,11 @@
 
 namespace halab::explain {
 
-namespace flushed_alerts_detail {
+namespace {
 
 /// Sets the alerts' states from the flush's counts, because an alert can expire without an update. Uses the received
 /// states only for a mixed flush. Returns an empty list if the counts do not match.
-std::vector<AlertMark> withStates(std::vector<AlertMark> alerts, const Event& flush)
+std::vector<AlertRef> applyFlushStates(std::vector<AlertRef> alerts, const Event& flush)
 {
     const auto firing = flush.fieldInteger("firing"), resolved = flush.fieldInteger("resolved");
     if (std::ssize(alerts) != firing + resolved)
@@ -19,44 +19,44 @@ std::vector<AlertMark> withStates(std::vector<AlertMark> alerts, const Event& fl
     if (firing == 0 || resolved == 0)
         for (auto& alert : alerts)
             alert.isFiring = firing > 0;
-    if (std::ranges::count(alerts, true, &AlertMark::isFiring) != firing)
+    if (std::ranges::count(alerts, true, &AlertRef::isFiring) != firing)
         return {};
     std::ranges::sort(alerts);
     return alerts;
 }
 
-} // namespace flushed_alerts_detail
+} // namespace
 
-AlertMark FlushedAlerts::received(const Event& event)
+AlertRef FlushedAlertTracker::onAlertReceived(const Event& event)
 {
     const auto fingerprint = event.fieldText("fingerprint");
     auto& alert = m_alerts[fingerprint];
     if (alert.labels.empty())
-        alert.labels = readGroupKey(":" + event.fieldText("labels")).values;
-    alert.mark = {.name = event.fieldText("alertname"),
-        .id = fingerprint.substr(0, 7),
+        alert.labels = parseGroupKey(":" + event.fieldText("labels")).values;
+    alert.ref = {.name = event.fieldText("alertname"),
+        .fingerprint = fingerprint.substr(0, 7),
         .isFiring = event.fieldText("status") != "resolved"};
-    alert.received = event.id;
-    return alert.mark;
+    alert.lastReceivedEvent = event.id;
+    return alert.ref;
 }
 
-std::vector<AlertMark> FlushedAlerts::flushed(const Event& event)
+std::vector<AlertRef> FlushedAlertTracker::onGroupFlush(const Event& event)
 {
     const auto group = event.fieldText("group");
-    const auto labels = readGroupKey(group).values;
+    const auto labels = parseGroupKey(group).values;
     auto& last = m_flushes[group];
     // A group drops an alert that it has flushed as resolved, unless that flush failed or a reload followed.
-    std::vector<AlertMark> all, kept;
+    std::vector<AlertRef> matching, retained;
     for (const auto& [fingerprint, alert] : m_alerts) {
         if (!std::ranges::includes(alert.labels, labels))
             continue;
-        all.push_back(alert.mark);
-        const AlertMark firing{.name = alert.mark.name, .id = alert.mark.id, .isFiring = true};
-        if (alert.received > last.event || std::ranges::binary_search(last.alerts, firing))
-            kept.push_back(alert.mark);
+        matching.push_back(alert.ref);
+        const AlertRef firing{.name = alert.ref.name, .fingerprint = alert.ref.fingerprint, .isFiring = true};
+        if (alert.lastReceivedEvent > last.event || std::ranges::binary_search(last.alerts, firing))
+            retained.push_back(alert.ref);
     }
-    const bool areAll = std::ssize(all) == event.fieldInteger("alerts");
-    last = {.event = event.id, .alerts = flushed_alerts_detail::withStates(std::move(areAll ? all : kept), event)};
+    const bool containsAllMatching = std::ssize(matching) == event.fieldInteger("alerts");
+    last = {.event = event.id, .alerts = applyFlushStates(std::move(containsAllMatching ? matching : retained), event)};
     return last.alerts;
 }
 

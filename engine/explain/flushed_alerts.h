@@ -13,23 +13,23 @@
 namespace halab::explain {
 
 /// Tracks the alerts of one Alertmanager since its start.
-class FlushedAlerts {
+class FlushedAlertTracker {
 public:
     /// Records an alert.received event and returns its alert.
-    AlertMark received(const Event& event);
+    AlertRef onAlertReceived(const Event& event);
     /// Records a group.flush event and returns its alerts, sorted. The result is empty if the event's counts do not
     /// match.
-    std::vector<AlertMark> flushed(const Event& event);
+    std::vector<AlertRef> onGroupFlush(const Event& event);
 
 private:
     struct Alert {
-        AlertMark mark; ///< With the most recently received state.
+        AlertRef ref; ///< With the most recently received state.
         std::map<std::string, std::string> labels;
-        EventId received = 0;
+        EventId lastReceivedEvent = 0;
     };
     struct Flush {
         EventId event = 0;
-        std::vector<AlertMark> alerts;
+        std::vector<AlertRef> alerts;
     };
 
     std::map<std::string, Alert> m_alerts; ///< by fingerprint

@@ -9,28 +9,28 @@
 
 namespace halab::explain {
 
-namespace group_history_detail {
+namespace {
 
 /// The maximum time between a notification and its notification log entry.
-constexpr Duration sameMoment = std::chrono::seconds{1};
+constexpr Duration entryMatchTolerance = std::chrono::seconds{1};
 
 /// Distributes the events over one history per group and integration. A flush belongs to all integrations of its group.
-std::vector<GroupHistory> sortFacts(const Record& record)
+std::vector<GroupHistory> groupEventsByTarget(const ClusterHistory& clusterHistory)
 {
-    std::map<Target, GroupHistory> histories;
-    std::map<std::string, std::vector<const Fact*>> shared; // by group: flushes, and events without a receiver
-    std::map<std::string, std::vector<const Fact*>> doubts; // by group
-    for (const auto& fact : record.facts) {
-        for (const auto& group : fact.perhaps)
-            doubts[group].push_back(&fact);
-        if (fact.target.group.empty())
+    std::map<NotificationTarget, GroupHistory> histories;
+    std::map<std::string, std::vector<const HistoryEvent*>> shared; // by group: flushes, and events without a receiver
+    std::map<std::string, std::vector<const HistoryEvent*>> ambiguous; // by group
+    for (const auto& event : clusterHistory.events) {
+        for (const auto& group : event.candidateGroups)
+            ambiguous[group].push_back(&event);
+        if (event.target.group.empty())
             continue;
-        if (fact.target.receiver.empty() || fact.what == What::Flushed)
-            shared[fact.target.group].push_back(&fact);
+        if (event.target.receiver.empty() || event.kind == HistoryEventKind::Flushed)
+            shared[event.target.group].push_back(&event);
         else
-            histories[fact.target].facts.push_back(&fact);
+            histories[event.target].events.push_back(&event);
     }
-    for (const auto& [group, facts] : shared) {
+    for (const auto& [group, events] : shared) {
         const auto first = histories.lower_bound({.group = group, .receiver = {}, .integration = {}});
         if (first == histories.end() || first->first.group != group)
             histories[{.group = group, .receiver = {}, .integration = {}}];
@@ -38,14 +38,14 @@ std::vector<GroupHistory> sortFacts(const Record& record)
     std::vector<GroupHistory> out;
     for (auto& [target, history] : histories) {
         history.target = target;
-        const auto& more = shared[target.group];
-        history.facts.insert(history.facts.end(), more.begin(), more.end());
+        const auto& sharedEvents = shared[target.group];
+        history.events.insert(history.events.end(), sharedEvents.begin(), sharedEvents.end());
         // Events are stored in one sorted vector, so pointer order is time order.
-        std::sort(history.facts.begin(), history.facts.end(), std::less<>());
-        for (const Fact* doubt : doubts[target.group]) {
+        std::sort(history.events.begin(), history.events.end(), std::less<>());
+        for (const HistoryEvent* failure : ambiguous[target.group]) {
             if (target.receiver.empty() ||
-                (doubt->target.receiver == target.receiver && doubt->target.integration == target.integration))
-                history.doubts.push_back(doubt);
+                (failure->target.receiver == target.receiver && failure->target.integration == target.integration))
+                history.ambiguousFailures.push_back(failure);
         }
         out.push_back(std::move(history));
     }
@@ -53,153 +53,155 @@ std::vector<GroupHistory> sortFacts(const Record& record)
 }
 
 /// A member's latest flush and the peer wait that followed it.
-struct Turn {
-    const Fact* flush = nullptr;
-    std::optional<Duration> waited;
+struct FlushContext {
+    const HistoryEvent* flush = nullptr;
+    std::optional<Duration> peerWait;
 };
 
 /// Keyed by time, for matching notification log entries.
-using Messages = std::multimap<Time, Message>;
+using NotificationsByTime = std::multimap<Time, SentNotification>;
 
 /// Returns std::nullopt if there are no alerts or they lack fingerprints, because their state is then unknown.
-std::optional<bool> areAllResolved(const std::vector<AlertMark>& alerts)
+std::optional<bool> areAlertsAllResolved(const std::vector<AlertRef>& alerts)
 {
-    if (alerts.empty() || alerts.front().id.empty())
+    if (alerts.empty() || alerts.front().fingerprint.empty())
         return std::nullopt;
-    return std::ranges::none_of(alerts, &AlertMark::isFiring);
+    return std::ranges::none_of(alerts, &AlertRef::isFiring);
 }
 
-void takeSent(const Fact& sent, const Turn& turn, Messages& messages)
+void addSentNotification(const HistoryEvent& sent, const FlushContext& context, NotificationsByTime& notifications)
 {
-    const bool isUnconfirmed = sent.what == What::Unconfirmed;
-    const bool namesItsAlerts = sent.source.event != 0 || turn.flush == nullptr;
-    Message message{.member = sent.member,
-        .at = isUnconfirmed ? *sent.arrived : sent.at,
-        .arrived = sent.arrived,
-        .flushed = turn.flush == nullptr ? std::nullopt : std::optional(turn.flush->at),
-        .looked = sent.began,
-        .waited = turn.waited,
-        .answered = sent.number <= 1 ? sent.took : std::nullopt,
+    const bool isUnconfirmed = sent.kind == HistoryEventKind::Unconfirmed;
+    const bool usesOwnAlerts = sent.source.traceEventId != 0 || context.flush == nullptr;
+    SentNotification notification{.member = sent.member,
+        .at = isUnconfirmed ? *sent.arrivedAt : sent.at,
+        .arrivedAt = sent.arrivedAt,
+        .flushedAt = context.flush == nullptr ? std::nullopt : std::optional(context.flush->at),
+        .logCheckedAt = sent.startedAt,
+        .peerWait = context.peerWait,
+        .responseTime = sent.number <= 1 ? sent.duration : std::nullopt,
         .attempts = std::max(sent.number, 1),
-        .isOpen = sent.isOpen(),
-        .alerts = namesItsAlerts ? sent.alerts : turn.flush->alerts,
-        .to = sent.peer,
+        .isAwaitingResponse = sent.isAwaitingResponse(),
+        .alerts = usesOwnAlerts ? sent.alerts : context.flush->alerts,
+        .receiverNode = sent.peer,
         .source = sent.source,
-        .flush = turn.flush,
+        .flush = context.flush,
         .sent = &sent};
-    std::sort(message.alerts.begin(), message.alerts.end());
-    message.isOver = sent.isOver ? sent.isOver : areAllResolved(message.alerts);
+    std::sort(notification.alerts.begin(), notification.alerts.end());
+    notification.isAllResolved = sent.isAllResolved ? sent.isAllResolved : areAlertsAllResolved(notification.alerts);
     if (isUnconfirmed)
-        message.failure = sent.text;
+        notification.senderError = sent.text;
     else
-        message.reason = sent.text;
-    const auto at = message.at;
-    messages.emplace(at, std::move(message));
+        notification.reason = sent.text;
+    const auto at = notification.at;
+    notifications.emplace(at, std::move(notification));
 }
 
 /// Attaches a notification log entry to the nearest matching notification, or adds a notification if the sender's log
 /// is missing. An entry can appear in several logs and is identified by its timestamp.
-void takeEntry(const Fact& fact, Messages& messages)
+void attachNflogEntry(const HistoryEvent& event, NotificationsByTime& notifications)
 {
-    const auto& entry = *fact.entry;
-    const auto isOwn = [&](const Message& message) {
-        return (fact.what != What::EntryCame || message.member != fact.member) && // own entries are not gossiped back
-            (entry.writer.empty() || message.member.empty() || entry.writer == message.member);
+    const auto& entry = *event.entry;
+    const auto couldBeWriter = [&](const SentNotification& notification) {
+        // own entries are not gossiped back
+        return (event.kind != HistoryEventKind::EntryReceived || notification.member != event.member) &&
+            (entry.writer.empty() || notification.member.empty() || entry.writer == notification.member);
     };
-    Message* nearest = nullptr;
-    const auto end = messages.upper_bound(entry.at + sameMoment);
-    for (auto it = messages.lower_bound(entry.at - sameMoment); it != end; ++it) {
-        auto& message = it->second;
-        if (message.entry && message.entry->at == entry.at)
+    SentNotification* nearest = nullptr;
+    const auto end = notifications.upper_bound(entry.at + entryMatchTolerance);
+    for (auto it = notifications.lower_bound(entry.at - entryMatchTolerance); it != end; ++it) {
+        auto& notification = it->second;
+        if (notification.entry && notification.entry->at == entry.at)
             return;
-        const bool isNearer =
-            nearest == nullptr || std::chrono::abs(message.at - entry.at) < std::chrono::abs(nearest->at - entry.at);
-        if (!message.entry && !message.failure && isNearer && isOwn(message))
-            nearest = &message;
+        const bool isNearer = nearest == nullptr ||
+            std::chrono::abs(notification.at - entry.at) < std::chrono::abs(nearest->at - entry.at);
+        if (!notification.entry && !notification.senderError && isNearer && couldBeWriter(notification))
+            nearest = &notification;
     }
     if (nearest != nullptr)
         nearest->entry = entry;
-    else if (fact.source.event == 0) // a trace already has every notification
-        messages.emplace(
-            entry.at, Message{.member = entry.writer, .at = entry.at, .entry = entry, .source = fact.source});
+    else if (event.source.traceEventId == 0) // a trace already has every notification
+        notifications.emplace(
+            entry.at, SentNotification{.member = entry.writer, .at = entry.at, .entry = entry, .source = event.source});
 }
 
 /// Derives repeat_interval from an entry's lifetime, which is twice the interval, capped at the retention (120 hours by
 /// default).
-std::optional<Duration> repeatInterval(const std::vector<Message>& messages)
+std::optional<Duration> inferRepeatInterval(const std::vector<SentNotification>& notifications)
 {
-    for (const auto& message : messages)
-        if (message.entry && !isZero(message.entry->expires) && message.entry->expires > message.entry->at)
-            return (message.entry->expires - message.entry->at) / 2;
+    for (const auto& notification : notifications)
+        if (notification.entry && !isZero(notification.entry->expires) &&
+            notification.entry->expires > notification.entry->at)
+            return (notification.entry->expires - notification.entry->at) / 2;
     return std::nullopt;
 }
 
-std::vector<Message> messagesOf(const GroupHistory& history)
+std::vector<SentNotification> collectNotifications(const GroupHistory& history)
 {
-    Messages messages;
-    std::map<std::string, Turn> turns; // by member
-    for (const auto* fact : history.facts) {
-        if (fact->what == What::Flushed)
-            turns[fact->member] = {.flush = fact, .waited = {}};
-        else if (fact->what == What::Waited)
-            turns[fact->member].waited = fact->took;
-        else if (fact->what == What::Sent || fact->what == What::Unconfirmed)
-            takeSent(*fact, turns[fact->member], messages);
+    NotificationsByTime notifications;
+    std::map<std::string, FlushContext> contexts; // by member
+    for (const auto* event : history.events) {
+        if (event->kind == HistoryEventKind::Flushed)
+            contexts[event->member] = {.flush = event, .peerWait = {}};
+        else if (event->kind == HistoryEventKind::PeerWaitStarted)
+            contexts[event->member].peerWait = event->duration;
+        else if (event->kind == HistoryEventKind::Sent || event->kind == HistoryEventKind::Unconfirmed)
+            addSentNotification(*event, contexts[event->member], notifications);
     }
-    for (const auto* fact : history.facts)
-        if (fact->entry && !isZero(fact->entry->at))
-            takeEntry(*fact, messages);
-    std::vector<Message> out;
-    out.reserve(messages.size());
-    for (auto& [at, message] : messages)
-        out.push_back(std::move(message));
-    std::stable_sort(
-        out.begin(), out.end(), [](const Message& a, const Message& b) { return a.cameAt() < b.cameAt(); });
+    for (const auto* event : history.events)
+        if (event->entry && !isZero(event->entry->at))
+            attachNflogEntry(*event, notifications);
+    std::vector<SentNotification> out;
+    out.reserve(notifications.size());
+    for (auto& [at, notification] : notifications)
+        out.push_back(std::move(notification));
+    std::stable_sort(out.begin(), out.end(),
+        [](const SentNotification& a, const SentNotification& b) { return a.deliveryTime() < b.deliveryTime(); });
     return out;
 }
 
-} // namespace group_history_detail
+} // namespace
 
-std::vector<GroupHistory> groupHistories(const Record& record)
+std::vector<GroupHistory> buildGroupHistories(const ClusterHistory& clusterHistory)
 {
-    using namespace group_history_detail;
-    auto out = sortFacts(record);
+    auto out = groupEventsByTarget(clusterHistory);
     for (auto& history : out) {
-        history.messages = messagesOf(history);
-        history.repeatInterval = repeatInterval(history.messages);
+        history.notifications = collectNotifications(history);
+        history.repeatInterval = inferRepeatInterval(history.notifications);
     }
     return out;
 }
 
-bool shareAnAlert(const Message& one, const Message& other)
+bool shareAnAlert(const SentNotification& first, const SentNotification& second)
 {
-    return std::ranges::any_of(one.alerts,
-        [&](const AlertMark& alert) { return !alert.id.empty() && std::ranges::binary_search(other.alerts, alert); });
+    return std::ranges::any_of(first.alerts, [&](const AlertRef& alert) {
+        return !alert.fingerprint.empty() && std::ranges::binary_search(second.alerts, alert);
+    });
 }
 
-std::vector<Place> arrivalsOf(const std::vector<const GroupHistory*>& histories)
+std::vector<NotificationRef> mergeNotifications(const std::vector<const GroupHistory*>& histories)
 {
-    std::vector<Place> out;
+    std::vector<NotificationRef> out;
     for (const auto* history : histories)
-        for (const auto& message : history->messages)
-            out.push_back({.history = history, .message = &message});
-    std::ranges::stable_sort(out, {}, [](const Place& place) { return place.message->cameAt(); });
+        for (const auto& notification : history->notifications)
+            out.push_back({.history = history, .notification = &notification});
+    std::ranges::stable_sort(out, {}, [](const NotificationRef& ref) { return ref.notification->deliveryTime(); });
     return out;
 }
 
-std::vector<std::string> differingLabels(const GroupKey& one, const GroupKey& other)
+std::vector<std::string> differingLabels(const ParsedGroupKey& first, const ParsedGroupKey& second)
 {
     std::vector<std::string> out;
-    for (const auto& [name, value] : one.values)
-        if (const auto its = other.values.find(name); its == other.values.end() || its->second != value)
+    for (const auto& [name, value] : first.values)
+        if (const auto found = second.values.find(name); found == second.values.end() || found->second != value)
             out.push_back(name);
-    for (const auto& [name, value] : other.values)
-        if (!one.values.contains(name))
+    for (const auto& [name, value] : second.values)
+        if (!first.values.contains(name))
             out.push_back(name);
     return out;
 }
 
-bool namesItsSender(const std::string& label)
+bool isReplicaLabel(const std::string& label)
 {
     return label.find("replica") != std::string::npos || label.find("prometheus") != std::string::npos ||
         label == "monitor";
@@ -220,9 +222,9 @@ std::string routeOfGroup(const std::string& key)
     return key.substr(0, split);
 }
 
-GroupKey readGroupKey(const std::string& key)
+ParsedGroupKey parseGroupKey(const std::string& key)
 {
-    GroupKey out;
+    ParsedGroupKey out;
     out.route = routeOfGroup(key);
     out.labels = key.substr(std::min(out.route.size() + 1, key.size()));
     // name="value", name="value"

@@ -12,10 +12,11 @@ namespace halab::explain {
 
 /// Returns why a send was cancelled, e.g. "a was stopped before the answer came", or an empty string for other
 /// failures.
-std::string interruptionOf(const Record& record, const Fact& gaveUp);
+std::string describeInterruption(const ClusterHistory& clusterHistory, const HistoryEvent& gaveUp);
 
 /// Returns the presumed sends of members at position 0 that flushed but logged no outcome, because they were killed or
 /// crashed.
-std::vector<Sending> sendingsCutShort(const Record& record, const Cluster& cluster, const GroupHistory& history);
+std::vector<SendOutcome> findInterruptedSends(
+    const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const GroupHistory& history);
 
 } // namespace halab::explain

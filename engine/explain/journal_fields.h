@@ -10,21 +10,21 @@
 
 namespace halab::explain {
 
-struct JournalEntry {
+struct JournaldEntry {
     std::size_t offset = 0; ///< Byte offset of the MESSAGE line in the text.
     std::string_view message = {};
     OriginLabels labels = {};
 };
 
-class JournalFields {
+class JournaldReader {
 public:
     /// Returns a reader, or std::nullopt if `text` has another format.
-    static std::optional<JournalFields> begin(std::string_view text);
+    static std::optional<JournaldReader> open(std::string_view text);
     /// Returns the next entry that has a message, or std::nullopt at the end.
-    std::optional<JournalEntry> next();
+    std::optional<JournaldEntry> next();
 
 private:
-    explicit JournalFields(std::string_view text)
+    explicit JournaldReader(std::string_view text)
         : m_text(text)
     {
     }

@@ -16,180 +16,191 @@
 
 namespace halab::explain {
 
-namespace links_detail {
+namespace {
 
 using std::chrono::milliseconds;
 
 /// Smaller clock offsets are ignored, because gossip latency could explain them.
-constexpr Duration clocksDiffer = milliseconds{500};
+constexpr Duration clockOffsetMin = milliseconds{500};
 
 /// Takes a flush's group from a notification with the same alerts. The JSON logs of 0.28 omit it from "flushing".
-void nameFlushes(Record& record)
+void inferFlushGroups(ClusterHistory& clusterHistory)
 {
-    std::map<std::vector<AlertMark>, std::string> groups;
-    for (const auto& fact : record.facts)
-        if (fact.what == What::Sent && !fact.target.group.empty() && !fact.alerts.empty())
-            groups.emplace(fact.alerts, fact.target.group);
-    for (auto& fact : record.facts)
-        if (const auto found = groups.find(fact.alerts);
-            fact.what == What::Flushed && fact.target.group.empty() && found != groups.end())
-            fact.target.group = found->second;
+    std::map<std::vector<AlertRef>, std::string> groups;
+    for (const auto& event : clusterHistory.events)
+        if (event.kind == HistoryEventKind::Sent && !event.target.group.empty() && !event.alerts.empty())
+            groups.emplace(event.alerts, event.target.group);
+    for (auto& event : clusterHistory.events)
+        if (const auto found = groups.find(event.alerts);
+            event.kind == HistoryEventKind::Flushed && event.target.group.empty() && found != groups.end())
+            event.target.group = found->second;
 }
 
 /// Recovers the fingerprints and states of flushed alerts from the alerts that the member received, because 0.33 logs
 /// only counts by name. Leaves a flush unchanged if the counts do not match.
-void nameAlerts(Record& record)
+void inferFlushedAlerts(ClusterHistory& clusterHistory)
 {
-    struct Told {
+    struct AlertUpdate {
         bool isFiring;
         Time at;
     };
-    std::map<std::pair<std::string, std::string>, std::map<std::string, Told>> told; // by member and name, each by id
-    std::map<std::pair<std::string, std::string>, Time> flushed; // by member and group
-    for (auto& fact : record.facts) {
-        if (fact.what == What::AlertCame)
-            for (const auto& alert : fact.alerts)
-                told[{fact.member, alert.name}][alert.id] = {.isFiring = alert.isFiring, .at = fact.at};
-        if (fact.what != What::Flushed || fact.alerts.empty() || !fact.alerts.front().id.empty())
+    std::map<std::pair<std::string, std::string>, std::map<std::string, AlertUpdate>>
+        updates; // by member and name, each by id
+    std::map<std::pair<std::string, std::string>, Time> lastFlushTimes; // by member and group
+    for (auto& event : clusterHistory.events) {
+        if (event.kind == HistoryEventKind::AlertReceived)
+            for (const auto& alert : event.alerts)
+                updates[{event.member, alert.name}][alert.fingerprint] = {.isFiring = alert.isFiring, .at = event.at};
+        if (event.kind != HistoryEventKind::Flushed || event.alerts.empty() ||
+            !event.alerts.front().fingerprint.empty())
             continue;
-        const auto last = std::exchange(flushed[{fact.member, fact.target.group}], fact.at);
-        std::vector<AlertMark> marks;
-        for (const auto& alert : fact.alerts)
-            for (const auto& [id, its] : told[{fact.member, alert.name}])
-                if (its.isFiring || its.at > last)
-                    marks.push_back({.name = alert.name, .id = id, .isFiring = its.isFiring});
-        if (std::cmp_equal(marks.size(), fact.number))
-            fact.alerts = std::move(marks);
+        const auto last = std::exchange(lastFlushTimes[{event.member, event.target.group}], event.at);
+        std::vector<AlertRef> alerts;
+        for (const auto& alert : event.alerts)
+            for (const auto& [id, update] : updates[{event.member, alert.name}])
+                if (update.isFiring || update.at > last)
+                    alerts.push_back({.name = alert.name, .fingerprint = id, .isFiring = update.isFiring});
+        if (std::cmp_equal(alerts.size(), event.number))
+            event.alerts = std::move(alerts);
     }
 }
 
 /// Finds each entry's writer by matching its timestamp to a notification. With two members, falls back to the other
 /// one.
-void nameWriters(Record& record)
+void inferEntryWriters(ClusterHistory& clusterHistory)
 {
-    Timetable<Target, Fact> sent;
-    for (const auto& fact : record.facts)
-        if (fact.what == What::Sent)
-            sent.add(fact.target, fact.at, &fact);
-    for (auto& fact : record.facts) {
-        if (!fact.entry || !fact.entry->writer.empty())
+    TimeIndex<NotificationTarget, HistoryEvent> sent;
+    for (const auto& event : clusterHistory.events)
+        if (event.kind == HistoryEventKind::Sent)
+            sent.add(event.target, event.at, &event);
+    for (auto& event : clusterHistory.events) {
+        if (!event.entry || !event.entry->writer.empty())
             continue;
-        const auto* message = sent.nearest(fact.entry->target, fact.entry->at, [&](const Fact& one) {
-            return fact.what != What::EntryCame || one.member != fact.member; // own entries are not gossiped back
+        const auto* sendEvent = sent.nearest(event.entry->target, event.entry->at, [&](const HistoryEvent& candidate) {
+            // own entries are not gossiped back
+            return event.kind != HistoryEventKind::EntryReceived || candidate.member != event.member;
         });
-        if (message != nullptr)
-            fact.entry->writer = message->member;
-        if (fact.entry->writer.empty() && fact.what == What::EntryCame && record.members.size() == 2)
-            fact.entry->writer = fact.member == record.members.begin()->first ? record.members.rbegin()->first
-                                                                              : record.members.begin()->first;
+        if (sendEvent != nullptr)
+            event.entry->writer = sendEvent->member;
+        if (event.entry->writer.empty() && event.kind == HistoryEventKind::EntryReceived &&
+            clusterHistory.members.size() == 2)
+            event.entry->writer = event.member == clusterHistory.members.begin()->first
+                ? clusterHistory.members.rbegin()->first
+                : clusterHistory.members.begin()->first;
     }
 }
 
 /// Estimates the clock offsets between members from the timestamps of gossiped entries.
-class Clocks {
+class ClockOffsetEstimator {
 public:
-    explicit Clocks(const Record& record)
+    explicit ClockOffsetEstimator(const ClusterHistory& clusterHistory)
     {
-        for (const auto& fact : record.facts) {
-            if (fact.what == What::EntryCame && fact.entry && !fact.entry->writer.empty() && !isZero(fact.entry->at))
-                learn(fact.member, fact.entry->writer, fact.at - fact.entry->at);
+        for (const auto& event : clusterHistory.events) {
+            if (event.kind == HistoryEventKind::EntryReceived && event.entry && !event.entry->writer.empty() &&
+                !isZero(event.entry->at))
+                addTransitTime(event.member, event.entry->writer, event.at - event.entry->at);
         }
     }
 
     /// Returns how far the clock of `member` is ahead of `other`, or std::nullopt if they exchanged no entries. Transit
     /// can take long if a member is paused, so only an entry that arrives before it was written proves an offset.
-    std::optional<Duration> ahead(const std::string& member, const std::string& other) const
+    std::optional<Duration> offset(const std::string& member, const std::string& other) const
     {
-        const auto there = m_least.find({member, other});
-        const auto back = m_least.find({other, member});
-        if (there == m_least.end() && back == m_least.end())
+        const auto inbound = m_minTransitTimes.find({member, other});
+        const auto outbound = m_minTransitTimes.find({other, member});
+        if (inbound == m_minTransitTimes.end() && outbound == m_minTransitTimes.end())
             return std::nullopt;
-        if (there != m_least.end() && back != m_least.end())
-            return significant(between(-back->second, there->second));
-        return there != m_least.end() ? significant(std::min(there->second, Duration{}))
-                                      : significant(-std::min(back->second, Duration{}));
+        if (inbound != m_minTransitTimes.end() && outbound != m_minTransitTimes.end())
+            return zeroIfNegligible(estimateWithin(-outbound->second, inbound->second));
+        return inbound != m_minTransitTimes.end() ? zeroIfNegligible(std::min(inbound->second, Duration{}))
+                                                  : zeroIfNegligible(-std::min(outbound->second, Duration{}));
     }
 
 private:
     /// Picks an offset between the bounds: zero if possible, otherwise the midpoint, which assumes equal transit times.
     /// Uses the bound nearest to zero if one direction was too slow for that assumption.
-    static Duration between(Duration least, Duration most)
+    static Duration estimateWithin(Duration lower, Duration upper)
     {
-        static constexpr Duration usual = std::chrono::seconds{1};
-        if (least <= Duration{} && most >= Duration{})
+        static constexpr Duration transitTimeMax = std::chrono::seconds{1};
+        if (lower <= Duration{} && upper >= Duration{})
             return {};
-        const auto nearest = least > Duration{} ? least : most;
-        const auto middle = (least + most) / 2;
-        return std::chrono::abs(middle - nearest) > usual ? nearest : middle;
+        const auto nearest = lower > Duration{} ? lower : upper;
+        const auto middle = (lower + upper) / 2;
+        return std::chrono::abs(middle - nearest) > transitTimeMax ? nearest : middle;
     }
 
-    static Duration significant(Duration span) { return std::chrono::abs(span) < clocksDiffer ? Duration{} : span; }
-
-    void learn(const std::string& member, const std::string& writer, Duration span)
+    static Duration zeroIfNegligible(Duration duration)
     {
-        const auto [known, isNew] = m_least.try_emplace({member, writer}, span);
+        return std::chrono::abs(duration) < clockOffsetMin ? Duration{} : duration;
+    }
+
+    void addTransitTime(const std::string& member, const std::string& writer, Duration duration)
+    {
+        const auto [known, isNew] = m_minTransitTimes.try_emplace({member, writer}, duration);
         if (!isNew)
-            known->second = std::min(known->second, span);
+            known->second = std::min(known->second, duration);
     }
 
     /// By recipient and writer, including their clock offset.
-    std::map<std::pair<std::string, std::string>, Duration> m_least;
+    std::map<std::pair<std::string, std::string>, Duration> m_minTransitTimes;
 };
 
-void alignClocks(Record& record)
+void alignClocks(ClusterHistory& clusterHistory)
 {
-    const Clocks clocks(record);
+    const ClockOffsetEstimator clocks(clusterHistory);
     std::set<std::string> aligned;
     std::vector<std::string> waiting;
-    waiting.reserve(record.members.size());
-    for (const auto& [name, member] : record.members)
+    waiting.reserve(clusterHistory.members.size());
+    for (const auto& [name, member] : clusterHistory.members)
         waiting.push_back(name);
     while (!waiting.empty()) {
         // Pick a member with a known offset to an aligned one. If there is none, the next member keeps its clock.
         auto next = waiting.begin();
         for (auto it = waiting.begin(); it != waiting.end() && !aligned.empty(); ++it) {
-            const auto tie = std::find_if(aligned.begin(), aligned.end(),
-                [&](const auto& other) { return clocks.ahead(*it, other).has_value(); });
-            if (tie == aligned.end())
+            const auto reference = std::find_if(aligned.begin(), aligned.end(),
+                [&](const auto& other) { return clocks.offset(*it, other).has_value(); });
+            if (reference == aligned.end())
                 continue;
-            record.members[*it].ahead = *clocks.ahead(*it, *tie) + record.members[*tie].ahead;
+            clusterHistory.members[*it].clockOffset =
+                *clocks.offset(*it, *reference) + clusterHistory.members[*reference].clockOffset;
             next = it;
             break;
         }
         aligned.insert(*next);
         waiting.erase(next);
     }
-    for (auto& fact : record.facts) {
-        if (fact.entry && record.members.contains(fact.entry->writer)) {
-            fact.entry->at -= record.members[fact.entry->writer].ahead;
-            if (!isZero(fact.entry->expires))
-                fact.entry->expires -= record.members[fact.entry->writer].ahead;
+    for (auto& event : clusterHistory.events) {
+        if (event.entry && clusterHistory.members.contains(event.entry->writer)) {
+            event.entry->at -= clusterHistory.members[event.entry->writer].clockOffset;
+            if (!isZero(event.entry->expires))
+                event.entry->expires -= clusterHistory.members[event.entry->writer].clockOffset;
         }
-        fact.at =
-            fact.what == What::EntryKept && fact.entry ? fact.entry->at : fact.at - record.members[fact.member].ahead;
+        event.at = event.kind == HistoryEventKind::SnapshotEntry && event.entry
+            ? event.entry->at
+            : event.at - clusterHistory.members[event.member].clockOffset;
     }
-    for (auto& [name, member] : record.members) {
+    for (auto& [name, member] : clusterHistory.members) {
         if (member.hasLog) {
-            member.from -= member.ahead;
-            member.until -= member.ahead;
+            member.from -= member.clockOffset;
+            member.until -= member.clockOffset;
         }
     }
-    record.sort();
+    clusterHistory.sort();
 }
 
-} // namespace links_detail
+} // namespace
 
-void joinFacts(Record& record)
+void correlateEvents(ClusterHistory& clusterHistory)
 {
-    separateFailures(record.facts);
-    putOwnNamesFirst(record.facts);
-    nameSentGroups(record);
-    links_detail::nameFlushes(record);
-    links_detail::nameAlerts(record);
-    nameFailedGroups(record);
-    tellApart(record);
-    links_detail::nameWriters(record);
-    links_detail::alignClocks(record);
+    splitCombinedFailures(clusterHistory.events);
+    moveSelfJoinsFirst(clusterHistory.events);
+    inferSentGroups(clusterHistory);
+    inferFlushGroups(clusterHistory);
+    inferFlushedAlerts(clusterHistory);
+    inferFailedGroups(clusterHistory);
+    splitInterleavedLogs(clusterHistory);
+    inferEntryWriters(clusterHistory);
+    alignClocks(clusterHistory);
 }
 
 } // namespace halab::explain

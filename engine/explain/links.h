@@ -8,6 +8,6 @@
 namespace halab::explain {
 
 /// Fills in missing groups and entry writers, and converts all times to the first member's clock.
-void joinFacts(Record& record);
+void correlateEvents(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

@@ -19,7 +19,7 @@ namespace halab::explain {
 
 /// Converts history events, given in time order, to trace events. An outcome without a group is attributed to one of
 /// the member's pending flushes.
-class LogEvents {
+class LogEventConverter {
 public:
     /// The last notification that a receiver got for a group.
     struct Delivery {
@@ -28,7 +28,7 @@ public:
     };
 
     /// Callbacks that supply information missing from the log.
-    struct Others {
+    struct Lookups {
         /// Maps a gossip peer name to the member's display name.
         std::function<std::string(const std::string& peer)> peer;
         /// Maps a group key to its receiver, or to an empty string if that is not known yet.
@@ -37,58 +37,59 @@ public:
         std::function<Delivery(const std::string& group)> delivery = {};
     };
 
-    explicit LogEvents(Others others)
-        : m_others(std::move(others))
+    explicit LogEventConverter(Lookups lookups)
+        : m_lookups(std::move(lookups))
     {
     }
 
     /// Returns the trace events for `historyEvent`, which may be none. `labels` are those of a received alert, if
     /// logged.
-    std::vector<Event> take(const Fact& fact, const model::Labels& labels = {});
+    std::vector<Event> convert(const HistoryEvent& historyEvent, const model::Labels& labels = {});
     /// Ends the member's pending flush of `group` and returns an inferred "skipped" decision, or std::nullopt if no
     /// flush is pending.
-    std::optional<Event> conclude(const std::string& member, const std::string& group, Time at);
+    std::optional<Event> closeFlush(const std::string& member, const std::string& group, Time at);
     /// Returns true if the member's last flush of `group` has no outcome yet.
-    bool isOpen(const std::string& member, const std::string& group) const;
+    bool hasPendingFlush(const std::string& member, const std::string& group) const;
 
 private:
     /// The latest flush of one group on one Alertmanager.
     struct Flush {
-        std::vector<AlertMark> alerts;
+        std::vector<AlertRef> alerts;
         std::string receiver; ///< Empty until known.
         std::string writer; ///< the peer that wrote the newest entry of the notification log, if it is known
-        int count = 0;
-        bool isOpen = false;
-        bool isPeers = false;
+        int alertCount = 0;
+        bool isPending = false;
+        bool isLatestEntryFromPeer = false;
     };
     struct Peer {
-        bool isThere = false, isSuspected = false;
+        bool isMember = false, isSuspected = false;
     };
     using Key = std::pair<std::string, std::string>; ///< a member, and a group or a peer
 
-    Flush& flushOf(const Fact& fact);
-    std::string receiverOf(const Fact& fact);
-    Fields aboutGroup(const Fact& fact);
-    Delivery deliveryOf(const Fact& fact);
-    void addLife(const Fact& fact, std::vector<Event>& out);
-    void addPeer(const Fact& fact, std::vector<Event>& out);
-    void addArrivals(const Fact& fact, const model::Labels& labels, std::vector<Event>& out);
-    void addFlush(const Fact& fact, std::vector<Event>& out);
-    void addAttempt(const Fact& fact, std::vector<Event>& out);
-    void addEnd(const Fact& fact, std::vector<Event>& out);
-    void addEntry(const Fact& fact, std::vector<Event>& out);
-    void decide(const Fact& fact, const char* outcome, std::string reason, std::vector<Event>& out);
+    Flush& flushOf(const HistoryEvent& historyEvent);
+    std::string receiverOf(const HistoryEvent& historyEvent);
+    Fields groupFields(const HistoryEvent& historyEvent);
+    Delivery deliveryOf(const HistoryEvent& historyEvent);
+    void addLifecycleEvent(const HistoryEvent& historyEvent, std::vector<Event>& out);
+    void addMembershipEvent(const HistoryEvent& historyEvent, std::vector<Event>& out);
+    void addAlertReceivedEvents(const HistoryEvent& historyEvent, const model::Labels& labels, std::vector<Event>& out);
+    void addFlushEvent(const HistoryEvent& historyEvent, std::vector<Event>& out);
+    void addAttemptEvents(const HistoryEvent& historyEvent, std::vector<Event>& out);
+    void addSkippedOrFailedDecision(const HistoryEvent& historyEvent, std::vector<Event>& out);
+    void addNflogMergedEvent(const HistoryEvent& historyEvent, std::vector<Event>& out);
+    void addDecisionEvent(
+        const HistoryEvent& historyEvent, const char* outcome, std::string reason, std::vector<Event>& out);
 
-    Others m_others;
+    Lookups m_lookups;
     std::map<Key, Flush> m_flushes;
     std::map<Key, Peer> m_peers;
     std::set<std::string> m_starting; ///< members that have not loaded their configuration yet
-    std::set<std::string> m_alone; ///< Started members that have not yet logged their own join.
+    std::set<std::string> m_awaitingSelfJoin; ///< Started members that have not yet logged their own join.
 };
 
 /// Builds the fields of the notification.received event implied by a successful attempt. `attempt` holds the fields of
 /// the sender's event.
-Fields arrivalOf(const std::string& sender, const Fields& attempt);
+Fields inferredArrivalFields(const std::string& sender, const Fields& attempt);
 
 /// Returns "webhook" for "webhook[0]". Metrics identify a receiver only by this type.
 std::string integrationKind(const std::string& integration);

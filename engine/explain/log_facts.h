@@ -13,11 +13,11 @@ namespace halab::explain {
 
 /// Returns the event that `line` reports, or std::nullopt if it is irrelevant, as most lines are. The caller sets the
 /// member and source location.
-std::optional<Fact> readFact(const LogLine& line);
+std::optional<HistoryEvent> parseHistoryEvent(const LogLine& line);
 
 /// Splits each GaveUp event that covers several integrations into one event per integration. `events` must be sorted by
 /// time.
-void separateFailures(std::vector<Fact>& facts);
+void splitCombinedFailures(std::vector<HistoryEvent>& events);
 
 /// Returns the labels in a "Received alert" line. Empty for releases that log only the alert name.
 model::Labels alertLabels(const LogLine& line);

@@ -12,13 +12,13 @@
 
 namespace halab::explain {
 
-namespace log_line_detail {
+namespace {
 
-using Texts = std::vector<std::pair<std::string, std::string>>;
+using LogfmtFields = std::vector<std::pair<std::string, std::string>>;
 
 /// Consumes a quoted value, or returns std::nullopt if it is unterminated. Decodes JSON escapes; Go's differ only for
 /// characters that logs do not contain.
-std::optional<std::string> takeQuoted(std::string_view& rest)
+std::optional<std::string> consumeQuotedValue(std::string_view& rest)
 {
     std::size_t end = 1;
     while (end < rest.size() && rest[end] != '"')
@@ -36,9 +36,9 @@ std::optional<std::string> takeQuoted(std::string_view& rest)
 }
 
 /// Parses key=value pairs. Returns std::nullopt if the line ends inside a quoted value.
-std::optional<Texts> readLogfmt(std::string_view rest)
+std::optional<LogfmtFields> readLogfmt(std::string_view rest)
 {
-    Texts out;
+    LogfmtFields out;
     while (!rest.empty()) {
         if (rest.front() == ' ') {
             rest.remove_prefix(1);
@@ -52,7 +52,7 @@ std::optional<Texts> readLogfmt(std::string_view rest)
         std::string key(rest.substr(0, equals));
         rest.remove_prefix(equals + 1);
         if (!rest.empty() && rest.front() == '"') {
-            auto value = takeQuoted(rest);
+            auto value = consumeQuotedValue(rest);
             if (!value)
                 return std::nullopt;
             out.emplace_back(std::move(key), std::move(*value));
@@ -65,27 +65,27 @@ std::optional<Texts> readLogfmt(std::string_view rest)
     return out;
 }
 
-} // namespace log_line_detail
+} // namespace
 
 std::optional<LogLine> LogLine::parse(std::string_view line)
 {
     line = trimmed(line, asciiSpace);
     if (line.starts_with('{')) {
         const auto value = json::parse(line);
-        return value ? from(*value) : std::nullopt;
+        return value ? fromJson(*value) : std::nullopt;
     }
-    auto texts = log_line_detail::readLogfmt(line);
-    if (!texts)
+    auto fields = readLogfmt(line);
+    if (!fields)
         return std::nullopt;
     LogLine out;
-    out.m_texts = std::move(*texts);
+    out.m_logfmtFields = std::move(*fields);
     return out.readTime() ? std::optional(std::move(out)) : std::nullopt;
 }
 
-std::optional<LogLine> LogLine::from(const json::Value& value)
+std::optional<LogLine> LogLine::fromJson(const json::Value& value)
 {
-    static constexpr std::array<const char*, 3> sentences{"msg", "received", "memberlist"};
-    if (std::none_of(sentences.begin(), sentences.end(), [&](auto key) { return value[key].string() != nullptr; }))
+    static constexpr std::array<const char*, 3> messageKeys{"msg", "received", "memberlist"};
+    if (std::none_of(messageKeys.begin(), messageKeys.end(), [&](auto key) { return value[key].string() != nullptr; }))
         return std::nullopt;
     LogLine out;
     out.m_json = value;
@@ -103,23 +103,24 @@ bool LogLine::readTime()
 
 std::string LogLine::text(std::string_view key) const
 {
-    const auto found =
-        std::find_if(m_texts.begin(), m_texts.end(), [&](const auto& field) { return field.first == key; });
-    if (found != m_texts.end())
+    const auto found = std::find_if(
+        m_logfmtFields.begin(), m_logfmtFields.end(), [&](const auto& field) { return field.first == key; });
+    if (found != m_logfmtFields.end())
         return found->second;
     const auto& value = m_json[key];
     return value.number() != nullptr ? goFormatF(*value.number()) : value.text();
 }
 
-std::optional<Duration> LogLine::span(std::string_view key) const
+std::optional<Duration> LogLine::duration(std::string_view key) const
 {
-    static constexpr double longest = 1e17; // three years of nanoseconds
+    static constexpr double nanosecondsMax = 1e17; // three years of nanoseconds
     if (const auto* nanoseconds = m_json[key].number())
-        return std::abs(*nanoseconds) < longest ? std::optional(Duration(static_cast<std::int64_t>(*nanoseconds)))
-                                                : std::nullopt;
+        return std::abs(*nanoseconds) < nanosecondsMax
+            ? std::optional(Duration(static_cast<std::int64_t>(*nanoseconds)))
+            : std::nullopt;
     const auto value = text(key);
-    const auto span = parseGoDuration(value);
-    return value.empty() || !span ? std::nullopt : std::optional(*span);
+    const auto parsed = parseGoDuration(value);
+    return value.empty() || !parsed ? std::nullopt : std::optional(*parsed);
 }
 
 bool LogLine::isDebug() const
@@ -128,21 +129,21 @@ bool LogLine::isDebug() const
     return level == "debug" || level == "DEBUG";
 }
 
-bool LogLine::isAlertmanagers() const
+bool LogLine::isFromAlertmanager() const
 {
-    static constexpr std::array<std::string_view, 6> parts{
+    static constexpr std::array<std::string_view, 6> components{
         "dispatcher", "nflog", "silences", "cluster", "inhibitor", "configuration"};
-    return std::find(parts.begin(), parts.end(), text("component")) != parts.end() ||
+    return std::find(components.begin(), components.end(), text("component")) != components.end() ||
         text("msg").starts_with("Starting Alertmanager");
 }
 
-bool LogLine::isOfPrometheus() const
+bool LogLine::isFromPrometheus() const
 {
-    static constexpr std::array<std::string_view, 6> parts{
+    static constexpr std::array<std::string_view, 6> components{
         "notifier", "rule manager", "scrape manager", "tsdb", "discovery manager scrape", "discovery manager notify"};
     const auto message = text("msg");
-    return std::ranges::find(parts, text("component")) != parts.end() || message.starts_with("Starting Prometheus") ||
-        message == "Server is ready to receive web requests.";
+    return std::ranges::find(components, text("component")) != components.end() ||
+        message.starts_with("Starting Prometheus") || message == "Server is ready to receive web requests.";
 }
 
 } // namespace halab::explain

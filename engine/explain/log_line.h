@@ -18,27 +18,27 @@ public:
     /// Parses a line. Returns std::nullopt if it has no timestamp or is truncated.
     static std::optional<LogLine> parse(std::string_view line);
     /// Converts a JSON log record. Returns std::nullopt if it has no message or timestamp.
-    static std::optional<LogLine> from(const json::Value& value);
+    static std::optional<LogLine> fromJson(const json::Value& value);
 
     Time at = zeroTime;
 
     /// Returns a field as text, or an empty string if it is missing or is neither a string nor a number.
     std::string text(std::string_view key) const;
     /// Returns a field of a JSON line, which may be structured. Returns a JSON null for logfmt.
-    const json::Value& parts(std::string_view key) const { return m_json[key]; }
+    const json::Value& jsonValue(std::string_view key) const { return m_json[key]; }
     /// Parses a field such as "4.003s" or, in JSON, a number of nanoseconds. Returns std::nullopt if missing or
     /// invalid.
-    std::optional<Duration> span(std::string_view key) const;
+    std::optional<Duration> duration(std::string_view key) const;
     bool isDebug() const;
     /// Returns true if the line is recognizably from Alertmanager, not from another program with the same log format.
-    bool isAlertmanagers() const;
-    bool isOfPrometheus() const;
+    bool isFromAlertmanager() const;
+    bool isFromPrometheus() const;
 
 private:
     /// Sets `at` from the "ts" or "time" field. Returns false if there is no valid timestamp.
     bool readTime();
 
-    std::vector<std::pair<std::string, std::string>> m_texts;
+    std::vector<std::pair<std::string, std::string>> m_logfmtFields;
     json::Value m_json;
 };
 

@@ -14,17 +14,17 @@
 
 namespace halab::explain {
 
-namespace log_silences_detail {
+namespace {
 
 /// Parses {"seconds": …, "nanos": …}.
-Time timeOf(const json::Value& stamp)
+Time parseSilenceTime(const json::Value& stamp)
 {
     return Time{std::chrono::seconds{static_cast<std::int64_t>(stamp["seconds"].numberOr(0))} +
         std::chrono::nanoseconds{static_cast<std::int64_t>(stamp["nanos"].numberOr(0))}};
 }
 
 /// Formats the matchers of a gossiped silence, e.g. `{alertname="AppDown"}`.
-std::string matchersOf(const json::Value& silence)
+std::string formatGossipedMatchers(const json::Value& silence)
 {
     const auto& sets = silence["matcher_sets"];
     const auto& matchers = sets.size() > 0 ? sets.at(0)["matchers"] : silence["matchers"];
@@ -46,17 +46,17 @@ std::string quotedMatchers(std::string_view text)
     std::string out;
     while (!text.empty()) {
         const auto end = std::min(text.find(','), text.size());
-        const auto one = text.substr(0, end);
-        const auto at = std::min(one.find_first_of("=!"), one.size());
-        const auto value = std::min(one.find_first_not_of("=!~", at), one.size());
-        out.append(out.empty() ? "" : ", ").append(one.substr(0, value));
-        out.append("\"").append(one.substr(value)).append("\"");
+        const auto matcher = text.substr(0, end);
+        const auto at = std::min(matcher.find_first_of("=!"), matcher.size());
+        const auto value = std::min(matcher.find_first_not_of("=!~", at), matcher.size());
+        out.append(out.empty() ? "" : ", ").append(matcher.substr(0, value));
+        out.append("\"").append(matcher.substr(value)).append("\"");
         text.remove_prefix(std::min(end + 1, text.size()));
     }
     return "{" + out + "}";
 }
 
-Event changed(const LogLine& line, const char* kind)
+Event makeSilenceChangeEvent(const LogLine& line, const char* kind)
 {
     Event out;
     out.kind = kind;
@@ -67,33 +67,33 @@ Event changed(const LogLine& line, const char* kind)
     return out;
 }
 
-std::optional<Event> came(const LogLine& line)
+std::optional<Event> makeSilenceMergedEvent(const LogLine& line)
 {
-    const auto& silence = line.parts("silence")["silence"];
+    const auto& silence = line.jsonValue("silence")["silence"];
     if (silence.object() == nullptr)
         return std::nullopt;
-    const auto end = timeOf(silence["ends_at"]);
+    const auto end = parseSilenceTime(silence["ends_at"]);
     Event out;
     out.kind = kind::silenceMerged;
-    out.fields = {{"id", silence["id"].text()}, {"matchers", matchersOf(silence)},
-        {"starts", formatRfc3339Milli(timeOf(silence["starts_at"]))}, {"ends", formatRfc3339Milli(end)},
+    out.fields = {{"id", silence["id"].text()}, {"matchers", formatGossipedMatchers(silence)},
+        {"starts", formatRfc3339Milli(parseSilenceTime(silence["starts_at"]))}, {"ends", formatRfc3339Milli(end)},
         {"created_by", silence["created_by"].text()}, {"comment", silence["comment"].text()},
         {"state", std::string(end <= line.at ? "expired" : "active")}};
     return out;
 }
 
-} // namespace log_silences_detail
+} // namespace
 
-std::optional<Event> readSilence(const LogLine& line)
+std::optional<Event> parseSilenceEvent(const LogLine& line)
 {
-    using namespace log_silences_detail;
     static constexpr std::array<std::pair<std::string_view, const char*>, 3> changes{
         {{"create silence", kind::silenceCreated}, {"update silence", kind::silenceUpdated},
             {"expire silence", kind::silenceExpired}}};
     const auto message = line.text("msg");
-    const auto change = std::ranges::find_if(changes, [&](const auto& one) { return message.starts_with(one.first); });
-    auto out = change != changes.end()                 ? std::optional(changed(line, change->second))
-        : message.starts_with("Gossiping new silence") ? came(line)
+    const auto change =
+        std::ranges::find_if(changes, [&](const auto& entry) { return message.starts_with(entry.first); });
+    auto out = change != changes.end()                 ? std::optional(makeSilenceChangeEvent(line, change->second))
+        : message.starts_with("Gossiping new silence") ? makeSilenceMergedEvent(line)
                                                        : std::nullopt;
     if (out)
         out->at = line.at;

@@ -11,6 +11,6 @@ namespace halab::explain {
 
 /// Returns the event for a silence that was created, updated or expired through the API, or received by gossip. The
 /// caller sets its node. Returns std::nullopt for other lines, and for gossiped silences logged as text.
-std::optional<Event> readSilence(const LogLine& line);
+std::optional<Event> parseSilenceEvent(const LogLine& line);
 
 } // namespace halab::explain

@@ -13,32 +13,32 @@
 namespace halab::explain {
 
 /// Partitions group histories into sets that notified a receiver about the same alerts.
-class Matters {
+class RelatedGroups {
 public:
     /// `histories` must outlive this object.
-    explicit Matters(const std::vector<GroupHistory>& histories);
+    explicit RelatedGroups(const std::vector<GroupHistory>& histories);
 
     /// Returns the sets of related histories. Each history is in exactly one set, usually alone.
-    std::vector<std::vector<const GroupHistory*>> all() const;
+    std::vector<std::vector<const GroupHistory*>> sets() const;
     /// Returns the notification of another history that this one duplicates, or nullptr.
-    const Place* original(const Message& message) const;
+    const NotificationRef* findOriginal(const SentNotification& notification) const;
     /// Returns a notification sent shortly before the history's first one, on the same route, for a different alert
     /// with the same name. Returns nullptr if there is none.
-    const Place* namesake(const GroupHistory& history) const;
+    const NotificationRef* findSameNameNotification(const GroupHistory& history) const;
 
 private:
-    void findOriginals(const std::vector<Place>& arrivals);
-    bool repeats(const Place& again, const Place& before) const;
-    bool areNamesakes(const Place& one, const Place& other) const;
+    void linkDuplicates(const std::vector<NotificationRef>& arrivals);
+    bool isDuplicateOf(const NotificationRef& current, const NotificationRef& previous) const;
+    bool shareRouteAndAlertName(const NotificationRef& first, const NotificationRef& second) const;
     std::size_t indexOf(const GroupHistory* history) const;
     /// Returns the index of the first history in the set that contains `history`.
-    std::size_t leaderOf(std::size_t history) const;
+    std::size_t findRoot(std::size_t history) const;
 
     const std::vector<GroupHistory>& m_histories;
-    std::vector<GroupKey> m_keys; ///< Parallel to m_histories.
-    std::vector<std::size_t> m_leaders; ///< Union-find links: for each history, an earlier one in its set, or itself.
+    std::vector<ParsedGroupKey> m_keys; ///< Parallel to m_histories.
+    std::vector<std::size_t> m_parents; ///< Union-find links: for each history, an earlier one in its set, or itself.
     /// The results of findOriginal() and findSameNameNotification().
-    std::map<const Message*, Place> m_originals, m_namesakes;
+    std::map<const SentNotification*, NotificationRef> m_originals, m_sameNameNotifications;
 };
 
 } // namespace halab::explain

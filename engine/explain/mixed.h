@@ -9,6 +9,6 @@ namespace halab::explain {
 
 /// Replaces each interleaved stream with numbered members, of which "all (1)" notifies first. Events must already have
 /// their groups.
-void tellApart(Record& record);
+void splitInterleavedLogs(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

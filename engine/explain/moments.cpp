@@ -12,12 +12,13 @@
 
 namespace halab::explain {
 
-namespace moments_detail {
+namespace {
 
-constexpr std::size_t momentsMax = 60; ///< Per story.
-constexpr Duration shortAnswer = std::chrono::milliseconds{100}; ///< Shorter response times are not mentioned.
+constexpr std::size_t timelineEntriesMax = 60; ///< Per story.
+/// Shorter response times are not mentioned.
+constexpr Duration notableResponseTimeMin = std::chrono::milliseconds{100};
 
-std::string alertWords(const std::vector<AlertMark>& alerts)
+std::string formatAlertNames(const std::vector<AlertRef>& alerts)
 {
     static constexpr std::size_t namesMax = 3;
     std::set<std::string> names;
@@ -33,144 +34,147 @@ std::string alertWords(const std::vector<AlertMark>& alerts)
     return out;
 }
 
-std::string flushWords(const Fact& fact)
+std::string describeFlush(const HistoryEvent& event)
 {
     const auto resolved =
-        std::count_if(fact.alerts.begin(), fact.alerts.end(), [](const auto& alert) { return !alert.isFiring; });
-    return filled(Words::tr("flushed the group: %1%2"),
-        {countWords(static_cast<std::size_t>(std::max(fact.number, 0)), "alert"),
-            (resolved > 0 ? filled(Words::tr(", %1 resolved"), {std::to_string(resolved)}) : "")});
+        std::count_if(event.alerts.begin(), event.alerts.end(), [](const auto& alert) { return !alert.isFiring; });
+    return formatText(I18n::tr("flushed the group: %1%2"),
+        {formatCount(static_cast<std::size_t>(std::max(event.number, 0)), "alert"),
+            (resolved > 0 ? formatText(I18n::tr(", %1 resolved"), {std::to_string(resolved)}) : "")});
 }
 
 /// Returns the timeline text for an event, or an empty string if its kind is not shown.
-std::string momentWords(const Fact& fact)
+std::string describeHistoryEvent(const HistoryEvent& event)
 {
-    const auto receiver = fact.target.receiver.empty() ? Words::tr("the receiver") : fact.target.receiver;
-    switch (fact.what) {
-    case What::Started:
-        return Words::tr("started", "a program");
-    case What::Stopping:
-        return Words::tr("received the signal to stop");
-    case What::Killed:
-        return Words::tr("was killed", "a program");
-    case What::Wiped:
-        return Words::tr("lost the data on its disk");
-    case What::ConfigLoaded:
-        return Words::tr("loaded its configuration");
-    case What::Slept:
-        return filled(Words::tr("was suspended for %1"), {formatHumanDuration(fact.took.value_or(Duration{}))});
-    case What::AlertCame:
-        if (!fact.peer.empty())
-            return filled(
-                saysFiring(fact) ? Words::tr("got %1 from %2, firing") : Words::tr("got %1 from %2, resolved"),
-                {alertWords(fact.alerts), fact.peer});
-        return filled(fact.alerts.front().isFiring ? Words::tr("got %1, firing") : Words::tr("got %1, resolved"),
-            {alertWords(fact.alerts)});
-    case What::Flushed:
-        return flushWords(fact);
-    case What::Waited:
-        return filled(
-            Words::tr("started to wait for its turn: %1"), {formatHumanDuration(fact.took.value_or(Duration{}))});
-    case What::KeptSilent:
-        return filled(Words::tr("sent nothing because of %1"), {fact.text});
-    case What::Sent:
-        if (fact.isOpen())
-            return filled(Words::tr("%1 received the notification and has not answered yet"), {receiver});
-        return filled(Words::tr("%1 accepted the notification%2%3"),
+    const auto receiver = event.target.receiver.empty() ? I18n::tr("the receiver") : event.target.receiver;
+    switch (event.kind) {
+    case HistoryEventKind::Started:
+        return I18n::tr("started", "a program");
+    case HistoryEventKind::Stopping:
+        return I18n::tr("received the signal to stop");
+    case HistoryEventKind::Killed:
+        return I18n::tr("was killed", "a program");
+    case HistoryEventKind::Wiped:
+        return I18n::tr("lost the data on its disk");
+    case HistoryEventKind::ConfigLoaded:
+        return I18n::tr("loaded its configuration");
+    case HistoryEventKind::Paused:
+        return formatText(I18n::tr("was suspended for %1"), {formatHumanDuration(event.duration.value_or(Duration{}))});
+    case HistoryEventKind::AlertReceived:
+        if (!event.peer.empty())
+            return formatText(
+                isFiringUpdate(event) ? I18n::tr("got %1 from %2, firing") : I18n::tr("got %1 from %2, resolved"),
+                {formatAlertNames(event.alerts), event.peer});
+        return formatText(event.alerts.front().isFiring ? I18n::tr("got %1, firing") : I18n::tr("got %1, resolved"),
+            {formatAlertNames(event.alerts)});
+    case HistoryEventKind::Flushed:
+        return describeFlush(event);
+    case HistoryEventKind::PeerWaitStarted:
+        return formatText(
+            I18n::tr("started to wait for its turn: %1"), {formatHumanDuration(event.duration.value_or(Duration{}))});
+    case HistoryEventKind::Skipped:
+        return formatText(I18n::tr("sent nothing because of %1"), {event.text});
+    case HistoryEventKind::Sent:
+        if (event.isAwaitingResponse())
+            return formatText(I18n::tr("%1 received the notification and has not answered yet"), {receiver});
+        return formatText(I18n::tr("%1 accepted the notification%2%3"),
             {receiver,
-                (fact.took >= shortAnswer ? filled(Words::tr(", after %1"), {formatHumanDuration(*fact.took)}) : ""),
-                (fact.number > 1 ? filled(Words::tr(", on attempt %1"), {std::to_string(fact.number)}) : "")});
-    case What::Unconfirmed:
-        return filled(Words::tr("%1 received the notification, but no confirmation came back"), {receiver});
-    case What::AttemptFailed:
-        return filled(Words::tr("an attempt to notify %1 failed: %2"), {receiver, fact.text});
-    case What::GaveUp:
-        return filled(Words::tr("gave up: %1"), {fact.text});
-    case What::EntryCame:
-        return filled(Words::tr("got the log entry of %1"), {memberWords(fact.entry->writer)});
-    case What::EntryKept:
-        return filled(Words::tr("its notification log has a notification to %1"), {receiver});
-    case What::UdpBlocked:
-        return Words::tr("reached a peer over TCP, but not over UDP");
+                (event.duration >= notableResponseTimeMin
+                        ? formatText(I18n::tr(", after %1"), {formatHumanDuration(*event.duration)})
+                        : ""),
+                (event.number > 1 ? formatText(I18n::tr(", on attempt %1"), {std::to_string(event.number)}) : "")});
+    case HistoryEventKind::Unconfirmed:
+        return formatText(I18n::tr("%1 received the notification, but no confirmation came back"), {receiver});
+    case HistoryEventKind::AttemptFailed:
+        return formatText(I18n::tr("an attempt to notify %1 failed: %2"), {receiver, event.text});
+    case HistoryEventKind::GaveUp:
+        return formatText(I18n::tr("gave up: %1"), {event.text});
+    case HistoryEventKind::EntryReceived:
+        return formatText(I18n::tr("got the log entry of %1"), {memberDisplayName(event.entry->writer)});
+    case HistoryEventKind::SnapshotEntry:
+        return formatText(I18n::tr("its notification log has a notification to %1"), {receiver});
+    case HistoryEventKind::UdpBlocked:
+        return I18n::tr("reached a peer over TCP, but not over UDP");
     default:
         return {};
     }
 }
 
-std::string place(const Source& source)
+std::string formatEventSource(const HistoryEventSource& source)
 {
     if (source.file.empty())
-        return source.words;
-    return source.file + (source.line > 0 ? ":" + std::to_string(source.line) : "") + " “" + source.words + "”";
+        return source.message;
+    return source.file + (source.line > 0 ? ":" + std::to_string(source.line) : "") + " “" + source.message + "”";
 }
 
 /// Converts an event to a timeline entry, whose description is empty if the event is not shown.
-Moment momentOf(const Fact& fact)
+StoryTimelineEntry makeTimelineEntry(const HistoryEvent& event)
 {
-    Moment out{.at = fact.at, .member = fact.member, .what = momentWords(fact)};
-    if (out.what.empty())
+    StoryTimelineEntry out{.at = event.at, .member = event.member, .description = describeHistoryEvent(event)};
+    if (out.description.empty())
         return out;
-    out.how = place(fact.source);
-    out.kind = fact.what;
-    out.took = fact.took;
-    out.isOpen = fact.isOpen();
-    out.source = fact.source;
-    if (fact.what == What::Sent || fact.what == What::Unconfirmed || fact.what == What::AttemptFailed)
-        out.attempt = std::max(fact.number, 1);
-    if (fact.what == What::Unconfirmed) {
-        out.at = *fact.arrived;
-        out.took = out.at - fact.at;
+    out.evidence = formatEventSource(event.source);
+    out.kind = event.kind;
+    out.duration = event.duration;
+    out.isAwaitingResponse = event.isAwaitingResponse();
+    out.source = event.source;
+    if (event.kind == HistoryEventKind::Sent || event.kind == HistoryEventKind::Unconfirmed ||
+        event.kind == HistoryEventKind::AttemptFailed)
+        out.attempt = std::max(event.number, 1);
+    if (event.kind == HistoryEventKind::Unconfirmed) {
+        out.at = *event.arrivedAt;
+        out.duration = out.at - event.at;
     }
-    if (fact.what == What::AlertCame) {
-        out.brief = fact.peer.empty() ? alertWords(fact.alerts) : fact.peer;
-        out.isResolved = !fact.alerts.front().isFiring;
+    if (event.kind == HistoryEventKind::AlertReceived) {
+        out.shortLabel = event.peer.empty() ? formatAlertNames(event.alerts) : event.peer;
+        out.isResolved = !event.alerts.front().isFiring;
     }
-    if (fact.what == What::EntryCame) {
-        out.written = fact.entry->at;
-        out.writer = fact.entry->writer;
+    if (event.kind == HistoryEventKind::EntryReceived) {
+        out.writtenAt = event.entry->at;
+        out.writer = event.entry->writer;
     }
     return out;
 }
 
 /// Returns the integration, route or labels that distinguish the event's target from that of `other`.
-std::string wayWords(const Fact& fact, const GroupHistory& other)
+std::string distinguishingLabel(const HistoryEvent& event, const GroupHistory& other)
 {
-    const auto& own = fact.target;
-    if (own.group == other.target.group)
-        return own.integration;
-    const auto key = readGroupKey(own.group);
+    const auto& target = event.target;
+    if (target.group == other.target.group)
+        return target.integration;
+    const auto key = parseGroupKey(target.group);
     return key.route == routeOfGroup(other.target.group) ? key.labels : key.route;
 }
 
-} // namespace moments_detail
+} // namespace
 
 /// Selects the events for a timeline: those in the rounds (from flush to delivery) of the chosen notifications, and
 /// non-routine events between the rounds.
-class Moments::Choice {
+class TimelineBuilder::Selection {
 public:
     std::set<const GroupHistory*> histories;
-    std::set<const Fact*> evidence; ///< Events that are always included.
+    std::set<const HistoryEvent*> evidence; ///< Events that are always included.
     Time from = Time::max(), until = Time::min();
 
-    void add(const Place& place)
+    void add(const NotificationRef& ref)
     {
         static constexpr Duration before = std::chrono::milliseconds{100}, after = std::chrono::seconds{2};
-        const auto& message = *place.message;
-        histories.insert(place.history);
-        addRound(message.flushed.value_or(message.at) - before, message.at + after);
-        if (message.flush != nullptr)
-            evidence.insert(message.flush);
-        if (isOnlyKept(message))
-            m_kept.emplace(message.source.file, message.at);
+        const auto& notification = *ref.notification;
+        histories.insert(ref.history);
+        addRound(notification.flushedAt.value_or(notification.at) - before, notification.at + after);
+        if (notification.flush != nullptr)
+            evidence.insert(notification.flush);
+        if (isFromSnapshotOnly(notification))
+            m_snapshotEntries.emplace(notification.source.file, notification.at);
     }
 
-    void add(const Explanation& explanation)
+    void add(const NotificationExplanation& explanation)
     {
-        for (const auto& place : explanation.about)
-            add(place);
-        evidence.insert(explanation.ruling.facts.begin(), explanation.ruling.facts.end());
-        for (const auto& conclusion : explanation.ruling.conclusions)
-            addRound(conclusion.at, conclusion.at);
+        for (const auto& ref : explanation.notifications)
+            add(ref);
+        evidence.insert(explanation.diagnosis.events.begin(), explanation.diagnosis.events.end());
+        for (const auto& inferred : explanation.diagnosis.inferredEvents)
+            addRound(inferred.at, inferred.at);
     }
 
     /// Selects the first round of a group that never notified. Later flushes only repeat it.
@@ -178,27 +182,27 @@ public:
     {
         histories.insert(&history);
         std::set<std::string> members;
-        for (const auto* fact : history.facts) {
-            if (fact->what == What::Flushed && !members.insert(fact->member).second)
+        for (const auto* event : history.events) {
+            if (event->kind == HistoryEventKind::Flushed && !members.insert(event->member).second)
                 break;
-            evidence.insert(fact);
-            addRound(fact->at, fact->at);
+            evidence.insert(event);
+            addRound(event->at, event->at);
         }
     }
 
     /// Returns true if the event belongs in the timeline. A flush must have led to a notification, and a snapshot entry
     /// must be the only record of one.
-    bool shows(const Fact& fact) const
+    bool includes(const HistoryEvent& event) const
     {
-        if (evidence.contains(&fact))
+        if (evidence.contains(&event))
             return true;
-        if (fact.what == What::EntryKept)
-            return m_kept.contains({fact.source.file, fact.at});
-        if (fact.what == What::Waited || fact.what == What::KeptSilent) {
-            const auto round = m_rounds.lower_bound(fact.at);
-            return round != m_rounds.end() && round->second <= fact.at;
+        if (event.kind == HistoryEventKind::SnapshotEntry)
+            return m_snapshotEntries.contains({event.source.file, event.at});
+        if (event.kind == HistoryEventKind::PeerWaitStarted || event.kind == HistoryEventKind::Skipped) {
+            const auto round = m_rounds.lower_bound(event.at);
+            return round != m_rounds.end() && round->second <= event.at;
         }
-        return fact.what != What::Flushed && fact.at >= from && fact.at <= until;
+        return event.kind != HistoryEventKind::Flushed && event.at >= from && event.at <= until;
     }
 
 private:
@@ -217,129 +221,133 @@ private:
 
     std::map<Time, Time> m_rounds; ///< Maps the end of each round to its start.
     /// File and time of the notifications known only from a snapshot.
-    std::set<std::pair<std::string, Time>> m_kept;
+    std::set<std::pair<std::string, Time>> m_snapshotEntries;
 };
 
-Moments::Moments(const Record& record, const Cluster& cluster, const Reports& reports)
-    : m_record(record)
+TimelineBuilder::TimelineBuilder(
+    const ClusterHistory& clusterHistory, const ClusterTimeline& cluster, const ReceivedAlertIndex& receivedAlerts)
+    : m_clusterHistory(clusterHistory)
     , m_cluster(cluster)
-    , m_reports(reports)
+    , m_receivedAlerts(receivedAlerts)
 {
-    for (const auto& fact : record.facts)
-        if (isOfLife(fact.what) || fact.what == What::UdpBlocked)
-            m_lives.push_back(&fact);
+    for (const auto& event : clusterHistory.events)
+        if (isLifecycleEvent(event.kind) || event.kind == HistoryEventKind::UdpBlocked)
+            m_lifecycleEvents.push_back(&event);
 }
 
-const Fact* Moments::newsOf(const Fact& flush, const Fact* before) const
+const HistoryEvent* TimelineBuilder::findTriggeringUpdate(
+    const HistoryEvent& flush, const HistoryEvent* previousFlush) const
 {
-    const Fact* out = nullptr;
+    const HistoryEvent* out = nullptr;
     for (const auto& alert : flush.alerts) {
-        const auto* report = m_reports.lastChange(flush, alert, before);
-        if (report == nullptr)
+        const auto* update = m_receivedAlerts.lastStateChange(flush, alert, previousFlush);
+        if (update == nullptr)
             continue;
-        const bool isNews = alert.id.empty() || saysFiring(*report) == alert.isFiring;
-        if (isNews && (out == nullptr || report < out))
-            out = report;
+        const bool matchesFlush = alert.fingerprint.empty() || isFiringUpdate(*update) == alert.isFiring;
+        if (matchesFlush && (out == nullptr || update < out))
+            out = update;
     }
     return out;
 }
 
-void Moments::write(const Choice& choice, Story& story) const
+void TimelineBuilder::fillTimeline(const Selection& selection, NotificationStory& story) const
 {
-    using namespace moments_detail;
-    std::map<const Fact*, Moment> moments; // in chronological order
+    std::map<const HistoryEvent*, StoryTimelineEntry> entries; // in chronological order
     std::set<std::string> members;
-    const auto add = [&](const Fact& fact) -> Moment& {
-        members.insert(fact.member);
-        return moments.insert_or_assign(&fact, momentOf(fact)).first->second;
+    const auto add = [&](const HistoryEvent& event) -> StoryTimelineEntry& {
+        members.insert(event.member);
+        return entries.insert_or_assign(&event, makeTimelineEntry(event)).first->second;
     };
-    for (const auto* fact : choice.evidence)
-        add(*fact);
-    for (const auto* history : choice.histories) {
+    for (const auto* event : selection.evidence)
+        add(*event);
+    for (const auto* history : selection.histories) {
         const auto* other =
-            history == *choice.histories.begin() ? *choice.histories.rbegin() : *choice.histories.begin();
-        std::map<std::string, const Fact*> flushes; // the last one of each member
+            history == *selection.histories.begin() ? *selection.histories.rbegin() : *selection.histories.begin();
+        std::map<std::string, const HistoryEvent*> flushes; // the last one of each member
         std::set<std::string> waiting; // members whose peer wait is shown, so its end must be too
-        for (const auto* fact : history->facts) {
-            const auto* before = fact->what == What::Flushed ? std::exchange(flushes[fact->member], fact) : nullptr;
-            const bool endsWait = fact->what != What::EntryCame && waiting.erase(fact->member) > 0;
-            if (!choice.shows(*fact) && !(endsWait && fact->what == What::KeptSilent))
+        for (const auto* event : history->events) {
+            const auto* previousFlush =
+                event->kind == HistoryEventKind::Flushed ? std::exchange(flushes[event->member], event) : nullptr;
+            const bool endsWait = event->kind != HistoryEventKind::EntryReceived && waiting.erase(event->member) > 0;
+            if (!selection.includes(*event) && !(endsWait && event->kind == HistoryEventKind::Skipped))
                 continue;
-            auto& moment = add(*fact);
-            if (fact->what == What::Waited)
-                waiting.insert(fact->member);
-            if (const auto way = other == history ? std::string() : wayWords(*fact, *other); !way.empty())
-                moment.what += " (" + way + ")";
-            if (const auto* news = fact->what == What::Flushed ? newsOf(*fact, before) : nullptr) {
-                moment.took = fact->at - news->at;
-                add(*news);
+            auto& entry = add(*event);
+            if (event->kind == HistoryEventKind::PeerWaitStarted)
+                waiting.insert(event->member);
+            if (const auto label = other == history ? std::string() : distinguishingLabel(*event, *other);
+                !label.empty())
+                entry.description += " (" + label + ")";
+            if (const auto* update =
+                    event->kind == HistoryEventKind::Flushed ? findTriggeringUpdate(*event, previousFlush) : nullptr) {
+                entry.duration = event->at - update->at;
+                add(*update);
             }
         }
     }
     std::set<std::string> warned; // show one UDP warning per member
-    for (const auto* fact : m_lives)
-        if (choice.shows(*fact) && members.contains(fact->member) &&
-            (fact->what != What::UdpBlocked || warned.insert(fact->member).second))
-            add(*fact);
-    story.moments.clear();
-    for (auto& [fact, moment] : moments)
-        if (!moment.what.empty())
-            story.moments.push_back(std::move(moment));
+    for (const auto* event : m_lifecycleEvents)
+        if (selection.includes(*event) && members.contains(event->member) &&
+            (event->kind != HistoryEventKind::UdpBlocked || warned.insert(event->member).second))
+            add(*event);
+    story.timeline.clear();
+    for (auto& [event, entry] : entries)
+        if (!entry.description.empty())
+            story.timeline.push_back(std::move(entry));
     for (const auto& explanation : story.explanations)
-        for (const auto& conclusion : explanation.ruling.conclusions)
-            story.moments.push_back({.at = conclusion.at,
-                .member = conclusion.member,
-                .what = conclusion.what,
-                .isObserved = conclusion.isObserved,
-                .how = conclusion.how,
-                .kind = What::Looked});
-    std::ranges::stable_sort(story.moments, {}, &Moment::at);
-    story.leftOut = story.moments.size() - std::min(story.moments.size(), momentsMax);
+        for (const auto& inferred : explanation.diagnosis.inferredEvents)
+            story.timeline.push_back({.at = inferred.at,
+                .member = inferred.member,
+                .description = inferred.description,
+                .isObserved = inferred.isObserved,
+                .evidence = inferred.evidence,
+                .kind = HistoryEventKind::NflogChecked});
+    std::ranges::stable_sort(story.timeline, {}, &StoryTimelineEntry::at);
+    story.omittedCount = story.timeline.size() - std::min(story.timeline.size(), timelineEntriesMax);
 }
 
-void Moments::notePositions(Time at, Story& story) const
+void TimelineBuilder::fillPositions(Time at, NotificationStory& story) const
 {
     story.positions.clear();
-    for (const auto& [name, member] : m_record.members)
+    for (const auto& [name, member] : m_clusterHistory.members)
         if (const auto position = m_cluster.position(name, at))
             story.positions[name] = *position;
 }
 
-void Moments::tell(const std::vector<const GroupHistory*>& matter, Story& story) const
+void TimelineBuilder::build(const std::vector<const GroupHistory*>& histories, NotificationStory& story) const
 {
-    Choice choice;
+    Selection selection;
     for (const auto& explanation : story.explanations)
-        if (!explanation.ruling.isExpected)
-            choice.add(explanation);
-    if (choice.histories.empty())
-        for (const auto& place : arrivalsOf(matter))
-            choice.add(place);
-    if (choice.histories.empty())
-        choice.addFirstRound(*matter.front());
-    write(choice, story);
-    story.moments.resize(story.moments.size() - story.leftOut);
-    story.moments.shrink_to_fit();
-    if (!story.moments.empty())
-        notePositions(story.moments.back().at, story);
+        if (!explanation.diagnosis.isExpected)
+            selection.add(explanation);
+    if (selection.histories.empty())
+        for (const auto& ref : mergeNotifications(histories))
+            selection.add(ref);
+    if (selection.histories.empty())
+        selection.addFirstRound(*histories.front());
+    fillTimeline(selection, story);
+    story.timeline.resize(story.timeline.size() - story.omittedCount);
+    story.timeline.shrink_to_fit();
+    if (!story.timeline.empty())
+        fillPositions(story.timeline.back().at, story);
 }
 
-void Moments::tellOf(const Explanation& explanation, Story& story) const
+void TimelineBuilder::buildForExplanation(const NotificationExplanation& explanation, NotificationStory& story) const
 {
-    Choice choice;
-    choice.add(explanation);
-    write(choice, story);
+    Selection selection;
+    selection.add(explanation);
+    fillTimeline(selection, story);
     // Trim from the middle, because the notifications are at both ends. Flushes are always kept.
-    std::vector<Moment> kept;
-    auto surplus = story.leftOut;
-    for (auto& moment : story.moments) {
-        if (surplus > 0 && kept.size() >= moments_detail::momentsMax / 2 && moment.kind != What::Flushed)
+    std::vector<StoryTimelineEntry> kept;
+    auto surplus = story.omittedCount;
+    for (auto& entry : story.timeline) {
+        if (surplus > 0 && kept.size() >= timelineEntriesMax / 2 && entry.kind != HistoryEventKind::Flushed)
             --surplus;
         else
-            kept.push_back(std::move(moment));
+            kept.push_back(std::move(entry));
     }
-    story.moments = std::move(kept);
-    const auto& message = *explanation.about.back().message;
-    notePositions(message.flushed.value_or(message.at), story);
+    story.timeline = std::move(kept);
+    const auto& notification = *explanation.notifications.back().notification;
+    fillPositions(notification.flushedAt.value_or(notification.at), story);
 }
 
 } // namespace halab::explain

@@ -16,34 +16,34 @@
 
 namespace halab::explain {
 
-struct JudgedNotification {
+struct ClassifiedNotification {
     NotificationKind kind = NotificationKind::Firing;
     EventId event = 0; ///< The arrival or failure event.
     Time at = zeroTime;
     std::string receiver = {}, sender = {}; ///< Node names.
     int number = 0; ///< 1-based sequence number at the receiver, or 0 for a failure.
     bool saysResolved = false;
-    Time original = zeroTime; ///< Arrival time of the notification that this one repeats or contradicts, if any.
+    Time originalAt = zeroTime; ///< Arrival time of the notification that this one repeats or contradicts, if any.
 };
 
-class NotificationJudge {
+class NotificationClassifier {
 public:
-    static constexpr std::size_t arrivalsKept = 200; ///< Per receiver.
+    static constexpr std::size_t retainedArrivalsMax = 200; ///< Per receiver.
     /// Limits on the tracked state.
     static constexpr std::size_t receiversMax = 64, alertsMax = 500, groupsMax = 2000;
 
     /// Returns the notification that `event` adds or reclassifies, or std::nullopt. Before release 0.32 the reason is
     /// not in the payload, and is known only once the sender has a response.
-    std::optional<JudgedNotification> take(const Event& event);
+    std::optional<ClassifiedNotification> onEvent(const Event& event);
     /// Returns the last notification that arrived at the node `receiver`, or nullptr.
-    const JudgedNotification* last(const std::string& receiver) const;
+    const ClassifiedNotification* last(const std::string& receiver) const;
 
 private:
     /// A received notification and the data needed to compare it with later ones.
     struct Entry {
-        JudgedNotification judged;
-        std::size_t group = 0, alerts = 0, content = 0;
-        Time flushed = zeroTime; ///< When the sender flushed the group, or zeroTime if unknown.
+        ClassifiedNotification notification;
+        std::size_t groupHash = 0, alertsHash = 0, contentHash = 0;
+        Time flushedAt = zeroTime; ///< When the sender flushed the group, or zeroTime if unknown.
         NotificationFacts facts = {};
         /// The sender's reason has been applied to the classification.
         bool hasReason = false;
@@ -59,19 +59,19 @@ private:
     };
     /// The state of a group on one Alertmanager.
     struct Group {
-        Time flushed = zeroTime;
-        Time heard = zeroTime; ///< when the last log entry came from a peer
+        Time flushedAt = zeroTime;
+        Time peerEntryReceivedAt = zeroTime; ///< when the last log entry came from a peer
     };
 
-    std::optional<JudgedNotification> arrive(const Event& event);
-    void compare(Entry& entry, const Entries& earlier) const;
-    std::optional<JudgedNotification> noteReason(const Event& event);
-    void noteGroup(const Event& event);
-    void noteAlert(const Event& event);
+    std::optional<ClassifiedNotification> onNotificationReceived(const Event& event);
+    void compareWithPrevious(Entry& entry, const Entries& earlier) const;
+    std::optional<ClassifiedNotification> onNotificationSent(const Event& event);
+    void onGroupEvent(const Event& event);
+    void onAlertEvent(const Event& event);
     Group groupOf(const std::string& sender, std::size_t group) const;
     /// Returns true if the alerts of a "resolved" notification are in fact still active on a Prometheus.
     bool isStillActive(const Event& notification) const;
-    static void weighReason(Entry& entry, bool isReminder);
+    static void applySenderReason(Entry& entry, bool isReminder);
 
     std::map<std::string, Entries> m_entries; ///< by receiver
     std::map<std::string, Alert> m_alerts; ///< by fingerprint

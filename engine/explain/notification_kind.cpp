@@ -4,27 +4,27 @@
 
 namespace halab::explain {
 
-std::string wordOf(NotificationKind kind)
+std::string notificationKindText(NotificationKind kind)
 {
     switch (kind) {
     case NotificationKind::Firing:
-        return Words::tr("firing");
+        return I18n::tr("firing");
     case NotificationKind::Resolved:
-        return Words::tr("resolved");
+        return I18n::tr("resolved");
     case NotificationKind::Reminder:
-        return Words::tr("reminder");
+        return I18n::tr("reminder");
     case NotificationKind::Heartbeat:
-        return Words::tr("heartbeat");
+        return I18n::tr("heartbeat");
     case NotificationKind::Duplicate:
-        return Words::tr("duplicate");
+        return I18n::tr("duplicate");
     case NotificationKind::Outdated:
-        return Words::tr("out of date");
+        return I18n::tr("out of date");
     case NotificationKind::FalseResolved:
-        return Words::tr("false “resolved”");
+        return I18n::tr("false “resolved”");
     case NotificationKind::Failed:
         break;
     }
-    return Words::tr("failed");
+    return I18n::tr("failed");
 }
 
 bool isUnwanted(NotificationKind kind)

@@ -22,7 +22,7 @@ enum class NotificationKind {
 };
 
 /// Returns a translated label such as "duplicate" or "out of date".
-std::string wordOf(NotificationKind kind);
+std::string notificationKindText(NotificationKind kind);
 /// Returns true for notifications that should not have arrived: duplicate, outdated or falsely resolved ones.
 bool isUnwanted(NotificationKind kind);
 

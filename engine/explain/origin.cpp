@@ -10,12 +10,12 @@
 
 namespace halab::explain {
 
-namespace origin_detail {
+namespace {
 
-constexpr std::string_view digits = "0123456789";
+constexpr std::string_view decimalDigits = "0123456789";
 
 /// Returns "kubernetespodname" for "kubernetes.pod_name".
-std::string lettersOf(std::string_view key)
+std::string normalizeLabelKey(std::string_view key)
 {
     std::string out;
     for (const char c : key)
@@ -24,7 +24,7 @@ std::string lettersOf(std::string_view key)
     return out;
 }
 
-std::vector<std::string_view> wordsOf(std::string_view text)
+std::vector<std::string_view> splitPrefixWords(std::string_view text)
 {
     std::vector<std::string_view> out;
     for (auto rest = trimmed(text, asciiSpace); !rest.empty(); rest = trimmed(rest, asciiSpace)) {
@@ -35,20 +35,20 @@ std::vector<std::string_view> wordsOf(std::string_view text)
     return out;
 }
 
-Origin named(std::string_view name) { return name.empty() ? Origin() : Origin{std::string(name)}; }
+LogOrigin originFromName(std::string_view name) { return name.empty() ? LogOrigin() : LogOrigin{std::string(name)}; }
 
 /// Parses "pod/am-0/alertmanager" (kubectl) or "am-0 alertmanager" (kubetail). A timestamp such as "123.456" gives an
 /// empty origin.
-Origin inBrackets(std::string_view inside)
+LogOrigin parseBracketPrefix(std::string_view inside)
 {
     if (inside.starts_with("pod/"))
         inside.remove_prefix(4);
     const auto name = inside.substr(0, inside.find_first_of(" /"));
-    return name.find_first_not_of("0123456789.:") == std::string_view::npos ? Origin() : named(name);
+    return name.find_first_not_of("0123456789.:") == std::string_view::npos ? LogOrigin() : originFromName(name);
 }
 
 /// Parses "host alertmanager[12]:" (journalctl), "monitoring/am-0[alertmanager]:" (kail) or "am-1.log:12:" (grep).
-Origin beforeColon(const std::vector<std::string_view>& words)
+LogOrigin parseColonPrefix(const std::vector<std::string_view>& words)
 {
     const auto last = trimmed(words.back(), ":");
     const auto bracket = last.find('[');
@@ -62,12 +62,12 @@ Origin beforeColon(const std::vector<std::string_view>& words)
         return labels.origin();
     }
     const auto file = last.substr(0, last.find(':'));
-    const bool isNumber = file.find_first_not_of(digits) == std::string_view::npos;
-    return isNumber || file == "data" ? Origin() : named(memberNamed(std::string(file)));
+    const bool isNumber = file.find_first_not_of(decimalDigits) == std::string_view::npos;
+    return isNumber || file == "data" ? LogOrigin() : originFromName(memberNameFromPath(std::string(file)));
 }
 
 /// Returns true for a name such as "am-0", but not for a timestamp or stream name.
-bool isName(std::string_view word)
+bool isPodOrContainerName(std::string_view word)
 {
     static constexpr std::string_view allowed = "abcdefghijklmnopqrstuvwxyz0123456789.-";
     return word.find_first_not_of(allowed) == std::string_view::npos &&
@@ -75,104 +75,103 @@ bool isName(std::string_view word)
 }
 
 /// Parses "am-0 alertmanager", or "monitoring am-0 alertmanager" if stern reads all namespaces.
-Origin inWords(const std::vector<std::string_view>& words)
+LogOrigin parseSternPrefix(const std::vector<std::string_view>& words)
 {
     std::vector<std::string_view> names;
-    std::copy_if(words.begin(), words.end(), std::back_inserter(names), isName);
+    std::copy_if(words.begin(), words.end(), std::back_inserter(names), isPodOrContainerName);
     if (names.empty() || names.size() > 3)
         return {};
-    return names.size() < 3 ? named(names.front()) : Origin{std::string(names[1]), std::string(names[0])};
+    return names.size() < 3 ? originFromName(names.front()) : LogOrigin{std::string(names[1]), std::string(names[0])};
 }
 
-} // namespace origin_detail
+} // namespace
 
 OriginLabels::Kind OriginLabels::kindOf(std::string_view key)
 {
-    static constexpr std::array<std::pair<std::string_view, Kind>, 21> endings{
+    static constexpr std::array<std::pair<std::string_view, Kind>, 21> suffixes{
         {{"podname", Pod}, {"pod", Pod}, {"namespacename", Namespace}, {"namespace", Namespace},
             {"composeservice", Container}, {"containername", Container}, {"container", Container}, {"hostname", Host},
             {"nodename", Host}, {"host", Host}, {"node", Host}, {"unit", Unit}, {"syslogidentifier", Program},
             {"instance", Instance}, {"logstreamname", Instance}, {"replica", Instance}, {"filename", File},
             {"file", File}, {"filepath", File}, {"servicename", Job}, {"job", Job}}};
-    const auto letters = origin_detail::lettersOf(key);
+    const auto normalized = normalizeLabelKey(key);
     const auto* found = std::find_if(
-        endings.begin(), endings.end(), [&](const auto& ending) { return letters.ends_with(ending.first); });
-    return found == endings.end() ? kinds : found->second;
+        suffixes.begin(), suffixes.end(), [&](const auto& suffix) { return normalized.ends_with(suffix.first); });
+    return found == suffixes.end() ? kindCount : found->second;
 }
 
 void OriginLabels::add(std::string_view key, std::string_view value)
 {
-    static constexpr std::size_t longest = 200;
+    static constexpr std::size_t valueLengthMax = 200;
     const auto kind = kindOf(key);
-    if (kind == kinds || value.size() > longest || !m_values.at(kind).empty())
+    if (kind == kindCount || value.size() > valueLengthMax || !m_values.at(kind).empty())
         return;
     value = trimmed(value, asciiSpace);
     while (value.starts_with('/') && kind != File)
         value.remove_prefix(1); // Docker container names start with a slash
     if (value.ends_with(".service"))
         value.remove_suffix(std::string_view(".service").size());
-    m_values.at(kind) = kind == File ? memberNamed(std::string(value)) : std::string(value);
+    m_values.at(kind) = kind == File ? memberNameFromPath(std::string(value)) : std::string(value);
 }
 
-void OriginLabels::addBesideFields(std::string_view key, std::string_view value)
+void OriginLabels::addUnlessLogField(std::string_view key, std::string_view value)
 {
-    static constexpr std::array<std::string_view, 5> parts{"alert_", "entry_", "peer_", "node_N", "silence_"};
+    static constexpr std::array<std::string_view, 5> fieldPrefixes{"alert_", "entry_", "peer_", "node_N", "silence_"};
     const bool isField = key == "node" || key == "file" ||
-        std::ranges::any_of(parts, [key](std::string_view part) { return key.starts_with(part); });
+        std::ranges::any_of(fieldPrefixes, [key](std::string_view prefix) { return key.starts_with(prefix); });
     if (!isField)
         add(key, value);
 }
 
-void OriginLabels::fill(const OriginLabels& outer)
+void OriginLabels::fillMissingFrom(const OriginLabels& outer)
 {
-    for (std::size_t kind = 0; kind < kinds; ++kind)
+    for (std::size_t kind = 0; kind < kindCount; ++kind)
         if (m_values.at(kind).empty())
             m_values.at(kind) = outer.m_values.at(kind);
 }
 
 /// A pod is identified by name and namespace alone, because its node and log files can change.
-Origin OriginLabels::origin() const
+LogOrigin OriginLabels::origin() const
 {
-    Origin out;
+    LogOrigin out;
     if (!m_values[Pod].empty()) {
         out = {m_values[Pod]};
         if (!m_values[Namespace].empty())
             out.push_back(m_values[Namespace]);
         return out;
     }
-    for (std::size_t kind = Container; kind < kinds; ++kind) {
+    for (std::size_t kind = Container; kind < kindCount; ++kind) {
         const auto& value = m_values.at(kind);
-        if (!value.empty() && !saysNothing(value) && std::find(out.begin(), out.end(), value) == out.end())
+        if (!value.empty() && !isGenericName(value) && std::find(out.begin(), out.end(), value) == out.end())
             out.push_back(value);
     }
     return out;
 }
 
-Origin originOfLabels(std::string_view labels)
+LogOrigin originFromLokiLabels(std::string_view labels)
 {
     OriginLabels out;
-    const auto values = readGroupKey("{}:" + std::string(labels)).values;
+    const auto values = parseGroupKey("{}:" + std::string(labels)).values;
     const bool hasFields = values.contains("msg") || values.contains("received");
     for (const auto& [name, value] : values)
-        hasFields ? out.addBesideFields(name, value) : out.add(name, value);
+        hasFields ? out.addUnlessLogField(name, value) : out.add(name, value);
     return out.origin();
 }
 
-Origin originBefore(std::string_view before)
+LogOrigin originFromPrefix(std::string_view prefix)
 {
-    using namespace origin_detail;
-    before = trimmed(before, asciiSpace);
-    if (before.empty())
+    prefix = trimmed(prefix, asciiSpace);
+    if (prefix.empty())
         return {};
-    const auto brace = before.find('{');
-    if (const auto bar = before.find('|'); bar < brace)
-        return named(trimmed(before.substr(0, bar)));
-    if (brace != std::string_view::npos && before.ends_with('}'))
-        return originOfLabels(before.substr(brace));
-    if (before.starts_with('[') && !before.ends_with(':'))
-        return inBrackets(before.substr(1, before.find(']') - 1));
-    const auto words = wordsOf(before);
-    return words.back().ends_with(':') ? beforeColon(words) : inWords(words);
+    const auto brace = prefix.find('{');
+    if (const auto bar = prefix.find('|'); bar < brace)
+        return originFromName(trimmed(prefix.substr(0, bar)));
+    if (brace != std::string_view::npos && prefix.ends_with('}'))
+        return originFromLokiLabels(prefix.substr(brace));
+    if (prefix.starts_with('[') && !prefix.ends_with(':'))
+        return parseBracketPrefix(prefix.substr(1, prefix.find(']') - 1));
+    const auto words = splitPrefixWords(prefix);
+    return words.back().ends_with(':') ? parseColonPrefix(words) : parseSternPrefix(words);
 }
 
 } // namespace halab::explain

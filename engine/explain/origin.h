@@ -12,7 +12,7 @@ namespace halab::explain {
 
 /// Names that identify the source of a line, most specific first, e.g. {"alertmanager-main-0", "monitoring"}. Empty if
 /// unknown.
-using Origin = std::vector<std::string>;
+using LogOrigin = std::vector<std::string>;
 
 /// Collects the labels, columns or fields attached to a log line and derives its LogOrigin.
 class OriginLabels {
@@ -22,23 +22,23 @@ public:
     void add(std::string_view key, std::string_view value);
     /// Works like add(), but skips fields of the log line itself, such as a peer's `node`, that a parser has mixed into
     /// the labels.
-    void addBesideFields(std::string_view key, std::string_view value);
+    void addUnlessLogField(std::string_view key, std::string_view value);
     /// Copies from `outer` the values that are not set here.
-    void fill(const OriginLabels& outer);
-    Origin origin() const;
+    void fillMissingFrom(const OriginLabels& outer);
+    LogOrigin origin() const;
 
 private:
     /// What a label identifies. `kindCount` also stands for an unrecognized key.
-    enum Kind : std::size_t { Pod, Namespace, Container, Host, Unit, Program, Instance, File, Job, kinds };
+    enum Kind : std::size_t { Pod, Namespace, Container, Host, Unit, Program, Instance, File, Job, kindCount };
     static Kind kindOf(std::string_view key);
 
-    std::array<std::string, kinds> m_values;
+    std::array<std::string, kindCount> m_values;
 };
 
 /// Parses labels such as {app="alertmanager", pod="alertmanager-main-0"}.
-Origin originOfLabels(std::string_view labels);
+LogOrigin originFromLokiLabels(std::string_view labels);
 
 /// Parses the line prefix added by docker compose, kubectl, kubetail, stern, kail, journalctl, logcli or grep.
-Origin originBefore(std::string_view before);
+LogOrigin originFromPrefix(std::string_view prefix);
 
 } // namespace halab::explain

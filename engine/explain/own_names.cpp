@@ -6,49 +6,50 @@
 
 namespace halab::explain {
 
-namespace own_names_detail {
+namespace {
 
 /// The joins that a member logs between starting and loading its configuration.
-struct Start {
-    Fact* visit = nullptr; ///< An incoming peer connection before the first join, if any.
-    std::vector<const Fact*> joins;
-    std::map<std::string, int> timesTold;
+struct StartupJoins {
+    HistoryEvent* earlyConnection = nullptr; ///< An incoming peer connection before the first join, if any.
+    std::vector<const HistoryEvent*> joins;
+    std::map<std::string, int> joinCounts;
 
-    void take(Fact& fact)
+    void addEvent(HistoryEvent& event)
     {
-        if (fact.what == What::Visited && joins.empty())
-            visit = &fact;
-        if (fact.what == What::PeerSeen && ++timesTold[fact.peer] == 1)
-            joins.push_back(&fact);
+        if (event.kind == HistoryEventKind::PeerConnected && joins.empty())
+            earlyConnection = &event;
+        if (event.kind == HistoryEventKind::PeerJoined && ++joinCounts[event.peer] == 1)
+            joins.push_back(&event);
     }
 
     /// Overwrites `earlyConnection` with the member's own join, keeping its time.
     void end() const
     {
-        const auto own = std::ranges::find_if(joins, [&](const Fact* join) { return timesTold.at(join->peer) == 1; });
-        if (visit == nullptr || own == joins.end())
+        const auto selfJoin =
+            std::ranges::find_if(joins, [&](const HistoryEvent* join) { return joinCounts.at(join->peer) == 1; });
+        if (earlyConnection == nullptr || selfJoin == joins.end())
             return;
-        const auto at = visit->at;
-        *visit = **own;
-        visit->at = at;
+        const auto at = earlyConnection->at;
+        *earlyConnection = **selfJoin;
+        earlyConnection->at = at;
     }
 };
 
-} // namespace own_names_detail
+} // namespace
 
-void putOwnNamesFirst(std::vector<Fact>& facts)
+void moveSelfJoinsFirst(std::vector<HistoryEvent>& events)
 {
-    std::map<std::string, own_names_detail::Start> starts;
-    for (auto& fact : facts) {
-        if (fact.what == What::Started) {
-            starts[fact.member] = {};
-        } else if (const auto start = starts.find(fact.member); start != starts.end()) {
-            start->second.take(fact);
-            if (fact.what == What::ConfigLoaded)
+    std::map<std::string, StartupJoins> starts;
+    for (auto& event : events) {
+        if (event.kind == HistoryEventKind::Started) {
+            starts[event.member] = {};
+        } else if (const auto start = starts.find(event.member); start != starts.end()) {
+            start->second.addEvent(event);
+            if (event.kind == HistoryEventKind::ConfigLoaded)
                 starts.extract(start).mapped().end();
         }
     }
-    std::erase_if(facts, [](const Fact& fact) { return fact.what == What::Visited; });
+    std::erase_if(events, [](const HistoryEvent& event) { return event.kind == HistoryEventKind::PeerConnected; });
 }
 
 } // namespace halab::explain

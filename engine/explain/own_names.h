@@ -13,6 +13,6 @@ namespace halab::explain {
 /// Removes all PeerConnected events. If one precedes a member's first join, replaces it with the member's own join: the
 /// first peer logged only once during startup. (A peer from `--cluster.peer` is logged twice, as joined and
 /// "rejoined".) `events` must be sorted by time.
-void putOwnNamesFirst(std::vector<Fact>& facts);
+void moveSelfJoinsFirst(std::vector<HistoryEvent>& events);
 
 } // namespace halab::explain

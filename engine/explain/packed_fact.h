@@ -10,18 +10,19 @@
 
 namespace halab::explain {
 
-class PackedFact {
+class PackedEvent {
 public:
-    PackedFact() = default;
-    explicit PackedFact(Fact fact);
+    PackedEvent() = default;
+    explicit PackedEvent(HistoryEvent event);
 
-    Fact unpacked() const;
+    HistoryEvent unpacked() const;
     /// Returns the approximate number of bytes needed to unpack and analyze the event.
-    std::size_t weight() const;
+    std::size_t estimatedMemory() const;
 
     Time at = zeroTime;
-    What what = What::Started;
-    std::uint32_t owner = 0; ///< Index into PackedLogs::owners, which holds the member and file that many events share.
+    HistoryEventKind kind = HistoryEventKind::Started;
+    /// Index into PackedLogs::owners, which holds the member and file that many events share.
+    std::uint32_t ownerIndex = 0;
 
 private:
     std::vector<char> m_bytes;

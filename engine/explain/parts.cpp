@@ -10,123 +10,124 @@
 
 namespace halab::explain {
 
-namespace parts_detail {
+namespace {
 
 /// Returns the index of each part's first event, followed by the total event count.
-std::vector<std::size_t> bordersOf(const PackedLogs& logs, std::size_t weightMax)
+std::vector<std::size_t> findPartBoundaries(const PackedLogs& logs, std::size_t memoryMax)
 {
-    std::size_t all = 0, sum = 0;
-    for (const PackedFact& fact : logs.facts)
-        all += fact.weight();
-    const std::size_t own = all <= weightMax ? all : all / (all / (weightMax / 4 * 3) + 1);
+    std::size_t total = 0, sum = 0;
+    for (const PackedEvent& event : logs.events)
+        total += event.estimatedMemory();
+    const std::size_t perPart = total <= memoryMax ? total : total / (total / (memoryMax / 4 * 3) + 1);
     std::vector<std::size_t> out{0};
-    for (std::size_t i = 0; i < logs.facts.size(); sum += logs.facts[i++].weight())
-        if (sum > own * out.size())
+    for (std::size_t i = 0; i < logs.events.size(); sum += logs.events[i++].estimatedMemory())
+        if (sum > perPart * out.size())
             out.push_back(i);
-    out.push_back(logs.facts.size());
+    out.push_back(logs.events.size());
     return out;
 }
 
 /// Unpacks and analyzes consecutive parts of a log.
-class Parts {
+class PartAnalyzer {
 public:
-    Parts(const PackedLogs& logs, std::size_t margin)
+    PartAnalyzer(const PackedLogs& logs, std::size_t overlapBytes)
         : m_logs(logs)
-        , m_margin(margin)
+        , m_overlapBytes(overlapBytes)
     {
     }
 
-    Account explainFacts(std::size_t first, std::size_t end)
+    DiagnosisReport explainRange(std::size_t first, std::size_t end)
     {
-        const auto& facts = m_logs.facts;
+        const auto& events = m_logs.events;
         std::size_t from = first, until = end;
-        for (std::size_t sum = 0; from > m_passed && sum < m_margin;)
-            sum += facts[--from].weight();
-        for (std::size_t sum = 0; until < facts.size() && sum < m_margin;)
-            sum += facts[until++].weight();
-        Record record = recordBefore(from, until - from);
+        for (std::size_t sum = 0; from > m_passedCount && sum < m_overlapBytes;)
+            sum += events[--from].estimatedMemory();
+        for (std::size_t sum = 0; until < events.size() && sum < m_overlapBytes;)
+            sum += events[until++].estimatedMemory();
+        ClusterHistory clusterHistory = historyBefore(from, until - from);
         std::set<std::string> groups{{}}; // the part's own groups, without the overlap
         for (std::size_t i = from; i < until; ++i) {
-            const bool isOwn = i >= first && i < end;
-            if (isOwn || !isOfPrometheus(facts[i].what))
-                m_logs.unpack(facts[i], record);
-            if (isOfPrometheus(facts[i].what))
+            const bool isInPart = i >= first && i < end;
+            if (isInPart || !isPrometheusEvent(events[i].kind))
+                m_logs.unpack(events[i], clusterHistory);
+            if (isPrometheusEvent(events[i].kind))
                 continue;
-            const std::string& group = record.facts.back().target.group;
-            if (isOwn)
+            const std::string& group = clusterHistory.events.back().target.group;
+            if (isInPart)
                 groups.insert(group);
-            if (m_flushed.contains(fnv1a(group)))
-                record.olderGroups.insert(group);
+            if (m_flushedGroupHashes.contains(fnv1a(group)))
+                clusterHistory.olderGroups.insert(group);
         }
-        for (auto& entry : record.members)
-            if (until < facts.size())
-                entry.second.until = std::min(entry.second.until, facts[until].at);
-        Account out = explain(std::move(record));
-        const auto isOwn = [&](const std::string& group) { return groups.contains(group); };
-        std::erase_if(out.stories, [&](const Story& story) {
-            return !isOwn(story.target.group) && std::ranges::none_of(story.others, isOwn);
+        for (auto& entry : clusterHistory.members)
+            if (until < events.size())
+                entry.second.until = std::min(entry.second.until, events[until].at);
+        DiagnosisReport out = explain(std::move(clusterHistory));
+        const auto isInPart = [&](const std::string& group) { return groups.contains(group); };
+        std::erase_if(out.stories, [&](const NotificationStory& story) {
+            return !isInPart(story.target.group) && std::ranges::none_of(story.relatedGroups, isInPart);
         });
         return out;
     }
 
 private:
     /// Returns a history with the metadata and the membership events before index `from`.
-    Record recordBefore(std::size_t from, std::size_t more)
+    ClusterHistory historyBefore(std::size_t from, std::size_t extraCapacity)
     {
-        for (; m_passed < from; ++m_passed)
-            if (const PackedFact& fact = m_logs.facts[m_passed]; fact.what == What::Flushed)
-                m_flushed.insert(fnv1a(fact.unpacked().target.group));
-            else if (isOfMembers(fact.what))
-                m_lives.push_back(&fact);
-        Record out = m_logs.frame;
-        out.facts.reserve(m_lives.size() + more);
-        for (const PackedFact* fact : m_lives)
-            m_logs.unpack(*fact, out);
+        for (; m_passedCount < from; ++m_passedCount)
+            if (const PackedEvent& event = m_logs.events[m_passedCount]; event.kind == HistoryEventKind::Flushed)
+                m_flushedGroupHashes.insert(fnv1a(event.unpacked().target.group));
+            else if (affectsMembership(event.kind))
+                m_membershipEvents.push_back(&event);
+        ClusterHistory out = m_logs.metadata;
+        out.events.reserve(m_membershipEvents.size() + extraCapacity);
+        for (const PackedEvent* event : m_membershipEvents)
+            m_logs.unpack(*event, out);
         return out;
     }
 
     const PackedLogs& m_logs;
-    std::size_t m_margin;
-    std::size_t m_passed = 0; ///< Number of events before the current part and its overlap.
-    std::unordered_set<std::uint64_t> m_flushed; ///< The groups flushed before the current part.
-    std::vector<const PackedFact*> m_lives; ///< Lifecycle and membership events before the current part.
+    std::size_t m_overlapBytes;
+    std::size_t m_passedCount = 0; ///< Number of events before the current part and its overlap.
+    std::unordered_set<std::uint64_t> m_flushedGroupHashes; ///< The groups flushed before the current part.
+    std::vector<const PackedEvent*> m_membershipEvents; ///< Lifecycle and membership events before the current part.
 };
 
-} // namespace parts_detail
+} // namespace
 
-void PackedLogs::unpack(const PackedFact& packed, Record& record) const
+void PackedLogs::unpack(const PackedEvent& packed, ClusterHistory& clusterHistory) const
 {
-    const Owner& owner = owners[packed.owner];
-    Fact& fact =
-        (isOfPrometheus(packed.what) ? record.senders[owner.member] : record.facts).emplace_back(packed.unpacked());
-    if (fact.member.empty())
-        fact.member = owner.member;
-    if (fact.source.file.empty())
-        fact.source.file = owner.file;
+    const Owner& owner = owners[packed.ownerIndex];
+    HistoryEvent& event =
+        (isPrometheusEvent(packed.kind) ? clusterHistory.prometheusEvents[owner.member] : clusterHistory.events)
+            .emplace_back(packed.unpacked());
+    if (event.member.empty())
+        event.member = owner.member;
+    if (event.source.file.empty())
+        event.source.file = owner.file;
 }
 
-Record PackedLogs::whole() const
+ClusterHistory PackedLogs::unpackAll() const
 {
-    Record out = frame;
-    out.facts.reserve(facts.size());
-    for (const PackedFact& fact : facts)
-        unpack(fact, out);
+    ClusterHistory out = metadata;
+    out.events.reserve(events.size());
+    for (const PackedEvent& event : events)
+        unpack(event, out);
     return out;
 }
 
-void explainInParts(
-    const PackedLogs& logs, const std::function<void(const Account&, const Part&)>& take, std::size_t weightMax)
+void explainInParts(const PackedLogs& logs, const std::function<void(const DiagnosisReport&, const LogPart&)>& onPart,
+    std::size_t memoryMax)
 {
-    const auto borders = parts_detail::bordersOf(logs, weightMax);
-    if (borders.size() == 2)
-        return take(explain(logs.whole()), {});
-    parts_detail::Parts parts(logs, weightMax / 8);
-    for (std::size_t i = 1; i < borders.size(); ++i)
-        take(parts.explainFacts(borders[i - 1], borders[i]),
+    const auto boundaries = findPartBoundaries(logs, memoryMax);
+    if (boundaries.size() == 2)
+        return onPart(explain(logs.unpackAll()), {});
+    PartAnalyzer analyzer(logs, memoryMax / 8);
+    for (std::size_t i = 1; i < boundaries.size(); ++i)
+        onPart(analyzer.explainRange(boundaries[i - 1], boundaries[i]),
             {.number = i,
-                .count = borders.size() - 1,
-                .from = logs.facts[borders[i - 1]].at,
-                .until = logs.facts[borders[i] - 1].at});
+                .count = boundaries.size() - 1,
+                .from = logs.events[boundaries[i - 1]].at,
+                .until = logs.events[boundaries[i] - 1].at});
 }
 
 } // namespace halab::explain

@@ -12,7 +12,7 @@
 
 namespace halab::explain {
 
-struct Account;
+struct DiagnosisReport;
 
 /// A ClusterHistory whose events are still packed.
 struct PackedLogs {
@@ -21,27 +21,27 @@ struct PackedLogs {
         std::string member, file;
     };
 
-    Record frame; ///< Everything except the events.
-    std::deque<PackedFact> facts; ///< Alertmanager and Prometheus events, sorted by time.
+    ClusterHistory metadata; ///< Everything except the events.
+    std::deque<PackedEvent> events; ///< Alertmanager and Prometheus events, sorted by time.
     std::vector<Owner> owners; ///< Indexed by PackedEvent::ownerIndex.
 
     /// Unpacks an event and appends it to the Alertmanager or Prometheus events of `clusterHistory`.
-    void unpack(const PackedFact& packed, Record& record) const;
-    Record whole() const;
+    void unpack(const PackedEvent& packed, ClusterHistory& clusterHistory) const;
+    ClusterHistory unpackAll() const;
 };
 
 /// One time slice of a long log: part `number` of `count`.
-struct Part {
+struct LogPart {
     std::size_t number = 1, count = 1;
     Time from = zeroTime, until = zeroTime; ///< The times of its first and last event.
 };
 
 /// In bytes. See PackedEvent::estimatedMemory().
-inline constexpr std::size_t partWeightMax = std::size_t{48} * 1024 * 1024;
+inline constexpr std::size_t partMemoryMax = std::size_t{48} * 1024 * 1024;
 
 /// Calls `onPart` with the report for each part, in time order. Each part includes earlier membership events and
 /// overlaps its neighbors by an eighth of `memoryMax`, so a group that is active at a boundary has a story in both.
-void explainInParts(const PackedLogs& logs, const std::function<void(const Account&, const Part&)>& take,
-    std::size_t weightMax = partWeightMax);
+void explainInParts(const PackedLogs& logs, const std::function<void(const DiagnosisReport&, const LogPart&)>& onPart,
+    std::size_t memoryMax = partMemoryMax);
 
 } // namespace halab::explain

@@ -10,24 +10,24 @@
 
 namespace halab::explain {
 
-struct Piece {
+struct LineFragment {
     std::string_view text;
     /// More fragments of the line follow.
-    bool goesOn = false;
+    bool isPartial = false;
 };
 
 /// Parses a containerd or CRI-O line such as "2026-12-20T01:02:31.13Z stderr P ts=…". Returns std::nullopt for other
 /// formats.
-std::optional<Piece> pieceOf(std::string_view line);
+std::optional<LineFragment> parseCriFragment(std::string_view line);
 /// Parses a Docker record such as {"log":"ts=…","stream":"stderr","time":"…"}, in which the last fragment ends with a
 /// newline. Returns std::nullopt for other values.
-std::optional<Piece> pieceOf(const json::Value& value);
+std::optional<LineFragment> parseDockerFragment(const json::Value& value);
 
-class Pieces {
+class LineAssembler {
 public:
-    bool isOpen() const { return !m_line.empty(); }
+    bool hasPartialLine() const { return !m_line.empty(); }
     /// Appends a fragment. Returns the complete line after its last fragment, otherwise std::nullopt.
-    std::optional<std::string> add(const Piece& piece);
+    std::optional<std::string> add(const LineFragment& fragment);
 
 private:
     std::string m_line;

@@ -4,18 +4,18 @@
 
 namespace halab::explain {
 
-void ReceiverRoutes::learn(const Target& target)
+void ReceiverRoutes::addTarget(const NotificationTarget& target)
 {
     if (!target.group.empty() && !target.receiver.empty())
         m_receivers[routeOfGroup(target.group)].insert(target.receiver);
 }
 
-Answer ReceiverRoutes::leads(const std::string& group, const std::string& receiver) const
+Certainty ReceiverRoutes::leadsTo(const std::string& group, const std::string& receiver) const
 {
     const auto route = m_receivers.find(routeOfGroup(group));
     if (route == m_receivers.end() || receiver.empty())
-        return Answer::Unknown;
-    return route->second.contains(receiver) ? Answer::Yes : Answer::No;
+        return Certainty::Unknown;
+    return route->second.contains(receiver) ? Certainty::Yes : Certainty::No;
 }
 
 } // namespace halab::explain

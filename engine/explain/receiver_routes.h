@@ -13,9 +13,9 @@ namespace halab::explain {
 
 class ReceiverRoutes {
 public:
-    void learn(const Target& target);
+    void addTarget(const NotificationTarget& target);
     /// Returns whether the route of `group` leads to `receiver`, or Unknown if no receiver of that route is known.
-    Answer leads(const std::string& group, const std::string& receiver) const;
+    Certainty leadsTo(const std::string& group, const std::string& receiver) const;
 
 private:
     std::map<std::string, std::set<std::string>> m_receivers; ///< by route

@@ -7,24 +7,25 @@
 namespace halab::explain {
 
 /// Events are large, so this sorts their indexes and then moves each event only once.
-void Record::sort()
+void ClusterHistory::sort()
 {
-    if (std::is_sorted(facts.begin(), facts.end(), [](const Fact& a, const Fact& b) { return a.at < b.at; }))
+    if (std::is_sorted(
+            events.begin(), events.end(), [](const HistoryEvent& a, const HistoryEvent& b) { return a.at < b.at; }))
         return;
-    std::vector<std::pair<Time, std::size_t>> places;
-    places.reserve(facts.size());
-    for (const auto& fact : facts)
-        places.emplace_back(fact.at, places.size());
-    std::sort(places.begin(), places.end());
-    for (std::size_t first = 0; first < facts.size(); ++first) {
-        if (places[first].second == first)
+    std::vector<std::pair<Time, std::size_t>> order;
+    order.reserve(events.size());
+    for (const auto& event : events)
+        order.emplace_back(event.at, order.size());
+    std::sort(order.begin(), order.end());
+    for (std::size_t first = 0; first < events.size(); ++first) {
+        if (order[first].second == first)
             continue;
-        Fact held = std::move(facts[first]);
+        HistoryEvent displaced = std::move(events[first]);
         auto to = first;
-        for (; places[to].second != first; to = std::exchange(places[to].second, to))
-            facts[to] = std::move(facts[places[to].second]);
-        facts[to] = std::move(held);
-        places[to].second = to;
+        for (; order[to].second != first; to = std::exchange(order[to].second, to))
+            events[to] = std::move(events[order[to].second]);
+        events[to] = std::move(displaced);
+        order[to].second = to;
     }
 }
 

@@ -19,59 +19,59 @@
 namespace halab::explain {
 
 /// A three-valued result, for questions that the logs may not answer.
-enum class Answer { Unknown, No, Yes };
+enum class Certainty { Unknown, No, Yes };
 
 /// Identifies an alert group and the receiver integration that it notifies.
-struct Target {
+struct NotificationTarget {
     std::string group; ///< The group key, e.g. {}:{job="app"}. Empty if not logged.
     std::string receiver, integration; ///< "team", "webhook[0]"
 
-    auto operator<=>(const Target&) const = default;
+    auto operator<=>(const NotificationTarget&) const = default;
 };
 
 /// The identity and state of an alert, as logs show them.
-struct AlertMark {
+struct AlertRef {
     std::string name = {};
-    std::string id = {}; ///< The first 7 hex digits. Empty if only the name is known.
+    std::string fingerprint = {}; ///< The first 7 hex digits. Empty if only the name is known.
     bool isFiring = true;
 
-    auto operator<=>(const AlertMark&) const = default;
+    auto operator<=>(const AlertRef&) const = default;
 };
 
 /// A notification log entry: which alerts were last sent to a target, and when by the writer's clock.
-struct Entry {
-    Target target = {};
+struct NflogEntry {
+    NotificationTarget target = {};
     Time at = zeroTime;
     Time expires = zeroTime; ///< Normally two repeat intervals after `at`.
     std::vector<double> firing = {}, resolved = {}; ///< Alert hashes, rounded to the precision of JSON numbers.
     std::string writer = {}; ///< The member that sent the notification. Empty if unknown.
 
-    bool operator==(const Entry&) const = default;
+    bool operator==(const NflogEntry&) const = default;
 };
 
 /// The kinds of HistoryEvent. The comments name the fields that each kind uses.
-enum class What {
+enum class HistoryEventKind {
     Started,
     Stopping,
     Killed, ///< Only in traces.
     Wiped, ///< The member's disk was erased. Only in traces.
     ConfigLoaded,
     JoinFailed, ///< Joining the address `peer` failed with the error `text`.
-    LabelRefused, ///< Gossip arrived with a different cluster label, `text`.
+    ClusterLabelRejected, ///< Gossip arrived with a different cluster label, `text`.
     MembersCounted, ///< The member counted `number` cluster members while gossip was settling.
-    Visited, ///< A peer opened a TCP connection. Removed by moveSelfJoinsFirst().
-    PeerSeen, ///< `peer` joined. The first join after a start is the member's own.
-    PeerGone, ///< `peer` left or failed.
+    PeerConnected, ///< A peer opened a TCP connection. Removed by moveSelfJoinsFirst().
+    PeerJoined, ///< `peer` joined. The first join after a start is the member's own.
+    PeerLeft, ///< `peer` left or failed.
     PeerSuspected, ///< `peer` did not respond to a probe.
     UdpBlocked, ///< `peer` responds over TCP but not over UDP.
-    Slept, ///< The process was suspended for `duration`, ending at `at`.
+    Paused, ///< The process was suspended for `duration`, ending at `at`.
     /// The member received `alerts`. If known, `peer`, `startedAt` and `duration` (until the alert ended on that peer)
     /// are set.
-    AlertCame,
+    AlertReceived,
     Flushed, ///< `target.group` was flushed with `number` alerts, listed in `alerts`.
-    Waited, ///< The member began to wait `duration` for earlier peers.
-    Looked, ///< The member checked its notification log after the peer wait. Inferred, never logged.
-    KeptSilent, ///< No notification was sent, for the reason `text`.
+    PeerWaitStarted, ///< The member began to wait `duration` for earlier peers.
+    NflogChecked, ///< The member checked its notification log after the peer wait. Inferred, never logged.
+    Skipped, ///< No notification was sent, for the reason `text`.
     /// A notification was sent in `number` attempts (0 while awaiting the response). If known, `duration` is that of
     /// the last attempt and `text` is the sender's reason.
     Sent,
@@ -80,49 +80,54 @@ enum class What {
     Unconfirmed,
     AttemptFailed, ///< One notification attempt failed with the error `text`.
     GaveUp, ///< The member stopped retrying a notification. `text` is the error.
-    EntryCame, ///< The notification log `entry` arrived by gossip.
-    EntryKept, ///< `entry` was read from an nflog snapshot.
+    EntryReceived, ///< The notification log `entry` arrived by gossip.
+    SnapshotEntry, ///< `entry` was read from an nflog snapshot.
     SaveFailed, ///< Writing a snapshot of the silences or the notification log failed. `text` is the error.
     AlertsNotSent, ///< A Prometheus failed to send `number` alerts to the URL `peer`. `text` is the error.
     /// A Prometheus dropped `number` alerts from its queue. `peer` is set if each Alertmanager has its own queue.
     AlertsDropped,
 };
 
-inline bool isOfPrometheus(What what) { return what == What::AlertsNotSent || what == What::AlertsDropped; }
+inline bool isPrometheusEvent(HistoryEventKind kind)
+{
+    return kind == HistoryEventKind::AlertsNotSent || kind == HistoryEventKind::AlertsDropped;
+}
 
 /// Returns true for process events, which any kind of node can have.
-inline bool isOfLife(What what)
+inline bool isLifecycleEvent(HistoryEventKind kind)
 {
-    return what == What::Started || what == What::Stopping || what == What::Killed || what == What::Wiped ||
-        what == What::ConfigLoaded || what == What::Slept;
+    return kind == HistoryEventKind::Started || kind == HistoryEventKind::Stopping ||
+        kind == HistoryEventKind::Killed || kind == HistoryEventKind::Wiped || kind == HistoryEventKind::ConfigLoaded ||
+        kind == HistoryEventKind::Paused;
 }
 
 /// Returns true for events with a lasting effect on which members are running or in the cluster.
-inline bool isOfMembers(What what)
+inline bool affectsMembership(HistoryEventKind kind)
 {
-    return isOfLife(what) || what == What::PeerSeen || what == What::PeerGone || what == What::MembersCounted;
+    return isLifecycleEvent(kind) || kind == HistoryEventKind::PeerJoined || kind == HistoryEventKind::PeerLeft ||
+        kind == HistoryEventKind::MembersCounted;
 }
 
 /// The log line, snapshot or trace event that a HistoryEvent was read from.
-struct Source {
+struct HistoryEventSource {
     std::string file = {};
     int line = 0; ///< 1-based, or 0 if the source is not a log file.
     std::size_t offset = 0; ///< Byte offset of the line in its file.
     std::string text = {}; ///< A copy of the line. Set only if the file is compressed or transcoded.
-    std::string words = {}; ///< The log message, or the kind of the trace event.
-    std::uint64_t event = 0; ///< 0 if the source is not a trace.
+    std::string message = {}; ///< The log message, or the kind of the trace event.
+    std::uint64_t traceEventId = 0; ///< 0 if the source is not a trace.
 };
 
 /// One event on one server. HistoryEventKind documents which fields each kind uses.
-struct Fact {
+struct HistoryEvent {
     Time at = zeroTime;
     std::string member = {};
-    What what = What::Started;
-    Target target = {};
+    HistoryEventKind kind = HistoryEventKind::Started;
+    NotificationTarget target = {};
     /// The groups that the event may belong to, if `target.group` could not be determined.
-    std::vector<std::string> perhaps = {};
-    std::vector<AlertMark> alerts = {};
-    std::optional<bool> isOver = {}; ///< Set for a flush or notification, if known.
+    std::vector<std::string> candidateGroups = {};
+    std::vector<AlertRef> alerts = {};
+    std::optional<bool> isAllResolved = {}; ///< Set for a flush or notification, if known.
     /// The other party: a cluster peer, the Prometheus that sent an alert, or the node that a notification went to.
     std::string peer = {};
     /// An error, reason or label text, depending on `kind`.
@@ -130,43 +135,47 @@ struct Fact {
     /// A count of alerts, attempts or members, depending on `kind`.
     int number = 0;
     std::optional<int> position = {}; ///< The member's position in its cluster, if known.
-    std::optional<Duration> took = {};
-    std::optional<Time> arrived = {}; ///< When a notification reached the receiver, accepted or not, if known.
+    std::optional<Duration> duration = {};
+    std::optional<Time> arrivedAt = {}; ///< When a notification reached the receiver, accepted or not, if known.
     /// When a notification's first attempt started, or when an alert started firing on `peer`, if known.
-    std::optional<Time> began = {};
-    std::optional<Entry> entry = {};
-    Source source = {};
+    std::optional<Time> startedAt = {};
+    std::optional<NflogEntry> entry = {};
+    HistoryEventSource source = {};
 
     /// Returns true for a delivered notification without a response yet. Only traces show this state.
-    bool isOpen() const { return what == What::Sent && number == 0 && source.event != 0; }
+    bool isAwaitingResponse() const
+    {
+        return kind == HistoryEventKind::Sent && number == 0 && source.traceEventId != 0;
+    }
 };
 
 /// Describes one Alertmanager and the log available for it.
-struct Member {
-    std::string id = {}; ///< Its name in the gossip cluster, which determines its position. Empty if unknown.
-    bool tellsAll = false;
+struct HistoryMember {
+    std::string peerName = {}; ///< Its name in the gossip cluster, which determines its position. Empty if unknown.
+    bool hasDebugLog = false;
     bool hasLog = false;
     bool isNamed = false; ///< Its name comes from the user or from line metadata, not from a file name.
-    bool isToldApart = false; ///< Its lines were separated heuristically from other members' in the same stream.
+    /// Its lines were separated heuristically from other members' in the same stream.
+    bool isFromInterleavedLog = false;
     Time from = zeroTime, until = zeroTime; ///< The time range of its log.
-    Duration ahead{}; ///< How far its clock is ahead of the first member's. Already subtracted from its times.
+    Duration clockOffset{}; ///< How far its clock is ahead of the first member's. Already subtracted from its times.
 };
 
 /// The new state of a link between two lab nodes, effective from `at`.
-struct Link {
+struct LinkStateChange {
     Time at = zeroTime;
     std::string from = {}, to = {};
     bool isHealthy = true, isCut = false;
 };
 
-struct Record {
-    std::vector<Fact> facts; ///< in order of time
-    std::map<std::string, Member> members;
-    std::vector<Link> links; ///< in order of time
+struct ClusterHistory {
+    std::vector<HistoryEvent> events; ///< in order of time
+    std::map<std::string, HistoryMember> members;
+    std::vector<LinkStateChange> links; ///< in order of time
     std::vector<alertmanager::Silence> silences;
     std::vector<std::string> files;
     /// Events from Prometheus logs, by server name. These servers are not in `members`.
-    std::map<std::string, std::vector<Fact>> senders;
+    std::map<std::string, std::vector<HistoryEvent>> prometheusEvents;
     std::set<std::string> olderGroups; ///< Keys of the groups that were flushed before the time range that was read.
 
     /// Sorts the events by time, keeping the order of simultaneous ones.

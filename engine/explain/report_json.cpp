@@ -7,9 +7,9 @@
 
 namespace halab::explain {
 
-namespace report_json_detail {
+namespace {
 
-void write(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
+void writeStringArray(json::Writer& out, std::string_view key, const std::vector<std::string>& texts)
 {
     out.key(key).beginArray();
     for (const auto& text : texts)
@@ -17,116 +17,116 @@ void write(json::Writer& out, std::string_view key, const std::vector<std::strin
     out.endArray();
 }
 
-void write(json::Writer& out, const Explanation& explanation)
+void writeExplanation(json::Writer& out, const NotificationExplanation& explanation)
 {
     out.beginObject()
         .field("cause", explanation.cause)
         .field("cause_name", canonicalCauseName(explanation.cause))
-        .field("expected", explanation.ruling.isExpected)
-        .field("answer", explanation.ruling.answer)
-        .field("because", explanation.ruling.because)
-        .field("advice", explanation.ruling.advice);
-    write(out, "excluded", explanation.excluded);
-    write(out, "unknown", explanation.missing);
+        .field("expected", explanation.diagnosis.isExpected)
+        .field("answer", explanation.diagnosis.summary)
+        .field("because", explanation.diagnosis.details)
+        .field("advice", explanation.diagnosis.advice);
+    writeStringArray(out, "excluded", explanation.ruledOut);
+    writeStringArray(out, "unknown", explanation.unknowns);
     out.endObject();
 }
 
-void write(json::Writer& out, const Story& story)
+void writeStory(json::Writer& out, const NotificationStory& story)
 {
     out.beginObject()
         .field("receiver", story.target.receiver)
         .field("integration", story.target.integration)
         .field("group", story.target.group)
-        .field("question", story.isQuestion())
-        .field("alike", static_cast<std::int64_t>(story.alike))
-        .field("uncertain", story.uncertain)
+        .field("question", story.hasAnomaly())
+        .field("alike", static_cast<std::int64_t>(story.similarGroupCount))
+        .field("uncertain", story.possibleDeliveries)
         .key("messages")
         .beginArray();
-    for (const auto& message : story.messages)
+    for (const auto& notification : story.notifications)
         out.beginObject()
-            .field("at", formatRfc3339Milli(message.at))
-            .field("member", message.member)
-            .field("group", message.group)
+            .field("at", formatRfc3339Milli(notification.at))
+            .field("member", notification.member)
+            .field("group", notification.group)
             .endObject();
     out.endArray().key("explanations").beginArray();
     for (const auto& explanation : story.explanations)
-        write(out, explanation);
+        writeExplanation(out, explanation);
     out.endArray().key("moments").beginArray();
-    for (const auto& moment : story.moments)
+    for (const auto& entry : story.timeline)
         out.beginObject()
-            .field("at", formatRfc3339Milli(moment.at))
-            .field("member", moment.member)
-            .field("what", moment.what)
-            .field("observed", moment.isObserved)
-            .field("source", moment.how)
+            .field("at", formatRfc3339Milli(entry.at))
+            .field("member", entry.member)
+            .field("what", entry.description)
+            .field("observed", entry.isObserved)
+            .field("source", entry.evidence)
             .endObject();
     out.endArray().endObject();
 }
 
 /// Writes all top-level fields except the stories.
-void writeHead(json::Writer& out, const Account& account, const std::vector<Trouble>& troubles)
+void writeReportFields(json::Writer& out, const DiagnosisReport& report, const std::vector<LoggedProblem>& problems)
 {
     out.key("members").beginArray();
-    for (const auto& [name, member] : account.members)
+    for (const auto& [name, member] : report.members)
         out.beginObject()
             .field("name", name)
-            .field("debug", member.tellsAll)
-            .field("ahead_seconds", seconds(member.ahead))
+            .field("debug", member.hasDebugLog)
+            .field("ahead_seconds", seconds(member.clockOffset))
             .endObject();
     out.endArray();
-    write(out, "prometheus_servers", account.senders);
+    writeStringArray(out, "prometheus_servers", report.prometheusServers);
     out.key("problems").beginArray();
-    for (const auto& trouble : troubles)
+    for (const auto& problem : problems)
         out.beginObject()
-            .field("cause", trouble.cause)
-            .field("cause_name", canonicalCauseName(trouble.cause))
-            .field("member", trouble.member)
-            .field("answer", trouble.answer)
-            .field("because", trouble.because)
-            .field("advice", trouble.advice)
-            .field("lines", static_cast<std::int64_t>(trouble.lines))
-            .field("from", formatRfc3339Milli(trouble.from))
-            .field("until", formatRfc3339Milli(trouble.until))
-            .field("source", trouble.source.file + ":" + std::to_string(trouble.source.line))
+            .field("cause", problem.cause)
+            .field("cause_name", canonicalCauseName(problem.cause))
+            .field("member", problem.member)
+            .field("answer", problem.summary)
+            .field("because", problem.details)
+            .field("advice", problem.advice)
+            .field("lines", static_cast<std::int64_t>(problem.lineCount))
+            .field("from", formatRfc3339Milli(problem.from))
+            .field("until", formatRfc3339Milli(problem.until))
+            .field("source", problem.source.file + ":" + std::to_string(problem.source.line))
             .endObject();
     out.endArray();
 }
 
-} // namespace report_json_detail
+} // namespace
 
-std::string JsonOfParts::add(const Account& account, const Part& part)
+std::string MultipartJsonWriter::add(const DiagnosisReport& report, const LogPart& part)
 {
     if (part.count == 1)
-        return writeJson(account);
+        return writeJson(report);
     std::string text = part.number == 1 ? R"({"stories":[)" : "";
-    for (const auto& story : account.stories) {
-        json::Writer one;
-        report_json_detail::write(one, story);
-        text += (std::exchange(m_hasStory, true) ? "," : "") + one.take();
+    for (const auto& story : report.stories) {
+        json::Writer storyWriter;
+        writeStory(storyWriter, story);
+        text += (std::exchange(m_hasStory, true) ? "," : "") + storyWriter.take();
     }
-    m_troubles.insert(m_troubles.end(), account.troubles.begin(), account.troubles.end());
+    m_problems.insert(m_problems.end(), report.problems.begin(), report.problems.end());
     m_parts.push_back(part);
     if (part.number < part.count)
         return text;
     json::Writer out;
-    report_json_detail::writeHead(out.beginObject(), account, m_troubles);
+    writeReportFields(out.beginObject(), report, m_problems);
     out.key("parts").beginArray();
-    for (const Part& one : m_parts)
+    for (const LogPart& writtenPart : m_parts)
         out.beginObject()
-            .field("from", formatRfc3339Milli(one.from))
-            .field("until", formatRfc3339Milli(one.until))
+            .field("from", formatRfc3339Milli(writtenPart.from))
+            .field("until", formatRfc3339Milli(writtenPart.until))
             .endObject();
     out.endArray().endObject();
     return std::move(text) + "]," + out.take().substr(1);
 }
 
-std::string writeJson(const Account& account)
+std::string writeJson(const DiagnosisReport& report)
 {
     json::Writer out;
-    report_json_detail::writeHead(out.beginObject(), account, account.troubles);
+    writeReportFields(out.beginObject(), report, report.problems);
     out.key("stories").beginArray();
-    for (const auto& story : account.stories)
-        report_json_detail::write(out, story);
+    for (const auto& story : report.stories)
+        writeStory(out, story);
     out.endArray().endObject();
     return out.take();
 }

@@ -15,14 +15,14 @@
 
 namespace halab::explain {
 
-namespace report_text_detail {
+namespace {
 
-using Lines = std::vector<std::string>;
+using TextLines = std::vector<std::string>;
 
 /// The maximum number of stories without anomalies to list.
-constexpr std::size_t quietStoriesMax = 20;
+constexpr std::size_t normalStoriesMax = 20;
 
-std::size_t width(std::string_view text)
+std::size_t codePointCount(std::string_view text)
 {
     std::size_t out = 0;
     for (std::size_t i = 0; i < text.size(); ++out)
@@ -30,268 +30,274 @@ std::size_t width(std::string_view text)
     return out;
 }
 
-std::string padded(const std::string& text, std::size_t columns)
+std::string padColumn(const std::string& text, std::size_t columns)
 {
-    return text + std::string(columns - std::min(columns, width(text)) + 2, ' ');
+    return text + std::string(columns - std::min(columns, codePointCount(text)) + 2, ' ');
 }
 
 /// Shortens `text` to `columns` characters. Long errors still appear in full in the explanation.
-std::string cut(const std::string& text, std::size_t columns)
+std::string truncateWithEllipsis(const std::string& text, std::size_t columns)
 {
     std::size_t end = 0;
     for (std::size_t column = 1; column < columns && end < text.size(); ++column)
         end += decodeUtf8(std::string_view(text).substr(end)).size;
-    return width(text) <= columns ? text : text.substr(0, end) + "…";
+    return codePointCount(text) <= columns ? text : text.substr(0, end) + "…";
 }
 
-std::string groupWords(const Target& target)
+std::string formatTargetGroup(const NotificationTarget& target)
 {
-    const auto labels = readGroupKey(target.group).labels;
+    const auto labels = parseGroupKey(target.group).labels;
     return labels.empty() ? "a group without a name in the logs" : labels;
 }
 
-std::string receiverWords(const Target& target)
+std::string formatTargetReceiver(const NotificationTarget& target)
 {
     return target.receiver.empty() ? "Nobody" : target.receiver + " (" + target.integration + ")";
 }
 
 /// Returns the headline for a group without an accepted notification. Only some causes prove that none arrived.
-std::string silentHeadline(const Story& story)
+std::string undeliveredHeadline(const NotificationStory& story)
 {
-    const auto about = " about " + groupWords(story.target);
+    const auto about = " about " + formatTargetGroup(story.target);
     const auto& cause = story.explanations.front().cause;
     if (cause == "no-answer")
-        return "The logs do not say whether " + receiverWords(story.target) + " got a notification" + about;
-    if (cause == "unknown" || cause == "ended" || cause == doubtful)
+        return "The logs do not say whether " + formatTargetReceiver(story.target) + " got a notification" + about;
+    if (cause == "unknown" || cause == "ended" || cause == ambiguousGroupCause)
         return "The logs show no notification" + about;
     if (story.target.receiver.empty())
         return "Nobody was notified" + about;
-    return receiverWords(story.target) + (story.uncertain > 0 ? " accepted" : " got") + " no notification" + about;
+    return formatTargetReceiver(story.target) + (story.possibleDeliveries > 0 ? " accepted" : " got") +
+        " no notification" + about;
 }
 
-std::string headline(const Story& story)
+std::string storyHeadline(const NotificationStory& story)
 {
-    if (story.messages.empty())
-        return silentHeadline(story);
-    const auto group = groupWords(story.target);
+    if (story.notifications.empty())
+        return undeliveredHeadline(story);
+    const auto group = formatTargetGroup(story.target);
     std::set<std::string> others;
-    for (const auto& other : story.others)
-        others.insert(groupWords({other, {}, {}}));
+    for (const auto& other : story.relatedGroups)
+        others.insert(formatTargetGroup({other, {}, {}}));
     others.erase(group);
-    const auto span = story.messages.back().at - story.messages.front().at;
-    return receiverWords(story.target) + " got " + countWords(story.messages.size(), "message") + " about " +
-        (others.empty() ? group : joined(others) + " and " + group) +
-        (story.messages.size() > 2          ? " within " + formatHumanDuration(span)
-                : story.messages.size() > 1 ? ", " + formatHumanDuration(span) + " apart"
-                                            : "") +
-        (story.uncertain > 0 ? ", and perhaps " + std::to_string(story.uncertain) + " more" : "");
+    const auto duration = story.notifications.back().at - story.notifications.front().at;
+    return formatTargetReceiver(story.target) + " got " + formatCount(story.notifications.size(), "message") +
+        " about " + (others.empty() ? group : joined(others) + " and " + group) +
+        (story.notifications.size() > 2          ? " within " + formatHumanDuration(duration)
+                : story.notifications.size() > 1 ? ", " + formatHumanDuration(duration) + " apart"
+                                                 : "") +
+        (story.possibleDeliveries > 0 ? ", and perhaps " + std::to_string(story.possibleDeliveries) + " more" : "");
 }
 
-void addMoments(const Story& story, Lines& lines)
+void addTimeline(const NotificationStory& story, TextLines& lines)
 {
-    std::size_t members = 0, whats = 0;
-    static constexpr std::size_t whatMax = 64;
-    for (const auto& moment : story.moments) {
-        members = std::max(members, width(moment.member));
-        whats = std::max(whats, std::min(width(moment.what), whatMax));
+    std::size_t memberWidth = 0, descriptionWidth = 0;
+    static constexpr std::size_t descriptionWidthMax = 64;
+    for (const auto& entry : story.timeline) {
+        memberWidth = std::max(memberWidth, codePointCount(entry.member));
+        descriptionWidth = std::max(descriptionWidth, std::min(codePointCount(entry.description), descriptionWidthMax));
     }
     std::string date;
-    for (const auto& moment : story.moments) {
-        if (const auto today = dateWords(moment.at); today != date) {
+    for (const auto& entry : story.timeline) {
+        if (const auto today = formatLongDate(entry.at); today != date) {
             lines.push_back("  " + today + ", UTC");
             date = today;
         }
-        lines.push_back("  " + clockWords(moment.at) + "  " + padded(moment.member, members) +
-            padded(cut(moment.what, whatMax), whats) + (moment.isObserved ? "observed   " : "concluded  ") +
-            moment.how);
+        lines.push_back("  " + formatTimeOfDay(entry.at) + "  " + padColumn(entry.member, memberWidth) +
+            padColumn(truncateWithEllipsis(entry.description, descriptionWidthMax), descriptionWidth) +
+            (entry.isObserved ? "observed   " : "concluded  ") + entry.evidence);
     }
-    if (story.leftOut > 0)
-        lines.push_back("  " + countWords(story.leftOut, "more event") + " not shown");
+    if (story.omittedCount > 0)
+        lines.push_back("  " + formatCount(story.omittedCount, "more event") + " not shown");
 }
 
 /// Appends the summary of the diagnosis and its details, if any.
-void addExplanation(const Explanation& explanation, Lines& lines)
+void addExplanation(const NotificationExplanation& explanation, TextLines& lines)
 {
-    lines.push_back("  " + explanation.ruling.answer);
-    if (!explanation.ruling.because.empty())
-        lines.push_back("  " + explanation.ruling.because);
+    lines.push_back("  " + explanation.diagnosis.summary);
+    if (!explanation.diagnosis.details.empty())
+        lines.push_back("  " + explanation.diagnosis.details);
 }
 
 /// Appends a titled list of the distinct `texts` of the story's unexpected explanations.
-void addList(const std::string& title, const Story& story, std::vector<std::string> Explanation::*texts, Lines& lines)
+void addNoteList(const std::string& title, const NotificationStory& story,
+    std::vector<std::string> NotificationExplanation::*texts, TextLines& lines)
 {
-    std::set<std::string> told;
+    std::set<std::string> listed;
     for (const auto& explanation : story.explanations) {
-        if (explanation.ruling.isExpected)
+        if (explanation.diagnosis.isExpected)
             continue;
         for (const auto& text : explanation.*texts) {
-            if (told.empty())
+            if (listed.empty())
                 lines.push_back("  " + title);
-            if (told.insert(text).second)
+            if (listed.insert(text).second)
                 lines.push_back("    - " + text);
         }
     }
 }
 
-void addAdvice(const Story& story, Lines& lines)
+void addAdvice(const NotificationStory& story, TextLines& lines)
 {
-    std::set<std::string> told;
+    std::set<std::string> listed;
     for (const auto& explanation : story.explanations)
-        if (const auto& advice = explanation.ruling.advice;
-            !explanation.ruling.isExpected && !advice.empty() && told.insert(advice).second)
+        if (const auto& advice = explanation.diagnosis.advice;
+            !explanation.diagnosis.isExpected && !advice.empty() && listed.insert(advice).second)
             lines.push_back("  How to prevent this: " + advice);
 }
 
-void addQuestion(const Story& story, Lines& lines)
+void addDetailedStory(const NotificationStory& story, TextLines& lines)
 {
     lines.emplace_back();
-    lines.push_back(headline(story));
+    lines.push_back(storyHeadline(story));
     for (const auto& explanation : story.explanations)
         addExplanation(explanation, lines);
-    if (story.alike > 0)
-        lines.push_back("  The same is true for " + countWords(story.alike, "more group") + ".");
+    if (story.similarGroupCount > 0)
+        lines.push_back("  The same is true for " + formatCount(story.similarGroupCount, "more group") + ".");
     lines.emplace_back();
-    addMoments(story, lines);
+    addTimeline(story, lines);
     const auto before = lines.size();
     addAdvice(story, lines);
-    addList("Ruled out:", story, &Explanation::excluded, lines);
-    addList("Not known:", story, &Explanation::missing, lines);
+    addNoteList("Ruled out:", story, &NotificationExplanation::ruledOut, lines);
+    addNoteList("Not known:", story, &NotificationExplanation::unknowns, lines);
     if (lines.size() > before)
         lines.insert(lines.begin() + static_cast<std::ptrdiff_t>(before), std::string());
 }
 
 /// Returns e.g. "m1" or "m1 and m2". Omits senders whose logs are not available.
-std::string sendersOf(const Story& story)
+std::string formatSenders(const NotificationStory& story)
 {
     std::set<std::string> names;
-    for (const auto& message : story.messages)
-        if (!message.member.empty())
-            names.insert(message.member);
+    for (const auto& notification : story.notifications)
+        if (!notification.member.empty())
+            names.insert(notification.member);
     std::string out;
     for (const auto& name : names)
         out += (out.empty() ? "" : name == *names.rbegin() ? " and " : ", ") + name;
     return out;
 }
 
-void addQuiet(const Story& story, Lines& lines)
+void addBriefStory(const NotificationStory& story, TextLines& lines)
 {
-    std::string line = receiverWords(story.target) + ", " + groupWords(story.target) + ": ";
-    if (story.messages.empty()) {
-        lines.push_back(line + story.explanations.front().ruling.answer);
+    std::string line = formatTargetReceiver(story.target) + ", " + formatTargetGroup(story.target) + ": ";
+    if (story.notifications.empty()) {
+        lines.push_back(line + story.explanations.front().diagnosis.summary);
         return;
     }
-    const bool isOnce = story.messages.size() == 1;
-    const auto& first = story.messages.front();
-    line += first.isOnlyKept ? "last notified at "
-        : isOnce             ? "notified once, at "
-                             : countWords(story.messages.size(), "notification") + " since ";
-    const std::string senders = isOnce ? first.member : sendersOf(story);
-    lines.push_back(
-        line + clockWords(first.at) + " on " + dateWords(first.at) + (senders.empty() ? "" : ", by " + senders));
+    const bool isOnce = story.notifications.size() == 1;
+    const auto& first = story.notifications.front();
+    line += first.isFromSnapshotOnly ? "last notified at "
+        : isOnce                     ? "notified once, at "
+                                     : formatCount(story.notifications.size(), "notification") + " since ";
+    const std::string senders = isOnce ? first.member : formatSenders(story);
+    lines.push_back(line + formatTimeOfDay(first.at) + " on " + formatLongDate(first.at) +
+        (senders.empty() ? "" : ", by " + senders));
     for (const auto& explanation : story.explanations)
-        lines.push_back("  " + explanation.ruling.answer);
+        lines.push_back("  " + explanation.diagnosis.summary);
 }
 
-void addMembers(const Account& account, Lines& lines)
+void addMembers(const DiagnosisReport& report, TextLines& lines)
 {
-    if (!account.members.empty() || account.senders.empty())
-        lines.push_back(countWords(account.members.size(), "Alertmanager") + ": " +
-            joined(account.members, ", ", [](const auto& member) { return member.first; }));
-    if (!account.senders.empty())
-        lines.push_back(countWords(account.senders.size(), "Prometheus server") + ": " + joined(account.senders));
-    if (std::ranges::any_of(account.members, [](const auto& member) { return member.second.isToldApart; }))
+    if (!report.members.empty() || report.prometheusServers.empty())
+        lines.push_back(formatCount(report.members.size(), "Alertmanager") + ": " +
+            joined(report.members, ", ", [](const auto& member) { return member.first; }));
+    if (!report.prometheusServers.empty())
+        lines.push_back(formatCount(report.prometheusServers.size(), "Prometheus server") + ": " +
+            joined(report.prometheusServers));
+    if (std::ranges::any_of(report.members, [](const auto& member) { return member.second.isFromInterleavedLog; }))
         lines.emplace_back(
             "Some lines do not say which Alertmanager wrote them. HA Lab tells the Alertmanagers apart by "
             "who notifies first, so a single line may be given to the wrong one. With `kubectl logs --prefix` each "
             "line has a name.");
-    for (const auto& [name, member] : account.members) {
-        if (member.ahead != Duration{})
-            lines.push_back("The clock of " + name + " is " + formatHumanDuration(std::chrono::abs(member.ahead)) +
-                (member.ahead > Duration{} ? " ahead" : " behind") +
+    for (const auto& [name, member] : report.members) {
+        if (member.clockOffset != Duration{})
+            lines.push_back("The clock of " + name + " is " +
+                formatHumanDuration(std::chrono::abs(member.clockOffset)) +
+                (member.clockOffset > Duration{} ? " ahead" : " behind") +
                 ", according to the gossip in both logs. Its times are corrected here.");
-        if (member.hasLog && !member.tellsAll)
+        if (member.hasLog && !member.hasDebugLog)
             lines.push_back("The log of " + name + " has few details. Start it with --log.level=debug next time.");
     }
 }
 
-} // namespace report_text_detail
+} // namespace
 
-std::vector<std::string> writeText(const Account& account, const Story& story)
+std::vector<std::string> writeText(const DiagnosisReport& report, const NotificationStory& story)
 {
-    using namespace report_text_detail;
-    Lines lines;
-    addMembers(account, lines);
-    addQuestion(story, lines);
+    TextLines lines;
+    addMembers(report, lines);
+    addDetailedStory(story, lines);
     return lines;
 }
 
-std::vector<std::string> writeHeading(const Part& part)
+std::vector<std::string> writeHeading(const LogPart& part)
 {
     if (part.count == 1)
         return {};
-    const auto when = [](Time at) { return clockWords(at) + ", " + dateWords(at); };
+    const auto formatTimestamp = [](Time at) { return formatTimeOfDay(at) + ", " + formatLongDate(at); };
     std::vector<std::string> lines{"",
-        filled(Words::tr("Part %1 of %2: from %3 to %4 (UTC)"),
-            {std::to_string(part.number), std::to_string(part.count), when(part.from), when(part.until)})};
+        formatText(I18n::tr("Part %1 of %2: from %3 to %4 (UTC)"),
+            {std::to_string(part.number), std::to_string(part.count), formatTimestamp(part.from),
+                formatTimestamp(part.until)})};
     if (part.number == 1)
         lines.insert(lines.begin(),
-            Words::tr(
-                "These logs have many events, so HA Lab explains them in parts that overlap a little. It compares "
-                "notifications only within a part. To look across a border, use --since and --until."));
+            I18n::tr("These logs have many events, so HA Lab explains them in parts that overlap a little. It compares "
+                     "notifications only within a part. To look across a border, use --since and --until."));
     return lines;
 }
 
-std::vector<std::string> writeTroubles(const Account& account)
+std::vector<std::string> writeProblems(const DiagnosisReport& report)
 {
     constexpr std::size_t shownMax = 20;
     std::vector<std::string> lines;
-    for (const auto& trouble : std::span(account.troubles).first(std::min(account.troubles.size(), shownMax))) {
-        const auto when = [](Time at) { return clockWords(at).substr(0, 8) + ", " + dateWords(at); };
-        const auto place = trouble.source.file + ":" + std::to_string(trouble.source.line);
-        lines.insert(lines.end(), {"", trouble.answer});
-        if (!trouble.because.empty())
-            lines.push_back("  " + trouble.because);
+    for (const auto& problem : std::span(report.problems).first(std::min(report.problems.size(), shownMax))) {
+        const auto formatTimestamp = [](Time at) {
+            return formatTimeOfDay(at).substr(0, 8) + ", " + formatLongDate(at);
+        };
+        const auto location = problem.source.file + ":" + std::to_string(problem.source.line);
+        lines.insert(lines.end(), {"", problem.summary});
+        if (!problem.details.empty())
+            lines.push_back("  " + problem.details);
         lines.push_back("  " +
-            (trouble.lines == 1
-                    ? filled(Words::tr("Logged at %1 (UTC): %2"), {when(trouble.from), place})
-                    : filled(Words::tr("Logged %1 times from %2 to %3 (UTC), last in %4"),
-                          {std::to_string(trouble.lines), when(trouble.from), when(trouble.until), place})));
-        lines.push_back("  " + filled(Words::tr("What to do: %1"), {trouble.advice}));
+            (problem.lineCount == 1
+                    ? formatText(I18n::tr("Logged at %1 (UTC): %2"), {formatTimestamp(problem.from), location})
+                    : formatText(I18n::tr("Logged %1 times from %2 to %3 (UTC), last in %4"),
+                          {std::to_string(problem.lineCount), formatTimestamp(problem.from),
+                              formatTimestamp(problem.until), location})));
+        lines.push_back("  " + formatText(I18n::tr("What to do: %1"), {problem.advice}));
     }
-    if (account.troubles.size() > shownMax)
+    if (report.problems.size() > shownMax)
         lines.insert(lines.end(),
             {"",
-                filled(Words::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
-                    {std::to_string(account.troubles.size() - shownMax)})});
+                formatText(I18n::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
+                    {std::to_string(report.problems.size() - shownMax)})});
     return lines;
 }
 
-std::vector<std::string> writeText(const Account& account)
+std::vector<std::string> writeText(const DiagnosisReport& report)
 {
-    using namespace report_text_detail;
-    Lines lines;
-    addMembers(account, lines);
-    std::ranges::move(writeTroubles(account), std::back_inserter(lines));
-    std::size_t quiet = 0;
-    for (const auto& story : account.stories) {
-        if (story.isQuestion()) {
-            addQuestion(story, lines);
+    TextLines lines;
+    addMembers(report, lines);
+    std::ranges::move(writeProblems(report), std::back_inserter(lines));
+    std::size_t normalCount = 0;
+    for (const auto& story : report.stories) {
+        if (story.hasAnomaly()) {
+            addDetailedStory(story, lines);
             continue;
         }
-        if (++quiet == 1)
+        if (++normalCount == 1)
             lines.emplace_back();
-        if (quiet <= quietStoriesMax)
-            addQuiet(story, lines);
+        if (normalCount <= normalStoriesMax)
+            addBriefStory(story, lines);
     }
-    if (quiet > quietStoriesMax)
-        lines.push_back("There is nothing to explain about " + countWords(quiet - quietStoriesMax, "more group") + ".");
-    if (!account.stories.empty())
+    if (normalCount > normalStoriesMax)
+        lines.push_back(
+            "There is nothing to explain about " + formatCount(normalCount - normalStoriesMax, "more group") + ".");
+    if (!report.stories.empty())
         return lines;
-    if (!account.troubles.empty())
+    if (!report.problems.empty())
         lines.emplace_back();
-    if (account.members.empty() && !account.senders.empty())
+    if (report.members.empty() && !report.prometheusServers.empty())
         lines.emplace_back("These files contain no log of an Alertmanager. Add those to see what was notified.");
-    else if (account.troubles.empty())
+    else if (report.problems.empty())
         lines.emplace_back("These files contain no notification and no flush of a group of alerts.");
     else
         lines.emplace_back("These files name no group of alerts, so they do not show which notifications were sent.");

@@ -4,56 +4,58 @@
 
 namespace halab::explain {
 
-Reports::Reports(const Record& record)
+ReceivedAlertIndex::ReceivedAlertIndex(const ClusterHistory& clusterHistory)
 {
-    std::map<std::pair<std::string, std::string>, std::vector<std::string>> ids; // by member and name
-    for (const auto& fact : record.facts) {
-        if (fact.what != What::AlertCame || fact.alerts.empty())
+    std::map<std::pair<std::string, std::string>, std::vector<std::string>> fingerprintsByName; // by member and name
+    for (const auto& event : clusterHistory.events) {
+        if (event.kind != HistoryEventKind::AlertReceived || event.alerts.empty())
             continue;
-        const auto& alert = fact.alerts.front();
-        auto& reports = m_reports[{fact.member, alert.name + "\n" + alert.id}];
-        if (reports.empty())
-            ids[{fact.member, alert.name}].push_back(alert.id);
-        reports.push_back(&fact);
+        const auto& alert = event.alerts.front();
+        auto& updates = m_updates[{event.member, alert.name + "\n" + alert.fingerprint}];
+        if (updates.empty())
+            fingerprintsByName[{event.member, alert.name}].push_back(alert.fingerprint);
+        updates.push_back(&event);
     }
     // A flush may omit the fingerprint, so also index by name alone if the name is unique.
-    for (const auto& [key, its] : ids) {
+    for (const auto& [key, fingerprints] : fingerprintsByName) {
         const auto& [member, name] = key;
-        if (its.size() == 1)
-            m_reports.try_emplace({member, name + "\n"}, m_reports.at({member, name + "\n" + its.front()}));
+        if (fingerprints.size() == 1)
+            m_updates.try_emplace({member, name + "\n"}, m_updates.at({member, name + "\n" + fingerprints.front()}));
     }
 }
 
-Reports::List Reports::all(const std::string& member, const AlertMark& alert) const
+ReceivedAlertIndex::Updates ReceivedAlertIndex::updatesOf(const std::string& member, const AlertRef& alert) const
 {
-    const auto found = m_reports.find({member, alert.name + "\n" + alert.id});
-    return found == m_reports.end() ? List() : List(found->second);
+    const auto found = m_updates.find({member, alert.name + "\n" + alert.fingerprint});
+    return found == m_updates.end() ? Updates() : Updates(found->second);
 }
 
 // Events are stored in one vector sorted by time, so pointers compare chronologically.
 
-Reports::List Reports::before(const Fact& fact, const AlertMark& alert) const
+ReceivedAlertIndex::Updates ReceivedAlertIndex::updatesBefore(const HistoryEvent& event, const AlertRef& alert) const
 {
-    const auto reports = all(fact.member, alert);
-    return {reports.begin(), std::ranges::lower_bound(reports, &fact)};
+    const auto updates = updatesOf(event.member, alert);
+    return {updates.begin(), std::ranges::lower_bound(updates, &event)};
 }
 
-Reports::List Reports::after(const Fact& fact, const AlertMark& alert) const
+ReceivedAlertIndex::Updates ReceivedAlertIndex::updatesAfter(const HistoryEvent& event, const AlertRef& alert) const
 {
-    return all(fact.member, alert).subspan(before(fact, alert).size());
+    return updatesOf(event.member, alert).subspan(updatesBefore(event, alert).size());
 }
 
-const Fact* Reports::last(const Fact& fact, const AlertMark& alert) const
+const HistoryEvent* ReceivedAlertIndex::lastUpdateBefore(const HistoryEvent& event, const AlertRef& alert) const
 {
-    const auto reports = before(fact, alert);
-    return reports.empty() ? nullptr : reports.back();
+    const auto updates = updatesBefore(event, alert);
+    return updates.empty() ? nullptr : updates.back();
 }
 
-const Fact* Reports::lastChange(const Fact& fact, const AlertMark& alert, const Fact* since) const
+const HistoryEvent* ReceivedAlertIndex::lastStateChange(
+    const HistoryEvent& event, const AlertRef& alert, const HistoryEvent* since) const
 {
-    const auto reports = before(fact, alert);
-    const Fact* out = nullptr;
-    for (auto it = reports.rbegin(); it != reports.rend() && saysFiring(**it) == saysFiring(*reports.back()); ++it) {
+    const auto updates = updatesBefore(event, alert);
+    const HistoryEvent* out = nullptr;
+    for (auto it = updates.rbegin(); it != updates.rend() && isFiringUpdate(**it) == isFiringUpdate(*updates.back());
+         ++it) {
         if (since != nullptr && *it < since)
             return nullptr;
         out = *it;

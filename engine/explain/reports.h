@@ -13,28 +13,29 @@
 namespace halab::explain {
 
 /// Returns true if the alert of an AlertReceived event is firing.
-inline bool saysFiring(const Fact& report) { return report.alerts.front().isFiring; }
+inline bool isFiringUpdate(const HistoryEvent& update) { return update.alerts.front().isFiring; }
 
-class Reports {
+class ReceivedAlertIndex {
 public:
-    using List = std::span<const Fact* const>;
+    using Updates = std::span<const HistoryEvent* const>;
 
-    explicit Reports(const Record& record);
+    explicit ReceivedAlertIndex(const ClusterHistory& clusterHistory);
 
     /// Returns the updates of `alert` that `event.member` received before `event`, oldest first.
-    List before(const Fact& fact, const AlertMark& alert) const;
+    Updates updatesBefore(const HistoryEvent& event, const AlertRef& alert) const;
     /// Returns the updates of `alert` that `event.member` received from `event` on, oldest first.
-    List after(const Fact& fact, const AlertMark& alert) const;
+    Updates updatesAfter(const HistoryEvent& event, const AlertRef& alert) const;
     /// Returns the member's latest update of `alert` before `event`, or nullptr.
-    const Fact* last(const Fact& fact, const AlertMark& alert) const;
+    const HistoryEvent* lastUpdateBefore(const HistoryEvent& event, const AlertRef& alert) const;
     /// Returns the update that put `alert` in the state that it had at `event`, or nullptr if there is none or it
     /// precedes `since`.
-    const Fact* lastChange(const Fact& fact, const AlertMark& alert, const Fact* since = nullptr) const;
+    const HistoryEvent* lastStateChange(
+        const HistoryEvent& event, const AlertRef& alert, const HistoryEvent* since = nullptr) const;
 
 private:
-    List all(const std::string& member, const AlertMark& alert) const;
+    Updates updatesOf(const std::string& member, const AlertRef& alert) const;
 
-    std::map<std::pair<std::string, std::string>, std::vector<const Fact*>> m_reports; ///< by member and alert
+    std::map<std::pair<std::string, std::string>, std::vector<const HistoryEvent*>> m_updates; ///< by member and alert
 };
 
 } // namespace halab::explain

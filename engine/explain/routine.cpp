@@ -7,75 +7,76 @@
 
 namespace halab::explain {
 
-namespace routine_detail {
+namespace {
 
-std::uint64_t keyOf(const AlertMark& alert) { return fnv1a(alert.id, fnv1a(alert.name, fnv1a("alert"))); }
-std::uint64_t keyOf(const std::string& group) { return fnv1a(group, fnv1a("group")); }
+std::uint64_t seriesKey(const AlertRef& alert) { return fnv1a(alert.fingerprint, fnv1a(alert.name, fnv1a("alert"))); }
+std::uint64_t seriesKey(const std::string& group) { return fnv1a(group, fnv1a("group")); }
 
-std::uint64_t contentOf(const Fact& fact)
+std::uint64_t hashEventContent(const HistoryEvent& event)
 {
-    auto out = fnv1a(fact.text, fnv1a(std::to_string(fact.number)));
-    for (const auto& alert : fact.alerts)
-        out += keyOf(alert) * (alert.isFiring ? 1 : 3); // independent of order
+    auto out = fnv1a(event.text, fnv1a(std::to_string(event.number)));
+    for (const auto& alert : event.alerts)
+        out += seriesKey(alert) * (alert.isFiring ? 1 : 3); // independent of order
     return out;
 }
 
-} // namespace routine_detail
+} // namespace
 
-std::vector<std::size_t> Routine::take(const Fact& fact, std::size_t number)
+std::vector<std::size_t> RepetitionFilter::add(const HistoryEvent& event, std::size_t id)
 {
-    using namespace routine_detail;
-    const auto& group = fact.target.group;
-    if (isOfLife(fact.what))
-        ++m_lives;
-    if (fact.what == What::AlertCame && fact.alerts.size() == 1 && fact.alerts.front().isFiring)
-        return repeat(keyOf(fact.alerts.front()), 0, m_lives, fact, number);
-    const bool isOutcome = fact.what == What::Sent || fact.what == What::AttemptFailed || fact.what == What::GaveUp ||
-        fact.what == What::EntryCame;
-    for (const auto& alert : fact.alerts)
+    const auto& group = event.target.group;
+    if (isLifecycleEvent(event.kind))
+        ++m_lifecycleEventCount;
+    if (event.kind == HistoryEventKind::AlertReceived && event.alerts.size() == 1 && event.alerts.front().isFiring)
+        return addToSeries(seriesKey(event.alerts.front()), 0, m_lifecycleEventCount, event, id);
+    const bool isOutcome = event.kind == HistoryEventKind::Sent || event.kind == HistoryEventKind::AttemptFailed ||
+        event.kind == HistoryEventKind::GaveUp || event.kind == HistoryEventKind::EntryReceived;
+    for (const auto& alert : event.alerts)
         if (isOutcome || !alert.isFiring)
-            touch(keyOf(alert));
+            interruptSeries(seriesKey(alert));
     if (isOutcome && group.empty())
-        ++m_unnamed;
+        ++m_grouplessOutcomeCount;
     else if (isOutcome)
-        touch(keyOf(group));
-    const auto content = contentOf(fact);
-    if (fact.what == What::Flushed)
-        return repeat(group.empty() ? content : keyOf(group), content, m_lives + m_unnamed, fact, number);
-    if (fact.what == What::KeptSilent)
-        return repeat(fnv1a(group, content), content, m_lives + m_unnamed, fact, number);
+        interruptSeries(seriesKey(group));
+    const auto content = hashEventContent(event);
+    if (event.kind == HistoryEventKind::Flushed)
+        return addToSeries(group.empty() ? content : seriesKey(group), content,
+            m_lifecycleEventCount + m_grouplessOutcomeCount, event, id);
+    if (event.kind == HistoryEventKind::Skipped)
+        return addToSeries(fnv1a(group, content), content, m_lifecycleEventCount + m_grouplessOutcomeCount, event, id);
     return {};
 }
 
-void Routine::touch(std::uint64_t key)
+void RepetitionFilter::interruptSeries(std::uint64_t key)
 {
-    if (const auto found = m_rounds.find(key); found != m_rounds.end())
-        found->second.isTouched = true;
+    if (const auto found = m_lastRounds.find(key); found != m_lastRounds.end())
+        found->second.isInterrupted = true;
 }
 
-std::vector<std::size_t> Routine::repeat(
-    std::uint64_t key, std::uint64_t content, std::uint64_t era, const Fact& fact, std::size_t number)
+std::vector<std::size_t> RepetitionFilter::addToSeries(
+    std::uint64_t key, std::uint64_t contentHash, std::uint64_t epoch, const HistoryEvent& event, std::size_t id)
 {
-    constexpr Duration oneMoment = std::chrono::milliseconds{900};
+    constexpr Duration roundWindow = std::chrono::milliseconds{900};
     constexpr std::size_t roundsMax = 100'000; // clearing only means that some repeats are kept
-    if (m_rounds.size() > roundsMax)
-        m_rounds.clear();
-    auto& last = m_rounds[key];
-    const bool isSame = !last.numbers.empty() && last.content == content && last.era == era && !last.isTouched;
-    if (isSame && std::chrono::abs(fact.at - last.at) <= oneMoment) {
-        last.numbers.push_back(number);
+    if (m_lastRounds.size() > roundsMax)
+        m_lastRounds.clear();
+    auto& last = m_lastRounds[key];
+    const bool isSame =
+        !last.eventIds.empty() && last.contentHash == contentHash && last.epoch == epoch && !last.isInterrupted;
+    if (isSame && std::chrono::abs(event.at - last.at) <= roundWindow) {
+        last.eventIds.push_back(id);
         return {};
     }
-    auto before = std::exchange(last,
-        {.numbers = {number},
-            .at = fact.at,
-            .content = content,
-            .era = era,
-            .isForward = fact.at > last.at,
-            .repeats = isSame});
+    auto previous = std::exchange(last,
+        {.eventIds = {id},
+            .at = event.at,
+            .contentHash = contentHash,
+            .epoch = epoch,
+            .isForward = event.at > last.at,
+            .repeatsPrevious = isSame});
     // A change of time direction marks the start of another log.
-    const bool isBetween = before.repeats && isSame && before.isForward == last.isForward;
-    return isBetween ? std::move(before.numbers) : std::vector<std::size_t>();
+    const bool isBetween = previous.repeatsPrevious && isSame && previous.isForward == last.isForward;
+    return isBetween ? std::move(previous.eventIds) : std::vector<std::size_t>();
 }
 
 } // namespace halab::explain

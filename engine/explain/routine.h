@@ -14,32 +14,32 @@
 namespace halab::explain {
 
 /// Detects repeated events from one origin in one file, in either chronological or reverse order.
-class Routine {
+class RepetitionFilter {
 public:
     /// Adds the next event under the caller's `id`. Returns the ids of earlier events that can now be dropped.
-    std::vector<std::size_t> take(const Fact& fact, std::size_t number);
+    std::vector<std::size_t> add(const HistoryEvent& event, std::size_t id);
 
 private:
     /// Identical, nearly simultaneous events for one alert or group, e.g. from two servers.
     struct Round {
-        std::vector<std::size_t> numbers;
+        std::vector<std::size_t> eventIds;
         Time at = zeroTime;
         /// Rounds repeat each other only if both match. `epoch` changes with events that may affect any series, such as
         /// a restart.
-        std::uint64_t content = 0, era = 0;
+        std::uint64_t contentHash = 0, epoch = 0;
         bool isForward = true; ///< This round is later than the previous one.
-        bool repeats = false;
-        bool isTouched = false; ///< Another event has affected its alert or group since.
+        bool repeatsPrevious = false;
+        bool isInterrupted = false; ///< Another event has affected its alert or group since.
     };
 
     /// Adds an event to the series `key`. Returns the previous round's ids if it now lies between two identical rounds.
-    std::vector<std::size_t> repeat(
-        std::uint64_t key, std::uint64_t content, std::uint64_t era, const Fact& fact, std::size_t number);
-    void touch(std::uint64_t key);
+    std::vector<std::size_t> addToSeries(
+        std::uint64_t key, std::uint64_t contentHash, std::uint64_t epoch, const HistoryEvent& event, std::size_t id);
+    void interruptSeries(std::uint64_t key);
 
-    std::unordered_map<std::uint64_t, Round> m_rounds; ///< By hash of the alert or group.
-    std::uint64_t m_lives = 0; ///< starts, stops and reloads so far
-    std::uint64_t m_unnamed = 0; ///< Outcomes that name no group and so may affect any.
+    std::unordered_map<std::uint64_t, Round> m_lastRounds; ///< By hash of the alert or group.
+    std::uint64_t m_lifecycleEventCount = 0; ///< starts, stops and reloads so far
+    std::uint64_t m_grouplessOutcomeCount = 0; ///< Outcomes that name no group and so may affect any.
 };
 
 } // namespace halab::explain

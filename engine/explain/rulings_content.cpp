@@ -17,123 +17,123 @@
 
 namespace halab::explain::rulings {
 
-namespace content_detail {
+namespace {
 
 /// Counts the elements of `current` that are not in `previous`. Both must be sorted.
-std::size_t more(const std::vector<std::string>& now, const std::vector<std::string>& before)
+std::size_t countAdded(const std::vector<std::string>& current, const std::vector<std::string>& previous)
 {
     std::vector<std::string> out;
-    std::set_difference(now.begin(), now.end(), before.begin(), before.end(), std::back_inserter(out));
+    std::set_difference(current.begin(), current.end(), previous.begin(), previous.end(), std::back_inserter(out));
     return out.size();
 }
 
-Ruling tellsOf(const Repeat& repeat, const std::string& what)
+Diagnosis expectedDiagnosis(const RepeatedNotification& repeat, const std::string& description)
 {
-    return {.is = Answer::Yes, .answer = theMessage(repeat) + " " + what, .isExpected = true};
+    return {.applies = Certainty::Yes, .summary = notificationSubject(repeat) + " " + description, .isExpected = true};
 }
 
-std::string allResolved() { return Words::tr("says that all alerts of the group are resolved."); }
-std::string firingAgainWords(std::size_t alerts)
+std::string allResolvedText() { return I18n::tr("says that all alerts of the group are resolved."); }
+std::string firingAgainText(std::size_t alerts)
 {
-    return filled(Words::tr("reports %1 firing again after “resolved”."), {countWords(alerts, "alert")});
+    return formatText(I18n::tr("reports %1 firing again after “resolved”."), {formatCount(alerts, "alert")});
 }
 
 /// Describes what is new in `current`, or returns an empty string.
-std::string newsIn(const Content& before, const Content& again)
+std::string describeContentChange(const NotificationContent& previous, const NotificationContent& current)
 {
-    const auto firing = more(again.firing, before.firing);
-    const auto resolved = more(again.resolved, before.resolved);
+    const auto firing = countAdded(current.firing, previous.firing);
+    const auto resolved = countAdded(current.resolved, previous.resolved);
     if (firing > 0)
-        return again.firing.size() - more(again.firing, before.resolved) == firing
-            ? firingAgainWords(firing)
-            : filled(Words::tr("reports %1 in the group."), {countWords(firing, "more alert")});
+        return current.firing.size() - countAdded(current.firing, previous.resolved) == firing
+            ? firingAgainText(firing)
+            : formatText(I18n::tr("reports %1 in the group."), {formatCount(firing, "more alert")});
     if (resolved == 0)
         return {};
-    return again.firing.empty()
-        ? allResolved()
-        : filled(Words::tr("reports that some alerts of the group are resolved: %1."), {countWords(resolved, "alert")});
+    return current.firing.empty() ? allResolvedText()
+                                  : formatText(I18n::tr("reports that some alerts of the group are resolved: %1."),
+                                        {formatCount(resolved, "alert")});
 }
 
 /// Describes the change between notifications whose alerts are not fully known, or returns an empty string.
-std::string newsInStatus(const Repeat& repeat)
+std::string describeStatusChange(const RepeatedNotification& repeat)
 {
-    const auto& before = repeat.before;
-    const auto& again = repeat.again;
-    if (const auto alerts = firingAgain(repeat); !alerts.empty())
-        return firingAgainWords(alerts.size());
-    if (!before.isOver || !again.isOver || before.isOver == again.isOver)
+    const auto& previous = repeat.previous;
+    const auto& current = repeat.current;
+    if (const auto alerts = alertsFiringAgain(repeat); !alerts.empty())
+        return firingAgainText(alerts.size());
+    if (!previous.isAllResolved || !current.isAllResolved || previous.isAllResolved == current.isAllResolved)
         return {};
-    return *again.isOver ? allResolved() : Words::tr("reports new alerts in the group.");
+    return *current.isAllResolved ? allResolvedText() : I18n::tr("reports new alerts in the group.");
 }
 
-std::string newsInReason(const std::string& why)
+std::string describeChangeFromReason(const std::string& senderReason)
 {
-    if (why == reason::allResolved)
-        return allResolved();
-    if (why == reason::newResolved)
-        return Words::tr("says that some alerts of the group are resolved.");
-    return why == reason::newAlerts ? Words::tr("reports new alerts in the group.") : std::string();
+    if (senderReason == reason::allResolved)
+        return allResolvedText();
+    if (senderReason == reason::newResolved)
+        return I18n::tr("says that some alerts of the group are resolved.");
+    return senderReason == reason::newAlerts ? I18n::tr("reports new alerts in the group.") : std::string();
 }
 
-Duration sinceSameSender(const Repeat& repeat)
+Duration sinceSameSender(const RepeatedNotification& repeat)
 {
-    const auto& again = repeat.again;
-    const auto* own = &again;
-    while (own != repeat.history.messages.data() && (own == &again || own->member != again.member || own->failure))
-        --own;
-    return again.cameAt() - own->cameAt();
+    const auto& current = repeat.current;
+    const auto* candidate = &current;
+    while (candidate != repeat.history.notifications.data() &&
+        (candidate == &current || candidate->member != current.member || candidate->senderError))
+        --candidate;
+    return current.deliveryTime() - candidate->deliveryTime();
 }
 
-} // namespace content_detail
+} // namespace
 
-Ruling news(const Repeat& repeat)
+Diagnosis checkContentChanged(const RepeatedNotification& repeat)
 {
-    using namespace content_detail;
-    const auto [before, again] = contentsOf(repeat);
-    const bool areKnown = !before.isEmpty() && !again.isEmpty();
-    auto what = areKnown ? newsIn(before, again) : newsInStatus(repeat);
+    const auto [previous, current] = contentsOf(repeat);
+    const bool areKnown = !previous.isEmpty() && !current.isEmpty();
+    auto description = areKnown ? describeContentChange(previous, current) : describeStatusChange(repeat);
     // The same alerts count as new if they ended in between and the receiver has send_resolved off.
-    if (what.empty() && (!areKnown || repeat.before.isOver != true) && knewOfTheEarlier(repeat))
-        what = newsInReason(repeat.again.reason);
-    if (!what.empty())
-        return tellsOf(repeat, what);
+    if (description.empty() && (!areKnown || repeat.previous.isAllResolved != true) && senderHadPreviousEntry(repeat))
+        description = describeChangeFromReason(repeat.current.reason);
+    if (!description.empty())
+        return expectedDiagnosis(repeat, description);
     if (!areKnown)
-        return unknown(Words::tr("whether both notifications say the same"));
-    return no(before == again ? filled(Words::tr("Both notifications say the same: %1"),
-                                    {countWords(again.firing.size() + again.resolved.size(), "alert")})
-                              : Words::tr("The later notification has nothing new"));
+        return inconclusive(I18n::tr("whether both notifications say the same"));
+    return ruledOut(previous == current ? formatText(I18n::tr("Both notifications say the same: %1"),
+                                              {formatCount(current.firing.size() + current.resolved.size(), "alert")})
+                                        : I18n::tr("The later notification has nothing new"));
 }
 
-Ruling reminder(const Repeat& repeat)
+Diagnosis checkReminder(const RepeatedNotification& repeat)
 {
-    using namespace content_detail;
-    const auto& again = repeat.again;
-    const auto gap = again.cameAt() - repeat.before.cameAt();
+    const auto& current = repeat.current;
+    const auto gap = current.deliveryTime() - repeat.previous.deliveryTime();
     const auto interval = repeat.history.repeatInterval;
-    const bool knew = knewOfTheEarlier(repeat);
+    const bool knewPrevious = senderHadPreviousEntry(repeat);
     // An unconfirmed notification has no recorded reason. Only a reminder repeats content that the sender knows was
     // sent.
-    const bool isRepeated = again.looked && again.reason.empty() && knew && again.isOver == false &&
-        !again.alerts.empty() && again.alerts == repeat.before.alerts;
+    const bool isRepeated = current.logCheckedAt && current.reason.empty() && knewPrevious &&
+        current.isAllResolved == false && !current.alerts.empty() && current.alerts == repeat.previous.alerts;
     const NotificationKind classified = classify({.repeatsPrevious = true,
-        .senderSaysReminder = again.reason == reason::repeatInterval || isRepeated,
-        .senderKnewPrevious = knew,
+        .senderSaysReminder = current.reason == reason::repeatInterval || isRepeated,
+        .senderKnewPrevious = knewPrevious,
         .sincePrevious = gap,
         .sinceSameSender = sinceSameSender(repeat),
         .repeatInterval = interval});
     if (classified == NotificationKind::Reminder) {
-        return tellsOf(repeat,
-            filled(Words::tr("is a reminder: the alerts were still firing after repeat_interval%1."),
+        return expectedDiagnosis(repeat,
+            formatText(I18n::tr("is a reminder: the alerts were still firing after repeat_interval%1."),
                 {(interval ? ", " + formatDuration(*interval) : std::string())}));
     }
     if (interval)
-        return no(filled(Words::tr("Not a reminder: repeat_interval is %1"), {formatDuration(*interval)}));
-    if (again.looked) // a trace would have shown a reminder
-        return no();
-    static constexpr Duration shortest = std::chrono::seconds{30};
-    return gap < shortest
-        ? no(filled(Words::tr("Not a reminder: the second came %1 after the first"), {formatHumanDuration(gap)}))
-        : unknown(Words::tr("whether repeat_interval had passed"));
+        return ruledOut(formatText(I18n::tr("Not a reminder: repeat_interval is %1"), {formatDuration(*interval)}));
+    if (current.logCheckedAt) // a trace would have shown a reminder
+        return ruledOut();
+    static constexpr Duration plausibleIntervalMin = std::chrono::seconds{30};
+    return gap < plausibleIntervalMin
+        ? ruledOut(
+              formatText(I18n::tr("Not a reminder: the second came %1 after the first"), {formatHumanDuration(gap)}))
+        : inconclusive(I18n::tr("whether repeat_interval had passed"));
 }
 
 } // namespace halab::explain::rulings

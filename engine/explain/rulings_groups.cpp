@@ -9,179 +9,184 @@
 
 namespace halab::explain::rulings {
 
-namespace groups_detail {
+namespace {
 
 /// Returns true if `member` flushes the group under the configuration that it has at `at`.
-bool hasGroup(const Repeat& repeat, const GroupHistory& history, const std::string& member, Time at)
+bool hasGroup(const RepeatedNotification& repeat, const GroupHistory& history, const std::string& member, Time at)
 {
-    const auto* loaded = repeat.cluster.lastLoad(member, at);
+    const auto* loaded = repeat.cluster.lastStartOrReload(member, at);
     const auto from = loaded == nullptr ? Time::min() : loaded->at;
-    const auto first = std::find_if(std::ranges::lower_bound(history.facts, from, {}, &Fact::at), history.facts.end(),
-        [&](const Fact* fact) { return fact->what == What::Flushed && fact->member == member; });
-    return first != history.facts.end() && repeat.cluster.lastLoad(member, (*first)->at) == loaded;
+    const auto first = std::find_if(std::ranges::lower_bound(history.events, from, {}, &HistoryEvent::at),
+        history.events.end(),
+        [&](const HistoryEvent* event) { return event->kind == HistoryEventKind::Flushed && event->member == member; });
+    return first != history.events.end() && repeat.cluster.lastStartOrReload(member, (*first)->at) == loaded;
 }
 
-bool hasBothGroups(const Repeat& repeat, const Message& message)
+bool hasBothGroups(const RepeatedNotification& repeat, const SentNotification& notification)
 {
-    return hasGroup(repeat, repeat.earlier, message.member, message.at) &&
-        hasGroup(repeat, repeat.history, message.member, message.at);
+    return hasGroup(repeat, repeat.previousHistory, notification.member, notification.at) &&
+        hasGroup(repeat, repeat.history, notification.member, notification.at);
 }
 
 std::string labelDropAdvice(const std::string& names)
 {
-    return filled(Words::tr("If %1 only says which Prometheus sent the alert, remove it in Prometheus: "
-                            "alert_relabel_configs with action labeldrop."),
+    return formatText(I18n::tr("If %1 only says which Prometheus sent the alert, remove it in Prometheus: "
+                               "alert_relabel_configs with action labeldrop."),
         {names});
 }
 
-} // namespace groups_detail
+} // namespace
 
-Ruling newReceiver(const Repeat& repeat)
+Diagnosis checkNewReceiver(const RepeatedNotification& repeat)
 {
-    const auto& then = repeat.earlier.target.receiver;
-    const auto& now = repeat.history.target.receiver;
-    const auto& again = repeat.again;
-    const auto* loaded = repeat.cluster.lastLoad(again.member, again.at);
-    if (now == then || loaded == nullptr || loaded->at <= repeat.before.at || again.alerts.empty() ||
-        again.alerts != repeat.before.alerts)
-        return no();
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("The alerts were sent again because %1 loaded a configuration in which their route "
-                                   "leads to %2. Before, they had been sent to %3."),
-            {again.member, now, then}),
-        .because = Words::tr("The notification log knows a receiver by its name, so a renamed receiver is a new one."),
-        .advice = Words::tr("Rename a receiver when few alerts are firing."),
-        .facts = {loaded}};
+    const auto& previousReceiver = repeat.previousHistory.target.receiver;
+    const auto& currentReceiver = repeat.history.target.receiver;
+    const auto& current = repeat.current;
+    const auto* loaded = repeat.cluster.lastStartOrReload(current.member, current.at);
+    if (currentReceiver == previousReceiver || loaded == nullptr || loaded->at <= repeat.previous.at ||
+        current.alerts.empty() || current.alerts != repeat.previous.alerts)
+        return ruledOut();
+    return {.applies = Certainty::Yes,
+        .summary =
+            formatText(I18n::tr("The alerts were sent again because %1 loaded a configuration in which their route "
+                                "leads to %2. Before, they had been sent to %3."),
+                {current.member, currentReceiver, previousReceiver}),
+        .details = I18n::tr("The notification log knows a receiver by its name, so a renamed receiver is a new one."),
+        .advice = I18n::tr("Rename a receiver when few alerts are firing."),
+        .events = {loaded}};
 }
 
-Ruling twoIntegrations(const Repeat& repeat)
+Diagnosis checkTwoIntegrations(const RepeatedNotification& repeat)
 {
-    const auto& first = repeat.earlier.target;
+    const auto& first = repeat.previousHistory.target;
     const auto& second = repeat.history.target;
     if (first.integration == second.integration)
-        return no();
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("Two notifications came because the receiver %1 has two integrations that both send "
-                                   "to %2: %3 and %4."),
-            {second.receiver, repeat.again.to, std::min(first.integration, second.integration),
-                std::max(first.integration, second.integration)}),
-        .because = Words::tr("Each integration of a receiver sends its own notification."),
-        .advice = filled(
-            Words::tr("If both reach the same people, remove one of them from the receiver %1."), {second.receiver})};
+        return ruledOut();
+    return {.applies = Certainty::Yes,
+        .summary =
+            formatText(I18n::tr("Two notifications came because the receiver %1 has two integrations that both send "
+                                "to %2: %3 and %4."),
+                {second.receiver, repeat.current.receiverNode, std::min(first.integration, second.integration),
+                    std::max(first.integration, second.integration)}),
+        .details = I18n::tr("Each integration of a receiver sends its own notification."),
+        .advice = formatText(
+            I18n::tr("If both reach the same people, remove one of them from the receiver %1."), {second.receiver})};
 }
 
 /// A route puts an alert into one group, and members with one configuration have the same groups.
-Ruling twoConfigurations(const Repeat& repeat)
+Diagnosis checkConfigsDiffer(const RepeatedNotification& repeat)
 {
-    using namespace groups_detail;
-    const auto& before = repeat.before;
-    const auto& again = repeat.again;
-    if (before.member == again.member || !shareAnAlert(before, again) || hasBothGroups(repeat, before) ||
-        hasBothGroups(repeat, again) || !hasGroup(repeat, repeat.earlier, before.member, again.at))
-        return no();
-    const auto& then = repeat.earlier.target.group;
-    const auto& now = repeat.history.target.group;
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("Two notifications came because %1 and %2 have different configurations: %1 puts "
-                                   "the alert into the group %3, %2 into the group %4."),
-            {before.member, again.member, groupWords(then, now), groupWords(now, then)}),
-        .because = Words::tr("Alertmanagers recognise what the others have sent by the route and the labels of the "
-                             "group."),
-        .advice = Words::tr("Give all Alertmanagers the same configuration file, and reload each of them.")};
+    const auto& previous = repeat.previous;
+    const auto& current = repeat.current;
+    if (previous.member == current.member || !shareAnAlert(previous, current) || hasBothGroups(repeat, previous) ||
+        hasBothGroups(repeat, current) || !hasGroup(repeat, repeat.previousHistory, previous.member, current.at))
+        return ruledOut();
+    const auto& previousGroup = repeat.previousHistory.target.group;
+    const auto& currentGroup = repeat.history.target.group;
+    return {.applies = Certainty::Yes,
+        .summary =
+            formatText(I18n::tr("Two notifications came because %1 and %2 have different configurations: %1 puts "
+                                "the alert into the group %3, %2 into the group %4."),
+                {previous.member, current.member, formatGroup(previousGroup, currentGroup),
+                    formatGroup(currentGroup, previousGroup)}),
+        .details = I18n::tr("Alertmanagers recognise what the others have sent by the route and the labels of the "
+                            "group."),
+        .advice = I18n::tr("Give all Alertmanagers the same configuration file, and reload each of them.")};
 }
 
-Ruling regrouped(const Repeat& repeat)
+Diagnosis checkRegrouped(const RepeatedNotification& repeat)
 {
-    using namespace groups_detail;
-    const auto& again = repeat.again;
-    const auto* loaded = repeat.cluster.lastLoad(again.member, again.at);
-    const auto isEarlierFlush = [&](const Fact* fact) {
-        return fact->what == What::Flushed && fact->member == again.member && fact < loaded;
+    const auto& current = repeat.current;
+    const auto* loaded = repeat.cluster.lastStartOrReload(current.member, current.at);
+    const auto isEarlierFlush = [&](const HistoryEvent* event) {
+        return event->kind == HistoryEventKind::Flushed && event->member == current.member && event < loaded;
     };
-    if (loaded == nullptr || !shareAnAlert(repeat.before, again) || hasBothGroups(repeat, repeat.before) ||
-        hasBothGroups(repeat, again) || std::ranges::none_of(repeat.earlier.facts, isEarlierFlush))
-        return no();
-    const auto& then = repeat.earlier.target.group;
-    const auto& now = repeat.history.target.group;
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("%1 came because %2 loaded a configuration that puts the alert into another group: "
-                                   "%3 instead of %4."),
-            {theMessage(repeat), again.member, groupWords(now, then), groupWords(then, now)}),
-        .because = Words::tr("The notification log knows a group by its route and its labels. It had no entry for "
-                             "this notification under the new ones."),
-        .advice = Words::tr("Change group_by and the matchers of routes when few alerts are firing."),
-        .facts = {loaded}};
+    if (loaded == nullptr || !shareAnAlert(repeat.previous, current) || hasBothGroups(repeat, repeat.previous) ||
+        hasBothGroups(repeat, current) || std::ranges::none_of(repeat.previousHistory.events, isEarlierFlush))
+        return ruledOut();
+    const auto& previousGroup = repeat.previousHistory.target.group;
+    const auto& currentGroup = repeat.history.target.group;
+    return {.applies = Certainty::Yes,
+        .summary =
+            formatText(I18n::tr("%1 came because %2 loaded a configuration that puts the alert into another group: "
+                                "%3 instead of %4."),
+                {notificationSubject(repeat), current.member, formatGroup(currentGroup, previousGroup),
+                    formatGroup(previousGroup, currentGroup)}),
+        .details = I18n::tr("The notification log knows a group by its route and its labels. It had no entry for "
+                            "this notification under the new ones."),
+        .advice = I18n::tr("Change group_by and the matchers of routes when few alerts are firing."),
+        .events = {loaded}};
 }
 
-Ruling twoAlerts(const Repeat& repeat)
+Diagnosis checkLabelsDiffer(const RepeatedNotification& repeat)
 {
-    const auto now = readGroupKey(repeat.history.target.group);
-    if (&repeat.history == &repeat.earlier)
-        return no(filled(Words::tr("Not two alerts: both notifications are about %1"), {now.labels}));
-    const auto then = readGroupKey(repeat.earlier.target.group);
-    if (now.route != then.route || shareAnAlert(repeat.before, repeat.again))
-        return no();
-    const auto differ = differingLabels(then, now);
-    const auto names = joined(differ);
-    return {.is = Answer::Yes,
-        .answer =
-            filled(Words::tr("Two notifications came because there are two alerts, which differ in %1: %2 and %3."),
-                {names, then.labels, now.labels}),
-        .because = Words::tr("For Alertmanager, alerts with different labels are different alerts, and group_by puts "
-                             "them into different groups."),
-        .advice = groups_detail::labelDropAdvice(names),
-        .isExpected = !std::ranges::all_of(differ, namesItsSender)};
+    const auto currentGroup = parseGroupKey(repeat.history.target.group);
+    if (&repeat.history == &repeat.previousHistory)
+        return ruledOut(formatText(I18n::tr("Not two alerts: both notifications are about %1"), {currentGroup.labels}));
+    const auto previousGroup = parseGroupKey(repeat.previousHistory.target.group);
+    if (currentGroup.route != previousGroup.route || shareAnAlert(repeat.previous, repeat.current))
+        return ruledOut();
+    const auto differing = differingLabels(previousGroup, currentGroup);
+    const auto names = joined(differing);
+    return {.applies = Certainty::Yes,
+        .summary =
+            formatText(I18n::tr("Two notifications came because there are two alerts, which differ in %1: %2 and %3."),
+                {names, previousGroup.labels, currentGroup.labels}),
+        .details = I18n::tr("For Alertmanager, alerts with different labels are different alerts, and group_by puts "
+                            "them into different groups."),
+        .advice = labelDropAdvice(names),
+        .isExpected = !std::ranges::all_of(differing, isReplicaLabel)};
 }
 
-Ruling alertCopies(const Reports& reports, const Message& message)
+Diagnosis checkAlertCopies(const ReceivedAlertIndex& receivedAlerts, const SentNotification& notification)
 {
-    if (message.flush == nullptr || message.alerts.size() < 2)
-        return no();
-    const auto labelsOf = [](const Fact* report) { return readGroupKey(":" + report->text); };
-    std::map<std::string, const Fact*> firstReports; // By alert name, job and instance.
-    for (const AlertMark& alert : message.alerts) {
-        const auto received = reports.before(*message.flush, alert);
-        const auto hasSameSender = [&](const Fact* report) {
-            return !report->peer.empty() && report->peer == received.front()->peer;
+    if (notification.flush == nullptr || notification.alerts.size() < 2)
+        return ruledOut();
+    const auto labelsOf = [](const HistoryEvent* update) { return parseGroupKey(":" + update->text); };
+    std::map<std::string, const HistoryEvent*> firstUpdates; // By alert name, job and instance.
+    for (const AlertRef& alert : notification.alerts) {
+        const auto received = receivedAlerts.updatesBefore(*notification.flush, alert);
+        const auto hasSameSender = [&](const HistoryEvent* update) {
+            return !update->peer.empty() && update->peer == received.front()->peer;
         };
         if (!alert.isFiring || received.empty() || !std::ranges::all_of(received, hasSameSender))
             continue;
-        const Fact* report = received.front();
-        auto labels = labelsOf(report).values;
-        const Fact* other =
-            firstReports.try_emplace(alert.name + "\n" + labels["job"] + "\n" + labels["instance"], report)
+        const HistoryEvent* update = received.front();
+        auto labels = labelsOf(update).values;
+        const HistoryEvent* other =
+            firstUpdates.try_emplace(alert.name + "\n" + labels["job"] + "\n" + labels["instance"], update)
                 .first->second;
-        if (other->peer == report->peer)
+        if (other->peer == update->peer)
             continue;
-        const auto names = joined(differingLabels(labelsOf(other), labelsOf(report)));
-        return {.is = Answer::Yes,
-            .answer =
-                filled(Words::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
-                                 "alerts, which begin and end separately."),
-                    {std::min(other->peer, report->peer), std::max(other->peer, report->peer), names}),
-            .because = Words::tr("Both are in the same group, so one notification lists the alert twice."),
-            .advice = groups_detail::labelDropAdvice(names),
-            .facts = {other, report}};
+        const auto names = joined(differingLabels(labelsOf(other), labelsOf(update)));
+        return {.applies = Certainty::Yes,
+            .summary = formatText(
+                I18n::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
+                         "alerts, which begin and end separately."),
+                {std::min(other->peer, update->peer), std::max(other->peer, update->peer), names}),
+            .details = I18n::tr("Both are in the same group, so one notification lists the alert twice."),
+            .advice = labelDropAdvice(names),
+            .events = {other, update}};
     }
-    return no();
+    return ruledOut();
 }
 
-Ruling twoRoutes(const Repeat& repeat)
+Diagnosis checkTwoRoutes(const RepeatedNotification& repeat)
 {
-    using namespace groups_detail;
-    const auto now = routeOfGroup(repeat.history.target.group);
-    if (&repeat.history == &repeat.earlier)
-        return no(filled(Words::tr("Both came through the same route, %1"), {now}));
-    const auto then = routeOfGroup(repeat.earlier.target.group);
-    if (now == then || (!hasBothGroups(repeat, repeat.before) && !hasBothGroups(repeat, repeat.again)))
-        return no();
-    return {.is = Answer::Yes,
-        .answer = filled(Words::tr("Two notifications came because two routes lead to %1: %2 and %3."),
-            {repeat.history.target.receiver, then, now}),
-        .because = Words::tr(
+    const auto currentRoute = routeOfGroup(repeat.history.target.group);
+    if (&repeat.history == &repeat.previousHistory)
+        return ruledOut(formatText(I18n::tr("Both came through the same route, %1"), {currentRoute}));
+    const auto previousRoute = routeOfGroup(repeat.previousHistory.target.group);
+    if (currentRoute == previousRoute ||
+        (!hasBothGroups(repeat, repeat.previous) && !hasBothGroups(repeat, repeat.current)))
+        return ruledOut();
+    return {.applies = Certainty::Yes,
+        .summary = formatText(I18n::tr("Two notifications came because two routes lead to %1: %2 and %3."),
+            {repeat.history.target.receiver, previousRoute, currentRoute}),
+        .details = I18n::tr(
             "Both routes match the alert. Each route has its own groups and notifies its receiver separately."),
-        .advice = Words::tr("`continue: true` in the first route also passes its alerts to the second one. Remove it, "
-                            "or make the matchers of one route stricter.")};
+        .advice = I18n::tr("`continue: true` in the first route also passes its alerts to the second one. Remove it, "
+                           "or make the matchers of one route stricter.")};
 }
 
 } // namespace halab::explain::rulings

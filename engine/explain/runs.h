@@ -14,21 +14,21 @@
 namespace halab::explain {
 
 /// A chronological sequence of lines from one process in one file.
-struct Run {
+struct LogSegment {
     std::string name = {}; ///< The member name, from the file name or the user.
     std::string folder = {}; ///< The name of the file's parent folder.
     std::string file = {};
-    Origin origin = {}; ///< Derived from the lines' metadata.
-    bool isNamed = false;
-    bool isAlertmanagers = false; ///< If false, the lines may be from another program with the same log format.
-    bool isOfPrometheus = false; ///< Both flags are set if the two programs' lines cannot be separated.
+    LogOrigin origin = {}; ///< Derived from the lines' metadata.
+    bool isNamedByUser = false;
+    bool isFromAlertmanager = false; ///< If false, the lines may be from another program with the same log format.
+    bool isFromPrometheus = false; ///< Both flags are set if the two programs' lines cannot be separated.
     bool isDebug = false;
     Time from = zeroTime, until = zeroTime;
-    std::deque<PackedFact> facts = {}; ///< in order of time
-    std::vector<std::uint64_t> lines = {}; ///< Parallel to `events`. Used to detect lines that were saved twice.
+    std::deque<PackedEvent> events = {}; ///< in order of time
+    std::vector<std::uint64_t> lineHashes = {}; ///< Parallel to `events`. Used to detect lines that were saved twice.
 };
 
 /// Adds the segments' events and servers to `logs`. A line that appears in several files counts once.
-void addRuns(std::vector<Run> runs, PackedLogs& logs);
+void addSegments(std::vector<LogSegment> segments, PackedLogs& logs);
 
 } // namespace halab::explain

@@ -15,15 +15,15 @@ namespace halab::explain {
 /// A parsed log line and its location in the saved file.
 struct SavedLine {
     LogLine line;
-    Origin origin; ///< Empty if no metadata identifies the line's source.
+    LogOrigin origin; ///< Empty if no metadata identifies the line's source.
     int number = 0; ///< 1-based line number in the file.
     std::size_t offset = 0; ///< Byte offset of the line in the file.
     std::string_view text; ///< The original log line, without any prefix or wrapper.
 };
 
-using TakeLine = std::function<void(const SavedLine& saved)>;
+using SavedLineCallback = std::function<void(const SavedLine& saved)>;
 
 /// Calls `onLine` for each log line found in `text`, in file order.
-void eachSavedLine(std::string_view text, const TakeLine& take);
+void forEachSavedLine(std::string_view text, const SavedLineCallback& onLine);
 
 } // namespace halab::explain

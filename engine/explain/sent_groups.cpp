@@ -15,27 +15,27 @@
 
 namespace halab::explain {
 
-namespace sent_groups_detail {
+namespace {
 
 using std::chrono::milliseconds;
 
 /// An index of one member's flushes so far.
-class Flushes {
+class MemberFlushes {
 public:
-    void flushed(const Fact& fact)
+    void add(const HistoryEvent& event)
     {
-        const auto* before = std::exchange(m_flushes[fact.target.group], &fact);
-        m_recent.push_back(&fact);
-        if (before == nullptr || before->alerts != fact.alerts)
-            m_news.insert(&fact);
-        for (const auto& alert : fact.alerts)
-            m_groupsOfAlerts[alert.id.empty() ? alert.name : alert.id].insert(fact.target.group);
+        const auto* previous = std::exchange(m_lastFlushByGroup[event.target.group], &event);
+        m_allFlushes.push_back(&event);
+        if (previous == nullptr || previous->alerts != event.alerts)
+            m_changedFlushes.insert(&event);
+        for (const auto& alert : event.alerts)
+            m_groupsOfAlerts[alert.fingerprint.empty() ? alert.name : alert.fingerprint].insert(event.target.group);
     }
 
     /// Returns the groups that were flushed with this alert, or nullptr.
-    const std::set<std::string>* groupsWith(const AlertMark& alert) const
+    const std::set<std::string>* groupsWith(const AlertRef& alert) const
     {
-        for (const auto* key : {&alert.id, &alert.name})
+        for (const auto* key : {&alert.fingerprint, &alert.name})
             if (const auto groups = m_groupsOfAlerts.find(*key); groups != m_groupsOfAlerts.end())
                 return &groups->second;
         return nullptr;
@@ -43,93 +43,104 @@ public:
 
     /// Returns the latest flush of one of `groups` (of any group if empty), or nullptr. Prefers one that is not in
     /// `completed`.
-    const Fact* last(const std::set<std::string>& groups, const std::set<const Fact*>& done = {}) const
+    const HistoryEvent* findLatest(
+        const std::set<std::string>& groups, const std::set<const HistoryEvent*>& completed = {}) const
     {
-        static constexpr std::ptrdiff_t nearby = 50; // usually enough, and faster than looking up many groups
-        const auto begin = m_recent.rbegin();
-        const auto end = begin + std::min<std::ptrdiff_t>(nearby, m_recent.rend() - begin);
-        const auto isWanted = [&](const Fact* flush) { return groups.empty() || groups.contains(flush->target.group); };
-        const auto open =
-            std::find_if(begin, end, [&](const Fact* flush) { return isWanted(flush) && !done.contains(flush); });
-        if (open != end)
-            return withNews(open, end, [&](const Fact* flush) { return isWanted(flush) && !done.contains(flush); });
-        if (const auto found = std::find_if(begin, end, isWanted); found != end)
+        static constexpr std::ptrdiff_t recentFlushesMax = 50; // usually enough, and faster than looking up many groups
+        const auto begin = m_allFlushes.rbegin();
+        const auto end = begin + std::min<std::ptrdiff_t>(recentFlushesMax, m_allFlushes.rend() - begin);
+        const auto isCandidate = [&](const HistoryEvent* flush) {
+            return groups.empty() || groups.contains(flush->target.group);
+        };
+        const auto pending = std::find_if(
+            begin, end, [&](const HistoryEvent* flush) { return isCandidate(flush) && !completed.contains(flush); });
+        if (pending != end)
+            return preferChanged(pending, end,
+                [&](const HistoryEvent* flush) { return isCandidate(flush) && !completed.contains(flush); });
+        if (const auto found = std::find_if(begin, end, isCandidate); found != end)
             return *found;
-        const Fact* out = nullptr;
+        const HistoryEvent* out = nullptr;
         for (const auto& group : groups)
-            if (const auto flush = m_flushes.find(group);
-                flush != m_flushes.end() && (out == nullptr || flush->second->at > out->at))
+            if (const auto flush = m_lastFlushByGroup.find(group);
+                flush != m_lastFlushByGroup.end() && (out == nullptr || flush->second->at > out->at))
                 out = flush->second;
         return out;
     }
 
 private:
     /// Returns a pending flush with changed alerts from the second up to `last`, or else `*last`.
-    template <class Iterator, class IsOpen> const Fact* withNews(Iterator last, Iterator end, IsOpen isOpen) const
+    template <class Iterator, class IsOpen>
+    const HistoryEvent* preferChanged(Iterator last, Iterator end, IsOpen isPending) const
     {
-        static constexpr Duration atOnce = std::chrono::seconds{1};
-        for (auto flush = last; flush != end && (*last)->at - (*flush)->at < atOnce; ++flush)
-            if (m_news.contains(*flush) && isOpen(*flush))
+        static constexpr Duration window = std::chrono::seconds{1};
+        for (auto flush = last; flush != end && (*last)->at - (*flush)->at < window; ++flush)
+            if (m_changedFlushes.contains(*flush) && isPending(*flush))
                 return *flush;
         return *last;
     }
 
-    std::vector<const Fact*> m_recent; ///< Sorted by time.
-    std::map<std::string, const Fact*> m_flushes;
+    std::vector<const HistoryEvent*> m_allFlushes; ///< Sorted by time.
+    std::map<std::string, const HistoryEvent*> m_lastFlushByGroup;
     /// By fingerprint, or by name if the log has no fingerprints.
     std::map<std::string, std::set<std::string>> m_groupsOfAlerts;
-    std::set<const Fact*> m_news; ///< Flushes whose alerts or states differ from the group's previous flush.
+    /// Flushes whose alerts or states differ from the group's previous flush.
+    std::set<const HistoryEvent*> m_changedFlushes;
 };
 
 /// The flushes that already have an outcome, by member and integration. A flush has one outcome per integration.
-class Done {
+class CompletedFlushes {
 public:
-    const std::set<const Fact*>& of(const Fact& outcome) { return m_flushes[keyOf(outcome)]; }
-    void note(const Fact& outcome, const Fact* flush)
+    const std::set<const HistoryEvent*>& forIntegrationOf(const HistoryEvent& outcome)
     {
-        if (outcome.what != What::AttemptFailed) // a failed attempt is retried
+        return m_flushes[keyOf(outcome)];
+    }
+    void markCompleted(const HistoryEvent& outcome, const HistoryEvent* flush)
+    {
+        if (outcome.kind != HistoryEventKind::AttemptFailed) // a failed attempt is retried
             m_flushes[keyOf(outcome)].insert(flush);
     }
 
 private:
     using Key = std::tuple<std::string, std::string, std::string>;
-    static Key keyOf(const Fact& outcome)
+    static Key keyOf(const HistoryEvent& outcome)
     {
         return {outcome.member, outcome.target.receiver, outcome.target.integration};
     }
 
-    std::map<Key, std::set<const Fact*>> m_flushes;
+    std::map<Key, std::set<const HistoryEvent*>> m_flushes;
 };
 
 /// Maps each receiver to the groups that events name together with it. If there are none, uses the groups whose flushes
 /// most often directly precede its notifications.
-std::map<std::string, std::set<std::string>> groupsOfReceivers(const Record& record)
+std::map<std::string, std::set<std::string>> groupsOfReceivers(const ClusterHistory& clusterHistory)
 {
-    static constexpr Duration atOnce = milliseconds{100};
+    static constexpr Duration window = milliseconds{100};
     std::map<std::string, std::set<std::string>> out;
     std::map<std::string, std::map<std::string, int>> votes;
-    std::map<std::string, Flushes> flushes; // by member
-    Done done;
-    for (const auto& fact : record.facts) {
-        const auto& target = fact.target;
-        if (fact.what == What::Flushed && !target.group.empty())
-            flushes[fact.member].flushed(fact);
+    std::map<std::string, MemberFlushes> flushes; // by member
+    CompletedFlushes completed;
+    for (const auto& event : clusterHistory.events) {
+        const auto& target = event.target;
+        if (event.kind == HistoryEventKind::Flushed && !target.group.empty())
+            flushes[event.member].add(event);
         else if (!target.group.empty() && !target.receiver.empty())
             out[target.receiver].insert(target.group);
-        else if (const auto* flush = target.receiver.empty() ? nullptr : flushes[fact.member].last({}, done.of(fact));
-                 flush != nullptr && fact.at - flush->at < atOnce) {
+        else if (const auto* flush = target.receiver.empty()
+                     ? nullptr
+                     : flushes[event.member].findLatest({}, completed.forIntegrationOf(event));
+                 flush != nullptr && event.at - flush->at < window) {
             ++votes[target.receiver][flush->target.group];
-            done.note(fact, flush);
+            completed.markCompleted(event, flush);
         }
     }
     for (const auto& [receiver, groups] : votes) {
         if (out.contains(receiver))
             continue; // votes may come from unrelated simultaneous flushes
-        int most = 0;
-        for (const auto& [group, number] : groups)
-            most = std::max(most, number);
-        for (const auto& [group, number] : groups)
-            if (number * 2 > most)
+        int votesMax = 0;
+        for (const auto& [group, voteCount] : groups)
+            votesMax = std::max(votesMax, voteCount);
+        for (const auto& [group, voteCount] : groups)
+            if (voteCount * 2 > votesMax)
                 out[receiver].insert(group);
     }
     return out;
@@ -137,83 +148,89 @@ std::map<std::string, std::set<std::string>> groupsOfReceivers(const Record& rec
 
 /// Narrows down by route the groups that a receiver's notification may belong to. A group's first notification precedes
 /// any event that names both, and the log may end right after it.
-class Candidates {
+class CandidateGroups {
 public:
-    explicit Candidates(const Record& record)
+    explicit CandidateGroups(const ClusterHistory& clusterHistory)
     {
         ReceiverRoutes routes;
-        const auto known = groupsOfReceivers(record);
+        const auto known = groupsOfReceivers(clusterHistory);
         for (const auto& [receiver, groups] : known)
             for (const auto& group : groups)
-                routes.learn({.group = group, .receiver = receiver, .integration = {}});
+                routes.addTarget({.group = group, .receiver = receiver, .integration = {}});
         std::set<std::string> flushed;
-        for (const auto& fact : record.facts)
-            if (fact.what == What::Flushed && !fact.target.group.empty() && flushed.insert(fact.target.group).second)
+        for (const auto& event : clusterHistory.events)
+            if (event.kind == HistoryEventKind::Flushed && !event.target.group.empty() &&
+                flushed.insert(event.target.group).second)
                 for (const auto& [receiver, groups] : known)
-                    m_groups[receiver][routes.leads(fact.target.group, receiver)].insert(fact.target.group);
+                    m_groups[receiver][routes.leadsTo(event.target.group, receiver)].insert(event.target.group);
     }
 
     /// Returns the likely flush of `outcome`, or nullptr. Prefers a route known to lead to the receiver, and tries
     /// unknown routes if all those flushes are completed.
-    const Fact* flushOf(const Fact& outcome, const Flushes& flushes, const std::set<const Fact*>& done) const
+    const HistoryEvent* flushOf(
+        const HistoryEvent& outcome, const MemberFlushes& flushes, const std::set<const HistoryEvent*>& completed) const
     {
-        const auto own = m_groups.find(outcome.target.receiver);
-        if (own == m_groups.end())
-            return flushes.last({}, done);
-        const auto last = [&](Answer leads) {
-            const auto groups = own->second.find(leads);
-            return groups == own->second.end() ? nullptr : flushes.last(groups->second, done);
+        const auto receiverGroups = m_groups.find(outcome.target.receiver);
+        if (receiverGroups == m_groups.end())
+            return flushes.findLatest({}, completed);
+        const auto last = [&](Certainty leads) {
+            const auto groups = receiverGroups->second.find(leads);
+            return groups == receiverGroups->second.end() ? nullptr : flushes.findLatest(groups->second, completed);
         };
-        const auto* sure = last(Answer::Yes);
-        if (sure != nullptr && !done.contains(sure))
-            return sure;
-        const auto* other = last(Answer::Unknown);
-        return other != nullptr && !done.contains(other) ? other : sure;
+        const auto* onKnownRoute = last(Certainty::Yes);
+        if (onKnownRoute != nullptr && !completed.contains(onKnownRoute))
+            return onKnownRoute;
+        const auto* onUnknownRoute = last(Certainty::Unknown);
+        return onUnknownRoute != nullptr && !completed.contains(onUnknownRoute) ? onUnknownRoute : onKnownRoute;
     }
 
 private:
     /// By receiver, then by whether the group's route leads to it.
-    std::map<std::string, std::map<Answer, std::set<std::string>>> m_groups;
+    std::map<std::string, std::map<Certainty, std::set<std::string>>> m_groups;
 };
 
-} // namespace sent_groups_detail
+} // namespace
 
-void nameSentGroups(Record& record)
+void inferSentGroups(ClusterHistory& clusterHistory)
 {
-    using namespace sent_groups_detail;
-    Timetable<std::pair<std::string, std::string>, Entry> entries; // by receiver and integration
-    for (const auto& fact : record.facts)
-        if (fact.entry)
-            entries.add({fact.target.receiver, fact.target.integration}, fact.entry->at, &*fact.entry);
-    const Candidates candidates(record);
-    std::map<std::string, Flushes> flushes; // by member
-    std::set<std::pair<std::string, Time>> named; // each entry matches one notification, even if two are simultaneous
-    Done done;
-    for (auto& fact : record.facts) {
-        if (fact.what == What::Flushed && !fact.target.group.empty())
-            flushes[fact.member].flushed(fact);
-        if ((fact.what != What::Sent && fact.what != What::KeptSilent) || !fact.target.group.empty())
+    TimeIndex<std::pair<std::string, std::string>, NflogEntry> entries; // by receiver and integration
+    for (const auto& event : clusterHistory.events)
+        if (event.entry)
+            entries.add({event.target.receiver, event.target.integration}, event.entry->at, &*event.entry);
+    const CandidateGroups candidates(clusterHistory);
+    std::map<std::string, MemberFlushes> flushes; // by member
+    // each entry matches one notification, even if two are simultaneous
+    std::set<std::pair<std::string, Time>> usedEntries;
+    CompletedFlushes completed;
+    for (auto& event : clusterHistory.events) {
+        if (event.kind == HistoryEventKind::Flushed && !event.target.group.empty())
+            flushes[event.member].add(event);
+        if ((event.kind != HistoryEventKind::Sent && event.kind != HistoryEventKind::Skipped) ||
+            !event.target.group.empty())
             continue;
-        const auto* entry = fact.what != What::Sent
+        const auto* entry = event.kind != HistoryEventKind::Sent
             ? nullptr
-            : entries.nearest({fact.target.receiver, fact.target.integration}, fact.at, [&](const Entry& one) {
-                  return !named.contains({one.target.group, one.at});
-              });
+            : entries.nearest(
+                  {event.target.receiver, event.target.integration}, event.at, [&](const NflogEntry& candidate) {
+                      return !usedEntries.contains({candidate.target.group, candidate.at});
+                  });
         if (entry != nullptr) {
-            fact.target.group = entry->target.group;
-            named.emplace(entry->target.group, entry->at);
-            done.note(fact, flushes[fact.member].last({fact.target.group}, done.of(fact)));
+            event.target.group = entry->target.group;
+            usedEntries.emplace(entry->target.group, entry->at);
+            completed.markCompleted(
+                event, flushes[event.member].findLatest({event.target.group}, completed.forIntegrationOf(event)));
             continue;
         }
-        const auto& own = flushes[fact.member];
-        const Fact* flush = nullptr;
-        if (fact.alerts.empty())
-            flush = candidates.flushOf(fact, own, done.of(fact));
-        else if (const auto* groups = own.groupsWith(fact.alerts.front())) // simultaneous lines are unordered
-            flush = own.last(*groups, done.of(fact));
-        fact.target.group = flush == nullptr ? std::string() : flush->target.group;
+        const auto& memberFlushes = flushes[event.member];
+        const HistoryEvent* flush = nullptr;
+        if (event.alerts.empty())
+            flush = candidates.flushOf(event, memberFlushes, completed.forIntegrationOf(event));
+        // simultaneous lines are unordered
+        else if (const auto* groups = memberFlushes.groupsWith(event.alerts.front()))
+            flush = memberFlushes.findLatest(*groups, completed.forIntegrationOf(event));
+        event.target.group = flush == nullptr ? std::string() : flush->target.group;
         if (flush != nullptr)
-            done.note(fact, flush);
+            completed.markCompleted(event, flush);
     }
 }
 

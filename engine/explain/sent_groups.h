@@ -8,6 +8,6 @@
 namespace halab::explain {
 
 /// Sets the group of each Sent or Skipped event that has none, if it can be inferred.
-void nameSentGroups(Record& record);
+void inferSentGroups(ClusterHistory& clusterHistory);
 
 } // namespace halab::explain

@@ -15,193 +15,201 @@
 
 namespace halab::explain {
 
-namespace silent_detail {
+namespace {
 
 /// The input for diagnosing a missing notification.
-struct Case {
-    const Record& record;
-    const Cluster& cluster;
+struct UnnotifiedGroup {
+    const ClusterHistory& clusterHistory;
+    const ClusterTimeline& cluster;
     const GroupHistory& history;
-    const std::vector<Sending>& sendings;
+    const std::vector<SendOutcome>& outcomes;
 };
 
-Ruling because(std::string answer, std::string why = {})
+Diagnosis confirmedCause(std::string summary, std::string details = {})
 {
-    return {.is = Answer::Yes, .answer = std::move(answer), .because = std::move(why)};
+    return {.applies = Certainty::Yes, .summary = std::move(summary), .details = std::move(details)};
 }
 
 /// Returns a diagnosis for normal or intended behavior.
-Ruling asWished(std::string answer, std::string why = {})
+Diagnosis expectedCause(std::string summary, std::string details = {})
 {
-    auto out = because(std::move(answer), std::move(why));
+    auto out = confirmedCause(std::move(summary), std::move(details));
     out.isExpected = true;
     return out;
 }
 
-const Fact* last(const GroupHistory& history, What what)
+const HistoryEvent* lastUncancelledEvent(const GroupHistory& history, HistoryEventKind kind)
 {
-    const auto found = std::find_if(history.facts.rbegin(), history.facts.rend(), [&](const Fact* fact) {
-        return fact->what == what && !fact->text.ends_with("context canceled"); // a reload or a shutdown
+    const auto found = std::find_if(history.events.rbegin(), history.events.rend(), [&](const HistoryEvent* event) {
+        return event->kind == kind && !event->text.ends_with("context canceled"); // a reload or a shutdown
     });
-    return found == history.facts.rend() ? nullptr : *found;
+    return found == history.events.rend() ? nullptr : *found;
 }
 
 /// Returns true if an attempt got no response, and so may have been delivered.
-bool isUnanswered(const Case& one)
+bool hasUnansweredAttempt(const UnnotifiedGroup& group)
 {
-    return std::ranges::any_of(one.sendings, [](const Sending& sending) { return sending.unanswered > 0; });
+    return std::ranges::any_of(
+        group.outcomes, [](const SendOutcome& outcome) { return outcome.unansweredAttempts > 0; });
 }
 
-Ruling unanswered(const Case& one)
+Diagnosis checkNoResponse(const UnnotifiedGroup& group)
 {
-    return isUnanswered(one) ? rulingOfFailures(one.history, one.sendings) : Ruling{.is = Answer::No};
+    return hasUnansweredAttempt(group) ? diagnoseUndelivered(group.history, group.outcomes)
+                                       : Diagnosis{.applies = Certainty::No};
 }
 
-Ruling refused(const Case& one)
+Diagnosis checkRejected(const UnnotifiedGroup& group)
 {
-    return one.sendings.empty() ? Ruling{.is = Answer::No} : rulingOfFailures(one.history, one.sendings);
+    return group.outcomes.empty() ? Diagnosis{.applies = Certainty::No}
+                                  : diagnoseUndelivered(group.history, group.outcomes);
 }
 
-Ruling muted(const Case& one)
+Diagnosis checkMuted(const UnnotifiedGroup& group)
 {
-    const auto* fact = last(one.history, What::KeptSilent);
-    return fact == nullptr || fact->text.empty()
-        ? Ruling{.is = Answer::No}
-        : asWished(filled(Words::tr("No notification came because of %1."), {fact->text}));
+    const auto* event = lastUncancelledEvent(group.history, HistoryEventKind::Skipped);
+    return event == nullptr || event->text.empty()
+        ? Diagnosis{.applies = Certainty::No}
+        : expectedCause(formatText(I18n::tr("No notification came because of %1."), {event->text}));
 }
 
 /// Returns the labels that the group's alerts are known to have.
 model::Labels knownLabels(const GroupHistory& history)
 {
     model::LabelsBuilder labels;
-    for (const auto& [name, value] : readGroupKey(history.target.group).values)
+    for (const auto& [name, value] : parseGroupKey(history.target.group).values)
         labels.set(name, value);
-    for (const auto* fact : history.facts)
-        if (fact->alerts.size() == 1)
-            labels.set(model::alertNameLabel, fact->alerts.front().name);
+    for (const auto* event : history.events)
+        if (event->alerts.size() == 1)
+            labels.set(model::alertNameLabel, event->alerts.front().name);
     return labels.labels();
 }
 
 /// Checks for a silence that was active at the last flush. All labels that it matches on must be known.
-Ruling silenced(const Case& one)
+Diagnosis checkSilenced(const UnnotifiedGroup& group)
 {
-    const auto labels = knownLabels(one.history);
-    const auto* flush = last(one.history, What::Flushed);
-    for (const auto& silence : one.record.silences) {
+    const auto labels = knownLabels(group.history);
+    const auto* flush = lastUncancelledEvent(group.history, HistoryEventKind::Flushed);
+    for (const auto& silence : group.clusterHistory.silences) {
         const bool wasActive = flush != nullptr && silence.startsAt <= flush->at && silence.endsAt > flush->at;
         const bool matches = std::all_of(silence.matchers.begin(), silence.matchers.end(),
             [&](const model::Matcher& matcher) { return labels.has(matcher.name()) && matcher.matches(labels); });
         if (wasActive && matches)
-            return asWished(filled(Words::tr("No notification came because of a silence by %1: %2"),
-                                {silence.createdBy, silence.comment}),
-                filled(Words::tr("The silence ends at %1 on %2, unless somebody expires it earlier."),
-                    {clockWords(silence.endsAt).substr(0, 8), dateWords(silence.endsAt)}));
+            return expectedCause(formatText(I18n::tr("No notification came because of a silence by %1: %2"),
+                                     {silence.createdBy, silence.comment}),
+                formatText(I18n::tr("The silence ends at %1 on %2, unless somebody expires it earlier."),
+                    {formatTimeOfDay(silence.endsAt).substr(0, 8), formatLongDate(silence.endsAt)}));
     }
-    return {.is = Answer::No};
+    return {.applies = Certainty::No};
 }
 
-Ruling unnamed(const Case& one)
+Diagnosis checkAmbiguousFailure(const UnnotifiedGroup& group)
 {
-    return one.history.doubts.empty() ? Ruling{.is = Answer::No} : rulingOfDoubts(one.history);
+    return group.history.ambiguousFailures.empty() ? Diagnosis{.applies = Certainty::No}
+                                                   : diagnoseAmbiguousFailures(group.history);
 }
 
-Ruling resolvedBefore(const Case& one)
+Diagnosis checkResolvedBeforeFlush(const UnnotifiedGroup& group)
 {
     bool isResolved = false;
-    for (const auto* fact : one.history.facts) {
-        if (fact->what != What::Flushed || fact->alerts.empty())
+    for (const auto* event : group.history.events) {
+        if (event->kind != HistoryEventKind::Flushed || event->alerts.empty())
             continue;
-        if (std::any_of(fact->alerts.begin(), fact->alerts.end(), [](const auto& alert) { return alert.isFiring; }))
-            return {.is = Answer::No};
+        if (std::any_of(event->alerts.begin(), event->alerts.end(), [](const auto& alert) { return alert.isFiring; }))
+            return {.applies = Certainty::No};
         isResolved = true;
     }
     return isResolved
-        ? asWished(Words::tr("No notification came because the alerts were resolved before the group was flushed."))
-        : Ruling{.is = Answer::No};
+        ? expectedCause(I18n::tr("No notification came because the alerts were resolved before the group was flushed."))
+        : Diagnosis{.applies = Certainty::No};
 }
 
 /// Checks whether the group predates the logs, as it does if it was flushed before any of its alerts was received.
-Ruling startedBefore(const Case& one)
+Diagnosis checkOlderThanLogs(const UnnotifiedGroup& group)
 {
-    const auto found = std::ranges::find(one.history.facts, What::Flushed, &Fact::what);
-    if (found == one.history.facts.end() || (*found)->alerts.empty())
-        return {.is = Answer::No};
+    const auto found = std::ranges::find(group.history.events, HistoryEventKind::Flushed, &HistoryEvent::kind);
+    if (found == group.history.events.end() || (*found)->alerts.empty())
+        return {.applies = Certainty::No};
     const auto& flush = **found;
-    if (one.record.olderGroups.contains(one.history.target.group))
-        return asWished(Words::tr("The group is older than this time range, so the notification may have been sent "
-                                  "before."));
-    const auto hasCome = [&](const Fact& fact) {
-        return fact.what == What::AlertCame && fact.member == flush.member &&
-            std::ranges::any_of(fact.alerts, [&](const AlertMark& alert) {
-                return std::ranges::find(flush.alerts, alert.name, &AlertMark::name) != flush.alerts.end();
+    if (group.clusterHistory.olderGroups.contains(group.history.target.group))
+        return expectedCause(I18n::tr("The group is older than this time range, so the notification may have been sent "
+                                      "before."));
+    const auto isReceipt = [&](const HistoryEvent& event) {
+        return event.kind == HistoryEventKind::AlertReceived && event.member == flush.member &&
+            std::ranges::any_of(event.alerts, [&](const AlertRef& alert) {
+                return std::ranges::find(flush.alerts, alert.name, &AlertRef::name) != flush.alerts.end();
             });
     };
     // Search backwards: alerts are resent regularly, so a match is usually close.
-    const auto& facts = one.record.facts;
-    const auto end = facts.begin() + (&flush - facts.data());
-    return std::any_of(std::make_reverse_iterator(end), facts.rend(), hasCome)
-        ? Ruling{.is = Answer::No}
-        : asWished(Words::tr("The alerts are older than these logs, so the notification may have been sent before."));
+    const auto& events = group.clusterHistory.events;
+    const auto end = events.begin() + (&flush - events.data());
+    return std::any_of(std::make_reverse_iterator(end), events.rend(), isReceipt)
+        ? Diagnosis{.applies = Certainty::No}
+        : expectedCause(
+              I18n::tr("The alerts are older than these logs, so the notification may have been sent before."));
 }
 
 /// Returns true if the member's log continues past the peer wait that follows `flush`.
-bool hasHadItsTurn(const Case& one, const Fact& flush)
+bool logCoversPeerWait(const UnnotifiedGroup& group, const HistoryEvent& flush)
 {
-    static constexpr Duration turn = alertmanager::defaultPeerTimeout;
-    const auto position = one.cluster.position(flush.member, flush.at).value_or(1);
-    return one.record.members.at(flush.member).until > flush.at + turn * position + std::chrono::seconds{1};
+    static constexpr Duration peerTimeout = alertmanager::defaultPeerTimeout;
+    const auto position = group.cluster.position(flush.member, flush.at).value_or(1);
+    return group.clusterHistory.members.at(flush.member).until >
+        flush.at + peerTimeout * position + std::chrono::seconds{1};
 }
 
 /// Checks whether every member stopped, or its log ends, before its peer wait was over.
-Ruling endedBefore(const Case& one)
+Diagnosis checkLogsEndEarly(const UnnotifiedGroup& group)
 {
-    const auto* flush = last(one.history, What::Flushed);
-    const bool isKnown = std::ranges::any_of(
-        one.history.facts, [&](const Fact* fact) { return fact->what == What::Flushed && hasHadItsTurn(one, *fact); });
-    if (flush == nullptr || isKnown)
-        return {.is = Answer::No};
-    const auto until = one.record.members.at(flush->member).until;
-    return because(filled(Words::tr("The log of %1 ends %2 after the flush, before a notification was sent."),
+    const auto* flush = lastUncancelledEvent(group.history, HistoryEventKind::Flushed);
+    const bool isCovered = std::ranges::any_of(group.history.events, [&](const HistoryEvent* event) {
+        return event->kind == HistoryEventKind::Flushed && logCoversPeerWait(group, *event);
+    });
+    if (flush == nullptr || isCovered)
+        return {.applies = Certainty::No};
+    const auto until = group.clusterHistory.members.at(flush->member).until;
+    return confirmedCause(formatText(I18n::tr("The log of %1 ends %2 after the flush, before a notification was sent."),
         {flush->member, formatHumanDuration(until - flush->at)}));
 }
 
-struct Cause {
+struct MissingNotificationCause {
     std::string_view name;
-    Ruling (*rule)(const Case& one);
+    Diagnosis (*diagnose)(const UnnotifiedGroup& group);
 };
 
-constexpr std::array causes{
-    Cause{"no-answer", unanswered},
-    Cause{"refused", refused},
-    Cause{"muted", muted},
-    Cause{"silenced", silenced},
-    Cause{"resolved", resolvedBefore},
-    Cause{doubtful, unnamed},
-    Cause{"earlier", startedBefore},
-    Cause{"ended", endedBefore},
+constexpr std::array missingNotificationCauses{
+    MissingNotificationCause{"no-answer", checkNoResponse},
+    MissingNotificationCause{"refused", checkRejected},
+    MissingNotificationCause{"muted", checkMuted},
+    MissingNotificationCause{"silenced", checkSilenced},
+    MissingNotificationCause{"resolved", checkResolvedBeforeFlush},
+    MissingNotificationCause{ambiguousGroupCause, checkAmbiguousFailure},
+    MissingNotificationCause{"earlier", checkOlderThanLogs},
+    MissingNotificationCause{"ended", checkLogsEndEarly},
 };
 
-} // namespace silent_detail
+} // namespace
 
-Explanation explainSilence(
-    const Record& record, const Cluster& cluster, const GroupHistory& history, const std::vector<Sending>& sendings)
+NotificationExplanation explainMissingNotification(const ClusterHistory& clusterHistory, const ClusterTimeline& cluster,
+    const GroupHistory& history, const std::vector<SendOutcome>& outcomes)
 {
-    Explanation out;
-    for (const auto& cause : silent_detail::causes) {
-        auto ruling = cause.rule({record, cluster, history, sendings});
-        if (ruling.is != Answer::Yes)
+    NotificationExplanation out;
+    for (const auto& cause : missingNotificationCauses) {
+        auto diagnosis = cause.diagnose({clusterHistory, cluster, history, outcomes});
+        if (diagnosis.applies != Certainty::Yes)
             continue;
         out.cause = cause.name;
-        out.ruling = std::move(ruling);
+        out.diagnosis = std::move(diagnosis);
         return out;
     }
     out.cause = "unknown";
-    out.ruling.answer = Words::tr("The logs do not say why nobody was notified.");
-    out.ruling.because =
-        Words::tr("An inhibition rule, a silence, or a receiver without integrations would look like this. Up to "
-                  "version 0.27, logs do not mention silences, so add the file `silences`, too.");
-    if (const auto quiet = quietMembers(record); !quiet.empty())
-        out.missing.push_back(filled(Words::tr("what %1 sent: its log needs --log.level=debug"), {quiet}));
+    out.diagnosis.summary = I18n::tr("The logs do not say why nobody was notified.");
+    out.diagnosis.details =
+        I18n::tr("An inhibition rule, a silence, or a receiver without integrations would look like this. Up to "
+                 "version 0.27, logs do not mention silences, so add the file `silences`, too.");
+    if (const auto withoutDebugLog = formatMembersWithoutDebugLog(clusterHistory); !withoutDebugLog.empty())
+        out.unknowns.push_back(
+            formatText(I18n::tr("what %1 sent: its log needs --log.level=debug"), {withoutDebugLog}));
     return out;
 }
 

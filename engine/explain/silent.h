@@ -10,7 +10,7 @@
 namespace halab::explain {
 
 /// Explains why no receiver accepted a notification for the group. `outcomes` are its failed sends.
-Explanation explainSilence(
-    const Record& record, const Cluster& cluster, const GroupHistory& history, const std::vector<Sending>& sendings);
+NotificationExplanation explainMissingNotification(const ClusterHistory& clusterHistory, const ClusterTimeline& cluster,
+    const GroupHistory& history, const std::vector<SendOutcome>& outcomes);
 
 } // namespace halab::explain

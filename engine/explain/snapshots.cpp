@@ -11,9 +11,9 @@
 
 namespace halab::explain {
 
-namespace snapshots_detail {
+namespace {
 
-std::vector<double> hashes(const google::protobuf::RepeatedField<std::uint64_t>& values)
+std::vector<double> hashesAsDoubles(const google::protobuf::RepeatedField<std::uint64_t>& values)
 {
     std::vector<double> out;
     for (const auto value : values)
@@ -22,16 +22,16 @@ std::vector<double> hashes(const google::protobuf::RepeatedField<std::uint64_t>&
 }
 
 /// Adds the silence, or replaces an older version with the same id.
-void keepNewest(const alertmanager::Silence& silence, Record& record)
+void mergeSilence(const alertmanager::Silence& silence, ClusterHistory& clusterHistory)
 {
-    const auto same = std::ranges::find(record.silences, silence.id, &alertmanager::Silence::id);
-    if (same == record.silences.end())
-        record.silences.push_back(silence);
-    else if (same->updatedAt < silence.updatedAt)
-        *same = silence;
+    const auto existing = std::ranges::find(clusterHistory.silences, silence.id, &alertmanager::Silence::id);
+    if (existing == clusterHistory.silences.end())
+        clusterHistory.silences.push_back(silence);
+    else if (existing->updatedAt < silence.updatedAt)
+        *existing = silence;
 }
 
-std::optional<alertmanager::Silence> listedSilence(const json::Value& item)
+std::optional<alertmanager::Silence> parseApiSilence(const json::Value& item)
 {
     using Type = model::Matcher::Type;
     const auto startsAt = parseRfc3339(item["startsAt"].text()), endsAt = parseRfc3339(item["endsAt"].text());
@@ -44,11 +44,12 @@ std::optional<alertmanager::Silence> listedSilence(const json::Value& item)
     out.updatedAt = parseRfc3339(item["updatedAt"].text()).value_or(*startsAt).instant;
     out.createdBy = item["createdBy"].text();
     out.comment = item["comment"].text();
-    for (const auto& one : *item["matchers"].array()) {
-        const bool isEqual = one["isEqual"].boolOr(true);
-        const auto ofText = isEqual ? Type::Equal : Type::NotEqual, ofPattern = isEqual ? Type::Regex : Type::NotRegex;
-        auto matcher = model::Matcher::make(
-            one["isRegex"].boolOr(false) ? ofPattern : ofText, one["name"].text(), one["value"].text());
+    for (const auto& matcherJson : *item["matchers"].array()) {
+        const bool isEqual = matcherJson["isEqual"].boolOr(true);
+        const auto literalType = isEqual ? Type::Equal : Type::NotEqual,
+                   regexType = isEqual ? Type::Regex : Type::NotRegex;
+        auto matcher = model::Matcher::make(matcherJson["isRegex"].boolOr(false) ? regexType : literalType,
+            matcherJson["name"].text(), matcherJson["value"].text());
         if (!matcher)
             return std::nullopt;
         out.matchers.push_back(std::move(*matcher));
@@ -56,67 +57,68 @@ std::optional<alertmanager::Silence> listedSilence(const json::Value& item)
     return out;
 }
 
-} // namespace snapshots_detail
+} // namespace
 
-Status readNotificationLog(std::string_view bytes, const std::string& member, const std::string& file, Record& record)
+Status readNotificationLog(
+    std::string_view bytes, const std::string& member, const std::string& file, ClusterHistory& clusterHistory)
 {
     using namespace alertmanager;
-    const auto take = [&](const pb::MeshEntry& mesh) -> Status {
+    const auto onRecord = [&](const pb::MeshEntry& mesh) -> Status {
         const auto& entry = mesh.entry();
         const auto& receiver = entry.receiver();
         if (entry.group_key().empty() || receiver.integration().empty())
             return fail(ErrorKind::InvalidInput, "invalid state");
-        Fact fact;
-        fact.at = fromTimestamp(entry.timestamp());
-        fact.member = member;
-        fact.what = What::EntryKept;
-        fact.target = {.group = entry.group_key(),
+        HistoryEvent event;
+        event.at = fromTimestamp(entry.timestamp());
+        event.member = member;
+        event.kind = HistoryEventKind::SnapshotEntry;
+        event.target = {.group = entry.group_key(),
             .receiver = receiver.group_name(),
             .integration = integrationName(receiver.integration(), receiver.idx())};
-        fact.source = {.file = file, .line = 0, .words = "notification log"};
-        fact.entry = Entry{.target = fact.target,
-            .at = fact.at,
+        event.source = {.file = file, .line = 0, .message = "notification log"};
+        event.entry = NflogEntry{.target = event.target,
+            .at = event.at,
             .expires = fromTimestamp(mesh.expires_at()),
-            .firing = snapshots_detail::hashes(entry.firing_alerts()),
-            .resolved = snapshots_detail::hashes(entry.resolved_alerts())};
-        record.facts.push_back(std::move(fact));
+            .firing = hashesAsDoubles(entry.firing_alerts()),
+            .resolved = hashesAsDoubles(entry.resolved_alerts())};
+        clusterHistory.events.push_back(std::move(event));
         return {};
     };
-    return readRecords<pb::MeshEntry>(bytes, meshEntryLayout(), take);
+    return readRecords<pb::MeshEntry>(bytes, meshEntryLayout(), onRecord);
 }
 
-Status readSilences(std::string_view bytes, Record& record)
+Status readSilences(std::string_view bytes, ClusterHistory& clusterHistory)
 {
     using namespace alertmanager;
     SilenceTable table;
-    const auto take = [&](pb::MeshSilence mesh) -> Status {
+    const auto onRecord = [&](pb::MeshSilence mesh) -> Status {
         if (mesh.silence().id().empty())
             return fail(ErrorKind::InvalidInput, "invalid state");
         table.put(std::move(mesh));
         return {};
     };
-    HALAB_TRY(readRecords<pb::MeshSilence>(bytes, meshSilenceLayout(), take));
+    HALAB_TRY(readRecords<pb::MeshSilence>(bytes, meshSilenceLayout(), onRecord));
     for (const auto& [id, stored] : table.records()) {
         if (!stored.flaw) // an invalid silence mutes nothing
-            snapshots_detail::keepNewest(stored.silence, record);
+            mergeSilence(stored.silence, clusterHistory);
     }
     return {};
 }
 
-bool readSilenceList(std::string_view text, Record& record)
+bool readSilenceList(std::string_view text, ClusterHistory& clusterHistory)
 {
     const auto list = json::parse(text);
     if (!list || list->array() == nullptr)
         return false;
     std::vector<alertmanager::Silence> silences;
     for (const auto& item : *list->array()) {
-        auto silence = snapshots_detail::listedSilence(item);
+        auto silence = parseApiSilence(item);
         if (!silence)
             return false;
         silences.push_back(std::move(*silence));
     }
     for (const auto& silence : silences)
-        snapshots_detail::keepNewest(silence, record);
+        mergeSilence(silence, clusterHistory);
     return true;
 }
 

@@ -12,7 +12,7 @@
 
 namespace halab::explain {
 
-class Table {
+class CsvReader {
 public:
     struct Row {
         std::vector<std::string> cells;
@@ -21,12 +21,12 @@ public:
 
     /// Returns a reader positioned after the header. Returns std::nullopt if `text` is not a table with a header, or if
     /// no cell in its first rows satisfies `isExpectedCell`.
-    static std::optional<Table> begin(
-        std::string_view text, const std::function<bool(std::string_view cell)>& isWanted);
+    static std::optional<CsvReader> open(
+        std::string_view text, const std::function<bool(std::string_view cell)>& isExpectedCell);
 
     /// Returns the next row, or std::nullopt at the end.
     std::optional<Row> next();
-    std::string_view column(std::size_t index) const
+    std::string_view columnName(std::size_t index) const
     {
         return index < m_columns.size() ? m_columns[index] : std::string_view();
     }

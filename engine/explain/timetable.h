@@ -10,32 +10,32 @@
 namespace halab::explain {
 
 /// Stores non-owning pointers by key and time, for nearest-time lookups.
-template <class Key, class Value> class Timetable {
+template <class Key, class Value> class TimeIndex {
 public:
-    void add(const Key& key, Time at, const Value* value) { m_rows[key].emplace(at, value); }
+    void add(const Key& key, Time at, const Value* value) { m_valuesByKey[key].emplace(at, value); }
 
     /// Returns the matching value closest to `at`, or nullptr if there is none within a second.
-    template <class Fits> const Value* nearest(const Key& key, Time at, Fits fits) const
+    template <class Fits> const Value* nearest(const Key& key, Time at, Fits matches) const
     {
         /// An entry is written right after the receiver responds, but a busy machine can delay it.
-        static constexpr Duration writtenWithin = std::chrono::seconds{1};
-        const auto row = m_rows.find(key);
-        if (row == m_rows.end())
+        static constexpr Duration tolerance = std::chrono::seconds{1};
+        const auto row = m_valuesByKey.find(key);
+        if (row == m_valuesByKey.end())
             return nullptr;
         const Value* out = nullptr;
-        auto distance = writtenWithin;
-        const auto end = row->second.upper_bound(at + writtenWithin);
-        for (auto it = row->second.lower_bound(at - writtenWithin); it != end; ++it) {
-            if (const auto apart = std::chrono::abs(it->first - at); apart < distance && fits(*it->second)) {
+        auto distance = tolerance;
+        const auto end = row->second.upper_bound(at + tolerance);
+        for (auto it = row->second.lower_bound(at - tolerance); it != end; ++it) {
+            if (const auto gap = std::chrono::abs(it->first - at); gap < distance && matches(*it->second)) {
                 out = it->second;
-                distance = apart;
+                distance = gap;
             }
         }
         return out;
     }
 
 private:
-    std::map<Key, std::multimap<Time, const Value*>> m_rows;
+    std::map<Key, std::multimap<Time, const Value*>> m_valuesByKey;
 };
 
 } // namespace halab::explain

@@ -16,13 +16,13 @@
 
 namespace halab::explain {
 
-namespace trace_detail {
+namespace {
 
 /// Returns true for an event derived from a real program's output, which has only the details that were logged.
 bool isFromLog(const Event& event) { return event.field(sourceField) != nullptr; }
 
 /// Returns std::nullopt if the event has no alert counts.
-std::optional<bool> areAllResolved(const Event& event)
+std::optional<bool> hasNoFiringAlerts(const Event& event)
 {
     if (event.field("firing") == nullptr)
         return std::nullopt;
@@ -31,209 +31,216 @@ std::optional<bool> areAllResolved(const Event& event)
 
 /// Matches the gossiped entries of one target to their notifications. An nflog.merged event has only the forwarding
 /// peer and alert counts.
-class Entries {
+class NflogEntryMatcher {
 public:
-    void written(const Event& sent)
+    void addSent(const Event& sent)
     {
-        m_newest[sent.node] = m_sent.size();
-        m_sent.push_back(&sent);
+        m_latestIndexByMember[sent.node] = m_sentEvents.size();
+        m_sentEvents.push_back(&sent);
     }
 
     /// Returns the notification.sent event for an nflog.merged event, or nullptr if the trace starts after it.
-    const Event* merged(const Event& event)
+    const Event* matchMerged(const Event& event)
     {
-        const auto peer = m_newest.find(event.fieldText("from"));
-        for (auto i = peer == m_newest.end() ? m_sent.size() : peer->second + 1; i-- > 0;) {
-            const auto& sent = *m_sent[i];
+        const auto peer = m_latestIndexByMember.find(event.fieldText("from"));
+        for (auto i = peer == m_latestIndexByMember.end() ? m_sentEvents.size() : peer->second + 1; i-- > 0;) {
+            const auto& sent = *m_sentEvents[i];
             if (sent.field("firing") != nullptr && sent.fieldInteger("firing") != event.fieldInteger("firing"))
                 continue;
-            m_newest[event.node] = i;
+            m_latestIndexByMember[event.node] = i;
             return &sent;
         }
         return nullptr;
     }
 
 private:
-    std::vector<const Event*> m_sent;
-    std::map<std::string, std::size_t> m_newest; ///< Index in m_sentEvents of the entry that each member holds.
+    std::vector<const Event*> m_sentEvents;
+    /// Index in m_sentEvents of the entry that each member holds.
+    std::map<std::string, std::size_t> m_latestIndexByMember;
 };
 
 /// Converts trace events to a ClusterHistory.
-class Reader {
+class TraceHistoryBuilder {
 public:
-    void take(const Event& event)
+    void onEvent(const Event& event)
     {
         m_now = event.at;
-        m_attempt = m_deliveries.take(event).attempt;
+        m_currentAttempt = m_deliveries.onEvent(event).attempt;
         const auto found = std::find_if(
-            readers.begin(), readers.end(), [&](const auto& reader) { return reader.first == event.kind; });
-        if (found == readers.end())
+            handlers.begin(), handlers.end(), [&](const auto& handler) { return handler.first == event.kind; });
+        if (found == handlers.end())
             return;
-        auto fact = factOf(event);
-        if ((this->*found->second)(event, fact))
-            m_record.facts.push_back(std::move(fact));
+        auto historyEvent = makeHistoryEvent(event);
+        if ((this->*found->second)(event, historyEvent))
+            m_clusterHistory.events.push_back(std::move(historyEvent));
     }
 
     static std::vector<std::string_view> kinds()
     {
-        std::vector<std::string_view> out(readers.size());
-        std::ranges::transform(readers, out.begin(), [](const auto& reader) { return reader.first; });
+        std::vector<std::string_view> out(handlers.size());
+        std::ranges::transform(handlers, out.begin(), [](const auto& handler) { return handler.first; });
         return out;
     }
 
-    Record finish()
+    ClusterHistory finish()
     {
-        for (auto& one : m_tries)
-            if (one.fact.arrived && (!one.attempt->answer || one.attempt->isFailed()))
-                m_record.facts.push_back(unconfirmed(one));
+        for (auto& tracked : m_attempts)
+            if (tracked.historyEvent.arrivedAt && (!tracked.attempt->outcome || tracked.attempt->isFailed()))
+                m_clusterHistory.events.push_back(makeUnconfirmedEvent(tracked));
         for (const auto& [node, pause] : m_pauses)
-            m_record.facts.push_back(sleep(*pause));
-        m_record.sort();
+            m_clusterHistory.events.push_back(makePauseEvent(*pause));
+        m_clusterHistory.sort();
         // All kinds of nodes have lifecycle events, so only the other events identify an Alertmanager.
-        for (const auto& fact : m_record.facts)
-            if (!isOfLife(fact.what))
-                m_alertmanagers.insert(fact.member);
-        std::erase_if(m_record.facts, [&](const Fact& fact) { return !m_alertmanagers.contains(fact.member); });
-        for (const auto& fact : m_record.facts) {
-            auto& member = m_record.members[fact.member];
+        for (const auto& historyEvent : m_clusterHistory.events)
+            if (!isLifecycleEvent(historyEvent.kind))
+                m_alertmanagers.insert(historyEvent.member);
+        std::erase_if(m_clusterHistory.events,
+            [&](const HistoryEvent& historyEvent) { return !m_alertmanagers.contains(historyEvent.member); });
+        for (const auto& historyEvent : m_clusterHistory.events) {
+            auto& member = m_clusterHistory.members[historyEvent.member];
             if (!member.hasLog)
-                member = {.id = fact.member, .tellsAll = true, .hasLog = true, .from = fact.at, .until = m_now};
+                member = {.peerName = historyEvent.member,
+                    .hasDebugLog = true,
+                    .hasLog = true,
+                    .from = historyEvent.at,
+                    .until = m_now};
         }
-        return std::move(m_record);
+        return std::move(m_clusterHistory);
     }
 
 private:
     // Handles one kind of trace event. Returns true if `historyEvent` should be added to the history.
-    using Read = bool (Reader::*)(const Event& event, Fact& fact);
-    using Way = std::pair<std::string, Target>; ///< A member and the target that it notifies.
+    using Handler = bool (TraceHistoryBuilder::*)(const Event& event, HistoryEvent& historyEvent);
+    using SenderTarget = std::pair<std::string, NotificationTarget>; ///< A member and the target that it notifies.
 
     /// A delivery attempt and the history event that describes its content.
-    struct Try {
+    struct TrackedAttempt {
         AttemptPtr attempt;
-        Fact fact;
+        HistoryEvent historyEvent;
         bool isAbandoned = false; ///< its sender was killed
     };
 
     /// When an alert fired on one Prometheus, as far as the trace shows.
-    struct Firing {
+    struct FiringPeriod {
         std::optional<Time> since = {}, until = {};
-        std::vector<std::size_t> reports = {}; ///< Indexes of its AlertReceived events in the history.
+        std::vector<std::size_t> updateIndexes = {}; ///< Indexes of its AlertReceived events in the history.
     };
 
-    static Fact factOf(const Event& event)
+    static HistoryEvent makeHistoryEvent(const Event& event)
     {
-        Fact fact;
-        fact.at = event.at;
-        fact.member = event.node;
-        fact.target = {.group = event.fieldText("group"),
+        HistoryEvent historyEvent;
+        historyEvent.at = event.at;
+        historyEvent.member = event.node;
+        historyEvent.target = {.group = event.fieldText("group"),
             .receiver = event.fieldText("receiver"),
             .integration = event.fieldText("integration")};
-        fact.source.words = event.kind;
-        fact.source.event = event.id;
-        return fact;
+        historyEvent.source.message = event.kind;
+        historyEvent.source.traceEventId = event.id;
+        return historyEvent;
     }
 
-    static std::string ruleOf(const std::string& server, const Event& alert)
+    static std::string serverAlertKey(const std::string& server, const Event& alert)
     {
         return server + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
     }
 
     /// Returns the event for an attempt that was delivered without confirmation: Unconfirmed, or Sent if the response
     /// is still pending.
-    Fact unconfirmed(Try& one) const
+    HistoryEvent makeUnconfirmedEvent(TrackedAttempt& tracked) const
     {
-        auto fact = std::move(one.fact);
-        const auto& answer = one.attempt->answer;
-        if (answer || one.isAbandoned) {
-            fact.what = What::Unconfirmed;
-            fact.text = answer ? answer->fieldText("error") : std::string();
-            return fact;
+        auto historyEvent = std::move(tracked.historyEvent);
+        const auto& outcome = tracked.attempt->outcome;
+        if (outcome || tracked.isAbandoned) {
+            historyEvent.kind = HistoryEventKind::Unconfirmed;
+            historyEvent.text = outcome ? outcome->fieldText("error") : std::string();
+            return historyEvent;
         }
-        fact.what = What::Sent;
-        fact.number = 0;
-        fact.took = m_now - fact.at;
-        fact.at = m_now;
-        return fact;
+        historyEvent.kind = HistoryEventKind::Sent;
+        historyEvent.number = 0;
+        historyEvent.duration = m_now - historyEvent.at;
+        historyEvent.at = m_now;
+        return historyEvent;
     }
 
     /// Returns a Paused event that lasts from `pause` until the latest event.
-    Fact sleep(const Event& pause) const
+    HistoryEvent makePauseEvent(const Event& pause) const
     {
-        auto fact = factOf(pause);
-        fact.what = What::Slept;
-        fact.at = m_now;
-        fact.took = m_now - pause.at;
-        return fact;
+        auto historyEvent = makeHistoryEvent(pause);
+        historyEvent.kind = HistoryEventKind::Paused;
+        historyEvent.at = m_now;
+        historyEvent.duration = m_now - pause.at;
+        return historyEvent;
     }
 
-    void wake(const std::string& node)
+    void endPause(const std::string& node)
     {
         if (const auto pause = m_pauses.extract(node))
-            m_record.facts.push_back(sleep(*pause.mapped()));
+            m_clusterHistory.events.push_back(makePauseEvent(*pause.mapped()));
     }
 
     /// Sets the attempt number, destination and alerts. The alerts come from the flush, and stay empty if some were
     /// muted or omitted.
-    void describe(const Event& event, Fact& fact)
+    void fillAttemptDetails(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.number = static_cast<int>(event.fieldInteger("attempt", 1));
-        fact.peer = event.fieldText("to");
-        fact.isOver = areAllResolved(event);
-        fact.alerts = m_flushed[{event.node, fact.target.group}];
+        historyEvent.number = static_cast<int>(event.fieldInteger("attempt", 1));
+        historyEvent.peer = event.fieldText("to");
+        historyEvent.isAllResolved = hasNoFiringAlerts(event);
+        historyEvent.alerts = m_lastFlushedAlerts[{event.node, historyEvent.target.group}];
         if (event.fieldInteger("resolved") == 0)
-            std::erase_if(fact.alerts, [](const AlertMark& alert) { return !alert.isFiring; });
-        if (std::ssize(fact.alerts) != event.fieldInteger("firing") + event.fieldInteger("resolved"))
-            fact.alerts.clear();
-        if (const auto looked = m_looked.find({event.node, fact.target}); looked != m_looked.end())
-            fact.began = looked->second;
+            std::erase_if(historyEvent.alerts, [](const AlertRef& alert) { return !alert.isFiring; });
+        if (std::ssize(historyEvent.alerts) != event.fieldInteger("firing") + event.fieldInteger("resolved"))
+            historyEvent.alerts.clear();
+        if (const auto checkTime = m_logCheckTimes.find({event.node, historyEvent.target});
+            checkTime != m_logCheckTimes.end())
+            historyEvent.startedAt = checkTime->second;
     }
 
-    bool started(const Event& event, Fact& fact)
+    bool onNodeStarted(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = What::Started;
+        historyEvent.kind = HistoryEventKind::Started;
         m_alerts.erase(event.node);
         if (event.fieldText("node_kind") == "alertmanager")
             m_alertmanagers.insert(event.node);
         return true;
     }
 
-    bool ended(const Event& event, Fact& fact)
+    bool onNodeEnded(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = event.kind == kind::nodeKilled ? What::Killed : What::Stopping;
-        wake(event.node);
-        if (fact.what == What::Killed)
-            for (auto& one : m_tries)
-                one.isAbandoned = one.isAbandoned || one.fact.member == event.node;
+        historyEvent.kind = event.kind == kind::nodeKilled ? HistoryEventKind::Killed : HistoryEventKind::Stopping;
+        endPause(event.node);
+        if (historyEvent.kind == HistoryEventKind::Killed)
+            for (auto& tracked : m_attempts)
+                tracked.isAbandoned = tracked.isAbandoned || tracked.historyEvent.member == event.node;
         return true;
     }
 
-    bool wiped(const Event& /*event*/, Fact& fact)
+    bool onNodeWiped(const Event& /*event*/, HistoryEvent& historyEvent)
     {
-        fact.what = What::Wiped;
+        historyEvent.kind = HistoryEventKind::Wiped;
         return true;
     }
 
-    bool reloaded(const Event& event, Fact& fact)
+    bool onConfigReloaded(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = What::ConfigLoaded;
+        historyEvent.kind = HistoryEventKind::ConfigLoaded;
         return event.fieldBool("ok");
     }
 
-    bool paused(const Event& event, Fact& /*fact*/)
+    bool onNodePaused(const Event& event, HistoryEvent& /*fact*/)
     {
         m_pauses[event.node] = &event;
         return false;
     }
 
-    bool resumed(const Event& event, Fact& /*fact*/)
+    bool onNodeResumed(const Event& event, HistoryEvent& /*fact*/)
     {
-        wake(event.node);
+        endPause(event.node);
         return false;
     }
 
-    bool linkChanged(const Event& event, Fact& /*fact*/)
+    bool onLinkChanged(const Event& event, HistoryEvent& /*fact*/)
     {
-        m_record.links.push_back({.at = event.at,
+        m_clusterHistory.links.push_back({.at = event.at,
             .from = event.fieldText("from"),
             .to = event.fieldText("to"),
             .isHealthy = event.fieldText("state") == "healthy",
@@ -241,243 +248,251 @@ private:
         return false;
     }
 
-    bool peer(const Event& event, Fact& fact)
+    bool onMembershipChanged(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.peer = event.fieldText("member");
-        fact.what = event.kind == kind::memberJoined ? What::PeerSeen
-            : event.kind == kind::memberSuspected    ? What::PeerSuspected
-                                                     : What::PeerGone;
+        historyEvent.peer = event.fieldText("member");
+        historyEvent.kind = event.kind == kind::memberJoined ? HistoryEventKind::PeerJoined
+            : event.kind == kind::memberSuspected            ? HistoryEventKind::PeerSuspected
+                                                             : HistoryEventKind::PeerLeft;
         return true;
     }
 
-    bool fired(const Event& event, Fact& /*fact*/)
+    bool onAlertFiring(const Event& event, HistoryEvent& /*fact*/)
     {
-        m_fired[ruleOf(event.node, event)] = {.since = event.at};
+        m_firingPeriods[serverAlertKey(event.node, event)] = {.since = event.at};
         return false;
     }
 
-    bool resolved(const Event& event, Fact& /*fact*/)
+    bool onAlertResolved(const Event& event, HistoryEvent& /*fact*/)
     {
-        auto& firing = m_fired[ruleOf(event.node, event)];
+        auto& firing = m_firingPeriods[serverAlertKey(event.node, event)];
         firing.until = event.at;
-        for (const auto report : firing.reports)
-            m_record.facts[report].took = event.at - m_record.facts[report].at;
+        for (const auto index : firing.updateIndexes)
+            m_clusterHistory.events[index].duration = event.at - m_clusterHistory.events[index].at;
         return false;
     }
 
-    bool posted(const Event& event, Fact& /*fact*/)
+    bool onAlertPosted(const Event& event, HistoryEvent& /*fact*/)
     {
-        m_servers.insert(event.node);
+        m_prometheusServers.insert(event.node);
         return false;
     }
 
-    bool received(const Event& event, Fact& fact)
+    bool onAlertReceived(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = What::AlertCame;
-        fact.text = event.fieldText("labels");
-        fact.alerts = {m_alerts[event.node].received(event)};
-        if (const auto from = event.fieldText("from"); m_servers.contains(from))
-            fact.peer = from;
-        auto& firing = m_fired[ruleOf(fact.peer, event)];
-        fact.began = firing.since;
+        historyEvent.kind = HistoryEventKind::AlertReceived;
+        historyEvent.text = event.fieldText("labels");
+        historyEvent.alerts = {m_alerts[event.node].onAlertReceived(event)};
+        if (const auto from = event.fieldText("from"); m_prometheusServers.contains(from))
+            historyEvent.peer = from;
+        auto& firing = m_firingPeriods[serverAlertKey(historyEvent.peer, event)];
+        historyEvent.startedAt = firing.since;
         if (firing.until)
-            fact.took = *firing.until - event.at;
+            historyEvent.duration = *firing.until - event.at;
         else
-            firing.reports.push_back(m_record.facts.size());
+            firing.updateIndexes.push_back(m_clusterHistory.events.size());
         return true;
     }
 
-    bool flushed(const Event& event, Fact& fact)
+    bool onGroupFlush(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = What::Flushed;
-        fact.number = static_cast<int>(event.fieldInteger("alerts"));
-        fact.alerts = m_alerts[event.node].flushed(event);
-        fact.isOver = areAllResolved(event);
-        m_flushed[{event.node, fact.target.group}] = fact.alerts;
+        historyEvent.kind = HistoryEventKind::Flushed;
+        historyEvent.number = static_cast<int>(event.fieldInteger("alerts"));
+        historyEvent.alerts = m_alerts[event.node].onGroupFlush(event);
+        historyEvent.isAllResolved = hasNoFiringAlerts(event);
+        m_lastFlushedAlerts[{event.node, historyEvent.target.group}] = historyEvent.alerts;
         if (event.field("position") != nullptr)
-            fact.position = static_cast<int>(event.fieldInteger("position"));
+            historyEvent.position = static_cast<int>(event.fieldInteger("position"));
         return true;
     }
 
-    bool waited(const Event& event, Fact& fact)
+    bool onPeerWait(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = What::Waited;
-        fact.took = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(event.fieldNumber("wait")));
-        fact.position = static_cast<int>(event.fieldInteger("position"));
+        historyEvent.kind = HistoryEventKind::PeerWaitStarted;
+        historyEvent.duration =
+            std::chrono::duration_cast<Duration>(std::chrono::duration<double>(event.fieldNumber("wait")));
+        historyEvent.position = static_cast<int>(event.fieldInteger("position"));
         return true;
     }
 
-    bool decided(const Event& event, Fact& fact)
+    bool onDecision(const Event& event, HistoryEvent& historyEvent)
     {
         const auto outcome = event.fieldText("outcome");
-        fact.what = outcome == "failed" ? What::GaveUp : What::KeptSilent;
-        fact.text = outcome == "failed" ? event.fieldText("error") : reasonAsCause(event.reason);
-        fact.number = static_cast<int>(event.fieldInteger("attempts", isFromLog(event) ? 1 : 0));
+        historyEvent.kind = outcome == "failed" ? HistoryEventKind::GaveUp : HistoryEventKind::Skipped;
+        historyEvent.text = outcome == "failed" ? event.fieldText("error") : reasonAsCause(event.reason);
+        historyEvent.number = static_cast<int>(event.fieldInteger("attempts", isFromLog(event) ? 1 : 0));
         return outcome != "sent";
     }
 
-    bool tried(const Event& event, Fact& fact)
+    bool onNotificationSend(const Event& event, HistoryEvent& historyEvent)
     {
-        if (!m_attempt || fact.target.receiver.empty())
+        if (!m_currentAttempt || historyEvent.target.receiver.empty())
             return false;
-        if (m_attempt->number() == 1 && !isFromLog(event))
-            m_looked[{event.node, fact.target}] = event.at;
-        describe(event, fact);
-        m_tries.push_back({.attempt = m_attempt, .fact = std::move(fact)});
+        if (m_currentAttempt->number() == 1 && !isFromLog(event))
+            m_logCheckTimes[{event.node, historyEvent.target}] = event.at;
+        fillAttemptDetails(event, historyEvent);
+        m_attempts.push_back({.attempt = m_currentAttempt, .historyEvent = std::move(historyEvent)});
         return false;
     }
 
     /// Records the arrival of an attempt. After a pause, a receiver also processes requests that their senders have
     /// abandoned.
-    bool arrived(const Event& event, Fact& fact)
+    bool onNotificationReceived(const Event& event, HistoryEvent& historyEvent)
     {
-        const auto isIt = [&](const Try& one) {
-            const auto& its = one.fact;
-            if (m_attempt && m_attempt->begin.fieldText("status") == event.fieldText("status"))
-                return one.attempt == m_attempt;
-            return !its.arrived && its.peer == event.node && its.member == event.fieldText("from") &&
-                its.target.group == fact.target.group && its.isOver == areAllResolved(event);
+        const auto matchesArrival = [&](const TrackedAttempt& tracked) {
+            const auto& attemptEvent = tracked.historyEvent;
+            if (m_currentAttempt && m_currentAttempt->begin.fieldText("status") == event.fieldText("status"))
+                return tracked.attempt == m_currentAttempt;
+            return !attemptEvent.arrivedAt && attemptEvent.peer == event.node &&
+                attemptEvent.member == event.fieldText("from") &&
+                attemptEvent.target.group == historyEvent.target.group &&
+                attemptEvent.isAllResolved == hasNoFiringAlerts(event);
         };
-        if (const auto found = std::find_if(m_tries.rbegin(), m_tries.rend(), isIt); found != m_tries.rend())
-            found->fact.arrived = event.at;
+        if (const auto found = std::find_if(m_attempts.rbegin(), m_attempts.rend(), matchesArrival);
+            found != m_attempts.rend())
+            found->historyEvent.arrivedAt = event.at;
         return false;
     }
 
-    bool sent(const Event& event, Fact& fact)
+    bool onNotificationSent(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = What::Sent;
-        fact.text = event.reason;
-        describe(event, fact);
-        noteTimes(fact);
-        m_entries[fact.target].written(event);
+        historyEvent.kind = HistoryEventKind::Sent;
+        historyEvent.text = event.reason;
+        fillAttemptDetails(event, historyEvent);
+        fillAttemptTimes(historyEvent);
+        m_entryMatchers[historyEvent.target].addSent(event);
         return true;
     }
 
-    bool failed(const Event& event, Fact& fact)
+    bool onNotificationFailed(const Event& event, HistoryEvent& historyEvent)
     {
-        fact.what = What::AttemptFailed;
-        fact.number = static_cast<int>(event.fieldInteger("attempt", 1));
-        fact.text = event.fieldText("error");
-        noteTimes(fact);
+        historyEvent.kind = HistoryEventKind::AttemptFailed;
+        historyEvent.number = static_cast<int>(event.fieldInteger("attempt", 1));
+        historyEvent.text = event.fieldText("error");
+        fillAttemptTimes(historyEvent);
         return true;
     }
 
-    void noteTimes(Fact& answer) const
+    void fillAttemptTimes(HistoryEvent& outcome) const
     {
-        if (!m_attempt)
+        if (!m_currentAttempt)
             return;
-        answer.took = answer.at - m_attempt->begin.at;
-        if (m_attempt->arrival)
-            answer.arrived = m_attempt->arrival->at;
+        outcome.duration = outcome.at - m_currentAttempt->begin.at;
+        if (m_currentAttempt->arrival)
+            outcome.arrivedAt = m_currentAttempt->arrival->at;
     }
 
-    bool merged(const Event& event, Fact& fact)
+    bool onNflogMerged(const Event& event, HistoryEvent& historyEvent)
     {
-        const auto* sent = m_entries[fact.target].merged(event);
+        const auto* sent = m_entryMatchers[historyEvent.target].matchMerged(event);
         if (sent == nullptr)
             return false;
-        fact.what = What::EntryCame;
-        fact.entry = Entry{.target = fact.target, .at = sent->at, .firing = {}, .resolved = {}, .writer = sent->node};
+        historyEvent.kind = HistoryEventKind::EntryReceived;
+        historyEvent.entry = NflogEntry{
+            .target = historyEvent.target, .at = sent->at, .firing = {}, .resolved = {}, .writer = sent->node};
         return true;
     }
 
-    static const std::array<std::pair<const char*, Read>, 24> readers;
+    static const std::array<std::pair<const char*, Handler>, 24> handlers;
 
-    Record m_record;
+    ClusterHistory m_clusterHistory;
     Time m_now = zeroTime; ///< The time of the latest event.
-    std::set<std::string> m_alertmanagers, m_servers;
+    std::set<std::string> m_alertmanagers, m_prometheusServers;
     std::map<std::string, const Event*> m_pauses; ///< by node
-    std::map<std::string, Firing> m_fired; ///< by server and alert
-    std::map<std::string, FlushedAlerts> m_alerts; ///< by member
-    std::map<std::pair<std::string, std::string>, std::vector<AlertMark>> m_flushed; ///< By member and group.
-    Deliveries m_deliveries;
-    AttemptPtr m_attempt; ///< The attempt that the current event belongs to, if any.
-    std::vector<Try> m_tries;
-    std::map<Way, Time> m_looked; ///< when the first attempt of the last notification began
-    std::map<Target, Entries> m_entries;
+    std::map<std::string, FiringPeriod> m_firingPeriods; ///< by server and alert
+    std::map<std::string, FlushedAlertTracker> m_alerts; ///< by member
+    std::map<std::pair<std::string, std::string>, std::vector<AlertRef>> m_lastFlushedAlerts; ///< By member and group.
+    DeliveryTracker m_deliveries;
+    AttemptPtr m_currentAttempt; ///< The attempt that the current event belongs to, if any.
+    std::vector<TrackedAttempt> m_attempts;
+    std::map<SenderTarget, Time> m_logCheckTimes; ///< when the first attempt of the last notification began
+    std::map<NotificationTarget, NflogEntryMatcher> m_entryMatchers;
 };
 
-const std::array<std::pair<const char*, Reader::Read>, 24> Reader::readers{{
-    {kind::nodeStarted, &Reader::started},
-    {kind::nodeStopping, &Reader::ended},
-    {kind::nodeKilled, &Reader::ended},
-    {kind::nodeWiped, &Reader::wiped},
-    {kind::configReloaded, &Reader::reloaded},
-    {kind::nodePaused, &Reader::paused},
-    {kind::nodeResumed, &Reader::resumed},
-    {kind::linkChanged, &Reader::linkChanged},
-    {kind::memberJoined, &Reader::peer},
-    {kind::memberLeft, &Reader::peer},
-    {kind::memberFailed, &Reader::peer},
-    {kind::memberSuspected, &Reader::peer},
-    {kind::alertFiring, &Reader::fired},
-    {kind::alertResolved, &Reader::resolved},
-    {kind::alertPost, &Reader::posted},
-    {kind::alertReceived, &Reader::received},
-    {kind::groupFlush, &Reader::flushed},
-    {kind::notifyWait, &Reader::waited},
-    {kind::decision, &Reader::decided},
-    {kind::notificationSend, &Reader::tried},
-    {kind::notificationReceived, &Reader::arrived},
-    {kind::notificationSent, &Reader::sent},
-    {kind::notificationFailed, &Reader::failed},
-    {kind::nflogMerged, &Reader::merged},
+const std::array<std::pair<const char*, TraceHistoryBuilder::Handler>, 24> TraceHistoryBuilder::handlers{{
+    {kind::nodeStarted, &TraceHistoryBuilder::onNodeStarted},
+    {kind::nodeStopping, &TraceHistoryBuilder::onNodeEnded},
+    {kind::nodeKilled, &TraceHistoryBuilder::onNodeEnded},
+    {kind::nodeWiped, &TraceHistoryBuilder::onNodeWiped},
+    {kind::configReloaded, &TraceHistoryBuilder::onConfigReloaded},
+    {kind::nodePaused, &TraceHistoryBuilder::onNodePaused},
+    {kind::nodeResumed, &TraceHistoryBuilder::onNodeResumed},
+    {kind::linkChanged, &TraceHistoryBuilder::onLinkChanged},
+    {kind::memberJoined, &TraceHistoryBuilder::onMembershipChanged},
+    {kind::memberLeft, &TraceHistoryBuilder::onMembershipChanged},
+    {kind::memberFailed, &TraceHistoryBuilder::onMembershipChanged},
+    {kind::memberSuspected, &TraceHistoryBuilder::onMembershipChanged},
+    {kind::alertFiring, &TraceHistoryBuilder::onAlertFiring},
+    {kind::alertResolved, &TraceHistoryBuilder::onAlertResolved},
+    {kind::alertPost, &TraceHistoryBuilder::onAlertPosted},
+    {kind::alertReceived, &TraceHistoryBuilder::onAlertReceived},
+    {kind::groupFlush, &TraceHistoryBuilder::onGroupFlush},
+    {kind::notifyWait, &TraceHistoryBuilder::onPeerWait},
+    {kind::decision, &TraceHistoryBuilder::onDecision},
+    {kind::notificationSend, &TraceHistoryBuilder::onNotificationSend},
+    {kind::notificationReceived, &TraceHistoryBuilder::onNotificationReceived},
+    {kind::notificationSent, &TraceHistoryBuilder::onNotificationSent},
+    {kind::notificationFailed, &TraceHistoryBuilder::onNotificationFailed},
+    {kind::nflogMerged, &TraceHistoryBuilder::onNflogMerged},
 }};
 
-} // namespace trace_detail
+} // namespace
 
-Record readTrace(std::span<const Event> events)
+ClusterHistory readTrace(std::span<const Event> events)
 {
-    trace_detail::Reader reader;
+    TraceHistoryBuilder builder;
     for (const auto& event : events)
-        reader.take(event);
-    return reader.finish();
+        builder.onEvent(event);
+    return builder.finish();
 }
 
-std::vector<std::string_view> traceKinds() { return trace_detail::Reader::kinds(); }
+std::vector<std::string_view> traceKinds() { return TraceHistoryBuilder::kinds(); }
 
 std::optional<NotificationCause> findNotificationCause(std::span<const Event> events, const std::string& sender,
-    Time arrived, const std::function<bool(const Target&)>& isWanted)
+    Time arrived, const std::function<bool(const NotificationTarget&)>& targetFilter)
 {
-    const Account account = explain(readTrace(events));
-    for (const Story& story : account.stories)
-        for (const Explanation& explanation : story.explanations) {
-            const auto& about = explanation.about;
-            if (about.empty() || about.back().message->cameAt() != arrived || !isWanted(about.back().history->target))
+    const DiagnosisReport report = explain(readTrace(events));
+    for (const NotificationStory& story : report.stories)
+        for (const NotificationExplanation& explanation : story.explanations) {
+            const auto& notifications = explanation.notifications;
+            if (notifications.empty() || notifications.back().notification->deliveryTime() != arrived ||
+                !targetFilter(notifications.back().history->target))
                 continue;
             // Two notifications that arrive at the same instant may be listed in either order.
-            const Message &first = *about.front().message, &last = *about.back().message;
-            if (last.member == sender || (first.member == sender && first.cameAt() == arrived))
+            const SentNotification &first = *notifications.front().notification,
+                                   &last = *notifications.back().notification;
+            if (last.member == sender || (first.member == sender && first.deliveryTime() == arrived))
                 return NotificationCause{.name = explanation.cause,
-                    .answer = explanation.ruling.answer,
-                    .brief = explanation.ruling.brief,
-                    .advice = explanation.ruling.advice,
+                    .summary = explanation.diagnosis.summary,
+                    .brief = explanation.diagnosis.brief,
+                    .advice = explanation.diagnosis.advice,
                     .previousSender = last.member == sender ? first.member : last.member};
         }
     return std::nullopt;
 }
 
-Account explainTrace(std::span<const Event> events)
+DiagnosisReport explainTrace(std::span<const Event> events)
 {
-    NotificationJudge judge;
-    std::map<EventId, JudgedNotification> judged;
+    NotificationClassifier classifier;
+    std::map<EventId, ClassifiedNotification> classified;
     for (const auto& event : events)
-        if (auto one = judge.take(event); one && one->kind != NotificationKind::Failed)
-            judged[one->event] = std::move(*one);
+        if (auto notification = classifier.onEvent(event);
+            notification && notification->kind != NotificationKind::Failed)
+            classified[notification->event] = std::move(*notification);
     std::multimap<std::tuple<Time, std::string, std::string>, NotificationKind> kinds; // by time, sender and group
     for (const auto& event : events)
-        if (const auto one = judged.find(event.id); one != judged.end())
-            kinds.emplace(std::tuple(event.at, one->second.sender, event.fieldText("group")), one->second.kind);
+        if (const auto entry = classified.find(event.id); entry != classified.end())
+            kinds.emplace(std::tuple(event.at, entry->second.sender, event.fieldText("group")), entry->second.kind);
     auto out = explain(readTrace(events));
     for (auto& story : out.stories) {
-        for (auto& message : story.messages) {
-            const std::tuple key(message.at, message.member, message.group);
+        for (auto& notification : story.notifications) {
+            const std::tuple key(notification.at, notification.member, notification.group);
             if (const auto found = kinds.lower_bound(key); found != kinds.end() && found->first == key)
-                message.kind = kinds.extract(found).mapped();
+                notification.kind = kinds.extract(found).mapped();
         }
         // Of two that came at the same instant, a story may name the duplicate first.
-        for (std::size_t i = 1; i < story.messages.size(); ++i)
-            if (auto &before = story.messages[i - 1], &next = story.messages[i];
+        for (std::size_t i = 1; i < story.notifications.size(); ++i)
+            if (auto &before = story.notifications[i - 1], &next = story.notifications[i];
                 before.at == next.at && before.kind == NotificationKind::Duplicate)
                 std::swap(before.kind, next.kind);
     }

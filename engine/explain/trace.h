@@ -12,9 +12,9 @@
 namespace halab::explain {
 
 /// Converts trace events to a history, which is more complete than one read from logs.
-Record readTrace(std::span<const Event> events);
+ClusterHistory readTrace(std::span<const Event> events);
 /// Explains the trace, and classifies each notification as the topology view does.
-Account explainTrace(std::span<const Event> events);
+DiagnosisReport explainTrace(std::span<const Event> events);
 
 /// Returns the kinds of events that readTrace() uses. A caller may omit all others.
 std::vector<std::string_view> traceKinds();
@@ -22,13 +22,13 @@ std::vector<std::string_view> traceKinds();
 /// The cause of one notification, independent of the trace that it was derived from.
 struct NotificationCause {
     std::string name; ///< A name or alias from the catalogue of causes.
-    std::string answer, brief, advice; ///< See Diagnosis.
+    std::string summary, brief, advice; ///< See Diagnosis.
     std::string previousSender; ///< The sender of the notification that it repeats, if any.
 };
 
 /// Returns the cause that the “Why?” page gives for the notification that `sender` delivered at `arrived` to a target
 /// accepted by `targetFilter`. Returns std::nullopt if it needs no explanation.
 std::optional<NotificationCause> findNotificationCause(std::span<const Event> events, const std::string& sender,
-    Time arrived, const std::function<bool(const Target&)>& isWanted);
+    Time arrived, const std::function<bool(const NotificationTarget&)>& targetFilter);
 
 } // namespace halab::explain

@@ -12,21 +12,21 @@
 namespace halab::explain {
 
 /// A problem that one server logged, possibly many times.
-struct Trouble {
+struct LoggedProblem {
     std::string cause = {}; ///< A name from the cause catalogue, e.g. "join-failed".
     std::string member = {}; ///< The server that logged the problem.
-    std::string answer = {}, because = {}, advice = {};
-    std::size_t lines = 0; ///< Number of log lines that report it.
+    std::string summary = {}, details = {}, advice = {};
+    std::size_t lineCount = 0; ///< Number of log lines that report it.
     Time from = zeroTime, until = zeroTime;
-    Source source = {}; ///< The last line that reports it.
+    HistoryEventSource source = {}; ///< The last line that reports it.
 };
 
 /// Returns the problems sorted by time. `clusterHistory` must have been processed by correlateEvents().
-std::vector<Trouble> troublesOf(const Record& record);
+std::vector<LoggedProblem> findLoggedProblems(const ClusterHistory& clusterHistory);
 
 /// Returns the advice for a SaveFailed event.
 std::string saveAdvice();
 /// Returns the advice for a JoinFailed or ClusterLabelRejected event.
-std::string joinAdvice(const Fact& failure);
+std::string joinAdvice(const HistoryEvent& failure);
 
 } // namespace halab::explain

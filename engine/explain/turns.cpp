@@ -10,135 +10,147 @@
 
 namespace halab::explain {
 
-namespace turns_detail {
+namespace {
 
-std::optional<int> positionOf(const Repeat& repeat, const Message& message)
+std::optional<int> senderPosition(const RepeatedNotification& repeat, const SentNotification& notification)
 {
-    return repeat.cluster.position(message.member, message.looked.value_or(message.flushed.value_or(message.at)));
+    return repeat.cluster.position(
+        notification.member, notification.logCheckedAt.value_or(notification.flushedAt.value_or(notification.at)));
 }
 
 /// Returns the receiver's response time, if known. For a sender without a peer wait, it is the time since the flush.
-std::optional<Duration> answerTo(const Repeat& repeat, const Message& message)
+std::optional<Duration> responseTimeOf(const RepeatedNotification& repeat, const SentNotification& notification)
 {
-    if (message.looked)
-        return message.at - *message.looked;
-    if (message.answered || !message.flushed)
-        return message.answered;
-    return positionOf(repeat, message).value_or(0) == 0 ? std::optional(message.at - *message.flushed) : std::nullopt;
+    if (notification.logCheckedAt)
+        return notification.at - *notification.logCheckedAt;
+    if (notification.responseTime || !notification.flushedAt)
+        return notification.responseTime;
+    return senderPosition(repeat, notification).value_or(0) == 0
+        ? std::optional(notification.at - *notification.flushedAt)
+        : std::nullopt;
 }
 
 /// Returns the response time or, if a peer wait hides it, that of the nearest notification for which it is known.
-std::optional<Duration> answerNear(const Repeat& repeat, const Message& message)
+std::optional<Duration> estimateResponseTime(const RepeatedNotification& repeat, const SentNotification& notification)
 {
-    auto out = answerTo(repeat, message);
-    auto distance = oneRound;
-    for (const auto& other : repeat.earlier.messages)
-        if (const auto apart = std::chrono::abs(other.at - message.at);
-            !answerTo(repeat, message) && apart < distance && answerTo(repeat, other)) {
-            out = answerTo(repeat, other);
-            distance = apart;
+    auto out = responseTimeOf(repeat, notification);
+    auto distance = flushRoundMax;
+    for (const auto& other : repeat.previousHistory.notifications)
+        if (const auto gap = std::chrono::abs(other.at - notification.at);
+            !responseTimeOf(repeat, notification) && gap < distance && responseTimeOf(repeat, other)) {
+            out = responseTimeOf(repeat, other);
+            distance = gap;
         }
     return out;
 }
 
-} // namespace turns_detail
+} // namespace
 
-Turns turnsOf(const Repeat& repeat)
+SenderOrder orderSenders(const RepeatedNotification& repeat)
 {
-    using namespace turns_detail;
-    const auto before = positionOf(repeat, repeat.before);
-    const auto again = positionOf(repeat, repeat.again);
-    const auto began = repeat.again.looked ? repeat.again.looked : repeat.again.flushed;
-    const bool isTurned = before && again && *again < *before && began <= repeat.before.at + gossipTime(repeat.again);
-    const auto& first = isTurned ? repeat.again : repeat.before;
+    const auto previousPosition = senderPosition(repeat, repeat.previous);
+    const auto currentPosition = senderPosition(repeat, repeat.current);
+    const auto began = repeat.current.logCheckedAt ? repeat.current.logCheckedAt : repeat.current.flushedAt;
+    const bool isReversed = previousPosition && currentPosition && *currentPosition < *previousPosition &&
+        began <= repeat.previous.at + gossipDelayTolerance(repeat.current);
+    const auto& first = isReversed ? repeat.current : repeat.previous;
     return {.first = first,
-        .second = isTurned ? repeat.before : repeat.again,
-        .position = isTurned ? before : again,
-        .answer = answerNear(repeat, first)};
+        .second = isReversed ? repeat.previous : repeat.current,
+        .secondPosition = isReversed ? previousPosition : currentPosition,
+        .firstResponseTime = estimateResponseTime(repeat, first)};
 }
 
-bool isOneMember(const Repeat& repeat)
+bool hasSameSender(const RepeatedNotification& repeat)
 {
-    return !repeat.before.member.empty() && repeat.before.member == repeat.again.member;
+    return !repeat.previous.member.empty() && repeat.previous.member == repeat.current.member;
 }
 
-Duration gossipTime(const Message& looking) { return looking.looked ? Duration(slack) / 2 : slack; }
-
-bool knewOfTheEarlier(const Repeat& repeat)
+Duration gossipDelayTolerance(const SentNotification& notification)
 {
-    const auto& again = repeat.again;
-    const auto looked = again.looked.value_or(again.at);
-    const auto came = entryArrived(repeat.history, repeat.before, again.member);
+    return notification.logCheckedAt ? Duration(timingTolerance) / 2 : timingTolerance;
+}
+
+bool senderHadPreviousEntry(const RepeatedNotification& repeat)
+{
+    const auto& current = repeat.current;
+    const auto checkedAt = current.logCheckedAt.value_or(current.at);
+    const auto entryArrival = entryArrivalTime(repeat.history, repeat.previous, current.member);
     // A member that resumes after a pause checks its log before it reads gossip with the same timestamp.
-    return came && (*came < looked || (*came == looked && isOneMember(repeat))) &&
-        !repeat.cluster.wasStarted(again.member, *came, looked);
+    return entryArrival && (*entryArrival < checkedAt || (*entryArrival == checkedAt && hasSameSender(repeat))) &&
+        !repeat.cluster.wasStarted(current.member, *entryArrival, checkedAt);
 }
 
-std::optional<Time> entryArrived(const GroupHistory& history, const Message& message, const std::string& member)
+std::optional<Time> entryArrivalTime(
+    const GroupHistory& history, const SentNotification& notification, const std::string& member)
 {
-    if (!member.empty() && member == message.member)
-        return message.isOpen || message.failure ? std::nullopt : std::optional(message.at);
-    const auto begin = std::lower_bound(history.facts.begin(), history.facts.end(), message.at - slack,
-        [](const Fact* fact, Time at) { return fact->at < at; });
-    for (auto it = begin; it != history.facts.end() && (*it)->at < message.at + oneRound; ++it)
-        if ((*it)->what == What::EntryCame && (*it)->member == member && (*it)->entry && message.entry &&
-            (*it)->entry->at == message.entry->at)
+    if (!member.empty() && member == notification.member)
+        return notification.isAwaitingResponse || notification.senderError ? std::nullopt
+                                                                           : std::optional(notification.at);
+    const auto begin = std::lower_bound(history.events.begin(), history.events.end(), notification.at - timingTolerance,
+        [](const HistoryEvent* event, Time at) { return event->at < at; });
+    for (auto it = begin; it != history.events.end() && (*it)->at < notification.at + flushRoundMax; ++it)
+        if ((*it)->kind == HistoryEventKind::EntryReceived && (*it)->member == member && (*it)->entry &&
+            notification.entry && (*it)->entry->at == notification.entry->at)
             return (*it)->at;
     return std::nullopt;
 }
 
-Wait waitOf(const Turns& turns, Time arrived)
+PeerWaitEstimate estimatePeerWait(const SenderOrder& order, Time arrived)
 {
-    const auto& second = turns.second;
-    if (second.looked)
-        return {.span = second.waited.value_or(Duration{}),
-            .looked = *second.looked,
-            .nearly = {},
-            .how = Words::tr("recorded as an event")};
-    const auto concluded = [&](Duration span, std::string nearly, std::string how) {
-        return Wait{.span = span, .looked = *second.flushed + span, .nearly = std::move(nearly), .how = std::move(how)};
+    const auto& second = order.second;
+    if (second.logCheckedAt)
+        return {.duration = second.peerWait.value_or(Duration{}),
+            .logCheckedAt = *second.logCheckedAt,
+            .qualifier = {},
+            .evidence = I18n::tr("recorded as an event")};
+    const auto inferred = [&](Duration duration, std::string qualifier, std::string evidence) {
+        return PeerWaitEstimate{.duration = duration,
+            .logCheckedAt = *second.flushedAt + duration,
+            .qualifier = std::move(qualifier),
+            .evidence = std::move(evidence)};
     };
-    const auto all = second.at - *second.flushed;
-    if (second.answered)
-        return concluded(std::max(all - *second.answered, Duration{}), {},
-            filled(Words::tr("from its flush to its notification, minus %1 for the receiver's answer"),
-                {formatHumanDuration(*second.answered)}));
-    if (const auto& answer = turns.answer; answer && *answer <= all)
-        return concluded(all - *answer, Words::tr("about ", "a time"),
-            filled(
-                Words::tr("%1 from its flush to its notification, minus %2 for the receiver's answer to the other one"),
-                {formatHumanDuration(all), formatHumanDuration(*answer)}));
-    return concluded(std::min(arrived, second.at) - *second.flushed, Words::tr("less than ", "a time"),
-        Words::tr("its notification was already on its way when the entry arrived"));
+    const auto total = second.at - *second.flushedAt;
+    if (second.responseTime)
+        return inferred(std::max(total - *second.responseTime, Duration{}), {},
+            formatText(I18n::tr("from its flush to its notification, minus %1 for the receiver's answer"),
+                {formatHumanDuration(*second.responseTime)}));
+    if (const auto& responseTime = order.firstResponseTime; responseTime && *responseTime <= total)
+        return inferred(total - *responseTime, I18n::tr("about ", "a time"),
+            formatText(
+                I18n::tr("%1 from its flush to its notification, minus %2 for the receiver's answer to the other one"),
+                {formatHumanDuration(total), formatHumanDuration(*responseTime)}));
+    return inferred(std::min(arrived, second.at) - *second.flushedAt, I18n::tr("less than ", "a time"),
+        I18n::tr("its notification was already on its way when the entry arrived"));
 }
 
-Conclusion lookedInVain(const Turns& turns, const Wait& wait)
+InferredEvent makeMissedEntryEvent(const SenderOrder& order, const PeerWaitEstimate& wait)
 {
-    return {.at = wait.looked,
-        .member = turns.second.member,
-        .what = filled(Words::tr("%1waited %2%3, found no log entry"),
-            {(turns.position ? filled(Words::tr("position %1: "), {std::to_string(*turns.position)}) : std::string()),
-                wait.nearly, formatHumanDuration(wait.span)}),
-        .how = wait.how,
-        .isObserved = turns.second.looked.has_value()};
+    return {.at = wait.logCheckedAt,
+        .member = order.second.member,
+        .description = formatText(I18n::tr("%1waited %2%3, found no log entry"),
+            {(order.secondPosition ? formatText(I18n::tr("position %1: "), {std::to_string(*order.secondPosition)})
+                                   : std::string()),
+                wait.qualifier, formatHumanDuration(wait.duration)}),
+        .evidence = wait.evidence,
+        .isObserved = order.second.logCheckedAt.has_value()};
 }
 
-bool hasSlept(const Repeat& repeat, const Turns& turns)
+bool wasFirstSenderPaused(const RepeatedNotification& repeat, const SenderOrder& order)
 {
-    static constexpr Duration late = std::chrono::seconds{2};
-    const auto& first = turns.first;
-    const auto& second = turns.second;
-    const auto from = std::min(first.flushed.value_or(first.at), second.flushed.value_or(second.at));
-    if (second.looked) // a trace records pauses directly
-        return first.at > *second.looked &&
-            repeat.cluster.pause(first.member, *second.looked, *second.looked) != nullptr;
-    const auto missed = repeat.cluster.timesMissed(first.member, from, first.at);
+    static constexpr Duration delayMin = std::chrono::seconds{2};
+    const auto& first = order.first;
+    const auto& second = order.second;
+    const auto from = std::min(first.flushedAt.value_or(first.at), second.flushedAt.value_or(second.at));
+    if (second.logCheckedAt) // a trace records pauses directly
+        return first.at > *second.logCheckedAt &&
+            repeat.cluster.findPause(first.member, *second.logCheckedAt, *second.logCheckedAt) != nullptr;
+    const auto missed = repeat.cluster.countUnresponsive(first.member, from, first.at);
     // A pause of the sender inflates the logged duration of a request in flight.
-    const auto answered = missed > 1 ? Duration{} : first.answered.value_or(Duration{});
+    const auto responseTime = missed > 1 ? Duration{} : first.responseTime.value_or(Duration{});
     // A paused member suspects its peers only after resuming, whereas partitioned members suspect each other
     // throughout.
-    return !first.member.empty() && first.at - from - answered > late && missed > 0 &&
-        !repeat.cluster.slept(second.member, from, first.at - slack);
+    return !first.member.empty() && first.at - from - responseTime > delayMin && missed > 0 &&
+        !repeat.cluster.wasUnresponsive(second.member, from, first.at - timingTolerance);
 }
 
 } // namespace halab::explain

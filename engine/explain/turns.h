@@ -12,49 +12,50 @@
 namespace halab::explain {
 
 /// The delay to allow for timers and a busy machine.
-constexpr Duration slack = std::chrono::seconds{1};
+constexpr Duration timingTolerance = std::chrono::seconds{1};
 
 /// Notifications further apart than this are not from the same round of flushes, so no peer wait explains them.
-constexpr Duration oneRound = std::chrono::minutes{5};
+constexpr Duration flushRoundMax = std::chrono::minutes{5};
 
 /// Two notifications ordered by their senders' cluster positions, or by arrival if they are from different rounds.
-struct Turns {
-    const Message& first;
-    const Message& second;
-    std::optional<int> position; ///< The second sender's cluster position, if known.
-    std::optional<Duration> answer; ///< How long the receiver took to respond to `first`, if known.
+struct SenderOrder {
+    const SentNotification& first;
+    const SentNotification& second;
+    std::optional<int> secondPosition; ///< The second sender's cluster position, if known.
+    std::optional<Duration> firstResponseTime; ///< How long the receiver took to respond to `first`, if known.
 };
-Turns turnsOf(const Repeat& repeat);
+SenderOrder orderSenders(const RepeatedNotification& repeat);
 
-bool isOneMember(const Repeat& repeat);
+bool hasSameSender(const RepeatedNotification& repeat);
 
 /// Returns the gossip delay that still counts as normal. It is longer for logs, whose times are less exact than a
 /// trace's.
-Duration gossipTime(const Message& looking);
+Duration gossipDelayTolerance(const SentNotification& notification);
 
 /// Returns true if the current sender had the previous notification's entry when it checked its notification log.
-bool knewOfTheEarlier(const Repeat& repeat);
+bool senderHadPreviousEntry(const RepeatedNotification& repeat);
 
 /// Returns when the notification's entry reached the notification log of `member`, or std::nullopt if no event shows
 /// it.
-std::optional<Time> entryArrived(const GroupHistory& history, const Message& message, const std::string& member);
+std::optional<Time> entryArrivalTime(
+    const GroupHistory& history, const SentNotification& notification, const std::string& member);
 
 /// How long a member waited before checking its notification log.
-struct Wait {
-    Duration span{};
-    Time looked = zeroTime;
-    std::string nearly; ///< "about " or "less than " if `duration` is not exact, otherwise empty.
+struct PeerWaitEstimate {
+    Duration duration{};
+    Time logCheckedAt = zeroTime;
+    std::string qualifier; ///< "about " or "less than " if `duration` is not exact, otherwise empty.
     /// Describes how `duration` was determined.
-    std::string how;
+    std::string evidence;
 };
 /// Estimates the second sender's peer wait. `arrived` is when the first sender's entry arrived, or a lower bound.
-Wait waitOf(const Turns& turns, Time arrived);
+PeerWaitEstimate estimatePeerWait(const SenderOrder& order, Time arrived);
 
 /// Returns the timeline event in which the second sender checks its log and finds no entry.
-Conclusion lookedInVain(const Turns& turns, const Wait& wait);
+InferredEvent makeMissedEntryEvent(const SenderOrder& order, const PeerWaitEstimate& wait);
 
 /// Returns true if the first sender was suspended when it had to notify. In logs, the signs are missed probes and a
 /// late notification.
-bool hasSlept(const Repeat& repeat, const Turns& turns);
+bool wasFirstSenderPaused(const RepeatedNotification& repeat, const SenderOrder& order);
 
 } // namespace halab::explain

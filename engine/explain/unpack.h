@@ -9,14 +9,14 @@
 
 namespace halab::explain {
 
-struct Unpacked {
+struct DecodedFile {
     std::string bytes;
-    bool isAsSaved = true; ///< No decoding was needed, so `bytes` equals the file on disk.
+    bool isUnchanged = true; ///< No decoding was needed, so `bytes` equals the file on disk.
 };
 
 /// Decompresses gzip and Zstandard, and converts UTF-16 to UTF-8. Returns a Limit error if decompression exceeds
 /// `bytesMax` (with `tooLargeMessage`) or a plausible ratio, and InvalidInput for a corrupt file or an unsupported
 /// format.
-Result<Unpacked> unpacked(std::string file, std::size_t bytesMax, const std::string& tooMuch);
+Result<DecodedFile> decodeFile(std::string file, std::size_t bytesMax, const std::string& tooLargeMessage);
 
 } // namespace halab::explain

@@ -14,68 +14,67 @@
 
 namespace halab::explain {
 
-std::string clockWords(Time at)
+std::string formatTimeOfDay(Time at)
 {
     const auto text = formatRfc3339Milli(at); // 2026-12-20T01:02:39.611Z
     return text.substr(11, 12);
 }
 
-std::string dateWords(Time at)
+std::string formatLongDate(Time at)
 {
-    static constexpr std::array months{Words::marked("January"), Words::marked("February"), Words::marked("March"),
-        Words::marked("April"), Words::marked("May"), Words::marked("June"), Words::marked("July"),
-        Words::marked("August"), Words::marked("September"), Words::marked("October"), Words::marked("November"),
-        Words::marked("December")};
+    static constexpr std::array months{I18n::trNoop("January"), I18n::trNoop("February"), I18n::trNoop("March"),
+        I18n::trNoop("April"), I18n::trNoop("May"), I18n::trNoop("June"), I18n::trNoop("July"), I18n::trNoop("August"),
+        I18n::trNoop("September"), I18n::trNoop("October"), I18n::trNoop("November"), I18n::trNoop("December")};
     const std::chrono::year_month_day date{std::chrono::floor<std::chrono::days>(at)};
-    return filled(Words::tr("%1 %2 %3", "day, month, year"),
+    return formatText(I18n::tr("%1 %2 %3", "day, month, year"),
         {std::to_string(static_cast<unsigned>(date.day())),
-            Words::tr(months.at(static_cast<unsigned>(date.month()) - 1)),
+            I18n::tr(months.at(static_cast<unsigned>(date.month()) - 1)),
             std::to_string(static_cast<int>(date.year()))});
 }
 
-std::string ordinalWords(std::size_t number)
+std::string formatOrdinal(std::size_t number)
 {
-    static constexpr std::array words{Words::marked("first"), Words::marked("second"), Words::marked("third"),
-        Words::marked("fourth"), Words::marked("fifth"), Words::marked("sixth"), Words::marked("seventh"),
-        Words::marked("eighth"), Words::marked("ninth"), Words::marked("tenth")};
-    if (number >= 1 && number <= words.size())
-        return Words::tr(words.at(number - 1));
-    if (Words::language() != "en")
+    static constexpr std::array ordinals{I18n::trNoop("first"), I18n::trNoop("second"), I18n::trNoop("third"),
+        I18n::trNoop("fourth"), I18n::trNoop("fifth"), I18n::trNoop("sixth"), I18n::trNoop("seventh"),
+        I18n::trNoop("eighth"), I18n::trNoop("ninth"), I18n::trNoop("tenth")};
+    if (number >= 1 && number <= ordinals.size())
+        return I18n::tr(ordinals.at(number - 1));
+    if (I18n::language() != "en")
         return std::to_string(number) + ".";
-    const auto last = number % 100 / 10 == 1 ? 0 : number % 10;
-    return std::to_string(number) + (last == 1 ? "st" : last == 2 ? "nd" : last == 3 ? "rd" : "th");
+    const auto lastDigit = number % 100 / 10 == 1 ? 0 : number % 10;
+    return std::to_string(number) + (lastDigit == 1 ? "st" : lastDigit == 2 ? "nd" : lastDigit == 3 ? "rd" : "th");
 }
 
-std::string countWords(std::size_t number, const std::string& noun)
+std::string formatCount(std::size_t number, const std::string& noun)
 {
-    static const std::map<std::string_view, const char*> known{
-        {"alert", Words::marked("%n alert|%n alerts", nullptr, 1)},
-        {"more alert", Words::marked("%n more alert|%n more alerts", nullptr, 1)},
-        {"group", Words::marked("%n group|%n groups", nullptr, 1)},
-        {"sample", Words::marked("%n sample|%n samples", nullptr, 1)},
-        {"Alertmanager", Words::marked("%n Alertmanager|%n Alertmanagers", nullptr, 1)},
-        {"notification", Words::marked("%n notification|%n notifications", nullptr, 1)},
-        {"message", Words::marked("%n message|%n messages", nullptr, 1)},
-        {"more notification", Words::marked("%n more notification|%n more notifications", nullptr, 1)},
-        {"log line", Words::marked("%n log line|%n log lines", nullptr, 1)},
-        {"attempt", Words::marked("%n attempt|%n attempts", nullptr, 1)},
-        {"event", Words::marked("%n event|%n events", nullptr, 1)},
-        {"conclusion", Words::marked("%n conclusion|%n conclusions", nullptr, 1)},
-        {"more event", Words::marked("%n more event|%n more events", nullptr, 1)},
-        {"more group", Words::marked("%n more group|%n more groups", nullptr, 1)}};
-    if (const auto found = known.find(noun); found != known.end())
-        return Words::tr(found->second, nullptr, static_cast<int>(number));
+    static const std::map<std::string_view, const char*> pluralForms{
+        {"alert", I18n::trNoop("%n alert|%n alerts", nullptr, 1)},
+        {"more alert", I18n::trNoop("%n more alert|%n more alerts", nullptr, 1)},
+        {"group", I18n::trNoop("%n group|%n groups", nullptr, 1)},
+        {"sample", I18n::trNoop("%n sample|%n samples", nullptr, 1)},
+        {"Alertmanager", I18n::trNoop("%n Alertmanager|%n Alertmanagers", nullptr, 1)},
+        {"notification", I18n::trNoop("%n notification|%n notifications", nullptr, 1)},
+        {"message", I18n::trNoop("%n message|%n messages", nullptr, 1)},
+        {"more notification", I18n::trNoop("%n more notification|%n more notifications", nullptr, 1)},
+        {"log line", I18n::trNoop("%n log line|%n log lines", nullptr, 1)},
+        {"attempt", I18n::trNoop("%n attempt|%n attempts", nullptr, 1)},
+        {"event", I18n::trNoop("%n event|%n events", nullptr, 1)},
+        {"conclusion", I18n::trNoop("%n conclusion|%n conclusions", nullptr, 1)},
+        {"more event", I18n::trNoop("%n more event|%n more events", nullptr, 1)},
+        {"more group", I18n::trNoop("%n more group|%n more groups", nullptr, 1)}};
+    if (const auto found = pluralForms.find(noun); found != pluralForms.end())
+        return I18n::tr(found->second, nullptr, static_cast<int>(number));
     return std::to_string(number) + " " + noun + (number == 1 ? "" : "s");
 }
 
-std::string groupWords(const std::string& key, const std::string& other)
+std::string formatGroup(const std::string& key, const std::string& other)
 {
-    return routeOfGroup(key) == routeOfGroup(other) ? readGroupKey(key).labels : key;
+    return routeOfGroup(key) == routeOfGroup(other) ? parseGroupKey(key).labels : key;
 }
 
-std::string memberWords(const std::string& member)
+std::string memberDisplayName(const std::string& member)
 {
-    return member.empty() ? Words::tr("another Alertmanager") : member;
+    return member.empty() ? I18n::tr("another Alertmanager") : member;
 }
 
 } // namespace halab::explain

@@ -10,16 +10,16 @@
 namespace halab::explain {
 
 /// Returns the UTC time, e.g. "03:14:12.129".
-std::string clockWords(Time at);
+std::string formatTimeOfDay(Time at);
 /// Returns the UTC date, e.g. "18 December 2026".
-std::string dateWords(Time at);
+std::string formatLongDate(Time at);
 /// Returns e.g. "second", "third" or "12th".
-std::string ordinalWords(std::size_t number);
+std::string formatOrdinal(std::size_t number);
 /// Returns e.g. "1 alert" or "3 alerts".
-std::string countWords(std::size_t number, const std::string& noun);
+std::string formatCount(std::size_t number, const std::string& noun);
 /// Returns the labels of the group `key`, with its route if that differs from the route of `other`.
-std::string groupWords(const std::string& key, const std::string& other);
+std::string formatGroup(const std::string& key, const std::string& other);
 /// Returns `member`, or "another Alertmanager" if it is empty because its log is not available.
-std::string memberWords(const std::string& member);
+std::string memberDisplayName(const std::string& member);
 
 } // namespace halab::explain

@@ -7,14 +7,14 @@
 
 namespace halab::deploy {
 
-Status checkMachine(const std::string& address)
+Status validateMachineAddress(const std::string& address)
 {
     if (const auto ip = IpAddress::parse(address); ip && address.find(':') == std::string::npos)
         return {};
     return fail(ErrorKind::InvalidInput, "enter an IPv4 address, such as 192.0.2.11");
 }
 
-Status checkAddress(const std::string& url)
+Status validateReceiverUrl(const std::string& url)
 {
     const auto parsed = parseUrl(url);
     const bool isWeb = parsed && (parsed->scheme == "http" || parsed->scheme == "https") && !parsed->host.empty() &&

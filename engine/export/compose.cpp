@@ -5,16 +5,16 @@
 
 namespace halab::deploy {
 
-namespace compose_detail {
+namespace {
 
-constexpr std::string_view head =
+constexpr std::string_view composeHeaderTemplate =
     R"(# @WHO@ on one machine. This is fine for a test.
 # To survive the failure of a machine, run one of each on two machines (see README.md).
 
 services:
 )";
 
-constexpr std::string_view alertmanager = R"(  @NAME@:
+constexpr std::string_view composeAlertmanagerTemplate = R"(  @NAME@:
     image: prom/alertmanager:@VERSION@
     restart: unless-stopped
     @WHY-STOP@
@@ -36,7 +36,7 @@ constexpr std::string_view alertmanager = R"(  @NAME@:
 
 )";
 
-constexpr std::string_view prometheus = R"(  @NAME@:
+constexpr std::string_view composePrometheusTemplate = R"(  @NAME@:
     image: prom/prometheus:@VERSION@
     restart: unless-stopped
     @WHY-STOP@
@@ -60,7 +60,7 @@ constexpr std::string_view prometheus = R"(  @NAME@:
 
 )";
 
-constexpr std::string_view receiver =
+constexpr std::string_view composeReceiverTemplate =
     R"(  # Stands in for your pager. To see the notifications: docker compose logs --follow @NAME@
   @NAME@:
     image: busybox:@VERSION@
@@ -70,81 +70,82 @@ constexpr std::string_view receiver =
 )";
 
 /// Returns `text` as a YAML comment for the first server of a kind, and an empty string for the others.
-std::string comment(std::size_t member, std::string_view text)
+std::string commentForFirstMember(std::size_t member, std::string_view text)
 {
     return member == 0 ? "    # " + std::string(text) + "\n" : "";
 }
 
-std::string service(const Plan& plan, const Fleet& fleet, std::size_t i)
+std::string renderComposeService(const ExportPlan& plan, const ServerGroup& group, std::size_t i)
 {
-    const bool isPrometheus = fleet.kind == Kind::Prometheus;
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
     std::string peers;
-    for (const Member& peer : fleet.members)
+    for (const PlannedServer& peer : group.members)
         peers += "    - --cluster.peer=" + peer.name + ":9094\n";
-    if (fleet.size() == 1)
+    if (group.size() == 1)
         peers.clear();
-    const std::string size = fleet.argument("storage.tsdb.retention.size", "");
-    const std::string port = std::to_string(localPort(plan, fleet, i)), url = ownUrl(fleet, i);
-    return fillBlanks(isPrometheus ? prometheus : alertmanager,
+    const std::string size = group.flagValue("storage.tsdb.retention.size", "");
+    const std::string port = std::to_string(localPort(plan, group, i)), url = customExternalUrl(group, i);
+    return fillPlaceholders(isPrometheus ? composePrometheusTemplate : composeAlertmanagerTemplate,
         {{"WHY-STOP",
-             comment(i,
+             commentForFirstMember(i,
                  isPrometheus ? "A large server needs time to stop cleanly. If it is killed, its next start is slow."
                               : "A clean stop saves the silences and tells the other Alertmanagers.")},
             {"PEERS",
-                (i == 0 && fleet.size() > 1
-                        ? comment(0,
-                              fleet.size() == 2
+                (i == 0 && group.size() > 1
+                        ? commentForFirstMember(0,
+                              group.size() == 2
                                   ? "Both Alertmanagers know both peers. So the last one to start finds the other."
                                   : "All Alertmanagers know all peers. So the last one to start finds the others.")
                         : "") +
                     peers},
             {"WHY-PORTS",
-                comment(i, "Only the web port is published. Gossip (9094, TCP and UDP) stays inside the network.")},
+                commentForFirstMember(
+                    i, "Only the web port is published. Gossip (9094, TCP and UDP) stays inside the network.")},
             {"WHY-FOLDER",
-                comment(i,
+                commentForFirstMember(i,
                     "Mount the folder, not the file. If an editor replaces the file, the container would keep the old "
                     "one.")},
             {"WHY-VOLUME",
-                comment(i,
+                commentForFirstMember(i,
                     isPrometheus ? "Each server needs its own volume. Two servers would destroy each other's data."
                                  : "Each Alertmanager needs its own volume, for silences and the notification log.")},
             {"WHY-REPLICA",
-                i == 0 ? "      # Becomes the label that tells " + std::string(fleet.size() == 2 ? "the two" : "them") +
+                i == 0 ? "      # Becomes the label that tells " + std::string(group.size() == 2 ? "the two" : "them") +
                         " apart. Everything else is the same.\n"
                        : ""},
-            {"RETENTION", retentionTime(fleet)},
+            {"RETENTION", retentionTime(group)},
             {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
-            {"MORE", otherArguments(fleet, "    - @A@\n", quotedForCompose)}, {"CONF", configurationOf(fleet, i)},
+            {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)}, {"CONF", configFolderOf(group, i)},
             {"URL",
                 quotedForCompose(
-                    "--web.external-url=" + (url.empty() ? "http://127.0.0.1:" + port + webPath(fleet) : url))},
+                    "--web.external-url=" + (url.empty() ? "http://127.0.0.1:" + port + externalUrlPath(group) : url))},
             {"PORT", port}, {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)},
-            {"NAME", fleet.members[i].name}});
+            {"NAME", group.members[i].name}});
 }
 
-} // namespace compose_detail
+} // namespace
 
-void writeCompose(const Plan& plan, Export& out)
+void writeCompose(const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = compose_detail;
-    std::string text = fillBlanks(detail::head, {{"WHO", serversInWords(plan)}});
+    std::string text = fillPlaceholders(composeHeaderTemplate, {{"WHO", describeServerCounts(plan)}});
     std::string volumes = "volumes:\n";
-    for (const Fleet* fleet : {&plan.alertmanager, &plan.prometheus})
-        for (std::size_t i = 0; i < fleet->size(); ++i) {
-            text += detail::service(plan, *fleet, i);
-            volumes += "  " + fleet->members[i].name + ":\n";
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
+        for (std::size_t i = 0; i < group->size(); ++i) {
+            text += renderComposeService(plan, *group, i);
+            volumes += "  " + group->members[i].name + ":\n";
         }
-    if (namesReceiver(plan))
-        text += fillBlanks(detail::receiver, {{"NAME", plan.receiver}, {"VERSION", std::string(versions::busybox)}});
-    addNew(out, "compose.yaml", text + volumes);
-    addConfiguration(plan, out);
-    addReceiver(plan, out);
+    if (usesLabReceiver(plan))
+        text += fillPlaceholders(
+            composeReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(versions::busybox)}});
+    addGeneratedFile(out, "compose.yaml", text + volumes);
+    addConfigFiles(plan, out);
+    addReceiverScript(plan, out);
 
-    const std::string servers = namesOfAll(plan);
-    addProofs(plan, out,
-        {.up = "docker compose up --detach",
-            .run = "docker compose exec @NAME@ ",
-            .logs = namesReceiver(plan) ? "docker compose logs --follow " + plan.receiver + " &" : "",
+    const std::string servers = joinAllServerNames(plan);
+    addVerificationSteps(plan, out,
+        {.deployCommand = "docker compose up --detach",
+            .execPrefix = "docker compose exec @NAME@ ",
+            .logs = usesLabReceiver(plan) ? "docker compose logs --follow " + plan.labReceiverHost + " &" : "",
             .stop = "docker compose stop @NAME@",
             .start = "docker compose start @NAME@",
             .reload = "docker compose kill --signal HUP " + servers});

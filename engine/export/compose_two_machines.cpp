@@ -8,14 +8,14 @@
 
 namespace halab::deploy {
 
-namespace two_machines_detail {
+namespace {
 
-constexpr std::string_view head = R"(# @WHO@. Use the same file on @BOTH@. Only .env differs.
+constexpr std::string_view multiMachineHeaderTemplate = R"(# @WHO@. Use the same file on @BOTH@. Only .env differs.
 
 services:
 )";
 
-constexpr std::string_view alertmanager = R"(  alertmanager:
+constexpr std::string_view multiMachineAlertmanagerTemplate = R"(  alertmanager:
     image: prom/alertmanager:@VERSION@
     @PROFILE@
     restart: unless-stopped
@@ -41,7 +41,7 @@ constexpr std::string_view alertmanager = R"(  alertmanager:
 
 )";
 
-constexpr std::string_view prometheus = R"(  prometheus:
+constexpr std::string_view multiMachinePrometheusTemplate = R"(  prometheus:
     image: prom/prometheus:@VERSION@
     @PROFILE@
     restart: unless-stopped
@@ -67,156 +67,164 @@ constexpr std::string_view prometheus = R"(  prometheus:
 )";
 
 /// Returns the `extra_hosts` entries. Only the first use of each address variable checks that it is set.
-std::string hosts(const Plan& plan)
+std::string renderExtraHosts(const ExportPlan& plan)
 {
     std::string out;
-    for (std::size_t i = 0; i < plan.machines.size(); ++i) {
+    for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i) {
         const std::string variable = "MACHINE_" + std::to_string(i + 1);
         std::string address = "${" + variable + ":?set it in .env}";
-        for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager}) {
-            if (fleet->on(i) == nullptr)
+        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+            if (group->memberOnMachine(i) == nullptr)
                 continue;
-            out += "    - " + fleet->on(i)->name + ":" + address + "\n";
+            out += "    - " + group->memberOnMachine(i)->name + ":" + address + "\n";
             address = "${" + variable + "}";
         }
     }
     return out;
 }
 
-std::string peers(const Plan& plan)
+std::string renderComposePeerFlags(const ExportPlan& plan)
 {
     if (plan.alertmanager.size() == 2)
         return "    - --cluster.peer=${PEER}:9094\n";
     std::string out;
     for (std::size_t i = 0; plan.alertmanager.size() > 2 && i < plan.alertmanager.size(); ++i)
-        out +=
-            "    - --cluster.peer=${MACHINE_" + std::to_string(plan.alertmanager.members[i].machine + 1) + "}:9094\n";
+        out += "    - --cluster.peer=${MACHINE_" + std::to_string(plan.alertmanager.members[i].machineIndex + 1) +
+            "}:9094\n";
     return out;
 }
 
 /// Returns true if the group runs on only some of the machines, and so needs a Compose profile.
-bool needsProfile(const Fleet& fleet, const Plan& plan)
+bool needsProfile(const ServerGroup& group, const ExportPlan& plan)
 {
-    return !fleet.empty() && fleet.size() < plan.machines.size();
+    return !group.empty() && group.size() < plan.machineAddresses.size();
 }
 
-std::string profileOf(const Fleet& fleet) { return fleet.kind == Kind::Prometheus ? "prometheus" : "alertmanager"; }
-
-std::string profiles(const Plan& plan, std::size_t machine)
+std::string profileOf(const ServerGroup& group)
 {
-    std::vector<std::string> here;
-    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        if (needsProfile(*fleet, plan) && fleet->on(machine) != nullptr)
-            here.push_back(profileOf(*fleet));
-    const bool ofPrometheus = needsProfile(plan.prometheus, plan), ofOthers = needsProfile(plan.alertmanager, plan);
-    if (!ofPrometheus && !ofOthers)
+    return group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
+}
+
+std::string renderProfilesVariable(const ExportPlan& plan, std::size_t machine)
+{
+    std::vector<std::string> activeProfiles;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        if (needsProfile(*group, plan) && group->memberOnMachine(machine) != nullptr)
+            activeProfiles.push_back(profileOf(*group));
+    const bool hasPrometheusProfile = needsProfile(plan.prometheus, plan),
+               hasAlertmanagerProfile = needsProfile(plan.alertmanager, plan);
+    if (!hasPrometheusProfile && !hasAlertmanagerProfile)
         return {};
-    const std::string what = ofPrometheus && ofOthers
-        ? "."
-        : " in addition to the " + std::string(ofPrometheus ? "Alertmanager" : "Prometheus") + ". Empty: nothing else.";
-    return "# What runs here" + what + "\nCOMPOSE_PROFILES=" + joined(here, ",") + "\n";
+    const std::string suffix = hasPrometheusProfile && hasAlertmanagerProfile ? "."
+                                                                              : " in addition to the " +
+            std::string(hasPrometheusProfile ? "Alertmanager" : "Prometheus") + ". Empty: nothing else.";
+    return "# What runs here" + suffix + "\nCOMPOSE_PROFILES=" + joined(activeProfiles, ",") + "\n";
 }
 
-bool hasZones(const Plan& plan)
+bool hasZones(const ExportPlan& plan)
 {
-    return std::ranges::any_of(plan.designed, [](const Placement& one) { return !one.zone.empty(); });
+    return std::ranges::any_of(
+        plan.machinePlacements, [](const ServerPlacement& placement) { return !placement.zone.empty(); });
 }
 
-std::string environment(const Plan& plan, std::size_t machine)
+std::string renderEnvFile(const ExportPlan& plan, std::size_t machine)
 {
     std::string out = "# Copy this file to .env on machine " + std::to_string(machine + 1) + ".\n";
-    for (std::size_t i = 0; i < plan.machines.size(); ++i)
-        out += "MACHINE_" + std::to_string(i + 1) + "=" + plan.machines[i] + "\n";
-    out += "ADDRESS=" + plan.machines[machine] + "\n";
-    const Member *server = plan.prometheus.on(machine), *member = plan.alertmanager.on(machine);
+    for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
+        out += "MACHINE_" + std::to_string(i + 1) + "=" + plan.machineAddresses[i] + "\n";
+    out += "ADDRESS=" + plan.machineAddresses[machine] + "\n";
+    const PlannedServer *server = plan.prometheus.memberOnMachine(machine),
+                        *member = plan.alertmanager.memberOnMachine(machine);
     if (const auto& pair = plan.alertmanager.members; pair.size() == 2)
-        out += "PEER=" + plan.machines[pair[member == pair.data() ? 1 : 0].machine] + "\n";
+        out += "PEER=" + plan.machineAddresses[pair[member == pair.data() ? 1 : 0].machineIndex] + "\n";
     if (!plan.prometheus.empty()) // compose.yaml requires REPLICA on every machine
         out += "REPLICA=" + (server != nullptr ? server->name : "none") + "\n";
     if (!plan.alertmanager.areFilesShared() && member != nullptr)
         out += "MEMBER=" + member->name + "\n";
     if (hasZones(plan))
-        out += std::string(zoneVariable) + "=" + plan.designed[machine].zone + "\n";
-    return out + profiles(plan, machine);
+        out += std::string(zoneVariable) + "=" + plan.machinePlacements[machine].zone + "\n";
+    return out + renderProfilesVariable(plan, machine);
 }
 
-std::string service(const Fleet& fleet, const Plan& plan)
+std::string renderMultiMachineService(const ServerGroup& group, const ExportPlan& plan)
 {
-    const bool isPrometheus = fleet.kind == Kind::Prometheus;
-    const std::string size = fleet.argument("storage.tsdb.retention.size", ""), url = commonUrl(fleet);
-    const std::string profile = !needsProfile(fleet, plan)
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const std::string size = group.flagValue("storage.tsdb.retention.size", ""), url = sharedExternalUrl(group);
+    const std::string profile = !needsProfile(group, plan)
         ? ""
-        : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(fleet) + "]\n";
-    const std::string zone = fillBlanks("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}});
-    return fillBlanks(isPrometheus ? prometheus : alertmanager,
+        : "    # Runs only on machines whose .env names this profile.\n    profiles: [" + profileOf(group) + "]\n";
+    const std::string zone = fillPlaceholders("      @Z@: ${@Z@}\n", {{"Z", zoneVariable}});
+    return fillPlaceholders(isPrometheus ? multiMachinePrometheusTemplate : multiMachineAlertmanagerTemplate,
         {{"ZONE",
              !hasZones(plan)    ? ""
                  : isPrometheus ? zone
                                 : "    environment:\n" + zone},
-            {"HOSTS", hosts(plan)}, {"PEERS", peers(plan)}, {"PROFILE", profile},
-            {"MORE", otherArguments(fleet, "    - @A@\n", quotedForCompose)},
+            {"HOSTS", renderExtraHosts(plan)}, {"PEERS", renderComposePeerFlags(plan)}, {"PROFILE", profile},
+            {"MORE", formatExtraFlags(group, "    - @A@\n", quotedForCompose)},
             {"CONF",
-                fleet.areFilesShared() ? "conf"
+                group.areFilesShared() ? "conf"
                     : isPrometheus     ? "conf/${REPLICA}"
                                        : "conf/${MEMBER}"},
-            {"RETENTION", retentionTime(fleet)},
+            {"RETENTION", retentionTime(group)},
             {"SIZE", size.empty() ? "" : "    - --storage.tsdb.retention.size=" + size + "\n"},
             {"URL",
-                url.empty()
-                    ? "--web.external-url=http://${ADDRESS}:" + std::to_string(webPort(fleet.kind)) + webPath(fleet)
-                    : quotedForCompose("--web.external-url=" + url)},
+                url.empty() ? "--web.external-url=http://${ADDRESS}:" + std::to_string(defaultWebPort(group.kind)) +
+                        externalUrlPath(group)
+                            : quotedForCompose("--web.external-url=" + url)},
             {"VERSION", std::string(isPrometheus ? versions::prometheus : versions::alertmanager)}});
 }
 
-std::string whoIsThere(const Plan& plan)
+std::string describeMachineLayout(const ExportPlan& plan)
 {
     if (needsProfile(plan.prometheus, plan) || needsProfile(plan.alertmanager, plan))
-        return serversInWords(plan) + " on " + std::to_string(plan.machines.size()) + " machines";
-    const std::string one = plan.prometheus.empty() ? "One Alertmanager"
-        : plan.alertmanager.empty()                 ? "One Prometheus"
-                                                    : "One Prometheus and one Alertmanager";
-    return one + " on each of " + (plan.machines.size() == 2 ? "two" : std::to_string(plan.machines.size())) +
-        " machines";
+        return describeServerCounts(plan) + " on " + std::to_string(plan.machineAddresses.size()) + " machines";
+    const std::string perMachine = plan.prometheus.empty() ? "One Alertmanager"
+        : plan.alertmanager.empty()                        ? "One Prometheus"
+                                                           : "One Prometheus and one Alertmanager";
+    return perMachine + " on each of " +
+        (plan.machineAddresses.size() == 2 ? "two" : std::to_string(plan.machineAddresses.size())) + " machines";
 }
 
-} // namespace two_machines_detail
+} // namespace
 
-void writeComposeTwoMachines(const Plan& plan, Export& out)
+void writeComposeTwoMachines(const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = two_machines_detail;
-    std::string text =
-        fillBlanks(detail::head, {{"WHO", detail::whoIsThere(plan)}, {"BOTH", bothOrAll(plan.machines.size())}});
+    std::string text = fillPlaceholders(multiMachineHeaderTemplate,
+        {{"WHO", describeMachineLayout(plan)}, {"BOTH", bothOrAll(plan.machineAddresses.size())}});
     std::string volumes = "volumes:\n";
-    for (const Fleet* fleet : {&plan.alertmanager, &plan.prometheus})
-        if (!fleet->empty()) {
-            text += detail::service(*fleet, plan);
-            volumes += fleet->kind == Kind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
+        if (!group->empty()) {
+            text += renderMultiMachineService(*group, plan);
+            volumes += group->kind == ServerKind::Prometheus ? "  prometheus:\n" : "  alertmanager:\n";
         }
-    addNew(out, "compose.yaml", text + volumes);
-    for (std::size_t i = 0; i < plan.machines.size(); ++i)
-        addNew(out, "machine-" + std::to_string(i + 1) + ".env", detail::environment(plan, i));
-    addConfiguration(plan, out);
-    tellOwnUrls(plan, out);
+    addGeneratedFile(out, "compose.yaml", text + volumes);
+    for (std::size_t i = 0; i < plan.machineAddresses.size(); ++i)
+        addGeneratedFile(out, "machine-" + std::to_string(i + 1) + ".env", renderEnvFile(plan, i));
+    addConfigFiles(plan, out);
+    reportDifferingExternalUrls(plan, out);
 
-    const std::string teller = "docker compose exec alertmanager amtool --alertmanager.url=http://127.0.0.1:9093" +
-        servedPath(plan.alertmanager) + " ";
-    const std::string both = bothOrAll(plan.machines.size());
-    const std::string others = onOtherMachines(plan, ".env");
-    out.proofs.push_back({"cp machine-1.env .env",
+    const std::string amtoolCommand =
+        "docker compose exec alertmanager amtool --alertmanager.url=http://127.0.0.1:9093" +
+        routePrefixOf(plan.alertmanager) + " ";
+    const std::string both = bothOrAll(plan.machineAddresses.size());
+    const std::string others = otherMachinesHint(plan, ".env");
+    out.verificationSteps.push_back({"cp machine-1.env .env",
         "First write your own addresses into the .env files." + (others.empty() ? "" : " " + others)});
-    out.proofs.push_back({"docker compose up --detach", "Starts the containers. Run this on " + both + " machines."});
+    out.verificationSteps.push_back(
+        {"docker compose up --detach", "Starts the containers. Run this on " + both + " machines."});
     if (plan.alertmanager.size() > 1)
-        out.proofs.push_back({teller + "cluster show -o extended",
+        out.verificationSteps.push_back({amtoolCommand + "cluster show -o extended",
             "You see the status ready, and " + std::to_string(plan.alertmanager.size()) + " addresses.",
-            Promise::Cluster});
+            ExportPromise::ClusterForms});
     if (!plan.alertmanager.empty())
-        out.proofs.push_back({teller + tryItCommand(plan),
+        out.verificationSteps.push_back({amtoolCommand + testAlertArguments(plan),
             "Sends a test alert. Run this on " + both + " machines at once. You get one notification.",
-            Promise::TestAlert});
-    if (!plan.stopAlert.empty())
-        out.proofs.push_back({"docker compose stop prometheus",
-            "Run this on one machine. You get one notification for " + plan.stopAlert + ".", Promise::PrometheusStops});
-    out.proofs.push_back({"docker compose kill --signal HUP",
+            ExportPromise::TestAlert});
+    if (!plan.prometheusDownAlert.empty())
+        out.verificationSteps.push_back({"docker compose stop prometheus",
+            "Run this on one machine. You get one notification for " + plan.prometheusDownAlert + ".",
+            ExportPromise::PrometheusStops});
+    out.verificationSteps.push_back({"docker compose kill --signal HUP",
         "Reloads the files in conf/ after a change. Run this on " + both + " machines."});
 }
 

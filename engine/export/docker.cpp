@@ -5,9 +5,9 @@
 
 namespace halab::deploy {
 
-namespace docker_detail {
+namespace {
 
-constexpr std::string_view head = R"sh(#!/bin/sh
+constexpr std::string_view dockerScriptHeaderTemplate = R"sh(#!/bin/sh
 # @WHO@ on one machine. This is fine for a test.
 # To survive the failure of a machine, run one of each on two machines (see README.md).
 set -eu
@@ -18,7 +18,7 @@ docker network create prometheus
 
 )sh";
 
-constexpr std::string_view alertmanagers = R"sh(@FOR@; do
+constexpr std::string_view dockerAlertmanagerTemplate = R"sh(@FOR@; do
   # Each Alertmanager needs its own volume, for silences and the notification log.
   @WHY-PEERS@
   # Mount the folder, not the file. If an editor replaces the file, the container would keep the old one.
@@ -37,7 +37,7 @@ done
 
 )sh";
 
-constexpr std::string_view prometheis = R"sh(@FOR@; do
+constexpr std::string_view dockerPrometheusTemplate = R"sh(@FOR@; do
   # Each server needs its own volume. Two servers would destroy each other's data.
   # REPLICA becomes the label that tells @THEM@ apart. Everything else is the same.
   docker run --detach --name "@NAME@" --hostname "@NAME@" --network prometheus \
@@ -58,74 +58,75 @@ done
 
 )sh";
 
-constexpr std::string_view receiver =
+constexpr std::string_view dockerReceiverTemplate =
     R"sh(# Stands in for your pager. To see the notifications: docker logs --follow @NAME@
 docker run --detach --name @NAME@ --network prometheus --volume "$PWD/webhook:/www:ro" \
   busybox:@VERSION@ httpd -f -p 8080 -h /www
 )sh";
 
-std::string loop(const Plan& plan, const Fleet& fleet)
+std::string renderDockerRunLoop(const ExportPlan& plan, const ServerGroup& group)
 {
-    const bool isPrometheus = fleet.kind == Kind::Prometheus;
-    const bool isCounted = areNumbered(fleet);
-    const std::size_t first = localPort(plan, fleet, 0);
-    const std::string name = !isCounted ? "$name" : isPrometheus ? "prometheus-$n" : "alertmanager-$n";
-    const std::string port = isCounted ? "$((" + std::to_string(first - 1) + " + n))" : "$port";
-    const std::string url = commonUrl(fleet);
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const bool isNumbered = hasSequentialNames(group);
+    const std::size_t firstPort = localPort(plan, group, 0);
+    const std::string name = !isNumbered ? "$name" : isPrometheus ? "prometheus-$n" : "alertmanager-$n";
+    const std::string port = isNumbered ? "$((" + std::to_string(firstPort - 1) + " + n))" : "$port";
+    const std::string url = sharedExternalUrl(group);
     std::string peers;
-    for (const Member& peer : fleet.members)
-        if (fleet.size() > 1)
+    for (const PlannedServer& peer : group.members)
+        if (group.size() > 1)
             peers += " \\\n    --cluster.peer=" + peer.name + ":9094";
-    const std::string whyPeers = fleet.size() == 2
+    const std::string peersComment = group.size() == 2
         ? "  # Both Alertmanagers know both peers. So the last one to start finds the other.\n"
           "  # Gossip (9094, TCP and UDP) stays inside the network.\n"
         : "  # All Alertmanagers know all peers. So the last one to start finds the others.\n"
           "  # Gossip (9094, TCP and UDP) stays inside the network.\n";
-    const std::string size = fleet.argument("storage.tsdb.retention.size", "");
-    return fillBlanks(isPrometheus ? prometheis : alertmanagers,
+    const std::string size = group.flagValue("storage.tsdb.retention.size", "");
+    return fillPlaceholders(isPrometheus ? dockerPrometheusTemplate : dockerAlertmanagerTemplate,
         {{"FOR",
-             isCounted ? "for n in " + numbersTo(fleet.size())
-                       : "port=" + std::to_string(first) + "\nfor name in " + namesOf(fleet)},
-            {"WHY-PEERS", fleet.size() > 1 ? whyPeers : ""}, {"PEERS", peers},
-            {"URL", url.empty() ? "\"http://127.0.0.1:" + port + webPath(fleet) + "\"" : quotedForShell(url)},
-            {"PORT", port}, {"NEXT", isCounted ? "" : "  port=$((port + 1))\n"},
-            {"THEM", fleet.size() == 2 ? "the two" : "them"},
-            {"CONF", fleet.areFilesShared() ? "conf" : "conf/" + name},
-            {"MORE", otherArguments(fleet, "    @A@ \\\n", quotedForShell)},
+             isNumbered ? "for n in " + numberSequence(group.size())
+                        : "port=" + std::to_string(firstPort) + "\nfor name in " + joinMemberNames(group)},
+            {"WHY-PEERS", group.size() > 1 ? peersComment : ""}, {"PEERS", peers},
+            {"URL", url.empty() ? "\"http://127.0.0.1:" + port + externalUrlPath(group) + "\"" : quotedForShell(url)},
+            {"PORT", port}, {"NEXT", isNumbered ? "" : "  port=$((port + 1))\n"},
+            {"THEM", group.size() == 2 ? "the two" : "them"},
+            {"CONF", group.areFilesShared() ? "conf" : "conf/" + name},
+            {"MORE", formatExtraFlags(group, "    @A@ \\\n", quotedForShell)},
             {"SIZE", size.empty() ? "" : "    --storage.tsdb.retention.size=" + quotedForShell(size) + " \\\n"},
-            {"RETENTION", quotedForShell(retentionTime(fleet))}, {"NAME", name}});
+            {"RETENTION", quotedForShell(retentionTime(group))}, {"NAME", name}});
 }
 
-} // namespace docker_detail
+} // namespace
 
-void writeDocker(const Plan& plan, Export& out)
+void writeDocker(const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = docker_detail;
     std::string images;
     if (!plan.prometheus.empty())
         images += "PROMETHEUS=prom/prometheus:" + std::string(versions::prometheus) + "\n";
     if (!plan.alertmanager.empty())
         images += "ALERTMANAGER=prom/alertmanager:" + std::string(versions::alertmanager) + "\n";
-    std::string text = fillBlanks(detail::head, {{"WHO", serversInWords(plan)}, {"VERSIONS", images}});
-    for (const Fleet* fleet : {&plan.alertmanager, &plan.prometheus})
-        if (!fleet->empty())
-            text += detail::loop(plan, *fleet);
-    const std::string receiver = namesReceiver(plan) ? " " + plan.receiver : "";
+    std::string text =
+        fillPlaceholders(dockerScriptHeaderTemplate, {{"WHO", describeServerCounts(plan)}, {"VERSIONS", images}});
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus})
+        if (!group->empty())
+            text += renderDockerRunLoop(plan, *group);
+    const std::string receiver = usesLabReceiver(plan) ? " " + plan.labReceiverHost : "";
     if (!receiver.empty())
-        text += fillBlanks(detail::receiver, {{"NAME", plan.receiver}, {"VERSION", std::string(versions::busybox)}});
-    addNew(out, "start.sh", text, true);
-    addConfiguration(plan, out);
-    addReceiver(plan, out);
-    tellOwnUrls(plan, out);
-    const std::string servers = namesOfAll(plan);
-    addProofs(plan, out,
-        {.up = "./start.sh",
-            .run = "docker exec @NAME@ ",
+        text += fillPlaceholders(
+            dockerReceiverTemplate, {{"NAME", plan.labReceiverHost}, {"VERSION", std::string(versions::busybox)}});
+    addGeneratedFile(out, "start.sh", text, true);
+    addConfigFiles(plan, out);
+    addReceiverScript(plan, out);
+    reportDifferingExternalUrls(plan, out);
+    const std::string servers = joinAllServerNames(plan);
+    addVerificationSteps(plan, out,
+        {.deployCommand = "./start.sh",
+            .execPrefix = "docker exec @NAME@ ",
             .logs = receiver.empty() ? "" : "docker logs --follow" + receiver + " &",
             .stop = "docker stop @NAME@",
             .start = "docker start @NAME@",
             .reload = "docker kill --signal HUP " + servers});
-    out.proofs.push_back(
+    out.verificationSteps.push_back(
         {"docker rm --force " + servers + receiver + " && docker network rm prometheus && docker volume rm " + servers,
             "Removes everything, including samples and silences."});
 }

@@ -10,15 +10,16 @@
 
 namespace halab::deploy {
 
-namespace ha_rules_detail {
+namespace {
 
-constexpr std::string_view head = R"(# The pair watches itself. Written by the export; this file is not part of the lab.
+constexpr std::string_view haRulesHeader =
+    R"(# The pair watches itself. Written by the export; this file is not part of the lab.
 groups:
 - name: high-availability
   rules:
 )";
 
-constexpr std::string_view watchdog = R"(  - alert: Watchdog
+constexpr std::string_view watchdogRule = R"(  - alert: Watchdog
     # Always fires. Its notifications are a heartbeat: if they stop, alerting no longer works.
     expr: vector(1)
     labels:
@@ -28,7 +29,7 @@ constexpr std::string_view watchdog = R"(  - alert: Watchdog
 
 )";
 
-constexpr std::string_view stops = R"(  - alert: PrometheusDown
+constexpr std::string_view prometheusDownRuleTemplate = R"(  - alert: PrometheusDown
     expr: @STOPPED@
     for: @HOLDS@
     labels:
@@ -38,7 +39,7 @@ constexpr std::string_view stops = R"(  - alert: PrometheusDown
 
 )";
 
-constexpr std::string_view cluster = R"(  - alert: AlertmanagerAlone
+constexpr std::string_view alertmanagerRulesTemplate = R"(  - alert: AlertmanagerAlone
     expr: max_over_time(alertmanager_cluster_members[5m]) < @N@
     for: 5m
     labels:
@@ -64,7 +65,7 @@ constexpr std::string_view cluster = R"(  - alert: AlertmanagerAlone
 
 )";
 
-constexpr std::string_view delivery = R"(  - alert: PrometheusMissesAlertmanagers
+constexpr std::string_view alertDeliveryRulesTemplate = R"(  - alert: PrometheusMissesAlertmanagers
     expr: max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < @N@
     for: 10m
     labels:
@@ -82,58 +83,58 @@ constexpr std::string_view delivery = R"(  - alert: PrometheusMissesAlertmanager
 )";
 
 /// Common values of the severity label, most urgent first.
-constexpr std::array<std::string_view, 14> urgentWords{"page", "critical", "crit", "emergency", "disaster", "fatal",
-    "p1", "sev1", "high", "error", "major", "alert", "warning", "warn"};
+constexpr std::array<std::string_view, 14> severitiesByUrgency{"page", "critical", "crit", "emergency", "disaster",
+    "fatal", "p1", "sev1", "high", "error", "major", "alert", "warning", "warn"};
 
 /// Returns the severities that rules set or routes match, except "none", "info" and templates.
-std::set<std::string> severitiesIn(const Deployment& deployment)
+std::set<std::string> collectSeverities(const Deployment& deployment)
 {
     std::set<std::string> out;
-    const auto add = [&](const std::string& word) {
-        if (word != "none" && word != "info" && word.find_first_of("{$") == std::string::npos && !word.empty())
-            out.insert(word);
+    const auto add = [&](const std::string& value) {
+        if (value != "none" && value != "info" && value.find_first_of("{$") == std::string::npos && !value.empty())
+            out.insert(value);
     };
-    const std::function<void(const Route&)> addAsked = [&](const Route& route) {
+    const std::function<void(const DeployedRoute&)> addFromRoute = [&](const DeployedRoute& route) {
         for (const model::Matcher& matcher : route.matchers)
             if (matcher.name() == "severity" && matcher.type() == model::Matcher::Type::Equal)
                 add(matcher.value());
-        std::ranges::for_each(route.routes, addAsked);
+        std::ranges::for_each(route.routes, addFromRoute);
     };
-    for (const Server& server : deployment.servers) {
+    for (const DeployedServer& server : deployment.servers) {
         for (const AlertRule& alert : server.prometheus ? server.prometheus->alerts : std::vector<AlertRule>())
             if (const auto severity = alert.labels.find("severity"); severity != alert.labels.end())
                 add(severity->second);
         if (server.alertmanager)
-            addAsked(server.alertmanager->route);
+            addFromRoute(server.alertmanager->route);
     }
     return out;
 }
 
-} // namespace ha_rules_detail
+} // namespace
 
-std::string severityIn(const Deployment& deployment)
+std::string findPagingSeverity(const Deployment& deployment)
 {
-    const auto known = ha_rules_detail::severitiesIn(deployment);
-    for (const std::string_view word : ha_rules_detail::urgentWords)
-        if (known.contains(std::string(word)))
-            return std::string(word);
-    return known.empty() ? std::string(ha_rules_detail::urgentWords.front()) : *known.begin(); // "s1" before "s2"
+    const auto known = collectSeverities(deployment);
+    for (const std::string_view value : severitiesByUrgency)
+        if (known.contains(std::string(value)))
+            return std::string(value);
+    return known.empty() ? std::string(severitiesByUrgency.front()) : *known.begin(); // "s1" before "s2"
 }
 
-std::string haRules(const Plan& plan, const Watch& watch)
+std::string renderHaRules(const ExportPlan& plan, const HaRuleOptions& options)
 {
-    namespace detail = ha_rules_detail;
     const std::size_t members = plan.alertmanager.size();
-    std::string out(detail::head);
-    out.append(plan.hasOwnHeartbeat || members == 0 ? "" : detail::watchdog)
-        .append(watch.servers.empty() ? "" : detail::stops)
-        .append(members > 1 ? detail::cluster : "")
-        .append(watch.told > 0 ? detail::delivery : "");
+    std::string out(haRulesHeader);
+    out.append(plan.hasOwnHeartbeat || members == 0 ? "" : watchdogRule)
+        .append(options.upSelector.empty() ? "" : prometheusDownRuleTemplate)
+        .append(members > 1 ? alertmanagerRulesTemplate : "")
+        .append(options.alertmanagerCount > 0 ? alertDeliveryRulesTemplate : "");
     while (out.ends_with("\n\n"))
         out.pop_back();
-    return fillBlanks(out,
-        {{"N", std::to_string(watch.told)}, {"SEVERITY", yaml::quoteScalar(plan.severity)},
-            {"STOPPED", yaml::quoteScalar(watch.servers + " == 0")}, {"HOLDS", formatDuration(watch.holds)}});
+    return fillPlaceholders(out,
+        {{"N", std::to_string(options.alertmanagerCount)}, {"SEVERITY", yaml::quoteScalar(plan.severity)},
+            {"STOPPED", yaml::quoteScalar(options.upSelector + " == 0")},
+            {"HOLDS", formatDuration(options.forDuration)}});
 }
 
 } // namespace halab::deploy

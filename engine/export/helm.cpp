@@ -10,9 +10,9 @@
 
 namespace halab::deploy {
 
-namespace helm_detail {
+namespace {
 
-constexpr std::string_view prometheus =
+constexpr std::string_view prometheusValuesTemplate =
     R"yaml(# For the chart kube-prometheus-stack @CHART@. Contains the settings for high availability, and your own alerts.
 prometheus:
   prometheusSpec:
@@ -43,7 +43,7 @@ prometheus:
 
 )yaml";
 
-constexpr std::string_view alertmanager = R"yaml(alertmanager:
+constexpr std::string_view alertmanagerValuesTemplate = R"yaml(alertmanager:
   alertmanagerSpec:
     image: {tag: @VERSION@}
     @WHY-THREE@
@@ -67,19 +67,21 @@ constexpr std::string_view alertmanager = R"yaml(alertmanager:
 )yaml";
 
 /// Disables Prometheus or Alertmanager. The chart starts both by default.
-constexpr std::string_view none = R"yaml(# The chart starts one by default.
+constexpr std::string_view disabledProgramTemplate = R"yaml(# The chart starts one by default.
 @PROGRAM@:
   enabled: false
 
 )yaml";
 
-constexpr std::string_view rules = R"yaml(# The chart already has a Watchdog and rules for its own servers.
+constexpr std::string_view additionalRulesHeader =
+    R"yaml(# The chart already has a Watchdog and rules for its own servers.
 additionalPrometheusRulesMap:
   high-availability:
     groups:
 )yaml";
 
-constexpr std::string_view targets = R"yaml(# The target lists that jobs read. Prometheus notices changes by itself.
+constexpr std::string_view targetsConfigMapHeader =
+    R"yaml(# The target lists that jobs read. Prometheus notices changes by itself.
 extraManifests:
 - apiVersion: v1
   kind: ConfigMap
@@ -89,21 +91,21 @@ extraManifests:
 )yaml";
 
 /// Escapes every "{{", because the chart evaluates extraManifests as a template.
-Lines withoutTemplates(Lines lines)
+AnnotatedLines escapeHelmTemplates(AnnotatedLines lines)
 {
     constexpr std::string_view open = "{{", quoted = "{{ \"{{\" }}";
-    for (Line& line : lines)
+    for (AnnotatedLine& line : lines)
         for (auto at = line.text.find(open); at != std::string::npos; at = line.text.find(open, at + quoted.size()))
             line.text.replace(at, open.size(), quoted);
     return lines;
 }
 
-void append(Lines& to, Lines more) { std::ranges::move(more, std::back_inserter(to)); }
+void appendValueLines(AnnotatedLines& to, AnnotatedLines more) { std::ranges::move(more, std::back_inserter(to)); }
 
 /// Rule group that alerts when a Prometheus stops. It counts the running servers, because the chart discovers them and
 /// a missing pod has no `up` series that could be 0. It filters by endpoint, because the chart scrapes each pod's
 /// config reloader under the same job.
-constexpr std::string_view stops = R"yaml(    - name: servers
+constexpr std::string_view chartPrometheusDownRule = R"yaml(    - name: servers
       rules:
       - alert: PrometheusDown
         expr: count(up{job=~".+-prometheus", endpoint="http-web"} == 1) < @N@
@@ -115,90 +117,94 @@ constexpr std::string_view stops = R"yaml(    - name: servers
 )yaml";
 
 /// Returns the `prometheus` section of values.yaml. Reports untranslatable settings in `exported`.
-Lines prometheusValues(const Plan& plan, Export& written)
+AnnotatedLines prometheusValues(const ExportPlan& plan, ExportResult& exported)
 {
-    const Fleet& fleet = plan.prometheus;
-    const OperatorsWords words(plan, written);
-    Lines jobs; // the chart scrapes its own servers
-    for (const OperatorsWords::Job& job : words.jobs())
-        if (!job.isOfPair)
-            append(jobs, job.text);
-    return explained(fillBlanks(prometheus,
-        {{"REPLICAS", std::to_string(fleet.size())}, {"LABELS", indentedText(words.labels(), 4)},
-            {"ZONES", zoneSpread(fleet, "", 4)}, {"GLOBAL", indentedText(words.intervals(false), 4)},
-            {"RETENTION", retentionTime(fleet)}, {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")},
-            {"SECRETS", indentedText(secretsList(plan.prometheusSecrets) + additionalArguments(fleet), 4)},
-            {"LISTS", targetLists(fleet).empty() ? "" : "    configMaps: [prometheus-ha-targets]\n"},
+    const ServerGroup& group = plan.prometheus;
+    const OperatorTranslator translator(plan, exported);
+    AnnotatedLines jobs; // the chart scrapes its own servers
+    for (const OperatorTranslator::Job& job : translator.jobs())
+        if (!job.isSelfMonitoring)
+            appendValueLines(jobs, job.text);
+    return annotateGeneratedText(fillPlaceholders(prometheusValuesTemplate,
+        {{"REPLICAS", std::to_string(group.size())}, {"LABELS", indentedText(translator.externalLabelsYaml(), 4)},
+            {"ZONES", zoneSpreadYaml(group, "", 4)}, {"GLOBAL", indentedText(translator.intervalsYaml(false), 4)},
+            {"RETENTION", retentionTime(group)}, {"SIZE", group.flagValue("storage.tsdb.retention.size", "16GB")},
+            {"SECRETS", indentedText(operatorSecretsYaml(plan.prometheusSecrets) + operatorFlagsYaml(group), 4)},
+            {"LISTS", targetFileEntries(group).empty() ? "" : "    configMaps: [prometheus-ha-targets]\n"},
             {"JOBS", jobs.empty() ? "" : "    additionalScrapeConfigs:\n" + indentedText(textOf(jobs), 4)},
             {"VERSION", std::string(versions::prometheus)}, {"CHART", std::string(versions::kubePrometheusStack)}}));
 }
 
 /// Returns the `alertmanager` section of values.yaml.
-Lines alertmanagerValues(const Plan& plan)
+AnnotatedLines alertmanagerValues(const ExportPlan& plan)
 {
-    const Fleet& fleet = plan.alertmanager;
-    const ConfigFiles& files = fleet.files.front();
+    const ServerGroup& group = plan.alertmanager;
+    const ConfigFiles& files = group.files.front();
     std::string templates;
     for (std::size_t i = 0; i + 1 < files.size(); ++i)
         templates += "    " + files[i].path + ": |\n" + indentedText(textOf(files[i].lines), 6);
-    Lines out = explained(fillBlanks(alertmanager,
-        {{"WHY-THREE", indentedText(whyThree(fleet), 4)}, {"REPLICAS", std::to_string(fleet.size())},
-            {"RETENTION", fleet.argument("data.retention", "120h")}, {"ZONES", zoneSpread(fleet, "", 4)},
-            {"SECRETS", indentedText(secretsList(plan.alertmanagerSecrets) + additionalArguments(fleet), 4)},
+    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(alertmanagerValuesTemplate,
+        {{"WHY-THREE", indentedText(threeReplicasComment(group), 4)}, {"REPLICAS", std::to_string(group.size())},
+            {"RETENTION", group.flagValue("data.retention", "120h")}, {"ZONES", zoneSpreadYaml(group, "", 4)},
+            {"SECRETS", indentedText(operatorSecretsYaml(plan.alertmanagerSecrets) + operatorFlagsYaml(group), 4)},
             {"TEMPLATES", templates.empty() ? "" : "  templateFiles:\n" + templates},
             {"VERSION", std::string(versions::alertmanager)},
-            {"LEAST", std::to_string(std::max<std::size_t>(fleet.size(), 2) - 1)}}));
-    Lines configuration = files.back().lines;
-    if (!configuration.empty() && configuration.front().reason.says == reasons::oneFile.says)
+            {"LEAST", std::to_string(std::max<std::size_t>(group.size(), 2) - 1)}}));
+    AnnotatedLines configuration = files.back().lines;
+    if (!configuration.empty() && configuration.front().reason.text == reasons::sharedFile.text)
         configuration.erase(configuration.begin()); // drop the "use the same file" header: a chart has only one
-    append(out, indented(std::move(configuration), 4));
+    appendValueLines(out, indented(std::move(configuration), 4));
     return out;
 }
 
-} // namespace helm_detail
+} // namespace
 
-void writeHelm(const Plan& plan, Export& out)
+void writeHelm(const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = helm_detail;
-    Lines values;
+    AnnotatedLines values;
     if (!plan.prometheus.empty())
-        values = detail::prometheusValues(plan, out);
+        values = prometheusValues(plan, out);
     else
-        values = linesOf(fillBlanks(detail::none, {{"PROGRAM", "prometheus"}}));
+        values = linesOf(fillPlaceholders(disabledProgramTemplate, {{"PROGRAM", "prometheus"}}));
     if (!plan.alertmanager.empty())
-        detail::append(values, detail::alertmanagerValues(plan));
+        appendValueLines(values, alertmanagerValues(plan));
     else
-        detail::append(values, linesOf(fillBlanks(detail::none, {{"PROGRAM", "alertmanager"}})));
-    Lines groups = plan.prometheus.empty() ? Lines{} : indented(ruleGroups(plan.prometheus, false), 4);
-    const auto isOurs = [](const Line& line) { return line.text.ends_with("- alert: PrometheusDown"); };
+        appendValueLines(values, linesOf(fillPlaceholders(disabledProgramTemplate, {{"PROGRAM", "alertmanager"}})));
+    AnnotatedLines groups =
+        plan.prometheus.empty() ? AnnotatedLines{} : indented(collectRuleGroups(plan.prometheus, false), 4);
+    const auto isPrometheusDownAlert = [](const AnnotatedLine& line) {
+        return line.text.ends_with("- alert: PrometheusDown");
+    };
     // an earlier export may already have added the alert
-    if (plan.prometheus.size() > 1 && std::ranges::none_of(groups, isOurs)) {
+    if (plan.prometheus.size() > 1 && std::ranges::none_of(groups, isPrometheusDownAlert)) {
         groups.resize(groups.empty() ? 0 : groups.size() + 1);
-        detail::append(groups,
-            linesOf(fillBlanks(detail::stops,
+        appendValueLines(groups,
+            linesOf(fillPlaceholders(chartPrometheusDownRule,
                 {{"N", std::to_string(plan.prometheus.size())}, {"SEVERITY", quotedForYaml(plan.severity)}})));
     }
     if (plan.heartbeatAlert != "Watchdog")
-        detail::append(values,
+        appendValueLines(values,
             linesOf("\n# Your rules have a heartbeat of their own.\ndefaultRules:\n  disabled:\n    Watchdog: true\n"));
     if (!groups.empty()) {
         values.emplace_back();
-        detail::append(values, linesOf(detail::rules));
-        detail::append(values, std::move(groups));
+        appendValueLines(values, linesOf(additionalRulesHeader));
+        appendValueLines(values, std::move(groups));
     }
-    if (Lines lists = plan.prometheus.empty() ? Lines{} : targetLists(plan.prometheus); !lists.empty()) {
+    if (AnnotatedLines lists = plan.prometheus.empty() ? AnnotatedLines{} : targetFileEntries(plan.prometheus);
+        !lists.empty()) {
         if (!values.back().text.empty())
             values.emplace_back();
-        detail::append(values, linesOf(detail::targets));
-        detail::append(values, indented(detail::withoutTemplates(std::move(lists)), 2));
+        appendValueLines(values, linesOf(targetsConfigMapHeader));
+        appendValueLines(values, indented(escapeHelmTemplates(std::move(lists)), 2));
     }
-    out.trial.stopAlert = plan.prometheus.size() > 1 ? "PrometheusDown" : "";
+    out.trialPlan.prometheusDownAlert = plan.prometheus.size() > 1 ? "PrometheusDown" : "";
     out.files.push_back({.path = "values.yaml", .lines = std::move(values)});
-    tellOwnUrls(plan, out);
-    out.leftOut.emplace_back("The targets and rules with which the servers watch themselves: the chart has its own. "
-                             "It discovers its servers, so `up == 0` does not notice a missing pod. The alert "
-                             "`PrometheusDown` in values.yaml does.");
-    addOperatorsProofs(plan, out,
+    reportDifferingExternalUrls(plan, out);
+    out.omissionNotes.emplace_back(
+        "The targets and rules with which the servers watch themselves: the chart has its own. "
+        "It discovers its servers, so `up == 0` does not notice a missing pod. The alert "
+        "`PrometheusDown` in values.yaml does.");
+    addOperatorVerificationSteps(plan, out,
         "helm repo add prometheus-community https://prometheus-community.github.io/helm-charts && "
         "helm upgrade --install monitoring prometheus-community/kube-prometheus-stack --version " +
             std::string(versions::kubePrometheusStack) +

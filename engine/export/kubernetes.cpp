@@ -6,9 +6,9 @@
 
 namespace halab::deploy {
 
-namespace kubernetes_detail {
+namespace {
 
-constexpr std::string_view kustomization = R"yaml(apiVersion: kustomize.config.k8s.io/v1beta1
+constexpr std::string_view kustomizationTemplate = R"yaml(apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: monitoring
 resources:
@@ -23,13 +23,13 @@ images:
   newTag: @ALERTMANAGER@
 )yaml";
 
-constexpr std::string_view space = R"yaml(apiVersion: v1
+constexpr std::string_view namespaceManifest = R"yaml(apiVersion: v1
 kind: Namespace
 metadata:
   name: monitoring
 )yaml";
 
-constexpr std::string_view alertmanager = R"yaml(# Gives each Alertmanager its own name: @PODS@.
+constexpr std::string_view alertmanagerManifestTemplate = R"yaml(# Gives each Alertmanager its own name: @PODS@.
 # This is not a load balancer. Do not put one between Prometheus and the Alertmanagers.
 apiVersion: v1
 kind: Service
@@ -142,7 +142,7 @@ spec:
         requests: {storage: 1Gi}
 )yaml";
 
-constexpr std::string_view prometheus = R"yaml(# Gives each server its own name: @PODS@.
+constexpr std::string_view prometheusManifestTemplate = R"yaml(# Gives each server its own name: @PODS@.
 apiVersion: v1
 kind: Service
 metadata:
@@ -256,7 +256,7 @@ spec:
         requests: {storage: 20Gi}
 )yaml";
 
-constexpr std::string_view networkPolicy =
+constexpr std::string_view networkPolicyManifest =
     R"yaml(# Limits which pods can connect to the Alertmanagers. Remove it if your network does not support policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -282,36 +282,37 @@ spec:
 )yaml";
 
 /// Lists the group's files, the main configuration first: "conf/prometheus.yml, conf/rules.yml".
-std::string listOf(const Fleet& fleet)
+std::string formatConfigFileList(const ServerGroup& group)
 {
-    const ConfigFiles& files = fleet.files.front();
+    const ConfigFiles& files = group.files.front();
     std::string out = "conf/" + files.back().path;
     for (std::size_t i = 0; i + 1 < files.size(); ++i)
         out += ", conf/" + files[i].path;
     return out;
 }
 
-std::string secretsIn(const std::vector<std::string>& names, const std::string& fleet)
+std::string secretGeneratorEntry(const std::vector<std::string>& secretFiles, const std::string& program)
 {
-    const auto list = joined(names, ", ", [](const std::string& name) { return "secrets/" + name; });
-    return names.empty() ? "" : "- name: " + fleet + "-secrets\n  files: [" + list + "]\n";
+    const auto list = joined(secretFiles, ", ", [](const std::string& name) { return "secrets/" + name; });
+    return secretFiles.empty() ? "" : "- name: " + program + "-secrets\n  files: [" + list + "]\n";
 }
 
-std::string generators(const Plan& plan)
+std::string kustomizeGenerators(const ExportPlan& plan)
 {
     std::string out;
     if (!plan.prometheus.empty())
-        out = "configMapGenerator:\n- name: prometheus\n  files: [" + listOf(plan.prometheus) + "]\n";
+        out = "configMapGenerator:\n- name: prometheus\n  files: [" + formatConfigFileList(plan.prometheus) + "]\n";
     std::string secrets;
     if (!plan.alertmanager.empty())
         secrets = "# A Secret, because the URLs of receivers are usually secret.\n- name: alertmanager\n  files: [" +
-            listOf(plan.alertmanager) + "]\n";
-    secrets += secretsIn(plan.alertmanagerSecrets, "alertmanager") + secretsIn(plan.prometheusSecrets, "prometheus");
+            formatConfigFileList(plan.alertmanager) + "]\n";
+    secrets += secretGeneratorEntry(plan.alertmanagerSecrets, "alertmanager") +
+        secretGeneratorEntry(plan.prometheusSecrets, "prometheus");
     return out + (secrets.empty() ? "" : "secretGenerator:\n" + secrets);
 }
 
 /// Returns the YAML source of the volume that holds the configuration and its secret files.
-std::string configuration(const std::vector<std::string>& secrets, bool isPrometheus)
+std::string configVolumeSource(const std::vector<std::string>& secrets, bool isPrometheus)
 {
     const std::string name = isPrometheus ? "prometheus" : "alertmanager";
     if (secrets.empty())
@@ -320,85 +321,86 @@ std::string configuration(const std::vector<std::string>& secrets, bool isPromet
     std::string out = "        projected:\n          sources:\n          - " +
         std::string(isPrometheus ? "configMap" : "secret") + ": {name: " + name +
         "}\n          - secret:\n              name: " + name + "-secrets\n              items:\n";
-    for (const std::string& one : secrets)
-        out += fillBlanks("              - {key: @ONE@, path: secrets/@ONE@}\n", {{"ONE", one}});
+    for (const std::string& secret : secrets)
+        out += fillPlaceholders("              - {key: @ONE@, path: secrets/@ONE@}\n", {{"ONE", secret}});
     return out;
 }
 
 /// Returns the --web.external-url for the pods: the user's shared URL if there is one. Otherwise returns a per-pod URL
 /// if the servers run under a path prefix, which requires the flag, or an empty string.
-std::string urlThere(const Fleet& fleet)
+std::string podExternalUrl(const ServerGroup& group)
 {
-    std::string url = commonUrl(fleet);
-    const std::string path = webPath(fleet);
+    std::string url = sharedExternalUrl(group);
+    const std::string path = externalUrlPath(group);
     if (!url.empty() || path.empty())
         return url;
-    return (fleet.kind == Kind::Prometheus ? "http://$(REPLICA).prometheus:9090" : "http://$(POD_IP):9093") + path;
+    return (group.kind == ServerKind::Prometheus ? "http://$(REPLICA).prometheus:9090" : "http://$(POD_IP):9093") +
+        path;
 }
 
-std::string manifest(const Plan& plan, const Fleet& fleet)
+std::string renderGroupManifest(const ExportPlan& plan, const ServerGroup& group)
 {
-    const std::string url = urlThere(fleet);
-    const bool isPrometheus = fleet.kind == Kind::Prometheus;
+    const std::string url = podExternalUrl(group);
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
     std::string pods, peers;
-    for (const Member& member : fleet.members) {
+    for (const PlannedServer& member : group.members) {
         pods.append(pods.empty() ? "" : ", ").append(member.host);
-        if (fleet.size() > 1)
+        if (group.size() > 1)
             peers += "        - --cluster.peer=" + member.host + ":9094\n";
     }
-    return fillBlanks(isPrometheus ? prometheus : alertmanager,
-        {{"PODS", pods}, {"PEERS", peers}, {"REPLICAS", std::to_string(fleet.size())},
-            {"RETENTION", retentionTime(fleet)}, {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")},
-            {"THEM", fleet.size() == 2 ? "the two" : "them"}, {"THE-TWO", fleet.size() == 2 ? "The two" : "They"},
+    return fillPlaceholders(isPrometheus ? prometheusManifestTemplate : alertmanagerManifestTemplate,
+        {{"PODS", pods}, {"PEERS", peers}, {"REPLICAS", std::to_string(group.size())},
+            {"RETENTION", retentionTime(group)}, {"SIZE", group.flagValue("storage.tsdb.retention.size", "16GB")},
+            {"THEM", group.size() == 2 ? "the two" : "them"}, {"THE-TWO", group.size() == 2 ? "The two" : "They"},
             {"MORE",
-                otherArguments(fleet, "        - @A@\n", quotedForYaml) +
+                formatExtraFlags(group, "        - @A@\n", quotedForYaml) +
                     (url.empty() ? "" : "        - " + quotedForYaml("--web.external-url=" + url) + "\n")},
-            {"PATH", servedPath(fleet)}, {"ZONES", zoneSpread(fleet, "", 6)},
+            {"PATH", routePrefixOf(group)}, {"ZONES", zoneSpreadYaml(group, "", 6)},
             {"ACCOUNT",
-                discoversInCluster(plan) ? "      serviceAccountName: prometheus\n"
-                                         : "      automountServiceAccountToken: false\n"},
-            {"CONFIG", configuration(isPrometheus ? plan.prometheusSecrets : plan.alertmanagerSecrets, isPrometheus)}});
+                usesInClusterDiscovery(plan) ? "      serviceAccountName: prometheus\n"
+                                             : "      automountServiceAccountToken: false\n"},
+            {"CONFIG",
+                configVolumeSource(isPrometheus ? plan.prometheusSecrets : plan.alertmanagerSecrets, isPrometheus)}});
 }
 
-} // namespace kubernetes_detail
+} // namespace
 
-void writeKubernetes(const Plan& plan, Export& out)
+void writeKubernetes(const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = kubernetes_detail;
     std::string resources;
-    for (const Fleet* fleet : {&plan.alertmanager, &plan.prometheus}) {
-        if (fleet->empty())
+    for (const ServerGroup* group : {&plan.alertmanager, &plan.prometheus}) {
+        if (group->empty())
             continue;
-        const std::string name = fleet->kind == Kind::Prometheus ? "prometheus.yaml" : "alertmanager.yaml";
+        const std::string name = group->kind == ServerKind::Prometheus ? "prometheus.yaml" : "alertmanager.yaml";
         resources += "- " + name + "\n";
-        const bool isPrometheus = fleet->kind == Kind::Prometheus;
-        addNew(out, name,
-            detail::manifest(plan, *fleet) + (isPrometheus ? discoveryRights(plan, "prometheus", true) : ""));
+        const bool isPrometheus = group->kind == ServerKind::Prometheus;
+        addGeneratedFile(out, name,
+            renderGroupManifest(plan, *group) + (isPrometheus ? discoveryRbacManifests(plan, "prometheus", true) : ""));
     }
     if (!plan.alertmanager.empty()) {
         resources += "- network-policy.yaml\n";
-        addNew(out, "network-policy.yaml", detail::networkPolicy);
+        addGeneratedFile(out, "network-policy.yaml", networkPolicyManifest);
     }
-    addNew(out, "namespace.yaml", detail::space);
-    addNew(out, "kustomization.yaml",
-        fillBlanks(detail::kustomization,
-            {{"RESOURCES", resources}, {"GENERATORS", detail::generators(plan)},
+    addGeneratedFile(out, "namespace.yaml", namespaceManifest);
+    addGeneratedFile(out, "kustomization.yaml",
+        fillPlaceholders(kustomizationTemplate,
+            {{"RESOURCES", resources}, {"GENERATORS", kustomizeGenerators(plan)},
                 {"PROMETHEUS", std::string(versions::prometheus)},
                 {"ALERTMANAGER", std::string(versions::alertmanager)}}));
-    addConfiguration(plan, out);
-    tellOwnUrls(plan, out);
+    addConfigFiles(plan, out);
+    reportDifferingExternalUrls(plan, out);
 
     const std::string kubectl = "kubectl --namespace monitoring ";
-    addProofs(plan, out,
-        {.up = "kubectl apply --kustomize .",
-            .run = kubectl + "exec @NAME@ -- ",
+    addVerificationSteps(plan, out,
+        {.deployCommand = "kubectl apply --kustomize .",
+            .execPrefix = kubectl + "exec @NAME@ -- ",
             .logs = "",
             .stop = kubectl + "scale statefulset/prometheus --replicas=" + std::to_string(plan.prometheus.size() - 1),
             .start = kubectl + "scale statefulset/prometheus --replicas=" + std::to_string(plan.prometheus.size()),
             .reload = "kubectl apply --kustomize ."});
     if (!plan.prometheus.empty())
-        out.proofs.push_back({kubectl + "port-forward prometheus-1 9090",
-            "Now the web page of prometheus-1 is at http://127.0.0.1:9090" + servedPath(plan.prometheus) + "."});
+        out.verificationSteps.push_back({kubectl + "port-forward prometheus-1 9090",
+            "Now the web page of prometheus-1 is at http://127.0.0.1:9090" + routePrefixOf(plan.prometheus) + "."});
 }
 
 } // namespace halab::deploy

@@ -9,36 +9,37 @@
 
 namespace halab::deploy {
 
-namespace looked_up_detail {
+namespace {
 
-bool leadsTo(const Deployment& deployment, const std::string& name, const Server& server)
+bool dnsNameResolvesTo(const Deployment& deployment, const std::string& name, const DeployedServer& server)
 {
-    const auto has = [](const auto& list, const std::string& one) {
-        return std::ranges::find(list, one) != list.end();
+    const auto contains = [](const auto& list, const std::string& value) {
+        return std::ranges::find(list, value) != list.end();
     };
-    return server.name == name || has(server.names, name) ||
-        std::ranges::any_of(
-            deployment.fronts, [&](const auto& one) { return has(one.names, name) && has(one.servers, server.name); });
+    return server.name == name || contains(server.names, name) ||
+        std::ranges::any_of(deployment.frontends, [&](const auto& frontend) {
+            return contains(frontend.names, name) && contains(frontend.servers, server.name);
+        });
 }
 
 /// Returns the quoted, comma-separated addresses of the exported servers that a dns_sd_configs list finds. Returns an
 /// empty string if any name resolves to none of them.
-std::string targetsBehind(const Deployment& deployment, const Plan& plan, const yaml::Node& configs)
+std::string resolveDnsTargets(const Deployment& deployment, const ExportPlan& plan, const yaml::Node& dnsConfigs)
 {
     std::string out;
-    for (const yaml::Node& config : configs.items) {
+    for (const yaml::Node& config : dnsConfigs.items) {
         const yaml::Node* names = config.find("names");
         const yaml::Node* port = config.find("port");
         for (std::size_t i = 0; i < (names == nullptr ? 1 : names->items.size()); ++i) {
-            const auto before = out.size();
-            for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-                for (const Member& member : fleet->members)
+            const auto previousSize = out.size();
+            for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+                for (const PlannedServer& member : group->members)
                     if (names != nullptr && port != nullptr && member.server != nullptr &&
                         port->scalar == std::to_string(lint::webPortOf(*member.server)) &&
-                        leadsTo(deployment, names->items[i].scalar, *member.server))
-                        out += (out.empty() ? "'" : ", '") + member.host + ":" + std::to_string(webPort(fleet->kind)) +
-                            "'";
-            if (out.size() == before)
+                        dnsNameResolvesTo(deployment, names->items[i].scalar, *member.server))
+                        out += (out.empty() ? "'" : ", '") + member.host + ":" +
+                            std::to_string(defaultWebPort(group->kind)) + "'";
+            if (out.size() == previousSize)
                 return {};
         }
     }
@@ -56,13 +57,14 @@ int lastLineOf(const yaml::Node& node)
 }
 
 /// Replaces a dns_sd_configs entry in `lines` with static_configs. Skips entries in YAML flow style.
-void writeTargets(std::vector<std::string>& lines, const yaml::Member& configs, const std::string& targets)
+void replaceWithStaticConfigs(
+    std::vector<std::string>& lines, const yaml::Member& dnsConfigs, const std::string& targets)
 {
-    const auto first = static_cast<std::size_t>(configs.key.line - 1);
-    const auto last = static_cast<std::size_t>(lastLineOf(configs.value));
-    const auto column = static_cast<std::size_t>(configs.key.column - 1);
+    const auto first = static_cast<std::size_t>(dnsConfigs.key.line - 1);
+    const auto last = static_cast<std::size_t>(lastLineOf(dnsConfigs.value));
+    const auto column = static_cast<std::size_t>(dnsConfigs.key.column - 1);
     if (last > lines.size() || lines[first].find_first_not_of(" -") != column ||
-        lines[first].compare(column, configs.key.scalar.size(), configs.key.scalar) != 0)
+        lines[first].compare(column, dnsConfigs.key.scalar.size(), dnsConfigs.key.scalar) != 0)
         return; // flow style, or already replaced through a YAML merge into another job
     const auto dash = first + 1 < last ? lines[first + 1].find("- ") : column;
     lines[first] = lines[first].substr(0, column) + "static_configs:";
@@ -72,29 +74,29 @@ void writeTargets(std::vector<std::string>& lines, const yaml::Member& configs, 
         std::string(dash == std::string::npos ? column : std::max(dash, column), ' ') + "- targets: [" + targets + "]");
 }
 
-} // namespace looked_up_detail
+} // namespace
 
-std::string withoutLookups(const Deployment& deployment, const Plan& plan, const std::string& text)
+std::string replaceDnsDiscovery(const Deployment& deployment, const ExportPlan& plan, const std::string& text)
 {
-    using namespace looked_up_detail;
     const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
     if (!root || text.find("dns_sd_configs") == std::string::npos)
         return text;
-    std::vector<std::pair<const yaml::Member*, std::string>> found;
+    std::vector<std::pair<const yaml::Member*, std::string>> replacements;
     const yaml::Node* alerting = root->find("alerting");
     for (const yaml::Node* list :
         {alerting == nullptr ? nullptr : alerting->find("alertmanagers"), root->find("scrape_configs")})
         for (std::size_t i = 0; list != nullptr && i < list->items.size(); ++i)
             for (const yaml::Member& member : list->items[i].members)
                 if (member.key.scalar == "dns_sd_configs" && list->items[i].find("static_configs") == nullptr)
-                    if (auto targets = targetsBehind(deployment, plan, member.value); !targets.empty())
-                        found.emplace_back(&member, std::move(targets));
-    std::ranges::sort(found, std::greater{}, [](const auto& one) { return one.first->key.line; });
+                    if (auto targets = resolveDnsTargets(deployment, plan, member.value); !targets.empty())
+                        replacements.emplace_back(&member, std::move(targets));
+    std::ranges::sort(
+        replacements, std::greater{}, [](const auto& replacement) { return replacement.first->key.line; });
     std::vector<std::string> lines;
-    for (const Line& line : linesOf(text))
+    for (const AnnotatedLine& line : linesOf(text))
         lines.push_back(line.text);
-    for (const auto& [member, targets] : found)
-        writeTargets(lines, *member, targets);
+    for (const auto& [member, targets] : replacements)
+        replaceWithStaticConfigs(lines, *member, targets);
     std::string out;
     for (const std::string& line : lines)
         out += line + "\n";

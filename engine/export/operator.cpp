@@ -13,9 +13,9 @@
 
 namespace halab::deploy {
 
-namespace operator_detail {
+namespace {
 
-constexpr std::string_view alertmanager =
+constexpr std::string_view alertmanagerResourceTemplate =
     R"yaml(# The operator sets the peers, the advertised address and the cluster label by itself.
 apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
@@ -71,7 +71,7 @@ metadata:
 stringData:
 )yaml";
 
-constexpr std::string_view prometheus = R"yaml(apiVersion: monitoring.coreos.com/v1
+constexpr std::string_view prometheusResourceTemplate = R"yaml(apiVersion: monitoring.coreos.com/v1
 kind: Prometheus
 metadata:
   name: ha
@@ -124,7 +124,8 @@ spec:
 )yaml";
 
 /// Makes new volumes writable: they belong to root, and both programs run as a non-root user.
-constexpr std::string_view writable = R"yaml(  # Makes the volumes writable for the server, which does not run as root.
+constexpr std::string_view podSecurityContext =
+    R"yaml(  # Makes the volumes writable for the server, which does not run as root.
   securityContext:
     runAsNonRoot: true
     runAsUser: 65534
@@ -133,7 +134,7 @@ constexpr std::string_view writable = R"yaml(  # Makes the volumes writable for 
     seccompProfile: {type: RuntimeDefault}
 )yaml";
 
-constexpr std::string_view rules = R"yaml(apiVersion: monitoring.coreos.com/v1
+constexpr std::string_view prometheusRuleHeader = R"yaml(apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: ha
@@ -143,7 +144,7 @@ spec:
   groups:
 )yaml";
 
-constexpr std::string_view account = R"yaml(---
+constexpr std::string_view serviceAccountManifests = R"yaml(---
 # Prometheus needs these rights to find the Alertmanagers behind alertmanager-operated.
 apiVersion: v1
 kind: ServiceAccount
@@ -175,7 +176,7 @@ subjects:
 )yaml";
 
 /// Converts a job name into a valid Kubernetes resource name.
-std::string resourceName(std::string_view job)
+std::string toResourceName(std::string_view job)
 {
     std::string out;
     for (const char c : job)
@@ -190,16 +191,16 @@ std::string resourceName(std::string_view job)
     return out.empty() ? "job" : out.substr(0, 60);
 }
 
-std::string scrapeConfig(const OperatorsWords::Job& job, const std::string& name)
+std::string renderScrapeConfig(const OperatorTranslator::Job& job, const std::string& name)
 {
-    static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> words{
+    static constexpr std::array<std::pair<std::string_view, std::string_view>, 4> keyMapping{
         {{"scrape_interval", "scrapeInterval"}, {"scrape_timeout", "scrapeTimeout"}, {"metrics_path", "metricsPath"},
             {"scheme", "scheme"}}};
     std::string out = "apiVersion: monitoring.coreos.com/v1alpha1\nkind: ScrapeConfig\nmetadata:\n  name: " + name +
         "\n  namespace: monitoring\n  labels: {prometheus: ha}\nspec:\n  jobName: " + quotedForYaml(job.name) + "\n";
-    for (const auto& [theirs, ours] : words)
-        if (const yaml::Node* value = job.node->find(theirs))
-            out += "  " + std::string(ours) + ": " + quotedForYaml(value->scalar) + "\n";
+    for (const auto& [prometheusKey, operatorKey] : keyMapping)
+        if (const yaml::Node* value = job.node->find(prometheusKey))
+            out += "  " + std::string(operatorKey) + ": " + quotedForYaml(value->scalar) + "\n";
     out += "  staticConfigs:\n";
     const yaml::Node* configs = job.node->find("static_configs");
     for (std::size_t i = 0; configs != nullptr && i < configs->items.size(); ++i) {
@@ -216,107 +217,112 @@ std::string scrapeConfig(const OperatorsWords::Job& job, const std::string& name
     return out + "---\n";
 }
 
-void append(Lines& to, Lines more) { std::ranges::move(more, std::back_inserter(to)); }
+void appendManifestLines(AnnotatedLines& to, AnnotatedLines more) { std::ranges::move(more, std::back_inserter(to)); }
 
-Lines alertmanagerFile(const Plan& plan)
+AnnotatedLines renderAlertmanagerResources(const ExportPlan& plan)
 {
-    const Fleet& fleet = plan.alertmanager;
-    Lines out = explained(fillBlanks(alertmanager,
-        {{"WHY-THREE", indentedText(whyThree(fleet), 2)}, {"REPLICAS", std::to_string(fleet.size())},
-            {"SECRETS", indentedText(secretsList(plan.alertmanagerSecrets), 2)}, {"WRITABLE", std::string(writable)},
-            {"MORE", indentedText(additionalArguments(fleet), 2)},
-            {"ZONES", zoneSpread(fleet, ", alertmanager: ha", 2)},
-            {"RETENTION", fleet.argument("data.retention", "120h")},
+    const ServerGroup& group = plan.alertmanager;
+    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(alertmanagerResourceTemplate,
+        {{"WHY-THREE", indentedText(threeReplicasComment(group), 2)}, {"REPLICAS", std::to_string(group.size())},
+            {"SECRETS", indentedText(operatorSecretsYaml(plan.alertmanagerSecrets), 2)},
+            {"WRITABLE", std::string(podSecurityContext)}, {"MORE", indentedText(operatorFlagsYaml(group), 2)},
+            {"ZONES", zoneSpreadYaml(group, ", alertmanager: ha", 2)},
+            {"RETENTION", group.flagValue("data.retention", "120h")},
             {"VERSION", std::string(versions::alertmanager)}}));
-    const ConfigFiles& files = fleet.files.front();
+    const ConfigFiles& files = group.files.front();
     for (std::size_t i = files.size(); i-- > 0;) { // main configuration first
         const std::string name = files[i].path == "alertmanager.yml" ? "alertmanager.yaml" : files[i].path;
-        append(out, linesOf("  " + name + ": |\n"));
-        append(out, indented(files[i].lines, 4));
+        appendManifestLines(out, linesOf("  " + name + ": |\n"));
+        appendManifestLines(out, indented(files[i].lines, 4));
     }
     return out;
 }
 
 /// Returns a ScrapeConfig resource for each simple job. All other jobs are copied verbatim into a Secret.
-Lines jobs(const OperatorsWords& words)
+AnnotatedLines renderScrapeJobs(const OperatorTranslator& translator)
 {
-    constexpr std::string_view why = "# These targets are listed by name. With discovery, a missing pod would "
-                                     "disappear from the list, and no alert would fire.\n";
-    Lines out, others;
+    constexpr std::string_view headerComment =
+        "# These targets are listed by name. With discovery, a missing pod would "
+        "disappear from the list, and no alert would fire.\n";
+    AnnotatedLines out, additionalJobs;
     std::set<std::string> names;
-    for (const OperatorsWords::Job& job : words.jobs()) {
+    for (const OperatorTranslator::Job& job : translator.jobs()) {
         if (!job.isSimple) {
-            append(others, indented(job.text, 4));
+            appendManifestLines(additionalJobs, indented(job.text, 4));
             continue;
         }
-        std::string name = resourceName(job.name);
+        std::string name = toResourceName(job.name);
         while (!names.insert(name).second)
             name += "-2";
-        append(out, linesOf((out.empty() ? std::string(why) : std::string()) + scrapeConfig(job, name)));
+        appendManifestLines(
+            out, linesOf((out.empty() ? std::string(headerComment) : std::string()) + renderScrapeConfig(job, name)));
     }
-    if (!others.empty()) {
-        append(out,
+    if (!additionalJobs.empty()) {
+        appendManifestLines(out,
             linesOf("apiVersion: v1\nkind: Secret\nmetadata:\n  name: prometheus-ha-jobs\n  namespace: "
                     "monitoring\nstringData:\n  "
                     "jobs.yaml: |\n"));
-        append(out, std::move(others));
-        append(out, linesOf("---\n"));
+        appendManifestLines(out, std::move(additionalJobs));
+        appendManifestLines(out, linesOf("---\n"));
     }
     return out;
 }
 
-Lines prometheusFile(const Plan& plan, Export& written)
+AnnotatedLines renderPrometheusResources(const ExportPlan& plan, ExportResult& exported)
 {
-    const Fleet& fleet = plan.prometheus;
-    const OperatorsWords words(plan, written);
-    const bool hasOthers = std::ranges::any_of(words.jobs(), [](const auto& job) { return !job.isSimple; });
-    const std::string path = servedPath(plan.alertmanager);
+    const ServerGroup& group = plan.prometheus;
+    const OperatorTranslator translator(plan, exported);
+    const bool hasAdditionalJobs =
+        std::ranges::any_of(translator.jobs(), [](const auto& job) { return !job.isSimple; });
+    const std::string path = routePrefixOf(plan.alertmanager);
     const std::string alerting = plan.alertmanager.empty()
         ? ""
         : "  alerting:\n    alertmanagers:\n"
           "    # The operator creates this headless service. Prometheus sends alerts to every Alertmanager behind it.\n"
           "    - {namespace: monitoring, name: alertmanager-operated, port: web" +
             (path.empty() ? "" : ", pathPrefix: " + path) + "}\n";
-    Lines lists = targetLists(fleet);
-    const std::string who = fleet.size() == 1
+    AnnotatedLines lists = targetFileEntries(group);
+    const std::string replicasComment = group.size() == 1
         ? "A single server."
         : "The servers are independent: each one scrapes all targets and evaluates all rules.";
-    Lines out = explained(fillBlanks(prometheus,
-        {{"WHO", who}, {"ZONES", zoneSpread(fleet, ", prometheus: ha", 2)}, {"WRITABLE", std::string(writable)},
-            {"REPLICAS", std::to_string(fleet.size())},
-            {"GLOBAL", indentedText(words.labels() + words.intervals(true), 2)}, {"RETENTION", retentionTime(fleet)},
-            {"SIZE", fleet.argument("storage.tsdb.retention.size", "16GB")}, {"ALERTING", alerting},
-            {"SECRETS", indentedText(secretsList(plan.prometheusSecrets) + additionalArguments(fleet), 2)},
+    AnnotatedLines out = annotateGeneratedText(fillPlaceholders(prometheusResourceTemplate,
+        {{"WHO", replicasComment}, {"ZONES", zoneSpreadYaml(group, ", prometheus: ha", 2)},
+            {"WRITABLE", std::string(podSecurityContext)}, {"REPLICAS", std::to_string(group.size())},
+            {"GLOBAL", indentedText(translator.externalLabelsYaml() + translator.intervalsYaml(true), 2)},
+            {"RETENTION", retentionTime(group)}, {"SIZE", group.flagValue("storage.tsdb.retention.size", "16GB")},
+            {"ALERTING", alerting},
+            {"SECRETS", indentedText(operatorSecretsYaml(plan.prometheusSecrets) + operatorFlagsYaml(group), 2)},
             {"LISTS", lists.empty() ? "" : "  configMaps: [prometheus-ha-targets]\n"},
-            {"JOBS", hasOthers ? "  additionalScrapeConfigs: {name: prometheus-ha-jobs, key: jobs.yaml}\n" : ""},
+            {"JOBS",
+                hasAdditionalJobs ? "  additionalScrapeConfigs: {name: prometheus-ha-jobs, key: jobs.yaml}\n" : ""},
             {"VERSION", std::string(versions::prometheus)}}));
-    append(out, jobs(words));
+    appendManifestLines(out, renderScrapeJobs(translator));
     if (!lists.empty()) {
-        append(out,
+        appendManifestLines(out,
             linesOf("# The target lists that jobs read. Prometheus notices changes by itself.\napiVersion: v1\nkind: "
                     "ConfigMap\nmetadata:\n  name: prometheus-ha-targets\n  namespace: monitoring\ndata:\n"));
-        append(out, std::move(lists));
-        append(out, linesOf("---\n"));
+        appendManifestLines(out, std::move(lists));
+        appendManifestLines(out, linesOf("---\n"));
     }
-    if (Lines groups = ruleGroups(fleet, true); !groups.empty()) {
-        append(out, linesOf(rules));
-        append(out, indented(std::move(groups), 2));
+    if (AnnotatedLines groups = collectRuleGroups(group, true); !groups.empty()) {
+        appendManifestLines(out, linesOf(prometheusRuleHeader));
+        appendManifestLines(out, indented(std::move(groups), 2));
     }
-    append(out, linesOf(std::string(account) + discoveryRights(plan, "prometheus-ha", false)));
+    appendManifestLines(
+        out, linesOf(std::string(serviceAccountManifests) + discoveryRbacManifests(plan, "prometheus-ha", false)));
     return out;
 }
 
-} // namespace operator_detail
+} // namespace
 
-void writeOperator(const Plan& plan, Export& out)
+void writeOperator(const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = operator_detail;
     if (!plan.alertmanager.empty())
-        out.files.push_back({.path = "alertmanager.yaml", .lines = detail::alertmanagerFile(plan)});
+        out.files.push_back({.path = "alertmanager.yaml", .lines = renderAlertmanagerResources(plan)});
     if (!plan.prometheus.empty())
-        out.files.push_back({.path = "prometheus.yaml", .lines = detail::prometheusFile(plan, out)});
-    tellOwnUrls(plan, out);
-    addOperatorsProofs(plan, out, "kubectl create namespace monitoring; kubectl apply --filename .", "ha");
+        out.files.push_back({.path = "prometheus.yaml", .lines = renderPrometheusResources(plan, out)});
+    reportDifferingExternalUrls(plan, out);
+    addOperatorVerificationSteps(plan, out, "kubectl create namespace monitoring; kubectl apply --filename .", "ha");
 }
 
 } // namespace halab::deploy

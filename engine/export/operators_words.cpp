@@ -11,30 +11,30 @@
 
 namespace halab::deploy {
 
-namespace operators_words_detail {
+namespace {
 
 /// A job that has only these keys can be written as a ScrapeConfig.
-constexpr std::array<std::string_view, 6> simple{
+constexpr std::array<std::string_view, 6> simpleJobKeys{
     "job_name", "static_configs", "scrape_interval", "scrape_timeout", "metrics_path", "scheme"};
 /// Keys of prometheus.yml that are translated, or that the operator generates itself.
-constexpr std::array<std::string_view, 4> translated{"global", "alerting", "rule_files", "scrape_configs"};
-constexpr std::array<std::string_view, 4> translatedGlobals{
+constexpr std::array<std::string_view, 4> translatedTopLevelKeys{"global", "alerting", "rule_files", "scrape_configs"};
+constexpr std::array<std::string_view, 4> translatedGlobalKeys{
     "scrape_interval", "scrape_timeout", "evaluation_interval", "external_labels"};
 
-bool isOfPair(const yaml::Node& job, const Plan& plan)
+bool isSelfMonitoringJob(const yaml::Node& job, const ExportPlan& plan)
 {
     const yaml::Node* configs = job.find("static_configs");
     if (std::ranges::any_of(
-            job.members, [](const yaml::Member& one) { return one.key.text().ends_with("_sd_configs"); }))
+            job.members, [](const yaml::Member& member) { return member.key.text().ends_with("_sd_configs"); }))
         return false;
-    std::vector<std::string> own;
-    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        for (const Member& member : fleet->members)
-            own.push_back(member.host + ":" + std::to_string(webPort(fleet->kind)));
+    std::vector<std::string> serverAddresses;
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members)
+            serverAddresses.push_back(member.host + ":" + std::to_string(defaultWebPort(group->kind)));
     for (std::size_t i = 0; configs != nullptr && i < configs->items.size(); ++i) {
         const yaml::Node* targets = configs->items[i].find("targets");
         for (std::size_t k = 0; targets != nullptr && k < targets->items.size(); ++k)
-            if (!containsValue(own, targets->items[k].scalar))
+            if (!containsValue(serverAddresses, targets->items[k].scalar))
                 return false;
     }
     return configs != nullptr;
@@ -52,16 +52,16 @@ std::vector<std::string> replicaLabels(const yaml::Node& root)
 }
 
 /// Serializes the list under `key` in block style. Used if its items have no lines of their own.
-Lines itemsWritten(const Lines& file, std::string_view key)
+AnnotatedLines serializeListItems(const AnnotatedLines& file, std::string_view key)
 {
     const auto root = yaml::load(textOf(file), {}, yaml::Dialect::GoV2);
     const yaml::Node* list = root ? memberOf(&*root, key) : nullptr;
     std::string out;
     for (const yaml::Node& item : deploy::itemsOf(list)) {
-        yaml::Node one;
-        one.kind = yaml::Node::Kind::Sequence;
-        one.items.push_back(item);
-        std::string text = writtenYaml(one);
+        yaml::Node singleItemList;
+        singleItemList.kind = yaml::Node::Kind::Sequence;
+        singleItemList.items.push_back(item);
+        std::string text = toBlockYaml(singleItemList);
         if (constexpr std::string_view open = "-\n  "; text.starts_with(open))
             text.replace(0, open.size(), "- ");
         out += text;
@@ -70,103 +70,102 @@ Lines itemsWritten(const Lines& file, std::string_view key)
 }
 
 /// Splits the lines of a list into its items. Each item includes the comments above it.
-std::vector<Lines> itemsApart(Lines items)
+std::vector<AnnotatedLines> splitListItems(AnnotatedLines items)
 {
-    std::vector<Lines> out;
-    Lines waiting;
-    for (Line& line : items) {
-        const bool begins = line.text.starts_with("- ") || line.text == "-";
-        const bool isBetween = line.text.empty() || line.text.starts_with('#');
-        if (begins)
+    std::vector<AnnotatedLines> out;
+    AnnotatedLines pendingLines;
+    for (AnnotatedLine& line : items) {
+        const bool startsItem = line.text.starts_with("- ") || line.text == "-";
+        const bool isBlankOrComment = line.text.empty() || line.text.starts_with('#');
+        if (startsItem)
             out.emplace_back();
-        if (begins || (!isBetween && !waiting.empty())) {
-            std::ranges::move(waiting, std::back_inserter(out.back()));
-            waiting.clear();
+        if (startsItem || (!isBlankOrComment && !pendingLines.empty())) {
+            std::ranges::move(pendingLines, std::back_inserter(out.back()));
+            pendingLines.clear();
         }
-        (isBetween || out.empty() ? waiting : out.back()).push_back(std::move(line));
+        (isBlankOrComment || out.empty() ? pendingLines : out.back()).push_back(std::move(line));
     }
-    for (Lines& one : out)
-        while (!one.empty() && one.front().text.empty())
-            one.erase(one.begin());
+    for (AnnotatedLines& item : out)
+        while (!item.empty() && item.front().text.empty())
+            item.erase(item.begin());
     return out;
 }
 
-} // namespace operators_words_detail
+} // namespace
 
-Lines itemsOf(const Lines& file, std::string_view key)
+AnnotatedLines topLevelListItems(const AnnotatedLines& file, std::string_view key)
 {
     const std::string head = std::string(key) + ":";
-    const auto isHead = [&](const Line& line) {
+    const auto isHead = [&](const AnnotatedLine& line) {
         const auto rest = line.text.starts_with(head) ? line.text.find_first_not_of(' ', head.size()) : 0;
         return rest == std::string::npos || (rest != 0 && line.text[rest] == '#');
     };
     auto at = std::ranges::find_if(file, isHead);
-    Lines out;
+    AnnotatedLines out;
     for (at = at == file.end() ? at : at + 1; at != file.end(); ++at) {
-        const bool isNext =
+        const bool isNextKey =
             !at->text.empty() && std::string_view(" -#").find(at->text.front()) == std::string_view::npos;
-        if (isNext || at->text.starts_with("---"))
+        if (isNextKey || at->text.starts_with("---"))
             break;
         out.push_back(*at);
     }
     while (!out.empty() && (out.back().text.empty() || out.back().text.starts_with('#')))
         out.pop_back();
     if (out.empty()) // the list is in flow style
-        return operators_words_detail::itemsWritten(file, key);
+        return serializeListItems(file, key);
     const auto first =
-        std::ranges::find_if(out, [](const Line& line) { return line.text.find("- ") != std::string::npos; });
+        std::ranges::find_if(out, [](const AnnotatedLine& line) { return line.text.find("- ") != std::string::npos; });
     const std::size_t indent = first == out.end() ? 0 : indentOf(first->text);
-    for (Line& line : out)
+    for (AnnotatedLine& line : out)
         line.text.erase(0, std::min(indent, indentOf(line.text)));
     return out;
 }
 
-OperatorsWords::OperatorsWords(const Plan& plan, Export& out)
+OperatorTranslator::OperatorTranslator(const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = operators_words_detail;
-    const Lines& lines = plan.prometheus.files.front().back().lines;
+    const AnnotatedLines& lines = plan.prometheus.files.front().back().lines;
     m_root = yaml::load(textOf(lines), "prometheus.yml", yaml::Dialect::GoV2).value_or(yaml::Node{});
-    const auto tell = [&out](const std::string& what) {
-        out.leftOut.push_back(
-            "`" + what + "` in prometheus.yml: the operator has its own settings for this. Set them if you need them.");
+    const auto reportUntranslated = [&out](const std::string& key) {
+        out.omissionNotes.push_back(
+            "`" + key + "` in prometheus.yml: the operator has its own settings for this. Set them if you need them.");
     };
     for (const yaml::Member& member : m_root.members)
-        if (!containsValue(detail::translated, member.key.scalar))
-            tell(member.key.scalar);
+        if (!containsValue(translatedTopLevelKeys, member.key.scalar))
+            reportUntranslated(member.key.scalar);
     if (const yaml::Node* global = m_root.find("global"))
         for (const yaml::Member& member : global->members)
-            if (!containsValue(detail::translatedGlobals, member.key.scalar))
-                tell(member.key.scalar);
+            if (!containsValue(translatedGlobalKeys, member.key.scalar))
+                reportUntranslated(member.key.scalar);
     const yaml::Node* alerting = m_root.find("alerting");
     const yaml::Node* relabelling = alerting != nullptr ? alerting->find("alert_relabel_configs") : nullptr;
-    const auto replicas = detail::replicaLabels(m_root);
-    const auto isOperators = [&](const yaml::Node& rule) { // the operator drops the replica label itself
-        return replicas.size() == 1 && textOf(memberOf(&rule, "action"), {}).value == "labeldrop" &&
-            textOf(memberOf(&rule, "regex"), {}).value == replicas.front();
+    const auto replicas = replicaLabels(m_root);
+    const auto isSetByOperator = [&](const yaml::Node& rule) { // the operator drops the replica label itself
+        return replicas.size() == 1 && scalarOf(memberOf(&rule, "action"), {}).value == "labeldrop" &&
+            scalarOf(memberOf(&rule, "regex"), {}).value == replicas.front();
     };
-    if (!std::ranges::all_of(deploy::itemsOf(relabelling), isOperators))
-        tell("alert_relabel_configs");
+    if (!std::ranges::all_of(deploy::itemsOf(relabelling), isSetByOperator))
+        reportUntranslated("alert_relabel_configs");
     for (std::size_t i = 0; i + 1 < replicas.size(); ++i)
-        out.leftOut.push_back("The external label `" + replicas[i] +
+        out.omissionNotes.push_back("The external label `" + replicas[i] +
             "`: the operator has only one label that tells "
             "the servers apart, here `" +
             replicas.back() + "`.");
     const yaml::Node* jobs = m_root.find("scrape_configs");
-    const auto texts = detail::itemsApart(itemsOf(lines, "scrape_configs"));
+    const auto texts = splitListItems(topLevelListItems(lines, "scrape_configs"));
     for (std::size_t i = 0; jobs != nullptr && i < jobs->items.size(); ++i) {
         const yaml::Node& job = jobs->items[i];
         const yaml::Node* name = job.find("job_name");
         const bool isSimple = std::ranges::all_of(
-            job.members, [](const yaml::Member& one) { return containsValue(detail::simple, one.key.scalar); });
+            job.members, [](const yaml::Member& member) { return containsValue(simpleJobKeys, member.key.scalar); });
         m_jobs.push_back({.name = name != nullptr ? name->scalar : "",
             .node = &job,
-            .text = i < texts.size() ? texts[i] : Lines{},
+            .text = i < texts.size() ? texts[i] : AnnotatedLines{},
             .isSimple = isSimple,
-            .isOfPair = detail::isOfPair(job, plan)});
+            .isSelfMonitoring = isSelfMonitoringJob(job, plan)});
     }
 }
 
-std::string OperatorsWords::labels() const
+std::string OperatorTranslator::externalLabelsYaml() const
 {
     const yaml::Node* global = m_root.find("global");
     const yaml::Node* labels = global != nullptr ? global->find("external_labels") : nullptr;
@@ -188,29 +187,30 @@ std::string OperatorsWords::labels() const
         replica + "\n";
 }
 
-std::string OperatorsWords::intervals(bool hasTimeout) const
+std::string OperatorTranslator::intervalsYaml(bool includeDefaultTimeout) const
 {
-    static constexpr std::array<std::pair<std::string_view, std::string_view>, 3> words{
+    static constexpr std::array<std::pair<std::string_view, std::string_view>, 3> keyMapping{
         {{"scrape_interval", "scrapeInterval"}, {"scrape_timeout", "scrapeTimeout"},
             {"evaluation_interval", "evaluationInterval"}}};
     const yaml::Node* global = m_root.find("global");
     std::string out;
-    for (const auto& [theirs, ours] : words) {
-        const yaml::Node* value = global != nullptr ? global->find(theirs) : nullptr;
+    for (const auto& [prometheusKey, operatorKey] : keyMapping) {
+        const yaml::Node* value = global != nullptr ? global->find(prometheusKey) : nullptr;
         // 10s is the operator's default.
-        const bool isDefault = theirs == "scrape_timeout" && value != nullptr && value->scalar == "10s" && !hasTimeout;
+        const bool isDefault =
+            prometheusKey == "scrape_timeout" && value != nullptr && value->scalar == "10s" && !includeDefaultTimeout;
         if (value != nullptr && !isDefault)
-            out += std::string(ours) + ": " + value->scalar + "\n";
+            out += std::string(operatorKey) + ": " + value->scalar + "\n";
     }
     return out;
 }
 
-Lines targetLists(const Fleet& prometheus)
+AnnotatedLines targetFileEntries(const ServerGroup& prometheus)
 {
-    Lines out;
-    for (const WrittenFile& file : prometheus.files.front()) {
+    AnnotatedLines out;
+    for (const ExportedFile& file : prometheus.files.front()) {
         const auto root = yaml::load(textOf(file.lines), file.path, yaml::Dialect::GoV2);
-        if (file.isNew || !root || root->kind != yaml::Node::Kind::Sequence)
+        if (file.isGenerated || !root || root->kind != yaml::Node::Kind::Sequence)
             continue;
         out.push_back({.text = "  " + file.path + ": |"});
         std::ranges::move(indented(file.lines, 4), std::back_inserter(out));
@@ -218,12 +218,13 @@ Lines targetLists(const Fleet& prometheus)
     return out;
 }
 
-Lines ruleGroups(const Fleet& prometheus, bool hasOurs)
+AnnotatedLines collectRuleGroups(const ServerGroup& prometheus, bool includeGeneratedRules)
 {
-    Lines out;
-    for (const WrittenFile& file : prometheus.files.front()) {
-        Lines groups =
-            file.path == "prometheus.yml" || (file.isNew && !hasOurs) ? Lines{} : itemsOf(file.lines, "groups");
+    AnnotatedLines out;
+    for (const ExportedFile& file : prometheus.files.front()) {
+        AnnotatedLines groups = file.path == "prometheus.yml" || (file.isGenerated && !includeGeneratedRules)
+            ? AnnotatedLines{}
+            : topLevelListItems(file.lines, "groups");
         if (!out.empty() && !groups.empty())
             out.emplace_back();
         std::ranges::move(groups, std::back_inserter(out));
@@ -231,38 +232,38 @@ Lines ruleGroups(const Fleet& prometheus, bool hasOurs)
     return out;
 }
 
-std::string indentedText(std::string_view text, std::size_t blanks) { return textOf(indented(linesOf(text), blanks)); }
+std::string indentedText(std::string_view text, std::size_t spaces) { return textOf(indented(linesOf(text), spaces)); }
 
-std::string additionalArguments(const Fleet& fleet)
+std::string operatorFlagsYaml(const ServerGroup& group)
 {
     std::string out;
-    const std::string served = servedPath(fleet);
-    std::string url = commonUrl(fleet);
-    if (url.empty() && !served.empty())
-        url = (fleet.kind == Kind::Prometheus ? "http://prometheus-operated.monitoring:9090"
-                                              : "http://alertmanager-operated.monitoring:9093") +
-            served;
-    const std::string address = (url.empty() ? "" : "externalUrl: " + quotedForYaml(url) + "\n") +
-        (served.empty() ? "" : "routePrefix: " + quotedForYaml(served) + "\n");
-    for (const std::string& argument : fleet.arguments) {
+    const std::string prefix = routePrefixOf(group);
+    std::string url = sharedExternalUrl(group);
+    if (url.empty() && !prefix.empty())
+        url = (group.kind == ServerKind::Prometheus ? "http://prometheus-operated.monitoring:9090"
+                                                    : "http://alertmanager-operated.monitoring:9093") +
+            prefix;
+    const std::string urlFields = (url.empty() ? "" : "externalUrl: " + quotedForYaml(url) + "\n") +
+        (prefix.empty() ? "" : "routePrefix: " + quotedForYaml(prefix) + "\n");
+    for (const std::string& argument : group.arguments) {
         const auto equals = argument.find('=');
         const std::string name = argument.substr(2, equals == std::string::npos ? equals : equals - 2);
-        const bool isOperators = name == "web.enable-lifecycle" || name == "web.route-prefix";
-        if (isOperators || name.find("retention") != std::string::npos)
+        const bool isSetByOperator = name == "web.enable-lifecycle" || name == "web.route-prefix";
+        if (isSetByOperator || name.find("retention") != std::string::npos)
             continue;
         out += "- name: " + name + "\n";
         if (equals != std::string::npos)
             out += "  value: " + quotedForYaml(argument.substr(equals + 1)) + "\n";
     }
-    return address + (out.empty() ? out : "additionalArgs:\n" + out);
+    return urlFields + (out.empty() ? out : "additionalArgs:\n" + out);
 }
 
-std::string secretsList(const std::vector<std::string>& names)
+std::string operatorSecretsYaml(const std::vector<std::string>& names)
 {
     return names.empty() ? "" : "secrets: [ha-secrets]\n";
 }
 
-std::string whyThree(const Fleet& alertmanagers)
+std::string threeReplicasComment(const ServerGroup& alertmanagers)
 {
     return alertmanagers.size() == 3 ? "# With three Alertmanagers, two are still running while a node is drained.\n"
                                      : "";

@@ -15,24 +15,24 @@
 namespace halab::deploy {
 
 /// Provides the external labels, intervals and scrape jobs of a planned prometheus.yml for the operator.
-class OperatorsWords {
+class OperatorTranslator {
 public:
     /// Parses the plan's prometheus.yml, and reports the settings that it cannot translate in `out`.
-    OperatorsWords(const Plan& plan, Export& out);
+    OperatorTranslator(const ExportPlan& plan, ExportResult& out);
 
     /// Returns the externalLabels and replicaExternalLabelName fields.
-    std::string labels() const;
+    std::string externalLabelsYaml() const;
     /// Returns the scrapeInterval, scrapeTimeout and evaluationInterval fields that the configuration sets.
-    std::string intervals(bool hasTimeout) const;
+    std::string intervalsYaml(bool includeDefaultTimeout) const;
 
     /// One entry of scrape_configs.
     struct Job {
         std::string name;
         /// The parsed job. Owned by the translator.
         const yaml::Node* node = nullptr;
-        Lines text; ///< Source lines, starting at "- job_name: …".
+        AnnotatedLines text; ///< Source lines, starting at "- job_name: …".
         bool isSimple = false; ///< Has only static targets and basic settings, so it can be written as a ScrapeConfig.
-        bool isOfPair = false; ///< Scrapes only the exported servers.
+        bool isSelfMonitoring = false; ///< Scrapes only the exported servers.
     };
     const std::vector<Job>& jobs() const { return m_jobs; }
 
@@ -43,20 +43,20 @@ private:
 };
 
 /// Returns the lines of the list under the top-level `key`, without their common indentation.
-Lines itemsOf(const Lines& file, std::string_view key);
+AnnotatedLines topLevelListItems(const AnnotatedLines& file, std::string_view key);
 /// Returns the file_sd target files as ConfigMap entries: "  nodes.yml: |" followed by the content.
-Lines targetLists(const Fleet& prometheus);
+AnnotatedLines targetFileEntries(const ServerGroup& prometheus);
 /// Returns the groups of all rule files, with an empty line between files.
-Lines ruleGroups(const Fleet& prometheus, bool hasOurs);
+AnnotatedLines collectRuleGroups(const ServerGroup& prometheus, bool includeGeneratedRules);
 
 /// Returns the group's flags as the externalUrl, routePrefix and additionalArgs fields of a Prometheus or Alertmanager
 /// resource.
-std::string additionalArguments(const Fleet& fleet);
+std::string operatorFlagsYaml(const ServerGroup& group);
 /// Returns the `secrets` field that mounts the secret files, or an empty string if `names` is empty.
-std::string secretsList(const std::vector<std::string>& names);
+std::string operatorSecretsYaml(const std::vector<std::string>& names);
 /// Returns a YAML comment that explains why there are three Alertmanagers, or an empty string for any other count.
-std::string whyThree(const Fleet& alertmanagers);
+std::string threeReplicasComment(const ServerGroup& alertmanagers);
 
-std::string indentedText(std::string_view text, std::size_t blanks);
+std::string indentedText(std::string_view text, std::size_t spaces);
 
 } // namespace halab::deploy

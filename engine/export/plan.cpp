@@ -19,7 +19,7 @@
 
 namespace halab::deploy {
 
-namespace plan_detail {
+namespace {
 
 /// Returns whether `name` can be used unescaped in a shell, in a URL and as a host name.
 bool isPlainName(std::string_view name)
@@ -31,127 +31,132 @@ bool isPlainName(std::string_view name)
     return !name.empty() && name.size() <= 63 && name.front() != '-' && std::ranges::all_of(name, isPlain);
 }
 
-std::string numbered(Kind kind, std::size_t number)
+std::string numberedServerName(ServerKind kind, std::size_t number)
 {
-    return (kind == Kind::Prometheus ? "prometheus-" : "alertmanager-") + std::to_string(number);
+    return (kind == ServerKind::Prometheus ? "prometheus-" : "alertmanager-") + std::to_string(number);
 }
 
-void addMembers(const Deployment& deployment, const Manner& manner, Fleet& fleet, std::vector<std::string>& leftOut)
+void addGroupMembers(const Deployment& deployment, const PlatformTraits& platform, ServerGroup& group,
+    std::vector<std::string>& omissionNotes)
 {
-    std::vector<const Server*> servers = deployment.ofKind(fleet.kind);
-    if (fleet.kind == Kind::Prometheus && manner.isCluster) { // all pods share one configuration
-        const auto all = std::exchange(servers, ofFirstSite(deployment, servers));
-        for (const Server* server : all)
+    std::vector<const DeployedServer*> servers = deployment.serversOfKind(group.kind);
+    if (group.kind == ServerKind::Prometheus && platform.isKubernetes) { // all pods share one configuration
+        const auto allServers = std::exchange(servers, serversOfFirstSite(deployment, servers));
+        for (const DeployedServer* server : allServers)
             if (std::ranges::find(servers, server) == servers.end())
-                leftOut.push_back("`" + server->name +
+                omissionNotes.push_back("`" + server->name +
                     "`: its external labels say that it belongs to another site than " + servers.front()->name +
                     ". Export each site from a folder of its own.");
     }
-    if (fleet.kind == Kind::Alertmanager && servers.size() > 1 && servers.size() < manner.membersLeast &&
-        (deployment.isLab || hasTimeFor(*servers.front(), manner.membersLeast)))
-        servers.resize(manner.membersLeast, nullptr);
+    if (group.kind == ServerKind::Alertmanager && servers.size() > 1 && servers.size() < platform.minAlertmanagers &&
+        (deployment.isLab || peerWaitFitsGroupIntervals(*servers.front(), platform.minAlertmanagers)))
+        servers.resize(platform.minAlertmanagers, nullptr);
     for (std::size_t i = 0; i < servers.size(); ++i) {
-        const bool hasName = servers[i] != nullptr && !manner.isCluster && isPlainName(servers[i]->name);
-        const std::string name = hasName ? servers[i]->name : numbered(fleet.kind, i + 1);
-        fleet.members.push_back({.server = servers[i], .name = name, .host = manner.host(fleet.kind, name, i + 1)});
+        const bool hasName = servers[i] != nullptr && !platform.isKubernetes && isPlainName(servers[i]->name);
+        const std::string name = hasName ? servers[i]->name : numberedServerName(group.kind, i + 1);
+        group.members.push_back(
+            {.server = servers[i], .name = name, .host = platform.makeHostName(group.kind, name, i + 1)});
     }
 }
 
-Status planMachines(Plan& plan, const Answers& answers)
+Status assignMachineAddresses(ExportPlan& plan, const ExportOptions& options)
 {
     const std::size_t count = plan.machineCount();
-    plan.machines = answers.machines;
-    for (std::size_t i = plan.machines.size(); answers.machines.empty() && i < count; ++i)
-        plan.machines.push_back("192.0.2." + std::to_string(11 + i));
-    if (plan.machines.size() != count)
+    plan.machineAddresses = options.machineAddresses;
+    for (std::size_t i = plan.machineAddresses.size(); options.machineAddresses.empty() && i < count; ++i)
+        plan.machineAddresses.push_back("192.0.2." + std::to_string(11 + i));
+    if (plan.machineAddresses.size() != count)
         return fail(ErrorKind::InvalidInput,
             std::to_string(count) + " machines are needed, but the number of addresses is " +
-                std::to_string(plan.machines.size()));
+                std::to_string(plan.machineAddresses.size()));
     return {};
 }
 
 /// Reports the user's images whose version differs from the exported one.
-void tellVersions(const Fleet& fleet, const Manner& manner, std::vector<std::string>& leftOut)
+void reportVersionChanges(
+    const ServerGroup& group, const PlatformTraits& platform, std::vector<std::string>& omissionNotes)
 {
-    const bool isPrometheus = fleet.kind == Kind::Prometheus;
-    const std::string there(isPrometheus ? versions::prometheus : versions::alertmanager);
-    std::set<std::string> told;
-    for (const Member& member : fleet.members) {
+    const bool isPrometheus = group.kind == ServerKind::Prometheus;
+    const std::string exportedVersion(isPrometheus ? versions::prometheus : versions::alertmanager);
+    std::set<std::string> reportedVersions;
+    for (const PlannedServer& member : group.members) {
         if (member.server == nullptr || !member.server->version || member.server->image.empty() ||
-            (member.server->isOperated && lint::isReleaseAssumed(*member.server)))
+            (member.server->isOperatorManaged && lint::isReleaseAssumed(*member.server)))
             continue;
         const auto& version = *member.server->version;
-        const std::string own = "v" + std::to_string(version.major) + "." + std::to_string(version.minor) + "." +
-            std::to_string(version.patch);
-        if (own != there && told.insert(own).second)
-            leftOut.push_back("`" + member.server->image + "`: the export uses " +
-                (manner.isForDebian ? "the packages of Debian" : there + ", for which its files were written") +
+        const std::string originalVersion = "v" + std::to_string(version.major) + "." + std::to_string(version.minor) +
+            "." + std::to_string(version.patch);
+        if (originalVersion != exportedVersion && reportedVersions.insert(originalVersion).second)
+            omissionNotes.push_back("`" + member.server->image + "`: the export uses " +
+                (platform.isForDebian ? "the packages of Debian"
+                                      : exportedVersion + ", for which its files were written") +
                 ". To keep your version, change it in the exported files.");
     }
 }
 
 /// Appends all non-empty scalars under `node`, any of which may name a file. `key` is the key of `node`.
-void collectTexts(const yaml::Node& node, std::string_view key, std::vector<std::string>& out)
+void collectPathCandidates(const yaml::Node& node, std::string_view key, std::vector<std::string>& out)
 {
     // Files named by password_file and similar keys are not exported.
     const bool isSecret = key.ends_with("_file");
     if (node.kind == yaml::Node::Kind::Scalar && !isSecret && !node.scalar.empty())
         out.push_back(node.scalar);
     for (const yaml::Node& item : node.items)
-        collectTexts(item, key, out);
+        collectPathCandidates(item, key, out);
     for (const yaml::Member& member : node.members)
-        collectTexts(member.value, member.key.scalar, out);
+        collectPathCandidates(member.value, member.key.scalar, out);
 }
 
-} // namespace plan_detail
+} // namespace
 
-std::uint16_t webPort(Kind kind) { return kind == Kind::Prometheus ? 9090 : 9093; }
+std::uint16_t defaultWebPort(ServerKind kind) { return kind == ServerKind::Prometheus ? 9090 : 9093; }
 
 std::string bothOrAll(std::size_t count) { return count == 2 ? "both" : "all"; }
 
-std::string fillBlanks(std::string_view text, const std::vector<Blank>& blanks)
+std::string fillPlaceholders(std::string_view text, const std::vector<PlaceholderValue>& values)
 {
     std::string out(text);
-    for (const Blank& blank : blanks) {
-        const std::string mark = "@" + std::string(blank.name) + "@";
-        for (auto at = out.find(mark); at != std::string::npos; at = out.find(mark, at + blank.text.size())) {
+    for (const PlaceholderValue& value : values) {
+        const std::string placeholder = "@" + std::string(value.name) + "@";
+        for (auto at = out.find(placeholder); at != std::string::npos;
+             at = out.find(placeholder, at + value.text.size())) {
             const auto begin = at == 0 ? 0 : out.rfind('\n', at - 1) + 1;
-            const auto end = at + mark.size();
+            const auto end = at + placeholder.size();
             const bool isAlone = out.find_first_not_of(' ', begin) == at && end < out.size() && out[end] == '\n';
-            if (isAlone && (blank.text.empty() || blank.text.ends_with('\n'))) {
-                out.replace(begin, end + 1 - begin, blank.text);
+            if (isAlone && (value.text.empty() || value.text.ends_with('\n'))) {
+                out.replace(begin, end + 1 - begin, value.text);
                 at = begin;
             } else {
-                out.replace(at, mark.size(), blank.text);
+                out.replace(at, placeholder.size(), value.text);
             }
         }
     }
     return out;
 }
 
-const File* mainFile(const Server& server)
+const ServerFile* mainConfigFile(const DeployedServer& server)
 {
-    const File* file = configurationFile(server);
+    const ServerFile* file = configurationFile(server);
     return file != nullptr && file->document.known ? file : nullptr;
 }
 
-std::vector<const File*> filesNamedBy(const Server& server, const File& main)
+std::vector<const ServerFile*> filesReferencedBy(const DeployedServer& server, const ServerFile& main)
 {
     std::vector<std::string> texts;
     if (main.document.root)
-        plan_detail::collectTexts(*main.document.root, {}, texts);
-    std::vector<const File*> out;
-    for (const File& file : server.files) {
-        const auto names = [&](const std::string& text) {
+        collectPathCandidates(*main.document.root, {}, texts);
+    std::vector<const ServerFile*> out;
+    for (const ServerFile& file : server.files) {
+        const auto matchesFile = [&](const std::string& text) {
             return ::fnmatch(relativeTo(main.path, text).c_str(), file.path.c_str(), FNM_PATHNAME) == 0;
         };
-        if (&file != &main && file.document.known && std::ranges::any_of(texts, names))
+        if (&file != &main && file.document.known && std::ranges::any_of(texts, matchesFile))
             out.push_back(&file);
     }
     return out;
 }
 
-std::string pathBeside(const Manner& manner, const File& main, const std::string& path)
+std::string exportedRelativePath(const PlatformTraits& platform, const ServerFile& main, const std::string& path)
 {
     const std::string folder = main.path.substr(0, main.path.rfind('/') + 1);
     std::string out = path;
@@ -159,17 +164,17 @@ std::string pathBeside(const Manner& manner, const File& main, const std::string
         out = path.substr(folder.size());
     else if (path.starts_with('/'))
         out = path.substr(path.rfind('/') + 1);
-    if (manner.isCluster)
+    if (platform.isKubernetes)
         std::ranges::replace(out, '/', '-');
     return out;
 }
 
-namespace plan_detail {
+namespace {
 
 /// Returns the name of the user's heartbeat alert. Of several, one with a well-known name is preferred.
-std::optional<std::string> findHeartbeat(const Fleet& fleet)
+std::optional<std::string> findHeartbeat(const ServerGroup& group)
 {
-    const Server* server = fleet.empty() ? nullptr : fleet.members.front().server;
+    const DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
     std::optional<std::string> name;
     if (server == nullptr || !server->prometheus)
         return name;
@@ -182,66 +187,68 @@ std::optional<std::string> findHeartbeat(const Fleet& fleet)
 
 /// Returns whether `port` is the server's web port or a published port that forwards to it. Other ports on the same
 /// host belong to other programs.
-bool isWebPort(const Server& server, const std::string& port)
+bool isWebPort(const DeployedServer& server, const std::string& port)
 {
-    const auto leadsThere = [&](const Published& one) {
-        return one.port == lint::webPortOf(server) && port == std::to_string(one.outside);
+    const auto forwardsToWebPort = [&](const PublishedPort& mapping) {
+        return mapping.port == lint::webPortOf(server) && port == std::to_string(mapping.hostPort);
     };
-    return port == std::to_string(lint::webPortOf(server)) || std::ranges::any_of(server.published, leadsThere);
+    return port == std::to_string(lint::webPortOf(server)) ||
+        std::ranges::any_of(server.publishedPorts, forwardsToWebPort);
 }
 
-} // namespace plan_detail
+} // namespace
 
-std::string addressThere(const Plan& plan, std::string_view address)
+std::string exportedAddress(const ExportPlan& plan, std::string_view address)
 {
     const auto parts = splitHostPort(address);
-    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        for (const Member& member : fleet->members) {
-            const auto isIt = [&](const Server& one) {
-                return one.name == parts->first || std::ranges::find(one.names, parts->first) != one.names.end();
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members) {
+            const auto matchesHost = [&](const DeployedServer& server) {
+                return server.name == parts->first ||
+                    std::ranges::find(server.names, parts->first) != server.names.end();
             };
-            if (parts && member.server != nullptr && isIt(*member.server) &&
-                plan_detail::isWebPort(*member.server, parts->second))
-                return member.host + ":" + std::to_string(webPort(fleet->kind));
+            if (parts && member.server != nullptr && matchesHost(*member.server) &&
+                isWebPort(*member.server, parts->second))
+                return member.host + ":" + std::to_string(defaultWebPort(group->kind));
         }
-    if (!parts || !plan.addresses)
+    if (!parts || !plan.originalAddresses)
         return {};
     std::uint16_t port = 0;
     std::from_chars(parts->second.data(), parts->second.data() + parts->second.size(), port);
-    for (const auto& [server, inside] : plan.addresses->at(parts->first, port))
-        for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-            for (const Member& member : fleet->members)
-                if (member.server == server && inside == lint::webPortOf(*server))
-                    return member.host + ":" + std::to_string(webPort(fleet->kind));
+    for (const auto& [server, internalPort] : plan.originalAddresses->resolve(parts->first, port))
+        for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+            for (const PlannedServer& member : group->members)
+                if (member.server == server && internalPort == lint::webPortOf(*server))
+                    return member.host + ":" + std::to_string(defaultWebPort(group->kind));
     return {};
 }
 
-Result<Plan> makePlan(
-    const Deployment& deployment, const Manner& manner, const Answers& answers, redact::Redactor redactor)
+Result<ExportPlan> makeExportPlan(const Deployment& deployment, const PlatformTraits& platform,
+    const ExportOptions& options, redact::Redactor redactor)
 {
-    Plan plan;
-    plan.answers = &answers;
-    plan.manner = manner;
+    ExportPlan plan;
+    plan.options = &options;
+    plan.platform = platform;
     plan.redactor = std::move(redactor);
     plan.isLab = deployment.isLab;
-    plan.addresses.emplace(deployment);
-    for (const Server* other : deployment.ofKind(Kind::Other))
-        plan.neighbours.insert(plan.neighbours.end(), other->names.begin(), other->names.end());
-    for (Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        plan_detail::addMembers(deployment, manner, *fleet, plan.leftOut);
-    planSeats(plan);
+    plan.originalAddresses.emplace(deployment);
+    for (const DeployedServer* other : deployment.serversOfKind(ServerKind::Other))
+        plan.otherServiceNames.insert(plan.otherServiceNames.end(), other->names.begin(), other->names.end());
+    for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        addGroupMembers(deployment, platform, *group, plan.omissionNotes);
+    assignMachines(plan);
     if (plan.machineCount() == 0)
         return fail(ErrorKind::InvalidInput, "there is no Prometheus and no Alertmanager to export");
-    HALAB_TRY(plan_detail::planMachines(plan, answers));
-    plan.heartbeatAlert = plan_detail::findHeartbeat(plan.prometheus).value_or(plan.heartbeatAlert);
-    plan.severity = severityIn(deployment);
-    for (Fleet* fleet : {&plan.prometheus, &plan.alertmanager}) {
-        planArguments(*fleet, manner, plan.isLab, plan.leftOut);
-        plan_detail::tellVersions(*fleet, manner, plan.leftOut);
+    HALAB_TRY(assignMachineAddresses(plan, options));
+    plan.heartbeatAlert = findHeartbeat(plan.prometheus).value_or(plan.heartbeatAlert);
+    plan.severity = findPagingSeverity(deployment);
+    for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager}) {
+        planArguments(*group, platform, plan.isLab, plan.omissionNotes);
+        reportVersionChanges(*group, platform, plan.omissionNotes);
     }
     HALAB_TRY(planAlertmanagerFiles(deployment, plan));
     HALAB_TRY(planPrometheusFiles(deployment, plan));
-    tellNeighbours(deployment, plan);
+    reportUnexportedServices(deployment, plan);
     return plan;
 }
 

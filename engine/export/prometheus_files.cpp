@@ -18,196 +18,203 @@ namespace halab::deploy {
 
 /// A glob that moves from another folder into that of prometheus.yml would match prometheus.yml too, so its files are
 /// listed individually.
-Status PrometheusEdits::ruleFiles(const File& main)
+Status PrometheusConfigEditor::rewriteRuleFilePaths(const ServerFile& main)
 {
-    const YamlPath all{"rule_files"};
-    const auto files = filesNamedBy(server, main);
-    std::vector<std::string> more;
-    for (std::size_t i = 0; file.at(all / std::to_string(i)) != nullptr; ++i) {
-        const auto path = all / std::to_string(i);
+    const YamlPath ruleFilesPath{"rule_files"};
+    const auto files = filesReferencedBy(server, main);
+    std::vector<std::string> additionalFiles;
+    for (std::size_t i = 0; file.at(ruleFilesPath / std::to_string(i)) != nullptr; ++i) {
+        const auto path = ruleFilesPath / std::to_string(i);
         const std::string pattern = file.at(path)->scalar;
-        std::string beside = pathBeside(plan.manner, main, pattern);
-        if (pattern.starts_with('/') && beside.starts_with('*')) {
+        std::string newPath = exportedRelativePath(plan.platform, main, pattern);
+        if (pattern.starts_with('/') && newPath.starts_with('*')) {
             const auto folder = pattern.substr(0, pattern.rfind('/'));
-            beside = folder.substr(folder.rfind('/') + 1) + "/" + beside; // fallback if no file matches: loads nothing
+            // fallback if no file matches: loads nothing
+            newPath = folder.substr(folder.rfind('/') + 1) + "/" + newPath;
             bool isFirst = true;
-            for (const File* one : files) {
-                if (::fnmatch(pattern.c_str(), one->path.c_str(), FNM_PATHNAME) != 0)
+            for (const ServerFile* candidate : files) {
+                if (::fnmatch(pattern.c_str(), candidate->path.c_str(), FNM_PATHNAME) != 0)
                     continue;
-                const auto name = pathBeside(plan.manner, main, one->path);
+                const auto name = exportedRelativePath(plan.platform, main, candidate->path);
                 if (std::exchange(isFirst, false))
-                    beside = name;
+                    newPath = name;
                 else
-                    more.push_back(name);
+                    additionalFiles.push_back(name);
             }
         }
-        HALAB_TRY(file.replace(path, beside, reasons::name));
+        HALAB_TRY(file.replace(path, newPath, reasons::exportedName));
     }
-    for (const std::string& name : more)
-        HALAB_TRY(file.addItem(all, "- " + name + "\n", reasons::name));
+    for (const std::string& name : additionalFiles)
+        HALAB_TRY(file.addItem(ruleFilesPath, "- " + name + "\n", reasons::exportedName));
     return {};
 }
 
-namespace prometheus_files_detail {
+namespace {
 
-constexpr std::string_view haComment = "# The pair watches itself. Written by the export";
+constexpr std::string_view generatedRulesHeader = "# The pair watches itself. Written by the export";
 
 /// Adapts a file that prometheus.yml refers to. Raises a lab's short `for` durations to `minForDuration`, records
 /// whether the file defines the heartbeat, and moves the secrets of scrape jobs to files.
-Result<Lines> rules(const File& file, Duration holdLeast, Plan& plan, const std::string& ownFolder)
+Result<AnnotatedLines> adaptReferencedYamlFile(
+    const ServerFile& file, Duration minForDuration, ExportPlan& plan, const std::string& ownFolder)
 {
-    auto text = EditedYaml::open(file.document.text, file.path);
-    HALAB_TRY(text);
-    const yaml::Node* groups = text->at({"groups"});
-    for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = text->at({"groups"})) {
+    auto editor = YamlEditor::open(file.document.text, file.path);
+    HALAB_TRY(editor);
+    const yaml::Node* groups = editor->at({"groups"});
+    for (std::size_t i = 0; groups != nullptr && i < groups->items.size(); ++i, groups = editor->at({"groups"})) {
         const YamlPath path = YamlPath{"groups"} / i / "rules";
-        const yaml::Node* list = text->at(path);
-        for (std::size_t k = 0; list != nullptr && k < list->items.size(); ++k, list = text->at(path)) {
+        const yaml::Node* list = editor->at(path);
+        for (std::size_t k = 0; list != nullptr && k < list->items.size(); ++k, list = editor->at(path)) {
             const yaml::Node* name = memberOf(&list->items[k], "alert");
             plan.hasOwnHeartbeat = plan.hasOwnHeartbeat || (name != nullptr && name->scalar == plan.heartbeatAlert);
-            const auto span = spanOf(memberOf(&list->items[k], "for"));
-            if (span && *span > Duration{} && *span < holdLeast && plan.isLab && !plan.answers->isAsInLab)
-                HALAB_TRY(text->replace(path / k / "for", formatDuration(holdLeast), reasons::hold));
+            const auto forDuration = durationOf(memberOf(&list->items[k], "for"));
+            if (forDuration && *forDuration > Duration{} && *forDuration < minForDuration && plan.isLab &&
+                !plan.options->keepLabTimings)
+                HALAB_TRY(editor->replace(path / k / "for", formatDuration(minForDuration), reasons::forDuration));
         }
     }
-    if (text->at({"scrape_configs"}) == nullptr)
-        return text->lines();
+    if (editor->at({"scrape_configs"}) == nullptr)
+        return editor->lines();
     const std::string name = file.path.substr(file.path.rfind('/') + 1); // one of scrape_config_files
-    HALAB_TRY(moveSecretsToFiles(*text, plan, Kind::Prometheus, ownFolder, name));
-    return text->lines();
+    HALAB_TRY(moveSecretsToFiles(*editor, plan, ServerKind::Prometheus, ownFolder, name));
+    return editor->lines();
 }
 
-Duration scrapeInterval(const EditedYaml& file)
+Duration scrapeInterval(const YamlEditor& file)
 {
     const yaml::Node* value = file.at({"global", "scrape_interval"});
     return value != nullptr ? parseDuration(value->scalar).value_or(std::chrono::minutes{1}) : std::chrono::minutes{1};
 }
 
 /// Renames holt_winters() to its Prometheus 3.0 name, and enables the experimental feature that it needs there.
-void renameFunctions(Lines& lines, Plan& plan)
+void migrateHoltWinters(AnnotatedLines& lines, ExportPlan& plan)
 {
-    constexpr std::string_view before = "holt_winters(", now = "double_exponential_smoothing(";
+    constexpr std::string_view oldName = "holt_winters(", newName = "double_exponential_smoothing(";
     const std::string flag = "--enable-feature=promql-experimental-functions";
-    for (Line& line : lines)
-        for (auto at = line.text.find(before); at != std::string::npos; at = line.text.find(before, at + now.size())) {
-            if (line.origin == Line::Origin::Kept)
-                line.before = line.text;
-            line.origin = Line::Origin::Changed;
-            line.reason = reasons::oldKey;
-            line.text.replace(at, before.size(), now);
+    for (AnnotatedLine& line : lines)
+        for (auto at = line.text.find(oldName); at != std::string::npos;
+             at = line.text.find(oldName, at + newName.size())) {
+            if (line.origin == AnnotatedLine::Origin::Unchanged)
+                line.originalText = line.text;
+            line.origin = AnnotatedLine::Origin::Changed;
+            line.reason = reasons::obsoleteSetting;
+            line.text.replace(at, oldName.size(), newName);
             if (auto& arguments = plan.prometheus.arguments; std::ranges::find(arguments, flag) == arguments.end())
                 arguments.push_back(flag);
         }
 }
 
 /// Returns the number of exported Alertmanagers or, if there are none, of the external ones that `file` lists.
-std::size_t toldBy(const EditedYaml& file, const Plan& plan)
+std::size_t countConfiguredAlertmanagers(const YamlEditor& file, const ExportPlan& plan)
 {
     std::size_t out = plan.alertmanager.size();
     const yaml::Node* entries = out > 0 ? nullptr : file.at({"alerting", "alertmanagers"});
     for (const yaml::Node& entry : itemsOf(entries)) {
-        std::size_t fixed = 0;
+        std::size_t staticTargetCount = 0;
         for (const yaml::Node& group : itemsOf(memberOf(&entry, "static_configs")))
-            fixed += itemsOf(memberOf(&group, "targets")).size();
-        out += std::max<std::size_t>(fixed, 1);
+            staticTargetCount += itemsOf(memberOf(&group, "targets")).size();
+        out += std::max<std::size_t>(staticTargetCount, 1);
     }
     return out;
 }
 
-void sayOnce(std::vector<std::string>& sentences, const std::string& sentence)
+void addNoteOnce(std::vector<std::string>& notes, const std::string& note)
 {
-    if (std::ranges::find(sentences, sentence) == sentences.end())
-        sentences.push_back(sentence);
+    if (std::ranges::find(notes, note) == notes.end())
+        notes.push_back(note);
 }
 
 /// Reports the alert labels and relabelling rules that the operator added and the exported files lack.
-void tellOperatorsParts(const Server& server, Plan& plan)
+void reportLostOperatorLabels(const DeployedServer& server, ExportPlan& plan)
 {
-    if (!server.isOperated || !server.prometheus)
+    if (!server.isOperatorManaged || !server.prometheus)
         return;
     const PrometheusSetup& setup = *server.prometheus;
-    if (setup.externalLabels.contains("prometheus") && !plan.manner.hasOperator)
-        sayOnce(plan.changed, "Alerts no longer have the label `prometheus`, which the operator added.");
+    if (setup.externalLabels.contains("prometheus") && !plan.platform.hasOperator)
+        addNoteOnce(plan.changeNotes, "Alerts no longer have the label `prometheus`, which the operator added.");
     if (setup.alertRelabelling.size() > 1 || !setup.isAlertRelabellingKnown)
-        sayOnce(plan.leftOut, "`additionalAlertRelabelConfigs`: add these rules by hand.");
+        addNoteOnce(plan.omissionNotes, "`additionalAlertRelabelConfigs`: add these rules by hand.");
 }
 
 /// Returns all exported files of one server, with prometheus.yml last.
-Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Server& server, const LabelsApart& apart,
-    bool isToldApart, bool isShared)
+Result<ConfigFiles> buildPrometheusFiles(const Deployment& deployment, ExportPlan& plan, const DeployedServer& server,
+    const DistinguishingLabels& labels, bool hasUniqueSiteLabels, bool isShared)
 {
-    const File* main = mainFile(server);
-    auto opened = EditedYaml::open(withoutLookups(deployment, plan, main->document.text), main->path);
+    const ServerFile* main = mainConfigFile(server);
+    auto opened = YamlEditor::open(replaceDnsDiscovery(deployment, plan, main->document.text), main->path);
     HALAB_TRY(opened);
-    const Duration holdLeast = 2 * scrapeInterval(*opened);
+    const Duration minForDuration = 2 * scrapeInterval(*opened);
     ConfigFiles out;
-    std::string ha = "ha.yml";
-    for (const File* file : filesNamedBy(server, *main)) {
-        const std::string path = pathBeside(plan.manner, *main, file->path);
-        const bool isOurs = file->document.text.starts_with(haComment);
-        if (isOurs)
+    std::string haRulesFile = "ha.yml";
+    for (const ServerFile* file : filesReferencedBy(server, *main)) {
+        const std::string path = exportedRelativePath(plan.platform, *main, file->path);
+        const bool isGenerated = file->document.text.starts_with(generatedRulesHeader);
+        if (isGenerated)
             continue; // regenerated below
-        ha = path == ha ? "high-availability.yml" : ha;
+        haRulesFile = path == haRulesFile ? "high-availability.yml" : haRulesFile;
         const bool isRules = path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".rules");
-        auto lines = isRules ? rules(*file, holdLeast, plan, isShared ? "" : server.name)
-                             : Result<Lines>(linesOf(file->document.text));
+        auto lines = isRules ? adaptReferencedYamlFile(*file, minForDuration, plan, isShared ? "" : server.name)
+                             : Result<AnnotatedLines>(linesOf(file->document.text));
         HALAB_TRY(lines);
         redactRemainingSecrets(*lines, plan, path);
-        if (isRules && plan.manner.isForDebian && memberOf(file->document.root.get(), "groups") != nullptr)
-            leaveOutLaterKeys(*lines, plan, Kind::Prometheus, path);
-        else if (isRules && !plan.manner.isForDebian)
-            renameFunctions(*lines, plan);
-        out.push_back({.path = path, .lines = std::move(*lines), .isNew = false});
+        if (isRules && plan.platform.isForDebian && memberOf(file->document.root.get(), "groups") != nullptr)
+            commentOutKeysUnknownToDebian(*lines, plan, ServerKind::Prometheus, path);
+        else if (isRules && !plan.platform.isForDebian)
+            migrateHoltWinters(*lines, plan);
+        out.push_back({.path = path, .lines = std::move(*lines), .isGenerated = false});
     }
-    PrometheusEdits work{.deployment = deployment,
+    PrometheusConfigEditor editor{.deployment = deployment,
         .plan = plan,
         .server = server,
         .file = std::move(*opened),
-        .ownLabels = apart.replicas,
-        .isToldApart = isToldApart};
-    HALAB_TRY(work.addresses());
-    HALAB_TRY(work.oldKeys());
-    HALAB_TRY(work.ruleFiles(*main));
-    HALAB_TRY(work.targetFiles(*main));
-    for (const std::string& name : work.missingTargets)
-        sayOnce(plan.leftOut, "`" + name + "`: this list of targets is missing. Add it by hand.");
-    HALAB_TRY(work.intervals());
-    HALAB_TRY(work.variables());
-    for (const std::string& name : work.unsetLabels)
-        sayOnce(plan.leftOut,
+        .replicaLabelNames = labels.replicas,
+        .hasUniqueSiteLabels = hasUniqueSiteLabels};
+    HALAB_TRY(editor.rewriteAddresses());
+    HALAB_TRY(editor.migrateObsoleteSettings());
+    HALAB_TRY(editor.rewriteRuleFilePaths(*main));
+    HALAB_TRY(editor.rewriteTargetFilePaths(*main));
+    for (const std::string& name : editor.missingTargetFiles)
+        addNoteOnce(plan.omissionNotes, "`" + name + "`: this list of targets is missing. Add it by hand.");
+    HALAB_TRY(editor.addEvaluationInterval());
+    HALAB_TRY(editor.resolveLabelVariables());
+    for (const std::string& name : editor.unresolvedLabels)
+        addNoteOnce(plan.omissionNotes,
             "The value of the external label `" + name +
                 "`: it has a variable that the export does not set. Set the variable, or write the value.");
     if (plan.prometheus.size() > 1)
-        HALAB_TRY(work.labels(isShared));
+        HALAB_TRY(editor.ensureReplicaLabel(isShared));
     // the operator drops the pod name label even for a single server
-    if (plan.prometheus.size() > 1 || server.isOperated)
-        HALAB_TRY(work.labelDrop());
-    tellOperatorsParts(server, plan);
+    if (plan.prometheus.size() > 1 || server.isOperatorManaged)
+        HALAB_TRY(editor.dropReplicaLabelsFromAlerts());
+    reportLostOperatorLabels(server, plan);
     if (!plan.alertmanager.empty())
-        HALAB_TRY(work.alertmanagers());
-    Watch watch{.told = toldBy(work.file, plan), .holds = std::max<Duration>(holdLeast, std::chrono::minutes{2})};
-    if (watch.told > 0)
-        HALAB_TRY(work.ruleFile(ha));
-    HALAB_TRY(work.scrapes());
-    if (watch.told > 0 && plan.prometheus.size() > 1) {
-        plan.stopAlert = alertOfStops(plan, work.file.root(), out);
-        watch.servers = plan.stopAlert.empty() ? selectorOfServers(plan, work.file.root()) : "";
-        plan.stopAlert = plan.stopAlert.empty() ? "PrometheusDown" : plan.stopAlert;
-    } else if (plan.prometheus.size() > 1 && alertOfStops(plan, work.file.root(), out).empty()) {
-        watch.servers = selectorOfServers(plan, work.file.root()); // visible only on the servers' /alerts pages
-        HALAB_TRY(work.ruleFile(ha));
+        HALAB_TRY(editor.addMissingAlertmanagers());
+    HaRuleOptions ruleOptions{.alertmanagerCount = countConfiguredAlertmanagers(editor.file, plan),
+        .forDuration = std::max<Duration>(minForDuration, std::chrono::minutes{2})};
+    if (ruleOptions.alertmanagerCount > 0)
+        HALAB_TRY(editor.addRuleFile(haRulesFile));
+    HALAB_TRY(editor.addSelfMonitoringTargets());
+    if (ruleOptions.alertmanagerCount > 0 && plan.prometheus.size() > 1) {
+        plan.prometheusDownAlert = findPrometheusDownAlert(plan, editor.file.root(), out);
+        ruleOptions.upSelector = plan.prometheusDownAlert.empty() ? prometheusUpSelector(plan, editor.file.root()) : "";
+        plan.prometheusDownAlert = plan.prometheusDownAlert.empty() ? "PrometheusDown" : plan.prometheusDownAlert;
+    } else if (plan.prometheus.size() > 1 && findPrometheusDownAlert(plan, editor.file.root(), out).empty()) {
+        // visible only on the servers' /alerts pages
+        ruleOptions.upSelector = prometheusUpSelector(plan, editor.file.root());
+        HALAB_TRY(editor.addRuleFile(haRulesFile));
     }
-    if (watch.told > 0 || !watch.servers.empty())
-        out.push_back({.path = ha, .lines = explained(haRules(plan, watch))});
-    HALAB_TRY(moveSecretsToFiles(work.file, plan, Kind::Prometheus, isShared ? "" : server.name, "prometheus.yml"));
+    if (ruleOptions.alertmanagerCount > 0 || !ruleOptions.upSelector.empty())
+        out.push_back({.path = haRulesFile, .lines = annotateGeneratedText(renderHaRules(plan, ruleOptions))});
+    HALAB_TRY(
+        moveSecretsToFiles(editor.file, plan, ServerKind::Prometheus, isShared ? "" : server.name, "prometheus.yml"));
     if (isShared && plan.prometheus.size() > 1)
-        work.file.head("Use the same file on " + bothOrAll(plan.prometheus.size()) +
+        editor.file.addHeaderComment("Use the same file on " + bothOrAll(plan.prometheus.size()) +
                 " Prometheus servers. Only the variable REPLICA differs.",
-            reasons::oneFile);
-    out.push_back({.path = "prometheus.yml", .lines = work.file.lines(), .isNew = false});
+            reasons::sharedFile);
+    out.push_back({.path = "prometheus.yml", .lines = editor.file.lines(), .isGenerated = false});
     redactRemainingSecrets(out.back().lines, plan, "prometheus.yml");
-    if (plan.manner.isForDebian)
-        leaveOutLaterKeys(out.back().lines, plan, Kind::Prometheus, "prometheus.yml");
+    if (plan.platform.isForDebian)
+        commentOutKeysUnknownToDebian(out.back().lines, plan, ServerKind::Prometheus, "prometheus.yml");
     return out;
 }
 
@@ -215,75 +222,76 @@ Result<ConfigFiles> filesFor(const Deployment& deployment, Plan& plan, const Ser
 std::string settingsWithoutLabels(const yaml::Node& root)
 {
     const yaml::Node* global = memberOf(&root, "global");
-    return settingsOf(root, {"global"}) + (global != nullptr ? settingsOf(*global, {"external_labels"}) : "");
+    return canonicalYaml(root, {"global"}) + (global != nullptr ? canonicalYaml(*global, {"external_labels"}) : "");
 }
 
 /// Returns whether there are several servers and no two have the same values for `labels`.
-bool areOfOwnSites(const std::vector<const Server*>& servers, const std::set<std::string>& labels)
+bool haveUniqueSiteLabels(const std::vector<const DeployedServer*>& servers, const std::set<std::string>& labels)
 {
-    std::set<std::string> all;
-    for (const Server* server : servers) {
+    std::set<std::string> siteKeys;
+    for (const DeployedServer* server : servers) {
         const auto values =
-            textsOf(memberOf(memberOf(mainFile(*server)->document.root.get(), "global"), "external_labels"));
-        std::string own;
+            stringMapOf(memberOf(memberOf(mainConfigFile(*server)->document.root.get(), "global"), "external_labels"));
+        std::string siteKey;
         for (const std::string& label : labels)
-            own.append(values.contains(label) ? values.at(label) : "").append("\n");
-        all.insert(own);
+            siteKey.append(values.contains(label) ? values.at(label) : "").append("\n");
+        siteKeys.insert(siteKey);
     }
-    return servers.size() > 1 && all.size() == servers.size();
+    return servers.size() > 1 && siteKeys.size() == servers.size();
 }
 
 /// Returns whether the files of two servers are equal apart from external labels.
-bool areAlike(const Server& a, const Server& b)
+bool haveEquivalentConfigs(const DeployedServer& a, const DeployedServer& b)
 {
-    const auto all = [](const Server& server) {
-        const File& main = *mainFile(server);
+    const auto contentsByPath = [](const DeployedServer& server) {
+        const ServerFile& main = *mainConfigFile(server);
         std::map<std::string, std::string> out{
             {"", main.document.root ? settingsWithoutLabels(*main.document.root) : main.document.text}};
-        for (const File* file : filesNamedBy(server, main))
+        for (const ServerFile* file : filesReferencedBy(server, main))
             out[file->path] = file->document.text;
         return out;
     };
-    return all(a) == all(b);
+    return contentsByPath(a) == contentsByPath(b);
 }
 
-} // namespace prometheus_files_detail
+} // namespace
 
-Status planPrometheusFiles(const Deployment& deployment, Plan& plan)
+Status planPrometheusFiles(const Deployment& deployment, ExportPlan& plan)
 {
-    namespace detail = prometheus_files_detail;
-    std::vector<const Server*> servers;
-    for (const Member& member : plan.prometheus.members)
+    std::vector<const DeployedServer*> servers;
+    for (const PlannedServer& member : plan.prometheus.members)
         if (member.server != nullptr)
             servers.push_back(member.server);
     if (servers.empty())
         return {};
-    for (const Server* server : servers)
-        if (mainFile(*server) == nullptr)
+    for (const DeployedServer* server : servers)
+        if (mainConfigFile(*server) == nullptr)
             return fail(
                 ErrorKind::NotFound, "the configuration file of " + server->name + " is missing; add it to the folder");
-    const LabelsApart apart = labelsApart(deployment, servers);
-    const bool isToldApart = detail::areOfOwnSites(servers, apart.sites);
-    const bool isAlike = apart.replicas.size() < 2 && apart.sites.empty() &&
-        std::ranges::all_of(servers, [&](const Server* one) { return detail::areAlike(*one, *servers.front()); });
-    if (!isAlike && plan.manner.isCluster)
-        plan.leftOut.push_back("The files of the other Prometheus servers: they differ from those of " +
+    const DistinguishingLabels labels = findDistinguishingLabels(deployment, servers);
+    const bool hasUniqueSiteLabels = haveUniqueSiteLabels(servers, labels.sites);
+    const bool areEquivalent = labels.replicas.size() < 2 && labels.sites.empty() &&
+        std::ranges::all_of(
+            servers, [&](const DeployedServer* server) { return haveEquivalentConfigs(*server, *servers.front()); });
+    if (!areEquivalent && plan.platform.isKubernetes)
+        plan.omissionNotes.push_back("The files of the other Prometheus servers: they differ from those of " +
             servers.front()->name + ", but all pods of a kind use the same files.");
-    const bool isShared = isAlike || plan.manner.isCluster;
+    const bool isShared = areEquivalent || plan.platform.isKubernetes;
     if (isShared)
         servers.resize(1);
-    for (const Server* server : servers) {
-        auto files = detail::filesFor(deployment, plan, *server, apart, isToldApart, isShared);
+    for (const DeployedServer* server : servers) {
+        auto files = buildPrometheusFiles(deployment, plan, *server, labels, hasUniqueSiteLabels, isShared);
         HALAB_TRY(files);
         plan.prometheus.files.push_back(std::move(*files));
     }
-    if (plan.prometheus.size() > 1 && plan.stopAlert.empty())
-        plan.leftOut.emplace_back(
+    if (plan.prometheus.size() > 1 && plan.prometheusDownAlert.empty())
+        plan.omissionNotes.emplace_back(
             "Notifications: there is no Alertmanager. If a Prometheus stops, only the page `/alerts` "
             "of the others shows it.");
-    if (!plan.manner.isCluster && discoversInCluster(plan))
-        plan.leftOut.emplace_back("`kubernetes_sd_configs` in prometheus.yml: outside a cluster, it finds no targets "
-                                  "without `api_server` or `kubeconfig_file`. Add one of them.");
+    if (!plan.platform.isKubernetes && usesInClusterDiscovery(plan))
+        plan.omissionNotes.emplace_back(
+            "`kubernetes_sd_configs` in prometheus.yml: outside a cluster, it finds no targets "
+            "without `api_server` or `kubeconfig_file`. Add one of them.");
     return {};
 }
 

@@ -8,28 +8,28 @@
 
 namespace halab::deploy {
 
-std::string sentenceOf(Promise promise)
+std::string describePromise(ExportPromise promise)
 {
-    static constexpr std::array sentences{Words::marked("The servers start with these files."),
-        Words::marked("The Alertmanagers form one cluster."), Words::marked("Prometheus scrapes every server."),
-        Words::marked("A test alert gives one notification."),
-        Words::marked("When a Prometheus stops, you get one notification."),
-        Words::marked("When it starts again, you get one notification that the alert is resolved."),
-        Words::marked("When an Alertmanager stops, a test alert still gives one notification."),
-        Words::marked("The heartbeat arrives.")};
-    return Words::tr(sentences.at(static_cast<std::size_t>(promise)));
+    static constexpr std::array sentences{I18n::trNoop("The servers start with these files."),
+        I18n::trNoop("The Alertmanagers form one cluster."), I18n::trNoop("Prometheus scrapes every server."),
+        I18n::trNoop("A test alert gives one notification."),
+        I18n::trNoop("When a Prometheus stops, you get one notification."),
+        I18n::trNoop("When it starts again, you get one notification that the alert is resolved."),
+        I18n::trNoop("When an Alertmanager stops, a test alert still gives one notification."),
+        I18n::trNoop("The heartbeat arrives.")};
+    return I18n::tr(sentences.at(static_cast<std::size_t>(promise)));
 }
 
-std::string sentenceOf(const Outcome& outcome)
+std::string describeOutcome(const PromiseOutcome& outcome)
 {
-    const std::string text = sentenceOf(outcome.promise) + (outcome.detail.empty() ? "" : " " + outcome.detail);
-    if (outcome.verdict == Outcome::Verdict::Failed)
-        return filled(Words::tr("DOES NOT HOLD: %1"), {text});
-    if (outcome.verdict == Outcome::Verdict::NotTried)
-        return filled(Words::tr("Not tried: %1"), {text});
-    return outcome.waited == Duration{}
-        ? filled(Words::tr("Holds: %1"), {text})
-        : filled(Words::tr("Holds after %1: %2"), {formatHumanDuration(outcome.waited), text});
+    const std::string text = describePromise(outcome.promise) + (outcome.detail.empty() ? "" : " " + outcome.detail);
+    if (outcome.verdict == PromiseOutcome::Verdict::Failed)
+        return formatText(I18n::tr("DOES NOT HOLD: %1"), {text});
+    if (outcome.verdict == PromiseOutcome::Verdict::NotTried)
+        return formatText(I18n::tr("Not tried: %1"), {text});
+    return outcome.elapsed == Duration{}
+        ? formatText(I18n::tr("Holds: %1"), {text})
+        : formatText(I18n::tr("Holds after %1: %2"), {formatHumanDuration(outcome.elapsed), text});
 }
 
 } // namespace halab::deploy

@@ -10,40 +10,40 @@
 namespace halab::deploy {
 
 /// A behaviour that the trial of an export verifies. Listed in the order of testing.
-enum class Promise {
-    Start,
-    Cluster, ///< The Alertmanagers find each other.
-    Scrapes,
+enum class ExportPromise {
+    ServersStart,
+    ClusterForms, ///< The Alertmanagers find each other.
+    AllServersScraped,
     TestAlert, ///< A test alert causes exactly one notification.
     PrometheusStops, ///< Stopping a Prometheus causes exactly one notification.
     PrometheusReturns, ///< Restarting that Prometheus causes exactly one resolved notification.
     AlertmanagerStops, ///< With one Alertmanager stopped, a test alert still causes exactly one notification.
-    Heartbeat,
+    HeartbeatArrives,
 };
 
 /// The promises to test for an export, and the alerts to test them with.
 struct TrialPlan {
-    std::set<Promise> promises;
-    std::string stopAlert; ///< Name of the alert that fires when a Prometheus stops.
+    std::set<ExportPromise> promises;
+    std::string prometheusDownAlert; ///< Name of the alert that fires when a Prometheus stops.
     std::string severity; ///< Severity label of test alerts.
     std::string heartbeatAlert = {};
 };
 
 /// The result of testing one promise.
-struct Outcome {
+struct PromiseOutcome {
     enum class Verdict { Held, Failed, NotTried };
 
-    Promise promise = Promise::Start;
+    ExportPromise promise = ExportPromise::ServersStart;
     Verdict verdict = Verdict::NotTried;
-    Duration waited{}; ///< Time until the promise was fulfilled.
+    Duration elapsed{}; ///< Time until the promise was fulfilled.
     /// Complete sentences that say who was notified, or why the promise failed or was not tested.
     std::string detail = {};
 };
 
 /// Returns a translated sentence such as "A test alert gives one notification."
-std::string sentenceOf(Promise promise);
+std::string describePromise(ExportPromise promise);
 /// Returns a translated text such as "Holds after 35s: A test alert gives one notification. It goes to the receiver
 /// pager."
-std::string sentenceOf(const Outcome& outcome);
+std::string describeOutcome(const PromiseOutcome& outcome);
 
 } // namespace halab::deploy

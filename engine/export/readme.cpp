@@ -13,9 +13,9 @@
 
 namespace halab::deploy {
 
-namespace readme_detail {
+namespace {
 
-std::string listOf(const std::vector<std::string>& items)
+std::string markdownBulletList(const std::vector<std::string>& items)
 {
     std::string out;
     for (const std::string& item : items)
@@ -25,153 +25,154 @@ std::string listOf(const std::vector<std::string>& items)
 
 /// Describes a changed line that cannot be quoted by its file and line number. Matches by suffix, because a manifest
 /// indents the line further.
-std::string whereChanged(const Line& line, const Export& written)
+std::string describeChangeLocation(const AnnotatedLine& line, const ExportResult& exported)
 {
-    const auto isIt = [&](const Line& one) { return one.text.ends_with(line.text); };
-    for (const WrittenFile& file : written.files)
-        if (const auto found = std::ranges::find_if(file.lines, isIt); found != file.lines.end())
+    const auto isSameLine = [&](const AnnotatedLine& candidate) { return candidate.text.ends_with(line.text); };
+    for (const ExportedFile& file : exported.files)
+        if (const auto found = std::ranges::find_if(file.lines, isSameLine); found != file.lines.end())
             return "Line " + std::to_string(found - file.lines.begin() + 1) + " of `" + file.path + "` has changed";
     return "A long line has changed";
 }
 
 /// Adds notes about the changed lines of the user's files, grouped by reason. Skips labs, whose values the user did not
 /// choose.
-void addChanges(const Plan& plan, Export& written)
+void addChangeNotes(const ExportPlan& plan, ExportResult& exported)
 {
-    constexpr std::size_t shownMost = 3, longest = 100;
+    constexpr std::size_t maxExamples = 3, maxQuotedLength = 100;
     std::vector<std::pair<std::string_view, std::vector<std::string>>> changes;
-    const auto add = [&](const Line& line) {
+    const auto add = [&](const AnnotatedLine& line) {
         const auto trimmed = [](const std::string& text) { return text.substr(std::min(indentOf(text), text.size())); };
-        const auto may = [](const std::string& text) {
-            return text.size() <= longest && text.find('`') == std::string::npos;
+        const auto isQuotable = [](const std::string& text) {
+            return text.size() <= maxQuotedLength && text.find('`') == std::string::npos;
         };
-        const bool isSecret = line.reason.says == reasons::secret.says ||
-            line.text.find("secrets/") != std::string::npos || line.text.find(replaceMe) != std::string::npos;
-        if (line.origin != Line::Origin::Changed || isSecret || line.reason.says == reasons::notInDebian.says)
+        const bool isSecret = line.reason.text == reasons::secret.text ||
+            line.text.find("secrets/") != std::string::npos || line.text.find(secretPlaceholder) != std::string::npos;
+        if (line.origin != AnnotatedLine::Origin::Changed || isSecret || line.reason.text == reasons::notInDebian.text)
             return;
-        auto reason = std::ranges::find(changes, line.reason.says, [](const auto& one) { return one.first; });
+        auto reason = std::ranges::find(changes, line.reason.text, [](const auto& change) { return change.first; });
         if (reason == changes.end())
-            reason = changes.emplace(changes.end(), line.reason.says, std::vector<std::string>{});
-        const std::string before = trimmed(line.before), now = trimmed(line.text);
-        const std::string text =
-            may(before) && may(now) ? "`" + before + "` is now `" + now + "`" : whereChanged(line, written);
+            reason = changes.emplace(changes.end(), line.reason.text, std::vector<std::string>{});
+        const std::string before = trimmed(line.originalText), after = trimmed(line.text);
+        const std::string text = isQuotable(before) && isQuotable(after) ? "`" + before + "` is now `" + after + "`"
+                                                                         : describeChangeLocation(line, exported);
         if (std::ranges::find(reason->second, text) == reason->second.end())
             reason->second.push_back(text);
     };
-    const Server* first = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
-    const bool isMade = first != nullptr && first->isOperated; // the operator generated its prometheus.yml
-    for (const Fleet* fleet : {isMade ? &plan.alertmanager : &plan.prometheus, &plan.alertmanager})
+    const DeployedServer* first = plan.prometheus.empty() ? nullptr : plan.prometheus.members.front().server;
+    const bool isGenerated = first != nullptr && first->isOperatorManaged; // the operator generated its prometheus.yml
+    for (const ServerGroup* fleet : {isGenerated ? &plan.alertmanager : &plan.prometheus, &plan.alertmanager})
         for (const ConfigFiles& files : plan.isLab ? std::vector<ConfigFiles>{} : fleet->files)
-            for (const WrittenFile& file : files)
+            for (const ExportedFile& file : files)
                 std::ranges::for_each(file.lines, add);
     for (const auto& [reason, texts] : changes) {
-        std::string& out = written.changed.emplace_back();
-        for (std::size_t i = 0; i < std::min(texts.size(), shownMost); ++i)
+        std::string& out = exported.changeNotes.emplace_back();
+        for (std::size_t i = 0; i < std::min(texts.size(), maxExamples); ++i)
             out += (i == 0 ? "" : ", ") + texts[i];
-        out += (texts.size() > shownMost ? ", and " + std::to_string(texts.size() - shownMost) + " more" : "") + ". " +
-            std::string(reason);
+        out += (texts.size() > maxExamples ? ", and " + std::to_string(texts.size() - maxExamples) + " more" : "") +
+            ". " + std::string(reason);
     }
 }
 
-std::string secretsPart(const Plan& plan, const Export& written)
+std::string secretsSection(const ExportPlan& plan, const ExportResult& exported)
 {
-    if (written.secrets.empty())
+    if (exported.secretNotes.empty())
         return {};
     std::string out =
         "## Secrets\n\nSecrets are never exported. Add these before the first start. Write files without a "
         "line end, for example with `printf %s 'password' > FILE`: some receivers would send it, too.\n\n" +
-        listOf(written.secrets);
-    if (plan.manner.secretsFolder != "secrets/")
+        markdownBulletList(exported.secretNotes);
+    if (plan.platform.secretsFolder != "secrets/")
         out += "\nThen run `kubectl create namespace monitoring`, if the namespace does not exist, and `kubectl "
                "--namespace monitoring create secret generic ha-secrets --from-file=secrets/`.\n";
-    else if (!plan.manner.isCluster)
+    else if (!plan.platform.isKubernetes)
         out += "\nOnly the servers should be able to read these files.\n";
     return out + "\n";
 }
 
 /// Returns the README section with the findings of `halab check`, or an empty string if there are none.
-std::string findingsPart(const Export& written)
+std::string findingsSection(const ExportResult& exported)
 {
     std::vector<std::string> items;
-    for (const lint::Finding& finding : written.findings) {
+    for (const lint::CheckFinding& finding : exported.findings) {
         if (finding.rule == "lab-receiver-left")
             continue; // already listed under "What was left out"
-        const auto& place = finding.place;
-        items.push_back("`" + place.file + "`" + (place.line > 0 ? ", line " + std::to_string(place.line) : "") + ", " +
+        const auto& location = finding.location;
+        items.push_back("`" + location.file + "`" +
+            (location.line > 0 ? ", line " + std::to_string(location.line) : "") + ", " +
             std::string(lint::severityName(finding.severity)) + ": " + finding.message + " " + finding.fix);
     }
     return items.empty()
         ? std::string()
-        : "## Still to do\n\n`halab check` found this in the exported files:\n\n" + listOf(items) + "\n";
+        : "## Still to do\n\n`halab check` found this in the exported files:\n\n" + markdownBulletList(items) + "\n";
 }
 
-constexpr std::string_view trialHead = "## What was tried";
+constexpr std::string_view trialHeading = "## What was tried";
 
 /// Returns the README sections with the trial's outcomes and the verification commands.
-std::string trialPart(const Export& written)
+std::string trialSection(const ExportResult& exported)
 {
-    std::string out = std::string(trialHead) + "\n\n";
-    if (written.outcomes.empty())
+    std::string out = std::string(trialHeading) + "\n\n";
+    if (exported.outcomes.empty())
         out += "Nothing. Nobody has seen these files work yet.\n";
     else
         out += "HA Lab read these files back and ran them in its simulated world, with its own servers. Stand-ins "
                "played your receivers and targets. It ran none of the commands below. Your times can differ by a "
                "scrape, an evaluation and a `group_interval`.\n\n";
-    for (const Outcome& outcome : written.outcomes)
-        out += "- " + visibleLine(sentenceOf(outcome)) + "\n";
+    for (const PromiseOutcome& outcome : exported.outcomes)
+        out += "- " + escapeLineForDisplay(describeOutcome(outcome)) + "\n";
     out += "\n## Prove that it works\n\nThe comment above each command says what you should see.\n\n```\n";
-    for (const Proof& proof : written.proofs)
-        out += "# " + proof.shows + "\n" + proof.command + "\n";
+    for (const VerificationStep& proof : exported.verificationSteps)
+        out += "# " + proof.expectedResult + "\n" + proof.command + "\n";
     return out + "```\n";
 }
 
-} // namespace readme_detail
+} // namespace
 
-void setOutcomes(Export& what, std::vector<Outcome> outcomes)
+void recordTrialOutcomes(ExportResult& exported, std::vector<PromiseOutcome> outcomes)
 {
-    what.outcomes = std::move(outcomes);
-    for (Proof& proof : what.proofs)
-        for (const Outcome& outcome : what.outcomes) {
+    exported.outcomes = std::move(outcomes);
+    for (VerificationStep& proof : exported.verificationSteps)
+        for (const PromiseOutcome& outcome : exported.outcomes) {
             if (proof.promise != outcome.promise)
                 continue;
-            if (outcome.verdict == Outcome::Verdict::Held)
-                proof.shows += " In the trial, this took " + formatHumanDuration(outcome.waited) + ".";
+            if (outcome.verdict == PromiseOutcome::Verdict::Held)
+                proof.expectedResult += " In the trial, this took " + formatHumanDuration(outcome.elapsed) + ".";
             else
-                proof.shows += outcome.verdict == Outcome::Verdict::Failed ? " In the trial, this DID NOT HOLD."
-                                                                           : " This could not be tried.";
+                proof.expectedResult += outcome.verdict == PromiseOutcome::Verdict::Failed
+                    ? " In the trial, this DID NOT HOLD."
+                    : " This could not be tried.";
         }
-    const auto readme = std::ranges::find(what.files, "README.md", &WrittenFile::path);
-    if (readme == what.files.end())
+    const auto readme = std::ranges::find(exported.files, "README.md", &ExportedFile::path);
+    if (readme == exported.files.end())
         return;
-    Lines& lines = readme->lines;
-    lines.erase(std::ranges::find(lines, readme_detail::trialHead, &Line::text), lines.end());
-    std::ranges::move(linesOf(readme_detail::trialPart(what)), std::back_inserter(lines));
+    AnnotatedLines& lines = readme->lines;
+    lines.erase(std::ranges::find(lines, trialHeading, &AnnotatedLine::text), lines.end());
+    std::ranges::move(linesOf(trialSection(exported)), std::back_inserter(lines));
 }
 
-void addReadme(const Target& target, const Plan& plan, Export& out)
+void addReadme(const ExportTarget& target, const ExportPlan& plan, ExportResult& out)
 {
-    namespace detail = readme_detail;
-    const bool needsReceiver = !plan.alertmanager.empty() && !plan.manner.hasReceiver && namesReceiver(plan);
+    const bool needsReceiver = !plan.alertmanager.empty() && !plan.platform.hasTestReceiver && usesLabReceiver(plan);
     if (needsReceiver)
-        out.leftOut.push_back("The receiver `" + plan.receiver +
+        out.omissionNotes.push_back("The receiver `" + plan.labReceiverHost +
             "`: notifications still go there. Set your own receiver in `alertmanager.yml`.");
-    std::string text = std::string(exportMark) + "\n\n# " + serversInWords(plan) + ", for " + std::string(target.name) +
-        "\n\n" +
-        (plan.manner.isForDebian ? "These files are written for the packages of Debian 12 and 13: Prometheus 2.42 or "
-                                   "2.53, and Alertmanager "
-                                   "0.25 or 0.28. Use the same release on all servers.\n\n"
-                                 : "These files are written for Prometheus " + std::string(versions::prometheus) +
+    std::string text = std::string(exportReadmeMarker) + "\n\n# " + describeServerCounts(plan) + ", for " +
+        std::string(target.name) + "\n\n" +
+        (plan.platform.isForDebian ? "These files are written for the packages of Debian 12 and 13: Prometheus 2.42 or "
+                                     "2.53, and Alertmanager "
+                                     "0.25 or 0.28. Use the same release on all servers.\n\n"
+                                   : "These files are written for Prometheus " + std::string(versions::prometheus) +
                     " and Alertmanager " + std::string(versions::alertmanager) +
                     ". If there is a newer patch release, use it on all servers.\n\n");
-    if (!out.leftOut.empty())
-        text += "## What was left out\n\n" + detail::listOf(out.leftOut) + "\n";
+    if (!out.omissionNotes.empty())
+        text += "## What was left out\n\n" + markdownBulletList(out.omissionNotes) + "\n";
     if (needsReceiver)
         text += "Or export again, and set the receivers with `--notifications=URL` and `--heartbeat=URL`.\n\n";
-    detail::addChanges(plan, out);
-    if (!out.changed.empty())
-        text += "## What was changed\n\n" + detail::listOf(out.changed) + "\n";
-    text += detail::findingsPart(out) + detail::secretsPart(plan, out);
-    if (plan.manner.hasReceiver && plan.machineCount() > 1)
+    addChangeNotes(plan, out);
+    if (!out.changeNotes.empty())
+        text += "## What was changed\n\n" + markdownBulletList(out.changeNotes) + "\n";
+    text += findingsSection(out) + secretsSection(plan, out);
+    if (plan.platform.hasTestReceiver && plan.machineCount() > 1)
         text += "## One machine\n\nAll servers run on one machine, so they fail together. This is fine for a test. For "
                 "production, export again with `--target=compose-two-machines`, `debian` or `kubernetes`.\n\n";
     text +=
@@ -179,8 +180,8 @@ void addReadme(const Target& target, const Plan& plan, Export& out)
         "[`--web.config.file`](https://prometheus.io/docs/prometheus/latest/configuration/https/) adds TLS and "
         "passwords. [`--cluster.tls-config`](https://prometheus.io/docs/alerting/latest/https/) encrypts the traffic "
         "between the Alertmanagers.\n\n";
-    addNew(out, "README.md", text + detail::trialPart(out));
-    for (Line& line : out.files.back().lines)
+    addGeneratedFile(out, "README.md", text + trialSection(out));
+    for (AnnotatedLine& line : out.files.back().lines)
         line = {.text = line.text};
 }
 

@@ -11,44 +11,45 @@ namespace halab::deploy {
 
 namespace reasons {
 
-inline constexpr Reason oneFile{Words::marked("With one file, the servers always have the same settings.")};
-inline constexpr Reason evaluation{Words::marked("Without it, an alert may fire half a minute late.")};
-inline constexpr Reason replica{
-    Words::marked("Without it, nothing tells the data of the two servers apart, and both scrape at the same time."),
+inline constexpr EditReason sharedFile{I18n::trNoop("With one file, the servers always have the same settings.")};
+inline constexpr EditReason evaluationInterval{I18n::trNoop("Without it, an alert may fire half a minute late.")};
+inline constexpr EditReason replicaLabel{
+    I18n::trNoop("Without it, nothing tells the data of the two servers apart, and both scrape at the same time."),
     true};
-inline constexpr Reason dollar{Words::marked("After a single $, the server expects the name of a variable.")};
-inline constexpr Reason variable{Words::marked("The export does not set this variable, so it writes its value.")};
-inline constexpr Reason labelDrop{
-    Words::marked("Without it, Alertmanager sees two different alerts and sends three notifications instead of one."),
+inline constexpr EditReason escapedDollar{I18n::trNoop("After a single $, the server expects the name of a variable.")};
+inline constexpr EditReason expandedVariable{
+    I18n::trNoop("The export does not set this variable, so it writes its value.")};
+inline constexpr EditReason labelDrop{
+    I18n::trNoop("Without it, Alertmanager sees two different alerts and sends three notifications instead of one."),
     true};
-inline constexpr Reason everyAlertmanager{
-    Words::marked("Behind a load balancer, an Alertmanager misses updates. It then resolves alerts late, and notifies "
-                  "again after the recovery."),
+inline constexpr EditReason everyAlertmanager{
+    I18n::trNoop("Behind a load balancer, an Alertmanager misses updates. It then resolves alerts late, and notifies "
+                 "again after the recovery."),
     true};
-inline constexpr Reason haRules{
-    Words::marked("Without these rules, nobody notices when the pair no longer works."), true};
-inline constexpr Reason watchAll{Words::marked("Without it, nobody notices when one of the servers is down.")};
-inline constexpr Reason hold{
-    Words::marked("If it were shorter than two scrape intervals, one failed scrape would page you.")};
-inline constexpr Reason name{Words::marked("The servers use this name for each other after the export.")};
-inline constexpr Reason wait{
-    Words::marked("The lab uses a short value. This one groups the alerts of an outage into one notification.")};
-inline constexpr Reason interval{Words::marked(
+inline constexpr EditReason haRules{
+    I18n::trNoop("Without these rules, nobody notices when the pair no longer works."), true};
+inline constexpr EditReason selfMonitoring{I18n::trNoop("Without it, nobody notices when one of the servers is down.")};
+inline constexpr EditReason forDuration{
+    I18n::trNoop("If it were shorter than two scrape intervals, one failed scrape would page you.")};
+inline constexpr EditReason exportedName{I18n::trNoop("The servers use this name for each other after the export.")};
+inline constexpr EditReason groupWait{
+    I18n::trNoop("The lab uses a short value. This one groups the alerts of an outage into one notification.")};
+inline constexpr EditReason groupInterval{I18n::trNoop(
     "If it were shorter than the last Alertmanager waits, firing and resolved could arrive in the wrong order.")};
-inline constexpr Reason repeat{Words::marked("The lab's value would send a reminder every few minutes.")};
-inline constexpr Reason remembered{
-    Words::marked("Alertmanager forgets a notification after --data.retention, and then sends it again.")};
-inline constexpr Reason heartbeat{Words::marked("Without it, nobody notices when all servers are down.")};
-inline constexpr Reason secret{Words::marked("Secrets are never exported.")};
-inline constexpr Reason notInDebian{
-    Words::marked("Debian's program does not know this, and would refuse the whole file.")};
-inline constexpr Reason oldKey{Words::marked("Current releases no longer accept the old one.")};
-inline constexpr Reason notifications{Words::marked("The address that you entered for notifications.")};
+inline constexpr EditReason repeatInterval{I18n::trNoop("The lab's value would send a reminder every few minutes.")};
+inline constexpr EditReason notificationRetention{
+    I18n::trNoop("Alertmanager forgets a notification after --data.retention, and then sends it again.")};
+inline constexpr EditReason heartbeat{I18n::trNoop("Without it, nobody notices when all servers are down.")};
+inline constexpr EditReason secret{I18n::trNoop("Secrets are never exported.")};
+inline constexpr EditReason notInDebian{
+    I18n::trNoop("Debian's program does not know this, and would refuse the whole file.")};
+inline constexpr EditReason obsoleteSetting{I18n::trNoop("Current releases no longer accept the old one.")};
+inline constexpr EditReason notificationUrl{I18n::trNoop("The address that you entered for notifications.")};
 
 } // namespace reasons
 
 /// Splits generated text into lines. Attaches an explanation to each setting that matters for high availability, and to
 /// the comment above it.
-Lines explained(std::string_view text);
+AnnotatedLines annotateGeneratedText(std::string_view text);
 
 } // namespace halab::deploy

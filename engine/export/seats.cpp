@@ -10,104 +10,109 @@
 
 namespace halab::deploy {
 
-namespace seats_detail {
+namespace {
 
 /// Returns the server's sanitized placement if it comes from a lab's design, otherwise an empty one. Placements in
 /// other deployments are ignored, because the export is meant to improve on them.
-Placement designOf(const Member& member)
+ServerPlacement designedPlacement(const PlannedServer& member)
 {
-    const bool isDesigned = member.server != nullptr && member.server->placement.by == Placement::By::Design;
-    Placement out = isDesigned ? member.server->placement : Placement{};
-    const auto isOdd = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
-    std::ranges::replace_if(out.zone, isOdd, '-'); // the zone may appear in a shell script
-    out.machine = visibleLine(out.machine);
+    const bool isDesigned =
+        member.server != nullptr && member.server->placement.source == ServerPlacement::Source::Design;
+    ServerPlacement out = isDesigned ? member.server->placement : ServerPlacement{};
+    const auto isUnsafe = [](unsigned char c) { return std::isalnum(c) == 0 && c != '.' && c != '_'; };
+    std::ranges::replace_if(out.zone, isUnsafe, '-'); // the zone may appear in a shell script
+    out.machine = escapeLineForDisplay(out.machine);
     return out;
 }
 
-void addDesignedMachines(Plan& plan)
+void addDesignedMachines(ExportPlan& plan)
 {
-    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        for (const Member& member : fleet->members)
-            if (auto its = designOf(member); !its.machine.empty() &&
-                std::ranges::find(plan.designed, its.machine, &Placement::machine) == plan.designed.end())
-                plan.designed.push_back(std::move(its));
-    const auto order = [](const Placement& one) { return std::pair(one.machine.size(), one.machine); }; // 2 before 10
-    std::ranges::sort(plan.designed, {}, order);
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members)
+            if (auto placement = designedPlacement(member); !placement.machine.empty() &&
+                std::ranges::find(plan.machinePlacements, placement.machine, &ServerPlacement::machine) ==
+                    plan.machinePlacements.end())
+                plan.machinePlacements.push_back(std::move(placement));
+    const auto sortKey = [](const ServerPlacement& placement) {
+        return std::pair(placement.machine.size(), placement.machine);
+    }; // 2 before 10
+    std::ranges::sort(plan.machinePlacements, {}, sortKey);
 }
 
 /// Gives each member a separate machine, preferably its designed one. Appends to `machines` if needed.
-void seat(Fleet& fleet, std::vector<Placement>& machines)
+void assignGroupToMachines(ServerGroup& group, std::vector<ServerPlacement>& machines)
 {
     std::set<std::size_t> taken;
-    std::vector<Member*> standing;
-    for (Member& member : fleet.members) {
-        const std::string wanted = designOf(member).machine;
-        const auto found = std::ranges::find(machines, wanted, &Placement::machine);
-        member.machine = static_cast<std::size_t>(found - machines.begin());
-        if (wanted.empty() || !taken.insert(member.machine).second)
-            standing.push_back(&member);
+    std::vector<PlannedServer*> unassigned;
+    for (PlannedServer& member : group.members) {
+        const std::string designedMachine = designedPlacement(member).machine;
+        const auto found = std::ranges::find(machines, designedMachine, &ServerPlacement::machine);
+        member.machineIndex = static_cast<std::size_t>(found - machines.begin());
+        if (designedMachine.empty() || !taken.insert(member.machineIndex).second)
+            unassigned.push_back(&member);
     }
-    for (Member* member : standing) {
-        const std::string zone = designOf(*member).zone;
-        std::size_t free = 0;
-        while (taken.contains(free) || (free < machines.size() && !zone.empty() && machines[free].zone != zone))
-            ++free;
-        if (free == machines.size())
+    for (PlannedServer* member : unassigned) {
+        const std::string zone = designedPlacement(*member).zone;
+        std::size_t freeIndex = 0;
+        while (taken.contains(freeIndex) ||
+            (freeIndex < machines.size() && !zone.empty() && machines[freeIndex].zone != zone))
+            ++freeIndex;
+        if (freeIndex == machines.size())
             machines.push_back({.zone = zone});
-        taken.insert(member->machine = free);
+        taken.insert(member->machineIndex = freeIndex);
     }
 }
 
-} // namespace seats_detail
+} // namespace
 
-const Member* Fleet::on(std::size_t machine) const
+const PlannedServer* ServerGroup::memberOnMachine(std::size_t machine) const
 {
-    const auto found = std::ranges::find(members, machine, &Member::machine);
+    const auto found = std::ranges::find(members, machine, &PlannedServer::machineIndex);
     return found == members.end() ? nullptr : &*found;
 }
 
-void planSeats(Plan& plan)
+void assignMachines(ExportPlan& plan)
 {
-    seats_detail::addDesignedMachines(plan);
-    seats_detail::seat(plan.prometheus, plan.designed);
-    seats_detail::seat(plan.alertmanager, plan.designed);
+    addDesignedMachines(plan);
+    assignGroupToMachines(plan.prometheus, plan.machinePlacements);
+    assignGroupToMachines(plan.alertmanager, plan.machinePlacements);
 }
 
 std::size_t machinesNeeded(const Deployment& deployment)
 {
-    Plan plan;
-    for (Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        for (const Server* server : deployment.ofKind(fleet->kind))
-            fleet->members.push_back({.server = server, .name = {}, .host = {}});
-    planSeats(plan);
+    ExportPlan plan;
+    for (ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const DeployedServer* server : deployment.serversOfKind(group->kind))
+            group->members.push_back({.server = server, .name = {}, .host = {}});
+    assignMachines(plan);
     return plan.machineCount();
 }
 
-void tellSeats(const Target& target, const Plan& plan, Export& out)
+void reportPlacementChanges(const ExportTarget& target, const ExportPlan& plan, ExportResult& out)
 {
-    if (plan.manner.hasReceiver) // single-machine target; its README says so
+    if (plan.platform.hasTestReceiver) // single-machine target; its README says so
         return;
     const auto nameOf = [](std::size_t machine) { return "machine-" + std::to_string(machine + 1); };
-    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        for (const Member& member : fleet->members) {
-            const std::string wanted = seats_detail::designOf(member).machine;
-            if (!wanted.empty() && plan.designed[member.machine].machine != wanted)
-                out.changed.push_back("`" + member.server->name + "` shares the machine `" + wanted +
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (const PlannedServer& member : group->members) {
+            const std::string designedMachine = designedPlacement(member).machine;
+            if (!designedMachine.empty() && plan.machinePlacements[member.machineIndex].machine != designedMachine)
+                out.changeNotes.push_back("`" + member.server->name + "` shares the machine `" + designedMachine +
                     "` with another server of its kind. Here it runs on " +
-                    (target.asksForMachines ? "`" + nameOf(member.machine) + "`." : "another node."));
+                    (target.needsMachineAddresses ? "`" + nameOf(member.machineIndex) + "`." : "another node."));
         }
     std::vector<std::string> renamed;
-    for (std::size_t i = 0; target.asksForMachines && i < plan.designed.size(); ++i)
-        if (const std::string& name = plan.designed[i].machine; !name.empty() && name != nameOf(i))
+    for (std::size_t i = 0; target.needsMachineAddresses && i < plan.machinePlacements.size(); ++i)
+        if (const std::string& name = plan.machinePlacements[i].machine; !name.empty() && name != nameOf(i))
             renamed.push_back("`" + name + "` is `" + nameOf(i) + "`");
     if (!renamed.empty())
-        out.changed.push_back("The machines have numbers here: " + joined(renamed) + ".");
+        out.changeNotes.push_back("The machines have numbers here: " + joined(renamed) + ".");
 }
 
-std::string zoneSpread(const Fleet& fleet, std::string_view labels, std::size_t indent)
+std::string zoneSpreadYaml(const ServerGroup& group, std::string_view labels, std::size_t indent)
 {
     std::set<std::string> zones;
-    for (const Member& member : fleet.members)
+    for (const PlannedServer& member : group.members)
         if (member.server != nullptr && !member.server->placement.zone.empty())
             zones.insert(member.server->placement.zone);
     if (zones.size() < 2)
@@ -122,9 +127,10 @@ std::string zoneSpread(const Fleet& fleet, std::string_view labels, std::size_t 
 @_@  labelSelector:
 @_@    matchLabels: {app.kubernetes.io/name: @NAME@@MORE@}
 )";
-    return fillBlanks(text,
+    return fillPlaceholders(text,
         {{"_", std::string(indent, ' ')}, {"N", std::to_string(zones.size())},
-            {"NAME", fleet.kind == Kind::Prometheus ? "prometheus" : "alertmanager"}, {"MORE", std::string(labels)}});
+            {"NAME", group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"},
+            {"MORE", std::string(labels)}});
 }
 
 } // namespace halab::deploy

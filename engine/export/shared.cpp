@@ -10,7 +10,7 @@
 
 namespace halab::deploy {
 
-namespace shared_detail {
+namespace {
 
 constexpr std::string_view receiverScript = R"(#!/bin/sh
 # Stands in for your pager during tests: prints every notification.
@@ -19,115 +19,121 @@ echo >&2
 printf 'Content-Type: text/plain\r\n\r\nok\n'
 )";
 
-std::string kindWord(const Fleet& fleet) { return fleet.kind == Kind::Prometheus ? "prometheus" : "alertmanager"; }
-
-} // namespace shared_detail
-
-void addNew(Export& out, std::string path, std::string_view text, bool isScript)
+std::string programNameOfGroup(const ServerGroup& group)
 {
-    out.files.push_back({.path = std::move(path), .lines = explained(text), .isNew = true, .isScript = isScript});
+    return group.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
 }
 
-std::string configurationOf(const Fleet& fleet, std::size_t member)
+} // namespace
+
+void addGeneratedFile(ExportResult& out, std::string path, std::string_view text, bool isScript)
 {
-    return fleet.areFilesShared() ? "conf" : "conf/" + fleet.members[member].name;
+    out.files.push_back(
+        {.path = std::move(path), .lines = annotateGeneratedText(text), .isGenerated = true, .isScript = isScript});
 }
 
-void addConfiguration(const Plan& plan, Export& out)
+std::string configFolderOf(const ServerGroup& group, std::size_t member)
 {
-    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        for (std::size_t i = 0; i < fleet->files.size(); ++i)
-            for (WrittenFile file : fleet->files[i]) {
-                file.path = configurationOf(*fleet, i) + "/" + file.path;
+    return group.areFilesShared() ? "conf" : "conf/" + group.members[member].name;
+}
+
+void addConfigFiles(const ExportPlan& plan, ExportResult& out)
+{
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (std::size_t i = 0; i < group->files.size(); ++i)
+            for (ExportedFile file : group->files[i]) {
+                file.path = configFolderOf(*group, i) + "/" + file.path;
                 if (out.file(file.path) == nullptr)
                     out.files.push_back(std::move(file));
             }
 }
 
-void addReceiver(const Plan& plan, Export& out)
+void addReceiverScript(const ExportPlan& plan, ExportResult& out)
 {
-    if (namesReceiver(plan))
-        addNew(out, "webhook/cgi-bin/index.cgi", shared_detail::receiverScript, true);
+    if (usesLabReceiver(plan))
+        addGeneratedFile(out, "webhook/cgi-bin/index.cgi", receiverScript, true);
 }
 
-std::uint16_t localPort(const Plan& plan, const Fleet& fleet, std::size_t member)
+std::uint16_t localPort(const ExportPlan& plan, const ServerGroup& group, std::size_t member)
 {
     // The first server keeps its published port, and the others get the following ports.
-    const auto firstOf = [](const Fleet& one) -> std::size_t {
-        const Server* server = one.empty() ? nullptr : one.members.front().server;
-        for (const Published& port : server != nullptr ? server->published : std::vector<Published>{})
-            if (port.port == webPort(one.kind) && port.outside != 0)
-                return port.outside;
-        return webPort(one.kind);
+    const auto firstPortOf = [](const ServerGroup& servers) -> std::size_t {
+        const DeployedServer* server = servers.empty() ? nullptr : servers.members.front().server;
+        for (const PublishedPort& port : server != nullptr ? server->publishedPorts : std::vector<PublishedPort>{})
+            if (port.port == defaultWebPort(servers.kind) && port.hostPort != 0)
+                return port.hostPort;
+        return defaultWebPort(servers.kind);
     };
-    std::size_t first = firstOf(fleet);
-    if (const std::size_t end = firstOf(plan.prometheus) + plan.prometheus.size();
-        fleet.kind == Kind::Alertmanager && first < end && first + fleet.size() > firstOf(plan.prometheus))
+    std::size_t first = firstPortOf(group);
+    if (const std::size_t end = firstPortOf(plan.prometheus) + plan.prometheus.size();
+        group.kind == ServerKind::Alertmanager && first < end && first + group.size() > firstPortOf(plan.prometheus))
         first = end;
     return static_cast<std::uint16_t>(first + member);
 }
 
-std::string webPath(const Fleet& fleet)
+std::string externalUrlPath(const ServerGroup& group)
 {
-    const Server* server = fleet.empty() ? nullptr : fleet.members.front().server;
-    const Text* url = server != nullptr ? server->flag("web.external-url") : nullptr;
+    const DeployedServer* server = group.empty() ? nullptr : group.members.front().server;
+    const SourceValue* url = server != nullptr ? server->flag("web.external-url") : nullptr;
     const auto host = url != nullptr ? url->value.find("://") : std::string::npos;
     const auto path = host != std::string::npos ? url->value.find('/', host + 3) : std::string::npos;
     return path == std::string::npos || path + 1 == url->value.size() ? "" : url->value.substr(path);
 }
 
-std::string servedPath(const Fleet& fleet)
+std::string routePrefixOf(const ServerGroup& group)
 {
-    std::string out = fleet.argument("web.route-prefix", webPath(fleet));
+    std::string out = group.flagValue("web.route-prefix", externalUrlPath(group));
     while (out.ends_with('/'))
         out.pop_back();
     return out.empty() || out.starts_with('/') ? out : "/" + out;
 }
 
-std::string retentionTime(const Fleet& fleet)
+std::string retentionTime(const ServerGroup& group)
 {
-    const bool hasSize = !fleet.argument("storage.tsdb.retention.size", "").empty();
-    return fleet.argument("storage.tsdb.retention.time", hasSize ? "0" : "15d");
+    const bool hasSize = !group.flagValue("storage.tsdb.retention.size", "").empty();
+    return group.flagValue("storage.tsdb.retention.time", hasSize ? "0" : "15d");
 }
 
-std::string ownUrl(const Fleet& fleet, std::size_t member)
+std::string customExternalUrl(const ServerGroup& group, std::size_t member)
 {
-    const Server* server = fleet.members[member].server;
-    const Text* text = server != nullptr ? server->flag("web.external-url") : nullptr;
+    const DeployedServer* server = group.members[member].server;
+    const SourceValue* text = server != nullptr ? server->flag("web.external-url") : nullptr;
     const auto url = text != nullptr && text->known ? parseUrl(text->value) : fail(ErrorKind::NotFound, {});
-    const auto isWhereItListens = [&](const std::string& host) {
-        return host.empty() || lint::isLoopback(host) || lint::isAddress(host) || host == server->name ||
+    const auto isServerHost = [&](const std::string& host) {
+        return host.empty() || lint::isLoopback(host) || lint::isIpLiteral(host) || host == server->name ||
             host == server->machine || std::ranges::find(server->names, host) != server->names.end();
     };
-    return !url || isWhereItListens(url->host) ? "" : text->value;
+    return !url || isServerHost(url->host) ? "" : text->value;
 }
 
-std::string commonUrl(const Fleet& fleet)
+std::string sharedExternalUrl(const ServerGroup& group)
 {
-    std::string first = fleet.empty() ? "" : ownUrl(fleet, 0);
-    for (std::size_t i = 1; i < fleet.size(); ++i)
-        if (fleet.members[i].server != nullptr && ownUrl(fleet, i) != first)
+    std::string first = group.empty() ? "" : customExternalUrl(group, 0);
+    for (std::size_t i = 1; i < group.size(); ++i)
+        if (group.members[i].server != nullptr && customExternalUrl(group, i) != first)
             return {};
     return first;
 }
 
-void tellOwnUrls(const Plan& plan, Export& out)
+void reportDifferingExternalUrls(const ExportPlan& plan, ExportResult& out)
 {
-    for (const Fleet* fleet : {&plan.prometheus, &plan.alertmanager})
-        for (std::size_t i = 0; commonUrl(*fleet).empty() && i < fleet->size(); ++i)
-            if (const std::string url = ownUrl(*fleet, i); !url.empty())
-                out.leftOut.push_back("`--web.external-url=" + url + "` of " + fleet->members[i].name +
+    for (const ServerGroup* group : {&plan.prometheus, &plan.alertmanager})
+        for (std::size_t i = 0; sharedExternalUrl(*group).empty() && i < group->size(); ++i)
+            if (const std::string url = customExternalUrl(*group, i); !url.empty())
+                out.omissionNotes.push_back("`--web.external-url=" + url + "` of " + group->members[i].name +
                     ": all servers of a kind use the same flags. Add it by hand.");
 }
 
-std::string otherArguments(const Fleet& fleet, std::string_view line, std::string (*quote)(std::string_view))
+std::string formatExtraFlags(
+    const ServerGroup& group, std::string_view lineTemplate, std::string (*quote)(std::string_view))
 {
-    static constexpr std::array<std::string_view, 3> own{
+    static constexpr std::array<std::string_view, 3> handledPrefixes{
         "--storage.tsdb.retention.time=", "--storage.tsdb.retention.size=", "--enable-feature=expand"};
     std::string out;
-    for (const std::string& argument : fleet.arguments)
-        if (std::ranges::none_of(own, [&](std::string_view begin) { return argument.starts_with(begin); }))
-            out += fillBlanks(line, {{"A", quote(argument)}});
+    for (const std::string& argument : group.arguments)
+        if (std::ranges::none_of(
+                handledPrefixes, [&](std::string_view prefix) { return argument.starts_with(prefix); }))
+            out += fillPlaceholders(lineTemplate, {{"A", quote(argument)}});
     return out;
 }
 
@@ -135,10 +141,10 @@ std::string quotedForYaml(std::string_view text) { return yaml::quoteScalar(text
 
 std::string quotedForCompose(std::string_view text)
 {
-    std::string doubled;
+    std::string escaped;
     for (const char c : text)
-        doubled.append(c == '$' ? 2 : 1, c);
-    return yaml::quoteScalar(doubled);
+        escaped.append(c == '$' ? 2 : 1, c);
+    return yaml::quoteScalar(escaped);
 }
 
 std::string quotedForShell(std::string_view text)
@@ -155,7 +161,7 @@ std::string quotedForShell(std::string_view text)
     return out + "'";
 }
 
-std::string numbersTo(std::size_t count)
+std::string numberSequence(std::size_t count)
 {
     std::string out;
     for (std::size_t i = 1; i <= count; ++i)
@@ -163,10 +169,10 @@ std::string numbersTo(std::size_t count)
     return out;
 }
 
-bool areNumbered(const Fleet& fleet)
+bool hasSequentialNames(const ServerGroup& group)
 {
-    for (std::size_t i = 0; i < fleet.size(); ++i)
-        if (fleet.members[i].name != shared_detail::kindWord(fleet) + "-" + std::to_string(i + 1))
+    for (std::size_t i = 0; i < group.size(); ++i)
+        if (group.members[i].name != programNameOfGroup(group) + "-" + std::to_string(i + 1))
             return false;
     return true;
 }

@@ -12,40 +12,40 @@
 
 namespace halab::deploy {
 
-namespace sites_detail {
+namespace {
 
 /// Whether two Prometheus servers scrape mostly the same targets.
-enum class Same { Yes, No, Unknown };
+enum class SameTargets { Yes, No, Unknown };
 
 /// The external labels and scrape targets of one Prometheus.
-struct Known {
-    const Server* server = nullptr;
+struct ScrapeProfile {
+    const DeployedServer* server = nullptr;
     std::map<std::string, std::string> labels;
     std::set<std::string> targets; ///< Excludes the Prometheus servers and Alertmanagers.
 };
 
-Known knownOf(const Deployment& deployment, const Server& server)
+ScrapeProfile scrapeProfileOf(const Deployment& deployment, const DeployedServer& server)
 {
-    Known out{.server = &server, .labels = {}, .targets = {}};
-    const File* main = mainFile(server);
+    ScrapeProfile out{.server = &server, .labels = {}, .targets = {}};
+    const ServerFile* main = mainConfigFile(server);
     if (main == nullptr)
         return out;
-    out.labels = textsOf(memberOf(memberOf(main->document.root.get(), "global"), "external_labels"));
+    out.labels = stringMapOf(memberOf(memberOf(main->document.root.get(), "global"), "external_labels"));
     const auto add = [&](const std::string& address) {
-        const std::string host = lint::hostAndPort(address).host;
-        const bool isOfPair = std::ranges::any_of(deployment.servers, [&](const Server& one) {
-            return one.kind != Kind::Other &&
-                (one.name == host || std::ranges::find(one.names, host) != one.names.end());
+        const std::string host = lint::parseHostAndPort(address).host;
+        const bool isMonitoringServer = std::ranges::any_of(deployment.servers, [&](const DeployedServer& candidate) {
+            return candidate.kind != ServerKind::Other &&
+                (candidate.name == host || std::ranges::find(candidate.names, host) != candidate.names.end());
         });
-        const bool isOfSite = host.find('.') == std::string::npos; // a short name resolves only within its site
-        if (!lint::isLoopback(host) && !isOfPair)
-            out.targets.insert((isOfSite ? server.site + " " : std::string()).append(address));
+        const bool isSiteLocal = host.find('.') == std::string::npos; // a short name resolves only within its site
+        if (!lint::isLoopback(host) && !isMonitoringServer)
+            out.targets.insert((isSiteLocal ? server.site + " " : std::string()).append(address));
     };
     if (server.prometheus)
         for (const ScrapeJob& job : server.prometheus->jobs)
-            for (const Text& target : job.targets.fixed)
+            for (const SourceValue& target : job.targets.staticTargets)
                 add(target.value);
-    for (const File* file : filesNamedBy(server, *main)) // lists of targets
+    for (const ServerFile* file : filesReferencedBy(server, *main)) // lists of targets
         for (const yaml::Node& group : itemsOf(file->document.root.get()))
             for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
                 add(target.scalar);
@@ -53,66 +53,73 @@ Known knownOf(const Deployment& deployment, const Server& server)
 }
 
 /// Returns Yes if more than half of the larger target set is shared, and Unknown if either set is empty.
-Same scrapeTheSame(const Known& a, const Known& b)
+SameTargets compareTargets(const ScrapeProfile& a, const ScrapeProfile& b)
 {
     if (a.targets.empty() || b.targets.empty())
-        return Same::Unknown;
-    const auto both = std::ranges::count_if(a.targets, [&](const std::string& one) { return b.targets.contains(one); });
-    return 2 * static_cast<std::size_t>(both) > std::max(a.targets.size(), b.targets.size()) ? Same::Yes : Same::No;
+        return SameTargets::Unknown;
+    const auto sharedCount =
+        std::ranges::count_if(a.targets, [&](const std::string& target) { return b.targets.contains(target); });
+    return 2 * static_cast<std::size_t>(sharedCount) > std::max(a.targets.size(), b.targets.size()) ? SameTargets::Yes
+                                                                                                    : SameTargets::No;
 }
 
-std::string valueOf(const Known& known, const std::string& label)
+std::string externalLabelValue(const ScrapeProfile& profile, const std::string& label)
 {
-    const auto found = known.labels.find(label);
-    return found == known.labels.end() ? std::string() : found->second;
+    const auto found = profile.labels.find(label);
+    return found == profile.labels.end() ? std::string() : found->second;
 }
 
 /// Returns whether the server's alert relabelling already removes `label`.
-bool isDropped(const Known& known, const std::string& label)
+bool isDroppedFromAlerts(const ScrapeProfile& profile, const std::string& label)
 {
-    if (!known.server->prometheus || valueOf(known, label).empty())
+    if (!profile.server->prometheus || externalLabelValue(profile, label).empty())
         return false;
-    model::Labels labels{{"alertname", "Any"}, {label, valueOf(known, label)}};
-    return !prometheus::relabel(labels, known.server->prometheus->alertRelabelling) || !labels.has(label);
+    model::Labels labels{{"alertname", "Any"}, {label, externalLabelValue(profile, label)}};
+    return !prometheus::relabel(labels, profile.server->prometheus->alertRelabelling) || !labels.has(label);
 }
 
 /// Guesses from its name whether a label identifies a site. Used only if the targets are unknown.
-bool soundsLikeSite(const std::string& label)
+bool isTypicalSiteLabel(const std::string& label)
 {
-    constexpr auto words = std::to_array<std::string_view>({"site", "region", "zone", "datacenter", "datacentre", "dc",
-        "location", "country", "cluster", "env", "environment", "stage", "tenant", "customer"});
-    return std::ranges::find(words, label) != words.end();
+    constexpr auto siteLabelNames = std::to_array<std::string_view>({"site", "region", "zone", "datacenter",
+        "datacentre", "dc", "location", "country", "cluster", "env", "environment", "stage", "tenant", "customer"});
+    return std::ranges::find(siteLabelNames, label) != siteLabelNames.end();
 }
 
 /// Finds the external labels that differ between servers, and decides which of them identify replicas.
-class Apart {
+class LabelClassifier {
 public:
-    Apart(const Deployment& deployment, const std::vector<const Server*>& servers)
+    LabelClassifier(const Deployment& deployment, const std::vector<const DeployedServer*>& servers)
     {
         std::set<std::string> names;
-        for (const Server* server : servers) {
-            m_servers.push_back(knownOf(deployment, *server));
+        for (const DeployedServer* server : servers) {
+            m_servers.push_back(scrapeProfileOf(deployment, *server));
             for (const auto& [name, value] : m_servers.back().labels)
                 names.insert(name);
         }
         for (const std::string& name : names)
-            if (std::ranges::any_of(m_servers,
-                    [&](const Known& one) { return valueOf(one, name) != valueOf(m_servers.front(), name); }))
-                m_labels.insert(name);
+            if (std::ranges::any_of(m_servers, [&](const ScrapeProfile& profile) {
+                    return externalLabelValue(profile, name) != externalLabelValue(m_servers.front(), name);
+                }))
+                m_differingLabels.insert(name);
     }
 
-    const std::set<std::string>& labels() const { return m_labels; }
+    const std::set<std::string>& differingLabels() const { return m_differingLabels; }
 
-    bool tellsReplicas(const std::string& label) const
+    bool isReplicaLabel(const std::string& label) const
     {
-        if (std::ranges::any_of(m_servers, [&](const Known& one) { return isDropped(one, label); }))
+        if (std::ranges::any_of(
+                m_servers, [&](const ScrapeProfile& profile) { return isDroppedFromAlerts(profile, label); }))
             return true;
         for (auto a = m_servers.begin(); a != m_servers.end(); ++a)
             for (auto b = a + 1; b != m_servers.end(); ++b) {
-                const Same same = valueOf(*a, label) == valueOf(*b, label) ? Same::No : scrapeTheSame(*a, *b);
-                if (same == Same::Yes && !(hasGroups(label) && m_labels.size() > 1))
+                const SameTargets same = externalLabelValue(*a, label) == externalLabelValue(*b, label)
+                    ? SameTargets::No
+                    : compareTargets(*a, *b);
+                if (same == SameTargets::Yes && !(isEveryValueShared(label) && m_differingLabels.size() > 1))
                     return true;
-                if (same == Same::Unknown && !hasGroups(label) && !soundsLikeSite(label) && !isOutdone(label))
+                if (same == SameTargets::Unknown && !isEveryValueShared(label) && !isTypicalSiteLabel(label) &&
+                    !hasBetterReplicaLabel(label))
                     return true;
             }
         return false;
@@ -120,44 +127,47 @@ public:
 
 private:
     /// Returns whether each value of `label` is used by several servers, which another label must then distinguish.
-    bool hasGroups(const std::string& label) const
+    bool isEveryValueShared(const std::string& label) const
     {
         std::map<std::string, int> counts;
-        for (const Known& one : m_servers)
-            ++counts[valueOf(one, label)];
-        return std::ranges::all_of(counts, [](const auto& one) { return one.second > 1; });
+        for (const ScrapeProfile& profile : m_servers)
+            ++counts[externalLabelValue(profile, label)];
+        return std::ranges::all_of(counts, [](const auto& entry) { return entry.second > 1; });
     }
     /// Returns whether another differing label has "replica" in its name while this one does not.
-    bool isOutdone(const std::string& label) const
+    bool hasBetterReplicaLabel(const std::string& label) const
     {
-        const auto says = [](const std::string& one) { return one.find("replica") != std::string::npos; };
-        return !says(label) && std::ranges::any_of(m_labels, says);
+        const auto mentionsReplica = [](const std::string& name) { return name.find("replica") != std::string::npos; };
+        return !mentionsReplica(label) && std::ranges::any_of(m_differingLabels, mentionsReplica);
     }
 
-    std::vector<Known> m_servers;
-    std::set<std::string> m_labels;
+    std::vector<ScrapeProfile> m_servers;
+    std::set<std::string> m_differingLabels;
 };
 
-} // namespace sites_detail
+} // namespace
 
-LabelsApart labelsApart(const Deployment& deployment, const std::vector<const Server*>& servers)
+DistinguishingLabels findDistinguishingLabels(
+    const Deployment& deployment, const std::vector<const DeployedServer*>& servers)
 {
-    LabelsApart out;
-    const sites_detail::Apart apart(deployment, servers);
-    for (const std::string& label : apart.labels())
-        (apart.tellsReplicas(label) ? out.replicas : out.sites).insert(label);
+    DistinguishingLabels out;
+    const LabelClassifier classifier(deployment, servers);
+    for (const std::string& label : classifier.differingLabels())
+        (classifier.isReplicaLabel(label) ? out.replicas : out.sites).insert(label);
     return out;
 }
 
-std::vector<const Server*> ofFirstSite(const Deployment& deployment, const std::vector<const Server*>& servers)
+std::vector<const DeployedServer*> serversOfFirstSite(
+    const Deployment& deployment, const std::vector<const DeployedServer*>& servers)
 {
-    namespace detail = sites_detail;
-    const auto sites = servers.size() > 1 ? labelsApart(deployment, servers).sites : std::set<std::string>{};
-    std::vector<const Server*> out;
-    for (const Server* server : servers) {
-        const auto known = detail::knownOf(deployment, *server), first = detail::knownOf(deployment, *servers.front());
+    const auto sites =
+        servers.size() > 1 ? findDistinguishingLabels(deployment, servers).sites : std::set<std::string>{};
+    std::vector<const DeployedServer*> out;
+    for (const DeployedServer* server : servers) {
+        const auto profile = scrapeProfileOf(deployment, *server),
+                   first = scrapeProfileOf(deployment, *servers.front());
         if (std::ranges::all_of(sites, [&](const std::string& label) {
-                return detail::valueOf(known, label) == detail::valueOf(first, label);
+                return externalLabelValue(profile, label) == externalLabelValue(first, label);
             }))
             out.push_back(server);
     }

@@ -12,40 +12,40 @@
 
 namespace halab::deploy {
 
-namespace stops_detail {
+namespace {
 
 using std::chrono::minutes;
-using std::chrono::seconds;
 
-constexpr Duration stopsAfter = minutes{10}, judgedAfter = minutes{16};
-constexpr Duration holdsMost = minutes{10}; ///< Alerts with a longer `for` do not count as detecting a stopped server.
+constexpr Duration outageStart = minutes{10}, outageEvaluationTime = minutes{16};
+/// Alerts with a longer `for` do not count as detecting a stopped server.
+constexpr Duration maxDownAlertFor = minutes{10};
 
-std::int64_t inMilliseconds(Duration span)
+std::int64_t inMilliseconds(Duration duration)
 {
-    return std::chrono::duration_cast<std::chrono::milliseconds>(span).count();
+    return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
 }
 
 /// Returns the labels of a target's `up` series, or std::nullopt if relabelling drops the target.
-std::optional<model::Labels> labelsOfTarget(
-    const std::string& address, const std::string& job, const yaml::Node* own, const prometheus::RelabelConfigs& rules)
+std::optional<model::Labels> upSeriesLabels(const std::string& address, const std::string& job,
+    const yaml::Node* staticLabels, const prometheus::RelabelConfigs& rules)
 {
     std::vector<model::Labels::Pair> pairs{
         {"__address__", address}, {"__scheme__", "http"}, {"__metrics_path__", "/metrics"}, {"job", job}};
-    for (const auto& [name, value] : textsOf(own))
+    for (const auto& [name, value] : stringMapOf(staticLabels))
         pairs.emplace_back(name, value);
     model::Labels labels = model::Labels::from(std::move(pairs));
     if (!prometheus::relabel(labels, rules))
         return std::nullopt;
-    std::vector<model::Labels::Pair> kept{
+    std::vector<model::Labels::Pair> seriesLabels{
         {model::metricNameLabel, "up"}, {"instance", std::string(labels.get("__address__"))}};
     for (const auto& [name, value] : labels)
         if (!name.starts_with("__"))
-            kept.emplace_back(name, value);
-    return model::Labels::from(std::move(kept)); // for a duplicate name, the last value wins
+            seriesLabels.emplace_back(name, value);
+    return model::Labels::from(std::move(seriesLabels)); // for a duplicate name, the last value wins
 }
 
 /// Returns the labels of each static target's `up` series, keyed by its configured address.
-std::multimap<std::string, model::Labels> upSeries(const yaml::Node& configuration)
+std::multimap<std::string, model::Labels> upSeriesByAddress(const yaml::Node& configuration)
 {
     std::multimap<std::string, model::Labels> out;
     for (const yaml::Node& job : itemsOf(memberOf(&configuration, "scrape_configs"))) {
@@ -54,38 +54,40 @@ std::multimap<std::string, model::Labels> upSeries(const yaml::Node& configurati
         for (const yaml::Node& group : itemsOf(memberOf(&job, "static_configs")))
             for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
                 if (name != nullptr && rules)
-                    if (auto labels = labelsOfTarget(target.scalar, name->scalar, memberOf(&group, "labels"), *rules))
+                    if (auto labels = upSeriesLabels(target.scalar, name->scalar, memberOf(&group, "labels"), *rules))
                         out.emplace(target.scalar, std::move(*labels));
     }
     return out;
 }
 
 /// Holds `up` series in which all targets are up, until one goes down at `outageStart`.
-class Trial {
+class OutageSimulation {
 public:
-    Trial(const std::multimap<std::string, model::Labels>& series, const std::string& stopped)
+    OutageSimulation(const std::multimap<std::string, model::Labels>& series, const std::string& stoppedAddress)
     {
         auto appender = m_head.appender();
         for (const auto& [address, labels] : series)
-            for (Duration now{}; now <= judgedAfter; now += seconds{15})
-                appender.append(0, labels, inMilliseconds(now), address == stopped && now >= stopsAfter ? 0 : 1);
+            for (Duration now{}; now <= outageEvaluationTime; now += std::chrono::seconds{15})
+                appender.append(
+                    0, labels, inMilliseconds(now), address == stoppedAddress && now >= outageStart ? 0 : 1);
         (void)appender.commit(); // cannot fail without a write-ahead log
     }
 
     /// Returns the label sets that `expression` yields during the outage but not before it.
-    std::vector<model::Labels> newlyFound(const std::string& expression) const
+    std::vector<model::Labels> newResultsDuringOutage(const std::string& expression) const
     {
         const auto parsed = promql::parseOfAnyRelease(expression);
         if (!parsed)
             return {};
-        const auto before = found(*parsed, stopsAfter - seconds{15});
-        auto after = found(*parsed, judgedAfter);
-        std::erase_if(after, [&](const model::Labels& one) { return std::ranges::find(before, one) != before.end(); });
+        const auto before = evaluate(*parsed, outageStart - std::chrono::seconds{15});
+        auto after = evaluate(*parsed, outageEvaluationTime);
+        std::erase_if(
+            after, [&](const model::Labels& labels) { return std::ranges::find(before, labels) != before.end(); });
         return after;
     }
 
 private:
-    std::vector<model::Labels> found(const promql::Expr& expression, Duration at) const
+    std::vector<model::Labels> evaluate(const promql::Expr& expression, Duration at) const
     {
         std::vector<model::Labels> out;
         const promql::Engine engine(promql::EngineOptions{.semantics = promql::Semantics::newest()});
@@ -100,38 +102,39 @@ private:
 };
 
 /// Returns whether the alert is routed to a receiver with an integration. Returns true if the routing is unknown.
-bool isHeard(const Plan& plan, const std::string& alert, const yaml::Node* ruleLabels, const model::Labels& found)
+bool reachesIntegration(
+    const ExportPlan& plan, const std::string& alert, const yaml::Node* ruleLabels, const model::Labels& seriesLabels)
 {
     std::map<std::string, std::string> labels;
-    for (const auto& [name, value] : found)
+    for (const auto& [name, value] : seriesLabels)
         labels.emplace(name, value);
-    for (const auto& [name, value] : textsOf(ruleLabels))
+    for (const auto& [name, value] : stringMapOf(ruleLabels))
         labels[name] = value;
     labels["alertname"] = alert;
     labels.erase(model::metricNameLabel);
-    const Server* server = plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
+    const DeployedServer* server = plan.alertmanager.empty() ? nullptr : plan.alertmanager.members.front().server;
     if (server == nullptr || !server->alertmanager)
         return true;
-    const auto routes = server->alertmanager->routesOf(labels);
-    return routes.empty() || std::ranges::any_of(routes, [&](const Route* route) {
-        const Receiver* receiver = server->alertmanager->receiver(route->receiver.value);
+    const auto routes = server->alertmanager->matchingRoutes(labels);
+    return routes.empty() || std::ranges::any_of(routes, [&](const DeployedRoute* route) {
+        const DeployedReceiver* receiver = server->alertmanager->receiver(route->receiver.value);
         return receiver == nullptr || !receiver->integrations.empty();
     });
 }
 
 /// Returns the name of the first alert that the outage fires and that notifies somebody, or an empty string.
-std::string alertThatFires(const Plan& plan, const Trial& trial, const ConfigFiles& files)
+std::string firstNotifyingAlert(const ExportPlan& plan, const OutageSimulation& simulation, const ConfigFiles& files)
 {
-    for (const WrittenFile& file : files) {
+    for (const ExportedFile& file : files) {
         const auto root = yaml::load(textOf(file.lines), file.path, yaml::Dialect::GoV2);
         for (const yaml::Node& group : itemsOf(root ? memberOf(&*root, "groups") : nullptr))
             for (const yaml::Node& rule : itemsOf(memberOf(&group, "rules"))) {
                 const yaml::Node *alert = memberOf(&rule, "alert"), *expression = memberOf(&rule, "expr");
                 if (alert == nullptr || expression == nullptr ||
-                    spanOf(memberOf(&rule, "for")).value_or(Duration{}) > holdsMost)
+                    durationOf(memberOf(&rule, "for")).value_or(Duration{}) > maxDownAlertFor)
                     continue;
-                for (const model::Labels& found : trial.newlyFound(expression->scalar))
-                    if (isHeard(plan, alert->scalar, memberOf(&rule, "labels"), found))
+                for (const model::Labels& seriesLabels : simulation.newResultsDuringOutage(expression->scalar))
+                    if (reachesIntegration(plan, alert->scalar, memberOf(&rule, "labels"), seriesLabels))
                         return alert->scalar;
             }
     }
@@ -150,36 +153,34 @@ std::string matcherForAny(const std::string& label, const std::set<std::string>&
     return matcher ? matcher->toString() : label + "!=\"\""; // only an oversized pattern fails
 }
 
-} // namespace stops_detail
+} // namespace
 
-std::string alertOfStops(const Plan& plan, const yaml::Node& configuration, const ConfigFiles& files)
+std::string findPrometheusDownAlert(const ExportPlan& plan, const yaml::Node& configuration, const ConfigFiles& files)
 {
-    namespace detail = stops_detail;
-    const auto series = detail::upSeries(configuration);
-    std::string last;
-    for (const Member& member : plan.prometheus.members) {
-        const detail::Trial trial(series, member.host + ":" + std::to_string(webPort(Kind::Prometheus)));
-        last = detail::alertThatFires(plan, trial, files);
-        if (last.empty())
+    const auto series = upSeriesByAddress(configuration);
+    std::string alertName;
+    for (const PlannedServer& member : plan.prometheus.members) {
+        const OutageSimulation simulation(
+            series, member.host + ":" + std::to_string(defaultWebPort(ServerKind::Prometheus)));
+        alertName = firstNotifyingAlert(plan, simulation, files);
+        if (alertName.empty())
             return {};
     }
-    return last;
+    return alertName;
 }
 
-std::string selectorOfServers(const Plan& plan, const yaml::Node& configuration)
+std::string prometheusUpSelector(const ExportPlan& plan, const yaml::Node& configuration)
 {
-    namespace detail = stops_detail;
-    const auto series = detail::upSeries(configuration);
+    const auto series = upSeriesByAddress(configuration);
     std::set<std::string> jobs, instances;
-    for (const Member& member : plan.prometheus.members) {
-        const std::string address = member.host + ":" + std::to_string(webPort(Kind::Prometheus));
+    for (const PlannedServer& member : plan.prometheus.members) {
+        const std::string address = member.host + ":" + std::to_string(defaultWebPort(ServerKind::Prometheus));
         const auto found = series.find(address);
         instances.emplace(found == series.end() ? address : found->second.get("instance"));
         if (found != series.end())
             jobs.emplace(found->second.get("job"));
     }
-    return "up{" + (jobs.empty() ? "" : detail::matcherForAny("job", jobs) + ", ") +
-        detail::matcherForAny("instance", instances) + "}";
+    return "up{" + (jobs.empty() ? "" : matcherForAny("job", jobs) + ", ") + matcherForAny("instance", instances) + "}";
 }
 
 } // namespace halab::deploy

@@ -15,63 +15,65 @@
 
 namespace halab::deploy {
 
-const WrittenFile* Export::file(std::string_view path) const
+const ExportedFile* ExportResult::file(std::string_view path) const
 {
-    const auto found = std::ranges::find(files, path, &WrittenFile::path);
+    const auto found = std::ranges::find(files, path, &ExportedFile::path);
     return found == files.end() ? nullptr : &*found;
 }
 
-std::string changesOf(const WrittenFile& file)
+std::string summarizeChanges(const ExportedFile& file)
 {
-    if (file.isNew)
-        return Words::tr("new");
-    const auto count = [&](Line::Origin origin) { return std::ranges::count(file.lines, origin, &Line::origin); };
-    const auto added = count(Line::Origin::Added), changed = count(Line::Origin::Changed);
+    if (file.isGenerated)
+        return I18n::tr("new");
+    const auto count = [&](AnnotatedLine::Origin origin) {
+        return std::ranges::count(file.lines, origin, &AnnotatedLine::origin);
+    };
+    const auto added = count(AnnotatedLine::Origin::Added), changed = count(AnnotatedLine::Origin::Changed);
     if (added == 0 && changed == 0)
-        return Words::tr("unchanged");
-    std::string out = added == 0 ? "" : halab::filled(Words::tr("%1 added"), {std::to_string(added)});
+        return I18n::tr("unchanged");
+    std::string out = added == 0 ? "" : halab::formatText(I18n::tr("%1 added"), {std::to_string(added)});
     if (changed > 0)
-        out += (out.empty() ? "" : ", ") + halab::filled(Words::tr("%1 changed"), {std::to_string(changed)});
+        out += (out.empty() ? "" : ", ") + halab::formatText(I18n::tr("%1 changed"), {std::to_string(changed)});
     return out;
 }
 
 namespace {
 
-std::vector<lint::Finding> check(const Export& what)
+std::vector<lint::CheckFinding> lintExport(const ExportResult& exported)
 {
     std::map<std::string, std::string> texts;
-    for (const WrittenFile& file : what.files)
+    for (const ExportedFile& file : exported.files)
         texts[file.path] = textOf(file.lines);
-    return lint::check(readDeployment(std::move(texts)));
+    return lint::checkDeployment(readDeployment(std::move(texts)));
 }
 
 /// Adds the promises of the verification steps, and those that follow from the number of servers.
-void addPromises(const Plan& plan, Export& out)
+void addPromises(const ExportPlan& plan, ExportResult& out)
 {
-    auto& promises = out.trial.promises;
-    for (const Proof& proof : out.proofs)
+    auto& promises = out.trialPlan.promises;
+    for (const VerificationStep& proof : out.verificationSteps)
         if (proof.promise)
             promises.insert(*proof.promise);
     if (!plan.prometheus.empty())
-        promises.insert(Promise::Scrapes);
+        promises.insert(ExportPromise::AllServersScraped);
     if (!plan.alertmanager.empty())
-        promises.insert(Promise::TestAlert);
-    if (!out.trial.stopAlert.empty())
-        promises.insert(Promise::PrometheusStops);
+        promises.insert(ExportPromise::TestAlert);
+    if (!out.trialPlan.prometheusDownAlert.empty())
+        promises.insert(ExportPromise::PrometheusStops);
     if (plan.alertmanager.size() > 1)
-        promises.insert(Promise::AlertmanagerStops);
+        promises.insert(ExportPromise::AlertmanagerStops);
     if (!plan.prometheus.empty() && !plan.alertmanager.empty())
-        promises.insert(Promise::Heartbeat);
+        promises.insert(ExportPromise::HeartbeatArrives);
 }
 
 /// Returns an error if a known secret appears in the exported files. Ignores the URLs that the user gave for this
 /// export.
-Status verifyNoSecrets(const Export& written, const Plan& plan)
+Status verifyNoSecrets(const ExportResult& exported, const ExportPlan& plan)
 {
     const auto secrets = plan.redactor.secrets();
-    for (const WrittenFile& file : written.files) {
+    for (const ExportedFile& file : exported.files) {
         auto text = textOf(file.lines);
-        for (const std::string& url : {plan.answers->notifications, plan.answers->heartbeat})
+        for (const std::string& url : {plan.options->notificationUrl, plan.options->heartbeatUrl})
             if (!url.empty())
                 replaceAll(text, url, " ");
         HALAB_TRY(secrets.verifyAbsent(text, file.path));
@@ -81,57 +83,58 @@ Status verifyNoSecrets(const Export& written, const Plan& plan)
 
 } // namespace
 
-std::span<const Target> targets()
+std::span<const ExportTarget> exportTargets()
 {
-    static constexpr std::array<Target, 7> all{{
-        {"docker", Words::marked("docker run commands"), false, writeDocker},
-        {"compose", Words::marked("one machine"), false, writeCompose},
-        {"compose-two-machines", Words::marked("two machines"), true, writeComposeTwoMachines},
-        {"debian", Words::marked("packages and systemd"), true, writeDebian},
-        {"kubernetes", Words::marked("plain manifests"), false, writeKubernetes},
+    static constexpr std::array<ExportTarget, 7> table{{
+        {"docker", I18n::trNoop("docker run commands"), false, writeDocker},
+        {"compose", I18n::trNoop("one machine"), false, writeCompose},
+        {"compose-two-machines", I18n::trNoop("two machines"), true, writeComposeTwoMachines},
+        {"debian", I18n::trNoop("packages and systemd"), true, writeDebian},
+        {"kubernetes", I18n::trNoop("plain manifests"), false, writeKubernetes},
         {"operator", "prometheus-operator", false, writeOperator},
         {"helm", "kube-prometheus-stack", false, writeHelm},
     }};
-    return all;
+    return table;
 }
 
-const Target* targetNamed(std::string_view name)
+const ExportTarget* findExportTarget(std::string_view name)
 {
-    const auto found = std::ranges::find(targets(), name, &Target::name);
-    return found == targets().end() ? nullptr : &*found;
+    const auto found = std::ranges::find(exportTargets(), name, &ExportTarget::name);
+    return found == exportTargets().end() ? nullptr : &*found;
 }
 
-Result<Export> exportDeployment(const Deployment& deployment, const Target& target, const Answers& answers)
+Result<ExportResult> exportDeployment(
+    const Deployment& deployment, const ExportTarget& target, const ExportOptions& options)
 {
-    if (!target.asksForMachines && !answers.machines.empty())
+    if (!target.needsMachineAddresses && !options.machineAddresses.empty())
         return fail(ErrorKind::InvalidInput,
             "the target " + std::string(target.name) + " does not need machine addresses; leave them out");
-    const bool isOperated = std::ranges::any_of(deployment.servers, &Server::isOperated);
+    const bool isOperated = std::ranges::any_of(deployment.servers, &DeployedServer::isOperatorManaged);
     auto source = isOperated ? withoutOperator(deployment, target.name == "helm") : deployment;
     auto redactor = makeRedactor(source,
-        {.scope = redact::Scope::Recognized,
-            .comments = redact::Comments::Redact,
-            .placeholder = std::string(replaceMe)});
+        {.scope = redact::RedactionScope::Recognized,
+            .comments = redact::CommentHandling::Redact,
+            .placeholder = std::string(secretPlaceholder)});
     const auto secretFlags = redactFlags(source, redactor);
-    const auto plan = makePlan(source, mannerOf(target), answers, std::move(redactor));
+    const auto plan = makeExportPlan(source, platformTraitsOf(target), options, std::move(redactor));
     HALAB_TRY(plan);
-    Export out;
-    out.leftOut = plan->leftOut;
-    out.secrets = plan->secrets;
-    out.secrets.insert(out.secrets.end(), secretFlags.begin(), secretFlags.end());
-    out.changed = plan->changed;
+    ExportResult out;
+    out.omissionNotes = plan->omissionNotes;
+    out.secretNotes = plan->secretNotes;
+    out.secretNotes.insert(out.secretNotes.end(), secretFlags.begin(), secretFlags.end());
+    out.changeNotes = plan->changeNotes;
     out.serverCount = plan->prometheus.size() + plan->alertmanager.size();
-    out.trial = {.promises = {Promise::Start},
-        .stopAlert = plan->stopAlert,
+    out.trialPlan = {.promises = {ExportPromise::ServersStart},
+        .prometheusDownAlert = plan->prometheusDownAlert,
         .severity = plan->severity,
         .heartbeatAlert = plan->heartbeatAlert};
     target.write(*plan, out);
-    tellSeats(target, *plan, out);
+    reportPlacementChanges(target, *plan, out);
     addPromises(*plan, out);
-    out.findings = check(out);
+    out.findings = lintExport(out);
     addReadme(target, *plan, out);
     HALAB_TRY(verifyNoSecrets(out, *plan));
-    std::ranges::sort(out.files, {}, &WrittenFile::path);
+    std::ranges::sort(out.files, {}, &ExportedFile::path);
     return out;
 }
 

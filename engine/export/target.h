@@ -18,76 +18,78 @@
 namespace halab::deploy {
 
 /// The user's choices for an export.
-struct Answers {
-    bool isAsInLab = false; ///< If false, timings that are too short for production are raised.
+struct ExportOptions {
+    bool keepLabTimings = false; ///< If false, timings that are too short for production are raised.
     /// For targets that need them. If empty, unroutable example addresses (192.0.2.x) are used.
-    std::vector<std::string> machines;
-    std::string notifications; ///< Webhook for notifications. If empty, the lab's receiver is used.
-    std::string heartbeat; ///< Dead man's switch that receives the heartbeat. If empty, the lab's receiver is used.
+    std::vector<std::string> machineAddresses;
+    std::string notificationUrl; ///< Webhook for notifications. If empty, the lab's receiver is used.
+    std::string heartbeatUrl; ///< Dead man's switch that receives the heartbeat. If empty, the lab's receiver is used.
 };
 
 /// Returns an error if `address` is not a usable machine address. The message does not repeat the value.
-Status checkMachine(const std::string& address);
+Status validateMachineAddress(const std::string& address);
 /// Returns an error if `url` is not usable for notifications or the heartbeat. The message does not repeat the value.
-Status checkAddress(const std::string& url);
+Status validateReceiverUrl(const std::string& url);
 
-struct WrittenFile {
+struct ExportedFile {
     std::string path; ///< Relative to the export folder.
-    Lines lines = {};
-    bool isNew = true; ///< If false, this is one of the user's files, with any edited lines marked.
+    AnnotatedLines lines = {};
+    bool isGenerated = true; ///< If false, this is one of the user's files, with any edited lines marked.
     bool isScript = false;
 };
 
 /// Summarizes how a file differs from the user's: "new", "unchanged" or "15 added, 3 changed".
-std::string changesOf(const WrittenFile& file);
+std::string summarizeChanges(const ExportedFile& file);
 
 /// A shell command that starts or verifies the exported deployment, and what the user should see.
-struct Proof {
-    std::string command, shows;
-    std::optional<Promise> promise = {}; ///< The promise that the command demonstrates, if a trial can confirm it.
+struct VerificationStep {
+    std::string command, expectedResult;
+    /// The promise that the command demonstrates, if a trial can confirm it.
+    std::optional<ExportPromise> promise = {};
 };
 
 /// The files of an export, with notes and instructions for the user.
-struct Export {
-    std::vector<WrittenFile> files; ///< Sorted by path.
-    std::vector<Proof> proofs;
-    std::vector<std::string> leftOut; ///< One note for each part of the deployment that was not exported.
-    std::vector<std::string> changed; ///< Settings that the export changed, and why.
-    std::vector<std::string> secrets; ///< Secret files to create, and placeholders to replace.
-    std::vector<lint::Finding> findings; ///< The linter's findings in the exported files.
+struct ExportResult {
+    std::vector<ExportedFile> files; ///< Sorted by path.
+    std::vector<VerificationStep> verificationSteps;
+    std::vector<std::string> omissionNotes; ///< One note for each part of the deployment that was not exported.
+    std::vector<std::string> changeNotes; ///< Settings that the export changed, and why.
+    std::vector<std::string> secretNotes; ///< Secret files to create, and placeholders to replace.
+    std::vector<lint::CheckFinding> findings; ///< The linter's findings in the exported files.
     std::size_t serverCount = 0;
-    TrialPlan trial; ///< The promises to test.
-    std::vector<Outcome> outcomes; ///< Results of the trial. Empty if no trial has run.
+    TrialPlan trialPlan; ///< The promises to test.
+    std::vector<PromiseOutcome> outcomes; ///< Results of the trial. Empty if no trial has run.
 
     /// Returns the file with this path, or nullptr.
-    const WrittenFile* file(std::string_view path) const;
+    const ExportedFile* file(std::string_view path) const;
 };
 
-struct Plan;
+struct ExportPlan;
 
 /// A platform that a deployment can be exported to.
-struct Target {
+struct ExportTarget {
     std::string_view name; ///< Value of --target, such as "compose-two-machines".
-    std::string_view about; ///< A few words, untranslated.
-    bool asksForMachines = false;
+    std::string_view description; ///< A few words, untranslated.
+    bool needsMachineAddresses = false;
     /// Adds the target's files and verification steps to `out`.
-    void (*write)(const Plan& plan, Export& out) = nullptr;
+    void (*write)(const ExportPlan& plan, ExportResult& out) = nullptr;
 };
 
-std::span<const Target> targets();
+std::span<const ExportTarget> exportTargets();
 /// Returns the target with this name, or nullptr.
-const Target* targetNamed(std::string_view name);
+const ExportTarget* findExportTarget(std::string_view name);
 
 /// Returns the number of addresses that ExportOptions::machineAddresses needs for this deployment.
 std::size_t machinesNeeded(const Deployment& deployment);
 
 /// Builds the export in memory, without running a trial. The same inputs produce identical files.
-Result<Export> exportDeployment(const Deployment& deployment, const Target& target, const Answers& answers);
+Result<ExportResult> exportDeployment(
+    const Deployment& deployment, const ExportTarget& target, const ExportOptions& options);
 
 /// Stores the outcomes, and adds them to README.md and the verification steps. Call at most once per export.
-void setOutcomes(Export& what, std::vector<Outcome> outcomes);
+void recordTrialOutcomes(ExportResult& exported, std::vector<PromiseOutcome> outcomes);
 
 /// The start of every exported README.md. A folder with a different README.md is not an earlier export.
-inline constexpr std::string_view exportMark = "Written by HA Lab";
+inline constexpr std::string_view exportReadmeMarker = "Written by HA Lab";
 
 } // namespace halab::deploy

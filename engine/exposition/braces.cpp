@@ -10,23 +10,23 @@ namespace halab::exposition {
 namespace {
 
 /// Removes the first and last character, whether or not they are quotes.
-std::string_view inner(std::string_view text)
+std::string_view stripDelimiters(std::string_view text)
 {
     return text.size() < 2 ? std::string_view{} : text.substr(1, text.size() - 2);
 }
 
 } // namespace
 
-void Parser::setFamily(std::string_view name) { m_name = name.starts_with('"') ? inner(name) : name; }
+void Parser::setFamily(std::string_view name) { m_name = name.starts_with('"') ? stripDelimiters(name) : name; }
 
 std::string Parser::badHelpText() const
 {
-    return "help text " + (m_rules == Rules::V2_42 ? "" : goQuote(m_text) + " ") + "is not a valid utf8 string";
+    return "help text " + (m_rules == ParserVersion::V2_42 ? "" : goQuote(m_text) + " ") + "is not a valid utf8 string";
 }
 
 void Parser::setType(std::string_view type)
 {
-    if (m_rules == Rules::V3)
+    if (m_rules == ParserVersion::V3)
         m_boundLabel = type == "histogram" ? "le" : type == "summary" ? "quantile" : "";
 }
 
@@ -46,7 +46,7 @@ Status Parser::readBraces(Lexer& lexer, LabelViews& labels, bool isExemplar)
             if (m_isNamed)
                 return lexer.fault("metric name already set");
             m_isNamed = true;
-            m_name = inner(name);
+            m_name = stripDelimiters(name);
             m_hasEscapes = m_hasEscapes || m_name.find('\\') != std::string_view::npos;
             labels.emplace_back(model::metricNameLabel, m_name);
         } else {
@@ -56,7 +56,7 @@ Status Parser::readBraces(Lexer& lexer, LabelViews& labels, bool isExemplar)
                 return lexer.unexpected("expected label value", token);
             if (!isValidUtf8(lexer.buffer()))
                 return fail(ErrorKind::InvalidInput, "invalid UTF-8 label value: " + goQuote(lexer.buffer()));
-            HALAB_TRY(addLabel(labels, isQuoted ? inner(name) : name, inner(lexer.buffer())));
+            HALAB_TRY(addLabel(labels, isQuoted ? stripDelimiters(name) : name, stripDelimiters(lexer.buffer())));
             token = lexer.nextWord();
             if (m_format == Format::OpenMetrics && token != Token::Comma && token != Token::BraceClose)
                 return lexer.unexpected("expected comma or brace close", token);

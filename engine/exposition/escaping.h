@@ -10,7 +10,7 @@
 
 namespace halab::exposition {
 
-enum class Escaping : std::uint8_t {
+enum class EscapingScheme : std::uint8_t {
     AllowUtf8, ///< Names are quoted, not escaped.
     Underscores, ///< a.b → a_b
     Dots, ///< a.b → a_dot_b
@@ -18,10 +18,10 @@ enum class Escaping : std::uint8_t {
 };
 
 /// Parses "allow-utf-8", "underscores", "dots" or "values". Returns std::nullopt for anything else.
-std::optional<Escaping> escapingNamed(std::string_view word);
-std::string_view escapingWord(Escaping escaping);
+std::optional<EscapingScheme> parseEscapingScheme(std::string_view name);
+std::string_view escapingSchemeName(EscapingScheme escaping);
 
 /// Escapes a metric or label name. Valid legacy names are returned unchanged.
-std::string escapeName(std::string_view name, Escaping escaping);
+std::string escapeName(std::string_view name, EscapingScheme escaping);
 
 } // namespace halab::exposition

@@ -69,7 +69,7 @@ std::string Lexer::quoted(std::size_t from, std::size_t to) const
 tl::unexpected<Error> Lexer::unexpected(std::string_view expected, Token got) const
 {
     const std::string name = "\"" + std::string(tokenName(got)) + "\"";
-    if (m_rules == Rules::V2_42)
+    if (m_rules == ParserVersion::V2_42)
         return fail(ErrorKind::InvalidInput, std::string(expected) + ", got " + name);
     const std::size_t end = std::min(m_at + 1, m_size);
     return fail(ErrorKind::InvalidInput,
@@ -78,7 +78,7 @@ tl::unexpected<Error> Lexer::unexpected(std::string_view expected, Token got) co
 
 tl::unexpected<Error> Lexer::fault(std::string message) const
 {
-    if (m_rules != Rules::V2_42)
+    if (m_rules != ParserVersion::V2_42)
         message += " while parsing: " + quoted(m_entry, m_at);
     return fail(ErrorKind::InvalidInput, std::move(message));
 }
@@ -364,7 +364,7 @@ Token OpenMetricsLexer::metaText()
 
 bool OpenMetricsLexer::mayQuoteNames() const
 {
-    return m_state == State::Exemplar ? m_rules == Rules::V3 : knowsQuotedNames();
+    return m_state == State::Exemplar ? m_rules == ParserVersion::V3 : knowsQuotedNames();
 }
 
 Token OpenMetricsLexer::labelsOrExemplar(State afterBrace, State afterEqual)

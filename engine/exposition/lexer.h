@@ -59,7 +59,7 @@ public:
 
 protected:
     /// `ending` stands behind the text: a line break, or nothing.
-    Lexer(std::string_view text, bool hasFinalLinebreak, Rules rules)
+    Lexer(std::string_view text, bool hasFinalLinebreak, ParserVersion rules)
         : m_text(text), m_size(text.size() + (hasFinalLinebreak ? 1 : 0)), m_rules(rules)
     {
     }
@@ -89,11 +89,11 @@ protected:
     bool takeWord(std::string_view word);
     /// A quoted text whose opening quote is at hand.
     Token takeQuoted(Token token, bool withLinebreaks, State next);
-    bool knowsQuotedNames() const { return m_rules != Rules::V2_42; }
+    bool knowsQuotedNames() const { return m_rules != ParserVersion::V2_42; }
 
     std::string_view m_text;
     std::size_t m_size;
-    Rules m_rules;
+    ParserVersion m_rules;
     std::size_t m_at = 0, m_start = 0, m_entry = 0;
     State m_state = State::Init;
 
@@ -103,7 +103,7 @@ private:
 
 class TextLexer : public Lexer {
 public:
-    explicit TextLexer(std::string_view text, Rules rules = Rules::V2_42) : Lexer(text, true, rules) {}
+    explicit TextLexer(std::string_view text, ParserVersion rules = ParserVersion::V2_42) : Lexer(text, true, rules) {}
     Token next() override;
 
 private:
@@ -117,7 +117,7 @@ private:
 
 class OpenMetricsLexer : public Lexer {
 public:
-    explicit OpenMetricsLexer(std::string_view text, Rules rules = Rules::V2_42) : Lexer(text, false, rules) {}
+    explicit OpenMetricsLexer(std::string_view text, ParserVersion rules = ParserVersion::V2_42) : Lexer(text, false, rules) {}
     Token next() override;
     /// What stands where the last token broke off, as its message shows it (a byte as a code point).
     std::string offender() const;

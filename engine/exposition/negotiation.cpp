@@ -64,11 +64,11 @@ namespace {
 
 } // namespace
 
-Escaping negotiateEscaping(std::string_view accept)
+EscapingScheme negotiateEscaping(std::string_view accept)
 {
-    auto escaping = Escaping::Underscores;
+    auto escaping = EscapingScheme::Underscores;
     for (const Choice& choice : readChoices(accept)) {
-        escaping = escapingNamed(choice.escaping).value_or(escaping);
+        escaping = parseEscapingScheme(choice.escaping).value_or(escaping);
         if (isPlainText(choice))
             break;
     }

@@ -19,6 +19,6 @@ NegotiatedFormat negotiate(std::string_view accept);
 
 /// How a page in the text format shows names to who sends this Accept field, by the rules of the servers since 2.53: what
 /// the client's choices say, up to the first that is the text format.
-Escaping negotiateEscaping(std::string_view accept);
+EscapingScheme negotiateEscaping(std::string_view accept);
 
 } // namespace halab::exposition

@@ -71,7 +71,7 @@ Result<EntryKind> OpenMetricsParser::readEntry()
     case Token::BraceOpen:
         return readNameless(start);
     default:
-        if (m_rules != Rules::V2_42)
+        if (m_rules != ParserVersion::V2_42)
             return m_lexer.unexpected("expected a valid start token", token);
         return fail(ErrorKind::InvalidInput,
             "\"" + std::string(tokenName(token)) + "\" " + goQuote(m_lexer.offender()) + " is not a valid start token");
@@ -104,7 +104,7 @@ Status OpenMetricsParser::checkMeta(EntryKind kind) const
         && m_name[m_name.size() - m_text.size() - 1] == '_';
     if (kind == EntryKind::Unit && !m_text.empty() && !isSuffix)
         return fail(ErrorKind::InvalidInput,
-            "unit " + (m_rules == Rules::V2_42 ? "" : goQuote(m_text) + " ") + "not a suffix of metric " + goQuote(m_name));
+            "unit " + (m_rules == ParserVersion::V2_42 ? "" : goQuote(m_text) + " ") + "not a suffix of metric " + goQuote(m_name));
     return {};
 }
 
@@ -140,7 +140,7 @@ Result<EntryKind> OpenMetricsParser::readNameless(std::size_t start)
 
 Status OpenMetricsParser::readLabels(LabelViews& labels, bool isExemplar)
 {
-    if (m_rules != Rules::V2_42)
+    if (m_rules != ParserVersion::V2_42)
         return readBraces(m_lexer, labels, isExemplar);
     for (bool isFirst = true;; isFirst = false) {
         Token token = m_lexer.next();
@@ -180,13 +180,13 @@ Result<std::int64_t> OpenMetricsParser::readTimestamp(std::string_view what)
     HALAB_TRY(value);
     if (!std::isfinite(*value))
         return fail(ErrorKind::InvalidInput,
-            "invalid " + std::string(what) + (m_rules == Rules::V2_42 ? "" : " " + goFormatG(*value)));
+            "invalid " + std::string(what) + (m_rules == ParserVersion::V2_42 ? "" : " " + goFormatG(*value)));
     return toMilliseconds(*value);
 }
 
 bool OpenMetricsParser::supportsExemplars() const
 {
-    return m_rules != Rules::V2_42 || m_name.ends_with("_total") || m_name.ends_with("_bucket");
+    return m_rules != ParserVersion::V2_42 || m_name.ends_with("_total") || m_name.ends_with("_bucket");
 }
 
 bool OpenMetricsParser::readPlainRest(std::size_t& position)

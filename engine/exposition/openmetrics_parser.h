@@ -9,7 +9,7 @@ namespace halab::exposition {
 
 class OpenMetricsParser final : public Parser {
 public:
-    explicit OpenMetricsParser(std::string_view body, Rules rules = Rules::V2_42)
+    explicit OpenMetricsParser(std::string_view body, ParserVersion rules = ParserVersion::V2_42)
         : Parser(body, Format::OpenMetrics, rules), m_lexer(body, rules)
     {
     }

@@ -373,7 +373,7 @@ std::string Parser::help() const
     return out;
 }
 
-std::unique_ptr<Parser> makeParser(std::string_view body, Format format, Rules rules)
+std::unique_ptr<Parser> makeParser(std::string_view body, Format format, ParserVersion rules)
 {
     if (format == Format::OpenMetrics)
         return std::make_unique<OpenMetricsParser>(body, rules);

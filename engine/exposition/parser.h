@@ -82,7 +82,7 @@ public:
     std::string help() const;                              ///< without escapes
 
 protected:
-    Parser(std::string_view body, Format format, Rules rules) : m_body(body), m_format(format), m_rules(rules) {}
+    Parser(std::string_view body, Format format, ParserVersion rules) : m_body(body), m_format(format), m_rules(rules) {}
     Parser(const Parser&) = delete;
     Parser& operator=(const Parser&) = delete;
 
@@ -108,7 +108,7 @@ protected:
 
     std::string_view m_body;
     Format m_format;
-    Rules m_rules;
+    ParserVersion m_rules;
     std::string_view m_series, m_name, m_text;
     LabelViews m_labels;       ///< the name first, and as written until somebody asks
     bool m_hasEscapes = false; ///< in a label of this entry
@@ -132,7 +132,7 @@ private:
     std::string m_bounds;          ///< what m_labels points to where a bound was written anew
 };
 
-std::unique_ptr<Parser> makeParser(std::string_view body, Format format, Rules rules = Rules::V2_42);
+std::unique_ptr<Parser> makeParser(std::string_view body, Format format, ParserVersion rules = ParserVersion::V2_42);
 
 /// The format that a Content-Type promises: OpenMetrics where it says so and is well formed by
 /// Go's mime.ParseMediaType, the text format for everything else. Empty: protobuf, which nobody

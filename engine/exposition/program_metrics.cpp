@@ -2,7 +2,7 @@
 
 namespace halab::exposition {
 
-void declareProcessMetrics(Host& host, Registry& metrics, bool tellsOfNetwork)
+void declareProcessMetrics(Host& host, Registry& metrics, bool includeNetworkMetrics)
 {
     const auto declare = [&](const char* type, const char* name, const char* help, double ProcessFigures::*figure) {
         metrics.collect(type, name, help, {}, [&host, figure] {
@@ -17,7 +17,7 @@ void declareProcessMetrics(Host& host, Registry& metrics, bool tellsOfNetwork)
     declare("gauge", "process_virtual_memory_bytes", "Virtual memory size in bytes.", &ProcessFigures::virtualBytes);
     declare("gauge", "process_virtual_memory_max_bytes", "Maximum amount of virtual memory available in bytes.",
         &ProcessFigures::virtualBytesMax);
-    if (tellsOfNetwork) {
+    if (includeNetworkMetrics) {
         declare("counter", "process_network_receive_bytes_total",
             "Number of bytes received by the process over the network.", &ProcessFigures::receivedBytes);
         declare("counter", "process_network_transmit_bytes_total",

@@ -10,7 +10,7 @@ namespace halab::exposition {
 
 /// Registers the process_* metrics. The start time is that of the node, because in a lab the real process is older.
 /// Later releases also expose the network byte counters.
-void declareProcessMetrics(Host& host, Registry& metrics, bool tellsOfNetwork);
+void declareProcessMetrics(Host& host, Registry& metrics, bool includeNetworkMetrics);
 
 /// Registers the request counters of /metrics. Returns the counter to increment for each successful response.
 Scalar& declareScrapeCounter(Registry& metrics);

@@ -3,7 +3,7 @@
 namespace halab::exposition {
 
 /// The Prometheus release whose exposition parsing rules apply.
-enum class Rules {
+enum class ParserVersion {
     /// Only unquoted legacy names.
     V2_42,
     V2_53, ///< Names may be quoted, as in {"a b", "c d"="1"}, and errors include the input being parsed.

@@ -60,7 +60,7 @@ Result<EntryKind> TextParser::readEntry(std::size_t start)
     case Token::BraceOpen:
         return readNameless(start);
     default:
-        if (m_rules != Rules::V2_42)
+        if (m_rules != ParserVersion::V2_42)
             return m_lexer.unexpected("expected a valid start token", token);
         return fail(ErrorKind::InvalidInput, "\"" + std::string(tokenName(token)) + "\" is not a valid start token");
     }
@@ -74,7 +74,7 @@ Result<EntryKind> TextParser::readMeta(EntryKind kind, std::string_view word)
     if (const Token token = m_lexer.nextWord(); token != Token::Text)
         return fail(ErrorKind::InvalidInput,
             "expected text in " + std::string(word) + ", got "
-                + (m_rules == Rules::V2_42 ? goQuote(tokenName(token)) : std::string(tokenName(token))));
+                + (m_rules == ParserVersion::V2_42 ? goQuote(tokenName(token)) : std::string(tokenName(token))));
     m_text = m_lexer.buffer();
     m_text.remove_prefix(std::min<std::size_t>(m_text.size(), 1)); // whatever separates it
     constexpr std::string_view types[] = {"counter", "gauge", "histogram", "summary", "untyped"};
@@ -96,7 +96,7 @@ Result<EntryKind> TextParser::readSeries(std::size_t start)
     setName(m_series);
     Token token = m_lexer.nextWord();
     if (token == Token::BraceOpen) {
-        HALAB_TRY(m_rules == Rules::V2_42 ? readLabels() : readBraces(m_lexer, m_labels, false));
+        HALAB_TRY(m_rules == ParserVersion::V2_42 ? readLabels() : readBraces(m_lexer, m_labels, false));
         m_series = m_lexer.view(start, m_lexer.at());
         token = m_lexer.nextWord();
     }

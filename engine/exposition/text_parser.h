@@ -9,7 +9,7 @@ namespace halab::exposition {
 
 class TextParser final : public Parser {
 public:
-    explicit TextParser(std::string_view body, Rules rules = Rules::V2_42)
+    explicit TextParser(std::string_view body, ParserVersion rules = ParserVersion::V2_42)
         : Parser(body, Format::Text, rules), m_lexer(body, rules)
     {
     }

@@ -9,11 +9,11 @@
 
 namespace halab::gotemplate {
 
-namespace humanizing {
+namespace {
 
-std::string fourDigits(double v) { return goFormatG(v, 4); }
+std::string formatFourDigits(double v) { return goFormatG(v, 4); }
 
-} // namespace humanizing
+} // namespace
 
 std::int64_t toGoInteger(double v)
 {
@@ -21,42 +21,41 @@ std::int64_t toGoInteger(double v)
     return v >= -limit && v < limit ? static_cast<std::int64_t>(v) : std::numeric_limits<std::int64_t>::min();
 }
 
-std::string withSmallPrefix(double v, const std::string& unit)
+std::string formatWithSmallSiPrefix(double v, const std::string& unit)
 {
-    static constexpr std::array small{"m", "u", "n", "p", "f", "a", "z", "y"};
+    static constexpr std::array prefixes{"m", "u", "n", "p", "f", "a", "z", "y"};
     std::string prefix;
-    for (std::size_t i = 0; i < small.size() && std::fabs(v) < 1; ++i) {
-        prefix = small[i];
+    for (std::size_t i = 0; i < prefixes.size() && std::fabs(v) < 1; ++i) {
+        prefix = prefixes[i];
         v *= 1000;
     }
-    return humanizing::fourDigits(v) + prefix + unit;
+    return formatFourDigits(v) + prefix + unit;
 }
 
 std::string humanizeDuration(double v)
 {
-    using namespace humanizing;
     if (!std::isfinite(v))
-        return fourDigits(v);
+        return formatFourDigits(v);
     if (v == 0)
-        return fourDigits(v) + "s";
+        return formatFourDigits(v) + "s";
     if (std::fabs(v) < 1)
-        return withSmallPrefix(v, "s");
+        return formatWithSmallSiPrefix(v, "s");
     const std::string sign = v < 0 ? "-" : "";
     v = std::fabs(v);
-    const auto whole = toGoInteger(v);
-    const auto days = whole / 86400;
-    const auto hours = whole / 3600 % 24;
-    const auto minutes = whole / 60 % 60;
+    const auto totalSeconds = toGoInteger(v);
+    const auto days = totalSeconds / 86400;
+    const auto hours = totalSeconds / 3600 % 24;
+    const auto minutes = totalSeconds / 60 % 60;
     const auto part = [](std::int64_t number, const char* unit) { return std::to_string(number) + unit; };
     // Below one minute, seconds have four significant digits. Otherwise they are integers.
     if (days == 0 && hours == 0 && minutes == 0)
-        return sign + fourDigits(v) + "s";
+        return sign + formatFourDigits(v) + "s";
     std::string out = sign;
     if (days != 0)
         out += part(days, "d ");
     if (days != 0 || hours != 0)
         out += part(hours, "h ");
-    return out + part(minutes, "m ") + part(whole % 60, "s");
+    return out + part(minutes, "m ") + part(totalSeconds % 60, "s");
 }
 
 } // namespace halab::gotemplate

@@ -13,6 +13,6 @@ std::int64_t toGoInteger(double value);
 /// Formats `v` seconds, for example as `1d 2h 3m 4s`, `1.005s` or `12ms`.
 std::string humanizeDuration(double v);
 /// Formats a value below one with four significant digits and an SI prefix from m to y: `12m`.
-std::string withSmallPrefix(double value, const std::string& unit);
+std::string formatWithSmallSiPrefix(double value, const std::string& unit);
 
 } // namespace halab::gotemplate

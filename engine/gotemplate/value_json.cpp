@@ -8,7 +8,7 @@
 
 namespace halab::gotemplate {
 
-namespace value_json {
+namespace {
 
 /// Writes `value` like Go's json.Marshal. Stores the first error in `failure`.
 void writeJson(json::Writer& out, const Value& value, std::string& failure)
@@ -59,13 +59,13 @@ void writeJson(json::Writer& out, const Value& value, std::string& failure)
     }
 }
 
-} // namespace value_json
+} // namespace
 
-Result<std::string> jsonOf(const Value& value)
+Result<std::string> marshalJson(const Value& value)
 {
     json::Writer out;
     std::string failure;
-    value_json::writeJson(out, value, failure);
+    writeJson(out, value, failure);
     if (!failure.empty())
         return fail(ErrorKind::InvalidInput, std::move(failure));
     return out.take();

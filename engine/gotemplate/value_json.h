@@ -10,6 +10,6 @@ namespace halab::gotemplate {
 
 /// Returns `value` as JSON. Errors use Go's wording: `json: unsupported value: NaN`, `json: error calling MarshalJSON
 /// for type time.Time: …`.
-Result<std::string> jsonOf(const Value& value);
+Result<std::string> marshalJson(const Value& value);
 
 } // namespace halab::gotemplate

@@ -61,7 +61,7 @@ Call runAside(Clock& clock, std::function<void()> work, std::function<void()> do
     return std::make_unique<Aside>(clock, std::move(work), std::move(done));
 }
 
-void shareOut(std::size_t parts, const std::function<void(std::size_t)>& work)
+void parallelFor(std::size_t parts, const std::function<void(std::size_t)>& work)
 {
     std::atomic<std::size_t> next = 0;
     const auto help = [&] {

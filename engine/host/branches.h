@@ -17,42 +17,42 @@
 namespace halab {
 
 /// The common simulation from which the branches diverge. It is created, used and destroyed on one thread.
-class Trunk {
+class SimulationTrunk {
 public:
-    virtual ~Trunk() = default;
+    virtual ~SimulationTrunk() = default;
     /// Advances to the point at which `branch` diverges. Called with increasing numbers. The resulting state must not
     /// depend on which earlier branches were visited.
-    virtual void reach(std::size_t branch) = 0;
+    virtual void advanceToBranch(std::size_t branch) = 0;
     /// Runs the branch to its end and returns its serialized result. This is the last call, and all side effects are
     /// lost.
-    virtual std::string finish(std::size_t branch) = 0;
+    virtual std::string finishBranch(std::size_t branch) = 0;
 };
 
-inline constexpr std::size_t branchesAtOnceMax = 64;
+inline constexpr std::size_t maxConcurrentBranches = 64;
 
 /// The branches that runBranches() runs, and its callbacks.
-struct Branches {
+struct BranchRunSpec {
     std::size_t count = 0; ///< Number of branches. They are numbered from 0, in the order in which they diverge.
     /// Creates a trunk in its initial state. May be called on several threads at once.
-    std::function<std::unique_ptr<Trunk>()> begin = {};
+    std::function<std::unique_ptr<SimulationTrunk>()> makeTrunk = {};
     /// Called on the caller's thread, in any order. An error describes how the branch's process ended without a result.
-    std::function<void(std::size_t branch, Result<std::string>)> done = {};
+    std::function<void(std::size_t branch, Result<std::string>)> onBranchDone = {};
     /// Polled on the caller's thread, also while waiting. Once it returns true, no more branches are started or
     /// reported.
-    std::function<bool()> isCalledOff = [] { return false; };
+    std::function<bool()> isCancelled = [] { return false; };
     std::size_t cores = 0; ///< Number of cores to use. 0 means all that are available to the process.
 };
 
 /// Runs the branches, and returns when all have finished or the run is cancelled. Leaves no process or thread behind.
 /// The callbacks must not leave a thread running either.
-void branchOut(const Branches& branches);
+void runBranches(const BranchRunSpec& branches);
 
 /// Runs one branch from the start on the calling thread, and returns its result.
-inline std::string playBranch(const Branches& branches, std::size_t branch)
+inline std::string runSingleBranch(const BranchRunSpec& branches, std::size_t branch)
 {
-    const auto trunk = branches.begin();
-    trunk->reach(branch);
-    return trunk->finish(branch);
+    const auto trunk = branches.makeTrunk();
+    trunk->advanceToBranch(branch);
+    return trunk->finishBranch(branch);
 }
 
 } // namespace halab

@@ -9,31 +9,31 @@ namespace halab {
 namespace {
 
 // The values of Go's net.Dialer.
-constexpr Duration otherFamilyAfter = std::chrono::milliseconds{300};
+constexpr Duration fallbackFamilyDelay = std::chrono::milliseconds{300};
 /// Minimum timeout per address, if that much time remains.
-constexpr Duration addressTimeMin = std::chrono::seconds{2};
+constexpr Duration minAddressTimeout = std::chrono::seconds{2};
 
-class PlaceDial final : public Pending {
+class PendingEndpointDial final : public Pending {
 public:
-    PlaceDial(Host& host, Endpoint place, Duration timeout, Network::DialCallback done)
+    PendingEndpointDial(Host& host, Endpoint endpoint, Duration timeout, Network::DialCallback done)
         : m_host(host)
         , m_deadline(host.clock().elapsed() + timeout)
         , m_done(std::move(done))
     {
         m_lookup = host.network().resolve(
-            std::move(place), [this](const Result<std::vector<SocketAddress>>& found) { resolved(found); });
+            std::move(endpoint), [this](const Result<std::vector<SocketAddress>>& found) { onResolved(found); });
     }
 
 private:
     /// The state of dialling the addresses of one IP family in sequence.
-    struct Family {
-        std::vector<SocketAddress> left; ///< Untried addresses in reverse order.
+    struct FamilyAttempt {
+        std::vector<SocketAddress> remaining; ///< Untried addresses in reverse order.
         Call call;
         std::optional<Error> error; ///< The first failure.
-        bool isUnderWay = false;
+        bool isDialling = false;
     };
 
-    void resolved(const Result<std::vector<SocketAddress>>& found)
+    void onResolved(const Result<std::vector<SocketAddress>>& found)
     {
         if (!found) {
             auto error = found.error();
@@ -41,45 +41,46 @@ private:
             return finish(tl::unexpected(std::move(error)));
         }
         for (auto address = found->rbegin(); address != found->rend(); ++address)
-            (address->ip.isV4() == found->front().ip.isV4() ? m_first : m_other).left.push_back(*address);
-        if (!m_other.left.empty())
-            m_otherStarts = m_host.clock().after(otherFamilyAfter, [this] { next(m_other); });
-        next(m_first);
+            (address->ip.isV4() == found->front().ip.isV4() ? m_primary : m_fallback).remaining.push_back(*address);
+        if (!m_fallback.remaining.empty())
+            m_fallbackTimer = m_host.clock().after(fallbackFamilyDelay, [this] { dialNext(m_fallback); });
+        dialNext(m_primary);
     }
 
-    void next(Family& family)
+    void dialNext(FamilyAttempt& family)
     {
-        const auto to = family.left.back();
-        const auto time = std::max(m_deadline - m_host.clock().elapsed(), Duration::zero());
-        const auto share = std::max(time / static_cast<int>(family.left.size()), std::min(time, addressTimeMin));
-        family.left.pop_back();
-        family.isUnderWay = true;
-        family.call = m_host.network().dial(
-            to, share, [this, &family](Result<std::unique_ptr<Stream>> stream) { dialled(family, std::move(stream)); });
+        const auto to = family.remaining.back();
+        const auto timeLeft = std::max(m_deadline - m_host.clock().elapsed(), Duration::zero());
+        const auto attemptTimeout =
+            std::max(timeLeft / static_cast<int>(family.remaining.size()), std::min(timeLeft, minAddressTimeout));
+        family.remaining.pop_back();
+        family.isDialling = true;
+        family.call = m_host.network().dial(to, attemptTimeout,
+            [this, &family](Result<std::unique_ptr<Stream>> stream) { onDialFinished(family, std::move(stream)); });
     }
 
-    void dialled(Family& family, Result<std::unique_ptr<Stream>> stream)
+    void onDialFinished(FamilyAttempt& family, Result<std::unique_ptr<Stream>> stream)
     {
         if (stream)
             return finish(std::move(stream));
-        family.isUnderWay = false;
+        family.isDialling = false;
         if (!family.error)
             family.error = stream.error();
-        if (!family.left.empty())
-            return next(family);
-        if (m_otherStarts.isRunning()) {
-            m_otherStarts.stop();
-            return next(m_other);
+        if (!family.remaining.empty())
+            return dialNext(family);
+        if (m_fallbackTimer.isRunning()) {
+            m_fallbackTimer.stop();
+            return dialNext(m_fallback);
         }
-        if (!m_first.isUnderWay && !m_other.isUnderWay)
-            finish(tl::unexpected(*m_first.error));
+        if (!m_primary.isDialling && !m_fallback.isDialling)
+            finish(tl::unexpected(*m_primary.error));
     }
 
     void finish(Result<std::unique_ptr<Stream>> result)
     {
-        m_otherStarts.stop();
-        m_first.call.reset();
-        m_other.call.reset();
+        m_fallbackTimer.stop();
+        m_primary.call.reset();
+        m_fallback.call.reset();
         const auto done = std::exchange(m_done, nullptr); // the callback may destroy this object
         done(std::move(result));
     }
@@ -88,15 +89,15 @@ private:
     Duration m_deadline;
     Network::DialCallback m_done;
     Call m_lookup;
-    Family m_first, m_other;
-    Timer m_otherStarts;
+    FamilyAttempt m_primary, m_fallback;
+    Timer m_fallbackTimer;
 };
 
 } // namespace
 
-Call dialPlace(Host& host, Endpoint place, Duration timeout, Network::DialCallback done)
+Call dialEndpoint(Host& host, Endpoint endpoint, Duration timeout, Network::DialCallback done)
 {
-    return std::make_unique<PlaceDial>(host, std::move(place), timeout, std::move(done));
+    return std::make_unique<PendingEndpointDial>(host, std::move(endpoint), timeout, std::move(done));
 }
 
 } // namespace halab

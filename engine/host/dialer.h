@@ -10,6 +10,6 @@ namespace halab {
 /// share the timeout. Those of the other IP family are tried in parallel after 300 ms, or as soon as the first family
 /// has failed. The error is `dial tcp: lookup NAME: no such host`, or that of the first address, such as `dial tcp A:
 /// connect: connection refused`.
-[[nodiscard]] Call dialPlace(Host& host, Endpoint place, Duration timeout, Network::DialCallback done);
+[[nodiscard]] Call dialEndpoint(Host& host, Endpoint endpoint, Duration timeout, Network::DialCallback done);
 
 } // namespace halab

@@ -2,20 +2,20 @@
 
 namespace halab {
 
-std::string nameOfPlace(const Network& network, const Endpoint& place)
+std::string endpointHostName(const Network& network, const Endpoint& endpoint)
 {
-    if (const auto* names = dynamic_cast<const PlaceNames*>(&network)) {
-        if (auto host = names->hostAt(place); !host.empty())
+    if (const auto* directory = dynamic_cast<const EndpointDirectory*>(&network)) {
+        if (auto host = directory->hostAt(endpoint); !host.empty())
             return host;
     }
-    const auto address = place.port == 0 ? fail(ErrorKind::NotFound, {}) : IpAddress::parse(place.host);
-    return address ? network.nameOf({*address, place.port}) : place.host;
+    const auto address = endpoint.port == 0 ? fail(ErrorKind::NotFound, {}) : IpAddress::parse(endpoint.host);
+    return address ? network.nameOf({*address, endpoint.port}) : endpoint.host;
 }
 
-bool speaksPlainly(const Network& network, const Endpoint& place)
+bool speaksPlainly(const Network& network, const Endpoint& endpoint)
 {
-    const auto* names = dynamic_cast<const PlaceNames*>(&network);
-    return names && names->speaksPlainly(place);
+    const auto* directory = dynamic_cast<const EndpointDirectory*>(&network);
+    return directory && directory->speaksPlainly(endpoint);
 }
 
 } // namespace halab

@@ -10,23 +10,23 @@
 namespace halab {
 
 /// Optional interface of a Network whose hosts can have aliases and can stand in for external services.
-class PlaceNames {
+class EndpointDirectory {
 public:
-    virtual ~PlaceNames() = default;
+    virtual ~EndpointDirectory() = default;
     /// Returns the name of the host at `endpoint`, or an empty string if there is none or more than one.
-    virtual std::string hostAt(const Endpoint& place) const = 0;
+    virtual std::string hostAt(const Endpoint& endpoint) const = 0;
     /// Returns whether the host at `endpoint` expects plain text although it stands in for a TLS server.
-    virtual bool speaksPlainly(const Endpoint& place) const = 0;
+    virtual bool speaksPlainly(const Endpoint& endpoint) const = 0;
     /// Returns the listening hosts with this name, each with its first port, as a DNS SRV lookup would.
     virtual std::vector<Endpoint> servicesAt(const std::string& name) const = 0;
 };
 
 /// Returns the name of the host at `endpoint` for the trace, or `endpoint.host` if it is unknown. Port 0 means an
 /// unknown port.
-std::string nameOfPlace(const Network& network, const Endpoint& place);
+std::string endpointHostName(const Network& network, const Endpoint& endpoint);
 
 /// Returns whether the host at `endpoint` stands in for a TLS server without having a certificate. Clients then connect
 /// without TLS.
-bool speaksPlainly(const Network& network, const Endpoint& place);
+bool speaksPlainly(const Network& network, const Endpoint& endpoint);
 
 } // namespace halab

@@ -19,37 +19,38 @@ struct ProgramSpec {
     std::string path; ///< Path of the executable on the real machine.
     std::vector<std::string> arguments{}; ///< Excludes the program name.
     std::map<std::string, std::string> environment{};
-    std::string disk{}; ///< The host whose disk the program uses. Empty means its own host.
+    std::string diskHost{}; ///< The host whose disk the program uses. Empty means its own host.
     /// Folders that stay on its own host's disk despite `diskHost`, such as "/etc/prometheus".
     std::vector<std::string> ownFolders{};
-    std::vector<std::uint16_t> ports{}; ///< Ports that must also be reachable from the real machine.
-    std::function<void(std::string_view line)> logged; ///< Called for each line of standard output and standard error.
-    std::function<void()> ended; ///< Called when the program exits, by itself or after Signal::Terminate.
+    std::vector<std::uint16_t> publishedPorts{}; ///< Ports that must also be reachable from the real machine.
+    /// Called for each line of standard output and standard error.
+    std::function<void(std::string_view line)> onOutputLine;
+    std::function<void()> onExited; ///< Called when the program exits, by itself or after Signal::Terminate.
 };
 
 /// Handle to a started program. The destructor sends SIGKILL and waits until the process is gone.
-class Program {
+class ProgramHandle {
 public:
     enum class Signal { Terminate, Reload };
 
-    virtual ~Program() = default;
-    virtual void send(Signal signal) = 0;
+    virtual ~ProgramHandle() = default;
+    virtual void sendSignal(Signal signal) = 0;
 };
 
-struct FoundProgram {
+struct InstalledProgram {
     std::string path;
     std::string release; ///< The version that the program reports, such as "3.5.3".
 };
 
 /// Finds installed executables and starts them on lab hosts.
-class Programs {
+class ProgramLauncher {
 public:
-    virtual ~Programs() = default;
+    virtual ~ProgramLauncher() = default;
 
     /// Returns the installed programs with one of these names, in order of preference.
-    virtual std::vector<FoundProgram> find(const std::vector<std::string>& names) = 0;
+    virtual std::vector<InstalledProgram> find(const std::vector<std::string>& names) = 0;
     /// Starts a program on a host of the world. Error messages are suitable for the user.
-    virtual Result<std::unique_ptr<Program>> run(const std::string& host, ProgramSpec spec) = 0;
+    virtual Result<std::unique_ptr<ProgramHandle>> run(const std::string& host, ProgramSpec spec) = 0;
 };
 
 } // namespace halab

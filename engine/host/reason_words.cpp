@@ -5,77 +5,73 @@
 
 namespace halab {
 
-namespace reason_words_detail {
+namespace {
 
-std::string inWords(std::string_view reason, std::string_view ReasonWords::*which)
+std::string translateReason(std::string_view reason, std::string_view ReasonTexts::*field)
 {
-    const auto found = reasonWords().find(reason);
-    const bool isKnown = found != reasonWords().end() && !(found->second.*which).empty();
-    return isKnown ? Words::tr((found->second.*which).data()) : std::string(reason);
+    const auto found = reasonTexts().find(reason);
+    const bool isKnown = found != reasonTexts().end() && !(found->second.*field).empty();
+    return isKnown ? I18n::tr((found->second.*field).data()) : std::string(reason);
 }
 
-} // namespace reason_words_detail
+} // namespace
 
-const std::map<std::string_view, ReasonWords>& reasonWords()
+const std::map<std::string_view, ReasonTexts>& reasonTexts()
 {
-    static const std::map<std::string_view, ReasonWords> words{
+    static const std::map<std::string_view, ReasonTexts> texts{
         {reason::firstNotification,
-            {Words::marked("first notification"), Words::marked("the first notification of this group")}},
+            {I18n::trNoop("first notification"), I18n::trNoop("the first notification of this group")}},
         {reason::newAlerts,
-            {Words::marked("new alerts in the group"),
-                Words::marked("an alert fires that the receiver does not know about")}},
+            {I18n::trNoop("new alerts in the group"),
+                I18n::trNoop("an alert fires that the receiver does not know about")}},
         {reason::newResolved,
-            {Words::marked("new resolved alerts in the group"), Words::marked("an alert of the group is resolved")}},
+            {I18n::trNoop("new resolved alerts in the group"), I18n::trNoop("an alert of the group is resolved")}},
         {reason::allResolved,
-            {Words::marked("all alerts resolved"), Words::marked("all alerts of the group are resolved")}},
+            {I18n::trNoop("all alerts resolved"), I18n::trNoop("all alerts of the group are resolved")}},
         {reason::repeatInterval,
-            {Words::marked("repeat interval elapsed"),
-                Words::marked("a reminder, because repeat_interval has passed")}},
+            {I18n::trNoop("repeat interval elapsed"), I18n::trNoop("a reminder, because repeat_interval has passed")}},
         {reason::notSettled,
-            {Words::marked("gossip not settled"), Words::marked("the cluster has not settled yet"),
-                Words::marked("a cluster that had not settled yet")}},
+            {I18n::trNoop("gossip not settled"), I18n::trNoop("the cluster has not settled yet"),
+                I18n::trNoop("a cluster that had not settled yet")}},
         {reason::inhibited,
-            {Words::marked("inhibited"), Words::marked("inhibited by another alert"),
-                Words::marked("an inhibition rule")}},
+            {I18n::trNoop("inhibited"), I18n::trNoop("inhibited by another alert"),
+                I18n::trNoop("an inhibition rule")}},
         {reason::timeMuted,
-            {Words::marked("muted by a time interval"), Words::marked("the route is muted at this time"),
-                Words::marked("a time interval of its route")}},
+            {I18n::trNoop("muted by a time interval"), I18n::trNoop("the route is muted at this time"),
+                I18n::trNoop("a time interval of its route")}},
         {reason::outsideActiveTime,
-            {Words::marked("outside the active time"), Words::marked("outside the active time of its route"),
-                Words::marked("a time interval of its route")}},
-        {reason::silenced, {Words::marked("silenced"), Words::marked("silenced"), Words::marked("a silence")}},
+            {I18n::trNoop("outside the active time"), I18n::trNoop("outside the active time of its route"),
+                I18n::trNoop("a time interval of its route")}},
+        {reason::silenced, {I18n::trNoop("silenced"), I18n::trNoop("silenced"), I18n::trNoop("a silence")}},
         {reason::waiting,
-            {Words::marked("still waiting for its turn"), Words::marked("it was still waiting for its turn")}},
+            {I18n::trNoop("still waiting for its turn"), I18n::trNoop("it was still waiting for its turn")}},
         {reason::deduplicated,
-            {Words::marked("already notified"), Words::marked("deduplicated, a peer has sent it"),
-                Words::marked("a peer's entry in the notification log")}},
+            {I18n::trNoop("already notified"), I18n::trNoop("deduplicated, a peer has sent it"),
+                I18n::trNoop("a peer's entry in the notification log")}},
         {reason::alreadyNotified,
-            {Words::marked("already notified"), Words::marked("it has already notified the receiver"),
-                Words::marked("its own entry in the notification log")}},
+            {I18n::trNoop("already notified"), I18n::trNoop("it has already notified the receiver"),
+                I18n::trNoop("its own entry in the notification log")}},
         {reason::nothingToSend,
-            {Words::marked("nothing to send"), Words::marked("nothing to send"),
-                Words::marked("alerts that were already resolved")}},
-        {reason::sendFailed, {Words::marked("sending failed"), Words::marked("the receiver did not accept it")}},
-        {reason::queueFull, {Words::marked("queue full"), Words::marked("the gossip queue is full")}},
+            {I18n::trNoop("nothing to send"), I18n::trNoop("nothing to send"),
+                I18n::trNoop("alerts that were already resolved")}},
+        {reason::sendFailed, {I18n::trNoop("sending failed"), I18n::trNoop("the receiver did not accept it")}},
+        {reason::queueFull, {I18n::trNoop("queue full"), I18n::trNoop("the gossip queue is full")}},
         {reason::noIntegrations,
-            {Words::marked("the receiver has no integrations"), Words::marked("the receiver has no integrations"),
-                Words::marked("a receiver without integrations")}},
+            {I18n::trNoop("the receiver has no integrations"), I18n::trNoop("the receiver has no integrations"),
+                I18n::trNoop("a receiver without integrations")}},
         {reason::unrecoverable,
-            {Words::marked("refused, the next flush tries again"),
-                Words::marked("the receiver refused it, so the next flush tries again")}},
-        {reason::timedOut, {Words::marked("no attempt succeeded in time"), Words::marked("the flush's time ran out")}},
-        {reason::canceled, {Words::marked("canceled by a reload or a shutdown"), Words::marked("interrupted")}},
+            {I18n::trNoop("refused, the next flush tries again"),
+                I18n::trNoop("the receiver refused it, so the next flush tries again")}},
+        {reason::timedOut, {I18n::trNoop("no attempt succeeded in time"), I18n::trNoop("the flush's time ran out")}},
+        {reason::canceled, {I18n::trNoop("canceled by a reload or a shutdown"), I18n::trNoop("interrupted")}},
     };
-    return words;
+    return texts;
 }
 
-std::string reasonInShort(std::string_view reason) { return reason_words_detail::inWords(reason, &ReasonWords::label); }
+std::string reasonLabel(std::string_view reason) { return translateReason(reason, &ReasonTexts::label); }
 
-std::string reasonInWords(std::string_view reason)
-{
-    return reason_words_detail::inWords(reason, &ReasonWords::sentence);
-}
+std::string reasonSentence(std::string_view reason) { return translateReason(reason, &ReasonTexts::sentence); }
 
-std::string reasonAsCause(std::string_view reason) { return reason_words_detail::inWords(reason, &ReasonWords::cause); }
+std::string reasonAsCause(std::string_view reason) { return translateReason(reason, &ReasonTexts::cause); }
 
 } // namespace halab

@@ -10,18 +10,18 @@
 namespace halab {
 
 /// The untranslated wordings of one reason for sending or not sending a notification.
-struct ReasonWords {
+struct ReasonTexts {
     std::string_view label; ///< Short form: "first notification".
     std::string_view sentence; ///< Long form: "the first notification of this group".
     std::string_view cause = {}; ///< Why nobody was notified, worded to follow "because of": "a silence".
 };
 
 /// Returns the texts by reason code.
-const std::map<std::string_view, ReasonWords>& reasonWords();
+const std::map<std::string_view, ReasonTexts>& reasonTexts();
 
 /// These return one translated field of ReasonTexts, or `reason` itself if there is no such text.
-std::string reasonInShort(std::string_view reason);
-std::string reasonInWords(std::string_view reason);
+std::string reasonLabel(std::string_view reason);
+std::string reasonSentence(std::string_view reason);
 std::string reasonAsCause(std::string_view reason);
 
 } // namespace halab

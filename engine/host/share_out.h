@@ -9,6 +9,6 @@ namespace halab {
 
 /// Calls work(0) to work(parts - 1) on all cores, and returns when all have finished. No part may access data that
 /// another one modifies. The result is then independent of the number of cores, so simulated worlds may use this too.
-void shareOut(std::size_t parts, const std::function<void(std::size_t)>& work);
+void parallelFor(std::size_t parts, const std::function<void(std::size_t)>& work);
 
 } // namespace halab

@@ -10,14 +10,14 @@
 namespace halab {
 
 /// Optional interface of a World that counts the events that it executes.
-class StepCount {
+class StepCounter {
 public:
-    virtual ~StepCount() = default;
+    virtual ~StepCounter() = default;
     /// Returns the number of events executed since the world started.
     virtual std::uint64_t steps() const = 0;
 };
 
 /// Returns the number of events that `world` has executed, or 0 if it is not reproducible and does not count them.
-std::uint64_t stepsOf(const World& world);
+std::uint64_t executedSteps(const World& world);
 
 } // namespace halab

@@ -90,7 +90,7 @@ public:
     /// "loopback", "simulated" or "binaries".
     virtual std::string kind() const = 0;
     /// Where programs of this machine can run on the hosts; null in other worlds.
-    virtual Programs* programs() { return nullptr; }
+    virtual ProgramLauncher* programs() { return nullptr; }
 
     /// Runs until `done` is true or `limit` of the world's time has passed; false on the limit.
     /// The loopback world runs the thread's event loop meanwhile.

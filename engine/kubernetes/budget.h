@@ -10,7 +10,7 @@
 
 namespace halab::k8s {
 
-struct Budget {
+struct PodDisruptionBudget {
     /// A number or percentage of pods.
     struct Amount {
         int number = 0;
@@ -18,7 +18,7 @@ struct Budget {
     };
 
     std::string name, nameSpace;
-    Selector selector;
+    KubernetesSelector selector;
     std::optional<Amount> minAvailable, maxUnavailable;
     /// unhealthyPodEvictionPolicy is AlwaysAllow.
     bool alwaysEvictsUnhealthy = false;
@@ -29,18 +29,19 @@ struct Budget {
     }
 };
 
-Budget readBudget(const Field& spec, const std::string& name, const std::string& nameSpace = {});
+PodDisruptionBudget readBudget(const ManifestField& spec, const std::string& name, const std::string& nameSpace = {});
 
 struct EvictionDecision {
     bool isAllowed = true;
     /// The budgets that cover the pod. If there are several, eviction is always rejected.
-    std::vector<const Budget*> budgets = {};
+    std::vector<const PodDisruptionBudget*> budgets = {};
     std::optional<int> desiredHealthy =
         {}; ///< std::nullopt unless exactly one budget covers the pod and has an amount.
     int currentHealthy = 0;
 };
 
 /// Decides whether a running pod may be evicted. `pods` holds all replicas of all workloads, including `pod`.
-EvictionDecision decideEviction(const Pod& pod, const std::vector<Pod>& pods, const std::vector<Budget>& budgets);
+EvictionDecision decideEviction(
+    const Pod& pod, const std::vector<Pod>& pods, const std::vector<PodDisruptionBudget>& budgets);
 
 } // namespace halab::k8s

@@ -12,64 +12,64 @@ namespace halab::k8s {
 
 inline constexpr int maxPort = 65535, maxCount = 1'000'000;
 
-struct Mistake {
+struct ManifestError {
     int line = 0, column = 0; ///< 1-based.
-    std::string text;
-    std::string key = {}; ///< Set only for an "unknown field" error.
-    std::vector<std::string> known = {}; ///< The valid alternatives to `unknownKey`.
+    std::string message;
+    std::string unknownKey = {}; ///< Set only for an "unknown field" error.
+    std::vector<std::string> allowedKeys = {}; ///< The valid alternatives to `unknownKey`.
 };
 
 /// One field of a manifest, which may be missing. If it has the wrong type, accessors record an error and return a
 /// default.
-class Field {
+class ManifestField {
 public:
     /// Creates the root field of a lab's manifest. Both arguments must outlive this field and all fields derived from
     /// it.
-    Field(const yaml::Node& root, std::vector<Mistake>& mistakes)
+    ManifestField(const yaml::Node& root, std::vector<ManifestError>& errors)
         : m_node(&root)
-        , m_place(&root)
-        , m_mistakes(&mistakes)
+        , m_location(&root)
+        , m_errors(&errors)
     {
     }
 
     /// Creates a root field for part of a user's deployment; `root` may be nullptr. It accepts the keys that labs
     /// cannot simulate. It also ignores whether a scalar is quoted, because chart values lose that information.
-    static Field ofDeployment(const yaml::Node* root, std::vector<Mistake>& mistakes);
+    static ManifestField forUserDeployment(const yaml::Node* root, std::vector<ManifestError>& errors);
 
     bool isForLab() const { return m_isForLab; }
     /// Returns the YAML node whose position is used in errors.
-    const yaml::Node& place() const { return *m_place; }
-    bool isGiven() const { return m_node != nullptr && !m_node->isNull(); }
+    const yaml::Node& location() const { return *m_location; }
+    bool isSet() const { return m_node != nullptr && !m_node->isNull(); }
     bool isNumber() const { return hasTag("!!int"); }
-    Field operator[](const std::string& key) const;
+    ManifestField operator[](const std::string& key) const;
 
     /// Reports unknown and duplicate keys of this map. `deploymentKeys` are allowed only in users' deployments, because
     /// labs cannot simulate them.
-    void knows(const std::vector<std::string>& keys, const std::vector<std::string>& deploymentKeys = {}) const;
+    void checkKeys(const std::vector<std::string>& keys, const std::vector<std::string>& deploymentKeys = {}) const;
     /// Reports an error if this field is missing. Returns this field.
-    Field required() const;
-    void complain(const std::string& text) const;
-    void invalid(const std::string& why) const;
+    ManifestField required() const;
+    void reportError(const std::string& text) const;
+    void reportInvalid(const std::string& reason) const;
 
-    std::vector<Field> items() const;
+    std::vector<ManifestField> items() const;
     std::string text() const;
     std::vector<std::string> textItems() const;
-    std::map<std::string, std::string> texts() const;
-    int number(int usual, int min, int max) const;
+    std::map<std::string, std::string> textMap() const;
+    int number(int defaultValue, int min, int max) const;
     /// Returns the value, which must be one of `choices`. The first choice is the default.
     std::string choice(const std::vector<std::string>& choices) const;
 
 private:
     bool hasTag(std::string_view tag) const;
     /// Returns whether the value has this YAML tag. Reports an error if it is set and has another one.
-    bool is(std::string_view tag, const std::string& wanted) const;
+    bool expectTag(std::string_view tag, const std::string& typeDescription) const;
 
     /// nullptr if the field is missing.
     const yaml::Node* m_node;
-    const yaml::Node* m_place; ///< The field's key, or that of its nearest existing ancestor.
+    const yaml::Node* m_location; ///< The field's key, or that of its nearest existing ancestor.
     /// For error messages, such as "spec.ports[0]".
     std::string m_path;
-    std::vector<Mistake>* m_mistakes;
+    std::vector<ManifestError>* m_errors;
     bool m_isForLab = true;
 };
 

@@ -6,12 +6,12 @@ namespace halab::k8s {
 
 namespace {
 
-NetworkPolicy::Port readPort(const Field& field)
+NetworkPolicy::Port readPort(const ManifestField& field)
 {
-    field.knows({"port", "endPort", "protocol"});
+    field.checkKeys({"port", "endPort", "protocol"});
     NetworkPolicy::Port out{
-        .protocol = readProtocol(field), .name = {}, .line = field.place().line, .column = field.place().column};
-    const Field port = field["port"];
+        .protocol = readProtocol(field), .name = {}, .line = field.location().line, .column = field.location().column};
+    const ManifestField port = field["port"];
     if (port.isNumber()) {
         out.first = port.number(1, 1, maxPort);
         out.last = field["endPort"].number(out.first, out.first, maxPort);
@@ -19,30 +19,30 @@ NetworkPolicy::Port readPort(const Field& field)
     }
     out.name = port.text();
     const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
-    if (port.isGiven() &&
+    if (port.isSet() &&
         (std::ranges::none_of(out.name, isLetter) ||
             out.name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos))
-        port.invalid("must be a number without quotes, or a name of the characters a-z, 0-9 and -");
-    if (field["endPort"].isGiven())
-        field["endPort"].invalid("may only be specified when `port` is a number");
+        port.reportInvalid("must be a number without quotes, or a name of the characters a-z, 0-9 and -");
+    if (field["endPort"].isSet())
+        field["endPort"].reportInvalid("may only be specified when `port` is a number");
     return out;
 }
 
-std::vector<NetworkPolicy::Rule> readRules(const Field& list, const std::string& peersKey)
+std::vector<NetworkPolicy::Rule> readRules(const ManifestField& list, const std::string& peersKey)
 {
     std::vector<NetworkPolicy::Rule> rules;
-    for (const Field& field : list.items()) {
-        field.knows({peersKey, "ports"});
+    for (const ManifestField& field : list.items()) {
+        field.checkKeys({peersKey, "ports"});
         auto& rule = rules.emplace_back();
-        for (const Field& peer : field[peersKey].items()) {
-            peer.knows({"podSelector"}, {"namespaceSelector", "ipBlock"});
-            if (!peer["namespaceSelector"].isGiven() && !peer["ipBlock"].isGiven())
+        for (const ManifestField& peer : field[peersKey].items()) {
+            peer.checkKeys({"podSelector"}, {"namespaceSelector", "ipBlock"});
+            if (!peer["namespaceSelector"].isSet() && !peer["ipBlock"].isSet())
                 peer["podSelector"].required();
             rule.peers.push_back({.pods = readSelector(peer["podSelector"]),
                 .namespaces = readSelector(peer["namespaceSelector"]),
-                .isIpBlock = peer["ipBlock"].isGiven()});
+                .isIpBlock = peer["ipBlock"].isSet()});
         }
-        for (const Field& port : field["ports"].items())
+        for (const ManifestField& port : field["ports"].items())
             rule.ports.push_back(readPort(port));
     }
     return rules;
@@ -50,32 +50,32 @@ std::vector<NetworkPolicy::Rule> readRules(const Field& list, const std::string&
 
 bool matchesPeer(const NetworkPolicy& policy, const NetworkPolicy::Peer& peer, const Pod* pod)
 {
-    return pod != nullptr && !peer.isIpBlock && (!peer.pods.isGiven || peer.pods.matches(pod->labels)) &&
-        (peer.namespaces.isGiven ? peer.namespaces.matchesNamespace(pod->nameSpace)
-                                 : mayBeSameNamespace(policy.nameSpace, pod->nameSpace));
+    return pod != nullptr && !peer.isIpBlock && (!peer.pods.isSet || peer.pods.matches(pod->labels)) &&
+        (peer.namespaces.isSet ? peer.namespaces.matchesNamespace(pod->nameSpace)
+                               : mayBeSameNamespace(policy.nameSpace, pod->nameSpace));
 }
 
 } // namespace
 
-std::string readProtocol(const Field& port) { return port["protocol"].choice({"TCP", "UDP", "SCTP"}); }
+std::string readProtocol(const ManifestField& port) { return port["protocol"].choice({"TCP", "UDP", "SCTP"}); }
 
 bool NetworkPolicy::Port::covers(const Pod& destination, int number) const
 {
     return name.empty() ? number >= first && number <= last
                         : std::ranges::count(destination.ports,
-                              ContainerPort{.protocol = protocol, .name = name, .number = number}) > 0;
+                              ContainerPortSpec{.protocol = protocol, .name = name, .number = number}) > 0;
 }
 
-NetworkPolicy readNetworkPolicy(const Field& spec, const std::string& nameSpace)
+NetworkPolicy readNetworkPolicy(const ManifestField& spec, const std::string& nameSpace)
 {
-    spec.knows({"podSelector", "policyTypes", "ingress"}, {"egress"});
+    spec.checkKeys({"podSelector", "policyTypes", "ingress"}, {"egress"});
     NetworkPolicy policy{.nameSpace = nameSpace,
         .pods = readSelector(spec["podSelector"]),
         .ingress = readRules(spec["ingress"], "from"),
         .egress = readRules(spec["egress"], "to")};
-    policy.pods.isGiven = true; // here a missing selector is an empty one
+    policy.pods.isSet = true; // here a missing selector is an empty one
     std::vector<std::string> types;
-    for (const Field& type : spec["policyTypes"].items())
+    for (const ManifestField& type : spec["policyTypes"].items())
         types.push_back(spec.isForLab() ? type.choice({"Ingress"}) : type.choice({"Ingress", "Egress"}));
     if (!types.empty() && std::ranges::count(types, "Ingress") == 0)
         policy.ingress.reset();
@@ -87,20 +87,20 @@ NetworkPolicy readNetworkPolicy(const Field& spec, const std::string& nameSpace)
 bool allowsTraffic(
     const std::vector<NetworkPolicy>& policies, const Pod* from, const Pod& to, const std::string& protocol, int port)
 {
-    const auto isPort = [&](const NetworkPolicy::Port& one) {
-        return one.protocol == protocol && one.covers(to, port);
+    const auto matchesPort = [&](const NetworkPolicy::Port& rulePort) {
+        return rulePort.protocol == protocol && rulePort.covers(to, port);
     };
     // A pod that no policy selects allows all traffic. Otherwise the rules of all selecting policies are combined.
-    const auto allows = [&](NetworkPolicy::Rules NetworkPolicy::*direction, const Pod& own, const Pod* remote) {
+    const auto allows = [&](NetworkPolicy::Rules NetworkPolicy::*direction, const Pod& local, const Pod* remote) {
         bool isIsolated = false;
         for (const NetworkPolicy& policy : policies) {
-            if (!(policy.*direction) || !policy.selects(own))
+            if (!(policy.*direction) || !policy.selects(local))
                 continue;
             isIsolated = true;
             const auto isPeer = [&](const NetworkPolicy::Peer& peer) { return matchesPeer(policy, peer, remote); };
             for (const auto& rule : *(policy.*direction))
                 if ((rule.peers.empty() || std::ranges::any_of(rule.peers, isPeer)) &&
-                    (rule.ports.empty() || std::ranges::any_of(rule.ports, isPort)))
+                    (rule.ports.empty() || std::ranges::any_of(rule.ports, matchesPort)))
                     return true;
         }
         return !isIsolated;

@@ -12,7 +12,7 @@ namespace halab::k8s {
 
 struct NetworkPolicy {
     struct Peer {
-        Selector pods = {}, namespaces = {};
+        KubernetesSelector pods = {}, namespaces = {};
         bool isIpBlock = false; ///< Matches nothing here, because the model has no addresses.
     };
     /// A range of ports, or the destination pod's port with this name and protocol.
@@ -30,7 +30,7 @@ struct NetworkPolicy {
     using Rules = std::optional<std::vector<Rule>>; ///< std::nullopt if the policy does not restrict that direction.
 
     std::string nameSpace;
-    Selector pods;
+    KubernetesSelector pods;
     Rules ingress, egress;
 
     bool selects(const Pod& pod) const
@@ -39,10 +39,10 @@ struct NetworkPolicy {
     }
 };
 
-NetworkPolicy readNetworkPolicy(const Field& spec, const std::string& nameSpace = {});
+NetworkPolicy readNetworkPolicy(const ManifestField& spec, const std::string& nameSpace = {});
 
 /// Reads the `protocol` of a port of a container or a policy.
-std::string readProtocol(const Field& port);
+std::string readProtocol(const ManifestField& port);
 
 /// Returns whether traffic may leave `from` and enter `to`. `from` is nullptr for a sender that is not a pod.
 bool allowsTraffic(

@@ -9,23 +9,23 @@
 
 namespace halab::k8s {
 
-struct ContainerPort {
+struct ContainerPortSpec {
     std::string protocol, name;
     int number = 0;
 
-    bool operator==(const ContainerPort&) const = default;
+    bool operator==(const ContainerPortSpec&) const = default;
 };
 
 /// A term of podAntiAffinity, or a topologySpreadConstraint.
 struct SeparationRule {
-    Selector selector;
+    KubernetesSelector selector;
     std::string topologyKey;
     bool isRequired = false;
     std::vector<std::string> matchLabelKeys = {};
 
     // Anti-affinity only. If neither is given, the term applies to the pod's own namespace.
     std::vector<std::string> namespaces = {};
-    Selector namespaceSelector = {};
+    KubernetesSelector namespaceSelector = {};
 
     // Spread constraints only.
     int maxSkew = 1, minDomains = 1;
@@ -37,7 +37,7 @@ struct SeparationRule {
 struct SchedulingRules {
     std::vector<SeparationRule> antiAffinity = {}, spread = {};
     /// nodeSelector and required nodeAffinity. A node must match one of these, unless there are none.
-    std::vector<Selector> nodeTerms = {};
+    std::vector<KubernetesSelector> nodeTerms = {};
     std::string nodeName = {}; ///< Bypasses the scheduler.
     std::vector<int> hostPorts = {};
 
@@ -47,7 +47,7 @@ struct SchedulingRules {
 struct Pod {
     std::string nameSpace = {};
     Labels labels = {};
-    std::vector<ContainerPort> ports = {};
+    std::vector<ContainerPortSpec> ports = {};
     SchedulingRules scheduling = {};
     std::string node = {}; ///< Empty while the pod is pending.
     bool isReady = true;

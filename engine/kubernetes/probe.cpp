@@ -11,7 +11,7 @@ Duration ProbeTiming::firstRunAfterStartup(Duration startupPassed) const
     return std::max(initialDelay, startupPassed);
 }
 
-ProbeTiming readProbeTiming(const Field& probe, const ProbeTiming& defaults)
+ProbeTiming readProbeTiming(const ManifestField& probe, const ProbeTiming& defaults)
 {
     constexpr int maxFactor = 50'000; // so that period × threshold fits into a Duration
     const auto read = [&](const char* key) { return std::min(probe[key].number(0, 0, maxCount), maxFactor); };

@@ -25,6 +25,6 @@ struct ProbeTiming {
 };
 
 /// Reads a probe's timing. Values that are missing or 0 are taken from `defaults`.
-ProbeTiming readProbeTiming(const Field& probe, const ProbeTiming& defaults = {});
+ProbeTiming readProbeTiming(const ManifestField& probe, const ProbeTiming& defaults = {});
 
 } // namespace halab::k8s

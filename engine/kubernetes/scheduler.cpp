@@ -8,8 +8,8 @@ namespace halab::k8s {
 
 namespace {
 
-const std::string requiredKey = "requiredDuringSchedulingIgnoredDuringExecution";
-const std::string preferredKey = "preferredDuringSchedulingIgnoredDuringExecution";
+const std::string requiredAffinityKey = "requiredDuringSchedulingIgnoredDuringExecution";
+const std::string preferredAffinityKey = "preferredDuringSchedulingIgnoredDuringExecution";
 
 std::optional<std::string_view> findLabel(const Labels& labels, const std::string& key)
 {
@@ -20,10 +20,10 @@ std::optional<std::string_view> findLabel(const Labels& labels, const std::strin
 /// Returns whether a rule of the pod `owner` applies to the pod `other`.
 bool ruleSelects(const SeparationRule& rule, const Pod& owner, const Pod& other)
 {
-    const auto isItsNamespace = [&](const std::string& name) { return mayBeSameNamespace(name, other.nameSpace); };
-    const bool isInNamespace = rule.namespaces.empty() && !rule.namespaceSelector.isGiven
-        ? isItsNamespace(owner.nameSpace)
-        : std::ranges::any_of(rule.namespaces, isItsNamespace) ||
+    const auto isOtherNamespace = [&](const std::string& name) { return mayBeSameNamespace(name, other.nameSpace); };
+    const bool isInNamespace = rule.namespaces.empty() && !rule.namespaceSelector.isSet
+        ? isOtherNamespace(owner.nameSpace)
+        : std::ranges::any_of(rule.namespaces, isOtherNamespace) ||
             rule.namespaceSelector.matchesNamespace(other.nameSpace);
     return isInNamespace && rule.selector.matches(other.labels) &&
         std::ranges::all_of(rule.matchLabelKeys, [&](const std::string& key) {
@@ -31,14 +31,16 @@ bool ruleSelects(const SeparationRule& rule, const Pod& owner, const Pod& other)
         });
 }
 
-bool matchesNodeTerms(const Pod& pod, const Node& node)
+bool matchesNodeTerms(const Pod& pod, const KubernetesNode& node)
 {
     const auto& terms = pod.scheduling.nodeTerms;
-    return terms.empty() || std::ranges::any_of(terms, [&](const Selector& term) { return term.matches(node.labels); });
+    return terms.empty() ||
+        std::ranges::any_of(terms, [&](const KubernetesSelector& term) { return term.matches(node.labels); });
 }
 
 /// Returns whether a required anti-affinity term of `owner` forbids this placement of `other`.
-bool repels(const Pod& owner, const Node& ownerNode, const Pod& other, const Node& otherNode)
+bool violatesAntiAffinity(
+    const Pod& owner, const KubernetesNode& ownerNode, const Pod& other, const KubernetesNode& otherNode)
 {
     return std::ranges::any_of(owner.scheduling.antiAffinity, [&](const SeparationRule& term) {
         const auto domain = findLabel(ownerNode.labels, term.topologyKey);
@@ -47,20 +49,21 @@ bool repels(const Pod& owner, const Node& ownerNode, const Pod& other, const Nod
     });
 }
 
-bool satisfiesSpread(const ClusterState& cluster, const Pod& pod, const Node& target, const SeparationRule& constraint)
+bool satisfiesSpread(
+    const ClusterState& cluster, const Pod& pod, const KubernetesNode& target, const SeparationRule& constraint)
 {
     // A node counts only if it has the topology labels of all required constraints.
-    const auto counts = [&](const Node& node) {
+    const auto isEligible = [&](const KubernetesNode& node) {
         return (!constraint.honorsTaints || !node.isCordoned) &&
             (!constraint.honorsNodeAffinity || matchesNodeTerms(pod, node)) &&
             std::ranges::all_of(pod.scheduling.spread,
-                [&](const auto& one) { return !one.isRequired || node.labels.contains(one.topologyKey); });
+                [&](const auto& rule) { return !rule.isRequired || node.labels.contains(rule.topologyKey); });
     };
-    if (!counts(target))
+    if (!isEligible(target))
         return false;
     std::map<std::string_view, int> podsByDomain;
     for (const auto& [name, node] : cluster.nodes)
-        if (counts(node))
+        if (isEligible(node))
             podsByDomain.try_emplace(node.labels.at(constraint.topologyKey));
     // Unlike everywhere else, an empty selector counts no pod.
     const bool hasSelector = !constraint.selector.requirements.empty() ||
@@ -68,39 +71,40 @@ bool satisfiesSpread(const ClusterState& cluster, const Pod& pod, const Node& ta
             constraint.matchLabelKeys, [&](const std::string& key) { return pod.labels.contains(key); });
     for (const Pod& other : cluster.pods) {
         const auto node = cluster.nodes.find(other.node);
-        if (hasSelector && node != cluster.nodes.end() && counts(node->second) && ruleSelects(constraint, pod, other))
+        if (hasSelector && node != cluster.nodes.end() && isEligible(node->second) &&
+            ruleSelects(constraint, pod, other))
             ++podsByDomain[node->second.labels.at(constraint.topologyKey)];
     }
-    const int here = podsByDomain[target.labels.at(constraint.topologyKey)];
-    int fewest = std::ssize(podsByDomain) < constraint.minDomains ? 0 : here;
+    const int targetCount = podsByDomain[target.labels.at(constraint.topologyKey)];
+    int minCount = std::ssize(podsByDomain) < constraint.minDomains ? 0 : targetCount;
     for (const auto& [domain, count] : podsByDomain)
-        fewest = std::min(fewest, count);
-    return here + (constraint.selector.matches(pod.labels) ? 1 : 0) - fewest <= constraint.maxSkew;
+        minCount = std::min(minCount, count);
+    return targetCount + (constraint.selector.matches(pod.labels) ? 1 : 0) - minCount <= constraint.maxSkew;
 }
 
-SeparationRule readRule(const Field& field, bool isRequired)
+SeparationRule readSeparationRule(const ManifestField& field, bool isRequired)
 {
-    const Field key = field["topologyKey"].required();
+    const ManifestField key = field["topologyKey"].required();
     return {.selector = readSelector(field["labelSelector"]),
         .topologyKey = field.isForLab() ? key.choice({hostnameLabel}) : key.text(),
         .isRequired = isRequired,
         .matchLabelKeys = field["matchLabelKeys"].textItems()};
 }
 
-SeparationRule readAffinityTerm(const Field& field, bool isRequired)
+SeparationRule readAffinityTerm(const ManifestField& field, bool isRequired)
 {
-    field.knows({"labelSelector", "topologyKey"}, {"matchLabelKeys", "namespaces", "namespaceSelector"});
-    auto term = readRule(field, isRequired);
+    field.checkKeys({"labelSelector", "topologyKey"}, {"matchLabelKeys", "namespaces", "namespaceSelector"});
+    auto term = readSeparationRule(field, isRequired);
     term.namespaces = field["namespaces"].textItems();
     term.namespaceSelector = readSelector(field["namespaceSelector"]);
     return term;
 }
 
-SeparationRule readSpreadConstraint(const Field& field)
+SeparationRule readSpreadConstraint(const ManifestField& field)
 {
-    field.knows({"maxSkew", "topologyKey", "whenUnsatisfiable", "labelSelector"},
+    field.checkKeys({"maxSkew", "topologyKey", "whenUnsatisfiable", "labelSelector"},
         {"matchLabelKeys", "minDomains", "nodeAffinityPolicy", "nodeTaintsPolicy"});
-    auto constraint = readRule(
+    auto constraint = readSeparationRule(
         field, field["whenUnsatisfiable"].required().choice({"DoNotSchedule", "ScheduleAnyway"}) == "DoNotSchedule");
     constraint.maxSkew = field["maxSkew"].required().number(1, 1, maxCount);
     constraint.minDomains = field["minDomains"].number(1, 1, maxCount);
@@ -110,15 +114,15 @@ SeparationRule readSpreadConstraint(const Field& field)
 }
 
 /// Reads the required node affinity terms, each combined with the nodeSelector.
-std::vector<Selector> readNodeTerms(const Field& spec)
+std::vector<KubernetesSelector> readNodeTerms(const ManifestField& spec)
 {
-    const Field affinity = spec["affinity"]["nodeAffinity"];
-    affinity.knows({requiredKey, preferredKey});
-    std::vector<Selector> terms;
-    for (const Field& term : affinity[requiredKey]["nodeSelectorTerms"].items())
+    const ManifestField affinity = spec["affinity"]["nodeAffinity"];
+    affinity.checkKeys({requiredAffinityKey, preferredAffinityKey});
+    std::vector<KubernetesSelector> terms;
+    for (const ManifestField& term : affinity[requiredAffinityKey]["nodeSelectorTerms"].items())
         terms.push_back(readSelector(term));
-    const auto common = Selector::ofLabels(spec["nodeSelector"].texts());
-    for (Selector& term : terms)
+    const auto common = KubernetesSelector::fromLabels(spec["nodeSelector"].textMap());
+    for (KubernetesSelector& term : terms)
         term.requirements.insert(term.requirements.end(), common.requirements.begin(), common.requirements.end());
     if (terms.empty() && !common.requirements.empty())
         terms.push_back(common);
@@ -127,15 +131,15 @@ std::vector<Selector> readNodeTerms(const Field& spec)
 
 } // namespace
 
-Node& ClusterState::addNode(const std::string& name)
+KubernetesNode& ClusterState::addNode(const std::string& name)
 {
-    return nodes.try_emplace(name, Node{{{hostnameLabel, name}}}).first->second;
+    return nodes.try_emplace(name, KubernetesNode{{{hostnameLabel, name}}}).first->second;
 }
 
 bool ClusterState::canSchedule(const Pod& pod, const std::string& node) const
 {
     const SchedulingRules& rules = pod.scheduling;
-    const Node& target = nodes.at(node);
+    const KubernetesNode& target = nodes.at(node);
     const auto usesSamePort = [&](const Pod& other) {
         return other.node == node &&
             std::ranges::find_first_of(rules.hostPorts, other.scheduling.hostPorts) != rules.hostPorts.end();
@@ -146,13 +150,14 @@ bool ClusterState::canSchedule(const Pod& pod, const std::string& node) const
         return rules.nodeName == node;
     // The anti-affinity of a running pod also keeps new pods away.
     const auto conflicts = [&](const Pod& other) {
-        const auto its = nodes.find(other.node);
-        return its != nodes.end() &&
-            (repels(pod, target, other, its->second) || repels(other, its->second, pod, target));
+        const auto otherNode = nodes.find(other.node);
+        return otherNode != nodes.end() &&
+            (violatesAntiAffinity(pod, target, other, otherNode->second) ||
+                violatesAntiAffinity(other, otherNode->second, pod, target));
     };
     return !target.isCordoned && std::ranges::none_of(pods, conflicts) &&
-        std::ranges::all_of(
-            rules.spread, [&](const auto& one) { return !one.isRequired || satisfiesSpread(*this, pod, target, one); });
+        std::ranges::all_of(rules.spread,
+            [&](const auto& rule) { return !rule.isRequired || satisfiesSpread(*this, pod, target, rule); });
 }
 
 int ClusterState::countAvoidedPods(const Pod& pod, const std::string& node) const
@@ -165,21 +170,21 @@ int ClusterState::countAvoidedPods(const Pod& pod, const std::string& node) cons
     return count;
 }
 
-SchedulingRules readSchedulingRules(const Field& spec)
+SchedulingRules readSchedulingRules(const ManifestField& spec)
 {
-    spec["affinity"].knows({"podAntiAffinity"}, {"nodeAffinity"});
-    const Field antiAffinity = spec["affinity"]["podAntiAffinity"];
-    antiAffinity.knows({requiredKey, preferredKey});
+    spec["affinity"].checkKeys({"podAntiAffinity"}, {"nodeAffinity"});
+    const ManifestField antiAffinity = spec["affinity"]["podAntiAffinity"];
+    antiAffinity.checkKeys({requiredAffinityKey, preferredAffinityKey});
     spec["schedulerName"].choice({"default-scheduler", ""});
     SchedulingRules rules{.nodeTerms = readNodeTerms(spec), .nodeName = spec["nodeName"].text()};
-    for (const Field& term : antiAffinity[requiredKey].items())
+    for (const ManifestField& term : antiAffinity[requiredAffinityKey].items())
         rules.antiAffinity.push_back(readAffinityTerm(term, true));
-    for (const Field& weighted : antiAffinity[preferredKey].items()) {
-        weighted.knows({"weight", "podAffinityTerm"});
+    for (const ManifestField& weighted : antiAffinity[preferredAffinityKey].items()) {
+        weighted.checkKeys({"weight", "podAffinityTerm"});
         weighted["weight"].required().number(1, 1, 100);
         rules.antiAffinity.push_back(readAffinityTerm(weighted["podAffinityTerm"], false));
     }
-    for (const Field& constraint : spec["topologySpreadConstraints"].items())
+    for (const ManifestField& constraint : spec["topologySpreadConstraints"].items())
         rules.spread.push_back(readSpreadConstraint(constraint));
     return rules;
 }

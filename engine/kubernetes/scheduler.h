@@ -13,18 +13,18 @@ namespace halab::k8s {
 
 inline constexpr char hostnameLabel[] = "kubernetes.io/hostname", zoneLabel[] = "topology.kubernetes.io/zone";
 
-struct Node {
+struct KubernetesNode {
     Labels labels;
     bool isCordoned = false;
 };
 
 /// The nodes of a cluster, and the pods that are bound to them.
 struct ClusterState {
-    std::map<std::string, Node> nodes = {};
+    std::map<std::string, KubernetesNode> nodes = {};
     std::vector<Pod> pods = {};
 
     /// Adds a node with its hostname label.
-    Node& addNode(const std::string& name);
+    KubernetesNode& addNode(const std::string& name);
     /// Returns whether a new pod may be bound to the node.
     bool canSchedule(const Pod& pod, const std::string& node) const;
     /// Counts the pods on the node that the pod's rules select, whether they are required or only preferred.
@@ -32,6 +32,6 @@ struct ClusterState {
 };
 
 /// Reads everything but the host ports from the `spec` of a pod, or of a resource of the Prometheus operator.
-SchedulingRules readSchedulingRules(const Field& spec);
+SchedulingRules readSchedulingRules(const ManifestField& spec);
 
 } // namespace halab::k8s

@@ -14,7 +14,7 @@ namespace halab::k8s {
 using Labels = std::map<std::string, std::string>;
 
 /// A LabelSelector. A missing selector matches nothing, and an empty one matches everything.
-struct Selector {
+struct KubernetesSelector {
     struct Requirement {
         std::string key;
         std::vector<std::string> values; ///< If empty, the label only has to exist.
@@ -24,10 +24,10 @@ struct Selector {
     };
 
     /// False if the manifest omits the selector.
-    bool isGiven = false;
+    bool isSet = false;
     std::vector<Requirement> requirements = {};
 
-    static Selector ofLabels(const Labels& labels);
+    static KubernetesSelector fromLabels(const Labels& labels);
 
     bool matches(const Labels& labels) const;
     /// Treats this as a namespaceSelector. The model knows only the label that holds the namespace's name.
@@ -35,10 +35,10 @@ struct Selector {
     /// Returns whether matchesNamespace() is certain, and does not depend on labels or a name that are unknown.
     bool canDecideNamespace(const std::string& name) const;
 
-    bool operator==(const Selector&) const = default;
+    bool operator==(const KubernetesSelector&) const = default;
 };
 
-Selector readSelector(const Field& field);
+KubernetesSelector readSelector(const ManifestField& field);
 
 /// Returns whether two namespaces can be equal. An empty name can be any namespace, because it is chosen when the
 /// manifest is applied.

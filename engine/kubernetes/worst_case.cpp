@@ -22,9 +22,10 @@ void normalizeTopology(Pod& pod)
     for (auto* rules : {&pod.scheduling.antiAffinity, &pod.scheduling.spread})
         for (SeparationRule& rule : *rules)
             rule.topologyKey = isZone(rule.topologyKey) ? zoneLabel : hostnameLabel;
-    for (Selector& term : pod.scheduling.nodeTerms) {
-        std::erase_if(term.requirements,
-            [&](const auto& one) { return one.values.empty() || (!isZone(one.key) && one.key != hostnameLabel); });
+    for (KubernetesSelector& term : pod.scheduling.nodeTerms) {
+        std::erase_if(term.requirements, [&](const auto& requirement) {
+            return requirement.values.empty() || (!isZone(requirement.key) && requirement.key != hostnameLabel);
+        });
         for (auto& requirement : term.requirements)
             requirement.key = isZone(requirement.key) ? zoneLabel : hostnameLabel;
     }
@@ -36,9 +37,9 @@ std::set<std::string> allowedValues(const Pod& pod, const std::string& key)
     if (key == hostnameLabel && !pod.scheduling.nodeName.empty())
         return {pod.scheduling.nodeName};
     std::set<std::string> values;
-    for (const Selector& term : pod.scheduling.nodeTerms) {
-        const auto limit =
-            std::ranges::find_if(term.requirements, [&](const auto& one) { return one.key == key && !one.isNegated; });
+    for (const KubernetesSelector& term : pod.scheduling.nodeTerms) {
+        const auto limit = std::ranges::find_if(term.requirements,
+            [&](const auto& requirement) { return requirement.key == key && !requirement.isNegated; });
         if (limit == term.requirements.end())
             return {};
         for (const auto& value : limit->values)
@@ -82,7 +83,7 @@ public:
     bool fitAllOnOneNode()
     {
         const bool needsZone = std::ranges::any_of(m_pods, [&](const Pod& pod) { return dependsOnZone(pod); });
-        const auto candidates = m_order;
+        const auto candidates = m_nodeOrder;
         for (const auto& node : candidates) // a spread constraint compares with the emptiest node
             addSpareNode(zoneOf(node));
         return std::ranges::any_of(candidates, [&](const std::string& node) {
@@ -133,15 +134,15 @@ private:
 
     void addNode(const std::string& name, const std::string& zone)
     {
-        Node& node = m_state.addNode(name);
+        KubernetesNode& node = m_state.addNode(name);
         node.isCordoned = true;
         if (!zone.empty())
             node.labels[zoneLabel] = zone;
-        m_order.push_back(name);
+        m_nodeOrder.push_back(name);
     }
 
     /// The space makes the name differ from every hostname.
-    void addSpareNode(const std::string& zone) { addNode("spare " + std::to_string(m_order.size()), zone); }
+    void addSpareNode(const std::string& zone) { addNode("spare " + std::to_string(m_nodeOrder.size()), zone); }
 
     bool tryBind(const Pod& pod, const std::string& node)
     {
@@ -158,7 +159,7 @@ private:
         const auto hosts = allowedValues(pod, hostnameLabel), zones = allowedValues(pod, zoneLabel);
         const bool needsZone = dependsOnZone(pod);
         std::vector<std::string> candidates(hosts.begin(), hosts.end());
-        for (const auto& node : m_order)
+        for (const auto& node : m_nodeOrder)
             if (hosts.empty() && !m_namedNodes.contains(node) && zoneOf(node).empty() != needsZone &&
                 (zones.empty() || zones.contains(zoneOf(node))))
                 candidates.push_back(node);
@@ -187,7 +188,7 @@ private:
 
     std::vector<Pod> m_pods;
     ClusterState m_state;
-    std::vector<std::string> m_order; ///< The nodes in the order in which they were added.
+    std::vector<std::string> m_nodeOrder; ///< The nodes in the order in which they were added.
     /// Nodes that a pod requests by name.
     std::set<std::string> m_namedNodes;
     std::map<std::string, std::string> m_displayNames;

@@ -7,12 +7,12 @@
 
 namespace halab::lab {
 
-namespace saved_run_detail {
+namespace {
 
-constexpr std::size_t stepsMax = 200, hintsMax = 50, bytesMax = 256 * 1024;
-constexpr double seedMax = 1e15; ///< Small enough to be exact as a JSON number.
+constexpr std::size_t savedStepsMax = 200, savedHintsMax = 50, savedRunBytesMax = 256 * 1024;
+constexpr double savedSeedMax = 1e15; ///< Small enough to be exact as a JSON number.
 
-SavedStep stepFrom(const json::Value& value)
+SavedStep parseSavedStep(const json::Value& value)
 {
     SavedStep step;
     step.id = value["id"].text();
@@ -29,21 +29,21 @@ SavedStep stepFrom(const json::Value& value)
     return step;
 }
 
-SavedStep stepOf(const StepView& step)
+SavedStep captureSavedStep(const StepView& step)
 {
     SavedStep out{
         .id = step.id, .solved = step.solved, .skipped = step.state == StepState::Skipped, .points = {}, .answers = {}};
     for (const auto& check : step.checks) {
         out.points[check.id] = check.earned;
         for (const auto& question : check.questions) {
-            if (!question.wantsAll) // for multi-answer questions, the lab's solution supplies all answers
+            if (!question.requiresAllCorrect) // for multi-answer questions, the lab's solution supplies all answers
                 out.answers[question.id] = question.answer;
         }
     }
     return out;
 }
 
-std::vector<int> hintsOf(const StepView& step)
+std::vector<int> shownHintIndexes(const StepView& step)
 {
     std::vector<int> out;
     for (std::size_t i = 0; i < step.hints.size(); ++i) {
@@ -53,7 +53,7 @@ std::vector<int> hintsOf(const StepView& step)
     return out;
 }
 
-} // namespace saved_run_detail
+} // namespace
 
 int SavedRun::score() const
 {
@@ -65,17 +65,17 @@ int SavedRun::score() const
     return std::max(0, sum);
 }
 
-SavedRun savedRunOf(const GuideView& guide, const std::string& timing, std::uint64_t seed)
+SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std::uint64_t seed)
 {
     SavedRun out{.timing = timing, .seed = seed, .steps = {}, .hintCost = guide.hintCost};
     if (guide.finished || !guide.ready)
         return out;
     for (const auto& step : guide.steps) {
         if (step.state != StepState::Passed && step.state != StepState::Skipped) {
-            out.hints = saved_run_detail::hintsOf(step);
+            out.shownHints = shownHintIndexes(step);
             break;
         }
-        out.steps.push_back(saved_run_detail::stepOf(step));
+        out.steps.push_back(captureSavedStep(step));
     }
     return out;
 }
@@ -96,28 +96,28 @@ std::string toJson(const SavedRun& run)
         out.endObject().endObject();
     }
     out.endArray().key("hints").beginArray();
-    for (const int hint : run.hints)
+    for (const int hint : run.shownHints)
         out.integer(hint);
     out.endArray().endObject();
     return out.take();
 }
 
-Result<SavedRun> savedRunFrom(const std::string& text)
+Result<SavedRun> parseSavedRun(const std::string& text)
 {
-    if (text.size() > saved_run_detail::bytesMax)
+    if (text.size() > savedRunBytesMax)
         return fail(ErrorKind::Limit, "a saved run of " + std::to_string(text.size()) + " bytes is too long");
     const auto value = json::parse(text);
     HALAB_TRY(value);
     SavedRun out;
     out.timing = (*value)["timing"].text();
-    out.seed = static_cast<std::uint64_t>(std::clamp((*value)["seed"].numberOr(0), 0.0, saved_run_detail::seedMax));
+    out.seed = static_cast<std::uint64_t>(std::clamp((*value)["seed"].numberOr(0), 0.0, savedSeedMax));
     out.hintCost = static_cast<int>(std::clamp((*value)["hint_cost"].numberOr(0), 0.0, 100.0));
     const auto& steps = (*value)["steps"];
-    for (std::size_t i = 0; i < std::min(steps.size(), saved_run_detail::stepsMax); ++i)
-        out.steps.push_back(saved_run_detail::stepFrom(steps.at(i)));
+    for (std::size_t i = 0; i < std::min(steps.size(), savedStepsMax); ++i)
+        out.steps.push_back(parseSavedStep(steps.at(i)));
     const auto& hints = (*value)["hints"];
-    for (std::size_t i = 0; i < std::min(hints.size(), saved_run_detail::hintsMax); ++i)
-        out.hints.push_back(static_cast<int>(std::clamp(hints.at(i).numberOr(0), 0.0, 100.0)));
+    for (std::size_t i = 0; i < std::min(hints.size(), savedHintsMax); ++i)
+        out.shownHints.push_back(static_cast<int>(std::clamp(hints.at(i).numberOr(0), 0.0, 100.0)));
     return out;
 }
 

@@ -27,16 +27,17 @@ struct SavedRun {
     std::vector<SavedStep> steps; ///< The finished steps, in order.
     /// Points deducted for hints.
     int hintCost = 0;
-    std::vector<int> hints = {}; ///< Indexes of the hints already shown in the current step. Included in `hintCost`.
+    /// Indexes of the hints already shown in the current step. Included in `hintCost`.
+    std::vector<int> shownHints = {};
 
     int score() const;
 };
 
 /// Captures the progress of a running lab. The result has no steps if none is finished yet, or if the exercise is
 /// complete.
-SavedRun savedRunOf(const GuideView& guide, const std::string& timing, std::uint64_t seed = 0);
+SavedRun captureSavedRun(const GuideView& guide, const std::string& timing, std::uint64_t seed = 0);
 
 std::string toJson(const SavedRun& run);
-Result<SavedRun> savedRunFrom(const std::string& text);
+Result<SavedRun> parseSavedRun(const std::string& text);
 
 } // namespace halab::lab

@@ -130,7 +130,7 @@ public:
     virtual Status removeNode(const std::string& node, Actor by) = 0;  ///< stops it, and takes it out of the others' configuration
     virtual Status restoreNode(const std::string& node, Actor by) = 0; ///< undoes removeNode
     /// Changes its machines and zones; nodes run on. Returns the machine or zone that was added, or that something went to.
-    virtual Result<std::string> redesign(const Redesign& change, Actor by) = 0;
+    virtual Result<std::string> redesign(const SiteEdit& change, Actor by) = 0;
     /// The cluster as it is now, as the files of a lab folder: "lab.yaml", "conf/alertmanager.yml".
     virtual std::map<std::string, std::string> asLabFiles() const = 0;
 

@@ -6,10 +6,10 @@
 
 namespace halab::lab {
 
-namespace silence_file {
+namespace {
 
 /// Writes the fields that are needed to create a silence, in the order that the API uses.
-void writeRest(json::Writer& out, const json::Value& silence)
+void writeSilenceFields(json::Writer& out, const json::Value& silence)
 {
     for (const auto* key : {"comment", "createdBy", "endsAt"})
         out.field(key, silence[key].text());
@@ -24,7 +24,7 @@ void writeRest(json::Writer& out, const json::Value& silence)
 }
 
 /// Returns why `silence` is invalid, or an empty string if it is valid.
-std::string whatIsMissing(const json::Value& silence)
+std::string silenceValidationError(const json::Value& silence)
 {
     if (!silence.object())
         return "it is not a silence";
@@ -43,9 +43,9 @@ std::string whatIsMissing(const json::Value& silence)
 }
 
 /// Parses the file, and validates that it is a list of silences.
-Result<json::Value> read(std::string_view file)
+Result<json::Value> parseSilenceFile(std::string_view file)
 {
-    if (file.size() > silenceFileMax)
+    if (file.size() > silenceFileBytesMax)
         return fail(ErrorKind::Limit, "the file is larger than 4 MiB");
     if (file.find_first_not_of(" \t\r\n") == std::string_view::npos)
         return fail(ErrorKind::InvalidInput, "the file is empty");
@@ -59,91 +59,92 @@ Result<json::Value> read(std::string_view file)
         return fail(ErrorKind::Limit,
             "the file has " + std::to_string(list->size()) + " silences; you can import at most 1000 at once");
     for (std::size_t i = 0; i < list->size(); ++i) {
-        if (const auto missing = whatIsMissing(list->at(i)); !missing.empty())
-            return fail(ErrorKind::InvalidInput, "entry " + std::to_string(i + 1) + " of the file: " + missing);
+        if (const auto error = silenceValidationError(list->at(i)); !error.empty())
+            return fail(ErrorKind::InvalidInput, "entry " + std::to_string(i + 1) + " of the file: " + error);
     }
     return list;
 }
 
 /// One import in progress. Kept alive by the callbacks of its requests.
-class Import : public std::enable_shared_from_this<Import> {
+class SilenceImporter : public std::enable_shared_from_this<SilenceImporter> {
 public:
-    Import(AskAlertmanager ask, json::Value silences, SilencesImported done)
-        : m_ask(std::move(ask))
+    SilenceImporter(AlertmanagerRequestSender sendRequest, json::Value silences, SilenceImportCallback done)
+        : m_sendRequest(std::move(sendRequest))
         , m_silences(std::move(silences))
         , m_done(std::move(done))
     {
     }
 
-    void next()
+    void postNext()
     {
-        if (m_at == m_silences.size())
+        if (m_index == m_silences.size())
             return m_done(std::move(m_result));
-        post(!m_silences.at(m_at)["id"].text().empty());
+        post(!m_silences.at(m_index)["id"].text().empty());
     }
 
 private:
     void post(bool withId)
     {
-        const auto& silence = m_silences.at(m_at);
+        const auto& silence = m_silences.at(m_index);
         json::Writer body;
         body.beginObject();
         if (withId)
             body.field("id", silence["id"].text());
-        writeRest(body, silence);
+        writeSilenceFields(body, silence);
         http::Request request;
         request.method = "POST";
         request.path = "/api/v2/silences";
         request.headers = {{"Content-Type", "application/json"}};
         request.body = body.endObject().take();
-        m_ask(std::move(request),
-            [self = shared_from_this(), withId](const Result<http::Response>& answer) { self->heard(answer, withId); });
+        m_sendRequest(std::move(request), [self = shared_from_this(), withId](const Result<http::Response>& response) {
+            self->onResponse(response, withId);
+        });
     }
 
-    void heard(const Result<http::Response>& answer, bool withId)
+    void onResponse(const Result<http::Response>& response, bool withId)
     {
-        if (!answer)
-            return m_done(tl::unexpected(answer.error()));
-        if (answer->status == 404 && withId)
+        if (!response)
+            return m_done(tl::unexpected(response.error()));
+        if (response->status == 404 && withId)
             return post(false); // unknown ID: create a new silence
-        if (answer->status == 200) {
-            ++m_result.count;
+        if (response->status == 200) {
+            ++m_result.acceptedCount;
         } else {
-            const auto said = json::parse(answer->body);
-            const auto plain = said && said->object() ? (*said)["message"].text()
-                : said                                ? said->text(answer->body)
-                                                      : answer->body;
-            m_result.refused.push_back(plain.substr(0, 300));
+            const auto parsed = json::parse(response->body);
+            const auto message = parsed && parsed->object() ? (*parsed)["message"].text()
+                : parsed                                    ? parsed->text(response->body)
+                                                            : response->body;
+            m_result.rejections.push_back(message.substr(0, 300));
         }
-        ++m_at;
-        next();
+        ++m_index;
+        postNext();
     }
 
-    AskAlertmanager m_ask;
+    AlertmanagerRequestSender m_sendRequest;
     json::Value m_silences;
-    SilencesImported m_done;
-    std::size_t m_at = 0;
-    ImportedSilences m_result;
+    SilenceImportCallback m_done;
+    std::size_t m_index = 0;
+    SilenceImportResult m_result;
 };
 
-} // namespace silence_file
+} // namespace
 
-Result<std::string> silenceFile(std::string_view answer)
+Result<std::string> exportSilences(std::string_view responseBody)
 {
-    const auto all = json::parse(answer);
-    if (!all || !all->array())
+    const auto silences = json::parse(responseBody);
+    if (!silences || !silences->array())
         return fail(ErrorKind::InvalidInput, "the answer is not a list of silences");
     json::Writer out;
     out.beginArray();
-    for (std::size_t i = 0; i < all->size(); ++i) {
-        const auto& silence = all->at(i);
+    for (std::size_t i = 0; i < silences->size(); ++i) {
+        const auto& silence = silences->at(i);
         const auto state = silence["status"]["state"].text();
         if (state == "expired")
             continue;
         out.beginObject().field("id", silence["id"].text());
         out.key("status").beginObject().field("state", state).endObject();
         out.field("updatedAt", silence["updatedAt"].text());
-        silence_file::writeRest(out, silence);
+        writeSilenceFields(out, silence);
         out.endObject();
     }
     return out.endArray().take() + "\n";
@@ -151,17 +152,18 @@ Result<std::string> silenceFile(std::string_view answer)
 
 Result<std::size_t> countSilences(std::string_view file)
 {
-    const auto list = silence_file::read(file);
+    const auto list = parseSilenceFile(file);
     HALAB_TRY(list);
     return list->size();
 }
 
-void importSilences(const AskAlertmanager& ask, std::string_view file, const SilencesImported& done)
+void importSilences(
+    const AlertmanagerRequestSender& sendRequest, std::string_view file, const SilenceImportCallback& done)
 {
-    auto list = silence_file::read(file);
+    auto list = parseSilenceFile(file);
     if (!list)
         return done(tl::unexpected(list.error()));
-    std::make_shared<silence_file::Import>(ask, std::move(*list), done)->next();
+    std::make_shared<SilenceImporter>(sendRequest, std::move(*list), done)->postNext();
 }
 
 } // namespace halab::lab

@@ -13,29 +13,30 @@
 
 namespace halab::lab {
 
-inline constexpr std::size_t silenceFileMax = 4 << 20;
+inline constexpr std::size_t silenceFileBytesMax = 4 << 20;
 inline constexpr std::size_t silencesInFileMax = 1000;
 
 /// Follows an Alertmanager's name in a “ui.opened” event, to record that its silences were saved to a file.
-inline constexpr char silencesSaved[] = "/silences/saved";
+inline constexpr char silencesSavedSuffix[] = "/silences/saved";
 
 /// Converts a response of /api/v2/silences into the file's content, omitting expired silences.
-Result<std::string> silenceFile(std::string_view answer);
+Result<std::string> exportSilences(std::string_view responseBody);
 
 /// Returns the number of silences in the file's content, or a user-facing error if it is invalid.
 Result<std::size_t> countSilences(std::string_view file);
 
-struct ImportedSilences {
-    std::size_t count = 0;
-    std::vector<std::string> refused; ///< Alertmanager's error message for each rejected silence.
+struct SilenceImportResult {
+    std::size_t acceptedCount = 0;
+    std::vector<std::string> rejections; ///< Alertmanager's error message for each rejected silence.
 };
 
 /// Sends a request to an Alertmanager, and passes the response to the callback.
-using AskAlertmanager = std::function<void(http::Request, std::function<void(Result<http::Response>)>)>;
-using SilencesImported = std::function<void(Result<ImportedSilences>)>;
+using AlertmanagerRequestSender = std::function<void(http::Request, std::function<void(Result<http::Response>)>)>;
+using SilenceImportCallback = std::function<void(Result<SilenceImportResult>)>;
 
 /// Posts the silences one at a time, as amtool does: with their old ID if the Alertmanager still knows it, otherwise as
 /// new ones. `done` gets an error if the file is invalid or the Alertmanager does not respond.
-void importSilences(const AskAlertmanager& ask, std::string_view file, const SilencesImported& done);
+void importSilences(
+    const AlertmanagerRequestSender& sendRequest, std::string_view file, const SilenceImportCallback& done);
 
 } // namespace halab::lab

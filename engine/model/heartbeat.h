@@ -13,10 +13,10 @@ namespace halab::model {
 
 namespace heartbeat_detail {
 
-inline constexpr auto names =
+inline constexpr auto heartbeatNames =
     std::to_array<std::string_view>({"watchdog", "deadmansswitch", "deadmanswitch", "deadman", "heartbeat"});
 
-inline std::string lettersOf(std::string_view text)
+inline std::string normalizeAlertName(std::string_view text)
 {
     std::string out = lowerAscii(std::string(text));
     std::erase_if(out, [](char c) { return c == '_' || c == '-'; });
@@ -30,7 +30,7 @@ inline std::string lettersOf(std::string_view text)
 inline bool isHeartbeatName(std::string_view alertName)
 {
     using namespace heartbeat_detail;
-    return std::ranges::find(names, lettersOf(alertName)) != names.end();
+    return std::ranges::find(heartbeatNames, normalizeAlertName(alertName)) != heartbeatNames.end();
 }
 
 /// Returns true if `text`, such as a longer name or a matcher, contains a heartbeat name. Use it only together with
@@ -38,8 +38,9 @@ inline bool isHeartbeatName(std::string_view alertName)
 inline bool mentionsHeartbeat(std::string_view text)
 {
     using namespace heartbeat_detail;
-    return std::ranges::any_of(
-        names, [letters = lettersOf(text)](std::string_view name) { return letters.find(name) != std::string::npos; });
+    return std::ranges::any_of(heartbeatNames, [normalized = normalizeAlertName(text)](std::string_view name) {
+        return normalized.find(name) != std::string::npos;
+    });
 }
 
 } // namespace halab::model

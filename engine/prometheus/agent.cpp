@@ -9,20 +9,20 @@ namespace halab::prometheus {
 
 namespace {
 
-constexpr std::string_view agentFlags = "storage.agent.";
-constexpr std::array<std::string_view, 5> serverFlags{
+constexpr std::string_view agentFlagPrefix = "storage.agent.";
+constexpr std::array<std::string_view, 5> serverFlagPrefixes{
     "storage.tsdb.", "storage.remote.read-", "rules.", "alertmanager.", "query."};
 
-bool isOfServers(std::string_view flag)
+bool isServerOnlyFlag(std::string_view flag)
 {
-    return std::ranges::any_of(serverFlags, [&](std::string_view begin) { return flag.starts_with(begin); });
+    return std::ranges::any_of(serverFlagPrefixes, [&](std::string_view prefix) { return flag.starts_with(prefix); });
 }
 
 /// The paths below /api/v1 that an agent serves. The rest of the API needs the storage or the rules.
-constexpr std::array<std::string_view, 10> answered{"/targets", "/targets/metadata", "/metadata", "/scrape_pools",
+constexpr std::array<std::string_view, 10> agentApiPaths{"/targets", "/targets/metadata", "/metadata", "/scrape_pools",
     "/status/config", "/status/flags", "/status/runtimeinfo", "/status/buildinfo", "/status/walreplay", "/write"};
 
-http::Response plain(int status, std::string text)
+http::Response plainTextResponse(int status, std::string text)
 {
     return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(text)};
 }
@@ -31,34 +31,34 @@ http::Response plain(int status, std::string text)
 
 Status checkModeFlags(const std::vector<std::string>& arguments, const Options& options)
 {
-    std::string wrong;
+    std::string invalidFlags;
     for (const auto& argument : arguments) {
         if (!argument.starts_with("--"))
             continue;
         auto name = argument.substr(2, argument.find('=') - 2);
         if (name.starts_with("no-"))
             name.erase(0, 3);
-        if (options.agent.isOn ? isOfServers(name) : name.starts_with(agentFlags))
-            wrong += (wrong.empty() ? "" : " ") + goQuote("--" + name);
+        if (options.agent.isOn ? isServerOnlyFlag(name) : name.starts_with(agentFlagPrefix))
+            invalidFlags += (invalidFlags.empty() ? "" : " ") + goQuote("--" + name);
     }
-    if (wrong.empty())
+    if (invalidFlags.empty())
         return {};
     return fail(ErrorKind::InvalidInput,
         std::string("The following flag(s) can ") + (options.agent.isOn ? "not" : "only") +
-            " be used in agent mode: [" + wrong + "]");
+            " be used in agent mode: [" + invalidFlags + "]");
 }
 
 Status checkAgentConfig(const Config& config)
 {
-    const auto refuse = [](const char* field) {
+    const auto reject = [](const char* field) {
         return fail(ErrorKind::InvalidInput, std::string("field ") + field + " is not allowed in agent mode");
     };
     if (!config.alertmanagers.empty() || !config.alertRelabelConfigs.empty())
-        return refuse("alerting");
+        return reject("alerting");
     if (!config.ruleFiles.empty())
-        return refuse("rule_files");
+        return reject("rule_files");
     if (!config.remoteReads.empty())
-        return refuse("remote_read");
+        return reject("remote_read");
     return {};
 }
 
@@ -72,26 +72,27 @@ StorageOptions agentStorage(const Options& options)
     return storage;
 }
 
-std::optional<http::Response> agentAnswer(std::string_view path)
+std::optional<http::Response> agentModeResponse(std::string_view path)
 {
-    constexpr std::string_view api = "/api/v1";
+    constexpr std::string_view apiPrefix = "/api/v1";
     if (path == "/-/ready")
-        return plain(200, "Prometheus Agent is Ready.\n");
+        return plainTextResponse(200, "Prometheus Agent is Ready.\n");
     if (path == "/-/healthy")
-        return plain(200, "Prometheus Agent is Healthy.\n");
+        return plainTextResponse(200, "Prometheus Agent is Healthy.\n");
     if (path == "/federate")
-        return plain(500, "unsupported operation with WAL-only storage\n");
-    if (!path.starts_with(api) || std::ranges::find(answered, path.substr(api.size())) != answered.end())
+        return plainTextResponse(500, "unsupported operation with WAL-only storage\n");
+    if (!path.starts_with(apiPrefix) ||
+        std::ranges::find(agentApiPaths, path.substr(apiPrefix.size())) != agentApiPaths.end())
         return std::nullopt;
     return http::Response{.status = 422,
         .headers = {{"Content-Type", "application/json"}},
         .body = R"({"status":"error","errorType":"execution","error":"unavailable with Prometheus Agent"})"};
 }
 
-std::int64_t oldestKept(const AgentOptions& options, std::int64_t sent, Time now)
+std::int64_t oldestRetainedTimestamp(const AgentOptions& options, std::int64_t sent, Time now)
 {
-    const auto waited = sent - options.retentionMin / std::chrono::milliseconds{1};
-    return std::max({waited, std::int64_t{0}, unixMilliseconds(now - options.retentionMax)});
+    const auto retentionStart = sent - options.retentionMin / std::chrono::milliseconds{1};
+    return std::max({retentionStart, std::int64_t{0}, unixMilliseconds(now - options.retentionMax)});
 }
 
 void declareAgentMetrics(exposition::Registry& metrics, const tsdb::Head& head)

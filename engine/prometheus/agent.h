@@ -27,11 +27,11 @@ StorageOptions agentStorage(const Options& options);
 
 /// Returns the response for an endpoint that is unavailable in agent mode, or std::nullopt if `path` is served
 /// normally. `path` excludes the route prefix.
-std::optional<http::Response> agentAnswer(std::string_view path);
+std::optional<http::Response> agentModeResponse(std::string_view path);
 
 /// Returns the oldest timestamp to retain in an agent's write-ahead log, in Unix milliseconds. `sent` is the timestamp
 /// up to which all remote endpoints have the samples.
-std::int64_t oldestKept(const AgentOptions& options, std::int64_t sent, Time now);
+std::int64_t oldestRetainedTimestamp(const AgentOptions& options, std::int64_t sent, Time now);
 
 void declareAgentMetrics(exposition::Registry& metrics, const tsdb::Head& head);
 

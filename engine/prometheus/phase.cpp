@@ -10,8 +10,8 @@ namespace {
 /// three little-endian bytes.
 void appendWithLength(std::string& bytes, std::string_view text)
 {
-    constexpr std::size_t longerThanAByte = 0xFF;
-    if (text.size() < longerThanAByte) {
+    constexpr std::size_t longLengthMin = 0xFF;
+    if (text.size() < longLengthMin) {
         bytes += static_cast<char>(text.size());
     } else {
         bytes += '\xff';
@@ -25,7 +25,7 @@ void appendWithLength(std::string& bytes, std::string_view text)
 
 std::uint64_t phaseHash(const model::Labels& labels, const Traits& traits)
 {
-    if (!traits.hashesByLength)
+    if (!traits.hashesWithLengthPrefix)
         return labels.hash();
     std::string bytes;
     for (const auto& [name, value] : labels) {
@@ -38,10 +38,10 @@ std::uint64_t phaseHash(const model::Labels& labels, const Traits& traits)
 Time evaluationSlot(Time now, const std::string& file, const std::string& name, Duration interval, const Traits& traits)
 {
     const std::uint64_t hash = phaseHash(model::Labels::from({{"file", file}, {"name", name}}), traits);
-    const auto width = interval.count();
-    const auto offset = static_cast<std::int64_t>(hash % static_cast<std::uint64_t>(width));
+    const auto intervalNs = interval.count();
+    const auto offset = static_cast<std::int64_t>(hash % static_cast<std::uint64_t>(intervalNs));
     const std::int64_t shifted = unixNanoseconds(now) - offset;
-    return Time{Duration{shifted - shifted % width + offset}};
+    return Time{Duration{shifted - shifted % intervalNs + offset}};
 }
 
 std::uint64_t jitterSeed(std::string_view fqdn, const model::Labels& externalLabels)
@@ -49,11 +49,11 @@ std::uint64_t jitterSeed(std::string_view fqdn, const model::Labels& externalLab
     return fnv1a(externalLabels.toString(), fnv1a(fqdn));
 }
 
-Duration untilFirstScrape(Time now, Duration interval, std::uint64_t targetHash, std::uint64_t seed)
+Duration firstScrapeDelay(Time now, Duration interval, std::uint64_t targetHash, std::uint64_t seed)
 {
-    const auto width = static_cast<std::uint64_t>(interval.count());
+    const auto intervalNs = static_cast<std::uint64_t>(interval.count());
     const Duration base = interval - Duration{unixNanoseconds(now) % interval.count()};
-    const Duration wait = base + Duration{static_cast<std::int64_t>((targetHash ^ seed) % width)};
+    const Duration wait = base + Duration{static_cast<std::int64_t>((targetHash ^ seed) % intervalNs)};
     return wait > interval ? wait - interval : wait;
 }
 

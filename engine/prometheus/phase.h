@@ -28,6 +28,6 @@ std::uint64_t jitterSeed(std::string_view fqdn, const model::Labels& externalLab
 
 /// Returns how long a scrape loop that starts at `now` waits for its first scrape. It waits until unix time mod
 /// interval = (targetHash XOR seed) mod interval.
-Duration untilFirstScrape(Time now, Duration interval, std::uint64_t targetHash, std::uint64_t seed);
+Duration firstScrapeDelay(Time now, Duration interval, std::uint64_t targetHash, std::uint64_t seed);
 
 } // namespace halab::prometheus

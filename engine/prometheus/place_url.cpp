@@ -9,10 +9,10 @@
 
 namespace halab::prometheus {
 
-namespace place_url {
+namespace {
 
 /// Returns the digits after the last colon, or an empty string if the address does not end in a port.
-std::string_view portIn(std::string_view address)
+std::string_view portSuffix(std::string_view address)
 {
     const auto colon = address.rfind(':');
     const auto port = colon == std::string_view::npos ? std::string_view{} : address.substr(colon + 1);
@@ -21,7 +21,7 @@ std::string_view portIn(std::string_view address)
 
 /// Returns Go's dial error for a port that is valid in a URL but cannot be connected to (0 or above 65535). Returns an
 /// empty string for a usable port.
-std::string portFault(std::string_view address, std::string_view port)
+std::string portDialError(std::string_view address, std::string_view port)
 {
     port.remove_prefix(std::min(port.find_first_not_of('0'), port.size()));
     constexpr std::size_t digitsMax = 5;
@@ -32,39 +32,39 @@ std::string portFault(std::string_view address, std::string_view port)
     return port.empty() ? "dial tcp " + std::string(address) + ": connect: connection refused" : "";
 }
 
-} // namespace place_url
+} // namespace
 
-PlaceUrl placeUrl(
+TargetUrl makeTargetUrl(
     std::string_view method, std::string_view scheme, std::string_view address, std::string path, std::string query)
 {
-    using namespace place_url;
-    const auto textOf = [&](std::string_view host) {
+    const auto formatWithHost = [&](std::string_view host) {
         return std::string(scheme) + "://" + escapeHost(host) + path + (query.empty() ? "" : "?" + query);
     };
-    PlaceUrl out;
-    out.text = textOf(address);
+    TargetUrl out;
+    out.text = formatWithHost(address);
     if (address.ends_with(':')) // requests omit an empty port
         address.remove_suffix(1);
-    out.shown = textOf(address);
-    const auto port = portIn(address);
+    out.textInErrors = formatWithHost(address);
+    const auto port = portSuffix(address);
     const auto host = port.empty() ? address : address.substr(0, address.size() - port.size() - 1);
     // Go treats everything before the last colon as the host, even if that is invalid: "127.0.0.1:9100:9200".
     const bool hasColons = !host.starts_with('[') && host.find(':') != std::string_view::npos && !port.empty();
     std::string name(host);
     if (hasColons)
         std::erase(name, ':');
-    const auto bare = textOf(name);
-    auto url = parseUrl(bare);
-    const auto parseFault = [&](std::string_view why) {
-        return "parse " + goQuote(out.shown) + ": " + std::string(why);
+    const auto urlWithoutPort = formatWithHost(name);
+    auto url = parseUrl(urlWithoutPort);
+    const auto parseError = [&](std::string_view reason) {
+        return "parse " + goQuote(out.textInErrors) + ": " + std::string(reason);
     };
     if (!url)
-        out.fault = parseFault(std::string_view(url.error().message).substr(("parse " + goQuote(bare) + ": ").size()));
+        out.error = parseError(
+            std::string_view(url.error().message).substr(("parse " + goQuote(urlWithoutPort) + ": ").size()));
     else if (host.find('[', 1) != std::string_view::npos)
-        out.fault = parseFault("invalid IP-literal");
-    else if (const auto fault = port.empty() ? "" : portFault(address, port); !fault.empty())
-        out.fault = http::requestErrorText(std::string(method), out.shown, fault);
-    if (!out.fault.empty()) {
+        out.error = parseError("invalid IP-literal");
+    else if (const auto dialError = port.empty() ? "" : portDialError(address, port); !dialError.empty())
+        out.error = http::requestErrorText(std::string(method), out.textInErrors, dialError);
+    if (!out.error.empty()) {
         out.url = {.scheme = std::string(scheme),
             .userInfo = {},
             .host = std::string(address),

@@ -11,16 +11,16 @@
 
 namespace halab::prometheus {
 
-struct PlaceUrl {
+struct TargetUrl {
     Url url; ///< the destination of requests
     std::string text; ///< The URL as Go's URL.String formats it, for web pages, metrics and logs.
-    std::string shown; ///< the URL as it appears in request errors
-    std::string fault; ///< why no request can be sent; empty if the URL is usable
+    std::string textInErrors; ///< the URL as it appears in request errors
+    std::string error; ///< why no request can be sent; empty if the URL is usable
 };
 
 /// Builds a target's URL from its parts. `path` and `query` must already be encoded. `method` is the HTTP method to
 /// name in TargetUrl::error.
-PlaceUrl placeUrl(
+TargetUrl makeTargetUrl(
     std::string_view method, std::string_view scheme, std::string_view address, std::string path, std::string query);
 
 } // namespace halab::prometheus

@@ -19,11 +19,11 @@ struct QueryOrigin {
     std::string name; ///< the member's key: "httpRequest" or "ruleGroup"
     std::string json; ///< the member's value
 
-    static QueryOrigin ofClient(const std::string& ip, const std::string& method, const std::string& path);
-    static QueryOrigin ofRules(const std::string& file, const std::string& group);
+    static QueryOrigin forClient(const std::string& ip, const std::string& method, const std::string& path);
+    static QueryOrigin forRuleGroup(const std::string& file, const std::string& group);
 };
 
-struct AskedQuery {
+struct LoggedQuery {
     std::string text;
     std::int64_t start = 0, end = 0, step = 0; ///< milliseconds; a step of 0 is an instant query
     QueryOrigin origin;
@@ -39,13 +39,13 @@ public:
     bool isOpen() const { return m_file != nullptr; }
 
     /// Logs one query. `error` is empty if the query succeeded.
-    void write(const AskedQuery& query, const promql::QueryStatistics& statistics, const std::string& error);
+    void write(const LoggedQuery& query, const promql::QueryStatistics& statistics, const std::string& error);
 
 private:
     Host& m_host;
     const Traits& m_traits;
-    exposition::Scalar& m_enabled;
-    exposition::Scalar& m_failures;
+    exposition::Scalar& m_enabledGauge;
+    exposition::Scalar& m_failureCounter;
     std::unique_ptr<AppendFile> m_file;
 };
 

@@ -166,7 +166,7 @@ void writeLabels(json::Writer& out, const model::Labels& labels)
     out.raw(text);
 }
 
-std::string queryData(const promql::QueryValue& value, const promql::QueryStatistics* statistics)
+std::string queryResultJson(const promql::QueryValue& value, const promql::QueryStatistics* statistics)
 {
     std::string out;
     std::visit(ResultWriter{out}, value);

@@ -16,7 +16,7 @@ void appendSampleTime(std::string& out, std::int64_t t); ///< "1795343793.700", 
 void appendLabels(std::string& out, const model::Labels& labels); ///< {"a":"b"}
 void writeLabels(json::Writer& out, const model::Labels& labels);
 /// Formats a query result as {"resultType":…,"result":…}, with "stats" unless `statistics` is nullptr.
-std::string queryData(const promql::QueryValue& value, const promql::QueryStatistics* statistics = nullptr);
+std::string queryResultJson(const promql::QueryValue& value, const promql::QueryStatistics* statistics = nullptr);
 /// Writes the statistics as {"timings":{…},"samples":{…}}.
 void writeStatistics(json::Writer& json, const promql::QueryStatistics& statistics);
 

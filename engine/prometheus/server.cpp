@@ -140,7 +140,7 @@ PrometheusNode::PrometheusNode(Host& host, Options options)
     , m_reloadTime(m_metrics.gauge("prometheus_config_last_reload_success_timestamp_seconds",
           "Timestamp of the last successful configuration reload."))
     , m_notifier(m_services, [this] { m_rules.goOn(); }), m_scrapes(m_services, m_options.fqdn.empty() ? host.name() : m_options.fqdn)
-    , m_remoteWriter(m_services, m_storage, [this] { return metadataOf(m_scrapes); })
+    , m_remoteWriter(m_services, m_storage, [this] { return collectScrapedMetadata(m_scrapes); })
     , m_rules(m_services, [this](const std::string& query, const auto& alerts) { return sendAlerts(query, alerts); })
     , m_scrapeDiscovery(m_services, "scrape", [this](const TargetGroups& groups) { m_scrapes.sync(groups); })
     , m_notifyDiscovery(m_services, "notify", [this](const TargetGroups& groups) { m_notifier.sync(groups); })
@@ -153,7 +153,7 @@ PrometheusNode::PrometheusNode(Host& host, Options options)
         becomeAgent();
     const auto& replicas = m_options.replicas;
     if (replicas.mode == ReplicaOptions::Mode::Merge)
-        m_head.readReplicas({.label = replicas.replicaLabel, .correctsCounters = replicas.correctsCounters});
+        m_head.readReplicas({.replicaLabel = replicas.replicaLabel, .correctsCounters = replicas.correctsCounters});
     if (replicas.mode == ReplicaOptions::Mode::Dedup)
         m_head.readReplicas({.interval = replicas.dedupInterval / std::chrono::milliseconds{1}});
 }
@@ -168,7 +168,7 @@ void PrometheusNode::becomeAgent()
         if (now - m_lastCut < m_options.agent.truncateEvery)
             return nothingToDrop;
         m_lastCut = now;
-        return oldestKept(m_options.agent, m_remoteWriter.sentBefore(), m_host.clock().now());
+        return oldestRetainedTimestamp(m_options.agent, m_remoteWriter.lowestSentTimestamp(), m_host.clock().now());
     });
 }
 
@@ -195,7 +195,7 @@ void PrometheusNode::tellOfRetention()
             {{"deprecation_notice",
                 std::string("'storage.tsdb.retention' flag is deprecated use 'storage.tsdb.retention.time' instead.")}});
     if (storage.retentionOld == Duration::zero() && storage.retentionTime == Duration::zero()
-        && storage.retentionSizeBytes == 0 && !m_options.traits().knows(v3_8))
+        && storage.retentionSizeBytes == 0 && !m_options.traits().isAtLeast(v3_8))
         trace.log("info", "", "No time or size retention was set so using the default time retention",
             {{"duration", formatDuration(retentionDefault)}});
 }
@@ -219,7 +219,7 @@ void PrometheusNode::applyOwnKeys(Config& config)
         job.extraScrapeMetrics = job.extraScrapeMetrics.value_or(hasExtraMetrics);
     if (m_options.onLogLevel)
         m_options.onLogLevel(config.runtime.logLevel.empty() ? m_options.logLevel : config.runtime.logLevel);
-    if (!m_options.traits().knows(v3_8) || m_options.agent.isOn)
+    if (!m_options.traits().isAtLeast(v3_8) || m_options.agent.isOn)
         return;
     takeRetention(config);
     const Retention retention = m_storage.retention();
@@ -234,16 +234,16 @@ void PrometheusNode::applyOwnKeys(Config& config)
 }
 
 /// What the log says of a name of --enable-feature; null = nothing.
-const char* remarkOn(FeatureKind kind)
+const char* remarkOn(FeatureSupport kind)
 {
     switch (kind) {
-    case FeatureKind::Works:
+    case FeatureSupport::Implemented:
         return nullptr;
-    case FeatureKind::Absent:
+    case FeatureSupport::NotImplemented:
         return "This version does not have the feature";
-    case FeatureKind::Usual:
+    case FeatureSupport::AlwaysOn:
         return "This option for --enable-feature is now permanently enabled and therefore a no-op.";
-    case FeatureKind::Unknown:
+    case FeatureSupport::Unknown:
         break;
     }
     return "Unknown option for --enable-feature";
@@ -252,12 +252,12 @@ const char* remarkOn(FeatureKind kind)
 void PrometheusNode::tellOfFeatures()
 {
     const Traits& traits = m_options.traits();
-    if (traits.isLater)
+    if (traits.isFutureRelease)
         m_host.trace().log("warn", "", "This release is newer than all that are known here. It runs as the newest one",
             {{"like", m_options.like}, {"runs_as", std::string(traits.name)}});
     for (const auto& name : m_options.featureNames()) {
         const char* const replaced = replacedFeatureWarning(name, traits);
-        if (const auto* said = replaced != nullptr ? replaced : remarkOn(kindOf(name, traits)))
+        if (const auto* said = replaced != nullptr ? replaced : remarkOn(featureSupport(name, traits)))
             m_host.trace().log("warn", "", said, {{"option", name}});
     }
 }
@@ -301,7 +301,7 @@ Status PrometheusNode::startServing()
             [this] { reloadWhereChanged(); });
     }
     m_state.isReady = true;
-    notify(startingUp, false);
+    notify(startingUpNotice, false);
     m_host.trace().log("info", "", "Server is ready to receive web requests.");
     m_host.trace().record(kind::nodeReady, {{"node_kind", m_options.role}});
     return {};
@@ -379,7 +379,7 @@ Status PrometheusNode::listen()
     if (!m_state.routePrefix.empty() && m_state.routePrefix.front() != '/')
         m_state.routePrefix.insert(0, "/");
     m_state.flags = flagsOfRelease(m_options);
-    auto origins = AllowedOrigins::make(m_options.corsOrigin, m_options.traits().knows(v3_5));
+    auto origins = AllowedOrigins::make(m_options.corsOrigin, m_options.traits().isAtLeast(v3_5));
     if (!origins)
         return failed("could not compile CORS regex string", origins.error());
     m_api = std::make_unique<Api>(
@@ -389,7 +389,7 @@ Status PrometheusNode::listen()
                 quit();
             }},
         std::move(*origins));
-    notify(startingUp, true);
+    notify(startingUpNotice, true);
     return {};
 }
 
@@ -415,7 +415,7 @@ void PrometheusNode::declareMetrics()
     std::vector<std::string> names{"branch", "goarch", "goos", "goversion", "revision", "version"};
     exposition::LabelValues values{
         "halab", "", "linux", "none: C++20", "halab-" HALAB_VERSION, std::string(traits.version)};
-    if (traits.knows(v2_53)) {
+    if (traits.isAtLeast(v2_53)) {
         names.insert(names.end() - 1, "tags");
         values.insert(values.end() - 1, "");
     }
@@ -425,7 +425,7 @@ void PrometheusNode::declareMetrics()
             "was built, and the goos and goarch for the build.",
             names, values)
         .set(1);
-    exposition::declareProcessMetrics(m_host, m_metrics, traits.knows(v2_53));
+    exposition::declareProcessMetrics(m_host, m_metrics, traits.isAtLeast(v2_53));
     m_metrics.collect("gauge", "prometheus_ready",
         "Whether Prometheus startup was fully completed and the server is ready for normal operation.", {}, [this] {
             return std::vector<std::pair<exposition::LabelValues, double>>{{{}, m_state.isReady ? 1.0 : 0.0}};
@@ -436,7 +436,7 @@ Result<LoadedConfig> PrometheusNode::load(const std::string& prefix)
 {
     std::vector<std::string> withoutEffect;
     auto config = loadConfigFile(m_host.disk(), m_options.configFile, m_options.traits(),
-        m_options.hasFeature(passOverFeature), &withoutEffect);
+        m_options.hasFeature(skipUnsupportedFeature), &withoutEffect);
     if (!config) {
         Error error = std::move(config).error();
         error.message.insert(0, prefix);
@@ -456,7 +456,7 @@ Result<LoadedConfig> PrometheusNode::load(const std::string& prefix)
 /// Once for a configuration, not once for each time it is read.
 void PrometheusNode::tellOfIdleKeys(const std::vector<std::string>& places)
 {
-    const bool isLeftOut = m_options.hasFeature(passOverFeature);
+    const bool isLeftOut = m_options.hasFeature(skipUnsupportedFeature);
     for (const std::string& place : places)
         if (std::ranges::find(m_toldPlaces, place) == m_toldPlaces.end())
             m_host.trace().log("warn", "",
@@ -507,12 +507,12 @@ Status PrometheusNode::loadAndApply()
         if (m_options.traits().expandsExternalLabels || m_options.hasFeature("expand-external-labels"))
             labels = expandExternalLabels(labels, m_options.environment, trace);
         else
-            tellOfVariables(labels, trace);
+            warnAboutUnexpandedVariables(labels, trace);
     }
     Status applied = loaded ? apply(std::move(*loaded)) : tl::unexpected(loaded.error());
     m_state.reloadSucceeded = applied.has_value();
     m_reloadOk.set(applied ? 1 : 0);
-    notify(reloadFailed, !applied);
+    notify(reloadFailedNotice, !applied);
     if (!applied)
         return applied;
     m_state.lastReload = m_host.clock().now();
@@ -551,16 +551,16 @@ void PrometheusNode::stop(std::function<void()> done)
 {
     if (m_isQuitting)
         m_host.trace().log("warn", "", "Received termination request via web service, exiting gracefully...");
-    else if (m_options.traits().namesSignals)
+    else if (m_options.traits().logsSignalName)
         m_host.trace().log(
             "warn", "", "Received an OS signal, exiting gracefully...", {{"signal", std::string("terminated")}});
     else
         m_host.trace().log("warn", "", "Received SIGTERM, exiting gracefully...");
     m_state.isReady = false;
     m_state.isStopping = true;
-    notify(shuttingDown, true);
+    notify(shuttingDownNotice, true);
     if (auto* const notifications = m_api->notifications())
-        notifications->end();
+        notifications->disconnectAll();
     m_scrapeDiscovery.stop();
     m_notifyDiscovery.stop();
     m_scrapes.apply({});
@@ -593,13 +593,13 @@ Status checkConfigFile(Host& host, const Options& options)
             return fail(ErrorKind::InvalidInput,
                 "parse external URL " + goQuote(options.externalUrl) + ": " + url.error().message);
     const auto config =
-        loadConfigFile(host.disk(), options.configFile, options.traits(), options.hasFeature(passOverFeature));
+        loadConfigFile(host.disk(), options.configFile, options.traits(), options.hasFeature(skipUnsupportedFeature));
     if (!config)
         return logged(host, "Error loading config (--config.file=" + options.configFile + ")", config.error());
     if (options.agent.isOn)
         if (const auto fitting = checkAgentConfig(*config); !fitting)
             return logged(host, "Error loading config (--config.file=" + options.configFile + ")", fitting.error());
-    if (!options.traits().readsRulesFirst)
+    if (!options.traits().validatesRulesBeforeListening)
         return {};
     const auto rules = loadRuleFiles(host.disk(), *config, options.traits(), semanticsOf(options));
     return rules ? Status{}

@@ -9,8 +9,8 @@ std::unique_ptr<outbound::Client> makeClient(const Services& services, outbound:
     const Options& options = services.options;
     return std::make_unique<outbound::Client>(services.host, services.client, std::move(config),
         outbound::ProgramHabits{
-            .proxies = outbound::proxiesOf(options.environment), .isEarly = !options.traits().knows(v2_50),
-            .trustsRedirects = !options.traits().knows(v3_0)});
+            .proxies = outbound::readProxyEnvironment(options.environment), .isEarly = !options.traits().isAtLeast(v2_50),
+            .trustsRedirects = !options.traits().isAtLeast(v3_0)});
 }
 
 std::unique_ptr<outbound::Client> makeClient(
@@ -23,7 +23,7 @@ std::unique_ptr<outbound::Client> makeClient(
         warn("sigv4 needs region, access_key and secret_key here: requests are not signed");
     else
         config.aws = outbound::AwsKeys{
-            .access = sigv4->accessKey, .secret = sigv4->secretKey, .region = sigv4->region, .service = "aps"};
+            .accessKey = sigv4->accessKey, .secretKey = sigv4->secretKey, .region = sigv4->region, .service = "aps"};
     if (!sigv4->roleArn.empty() || !sigv4->profile.empty())
         warn("sigv4 ignores role_arn and profile here");
     return makeClient(services, std::move(config));
@@ -32,16 +32,16 @@ std::unique_ptr<outbound::Client> makeClient(
 promql::Semantics semanticsOf(const Options& options)
 {
     const auto& traits = options.traits();
-    const bool isAhead = options.hasFeature("promql-3") && !traits.knows(v3_0);
+    const bool isAhead = options.hasFeature("promql-3") && !traits.isAtLeast(v3_0);
     auto semantics = isAhead ? promql::Semantics::v3 : *traits.semantics;
     semantics.hasExperimentalFunctions = options.hasFeature("promql-experimental-functions");
-    semantics.calculatesDurations = semantics.calculatesDurations || options.hasFeature("promql-duration-expr");
+    semantics.allowsDurationExpressions = semantics.allowsDurationExpressions || options.hasFeature("promql-duration-expr");
     return semantics;
 }
 
 std::string placeName(Network& network, const std::string& host, std::uint16_t port)
 {
-    return nameOfPlace(network, {.host = host, .port = port});
+    return endpointHostName(network, {.host = host, .port = port});
 }
 
 } // namespace halab::prometheus

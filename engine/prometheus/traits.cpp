@@ -14,43 +14,43 @@ constexpr Traits v2_42{
     .version = "2.42.0+ds",
     .number = 242,
     .semantics = &promql::Semantics::v2_42,
-    .isCompared = true,
-    .isLater = false,
+    .isVerified = true,
+    .isFutureRelease = false,
     .readsQuotedNames = false,
-    .readsUtf8 = false,
+    .allowsUtf8Names = false,
     .writesFloatBounds = false,
-    .asksContentType = false,
-    .addsPorts = true,
-    .countsRepeatedSeries = false,
+    .requiresContentType = false,
+    .addsDefaultPort = true,
+    .countsDuplicateSeries = false,
     .prefersParamLabels = false,
-    .countsFailedPages = false,
-    .replacesOneLabel = false,
+    .resetsDuplicatesAfterFailure = false,
+    .replacesFirstDuplicateLabel = false,
     .drainsAlerts = false,
-    .alertsInRequest = 64,
+    .alertsPerRequestMax = 64,
     .countsDropsByBlock = false,
     .keepsKnownAlertmanagers = false,
     .countsFailedAlerts = false,
-    .forgetsGoneAlertmanagers = false,
+    .removesStaleNotifierMetrics = false,
     .queuesByAlertmanager = false,
-    .discoversAtOnce = false,
+    .forwardsDiscoveryEarly = false,
     .sortsSeries = true,
     .expandsExternalLabels = false,
-    .hashesByLength = false,
-    .namesWrongUnits = false,
-    .passesOverOldKeys = true,
+    .hashesWithLengthPrefix = false,
+    .reportsUnknownDurationUnit = false,
+    .skipsLegacyKeys = true,
     .restoresTemplatedLabels = true,
-    .holdsAgain = false,
-    .readsRulesFirst = false,
-    .forbidsBlindRemoteWrite = false,
-    .blamesRangeQueries = false,
-    .namesSignals = false,
-    .retriesAsAsked = false,
-    .explainsDuplicates = false,
-    .quotesRefusals = false,
+    .revertsFiringToPending = false,
+    .validatesRulesBeforeListening = false,
+    .validatesRemoteWriteHeaders = false,
+    .namesInvalidRangeParameter = false,
+    .logsSignalName = false,
+    .alwaysHonorsRetryAfter = false,
+    .reportsDuplicateValues = false,
+    .reportsFullErrorBody = false,
     .logsAsSlog = false,
 };
 
-constexpr Traits since253()
+constexpr Traits makeRelease253()
 {
     auto traits = v2_42;
     traits.name = "2.53";
@@ -58,70 +58,70 @@ constexpr Traits since253()
     traits.number = 253;
     traits.semantics = &promql::Semantics::v2_53;
     traits.readsQuotedNames = true;
-    traits.countsRepeatedSeries = true;
-    traits.namesWrongUnits = true;
-    traits.passesOverOldKeys = false;
-    traits.blamesRangeQueries = true;
+    traits.countsDuplicateSeries = true;
+    traits.reportsUnknownDurationUnit = true;
+    traits.skipsLegacyKeys = false;
+    traits.namesInvalidRangeParameter = true;
     traits.sortsSeries = false;
     traits.restoresTemplatedLabels = false;
-    traits.namesSignals = true;
-    traits.retriesAsAsked = true;
-    traits.explainsDuplicates = true;
+    traits.logsSignalName = true;
+    traits.alwaysHonorsRetryAfter = true;
+    traits.reportsDuplicateValues = true;
     return traits;
 }
 
-constexpr Traits since305()
+constexpr Traits makeRelease305()
 {
-    auto traits = since253();
+    auto traits = makeRelease253();
     traits.name = "3.5";
     traits.version = "3.5.3+ds1";
     traits.number = 305;
     traits.semantics = &promql::Semantics::v3_5;
-    traits.readsUtf8 = true;
+    traits.allowsUtf8Names = true;
     traits.writesFloatBounds = true;
-    traits.asksContentType = true;
-    traits.addsPorts = false;
+    traits.requiresContentType = true;
+    traits.addsDefaultPort = false;
     traits.prefersParamLabels = true;
-    traits.countsFailedPages = true;
-    traits.replacesOneLabel = true;
+    traits.resetsDuplicatesAfterFailure = true;
+    traits.replacesFirstDuplicateLabel = true;
     traits.drainsAlerts = true;
-    traits.alertsInRequest = 256;
+    traits.alertsPerRequestMax = 256;
     traits.countsDropsByBlock = true;
     traits.keepsKnownAlertmanagers = true;
     traits.countsFailedAlerts = true;
-    traits.forgetsGoneAlertmanagers = true;
+    traits.removesStaleNotifierMetrics = true;
     traits.expandsExternalLabels = true;
-    traits.hashesByLength = true;
-    traits.readsRulesFirst = true;
-    traits.forbidsBlindRemoteWrite = true;
-    traits.quotesRefusals = true;
+    traits.hashesWithLengthPrefix = true;
+    traits.validatesRulesBeforeListening = true;
+    traits.validatesRemoteWriteHeaders = true;
+    traits.reportsFullErrorBody = true;
     traits.logsAsSlog = true;
     return traits;
 }
 
-constexpr Traits since313()
+constexpr Traits makeRelease313()
 {
-    auto traits = since305();
+    auto traits = makeRelease305();
     traits.name = "3.13";
     traits.version = "3.13.2";
     traits.number = 313;
     traits.semantics = &promql::Semantics::v3_13;
-    traits.isCompared = false;
+    traits.isVerified = false;
     traits.queuesByAlertmanager = true;
-    traits.discoversAtOnce = true;
+    traits.forwardsDiscoveryEarly = true;
     traits.restoresTemplatedLabels = true;
-    traits.holdsAgain = true;
+    traits.revertsFiringToPending = true;
     return traits;
 }
 
 /// Oldest first. To add a release, derive it from the last one and append it.
-constexpr std::array allReleases{v2_42, since253(), since305(), since313()};
+constexpr std::array allReleases{v2_42, makeRelease253(), makeRelease305(), makeRelease313()};
 
-constexpr Traits laterRelease = [] {
+constexpr Traits futureRelease = [] {
     auto traits = allReleases.back();
     traits.number = 315; // the newest release whose additions we know of
     traits.semantics = &promql::Semantics::v3_14;
-    traits.isLater = true;
+    traits.isFutureRelease = true;
     return traits;
 }();
 
@@ -131,9 +131,9 @@ std::span<const Traits> releases() { return allReleases; }
 
 const Traits& newestRelease() { return allReleases.back(); }
 
-const Traits& usualRelease() { return allReleases.front(); }
+const Traits& defaultRelease() { return allReleases.front(); }
 
-const Traits* releaseNamed(std::string_view name)
+const Traits* findRelease(std::string_view name)
 {
     const auto* found = std::ranges::find(allReleases, name, &Traits::name);
     return found == allReleases.end() ? nullptr : found;
@@ -141,30 +141,33 @@ const Traits* releaseNamed(std::string_view name)
 
 const Traits& releaseFor(std::string_view like)
 {
-    if (const Traits* named = releaseNamed(like))
+    if (const Traits* named = findRelease(like))
         return *named;
-    return namesLaterRelease(like) ? laterRelease : usualRelease();
+    return isFutureReleaseName(like) ? futureRelease : defaultRelease();
 }
 
-const Traits& newestComparedRelease()
+const Traits& newestVerifiedRelease()
 {
-    return *std::find_if(allReleases.rbegin(), allReleases.rend(), [](const Traits& one) { return one.isCompared; });
+    return *std::find_if(
+        allReleases.rbegin(), allReleases.rend(), [](const Traits& release) { return release.isVerified; });
 }
 
-bool isLaterRelease(int number) { return number > newestRelease().number; }
+bool isFutureReleaseNumber(int number) { return number > newestRelease().number; }
 
-bool namesLaterRelease(std::string_view like) { return isLaterRelease(releaseNumber(like)); }
+bool isFutureReleaseName(std::string_view like) { return isFutureReleaseNumber(releaseNumber(like)); }
 
-std::string likeOf(int number)
+std::string likeFlagValue(int number)
 {
-    return isLaterRelease(number) ? releaseText(std::min(number, 9999)) : std::string(closestRelease(number).name);
+    return isFutureReleaseNumber(number) ? releaseText(std::min(number, 9999))
+                                         : std::string(closestRelease(number).name);
 }
 
 const Traits& closestRelease(int number)
 {
-    if (isLaterRelease(number))
-        return laterRelease;
-    const auto* next = std::ranges::find_if(allReleases, [number](const Traits& one) { return one.knows(number); });
+    if (isFutureReleaseNumber(number))
+        return futureRelease;
+    const auto* next =
+        std::ranges::find_if(allReleases, [number](const Traits& release) { return release.isAtLeast(number); });
     // 2.55 still scrapes and evaluates as 2.x does.
     return next != allReleases.begin() && next->number / 100 > number / 100 ? *std::prev(next) : *next;
 }
@@ -181,7 +184,7 @@ std::vector<std::string> releaseNames()
 std::string knownSinceText(int since)
 {
     return "it is known since " + releaseText(since) +
-        ", start with --like=" + likeOf(std::max(since, newestComparedRelease().number));
+        ", start with --like=" + likeFlagValue(std::max(since, newestVerifiedRelease().number));
 }
 
 } // namespace halab::prometheus

@@ -27,44 +27,44 @@ struct Traits {
     int number; ///< major * 100 + minor, so 305 for 3.5
 
     const promql::Semantics* semantics; ///< the release's PromQL semantics
-    bool isCompared; ///< whether the emulation was compared with the real program
+    bool isVerified; ///< whether the emulation was compared with the real program
     /// True for the entry that represents all releases after the newest emulated one. It has the newest one's name and
     /// behaviours, accepts the announced additions, and skips unknown keys (Config::unknownKeys).
-    bool isLater;
+    bool isFutureRelease;
 
     // Scrapes
     /// Since 2.53: scrapes accept quoted names, as in {"up", "job"="a"}, and parse errors show the location. The
     /// server's own metrics pages state their escaping scheme.
     bool readsQuotedNames;
-    bool readsUtf8; ///< Since 3.0: metric and label names may be any UTF-8.
+    bool allowsUtf8Names; ///< Since 3.0: metric and label names may be any UTF-8.
     bool writesFloatBounds; ///< Since 3.0: le="1" and quantile="1" of histograms and summaries are stored as "1.0".
     /// Since 3.0: a scrape fails if the response has no known Content-Type, unless a fallback protocol is configured.
-    bool asksContentType;
+    bool requiresContentType;
     /// Before 3.0: a target without a port gets its scheme's default port, also in the `instance` label.
-    bool addsPorts;
-    bool countsRepeatedSeries; ///< Since 2.52: a series that occurs twice in one response is counted as a duplicate.
+    bool addsDefaultPort;
+    bool countsDuplicateSeries; ///< Since 2.52: a series that occurs twice in one response is counted as a duplicate.
     bool prefersParamLabels; ///< Since 3.0: a __param_x label overrides the job's `params`.
     /// Since 3.0: a failed scrape resets duplicate detection. In older releases, the series read before the failure
     /// count as duplicates in the next scrape.
-    bool countsFailedPages;
+    bool resetsDuplicatesAfterFailure;
     /// Since 3.0 (Debian's builds): if a scraped series has the same label twice, a target label of that name replaces
     /// only the first.
-    bool replacesOneLabel;
+    bool replacesFirstDuplicateLabel;
 
     // Sending alerts
     bool drainsAlerts; ///< Since 2.54: the server sends its queued alerts before it stops.
-    std::size_t alertsInRequest; ///< 64, and 256 since 3.4
+    std::size_t alertsPerRequestMax; ///< 64, and 256 since 3.4
     /// Since 3.3: alerts count as dropped if, in any `alertmanagers` block, no Alertmanager accepted them. Having no
     /// discovered Alertmanager does not count as a drop.
     bool countsDropsByBlock;
     /// Since 3.0: a reload keeps the discovered Alertmanagers of unchanged `alertmanagers` blocks.
     bool keepsKnownAlertmanagers;
     bool countsFailedAlerts; ///< Since 3.1: notifications_errors_total counts alerts, not requests.
-    bool forgetsGoneAlertmanagers; ///< Since 3.0: the series about a removed Alertmanager are deleted from /metrics.
+    bool removesStaleNotifierMetrics; ///< Since 3.0: the series about a removed Alertmanager are deleted from /metrics.
     /// Since 3.10: each Alertmanager has its own queue and sender, so one that hangs does not delay the others.
     bool queuesByAlertmanager;
     /// Since 3.12: discovered Alertmanagers are forwarded after 0.1 s instead of at the next 5 s tick.
-    bool discoversAtOnce;
+    bool forwardsDiscoveryEarly;
 
     // Rules, labels and phases
     /// Before 2.53: a query sees series sorted by their labels. Later releases use the order of creation.
@@ -73,36 +73,38 @@ struct Traits {
     bool expandsExternalLabels;
     /// Since 3.0 (Debian's builds): the label hash for scrape and evaluation offsets prefixes each string with its
     /// length.
-    bool hashesByLength;
-    bool namesWrongUnits; ///< Since 2.53: an invalid duration is reported as `unknown unit "x" in duration "5x"`.
+    bool hashesWithLengthPrefix;
+    /// Since 2.53: an invalid duration is reported as `unknown unit "x" in duration "5x"`.
+    bool reportsUnknownDurationUnit;
     /// Only 2.42: for compatibility, the pass-over-unsupported feature also skips some supported keys, such as
     /// discovery, remote write and credentials.
-    bool passesOverOldKeys;
+    bool skipsLegacyKeys;
     /// Whether an alert's `for` state is restored after a restart even if one of its labels is a template. False from
     /// 2.53 to 3.10.
     bool restoresTemplatedLabels;
     /// Since 3.11: a firing alert becomes pending again if a reload raises `for` above the alert's age.
-    bool holdsAgain;
+    bool revertsFiringToPending;
     /// Since 3.5: an invalid rule file aborts startup with exit code 2 before any port is opened.
-    bool readsRulesFirst;
+    bool validatesRulesBeforeListening;
 
     // Program and API
     /// Since 2.54: the remote write receiver validates the request headers and responds with 415 to unsupported ones.
-    bool forbidsBlindRemoteWrite;
+    bool validatesRemoteWriteHeaders;
     /// Since 2.52: the error for an invalid range query names the parameter, as it does for an instant query.
-    bool blamesRangeQueries;
-    bool namesSignals; ///< Since 2.53: logs "Received an OS signal, exiting gracefully..." signal=terminated.
+    bool namesInvalidRangeParameter;
+    bool logsSignalName; ///< Since 2.53: logs "Received an OS signal, exiting gracefully..." signal=terminated.
     /// Since 2.48: remote write obeys Retry-After after any failure, numbers its attempts, and counts drops by reason.
-    bool retriesAsAsked;
-    bool explainsDuplicates; ///< Since 2.50: the error for a second sample at the same timestamp shows both values.
-    bool quotesRefusals; ///< Since 3.0: a remote write error includes the full response body instead of its first line.
+    bool alwaysHonorsRetryAfter;
+    bool reportsDuplicateValues; ///< Since 2.50: the error for a second sample at the same timestamp shows both values.
+    /// Since 3.0: a remote write error includes the full response body instead of its first line.
+    bool reportsFullErrorBody;
     /// Since 3.0: log lines have Go's slog format (time=… level=INFO source=… msg=…) instead of ts=… caller=…
     /// level=info.
     bool logsAsSlog;
 
     /// Returns true if this release is `since` (305 for 3.5) or newer, and so has the keys, functions and flags added
     /// then.
-    bool knows(int since) const { return since <= number; }
+    bool isAtLeast(int since) const { return since <= number; }
     /// Returns the User-Agent header of the server's requests.
     std::string userAgent() const { return "Prometheus/" + std::string(version); }
 };
@@ -112,26 +114,26 @@ std::span<const Traits> releases();
 const Traits& newestRelease();
 /// Returns the release used by `halab prometheus` without --like and by lab nodes without `like`. It is the oldest one,
 /// because existing labs and programs rely on its behaviour.
-const Traits& usualRelease();
+const Traits& defaultRelease();
 /// Returns the emulated release with this name, such as "3.5", or nullptr if there is none.
-const Traits* releaseNamed(std::string_view name);
+const Traits* findRelease(std::string_view name);
 /// Returns the release selected by --like, which may name a newer release than we emulate. Falls back to the default if
 /// the value is empty or unknown.
 const Traits& releaseFor(std::string_view like);
 std::vector<std::string> releaseNames();
 
 /// Returns the newest release that was compared with the real program. The course and the workshop use it.
-const Traits& newestComparedRelease();
+const Traits& newestVerifiedRelease();
 /// Returns true if `number` (see base/release_flag.h) is newer than every emulated release.
-bool isLaterRelease(int number);
+bool isFutureReleaseNumber(int number);
 /// Returns true if `like` names a release that is newer than every emulated one, such as "3.17".
-bool namesLaterRelease(std::string_view like);
+bool isFutureReleaseName(std::string_view like);
 /// Returns the emulated release to use for a server of release `number`. This is the first one at or after it, which
 /// accepts all its keys, except that 2.x never maps to 3.x. For a future release it is the newest one with
 /// `isFutureRelease` set.
 const Traits& closestRelease(int number);
 /// Returns the --like value that selects closestRelease(number): its name, or for example "3.17" for a future release.
-std::string likeOf(int number);
+std::string likeFlagValue(int number);
 
 /// Returns the hint for a key or flag that needs a newer release: "it is known since 2.53, start with --like=3.5".
 std::string knownSinceText(int since);

@@ -143,7 +143,7 @@ Result<QueryValue> Query::Impl::evaluate(const StopFlag& stop)
     auto value = evaluateWith(evaluator);
     noteSamples(evaluator, perStep);
     annotations = evaluator.takeAnnotations();
-    if (!options.semantics.tellsInfosApart)
+    if (!options.semantics.separatesInfos)
         annotations.joinInfos();
     // Preparation was before, but belongs to it.
     statistics.timings.evalTotal = now() - evalBegun + statistics.timings.queryPreparation;

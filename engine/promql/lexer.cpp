@@ -107,7 +107,7 @@ Item Lexer::outside()
         return string(c);
     if (c == '`')
         return rawString();
-    if (isAlpha(c) && m_bracketOpen && m_semantics.callsInDurations)
+    if (isAlpha(c) && m_bracketOpen && m_semantics.allowsDurationFunctions)
         return word(true);
     if (isAlpha(c) || c == ':')
         return c != ':' && !m_bracketOpen ? word(false) : bracket(c);
@@ -281,7 +281,7 @@ Item Lexer::word(bool braces)
         return emit(Token::Identifier);
     const auto text = m_input.substr(m_start, m_position - m_start);
     auto token = keyword(text);
-    if (!m_semantics.limitsSeries && (token == Token::Limitk || token == Token::LimitRatio))
+    if (!m_semantics.hasLimitAggregations && (token == Token::Limitk || token == Token::LimitRatio))
         token = Token::Identifier;
     m_inValues = m_series && peek() != '{';
     if (token == Token::Identifier && text.find(':') != std::string_view::npos)
@@ -392,7 +392,7 @@ Item Lexer::calculationInBracket()
         m_gotDuration = true;
         return numberOrDuration();
     }
-    if (isAlpha(c) && m_semantics.callsInDurations) {
+    if (isAlpha(c) && m_semantics.allowsDurationFunctions) {
         m_durationNext = false;
         m_gotDuration = true;
         return word(true);

@@ -142,7 +142,7 @@ ExprPtr Parser::parse()
 {
     if (peek().token == Token::EndOfInput) {
         failAt(0, 0, "no expression found in input");
-        m_fault->isPlaceless = m_input.empty() && m_semantics.quotesFaultyParts;
+        m_fault->isPlaceless = m_input.empty() && m_semantics.hasDetailedParseErrors;
         return nullptr;
     }
     auto expr = expression(1);
@@ -173,7 +173,7 @@ Result<std::vector<model::Matcher>> parseMetricSelector(std::string_view text, c
     const auto expr = parser.parseSelector();
     if (!expr) {
         auto fault = *parser.fault();
-        fault.isPlaceless = text.empty() && semantics.quotesFaultyParts;
+        fault.isPlaceless = text.empty() && semantics.hasDetailedParseErrors;
         return fail(ErrorKind::InvalidInput, faultText(text, fault));
     }
     return expr->as<VectorSelector>()->matchers;

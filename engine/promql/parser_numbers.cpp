@@ -14,7 +14,7 @@
 
 namespace halab::promql {
 
-namespace number_literals {
+namespace {
 
 /// Parses a number token like Go's strconv.ParseInt with base 0: decimal, 0x…, or octal with a leading 0. Returns false
 /// if it is not an integer.
@@ -35,17 +35,15 @@ bool parseInteger(const std::string& text, double& value)
 }
 
 /// Returns the precedence of an operator in a duration expression, or 0 if the token is not an arithmetic operator.
-int precedenceOfLengths(Token token)
+int durationOperatorPrecedence(Token token)
 {
-    const bool calculates = Token::Add <= token && token <= Token::Pow;
-    return calculates ? precedenceOf(token) : 0;
+    const bool isArithmetic = Token::Add <= token && token <= Token::Pow;
+    return isArithmetic ? precedenceOf(token) : 0;
 }
 
-constexpr double secondsMax = 9223372036.854775807; // the limit of Go's time.Duration
+constexpr double durationSecondsMax = 9223372036.854775807; // the limit of Go's time.Duration
 
-} // namespace number_literals
-
-using namespace number_literals;
+} // namespace
 
 bool Parser::numberValue(double& value)
 {
@@ -67,15 +65,16 @@ bool Parser::numberValue(double& value)
 
 bool Parser::durationSeconds(const Item& item, double& seconds)
 {
-    const auto parsed = m_semantics.quotesFaultyParts ? parseDurationNamingUnits(item.text) : parseDuration(item.text);
+    const auto parsed =
+        m_semantics.hasDetailedParseErrors ? parseDurationWithUnitErrors(item.text) : parseDuration(item.text);
     if (!parsed) {
         failAt(item, parsed.error().message);
         return false;
     }
     // Convert the seconds and the nanoseconds separately, like Go's Duration.Seconds.
     constexpr std::int64_t second = 1'000'000'000;
-    const std::int64_t whole = parsed->count() / second, rest = parsed->count() % second;
-    seconds = static_cast<double>(whole) + static_cast<double>(rest) / 1e9;
+    const std::int64_t wholeSeconds = parsed->count() / second, nanoseconds = parsed->count() % second;
+    seconds = static_cast<double>(wholeSeconds) + static_cast<double>(nanoseconds) / 1e9;
     return true;
 }
 
@@ -105,8 +104,9 @@ std::string Parser::lengthWords() const
 
 bool Parser::positiveLength(const Wanted& wanted, Length& out)
 {
-    const bool good = m_semantics.mixesNumbersAndDurations ? calculation(wanted, 1, out) : lengthLiteral(wanted, out);
-    if (good && !(out.seconds > 0))
+    const bool isParsed =
+        m_semantics.mixesNumbersAndDurations ? calculation(wanted, 1, out) : lengthLiteral(wanted, out);
+    if (isParsed && !(out.seconds > 0))
         failAt(out.position, out.end, "duration must be greater than 0");
     return !failed();
 }
@@ -116,11 +116,11 @@ bool Parser::offsetLength(const Wanted& wanted, Length& out)
     const auto sign = peek();
     if (sign.token == Token::Sub || (sign.token == Token::Add && m_semantics.mixesNumbersAndDurations)) {
         take();
-        const bool good =
+        const bool isParsed =
             m_semantics.mixesNumbersAndDurations ? offsetLength(wanted, out) : positiveLength(wanted, out);
-        if (good)
+        if (isParsed)
             negate(sign, out);
-        return good;
+        return isParsed;
     }
     if (!m_semantics.mixesNumbersAndDurations)
         return positiveLength(wanted, out);
@@ -131,8 +131,9 @@ bool Parser::offsetLength(const Wanted& wanted, Length& out)
 bool Parser::lengthLiteral(const Wanted& wanted, Length& out)
 {
     const auto item = peek();
-    constexpr std::array<std::string_view, 4> called{"step", "range", "min_of", "max_of"};
-    if (m_semantics.callsInDurations && std::ranges::find(called, item.text) != called.end())
+    constexpr std::array<std::string_view, 4> durationFunctions{"step", "range", "min_of", "max_of"};
+    if (m_semantics.allowsDurationFunctions &&
+        std::ranges::find(durationFunctions, item.text) != durationFunctions.end())
         return lengthCall(wanted, out);
     const bool isDuration = item.token == Token::Duration;
     if (!isDuration && !(item.token == Token::Number && m_semantics.mixesNumbersAndDurations)) {
@@ -143,7 +144,7 @@ bool Parser::lengthLiteral(const Wanted& wanted, Length& out)
         return false;
     out.position = item.position;
     out.end = item.end();
-    if (!(std::abs(out.seconds) <= secondsMax)) {
+    if (!(std::abs(out.seconds) <= durationSecondsMax)) {
         failAt(item, "duration out of range");
         return false;
     }
@@ -184,7 +185,7 @@ bool Parser::lengthCall(const Wanted& wanted, Length& out)
 
 bool Parser::mayCalculate(const Length& with)
 {
-    if (!m_semantics.calculatesDurations)
+    if (!m_semantics.allowsDurationExpressions)
         failAt(with.position, with.end, "experimental duration expression is not enabled");
     return !failed();
 }
@@ -211,8 +212,8 @@ void Parser::negate(const Item& sign, Length& length)
     if (sign.token != Token::Sub)
         return;
     length.seconds = -length.seconds;
-    const bool removes = !length.isCalculated && length.text.starts_with('-');
-    length.text = removes ? length.text.substr(1) : "-" + length.text;
+    const bool cancelsSign = !length.isCalculated && length.text.starts_with('-');
+    length.text = cancelsSign ? length.text.substr(1) : "-" + length.text;
 }
 
 bool Parser::lengthOperand(const Wanted& wanted, Length& out)
@@ -235,12 +236,13 @@ bool Parser::calculation(const Wanted& wanted, int minimumPrecedence, Length& ou
     if (nesting.tooDeep() || !lengthOperand(wanted, out))
         return false;
     while (!failed()) {
-        const int strength = precedenceOfLengths(peek().token);
-        if (strength == 0 || strength < minimumPrecedence)
+        const int precedence = durationOperatorPrecedence(peek().token);
+        if (precedence == 0 || precedence < minimumPrecedence)
             break;
         const auto op = take();
         Length right;
-        if (!calculation(wanted, op.token == Token::Pow ? strength : strength + 1, right) || !combine(op, out, right))
+        if (!calculation(wanted, op.token == Token::Pow ? precedence : precedence + 1, right) ||
+            !combine(op, out, right))
             return false;
     }
     return !failed();
@@ -273,7 +275,7 @@ bool Parser::combine(const Item& op, Length& left, const Length& right)
     left.isCalculated = true;
     left.end = right.end;
     left.text += " " + std::string(spelling(op.token)) + " " + right.text;
-    if (!(std::abs(left.seconds) <= secondsMax))
+    if (!(std::abs(left.seconds) <= durationSecondsMax))
         failAt(left.position, left.end, "duration out of range");
     return !failed();
 }

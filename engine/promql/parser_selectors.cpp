@@ -47,7 +47,7 @@ bool Parser::labelList(std::vector<std::string>& out)
 
 bool Parser::groupedLabel(std::vector<std::string>& out)
 {
-    const bool quotes = m_semantics.quotesGroupedLabels;
+    const bool quotes = m_semantics.allowsQuotedGroupingLabels;
     const auto& next = peek();
     const bool isLabel =
         isGroupingLabel(next.token) && (quotes || next.text.find(':') == std::string_view::npos);
@@ -100,7 +100,7 @@ bool Parser::matchers(std::vector<model::Matcher>& out)
 bool Parser::matcher(std::vector<model::Matcher>& out)
 {
     using Type = model::Matcher::Type;
-    const bool isQuoted = peek().token == Token::String && m_semantics.quotesNames;
+    const bool isQuoted = peek().token == Token::String && m_semantics.allowsQuotedNames;
     if (peek().token != Token::Identifier && !isQuoted) {
         unexpected("label matching", "identifier or \"}\"");
         return false;
@@ -135,11 +135,11 @@ bool Parser::matcher(std::vector<model::Matcher>& out)
         return false;
     }
     auto value = unquote(take().text);
-    if ((type == Type::Regex || type == Type::NotRegex) && m_semantics.quotesNames)
-        value = withLongGroups(std::move(value));
+    if ((type == Type::Regex || type == Type::NotRegex) && m_semantics.allowsQuotedNames)
+        value = normalizeNamedGroups(std::move(value));
     auto made = model::Matcher::make(type, std::move(label), value);
     // The original also reads the pattern as it stands: parentheses must not close those that it is wrapped in.
-    const bool readsAlone = made ? made->isRegex() && value.find(')') != std::string::npos : m_semantics.quotesFaultyParts;
+    const bool readsAlone = made ? made->isRegex() && value.find(')') != std::string::npos : m_semantics.hasDetailedParseErrors;
     if (readsAlone)
         if (auto alone = Regex::compile(value); !alone)
             made = tl::unexpected(alone.error());

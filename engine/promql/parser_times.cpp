@@ -13,7 +13,7 @@ namespace {
 constexpr double int64Limit = 9223372036854775808.0;
 
 /// Returns the time modifiers of a vector selector, range selector or subquery, or nullptr for any other expression.
-TimeModifier* timeOf(Expr& expr)
+TimeModifier* timeModifierOf(Expr& expr)
 {
     if (auto* vector = expr.as<VectorSelector>())
         return &vector->time;
@@ -25,7 +25,7 @@ TimeModifier* timeOf(Expr& expr)
     return nullptr;
 }
 
-std::string fixedPoint(double value)
+std::string formatFixedPoint(double value)
 {
     if (std::isnan(value))
         return "NaN";
@@ -89,18 +89,18 @@ Parser::Node Parser::subquery(Node operand, const Length& range)
 Parser::Node Parser::offset(const Node& operand)
 {
     take();
-    Length length;
-    if (!offsetLength({"offset", lengthWords()}, length))
+    Length duration;
+    if (!offsetLength({"offset", lengthWords()}, duration))
         return nullptr;
-    auto* time = timeOf(*operand);
+    auto* time = timeModifierOf(*operand);
     if (time == nullptr)
         failAt(*operand,
             "offset modifier must be preceded by an instant vector selector or range vector selector or a subquery");
     else if (time->offset != 0)
         failAt(*operand, "offset may not be set multiple times");
     else {
-        time->offset = length.milliseconds();
-        time->offsetText = length.calculatedText();
+        time->offset = duration.milliseconds();
+        time->offsetText = duration.calculatedText();
     }
     operand->end = m_end;
     return failed() ? nullptr : operand;
@@ -111,16 +111,16 @@ Parser::Node Parser::at(const Node& operand)
     take();
     const auto token = peek().token;
     const bool preprocessor = token == Token::Start || token == Token::End;
-    const bool good = preprocessor ? atPreprocessor(*operand) : atTimestamp(*operand);
+    const bool isParsed = preprocessor ? atPreprocessor(*operand) : atTimestamp(*operand);
     operand->end = m_end;
-    return good && !failed() ? operand : nullptr;
+    return isParsed && !failed() ? operand : nullptr;
 }
 
 namespace {
 
-constexpr const char* atMisplaced =
+constexpr const char* misplacedAtError =
     "@ modifier must be preceded by an instant vector selector or range vector selector or a subquery";
-constexpr const char* atTwice = "@ <timestamp> may not be set multiple times";
+constexpr const char* duplicateAtError = "@ <timestamp> may not be set multiple times";
 
 } // namespace
 
@@ -139,12 +139,12 @@ bool Parser::atTimestamp(Expr& operand)
     if (sign == Token::Sub)
         value = -value;
     if (!(value > -int64Limit && value < int64Limit)) {
-        failAt(operand, "timestamp out of bounds for @ modifier: " + fixedPoint(value));
+        failAt(operand, "timestamp out of bounds for @ modifier: " + formatFixedPoint(value));
         return false;
     }
-    auto* time = timeOf(operand);
+    auto* time = timeModifierOf(operand);
     if (time == nullptr || time->at != TimeModifier::At::None) {
-        failAt(operand, time == nullptr ? atMisplaced : atTwice);
+        failAt(operand, time == nullptr ? misplacedAtError : duplicateAtError);
         return false;
     }
     const double milliseconds = std::round(value * 1000);
@@ -164,9 +164,9 @@ bool Parser::atPreprocessor(Expr& operand)
             return false;
         }
     }
-    auto* time = timeOf(operand);
+    auto* time = timeModifierOf(operand);
     if (time == nullptr || time->at != TimeModifier::At::None) {
-        failAt(operand, time == nullptr ? atMisplaced : atTwice);
+        failAt(operand, time == nullptr ? misplacedAtError : duplicateAtError);
         return false;
     }
     time->at = name.token == Token::Start ? TimeModifier::At::Start : TimeModifier::At::End;

@@ -3,98 +3,98 @@
 namespace halab::promql {
 
 struct Semantics::Table {
-    static constexpr Semantics oldest() { return {}; }
+    static constexpr Semantics release242() { return {}; }
 
-    static constexpr Semantics middle()
+    static constexpr Semantics release253()
     {
         Semantics s;
         s.number = 253;
-        s.quotesNames = true;
-        s.quotesFaultyParts = true;
-        s.atSign = 57398;
-        s.holdsWindows = true;
+        s.allowsQuotedNames = true;
+        s.hasDetailedParseErrors = true;
+        s.atTokenNumber = 57398;
+        s.pinsRangeAtTimestamp = true;
         s.dropsNameOfAtan2 = true;
-        s.extrapolatesFirst = true;
-        s.forgivesRounding = true;
-        s.keepsFirstParameter = true;
-        s.replacesWorst = true;
-        s.repeatsJoined = true;
-        s.annotates = true;
-        s.annotatesEarly = true;
+        s.limitsExtrapolationFirst = true;
+        s.toleratesBucketRounding = true;
+        s.reusesFirstStepParameter = true;
+        s.topkReplacesInPlace = true;
+        s.labelJoinAllowsDuplicates = true;
+        s.hasAnnotations = true;
+        s.annotatesWithoutResult = true;
         s.quotesLabelTwice = true;
         return s;
     }
 
     /// Returns the evaluation behaviour of 3.x with the grammar of 2.42.
-    static constexpr Semantics evaluatedAnew()
+    static constexpr Semantics version3Evaluation()
     {
         Semantics s;
-        s.opensWindows = true;
-        s.matchesLineBreaks = true;
-        s.takesAnyLabelName = true;
+        s.hasLeftOpenRanges = true;
+        s.dotMatchesNewline = true;
+        s.allowsUtf8LabelNames = true;
         s.dropsNameOfAtan2 = true;
-        s.extrapolatesFirst = true;
-        s.compensatesSums = true;
-        s.forgivesRounding = true;
-        s.takesFractionsOfBuckets = true;
-        s.replacesWorst = true;
-        s.holdsInfinities = true;
-        s.annotates = true;
-        s.tellsInfosApart = true;
+        s.limitsExtrapolationFirst = true;
+        s.usesKahanSummation = true;
+        s.toleratesBucketRounding = true;
+        s.hasClassicHistogramFraction = true;
+        s.topkReplacesInPlace = true;
+        s.preservesInfiniteSums = true;
+        s.hasAnnotations = true;
+        s.separatesInfos = true;
         return s;
     }
 
-    static constexpr Semantics since305()
+    static constexpr Semantics release305()
     {
-        auto s = evaluatedAnew();
+        auto s = version3Evaluation();
         s.number = 305;
-        s.quotesNames = true;
-        s.quotesGroupedLabels = true;
+        s.allowsQuotedNames = true;
+        s.allowsQuotedGroupingLabels = true;
         s.mixesNumbersAndDurations = true;
-        s.limitsSeries = true;
-        s.quotesFaultyParts = true;
-        s.atSign = 57400;
-        s.holdsWindows = true;
-        s.spreadsInfinities = true;
-        s.asksLimitsLate = true;
-        s.namesMendedHistograms = true;
+        s.hasLimitAggregations = true;
+        s.hasDetailedParseErrors = true;
+        s.atTokenNumber = 57400;
+        s.pinsRangeAtTimestamp = true;
+        s.deviationOfNonFiniteIsNan = true;
+        s.validatesTopkLazily = true;
+        s.namesRepairedHistograms = true;
         return s;
     }
 
     /// Adds the evaluation changes made after 3.5.
-    static constexpr Semantics ahead(Semantics s)
+    static constexpr Semantics withChangesAfter305(Semantics s)
     {
-        s.settlesParameters = true;
+        s.preprocessesParameters = true;
         s.unwrapsStrings = true;
-        s.countsLostMatches = true;
-        s.annotatesAnew = true;
+        s.rejectsFilteredDuplicates = true;
+        s.hasRevisedAnnotations = true;
         return s;
     }
 
-    static constexpr Semantics since313()
+    static constexpr Semantics release313()
     {
-        auto s = ahead(since305());
+        auto s = withChangesAfter305(release305());
         s.number = 313;
-        s.callsInDurations = true;
-        s.asksLimitsLate = false;
+        s.allowsDurationFunctions = true;
+        s.validatesTopkLazily = false;
         return s;
     }
 
-    static constexpr Semantics since314()
+    static constexpr Semantics release314()
     {
-        auto s = since313();
+        auto s = release313();
         s.number = 314;
-        s.calculatesDurations = true;
+        s.allowsDurationExpressions = true;
         return s;
     }
 };
 
-constexpr Semantics Semantics::v2_42 = Table::oldest();
-constexpr Semantics Semantics::v2_53 = Table::middle();
-constexpr Semantics Semantics::v3_5 = Table::since305();
-constexpr Semantics Semantics::v3_13 = Table::since313();
-constexpr Semantics Semantics::v3_14 = Table::since314();
-constexpr Semantics Semantics::v3 = Table::ahead(Table::evaluatedAnew());
+constexpr Semantics Semantics::v2_42 = Table::release242();
+constexpr Semantics Semantics::v2_53 = Table::release253();
+constexpr Semantics Semantics::v3_5 = Table::release305();
+constexpr Semantics Semantics::v3_13 = Table::release313();
+constexpr Semantics Semantics::v3_14 = Table::release314();
+constexpr Semantics Semantics::v3 = Table::withChangesAfter305(Table::version3Evaluation());
 
 const Semantics& Semantics::newest() { return v3_13; }
 

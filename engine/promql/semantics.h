@@ -6,7 +6,7 @@
 namespace halab::promql {
 
 namespace native {
-class Store;
+class HistogramStore;
 }
 
 /// The behaviours of one PromQL version. The defaults are those of 2.42. The default constructor is private, so that
@@ -15,71 +15,72 @@ struct Semantics {
     int number = 242; ///< the release number (305 for 3.5), which selects the available functions
 
     // Grammar
-    bool quotesNames = false; ///< Since 2.53: {"a.b"} and {"a.b"="c"}.
-    bool quotesGroupedLabels = false; ///< Since 2.55: by ("a.b") and on ("a.b").
+    bool allowsQuotedNames = false; ///< Since 2.53: {"a.b"} and {"a.b"="c"}.
+    bool allowsQuotedGroupingLabels = false; ///< Since 2.55: by ("a.b") and on ("a.b").
     /// Since 3.0: numbers and durations are interchangeable, so 5m is 300 and x[300] is x[5m]. Numbers may contain
     /// underscores: 1_000.
     bool mixesNumbersAndDurations = false;
-    bool limitsSeries = false; ///< Since 2.54: limitk and limit_ratio exist.
+    bool hasLimitAggregations = false; ///< Since 2.54: limitk and limit_ratio exist.
     /// Since 2.53: parse errors quote a regular expression as it was written, and name an unknown duration unit.
-    bool quotesFaultyParts = false;
+    bool hasDetailedParseErrors = false;
     /// The token number that parse errors print for @, because no version has a name for that token.
-    int atSign = 57385;
+    int atTokenNumber = 57385;
 
     // Enabled with --enable-feature
     bool hasExperimentalFunctions = false; ///< promql-experimental-functions, available since 2.49
-    bool calculatesDurations = false; ///< promql-duration-expr, available since 3.4: x[5m * 2]
+    bool allowsDurationExpressions = false; ///< promql-duration-expr, available since 3.4: x[5m * 2]
 
     // Selection
     /// Since 3.0: a sample that is exactly as old as the range or the lookback delta is excluded.
-    bool opensWindows = false;
+    bool hasLeftOpenRanges = false;
     /// Since 2.51: x[5m] @ t selects the same window at every step, whatever the enclosing expression is.
-    bool holdsWindows = false;
-    bool matchesLineBreaks = false; ///< Since 3.0: a dot in a regular expression also matches a newline.
-    bool takesAnyLabelName = false; ///< Since 3.0: functions accept any label name, as in label_replace(x, "a.b", …).
+    bool pinsRangeAtTimestamp = false;
+    bool dotMatchesNewline = false; ///< Since 3.0: a dot in a regular expression also matches a newline.
+    /// Since 3.0: functions accept any label name, as in label_replace(x, "a.b", …).
+    bool allowsUtf8LabelNames = false;
 
     // Evaluation
     bool dropsNameOfAtan2 = false; ///< Since 2.47: atan2 drops the metric name.
     /// Since 2.51: rate() limits its extrapolation to half a sample interval before it clamps it to the counter's zero
     /// point.
-    bool extrapolatesFirst = false;
-    bool compensatesSums = false; ///< Since 2.55: sum and avg compensate for rounding errors.
+    bool limitsExtrapolationFirst = false;
+    bool usesKahanSummation = false; ///< Since 2.55: sum and avg compensate for rounding errors.
     /// Since 3.0: the standard deviation of a single infinity or NaN is NaN instead of 0.
-    bool spreadsInfinities = false;
+    bool deviationOfNonFiniteIsNan = false;
     /// Since 2.49: histogram bucket counts that decrease only by a rounding error are treated as equal.
-    bool forgivesRounding = false;
-    bool takesFractionsOfBuckets = false; ///< Since 3.4: histogram_fraction accepts classic histograms.
+    bool toleratesBucketRounding = false;
+    bool hasClassicHistogramFraction = false; ///< Since 3.4: histogram_fraction accepts classic histograms.
     /// Only 2.53: an aggregation uses its parameter's value from the first step for all steps.
-    bool keepsFirstParameter = false;
+    bool reusesFirstStepParameter = false;
     /// Since 2.53: topk overwrites the worst element of its heap with a better one, and NaN never counts as better.
-    bool replacesWorst = false;
-    bool repeatsJoined = false; ///< Only 2.53: label_join may return two series with the same labels.
+    bool topkReplacesInPlace = false;
+    bool labelJoinAllowsDuplicates = false; ///< Only 2.53: label_join may return two series with the same labels.
     /// Since 3.0: in stdvar_over_time and stddev_over_time, the compensation term of a sum that overflowed does not
     /// make the result NaN.
-    bool holdsInfinities = false;
-    bool asksLimitsLate = false; ///< Only 3.5: topk(NaN, x) is an error only at steps at which x has elements.
+    bool preservesInfiniteSums = false;
+    bool validatesTopkLazily = false; ///< Only 3.5: topk(NaN, x) is an error only at steps at which x has elements.
 
     // Annotations and messages
-    bool annotates = false; ///< Since 2.48: queries return warnings and infos.
+    bool hasAnnotations = false; ///< Since 2.48: queries return warnings and infos.
     /// Only 2.53: rate() reports a metric name that does not look like a counter even if a single sample gives no
     /// result.
-    bool annotatesEarly = false;
+    bool annotatesWithoutResult = false;
     bool quotesLabelTwice = false; ///< Only 2.53: count_values quotes an invalid label name twice in its error.
-    bool tellsInfosApart = false; ///< Since 2.54: infos are returned separately from warnings.
+    bool separatesInfos = false; ///< Since 2.54: infos are returned separately from warnings.
     /// Since 2.54: the info about repaired non-monotonic buckets includes the metric name.
-    bool namesMendedHistograms = false;
+    bool namesRepairedHistograms = false;
 
     // After 3.5
     /// Whether start(), end() and step-invariant subexpressions are also resolved in an aggregation's parameter.
-    bool settlesParameters = false;
+    bool preprocessesParameters = false;
     bool unwrapsStrings = false; ///< Whether a parenthesized string query, ("a"), evaluates to "a" instead of failing.
     /// Whether a duplicate vector match is an error even if the comparison filters it out.
-    bool countsLostMatches = false;
+    bool rejectsFilteredDuplicates = false;
     /// Whether duration expressions may call functions: x[max_of(step(), 5m)], x[range()].
-    bool callsInDurations = false;
+    bool allowsDurationFunctions = false;
     /// Whether annotations warn about sort in a range query, give the position of a subquery, and omit an empty metric
     /// name.
-    bool annotatesAnew = false;
+    bool hasRevisedAnnotations = false;
 
     static const Semantics v2_42, v2_53, v3_5, v3_13, v3_14;
     static const Semantics& newest();
@@ -89,7 +90,8 @@ struct Semantics {
     // The step and the length of a range query in seconds: the values of step() and range() in a duration expression.
     double queryStep = 0, queryRange = 0;
 
-    native::Store* histograms = nullptr; ///< The store of native histograms. It is nullptr except in rule unit tests.
+    /// The store of native histograms. It is nullptr except in rule unit tests.
+    native::HistogramStore* histograms = nullptr;
 
 private:
     /// Builds the predefined versions, in semantics.cpp.

@@ -94,7 +94,7 @@ private:
 
     bool labelPair(std::vector<model::Labels::Pair>& labels)
     {
-        const bool isQuoted = peek().token == Token::String && semantics().quotesNames;
+        const bool isQuoted = peek().token == Token::String && semantics().allowsQuotedNames;
         if (peek().token != Token::Identifier && !isQuoted)
             return wrong(labelSet, "identifier or \"}\"");
         const auto item = take();
@@ -171,8 +171,8 @@ private:
     /// One, several equal ones, or a row in which another one is added each time.
     bool histograms()
     {
-        native::Histogram value;
-        native::Histogram step;
+        native::FloatHistogram value;
+        native::FloatHistogram step;
         if (!histogram(value))
             return false;
         const auto sign = peek().token;
@@ -201,23 +201,23 @@ private:
     }
 
     /// Why one cannot be added to the other.
-    static std::string faultOfSteps(const native::Histogram& value, const native::Histogram& step)
+    static std::string faultOfSteps(const native::FloatHistogram& value, const native::FloatHistogram& step)
     {
         if (value.schema > step.schema)
             return "error combining histograms: cannot merge from schema " + std::to_string(step.schema) + " to " +
                 std::to_string(value.schema);
-        if (value.isCustom() != step.isCustom())
+        if (value.usesCustomBuckets() != step.usesCustomBuckets())
             return "cannot apply this operation on histograms with a mix of exponential and custom bucket schemas";
-        return value.isCustom() && value.bounds != step.bounds
+        return value.usesCustomBuckets() && value.customBounds != step.customBounds
             ? "cannot apply this operation on custom buckets histograms with different custom bounds"
             : "";
     }
 
-    bool appendHistograms(std::uint64_t count, native::Histogram value, const native::Histogram* step, double factor)
+    bool appendHistograms(std::uint64_t count, native::FloatHistogram value, const native::FloatHistogram* step, double factor)
     {
         auto& store = *semantics().histograms;
-        if (step != nullptr && count > native::Store::histogramsMax) {
-            failAt(peek(), "more than " + std::to_string(native::Store::histogramsMax) + " histograms in one series");
+        if (step != nullptr && count > native::HistogramStore::histogramsMax) {
+            failAt(peek(), "more than " + std::to_string(native::HistogramStore::histogramsMax) + " histograms in one series");
             return false;
         }
         double box = store.add(value);
@@ -229,16 +229,16 @@ private:
         });
     }
 
-    bool histogram(native::Histogram& out)
+    bool histogram(native::FloatHistogram& out)
     {
         const auto item = take();
-        auto read = native::readDescription(item.text);
+        auto read = native::parseDescription(item.text);
         if (read) {
             out = std::move(*read);
             return true;
         }
         const auto& fault = read.error();
-        const auto position = fault.isAboutAll ? 0 : item.position + fault.position;
+        const auto position = fault.pointsAtLineStart ? 0 : item.position + fault.position;
         failAt(position, position, fault.message);
         return false;
     }

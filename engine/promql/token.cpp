@@ -112,7 +112,7 @@ std::string describe(const Item& item, const Semantics& semantics)
         return goQuote(text);
     // The original forgot to name this one and shows the number that its generated parser gave it.
     if (item.token == Token::At)
-        return "\"<Item " + std::to_string(semantics.atSign) + ">\" <op:@>";
+        return "\"<Item " + std::to_string(semantics.atTokenNumber) + ">\" <op:@>";
     if (isOperator(item.token))
         return "<op:" + text + ">";
     if (isAggregator(item.token))

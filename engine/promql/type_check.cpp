@@ -276,7 +276,7 @@ ExprPtr parseOfAnyRelease(std::string_view text)
     static const auto everything = [] {
         auto semantics = Semantics::newest();
         semantics.hasExperimentalFunctions = true;
-        semantics.calculatesDurations = true;
+        semantics.allowsDurationExpressions = true;
         semantics.queryStep = semantics.queryRange = 60; // any that is not 0
         return semantics;
     }();

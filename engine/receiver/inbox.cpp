@@ -45,7 +45,7 @@ std::string labelsText(const json::Value& labels)
     return model::Labels::from(std::move(pairs)).toString();
 }
 
-std::string cell(const std::string& text) { return escapeHtml(visibleLine(text)); }
+std::string cell(const std::string& text) { return escapeHtml(escapeLineForDisplay(text)); }
 
 constexpr char pageHead[] = R"(<!DOCTYPE html>
 <html lang="en"><head><meta charset="utf-8"><title>Receiver</title><style>

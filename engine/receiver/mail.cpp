@@ -7,7 +7,7 @@
 
 namespace halab::receiver {
 
-namespace mail_detail {
+namespace {
 
 constexpr std::size_t lineBytesMax = 64 * 1024;
 
@@ -20,7 +20,7 @@ int hexDigit(char c)
 }
 
 /// Decodes the Q encoding of RFC 2047: "=5BFIRING:1=5D_all" → "[FIRING:1] all".
-std::string fromQuoted(std::string_view text)
+std::string decodeQEncoding(std::string_view text)
 {
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -37,7 +37,7 @@ std::string fromQuoted(std::string_view text)
 }
 
 /// Decodes encoded words such as "=?utf-8?q?…?=". Whitespace between adjacent encoded words is removed.
-std::string decoded(std::string_view text)
+std::string decodeEncodedWords(std::string_view text)
 {
     std::string out;
     bool wasWord = false;
@@ -48,16 +48,16 @@ std::string decoded(std::string_view text)
             out += between;
         if (begin == std::string_view::npos)
             break;
-        const auto kind = text.find('?', begin + 2);
-        const auto content = kind == std::string_view::npos ? kind : text.find('?', kind + 1);
-        const auto end = content == std::string_view::npos ? content : text.find("?=", content + 1);
+        const auto charsetEnd = text.find('?', begin + 2);
+        const auto encodingEnd = charsetEnd == std::string_view::npos ? charsetEnd : text.find('?', charsetEnd + 1);
+        const auto end = encodingEnd == std::string_view::npos ? encodingEnd : text.find("?=", encodingEnd + 1);
         if (end == std::string_view::npos) {
             out += text.substr(begin);
             break;
         }
-        const auto word = text.substr(content + 1, end - content - 1);
-        const char encoding = text[kind + 1];
-        out += encoding == 'b' || encoding == 'B' ? base64Decode(word).value_or("") : fromQuoted(word);
+        const auto word = text.substr(encodingEnd + 1, end - encodingEnd - 1);
+        const char encoding = text[charsetEnd + 1];
+        out += encoding == 'b' || encoding == 'B' ? base64Decode(word).value_or("") : decodeQEncoding(word);
         text.remove_prefix(end + 2);
         wasWord = true;
     }
@@ -65,7 +65,7 @@ std::string decoded(std::string_view text)
 }
 
 /// Returns the address between the angle brackets, as in "<team@example.org>", or an empty string if there is none.
-std::string addressIn(std::string_view line)
+std::string bracketedAddress(std::string_view line)
 {
     const auto begin = line.find('<');
     const auto end = line.find('>', begin);
@@ -74,9 +74,9 @@ std::string addressIn(std::string_view line)
         : std::string(line.substr(begin + 1, end - begin - 1));
 }
 
-} // namespace mail_detail
+} // namespace
 
-std::string headerOf(std::string_view mail, std::string_view name)
+std::string mailHeaderValue(std::string_view mail, std::string_view name)
 {
     while (!mail.empty() && mail.front() != '\r' && mail.front() != '\n') {
         auto end = mail.find('\n');
@@ -91,7 +91,7 @@ std::string headerOf(std::string_view mail, std::string_view name)
                 if (c != '\r' && c != '\n')
                     value += c;
             value.erase(0, value.find_first_not_of(' '));
-            return mail_detail::decoded(value);
+            return decodeEncodedWords(value);
         }
         mail.remove_prefix(end == std::string_view::npos ? mail.size() : end + 1);
     }
@@ -100,14 +100,14 @@ std::string headerOf(std::string_view mail, std::string_view name)
 
 struct MailServer::Session {
     std::unique_ptr<Stream> stream;
-    std::string input, text, recipients;
-    bool isInData = false;
-    Timer reply; ///< sends a delayed reply
+    std::string inputBuffer, messageText, recipients;
+    bool isReceivingMessage = false;
+    Timer replyTimer; ///< sends a delayed reply
 };
 
-MailServer::MailServer(Host& host, Take take)
+MailServer::MailServer(Host& host, MailHandler handler)
     : m_host(host)
-    , m_take(std::move(take))
+    , m_handler(std::move(handler))
 {
 }
 
@@ -126,54 +126,56 @@ void MailServer::accept(std::unique_ptr<Stream> stream)
 {
     if (m_sessions.size() >= sessionsMax)
         return;
-    const auto id = m_nextSession++;
+    const auto id = m_nextSessionId++;
     auto& session = m_sessions[id];
     session.stream = std::move(stream);
-    session.stream->listen({.data = [this, id](std::string_view bytes) { read(id, bytes); },
+    session.stream->listen({.data = [this, id](std::string_view bytes) { onData(id, bytes); },
         .closed = [this, id](const std::optional<Error>&) { m_sessions.erase(id); }});
     session.stream->write("220 " + m_host.name() + " ESMTP\r\n");
 }
 
-void MailServer::read(std::uint64_t id, std::string_view bytes)
+void MailServer::onData(std::uint64_t id, std::string_view bytes)
 {
     auto& session = m_sessions[id];
-    session.input += bytes;
-    for (auto end = session.input.find('\n'); end != std::string::npos; end = session.input.find('\n')) {
-        auto line = session.input.substr(0, end);
-        session.input.erase(0, end + 1);
+    session.inputBuffer += bytes;
+    for (auto end = session.inputBuffer.find('\n'); end != std::string::npos; end = session.inputBuffer.find('\n')) {
+        auto line = session.inputBuffer.substr(0, end);
+        session.inputBuffer.erase(0, end + 1);
         if (line.ends_with('\r'))
             line.pop_back();
-        if (!obey(session, line)) {
+        if (!handleLine(session, line)) {
             session.stream->close();
             m_sessions.erase(id);
             return;
         }
     }
-    if (session.input.size() > mail_detail::lineBytesMax || session.text.size() > mailBytesMax)
+    if (session.inputBuffer.size() > lineBytesMax || session.messageText.size() > mailBytesMax)
         m_sessions.erase(id);
 }
 
-bool MailServer::obey(Session& session, const std::string& line)
+bool MailServer::handleLine(Session& session, const std::string& line)
 {
-    const auto say = [&](const char* answer) { session.stream->write(std::string(answer) + "\r\n"); };
-    if (session.isInData) {
+    const auto respond = [&](const char* response) { session.stream->write(std::string(response) + "\r\n"); };
+    if (session.isReceivingMessage) {
         if (line != ".") {
-            session.text.append(line, line.starts_with('.') ? 1 : 0).append("\r\n");
+            session.messageText.append(line, line.starts_with('.') ? 1 : 0).append("\r\n");
             return true;
         }
-        session.isInData = false;
-        auto text = std::exchange(session.text, {});
-        auto subject = headerOf(text, "Subject");
+        session.isReceivingMessage = false;
+        auto text = std::exchange(session.messageText, {});
+        auto subject = mailHeaderValue(text, "Subject");
         const auto from = session.stream->peer();
-        const auto reply = m_take(from,
+        const auto reply = m_handler(from,
             {.subject = std::move(subject),
                 .recipients = std::exchange(session.recipients, {}),
                 .text = std::move(text)});
-        const auto answer = [stream = session.stream.get(), said = reply.text + "\r\n"] { stream->write(said); };
+        const auto sendReply = [stream = session.stream.get(), replyLine = reply.text + "\r\n"] {
+            stream->write(replyLine);
+        };
         if (reply.delay == Duration::zero())
-            answer();
+            sendReply();
         else
-            session.reply = m_host.clock().after(reply.delay, answer);
+            session.replyTimer = m_host.clock().after(reply.delay, sendReply);
         return true;
     }
     const auto isVerb = [&](std::string_view verb) {
@@ -181,21 +183,21 @@ bool MailServer::obey(Session& session, const std::string& line)
     };
     if (isVerb("EHLO")) {
         session.stream->write("250-" + m_host.name() + "\r\n");
-        say("250 8BITMIME");
+        respond("250 8BITMIME");
     } else if (isVerb("RCPT TO")) {
-        session.recipients += (session.recipients.empty() ? "" : ", ") + mail_detail::addressIn(line);
-        say("250 2.1.5 Ok");
+        session.recipients += (session.recipients.empty() ? "" : ", ") + bracketedAddress(line);
+        respond("250 2.1.5 Ok");
     } else if (isVerb("DATA")) {
-        session.isInData = true;
-        say("354 End data with <CR><LF>.<CR><LF>");
+        session.isReceivingMessage = true;
+        respond("354 End data with <CR><LF>.<CR><LF>");
     } else if (isVerb("QUIT")) {
-        say("221 2.0.0 Bye");
+        respond("221 2.0.0 Bye");
         return false;
     } else if (isVerb("HELO") || isVerb("MAIL FROM") || isVerb("NOOP") || isVerb("RSET")) {
         session.recipients = isVerb("RSET") ? std::string() : session.recipients;
-        say("250 2.0.0 Ok");
+        respond("250 2.0.0 Ok");
     } else {
-        say("502 5.5.2 Error: command not recognized");
+        respond("502 5.5.2 Error: command not recognized");
     }
     return true;
 }

@@ -27,9 +27,9 @@ public:
         std::string text = "250 2.0.0 Ok: queued";
         Duration delay{};
     };
-    using Take = std::function<Reply(const SocketAddress& from, Mail mail)>;
+    using MailHandler = std::function<Reply(const SocketAddress& from, Mail mail)>;
 
-    MailServer(Host& host, Take take);
+    MailServer(Host& host, MailHandler handler);
     ~MailServer();
     MailServer(const MailServer&) = delete;
     MailServer& operator=(const MailServer&) = delete;
@@ -40,19 +40,19 @@ private:
     struct Session;
 
     void accept(std::unique_ptr<Stream> stream);
-    void read(std::uint64_t id, std::string_view bytes);
+    void onData(std::uint64_t id, std::string_view bytes);
     /// Handles one SMTP command or one line of the message. Returns false if the client has quit.
-    bool obey(Session& session, const std::string& line);
+    bool handleLine(Session& session, const std::string& line);
 
     Host& m_host;
-    Take m_take;
+    MailHandler m_handler;
     std::unique_ptr<Listener> m_listener;
     std::map<std::uint64_t, Session> m_sessions;
-    std::uint64_t m_nextSession = 1;
+    std::uint64_t m_nextSessionId = 1;
 };
 
 /// Returns the value of a header with its encoded words (RFC 2047) decoded, or an empty string if the header is
 /// missing.
-std::string headerOf(std::string_view mail, std::string_view name);
+std::string mailHeaderValue(std::string_view mail, std::string_view name);
 
 } // namespace halab::receiver

@@ -6,16 +6,16 @@
 
 namespace halab::redact {
 
-Field Field::atPath(std::string_view path)
+ConfigField ConfigField::atPath(std::string_view path)
 {
-    Field field;
+    ConfigField field;
     for (const auto& part : splitAt(path, '.'))
         if (part.find_first_not_of("0123456789") != std::string::npos) // a number is a list index
             field = field.child(part);
     return field;
 }
 
-Field::Secrecy Field::secrecyOfChild(const std::string& key) const
+ConfigField::Secrecy ConfigField::secrecyOfChild(const std::string& key) const
 {
     constexpr std::string_view parameterLabel = "__param_";
     constexpr std::string_view publicHeaders =
@@ -23,18 +23,18 @@ Field::Secrecy Field::secrecyOfChild(const std::string& key) const
     const auto certainIf = [](bool isCertain) { return isCertain ? Secrecy::Certain : Secrecy::None; };
     if (key.starts_with(parameterLabel))
         return certainIf(suggestsSecret(key.substr(parameterLabel.size())));
-    switch (m_children) {
-    case Children::Inherit:
+    switch (m_childKind) {
+    case ChildKind::Inherit:
         return key == "files" ? Secrecy::None : key == "secrets" ? Secrecy::Certain : m_secrecy;
-    case Children::Headers:
+    case ChildKind::Headers:
         if (isListed(publicHeaders, lowerAscii(key)))
             return Secrecy::None;
         return suggestsSecret(key) ? Secrecy::Certain : Secrecy::IfDistinctive;
-    case Children::Parameters:
+    case ChildKind::Parameters:
         return certainIf(suggestsSecret(key));
-    case Children::Labels:
+    case ChildKind::Labels:
         return isSecretName(key) ? Secrecy::IfDistinctive : Secrecy::None;
-    case Children::Settings:
+    case ChildKind::Settings:
         break;
     }
     if (key == "routing_key" && m_integration == "victorops_configs")
@@ -45,46 +45,46 @@ Field::Secrecy Field::secrecyOfChild(const std::string& key) const
         isListed(" basic_auth oauth2 sigv4 http_config ", key) || (key.ends_with("_configs") && m_key == "receivers"));
 }
 
-Field Field::child(const std::string& key) const
+ConfigField ConfigField::child(const std::string& key) const
 {
-    Field field;
+    ConfigField field;
     field.m_key = key;
     field.m_integration = key.ends_with("_configs") ? key : m_integration;
     field.m_secrecy = secrecyOfChild(key);
     if (isListed(" proxy_connect_header basic_auth_users stringData ", key)) {
         field.m_secrecy = Secrecy::Certain;
-        field.m_children = Children::Inherit;
-    } else if (m_children != Children::Settings && m_children != Children::Labels) {
-        field.m_children = Children::Inherit;
+        field.m_childKind = ChildKind::Inherit;
+    } else if (m_childKind != ChildKind::Settings && m_childKind != ChildKind::Labels) {
+        field.m_childKind = ChildKind::Inherit;
     } else if (isListed(" headers http_headers ", key)) {
-        field.m_children = Children::Headers;
+        field.m_childKind = ChildKind::Headers;
     } else if (isListed(" params endpoint_params environment ", key)) {
-        field.m_children = Children::Parameters;
+        field.m_childKind = ChildKind::Parameters;
     } else if (isListed(" labels external_labels annotations details match match_re ", key)) {
-        field.m_children = Children::Labels;
+        field.m_childKind = ChildKind::Labels;
     }
     return field;
 }
 
-bool Field::holdsWebhookUrl() const
+bool ConfigField::holdsWebhookUrl() const
 {
     return m_key.ends_with("webhook_url") || m_key.ends_with("slack_api_url") ||
         (m_key == "url" && m_integration == "webhook_configs") ||
         (m_key == "api_url" && m_integration == "slack_configs");
 }
 
-bool Field::holdsCode() const
+bool ConfigField::holdsCode() const
 {
     return m_key.ends_with("matchers") || isListed(" alert alertname expr record regex job_name name receiver ", m_key);
 }
 
-bool Field::isSecret(std::string_view value, Scope scope) const
+bool ConfigField::isSecret(std::string_view value, RedactionScope scope) const
 {
     if (value.empty() || isListed(" true false null ~ ", value))
         return false;
     if (m_secrecy == Secrecy::Certain || holdsWebhookUrl())
         return true;
-    if (scope == Scope::Suspected)
+    if (scope == RedactionScope::Suspected)
         return m_secrecy != Secrecy::None;
     return m_secrecy == Secrecy::IfDistinctive && isDistinctive(value) && value.find("{{") == std::string_view::npos;
 }

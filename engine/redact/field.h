@@ -10,38 +10,38 @@ namespace halab::redact {
 
 /// A position in a configuration. It decides from the keys above a value whether that value is a secret. A
 /// default-constructed ConfigField is the root of a document. The items of a list share the field of their list.
-class Field {
+class ConfigField {
 public:
     /// Returns the field at a dotted path, such as "receivers.0.slack_configs.0.api_url".
-    static Field atPath(std::string_view path);
+    static ConfigField atPath(std::string_view path);
 
-    Field child(const std::string& key) const;
+    ConfigField child(const std::string& key) const;
     const std::string& key() const { return m_key; }
 
     /// Returns whether the keys below this field are the server's settings, and not names that the user chooses.
-    bool holdsSettings() const { return m_children == Children::Settings; }
+    bool holdsSettings() const { return m_childKind == ChildKind::Settings; }
     /// Returns whether the field holds a URL that lets anybody who knows it post messages.
     bool holdsWebhookUrl() const;
     /// Returns whether the field holds a name or an expression, which would break if it were redacted by mistake.
     bool holdsCode() const;
     /// Returns whether the entire `value` is a secret in this field.
-    bool isSecret(std::string_view value, Scope scope) const;
+    bool isSecret(std::string_view value, RedactionScope scope) const;
 
-    auto operator<=>(const Field&) const = default;
+    auto operator<=>(const ConfigField&) const = default;
 
 private:
     /// How certain it is that the field's value is a secret. IfDistinctive means that it is one if it is neither short
     /// nor made of ordinary words.
     enum class Secrecy { None, Suspected, IfDistinctive, Certain };
     /// What the keys below this field are. With Inherit, they get this field's secrecy.
-    enum class Children { Settings, Labels, Parameters, Headers, Inherit };
+    enum class ChildKind { Settings, Labels, Parameters, Headers, Inherit };
 
     Secrecy secrecyOfChild(const std::string& key) const;
 
     std::string m_key;
     std::string m_integration; ///< The closest key that ends in "_configs".
     Secrecy m_secrecy = Secrecy::None;
-    Children m_children = Children::Settings;
+    ChildKind m_childKind = ChildKind::Settings;
 };
 
 } // namespace halab::redact

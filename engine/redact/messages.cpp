@@ -33,7 +33,10 @@ template <class Predicate> bool replaceQuoted(std::string& message, std::string_
 } // namespace
 
 /// Returns the redaction policy for error messages and warnings.
-Policy messagePolicy() { return {.scope = Scope::Recognized, .comments = Comments::Redact, .placeholder = secretMark}; }
+RedactionPolicy messagePolicy()
+{
+    return {.scope = RedactionScope::Recognized, .comments = CommentHandling::Redact, .placeholder = secretMark};
+}
 
 SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files)
 {

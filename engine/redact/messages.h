@@ -12,7 +12,7 @@
 namespace halab::redact {
 
 /// Returns the policy with which a Redactor collects the secrets for the functions below.
-Policy messagePolicy();
+RedactionPolicy messagePolicy();
 
 /// Returns the secrets in `files`, which maps file names to their contents.
 SecretSet findSecretsInFiles(const std::map<std::string, std::string>& files);

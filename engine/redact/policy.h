@@ -7,7 +7,7 @@
 namespace halab::redact {
 
 /// Selects which values are redacted.
-enum class Scope {
+enum class RedactionScope {
     /// Values that their field or form identifies as secret. For files that must keep their meaning, such as exports.
     Recognized,
     /// Also values that might be secret: unknown headers, and words or URL parts that look generated.
@@ -15,15 +15,15 @@ enum class Scope {
 };
 
 /// Selects what happens to the comments of a redacted YAML file.
-enum class Comments {
+enum class CommentHandling {
     Redact, ///< Removes the secrets from comments, and any comment on the line of a secret.
     KeepProse, ///< Keeps only comments of ordinary words, and only in files without secrets.
     Remove,
 };
 
-struct Policy {
-    Scope scope = Scope::Suspected;
-    Comments comments = Comments::Remove;
+struct RedactionPolicy {
+    RedactionScope scope = RedactionScope::Suspected;
+    CommentHandling comments = CommentHandling::Remove;
     /// Replaces each secret. If it is empty, the replacements are values with which the servers still start:
     /// `removed`, a hash of that word, numbered URL paths, and a stand-in key pair.
     std::string placeholder = {};

@@ -20,7 +20,7 @@ enum class FileFormat {
     Opaque, ///< The file of a password_file setting, or anything else that may be a secret as a whole.
 };
 
-FileFormat detectFormat(const std::string& name, const std::string& content, Scope scope)
+FileFormat detectFormat(const std::string& name, const std::string& content, RedactionScope scope)
 {
     static const Regex sample = *Regex::compile(R"((?m)^[a-z_][\w:]*(\{.*\})? [-+\d.eNaInf]+( \d+)?\r?$)");
     const auto text = trimSpace(content);
@@ -38,7 +38,7 @@ FileFormat detectFormat(const std::string& name, const std::string& content, Sco
         return FileFormat::Yaml;
     if (text.find_first_of(asciiSpace) == std::string::npos)
         return text.starts_with("http") && has("://") ? FileFormat::Url : FileFormat::Opaque;
-    return scope == Scope::Suspected ? FileFormat::Opaque : FileFormat::Text;
+    return scope == RedactionScope::Suspected ? FileFormat::Opaque : FileFormat::Text;
 }
 
 /// Returns the offset just past the YAML document that starts at `begin`.
@@ -54,18 +54,19 @@ std::size_t findDocumentEnd(const std::string& text, std::size_t begin)
 
 std::string Redactor::redactFile(const std::string& name, const std::string& content)
 {
-    m_text.setSource(name);
+    m_textRedactor.setSource(name);
     auto text = toUtf8(content);
-    const auto format = detectFormat(name, text, m_text.policy().scope);
+    const auto format = detectFormat(name, text, m_textRedactor.policy().scope);
     if (format == FileFormat::Yaml)
         return redactDocuments(name, text);
     if (format == FileFormat::Text)
         return redactValue(name, {}, text);
     const auto value = trimSpace(text);
-    auto redacted = m_text.redactValue(Field::atPath(format == FileFormat::Url ? "webhook_url" : "secret"), value);
+    auto redacted =
+        m_textRedactor.redactValue(ConfigField::atPath(format == FileFormat::Url ? "webhook_url" : "secret"), value);
     if (redacted == value)
         return text;
-    addRemoval(name, format == FileFormat::Url ? std::string() : Words::tr("the whole file"));
+    addRemoval(name, format == FileFormat::Url ? std::string() : I18n::tr("the whole file"));
     return redacted;
 }
 
@@ -76,13 +77,14 @@ std::string Redactor::redactDocuments(const std::string& name, const std::string
     for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
         end = findDocumentEnd(text, begin);
         const auto source = text.substr(begin, end - begin);
-        const auto document = redactYaml(source, m_text);
+        const auto document = redactYaml(source, m_textRedactor);
         if (document.changedComments)
-            addRemoval(name, Words::tr("comments"));
+            addRemoval(name, I18n::tr("comments"));
         if (document.changedUnparsedText)
-            addRemoval(name, Words::tr("whatever may be a secret, because the file has a mistake"));
+            addRemoval(name, I18n::tr("whatever may be a secret, because the file has a mistake"));
         for (const auto& change : document.changes)
-            addRemoval(filled(Words::tr("%1, line %2"), {name, std::to_string(linesBefore + change.line)}), change.key);
+            addRemoval(
+                formatText(I18n::tr("%1, line %2"), {name, std::to_string(linesBefore + change.line)}), change.key);
         m_remainingText += document.values;
         out += document.text;
         linesBefore += std::ranges::count(source, '\n');
@@ -92,8 +94,8 @@ std::string Redactor::redactDocuments(const std::string& name, const std::string
 
 std::string Redactor::redactValue(const std::string& source, const std::string& path, const std::string& value)
 {
-    m_text.setSource(source);
-    auto redacted = m_text.redactValue(Field::atPath(path), value);
+    m_textRedactor.setSource(source);
+    auto redacted = m_textRedactor.redactValue(ConfigField::atPath(path), value);
     if (redacted != value)
         addRemoval(source, path);
     m_remainingText.append(redacted).append("\n");
@@ -109,7 +111,7 @@ std::string Redactor::redactArgument(const std::string& source, const std::strin
 
 SecretSet Redactor::secrets() const
 {
-    auto secrets = m_text.secrets();
+    auto secrets = m_textRedactor.secrets();
     secrets.ignoreNamesIn(m_remainingText);
     return secrets;
 }
@@ -117,7 +119,7 @@ SecretSet Redactor::secrets() const
 void Redactor::addRemoval(const std::string& source, const std::string& description)
 {
     auto line =
-        source + ": " + (description.empty() ? Words::tr("a password, a token or a part of an address") : description);
+        source + ": " + (description.empty() ? I18n::tr("a password, a token or a part of an address") : description);
     if (m_listedRemovals.insert(line).second)
         m_removals.push_back(std::move(line));
 }
@@ -125,7 +127,8 @@ void Redactor::addRemoval(const std::string& source, const std::string& descript
 std::vector<int> findLinesWithSecrets(const std::string& name, const std::string& content)
 {
     const std::string placeholder = "REDACTED";
-    Redactor redactor({.scope = Scope::Recognized, .comments = Comments::Redact, .placeholder = placeholder});
+    Redactor redactor(
+        {.scope = RedactionScope::Recognized, .comments = CommentHandling::Redact, .placeholder = placeholder});
     const auto before = splitAt(toUtf8(content), '\n'), after = splitAt(redactor.redactFile(name, content), '\n');
     std::vector<int> lines;
     for (std::size_t i = 0; i < std::min(before.size(), after.size()); ++i)

@@ -22,8 +22,8 @@ namespace halab::redact {
 /// Removes secrets from files, values and command-line arguments, and records what it has removed.
 class Redactor {
 public:
-    explicit Redactor(Policy policy = {})
-        : m_text(std::move(policy))
+    explicit Redactor(RedactionPolicy policy = {})
+        : m_textRedactor(std::move(policy))
     {
     }
 
@@ -47,7 +47,7 @@ private:
     /// Redacts each document of the YAML file `name`.
     std::string redactDocuments(const std::string& name, const std::string& text);
 
-    TextRedactor m_text;
+    TextRedactor m_textRedactor;
     /// All values after redaction, one per line. secrets() uses them to detect passwords that are also in use as names.
     std::string m_remainingText;
     std::vector<std::string> m_removals;

@@ -53,23 +53,23 @@ bool isWholeWord(std::string_view text, std::size_t begin, std::size_t end)
 }
 
 /// Returns the forms in which `value` may appear: verbatim, escaped for YAML, JSON or a URL, and in Base64.
-std::vector<std::string> spellingsOf(std::string_view value)
+std::vector<std::string> encodingsOf(std::string_view value)
 {
     const auto unquoted = [](const std::string& quoted) { return quoted.substr(1, quoted.size() - 2); };
     std::string singleQuoted(value);
     replaceAll(singleQuoted, "'", "''");
-    std::vector<std::string> spellings{std::string(value), singleQuoted, unquoted(json::quotePlain(value)),
+    std::vector<std::string> encodings{std::string(value), singleQuoted, unquoted(json::quotePlain(value)),
         queryEscape(value), pathEscape(value), percentDecode(value)};
     // An API response wraps any of these in JSON.
-    for (std::size_t i = 0, count = spellings.size(); i < count; ++i) {
-        spellings.push_back(unquoted(json::quote(spellings[i])));
-        spellings.push_back(unquoted(json::quotePlain(spellings[i])));
+    for (std::size_t i = 0, count = encodings.size(); i < count; ++i) {
+        encodings.push_back(unquoted(json::quote(encodings[i])));
+        encodings.push_back(unquoted(json::quotePlain(encodings[i])));
     }
     // Base64 encodes groups of three bytes, and the value may start at any offset in a group.
     constexpr std::size_t minBase64Bytes = 6;
     for (std::size_t skipped = 0; skipped < 3 && value.size() >= skipped + minBase64Bytes; ++skipped)
-        spellings.push_back(base64Encode(value.substr(skipped, (value.size() - skipped) / 3 * 3)));
-    return spellings;
+        encodings.push_back(base64Encode(value.substr(skipped, (value.size() - skipped) / 3 * 3)));
+    return encodings;
 }
 
 } // namespace
@@ -81,8 +81,8 @@ void SecretSet::add(std::string_view value, const std::string& replacement, cons
         return;
     const Pattern pattern{.replacement = replacement, .source = source, .isDistinctive = isDistinctive(value)};
     if (value.find('\n') == std::string_view::npos && value.size() >= minPatternLength && !isReservedName(value))
-        for (auto& spelling : spellingsOf(value))
-            addPattern(std::move(spelling), pattern);
+        for (auto& encoding : encodingsOf(value))
+            addPattern(std::move(encoding), pattern);
     // YAML may fold or indent a long value, so its parts are searched for, too.
     for (std::size_t begin = 0, end = 0; begin < value.size(); begin = end + 1) {
         end = std::min(value.find_first_of(asciiSpace, begin), value.size());
@@ -174,9 +174,10 @@ Status SecretSet::verifyAbsent(std::string_view output, const std::string& outpu
     if (matches.empty())
         return {};
     return fail(ErrorKind::InvalidInput,
-        replaceDistinctiveIn(filled(Words::tr("Nothing was written, because %1 would contain a secret from %2. Check "
-                                              "whether the secret is also used as a name."),
-            {outputName, matches.front().pattern->source})));
+        replaceDistinctiveIn(
+            formatText(I18n::tr("Nothing was written, because %1 would contain a secret from %2. Check "
+                                "whether the secret is also used as a name."),
+                {outputName, matches.front().pattern->source})));
 }
 
 } // namespace halab::redact

@@ -20,11 +20,11 @@ constexpr std::string_view pemBegin = "-----BEGIN ";
 constexpr std::string_view standInHash = "$2b$04$removedremovedremoved.pjzF0GCM2khxAYLPd5BqUBhJ7O8rbHS";
 
 /// A half-open range of byte offsets in a text.
-struct Range {
+struct TextRange {
     std::size_t begin = 0, end = 0;
 
     bool empty() const { return begin >= end; }
-    std::string_view in(std::string_view text) const { return text.substr(begin, end - begin); }
+    std::string_view slice(std::string_view text) const { return text.substr(begin, end - begin); }
 };
 
 bool isWordCharacter(char c) { return isAlphanumeric(c) || c == '_' || c == '-'; }
@@ -71,7 +71,7 @@ std::size_t findBlockEnd(std::string_view text, std::size_t from, std::size_t co
 }
 
 /// Returns the value in "name: value" or "name=value", or an empty range if no value follows the name.
-Range findAssignedValue(std::string_view text, Range name)
+TextRange findAssignedValue(std::string_view text, TextRange name)
 {
     const auto sign = text.find_first_not_of("\"' ", name.end);
     if (sign == notFound || sign + 1 == text.size() || (text[sign] != ':' && text[sign] != '=') ||
@@ -96,35 +96,35 @@ Range findAssignedValue(std::string_view text, Range name)
 
 /// Returns the part of an assigned value that is a recognized secret, or an empty range. The name alone is not enough,
 /// because sentences and PromQL also contain "token: expired" and `secret="tls"`.
-Range confirmAssignedSecret(std::string_view text, Range name, Range value)
+TextRange confirmAssignedSecret(std::string_view text, TextRange name, TextRange value)
 {
     const auto before = lineBefore(text, name.begin);
-    const auto lowerName = lowerAscii(std::string(name.in(text)));
-    const bool isYamlKey = name.begin > before.size() && trimmed(before, " -").empty() && lowerName == name.in(text) &&
-        text.substr(name.end).starts_with(": ");
+    const auto lowerName = lowerAscii(std::string(name.slice(text)));
+    const bool isYamlKey = name.begin > before.size() && trimmed(before, " -").empty() &&
+        lowerName == name.slice(text) && text.substr(name.end).starts_with(": ");
     const bool isParameter =
         text[name.end] == '=' && (before.ends_with('?') || before.ends_with('&') || lowerName.find("pass") != notFound);
     if (isYamlKey || isParameter)
         return value;
-    const Range firstWord{value.begin, std::min(value.end, findOrEnd(text, " \t\r\n\"'`", value.begin))};
-    return isDistinctive(firstWord.in(text)) ? firstWord : Range{};
+    const TextRange firstWord{value.begin, std::min(value.end, findOrEnd(text, " \t\r\n\"'`", value.begin))};
+    return isDistinctive(firstWord.slice(text)) ? firstWord : TextRange{};
 }
 
 /// Returns the secret that follows a keyword such as "Bearer" or "password" at `word`, or an empty range.
-Range findSecretAfter(std::string_view text, Range word, Strictness strictness)
+TextRange findSecretAfter(std::string_view text, TextRange word, Strictness strictness)
 {
     constexpr std::size_t minBearerLength = 8; // not "Bearer token"
-    const auto name = word.in(text), rest = text.substr(word.end);
+    const auto name = word.slice(text), rest = text.substr(word.end);
     const auto wordAfter = [&](std::size_t gap) {
-        return Range{word.end + gap, findOrEnd(text, " \t\r\n\"'`{}", word.end + gap)};
+        return TextRange{word.end + gap, findOrEnd(text, " \t\r\n\"'`{}", word.end + gap)};
     };
     if (rest.starts_with(' ')) {
         if (strictness == Strictness::Unparsed && word.begin > 0 && text[word.begin - 1] == '&') // a YAML anchor
             return {word.end + 1, findOrEnd(text, "\r\n", word.end)};
         if (name == "Bearer" &&
-            (strictness != Strictness::Recognized || wordAfter(1).in(text).size() >= minBearerLength))
+            (strictness != Strictness::Recognized || wordAfter(1).slice(text).size() >= minBearerLength))
             return wordAfter(1);
-        if (name == "Basic" && isDistinctive(wordAfter(1).in(text)))
+        if (name == "Basic" && isDistinctive(wordAfter(1).slice(text)))
             return wordAfter(1);
     }
     const bool isHeader = name.starts_with("X-");
@@ -134,18 +134,18 @@ Range findSecretAfter(std::string_view text, Range word, Strictness strictness)
     if (const auto value = findAssignedValue(text, word); !value.empty())
         return strictness == Strictness::Recognized ? confirmAssignedSecret(text, word, value) : value;
     for (const std::string_view gap : {" is ", " was ", " "})
-        if (rest.starts_with(gap) && looksGenerated(wordAfter(gap.size()).in(text), minBearerLength - 1))
+        if (rest.starts_with(gap) && looksGenerated(wordAfter(gap.size()).slice(text), minBearerLength - 1))
             return wordAfter(gap.size());
     return {};
 }
 
 /// Returns whether the word looks like an access token.
-bool isToken(std::string_view text, Range word, Strictness strictness)
+bool isToken(std::string_view text, TextRange word, Strictness strictness)
 {
     constexpr std::size_t minTokenLength = 20;
     static const Regex camelCaseName =
         *Regex::compileAnchored(R"((?:[A-Z]{1,5}(?:[a-z]{2,}|[a-z]*\d{1,3}[a-z]{0,2}[A-Z][a-z]{2,}))+)");
-    const auto name = word.in(text);
+    const auto name = word.slice(text);
     if (strictness == Strictness::Recognized || name.size() < minTokenLength)
         return hasTokenPrefix(name);
     const bool isHost = word.end + 1 < text.size() && text[word.end] == '.' && isWordCharacter(text[word.end + 1]) &&
@@ -165,7 +165,7 @@ bool followsWebhookKey(std::string_view text, std::size_t offset)
 
 std::string TextRedactor::replaceSecret(std::string_view secret)
 {
-    if (m_policy.scope == Scope::Recognized && isReference(secret))
+    if (m_policy.scope == RedactionScope::Recognized && isReference(secret))
         return std::string(secret);
     auto replacement =
         m_policy.usesStandIns() && startsWithPasswordHash(secret) ? std::string(standInHash) : m_policy.replacement();
@@ -173,10 +173,10 @@ std::string TextRedactor::replaceSecret(std::string_view secret)
     return replacement;
 }
 
-std::string TextRedactor::redactValue(const Field& field, std::string_view value)
+std::string TextRedactor::redactValue(const ConfigField& field, std::string_view value)
 {
-    const auto strictness =
-        m_policy.scope == Scope::Recognized || field.holdsCode() ? Strictness::Recognized : Strictness::Suspected;
+    const auto strictness = m_policy.scope == RedactionScope::Recognized || field.holdsCode() ? Strictness::Recognized
+                                                                                              : Strictness::Suspected;
     if (field.holdsWebhookUrl() && value.find("://") != notFound)
         return m_secrets.replaceDistinctiveIn(redactUrl(value, true, strictness));
     if (field.isSecret(value, m_policy.scope) && value.find(pemBegin) == notFound)
@@ -222,26 +222,26 @@ std::string TextRedactor::redactComment(std::string_view comment) const
 std::string TextRedactor::redactWords(std::string_view text, Strictness strictness)
 {
     std::string out;
-    for (Range word; word.begin < text.size(); word.begin = word.end) {
+    for (TextRange word; word.begin < text.size(); word.begin = word.end) {
         while (word.end < text.size() && isWordCharacter(text[word.end]))
             ++word.end;
         if (startsWithPasswordHash(text.substr(word.begin)) || isToken(text, word, strictness)) {
-            if (word.empty() || word.in(text).starts_with("eyJ")) // hashes and JSON web tokens contain punctuation
+            if (word.empty() || word.slice(text).starts_with("eyJ")) // hashes and JSON web tokens contain punctuation
                 word.end = findOrEnd(text, " \t\r\n\"'`,&)]}", word.begin);
-            out += replaceSecret(word.in(text));
+            out += replaceSecret(word.slice(text));
         } else if (word.empty()) {
             out += text[word.end++];
         } else if (text.substr(word.end).starts_with("://")) {
             word.end = findUrlEnd(text, word.end);
-            out += redactUrl(
-                word.in(text), strictness == Strictness::Unparsed || followsWebhookKey(text, word.begin), strictness);
+            out += redactUrl(word.slice(text),
+                strictness == Strictness::Unparsed || followsWebhookKey(text, word.begin), strictness);
         } else {
-            out += word.in(text);
+            out += word.slice(text);
             const auto secret = findSecretAfter(text, word, strictness);
-            if (secret.empty() || (word.in(text).ends_with("url") && secret.in(text).starts_with("http")))
+            if (secret.empty() || (word.slice(text).ends_with("url") && secret.slice(text).starts_with("http")))
                 continue; // a later iteration redacts the URL, and keeps it valid
-            out.append(Range{word.end, secret.begin}.in(text)).append(text[secret.begin - 1] == ':' ? " " : "");
-            out += replaceSecret(secret.in(text)) + lineBreaksOf(secret.in(text));
+            out.append(TextRange{word.end, secret.begin}.slice(text)).append(text[secret.begin - 1] == ':' ? " " : "");
+            out += replaceSecret(secret.slice(text)) + lineBreaksOf(secret.slice(text));
             word.end = secret.end;
         }
     }

@@ -22,17 +22,17 @@ public:
         Unparsed, ///< For YAML with a syntax error: also every URL path, anchored value and suspicious name.
     };
 
-    explicit TextRedactor(Policy policy)
+    explicit TextRedactor(RedactionPolicy policy)
         : m_policy(std::move(policy))
     {
     }
 
-    const Policy& policy() const { return m_policy; }
+    const RedactionPolicy& policy() const { return m_policy; }
     const SecretSet& secrets() const { return m_secrets; }
     /// Sets the name of the file or node that the following texts come from.
     void setSource(std::string source) { m_source = std::move(source); }
 
-    std::string redactValue(const Field& field, std::string_view value);
+    std::string redactValue(const ConfigField& field, std::string_view value);
     /// Redacts URLs, PEM blocks, tokens and assignments such as "password=…".
     std::string redactText(std::string_view text, Strictness strictness);
     /// Redacts suspected secrets, but does not collect them: a guess about a comment must not change other text.
@@ -54,7 +54,7 @@ private:
     std::string redactPath(const std::string& host, const std::string& path);
     std::string redactQuery(std::string_view query, bool isWebhook, Strictness strictness);
 
-    Policy m_policy;
+    RedactionPolicy m_policy;
     SecretSet m_secrets;
     std::string m_source;
     /// The number given to each redacted URL path, so that different webhooks stay distinct.

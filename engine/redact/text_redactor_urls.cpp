@@ -67,7 +67,7 @@ std::size_t TextRedactor::findUrlEnd(std::string_view text, std::size_t separato
 std::string TextRedactor::redactUserInfo(std::string_view userInfo)
 {
     const auto secret = userInfo.substr(userInfo.find(':') + 1); // all of it, if there is no colon
-    if (isReference(secret) && m_policy.scope == Scope::Recognized)
+    if (isReference(secret) && m_policy.scope == RedactionScope::Recognized)
         return std::string(userInfo);
     replaceSecret(secret.empty() ? userInfo.substr(0, userInfo.size() - 1) : secret);
     auto replacement =

@@ -107,7 +107,7 @@ public:
 
 private:
     /// The quoting style in which replaced scalars are written.
-    enum class Style { Original, DoubleQuoted };
+    enum class ScalarStyle { Original, DoubleQuoted };
 
     /// The redacted text of a scalar, and the key that it belongs to.
     struct Replacement {
@@ -122,7 +122,7 @@ private:
             return false;
         m_tree = std::move(*tree);
         if (!m_tree.empty())
-            m_pending.emplace_back(0, Field());
+            m_pending.emplace_back(0, ConfigField());
         for (std::size_t visits = 0; !m_pending.empty(); ++visits) {
             if (visits > 2 * yaml::nodesMax) // aliases can multiply the work
                 return false;
@@ -131,7 +131,7 @@ private:
             visit(index, field);
         }
         m_hasSecrets = !m_replacements.empty();
-        if (!write(Style::Original) && !write(Style::DoubleQuoted))
+        if (!write(ScalarStyle::Original) && !write(ScalarStyle::DoubleQuoted))
             return false;
         for (const auto& [index, replacement] : m_replacements)
             m_result.changes.push_back({.line = m_tree[index].line, .key = replacement.key});
@@ -159,7 +159,7 @@ private:
 
     /// Redacts a scalar, or queues the children of any other node. They are queued in reverse, so that they are visited
     /// in document order.
-    void visit(std::size_t index, const Field& field)
+    void visit(std::size_t index, const ConfigField& field)
     {
         const auto& node = m_tree[index];
         if (node.kind == NodeKind::Alias) {
@@ -186,18 +186,19 @@ private:
 
     /// Returns the field that a map names for its value, as in {name: DB_PASSWORD, value: …} or {target_label:
     /// __param_token, replacement: …}. Returns std::nullopt for other maps.
-    std::optional<Field> findNamedField(const yaml::SyntaxNode& map) const
+    std::optional<ConfigField> findNamedField(const yaml::SyntaxNode& map) const
     {
         for (std::size_t i = 0; i + 1 < map.children.size(); i += 2) {
             const auto& key = m_tree[map.children[i]].text;
             if (isListed(" name path target_label targetLabel ", key))
-                return Field::atPath((key.starts_with("target") ? "labels." : "") + m_tree[map.children[i + 1]].text);
+                return ConfigField::atPath(
+                    (key.starts_with("target") ? "labels." : "") + m_tree[map.children[i + 1]].text);
         }
         return std::nullopt;
     }
 
     /// Builds the redacted text. Returns whether it parses to the intended values.
-    bool write(Style style)
+    bool write(ScalarStyle style)
     {
         std::string out;
         OffsetCursor cursor(m_text);
@@ -216,7 +217,8 @@ private:
             const bool isReplaced = m_replacements.contains(i);
             std::optional<std::string> edited = source;
             if (isReplaced)
-                edited = style == Style::Original ? editScalarSource(source, node.text, valueOf(i)) : std::nullopt;
+                edited =
+                    style == ScalarStyle::Original ? editScalarSource(source, node.text, valueOf(i)) : std::nullopt;
             out += copyUpTo(begin);
             copied = begin;
             m_lineHasSecret = m_lineHasSecret || isReplaced;
@@ -246,13 +248,13 @@ private:
 
     std::string redactComment(std::string_view comment)
     {
-        const Policy& policy = m_redactor.policy();
+        const RedactionPolicy& policy = m_redactor.policy();
         if (policy.publishedText.find(comment) != std::string::npos ||
-            (policy.comments == Comments::KeepProse && !m_hasSecrets && isProse(comment)))
+            (policy.comments == CommentHandling::KeepProse && !m_hasSecrets && isProse(comment)))
             return std::string(comment);
         // People note the previous password next to the current one.
-        return policy.comments == Comments::Redact && !m_lineHasSecret ? m_redactor.redactComment(comment)
-                                                                       : stripComment(comment);
+        return policy.comments == CommentHandling::Redact && !m_lineHasSecret ? m_redactor.redactComment(comment)
+                                                                              : stripComment(comment);
     }
 
     /// Redacts the comments in `text`. It lies between two scalars, so each "#" after white space starts a comment.
@@ -279,8 +281,9 @@ private:
     const std::string& m_text;
     TextRedactor& m_redactor;
     yaml::SyntaxTree m_tree;
-    std::vector<std::pair<std::size_t, Field>> m_pending; ///< Nodes to visit. Alias chains are too deep for recursion.
-    std::set<std::pair<std::size_t, Field>> m_visitedAliases;
+    std::vector<std::pair<std::size_t, ConfigField>>
+        m_pending; ///< Nodes to visit. Alias chains are too deep for recursion.
+    std::set<std::pair<std::size_t, ConfigField>> m_visitedAliases;
     std::map<std::size_t, Replacement> m_replacements; ///< Keyed by the scalar's index in m_tree.
     bool m_hasSecrets = false, m_lineHasSecret = false;
     RedactedDocument m_result;

@@ -23,43 +23,43 @@ constexpr std::size_t workMax = 2'000'000;
 constexpr std::size_t draftBytesMax = 128 * 1024 * 1024;
 
 /// Passes the message that the wrapped notifier would send to a callback, and reports success without sending it.
-class DraftingNotifier : public am::Notifier {
+class DryRunNotifier : public am::Notifier {
 public:
-    using Drafted = std::function<void(const am::MessageContext&, const am::Alerts&, Result<Draft>)>;
+    using DraftCallback = std::function<void(const am::MessageContext&, const am::Alerts&, Result<Draft>)>;
 
-    DraftingNotifier(Clock& clock, std::unique_ptr<am::Notifier> real, Drafted drafted)
+    DryRunNotifier(Clock& clock, std::unique_ptr<am::Notifier> wrapped, DraftCallback onDraft)
         : m_clock(clock)
-        , m_real(std::move(real))
-        , m_drafted(std::move(drafted))
+        , m_wrapped(std::move(wrapped))
+        , m_onDraft(std::move(onDraft))
     {
     }
 
     Result<Draft> draft(const am::MessageContext& context, const am::Alerts& alerts) override
     {
-        return m_real->draft(context, alerts);
+        return m_wrapped->draft(context, alerts);
     }
     std::string target() const override { return {}; }
     Call send(const am::MessageContext& context, const am::Alerts& alerts, Duration /*limit*/, Done done) override
     {
-        m_drafted(context, alerts, draft(context, alerts));
-        auto answer = std::make_unique<Answering>();
+        m_onDraft(context, alerts, draft(context, alerts));
+        auto response = std::make_unique<PendingResponse>();
         // Calls a copy, because the callback destroys the timer.
-        answer->timer = m_clock.after({}, [done = std::move(done)] { Done{done}({}); });
-        return answer;
+        response->timer = m_clock.after({}, [done = std::move(done)] { Done{done}({}); });
+        return response;
     }
 
 private:
-    struct Answering : Pending {
+    struct PendingResponse : Pending {
         Timer timer;
     };
 
     Clock& m_clock;
-    std::unique_ptr<am::Notifier> m_real;
-    Drafted m_drafted;
+    std::unique_ptr<am::Notifier> m_wrapped;
+    DraftCallback m_onDraft;
 };
 
 /// Returns a host on which each secret file of `config` exists, with placeholder content that is valid for its setting.
-HostSpec hostWithStandIns(const am::Config& config)
+HostSpec hostWithStandInSecrets(const am::Config& config)
 {
     HostSpec spec{.name = "alertmanager"};
     for (const auto& receiver : config.receivers)
@@ -72,38 +72,40 @@ HostSpec hostWithStandIns(const am::Config& config)
 }
 
 /// Holds the state of one simulateTestCase() call.
-class RehearsalRun {
+class CaseSimulator {
 public:
-    RehearsalRun(const RehearsalParts& parts, const TestCase& test)
-        : m_parts(parts)
-        , m_routing(parts.routing)
+    CaseSimulator(const CaseSimulationContext& context, const RouteTestCase& test)
+        : m_context(context)
+        , m_routing(context.routing)
         , m_test(test)
         , m_world(makeSimulatedWorld({.start = test.start()}))
-        , m_host(m_world->addHost(hostWithStandIns(m_routing.config())))
-        , m_holds(m_routing, test, parts.file.name)
+        , m_host(m_world->addHost(hostWithStandInSecrets(m_routing.config())))
+        , m_suppression(m_routing, test, context.file.name)
         , m_marker(m_metrics, traits())
         , m_store(m_host, std::chrono::minutes{30}, m_marker, m_metrics, {.traits = traits()})
     {
         m_world->trace().keepNoDigest();
-        m_world->trace().subscribe([this](const Event& flush) { flushed(flush); }, kind::groupFlush);
+        m_world->trace().subscribe([this](const Event& flush) { onGroupFlush(flush); }, kind::groupFlush);
     }
 
-    Result<Rehearsal> play()
+    Result<CaseSimulationResult> run()
     {
-        auto templates = am::Templates::load(
-            m_parts.rules.host.disk(), m_parts.templates, {}, {traits(), [this] { return m_world->now(); }});
+        auto templates = am::Templates::load(m_context.ruleContext.host.disk(), m_context.templatePatterns, {},
+            {traits(), [this] { return m_world->now(); }});
         HALAB_TRY(templates);
         const auto& config = m_routing.config();
         am::NotifyMetrics notifyMetrics(m_metrics, traits());
         am::NotificationLog log(m_host, {.traits = traits()}, m_metrics);
         am::Inhibitor inhibitor(m_host, config.inhibitRules, m_store, m_marker, traits());
-        const auto subscription = m_store.subscribe([this](const am::AlertPtr& alert) { m_holds.add(alert); });
+        const auto subscription =
+            m_store.subscribe([this](const am::AlertPtr& alert) { m_suppression.addSourceAlert(alert); });
         am::Pipeline pipeline({.host = m_host,
             .config = config,
             .inhibitor = inhibitor,
             .silencer =
                 [this](const model::Labels& labels) {
-                    return m_holds.silence(labels, m_world->now()).empty() ? Names() : Names{"silence"};
+                    return m_suppression.silenceReason(labels, m_world->now()).empty() ? StringList()
+                                                                                       : StringList{"silence"};
                 },
             .marker = m_marker,
             .log = log,
@@ -111,8 +113,8 @@ public:
             .externalUrl = "http://alertmanager:9093",
             .templates = std::move(*templates),
             .traits = traits(),
-            .notifierOf = [this](
-                              const auto& parts, const auto& integration) { return notifierOf(parts, integration); }});
+            .notifierOf = [this](const auto& parts,
+                              const auto& integration) { return makeDryRunNotifier(parts, integration); }});
         const am::Dispatcher dispatcher({.host = m_host,
             .alerts = m_store,
             .config = config,
@@ -121,13 +123,14 @@ public:
             .traits = traits()});
         for (const auto& alert : m_test.alerts)
             if (alert.fires)
-                put(alertOf(alert, m_test), [&] { return placeText(m_parts.file.name, alert.line); });
-        HALAB_TRY(playRules());
-        if (!passTo(m_test.duration))
+                putAlert(
+                    makeAlert(alert, m_test), [&] { return formatLocationPrefix(m_context.file.name, alert.line); });
+        HALAB_TRY(evaluateRules());
+        if (!advanceTo(m_test.duration))
             return fail(
                 ErrorKind::InvalidInput, "the case is too large to play; use a shorter duration or fewer alerts");
-        noteGroups(dispatcher);
-        return std::move(m_out);
+        recordFiringGroups(dispatcher);
+        return std::move(m_result);
     }
 
 private:
@@ -136,59 +139,62 @@ private:
 
     /// Runs the simulation until `time` after the start of the case. Returns false if a work or memory limit was
     /// exceeded.
-    bool passTo(Duration time)
+    bool advanceTo(Duration time)
     {
-        return !m_world->runUntil([this] { return m_work > workMax || m_bytes > draftBytesMax; }, time - elapsed());
+        return !m_world->runUntil(
+            [this] { return m_workDone > workMax || m_draftBytes > draftBytesMax; }, time - elapsed());
     }
 
-    std::unique_ptr<am::Notifier> notifierOf(const am::NotifierParts& parts, const am::IntegrationConfig& config)
+    std::unique_ptr<am::Notifier> makeDryRunNotifier(
+        const am::NotifierParts& parts, const am::IntegrationConfig& config)
     {
-        const auto drafted = [this, &config](const am::MessageContext& context, const am::Alerts& alerts,
+        const auto onDraft = [this, &config](const am::MessageContext& context, const am::Alerts& alerts,
                                  Result<am::Notifier::Draft> draft) {
-            const auto isOver = [this](const am::AlertPtr& alert) { return alert->isResolvedAt(m_world->now()); };
-            m_bytes += sizeof(Rehearsal::Notification) + (draft ? draft->text.size() + draft->shown.size() : 0);
-            m_out.notifications.push_back({.at = elapsed(),
+            const auto isResolved = [this](const am::AlertPtr& alert) { return alert->isResolvedAt(m_world->now()); };
+            m_draftBytes +=
+                sizeof(CaseSimulationResult::Notification) + (draft ? draft->text.size() + draft->shown.size() : 0);
+            m_result.notifications.push_back({.at = elapsed(),
                 .receiver = context.receiver,
                 .integration = config.label(),
-                .status = std::ranges::all_of(alerts, isOver) ? "resolved" : "firing",
+                .status = std::ranges::all_of(alerts, isResolved) ? "resolved" : "firing",
                 .route = m_groups[{context.groupKey, context.receiver}].route,
-                .group = context.groupLabels,
+                .groupLabels = context.groupLabels,
                 .draft = std::move(draft)});
         };
-        return std::make_unique<DraftingNotifier>(m_host.clock(), am::makeNotifier(parts, config), drafted);
+        return std::make_unique<DryRunNotifier>(m_host.clock(), am::makeNotifier(parts, config), onDraft);
     }
 
     /// Puts `alert` into the store. If it fires for the first time, also records its origin and its groups.
-    void put(am::Alert alert, const std::function<std::string()>& place)
+    void putAlert(am::Alert alert, const std::function<std::string()>& formatOrigin)
     {
-        if (auto& story = m_out.alerts[alert.labels]; !story.firedAt) {
-            story.firedAt = elapsed();
-            story.origin = place() + alert.labels.toString() + " fires after " + formatDuration(elapsed());
+        if (auto& outcome = m_result.alerts[alert.labels]; !outcome.firedAt) {
+            outcome.firedAt = elapsed();
+            outcome.origin = formatOrigin() + alert.labels.toString() + " fires after " + formatDuration(elapsed());
             for (const auto* route : m_routing.root().match(alert.labels)) {
                 auto& group = m_groups[{route->groupKey(route->groupLabels(alert.labels)), route->options().receiver}];
                 group.route = route;
-                group.unflushed.emplace_back(alert.labels, route);
+                group.unflushedAlerts.emplace_back(alert.labels, route);
             }
         }
         m_store.put(std::move(alert));
     }
 
     /// Records the suppression reason of each alert that is flushed for the first time.
-    void flushed(const Event& flush)
+    void onGroupFlush(const Event& flush)
     {
-        m_work += static_cast<std::size_t>(flush.fieldInteger("alerts")) + 4; // an empty flush is work, too
+        m_workDone += static_cast<std::size_t>(flush.fieldInteger("alerts")) + 4; // an empty flush is work, too
         auto& group = m_groups[{flush.fieldText("group"), flush.fieldText("receiver")}];
-        for (const auto& [labels, route] : std::exchange(group.unflushed, {})) {
-            auto why = m_holds.inhibition(labels, flush.at);
-            if (why.empty())
-                why = m_routing.isMuted(*route, flush.at) ? m_routing.intervalsText(*route, flush.at)
-                                                          : m_holds.silence(labels, flush.at);
-            m_out.alerts[labels].held[route->index()] = why;
+        for (const auto& [labels, route] : std::exchange(group.unflushedAlerts, {})) {
+            auto reason = m_suppression.inhibitionReason(labels, flush.at);
+            if (reason.empty())
+                reason = m_routing.isMuted(*route, flush.at) ? m_routing.describeTimeIntervals(*route, flush.at)
+                                                             : m_suppression.silenceReason(labels, flush.at);
+            m_result.alerts[labels].suppressionByRoute[route->index()] = reason;
         }
     }
 
     /// Evaluates the rules over the input series of the case, and forwards their alerts.
-    Status playRules()
+    Status evaluateRules()
     {
         if (m_test.series.input.empty())
             return {};
@@ -196,14 +202,14 @@ private:
         series.start = m_test.start().time_since_epoch();
         series.externalUrl = "http://prometheus:9090";
         const auto errors = prometheus::playRules(
-            m_parts.rules, series, m_test.duration, [&](Duration at, const prometheus::RuleGroup& group) {
-                m_work += group.rules().size() + 1;
-                if (!passTo(at))
+            m_context.ruleContext, series, m_test.duration, [&](Duration at, const prometheus::RuleGroup& group) {
+                m_workDone += group.rules().size() + 1;
+                if (!advanceTo(at))
                     return false;
                 for (std::size_t i = 0; i < group.rules().size(); ++i)
                     if (const auto* rule = dynamic_cast<const prometheus::AlertingRule*>(group.rules()[i].get()))
                         for (const auto& [hash, alert] : rule->alerts())
-                            take(alert, *rule, [&] { return placeOfRule(group.config(), i); });
+                            forwardRuleAlert(alert, *rule, [&] { return ruleLocationPrefix(group.config(), i); });
                 return true;
             });
         if (!errors.empty())
@@ -212,10 +218,10 @@ private:
     }
 
     /// Forwards a rule's alert as Prometheus' notifier does, but without relabelling. A pending alert is only recorded.
-    void take(
-        const prometheus::ActiveAlert& active, const prometheus::Rule& rule, const std::function<std::string()>& place)
+    void forwardRuleAlert(const prometheus::ActiveAlert& active, const prometheus::Rule& rule,
+        const std::function<std::string()>& formatOrigin)
     {
-        ++m_work;
+        ++m_workDone;
         const bool isPending = active.state == prometheus::AlertState::Pending;
         if ((isPending ? active.activeAt : active.lastSentAt) != m_world->now())
             return;
@@ -226,8 +232,9 @@ private:
         am::Alert alert;
         alert.labels = model::Labels::from({pairs.begin(), pairs.end()});
         if (isPending) {
-            if (auto& story = m_out.alerts[alert.labels]; !story.firedAt)
-                story.origin = place() + alert.labels.toString() + " is pending after " + formatDuration(elapsed()) +
+            if (auto& outcome = m_result.alerts[alert.labels]; !outcome.firedAt)
+                outcome.origin = formatOrigin() + alert.labels.toString() + " is pending after " +
+                    formatDuration(elapsed()) +
                     " and never fires; its rule has “for: " + formatDuration(rule.config().holdDuration) + "”";
             return;
         }
@@ -236,26 +243,26 @@ private:
         alert.endsAt = {isZero(active.resolvedAt) ? active.validUntil : active.resolvedAt, 0};
         alert.updatedAt = {m_world->now(), 0};
         alert.generatorUrl = "http://prometheus:9090/graph?g0.expr=" + queryEscape(rule.query()) + "&g0.tab=1";
-        put(std::move(alert), place);
+        putAlert(std::move(alert), formatOrigin);
     }
 
     /// Returns "file:line: " for the rule at `index` of `group`, or "file: " if the line is unknown.
-    std::string placeOfRule(const prometheus::RuleGroupConfig& group, std::size_t index)
+    std::string ruleLocationPrefix(const prometheus::RuleGroupConfig& group, std::size_t index)
     {
         const auto [document, isNew] = m_ruleFiles.try_emplace(group.file);
         if (isNew)
-            document->second =
-                yaml::load(m_parts.rules.host.disk().read(group.file).value_or(""), group.file, yaml::Dialect::GoV3)
-                    .value_or(yaml::Node());
+            document->second = yaml::load(
+                m_context.ruleContext.host.disk().read(group.file).value_or(""), group.file, yaml::Dialect::GoV3)
+                                   .value_or(yaml::Node());
         if (const auto* groups = document->second.find("groups"))
             for (const auto& node : groups->items)
                 if (const auto *name = node.find("name"), *rules = node.find("rules");
                     name != nullptr && name->scalar == group.name && rules != nullptr && index < rules->items.size())
-                    return placeText(group.file, rules->items[index].line);
+                    return formatLocationPrefix(group.file, rules->items[index].line);
         return group.file + ": ";
     }
 
-    void noteGroups(const am::Dispatcher& dispatcher)
+    void recordFiringGroups(const am::Dispatcher& dispatcher)
     {
         std::vector<const Route*> routes; // These routes outlive the dispatcher's own.
         m_routing.root().walk([&](const Route& route) { routes.push_back(&route); });
@@ -263,40 +270,40 @@ private:
             const auto firing = std::ranges::count_if(
                 group->alerts(), [this](const auto& entry) { return !entry.second->isResolvedAt(m_world->now()); });
             if (firing > 0)
-                m_out.groups.push_back({.route = routes[static_cast<std::size_t>(key.route->index())],
+                m_result.groups.push_back({.route = routes[static_cast<std::size_t>(key.route->index())],
                     .labels = key.labels,
-                    .alerts = static_cast<int>(firing)});
+                    .firingAlertCount = static_cast<int>(firing)});
         }
     }
 
-    struct Members {
+    struct GroupState {
         const Route* route = nullptr;
         /// The labels and route of each alert that awaits its first flush.
-        std::vector<std::pair<model::Labels, const Route*>> unflushed;
+        std::vector<std::pair<model::Labels, const Route*>> unflushedAlerts;
     };
 
-    const RehearsalParts& m_parts;
-    const Routing& m_routing;
-    const TestCase& m_test;
+    const CaseSimulationContext& m_context;
+    const RoutingExplainer& m_routing;
+    const RouteTestCase& m_test;
     std::unique_ptr<World> m_world;
     Host& m_host;
-    Holds m_holds;
+    SuppressionExplainer m_suppression;
     exposition::Registry m_metrics;
     am::Marker m_marker;
     am::AlertStore m_store;
-    std::map<std::pair<std::string, std::string>, Members> m_groups; ///< Keyed by group key and receiver.
+    std::map<std::pair<std::string, std::string>, GroupState> m_groups; ///< Keyed by group key and receiver.
     /// Cache of parsed rule files, keyed by path.
     std::map<std::string, yaml::Node> m_ruleFiles;
     /// Checked against workMax and draftBytesMax.
-    std::size_t m_work = 0, m_bytes = 0;
-    Rehearsal m_out;
+    std::size_t m_workDone = 0, m_draftBytes = 0;
+    CaseSimulationResult m_result;
 };
 
 } // namespace
 
-Result<Rehearsal> rehearse(const RehearsalParts& parts, const TestCase& test)
+Result<CaseSimulationResult> simulateTestCase(const CaseSimulationContext& context, const RouteTestCase& test)
 {
-    return RehearsalRun(parts, test).play();
+    return CaseSimulator(context, test).run();
 }
 
 } // namespace halab::deploy::routetest

@@ -10,12 +10,12 @@
 namespace halab::deploy::routetest {
 
 /// The outcome of simulating a test case. Times are relative to the start of the case.
-struct Rehearsal {
+struct CaseSimulationResult {
     struct Notification {
         Duration at{};
         std::string receiver, integration, status; ///< For example "pager", "slack[0]" and "firing".
         const Route* route = nullptr;
-        model::Labels group;
+        model::Labels groupLabels;
         /// The rendered message, or the rendering error.
         Result<alertmanager::Notifier::Draft> draft;
     };
@@ -23,32 +23,32 @@ struct Rehearsal {
     struct Group {
         const Route* route = nullptr;
         model::Labels labels;
-        int alerts = 0;
+        int firingAlertCount = 0;
     };
     /// Records when an alert fired and whether it was suppressed.
-    struct Story {
+    struct AlertOutcome {
         std::string origin; ///< Describes where the alert came from: "rules.yml:4: {…} fires after 5m".
         std::optional<Duration> firedAt; ///< std::nullopt if the alert was only pending.
         /// Why the alert was suppressed at its first flush, keyed by Route::index(). The reason is empty if it was not
         /// suppressed.
-        std::map<int, std::string> held;
+        std::map<int, std::string> suppressionByRoute;
     };
 
     std::vector<Notification> notifications;
     std::vector<Group> groups; ///< The groups that have firing alerts at the end of the case.
-    std::map<model::Labels, Story> alerts;
+    std::map<model::Labels, AlertOutcome> alerts;
 };
 
 /// The inputs that all cases of a test file share.
-struct RehearsalParts {
-    const Routing& routing;
-    const TestFile& file;
-    const Names& templates; ///< Glob patterns, relative to the working directory.
-    const prometheus::RuleTestContext& rules; ///< Rule and template files are read from its host's disk.
+struct CaseSimulationContext {
+    const RoutingExplainer& routing;
+    const RouteTestFile& file;
+    const StringList& templatePatterns; ///< Glob patterns, relative to the working directory.
+    const prometheus::RuleTestContext& ruleContext; ///< Rule and template files are read from its host's disk.
 };
 
 /// Simulates `test`. Returns an error if a rule or the input is invalid, or if the case exceeds the work or memory
 /// limit.
-Result<Rehearsal> rehearse(const RehearsalParts& parts, const TestCase& test);
+Result<CaseSimulationResult> simulateTestCase(const CaseSimulationContext& context, const RouteTestCase& test);
 
 } // namespace halab::deploy::routetest

@@ -16,29 +16,31 @@ namespace {
 
 /// Returns the files that match `patterns`. A pattern without a match is an error, because the tests could pass without
 /// its files.
-Result<Names> filesOf(const Disk& disk, const TestFile& file, const std::vector<TestFile::Path>& patterns)
+Result<StringList> expandFilePatterns(
+    const Disk& disk, const RouteTestFile& file, const std::vector<RouteTestFile::PathEntry>& patterns)
 {
-    Names all;
+    StringList paths;
     for (const auto& pattern : patterns) {
         const auto found = glob(disk, pattern.path);
         if (found.empty())
-            return fail(ErrorKind::NotFound, placeText(file.name, pattern.line) + "no file matches " + pattern.path);
-        all.insert(all.end(), found.begin(), found.end());
+            return fail(
+                ErrorKind::NotFound, formatLocationPrefix(file.name, pattern.line) + "no file matches " + pattern.path);
+        paths.insert(paths.end(), found.begin(), found.end());
     }
-    return all;
+    return paths;
 }
 
 /// Returns the template patterns of the configuration, then those of the test file, after checking that the templates
 /// load. The former need not match a file, because they may name directories on a server.
-Result<Names> templatesOf(
-    Disk& disk, const Routing& routing, const TestFile& file, const prometheus::RuleTestOutput& output)
+Result<StringList> collectTemplatePatterns(
+    Disk& disk, const RoutingExplainer& routing, const RouteTestFile& file, const prometheus::RuleTestOutput& output)
 {
-    HALAB_TRY(filesOf(disk, file, file.templateFiles));
-    Names patterns;
+    HALAB_TRY(expandFilePatterns(disk, file, file.templateFiles));
+    StringList patterns;
     for (const auto& pattern : routing.config().templates) {
         patterns.push_back(joinPath(folderOf(routing.config().file), pattern));
         if (file.templateFiles.empty() && glob(disk, patterns.back()).empty())
-            output.error("  WARNING: no file matches the templates " + visibleLine(patterns.back()) +
+            output.error("  WARNING: no file matches the templates " + escapeLineForDisplay(patterns.back()) +
                 "; name them in “template_files”\n");
     }
     for (const auto& pattern : file.templateFiles)
@@ -50,7 +52,7 @@ Result<Names> templatesOf(
 /// Redacts the failure messages of `suite`. They quote notifications, which may contain secrets of the configuration or
 /// its templates.
 void redactFailures(
-    const Disk& disk, const alertmanager::Config& config, const Names& templates, prometheus::RuleTestSuite& suite)
+    const Disk& disk, const alertmanager::Config& config, const StringList& templates, prometheus::RuleTestSuite& suite)
 {
     std::map<std::string, std::string> files{{config.file, config.original}};
     for (const auto& pattern : templates)
@@ -62,37 +64,40 @@ void redactFailures(
             failure = redact::redactMessage(failure, secrets);
 }
 
-Status testFile(Host& host, const Choices& choices, const Regex& names, const prometheus::RuleTestOutput& output,
-    prometheus::RuleTestSuite& suite)
+Status runTestFile(Host& host, const RouteTestOptions& options, const Regex& caseFilter,
+    const prometheus::RuleTestOutput& output, prometheus::RuleTestSuite& suite)
 {
     auto& disk = host.disk();
     const auto text = disk.read(suite.file);
     HALAB_TRY(text);
-    const auto file = readTestFile(*text, suite.file, alertmanager::matcherModeOf(choices.alertmanager));
+    const auto file = parseTestFile(*text, suite.file, alertmanager::matcherModeOf(options.alertmanagerTraits));
     HALAB_TRY(file);
-    const auto& config = choices.configFile.empty() ? file->config.path : choices.configFile;
+    const auto& config = options.configFile.empty() ? file->config.path : options.configFile;
     if (config.empty())
         return fail(ErrorKind::InvalidInput,
             suite.file + ": no Alertmanager configuration is named; use --config.file, or “config_file” in this file");
-    if (choices.configFile.empty() && !disk.exists(config))
-        return fail(ErrorKind::NotFound, placeText(suite.file, file->config.line) + "there is no file " + config);
-    const auto routing = Routing::load(disk, config, choices.alertmanager);
+    if (options.configFile.empty() && !disk.exists(config))
+        return fail(
+            ErrorKind::NotFound, formatLocationPrefix(suite.file, file->config.line) + "there is no file " + config);
+    const auto routing = RoutingExplainer::load(disk, config, options.alertmanagerTraits);
     HALAB_TRY(routing);
-    const auto templates = templatesOf(disk, **routing, *file, output);
+    const auto templates = collectTemplatePatterns(disk, **routing, *file, output);
     HALAB_TRY(templates);
-    auto ruleFiles = filesOf(disk, *file, file->ruleFiles);
+    auto ruleFiles = expandFilePatterns(disk, *file, file->ruleFiles);
     HALAB_TRY(ruleFiles);
-    const prometheus::RuleTestChoices usual;
+    const prometheus::RuleTestChoices defaultOptions;
     const prometheus::RuleTestContext rules{host, file->evaluationInterval, {}, std::move(*ruleFiles),
-        choices.prometheus.traits(), semanticsOf(choices.prometheus), usual, output};
-    suite.time = formatRfc3339Milli(host.clock().now()).substr(0, std::string_view("2006-01-02T15:04:05").size());
+        options.prometheusOptions.traits(), semanticsOf(options.prometheusOptions), defaultOptions, output};
+    suite.startTime = formatRfc3339Milli(host.clock().now()).substr(0, std::string_view("2006-01-02T15:04:05").size());
     for (int number = 0; auto test : file->cases) {
         if (test.name.empty())
             test.name = "unnamed#" + std::to_string(number);
         ++number;
-        if (names.matches(test.name))
+        if (caseFilter.matches(test.name))
             suite.cases.push_back({test.name,
-                failuresOf({.routing = **routing, .file = *file, .templates = *templates, .rules = rules}, test)});
+                checkTestCase(
+                    {.routing = **routing, .file = *file, .templatePatterns = *templates, .ruleContext = rules},
+                    test)});
     }
     redactFailures(disk, (*routing)->config(), *templates, suite);
     return {};
@@ -101,17 +106,17 @@ Status testFile(Host& host, const Choices& choices, const Regex& names, const pr
 } // namespace
 
 Result<std::vector<prometheus::RuleTestSuite>> runTests(
-    Host& host, const Names& files, const prometheus::RuleTestOutput& output, const Choices& choices)
+    Host& host, const StringList& files, const prometheus::RuleTestOutput& output, const RouteTestOptions& options)
 {
-    const auto names = Regex::compile(joined(choices.run, "|"));
-    HALAB_TRY(names);
+    const auto caseFilter = Regex::compile(joined(options.casePatterns, "|"));
+    HALAB_TRY(caseFilter);
     std::vector<prometheus::RuleTestSuite> suites;
     for (const auto& file : files) {
-        output.out("Unit Testing:  " + visibleLine(file) + "\n");
+        output.out("Unit Testing:  " + escapeLineForDisplay(file) + "\n");
         auto& suite = suites.emplace_back();
         suite.file = file;
-        if (const auto tested = testFile(host, choices, *names, output, suite); !tested)
-            suite.error = visibleText(tested.error().toString());
+        if (const auto status = runTestFile(host, options, *caseFilter, output, suite); !status)
+            suite.error = escapeForDisplay(status.error().toString());
         if (suite.cases.empty() && suite.error.empty())
             output.out("  no case matches --run\n\n");
         else

@@ -8,17 +8,17 @@
 
 namespace halab::deploy::routetest {
 
-struct Choices {
+struct RouteTestOptions {
     std::string configFile; ///< If not empty, overrides `config_file` in each test file.
     /// Only cases whose name matches one of these regular expressions run. If empty, all run.
-    std::vector<std::string> run;
-    const alertmanager::Traits& alertmanager;
-    const prometheus::Options& prometheus; ///< Only the release and the feature flags are used.
+    std::vector<std::string> casePatterns;
+    const alertmanager::Traits& alertmanagerTraits;
+    const prometheus::Options& prometheusOptions; ///< Only the release and the feature flags are used.
 };
 
 /// Runs the test files, which are read from the host's disk, and returns one suite per file. Returns an error if one of
 /// `options.casePatterns` is invalid.
 Result<std::vector<prometheus::RuleTestSuite>> runTests(Host& host, const std::vector<std::string>& files,
-    const prometheus::RuleTestOutput& output, const Choices& choices);
+    const prometheus::RuleTestOutput& output, const RouteTestOptions& options);
 
 } // namespace halab::deploy::routetest

@@ -13,7 +13,7 @@
 
 namespace halab::deploy::routetest {
 
-using Names = std::vector<std::string>;
+using StringList = std::vector<std::string>;
 
 /// An input alert of a test case, with the expectations about it.
 struct TestAlert {
@@ -25,12 +25,13 @@ struct TestAlert {
     std::optional<Duration> endsAfter;
 
     // The remaining fields are expectations about the alert at the start of the case.
-    Names receivers; ///< Not checked if empty.
-    std::optional<bool> isInhibited, isSilenced, isMuted;
-    std::optional<Names> mutedReceivers;
-    std::vector<Names> groupBy; ///< Sorted label names: either one list for all matching routes, or one list per route.
+    StringList expectedReceivers; ///< Not checked if empty.
+    std::optional<bool> expectedInhibited, expectedSilenced, expectedMuted;
+    std::optional<StringList> expectedMutedReceivers;
+    /// Sorted label names: either one list for all matching routes, or one list per route.
+    std::vector<StringList> expectedGroupBy;
 
-    bool expects() const;
+    bool hasExpectations() const;
 };
 
 struct TestSilence {
@@ -45,7 +46,7 @@ struct ExpectedGroup {
     int line = 0;
     std::string receiver;
     model::Labels labels;
-    int alerts = 0; ///< 0 accepts any number.
+    int alertCount = 0; ///< 0 accepts any number.
 };
 
 struct ExpectedNotification {
@@ -54,13 +55,13 @@ struct ExpectedNotification {
     std::string integration; ///< For example "slack" or "slack[1]". If empty, any integration matches.
     std::string status = "firing";
     /// Substrings that the message must and must not contain.
-    Names contains, lacks;
+    StringList contains, notContains;
     /// The earliest and latest time of the first matching notification, from the start of the case.
     std::optional<Duration> after, within;
     int count = 0; ///< The expected number of matching notifications. 0 means at least one.
 };
 
-struct TestCase {
+struct RouteTestCase {
     int line = 0;
     std::string name;
     /// The start time from the `at` key, if it is set.
@@ -69,30 +70,30 @@ struct TestCase {
     std::vector<TestAlert> alerts;
     std::vector<TestSilence> silences;
     prometheus::RuleTestGroup series; ///< The input series for the rules, with their interval and the external labels.
-    std::optional<std::vector<ExpectedGroup>> groups;
-    std::optional<std::vector<ExpectedNotification>> notifications;
+    std::optional<std::vector<ExpectedGroup>> expectedGroups;
+    std::optional<std::vector<ExpectedNotification>> expectedNotifications;
 
     /// Returns the start time. Without `at` it is a fixed time, so that the result does not depend on the current date.
     Time start() const { return at.value_or(Time{std::chrono::seconds{1'767'225'600}}); }
 };
 
-struct TestFile {
+struct RouteTestFile {
     /// A path relative to the working directory, and the line of the test file that names it.
-    struct Path {
+    struct PathEntry {
         std::string path;
         int line = 0;
     };
 
     std::string name;
     /// The Alertmanager configuration from `config_file`. The path is empty if the key is missing.
-    Path config;
-    std::vector<Path> ruleFiles, templateFiles; ///< Glob patterns.
+    PathEntry config;
+    std::vector<PathEntry> ruleFiles, templateFiles; ///< Glob patterns.
     Duration evaluationInterval = std::chrono::minutes{1};
-    std::vector<TestCase> cases;
+    std::vector<RouteTestCase> cases;
 };
 
 /// Parses a test file strictly. An unknown key, a file without cases and a case without expectations are errors, which
 /// include their location.
-Result<TestFile> readTestFile(std::string_view text, const std::string& name, alertmanager::MatcherMode mode);
+Result<RouteTestFile> parseTestFile(std::string_view text, const std::string& name, alertmanager::MatcherMode mode);
 
 } // namespace halab::deploy::routetest

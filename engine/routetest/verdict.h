@@ -8,6 +8,6 @@ namespace halab::deploy::routetest {
 
 /// Returns a message for each failed expectation of `test`: the expected and the actual result, and the configuration
 /// lines that caused it.
-Names failuresOf(const RehearsalParts& parts, const TestCase& test);
+StringList checkTestCase(const CaseSimulationContext& context, const RouteTestCase& test);
 
 } // namespace halab::deploy::routetest

@@ -11,28 +11,28 @@
 
 namespace halab::running {
 
-struct Address {
+struct ServerAddress {
     Url url; ///< May include a password. Has no trailing slash, query or fragment.
 
     /// Returns the URL without user and password, for display and comparison: "http://prometheus-1:9090".
     std::string text() const;
     const std::string& host() const { return url.host; }
 
-    bool operator==(const Address& other) const { return text() == other.text(); }
+    bool operator==(const ServerAddress& other) const { return text() == other.text(); }
 };
 
 /// Returns whether a command-line argument starts with http:// or https://, and so names a server rather than a file.
-bool isAddress(std::string_view word);
+bool hasHttpScheme(std::string_view argument);
 
 /// Returns whether the argument has a host and a port but no scheme: "prometheus-1:9090", "10.0.0.5:9093/alertmanager".
 /// It could still be a file name.
-bool lacksScheme(std::string_view word);
+bool isAddressWithoutScheme(std::string_view argument);
 
 /// Parses a base URL. Also accepts URLs copied from a browser, such as "http://alertmanager-1:9093/#/alerts". Error
 /// messages omit the user information.
-Result<Address> readAddress(std::string_view text);
+Result<ServerAddress> parseServerAddress(std::string_view text);
 
 /// Returns `text` with the password of each URL masked: "http://admin:***@example.org".
-std::string withoutPasswords(std::string text);
+std::string redactUrlPasswords(std::string text);
 
 } // namespace halab::running

@@ -13,9 +13,10 @@ namespace halab::running {
 /// Builds a deployment whose servers have the same names as in `observation`. What the APIs do not report stays
 /// unknown: an Alertmanager's flags, where a server stores its data, and its other host names. Unavailable servers are
 /// left out. All of this is recorded as gaps, as are the discovered servers in `unqueried`.
-deploy::Deployment asDeployment(const Observation& observation, const std::vector<Further>& unasked = {});
+deploy::Deployment asDeployment(
+    const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried = {});
 
 /// Converts one observed server, including its gaps. The caller may have modified `facts`.
-deploy::Server serverOf(const SeenServer& seen, const Facts& facts);
+deploy::DeployedServer toDeploymentServer(const ObservedServer& observed, const ServerFacts& facts);
 
 } // namespace halab::running

@@ -13,10 +13,10 @@
 
 namespace halab::running {
 
-namespace asker_detail {
+namespace {
 
 /// Parses a date such as "Sun, 06 Nov 1994 08:49:37 GMT". Returns std::nullopt for any other format.
-std::optional<Time> readDate(std::string_view text)
+std::optional<Time> parseHttpDate(std::string_view text)
 {
     constexpr std::string_view months = "JanFebMarAprMayJunJulAugSepOctNovDec";
     constexpr std::size_t length = 29;
@@ -38,15 +38,15 @@ std::optional<Time> readDate(std::string_view text)
 }
 
 /// Reduces an error to one line without passwords: `Get "URL": connection refused` becomes "connection refused".
-std::string reasonOf(std::string message)
+std::string shortenRequestError(std::string message)
 {
     if (const auto url = message.find("\": "); message.starts_with("Get \"") && url != std::string::npos)
         message.erase(0, url + 3);
     message.erase(std::min(message.find('\n'), message.size()));
-    return withoutPasswords(std::move(message));
+    return redactUrlPasswords(std::move(message));
 }
 
-std::string sizeText(std::size_t bytes)
+std::string formatByteSize(std::size_t bytes)
 {
     constexpr std::size_t mebibyte = 1024 * 1024;
     return bytes % mebibyte == 0 ? std::to_string(bytes / mebibyte) + " MiB" : std::to_string(bytes) + " B";
@@ -60,89 +60,90 @@ outbound::ClientConfig withoutRedirects(outbound::ClientConfig client)
 }
 
 /// Returns an error message that names the target of a redirect. Redirects are not followed.
-std::string redirectOf(const Url& asked, const http::Response& response)
+std::string describeRedirect(const Url& requestUrl, const http::Response& response)
 {
-    const auto target = http::resolveReference(asked, response.headers.value("Location"));
+    const auto target = http::resolveReference(requestUrl, response.headers.value("Location"));
     return target
-        ? filled(Words::tr("it redirects to %1"), {target->scheme + "://" + target->authority() + target->path})
-        : Words::tr("it redirects to another address");
+        ? formatText(I18n::tr("it redirects to %1"), {target->scheme + "://" + target->authority() + target->path})
+        : I18n::tr("it redirects to another address");
 }
 
-} // namespace asker_detail
+} // namespace
 
-Asker::Asker(Host& host, AskerOptions options)
+ClusterApiClient::ClusterApiClient(Host& host, ClusterApiClientOptions options)
     : m_host(host)
     , m_options(std::move(options))
     , m_http(host)
-    , m_client(host, m_http, asker_detail::withoutRedirects(m_options.client), {.proxies = m_options.proxies})
+    , m_client(host, m_http, withoutRedirects(m_options.client), {.proxies = m_options.proxies})
 {
 }
 
-Asker::~Asker() = default;
+ClusterApiClient::~ClusterApiClient() = default;
 
-void Asker::allow(const Address& address) { m_lines[address.text()].address = address; }
+void ClusterApiClient::allow(const ServerAddress& address) { m_queues[address.text()].address = address; }
 
-bool Asker::isAllowed(const Address& address) const { return m_lines.contains(address.text()); }
+bool ClusterApiClient::isAllowed(const ServerAddress& address) const { return m_queues.contains(address.text()); }
 
-void Asker::get(const Address& address, const std::string& path, Callback done)
+void ClusterApiClient::get(const ServerAddress& address, const std::string& path, Callback done)
 {
-    const auto line = m_lines.find(address.text());
-    if (line == m_lines.end()) {
-        done({.trouble = Words::tr("nobody has allowed this address")});
+    const auto queue = m_queues.find(address.text());
+    if (queue == m_queues.end()) {
+        done({.error = I18n::tr("nobody has allowed this address")});
         return;
     }
-    line->second.waiting.push_back({.path = path, .done = std::move(done)});
-    next(line->second);
+    queue->second.requests.push_back({.path = path, .done = std::move(done)});
+    sendNext(queue->second);
 }
 
-void Asker::next(Line& line)
+void ClusterApiClient::sendNext(ServerQueue& queue)
 {
-    if (line.isBusy || line.pause.isRunning() || line.waiting.empty())
+    if (queue.isRequestInFlight || queue.rateLimitTimer.isRunning() || queue.requests.empty())
         return;
-    line.isBusy = true;
-    line.pause = m_host.clock().after(m_options.pause, [this, &line] { next(line); });
+    queue.isRequestInFlight = true;
+    queue.rateLimitTimer = m_host.clock().after(m_options.minRequestInterval, [this, &queue] { sendNext(queue); });
     http::ClientRequest request;
-    request.url = line.address.url;
-    const auto& path = line.waiting.front().path;
+    request.url = queue.address.url;
+    const auto& path = queue.requests.front().path;
     const auto query = std::min(path.find('?'), path.size());
     request.url.path += path.substr(0, query);
     request.url.query = path.substr(std::min(query + 1, path.size()));
     request.headers = {{"User-Agent", "halab/" HALAB_VERSION}, {"Accept-Encoding", "gzip"}};
     request.acceptGzip = true;
     request.timeout = m_options.timeout;
-    request.responseBytesMax = m_options.answerBytesMax;
-    line.call = m_client.send(std::move(request),
-        [this, &line, asked = m_host.clock().now(), began = m_host.clock().elapsed()](
-            Result<http::Response> response) { answered(line, asked, began, std::move(response)); });
+    request.responseBytesMax = m_options.responseBytesMax;
+    queue.call = m_client.send(std::move(request),
+        [this, &queue, requestedAt = m_host.clock().now(), elapsedAtStart = m_host.clock().elapsed()](
+            Result<http::Response> response) { onResponse(queue, requestedAt, elapsedAtStart, std::move(response)); });
 }
 
-void Asker::answered(Line& line, Time asked, Duration began, Result<http::Response> response)
+void ClusterApiClient::onResponse(
+    ServerQueue& queue, Time requestedAt, Duration elapsedAtStart, Result<http::Response> response)
 {
-    Answer answer{.asked = asked, .took = m_host.clock().elapsed() - began};
+    ServerResponse result{.requestedAt = requestedAt, .latency = m_host.clock().elapsed() - elapsedAtStart};
     const Error* error = !response ? &response.error() : response->bodyError ? &*response->bodyError : nullptr;
-    answer.isCutOff = error != nullptr && error->kind == ErrorKind::Limit;
-    if (answer.isCutOff) {
-        answer.status = response ? response->status : 0;
-        answer.trouble =
-            filled(Words::tr("the answer is larger than %1"), {asker_detail::sizeText(m_options.answerBytesMax)});
+    result.isTooLarge = error != nullptr && error->kind == ErrorKind::Limit;
+    if (result.isTooLarge) {
+        result.status = response ? response->status : 0;
+        result.error =
+            formatText(I18n::tr("the answer is larger than %1"), {formatByteSize(m_options.responseBytesMax)});
     } else if (!response) {
-        answer.trouble = response.error().kind == ErrorKind::Timeout
-            ? filled(Words::tr("no answer within %1"), {formatDuration(m_options.timeout)})
-            : asker_detail::reasonOf(response.error().message);
+        result.error = response.error().kind == ErrorKind::Timeout
+            ? formatText(I18n::tr("no answer within %1"), {formatDuration(m_options.timeout)})
+            : shortenRequestError(response.error().message);
     } else {
-        answer.status = response->status;
-        answer.date = asker_detail::readDate(response->headers.value("Date"));
+        result.status = response->status;
+        result.date = parseHttpDate(response->headers.value("Date"));
         if (response->bodyError)
-            answer.trouble = asker_detail::reasonOf(response->bodyError->message);
+            result.error = shortenRequestError(response->bodyError->message);
         else if (response->status / 100 == 3)
-            answer.trouble = asker_detail::redirectOf(line.address.url, *response);
-        answer.body = withoutPasswords(std::move(response->body));
+            result.error = describeRedirect(queue.address.url, *response);
+        result.body = redactUrlPasswords(std::move(response->body));
     }
-    const auto done = std::move(line.waiting.front().done);
-    line.waiting.pop_front();
-    line.isBusy = false;
-    next(line);
-    done(std::move(answer)); // The callback may destroy this object.
+    const auto done = std::move(queue.requests.front().done);
+    queue.requests.pop_front();
+    queue.isRequestInFlight = false;
+    sendNext(queue);
+    done(std::move(result)); // The callback may destroy this object.
 }
 
 } // namespace halab::running

@@ -20,62 +20,62 @@ namespace halab::running {
 
 /// Returns the client settings without --http.config.file. They use the proxies of the environment, as amtool and
 /// promtool do.
-outbound::ClientConfig usualClient();
+outbound::ClientConfig defaultClientConfig();
 
 /// Loads the file of `--http.config.file` as amtool and promtool do, with the same errors. Relative paths in it are
 /// resolved against its directory, or else against the parent directory, which releases before promtool 3.13 and amtool
 /// 0.34 use.
-Result<outbound::ClientConfig> readClientFile(const Disk& disk, const std::string& path);
+Result<outbound::ClientConfig> loadHttpConfigFile(const Disk& disk, const std::string& path);
 
-struct AskerOptions {
-    outbound::ClientConfig client = usualClient(); ///< Authentication, TLS and proxy settings.
-    outbound::ProcessProxies proxies{}; ///< The proxies from the environment; see outbound::readProxyEnvironment().
+struct ClusterApiClientOptions {
+    outbound::ClientConfig client = defaultClientConfig(); ///< Authentication, TLS and proxy settings.
+    outbound::ProxyEnvironment proxies{}; ///< The proxies from the environment; see outbound::readProxyEnvironment().
     Duration timeout = std::chrono::seconds{10}; ///< Applies to each request.
-    Duration pause = std::chrono::milliseconds{200}; ///< Applies to each server separately.
-    std::size_t answerBytesMax = 64 * 1024 * 1024;
+    Duration minRequestInterval = std::chrono::milliseconds{200}; ///< Applies to each server separately.
+    std::size_t responseBytesMax = 64 * 1024 * 1024;
 };
 
-class Asker {
+class ClusterApiClient {
 public:
-    using Callback = std::function<void(Answer)>;
+    using Callback = std::function<void(ServerResponse)>;
 
-    explicit Asker(Host& host, AskerOptions options = {});
-    ~Asker();
-    Asker(const Asker&) = delete;
-    Asker& operator=(const Asker&) = delete;
+    explicit ClusterApiClient(Host& host, ClusterApiClientOptions options = {});
+    ~ClusterApiClient();
+    ClusterApiClient(const ClusterApiClient&) = delete;
+    ClusterApiClient& operator=(const ClusterApiClient&) = delete;
 
     /// Permits requests to `address`. Call it only for addresses that the user has given or approved.
-    void allow(const Address& address);
-    bool isAllowed(const Address& address) const;
+    void allow(const ServerAddress& address);
+    bool isAllowed(const ServerAddress& address) const;
 
     /// Queues a GET request for `path` below `address`, such as "/api/v2/status". `done` is called once, unless the
     /// client is destroyed first. If the address is not allowed, nothing is sent and `done` is called immediately with
     /// an error.
-    void get(const Address& address, const std::string& path, Callback done);
+    void get(const ServerAddress& address, const std::string& path, Callback done);
 
 private:
-    struct Question {
+    struct QueuedRequest {
         std::string path;
         Callback done;
     };
     /// The pending requests to one server.
-    struct Line {
-        Address address;
-        std::deque<Question> waiting;
-        bool isBusy = false;
-        Timer pause; ///< Runs until the next request may be sent.
+    struct ServerQueue {
+        ServerAddress address;
+        std::deque<QueuedRequest> requests;
+        bool isRequestInFlight = false;
+        Timer rateLimitTimer; ///< Runs until the next request may be sent.
         /// The request in flight.
         Call call;
     };
 
-    void next(Line& line);
-    void answered(Line& line, Time asked, Duration began, Result<http::Response> response);
+    void sendNext(ServerQueue& queue);
+    void onResponse(ServerQueue& queue, Time requestedAt, Duration elapsedAtStart, Result<http::Response> response);
 
     Host& m_host;
-    AskerOptions m_options;
+    ClusterApiClientOptions m_options;
     http::Client m_http;
     outbound::Client m_client;
-    std::map<std::string, Line> m_lines; ///< Has one entry per allowed address, keyed by ServerAddress::text().
+    std::map<std::string, ServerQueue> m_queues; ///< Has one entry per allowed address, keyed by ServerAddress::text().
 };
 
 } // namespace halab::running

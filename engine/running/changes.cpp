@@ -11,54 +11,55 @@
 
 namespace halab::running {
 
-namespace changes_detail {
+namespace {
 
 /// Returns whether the server is up, and was already identified as the same kind in the previous poll.
 bool isComparable(const WatchedServer& before, const WatchedServer& now)
 {
-    return now.isUp && before.kind != deploy::Kind::Other && before.kind == now.kind;
+    return now.isUp && before.kind != deploy::ServerKind::Other && before.kind == now.kind;
 }
 
 /// Returns whether `superset` has all labels of `subset`. This matches alerts across servers, because Prometheus adds
 /// external labels when it sends them.
-bool isPartOf(const model::Labels& some, const model::Labels& all)
+bool isLabelSubset(const model::Labels& subset, const model::Labels& superset)
 {
-    return std::ranges::all_of(some, [&all](const auto& label) { return all.get(label.first) == label.second; });
+    return std::ranges::all_of(
+        subset, [&superset](const auto& label) { return superset.get(label.first) == label.second; });
 }
 
 /// The state of one server in two consecutive polls.
-struct Pair {
+struct ServerTransition {
     const std::string& name;
     const WatchedServer& before;
     const WatchedServer& now;
 
     /// Returns whether an earlier poll has read `topic`. Data that is read for the first time is not a change.
-    bool hadRead(Topic topic) const { return before.everRead.contains(topic); }
+    bool wasReadBefore(WatchTopic topic) const { return before.topicsEverRead.contains(topic); }
 };
 
 /// Holds the state of one changesBetween() call.
-class Writer {
+class ChangeDetector {
 public:
-    Writer(const Look& before, const Look& now, const Who& who)
+    ChangeDetector(const ClusterPoll& before, const ClusterPoll& now, const ServerNameResolver& resolver)
         : m_before(before)
         , m_now(now)
-        , m_who(who)
+        , m_resolver(resolver)
     {
         for (const auto& [name, facts] : now.servers)
-            if (const auto known = before.servers.find(name); known != before.servers.end())
-                m_pairs.push_back({.name = name, .before = known->second, .now = facts});
+            if (const auto previous = before.servers.find(name); previous != before.servers.end())
+                m_transitions.push_back({.name = name, .before = previous->second, .now = facts});
     }
 
-    std::vector<Event> write()
+    std::vector<Event> detect()
     {
-        for (const auto& one : m_pairs) {
-            addLife(one);
-            if (!isComparable(one.before, one.now))
+        for (const auto& server : m_transitions) {
+            addLifecycleEvents(server);
+            if (!isComparable(server.before, server.now))
                 continue;
-            if (one.now.kind == deploy::Kind::Prometheus)
-                addPrometheus(one);
+            if (server.now.kind == deploy::ServerKind::Prometheus)
+                addPrometheusEvents(server);
             else
-                addAlertmanager(one);
+                addAlertmanagerEvents(server);
         }
         return std::move(m_events);
     }
@@ -66,255 +67,272 @@ public:
 private:
     /// Returns `at`, a time reported by a server, if it lies between the two polls. Otherwise returns the time of the
     /// current poll.
-    Time dated(Time at) const { return at > m_before.at && at <= m_now.at ? at : m_now.at; }
+    Time eventTime(Time at) const { return at > m_before.at && at <= m_now.at ? at : m_now.at; }
 
-    Event& add(const Pair& one, std::string_view kind, std::string_view source, Time at, Fields fields)
+    Event& addEvent(
+        const ServerTransition& server, std::string_view kind, std::string_view source, Time at, Fields fields)
     {
         auto& event = m_events.emplace_back();
         event.id = m_events.size();
-        event.at = dated(at);
-        event.node = one.name;
+        event.at = eventTime(at);
+        event.node = server.name;
         event.kind = kind;
         event.fields = std::move(fields);
         event.fields.emplace_back(explain::sourceField, std::string(source));
         return event;
     }
 
-    void addLife(const Pair& one)
+    void addLifecycleEvents(const ServerTransition& server)
     {
-        if (!one.now.isUp && (one.before.isUp || one.before.absence != one.now.absence))
-            add(one, kind::nodeSilent, "GET", zeroTime, {{"error", one.now.trouble}});
-        if (isComparable(one.before, one.now) && one.hadRead(Topic::Start) &&
-            one.now.startedAt - one.before.startedAt > std::chrono::seconds{1})
-            add(one, kind::nodeStarted, "its start time", one.now.startedAt, {{"node_kind", kindWord(one.now.kind)}});
-        if (!one.before.isUp && one.now.isUp)
-            add(one, kind::nodeAnswers, "GET", zeroTime, {});
+        if (!server.now.isUp && (server.before.isUp || server.before.unavailableReason != server.now.unavailableReason))
+            addEvent(server, kind::nodeSilent, "GET", zeroTime, {{"error", server.now.error}});
+        if (isComparable(server.before, server.now) && server.wasReadBefore(WatchTopic::RuntimeStatus) &&
+            server.now.startedAt - server.before.startedAt > std::chrono::seconds{1})
+            addEvent(server, kind::nodeStarted, "its start time", server.now.startedAt,
+                {{"node_kind", serverKindName(server.now.kind)}});
+        if (!server.before.isUp && server.now.isUp)
+            addEvent(server, kind::nodeAnswers, "GET", zeroTime, {});
     }
 
-    static Fields about(const HeldAlert& alert, const std::string& fingerprint)
+    static Fields alertFields(const WatchedAlert& alert, const std::string& fingerprint)
     {
         return {{"alertname", alert.name()}, {"labels", alert.labels.toString()},
             {"instance", std::string(alert.labels.get("instance"))}, {"fingerprint", fingerprint}};
     }
 
-    void addPrometheus(const Pair& one)
+    void addPrometheusEvents(const ServerTransition& server)
     {
-        const auto &before = one.before.prometheus, &now = one.now.prometheus;
-        const bool isReloaded = before.isConfigured != now.isConfigured ||
-            (now.configuredAt > before.configuredAt && now.configuredAt > one.now.startedAt + std::chrono::seconds{5});
-        if (isReloaded && one.hadRead(Topic::Start))
-            add(one, kind::configReloaded, "/api/v1/status/runtimeinfo", now.configuredAt, {{"ok", now.isConfigured}});
-        if (one.hadRead(Topic::Targets))
-            addTargets(one);
-        if (one.hadRead(Topic::Alerts))
-            addRuleAlerts(one);
-        if (one.hadRead(Topic::Counters))
-            addLostPosts(one);
+        const auto &before = server.before.prometheus, &now = server.now.prometheus;
+        const bool isReloaded = before.lastReloadSucceeded != now.lastReloadSucceeded ||
+            (now.configLoadedAt > before.configLoadedAt &&
+                now.configLoadedAt > server.now.startedAt + std::chrono::seconds{5});
+        if (isReloaded && server.wasReadBefore(WatchTopic::RuntimeStatus))
+            addEvent(server, kind::configReloaded, "/api/v1/status/runtimeinfo", now.configLoadedAt,
+                {{"ok", now.lastReloadSucceeded}});
+        if (server.wasReadBefore(WatchTopic::Targets))
+            addTargetEvents(server);
+        if (server.wasReadBefore(WatchTopic::Alerts))
+            addRuleAlertEvents(server);
+        if (server.wasReadBefore(WatchTopic::Counters))
+            addFailedPostEvents(server);
     }
 
-    void addTargets(const Pair& one)
+    void addTargetEvents(const ServerTransition& server)
     {
-        for (const auto& [url, target] : one.now.prometheus.targets) {
-            const auto known = one.before.prometheus.targets.find(url);
-            const bool isNews =
-                known == one.before.prometheus.targets.end() ? !target.isUp : known->second.isUp != target.isUp;
-            if (!isNews)
+        for (const auto& [url, target] : server.now.prometheus.targets) {
+            const auto previous = server.before.prometheus.targets.find(url);
+            const bool hasChanged = previous == server.before.prometheus.targets.end()
+                ? !target.isUp
+                : previous->second.isUp != target.isUp;
+            if (!hasChanged)
                 continue;
-            auto& event = add(one, target.isUp ? kind::targetUp : kind::targetDown, "/api/v1/targets", target.scrapedAt,
-                {{"to", targetName(m_who, url, target)}, {"job", target.job}, {"instance", target.instance}});
+            auto& event = addEvent(server, target.isUp ? kind::targetUp : kind::targetDown, "/api/v1/targets",
+                target.scrapedAt,
+                {{"to", targetNodeName(m_resolver, url, target)}, {"job", target.job}, {"instance", target.instance}});
             if (!target.isUp)
                 event.fields.emplace_back("error", target.error);
         }
     }
 
-    void addRuleAlerts(const Pair& one)
+    void addRuleAlertEvents(const ServerTransition& server)
     {
         constexpr std::string_view source = "/api/v1/alerts";
-        for (const auto& [fingerprint, alert] : one.now.alerts) {
-            const auto known = one.before.alerts.find(fingerprint);
-            const bool isNew = known == one.before.alerts.end();
+        for (const auto& [fingerprint, alert] : server.now.alerts) {
+            const auto previous = server.before.alerts.find(fingerprint);
+            const bool isNew = previous == server.before.alerts.end();
             if (isNew)
-                add(one, alert.isFiring ? kind::alertFiring : kind::alertPending, source, alert.since,
-                    about(alert, fingerprint));
-            else if (alert.isFiring && !known->second.isFiring)
-                add(one, kind::alertFiring, source, firedAt(alert).value_or(Time()), about(alert, fingerprint));
+                addEvent(server, alert.isFiring ? kind::alertFiring : kind::alertPending, source, alert.activeSince,
+                    alertFields(alert, fingerprint));
+            else if (alert.isFiring && !previous->second.isFiring)
+                addEvent(server, kind::alertFiring, source, findFiringTime(alert).value_or(Time()),
+                    alertFields(alert, fingerprint));
         }
-        for (const auto& [fingerprint, alert] : one.before.alerts) {
-            if (one.now.alerts.contains(fingerprint))
+        for (const auto& [fingerprint, alert] : server.before.alerts) {
+            if (server.now.alerts.contains(fingerprint))
                 continue;
-            const bool hasFired = alert.isFiring || firedAt(alert);
-            auto& event = add(
-                one, hasFired ? kind::alertResolved : kind::alertDropped, source, zeroTime, about(alert, fingerprint));
+            const bool hasFired = alert.isFiring || findFiringTime(alert);
+            auto& event = addEvent(server, hasFired ? kind::alertResolved : kind::alertDropped, source, zeroTime,
+                alertFields(alert, fingerprint));
             if (!hasFired) // It may have fired briefly between two polls.
-                event.fields.emplace_back(explain::concludedField, "all");
+                event.fields.emplace_back(explain::inferredField, "all");
         }
     }
 
     /// Returns when the alert started firing according to an Alertmanager, or std::nullopt if none has it. Prometheus
     /// only reports when an alert became active.
-    std::optional<Time> firedAt(const HeldAlert& alert) const
+    std::optional<Time> findFiringTime(const WatchedAlert& alert) const
     {
-        for (const auto& one : m_pairs)
-            for (const auto* facts : {&one.before, &one.now}) {
-                if (facts->kind != deploy::Kind::Alertmanager)
+        for (const auto& server : m_transitions)
+            for (const auto* facts : {&server.before, &server.now}) {
+                if (facts->kind != deploy::ServerKind::Alertmanager)
                     continue;
-                for (const auto& [fingerprint, held] : facts->alerts)
-                    if (isPartOf(alert.labels, held.labels))
-                        return held.since;
+                for (const auto& [fingerprint, received] : facts->alerts)
+                    if (isLabelSubset(alert.labels, received.labels))
+                        return received.activeSince;
             }
         return std::nullopt;
     }
 
     /// Adds events for the alerts that a Prometheus failed to send or dropped. Successful posts are derived from the
     /// receiving Alertmanager.
-    void addLostPosts(const Pair& one)
+    void addFailedPostEvents(const ServerTransition& server)
     {
-        const bool isRestarted = one.hadRead(Topic::Start) && one.now.startedAt > one.before.startedAt;
-        const auto since = [isRestarted](double before, double now) {
+        const bool isRestarted =
+            server.wasReadBefore(WatchTopic::RuntimeStatus) && server.now.startedAt > server.before.startedAt;
+        const auto increase = [isRestarted](double before, double now) {
             return std::int64_t(std::max(isRestarted ? now : now - before, 0.0));
         };
-        const Sent &before = one.before.prometheus.sent, &now = one.now.prometheus.sent;
-        std::int64_t most = 0, taken = 0; // The maximum and the sum over all Alertmanagers.
+        const AlertSendCounters &before = server.before.prometheus.sendCounters,
+                                &now = server.now.prometheus.sendCounters;
+        std::int64_t maxPosted = 0, totalAccepted = 0; // The maximum and the sum over all Alertmanagers.
         for (const auto& [url, posts] : now.alerts) {
-            const auto known = before.alerts.find(url);
-            const auto last = known == before.alerts.end() ? Count() : known->second;
-            const auto failed = since(last.failed, posts.failed);
-            most = std::max(most, since(last.all, posts.all));
-            taken += since(last.all - last.failed, posts.all - posts.failed);
+            const auto previous = before.alerts.find(url);
+            const auto last = previous == before.alerts.end() ? AttemptCounts() : previous->second;
+            const auto failed = increase(last.failed, posts.failed);
+            maxPosted = std::max(maxPosted, increase(last.total, posts.total));
+            totalAccepted += increase(last.total - last.failed, posts.total - posts.failed);
             if (failed == 0)
                 continue;
-            const auto name = m_who.at(url);
+            const auto name = m_resolver.serverAtUrl(url);
             // Some releases count failed requests, not alerts.
-            const auto alerts = std::max(since(last.all, posts.all), failed);
+            const auto alerts = std::max(increase(last.total, posts.total), failed);
             const Fields fields{{"to", name.empty() ? url : name}, {"alerts", alerts}, {"firing", alerts}};
-            const auto sent = add(one, kind::alertPost, "/metrics", zeroTime, fields).id;
-            add(one, kind::alertPostFailed, "/metrics", zeroTime, fields).cause = sent;
+            const auto sent = addEvent(server, kind::alertPost, "/metrics", zeroTime, fields).id;
+            addEvent(server, kind::alertPostFailed, "/metrics", zeroTime, fields).cause = sent;
         }
         // With separate queues, one Alertmanager may lag a request behind another, so alerts count as lost only if none
         // accepted any.
-        const auto lostForAll = taken == 0 ? most : 0;
-        if (const auto lost = now.isCountedForEach ? lostForAll : since(before.dropped, now.dropped); lost > 0)
-            add(one, kind::alertLost, "/metrics", zeroTime, {{"alerts", lost}});
+        const auto lostForAll = totalAccepted == 0 ? maxPosted : 0;
+        if (const auto lost = now.hasPerAlertmanagerQueues ? lostForAll : increase(before.dropped, now.dropped);
+            lost > 0)
+            addEvent(server, kind::alertLost, "/metrics", zeroTime, {{"alerts", lost}});
     }
 
-    void addAlertmanager(const Pair& one)
+    void addAlertmanagerEvents(const ServerTransition& server)
     {
-        if (one.hadRead(Topic::Alerts))
-            addArrivals(one);
-        if (one.hadRead(Topic::Silences))
-            addSilences(one);
-        addCluster(one);
+        if (server.wasReadBefore(WatchTopic::Alerts))
+            addReceivedAlertEvents(server);
+        if (server.wasReadBefore(WatchTopic::Silences))
+            addSilenceEvents(server);
+        addMembershipEvents(server);
     }
 
-    void addArrivals(const Pair& one)
+    void addReceivedAlertEvents(const ServerTransition& server)
     {
-        for (const auto& [fingerprint, alert] : one.now.alerts)
-            if (!one.before.alerts.contains(fingerprint))
-                addArrival(one, fingerprint, alert, true);
-        const bool isRestarted = one.now.startedAt != one.before.startedAt; // A restart clears the alerts.
-        for (const auto& [fingerprint, alert] : one.before.alerts)
-            if (!isRestarted && !one.now.alerts.contains(fingerprint))
-                addArrival(one, fingerprint, alert, false);
+        for (const auto& [fingerprint, alert] : server.now.alerts)
+            if (!server.before.alerts.contains(fingerprint))
+                addReceivedAlertEvent(server, fingerprint, alert, true);
+        const bool isRestarted = server.now.startedAt != server.before.startedAt; // A restart clears the alerts.
+        for (const auto& [fingerprint, alert] : server.before.alerts)
+            if (!isRestarted && !server.now.alerts.contains(fingerprint))
+                addReceivedAlertEvent(server, fingerprint, alert, false);
     }
 
     /// Returns whether `sender` is a Prometheus that sends to the Alertmanager `to`, and has or had a firing alert
     /// whose labels are a subset of those of `alert`.
-    bool isSender(const Pair& sender, const std::string& to, const HeldAlert& alert) const
+    bool isSender(const ServerTransition& sender, const std::string& to, const WatchedAlert& alert) const
     {
-        if (sender.now.kind != deploy::Kind::Prometheus ||
-            std::ranges::none_of(
-                sender.now.prometheus.alertmanagers, [&](const std::string& url) { return m_who.at(url) == to; }))
+        if (sender.now.kind != deploy::ServerKind::Prometheus ||
+            std::ranges::none_of(sender.now.prometheus.alertmanagers,
+                [&](const std::string& url) { return m_resolver.serverAtUrl(url) == to; }))
             return false;
-        const auto isIt = [&alert](const auto& one) {
-            return one.second.isFiring && isPartOf(one.second.labels, alert.labels);
+        const auto isSameAlert = [&alert](const auto& entry) {
+            return entry.second.isFiring && isLabelSubset(entry.second.labels, alert.labels);
         };
-        return std::ranges::any_of(sender.now.alerts, isIt) || std::ranges::any_of(sender.before.alerts, isIt);
+        return std::ranges::any_of(sender.now.alerts, isSameAlert) ||
+            std::ranges::any_of(sender.before.alerts, isSameAlert);
     }
 
     /// Adds the events for an alert that appeared on or disappeared from an Alertmanager. The sender is inferred,
     /// because the API does not report it.
-    void addArrival(const Pair& one, const std::string& fingerprint, const HeldAlert& alert, bool isFiring)
+    void addReceivedAlertEvent(
+        const ServerTransition& server, const std::string& fingerprint, const WatchedAlert& alert, bool isFiring)
     {
         constexpr std::string_view source = "/api/v2/alerts";
         const auto at = isFiring ? alert.updatedAt : zeroTime;
         bool hasSender = false;
-        for (const auto& sender : m_pairs) {
-            if (!isSender(sender, one.name, alert))
+        for (const auto& sender : m_transitions) {
+            if (!isSender(sender, server.name, alert))
                 continue;
             hasSender = true;
-            auto& sent = add(sender, kind::alertPost, source, at,
-                {{"to", one.name}, {"alerts", std::int64_t{1}}, {"alertname", alert.name()},
-                    {isFiring ? "firing" : "resolved", std::int64_t{1}}, {explain::concludedField, "from"}});
+            auto& sent = addEvent(sender, kind::alertPost, source, at,
+                {{"to", server.name}, {"alerts", std::int64_t{1}}, {"alertname", alert.name()},
+                    {isFiring ? "firing" : "resolved", std::int64_t{1}}, {explain::inferredField, "from"}});
             const auto cause = sent.id;
-            auto& came = add(one, kind::alertReceived, source, at, about(alert, fingerprint));
-            came.cause = cause;
-            came.fields.emplace_back("from", sender.name);
-            came.fields.emplace_back("status", isFiring ? "firing" : "resolved");
-            came.fields.emplace_back(explain::concludedField, "from");
+            auto& received = addEvent(server, kind::alertReceived, source, at, alertFields(alert, fingerprint));
+            received.cause = cause;
+            received.fields.emplace_back("from", sender.name);
+            received.fields.emplace_back("status", isFiring ? "firing" : "resolved");
+            received.fields.emplace_back(explain::inferredField, "from");
         }
         if (hasSender)
             return;
-        auto& event =
-            add(one, isFiring ? kind::alertReceived : kind::alertResolved, source, at, about(alert, fingerprint));
+        auto& event = addEvent(
+            server, isFiring ? kind::alertReceived : kind::alertResolved, source, at, alertFields(alert, fingerprint));
         if (isFiring)
             event.fields.emplace_back("status", "firing");
     }
 
-    void addSilences(const Pair& one)
+    void addSilenceEvents(const ServerTransition& server)
     {
-        for (const auto& [id, silence] : one.now.alertmanager.silences) {
-            const auto known = one.before.alertmanager.silences.find(id);
-            const bool isNew = known == one.before.alertmanager.silences.end();
-            const bool isOver = silence.state == "expired";
-            if (isNew ? isOver : known->second.state == silence.state && known->second.updatedAt == silence.updatedAt)
+        for (const auto& [id, silence] : server.now.alertmanager.silences) {
+            const auto previous = server.before.alertmanager.silences.find(id);
+            const bool isNew = previous == server.before.alertmanager.silences.end();
+            const bool isExpired = silence.state == "expired";
+            if (isNew ? isExpired
+                      : previous->second.state == silence.state && previous->second.updatedAt == silence.updatedAt)
                 continue;
-            const auto* kind = isNew ? kind::silenceCreated : isOver ? kind::silenceExpired : kind::silenceUpdated;
-            add(one, kind, "/api/v2/silences", silence.updatedAt,
+            const auto* kind = isNew ? kind::silenceCreated : isExpired ? kind::silenceExpired : kind::silenceUpdated;
+            addEvent(server, kind, "/api/v2/silences", silence.updatedAt,
                 {{"id", id}, {"matchers", silence.matchers}, {"state", silence.state},
                     {"created_by", silence.createdBy}, {"comment", silence.comment}});
         }
     }
 
-    void addCluster(const Pair& one)
+    void addMembershipEvents(const ServerTransition& server)
     {
         constexpr std::string_view source = "/api/v2/status";
-        const auto &before = one.before.alertmanager, &now = one.now.alertmanager;
-        if (before.ownName != now.ownName)
+        const auto &before = server.before.alertmanager, &now = server.now.alertmanager;
+        if (before.gossipName != now.gossipName)
             return; // It has restarted, and is rejoining its peers.
         for (const auto& [name, address] : now.peers)
             if (!before.peers.contains(name))
-                add(one, kind::memberJoined, source, zeroTime, {{"member", m_who.peer(name)}, {"address", address}});
+                addEvent(server, kind::memberJoined, source, zeroTime,
+                    {{"member", m_resolver.peerDisplayName(name)}, {"address", address}});
         for (const auto& [name, address] : before.peers)
             if (!now.peers.contains(name))
-                add(one, kind::memberFailed, source, zeroTime, {{"member", m_who.peer(name)}, {"address", address}});
+                addEvent(server, kind::memberFailed, source, zeroTime,
+                    {{"member", m_resolver.peerDisplayName(name)}, {"address", address}});
         if (before.position() != now.position() && now.position() >= 0)
-            add(one, kind::clusterPosition, source, zeroTime,
+            addEvent(server, kind::clusterPosition, source, zeroTime,
                 {{"position", std::int64_t{now.position()}}, {"members", std::int64_t(now.peers.size())}});
     }
 
-    const Look& m_before;
-    const Look& m_now;
-    const Who& m_who;
-    std::vector<Pair> m_pairs;
+    const ClusterPoll& m_before;
+    const ClusterPoll& m_now;
+    const ServerNameResolver& m_resolver;
+    std::vector<ServerTransition> m_transitions;
     std::vector<Event> m_events;
 };
 
-} // namespace changes_detail
+} // namespace
 
-std::vector<Event> changesBetween(const Look& before, const Look& now, const Who& who)
+std::vector<Event> changesBetween(const ClusterPoll& before, const ClusterPoll& now, const ServerNameResolver& resolver)
 {
-    return changes_detail::Writer(before, now, who).write();
+    return ChangeDetector(before, now, resolver).detect();
 }
 
-std::string targetName(const Who& who, const std::string& url, const ScrapeTarget& target)
+std::string targetNodeName(const ServerNameResolver& resolver, const std::string& url, const WatchedTarget& target)
 {
-    const auto name = who.at(url);
-    return name.empty() ? who.job(target.job) : name;
+    const auto name = resolver.serverAtUrl(url);
+    return name.empty() ? resolver.jobNodeName(target.job) : name;
 }
 
-std::string kindWord(deploy::Kind kind)
+std::string serverKindName(deploy::ServerKind kind)
 {
-    return kind == deploy::Kind::Alertmanager ? "alertmanager" : kind == deploy::Kind::Prometheus ? "prometheus" : "";
+    return kind == deploy::ServerKind::Alertmanager ? "alertmanager"
+        : kind == deploy::ServerKind::Prometheus    ? "prometheus"
+                                                    : "";
 }
 
 } // namespace halab::running

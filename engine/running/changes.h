@@ -15,19 +15,20 @@
 namespace halab::running {
 
 /// The state of all watched servers after one poll.
-struct Look {
+struct ClusterPoll {
     Time at = zeroTime; ///< When the poll finished.
     std::map<std::string, WatchedServer> servers; ///< Keyed by server name.
 };
 
 /// Returns the events between two polls. Event IDs and causes are local to the returned list, and start at 1. The state
 /// of a server that responds for the first time yields no events, because it is new only to the observer.
-std::vector<Event> changesBetween(const Look& before, const Look& now, const Who& who);
+std::vector<Event> changesBetween(
+    const ClusterPoll& before, const ClusterPoll& now, const ServerNameResolver& resolver);
 
 /// Returns the node that represents a scrape target in the topology view: a watched server, or else the target's job.
-std::string targetName(const Who& who, const std::string& url, const ScrapeTarget& target);
+std::string targetNodeName(const ServerNameResolver& resolver, const std::string& url, const WatchedTarget& target);
 
 /// Returns "prometheus" or "alertmanager", or an empty string for any other kind.
-std::string kindWord(deploy::Kind kind);
+std::string serverKindName(deploy::ServerKind kind);
 
 } // namespace halab::running

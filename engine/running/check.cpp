@@ -10,29 +10,29 @@
 
 namespace halab::running {
 
-namespace check_detail {
+namespace {
 
-using deploy::lint::Finding;
+using deploy::lint::CheckFinding;
 
 /// Removes line numbers and automatic repairs, which only apply to files, and redacts URL passwords.
-void forgetLines(std::vector<Finding>& findings)
+void sanitizeLiveFindings(std::vector<CheckFinding>& findings)
 {
-    for (Finding& finding : findings) {
-        finding.place = {.file = finding.place.file};
+    for (CheckFinding& finding : findings) {
+        finding.location = {.file = finding.location.file};
         finding.repair.reset();
-        finding.message = withoutPasswords(std::move(finding.message));
-        finding.fix = withoutPasswords(std::move(finding.fix));
+        finding.message = redactUrlPasswords(std::move(finding.message));
+        finding.fix = redactUrlPasswords(std::move(finding.fix));
     }
 }
 
 /// Removes findings with the same rule and message. They come from several lines of one page, or from the file and live
 /// variants of a rule.
-void dropRepeated(std::vector<Finding>& findings)
+void removeDuplicateFindings(std::vector<CheckFinding>& findings)
 {
-    std::vector<Finding> out;
-    for (Finding& finding : findings) {
-        const auto isSame = [&](const Finding& one) {
-            return one.rule == finding.rule && one.message == finding.message;
+    std::vector<CheckFinding> out;
+    for (CheckFinding& finding : findings) {
+        const auto isSame = [&](const CheckFinding& other) {
+            return other.rule == finding.rule && other.message == finding.message;
         };
         if (std::ranges::none_of(out, isSame))
             out.push_back(std::move(finding));
@@ -40,35 +40,37 @@ void dropRepeated(std::vector<Finding>& findings)
     findings = std::move(out);
 }
 
-} // namespace check_detail
+} // namespace
 
-void addLiveRules()
+void registerLiveRules()
 {
-    std::vector<deploy::lint::Rule> all;
+    std::vector<deploy::lint::LintRule> rules;
     for (const LiveRule& rule : liveRules())
-        all.push_back(rule.texts);
-    deploy::lint::addRules(all);
+        rules.push_back(rule.definition);
+    deploy::lint::registerRules(rules);
 }
 
-deploy::Reading readingOf(const Observation& observation, const std::vector<Further>& unasked)
+deploy::DeploymentInput toDeploymentInput(
+    const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried)
 {
-    deploy::Reading out;
-    out.deployment = asDeployment(observation, unasked);
+    deploy::DeploymentInput out;
+    out.deployment = asDeployment(observation, unqueried);
     return out;
 }
 
-std::vector<deploy::lint::Finding> check(const Observation& observation, const deploy::Reading& reading)
+std::vector<deploy::lint::CheckFinding> checkRunningCluster(
+    const ClusterObservation& observation, const deploy::DeploymentInput& input)
 {
-    const Cluster cluster(observation, reading);
-    std::vector<deploy::lint::Finding> findings;
+    const LiveCluster cluster(observation, input);
+    std::vector<deploy::lint::CheckFinding> findings;
     for (const LiveRule& rule : liveRules()) {
-        deploy::lint::Report report(rule.texts, findings);
-        rule.look(cluster, report);
+        deploy::lint::RuleReporter report(rule.definition, findings);
+        rule.evaluate(cluster, report);
     }
-    std::ranges::move(deploy::lint::check(reading), std::back_inserter(findings));
-    check_detail::forgetLines(findings);
-    check_detail::dropRepeated(findings);
-    std::ranges::stable_sort(findings, {}, &deploy::lint::Finding::severity);
+    std::ranges::move(deploy::lint::checkDeployment(input), std::back_inserter(findings));
+    sanitizeLiveFindings(findings);
+    removeDuplicateFindings(findings);
+    std::ranges::stable_sort(findings, {}, &deploy::lint::CheckFinding::severity);
     return findings;
 }
 

@@ -13,13 +13,15 @@
 namespace halab::running {
 
 /// Registers the live rules with the linter. Call it once, before the linter's rule list is used.
-void addLiveRules();
+void registerLiveRules();
 
 /// Converts an observation to the linter's input, including its gaps.
-deploy::Reading readingOf(const Observation& observation, const std::vector<Further>& unasked = {});
+deploy::DeploymentInput toDeploymentInput(
+    const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried = {});
 
 /// Runs all rules and returns the findings, errors first and with URL passwords redacted. Their locations are server
 /// pages without a line number, because the pages format a configuration differently from its file.
-std::vector<deploy::lint::Finding> check(const Observation& observation, const deploy::Reading& reading);
+std::vector<deploy::lint::CheckFinding> checkRunningCluster(
+    const ClusterObservation& observation, const deploy::DeploymentInput& input);
 
 } // namespace halab::running

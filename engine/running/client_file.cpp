@@ -8,63 +8,63 @@
 
 namespace halab::running {
 
-namespace client_file {
+namespace {
 
-using prometheus::Key;
+using prometheus::ConfigKey;
 
 /// Resolves the paths in an HTTP client configuration against the directory of its file. Falls back to the parent
 /// directory, which prometheus/common used before 0.69.
-class Paths final : public prometheus::Keys {
+class ClientPathResolver final : public prometheus::ConfigVisitor {
 public:
-    Paths(const Disk& disk, const std::string& file)
-        : Keys(prometheus::newestRelease())
+    ClientPathResolver(const Disk& disk, const std::string& file)
+        : ConfigVisitor(prometheus::newestRelease())
         , m_disk(disk)
         , m_folder(folderOf(file))
     {
     }
 
-    void path(const Key& /*key*/, std::string& path) override { path = find(path); }
-    void headers(const Key& /*key*/, std::map<std::string, outbound::HeaderValues>& headers) override
+    void path(const ConfigKey& /*key*/, std::string& path) override { path = resolve(path); }
+    void headers(const ConfigKey& /*key*/, std::map<std::string, outbound::HeaderValues>& headers) override
     {
         for (auto& [name, values] : headers)
             for (std::string& file : values.files)
-                file = find(file);
+                file = resolve(file);
     }
 
 private:
-    std::string find(const std::string& path) const
+    std::string resolve(const std::string& path) const
     {
-        const auto beside = joinPath(m_folder, path), above = joinPath(folderOf(m_folder), path);
-        return !m_disk.exists(beside) && m_disk.exists(above) ? above : beside;
+        const auto inSameFolder = joinPath(m_folder, path), inParentFolder = joinPath(folderOf(m_folder), path);
+        return !m_disk.exists(inSameFolder) && m_disk.exists(inParentFolder) ? inParentFolder : inSameFolder;
     }
 
     const Disk& m_disk;
     std::string m_folder;
 };
 
-} // namespace client_file
+} // namespace
 
-outbound::ClientConfig usualClient()
+outbound::ClientConfig defaultClientConfig()
 {
     outbound::ClientConfig out;
     out.proxy.fromEnvironment = true;
     return out;
 }
 
-Result<outbound::ClientConfig> readClientFile(const Disk& disk, const std::string& path)
+Result<outbound::ClientConfig> loadHttpConfigFile(const Disk& disk, const std::string& path)
 {
     const auto text = disk.read(path);
     HALAB_TRY(text);
     const auto root = yaml::load(*text, path, yaml::Dialect::GoV2);
     HALAB_TRY(root);
     outbound::ClientConfig out;
-    prometheus::Reading reading(path, prometheus::newestRelease());
-    prometheus::KeyReader reader(*root, "config.plain", reading);
-    clientKeys(reader, out);
+    prometheus::Reading context(path, prometheus::newestRelease());
+    prometheus::KeyReader reader(*root, "config.plain", context);
+    visitClientKeys(reader, out);
     reader.finish();
-    HALAB_TRY(reading.outcome());
-    client_file::Paths paths(disk, path);
-    clientKeys(paths, out);
+    HALAB_TRY(context.outcome());
+    ClientPathResolver pathResolver(disk, path);
+    visitClientKeys(pathResolver, out);
     return out;
 }
 

@@ -8,143 +8,153 @@
 
 namespace halab::running {
 
-namespace discovery_detail {
+namespace {
 
-using deploy::Kind;
+using deploy::ServerKind;
 
 /// Collects discovered servers, skipping addresses that are already observed or collected.
-class Found {
+class DiscoveredServerList {
 public:
-    explicit Found(const Observation& observation)
+    explicit DiscoveredServerList(const ClusterObservation& observation)
         : m_observation(observation)
     {
     }
 
-    void add(Further further)
+    void add(DiscoveredServer discovered)
     {
-        const auto isIt = [&](const auto& one) { return one.address == further.address; };
-        if (std::ranges::none_of(m_observation.servers, isIt) && std::ranges::none_of(m_further, isIt))
-            m_further.push_back(std::move(further));
+        const auto hasSameAddress = [&](const auto& other) { return other.address == discovered.address; };
+        if (std::ranges::none_of(m_observation.servers, hasSameAddress) &&
+            std::ranges::none_of(m_servers, hasSameAddress))
+            m_servers.push_back(std::move(discovered));
     }
-    std::vector<Further> take() { return std::move(m_further); }
+    std::vector<DiscoveredServer> take() { return std::move(m_servers); }
 
 private:
-    const Observation& m_observation;
-    std::vector<Further> m_further;
+    const ClusterObservation& m_observation;
+    std::vector<DiscoveredServer> m_servers;
 };
 
-std::string memberName(const SeenServer& server)
+std::string gossipNameOf(const ObservedServer& server)
 {
-    return server.kind == Kind::Alertmanager ? server.value("/api/v2/status")["cluster"]["name"].text() : std::string();
+    return server.kind == ServerKind::Alertmanager ? server.responseJson("/api/v2/status")["cluster"]["name"].text()
+                                                   : std::string();
 }
 
 /// Returns the names that the queried Alertmanagers have in their gossip cluster.
-std::set<std::string> memberNames(const Observation& observation)
+std::set<std::string> queriedGossipNames(const ClusterObservation& observation)
 {
     std::set<std::string> out;
-    for (const SeenServer& server : observation.servers)
-        if (server.kind == Kind::Alertmanager)
-            out.insert(memberName(server));
+    for (const ObservedServer& server : observation.servers)
+        if (server.kind == ServerKind::Alertmanager)
+            out.insert(gossipNameOf(server));
     return out;
 }
 
 /// Returns whether every listed peer was queried, and the queried servers can account for all `activeCount`
 /// Alertmanagers of a Prometheus.
-bool wereAllAsked(const Observation& observation, const std::set<std::string>& known, std::size_t told)
+bool wereAllAlertmanagersQueried(
+    const ClusterObservation& observation, const std::set<std::string>& knownNames, std::size_t activeCount)
 {
-    const auto isPeerKnown = [&](const SeenServer& server) {
-        const auto peers = server.value("/api/v2/status")["cluster"]["peers"];
+    const auto areAllPeersKnown = [&](const ObservedServer& server) {
+        const auto peers = server.responseJson("/api/v2/status")["cluster"]["peers"];
         for (std::size_t i = 0; i < peers.size(); ++i)
-            if (!known.contains(peers.at(i)["name"].text()))
+            if (!knownNames.contains(peers.at(i)["name"].text()))
                 return false;
         return true;
     };
-    const auto silent = std::ranges::count_if(observation.servers, [](const auto& one) { return !one.answered(); });
-    return known.size() + static_cast<std::size_t>(silent) >= told &&
-        std::ranges::all_of(observation.servers, isPeerKnown);
+    const auto unavailableCount =
+        std::ranges::count_if(observation.servers, [](const auto& server) { return !server.isAvailable(); });
+    return knownNames.size() + static_cast<std::size_t>(unavailableCount) >= activeCount &&
+        std::ranges::all_of(observation.servers, areAllPeersKnown);
 }
 
-void addPeers(const SeenServer& server, const std::set<std::string>& known, Found& found)
+void addUnknownPeers(const ObservedServer& server, const std::set<std::string>& knownNames, DiscoveredServerList& found)
 {
-    const auto cluster = server.value("/api/v2/status")["cluster"];
+    const auto cluster = server.responseJson("/api/v2/status")["cluster"];
     for (std::size_t i = 0; i < cluster["peers"].size(); ++i) {
         const auto& peer = cluster["peers"].at(i);
         const auto gossip = splitHostPort(peer["address"].text());
-        if (known.contains(peer["name"].text()) || !gossip)
+        if (knownNames.contains(peer["name"].text()) || !gossip)
             continue;
-        Further further{
-            .address = server.address, .kind = Kind::Alertmanager, .namedBy = server.name, .isGuessed = true};
-        further.address.url.host = gossip->first;
-        found.add(std::move(further));
+        DiscoveredServer discovered{.address = server.address,
+            .kind = ServerKind::Alertmanager,
+            .discoveredBy = server.name,
+            .isAddressGuessed = true};
+        discovered.address.url.host = gossip->first;
+        found.add(std::move(discovered));
     }
 }
 
-} // namespace discovery_detail
+} // namespace
 
-Result<Address> alertmanagerAddress(const std::string& url)
+Result<ServerAddress> alertmanagerBaseAddress(const std::string& url)
 {
-    auto address = readAddress(url);
+    auto address = parseServerAddress(url);
     HALAB_TRY(address);
     auto& path = address->url.path;
-    for (const std::string_view end : {"/api/v2/alerts", "/api/v1/alerts"})
-        if (path.ends_with(end))
-            path.erase(path.size() - end.size());
+    for (const std::string_view suffix : {"/api/v2/alerts", "/api/v1/alerts"})
+        if (path.ends_with(suffix))
+            path.erase(path.size() - suffix.size());
     return address;
 }
 
-Observation withoutDoubles(Observation observation)
+ClusterObservation withoutDuplicateServers(ClusterObservation observation)
 {
-    std::vector<SeenServer> kept; // Servers given by the user come first.
-    for (SeenServer& server : observation.servers) {
-        const auto first = std::ranges::find_if(kept, [&](const auto& one) { return areOneServer(one, server); });
-        if (first != kept.end() && server.namedBy.empty())
-            first->alsoAt.push_back(server.address);
-        else if (first == kept.end() && (!server.isGuessed || server.answered()))
-            kept.push_back(std::move(server));
+    std::vector<ObservedServer> uniqueServers; // Servers given by the user come first.
+    for (ObservedServer& server : observation.servers) {
+        const auto first =
+            std::ranges::find_if(uniqueServers, [&](const auto& other) { return isSameProcess(other, server); });
+        if (first != uniqueServers.end() && server.discoveredBy.empty())
+            first->aliasAddresses.push_back(server.address);
+        else if (first == uniqueServers.end() && (!server.isAddressGuessed || server.isAvailable()))
+            uniqueServers.push_back(std::move(server));
     }
-    observation.servers = std::move(kept);
-    nameServers(observation.servers);
+    observation.servers = std::move(uniqueServers);
+    assignServerNames(observation.servers);
     return observation;
 }
 
-std::vector<std::string> silentAlertmanagers(const Observation& observation)
+std::vector<std::string> unavailableAlertmanagers(const ClusterObservation& observation)
 {
     constexpr std::uint16_t prometheusPort = 9090;
     std::vector<std::string> out;
-    for (const SeenServer& server : observation.servers) {
-        const bool mayBe = server.absence == Absence::Down || server.absence == Absence::Refuses;
-        if (!server.answered() && mayBe && server.address.url.port != prometheusPort)
+    for (const ObservedServer& server : observation.servers) {
+        const bool mayBeAlertmanager = server.unavailableReason == UnavailableReason::Down ||
+            server.unavailableReason == UnavailableReason::AccessDenied;
+        if (!server.isAvailable() && mayBeAlertmanager && server.address.url.port != prometheusPort)
             out.push_back(server.name);
     }
     return out;
 }
 
-std::vector<std::string> unknownPeers(const Observation& observation)
+std::vector<std::string> unqueriedPeerAddresses(const ClusterObservation& observation)
 {
-    const auto known = discovery_detail::memberNames(observation);
+    const auto knownNames = queriedGossipNames(observation);
     std::set<std::string> out;
-    for (const SeenServer& server : observation.servers) {
-        const auto peers = server.value("/api/v2/status")["cluster"]["peers"];
+    for (const ObservedServer& server : observation.servers) {
+        const auto peers = server.responseJson("/api/v2/status")["cluster"]["peers"];
         for (std::size_t i = 0; i < peers.size(); ++i)
-            if (!known.contains(peers.at(i)["name"].text()))
+            if (!knownNames.contains(peers.at(i)["name"].text()))
                 out.insert(peers.at(i)["address"].text());
     }
     return {out.begin(), out.end()};
 }
 
-std::vector<Further> furtherServers(const Observation& observation)
+std::vector<DiscoveredServer> discoverServers(const ClusterObservation& observation)
 {
-    using namespace discovery_detail;
-    Found found(observation);
-    const auto known = memberNames(observation);
-    const bool arePeersNamed = unknownPeers(observation).size() <= silentAlertmanagers(observation).size();
-    for (const SeenServer& server : observation.servers) {
-        const auto told = server.value("/api/v1/alertmanagers")["activeAlertmanagers"];
-        for (std::size_t i = 0; i < told.size() && !wereAllAsked(observation, known, told.size()); ++i)
-            if (auto address = alertmanagerAddress(told.at(i)["url"].text()))
-                found.add({.address = std::move(*address), .kind = Kind::Alertmanager, .namedBy = server.name});
-        if (server.kind == Kind::Alertmanager && !arePeersNamed)
-            addPeers(server, known, found);
+    DiscoveredServerList found(observation);
+    const auto knownNames = queriedGossipNames(observation);
+    const bool arePeersAccountedFor =
+        unqueriedPeerAddresses(observation).size() <= unavailableAlertmanagers(observation).size();
+    for (const ObservedServer& server : observation.servers) {
+        const auto active = server.responseJson("/api/v1/alertmanagers")["activeAlertmanagers"];
+        for (std::size_t i = 0;
+             i < active.size() && !wereAllAlertmanagersQueried(observation, knownNames, active.size()); ++i)
+            if (auto address = alertmanagerBaseAddress(active.at(i)["url"].text()))
+                found.add(
+                    {.address = std::move(*address), .kind = ServerKind::Alertmanager, .discoveredBy = server.name});
+        if (server.kind == ServerKind::Alertmanager && !arePeersAccountedFor)
+            addUnknownPeers(server, knownNames, found);
     }
     return found.take();
 }

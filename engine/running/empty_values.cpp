@@ -7,50 +7,50 @@
 
 namespace halab::running {
 
-namespace empty_values {
+namespace {
 
 /// Adds the omitted empty values to one relabel rule. They are appended to the `action` element of `lines`, so that all
 /// line numbers stay valid.
-void complete(const yaml::Node& rule, std::vector<std::string>& lines)
+void restoreEmptyValuesInRule(const yaml::Node& rule, std::vector<std::string>& lines)
 {
     const yaml::Node* action = rule.find("action");
     if (action == nullptr || action->line < 1 || action->line > std::ssize(lines))
         return;
     std::string& line = lines[static_cast<std::size_t>(action->line) - 1];
-    const std::string last = "action: " + action->scalar;
-    if (!line.ends_with(last))
+    const std::string actionText = "action: " + action->scalar;
+    if (!line.ends_with(actionText))
         return;
-    const std::string next = "\n" + std::string(line.size() - last.size(), ' ');
+    const std::string linePrefix = "\n" + std::string(line.size() - actionText.size(), ' ');
     const yaml::Node* sources = rule.find("source_labels");
     if (sources != nullptr && sources->items.size() > 1 && rule.find("separator") == nullptr)
-        line += next + "separator: \"\"";
+        line += linePrefix + "separator: \"\"";
     if (action->scalar == "replace" && rule.find("replacement") == nullptr)
-        line += next + "replacement: \"\"";
+        line += linePrefix + "replacement: \"\"";
 }
 
-void completeBelow(const yaml::Node& node, std::vector<std::string>& lines)
+void restoreEmptyValuesInTree(const yaml::Node& node, std::vector<std::string>& lines)
 {
     for (const yaml::Node& item : node.items)
-        completeBelow(item, lines);
+        restoreEmptyValuesInTree(item, lines);
     for (const auto& [key, value] : node.members) {
         if (!key.text().ends_with("relabel_configs")) {
-            completeBelow(value, lines);
+            restoreEmptyValuesInTree(value, lines);
             continue;
         }
         for (const yaml::Node& rule : value.items)
-            complete(rule, lines);
+            restoreEmptyValuesInRule(rule, lines);
     }
 }
 
-} // namespace empty_values
+} // namespace
 
-std::string withEmptyValues(const std::string& configuration)
+std::string restoreEmptyRelabelValues(const std::string& configuration)
 {
     const auto root = yaml::load(configuration, "prometheus.yml", yaml::Dialect::GoV2);
     if (!root)
         return configuration;
     auto lines = edit::splitLines(configuration);
-    empty_values::completeBelow(*root, lines);
+    restoreEmptyValuesInTree(*root, lines);
     std::string out;
     for (const std::string& line : lines)
         out += line + "\n";

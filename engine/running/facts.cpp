@@ -7,48 +7,48 @@
 
 namespace halab::running {
 
-namespace facts_detail {
+namespace {
 
 /// Estimates the server's clock offset from its Date headers. The second in such a header began before the response
 /// arrived, and ended after the request was sent. Returns std::nullopt if there is no consistent estimate.
-std::optional<ClockRange> clockOf(const SeenServer& server)
+std::optional<ClockOffsetRange> estimateClockOffset(const ObservedServer& server)
 {
-    std::optional<ClockRange> out;
-    for (const auto& [path, answer] : server.answers) {
-        if (!answer.date)
+    std::optional<ClockOffsetRange> out;
+    for (const auto& [path, response] : server.responses) {
+        if (!response.date)
             continue;
-        const ClockRange range{.least = *answer.date - (answer.asked + answer.took),
-            .most = *answer.date + std::chrono::seconds{1} - answer.asked};
+        const ClockOffsetRange range{.minOffset = *response.date - (response.requestedAt + response.latency),
+            .maxOffset = *response.date + std::chrono::seconds{1} - response.requestedAt};
         if (!out)
             out = range;
-        out->least = std::max(out->least, range.least);
-        out->most = std::min(out->most, range.most);
+        out->minOffset = std::max(out->minOffset, range.minOffset);
+        out->maxOffset = std::min(out->maxOffset, range.maxOffset);
     }
     // The ranges do not overlap if a clock was set between two requests.
-    return out && out->least <= out->most ? out : std::nullopt;
+    return out && out->minOffset <= out->maxOffset ? out : std::nullopt;
 }
 
-} // namespace facts_detail
+} // namespace
 
-std::optional<double> Notifications::delivered() const
+std::optional<double> NotificationCounters::delivered() const
 {
-    return attempts ? std::optional(attempts->all - attempts->failed) : std::nullopt;
+    return attempts ? std::optional(attempts->total - attempts->failed) : std::nullopt;
 }
 
-std::optional<Metrics> metricsOf(
-    const SeenServer& server, const std::set<std::string_view>& wanted, std::string_view path)
+std::optional<ParsedMetrics> parseServerMetrics(
+    const ObservedServer& server, const std::set<std::string_view>& metricNames, std::string_view path)
 {
-    const Answer* page = server.answer(path);
-    if (page == nullptr || !page->isGood())
+    const ServerResponse* response = server.findResponse(path);
+    if (response == nullptr || !response->isSuccess())
         return std::nullopt;
-    Metrics out(page->body, wanted);
-    return out.isWhole() ? std::optional(std::move(out)) : std::nullopt;
+    ParsedMetrics out(response->body, metricNames);
+    return out.isComplete() ? std::optional(std::move(out)) : std::nullopt;
 }
 
-bool noteRead(bool isRead, const std::string& path, Facts& out)
+bool recordReadResult(bool isRead, const std::string& path, ServerFacts& out)
 {
     if (!isRead)
-        out.unread.insert(path);
+        out.unreadPaths.insert(path);
     return isRead;
 }
 
@@ -58,7 +58,7 @@ std::optional<Time> readTime(const json::Value& value)
     return time ? std::optional(time->instant) : std::nullopt;
 }
 
-std::map<std::string, std::string> readTexts(const json::Value& value)
+std::map<std::string, std::string> readStringMap(const json::Value& value)
 {
     std::map<std::string, std::string> out;
     if (const auto* members = value.object())
@@ -69,18 +69,18 @@ std::map<std::string, std::string> readTexts(const json::Value& value)
 
 model::Labels readLabels(const json::Value& value)
 {
-    const auto texts = readTexts(value);
+    const auto texts = readStringMap(value);
     return model::Labels::from({texts.begin(), texts.end()});
 }
 
-Facts factsOf(const SeenServer& server)
+ServerFacts extractFacts(const ObservedServer& server)
 {
-    Facts out;
-    out.clock = facts_detail::clockOf(server);
-    if (server.kind == deploy::Kind::Prometheus)
-        readPrometheus(server, out);
-    else if (server.kind == deploy::Kind::Alertmanager)
-        readAlertmanager(server, out);
+    ServerFacts out;
+    out.clockOffset = estimateClockOffset(server);
+    if (server.kind == deploy::ServerKind::Prometheus)
+        readPrometheusFacts(server, out);
+    else if (server.kind == deploy::ServerKind::Alertmanager)
+        readAlertmanagerFacts(server, out);
     return out;
 }
 

@@ -18,34 +18,36 @@
 namespace halab::running {
 
 /// How often an operation, such as a request, was attempted and how often it failed since the server started.
-struct Count {
-    double all = 0, failed = 0;
+struct AttemptCounts {
+    double total = 0, failed = 0;
 };
 
 /// An Alertmanager's notification counters for one integration type, since it started.
-struct Notifications {
+struct NotificationCounters {
     /// Notifications counted before their first attempt. Includes resolved ones that `send_resolved: false` suppresses.
-    double begun = 0;
+    double started = 0;
     double failed = 0; ///< Notifications that were given up after the last attempt.
-    std::optional<Count> attempts{}; ///< Requests including retries. std::nullopt if the server has no such metrics.
+    /// Requests including retries. std::nullopt if the server has no such metrics.
+    std::optional<AttemptCounts> attempts{};
 
     /// Returns the number of notifications that a receiver accepted, or std::nullopt if it is unknown.
     std::optional<double> delivered() const;
 };
 
 /// A Prometheus' counters of the alerts that it has sent since it started.
-struct Sent {
+struct AlertSendCounters {
     /// Alerts sent, keyed by Alertmanager URL. Before 3.1, `failed` counts requests instead of alerts.
-    std::map<std::string, Count> alerts{};
+    std::map<std::string, AttemptCounts> alerts{};
     /// Keyed by Alertmanager URL. Both counts have the same unit: requests before 3.1, alerts since.
-    std::map<std::string, Count> requests{};
+    std::map<std::string, AttemptCounts> requests{};
     double dropped = 0; ///< Alerts that no Alertmanager accepted. Since 3.10 this is a lower bound.
-    bool isCountedForEach = false; ///< True since 3.10, in which each Alertmanager has its own queue and drop counter.
+    /// True since 3.10, in which each Alertmanager has its own queue and drop counter.
+    bool hasPerAlertmanagerQueues = false;
 };
 
 /// Bounds on how far a server's clock is ahead of the local clock.
-struct ClockRange {
-    Duration least{}, most{};
+struct ClockOffsetRange {
+    Duration minOffset{}, maxOffset{};
 };
 
 /// An alert as the API of a Prometheus or an Alertmanager reports it.
@@ -55,7 +57,7 @@ struct AlertFact {
     std::string state{}; ///< Prometheus: "firing" or "pending". Alertmanager: "active", "suppressed" or "unprocessed".
     Time startsAt{}, endsAt{}, updatedAt{}; ///< Prometheus reports only `startsAt`.
     std::string expression{}; ///< The PromQL expression of the alert's rule. Only set by Prometheus.
-    std::string generator{}; ///< Links to the Prometheus that last sent the alert. Only set by Alertmanager.
+    std::string generatorUrl{}; ///< Links to the Prometheus that last sent the alert. Only set by Alertmanager.
     std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
 };
 
@@ -65,7 +67,7 @@ struct SilenceFact {
     std::string matchers{}; ///< Formatted, for example {alertname="Down"}.
     std::string comment{}, createdBy{};
     Time startsAt{}, endsAt{}, updatedAt{};
-    std::vector<model::Matcher> parsed{}; ///< Empty if any matcher is invalid.
+    std::vector<model::Matcher> parsedMatchers{}; ///< Empty if any matcher is invalid.
 };
 
 /// A cluster member as an Alertmanager lists it.
@@ -82,7 +84,7 @@ struct GossipFacts {
     double pings = 0; ///< The number of pings that were answered over UDP.
     Duration uptime{};
     /// How long HA Lab saw no ping answered over UDP, while all peers passed the fallback probe over TCP.
-    Duration unanswered{};
+    Duration udpUnansweredFor{};
 };
 
 /// One integration of a receiver in an Alertmanager's configuration.
@@ -100,15 +102,15 @@ struct AlertmanagerFacts {
     std::optional<std::map<std::string, AlertFact>> alerts{};
     /// Keyed by ID. std::nullopt if the silences were not read.
     std::optional<std::map<std::string, SilenceFact>> silences{};
-    std::map<std::string, Notifications> notifications{}; ///< Keyed by integration type, such as "slack".
+    std::map<std::string, NotificationCounters> notifications{}; ///< Keyed by integration type, such as "slack".
     std::optional<GossipFacts> gossip{};
     /// Snapshot writes of the silences and the notification log. Release 0.25 does not count them.
-    std::optional<Count> saves{};
-    double logBytes = 0; ///< The size of the last notification log snapshot, or 0 if none was written yet.
+    std::optional<AttemptCounts> saves{};
+    double nflogSnapshotBytes = 0; ///< The size of the last notification log snapshot, or 0 if none was written yet.
 };
 
 /// A rule file rebuilt from /api/v1/rules.
-struct RuleFile {
+struct ReconstructedRuleFile {
     std::string path{}; ///< The path as the configuration gives it.
     std::string text{}; ///< The rule groups as YAML.
 };
@@ -124,7 +126,7 @@ struct TargetFact {
 };
 
 /// An Alertmanager's failed notification attempts in the last 10 minutes, according to a Prometheus that scrapes it.
-struct RecentFailures {
+struct RecentNotifyFailures {
     std::string instance{}, integration{};
     double count = 0;
 };
@@ -134,41 +136,41 @@ struct PrometheusFacts {
     /// The loaded prometheus.yml, with the empty relabelling values restored that the API omits.
     std::string configuration{};
     std::map<std::string, std::string> flags{}; ///< The flags that differ from the defaults of the release.
-    std::string folder{};
-    std::vector<RuleFile> rules{};
+    std::string workingDirectory{};
+    std::vector<ReconstructedRuleFile> rules{};
     bool areRulesKnown = false;
     std::map<std::string, std::string> failingRules{}; ///< Maps the name of each failing rule to its last error.
     std::vector<AlertFact> alerts{};
     /// The active Alertmanagers in the form of ServerAddress::text(): "http://alertmanager-1:9093".
     std::vector<std::string> alertmanagers{};
-    std::map<std::string, Count> requests{}; ///< Attempts to send alerts, keyed by Alertmanager address.
+    std::map<std::string, AttemptCounts> requests{}; ///< Attempts to send alerts, keyed by Alertmanager address.
     double dropped = 0; ///< Alerts that no Alertmanager accepted; see AlertSendCounters.
-    bool isCountedForEach = false; ///< See AlertSendCounters.
+    bool hasPerAlertmanagerQueues = false; ///< See AlertSendCounters.
     std::map<std::string, std::vector<TargetFact>> targets{}; ///< The active scrape targets, keyed by job.
     bool areAlertmanagersKnown = false, areTargetsKnown = false;
-    std::vector<RecentFailures> recentFailures{};
+    std::vector<RecentNotifyFailures> recentFailures{};
 };
 
 /// Everything that was extracted from the responses of one server.
-struct Facts {
-    std::optional<ClockRange> clock{};
-    std::optional<bool> isReloaded{}; ///< If false, the server still runs with its previous configuration.
+struct ServerFacts {
+    std::optional<ClockOffsetRange> clockOffset{};
+    std::optional<bool> lastReloadSucceeded{}; ///< If false, the server still runs with its previous configuration.
     std::optional<Time> startedAt{};
     std::optional<PrometheusFacts> prometheus{};
     std::optional<AlertmanagerFacts> alertmanager{};
     /// The API paths that could not be read. ObservedServer::describeReadFailure() gives the reason.
-    std::set<std::string> unread{};
+    std::set<std::string> unreadPaths{};
 };
 
 /// Extracts the facts from all responses of `server`.
-Facts factsOf(const SeenServer& server);
+ServerFacts extractFacts(const ObservedServer& server);
 
 /// Extracts only the alert send counters, for repeated polling. Returns std::nullopt if /metrics was not read.
-std::optional<Sent> sentOf(const SeenServer& prometheus);
+std::optional<AlertSendCounters> extractAlertSendCounters(const ObservedServer& prometheus);
 /// Extracts only the gossip metrics. Returns std::nullopt if /metrics was not read or does not have them.
-std::optional<GossipFacts> gossipOf(const SeenServer& alertmanager);
+std::optional<GossipFacts> extractGossipFacts(const ObservedServer& alertmanager);
 
 /// Returns the integrations in a loaded alertmanager.yml. Their kinds match the `integration` label of the metrics.
-std::vector<IntegrationFact> integrationsOf(const std::string& configuration);
+std::vector<IntegrationFact> parseIntegrations(const std::string& configuration);
 
 } // namespace halab::running

@@ -7,29 +7,29 @@
 
 namespace halab::running {
 
-void readPrometheus(const SeenServer& server, Facts& out);
-void readAlertmanager(const SeenServer& server, Facts& out);
+void readPrometheusFacts(const ObservedServer& server, ServerFacts& out);
+void readAlertmanagerFacts(const ObservedServer& server, ServerFacts& out);
 
 /// Parses the given metrics from the server's response for `path`. Returns std::nullopt if the request failed or the
 /// response could not be parsed completely.
-std::optional<Metrics> metricsOf(
-    const SeenServer& server, const std::set<std::string_view>& wanted, std::string_view path = "/metrics");
+std::optional<ParsedMetrics> parseServerMetrics(
+    const ObservedServer& server, const std::set<std::string_view>& metricNames, std::string_view path = "/metrics");
 /// Adds `path` to `out.unreadPaths` unless `isRead`. Returns `isRead`.
-bool noteRead(bool isRead, const std::string& path, Facts& out);
+bool recordReadResult(bool isRead, const std::string& path, ServerFacts& out);
 /// Returns a configuration from Prometheus' API with the empty relabelling values that it omits before 3.14.
-std::string withEmptyValues(const std::string& configuration);
+std::string restoreEmptyRelabelValues(const std::string& configuration);
 
 /// Parses an RFC 3339 string. Returns std::nullopt for any other value.
 std::optional<Time> readTime(const json::Value& value);
-std::map<std::string, std::string> readTexts(const json::Value& value);
+std::map<std::string, std::string> readStringMap(const json::Value& value);
 model::Labels readLabels(const json::Value& value);
 
 /// Calls `visitor` with each element of `array`. Does nothing if the value is not an array.
-template <class Use> void eachOf(const json::Value& array, Use use)
+template <class Visitor> void forEachElement(const json::Value& array, Visitor visitor)
 {
     if (const auto* items = array.array())
         for (const json::Value& item : *items)
-            use(item);
+            visitor(item);
 }
 
 } // namespace halab::running

@@ -12,9 +12,10 @@ namespace halab::running {
 
 /// Returns the gaps of a server that responded: endpoints that could not be read, and data that no server of its kind
 /// reports.
-std::vector<deploy::Gap> gapsOfServer(const SeenServer& seen, const Facts& facts);
+std::vector<deploy::Gap> gapsOfServer(const ObservedServer& observed, const ServerFacts& facts);
 
 /// Returns a gap for each server that was unavailable or was not queried.
-std::vector<deploy::Gap> gapsOfCluster(const Observation& observation, const std::vector<Further>& unasked);
+std::vector<deploy::Gap> gapsOfCluster(
+    const ClusterObservation& observation, const std::vector<DiscoveredServer>& unqueried);
 
 } // namespace halab::running

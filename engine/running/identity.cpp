@@ -6,106 +6,111 @@
 
 namespace halab::running {
 
-namespace identity_detail {
+namespace {
 
 /// Returns the HTTP status of the response for `path`, or 0 if there is none.
-int statusOf(const SeenServer& server, const char* path)
+int httpStatusOf(const ObservedServer& server, const char* path)
 {
-    const Answer* answer = server.answer(path);
-    return answer == nullptr ? 0 : answer->status;
+    const ServerResponse* response = server.findResponse(path);
+    return response == nullptr ? 0 : response->status;
 }
 
-Verdict ofAnswer(const Answer& answer)
+IdentificationFailure diagnoseResponse(const ServerResponse& response)
 {
-    const auto status = std::to_string(answer.status);
-    const auto with = [&](Absence absence, const std::string& text) {
-        return Verdict{.absence = absence, .trouble = filled(text, {status})};
+    const auto status = std::to_string(response.status);
+    const auto makeFailure = [&](UnavailableReason reason, const std::string& text) {
+        return IdentificationFailure{.reason = reason, .message = formatText(text, {status})};
     };
-    if (!answer.trouble.empty())
-        return {.absence = answer.status == 0 ? Absence::Down : Absence::Stranger, .trouble = answer.trouble};
-    if (answer.status == 401 || answer.status == 403)
-        return with(Absence::Refuses,
-            Words::tr("it wants a password or a token, or does not accept yours (status %1). Name a file that has it: "
-                      "--http.config.file"));
-    if (answer.status == 429)
-        return with(
-            Absence::Refuses, Words::tr("it allows no more requests at the moment (status %1). Try again later"));
-    if (answer.status >= 502 && answer.status <= 504)
-        return with(Absence::Down, Words::tr("a proxy answers that it cannot reach the server (status %1)"));
-    if (answer.status >= 500)
-        return with(Absence::Down, Words::tr("it answers with an error (status %1)"));
-    if (answer.status == 400 && answer.body.find("HTTPS server") != std::string::npos)
-        return with(Absence::Stranger, Words::tr("it answers over TLS alone. Write https:// in place of http://"));
-    if (answer.status == 200)
-        return with(Absence::Stranger,
-            Words::tr("a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that wants "
-                      "you to log in"));
-    return with(Absence::Stranger,
-        Words::tr("neither a Prometheus nor an Alertmanager answers below this address (status %1). If it has a path, "
-                  "name it, too: http://HOST/PATH"));
+    if (!response.error.empty())
+        return {.reason = response.status == 0 ? UnavailableReason::Down : UnavailableReason::UnknownService,
+            .message = response.error};
+    if (response.status == 401 || response.status == 403)
+        return makeFailure(UnavailableReason::AccessDenied,
+            I18n::tr("it wants a password or a token, or does not accept yours (status %1). Name a file that has it: "
+                     "--http.config.file"));
+    if (response.status == 429)
+        return makeFailure(UnavailableReason::AccessDenied,
+            I18n::tr("it allows no more requests at the moment (status %1). Try again later"));
+    if (response.status >= 502 && response.status <= 504)
+        return makeFailure(
+            UnavailableReason::Down, I18n::tr("a proxy answers that it cannot reach the server (status %1)"));
+    if (response.status >= 500)
+        return makeFailure(UnavailableReason::Down, I18n::tr("it answers with an error (status %1)"));
+    if (response.status == 400 && response.body.find("HTTPS server") != std::string::npos)
+        return makeFailure(UnavailableReason::UnknownService,
+            I18n::tr("it answers over TLS alone. Write https:// in place of http://"));
+    if (response.status == 200)
+        return makeFailure(UnavailableReason::UnknownService,
+            I18n::tr("a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that wants "
+                     "you to log in"));
+    return makeFailure(UnavailableReason::UnknownService,
+        I18n::tr("neither a Prometheus nor an Alertmanager answers below this address (status %1). If it has a path, "
+                 "name it, too: http://HOST/PATH"));
 }
 
 /// Returns whether two timestamps are equal and have a fractional second. Whole seconds are too coarse to identify a
 /// process.
-bool isSameMoment(const json::Value& a, const json::Value& b)
+bool isSamePreciseTime(const json::Value& a, const json::Value& b)
 {
     const auto time = readTime(a);
     return time && time == readTime(b) && *time != std::chrono::floor<std::chrono::seconds>(*time);
 }
 
-} // namespace identity_detail
+} // namespace
 
-std::string otherProgramOf(const SeenServer& server)
+std::string detectCompatibleProgram(const ObservedServer& server)
 {
-    constexpr deploy::Version firstWithPage{.major = 2, .minor = 14};
-    const auto build = server.value(buildPath);
+    constexpr deploy::Version firstWithBuildInfo{.major = 2, .minor = 14};
+    const auto build = server.responseJson(buildInfoPath);
     if (auto name = build["application"].text(); !name.empty())
         return name;
     // VictoriaMetrics always reports this version, and no other field.
     if (build["version"].text() == "2.24.0" && build["goVersion"].isNull())
         return "VictoriaMetrics";
     const auto version = deploy::versionOfImage(":" + build["version"].text());
-    return version && *version < firstWithPage ? Words::tr("a program such as Thanos or Cortex") : std::string();
+    return version && *version < firstWithBuildInfo ? I18n::tr("a program such as Thanos or Cortex") : std::string();
 }
 
-bool mayBeStarting(const SeenServer& server)
+bool mayBeStarting(const ObservedServer& server)
 {
-    using identity_detail::statusOf;
-    return statusOf(server, buildPath) == 503 && statusOf(server, statusPath) == 404;
+    return httpStatusOf(server, buildInfoPath) == 503 && httpStatusOf(server, alertmanagerStatusPath) == 404;
 }
 
-Verdict whyItIsNone(const SeenServer& server)
+IdentificationFailure explainUnidentifiedServer(const ObservedServer& server)
 {
-    using namespace identity_detail;
-    if (statusOf(server, healthPath) == 200)
-        return {.absence = Absence::Starting,
-            .trouble = Words::tr("it is starting or stopping, and its API is not ready (status 503). Prometheus can "
-                                 "take minutes to read its write-ahead log")};
-    if (!server.value(buildPath)["version"].isNull())
-        return {.absence = Absence::Stranger,
-            .trouble = filled(Words::tr("%1 answers here, and no Prometheus. Name the Prometheus servers and "
-                                        "Alertmanagers themselves"),
-                {server.program.empty() ? Words::tr("a program with the same API") : server.program})};
+    if (httpStatusOf(server, healthPath) == 200)
+        return {.reason = UnavailableReason::Starting,
+            .message = I18n::tr("it is starting or stopping, and its API is not ready (status 503). Prometheus can "
+                                "take minutes to read its write-ahead log")};
+    if (!server.responseJson(buildInfoPath)["version"].isNull())
+        return {.reason = UnavailableReason::UnknownService,
+            .message = formatText(I18n::tr("%1 answers here, and no Prometheus. Name the Prometheus servers and "
+                                           "Alertmanagers themselves"),
+                {server.compatibleProgram.empty() ? I18n::tr("a program with the same API")
+                                                  : server.compatibleProgram})};
     // Each program returns 404 for the other's endpoint, so any other status is more informative.
-    const Answer &first = *server.answer(buildPath), &second = *server.answer(statusPath);
-    return ofAnswer(second.status == 404 ? first : second);
+    const ServerResponse &first = *server.findResponse(buildInfoPath),
+                         &second = *server.findResponse(alertmanagerStatusPath);
+    return diagnoseResponse(second.status == 404 ? first : second);
 }
 
-bool areOneServer(const SeenServer& a, const SeenServer& b)
+bool isSameProcess(const ObservedServer& a, const ObservedServer& b)
 {
-    using identity_detail::isSameMoment;
-    if (!a.answered() || !b.answered() || a.kind != b.kind)
+    if (!a.isAvailable() || !b.isAvailable() || a.kind != b.kind)
         return false;
-    if (a.kind == deploy::Kind::Alertmanager) {
-        const auto its = a.value(statusPath), others = b.value(statusPath);
-        const auto name = its["cluster"]["name"].text();
-        return name == others["cluster"]["name"].text() &&
-            (name.empty() ? isSameMoment(its["uptime"], others["uptime"])
-                          : its["uptime"].text() == others["uptime"].text());
+    if (a.kind == deploy::ServerKind::Alertmanager) {
+        const auto statusA = a.responseJson(alertmanagerStatusPath), statusB = b.responseJson(alertmanagerStatusPath);
+        const auto name = statusA["cluster"]["name"].text();
+        return name == statusB["cluster"]["name"].text() &&
+            (name.empty() ? isSamePreciseTime(statusA["uptime"], statusB["uptime"])
+                          : statusA["uptime"].text() == statusB["uptime"].text());
     }
-    const auto isAlike = [&](const char* path) { return readTexts(a.value(path)) == readTexts(b.value(path)); };
-    return isSameMoment(a.value(runtimePath)["startTime"], b.value(runtimePath)["startTime"]) &&
-        isAlike("/api/v1/status/config") && isAlike("/api/v1/status/flags");
+    const auto hasSameResponse = [&](const char* path) {
+        return readStringMap(a.responseJson(path)) == readStringMap(b.responseJson(path));
+    };
+    return isSamePreciseTime(
+               a.responseJson(runtimeInfoPath)["startTime"], b.responseJson(runtimeInfoPath)["startTime"]) &&
+        hasSameResponse("/api/v1/status/config") && hasSameResponse("/api/v1/status/flags");
 }
 
 } // namespace halab::running

@@ -9,29 +9,29 @@
 namespace halab::running {
 
 /// Served by Prometheus and by programs that implement its API.
-inline constexpr char buildPath[] = "/api/v1/status/buildinfo";
-inline constexpr char runtimePath[] = "/api/v1/status/runtimeinfo";
-inline constexpr char statusPath[] = "/api/v2/status";
+inline constexpr char buildInfoPath[] = "/api/v1/status/buildinfo";
+inline constexpr char runtimeInfoPath[] = "/api/v1/status/runtimeinfo";
+inline constexpr char alertmanagerStatusPath[] = "/api/v2/status";
 inline constexpr char healthPath[] = "/-/healthy";
 
 /// Returns the name of another program that implements Prometheus' API, such as "VictoriaMetrics", based on
 /// `buildInfoPath`. Returns an empty string for Prometheus itself, or if the endpoint is missing.
-std::string otherProgramOf(const SeenServer& server);
+std::string detectCompatibleProgram(const ObservedServer& server);
 
 /// Returns whether the responses for `buildInfoPath` and `alertmanagerStatusPath` look like those of a starting
 /// Prometheus. A request to `healthPath` confirms it.
-bool mayBeStarting(const SeenServer& server);
+bool mayBeStarting(const ObservedServer& server);
 
 /// Why an address could not be identified as a Prometheus or an Alertmanager.
-struct Verdict {
-    Absence absence = Absence::Down;
-    std::string trouble{}; ///< Describes the problem to the user, with advice if there is any.
+struct IdentificationFailure {
+    UnavailableReason reason = UnavailableReason::Down;
+    std::string message{}; ///< Describes the problem to the user, with advice if there is any.
 };
 
 /// Diagnoses a server that responded, but neither as a Prometheus nor as an Alertmanager.
-Verdict whyItIsNone(const SeenServer& server);
+IdentificationFailure explainUnidentifiedServer(const ObservedServer& server);
 
 /// Returns whether two observed addresses lead to the same process.
-bool areOneServer(const SeenServer& a, const SeenServer& b);
+bool isSameProcess(const ObservedServer& a, const ObservedServer& b);
 
 } // namespace halab::running

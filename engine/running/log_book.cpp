@@ -11,118 +11,120 @@
 
 namespace halab::running {
 
-namespace log_book_detail {
+namespace {
 
 /// The fields of a log line that are shown in addition to its message.
-constexpr std::array fieldsShown{"component", "receiver", "integration", "aggrGroup", "alerts", "attempts", "err"};
+constexpr std::array displayedLogFields{
+    "component", "receiver", "integration", "aggrGroup", "alerts", "attempts", "err"};
 
-std::string levelOf(const explain::LogLine& line)
+std::string lowercaseLogLevel(const explain::LogLine& line)
 {
     auto level = line.text("level");
     std::ranges::transform(level, level.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c + 32) : c; });
     return level;
 }
 
-} // namespace log_book_detail
+} // namespace
 
-LogBook::LogBook(Owner owner, explain::LogEvents::Others others)
-    : m_owner(std::move(owner))
-    , m_events(std::move(others))
+LogCollector::LogCollector(OwnerResolver resolveOwner, explain::LogEventConverter::Lookups lookups)
+    : m_resolveOwner(std::move(resolveOwner))
+    , m_eventConverter(std::move(lookups))
 {
 }
 
-void LogBook::add(const std::string& log, std::string_view piece)
+void LogCollector::add(const std::string& logName, std::string_view chunk)
 {
-    auto& rest = m_rests[log];
-    for (auto end = piece.find('\n'); end != std::string_view::npos; end = piece.find('\n')) {
-        rest += piece.substr(0, end);
-        addLine(log, rest);
-        rest.clear();
-        piece.remove_prefix(end + 1);
+    auto& partialLine = m_partialLines[logName];
+    for (auto end = chunk.find('\n'); end != std::string_view::npos; end = chunk.find('\n')) {
+        partialLine += chunk.substr(0, end);
+        addLine(logName, partialLine);
+        partialLine.clear();
+        chunk.remove_prefix(end + 1);
     }
-    rest += piece;
-    if (rest.size() > lineBytesMax)
-        rest.clear();
+    partialLine += chunk;
+    if (partialLine.size() > lineBytesMax)
+        partialLine.clear();
 }
 
-void LogBook::addLine(const std::string& log, std::string_view line)
+void LogCollector::addLine(const std::string& logName, std::string_view line)
 {
-    auto& heading = m_headings[log];
+    auto& heading = m_tailHeaders[logName];
     if (line.starts_with("==> ") && line.ends_with(" <==")) {
         heading = std::string(line) + "\n";
         return;
     }
     const auto text = heading + std::string(line);
-    explain::eachSavedLine(text, [&](const explain::SavedLine& saved) {
-        const auto name = m_owner(saved.origin, log);
+    explain::forEachSavedLine(text, [&](const explain::SavedLine& saved) {
+        const auto name = m_resolveOwner(saved.origin, logName);
         auto& member = m_members[name];
         if (!member.hasLog)
             member = {.hasLog = true, .isNamed = true, .from = saved.line.at, .until = saved.line.at};
         member.until = std::max(member.until, saved.line.at);
-        member.tellsAll = member.tellsAll || saved.line.isDebug();
-        addText(name, saved);
-        auto fact = explain::readFact(saved.line);
+        member.hasDebugLog = member.hasDebugLog || saved.line.isDebug();
+        addLogLineEvent(name, saved);
+        auto fact = explain::parseHistoryEvent(saved.line);
         if (!fact)
             return;
         fact->member = name;
-        fact->source.file = log;
-        fact->source.line = ++m_last;
+        fact->source.file = logName;
+        fact->source.line = ++m_lastSequence;
         fact->source.text = saved.text.substr(0, 1500);
-        m_facts.push_back(std::move(*fact));
-        if (m_facts.size() > factsMax)
-            m_facts.pop_front();
+        m_historyEvents.push_back(std::move(*fact));
+        if (m_historyEvents.size() > historyEventsMax)
+            m_historyEvents.pop_front();
     });
 }
 
-void LogBook::addText(const std::string& member, const explain::SavedLine& saved)
+void LogCollector::addLogLineEvent(const std::string& member, const explain::SavedLine& saved)
 {
     Event event;
     event.at = saved.line.at;
     event.node = member;
     event.kind = kind::log;
-    event.fields = {{"level", log_book_detail::levelOf(saved.line)}, {"msg", saved.line.text("msg")}};
-    for (const char* key : log_book_detail::fieldsShown)
+    event.fields = {{"level", lowercaseLogLevel(saved.line)}, {"msg", saved.line.text("msg")}};
+    for (const char* key : displayedLogFields)
         if (auto value = saved.line.text(key); !value.empty())
             event.fields.emplace_back(key, std::move(value));
-    m_lines.push_back(std::move(event));
-    if (m_lines.size() > linesMax)
-        m_lines.pop_front();
+    m_pendingLines.push_back(std::move(event));
+    if (m_pendingLines.size() > pendingLinesMax)
+        m_pendingLines.pop_front();
 }
 
-explain::Record LogBook::record() const
+explain::ClusterHistory LogCollector::history() const
 {
-    explain::Record out;
-    out.facts.assign(m_facts.begin(), m_facts.end());
+    explain::ClusterHistory out;
+    out.events.assign(m_historyEvents.begin(), m_historyEvents.end());
     out.members = m_members;
-    for (const auto& [log, rest] : m_rests)
+    for (const auto& [log, partialLine] : m_partialLines)
         out.files.push_back(log);
     out.sort();
     return out;
 }
 
-bool LogBook::tellsAll(const std::string& member) const
+bool LogCollector::hasDebugLog(const std::string& member) const
 {
     const auto found = m_members.find(member);
-    return found != m_members.end() && found->second.tellsAll;
+    return found != m_members.end() && found->second.hasDebugLog;
 }
 
-std::vector<Event> LogBook::takeEvents()
+std::vector<Event> LogCollector::takeEvents()
 {
-    std::vector<Event> out(std::make_move_iterator(m_lines.begin()), std::make_move_iterator(m_lines.end()));
-    m_lines.clear();
-    if (m_taken < m_last) {
-        auto known = record();
-        explain::joinFacts(known); // Fills in what one line omits from the other lines.
-        for (const auto& fact : known.facts) {
-            if (fact.source.line <= m_taken)
+    std::vector<Event> out(
+        std::make_move_iterator(m_pendingLines.begin()), std::make_move_iterator(m_pendingLines.end()));
+    m_pendingLines.clear();
+    if (m_lastTakenSequence < m_lastSequence) {
+        auto joinedHistory = history();
+        explain::correlateEvents(joinedHistory); // Fills in what one line omits from the other lines.
+        for (const auto& fact : joinedHistory.events) {
+            if (fact.source.line <= m_lastTakenSequence)
                 continue;
-            std::ranges::move(m_events.take(fact), std::back_inserter(out));
+            std::ranges::move(m_eventConverter.convert(fact), std::back_inserter(out));
             // An nflog entry that arrives during the member's peer wait decides its flush. No log line reports this.
-            if (fact.what == explain::What::EntryCame)
-                if (auto decided = m_events.conclude(fact.member, fact.target.group, fact.at))
-                    out.push_back(std::move(*decided));
+            if (fact.kind == explain::HistoryEventKind::EntryReceived)
+                if (auto decision = m_eventConverter.closeFlush(fact.member, fact.target.group, fact.at))
+                    out.push_back(std::move(*decision));
         }
-        m_taken = m_last;
+        m_lastTakenSequence = m_lastSequence;
     }
     std::ranges::stable_sort(out, {}, &Event::at);
     return out;

@@ -18,45 +18,46 @@
 
 namespace halab::running {
 
-class LogBook {
+class LogCollector {
 public:
     /// Returns the name of the Alertmanager that wrote a line, given the line's origin metadata and the name of its
     /// log.
-    using Owner = std::function<std::string(const explain::Origin& origin, const std::string& log)>;
+    using OwnerResolver = std::function<std::string(const explain::LogOrigin& origin, const std::string& logName)>;
 
-    static constexpr std::size_t factsMax = 10'000; ///< Beyond this limit, the oldest events are dropped.
+    static constexpr std::size_t historyEventsMax = 10'000; ///< Beyond this limit, the oldest events are dropped.
     /// Limit on the raw log lines that are buffered between two calls of takeEvents().
-    static constexpr std::size_t linesMax = 2'000;
+    static constexpr std::size_t pendingLinesMax = 2'000;
     /// A longer incomplete line is discarded, because it is not from an Alertmanager.
     static constexpr std::size_t lineBytesMax = 256 * 1024;
 
-    LogBook(Owner owner, explain::LogEvents::Others others);
+    LogCollector(OwnerResolver resolveOwner, explain::LogEventConverter::Lookups lookups);
 
     /// Appends a chunk of the log `logName`. A line may be split across chunks.
-    void add(const std::string& log, std::string_view piece);
+    void add(const std::string& logName, std::string_view chunk);
     /// Returns the events since the last call, sorted by time.
     std::vector<Event> takeEvents();
 
     /// Returns all retained history, as input for explain::explain().
-    explain::Record record() const;
+    explain::ClusterHistory history() const;
     /// Returns whether this Alertmanager logs at debug level, so that its log reports every notification.
-    bool tellsAll(const std::string& member) const;
+    bool hasDebugLog(const std::string& member) const;
     bool isEmpty() const { return m_members.empty(); }
 
 private:
-    void addLine(const std::string& log, std::string_view line);
-    void addText(const std::string& member, const explain::SavedLine& saved);
+    void addLine(const std::string& logName, std::string_view line);
+    void addLogLineEvent(const std::string& member, const explain::SavedLine& saved);
 
-    Owner m_owner;
-    explain::LogEvents m_events;
-    std::map<std::string, std::string> m_rests; ///< The incomplete last line of each log, keyed by log name.
+    OwnerResolver m_resolveOwner;
+    explain::LogEventConverter m_eventConverter;
+    std::map<std::string, std::string> m_partialLines; ///< The incomplete last line of each log, keyed by log name.
     /// The last "==> file <==" header that `tail` printed in each log, keyed by log name.
-    std::map<std::string, std::string> m_headings;
-    std::map<std::string, explain::Member> m_members;
-    std::deque<explain::Fact> m_facts; ///< In order of arrival. `source.line` holds the sequence number.
-    std::deque<Event> m_lines; ///< Raw log lines that takeEvents() has not returned yet.
+    std::map<std::string, std::string> m_tailHeaders;
+    std::map<std::string, explain::HistoryMember> m_members;
+    /// In order of arrival. `source.line` holds the sequence number.
+    std::deque<explain::HistoryEvent> m_historyEvents;
+    std::deque<Event> m_pendingLines; ///< Raw log lines that takeEvents() has not returned yet.
     /// The sequence numbers of the newest history event, and of the newest one that takeEvents() has processed.
-    int m_last = 0, m_taken = 0;
+    int m_lastSequence = 0, m_lastTakenSequence = 0;
 };
 
 } // namespace halab::running

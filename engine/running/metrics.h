@@ -13,7 +13,7 @@
 
 namespace halab::running {
 
-class Metrics {
+class ParsedMetrics {
 public:
     struct Sample {
         model::Labels labels;
@@ -21,20 +21,20 @@ public:
     };
 
     /// Parses the metrics in `metricNames` from `body`. After a syntax error, the samples before it are retained.
-    Metrics(std::string_view page, const std::set<std::string_view>& wanted);
+    ParsedMetrics(std::string_view body, const std::set<std::string_view>& metricNames);
 
     /// Returns whether the response was parsed without an error.
-    bool isWhole() const { return m_isWhole; }
-    const std::vector<Sample>& all(const std::string& name) const;
+    bool isComplete() const { return m_isComplete; }
+    const std::vector<Sample>& samplesOf(const std::string& name) const;
     /// Returns the value of a metric without labels, or std::nullopt if it is missing.
-    std::optional<double> one(const std::string& name) const;
+    std::optional<double> firstValue(const std::string& name) const;
     double sum(const std::string& name) const; ///< Returns the sum of all series of the metric, or 0 if there are none.
     /// Returns the sums of the metric `name`, grouped by the value of `label`.
-    std::map<std::string, double> by(const std::string& label, const std::string& name) const;
+    std::map<std::string, double> sumBy(const std::string& label, const std::string& name) const;
 
 private:
     std::map<std::string, std::vector<Sample>> m_samples;
-    bool m_isWhole = false;
+    bool m_isComplete = false;
 };
 
 } // namespace halab::running

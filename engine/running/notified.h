@@ -17,40 +17,41 @@
 namespace halab::running {
 
 /// The event field that holds how many more events of the same kind were omitted.
-inline constexpr char othersField[] = "others";
+inline constexpr char omittedCountField[] = "others";
 
-class Notified {
+class NotificationTracker {
 public:
     /// Returns the notification events between two polls. Skips the servers for which `hasDebugLog` returns true,
     /// because their logs report these events.
-    std::vector<Event> take(
-        const Look& before, const Look& now, const std::function<bool(const std::string& server)>& isLogged);
+    std::vector<Event> processPoll(const ClusterPoll& before, const ClusterPoll& now,
+        const std::function<bool(const std::string& server)>& hasDebugLog);
 
 private:
-    using Group = std::pair<std::string, std::string>; ///< The group labels and the receiver.
-    using Alerts = std::set<std::string>;
+    using GroupKey = std::pair<std::string, std::string>; ///< The group labels and the receiver.
+    using Fingerprints = std::set<std::string>;
     /// The tracked alert groups of one Alertmanager.
-    struct Member {
-        std::map<Group, Alerts> held, told; ///< The alerts of each group now, and at its last notification.
+    struct MemberState {
+        /// The alerts of each group now, and at its last notification.
+        std::map<GroupKey, Fingerprints> currentAlerts, notifiedAlerts;
         /// For each group that a peer has notified about, the time by which this member would have notified, too.
-        std::map<Group, Time> turns;
+        std::map<GroupKey, Time> peerWaitDeadlines;
     };
 
-    void hold(Member& member, const WatchedAlertmanager& now);
-    static std::vector<Group> candidates(
-        const Member& member, const WatchedAlertmanager& now, const std::string& integration, int sent);
+    void updateGroups(MemberState& member, const WatchedAlertmanager& now);
+    static std::vector<GroupKey> inferNotifiedGroups(
+        const MemberState& member, const WatchedAlertmanager& now, const std::string& integration, int sent);
     /// Adds events for the increase of a server's notification counters between two polls.
-    void addSent(const std::string& name, const WatchedServer& before, const WatchedServer& now);
+    void addCounterEvents(const std::string& serverName, const WatchedServer& before, const WatchedServer& now);
     /// Adds the events of one successful notification. `group` is nullptr if it is unknown.
-    void addAttempt(const std::string& name, const std::string& integration, const Group* group);
-    void addFailure(const std::string& name, const std::string& integration);
-    void addRest(std::string_view kind, int count);
-    void expectPeers(const std::string& sender, const Group& group, const Look& now);
+    void addDeliveryEvents(const std::string& serverName, const std::string& integration, const GroupKey* group);
+    void addFailureEvents(const std::string& serverName, const std::string& integration);
+    void recordOmittedCount(std::string_view kind, int count);
+    void startPeerWaits(const std::string& sender, const GroupKey& group, const ClusterPoll& now);
     /// Adds a "skipped" decision for each group whose peer wait deadline has passed without a notification.
-    void addKeptSilent(const std::string& name);
-    void add(const std::string& name, std::string_view kind, Fields fields);
+    void addDeduplicationEvents(const std::string& serverName);
+    void addEvent(const std::string& serverName, std::string_view kind, Fields fields);
 
-    std::map<std::string, Member> m_members; ///< Keyed by server name.
+    std::map<std::string, MemberState> m_members; ///< Keyed by server name.
     std::vector<Event> m_events;
     Time m_now = zeroTime;
 };

@@ -9,16 +9,16 @@
 
 namespace halab::running {
 
-const Answer* SeenServer::answer(std::string_view path) const
+const ServerResponse* ObservedServer::findResponse(std::string_view path) const
 {
-    const auto found = answers.find(std::string(path));
-    return found == answers.end() ? nullptr : &found->second;
+    const auto found = responses.find(std::string(path));
+    return found == responses.end() ? nullptr : &found->second;
 }
 
-json::Value SeenServer::value(std::string_view path) const
+json::Value ObservedServer::responseJson(std::string_view path) const
 {
-    const Answer* given = answer(path);
-    auto value = given != nullptr && given->isGood() ? json::parse(given->body) : Result<json::Value>();
+    const ServerResponse* response = findResponse(path);
+    auto value = response != nullptr && response->isSuccess() ? json::parse(response->body) : Result<json::Value>();
     if (!value)
         return {};
     if (path.starts_with("/api/v1/"))
@@ -26,38 +26,43 @@ json::Value SeenServer::value(std::string_view path) const
     return std::move(*value);
 }
 
-std::string SeenServer::whyUnread(std::string_view path) const
+std::string ObservedServer::describeReadFailure(std::string_view path) const
 {
-    const Answer* given = answer(path);
-    const auto page = path.substr(0, path.find('?'));
-    if (given == nullptr)
-        return filled(Words::tr("%1 was not asked"), {page});
-    if (!given->trouble.empty())
-        return std::string(page) + ": " + given->trouble;
-    return given->isGood() ? filled(Words::tr("the answer of %1 has an unknown form"), {page})
-                           : filled(Words::tr("%1 answers with status %2"), {page, std::to_string(given->status)});
+    const ServerResponse* response = findResponse(path);
+    const auto endpoint = path.substr(0, path.find('?'));
+    if (response == nullptr)
+        return formatText(I18n::tr("%1 was not asked"), {endpoint});
+    if (!response->error.empty())
+        return std::string(endpoint) + ": " + response->error;
+    return response->isSuccess()
+        ? formatText(I18n::tr("the answer of %1 has an unknown form"), {endpoint})
+        : formatText(I18n::tr("%1 answers with status %2"), {endpoint, std::to_string(response->status)});
 }
 
-const SeenServer* Observation::server(std::string_view name) const
+const ObservedServer* ClusterObservation::server(std::string_view name) const
 {
-    const auto found = std::ranges::find(servers, name, &SeenServer::name);
+    const auto found = std::ranges::find(servers, name, &ObservedServer::name);
     return found == servers.end() ? nullptr : &*found;
 }
 
-void nameServers(std::vector<SeenServer>& servers)
+void assignServerNames(std::vector<ObservedServer>& servers)
 {
-    using Form = std::function<std::string(const Address&)>;
+    using NameFormatter = std::function<std::string(const ServerAddress&)>;
     // Loopback names always include the port, because all forwarded servers share 127.0.0.1, including those added
     // later.
-    const std::array<Form, 4> forms{
-        [](const Address& one) { return deploy::lint::isLoopback(one.host()) ? one.url.authority() : one.host(); },
-        [](const Address& one) { return one.url.authority(); },
-        [](const Address& one) { return one.url.authority() + one.url.path; }, &Address::text};
-    for (SeenServer& server : servers)
-        for (const Form& form : forms) {
-            server.name = form(server.address);
-            const auto hasIt = [&](const SeenServer& other) { return form(other.address) == server.name; };
-            if (std::ranges::count_if(servers, hasIt) == 1)
+    const std::array<NameFormatter, 4> formatters{
+        [](const ServerAddress& address) {
+            return deploy::lint::isLoopback(address.host()) ? address.url.authority() : address.host();
+        },
+        [](const ServerAddress& address) { return address.url.authority(); },
+        [](const ServerAddress& address) { return address.url.authority() + address.url.path; }, &ServerAddress::text};
+    for (ObservedServer& server : servers)
+        for (const NameFormatter& formatName : formatters) {
+            server.name = formatName(server.address);
+            const auto hasSameName = [&](const ObservedServer& other) {
+                return formatName(other.address) == server.name;
+            };
+            if (std::ranges::count_if(servers, hasSameName) == 1)
                 break;
         }
 }

@@ -17,67 +17,67 @@
 namespace halab::running {
 
 /// The outcome of one GET request.
-struct Answer {
+struct ServerResponse {
     int status = 0; ///< The HTTP status, or 0 if no response arrived.
     std::string body{}; ///< URL passwords in it are redacted.
-    std::string trouble{}; ///< Why the response is missing or unusable, such as "connection refused". Empty otherwise.
-    Time asked{}; ///< According to the local clock.
-    Duration took{};
+    std::string error{}; ///< Why the response is missing or unusable, such as "connection refused". Empty otherwise.
+    Time requestedAt{}; ///< According to the local clock.
+    Duration latency{};
     std::optional<Time> date{}; ///< The Date header: the server's time of the response, truncated to seconds.
-    bool isCutOff = false; ///< The response exceeded the size limit, which `error` states.
+    bool isTooLarge = false; ///< The response exceeded the size limit, which `error` states.
 
-    bool isGood() const { return status == 200 && trouble.empty(); }
+    bool isSuccess() const { return status == 200 && error.empty(); }
 };
 
 /// Why a server could not be queried.
-enum class Absence {
+enum class UnavailableReason {
     Down, ///< There is no response, or a server error such as that of a proxy that cannot reach the server.
     Starting, ///< A Prometheus whose API is not ready.
-    Refuses, ///< The server requires credentials or is rate limiting. It may be healthy.
-    Stranger, ///< The response is from neither a Prometheus nor an Alertmanager.
+    AccessDenied, ///< The server requires credentials or is rate limiting. It may be healthy.
+    UnknownService, ///< The response is from neither a Prometheus nor an Alertmanager.
 };
 
 /// Requests an Alertmanager's metrics again while HA Lab waits for a UDP ping. The response is optional.
-inline constexpr char laterMetricsPath[] = "/metrics?later";
+inline constexpr char followUpMetricsPath[] = "/metrics?later";
 /// An optional Prometheus query for recent notification failures:
 ///   sum by(instance,integration)(increase(alertmanager_notification_requests_failed_total[10m]))
 inline constexpr char recentFailuresPath[] = "/api/v1/query?query=sum%20by%28instance%2Cintegration%29%28increase%28"
                                              "alertmanager_notification_requests_failed_total%5B10m%5D%29%29";
 
 /// The identity of one server and its responses in one poll.
-struct SeenServer {
+struct ObservedServer {
     std::string name{}; ///< The shortest unique form of the address: "prometheus-1", "127.0.0.1:19093".
-    Address address{};
-    deploy::Kind kind = deploy::Kind::Other; ///< `Other` if the server was not identified.
+    ServerAddress address{};
+    deploy::ServerKind kind = deploy::ServerKind::Other; ///< `Other` if the server was not identified.
     std::string release{}; ///< The reported version, such as "2.53.3".
-    std::string namedBy{}; ///< The name of the server that referred to it. Empty if the user gave the address.
-    bool isGuessed = false; ///< See DiscoveredServer::isAddressGuessed.
-    std::string trouble{}; ///< Why the server could not be queried, such as "connection refused". Empty on success.
-    std::map<std::string, Answer> answers{}; ///< Keyed by the path below `address`, such as "/api/v2/status".
-    Absence absence = Absence::Down; ///< Only meaningful if `error` is set.
-    std::string program{}; ///< Set if another program implements the API, such as "Grafana Mimir".
-    std::vector<Address> alsoAt{}; ///< Other addresses given by the user that lead to the same process.
+    std::string discoveredBy{}; ///< The name of the server that referred to it. Empty if the user gave the address.
+    bool isAddressGuessed = false; ///< See DiscoveredServer::isAddressGuessed.
+    std::string error{}; ///< Why the server could not be queried, such as "connection refused". Empty on success.
+    std::map<std::string, ServerResponse> responses{}; ///< Keyed by the path below `address`, such as "/api/v2/status".
+    UnavailableReason unavailableReason = UnavailableReason::Down; ///< Only meaningful if `error` is set.
+    std::string compatibleProgram{}; ///< Set if another program implements the API, such as "Grafana Mimir".
+    std::vector<ServerAddress> aliasAddresses{}; ///< Other addresses given by the user that lead to the same process.
 
     /// Returns whether the server responded as a Prometheus or an Alertmanager.
-    bool answered() const { return trouble.empty() && kind != deploy::Kind::Other; }
+    bool isAvailable() const { return error.empty() && kind != deploy::ServerKind::Other; }
     /// Returns the response for `path`, or nullptr if it was not requested.
-    const Answer* answer(std::string_view path) const;
+    const ServerResponse* findResponse(std::string_view path) const;
     /// Parses the response for `path`. For Prometheus' API, returns only its `data` member. Returns a null value if the
     /// request failed or the JSON is invalid.
-    json::Value value(std::string_view path) const;
+    json::Value responseJson(std::string_view path) const;
     /// Explains why `path` could not be read: "/api/v2/alerts answers with status 429".
-    std::string whyUnread(std::string_view path) const;
+    std::string describeReadFailure(std::string_view path) const;
 };
 
 /// The responses of all servers in one poll.
-struct Observation {
-    Time begun{}; ///< When the poll started, according to the local clock.
-    std::vector<SeenServer> servers{}; ///< In the order in which they were added.
+struct ClusterObservation {
+    Time startedAt{}; ///< When the poll started, according to the local clock.
+    std::vector<ObservedServer> servers{}; ///< In the order in which they were added.
 
-    const SeenServer* server(std::string_view name) const;
+    const ObservedServer* server(std::string_view name) const;
 };
 
 /// Names each server by the shortest form of its address that is unique among `servers`.
-void nameServers(std::vector<SeenServer>& servers);
+void assignServerNames(std::vector<ObservedServer>& servers);
 
 } // namespace halab::running

@@ -9,185 +9,192 @@
 
 namespace halab::running {
 
-namespace observer_detail {
+namespace {
 
-constexpr Duration betweenPings = std::chrono::milliseconds{500};
+constexpr Duration pingCheckInterval = std::chrono::milliseconds{500};
 
 /// Appends advice to an "unknown authority" TLS error, which is the most common problem on first use.
-std::string withAdvice(std::string trouble)
+std::string withCertificateHint(std::string error)
 {
-    if (trouble.find("unknown authority") != std::string::npos)
-        trouble +=
-            ". " + Words::tr("Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}");
-    return trouble;
+    if (error.find("unknown authority") != std::string::npos)
+        error += ". " + I18n::tr("Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}");
+    return error;
 }
 
-} // namespace observer_detail
+} // namespace
 
-std::vector<std::string> allPathsOf(deploy::Kind kind)
+std::vector<std::string> fullPollPaths(deploy::ServerKind kind)
 {
-    if (kind == deploy::Kind::Prometheus)
+    if (kind == deploy::ServerKind::Prometheus)
         return {"/api/v1/status/config", "/api/v1/status/flags", "/api/v1/status/runtimeinfo", "/api/v1/alertmanagers",
             "/api/v1/rules", "/api/v1/targets?state=active", "/metrics", recentFailuresPath};
-    return {statusPath, "/metrics", "/api/v2/alerts", "/api/v2/silences", laterMetricsPath};
+    return {alertmanagerStatusPath, "/metrics", "/api/v2/alerts", "/api/v2/silences", followUpMetricsPath};
 }
 
-Result<std::vector<Address>> readAddresses(const std::vector<std::string>& texts)
+Result<std::vector<ServerAddress>> parseServerAddresses(const std::vector<std::string>& texts)
 {
-    if (texts.size() > Observer::serversMax)
+    if (texts.size() > ClusterObserver::serversMax)
         return fail(ErrorKind::Limit,
-            filled(Words::tr("these are %1 addresses, and HA Lab asks at most %2 servers at once"),
-                {std::to_string(texts.size()), std::to_string(Observer::serversMax)}));
-    std::vector<Address> out;
+            formatText(I18n::tr("these are %1 addresses, and HA Lab asks at most %2 servers at once"),
+                {std::to_string(texts.size()), std::to_string(ClusterObserver::serversMax)}));
+    std::vector<ServerAddress> out;
     for (const std::string& text : texts) {
-        auto address = readAddress(text);
+        auto address = parseServerAddress(text);
         HALAB_TRY(address);
         out.push_back(std::move(*address));
     }
     return out;
 }
 
-Observer::Observer(Host& host, Asker& asker)
+ClusterObserver::ClusterObserver(Host& host, ClusterApiClient& client)
     : m_host(host)
-    , m_asker(asker)
+    , m_client(client)
 {
 }
 
-Observer::~Observer() = default;
+ClusterObserver::~ClusterObserver() = default;
 
-bool Observer::add(const Address& address, const std::string& namedBy, bool isGuessed)
+bool ClusterObserver::add(const ServerAddress& address, const std::string& discoveredBy, bool isAddressGuessed)
 {
-    const bool isThere = std::ranges::find(m_seen.servers, address, &SeenServer::address) != m_seen.servers.end();
-    if (isThere || m_seen.servers.size() >= serversMax)
+    const bool isDuplicate =
+        std::ranges::find(m_observation.servers, address, &ObservedServer::address) != m_observation.servers.end();
+    if (isDuplicate || m_observation.servers.size() >= serversMax)
         return false;
-    m_asker.allow(address);
-    SeenServer server;
+    m_client.allow(address);
+    ObservedServer server;
     server.address = address;
-    server.namedBy = namedBy;
-    server.isGuessed = isGuessed;
-    m_seen.servers.push_back(std::move(server));
-    nameServers(m_seen.servers);
+    server.discoveredBy = discoveredBy;
+    server.isAddressGuessed = isAddressGuessed;
+    m_observation.servers.push_back(std::move(server));
+    assignServerNames(m_observation.servers);
     return true;
 }
 
-void Observer::dropDoubles() { m_seen = withoutDoubles(std::move(m_seen)); }
+void ClusterObserver::removeDuplicateServers() { m_observation = withoutDuplicateServers(std::move(m_observation)); }
 
-void Observer::look(Callback done, Paths paths)
+void ClusterObserver::poll(Callback done, PathSelector paths)
 {
-    if (isLooking())
+    if (isPolling())
         return;
-    m_seen.begun = m_host.clock().now();
+    m_observation.startedAt = m_host.clock().now();
     m_done = std::move(done);
-    m_paths = std::move(paths);
-    m_pending = m_seen.servers.size() + 1; // The extra count keeps the poll from completing before this call returns.
-    for (std::size_t i = 0; i < m_seen.servers.size(); ++i) {
-        SeenServer& server = m_seen.servers[i];
-        server.answers.clear();
-        const bool isKnown = server.answered();
-        server.trouble.clear();
-        isKnown ? read(i) : identify(i);
+    m_pathSelector = std::move(paths);
+    // The extra count keeps the poll from completing before this call returns.
+    m_pendingCount = m_observation.servers.size() + 1;
+    for (std::size_t i = 0; i < m_observation.servers.size(); ++i) {
+        ObservedServer& server = m_observation.servers[i];
+        server.responses.clear();
+        const bool isKnown = server.isAvailable();
+        server.error.clear();
+        isKnown ? requestNextPath(i) : identify(i);
     }
-    m_soon = m_host.clock().after({}, [this] { finishOne(); });
+    m_deferredFinishTimer = m_host.clock().after({}, [this] { finishServer(); });
 }
 
-void Observer::ask(std::size_t index, const std::string& path, std::function<void(const Answer&)> then)
+void ClusterObserver::request(
+    std::size_t serverIndex, const std::string& path, std::function<void(const ServerResponse&)> onResponse)
 {
-    const auto use = [this, isThere = std::weak_ptr<bool>(m_isThere), index, path, then = std::move(then)](
-                         Answer answer) {
-        if (isThere.expired())
+    const auto storeResponse = [this, lifetimeToken = std::weak_ptr<bool>(m_lifetimeToken), serverIndex, path,
+                                   then = std::move(onResponse)](ServerResponse response) {
+        if (lifetimeToken.expired())
             return;
-        SeenServer& server = m_seen.servers[index];
-        const auto& kept = server.answers[path] = std::move(answer);
-        const auto isAnswer = [](const auto& one) { return one.second.status != 0 || one.second.isCutOff; };
-        if (std::ranges::any_of(server.answers, isAnswer))
-            return then(kept); // The server is up, even if this request failed.
-        giveUp(index, {.absence = Absence::Down, .trouble = observer_detail::withAdvice(kept.trouble)});
+        ObservedServer& server = m_observation.servers[serverIndex];
+        const auto& stored = server.responses[path] = std::move(response);
+        const auto hasResponded = [](const auto& entry) { return entry.second.status != 0 || entry.second.isTooLarge; };
+        if (std::ranges::any_of(server.responses, hasResponded))
+            return then(stored); // The server is up, even if this request failed.
+        markUnavailable(serverIndex, {.reason = UnavailableReason::Down, .message = withCertificateHint(stored.error)});
     };
-    m_asker.get(m_seen.servers[index].address, path, use);
+    m_client.get(m_observation.servers[serverIndex].address, path, storeResponse);
 }
 
-void Observer::giveUp(std::size_t index, Verdict verdict)
+void ClusterObserver::markUnavailable(std::size_t serverIndex, IdentificationFailure failure)
 {
-    m_seen.servers[index].absence = verdict.absence;
-    m_seen.servers[index].trouble = std::move(verdict.trouble);
-    finishOne();
+    m_observation.servers[serverIndex].unavailableReason = failure.reason;
+    m_observation.servers[serverIndex].error = std::move(failure.message);
+    finishServer();
 }
 
-void Observer::identify(std::size_t index)
+void ClusterObserver::identify(std::size_t serverIndex)
 {
-    ask(index, buildPath, [this, index](const Answer&) {
-        SeenServer& server = m_seen.servers[index];
-        server.kind = deploy::Kind::Other;
-        server.release = server.value(buildPath)["version"].text();
-        server.program = otherProgramOf(server);
-        server.release.empty() || !server.program.empty() ? identifyOther(index) : identifyPrometheus(index);
+    request(serverIndex, buildInfoPath, [this, serverIndex](const ServerResponse&) {
+        ObservedServer& server = m_observation.servers[serverIndex];
+        server.kind = deploy::ServerKind::Other;
+        server.release = server.responseJson(buildInfoPath)["version"].text();
+        server.compatibleProgram = detectCompatibleProgram(server);
+        server.release.empty() || !server.compatibleProgram.empty() ? probeAlertmanager(serverIndex)
+                                                                    : confirmPrometheus(serverIndex);
     });
 }
 
 /// Checks for the runtime info endpoint, which programs that only implement Prometheus' query API lack.
-void Observer::identifyPrometheus(std::size_t index)
+void ClusterObserver::confirmPrometheus(std::size_t serverIndex)
 {
-    ask(index, runtimePath, [this, index](const Answer& answer) {
-        SeenServer& server = m_seen.servers[index];
-        if (answer.status == 404)
-            return giveUp(index, whyItIsNone(server));
-        server.kind = deploy::Kind::Prometheus;
-        read(index);
+    request(serverIndex, runtimeInfoPath, [this, serverIndex](const ServerResponse& response) {
+        ObservedServer& server = m_observation.servers[serverIndex];
+        if (response.status == 404)
+            return markUnavailable(serverIndex, explainUnidentifiedServer(server));
+        server.kind = deploy::ServerKind::Prometheus;
+        requestNextPath(serverIndex);
     });
 }
 
-void Observer::identifyOther(std::size_t index)
+void ClusterObserver::probeAlertmanager(std::size_t serverIndex)
 {
-    ask(index, statusPath, [this, index](const Answer&) {
-        SeenServer& server = m_seen.servers[index];
-        server.release = server.value(statusPath)["versionInfo"]["version"].text();
+    request(serverIndex, alertmanagerStatusPath, [this, serverIndex](const ServerResponse&) {
+        ObservedServer& server = m_observation.servers[serverIndex];
+        server.release = server.responseJson(alertmanagerStatusPath)["versionInfo"]["version"].text();
         if (!server.release.empty()) {
-            server.kind = deploy::Kind::Alertmanager;
-            return read(index);
+            server.kind = deploy::ServerKind::Alertmanager;
+            return requestNextPath(serverIndex);
         }
         if (!mayBeStarting(server))
-            return giveUp(index, whyItIsNone(server));
-        ask(index, healthPath, [this, index](const Answer&) { giveUp(index, whyItIsNone(m_seen.servers[index])); });
+            return markUnavailable(serverIndex, explainUnidentifiedServer(server));
+        request(serverIndex, healthPath, [this, serverIndex](const ServerResponse&) {
+            markUnavailable(serverIndex, explainUnidentifiedServer(m_observation.servers[serverIndex]));
+        });
     });
 }
 
 /// Requests the server's paths one after another, skipping those that this poll has already requested.
-void Observer::read(std::size_t index)
+void ClusterObserver::requestNextPath(std::size_t serverIndex)
 {
-    const SeenServer& server = m_seen.servers[index];
+    const ObservedServer& server = m_observation.servers[serverIndex];
     // A proxy responds even if the server is gone, so the first response must confirm the server's identity.
-    if (server.answers.size() == 1 && server.value(server.answers.begin()->first).isNull())
-        return identify(index);
-    const auto paths = m_paths(server.kind);
-    const auto next = std::ranges::find_if(paths, [&](const auto& path) { return server.answer(path) == nullptr; });
+    if (server.responses.size() == 1 && server.responseJson(server.responses.begin()->first).isNull())
+        return identify(serverIndex);
+    const auto paths = m_pathSelector(server.kind);
+    const auto next =
+        std::ranges::find_if(paths, [&](const auto& path) { return server.findResponse(path) == nullptr; });
     if (next == paths.end())
-        return finishOne();
-    if (*next == laterMetricsPath)
-        return awaitPing(index, static_cast<int>(pingPatience / observer_detail::betweenPings));
-    ask(index, *next, [this, index](const Answer&) { read(index); });
+        return finishServer();
+    if (*next == followUpMetricsPath)
+        return waitForUdpPing(serverIndex, static_cast<int>(udpPingTimeout / pingCheckInterval));
+    request(serverIndex, *next, [this, serverIndex](const ServerResponse&) { requestNextPath(serverIndex); });
 }
 
 /// Rereads an Alertmanager's metrics until a UDP ping is answered or the wait times out. The counters are cumulative,
 /// so only an increase shows that UDP works now.
-void Observer::awaitPing(std::size_t index, int triesLeft)
+void ClusterObserver::waitForUdpPing(std::size_t serverIndex, int triesLeft)
 {
-    const SeenServer& server = m_seen.servers[index];
-    const auto gossip = gossipOf(server);
-    const bool isOpen = gossip && mayLackUdp(*gossip) && gossip->unanswered < pingPatience &&
-        (server.answer(laterMetricsPath) == nullptr || gossip->unanswered > Duration{});
-    if (!isOpen || triesLeft == 0)
-        return finishOne();
-    m_pauses[index] = m_host.clock().after(observer_detail::betweenPings, [this, index, triesLeft] {
-        ask(index, laterMetricsPath, [this, index, triesLeft](const Answer&) { awaitPing(index, triesLeft - 1); });
+    const ObservedServer& server = m_observation.servers[serverIndex];
+    const auto gossip = extractGossipFacts(server);
+    const bool isUndecided = gossip && isUdpCheckConclusive(*gossip) && gossip->udpUnansweredFor < udpPingTimeout &&
+        (server.findResponse(followUpMetricsPath) == nullptr || gossip->udpUnansweredFor > Duration{});
+    if (!isUndecided || triesLeft == 0)
+        return finishServer();
+    m_pingTimers[serverIndex] = m_host.clock().after(pingCheckInterval, [this, serverIndex, triesLeft] {
+        request(serverIndex, followUpMetricsPath,
+            [this, serverIndex, triesLeft](const ServerResponse&) { waitForUdpPing(serverIndex, triesLeft - 1); });
     });
 }
 
-void Observer::finishOne()
+void ClusterObserver::finishServer()
 {
-    if (--m_pending > 0)
+    if (--m_pendingCount > 0)
         return;
     const auto done = std::exchange(m_done, nullptr);
-    done(m_seen); // The callback may destroy this object.
+    done(m_observation); // The callback may destroy this object.
 }
 
 } // namespace halab::running

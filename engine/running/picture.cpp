@@ -8,7 +8,7 @@
 
 namespace halab::running {
 
-namespace picture_detail {
+namespace {
 
 using lab::NodeKind;
 using lab::NodeState;
@@ -16,185 +16,189 @@ using lab::NodeState;
 constexpr std::uint16_t alertmanagerPort = 9093;
 
 /// Returns the node kind of a server. If it has never responded, guesses from its port and host name.
-NodeKind kindOf(const SeenServer& server, const WatchedServer& facts)
+NodeKind inferNodeKind(const ObservedServer& server, const WatchedServer& facts)
 {
-    const bool isKnown = facts.kind != deploy::Kind::Other;
-    const bool isAlertmanager = isKnown ? facts.kind == deploy::Kind::Alertmanager
+    const bool isKnown = facts.kind != deploy::ServerKind::Other;
+    const bool isAlertmanager = isKnown ? facts.kind == deploy::ServerKind::Alertmanager
                                         : server.address.url.port == alertmanagerPort ||
             server.address.host().find("alertmanager") != std::string::npos;
     return isAlertmanager ? NodeKind::Alertmanager : NodeKind::Prometheus;
 }
 
-template <class Figures> Figures figuresOf(const std::map<std::string, Figures>& all, const std::string& whom)
+template <class Counters>
+Counters countersOrZero(const std::map<std::string, Counters>& countersByKey, const std::string& key)
 {
-    const auto found = all.find(whom);
-    return found == all.end() ? Figures() : found->second;
+    const auto found = countersByKey.find(key);
+    return found == countersByKey.end() ? Counters() : found->second;
 }
 
 /// Returns the attempt counts, or the notification counts if the server does not count attempts.
-Count attemptsOf(const Notifications& figures)
+AttemptCounts attemptsOf(const NotificationCounters& counters)
 {
-    return figures.attempts.value_or(Count{.all = figures.begun, .failed = figures.failed});
+    return counters.attempts.value_or(AttemptCounts{.total = counters.started, .failed = counters.failed});
 }
 
-NodeState stateOf(const WatchedServer& facts)
+NodeState nodeStateOf(const WatchedServer& facts)
 {
-    return facts.isUp                        ? NodeState::Running
-        : facts.absence == Absence::Starting ? NodeState::Starting
-                                             : NodeState::Stopped;
+    return facts.isUp                                            ? NodeState::Running
+        : facts.unavailableReason == UnavailableReason::Starting ? NodeState::Starting
+                                                                 : NodeState::Stopped;
 }
 
 /// Sets the counts that the last poll could not read to NodeView::unknown.
-void markUnknown(const WatchedServer& facts, lab::NodeView& out)
+void markUnreadCountsUnknown(const WatchedServer& facts, lab::NodeView& out)
 {
     constexpr int unknown = lab::NodeView::unknown;
     const bool isPrometheus = out.kind == NodeKind::Prometheus;
-    if (!facts.knows(Topic::Alerts)) {
+    if (!facts.hasCurrentData(WatchTopic::Alerts)) {
         out.alertsFiring = out.alertsPending = unknown;
-        out.badge = facts.isUp ? Words::tr("alerts unknown") : std::string();
+        out.badge = facts.isUp ? I18n::tr("alerts unknown") : std::string();
         out.badgeKind.clear();
     }
-    if (isPrometheus && !facts.knows(Topic::Targets)) {
+    if (isPrometheus && !facts.hasCurrentData(WatchTopic::Targets)) {
         out.targetsUp = out.targetsTotal = unknown;
-        out.stateText = facts.isUp ? Words::tr("targets unknown") : out.stateText;
+        out.stateText = facts.isUp ? I18n::tr("targets unknown") : out.stateText;
     }
-    if (!isPrometheus && !facts.knows(Topic::Silences))
+    if (!isPrometheus && !facts.hasCurrentData(WatchTopic::Silences))
         out.silencesActive = out.silencesExpired = unknown;
-    if (!isPrometheus && !(facts.knows(Topic::Counters) && facts.alertmanager.delivered()))
+    if (!isPrometheus && !(facts.hasCurrentData(WatchTopic::Counters) && facts.alertmanager.delivered()))
         out.notificationsSent = unknown;
     if (!isPrometheus && !facts.isUp)
         out.members = out.membersExpected = unknown;
 }
 
-void viewPrometheus(const WatchedServer& facts, lab::NodeView& out)
+void fillPrometheusView(const WatchedServer& facts, lab::NodeView& out)
 {
     const auto& targets = facts.prometheus.targets;
     out.targetsTotal = int(targets.size());
-    out.targetsUp = int(std::ranges::count_if(targets, [](const auto& one) { return one.second.isUp; }));
-    out.alertsFiring = int(facts.firing());
+    out.targetsUp = int(std::ranges::count_if(targets, [](const auto& entry) { return entry.second.isUp; }));
+    out.alertsFiring = int(facts.firingAlertCount());
     out.alertsPending = int(facts.alerts.size()) - out.alertsFiring;
-    out.stateText = filled(Words::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal),
-        {std::to_string(out.targetsUp)});
+    out.stateText = formatText(
+        I18n::tr("%1 of %n target up|%1 of %n targets up", nullptr, out.targetsTotal), {std::to_string(out.targetsUp)});
     if (out.alertsFiring > 0)
-        out.badge = Words::tr("%n alert firing|%n alerts firing", nullptr, out.alertsFiring);
+        out.badge = I18n::tr("%n alert firing|%n alerts firing", nullptr, out.alertsFiring);
     else if (out.alertsPending > 0)
-        out.badge = Words::tr("%n alert pending|%n alerts pending", nullptr, out.alertsPending);
+        out.badge = I18n::tr("%n alert pending|%n alerts pending", nullptr, out.alertsPending);
     out.badgeKind = out.alertsFiring > 0 ? "alert" : out.alertsPending > 0 ? "pending" : "";
 }
 
-void viewAlertmanager(const WatchedServer& facts, std::size_t expected, lab::NodeView& out)
+void fillAlertmanagerView(const WatchedServer& facts, std::size_t expectedMembers, lab::NodeView& out)
 {
-    const auto& its = facts.alertmanager;
-    out.members = int(its.peers.size());
-    out.membersExpected = int(std::max(expected, its.peers.size()));
-    out.clusterReady = its.clusterStatus == "ready";
-    out.position = its.position();
+    const auto& alertmanagerState = facts.alertmanager;
+    out.members = int(alertmanagerState.peers.size());
+    out.membersExpected = int(std::max(expectedMembers, alertmanagerState.peers.size()));
+    out.clusterReady = alertmanagerState.clusterStatus == "ready";
+    out.position = alertmanagerState.position();
     out.alertsFiring = int(facts.alerts.size());
-    for (const auto& [id, silence] : its.silences) {
+    for (const auto& [id, silence] : alertmanagerState.silences) {
         out.silencesActive += silence.state == "active" ? 1 : 0;
         out.silencesExpired += silence.state == "expired" ? 1 : 0;
     }
-    out.notificationsSent = int(its.delivered().value_or(0));
-    if (its.clusterStatus == "disabled")
-        out.stateText = Words::tr("runs alone, without a cluster");
+    out.notificationsSent = int(alertmanagerState.delivered().value_or(0));
+    if (alertmanagerState.clusterStatus == "disabled")
+        out.stateText = I18n::tr("runs alone, without a cluster");
     else
-        out.stateText = filled(out.clusterReady
-                ? Words::tr("ready, %1 of %n peer|ready, %1 of %n peers", nullptr, out.membersExpected)
-                : Words::tr("settling, %1 of %n peer|settling, %1 of %n peers", nullptr, out.membersExpected),
+        out.stateText = formatText(out.clusterReady
+                ? I18n::tr("ready, %1 of %n peer|ready, %1 of %n peers", nullptr, out.membersExpected)
+                : I18n::tr("settling, %1 of %n peer|settling, %1 of %n peers", nullptr, out.membersExpected),
             {std::to_string(out.members)});
-    out.state = its.clusterStatus == "settling" ? NodeState::Settling : NodeState::Running;
+    out.state = alertmanagerState.clusterStatus == "settling" ? NodeState::Settling : NodeState::Running;
     if (out.alertsFiring > 0)
-        out.badge = Words::tr("%n alert|%n alerts", nullptr, out.alertsFiring);
-    else if (out.silencesActive > 0 && facts.knows(Topic::Silences))
-        out.badge = Words::tr("%n silence|%n silences", nullptr, out.silencesActive);
+        out.badge = I18n::tr("%n alert|%n alerts", nullptr, out.alertsFiring);
+    else if (out.silencesActive > 0 && facts.hasCurrentData(WatchTopic::Silences))
+        out.badge = I18n::tr("%n silence|%n silences", nullptr, out.silencesActive);
     out.badgeKind = out.alertsFiring > 0 ? "alert" : out.badge.empty() ? "" : "gossip";
 }
 
-} // namespace picture_detail
+} // namespace
 
-lab::Snapshot Picture::show(const Observation& seen, const Look& before, const Look& now, const Who& who)
+lab::Snapshot WatchSnapshotBuilder::build(const ClusterObservation& observation, const ClusterPoll& before,
+    const ClusterPoll& now, const ServerNameResolver& resolver)
 {
-    m_out = {};
-    m_out.runtime = watchedRuntime;
-    m_out.now = now.at;
+    m_snapshot = {};
+    m_snapshot.runtime = watchedRuntime;
+    m_snapshot.now = now.at;
     const auto alertmanagers = std::size_t(std::ranges::count_if(
-        now.servers, [](const auto& one) { return one.second.kind == deploy::Kind::Alertmanager; }));
-    for (const auto& server : seen.servers)
-        m_out.nodes.push_back(viewOf(server, now.servers.at(server.name), alertmanagers));
-    for (const auto& server : seen.servers) {
+        now.servers, [](const auto& entry) { return entry.second.kind == deploy::ServerKind::Alertmanager; }));
+    for (const auto& server : observation.servers)
+        m_snapshot.nodes.push_back(makeNodeView(server, now.servers.at(server.name), alertmanagers));
+    for (const auto& server : observation.servers) {
         const auto& facts = now.servers.at(server.name);
         if (!facts.isUp)
             continue;
-        const auto known = before.servers.find(server.name);
-        const auto& last = known == before.servers.end() ? facts : known->second;
-        if (facts.knows(Topic::Targets))
-            addScrapes(server.name, facts, who);
-        addPosts(server.name, last, facts, who);
-        addPeers(server.name, facts, who);
-        addNotified(server.name, last, facts);
+        const auto previous = before.servers.find(server.name);
+        const auto& last = previous == before.servers.end() ? facts : previous->second;
+        if (facts.hasCurrentData(WatchTopic::Targets))
+            addScrapeLinks(server.name, facts, resolver);
+        addAlertLinks(server.name, last, facts, resolver);
+        addGossipLinks(server.name, facts, resolver);
+        addNotificationLinks(server.name, last, facts);
     }
-    keepAnswers(seen);
-    return std::move(m_out);
+    storeResponses(observation);
+    return std::move(m_snapshot);
 }
 
-lab::NodeView Picture::viewOf(const SeenServer& server, const WatchedServer& facts, std::size_t alertmanagers)
+lab::NodeView WatchSnapshotBuilder::makeNodeView(
+    const ObservedServer& server, const WatchedServer& facts, std::size_t alertmanagerCount)
 {
-    using namespace picture_detail;
     lab::NodeView out;
     out.name = server.name;
-    out.kind = picture_detail::kindOf(server, facts);
+    out.kind = inferNodeKind(server, facts);
     out.address = server.address.text();
-    out.state = stateOf(facts);
+    out.state = nodeStateOf(facts);
     if (!facts.isUp)
-        out.stateText = facts.troubleText();
+        out.stateText = facts.errorText();
     else if (out.kind == NodeKind::Alertmanager)
-        viewAlertmanager(facts, alertmanagers, out);
+        fillAlertmanagerView(facts, alertmanagerCount, out);
     else
-        viewPrometheus(facts, out);
-    markUnknown(facts, out);
+        fillPrometheusView(facts, out);
+    markUnreadCountsUnknown(facts, out);
     auto& [state, since] = m_states[server.name];
     if (since == Time() || state != out.state)
-        since = m_out.now;
+        since = m_snapshot.now;
     state = out.state;
     out.stateSince = since;
     return out;
 }
 
-void Picture::addGuest(const std::string& name, lab::NodeKind kind, const std::string& text)
+void WatchSnapshotBuilder::addGuestNode(const std::string& name, lab::NodeKind kind, const std::string& stateText)
 {
-    if (std::ranges::find(m_out.nodes, name, &lab::NodeView::name) != m_out.nodes.end())
+    if (std::ranges::find(m_snapshot.nodes, name, &lab::NodeView::name) != m_snapshot.nodes.end())
         return;
-    auto& guest = m_out.nodes.emplace_back();
+    auto& guest = m_snapshot.nodes.emplace_back();
     guest.name = name;
     guest.kind = kind;
     guest.state = lab::NodeState::Running;
     guest.isGuest = true;
-    guest.stateText = text;
-    guest.stateSince = m_out.now;
+    guest.stateText = stateText;
+    guest.stateSince = m_snapshot.now;
 }
 
-void Picture::addLink(const std::string& from, const std::string& to, lab::LinkLayer layer)
+void WatchSnapshotBuilder::addLink(const std::string& from, const std::string& to, lab::LinkLayer layer)
 {
-    m_out.links.push_back({.from = from, .to = to, .layer = layer});
+    m_snapshot.links.push_back({.from = from, .to = to, .layer = layer});
 }
 
-void Picture::addScrapes(const std::string& name, const WatchedServer& facts, const Who& who)
+void WatchSnapshotBuilder::addScrapeLinks(
+    const std::string& name, const WatchedServer& facts, const ServerNameResolver& resolver)
 {
-    struct Job {
-        int up = 0, all = 0;
+    struct TargetCounts {
+        int up = 0, total = 0;
     };
-    std::map<std::string, Job> jobs;
+    std::map<std::string, TargetCounts> jobs;
     for (const auto& [url, target] : facts.prometheus.targets) {
-        auto& job = jobs[targetName(who, url, target)];
-        ++job.all;
+        auto& job = jobs[targetNodeName(resolver, url, target)];
+        ++job.total;
         job.up += target.isUp ? 1 : 0;
     }
     for (const auto& [target, job] : jobs) {
         if (target == name)
             continue; // it scrapes itself
-        addGuest(target, lab::NodeKind::Target,
-            filled(Words::tr("%1 of %n target up|%1 of %n targets up", nullptr, job.all), {std::to_string(job.up)}));
-        const auto node = std::ranges::find(m_out.nodes, target, &lab::NodeView::name);
+        addGuestNode(target, lab::NodeKind::Target,
+            formatText(
+                I18n::tr("%1 of %n target up|%1 of %n targets up", nullptr, job.total), {std::to_string(job.up)}));
+        const auto node = std::ranges::find(m_snapshot.nodes, target, &lab::NodeView::name);
         if (node->kind == lab::NodeKind::Target && job.up == 0)
             node->state = lab::NodeState::Stopped;
         if (job.up > 0)
@@ -202,82 +206,86 @@ void Picture::addScrapes(const std::string& name, const WatchedServer& facts, co
     }
 }
 
-void Picture::noteFailure(lab::LinkLayer layer, const Count& before, const Count& now)
+void WatchSnapshotBuilder::updateLastLinkFailure(
+    lab::LinkLayer layer, const AttemptCounts& before, const AttemptCounts& now)
 {
-    auto& link = m_out.links.back();
-    auto& isFailing = m_failing[{link.from, link.to}];
+    auto& link = m_snapshot.links.back();
+    auto& isFailing = m_isLinkFailing[{link.from, link.to}];
     if (now.failed > before.failed)
         isFailing = true;
-    else if (now.all > before.all)
+    else if (now.total > before.total)
         isFailing = false;
-    isFailing = isFailing || (now.failed > 0 && now.failed >= now.all); // No request has ever succeeded.
+    isFailing = isFailing || (now.failed > 0 && now.failed >= now.total); // No request has ever succeeded.
     link.cut = isFailing;
     if (isFailing)
         link.fault =
-            layer == lab::LinkLayer::Alert ? Words::tr("alerts are not accepted") : Words::tr("notifications fail");
+            layer == lab::LinkLayer::Alert ? I18n::tr("alerts are not accepted") : I18n::tr("notifications fail");
 }
 
-void Picture::addPosts(const std::string& name, const WatchedServer& before, const WatchedServer& facts, const Who& who)
+void WatchSnapshotBuilder::addAlertLinks(const std::string& name, const WatchedServer& before,
+    const WatchedServer& facts, const ServerNameResolver& resolver)
 {
-    for (const auto& [url, posts] : facts.prometheus.sent.alerts) {
-        if (posts.all <= 0)
+    for (const auto& [url, posts] : facts.prometheus.sendCounters.alerts) {
+        if (posts.total <= 0)
             continue;
-        auto to = who.at(url);
+        auto to = resolver.serverAtUrl(url);
         if (to.empty()) {
             const auto parsed = parseUrl(url);
             to = parsed ? parsed->authority() : url;
-            addGuest(to, lab::NodeKind::Alertmanager, Words::tr("not watched, gets alerts"));
+            addGuestNode(to, lab::NodeKind::Alertmanager, I18n::tr("not watched, gets alerts"));
         }
         addLink(name, to, lab::LinkLayer::Alert);
-        noteFailure(lab::LinkLayer::Alert, picture_detail::figuresOf(before.prometheus.sent.alerts, url), posts);
+        updateLastLinkFailure(lab::LinkLayer::Alert, countersOrZero(before.prometheus.sendCounters.alerts, url), posts);
     }
 }
 
-void Picture::addPeers(const std::string& name, const WatchedServer& facts, const Who& who)
+void WatchSnapshotBuilder::addGossipLinks(
+    const std::string& name, const WatchedServer& facts, const ServerNameResolver& resolver)
 {
-    const auto& its = facts.alertmanager;
+    const auto& alertmanagerState = facts.alertmanager;
     std::set<std::string> linked{name};
-    for (const auto& [peer, address] : its.peers) {
-        const auto to = peer == its.ownName ? name : who.peer(peer);
+    for (const auto& [peer, address] : alertmanagerState.peers) {
+        const auto to = peer == alertmanagerState.gossipName ? name : resolver.peerDisplayName(peer);
         if (!linked.insert(to).second)
             continue; // A restarted peer is listed under two names for a while.
-        addGuest(to, lab::NodeKind::Alertmanager, Words::tr("not watched, a peer in the cluster"));
+        addGuestNode(to, lab::NodeKind::Alertmanager, I18n::tr("not watched, a peer in the cluster"));
         addLink(name, to, lab::LinkLayer::Gossip);
     }
 }
 
-void Picture::addNotified(const std::string& name, const WatchedServer& before, const WatchedServer& facts)
+void WatchSnapshotBuilder::addNotificationLinks(
+    const std::string& name, const WatchedServer& before, const WatchedServer& facts)
 {
-    using namespace picture_detail;
-    for (const auto& [integration, figures] : facts.alertmanager.notifications) {
-        if (attemptsOf(figures).all <= 0)
+    for (const auto& [integration, counters] : facts.alertmanager.notifications) {
+        if (attemptsOf(counters).total <= 0)
             continue;
-        addGuest(integration, lab::NodeKind::Receiver, Words::tr("gets notifications"));
-        const auto node = std::ranges::find(m_out.nodes, integration, &lab::NodeView::name);
-        node->notificationsSent += int(figures.delivered().value_or(0));
+        addGuestNode(integration, lab::NodeKind::Receiver, I18n::tr("gets notifications"));
+        const auto node = std::ranges::find(m_snapshot.nodes, integration, &lab::NodeView::name);
+        node->notificationsSent += int(counters.delivered().value_or(0));
         addLink(name, integration, lab::LinkLayer::Notification);
-        noteFailure(lab::LinkLayer::Notification, attemptsOf(figuresOf(before.alertmanager.notifications, integration)),
-            attemptsOf(figures));
+        updateLastLinkFailure(lab::LinkLayer::Notification,
+            attemptsOf(countersOrZero(before.alertmanager.notifications, integration)), attemptsOf(counters));
     }
 }
 
 /// Stores the API responses of this poll in the snapshot, for the comparison view and the run's history. An unchanged
 /// body shares its string with the previous snapshot.
-void Picture::keepAnswers(const Observation& seen)
+void WatchSnapshotBuilder::storeResponses(const ClusterObservation& observation)
 {
-    auto before = std::exchange(m_answers, {});
-    for (const auto& server : seen.servers)
-        for (const auto& [path, answer] : server.answers) {
-            const auto plain = path.substr(0, path.find('?'));
-            if (!answer.isGood() || !server.answered() || plain == "/metrics")
+    auto before = std::exchange(m_responseBodies, {});
+    for (const auto& server : observation.servers)
+        for (const auto& [path, response] : server.responses) {
+            const auto pathWithoutQuery = path.substr(0, path.find('?'));
+            if (!response.isSuccess() || !server.isAvailable() || pathWithoutQuery == "/metrics")
                 continue;
-            const auto& kept = before[{server.name, plain}];
-            m_answers[{server.name, plain}] =
-                kept && *kept == answer.body ? kept : std::make_shared<const std::string>(answer.body);
+            const auto& previousBody = before[{server.name, pathWithoutQuery}];
+            m_responseBodies[{server.name, pathWithoutQuery}] = previousBody && *previousBody == response.body
+                ? previousBody
+                : std::make_shared<const std::string>(response.body);
         }
-    m_out.answers.reserve(m_answers.size());
-    for (const auto& [asked, body] : m_answers)
-        m_out.answers.push_back({.node = asked.first, .path = asked.second, .body = body});
+    m_snapshot.responses.reserve(m_responseBodies.size());
+    for (const auto& [key, body] : m_responseBodies)
+        m_snapshot.responses.push_back({.node = key.first, .path = key.second, .body = body});
 }
 
 } // namespace halab::running

@@ -17,34 +17,36 @@ namespace halab::running {
 /// The value of Snapshot::runtime for a watched cluster, which is read-only.
 inline constexpr char watchedRuntime[] = "watched";
 
-class Picture {
+class WatchSnapshotBuilder {
 public:
     /// Builds the snapshot for the poll `now`. `before` is the previous poll, or the same one for the first poll.
-    lab::Snapshot show(const Observation& seen, const Look& before, const Look& now, const Who& who);
+    lab::Snapshot build(const ClusterObservation& observation, const ClusterPoll& before, const ClusterPoll& now,
+        const ServerNameResolver& resolver);
 
 private:
     /// The names of a link's source and destination nodes.
-    using Way = std::pair<std::string, std::string>;
+    using LinkEndpoints = std::pair<std::string, std::string>;
 
-    lab::NodeView viewOf(const SeenServer& server, const WatchedServer& facts, std::size_t alertmanagers);
-    void addScrapes(const std::string& name, const WatchedServer& facts, const Who& who);
-    void addPosts(const std::string& name, const WatchedServer& before, const WatchedServer& facts, const Who& who);
-    void addPeers(const std::string& name, const WatchedServer& facts, const Who& who);
-    void addNotified(const std::string& name, const WatchedServer& before, const WatchedServer& facts);
+    lab::NodeView makeNodeView(const ObservedServer& server, const WatchedServer& facts, std::size_t alertmanagerCount);
+    void addScrapeLinks(const std::string& name, const WatchedServer& facts, const ServerNameResolver& resolver);
+    void addAlertLinks(const std::string& name, const WatchedServer& before, const WatchedServer& facts,
+        const ServerNameResolver& resolver);
+    void addGossipLinks(const std::string& name, const WatchedServer& facts, const ServerNameResolver& resolver);
+    void addNotificationLinks(const std::string& name, const WatchedServer& before, const WatchedServer& facts);
     /// Adds a node that is not watched itself, unless one of this name exists.
-    void addGuest(const std::string& name, lab::NodeKind kind, const std::string& text);
+    void addGuestNode(const std::string& name, lab::NodeKind kind, const std::string& stateText);
     void addLink(const std::string& from, const std::string& to, lab::LinkLayer layer);
     /// Marks the most recently added link as cut if its failure count has increased. It stays cut until a request
     /// succeeds.
-    void noteFailure(lab::LinkLayer layer, const Count& before, const Count& now);
-    void keepAnswers(const Observation& seen);
+    void updateLastLinkFailure(lab::LinkLayer layer, const AttemptCounts& before, const AttemptCounts& now);
+    void storeResponses(const ClusterObservation& observation);
 
-    lab::Snapshot m_out;
+    lab::Snapshot m_snapshot;
     /// The state of each server and when it was entered, keyed by server name.
     std::map<std::string, std::pair<lab::NodeState, Time>> m_states;
-    std::map<Way, bool> m_failing;
+    std::map<LinkEndpoints, bool> m_isLinkFailing;
     /// Keyed by server name and path.
-    std::map<std::pair<std::string, std::string>, std::shared_ptr<const std::string>> m_answers;
+    std::map<std::pair<std::string, std::string>, std::shared_ptr<const std::string>> m_responseBodies;
 };
 
 } // namespace halab::running

@@ -13,10 +13,10 @@
 
 namespace halab::running {
 
-namespace prometheus_facts {
+namespace {
 
 /// Returns major * 100 + minor, such as 253 for "2.53.3+ds1". A version that cannot be parsed counts as the newest.
-int numberOf(const std::string& release)
+int prometheusReleaseNumber(const std::string& release)
 {
     const auto version = deploy::versionOfImage(":" + release).value_or(deploy::Version{.major = 99});
     return version.major * 100 + version.minor;
@@ -24,50 +24,51 @@ int numberOf(const std::string& release)
 
 /// Returns the traits of the newest known release that is not newer than `release`, or else of the oldest. This is
 /// close enough, because flag defaults rarely change.
-const prometheus::Traits& traitsOf(const std::string& release)
+const prometheus::Traits& closestReleaseTraits(const std::string& release)
 {
     const prometheus::Traits* out = &prometheus::releases().front();
-    for (const auto& one : prometheus::releases())
-        if (one.number <= numberOf(release))
-            out = &one;
+    for (const auto& traits : prometheus::releases())
+        if (traits.number <= prometheusReleaseNumber(release))
+            out = &traits;
     return *out;
 }
 
-std::map<std::string, std::string> givenFlags(const SeenServer& server)
+std::map<std::string, std::string> nonDefaultFlags(const ObservedServer& server)
 {
-    auto out = readTexts(server.value("/api/v1/status/flags"));
-    for (const auto& [name, value] : prometheus::flagsOfRelease(prometheus::Options(traitsOf(server.release))))
+    auto out = readStringMap(server.responseJson("/api/v1/status/flags"));
+    for (const auto& [name, value] :
+        prometheus::flagsOfRelease(prometheus::Options(closestReleaseTraits(server.release))))
         if (const auto found = out.find(name); found != out.end() && found->second == value &&
             name != "web.listen-address") // HA Lab's default differs from that of the real Prometheus.
             out.erase(found);
     // Debian's builds have defaults of their own, and one value is computed from others.
-    static const std::set<std::string> unsaid{
+    static const std::set<std::string> ignoredFlags{
         "storage.agent.path", "storage.tsdb.max-block-duration", "web.page-title"};
     std::erase_if(out, [](const auto& flag) {
         const auto& [name, value] = flag;
-        return value.empty() || value == "false" || value == "0s" || value == "0B" || unsaid.contains(name) ||
+        return value.empty() || value == "false" || value == "0s" || value == "0B" || ignoredFlags.contains(name) ||
             (name == "web.route-prefix" && value == "/");
     });
     return out;
 }
 
-Duration secondsOf(const json::Value& value)
+Duration durationFromSeconds(const json::Value& value)
 {
     return std::chrono::round<std::chrono::milliseconds>(std::chrono::duration<double>(value.numberOr(0)));
 }
 
 /// Formats a rule's labels or annotations as a YAML map under `key`. Returns an empty string if there are none.
-std::string mapText(const std::string& key, const json::Value& value)
+std::string formatRuleMapYaml(const std::string& key, const json::Value& value)
 {
     std::string out;
-    for (const auto& [name, text] : readTexts(value)) {
+    for (const auto& [name, text] : readStringMap(value)) {
         const auto head = "      " + yaml::quoteScalar(name) + ": ";
         out += head + yaml::blockScalar(text, 8, head.size()) + "\n";
     }
     return out.empty() ? out : "    " + key + ":\n" + out;
 }
 
-std::string ruleText(const json::Value& rule)
+std::string formatRuleYaml(const json::Value& rule)
 {
     const bool isAlert = rule["type"].text() == "alerting";
     const std::string expression = "    expr: ";
@@ -75,40 +76,40 @@ std::string ruleText(const json::Value& rule)
         yaml::quoteScalar(rule["name"].text()) + "\n" + expression +
         yaml::blockScalar(rule["query"].text(), 6, expression.size()) + "\n";
     for (const auto& [key, member] : {std::pair("for", "duration"), std::pair("keep_firing_for", "keepFiringFor")})
-        if (const auto span = secondsOf(rule[member]); span > Duration{})
-            out += std::string("    ") + key + ": " + formatDuration(span) + "\n";
-    return out + mapText("labels", rule["labels"]) + mapText("annotations", rule["annotations"]);
+        if (const auto duration = durationFromSeconds(rule[member]); duration > Duration{})
+            out += std::string("    ") + key + ": " + formatDuration(duration) + "\n";
+    return out + formatRuleMapYaml("labels", rule["labels"]) + formatRuleMapYaml("annotations", rule["annotations"]);
 }
 
-std::string groupText(const json::Value& group, const std::string& configuration)
+std::string formatRuleGroupYaml(const json::Value& group, const std::string& configuration)
 {
     std::string out = "- name: " + yaml::quoteScalar(group["name"].text()) + "\n";
-    const auto interval = formatDuration(secondsOf(group["interval"]));
+    const auto interval = formatDuration(durationFromSeconds(group["interval"]));
     if (configuration.find("  evaluation_interval: " + interval + "\n") == std::string::npos)
         out += "  interval: " + interval + "\n";
     if (const double limit = group["limit"].numberOr(0); limit > 0)
         out += "  limit: " + std::to_string(static_cast<long long>(limit)) + "\n";
     out += "  rules:" + std::string(group["rules"].size() == 0 ? " []" : "") + "\n";
-    eachOf(group["rules"], [&](const json::Value& rule) { out += ruleText(rule); });
+    forEachElement(group["rules"], [&](const json::Value& rule) { out += formatRuleYaml(rule); });
     return out;
 }
 
-void readRules(const SeenServer& server, PrometheusFacts& facts)
+void readRules(const ObservedServer& server, PrometheusFacts& facts)
 {
-    const auto groups = server.value("/api/v1/rules")["groups"];
+    const auto groups = server.responseJson("/api/v1/rules")["groups"];
     facts.areRulesKnown = groups.array() != nullptr;
-    eachOf(groups, [&](const json::Value& group) {
+    forEachElement(groups, [&](const json::Value& group) {
         const auto path = group["file"].text();
-        auto file = std::ranges::find(facts.rules, path, &RuleFile::path);
+        auto file = std::ranges::find(facts.rules, path, &ReconstructedRuleFile::path);
         if (file == facts.rules.end())
             file = facts.rules.insert(file, {.path = path, .text = "groups:\n"});
-        file->text += groupText(group, facts.configuration);
-        eachOf(group["rules"], [&](const json::Value& rule) {
+        file->text += formatRuleGroupYaml(group, facts.configuration);
+        forEachElement(group["rules"], [&](const json::Value& rule) {
             if (rule["health"].text() == "err")
                 facts.failingRules[rule["name"].text()] = rule["lastError"].text();
-            eachOf(rule["alerts"], [&](const json::Value& alert) {
+            forEachElement(rule["alerts"], [&](const json::Value& alert) {
                 facts.alerts.push_back({.labels = readLabels(alert["labels"]),
-                    .annotations = readTexts(alert["annotations"]),
+                    .annotations = readStringMap(alert["annotations"]),
                     .state = alert["state"].text(),
                     .startsAt = readTime(alert["activeAt"]).value_or(Time{}),
                     .expression = rule["query"].text()});
@@ -118,18 +119,18 @@ void readRules(const SeenServer& server, PrometheusFacts& facts)
 }
 
 /// Strips the API path, which Prometheus includes when it reports the URL of an Alertmanager.
-std::string shortAddress(const std::string& url)
+std::string alertmanagerBaseUrl(const std::string& url)
 {
-    const auto address = alertmanagerAddress(url);
-    return address ? address->text() : withoutPasswords(url);
+    const auto address = alertmanagerBaseAddress(url);
+    return address ? address->text() : redactUrlPasswords(url);
 }
 
-void readTargets(const SeenServer& server, PrometheusFacts& facts)
+void readTargetFacts(const ObservedServer& server, PrometheusFacts& facts)
 {
-    const auto data = server.value("/api/v1/targets?state=active");
+    const auto data = server.responseJson("/api/v1/targets?state=active");
     facts.areTargetsKnown = data["activeTargets"].array() != nullptr;
-    eachOf(data["activeTargets"], [&](const json::Value& target) {
-        auto labels = readTexts(target["labels"]);
+    forEachElement(data["activeTargets"], [&](const json::Value& target) {
+        auto labels = readStringMap(target["labels"]);
         labels.erase("instance");
         labels.erase("job");
         facts.targets[target["scrapePool"].text()].push_back(
@@ -143,86 +144,86 @@ void readTargets(const SeenServer& server, PrometheusFacts& facts)
     });
 }
 
-void readSending(const SeenServer& server, PrometheusFacts& facts, Facts& out)
+void readAlertDelivery(const ObservedServer& server, PrometheusFacts& facts, ServerFacts& out)
 {
-    const auto told = server.value("/api/v1/alertmanagers")["activeAlertmanagers"];
-    facts.areAlertmanagersKnown = noteRead(told.array() != nullptr, "/api/v1/alertmanagers", out);
-    eachOf(told, [&](const json::Value& one) { facts.alertmanagers.push_back(shortAddress(one["url"].text())); });
-    eachOf(server.value(recentFailuresPath)["result"], [&](const json::Value& one) {
-        facts.recentFailures.push_back({.instance = one["metric"]["instance"].text(),
-            .integration = one["metric"]["integration"].text(),
-            .count = std::strtod(one["value"].at(1).text().c_str(), nullptr)});
+    const auto active = server.responseJson("/api/v1/alertmanagers")["activeAlertmanagers"];
+    facts.areAlertmanagersKnown = recordReadResult(active.array() != nullptr, "/api/v1/alertmanagers", out);
+    forEachElement(active,
+        [&](const json::Value& item) { facts.alertmanagers.push_back(alertmanagerBaseUrl(item["url"].text())); });
+    forEachElement(server.responseJson(recentFailuresPath)["result"], [&](const json::Value& item) {
+        facts.recentFailures.push_back({.instance = item["metric"]["instance"].text(),
+            .integration = item["metric"]["integration"].text(),
+            .count = std::strtod(item["value"].at(1).text().c_str(), nullptr)});
     });
-    const auto sent = sentOf(server);
-    if (!noteRead(sent.has_value(), "/metrics", out))
+    const auto sent = extractAlertSendCounters(server);
+    if (!recordReadResult(sent.has_value(), "/metrics", out))
         return;
     for (const auto& [url, count] : sent->requests)
-        facts.requests[shortAddress(url)] = count;
+        facts.requests[alertmanagerBaseUrl(url)] = count;
     facts.dropped = sent->dropped;
-    facts.isCountedForEach = sent->isCountedForEach;
+    facts.hasPerAlertmanagerQueues = sent->hasPerAlertmanagerQueues;
 }
 
 /// Returns a lower bound on the alerts that no Alertmanager accepted. Each alert enters every queue, so this is the
 /// largest queue's total minus what all of them accepted together.
-double droppedByAll(const std::map<std::string, Count>& alerts)
+double droppedByAll(const std::map<std::string, AttemptCounts>& alerts)
 {
-    double most = 0, taken = 0;
+    double maxPosted = 0, totalAccepted = 0;
     for (const auto& [url, count] : alerts) {
-        most = std::max(most, count.all);
-        taken += count.all - count.failed;
+        maxPosted = std::max(maxPosted, count.total);
+        totalAccepted += count.total - count.failed;
     }
-    return std::max(most - taken, 0.0);
+    return std::max(maxPosted - totalAccepted, 0.0);
 }
 
-} // namespace prometheus_facts
+} // namespace
 
-std::optional<Sent> sentOf(const SeenServer& prometheus)
+std::optional<AlertSendCounters> extractAlertSendCounters(const ObservedServer& prometheus)
 {
-    constexpr int countsAlerts = 301, hasQueues = 310; // Releases 3.1 and 3.10.
+    constexpr int firstCountingAlerts = 301, firstWithSeparateQueues = 310; // Releases 3.1 and 3.10.
     const std::string sent = "prometheus_notifications_sent_total", errors = "prometheus_notifications_errors_total",
                       dropped = "prometheus_notifications_dropped_total",
                       requests = "prometheus_notifications_latency_seconds_count";
-    const auto metrics = metricsOf(prometheus, {sent, errors, dropped, requests});
+    const auto metrics = parseServerMetrics(prometheus, {sent, errors, dropped, requests});
     if (!metrics)
         return std::nullopt;
-    const int release = prometheus_facts::numberOf(prometheus.release);
-    Sent out;
-    auto drops = metrics->by("alertmanager", dropped), failures = metrics->by("alertmanager", errors);
-    out.isCountedForEach = drops.empty() ? release >= hasQueues : !drops.contains("");
-    for (const auto& [url, count] : metrics->by("alertmanager", sent)) {
+    const int release = prometheusReleaseNumber(prometheus.release);
+    AlertSendCounters out;
+    auto drops = metrics->sumBy("alertmanager", dropped), failures = metrics->sumBy("alertmanager", errors);
+    out.hasPerAlertmanagerQueues = drops.empty() ? release >= firstWithSeparateQueues : !drops.contains("");
+    for (const auto& [url, count] : metrics->sumBy("alertmanager", sent)) {
         // With separate queues, only successes count as sent, and the drops include the errors.
         const double failed = std::max(failures[url], drops[url]);
-        out.alerts[url] = {.all = count + (out.isCountedForEach ? failed : 0), .failed = failed};
+        out.alerts[url] = {.total = count + (out.hasPerAlertmanagerQueues ? failed : 0), .failed = failed};
     }
-    out.dropped = out.isCountedForEach ? prometheus_facts::droppedByAll(out.alerts) : drops[""];
-    if (release >= countsAlerts) {
+    out.dropped = out.hasPerAlertmanagerQueues ? droppedByAll(out.alerts) : drops[""];
+    if (release >= firstCountingAlerts) {
         out.requests = out.alerts;
         return out;
     }
-    for (const auto& [url, count] : metrics->by("alertmanager", requests))
-        out.requests[url] = {.all = count, .failed = failures[url]};
+    for (const auto& [url, count] : metrics->sumBy("alertmanager", requests))
+        out.requests[url] = {.total = count, .failed = failures[url]};
     return out;
 }
 
-void readPrometheus(const SeenServer& server, Facts& out)
+void readPrometheusFacts(const ObservedServer& server, ServerFacts& out)
 {
-    using namespace prometheus_facts;
     PrometheusFacts facts;
-    facts.configuration = withEmptyValues(server.value("/api/v1/status/config")["yaml"].text());
-    noteRead(!facts.configuration.empty(), "/api/v1/status/config", out);
-    facts.flags = givenFlags(server);
-    noteRead(server.value("/api/v1/status/flags").object() != nullptr, "/api/v1/status/flags", out);
-    const auto runtime = server.value("/api/v1/status/runtimeinfo");
-    noteRead(runtime.object() != nullptr, "/api/v1/status/runtimeinfo", out);
-    facts.folder = runtime["CWD"].text();
+    facts.configuration = restoreEmptyRelabelValues(server.responseJson("/api/v1/status/config")["yaml"].text());
+    recordReadResult(!facts.configuration.empty(), "/api/v1/status/config", out);
+    facts.flags = nonDefaultFlags(server);
+    recordReadResult(server.responseJson("/api/v1/status/flags").object() != nullptr, "/api/v1/status/flags", out);
+    const auto runtime = server.responseJson("/api/v1/status/runtimeinfo");
+    recordReadResult(runtime.object() != nullptr, "/api/v1/status/runtimeinfo", out);
+    facts.workingDirectory = runtime["CWD"].text();
     out.startedAt = readTime(runtime["startTime"]);
-    if (const auto* isGood = runtime["reloadConfigSuccess"].boolean())
-        out.isReloaded = *isGood;
+    if (const auto* reloadSuccess = runtime["reloadConfigSuccess"].boolean())
+        out.lastReloadSucceeded = *reloadSuccess;
     readRules(server, facts);
-    noteRead(facts.areRulesKnown, "/api/v1/rules", out);
-    readTargets(server, facts);
-    noteRead(facts.areTargetsKnown, "/api/v1/targets?state=active", out);
-    readSending(server, facts, out);
+    recordReadResult(facts.areRulesKnown, "/api/v1/rules", out);
+    readTargetFacts(server, facts);
+    recordReadResult(facts.areTargetsKnown, "/api/v1/targets?state=active", out);
+    readAlertDelivery(server, facts, out);
     out.prometheus = std::move(facts);
 }
 

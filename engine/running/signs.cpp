@@ -4,58 +4,60 @@
 
 namespace halab::running {
 
-namespace signs_detail {
+namespace {
 
-constexpr double fewFailures = 3;
+constexpr double minSignificantFailures = 3;
 
-} // namespace signs_detail
+} // namespace
 
-bool doesFail(const Count& requests)
+bool hasSignificantFailures(const AttemptCounts& requests)
 {
-    constexpr double share = 0.05;
-    return requests.failed >= signs_detail::fewFailures && requests.failed >= requests.all * share;
+    constexpr double minFailureRatio = 0.05;
+    return requests.failed >= minSignificantFailures && requests.failed >= requests.total * minFailureRatio;
 }
 
-bool doRequestsFail(const PrometheusFacts& facts, const std::string& alertmanager)
+bool failsToSendAlertsTo(const PrometheusFacts& facts, const std::string& alertmanager)
 {
     const auto count = facts.requests.find(alertmanager);
-    const bool isTold = std::ranges::find(facts.alertmanagers, alertmanager) != facts.alertmanagers.end();
-    return isTold && count != facts.requests.end() && doesFail(count->second);
+    const bool isActive = std::ranges::find(facts.alertmanagers, alertmanager) != facts.alertmanagers.end();
+    return isActive && count != facts.requests.end() && hasSignificantFailures(count->second);
 }
 
-Failing failingOf(const AlertmanagerFacts& facts, const std::string& integration)
+IntegrationHealth assessIntegration(const AlertmanagerFacts& facts, const std::string& integration)
 {
     const auto found = facts.notifications.find(integration);
     if (found == facts.notifications.end() || !found->second.attempts)
-        return Failing::No;
-    const Notifications& its = found->second;
-    if (its.begun - its.failed - *its.delivered() < 1 || its.attempts->failed < signs_detail::fewFailures)
-        return Failing::No;
-    const bool keepsSomeBack = std::ranges::any_of(integrationsOf(facts.configuration),
-        [&](const IntegrationFact& one) { return one.kind == integration && !one.sendsResolved; });
-    const bool isWaiting = !keepsSomeBack || *its.delivered() == 0;
-    if (isWaiting && doesFail(*its.attempts))
-        return Failing::Yes;
-    return isWaiting || doesFail(*its.attempts) ? Failing::Perhaps : Failing::No;
+        return IntegrationHealth::Healthy;
+    const NotificationCounters& counters = found->second;
+    if (counters.started - counters.failed - *counters.delivered() < 1 ||
+        counters.attempts->failed < minSignificantFailures)
+        return IntegrationHealth::Healthy;
+    const bool suppressesResolved = std::ranges::any_of(parseIntegrations(facts.configuration),
+        [&](const IntegrationFact& configured) { return configured.kind == integration && !configured.sendsResolved; });
+    const bool isWaiting = !suppressesResolved || *counters.delivered() == 0;
+    if (isWaiting && hasSignificantFailures(*counters.attempts))
+        return IntegrationHealth::Failing;
+    return isWaiting || hasSignificantFailures(*counters.attempts) ? IntegrationHealth::PossiblyFailing
+                                                                   : IntegrationHealth::Healthy;
 }
 
-bool doesIntegrationFail(const AlertmanagerFacts& facts, const std::string& integration)
+bool isIntegrationFailing(const AlertmanagerFacts& facts, const std::string& integration)
 {
-    return failingOf(facts, integration) == Failing::Yes;
+    return assessIntegration(facts, integration) == IntegrationHealth::Failing;
 }
 
-bool mayLackUdp(const GossipFacts& gossip)
+bool isUdpCheckConclusive(const GossipFacts& gossip)
 {
-    constexpr double fewPings = 5, secondsApart = 3;
+    constexpr double minPings = 5, maxSecondsPerPing = 3;
     const double uptime = std::chrono::duration<double>(gossip.uptime).count();
-    const bool hadManyPings = gossip.pings >= fewPings && gossip.pings * secondsApart >= uptime;
+    const bool hadManyPings = gossip.pings >= minPings && gossip.pings * maxSecondsPerPing >= uptime;
     // Peers rebroadcast updates that are new to them, so about as many are received as were sent.
     return gossip.members > 1 && (hadManyPings || gossip.updatesSent > 2 * gossip.updatesReceived);
 }
 
-bool hearsNoUdp(const AlertmanagerFacts& facts)
+bool isUdpGossipBlocked(const AlertmanagerFacts& facts)
 {
-    return facts.gossip && mayLackUdp(*facts.gossip) && facts.gossip->unanswered >= pingPatience;
+    return facts.gossip && isUdpCheckConclusive(*facts.gossip) && facts.gossip->udpUnansweredFor >= udpPingTimeout;
 }
 
 } // namespace halab::running

@@ -9,31 +9,31 @@
 namespace halab::running {
 
 /// Returns whether at least 3 and at least 5% of the attempts failed, which is more than is normal during a startup.
-bool doesFail(const Count& requests);
+bool hasSignificantFailures(const AttemptCounts& requests);
 
 /// Returns whether `alertmanager` is one of `facts.alertmanagers`, and a significant share of the requests to it
 /// failed.
-bool doRequestsFail(const PrometheusFacts& facts, const std::string& alertmanager);
+bool failsToSendAlertsTo(const PrometheusFacts& facts, const std::string& alertmanager);
 
 /// Whether a notification is stuck because the attempts of its integration fail.
-enum class Failing {
+enum class IntegrationHealth {
     /// The counters show no stuck notification.
-    No,
+    Healthy,
     /// Only a small share of the attempts failed, or `send_resolved: false` may explain the undelivered notification.
-    Perhaps,
+    PossiblyFailing,
     /// A notification is undelivered, and a significant share of the attempts failed.
-    Yes,
+    Failing,
 };
-Failing failingOf(const AlertmanagerFacts& facts, const std::string& integration);
+IntegrationHealth assessIntegration(const AlertmanagerFacts& facts, const std::string& integration);
 /// Returns whether assessIntegration() yields IntegrationHealth::Failing.
-bool doesIntegrationFail(const AlertmanagerFacts& facts, const std::string& integration);
+bool isIntegrationFailing(const AlertmanagerFacts& facts, const std::string& integration);
 
 /// How long HA Lab waits for a ping to be answered over UDP. By default, an Alertmanager sends one per second.
-inline constexpr Duration pingPatience = std::chrono::seconds{5};
+inline constexpr Duration udpPingTimeout = std::chrono::seconds{5};
 /// Returns whether unanswered pings would prove that UDP is blocked: pings were frequent so far, or far fewer updates
 /// are received than sent.
-bool mayLackUdp(const GossipFacts& gossip);
+bool isUdpCheckConclusive(const GossipFacts& gossip);
 /// Returns whether gossip reaches this Alertmanager only over TCP.
-bool hearsNoUdp(const AlertmanagerFacts& facts);
+bool isUdpGossipBlocked(const AlertmanagerFacts& facts);
 
 } // namespace halab::running

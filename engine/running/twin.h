@@ -15,10 +15,10 @@ namespace halab::running {
 
 /// Returns the files of a lab folder with the copy. Whatever the servers do not report is filled in, and listed in the
 /// notes. Returns an error if the deployment cannot be converted to lab nodes.
-Result<deploy::ClusterFiles> twinOf(const Observation& observation, const std::string& title);
+Result<deploy::ClusterFiles> copyClusterAsLab(const ClusterObservation& observation, const std::string& title);
 
 /// Returns the copy as input for a drill, which supplies its own alerts and silences. Its source locations are the
 /// servers' web pages.
-Result<deploy::Subject> subjectOf(const Observation& observation);
+Result<deploy::DrillInput> copyClusterForDrill(const ClusterObservation& observation);
 
 } // namespace halab::running

@@ -10,16 +10,16 @@
 
 namespace halab::running {
 
-struct TwinMember {
-    const SeenServer* seen = nullptr;
+struct CopiedAlertmanager {
+    const ObservedServer* observed = nullptr;
     AlertmanagerFacts facts;
     std::string name; ///< The server's name in the deployment of the copy.
 };
 
 /// Reproduces broken gossip links and failing receivers in `cluster`. Returns notes for the user.
-std::vector<std::string> keepFaults(const std::vector<TwinMember>& members, deploy::ClusterNodes& cluster);
+std::vector<std::string> copyFaults(const std::vector<CopiedAlertmanager>& members, deploy::ClusterNodes& cluster);
 
 /// Adds the active silences to `cluster`, each with the duration that remains at `now`.
-void keepSilences(const std::vector<TwinMember>& members, Time now, deploy::ClusterNodes& cluster);
+void copySilences(const std::vector<CopiedAlertmanager>& members, Time now, deploy::ClusterNodes& cluster);
 
 } // namespace halab::running

@@ -18,34 +18,37 @@
 
 namespace halab::running {
 
-namespace twin_targets {
+namespace {
 
-using edit::EditedYaml;
+using edit::YamlEditor;
 using Lines = std::vector<std::string>;
 
-constexpr std::size_t targetsMax = 30; ///< A lab needs no more targets to show how a job behaves.
+constexpr std::size_t targetsPerJobMax = 30; ///< A lab needs no more targets to show how a job behaves.
 
-std::string placeOf(const Url& url) { return Endpoint{.host = url.host, .port = url.portOrDefault()}.toString(); }
+std::string formatEndpoint(const Url& url)
+{
+    return Endpoint{.host = url.host, .port = url.portOrDefault()}.toString();
+}
 
 /// Returns "host:port" with a host suffix that makes it unreachable in a lab.
-std::string unreachable(const Url& url)
+std::string unreachableEndpoint(const Url& url)
 {
     std::string host = url.host;
     std::ranges::replace(host, ':', '-');
-    return host + std::string(deploy::unreachableEnding) + ":" + std::to_string(url.portOrDefault());
+    return host + std::string(deploy::unreachableHostSuffix) + ":" + std::to_string(url.portOrDefault());
 }
 
 /// Returns whether the key is a service discovery or relabel_configs. With either, the actual targets differ from the
 /// listed ones.
-bool isDiscovery(const yaml::Member& member)
+bool isDiscoveryOrRelabelling(const yaml::Member& member)
 {
     return member.key.scalar.ends_with("_sd_configs") || member.key.scalar == "relabel_configs";
 }
 
-Status setTargets(EditedYaml& entry, const Lines& staticConfigs)
+Status replaceWithStaticConfigs(YamlEditor& entry, const Lines& staticConfigs)
 {
     for (const yaml::Member& member : std::vector(entry.root().members))
-        if (isDiscovery(member) || member.key.scalar == "static_configs")
+        if (isDiscoveryOrRelabelling(member) || member.key.scalar == "static_configs")
             HALAB_TRY(entry.removeMember({member.key.scalar}));
     return entry.addMembers({}, joined(staticConfigs, "\n"), {});
 }
@@ -54,7 +57,7 @@ Status setTargets(EditedYaml& entry, const Lines& staticConfigs)
 std::map<edit::YamlPath, std::string> staticTargets(const yaml::Node& entry)
 {
     std::map<edit::YamlPath, std::string> targets;
-    if (std::ranges::any_of(entry.members, isDiscovery))
+    if (std::ranges::any_of(entry.members, isDiscoveryOrRelabelling))
         return targets;
     const auto& groups = deploy::itemsOf(deploy::memberOf(&entry, "static_configs"));
     for (std::size_t group = 0; group < groups.size(); ++group) {
@@ -66,44 +69,44 @@ std::map<edit::YamlPath, std::string> staticTargets(const yaml::Node& entry)
 }
 
 /// Finds the Alertmanager that a static target names.
-auto namedIn(const std::string& value, const std::vector<Address>& all)
+auto findTargetAddress(const std::string& value, const std::vector<ServerAddress>& addresses)
 {
-    return std::ranges::find_if(all, [&](const Address& one) {
-        return value == placeOf(one.url) ||
-            (value == one.host() && (one.url.portOrDefault() == 80 || one.url.portOrDefault() == 443));
+    return std::ranges::find_if(addresses, [&](const ServerAddress& address) {
+        return value == formatEndpoint(address.url) ||
+            (value == address.host() && (address.url.portOrDefault() == 80 || address.url.portOrDefault() == 443));
     });
 }
 
 /// Replaces Alertmanager discovery in `file` with the discovered addresses, and makes the failing ones unreachable.
 Status setAlertmanagers(
-    EditedYaml& file, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
+    YamlEditor& file, const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
 {
     const edit::YamlPath list{"alerting", "alertmanagers"};
-    std::vector<Address> found, failing;
-    for (const std::string& one : facts.alertmanagers)
-        if (const auto address = readAddress(one)) {
+    std::vector<ServerAddress> found, failing;
+    for (const std::string& url : facts.alertmanagers)
+        if (const auto address = parseServerAddress(url)) {
             found.push_back(*address);
-            if (!doRequestsFail(facts, one))
+            if (!failsToSendAlertsTo(facts, url))
                 continue;
             failing.push_back(*address);
-            notes.push_back(filled(Words::tr("%1 fails to send alerts to %2, so it fails here, too. To mend that, "
-                                             "remove “%3” from its configuration and reload it."),
-                {name, one, deploy::unreachableEnding}));
+            notes.push_back(formatText(I18n::tr("%1 fails to send alerts to %2, so it fails here, too. To mend that, "
+                                                "remove “%3” from its configuration and reload it."),
+                {name, url, deploy::unreachableHostSuffix}));
         }
     for (const yaml::Node& entry : deploy::itemsOf(file.at(list))) // The remaining addresses were discovered.
         for (const auto& [path, target] : staticTargets(entry))
-            if (const auto listed = namedIn(target, found); listed != found.end())
+            if (const auto listed = findTargetAddress(target, found); listed != found.end())
                 found.erase(listed);
-    return file.editItems(list, [&](EditedYaml& entry) -> Status {
-        if (facts.areAlertmanagersKnown && std::ranges::any_of(entry.root().members, isDiscovery)) {
+    return file.editItems(list, [&](YamlEditor& entry) -> Status {
+        if (facts.areAlertmanagersKnown && std::ranges::any_of(entry.root().members, isDiscoveryOrRelabelling)) {
             Lines targets{"static_configs:", found.empty() ? "- targets: []" : "- targets:"};
-            for (const Address& one : std::exchange(found, {}))
-                targets.push_back("  - " + yaml::quoteScalar(placeOf(one.url)));
-            HALAB_TRY(setTargets(entry, targets));
+            for (const ServerAddress& address : std::exchange(found, {}))
+                targets.push_back("  - " + yaml::quoteScalar(formatEndpoint(address.url)));
+            HALAB_TRY(replaceWithStaticConfigs(entry, targets));
         }
         for (const auto& [path, target] : staticTargets(entry.root()))
-            if (const auto broken = namedIn(target, failing); broken != failing.end())
-                HALAB_TRY(entry.set(path, unreachable(broken->url), {}));
+            if (const auto broken = findTargetAddress(target, failing); broken != failing.end())
+                HALAB_TRY(entry.set(path, unreachableEndpoint(broken->url), {}));
         return {};
     });
 }
@@ -111,24 +114,26 @@ Status setAlertmanagers(
 bool isDown(const TargetFact& target) { return target.health == "down"; }
 
 /// Formats static targets for the jobs of one server, and records the changes for the user's notes.
-struct Jobs {
-    std::set<std::string> fixed, down, fromOtherFiles;
-    std::vector<std::string> cut;
+struct JobRewriter {
+    std::set<std::string> jobsMadeStatic, downInstances, jobsFromOtherFiles;
+    std::vector<std::string> truncationNotes;
 
     /// Returns the lines of `static_configs` for `targets`, with their labels after relabelling. `path` is the job's
     /// metrics path.
-    Lines listOf(const std::string& job, const std::string& path, std::vector<TargetFact> targets)
+    Lines formatStaticConfigs(const std::string& job, const std::string& path, std::vector<TargetFact> targets)
     {
-        if (targets.size() > targetsMax) {
-            cut.push_back(filled(Words::tr("The job %1 has %2 targets. Only the first %3 answer here."),
-                {job, std::to_string(targets.size()), std::to_string(targetsMax)}));
+        if (targets.size() > targetsPerJobMax) {
+            truncationNotes.push_back(formatText(I18n::tr("The job %1 has %2 targets. Only the first %3 answer here."),
+                {job, std::to_string(targets.size()), std::to_string(targetsPerJobMax)}));
             std::ranges::stable_partition(targets, isDown);
-            targets.resize(targetsMax);
+            targets.resize(targetsPerJobMax);
         }
         Lines out{targets.empty() ? "static_configs: []" : "static_configs:"};
         for (TargetFact& target : targets) {
             const auto url = parseUrl(target.url.empty() ? "http://" + target.address + path : target.url);
-            const std::string address = !url ? target.address : isDown(target) ? unreachable(*url) : placeOf(*url);
+            const std::string address = !url ? target.address
+                : isDown(target)             ? unreachableEndpoint(*url)
+                                             : formatEndpoint(*url);
             if (!target.job.empty() && target.job != job)
                 target.labels["job"] = target.job;
             if (!target.instance.empty() && target.instance != address)
@@ -136,7 +141,7 @@ struct Jobs {
             if (url && url->path != path)
                 target.labels["__metrics_path__"] = url->path;
             if (isDown(target))
-                down.insert(target.instance);
+                downInstances.insert(target.instance);
             out.push_back("- targets: [" + yaml::quoteScalar(address) + "]");
             if (!target.labels.empty())
                 out.emplace_back("  labels:");
@@ -149,61 +154,65 @@ struct Jobs {
 
 /// Replaces `scrape_config_files` with static jobs. Prometheus reports the targets of those jobs, but not their
 /// settings.
-Status addOtherJobs(EditedYaml& file, const std::map<std::string, std::vector<TargetFact>>& others, Jobs& jobs)
+Status inlineScrapeConfigFiles(
+    YamlEditor& file, const std::map<std::string, std::vector<TargetFact>>& targetsByJob, JobRewriter& jobs)
 {
     if (!file.has({"scrape_config_files"}))
         return {};
     HALAB_TRY(file.removeMember({"scrape_config_files"}));
     std::string items;
-    for (const auto& [job, targets] : others) {
-        jobs.fromOtherFiles.insert(job);
+    for (const auto& [job, targets] : targetsByJob) {
+        jobs.jobsFromOtherFiles.insert(job);
         items += "- job_name: " + yaml::quoteScalar(job) + "\n  " +
-            joined(jobs.listOf(job, "/metrics", targets), "\n  ") + "\n";
+            joined(jobs.formatStaticConfigs(job, "/metrics", targets), "\n  ") + "\n";
     }
-    return file.has({"scrape_configs"}) ? file.addItem({"scrape_configs"}, items, {}, EditedYaml::Where::First)
+    return file.has({"scrape_configs"}) ? file.addItem({"scrape_configs"}, items, {}, YamlEditor::InsertAt::First)
                                         : file.addMembers({}, "scrape_configs:\n" + items, {});
 }
 
-Status setScrapeTargets(EditedYaml& file, std::map<std::string, std::vector<TargetFact>> targetsByJob, Jobs& jobs)
+Status setScrapeTargets(
+    YamlEditor& file, std::map<std::string, std::vector<TargetFact>> targetsByJob, JobRewriter& jobs)
 {
-    const auto editJob = [&](EditedYaml& entry) -> Status {
+    const auto editJob = [&](YamlEditor& entry) -> Status {
         const yaml::Node *name = entry.at({"job_name"}), *path = entry.at({"metrics_path"});
         const std::string job = name != nullptr ? name->scalar : "";
         const auto found = targetsByJob.extract(job);
         const auto targets = found ? found.mapped() : std::vector<TargetFact>();
-        if (std::ranges::any_of(entry.root().members, isDiscovery))
-            jobs.fixed.insert(job);
-        if (!jobs.fixed.contains(job) && std::ranges::none_of(targets, isDown))
+        if (std::ranges::any_of(entry.root().members, isDiscoveryOrRelabelling))
+            jobs.jobsMadeStatic.insert(job);
+        if (!jobs.jobsMadeStatic.contains(job) && std::ranges::none_of(targets, isDown))
             return {};
-        return setTargets(
-            entry, jobs.listOf(job, path == nullptr || path->scalar.empty() ? "/metrics" : path->scalar, targets));
+        return replaceWithStaticConfigs(entry,
+            jobs.formatStaticConfigs(
+                job, path == nullptr || path->scalar.empty() ? "/metrics" : path->scalar, targets));
     };
     HALAB_TRY(file.editItems({"scrape_configs"}, editJob));
-    return addOtherJobs(file, targetsByJob, jobs);
+    return inlineScrapeConfigFiles(file, targetsByJob, jobs);
 }
 
-} // namespace twin_targets
+} // namespace
 
-std::string withFoundTargets(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
+std::string configWithStaticTargets(
+    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes)
 {
-    using namespace twin_targets;
-    Jobs jobs;
-    auto configuration = editConfiguration(facts.configuration, [&](EditedYaml& file) -> Status {
-        HALAB_TRY(setAlertmanagers(file, facts, name, notes));
+    JobRewriter jobs;
+    auto configuration = editConfiguration(facts.configuration, [&](YamlEditor& file) -> Status {
+        HALAB_TRY(setAlertmanagers(file, facts, serverName, notes));
         return facts.areTargetsKnown ? setScrapeTargets(file, facts.targets, jobs) : Status{};
     });
-    if (!jobs.down.empty())
-        notes.push_back(filled(Words::tr("%1 cannot scrape these targets, so they are down here, too: %2."),
-            {name, deploy::someOf(jobs.down)}));
-    if (!jobs.fixed.empty())
-        notes.push_back(filled(Words::tr("These jobs keep the targets and labels that they had when you copied them, "
-                                         "without discovery and relabelling: %1."),
-            {deploy::someOf(jobs.fixed)}));
-    if (!jobs.fromOtherFiles.empty())
-        notes.push_back(filled(Words::tr("Prometheus does not show the jobs of scrape_config_files. Here they have "
-                                         "their targets, and default settings: %1."),
-            {deploy::someOf(jobs.fromOtherFiles)}));
-    notes.insert(notes.end(), jobs.cut.begin(), jobs.cut.end());
+    if (!jobs.downInstances.empty())
+        notes.push_back(formatText(I18n::tr("%1 cannot scrape these targets, so they are down here, too: %2."),
+            {serverName, deploy::joinAbbreviated(jobs.downInstances)}));
+    if (!jobs.jobsMadeStatic.empty())
+        notes.push_back(
+            formatText(I18n::tr("These jobs keep the targets and labels that they had when you copied them, "
+                                "without discovery and relabelling: %1."),
+                {deploy::joinAbbreviated(jobs.jobsMadeStatic)}));
+    if (!jobs.jobsFromOtherFiles.empty())
+        notes.push_back(formatText(I18n::tr("Prometheus does not show the jobs of scrape_config_files. Here they have "
+                                            "their targets, and default settings: %1."),
+            {deploy::joinAbbreviated(jobs.jobsFromOtherFiles)}));
+    notes.insert(notes.end(), jobs.truncationNotes.begin(), jobs.truncationNotes.end());
     return configuration;
 }
 

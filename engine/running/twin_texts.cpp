@@ -13,13 +13,13 @@
 
 namespace halab::running {
 
-namespace twin_texts {
+namespace {
 
-constexpr std::size_t firingMax = 500;
+constexpr std::size_t copiedAlertsMax = 500;
 
 /// Formats labels or annotations as a YAML map under `key`, with template actions escaped. Returns an empty string if
 /// there are none.
-std::string mapText(const std::string& key, const std::map<std::string, std::string>& values)
+std::string formatEscapedMapYaml(const std::string& key, const std::map<std::string, std::string>& values)
 {
     std::string out;
     for (auto [name, value] : values) {
@@ -38,7 +38,7 @@ bool alwaysFires(const AlertFact& alert)
 
 /// Replaces the `app_…` and `api_url` settings of a Slack bot with Slack's public API URL. Alertmanager reports derived
 /// settings next to a bot's token, and a bot needs the URL inline rather than in a secret file.
-Status mendSlack(edit::EditedYaml& slack)
+Status repairSlackBotConfig(edit::YamlEditor& slack)
 {
     const auto valueOf = [&](const std::string& key) { return slack.at({key}) ? slack.at({key})->scalar : ""; };
     if (valueOf("app_token").empty() && valueOf("app_token_file").empty() && valueOf("update_message") != "true")
@@ -52,54 +52,55 @@ Status mendSlack(edit::EditedYaml& slack)
 /// Puts `path` first in the top-level list `key`.
 std::string withListedFile(const std::string& configuration, const std::string& key, const std::string& path)
 {
-    return editConfiguration(configuration, [&](edit::EditedYaml& file) -> Status {
+    return editConfiguration(configuration, [&](edit::YamlEditor& file) -> Status {
         const std::string item = "- " + yaml::quoteScalar(path);
         if (!deploy::itemsOf(file.at({key})).empty())
-            return file.addItem({key}, item, {}, edit::EditedYaml::Where::First);
+            return file.addItem({key}, item, {}, edit::YamlEditor::InsertAt::First);
         HALAB_TRY(file.removeMember({key}));
         return file.addMembers({}, key + ":\n" + item, {});
     });
 }
 
-} // namespace twin_texts
+} // namespace
 
-std::string rulesOfFiring(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes)
+std::string makeFiringAlertRules(
+    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes)
 {
     std::string out;
     std::size_t count = 0;
     for (const AlertFact& alert : facts.alerts) {
-        if (alert.state != "firing" || twin_texts::alwaysFires(alert) || ++count > twin_texts::firingMax)
+        if (alert.state != "firing" || alwaysFires(alert) || ++count > copiedAlertsMax)
             continue;
         std::map<std::string, std::string> labels;
         for (const auto& [label, value] : alert.labels)
             labels.emplace(label, value);
-        const auto own = labels.extract("alertname");
-        out += "  - alert: " + yaml::quoteScalar(own ? own.mapped() : "") + "\n    expr: vector(1)\n" +
-            twin_texts::mapText("labels", labels) + twin_texts::mapText("annotations", alert.annotations);
+        const auto alertName = labels.extract("alertname");
+        out += "  - alert: " + yaml::quoteScalar(alertName ? alertName.mapped() : "") + "\n    expr: vector(1)\n" +
+            formatEscapedMapYaml("labels", labels) + formatEscapedMapYaml("annotations", alert.annotations);
     }
     if (count > 0)
         notes.push_back(
-            filled(Words::tr("%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml."),
-                {std::to_string(std::min(count, twin_texts::firingMax)), std::to_string(count), name}));
+            formatText(I18n::tr("%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml."),
+                {std::to_string(std::min(count, copiedAlertsMax)), std::to_string(count), serverName}));
     return out.empty()
         ? out
         : "# Alerts that fired when this cluster was copied. To resolve one, remove it and reload Prometheus.\n"
           "groups:\n- name: " +
-            std::string(firingGroup) + "\n  rules:\n" + out;
+            std::string(firingRuleGroupName) + "\n  rules:\n" + out;
 }
 
-std::string editConfiguration(const std::string& configuration, const std::function<Status(edit::EditedYaml&)>& change)
+std::string editConfiguration(const std::string& configuration, const std::function<Status(edit::YamlEditor&)>& change)
 {
-    auto file = edit::EditedYaml::open(configuration, "configuration");
+    auto file = edit::YamlEditor::open(configuration, "configuration");
     return file && change(*file) ? edit::textOf(file->lines()) : configuration;
 }
 
 std::string withRuleFile(const std::string& configuration, const std::string& path)
 {
-    return twin_texts::withListedFile(configuration, "rule_files", path);
+    return withListedFile(configuration, "rule_files", path);
 }
 
-std::string withoutIdleDefaults(const std::string& configuration)
+std::string withoutUnusedDefaults(const std::string& configuration)
 {
     static const std::set<std::string> blocks{"runtime:", "otlp:"};
     static const std::set<std::string> lines{"  always_scrape_classic_histograms: false",
@@ -109,10 +110,10 @@ std::string withoutIdleDefaults(const std::string& configuration)
         "  telegram_api_url: https://api.telegram.org", "  webex_api_url: https://webexapis.com/v1/messages",
         "  rocketchat_api_url: https://open.rocket.chat/", "  slack_app_url: https://slack.com/api/chat.postMessage"};
     std::string out;
-    bool isIdle = false;
+    bool isInUnusedBlock = false;
     for (const std::string& line : edit::splitLines(configuration)) {
-        isIdle = line.starts_with(' ') ? isIdle : blocks.contains(line);
-        if (!isIdle && !lines.contains(line))
+        isInUnusedBlock = line.starts_with(' ') ? isInUnusedBlock : blocks.contains(line);
+        if (!isInUnusedBlock && !lines.contains(line))
             out += line + "\n";
     }
     return out;
@@ -123,9 +124,9 @@ std::string withSecretFiles(const std::string& configuration)
     constexpr std::string_view secret = "url: <secret>";
     std::string out;
     int count = 0; // Each URL gets its own file.
-    const std::string withSlackUrls = editConfiguration(configuration, [](edit::EditedYaml& file) {
+    const std::string withSlackUrls = editConfiguration(configuration, [](edit::YamlEditor& file) {
         return file.editItems({"receivers"},
-            [](edit::EditedYaml& receiver) { return receiver.editItems({"slack_configs"}, twin_texts::mendSlack); });
+            [](edit::YamlEditor& receiver) { return receiver.editItems({"slack_configs"}, repairSlackBotConfig); });
     });
     for (const std::string& line : edit::splitLines(withSlackUrls)) {
         if (line.ends_with("_file: \"\"") || line.starts_with("  slack_app_token"))
@@ -142,12 +143,13 @@ std::string withSecretFiles(const std::string& configuration)
     return out;
 }
 
-std::string missingTemplates(const std::string& configuration)
+std::string makeStandInTemplates(const std::string& configuration)
 {
-    constexpr std::string_view use = "template \"";
+    constexpr std::string_view templateCall = "template \"";
     std::set<std::string> names;
-    for (auto at = configuration.find(use); at != std::string::npos; at = configuration.find(use, at)) {
-        at += use.size();
+    for (auto at = configuration.find(templateCall); at != std::string::npos;
+         at = configuration.find(templateCall, at)) {
+        at += templateCall.size();
         names.insert(configuration.substr(at, configuration.find('"', at) - at));
     }
     std::string out;
@@ -159,7 +161,7 @@ std::string missingTemplates(const std::string& configuration)
 
 std::string withTemplateFile(const std::string& configuration, const std::string& path)
 {
-    return twin_texts::withListedFile(configuration, "templates", path);
+    return withListedFile(configuration, "templates", path);
 }
 
 } // namespace halab::running

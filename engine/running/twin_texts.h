@@ -13,24 +13,26 @@
 namespace halab::running {
 
 /// Applies `change` to a configuration. If that fails, returns the configuration unchanged, for its loader to report.
-std::string editConfiguration(const std::string& configuration, const std::function<Status(edit::EditedYaml&)>& change);
+std::string editConfiguration(const std::string& configuration, const std::function<Status(edit::YamlEditor&)>& change);
 
 /// Returns prometheus.yml with service discovery replaced by the targets and Alertmanagers that the server has
 /// discovered. Those that it cannot reach get unreachable addresses. Describes the changes in `notes`.
-std::string withFoundTargets(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes);
+std::string configWithStaticTargets(
+    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes);
 
 /// The name of the rule group that makeFiringAlertRules() generates.
-inline constexpr std::string_view firingGroup = "fired when this cluster was copied";
+inline constexpr std::string_view firingRuleGroupName = "fired when this cluster was copied";
 
 /// Returns a rule file that immediately fires the alerts that are firing on the server, except those whose own rule
 /// always fires. Returns an empty string if there are none.
-std::string rulesOfFiring(const PrometheusFacts& facts, const std::string& name, std::vector<std::string>& notes);
+std::string makeFiringAlertRules(
+    const PrometheusFacts& facts, const std::string& serverName, std::vector<std::string>& notes);
 /// Returns the configuration with `path` added to `rule_files`.
 std::string withRuleFile(const std::string& configuration, const std::string& path);
 
 /// Returns the configuration without the keys that newer servers print with their defaults, and that a lab does not
 /// use.
-std::string withoutIdleDefaults(const std::string& configuration);
+std::string withoutUnusedDefaults(const std::string& configuration);
 
 /// Returns alertmanager.yml with each `<secret>` URL replaced by a `…_file` setting. The cluster builder creates those
 /// files.
@@ -38,7 +40,7 @@ std::string withSecretFiles(const std::string& configuration);
 
 /// Returns stand-in definitions for the custom templates that alertmanager.yml uses, because the API does not expose
 /// template files. Each prints the status and the alert name. Returns an empty string if there are none.
-std::string missingTemplates(const std::string& configuration);
+std::string makeStandInTemplates(const std::string& configuration);
 /// Returns the configuration with `path` added to `templates`.
 std::string withTemplateFile(const std::string& configuration, const std::string& path);
 

@@ -7,111 +7,112 @@
 
 namespace halab::running {
 
-namespace watch_detail {
+namespace {
 
 /// Limit on how much is read from the end of a log file that already has content.
 constexpr std::uint64_t historyBytesMax = std::uint64_t{32} * 1024 * 1024;
-constexpr std::size_t pieceBytes = std::size_t{1024} * 1024;
+constexpr std::size_t logChunkBytes = std::size_t{1024} * 1024;
 /// Limit on the log chunks that are buffered until the first poll has finished.
-constexpr std::size_t earlyMax = 4096;
+constexpr std::size_t earlyChunksMax = 4096;
 
-} // namespace watch_detail
+} // namespace
 
-Watch::Watch(Host& host, WatchOptions options)
+WatchLoop::WatchLoop(Host& host, WatchOptions options)
     : m_host(host)
     , m_options(std::move(options))
-    , m_asker(host, m_options.asker)
-    , m_observer(host, m_asker)
+    , m_apiClient(host, m_options.apiClient)
+    , m_observer(host, m_apiClient)
 {
     for (const auto& server : m_options.servers)
         m_observer.add(server);
 }
 
-void Watch::start(std::function<void()> looked)
+void WatchLoop::start(std::function<void()> onPolled)
 {
-    m_looked = std::move(looked);
-    meet();
+    m_onPolled = std::move(onPolled);
+    runInitialPolls();
 }
 
-void Watch::meet()
+void WatchLoop::runInitialPolls()
 {
-    const auto met = [this](Observation seen) {
-        m_seen = std::move(seen);
-        if (follow()) // Adding a server may change the names of the others.
-            return meet();
-        if (withoutDoubles(m_seen).servers.size() == m_seen.servers.size())
-            return take(m_seen);
+    const auto onInitialPoll = [this](ClusterObservation polled) {
+        m_observation = std::move(polled);
+        if (addDiscoveredServers()) // Adding a server may change the names of the others.
+            return runInitialPolls();
+        if (withoutDuplicateServers(m_observation).servers.size() == m_observation.servers.size())
+            return onObservation(m_observation);
         // Two servers may have the same start time. A full poll distinguishes them by flags and configuration.
-        m_observer.look([this](const Observation& /*all*/) {
-            m_observer.dropDoubles();
-            look();
+        m_observer.poll([this](const ClusterObservation& /*all*/) {
+            m_observer.removeDuplicateServers();
+            poll();
         });
     };
-    m_observer.look(met, watchedPaths);
+    m_observer.poll(onInitialPoll, watchedPaths);
 }
 
-void Watch::look()
+void WatchLoop::poll()
 {
-    m_observer.look([this](Observation seen) { take(std::move(seen)); }, watchedPaths);
+    m_observer.poll([this](ClusterObservation polled) { onObservation(std::move(polled)); }, watchedPaths);
 }
 
 /// Adds the discovered servers to the observer, if that is enabled. Returns whether any was added.
-bool Watch::follow()
+bool WatchLoop::addDiscoveredServers()
 {
-    const auto further = m_options.follows ? furtherServers(m_seen) : std::vector<Further>();
-    bool areMore = false;
-    for (const auto& one : further)
-        areMore = m_observer.add(one.address, one.namedBy) || areMore;
-    return areMore;
+    const auto discovered =
+        m_options.followsDiscoveredServers ? discoverServers(m_observation) : std::vector<DiscoveredServer>();
+    bool wasAnyAdded = false;
+    for (const auto& server : discovered)
+        wasAnyAdded = m_observer.add(server.address, server.discoveredBy) || wasAnyAdded;
+    return wasAnyAdded;
 }
 
-void Watch::take(Observation seen)
+void WatchLoop::onObservation(ClusterObservation polled)
 {
-    m_seen = std::move(seen);
-    if (m_hasLooked)
+    m_observation = std::move(polled);
+    if (m_hasPolled)
         readLogs();
-    m_watcher.take(m_seen, m_host.clock().now());
-    if (!std::exchange(m_hasLooked, true)) { // Logs can only be attributed to servers after the first poll.
-        for (const auto& piece : std::exchange(m_early, {}))
-            m_watcher.addLog(piece.name, piece.server, piece.text);
+    m_watcher.addObservation(m_observation, m_host.clock().now());
+    if (!std::exchange(m_hasPolled, true)) { // Logs can only be attributed to servers after the first poll.
+        for (const auto& chunk : std::exchange(m_earlyChunks, {}))
+            m_watcher.addLog(chunk.name, chunk.server, chunk.text);
         readLogs();
     }
-    m_next = m_host.clock().after(m_options.interval, [this] { look(); });
-    m_looked();
+    m_pollTimer = m_host.clock().after(m_options.interval, [this] { poll(); });
+    m_onPolled();
 }
 
-void Watch::addLog(const std::string& name, const std::string& server, std::string_view piece)
+void WatchLoop::addLog(const std::string& name, const std::string& server, std::string_view chunk)
 {
-    if (m_hasLooked)
-        m_watcher.addLog(name, server, piece);
-    else if (m_early.size() < watch_detail::earlyMax)
-        m_early.push_back({.name = name, .server = server, .text = std::string(piece)});
+    if (m_hasPolled)
+        m_watcher.addLog(name, server, chunk);
+    else if (m_earlyChunks.size() < earlyChunksMax)
+        m_earlyChunks.push_back({.name = name, .server = server, .text = std::string(chunk)});
 }
 
-void Watch::readLogs()
+void WatchLoop::readLogs()
 {
     for (const auto& log : m_options.logs)
         readLog(log);
 }
 
-void Watch::readLog(const LogFile& log)
+void WatchLoop::readLog(const WatchedLogFile& log)
 {
     const auto size = m_host.disk().size(log.path);
     if (!size) {
-        m_logTroubles[log.path] = size.error().message;
+        m_logErrors[log.path] = size.error().message;
         return;
     }
-    m_logTroubles.erase(log.path);
-    const auto [known, isNew] = m_read.emplace(log.path, *size - std::min(*size, watch_detail::historyBytesMax));
-    auto& at = known->second;
-    if (at > *size) // The file was rotated or truncated.
-        at = 0;
-    while (at < *size) {
-        const auto piece = m_host.disk().readRange(log.path, at, watch_detail::pieceBytes);
-        if (!piece || piece->empty())
+    m_logErrors.erase(log.path);
+    const auto [entry, isNew] = m_logOffsets.emplace(log.path, *size - std::min(*size, historyBytesMax));
+    auto& offset = entry->second;
+    if (offset > *size) // The file was rotated or truncated.
+        offset = 0;
+    while (offset < *size) {
+        const auto chunk = m_host.disk().readRange(log.path, offset, logChunkBytes);
+        if (!chunk || chunk->empty())
             return;
-        m_watcher.addLog(log.path, log.server, *piece);
-        at += piece->size();
+        m_watcher.addLog(log.path, log.server, *chunk);
+        offset += chunk->size();
     }
 }
 

@@ -11,17 +11,17 @@
 namespace halab::running {
 
 /// Returns lines that describe the cluster's servers, alerts and connections.
-std::vector<std::string> stateText(const Watcher& watcher);
-std::string stateJson(const Watcher& watcher);
+std::vector<std::string> formatClusterState(const ClusterWatcher& watcher);
+std::string formatClusterStateJson(const ClusterWatcher& watcher);
 /// Returns a line for each endpoint that could not be read in `poll`: "alertmanager-1: /api/v2/alerts answers with
 /// status 429".
-std::vector<std::string> unreadText(const Look& look);
+std::vector<std::string> formatReadErrors(const ClusterPoll& poll);
 
 /// Returns a line with the event and where it was observed, or that it was inferred. Returns std::nullopt for low-level
 /// events that are not printed.
-std::optional<std::string> eventText(const Event& event, std::size_t nameColumns);
-std::string eventJson(const Event& event);
+std::optional<std::string> formatWatchEvent(const Event& event, std::size_t nameWidth);
+std::string formatWatchEventJson(const Event& event);
 /// Returns the length of the longest server name, for formatWatchEvent().
-std::size_t nameColumns(const Watcher& watcher);
+std::size_t serverNameWidth(const ClusterWatcher& watcher);
 
 } // namespace halab::running

@@ -13,225 +13,239 @@
 
 namespace halab::running {
 
-namespace watched_server_detail {
+namespace {
 
-constexpr char alertsOfRules[] = "/api/v1/alerts", targets[] = "/api/v1/targets?state=active",
-               alertmanagers[] = "/api/v1/alertmanagers", runtime[] = "/api/v1/status/runtimeinfo",
-               status[] = "/api/v2/status", alerts[] = "/api/v2/alerts", groups[] = "/api/v2/alerts/groups",
-               silences[] = "/api/v2/silences", metrics[] = "/metrics";
+constexpr char ruleAlertsEndpoint[] = "/api/v1/alerts", targetsEndpoint[] = "/api/v1/targets?state=active",
+               alertmanagersEndpoint[] = "/api/v1/alertmanagers", runtimeInfoEndpoint[] = "/api/v1/status/runtimeinfo",
+               statusEndpoint[] = "/api/v2/status", alertsEndpoint[] = "/api/v2/alerts",
+               alertGroupsEndpoint[] = "/api/v2/alerts/groups", silencesEndpoint[] = "/api/v2/silences",
+               metricsEndpoint[] = "/metrics";
 /// Queries the start times of the scraped Prometheus and Alertmanager servers:
 ///   process_start_time_seconds and on(instance) (alertmanager_build_info or prometheus_build_info)
-constexpr char starts[] = "/api/v1/query?query=process_start_time_seconds%20and%20on%28instance%29%20%28"
-                          "alertmanager_build_info%20or%20prometheus_build_info%29";
-constexpr char ownStart[] = "process_start_time_seconds";
+constexpr char startTimesQueryPath[] = "/api/v1/query?query=process_start_time_seconds%20and%20on%28instance%29%20%28"
+                                       "alertmanager_build_info%20or%20prometheus_build_info%29";
+constexpr char processStartMetric[] = "process_start_time_seconds";
 
-Time timeOf(const json::Value& text) { return readTime(text).value_or(Time{}); }
+Time readTimeOrEpoch(const json::Value& text) { return readTime(text).value_or(Time{}); }
 
 /// Calls `visitor` with the parsed response for `path`. Does nothing if it could not be read.
-void read(const SeenServer& server, std::string_view path, const std::function<void(const json::Value&)>& use)
+void visitResponseJson(
+    const ObservedServer& server, std::string_view path, const std::function<void(const json::Value&)>& visitor)
 {
-    if (const auto value = server.value(path); !value.isNull())
-        use(value);
+    if (const auto value = server.responseJson(path); !value.isNull())
+        visitor(value);
 }
 
 /// Records in `out` that `topic` was read, or why it was not. Returns `isRead`.
-bool note(bool isRead, Topic topic, const SeenServer& server, std::string_view path, WatchedServer& out)
+bool recordTopicResult(
+    bool isRead, WatchTopic topic, const ObservedServer& server, std::string_view path, WatchedServer& out)
 {
     if (isRead)
-        out.everRead.insert(topic);
+        out.topicsEverRead.insert(topic);
     else
-        out.unread[topic] = server.whyUnread(path);
+        out.readErrors[topic] = server.describeReadFailure(path);
     return isRead;
 }
 
 /// Sets the start time. After a restart, also resets the counters, because they start at 0 even if this poll cannot
 /// read them.
-void setStart(Time start, WatchedServer& out)
+void updateStartTime(Time start, WatchedServer& out)
 {
     if (std::exchange(out.startedAt, start) >= start)
         return;
-    out.prometheus.sent = {};
+    out.prometheus.sendCounters = {};
     out.alertmanager.notifications.clear();
 }
 
 void readRuleAlerts(const json::Value& data, WatchedServer& out)
 {
     out.alerts.clear();
-    eachOf(data["alerts"], [&out](const json::Value& one) {
-        const auto labels = readLabels(one["labels"]);
-        out.alerts[model::fingerprintText(labels.fingerprint())] = {
-            .labels = labels, .isFiring = one["state"].text() == "firing", .since = timeOf(one["activeAt"])};
+    forEachElement(data["alerts"], [&out](const json::Value& item) {
+        const auto labels = readLabels(item["labels"]);
+        out.alerts[model::fingerprintText(labels.fingerprint())] = {.labels = labels,
+            .isFiring = item["state"].text() == "firing",
+            .activeSince = readTimeOrEpoch(item["activeAt"])};
     });
 }
 
-void readTargets(const json::Value& data, WatchedPrometheus& out)
+void readWatchedTargets(const json::Value& data, WatchedPrometheus& out)
 {
     out.targets.clear();
-    eachOf(data["activeTargets"], [&out](const json::Value& one) {
-        if (one["health"].text() == "unknown") // not scraped yet
+    forEachElement(data["activeTargets"], [&out](const json::Value& item) {
+        if (item["health"].text() == "unknown") // not scraped yet
             return;
-        out.targets[one["scrapeUrl"].text()] = {.job = one["labels"]["job"].text(),
-            .instance = one["labels"]["instance"].text(),
-            .isUp = one["health"].text() == "up",
-            .error = one["lastError"].text(),
-            .scrapedAt = timeOf(one["lastScrape"])};
+        out.targets[item["scrapeUrl"].text()] = {.job = item["labels"]["job"].text(),
+            .instance = item["labels"]["instance"].text(),
+            .isUp = item["health"].text() == "up",
+            .error = item["lastError"].text(),
+            .scrapedAt = readTimeOrEpoch(item["lastScrape"])};
     });
 }
 
-void readStarts(const json::Value& data, WatchedPrometheus& out)
+void readScrapedStartTimes(const json::Value& data, WatchedPrometheus& out)
 {
-    out.starts.clear();
-    eachOf(data["result"], [&out](const json::Value& one) {
-        out.starts[one["metric"]["instance"].text()] = std::strtod(one["value"].at(1).text().c_str(), nullptr);
+    out.scrapedStartTimes.clear();
+    forEachElement(data["result"], [&out](const json::Value& item) {
+        out.scrapedStartTimes[item["metric"]["instance"].text()] =
+            std::strtod(item["value"].at(1).text().c_str(), nullptr);
     });
 }
 
-void readPrometheus(const SeenServer& server, WatchedServer& out)
+void updatePrometheusState(const ObservedServer& server, WatchedServer& out)
 {
-    auto& its = out.prometheus;
-    if (const auto data = server.value(runtime); note(!data.isNull(), Topic::Start, server, runtime, out)) {
-        setStart(timeOf(data["startTime"]), out);
-        its.configuredAt = timeOf(data["lastConfigTime"]);
-        its.isConfigured = data["reloadConfigSuccess"].boolOr(true);
+    auto& state = out.prometheus;
+    if (const auto data = server.responseJson(runtimeInfoEndpoint);
+        recordTopicResult(!data.isNull(), WatchTopic::RuntimeStatus, server, runtimeInfoEndpoint, out)) {
+        updateStartTime(readTimeOrEpoch(data["startTime"]), out);
+        state.configLoadedAt = readTimeOrEpoch(data["lastConfigTime"]);
+        state.lastReloadSucceeded = data["reloadConfigSuccess"].boolOr(true);
     }
-    if (const auto data = server.value(alertsOfRules); note(!data.isNull(), Topic::Alerts, server, alertsOfRules, out))
+    if (const auto data = server.responseJson(ruleAlertsEndpoint);
+        recordTopicResult(!data.isNull(), WatchTopic::Alerts, server, ruleAlertsEndpoint, out))
         readRuleAlerts(data, out);
-    if (const auto data = server.value(targets); note(!data.isNull(), Topic::Targets, server, targets, out))
-        readTargets(data, its);
-    read(server, alertmanagers, [&](const json::Value& data) {
-        its.alertmanagers.clear();
-        eachOf(
-            data["activeAlertmanagers"], [&](const json::Value& one) { its.alertmanagers.insert(one["url"].text()); });
+    if (const auto data = server.responseJson(targetsEndpoint);
+        recordTopicResult(!data.isNull(), WatchTopic::Targets, server, targetsEndpoint, out))
+        readWatchedTargets(data, state);
+    visitResponseJson(server, alertmanagersEndpoint, [&](const json::Value& data) {
+        state.alertmanagers.clear();
+        forEachElement(data["activeAlertmanagers"],
+            [&](const json::Value& item) { state.alertmanagers.insert(item["url"].text()); });
     });
-    read(server, starts, [&](const json::Value& data) { readStarts(data, its); });
-    if (auto sent = sentOf(server); note(sent.has_value(), Topic::Counters, server, metrics, out))
-        its.sent = std::move(*sent);
+    visitResponseJson(
+        server, startTimesQueryPath, [&](const json::Value& data) { readScrapedStartTimes(data, state); });
+    if (auto sent = extractAlertSendCounters(server);
+        recordTopicResult(sent.has_value(), WatchTopic::Counters, server, metricsEndpoint, out))
+        state.sendCounters = std::move(*sent);
 }
 
-void readReceivers(const std::string& text, WatchedAlertmanager& out)
+void updateIntegrations(const std::string& configuration, WatchedAlertmanager& out)
 {
-    const auto hash = std::hash<std::string>{}(text);
-    if (std::exchange(out.configuration, hash) != hash)
-        out.integrations = integrationsOf(text);
+    const auto hash = std::hash<std::string>{}(configuration);
+    if (std::exchange(out.configHash, hash) != hash)
+        out.integrations = parseIntegrations(configuration);
 }
 
-void readStatus(const json::Value& data, WatchedServer& out)
+void readAlertmanagerStatus(const json::Value& data, WatchedServer& out)
 {
-    auto& its = out.alertmanager;
-    setStart(timeOf(data["uptime"]), out);
-    its.ownName = data["cluster"]["name"].text();
-    its.clusterStatus = data["cluster"]["status"].text();
-    its.peers.clear();
-    eachOf(data["cluster"]["peers"],
-        [&its](const json::Value& peer) { its.peers[peer["name"].text()] = peer["address"].text(); });
-    readReceivers(data["config"]["original"].text(), its);
+    auto& state = out.alertmanager;
+    updateStartTime(readTimeOrEpoch(data["uptime"]), out);
+    state.gossipName = data["cluster"]["name"].text();
+    state.clusterStatus = data["cluster"]["status"].text();
+    state.peers.clear();
+    forEachElement(data["cluster"]["peers"],
+        [&state](const json::Value& peer) { state.peers[peer["name"].text()] = peer["address"].text(); });
+    updateIntegrations(data["config"]["original"].text(), state);
 }
 
-void readGroups(const json::Value& list, WatchedAlertmanager& out)
+void readAlertGroups(const json::Value& list, WatchedAlertmanager& out)
 {
     out.groups.clear();
-    eachOf(list, [&out](const json::Value& one) {
+    forEachElement(list, [&out](const json::Value& item) {
         auto& group = out.groups.emplace_back();
-        group.labels = readLabels(one["labels"]).toString();
-        group.receiver = one["receiver"]["name"].text();
-        eachOf(one["alerts"], [&group](const json::Value& alert) {
+        group.labels = readLabels(item["labels"]).toString();
+        group.receiver = item["receiver"]["name"].text();
+        forEachElement(item["alerts"], [&group](const json::Value& alert) {
             if (alert["status"]["state"].text() != "suppressed")
                 group.alerts.insert(alert["fingerprint"].text());
         });
     });
 }
 
-void readAlertmanager(const SeenServer& server, WatchedServer& out)
+void updateAlertmanagerState(const ObservedServer& server, WatchedServer& out)
 {
-    auto& its = out.alertmanager;
-    if (const auto data = server.value(status); note(!data.isNull(), Topic::Start, server, status, out))
-        readStatus(data, out);
-    if (const auto list = server.value(groups); note(list.array() != nullptr, Topic::Groups, server, groups, out))
-        readGroups(list, its);
-    const Facts facts = factsOf(server);
-    const AlertmanagerFacts& said = *facts.alertmanager;
-    if (note(said.alerts.has_value(), Topic::Alerts, server, alerts, out)) {
+    auto& state = out.alertmanager;
+    if (const auto data = server.responseJson(statusEndpoint);
+        recordTopicResult(!data.isNull(), WatchTopic::RuntimeStatus, server, statusEndpoint, out))
+        readAlertmanagerStatus(data, out);
+    if (const auto list = server.responseJson(alertGroupsEndpoint);
+        recordTopicResult(list.array() != nullptr, WatchTopic::Groups, server, alertGroupsEndpoint, out))
+        readAlertGroups(list, state);
+    const ServerFacts facts = extractFacts(server);
+    const AlertmanagerFacts& reported = *facts.alertmanager;
+    if (recordTopicResult(reported.alerts.has_value(), WatchTopic::Alerts, server, alertsEndpoint, out)) {
         out.alerts.clear();
-        for (const auto& [fingerprint, alert] : *said.alerts)
+        for (const auto& [fingerprint, alert] : *reported.alerts)
             out.alerts[fingerprint] = {.labels = alert.labels,
                 .isMuted = alert.state == "suppressed",
-                .since = alert.startsAt,
+                .activeSince = alert.startsAt,
                 .updatedAt = alert.updatedAt,
                 .silencedBy = alert.silencedBy,
                 .inhibitedBy = alert.inhibitedBy,
                 .receivers = alert.receivers};
     }
-    if (note(said.silences.has_value(), Topic::Silences, server, silences, out)) {
-        its.silences.clear();
-        for (const auto& [id, silence] : *said.silences)
-            its.silences[id] = {.matchers = silence.matchers,
+    if (recordTopicResult(reported.silences.has_value(), WatchTopic::Silences, server, silencesEndpoint, out)) {
+        state.silences.clear();
+        for (const auto& [id, silence] : *reported.silences)
+            state.silences[id] = {.matchers = silence.matchers,
                 .state = silence.state,
                 .createdBy = silence.createdBy,
                 .comment = silence.comment,
                 .updatedAt = silence.updatedAt,
                 .endsAt = silence.endsAt};
     }
-    if (note(!facts.unread.contains(metrics), Topic::Counters, server, metrics, out))
-        its.notifications = said.notifications;
+    if (recordTopicResult(
+            !facts.unreadPaths.contains(metricsEndpoint), WatchTopic::Counters, server, metricsEndpoint, out))
+        state.notifications = reported.notifications;
 }
 
-} // namespace watched_server_detail
+} // namespace
 
 int WatchedAlertmanager::position() const
 {
-    const auto own = peers.find(ownName);
+    const auto own = peers.find(gossipName);
     return own == peers.end() ? -1 : static_cast<int>(std::distance(peers.begin(), own));
 }
 
 std::optional<double> WatchedAlertmanager::delivered() const
 {
     std::optional<double> out;
-    for (const auto& [integration, figures] : notifications) {
-        if (!figures.attempts && figures.begun > 0)
+    for (const auto& [integration, counters] : notifications) {
+        if (!counters.attempts && counters.started > 0)
             return std::nullopt;
-        out = out.value_or(0) + figures.delivered().value_or(0);
+        out = out.value_or(0) + counters.delivered().value_or(0);
     }
     return out;
 }
 
-std::size_t WatchedServer::firing() const
+std::size_t WatchedServer::firingAlertCount() const
 {
-    return static_cast<std::size_t>(std::ranges::count_if(alerts, [](const auto& one) { return one.second.isFiring; }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(alerts, [](const auto& entry) { return entry.second.isFiring; }));
 }
 
-std::string WatchedServer::troubleText() const
+std::string WatchedServer::errorText() const
 {
     // Shortens "dial tcp 10.0.0.5:9090: connect: connection refused" to its last part. Other errors stay complete.
-    const auto last = trouble.starts_with("dial ") ? trouble.rfind(": ") : std::string::npos;
-    const auto why = last == std::string::npos ? trouble : trouble.substr(last + 2);
-    return absence != Absence::Down ? trouble : filled(Words::tr("does not answer: %1"), {why});
+    const auto last = error.starts_with("dial ") ? error.rfind(": ") : std::string::npos;
+    const auto reason = last == std::string::npos ? error : error.substr(last + 2);
+    return unavailableReason != UnavailableReason::Down ? error : formatText(I18n::tr("does not answer: %1"), {reason});
 }
 
-std::vector<std::string> watchedPaths(deploy::Kind kind)
+std::vector<std::string> watchedPaths(deploy::ServerKind kind)
 {
-    using namespace watched_server_detail;
-    if (kind == deploy::Kind::Prometheus)
-        return {runtime, alertsOfRules, targets, alertmanagers, starts, metrics};
-    return {status, alerts, groups, silences, metrics};
+    if (kind == deploy::ServerKind::Prometheus)
+        return {runtimeInfoEndpoint, ruleAlertsEndpoint, targetsEndpoint, alertmanagersEndpoint, startTimesQueryPath,
+            metricsEndpoint};
+    return {statusEndpoint, alertsEndpoint, alertGroupsEndpoint, silencesEndpoint, metricsEndpoint};
 }
 
-WatchedServer readServer(const SeenServer& server, WatchedServer before)
+WatchedServer updateWatchedServer(const ObservedServer& server, WatchedServer before)
 {
     auto out = std::move(before);
-    out.isUp = server.answered();
-    out.trouble = server.trouble;
-    out.absence = server.absence;
-    out.unread.clear();
+    out.isUp = server.isAvailable();
+    out.error = server.error;
+    out.unavailableReason = server.unavailableReason;
+    out.readErrors.clear();
     if (!out.isUp)
         return out;
     out.kind = server.kind;
     out.release = server.release;
-    if (const auto metrics = metricsOf(server, {watched_server_detail::ownStart}))
-        out.start = metrics->sum(watched_server_detail::ownStart);
-    if (out.kind == deploy::Kind::Prometheus)
-        watched_server_detail::readPrometheus(server, out);
+    if (const auto metrics = parseServerMetrics(server, {processStartMetric}))
+        out.processStartSeconds = metrics->sum(processStartMetric);
+    if (out.kind == deploy::ServerKind::Prometheus)
+        updatePrometheusState(server, out);
     else
-        watched_server_detail::readAlertmanager(server, out);
+        updateAlertmanagerState(server, out);
     return out;
 }
 

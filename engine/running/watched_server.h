@@ -18,11 +18,11 @@
 namespace halab::running {
 
 /// An active alert of a watched Prometheus or Alertmanager.
-struct HeldAlert {
+struct WatchedAlert {
     model::Labels labels;
     bool isFiring = true; ///< If false, the alert is pending.
     bool isMuted = false; ///< Whether the alert is silenced or inhibited.
-    Time since{};
+    Time activeSince{};
     Time updatedAt{}; ///< Only set by Alertmanager.
     /// Silence IDs, alert fingerprints and receiver names, respectively.
     std::vector<std::string> silencedBy{}, inhibitedBy{}, receivers{};
@@ -30,46 +30,46 @@ struct HeldAlert {
     std::string name() const { return std::string(labels.get(model::alertNameLabel)); }
 };
 
-struct ScrapeTarget {
+struct WatchedTarget {
     std::string job, instance;
     bool isUp = false;
     std::string error;
     Time scrapedAt{};
 };
 
-struct HeldSilence {
+struct WatchedSilence {
     /// Matchers and state look like {alertname="InstanceDown"} and "active".
     std::string matchers, state, createdBy, comment;
     Time updatedAt{}, endsAt{};
 };
 
 /// An aggregation group: the alerts that a receiver gets in one notification.
-struct HeldGroup {
+struct WatchedAlertGroup {
     std::string labels, receiver; ///< The group labels, such as {job="app"}, and the receiver name.
     std::set<std::string> alerts; ///< The fingerprints of the alerts that are not muted.
 };
 
 struct WatchedPrometheus {
-    Time configuredAt{};
-    bool isConfigured = true;
+    Time configLoadedAt{};
+    bool lastReloadSucceeded = true;
     std::set<std::string> alertmanagers; ///< The URLs to which it sends alerts.
-    std::map<std::string, ScrapeTarget> targets; ///< Keyed by scrape URL.
-    Sent sent;
+    std::map<std::string, WatchedTarget> targets; ///< Keyed by scrape URL.
+    AlertSendCounters sendCounters;
     /// The process_start_time_seconds of each Prometheus and Alertmanager that it scrapes, keyed by "host:port".
-    std::map<std::string, double> starts;
+    std::map<std::string, double> scrapedStartTimes;
 };
 
 struct WatchedAlertmanager {
-    std::string ownName; ///< Its own peer name in the cluster.
+    std::string gossipName; ///< Its own peer name in the cluster.
     std::string clusterStatus; ///< "ready", "settling" or "disabled".
     /// Maps each member's gossip name to its gossip address, including its own. The order is that of the peer
     /// positions.
     std::map<std::string, std::string> peers;
-    std::map<std::string, HeldSilence> silences; ///< Keyed by ID.
-    std::vector<HeldGroup> groups;
-    std::map<std::string, Notifications> notifications; ///< Keyed by integration type, such as "webhook".
+    std::map<std::string, WatchedSilence> silences; ///< Keyed by ID.
+    std::vector<WatchedAlertGroup> groups;
+    std::map<std::string, NotificationCounters> notifications; ///< Keyed by integration type, such as "webhook".
     std::vector<IntegrationFact> integrations;
-    std::size_t configuration = 0; ///< Avoids parsing an unchanged configuration again.
+    std::size_t configHash = 0; ///< Avoids parsing an unchanged configuration again.
 
     /// Returns the zero-based peer position, which determines the peer wait, or -1 if it is unknown.
     int position() const;
@@ -78,33 +78,34 @@ struct WatchedAlertmanager {
 };
 
 /// A part of a server's state that is read from its own endpoint, and so can fail separately.
-enum class Topic { Start, Alerts, Targets, Silences, Groups, Counters };
+enum class WatchTopic { RuntimeStatus, Alerts, Targets, Silences, Groups, Counters };
 
 struct WatchedServer {
-    deploy::Kind kind = deploy::Kind::Other; ///< The result of the last successful identification.
+    deploy::ServerKind kind = deploy::ServerKind::Other; ///< The result of the last successful identification.
     bool isUp = false;
-    std::string trouble; ///< Why the server is unavailable. Empty if it is up.
-    Absence absence = Absence::Down; ///< Only meaningful if `isUp` is false.
+    std::string error; ///< Why the server is unavailable. Empty if it is up.
+    UnavailableReason unavailableReason = UnavailableReason::Down; ///< Only meaningful if `isUp` is false.
     std::string release;
     Time startedAt{};
     /// The metric process_start_time_seconds. It identifies the process, because two servers rarely share a value.
-    double start = 0;
-    std::map<std::string, HeldAlert> alerts; ///< Keyed by fingerprint.
+    double processStartSeconds = 0;
+    std::map<std::string, WatchedAlert> alerts; ///< Keyed by fingerprint.
     WatchedPrometheus prometheus;
     WatchedAlertmanager alertmanager;
-    std::map<Topic, std::string> unread; ///< The topics that the last poll could not read, with the reason.
-    std::set<Topic> everRead; ///< The topics that any poll has read. Only these can be compared with the next poll.
+    std::map<WatchTopic, std::string> readErrors; ///< The topics that the last poll could not read, with the reason.
+    /// The topics that any poll has read. Only these can be compared with the next poll.
+    std::set<WatchTopic> topicsEverRead;
 
     /// Returns whether the last poll read `topic`.
-    bool knows(Topic topic) const { return isUp && !unread.contains(topic); }
-    std::size_t firing() const;
-    std::string troubleText() const; ///< Returns `error` for display: "does not answer: connection refused".
+    bool hasCurrentData(WatchTopic topic) const { return isUp && !readErrors.contains(topic); }
+    std::size_t firingAlertCount() const;
+    std::string errorText() const; ///< Returns `error` for display: "does not answer: connection refused".
 };
 
 /// Returns the paths to request from a watched server of this kind in each poll.
-std::vector<std::string> watchedPaths(deploy::Kind kind);
+std::vector<std::string> watchedPaths(deploy::ServerKind kind);
 
 /// Returns the state `before`, updated with the responses in `server`.
-WatchedServer readServer(const SeenServer& server, WatchedServer before);
+WatchedServer updateWatchedServer(const ObservedServer& server, WatchedServer before);
 
 } // namespace halab::running

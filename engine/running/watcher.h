@@ -16,49 +16,49 @@
 
 namespace halab::running {
 
-class Watcher {
+class ClusterWatcher {
 public:
-    Watcher();
+    ClusterWatcher();
 
     /// Appends a chunk of an Alertmanager's log. Its lines become events with the next poll. `logName` is the file path
     /// or "-". `server` names the server that wrote it; if empty, it is inferred from the lines or `logName`.
-    void addLog(const std::string& log, const std::string& server, std::string_view piece);
+    void addLog(const std::string& logName, const std::string& server, std::string_view chunk);
     /// Processes a poll that finished at `time`. The first call must precede addLog(), because log lines are attributed
     /// to the polled servers.
-    void take(const Observation& seen, Time time);
+    void addObservation(const ClusterObservation& observation, Time time);
 
     /// Returns the snapshot of the last poll.
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
-    const Look& look() const { return m_look; }
-    const Who& who() const { return m_who; }
+    const ClusterPoll& lastPoll() const { return m_lastPoll; }
+    const ServerNameResolver& nameResolver() const { return m_nameResolver; }
     /// Returns the events since the last call, sorted by time. IDs start at 1 and continue across calls.
     std::vector<Event> takeEvents();
-    const LogBook& logs() const { return m_logs; }
+    const LogCollector& logs() const { return m_logs; }
 
 private:
     /// Returns the name of the server that wrote a log line.
-    std::string ownerOf(const explain::Origin& origin, const std::string& log) const;
-    std::string receiverOf(const std::string& group) const;
+    std::string resolveLogOwner(const explain::LogOrigin& origin, const std::string& logName) const;
+    std::string receiverOfGroup(const std::string& groupKey) const;
     /// Returns the new log events, except those that the server's API reports more reliably.
-    std::vector<Event> loggedEvents();
-    bool isStartTold(const Event& event, const Look& before) const;
+    std::vector<Event> takeLogEvents();
+    bool isStartAlreadyLogged(const Event& event, const ClusterPoll& before) const;
     /// Numbers and queues `events`. Drops those from before the first poll, and adjusts timestamps so that none
     /// precedes an event that was already queued.
     void addEvents(std::vector<Event> events);
 
-    Look m_look;
-    Who m_who;
-    Notified m_notified;
-    Picture m_picture;
-    LogBook m_logs;
-    std::map<std::string, std::string> m_owners; ///< Maps a log name to the server that the user specified for it.
+    ClusterPoll m_lastPoll;
+    ServerNameResolver m_nameResolver;
+    NotificationTracker m_notificationTracker;
+    WatchSnapshotBuilder m_snapshotBuilder;
+    LogCollector m_logs;
+    std::map<std::string, std::string> m_logOwners; ///< Maps a log name to the server that the user specified for it.
     /// The last start of each server according to its log, keyed by server name.
-    std::map<std::string, Time> m_startsLogged;
+    std::map<std::string, Time> m_loggedStartTimes;
     lab::SnapshotPtr m_snapshot;
     std::vector<Event> m_events;
-    Time m_startedAt = zeroTime, m_told = zeroTime;
-    EventId m_last = 0;
-    std::uint64_t m_serial = 0;
+    Time m_startedAt = zeroTime, m_lastEventTime = zeroTime;
+    EventId m_lastEventId = 0;
+    std::uint64_t m_snapshotSerial = 0;
 };
 
 } // namespace halab::running

@@ -10,29 +10,31 @@
 
 namespace halab::running {
 
-class Who {
+class ServerNameResolver {
 public:
     /// Records the identifiers that `server` reports. Earlier ones are retained, because logs still mention the old
     /// name of a restarted member.
-    void learn(const SeenServer& server, const WatchedServer& facts);
+    void update(const ObservedServer& server, const WatchedServer& facts);
     /// Returns the name of the watched server with this gossip name. For another peer, returns its gossip address if
     /// known, or else the start of `gossipName`.
-    std::string peer(const std::string& nameInGossip) const;
+    std::string peerDisplayName(const std::string& gossipName) const;
     /// Returns the name of the watched server at `url`, or an empty string if there is none.
-    std::string at(const std::string& url) const;
+    std::string serverAtUrl(const std::string& url) const;
     /// Returns the node name for a job's targets in the topology view: `name`, prefixed with "job " if a server has the
     /// same name.
-    std::string job(const std::string& name) const;
+    std::string jobNodeName(const std::string& name) const;
 
 private:
-    std::string startedAt(const std::string& place) const;
+    std::string findServerByStartTime(const std::string& hostPort) const;
 
-    std::map<std::string, std::string> m_members;
-    std::map<std::string, std::string> m_addresses;
-    std::map<std::string, std::string> m_places;
-    std::map<std::string, std::string> m_hosts;
-    std::map<std::string, double> m_starts; ///< The process_start_time_seconds that each server reports itself.
-    std::map<std::string, double> m_scraped; ///< The process_start_time_seconds that a Prometheus has scraped.
+    std::map<std::string, std::string> m_serverByGossipName;
+    std::map<std::string, std::string> m_addressByGossipName;
+    std::map<std::string, std::string> m_serverByHostPort;
+    std::map<std::string, std::string> m_gossipHostByServer;
+    /// The process_start_time_seconds that each server reports itself.
+    std::map<std::string, double> m_startTimeByServer;
+    /// The process_start_time_seconds that a Prometheus has scraped.
+    std::map<std::string, double> m_scrapedStartTimeByHostPort;
 };
 
 } // namespace halab::running

@@ -13,7 +13,7 @@
 
 namespace halab::links {
 
-enum class Kind {
+enum class ShareLinkKind {
     Step, ///< A step of an exercise. The lab solves the steps before it.
     Cluster, ///< A custom cluster, from its start.
     Moment, ///< A point in time of a simulated run.
@@ -21,30 +21,32 @@ enum class Kind {
 };
 
 /// Maps paths to contents, like RecordedLab::files. Paths look like "lab.yaml" or "../../conf/rules.yml".
-using Files = std::map<std::string, std::string>;
+using LinkFiles = std::map<std::string, std::string>;
 
-struct Link {
-    Kind kind = Kind::Step;
-    Files files = {}; ///< If empty, the link refers to the built-in exercise that the journal names.
+struct ShareLink {
+    ShareLinkKind kind = ShareLinkKind::Step;
+    LinkFiles files = {}; ///< If empty, the link refers to the built-in exercise that the journal names.
     lab::journal::Journal journal = {};
-    std::string step = {}; ///< Only used by ShareLinkKind::Step.
-    lab::journal::Place until = {}; ///< The position at which the replay stops. Not used by ShareLinkKind::Step.
-    std::uint64_t digest = 0; ///< The digest of the trace at the end of the replay, as computed by the link's creator.
+    std::string stepId = {}; ///< Only used by ShareLinkKind::Step.
+    /// The position at which the replay stops. Not used by ShareLinkKind::Step.
+    lab::journal::JournalPosition until = {};
+    /// The digest of the trace at the end of the replay, as computed by the link's creator.
+    std::uint64_t traceDigest = 0;
     /// Only the headline and the story are set. They come from the link's creator, and are not verified.
-    lab::drill::Finding finding = {};
+    lab::drill::DrillFinding finding = {};
 };
 
-inline constexpr std::size_t lettersMax = 32'000; ///< In characters. A longer link is shared as a file.
+inline constexpr std::size_t linkLengthMax = 32'000; ///< In characters. A longer link is shared as a file.
 /// Limit on the characters of a link that is shared as a file.
-inline constexpr std::size_t fileLettersMax = 500'000;
-inline constexpr std::size_t unpackedMax = 8UL * 1024 * 1024;
-inline constexpr std::size_t filesMax = 200, pathBytesMax = 200, nodesMax = 60, entriesMax = 50'000;
+inline constexpr std::size_t linkFileLengthMax = 500'000;
+inline constexpr std::size_t unpackedBytesMax = 8UL * 1024 * 1024;
+inline constexpr std::size_t filesMax = 200, pathBytesMax = 200, nodesMax = 60, journalEntriesMax = 50'000;
 /// Limits on the lines of a finding's story, and on the size of each of its texts.
 inline constexpr std::size_t storyLinesMax = 100, sentenceBytesMax = 1000;
 /// Limit on the trace events of a replay.
 inline constexpr std::uint64_t eventsMax = 2'000'000;
 /// Limit on the simulated time of a replay.
 inline constexpr std::chrono::hours labTimeMax{6};
-inline constexpr std::chrono::seconds workMax{60}; ///< Limit on the real time that a replay may take.
+inline constexpr std::chrono::seconds computeTimeMax{60}; ///< Limit on the real time that a replay may take.
 
 } // namespace halab::links

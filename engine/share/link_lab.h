@@ -12,23 +12,24 @@
 namespace halab::links {
 
 /// Loads the files that the lab in `folder` uses, with its texts in the user's language.
-Result<lab::RecordedLab> labIn(const std::string& folder, const std::string& timing);
+Result<lab::RecordedLab> loadLabFromFolder(const std::string& folder, const std::string& timing);
 /// Returns the lab from the link's own files or, if it has none, the exercise in `labsFolder` that it names.
-Result<lab::RecordedLab> labOf(const Link& link, const std::string& labsFolder);
+Result<lab::RecordedLab> loadLinkLab(const ShareLink& link, const std::string& labsFolder);
 
 /// Writes the lab's files below `folder`. Returns the lab's folder, whose path isFromLink() recognizes.
-Result<std::string> layOut(const lab::RecordedLab& lab, const std::string& folder);
+Result<std::string> writeLinkLab(const lab::RecordedLab& lab, const std::string& folder);
 /// Returns whether the session's lab came from a link. Such a lab runs only in the simulated world, and is neither
 /// saved nor counted as progress.
 bool isFromLink(const lab::SessionOptions& options);
 
 /// Returns a draft of a link to a step of an exercise.
-Link stepDraft(const lab::RecordedLab& lab, std::uint64_t seed, const std::string& step);
+ShareLink makeStepDraft(const lab::RecordedLab& lab, std::uint64_t seed, const std::string& stepId);
 /// Returns a draft of a link to a custom cluster. `files` are the session's nodes as lab files.
-Link clusterDraft(const std::string& id, const Files& files, std::uint64_t seed);
+ShareLink makeClusterDraft(const std::string& labId, const LinkFiles& files, std::uint64_t seed);
 /// Returns a draft of a link that replays `journal` up to `until`.
-Link momentDraft(const lab::RecordedLab& lab, lab::journal::Journal journal, const lab::journal::Place& until);
+ShareLink makeMomentDraft(
+    const lab::RecordedLab& lab, lab::journal::Journal journal, const lab::journal::JournalPosition& until);
 /// Returns a draft of a link that replays the run of a drill finding.
-Link findingDraft(const lab::drill::Scenario& scenario, const lab::drill::Finding& finding);
+ShareLink makeFindingDraft(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding);
 
 } // namespace halab::links

@@ -11,38 +11,38 @@
 
 namespace halab::links {
 
-struct MadeLink {
-    Link link;
+struct CreatedLink {
+    ShareLink link;
     /// The encoded link, which follows the "#" of the URL.
     std::string fragment = {};
     std::string title = {}; ///< The title of the lab.
-    std::vector<std::string> removed = {}; ///< A line for each redaction. The lines contain no secrets.
-    bool departs = false; ///< True if the replay was seen to differ from the draft's original run.
+    std::vector<std::string> removals = {}; ///< A line for each redaction. The lines contain no secrets.
+    bool divergesFromDraft = false; ///< True if the replay was seen to differ from the draft's original run.
 };
 
 /// Creates a link incrementally. It must only be used on the thread that first calls advance().
 class LinkMaker {
 public:
     /// If the draft is an unmodified exercise of `labsFolder`, the link names it instead of embedding its files.
-    LinkMaker(Link draft, std::string labsFolder);
+    LinkMaker(ShareLink draft, std::string labsFolder);
 
     /// Works for one short time slice. Returns std::nullopt if more calls are needed, otherwise the link or an error.
-    std::optional<Result<MadeLink>> advance();
+    std::optional<Result<CreatedLink>> advance();
     /// Returns the progress from 0 to 1.
-    double done() const;
+    double progress() const;
 
 private:
-    Status begin();
-    void take(const Arrival& arrival);
-    bool tryWithoutLooks();
+    Status redactAndStartReplay();
+    void applyReplayResult(const LinkReplayResult& replay);
+    bool startReplayWithoutReads();
 
-    MadeLink m_made;
+    CreatedLink m_result;
     std::string m_labsFolder;
     std::unique_ptr<LinkPlayer> m_player;
-    bool m_isSecondRun = false;
+    bool m_isReplayingWithoutReads = false;
 };
 
 /// Returns whether the entry is a GET request or the cancellation of a request.
-bool isLook(const lab::journal::Entry& entry);
+bool isReadOnlyEntry(const lab::journal::JournalEntry& entry);
 
 } // namespace halab::links

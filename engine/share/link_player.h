@@ -14,12 +14,12 @@
 namespace halab::links {
 
 /// The state at the end of a link's replay.
-struct Arrival {
+struct LinkReplayResult {
     lab::RecordedLab lab;
     /// Has the positions of this replay, so that replaying the journal reproduces it exactly.
     lab::journal::Journal journal;
-    lab::journal::Place place;
-    std::uint64_t digest = 0;
+    lab::journal::JournalPosition position;
+    std::uint64_t traceDigest = 0;
     std::string recording = {}; ///< The content of a recording file. Only set for a link to a finding.
 };
 
@@ -27,29 +27,30 @@ struct Arrival {
 class LinkPlayer {
 public:
     /// `computeBudget` limits the real time that the replay may take.
-    LinkPlayer(Link link, std::string labsFolder, Duration work = workMax);
+    LinkPlayer(ShareLink link, std::string labsFolder, Duration computeBudget = computeTimeMax);
 
     /// Replays for about 80 ms. Returns std::nullopt if more calls are needed, otherwise the result or an error with a
     /// message for the user.
-    std::optional<Result<Arrival>> advance();
-    double done() const; ///< Returns the progress from 0 to 1.
+    std::optional<Result<LinkReplayResult>> advance();
+    double progress() const; ///< Returns the progress from 0 to 1.
 
 private:
-    Status open();
-    Result<bool> goOn(); ///< Runs a few simulation steps. Returns true if the replay is complete.
-    bool passTo(const lab::journal::Place& place);
-    Result<Arrival> arrive();
+    Status openSession();
+    Result<bool> replayBatch(); ///< Runs a few simulation steps. Returns true if the replay is complete.
+    bool advanceTowards(const lab::journal::JournalPosition& position);
+    Result<LinkReplayResult> makeResult();
 
-    Link m_link;
+    ShareLink m_link;
     std::string m_labsFolder;
-    Duration m_workLeft;
+    Duration m_computeBudgetLeft;
     lab::RecordedLab m_lab;
-    std::unique_ptr<lab::journal::JournaledSession> m_run;
-    lab::journal::Journal m_done; ///< The entries that were replayed so far, with their positions in this replay.
+    std::unique_ptr<lab::journal::JournaledSession> m_session;
+    /// The entries that were replayed so far, with their positions in this replay.
+    lab::journal::Journal m_replayedJournal;
 };
 
 /// Calls advance() on a LinkPlayer or LinkMaker until it finishes, and returns its result.
-template <class Job> auto finished(Job job)
+template <class Job> auto runToCompletion(Job job)
 {
     for (;;)
         if (auto result = job.advance())

@@ -12,20 +12,20 @@
 namespace halab::links {
 
 /// Returns the URL fragment for `link`, without the "#".
-std::string fragmentOf(const Link& link);
+std::string encodeLink(const ShareLink& link);
 /// Returns the URL fragment for an already serialized link.
-std::string packed(std::string_view contents);
+std::string encodePayload(std::string_view payload);
 
 /// Returns whether `text` contains the start of a link, with or without a URL before it. The link may be truncated.
-bool isLink(std::string_view text);
+bool containsLink(std::string_view text);
 /// Returns the still encoded fragment in `text`. Removes what mail and chat programs add: line breaks, quote markers,
 /// percent-encoding and surrounding text.
-Result<std::string> fragmentIn(std::string_view text);
+Result<std::string> extractFragment(std::string_view text);
 /// Decodes the link in `text`, and enforces the limits of link.h that can be checked without a replay. The error has a
 /// message for the user.
-Result<Link> readLink(std::string_view text);
+Result<ShareLink> decodeLink(std::string_view text);
 
 /// Formats a digest as 16 hexadecimal digits.
-std::string digestText(std::uint64_t digest);
+std::string formatDigest(std::uint64_t digest);
 
 } // namespace halab::links

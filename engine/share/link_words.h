@@ -10,8 +10,8 @@ namespace halab::links {
 
 /// Returns a text with the seed, the finding, and each action with its time and arguments. Texts from the link are not
 /// sanitized.
-std::string actionsOf(const Link& link);
+std::string describeLink(const ShareLink& link);
 /// Returns a message that says whether a replay with the trace digest `digest` matches the run of the link's creator.
-std::string verdictOn(const Link& link, std::uint64_t digest);
+std::string describeDigestMatch(const ShareLink& link, std::uint64_t digest);
 
 } // namespace halab::links

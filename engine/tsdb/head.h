@@ -102,7 +102,7 @@ public:
     Appender appender() { return Appender(*this); }
 
     /// How readers see what several replicas have sent, from now on (replicas.h).
-    void readReplicas(const ReplicaReading& reading);
+    void readReplicas(const ReplicaDedupOptions& reading);
 
     /// Series that match all (every series if there is no matcher) and overlap the window (both ends included).
     Selection select(const std::vector<model::Matcher>& matchers, std::int64_t mint, std::int64_t maxt,

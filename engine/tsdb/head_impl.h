@@ -75,7 +75,7 @@ struct Head::Impl {
     std::map<SeriesRef, SeriesRef> aliases; ///< of a replay: second names
     std::size_t unknownReferences = 0;
     Exemplars exemplars;
-    ReplicaReading replicas;
+    ReplicaDedupOptions replicas;
 
     CommitLog* log_ = nullptr;
     CommitLog* lateLog = nullptr;

@@ -110,12 +110,12 @@ const std::shared_ptr<const Intervals>* Head::Impl::deletedOf(SeriesRef ref) con
     return found == deleted.end() ? nullptr : &found->second;
 }
 
-void Head::readReplicas(const ReplicaReading& reading) { m_impl->replicas = reading; }
+void Head::readReplicas(const ReplicaDedupOptions& reading) { m_impl->replicas = reading; }
 
 Selection Head::select(const std::vector<model::Matcher>& matchers, std::int64_t mint, std::int64_t maxt, Want want,
     Order order) const
 {
-    if (m_impl->replicas.changesNothing())
+    if (m_impl->replicas.isDisabled())
         return selectStored(matchers, mint, maxt, samplesFor(want), order);
     const auto read = want == Want::Labels ? Want::Labels : Want::Samples;
     return withoutReplicas(selectStored(matchers, mint, maxt, read, order), m_impl->replicas, want, order);
@@ -179,13 +179,13 @@ std::vector<std::string_view> Head::labelNames(const std::vector<model::Matcher>
     else
         for (const auto ref : m_impl->index.select(matchers))
             addNames(names, m_impl->find(ref)->labels());
-    std::erase(names, m_impl->replicas.label);
-    return sortedTexts(names);
+    std::erase(names, m_impl->replicas.replicaLabel);
+    return sortUniqueStrings(names);
 }
 
 std::vector<std::string_view> Head::labelValues(std::string_view name, const std::vector<model::Matcher>& matchers) const
 {
-    if (!name.empty() && name == m_impl->replicas.label)
+    if (!name.empty() && name == m_impl->replicas.replicaLabel)
         return {};
     if (matchers.empty())
         return m_impl->index.values(name);
@@ -193,7 +193,7 @@ std::vector<std::string_view> Head::labelValues(std::string_view name, const std
     for (const auto ref : m_impl->index.select(matchers))
         if (const auto value = m_impl->find(ref)->labels().get(name); !value.empty())
             values.push_back(value);
-    return sortedTexts(values);
+    return sortUniqueStrings(values);
 }
 
 } // namespace halab::tsdb

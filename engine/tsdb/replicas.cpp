@@ -12,13 +12,13 @@ namespace halab::tsdb {
 namespace {
 
 /// The penalty in milliseconds while the distance between samples is still unknown.
-constexpr std::int64_t firstPenalty = 5000;
+constexpr std::int64_t initialPenalty = 5000;
 constexpr std::size_t chunkSamplesMax = 60'000;
 
 /// A read position in the samples of one replica.
-class Replica {
+class ReplicaCursor {
 public:
-    explicit Replica(const std::vector<model::Sample>& samples)
+    explicit ReplicaCursor(const std::vector<model::Sample>& samples)
         : m_samples(samples)
     {
     }
@@ -28,27 +28,27 @@ public:
         while (m_next < m_samples.size() && m_samples[m_next].t < t)
             ++m_next;
     }
-    const model::Sample* next() const { return m_next < m_samples.size() ? &m_samples[m_next] : nullptr; }
+    const model::Sample* peek() const { return m_next < m_samples.size() ? &m_samples[m_next] : nullptr; }
     /// Returns the next sample, which must exist, with the counter offset added. Staleness markers stay unchanged.
-    model::Sample raised() const
+    model::Sample adjustedSample() const
     {
         auto sample = m_samples[m_next];
-        if (m_raise > 0 && !std::isnan(sample.v))
-            sample.v += m_raise;
+        if (m_counterOffset > 0 && !std::isnan(sample.v))
+            sample.v += m_counterOffset;
         return sample;
     }
     /// Increases the counter offset so that the next sample is at least `value`.
-    void raiseTo(double value)
+    void adjustToAtLeast(double value)
     {
-        if (next() != nullptr && raised().v < value)
-            m_raise += value - raised().v;
+        if (peek() != nullptr && adjustedSample().v < value)
+            m_counterOffset += value - adjustedSample().v;
     }
 
     /// Samples within this many milliseconds after the last merged sample are skipped.
     std::int64_t penalty = 0;
 
 private:
-    double m_raise = 0;
+    double m_counterOffset = 0;
     const std::vector<model::Sample>& m_samples;
     std::size_t m_next = 0;
 };
@@ -59,71 +59,72 @@ std::vector<model::Sample> mergeReplicas(
     const std::vector<model::Sample>& a, const std::vector<model::Sample>& b, bool isCounter)
 {
     std::vector<model::Sample> out;
-    Replica first(a), second(b);
-    std::optional<std::int64_t> last;
+    ReplicaCursor first(a), second(b);
+    std::optional<std::int64_t> lastTime;
     bool tookFirst = true;
     while (true) {
-        if (last) {
-            first.seek(*last + 1 + first.penalty);
-            second.seek(*last + 1 + second.penalty);
+        if (lastTime) {
+            first.seek(*lastTime + 1 + first.penalty);
+            second.seek(*lastTime + 1 + second.penalty);
         }
-        const auto *ofFirst = first.next(), *ofSecond = second.next();
-        if (ofFirst == nullptr && ofSecond == nullptr)
+        const auto *nextOfFirst = first.peek(), *nextOfSecond = second.peek();
+        if (nextOfFirst == nullptr && nextOfSecond == nullptr)
             return out;
-        const bool takesFirst = ofSecond == nullptr || (ofFirst != nullptr && ofFirst->t <= ofSecond->t);
+        const bool takesFirst =
+            nextOfSecond == nullptr || (nextOfFirst != nullptr && nextOfFirst->t <= nextOfSecond->t);
         auto &taken = takesFirst ? first : second, &other = takesFirst ? second : first;
-        if (isCounter && last && takesFirst != tookFirst) { // A lower value would look like a counter reset.
-            first.raiseTo(out.back().v);
-            second.raiseTo(out.back().v);
+        if (isCounter && lastTime && takesFirst != tookFirst) { // A lower value would look like a counter reset.
+            first.adjustToAtLeast(out.back().v);
+            second.adjustToAtLeast(out.back().v);
         }
         tookFirst = takesFirst;
-        const auto sample = taken.raised();
+        const auto sample = taken.adjustedSample();
         // Penalize the other replica, because a sample that follows too closely would look like a shorter scrape
         // interval.
-        if (other.next() != nullptr)
-            other.penalty = last ? 2 * (sample.t - *last) : firstPenalty;
+        if (other.peek() != nullptr)
+            other.penalty = lastTime ? 2 * (sample.t - *lastTime) : initialPenalty;
         taken.penalty = 0;
-        last = sample.t;
+        lastTime = sample.t;
         out.push_back(sample);
     }
 }
 
 std::vector<model::Sample> lastOfEachInterval(const std::vector<model::Sample>& samples, std::int64_t interval)
 {
-    const auto numberOf = [interval](std::int64_t t) { return t / interval + (t % interval > 0 ? 1 : 0); };
+    const auto intervalIndex = [interval](std::int64_t t) { return t / interval + (t % interval > 0 ? 1 : 0); };
     std::vector<model::Sample> out;
     for (const auto& sample : samples) {
-        if (!out.empty() && numberOf(out.back().t) == numberOf(sample.t))
+        if (!out.empty() && intervalIndex(out.back().t) == intervalIndex(sample.t))
             out.pop_back();
         out.push_back(sample);
     }
     return out;
 }
 
-Selection withoutReplicas(const Selection& all, const ReplicaReading& reading, Want want, Order order)
+Selection withoutReplicas(const Selection& all, const ReplicaDedupOptions& reading, Want want, Order order)
 {
     const bool isCounter = want == Want::Counter && reading.correctsCounters;
     want = samplesFor(want);
     Selection out(all.mint(), all.maxt(), want);
-    std::map<model::Labels, std::size_t> places;
+    std::map<model::Labels, std::size_t> indexByLabels;
     std::vector<std::vector<model::Sample>> samples;
     for (std::size_t i = 0; i < all.size(); ++i) {
         auto labels = all.labels(i);
-        labels.remove(reading.label);
-        std::vector<model::Sample> own;
+        labels.remove(reading.replicaLabel);
+        std::vector<model::Sample> replicaSamples;
         if (want != Want::Labels)
-            all.read(i, own);
+            all.read(i, replicaSamples);
         if (reading.interval > 0)
-            own = lastOfEachInterval(own, reading.interval);
-        const auto [place, isNew] = places.try_emplace(labels, samples.size());
+            replicaSamples = lastOfEachInterval(replicaSamples, reading.interval);
+        const auto [entry, isNew] = indexByLabels.try_emplace(labels, samples.size());
         if (isNew) {
             auto& series = out.m_series.emplace_back();
             series.labels = std::move(labels);
             series.ref = all.ref(i);
-            samples.push_back(std::move(own));
+            samples.push_back(std::move(replicaSamples));
         } else {
-            auto& known = samples[place->second];
-            known = mergeReplicas(known, own, isCounter);
+            auto& merged = samples[entry->second];
+            merged = mergeReplicas(merged, replicaSamples, isCounter);
         }
     }
     for (std::size_t i = 0; i < samples.size() && want != Want::Labels; ++i) {

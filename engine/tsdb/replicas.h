@@ -13,15 +13,15 @@
 
 namespace halab::tsdb {
 
-struct ReplicaReading {
+struct ReplicaDedupOptions {
     /// Series that differ only in this label are merged, and lose the label. If empty, none are merged.
-    std::string label = {};
+    std::string replicaLabel = {};
     /// Whether a query for a counter adjusts its values at a switch of replicas; see mergeReplicas().
     bool correctsCounters = true;
     /// A series retains one sample per interval of this many milliseconds. 0 retains all samples.
     std::int64_t interval = 0;
 
-    bool changesNothing() const { return label.empty() && interval <= 0; }
+    bool isDisabled() const { return replicaLabel.empty() && interval <= 0; }
 };
 
 /// Merges the time-ordered samples of two replicas. It follows one replica, and switches to the other only at a gap of
@@ -35,6 +35,6 @@ std::vector<model::Sample> lastOfEachInterval(const std::vector<model::Sample>& 
 
 /// Returns `selection` deduplicated according to `options`. `want` selects the data of the result. `selection` must
 /// contain samples, unless only labels are wanted.
-Selection withoutReplicas(const Selection& all, const ReplicaReading& reading, Want want, Order order);
+Selection withoutReplicas(const Selection& selection, const ReplicaDedupOptions& options, Want want, Order order);
 
 } // namespace halab::tsdb

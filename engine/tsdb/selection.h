@@ -27,7 +27,7 @@ enum class Want : std::uint8_t {
 
 inline Want samplesFor(Want want) { return want == Want::Counter ? Want::Samples : want; }
 
-struct ReplicaReading;
+struct ReplicaDedupOptions;
 
 /// Of a selection's series.
 enum class Order : std::uint8_t {
@@ -125,7 +125,7 @@ public:
 
 private:
     friend class Head;
-    friend Selection withoutReplicas(const Selection&, const ReplicaReading&, Want, Order);
+    friend Selection withoutReplicas(const Selection&, const ReplicaDedupOptions&, Want, Order);
 
     struct Series {
         model::Labels labels;

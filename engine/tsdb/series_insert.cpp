@@ -12,36 +12,36 @@ namespace {
 
 /// Returns the samples of `chunk` with (t, v) inserted in order. Returns an empty vector if the chunk already has a
 /// sample at `t`.
-std::vector<model::Sample> withSample(const Chunk& chunk, std::int64_t t, double v)
+std::vector<model::Sample> decodeAndInsert(const Chunk& chunk, std::int64_t t, double v)
 {
     std::vector<model::Sample> out;
-    XorIterator walk(chunk);
-    out.reserve(walk.left() + 1);
-    for (model::Sample sample; walk.next(sample);)
+    XorIterator iterator(chunk);
+    out.reserve(iterator.left() + 1);
+    for (model::Sample sample; iterator.next(sample);)
         out.push_back(sample);
-    const auto place = std::ranges::lower_bound(out, t, {}, &model::Sample::t);
-    if (place != out.end() && place->t == t)
+    const auto position = std::ranges::lower_bound(out, t, {}, &model::Sample::t);
+    if (position != out.end() && position->t == t)
         return {};
-    out.insert(place, {t, v});
+    out.insert(position, {t, v});
     return out;
 }
 
-void writeAll(XorWriter& writer, std::span<const model::Sample> samples)
+void startChunkWithSamples(XorWriter& writer, std::span<const model::Sample> samples)
 {
     writer.start();
     for (const model::Sample& sample : samples)
         writer.append(sample.t, sample.v);
 }
 
-ChunkPtr chunkOf(std::span<const model::Sample> samples)
+ChunkPtr encodeChunk(std::span<const model::Sample> samples)
 {
     XorWriter writer;
-    writeAll(writer, samples);
+    startChunkWithSamples(writer, samples);
     return writer.take();
 }
 
 /// Returns the index at which an oversized chunk is split in two, or samples.size() if no split is needed.
-std::size_t cutOf(const std::vector<model::Sample>& samples)
+std::size_t chunkSplitIndex(const std::vector<model::Sample>& samples)
 {
     return samples.size() > 2 * samplesPerChunk ? samples.size() / 2 : samples.size();
 }
@@ -54,31 +54,31 @@ bool MemorySeries::insert(std::int64_t t, double v)
     if (open && (t >= open->minTime() || !m_closed))
         return insertIntoOpen(t, v);
     // Find the last chunk that starts at or before `t`, or else the first chunk.
-    auto chunk = std::ranges::upper_bound(*m_closed, t, {}, [](const ChunkPtr& one) { return one->minTime(); });
+    auto chunk = std::ranges::upper_bound(*m_closed, t, {}, [](const ChunkPtr& closed) { return closed->minTime(); });
     if (chunk != m_closed->begin())
         --chunk;
-    const auto samples = withSample(**chunk, t, v);
+    const auto samples = decodeAndInsert(**chunk, t, v);
     if (samples.empty())
         return false;
-    const auto cut = cutOf(samples);
-    const std::span all(samples);
-    *chunk = chunkOf(all.first(cut));
-    if (cut < samples.size())
-        m_closed->insert(std::next(chunk), chunkOf(all.subspan(cut)));
+    const auto splitIndex = chunkSplitIndex(samples);
+    const std::span sampleSpan(samples);
+    *chunk = encodeChunk(sampleSpan.first(splitIndex));
+    if (splitIndex < samples.size())
+        m_closed->insert(std::next(chunk), encodeChunk(sampleSpan.subspan(splitIndex)));
     return true;
 }
 
 bool MemorySeries::insertIntoOpen(std::int64_t t, double v)
 {
-    const auto samples = withSample(*m_open.chunk(), t, v);
+    const auto samples = decodeAndInsert(*m_open.chunk(), t, v);
     if (samples.empty())
         return false;
-    const auto cut = cutOf(samples);
-    const std::span all(samples);
+    const auto splitIndex = chunkSplitIndex(samples);
+    const std::span sampleSpan(samples);
     m_open.forgetChunk();
-    if (cut < samples.size())
-        close(chunkOf(all.first(cut)));
-    writeAll(m_open, cut < samples.size() ? all.subspan(cut) : all);
+    if (splitIndex < samples.size())
+        close(encodeChunk(sampleSpan.first(splitIndex)));
+    startChunkWithSamples(m_open, splitIndex < samples.size() ? sampleSpan.subspan(splitIndex) : sampleSpan);
     return true;
 }
 

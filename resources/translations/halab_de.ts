@@ -49,10 +49,72 @@
     </message>
 </context>
 <context>
+    <name>AlertForecast</name>
+    <message>
+        <source>by a silence</source>
+        <translation>durch eine Silence</translation>
+    </message>
+    <message>
+        <source>by the silence “%1”</source>
+        <translation>durch die Silence „%1“</translation>
+    </message>
+    <message>
+        <source>by %1, which is firing</source>
+        <translation>durch %1, der firing ist</translation>
+    </message>
+    <message>
+        <source>%1, which notifies nobody</source>
+        <translation>%1, der niemanden benachrichtigt</translation>
+    </message>
+    <message>
+        <source>None of these Alertmanagers is running.</source>
+        <translation>Keiner dieser Alertmanager läuft.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not known yet.</source>
+        <translation>Die Konfiguration von %1 ist noch nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>{} (all alerts of this route)</source>
+        <translation>{} (alle Alarme dieser Route)</translation>
+    </message>
+    <message>
+        <source>with the group&apos;s next notification, within %1</source>
+        <translation>mit der nächsten der Gruppe, innerhalb von %1</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>nach %1</translation>
+    </message>
+</context>
+<context>
     <name>AlertTexts</name>
     <message>
         <source>an alert without a name</source>
         <translation>ein Alarm ohne Namen</translation>
+    </message>
+</context>
+<context>
+    <name>AnnouncementBuilder</name>
+    <message>
+        <source>Yes: %1</source>
+        <translation>Ja: %1</translation>
+    </message>
+    <message>
+        <source>Not yet: %1</source>
+        <translation>Noch nicht: %1</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2: %3</source>
+        <translation>Schritt %1 von %2: %3</translation>
+    </message>
+    <message>
+        <source>Waiting until: %1</source>
+        <translation>Wartet noch auf: %1</translation>
+    </message>
+    <message>
+        <source>Finished: %1 of %2 points.</source>
+        <translation>Geschafft: %1 von %2 Punkten.</translation>
     </message>
 </context>
 <context>
@@ -406,57 +468,6 @@
     </message>
 </context>
 <context>
-    <name>AskedAddress</name>
-    <message>
-        <source>Did you mean “%1”?</source>
-        <translation>Meintest du „%1“?</translation>
-    </message>
-    <message>
-        <source>Use one of these: %1.</source>
-        <translation>Nimm einen dieser Werte: %1.</translation>
-    </message>
-    <message>
-        <source>Use a number from %1 to %2.</source>
-        <translation>Nimm eine Zahl von %1 bis %2.</translation>
-    </message>
-    <message>
-        <source>Use the code or the address that your teacher shows.</source>
-        <translation>Nimm den Code oder die Adresse, die deine Lehrkraft zeigt.</translation>
-    </message>
-    <message>
-        <source>The address also names an exercise.</source>
-        <translation>Die Adresse nennt auch eine Übung.</translation>
-    </message>
-    <message>
-        <source>There is no exercise with this name.</source>
-        <translation>Es gibt keine Übung mit diesem Namen.</translation>
-    </message>
-    <message>
-        <source>It is too long.</source>
-        <translation>Der Wert ist zu lang.</translation>
-    </message>
-    <message>
-        <source>It has no value.</source>
-        <translation>Der Wert fehlt.</translation>
-    </message>
-    <message>
-        <source>HA Lab has no such parameter.</source>
-        <translation>HA Lab hat keinen solchen Parameter.</translation>
-    </message>
-    <message>
-        <source>This parameter is there twice. The first one counts.</source>
-        <translation>Dieser Parameter kommt zweimal vor. Der erste gilt.</translation>
-    </message>
-    <message>
-        <source>“%1” in the address was ignored. %2</source>
-        <translation>„%1“ in der Adresse wurde ignoriert. %2</translation>
-    </message>
-    <message>
-        <source>Only the first %1 parameters of the address were read.</source>
-        <translation>Nur die ersten %1 Parameter der Adresse wurden gelesen.</translation>
-    </message>
-</context>
-<context>
     <name>Boxes</name>
     <message>
         <source>Could not read %1: %2.</source>
@@ -634,6 +645,21 @@
     </message>
 </context>
 <context>
+    <name>ClassLabPackage</name>
+    <message>
+        <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
+        <translation>Es braucht echte Sockets oder Programme, und ein Browser hat beides nicht. Um es zu senden, ergänze „simulated“ in seinen runtimes.</translation>
+    </message>
+    <message>
+        <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
+        <translation>Seine Dateien sind komprimiert %1 KiB groß. Eine Klasse sendet höchstens %2 KiB.</translation>
+    </message>
+    <message>
+        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
+        <translation>Es enthält etwas, das wie ein Geheimnis aussieht: %1. Alle Studierenden könnten es lesen, und es wird unverschlüsselt übertragen.</translation>
+    </message>
+</context>
+<context>
     <name>ClassPapers</name>
     <message>
         <source>Student</source>
@@ -794,25 +820,6 @@
     </message>
 </context>
 <context>
-    <name>Comparison</name>
-    <message>
-        <source>missing</source>
-        <translation>fehlt</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>keine Antwort</translation>
-    </message>
-    <message>
-        <source>%1 differs: %2 on %3, %4 on %5</source>
-        <translation>%1 weicht ab: %2 auf %3, %4 auf %5</translation>
-    </message>
-    <message>
-        <source>%1: %2 on %3, %4 on %5</source>
-        <translation>%1: %2 auf %3, %4 auf %5</translation>
-    </message>
-</context>
-<context>
     <name>ComparisonText</name>
     <message>
         <source>The first difference</source>
@@ -837,6 +844,89 @@
     <message>
         <source>The same events happened in both runs, in the same order.</source>
         <translation>In beiden Läufen gab es dieselben Ereignisse, in derselben Reihenfolge.</translation>
+    </message>
+</context>
+<context>
+    <name>ContextHelp</name>
+    <message>
+        <source>The link from %1 to %2 is cut.</source>
+        <translation>Die Verbindung von %1 zu %2 ist getrennt.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is slow or unreliable.</source>
+        <translation>Die Verbindung von %1 zu %2 ist langsam oder unzuverlässig.</translation>
+    </message>
+    <message>
+        <source>%1, step %2 of %3: %4</source>
+        <translation>%1, Schritt %2 von %3: %4</translation>
+    </message>
+    <message>
+        <source>%1 nodes:</source>
+        <translation>%1 Knoten:</translation>
+    </message>
+    <message>
+        <source>%1 is selected.</source>
+        <translation>%1 ist ausgewählt.</translation>
+    </message>
+    <message>
+        <source>The guide has the button “%1”.</source>
+        <translation>Die Anleitung hat den Knopf „%1“.</translation>
+    </message>
+    <message>
+        <source>F6 goes to the next pane. In the picture, the arrow keys select a node and M opens its menu.</source>
+        <translation>F6 geht zum nächsten Bereich. Im Bild wählen die Pfeiltasten einen Knoten, und M öffnet sein Menü.</translation>
+    </message>
+    <message>
+        <source>The lab is paused. Ctrl+Space continues it.</source>
+        <translation>Das Lab ist angehalten. Strg+Leertaste setzt es fort.</translation>
+    </message>
+    <message>
+        <source>The lab is waiting until: %1</source>
+        <translation>Das Lab wartet, bis: %1</translation>
+    </message>
+    <message>
+        <source>The lab is running. It is not waiting for anything.</source>
+        <translation>Das Lab läuft. Es wartet auf nichts.</translation>
+    </message>
+    <message>
+        <source>The exercise is finished. Alt+Right opens the next one.</source>
+        <translation>Die Übung ist geschafft. Alt+Rechts öffnet die nächste.</translation>
+    </message>
+    <message>
+        <source>Stop a node and see how the others react.</source>
+        <translation>Stoppe einen Knoten und beobachte, wie die anderen reagieren.</translation>
+    </message>
+    <message>
+        <source>Not done yet: %1</source>
+        <translation>Noch nicht geschafft: %1</translation>
+    </message>
+    <message>
+        <source>The guide has hints. F9 lets the lab solve the step for you.</source>
+        <translation>Die Anleitung hat Tipps. Mit F9 löst das Lab den Schritt für dich.</translation>
+    </message>
+    <message>
+        <source>Where you are</source>
+        <translation>Wo du bist</translation>
+    </message>
+    <message>
+        <source>What is here</source>
+        <translation>Was hier ist</translation>
+    </message>
+    <message>
+        <source>What you can do</source>
+        <translation>Was du tun kannst</translation>
+    </message>
+    <message>
+        <source>What happens now</source>
+        <translation>Was gerade geschieht</translation>
+    </message>
+    <message>
+        <source>What to try next</source>
+        <translation>Was du als Nächstes tun kannst</translation>
+    </message>
+    <message>
+        <source>All &amp;keyboard shortcuts</source>
+        <translation>Alle &amp;Tastenkürzel</translation>
     </message>
 </context>
 <context>
@@ -1035,7 +1125,7 @@
     </message>
 </context>
 <context>
-    <name>FlagRefusal</name>
+    <name>FlagErrorText</name>
     <message>
         <source>One row holds two flags. Click “+ Flag” to give each flag its own row.</source>
         <translation>In einer Zeile stehen zwei Flags. Klick auf „+ Flag“ und gib jedem Flag eine eigene Zeile.</translation>
@@ -1051,45 +1141,6 @@
     <message>
         <source>With --%1 the program only prints a text and exits. Remove this row.</source>
         <translation>Mit --%1 gibt das Programm nur einen Text aus und endet. Entferne diese Zeile.</translation>
-    </message>
-</context>
-<context>
-    <name>Forecast</name>
-    <message>
-        <source>by a silence</source>
-        <translation>durch eine Silence</translation>
-    </message>
-    <message>
-        <source>by the silence “%1”</source>
-        <translation>durch die Silence „%1“</translation>
-    </message>
-    <message>
-        <source>{} (all alerts of this route)</source>
-        <translation>{} (alle Alarme dieser Route)</translation>
-    </message>
-    <message>
-        <source>after %1</source>
-        <translation>nach %1</translation>
-    </message>
-    <message>
-        <source>by %1, which is firing</source>
-        <translation>durch %1, der firing ist</translation>
-    </message>
-    <message>
-        <source>%1, which notifies nobody</source>
-        <translation>%1, der niemanden benachrichtigt</translation>
-    </message>
-    <message>
-        <source>None of these Alertmanagers is running.</source>
-        <translation>Keiner dieser Alertmanager läuft.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 is not known yet.</source>
-        <translation>Die Konfiguration von %1 ist noch nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>with the group&apos;s next notification, within %1</source>
-        <translation>mit der nächsten der Gruppe, innerhalb von %1</translation>
     </message>
 </context>
 <context>
@@ -1731,86 +1782,6839 @@
     </message>
 </context>
 <context>
-    <name>Here</name>
+    <name>I18n</name>
     <message>
-        <source>The link from %1 to %2 is cut.</source>
-        <translation>Die Verbindung von %1 zu %2 ist getrennt.</translation>
+        <source>What is different here, and which faults are kept:</source>
+        <translation>Was hier anders ist und welche Fehler erhalten bleiben:</translation>
     </message>
     <message>
-        <source>%1, step %2 of %3: %4</source>
-        <translation>%1, Schritt %2 von %3: %4</translation>
+        <source>write labels as name=&quot;value&quot;</source>
+        <translation>schreib Labels als name=&quot;value&quot;</translation>
     </message>
     <message>
-        <source>%1 nodes:</source>
-        <translation>%1 Knoten:</translation>
+        <source>a label needs one exact value: </source>
+        <translation>ein Label braucht genau einen Wert: </translation>
     </message>
     <message>
-        <source>The exercise is finished. Alt+Right opens the next one.</source>
-        <translation>Die Übung ist geschafft. Alt+Rechts öffnet die nächste.</translation>
+        <source>line %1: </source>
+        <translation>Zeile %1: </translation>
     </message>
     <message>
-        <source>Not done yet: %1</source>
-        <translation>Noch nicht geschafft: %1</translation>
+        <source>an alert needs at least one label</source>
+        <translation>ein Alarm braucht mindestens ein Label</translation>
     </message>
     <message>
-        <source>Where you are</source>
-        <translation>Wo du bist</translation>
+        <source>This zip has no lab.yaml.</source>
+        <translation>Diese Zip-Datei enthält keine lab.yaml.</translation>
     </message>
     <message>
-        <source>What is here</source>
-        <translation>Was hier ist</translation>
+        <source>A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab&apos;s folder.</source>
+        <translation>Eine Zip-Datei mit einem Lab darf %1 Dateien mit %2 MiB enthalten. Entpacke sie und öffne den Ordner des Labs.</translation>
     </message>
     <message>
-        <source>What you can do</source>
-        <translation>Was du tun kannst</translation>
+        <source>This zip has several labs. Unpack it, and open one of them.</source>
+        <translation>Diese Zip-Datei enthält mehrere Labs. Entpacke sie und öffne eines davon.</translation>
     </message>
     <message>
-        <source>What happens now</source>
-        <translation>Was gerade geschieht</translation>
+        <source>must be greater than zero</source>
+        <translation>muss größer als null sein</translation>
     </message>
     <message>
-        <source>What to try next</source>
-        <translation>Was du als Nächstes tun kannst</translation>
+        <source>&quot;%1&quot; is not a time. Write a lab time such as 01:48, or a Unix time</source>
+        <translation>&quot;%1&quot; ist keine Zeit. Schreib eine Lab-Zeit wie 01:48 oder eine Unix-Zeit</translation>
     </message>
     <message>
-        <source>The link from %1 to %2 is slow or unreliable.</source>
-        <translation>Die Verbindung von %1 zu %2 ist langsam oder unzuverlässig.</translation>
+        <source>this is not a file</source>
+        <translation>das ist keine Datei</translation>
     </message>
     <message>
-        <source>%1 is selected.</source>
-        <translation>%1 ist ausgewählt.</translation>
+        <source>the file is larger than %1 MiB</source>
+        <translation>die Datei ist größer als %1 MiB</translation>
     </message>
     <message>
-        <source>The guide has the button “%1”.</source>
-        <translation>Die Anleitung hat den Knopf „%1“.</translation>
+        <source>the file is larger than %1 kB</source>
+        <translation>die Datei ist größer als %1 kB</translation>
     </message>
     <message>
-        <source>F6 goes to the next pane. In the picture, the arrow keys select a node and M opens its menu.</source>
-        <translation>F6 geht zum nächsten Bereich. Im Bild wählen die Pfeiltasten einen Knoten, und M öffnet sein Menü.</translation>
+        <source>this is not a text file</source>
+        <translation>das ist keine Textdatei</translation>
     </message>
     <message>
-        <source>The lab is paused. Ctrl+Space continues it.</source>
-        <translation>Das Lab ist angehalten. Strg+Leertaste setzt es fort.</translation>
+        <source>It is too large for a file of progress.</source>
+        <translation>Sie ist zu groß für eine Fortschrittsdatei.</translation>
     </message>
     <message>
-        <source>The lab is waiting until: %1</source>
-        <translation>Das Lab wartet, bis: %1</translation>
+        <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
+        <translation>Ein neueres HA Lab hat sie gespeichert. Aktualisiere HA Lab und versuche es noch einmal.</translation>
     </message>
     <message>
-        <source>The lab is running. It is not waiting for anything.</source>
-        <translation>Das Lab läuft. Es wartet auf nichts.</translation>
+        <source>It is no file of progress, or it is damaged.</source>
+        <translation>Sie ist keine Fortschrittsdatei, oder sie ist beschädigt.</translation>
     </message>
     <message>
-        <source>Stop a node and see how the others react.</source>
-        <translation>Stoppe einen Knoten und beobachte, wie die anderen reagieren.</translation>
+        <source>Its entry for %1 is damaged.</source>
+        <translation>Ihr Eintrag für %1 ist beschädigt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
+        <translation>
+            <numerusform>%n Datei fehlt: Ziehe den ganzen Ordner hierher.</numerusform>
+            <numerusform>%n Dateien fehlen: Ziehe den ganzen Ordner hierher.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
+        <translation>
+            <numerusform>%1 enthält deinen Fortschritt in %n Übung.</numerusform>
+            <numerusform>%1 enthält deinen Fortschritt in %n Übungen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
+        <translation>
+            <numerusform>Dein Fortschritt in %n Übung wurde aus der Datei übernommen.</numerusform>
+            <numerusform>Dein Fortschritt in %n Übungen wurde aus der Datei übernommen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
+        <translation>
+            <numerusform>%n Übung steht hier nicht auf der Startseite. Der Fortschritt bleibt für später erhalten.</numerusform>
+            <numerusform>%n Übungen stehen hier nicht auf der Startseite. Der Fortschritt bleibt für später erhalten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
+        <translation>
+            <numerusform>In %n weiteren Übung ist dein Ergebnis hier mindestens so gut.</numerusform>
+            <numerusform>In %n weiteren Übungen ist dein Ergebnis hier mindestens so gut.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The guide has hints. F9 lets the lab solve the step for you.</source>
-        <translation>Die Anleitung hat Tipps. Mit F9 löst das Lab den Schritt für dich.</translation>
+        <source>%3 sent the last notification to %1 at %2.</source>
+        <translation>%3 hat die letzte Benachrichtigung um %2 an %1 gesendet.</translation>
     </message>
     <message>
-        <source>All &amp;keyboard shortcuts</source>
-        <translation>Alle &amp;Tastenkürzel</translation>
+        <source>%1 received the last notification at %2.</source>
+        <translation>%1 hat die letzte Benachrichtigung um %2 bekommen.</translation>
+    </message>
+    <message>
+        <source>%3 sent one notification to %1, at %2.</source>
+        <translation>%3 hat eine Benachrichtigung an %1 gesendet, um %2.</translation>
+    </message>
+    <message>
+        <source>%1 received one notification, at %2.</source>
+        <translation>%1 hat eine Benachrichtigung bekommen, um %2.</translation>
+    </message>
+    <message>
+        <source>A notification log keeps only the last notification of each group. To see more, add the log files.</source>
+        <translation>Ein Benachrichtigungsprotokoll enthält nur die letzte Benachrichtigung jeder Gruppe. Füg die Logdateien hinzu, um mehr zu sehen.</translation>
+    </message>
+    <message>
+        <source>There was no second notification.</source>
+        <translation>Es gab keine zweite Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 more problems are not shown. `halab explain --format=json` lists all.</source>
+        <translation>%1 weitere Probleme werden nicht angezeigt. `halab explain --format=json` nennt alle.</translation>
+    </message>
+    <message numerus="yes">
+        <source>sent %n notification|sent %n notifications</source>
+        <translation>
+            <numerusform>%n Benachrichtigung gesendet</numerusform>
+            <numerusform>%n Benachrichtigungen gesendet</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert|%n alerts</source>
+        <translation>
+            <numerusform>%n Alarm</numerusform>
+            <numerusform>%n Alarme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>scraped %n time|scraped %n times</source>
+        <translation>
+            <numerusform>%n Scrape</numerusform>
+            <numerusform>%n Scrapes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notification|%n notifications</source>
+        <translation>
+            <numerusform>%n Benachrichtigung</numerusform>
+            <numerusform>%n Benachrichtigungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The receiver %1 has no integrations, so nobody is notified. The flush still counts as successful.</source>
+        <translation>Der Empfänger %1 hat keine Integrationen, also wird niemand benachrichtigt. Der Flush gilt trotzdem als erfolgreich.</translation>
+    </message>
+    <message>
+        <source>Not included: %1.</source>
+        <translation>Nicht enthalten: %1.</translation>
+    </message>
+    <message>
+        <source>%1 already sent the same reminder %2 ago. This node waits for its turn longer than repeat_interval, so every reminder is sent twice</source>
+        <translation>%1 hat dieselbe Erinnerung schon vor %2 gesendet. Dieser Knoten wartet länger als repeat_interval, bis er an der Reihe ist, also kommt jede Erinnerung doppelt</translation>
+    </message>
+    <message>
+        <source>a reminder, because repeat_interval (%1) has passed</source>
+        <translation>eine Erinnerung, denn repeat_interval (%1) ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>All alerts are resolved, and the receiver was never notified that they were firing.</source>
+        <translation>Alle Alarme sind resolved, und der Empfänger wurde nie benachrichtigt, dass sie feuern.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager</source>
+        <translation>Ein Alertmanager</translation>
+    </message>
+    <message>
+        <source>This node</source>
+        <translation>Dieser Knoten</translation>
+    </message>
+    <message>
+        <source>%1 dealt with these alerts %2 ago. All of them are still resolved, so there is nothing to send.</source>
+        <translation>%1 hat sich vor %2 um diese Alarme gekümmert. Alle sind noch resolved, also gibt es nichts zu senden.</translation>
+    </message>
+    <message>
+        <source>%1 notified the receiver about these alerts %2 ago. The next reminder is due in %3.</source>
+        <translation>%1 hat den Empfänger vor %2 über diese Alarme benachrichtigt. Die nächste Erinnerung ist in %3 fällig.</translation>
+    </message>
+    <message>
+        <source>A reload or a shutdown stopped the flush.</source>
+        <translation>Neuladen oder Stoppen hat den Flush abgebrochen.</translation>
+    </message>
+    <message>
+        <source>The flush reached its time limit before all alerts were checked.</source>
+        <translation>Die Zeit des Flushs war um, bevor alle Alarme geprüft waren.</translation>
+    </message>
+    <message>
+        <source>The flush ended before the cluster had settled.</source>
+        <translation>Der Flush endete, bevor der Cluster bereit war.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The alert is %1|All %n alerts are %1</source>
+        <comment>silenced by …</comment>
+        <translation>
+            <numerusform>Der Alarm ist %1</numerusform>
+            <numerusform>Alle %n Alarme sind %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 UTC, in %2</source>
+        <translation>%1 UTC, in %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>inhibited by the firing alert %1</source>
+        <translation>vom feuernden Alarm %1 unterdrückt</translation>
+    </message>
+    <message>
+        <source>inhibited by the firing alerts %1</source>
+        <translation>von den feuernden Alarmen %1 unterdrückt</translation>
+    </message>
+    <message>
+        <source>%1 with the same %2</source>
+        <comment>labels</comment>
+        <translation>%1 (gleiches Label: %2)</translation>
+    </message>
+    <message>
+        <source>It is not inhibited, although %1 is firing. Of all alerts that can inhibit it, the rule remembers only the one with the latest end, and that one is resolved. Inhibition works again when Prometheus sends %1 again.</source>
+        <translation>Er ist nicht unterdrückt, obwohl %1 feuert. Von allen Alarmen, die ihn unterdrücken können, merkt sich die Regel nur den mit dem spätesten Ende, und der ist resolved. Sobald Prometheus %1 wieder sendet, wird er wieder unterdrückt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>silenced by %n silence: %1|silenced by %n silences: %1</source>
+        <translation>
+            <numerusform>durch %n Silence stummgeschaltet: %1</numerusform>
+            <numerusform>durch %n Silences stummgeschaltet: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 silenced by %2</source>
+        <translation>%1 stummgeschaltet durch %2</translation>
+    </message>
+    <message>
+        <source>The route uses a time interval that does not exist.</source>
+        <translation>Die Route verwendet ein Zeitintervall, das es nicht gibt.</translation>
+    </message>
+    <message>
+        <source>The current time is outside the interval %1, so the route is muted until %2.</source>
+        <translation>Die aktuelle Zeit liegt außerhalb des Intervalls %1, also ist die Route stumm bis %2.</translation>
+    </message>
+    <message>
+        <source>The current time is outside the interval %1, so the route is muted.</source>
+        <translation>Die aktuelle Zeit liegt außerhalb des Intervalls %1, also ist die Route stumm.</translation>
+    </message>
+    <message>
+        <source>The time interval %1 mutes the route until %2.</source>
+        <translation>Das Zeitintervall %1 schaltet die Route stumm bis %2.</translation>
+    </message>
+    <message>
+        <source>The time interval %1 mutes the route.</source>
+        <translation>Das Zeitintervall %1 schaltet die Route stumm.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The notification failed after %n attempt, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2|The notification failed after %n attempts, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2</source>
+        <translation>
+            <numerusform>Die Benachrichtigung ist nach %n Versuch gescheitert, und nach diesem Fehler wiederholt Alertmanager sie nicht. Der nächste Flush versucht es wieder, nach group_interval (%1). Der Fehler: %2</numerusform>
+            <numerusform>Die Benachrichtigung ist nach %n Versuchen gescheitert, und nach diesem Fehler wiederholt Alertmanager sie nicht. Der nächste Flush versucht es wieder, nach group_interval (%1). Der Fehler: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or a shutdown stopped the flush after %n attempts. The last error was: %1</source>
+        <translation>
+            <numerusform>Neuladen oder Stoppen hat den Flush nach %n Versuch abgebrochen. Der letzte Fehler: %1</numerusform>
+            <numerusform>Neuladen oder Stoppen hat den Flush nach %n Versuchen abgebrochen. Der letzte Fehler: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The flush reached its time limit after %n attempt. The next flush tries again. The last error was: %1|The flush reached its time limit after %n attempts. The next flush tries again. The last error was: %1</source>
+        <translation>
+            <numerusform>Die Zeit des Flushs war nach %n Versuch um. Der nächste Flush versucht es wieder. Der letzte Fehler: %1</numerusform>
+            <numerusform>Die Zeit des Flushs war nach %n Versuchen um. Der nächste Flush versucht es wieder. Der letzte Fehler: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All alerts are resolved, and send_resolved is off for this integration.</source>
+        <translation>Alle Alarme sind resolved, und send_resolved ist für diese Integration aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sent %n firing alert and %1 resolved: %2|Sent %n firing alerts and %1 resolved: %2</source>
+        <translation>
+            <numerusform>%n feuernden Alarm und %1 mit resolved gesendet: %2</numerusform>
+            <numerusform>%n feuernde Alarme und %1 mit resolved gesendet: %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sent %n firing alert: %2|Sent %n firing alerts: %2</source>
+        <translation>
+            <numerusform>%n feuernden Alarm gesendet: %2</numerusform>
+            <numerusform>%n feuernde Alarme gesendet: %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, on attempt %2</source>
+        <translation>%1, beim Versuch %2</translation>
+    </message>
+    <message>
+        <source>A reload or a shutdown stopped the flush while this node was waiting at position %1.</source>
+        <translation>Neuladen oder Stoppen hat den Flush abgebrochen, während dieser Knoten auf Position %1 wartete.</translation>
+    </message>
+    <message>
+        <source>The flush reached its time limit while this node was still waiting at position %1.</source>
+        <translation>Die Zeit des Flushs war um, während dieser Knoten noch auf Position %1 wartete.</translation>
+    </message>
+    <message>
+        <source>At position %1 in the cluster, it waits %2 so that the peers before it can notify first.</source>
+        <translation>Auf Position %1 im Cluster wartet er %2, damit die Peers vor ihm zuerst benachrichtigen können.</translation>
+    </message>
+    <message>
+        <source>Use the same file for all Alertmanagers.</source>
+        <translation>Verwende für alle Alertmanager dieselbe Datei.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 runs on a machine that fails. %2 tries to notify it, and gets no answer.</source>
+        <translation>Der Empfänger %1 läuft auf einer Maschine, die ausfällt. %2 versucht, ihn zu benachrichtigen, und bekommt keine Antwort.</translation>
+    </message>
+    <message>
+        <source>Run this service on each machine, and let each Alertmanager use its own. Or run it away from the monitoring.</source>
+        <translation>Betreibe diesen Dienst auf jeder Maschine, und lass jeden Alertmanager seinen eigenen nutzen. Oder betreibe ihn getrennt vom Monitoring.</translation>
+    </message>
+    <message>
+        <source>%1 cannot notify the receiver %2: %3.</source>
+        <translation>%1 kann den Empfänger %2 nicht benachrichtigen: %3.</translation>
+    </message>
+    <message>
+        <source>%1 decided: %2</source>
+        <translation>%1 hat entschieden: %2</translation>
+    </message>
+    <message>
+        <source>Narrow the inhibition, so that it does not match this alert.</source>
+        <translation>Fasse die Inhibition-Regel enger, damit sie diesen Alarm nicht trifft.</translation>
+    </message>
+    <message>
+        <source>%1 has the alert, but routes it to %2 and not to %3.</source>
+        <translation>%1 hat den Alarm, leitet ihn aber an %2 und nicht an %3.</translation>
+    </message>
+    <message>
+        <source>%1 fires, but its route leads to the receiver %2, which notifies nobody.</source>
+        <translation>%1 feuert, aber die Route führt zum Empfänger %2, der niemanden benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>Route the alert to a receiver that notifies somebody, or give it the labels of such a route.</source>
+        <translation>Leite den Alarm an einen Empfänger, der jemanden benachrichtigt, oder gib ihm die Labels einer solchen Route.</translation>
+    </message>
+    <message>
+        <source>%1 waits %2 for the peers before it to notify first.</source>
+        <translation>%1 wartet %2, damit die Peers vor ihm zuerst benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>Use a shorter --cluster.peer-timeout. The default is 15s.</source>
+        <translation>Verkürze --cluster.peer-timeout. Der Standard ist 15s.</translation>
+    </message>
+    <message>
+        <source>%1 joins a group that has just notified, so it waits for group_interval (%2).</source>
+        <translation>%1 kommt in eine Gruppe, die gerade benachrichtigt hat, und wartet deshalb auf group_interval (%2).</translation>
+    </message>
+    <message>
+        <source>Add alertname to group_by, or use a shorter group_interval.</source>
+        <translation>Nimm alertname in group_by auf, oder verkürze group_interval.</translation>
+    </message>
+    <message>
+        <source>%1 notifies after its group_wait of %2. That of %3 is %4.</source>
+        <translation>%1 benachrichtigt nach seinem group_wait von %2. Bei %3 sind es %4.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 put the alert into different groups, so each notifies.</source>
+        <translation>%1 und %2 legen den Alarm in verschiedene Gruppen, also benachrichtigt jeder.</translation>
+    </message>
+    <message>
+        <source>%1 waits only %2. By then it has not heard that %3 has notified.</source>
+        <translation>%1 wartet nur %2. Bis dahin hat er nicht erfahren, dass %3 benachrichtigt hat.</translation>
+    </message>
+    <message>
+        <source>Use a longer --cluster.peer-timeout. The default is 15s.</source>
+        <translation>Verlängere --cluster.peer-timeout. Der Standard ist 15s.</translation>
+    </message>
+    <message>
+        <source>%1 gives up on the receiver %2 after %3, and sends the notification again. The receiver gets each attempt.</source>
+        <translation>%1 gibt beim Empfänger %2 nach %3 auf und sendet die Benachrichtigung erneut. Der Empfänger bekommt jeden Versuch.</translation>
+    </message>
+    <message>
+        <source>Give the receiver more time with a longer timeout.</source>
+        <translation>Gib dem Empfänger mit einem längeren timeout mehr Zeit.</translation>
+    </message>
+    <message>
+        <source>Give the receiver more time with a longer group_interval.</source>
+        <translation>Gib dem Empfänger mit einem längeren group_interval mehr Zeit.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 send the alert with different values of %3. For Alertmanager these are two alerts, which begin and end separately.</source>
+        <translation>%1 und %2 senden den Alarm mit verschiedenen Werten für %3. Für Alertmanager sind das zwei Alarme, die getrennt beginnen und enden.</translation>
+    </message>
+    <message>
+        <source>Let all replicas send the same labels.</source>
+        <translation>Lass alle Replikate dieselben Labels senden.</translation>
+    </message>
+    <message>
+        <source>%1 does not see all the other Alertmanagers, so it misses their notification log and their silences.</source>
+        <translation>%1 sieht nicht alle anderen Alertmanager. Deshalb fehlen ihm ihr Benachrichtigungslog und ihre Silences.</translation>
+    </message>
+    <message>
+        <source>%1 sees its peers, but their gossip has not reached it in time.</source>
+        <translation>%1 sieht seine Peers, aber ihr Gossip hat ihn nicht rechtzeitig erreicht.</translation>
+    </message>
+    <message>
+        <source>Give each Alertmanager its peers with --cluster.peer, and open the gossip port for TCP and UDP.</source>
+        <translation>Nenne jedem Alertmanager seine Peers mit --cluster.peer, und öffne den Gossip-Port für TCP und UDP.</translation>
+    </message>
+    <message>
+        <source>Without a volume, the silences and the notification log of %1 are gone after the restart. No peer still has them.</source>
+        <translation>Ohne Volume sind die Silences und das Benachrichtigungslog von %1 nach dem Neustart weg. Kein Peer hat sie noch.</translation>
+    </message>
+    <message>
+        <source>Without a volume, the samples of %1 are gone after the restart, and its alerts start from the beginning.</source>
+        <translation>Ohne Volume sind die Messwerte von %1 nach dem Neustart weg, und die Alarme beginnen von vorn.</translation>
+    </message>
+    <message>
+        <source>Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.</source>
+        <translation>Lege die Daten auf ein Volume, das den Container überdauert. Verwende in Kubernetes volumeClaimTemplates.</translation>
+    </message>
+    <message>
+        <source>%1 is the only %2, so none is left without it.</source>
+        <translation>%1 ist der einzige %2. Ohne ihn bleibt keiner übrig.</translation>
+    </message>
+    <message>
+        <source>Run a second %1 on another machine.</source>
+        <translation>Betreibe einen zweiten %1 auf einer anderen Maschine.</translation>
+    </message>
+    <message>
+        <source>%1 fail together, so no %2 is left.</source>
+        <translation>%1 fallen zusammen aus, also bleibt kein %2 übrig.</translation>
+    </message>
+    <message>
+        <source>Run them on different machines, and in different zones if you have some.</source>
+        <translation>Betreibe sie auf verschiedenen Maschinen, und in verschiedenen Zonen, falls du welche hast.</translation>
+    </message>
+    <message>
+        <source>After its restart, %1 does not fire %2 again in time. No other Prometheus sends the alert meanwhile.</source>
+        <translation>Nach seinem Neustart feuert %1 den Alarm %2 nicht rechtzeitig wieder. Kein anderer Prometheus sendet ihn in dieser Zeit.</translation>
+    </message>
+    <message>
+        <source>Keep a second Prometheus running until the restarted one fires its alerts again.</source>
+        <translation>Lass einen zweiten Prometheus laufen, bis der neu gestartete seine Alarme wieder feuert.</translation>
+    </message>
+    <message>
+        <source>%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert.</source>
+        <translation>%1 hat die Regel %2, scrapt aber %3 nicht. Der Alarm kann nur auf %4 feuern.</translation>
+    </message>
+    <message>
+        <source>Give all replicas the same jobs and targets.</source>
+        <translation>Gib allen Replikaten dieselben Jobs und Targets.</translation>
+    </message>
+    <message>
+        <source>%1 does not have the rule %2. Only %3 can fire the alert.</source>
+        <translation>%1 hat die Regel %2 nicht. Der Alarm kann nur auf %3 feuern.</translation>
+    </message>
+    <message>
+        <source>Give all replicas the same rules.</source>
+        <translation>Gib allen Replikaten dieselben Regeln.</translation>
+    </message>
+    <message>
+        <source>%1 needs at least %2 to fire %3. Its intervals are longer than those of %4.</source>
+        <translation>%1 braucht mindestens %2, bis %3 feuert. Seine Intervalle sind länger als die von %4.</translation>
+    </message>
+    <message>
+        <source>Give all replicas the same intervals, and their rules the same “for”.</source>
+        <translation>Gib allen Replikaten dieselben Intervalle und ihren Regeln dasselbe „for“.</translation>
+    </message>
+    <message>
+        <source>%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other Alertmanagers.</source>
+        <translation>%1 wartet %2 auf eine Antwort von %3. So lange sendet er keine Alarme an die anderen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Keep the timeout below alertmanagers at 10s.</source>
+        <translation>Lass timeout unter alertmanagers bei 10s.</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to one address for all Alertmanagers. The alert does not reach %2.</source>
+        <translation>%1 sendet seine Alarme an eine Adresse für alle Alertmanager. Der Alarm erreicht %2 nicht.</translation>
+    </message>
+    <message>
+        <source>List each Alertmanager in prometheus.yml.</source>
+        <translation>Führe jeden Alertmanager in prometheus.yml auf.</translation>
+    </message>
+    <message>
+        <source>%1 cannot deliver alerts to %2: %3.</source>
+        <translation>%1 kann keine Alarme an %2 zustellen: %3.</translation>
+    </message>
+    <message>
+        <source>Let each Prometheus reach at least two Alertmanagers.</source>
+        <translation>Sorge dafür, dass jeder Prometheus mindestens zwei Alertmanager erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 fires the alert, but sends no alerts to %2.</source>
+        <translation>%1 feuert den Alarm, sendet aber keine Alarme an %2.</translation>
+    </message>
+    <message>
+        <source>%1 fires %2, but its alert relabelling drops the alert.</source>
+        <translation>%1 feuert %2, aber sein Relabelling verwirft den Alarm.</translation>
+    </message>
+    <message>
+        <source>Let every replica send all its alerts. Alertmanager merges equal ones.</source>
+        <translation>Lass jedes Replikat alle seine Alarme senden. Alertmanager führt gleiche zusammen.</translation>
+    </message>
+    <message>
+        <source>no failure</source>
+        <translation>kein Ausfall</translation>
+    </message>
+    <message>
+        <source>Tried with this change (%1): this no longer happens.</source>
+        <translation>Mit dieser Änderung ausprobiert (%1): Das passiert nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Tried with this change (%1): it is not enough. %2</source>
+        <translation>Mit dieser Änderung ausprobiert (%1): Sie reicht nicht. %2</translation>
+    </message>
+    <message>
+        <source>Whether somebody learns of a failure, because not all rules were read.</source>
+        <translation>Ob jemand von einem Ausfall erfährt, denn es wurden nicht alle Regeln gelesen.</translation>
+    </message>
+    <message>
+        <source>The drill ended before it had looked for all causes.</source>
+        <translation>Der Ausfalltest endete, bevor er alle Ursachen gesucht hatte.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager received the alert, and decided nothing about it.</source>
+        <translation>Ein Alertmanager hat den Alarm erhalten und nichts darüber entschieden.</translation>
+    </message>
+    <message>
+        <source>No Prometheus fired the alert.</source>
+        <translation>Kein Prometheus hat den Alarm gefeuert.</translation>
+    </message>
+    <message>
+        <source>The alert fired, and no Alertmanager received it.</source>
+        <translation>Der Alarm hat gefeuert, und kein Alertmanager hat ihn erhalten.</translation>
+    </message>
+    <message>
+        <source>The cause is not known.</source>
+        <translation>Die Ursache ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>The heartbeat goes on meanwhile, so it hides the failure.</source>
+        <translation>Der Heartbeat läuft dabei weiter und verdeckt so den Ausfall.</translation>
+    </message>
+    <message>
+        <source>No %1 was read. A drill needs both a Prometheus and an Alertmanager.</source>
+        <translation>Es wurde kein %1 gelesen. Ein Ausfalltest braucht einen Prometheus und einen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read. A drill needs that of each server.</source>
+        <translation>Die Konfiguration von %1 wurde nicht gelesen. Ein Ausfalltest braucht die von jedem Server.</translation>
+    </message>
+    <message>
+        <source>The lab has its files and flags from before the first step, with the timing %1.</source>
+        <translation>Das Labor hat seine Dateien und Flags von vor dem ersten Schritt, mit dem Timing %1.</translation>
+    </message>
+    <message>
+        <source>“docker compose down”, after which the data of %1 are gone.</source>
+        <translation>„docker compose down“, nach dem die Daten von %1 weg sind.</translation>
+    </message>
+    <message>
+        <source>No Prometheus is left, but the heartbeat goes on: an Alertmanager repeats an alert until it expires.</source>
+        <translation>Kein Prometheus ist übrig, aber der Heartbeat läuft weiter: Ein Alertmanager wiederholt einen Alarm, bis er abläuft.</translation>
+    </message>
+    <message>
+        <source>An alert expires after four times the interval of its group, or of --rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.</source>
+        <translation>Ein Alarm läuft nach dem Vierfachen des Intervalls seiner Gruppe ab, oder von --rules.alert.resend-delay, wenn das länger ist. Halte beide für den Heartbeat bei einer Minute.</translation>
+    </message>
+    <message>
+        <source>No server is left that could report the failure. No regular heartbeat arrived before, so nobody misses one.</source>
+        <translation>Kein Server ist übrig, der den Ausfall melden könnte. Vorher kam kein regelmäßiger Heartbeat, also vermisst ihn niemand.</translation>
+    </message>
+    <message>
+        <source>Send an alert that always fires, every minute or so, to an outside service that expects it.</source>
+        <translation>Sende einen Alarm, der immer feuert, etwa jede Minute an einen externen Dienst, der ihn erwartet.</translation>
+    </message>
+    <message>
+        <source>No running Prometheus scrapes %1, so no rule can see that it is gone.</source>
+        <translation>Kein laufender Prometheus scrapt %1, also kann keine Regel sehen, dass er fehlt.</translation>
+    </message>
+    <message>
+        <source>Let each Prometheus scrape all servers by their own addresses, and alert on up == 0.</source>
+        <translation>Lass jeden Prometheus alle Server unter ihren eigenen Adressen scrapen, und alarmiere bei up == 0.</translation>
+    </message>
+    <message>
+        <source>%1 is pending after %2, and then waits for its “for” of %3.</source>
+        <translation>%1 ist nach %2 pending und wartet dann sein „for“ von %3 ab.</translation>
+    </message>
+    <message>
+        <source>Use a shorter “for”, or accept that you learn of the failure later.</source>
+        <translation>Verkürze „for“, oder nimm hin, dass du später vom Ausfall erfährst.</translation>
+    </message>
+    <message>
+        <source>%1 sees that its requests to %2 fail, but no rule fires for that.</source>
+        <translation>%1 sieht, dass seine Anfragen an %2 scheitern, aber dafür feuert keine Regel.</translation>
+    </message>
+    <message>
+        <source>Scrape the servers, and add an alert with the expression %1.</source>
+        <translation>Scrape die Server, und füge einen Alarm mit dem Ausdruck %1 hinzu.</translation>
+    </message>
+    <message>
+        <source>Fires here for lack of the real metrics.</source>
+        <translation>Feuert hier, weil die echten Metriken fehlen.</translation>
+    </message>
+    <message>
+        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
+        <translation>Jeder Stellvertreter eines Targets hat mit dem Wert 1 die Zeitreihen, deren Fehlen diese Alarme melden: %1.</translation>
+    </message>
+    <message>
+        <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
+        <translation>Diese Alarme feuern hier, weil die echten Metriken fehlen, und haben darum eine Silence: %1. Sie können andere Alarme ihrer Gruppe trotzdem verzögern.</translation>
+    </message>
+    <message>
+        <source>These alerts may fire here before the first scrape, so they are silenced at first: %1.</source>
+        <translation>Diese Alarme können hier vor dem ersten Scrape feuern und haben darum anfangs eine Silence: %1.</translation>
+    </message>
+    <message>
+        <source>Without a volume: %1. Here each restart replaces the container, and loses its data.</source>
+        <translation>Ohne Volume: %1. Hier ersetzt jeder Neustart den Container, und seine Daten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>These may share a machine, because nothing requires separate ones: %1.</source>
+        <translation>Diese können auf derselben Maschine laufen, weil nichts getrennte Maschinen verlangt: %1.</translation>
+    </message>
+    <message>
+        <source>A scheduler chooses the machines. HA Lab assumes %1, and lets servers share them where your files allow it.</source>
+        <translation>Ein Scheduler wählt die Maschinen. HA Lab nimmt %1 an und legt Server zusammen, wo deine Dateien es erlauben.</translation>
+    </message>
+    <message>
+        <source>Your files spread servers over zones, but name none. HA Lab assumes %1.</source>
+        <translation>Deine Dateien verteilen Server auf Zonen, nennen aber keine. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>It is not known whether these are different machines: %1. Here they are.</source>
+        <translation>Es ist nicht bekannt, ob dies verschiedene Maschinen sind: %1. Hier sind sie es.</translation>
+    </message>
+    <message>
+        <source>The machine is not known of %1. Here no other node fails with it.</source>
+        <translation>Die Maschine von %1 ist nicht bekannt. Hier fällt kein anderer Knoten mit ihr aus.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the data of %1 outlast a restart. Here they do.</source>
+        <translation>Es ist nicht bekannt, ob die Daten von %1 einen Neustart überstehen. Hier bleiben sie erhalten.</translation>
+    </message>
+    <message>
+        <source>%1: The lab does not show this fault: %2</source>
+        <translation>%1: Das Lab zeigt diesen Fehler nicht: %2</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts.</source>
+        <translation>%1: HA Lab kann nicht sagen, welche Alertmanager dieser Eintrag findet. Hier sendet er keine Alarme.</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2.</source>
+        <translation>%1: HA Lab kann nicht genau sagen, wohin dieser Eintrag welche Alarme sendet. Hier gehen sie an: %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes removes a deleted pod from the targets. A stopped node stays a target here, with up equal to 0.</source>
+        <translation>Kubernetes entfernt einen gelöschten Pod aus den Targets. Ein gestoppter Knoten bleibt hier ein Target, mit up gleich 0.</translation>
+    </message>
+    <message>
+        <source>These jobs and monitors find their targets in Kubernetes, so they are left out: %1.</source>
+        <translation>Diese Jobs und Monitore finden ihre Targets in Kubernetes und fallen darum weg: %1.</translation>
+    </message>
+    <message>
+        <source>The rules cannot be loaded as they are written. Here the alerts have no annotations, and recording rules and rules with placeholders are left out.</source>
+        <translation>Die Regeln lassen sich so nicht laden. Hier haben die Alarme keine Annotationen, und Recording Rules und Regeln mit Platzhaltern fallen weg.</translation>
+    </message>
+    <message>
+        <source>Remote write and the Thanos sidecar are left out.</source>
+        <translation>Remote Write und der Thanos-Sidecar fallen weg.</translation>
+    </message>
+    <message>
+        <source>%1 has no effect here, because the lab&apos;s program does not support it.</source>
+        <translation>%1 hat hier keine Wirkung, weil das Programm des Labs es nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>%1 runs as %2 here, because %3 refuses its files: %4</source>
+        <translation>%1 läuft hier als %2, weil %3 seine Dateien ablehnt: %4</translation>
+    </message>
+    <message>
+        <source>The release of %1 is not known. Here it runs as %2.</source>
+        <translation>Die Version von %1 ist nicht bekannt. Hier läuft er als %2.</translation>
+    </message>
+    <message>
+        <source>You run %1 %2. Here it runs as %3.</source>
+        <translation>Du betreibst %1 %2. Hier läuft er als %3.</translation>
+    </message>
+    <message>
+        <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
+        <translation>Das Image %1 läuft hier nicht. Der eigene %2 des Labs tritt an seine Stelle.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read, so it runs with the workshop&apos;s.</source>
+        <translation>Die Konfiguration von %1 wurde nicht gelesen, darum läuft er mit der des Workshops.</translation>
+    </message>
+    <message>
+        <source>The nodes use no TLS and no passwords, so --web.config.file has no effect.</source>
+        <translation>Die Knoten verwenden weder TLS noch Passwörter, darum hat --web.config.file keine Wirkung.</translation>
+    </message>
+    <message>
+        <source>The flag --%1 is left out, because the lab&apos;s %2 does not accept it.</source>
+        <translation>Das Flag --%1 fällt weg, weil der %2 des Labs es nicht annimmt.</translation>
+    </message>
+    <message>
+        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
+        <translation>Die Variable %1 in der Adresse eines Empfängers hat hier keinen Wert. Sie führt zu einem Stellvertreter.</translation>
+    </message>
+    <message>
+        <source>This file is a template. Check the file that is made of it.</source>
+        <translation>Diese Datei ist eine Vorlage. Prüf die Datei, die daraus entsteht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n target|%n targets</source>
+        <translation>
+            <numerusform>%n Target</numerusform>
+            <numerusform>%n Targets</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
+        <translation>%1 vertritt %2. Er nimmt alles an, und nichts verlässt diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
+        <translation>Stellvertreter haben keine Zertifikate, darum verbinden sich Knoten ohne TLS mit ihnen.</translation>
+    </message>
+    <message>
+        <source>%1 of the job %2</source>
+        <translation>%1 des Jobs %2</translation>
+    </message>
+    <message>
+        <source>%1 of other jobs</source>
+        <translation>%1 anderer Jobs</translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
+        <translation>%1 vertritt %2. Er beantwortet Scrapes, bis du ihn stoppst, ohne die echten Metriken.</translation>
+    </message>
+    <message>
+        <source>It is not known which server “%1” is. Here it leads to %2.</source>
+        <translation>Es ist nicht bekannt, welcher Server „%1“ ist. Hier führt die Adresse zu %2.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for the load balancer at %2.</source>
+        <translation>%1 vertritt den Load Balancer unter %2.</translation>
+    </message>
+    <message>
+        <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
+        <translation>%1: Prometheus findet Alertmanager über %2, und das findet hier niemanden. Um Alarme zu senden, liste die Alertmanager dort auf.</translation>
+    </message>
+    <message>
+        <source>The job %1 has %2 targets. Only the first %3 answer here.</source>
+        <translation>Der Job %1 hat %2 Targets. Hier antworten nur die ersten %3.</translation>
+    </message>
+    <message>
+        <source>Service discovery finds nothing here, so these jobs miss their targets: %1.</source>
+        <translation>Die Service Discovery findet hier nichts, darum fehlen diesen Jobs ihre Targets: %1.</translation>
+    </message>
+    <message>
+        <source>%1 stores no samples here, so they wait in the queue of Prometheus.</source>
+        <translation>%1 speichert hier keine Samples, darum warten sie in der Warteschlange von Prometheus.</translation>
+    </message>
+    <message>
+        <source>The peers of the Alertmanagers are not known. Here they form one cluster.</source>
+        <translation>Die Peers der Alertmanager sind nicht bekannt. Hier bilden sie einen Cluster.</translation>
+    </message>
+    <message>
+        <source>The peer %1 is left out, because it is not in your files.</source>
+        <translation>Der Peer %1 fällt weg, weil er nicht in deinen Dateien steht.</translation>
+    </message>
+    <message>
+        <source>Nobody answers at the peer %1 in your deployment, so it is left out.</source>
+        <translation>Unter dem Peer %1 antwortet in deinem Deployment niemand, darum fällt er weg.</translation>
+    </message>
+    <message>
+        <source>%1: Peers cannot reach the gossip port of %2, so their links to it are cut here.</source>
+        <translation>%1: Peers erreichen den Gossip-Port von %2 nicht, darum sind ihre Verbindungen dorthin hier getrennt.</translation>
+    </message>
+    <message>
+        <source>%1: The gossip port of %2 is closed for UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1: Der Gossip-Port von %2 ist für UDP geschlossen, darum verlieren Verbindungen dorthin hier alle UDP-Pakete.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, and nobody does here.</source>
+        <translation>%1: Unter %2 antwortet in deinem Deployment niemand, und hier auch nicht.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, but a node does here.</source>
+        <translation>%1: Unter %2 antwortet in deinem Deployment niemand, hier aber ein Knoten.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address, so nobody answers there.</source>
+        <translation>„%1“ ist keine Adresse, darum antwortet dort niemand.</translation>
+    </message>
+    <message>
+        <source>The Alertmanager at “%1” was not read. %2 takes its place here, with the workshop&apos;s configuration.</source>
+        <translation>Der Alertmanager unter „%1“ wurde nicht gelesen. %2 nimmt hier seinen Platz ein, mit der Konfiguration des Workshops.</translation>
+    </message>
+    <message>
+        <source>No Prometheus was read, so %1 runs with the workshop&apos;s rules. Stop %2 to make an alert fire.</source>
+        <translation>Es wurde kein Prometheus gelesen, darum läuft %1 mit den Regeln des Workshops. Stoppe %2, damit ein Alarm feuert.</translation>
+    </message>
+    <message>
+        <source>%1 Alertmanagers use %2, because your files do not say how many you have.</source>
+        <translation>%1 Alertmanager verwenden %2, weil deine Dateien nicht sagen, wie viele du hast.</translation>
+    </message>
+    <message>
+        <source>%1 servers use %2, because your files name that many.</source>
+        <translation>%1 Server verwenden %2, weil deine Dateien so viele nennen.</translation>
+    </message>
+    <message>
+        <source>%1 does not see all the others.</source>
+        <translation>%1 sieht nicht alle anderen.</translation>
+    </message>
+    <message>
+        <source>These targets are down: %1.</source>
+        <translation>Diese Targets sind down: %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not scrape %2.</source>
+        <translation>%1 scrapt %2 nicht.</translation>
+    </message>
+    <message>
+        <source>%1 goes to the receiver %2.</source>
+        <translation>%1 geht an den Empfänger %2.</translation>
+    </message>
+    <message>
+        <source>No notification for %1 comes within %2.</source>
+        <translation>Innerhalb von %2 kommt keine Benachrichtigung für %1.</translation>
+    </message>
+    <message>
+        <source>No notification came before.</source>
+        <translation>Vorher kam keine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>Look at send_resolved of the receiver %1.</source>
+        <translation>Sieh dir send_resolved des Empfängers %1 an.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1, with pauses of up to %2.</source>
+        <translation>Er geht an den Empfänger %1, mit Pausen von bis zu %2.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1. The next one does not come within %2.</source>
+        <translation>Er geht an den Empfänger %1. Der nächste kommt nicht innerhalb von %2.</translation>
+    </message>
+    <message>
+        <source>These files do not contain all the servers that it needs.</source>
+        <translation>Diese Dateien enthalten nicht alle Server, die dafür nötig sind.</translation>
+    </message>
+    <message>
+        <source>A server does not start.</source>
+        <translation>Ein Server startet nicht.</translation>
+    </message>
+    <message>
+        <source>The trial was ended.</source>
+        <translation>Der Probelauf wurde beendet.</translation>
+    </message>
+    <message>
+        <source>The servers of HA Lab refuse a file: %1</source>
+        <translation>Die Server von HA Lab lehnen eine Datei ab: %1</translation>
+    </message>
+    <message>
+        <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
+        <translation>HA Lab findet %1 der %2 Server, wenn es diese Dateien wieder einliest.</translation>
+    </message>
+    <message>
+        <source>The repair does not fit %1.</source>
+        <translation>Die Reparatur passt nicht zu %1.</translation>
+    </message>
+    <message>
+        <source>This is no zip, or it is damaged or incomplete.</source>
+        <translation>Das ist keine Zip-Datei, oder sie ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>Unpack it yourself, and open the folder.</source>
+        <translation>Entpacke sie selbst und öffne den Ordner.</translation>
+    </message>
+    <message>
+        <source>This zip has the format zip64, or several parts.</source>
+        <translation>Diese Zip-Datei hat das Format zip64 oder mehrere Teile.</translation>
+    </message>
+    <message>
+        <source>A name in this zip leads out of its folder, or has control characters.</source>
+        <translation>Ein Name in dieser Zip-Datei führt aus ihrem Ordner hinaus oder enthält Steuerzeichen.</translation>
+    </message>
+    <message>
+        <source>A path in this zip is too long.</source>
+        <translation>Ein Pfad in dieser Zip-Datei ist zu lang.</translation>
+    </message>
+    <message>
+        <source>This zip has more than %1 files.</source>
+        <translation>Diese Zip-Datei enthält mehr als %1 Dateien.</translation>
+    </message>
+    <message>
+        <source>This zip is encrypted.</source>
+        <translation>Diese Zip-Datei ist verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>This zip is not compressed with deflate.</source>
+        <translation>Diese Zip-Datei ist nicht mit Deflate komprimiert.</translation>
+    </message>
+    <message>
+        <source>The files in this zip are larger than %1 MiB.</source>
+        <translation>Der Inhalt dieser Zip-Datei ist größer als %1 MiB.</translation>
+    </message>
+    <message>
+        <source>This zip has %1 twice.</source>
+        <translation>Diese Zip-Datei enthält %1 zweimal.</translation>
+    </message>
+    <message>
+        <source>%2 does not fire if a target of the job %1 disappears from service discovery.</source>
+        <translation>%2 feuert nicht, wenn ein Target des Jobs %1 aus der Service Discovery verschwindet.</translation>
+    </message>
+    <message>
+        <source>One missed scrape can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
+        <translation>Ein verpasster Scrape genügt, damit %1 feuert. Sein `for` ist %2, und das Scrape-Intervall ist %3.</translation>
+    </message>
+    <message>
+        <source>A single sample can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
+        <translation>Ein einziger Messwert genügt, damit %1 feuert. Sein `for` ist %2, und das Scrape-Intervall ist %3.</translation>
+    </message>
+    <message>
+        <source>The job %1 is scraped every %2. One missed scrape leaves a gap, because queries only look back %3.</source>
+        <translation>Der Job %1 wird alle %2 gescrapt. Ein verpasster Scrape hinterlässt eine Lücke, denn Abfragen schauen nur %3 zurück.</translation>
+    </message>
+    <message>
+        <source>The rule file %1 does not exist, so its alerts never fire.</source>
+        <translation>Die Regeldatei %1 gibt es nicht, also feuern ihre Alarme nie.</translation>
+    </message>
+    <message>
+        <source>No rule file matches %1, so Prometheus loads no alerts from there.</source>
+        <translation>Keine Regeldatei passt zu %1, also lädt Prometheus von dort keine Alarme.</translation>
+    </message>
+    <message>
+        <source>The label %1 of %2 contains the alert&apos;s value. Each new value is a new alert, and replicas send different ones.</source>
+        <translation>Das Label %1 von %2 enthält den Wert des Alarms. Jeder neue Wert ist ein neuer Alarm, und Replikate senden verschiedene.</translation>
+    </message>
+    <message>
+        <source>List the expected targets in static_configs, or add an alert for missing ones: count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</source>
+        <translation>Trag die erwarteten Targets in static_configs ein, oder leg einen Alarm für fehlende an: count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</translation>
+    </message>
+    <message>
+        <source>Set `for` to at least two scrape intervals. If an alert keeps coming and going, add keep_firing_for.</source>
+        <translation>Setz `for` auf mindestens zwei Scrape-Intervalle. Kommt und geht ein Alarm ständig, hilft keep_firing_for.</translation>
+    </message>
+    <message>
+        <source>Move the value to an annotation.</source>
+        <translation>Verschieb den Wert in eine Annotation.</translation>
+    </message>
+    <message>
+        <source>Write the path relative to prometheus.yml, and check that the file is mounted.</source>
+        <translation>Schreib den Pfad relativ zu prometheus.yml, und prüfe, ob die Datei eingebunden ist.</translation>
+    </message>
+    <message>
+        <source>The image has no fixed release. HA Lab takes it for the newest one.</source>
+        <translation>Das Image hat keine feste Version. HA Lab nimmt die neueste an.</translation>
+    </message>
+    <message>
+        <source>The release is not known.</source>
+        <translation>Die Version ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know %1.</source>
+        <translation>HA Lab kennt %1 nicht.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads the files of %1 as release %2 does.</source>
+        <translation>HA Lab liest die Dateien von %1 wie Version %2.</translation>
+    </message>
+    <message>
+        <source>It is not known where the data is kept.</source>
+        <translation>Es ist nicht bekannt, wo die Daten liegen.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
+        <translation>HA Lab prüft nicht, ob andere die Passwörter und Zertifikate für diesen Server haben.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the pods are kept apart and protected from eviction.</source>
+        <translation>Es ist nicht bekannt, ob die Pods getrennt laufen und vor Verdrängung geschützt sind.</translation>
+    </message>
+    <message>
+        <source>No other server was taken for its replica, so it was compared with none.</source>
+        <translation>Kein anderer Server gilt als sein Replikat, also wurde er mit keinem verglichen.</translation>
+    </message>
+    <message>
+        <source>It is not known which server answers at %1.</source>
+        <translation>Es ist nicht bekannt, welcher Server unter %1 antwortet.</translation>
+    </message>
+    <message>
+        <source>A rule in alert_relabel_configs is not understood.</source>
+        <translation>Eine Regel in alert_relabel_configs wurde nicht verstanden.</translation>
+    </message>
+    <message>
+        <source>The value of an external label is not known.</source>
+        <translation>Der Wert eines externen Labels ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Service discovery or relabelling decides which Alertmanagers get the alerts.</source>
+        <translation>Service Discovery oder Relabeling entscheidet, welche Alertmanager die Alarme bekommen.</translation>
+    </message>
+    <message>
+        <source>Service discovery decides which targets are scraped.</source>
+        <translation>Service Discovery entscheidet, welche Targets gescrapt werden.</translation>
+    </message>
+    <message>
+        <source>The expression of %1 is not understood.</source>
+        <translation>Der Ausdruck von %1 wurde nicht verstanden.</translation>
+    </message>
+    <message>
+        <source>The matchers of a route are not understood.</source>
+        <translation>Die Matcher einer Route wurden nicht verstanden.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as replicas of each other.</source>
+        <translation>%1 wurden als Replikate voneinander geprüft.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as one cluster.</source>
+        <translation>%1 wurden als ein Cluster geprüft.</translation>
+    </message>
+    <message>
+        <source>Rules that could not be applied in full: %1.</source>
+        <translation>Regeln, die sich nicht ganz anwenden ließen: %1.</translation>
+    </message>
+    <message>
+        <source>Opsgenie is switched off on 5 April 2027. From then on, notifications of the receiver %1 fail.</source>
+        <translation>Opsgenie wird am 5. April 2027 abgeschaltet. Ab dann schlagen Benachrichtigungen des Empfängers %1 fehl.</translation>
+    </message>
+    <message>
+        <source>Microsoft has switched off the webhooks that msteams_configs uses. Notifications of the receiver %1 fail.</source>
+        <translation>Microsoft hat die Webhooks abgeschaltet, die msteams_configs benutzt. Benachrichtigungen des Empfängers %1 schlagen fehl.</translation>
+    </message>
+    <message>
+        <source>In Jira Service Management, create a Prometheus integration. Then set its key as api_key, and api_url: https://api.atlassian.com/jsm/ops/integration/</source>
+        <translation>Lege in Jira Service Management eine Prometheus-Integration an. Trage dann ihren Schlüssel als api_key ein, und api_url: https://api.atlassian.com/jsm/ops/integration/</translation>
+    </message>
+    <message>
+        <source>In Teams, create a workflow that posts webhook requests to a channel. Then use its address in msteamsv2_configs, which Alertmanager has since 0.28.</source>
+        <translation>Lege in Teams einen Workflow an, der Webhook-Anfragen in einem Kanal veröffentlicht. Trage dann seine Adresse in msteamsv2_configs ein. Alertmanager kennt das seit 0.28.</translation>
+    </message>
+    <message>
+        <source>Peers on other machines cannot reach %1, because its gossip port %2 is not published. Each side sends every notification.</source>
+        <translation>Peers auf anderen Maschinen erreichen %1 nicht, weil sein Gossip-Port %2 nicht veröffentlicht ist. Jede Seite verschickt jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>Publish the port for TCP and UDP: %1:%2 and %3:%4/udp.</source>
+        <translation>Veröffentliche den Port für TCP und UDP: %1:%2 und %3:%4/udp.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are not connected, so each of them sends every notification.</source>
+        <translation>%1 und %2 sind nicht verbunden, also verschickt jeder von ihnen jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:%1 for each of them.</source>
+        <translation>Gib jedem Alertmanager dieselbe Liste von Peers, mit einem --cluster.peer=NAME:%1 für jeden.</translation>
+    </message>
+    <message>
+        <source>%1 This NetworkPolicy does not let them reach each other on port %2.</source>
+        <translation>%1 Diese NetworkPolicy lässt sie einander auf Port %2 nicht erreichen.</translation>
+    </message>
+    <message>
+        <source>In the policy, allow port %1 for TCP and UDP between the Alertmanager pods.</source>
+        <translation>Erlaube in der Policy Port %1 für TCP und UDP zwischen den Alertmanager-Pods.</translation>
+    </message>
+    <message>
+        <source>%1 %3 finds no peer at %2.</source>
+        <translation>%1 %3 findet unter %2 keinen Peer.</translation>
+    </message>
+    <message>
+        <source>%2 cannot find its peer %1, because these files contain no such server.</source>
+        <translation>%2 findet seinen Peer %1 nicht, denn in diesen Dateien gibt es keinen solchen Server.</translation>
+    </message>
+    <message>
+        <source>The gossip port of %1 is open for %2 only. The cluster may look healthy, but notifications arrive twice.</source>
+        <translation>Der Gossip-Port von %1 ist nur für %2 offen. Der Cluster sieht vielleicht gesund aus, aber Benachrichtigungen kommen doppelt.</translation>
+    </message>
+    <message>
+        <source>Open port %1 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
+        <translation>Öffne Port %1 für TCP und UDP. Mit --cluster.tls-config genügt TCP.</translation>
+    </message>
+    <message>
+        <source>Gossip is switched off on %1, so notifications arrive twice.</source>
+        <translation>Auf %1 ist Gossip abgeschaltet, also kommen Benachrichtigungen doppelt.</translation>
+    </message>
+    <message>
+        <source>Only the last %1 takes effect, because a YAML map can contain each key only once.</source>
+        <translation>Nur das letzte %1 wirkt, denn eine YAML-Map kann jeden Schlüssel nur einmal enthalten.</translation>
+    </message>
+    <message>
+        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:9094 for each of them.</source>
+        <translation>Gib jedem Alertmanager dieselbe Liste von Peers, mit einem --cluster.peer=NAME:9094 für jeden.</translation>
+    </message>
+    <message>
+        <source>Open port 9094 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
+        <translation>Öffne Port 9094 für TCP und UDP. Mit --cluster.tls-config genügt TCP.</translation>
+    </message>
+    <message>
+        <source>Remove the empty --cluster.listen-address.</source>
+        <translation>Entferne das leere --cluster.listen-address.</translation>
+    </message>
+    <message>
+        <source>Use the chart&apos;s own setting for replicas or peers, or a setting that takes a list.</source>
+        <translation>Nimm die eigene Einstellung des Charts für Replikate oder Peers, oder eine, die eine Liste annimmt.</translation>
+    </message>
+    <message>
+        <source>Add the name to /etc/hosts, or use the IP address. In Kubernetes, use a headless Service with publishNotReadyAddresses.</source>
+        <translation>Trag den Namen in /etc/hosts ein, oder nimm die IP-Adresse. In Kubernetes nimm einen Headless Service mit publishNotReadyAddresses.</translation>
+    </message>
+    <message>
+        <source>There is no heartbeat alert. If the whole monitoring fails, nobody is notified.</source>
+        <translation>Es gibt keinen Heartbeat-Alarm. Fällt das ganze Monitoring aus, wird niemand benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>The heartbeat alert %1 goes to the receiver %2, which notifies nobody.</source>
+        <translation>Der Heartbeat-Alarm %1 geht an den Empfänger %2, der niemanden benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>The heartbeat alert %1 is only sent every %2. A failure would be noticed just as late.</source>
+        <translation>Der Heartbeat-Alarm %1 wird nur alle %2 verschickt. Ein Ausfall würde genauso spät bemerkt.</translation>
+    </message>
+    <message>
+        <source>Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns you when the notifications stop.</source>
+        <translation>Leg einen Alarm namens Watchdog mit expr: vector(1) an. Schick ihn an einen externen Dienst, der dich warnt, wenn die Benachrichtigungen ausbleiben.</translation>
+    </message>
+    <message>
+        <source>Give the heartbeat alert its own route to a heartbeat service, with repeat_interval: 5m.</source>
+        <translation>Gib dem Heartbeat-Alarm eine eigene Route zu einem Heartbeat-Dienst, mit repeat_interval: 5m.</translation>
+    </message>
+    <message>
+        <source>In a Swarm, let a shell find the address: set entrypoint: [/bin/sh, -c], and add --cluster.advertise-address=$$(hostname -i):%1 to the command.</source>
+        <translation>Lass in einem Swarm eine Shell die Adresse finden: Setz entrypoint: [/bin/sh, -c], und ergänze im Befehl --cluster.advertise-address=$$(hostname -i):%1.</translation>
+    </message>
+    <message>
+        <source>Add --cluster.advertise-address=ADDRESS:%1, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
+        <translation>Ergänze --cluster.advertise-address=ADRESSE:%1, mit einer Adresse, die die Peers erreichen. In Kubernetes nimm $(POD_IP).</translation>
+    </message>
+    <message>
+        <source>%1 does not advertise an address that its peers can use, so they lose contact with it.</source>
+        <translation>%1 nennt seinen Peers keine Adresse, unter der sie ihn erreichen, also verlieren sie ihn.</translation>
+    </message>
+    <message>
+        <source>%1 is a host name, but Alertmanager needs an IP address here. It will not start.</source>
+        <translation>%1 ist ein Hostname, aber Alertmanager braucht hier eine IP-Adresse. Er wird nicht starten.</translation>
+    </message>
+    <message>
+        <source>This is not the address of a machine.</source>
+        <translation>Das ist nicht die Adresse eines Rechners.</translation>
+    </message>
+    <message>
+        <source>Each machine finds only itself there.</source>
+        <translation>Dort findet jeder Rechner nur sich selbst.</translation>
+    </message>
+    <message>
+        <source>This is its web port. It gossips on port %1.</source>
+        <translation>Das ist sein Web-Port. Gossip läuft über Port %1.</translation>
+    </message>
+    <message>
+        <source>It gossips on port %1.</source>
+        <translation>Gossip läuft über Port %1.</translation>
+    </message>
+    <message>
+        <source>%1 advertises %2, which only peers on the same computer can reach.</source>
+        <translation>%1 gibt %2 bekannt. Das erreichen nur Peers auf demselben Computer.</translation>
+    </message>
+    <message>
+        <source>%1 advertises %2 to its peers, but they cannot reach it there. %3</source>
+        <translation>%1 nennt seinen Peers %2, aber dort erreichen sie ihn nicht. %3</translation>
+    </message>
+    <message>
+        <source>This cluster tries to reconnect to lost pods for six hours, and another pod may get their IP address.</source>
+        <translation>Dieser Cluster sucht verlorene Pods sechs Stunden lang, und ein anderer Pod kann deren IP-Adresse bekommen.</translation>
+    </message>
+    <message>
+        <source>This cluster has no label that keeps others out.</source>
+        <translation>Dieser Cluster hat kein Label, das andere fernhält.</translation>
+    </message>
+    <message>
+        <source>Another team&apos;s Alertmanager may join this cluster by accident. %1</source>
+        <translation>Der Alertmanager eines anderen Teams kann versehentlich diesem Cluster beitreten. %1</translation>
+    </message>
+    <message>
+        <source>Add --cluster.reconnect-timeout=5m.</source>
+        <translation>Ergänze --cluster.reconnect-timeout=5m.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different cluster labels, so they ignore each other and notifications arrive twice.</source>
+        <translation>%1 und %2 haben verschiedene Cluster-Labels, also ignorieren sie einander, und Benachrichtigungen kommen doppelt.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same peer name %3, so they do not connect and notifications arrive twice.</source>
+        <translation>%1 und %2 haben denselben Peer-Namen %3, also verbinden sie sich nicht, und Benachrichtigungen kommen doppelt.</translation>
+    </message>
+    <message>
+        <source>Add --cluster.advertise-address=ADDRESS:9094, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
+        <translation>Ergänze --cluster.advertise-address=ADRESSE:9094, mit einer Adresse, die die Peers erreichen. In Kubernetes nimm $(POD_IP).</translation>
+    </message>
+    <message>
+        <source>Use the IP address.</source>
+        <translation>Nimm die IP-Adresse.</translation>
+    </message>
+    <message>
+        <source>Advertise the IP address of the machine or pod, and the port of --cluster.listen-address. The default is 9094.</source>
+        <translation>Nenn die IP-Adresse des Rechners oder Pods und den Port von --cluster.listen-address. Der Standard ist 9094.</translation>
+    </message>
+    <message>
+        <source>Add --cluster.label=NAMESPACE/NAME and --cluster.reconnect-timeout=5m.</source>
+        <translation>Ergänze --cluster.label=NAMESPACE/NAME und --cluster.reconnect-timeout=5m.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers of the cluster the same --cluster.label, and change it on all of them at once.</source>
+        <translation>Gib allen Alertmanagern des Clusters dasselbe --cluster.label, und ändere es bei allen gleichzeitig.</translation>
+    </message>
+    <message>
+        <source>Use the name of the pod or machine, or remove --cluster.peer-name.</source>
+        <translation>Nimm den Namen des Pods oder der Maschine, oder entferne --cluster.peer-name.</translation>
+    </message>
+    <message>
+        <source>This is not certain: %1</source>
+        <translation>Das ist nicht sicher: %1</translation>
+    </message>
+    <message>
+        <source>%1 is %2 on %3 but %4 on %5. The time of a notification depends on which of them sends it.</source>
+        <translation>%1 ist %2 auf %3, aber %4 auf %5. Wann eine Benachrichtigung kommt, hängt davon ab, welcher von beiden sie verschickt.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different routes or receivers, so both send the same notifications.</source>
+        <translation>%1 und %2 haben verschiedene Routen oder Empfänger, also verschicken beide dieselben Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>The repeat_interval is %1, but the notification repeats after %2. Alertmanager only remembers it that long.</source>
+        <translation>Das repeat_interval ist %1, aber die Benachrichtigung wiederholt sich nach %2. So lange merkt Alertmanager sie sich.</translation>
+    </message>
+    <message>
+        <source>A receiver that takes longer than %1 to answer gets the notification twice.</source>
+        <translation>Ein Empfänger, der länger als %1 für seine Antwort braucht, bekommt die Benachrichtigung doppelt.</translation>
+    </message>
+    <message>
+        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive in the wrong order.</source>
+        <translation>Der letzte von %1 Alertmanagern wartet %2, aber group_interval ist %3. Benachrichtigungen können in falscher Reihenfolge ankommen.</translation>
+    </message>
+    <message>
+        <source>Use the same file for all Alertmanagers, and reload all of them after a change. This query detects differences: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</source>
+        <translation>Nimm für alle Alertmanager dieselbe Datei, und lade nach einer Änderung alle neu. Diese Abfrage findet Unterschiede: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</translation>
+    </message>
+    <message>
+        <source>Use a shorter repeat_interval or a longer --data.retention.</source>
+        <translation>Nimm ein kürzeres repeat_interval oder eine längere --data.retention.</translation>
+    </message>
+    <message>
+        <source>Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should accept duplicates: if one fails for longer, every Alertmanager notifies it.</source>
+        <translation>Lass --cluster.peer-timeout bei 15s, oder erhöhe es für langsame Empfänger. Empfänger sollten Doppeltes vertragen: Fällt einer länger aus, benachrichtigt ihn jeder Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Use a longer group_interval.</source>
+        <translation>Nimm ein längeres group_interval.</translation>
+    </message>
+    <message>
+        <source>The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire.</source>
+        <translation>Den Alarm %1 gibt es auf %2, aber nicht auf %4. Fällt %3 aus, kann er nicht feuern.</translation>
+    </message>
+    <message>
+        <source>The alert %1 is different on %2 and %3. It may fire on only one of them.</source>
+        <translation>Der Alarm %1 ist auf %2 und %3 verschieden. Vielleicht feuert er nur auf einem von beiden.</translation>
+    </message>
+    <message>
+        <source>%1 have different scrape or evaluation intervals. Alerts may fire at different times.</source>
+        <translation>%1 haben verschiedene Scrape- oder Auswertungsintervalle. Alarme feuern vielleicht zu verschiedenen Zeiten.</translation>
+    </message>
+    <message>
+        <source>%1 have different recording rules. Alerts that use them may fire on only one server.</source>
+        <translation>%1 haben verschiedene Recording Rules. Alarme, die darauf aufbauen, feuern vielleicht nur auf einem Server.</translation>
+    </message>
+    <message>
+        <source>%1 differ in the scrape job %2. Some alerts may fire on only one server.</source>
+        <translation>%1 unterscheiden sich im Scrape-Job %2. Manche Alarme feuern vielleicht nur auf einem Server.</translation>
+    </message>
+    <message>
+        <source>%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it.</source>
+        <translation>%1 verwirft den Alarm %2 durch alert_relabel_configs. Fällt %3 aus, wird niemand darüber benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>No other server scrapes %1, so nobody would notice a failure there.</source>
+        <translation>Kein anderer Server scrapt %1, also würde dort niemand einen Ausfall bemerken.</translation>
+    </message>
+    <message>
+        <source>If %1 stops, no alert fires.</source>
+        <translation>Fällt %1 aus, feuert kein Alarm.</translation>
+    </message>
+    <message>
+        <source>If one of %1 stops, no alert fires.</source>
+        <translation>Fällt einer von %1 aus, feuert kein Alarm.</translation>
+    </message>
+    <message>
+        <source>Use the same configuration and rule files on all of them.</source>
+        <translation>Nimm auf allen dieselben Konfigurations- und Regeldateien.</translation>
+    </message>
+    <message>
+        <source>Add all servers as targets to every Prometheus, with an alert on up == 0.</source>
+        <translation>Trag alle Server als Targets bei jedem Prometheus ein, mit einem Alarm auf up == 0.</translation>
+    </message>
+    <message>
+        <source>Add an alert on up == 0 for the job that scrapes these servers.</source>
+        <translation>Leg einen Alarm auf up == 0 für den Job an, der diese Server scrapt.</translation>
+    </message>
+    <message>
+        <source>both %1</source>
+        <translation>beide %1</translation>
+    </message>
+    <message>
+        <source>all %1</source>
+        <translation>alle %1</translation>
+    </message>
+    <message>
+        <source>%1 run on the machine “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 laufen auf der Maschine „%2“. Fällt sie aus, verlierst du alle auf einmal.</translation>
+    </message>
+    <message>
+        <source>%1 run on this machine. If it fails, you lose all of them at once.</source>
+        <translation>%1 laufen auf dieser Maschine. Fällt sie aus, verlierst du alle auf einmal.</translation>
+    </message>
+    <message>
+        <source>%1 run in the zone “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 laufen in der Zone „%2“. Fällt sie aus, verlierst du alle auf einmal.</translation>
+    </message>
+    <message>
+        <source>The two %1 pods</source>
+        <translation>Die beiden %1-Pods</translation>
+    </message>
+    <message>
+        <source>The %1 pods</source>
+        <translation>Die %1-Pods</translation>
+    </message>
+    <message>
+        <source>%1 may run on the same node, because separate nodes are preferred but not required.</source>
+        <translation>%1 können auf demselben Knoten laufen, denn getrennte Knoten sind bevorzugt, aber nicht vorgeschrieben.</translation>
+    </message>
+    <message>
+        <source>%1 may run on the same node and fail together.</source>
+        <translation>%1 können auf demselben Knoten laufen und gemeinsam ausfallen.</translation>
+    </message>
+    <message>
+        <source>There is only one Prometheus. When it is down, nothing is scraped and no alert fires.</source>
+        <translation>Es gibt nur einen Prometheus. Fällt er aus, wird nichts gescrapt, und kein Alarm feuert.</translation>
+    </message>
+    <message>
+        <source>There is only one Alertmanager. When it is down, nobody is notified.</source>
+        <translation>Es gibt nur einen Alertmanager. Fällt er aus, wird niemand benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>Draining nodes may stop all %1 pods at the same time.</source>
+        <translation>Beim Leeren von Knoten können alle %1-Pods gleichzeitig stoppen.</translation>
+    </message>
+    <message>
+        <source>No %1 pod can be evicted, even if all are ready. A drain of their nodes never ends.</source>
+        <translation>Kein %1-Pod kann geräumt werden, auch wenn alle bereit sind. Ein Drain ihrer Knoten endet nie.</translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses this PodDisruptionBudget (%1).</source>
+        <translation>Kubernetes lehnt dieses PodDisruptionBudget ab (%1).</translation>
+    </message>
+    <message>
+        <source>The placement rules leave no node for %1 of the %2 pods.</source>
+        <translation>Die Platzierungsregeln lassen für %1 der %2-Pods keinen Knoten übrig.</translation>
+    </message>
+    <message>
+        <source>Each refresh may query a different Prometheus, so graphs change slightly.</source>
+        <translation>Jede Aktualisierung fragt vielleicht einen anderen Prometheus, also ändern sich Graphen ein wenig.</translation>
+    </message>
+    <message>
+        <source>Run one of each on two machines. `halab export` can write this setup for compose and Debian.</source>
+        <translation>Lass je einen auf zwei Maschinen laufen. `halab export` kann das für compose und Debian schreiben.</translation>
+    </message>
+    <message>
+        <source>Run at least one of each in another zone.</source>
+        <translation>Betreibe mindestens je einen in einer anderen Zone.</translation>
+    </message>
+    <message>
+        <source>Require separate nodes: in podAntiAffinity, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname. In the chart, set podAntiAffinity: hard.</source>
+        <translation>Schreib getrennte Knoten vor: in podAntiAffinity mit requiredDuringSchedulingIgnoredDuringExecution und topologyKey: kubernetes.io/hostname. Im Chart setz podAntiAffinity: hard.</translation>
+    </message>
+    <message>
+        <source>Run two Prometheus servers, and two or three Alertmanagers.</source>
+        <translation>Lass zwei Prometheus-Server und zwei oder drei Alertmanager laufen.</translation>
+    </message>
+    <message>
+        <source>Add a PodDisruptionBudget with maxUnavailable: 1. In the chart, only set podDisruptionBudget.enabled: true.</source>
+        <translation>Füge ein PodDisruptionBudget mit maxUnavailable: 1 hinzu. Im Chart genügt podDisruptionBudget.enabled: true.</translation>
+    </message>
+    <message>
+        <source>Use exactly one budget for these pods, and let it allow one of them to be unavailable.</source>
+        <translation>Verwende genau ein Budget für diese Pods, und erlaube darin den Ausfall eines Pods.</translation>
+    </message>
+    <message>
+        <source>Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove the default with minAvailable: null.</source>
+        <translation>Setze entweder minAvailable oder maxUnavailable, als Zahl oder in Prozent. Im Chart entfernt minAvailable: null die Vorgabe.</translation>
+    </message>
+    <message>
+        <source>Allow a node or zone for each pod in nodeSelector or nodeAffinity.</source>
+        <translation>Erlaube in nodeSelector oder nodeAffinity für jeden Pod einen Knoten oder eine Zone.</translation>
+    </message>
+    <message>
+        <source>Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query.</source>
+        <translation>Setz sessionAffinity: ClientIP, schick alle Abfragen an einen bevorzugten Server, oder nimm Thanos Query.</translation>
+    </message>
+    <message>
+        <source>Notifications still go to the lab&apos;s webhook, which does not exist here.</source>
+        <translation>Benachrichtigungen gehen noch an den Webhook des Labs, den es hier nicht gibt.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has no integrations, so nobody is notified of these alerts.</source>
+        <translation>Der Empfänger %1 hat keine Integrationen, also wird niemand über diese Alarme benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>Configure your own receiver, for example e-mail, chat or an on-call service.</source>
+        <translation>Konfiguriere einen eigenen Empfänger, zum Beispiel E-Mail, Chat oder einen Bereitschaftsdienst.</translation>
+    </message>
+    <message>
+        <source>Add an integration to the receiver. If nobody should be notified, add the comment &quot;# halab: allow nobody-is-told&quot;.</source>
+        <translation>Gib dem Empfänger eine Integration. Soll niemand benachrichtigt werden, schreib den Kommentar &quot;# halab: allow nobody-is-told&quot; dazu.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 refuses the flag %3. %4</source>
+        <translation>%1 startet nicht, denn %2 lehnt das Flag %3 ab. %4</translation>
+    </message>
+    <message>
+        <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
+        <translation>Das sieht nach einem Platzhalter aus. Füllt ihn nichts aus, lehnt %1 ihn ab: %2</translation>
+    </message>
+    <message>
+        <source>Check the file after it is filled in. For a secret, use the key that ends in _file.</source>
+        <translation>Prüf die Datei, nachdem sie ausgefüllt ist. Nimm für ein Geheimnis den Schlüssel, der auf _file endet.</translation>
+    </message>
+    <message>
+        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
+        <translation>%1 %2, die neueste Version, die HA Lab kennt, lehnt das ab: %3</translation>
+    </message>
+    <message>
+        <source>Check the spelling. A later release may accept it.</source>
+        <translation>Prüf die Schreibweise. Eine spätere Version nimmt es vielleicht an.</translation>
+    </message>
+    <message>
+        <source>Unless a script or further values change this file, %1 refuses it: %2</source>
+        <translation>Wenn kein Skript und keine weiteren Values diese Datei ändern, lehnt %1 sie ab: %2</translation>
+    </message>
+    <message>
+        <source>%1 gets none of the rules of this resource, because %2 refuses them: %3</source>
+        <translation>%1 bekommt keine Regel dieser Ressource, denn %2 lehnt sie ab: %3</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 refuses its configuration: %3</source>
+        <translation>%1 startet nicht, denn %2 lehnt die Konfiguration ab: %3</translation>
+    </message>
+    <message>
+        <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
+        <translation>Füg einen Empfänger mit name: &quot;null&quot; hinzu. Helm ersetzt die Empfängerliste des Charts, behält aber dessen Route für Watchdog.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 refuses the key %3. %4</source>
+        <translation>%1 startet nicht, denn %2 lehnt den Schlüssel %3 ab. %4</translation>
+    </message>
+    <message>
+        <source>It was added in %1.</source>
+        <translation>Es gibt sie erst seit %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 no longer supports api_version: v1.</source>
+        <translation>%1 startet nicht, denn %2 unterstützt api_version: v1 nicht mehr.</translation>
+    </message>
+    <message>
+        <source>%1 refuses every alert of %2, because %3 has no API %4.</source>
+        <translation>%1 lehnt jeden Alarm von %2 ab, denn %3 hat keine API %4.</translation>
+    </message>
+    <message>
+        <source>Remove the flag, or run a release that knows it.</source>
+        <translation>Entfern das Flag, oder nimm eine Version, die es kennt.</translation>
+    </message>
+    <message>
+        <source>Correct the key, or remove it.</source>
+        <translation>Berichtige den Schlüssel, oder entfern ihn.</translation>
+    </message>
+    <message>
+        <source>Correct the file. promtool check config and amtool check-config report the same.</source>
+        <translation>Berichtige die Datei. promtool check config und amtool check-config melden dasselbe.</translation>
+    </message>
+    <message>
+        <source>Remove api_version from prometheus.yml. If Alertmanager is older than 0.16, update it.</source>
+        <translation>Entfern api_version aus prometheus.yml. Ist Alertmanager älter als 0.16, aktualisier ihn.</translation>
+    </message>
+    <message>
+        <source>Flags begin with two dashes.</source>
+        <translation>Flags beginnen mit zwei Strichen.</translation>
+    </message>
+    <message>
+        <source>This is a flag of %1.</source>
+        <translation>Das ist ein Flag von %1.</translation>
+    </message>
+    <message>
+        <source>There is no such flag.</source>
+        <translation>Dieses Flag gibt es nicht.</translation>
+    </message>
+    <message>
+        <source>It was removed in %1.</source>
+        <translation>Mit %1 wurde es entfernt.</translation>
+    </message>
+    <message>
+        <source>Use %1.</source>
+        <translation>Nimm %1.</translation>
+    </message>
+    <message>
+        <source>The alerts of %1 and %2 differ in the label %3, so Alertmanager keeps both. Whether they share a notification depends on group_by.</source>
+        <translation>Die Alarme von %1 und %2 unterscheiden sich im Label %3, also behält Alertmanager beide. Ob sie in derselben Benachrichtigung kommen, hängt von group_by ab.</translation>
+    </message>
+    <message>
+        <source>Remove the label from alerts. Below alerting, add alert_relabel_configs: [{regex: %1, action: labeldrop}].</source>
+        <translation>Entferne das Label aus den Alarmen. Ergänze unter alerting: alert_relabel_configs: [{regex: %1, action: labeldrop}].</translation>
+    </message>
+    <message>
+        <source>Their samples are stored together and collide.</source>
+        <translation>Ihre Messwerte werden gemeinsam gespeichert und geraten durcheinander.</translation>
+    </message>
+    <message>
+        <source>Their samples will collide if you ever store them together.</source>
+        <translation>Ihre Messwerte geraten durcheinander, sobald du sie gemeinsam speicherst.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same external labels. %3</source>
+        <translation>%1 und %2 haben dieselben externen Labels. %3</translation>
+    </message>
+    <message>
+        <source>The variable %1 is not set for %2, so its label %3 is empty.</source>
+        <translation>Die Variable %1 ist für %2 nicht gesetzt, also ist sein Label %3 leer.</translation>
+    </message>
+    <message>
+        <source>Set %1 to a different value on each server: in `environment` of the compose file, in `env` of the pod, or in /etc/default/prometheus.</source>
+        <translation>Setz %1 auf jedem Server auf einen anderen Wert: in `environment` der Compose-Datei, in `env` des Pods oder in /etc/default/prometheus.</translation>
+    </message>
+    <message>
+        <source>%1 runs a version that does not expand the variable %2. Every server gets the text %3 as its label.</source>
+        <translation>%1 läuft in einer Version, die die Variable %2 nicht ersetzt. Jeder Server bekommt den Text %3 als Label.</translation>
+    </message>
+    <message>
+        <source>Remove the label from alerts: add a rule with action: labeldrop to alerting.alert_relabel_configs.</source>
+        <translation>Entferne das Label aus den Alarmen: Ergänze in alerting.alert_relabel_configs eine Regel mit action: labeldrop.</translation>
+    </message>
+    <message>
+        <source>Give each server its own value of an external label such as replica. Remove this label from alerts with action: labeldrop.</source>
+        <translation>Gib jedem Server einen eigenen Wert für ein externes Label wie replica. Entferne dieses Label mit action: labeldrop aus den Alarmen.</translation>
+    </message>
+    <message>
+        <source>Set the variable to a different value on each server.</source>
+        <translation>Setz die Variable auf jedem Server auf einen anderen Wert.</translation>
+    </message>
+    <message>
+        <source>Start Prometheus with --enable-feature=expand-external-labels, or use 3.x, which always expands variables.</source>
+        <translation>Starte Prometheus mit --enable-feature=expand-external-labels, oder nimm 3.x, das Variablen immer ersetzt.</translation>
+    </message>
+    <message>
+        <source>%1 scrapes %2 at %3, but its metrics are at %4. The target is always down.</source>
+        <translation>%1 scrapt %2 unter %3, aber die Metriken liegen unter %4. Das Target ist immer down.</translation>
+    </message>
+    <message>
+        <source>Give the job metrics_path: %1.</source>
+        <translation>Gib dem Job metrics_path: %1.</translation>
+    </message>
+    <message>
+        <source>Set metrics_path of the job to the path of the server, followed by /metrics.</source>
+        <translation>Setz metrics_path des Jobs auf den Pfad des Servers, gefolgt von /metrics.</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation> und </translation>
+    </message>
+    <message>
+        <source>Prometheus servers</source>
+        <translation>Prometheus-Server</translation>
+    </message>
+    <message>
+        <source>%1 and %2 use the same data folder. They damage each other&apos;s data, or one does not start.</source>
+        <translation>%1 und %2 benutzen denselben Datenordner. Sie beschädigen einander die Daten, oder einer startet nicht.</translation>
+    </message>
+    <message>
+        <source>its samples</source>
+        <translation>seine Messwerte</translation>
+    </message>
+    <message>
+        <source>its silences and notification log</source>
+        <translation>seine Silences und sein Benachrichtigungsprotokoll</translation>
+    </message>
+    <message>
+        <source>%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.</source>
+        <translation>%1 speichert %2 in einem Volume ohne Namen. Nach `docker compose down` startet der Server ohne diese Daten.</translation>
+    </message>
+    <message>
+        <source>%1 keeps %2 in its container. They are lost when the container is replaced.</source>
+        <translation>%1 hat %2 nur im Container. Wird der Container ersetzt, sind sie verloren.</translation>
+    </message>
+    <message>
+        <source>%1 may keep reading the old %2 after an edit, because the file is mounted on its own.</source>
+        <translation>%1 liest nach einer Änderung vielleicht weiter die alte %2, weil die Datei einzeln eingebunden ist.</translation>
+    </message>
+    <message>
+        <source>%1 stores its samples on a network file system, which can damage them.</source>
+        <translation>%1 speichert seine Messwerte auf einem Netzwerk-Dateisystem, das sie beschädigen kann.</translation>
+    </message>
+    <message>
+        <source>This %1 restarts a Prometheus that is not ready about %2 after its start. If replaying the write-ahead log takes longer, it never comes back.</source>
+        <translation>Diese %1 startet einen Prometheus neu, der etwa %2 nach seinem Start nicht bereit ist. Dauert das Einlesen des Write-Ahead-Logs länger, kommt er nie zurück.</translation>
+    </message>
+    <message>
+        <source>Give each server its own volume. In Kubernetes, use volumeClaimTemplates.</source>
+        <translation>Gib jedem Server ein eigenes Volume. In Kubernetes nimm volumeClaimTemplates.</translation>
+    </message>
+    <message>
+        <source>Store the data on a volume. With prometheus-operator, set storage in the resource.</source>
+        <translation>Speichere die Daten auf einem Volume. Beim prometheus-operator setz storage in der Ressource.</translation>
+    </message>
+    <message>
+        <source>Mount the folder that contains the file.</source>
+        <translation>Binde den Ordner ein, in dem die Datei liegt.</translation>
+    </message>
+    <message>
+        <source>Use a block device or a local disk.</source>
+        <translation>Nimm ein Block-Device oder eine lokale Festplatte.</translation>
+    </message>
+    <message>
+        <source>Let the livenessProbe ask /-/healthy, and give a startupProbe 15 minutes or more. With the operator, set maximumStartupDurationSeconds.</source>
+        <translation>Lass die livenessProbe nach /-/healthy fragen und gib einer startupProbe 15 Minuten oder mehr. Setze beim Operator maximumStartupDurationSeconds.</translation>
+    </message>
+    <message>
+        <source>%1 has no namespace label, so this route never matches it.</source>
+        <translation>%1 hat kein Label namespace, also passt diese Route nie darauf.</translation>
+    </message>
+    <message>
+        <source>An alert</source>
+        <translation>Ein Alarm</translation>
+    </message>
+    <message>
+        <source>The chart ignores %1 here and uses its default values.</source>
+        <translation>Der Chart ignoriert %1 hier und nimmt seine Standardwerte.</translation>
+    </message>
+    <message>
+        <source>port </source>
+        <translation>Port </translation>
+    </message>
+    <message>
+        <source>stop %1</source>
+        <translation>%1 stoppen</translation>
+    </message>
+    <message>
+        <source>delete the samples of %1</source>
+        <translation>die Messwerte von %1 löschen</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach %1 can %2.</source>
+        <translation>Jeder, der %1 erreicht, kann %2.</translation>
+    </message>
+    <message>
+        <source>Set alertmanagerConfigMatcherStrategy.type: None, or provide the configuration as a Secret.</source>
+        <translation>Setz alertmanagerConfigMatcherStrategy.type: None, oder gib die Konfiguration als Secret an.</translation>
+    </message>
+    <message>
+        <source>Put these values below alertmanager.config, alertmanager.alertmanagerSpec or prometheus.prometheusSpec.</source>
+        <translation>Schreib diese Werte unter alertmanager.config, alertmanager.alertmanagerSpec oder prometheus.prometheusSpec.</translation>
+    </message>
+    <message>
+        <source>Remove the flag, and reload Prometheus with SIGHUP.</source>
+        <translation>Entferne das Flag, und lade Prometheus mit SIGHUP neu.</translation>
+    </message>
+    <message>
+        <source>%1 sends each alert to only one Alertmanager. The others miss it, so notifications may be wrong or arrive twice.</source>
+        <translation>%1 schickt jeden Alarm nur an einen Alertmanager. Den anderen fehlt er, also können Benachrichtigungen falsch sein oder doppelt kommen.</translation>
+    </message>
+    <message>
+        <source>%1 has alerting rules, but sends its alerts to no Alertmanager.</source>
+        <translation>%1 hat Alarmregeln, sendet seine Alarme aber an keinen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify anyone.</source>
+        <translation>%1 schickt keine Alarme an %2. Fallen die anderen Alertmanager aus, kann %3 niemanden benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The web port is %2.</source>
+        <translation>%1 ist der übliche Gossip-Port, und Gossip ist ausgeschaltet. Alarme gehen dort verloren. Der Web-Port ist %2.</translation>
+    </message>
+    <message>
+        <source>%1 is a gossip port, so alerts sent there are lost. The web port is %2.</source>
+        <translation>%1 ist ein Gossip-Port, also gehen Alarme dort verloren. Der Web-Port ist %2.</translation>
+    </message>
+    <message>
+        <source>%1 expects alerts below %2, but %3 sends them to %4. They are lost.</source>
+        <translation>%1 erwartet Alarme unter %2, aber %3 schickt sie an %4. Sie gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Remove path_prefix from prometheus.yml, or start %1 with --web.route-prefix=%2.</source>
+        <translation>Entfern path_prefix aus prometheus.yml, oder starte %1 mit --web.route-prefix=%2.</translation>
+    </message>
+    <message>
+        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
+        <translation>%1 lauscht nicht auf %2, also gehen Alarme dort verloren.</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
+        <translation>%1 sendet Alarme per HTTPS, aber %2 hat kein TLS. Sie gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.</source>
+        <translation>Vergleiche scheme und Ziel mit --web.listen-address und --web.config.file des Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent there are lost.</source>
+        <translation>%1 zeigt auf den Container von %2 selbst, und dort läuft kein Alertmanager. Alarme gehen dort verloren.</translation>
+    </message>
+    <message>
+        <source>These files contain no server for %1. If it does not exist, alerts sent there are lost.</source>
+        <translation>In diesen Dateien gibt es keinen Server für %1. Gibt es ihn auch sonst nicht, gehen Alarme dorthin verloren.</translation>
+    </message>
+    <message>
+        <source>List every Alertmanager by its own name. Or use dns_sd_configs with type: A, and a headless Service or, in a Swarm, tasks.NAME.</source>
+        <translation>Nenne jeden Alertmanager mit eigenem Namen. Oder nimm dns_sd_configs mit type: A und einen Headless Service oder, in einem Swarm, tasks.NAME.</translation>
+    </message>
+    <message>
+        <source>List every Alertmanager below alerting in every prometheus.yml.</source>
+        <translation>Trag in jeder prometheus.yml unter alerting jeden Alertmanager ein.</translation>
+    </message>
+    <message>
+        <source>Use the web port. It is 9093 by default.</source>
+        <translation>Nimm den Web-Port. Normalerweise ist das 9093.</translation>
+    </message>
+    <message>
+        <source>Set path_prefix below alertmanagers in prometheus.yml, or start Alertmanager with --web.route-prefix=/.</source>
+        <translation>Setz path_prefix unter alertmanagers in prometheus.yml, oder starte Alertmanager mit --web.route-prefix=/.</translation>
+    </message>
+    <message>
+        <source>Use the name and web port of an Alertmanager.</source>
+        <translation>Nimm den Namen und den Web-Port eines Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>Concluded from its log: it sent nothing, and a peer had told it of a notification.</source>
+        <translation>Aus seinem Log gefolgert: Er hat nichts gesendet, und ein Peer hatte ihm von einer Benachrichtigung berichtet.</translation>
+    </message>
+    <message>
+        <source>Concluded from its log: it sent nothing.</source>
+        <translation>Aus seinem Log gefolgert: Er hat nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Starten</translation>
+    </message>
+    <message>
+        <source>Starts the node with the data on its disk.</source>
+        <translation>Startet den Knoten mit den Daten auf seiner Platte.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stoppen</translation>
+    </message>
+    <message>
+        <source>Shuts the node down: it leaves its cluster and saves its data.</source>
+        <translation>Fährt den Knoten herunter: Er verlässt seinen Cluster und speichert seine Daten.</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>Lets the node continue where it was paused.</source>
+        <translation>Lässt den Knoten dort weiterlaufen, wo er angehalten wurde.</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Freezes the node. Its connections stay open.</source>
+        <translation>Friert den Knoten ein. Seine Verbindungen bleiben offen.</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>Abschießen</translation>
+    </message>
+    <message>
+        <source>Ends the node at once, like a crash. It loses what it has not saved.</source>
+        <translation>Beendet den Knoten sofort, wie ein Absturz. Was er nicht gespeichert hat, geht verloren.</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neu starten</translation>
+    </message>
+    <message>
+        <source>Stops the node and starts it again.</source>
+        <translation>Stoppt den Knoten und startet ihn wieder.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Loads the configuration again. If it has errors, the node keeps the old one.</source>
+        <translation>Lädt die Konfiguration neu. Hat sie Fehler, behält der Knoten die alte.</translation>
+    </message>
+    <message>
+        <source>Wipe disk</source>
+        <translation>Platte löschen</translation>
+    </message>
+    <message>
+        <source>Deletes everything that the node has stored.</source>
+        <translation>Löscht alles, was der Knoten gespeichert hat.</translation>
+    </message>
+    <message>
+        <source>Restart with a new address</source>
+        <translation>Mit neuer Adresse neu starten</translation>
+    </message>
+    <message>
+        <source>Restarts the node at another address. Its names follow, but addresses in files and flags do not.</source>
+        <translation>Startet den Knoten unter einer anderen Adresse neu. Seine Namen folgen, Adressen in Dateien und Flags nicht.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a new address</source>
+        <translation>{target} mit einer neuen Adresse neu gestartet</translation>
+    </message>
+    <message>
+        <source>Restart slowly</source>
+        <translation>Langsam neu starten</translation>
+    </message>
+    <message>
+        <source>Restarts the node. It refuses all connections until its start is over.</source>
+        <translation>Startet den Knoten neu. Er lehnt alle Verbindungen ab, bis sein Start beendet ist.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a start that takes {value}</source>
+        <translation>{target} mit einer Startdauer von {value} neu gestartet</translation>
+    </message>
+    <message>
+        <source>The start takes</source>
+        <translation>Der Start dauert</translation>
+    </message>
+    <message>
+        <source>Answer slowly</source>
+        <translation>Langsam antworten</translation>
+    </message>
+    <message>
+        <source>The receiver takes each notification at once, but answers late.</source>
+        <translation>Der Empfänger nimmt jede Benachrichtigung sofort an, antwortet aber spät.</translation>
+    </message>
+    <message>
+        <source>made {target} answer after {value}</source>
+        <translation>{target} erst nach {value} antworten lassen</translation>
+    </message>
+    <message>
+        <source>It answers after</source>
+        <translation>Er antwortet nach</translation>
+    </message>
+    <message>
+        <source>Refuse notifications</source>
+        <translation>Benachrichtigungen ablehnen</translation>
+    </message>
+    <message>
+        <source>The receiver answers each notification with an error.</source>
+        <translation>Der Empfänger beantwortet jede Benachrichtigung mit einem Fehler.</translation>
+    </message>
+    <message>
+        <source>made {target} answer with the status {value}</source>
+        <translation>{target} mit dem Status {value} antworten lassen</translation>
+    </message>
+    <message>
+        <source>HTTP status</source>
+        <translation>HTTP-Status</translation>
+    </message>
+    <message>
+        <source>Answer normally</source>
+        <translation>Normal antworten</translation>
+    </message>
+    <message>
+        <source>The receiver accepts notifications and answers at once.</source>
+        <translation>Der Empfänger nimmt Benachrichtigungen an und antwortet sofort.</translation>
+    </message>
+    <message>
+        <source>made {target} answer normally</source>
+        <translation>{target} normal antworten lassen</translation>
+    </message>
+    <message>
+        <source>Set clock</source>
+        <translation>Uhr stellen</translation>
+    </message>
+    <message>
+        <source>Sets the node&apos;s clock forward or back.</source>
+        <translation>Stellt die Uhr des Knotens vor oder zurück.</translation>
+    </message>
+    <message>
+        <source>The clock is ahead by</source>
+        <translation>Die Uhr geht vor um</translation>
+    </message>
+    <message>
+        <source>Change file</source>
+        <translation>Datei ändern</translation>
+    </message>
+    <message>
+        <source>Changes a file of the node. A reload or a restart loads it.</source>
+        <translation>Ändert eine Datei des Knotens. Neuladen oder Neustart lädt sie.</translation>
+    </message>
+    <message>
+        <source>Change flags</source>
+        <translation>Flags ändern</translation>
+    </message>
+    <message>
+        <source>Changes the flags of the node. They apply after a restart.</source>
+        <translation>Ändert die Flags des Knotens. Sie gelten nach einem Neustart.</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Trennen</translation>
+    </message>
+    <message>
+        <source>Blocks all traffic between two nodes.</source>
+        <translation>Blockiert den gesamten Verkehr zwischen zwei Knoten.</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Restores the link between two nodes.</source>
+        <translation>Stellt die Verbindung zwischen zwei Knoten wieder her.</translation>
+    </message>
+    <message>
+        <source>Block UDP</source>
+        <translation>UDP sperren</translation>
+    </message>
+    <message>
+        <source>Drops all UDP packets between two nodes. TCP still passes.</source>
+        <translation>Verwirft alle UDP-Pakete zwischen zwei Knoten. TCP kommt weiter durch.</translation>
+    </message>
+    <message>
+        <source>Block a port</source>
+        <translation>Einen Port sperren</translation>
+    </message>
+    <message>
+        <source>Drops TCP and UDP to one port of both nodes. Other ports stay open.</source>
+        <translation>Verwirft TCP und UDP zu einem Port beider Knoten. Andere Ports bleiben offen.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Degrade</source>
+        <translation>Verschlechtern</translation>
+    </message>
+    <message>
+        <source>Cuts the link in one direction, or delays, loses or duplicates its packets.</source>
+        <translation>Trennt die Verbindung in einer Richtung, oder verzögert, verliert oder verdoppelt ihre Pakete.</translation>
+    </message>
+    <message>
+        <source>Switch off</source>
+        <translation>Ausschalten</translation>
+    </message>
+    <message>
+        <source>Kills all its nodes at once, like a power failure. Their addresses answer nothing.</source>
+        <translation>Beendet alle ihre Knoten sofort, wie ein Stromausfall. Ihre Adressen antworten nicht.</translation>
+    </message>
+    <message>
+        <source>switched off the machine {place}</source>
+        <translation>die Maschine {place} ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>Switch on</source>
+        <translation>Einschalten</translation>
+    </message>
+    <message>
+        <source>Starts the nodes that were running when it was switched off.</source>
+        <translation>Startet die Knoten, die beim Ausschalten liefen.</translation>
+    </message>
+    <message>
+        <source>switched on the machine {place}</source>
+        <translation>die Maschine {place} eingeschaltet</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>Vom Netz trennen</translation>
+    </message>
+    <message>
+        <source>Its nodes keep running, but reach only each other.</source>
+        <translation>Ihre Knoten laufen weiter, erreichen aber nur einander.</translation>
+    </message>
+    <message>
+        <source>cut off the machine {place}</source>
+        <translation>die Maschine {place} vom Netz getrennt</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>Wieder verbinden</translation>
+    </message>
+    <message>
+        <source>Connects it to the rest of the network again.</source>
+        <translation>Verbindet sie wieder mit dem übrigen Netz.</translation>
+    </message>
+    <message>
+        <source>reconnected the machine {place}</source>
+        <translation>die Maschine {place} wieder verbunden</translation>
+    </message>
+    <message>
+        <source>Drain</source>
+        <translation>Räumen</translation>
+    </message>
+    <message>
+        <source>Kubernetes places no more pods on it, and evicts those that it has.</source>
+        <translation>Kubernetes legt keine Pods mehr auf sie und räumt die, die sie hat.</translation>
+    </message>
+    <message>
+        <source>began to drain the machine {place}</source>
+        <translation>begonnen, die Maschine {place} zu räumen</translation>
+    </message>
+    <message>
+        <source>Uncordon</source>
+        <translation>Freigeben</translation>
+    </message>
+    <message>
+        <source>Kubernetes may place pods on it again.</source>
+        <translation>Kubernetes darf wieder Pods auf sie legen.</translation>
+    </message>
+    <message>
+        <source>uncordoned the machine {place}</source>
+        <translation>die Maschine {place} freigegeben</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Drains it, and uncordons it 5 seconds after its last pod has gone. One machine at a time.</source>
+        <translation>Räumt sie und gibt sie 5 Sekunden nach ihrem letzten Pod wieder frei. Eine Maschine nach der anderen.</translation>
+    </message>
+    <message>
+        <source>ordered an upgrade of the machine {place}</source>
+        <translation>ein Upgrade der Maschine {place} angefordert</translation>
+    </message>
+    <message>
+        <source>switched off the zone {place}</source>
+        <translation>die Zone {place} ausgeschaltet</translation>
+    </message>
+    <message>
+        <source>switched on the zone {place}</source>
+        <translation>die Zone {place} eingeschaltet</translation>
+    </message>
+    <message>
+        <source>cut off the zone {place}</source>
+        <translation>die Zone {place} vom Netz getrennt</translation>
+    </message>
+    <message>
+        <source>reconnected the zone {place}</source>
+        <translation>die Zone {place} wieder verbunden</translation>
+    </message>
+    <message>
+        <source>The value must be a duration such as %1, of at most %2</source>
+        <translation>Der Wert muss eine Dauer wie %1 sein, höchstens %2</translation>
+    </message>
+    <message>
+        <source>The value must be a number such as %1, from %2 to %3</source>
+        <translation>Der Wert muss eine Zahl wie %1 sein, von %2 bis %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2 pods ready</source>
+        <translation>%1 von %2 Pods bereit</translation>
+    </message>
+    <message>
+        <source>drains %1</source>
+        <translation>räumt %1</translation>
+    </message>
+    <message>
+        <source>rolling update</source>
+        <translation>Rolling Update</translation>
+    </message>
+    <message>
+        <source>Pending: no machine</source>
+        <translation>Pending: keine Maschine</translation>
+    </message>
+    <message>
+        <source>back-off, %1 s left</source>
+        <translation>Back-off, noch %1 s</translation>
+    </message>
+    <message>
+        <source>startup failed %1/%2</source>
+        <translation>Startup-Fehler %1/%2</translation>
+    </message>
+    <message>
+        <source>liveness failed %1/%2</source>
+        <translation>Liveness-Fehler %1/%2</translation>
+    </message>
+    <message>
+        <source>eviction refused</source>
+        <translation>Räumung verweigert</translation>
+    </message>
+    <message>
+        <source>zone %1</source>
+        <translation>Zone %1</translation>
+    </message>
+    <message>
+        <source>machine %1</source>
+        <translation>Maschine %1</translation>
+    </message>
+    <message>
+        <source>%1 · off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · aus</translation>
+    </message>
+    <message>
+        <source>%1 · cordoned</source>
+        <comment>a machine</comment>
+        <translation>%1 · gesperrt</translation>
+    </message>
+    <message>
+        <source>%1 · cut off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · getrennt</translation>
+    </message>
+    <message>
+        <source>stand-in</source>
+        <translation>Stellvertreter</translation>
+    </message>
+    <message>
+        <source>no volume</source>
+        <translation>kein Volume</translation>
+    </message>
+    <message>
+        <source>may share a machine</source>
+        <translation>teilt evtl. eine Maschine</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation>%1 von %2 laufen</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <translation>Job %1</translation>
+    </message>
+    <message>
+        <source>targets</source>
+        <translation>Targets</translation>
+    </message>
+    <message>
+        <source>no link</source>
+        <translation>keine Verbindung</translation>
+    </message>
+    <message>
+        <source>scrapes</source>
+        <translation>Scrapes</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>Remote Write</translation>
+    </message>
+    <message>
+        <source>alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>Gossip</translation>
+    </message>
+    <message>
+        <source>notifications</source>
+        <translation>Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>Links that all members share are drawn as one line.</source>
+        <translation>Verbindungen, die alle gemeinsam haben, sind als eine Linie gezeichnet.</translation>
+    </message>
+    <message>
+        <source>This folder was not read. HA Lab looks %1 folders deep.</source>
+        <translation>Dieser Ordner wurde nicht gelesen. HA Lab sucht %1 Ordner tief.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is assumed.</source>
+        <translation>Der Wert von %1 ist angenommen.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is not known.</source>
+        <translation>Der Wert von %1 ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Not all flags are known.</source>
+        <translation>Nicht alle Flags sind bekannt.</translation>
+    </message>
+    <message>
+        <source>The configuration was not read.</source>
+        <translation>Die Konfiguration wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>Not all rule files were read.</source>
+        <translation>Nicht alle Regeldateien wurden gelesen.</translation>
+    </message>
+    <message>
+        <source>Not all scrape jobs were read.</source>
+        <translation>Nicht alle Scrape-Jobs wurden gelesen.</translation>
+    </message>
+    <message>
+        <source>The number of replicas is not known.</source>
+        <translation>Die Zahl der Replikate ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Not all files that it names were read. HA Lab follows %1 names, %2 steps deep. Name the whole folder.</source>
+        <translation>Nicht alle Dateien, die sie nennt, wurden gelesen. HA Lab folgt %1 Namen, %2 Schritte tief. Nenn den ganzen Ordner.</translation>
+    </message>
+    <message>
+        <source>This file has a placeholder.</source>
+        <translation>Diese Datei enthält einen Platzhalter.</translation>
+    </message>
+    <message>
+        <source>The value of %1 has a placeholder.</source>
+        <translation>Der Wert von %1 enthält einen Platzhalter.</translation>
+    </message>
+    <message>
+        <source>Further values with one: %1.</source>
+        <translation>Weitere Werte mit Platzhalter: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files that were read.</source>
+        <translation>%1 ist nicht unter den gelesenen Dateien.</translation>
+    </message>
+    <message>
+        <source>This file is not valid YAML.</source>
+        <translation>Diese Datei ist kein gültiges YAML.</translation>
+    </message>
+    <message>
+        <source>Nothing is mounted at %1. The image&apos;s example file has no rules and no Alertmanagers.</source>
+        <translation>Unter %1 ist nichts eingehängt. Die Beispieldatei des Images hat keine Regeln und keine Alertmanager.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only %1 files with variables for a project.</source>
+        <translation>HA Lab liest für ein Projekt nur %1 Dateien mit Variablen.</translation>
+    </message>
+    <message>
+        <source>There is no .env. HA Lab takes the values on which the other files with variables agree.</source>
+        <translation>Es gibt keine .env. HA Lab nimmt die Werte, in denen die anderen Dateien mit Variablen übereinstimmen.</translation>
+    </message>
+    <message>
+        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
+        <translation>Diese Änderungen wurden nicht angewendet, weil keine Datei sagt, dass sie benutzt werden. Um sie anzuwenden, nenn diese Datei zusammen mit %1.</translation>
+    </message>
+    <message>
+        <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
+        <translation>Diese eingebundenen Dienste wurden nicht gelesen. HA Lab folgt einzelnen vorhandenen Dateien, %1 Schritte tief.</translation>
+    </message>
+    <message>
+        <source>The service that it extends is not among the files, or more than %1 steps away.</source>
+        <translation>Der Dienst, den er erweitert, ist nicht unter den Dateien oder mehr als %1 Schritte entfernt.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow volumes_from.</source>
+        <translation>HA Lab folgt volumes_from nicht.</translation>
+    </message>
+    <message>
+        <source>No file chooses a profile. HA Lab assumes that this service is started.</source>
+        <translation>Keine Datei wählt ein Profil. HA Lab nimmt an, dass dieser Dienst gestartet wird.</translation>
+    </message>
+    <message>
+        <source>No file says how this is started. By `deploy` HA Lab assumes a Swarm.</source>
+        <translation>Keine Datei sagt, wie das gestartet wird. Wegen `deploy` nimmt HA Lab einen Swarm an.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that this file is started together with %1, on the same machine.</source>
+        <translation>HA Lab nimmt an, dass diese Datei zusammen mit %1 auf derselben Maschine gestartet wird.</translation>
+    </message>
+    <message>
+        <source>Some servers share no network. HA Lab does not judge whether they reach each other.</source>
+        <translation>Einige Server haben kein gemeinsames Netzwerk. HA Lab beurteilt nicht, ob sie einander erreichen.</translation>
+    </message>
+    <message>
+        <source>Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.</source>
+        <translation>Nur ein Swarm befolgt `mode: global`, und nichts deutet auf einen hin. HA Lab nimmt einen Container an.</translation>
+    </message>
+    <message>
+        <source>It runs on each node of the Swarm. HA Lab assumes 2 nodes.</source>
+        <translation>Er läuft auf jedem Knoten des Swarms. HA Lab nimmt 2 Knoten an.</translation>
+    </message>
+    <message>
+        <source>The files do not give this number. HA Lab assumes %1.</source>
+        <translation>Die Dateien nennen diese Zahl nicht. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>Of these %1 replicas HA Lab looks at %2.</source>
+        <translation>Von diesen %1 Replikaten betrachtet HA Lab %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only 8 MiB of this folder, and stopped at %1.</source>
+        <translation>HA Lab liest nur 8 MiB dieses Ordners und hat bei %1 aufgehört.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files. HA Lab assumes that it is a copy of %2.</source>
+        <translation>%1 ist nicht unter den Dateien. HA Lab nimmt an, dass es eine Kopie von %2 ist.</translation>
+    </message>
+    <message>
+        <source>The variables in %1 are not among the files.</source>
+        <translation>Die Variablen in %1 sind nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.</source>
+        <translation>Dieser Port hat hier keinen Wert oder ist ein Bereich von mehr als 100. HA Lab nimmt an, dass er offen ist.</translation>
+    </message>
+    <message>
+        <source>The command has no --config.file, so the program looks in its working folder, and may not start. HA Lab assumes that it finds %1.</source>
+        <translation>Der Befehl hat kein --config.file, also sucht das Programm in seinem Arbeitsordner und startet vielleicht nicht. HA Lab nimmt an, dass es %1 findet.</translation>
+    </message>
+    <message>
+        <source>The files do not say how often this unit runs. HA Lab assumes once.</source>
+        <translation>Die Dateien sagen nicht, wie oft diese Unit läuft. HA Lab nimmt einmal an.</translation>
+    </message>
+    <message>
+        <source>No hosts file says by which names others reach it.</source>
+        <translation>Keine hosts-Datei sagt, unter welchen Namen andere ihn erreichen.</translation>
+    </message>
+    <message>
+        <source>A container of this name is started here, too. HA Lab reads only the first.</source>
+        <translation>Ein Container dieses Namens wird auch hier gestartet. HA Lab liest nur den ersten.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that it runs on the same machine as what %1 starts.</source>
+        <translation>HA Lab nimmt an, dass er auf derselben Maschine läuft wie das, was %1 startet.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow --volumes-from.</source>
+        <translation>HA Lab folgt --volumes-from nicht.</translation>
+    </message>
+    <message>
+        <source>A variable without a value gives this container more options.</source>
+        <translation>Eine Variable ohne Wert gibt diesem Container weitere Optionen.</translation>
+    </message>
+    <message>
+        <source>This command may change the configuration, and HA Lab does not run it.</source>
+        <translation>Dieser Befehl kann die Konfiguration ändern, und HA Lab führt ihn nicht aus.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow copies from other stages, or to relative paths.</source>
+        <translation>HA Lab folgt keinen Kopien aus anderen Stufen oder in relative Pfade.</translation>
+    </message>
+    <message>
+        <source>Its image is built from %1, which is not among the files.</source>
+        <translation>Sein Image wird aus %1 gebaut, das nicht unter den Dateien ist.</translation>
+    </message>
+    <message>
+        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
+        <translation>Das Chart macht prometheus.yml und die Regeldateien aus vielen Werten. HA Lab setzt sie nicht zusammen. Prüf die Ausgabe von helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
+        <translation>HA Lab nimmt die Vorgaben von kube-prometheus-stack 88.5.3. Von den eigenen Regeln und Scrape-Jobs des Charts kennt es nur den Alarm Watchdog, und dass die Server gescrapt werden.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
+        <translation>HA Lab beurteilt nicht, ob diese Policy Prometheus zu seinen Targets und Alertmanagern durchlässt.</translation>
+    </message>
+    <message>
+        <source>By its values HA Lab takes this chart for kube-prometheus-stack.</source>
+        <translation>Nach seinen Werten hält HA Lab dieses Chart für kube-prometheus-stack.</translation>
+    </message>
+    <message>
+        <source>This manifest is a template, which HA Lab does not render.</source>
+        <translation>Dieses Manifest ist ein Template, das HA Lab nicht rendert.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, render it with helm template.</source>
+        <translation>HA Lab kennt das Chart %1 nicht. Um seinen Prometheus oder Alertmanager zu prüfen, rendere es mit helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not render the templates of this chart. Check the output of helm template.</source>
+        <translation>HA Lab rendert die Templates dieses Charts nicht. Prüf die Ausgabe von helm template.</translation>
+    </message>
+    <message>
+        <source>The kustomization of this folder was not read.</source>
+        <translation>Die Kustomization dieses Ordners wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects.</source>
+        <translation>Diese Kustomization wurde nicht angewendet. HA Lab wendet %1 davon an, %2 Ebenen tief, auf %3 Objekte.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
+        <translation>HA Lab wendet %1 nicht an. Prüf die Ausgabe von kustomize build.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files.</source>
+        <translation>%1 ist nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>This patch is not among the files.</source>
+        <translation>Dieser Patch ist nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>This patch is not YAML.</source>
+        <translation>Dieser Patch ist kein YAML.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not apply this patch to the %1 %2.</source>
+        <translation>HA Lab konnte diesen Patch nicht auf %1 %2 anwenden.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not among the files.</source>
+        <translation>Die Werte in %1 sind nicht unter den Dateien.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not YAML.</source>
+        <translation>Die Werte in %1 sind kein YAML.</translation>
+    </message>
+    <message>
+        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
+        <translation>Die Einstellung %1 wird nicht angewendet. HA Lab liest nur einfache Schlüssel mit einem Wert.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
+        <translation>Keine Datei sagt, wie diese Werte installiert werden. HA Lab nimmt an, dass sie über %1 liegen, und beurteilt jene Datei nicht für sich.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes these for the chart&apos;s own values, and does not judge them.</source>
+        <translation>HA Lab hält das für die eigenen Werte des Charts und beurteilt sie nicht.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes the chart %1, and no other values.</source>
+        <translation>Keine Datei sagt, wie diese Werte installiert werden. HA Lab nimmt das Chart %1 an, und keine weiteren Werte.</translation>
+    </message>
+    <message>
+        <source>No file says how these values of %1 are installed. The files beside them may set what they leave out.</source>
+        <translation>Keine Datei sagt, wie diese Werte von %1 installiert werden. Die Dateien daneben können setzen, was hier fehlt.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
+        <translation>HA Lab kann diese Einstellung nicht beurteilen; sie kann die Verfügbarkeit beeinflussen (%1).</translation>
+    </message>
+    <message>
+        <source>Its configuration is in the Secret %1, which is not among the files, or is encrypted.</source>
+        <translation>Seine Konfiguration steht im Secret %1, das nicht unter den Dateien oder verschlüsselt ist.</translation>
+    </message>
+    <message>
+        <source>Its configuration is the AlertmanagerConfig %1, which is not among the files.</source>
+        <translation>Seine Konfiguration ist die AlertmanagerConfig %1, die nicht unter den Dateien ist.</translation>
+    </message>
+    <message>
+        <source>Alertmanager refuses what this AlertmanagerConfig says: %1</source>
+        <translation>Alertmanager lehnt ab, was diese AlertmanagerConfig sagt: %1</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.</source>
+        <translation>Diese AlertmanagerConfig wird weggelassen. Die Dateien zeigen nicht, ob die Selektoren sie wählen.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because the Alertmanager&apos;s selectors do not choose it.</source>
+        <translation>Diese AlertmanagerConfig wird weggelassen, weil die Selektoren des Alertmanagers sie nicht wählen.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1</source>
+        <translation>Diese AlertmanagerConfig wird weggelassen, weil Alertmanager ablehnt, was sie sagt: %1</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which no file names. Here it takes all alerts.</source>
+        <translation>Sie nimmt nur Alarme ihres eigenen Namespace, den keine Datei nennt. Hier nimmt sie alle Alarme.</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1.</source>
+        <translation>Sie nimmt nur Alarme ihres eigenen Namespace, den sie nicht nennt. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>No file names the namespace. It is missing from the labels and names that the operator makes.</source>
+        <translation>Keine Datei nennt den Namespace. Er fehlt in den Labels und Namen, die der Operator erzeugt.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply this change to the operator&apos;s container.</source>
+        <translation>HA Lab wendet diese Änderung am Container des Operators nicht an.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1.</source>
+        <translation>HA Lab wendet %1 nicht an.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.</source>
+        <translation>HA Lab liest die Alertmanager in additionalAlertManagerConfigs nicht.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read these notification templates.</source>
+        <translation>HA Lab liest diese Templates für Benachrichtigungen nicht.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release. HA Lab assumes %1, the default of %2.</source>
+        <translation>Die Dateien nennen die Version nicht. HA Lab nimmt %1 an, den Standard von %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes.</source>
+        <translation>Kubernetes startet einen Prometheus neu, der %1 nach seinem Start nicht bereit ist. HA Lab führt keine Probes aus.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read this kind of policy. It may block gossip or alerts.</source>
+        <translation>HA Lab liest diese Art von Policy nicht. Sie kann Gossip oder Alarme blockieren.</translation>
+    </message>
+    <message>
+        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
+        <translation>HA Lab beurteilt, ob diese Policy Gossip durchlässt, aber nicht Alarme oder Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
+        <translation>Die Dateien zeigen nicht, ob diese Policy Gossip, Alarme und Benachrichtigungen durchlässt.</translation>
+    </message>
+    <message>
+        <source>A DaemonSet has a pod on each node, and the files do not count the nodes. HA Lab assumes %1.</source>
+        <translation>Ein DaemonSet hat auf jedem Knoten einen Pod, und die Dateien zählen die Knoten nicht. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>An autoscaler chooses the number of pods. HA Lab assumes %1.</source>
+        <translation>Ein Autoscaler wählt die Zahl der Pods. HA Lab nimmt %1 an.</translation>
+    </message>
+    <message>
+        <source>No file applies this %1 together with the servers. HA Lab assumes that all such resources are in their cluster.</source>
+        <translation>Keine Datei wendet diese Ressource (%1) zusammen mit den Servern an. HA Lab nimmt an, dass alle solchen Ressourcen in deren Cluster sind.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the files that it writes on the machines (/etc/prometheus, /etc/systemd/system), or the running servers: %2</source>
+        <translation>HA Lab liest %1 nicht. Prüf die Dateien, die es auf die Maschinen schreibt (/etc/prometheus, /etc/systemd/system), oder die laufenden Server: %2</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the manifests, values, units or configuration files that it renders, or the running servers: %2</source>
+        <translation>HA Lab liest %1 nicht. Prüf die Manifeste, Werte, Units oder Konfigurationsdateien, die es erzeugt, oder die laufenden Server: %2</translation>
+    </message>
+    <message>
+        <source>This looks like the start of a server, in a form that HA Lab does not read. Check the running servers: %1</source>
+        <translation>Das sieht wie der Start eines Servers aus, in einer Form, die HA Lab nicht liest. Prüf die laufenden Server: %1</translation>
+    </message>
+    <message>
+        <source>Only the configuration was read. Nothing that was read says how it is started, or by which names others reach it.</source>
+        <translation>Nur die Konfiguration wurde gelesen. Nichts Gelesenes sagt, wie er gestartet wird oder unter welchen Namen andere ihn erreichen.</translation>
+    </message>
+    <message>
+        <source>Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.</source>
+        <translation>Nicht alle Dateien daneben wurden gelesen. HA Lab liest 64 MiB für alle solchen Konfigurationen zusammen.</translation>
+    </message>
+    <message>
+        <source>The image %1 may add flags of its own.</source>
+        <translation>Das Image %1 kann eigene Flags hinzufügen.</translation>
+    </message>
+    <message>
+        <source>A script starts the program, and may change its flags.</source>
+        <translation>Ein Skript startet das Programm und kann seine Flags ändern.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that the tag of %1 is the program&apos;s release.</source>
+        <translation>HA Lab nimmt an, dass der Tag von %1 die Version des Programms ist.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release.</source>
+        <translation>Die Dateien nennen die Version nicht.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among the files, so HA Lab does not know what stands behind it.</source>
+        <translation>Die Konfiguration von %1 ist nicht unter den Dateien, also weiß HA Lab nicht, was dahinter steht.</translation>
+    </message>
+    <message>
+        <source>This is not valid YAML, so it was not read. If it is a template, check what is made of it.</source>
+        <translation>Das ist kein gültiges YAML und wurde nicht gelesen. Wenn es ein Template ist, prüf das, was daraus entsteht.</translation>
+    </message>
+    <message>
+        <source>%1 was not judged. Neither its image nor its command shows that it is a Prometheus or an Alertmanager.</source>
+        <translation>%1 wurde nicht beurteilt. Weder sein Image noch sein Befehl zeigt, dass es ein Prometheus oder ein Alertmanager ist.</translation>
+    </message>
+    <message>
+        <source>Some of its variables come from what is not among the files.</source>
+        <translation>Einige seiner Variablen kommen aus etwas, das nicht unter den Dateien ist.</translation>
+    </message>
+    <message>
+        <source>This script was not read to its end. HA Lab follows %1 commands, in blocks %2 deep.</source>
+        <translation>Dieses Skript wurde nicht bis zum Ende gelesen. HA Lab folgt %1 Befehlen, in Blöcken bis zur Tiefe %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only the first %1 variables of this file.</source>
+        <translation>HA Lab liest nur die ersten %1 Variablen dieser Datei.</translation>
+    </message>
+    <message>
+        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
+        <translation>Das ist eine andere Variante der Server in %1 und wird deshalb weggelassen. Um sie zu wählen, nenn nur ihre Dateien.</translation>
+    </message>
+    <message>
+        <source>This file could not be read: %1.</source>
+        <translation>Diese Datei ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>This file was not read. It is protected, binary, larger than 16 MiB, or behind a link that leads out of the folder.</source>
+        <translation>Diese Datei wurde nicht gelesen. Sie ist geschützt, binär, größer als 16 MiB oder liegt hinter einem Link, der aus dem Ordner führt.</translation>
+    </message>
+    <message>
+        <source>Further files that were not read: %1.</source>
+        <translation>Weitere nicht gelesene Dateien: %1.</translation>
+    </message>
+    <message>
+        <source>Two failures at once.</source>
+        <translation>Zwei Ausfälle zugleich.</translation>
+    </message>
+    <message>
+        <source>Three failures at once. Pairs at other moments, and what follows their end. Pairs with a stop, with restarts in turn, or with a receiver that answers after 5 s.</source>
+        <translation>Drei Ausfälle zugleich. Paare zu anderen Zeitpunkten und was auf ihr Ende folgt. Paare mit einem Stopp, mit Neustarts der Reihe nach oder mit einem Empfänger, der nach 5 s antwortet.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more pair of failures.|%n more pairs of failures.</source>
+        <translation>
+            <numerusform>%n weiteres Paar von Ausfällen.</numerusform>
+            <numerusform>%n weitere Paare von Ausfällen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other moments for each failure, and what follows its end.</source>
+        <translation>Andere Zeitpunkte für jeden Ausfall und was auf sein Ende folgt.</translation>
+    </message>
+    <message>
+        <source>Failures that were not asked for.</source>
+        <translation>Ausfälle, nach denen nicht gefragt wurde.</translation>
+    </message>
+    <message>
+        <source>The failures of the other shards. This is shard %1 of %2.</source>
+        <translation>Die Ausfälle der anderen Shards. Dies ist Shard %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Failures that could not be played: %1.</source>
+        <translation>Ausfälle, die sich nicht durchspielen ließen: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run, because the drill was ended early.|%n runs, because the drill was ended early.</source>
+        <translation>
+            <numerusform>%n Lauf, weil der Ausfalltest vorzeitig beendet wurde.</numerusform>
+            <numerusform>%n Läufe, weil der Ausfalltest vorzeitig beendet wurde.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <comment>is notified</comment>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
+        <translation>Ein Ausfall dauert mindestens 11 Minuten, ein Neustart 10 s. Ein Alarm, der 15 Minuten zu spät ist, gilt als verloren, ebenso die Nachricht von einem Ausfall.</translation>
+    </message>
+    <message>
+        <source>Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing.</source>
+        <translation>Nur deine Regeln können einen Ausfall melden. Anderes Monitoring und die Metriken der echten Targets fehlen.</translation>
+    </message>
+    <message>
+        <source>Somebody is notified when a heartbeat is 2 minutes overdue.</source>
+        <translation>Jemand wird benachrichtigt, wenn ein Heartbeat 2 Minuten überfällig ist.</translation>
+    </message>
+    <message>
+        <source>Whether the targets of these jobs tell of a failure. Service discovery finds none here: %1.</source>
+        <translation>Ob die Targets dieser Jobs einen Ausfall verraten. Service Discovery findet hier keine: %1.</translation>
+    </message>
+    <message>
+        <source>Alerts that reach nobody even without a failure: %1.</source>
+        <translation>Alarme, die auch ohne Ausfall niemanden erreichen: %1.</translation>
+    </message>
+    <message>
+        <source>Failures of receivers that got no notification: %1.</source>
+        <translation>Ausfälle von Empfängern, die keine Benachrichtigung bekamen: %1.</translation>
+    </message>
+    <message>
+        <source>The loss of the machines of these servers, which are not known: %1.</source>
+        <translation>Der Verlust der Maschinen dieser Server, denn sie sind nicht bekannt: %1.</translation>
+    </message>
+    <message>
+        <source>Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts with a new address. Alerts that end.</source>
+        <translation>Ausfälle von DNS, Festplatten, Uhren, Targets, Load Balancern und Speichern. Neustarts mit neuer Adresse. Alarme, die enden.</translation>
+    </message>
+    <message>
+        <source>Alerts whose relabelling drops the labels of the drill: %1.</source>
+        <translation>Alarme, deren Relabeling die Labels des Ausfalltests entfernt: %1.</translation>
+    </message>
+    <message>
+        <source>Alerts whose intervals add up to more than 30 minutes: %1.</source>
+        <translation>Alarme, deren Intervalle zusammen mehr als 30 Minuten ergeben: %1.</translation>
+    </message>
+    <message>
+        <source>Alerts that your configuration sends to nobody: %1.</source>
+        <translation>Alarme, die deine Konfiguration an niemanden sendet: %1.</translation>
+    </message>
+    <message>
+        <source>Alerts that take further ways, beyond the first 12: %1.</source>
+        <translation>Alarme, die weitere Wege als die ersten 12 nehmen: %1.</translation>
+    </message>
+    <message>
+        <source>Copies of these rules were made to fire, on each server that has the rule and its target: %1. The copies inhibit nothing, and do not wait for each other in a group.</source>
+        <translation>Kopien dieser Regeln wurden ausgelöst, auf jedem Server, der die Regel und ihr Target hat: %1. Die Kopien unterdrücken nichts und warten in keiner Gruppe aufeinander.</translation>
+    </message>
+    <message>
+        <source>These alerts take the same ways, so they were not made to fire: %1.</source>
+        <translation>Diese Alarme nehmen dieselben Wege und wurden darum nicht ausgelöst: %1.</translation>
+    </message>
+    <message>
+        <source>The “for” of these alerts was shortened to 2 minutes: %1.</source>
+        <translation>Das „for“ dieser Alarme wurde auf 2 Minuten verkürzt: %1.</translation>
+    </message>
+    <message>
+        <source>No target is known for these alerts, so all servers with the rule see their cause: %1.</source>
+        <translation>Für diese Alarme ist kein Target bekannt, darum sehen alle Server mit der Regel ihre Ursache: %1.</translation>
+    </message>
+    <message>
+        <source>These alerts got labels that your routes ask for: %1.</source>
+        <translation>Diese Alarme bekamen Labels, nach denen deine Routen fragen: %1.</translation>
+    </message>
+    <message>
+        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC.</source>
+        <translation>Jeder Lauf beginnt am Donnerstag, dem 1. Januar 2026, um 00:00 UTC.</translation>
+    </message>
+    <message>
+        <source>A drill needs a Prometheus and an Alertmanager.</source>
+        <translation>Ein Ausfalltest braucht einen Prometheus und einen Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 looks for Alertmanagers by service discovery, which finds none here.</source>
+        <translation>%1 sucht Alertmanager per Service Discovery, die hier keine findet.</translation>
+    </message>
+    <message>
+        <source>No Prometheus has an alerting rule that could be made to fire.</source>
+        <translation>Kein Prometheus hat eine Alarmregel, die sich auslösen ließe.</translation>
+    </message>
+    <message>
+        <source>No alert can be tried.</source>
+        <translation>Kein Alarm lässt sich ausprobieren.</translation>
+    </message>
+    <message>
+        <source>without the failure, %2 is notified now</source>
+        <translation>ohne den Ausfall wird %2 jetzt benachrichtigt</translation>
+    </message>
+    <message>
+        <source>%2 has not been notified</source>
+        <translation>%2 wurde nicht benachrichtigt</translation>
+    </message>
+    <message>
+        <source>The receiver %2 does not get the alert %1.</source>
+        <translation>Der Empfänger %2 bekommt den Alarm %1 nicht.</translation>
+    </message>
+    <message>
+        <source>%3 notifies %2, %5 late</source>
+        <translation>%3 benachrichtigt %2, %5 zu spät</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 %5 late.</source>
+        <translation>Der Empfänger %2 bekommt den Alarm %1 %5 zu spät.</translation>
+    </message>
+    <message>
+        <source>%4 notifies %2</source>
+        <translation>%4 benachrichtigt %2</translation>
+    </message>
+    <message>
+        <source>%3 sends %2 the alert with different labels, as several alerts</source>
+        <translation>%3 sendet %2 den Alarm mit verschiedenen Labels, als mehrere Alarme</translation>
+    </message>
+    <message>
+        <source>%3 notifies %2 again</source>
+        <translation>%3 benachrichtigt %2 noch einmal</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 %6 times.</source>
+        <translation>Der Empfänger %2 bekommt den Alarm %1 %6-mal.</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 as %6 alerts in one notification.</source>
+        <translation>Der Empfänger %2 bekommt den Alarm %1 als %6 Alarme in einer Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%3 sends “resolved” to %2, but %1 is still true</source>
+        <translation>%3 sendet „resolved“ an %2, aber %1 trifft noch zu</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets a false “resolved” for the alert %1.</source>
+        <translation>Der Empfänger %2 bekommt ein falsches „resolved“ für den Alarm %1.</translation>
+    </message>
+    <message>
+        <source>%3 notifies %2 in spite of the silence</source>
+        <translation>%3 benachrichtigt %2 trotz der Silence</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the silenced alert %1.</source>
+        <translation>Der Empfänger %2 bekommt den stummgeschalteten Alarm %1.</translation>
+    </message>
+    <message>
+        <source>no alert has reported it, and no heartbeat was missed</source>
+        <translation>kein Alarm hat davon berichtet, und kein Heartbeat wurde vermisst</translation>
+    </message>
+    <message>
+        <source>nobody has been notified, although these alerts fired: %1</source>
+        <translation>niemand wurde benachrichtigt, obwohl diese Alarme ausgelöst wurden: %1</translation>
+    </message>
+    <message>
+        <source>Nobody is notified when %1.</source>
+        <translation>Niemand erfährt davon: %1.</translation>
+    </message>
+    <message>
+        <source>the failure ends</source>
+        <translation>der Ausfall endet</translation>
+    </message>
+    <message>
+        <source>the condition of %1 becomes true</source>
+        <translation>die Bedingung von %1 wird wahr</translation>
+    </message>
+    <message>
+        <source>%1 is silenced at %2</source>
+        <translation>%1 wird bei %2 stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>A promise is broken even without a failure.</source>
+        <translation>Eine Zusage wird sogar ohne Ausfall gebrochen.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose the alert %1.</source>
+        <translation>Ein Ausfall genügt, um den Alarm %1 zu verlieren.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose the alert %1.</source>
+        <translation>Zwei Ausfälle genügen, um den Alarm %1 zu verlieren.</translation>
+    </message>
+    <message>
+        <source>If %1:</source>
+        <translation>Angenommen, %1:</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <comment>an alert</comment>
+        <translation>verloren</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1-mal</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 Alarme</translation>
+    </message>
+    <message>
+        <source>false</source>
+        <comment>a notification</comment>
+        <translation>falsch</translation>
+    </message>
+    <message>
+        <source>notifies</source>
+        <comment>a silenced alert</comment>
+        <translation>benachrichtigt</translation>
+    </message>
+    <message>
+        <source>Nobody is notified, even without a failure.</source>
+        <translation>Niemand wird benachrichtigt, auch ohne Ausfall.</translation>
+    </message>
+    <message>
+        <source>no receiver has been notified of it</source>
+        <translation>kein Empfänger wurde davon benachrichtigt</translation>
+    </message>
+    <message>
+        <source>No failure has been judged.</source>
+        <translation>Kein Ausfall wurde beurteilt.</translation>
+    </message>
+    <message>
+        <source>So far, no failure has broken a promise that a configuration can keep.</source>
+        <translation>Bisher hat kein Ausfall eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
+    </message>
+    <message>
+        <source>No failure or pair of failures that was tried broke a promise that a configuration can keep.</source>
+        <translation>Kein ausprobierter Ausfall und kein Paar von Ausfällen hat eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
+    </message>
+    <message>
+        <source>No failure that was tried broke a promise that a configuration can keep.</source>
+        <translation>Kein ausprobierter Ausfall hat eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
+    </message>
+    <message>
+        <source>No failure was tried, and no promise counts as kept.</source>
+        <translation>Kein Ausfall wurde ausprobiert, und keine Zusage gilt als gehalten.</translation>
+    </message>
+    <message>
+        <source>The worst delay found is %1.</source>
+        <translation>Die größte gefundene Verspätung ist %1.</translation>
+    </message>
+    <message>
+        <source>Each alert reaches each receiver that gets it without the failure.</source>
+        <translation>Jeder Alarm erreicht jeden Empfänger, der ihn ohne den Ausfall bekommt.</translation>
+    </message>
+    <message>
+        <source>The failure delays no alert by more than the limit.</source>
+        <translation>Der Ausfall verzögert keinen Alarm um mehr als die Grenze.</translation>
+    </message>
+    <message>
+        <source>Each alert arrives once.</source>
+        <translation>Jeder Alarm kommt einmal an.</translation>
+    </message>
+    <message>
+        <source>No “resolved” arrives while the alert is true.</source>
+        <translation>Kein „resolved“ kommt an, solange der Alarm zutrifft.</translation>
+    </message>
+    <message>
+        <source>Silenced alerts stay silent.</source>
+        <translation>Stummgeschaltete Alarme bleiben stumm.</translation>
+    </message>
+    <message>
+        <source>Somebody learns of the failure itself, by an alert or a missing heartbeat.</source>
+        <translation>Jemand erfährt vom Ausfall selbst, durch einen Alarm oder einen fehlenden Heartbeat.</translation>
+    </message>
+    <message>
+        <source>Notified</source>
+        <comment>promise</comment>
+        <translation>Zugestellt</translation>
+    </message>
+    <message>
+        <source>In time</source>
+        <comment>promise</comment>
+        <translation>Rechtzeitig</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <comment>promise</comment>
+        <translation>Einmal</translation>
+    </message>
+    <message>
+        <source>Truthful</source>
+        <comment>promise</comment>
+        <translation>Wahr</translation>
+    </message>
+    <message>
+        <source>Silenced</source>
+        <comment>promise</comment>
+        <translation>Stumm</translation>
+    </message>
+    <message>
+        <source>Noticed</source>
+        <comment>promise</comment>
+        <translation>Bemerkt</translation>
+    </message>
+    <message>
+        <source>All servers run there. Only a second machine helps.</source>
+        <translation>Alle Server laufen dort. Nur eine zweite Maschine hilft.</translation>
+    </message>
+    <message>
+        <source>The two failures leave no way from a Prometheus to the receiver.</source>
+        <translation>Die beiden Ausfälle lassen keinen Weg von einem Prometheus zum Empfänger übrig.</translation>
+    </message>
+    <message>
+        <source>The two failures leave an Alertmanager without any Prometheus, so its alerts expire.</source>
+        <translation>Die beiden Ausfälle lassen einen Alertmanager ohne Prometheus, darum laufen seine Alarme ab.</translation>
+    </message>
+    <message>
+        <source>A receiver that refuses notifications gets none.</source>
+        <translation>Ein Empfänger, der Benachrichtigungen ablehnt, bekommt keine.</translation>
+    </message>
+    <message>
+        <source>No receiver is left that could be notified of the failure.</source>
+        <translation>Es bleibt kein Empfänger, der über den Ausfall benachrichtigt werden könnte.</translation>
+    </message>
+    <message>
+        <source>Alertmanagers that cannot gossip do not know each other&apos;s notifications and new silences. They would rather notify twice than not at all.</source>
+        <translation>Alertmanager ohne Gossip kennen die Benachrichtigungen und neuen Silences der anderen nicht. Sie benachrichtigen lieber zweimal als gar nicht.</translation>
+    </message>
+    <message>
+        <source>The sender failed before it could tell its peers of the notification.</source>
+        <translation>Der Absender fiel aus, bevor er seinen Peers von der Benachrichtigung berichten konnte.</translation>
+    </message>
+    <message>
+        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too.</source>
+        <translation>Der Empfänger antwortet später als der übliche Peer-Timeout von 15 s, darum sendet auch der nächste Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Alertmanager saves silences and its notification log only now and then. If all are killed, the newest are lost.</source>
+        <translation>Alertmanager speichert Silences und sein Benachrichtigungsprotokoll nur ab und zu. Werden alle abgeschossen, gehen die neuesten verloren.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent over the link, so nobody could see that it is cut.</source>
+        <translation>Über die Verbindung wurde nichts gesendet, darum konnte niemand sehen, dass sie getrennt ist.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers still reach each other by TCP, so the cluster looks whole.</source>
+        <translation>Die Alertmanager erreichen einander noch über TCP, darum sieht der Cluster vollständig aus.</translation>
+    </message>
+    <message>
+        <source>When a pause, a cut or a receiver&apos;s failure ends, servers go on with what they knew before.</source>
+        <translation>Wenn eine Pause, eine Trennung oder der Ausfall eines Empfängers endet, machen die Server mit ihrem alten Wissen weiter.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers got the alert at different times, so their turns to send fell together.</source>
+        <translation>Die Alertmanager bekamen den Alarm zu verschiedenen Zeiten, darum waren sie zugleich mit dem Senden an der Reihe.</translation>
+    </message>
+    <message>
+        <source>%1 is killed</source>
+        <translation>%1 wird abgeschossen</translation>
+    </message>
+    <message>
+        <source>%1 is stopped</source>
+        <translation>%1 ist gestoppt</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 ist angehalten</translation>
+    </message>
+    <message>
+        <source>%1 is restarted</source>
+        <translation>%1 wird neu gestartet</translation>
+    </message>
+    <message>
+        <source>%4 are restarted in turn, %3 apart</source>
+        <translation>%4 werden der Reihe nach neu gestartet, im Abstand von %3</translation>
+    </message>
+    <message>
+        <source>the machine %1 goes down</source>
+        <translation>die Maschine %1 fällt aus</translation>
+    </message>
+    <message>
+        <source>the zone %1 goes down</source>
+        <translation>die Zone %1 fällt aus</translation>
+    </message>
+    <message>
+        <source>the machines %1 and %2 lose contact</source>
+        <translation>die Maschinen %1 und %2 verlieren den Kontakt</translation>
+    </message>
+    <message>
+        <source>the zones %1 and %2 lose contact</source>
+        <translation>die Zonen %1 und %2 verlieren den Kontakt</translation>
+    </message>
+    <message>
+        <source>%1 and %2 lose contact</source>
+        <translation>%1 und %2 verlieren den Kontakt</translation>
+    </message>
+    <message>
+        <source>UDP is blocked between the Alertmanagers</source>
+        <translation>UDP ist zwischen den Alertmanagern blockiert</translation>
+    </message>
+    <message>
+        <source>%1 answers after %3</source>
+        <translation>%1 antwortet nach %3</translation>
+    </message>
+    <message>
+        <source>%1 refuses notifications</source>
+        <translation>%1 lehnt Benachrichtigungen ab</translation>
+    </message>
+    <message>
+        <source>%1 goes down</source>
+        <translation>%1 fällt aus</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <comment>fails</comment>
+        <translation>nichts</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1, und %2</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>Programme</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Maschinen</translation>
+    </message>
+    <message>
+        <source>Network and receivers</source>
+        <translation>Netzwerk und Empfänger</translation>
+    </message>
+    <message>
+        <source>Two failures at once</source>
+        <translation>Zwei Ausfälle zugleich</translation>
+    </message>
+    <message>
+        <source>at least %1 by %2</source>
+        <comment>2 attempts, a server</comment>
+        <translation>mindestens %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 by %2</source>
+        <comment>2 attempts, a server</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>the receiver</source>
+        <translation>der Empfänger</translation>
+    </message>
+    <message>
+        <source>To see what arrived, look at the log of %1. It should accept a notification first and do its work afterwards.</source>
+        <translation>Was ankam, steht im Log von %1. Ein Empfänger sollte eine Benachrichtigung zuerst annehmen und danach bearbeiten.</translation>
+    </message>
+    <message>
+        <source>Not every attempt to notify %1 succeeded: %2 (%3).</source>
+        <translation>Nicht jeder Versuch, %1 zu benachrichtigen, ist gelungen: %2 (%3).</translation>
+    </message>
+    <message>
+        <source>%1 may have received %2, because Alertmanager tried again: %3.</source>
+        <translation>%1 hat vielleicht %2 erhalten, denn Alertmanager hat es mehrmals versucht: %3.</translation>
+    </message>
+    <message>
+        <source>The logs do not say why the other attempts failed. They may have arrived all the same.</source>
+        <translation>Die Logs sagen nicht, warum die anderen Versuche scheiterten. Sie können trotzdem angekommen sein.</translation>
+    </message>
+    <message>
+        <source>%1 answered with an error: %2. It may have handled the notification all the same.</source>
+        <translation>%1 hat mit einem Fehler geantwortet: %2. Die Benachrichtigung kann trotzdem bearbeitet worden sein.</translation>
+    </message>
+    <message>
+        <source>%1 did not confirm the other attempts: %2. They may have arrived all the same.</source>
+        <translation>%1 hat die anderen Versuche nicht bestätigt: %2. Sie können trotzdem angekommen sein.</translation>
+    </message>
+    <message>
+        <source>%1 may have received %2: %3.</source>
+        <translation>%1 hat vielleicht %2 erhalten: %3.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager only notes a notification in its log once the receiver has confirmed it. Without this entry, the notification is sent again.</source>
+        <translation>Ein Alertmanager trägt eine Benachrichtigung erst in sein Log ein, wenn der Empfänger sie bestätigt hat. Ohne diesen Eintrag wird sie noch einmal gesendet.</translation>
+    </message>
+    <message>
+        <source>may have notified %1</source>
+        <translation>hat vielleicht %1 benachrichtigt</translation>
+    </message>
+    <message>
+        <source>%1 did not accept the notification, but answered with an error: %2.</source>
+        <translation>%1 hat die Benachrichtigung nicht angenommen, sondern mit einem Fehler geantwortet: %2.</translation>
+    </message>
+    <message>
+        <source>No notification came because %1 could not be reached: %2.</source>
+        <translation>Es kam keine Benachrichtigung, weil %1 nicht erreichbar war: %2.</translation>
+    </message>
+    <message>
+        <source>%1 did not confirm any notification, but these attempts may have arrived: %2.</source>
+        <translation>%1 hat keine Benachrichtigung bestätigt, aber diese Versuche können angekommen sein: %2.</translation>
+    </message>
+    <message>
+        <source>The attempts ended with: %1. This does not say whether they arrived.</source>
+        <translation>Die Versuche endeten mit: %1. Das sagt nicht, ob sie angekommen sind.</translation>
+    </message>
+    <message>
+        <source>%1 came from %2, %3 after one from %4. HA Lab does not know why.</source>
+        <translation>%1 kam von %2, %3 nach einer von %4. HA Lab weiß nicht, warum.</translation>
+    </message>
+    <message>
+        <source>None of the causes that it knows fits the events below.</source>
+        <translation>Keine der bekannten Ursachen passt zu den Ereignissen unten.</translation>
+    </message>
+    <message>
+        <source>The logs do not say why the %1 notification came.</source>
+        <translation>Die Logs zeigen nicht, warum die %1 Benachrichtigung kam.</translation>
+    </message>
+    <message>
+        <source>To find out, you need a log of %1 with --log.level=debug.</source>
+        <translation>Dafür brauchst du ein Log von %1 mit --log.level=debug.</translation>
+    </message>
+    <message>
+        <source>To find out, you also need the log of the other Alertmanager.</source>
+        <translation>Dafür brauchst du auch das Log des anderen Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>None of the known causes fits these logs. The receiver&apos;s log may say more.</source>
+        <translation>Keine der bekannten Ursachen passt zu diesen Logs. Vielleicht sagt das Log des Empfängers mehr.</translation>
+    </message>
+    <message>
+        <source>The %1 notification</source>
+        <translation>Die %1 Benachrichtigung</translation>
+    </message>
+    <message>
+        <source>Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for UDP and TCP.</source>
+        <translation>Prüfe das Netz zwischen den Alertmanagern: Der Cluster-Port (normalerweise 9094) muss für UDP und TCP offen sein.</translation>
+    </message>
+    <message>
+        <source>No setting rules this out. A receiver should expect duplicates: they have the same groupKey.</source>
+        <translation>Keine Einstellung schließt das aus. Ein Empfänger sollte mit Duplikaten rechnen: Sie haben denselben groupKey.</translation>
+    </message>
+    <message>
+        <source>%1 failed to notify %2, but the log does not say for which group.</source>
+        <translation>%1 konnte %2 nicht benachrichtigen, aber das Log sagt nicht, für welche Gruppe.</translation>
+    </message>
+    <message>
+        <source>It may have been this group or %1. The error was: %2</source>
+        <translation>Es kann diese Gruppe gewesen sein oder %1. Der Fehler war: %2</translation>
+    </message>
+    <message>
+        <source>Update Alertmanager: from version 0.33 on, the log names the group of each failure.</source>
+        <translation>Aktualisiere Alertmanager: Ab Version 0.33 nennt das Log die Gruppe jedes Fehlers.</translation>
+    </message>
+    <message>
+        <source>its sender is concluded</source>
+        <translation>sein Absender ist gefolgert</translation>
+    </message>
+    <message>
+        <source>its group is concluded</source>
+        <translation>seine Gruppe ist gefolgert</translation>
+    </message>
+    <message>
+        <source>concluded</source>
+        <comment>an event that nobody saw</comment>
+        <translation>gefolgert</translation>
+    </message>
+    <message>
+        <source>the files have more than %1 events, without those that only repeat others. Read fewer hours with --since and --until</source>
+        <translation>die Dateien haben mehr als %1 Ereignisse, bloße Wiederholungen nicht gezählt. Lies mit --since und --until weniger Stunden</translation>
+    </message>
+    <message>
+        <source>this is not a log or a snapshot (nflog, silences) of an Alertmanager</source>
+        <translation>das ist kein Log und kein Snapshot (nflog, silences) eines Alertmanagers</translation>
+    </message>
+    <message>
+        <source>the files are too large: more than %1 MiB together, when unpacked. Keep only the hours that you need</source>
+        <translation>die Dateien sind zu groß: entpackt zusammen mehr als %1 MiB. Behalte nur die Stunden, die du brauchst</translation>
+    </message>
+    <message>
+        <source>more than 64 MiB from a pipe: save it as a file first</source>
+        <translation>mehr als 64 MiB aus einer Pipe: Speichere sie zuerst als Datei</translation>
+    </message>
+    <message>
+        <source>%1 flushed the group, and crashed or was killed before the answer came</source>
+        <translation>%1 hat die Gruppe abgearbeitet und ist abgestürzt oder wurde beendet, bevor die Antwort kam</translation>
+    </message>
+    <message>
+        <source>the log of %1 ends %2 after it flushed the group</source>
+        <translation>das Log von %1 endet %2, nachdem es die Gruppe abgearbeitet hat</translation>
+    </message>
+    <message>
+        <source>%1 was stopped before the answer came</source>
+        <translation>%1 wurde gestoppt, bevor die Antwort kam</translation>
+    </message>
+    <message>
+        <source>%1 reloaded its configuration before the answer came</source>
+        <translation>%1 hat seine Konfiguration neu geladen, bevor die Antwort kam</translation>
+    </message>
+    <message>
+        <source>%1 was stopped or reloaded before the answer came</source>
+        <translation>%1 wurde gestoppt oder neu geladen, bevor die Antwort kam</translation>
+    </message>
+    <message>
+        <source>flushed the group: %1%2</source>
+        <translation>Flush der Gruppe: %1%2</translation>
+    </message>
+    <message>
+        <source>, %1 resolved</source>
+        <translation>, %1 resolved</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <comment>a program</comment>
+        <translation>begonnen</translation>
+    </message>
+    <message>
+        <source>received the signal to stop</source>
+        <translation>bekam das Signal zum Stoppen</translation>
+    </message>
+    <message>
+        <source>was killed</source>
+        <comment>a program</comment>
+        <translation>wurde abgeschossen</translation>
+    </message>
+    <message>
+        <source>lost the data on its disk</source>
+        <translation>verlor die Daten auf seiner Platte</translation>
+    </message>
+    <message>
+        <source>loaded its configuration</source>
+        <translation>lud seine Konfiguration</translation>
+    </message>
+    <message>
+        <source>was suspended for %1</source>
+        <translation>war %1 lang angehalten</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, firing</source>
+        <translation>bekam %1 von %2, firing</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, resolved</source>
+        <translation>bekam %1 von %2, resolved</translation>
+    </message>
+    <message>
+        <source>got %1, firing</source>
+        <translation>bekam %1, firing</translation>
+    </message>
+    <message>
+        <source>got %1, resolved</source>
+        <translation>bekam %1, resolved</translation>
+    </message>
+    <message>
+        <source>started to wait for its turn: %1</source>
+        <translation>wartet, bis er an der Reihe ist: %1</translation>
+    </message>
+    <message>
+        <source>sent nothing because of %1</source>
+        <translation>sendete nichts, wegen %1</translation>
+    </message>
+    <message>
+        <source>%1 received the notification and has not answered yet</source>
+        <translation>%1 bekam die Benachrichtigung und hat noch nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>%1 accepted the notification%2%3</source>
+        <translation>%1 nahm die Benachrichtigung an%2%3</translation>
+    </message>
+    <message>
+        <source>, after %1</source>
+        <translation>, nach %1</translation>
+    </message>
+    <message>
+        <source>, on attempt %1</source>
+        <translation>, beim Versuch %1</translation>
+    </message>
+    <message>
+        <source>%1 received the notification, but no confirmation came back</source>
+        <translation>%1 bekam die Benachrichtigung, aber es kam keine Bestätigung zurück</translation>
+    </message>
+    <message>
+        <source>an attempt to notify %1 failed: %2</source>
+        <translation>ein Versuch, %1 zu benachrichtigen, scheiterte: %2</translation>
+    </message>
+    <message>
+        <source>gave up: %1</source>
+        <translation>gab auf: %1</translation>
+    </message>
+    <message>
+        <source>got the log entry of %1</source>
+        <translation>bekam den Eintrag von %1</translation>
+    </message>
+    <message>
+        <source>its notification log has a notification to %1</source>
+        <translation>hat in seinem Benachrichtigungslog eine Benachrichtigung an %1</translation>
+    </message>
+    <message>
+        <source>reached a peer over TCP, but not over UDP</source>
+        <translation>erreichte einen Peer über TCP, aber nicht über UDP</translation>
+    </message>
+    <message>
+        <source>firing</source>
+        <translation>firing</translation>
+    </message>
+    <message>
+        <source>resolved</source>
+        <translation>resolved</translation>
+    </message>
+    <message>
+        <source>reminder</source>
+        <translation>Erinnerung</translation>
+    </message>
+    <message>
+        <source>heartbeat</source>
+        <translation>Heartbeat</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>Duplikat</translation>
+    </message>
+    <message>
+        <source>out of date</source>
+        <translation>veraltet</translation>
+    </message>
+    <message>
+        <source>false “resolved”</source>
+        <translation>falsches „resolved“</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>gescheitert</translation>
+    </message>
+    <message>
+        <source>Part %1 of %2: from %3 to %4 (UTC)</source>
+        <translation>Teil %1 von %2: von %3 bis %4 (UTC)</translation>
+    </message>
+    <message>
+        <source>These logs have many events, so HA Lab explains them in parts that overlap a little. It compares notifications only within a part. To look across a border, use --since and --until.</source>
+        <translation>Diese Logs haben viele Ereignisse. HA Lab erklärt sie deshalb in Teilen, die sich etwas überlappen. Benachrichtigungen werden nur innerhalb eines Teils verglichen. Mit --since und --until lässt sich über eine Grenze hinweg schauen.</translation>
+    </message>
+    <message>
+        <source>Logged at %1 (UTC): %2</source>
+        <translation>Protokolliert um %1 (UTC): %2</translation>
+    </message>
+    <message>
+        <source>Logged %1 times from %2 to %3 (UTC), last in %4</source>
+        <translation>%1-mal protokolliert von %2 bis %3 (UTC), zuletzt in %4</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>Was zu tun ist: %1</translation>
+    </message>
+    <message>
+        <source>An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it had lost the latest entries.</source>
+        <translation>Ein Alertmanager speichert sein Benachrichtigungs-Log nur alle 15 Minuten und wenn er gestoppt wird. Die letzten Einträge waren deshalb verloren.</translation>
+    </message>
+    <message>
+        <source>Find out what ended %1, such as the memory limit of its container. In a cluster, the other Alertmanagers keep the notification log.</source>
+        <translation>Finde heraus, was %1 beendet hat, zum Beispiel das Speicherlimit seines Containers. In einem Cluster behalten die anderen Alertmanager das Benachrichtigungs-Log.</translation>
+    </message>
+    <message>
+        <source>Keep --storage.path on a disk that survives a restart of the process or its container.</source>
+        <translation>Leg --storage.path auf eine Platte, die einen Neustart des Prozesses oder seines Containers übersteht.</translation>
+    </message>
+    <message>
+        <source>Without gossip, an Alertmanager does not know what the others have sent. So each one notifies every receiver.</source>
+        <translation>Ohne Gossip weiß ein Alertmanager nicht, was die anderen gesendet haben. Also benachrichtigt jeder alle Empfänger.</translation>
+    </message>
+    <message>
+        <source>%1 came because the one before it had failed for %2, although it arrived: %3</source>
+        <translation>%1 kam, weil die vorige für %2 gescheitert war, obwohl sie ankam: %3</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was killed before it got the answer to the one before.</source>
+        <translation>%1 kam, weil %2 abgeschossen wurde, bevor er die Antwort auf die vorige bekam.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was stopped or reloaded before it got the answer to the one before.</source>
+        <translation>%1 kam, weil %2 gestoppt oder neu geladen wurde, bevor er die Antwort auf die vorige bekam.</translation>
+    </message>
+    <message>
+        <source>why %1 sent it again</source>
+        <translation>warum %1 sie noch einmal gesendet hat</translation>
+    </message>
+    <message>
+        <source>%1 came because all Alertmanagers had restarted without their notification logs.</source>
+        <translation>%1 kam, weil alle Alertmanager ohne ihr Benachrichtigungsprotokoll neu gestartet waren.</translation>
+    </message>
+    <message>
+        <source>None of them knew what had already been sent.</source>
+        <translation>Keiner wusste mehr, was schon gesendet war.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 had crashed or was killed, and started again.</source>
+        <translation>%1 kam, weil %2 abgestürzt war oder beendet wurde und wieder gestartet ist.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 had restarted without its notification log.</source>
+        <translation>%1 kam, weil %2 ohne sein Benachrichtigungsprotokoll neu gestartet war.</translation>
+    </message>
+    <message>
+        <source>It no longer knew what had been sent, and no peer told it in time.</source>
+        <translation>Er wusste nicht mehr, was schon gesendet war, und kein Peer hat es ihm rechtzeitig gesagt.</translation>
+    </message>
+    <message>
+        <source>The two saw each other</source>
+        <translation>Die beiden sahen einander</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was no longer running, and its log entry had not reached %3.</source>
+        <translation>%1 kam, weil %2 nicht mehr lief und sein Logeintrag %3 nicht erreicht hatte.</translation>
+    </message>
+    <message>
+        <source>Only a running Alertmanager can pass on what it has sent.</source>
+        <translation>Nur ein laufender Alertmanager kann weitergeben, was er gesendet hat.</translation>
+    </message>
+    <message>
+        <source>The two saw each other, in a cluster of %1</source>
+        <translation>Die beiden sahen einander, in einem Cluster mit %1 Alertmanagern</translation>
+    </message>
+    <message>
+        <source>whether the Alertmanagers saw each other</source>
+        <translation>ob die Alertmanager einander sahen</translation>
+    </message>
+    <message>
+        <source>%1 came because the link from %2 to %3 was cut.</source>
+        <translation>%1 kam, weil die Verbindung von %2 zu %3 getrennt war.</translation>
+    </message>
+    <message>
+        <source>The link between them was cut.</source>
+        <translation>Die Verbindung zwischen ihnen war getrennt.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 had lost contact with %3 %4 earlier.</source>
+        <translation>%1 kam, weil %2 den Kontakt zu %3 verloren hatte, %4 vorher.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 did not see %3 in its cluster.</source>
+        <translation>%1 kam, weil %2 in seinem Cluster %3 nicht sah.</translation>
+    </message>
+    <message>
+        <source>List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them for TCP and UDP.</source>
+        <translation>Nenne auf jedem Alertmanager alle anderen in --cluster.peer, und öffne zwischen ihnen Port 9094 für TCP und UDP.</translation>
+    </message>
+    <message>
+        <source>says that all alerts of the group are resolved.</source>
+        <translation>meldet, dass alle Alarme der Gruppe resolved sind.</translation>
+    </message>
+    <message>
+        <source>reports %1 firing again after “resolved”.</source>
+        <translation>meldet nach „resolved“ wieder %1.</translation>
+    </message>
+    <message>
+        <source>reports %1 in the group.</source>
+        <translation>meldet %1 in der Gruppe.</translation>
+    </message>
+    <message>
+        <source>reports that some alerts of the group are resolved: %1.</source>
+        <translation>meldet, dass Alarme der Gruppe resolved sind: %1.</translation>
+    </message>
+    <message>
+        <source>reports new alerts in the group.</source>
+        <translation>meldet neue Alarme in der Gruppe.</translation>
+    </message>
+    <message>
+        <source>says that some alerts of the group are resolved.</source>
+        <translation>meldet, dass manche Alarme der Gruppe resolved sind.</translation>
+    </message>
+    <message>
+        <source>whether both notifications say the same</source>
+        <translation>ob beide Benachrichtigungen dasselbe melden</translation>
+    </message>
+    <message>
+        <source>Both notifications say the same: %1</source>
+        <translation>Beide Benachrichtigungen melden dasselbe: %1</translation>
+    </message>
+    <message>
+        <source>The later notification has nothing new</source>
+        <translation>Die spätere Benachrichtigung enthält nichts Neues</translation>
+    </message>
+    <message>
+        <source>is a reminder: the alerts were still firing after repeat_interval%1.</source>
+        <translation>ist eine Erinnerung: Die Alarme feuerten noch nach repeat_interval%1.</translation>
+    </message>
+    <message>
+        <source>Not a reminder: repeat_interval is %1</source>
+        <translation>Keine Erinnerung: repeat_interval ist %1</translation>
+    </message>
+    <message>
+        <source>Not a reminder: the second came %1 after the first</source>
+        <translation>Keine Erinnerung: Die zweite kam %1 nach der ersten</translation>
+    </message>
+    <message>
+        <source>whether repeat_interval had passed</source>
+        <translation>ob repeat_interval abgelaufen war</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was cut.</source>
+        <translation>Die Verbindung von %1 zu %2 war getrennt.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was degraded.</source>
+        <translation>Die Verbindung von %1 zu %2 war gestört.</translation>
+    </message>
+    <message>
+        <source>%1 was suspended in that time.</source>
+        <translation>%1 war in dieser Zeit angehalten.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped or killed in that time.</source>
+        <translation>%1 wurde in dieser Zeit gestoppt oder abgeschossen.</translation>
+    </message>
+    <message>
+        <source>At that time they had lost contact: the network between them was down, or one of them was suspended.</source>
+        <translation>Zu dieser Zeit hatten sie keinen Kontakt: Das Netz zwischen ihnen war unterbrochen, oder einer von beiden stand still.</translation>
+    </message>
+    <message>
+        <source>Gossip usually takes less than a second. HA Lab does not know what held it up.</source>
+        <translation>Gossip braucht meist weniger als eine Sekunde. HA Lab weiß nicht, was es aufgehalten hat.</translation>
+    </message>
+    <message>
+        <source>%1 came because gossip over UDP does not get through between %2 and %3.</source>
+        <translation>%1 kam, weil Gossip über UDP zwischen %2 und %3 nicht durchkommt.</translation>
+    </message>
+    <message>
+        <source>They see each other over TCP, but notification logs travel over UDP. %1 checked %2 after %3 had notified, and the log entry of %3 had not arrived.</source>
+        <translation>Sie sehen einander über TCP, aber Benachrichtigungslogs reisen über UDP. %1 sah %2 nach der Benachrichtigung von %3 nach, und der Logeintrag von %3 war nicht angekommen.</translation>
+    </message>
+    <message>
+        <source>Open the cluster port (9094 by default) between all Alertmanagers for UDP, not only for TCP.</source>
+        <translation>Öffne den Cluster-Port (normalerweise 9094) zwischen allen Alertmanagern auch für UDP, nicht nur für TCP.</translation>
+    </message>
+    <message>
+        <source>%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later.</source>
+        <translation>%1 kam, weil der Logeintrag von %2 noch nicht bei %3 war, als %3 %4 später nachsah.</translation>
+    </message>
+    <message>
+        <source>If %1 only says which Prometheus sent the alert, remove it in Prometheus: alert_relabel_configs with action labeldrop.</source>
+        <translation>Wenn %1 nur sagt, welcher Prometheus den Alarm gesendet hat, entferne es in Prometheus: alert_relabel_configs mit action labeldrop.</translation>
+    </message>
+    <message>
+        <source>The alerts were sent again because %1 loaded a configuration in which their route leads to %2. Before, they had been sent to %3.</source>
+        <translation>Die Alarme wurden erneut gesendet, weil %1 eine Konfiguration geladen hat, in der ihre Route zu %2 führt. Vorher gingen sie an %3.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a receiver by its name, so a renamed receiver is a new one.</source>
+        <translation>Das Benachrichtigungsprotokoll kennt einen Empfänger nur am Namen. Ein umbenannter Empfänger ist also ein neuer.</translation>
+    </message>
+    <message>
+        <source>Rename a receiver when few alerts are firing.</source>
+        <translation>Benenne einen Empfänger um, wenn wenige Alarme feuern.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because the receiver %1 has two integrations that both send to %2: %3 and %4.</source>
+        <translation>Zwei Benachrichtigungen kamen, weil der Empfänger %1 zwei Integrationen hat, die beide an %2 senden: %3 und %4.</translation>
+    </message>
+    <message>
+        <source>Each integration of a receiver sends its own notification.</source>
+        <translation>Jede Integration eines Empfängers sendet ihre eigene Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>If both reach the same people, remove one of them from the receiver %1.</source>
+        <translation>Wenn beide dieselben Leute erreichen, entferne eine davon aus dem Empfänger %1.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %1 and %2 have different configurations: %1 puts the alert into the group %3, %2 into the group %4.</source>
+        <translation>Es kamen zwei Benachrichtigungen, weil %1 und %2 verschiedene Konfigurationen haben: %1 ordnet den Alert der Gruppe %3 zu, %2 der Gruppe %4.</translation>
+    </message>
+    <message>
+        <source>Alertmanagers recognise what the others have sent by the route and the labels of the group.</source>
+        <translation>Alertmanager erkennen an der Route und den Labels der Gruppe, was die anderen gesendet haben.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers the same configuration file, and reload each of them.</source>
+        <translation>Gib allen Alertmanagern dieselbe Konfigurationsdatei und lade jeden neu.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 loaded a configuration that puts the alert into another group: %3 instead of %4.</source>
+        <translation>%1 kam, weil %2 eine Konfiguration geladen hat, die den Alarm einer anderen Gruppe zuordnet: %3 statt %4.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a group by its route and its labels. It had no entry for this notification under the new ones.</source>
+        <translation>Das Benachrichtigungsprotokoll erkennt eine Gruppe an ihrer Route und ihren Labels. Unter den neuen hatte es keinen Eintrag für diese Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>Change group_by and the matchers of routes when few alerts are firing.</source>
+        <translation>Ändere group_by und die Matcher von Routen, wenn wenige Alarme feuern.</translation>
+    </message>
+    <message>
+        <source>Not two alerts: both notifications are about %1</source>
+        <translation>Nicht zwei Alarme: In beiden Benachrichtigungen geht es um %1</translation>
+    </message>
+    <message>
+        <source>Two notifications came because there are two alerts, which differ in %1: %2 and %3.</source>
+        <translation>Zwei Benachrichtigungen kamen, weil es zwei Alarme gibt, die sich in %1 unterscheiden: %2 und %3.</translation>
+    </message>
+    <message>
+        <source>For Alertmanager, alerts with different labels are different alerts, and group_by puts them into different groups.</source>
+        <translation>Für Alertmanager sind Alarme mit verschiedenen Labels verschiedene Alarme, und group_by legt sie in verschiedene Gruppen.</translation>
+    </message>
+    <message>
+        <source>Both are in the same group, so one notification lists the alert twice.</source>
+        <translation>Beide sind in derselben Gruppe, daher nennt eine Benachrichtigung den Alarm zweimal.</translation>
+    </message>
+    <message>
+        <source>Both came through the same route, %1</source>
+        <translation>Beide kamen über dieselbe Route, %1</translation>
+    </message>
+    <message>
+        <source>Two notifications came because two routes lead to %1: %2 and %3.</source>
+        <translation>Zwei Benachrichtigungen kamen, weil zwei Routen zu %1 führen: %2 und %3.</translation>
+    </message>
+    <message>
+        <source>Both routes match the alert. Each route has its own groups and notifies its receiver separately.</source>
+        <translation>Beide Routen passen auf den Alarm. Jede Route hat eigene Gruppen und benachrichtigt ihren Empfänger für sich.</translation>
+    </message>
+    <message>
+        <source>`continue: true` in the first route also passes its alerts to the second one. Remove it, or make the matchers of one route stricter.</source>
+        <translation>`continue: true` in der ersten Route gibt ihre Alarme auch an die zweite weiter. Entferne es, oder mach die Matcher einer Route strenger.</translation>
+    </message>
+    <message>
+        <source>%1 waited %2 for its turn, but %3 flushed the group again after %4.</source>
+        <translation>%1 wartete %2, bis er an der Reihe war, aber %3 hatte schon nach %4 den nächsten Flush der Gruppe.</translation>
+    </message>
+    <message>
+        <source>Make group_interval longer than the last Alertmanager waits. It waits one --cluster.peer-timeout for each Alertmanager before it.</source>
+        <translation>Mach group_interval länger, als der letzte Alertmanager wartet. Er wartet ein --cluster.peer-timeout für jeden Alertmanager vor ihm.</translation>
+    </message>
+    <message>
+        <source>The two flushed almost at the same moment, and the alert changed just then.</source>
+        <translation>Die beiden hatten ihren Flush fast im selben Moment, und genau dann änderte sich der Alarm.</translation>
+    </message>
+    <message>
+        <source>The two do not flush at the same time: %1 flushed %2 after %3, which waited %4 for its turn.</source>
+        <translation>Die beiden haben ihren Flush nicht gleichzeitig: %1 hatte ihn %2 nach %3, der %4 wartete, bis er an der Reihe war.</translation>
+    </message>
+    <message>
+        <source>Before that, %1 had loaded its configuration, which restarts the timers of its groups.</source>
+        <translation>Davor hatte %1 seine Konfiguration geladen. Das startet die Timer seiner Gruppen neu.</translation>
+    </message>
+    <message>
+        <source>Reload all Alertmanagers at the same moment, so that their timers stay together.</source>
+        <translation>Lade alle Alertmanager im selben Moment neu, damit ihre Timer zusammenbleiben.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing, because %3 had not yet received that it was resolved.</source>
+        <translation>%1 sagt, dass %2 feuert, denn %3 hatte noch nicht erfahren, dass der Alarm resolved ist.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing, because %3 never received that it was resolved.</source>
+        <translation>%1 sagt, dass %2 feuert, denn %3 hat nie erfahren, dass der Alarm resolved ist.</translation>
+    </message>
+    <message>
+        <source>%1 had received it, and sent “resolved”. Alertmanagers tell each other what they have sent, but not which alerts they have received.</source>
+        <translation>%1 hatte es erfahren und „resolved“ gesendet. Alertmanager teilen einander mit, was sie gesendet haben, aber nicht, welche Alarme sie erhalten haben.</translation>
+    </message>
+    <message>
+        <source>Every Prometheus must reach all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between, and check the network.</source>
+        <translation>Jeder Prometheus muss alle Alertmanager erreichen. Trage jeden unter alerting.alertmanagers ein, ohne Load Balancer dazwischen, und prüfe das Netzwerk.</translation>
+    </message>
+    <message>
+        <source>Before its notification arrived, %1 sent “%2”.</source>
+        <translation>Bevor seine Benachrichtigung ankam, sendete %1 „%2“.</translation>
+    </message>
+    <message>
+        <source>While it waited for its turn, %1 sent “%2”.</source>
+        <translation>Während er wartete, sendete %1 „%2“.</translation>
+    </message>
+    <message>
+        <source>While it was still trying to notify, %1 sent “%2”.</source>
+        <translation>Während er noch zu benachrichtigen versuchte, sendete %1 „%2“.</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, before the alerts fired again.</source>
+        <translation>%1 ist überholt. %2 hatte den Flush der Gruppe %3 vorher, bevor die Alarme wieder feuerten.</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing.</source>
+        <translation>%1 ist überholt. %2 hatte den Flush der Gruppe %3 vorher, als die Alarme noch feuerten.</translation>
+    </message>
+    <message>
+        <source>A notification says what was true at its flush, however late it arrives.</source>
+        <translation>Eine Benachrichtigung sagt, was bei ihrem Flush galt, egal wie spät sie ankommt.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 sagt, dass %2 wieder feuert, weil zwei Prometheus-Server sich widersprechen: %3 meldete den Alarm als resolved, %4 als firing.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 sagt, dass %2 resolved ist, weil zwei Prometheus-Server sich widersprechen: %3 meldete den Alarm als resolved, %4 als firing.</translation>
+    </message>
+    <message>
+        <source>Both send the alert with the same labels, and an Alertmanager believes the latest report. When %1 flushed the group, that was the report of %2.</source>
+        <translation>Beide senden den Alarm mit denselben Labels, und ein Alertmanager glaubt der neuesten Meldung. Beim Flush von %1 war das die Meldung von %2.</translation>
+    </message>
+    <message>
+        <source>Find out why the two servers see different things. Compare their targets, and run the expression of the alert on both.</source>
+        <translation>Finde heraus, warum die beiden Server Verschiedenes sehen. Vergleiche ihre Targets, und führe den Ausdruck des Alarms auf beiden aus.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again. The “resolved” before it only meant that the alert had run out on %3.</source>
+        <translation>%1 sagt, dass %2 wieder feuert. Das „resolved“ davor bedeutete nur, dass der Alarm auf %3 abgelaufen war.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
+        <translation>%1 sagt, dass %2 resolved ist, aber der Alarm ist nur abgelaufen: Die letzte Meldung, die %3 bekommen hatte, sagte „firing“.</translation>
+    </message>
+    <message>
+        <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
+        <translation>Ein Alarm gilt als resolved, wenn er nicht rechtzeitig erneut gesendet wird. %1 bekam ihn zuletzt %2 vor dem Flush, von %3.</translation>
+    </message>
+    <message>
+        <source>Find out why %1 stopped sending the alert to %2. Check whether it was down, had restarted, or could not reach %2.</source>
+        <translation>Finde heraus, warum %1 den Alarm nicht mehr an %2 gesendet hat. Prüfe, ob er ausgefallen war, neu gestartet wurde oder %2 nicht erreichen konnte.</translation>
+    </message>
+    <message>
+        <source>did not wait</source>
+        <translation>wartete nicht</translation>
+    </message>
+    <message>
+        <source>less than </source>
+        <comment>a time</comment>
+        <translation>weniger als </translation>
+    </message>
+    <message>
+        <source>waited only %1%2 for its turn</source>
+        <translation>wartete nur %1%2, bis er an der Reihe war</translation>
+    </message>
+    <message>
+        <source>waited %1%2 for its turn</source>
+        <translation>wartete %1%2, bis er an der Reihe war</translation>
+    </message>
+    <message>
+        <source>%1 accepted the notification of %2 only after %3, on attempt %4</source>
+        <translation>%1 nahm die Benachrichtigung von %2 erst nach %3 an, beim Versuch %4</translation>
+    </message>
+    <message>
+        <source>an attempt of %1 to notify %2 failed</source>
+        <translation>ein Versuch von %1, %2 zu benachrichtigen, scheiterte</translation>
+    </message>
+    <message>
+        <source>%1 flushed the group %2 later</source>
+        <translation>der Flush von %1 kam %2 später</translation>
+    </message>
+    <message>
+        <source>the notification of %1 was not delivered yet</source>
+        <translation>die Benachrichtigung von %1 war noch nicht zugestellt</translation>
+    </message>
+    <message>
+        <source>%1 took %2 to answer %3</source>
+        <translation>%1 brauchte %2, um %3 zu antworten</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 only %3 after that flush</source>
+        <translation>%1 antwortete %2 erst %3 nach diesem Flush</translation>
+    </message>
+    <message>
+        <source>the log entry of %1 was still on its way</source>
+        <translation>der Logeintrag von %1 war noch unterwegs</translation>
+    </message>
+    <message>
+        <source>Set %1 to more time than the receiver needs to answer.</source>
+        <translation>Setze %1 auf mehr Zeit, als der Empfänger für seine Antwort braucht.</translation>
+    </message>
+    <message>
+        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have checked its log %3 after the entry was written.</source>
+        <translation>Lass %1 bei der Voreinstellung 15s, oder nimm eine längere Zeit, wenn deine Empfänger langsam sind. %2 hätte dann erst %3 nach dem Schreiben des Eintrags in sein Log geschaut.</translation>
+    </message>
+    <message>
+        <source>Raise %1, so that %2 waits clearly longer than %3. The entry was written that long after its flush.</source>
+        <translation>Erhöhe %1, sodass %2 deutlich länger als %3 wartet. So lange nach seinem Flush wurde der Eintrag geschrieben.</translation>
+    </message>
+    <message>
+        <source>when %1 started to wait for its turn</source>
+        <translation>ab wann %1 gewartet hat</translation>
+    </message>
+    <message>
+        <source>The log entry of %1 had arrived when %2 checked</source>
+        <translation>Der Eintrag von %1 war da, als %2 nachsah</translation>
+    </message>
+    <message>
+        <source>whether the log entry of %1 had reached %2</source>
+        <translation>ob der Logeintrag von %1 bei %2 angekommen war</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 %3, and %4.</source>
+        <translation>%1 kam aus diesem Grund: %2 %3, und %4.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %2 %3, and %4.</source>
+        <translation>Zwei Benachrichtigungen kamen aus diesem Grund: %2 %3, und %4.</translation>
+    </message>
+    <message>
+        <source>When %1 checked its notification log, the entry of %2 had not arrived yet. So %1 sent its own notification: two are better than none.</source>
+        <translation>Als %1 in sein Benachrichtigungsprotokoll schaute, war der Eintrag von %2 noch nicht da. Also hat %1 selbst benachrichtigt: Zwei Benachrichtigungen sind besser als keine.</translation>
+    </message>
+    <message>
+        <source>%1 had not accepted any notification yet, so there was no entry.</source>
+        <translation>%1 hatte noch keine Benachrichtigung angenommen, also gab es keinen Eintrag.</translation>
+    </message>
+    <message>
+        <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
+        <translation>Ein Empfänger kann länger ausfallen als jedes --cluster.peer-timeout.</translation>
+    </message>
+    <message>
+        <source>whether one of them was suspended</source>
+        <translation>ob einer von ihnen angehalten war</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %1 was suspended or overloaded when it had to notify, and finished later.</source>
+        <translation>Es kamen zwei Benachrichtigungen, weil %1 angehalten oder überlastet war, als er benachrichtigen musste, und erst später fertig wurde.</translation>
+    </message>
+    <message>
+        <source>Meanwhile, %1 found no log entry and notified the receiver, too.</source>
+        <translation>Inzwischen fand %1 keinen Eintrag im Log und hat den Empfänger auch benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>Find out what stopped %1 for so long. Common causes are a virtual machine that was moved or saved, an overloaded processor, and a disk that did not answer.</source>
+        <translation>Finde heraus, was %1 so lange angehalten hat. Häufige Ursachen sind eine verschobene oder gesicherte virtuelle Maschine, ein überlasteter Prozessor und eine Platte, die nicht antwortet.</translation>
+    </message>
+    <message>
+        <source>No notification came because of %1.</source>
+        <translation>Es kam keine Benachrichtigung, wegen %1.</translation>
+    </message>
+    <message>
+        <source>No notification came because of a silence by %1: %2</source>
+        <translation>Es kam keine Benachrichtigung, wegen einer Silence von %1: %2</translation>
+    </message>
+    <message>
+        <source>The silence ends at %1 on %2, unless somebody expires it earlier.</source>
+        <translation>Die Silence endet um %1 am %2, wenn sie niemand früher beendet.</translation>
+    </message>
+    <message>
+        <source>No notification came because the alerts were resolved before the group was flushed.</source>
+        <translation>Es kam keine Benachrichtigung, weil die Alarme vor dem Flush der Gruppe resolved waren.</translation>
+    </message>
+    <message>
+        <source>The group is older than this time range, so the notification may have been sent before.</source>
+        <translation>Die Gruppe ist älter als dieser Zeitraum. Die Benachrichtigung kann also vorher gesendet worden sein.</translation>
+    </message>
+    <message>
+        <source>The alerts are older than these logs, so the notification may have been sent before.</source>
+        <translation>Die Alarme sind älter als diese Logs. Die Benachrichtigung kann also vorher gesendet worden sein.</translation>
+    </message>
+    <message>
+        <source>The log of %1 ends %2 after the flush, before a notification was sent.</source>
+        <translation>Das Log von %1 endet %2 nach dem Flush, bevor eine Benachrichtigung gesendet wurde.</translation>
+    </message>
+    <message>
+        <source>The logs do not say why nobody was notified.</source>
+        <translation>Die Logs zeigen nicht, warum niemand benachrichtigt wurde.</translation>
+    </message>
+    <message>
+        <source>An inhibition rule, a silence, or a receiver without integrations would look like this. Up to version 0.27, logs do not mention silences, so add the file `silences`, too.</source>
+        <translation>Eine Inhibition-Regel, eine Silence oder ein Empfänger ohne Integrationen sähe so aus. Bis Version 0.27 steht in Logs nichts über Silences, also gib auch die Datei `silences` dazu.</translation>
+    </message>
+    <message>
+        <source>what %1 sent: its log needs --log.level=debug</source>
+        <translation>was %1 gesendet hat: Dafür braucht sein Log --log.level=debug</translation>
+    </message>
+    <message>
+        <source>Another kind of server answers at %1, such as the web port of an Alertmanager. Put the cluster port into --cluster.peer: 9094 by default.</source>
+        <translation>Unter %1 antwortet eine andere Art von Server, etwa der Web-Port eines Alertmanagers. In --cluster.peer gehört der Cluster-Port, normalerweise 9094.</translation>
+    </message>
+    <message>
+        <source>The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.</source>
+        <translation>Der Name in %1 lässt sich nicht auflösen. Prüfe die Schreibweise in --cluster.peer und das DNS.</translation>
+    </message>
+    <message>
+        <source>Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.</source>
+        <translation>Unter %1 lauscht nichts. Prüfe, ob dieser Alertmanager läuft und ob seine --cluster.listen-address stimmt.</translation>
+    </message>
+    <message>
+        <source>TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.</source>
+        <translation>TLS mit %1 schlägt fehl. Vergleiche die Dateien von --cluster.tls-config auf beiden Seiten.</translation>
+    </message>
+    <message>
+        <source>%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.</source>
+        <translation>%1 schließt die Verbindung. Vergleiche --cluster.label und --cluster.tls-config auf beiden Seiten.</translation>
+    </message>
+    <message>
+        <source>Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.</source>
+        <translation>Prüfe die Adresse %1, und ob eine Firewall oder NetworkPolicy sie für TCP oder UDP sperrt.</translation>
+    </message>
+    <message>
+        <source>%1 gave up notifying %2: %3</source>
+        <translation>%1 hat es aufgegeben, %2 zu benachrichtigen: %3</translation>
+    </message>
+    <message>
+        <source>%1 failed to notify %2: %3</source>
+        <translation>%1 konnte %2 nicht benachrichtigen: %3</translation>
+    </message>
+    <message>
+        <source>The log does not say about which group of alerts, nor whether a later attempt succeeded.</source>
+        <translation>Das Log sagt weder, um welche Gruppe von Alarmen es ging, noch ob ein späterer Versuch gelang.</translation>
+    </message>
+    <message>
+        <source>Correct what the error names. From version 0.33 on, the log names the group of each failure.</source>
+        <translation>Behebe, was der Fehler nennt. Ab Version 0.33 nennt das Log die Gruppe jedes Fehlers.</translation>
+    </message>
+    <message>
+        <source>All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these alerts, too.</source>
+        <translation>Alle Alertmanager teilen sich diese Warteschlange. Hängt einer, hält er sie auf, und auch den gesunden fehlen diese Alarme.</translation>
+    </message>
+    <message>
+        <source>This queue is only for %1. The other Alertmanagers have their own.</source>
+        <translation>Diese Warteschlange gilt nur für %1. Die anderen Alertmanager haben ihre eigene.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2 that were still waiting in its queue.</source>
+        <translation>Der Prometheus %1 hat %2 aus seiner Warteschlange verworfen.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2, because its queue was full.</source>
+        <translation>Der Prometheus %1 hat %2 verworfen, weil seine Warteschlange voll war.</translation>
+    </message>
+    <message>
+        <source>Remove --no-alertmanager.drain-notification-queue-on-shutdown.</source>
+        <translation>Entferne --no-alertmanager.drain-notification-queue-on-shutdown.</translation>
+    </message>
+    <message>
+        <source>Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are fast, raise --alertmanager.notification-queue-capacity.</source>
+        <translation>Repariere einen langsamen Alertmanager, oder verkürze sein timeout unter `alerting`. Sind alle schnell, erhöhe --alertmanager.notification-queue-capacity.</translation>
+    </message>
+    <message>
+        <source>%1 could not join the peer %2: %3</source>
+        <translation>%1 konnte sich nicht mit dem Peer %2 verbinden: %3</translation>
+    </message>
+    <message>
+        <source>Alertmanagers that are not in one cluster each send every notification.</source>
+        <translation>Alertmanager, die nicht in einem Cluster sind, senden jeder für sich jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 refused gossip with the cluster label %2, which is not its own.</source>
+        <translation>%1 hat Gossip mit dem Cluster-Label %2 abgelehnt, das nicht sein eigenes ist.</translation>
+    </message>
+    <message>
+        <source>If it came from an Alertmanager of another cluster, that is what the label is for.</source>
+        <translation>Kam es von einem Alertmanager eines anderen Clusters, hat das Label seinen Zweck erfüllt.</translation>
+    </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2</source>
+        <translation>%1 konnte seine Silences oder sein Benachrichtigungsprotokoll nicht speichern: %2</translation>
+    </message>
+    <message>
+        <source>A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated.</source>
+        <translation>Bei einem Neustart geht verloren, was kein Peer mehr hat. Dann benachrichtigen stummgeschaltete Alarme, und Benachrichtigungen kommen erneut.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 could not send %2 to %3: %4</source>
+        <translation>Der Prometheus %1 konnte %2 nicht an %3 senden: %4</translation>
+    </message>
+    <message>
+        <source>Prometheus does not repeat a request. It sends firing alerts again at their next resend, after a minute by default.</source>
+        <translation>Prometheus wiederholt keine Anfrage. Feuernde Alarme sendet es turnusmäßig erneut, normalerweise nach einer Minute.</translation>
+    </message>
+    <message>
+        <source>Check that this Alertmanager is running, and that Prometheus can reach it.</source>
+        <translation>Prüfe, ob dieser Alertmanager läuft und ob Prometheus ihn erreicht.</translation>
+    </message>
+    <message>
+        <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
+        <translation>Mache --storage.path für Alertmanager beschreibbar, und halte dort Platz frei.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers of one cluster the same --cluster.label.</source>
+        <translation>Alle Alertmanager eines Clusters brauchen dasselbe --cluster.label.</translation>
+    </message>
+    <message>
+        <source>recorded as an event</source>
+        <translation>als Ereignis aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>from its flush to its notification, minus %1 for the receiver&apos;s answer</source>
+        <translation>von seinem Flush bis zu seiner Benachrichtigung, ohne %1 für die Antwort des Empfängers</translation>
+    </message>
+    <message>
+        <source>about </source>
+        <comment>a time</comment>
+        <translation>etwa </translation>
+    </message>
+    <message>
+        <source>%1 from its flush to its notification, minus %2 for the receiver&apos;s answer to the other one</source>
+        <translation>%1 von seinem Flush bis zu seiner Benachrichtigung, ohne %2 für die Antwort auf die andere</translation>
+    </message>
+    <message>
+        <source>its notification was already on its way when the entry arrived</source>
+        <translation>seine Benachrichtigung war schon unterwegs, als der Eintrag ankam</translation>
+    </message>
+    <message>
+        <source>%1waited %2%3, found no log entry</source>
+        <translation>%1wartete %2%3, fand keinen Eintrag</translation>
+    </message>
+    <message>
+        <source>position %1: </source>
+        <translation>Position %1: </translation>
+    </message>
+    <message>
+        <source>this file is packed in a way that cannot be read here. Unpack it first: %1</source>
+        <translation>diese Datei ist auf eine Art gepackt, die hier nicht gelesen werden kann. Entpacke sie zuerst: %1</translation>
+    </message>
+    <message>
+        <source>this file is damaged: %1. To read what is left of it: %2 FILE &gt; part.log</source>
+        <translation>diese Datei ist beschädigt: %1. So liest du, was von ihr übrig ist: %2 DATEI &gt; teil.log</translation>
+    </message>
+    <message>
+        <source>unpacked, this file is over 1,000 times as large. No log is like that</source>
+        <translation>entpackt ist diese Datei über 1000-mal so groß. So ist kein Log</translation>
+    </message>
+    <message>
+        <source>January</source>
+        <translation>Januar</translation>
+    </message>
+    <message>
+        <source>February</source>
+        <translation>Februar</translation>
+    </message>
+    <message>
+        <source>March</source>
+        <translation>März</translation>
+    </message>
+    <message>
+        <source>April</source>
+        <translation>April</translation>
+    </message>
+    <message>
+        <source>May</source>
+        <translation>Mai</translation>
+    </message>
+    <message>
+        <source>June</source>
+        <translation>Juni</translation>
+    </message>
+    <message>
+        <source>July</source>
+        <translation>Juli</translation>
+    </message>
+    <message>
+        <source>August</source>
+        <translation>August</translation>
+    </message>
+    <message>
+        <source>September</source>
+        <translation>September</translation>
+    </message>
+    <message>
+        <source>October</source>
+        <translation>Oktober</translation>
+    </message>
+    <message>
+        <source>November</source>
+        <translation>November</translation>
+    </message>
+    <message>
+        <source>December</source>
+        <translation>Dezember</translation>
+    </message>
+    <message>
+        <source>%1 %2 %3</source>
+        <comment>day, month, year</comment>
+        <translation>%1. %2 %3</translation>
+    </message>
+    <message>
+        <source>first</source>
+        <translation>erste</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <translation>zweite</translation>
+    </message>
+    <message>
+        <source>third</source>
+        <translation>dritte</translation>
+    </message>
+    <message>
+        <source>fourth</source>
+        <translation>vierte</translation>
+    </message>
+    <message>
+        <source>fifth</source>
+        <translation>fünfte</translation>
+    </message>
+    <message>
+        <source>sixth</source>
+        <translation>sechste</translation>
+    </message>
+    <message>
+        <source>seventh</source>
+        <translation>siebte</translation>
+    </message>
+    <message>
+        <source>eighth</source>
+        <translation>achte</translation>
+    </message>
+    <message>
+        <source>ninth</source>
+        <translation>neunte</translation>
+    </message>
+    <message>
+        <source>tenth</source>
+        <translation>zehnte</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more alert|%n more alerts</source>
+        <translation>
+            <numerusform>%n weiterer Alarm</numerusform>
+            <numerusform>%n weitere Alarme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group|%n groups</source>
+        <translation>
+            <numerusform>%n Gruppe</numerusform>
+            <numerusform>%n Gruppen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n sample|%n samples</source>
+        <translation>
+            <numerusform>%n Messwert</numerusform>
+            <numerusform>%n Messwerte</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Alertmanager|%n Alertmanagers</source>
+        <translation>
+            <numerusform>%n Alertmanager</numerusform>
+            <numerusform>%n Alertmanager</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message|%n messages</source>
+        <translation>
+            <numerusform>%n Nachricht</numerusform>
+            <numerusform>%n Nachrichten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more notification|%n more notifications</source>
+        <translation>
+            <numerusform>%n weitere Benachrichtigung</numerusform>
+            <numerusform>%n weitere Benachrichtigungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log line|%n log lines</source>
+        <translation>
+            <numerusform>%n Log-Zeile</numerusform>
+            <numerusform>%n Log-Zeilen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempt|%n attempts</source>
+        <translation>
+            <numerusform>%n Versuch</numerusform>
+            <numerusform>%n Versuche</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event|%n events</source>
+        <translation>
+            <numerusform>%n Ereignis</numerusform>
+            <numerusform>%n Ereignisse</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n conclusion|%n conclusions</source>
+        <translation>
+            <numerusform>%n Schlussfolgerung</numerusform>
+            <numerusform>%n Schlussfolgerungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more event|%n more events</source>
+        <translation>
+            <numerusform>%n weiteres Ereignis</numerusform>
+            <numerusform>%n weitere Ereignisse</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more group|%n more groups</source>
+        <translation>
+            <numerusform>%n weitere Gruppe</numerusform>
+            <numerusform>%n weitere Gruppen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>another Alertmanager</source>
+        <translation>ein anderer Alertmanager</translation>
+    </message>
+    <message>
+        <source>The servers start with these files.</source>
+        <translation>Die Server starten mit diesen Dateien.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers form one cluster.</source>
+        <translation>Die Alertmanager bilden einen Cluster.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every server.</source>
+        <translation>Prometheus scrapt jeden Server.</translation>
+    </message>
+    <message>
+        <source>A test alert gives one notification.</source>
+        <translation>Ein Testalarm ergibt eine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>When a Prometheus stops, you get one notification.</source>
+        <translation>Wenn ein Prometheus stoppt, bekommst du eine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>When it starts again, you get one notification that the alert is resolved.</source>
+        <translation>Wenn er wieder startet, bekommst du eine Benachrichtigung, dass der Alarm resolved ist.</translation>
+    </message>
+    <message>
+        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
+        <translation>Wenn ein Alertmanager stoppt, ergibt ein Testalarm weiterhin eine Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>The heartbeat arrives.</source>
+        <translation>Der Heartbeat kommt an.</translation>
+    </message>
+    <message>
+        <source>DOES NOT HOLD: %1</source>
+        <translation>HÄLT NICHT: %1</translation>
+    </message>
+    <message>
+        <source>Not tried: %1</source>
+        <translation>Nicht ausprobiert: %1</translation>
+    </message>
+    <message>
+        <source>Holds: %1</source>
+        <translation>Hält: %1</translation>
+    </message>
+    <message>
+        <source>Holds after %1: %2</source>
+        <translation>Hält nach %1: %2</translation>
+    </message>
+    <message>
+        <source>Without it, the Alertmanagers lose each other or do not start.</source>
+        <translation>Ohne diese Zeile verlieren die Alertmanager einander oder starten nicht.</translation>
+    </message>
+    <message>
+        <source>Each one knows all peers, so the last one to start finds the others.</source>
+        <translation>Jeder kennt alle Peers. So findet der zuletzt gestartete die anderen.</translation>
+    </message>
+    <message>
+        <source>Without it, another team&apos;s Alertmanager could join by accident.</source>
+        <translation>Ohne diese Zeile könnte der Alertmanager eines anderen Teams versehentlich beitreten.</translation>
+    </message>
+    <message>
+        <source>Without it, Alertmanager keeps trying a dead address for six hours.</source>
+        <translation>Ohne diese Zeile versucht Alertmanager es bei einer toten Adresse sechs Stunden lang.</translation>
+    </message>
+    <message>
+        <source>With TCP only, the cluster looks healthy but sends duplicate notifications.</source>
+        <translation>Nur mit TCP sieht der Cluster gesund aus, verschickt aber doppelte Benachrichtigungen.</translation>
+    </message>
+    <message>
+        <source>Without it, recent silences can be lost at a stop.</source>
+        <translation>Ohne diese Zeile können beim Stoppen neue Silences verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Without it, the server may be killed. Its next start is then slow.</source>
+        <translation>Ohne diese Zeile wird der Server vielleicht hart beendet. Dann dauert der nächste Start lange.</translation>
+    </message>
+    <message>
+        <source>Without it, systemd does not restart the server after an error.</source>
+        <translation>Ohne diese Zeile startet systemd den Server nach einem Fehler nicht neu.</translation>
+    </message>
+    <message>
+        <source>Without it, remote write and Thanos cannot tell the two servers apart.</source>
+        <translation>Ohne diese Zeile können Remote Write und Thanos die beiden Server nicht unterscheiden.</translation>
+    </message>
+    <message>
+        <source>Set explicitly, so that you notice when someone changes it.</source>
+        <translation>Ausdrücklich gesetzt, damit eine Änderung auffällt.</translation>
+    </message>
+    <message>
+        <source>Without it, both could run on one node and fail together.</source>
+        <translation>Ohne diese Zeile könnten beide auf einem Knoten laufen und gemeinsam ausfallen.</translation>
+    </message>
+    <message>
+        <source>Without it, all could run in one zone and fail together.</source>
+        <translation>Sonst könnten alle in einer Zone laufen und zusammen ausfallen.</translation>
+    </message>
+    <message>
+        <source>Without it, draining nodes could stop all of them at once.</source>
+        <translation>Ohne diese Zeile könnten beim Leeren von Knoten alle gleichzeitig stoppen.</translation>
+    </message>
+    <message>
+        <source>Without it, the Alertmanagers cannot find each other at startup.</source>
+        <translation>Ohne diese Zeile finden die Alertmanager einander beim Start nicht.</translation>
+    </message>
+    <message>
+        <source>Without it, graphs jump at each refresh.</source>
+        <translation>Ohne diese Zeile springen Graphen bei jeder Aktualisierung.</translation>
+    </message>
+    <message>
+        <source>Without it, silences and samples are lost with the pod.</source>
+        <translation>Ohne diese Zeile gehen Silences und Messwerte mit dem Pod verloren.</translation>
+    </message>
+    <message>
+        <source>Without it, silences are lost with the container.</source>
+        <translation>Ohne diese Zeile gehen Silences mit dem Container verloren.</translation>
+    </message>
+    <message>
+        <source>With one file, the servers always have the same settings.</source>
+        <translation>Mit einer Datei haben die Server immer dieselben Einstellungen.</translation>
+    </message>
+    <message>
+        <source>Without it, an alert may fire half a minute late.</source>
+        <translation>Ohne diese Zeile feuert ein Alarm vielleicht eine halbe Minute zu spät.</translation>
+    </message>
+    <message>
+        <source>Without it, nothing tells the data of the two servers apart, and both scrape at the same time.</source>
+        <translation>Ohne diese Zeile lassen sich die Daten der beiden Server nicht unterscheiden, und beide scrapen gleichzeitig.</translation>
+    </message>
+    <message>
+        <source>After a single $, the server expects the name of a variable.</source>
+        <translation>Nach einem einzelnen $ erwartet der Server den Namen einer Variablen.</translation>
+    </message>
+    <message>
+        <source>The export does not set this variable, so it writes its value.</source>
+        <translation>Der Export setzt diese Variable nicht, darum schreibt er ihren Wert.</translation>
+    </message>
+    <message>
+        <source>Without it, Alertmanager sees two different alerts and sends three notifications instead of one.</source>
+        <translation>Ohne diese Zeile sieht Alertmanager zwei verschiedene Alarme und schickt drei Benachrichtigungen statt einer.</translation>
+    </message>
+    <message>
+        <source>Behind a load balancer, an Alertmanager misses updates. It then resolves alerts late, and notifies again after the recovery.</source>
+        <translation>Hinter einem Load Balancer verpasst ein Alertmanager Änderungen. Er beendet Alarme dann zu spät und benachrichtigt nach der Erholung noch einmal.</translation>
+    </message>
+    <message>
+        <source>Without these rules, nobody notices when the pair no longer works.</source>
+        <translation>Ohne diese Regeln merkt niemand, wenn das Paar nicht mehr funktioniert.</translation>
+    </message>
+    <message>
+        <source>Without it, nobody notices when one of the servers is down.</source>
+        <translation>Ohne diese Zeile merkt niemand, wenn einer der Server ausfällt.</translation>
+    </message>
+    <message>
+        <source>If it were shorter than two scrape intervals, one failed scrape would page you.</source>
+        <translation>Wäre die Zeit kürzer als zwei Scrape-Intervalle, würde dich ein einziger fehlgeschlagener Scrape wecken.</translation>
+    </message>
+    <message>
+        <source>The servers use this name for each other after the export.</source>
+        <translation>Unter diesem Namen finden die Server einander nach dem Export.</translation>
+    </message>
+    <message>
+        <source>The lab uses a short value. This one groups the alerts of an outage into one notification.</source>
+        <translation>Das Lab nutzt einen kurzen Wert. Dieser fasst die Alarme eines Ausfalls in einer Benachrichtigung zusammen.</translation>
+    </message>
+    <message>
+        <source>If it were shorter than the last Alertmanager waits, firing and resolved could arrive in the wrong order.</source>
+        <translation>Wäre das Intervall kürzer als die Wartezeit des letzten Alertmanagers, könnten firing und resolved in falscher Reihenfolge ankommen.</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s value would send a reminder every few minutes.</source>
+        <translation>Mit dem Wert des Labs käme alle paar Minuten eine Erinnerung.</translation>
+    </message>
+    <message>
+        <source>Alertmanager forgets a notification after --data.retention, and then sends it again.</source>
+        <translation>Alertmanager vergisst eine Benachrichtigung nach --data.retention und schickt sie dann noch einmal.</translation>
+    </message>
+    <message>
+        <source>Without it, nobody notices when all servers are down.</source>
+        <translation>Ohne diese Zeile merkt niemand, wenn alle Server ausgefallen sind.</translation>
+    </message>
+    <message>
+        <source>Secrets are never exported.</source>
+        <translation>Geheimnisse werden nie exportiert.</translation>
+    </message>
+    <message>
+        <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
+        <translation>Debians Programm kennt das nicht und würde die ganze Datei ablehnen.</translation>
+    </message>
+    <message>
+        <source>Current releases no longer accept the old one.</source>
+        <translation>Aktuelle Versionen akzeptieren das alte nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The address that you entered for notifications.</source>
+        <translation>Die Adresse, die du für Benachrichtigungen angegeben hast.</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>neu</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>unverändert</translation>
+    </message>
+    <message>
+        <source>%1 added</source>
+        <translation>%1 neu</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 geändert</translation>
+    </message>
+    <message>
+        <source>docker run commands</source>
+        <translation>Befehle mit docker run</translation>
+    </message>
+    <message>
+        <source>one machine</source>
+        <translation>eine Maschine</translation>
+    </message>
+    <message>
+        <source>two machines</source>
+        <translation>zwei Maschinen</translation>
+    </message>
+    <message>
+        <source>packages and systemd</source>
+        <translation>Pakete und systemd</translation>
+    </message>
+    <message>
+        <source>plain manifests</source>
+        <translation>einfache Manifeste</translation>
+    </message>
+    <message>
+        <source>%1 is taken by another program; not published</source>
+        <translation>%1 wird von einem anderen Programm verwendet; nicht veröffentlicht</translation>
+    </message>
+    <message>
+        <source>%1 is taken by another program; published on %2 instead</source>
+        <translation>%1 wird von einem anderen Programm verwendet; stattdessen auf %2 veröffentlicht</translation>
+    </message>
+    <message>
+        <source>port %1 is taken by another program on every address of this machine; %2 listens on %3 instead</source>
+        <translation>Port %1 wird auf jeder Adresse dieses Rechners von einem anderen Programm verwendet; %2 lauscht stattdessen auf %3</translation>
+    </message>
+    <message>
+        <source>first notification</source>
+        <translation>erste Benachrichtigung</translation>
+    </message>
+    <message>
+        <source>the first notification of this group</source>
+        <translation>die erste Benachrichtigung dieser Gruppe</translation>
+    </message>
+    <message>
+        <source>new alerts in the group</source>
+        <translation>neue Alarme in der Gruppe</translation>
+    </message>
+    <message>
+        <source>an alert fires that the receiver does not know about</source>
+        <translation>ein Alarm feuert, von dem der Empfänger noch nichts weiß</translation>
+    </message>
+    <message>
+        <source>new resolved alerts in the group</source>
+        <translation>weitere Alarme der Gruppe sind resolved</translation>
+    </message>
+    <message>
+        <source>an alert of the group is resolved</source>
+        <translation>ein Alarm der Gruppe ist resolved</translation>
+    </message>
+    <message>
+        <source>all alerts resolved</source>
+        <translation>alle Alarme resolved</translation>
+    </message>
+    <message>
+        <source>all alerts of the group are resolved</source>
+        <translation>alle Alarme der Gruppe sind resolved</translation>
+    </message>
+    <message>
+        <source>repeat interval elapsed</source>
+        <translation>repeat_interval abgelaufen</translation>
+    </message>
+    <message>
+        <source>a reminder, because repeat_interval has passed</source>
+        <translation>eine Erinnerung, denn repeat_interval ist abgelaufen</translation>
+    </message>
+    <message>
+        <source>gossip not settled</source>
+        <translation>Cluster noch nicht bereit</translation>
+    </message>
+    <message>
+        <source>the cluster has not settled yet</source>
+        <translation>der Cluster ist noch nicht bereit</translation>
+    </message>
+    <message>
+        <source>a cluster that had not settled yet</source>
+        <translation>eines Clusters, der noch nicht bereit war</translation>
+    </message>
+    <message>
+        <source>inhibited</source>
+        <translation>unterdrückt</translation>
+    </message>
+    <message>
+        <source>inhibited by another alert</source>
+        <translation>von einem anderen Alarm unterdrückt</translation>
+    </message>
+    <message>
+        <source>an inhibition rule</source>
+        <translation>einer Inhibition-Regel</translation>
+    </message>
+    <message>
+        <source>muted by a time interval</source>
+        <translation>stumm wegen eines Zeitintervalls</translation>
+    </message>
+    <message>
+        <source>the route is muted at this time</source>
+        <translation>die Route ist gerade stumm</translation>
+    </message>
+    <message>
+        <source>a time interval of its route</source>
+        <translation>eines Zeitintervalls seiner Route</translation>
+    </message>
+    <message>
+        <source>outside the active time</source>
+        <translation>außerhalb der aktiven Zeit</translation>
+    </message>
+    <message>
+        <source>outside the active time of its route</source>
+        <translation>außerhalb der aktiven Zeit seiner Route</translation>
+    </message>
+    <message>
+        <source>silenced</source>
+        <translation>stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>a silence</source>
+        <translation>einer Silence</translation>
+    </message>
+    <message>
+        <source>still waiting for its turn</source>
+        <translation>wartet noch, bis er an der Reihe ist</translation>
+    </message>
+    <message>
+        <source>it was still waiting for its turn</source>
+        <translation>er wartete noch, bis er an der Reihe war</translation>
+    </message>
+    <message>
+        <source>already notified</source>
+        <translation>schon benachrichtigt</translation>
+    </message>
+    <message>
+        <source>deduplicated, a peer has sent it</source>
+        <translation>dedupliziert, ein Peer hat schon benachrichtigt</translation>
+    </message>
+    <message>
+        <source>a peer&apos;s entry in the notification log</source>
+        <translation>des Eintrags eines Peers im Benachrichtigungsprotokoll</translation>
+    </message>
+    <message>
+        <source>it has already notified the receiver</source>
+        <translation>er hat den Empfänger schon benachrichtigt</translation>
+    </message>
+    <message>
+        <source>its own entry in the notification log</source>
+        <translation>des eigenen Eintrags im Benachrichtigungsprotokoll</translation>
+    </message>
+    <message>
+        <source>nothing to send</source>
+        <translation>nichts zu senden</translation>
+    </message>
+    <message>
+        <source>alerts that were already resolved</source>
+        <translation>Alarmen, die schon resolved waren</translation>
+    </message>
+    <message>
+        <source>sending failed</source>
+        <translation>Senden gescheitert</translation>
+    </message>
+    <message>
+        <source>the receiver did not accept it</source>
+        <translation>der Empfänger hat sie nicht angenommen</translation>
+    </message>
+    <message>
+        <source>queue full</source>
+        <translation>Warteschlange voll</translation>
+    </message>
+    <message>
+        <source>the gossip queue is full</source>
+        <translation>die Gossip-Warteschlange ist voll</translation>
+    </message>
+    <message>
+        <source>the receiver has no integrations</source>
+        <translation>der Empfänger hat keine Integrationen</translation>
+    </message>
+    <message>
+        <source>a receiver without integrations</source>
+        <translation>eines Empfängers ohne Integrationen</translation>
+    </message>
+    <message>
+        <source>refused, the next flush tries again</source>
+        <translation>abgelehnt, der nächste Flush versucht es wieder</translation>
+    </message>
+    <message>
+        <source>the receiver refused it, so the next flush tries again</source>
+        <translation>der Empfänger hat sie abgelehnt, also versucht es der nächste Flush wieder</translation>
+    </message>
+    <message>
+        <source>no attempt succeeded in time</source>
+        <translation>kein Versuch gelang rechtzeitig</translation>
+    </message>
+    <message>
+        <source>the flush&apos;s time ran out</source>
+        <translation>die Zeit des Flushs war um</translation>
+    </message>
+    <message>
+        <source>canceled by a reload or a shutdown</source>
+        <translation>durch Neuladen oder Stoppen abgebrochen</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>unterbrochen</translation>
+    </message>
+    <message>
+        <source>%1, but this check needs it.</source>
+        <comment>prometheus-1 is stopped</comment>
+        <translation>%1, aber diese Prüfung braucht ihn.</translation>
+    </message>
+    <message>
+        <source>Not judged: this machine was too slow for %1 and fell %2 behind. Try again at %3.</source>
+        <translation>Nicht bewertet: Dieser Rechner war zu langsam für %1 und %2 im Rückstand. Versuch es noch einmal mit %3.</translation>
+    </message>
+    <message>
+        <source>Not judged: this machine was too slow and fell %1 behind. Try again when it is less busy.</source>
+        <translation>Nicht bewertet: Dieser Rechner war zu langsam und %1 im Rückstand. Versuch es noch einmal, wenn er weniger zu tun hat.</translation>
+    </message>
+    <message>
+        <source>Cannot tell: the real programs do not say this.</source>
+        <translation>Nicht feststellbar: Die echten Programme verraten das nicht.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 found.</source>
+        <translation>%1 von %2 gefunden.</translation>
+    </message>
+    <message>
+        <source>It came too early, after %1. It was expected between %2 and %3.</source>
+        <translation>Es kam zu früh, nach %1. Erwartet war es zwischen %2 und %3.</translation>
+    </message>
+    <message>
+        <source>It came too late, after %1. It was expected between %2 and %3.</source>
+        <translation>Es kam zu spät, nach %1. Erwartet war es zwischen %2 und %3.</translation>
+    </message>
+    <message>
+        <source>It came too late, after %1. It was expected within %3.</source>
+        <translation>Es kam zu spät, nach %1. Erwartet war es binnen %3.</translation>
+    </message>
+    <message>
+        <source>The cause is gone. Press “Try this step again”.</source>
+        <translation>Die Ursache ist behoben. Klick auf „Schritt wiederholen“.</translation>
+    </message>
+    <message>
+        <source>%1 so far.</source>
+        <translation>Bisher %1.</translation>
+    </message>
+    <message>
+        <source>%1 so far, which is right. Another one would be too many.</source>
+        <translation>Bisher %1, und das ist richtig. Eine weitere wäre zu viel.</translation>
+    </message>
+    <message>
+        <source>They came %1 apart. Expected: %2 to %3.</source>
+        <translation>Zwischen ihnen lagen %1. Erwartet: %2 bis %3.</translation>
+    </message>
+    <message>
+        <source>They came %1 apart. Expected: at most %3.</source>
+        <translation>Zwischen ihnen lagen %1. Erwartet: höchstens %3.</translation>
+    </message>
+    <message>
+        <source>This is true again, but it was not true all the time. Press “Try this step again”.</source>
+        <translation>Das stimmt jetzt wieder, aber es stimmte nicht die ganze Zeit. Klick auf „Schritt wiederholen“.</translation>
+    </message>
+    <message>
+        <source>This is true now, but it came too late. Press “Try this step again”.</source>
+        <translation>Das stimmt jetzt, aber es kam zu spät. Klick auf „Schritt wiederholen“.</translation>
+    </message>
+    <message>
+        <source>%1 did not start</source>
+        <translation>%1 ist nicht gestartet</translation>
+    </message>
+    <message>
+        <source>%1 was killed</source>
+        <translation>%1 wurde abgeschossen</translation>
+    </message>
+    <message>
+        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
+        <translation>%1 ist nicht gestartet, nachdem du seine Datei geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
+    </message>
+    <message>
+        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
+        <translation>%1 konnte die Datei nicht laden, die du geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
+    </message>
+    <message>
+        <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
+        <translation>%1 läuft noch mit den alten Flags. Neu laden liest nur Dateien, also starte es neu.</translation>
+    </message>
+    <message>
+        <source>The silence %1 keeps %2 from notifying. No step asks for that, so expire it on the page “Silences”.</source>
+        <translation>Die Silence %1 hindert %2 am Benachrichtigen. Kein Schritt verlangt das, also beende sie auf der Seite „Silences“.</translation>
+    </message>
+    <message>
+        <source>an alert</source>
+        <translation>ein Alarm</translation>
+    </message>
+    <message>
+        <source>This exercise sets the clock of a server. The real programs use the clock of this machine.</source>
+        <translation>Diese Übung stellt die Uhr eines Servers. Die echten Programme benutzen die Uhr dieses Rechners.</translation>
+    </message>
+    <message>
+        <source>killed by Kubernetes</source>
+        <translation>von Kubernetes abgeschossen</translation>
+    </message>
+    <message>
+        <source>stopped by Kubernetes</source>
+        <translation>von Kubernetes gestoppt</translation>
+    </message>
+    <message>
+        <source>killed by you, %1</source>
+        <translation>von dir abgeschossen, %1</translation>
+    </message>
+    <message>
+        <source>killed by the lab, %1</source>
+        <translation>vom Lab abgeschossen, %1</translation>
+    </message>
+    <message>
+        <source>paused by you, %1</source>
+        <translation>von dir angehalten, %1</translation>
+    </message>
+    <message>
+        <source>paused by the lab, %1</source>
+        <translation>vom Lab angehalten, %1</translation>
+    </message>
+    <message>
+        <source>stopped by you, %1</source>
+        <translation>von dir gestoppt, %1</translation>
+    </message>
+    <message>
+        <source>stopped by the lab, %1</source>
+        <translation>vom Lab gestoppt, %1</translation>
+    </message>
+    <message>
+        <source>answers after %1</source>
+        <translation>antwortet nach %1</translation>
+    </message>
+    <message>
+        <source>answers %1</source>
+        <translation>antwortet mit %1</translation>
+    </message>
+    <message>
+        <source>answers %1 after %2</source>
+        <translation>antwortet mit %1 nach %2</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <translation>getrennt</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <translation>verschlechtert</translation>
+    </message>
+    <message>
+        <source>cut by you, %1</source>
+        <translation>von dir getrennt, %1</translation>
+    </message>
+    <message>
+        <source>cut by the lab, %1</source>
+        <translation>vom Lab getrennt, %1</translation>
+    </message>
+    <message>
+        <source>degraded by you, %1</source>
+        <translation>von dir verschlechtert, %1</translation>
+    </message>
+    <message>
+        <source>degraded by the lab, %1</source>
+        <translation>vom Lab verschlechtert, %1</translation>
+    </message>
+    <message>
+        <source>%1 is cut off</source>
+        <translation>%1 ist vom Netz getrennt</translation>
+    </message>
+    <message>
+        <source>%1 blocked</source>
+        <comment>UDP, port 9094</comment>
+        <translation>%1 gesperrt</translation>
+    </message>
+    <message>
+        <source>its machine is off</source>
+        <translation>seine Maschine ist aus</translation>
+    </message>
+    <message>
+        <source>replays its log</source>
+        <translation>liest sein Log ein</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>startet</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>stoppt</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>nicht gestartet</translation>
+    </message>
+    <message>
+        <source>did not start: %1</source>
+        <translation>nicht gestartet: %1</translation>
+    </message>
+    <message>
+        <source>simulated: not reachable from outside</source>
+        <translation>simuliert: von außen nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>bereit</translation>
+    </message>
+    <message numerus="yes">
+        <source>ready, %1 of %n peer|ready, %1 of %n peers</source>
+        <translation>
+            <numerusform>bereit, %1 von %n Peer</numerusform>
+            <numerusform>bereit, %1 von %n Peers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>settling, %1 of %n peer|settling, %1 of %n peers</source>
+        <translation>
+            <numerusform>noch nicht bereit, %1 von %n Peer</numerusform>
+            <numerusform>noch nicht bereit, %1 von %n Peers</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not part of the lab</source>
+        <translation>nicht aus diesem Lab</translation>
+    </message>
+    <message>
+        <source>waits %1 s, %2 left</source>
+        <translation>wartet %1 s, noch %2</translation>
+    </message>
+    <message>
+        <source>stays quiet</source>
+        <translation>sendet nichts</translation>
+    </message>
+    <message>
+        <source>sent %1, last “resolved”</source>
+        <translation>%1 gesendet, zuletzt „resolved“</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n older alert|%n older alerts</source>
+        <translation>
+            <numerusform>%n älterer Alarm</numerusform>
+            <numerusform>%n ältere Alarme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n silence|%n silences</source>
+        <translation>
+            <numerusform>%n Silence</numerusform>
+            <numerusform>%n Silences</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n target up|%1 of %n targets up</source>
+        <translation>
+            <numerusform>%1 von %n Target erreichbar</numerusform>
+            <numerusform>%1 von %n Targets erreichbar</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert firing|%n alerts firing</source>
+        <translation>
+            <numerusform>%n Alarm firing</numerusform>
+            <numerusform>%n Alarme firing</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert pending|%n alerts pending</source>
+        <translation>
+            <numerusform>%n Alarm pending</numerusform>
+            <numerusform>%n Alarme pending</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pending for %1 s</source>
+        <comment>alerts</comment>
+        <translation>
+            <numerusform>%n pending seit %1 s</numerusform>
+            <numerusform>%n pending seit %1 s</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>received %1, last: %2</source>
+        <translation>%1 empfangen, zuletzt: %2</translation>
+    </message>
+    <message>
+        <source>received %1, last “resolved”</source>
+        <translation>%1 empfangen, zuletzt „resolved“</translation>
+    </message>
+    <message numerus="yes">
+        <source>received %n</source>
+        <comment>notifications</comment>
+        <translation>
+            <numerusform>%n empfangen</numerusform>
+            <numerusform>%n empfangen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The lab is still paused. Press “Continue”.</source>
+        <translation>Das Lab ist noch angehalten. Klick auf „Weiter“.</translation>
+    </message>
+    <message>
+        <source>%1 sends a silence to %2</source>
+        <translation>%1 sendet eine Silence an %2</translation>
+    </message>
+    <message>
+        <source>%1 sends its notification log to %2</source>
+        <translation>%1 sendet sein Benachrichtigungsprotokoll an %2</translation>
+    </message>
+    <message>
+        <source>%1 sends %2 to %3</source>
+        <translation>%1 sendet %2 an %3</translation>
+    </message>
+    <message>
+        <source>%1 notifies %2</source>
+        <translation>%1 benachrichtigt %2</translation>
+    </message>
+    <message>
+        <source>%1: yes</source>
+        <comment>a check</comment>
+        <translation>%1: ja</translation>
+    </message>
+    <message>
+        <source>%1: no</source>
+        <comment>a check</comment>
+        <translation>%1: nein</translation>
+    </message>
+    <message>
+        <source>The lab cannot start: %1</source>
+        <translation>Das Lab kann nicht starten: %1</translation>
+    </message>
+    <message>
+        <source>Something from an earlier step was in the way, so the lab has replayed the finished steps. You keep your points.</source>
+        <translation>Etwas aus einem früheren Schritt war im Weg. Darum hat das Lab die erledigten Schritte neu gespielt. Deine Punkte bleiben.</translation>
+    </message>
+    <message>
+        <source>The lab could not solve this step. The step starts again. %1</source>
+        <translation>Das Lab konnte diesen Schritt nicht lösen. Der Schritt beginnt noch einmal. %1</translation>
+    </message>
+    <message>
+        <source>The solution took too long.</source>
+        <translation>Die Lösung dauerte zu lange.</translation>
+    </message>
+    <message>
+        <source>“resolved” after %1 from %2</source>
+        <translation>„resolved“ nach %1 von %2</translation>
+    </message>
+    <message>
+        <source>“firing” after %1 from %2</source>
+        <translation>„firing“ nach %1 von %2</translation>
+    </message>
+    <message>
+        <source>2 notifications, %1 apart</source>
+        <translation>2 Benachrichtigungen im Abstand von %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notification in %1|%n notifications in %1</source>
+        <translation>
+            <numerusform>%n Benachrichtigung in %1</numerusform>
+            <numerusform>%n Benachrichtigungen in %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You changed a file or a flag during the drill. Run it again.</source>
+        <translation>Du hast während des Ausfalltests eine Datei oder ein Flag geändert. Starte ihn noch einmal.</translation>
+    </message>
+    <message>
+        <source>The drill is trying the failures on a copy of your cluster.</source>
+        <translation>Der Ausfalltest spielt die Ausfälle an einer Kopie deines Clusters durch.</translation>
+    </message>
+    <message>
+        <source>the recording</source>
+        <translation>die Aufzeichnung</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the lab depends on a secret. Without it, the recording would not open or would get another grade.</source>
+        <translation>Es wurde nichts geschrieben, weil das Lab von einem Geheimnis abhängt. Ohne es ließe sich die Aufzeichnung nicht öffnen oder würde anders bewertet.</translation>
+    </message>
+    <message>
+        <source>reloaded %1</source>
+        <translation>%1 neu geladen</translation>
+    </message>
+    <message>
+        <source>You %1.</source>
+        <comment>started prometheus-1</comment>
+        <translation>Du hast %1.</translation>
+    </message>
+    <message>
+        <source>What you had to find out: the lab had %1.</source>
+        <translation>Was du herausfinden solltest: Das Lab hatte %1.</translation>
+    </message>
+    <message>
+        <source>Without any failure: %1</source>
+        <translation>Ohne jeden Ausfall: %1</translation>
+    </message>
+    <message>
+        <source>When %1: %2</source>
+        <comment>prometheus-1 is killed</comment>
+        <translation>Fall „%1“: %2</translation>
+    </message>
+    <message>
+        <source>Further findings: %1.</source>
+        <translation>Weitere Befunde: %1.</translation>
+    </message>
+    <message>
+        <source>%1, but this step does not ask for that.</source>
+        <comment>app-2 is stopped</comment>
+        <translation>%1, aber dieser Schritt verlangt das nicht.</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is cut</source>
+        <translation>Die Verbindung zwischen %1 und %2 ist getrennt</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is closed for %3</source>
+        <translation>Die Verbindung zwischen %1 und %2 ist für %3 gesperrt</translation>
+    </message>
+    <message>
+        <source>An alert that is sent by hand does not count in a challenge.</source>
+        <translation>Ein von Hand gesendeter Alarm zählt in einer Challenge nicht.</translation>
+    </message>
+    <message>
+        <source>A notification that is sent by hand does not count in a challenge.</source>
+        <translation>Eine von Hand gesendete Benachrichtigung zählt in einer Challenge nicht.</translation>
+    </message>
+    <message>
+        <source>Silence (%1)</source>
+        <comment>a move</comment>
+        <translation>Silence (%1)</translation>
+    </message>
+    <message>
+        <source>“%1” is against the rules of this challenge.</source>
+        <translation>„%1“ verstößt gegen die Regeln dieser Challenge.</translation>
+    </message>
+    <message>
+        <source>That was too much: the limit of this challenge is %1.</source>
+        <translation>Das war zu viel: Die Grenze dieser Challenge ist %1.</translation>
+    </message>
+    <message>
+        <source>Changed lines: %1. Fewest known: %2.</source>
+        <translation>Geänderte Zeilen: %1. Bekanntes Minimum: %2.</translation>
+    </message>
+    <message>
+        <source>Actions: %1. Fewest known: %2.</source>
+        <translation>Aktionen: %1. Bekanntes Minimum: %2.</translation>
+    </message>
+    <message>
+        <source>%1 found no entry from %2 in its notification log, so it notified, too.</source>
+        <translation>%1 fand in seinem Benachrichtigungsprotokoll keinen Eintrag von %2 und hat deshalb auch benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>%1 found this notification in its notification log, so it sent none.</source>
+        <translation>%1 fand diese Benachrichtigung in seinem Benachrichtigungsprotokoll und hat deshalb keine gesendet.</translation>
+    </message>
+    <message>
+        <source>%1 sent at once, and %2 first waited %3 for its turn.</source>
+        <translation>%1 hat sofort gesendet, und %2 hat erst %3 gewartet, bis er an der Reihe war.</translation>
+    </message>
+    <message>
+        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
+        <translation>%1 läuft wieder, also zählt der Stopp nicht. Stoppe ihn und lass ihn gestoppt.</translation>
+    </message>
+    <message>
+        <source>The translation of this lab has a mistake, so you see the English text: %1</source>
+        <translation>Die Übersetzung dieses Labs hat einen Fehler, darum siehst du den englischen Text: %1</translation>
+    </message>
+    <message>
+        <source>A language model has translated this lab.</source>
+        <translation>Ein Sprachmodell hat dieses Lab übersetzt.</translation>
+    </message>
+    <message>
+        <source>Sent a test alert.</source>
+        <translation>Testalarm gesendet.</translation>
+    </message>
+    <message>
+        <source>Saved a copy of the silences.</source>
+        <translation>Kopie der Silences gespeichert.</translation>
+    </message>
+    <message>
+        <source>To try again, fix the mistake and press “%1”. All rounds start over.</source>
+        <translation>Für einen neuen Versuch behebe den Fehler und drücke „%1“. Alle Runden beginnen neu.</translation>
+    </message>
+    <message>
+        <source>Press “Try this step again” to begin with a fresh cluster.</source>
+        <translation>Klick auf „Schritt wiederholen“, um mit einem frischen Cluster zu beginnen.</translation>
+    </message>
+    <message>
+        <source>the first step begins</source>
+        <comment>waits until</comment>
+        <translation>der erste Schritt beginnt</translation>
+    </message>
+    <message>
+        <source>%1 answers</source>
+        <comment>waits until</comment>
+        <translation>%1 antwortet</translation>
+    </message>
+    <message>
+        <source>%1 (this takes longer than expected)</source>
+        <comment>waits until</comment>
+        <translation>%1 (das dauert länger als erwartet)</translation>
+    </message>
+    <message>
+        <source>“%1” was never checked, because the event that starts it did not happen</source>
+        <translation>„%1“ wurde nie geprüft, weil das Ereignis ausblieb, mit dem die Prüfung beginnt</translation>
+    </message>
+    <message>
+        <source>until the lost alert is sent again</source>
+        <translation>bis der verlorene Alarm erneut gesendet wird</translation>
+    </message>
+    <message>
+        <source>until the alert arrives</source>
+        <translation>bis der Alarm ankommt</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>pending</translation>
+    </message>
+    <message>
+        <source>evaluation</source>
+        <translation>Auswertung</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <translation>Scrape</translation>
+    </message>
+    <message>
+        <source>until the start</source>
+        <translation>bis zum Start</translation>
+    </message>
+    <message>
+        <source>until the stop</source>
+        <translation>bis zum Stopp</translation>
+    </message>
+    <message>
+        <source>delivery</source>
+        <translation>Zustellung</translation>
+    </message>
+    <message>
+        <source>failed attempts</source>
+        <translation>gescheiterte Versuche</translation>
+    </message>
+    <message>
+        <source>wait for the peer</source>
+        <translation>Warten auf den Peer</translation>
+    </message>
+    <message>
+        <source>from the flush to the receiver</source>
+        <translation>vom Flush bis zum Empfänger</translation>
+    </message>
+    <message>
+        <source>wait for the cluster</source>
+        <translation>Warten auf den Cluster</translation>
+    </message>
+    <message>
+        <source>while muted</source>
+        <translation>stummgeschaltet</translation>
+    </message>
+    <message>
+        <source>group wait</source>
+        <translation>Wartezeit der Gruppe</translation>
+    </message>
+    <message>
+        <source>alert still firing</source>
+        <translation>Alarm noch aktiv</translation>
+    </message>
+    <message>
+        <source>earlier flushes</source>
+        <translation>frühere Flushes</translation>
+    </message>
+    <message>
+        <source>group interval</source>
+        <translation>Gruppenintervall</translation>
+    </message>
+    <message>
+        <source>start delay</source>
+        <translation>Startverzögerung</translation>
+    </message>
+    <message>
+        <source>until the group is created</source>
+        <translation>bis die Gruppe angelegt wird</translation>
+    </message>
+    <message>
+        <source>the clock starts</source>
+        <translation>die Zeit läuft</translation>
+    </message>
+    <message>
+        <source>you</source>
+        <comment>by whom</comment>
+        <translation>dir</translation>
+    </message>
+    <message>
+        <source>the lab</source>
+        <comment>by whom</comment>
+        <translation>das Lab</translation>
+    </message>
+    <message>
+        <source>position 0</source>
+        <translation>Position 0</translation>
+    </message>
+    <message>
+        <source>positions 0 to %1</source>
+        <translation>Positionen 0 bis %1</translation>
+    </message>
+    <message>
+        <source>sends</source>
+        <comment>an Alertmanager</comment>
+        <translation>sendet</translation>
+    </message>
+    <message>
+        <source>could not send</source>
+        <comment>an Alertmanager</comment>
+        <translation>konnte nicht senden</translation>
+    </message>
+    <message>
+        <source>does not send</source>
+        <comment>an Alertmanager</comment>
+        <translation>sendet nicht</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>bestanden</translation>
+    </message>
+    <message>
+        <source>not decided yet</source>
+        <translation>noch offen</translation>
+    </message>
+    <message>
+        <source>%1: this machine is too slow for %2</source>
+        <translation>%1: Dieser Rechner ist zu langsam für %2</translation>
+    </message>
+    <message>
+        <source>%1 again</source>
+        <comment>a speed</comment>
+        <translation>wieder %1</translation>
+    </message>
+    <message>
+        <source>You %1</source>
+        <translation>Du hast %1</translation>
+    </message>
+    <message>
+        <source>The lab %1</source>
+        <translation>Das Lab hat %1</translation>
+    </message>
+    <message>
+        <source>it has no volume</source>
+        <translation>er kein Volume hat</translation>
+    </message>
+    <message>
+        <source>closed for %1</source>
+        <comment>a link, for UDP</comment>
+        <translation>für %1 gesperrt</translation>
+    </message>
+    <message>
+        <source>configuration reloaded</source>
+        <translation>Konfiguration neu geladen</translation>
+    </message>
+    <message>
+        <source>reload refused</source>
+        <translation>Neuladen abgelehnt</translation>
+    </message>
+    <message>
+        <source>learns that the silence has expired</source>
+        <translation>erfährt, dass die Silence beendet ist</translation>
+    </message>
+    <message>
+        <source>receives the silence</source>
+        <translation>bekommt die Silence</translation>
+    </message>
+    <message>
+        <source>blocked {blocked} on the link from {from} to {to}</source>
+        <translation>{blocked} auf der Verbindung von {from} zu {to} gesperrt</translation>
+    </message>
+    <message>
+        <source>cut the link from {from} to {to}</source>
+        <translation>die Verbindung von {from} zu {to} getrennt</translation>
+    </message>
+    <message>
+        <source>restored the link from {from} to {to}</source>
+        <translation>die Verbindung von {from} zu {to} wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>degraded the link from {from} to {to}</source>
+        <translation>die Verbindung von {from} zu {to} verschlechtert</translation>
+    </message>
+    <message>
+        <source>is started[ by {by}]</source>
+        <translation>wird gestartet[ von {by}]</translation>
+    </message>
+    <message>
+        <source>started {node}</source>
+        <translation>{node} gestartet</translation>
+    </message>
+    <message>
+        <source>started[ by {by}]</source>
+        <translation>gestartet[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>is ready</source>
+        <translation>ist bereit</translation>
+    </message>
+    <message>
+        <source>is being stopped[ by {by}]</source>
+        <translation>wird gestoppt[ von {by}]</translation>
+    </message>
+    <message>
+        <source>has stopped</source>
+        <translation>ist gestoppt</translation>
+    </message>
+    <message>
+        <source>stopped {node}</source>
+        <translation>{node} gestoppt</translation>
+    </message>
+    <message>
+        <source>stopped[ by {by}]</source>
+        <translation>gestoppt[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>is killed[ by {by}]</source>
+        <translation>wird abgeschossen[ von {by}]</translation>
+    </message>
+    <message>
+        <source>killed {node}</source>
+        <translation>{node} abgeschossen</translation>
+    </message>
+    <message>
+        <source>killed[ by {by}]</source>
+        <translation>abgeschossen[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>is paused[ by {by}]</source>
+        <translation>wird angehalten[ von {by}]</translation>
+    </message>
+    <message>
+        <source>paused {node}</source>
+        <translation>{node} angehalten</translation>
+    </message>
+    <message>
+        <source>paused[ by {by}]</source>
+        <translation>angehalten[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>is resumed[ by {by}]</source>
+        <translation>wird fortgesetzt[ von {by}]</translation>
+    </message>
+    <message>
+        <source>resumed {node}</source>
+        <translation>{node} fortgesetzt</translation>
+    </message>
+    <message>
+        <source>resumed[ by {by}]</source>
+        <translation>fortgesetzt[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>has its disk wiped[ by {by}][, because {no_volume}]</source>
+        <translation>hat eine leere Platte[, gelöscht von {by}][, weil {no_volume}]</translation>
+    </message>
+    <message>
+        <source>wiped the disk of {node}</source>
+        <translation>die Platte von {node} gelöscht</translation>
+    </message>
+    <message>
+        <source>disk wiped[ by {by}]</source>
+        <translation>Platte gelöscht[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>has a clock that is {by_seconds} s off[, set by {by}]</source>
+        <translation>hat eine um {by_seconds} s falsche Uhr[, verstellt von {by}]</translation>
+    </message>
+    <message>
+        <source>set the clock of {node}</source>
+        <translation>die Uhr von {node} verstellt</translation>
+    </message>
+    <message>
+        <source>clock {by_seconds} s off[ by {by}]</source>
+        <translation>Uhr um {by_seconds} s verstellt[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>did not start: {error}</source>
+        <translation>ist nicht gestartet: {error}</translation>
+    </message>
+    <message>
+        <source>did not start</source>
+        <translation>nicht gestartet</translation>
+    </message>
+    <message>
+        <source>does not answer[: {error}]</source>
+        <translation>antwortet nicht[: {error}]</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>antwortet nicht</translation>
+    </message>
+    <message>
+        <source>answers again</source>
+        <translation>antwortet wieder</translation>
+    </message>
+    <message>
+        <source>the link from {from} to {to} is {state}[ by {by}]</source>
+        <translation>die Verbindung von {from} zu {to} wurde[ von {by}] {state}</translation>
+    </message>
+    <message>
+        <source>{state}[ by {by}]</source>
+        <translation>{state}[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>{level}: [{component}: ]{msg}[: {err}]</source>
+        <translation>{level}: [{component}: ]{msg}[: {err}]</translation>
+    </message>
+    <message>
+        <source>reloads its configuration[: {error}]</source>
+        <translation>lädt seine Konfiguration neu[: {error}]</translation>
+    </message>
+    <message>
+        <source>{reload_result}</source>
+        <translation>{reload_result}</translation>
+    </message>
+    <message>
+        <source>joins the cluster[, added by {by}]</source>
+        <translation>kommt in den Cluster[, hinzugefügt von {by}]</translation>
+    </message>
+    <message>
+        <source>added {node}</source>
+        <translation>{node} hinzugefügt</translation>
+    </message>
+    <message>
+        <source>added[ by {by}]</source>
+        <translation>hinzugefügt[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>is removed from the cluster[ by {by}]</source>
+        <translation>wird aus dem Cluster entfernt[ von {by}]</translation>
+    </message>
+    <message>
+        <source>removed {node}</source>
+        <translation>{node} entfernt</translation>
+    </message>
+    <message>
+        <source>removed[ by {by}]</source>
+        <translation>entfernt[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>is moved to another machine[ by {by}]</source>
+        <translation>wird[ von {by}] auf eine andere Maschine verschoben</translation>
+    </message>
+    <message>
+        <source>moved {node}</source>
+        <translation>{node} verschoben</translation>
+    </message>
+    <message>
+        <source>moved[ by {by}]</source>
+        <translation>verschoben[ von {by}]</translation>
+    </message>
+    <message>
+        <source>is back in the cluster[, restored by {by}]</source>
+        <translation>ist zurück im Cluster[, zurückgeholt von {by}]</translation>
+    </message>
+    <message>
+        <source>restored {node}</source>
+        <translation>{node} zurückgeholt</translation>
+    </message>
+    <message>
+        <source>restored[ by {by}]</source>
+        <translation>wiederhergestellt[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>has a new {file}[ from {by}], not loaded yet</source>
+        <translation>hat eine neue Datei {file}[ von {by}], noch nicht geladen</translation>
+    </message>
+    <message>
+        <source>changed {file} of {node}</source>
+        <translation>{file} von {node} geändert</translation>
+    </message>
+    <message>
+        <source>new {file}[ by {by}]</source>
+        <translation>neue {file}[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>has new flags[ from {by}] for its next start</source>
+        <translation>hat neue Flags[ von {by}] für den nächsten Start</translation>
+    </message>
+    <message>
+        <source>changed the flags of {node}</source>
+        <translation>die Flags von {node} geändert</translation>
+    </message>
+    <message>
+        <source>new flags[ by {by}]</source>
+        <translation>neue Flags[ durch {by}]</translation>
+    </message>
+    <message>
+        <source>forwards a request from {from} to {to}</source>
+        <translation>leitet eine Anfrage von {from} an {to} weiter</translation>
+    </message>
+    <message>
+        <source>fails its {probe}: {error}</source>
+        <translation>besteht seine {probe} nicht: {error}</translation>
+    </message>
+    <message>
+        <source>has failed its {probe} {failures}× in a row, so Kubernetes stops it</source>
+        <translation>hat seine {probe} {failures}× in Folge nicht bestanden, also stoppt Kubernetes ihn</translation>
+    </message>
+    <message>
+        <source>{probe} failed {failures}×</source>
+        <translation>{probe} {failures}× gescheitert</translation>
+    </message>
+    <message>
+        <source>has ended again, so Kubernetes waits {wait} s before the next start</source>
+        <translation>hat wieder geendet, also wartet Kubernetes {wait} s bis zum nächsten Start</translation>
+    </message>
+    <message>
+        <source>back-off {wait} s</source>
+        <translation>Back-off {wait} s</translation>
+    </message>
+    <message>
+        <source>counts as ready in Kubernetes</source>
+        <translation>gilt in Kubernetes als bereit</translation>
+    </message>
+    <message>
+        <source>no longer counts as ready in Kubernetes</source>
+        <translation>gilt in Kubernetes nicht mehr als bereit</translation>
+    </message>
+    <message>
+        <source>is replaced, because its StatefulSet has changed</source>
+        <translation>wird ersetzt, weil sich sein StatefulSet geändert hat</translation>
+    </message>
+    <message>
+        <source>is evicted from {machine}</source>
+        <translation>wird von {machine} geräumt</translation>
+    </message>
+    <message>
+        <source>evicted</source>
+        <translation>geräumt</translation>
+    </message>
+    <message>
+        <source>is not evicted, because of the budget {budget}[: {ready} ready, and {needed} must stay]</source>
+        <translation>wird wegen des Budgets {budget} nicht geräumt[: bereit {ready}, verlangt {needed}]</translation>
+    </message>
+    <message>
+        <source>has no machine[. Cordoned or off: {closed}][. Too close to other pods: {taken}]</source>
+        <translation>hat keine Maschine[. Gesperrt oder aus: {closed}][. Zu nah an anderen Pods: {taken}]</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Pending</translation>
+    </message>
+    <message>
+        <source>is placed on {machine}[, beside {beside}]</source>
+        <translation>wird auf {machine} gelegt[, neben {beside}]</translation>
+    </message>
+    <message>
+        <source>placed on {machine}</source>
+        <translation>auf {machine} gelegt</translation>
+    </message>
+    <message>
+        <source>accepts from {from}: {open}</source>
+        <translation>nimmt von {from} an: {open}</translation>
+    </message>
+    <message>
+        <source>cordons {machine}</source>
+        <translation>sperrt {machine}</translation>
+    </message>
+    <message>
+        <source>has drained {machine}</source>
+        <translation>hat {machine} geräumt</translation>
+    </message>
+    <message>
+        <source>{machine} is empty</source>
+        <translation>{machine} ist leer</translation>
+    </message>
+    <message>
+        <source>uncordons {machine}</source>
+        <translation>gibt {machine} frei</translation>
+    </message>
+    <message>
+        <source>StatefulSet {statefulset}: {ready} of {replicas} ready, {updated} up to date</source>
+        <translation>StatefulSet {statefulset}: {ready} von {replicas} bereit, {updated} aktuell</translation>
+    </message>
+    <message>
+        <source>has restored {series} series from its write-ahead log</source>
+        <translation>hat {series} Reihen aus dem Write-Ahead-Log wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>found damage in its write-ahead log and removed everything after it[: {error}]</source>
+        <translation>hat einen Schaden im Write-Ahead-Log gefunden und alles danach entfernt[: {error}]</translation>
+    </message>
+    <message>
+        <source>discovers {targets} through {source}, for the job {job}</source>
+        <translation>entdeckt {targets} über {source}, für den Job {job}</translation>
+    </message>
+    <message>
+        <source>{source} no longer lists {targets}, for the job {job}</source>
+        <translation>{source} nennt {targets} nicht mehr, für den Job {job}</translation>
+    </message>
+    <message>
+        <source>could not get targets from {source}, and keeps the known ones[: {error}]</source>
+        <translation>konnte von {source} keine Targets bekommen und behält die bekannten[: {error}]</translation>
+    </message>
+    <message>
+        <source>scraped {to}[: {samples}]</source>
+        <translation>hat {to} gescrapt[: {samples}]</translation>
+    </message>
+    <message>
+        <source>could not scrape {to}[: {why}][: {error}]</source>
+        <translation>konnte {to} nicht scrapen[: {why}][: {error}]</translation>
+    </message>
+    <message>
+        <source>finds {to} up</source>
+        <translation>stellt fest, dass {to} erreichbar ist</translation>
+    </message>
+    <message>
+        <source>{host} is up</source>
+        <translation>{host} ist erreichbar</translation>
+    </message>
+    <message>
+        <source>finds {instance} down: {error}</source>
+        <translation>stellt fest, dass {instance} ausgefallen ist: {error}</translation>
+    </message>
+    <message>
+        <source>{host} is down</source>
+        <translation>{host} ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] is pending</source>
+        <translation>{alertname}[ für {instance}] ist pending</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] fires</source>
+        <translation>{alertname}[ für {instance}] feuert</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] is resolved</source>
+        <translation>{alertname}[ für {instance}] ist resolved</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] was pending and never fired</source>
+        <translation>{alertname}[ für {instance}] war pending und hat nie gefeuert</translation>
+    </message>
+    <message>
+        <source>never fired</source>
+        <translation>hat nie gefeuert</translation>
+    </message>
+    <message>
+        <source>rule {rule} failed: {error}</source>
+        <translation>Regel {rule} ist gescheitert: {error}</translation>
+    </message>
+    <message>
+        <source>sends {alerts} to {to}[: {alertname}]</source>
+        <translation>sendet {alerts} an {to}[: {alertname}]</translation>
+    </message>
+    <message>
+        <source>{to} accepted {alerts}</source>
+        <translation>{to} hat {alerts} angenommen</translation>
+    </message>
+    <message>
+        <source>{to} did not accept {alerts}[: {why}][: {error}]</source>
+        <translation>{to} hat {alerts} nicht angenommen[: {why}][: {error}]</translation>
+    </message>
+    <message>
+        <source>no Alertmanager received {alerts}[ ({alertname})][: {why}]</source>
+        <translation>kein Alertmanager hat {alerts} bekommen[ ({alertname})][: {why}]</translation>
+    </message>
+    <message>
+        <source>no Alertmanager accepts its alerts</source>
+        <translation>kein Alertmanager nimmt seine Alarme an</translation>
+    </message>
+    <message>
+        <source>sends {samples} to {to}[, attempt {attempt}]</source>
+        <translation>sendet {samples} an {to}[, Versuch {attempt}]</translation>
+    </message>
+    <message>
+        <source>{to} accepted {samples}</source>
+        <translation>{to} hat {samples} angenommen</translation>
+    </message>
+    <message>
+        <source>{to} did not accept {samples}: {error}. Next attempt in {again} s</source>
+        <translation>{to} hat {samples} nicht angenommen: {error}. Nächster Versuch in {again} s</translation>
+    </message>
+    <message>
+        <source>loses {samples}, because {to} refuses them for good: {error}</source>
+        <translation>verliert {samples}, weil {to} sie endgültig ablehnt: {error}</translation>
+    </message>
+    <message>
+        <source>loses samples</source>
+        <translation>verliert Messwerte</translation>
+    </message>
+    <message>
+        <source>cannot send to {to}: {error}. New samples wait in the write-ahead log</source>
+        <translation>kann nicht an {to} senden: {error}. Neue Messwerte warten im Write-Ahead-Log</translation>
+    </message>
+    <message>
+        <source>cannot send to {to}</source>
+        <translation>kann nicht an {to} senden</translation>
+    </message>
+    <message>
+        <source>sends to {to} again[, {behind} s behind]</source>
+        <translation>sendet wieder an {to}[, {behind} s im Rückstand]</translation>
+    </message>
+    <message>
+        <source>sends to {to} again</source>
+        <translation>sendet wieder an {to}</translation>
+    </message>
+    <message>
+        <source>changes its parallel requests to {to} from {before} to {shards}</source>
+        <translation>sendet an {to} jetzt {shards} statt {before} Anfragen gleichzeitig</translation>
+    </message>
+    <message>
+        <source>stores {samples} from {from}</source>
+        <translation>speichert {samples} von {from}</translation>
+    </message>
+    <message>
+        <source>refuses samples from {from}: {error}</source>
+        <translation>lehnt Messwerte von {from} ab: {error}</translation>
+    </message>
+    <message>
+        <source>refuses samples from {from}</source>
+        <translation>lehnt Messwerte von {from} ab</translation>
+    </message>
+    <message>
+        <source>ignores {samples} from {replica}, because {elected} is elected</source>
+        <translation>ignoriert {samples} von {replica}, denn {elected} ist gewählt</translation>
+    </message>
+    <message>
+        <source>now accepts samples from {replica}[, after {silence} s without {before}]</source>
+        <translation>nimmt jetzt die Messwerte von {replica} an[, nach {silence} s ohne {before}]</translation>
+    </message>
+    <message>
+        <source>accepts samples from {replica}</source>
+        <translation>nimmt Messwerte von {replica} an</translation>
+    </message>
+    <message>
+        <source>received {alertname}[ for {instance}][ from {from}]: {status}</source>
+        <translation>bekam {alertname}[ für {instance}][ von {from}]: {status}</translation>
+    </message>
+    <message>
+        <source>updated {alertname}[ for {instance}], which it already had</source>
+        <translation>hat {alertname}[ für {instance}] aktualisiert, den es schon kannte</translation>
+    </message>
+    <message>
+        <source>new group {group}[, waits {group_wait} s for more alerts]</source>
+        <translation>neue Gruppe {group}[, wartet {group_wait} s auf weitere Alarme]</translation>
+    </message>
+    <message>
+        <source>group waits {group_span}</source>
+        <translation>Gruppe wartet {group_span}</translation>
+    </message>
+    <message>
+        <source>flushes group {group}[: {firing} firing][, {resolved} resolved]</source>
+        <translation>Flush der Gruppe {group}[: {firing} firing][, {resolved} resolved]</translation>
+    </message>
+    <message>
+        <source>waits for its turn[: {text}]</source>
+        <translation>wartet, bis er an der Reihe ist[: {text}]</translation>
+    </message>
+    <message>
+        <source>waits for {turns_before}</source>
+        <translation>wartet auf {turns_before}</translation>
+    </message>
+    <message>
+        <source>{outcome}[: {reason}][. {more}]</source>
+        <translation>{outcome}[: {reason}][. {more}]</translation>
+    </message>
+    <message>
+        <source>{decided}: {reason_in_short}</source>
+        <translation>{decided}: {reason_in_short}</translation>
+    </message>
+    <message>
+        <source>notifies {to}[: {status}][, attempt {attempt}]</source>
+        <translation>benachrichtigt {to}[: {status}][, Versuch {attempt}]</translation>
+    </message>
+    <message>
+        <source>notifies {to}</source>
+        <translation>benachrichtigt {to}</translation>
+    </message>
+    <message>
+        <source>{integration} of {receiver} sends {bytes} bytes[: {method} {url}]</source>
+        <translation>{integration} von {receiver} sendet {bytes} Bytes[: {method} {url}]</translation>
+    </message>
+    <message>
+        <source>{to} accepted the notification[: {status}][, {reason}]</source>
+        <translation>{to} hat die Benachrichtigung angenommen[: {status}][, {reason}]</translation>
+    </message>
+    <message>
+        <source>could not send: {error}</source>
+        <translation>konnte nicht benachrichtigen: {error}</translation>
+    </message>
+    <message>
+        <source>could not notify {to}</source>
+        <translation>konnte {to} nicht benachrichtigen</translation>
+    </message>
+    <message>
+        <source>receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]</source>
+        <translation>bekommt eine Benachrichtigung[ ({status})] von {from}[: {alertname}][ ({instances})][: {title}]</translation>
+    </message>
+    <message>
+        <source>notified by {from}</source>
+        <translation>benachrichtigt von {from}</translation>
+    </message>
+    <message>
+        <source>refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]</source>
+        <translation>lehnt eine Benachrichtigung[ ({status})] von {from} mit dem Status {answer} ab[: {alertname}]</translation>
+    </message>
+    <message>
+        <source>gets a new silence {matchers}</source>
+        <translation>bekommt eine neue Silence {matchers}</translation>
+    </message>
+    <message>
+        <source>created a silence on {node}</source>
+        <translation>auf {node} eine Silence angelegt</translation>
+    </message>
+    <message>
+        <source>new silence</source>
+        <translation>neue Silence</translation>
+    </message>
+    <message>
+        <source>changes the silence {id}[: {matchers}]</source>
+        <translation>ändert die Silence {id}[: {matchers}]</translation>
+    </message>
+    <message>
+        <source>silence changed</source>
+        <translation>Silence geändert</translation>
+    </message>
+    <message>
+        <source>expires the silence {matchers}</source>
+        <translation>beendet die Silence {matchers}</translation>
+    </message>
+    <message>
+        <source>expired a silence on {node}</source>
+        <translation>auf {node} eine Silence beendet</translation>
+    </message>
+    <message>
+        <source>silence expired</source>
+        <translation>Silence beendet</translation>
+    </message>
+    <message>
+        <source>receives a silence by gossip, now {state}</source>
+        <translation>bekommt per Gossip eine Silence, jetzt {state}</translation>
+    </message>
+    <message>
+        <source>{silence_now}</source>
+        <translation>{silence_now}</translation>
+    </message>
+    <message>
+        <source>logs that {receiver} was notified[ about {group}]</source>
+        <translation>notiert, dass {receiver} benachrichtigt wurde[ (Gruppe {group})]</translation>
+    </message>
+    <message>
+        <source>learns by gossip from {from} that {receiver} was notified[ about {group}]</source>
+        <translation>erfährt per Gossip von {from}, dass {receiver} benachrichtigt wurde[ (Gruppe {group})]</translation>
+    </message>
+    <message>
+        <source>sends {message} by gossip to {to}[ about {about}][, {bytes} bytes][ by {transport}]</source>
+        <translation>sendet {message} per Gossip an {to}[ über {about}][, {bytes} Bytes][ per {transport}]</translation>
+    </message>
+    <message>
+        <source>receives {message} by gossip from {from}[ about {about}][, {bytes} bytes][ by {transport}]</source>
+        <translation>bekommt {message} per Gossip von {from}[ über {about}][, {bytes} Bytes][ per {transport}]</translation>
+    </message>
+    <message>
+        <source>{message} is too large for UDP[ ({bytes} bytes)], so it is sent by TCP[ to {members}]</source>
+        <translation>{message} ist zu groß für UDP[ ({bytes} Bytes)] und geht deshalb per TCP[ an {members}]</translation>
+    </message>
+    <message>
+        <source>{message} is not sent by gossip[: {reason}]</source>
+        <translation>{message} wird nicht per Gossip gesendet[: {reason}]</translation>
+    </message>
+    <message>
+        <source>sees {member} in the cluster</source>
+        <translation>sieht {member} im Cluster</translation>
+    </message>
+    <message>
+        <source>{member} answers again</source>
+        <translation>{member} antwortet wieder</translation>
+    </message>
+    <message>
+        <source>{member} has left the cluster</source>
+        <translation>{member} hat den Cluster verlassen</translation>
+    </message>
+    <message>
+        <source>{member} does not answer, so it is suspected</source>
+        <translation>{member} antwortet nicht und steht deshalb unter Verdacht</translation>
+    </message>
+    <message>
+        <source>{from} suspects {member}, too</source>
+        <translation>{from} verdächtigt {member} auch</translation>
+    </message>
+    <message>
+        <source>declares {member} dead</source>
+        <translation>erklärt {member} für tot</translation>
+    </message>
+    <message>
+        <source>{member} does not answer</source>
+        <translation>{member} antwortet nicht</translation>
+    </message>
+    <message>
+        <source>{member} says that it is alive</source>
+        <translation>{member} sagt, dass er lebt</translation>
+    </message>
+    <message>
+        <source>{theirs} uses the name of {member}, so it is ignored</source>
+        <translation>{theirs} verwendet den Namen von {member} und wird deshalb ignoriert</translation>
+    </message>
+    <message>
+        <source>has settled, with {members} in the cluster</source>
+        <translation>ist bereit, mit {members} im Cluster</translation>
+    </message>
+    <message>
+        <source>is at position {position}[ in a cluster with {members}]</source>
+        <translation>ist auf Position {position}[ in einem Cluster mit {members}]</translation>
+    </message>
+    <message>
+        <source>opened {what}</source>
+        <translation>hat {what} geöffnet</translation>
+    </message>
+    <message>
+        <source>answered {id}: {value}</source>
+        <translation>hat {id} beantwortet: {value}</translation>
+    </message>
+    <message>
+        <source>answered “{value}”</source>
+        <translation>„{value}“ geantwortet</translation>
+    </message>
+    <message>
+        <source>step “{title}” begins</source>
+        <translation>Schritt „{title}“ beginnt</translation>
+    </message>
+    <message>
+        <source>round “{title}” begins</source>
+        <translation>Runde „{title}“ beginnt</translation>
+    </message>
+    <message>
+        <source>a move in the challenge: {fault_label}</source>
+        <translation>ein Zug in der Challenge: {fault_label}</translation>
+    </message>
+    <message>
+        <source>the drill begins</source>
+        <translation>der Ausfalltest beginnt</translation>
+    </message>
+    <message>
+        <source>the drill has done {done} of {all} runs</source>
+        <translation>der Ausfalltest hat {done} von {all} Läufen geschafft</translation>
+    </message>
+    <message>
+        <source>the drill is over</source>
+        <translation>der Ausfalltest ist zu Ende</translation>
+    </message>
+    <message>
+        <source>step “{title}” is done</source>
+        <translation>Schritt „{title}“ ist fertig</translation>
+    </message>
+    <message>
+        <source>check “{title}”: {verdict}</source>
+        <translation>Prüfung „{title}“: {verdict}</translation>
+    </message>
+    <message>
+        <source>the cluster is ready</source>
+        <translation>der Cluster ist bereit</translation>
+    </message>
+    <message>
+        <source>the lab runs at {pace}</source>
+        <translation>das Lab läuft mit {pace}</translation>
+    </message>
+    <message>
+        <source>finished: {verdict}[, {score} points]</source>
+        <translation>fertig: {verdict}[, {score} Punkte]</translation>
+    </message>
+    <message>
+        <source>sent</source>
+        <comment>a notification</comment>
+        <translation>gesendet</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <comment>a notification</comment>
+        <translation>gescheitert</translation>
+    </message>
+    <message>
+        <source>not sent</source>
+        <comment>a notification</comment>
+        <translation>nicht gesendet</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a node, and what it tells</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>group waited</source>
+        <comment>and how long</comment>
+        <translation>Gruppe wartete</translation>
+    </message>
+    <message>
+        <source>%1: it loses the alerts that were waiting</source>
+        <comment>killed by you</comment>
+        <translation>%1: die wartenden Alarme gehen verloren</translation>
+    </message>
+    <message>
+        <source>%1 towards %2</source>
+        <comment>cut, alertmanager-2</comment>
+        <translation>%1 in Richtung %2</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 ist ausgefallen</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>gescheiterter Scrape</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <comment>a noun</comment>
+        <translation>Scrape</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <comment>an alert, and where</comment>
+        <translation>%1 für %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>app-1 is down: pending</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>sends the alert again: %1 gets it</source>
+        <translation>sendet den Alarm erneut: %1 erhält ihn</translation>
+    </message>
+    <message>
+        <source>sent again</source>
+        <comment>an alert</comment>
+        <translation>erneut gesendet</translation>
+    </message>
+    <message>
+        <source>new alert: %1</source>
+        <translation>neuer Alarm: %1</translation>
+    </message>
+    <message>
+        <source>new alert</source>
+        <translation>neuer Alarm</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <comment>and how long</comment>
+        <translation>wartet</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <comment>and how long</comment>
+        <translation>Gruppe wartet</translation>
+    </message>
+    <message>
+        <source>flush</source>
+        <comment>a noun</comment>
+        <translation>Flush</translation>
+    </message>
+    <message>
+        <source>tries again</source>
+        <translation>versucht es erneut</translation>
+    </message>
+    <message>
+        <source>%1, tries again</source>
+        <comment>could not notify webhook</comment>
+        <translation>%1, versucht es wieder</translation>
+    </message>
+    <message>
+        <source>notifies</source>
+        <translation>benachrichtigt</translation>
+    </message>
+    <message>
+        <source>%1: resolved</source>
+        <comment>notifies webhook</comment>
+        <translation>%1: resolved</translation>
+    </message>
+    <message>
+        <source>no log entry</source>
+        <translation>kein Protokolleintrag</translation>
+    </message>
+    <message>
+        <source>%1: no entry in its log</source>
+        <comment>notifies webhook</comment>
+        <translation>%1: kein Eintrag im Protokoll</translation>
+    </message>
+    <message>
+        <source>%1, attempt %2</source>
+        <translation>%1, Versuch %2</translation>
+    </message>
+    <message>
+        <source>%1: heartbeat</source>
+        <comment>notifies webhook</comment>
+        <translation>%1: Heartbeat</translation>
+    </message>
+    <message>
+        <source>%1: reminder</source>
+        <comment>notifies webhook</comment>
+        <translation>%1: Erinnerung</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <comment>duplicate, alertmanager-2</comment>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>silence for %1 is lost at the cut</source>
+        <translation>Silence für %1 geht an der Trennung verloren</translation>
+    </message>
+    <message>
+        <source>log entry for %1 is lost at the cut</source>
+        <translation>Protokolleintrag für %1 geht an der Trennung verloren</translation>
+    </message>
+    <message>
+        <source>silence lost</source>
+        <translation>Silence verloren</translation>
+    </message>
+    <message>
+        <source>log entry lost</source>
+        <translation>Protokolleintrag verloren</translation>
+    </message>
+    <message>
+        <source>receives the log entry</source>
+        <translation>erhält den Protokolleintrag</translation>
+    </message>
+    <message>
+        <source>%1 earlier alerts are firing</source>
+        <translation>%1 frühere Alarme feuern</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a group, and what happens to it</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>the whole file</source>
+        <translation>die ganze Datei</translation>
+    </message>
+    <message>
+        <source>comments</source>
+        <translation>Kommentare</translation>
+    </message>
+    <message>
+        <source>whatever may be a secret, because the file has a mistake</source>
+        <translation>alles, was ein Geheimnis sein könnte, weil die Datei einen Fehler hat</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, Zeile %2</translation>
+    </message>
+    <message>
+        <source>a password, a token or a part of an address</source>
+        <translation>ein Passwort, ein Token oder ein Teil einer Adresse</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
+        <translation>Es wurde nichts geschrieben, weil %1 ein Geheimnis aus %2 enthalten würde. Prüfe, ob das Geheimnis auch als Name verwendet wird.</translation>
+    </message>
+    <message>
+        <source>an address starts with http:// or https://</source>
+        <translation>eine Adresse beginnt mit http:// oder https://</translation>
+    </message>
+    <message>
+        <source>this is not an address. Write it as http://HOST:PORT, or http://HOST/PATH behind a proxy</source>
+        <translation>das ist keine Adresse. Schreib sie als http://HOST:PORT, oder hinter einem Proxy als http://HOST/PFAD</translation>
+    </message>
+    <message>
+        <source>leave out the question mark and what follows. A token belongs into the file of --http.config.file</source>
+        <translation>lass das Fragezeichen und alles danach weg. Ein Token gehört in die Datei von --http.config.file</translation>
+    </message>
+    <message>
+        <source>No server reports whether this Prometheus has a replica. If it has one, name both.</source>
+        <translation>Kein Server meldet, ob dieser Prometheus ein Replikat hat. Hat er eines, nenne beide.</translation>
+    </message>
+    <message>
+        <source>it redirects to %1</source>
+        <translation>er leitet zu %1 weiter</translation>
+    </message>
+    <message>
+        <source>it redirects to another address</source>
+        <translation>er leitet zu einer anderen Adresse weiter</translation>
+    </message>
+    <message>
+        <source>nobody has allowed this address</source>
+        <translation>niemand hat diese Adresse erlaubt</translation>
+    </message>
+    <message>
+        <source>the answer is larger than %1</source>
+        <translation>die Antwort ist größer als %1</translation>
+    </message>
+    <message>
+        <source>no answer within %1</source>
+        <translation>keine Antwort innerhalb von %1</translation>
+    </message>
+    <message>
+        <source>The configuration could not be read: %1.</source>
+        <translation>Die Konfiguration ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The flags could not be read: %1.</source>
+        <translation>Die Flags ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The rules could not be read: %1.</source>
+        <translation>Die Regeln ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The result of the last reload could not be read: %1.</source>
+        <translation>Das Ergebnis des letzten Neuladens ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The list of its Alertmanagers could not be read: %1.</source>
+        <translation>Die Liste seiner Alertmanager ließ sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The targets could not be read: %1.</source>
+        <translation>Die Targets ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The alerts could not be read: %1.</source>
+        <translation>Die Alarme ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The silences could not be read: %1.</source>
+        <translation>Die Silences ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The counters could not be read: %1.</source>
+        <translation>Die Zähler ließen sich nicht lesen: %1.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count attempts to notify, so a receiver that fails now would not show.</source>
+        <translation>Die Metriken zählen keine Zustellversuche. Ein Empfänger, der gerade ausfällt, bliebe also unbemerkt.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count failures to save silences and the notification log.</source>
+        <translation>Die Metriken zählen keine Fehler beim Speichern der Silences und des Benachrichtigungsprotokolls.</translation>
+    </message>
+    <message>
+        <source>The metrics show no gossip over UDP yet. Check that the gossip port is open for UDP, too.</source>
+        <translation>Die Metriken zeigen noch kein Gossip über UDP. Prüf, ob der Gossip-Port auch für UDP offen ist.</translation>
+    </message>
+    <message>
+        <source>Alertmanager does not report its flags. To check them, too, run halab check on your files.</source>
+        <translation>Alertmanager meldet seine Flags nicht. Um auch sie zu prüfen, führe halab check mit deinen Dateien aus.</translation>
+    </message>
+    <message>
+        <source>This Alertmanager is a part of %1, which does not report its replicas.</source>
+        <translation>Dieser Alertmanager ist ein Teil von %1, das seine Replikate nicht meldet.</translation>
+    </message>
+    <message>
+        <source>Gossip is still settling, so peers may be missing.</source>
+        <translation>Das Gossip pendelt sich noch ein, also können Peers fehlen.</translation>
+    </message>
+    <message>
+        <source>No server reports whether its data outlives a restart.</source>
+        <translation>Kein Server meldet, ob seine Daten einen Neustart überstehen.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files.</source>
+        <translation>Prometheus zeigt die Jobs aus scrape_config_files nicht.</translation>
+    </message>
+    <message>
+        <source>This server could not be asked, so it was not compared with the others.</source>
+        <translation>Dieser Server ließ sich nicht abfragen und wurde deshalb nicht mit den anderen verglichen.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Its port is a guess. Add --follow to ask it, too.</source>
+        <translation>%1, genannt von %2, wurde nicht abgefragt. Sein Port ist geraten. Mit --follow wird auch er abgefragt.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Add --follow to ask it, too.</source>
+        <translation>%1, genannt von %2, wurde nicht abgefragt. Mit --follow wird auch er abgefragt.</translation>
+    </message>
+    <message>
+        <source>The cluster also has an Alertmanager that gossips at %1. It was not asked. Name its web address to check it, too.</source>
+        <translation>Der Cluster hat auch einen Alertmanager mit der Gossip-Adresse %1. Er wurde nicht abgefragt. Nenne seine Webadresse, um auch ihn zu prüfen.</translation>
+    </message>
+    <message>
+        <source>The cluster has an Alertmanager that gossips at %1. It may be one that gave no answer: %2.</source>
+        <translation>Der Cluster hat einen Alertmanager mit der Gossip-Adresse %1. Es kann einer sein, der nicht geantwortet hat: %2.</translation>
+    </message>
+    <message>
+        <source>it wants a password or a token, or does not accept yours (status %1). Name a file that has it: --http.config.file</source>
+        <translation>er verlangt ein Passwort oder ein Token, oder er lehnt deins ab (Status %1). Gib eine Datei an, die es enthält: --http.config.file</translation>
+    </message>
+    <message>
+        <source>it allows no more requests at the moment (status %1). Try again later</source>
+        <translation>er erlaubt im Moment keine weiteren Anfragen (Status %1). Versuch es später noch einmal</translation>
+    </message>
+    <message>
+        <source>a proxy answers that it cannot reach the server (status %1)</source>
+        <translation>ein Proxy meldet, dass er den Server nicht erreicht (Status %1)</translation>
+    </message>
+    <message>
+        <source>it answers with an error (status %1)</source>
+        <translation>er antwortet mit einem Fehler (Status %1)</translation>
+    </message>
+    <message>
+        <source>it answers over TLS alone. Write https:// in place of http://</source>
+        <translation>er antwortet nur über TLS. Schreib https:// statt http://</translation>
+    </message>
+    <message>
+        <source>a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that wants you to log in</source>
+        <translation>es antwortet eine Webseite, aber weder ein Prometheus noch ein Alertmanager. Vielleicht ist es ein Proxy, bei dem du dich anmelden sollst</translation>
+    </message>
+    <message>
+        <source>neither a Prometheus nor an Alertmanager answers below this address (status %1). If it has a path, name it, too: http://HOST/PATH</source>
+        <translation>unter dieser Adresse antwortet weder ein Prometheus noch ein Alertmanager (Status %1). Hat der Server einen Pfad, gib auch ihn an: http://HOST/PFAD</translation>
+    </message>
+    <message>
+        <source>a program such as Thanos or Cortex</source>
+        <translation>ein Programm wie Thanos oder Cortex</translation>
+    </message>
+    <message>
+        <source>it is starting or stopping, and its API is not ready (status 503). Prometheus can take minutes to read its write-ahead log</source>
+        <translation>er startet oder stoppt gerade, und seine API ist nicht bereit (Status 503). Prometheus kann Minuten brauchen, um sein Write-Ahead-Log zu lesen</translation>
+    </message>
+    <message>
+        <source>%1 answers here, and no Prometheus. Name the Prometheus servers and Alertmanagers themselves</source>
+        <translation>hier antwortet %1 und kein Prometheus. Nenne die Prometheus-Server und Alertmanager selbst</translation>
+    </message>
+    <message>
+        <source>a program with the same API</source>
+        <translation>ein Programm mit derselben API</translation>
+    </message>
+    <message>
+        <source>%1 was not asked</source>
+        <translation>%1 wurde nicht abgefragt</translation>
+    </message>
+    <message>
+        <source>the answer of %1 has an unknown form</source>
+        <translation>die Antwort von %1 hat eine unbekannte Form</translation>
+    </message>
+    <message>
+        <source>%1 answers with status %2</source>
+        <translation>%1 antwortet mit Status %2</translation>
+    </message>
+    <message>
+        <source>Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}</source>
+        <translation>Gib sein Zertifikat in einer Datei für --http.config.file an, als tls_config: {ca_file: …}</translation>
+    </message>
+    <message>
+        <source>these are %1 addresses, and HA Lab asks at most %2 servers at once</source>
+        <translation>das sind %1 Adressen, und HA Lab fragt höchstens %2 Server auf einmal ab</translation>
+    </message>
+    <message>
+        <source>alerts unknown</source>
+        <translation>Alarme unbekannt</translation>
+    </message>
+    <message>
+        <source>targets unknown</source>
+        <translation>Targets unbekannt</translation>
+    </message>
+    <message>
+        <source>runs alone, without a cluster</source>
+        <translation>läuft allein, ohne Cluster</translation>
+    </message>
+    <message>
+        <source>alerts are not accepted</source>
+        <translation>Alarme werden nicht angenommen</translation>
+    </message>
+    <message>
+        <source>notifications fail</source>
+        <translation>Benachrichtigungen schlagen fehl</translation>
+    </message>
+    <message>
+        <source>not watched, gets alerts</source>
+        <translation>nicht beobachtet, erhält Alarme</translation>
+    </message>
+    <message>
+        <source>not watched, a peer in the cluster</source>
+        <translation>nicht beobachtet, ein Peer im Cluster</translation>
+    </message>
+    <message>
+        <source>gets notifications</source>
+        <translation>erhält Benachrichtigungen</translation>
+    </message>
+    <message>
+        <source>%1 could not be asked: %2. If it is down, you have one server less.</source>
+        <translation>%1 ließ sich nicht abfragen: %2. Ist er ausgefallen, hast du einen Server weniger.</translation>
+    </message>
+    <message>
+        <source>%1 could not be asked: %2.</source>
+        <translation>%1 ließ sich nicht abfragen: %2.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 lead to the same server, so it counts once.</source>
+        <translation>%1 und %2 führen zum selben Server, also zählt er einmal.</translation>
+    </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2 attempts failed since it started.</source>
+        <translation>%1 konnte seine Silences oder sein Benachrichtigungsprotokoll nicht speichern: %2 Versuchen schlugen seit dem Start fehl.</translation>
+    </message>
+    <message>
+        <source>The last reload of %1 failed, so it still runs with its old configuration.</source>
+        <translation>Das letzte Neuladen von %1 ist fehlgeschlagen, also läuft er noch mit seiner alten Konfiguration.</translation>
+    </message>
+    <message>
+        <source>%1 cannot evaluate the rule %2: %3</source>
+        <translation>%1 kann die Regel %2 nicht auswerten: %3</translation>
+    </message>
+    <message>
+        <source>Start the server, or correct its address. If it wants a password or a token, name a file with --http.config.file.</source>
+        <translation>Starte den Server, oder korrigier seine Adresse. Verlangt er ein Passwort oder ein Token, gib mit --http.config.file eine Datei an.</translation>
+    </message>
+    <message>
+        <source>Name each server by an address of its own, and not by that of a load balancer or a Service.</source>
+        <translation>Nenne jeden Server mit seiner eigenen Adresse, nicht mit der eines Load Balancers oder eines Service.</translation>
+    </message>
+    <message>
+        <source>Check that the folder of --storage.path has free space, and that Alertmanager may write to it.</source>
+        <translation>Prüf, ob im Ordner von --storage.path Platz frei ist und ob Alertmanager dort schreiben darf.</translation>
+    </message>
+    <message>
+        <source>Read the error in the log of the server, or check the file with promtool check config or amtool check-config. Then reload it.</source>
+        <translation>Lies den Fehler im Log des Servers, oder prüf die Datei mit promtool check config oder amtool check-config. Lade sie dann neu.</translation>
+    </message>
+    <message>
+        <source>Correct the expression. The page Rules of Prometheus shows the error of each rule.</source>
+        <translation>Korrigier den Ausdruck. Die Seite Rules von Prometheus zeigt den Fehler jeder Regel.</translation>
+    </message>
+    <message>
+        <source>About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 has recorded.</source>
+        <translation>Etwa %1 Versuche von %2, per %3 zu benachrichtigen, schlugen in den letzten 10 Minuten fehl. Das hat %4 aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>%1 could not deliver %2 notifications by %3 since it started.</source>
+        <translation>%1 konnte seit dem Start %2 Benachrichtigungen nicht per %3 zustellen.</translation>
+    </message>
+    <message>
+        <source>%1 has a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 hat eine Benachrichtigung per %2, die er nicht zustellen kann. %3 Versuchen schlugen seit dem Start fehl.</translation>
+    </message>
+    <message>
+        <source>%1 may have a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 hat vielleicht eine Benachrichtigung per %2, die er nicht zustellen kann. %3 Versuchen schlugen seit dem Start fehl.</translation>
+    </message>
+    <message>
+        <source>%1 could not send its alerts to %2: %3 attempts failed since it started.</source>
+        <translation>%1 konnte seine Alarme nicht an %2 schicken: Seit dem Start sind %3 Versuchen fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>The service discovery of %1 finds no Alertmanager, so it drops every alert.</source>
+        <translation>Die Service Discovery von %1 findet keinen Alertmanager, also verwirft er jeden Alarm.</translation>
+    </message>
+    <message>
+        <source>%1 dropped alerts %2 times since it started, because no Alertmanager took them.</source>
+        <translation>%1 hat seit dem Start %2-mal Alarme verworfen, weil kein Alertmanager sie angenommen hat.</translation>
+    </message>
+    <message>
+        <source>%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The counters do not say whether these were the same alerts.</source>
+        <translation>%1 hat seit dem Start für jeden seiner Alertmanager mindestens %2 Alarme verworfen. Die Zähler sagen nicht, ob es dieselben Alarme waren.</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to %2 of %3 Alertmanagers.</source>
+        <translation>%1 schickt seine Alarme an %2 von %3 Alertmanagern.</translation>
+    </message>
+    <message>
+        <source>The heartbeat alert %1 fires on %2, but it does not arrive at %3.</source>
+        <translation>Der Heartbeat-Alarm %1 feuert auf %2, kommt aber nicht bei %3 an.</translation>
+    </message>
+    <message>
+        <source>Look for &quot;Notify for alerts failed&quot; in the log of the Alertmanager. Usual causes are a wrong address, an expired token, and a firewall.</source>
+        <translation>Such im Log des Alertmanagers nach „Notify for alerts failed“. Übliche Ursachen sind eine falsche Adresse, ein abgelaufenes Token und eine Firewall.</translation>
+    </message>
+    <message>
+        <source>Look for &quot;Notify attempt failed&quot; in the log of the Alertmanager. It names the receiver and the error.</source>
+        <translation>Such im Log des Alertmanagers nach „Notify attempt failed“. Die Zeile nennt den Empfänger und den Fehler.</translation>
+    </message>
+    <message>
+        <source>Check the name, the port and the path of the Alertmanager, and whether Prometheus can reach it. If it was only down for a while, accept this finding until the next restart.</source>
+        <translation>Prüf Namen, Port und Pfad des Alertmanagers, und ob Prometheus ihn erreicht. War er nur kurz ausgefallen, akzeptier diesen Befund bis zum nächsten Neustart.</translation>
+    </message>
+    <message>
+        <source>Check that Prometheus reaches its Alertmanagers. Its log has a line for each failed attempt.</source>
+        <translation>Prüf, ob Prometheus seine Alertmanager erreicht. Sein Log hat eine Zeile für jeden fehlgeschlagenen Versuch.</translation>
+    </message>
+    <message>
+        <source>Check that Prometheus reaches this Alertmanager, and that alert_relabel_configs do not drop the alert.</source>
+        <translation>Prüf, ob Prometheus diesen Alertmanager erreicht, und dass alert_relabel_configs den Alarm nicht verwerfen.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>It has peers that it cannot join. Check their addresses in --cluster.peer, that the gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its log says why a join fails.</source>
+        <translation>Er hat Peers, denen er nicht beitreten kann. Prüf ihre Adressen in --cluster.peer, ob der Gossip-Port für TCP und UDP offen ist, und ob alle dasselbe --cluster.label haben. Sein Log sagt, warum ein Beitritt scheitert.</translation>
+    </message>
+    <message>
+        <source>%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager runs there, each of them sends every notification.</source>
+        <translation>%1 ist allein in seinem Cluster, obwohl er versucht, anderen Adressen beizutreten. Läuft dort ein Alertmanager, schickt jeder von beiden jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 does not see %2 in its cluster, so each of them sends every notification.</source>
+        <translation>%1 sieht %2 nicht in seinem Cluster, also schickt jeder von beiden jede Benachrichtigung.</translation>
+    </message>
+    <message>
+        <source>%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 updates and received %4. Without UDP, notifications arrive twice.</source>
+        <translation>%1 sieht seine Peers, bekam aber in %2 Sekunden keine Antwort auf einen Ping über UDP. Er hat %3 Updates gesendet und %4 empfangen. Ohne UDP kommen Benachrichtigungen doppelt an.</translation>
+    </message>
+    <message>
+        <source>The silence %1 is active on %2 but not on %3, so its alerts may still notify.</source>
+        <translation>Die Silence %1 ist auf %2 aktiv, aber nicht auf %3. Ihre Alarme können also weiter Benachrichtigungen auslösen.</translation>
+    </message>
+    <message>
+        <source>The notification log of %1 has %2 bytes, but that of %3 has %4. They do not know what the other one sent.</source>
+        <translation>Das Benachrichtigungsprotokoll von %1 hat %2 Bytes, das von %3 aber %4. Keiner weiß, was der andere verschickt hat.</translation>
+    </message>
+    <message>
+        <source>%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it.</source>
+        <translation>%1 hat den Alarm %2, %3 aber nicht. Fällt %1 aus, wird niemand darüber benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>Check that the Alertmanagers see each other, and that their gossip port is open for both TCP and UDP. Until then, create the silence on each of them.</source>
+        <translation>Prüf, ob die Alertmanager einander sehen, und ob ihr Gossip-Port für TCP und UDP offen ist. Leg die Silence bis dahin auf jedem von ihnen an.</translation>
+    </message>
+    <message>
+        <source>Check that the gossip port is open for both TCP and UDP, and that all Alertmanagers have the same --data.retention.</source>
+        <translation>Prüf, ob der Gossip-Port für TCP und UDP offen ist, und ob alle Alertmanager dieselbe --data.retention haben.</translation>
+    </message>
+    <message>
+        <source>Send every alert to every Alertmanager: all Prometheus servers, and all scripts that post alerts.</source>
+        <translation>Schick jeden Alarm an jeden Alertmanager: von allen Prometheus-Servern und von allen Skripten, die Alarme senden.</translation>
+    </message>
+    <message>
+        <source>the alerts of all rules</source>
+        <translation>die Alarme aller Regeln</translation>
+    </message>
+    <message>
+        <source>all alerts with severity=&quot;%1&quot;</source>
+        <translation>alle Alarme mit severity=&quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>The silence %1, created by %2, mutes %3 until %4.</source>
+        <translation>Die Silence %1, angelegt von %2, schaltet %3 bis %4 stumm.</translation>
+    </message>
+    <message>
+        <source>The alert %1 fires, and inhibits %2 on %3.</source>
+        <translation>Der Alarm %1 feuert und unterdrückt auf %3 %2.</translation>
+    </message>
+    <message>
+        <source>Expire the silence, or narrow it to the instances that you work on. For an inhibition, narrow its matchers or add labels to equal.</source>
+        <translation>Beende die Silence, oder beschränke sie auf die Instanzen, an denen du arbeitest. Bei einer Unterdrückung fass ihre Matcher enger, oder ergänze Labels in equal.</translation>
+    </message>
+    <message>
+        <source>%1 runs release %2, but %3 runs %4. They may decide differently.</source>
+        <translation>%1 läuft in Version %2, %3 aber in %4. Sie können verschieden entscheiden.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is at least %2 ahead of the clock of %3.</source>
+        <translation>Die Uhr von %1 geht gegenüber der Uhr von %3 um mindestens %2 vor.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade: run the same release on all of them.</source>
+        <translation>Schließ das Upgrade ab: Nimm auf allen dieselbe Version.</translation>
+    </message>
+    <message>
+        <source>Synchronise the clocks of all machines, for example with chrony or systemd-timesyncd.</source>
+        <translation>Synchronisier die Uhren aller Maschinen, zum Beispiel mit chrony oder systemd-timesyncd.</translation>
+    </message>
+    <message>
+        <source>%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody scrapes them.</source>
+        <translation>%2 findet kein Target des Jobs %3, während %1 %4 findet. Fällt %1 aus, scrapt sie niemand.</translation>
+    </message>
+    <message>
+        <source>%1 finds the target %4 of the job %3, but %2 does not.</source>
+        <translation>%1 findet das Target %4 des Jobs %3, %2 aber nicht.</translation>
+    </message>
+    <message>
+        <source>%1 scrapes the target %4 of the job %3, but %2 cannot: %5</source>
+        <translation>%1 scrapt das Target %4 des Jobs %3, aber %2 kann es nicht: %5</translation>
+    </message>
+    <message>
+        <source>Compare the page Targets of both servers. Check that both can read the same files of targets, and reach the service discovery and the targets.</source>
+        <translation>Vergleiche die Seite Targets beider Server. Prüf, ob beide dieselben Target-Dateien lesen können und die Service Discovery und die Targets erreichen.</translation>
+    </message>
+    <message>
+        <source>The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart.</source>
+        <translation>Das letzte Neuladen von %1 schlug fehl. Hier hat er die Dateien, die er davor geladen hat, und übersteht darum einen Neustart.</translation>
+    </message>
+    <message>
+        <source>%1 does not show its templates. Here they only say which alert fires.</source>
+        <translation>%1 zeigt seine Vorlagen nicht. Hier sagen sie nur, welcher Alarm feuert.</translation>
+    </message>
+    <message>
+        <source>“%1” leads to %2 here. The servers do not tell which Alertmanager it is.</source>
+        <translation>„%1“ führt hier zu %2. Die Server sagen nicht, welcher Alertmanager es ist.</translation>
+    </message>
+    <message>
+        <source>The cluster has %1 Alertmanagers, but only %2 were copied.</source>
+        <translation>Der Cluster hat %1 Alertmanager, aber nur %2 wurden kopiert.</translation>
+    </message>
+    <message>
+        <source>The flags of the Alertmanagers have their defaults here, such as --cluster.peer-timeout and --data.retention. Their notification log is empty.</source>
+        <translation>Die Flags der Alertmanager haben hier ihre Vorgaben, etwa --cluster.peer-timeout und --data.retention. Ihr Notification Log ist leer.</translation>
+    </message>
+    <message>
+        <source>%1 is missing here, because it could not be asked: %2.</source>
+        <translation>%1 fehlt hier, weil er sich nicht abfragen ließ: %2.</translation>
+    </message>
+    <message>
+        <source>The alerts that fire now and the silences are not part of the drill.</source>
+        <translation>Die Alarme, die gerade feuern, und die Silences gehören nicht zum Ausfalltest.</translation>
+    </message>
+    <message>
+        <source>Gossip is switched off on %1, and so it is here.</source>
+        <translation>Gossip ist auf %1 abgeschaltet, und hier auch.</translation>
+    </message>
+    <message>
+        <source>%1 receives no gossip by UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1 empfängt keinen Gossip über UDP, darum verlieren Verbindungen dorthin hier alle UDP-Pakete.</translation>
+    </message>
+    <message>
+        <source>%1 does not see %2, so their link is cut here.</source>
+        <translation>%1 sieht %2 nicht, darum ist ihre Verbindung hier getrennt.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on %2. Here they arrive, because it is not known which receiver fails for whom.</source>
+        <translation>Benachrichtigungen über %1 schlagen auf %2 fehl. Hier kommen sie an, weil nicht bekannt ist, welcher Empfänger bei wem fehlschlägt.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
+        <translation>Benachrichtigungen über %1 schlagen auf deinen Servern fehl, darum lehnt der Stellvertreter sie ab.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 active silences are created again, with new ids.</source>
+        <translation>%1 der %2 aktiven Silences werden neu angelegt, mit neuen IDs.</translation>
+    </message>
+    <message>
+        <source>Some silences are missing on some Alertmanagers. Here, gossip may bring them there.</source>
+        <translation>Manche Silences fehlen auf manchen Alertmanagern. Hier kann Gossip sie dorthin bringen.</translation>
+    </message>
+    <message>
+        <source>Silences that have not begun are left out: %1.</source>
+        <translation>Silences, die noch nicht begonnen haben, fallen weg: %1.</translation>
+    </message>
+    <message>
+        <source>%1 fails to send alerts to %2, so it fails here, too. To mend that, remove “%3” from its configuration and reload it.</source>
+        <translation>%1 kann keine Alarme an %2 senden, darum schlägt das auch hier fehl. Um das zu beheben, entferne „%3“ aus seiner Konfiguration und lade sie neu.</translation>
+    </message>
+    <message>
+        <source>%1 cannot scrape these targets, so they are down here, too: %2.</source>
+        <translation>%1 kann diese Targets nicht scrapen, darum sind sie auch hier down: %2.</translation>
+    </message>
+    <message>
+        <source>These jobs keep the targets and labels that they had when you copied them, without discovery and relabelling: %1.</source>
+        <translation>Diese Jobs behalten die Targets und Labels, die sie beim Kopieren hatten, ohne Discovery und Relabeling: %1.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files. Here they have their targets, and default settings: %1.</source>
+        <translation>Prometheus zeigt die Jobs aus scrape_config_files nicht. Hier haben sie ihre Targets und sonst die Vorgaben: %1.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
+        <translation>%1 der %2 Alarme, die auf %3 feuerten, feuern auch hier, durch die Regeln in firing-now.yml.</translation>
+    </message>
+    <message>
+        <source>does not answer: %1</source>
+        <translation>antwortet nicht: %1</translation>
+    </message>
+    <message>
+        <source>The link leads to the exercise %1, which this version of HA Lab does not have.</source>
+        <translation>Der Link führt zur Übung %1, die diese Version von HA Lab nicht hat.</translation>
+    </message>
+    <message>
+        <source>the finding</source>
+        <translation>der Befund</translation>
+    </message>
+    <message>
+        <source>the link</source>
+        <translation>der Link</translation>
+    </message>
+    <message>
+        <source>The lab of this link cannot run: %1</source>
+        <translation>Das Lab dieses Links kann nicht laufen: %1</translation>
+    </message>
+    <message>
+        <source>The run of this link takes too long to compute.</source>
+        <translation>Der Lauf dieses Links braucht zu viel Rechenzeit.</translation>
+    </message>
+    <message>
+        <source>it has more than %1 nodes</source>
+        <translation>es hat mehr als %1 Knoten</translation>
+    </message>
+    <message>
+        <source>The link is incomplete, or it was changed on its way. Copy all of it, or ask for it as a file.</source>
+        <translation>Der Link ist unvollständig oder wurde unterwegs verändert. Kopiere ihn ganz oder lass ihn dir als Datei geben.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot use the contents of this link: %1</source>
+        <translation>HA Lab kann den Inhalt dieses Links nicht verwenden: %1</translation>
+    </message>
+    <message>
+        <source>This is too much for a link: %1.</source>
+        <translation>Das ist zu viel für einen Link: %1.</translation>
+    </message>
+    <message>
+        <source>it does not name a lab</source>
+        <translation>er nennt kein Lab</translation>
+    </message>
+    <message>
+        <source>it asks for a world that is not simulated</source>
+        <translation>er verlangt eine Welt, die nicht simuliert ist</translation>
+    </message>
+    <message>
+        <source>more than %1 files</source>
+        <translation>mehr als %1 Dateien</translation>
+    </message>
+    <message>
+        <source>the file %1 is outside the lab</source>
+        <translation>die Datei %1 liegt außerhalb des Labs</translation>
+    </message>
+    <message>
+        <source>more than %1 actions</source>
+        <translation>mehr als %1 Aktionen</translation>
+    </message>
+    <message>
+        <source>more than %1 hours of lab time</source>
+        <translation>mehr als %1 Stunden Lab-Zeit</translation>
+    </message>
+    <message>
+        <source>its times are not in order</source>
+        <translation>seine Zeiten stimmen nicht</translation>
+    </message>
+    <message>
+        <source>its first line is not what a link has</source>
+        <translation>seine erste Zeile ist nicht die eines Links</translation>
+    </message>
+    <message>
+        <source>This is not a link of HA Lab. Such a link contains “halab1-”.</source>
+        <translation>Das ist kein Link von HA Lab. Ein solcher Link enthält „halab1-“.</translation>
+    </message>
+    <message>
+        <source>This link was made by a later version of HA Lab.</source>
+        <translation>Dieser Link stammt aus einer neueren Version von HA Lab.</translation>
+    </message>
+    <message>
+        <source>more than %1 characters</source>
+        <translation>mehr als %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>more than %1 MiB of text</source>
+        <translation>mehr als %1 MiB Text</translation>
+    </message>
+    <message>
+        <source>The exercise %1 of HA Lab, by its name. Seed %2.</source>
+        <translation>Die Übung %1 von HA Lab, nur ihr Name. Seed %2.</translation>
+    </message>
+    <message>
+        <source>The lab %1, with its files. Seed %2.</source>
+        <translation>Das Lab %1 mit seinen Dateien. Seed %2.</translation>
+    </message>
+    <message>
+        <source>The lab plays itself up to the step %1.</source>
+        <translation>Das Lab spielt selbst bis zum Schritt %1.</translation>
+    </message>
+    <message>
+        <source>The lab runs until %1.</source>
+        <translation>Das Lab läuft bis %1.</translation>
+    </message>
+    <message>
+        <source>The link says: %1</source>
+        <translation>Der Link sagt: %1</translation>
+    </message>
+    <message>
+        <source>Steps that were done before: %1</source>
+        <translation>Schritte, die schon erledigt waren: %1</translation>
+    </message>
+    <message>
+        <source>The run is the same as where the link was made (trace %1).</source>
+        <translation>Der Lauf ist derselbe wie dort, wo der Link entstand (Trace %1).</translation>
+    </message>
+    <message>
+        <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
+        <translation>Der Lauf weicht von dem im Link ab (Trace %1). Der Link stammt aus einer anderen Version der Übung oder von HA Lab.</translation>
     </message>
 </context>
 <context>
@@ -2431,21 +9235,6 @@
     </message>
 </context>
 <context>
-    <name>LabParcel</name>
-    <message>
-        <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
-        <translation>Es braucht echte Sockets oder Programme, und ein Browser hat beides nicht. Um es zu senden, ergänze „simulated“ in seinen runtimes.</translation>
-    </message>
-    <message>
-        <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
-        <translation>Seine Dateien sind komprimiert %1 KiB groß. Eine Klasse sendet höchstens %2 KiB.</translation>
-    </message>
-    <message>
-        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
-        <translation>Es enthält etwas, das wie ein Geheimnis aussieht: %1. Alle Studierenden könnten es lesen, und es wird unverschlüsselt übertragen.</translation>
-    </message>
-</context>
-<context>
     <name>LanguageMenu</name>
     <message>
         <source>&amp;Language</source>
@@ -2514,6 +9303,25 @@
     <message>
         <source>HA Lab has no font for some of these characters, so you see boxes. It keeps your name as you typed it.</source>
         <translation>HA Lab hat für einige dieser Zeichen keine Schrift, deshalb siehst du Kästchen. Dein Name bleibt so, wie du ihn eingegeben hast.</translation>
+    </message>
+</context>
+<context>
+    <name>NodeComparison</name>
+    <message>
+        <source>missing</source>
+        <translation>fehlt</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>keine Antwort</translation>
+    </message>
+    <message>
+        <source>%1 differs: %2 on %3, %4 on %5</source>
+        <translation>%1 weicht ab: %2 auf %3, %4 auf %5</translation>
+    </message>
+    <message>
+        <source>%1: %2 on %3, %4 on %5</source>
+        <translation>%1: %2 auf %3, %4 auf %5</translation>
     </message>
 </context>
 <context>
@@ -2644,85 +9452,6 @@
     </message>
 </context>
 <context>
-    <name>Pair</name>
-    <message>
-        <source>position %1 in the cluster</source>
-        <translation>Position %1 im Cluster</translation>
-    </message>
-    <message>
-        <source>1 active silence</source>
-        <translation>1 aktive Silence</translation>
-    </message>
-    <message>
-        <source>%1 active silences</source>
-        <translation>%1 aktive Silences</translation>
-    </message>
-    <message>
-        <source>sent 1 notification</source>
-        <translation>hat 1 Benachrichtigung gesendet</translation>
-    </message>
-    <message>
-        <source>sent %1 notifications</source>
-        <translation>hat %1 Benachrichtigungen gesendet</translation>
-    </message>
-    <message>
-        <source>1 alert pending</source>
-        <translation>1 Alarm pending</translation>
-    </message>
-    <message>
-        <source>%1 alerts pending</source>
-        <translation>%1 Alarme pending</translation>
-    </message>
-    <message>
-        <source>1 alert firing</source>
-        <translation>1 Alarm firing</translation>
-    </message>
-    <message>
-        <source>%1 alerts firing</source>
-        <translation>%1 Alarme firing</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 und %2</translation>
-    </message>
-    <message>
-        <source>Configuration: %1</source>
-        <translation>Konfiguration: %1</translation>
-    </message>
-    <message>
-        <source>… %1 identical lines</source>
-        <translation>… %1 gleiche Zeilen</translation>
-    </message>
-    <message>
-        <source>no position in the cluster yet</source>
-        <translation>noch keine Position im Cluster</translation>
-    </message>
-    <message>
-        <source>sees %1 of %2 peers</source>
-        <translation>sieht %1 von %2 Peers</translation>
-    </message>
-    <message>
-        <source>%1 of %2 targets up</source>
-        <translation>%1 von %2 Targets erreichbar</translation>
-    </message>
-    <message>
-        <source>received 1 notification</source>
-        <translation>hat 1 Benachrichtigung bekommen</translation>
-    </message>
-    <message>
-        <source>received %1 notifications</source>
-        <translation>hat %1 Benachrichtigungen bekommen</translation>
-    </message>
-    <message>
-        <source>The picture</source>
-        <translation>Das Bild</translation>
-    </message>
-    <message>
-        <source>The story of this step</source>
-        <translation>Der Verlauf dieses Schritts</translation>
-    </message>
-</context>
-<context>
     <name>PasteText</name>
     <message>
         <source>Open a link</source>
@@ -2754,25 +9483,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
-    </message>
-</context>
-<context>
-    <name>PictureFile</name>
-    <message>
-        <source>The picture is too large for PNG. Save it as SVG.</source>
-        <translation>Das Bild ist zu groß für PNG. Speichere es als SVG.</translation>
-    </message>
-    <message>
-        <source>There is no picture yet.</source>
-        <translation>Es gibt noch kein Bild.</translation>
-    </message>
-    <message>
-        <source>The name must end with .svg or .png.</source>
-        <translation>Der Name muss auf .svg oder .png enden.</translation>
-    </message>
-    <message>
-        <source>Save the picture</source>
-        <translation>Bild speichern</translation>
     </message>
 </context>
 <context>
@@ -2864,6 +9574,85 @@
     <message>
         <source>%1 needs a value.</source>
         <translation>%1 braucht einen Wert.</translation>
+    </message>
+</context>
+<context>
+    <name>ProjectorContent</name>
+    <message>
+        <source>… %1 identical lines</source>
+        <translation>… %1 gleiche Zeilen</translation>
+    </message>
+    <message>
+        <source>no position in the cluster yet</source>
+        <translation>noch keine Position im Cluster</translation>
+    </message>
+    <message>
+        <source>position %1 in the cluster</source>
+        <translation>Position %1 im Cluster</translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 peers</source>
+        <translation>sieht %1 von %2 Peers</translation>
+    </message>
+    <message>
+        <source>1 alert firing</source>
+        <translation>1 Alarm firing</translation>
+    </message>
+    <message>
+        <source>%1 alerts firing</source>
+        <translation>%1 Alarme firing</translation>
+    </message>
+    <message>
+        <source>1 active silence</source>
+        <translation>1 aktive Silence</translation>
+    </message>
+    <message>
+        <source>%1 active silences</source>
+        <translation>%1 aktive Silences</translation>
+    </message>
+    <message>
+        <source>sent 1 notification</source>
+        <translation>hat 1 Benachrichtigung gesendet</translation>
+    </message>
+    <message>
+        <source>sent %1 notifications</source>
+        <translation>hat %1 Benachrichtigungen gesendet</translation>
+    </message>
+    <message>
+        <source>%1 of %2 targets up</source>
+        <translation>%1 von %2 Targets erreichbar</translation>
+    </message>
+    <message>
+        <source>1 alert pending</source>
+        <translation>1 Alarm pending</translation>
+    </message>
+    <message>
+        <source>%1 alerts pending</source>
+        <translation>%1 Alarme pending</translation>
+    </message>
+    <message>
+        <source>received 1 notification</source>
+        <translation>hat 1 Benachrichtigung bekommen</translation>
+    </message>
+    <message>
+        <source>received %1 notifications</source>
+        <translation>hat %1 Benachrichtigungen bekommen</translation>
+    </message>
+    <message>
+        <source>The picture</source>
+        <translation>Das Bild</translation>
+    </message>
+    <message>
+        <source>The story of this step</source>
+        <translation>Der Verlauf dieses Schritts</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 und %2</translation>
+    </message>
+    <message>
+        <source>Configuration: %1</source>
+        <translation>Konfiguration: %1</translation>
     </message>
 </context>
 <context>
@@ -2988,7 +9777,34 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>ReportText</name>
+    <name>RunDivergence</name>
+    <message>
+        <source>“%1” and “%2” are the same so far.</source>
+        <translation>„%1“ und „%2“ sind bisher gleich.</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” are the same until %3.</source>
+        <translation>„%1“ und „%2“ sind bis %3 gleich.</translation>
+    </message>
+    <message>
+        <source>After that, the same events happen at different times.</source>
+        <translation>Danach passieren dieselben Ereignisse zu anderen Zeiten.</translation>
+    </message>
+    <message>
+        <source>Then this happens only in “%1”: %2.</source>
+        <translation>Danach passiert nur in „%1“: %2.</translation>
+    </message>
+</context>
+<context>
+    <name>RunReportHtmlWriter</name>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Right predictions: %1 of %2</source>
+        <translation>Richtige Vorhersagen: %1 von %2</translation>
+    </message>
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
@@ -3000,6 +9816,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>real sockets</source>
         <translation>echte Sockets</translation>
+    </message>
+    <message>
+        <source>real programs</source>
+        <translation>echte Programme</translation>
     </message>
     <message>
         <source>simulated</source>
@@ -3026,6 +9846,14 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Beendet mit %1</translation>
     </message>
     <message>
+        <source>This run was saved by another version of HA Lab, which gave it a different result.</source>
+        <translation>Dieser Lauf wurde mit einer anderen Version von HA Lab gespeichert, die ihn anders bewertet hat.</translation>
+    </message>
+    <message>
+        <source>not started yet</source>
+        <translation>noch nicht begonnen</translation>
+    </message>
+    <message>
         <source>Hints</source>
         <translation>Tipps</translation>
     </message>
@@ -3034,8 +9862,20 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Was passiert ist</translation>
     </message>
     <message>
+        <source>Questions and answers</source>
+        <translation>Fragen und Antworten</translation>
+    </message>
+    <message>
         <source>Question</source>
         <translation>Frage</translation>
+    </message>
+    <message>
+        <source>Answer given</source>
+        <translation>Gegebene Antwort</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
     </message>
     <message>
         <source> s</source>
@@ -3046,8 +9886,16 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>keiner</translation>
     </message>
     <message>
+        <source>Actions and events</source>
+        <translation>Aktionen und Ereignisse</translation>
+    </message>
+    <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Wrong attempts</source>
+        <translation>Fehlversuche</translation>
     </message>
     <message>
         <source>Points</source>
@@ -3062,67 +9910,8 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Dieser Schritt wurde übersprungen.</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>Zusammenfassung</translation>
-    </message>
-    <message>
-        <source>This run was saved by another version of HA Lab, which gave it a different result.</source>
-        <translation>Dieser Lauf wurde mit einer anderen Version von HA Lab gespeichert, die ihn anders bewertet hat.</translation>
-    </message>
-    <message>
-        <source>not started yet</source>
-        <translation>noch nicht begonnen</translation>
-    </message>
-    <message>
-        <source>Questions and answers</source>
-        <translation>Fragen und Antworten</translation>
-    </message>
-    <message>
-        <source>Answer given</source>
-        <translation>Gegebene Antwort</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Ergebnis</translation>
-    </message>
-    <message>
-        <source>Actions and events</source>
-        <translation>Aktionen und Ereignisse</translation>
-    </message>
-    <message>
-        <source>Wrong attempts</source>
-        <translation>Fehlversuche</translation>
-    </message>
-    <message>
-        <source>real programs</source>
-        <translation>echte Programme</translation>
-    </message>
-    <message>
-        <source>Right predictions: %1 of %2</source>
-        <translation>Richtige Vorhersagen: %1 von %2</translation>
-    </message>
-    <message>
         <source>Wrong answers before: %1</source>
         <translation>Falsche Antworten davor: %1</translation>
-    </message>
-</context>
-<context>
-    <name>RunComparison</name>
-    <message>
-        <source>“%1” and “%2” are the same so far.</source>
-        <translation>„%1“ und „%2“ sind bisher gleich.</translation>
-    </message>
-    <message>
-        <source>“%1” and “%2” are the same until %3.</source>
-        <translation>„%1“ und „%2“ sind bis %3 gleich.</translation>
-    </message>
-    <message>
-        <source>After that, the same events happen at different times.</source>
-        <translation>Danach passieren dieselben Ereignisse zu anderen Zeiten.</translation>
-    </message>
-    <message>
-        <source>Then this happens only in “%1”: %2.</source>
-        <translation>Danach passiert nur in „%1“: %2.</translation>
     </message>
 </context>
 <context>
@@ -3786,26 +10575,73 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>Teller</name>
+    <name>TopologyExportText</name>
     <message>
-        <source>Yes: %1</source>
-        <translation>Ja: %1</translation>
+        <source>The picture is too large for PNG. Save it as SVG.</source>
+        <translation>Das Bild ist zu groß für PNG. Speichere es als SVG.</translation>
     </message>
     <message>
-        <source>Not yet: %1</source>
-        <translation>Noch nicht: %1</translation>
+        <source>There is no picture yet.</source>
+        <translation>Es gibt noch kein Bild.</translation>
     </message>
     <message>
-        <source>Step %1 of %2: %3</source>
-        <translation>Schritt %1 von %2: %3</translation>
+        <source>The name must end with .svg or .png.</source>
+        <translation>Der Name muss auf .svg oder .png enden.</translation>
     </message>
     <message>
-        <source>Waiting until: %1</source>
-        <translation>Wartet noch auf: %1</translation>
+        <source>Save the picture</source>
+        <translation>Bild speichern</translation>
+    </message>
+</context>
+<context>
+    <name>UrlParameters</name>
+    <message>
+        <source>Did you mean “%1”?</source>
+        <translation>Meintest du „%1“?</translation>
     </message>
     <message>
-        <source>Finished: %1 of %2 points.</source>
-        <translation>Geschafft: %1 von %2 Punkten.</translation>
+        <source>Use one of these: %1.</source>
+        <translation>Nimm einen dieser Werte: %1.</translation>
+    </message>
+    <message>
+        <source>Use a number from %1 to %2.</source>
+        <translation>Nimm eine Zahl von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Use the code or the address that your teacher shows.</source>
+        <translation>Nimm den Code oder die Adresse, die deine Lehrkraft zeigt.</translation>
+    </message>
+    <message>
+        <source>The address also names an exercise.</source>
+        <translation>Die Adresse nennt auch eine Übung.</translation>
+    </message>
+    <message>
+        <source>There is no exercise with this name.</source>
+        <translation>Es gibt keine Übung mit diesem Namen.</translation>
+    </message>
+    <message>
+        <source>It is too long.</source>
+        <translation>Der Wert ist zu lang.</translation>
+    </message>
+    <message>
+        <source>It has no value.</source>
+        <translation>Der Wert fehlt.</translation>
+    </message>
+    <message>
+        <source>HA Lab has no such parameter.</source>
+        <translation>HA Lab hat keinen solchen Parameter.</translation>
+    </message>
+    <message>
+        <source>This parameter is there twice. The first one counts.</source>
+        <translation>Dieser Parameter kommt zweimal vor. Der erste gilt.</translation>
+    </message>
+    <message>
+        <source>“%1” in the address was ignored. %2</source>
+        <translation>„%1“ in der Adresse wurde ignoriert. %2</translation>
+    </message>
+    <message>
+        <source>Only the first %1 parameters of the address were read.</source>
+        <translation>Nur die ersten %1 Parameter der Adresse wurden gelesen.</translation>
     </message>
 </context>
 <context>
@@ -3904,6839 +10740,26 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>Words</name>
+    <name>halab::app::AnnotatedFileView</name>
     <message>
-        <source>The lab %1</source>
-        <translation>Das Lab hat %1</translation>
+        <source>line %1</source>
+        <translation>Zeile %1</translation>
     </message>
     <message>
-        <source>You %1</source>
-        <translation>Du hast %1</translation>
+        <source>lines %1 to %2</source>
+        <translation>Zeilen %1 bis %2</translation>
     </message>
     <message>
-        <source>%1 did not start</source>
-        <translation>%1 ist nicht gestartet</translation>
+        <source>changed</source>
+        <translation>geändert</translation>
     </message>
     <message>
-        <source>%1 is paused</source>
-        <translation>%1 ist angehalten</translation>
+        <source>added</source>
+        <translation>hinzugefügt</translation>
     </message>
     <message>
-        <source>%1 is stopped</source>
-        <translation>%1 ist gestoppt</translation>
-    </message>
-    <message>
-        <source>%1 of %2 found.</source>
-        <translation>%1 von %2 gefunden.</translation>
-    </message>
-    <message>
-        <source>you</source>
-        <comment>by whom</comment>
-        <translation>dir</translation>
-    </message>
-    <message>
-        <source>sends</source>
-        <comment>an Alertmanager</comment>
-        <translation>sendet</translation>
-    </message>
-    <message>
-        <source>could not send</source>
-        <comment>an Alertmanager</comment>
-        <translation>konnte nicht senden</translation>
-    </message>
-    <message>
-        <source>does not send</source>
-        <comment>an Alertmanager</comment>
-        <translation>sendet nicht</translation>
-    </message>
-    <message>
-        <source>sent</source>
-        <comment>a notification</comment>
-        <translation>gesendet</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <comment>a notification</comment>
-        <translation>gescheitert</translation>
-    </message>
-    <message>
-        <source>not sent</source>
-        <comment>a notification</comment>
-        <translation>nicht gesendet</translation>
-    </message>
-    <message>
-        <source>cut</source>
-        <translation>getrennt</translation>
-    </message>
-    <message>
-        <source>%1: this machine is too slow for %2</source>
-        <translation>%1: Dieser Rechner ist zu langsam für %2</translation>
-    </message>
-    <message>
-        <source>%1 again</source>
-        <comment>a speed</comment>
-        <translation>wieder %1</translation>
-    </message>
-    <message>
-        <source>is started[ by {by}]</source>
-        <translation>wird gestartet[ von {by}]</translation>
-    </message>
-    <message>
-        <source>is being stopped[ by {by}]</source>
-        <translation>wird gestoppt[ von {by}]</translation>
-    </message>
-    <message>
-        <source>has stopped</source>
-        <translation>ist gestoppt</translation>
-    </message>
-    <message>
-        <source>is killed[ by {by}]</source>
-        <translation>wird abgeschossen[ von {by}]</translation>
-    </message>
-    <message>
-        <source>is paused[ by {by}]</source>
-        <translation>wird angehalten[ von {by}]</translation>
-    </message>
-    <message>
-        <source>did not start: {error}</source>
-        <translation>ist nicht gestartet: {error}</translation>
-    </message>
-    <message>
-        <source>the link from {from} to {to} is {state}[ by {by}]</source>
-        <translation>die Verbindung von {from} zu {to} wurde[ von {by}] {state}</translation>
-    </message>
-    <message>
-        <source>{level}: [{component}: ]{msg}[: {err}]</source>
-        <translation>{level}: [{component}: ]{msg}[: {err}]</translation>
-    </message>
-    <message>
-        <source>joins the cluster[, added by {by}]</source>
-        <translation>kommt in den Cluster[, hinzugefügt von {by}]</translation>
-    </message>
-    <message>
-        <source>could not scrape {to}[: {why}][: {error}]</source>
-        <translation>konnte {to} nicht scrapen[: {why}][: {error}]</translation>
-    </message>
-    <message>
-        <source>finds {to} up</source>
-        <translation>stellt fest, dass {to} erreichbar ist</translation>
-    </message>
-    <message>
-        <source>finds {instance} down: {error}</source>
-        <translation>stellt fest, dass {instance} ausgefallen ist: {error}</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] is pending</source>
-        <translation>{alertname}[ für {instance}] ist pending</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] fires</source>
-        <translation>{alertname}[ für {instance}] feuert</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] is resolved</source>
-        <translation>{alertname}[ für {instance}] ist resolved</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] was pending and never fired</source>
-        <translation>{alertname}[ für {instance}] war pending und hat nie gefeuert</translation>
-    </message>
-    <message>
-        <source>rule {rule} failed: {error}</source>
-        <translation>Regel {rule} ist gescheitert: {error}</translation>
-    </message>
-    <message>
-        <source>sends to {to} again[, {behind} s behind]</source>
-        <translation>sendet wieder an {to}[, {behind} s im Rückstand]</translation>
-    </message>
-    <message>
-        <source>refuses samples from {from}: {error}</source>
-        <translation>lehnt Messwerte von {from} ab: {error}</translation>
-    </message>
-    <message>
-        <source>new group {group}[, waits {group_wait} s for more alerts]</source>
-        <translation>neue Gruppe {group}[, wartet {group_wait} s auf weitere Alarme]</translation>
-    </message>
-    <message>
-        <source>flushes group {group}[: {firing} firing][, {resolved} resolved]</source>
-        <translation>Flush der Gruppe {group}[: {firing} firing][, {resolved} resolved]</translation>
-    </message>
-    <message>
-        <source>waits for its turn[: {text}]</source>
-        <translation>wartet, bis er an der Reihe ist[: {text}]</translation>
-    </message>
-    <message>
-        <source>{outcome}[: {reason}][. {more}]</source>
-        <translation>{outcome}[: {reason}][. {more}]</translation>
-    </message>
-    <message>
-        <source>notifies {to}[: {status}][, attempt {attempt}]</source>
-        <translation>benachrichtigt {to}[: {status}][, Versuch {attempt}]</translation>
-    </message>
-    <message>
-        <source>{integration} of {receiver} sends {bytes} bytes[: {method} {url}]</source>
-        <translation>{integration} von {receiver} sendet {bytes} Bytes[: {method} {url}]</translation>
-    </message>
-    <message>
-        <source>could not send: {error}</source>
-        <translation>konnte nicht benachrichtigen: {error}</translation>
-    </message>
-    <message>
-        <source>receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]</source>
-        <translation>bekommt eine Benachrichtigung[ ({status})] von {from}[: {alertname}][ ({instances})][: {title}]</translation>
-    </message>
-    <message>
-        <source>gets a new silence {matchers}</source>
-        <translation>bekommt eine neue Silence {matchers}</translation>
-    </message>
-    <message>
-        <source>expires the silence {matchers}</source>
-        <translation>beendet die Silence {matchers}</translation>
-    </message>
-    <message>
-        <source>logs that {receiver} was notified[ about {group}]</source>
-        <translation>notiert, dass {receiver} benachrichtigt wurde[ (Gruppe {group})]</translation>
-    </message>
-    <message>
-        <source>sees {member} in the cluster</source>
-        <translation>sieht {member} im Cluster</translation>
-    </message>
-    <message>
-        <source>{member} has left the cluster</source>
-        <translation>{member} hat den Cluster verlassen</translation>
-    </message>
-    <message>
-        <source>declares {member} dead</source>
-        <translation>erklärt {member} für tot</translation>
-    </message>
-    <message>
-        <source>opened {what}</source>
-        <translation>hat {what} geöffnet</translation>
-    </message>
-    <message>
-        <source>answered {id}: {value}</source>
-        <translation>hat {id} beantwortet: {value}</translation>
-    </message>
-    <message>
-        <source>step “{title}” begins</source>
-        <translation>Schritt „{title}“ beginnt</translation>
-    </message>
-    <message>
-        <source>step “{title}” is done</source>
-        <translation>Schritt „{title}“ ist fertig</translation>
-    </message>
-    <message>
-        <source>check “{title}”: {verdict}</source>
-        <translation>Prüfung „{title}“: {verdict}</translation>
-    </message>
-    <message>
-        <source>the cluster is ready</source>
-        <translation>der Cluster ist bereit</translation>
-    </message>
-    <message>
-        <source>the lab runs at {pace}</source>
-        <translation>das Lab läuft mit {pace}</translation>
-    </message>
-    <message>
-        <source>finished: {verdict}[, {score} points]</source>
-        <translation>fertig: {verdict}[, {score} Punkte]</translation>
-    </message>
-    <message>
-        <source>first notification</source>
-        <translation>erste Benachrichtigung</translation>
-    </message>
-    <message>
-        <source>the first notification of this group</source>
-        <translation>die erste Benachrichtigung dieser Gruppe</translation>
-    </message>
-    <message>
-        <source>new alerts in the group</source>
-        <translation>neue Alarme in der Gruppe</translation>
-    </message>
-    <message>
-        <source>an alert fires that the receiver does not know about</source>
-        <translation>ein Alarm feuert, von dem der Empfänger noch nichts weiß</translation>
-    </message>
-    <message>
-        <source>new resolved alerts in the group</source>
-        <translation>weitere Alarme der Gruppe sind resolved</translation>
-    </message>
-    <message>
-        <source>an alert of the group is resolved</source>
-        <translation>ein Alarm der Gruppe ist resolved</translation>
-    </message>
-    <message>
-        <source>all alerts resolved</source>
-        <translation>alle Alarme resolved</translation>
-    </message>
-    <message>
-        <source>all alerts of the group are resolved</source>
-        <translation>alle Alarme der Gruppe sind resolved</translation>
-    </message>
-    <message>
-        <source>repeat interval elapsed</source>
-        <translation>repeat_interval abgelaufen</translation>
-    </message>
-    <message>
-        <source>gossip not settled</source>
-        <translation>Cluster noch nicht bereit</translation>
-    </message>
-    <message>
-        <source>inhibited</source>
-        <translation>unterdrückt</translation>
-    </message>
-    <message>
-        <source>inhibited by another alert</source>
-        <translation>von einem anderen Alarm unterdrückt</translation>
-    </message>
-    <message>
-        <source>an inhibition rule</source>
-        <translation>einer Inhibition-Regel</translation>
-    </message>
-    <message>
-        <source>muted by a time interval</source>
-        <translation>stumm wegen eines Zeitintervalls</translation>
-    </message>
-    <message>
-        <source>a time interval of its route</source>
-        <translation>eines Zeitintervalls seiner Route</translation>
-    </message>
-    <message>
-        <source>silenced</source>
-        <translation>stummgeschaltet</translation>
-    </message>
-    <message>
-        <source>a silence</source>
-        <translation>einer Silence</translation>
-    </message>
-    <message>
-        <source>deduplicated, a peer has sent it</source>
-        <translation>dedupliziert, ein Peer hat schon benachrichtigt</translation>
-    </message>
-    <message>
-        <source>already notified</source>
-        <translation>schon benachrichtigt</translation>
-    </message>
-    <message>
-        <source>nothing to send</source>
-        <translation>nichts zu senden</translation>
-    </message>
-    <message>
-        <source>sending failed</source>
-        <translation>Senden gescheitert</translation>
-    </message>
-    <message>
-        <source>the receiver has no integrations</source>
-        <translation>der Empfänger hat keine Integrationen</translation>
-    </message>
-    <message>
-        <source>a receiver without integrations</source>
-        <translation>eines Empfängers ohne Integrationen</translation>
-    </message>
-    <message>
-        <source>the flush&apos;s time ran out</source>
-        <translation>die Zeit des Flushs war um</translation>
-    </message>
-    <message>
-        <source>canceled by a reload or a shutdown</source>
-        <translation>durch Neuladen oder Stoppen abgebrochen</translation>
-    </message>
-    <message>
-        <source>interrupted</source>
-        <translation>unterbrochen</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Starten</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stoppen</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>Fortsetzen</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>Anhalten</translation>
-    </message>
-    <message>
-        <source>Kill</source>
-        <translation>Abschießen</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>Neu starten</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Neu laden</translation>
-    </message>
-    <message>
-        <source>Wipe disk</source>
-        <translation>Platte löschen</translation>
-    </message>
-    <message>
-        <source>Set clock</source>
-        <translation>Uhr stellen</translation>
-    </message>
-    <message>
-        <source>Change file</source>
-        <translation>Datei ändern</translation>
-    </message>
-    <message>
-        <source>Change flags</source>
-        <translation>Flags ändern</translation>
-    </message>
-    <message>
-        <source>Cut</source>
-        <translation>Trennen</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Verbinden</translation>
-    </message>
-    <message>
-        <source>cut the link from {from} to {to}</source>
-        <translation>die Verbindung von {from} zu {to} getrennt</translation>
-    </message>
-    <message>
-        <source>degraded the link from {from} to {to}</source>
-        <translation>die Verbindung von {from} zu {to} verschlechtert</translation>
-    </message>
-    <message>
-        <source>reloaded %1</source>
-        <translation>%1 neu geladen</translation>
-    </message>
-    <message>
-        <source>started {node}</source>
-        <translation>{node} gestartet</translation>
-    </message>
-    <message>
-        <source>added {node}</source>
-        <translation>{node} hinzugefügt</translation>
-    </message>
-    <message>
-        <source>removed {node}</source>
-        <translation>{node} entfernt</translation>
-    </message>
-    <message>
-        <source>restored {node}</source>
-        <translation>{node} zurückgeholt</translation>
-    </message>
-    <message>
-        <source>stopped {node}</source>
-        <translation>{node} gestoppt</translation>
-    </message>
-    <message>
-        <source>killed {node}</source>
-        <translation>{node} abgeschossen</translation>
-    </message>
-    <message>
-        <source>paused {node}</source>
-        <translation>{node} angehalten</translation>
-    </message>
-    <message>
-        <source>resumed {node}</source>
-        <translation>{node} fortgesetzt</translation>
-    </message>
-    <message>
-        <source>wiped the disk of {node}</source>
-        <translation>die Platte von {node} gelöscht</translation>
-    </message>
-    <message>
-        <source>set the clock of {node}</source>
-        <translation>die Uhr von {node} verstellt</translation>
-    </message>
-    <message>
-        <source>changed the flags of {node}</source>
-        <translation>die Flags von {node} geändert</translation>
-    </message>
-    <message>
-        <source>answered “{value}”</source>
-        <translation>„{value}“ geantwortet</translation>
-    </message>
-    <message>
-        <source>changed {file} of {node}</source>
-        <translation>{file} von {node} geändert</translation>
-    </message>
-    <message>
-        <source>You %1.</source>
-        <comment>started prometheus-1</comment>
-        <translation>Du hast %1.</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 und %2</translation>
-    </message>
-    <message>
-        <source>What you had to find out: the lab had %1.</source>
-        <translation>Was du herausfinden solltest: Das Lab hatte %1.</translation>
-    </message>
-    <message>
-        <source>the first step begins</source>
-        <comment>waits until</comment>
-        <translation>der erste Schritt beginnt</translation>
-    </message>
-    <message>
-        <source>%1 answers</source>
-        <comment>waits until</comment>
-        <translation>%1 antwortet</translation>
-    </message>
-    <message>
-        <source>%1 (this takes longer than expected)</source>
-        <comment>waits until</comment>
-        <translation>%1 (das dauert länger als erwartet)</translation>
-    </message>
-    <message>
-        <source>killed by you, %1</source>
-        <translation>von dir abgeschossen, %1</translation>
-    </message>
-    <message>
-        <source>killed by the lab, %1</source>
-        <translation>vom Lab abgeschossen, %1</translation>
-    </message>
-    <message>
-        <source>paused by you, %1</source>
-        <translation>von dir angehalten, %1</translation>
-    </message>
-    <message>
-        <source>paused by the lab, %1</source>
-        <translation>vom Lab angehalten, %1</translation>
-    </message>
-    <message>
-        <source>stopped by you, %1</source>
-        <translation>von dir gestoppt, %1</translation>
-    </message>
-    <message>
-        <source>stopped by the lab, %1</source>
-        <translation>vom Lab gestoppt, %1</translation>
-    </message>
-    <message>
-        <source>cut by you, %1</source>
-        <translation>von dir getrennt, %1</translation>
-    </message>
-    <message>
-        <source>cut by the lab, %1</source>
-        <translation>vom Lab getrennt, %1</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>startet</translation>
-    </message>
-    <message>
-        <source>stopping</source>
-        <translation>stoppt</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>nicht gestartet</translation>
-    </message>
-    <message>
-        <source>did not start: %1</source>
-        <translation>nicht gestartet: %1</translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <translation>bereit</translation>
-    </message>
-    <message numerus="yes">
-        <source>ready, %1 of %n peer|ready, %1 of %n peers</source>
-        <translation>
-            <numerusform>bereit, %1 von %n Peer</numerusform>
-            <numerusform>bereit, %1 von %n Peers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>settling, %1 of %n peer|settling, %1 of %n peers</source>
-        <translation>
-            <numerusform>noch nicht bereit, %1 von %n Peer</numerusform>
-            <numerusform>noch nicht bereit, %1 von %n Peers</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>waits %1 s, %2 left</source>
-        <translation>wartet %1 s, noch %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>sent %n notification|sent %n notifications</source>
-        <translation>
-            <numerusform>%n Benachrichtigung gesendet</numerusform>
-            <numerusform>%n Benachrichtigungen gesendet</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert|%n alerts</source>
-        <translation>
-            <numerusform>%n Alarm</numerusform>
-            <numerusform>%n Alarme</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n silence|%n silences</source>
-        <translation>
-            <numerusform>%n Silence</numerusform>
-            <numerusform>%n Silences</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n target up|%1 of %n targets up</source>
-        <translation>
-            <numerusform>%1 von %n Target erreichbar</numerusform>
-            <numerusform>%1 von %n Targets erreichbar</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pending for %1 s</source>
-        <comment>alerts</comment>
-        <translation>
-            <numerusform>%n pending seit %1 s</numerusform>
-            <numerusform>%n pending seit %1 s</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 sends %2 to %3</source>
-        <translation>%1 sendet %2 an %3</translation>
-    </message>
-    <message>
-        <source>%1 notifies %2</source>
-        <translation>%1 benachrichtigt %2</translation>
-    </message>
-    <message>
-        <source>%1: yes</source>
-        <comment>a check</comment>
-        <translation>%1: ja</translation>
-    </message>
-    <message>
-        <source>%1: no</source>
-        <comment>a check</comment>
-        <translation>%1: nein</translation>
-    </message>
-    <message>
-        <source>line %1: </source>
-        <translation>Zeile %1: </translation>
-    </message>
-    <message>
-        <source>an alert needs at least one label</source>
-        <translation>ein Alarm braucht mindestens ein Label</translation>
-    </message>
-    <message>
-        <source>the file is larger than %1 MiB</source>
-        <translation>die Datei ist größer als %1 MiB</translation>
-    </message>
-    <message>
-        <source>the file is larger than %1 kB</source>
-        <translation>die Datei ist größer als %1 kB</translation>
-    </message>
-    <message>
-        <source>round “{title}” begins</source>
-        <translation>Runde „{title}“ beginnt</translation>
-    </message>
-    <message>
-        <source>%1 is taken by another program; not published</source>
-        <translation>%1 wird von einem anderen Programm verwendet; nicht veröffentlicht</translation>
-    </message>
-    <message>
-        <source>%1 is taken by another program; published on %2 instead</source>
-        <translation>%1 wird von einem anderen Programm verwendet; stattdessen auf %2 veröffentlicht</translation>
-    </message>
-    <message>
-        <source>port %1 is taken by another program on every address of this machine; %2 listens on %3 instead</source>
-        <translation>Port %1 wird auf jeder Adresse dieses Rechners von einem anderen Programm verwendet; %2 lauscht stattdessen auf %3</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a node, and what it tells</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1 so far.</source>
-        <translation>Bisher %1.</translation>
-    </message>
-    <message>
-        <source>“%1” was never checked, because the event that starts it did not happen</source>
-        <translation>„%1“ wurde nie geprüft, weil das Ereignis ausblieb, mit dem die Prüfung beginnt</translation>
-    </message>
-    <message>
-        <source>The solution took too long.</source>
-        <translation>Die Lösung dauerte zu lange.</translation>
-    </message>
-    <message>
-        <source>stays quiet</source>
-        <translation>sendet nichts</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n older alert|%n older alerts</source>
-        <translation>
-            <numerusform>%n älterer Alarm</numerusform>
-            <numerusform>%n ältere Alarme</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert firing|%n alerts firing</source>
-        <translation>
-            <numerusform>%n Alarm firing</numerusform>
-            <numerusform>%n Alarme firing</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert pending|%n alerts pending</source>
-        <translation>
-            <numerusform>%n Alarm pending</numerusform>
-            <numerusform>%n Alarme pending</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>received %n</source>
-        <comment>notifications</comment>
-        <translation>
-            <numerusform>%n empfangen</numerusform>
-            <numerusform>%n empfangen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the lab</source>
-        <comment>by whom</comment>
-        <translation>das Lab</translation>
-    </message>
-    <message>
-        <source>position 0</source>
-        <translation>Position 0</translation>
-    </message>
-    <message>
-        <source>positions 0 to %1</source>
-        <translation>Positionen 0 bis %1</translation>
-    </message>
-    <message>
-        <source>restored</source>
-        <translation>wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>configuration reloaded</source>
-        <translation>Konfiguration neu geladen</translation>
-    </message>
-    <message>
-        <source>reload refused</source>
-        <translation>Neuladen abgelehnt</translation>
-    </message>
-    <message>
-        <source>restored the link from {from} to {to}</source>
-        <translation>die Verbindung von {from} zu {to} wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>started[ by {by}]</source>
-        <translation>gestartet[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>stopped[ by {by}]</source>
-        <translation>gestoppt[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>killed[ by {by}]</source>
-        <translation>abgeschossen[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>paused[ by {by}]</source>
-        <translation>angehalten[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>resumed[ by {by}]</source>
-        <translation>fortgesetzt[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>disk wiped[ by {by}]</source>
-        <translation>Platte gelöscht[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>clock {by_seconds} s off[ by {by}]</source>
-        <translation>Uhr um {by_seconds} s verstellt[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>did not start</source>
-        <translation>nicht gestartet</translation>
-    </message>
-    <message>
-        <source>{state}[ by {by}]</source>
-        <translation>{state}[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>{reload_result}</source>
-        <translation>{reload_result}</translation>
-    </message>
-    <message>
-        <source>added[ by {by}]</source>
-        <translation>hinzugefügt[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>removed[ by {by}]</source>
-        <translation>entfernt[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>restored[ by {by}]</source>
-        <translation>wiederhergestellt[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>new {file}[ by {by}]</source>
-        <translation>neue {file}[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>new flags[ by {by}]</source>
-        <translation>neue Flags[ durch {by}]</translation>
-    </message>
-    <message>
-        <source>{host} is up</source>
-        <translation>{host} ist erreichbar</translation>
-    </message>
-    <message>
-        <source>{host} is down</source>
-        <translation>{host} ist ausgefallen</translation>
-    </message>
-    <message>
-        <source>pending</source>
-        <translation>pending</translation>
-    </message>
-    <message>
-        <source>firing</source>
-        <translation>firing</translation>
-    </message>
-    <message>
-        <source>resolved</source>
-        <translation>resolved</translation>
-    </message>
-    <message>
-        <source>loses samples</source>
-        <translation>verliert Messwerte</translation>
-    </message>
-    <message>
-        <source>cannot send to {to}</source>
-        <translation>kann nicht an {to} senden</translation>
-    </message>
-    <message>
-        <source>sends to {to} again</source>
-        <translation>sendet wieder an {to}</translation>
-    </message>
-    <message>
-        <source>refuses samples from {from}</source>
-        <translation>lehnt Messwerte von {from} ab</translation>
-    </message>
-    <message>
-        <source>group waits {group_span}</source>
-        <translation>Gruppe wartet {group_span}</translation>
-    </message>
-    <message>
-        <source>waits for {turns_before}</source>
-        <translation>wartet auf {turns_before}</translation>
-    </message>
-    <message>
-        <source>{decided}: {reason_in_short}</source>
-        <translation>{decided}: {reason_in_short}</translation>
-    </message>
-    <message>
-        <source>notifies {to}</source>
-        <translation>benachrichtigt {to}</translation>
-    </message>
-    <message>
-        <source>could not notify {to}</source>
-        <translation>konnte {to} nicht benachrichtigen</translation>
-    </message>
-    <message>
-        <source>notified by {from}</source>
-        <translation>benachrichtigt von {from}</translation>
-    </message>
-    <message>
-        <source>new silence</source>
-        <translation>neue Silence</translation>
-    </message>
-    <message>
-        <source>silence changed</source>
-        <translation>Silence geändert</translation>
-    </message>
-    <message>
-        <source>{silence_now}</source>
-        <translation>{silence_now}</translation>
-    </message>
-    <message>
-        <source>{member} answers again</source>
-        <translation>{member} antwortet wieder</translation>
-    </message>
-    <message>
-        <source>{member} does not answer</source>
-        <translation>{member} antwortet nicht</translation>
-    </message>
-    <message>
-        <source>%1 towards %2</source>
-        <comment>cut, alertmanager-2</comment>
-        <translation>%1 in Richtung %2</translation>
-    </message>
-    <message>
-        <source>%1 for %2</source>
-        <comment>an alert, and where</comment>
-        <translation>%1 für %2</translation>
-    </message>
-    <message>
-        <source>%1 is down</source>
-        <translation>%1 ist ausgefallen</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>app-1 is down: pending</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1: resolved</source>
-        <comment>notifies webhook</comment>
-        <translation>%1: resolved</translation>
-    </message>
-    <message>
-        <source>%1, attempt %2</source>
-        <translation>%1, Versuch %2</translation>
-    </message>
-    <message>
-        <source>%1: reminder</source>
-        <comment>notifies webhook</comment>
-        <translation>%1: Erinnerung</translation>
-    </message>
-    <message>
-        <source>evaluation</source>
-        <translation>Auswertung</translation>
-    </message>
-    <message>
-        <source>scrape</source>
-        <translation>Scrape</translation>
-    </message>
-    <message>
-        <source>wait for the peer</source>
-        <translation>Warten auf den Peer</translation>
-    </message>
-    <message>
-        <source>wait for the cluster</source>
-        <translation>Warten auf den Cluster</translation>
-    </message>
-    <message>
-        <source>start delay</source>
-        <translation>Startverzögerung</translation>
-    </message>
-    <message>
-        <source>delivery</source>
-        <translation>Zustellung</translation>
-    </message>
-    <message>
-        <source>group wait</source>
-        <translation>Wartezeit der Gruppe</translation>
-    </message>
-    <message>
-        <source>group interval</source>
-        <translation>Gruppenintervall</translation>
-    </message>
-    <message>
-        <source>write labels as name=&quot;value&quot;</source>
-        <translation>schreib Labels als name=&quot;value&quot;</translation>
-    </message>
-    <message>
-        <source>a label needs one exact value: </source>
-        <translation>ein Label braucht genau einen Wert: </translation>
-    </message>
-    <message>
-        <source>must be greater than zero</source>
-        <translation>muss größer als null sein</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a time. Write a lab time such as 01:48, or a Unix time</source>
-        <translation>&quot;%1&quot; ist keine Zeit. Schreib eine Lab-Zeit wie 01:48 oder eine Unix-Zeit</translation>
-    </message>
-    <message>
-        <source>%3 sent the last notification to %1 at %2.</source>
-        <translation>%3 hat die letzte Benachrichtigung um %2 an %1 gesendet.</translation>
-    </message>
-    <message>
-        <source>%1 received the last notification at %2.</source>
-        <translation>%1 hat die letzte Benachrichtigung um %2 bekommen.</translation>
-    </message>
-    <message>
-        <source>%3 sent one notification to %1, at %2.</source>
-        <translation>%3 hat eine Benachrichtigung an %1 gesendet, um %2.</translation>
-    </message>
-    <message>
-        <source>%1 received one notification, at %2.</source>
-        <translation>%1 hat eine Benachrichtigung bekommen, um %2.</translation>
-    </message>
-    <message>
-        <source>A notification log keeps only the last notification of each group. To see more, add the log files.</source>
-        <translation>Ein Benachrichtigungsprotokoll enthält nur die letzte Benachrichtigung jeder Gruppe. Füg die Logdateien hinzu, um mehr zu sehen.</translation>
-    </message>
-    <message>
-        <source>There was no second notification.</source>
-        <translation>Es gab keine zweite Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>this is not a file</source>
-        <translation>das ist keine Datei</translation>
-    </message>
-    <message>
-        <source>this is not a text file</source>
-        <translation>das ist keine Textdatei</translation>
-    </message>
-    <message>
-        <source>a reminder, because repeat_interval has passed</source>
-        <translation>eine Erinnerung, denn repeat_interval ist abgelaufen</translation>
-    </message>
-    <message>
-        <source>the cluster has not settled yet</source>
-        <translation>der Cluster ist noch nicht bereit</translation>
-    </message>
-    <message>
-        <source>a cluster that had not settled yet</source>
-        <translation>eines Clusters, der noch nicht bereit war</translation>
-    </message>
-    <message>
-        <source>the route is muted at this time</source>
-        <translation>die Route ist gerade stumm</translation>
-    </message>
-    <message>
-        <source>outside the active time</source>
-        <translation>außerhalb der aktiven Zeit</translation>
-    </message>
-    <message>
-        <source>outside the active time of its route</source>
-        <translation>außerhalb der aktiven Zeit seiner Route</translation>
-    </message>
-    <message>
-        <source>still waiting for its turn</source>
-        <translation>wartet noch, bis er an der Reihe ist</translation>
-    </message>
-    <message>
-        <source>it was still waiting for its turn</source>
-        <translation>er wartete noch, bis er an der Reihe war</translation>
-    </message>
-    <message>
-        <source>a peer&apos;s entry in the notification log</source>
-        <translation>des Eintrags eines Peers im Benachrichtigungsprotokoll</translation>
-    </message>
-    <message>
-        <source>it has already notified the receiver</source>
-        <translation>er hat den Empfänger schon benachrichtigt</translation>
-    </message>
-    <message>
-        <source>its own entry in the notification log</source>
-        <translation>des eigenen Eintrags im Benachrichtigungsprotokoll</translation>
-    </message>
-    <message>
-        <source>alerts that were already resolved</source>
-        <translation>Alarmen, die schon resolved waren</translation>
-    </message>
-    <message>
-        <source>the receiver did not accept it</source>
-        <translation>der Empfänger hat sie nicht angenommen</translation>
-    </message>
-    <message>
-        <source>queue full</source>
-        <translation>Warteschlange voll</translation>
-    </message>
-    <message>
-        <source>the gossip queue is full</source>
-        <translation>die Gossip-Warteschlange ist voll</translation>
-    </message>
-    <message>
-        <source>refused, the next flush tries again</source>
-        <translation>abgelehnt, der nächste Flush versucht es wieder</translation>
-    </message>
-    <message>
-        <source>the receiver refused it, so the next flush tries again</source>
-        <translation>der Empfänger hat sie abgelehnt, also versucht es der nächste Flush wieder</translation>
-    </message>
-    <message>
-        <source>no attempt succeeded in time</source>
-        <translation>kein Versuch gelang rechtzeitig</translation>
-    </message>
-    <message>
-        <source>Not judged: this machine was too slow for %1 and fell %2 behind. Try again at %3.</source>
-        <translation>Nicht bewertet: Dieser Rechner war zu langsam für %1 und %2 im Rückstand. Versuch es noch einmal mit %3.</translation>
-    </message>
-    <message>
-        <source>Not judged: this machine was too slow and fell %1 behind. Try again when it is less busy.</source>
-        <translation>Nicht bewertet: Dieser Rechner war zu langsam und %1 im Rückstand. Versuch es noch einmal, wenn er weniger zu tun hat.</translation>
-    </message>
-    <message>
-        <source>It came too early, after %1. It was expected between %2 and %3.</source>
-        <translation>Es kam zu früh, nach %1. Erwartet war es zwischen %2 und %3.</translation>
-    </message>
-    <message>
-        <source>It came too late, after %1. It was expected between %2 and %3.</source>
-        <translation>Es kam zu spät, nach %1. Erwartet war es zwischen %2 und %3.</translation>
-    </message>
-    <message>
-        <source>It came too late, after %1. It was expected within %3.</source>
-        <translation>Es kam zu spät, nach %1. Erwartet war es binnen %3.</translation>
-    </message>
-    <message>
-        <source>%1 so far, which is right. Another one would be too many.</source>
-        <translation>Bisher %1, und das ist richtig. Eine weitere wäre zu viel.</translation>
-    </message>
-    <message>
-        <source>They came %1 apart. Expected: %2 to %3.</source>
-        <translation>Zwischen ihnen lagen %1. Erwartet: %2 bis %3.</translation>
-    </message>
-    <message>
-        <source>They came %1 apart. Expected: at most %3.</source>
-        <translation>Zwischen ihnen lagen %1. Erwartet: höchstens %3.</translation>
-    </message>
-    <message>
-        <source>%1, but this check needs it.</source>
-        <comment>prometheus-1 is stopped</comment>
-        <translation>%1, aber diese Prüfung braucht ihn.</translation>
-    </message>
-    <message>
-        <source>%1 was killed</source>
-        <translation>%1 wurde abgeschossen</translation>
-    </message>
-    <message>
-        <source>The lab could not solve this step. The step starts again. %1</source>
-        <translation>Das Lab konnte diesen Schritt nicht lösen. Der Schritt beginnt noch einmal. %1</translation>
-    </message>
-    <message>
-        <source>degraded</source>
-        <translation>verschlechtert</translation>
-    </message>
-    <message>
-        <source>degraded by you, %1</source>
-        <translation>von dir verschlechtert, %1</translation>
-    </message>
-    <message>
-        <source>degraded by the lab, %1</source>
-        <translation>vom Lab verschlechtert, %1</translation>
-    </message>
-    <message>
-        <source>The lab cannot start: %1</source>
-        <translation>Das Lab kann nicht starten: %1</translation>
-    </message>
-    <message>
-        <source>simulated: not reachable from outside</source>
-        <translation>simuliert: von außen nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>not part of the lab</source>
-        <translation>nicht aus diesem Lab</translation>
-    </message>
-    <message>
-        <source>%1 sends a silence to %2</source>
-        <translation>%1 sendet eine Silence an %2</translation>
-    </message>
-    <message>
-        <source>%1 sends its notification log to %2</source>
-        <translation>%1 sendet sein Benachrichtigungsprotokoll an %2</translation>
-    </message>
-    <message>
-        <source>Starts the node with the data on its disk.</source>
-        <translation>Startet den Knoten mit den Daten auf seiner Platte.</translation>
-    </message>
-    <message>
-        <source>Shuts the node down: it leaves its cluster and saves its data.</source>
-        <translation>Fährt den Knoten herunter: Er verlässt seinen Cluster und speichert seine Daten.</translation>
-    </message>
-    <message>
-        <source>Lets the node continue where it was paused.</source>
-        <translation>Lässt den Knoten dort weiterlaufen, wo er angehalten wurde.</translation>
-    </message>
-    <message>
-        <source>Freezes the node. Its connections stay open.</source>
-        <translation>Friert den Knoten ein. Seine Verbindungen bleiben offen.</translation>
-    </message>
-    <message>
-        <source>Stops the node and starts it again.</source>
-        <translation>Stoppt den Knoten und startet ihn wieder.</translation>
-    </message>
-    <message>
-        <source>Loads the configuration again. If it has errors, the node keeps the old one.</source>
-        <translation>Lädt die Konfiguration neu. Hat sie Fehler, behält der Knoten die alte.</translation>
-    </message>
-    <message>
-        <source>Deletes everything that the node has stored.</source>
-        <translation>Löscht alles, was der Knoten gespeichert hat.</translation>
-    </message>
-    <message>
-        <source>Sets the node&apos;s clock forward or back.</source>
-        <translation>Stellt die Uhr des Knotens vor oder zurück.</translation>
-    </message>
-    <message>
-        <source>Changes a file of the node. A reload or a restart loads it.</source>
-        <translation>Ändert eine Datei des Knotens. Neuladen oder Neustart lädt sie.</translation>
-    </message>
-    <message>
-        <source>Changes the flags of the node. They apply after a restart.</source>
-        <translation>Ändert die Flags des Knotens. Sie gelten nach einem Neustart.</translation>
-    </message>
-    <message>
-        <source>Blocks all traffic between two nodes.</source>
-        <translation>Blockiert den gesamten Verkehr zwischen zwei Knoten.</translation>
-    </message>
-    <message>
-        <source>Restores the link between two nodes.</source>
-        <translation>Stellt die Verbindung zwischen zwei Knoten wieder her.</translation>
-    </message>
-    <message>
-        <source>Degrade</source>
-        <translation>Verschlechtern</translation>
-    </message>
-    <message>
-        <source>Cuts the link in one direction, or delays, loses or duplicates its packets.</source>
-        <translation>Trennt die Verbindung in einer Richtung, oder verzögert, verliert oder verdoppelt ihre Pakete.</translation>
-    </message>
-    <message>
-        <source>The translation of this lab has a mistake, so you see the English text: %1</source>
-        <translation>Die Übersetzung dieses Labs hat einen Fehler, darum siehst du den englischen Text: %1</translation>
-    </message>
-    <message>
-        <source>A language model has translated this lab.</source>
-        <translation>Ein Sprachmodell hat dieses Lab übersetzt.</translation>
-    </message>
-    <message>
-        <source>To try again, fix the mistake and press “%1”. All rounds start over.</source>
-        <translation>Für einen neuen Versuch behebe den Fehler und drücke „%1“. Alle Runden beginnen neu.</translation>
-    </message>
-    <message>
-        <source>the clock starts</source>
-        <translation>die Zeit läuft</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>bestanden</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>gescheitert</translation>
-    </message>
-    <message>
-        <source>not decided yet</source>
-        <translation>noch offen</translation>
-    </message>
-    <message>
-        <source>learns that the silence has expired</source>
-        <translation>erfährt, dass die Silence beendet ist</translation>
-    </message>
-    <message>
-        <source>receives the silence</source>
-        <translation>bekommt die Silence</translation>
-    </message>
-    <message>
-        <source>is ready</source>
-        <translation>ist bereit</translation>
-    </message>
-    <message>
-        <source>is resumed[ by {by}]</source>
-        <translation>wird fortgesetzt[ von {by}]</translation>
-    </message>
-    <message>
-        <source>has a clock that is {by_seconds} s off[, set by {by}]</source>
-        <translation>hat eine um {by_seconds} s falsche Uhr[, verstellt von {by}]</translation>
-    </message>
-    <message>
-        <source>reloads its configuration[: {error}]</source>
-        <translation>lädt seine Konfiguration neu[: {error}]</translation>
-    </message>
-    <message>
-        <source>is removed from the cluster[ by {by}]</source>
-        <translation>wird aus dem Cluster entfernt[ von {by}]</translation>
-    </message>
-    <message>
-        <source>is back in the cluster[, restored by {by}]</source>
-        <translation>ist zurück im Cluster[, zurückgeholt von {by}]</translation>
-    </message>
-    <message>
-        <source>has a new {file}[ from {by}], not loaded yet</source>
-        <translation>hat eine neue Datei {file}[ von {by}], noch nicht geladen</translation>
-    </message>
-    <message>
-        <source>has new flags[ from {by}] for its next start</source>
-        <translation>hat neue Flags[ von {by}] für den nächsten Start</translation>
-    </message>
-    <message>
-        <source>forwards a request from {from} to {to}</source>
-        <translation>leitet eine Anfrage von {from} an {to} weiter</translation>
-    </message>
-    <message>
-        <source>has restored {series} series from its write-ahead log</source>
-        <translation>hat {series} Reihen aus dem Write-Ahead-Log wiederhergestellt</translation>
-    </message>
-    <message>
-        <source>found damage in its write-ahead log and removed everything after it[: {error}]</source>
-        <translation>hat einen Schaden im Write-Ahead-Log gefunden und alles danach entfernt[: {error}]</translation>
-    </message>
-    <message>
-        <source>discovers {targets} through {source}, for the job {job}</source>
-        <translation>entdeckt {targets} über {source}, für den Job {job}</translation>
-    </message>
-    <message>
-        <source>{source} no longer lists {targets}, for the job {job}</source>
-        <translation>{source} nennt {targets} nicht mehr, für den Job {job}</translation>
-    </message>
-    <message>
-        <source>could not get targets from {source}, and keeps the known ones[: {error}]</source>
-        <translation>konnte von {source} keine Targets bekommen und behält die bekannten[: {error}]</translation>
-    </message>
-    <message>
-        <source>scraped {to}[: {samples}]</source>
-        <translation>hat {to} gescrapt[: {samples}]</translation>
-    </message>
-    <message>
-        <source>never fired</source>
-        <translation>hat nie gefeuert</translation>
-    </message>
-    <message>
-        <source>sends {alerts} to {to}[: {alertname}]</source>
-        <translation>sendet {alerts} an {to}[: {alertname}]</translation>
-    </message>
-    <message>
-        <source>{to} accepted {alerts}</source>
-        <translation>{to} hat {alerts} angenommen</translation>
-    </message>
-    <message>
-        <source>{to} did not accept {alerts}[: {why}][: {error}]</source>
-        <translation>{to} hat {alerts} nicht angenommen[: {why}][: {error}]</translation>
-    </message>
-    <message>
-        <source>no Alertmanager received {alerts}[ ({alertname})][: {why}]</source>
-        <translation>kein Alertmanager hat {alerts} bekommen[ ({alertname})][: {why}]</translation>
-    </message>
-    <message>
-        <source>no Alertmanager accepts its alerts</source>
-        <translation>kein Alertmanager nimmt seine Alarme an</translation>
-    </message>
-    <message>
-        <source>sends {samples} to {to}[, attempt {attempt}]</source>
-        <translation>sendet {samples} an {to}[, Versuch {attempt}]</translation>
-    </message>
-    <message>
-        <source>{to} accepted {samples}</source>
-        <translation>{to} hat {samples} angenommen</translation>
-    </message>
-    <message>
-        <source>{to} did not accept {samples}: {error}. Next attempt in {again} s</source>
-        <translation>{to} hat {samples} nicht angenommen: {error}. Nächster Versuch in {again} s</translation>
-    </message>
-    <message>
-        <source>loses {samples}, because {to} refuses them for good: {error}</source>
-        <translation>verliert {samples}, weil {to} sie endgültig ablehnt: {error}</translation>
-    </message>
-    <message>
-        <source>cannot send to {to}: {error}. New samples wait in the write-ahead log</source>
-        <translation>kann nicht an {to} senden: {error}. Neue Messwerte warten im Write-Ahead-Log</translation>
-    </message>
-    <message>
-        <source>changes its parallel requests to {to} from {before} to {shards}</source>
-        <translation>sendet an {to} jetzt {shards} statt {before} Anfragen gleichzeitig</translation>
-    </message>
-    <message>
-        <source>stores {samples} from {from}</source>
-        <translation>speichert {samples} von {from}</translation>
-    </message>
-    <message>
-        <source>ignores {samples} from {replica}, because {elected} is elected</source>
-        <translation>ignoriert {samples} von {replica}, denn {elected} ist gewählt</translation>
-    </message>
-    <message>
-        <source>now accepts samples from {replica}[, after {silence} s without {before}]</source>
-        <translation>nimmt jetzt die Messwerte von {replica} an[, nach {silence} s ohne {before}]</translation>
-    </message>
-    <message>
-        <source>accepts samples from {replica}</source>
-        <translation>nimmt Messwerte von {replica} an</translation>
-    </message>
-    <message>
-        <source>received {alertname}[ for {instance}][ from {from}]: {status}</source>
-        <translation>bekam {alertname}[ für {instance}][ von {from}]: {status}</translation>
-    </message>
-    <message>
-        <source>updated {alertname}[ for {instance}], which it already had</source>
-        <translation>hat {alertname}[ für {instance}] aktualisiert, den es schon kannte</translation>
-    </message>
-    <message>
-        <source>{to} accepted the notification[: {status}][, {reason}]</source>
-        <translation>{to} hat die Benachrichtigung angenommen[: {status}][, {reason}]</translation>
-    </message>
-    <message>
-        <source>created a silence on {node}</source>
-        <translation>auf {node} eine Silence angelegt</translation>
-    </message>
-    <message>
-        <source>changes the silence {id}[: {matchers}]</source>
-        <translation>ändert die Silence {id}[: {matchers}]</translation>
-    </message>
-    <message>
-        <source>expired a silence on {node}</source>
-        <translation>auf {node} eine Silence beendet</translation>
-    </message>
-    <message>
-        <source>silence expired</source>
-        <translation>Silence beendet</translation>
-    </message>
-    <message>
-        <source>receives a silence by gossip, now {state}</source>
-        <translation>bekommt per Gossip eine Silence, jetzt {state}</translation>
-    </message>
-    <message>
-        <source>learns by gossip from {from} that {receiver} was notified[ about {group}]</source>
-        <translation>erfährt per Gossip von {from}, dass {receiver} benachrichtigt wurde[ (Gruppe {group})]</translation>
-    </message>
-    <message>
-        <source>sends {message} by gossip to {to}[ about {about}][, {bytes} bytes][ by {transport}]</source>
-        <translation>sendet {message} per Gossip an {to}[ über {about}][, {bytes} Bytes][ per {transport}]</translation>
-    </message>
-    <message>
-        <source>receives {message} by gossip from {from}[ about {about}][, {bytes} bytes][ by {transport}]</source>
-        <translation>bekommt {message} per Gossip von {from}[ über {about}][, {bytes} Bytes][ per {transport}]</translation>
-    </message>
-    <message>
-        <source>{message} is too large for UDP[ ({bytes} bytes)], so it is sent by TCP[ to {members}]</source>
-        <translation>{message} ist zu groß für UDP[ ({bytes} Bytes)] und geht deshalb per TCP[ an {members}]</translation>
-    </message>
-    <message>
-        <source>{message} is not sent by gossip[: {reason}]</source>
-        <translation>{message} wird nicht per Gossip gesendet[: {reason}]</translation>
-    </message>
-    <message>
-        <source>{member} does not answer, so it is suspected</source>
-        <translation>{member} antwortet nicht und steht deshalb unter Verdacht</translation>
-    </message>
-    <message>
-        <source>{from} suspects {member}, too</source>
-        <translation>{from} verdächtigt {member} auch</translation>
-    </message>
-    <message>
-        <source>{member} says that it is alive</source>
-        <translation>{member} sagt, dass er lebt</translation>
-    </message>
-    <message>
-        <source>{theirs} uses the name of {member}, so it is ignored</source>
-        <translation>{theirs} verwendet den Namen von {member} und wird deshalb ignoriert</translation>
-    </message>
-    <message>
-        <source>has settled, with {members} in the cluster</source>
-        <translation>ist bereit, mit {members} im Cluster</translation>
-    </message>
-    <message>
-        <source>is at position {position}[ in a cluster with {members}]</source>
-        <translation>ist auf Position {position}[ in einem Cluster mit {members}]</translation>
-    </message>
-    <message>
-        <source>Cannot tell: the real programs do not say this.</source>
-        <translation>Nicht feststellbar: Die echten Programme verraten das nicht.</translation>
-    </message>
-    <message>
-        <source>Concluded from its log: it sent nothing, and a peer had told it of a notification.</source>
-        <translation>Aus seinem Log gefolgert: Er hat nichts gesendet, und ein Peer hatte ihm von einer Benachrichtigung berichtet.</translation>
-    </message>
-    <message>
-        <source>Concluded from its log: it sent nothing.</source>
-        <translation>Aus seinem Log gefolgert: Er hat nichts gesendet.</translation>
-    </message>
-    <message>
-        <source>does not answer[: {error}]</source>
-        <translation>antwortet nicht[: {error}]</translation>
-    </message>
-    <message>
-        <source>does not answer</source>
-        <translation>antwortet nicht</translation>
-    </message>
-    <message>
-        <source>answers again</source>
-        <translation>antwortet wieder</translation>
-    </message>
-    <message>
-        <source>until the start</source>
-        <translation>bis zum Start</translation>
-    </message>
-    <message>
-        <source>until the stop</source>
-        <translation>bis zum Stopp</translation>
-    </message>
-    <message>
-        <source>The cause is gone. Press “Try this step again”.</source>
-        <translation>Die Ursache ist behoben. Klick auf „Schritt wiederholen“.</translation>
-    </message>
-    <message>
-        <source>Something from an earlier step was in the way, so the lab has replayed the finished steps. You keep your points.</source>
-        <translation>Etwas aus einem früheren Schritt war im Weg. Darum hat das Lab die erledigten Schritte neu gespielt. Deine Punkte bleiben.</translation>
-    </message>
-    <message>
-        <source>%1, but this step does not ask for that.</source>
-        <comment>app-2 is stopped</comment>
-        <translation>%1, aber dieser Schritt verlangt das nicht.</translation>
-    </message>
-    <message>
-        <source>The link between %1 and %2 is cut</source>
-        <translation>Die Verbindung zwischen %1 und %2 ist getrennt</translation>
-    </message>
-    <message>
-        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
-        <translation>%1 läuft wieder, also zählt der Stopp nicht. Stoppe ihn und lass ihn gestoppt.</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>neu</translation>
-    </message>
-    <message>
-        <source>%1 added</source>
-        <translation>%1 neu</translation>
-    </message>
-    <message>
-        <source>%1 changed</source>
-        <translation>%1 geändert</translation>
-    </message>
-    <message>
-        <source>one machine</source>
-        <translation>eine Maschine</translation>
-    </message>
-    <message>
-        <source>packages and systemd</source>
-        <translation>Pakete und systemd</translation>
-    </message>
-    <message>
-        <source>plain manifests</source>
-        <translation>einfache Manifeste</translation>
-    </message>
-    <message>
-        <source>both %1</source>
-        <translation>beide %1</translation>
-    </message>
-    <message>
-        <source>all %1</source>
-        <translation>alle %1</translation>
-    </message>
-    <message>
-        <source> and </source>
-        <translation> und </translation>
-    </message>
-    <message>
-        <source>This node</source>
-        <translation>Dieser Knoten</translation>
-    </message>
-    <message>
-        <source>An Alertmanager</source>
-        <translation>Ein Alertmanager</translation>
-    </message>
-    <message>
-        <source>The flush ended before the cluster had settled.</source>
-        <translation>Der Flush endete, bevor der Cluster bereit war.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The alert is %1|All %n alerts are %1</source>
-        <comment>silenced by …</comment>
-        <translation>
-            <numerusform>Der Alarm ist %1</numerusform>
-            <numerusform>Alle %n Alarme sind %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 UTC, in %2</source>
-        <translation>%1 UTC, in %2</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 und %2 weitere</translation>
-    </message>
-    <message>
-        <source>%1 with the same %2</source>
-        <comment>labels</comment>
-        <translation>%1 (gleiches Label: %2)</translation>
-    </message>
-    <message numerus="yes">
-        <source>silenced by %n silence: %1|silenced by %n silences: %1</source>
-        <translation>
-            <numerusform>durch %n Silence stummgeschaltet: %1</numerusform>
-            <numerusform>durch %n Silences stummgeschaltet: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 silenced by %2</source>
-        <translation>%1 stummgeschaltet durch %2</translation>
-    </message>
-    <message>
-        <source>All alerts are resolved, and send_resolved is off for this integration.</source>
-        <translation>Alle Alarme sind resolved, und send_resolved ist für diese Integration aus.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Sent %n firing alert and %1 resolved: %2|Sent %n firing alerts and %1 resolved: %2</source>
-        <translation>
-            <numerusform>%n feuernden Alarm und %1 mit resolved gesendet: %2</numerusform>
-            <numerusform>%n feuernde Alarme und %1 mit resolved gesendet: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Sent %n firing alert: %2|Sent %n firing alerts: %2</source>
-        <translation>
-            <numerusform>%n feuernden Alarm gesendet: %2</numerusform>
-            <numerusform>%n feuernde Alarme gesendet: %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>flushed the group: %1%2</source>
-        <translation>Flush der Gruppe: %1%2</translation>
-    </message>
-    <message>
-        <source>, %1 resolved</source>
-        <translation>, %1 resolved</translation>
-    </message>
-    <message>
-        <source>the receiver</source>
-        <translation>der Empfänger</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <comment>a program</comment>
-        <translation>begonnen</translation>
-    </message>
-    <message>
-        <source>got %1, firing</source>
-        <translation>bekam %1, firing</translation>
-    </message>
-    <message>
-        <source>got %1, resolved</source>
-        <translation>bekam %1, resolved</translation>
-    </message>
-    <message>
-        <source>, after %1</source>
-        <translation>, nach %1</translation>
-    </message>
-    <message>
-        <source>gave up: %1</source>
-        <translation>gab auf: %1</translation>
-    </message>
-    <message>
-        <source>got the log entry of %1</source>
-        <translation>bekam den Eintrag von %1</translation>
-    </message>
-    <message>
-        <source>about </source>
-        <comment>a time</comment>
-        <translation>etwa </translation>
-    </message>
-    <message>
-        <source>less than </source>
-        <comment>a time</comment>
-        <translation>weniger als </translation>
-    </message>
-    <message>
-        <source>did not wait</source>
-        <translation>wartete nicht</translation>
-    </message>
-    <message>
-        <source>waited only %1%2 for its turn</source>
-        <translation>wartete nur %1%2, bis er an der Reihe war</translation>
-    </message>
-    <message>
-        <source>waited %1%2 for its turn</source>
-        <translation>wartete %1%2, bis er an der Reihe war</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 did not see %3 in its cluster.</source>
-        <translation>%1 kam, weil %2 in seinem Cluster %3 nicht sah.</translation>
-    </message>
-    <message>
-        <source>%1 flushed the group %2 later</source>
-        <translation>der Flush von %1 kam %2 später</translation>
-    </message>
-    <message>
-        <source>%1 took %2 to answer %3</source>
-        <translation>%1 brauchte %2, um %3 zu antworten</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 %3, and %4.</source>
-        <translation>%1 kam aus diesem Grund: %2 %3, und %4.</translation>
-    </message>
-    <message>
-        <source>%1waited %2%3, found no log entry</source>
-        <translation>%1wartete %2%3, fand keinen Eintrag</translation>
-    </message>
-    <message>
-        <source>position %1: </source>
-        <translation>Position %1: </translation>
-    </message>
-    <message>
-        <source>says that some alerts of the group are resolved.</source>
-        <translation>meldet, dass manche Alarme der Gruppe resolved sind.</translation>
-    </message>
-    <message>
-        <source>whether repeat_interval had passed</source>
-        <translation>ob repeat_interval abgelaufen war</translation>
-    </message>
-    <message>
-        <source>January</source>
-        <translation>Januar</translation>
-    </message>
-    <message>
-        <source>February</source>
-        <translation>Februar</translation>
-    </message>
-    <message>
-        <source>March</source>
-        <translation>März</translation>
-    </message>
-    <message>
-        <source>April</source>
-        <translation>April</translation>
-    </message>
-    <message>
-        <source>May</source>
-        <translation>Mai</translation>
-    </message>
-    <message>
-        <source>June</source>
-        <translation>Juni</translation>
-    </message>
-    <message>
-        <source>July</source>
-        <translation>Juli</translation>
-    </message>
-    <message>
-        <source>August</source>
-        <translation>August</translation>
-    </message>
-    <message>
-        <source>September</source>
-        <translation>September</translation>
-    </message>
-    <message>
-        <source>October</source>
-        <translation>Oktober</translation>
-    </message>
-    <message>
-        <source>November</source>
-        <translation>November</translation>
-    </message>
-    <message>
-        <source>December</source>
-        <translation>Dezember</translation>
-    </message>
-    <message>
-        <source>%1 %2 %3</source>
-        <comment>day, month, year</comment>
-        <translation>%1. %2 %3</translation>
-    </message>
-    <message>
-        <source>first</source>
-        <translation>erste</translation>
-    </message>
-    <message>
-        <source>second</source>
-        <translation>zweite</translation>
-    </message>
-    <message>
-        <source>third</source>
-        <translation>dritte</translation>
-    </message>
-    <message>
-        <source>fourth</source>
-        <translation>vierte</translation>
-    </message>
-    <message>
-        <source>fifth</source>
-        <translation>fünfte</translation>
-    </message>
-    <message>
-        <source>sixth</source>
-        <translation>sechste</translation>
-    </message>
-    <message>
-        <source>seventh</source>
-        <translation>siebte</translation>
-    </message>
-    <message>
-        <source>eighth</source>
-        <translation>achte</translation>
-    </message>
-    <message>
-        <source>ninth</source>
-        <translation>neunte</translation>
-    </message>
-    <message>
-        <source>tenth</source>
-        <translation>zehnte</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more alert|%n more alerts</source>
-        <translation>
-            <numerusform>%n weiterer Alarm</numerusform>
-            <numerusform>%n weitere Alarme</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n log line|%n log lines</source>
-        <translation>
-            <numerusform>%n Log-Zeile</numerusform>
-            <numerusform>%n Log-Zeilen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>another Alertmanager</source>
-        <translation>ein anderer Alertmanager</translation>
-    </message>
-    <message>
-        <source>Publish the port for TCP and UDP: %1:%2 and %3:%4/udp.</source>
-        <translation>Veröffentliche den Port für TCP und UDP: %1:%2 und %3:%4/udp.</translation>
-    </message>
-    <message>
-        <source>Another team&apos;s Alertmanager may join this cluster by accident. %1</source>
-        <translation>Der Alertmanager eines anderen Teams kann versehentlich diesem Cluster beitreten. %1</translation>
-    </message>
-    <message>
-        <source>The two %1 pods</source>
-        <translation>Die beiden %1-Pods</translation>
-    </message>
-    <message>
-        <source>The %1 pods</source>
-        <translation>Die %1-Pods</translation>
-    </message>
-    <message>
-        <source>Draining nodes may stop all %1 pods at the same time.</source>
-        <translation>Beim Leeren von Knoten können alle %1-Pods gleichzeitig stoppen.</translation>
-    </message>
-    <message>
-        <source>Run two Prometheus servers, and two or three Alertmanagers.</source>
-        <translation>Lass zwei Prometheus-Server und zwei oder drei Alertmanager laufen.</translation>
-    </message>
-    <message>
-        <source>Prometheus servers</source>
-        <translation>Prometheus-Server</translation>
-    </message>
-    <message>
-        <source>its samples</source>
-        <translation>seine Messwerte</translation>
-    </message>
-    <message>
-        <source>An alert</source>
-        <translation>Ein Alarm</translation>
-    </message>
-    <message>
-        <source>stop %1</source>
-        <translation>%1 stoppen</translation>
-    </message>
-    <message>
-        <source>delete the samples of %1</source>
-        <translation>die Messwerte von %1 löschen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event|%n events</source>
-        <translation>
-            <numerusform>%n Ereignis</numerusform>
-            <numerusform>%n Ereignisse</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n conclusion|%n conclusions</source>
-        <translation>
-            <numerusform>%n Schlussfolgerung</numerusform>
-            <numerusform>%n Schlussfolgerungen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The receiver %1 has no integrations, so nobody is notified. The flush still counts as successful.</source>
-        <translation>Der Empfänger %1 hat keine Integrationen, also wird niemand benachrichtigt. Der Flush gilt trotzdem als erfolgreich.</translation>
-    </message>
-    <message>
-        <source>Not included: %1.</source>
-        <translation>Nicht enthalten: %1.</translation>
-    </message>
-    <message>
-        <source>%1 already sent the same reminder %2 ago. This node waits for its turn longer than repeat_interval, so every reminder is sent twice</source>
-        <translation>%1 hat dieselbe Erinnerung schon vor %2 gesendet. Dieser Knoten wartet länger als repeat_interval, bis er an der Reihe ist, also kommt jede Erinnerung doppelt</translation>
-    </message>
-    <message>
-        <source>a reminder, because repeat_interval (%1) has passed</source>
-        <translation>eine Erinnerung, denn repeat_interval (%1) ist abgelaufen</translation>
-    </message>
-    <message>
-        <source>All alerts are resolved, and the receiver was never notified that they were firing.</source>
-        <translation>Alle Alarme sind resolved, und der Empfänger wurde nie benachrichtigt, dass sie feuern.</translation>
-    </message>
-    <message>
-        <source>%1 dealt with these alerts %2 ago. All of them are still resolved, so there is nothing to send.</source>
-        <translation>%1 hat sich vor %2 um diese Alarme gekümmert. Alle sind noch resolved, also gibt es nichts zu senden.</translation>
-    </message>
-    <message>
-        <source>%1 notified the receiver about these alerts %2 ago. The next reminder is due in %3.</source>
-        <translation>%1 hat den Empfänger vor %2 über diese Alarme benachrichtigt. Die nächste Erinnerung ist in %3 fällig.</translation>
-    </message>
-    <message>
-        <source>A reload or a shutdown stopped the flush.</source>
-        <translation>Neuladen oder Stoppen hat den Flush abgebrochen.</translation>
-    </message>
-    <message>
-        <source>The flush reached its time limit before all alerts were checked.</source>
-        <translation>Die Zeit des Flushs war um, bevor alle Alarme geprüft waren.</translation>
-    </message>
-    <message>
-        <source>inhibited by the firing alert %1</source>
-        <translation>vom feuernden Alarm %1 unterdrückt</translation>
-    </message>
-    <message>
-        <source>inhibited by the firing alerts %1</source>
-        <translation>von den feuernden Alarmen %1 unterdrückt</translation>
-    </message>
-    <message>
-        <source>It is not inhibited, although %1 is firing. Of all alerts that can inhibit it, the rule remembers only the one with the latest end, and that one is resolved. Inhibition works again when Prometheus sends %1 again.</source>
-        <translation>Er ist nicht unterdrückt, obwohl %1 feuert. Von allen Alarmen, die ihn unterdrücken können, merkt sich die Regel nur den mit dem spätesten Ende, und der ist resolved. Sobald Prometheus %1 wieder sendet, wird er wieder unterdrückt.</translation>
-    </message>
-    <message>
-        <source>The route uses a time interval that does not exist.</source>
-        <translation>Die Route verwendet ein Zeitintervall, das es nicht gibt.</translation>
-    </message>
-    <message>
-        <source>The current time is outside the interval %1, so the route is muted until %2.</source>
-        <translation>Die aktuelle Zeit liegt außerhalb des Intervalls %1, also ist die Route stumm bis %2.</translation>
-    </message>
-    <message>
-        <source>The current time is outside the interval %1, so the route is muted.</source>
-        <translation>Die aktuelle Zeit liegt außerhalb des Intervalls %1, also ist die Route stumm.</translation>
-    </message>
-    <message>
-        <source>The time interval %1 mutes the route until %2.</source>
-        <translation>Das Zeitintervall %1 schaltet die Route stumm bis %2.</translation>
-    </message>
-    <message>
-        <source>The time interval %1 mutes the route.</source>
-        <translation>Das Zeitintervall %1 schaltet die Route stumm.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The notification failed after %n attempt, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2|The notification failed after %n attempts, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2</source>
-        <translation>
-            <numerusform>Die Benachrichtigung ist nach %n Versuch gescheitert, und nach diesem Fehler wiederholt Alertmanager sie nicht. Der nächste Flush versucht es wieder, nach group_interval (%1). Der Fehler: %2</numerusform>
-            <numerusform>Die Benachrichtigung ist nach %n Versuchen gescheitert, und nach diesem Fehler wiederholt Alertmanager sie nicht. Der nächste Flush versucht es wieder, nach group_interval (%1). Der Fehler: %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or a shutdown stopped the flush after %n attempts. The last error was: %1</source>
-        <translation>
-            <numerusform>Neuladen oder Stoppen hat den Flush nach %n Versuch abgebrochen. Der letzte Fehler: %1</numerusform>
-            <numerusform>Neuladen oder Stoppen hat den Flush nach %n Versuchen abgebrochen. Der letzte Fehler: %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The flush reached its time limit after %n attempt. The next flush tries again. The last error was: %1|The flush reached its time limit after %n attempts. The next flush tries again. The last error was: %1</source>
-        <translation>
-            <numerusform>Die Zeit des Flushs war nach %n Versuch um. Der nächste Flush versucht es wieder. Der letzte Fehler: %1</numerusform>
-            <numerusform>Die Zeit des Flushs war nach %n Versuchen um. Der nächste Flush versucht es wieder. Der letzte Fehler: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, on attempt %2</source>
-        <translation>%1, beim Versuch %2</translation>
-    </message>
-    <message>
-        <source>A reload or a shutdown stopped the flush while this node was waiting at position %1.</source>
-        <translation>Neuladen oder Stoppen hat den Flush abgebrochen, während dieser Knoten auf Position %1 wartete.</translation>
-    </message>
-    <message>
-        <source>The flush reached its time limit while this node was still waiting at position %1.</source>
-        <translation>Die Zeit des Flushs war um, während dieser Knoten noch auf Position %1 wartete.</translation>
-    </message>
-    <message>
-        <source>At position %1 in the cluster, it waits %2 so that the peers before it can notify first.</source>
-        <translation>Auf Position %1 im Cluster wartet er %2, damit die Peers vor ihm zuerst benachrichtigen können.</translation>
-    </message>
-    <message>
-        <source>%2 does not fire if a target of the job %1 disappears from service discovery.</source>
-        <translation>%2 feuert nicht, wenn ein Target des Jobs %1 aus der Service Discovery verschwindet.</translation>
-    </message>
-    <message>
-        <source>One missed scrape can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
-        <translation>Ein verpasster Scrape genügt, damit %1 feuert. Sein `for` ist %2, und das Scrape-Intervall ist %3.</translation>
-    </message>
-    <message>
-        <source>A single sample can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
-        <translation>Ein einziger Messwert genügt, damit %1 feuert. Sein `for` ist %2, und das Scrape-Intervall ist %3.</translation>
-    </message>
-    <message>
-        <source>The job %1 is scraped every %2. One missed scrape leaves a gap, because queries only look back %3.</source>
-        <translation>Der Job %1 wird alle %2 gescrapt. Ein verpasster Scrape hinterlässt eine Lücke, denn Abfragen schauen nur %3 zurück.</translation>
-    </message>
-    <message>
-        <source>The rule file %1 does not exist, so its alerts never fire.</source>
-        <translation>Die Regeldatei %1 gibt es nicht, also feuern ihre Alarme nie.</translation>
-    </message>
-    <message>
-        <source>No rule file matches %1, so Prometheus loads no alerts from there.</source>
-        <translation>Keine Regeldatei passt zu %1, also lädt Prometheus von dort keine Alarme.</translation>
-    </message>
-    <message>
-        <source>List the expected targets in static_configs, or add an alert for missing ones: count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</source>
-        <translation>Trag die erwarteten Targets in static_configs ein, oder leg einen Alarm für fehlende an: count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</translation>
-    </message>
-    <message>
-        <source>Set `for` to at least two scrape intervals. If an alert keeps coming and going, add keep_firing_for.</source>
-        <translation>Setz `for` auf mindestens zwei Scrape-Intervalle. Kommt und geht ein Alarm ständig, hilft keep_firing_for.</translation>
-    </message>
-    <message>
-        <source>Write the path relative to prometheus.yml, and check that the file is mounted.</source>
-        <translation>Schreib den Pfad relativ zu prometheus.yml, und prüfe, ob die Datei eingebunden ist.</translation>
-    </message>
-    <message>
-        <source>Peers on other machines cannot reach %1, because its gossip port %2 is not published. Each side sends every notification.</source>
-        <translation>Peers auf anderen Maschinen erreichen %1 nicht, weil sein Gossip-Port %2 nicht veröffentlicht ist. Jede Seite verschickt jede Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 are not connected, so each of them sends every notification.</source>
-        <translation>%1 und %2 sind nicht verbunden, also verschickt jeder von ihnen jede Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:%1 for each of them.</source>
-        <translation>Gib jedem Alertmanager dieselbe Liste von Peers, mit einem --cluster.peer=NAME:%1 für jeden.</translation>
-    </message>
-    <message>
-        <source>%1 %3 finds no peer at %2.</source>
-        <translation>%1 %3 findet unter %2 keinen Peer.</translation>
-    </message>
-    <message>
-        <source>%2 cannot find its peer %1, because these files contain no such server.</source>
-        <translation>%2 findet seinen Peer %1 nicht, denn in diesen Dateien gibt es keinen solchen Server.</translation>
-    </message>
-    <message>
-        <source>The gossip port of %1 is open for %2 only. The cluster may look healthy, but notifications arrive twice.</source>
-        <translation>Der Gossip-Port von %1 ist nur für %2 offen. Der Cluster sieht vielleicht gesund aus, aber Benachrichtigungen kommen doppelt.</translation>
-    </message>
-    <message>
-        <source>Open port %1 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
-        <translation>Öffne Port %1 für TCP und UDP. Mit --cluster.tls-config genügt TCP.</translation>
-    </message>
-    <message>
-        <source>Gossip is switched off on %1, so notifications arrive twice.</source>
-        <translation>Auf %1 ist Gossip abgeschaltet, also kommen Benachrichtigungen doppelt.</translation>
-    </message>
-    <message>
-        <source>Only the last %1 takes effect, because a YAML map can contain each key only once.</source>
-        <translation>Nur das letzte %1 wirkt, denn eine YAML-Map kann jeden Schlüssel nur einmal enthalten.</translation>
-    </message>
-    <message>
-        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:9094 for each of them.</source>
-        <translation>Gib jedem Alertmanager dieselbe Liste von Peers, mit einem --cluster.peer=NAME:9094 für jeden.</translation>
-    </message>
-    <message>
-        <source>Open port 9094 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
-        <translation>Öffne Port 9094 für TCP und UDP. Mit --cluster.tls-config genügt TCP.</translation>
-    </message>
-    <message>
-        <source>Remove the empty --cluster.listen-address.</source>
-        <translation>Entferne das leere --cluster.listen-address.</translation>
-    </message>
-    <message>
-        <source>Use the chart&apos;s own setting for replicas or peers, or a setting that takes a list.</source>
-        <translation>Nimm die eigene Einstellung des Charts für Replikate oder Peers, oder eine, die eine Liste annimmt.</translation>
-    </message>
-    <message>
-        <source>Add the name to /etc/hosts, or use the IP address. In Kubernetes, use a headless Service with publishNotReadyAddresses.</source>
-        <translation>Trag den Namen in /etc/hosts ein, oder nimm die IP-Adresse. In Kubernetes nimm einen Headless Service mit publishNotReadyAddresses.</translation>
-    </message>
-    <message>
-        <source>There is no heartbeat alert. If the whole monitoring fails, nobody is notified.</source>
-        <translation>Es gibt keinen Heartbeat-Alarm. Fällt das ganze Monitoring aus, wird niemand benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>The heartbeat alert %1 goes to the receiver %2, which notifies nobody.</source>
-        <translation>Der Heartbeat-Alarm %1 geht an den Empfänger %2, der niemanden benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>The heartbeat alert %1 is only sent every %2. A failure would be noticed just as late.</source>
-        <translation>Der Heartbeat-Alarm %1 wird nur alle %2 verschickt. Ein Ausfall würde genauso spät bemerkt.</translation>
-    </message>
-    <message>
-        <source>Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns you when the notifications stop.</source>
-        <translation>Leg einen Alarm namens Watchdog mit expr: vector(1) an. Schick ihn an einen externen Dienst, der dich warnt, wenn die Benachrichtigungen ausbleiben.</translation>
-    </message>
-    <message>
-        <source>Give the heartbeat alert its own route to a heartbeat service, with repeat_interval: 5m.</source>
-        <translation>Gib dem Heartbeat-Alarm eine eigene Route zu einem Heartbeat-Dienst, mit repeat_interval: 5m.</translation>
-    </message>
-    <message>
-        <source>In a Swarm, let a shell find the address: set entrypoint: [/bin/sh, -c], and add --cluster.advertise-address=$$(hostname -i):%1 to the command.</source>
-        <translation>Lass in einem Swarm eine Shell die Adresse finden: Setz entrypoint: [/bin/sh, -c], und ergänze im Befehl --cluster.advertise-address=$$(hostname -i):%1.</translation>
-    </message>
-    <message>
-        <source>Add --cluster.advertise-address=ADDRESS:%1, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
-        <translation>Ergänze --cluster.advertise-address=ADRESSE:%1, mit einer Adresse, die die Peers erreichen. In Kubernetes nimm $(POD_IP).</translation>
-    </message>
-    <message>
-        <source>%1 does not advertise an address that its peers can use, so they lose contact with it.</source>
-        <translation>%1 nennt seinen Peers keine Adresse, unter der sie ihn erreichen, also verlieren sie ihn.</translation>
-    </message>
-    <message>
-        <source>%1 is a host name, but Alertmanager needs an IP address here. It will not start.</source>
-        <translation>%1 ist ein Hostname, aber Alertmanager braucht hier eine IP-Adresse. Er wird nicht starten.</translation>
-    </message>
-    <message>
-        <source>This cluster tries to reconnect to lost pods for six hours, and another pod may get their IP address.</source>
-        <translation>Dieser Cluster sucht verlorene Pods sechs Stunden lang, und ein anderer Pod kann deren IP-Adresse bekommen.</translation>
-    </message>
-    <message>
-        <source>This cluster has no label that keeps others out.</source>
-        <translation>Dieser Cluster hat kein Label, das andere fernhält.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have different cluster labels, so they ignore each other and notifications arrive twice.</source>
-        <translation>%1 und %2 haben verschiedene Cluster-Labels, also ignorieren sie einander, und Benachrichtigungen kommen doppelt.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have the same peer name %3, so they do not connect and notifications arrive twice.</source>
-        <translation>%1 und %2 haben denselben Peer-Namen %3, also verbinden sie sich nicht, und Benachrichtigungen kommen doppelt.</translation>
-    </message>
-    <message>
-        <source>Add --cluster.advertise-address=ADDRESS:9094, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
-        <translation>Ergänze --cluster.advertise-address=ADRESSE:9094, mit einer Adresse, die die Peers erreichen. In Kubernetes nimm $(POD_IP).</translation>
-    </message>
-    <message>
-        <source>Use the IP address.</source>
-        <translation>Nimm die IP-Adresse.</translation>
-    </message>
-    <message>
-        <source>Add --cluster.label=NAMESPACE/NAME and --cluster.reconnect-timeout=5m.</source>
-        <translation>Ergänze --cluster.label=NAMESPACE/NAME und --cluster.reconnect-timeout=5m.</translation>
-    </message>
-    <message>
-        <source>Give all Alertmanagers of the cluster the same --cluster.label, and change it on all of them at once.</source>
-        <translation>Gib allen Alertmanagern des Clusters dasselbe --cluster.label, und ändere es bei allen gleichzeitig.</translation>
-    </message>
-    <message>
-        <source>Use the name of the pod or machine, or remove --cluster.peer-name.</source>
-        <translation>Nimm den Namen des Pods oder der Maschine, oder entferne --cluster.peer-name.</translation>
-    </message>
-    <message>
-        <source>%1 is %2 on %3 but %4 on %5. The time of a notification depends on which of them sends it.</source>
-        <translation>%1 ist %2 auf %3, aber %4 auf %5. Wann eine Benachrichtigung kommt, hängt davon ab, welcher von beiden sie verschickt.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have different routes or receivers, so both send the same notifications.</source>
-        <translation>%1 und %2 haben verschiedene Routen oder Empfänger, also verschicken beide dieselben Benachrichtigungen.</translation>
-    </message>
-    <message>
-        <source>The repeat_interval is %1, but the notification repeats after %2. Alertmanager only remembers it that long.</source>
-        <translation>Das repeat_interval ist %1, aber die Benachrichtigung wiederholt sich nach %2. So lange merkt Alertmanager sie sich.</translation>
-    </message>
-    <message>
-        <source>A receiver that takes longer than %1 to answer gets the notification twice.</source>
-        <translation>Ein Empfänger, der länger als %1 für seine Antwort braucht, bekommt die Benachrichtigung doppelt.</translation>
-    </message>
-    <message>
-        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive in the wrong order.</source>
-        <translation>Der letzte von %1 Alertmanagern wartet %2, aber group_interval ist %3. Benachrichtigungen können in falscher Reihenfolge ankommen.</translation>
-    </message>
-    <message>
-        <source>Use the same file for all Alertmanagers, and reload all of them after a change. This query detects differences: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</source>
-        <translation>Nimm für alle Alertmanager dieselbe Datei, und lade nach einer Änderung alle neu. Diese Abfrage findet Unterschiede: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</translation>
-    </message>
-    <message>
-        <source>Use a shorter repeat_interval or a longer --data.retention.</source>
-        <translation>Nimm ein kürzeres repeat_interval oder eine längere --data.retention.</translation>
-    </message>
-    <message>
-        <source>Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should accept duplicates: if one fails for longer, every Alertmanager notifies it.</source>
-        <translation>Lass --cluster.peer-timeout bei 15s, oder erhöhe es für langsame Empfänger. Empfänger sollten Doppeltes vertragen: Fällt einer länger aus, benachrichtigt ihn jeder Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Use a longer group_interval.</source>
-        <translation>Nimm ein längeres group_interval.</translation>
-    </message>
-    <message>
-        <source>The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire.</source>
-        <translation>Den Alarm %1 gibt es auf %2, aber nicht auf %4. Fällt %3 aus, kann er nicht feuern.</translation>
-    </message>
-    <message>
-        <source>The alert %1 is different on %2 and %3. It may fire on only one of them.</source>
-        <translation>Der Alarm %1 ist auf %2 und %3 verschieden. Vielleicht feuert er nur auf einem von beiden.</translation>
-    </message>
-    <message>
-        <source>%1 have different scrape or evaluation intervals. Alerts may fire at different times.</source>
-        <translation>%1 haben verschiedene Scrape- oder Auswertungsintervalle. Alarme feuern vielleicht zu verschiedenen Zeiten.</translation>
-    </message>
-    <message>
-        <source>%1 have different recording rules. Alerts that use them may fire on only one server.</source>
-        <translation>%1 haben verschiedene Recording Rules. Alarme, die darauf aufbauen, feuern vielleicht nur auf einem Server.</translation>
-    </message>
-    <message>
-        <source>%1 differ in the scrape job %2. Some alerts may fire on only one server.</source>
-        <translation>%1 unterscheiden sich im Scrape-Job %2. Manche Alarme feuern vielleicht nur auf einem Server.</translation>
-    </message>
-    <message>
-        <source>No other server scrapes %1, so nobody would notice a failure there.</source>
-        <translation>Kein anderer Server scrapt %1, also würde dort niemand einen Ausfall bemerken.</translation>
-    </message>
-    <message>
-        <source>Use the same configuration and rule files on all of them.</source>
-        <translation>Nimm auf allen dieselben Konfigurations- und Regeldateien.</translation>
-    </message>
-    <message>
-        <source>Add all servers as targets to every Prometheus, with an alert on up == 0.</source>
-        <translation>Trag alle Server als Targets bei jedem Prometheus ein, mit einem Alarm auf up == 0.</translation>
-    </message>
-    <message>
-        <source>%1 run on this machine. If it fails, you lose all of them at once.</source>
-        <translation>%1 laufen auf dieser Maschine. Fällt sie aus, verlierst du alle auf einmal.</translation>
-    </message>
-    <message>
-        <source>%1 may run on the same node, because separate nodes are preferred but not required.</source>
-        <translation>%1 können auf demselben Knoten laufen, denn getrennte Knoten sind bevorzugt, aber nicht vorgeschrieben.</translation>
-    </message>
-    <message>
-        <source>%1 may run on the same node and fail together.</source>
-        <translation>%1 können auf demselben Knoten laufen und gemeinsam ausfallen.</translation>
-    </message>
-    <message>
-        <source>There is only one Prometheus. When it is down, nothing is scraped and no alert fires.</source>
-        <translation>Es gibt nur einen Prometheus. Fällt er aus, wird nichts gescrapt, und kein Alarm feuert.</translation>
-    </message>
-    <message>
-        <source>There is only one Alertmanager. When it is down, nobody is notified.</source>
-        <translation>Es gibt nur einen Alertmanager. Fällt er aus, wird niemand benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Each refresh may query a different Prometheus, so graphs change slightly.</source>
-        <translation>Jede Aktualisierung fragt vielleicht einen anderen Prometheus, also ändern sich Graphen ein wenig.</translation>
-    </message>
-    <message>
-        <source>Run one of each on two machines. `halab export` can write this setup for compose and Debian.</source>
-        <translation>Lass je einen auf zwei Maschinen laufen. `halab export` kann das für compose und Debian schreiben.</translation>
-    </message>
-    <message>
-        <source>Require separate nodes: in podAntiAffinity, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname. In the chart, set podAntiAffinity: hard.</source>
-        <translation>Schreib getrennte Knoten vor: in podAntiAffinity mit requiredDuringSchedulingIgnoredDuringExecution und topologyKey: kubernetes.io/hostname. Im Chart setz podAntiAffinity: hard.</translation>
-    </message>
-    <message>
-        <source>Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query.</source>
-        <translation>Setz sessionAffinity: ClientIP, schick alle Abfragen an einen bevorzugten Server, oder nimm Thanos Query.</translation>
-    </message>
-    <message>
-        <source>Notifications still go to the lab&apos;s webhook, which does not exist here.</source>
-        <translation>Benachrichtigungen gehen noch an den Webhook des Labs, den es hier nicht gibt.</translation>
-    </message>
-    <message>
-        <source>The receiver %1 has no integrations, so nobody is notified of these alerts.</source>
-        <translation>Der Empfänger %1 hat keine Integrationen, also wird niemand über diese Alarme benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Configure your own receiver, for example e-mail, chat or an on-call service.</source>
-        <translation>Konfiguriere einen eigenen Empfänger, zum Beispiel E-Mail, Chat oder einen Bereitschaftsdienst.</translation>
-    </message>
-    <message>
-        <source>Add an integration to the receiver. If nobody should be notified, add the comment &quot;# halab: allow nobody-is-told&quot;.</source>
-        <translation>Gib dem Empfänger eine Integration. Soll niemand benachrichtigt werden, schreib den Kommentar &quot;# halab: allow nobody-is-told&quot; dazu.</translation>
-    </message>
-    <message>
-        <source>The alerts of %1 and %2 differ in the label %3, so Alertmanager keeps both. Whether they share a notification depends on group_by.</source>
-        <translation>Die Alarme von %1 und %2 unterscheiden sich im Label %3, also behält Alertmanager beide. Ob sie in derselben Benachrichtigung kommen, hängt von group_by ab.</translation>
-    </message>
-    <message>
-        <source>Remove the label from alerts. Below alerting, add alert_relabel_configs: [{regex: %1, action: labeldrop}].</source>
-        <translation>Entferne das Label aus den Alarmen. Ergänze unter alerting: alert_relabel_configs: [{regex: %1, action: labeldrop}].</translation>
-    </message>
-    <message>
-        <source>Their samples are stored together and collide.</source>
-        <translation>Ihre Messwerte werden gemeinsam gespeichert und geraten durcheinander.</translation>
-    </message>
-    <message>
-        <source>Their samples will collide if you ever store them together.</source>
-        <translation>Ihre Messwerte geraten durcheinander, sobald du sie gemeinsam speicherst.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have the same external labels. %3</source>
-        <translation>%1 und %2 haben dieselben externen Labels. %3</translation>
-    </message>
-    <message>
-        <source>The variable %1 is not set for %2, so its label %3 is empty.</source>
-        <translation>Die Variable %1 ist für %2 nicht gesetzt, also ist sein Label %3 leer.</translation>
-    </message>
-    <message>
-        <source>Set %1 to a different value on each server: in `environment` of the compose file, in `env` of the pod, or in /etc/default/prometheus.</source>
-        <translation>Setz %1 auf jedem Server auf einen anderen Wert: in `environment` der Compose-Datei, in `env` des Pods oder in /etc/default/prometheus.</translation>
-    </message>
-    <message>
-        <source>%1 runs a version that does not expand the variable %2. Every server gets the text %3 as its label.</source>
-        <translation>%1 läuft in einer Version, die die Variable %2 nicht ersetzt. Jeder Server bekommt den Text %3 als Label.</translation>
-    </message>
-    <message>
-        <source>Remove the label from alerts: add a rule with action: labeldrop to alerting.alert_relabel_configs.</source>
-        <translation>Entferne das Label aus den Alarmen: Ergänze in alerting.alert_relabel_configs eine Regel mit action: labeldrop.</translation>
-    </message>
-    <message>
-        <source>Give each server its own value of an external label such as replica. Remove this label from alerts with action: labeldrop.</source>
-        <translation>Gib jedem Server einen eigenen Wert für ein externes Label wie replica. Entferne dieses Label mit action: labeldrop aus den Alarmen.</translation>
-    </message>
-    <message>
-        <source>Set the variable to a different value on each server.</source>
-        <translation>Setz die Variable auf jedem Server auf einen anderen Wert.</translation>
-    </message>
-    <message>
-        <source>Start Prometheus with --enable-feature=expand-external-labels, or use 3.x, which always expands variables.</source>
-        <translation>Starte Prometheus mit --enable-feature=expand-external-labels, oder nimm 3.x, das Variablen immer ersetzt.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 use the same data folder. They damage each other&apos;s data, or one does not start.</source>
-        <translation>%1 und %2 benutzen denselben Datenordner. Sie beschädigen einander die Daten, oder einer startet nicht.</translation>
-    </message>
-    <message>
-        <source>its silences and notification log</source>
-        <translation>seine Silences und sein Benachrichtigungsprotokoll</translation>
-    </message>
-    <message>
-        <source>%1 keeps %2 in its container. They are lost when the container is replaced.</source>
-        <translation>%1 hat %2 nur im Container. Wird der Container ersetzt, sind sie verloren.</translation>
-    </message>
-    <message>
-        <source>%1 may keep reading the old %2 after an edit, because the file is mounted on its own.</source>
-        <translation>%1 liest nach einer Änderung vielleicht weiter die alte %2, weil die Datei einzeln eingebunden ist.</translation>
-    </message>
-    <message>
-        <source>%1 stores its samples on a network file system, which can damage them.</source>
-        <translation>%1 speichert seine Messwerte auf einem Netzwerk-Dateisystem, das sie beschädigen kann.</translation>
-    </message>
-    <message>
-        <source>Give each server its own volume. In Kubernetes, use volumeClaimTemplates.</source>
-        <translation>Gib jedem Server ein eigenes Volume. In Kubernetes nimm volumeClaimTemplates.</translation>
-    </message>
-    <message>
-        <source>Store the data on a volume. With prometheus-operator, set storage in the resource.</source>
-        <translation>Speichere die Daten auf einem Volume. Beim prometheus-operator setz storage in der Ressource.</translation>
-    </message>
-    <message>
-        <source>Mount the folder that contains the file.</source>
-        <translation>Binde den Ordner ein, in dem die Datei liegt.</translation>
-    </message>
-    <message>
-        <source>Use a block device or a local disk.</source>
-        <translation>Nimm ein Block-Device oder eine lokale Festplatte.</translation>
-    </message>
-    <message>
-        <source>%1 has no namespace label, so this route never matches it.</source>
-        <translation>%1 hat kein Label namespace, also passt diese Route nie darauf.</translation>
-    </message>
-    <message>
-        <source>The chart ignores %1 here and uses its default values.</source>
-        <translation>Der Chart ignoriert %1 hier und nimmt seine Standardwerte.</translation>
-    </message>
-    <message>
-        <source>port </source>
-        <translation>Port </translation>
-    </message>
-    <message>
-        <source>Anyone who can reach %1 can %2.</source>
-        <translation>Jeder, der %1 erreicht, kann %2.</translation>
-    </message>
-    <message>
-        <source>Set alertmanagerConfigMatcherStrategy.type: None, or provide the configuration as a Secret.</source>
-        <translation>Setz alertmanagerConfigMatcherStrategy.type: None, oder gib die Konfiguration als Secret an.</translation>
-    </message>
-    <message>
-        <source>Put these values below alertmanager.config, alertmanager.alertmanagerSpec or prometheus.prometheusSpec.</source>
-        <translation>Schreib diese Werte unter alertmanager.config, alertmanager.alertmanagerSpec oder prometheus.prometheusSpec.</translation>
-    </message>
-    <message>
-        <source>Remove the flag, and reload Prometheus with SIGHUP.</source>
-        <translation>Entferne das Flag, und lade Prometheus mit SIGHUP neu.</translation>
-    </message>
-    <message>
-        <source>%1 sends each alert to only one Alertmanager. The others miss it, so notifications may be wrong or arrive twice.</source>
-        <translation>%1 schickt jeden Alarm nur an einen Alertmanager. Den anderen fehlt er, also können Benachrichtigungen falsch sein oder doppelt kommen.</translation>
-    </message>
-    <message>
-        <source>%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify anyone.</source>
-        <translation>%1 schickt keine Alarme an %2. Fallen die anderen Alertmanager aus, kann %3 niemanden benachrichtigen.</translation>
-    </message>
-    <message>
-        <source>%1 is a gossip port, so alerts sent there are lost. The web port is %2.</source>
-        <translation>%1 ist ein Gossip-Port, also gehen Alarme dort verloren. Der Web-Port ist %2.</translation>
-    </message>
-    <message>
-        <source>%1 expects alerts below %2, but %3 sends them to %4. They are lost.</source>
-        <translation>%1 erwartet Alarme unter %2, aber %3 schickt sie an %4. Sie gehen verloren.</translation>
-    </message>
-    <message>
-        <source>%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent there are lost.</source>
-        <translation>%1 zeigt auf den Container von %2 selbst, und dort läuft kein Alertmanager. Alarme gehen dort verloren.</translation>
-    </message>
-    <message>
-        <source>These files contain no server for %1. If it does not exist, alerts sent there are lost.</source>
-        <translation>In diesen Dateien gibt es keinen Server für %1. Gibt es ihn auch sonst nicht, gehen Alarme dorthin verloren.</translation>
-    </message>
-    <message>
-        <source>List every Alertmanager by its own name. Or use dns_sd_configs with type: A, and a headless Service or, in a Swarm, tasks.NAME.</source>
-        <translation>Nenne jeden Alertmanager mit eigenem Namen. Oder nimm dns_sd_configs mit type: A und einen Headless Service oder, in einem Swarm, tasks.NAME.</translation>
-    </message>
-    <message>
-        <source>List every Alertmanager below alerting in every prometheus.yml.</source>
-        <translation>Trag in jeder prometheus.yml unter alerting jeden Alertmanager ein.</translation>
-    </message>
-    <message>
-        <source>Use the web port. It is 9093 by default.</source>
-        <translation>Nimm den Web-Port. Normalerweise ist das 9093.</translation>
-    </message>
-    <message>
-        <source>Set path_prefix below alertmanagers in prometheus.yml, or start Alertmanager with --web.route-prefix=/.</source>
-        <translation>Setz path_prefix unter alertmanagers in prometheus.yml, oder starte Alertmanager mit --web.route-prefix=/.</translation>
-    </message>
-    <message>
-        <source>Use the name and web port of an Alertmanager.</source>
-        <translation>Nimm den Namen und den Web-Port eines Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>Without it, the Alertmanagers lose each other or do not start.</source>
-        <translation>Ohne diese Zeile verlieren die Alertmanager einander oder starten nicht.</translation>
-    </message>
-    <message>
-        <source>Each one knows all peers, so the last one to start finds the others.</source>
-        <translation>Jeder kennt alle Peers. So findet der zuletzt gestartete die anderen.</translation>
-    </message>
-    <message>
-        <source>Without it, another team&apos;s Alertmanager could join by accident.</source>
-        <translation>Ohne diese Zeile könnte der Alertmanager eines anderen Teams versehentlich beitreten.</translation>
-    </message>
-    <message>
-        <source>Without it, Alertmanager keeps trying a dead address for six hours.</source>
-        <translation>Ohne diese Zeile versucht Alertmanager es bei einer toten Adresse sechs Stunden lang.</translation>
-    </message>
-    <message>
-        <source>With TCP only, the cluster looks healthy but sends duplicate notifications.</source>
-        <translation>Nur mit TCP sieht der Cluster gesund aus, verschickt aber doppelte Benachrichtigungen.</translation>
-    </message>
-    <message>
-        <source>Without it, recent silences can be lost at a stop.</source>
-        <translation>Ohne diese Zeile können beim Stoppen neue Silences verloren gehen.</translation>
-    </message>
-    <message>
-        <source>Without it, the server may be killed. Its next start is then slow.</source>
-        <translation>Ohne diese Zeile wird der Server vielleicht hart beendet. Dann dauert der nächste Start lange.</translation>
-    </message>
-    <message>
-        <source>Without it, systemd does not restart the server after an error.</source>
-        <translation>Ohne diese Zeile startet systemd den Server nach einem Fehler nicht neu.</translation>
-    </message>
-    <message>
-        <source>Without it, remote write and Thanos cannot tell the two servers apart.</source>
-        <translation>Ohne diese Zeile können Remote Write und Thanos die beiden Server nicht unterscheiden.</translation>
-    </message>
-    <message>
-        <source>Set explicitly, so that you notice when someone changes it.</source>
-        <translation>Ausdrücklich gesetzt, damit eine Änderung auffällt.</translation>
-    </message>
-    <message>
-        <source>Without it, both could run on one node and fail together.</source>
-        <translation>Ohne diese Zeile könnten beide auf einem Knoten laufen und gemeinsam ausfallen.</translation>
-    </message>
-    <message>
-        <source>Without it, draining nodes could stop all of them at once.</source>
-        <translation>Ohne diese Zeile könnten beim Leeren von Knoten alle gleichzeitig stoppen.</translation>
-    </message>
-    <message>
-        <source>Without it, the Alertmanagers cannot find each other at startup.</source>
-        <translation>Ohne diese Zeile finden die Alertmanager einander beim Start nicht.</translation>
-    </message>
-    <message>
-        <source>Without it, graphs jump at each refresh.</source>
-        <translation>Ohne diese Zeile springen Graphen bei jeder Aktualisierung.</translation>
-    </message>
-    <message>
-        <source>Without it, silences and samples are lost with the pod.</source>
-        <translation>Ohne diese Zeile gehen Silences und Messwerte mit dem Pod verloren.</translation>
-    </message>
-    <message>
-        <source>Without it, silences are lost with the container.</source>
-        <translation>Ohne diese Zeile gehen Silences mit dem Container verloren.</translation>
-    </message>
-    <message>
-        <source>With one file, the servers always have the same settings.</source>
-        <translation>Mit einer Datei haben die Server immer dieselben Einstellungen.</translation>
-    </message>
-    <message>
-        <source>Without it, an alert may fire half a minute late.</source>
-        <translation>Ohne diese Zeile feuert ein Alarm vielleicht eine halbe Minute zu spät.</translation>
-    </message>
-    <message>
-        <source>Without it, nothing tells the data of the two servers apart, and both scrape at the same time.</source>
-        <translation>Ohne diese Zeile lassen sich die Daten der beiden Server nicht unterscheiden, und beide scrapen gleichzeitig.</translation>
-    </message>
-    <message>
-        <source>After a single $, the server expects the name of a variable.</source>
-        <translation>Nach einem einzelnen $ erwartet der Server den Namen einer Variablen.</translation>
-    </message>
-    <message>
-        <source>Without it, Alertmanager sees two different alerts and sends three notifications instead of one.</source>
-        <translation>Ohne diese Zeile sieht Alertmanager zwei verschiedene Alarme und schickt drei Benachrichtigungen statt einer.</translation>
-    </message>
-    <message>
-        <source>Behind a load balancer, an Alertmanager misses updates. It then resolves alerts late, and notifies again after the recovery.</source>
-        <translation>Hinter einem Load Balancer verpasst ein Alertmanager Änderungen. Er beendet Alarme dann zu spät und benachrichtigt nach der Erholung noch einmal.</translation>
-    </message>
-    <message>
-        <source>Without these rules, nobody notices when the pair no longer works.</source>
-        <translation>Ohne diese Regeln merkt niemand, wenn das Paar nicht mehr funktioniert.</translation>
-    </message>
-    <message>
-        <source>Without it, nobody notices when one of the servers is down.</source>
-        <translation>Ohne diese Zeile merkt niemand, wenn einer der Server ausfällt.</translation>
-    </message>
-    <message>
-        <source>If it were shorter than two scrape intervals, one failed scrape would page you.</source>
-        <translation>Wäre die Zeit kürzer als zwei Scrape-Intervalle, würde dich ein einziger fehlgeschlagener Scrape wecken.</translation>
-    </message>
-    <message>
-        <source>The servers use this name for each other after the export.</source>
-        <translation>Unter diesem Namen finden die Server einander nach dem Export.</translation>
-    </message>
-    <message>
-        <source>The lab uses a short value. This one groups the alerts of an outage into one notification.</source>
-        <translation>Das Lab nutzt einen kurzen Wert. Dieser fasst die Alarme eines Ausfalls in einer Benachrichtigung zusammen.</translation>
-    </message>
-    <message>
-        <source>If it were shorter than the last Alertmanager waits, firing and resolved could arrive in the wrong order.</source>
-        <translation>Wäre das Intervall kürzer als die Wartezeit des letzten Alertmanagers, könnten firing und resolved in falscher Reihenfolge ankommen.</translation>
-    </message>
-    <message>
-        <source>The lab&apos;s value would send a reminder every few minutes.</source>
-        <translation>Mit dem Wert des Labs käme alle paar Minuten eine Erinnerung.</translation>
-    </message>
-    <message>
-        <source>Alertmanager forgets a notification after --data.retention, and then sends it again.</source>
-        <translation>Alertmanager vergisst eine Benachrichtigung nach --data.retention und schickt sie dann noch einmal.</translation>
-    </message>
-    <message>
-        <source>Without it, nobody notices when all servers are down.</source>
-        <translation>Ohne diese Zeile merkt niemand, wenn alle Server ausgefallen sind.</translation>
-    </message>
-    <message>
-        <source>Secrets are never exported.</source>
-        <translation>Geheimnisse werden nie exportiert.</translation>
-    </message>
-    <message>
-        <source>The address that you entered for notifications.</source>
-        <translation>Die Adresse, die du für Benachrichtigungen angegeben hast.</translation>
-    </message>
-    <message>
-        <source>unchanged</source>
-        <translation>unverändert</translation>
-    </message>
-    <message>
-        <source>docker run commands</source>
-        <translation>Befehle mit docker run</translation>
-    </message>
-    <message>
-        <source>two machines</source>
-        <translation>zwei Maschinen</translation>
-    </message>
-    <message>
-        <source>The logs do not say why the %1 notification came.</source>
-        <translation>Die Logs zeigen nicht, warum die %1 Benachrichtigung kam.</translation>
-    </message>
-    <message>
-        <source>To find out, you need a log of %1 with --log.level=debug.</source>
-        <translation>Dafür brauchst du ein Log von %1 mit --log.level=debug.</translation>
-    </message>
-    <message>
-        <source>To find out, you also need the log of the other Alertmanager.</source>
-        <translation>Dafür brauchst du auch das Log des anderen Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>The %1 notification</source>
-        <translation>Die %1 Benachrichtigung</translation>
-    </message>
-    <message>
-        <source>this is not a log or a snapshot (nflog, silences) of an Alertmanager</source>
-        <translation>das ist kein Log und kein Snapshot (nflog, silences) eines Alertmanagers</translation>
-    </message>
-    <message>
-        <source>received the signal to stop</source>
-        <translation>bekam das Signal zum Stoppen</translation>
-    </message>
-    <message>
-        <source>was suspended for %1</source>
-        <translation>war %1 lang angehalten</translation>
-    </message>
-    <message>
-        <source>started to wait for its turn: %1</source>
-        <translation>wartet, bis er an der Reihe ist: %1</translation>
-    </message>
-    <message>
-        <source>sent nothing because of %1</source>
-        <translation>sendete nichts, wegen %1</translation>
-    </message>
-    <message>
-        <source>%1 received the notification and has not answered yet</source>
-        <translation>%1 bekam die Benachrichtigung und hat noch nicht geantwortet</translation>
-    </message>
-    <message>
-        <source>%1 accepted the notification%2%3</source>
-        <translation>%1 nahm die Benachrichtigung an%2%3</translation>
-    </message>
-    <message>
-        <source>, on attempt %1</source>
-        <translation>, beim Versuch %1</translation>
-    </message>
-    <message>
-        <source>recorded as an event</source>
-        <translation>als Ereignis aufgezeichnet</translation>
-    </message>
-    <message>
-        <source>from its flush to its notification, minus %1 for the receiver&apos;s answer</source>
-        <translation>von seinem Flush bis zu seiner Benachrichtigung, ohne %1 für die Antwort des Empfängers</translation>
-    </message>
-    <message>
-        <source>%1 from its flush to its notification, minus %2 for the receiver&apos;s answer to the other one</source>
-        <translation>%1 von seinem Flush bis zu seiner Benachrichtigung, ohne %2 für die Antwort auf die andere</translation>
-    </message>
-    <message>
-        <source>its notification was already on its way when the entry arrived</source>
-        <translation>seine Benachrichtigung war schon unterwegs, als der Eintrag ankam</translation>
-    </message>
-    <message>
-        <source>%1 came because all Alertmanagers had restarted without their notification logs.</source>
-        <translation>%1 kam, weil alle Alertmanager ohne ihr Benachrichtigungsprotokoll neu gestartet waren.</translation>
-    </message>
-    <message>
-        <source>None of them knew what had already been sent.</source>
-        <translation>Keiner wusste mehr, was schon gesendet war.</translation>
-    </message>
-    <message>
-        <source>Keep --storage.path on a disk that survives a restart of the process or its container.</source>
-        <translation>Leg --storage.path auf eine Platte, die einen Neustart des Prozesses oder seines Containers übersteht.</translation>
-    </message>
-    <message>
-        <source>why %1 sent it again</source>
-        <translation>warum %1 sie noch einmal gesendet hat</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 had restarted without its notification log.</source>
-        <translation>%1 kam, weil %2 ohne sein Benachrichtigungsprotokoll neu gestartet war.</translation>
-    </message>
-    <message>
-        <source>The two saw each other, in a cluster of %1</source>
-        <translation>Die beiden sahen einander, in einem Cluster mit %1 Alertmanagern</translation>
-    </message>
-    <message>
-        <source>The two saw each other</source>
-        <translation>Die beiden sahen einander</translation>
-    </message>
-    <message>
-        <source>whether the Alertmanagers saw each other</source>
-        <translation>ob die Alertmanager einander sahen</translation>
-    </message>
-    <message>
-        <source>Without gossip, an Alertmanager does not know what the others have sent. So each one notifies every receiver.</source>
-        <translation>Ohne Gossip weiß ein Alertmanager nicht, was die anderen gesendet haben. Also benachrichtigt jeder alle Empfänger.</translation>
-    </message>
-    <message>
-        <source>List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them for TCP and UDP.</source>
-        <translation>Nenne auf jedem Alertmanager alle anderen in --cluster.peer, und öffne zwischen ihnen Port 9094 für TCP und UDP.</translation>
-    </message>
-    <message>
-        <source>when %1 started to wait for its turn</source>
-        <translation>ab wann %1 gewartet hat</translation>
-    </message>
-    <message>
-        <source>The log entry of %1 had arrived when %2 checked</source>
-        <translation>Der Eintrag von %1 war da, als %2 nachsah</translation>
-    </message>
-    <message>
-        <source>%1 accepted the notification of %2 only after %3, on attempt %4</source>
-        <translation>%1 nahm die Benachrichtigung von %2 erst nach %3 an, beim Versuch %4</translation>
-    </message>
-    <message>
-        <source>the notification of %1 was not delivered yet</source>
-        <translation>die Benachrichtigung von %1 war noch nicht zugestellt</translation>
-    </message>
-    <message>
-        <source>Two notifications came because %2 %3, and %4.</source>
-        <translation>Zwei Benachrichtigungen kamen aus diesem Grund: %2 %3, und %4.</translation>
-    </message>
-    <message>
-        <source>When %1 checked its notification log, the entry of %2 had not arrived yet. So %1 sent its own notification: two are better than none.</source>
-        <translation>Als %1 in sein Benachrichtigungsprotokoll schaute, war der Eintrag von %2 noch nicht da. Also hat %1 selbst benachrichtigt: Zwei Benachrichtigungen sind besser als keine.</translation>
-    </message>
-    <message>
-        <source>whether one of them was suspended</source>
-        <translation>ob einer von ihnen angehalten war</translation>
-    </message>
-    <message>
-        <source>Find out what stopped %1 for so long. Common causes are a virtual machine that was moved or saved, an overloaded processor, and a disk that did not answer.</source>
-        <translation>Finde heraus, was %1 so lange angehalten hat. Häufige Ursachen sind eine verschobene oder gesicherte virtuelle Maschine, ein überlasteter Prozessor und eine Platte, die nicht antwortet.</translation>
-    </message>
-    <message>
-        <source>Make group_interval longer than the last Alertmanager waits. It waits one --cluster.peer-timeout for each Alertmanager before it.</source>
-        <translation>Mach group_interval länger, als der letzte Alertmanager wartet. Er wartet ein --cluster.peer-timeout für jeden Alertmanager vor ihm.</translation>
-    </message>
-    <message>
-        <source>says that all alerts of the group are resolved.</source>
-        <translation>meldet, dass alle Alarme der Gruppe resolved sind.</translation>
-    </message>
-    <message>
-        <source>reports new alerts in the group.</source>
-        <translation>meldet neue Alarme in der Gruppe.</translation>
-    </message>
-    <message>
-        <source>whether both notifications say the same</source>
-        <translation>ob beide Benachrichtigungen dasselbe melden</translation>
-    </message>
-    <message>
-        <source>reports %1 in the group.</source>
-        <translation>meldet %1 in der Gruppe.</translation>
-    </message>
-    <message>
-        <source>reports that some alerts of the group are resolved: %1.</source>
-        <translation>meldet, dass Alarme der Gruppe resolved sind: %1.</translation>
-    </message>
-    <message>
-        <source>Both notifications say the same: %1</source>
-        <translation>Beide Benachrichtigungen melden dasselbe: %1</translation>
-    </message>
-    <message>
-        <source>is a reminder: the alerts were still firing after repeat_interval%1.</source>
-        <translation>ist eine Erinnerung: Die Alarme feuerten noch nach repeat_interval%1.</translation>
-    </message>
-    <message>
-        <source>Not a reminder: repeat_interval is %1</source>
-        <translation>Keine Erinnerung: repeat_interval ist %1</translation>
-    </message>
-    <message>
-        <source>Not a reminder: the second came %1 after the first</source>
-        <translation>Keine Erinnerung: Die zweite kam %1 nach der ersten</translation>
-    </message>
-    <message>
-        <source>Not two alerts: both notifications are about %1</source>
-        <translation>Nicht zwei Alarme: In beiden Benachrichtigungen geht es um %1</translation>
-    </message>
-    <message>
-        <source>Two notifications came because there are two alerts, which differ in %1: %2 and %3.</source>
-        <translation>Zwei Benachrichtigungen kamen, weil es zwei Alarme gibt, die sich in %1 unterscheiden: %2 und %3.</translation>
-    </message>
-    <message>
-        <source>For Alertmanager, alerts with different labels are different alerts, and group_by puts them into different groups.</source>
-        <translation>Für Alertmanager sind Alarme mit verschiedenen Labels verschiedene Alarme, und group_by legt sie in verschiedene Gruppen.</translation>
-    </message>
-    <message>
-        <source>If %1 only says which Prometheus sent the alert, remove it in Prometheus: alert_relabel_configs with action labeldrop.</source>
-        <translation>Wenn %1 nur sagt, welcher Prometheus den Alarm gesendet hat, entferne es in Prometheus: alert_relabel_configs mit action labeldrop.</translation>
-    </message>
-    <message>
-        <source>Both came through the same route, %1</source>
-        <translation>Beide kamen über dieselbe Route, %1</translation>
-    </message>
-    <message>
-        <source>Two notifications came because two routes lead to %1: %2 and %3.</source>
-        <translation>Zwei Benachrichtigungen kamen, weil zwei Routen zu %1 führen: %2 und %3.</translation>
-    </message>
-    <message>
-        <source>Both routes match the alert. Each route has its own groups and notifies its receiver separately.</source>
-        <translation>Beide Routen passen auf den Alarm. Jede Route hat eigene Gruppen und benachrichtigt ihren Empfänger für sich.</translation>
-    </message>
-    <message>
-        <source>`continue: true` in the first route also passes its alerts to the second one. Remove it, or make the matchers of one route stricter.</source>
-        <translation>`continue: true` in der ersten Route gibt ihre Alarme auch an die zweite weiter. Entferne es, oder mach die Matcher einer Route strenger.</translation>
-    </message>
-    <message>
-        <source>No notification came because of %1.</source>
-        <translation>Es kam keine Benachrichtigung, wegen %1.</translation>
-    </message>
-    <message>
-        <source>No notification came because of a silence by %1: %2</source>
-        <translation>Es kam keine Benachrichtigung, wegen einer Silence von %1: %2</translation>
-    </message>
-    <message>
-        <source>The silence ends at %1 on %2, unless somebody expires it earlier.</source>
-        <translation>Die Silence endet um %1 am %2, wenn sie niemand früher beendet.</translation>
-    </message>
-    <message>
-        <source>No notification came because the alerts were resolved before the group was flushed.</source>
-        <translation>Es kam keine Benachrichtigung, weil die Alarme vor dem Flush der Gruppe resolved waren.</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends %2 after the flush, before a notification was sent.</source>
-        <translation>Das Log von %1 endet %2 nach dem Flush, bevor eine Benachrichtigung gesendet wurde.</translation>
-    </message>
-    <message>
-        <source>The logs do not say why nobody was notified.</source>
-        <translation>Die Logs zeigen nicht, warum niemand benachrichtigt wurde.</translation>
-    </message>
-    <message>
-        <source>An inhibition rule, a silence, or a receiver without integrations would look like this. Up to version 0.27, logs do not mention silences, so add the file `silences`, too.</source>
-        <translation>Eine Inhibition-Regel, eine Silence oder ein Empfänger ohne Integrationen sähe so aus. Bis Version 0.27 steht in Logs nichts über Silences, also gib auch die Datei `silences` dazu.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n sample|%n samples</source>
-        <translation>
-            <numerusform>%n Messwert</numerusform>
-            <numerusform>%n Messwerte</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Alertmanager|%n Alertmanagers</source>
-        <translation>
-            <numerusform>%n Alertmanager</numerusform>
-            <numerusform>%n Alertmanager</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n notification|%n notifications</source>
-        <translation>
-            <numerusform>%n Benachrichtigung</numerusform>
-            <numerusform>%n Benachrichtigungen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more event|%n more events</source>
-        <translation>
-            <numerusform>%n weiteres Ereignis</numerusform>
-            <numerusform>%n weitere Ereignisse</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more group|%n more groups</source>
-        <translation>
-            <numerusform>%n weitere Gruppe</numerusform>
-            <numerusform>%n weitere Gruppen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Opsgenie is switched off on 5 April 2027. From then on, notifications of the receiver %1 fail.</source>
-        <translation>Opsgenie wird am 5. April 2027 abgeschaltet. Ab dann schlagen Benachrichtigungen des Empfängers %1 fehl.</translation>
-    </message>
-    <message>
-        <source>Microsoft has switched off the webhooks that msteams_configs uses. Notifications of the receiver %1 fail.</source>
-        <translation>Microsoft hat die Webhooks abgeschaltet, die msteams_configs benutzt. Benachrichtigungen des Empfängers %1 schlagen fehl.</translation>
-    </message>
-    <message>
-        <source>In Jira Service Management, create a Prometheus integration. Then set its key as api_key, and api_url: https://api.atlassian.com/jsm/ops/integration/</source>
-        <translation>Lege in Jira Service Management eine Prometheus-Integration an. Trage dann ihren Schlüssel als api_key ein, und api_url: https://api.atlassian.com/jsm/ops/integration/</translation>
-    </message>
-    <message>
-        <source>In Teams, create a workflow that posts webhook requests to a channel. Then use its address in msteamsv2_configs, which Alertmanager has since 0.28.</source>
-        <translation>Lege in Teams einen Workflow an, der Webhook-Anfragen in einem Kanal veröffentlicht. Trage dann seine Adresse in msteamsv2_configs ein. Alertmanager kennt das seit 0.28.</translation>
-    </message>
-    <message>
-        <source>This is not the address of a machine.</source>
-        <translation>Das ist nicht die Adresse eines Rechners.</translation>
-    </message>
-    <message>
-        <source>Each machine finds only itself there.</source>
-        <translation>Dort findet jeder Rechner nur sich selbst.</translation>
-    </message>
-    <message>
-        <source>This is its web port. It gossips on port %1.</source>
-        <translation>Das ist sein Web-Port. Gossip läuft über Port %1.</translation>
-    </message>
-    <message>
-        <source>It gossips on port %1.</source>
-        <translation>Gossip läuft über Port %1.</translation>
-    </message>
-    <message>
-        <source>%1 advertises %2 to its peers, but they cannot reach it there. %3</source>
-        <translation>%1 nennt seinen Peers %2, aber dort erreichen sie ihn nicht. %3</translation>
-    </message>
-    <message>
-        <source>Advertise the IP address of the machine or pod, and the port of --cluster.listen-address. The default is 9094.</source>
-        <translation>Nenn die IP-Adresse des Rechners oder Pods und den Port von --cluster.listen-address. Der Standard ist 9094.</translation>
-    </message>
-    <message>
-        <source>If %1 stops, no alert fires.</source>
-        <translation>Fällt %1 aus, feuert kein Alarm.</translation>
-    </message>
-    <message>
-        <source>If one of %1 stops, no alert fires.</source>
-        <translation>Fällt einer von %1 aus, feuert kein Alarm.</translation>
-    </message>
-    <message>
-        <source>Add an alert on up == 0 for the job that scrapes these servers.</source>
-        <translation>Leg einen Alarm auf up == 0 für den Job an, der diese Server scrapt.</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses the flag %3. %4</source>
-        <translation>%1 startet nicht, denn %2 lehnt das Flag %3 ab. %4</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses its configuration: %3</source>
-        <translation>%1 startet nicht, denn %2 lehnt die Konfiguration ab: %3</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses the key %3. %4</source>
-        <translation>%1 startet nicht, denn %2 lehnt den Schlüssel %3 ab. %4</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 no longer supports api_version: v1.</source>
-        <translation>%1 startet nicht, denn %2 unterstützt api_version: v1 nicht mehr.</translation>
-    </message>
-    <message>
-        <source>%1 refuses every alert of %2, because %3 has no API %4.</source>
-        <translation>%1 lehnt jeden Alarm von %2 ab, denn %3 hat keine API %4.</translation>
-    </message>
-    <message>
-        <source>Remove the flag, or run a release that knows it.</source>
-        <translation>Entfern das Flag, oder nimm eine Version, die es kennt.</translation>
-    </message>
-    <message>
-        <source>Correct the key, or remove it.</source>
-        <translation>Berichtige den Schlüssel, oder entfern ihn.</translation>
-    </message>
-    <message>
-        <source>Remove api_version from prometheus.yml. If Alertmanager is older than 0.16, update it.</source>
-        <translation>Entfern api_version aus prometheus.yml. Ist Alertmanager älter als 0.16, aktualisier ihn.</translation>
-    </message>
-    <message>
-        <source>It was added in %1.</source>
-        <translation>Es gibt sie erst seit %1.</translation>
-    </message>
-    <message>
-        <source>Flags begin with two dashes.</source>
-        <translation>Flags beginnen mit zwei Strichen.</translation>
-    </message>
-    <message>
-        <source>This is a flag of %1.</source>
-        <translation>Das ist ein Flag von %1.</translation>
-    </message>
-    <message>
-        <source>There is no such flag.</source>
-        <translation>Dieses Flag gibt es nicht.</translation>
-    </message>
-    <message>
-        <source>It was removed in %1.</source>
-        <translation>Mit %1 wurde es entfernt.</translation>
-    </message>
-    <message>
-        <source>Use %1.</source>
-        <translation>Nimm %1.</translation>
-    </message>
-    <message>
-        <source>%1 scrapes %2 at %3, but its metrics are at %4. The target is always down.</source>
-        <translation>%1 scrapt %2 unter %3, aber die Metriken liegen unter %4. Das Target ist immer down.</translation>
-    </message>
-    <message>
-        <source>Give the job metrics_path: %1.</source>
-        <translation>Gib dem Job metrics_path: %1.</translation>
-    </message>
-    <message>
-        <source>Set metrics_path of the job to the path of the server, followed by /metrics.</source>
-        <translation>Setz metrics_path des Jobs auf den Pfad des Servers, gefolgt von /metrics.</translation>
-    </message>
-    <message>
-        <source>Remove path_prefix from prometheus.yml, or start %1 with --web.route-prefix=%2.</source>
-        <translation>Entfern path_prefix aus prometheus.yml, oder starte %1 mit --web.route-prefix=%2.</translation>
-    </message>
-    <message>
-        <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
-        <translation>Debians Programm kennt das nicht und würde die ganze Datei ablehnen.</translation>
-    </message>
-    <message>
-        <source>Current releases no longer accept the old one.</source>
-        <translation>Aktuelle Versionen akzeptieren das alte nicht mehr.</translation>
-    </message>
-    <message>
-        <source>%1 by %2</source>
-        <comment>2 attempts, a server</comment>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>To see what arrived, look at the log of %1. It should accept a notification first and do its work afterwards.</source>
-        <translation>Was ankam, steht im Log von %1. Ein Empfänger sollte eine Benachrichtigung zuerst annehmen und danach bearbeiten.</translation>
-    </message>
-    <message>
-        <source>%1 may have received %2, because Alertmanager tried again: %3.</source>
-        <translation>%1 hat vielleicht %2 erhalten, denn Alertmanager hat es mehrmals versucht: %3.</translation>
-    </message>
-    <message>
-        <source>The logs do not say why the other attempts failed. They may have arrived all the same.</source>
-        <translation>Die Logs sagen nicht, warum die anderen Versuche scheiterten. Sie können trotzdem angekommen sein.</translation>
-    </message>
-    <message>
-        <source>%1 answered with an error: %2. It may have handled the notification all the same.</source>
-        <translation>%1 hat mit einem Fehler geantwortet: %2. Die Benachrichtigung kann trotzdem bearbeitet worden sein.</translation>
-    </message>
-    <message>
-        <source>%1 did not confirm the other attempts: %2. They may have arrived all the same.</source>
-        <translation>%1 hat die anderen Versuche nicht bestätigt: %2. Sie können trotzdem angekommen sein.</translation>
-    </message>
-    <message>
-        <source>%1 did not accept the notification, but answered with an error: %2.</source>
-        <translation>%1 hat die Benachrichtigung nicht angenommen, sondern mit einem Fehler geantwortet: %2.</translation>
-    </message>
-    <message>
-        <source>No notification came because %1 could not be reached: %2.</source>
-        <translation>Es kam keine Benachrichtigung, weil %1 nicht erreichbar war: %2.</translation>
-    </message>
-    <message>
-        <source>The attempts ended with: %1. This does not say whether they arrived.</source>
-        <translation>Die Versuche endeten mit: %1. Das sagt nicht, ob sie angekommen sind.</translation>
-    </message>
-    <message>
-        <source>None of the known causes fits these logs. The receiver&apos;s log may say more.</source>
-        <translation>Keine der bekannten Ursachen passt zu diesen Logs. Vielleicht sagt das Log des Empfängers mehr.</translation>
-    </message>
-    <message>
-        <source>an attempt to notify %1 failed: %2</source>
-        <translation>ein Versuch, %1 zu benachrichtigen, scheiterte: %2</translation>
-    </message>
-    <message>
-        <source>its notification log has a notification to %1</source>
-        <translation>hat in seinem Benachrichtigungslog eine Benachrichtigung an %1</translation>
-    </message>
-    <message>
-        <source>reached a peer over TCP, but not over UDP</source>
-        <translation>erreichte einen Peer über TCP, aber nicht über UDP</translation>
-    </message>
-    <message>
-        <source>whether the log entry of %1 had reached %2</source>
-        <translation>ob der Logeintrag von %1 bei %2 angekommen war</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing, because %3 never received that it was resolved.</source>
-        <translation>%1 sagt, dass %2 feuert, denn %3 hat nie erfahren, dass der Alarm resolved ist.</translation>
-    </message>
-    <message>
-        <source>%1 had received it, and sent “resolved”. Alertmanagers tell each other what they have sent, but not which alerts they have received.</source>
-        <translation>%1 hatte es erfahren und „resolved“ gesendet. Alertmanager teilen einander mit, was sie gesendet haben, aber nicht, welche Alarme sie erhalten haben.</translation>
-    </message>
-    <message>
-        <source>reports %1 firing again after “resolved”.</source>
-        <translation>meldet nach „resolved“ wieder %1.</translation>
-    </message>
-    <message>
-        <source>%1 came because gossip over UDP does not get through between %2 and %3.</source>
-        <translation>%1 kam, weil Gossip über UDP zwischen %2 und %3 nicht durchkommt.</translation>
-    </message>
-    <message>
-        <source>They see each other over TCP, but notification logs travel over UDP. %1 checked %2 after %3 had notified, and the log entry of %3 had not arrived.</source>
-        <translation>Sie sehen einander über TCP, aber Benachrichtigungslogs reisen über UDP. %1 sah %2 nach der Benachrichtigung von %3 nach, und der Logeintrag von %3 war nicht angekommen.</translation>
-    </message>
-    <message>
-        <source>Open the cluster port (9094 by default) between all Alertmanagers for UDP, not only for TCP.</source>
-        <translation>Öffne den Cluster-Port (normalerweise 9094) zwischen allen Alertmanagern auch für UDP, nicht nur für TCP.</translation>
-    </message>
-    <message>
-        <source>%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later.</source>
-        <translation>%1 kam, weil der Logeintrag von %2 noch nicht bei %3 war, als %3 %4 später nachsah.</translation>
-    </message>
-    <message>
-        <source>At that time they had lost contact: the network between them was down, or one of them was suspended.</source>
-        <translation>Zu dieser Zeit hatten sie keinen Kontakt: Das Netz zwischen ihnen war unterbrochen, oder einer von beiden stand still.</translation>
-    </message>
-    <message>
-        <source>Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for UDP and TCP.</source>
-        <translation>Prüfe das Netz zwischen den Alertmanagern: Der Cluster-Port (normalerweise 9094) muss für UDP und TCP offen sein.</translation>
-    </message>
-    <message>
-        <source>The alerts are older than these logs, so the notification may have been sent before.</source>
-        <translation>Die Alarme sind älter als diese Logs. Die Benachrichtigung kann also vorher gesendet worden sein.</translation>
-    </message>
-    <message>
-        <source>what %1 sent: its log needs --log.level=debug</source>
-        <translation>was %1 gesendet hat: Dafür braucht sein Log --log.level=debug</translation>
-    </message>
-    <message>
-        <source>this file is packed in a way that cannot be read here. Unpack it first: %1</source>
-        <translation>diese Datei ist auf eine Art gepackt, die hier nicht gelesen werden kann. Entpacke sie zuerst: %1</translation>
-    </message>
-    <message>
-        <source>unpacked, this file is over 1,000 times as large. No log is like that</source>
-        <translation>entpackt ist diese Datei über 1000-mal so groß. So ist kein Log</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more notification|%n more notifications</source>
-        <translation>
-            <numerusform>%n weitere Benachrichtigung</numerusform>
-            <numerusform>%n weitere Benachrichtigungen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n attempt|%n attempts</source>
-        <translation>
-            <numerusform>%n Versuch</numerusform>
-            <numerusform>%n Versuche</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Add --cluster.reconnect-timeout=5m.</source>
-        <translation>Ergänze --cluster.reconnect-timeout=5m.</translation>
-    </message>
-    <message>
-        <source>%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.</source>
-        <translation>%1 speichert %2 in einem Volume ohne Namen. Nach `docker compose down` startet der Server ohne diese Daten.</translation>
-    </message>
-    <message>
-        <source>%1 may have received %2: %3.</source>
-        <translation>%1 hat vielleicht %2 erhalten: %3.</translation>
-    </message>
-    <message>
-        <source>An Alertmanager only notes a notification in its log once the receiver has confirmed it. Without this entry, the notification is sent again.</source>
-        <translation>Ein Alertmanager trägt eine Benachrichtigung erst in sein Log ein, wenn der Empfänger sie bestätigt hat. Ohne diesen Eintrag wird sie noch einmal gesendet.</translation>
-    </message>
-    <message>
-        <source>may have notified %1</source>
-        <translation>hat vielleicht %1 benachrichtigt</translation>
-    </message>
-    <message>
-        <source>%1 did not confirm any notification, but these attempts may have arrived: %2.</source>
-        <translation>%1 hat keine Benachrichtigung bestätigt, aber diese Versuche können angekommen sein: %2.</translation>
-    </message>
-    <message>
-        <source>%1 flushed the group, and crashed or was killed before the answer came</source>
-        <translation>%1 hat die Gruppe abgearbeitet und ist abgestürzt oder wurde beendet, bevor die Antwort kam</translation>
-    </message>
-    <message>
-        <source>the log of %1 ends %2 after it flushed the group</source>
-        <translation>das Log von %1 endet %2, nachdem es die Gruppe abgearbeitet hat</translation>
-    </message>
-    <message>
-        <source>%1 was stopped before the answer came</source>
-        <translation>%1 wurde gestoppt, bevor die Antwort kam</translation>
-    </message>
-    <message>
-        <source>%1 reloaded its configuration before the answer came</source>
-        <translation>%1 hat seine Konfiguration neu geladen, bevor die Antwort kam</translation>
-    </message>
-    <message>
-        <source>%1 was stopped or reloaded before the answer came</source>
-        <translation>%1 wurde gestoppt oder neu geladen, bevor die Antwort kam</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 had crashed or was killed, and started again.</source>
-        <translation>%1 kam, weil %2 abgestürzt war oder beendet wurde und wieder gestartet ist.</translation>
-    </message>
-    <message>
-        <source>An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it had lost the latest entries.</source>
-        <translation>Ein Alertmanager speichert sein Benachrichtigungs-Log nur alle 15 Minuten und wenn er gestoppt wird. Die letzten Einträge waren deshalb verloren.</translation>
-    </message>
-    <message>
-        <source>Find out what ended %1, such as the memory limit of its container. In a cluster, the other Alertmanagers keep the notification log.</source>
-        <translation>Finde heraus, was %1 beendet hat, zum Beispiel das Speicherlimit seines Containers. In einem Cluster behalten die anderen Alertmanager das Benachrichtigungs-Log.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 had lost contact with %3 %4 earlier.</source>
-        <translation>%1 kam, weil %2 den Kontakt zu %3 verloren hatte, %4 vorher.</translation>
-    </message>
-    <message>
-        <source>Two notifications came because %1 was suspended or overloaded when it had to notify, and finished later.</source>
-        <translation>Es kamen zwei Benachrichtigungen, weil %1 angehalten oder überlastet war, als er benachrichtigen musste, und erst später fertig wurde.</translation>
-    </message>
-    <message>
-        <source>Meanwhile, %1 found no log entry and notified the receiver, too.</source>
-        <translation>Inzwischen fand %1 keinen Eintrag im Log und hat den Empfänger auch benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Two notifications came because %1 and %2 have different configurations: %1 puts the alert into the group %3, %2 into the group %4.</source>
-        <translation>Es kamen zwei Benachrichtigungen, weil %1 und %2 verschiedene Konfigurationen haben: %1 ordnet den Alert der Gruppe %3 zu, %2 der Gruppe %4.</translation>
-    </message>
-    <message>
-        <source>Alertmanagers recognise what the others have sent by the route and the labels of the group.</source>
-        <translation>Alertmanager erkennen an der Route und den Labels der Gruppe, was die anderen gesendet haben.</translation>
-    </message>
-    <message>
-        <source>Give all Alertmanagers the same configuration file, and reload each of them.</source>
-        <translation>Gib allen Alertmanagern dieselbe Konfigurationsdatei und lade jeden neu.</translation>
-    </message>
-    <message>
-        <source>this file is damaged: %1. To read what is left of it: %2 FILE &gt; part.log</source>
-        <translation>diese Datei ist beschädigt: %1. So liest du, was von ihr übrig ist: %2 DATEI &gt; teil.log</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message|%n messages</source>
-        <translation>
-            <numerusform>%n Nachricht</numerusform>
-            <numerusform>%n Nachrichten</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 failed to notify %2, but the log does not say for which group.</source>
-        <translation>%1 konnte %2 nicht benachrichtigen, aber das Log sagt nicht, für welche Gruppe.</translation>
-    </message>
-    <message>
-        <source>It may have been this group or %1. The error was: %2</source>
-        <translation>Es kann diese Gruppe gewesen sein oder %1. Der Fehler war: %2</translation>
-    </message>
-    <message>
-        <source>Update Alertmanager: from version 0.33 on, the log names the group of each failure.</source>
-        <translation>Aktualisiere Alertmanager: Ab Version 0.33 nennt das Log die Gruppe jedes Fehlers.</translation>
-    </message>
-    <message>
-        <source>its sender is concluded</source>
-        <translation>sein Absender ist gefolgert</translation>
-    </message>
-    <message>
-        <source>its group is concluded</source>
-        <translation>seine Gruppe ist gefolgert</translation>
-    </message>
-    <message>
-        <source>concluded</source>
-        <comment>an event that nobody saw</comment>
-        <translation>gefolgert</translation>
-    </message>
-    <message>
-        <source>an address starts with http:// or https://</source>
-        <translation>eine Adresse beginnt mit http:// oder https://</translation>
-    </message>
-    <message>
-        <source>this is not an address. Write it as http://HOST:PORT, or http://HOST/PATH behind a proxy</source>
-        <translation>das ist keine Adresse. Schreib sie als http://HOST:PORT, oder hinter einem Proxy als http://HOST/PFAD</translation>
-    </message>
-    <message>
-        <source>leave out the question mark and what follows. A token belongs into the file of --http.config.file</source>
-        <translation>lass das Fragezeichen und alles danach weg. Ein Token gehört in die Datei von --http.config.file</translation>
-    </message>
-    <message>
-        <source>it redirects to %1</source>
-        <translation>er leitet zu %1 weiter</translation>
-    </message>
-    <message>
-        <source>it redirects to another address</source>
-        <translation>er leitet zu einer anderen Adresse weiter</translation>
-    </message>
-    <message>
-        <source>nobody has allowed this address</source>
-        <translation>niemand hat diese Adresse erlaubt</translation>
-    </message>
-    <message>
-        <source>no answer within %1</source>
-        <translation>keine Antwort innerhalb von %1</translation>
-    </message>
-    <message>
-        <source>it wants a password or a token, or does not accept yours (status %1). Name a file that has it: --http.config.file</source>
-        <translation>er verlangt ein Passwort oder ein Token, oder er lehnt deins ab (Status %1). Gib eine Datei an, die es enthält: --http.config.file</translation>
-    </message>
-    <message>
-        <source>a proxy answers that it cannot reach the server (status %1)</source>
-        <translation>ein Proxy meldet, dass er den Server nicht erreicht (Status %1)</translation>
-    </message>
-    <message>
-        <source>it answers over TLS alone. Write https:// in place of http://</source>
-        <translation>er antwortet nur über TLS. Schreib https:// statt http://</translation>
-    </message>
-    <message>
-        <source>a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that wants you to log in</source>
-        <translation>es antwortet eine Webseite, aber weder ein Prometheus noch ein Alertmanager. Vielleicht ist es ein Proxy, bei dem du dich anmelden sollst</translation>
-    </message>
-    <message>
-        <source>neither a Prometheus nor an Alertmanager answers below this address (status %1). If it has a path, name it, too: http://HOST/PATH</source>
-        <translation>unter dieser Adresse antwortet weder ein Prometheus noch ein Alertmanager (Status %1). Hat der Server einen Pfad, gib auch ihn an: http://HOST/PFAD</translation>
-    </message>
-    <message>
-        <source>Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}</source>
-        <translation>Gib sein Zertifikat in einer Datei für --http.config.file an, als tls_config: {ca_file: …}</translation>
-    </message>
-    <message>
-        <source>runs alone, without a cluster</source>
-        <translation>läuft allein, ohne Cluster</translation>
-    </message>
-    <message>
-        <source>alerts are not accepted</source>
-        <translation>Alarme werden nicht angenommen</translation>
-    </message>
-    <message>
-        <source>notifications fail</source>
-        <translation>Benachrichtigungen schlagen fehl</translation>
-    </message>
-    <message>
-        <source>not watched, gets alerts</source>
-        <translation>nicht beobachtet, erhält Alarme</translation>
-    </message>
-    <message>
-        <source>not watched, a peer in the cluster</source>
-        <translation>nicht beobachtet, ein Peer im Cluster</translation>
-    </message>
-    <message>
-        <source>gets notifications</source>
-        <translation>erhält Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>%1 could not be asked: %2. If it is down, you have one server less.</source>
-        <translation>%1 ließ sich nicht abfragen: %2. Ist er ausgefallen, hast du einen Server weniger.</translation>
-    </message>
-    <message>
-        <source>The last reload of %1 failed, so it still runs with its old configuration.</source>
-        <translation>Das letzte Neuladen von %1 ist fehlgeschlagen, also läuft er noch mit seiner alten Konfiguration.</translation>
-    </message>
-    <message>
-        <source>%1 cannot evaluate the rule %2: %3</source>
-        <translation>%1 kann die Regel %2 nicht auswerten: %3</translation>
-    </message>
-    <message>
-        <source>Start the server, or correct its address. If it wants a password or a token, name a file with --http.config.file.</source>
-        <translation>Starte den Server, oder korrigier seine Adresse. Verlangt er ein Passwort oder ein Token, gib mit --http.config.file eine Datei an.</translation>
-    </message>
-    <message>
-        <source>Read the error in the log of the server, or check the file with promtool check config or amtool check-config. Then reload it.</source>
-        <translation>Lies den Fehler im Log des Servers, oder prüf die Datei mit promtool check config oder amtool check-config. Lade sie dann neu.</translation>
-    </message>
-    <message>
-        <source>Correct the expression. The page Rules of Prometheus shows the error of each rule.</source>
-        <translation>Korrigier den Ausdruck. Die Seite Rules von Prometheus zeigt den Fehler jeder Regel.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>%1 could not deliver %2 notifications by %3 since it started.</source>
-        <translation>%1 konnte seit dem Start %2 Benachrichtigungen nicht per %3 zustellen.</translation>
-    </message>
-    <message>
-        <source>%1 could not send its alerts to %2: %3 attempts failed since it started.</source>
-        <translation>%1 konnte seine Alarme nicht an %2 schicken: Seit dem Start sind %3 Versuchen fehlgeschlagen.</translation>
-    </message>
-    <message>
-        <source>%1 dropped alerts %2 times since it started, because no Alertmanager took them.</source>
-        <translation>%1 hat seit dem Start %2-mal Alarme verworfen, weil kein Alertmanager sie angenommen hat.</translation>
-    </message>
-    <message>
-        <source>%1 sends its alerts to %2 of %3 Alertmanagers.</source>
-        <translation>%1 schickt seine Alarme an %2 von %3 Alertmanagern.</translation>
-    </message>
-    <message>
-        <source>The heartbeat alert %1 fires on %2, but it does not arrive at %3.</source>
-        <translation>Der Heartbeat-Alarm %1 feuert auf %2, kommt aber nicht bei %3 an.</translation>
-    </message>
-    <message>
-        <source>Look for &quot;Notify for alerts failed&quot; in the log of the Alertmanager. Usual causes are a wrong address, an expired token, and a firewall.</source>
-        <translation>Such im Log des Alertmanagers nach „Notify for alerts failed“. Übliche Ursachen sind eine falsche Adresse, ein abgelaufenes Token und eine Firewall.</translation>
-    </message>
-    <message>
-        <source>Check the name, the port and the path of the Alertmanager, and whether Prometheus can reach it. If it was only down for a while, accept this finding until the next restart.</source>
-        <translation>Prüf Namen, Port und Pfad des Alertmanagers, und ob Prometheus ihn erreicht. War er nur kurz ausgefallen, akzeptier diesen Befund bis zum nächsten Neustart.</translation>
-    </message>
-    <message>
-        <source>Check that Prometheus reaches its Alertmanagers. Its log has a line for each failed attempt.</source>
-        <translation>Prüf, ob Prometheus seine Alertmanager erreicht. Sein Log hat eine Zeile für jeden fehlgeschlagenen Versuch.</translation>
-    </message>
-    <message>
-        <source>Check that Prometheus reaches this Alertmanager, and that alert_relabel_configs do not drop the alert.</source>
-        <translation>Prüf, ob Prometheus diesen Alertmanager erreicht, und dass alert_relabel_configs den Alarm nicht verwerfen.</translation>
-    </message>
-    <message>
-        <source>%1 does not see %2 in its cluster, so each of them sends every notification.</source>
-        <translation>%1 sieht %2 nicht in seinem Cluster, also schickt jeder von beiden jede Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>The silence %1 is active on %2 but not on %3, so its alerts may still notify.</source>
-        <translation>Die Silence %1 ist auf %2 aktiv, aber nicht auf %3. Ihre Alarme können also weiter Benachrichtigungen auslösen.</translation>
-    </message>
-    <message>
-        <source>The notification log of %1 has %2 bytes, but that of %3 has %4. They do not know what the other one sent.</source>
-        <translation>Das Benachrichtigungsprotokoll von %1 hat %2 Bytes, das von %3 aber %4. Keiner weiß, was der andere verschickt hat.</translation>
-    </message>
-    <message>
-        <source>%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it.</source>
-        <translation>%1 hat den Alarm %2, %3 aber nicht. Fällt %1 aus, wird niemand darüber benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Check that the Alertmanagers see each other, and that their gossip port is open for both TCP and UDP. Until then, create the silence on each of them.</source>
-        <translation>Prüf, ob die Alertmanager einander sehen, und ob ihr Gossip-Port für TCP und UDP offen ist. Leg die Silence bis dahin auf jedem von ihnen an.</translation>
-    </message>
-    <message>
-        <source>Check that the gossip port is open for both TCP and UDP, and that all Alertmanagers have the same --data.retention.</source>
-        <translation>Prüf, ob der Gossip-Port für TCP und UDP offen ist, und ob alle Alertmanager dieselbe --data.retention haben.</translation>
-    </message>
-    <message>
-        <source>Send every alert to every Alertmanager: all Prometheus servers, and all scripts that post alerts.</source>
-        <translation>Schick jeden Alarm an jeden Alertmanager: von allen Prometheus-Servern und von allen Skripten, die Alarme senden.</translation>
-    </message>
-    <message>
-        <source>%1 runs release %2, but %3 runs %4. They may decide differently.</source>
-        <translation>%1 läuft in Version %2, %3 aber in %4. Sie können verschieden entscheiden.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is at least %2 ahead of the clock of %3.</source>
-        <translation>Die Uhr von %1 geht gegenüber der Uhr von %3 um mindestens %2 vor.</translation>
-    </message>
-    <message>
-        <source>Finish the upgrade: run the same release on all of them.</source>
-        <translation>Schließ das Upgrade ab: Nimm auf allen dieselbe Version.</translation>
-    </message>
-    <message>
-        <source>Synchronise the clocks of all machines, for example with chrony or systemd-timesyncd.</source>
-        <translation>Synchronisier die Uhren aller Maschinen, zum Beispiel mit chrony oder systemd-timesyncd.</translation>
-    </message>
-    <message>
-        <source>%1 does not show its templates. Here they only say which alert fires.</source>
-        <translation>%1 zeigt seine Vorlagen nicht. Hier sagen sie nur, welcher Alarm feuert.</translation>
-    </message>
-    <message>
-        <source>“%1” leads to %2 here. The servers do not tell which Alertmanager it is.</source>
-        <translation>„%1“ führt hier zu %2. Die Server sagen nicht, welcher Alertmanager es ist.</translation>
-    </message>
-    <message>
-        <source>%1 is missing here, because it could not be asked: %2.</source>
-        <translation>%1 fehlt hier, weil er sich nicht abfragen ließ: %2.</translation>
-    </message>
-    <message>
-        <source>does not answer: %1</source>
-        <translation>antwortet nicht: %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>scraped %n time|scraped %n times</source>
-        <translation>
-            <numerusform>%n Scrape</numerusform>
-            <numerusform>%n Scrapes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Not every attempt to notify %1 succeeded: %2 (%3).</source>
-        <translation>Nicht jeder Versuch, %1 zu benachrichtigen, ist gelungen: %2 (%3).</translation>
-    </message>
-    <message>
-        <source>%1 came from %2, %3 after one from %4. HA Lab does not know why.</source>
-        <translation>%1 kam von %2, %3 nach einer von %4. HA Lab weiß nicht, warum.</translation>
-    </message>
-    <message>
-        <source>None of the causes that it knows fits the events below.</source>
-        <translation>Keine der bekannten Ursachen passt zu den Ereignissen unten.</translation>
-    </message>
-    <message>
-        <source>No setting rules this out. A receiver should expect duplicates: they have the same groupKey.</source>
-        <translation>Keine Einstellung schließt das aus. Ein Empfänger sollte mit Duplikaten rechnen: Sie haben denselben groupKey.</translation>
-    </message>
-    <message>
-        <source>was killed</source>
-        <comment>a program</comment>
-        <translation>wurde abgeschossen</translation>
-    </message>
-    <message>
-        <source>lost the data on its disk</source>
-        <translation>verlor die Daten auf seiner Platte</translation>
-    </message>
-    <message>
-        <source>loaded its configuration</source>
-        <translation>lud seine Konfiguration</translation>
-    </message>
-    <message>
-        <source>got %1 from %2, firing</source>
-        <translation>bekam %1 von %2, firing</translation>
-    </message>
-    <message>
-        <source>got %1 from %2, resolved</source>
-        <translation>bekam %1 von %2, resolved</translation>
-    </message>
-    <message>
-        <source>%1 received the notification, but no confirmation came back</source>
-        <translation>%1 bekam die Benachrichtigung, aber es kam keine Bestätigung zurück</translation>
-    </message>
-    <message>
-        <source>%1 came because the one before it had failed for %2, although it arrived: %3</source>
-        <translation>%1 kam, weil die vorige für %2 gescheitert war, obwohl sie ankam: %3</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 was killed before it got the answer to the one before.</source>
-        <translation>%1 kam, weil %2 abgeschossen wurde, bevor er die Antwort auf die vorige bekam.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 was stopped or reloaded before it got the answer to the one before.</source>
-        <translation>%1 kam, weil %2 gestoppt oder neu geladen wurde, bevor er die Antwort auf die vorige bekam.</translation>
-    </message>
-    <message>
-        <source>It no longer knew what had been sent, and no peer told it in time.</source>
-        <translation>Er wusste nicht mehr, was schon gesendet war, und kein Peer hat es ihm rechtzeitig gesagt.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 was no longer running, and its log entry had not reached %3.</source>
-        <translation>%1 kam, weil %2 nicht mehr lief und sein Logeintrag %3 nicht erreicht hatte.</translation>
-    </message>
-    <message>
-        <source>Only a running Alertmanager can pass on what it has sent.</source>
-        <translation>Nur ein laufender Alertmanager kann weitergeben, was er gesendet hat.</translation>
-    </message>
-    <message>
-        <source>%1 came because the link from %2 to %3 was cut.</source>
-        <translation>%1 kam, weil die Verbindung von %2 zu %3 getrennt war.</translation>
-    </message>
-    <message>
-        <source>The later notification has nothing new</source>
-        <translation>Die spätere Benachrichtigung enthält nichts Neues</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 was cut.</source>
-        <translation>Die Verbindung von %1 zu %2 war getrennt.</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 was degraded.</source>
-        <translation>Die Verbindung von %1 zu %2 war gestört.</translation>
-    </message>
-    <message>
-        <source>%1 was suspended in that time.</source>
-        <translation>%1 war in dieser Zeit angehalten.</translation>
-    </message>
-    <message>
-        <source>%1 was stopped or killed in that time.</source>
-        <translation>%1 wurde in dieser Zeit gestoppt oder abgeschossen.</translation>
-    </message>
-    <message>
-        <source>Gossip usually takes less than a second. HA Lab does not know what held it up.</source>
-        <translation>Gossip braucht meist weniger als eine Sekunde. HA Lab weiß nicht, was es aufgehalten hat.</translation>
-    </message>
-    <message>
-        <source>Two notifications came because the receiver %1 has two integrations that both send to %2: %3 and %4.</source>
-        <translation>Zwei Benachrichtigungen kamen, weil der Empfänger %1 zwei Integrationen hat, die beide an %2 senden: %3 und %4.</translation>
-    </message>
-    <message>
-        <source>Each integration of a receiver sends its own notification.</source>
-        <translation>Jede Integration eines Empfängers sendet ihre eigene Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>If both reach the same people, remove one of them from the receiver %1.</source>
-        <translation>Wenn beide dieselben Leute erreichen, entferne eine davon aus dem Empfänger %1.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 loaded a configuration that puts the alert into another group: %3 instead of %4.</source>
-        <translation>%1 kam, weil %2 eine Konfiguration geladen hat, die den Alarm einer anderen Gruppe zuordnet: %3 statt %4.</translation>
-    </message>
-    <message>
-        <source>The notification log knows a group by its route and its labels. It had no entry for this notification under the new ones.</source>
-        <translation>Das Benachrichtigungsprotokoll erkennt eine Gruppe an ihrer Route und ihren Labels. Unter den neuen hatte es keinen Eintrag für diese Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>Change group_by and the matchers of routes when few alerts are firing.</source>
-        <translation>Ändere group_by und die Matcher von Routen, wenn wenige Alarme feuern.</translation>
-    </message>
-    <message>
-        <source>%1 waited %2 for its turn, but %3 flushed the group again after %4.</source>
-        <translation>%1 wartete %2, bis er an der Reihe war, aber %3 hatte schon nach %4 den nächsten Flush der Gruppe.</translation>
-    </message>
-    <message>
-        <source>The two flushed almost at the same moment, and the alert changed just then.</source>
-        <translation>Die beiden hatten ihren Flush fast im selben Moment, und genau dann änderte sich der Alarm.</translation>
-    </message>
-    <message>
-        <source>The two do not flush at the same time: %1 flushed %2 after %3, which waited %4 for its turn.</source>
-        <translation>Die beiden haben ihren Flush nicht gleichzeitig: %1 hatte ihn %2 nach %3, der %4 wartete, bis er an der Reihe war.</translation>
-    </message>
-    <message>
-        <source>Before that, %1 had loaded its configuration, which restarts the timers of its groups.</source>
-        <translation>Davor hatte %1 seine Konfiguration geladen. Das startet die Timer seiner Gruppen neu.</translation>
-    </message>
-    <message>
-        <source>Reload all Alertmanagers at the same moment, so that their timers stay together.</source>
-        <translation>Lade alle Alertmanager im selben Moment neu, damit ihre Timer zusammenbleiben.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing, because %3 had not yet received that it was resolved.</source>
-        <translation>%1 sagt, dass %2 feuert, denn %3 hatte noch nicht erfahren, dass der Alarm resolved ist.</translation>
-    </message>
-    <message>
-        <source>Every Prometheus must reach all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between, and check the network.</source>
-        <translation>Jeder Prometheus muss alle Alertmanager erreichen. Trage jeden unter alerting.alertmanagers ein, ohne Load Balancer dazwischen, und prüfe das Netzwerk.</translation>
-    </message>
-    <message>
-        <source>Before its notification arrived, %1 sent “%2”.</source>
-        <translation>Bevor seine Benachrichtigung ankam, sendete %1 „%2“.</translation>
-    </message>
-    <message>
-        <source>While it waited for its turn, %1 sent “%2”.</source>
-        <translation>Während er wartete, sendete %1 „%2“.</translation>
-    </message>
-    <message>
-        <source>While it was still trying to notify, %1 sent “%2”.</source>
-        <translation>Während er noch zu benachrichtigen versuchte, sendete %1 „%2“.</translation>
-    </message>
-    <message>
-        <source>%1 is out of date. %2 had flushed the group %3 earlier, before the alerts fired again.</source>
-        <translation>%1 ist überholt. %2 hatte den Flush der Gruppe %3 vorher, bevor die Alarme wieder feuerten.</translation>
-    </message>
-    <message>
-        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing.</source>
-        <translation>%1 ist überholt. %2 hatte den Flush der Gruppe %3 vorher, als die Alarme noch feuerten.</translation>
-    </message>
-    <message>
-        <source>A notification says what was true at its flush, however late it arrives.</source>
-        <translation>Eine Benachrichtigung sagt, was bei ihrem Flush galt, egal wie spät sie ankommt.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing again, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
-        <translation>%1 sagt, dass %2 wieder feuert, weil zwei Prometheus-Server sich widersprechen: %3 meldete den Alarm als resolved, %4 als firing.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
-        <translation>%1 sagt, dass %2 resolved ist, weil zwei Prometheus-Server sich widersprechen: %3 meldete den Alarm als resolved, %4 als firing.</translation>
-    </message>
-    <message>
-        <source>Both send the alert with the same labels, and an Alertmanager believes the latest report. When %1 flushed the group, that was the report of %2.</source>
-        <translation>Beide senden den Alarm mit denselben Labels, und ein Alertmanager glaubt der neuesten Meldung. Beim Flush von %1 war das die Meldung von %2.</translation>
-    </message>
-    <message>
-        <source>Find out why the two servers see different things. Compare their targets, and run the expression of the alert on both.</source>
-        <translation>Finde heraus, warum die beiden Server Verschiedenes sehen. Vergleiche ihre Targets, und führe den Ausdruck des Alarms auf beiden aus.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing again. The “resolved” before it only meant that the alert had run out on %3.</source>
-        <translation>%1 sagt, dass %2 wieder feuert. Das „resolved“ davor bedeutete nur, dass der Alarm auf %3 abgelaufen war.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
-        <translation>%1 sagt, dass %2 resolved ist, aber der Alarm ist nur abgelaufen: Die letzte Meldung, die %3 bekommen hatte, sagte „firing“.</translation>
-    </message>
-    <message>
-        <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
-        <translation>Ein Alarm gilt als resolved, wenn er nicht rechtzeitig erneut gesendet wird. %1 bekam ihn zuletzt %2 vor dem Flush, von %3.</translation>
-    </message>
-    <message>
-        <source>Find out why %1 stopped sending the alert to %2. Check whether it was down, had restarted, or could not reach %2.</source>
-        <translation>Finde heraus, warum %1 den Alarm nicht mehr an %2 gesendet hat. Prüfe, ob er ausgefallen war, neu gestartet wurde oder %2 nicht erreichen konnte.</translation>
-    </message>
-    <message>
-        <source>an attempt of %1 to notify %2 failed</source>
-        <translation>ein Versuch von %1, %2 zu benachrichtigen, scheiterte</translation>
-    </message>
-    <message>
-        <source>%1 answered %2 only %3 after that flush</source>
-        <translation>%1 antwortete %2 erst %3 nach diesem Flush</translation>
-    </message>
-    <message>
-        <source>the log entry of %1 was still on its way</source>
-        <translation>der Logeintrag von %1 war noch unterwegs</translation>
-    </message>
-    <message>
-        <source>Set %1 to more time than the receiver needs to answer.</source>
-        <translation>Setze %1 auf mehr Zeit, als der Empfänger für seine Antwort braucht.</translation>
-    </message>
-    <message>
-        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have checked its log %3 after the entry was written.</source>
-        <translation>Lass %1 bei der Voreinstellung 15s, oder nimm eine längere Zeit, wenn deine Empfänger langsam sind. %2 hätte dann erst %3 nach dem Schreiben des Eintrags in sein Log geschaut.</translation>
-    </message>
-    <message>
-        <source>Raise %1, so that %2 waits clearly longer than %3. The entry was written that long after its flush.</source>
-        <translation>Erhöhe %1, sodass %2 deutlich länger als %3 wartet. So lange nach seinem Flush wurde der Eintrag geschrieben.</translation>
-    </message>
-    <message>
-        <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
-        <translation>Ein Empfänger kann länger ausfallen als jedes --cluster.peer-timeout.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n group|%n groups</source>
-        <translation>
-            <numerusform>%n Gruppe</numerusform>
-            <numerusform>%n Gruppen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
-        <translation>%1 ist nicht gestartet, nachdem du seine Datei geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
-    </message>
-    <message>
-        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
-        <translation>%1 konnte die Datei nicht laden, die du geändert hast. Seine Seite „Konfiguration“ zeigt den Fehler.</translation>
-    </message>
-    <message>
-        <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
-        <translation>%1 läuft noch mit den alten Flags. Neu laden liest nur Dateien, also starte es neu.</translation>
-    </message>
-    <message>
-        <source>The silence %1 keeps %2 from notifying. No step asks for that, so expire it on the page “Silences”.</source>
-        <translation>Die Silence %1 hindert %2 am Benachrichtigen. Kein Schritt verlangt das, also beende sie auf der Seite „Silences“.</translation>
-    </message>
-    <message>
-        <source>sent %1, last “resolved”</source>
-        <translation>%1 gesendet, zuletzt „resolved“</translation>
-    </message>
-    <message>
-        <source>received %1, last “resolved”</source>
-        <translation>%1 empfangen, zuletzt „resolved“</translation>
-    </message>
-    <message>
-        <source>The lab is still paused. Press “Continue”.</source>
-        <translation>Das Lab ist noch angehalten. Klick auf „Weiter“.</translation>
-    </message>
-    <message>
-        <source>Ends the node at once, like a crash. It loses what it has not saved.</source>
-        <translation>Beendet den Knoten sofort, wie ein Absturz. Was er nicht gespeichert hat, geht verloren.</translation>
-    </message>
-    <message>
-        <source>until the lost alert is sent again</source>
-        <translation>bis der verlorene Alarm erneut gesendet wird</translation>
-    </message>
-    <message>
-        <source>until the alert arrives</source>
-        <translation>bis der Alarm ankommt</translation>
-    </message>
-    <message>
-        <source>failed attempts</source>
-        <translation>gescheiterte Versuche</translation>
-    </message>
-    <message>
-        <source>from the flush to the receiver</source>
-        <translation>vom Flush bis zum Empfänger</translation>
-    </message>
-    <message>
-        <source>while muted</source>
-        <translation>stummgeschaltet</translation>
-    </message>
-    <message>
-        <source>earlier flushes</source>
-        <translation>frühere Flushes</translation>
-    </message>
-    <message>
-        <source>until the group is created</source>
-        <translation>bis die Gruppe angelegt wird</translation>
-    </message>
-    <message>
-        <source>group waited</source>
-        <comment>and how long</comment>
-        <translation>Gruppe wartete</translation>
-    </message>
-    <message>
-        <source>%1: it loses the alerts that were waiting</source>
-        <comment>killed by you</comment>
-        <translation>%1: die wartenden Alarme gehen verloren</translation>
-    </message>
-    <message>
-        <source>failed scrape</source>
-        <translation>gescheiterter Scrape</translation>
-    </message>
-    <message>
-        <source>scrape</source>
-        <comment>a noun</comment>
-        <translation>Scrape</translation>
-    </message>
-    <message>
-        <source>sends the alert again: %1 gets it</source>
-        <translation>sendet den Alarm erneut: %1 erhält ihn</translation>
-    </message>
-    <message>
-        <source>sent again</source>
-        <comment>an alert</comment>
-        <translation>erneut gesendet</translation>
-    </message>
-    <message>
-        <source>new alert: %1</source>
-        <translation>neuer Alarm: %1</translation>
-    </message>
-    <message>
-        <source>new alert</source>
-        <translation>neuer Alarm</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <comment>duplicate, alertmanager-2</comment>
-        <translation>%1 von %2</translation>
-    </message>
-    <message>
-        <source>waits</source>
-        <comment>and how long</comment>
-        <translation>wartet</translation>
-    </message>
-    <message>
-        <source>group waits</source>
-        <comment>and how long</comment>
-        <translation>Gruppe wartet</translation>
-    </message>
-    <message>
-        <source>flush</source>
-        <comment>a noun</comment>
-        <translation>Flush</translation>
-    </message>
-    <message>
-        <source>tries again</source>
-        <translation>versucht es erneut</translation>
-    </message>
-    <message>
-        <source>%1, tries again</source>
-        <comment>could not notify webhook</comment>
-        <translation>%1, versucht es wieder</translation>
-    </message>
-    <message>
-        <source>notifies</source>
-        <translation>benachrichtigt</translation>
-    </message>
-    <message>
-        <source>no log entry</source>
-        <translation>kein Protokolleintrag</translation>
-    </message>
-    <message>
-        <source>%1: no entry in its log</source>
-        <comment>notifies webhook</comment>
-        <translation>%1: kein Eintrag im Protokoll</translation>
-    </message>
-    <message>
-        <source>reminder</source>
-        <translation>Erinnerung</translation>
-    </message>
-    <message>
-        <source>duplicate</source>
-        <translation>Duplikat</translation>
-    </message>
-    <message>
-        <source>log entry for %1 is lost at the cut</source>
-        <translation>Protokolleintrag für %1 geht an der Trennung verloren</translation>
-    </message>
-    <message>
-        <source>log entry lost</source>
-        <translation>Protokolleintrag verloren</translation>
-    </message>
-    <message>
-        <source>receives the log entry</source>
-        <translation>erhält den Protokolleintrag</translation>
-    </message>
-    <message>
-        <source>%1 earlier alerts are firing</source>
-        <translation>%1 frühere Alarme feuern</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>waits for position 0: 3 s</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a group, and what happens to it</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>What is different here, and which faults are kept:</source>
-        <translation>Was hier anders ist und welche Fehler erhalten bleiben:</translation>
-    </message>
-    <message>
-        <source>Fires here for lack of the real metrics.</source>
-        <translation>Feuert hier, weil die echten Metriken fehlen.</translation>
-    </message>
-    <message>
-        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
-        <translation>Jeder Stellvertreter eines Targets hat mit dem Wert 1 die Zeitreihen, deren Fehlen diese Alarme melden: %1.</translation>
-    </message>
-    <message>
-        <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
-        <translation>Diese Alarme feuern hier, weil die echten Metriken fehlen, und haben darum eine Silence: %1. Sie können andere Alarme ihrer Gruppe trotzdem verzögern.</translation>
-    </message>
-    <message>
-        <source>These alerts may fire here before the first scrape, so they are silenced at first: %1.</source>
-        <translation>Diese Alarme können hier vor dem ersten Scrape feuern und haben darum anfangs eine Silence: %1.</translation>
-    </message>
-    <message>
-        <source>%1 Alertmanagers use %2, because your files do not say how many you have.</source>
-        <translation>%1 Alertmanager verwenden %2, weil deine Dateien nicht sagen, wie viele du hast.</translation>
-    </message>
-    <message>
-        <source>%1 servers use %2, because your files name that many.</source>
-        <translation>%1 Server verwenden %2, weil deine Dateien so viele nennen.</translation>
-    </message>
-    <message>
-        <source>The peers of the Alertmanagers are not known. Here they form one cluster.</source>
-        <translation>Die Peers der Alertmanager sind nicht bekannt. Hier bilden sie einen Cluster.</translation>
-    </message>
-    <message>
-        <source>It is not known which server “%1” is. Here it leads to %2.</source>
-        <translation>Es ist nicht bekannt, welcher Server „%1“ ist. Hier führt die Adresse zu %2.</translation>
-    </message>
-    <message>
-        <source>%1 stands in for the load balancer at %2.</source>
-        <translation>%1 vertritt den Load Balancer unter %2.</translation>
-    </message>
-    <message>
-        <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
-        <translation>%1: Prometheus findet Alertmanager über %2, und das findet hier niemanden. Um Alarme zu senden, liste die Alertmanager dort auf.</translation>
-    </message>
-    <message>
-        <source>The job %1 has %2 targets. Only the first %3 answer here.</source>
-        <translation>Der Job %1 hat %2 Targets. Hier antworten nur die ersten %3.</translation>
-    </message>
-    <message>
-        <source>Service discovery finds nothing here, so these jobs miss their targets: %1.</source>
-        <translation>Die Service Discovery findet hier nichts, darum fehlen diesen Jobs ihre Targets: %1.</translation>
-    </message>
-    <message>
-        <source>%1 stores no samples here, so they wait in the queue of Prometheus.</source>
-        <translation>%1 speichert hier keine Samples, darum warten sie in der Warteschlange von Prometheus.</translation>
-    </message>
-    <message>
-        <source>The peer %1 is left out, because it is not in your files.</source>
-        <translation>Der Peer %1 fällt weg, weil er nicht in deinen Dateien steht.</translation>
-    </message>
-    <message>
-        <source>Nobody answers at the peer %1 in your deployment, so it is left out.</source>
-        <translation>Unter dem Peer %1 antwortet in deinem Deployment niemand, darum fällt er weg.</translation>
-    </message>
-    <message>
-        <source>%1: Peers cannot reach the gossip port of %2, so their links to it are cut here.</source>
-        <translation>%1: Peers erreichen den Gossip-Port von %2 nicht, darum sind ihre Verbindungen dorthin hier getrennt.</translation>
-    </message>
-    <message>
-        <source>%1: The gossip port of %2 is closed for UDP, so links to it lose all UDP packets here.</source>
-        <translation>%1: Der Gossip-Port von %2 ist für UDP geschlossen, darum verlieren Verbindungen dorthin hier alle UDP-Pakete.</translation>
-    </message>
-    <message>
-        <source>%1: Nobody answers at %2 in your deployment, and nobody does here.</source>
-        <translation>%1: Unter %2 antwortet in deinem Deployment niemand, und hier auch nicht.</translation>
-    </message>
-    <message>
-        <source>%1: Nobody answers at %2 in your deployment, but a node does here.</source>
-        <translation>%1: Unter %2 antwortet in deinem Deployment niemand, hier aber ein Knoten.</translation>
-    </message>
-    <message>
-        <source>The Alertmanager at “%1” was not read. %2 takes its place here, with the workshop&apos;s configuration.</source>
-        <translation>Der Alertmanager unter „%1“ wurde nicht gelesen. %2 nimmt hier seinen Platz ein, mit der Konfiguration des Workshops.</translation>
-    </message>
-    <message>
-        <source>No Prometheus was read, so %1 runs with the workshop&apos;s rules. Stop %2 to make an alert fire.</source>
-        <translation>Es wurde kein Prometheus gelesen, darum läuft %1 mit den Regeln des Workshops. Stoppe %2, damit ein Alarm feuert.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an address, so nobody answers there.</source>
-        <translation>„%1“ ist keine Adresse, darum antwortet dort niemand.</translation>
-    </message>
-    <message>
-        <source>%1: The lab does not show this fault: %2</source>
-        <translation>%1: Das Lab zeigt diesen Fehler nicht: %2</translation>
-    </message>
-    <message>
-        <source>%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2.</source>
-        <translation>%1: HA Lab kann nicht genau sagen, wohin dieser Eintrag welche Alarme sendet. Hier gehen sie an: %2.</translation>
-    </message>
-    <message>
-        <source>Kubernetes removes a deleted pod from the targets. A stopped node stays a target here, with up equal to 0.</source>
-        <translation>Kubernetes entfernt einen gelöschten Pod aus den Targets. Ein gestoppter Knoten bleibt hier ein Target, mit up gleich 0.</translation>
-    </message>
-    <message>
-        <source>These jobs and monitors find their targets in Kubernetes, so they are left out: %1.</source>
-        <translation>Diese Jobs und Monitore finden ihre Targets in Kubernetes und fallen darum weg: %1.</translation>
-    </message>
-    <message>
-        <source>The rules cannot be loaded as they are written. Here the alerts have no annotations, and recording rules and rules with placeholders are left out.</source>
-        <translation>Die Regeln lassen sich so nicht laden. Hier haben die Alarme keine Annotationen, und Recording Rules und Regeln mit Platzhaltern fallen weg.</translation>
-    </message>
-    <message>
-        <source>Remote write and the Thanos sidecar are left out.</source>
-        <translation>Remote Write und der Thanos-Sidecar fallen weg.</translation>
-    </message>
-    <message>
-        <source>%1 has no effect here, because the lab&apos;s program does not support it.</source>
-        <translation>%1 hat hier keine Wirkung, weil das Programm des Labs es nicht unterstützt.</translation>
-    </message>
-    <message>
-        <source>%1 runs as %2 here, because %3 refuses its files: %4</source>
-        <translation>%1 läuft hier als %2, weil %3 seine Dateien ablehnt: %4</translation>
-    </message>
-    <message>
-        <source>The release of %1 is not known. Here it runs as %2.</source>
-        <translation>Die Version von %1 ist nicht bekannt. Hier läuft er als %2.</translation>
-    </message>
-    <message>
-        <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
-        <translation>Das Image %1 läuft hier nicht. Der eigene %2 des Labs tritt an seine Stelle.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 was not read, so it runs with the workshop&apos;s.</source>
-        <translation>Die Konfiguration von %1 wurde nicht gelesen, darum läuft er mit der des Workshops.</translation>
-    </message>
-    <message>
-        <source>The nodes use no TLS and no passwords, so --web.config.file has no effect.</source>
-        <translation>Die Knoten verwenden weder TLS noch Passwörter, darum hat --web.config.file keine Wirkung.</translation>
-    </message>
-    <message>
-        <source>The flag --%1 is left out, because the lab&apos;s %2 does not accept it.</source>
-        <translation>Das Flag --%1 fällt weg, weil der %2 des Labs es nicht annimmt.</translation>
-    </message>
-    <message>
-        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
-        <translation>Die Variable %1 in der Adresse eines Empfängers hat hier keinen Wert. Sie führt zu einem Stellvertreter.</translation>
-    </message>
-    <message>
-        <source>This file is a template. Check the file that is made of it.</source>
-        <translation>Diese Datei ist eine Vorlage. Prüf die Datei, die daraus entsteht.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n target|%n targets</source>
-        <translation>
-            <numerusform>%n Target</numerusform>
-            <numerusform>%n Targets</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
-        <translation>%1 vertritt %2. Er nimmt alles an, und nichts verlässt diesen Rechner.</translation>
-    </message>
-    <message>
-        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
-        <translation>Stellvertreter haben keine Zertifikate, darum verbinden sich Knoten ohne TLS mit ihnen.</translation>
-    </message>
-    <message>
-        <source>%1 of the job %2</source>
-        <translation>%1 des Jobs %2</translation>
-    </message>
-    <message>
-        <source>%1 of other jobs</source>
-        <translation>%1 anderer Jobs</translation>
-    </message>
-    <message>
-        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
-        <translation>%1 vertritt %2. Er beantwortet Scrapes, bis du ihn stoppst, ohne die echten Metriken.</translation>
-    </message>
-    <message>
-        <source>This folder was not read. HA Lab looks %1 folders deep.</source>
-        <translation>Dieser Ordner wurde nicht gelesen. HA Lab sucht %1 Ordner tief.</translation>
-    </message>
-    <message>
-        <source>The value of %1 is assumed.</source>
-        <translation>Der Wert von %1 ist angenommen.</translation>
-    </message>
-    <message>
-        <source>The value of %1 is not known.</source>
-        <translation>Der Wert von %1 ist nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>Not all flags are known.</source>
-        <translation>Nicht alle Flags sind bekannt.</translation>
-    </message>
-    <message>
-        <source>The configuration was not read.</source>
-        <translation>Die Konfiguration wurde nicht gelesen.</translation>
-    </message>
-    <message>
-        <source>Not all rule files were read.</source>
-        <translation>Nicht alle Regeldateien wurden gelesen.</translation>
-    </message>
-    <message>
-        <source>Not all scrape jobs were read.</source>
-        <translation>Nicht alle Scrape-Jobs wurden gelesen.</translation>
-    </message>
-    <message>
-        <source>The number of replicas is not known.</source>
-        <translation>Die Zahl der Replikate ist nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>Not all files that it names were read. HA Lab follows %1 names, %2 steps deep. Name the whole folder.</source>
-        <translation>Nicht alle Dateien, die sie nennt, wurden gelesen. HA Lab folgt %1 Namen, %2 Schritte tief. Nenn den ganzen Ordner.</translation>
-    </message>
-    <message>
-        <source>This file has a placeholder.</source>
-        <translation>Diese Datei enthält einen Platzhalter.</translation>
-    </message>
-    <message>
-        <source>The value of %1 has a placeholder.</source>
-        <translation>Der Wert von %1 enthält einen Platzhalter.</translation>
-    </message>
-    <message>
-        <source>Further values with one: %1.</source>
-        <translation>Weitere Werte mit Platzhalter: %1.</translation>
-    </message>
-    <message>
-        <source>The label %1 of %2 contains the alert&apos;s value. Each new value is a new alert, and replicas send different ones.</source>
-        <translation>Das Label %1 von %2 enthält den Wert des Alarms. Jeder neue Wert ist ein neuer Alarm, und Replikate senden verschiedene.</translation>
-    </message>
-    <message>
-        <source>Move the value to an annotation.</source>
-        <translation>Verschieb den Wert in eine Annotation.</translation>
-    </message>
-    <message>
-        <source>The image has no fixed release. HA Lab takes it for the newest one.</source>
-        <translation>Das Image hat keine feste Version. HA Lab nimmt die neueste an.</translation>
-    </message>
-    <message>
-        <source>The release is not known.</source>
-        <translation>Die Version ist nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not know %1.</source>
-        <translation>HA Lab kennt %1 nicht.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads the files of %1 as release %2 does.</source>
-        <translation>HA Lab liest die Dateien von %1 wie Version %2.</translation>
-    </message>
-    <message>
-        <source>It is not known where the data is kept.</source>
-        <translation>Es ist nicht bekannt, wo die Daten liegen.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the pods are kept apart and protected from eviction.</source>
-        <translation>Es ist nicht bekannt, ob die Pods getrennt laufen und vor Verdrängung geschützt sind.</translation>
-    </message>
-    <message>
-        <source>No other server was taken for its replica, so it was compared with none.</source>
-        <translation>Kein anderer Server gilt als sein Replikat, also wurde er mit keinem verglichen.</translation>
-    </message>
-    <message>
-        <source>It is not known which server answers at %1.</source>
-        <translation>Es ist nicht bekannt, welcher Server unter %1 antwortet.</translation>
-    </message>
-    <message>
-        <source>A rule in alert_relabel_configs is not understood.</source>
-        <translation>Eine Regel in alert_relabel_configs wurde nicht verstanden.</translation>
-    </message>
-    <message>
-        <source>The value of an external label is not known.</source>
-        <translation>Der Wert eines externen Labels ist nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>Service discovery or relabelling decides which Alertmanagers get the alerts.</source>
-        <translation>Service Discovery oder Relabeling entscheidet, welche Alertmanager die Alarme bekommen.</translation>
-    </message>
-    <message>
-        <source>Service discovery decides which targets are scraped.</source>
-        <translation>Service Discovery entscheidet, welche Targets gescrapt werden.</translation>
-    </message>
-    <message>
-        <source>The expression of %1 is not understood.</source>
-        <translation>Der Ausdruck von %1 wurde nicht verstanden.</translation>
-    </message>
-    <message>
-        <source>The matchers of a route are not understood.</source>
-        <translation>Die Matcher einer Route wurden nicht verstanden.</translation>
-    </message>
-    <message>
-        <source>%1 were checked as replicas of each other.</source>
-        <translation>%1 wurden als Replikate voneinander geprüft.</translation>
-    </message>
-    <message>
-        <source>%1 were checked as one cluster.</source>
-        <translation>%1 wurden als ein Cluster geprüft.</translation>
-    </message>
-    <message>
-        <source>Rules that could not be applied in full: %1.</source>
-        <translation>Regeln, die sich nicht ganz anwenden ließen: %1.</translation>
-    </message>
-    <message>
-        <source>%1 This NetworkPolicy does not let them reach each other on port %2.</source>
-        <translation>%1 Diese NetworkPolicy lässt sie einander auf Port %2 nicht erreichen.</translation>
-    </message>
-    <message>
-        <source>In the policy, allow port %1 for TCP and UDP between the Alertmanager pods.</source>
-        <translation>Erlaube in der Policy Port %1 für TCP und UDP zwischen den Alertmanager-Pods.</translation>
-    </message>
-    <message>
-        <source>This is not certain: %1</source>
-        <translation>Das ist nicht sicher: %1</translation>
-    </message>
-    <message>
-        <source>%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it.</source>
-        <translation>%1 verwirft den Alarm %2 durch alert_relabel_configs. Fällt %3 aus, wird niemand darüber benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
-        <translation>Das sieht nach einem Platzhalter aus. Füllt ihn nichts aus, lehnt %1 ihn ab: %2</translation>
-    </message>
-    <message>
-        <source>Check the file after it is filled in. For a secret, use the key that ends in _file.</source>
-        <translation>Prüf die Datei, nachdem sie ausgefüllt ist. Nimm für ein Geheimnis den Schlüssel, der auf _file endet.</translation>
-    </message>
-    <message>
-        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
-        <translation>%1 %2, die neueste Version, die HA Lab kennt, lehnt das ab: %3</translation>
-    </message>
-    <message>
-        <source>Check the spelling. A later release may accept it.</source>
-        <translation>Prüf die Schreibweise. Eine spätere Version nimmt es vielleicht an.</translation>
-    </message>
-    <message>
-        <source>Unless a script or further values change this file, %1 refuses it: %2</source>
-        <translation>Wenn kein Skript und keine weiteren Values diese Datei ändern, lehnt %1 sie ab: %2</translation>
-    </message>
-    <message>
-        <source>%1 gets none of the rules of this resource, because %2 refuses them: %3</source>
-        <translation>%1 bekommt keine Regel dieser Ressource, denn %2 lehnt sie ab: %3</translation>
-    </message>
-    <message>
-        <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
-        <translation>Füg einen Empfänger mit name: &quot;null&quot; hinzu. Helm ersetzt die Empfängerliste des Charts, behält aber dessen Route für Watchdog.</translation>
-    </message>
-    <message>
-        <source>Correct the file. promtool check config and amtool check-config report the same.</source>
-        <translation>Berichtige die Datei. promtool check config und amtool check-config melden dasselbe.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the files that were read.</source>
-        <translation>%1 ist nicht unter den gelesenen Dateien.</translation>
-    </message>
-    <message>
-        <source>This file is not valid YAML.</source>
-        <translation>Diese Datei ist kein gültiges YAML.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads only %1 files with variables for a project.</source>
-        <translation>HA Lab liest für ein Projekt nur %1 Dateien mit Variablen.</translation>
-    </message>
-    <message>
-        <source>There is no .env. HA Lab takes the values on which the other files with variables agree.</source>
-        <translation>Es gibt keine .env. HA Lab nimmt die Werte, in denen die anderen Dateien mit Variablen übereinstimmen.</translation>
-    </message>
-    <message>
-        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
-        <translation>Diese Änderungen wurden nicht angewendet, weil keine Datei sagt, dass sie benutzt werden. Um sie anzuwenden, nenn diese Datei zusammen mit %1.</translation>
-    </message>
-    <message>
-        <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
-        <translation>Diese eingebundenen Dienste wurden nicht gelesen. HA Lab folgt einzelnen vorhandenen Dateien, %1 Schritte tief.</translation>
-    </message>
-    <message>
-        <source>The service that it extends is not among the files, or more than %1 steps away.</source>
-        <translation>Der Dienst, den er erweitert, ist nicht unter den Dateien oder mehr als %1 Schritte entfernt.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not follow volumes_from.</source>
-        <translation>HA Lab folgt volumes_from nicht.</translation>
-    </message>
-    <message>
-        <source>No file chooses a profile. HA Lab assumes that this service is started.</source>
-        <translation>Keine Datei wählt ein Profil. HA Lab nimmt an, dass dieser Dienst gestartet wird.</translation>
-    </message>
-    <message>
-        <source>No file says how this is started. By `deploy` HA Lab assumes a Swarm.</source>
-        <translation>Keine Datei sagt, wie das gestartet wird. Wegen `deploy` nimmt HA Lab einen Swarm an.</translation>
-    </message>
-    <message>
-        <source>HA Lab assumes that this file is started together with %1, on the same machine.</source>
-        <translation>HA Lab nimmt an, dass diese Datei zusammen mit %1 auf derselben Maschine gestartet wird.</translation>
-    </message>
-    <message>
-        <source>Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.</source>
-        <translation>Nur ein Swarm befolgt `mode: global`, und nichts deutet auf einen hin. HA Lab nimmt einen Container an.</translation>
-    </message>
-    <message>
-        <source>It runs on each node of the Swarm. HA Lab assumes 2 nodes.</source>
-        <translation>Er läuft auf jedem Knoten des Swarms. HA Lab nimmt 2 Knoten an.</translation>
-    </message>
-    <message>
-        <source>The files do not give this number. HA Lab assumes %1.</source>
-        <translation>Die Dateien nennen diese Zahl nicht. HA Lab nimmt %1 an.</translation>
-    </message>
-    <message>
-        <source>Of these %1 replicas HA Lab looks at %2.</source>
-        <translation>Von diesen %1 Replikaten betrachtet HA Lab %2.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads only 8 MiB of this folder, and stopped at %1.</source>
-        <translation>HA Lab liest nur 8 MiB dieses Ordners und hat bei %1 aufgehört.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the files. HA Lab assumes that it is a copy of %2.</source>
-        <translation>%1 ist nicht unter den Dateien. HA Lab nimmt an, dass es eine Kopie von %2 ist.</translation>
-    </message>
-    <message>
-        <source>The variables in %1 are not among the files.</source>
-        <translation>Die Variablen in %1 sind nicht unter den Dateien.</translation>
-    </message>
-    <message>
-        <source>This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.</source>
-        <translation>Dieser Port hat hier keinen Wert oder ist ein Bereich von mehr als 100. HA Lab nimmt an, dass er offen ist.</translation>
-    </message>
-    <message>
-        <source>The command has no --config.file, so the program looks in its working folder, and may not start. HA Lab assumes that it finds %1.</source>
-        <translation>Der Befehl hat kein --config.file, also sucht das Programm in seinem Arbeitsordner und startet vielleicht nicht. HA Lab nimmt an, dass es %1 findet.</translation>
-    </message>
-    <message>
-        <source>The files do not say how often this unit runs. HA Lab assumes once.</source>
-        <translation>Die Dateien sagen nicht, wie oft diese Unit läuft. HA Lab nimmt einmal an.</translation>
-    </message>
-    <message>
-        <source>No hosts file says by which names others reach it.</source>
-        <translation>Keine hosts-Datei sagt, unter welchen Namen andere ihn erreichen.</translation>
-    </message>
-    <message>
-        <source>A container of this name is started here, too. HA Lab reads only the first.</source>
-        <translation>Ein Container dieses Namens wird auch hier gestartet. HA Lab liest nur den ersten.</translation>
-    </message>
-    <message>
-        <source>HA Lab assumes that it runs on the same machine as what %1 starts.</source>
-        <translation>HA Lab nimmt an, dass er auf derselben Maschine läuft wie das, was %1 startet.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not follow --volumes-from.</source>
-        <translation>HA Lab folgt --volumes-from nicht.</translation>
-    </message>
-    <message>
-        <source>A variable without a value gives this container more options.</source>
-        <translation>Eine Variable ohne Wert gibt diesem Container weitere Optionen.</translation>
-    </message>
-    <message>
-        <source>This command may change the configuration, and HA Lab does not run it.</source>
-        <translation>Dieser Befehl kann die Konfiguration ändern, und HA Lab führt ihn nicht aus.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not follow copies from other stages, or to relative paths.</source>
-        <translation>HA Lab folgt keinen Kopien aus anderen Stufen oder in relative Pfade.</translation>
-    </message>
-    <message>
-        <source>Its image is built from %1, which is not among the files.</source>
-        <translation>Sein Image wird aus %1 gebaut, das nicht unter den Dateien ist.</translation>
-    </message>
-    <message>
-        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
-        <translation>Das Chart macht prometheus.yml und die Regeldateien aus vielen Werten. HA Lab setzt sie nicht zusammen. Prüf die Ausgabe von helm template.</translation>
-    </message>
-    <message>
-        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
-        <translation>HA Lab nimmt die Vorgaben von kube-prometheus-stack 88.5.3. Von den eigenen Regeln und Scrape-Jobs des Charts kennt es nur den Alarm Watchdog, und dass die Server gescrapt werden.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
-        <translation>HA Lab beurteilt nicht, ob diese Policy Prometheus zu seinen Targets und Alertmanagern durchlässt.</translation>
-    </message>
-    <message>
-        <source>By its values HA Lab takes this chart for kube-prometheus-stack.</source>
-        <translation>Nach seinen Werten hält HA Lab dieses Chart für kube-prometheus-stack.</translation>
-    </message>
-    <message>
-        <source>This manifest is a template, which HA Lab does not render.</source>
-        <translation>Dieses Manifest ist ein Template, das HA Lab nicht rendert.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, render it with helm template.</source>
-        <translation>HA Lab kennt das Chart %1 nicht. Um seinen Prometheus oder Alertmanager zu prüfen, rendere es mit helm template.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not render the templates of this chart. Check the output of helm template.</source>
-        <translation>HA Lab rendert die Templates dieses Charts nicht. Prüf die Ausgabe von helm template.</translation>
-    </message>
-    <message>
-        <source>The kustomization of this folder was not read.</source>
-        <translation>Die Kustomization dieses Ordners wurde nicht gelesen.</translation>
-    </message>
-    <message>
-        <source>This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects.</source>
-        <translation>Diese Kustomization wurde nicht angewendet. HA Lab wendet %1 davon an, %2 Ebenen tief, auf %3 Objekte.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
-        <translation>HA Lab wendet %1 nicht an. Prüf die Ausgabe von kustomize build.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the files.</source>
-        <translation>%1 ist nicht unter den Dateien.</translation>
-    </message>
-    <message>
-        <source>This patch is not among the files.</source>
-        <translation>Dieser Patch ist nicht unter den Dateien.</translation>
-    </message>
-    <message>
-        <source>This patch is not YAML.</source>
-        <translation>Dieser Patch ist kein YAML.</translation>
-    </message>
-    <message>
-        <source>HA Lab could not apply this patch to the %1 %2.</source>
-        <translation>HA Lab konnte diesen Patch nicht auf %1 %2 anwenden.</translation>
-    </message>
-    <message>
-        <source>The values in %1 are not among the files.</source>
-        <translation>Die Werte in %1 sind nicht unter den Dateien.</translation>
-    </message>
-    <message>
-        <source>The values in %1 are not YAML.</source>
-        <translation>Die Werte in %1 sind kein YAML.</translation>
-    </message>
-    <message>
-        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
-        <translation>Die Einstellung %1 wird nicht angewendet. HA Lab liest nur einfache Schlüssel mit einem Wert.</translation>
-    </message>
-    <message>
-        <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
-        <translation>Keine Datei sagt, wie diese Werte installiert werden. HA Lab nimmt an, dass sie über %1 liegen, und beurteilt jene Datei nicht für sich.</translation>
-    </message>
-    <message>
-        <source>HA Lab takes these for the chart&apos;s own values, and does not judge them.</source>
-        <translation>HA Lab hält das für die eigenen Werte des Charts und beurteilt sie nicht.</translation>
-    </message>
-    <message>
-        <source>No file says how these values are installed. HA Lab assumes the chart %1, and no other values.</source>
-        <translation>Keine Datei sagt, wie diese Werte installiert werden. HA Lab nimmt das Chart %1 an, und keine weiteren Werte.</translation>
-    </message>
-    <message>
-        <source>No file says how these values of %1 are installed. The files beside them may set what they leave out.</source>
-        <translation>Keine Datei sagt, wie diese Werte von %1 installiert werden. Die Dateien daneben können setzen, was hier fehlt.</translation>
-    </message>
-    <message>
-        <source>Its configuration is in the Secret %1, which is not among the files, or is encrypted.</source>
-        <translation>Seine Konfiguration steht im Secret %1, das nicht unter den Dateien oder verschlüsselt ist.</translation>
-    </message>
-    <message>
-        <source>Its configuration is the AlertmanagerConfig %1, which is not among the files.</source>
-        <translation>Seine Konfiguration ist die AlertmanagerConfig %1, die nicht unter den Dateien ist.</translation>
-    </message>
-    <message>
-        <source>Alertmanager refuses what this AlertmanagerConfig says: %1</source>
-        <translation>Alertmanager lehnt ab, was diese AlertmanagerConfig sagt: %1</translation>
-    </message>
-    <message>
-        <source>This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.</source>
-        <translation>Diese AlertmanagerConfig wird weggelassen. Die Dateien zeigen nicht, ob die Selektoren sie wählen.</translation>
-    </message>
-    <message>
-        <source>This AlertmanagerConfig is left out, because the Alertmanager&apos;s selectors do not choose it.</source>
-        <translation>Diese AlertmanagerConfig wird weggelassen, weil die Selektoren des Alertmanagers sie nicht wählen.</translation>
-    </message>
-    <message>
-        <source>This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1</source>
-        <translation>Diese AlertmanagerConfig wird weggelassen, weil Alertmanager ablehnt, was sie sagt: %1</translation>
-    </message>
-    <message>
-        <source>It takes only alerts of its own namespace, which no file names. Here it takes all alerts.</source>
-        <translation>Sie nimmt nur Alarme ihres eigenen Namespace, den keine Datei nennt. Hier nimmt sie alle Alarme.</translation>
-    </message>
-    <message>
-        <source>It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1.</source>
-        <translation>Sie nimmt nur Alarme ihres eigenen Namespace, den sie nicht nennt. HA Lab nimmt %1 an.</translation>
-    </message>
-    <message>
-        <source>No file names the namespace. It is missing from the labels and names that the operator makes.</source>
-        <translation>Keine Datei nennt den Namespace. Er fehlt in den Labels und Namen, die der Operator erzeugt.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not apply this change to the operator&apos;s container.</source>
-        <translation>HA Lab wendet diese Änderung am Container des Operators nicht an.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.</source>
-        <translation>HA Lab liest die Alertmanager in additionalAlertManagerConfigs nicht.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read these notification templates.</source>
-        <translation>HA Lab liest diese Templates für Benachrichtigungen nicht.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not apply %1.</source>
-        <translation>HA Lab wendet %1 nicht an.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read this kind of policy. It may block gossip or alerts.</source>
-        <translation>HA Lab liest diese Art von Policy nicht. Sie kann Gossip oder Alarme blockieren.</translation>
-    </message>
-    <message>
-        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
-        <translation>HA Lab beurteilt, ob diese Policy Gossip durchlässt, aber nicht Alarme oder Benachrichtigungen.</translation>
-    </message>
-    <message>
-        <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
-        <translation>Die Dateien zeigen nicht, ob diese Policy Gossip, Alarme und Benachrichtigungen durchlässt.</translation>
-    </message>
-    <message>
-        <source>A DaemonSet has a pod on each node, and the files do not count the nodes. HA Lab assumes %1.</source>
-        <translation>Ein DaemonSet hat auf jedem Knoten einen Pod, und die Dateien zählen die Knoten nicht. HA Lab nimmt %1 an.</translation>
-    </message>
-    <message>
-        <source>An autoscaler chooses the number of pods. HA Lab assumes %1.</source>
-        <translation>Ein Autoscaler wählt die Zahl der Pods. HA Lab nimmt %1 an.</translation>
-    </message>
-    <message>
-        <source>No file applies this %1 together with the servers. HA Lab assumes that all such resources are in their cluster.</source>
-        <translation>Keine Datei wendet diese Ressource (%1) zusammen mit den Servern an. HA Lab nimmt an, dass alle solchen Ressourcen in deren Cluster sind.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read %1. Check the files that it writes on the machines (/etc/prometheus, /etc/systemd/system), or the running servers: %2</source>
-        <translation>HA Lab liest %1 nicht. Prüf die Dateien, die es auf die Maschinen schreibt (/etc/prometheus, /etc/systemd/system), oder die laufenden Server: %2</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read %1. Check the manifests, values, units or configuration files that it renders, or the running servers: %2</source>
-        <translation>HA Lab liest %1 nicht. Prüf die Manifeste, Werte, Units oder Konfigurationsdateien, die es erzeugt, oder die laufenden Server: %2</translation>
-    </message>
-    <message>
-        <source>This looks like the start of a server, in a form that HA Lab does not read. Check the running servers: %1</source>
-        <translation>Das sieht wie der Start eines Servers aus, in einer Form, die HA Lab nicht liest. Prüf die laufenden Server: %1</translation>
-    </message>
-    <message>
-        <source>Only the configuration was read. Nothing that was read says how it is started, or by which names others reach it.</source>
-        <translation>Nur die Konfiguration wurde gelesen. Nichts Gelesenes sagt, wie er gestartet wird oder unter welchen Namen andere ihn erreichen.</translation>
-    </message>
-    <message>
-        <source>Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.</source>
-        <translation>Nicht alle Dateien daneben wurden gelesen. HA Lab liest 64 MiB für alle solchen Konfigurationen zusammen.</translation>
-    </message>
-    <message>
-        <source>The image %1 may add flags of its own.</source>
-        <translation>Das Image %1 kann eigene Flags hinzufügen.</translation>
-    </message>
-    <message>
-        <source>A script starts the program, and may change its flags.</source>
-        <translation>Ein Skript startet das Programm und kann seine Flags ändern.</translation>
-    </message>
-    <message>
-        <source>HA Lab assumes that the tag of %1 is the program&apos;s release.</source>
-        <translation>HA Lab nimmt an, dass der Tag von %1 die Version des Programms ist.</translation>
-    </message>
-    <message>
-        <source>The files do not name the release.</source>
-        <translation>Die Dateien nennen die Version nicht.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 is not among the files, so HA Lab does not know what stands behind it.</source>
-        <translation>Die Konfiguration von %1 ist nicht unter den Dateien, also weiß HA Lab nicht, was dahinter steht.</translation>
-    </message>
-    <message>
-        <source>This is not valid YAML, so it was not read. If it is a template, check what is made of it.</source>
-        <translation>Das ist kein gültiges YAML und wurde nicht gelesen. Wenn es ein Template ist, prüf das, was daraus entsteht.</translation>
-    </message>
-    <message>
-        <source>%1 was not judged. Neither its image nor its command shows that it is a Prometheus or an Alertmanager.</source>
-        <translation>%1 wurde nicht beurteilt. Weder sein Image noch sein Befehl zeigt, dass es ein Prometheus oder ein Alertmanager ist.</translation>
-    </message>
-    <message>
-        <source>Some of its variables come from what is not among the files.</source>
-        <translation>Einige seiner Variablen kommen aus etwas, das nicht unter den Dateien ist.</translation>
-    </message>
-    <message>
-        <source>This script was not read to its end. HA Lab follows %1 commands, in blocks %2 deep.</source>
-        <translation>Dieses Skript wurde nicht bis zum Ende gelesen. HA Lab folgt %1 Befehlen, in Blöcken bis zur Tiefe %2.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads only the first %1 variables of this file.</source>
-        <translation>HA Lab liest nur die ersten %1 Variablen dieser Datei.</translation>
-    </message>
-    <message>
-        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
-        <translation>Das ist eine andere Variante der Server in %1 und wird deshalb weggelassen. Um sie zu wählen, nenn nur ihre Dateien.</translation>
-    </message>
-    <message>
-        <source>The servers start with these files.</source>
-        <translation>Die Server starten mit diesen Dateien.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers form one cluster.</source>
-        <translation>Die Alertmanager bilden einen Cluster.</translation>
-    </message>
-    <message>
-        <source>Prometheus scrapes every server.</source>
-        <translation>Prometheus scrapt jeden Server.</translation>
-    </message>
-    <message>
-        <source>A test alert gives one notification.</source>
-        <translation>Ein Testalarm ergibt eine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>When a Prometheus stops, you get one notification.</source>
-        <translation>Wenn ein Prometheus stoppt, bekommst du eine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>When it starts again, you get one notification that the alert is resolved.</source>
-        <translation>Wenn er wieder startet, bekommst du eine Benachrichtigung, dass der Alarm resolved ist.</translation>
-    </message>
-    <message>
-        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
-        <translation>Wenn ein Alertmanager stoppt, ergibt ein Testalarm weiterhin eine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>The heartbeat arrives.</source>
-        <translation>Der Heartbeat kommt an.</translation>
-    </message>
-    <message>
-        <source>DOES NOT HOLD: %1</source>
-        <translation>HÄLT NICHT: %1</translation>
-    </message>
-    <message>
-        <source>Not tried: %1</source>
-        <translation>Nicht ausprobiert: %1</translation>
-    </message>
-    <message>
-        <source>Holds: %1</source>
-        <translation>Hält: %1</translation>
-    </message>
-    <message>
-        <source>Holds after %1: %2</source>
-        <translation>Hält nach %1: %2</translation>
-    </message>
-    <message>
-        <source>The export does not set this variable, so it writes its value.</source>
-        <translation>Der Export setzt diese Variable nicht, darum schreibt er ihren Wert.</translation>
-    </message>
-    <message>
-        <source>%1 does not see all the others.</source>
-        <translation>%1 sieht nicht alle anderen.</translation>
-    </message>
-    <message>
-        <source>These targets are down: %1.</source>
-        <translation>Diese Targets sind down: %1.</translation>
-    </message>
-    <message>
-        <source>%1 does not scrape %2.</source>
-        <translation>%1 scrapt %2 nicht.</translation>
-    </message>
-    <message>
-        <source>No notification for %1 comes within %2.</source>
-        <translation>Innerhalb von %2 kommt keine Benachrichtigung für %1.</translation>
-    </message>
-    <message>
-        <source>Look at send_resolved of the receiver %1.</source>
-        <translation>Sieh dir send_resolved des Empfängers %1 an.</translation>
-    </message>
-    <message>
-        <source>%1 goes to the receiver %2.</source>
-        <translation>%1 geht an den Empfänger %2.</translation>
-    </message>
-    <message>
-        <source>No notification came before.</source>
-        <translation>Vorher kam keine Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1, with pauses of up to %2.</source>
-        <translation>Er geht an den Empfänger %1, mit Pausen von bis zu %2.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1. The next one does not come within %2.</source>
-        <translation>Er geht an den Empfänger %1. Der nächste kommt nicht innerhalb von %2.</translation>
-    </message>
-    <message>
-        <source>These files do not contain all the servers that it needs.</source>
-        <translation>Diese Dateien enthalten nicht alle Server, die dafür nötig sind.</translation>
-    </message>
-    <message>
-        <source>A server does not start.</source>
-        <translation>Ein Server startet nicht.</translation>
-    </message>
-    <message>
-        <source>The trial was ended.</source>
-        <translation>Der Probelauf wurde beendet.</translation>
-    </message>
-    <message>
-        <source>The servers of HA Lab refuse a file: %1</source>
-        <translation>Die Server von HA Lab lehnen eine Datei ab: %1</translation>
-    </message>
-    <message>
-        <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
-        <translation>HA Lab findet %1 der %2 Server, wenn es diese Dateien wieder einliest.</translation>
-    </message>
-    <message>
-        <source>This file could not be read: %1.</source>
-        <translation>Diese Datei ließ sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>This file was not read. It is protected, binary, larger than 16 MiB, or behind a link that leads out of the folder.</source>
-        <translation>Diese Datei wurde nicht gelesen. Sie ist geschützt, binär, größer als 16 MiB oder liegt hinter einem Link, der aus dem Ordner führt.</translation>
-    </message>
-    <message>
-        <source>Further files that were not read: %1.</source>
-        <translation>Weitere nicht gelesene Dateien: %1.</translation>
-    </message>
-    <message>
-        <source>at least %1 by %2</source>
-        <comment>2 attempts, a server</comment>
-        <translation>mindestens %1 von %2</translation>
-    </message>
-    <message>
-        <source>the files have more than %1 events, without those that only repeat others. Read fewer hours with --since and --until</source>
-        <translation>die Dateien haben mehr als %1 Ereignisse, bloße Wiederholungen nicht gezählt. Lies mit --since und --until weniger Stunden</translation>
-    </message>
-    <message>
-        <source>the files are too large: more than %1 MiB together, when unpacked. Keep only the hours that you need</source>
-        <translation>die Dateien sind zu groß: entpackt zusammen mehr als %1 MiB. Behalte nur die Stunden, die du brauchst</translation>
-    </message>
-    <message>
-        <source>more than 64 MiB from a pipe: save it as a file first</source>
-        <translation>mehr als 64 MiB aus einer Pipe: Speichere sie zuerst als Datei</translation>
-    </message>
-    <message>
-        <source>heartbeat</source>
-        <translation>Heartbeat</translation>
-    </message>
-    <message>
-        <source>out of date</source>
-        <translation>veraltet</translation>
-    </message>
-    <message>
-        <source>false “resolved”</source>
-        <translation>falsches „resolved“</translation>
-    </message>
-    <message>
-        <source>Logged at %1 (UTC): %2</source>
-        <translation>Protokolliert um %1 (UTC): %2</translation>
-    </message>
-    <message>
-        <source>Logged %1 times from %2 to %3 (UTC), last in %4</source>
-        <translation>%1-mal protokolliert von %2 bis %3 (UTC), zuletzt in %4</translation>
-    </message>
-    <message>
-        <source>What to do: %1</source>
-        <translation>Was zu tun ist: %1</translation>
-    </message>
-    <message>
-        <source>%1 more problems are not shown. `halab explain --format=json` lists all.</source>
-        <translation>%1 weitere Probleme werden nicht angezeigt. `halab explain --format=json` nennt alle.</translation>
-    </message>
-    <message>
-        <source>The alerts were sent again because %1 loaded a configuration in which their route leads to %2. Before, they had been sent to %3.</source>
-        <translation>Die Alarme wurden erneut gesendet, weil %1 eine Konfiguration geladen hat, in der ihre Route zu %2 führt. Vorher gingen sie an %3.</translation>
-    </message>
-    <message>
-        <source>The notification log knows a receiver by its name, so a renamed receiver is a new one.</source>
-        <translation>Das Benachrichtigungsprotokoll kennt einen Empfänger nur am Namen. Ein umbenannter Empfänger ist also ein neuer.</translation>
-    </message>
-    <message>
-        <source>Rename a receiver when few alerts are firing.</source>
-        <translation>Benenne einen Empfänger um, wenn wenige Alarme feuern.</translation>
-    </message>
-    <message>
-        <source>The group is older than this time range, so the notification may have been sent before.</source>
-        <translation>Die Gruppe ist älter als dieser Zeitraum. Die Benachrichtigung kann also vorher gesendet worden sein.</translation>
-    </message>
-    <message>
-        <source>Another kind of server answers at %1, such as the web port of an Alertmanager. Put the cluster port into --cluster.peer: 9094 by default.</source>
-        <translation>Unter %1 antwortet eine andere Art von Server, etwa der Web-Port eines Alertmanagers. In --cluster.peer gehört der Cluster-Port, normalerweise 9094.</translation>
-    </message>
-    <message>
-        <source>The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.</source>
-        <translation>Der Name in %1 lässt sich nicht auflösen. Prüfe die Schreibweise in --cluster.peer und das DNS.</translation>
-    </message>
-    <message>
-        <source>Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.</source>
-        <translation>Unter %1 lauscht nichts. Prüfe, ob dieser Alertmanager läuft und ob seine --cluster.listen-address stimmt.</translation>
-    </message>
-    <message>
-        <source>TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.</source>
-        <translation>TLS mit %1 schlägt fehl. Vergleiche die Dateien von --cluster.tls-config auf beiden Seiten.</translation>
-    </message>
-    <message>
-        <source>%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.</source>
-        <translation>%1 schließt die Verbindung. Vergleiche --cluster.label und --cluster.tls-config auf beiden Seiten.</translation>
-    </message>
-    <message>
-        <source>Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.</source>
-        <translation>Prüfe die Adresse %1, und ob eine Firewall oder NetworkPolicy sie für TCP oder UDP sperrt.</translation>
-    </message>
-    <message>
-        <source>%1 gave up notifying %2: %3</source>
-        <translation>%1 hat es aufgegeben, %2 zu benachrichtigen: %3</translation>
-    </message>
-    <message>
-        <source>%1 failed to notify %2: %3</source>
-        <translation>%1 konnte %2 nicht benachrichtigen: %3</translation>
-    </message>
-    <message>
-        <source>The log does not say about which group of alerts, nor whether a later attempt succeeded.</source>
-        <translation>Das Log sagt weder, um welche Gruppe von Alarmen es ging, noch ob ein späterer Versuch gelang.</translation>
-    </message>
-    <message>
-        <source>Correct what the error names. From version 0.33 on, the log names the group of each failure.</source>
-        <translation>Behebe, was der Fehler nennt. Ab Version 0.33 nennt das Log die Gruppe jedes Fehlers.</translation>
-    </message>
-    <message>
-        <source>All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these alerts, too.</source>
-        <translation>Alle Alertmanager teilen sich diese Warteschlange. Hängt einer, hält er sie auf, und auch den gesunden fehlen diese Alarme.</translation>
-    </message>
-    <message>
-        <source>This queue is only for %1. The other Alertmanagers have their own.</source>
-        <translation>Diese Warteschlange gilt nur für %1. Die anderen Alertmanager haben ihre eigene.</translation>
-    </message>
-    <message>
-        <source>The Prometheus %1 dropped %2 that were still waiting in its queue.</source>
-        <translation>Der Prometheus %1 hat %2 aus seiner Warteschlange verworfen.</translation>
-    </message>
-    <message>
-        <source>The Prometheus %1 dropped %2, because its queue was full.</source>
-        <translation>Der Prometheus %1 hat %2 verworfen, weil seine Warteschlange voll war.</translation>
-    </message>
-    <message>
-        <source>Remove --no-alertmanager.drain-notification-queue-on-shutdown.</source>
-        <translation>Entferne --no-alertmanager.drain-notification-queue-on-shutdown.</translation>
-    </message>
-    <message>
-        <source>Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are fast, raise --alertmanager.notification-queue-capacity.</source>
-        <translation>Repariere einen langsamen Alertmanager, oder verkürze sein timeout unter `alerting`. Sind alle schnell, erhöhe --alertmanager.notification-queue-capacity.</translation>
-    </message>
-    <message>
-        <source>%1 could not join the peer %2: %3</source>
-        <translation>%1 konnte sich nicht mit dem Peer %2 verbinden: %3</translation>
-    </message>
-    <message>
-        <source>Alertmanagers that are not in one cluster each send every notification.</source>
-        <translation>Alertmanager, die nicht in einem Cluster sind, senden jeder für sich jede Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>%1 refused gossip with the cluster label %2, which is not its own.</source>
-        <translation>%1 hat Gossip mit dem Cluster-Label %2 abgelehnt, das nicht sein eigenes ist.</translation>
-    </message>
-    <message>
-        <source>If it came from an Alertmanager of another cluster, that is what the label is for.</source>
-        <translation>Kam es von einem Alertmanager eines anderen Clusters, hat das Label seinen Zweck erfüllt.</translation>
-    </message>
-    <message>
-        <source>The Prometheus %1 could not send %2 to %3: %4</source>
-        <translation>Der Prometheus %1 konnte %2 nicht an %3 senden: %4</translation>
-    </message>
-    <message>
-        <source>Prometheus does not repeat a request. It sends firing alerts again at their next resend, after a minute by default.</source>
-        <translation>Prometheus wiederholt keine Anfrage. Feuernde Alarme sendet es turnusmäßig erneut, normalerweise nach einer Minute.</translation>
-    </message>
-    <message>
-        <source>Check that this Alertmanager is running, and that Prometheus can reach it.</source>
-        <translation>Prüfe, ob dieser Alertmanager läuft und ob Prometheus ihn erreicht.</translation>
-    </message>
-    <message>
-        <source>Give all Alertmanagers of one cluster the same --cluster.label.</source>
-        <translation>Alle Alertmanager eines Clusters brauchen dasselbe --cluster.label.</translation>
-    </message>
-    <message>
-        <source>This is true again, but it was not true all the time. Press “Try this step again”.</source>
-        <translation>Das stimmt jetzt wieder, aber es stimmte nicht die ganze Zeit. Klick auf „Schritt wiederholen“.</translation>
-    </message>
-    <message>
-        <source>This is true now, but it came too late. Press “Try this step again”.</source>
-        <translation>Das stimmt jetzt, aber es kam zu spät. Klick auf „Schritt wiederholen“.</translation>
-    </message>
-    <message>
-        <source>received %1, last: %2</source>
-        <translation>%1 empfangen, zuletzt: %2</translation>
-    </message>
-    <message>
-        <source>“resolved” after %1 from %2</source>
-        <translation>„resolved“ nach %1 von %2</translation>
-    </message>
-    <message>
-        <source>“firing” after %1 from %2</source>
-        <translation>„firing“ nach %1 von %2</translation>
-    </message>
-    <message>
-        <source>2 notifications, %1 apart</source>
-        <translation>2 Benachrichtigungen im Abstand von %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n notification in %1|%n notifications in %1</source>
-        <translation>
-            <numerusform>%n Benachrichtigung in %1</numerusform>
-            <numerusform>%n Benachrichtigungen in %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The link between them was cut.</source>
-        <translation>Die Verbindung zwischen ihnen war getrennt.</translation>
-    </message>
-    <message>
-        <source>%1 had not accepted any notification yet, so there was no entry.</source>
-        <translation>%1 hatte noch keine Benachrichtigung angenommen, also gab es keinen Eintrag.</translation>
-    </message>
-    <message>
-        <source>%1 found no entry from %2 in its notification log, so it notified, too.</source>
-        <translation>%1 fand in seinem Benachrichtigungsprotokoll keinen Eintrag von %2 und hat deshalb auch benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>%1 found this notification in its notification log, so it sent none.</source>
-        <translation>%1 fand diese Benachrichtigung in seinem Benachrichtigungsprotokoll und hat deshalb keine gesendet.</translation>
-    </message>
-    <message>
-        <source>%1 sent at once, and %2 first waited %3 for its turn.</source>
-        <translation>%1 hat sofort gesendet, und %2 hat erst %3 gewartet, bis er an der Reihe war.</translation>
-    </message>
-    <message>
-        <source>alert still firing</source>
-        <translation>Alarm noch aktiv</translation>
-    </message>
-    <message>
-        <source>%1: heartbeat</source>
-        <comment>notifies webhook</comment>
-        <translation>%1: Heartbeat</translation>
-    </message>
-    <message>
-        <source>No server reports whether this Prometheus has a replica. If it has one, name both.</source>
-        <translation>Kein Server meldet, ob dieser Prometheus ein Replikat hat. Hat er eines, nenne beide.</translation>
-    </message>
-    <message>
-        <source>the answer is larger than %1</source>
-        <translation>die Antwort ist größer als %1</translation>
-    </message>
-    <message>
-        <source>The configuration could not be read: %1.</source>
-        <translation>Die Konfiguration ließ sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The flags could not be read: %1.</source>
-        <translation>Die Flags ließen sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The rules could not be read: %1.</source>
-        <translation>Die Regeln ließen sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The result of the last reload could not be read: %1.</source>
-        <translation>Das Ergebnis des letzten Neuladens ließ sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The list of its Alertmanagers could not be read: %1.</source>
-        <translation>Die Liste seiner Alertmanager ließ sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The targets could not be read: %1.</source>
-        <translation>Die Targets ließen sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The alerts could not be read: %1.</source>
-        <translation>Die Alarme ließen sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The silences could not be read: %1.</source>
-        <translation>Die Silences ließen sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The counters could not be read: %1.</source>
-        <translation>Die Zähler ließen sich nicht lesen: %1.</translation>
-    </message>
-    <message>
-        <source>The metrics do not count attempts to notify, so a receiver that fails now would not show.</source>
-        <translation>Die Metriken zählen keine Zustellversuche. Ein Empfänger, der gerade ausfällt, bliebe also unbemerkt.</translation>
-    </message>
-    <message>
-        <source>The metrics do not count failures to save silences and the notification log.</source>
-        <translation>Die Metriken zählen keine Fehler beim Speichern der Silences und des Benachrichtigungsprotokolls.</translation>
-    </message>
-    <message>
-        <source>The metrics show no gossip over UDP yet. Check that the gossip port is open for UDP, too.</source>
-        <translation>Die Metriken zeigen noch kein Gossip über UDP. Prüf, ob der Gossip-Port auch für UDP offen ist.</translation>
-    </message>
-    <message>
-        <source>Alertmanager does not report its flags. To check them, too, run halab check on your files.</source>
-        <translation>Alertmanager meldet seine Flags nicht. Um auch sie zu prüfen, führe halab check mit deinen Dateien aus.</translation>
-    </message>
-    <message>
-        <source>This Alertmanager is a part of %1, which does not report its replicas.</source>
-        <translation>Dieser Alertmanager ist ein Teil von %1, das seine Replikate nicht meldet.</translation>
-    </message>
-    <message>
-        <source>Gossip is still settling, so peers may be missing.</source>
-        <translation>Das Gossip pendelt sich noch ein, also können Peers fehlen.</translation>
-    </message>
-    <message>
-        <source>No server reports whether its data outlives a restart.</source>
-        <translation>Kein Server meldet, ob seine Daten einen Neustart überstehen.</translation>
-    </message>
-    <message>
-        <source>Prometheus does not show the jobs of scrape_config_files.</source>
-        <translation>Prometheus zeigt die Jobs aus scrape_config_files nicht.</translation>
-    </message>
-    <message>
-        <source>This server could not be asked, so it was not compared with the others.</source>
-        <translation>Dieser Server ließ sich nicht abfragen und wurde deshalb nicht mit den anderen verglichen.</translation>
-    </message>
-    <message>
-        <source>%1, named by %2, was not asked. Its port is a guess. Add --follow to ask it, too.</source>
-        <translation>%1, genannt von %2, wurde nicht abgefragt. Sein Port ist geraten. Mit --follow wird auch er abgefragt.</translation>
-    </message>
-    <message>
-        <source>%1, named by %2, was not asked. Add --follow to ask it, too.</source>
-        <translation>%1, genannt von %2, wurde nicht abgefragt. Mit --follow wird auch er abgefragt.</translation>
-    </message>
-    <message>
-        <source>The cluster also has an Alertmanager that gossips at %1. It was not asked. Name its web address to check it, too.</source>
-        <translation>Der Cluster hat auch einen Alertmanager mit der Gossip-Adresse %1. Er wurde nicht abgefragt. Nenne seine Webadresse, um auch ihn zu prüfen.</translation>
-    </message>
-    <message>
-        <source>The cluster has an Alertmanager that gossips at %1. It may be one that gave no answer: %2.</source>
-        <translation>Der Cluster hat einen Alertmanager mit der Gossip-Adresse %1. Es kann einer sein, der nicht geantwortet hat: %2.</translation>
-    </message>
-    <message>
-        <source>it allows no more requests at the moment (status %1). Try again later</source>
-        <translation>er erlaubt im Moment keine weiteren Anfragen (Status %1). Versuch es später noch einmal</translation>
-    </message>
-    <message>
-        <source>it answers with an error (status %1)</source>
-        <translation>er antwortet mit einem Fehler (Status %1)</translation>
-    </message>
-    <message>
-        <source>a program such as Thanos or Cortex</source>
-        <translation>ein Programm wie Thanos oder Cortex</translation>
-    </message>
-    <message>
-        <source>it is starting or stopping, and its API is not ready (status 503). Prometheus can take minutes to read its write-ahead log</source>
-        <translation>er startet oder stoppt gerade, und seine API ist nicht bereit (Status 503). Prometheus kann Minuten brauchen, um sein Write-Ahead-Log zu lesen</translation>
-    </message>
-    <message>
-        <source>%1 answers here, and no Prometheus. Name the Prometheus servers and Alertmanagers themselves</source>
-        <translation>hier antwortet %1 und kein Prometheus. Nenne die Prometheus-Server und Alertmanager selbst</translation>
-    </message>
-    <message>
-        <source>a program with the same API</source>
-        <translation>ein Programm mit derselben API</translation>
-    </message>
-    <message>
-        <source>%1 was not asked</source>
-        <translation>%1 wurde nicht abgefragt</translation>
-    </message>
-    <message>
-        <source>the answer of %1 has an unknown form</source>
-        <translation>die Antwort von %1 hat eine unbekannte Form</translation>
-    </message>
-    <message>
-        <source>%1 answers with status %2</source>
-        <translation>%1 antwortet mit Status %2</translation>
-    </message>
-    <message>
-        <source>these are %1 addresses, and HA Lab asks at most %2 servers at once</source>
-        <translation>das sind %1 Adressen, und HA Lab fragt höchstens %2 Server auf einmal ab</translation>
-    </message>
-    <message>
-        <source>alerts unknown</source>
-        <translation>Alarme unbekannt</translation>
-    </message>
-    <message>
-        <source>targets unknown</source>
-        <translation>Targets unbekannt</translation>
-    </message>
-    <message>
-        <source>%1 could not be asked: %2.</source>
-        <translation>%1 ließ sich nicht abfragen: %2.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 lead to the same server, so it counts once.</source>
-        <translation>%1 und %2 führen zum selben Server, also zählt er einmal.</translation>
-    </message>
-    <message>
-        <source>%1 could not save its silences or its notification log: %2 attempts failed since it started.</source>
-        <translation>%1 konnte seine Silences oder sein Benachrichtigungsprotokoll nicht speichern: %2 Versuchen schlugen seit dem Start fehl.</translation>
-    </message>
-    <message>
-        <source>Name each server by an address of its own, and not by that of a load balancer or a Service.</source>
-        <translation>Nenne jeden Server mit seiner eigenen Adresse, nicht mit der eines Load Balancers oder eines Service.</translation>
-    </message>
-    <message>
-        <source>Check that the folder of --storage.path has free space, and that Alertmanager may write to it.</source>
-        <translation>Prüf, ob im Ordner von --storage.path Platz frei ist und ob Alertmanager dort schreiben darf.</translation>
-    </message>
-    <message>
-        <source>About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 has recorded.</source>
-        <translation>Etwa %1 Versuche von %2, per %3 zu benachrichtigen, schlugen in den letzten 10 Minuten fehl. Das hat %4 aufgezeichnet.</translation>
-    </message>
-    <message>
-        <source>%1 has a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
-        <translation>%1 hat eine Benachrichtigung per %2, die er nicht zustellen kann. %3 Versuchen schlugen seit dem Start fehl.</translation>
-    </message>
-    <message>
-        <source>%1 may have a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
-        <translation>%1 hat vielleicht eine Benachrichtigung per %2, die er nicht zustellen kann. %3 Versuchen schlugen seit dem Start fehl.</translation>
-    </message>
-    <message>
-        <source>The service discovery of %1 finds no Alertmanager, so it drops every alert.</source>
-        <translation>Die Service Discovery von %1 findet keinen Alertmanager, also verwirft er jeden Alarm.</translation>
-    </message>
-    <message>
-        <source>%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The counters do not say whether these were the same alerts.</source>
-        <translation>%1 hat seit dem Start für jeden seiner Alertmanager mindestens %2 Alarme verworfen. Die Zähler sagen nicht, ob es dieselben Alarme waren.</translation>
-    </message>
-    <message>
-        <source>Look for &quot;Notify attempt failed&quot; in the log of the Alertmanager. It names the receiver and the error.</source>
-        <translation>Such im Log des Alertmanagers nach „Notify attempt failed“. Die Zeile nennt den Empfänger und den Fehler.</translation>
-    </message>
-    <message>
-        <source>It has peers that it cannot join. Check their addresses in --cluster.peer, that the gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its log says why a join fails.</source>
-        <translation>Er hat Peers, denen er nicht beitreten kann. Prüf ihre Adressen in --cluster.peer, ob der Gossip-Port für TCP und UDP offen ist, und ob alle dasselbe --cluster.label haben. Sein Log sagt, warum ein Beitritt scheitert.</translation>
-    </message>
-    <message>
-        <source>%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager runs there, each of them sends every notification.</source>
-        <translation>%1 ist allein in seinem Cluster, obwohl er versucht, anderen Adressen beizutreten. Läuft dort ein Alertmanager, schickt jeder von beiden jede Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 updates and received %4. Without UDP, notifications arrive twice.</source>
-        <translation>%1 sieht seine Peers, bekam aber in %2 Sekunden keine Antwort auf einen Ping über UDP. Er hat %3 Updates gesendet und %4 empfangen. Ohne UDP kommen Benachrichtigungen doppelt an.</translation>
-    </message>
-    <message>
-        <source>the alerts of all rules</source>
-        <translation>die Alarme aller Regeln</translation>
-    </message>
-    <message>
-        <source>all alerts with severity=&quot;%1&quot;</source>
-        <translation>alle Alarme mit severity=&quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>The silence %1, created by %2, mutes %3 until %4.</source>
-        <translation>Die Silence %1, angelegt von %2, schaltet %3 bis %4 stumm.</translation>
-    </message>
-    <message>
-        <source>The alert %1 fires, and inhibits %2 on %3.</source>
-        <translation>Der Alarm %1 feuert und unterdrückt auf %3 %2.</translation>
-    </message>
-    <message>
-        <source>Expire the silence, or narrow it to the instances that you work on. For an inhibition, narrow its matchers or add labels to equal.</source>
-        <translation>Beende die Silence, oder beschränke sie auf die Instanzen, an denen du arbeitest. Bei einer Unterdrückung fass ihre Matcher enger, oder ergänze Labels in equal.</translation>
-    </message>
-    <message>
-        <source>%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody scrapes them.</source>
-        <translation>%2 findet kein Target des Jobs %3, während %1 %4 findet. Fällt %1 aus, scrapt sie niemand.</translation>
-    </message>
-    <message>
-        <source>%1 finds the target %4 of the job %3, but %2 does not.</source>
-        <translation>%1 findet das Target %4 des Jobs %3, %2 aber nicht.</translation>
-    </message>
-    <message>
-        <source>%1 scrapes the target %4 of the job %3, but %2 cannot: %5</source>
-        <translation>%1 scrapt das Target %4 des Jobs %3, aber %2 kann es nicht: %5</translation>
-    </message>
-    <message>
-        <source>Compare the page Targets of both servers. Check that both can read the same files of targets, and reach the service discovery and the targets.</source>
-        <translation>Vergleiche die Seite Targets beider Server. Prüf, ob beide dieselben Target-Dateien lesen können und die Service Discovery und die Targets erreichen.</translation>
-    </message>
-    <message>
-        <source>The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart.</source>
-        <translation>Das letzte Neuladen von %1 schlug fehl. Hier hat er die Dateien, die er davor geladen hat, und übersteht darum einen Neustart.</translation>
-    </message>
-    <message>
-        <source>The cluster has %1 Alertmanagers, but only %2 were copied.</source>
-        <translation>Der Cluster hat %1 Alertmanager, aber nur %2 wurden kopiert.</translation>
-    </message>
-    <message>
-        <source>The flags of the Alertmanagers have their defaults here, such as --cluster.peer-timeout and --data.retention. Their notification log is empty.</source>
-        <translation>Die Flags der Alertmanager haben hier ihre Vorgaben, etwa --cluster.peer-timeout und --data.retention. Ihr Notification Log ist leer.</translation>
-    </message>
-    <message>
-        <source>Gossip is switched off on %1, and so it is here.</source>
-        <translation>Gossip ist auf %1 abgeschaltet, und hier auch.</translation>
-    </message>
-    <message>
-        <source>%1 receives no gossip by UDP, so links to it lose all UDP packets here.</source>
-        <translation>%1 empfängt keinen Gossip über UDP, darum verlieren Verbindungen dorthin hier alle UDP-Pakete.</translation>
-    </message>
-    <message>
-        <source>%1 does not see %2, so their link is cut here.</source>
-        <translation>%1 sieht %2 nicht, darum ist ihre Verbindung hier getrennt.</translation>
-    </message>
-    <message>
-        <source>Notifications by %1 fail on %2. Here they arrive, because it is not known which receiver fails for whom.</source>
-        <translation>Benachrichtigungen über %1 schlagen auf %2 fehl. Hier kommen sie an, weil nicht bekannt ist, welcher Empfänger bei wem fehlschlägt.</translation>
-    </message>
-    <message>
-        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
-        <translation>Benachrichtigungen über %1 schlagen auf deinen Servern fehl, darum lehnt der Stellvertreter sie ab.</translation>
-    </message>
-    <message>
-        <source>%1 of the %2 active silences are created again, with new ids.</source>
-        <translation>%1 der %2 aktiven Silences werden neu angelegt, mit neuen IDs.</translation>
-    </message>
-    <message>
-        <source>Some silences are missing on some Alertmanagers. Here, gossip may bring them there.</source>
-        <translation>Manche Silences fehlen auf manchen Alertmanagern. Hier kann Gossip sie dorthin bringen.</translation>
-    </message>
-    <message>
-        <source>Silences that have not begun are left out: %1.</source>
-        <translation>Silences, die noch nicht begonnen haben, fallen weg: %1.</translation>
-    </message>
-    <message>
-        <source>%1 fails to send alerts to %2, so it fails here, too. To mend that, remove “%3” from its configuration and reload it.</source>
-        <translation>%1 kann keine Alarme an %2 senden, darum schlägt das auch hier fehl. Um das zu beheben, entferne „%3“ aus seiner Konfiguration und lade sie neu.</translation>
-    </message>
-    <message>
-        <source>%1 cannot scrape these targets, so they are down here, too: %2.</source>
-        <translation>%1 kann diese Targets nicht scrapen, darum sind sie auch hier down: %2.</translation>
-    </message>
-    <message>
-        <source>These jobs keep the targets and labels that they had when you copied them, without discovery and relabelling: %1.</source>
-        <translation>Diese Jobs behalten die Targets und Labels, die sie beim Kopieren hatten, ohne Discovery und Relabeling: %1.</translation>
-    </message>
-    <message>
-        <source>Prometheus does not show the jobs of scrape_config_files. Here they have their targets, and default settings: %1.</source>
-        <translation>Prometheus zeigt die Jobs aus scrape_config_files nicht. Hier haben sie ihre Targets und sonst die Vorgaben: %1.</translation>
-    </message>
-    <message>
-        <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
-        <translation>%1 der %2 Alarme, die auf %3 feuerten, feuern auch hier, durch die Regeln in firing-now.yml.</translation>
-    </message>
-    <message>
-        <source>You run %1 %2. Here it runs as %3.</source>
-        <translation>Du betreibst %1 %2. Hier läuft er als %3.</translation>
-    </message>
-    <message>
-        <source>silence for %1 is lost at the cut</source>
-        <translation>Silence für %1 geht an der Trennung verloren</translation>
-    </message>
-    <message>
-        <source>silence lost</source>
-        <translation>Silence verloren</translation>
-    </message>
-    <message>
-        <source>Without a volume: %1. Here each restart replaces the container, and loses its data.</source>
-        <translation>Ohne Volume: %1. Hier ersetzt jeder Neustart den Container, und seine Daten gehen verloren.</translation>
-    </message>
-    <message>
-        <source>These may share a machine, because nothing requires separate ones: %1.</source>
-        <translation>Diese können auf derselben Maschine laufen, weil nichts getrennte Maschinen verlangt: %1.</translation>
-    </message>
-    <message>
-        <source>A scheduler chooses the machines. HA Lab assumes %1, and lets servers share them where your files allow it.</source>
-        <translation>Ein Scheduler wählt die Maschinen. HA Lab nimmt %1 an und legt Server zusammen, wo deine Dateien es erlauben.</translation>
-    </message>
-    <message>
-        <source>Your files spread servers over zones, but name none. HA Lab assumes %1.</source>
-        <translation>Deine Dateien verteilen Server auf Zonen, nennen aber keine. HA Lab nimmt %1 an.</translation>
-    </message>
-    <message>
-        <source>It is not known whether these are different machines: %1. Here they are.</source>
-        <translation>Es ist nicht bekannt, ob dies verschiedene Maschinen sind: %1. Hier sind sie es.</translation>
-    </message>
-    <message>
-        <source>The machine is not known of %1. Here no other node fails with it.</source>
-        <translation>Die Maschine von %1 ist nicht bekannt. Hier fällt kein anderer Knoten mit ihr aus.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the data of %1 outlast a restart. Here they do.</source>
-        <translation>Es ist nicht bekannt, ob die Daten von %1 einen Neustart überstehen. Hier bleiben sie erhalten.</translation>
-    </message>
-    <message>
-        <source>%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts.</source>
-        <translation>%1: HA Lab kann nicht sagen, welche Alertmanager dieser Eintrag findet. Hier sendet er keine Alarme.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
-        <translation>HA Lab prüft nicht, ob andere die Passwörter und Zertifikate für diesen Server haben.</translation>
-    </message>
-    <message>
-        <source>%1 advertises %2, which only peers on the same computer can reach.</source>
-        <translation>%1 gibt %2 bekannt. Das erreichen nur Peers auf demselben Computer.</translation>
-    </message>
-    <message>
-        <source>%1 run on the machine “%2”. If it fails, you lose all of them at once.</source>
-        <translation>%1 laufen auf der Maschine „%2“. Fällt sie aus, verlierst du alle auf einmal.</translation>
-    </message>
-    <message>
-        <source>%1 run in the zone “%2”. If it fails, you lose all of them at once.</source>
-        <translation>%1 laufen in der Zone „%2“. Fällt sie aus, verlierst du alle auf einmal.</translation>
-    </message>
-    <message>
-        <source>Run at least one of each in another zone.</source>
-        <translation>Betreibe mindestens je einen in einer anderen Zone.</translation>
-    </message>
-    <message>
-        <source>%1 has alerting rules, but sends its alerts to no Alertmanager.</source>
-        <translation>%1 hat Alarmregeln, sendet seine Alarme aber an keinen Alertmanager.</translation>
-    </message>
-    <message>
-        <source>%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The web port is %2.</source>
-        <translation>%1 ist der übliche Gossip-Port, und Gossip ist ausgeschaltet. Alarme gehen dort verloren. Der Web-Port ist %2.</translation>
-    </message>
-    <message>
-        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
-        <translation>%1 lauscht nicht auf %2, also gehen Alarme dort verloren.</translation>
-    </message>
-    <message>
-        <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
-        <translation>%1 sendet Alarme per HTTPS, aber %2 hat kein TLS. Sie gehen verloren.</translation>
-    </message>
-    <message>
-        <source>Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.</source>
-        <translation>Vergleiche scheme und Ziel mit --web.listen-address und --web.config.file des Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>Nothing is mounted at %1. The image&apos;s example file has no rules and no Alertmanagers.</source>
-        <translation>Unter %1 ist nichts eingehängt. Die Beispieldatei des Images hat keine Regeln und keine Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Some servers share no network. HA Lab does not judge whether they reach each other.</source>
-        <translation>Einige Server haben kein gemeinsames Netzwerk. HA Lab beurteilt nicht, ob sie einander erreichen.</translation>
-    </message>
-    <message>
-        <source>The files do not name the release. HA Lab assumes %1, the default of %2.</source>
-        <translation>Die Dateien nennen die Version nicht. HA Lab nimmt %1 an, den Standard von %2.</translation>
-    </message>
-    <message>
-        <source>Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes.</source>
-        <translation>Kubernetes startet einen Prometheus neu, der %1 nach seinem Start nicht bereit ist. HA Lab führt keine Probes aus.</translation>
-    </message>
-    <message>
-        <source>Without it, all could run in one zone and fail together.</source>
-        <translation>Sonst könnten alle in einer Zone laufen und zusammen ausfallen.</translation>
-    </message>
-    <message>
-        <source>Part %1 of %2: from %3 to %4 (UTC)</source>
-        <translation>Teil %1 von %2: von %3 bis %4 (UTC)</translation>
-    </message>
-    <message>
-        <source>These logs have many events, so HA Lab explains them in parts that overlap a little. It compares notifications only within a part. To look across a border, use --since and --until.</source>
-        <translation>Diese Logs haben viele Ereignisse. HA Lab erklärt sie deshalb in Teilen, die sich etwas überlappen. Benachrichtigungen werden nur innerhalb eines Teils verglichen. Mit --since und --until lässt sich über eine Grenze hinweg schauen.</translation>
-    </message>
-    <message>
-        <source>answers after %1</source>
-        <translation>antwortet nach %1</translation>
-    </message>
-    <message>
-        <source>answers %1</source>
-        <translation>antwortet mit %1</translation>
-    </message>
-    <message>
-        <source>answers %1 after %2</source>
-        <translation>antwortet mit %1 nach %2</translation>
-    </message>
-    <message>
-        <source>%1 is cut off</source>
-        <translation>%1 ist vom Netz getrennt</translation>
-    </message>
-    <message>
-        <source>%1 blocked</source>
-        <comment>UDP, port 9094</comment>
-        <translation>%1 gesperrt</translation>
-    </message>
-    <message>
-        <source>its machine is off</source>
-        <translation>seine Maschine ist aus</translation>
-    </message>
-    <message>
-        <source>Restart with a new address</source>
-        <translation>Mit neuer Adresse neu starten</translation>
-    </message>
-    <message>
-        <source>Restarts the node at another address. Its names follow, but addresses in files and flags do not.</source>
-        <translation>Startet den Knoten unter einer anderen Adresse neu. Seine Namen folgen, Adressen in Dateien und Flags nicht.</translation>
-    </message>
-    <message>
-        <source>restarted {target} with a new address</source>
-        <translation>{target} mit einer neuen Adresse neu gestartet</translation>
-    </message>
-    <message>
-        <source>Restart slowly</source>
-        <translation>Langsam neu starten</translation>
-    </message>
-    <message>
-        <source>Restarts the node. It refuses all connections until its start is over.</source>
-        <translation>Startet den Knoten neu. Er lehnt alle Verbindungen ab, bis sein Start beendet ist.</translation>
-    </message>
-    <message>
-        <source>restarted {target} with a start that takes {value}</source>
-        <translation>{target} mit einer Startdauer von {value} neu gestartet</translation>
-    </message>
-    <message>
-        <source>The start takes</source>
-        <translation>Der Start dauert</translation>
-    </message>
-    <message>
-        <source>Answer slowly</source>
-        <translation>Langsam antworten</translation>
-    </message>
-    <message>
-        <source>The receiver takes each notification at once, but answers late.</source>
-        <translation>Der Empfänger nimmt jede Benachrichtigung sofort an, antwortet aber spät.</translation>
-    </message>
-    <message>
-        <source>made {target} answer after {value}</source>
-        <translation>{target} erst nach {value} antworten lassen</translation>
-    </message>
-    <message>
-        <source>It answers after</source>
-        <translation>Er antwortet nach</translation>
-    </message>
-    <message>
-        <source>Refuse notifications</source>
-        <translation>Benachrichtigungen ablehnen</translation>
-    </message>
-    <message>
-        <source>The receiver answers each notification with an error.</source>
-        <translation>Der Empfänger beantwortet jede Benachrichtigung mit einem Fehler.</translation>
-    </message>
-    <message>
-        <source>made {target} answer with the status {value}</source>
-        <translation>{target} mit dem Status {value} antworten lassen</translation>
-    </message>
-    <message>
-        <source>HTTP status</source>
-        <translation>HTTP-Status</translation>
-    </message>
-    <message>
-        <source>Answer normally</source>
-        <translation>Normal antworten</translation>
-    </message>
-    <message>
-        <source>The receiver accepts notifications and answers at once.</source>
-        <translation>Der Empfänger nimmt Benachrichtigungen an und antwortet sofort.</translation>
-    </message>
-    <message>
-        <source>made {target} answer normally</source>
-        <translation>{target} normal antworten lassen</translation>
-    </message>
-    <message>
-        <source>The clock is ahead by</source>
-        <translation>Die Uhr geht vor um</translation>
-    </message>
-    <message>
-        <source>Block UDP</source>
-        <translation>UDP sperren</translation>
-    </message>
-    <message>
-        <source>Drops all UDP packets between two nodes. TCP still passes.</source>
-        <translation>Verwirft alle UDP-Pakete zwischen zwei Knoten. TCP kommt weiter durch.</translation>
-    </message>
-    <message>
-        <source>Block a port</source>
-        <translation>Einen Port sperren</translation>
-    </message>
-    <message>
-        <source>Drops TCP and UDP to one port of both nodes. Other ports stay open.</source>
-        <translation>Verwirft TCP und UDP zu einem Port beider Knoten. Andere Ports bleiben offen.</translation>
-    </message>
-    <message>
-        <source>Port</source>
-        <translation>Port</translation>
-    </message>
-    <message>
-        <source>Switch off</source>
-        <translation>Ausschalten</translation>
-    </message>
-    <message>
-        <source>Kills all its nodes at once, like a power failure. Their addresses answer nothing.</source>
-        <translation>Beendet alle ihre Knoten sofort, wie ein Stromausfall. Ihre Adressen antworten nicht.</translation>
-    </message>
-    <message>
-        <source>switched off the machine {place}</source>
-        <translation>die Maschine {place} ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>Switch on</source>
-        <translation>Einschalten</translation>
-    </message>
-    <message>
-        <source>Starts the nodes that were running when it was switched off.</source>
-        <translation>Startet die Knoten, die beim Ausschalten liefen.</translation>
-    </message>
-    <message>
-        <source>switched on the machine {place}</source>
-        <translation>die Maschine {place} eingeschaltet</translation>
-    </message>
-    <message>
-        <source>Cut off</source>
-        <translation>Vom Netz trennen</translation>
-    </message>
-    <message>
-        <source>Its nodes keep running, but reach only each other.</source>
-        <translation>Ihre Knoten laufen weiter, erreichen aber nur einander.</translation>
-    </message>
-    <message>
-        <source>cut off the machine {place}</source>
-        <translation>die Maschine {place} vom Netz getrennt</translation>
-    </message>
-    <message>
-        <source>Reconnect</source>
-        <translation>Wieder verbinden</translation>
-    </message>
-    <message>
-        <source>Connects it to the rest of the network again.</source>
-        <translation>Verbindet sie wieder mit dem übrigen Netz.</translation>
-    </message>
-    <message>
-        <source>reconnected the machine {place}</source>
-        <translation>die Maschine {place} wieder verbunden</translation>
-    </message>
-    <message>
-        <source>switched off the zone {place}</source>
-        <translation>die Zone {place} ausgeschaltet</translation>
-    </message>
-    <message>
-        <source>switched on the zone {place}</source>
-        <translation>die Zone {place} eingeschaltet</translation>
-    </message>
-    <message>
-        <source>cut off the zone {place}</source>
-        <translation>die Zone {place} vom Netz getrennt</translation>
-    </message>
-    <message>
-        <source>reconnected the zone {place}</source>
-        <translation>die Zone {place} wieder verbunden</translation>
-    </message>
-    <message>
-        <source>The value must be a duration such as %1, of at most %2</source>
-        <translation>Der Wert muss eine Dauer wie %1 sein, höchstens %2</translation>
-    </message>
-    <message>
-        <source>The value must be a number such as %1, from %2 to %3</source>
-        <translation>Der Wert muss eine Zahl wie %1 sein, von %2 bis %3</translation>
-    </message>
-    <message>
-        <source>zone %1</source>
-        <translation>Zone %1</translation>
-    </message>
-    <message>
-        <source>machine %1</source>
-        <translation>Maschine %1</translation>
-    </message>
-    <message>
-        <source>%1 · off</source>
-        <comment>a machine or a zone</comment>
-        <translation>%1 · aus</translation>
-    </message>
-    <message>
-        <source>%1 · cut off</source>
-        <comment>a machine or a zone</comment>
-        <translation>%1 · getrennt</translation>
-    </message>
-    <message>
-        <source>stand-in</source>
-        <translation>Stellvertreter</translation>
-    </message>
-    <message>
-        <source>no volume</source>
-        <translation>kein Volume</translation>
-    </message>
-    <message>
-        <source>may share a machine</source>
-        <translation>teilt evtl. eine Maschine</translation>
-    </message>
-    <message>
-        <source>%1 of %2 running</source>
-        <translation>%1 von %2 laufen</translation>
-    </message>
-    <message>
-        <source>job %1</source>
-        <translation>Job %1</translation>
-    </message>
-    <message>
-        <source>targets</source>
-        <translation>Targets</translation>
-    </message>
-    <message>
-        <source>no link</source>
-        <translation>keine Verbindung</translation>
-    </message>
-    <message>
-        <source>scrapes</source>
-        <translation>Scrapes</translation>
-    </message>
-    <message>
-        <source>remote write</source>
-        <translation>Remote Write</translation>
-    </message>
-    <message>
-        <source>alerts</source>
-        <translation>Alarme</translation>
-    </message>
-    <message>
-        <source>gossip</source>
-        <translation>Gossip</translation>
-    </message>
-    <message>
-        <source>notifications</source>
-        <translation>Benachrichtigungen</translation>
-    </message>
-    <message>
-        <source>Links that all members share are drawn as one line.</source>
-        <translation>Verbindungen, die alle gemeinsam haben, sind als eine Linie gezeichnet.</translation>
-    </message>
-    <message>
-        <source>The link between %1 and %2 is closed for %3</source>
-        <translation>Die Verbindung zwischen %1 und %2 ist für %3 gesperrt</translation>
-    </message>
-    <message>
-        <source>Sent a test alert.</source>
-        <translation>Testalarm gesendet.</translation>
-    </message>
-    <message>
-        <source>Saved a copy of the silences.</source>
-        <translation>Kopie der Silences gespeichert.</translation>
-    </message>
-    <message>
-        <source>it has no volume</source>
-        <translation>er kein Volume hat</translation>
-    </message>
-    <message>
-        <source>closed for %1</source>
-        <comment>a link, for UDP</comment>
-        <translation>für %1 gesperrt</translation>
-    </message>
-    <message>
-        <source>blocked {blocked} on the link from {from} to {to}</source>
-        <translation>{blocked} auf der Verbindung von {from} zu {to} gesperrt</translation>
-    </message>
-    <message>
-        <source>has its disk wiped[ by {by}][, because {no_volume}]</source>
-        <translation>hat eine leere Platte[, gelöscht von {by}][, weil {no_volume}]</translation>
-    </message>
-    <message>
-        <source>is moved to another machine[ by {by}]</source>
-        <translation>wird[ von {by}] auf eine andere Maschine verschoben</translation>
-    </message>
-    <message>
-        <source>moved {node}</source>
-        <translation>{node} verschoben</translation>
-    </message>
-    <message>
-        <source>moved[ by {by}]</source>
-        <translation>verschoben[ von {by}]</translation>
-    </message>
-    <message>
-        <source>refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]</source>
-        <translation>lehnt eine Benachrichtigung[ ({status})] von {from} mit dem Status {answer} ab[: {alertname}]</translation>
-    </message>
-    <message>
-        <source>Use the same file for all Alertmanagers.</source>
-        <translation>Verwende für alle Alertmanager dieselbe Datei.</translation>
-    </message>
-    <message>
-        <source>The receiver %1 runs on a machine that fails. %2 tries to notify it, and gets no answer.</source>
-        <translation>Der Empfänger %1 läuft auf einer Maschine, die ausfällt. %2 versucht, ihn zu benachrichtigen, und bekommt keine Antwort.</translation>
-    </message>
-    <message>
-        <source>Run this service on each machine, and let each Alertmanager use its own. Or run it away from the monitoring.</source>
-        <translation>Betreibe diesen Dienst auf jeder Maschine, und lass jeden Alertmanager seinen eigenen nutzen. Oder betreibe ihn getrennt vom Monitoring.</translation>
-    </message>
-    <message>
-        <source>%1 cannot notify the receiver %2: %3.</source>
-        <translation>%1 kann den Empfänger %2 nicht benachrichtigen: %3.</translation>
-    </message>
-    <message>
-        <source>%1 decided: %2</source>
-        <translation>%1 hat entschieden: %2</translation>
-    </message>
-    <message>
-        <source>Narrow the inhibition, so that it does not match this alert.</source>
-        <translation>Fasse die Inhibition-Regel enger, damit sie diesen Alarm nicht trifft.</translation>
-    </message>
-    <message>
-        <source>%1 has the alert, but routes it to %2 and not to %3.</source>
-        <translation>%1 hat den Alarm, leitet ihn aber an %2 und nicht an %3.</translation>
-    </message>
-    <message>
-        <source>%1 fires, but its route leads to the receiver %2, which notifies nobody.</source>
-        <translation>%1 feuert, aber die Route führt zum Empfänger %2, der niemanden benachrichtigt.</translation>
-    </message>
-    <message>
-        <source>Route the alert to a receiver that notifies somebody, or give it the labels of such a route.</source>
-        <translation>Leite den Alarm an einen Empfänger, der jemanden benachrichtigt, oder gib ihm die Labels einer solchen Route.</translation>
-    </message>
-    <message>
-        <source>%1 waits %2 for the peers before it to notify first.</source>
-        <translation>%1 wartet %2, damit die Peers vor ihm zuerst benachrichtigen.</translation>
-    </message>
-    <message>
-        <source>Use a shorter --cluster.peer-timeout. The default is 15s.</source>
-        <translation>Verkürze --cluster.peer-timeout. Der Standard ist 15s.</translation>
-    </message>
-    <message>
-        <source>%1 joins a group that has just notified, so it waits for group_interval (%2).</source>
-        <translation>%1 kommt in eine Gruppe, die gerade benachrichtigt hat, und wartet deshalb auf group_interval (%2).</translation>
-    </message>
-    <message>
-        <source>Add alertname to group_by, or use a shorter group_interval.</source>
-        <translation>Nimm alertname in group_by auf, oder verkürze group_interval.</translation>
-    </message>
-    <message>
-        <source>%1 notifies after its group_wait of %2. That of %3 is %4.</source>
-        <translation>%1 benachrichtigt nach seinem group_wait von %2. Bei %3 sind es %4.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 put the alert into different groups, so each notifies.</source>
-        <translation>%1 und %2 legen den Alarm in verschiedene Gruppen, also benachrichtigt jeder.</translation>
-    </message>
-    <message>
-        <source>%1 waits only %2. By then it has not heard that %3 has notified.</source>
-        <translation>%1 wartet nur %2. Bis dahin hat er nicht erfahren, dass %3 benachrichtigt hat.</translation>
-    </message>
-    <message>
-        <source>Use a longer --cluster.peer-timeout. The default is 15s.</source>
-        <translation>Verlängere --cluster.peer-timeout. Der Standard ist 15s.</translation>
-    </message>
-    <message>
-        <source>%1 gives up on the receiver %2 after %3, and sends the notification again. The receiver gets each attempt.</source>
-        <translation>%1 gibt beim Empfänger %2 nach %3 auf und sendet die Benachrichtigung erneut. Der Empfänger bekommt jeden Versuch.</translation>
-    </message>
-    <message>
-        <source>Give the receiver more time with a longer timeout.</source>
-        <translation>Gib dem Empfänger mit einem längeren timeout mehr Zeit.</translation>
-    </message>
-    <message>
-        <source>Give the receiver more time with a longer group_interval.</source>
-        <translation>Gib dem Empfänger mit einem längeren group_interval mehr Zeit.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 send the alert with different values of %3. For Alertmanager these are two alerts, which begin and end separately.</source>
-        <translation>%1 und %2 senden den Alarm mit verschiedenen Werten für %3. Für Alertmanager sind das zwei Alarme, die getrennt beginnen und enden.</translation>
-    </message>
-    <message>
-        <source>Let all replicas send the same labels.</source>
-        <translation>Lass alle Replikate dieselben Labels senden.</translation>
-    </message>
-    <message>
-        <source>%1 does not see all the other Alertmanagers, so it misses their notification log and their silences.</source>
-        <translation>%1 sieht nicht alle anderen Alertmanager. Deshalb fehlen ihm ihr Benachrichtigungslog und ihre Silences.</translation>
-    </message>
-    <message>
-        <source>%1 sees its peers, but their gossip has not reached it in time.</source>
-        <translation>%1 sieht seine Peers, aber ihr Gossip hat ihn nicht rechtzeitig erreicht.</translation>
-    </message>
-    <message>
-        <source>Give each Alertmanager its peers with --cluster.peer, and open the gossip port for TCP and UDP.</source>
-        <translation>Nenne jedem Alertmanager seine Peers mit --cluster.peer, und öffne den Gossip-Port für TCP und UDP.</translation>
-    </message>
-    <message>
-        <source>Without a volume, the silences and the notification log of %1 are gone after the restart. No peer still has them.</source>
-        <translation>Ohne Volume sind die Silences und das Benachrichtigungslog von %1 nach dem Neustart weg. Kein Peer hat sie noch.</translation>
-    </message>
-    <message>
-        <source>Without a volume, the samples of %1 are gone after the restart, and its alerts start from the beginning.</source>
-        <translation>Ohne Volume sind die Messwerte von %1 nach dem Neustart weg, und die Alarme beginnen von vorn.</translation>
-    </message>
-    <message>
-        <source>Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.</source>
-        <translation>Lege die Daten auf ein Volume, das den Container überdauert. Verwende in Kubernetes volumeClaimTemplates.</translation>
-    </message>
-    <message>
-        <source>%1 is the only %2, so none is left without it.</source>
-        <translation>%1 ist der einzige %2. Ohne ihn bleibt keiner übrig.</translation>
-    </message>
-    <message>
-        <source>Run a second %1 on another machine.</source>
-        <translation>Betreibe einen zweiten %1 auf einer anderen Maschine.</translation>
-    </message>
-    <message>
-        <source>%1 fail together, so no %2 is left.</source>
-        <translation>%1 fallen zusammen aus, also bleibt kein %2 übrig.</translation>
-    </message>
-    <message>
-        <source>Run them on different machines, and in different zones if you have some.</source>
-        <translation>Betreibe sie auf verschiedenen Maschinen, und in verschiedenen Zonen, falls du welche hast.</translation>
-    </message>
-    <message>
-        <source>After its restart, %1 does not fire %2 again in time. No other Prometheus sends the alert meanwhile.</source>
-        <translation>Nach seinem Neustart feuert %1 den Alarm %2 nicht rechtzeitig wieder. Kein anderer Prometheus sendet ihn in dieser Zeit.</translation>
-    </message>
-    <message>
-        <source>Keep a second Prometheus running until the restarted one fires its alerts again.</source>
-        <translation>Lass einen zweiten Prometheus laufen, bis der neu gestartete seine Alarme wieder feuert.</translation>
-    </message>
-    <message>
-        <source>%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert.</source>
-        <translation>%1 hat die Regel %2, scrapt aber %3 nicht. Der Alarm kann nur auf %4 feuern.</translation>
-    </message>
-    <message>
-        <source>Give all replicas the same jobs and targets.</source>
-        <translation>Gib allen Replikaten dieselben Jobs und Targets.</translation>
-    </message>
-    <message>
-        <source>%1 does not have the rule %2. Only %3 can fire the alert.</source>
-        <translation>%1 hat die Regel %2 nicht. Der Alarm kann nur auf %3 feuern.</translation>
-    </message>
-    <message>
-        <source>Give all replicas the same rules.</source>
-        <translation>Gib allen Replikaten dieselben Regeln.</translation>
-    </message>
-    <message>
-        <source>%1 needs at least %2 to fire %3. Its intervals are longer than those of %4.</source>
-        <translation>%1 braucht mindestens %2, bis %3 feuert. Seine Intervalle sind länger als die von %4.</translation>
-    </message>
-    <message>
-        <source>Give all replicas the same intervals, and their rules the same “for”.</source>
-        <translation>Gib allen Replikaten dieselben Intervalle und ihren Regeln dasselbe „for“.</translation>
-    </message>
-    <message>
-        <source>%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other Alertmanagers.</source>
-        <translation>%1 wartet %2 auf eine Antwort von %3. So lange sendet er keine Alarme an die anderen Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Keep the timeout below alertmanagers at 10s.</source>
-        <translation>Lass timeout unter alertmanagers bei 10s.</translation>
-    </message>
-    <message>
-        <source>%1 sends its alerts to one address for all Alertmanagers. The alert does not reach %2.</source>
-        <translation>%1 sendet seine Alarme an eine Adresse für alle Alertmanager. Der Alarm erreicht %2 nicht.</translation>
-    </message>
-    <message>
-        <source>List each Alertmanager in prometheus.yml.</source>
-        <translation>Führe jeden Alertmanager in prometheus.yml auf.</translation>
-    </message>
-    <message>
-        <source>%1 cannot deliver alerts to %2: %3.</source>
-        <translation>%1 kann keine Alarme an %2 zustellen: %3.</translation>
-    </message>
-    <message>
-        <source>Let each Prometheus reach at least two Alertmanagers.</source>
-        <translation>Sorge dafür, dass jeder Prometheus mindestens zwei Alertmanager erreicht.</translation>
-    </message>
-    <message>
-        <source>%1 fires the alert, but sends no alerts to %2.</source>
-        <translation>%1 feuert den Alarm, sendet aber keine Alarme an %2.</translation>
-    </message>
-    <message>
-        <source>%1 fires %2, but its alert relabelling drops the alert.</source>
-        <translation>%1 feuert %2, aber sein Relabelling verwirft den Alarm.</translation>
-    </message>
-    <message>
-        <source>Let every replica send all its alerts. Alertmanager merges equal ones.</source>
-        <translation>Lass jedes Replikat alle seine Alarme senden. Alertmanager führt gleiche zusammen.</translation>
-    </message>
-    <message>
-        <source>no failure</source>
-        <translation>kein Ausfall</translation>
-    </message>
-    <message>
-        <source>Tried with this change (%1): this no longer happens.</source>
-        <translation>Mit dieser Änderung ausprobiert (%1): Das passiert nicht mehr.</translation>
-    </message>
-    <message>
-        <source>Tried with this change (%1): it is not enough. %2</source>
-        <translation>Mit dieser Änderung ausprobiert (%1): Sie reicht nicht. %2</translation>
-    </message>
-    <message>
-        <source>Whether somebody learns of a failure, because not all rules were read.</source>
-        <translation>Ob jemand von einem Ausfall erfährt, denn es wurden nicht alle Regeln gelesen.</translation>
-    </message>
-    <message>
-        <source>The drill ended before it had looked for all causes.</source>
-        <translation>Der Ausfalltest endete, bevor er alle Ursachen gesucht hatte.</translation>
-    </message>
-    <message>
-        <source>The repair does not fit %1.</source>
-        <translation>Die Reparatur passt nicht zu %1.</translation>
-    </message>
-    <message>
-        <source>The heartbeat goes on meanwhile, so it hides the failure.</source>
-        <translation>Der Heartbeat läuft dabei weiter und verdeckt so den Ausfall.</translation>
-    </message>
-    <message>
-        <source>An Alertmanager received the alert, and decided nothing about it.</source>
-        <translation>Ein Alertmanager hat den Alarm erhalten und nichts darüber entschieden.</translation>
-    </message>
-    <message>
-        <source>No Prometheus fired the alert.</source>
-        <translation>Kein Prometheus hat den Alarm gefeuert.</translation>
-    </message>
-    <message>
-        <source>The alert fired, and no Alertmanager received it.</source>
-        <translation>Der Alarm hat gefeuert, und kein Alertmanager hat ihn erhalten.</translation>
-    </message>
-    <message>
-        <source>The cause is not known.</source>
-        <translation>Die Ursache ist nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>No %1 was read. A drill needs both a Prometheus and an Alertmanager.</source>
-        <translation>Es wurde kein %1 gelesen. Ein Ausfalltest braucht einen Prometheus und einen Alertmanager.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 was not read. A drill needs that of each server.</source>
-        <translation>Die Konfiguration von %1 wurde nicht gelesen. Ein Ausfalltest braucht die von jedem Server.</translation>
-    </message>
-    <message>
-        <source>The lab has its files and flags from before the first step, with the timing %1.</source>
-        <translation>Das Labor hat seine Dateien und Flags von vor dem ersten Schritt, mit dem Timing %1.</translation>
-    </message>
-    <message>
-        <source>“docker compose down”, after which the data of %1 are gone.</source>
-        <translation>„docker compose down“, nach dem die Daten von %1 weg sind.</translation>
-    </message>
-    <message>
-        <source>No server is left that could report the failure. No regular heartbeat arrived before, so nobody misses one.</source>
-        <translation>Kein Server ist übrig, der den Ausfall melden könnte. Vorher kam kein regelmäßiger Heartbeat, also vermisst ihn niemand.</translation>
-    </message>
-    <message>
-        <source>Send an alert that always fires, every minute or so, to an outside service that expects it.</source>
-        <translation>Sende einen Alarm, der immer feuert, etwa jede Minute an einen externen Dienst, der ihn erwartet.</translation>
-    </message>
-    <message>
-        <source>No running Prometheus scrapes %1, so no rule can see that it is gone.</source>
-        <translation>Kein laufender Prometheus scrapt %1, also kann keine Regel sehen, dass er fehlt.</translation>
-    </message>
-    <message>
-        <source>Let each Prometheus scrape all servers by their own addresses, and alert on up == 0.</source>
-        <translation>Lass jeden Prometheus alle Server unter ihren eigenen Adressen scrapen, und alarmiere bei up == 0.</translation>
-    </message>
-    <message>
-        <source>%1 is pending after %2, and then waits for its “for” of %3.</source>
-        <translation>%1 ist nach %2 pending und wartet dann sein „for“ von %3 ab.</translation>
-    </message>
-    <message>
-        <source>Use a shorter “for”, or accept that you learn of the failure later.</source>
-        <translation>Verkürze „for“, oder nimm hin, dass du später vom Ausfall erfährst.</translation>
-    </message>
-    <message>
-        <source>%1 sees that its requests to %2 fail, but no rule fires for that.</source>
-        <translation>%1 sieht, dass seine Anfragen an %2 scheitern, aber dafür feuert keine Regel.</translation>
-    </message>
-    <message>
-        <source>Scrape the servers, and add an alert with the expression %1.</source>
-        <translation>Scrape die Server, und füge einen Alarm mit dem Ausdruck %1 hinzu.</translation>
-    </message>
-    <message>
-        <source>This %1 restarts a Prometheus that is not ready about %2 after its start. If replaying the write-ahead log takes longer, it never comes back.</source>
-        <translation>Diese %1 startet einen Prometheus neu, der etwa %2 nach seinem Start nicht bereit ist. Dauert das Einlesen des Write-Ahead-Logs länger, kommt er nie zurück.</translation>
-    </message>
-    <message>
-        <source>Let the livenessProbe ask /-/healthy, and give a startupProbe 15 minutes or more. With the operator, set maximumStartupDurationSeconds.</source>
-        <translation>Lass die livenessProbe nach /-/healthy fragen und gib einer startupProbe 15 Minuten oder mehr. Setze beim Operator maximumStartupDurationSeconds.</translation>
-    </message>
-    <message>
-        <source>Two failures at once.</source>
-        <translation>Zwei Ausfälle zugleich.</translation>
-    </message>
-    <message>
-        <source>Three failures at once. Pairs at other moments, and what follows their end. Pairs with a stop, with restarts in turn, or with a receiver that answers after 5 s.</source>
-        <translation>Drei Ausfälle zugleich. Paare zu anderen Zeitpunkten und was auf ihr Ende folgt. Paare mit einem Stopp, mit Neustarts der Reihe nach oder mit einem Empfänger, der nach 5 s antwortet.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more pair of failures.|%n more pairs of failures.</source>
-        <translation>
-            <numerusform>%n weiteres Paar von Ausfällen.</numerusform>
-            <numerusform>%n weitere Paare von Ausfällen.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Other moments for each failure, and what follows its end.</source>
-        <translation>Andere Zeitpunkte für jeden Ausfall und was auf sein Ende folgt.</translation>
-    </message>
-    <message>
-        <source>Failures that were not asked for.</source>
-        <translation>Ausfälle, nach denen nicht gefragt wurde.</translation>
-    </message>
-    <message>
-        <source>The failures of the other shards. This is shard %1 of %2.</source>
-        <translation>Die Ausfälle der anderen Shards. Dies ist Shard %1 von %2.</translation>
-    </message>
-    <message>
-        <source>Failures that could not be played: %1.</source>
-        <translation>Ausfälle, die sich nicht durchspielen ließen: %1.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n run, because the drill was ended early.|%n runs, because the drill was ended early.</source>
-        <translation>
-            <numerusform>%n Lauf, weil der Ausfalltest vorzeitig beendet wurde.</numerusform>
-            <numerusform>%n Läufe, weil der Ausfalltest vorzeitig beendet wurde.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
-        <translation>Ein Ausfall dauert mindestens 11 Minuten, ein Neustart 10 s. Ein Alarm, der 15 Minuten zu spät ist, gilt als verloren, ebenso die Nachricht von einem Ausfall.</translation>
-    </message>
-    <message>
-        <source>Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing.</source>
-        <translation>Nur deine Regeln können einen Ausfall melden. Anderes Monitoring und die Metriken der echten Targets fehlen.</translation>
-    </message>
-    <message>
-        <source>Whether the targets of these jobs tell of a failure. Service discovery finds none here: %1.</source>
-        <translation>Ob die Targets dieser Jobs einen Ausfall verraten. Service Discovery findet hier keine: %1.</translation>
-    </message>
-    <message>
-        <source>Alerts that reach nobody even without a failure: %1.</source>
-        <translation>Alarme, die auch ohne Ausfall niemanden erreichen: %1.</translation>
-    </message>
-    <message>
-        <source>Failures of receivers that got no notification: %1.</source>
-        <translation>Ausfälle von Empfängern, die keine Benachrichtigung bekamen: %1.</translation>
-    </message>
-    <message>
-        <source>The loss of the machines of these servers, which are not known: %1.</source>
-        <translation>Der Verlust der Maschinen dieser Server, denn sie sind nicht bekannt: %1.</translation>
-    </message>
-    <message>
-        <source>Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts with a new address. Alerts that end.</source>
-        <translation>Ausfälle von DNS, Festplatten, Uhren, Targets, Load Balancern und Speichern. Neustarts mit neuer Adresse. Alarme, die enden.</translation>
-    </message>
-    <message>
-        <source>Alerts whose relabelling drops the labels of the drill: %1.</source>
-        <translation>Alarme, deren Relabeling die Labels des Ausfalltests entfernt: %1.</translation>
-    </message>
-    <message>
-        <source>Alerts whose intervals add up to more than 30 minutes: %1.</source>
-        <translation>Alarme, deren Intervalle zusammen mehr als 30 Minuten ergeben: %1.</translation>
-    </message>
-    <message>
-        <source>Alerts that your configuration sends to nobody: %1.</source>
-        <translation>Alarme, die deine Konfiguration an niemanden sendet: %1.</translation>
-    </message>
-    <message>
-        <source>Alerts that take further ways, beyond the first 12: %1.</source>
-        <translation>Alarme, die weitere Wege als die ersten 12 nehmen: %1.</translation>
-    </message>
-    <message>
-        <source>Copies of these rules were made to fire, on each server that has the rule and its target: %1. The copies inhibit nothing, and do not wait for each other in a group.</source>
-        <translation>Kopien dieser Regeln wurden ausgelöst, auf jedem Server, der die Regel und ihr Target hat: %1. Die Kopien unterdrücken nichts und warten in keiner Gruppe aufeinander.</translation>
-    </message>
-    <message>
-        <source>These alerts take the same ways, so they were not made to fire: %1.</source>
-        <translation>Diese Alarme nehmen dieselben Wege und wurden darum nicht ausgelöst: %1.</translation>
-    </message>
-    <message>
-        <source>The “for” of these alerts was shortened to 2 minutes: %1.</source>
-        <translation>Das „for“ dieser Alarme wurde auf 2 Minuten verkürzt: %1.</translation>
-    </message>
-    <message>
-        <source>No target is known for these alerts, so all servers with the rule see their cause: %1.</source>
-        <translation>Für diese Alarme ist kein Target bekannt, darum sehen alle Server mit der Regel ihre Ursache: %1.</translation>
-    </message>
-    <message>
-        <source>These alerts got labels that your routes ask for: %1.</source>
-        <translation>Diese Alarme bekamen Labels, nach denen deine Routen fragen: %1.</translation>
-    </message>
-    <message>
-        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC.</source>
-        <translation>Jeder Lauf beginnt am Donnerstag, dem 1. Januar 2026, um 00:00 UTC.</translation>
-    </message>
-    <message>
-        <source>A drill needs a Prometheus and an Alertmanager.</source>
-        <translation>Ein Ausfalltest braucht einen Prometheus und einen Alertmanager.</translation>
-    </message>
-    <message>
-        <source>%1 looks for Alertmanagers by service discovery, which finds none here.</source>
-        <translation>%1 sucht Alertmanager per Service Discovery, die hier keine findet.</translation>
-    </message>
-    <message>
-        <source>No Prometheus has an alerting rule that could be made to fire.</source>
-        <translation>Kein Prometheus hat eine Alarmregel, die sich auslösen ließe.</translation>
-    </message>
-    <message>
-        <source>No alert can be tried.</source>
-        <translation>Kein Alarm lässt sich ausprobieren.</translation>
-    </message>
-    <message>
-        <source>without the failure, %2 is notified now</source>
-        <translation>ohne den Ausfall wird %2 jetzt benachrichtigt</translation>
-    </message>
-    <message>
-        <source>%2 has not been notified</source>
-        <translation>%2 wurde nicht benachrichtigt</translation>
-    </message>
-    <message>
-        <source>The receiver %2 does not get the alert %1.</source>
-        <translation>Der Empfänger %2 bekommt den Alarm %1 nicht.</translation>
-    </message>
-    <message>
-        <source>%3 notifies %2, %5 late</source>
-        <translation>%3 benachrichtigt %2, %5 zu spät</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the alert %1 %5 late.</source>
-        <translation>Der Empfänger %2 bekommt den Alarm %1 %5 zu spät.</translation>
-    </message>
-    <message>
-        <source>%4 notifies %2</source>
-        <translation>%4 benachrichtigt %2</translation>
-    </message>
-    <message>
-        <source>%3 sends %2 the alert with different labels, as several alerts</source>
-        <translation>%3 sendet %2 den Alarm mit verschiedenen Labels, als mehrere Alarme</translation>
-    </message>
-    <message>
-        <source>%3 notifies %2 again</source>
-        <translation>%3 benachrichtigt %2 noch einmal</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the alert %1 %6 times.</source>
-        <translation>Der Empfänger %2 bekommt den Alarm %1 %6-mal.</translation>
-    </message>
-    <message>
-        <source>%3 sends “resolved” to %2, but %1 is still true</source>
-        <translation>%3 sendet „resolved“ an %2, aber %1 trifft noch zu</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets a false “resolved” for the alert %1.</source>
-        <translation>Der Empfänger %2 bekommt ein falsches „resolved“ für den Alarm %1.</translation>
-    </message>
-    <message>
-        <source>%3 notifies %2 in spite of the silence</source>
-        <translation>%3 benachrichtigt %2 trotz der Silence</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the silenced alert %1.</source>
-        <translation>Der Empfänger %2 bekommt den stummgeschalteten Alarm %1.</translation>
-    </message>
-    <message>
-        <source>nobody has been notified, although these alerts fired: %1</source>
-        <translation>niemand wurde benachrichtigt, obwohl diese Alarme ausgelöst wurden: %1</translation>
-    </message>
-    <message>
-        <source>the failure ends</source>
-        <translation>der Ausfall endet</translation>
-    </message>
-    <message>
-        <source>the condition of %1 becomes true</source>
-        <translation>die Bedingung von %1 wird wahr</translation>
-    </message>
-    <message>
-        <source>%1 is silenced at %2</source>
-        <translation>%1 wird bei %2 stummgeschaltet</translation>
-    </message>
-    <message>
-        <source>A promise is broken even without a failure.</source>
-        <translation>Eine Zusage wird sogar ohne Ausfall gebrochen.</translation>
-    </message>
-    <message>
-        <source>One failure is enough to lose the alert %1.</source>
-        <translation>Ein Ausfall genügt, um den Alarm %1 zu verlieren.</translation>
-    </message>
-    <message>
-        <source>Two failures are enough to lose the alert %1.</source>
-        <translation>Zwei Ausfälle genügen, um den Alarm %1 zu verlieren.</translation>
-    </message>
-    <message>
-        <source>If %1:</source>
-        <translation>Angenommen, %1:</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <comment>an alert</comment>
-        <translation>verloren</translation>
-    </message>
-    <message>
-        <source>%1 times</source>
-        <translation>%1-mal</translation>
-    </message>
-    <message>
-        <source>false</source>
-        <comment>a notification</comment>
-        <translation>falsch</translation>
-    </message>
-    <message>
-        <source>notifies</source>
-        <comment>a silenced alert</comment>
-        <translation>benachrichtigt</translation>
-    </message>
-    <message>
-        <source>Nobody is notified, even without a failure.</source>
-        <translation>Niemand wird benachrichtigt, auch ohne Ausfall.</translation>
-    </message>
-    <message>
-        <source>no receiver has been notified of it</source>
-        <translation>kein Empfänger wurde davon benachrichtigt</translation>
-    </message>
-    <message>
-        <source>No failure has been judged.</source>
-        <translation>Kein Ausfall wurde beurteilt.</translation>
-    </message>
-    <message>
-        <source>So far, no failure has broken a promise that a configuration can keep.</source>
-        <translation>Bisher hat kein Ausfall eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
-    </message>
-    <message>
-        <source>No failure or pair of failures that was tried broke a promise that a configuration can keep.</source>
-        <translation>Kein ausprobierter Ausfall und kein Paar von Ausfällen hat eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
-    </message>
-    <message>
-        <source>No failure that was tried broke a promise that a configuration can keep.</source>
-        <translation>Kein ausprobierter Ausfall hat eine Zusage gebrochen, die eine Konfiguration halten kann.</translation>
-    </message>
-    <message>
-        <source>No failure was tried, and no promise counts as kept.</source>
-        <translation>Kein Ausfall wurde ausprobiert, und keine Zusage gilt als gehalten.</translation>
-    </message>
-    <message>
-        <source>The worst delay found is %1.</source>
-        <translation>Die größte gefundene Verspätung ist %1.</translation>
-    </message>
-    <message>
-        <source>Each alert reaches each receiver that gets it without the failure.</source>
-        <translation>Jeder Alarm erreicht jeden Empfänger, der ihn ohne den Ausfall bekommt.</translation>
-    </message>
-    <message>
-        <source>The failure delays no alert by more than the limit.</source>
-        <translation>Der Ausfall verzögert keinen Alarm um mehr als die Grenze.</translation>
-    </message>
-    <message>
-        <source>Each alert arrives once.</source>
-        <translation>Jeder Alarm kommt einmal an.</translation>
-    </message>
-    <message>
-        <source>No “resolved” arrives while the alert is true.</source>
-        <translation>Kein „resolved“ kommt an, solange der Alarm zutrifft.</translation>
-    </message>
-    <message>
-        <source>Silenced alerts stay silent.</source>
-        <translation>Stummgeschaltete Alarme bleiben stumm.</translation>
-    </message>
-    <message>
-        <source>Somebody learns of the failure itself, by an alert or a missing heartbeat.</source>
-        <translation>Jemand erfährt vom Ausfall selbst, durch einen Alarm oder einen fehlenden Heartbeat.</translation>
-    </message>
-    <message>
-        <source>Notified</source>
-        <comment>promise</comment>
-        <translation>Zugestellt</translation>
-    </message>
-    <message>
-        <source>In time</source>
-        <comment>promise</comment>
-        <translation>Rechtzeitig</translation>
-    </message>
-    <message>
-        <source>Once</source>
-        <comment>promise</comment>
-        <translation>Einmal</translation>
-    </message>
-    <message>
-        <source>Truthful</source>
-        <comment>promise</comment>
-        <translation>Wahr</translation>
-    </message>
-    <message>
-        <source>Silenced</source>
-        <comment>promise</comment>
-        <translation>Stumm</translation>
-    </message>
-    <message>
-        <source>Noticed</source>
-        <comment>promise</comment>
-        <translation>Bemerkt</translation>
-    </message>
-    <message>
-        <source>All servers run there. Only a second machine helps.</source>
-        <translation>Alle Server laufen dort. Nur eine zweite Maschine hilft.</translation>
-    </message>
-    <message>
-        <source>The two failures leave no way from a Prometheus to the receiver.</source>
-        <translation>Die beiden Ausfälle lassen keinen Weg von einem Prometheus zum Empfänger übrig.</translation>
-    </message>
-    <message>
-        <source>The two failures leave an Alertmanager without any Prometheus, so its alerts expire.</source>
-        <translation>Die beiden Ausfälle lassen einen Alertmanager ohne Prometheus, darum laufen seine Alarme ab.</translation>
-    </message>
-    <message>
-        <source>A receiver that refuses notifications gets none.</source>
-        <translation>Ein Empfänger, der Benachrichtigungen ablehnt, bekommt keine.</translation>
-    </message>
-    <message>
-        <source>No receiver is left that could be notified of the failure.</source>
-        <translation>Es bleibt kein Empfänger, der über den Ausfall benachrichtigt werden könnte.</translation>
-    </message>
-    <message>
-        <source>Alertmanagers that cannot gossip do not know each other&apos;s notifications and new silences. They would rather notify twice than not at all.</source>
-        <translation>Alertmanager ohne Gossip kennen die Benachrichtigungen und neuen Silences der anderen nicht. Sie benachrichtigen lieber zweimal als gar nicht.</translation>
-    </message>
-    <message>
-        <source>The sender failed before it could tell its peers of the notification.</source>
-        <translation>Der Absender fiel aus, bevor er seinen Peers von der Benachrichtigung berichten konnte.</translation>
-    </message>
-    <message>
-        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too.</source>
-        <translation>Der Empfänger antwortet später als der übliche Peer-Timeout von 15 s, darum sendet auch der nächste Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Alertmanager saves silences and its notification log only now and then. If all are killed, the newest are lost.</source>
-        <translation>Alertmanager speichert Silences und sein Benachrichtigungsprotokoll nur ab und zu. Werden alle abgeschossen, gehen die neuesten verloren.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent over the link, so nobody could see that it is cut.</source>
-        <translation>Über die Verbindung wurde nichts gesendet, darum konnte niemand sehen, dass sie getrennt ist.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers still reach each other by TCP, so the cluster looks whole.</source>
-        <translation>Die Alertmanager erreichen einander noch über TCP, darum sieht der Cluster vollständig aus.</translation>
-    </message>
-    <message>
-        <source>When a pause, a cut or a receiver&apos;s failure ends, servers go on with what they knew before.</source>
-        <translation>Wenn eine Pause, eine Trennung oder der Ausfall eines Empfängers endet, machen die Server mit ihrem alten Wissen weiter.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers got the alert at different times, so their turns to send fell together.</source>
-        <translation>Die Alertmanager bekamen den Alarm zu verschiedenen Zeiten, darum waren sie zugleich mit dem Senden an der Reihe.</translation>
-    </message>
-    <message>
-        <source>%1 is killed</source>
-        <translation>%1 wird abgeschossen</translation>
-    </message>
-    <message>
-        <source>%1 is restarted</source>
-        <translation>%1 wird neu gestartet</translation>
-    </message>
-    <message>
-        <source>%4 are restarted in turn, %3 apart</source>
-        <translation>%4 werden der Reihe nach neu gestartet, im Abstand von %3</translation>
-    </message>
-    <message>
-        <source>the machine %1 goes down</source>
-        <translation>die Maschine %1 fällt aus</translation>
-    </message>
-    <message>
-        <source>the zone %1 goes down</source>
-        <translation>die Zone %1 fällt aus</translation>
-    </message>
-    <message>
-        <source>the machines %1 and %2 lose contact</source>
-        <translation>die Maschinen %1 und %2 verlieren den Kontakt</translation>
-    </message>
-    <message>
-        <source>the zones %1 and %2 lose contact</source>
-        <translation>die Zonen %1 und %2 verlieren den Kontakt</translation>
-    </message>
-    <message>
-        <source>%1 and %2 lose contact</source>
-        <translation>%1 und %2 verlieren den Kontakt</translation>
-    </message>
-    <message>
-        <source>UDP is blocked between the Alertmanagers</source>
-        <translation>UDP ist zwischen den Alertmanagern blockiert</translation>
-    </message>
-    <message>
-        <source>%1 answers after %3</source>
-        <translation>%1 antwortet nach %3</translation>
-    </message>
-    <message>
-        <source>%1 refuses notifications</source>
-        <translation>%1 lehnt Benachrichtigungen ab</translation>
-    </message>
-    <message>
-        <source>%1 goes down</source>
-        <translation>%1 fällt aus</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <comment>fails</comment>
-        <translation>nichts</translation>
-    </message>
-    <message>
-        <source>%1, and %2</source>
-        <translation>%1, und %2</translation>
-    </message>
-    <message>
-        <source>Programs</source>
-        <translation>Programme</translation>
-    </message>
-    <message>
-        <source>Machines</source>
-        <translation>Maschinen</translation>
-    </message>
-    <message>
-        <source>Network and receivers</source>
-        <translation>Netzwerk und Empfänger</translation>
-    </message>
-    <message>
-        <source>Two failures at once</source>
-        <translation>Zwei Ausfälle zugleich</translation>
-    </message>
-    <message>
-        <source>This exercise sets the clock of a server. The real programs use the clock of this machine.</source>
-        <translation>Diese Übung stellt die Uhr eines Servers. Die echten Programme benutzen die Uhr dieses Rechners.</translation>
-    </message>
-    <message>
-        <source>killed by Kubernetes</source>
-        <translation>von Kubernetes abgeschossen</translation>
-    </message>
-    <message>
-        <source>stopped by Kubernetes</source>
-        <translation>von Kubernetes gestoppt</translation>
-    </message>
-    <message>
-        <source>replays its log</source>
-        <translation>liest sein Log ein</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>Räumen</translation>
-    </message>
-    <message>
-        <source>Kubernetes places no more pods on it, and evicts those that it has.</source>
-        <translation>Kubernetes legt keine Pods mehr auf sie und räumt die, die sie hat.</translation>
-    </message>
-    <message>
-        <source>began to drain the machine {place}</source>
-        <translation>begonnen, die Maschine {place} zu räumen</translation>
-    </message>
-    <message>
-        <source>Uncordon</source>
-        <translation>Freigeben</translation>
-    </message>
-    <message>
-        <source>Kubernetes may place pods on it again.</source>
-        <translation>Kubernetes darf wieder Pods auf sie legen.</translation>
-    </message>
-    <message>
-        <source>uncordoned the machine {place}</source>
-        <translation>die Maschine {place} freigegeben</translation>
-    </message>
-    <message>
-        <source>Upgrade</source>
-        <translation>Aktualisieren</translation>
-    </message>
-    <message>
-        <source>Drains it, and uncordons it 5 seconds after its last pod has gone. One machine at a time.</source>
-        <translation>Räumt sie und gibt sie 5 Sekunden nach ihrem letzten Pod wieder frei. Eine Maschine nach der anderen.</translation>
-    </message>
-    <message>
-        <source>ordered an upgrade of the machine {place}</source>
-        <translation>ein Upgrade der Maschine {place} angefordert</translation>
-    </message>
-    <message>
-        <source>%1 of %2 pods ready</source>
-        <translation>%1 von %2 Pods bereit</translation>
-    </message>
-    <message>
-        <source>drains %1</source>
-        <translation>räumt %1</translation>
-    </message>
-    <message>
-        <source>rolling update</source>
-        <translation>Rolling Update</translation>
-    </message>
-    <message>
-        <source>Pending: no machine</source>
-        <translation>Pending: keine Maschine</translation>
-    </message>
-    <message>
-        <source>back-off, %1 s left</source>
-        <translation>Back-off, noch %1 s</translation>
-    </message>
-    <message>
-        <source>startup failed %1/%2</source>
-        <translation>Startup-Fehler %1/%2</translation>
-    </message>
-    <message>
-        <source>liveness failed %1/%2</source>
-        <translation>Liveness-Fehler %1/%2</translation>
-    </message>
-    <message>
-        <source>eviction refused</source>
-        <translation>Räumung verweigert</translation>
-    </message>
-    <message>
-        <source>%1 · cordoned</source>
-        <comment>a machine</comment>
-        <translation>%1 · gesperrt</translation>
-    </message>
-    <message>
-        <source>You changed a file or a flag during the drill. Run it again.</source>
-        <translation>Du hast während des Ausfalltests eine Datei oder ein Flag geändert. Starte ihn noch einmal.</translation>
-    </message>
-    <message>
-        <source>The drill is trying the failures on a copy of your cluster.</source>
-        <translation>Der Ausfalltest spielt die Ausfälle an einer Kopie deines Clusters durch.</translation>
-    </message>
-    <message>
-        <source>Without any failure: %1</source>
-        <translation>Ohne jeden Ausfall: %1</translation>
-    </message>
-    <message>
-        <source>When %1: %2</source>
-        <comment>prometheus-1 is killed</comment>
-        <translation>Fall „%1“: %2</translation>
-    </message>
-    <message>
-        <source>Further findings: %1.</source>
-        <translation>Weitere Befunde: %1.</translation>
-    </message>
-    <message>
-        <source>An alert that is sent by hand does not count in a challenge.</source>
-        <translation>Ein von Hand gesendeter Alarm zählt in einer Challenge nicht.</translation>
-    </message>
-    <message>
-        <source>A notification that is sent by hand does not count in a challenge.</source>
-        <translation>Eine von Hand gesendete Benachrichtigung zählt in einer Challenge nicht.</translation>
-    </message>
-    <message>
-        <source>Silence (%1)</source>
-        <comment>a move</comment>
-        <translation>Silence (%1)</translation>
-    </message>
-    <message>
-        <source>“%1” is against the rules of this challenge.</source>
-        <translation>„%1“ verstößt gegen die Regeln dieser Challenge.</translation>
-    </message>
-    <message>
-        <source>That was too much: the limit of this challenge is %1.</source>
-        <translation>Das war zu viel: Die Grenze dieser Challenge ist %1.</translation>
-    </message>
-    <message>
-        <source>Changed lines: %1. Fewest known: %2.</source>
-        <translation>Geänderte Zeilen: %1. Bekanntes Minimum: %2.</translation>
-    </message>
-    <message>
-        <source>Actions: %1. Fewest known: %2.</source>
-        <translation>Aktionen: %1. Bekanntes Minimum: %2.</translation>
-    </message>
-    <message>
-        <source>Press “Try this step again” to begin with a fresh cluster.</source>
-        <translation>Klick auf „Schritt wiederholen“, um mit einem frischen Cluster zu beginnen.</translation>
-    </message>
-    <message>
-        <source>fails its {probe}: {error}</source>
-        <translation>besteht seine {probe} nicht: {error}</translation>
-    </message>
-    <message>
-        <source>has failed its {probe} {failures}× in a row, so Kubernetes stops it</source>
-        <translation>hat seine {probe} {failures}× in Folge nicht bestanden, also stoppt Kubernetes ihn</translation>
-    </message>
-    <message>
-        <source>{probe} failed {failures}×</source>
-        <translation>{probe} {failures}× gescheitert</translation>
-    </message>
-    <message>
-        <source>has ended again, so Kubernetes waits {wait} s before the next start</source>
-        <translation>hat wieder geendet, also wartet Kubernetes {wait} s bis zum nächsten Start</translation>
-    </message>
-    <message>
-        <source>back-off {wait} s</source>
-        <translation>Back-off {wait} s</translation>
-    </message>
-    <message>
-        <source>counts as ready in Kubernetes</source>
-        <translation>gilt in Kubernetes als bereit</translation>
-    </message>
-    <message>
-        <source>no longer counts as ready in Kubernetes</source>
-        <translation>gilt in Kubernetes nicht mehr als bereit</translation>
-    </message>
-    <message>
-        <source>is replaced, because its StatefulSet has changed</source>
-        <translation>wird ersetzt, weil sich sein StatefulSet geändert hat</translation>
-    </message>
-    <message>
-        <source>is evicted from {machine}</source>
-        <translation>wird von {machine} geräumt</translation>
-    </message>
-    <message>
-        <source>evicted</source>
-        <translation>geräumt</translation>
-    </message>
-    <message>
-        <source>is not evicted, because of the budget {budget}[: {ready} ready, and {needed} must stay]</source>
-        <translation>wird wegen des Budgets {budget} nicht geräumt[: bereit {ready}, verlangt {needed}]</translation>
-    </message>
-    <message>
-        <source>has no machine[. Cordoned or off: {closed}][. Too close to other pods: {taken}]</source>
-        <translation>hat keine Maschine[. Gesperrt oder aus: {closed}][. Zu nah an anderen Pods: {taken}]</translation>
-    </message>
-    <message>
-        <source>Pending</source>
-        <translation>Pending</translation>
-    </message>
-    <message>
-        <source>is placed on {machine}[, beside {beside}]</source>
-        <translation>wird auf {machine} gelegt[, neben {beside}]</translation>
-    </message>
-    <message>
-        <source>placed on {machine}</source>
-        <translation>auf {machine} gelegt</translation>
-    </message>
-    <message>
-        <source>accepts from {from}: {open}</source>
-        <translation>nimmt von {from} an: {open}</translation>
-    </message>
-    <message>
-        <source>cordons {machine}</source>
-        <translation>sperrt {machine}</translation>
-    </message>
-    <message>
-        <source>has drained {machine}</source>
-        <translation>hat {machine} geräumt</translation>
-    </message>
-    <message>
-        <source>{machine} is empty</source>
-        <translation>{machine} ist leer</translation>
-    </message>
-    <message>
-        <source>uncordons {machine}</source>
-        <translation>gibt {machine} frei</translation>
-    </message>
-    <message>
-        <source>StatefulSet {statefulset}: {ready} of {replicas} ready, {updated} up to date</source>
-        <translation>StatefulSet {statefulset}: {ready} von {replicas} bereit, {updated} aktuell</translation>
-    </message>
-    <message>
-        <source>a move in the challenge: {fault_label}</source>
-        <translation>ein Zug in der Challenge: {fault_label}</translation>
-    </message>
-    <message>
-        <source>the drill begins</source>
-        <translation>der Ausfalltest beginnt</translation>
-    </message>
-    <message>
-        <source>the drill has done {done} of {all} runs</source>
-        <translation>der Ausfalltest hat {done} von {all} Läufen geschafft</translation>
-    </message>
-    <message>
-        <source>the drill is over</source>
-        <translation>der Ausfalltest ist zu Ende</translation>
-    </message>
-    <message>
-        <source>The alerts that fire now and the silences are not part of the drill.</source>
-        <translation>Die Alarme, die gerade feuern, und die Silences gehören nicht zum Ausfalltest.</translation>
-    </message>
-    <message>
-        <source>nobody</source>
-        <comment>is notified</comment>
-        <translation>niemand</translation>
-    </message>
-    <message>
-        <source>Somebody is notified when a heartbeat is 2 minutes overdue.</source>
-        <translation>Jemand wird benachrichtigt, wenn ein Heartbeat 2 Minuten überfällig ist.</translation>
-    </message>
-    <message>
-        <source>no alert has reported it, and no heartbeat was missed</source>
-        <translation>kein Alarm hat davon berichtet, und kein Heartbeat wurde vermisst</translation>
-    </message>
-    <message>
-        <source>Nobody is notified when %1.</source>
-        <translation>Niemand erfährt davon: %1.</translation>
-    </message>
-    <message>
-        <source>No Prometheus is left, but the heartbeat goes on: an Alertmanager repeats an alert until it expires.</source>
-        <translation>Kein Prometheus ist übrig, aber der Heartbeat läuft weiter: Ein Alertmanager wiederholt einen Alarm, bis er abläuft.</translation>
-    </message>
-    <message>
-        <source>An alert expires after four times the interval of its group, or of --rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.</source>
-        <translation>Ein Alarm läuft nach dem Vierfachen des Intervalls seiner Gruppe ab, oder von --rules.alert.resend-delay, wenn das länger ist. Halte beide für den Heartbeat bei einer Minute.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
-        <translation>
-            <numerusform>%n Datei fehlt: Ziehe den ganzen Ordner hierher.</numerusform>
-            <numerusform>%n Dateien fehlen: Ziehe den ganzen Ordner hierher.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It is too large for a file of progress.</source>
-        <translation>Sie ist zu groß für eine Fortschrittsdatei.</translation>
-    </message>
-    <message>
-        <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
-        <translation>Ein neueres HA Lab hat sie gespeichert. Aktualisiere HA Lab und versuche es noch einmal.</translation>
-    </message>
-    <message>
-        <source>It is no file of progress, or it is damaged.</source>
-        <translation>Sie ist keine Fortschrittsdatei, oder sie ist beschädigt.</translation>
-    </message>
-    <message>
-        <source>Its entry for %1 is damaged.</source>
-        <translation>Ihr Eintrag für %1 ist beschädigt.</translation>
-    </message>
-    <message>
-        <source>This zip has no lab.yaml.</source>
-        <translation>Diese Zip-Datei enthält keine lab.yaml.</translation>
-    </message>
-    <message>
-        <source>A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab&apos;s folder.</source>
-        <translation>Eine Zip-Datei mit einem Lab darf %1 Dateien mit %2 MiB enthalten. Entpacke sie und öffne den Ordner des Labs.</translation>
-    </message>
-    <message>
-        <source>This zip has several labs. Unpack it, and open one of them.</source>
-        <translation>Diese Zip-Datei enthält mehrere Labs. Entpacke sie und öffne eines davon.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
-        <translation>
-            <numerusform>%1 enthält deinen Fortschritt in %n Übung.</numerusform>
-            <numerusform>%1 enthält deinen Fortschritt in %n Übungen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
-        <translation>
-            <numerusform>Dein Fortschritt in %n Übung wurde aus der Datei übernommen.</numerusform>
-            <numerusform>Dein Fortschritt in %n Übungen wurde aus der Datei übernommen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
-        <translation>
-            <numerusform>%n Übung steht hier nicht auf der Startseite. Der Fortschritt bleibt für später erhalten.</numerusform>
-            <numerusform>%n Übungen stehen hier nicht auf der Startseite. Der Fortschritt bleibt für später erhalten.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
-        <translation>
-            <numerusform>In %n weiteren Übung ist dein Ergebnis hier mindestens so gut.</numerusform>
-            <numerusform>In %n weiteren Übungen ist dein Ergebnis hier mindestens so gut.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This is no zip, or it is damaged or incomplete.</source>
-        <translation>Das ist keine Zip-Datei, oder sie ist beschädigt oder unvollständig.</translation>
-    </message>
-    <message>
-        <source>Unpack it yourself, and open the folder.</source>
-        <translation>Entpacke sie selbst und öffne den Ordner.</translation>
-    </message>
-    <message>
-        <source>This zip has the format zip64, or several parts.</source>
-        <translation>Diese Zip-Datei hat das Format zip64 oder mehrere Teile.</translation>
-    </message>
-    <message>
-        <source>A name in this zip leads out of its folder, or has control characters.</source>
-        <translation>Ein Name in dieser Zip-Datei führt aus ihrem Ordner hinaus oder enthält Steuerzeichen.</translation>
-    </message>
-    <message>
-        <source>A path in this zip is too long.</source>
-        <translation>Ein Pfad in dieser Zip-Datei ist zu lang.</translation>
-    </message>
-    <message>
-        <source>This zip has more than %1 files.</source>
-        <translation>Diese Zip-Datei enthält mehr als %1 Dateien.</translation>
-    </message>
-    <message>
-        <source>This zip is encrypted.</source>
-        <translation>Diese Zip-Datei ist verschlüsselt.</translation>
-    </message>
-    <message>
-        <source>This zip is not compressed with deflate.</source>
-        <translation>Diese Zip-Datei ist nicht mit Deflate komprimiert.</translation>
-    </message>
-    <message>
-        <source>The files in this zip are larger than %1 MiB.</source>
-        <translation>Der Inhalt dieser Zip-Datei ist größer als %1 MiB.</translation>
-    </message>
-    <message>
-        <source>This zip has %1 twice.</source>
-        <translation>Diese Zip-Datei enthält %1 zweimal.</translation>
-    </message>
-    <message>
-        <source>%1, line %2</source>
-        <translation>%1, Zeile %2</translation>
-    </message>
-    <message>
-        <source>the whole file</source>
-        <translation>die ganze Datei</translation>
-    </message>
-    <message>
-        <source>whatever may be a secret, because the file has a mistake</source>
-        <translation>alles, was ein Geheimnis sein könnte, weil die Datei einen Fehler hat</translation>
-    </message>
-    <message>
-        <source>comments</source>
-        <translation>Kommentare</translation>
-    </message>
-    <message>
-        <source>a password, a token or a part of an address</source>
-        <translation>ein Passwort, ein Token oder ein Teil einer Adresse</translation>
-    </message>
-    <message>
-        <source>The link leads to the exercise %1, which this version of HA Lab does not have.</source>
-        <translation>Der Link führt zur Übung %1, die diese Version von HA Lab nicht hat.</translation>
-    </message>
-    <message>
-        <source>an alert</source>
-        <translation>ein Alarm</translation>
-    </message>
-    <message>
-        <source>the finding</source>
-        <translation>der Befund</translation>
-    </message>
-    <message>
-        <source>The lab of this link cannot run: %1</source>
-        <translation>Das Lab dieses Links kann nicht laufen: %1</translation>
-    </message>
-    <message>
-        <source>The run of this link takes too long to compute.</source>
-        <translation>Der Lauf dieses Links braucht zu viel Rechenzeit.</translation>
-    </message>
-    <message>
-        <source>it has more than %1 nodes</source>
-        <translation>es hat mehr als %1 Knoten</translation>
-    </message>
-    <message>
-        <source>The link is incomplete, or it was changed on its way. Copy all of it, or ask for it as a file.</source>
-        <translation>Der Link ist unvollständig oder wurde unterwegs verändert. Kopiere ihn ganz oder lass ihn dir als Datei geben.</translation>
-    </message>
-    <message>
-        <source>HA Lab cannot use the contents of this link: %1</source>
-        <translation>HA Lab kann den Inhalt dieses Links nicht verwenden: %1</translation>
-    </message>
-    <message>
-        <source>This is too much for a link: %1.</source>
-        <translation>Das ist zu viel für einen Link: %1.</translation>
-    </message>
-    <message>
-        <source>it does not name a lab</source>
-        <translation>er nennt kein Lab</translation>
-    </message>
-    <message>
-        <source>it asks for a world that is not simulated</source>
-        <translation>er verlangt eine Welt, die nicht simuliert ist</translation>
-    </message>
-    <message>
-        <source>more than %1 files</source>
-        <translation>mehr als %1 Dateien</translation>
-    </message>
-    <message>
-        <source>the file %1 is outside the lab</source>
-        <translation>die Datei %1 liegt außerhalb des Labs</translation>
-    </message>
-    <message>
-        <source>more than %1 actions</source>
-        <translation>mehr als %1 Aktionen</translation>
-    </message>
-    <message>
-        <source>more than %1 hours of lab time</source>
-        <translation>mehr als %1 Stunden Lab-Zeit</translation>
-    </message>
-    <message>
-        <source>its times are not in order</source>
-        <translation>seine Zeiten stimmen nicht</translation>
-    </message>
-    <message>
-        <source>its first line is not what a link has</source>
-        <translation>seine erste Zeile ist nicht die eines Links</translation>
-    </message>
-    <message>
-        <source>This is not a link of HA Lab. Such a link contains “halab1-”.</source>
-        <translation>Das ist kein Link von HA Lab. Ein solcher Link enthält „halab1-“.</translation>
-    </message>
-    <message>
-        <source>This link was made by a later version of HA Lab.</source>
-        <translation>Dieser Link stammt aus einer neueren Version von HA Lab.</translation>
-    </message>
-    <message>
-        <source>more than %1 characters</source>
-        <translation>mehr als %1 Zeichen</translation>
-    </message>
-    <message>
-        <source>more than %1 MiB of text</source>
-        <translation>mehr als %1 MiB Text</translation>
-    </message>
-    <message>
-        <source>The exercise %1 of HA Lab, by its name. Seed %2.</source>
-        <translation>Die Übung %1 von HA Lab, nur ihr Name. Seed %2.</translation>
-    </message>
-    <message>
-        <source>The lab %1, with its files. Seed %2.</source>
-        <translation>Das Lab %1 mit seinen Dateien. Seed %2.</translation>
-    </message>
-    <message>
-        <source>The lab plays itself up to the step %1.</source>
-        <translation>Das Lab spielt selbst bis zum Schritt %1.</translation>
-    </message>
-    <message>
-        <source>The lab runs until %1.</source>
-        <translation>Das Lab läuft bis %1.</translation>
-    </message>
-    <message>
-        <source>The link says: %1</source>
-        <translation>Der Link sagt: %1</translation>
-    </message>
-    <message>
-        <source>Steps that were done before: %1</source>
-        <translation>Schritte, die schon erledigt waren: %1</translation>
-    </message>
-    <message>
-        <source>The run is the same as where the link was made (trace %1).</source>
-        <translation>Der Lauf ist derselbe wie dort, wo der Link entstand (Trace %1).</translation>
-    </message>
-    <message>
-        <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
-        <translation>Der Lauf weicht von dem im Link ab (Trace %1). Der Link stammt aus einer anderen Version der Übung oder von HA Lab.</translation>
-    </message>
-    <message>
-        <source>the link</source>
-        <translation>der Link</translation>
-    </message>
-    <message>
-        <source>the recording</source>
-        <translation>die Aufzeichnung</translation>
-    </message>
-    <message>
-        <source>Nothing was written, because the lab depends on a secret. Without it, the recording would not open or would get another grade.</source>
-        <translation>Es wurde nichts geschrieben, weil das Lab von einem Geheimnis abhängt. Ohne es ließe sich die Aufzeichnung nicht öffnen oder würde anders bewertet.</translation>
-    </message>
-    <message>
-        <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
-        <translation>Es wurde nichts geschrieben, weil %1 ein Geheimnis aus %2 enthalten würde. Prüfe, ob das Geheimnis auch als Name verwendet wird.</translation>
-    </message>
-    <message>
-        <source>No %1 pod can be evicted, even if all are ready. A drain of their nodes never ends.</source>
-        <translation>Kein %1-Pod kann geräumt werden, auch wenn alle bereit sind. Ein Drain ihrer Knoten endet nie.</translation>
-    </message>
-    <message>
-        <source>Kubernetes refuses this PodDisruptionBudget (%1).</source>
-        <translation>Kubernetes lehnt dieses PodDisruptionBudget ab (%1).</translation>
-    </message>
-    <message>
-        <source>The placement rules leave no node for %1 of the %2 pods.</source>
-        <translation>Die Platzierungsregeln lassen für %1 der %2-Pods keinen Knoten übrig.</translation>
-    </message>
-    <message>
-        <source>Add a PodDisruptionBudget with maxUnavailable: 1. In the chart, only set podDisruptionBudget.enabled: true.</source>
-        <translation>Füge ein PodDisruptionBudget mit maxUnavailable: 1 hinzu. Im Chart genügt podDisruptionBudget.enabled: true.</translation>
-    </message>
-    <message>
-        <source>Use exactly one budget for these pods, and let it allow one of them to be unavailable.</source>
-        <translation>Verwende genau ein Budget für diese Pods, und erlaube darin den Ausfall eines Pods.</translation>
-    </message>
-    <message>
-        <source>Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove the default with minAvailable: null.</source>
-        <translation>Setze entweder minAvailable oder maxUnavailable, als Zahl oder in Prozent. Im Chart entfernt minAvailable: null die Vorgabe.</translation>
-    </message>
-    <message>
-        <source>Allow a node or zone for each pod in nodeSelector or nodeAffinity.</source>
-        <translation>Erlaube in nodeSelector oder nodeAffinity für jeden Pod einen Knoten oder eine Zone.</translation>
-    </message>
-    <message>
-        <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
-        <translation>HA Lab kann diese Einstellung nicht beurteilen; sie kann die Verfügbarkeit beeinflussen (%1).</translation>
-    </message>
-    <message>
-        <source>%1 could not save its silences or its notification log: %2</source>
-        <translation>%1 konnte seine Silences oder sein Benachrichtigungsprotokoll nicht speichern: %2</translation>
-    </message>
-    <message>
-        <source>A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated.</source>
-        <translation>Bei einem Neustart geht verloren, was kein Peer mehr hat. Dann benachrichtigen stummgeschaltete Alarme, und Benachrichtigungen kommen erneut.</translation>
-    </message>
-    <message>
-        <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
-        <translation>Mache --storage.path für Alertmanager beschreibbar, und halte dort Platz frei.</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the alert %1 as %6 alerts in one notification.</source>
-        <translation>Der Empfänger %2 bekommt den Alarm %1 als %6 Alarme in einer Benachrichtigung.</translation>
-    </message>
-    <message>
-        <source>%1 alerts</source>
-        <translation>%1 Alarme</translation>
-    </message>
-    <message>
-        <source>Both are in the same group, so one notification lists the alert twice.</source>
-        <translation>Beide sind in derselben Gruppe, daher nennt eine Benachrichtigung den Alarm zweimal.</translation>
+        <source>%1 (measured)</source>
+        <translation>%1 (gemessen)</translation>
     </message>
 </context>
 <context>
@@ -10791,33 +10814,6 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>halab::app::AnswerPage</name>
-    <message>
-        <source>Asking %1…</source>
-        <translation>%1 wird abgefragt…</translation>
-    </message>
-    <message>
-        <source>%1 does not answer: %2</source>
-        <translation>%1 antwortet nicht: %2</translation>
-    </message>
-    <message>
-        <source>%1 is paused, so it cannot answer. Resume it to see this page.</source>
-        <translation>%1 ist angehalten und kann nicht antworten. Setz ihn fort, um diese Seite zu sehen.</translation>
-    </message>
-    <message>
-        <source>%1 is not running, so it cannot answer. Start it to see this page.</source>
-        <translation>%1 läuft nicht und kann nicht antworten. Starte ihn, um diese Seite zu sehen.</translation>
-    </message>
-    <message>
-        <source>This page of %1 was not recorded at that time.</source>
-        <translation>Diese Seite von %1 wurde zu dieser Zeit nicht aufgezeichnet.</translation>
-    </message>
-    <message>
-        <source>%1 does not answer.</source>
-        <translation>%1 antwortet nicht.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::AnswerTable</name>
     <message>
         <source>Copy the &amp;rows</source>
@@ -10861,23 +10857,34 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     </message>
 </context>
 <context>
-    <name>halab::app::Branching</name>
+    <name>halab::app::ApiCardPage</name>
     <message>
-        <source>Try this in the simulated world?</source>
-        <translation>Das in der simulierten Welt ausprobieren?</translation>
+        <source>%1 does not answer.</source>
+        <translation>%1 antwortet nicht.</translation>
     </message>
     <message>
-        <source>Try it</source>
-        <translation>Ausprobieren</translation>
+        <source>%1 is paused, so it cannot answer. Resume it to see this page.</source>
+        <translation>%1 ist angehalten und kann nicht antworten. Setz ihn fort, um diese Seite zu sehen.</translation>
     </message>
     <message>
-        <source>What if: %1</source>
-        <translation>Was wäre wenn: %1</translation>
+        <source>%1 is not running, so it cannot answer. Start it to see this page.</source>
+        <translation>%1 läuft nicht und kann nicht antworten. Starte ihn, um diese Seite zu sehen.</translation>
     </message>
     <message>
-        <source>Recording</source>
-        <translation>Aufzeichnung</translation>
+        <source>Asking %1…</source>
+        <translation>%1 wird abgefragt…</translation>
     </message>
+    <message>
+        <source>%1 does not answer: %2</source>
+        <translation>%1 antwortet nicht: %2</translation>
+    </message>
+    <message>
+        <source>This page of %1 was not recorded at that time.</source>
+        <translation>Diese Seite von %1 wurde zu dieser Zeit nicht aufgezeichnet.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::BranchController</name>
     <message>
         <source>You already have %1 runs. Delete one of them first.</source>
         <translation>Es gibt schon %1 Läufe. Lösch zuerst einen davon.</translation>
@@ -10887,12 +10894,24 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
         <translation>Du bist zurück bei %1, und der Cluster ist genau wie damals. Tu etwas anderes und klick dann auf „Weiter“.</translation>
     </message>
     <message>
+        <source>Recording</source>
+        <translation>Aufzeichnung</translation>
+    </message>
+    <message>
         <source>“%1” is as you left it.</source>
         <translation>„%1“ ist so, wie du ihn verlassen hast.</translation>
     </message>
     <message>
+        <source>Try this in the simulated world?</source>
+        <translation>Das in der simulierten Welt ausprobieren?</translation>
+    </message>
+    <message>
         <source>This run used real sockets and real time, so you cannot change its past. The lab plays the exercise again in the simulated world, first as it is and then with the change. You can compare both runs, and your result stays.</source>
         <translation>Dieser Lauf benutzte echte Sockets und echte Zeit, deshalb lässt sich seine Vergangenheit nicht ändern. Das Lab spielt die Übung in der simulierten Welt noch einmal, erst unverändert und dann mit der Änderung. Du kannst beide Läufe vergleichen, und dein Ergebnis bleibt.</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>Ausprobieren</translation>
     </message>
     <message>
         <source>The lab&apos;s solution</source>
@@ -10901,6 +10920,10 @@ HA Lab hat keine Schrift, die sie drucken kann. Ein Bericht als Webseite behält
     <message>
         <source>This run no longer contains the start of that step. Start the exercise over, then try again.</source>
         <translation>Dieser Lauf enthält den Anfang des Schritts nicht mehr. Beginn die Übung von vorn und versuch es noch einmal.</translation>
+    </message>
+    <message>
+        <source>What if: %1</source>
+        <translation>Was wäre wenn: %1</translation>
     </message>
     <message>
         <source>This is what would have happened. You can compare both runs below.</source>
@@ -11270,45 +11293,6 @@ Klick blendet diese Zeitreihe aus. Strg+Klick zeigt nur diese.</translation>
     <message>
         <source>Send it again…</source>
         <translation>Erneut senden…</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ClassSeat</name>
-    <message>
-        <source>Seat %1, %2</source>
-        <translation>Platz %1, %2</translation>
-    </message>
-    <message>
-        <source>Joining the class…</source>
-        <translation>Beitritt zur Klasse…</translation>
-    </message>
-    <message>
-        <source>The class at %1 does not answer, or is full. HA Lab keeps trying.</source>
-        <translation>Die Klasse unter %1 antwortet nicht oder ist voll. HA Lab versucht es weiter.</translation>
-    </message>
-    <message>
-        <source>No connection to the class. Keep working: your points will arrive when it is back.</source>
-        <translation>Keine Verbindung zur Klasse. Arbeite weiter: Deine Punkte kommen an, sobald sie wieder da ist.</translation>
-    </message>
-    <message>
-        <source>Your teacher is looking at your lab.</source>
-        <translation>Deine Lehrkraft sieht sich dein Lab an.</translation>
-    </message>
-    <message>
-        <source>Your teacher has paused the lab.</source>
-        <translation>Deine Lehrkraft hat das Lab angehalten.</translation>
-    </message>
-    <message>
-        <source>Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.</source>
-        <translation>Deine Klasse arbeitet an „%1“. Du hast diese Übung nicht. Bitte deine Lehrkraft darum.</translation>
-    </message>
-    <message>
-        <source>Loading the exercise…</source>
-        <translation>Die Übung wird geladen…</translation>
-    </message>
-    <message>
-        <source>The exercise of your class could not be loaded: %1</source>
-        <translation>Die Übung deiner Klasse konnte nicht geladen werden: %1</translation>
     </message>
 </context>
 <context>
@@ -11936,26 +11920,50 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::DeskStrip</name>
+    <name>halab::app::DrillDetailsView</name>
     <message>
-        <source>Discard…</source>
-        <translation>Verwerfen…</translation>
+        <source>Why</source>
+        <translation>Warum</translation>
     </message>
     <message>
-        <source>Your class is open: %1</source>
-        <translation>Deine Klasse ist geöffnet: %1</translation>
+        <source>What helps</source>
+        <translation>Was hilft</translation>
     </message>
     <message>
-        <source>Back to the class</source>
-        <translation>Zurück zur Klasse</translation>
+        <source>Without any failure</source>
+        <translation>Ohne jeden Ausfall</translation>
     </message>
     <message>
-        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
-        <translation>Deine Klasse von %1 wurde unterbrochen. Plätze und Ergebnisse sind erhalten. Studierende: %2</translation>
+        <source>What happens</source>
+        <translation>Was geschieht</translation>
     </message>
     <message>
-        <source>Continue the class</source>
-        <translation>Klasse fortsetzen</translation>
+        <source>No configuration can prevent this</source>
+        <translation>Keine Konfiguration kann das verhindern</translation>
+    </message>
+    <message>
+        <source>The drill ended before it found the cause.</source>
+        <translation>Der Ausfalltest endete, bevor er die Ursache fand.</translation>
+    </message>
+    <message>
+        <source>The drill looks for the cause when all runs are done.</source>
+        <translation>Der Ausfalltest sucht die Ursache, wenn alle Läufe fertig sind.</translation>
+    </message>
+    <message>
+        <source>The promises</source>
+        <translation>Die Zusagen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Not tried</source>
+        <translation>Nicht ausprobiert</translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation>Angenommen</translation>
     </message>
 </context>
 <context>
@@ -12137,50 +12145,34 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::DrillText</name>
+    <name>halab::app::DurationBreakdownBar</name>
     <message>
-        <source>Why</source>
-        <translation>Warum</translation>
+        <source>%1 = %2 s</source>
+        <translation>%1 = %2 s</translation>
     </message>
     <message>
-        <source>What helps</source>
-        <translation>Was hilft</translation>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Without any failure</source>
-        <translation>Ohne jeden Ausfall</translation>
+        <source>%1 seconds: %2.</source>
+        <translation>%1 Sekunden: %2.</translation>
     </message>
     <message>
-        <source>What happens</source>
-        <translation>Was geschieht</translation>
+        <source>Your answer: %1.</source>
+        <translation>Deine Antwort: %1.</translation>
     </message>
     <message>
-        <source>No configuration can prevent this</source>
-        <translation>Keine Konfiguration kann das verhindern</translation>
+        <source>%1, %2 s</source>
+        <translation>%1, %2 s</translation>
     </message>
     <message>
-        <source>The drill ended before it found the cause.</source>
-        <translation>Der Ausfalltest endete, bevor er die Ursache fand.</translation>
+        <source>your answer: %1 s →</source>
+        <translation>deine Antwort: %1 s →</translation>
     </message>
     <message>
-        <source>The drill looks for the cause when all runs are done.</source>
-        <translation>Der Ausfalltest sucht die Ursache, wenn alle Läufe fertig sind.</translation>
-    </message>
-    <message>
-        <source>The promises</source>
-        <translation>Die Zusagen</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>Not tried</source>
-        <translation>Nicht ausprobiert</translation>
-    </message>
-    <message>
-        <source>Assumed</source>
-        <translation>Angenommen</translation>
+        <source>your answer: %1 s</source>
+        <translation>deine Antwort: %1 s</translation>
     </message>
 </context>
 <context>
@@ -12485,7 +12477,7 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::ExportQuestions</name>
+    <name>halab::app::ExportSettingsForm</name>
     <message>
         <source>Where will it run?</source>
         <translation>Wo soll es laufen?</translation>
@@ -12499,28 +12491,12 @@ ausgefallen für %2</translation>
         <translation>Produktion</translation>
     </message>
     <message>
-        <source>As in the files</source>
-        <translation>Wie in den Dateien</translation>
-    </message>
-    <message>
-        <source>Notifications go to</source>
-        <translation>Benachrichtigungen gehen an</translation>
-    </message>
-    <message>
-        <source>The heartbeat goes to</source>
-        <translation>Der Heartbeat geht an</translation>
-    </message>
-    <message>
-        <source>the same receiver, /heartbeat/</source>
-        <translation>denselben Empfänger, /heartbeat/</translation>
-    </message>
-    <message>
-        <source>Address of machine %1</source>
-        <translation>Adresse von Rechner %1</translation>
-    </message>
-    <message>
         <source>Replaces intervals in the files that are too short for production.</source>
         <translation>Ersetzt Intervalle in den Dateien, die für die Produktion zu kurz sind.</translation>
+    </message>
+    <message>
+        <source>As in the files</source>
+        <translation>Wie in den Dateien</translation>
     </message>
     <message>
         <source>Keeps the intervals in the files.</source>
@@ -12531,12 +12507,28 @@ ausgefallen für %2</translation>
         <translation>Adressen der Rechner</translation>
     </message>
     <message>
+        <source>Notifications go to</source>
+        <translation>Benachrichtigungen gehen an</translation>
+    </message>
+    <message>
         <source>the receivers in the files</source>
         <translation>die Empfänger in den Dateien</translation>
     </message>
     <message>
+        <source>The heartbeat goes to</source>
+        <translation>Der Heartbeat geht an</translation>
+    </message>
+    <message>
+        <source>the same receiver, /heartbeat/</source>
+        <translation>denselben Empfänger, /heartbeat/</translation>
+    </message>
+    <message>
         <source>Use a service outside your network that warns you when no heartbeat has come for 15 minutes.</source>
         <translation>Nimm einen Dienst außerhalb deines Netzes, der dich warnt, wenn 15 Minuten lang kein Heartbeat kam.</translation>
+    </message>
+    <message>
+        <source>Address of machine %1</source>
+        <translation>Adresse von Rechner %1</translation>
     </message>
 </context>
 <context>
@@ -12756,6 +12748,13 @@ ausgefallen für %2</translation>
     <message>
         <source>Open this link</source>
         <translation>Diesen Link öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::FinalCountdownCard</name>
+    <message>
+        <source>All steps are done. The last check ends in %2 s: “%1”</source>
+        <translation>Alle Schritte sind geschafft. Die letzte Prüfung endet in %2 s: „%1“</translation>
     </message>
 </context>
 <context>
@@ -13119,49 +13118,6 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::FirstSteps</name>
-    <message>
-        <source>LOOPBACK</source>
-        <translation>LOOPBACK</translation>
-    </message>
-    <message>
-        <source>Open an exercise</source>
-        <translation>Eine Übung öffnen</translation>
-    </message>
-    <message>
-        <source>A small cluster starts inside this window, with the configuration files of the workshop.</source>
-        <translation>In diesem Fenster startet ein kleiner Cluster mit den Konfigurationsdateien des Workshops.</translation>
-    </message>
-    <message>
-        <source>Follow the guide</source>
-        <translation>Der Anleitung folgen</translation>
-    </message>
-    <message>
-        <source>Create a silence or stop a server. The picture shows every packet, and the guide checks each step for you.</source>
-        <translation>Leg eine Silence an oder stoppe einen Server. Das Bild zeigt jedes Paket, und die Anleitung prüft jeden Schritt für dich.</translation>
-    </message>
-    <message>
-        <source>See the reasons</source>
-        <translation>Die Gründe sehen</translation>
-    </message>
-    <message>
-        <source>Each Alertmanager explains its decisions, including the decision not to notify.</source>
-        <translation>Jeder Alertmanager erklärt seine Entscheidungen, auch die, nicht zu benachrichtigen.</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols and real sockets, but only on this machine (127.0.0.0/8). You can pause time or speed it up.</source>
-        <translation>heißt: Die Knoten benutzen die echten Protokolle und echte Sockets, aber nur auf diesem Rechner (127.0.0.0/8). Du kannst die Zeit anhalten oder beschleunigen.</translation>
-    </message>
-    <message>
-        <source>SIMULATED</source>
-        <translation>SIMULIERT</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
-        <translation>heißt: Die Knoten benutzen die echten Protokolle in einem simulierten Netzwerk. Du kannst die Zeit anhalten oder beschleunigen.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::FlagList</name>
     <message>
         <source>Flags</source>
@@ -13223,6 +13179,49 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::GettingStartedCard</name>
+    <message>
+        <source>LOOPBACK</source>
+        <translation>LOOPBACK</translation>
+    </message>
+    <message>
+        <source>SIMULATED</source>
+        <translation>SIMULIERT</translation>
+    </message>
+    <message>
+        <source>Open an exercise</source>
+        <translation>Eine Übung öffnen</translation>
+    </message>
+    <message>
+        <source>A small cluster starts inside this window, with the configuration files of the workshop.</source>
+        <translation>In diesem Fenster startet ein kleiner Cluster mit den Konfigurationsdateien des Workshops.</translation>
+    </message>
+    <message>
+        <source>Follow the guide</source>
+        <translation>Der Anleitung folgen</translation>
+    </message>
+    <message>
+        <source>Create a silence or stop a server. The picture shows every packet, and the guide checks each step for you.</source>
+        <translation>Leg eine Silence an oder stoppe einen Server. Das Bild zeigt jedes Paket, und die Anleitung prüft jeden Schritt für dich.</translation>
+    </message>
+    <message>
+        <source>See the reasons</source>
+        <translation>Die Gründe sehen</translation>
+    </message>
+    <message>
+        <source>Each Alertmanager explains its decisions, including the decision not to notify.</source>
+        <translation>Jeder Alertmanager erklärt seine Entscheidungen, auch die, nicht zu benachrichtigen.</translation>
+    </message>
+    <message>
+        <source>means: the nodes use the real protocols and real sockets, but only on this machine (127.0.0.0/8). You can pause time or speed it up.</source>
+        <translation>heißt: Die Knoten benutzen die echten Protokolle und echte Sockets, aber nur auf diesem Rechner (127.0.0.0/8). Du kannst die Zeit anhalten oder beschleunigen.</translation>
+    </message>
+    <message>
+        <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
+        <translation>heißt: Die Knoten benutzen die echten Protokolle in einem simulierten Netzwerk. Du kannst die Zeit anhalten oder beschleunigen.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::GlossaryView</name>
     <message>
         <source>Search the glossary</source>
@@ -13235,6 +13234,50 @@ ausgefallen für %2</translation>
     <message>
         <source>The glossary does not contain “%1”.</source>
         <translation>Das Glossar enthält „%1“ nicht.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::GuideNotices</name>
+    <message>
+        <source>Getting ready</source>
+        <translation>Wird vorbereitet</translation>
+    </message>
+    <message>
+        <source>The cluster is starting.</source>
+        <translation>Der Cluster startet.</translation>
+    </message>
+    <message>
+        <source>Restoring your progress</source>
+        <translation>Dein Stand wird geladen</translation>
+    </message>
+    <message>
+        <source>The lab is replaying the steps that you have finished. Steps left: %1</source>
+        <translation>Das Lab wiederholt die Schritte, die du geschafft hast. Noch übrig: %1</translation>
+    </message>
+    <message>
+        <source>Waiting until: %1</source>
+        <translation>Wartet noch auf: %1</translation>
+    </message>
+    <message>
+        <source>Restore the link</source>
+        <translation>Verbindung wiederherstellen</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a machine, and what is done to it</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>%1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>Start %1</source>
+        <translation>%1 starten</translation>
     </message>
 </context>
 <context>
@@ -13444,10 +13487,10 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::InspectorHead</name>
+    <name>halab::app::InspectorHeader</name>
     <message>
-        <source>web %1</source>
-        <translation>Web %1</translation>
+        <source>Make this pane wider</source>
+        <translation>Diesen Bereich verbreitern</translation>
     </message>
     <message>
         <source>Close this pane</source>
@@ -13458,8 +13501,8 @@ ausgefallen für %2</translation>
         <translation>Diesen Bereich schließen (Esc)</translation>
     </message>
     <message>
-        <source>Make this pane wider</source>
-        <translation>Diesen Bereich verbreitern</translation>
+        <source>web %1</source>
+        <translation>Web %1</translation>
     </message>
 </context>
 <context>
@@ -13537,6 +13580,64 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LabConsentDialog</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>und %n weitere</numerusform>
+            <numerusform>und %n weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Open an external lab?</source>
+        <translation>Ein externes Lab öffnen?</translation>
+    </message>
+    <message>
+        <source>This lab is not part of HA Lab. Its folder: %1</source>
+        <translation>Dieses Lab gehört nicht zu HA Lab. Sein Ordner: %1</translation>
+    </message>
+    <message>
+        <source>This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside.</source>
+        <translation>Dieses Lab gehört nicht zu HA Lab. Es läuft in dieser Seite und verbindet sich mit nichts außerhalb.</translation>
+    </message>
+    <message>
+        <source>Nodes that it starts</source>
+        <translation>Knoten, die es startet</translation>
+    </message>
+    <message>
+        <source>Ports that it opens on this machine</source>
+        <translation>Ports, die es auf diesem Rechner öffnet</translation>
+    </message>
+    <message>
+        <source>Files that its nodes read</source>
+        <translation>Dateien, die seine Knoten lesen</translation>
+    </message>
+    <message>
+        <source>Addresses outside the lab</source>
+        <translation>Adressen außerhalb des Labs</translation>
+    </message>
+    <message>
+        <source>The nodes want to connect to these addresses. Unless you allow it, they reach only each other.</source>
+        <translation>Die Knoten möchten sich mit diesen Adressen verbinden. Ohne deine Erlaubnis erreichen sie nur einander.</translation>
+    </message>
+    <message>
+        <source>Allow connections to &amp;every address, including the Internet</source>
+        <translation>Verbindungen zu &amp;jeder Adresse erlauben, auch im Internet</translation>
+    </message>
+    <message>
+        <source>Allow connections to &amp;all programs on this machine</source>
+        <translation>Verbindungen zu allen &amp;Programmen dieses Rechners erlauben</translation>
+    </message>
+    <message>
+        <source>Add a copy to &amp;my own labs</source>
+        <translation>Eine Kopie zu &amp;meinen eigenen Labs hinzufügen</translation>
+    </message>
+    <message>
+        <source>&amp;Open the lab</source>
+        <translation>Das Lab öff&amp;nen</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LabController</name>
     <message>
         <source>No such event occurred in the next 30 minutes of lab time.</source>
@@ -13566,7 +13667,33 @@ ausgefallen für %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LabHead</name>
+    <name>halab::app::LabHeader</name>
+    <message>
+        <source>Time since the lab started.
+The nodes&apos; clock says %1, </source>
+        <translation>Zeit seit dem Start des Labs.
+Die Uhr der Knoten zeigt %1, </translation>
+    </message>
+    <message>
+        <source>like this machine&apos;s clock.</source>
+        <translation>wie die Uhr dieses Rechners.</translation>
+    </message>
+    <message>
+        <source>%1 behind this machine&apos;s clock.</source>
+        <translation>%1 hinter der Uhr dieses Rechners.</translation>
+    </message>
+    <message>
+        <source>%1 ahead of this machine&apos;s clock.</source>
+        <translation>%1 vor der Uhr dieses Rechners.</translation>
+    </message>
+    <message>
+        <source>classroom</source>
+        <translation>Unterricht</translation>
+    </message>
+    <message>
+        <source>workshop</source>
+        <translation>Workshop</translation>
+    </message>
     <message>
         <source>Menus</source>
         <translation>Menüs</translation>
@@ -13578,6 +13705,10 @@ ausgefallen für %2</translation>
     <message>
         <source>Start over</source>
         <translation>Von vorn</translation>
+    </message>
+    <message>
+        <source>Pause or continue</source>
+        <translation>Anhalten oder fortsetzen</translation>
     </message>
     <message>
         <source>Export for real servers</source>
@@ -13592,12 +13723,44 @@ ausgefallen für %2</translation>
         <translation>Mehr: von vorn, Tabelle, hell oder dunkel</translation>
     </message>
     <message>
+        <source>Time since the lab started</source>
+        <translation>Zeit seit dem Start des Labs</translation>
+    </message>
+    <message>
+        <source>Speed of lab time</source>
+        <translation>Tempo der Lab-Zeit</translation>
+    </message>
+    <message>
+        <source>How fast lab time runs. This changes how long the nodes wait, but not how long packets travel.</source>
+        <translation>Wie schnell die Lab-Zeit läuft. Das ändert, wie lange die Knoten warten, aber nicht, wie lange Pakete unterwegs sind.</translation>
+    </message>
+    <message>
         <source>Speed ×%1</source>
         <translation>Tempo ×%1</translation>
     </message>
     <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>Show or hide the time line, events, sequence, other runs and figures (F7)</source>
+        <translation>Zeitleiste, Ereignisse, Ablauf, andere Läufe und Zahlen ein- oder ausblenden (F7)</translation>
+    </message>
+    <message>
         <source>Picture or table</source>
         <translation>Bild oder Tabelle</translation>
+    </message>
+    <message>
+        <source>Time since the lab started. A simulated lab has its own clock.</source>
+        <translation>Zeit seit dem Start des Labs. Ein simuliertes Lab hat seine eigene Uhr.</translation>
+    </message>
+    <message>
+        <source>External lab</source>
+        <translation>Externes Lab</translation>
+    </message>
+    <message>
+        <source>Challenge %1 of %2</source>
+        <translation>Challenge %1 von %2</translation>
     </message>
     <message>
         <source>Exercise %1 of %2</source>
@@ -13616,12 +13779,38 @@ ausgefallen für %2</translation>
         <translation>%1, %2</translation>
     </message>
     <message>
+        <source>Workshop timing: waits of up to two minutes.</source>
+        <translation>Workshopzeiten: Wartezeiten bis zu zwei Minuten.</translation>
+    </message>
+    <message>
         <source>Classroom timing: short waits.</source>
         <translation>Unterrichtszeiten: kurze Wartezeiten.</translation>
     </message>
     <message>
+        <source>
+You choose the timing on the page “All exercises”.</source>
+        <translation>
+Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
+    </message>
+    <message>
         <source>×%1</source>
         <translation>×%1</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>Zurück zu live</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pause</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. The lab keeps running.</source>
+        <translation>Du siehst die Vergangenheit. Das Lab läuft weiter.</translation>
     </message>
     <message>
         <source>■ ENDED</source>
@@ -13648,80 +13837,8 @@ ausgefallen für %2</translation>
         <translation>●</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>Details</translation>
-    </message>
-    <message>
-        <source>Back to live</source>
-        <translation>Zurück zu live</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>Pause</translation>
-    </message>
-    <message>
-        <source>Continue</source>
-        <translation>Weiter</translation>
-    </message>
-    <message>
-        <source>Time since the lab started.
-The nodes&apos; clock says %1, </source>
-        <translation>Zeit seit dem Start des Labs.
-Die Uhr der Knoten zeigt %1, </translation>
-    </message>
-    <message>
-        <source>like this machine&apos;s clock.</source>
-        <translation>wie die Uhr dieses Rechners.</translation>
-    </message>
-    <message>
-        <source>%1 behind this machine&apos;s clock.</source>
-        <translation>%1 hinter der Uhr dieses Rechners.</translation>
-    </message>
-    <message>
-        <source>%1 ahead of this machine&apos;s clock.</source>
-        <translation>%1 vor der Uhr dieses Rechners.</translation>
-    </message>
-    <message>
-        <source>Pause or continue</source>
-        <translation>Anhalten oder fortsetzen</translation>
-    </message>
-    <message>
-        <source>Time since the lab started</source>
-        <translation>Zeit seit dem Start des Labs</translation>
-    </message>
-    <message>
-        <source>Speed of lab time</source>
-        <translation>Tempo der Lab-Zeit</translation>
-    </message>
-    <message>
-        <source>How fast lab time runs. This changes how long the nodes wait, but not how long packets travel.</source>
-        <translation>Wie schnell die Lab-Zeit läuft. Das ändert, wie lange die Knoten warten, aber nicht, wie lange Pakete unterwegs sind.</translation>
-    </message>
-    <message>
-        <source>Show or hide the time line, events, sequence, other runs and figures (F7)</source>
-        <translation>Zeitleiste, Ereignisse, Ablauf, andere Läufe und Zahlen ein- oder ausblenden (F7)</translation>
-    </message>
-    <message>
-        <source>Time since the lab started. A simulated lab has its own clock.</source>
-        <translation>Zeit seit dem Start des Labs. Ein simuliertes Lab hat seine eigene Uhr.</translation>
-    </message>
-    <message>
-        <source>External lab</source>
-        <translation>Externes Lab</translation>
-    </message>
-    <message>
-        <source>Workshop timing: waits of up to two minutes.</source>
-        <translation>Workshopzeiten: Wartezeiten bis zu zwei Minuten.</translation>
-    </message>
-    <message>
-        <source>
-You choose the timing on the page “All exercises”.</source>
-        <translation>
-Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
-    </message>
-    <message>
-        <source>You are looking at the past. The lab keeps running.</source>
-        <translation>Du siehst die Vergangenheit. Das Lab läuft weiter.</translation>
+        <source>The lab is running. Real programs cannot be paused together.</source>
+        <translation>Das Lab läuft. Echte Programme lassen sich nicht gemeinsam anhalten.</translation>
     </message>
     <message>
         <source>The lab is paused. Ctrl+Space continues it.</source>
@@ -13730,22 +13847,6 @@ Die Zeiten wählst du auf der Seite „Alle Übungen“.</translation>
     <message>
         <source>The lab is running. Ctrl+Space pauses it.</source>
         <translation>Das Lab läuft. Strg+Leertaste hält es an.</translation>
-    </message>
-    <message>
-        <source>The lab is running. Real programs cannot be paused together.</source>
-        <translation>Das Lab läuft. Echte Programme lassen sich nicht gemeinsam anhalten.</translation>
-    </message>
-    <message>
-        <source>classroom</source>
-        <translation>Unterricht</translation>
-    </message>
-    <message>
-        <source>workshop</source>
-        <translation>Workshop</translation>
-    </message>
-    <message>
-        <source>Challenge %1 of %2</source>
-        <translation>Challenge %1 von %2</translation>
     </message>
 </context>
 <context>
@@ -14012,13 +14113,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LastWindow</name>
-    <message>
-        <source>All steps are done. The last check ends in %2 s: “%1”</source>
-        <translation>Alle Schritte sind geschafft. Die letzte Prüfung endet in %2 s: „%1“</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LayerBar</name>
     <message>
         <source>Fire an alert</source>
@@ -14098,6 +14192,57 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Remove it</source>
         <translation>Entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LinkController</name>
+    <message>
+        <source>The link leads to this moment. Look around, or press “Continue”.</source>
+        <translation>Der Link führt zu diesem Moment. Sieh dich um oder klick auf „Weiter“.</translation>
+    </message>
+    <message>
+        <source>What the link says</source>
+        <translation>Was der Link sagt</translation>
+    </message>
+    <message>
+        <source>HA Lab has not judged its finding again. The link says: “%1”</source>
+        <translation>HA Lab hat seinen Befund nicht neu beurteilt. Der Link sagt: „%1“</translation>
+    </message>
+    <message>
+        <source>This moment of the run, %1</source>
+        <translation>Dieser Moment des Laufs, %1</translation>
+    </message>
+    <message>
+        <source>This run is not simulated, so a link cannot repeat its moments.</source>
+        <translation>Dieser Lauf ist nicht simuliert. Ein Link kann seine Momente daher nicht wiederholen.</translation>
+    </message>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>Schritt %1: %2</translation>
+    </message>
+    <message>
+        <source>The finding: %1</source>
+        <translation>Der Befund: %1</translation>
+    </message>
+    <message>
+        <source>Choose a finding first.</source>
+        <translation>Wähle zuerst einen Befund.</translation>
+    </message>
+    <message>
+        <source>Open an exercise, a cluster or a recording first.</source>
+        <translation>Öffne zuerst eine Übung, einen Cluster oder eine Aufzeichnung.</translation>
+    </message>
+    <message>
+        <source>This cluster with its files and flags, from its start</source>
+        <translation>Dieser Cluster mit Dateien und Flags, von Anfang an</translation>
+    </message>
+    <message>
+        <source>This recording has no actions, so a link cannot repeat its moments.</source>
+        <translation>Diese Aufzeichnung enthält keine Aktionen. Ein Link kann ihre Momente daher nicht wiederholen.</translation>
+    </message>
+    <message>
+        <source>The cluster as the recording began</source>
+        <translation>Der Cluster zu Beginn der Aufzeichnung</translation>
     </message>
 </context>
 <context>
@@ -14251,57 +14396,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Links</name>
-    <message>
-        <source>The link leads to this moment. Look around, or press “Continue”.</source>
-        <translation>Der Link führt zu diesem Moment. Sieh dich um oder klick auf „Weiter“.</translation>
-    </message>
-    <message>
-        <source>What the link says</source>
-        <translation>Was der Link sagt</translation>
-    </message>
-    <message>
-        <source>HA Lab has not judged its finding again. The link says: “%1”</source>
-        <translation>HA Lab hat seinen Befund nicht neu beurteilt. Der Link sagt: „%1“</translation>
-    </message>
-    <message>
-        <source>This moment of the run, %1</source>
-        <translation>Dieser Moment des Laufs, %1</translation>
-    </message>
-    <message>
-        <source>This run is not simulated, so a link cannot repeat its moments.</source>
-        <translation>Dieser Lauf ist nicht simuliert. Ein Link kann seine Momente daher nicht wiederholen.</translation>
-    </message>
-    <message>
-        <source>Step %1: %2</source>
-        <translation>Schritt %1: %2</translation>
-    </message>
-    <message>
-        <source>The finding: %1</source>
-        <translation>Der Befund: %1</translation>
-    </message>
-    <message>
-        <source>Choose a finding first.</source>
-        <translation>Wähle zuerst einen Befund.</translation>
-    </message>
-    <message>
-        <source>Open an exercise, a cluster or a recording first.</source>
-        <translation>Öffne zuerst eine Übung, einen Cluster oder eine Aufzeichnung.</translation>
-    </message>
-    <message>
-        <source>This cluster with its files and flags, from its start</source>
-        <translation>Dieser Cluster mit Dateien und Flags, von Anfang an</translation>
-    </message>
-    <message>
-        <source>This recording has no actions, so a link cannot repeat its moments.</source>
-        <translation>Diese Aufzeichnung enthält keine Aktionen. Ein Link kann ihre Momente daher nicht wiederholen.</translation>
-    </message>
-    <message>
-        <source>The cluster as the recording began</source>
-        <translation>Der Cluster zu Beginn der Aufzeichnung</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LintList</name>
     <message>
         <source>And %1 more.</source>
@@ -14325,7 +14419,7 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LoadedPage</name>
+    <name>halab::app::LoadedConfigPage</name>
     <message>
         <source>Configuration</source>
         <translation>Konfiguration</translation>
@@ -14669,7 +14763,11 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::NextCard</name>
+    <name>halab::app::NextExerciseCard</name>
+    <message>
+        <source>Start here</source>
+        <translation>Fang hier an</translation>
+    </message>
     <message>
         <source>Not finished yet</source>
         <translation>Noch nicht fertig</translation>
@@ -14679,8 +14777,28 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <translation>Als Nächstes im Kurs</translation>
     </message>
     <message>
+        <source>You have finished the exercises that you chose. Next in the course</source>
+        <translation>Die gewählten Übungen sind erledigt. Als Nächstes im Kurs</translation>
+    </message>
+    <message>
         <source>All exercises for the level “%1” are done. Next in the course</source>
         <translation>Alle Übungen der Stufe „%1“ sind geschafft. Als Nächstes im Kurs</translation>
+    </message>
+    <message>
+        <source>All exercises are done. You have the fewest points in this one</source>
+        <translation>Alle Übungen sind geschafft. In dieser hast du die wenigsten Punkte</translation>
+    </message>
+    <message>
+        <source>The lab replays the steps that you have finished. Then you continue from there.</source>
+        <translation>Das Lab wiederholt die Schritte, die du geschafft hast. Dann machst du dort weiter.</translation>
+    </message>
+    <message>
+        <source>The exercise starts again. You keep your best score.</source>
+        <translation>Die Übung beginnt von vorn. Dein bestes Ergebnis bleibt.</translation>
+    </message>
+    <message>
+        <source>You stopped at “%1”.</source>
+        <translation>Du hast bei „%1“ aufgehört.</translation>
     </message>
     <message>
         <source>%1 of %2 points</source>
@@ -14710,29 +14828,16 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
         <source>Start</source>
         <translation>Starten</translation>
     </message>
+</context>
+<context>
+    <name>halab::app::NodeActionBar</name>
     <message>
-        <source>Start here</source>
-        <translation>Fang hier an</translation>
+        <source>All actions for this node</source>
+        <translation>Alle Aktionen für diesen Knoten</translation>
     </message>
     <message>
-        <source>All exercises are done. You have the fewest points in this one</source>
-        <translation>Alle Übungen sind geschafft. In dieser hast du die wenigsten Punkte</translation>
-    </message>
-    <message>
-        <source>The lab replays the steps that you have finished. Then you continue from there.</source>
-        <translation>Das Lab wiederholt die Schritte, die du geschafft hast. Dann machst du dort weiter.</translation>
-    </message>
-    <message>
-        <source>The exercise starts again. You keep your best score.</source>
-        <translation>Die Übung beginnt von vorn. Dein bestes Ergebnis bleibt.</translation>
-    </message>
-    <message>
-        <source>You stopped at “%1”.</source>
-        <translation>Du hast bei „%1“ aufgehört.</translation>
-    </message>
-    <message>
-        <source>You have finished the exercises that you chose. Next in the course</source>
-        <translation>Die gewählten Übungen sind erledigt. Als Nächstes im Kurs</translation>
+        <source>Go back to live first</source>
+        <translation>Geh zuerst zurück zu live</translation>
     </message>
 </context>
 <context>
@@ -14748,6 +14853,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Go back to live first</source>
         <translation>Geh zuerst zurück zu live</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::NodeComparisonView</name>
+    <message>
+        <source>Both run with the same files and flags</source>
+        <translation>Beide laufen mit denselben Dateien und Flags</translation>
     </message>
 </context>
 <context>
@@ -15010,50 +15122,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Notices</name>
-    <message>
-        <source>Getting ready</source>
-        <translation>Wird vorbereitet</translation>
-    </message>
-    <message>
-        <source>Waiting until: %1</source>
-        <translation>Wartet noch auf: %1</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>%1 fortsetzen</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>%1 starten</translation>
-    </message>
-    <message>
-        <source>The cluster is starting.</source>
-        <translation>Der Cluster startet.</translation>
-    </message>
-    <message>
-        <source>Restoring your progress</source>
-        <translation>Dein Stand wird geladen</translation>
-    </message>
-    <message>
-        <source>The lab is replaying the steps that you have finished. Steps left: %1</source>
-        <translation>Das Lab wiederholt die Schritte, die du geschafft hast. Noch übrig: %1</translation>
-    </message>
-    <message>
-        <source>Restore the link</source>
-        <translation>Verbindung wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>%1 neu starten</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a machine, and what is done to it</comment>
-        <translation>%1: %2</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::NumberField</name>
     <message>
         <source>One less</source>
@@ -15191,64 +15259,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Enter at least one address.</source>
         <translation>Gib mindestens eine Adresse ein.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::OpeningDialog</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>und %n weitere</numerusform>
-            <numerusform>und %n weitere</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Open the lab</source>
-        <translation>Das Lab öff&amp;nen</translation>
-    </message>
-    <message>
-        <source>Open an external lab?</source>
-        <translation>Ein externes Lab öffnen?</translation>
-    </message>
-    <message>
-        <source>This lab is not part of HA Lab. Its folder: %1</source>
-        <translation>Dieses Lab gehört nicht zu HA Lab. Sein Ordner: %1</translation>
-    </message>
-    <message>
-        <source>Nodes that it starts</source>
-        <translation>Knoten, die es startet</translation>
-    </message>
-    <message>
-        <source>Ports that it opens on this machine</source>
-        <translation>Ports, die es auf diesem Rechner öffnet</translation>
-    </message>
-    <message>
-        <source>Files that its nodes read</source>
-        <translation>Dateien, die seine Knoten lesen</translation>
-    </message>
-    <message>
-        <source>Addresses outside the lab</source>
-        <translation>Adressen außerhalb des Labs</translation>
-    </message>
-    <message>
-        <source>The nodes want to connect to these addresses. Unless you allow it, they reach only each other.</source>
-        <translation>Die Knoten möchten sich mit diesen Adressen verbinden. Ohne deine Erlaubnis erreichen sie nur einander.</translation>
-    </message>
-    <message>
-        <source>Allow connections to &amp;every address, including the Internet</source>
-        <translation>Verbindungen zu &amp;jeder Adresse erlauben, auch im Internet</translation>
-    </message>
-    <message>
-        <source>Allow connections to &amp;all programs on this machine</source>
-        <translation>Verbindungen zu allen &amp;Programmen dieses Rechners erlauben</translation>
-    </message>
-    <message>
-        <source>This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside.</source>
-        <translation>Dieses Lab gehört nicht zu HA Lab. Es läuft in dieser Seite und verbindet sich mit nichts außerhalb.</translation>
-    </message>
-    <message>
-        <source>Add a copy to &amp;my own labs</source>
-        <translation>Eine Kopie zu &amp;meinen eigenen Labs hinzufügen</translation>
     </message>
 </context>
 <context>
@@ -15392,28 +15402,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::PageNotice</name>
-    <message>
-        <source>Choose the folder of the page…</source>
-        <translation>Ordner der Seite wählen…</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the page</source>
-        <translation>Ordner der Seite wählen</translation>
-    </message>
-    <message>
-        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
-        <translation>Studierende können nicht mit einem Browser beitreten, nur mit einem installierten HA Lab. %1</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PairView</name>
-    <message>
-        <source>Both run with the same files and flags</source>
-        <translation>Beide laufen mit denselben Dateien und Flags</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::PauseBar</name>
     <message>
         <source>The step is done. The lab waits until you go on.</source>
@@ -15430,68 +15418,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>Continue</source>
         <translation>Weiter</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PictureLegend</name>
-    <message>
-        <source>Legend of the picture</source>
-        <translation>Legende des Bildes</translation>
-    </message>
-    <message>
-        <source>Replay the last 5 seconds</source>
-        <translation>Letzte 5 Sekunden wiederholen</translation>
-    </message>
-    <message>
-        <source>The picture shows them again. The lab keeps running.</source>
-        <translation>Das Bild zeigt sie noch einmal. Das Lab läuft weiter.</translation>
-    </message>
-    <message>
-        <source>scrape</source>
-        <translation>Scrape</translation>
-    </message>
-    <message>
-        <source>remote write</source>
-        <translation>Remote Write</translation>
-    </message>
-    <message>
-        <source>alert</source>
-        <translation>Alarm</translation>
-    </message>
-    <message>
-        <source>notification</source>
-        <translation>Benachrichtigung</translation>
-    </message>
-    <message>
-        <source>log entry</source>
-        <translation>Protokolleintrag</translation>
-    </message>
-    <message>
-        <source>silence</source>
-        <translation>Silence</translation>
-    </message>
-    <message>
-        <source>failed scrape</source>
-        <translation>gescheiterter Scrape</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PicturePort</name>
-    <message>
-        <source>Zoom out (−)</source>
-        <translation>Verkleinern (−)</translation>
-    </message>
-    <message>
-        <source>Zoom in (+)</source>
-        <translation>Vergrößern (+)</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>Einpassen</translation>
-    </message>
-    <message>
-        <source>Fit the whole picture into view (0)</source>
-        <translation>Das ganze Bild einpassen (0)</translation>
     </message>
 </context>
 <context>
@@ -15628,7 +15554,7 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::PredictionAnswers</name>
+    <name>halab::app::PredictionFeedback</name>
     <message>
         <source>You said “%1”. That was right.</source>
         <translation>Du hast „%1“ gesagt. Das war richtig.</translation>
@@ -15787,6 +15713,17 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::ProjectorQuestionView</name>
+    <message>
+        <source>1 vote</source>
+        <translation>1 Stimme</translation>
+    </message>
+    <message>
+        <source>%1 votes</source>
+        <translation>%1 Stimmen</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ProjectorView</name>
     <message>
         <source>HA Lab: projector</source>
@@ -15795,17 +15732,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     <message>
         <source>The cluster is starting…</source>
         <translation>Der Cluster startet…</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ProofList</name>
-    <message>
-        <source>Prove that it works</source>
-        <translation>Prüfen, ob es funktioniert</translation>
-    </message>
-    <message>
-        <source>Copy all</source>
-        <translation>Alle kopieren</translation>
     </message>
 </context>
 <context>
@@ -15979,17 +15905,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::QuestionView</name>
-    <message>
-        <source>1 vote</source>
-        <translation>1 Stimme</translation>
-    </message>
-    <message>
-        <source>%1 votes</source>
-        <translation>%1 Stimmen</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::RangeChart</name>
     <message>
         <source>Chart of the expression</source>
@@ -16051,29 +15966,6 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
 1. Das Telefon verwendet dieses Netz und keine mobilen Daten, und sein Browser hat http://%1 geöffnet
 2. Die Firewall dieses Rechners erlaubt den TCP-Port %2, zum Beispiel nach: sudo ufw allow %2/tcp
 3. Das ist kein Gastnetz. In einem Gastnetz erreichen sich die Geräte nicht. Verwende ein anderes Netz oder den Hotspot eines Telefons.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ReasonedText</name>
-    <message>
-        <source>line %1</source>
-        <translation>Zeile %1</translation>
-    </message>
-    <message>
-        <source>lines %1 to %2</source>
-        <translation>Zeilen %1 bis %2</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <translation>geändert</translation>
-    </message>
-    <message>
-        <source>added</source>
-        <translation>hinzugefügt</translation>
-    </message>
-    <message>
-        <source>%1 (measured)</source>
-        <translation>%1 (gemessen)</translation>
     </message>
 </context>
 <context>
@@ -16175,7 +16067,7 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Rewind</name>
+    <name>halab::app::RewindController</name>
     <message>
         <source>PAST, %1 ago</source>
         <translation>VERGANGEN, vor %1</translation>
@@ -16951,6 +16843,13 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::StepDistributionBar</name>
+    <message>
+        <source>Seats by step: %1</source>
+        <translation>Plätze nach Schritt: %1</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::StepHelp</name>
     <message>
         <source>Solve</source>
@@ -16982,25 +16881,10 @@ Firing: Alarme, die in Prometheus gerade firing sind.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepNumbers</name>
+    <name>halab::app::StepNumberRow</name>
     <message>
         <source>Finished steps</source>
         <translation>Geschaffte Schritte</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::StepRecord</name>
-    <message>
-        <source>The lab did this step</source>
-        <translation>Das Lab hat diesen Schritt ausgeführt</translation>
-    </message>
-    <message>
-        <source>The lab only had to wait.</source>
-        <translation>Das Lab musste nur warten.</translation>
-    </message>
-    <message>
-        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
-        <translation>Das Lab hat diesen Schritt nachgespielt, als du zurückkamst. Seine Zeiten und Namen stammen aus dem Nachspielen.</translation>
     </message>
 </context>
 <context>
@@ -17013,25 +16897,10 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepSpread</name>
-    <message>
-        <source>Seats by step: %1</source>
-        <translation>Plätze nach Schritt: %1</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::StepStory</name>
+    <name>halab::app::StepStoryPanel</name>
     <message>
         <source>The story of this step</source>
         <translation>Der Verlauf dieses Schritts</translation>
-    </message>
-    <message>
-        <source>paused %1</source>
-        <translation>Pause %1</translation>
-    </message>
-    <message>
-        <source>● live %1</source>
-        <translation>● live %1</translation>
     </message>
     <message>
         <source>stopped at %1 until you answer the question</source>
@@ -17040,6 +16909,14 @@ Zum Ansehen klicken</translation>
     <message>
         <source>main events only · scroll left for earlier steps</source>
         <translation>nur das Wichtige · nach links scrollen für frühere Schritte</translation>
+    </message>
+    <message>
+        <source>paused %1</source>
+        <translation>Pause %1</translation>
+    </message>
+    <message>
+        <source>● live %1</source>
+        <translation>● live %1</translation>
     </message>
 </context>
 <context>
@@ -17059,6 +16936,21 @@ Zum Ansehen klicken</translation>
     <message>
         <source>and %1 more</source>
         <translation>und %1 weitere</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::StepSummaryView</name>
+    <message>
+        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
+        <translation>Das Lab hat diesen Schritt nachgespielt, als du zurückkamst. Seine Zeiten und Namen stammen aus dem Nachspielen.</translation>
+    </message>
+    <message>
+        <source>The lab did this step</source>
+        <translation>Das Lab hat diesen Schritt ausgeführt</translation>
+    </message>
+    <message>
+        <source>The lab only had to wait.</source>
+        <translation>Das Lab musste nur warten.</translation>
     </message>
 </context>
 <context>
@@ -17357,38 +17249,46 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::SumBar</name>
+    <name>halab::app::StudentSession</name>
     <message>
-        <source>%1 = %2 s</source>
-        <translation>%1 = %2 s</translation>
+        <source>Joining the class…</source>
+        <translation>Beitritt zur Klasse…</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
+        <source>Seat %1, %2</source>
+        <translation>Platz %1, %2</translation>
     </message>
     <message>
-        <source>%1 seconds: %2.</source>
-        <translation>%1 Sekunden: %2.</translation>
+        <source>The class at %1 does not answer, or is full. HA Lab keeps trying.</source>
+        <translation>Die Klasse unter %1 antwortet nicht oder ist voll. HA Lab versucht es weiter.</translation>
     </message>
     <message>
-        <source>%1, %2 s</source>
-        <translation>%1, %2 s</translation>
+        <source>No connection to the class. Keep working: your points will arrive when it is back.</source>
+        <translation>Keine Verbindung zur Klasse. Arbeite weiter: Deine Punkte kommen an, sobald sie wieder da ist.</translation>
     </message>
     <message>
-        <source>Your answer: %1.</source>
-        <translation>Deine Antwort: %1.</translation>
+        <source>Your teacher is looking at your lab.</source>
+        <translation>Deine Lehrkraft sieht sich dein Lab an.</translation>
     </message>
     <message>
-        <source>your answer: %1 s →</source>
-        <translation>deine Antwort: %1 s →</translation>
+        <source>Your teacher has paused the lab.</source>
+        <translation>Deine Lehrkraft hat das Lab angehalten.</translation>
     </message>
     <message>
-        <source>your answer: %1 s</source>
-        <translation>deine Antwort: %1 s</translation>
+        <source>Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.</source>
+        <translation>Deine Klasse arbeitet an „%1“. Du hast diese Übung nicht. Bitte deine Lehrkraft darum.</translation>
+    </message>
+    <message>
+        <source>Loading the exercise…</source>
+        <translation>Die Übung wird geladen…</translation>
+    </message>
+    <message>
+        <source>The exercise of your class could not be loaded: %1</source>
+        <translation>Die Übung deiner Klasse konnte nicht geladen werden: %1</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::TabKeeper</name>
+    <name>halab::app::TabSessionStore</name>
     <message>
         <source>Your changes to %1 are back and loaded.</source>
         <translation>Deine Änderungen an %1 sind wieder da und geladen.</translation>
@@ -17427,6 +17327,29 @@ Zum Ansehen klicken</translation>
     <message>
         <source>More pages</source>
         <translation>Weitere Seiten</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TeacherStrip</name>
+    <message>
+        <source>Discard…</source>
+        <translation>Verwerfen…</translation>
+    </message>
+    <message>
+        <source>Your class is open: %1</source>
+        <translation>Deine Klasse ist geöffnet: %1</translation>
+    </message>
+    <message>
+        <source>Back to the class</source>
+        <translation>Zurück zur Klasse</translation>
+    </message>
+    <message>
+        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
+        <translation>Deine Klasse von %1 wurde unterbrochen. Plätze und Ergebnisse sind erhalten. Studierende: %2</translation>
+    </message>
+    <message>
+        <source>Continue the class</source>
+        <translation>Klasse fortsetzen</translation>
     </message>
 </context>
 <context>
@@ -17642,6 +17565,49 @@ Zum Ansehen klicken</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TopologyLegend</name>
+    <message>
+        <source>Legend of the picture</source>
+        <translation>Legende des Bildes</translation>
+    </message>
+    <message>
+        <source>Replay the last 5 seconds</source>
+        <translation>Letzte 5 Sekunden wiederholen</translation>
+    </message>
+    <message>
+        <source>The picture shows them again. The lab keeps running.</source>
+        <translation>Das Bild zeigt sie noch einmal. Das Lab läuft weiter.</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <translation>Scrape</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>Remote Write</translation>
+    </message>
+    <message>
+        <source>alert</source>
+        <translation>Alarm</translation>
+    </message>
+    <message>
+        <source>notification</source>
+        <translation>Benachrichtigung</translation>
+    </message>
+    <message>
+        <source>log entry</source>
+        <translation>Protokolleintrag</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <translation>Silence</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>gescheiterter Scrape</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TopologyView</name>
     <message>
         <source>Picture of the cluster</source>
@@ -17723,6 +17689,44 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
+    <name>halab::app::TopologyViewport</name>
+    <message>
+        <source>Zoom out (−)</source>
+        <translation>Verkleinern (−)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Vergrößern (+)</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Einpassen</translation>
+    </message>
+    <message>
+        <source>Fit the whole picture into view (0)</source>
+        <translation>Das ganze Bild einpassen (0)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TrackSelector</name>
+    <message>
+        <source>Ways through the course</source>
+        <translation>Wege durch den Kurs</translation>
+    </message>
+    <message>
+        <source>Whole course</source>
+        <translation>Ganzer Kurs</translation>
+    </message>
+    <message>
+        <source>Everything takes %1. Choose how much time you have.</source>
+        <translation>Alles zusammen dauert %1. Wähle, wie viel Zeit du hast.</translation>
+    </message>
+    <message>
+        <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
+        <translation>%1 allein, %2 in einer Klasse. Erledigt: %3 von %4.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::VariationView</name>
     <message>
         <source>Simulation: %1</source>
@@ -17757,14 +17761,14 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
-    <name>halab::app::VerbBar</name>
+    <name>halab::app::VerificationList</name>
     <message>
-        <source>All actions for this node</source>
-        <translation>Alle Aktionen für diesen Knoten</translation>
+        <source>Prove that it works</source>
+        <translation>Prüfen, ob es funktioniert</translation>
     </message>
     <message>
-        <source>Go back to live first</source>
-        <translation>Geh zuerst zurück zu live</translation>
+        <source>Copy all</source>
+        <translation>Alle kopieren</translation>
     </message>
 </context>
 <context>
@@ -17905,22 +17909,18 @@ Klicke, um die Verbindung zu trennen, wiederherzustellen oder zu verlangsamen</t
     </message>
 </context>
 <context>
-    <name>halab::app::WayChoice</name>
+    <name>halab::app::WebBuildNotice</name>
     <message>
-        <source>Ways through the course</source>
-        <translation>Wege durch den Kurs</translation>
+        <source>Choose the folder of the page…</source>
+        <translation>Ordner der Seite wählen…</translation>
     </message>
     <message>
-        <source>Whole course</source>
-        <translation>Ganzer Kurs</translation>
+        <source>Choose the folder of the page</source>
+        <translation>Ordner der Seite wählen</translation>
     </message>
     <message>
-        <source>Everything takes %1. Choose how much time you have.</source>
-        <translation>Alles zusammen dauert %1. Wähle, wie viel Zeit du hast.</translation>
-    </message>
-    <message>
-        <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
-        <translation>%1 allein, %2 in einer Klasse. Erledigt: %3 von %4.</translation>
+        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
+        <translation>Studierende können nicht mit einem Browser beitreten, nur mit einem installierten HA Lab. %1</translation>
     </message>
 </context>
 <context>

@@ -2,19 +2,40 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
-    <name>Words</name>
+    <name>I18n</name>
     <message numerus="yes">
-        <source>ready, %1 of %n peer|ready, %1 of %n peers</source>
+        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
         <translation>
-            <numerusform>ready, %1 of %n peer</numerusform>
-            <numerusform>ready, %1 of %n peers</numerusform>
+            <numerusform>%n file is missing: drop the whole folder.</numerusform>
+            <numerusform>%n files are missing: drop the whole folder.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>settling, %1 of %n peer|settling, %1 of %n peers</source>
+        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
         <translation>
-            <numerusform>settling, %1 of %n peer</numerusform>
-            <numerusform>settling, %1 of %n peers</numerusform>
+            <numerusform>%1 has your progress in %n exercise.</numerusform>
+            <numerusform>%1 has your progress in %n exercises.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
+        <translation>
+            <numerusform>The file has brought your progress in %n exercise.</numerusform>
+            <numerusform>The file has brought your progress in %n exercises.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
+        <translation>
+            <numerusform>%n exercise is not on the start page here. Its progress is kept for later.</numerusform>
+            <numerusform>%n exercises are not on the start page here. Their progress is kept for later.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
+        <translation>
+            <numerusform>In %n other exercise, your result here is at least as good.</numerusform>
+            <numerusform>In %n other exercises, your result here is at least as good.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -32,54 +53,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n silence|%n silences</source>
+        <source>scraped %n time|scraped %n times</source>
         <translation>
-            <numerusform>%n silence</numerusform>
-            <numerusform>%n silences</numerusform>
+            <numerusform>scraped %n time</numerusform>
+            <numerusform>scraped %n times</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %n target up|%1 of %n targets up</source>
+        <source>%n notification|%n notifications</source>
         <translation>
-            <numerusform>%1 of %n target up</numerusform>
-            <numerusform>%1 of %n targets up</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pending for %1 s</source>
-        <comment>alerts</comment>
-        <translation>
-            <numerusform>%n pending for %1 s</numerusform>
-            <numerusform>%n pending for %1 s</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n older alert|%n older alerts</source>
-        <translation>
-            <numerusform>%n older alert</numerusform>
-            <numerusform>%n older alerts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert firing|%n alerts firing</source>
-        <translation>
-            <numerusform>%n alert firing</numerusform>
-            <numerusform>%n alerts firing</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert pending|%n alerts pending</source>
-        <translation>
-            <numerusform>%n alert pending</numerusform>
-            <numerusform>%n alerts pending</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>received %n</source>
-        <comment>notifications</comment>
-        <translation>
-            <numerusform>received %n</numerusform>
-            <numerusform>received %n</numerusform>
+            <numerusform>%n notification</numerusform>
+            <numerusform>%n notifications</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -133,10 +117,38 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n target|%n targets</source>
+        <translation>
+            <numerusform>%n target</numerusform>
+            <numerusform>%n targets</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more pair of failures.|%n more pairs of failures.</source>
+        <translation>
+            <numerusform>%n more pair of failures.</numerusform>
+            <numerusform>%n more pairs of failures.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run, because the drill was ended early.|%n runs, because the drill was ended early.</source>
+        <translation>
+            <numerusform>%n run, because the drill was ended early.</numerusform>
+            <numerusform>%n runs, because the drill was ended early.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n more alert|%n more alerts</source>
         <translation>
             <numerusform>%n more alert</numerusform>
             <numerusform>%n more alerts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group|%n groups</source>
+        <translation>
+            <numerusform>%n group</numerusform>
+            <numerusform>%n groups</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -151,13 +163,6 @@
         <translation>
             <numerusform>%n Alertmanager</numerusform>
             <numerusform>%n Alertmanagers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n notification|%n notifications</source>
-        <translation>
-            <numerusform>%n notification</numerusform>
-            <numerusform>%n notifications</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -217,24 +222,68 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>scraped %n time|scraped %n times</source>
+        <source>ready, %1 of %n peer|ready, %1 of %n peers</source>
         <translation>
-            <numerusform>scraped %n time</numerusform>
-            <numerusform>scraped %n times</numerusform>
+            <numerusform>ready, %1 of %n peer</numerusform>
+            <numerusform>ready, %1 of %n peers</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n group|%n groups</source>
+        <source>settling, %1 of %n peer|settling, %1 of %n peers</source>
         <translation>
-            <numerusform>%n group</numerusform>
-            <numerusform>%n groups</numerusform>
+            <numerusform>settling, %1 of %n peer</numerusform>
+            <numerusform>settling, %1 of %n peers</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n target|%n targets</source>
+        <source>%n older alert|%n older alerts</source>
         <translation>
-            <numerusform>%n target</numerusform>
-            <numerusform>%n targets</numerusform>
+            <numerusform>%n older alert</numerusform>
+            <numerusform>%n older alerts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n silence|%n silences</source>
+        <translation>
+            <numerusform>%n silence</numerusform>
+            <numerusform>%n silences</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n target up|%1 of %n targets up</source>
+        <translation>
+            <numerusform>%1 of %n target up</numerusform>
+            <numerusform>%1 of %n targets up</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert firing|%n alerts firing</source>
+        <translation>
+            <numerusform>%n alert firing</numerusform>
+            <numerusform>%n alerts firing</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert pending|%n alerts pending</source>
+        <translation>
+            <numerusform>%n alert pending</numerusform>
+            <numerusform>%n alerts pending</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pending for %1 s</source>
+        <comment>alerts</comment>
+        <translation>
+            <numerusform>%n pending for %1 s</numerusform>
+            <numerusform>%n pending for %1 s</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>received %n</source>
+        <comment>notifications</comment>
+        <translation>
+            <numerusform>received %n</numerusform>
+            <numerusform>received %n</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -242,55 +291,6 @@
         <translation>
             <numerusform>%n notification in %1</numerusform>
             <numerusform>%n notifications in %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more pair of failures.|%n more pairs of failures.</source>
-        <translation>
-            <numerusform>%n more pair of failures.</numerusform>
-            <numerusform>%n more pairs of failures.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n run, because the drill was ended early.|%n runs, because the drill was ended early.</source>
-        <translation>
-            <numerusform>%n run, because the drill was ended early.</numerusform>
-            <numerusform>%n runs, because the drill was ended early.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
-        <translation>
-            <numerusform>%n file is missing: drop the whole folder.</numerusform>
-            <numerusform>%n files are missing: drop the whole folder.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
-        <translation>
-            <numerusform>%1 has your progress in %n exercise.</numerusform>
-            <numerusform>%1 has your progress in %n exercises.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
-        <translation>
-            <numerusform>The file has brought your progress in %n exercise.</numerusform>
-            <numerusform>The file has brought your progress in %n exercises.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
-        <translation>
-            <numerusform>%n exercise is not on the start page here. Its progress is kept for later.</numerusform>
-            <numerusform>%n exercises are not on the start page here. Their progress is kept for later.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
-        <translation>
-            <numerusform>In %n other exercise, your result here is at least as good.</numerusform>
-            <numerusform>In %n other exercises, your result here is at least as good.</numerusform>
         </translation>
     </message>
 </context>
@@ -345,7 +345,7 @@
     </message>
 </context>
 <context>
-    <name>halab::app::OpeningDialog</name>
+    <name>halab::app::LabConsentDialog</name>
     <message numerus="yes">
         <source>and %n more</source>
         <translation>

@@ -49,10 +49,72 @@
     </message>
 </context>
 <context>
+    <name>AlertForecast</name>
+    <message>
+        <source>by a silence</source>
+        <translation>par un silence</translation>
+    </message>
+    <message>
+        <source>by the silence “%1”</source>
+        <translation>par le silence « %1 »</translation>
+    </message>
+    <message>
+        <source>by %1, which is firing</source>
+        <translation>par %1, qui est firing</translation>
+    </message>
+    <message>
+        <source>%1, which notifies nobody</source>
+        <translation>%1, qui n&apos;avertit personne</translation>
+    </message>
+    <message>
+        <source>None of these Alertmanagers is running.</source>
+        <translation>Aucun de ces Alertmanagers ne tourne.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not known yet.</source>
+        <translation>La configuration de %1 n&apos;est pas encore connue.</translation>
+    </message>
+    <message>
+        <source>{} (all alerts of this route)</source>
+        <translation>{} (toutes les alertes de cette route)</translation>
+    </message>
+    <message>
+        <source>with the group&apos;s next notification, within %1</source>
+        <translation>avec la prochaine du groupe, d&apos;ici %1</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>après %1</translation>
+    </message>
+</context>
+<context>
     <name>AlertTexts</name>
     <message>
         <source>an alert without a name</source>
         <translation>une alerte sans nom</translation>
+    </message>
+</context>
+<context>
+    <name>AnnouncementBuilder</name>
+    <message>
+        <source>Yes: %1</source>
+        <translation>Oui : %1</translation>
+    </message>
+    <message>
+        <source>Not yet: %1</source>
+        <translation>Pas encore : %1</translation>
+    </message>
+    <message>
+        <source>Step %1 of %2: %3</source>
+        <translation>Étape %1 sur %2 : %3</translation>
+    </message>
+    <message>
+        <source>Waiting until: %1</source>
+        <translation>Attend que : %1</translation>
+    </message>
+    <message>
+        <source>Finished: %1 of %2 points.</source>
+        <translation>Terminé : %1 points sur %2.</translation>
     </message>
 </context>
 <context>
@@ -406,57 +468,6 @@
     </message>
 </context>
 <context>
-    <name>AskedAddress</name>
-    <message>
-        <source>Did you mean “%1”?</source>
-        <translation>Vouliez-vous dire « %1 » ?</translation>
-    </message>
-    <message>
-        <source>Use one of these: %1.</source>
-        <translation>Utilisez l’une de ces valeurs : %1.</translation>
-    </message>
-    <message>
-        <source>Use a number from %1 to %2.</source>
-        <translation>Utilisez un nombre de %1 à %2.</translation>
-    </message>
-    <message>
-        <source>Use the code or the address that your teacher shows.</source>
-        <translation>Utilisez le code ou l’adresse que montre votre enseignant.</translation>
-    </message>
-    <message>
-        <source>The address also names an exercise.</source>
-        <translation>L’adresse désigne aussi un exercice.</translation>
-    </message>
-    <message>
-        <source>There is no exercise with this name.</source>
-        <translation>Aucun exercice ne porte ce nom.</translation>
-    </message>
-    <message>
-        <source>It is too long.</source>
-        <translation>La valeur est trop longue.</translation>
-    </message>
-    <message>
-        <source>It has no value.</source>
-        <translation>La valeur manque.</translation>
-    </message>
-    <message>
-        <source>HA Lab has no such parameter.</source>
-        <translation>HA Lab n’a pas de paramètre de ce nom.</translation>
-    </message>
-    <message>
-        <source>This parameter is there twice. The first one counts.</source>
-        <translation>Ce paramètre apparaît deux fois. Le premier compte.</translation>
-    </message>
-    <message>
-        <source>“%1” in the address was ignored. %2</source>
-        <translation>« %1 » dans l’adresse a été ignoré. %2</translation>
-    </message>
-    <message>
-        <source>Only the first %1 parameters of the address were read.</source>
-        <translation>Seuls les %1 premiers paramètres de l’adresse ont été lus.</translation>
-    </message>
-</context>
-<context>
     <name>Boxes</name>
     <message>
         <source>Could not read %1: %2.</source>
@@ -634,6 +645,21 @@
     </message>
 </context>
 <context>
+    <name>ClassLabPackage</name>
+    <message>
+        <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
+        <translation>Il a besoin de vrais sockets ou de vrais programmes, et un navigateur n’en a pas. Pour l’envoyer, ajoutez « simulated » à ses runtimes.</translation>
+    </message>
+    <message>
+        <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
+        <translation>Ses fichiers compressés font %1 Kio. Une classe envoie au plus %2 Kio.</translation>
+    </message>
+    <message>
+        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
+        <translation>Il contient ce qui ressemble à un secret : %1. Chaque étudiant pourrait le lire, et il circule sans chiffrement.</translation>
+    </message>
+</context>
+<context>
     <name>ClassPapers</name>
     <message>
         <source>Student</source>
@@ -794,25 +820,6 @@
     </message>
 </context>
 <context>
-    <name>Comparison</name>
-    <message>
-        <source>missing</source>
-        <translation>manque</translation>
-    </message>
-    <message>
-        <source>no answer</source>
-        <translation>pas de réponse</translation>
-    </message>
-    <message>
-        <source>%1 differs: %2 on %3, %4 on %5</source>
-        <translation>%1 diffère : %2 sur %3, %4 sur %5</translation>
-    </message>
-    <message>
-        <source>%1: %2 on %3, %4 on %5</source>
-        <translation>%1 : %2 sur %3, %4 sur %5</translation>
-    </message>
-</context>
-<context>
     <name>ComparisonText</name>
     <message>
         <source>The first difference</source>
@@ -837,6 +844,89 @@
     <message>
         <source>The same events happened in both runs, in the same order.</source>
         <translation>Les mêmes événements se sont produits dans les deux exécutions, dans le même ordre.</translation>
+    </message>
+</context>
+<context>
+    <name>ContextHelp</name>
+    <message>
+        <source>The link from %1 to %2 is cut.</source>
+        <translation>La liaison de %1 vers %2 est coupée.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 is slow or unreliable.</source>
+        <translation>La liaison de %1 vers %2 est lente ou peu fiable.</translation>
+    </message>
+    <message>
+        <source>%1, step %2 of %3: %4</source>
+        <translation>%1, étape %2 sur %3 : %4</translation>
+    </message>
+    <message>
+        <source>%1 nodes:</source>
+        <translation>%1 nœuds :</translation>
+    </message>
+    <message>
+        <source>%1 is selected.</source>
+        <translation>%1 est sélectionné.</translation>
+    </message>
+    <message>
+        <source>The guide has the button “%1”.</source>
+        <translation>Le guide a le bouton « %1 ».</translation>
+    </message>
+    <message>
+        <source>F6 goes to the next pane. In the picture, the arrow keys select a node and M opens its menu.</source>
+        <translation>F6 va au volet suivant. Dans l&apos;image, les flèches sélectionnent un nœud et M ouvre son menu.</translation>
+    </message>
+    <message>
+        <source>The lab is paused. Ctrl+Space continues it.</source>
+        <translation>Le lab est suspendu. Ctrl+Espace le reprend.</translation>
+    </message>
+    <message>
+        <source>The lab is waiting until: %1</source>
+        <translation>Le lab attend que : %1</translation>
+    </message>
+    <message>
+        <source>The lab is running. It is not waiting for anything.</source>
+        <translation>Le lab tourne. Il n&apos;attend rien.</translation>
+    </message>
+    <message>
+        <source>The exercise is finished. Alt+Right opens the next one.</source>
+        <translation>L&apos;exercice est terminé. Alt+Droite ouvre le suivant.</translation>
+    </message>
+    <message>
+        <source>Stop a node and see how the others react.</source>
+        <translation>Arrêtez un nœud et observez la réaction des autres.</translation>
+    </message>
+    <message>
+        <source>Not done yet: %1</source>
+        <translation>Pas encore fait : %1</translation>
+    </message>
+    <message>
+        <source>The guide has hints. F9 lets the lab solve the step for you.</source>
+        <translation>Le guide a des indices. Avec F9, le lab résout l&apos;étape pour vous.</translation>
+    </message>
+    <message>
+        <source>Where you are</source>
+        <translation>Où vous êtes</translation>
+    </message>
+    <message>
+        <source>What is here</source>
+        <translation>Ce qui est ici</translation>
+    </message>
+    <message>
+        <source>What you can do</source>
+        <translation>Ce que vous pouvez faire</translation>
+    </message>
+    <message>
+        <source>What happens now</source>
+        <translation>Ce qui se passe maintenant</translation>
+    </message>
+    <message>
+        <source>What to try next</source>
+        <translation>À essayer ensuite</translation>
+    </message>
+    <message>
+        <source>All &amp;keyboard shortcuts</source>
+        <translation>Tous les &amp;raccourcis clavier</translation>
     </message>
 </context>
 <context>
@@ -1035,7 +1125,7 @@
     </message>
 </context>
 <context>
-    <name>FlagRefusal</name>
+    <name>FlagErrorText</name>
     <message>
         <source>One row holds two flags. Click “+ Flag” to give each flag its own row.</source>
         <translation>Une ligne contient deux options. Cliquez sur « + Option » pour donner à chacune sa propre ligne.</translation>
@@ -1051,45 +1141,6 @@
     <message>
         <source>With --%1 the program only prints a text and exits. Remove this row.</source>
         <translation>Avec --%1, le programme affiche seulement un texte et s&apos;arrête. Supprimez cette ligne.</translation>
-    </message>
-</context>
-<context>
-    <name>Forecast</name>
-    <message>
-        <source>by a silence</source>
-        <translation>par un silence</translation>
-    </message>
-    <message>
-        <source>by the silence “%1”</source>
-        <translation>par le silence « %1 »</translation>
-    </message>
-    <message>
-        <source>{} (all alerts of this route)</source>
-        <translation>{} (toutes les alertes de cette route)</translation>
-    </message>
-    <message>
-        <source>after %1</source>
-        <translation>après %1</translation>
-    </message>
-    <message>
-        <source>by %1, which is firing</source>
-        <translation>par %1, qui est firing</translation>
-    </message>
-    <message>
-        <source>%1, which notifies nobody</source>
-        <translation>%1, qui n&apos;avertit personne</translation>
-    </message>
-    <message>
-        <source>None of these Alertmanagers is running.</source>
-        <translation>Aucun de ces Alertmanagers ne tourne.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 is not known yet.</source>
-        <translation>La configuration de %1 n&apos;est pas encore connue.</translation>
-    </message>
-    <message>
-        <source>with the group&apos;s next notification, within %1</source>
-        <translation>avec la prochaine du groupe, d&apos;ici %1</translation>
     </message>
 </context>
 <context>
@@ -1731,86 +1782,6839 @@
     </message>
 </context>
 <context>
-    <name>Here</name>
+    <name>I18n</name>
     <message>
-        <source>The link from %1 to %2 is cut.</source>
-        <translation>La liaison de %1 vers %2 est coupée.</translation>
+        <source>What is different here, and which faults are kept:</source>
+        <translation>Ce qui diffère ici, et les défauts qui sont conservés :</translation>
     </message>
     <message>
-        <source>%1, step %2 of %3: %4</source>
-        <translation>%1, étape %2 sur %3 : %4</translation>
+        <source>write labels as name=&quot;value&quot;</source>
+        <translation>écrivez les labels sous la forme nom=&quot;valeur&quot;</translation>
     </message>
     <message>
-        <source>%1 nodes:</source>
-        <translation>%1 nœuds :</translation>
+        <source>a label needs one exact value: </source>
+        <translation>un label prend une seule valeur exacte : </translation>
     </message>
     <message>
-        <source>The exercise is finished. Alt+Right opens the next one.</source>
-        <translation>L&apos;exercice est terminé. Alt+Droite ouvre le suivant.</translation>
+        <source>line %1: </source>
+        <translation>ligne %1 : </translation>
     </message>
     <message>
-        <source>Not done yet: %1</source>
-        <translation>Pas encore fait : %1</translation>
+        <source>an alert needs at least one label</source>
+        <translation>une alerte a besoin d&apos;au moins un label</translation>
     </message>
     <message>
-        <source>Where you are</source>
-        <translation>Où vous êtes</translation>
+        <source>This zip has no lab.yaml.</source>
+        <translation>Ce zip ne contient pas de lab.yaml.</translation>
     </message>
     <message>
-        <source>What is here</source>
-        <translation>Ce qui est ici</translation>
+        <source>A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab&apos;s folder.</source>
+        <translation>Un zip avec un lab peut contenir %1 fichiers pour %2 Mio. Décompressez-le, puis ouvrez le dossier du lab.</translation>
     </message>
     <message>
-        <source>What you can do</source>
-        <translation>Ce que vous pouvez faire</translation>
+        <source>This zip has several labs. Unpack it, and open one of them.</source>
+        <translation>Ce zip contient plusieurs labs. Décompressez-le, puis ouvrez l&apos;un d&apos;eux.</translation>
     </message>
     <message>
-        <source>What happens now</source>
-        <translation>Ce qui se passe maintenant</translation>
+        <source>must be greater than zero</source>
+        <translation>doit être supérieur à zéro</translation>
     </message>
     <message>
-        <source>What to try next</source>
-        <translation>À essayer ensuite</translation>
+        <source>&quot;%1&quot; is not a time. Write a lab time such as 01:48, or a Unix time</source>
+        <translation>&quot;%1&quot; n&apos;est pas une heure. Écrivez un temps du lab comme 01:48, ou une heure Unix</translation>
     </message>
     <message>
-        <source>The link from %1 to %2 is slow or unreliable.</source>
-        <translation>La liaison de %1 vers %2 est lente ou peu fiable.</translation>
+        <source>this is not a file</source>
+        <translation>ce n&apos;est pas un fichier</translation>
     </message>
     <message>
-        <source>%1 is selected.</source>
-        <translation>%1 est sélectionné.</translation>
+        <source>the file is larger than %1 MiB</source>
+        <translation>le fichier dépasse %1 Mio</translation>
     </message>
     <message>
-        <source>The guide has the button “%1”.</source>
-        <translation>Le guide a le bouton « %1 ».</translation>
+        <source>the file is larger than %1 kB</source>
+        <translation>le fichier dépasse %1 ko</translation>
     </message>
     <message>
-        <source>F6 goes to the next pane. In the picture, the arrow keys select a node and M opens its menu.</source>
-        <translation>F6 va au volet suivant. Dans l&apos;image, les flèches sélectionnent un nœud et M ouvre son menu.</translation>
+        <source>this is not a text file</source>
+        <translation>ce n&apos;est pas un fichier texte</translation>
     </message>
     <message>
-        <source>The lab is paused. Ctrl+Space continues it.</source>
-        <translation>Le lab est suspendu. Ctrl+Espace le reprend.</translation>
+        <source>It is too large for a file of progress.</source>
+        <translation>Il est trop grand pour un fichier de progression.</translation>
     </message>
     <message>
-        <source>The lab is waiting until: %1</source>
-        <translation>Le lab attend que : %1</translation>
+        <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
+        <translation>Un HA Lab plus récent l&apos;a enregistré. Mettez HA Lab à jour, puis réessayez.</translation>
     </message>
     <message>
-        <source>The lab is running. It is not waiting for anything.</source>
-        <translation>Le lab tourne. Il n&apos;attend rien.</translation>
+        <source>It is no file of progress, or it is damaged.</source>
+        <translation>Ce n&apos;est pas un fichier de progression, ou il est endommagé.</translation>
     </message>
     <message>
-        <source>Stop a node and see how the others react.</source>
-        <translation>Arrêtez un nœud et observez la réaction des autres.</translation>
+        <source>Its entry for %1 is damaged.</source>
+        <translation>Son entrée pour %1 est endommagée.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
+        <translation>
+            <numerusform>Il manque %n fichier : déposez tout le dossier.</numerusform>
+            <numerusform>Il manque %n fichiers : déposez tout le dossier.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
+        <translation>
+            <numerusform>%1 contient votre progression dans %n exercice.</numerusform>
+            <numerusform>%1 contient votre progression dans %n exercices.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
+        <translation>
+            <numerusform>Le fichier a apporté votre progression dans %n exercice.</numerusform>
+            <numerusform>Le fichier a apporté votre progression dans %n exercices.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
+        <translation>
+            <numerusform>%n exercice ne figure pas ici sur la page d&apos;accueil. Sa progression est gardée pour plus tard.</numerusform>
+            <numerusform>%n exercices ne figurent pas ici sur la page d&apos;accueil. Leur progression est gardée pour plus tard.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
+        <translation>
+            <numerusform>Dans %n autre exercice, votre résultat ici est au moins aussi bon.</numerusform>
+            <numerusform>Dans %n autres exercices, votre résultat ici est au moins aussi bon.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>The guide has hints. F9 lets the lab solve the step for you.</source>
-        <translation>Le guide a des indices. Avec F9, le lab résout l&apos;étape pour vous.</translation>
+        <source>%3 sent the last notification to %1 at %2.</source>
+        <translation>%3 a envoyé la dernière notification à %1 à %2.</translation>
     </message>
     <message>
-        <source>All &amp;keyboard shortcuts</source>
-        <translation>Tous les &amp;raccourcis clavier</translation>
+        <source>%1 received the last notification at %2.</source>
+        <translation>%1 a reçu la dernière notification à %2.</translation>
+    </message>
+    <message>
+        <source>%3 sent one notification to %1, at %2.</source>
+        <translation>%3 a envoyé une notification à %1, à %2.</translation>
+    </message>
+    <message>
+        <source>%1 received one notification, at %2.</source>
+        <translation>%1 a reçu une notification, à %2.</translation>
+    </message>
+    <message>
+        <source>A notification log keeps only the last notification of each group. To see more, add the log files.</source>
+        <translation>Un journal des notifications ne garde que la dernière notification de chaque groupe. Pour en voir plus, ajoutez les fichiers de log.</translation>
+    </message>
+    <message>
+        <source>There was no second notification.</source>
+        <translation>Il n&apos;y a pas eu de deuxième notification.</translation>
+    </message>
+    <message>
+        <source>%1 more problems are not shown. `halab explain --format=json` lists all.</source>
+        <translation>%1 autres problèmes ne sont pas affichés. `halab explain --format=json` les liste tous.</translation>
+    </message>
+    <message numerus="yes">
+        <source>sent %n notification|sent %n notifications</source>
+        <translation>
+            <numerusform>%n notification envoyée</numerusform>
+            <numerusform>%n notifications envoyées</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert|%n alerts</source>
+        <translation>
+            <numerusform>%n alerte</numerusform>
+            <numerusform>%n alertes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>scraped %n time|scraped %n times</source>
+        <translation>
+            <numerusform>%n collecte</numerusform>
+            <numerusform>%n collectes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notification|%n notifications</source>
+        <translation>
+            <numerusform>%n notification</numerusform>
+            <numerusform>%n notifications</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The receiver %1 has no integrations, so nobody is notified. The flush still counts as successful.</source>
+        <translation>Le destinataire %1 n&apos;a pas d&apos;intégrations, donc personne n&apos;est notifié. Le flush compte quand même comme réussi.</translation>
+    </message>
+    <message>
+        <source>Not included: %1.</source>
+        <translation>Non inclus : %1.</translation>
+    </message>
+    <message>
+        <source>%1 already sent the same reminder %2 ago. This node waits for its turn longer than repeat_interval, so every reminder is sent twice</source>
+        <translation>%1 a déjà envoyé le même rappel il y a %2. Ce nœud attend son tour plus longtemps que repeat_interval, donc chaque rappel est envoyé deux fois</translation>
+    </message>
+    <message>
+        <source>a reminder, because repeat_interval (%1) has passed</source>
+        <translation>un rappel, car repeat_interval (%1) est écoulé</translation>
+    </message>
+    <message>
+        <source>All alerts are resolved, and the receiver was never notified that they were firing.</source>
+        <translation>Toutes les alertes sont resolved, et le destinataire n&apos;a jamais été notifié qu&apos;elles étaient firing.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager</source>
+        <translation>Un Alertmanager</translation>
+    </message>
+    <message>
+        <source>This node</source>
+        <translation>Ce nœud</translation>
+    </message>
+    <message>
+        <source>%1 dealt with these alerts %2 ago. All of them are still resolved, so there is nothing to send.</source>
+        <translation>%1 s&apos;est occupé de ces alertes il y a %2. Elles sont toutes encore resolved, il n&apos;y a donc rien à envoyer.</translation>
+    </message>
+    <message>
+        <source>%1 notified the receiver about these alerts %2 ago. The next reminder is due in %3.</source>
+        <translation>%1 a notifié le destinataire de ces alertes il y a %2. Le prochain rappel est prévu dans %3.</translation>
+    </message>
+    <message>
+        <source>A reload or a shutdown stopped the flush.</source>
+        <translation>Un rechargement ou un arrêt a interrompu le flush.</translation>
+    </message>
+    <message>
+        <source>The flush reached its time limit before all alerts were checked.</source>
+        <translation>Le flush a atteint sa limite de temps avant d&apos;avoir vérifié toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>The flush ended before the cluster had settled.</source>
+        <translation>Le flush s&apos;est terminé avant que le cluster soit prêt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The alert is %1|All %n alerts are %1</source>
+        <comment>silenced by …</comment>
+        <translation>
+            <numerusform>L&apos;alerte est %1</numerusform>
+            <numerusform>Les %n alertes sont toutes %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 UTC, in %2</source>
+        <translation>%1 UTC, dans %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 et %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 et %2 autres</translation>
+    </message>
+    <message>
+        <source>inhibited by the firing alert %1</source>
+        <translation>inhibée par l&apos;alerte firing %1</translation>
+    </message>
+    <message>
+        <source>inhibited by the firing alerts %1</source>
+        <translation>inhibée par les alertes firing %1</translation>
+    </message>
+    <message>
+        <source>%1 with the same %2</source>
+        <comment>labels</comment>
+        <translation>%1 avec le même %2</translation>
+    </message>
+    <message>
+        <source>It is not inhibited, although %1 is firing. Of all alerts that can inhibit it, the rule remembers only the one with the latest end, and that one is resolved. Inhibition works again when Prometheus sends %1 again.</source>
+        <translation>Elle n&apos;est pas inhibée, bien que %1 soit firing. De toutes les alertes qui peuvent l&apos;inhiber, la règle ne retient que celle qui finit le plus tard, et celle-là est resolved. L&apos;inhibition reprend quand Prometheus renvoie %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>silenced by %n silence: %1|silenced by %n silences: %1</source>
+        <translation>
+            <numerusform>mise sous silence par %n silence : %1</numerusform>
+            <numerusform>mise sous silence par %n silences : %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 silenced by %2</source>
+        <translation>%1 sous silence à cause de %2</translation>
+    </message>
+    <message>
+        <source>The route uses a time interval that does not exist.</source>
+        <translation>La route utilise un intervalle de temps qui n&apos;existe pas.</translation>
+    </message>
+    <message>
+        <source>The current time is outside the interval %1, so the route is muted until %2.</source>
+        <translation>L&apos;heure actuelle est hors de l&apos;intervalle %1, donc la route est muette jusqu&apos;à %2.</translation>
+    </message>
+    <message>
+        <source>The current time is outside the interval %1, so the route is muted.</source>
+        <translation>L&apos;heure actuelle est hors de l&apos;intervalle %1, donc la route est muette.</translation>
+    </message>
+    <message>
+        <source>The time interval %1 mutes the route until %2.</source>
+        <translation>L&apos;intervalle de temps %1 rend la route muette jusqu&apos;à %2.</translation>
+    </message>
+    <message>
+        <source>The time interval %1 mutes the route.</source>
+        <translation>L&apos;intervalle de temps %1 rend la route muette.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The notification failed after %n attempt, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2|The notification failed after %n attempts, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2</source>
+        <translation>
+            <numerusform>La notification a échoué après %n essai, et Alertmanager ne réessaie pas après cette erreur. Le prochain flush réessaie, après group_interval (%1). L&apos;erreur : %2</numerusform>
+            <numerusform>La notification a échoué après %n essais, et Alertmanager ne réessaie pas après cette erreur. Le prochain flush réessaie, après group_interval (%1). L&apos;erreur : %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or a shutdown stopped the flush after %n attempts. The last error was: %1</source>
+        <translation>
+            <numerusform>Un rechargement ou un arrêt a interrompu le flush après %n essai. La dernière erreur : %1</numerusform>
+            <numerusform>Un rechargement ou un arrêt a interrompu le flush après %n essais. La dernière erreur : %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The flush reached its time limit after %n attempt. The next flush tries again. The last error was: %1|The flush reached its time limit after %n attempts. The next flush tries again. The last error was: %1</source>
+        <translation>
+            <numerusform>Le flush a atteint sa limite de temps après %n essai. Le prochain flush réessaie. La dernière erreur : %1</numerusform>
+            <numerusform>Le flush a atteint sa limite de temps après %n essais. Le prochain flush réessaie. La dernière erreur : %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All alerts are resolved, and send_resolved is off for this integration.</source>
+        <translation>Toutes les alertes sont resolved, et send_resolved est désactivé pour cette intégration.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Sent %n firing alert and %1 resolved: %2|Sent %n firing alerts and %1 resolved: %2</source>
+        <translation>
+            <numerusform>%n alerte firing et %1 resolved envoyées : %2</numerusform>
+            <numerusform>%n alertes firing et %1 resolved envoyées : %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Sent %n firing alert: %2|Sent %n firing alerts: %2</source>
+        <translation>
+            <numerusform>%n alerte firing envoyée : %2</numerusform>
+            <numerusform>%n alertes firing envoyées : %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, on attempt %2</source>
+        <translation>%1, à l&apos;essai %2</translation>
+    </message>
+    <message>
+        <source>A reload or a shutdown stopped the flush while this node was waiting at position %1.</source>
+        <translation>Un rechargement ou un arrêt a interrompu le flush pendant que ce nœud attendait en position %1.</translation>
+    </message>
+    <message>
+        <source>The flush reached its time limit while this node was still waiting at position %1.</source>
+        <translation>Le flush a atteint sa limite de temps pendant que ce nœud attendait encore en position %1.</translation>
+    </message>
+    <message>
+        <source>At position %1 in the cluster, it waits %2 so that the peers before it can notify first.</source>
+        <translation>En position %1 dans le cluster, il attend %2 pour que les pairs avant lui puissent notifier d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>Use the same file for all Alertmanagers.</source>
+        <translation>Utilisez le même fichier pour tous les Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 runs on a machine that fails. %2 tries to notify it, and gets no answer.</source>
+        <translation>Le destinataire %1 tourne sur une machine qui tombe en panne. %2 essaie de le notifier et n&apos;obtient pas de réponse.</translation>
+    </message>
+    <message>
+        <source>Run this service on each machine, and let each Alertmanager use its own. Or run it away from the monitoring.</source>
+        <translation>Faites tourner ce service sur chaque machine, et que chaque Alertmanager utilise le sien. Ou placez-le à l&apos;écart de la supervision.</translation>
+    </message>
+    <message>
+        <source>%1 cannot notify the receiver %2: %3.</source>
+        <translation>%1 ne peut pas notifier le destinataire %2 : %3.</translation>
+    </message>
+    <message>
+        <source>%1 decided: %2</source>
+        <translation>%1 a décidé : %2</translation>
+    </message>
+    <message>
+        <source>Narrow the inhibition, so that it does not match this alert.</source>
+        <translation>Restreignez l&apos;inhibition pour qu&apos;elle ne touche pas cette alerte.</translation>
+    </message>
+    <message>
+        <source>%1 has the alert, but routes it to %2 and not to %3.</source>
+        <translation>%1 a l&apos;alerte, mais la route vers %2 et non vers %3.</translation>
+    </message>
+    <message>
+        <source>%1 fires, but its route leads to the receiver %2, which notifies nobody.</source>
+        <translation>%1 se déclenche, mais sa route mène au destinataire %2, qui ne notifie personne.</translation>
+    </message>
+    <message>
+        <source>Route the alert to a receiver that notifies somebody, or give it the labels of such a route.</source>
+        <translation>Routez l&apos;alerte vers un destinataire qui notifie quelqu&apos;un, ou donnez-lui les labels d&apos;une telle route.</translation>
+    </message>
+    <message>
+        <source>%1 waits %2 for the peers before it to notify first.</source>
+        <translation>%1 attend %2 pour que les pairs qui le précèdent notifient d&apos;abord.</translation>
+    </message>
+    <message>
+        <source>Use a shorter --cluster.peer-timeout. The default is 15s.</source>
+        <translation>Raccourcissez --cluster.peer-timeout. La valeur par défaut est 15s.</translation>
+    </message>
+    <message>
+        <source>%1 joins a group that has just notified, so it waits for group_interval (%2).</source>
+        <translation>%1 rejoint un groupe qui vient de notifier, et attend donc group_interval (%2).</translation>
+    </message>
+    <message>
+        <source>Add alertname to group_by, or use a shorter group_interval.</source>
+        <translation>Ajoutez alertname à group_by, ou raccourcissez group_interval.</translation>
+    </message>
+    <message>
+        <source>%1 notifies after its group_wait of %2. That of %3 is %4.</source>
+        <translation>%1 notifie après son group_wait de %2. Celui de %3 est de %4.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 put the alert into different groups, so each notifies.</source>
+        <translation>%1 et %2 placent l&apos;alerte dans des groupes différents, donc chacun notifie.</translation>
+    </message>
+    <message>
+        <source>%1 waits only %2. By then it has not heard that %3 has notified.</source>
+        <translation>%1 n&apos;attend que %2. Il ne sait pas encore que %3 a notifié.</translation>
+    </message>
+    <message>
+        <source>Use a longer --cluster.peer-timeout. The default is 15s.</source>
+        <translation>Allongez --cluster.peer-timeout. La valeur par défaut est 15s.</translation>
+    </message>
+    <message>
+        <source>%1 gives up on the receiver %2 after %3, and sends the notification again. The receiver gets each attempt.</source>
+        <translation>%1 cesse d&apos;attendre le destinataire %2 après %3 et renvoie la notification. Le destinataire reçoit chaque tentative.</translation>
+    </message>
+    <message>
+        <source>Give the receiver more time with a longer timeout.</source>
+        <translation>Laissez plus de temps au destinataire avec un timeout plus long.</translation>
+    </message>
+    <message>
+        <source>Give the receiver more time with a longer group_interval.</source>
+        <translation>Laissez plus de temps au destinataire avec un group_interval plus long.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 send the alert with different values of %3. For Alertmanager these are two alerts, which begin and end separately.</source>
+        <translation>%1 et %2 envoient l&apos;alerte avec des valeurs différentes de %3. Pour Alertmanager, ce sont deux alertes, qui commencent et finissent séparément.</translation>
+    </message>
+    <message>
+        <source>Let all replicas send the same labels.</source>
+        <translation>Faites envoyer les mêmes labels par tous les réplicas.</translation>
+    </message>
+    <message>
+        <source>%1 does not see all the other Alertmanagers, so it misses their notification log and their silences.</source>
+        <translation>%1 ne voit pas tous les autres Alertmanagers. Il lui manque donc leur journal des notifications et leurs silences.</translation>
+    </message>
+    <message>
+        <source>%1 sees its peers, but their gossip has not reached it in time.</source>
+        <translation>%1 voit ses pairs, mais leur gossip ne lui est pas parvenu à temps.</translation>
+    </message>
+    <message>
+        <source>Give each Alertmanager its peers with --cluster.peer, and open the gossip port for TCP and UDP.</source>
+        <translation>Indiquez ses pairs à chaque Alertmanager avec --cluster.peer, et ouvrez le port de gossip en TCP et UDP.</translation>
+    </message>
+    <message>
+        <source>Without a volume, the silences and the notification log of %1 are gone after the restart. No peer still has them.</source>
+        <translation>Sans volume, les silences et le journal des notifications de %1 disparaissent au redémarrage. Aucun pair ne les a encore.</translation>
+    </message>
+    <message>
+        <source>Without a volume, the samples of %1 are gone after the restart, and its alerts start from the beginning.</source>
+        <translation>Sans volume, les mesures de %1 disparaissent au redémarrage, et les alertes repartent de zéro.</translation>
+    </message>
+    <message>
+        <source>Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.</source>
+        <translation>Placez les données sur un volume qui survit au conteneur. Dans Kubernetes, utilisez volumeClaimTemplates.</translation>
+    </message>
+    <message>
+        <source>%1 is the only %2, so none is left without it.</source>
+        <translation>%1 est le seul %2. Sans lui, il n&apos;en reste aucun.</translation>
+    </message>
+    <message>
+        <source>Run a second %1 on another machine.</source>
+        <translation>Faites tourner un second %1 sur une autre machine.</translation>
+    </message>
+    <message>
+        <source>%1 fail together, so no %2 is left.</source>
+        <translation>%1 tombent en panne ensemble, il ne reste donc aucun %2.</translation>
+    </message>
+    <message>
+        <source>Run them on different machines, and in different zones if you have some.</source>
+        <translation>Placez-les sur des machines différentes, et dans des zones différentes si vous en avez.</translation>
+    </message>
+    <message>
+        <source>After its restart, %1 does not fire %2 again in time. No other Prometheus sends the alert meanwhile.</source>
+        <translation>Après son redémarrage, %1 ne redéclenche pas %2 à temps. Aucun autre Prometheus n&apos;envoie l&apos;alerte entre-temps.</translation>
+    </message>
+    <message>
+        <source>Keep a second Prometheus running until the restarted one fires its alerts again.</source>
+        <translation>Laissez tourner un second Prometheus jusqu&apos;à ce que celui qui a redémarré déclenche de nouveau ses alertes.</translation>
+    </message>
+    <message>
+        <source>%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert.</source>
+        <translation>%1 a la règle %2, mais ne collecte pas %3. L&apos;alerte ne peut se déclencher que sur %4.</translation>
+    </message>
+    <message>
+        <source>Give all replicas the same jobs and targets.</source>
+        <translation>Donnez les mêmes jobs et cibles à tous les réplicas.</translation>
+    </message>
+    <message>
+        <source>%1 does not have the rule %2. Only %3 can fire the alert.</source>
+        <translation>%1 n&apos;a pas la règle %2. L&apos;alerte ne peut se déclencher que sur %3.</translation>
+    </message>
+    <message>
+        <source>Give all replicas the same rules.</source>
+        <translation>Donnez les mêmes règles à tous les réplicas.</translation>
+    </message>
+    <message>
+        <source>%1 needs at least %2 to fire %3. Its intervals are longer than those of %4.</source>
+        <translation>%1 met au moins %2 à déclencher %3. Ses intervalles sont plus longs que ceux de %4.</translation>
+    </message>
+    <message>
+        <source>Give all replicas the same intervals, and their rules the same “for”.</source>
+        <translation>Donnez les mêmes intervalles à tous les réplicas, et le même « for » à leurs règles.</translation>
+    </message>
+    <message>
+        <source>%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other Alertmanagers.</source>
+        <translation>%1 attend %2 une réponse de %3. Pendant ce temps, il n&apos;envoie aucune alerte aux autres Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>Keep the timeout below alertmanagers at 10s.</source>
+        <translation>Laissez timeout à 10s sous alertmanagers.</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to one address for all Alertmanagers. The alert does not reach %2.</source>
+        <translation>%1 envoie ses alertes à une seule adresse pour tous les Alertmanagers. L&apos;alerte n&apos;atteint pas %2.</translation>
+    </message>
+    <message>
+        <source>List each Alertmanager in prometheus.yml.</source>
+        <translation>Listez chaque Alertmanager dans prometheus.yml.</translation>
+    </message>
+    <message>
+        <source>%1 cannot deliver alerts to %2: %3.</source>
+        <translation>%1 ne peut pas livrer d&apos;alertes à %2 : %3.</translation>
+    </message>
+    <message>
+        <source>Let each Prometheus reach at least two Alertmanagers.</source>
+        <translation>Faites en sorte que chaque Prometheus atteigne au moins deux Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>%1 fires the alert, but sends no alerts to %2.</source>
+        <translation>%1 déclenche l&apos;alerte, mais n&apos;envoie aucune alerte à %2.</translation>
+    </message>
+    <message>
+        <source>%1 fires %2, but its alert relabelling drops the alert.</source>
+        <translation>%1 déclenche %2, mais son relabelling écarte l&apos;alerte.</translation>
+    </message>
+    <message>
+        <source>Let every replica send all its alerts. Alertmanager merges equal ones.</source>
+        <translation>Laissez chaque réplica envoyer toutes ses alertes. Alertmanager fusionne celles qui sont identiques.</translation>
+    </message>
+    <message>
+        <source>no failure</source>
+        <translation>aucune panne</translation>
+    </message>
+    <message>
+        <source>Tried with this change (%1): this no longer happens.</source>
+        <translation>Essayé avec cette modification (%1) : cela ne se produit plus.</translation>
+    </message>
+    <message>
+        <source>Tried with this change (%1): it is not enough. %2</source>
+        <translation>Essayé avec cette modification (%1) : elle ne suffit pas. %2</translation>
+    </message>
+    <message>
+        <source>Whether somebody learns of a failure, because not all rules were read.</source>
+        <translation>Si quelqu&apos;un apprend qu&apos;il y a une panne, car toutes les règles n&apos;ont pas été lues.</translation>
+    </message>
+    <message>
+        <source>The drill ended before it had looked for all causes.</source>
+        <translation>Le test de pannes s&apos;est terminé avant d&apos;avoir cherché toutes les causes.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager received the alert, and decided nothing about it.</source>
+        <translation>Un Alertmanager a reçu l&apos;alerte et n&apos;a rien décidé à son sujet.</translation>
+    </message>
+    <message>
+        <source>No Prometheus fired the alert.</source>
+        <translation>Aucun Prometheus n&apos;a déclenché l&apos;alerte.</translation>
+    </message>
+    <message>
+        <source>The alert fired, and no Alertmanager received it.</source>
+        <translation>L&apos;alerte s&apos;est déclenchée, et aucun Alertmanager ne l&apos;a reçue.</translation>
+    </message>
+    <message>
+        <source>The cause is not known.</source>
+        <translation>La cause n&apos;est pas connue.</translation>
+    </message>
+    <message>
+        <source>The heartbeat goes on meanwhile, so it hides the failure.</source>
+        <translation>Le signal de vie continue pendant ce temps, et masque donc la panne.</translation>
+    </message>
+    <message>
+        <source>No %1 was read. A drill needs both a Prometheus and an Alertmanager.</source>
+        <translation>Aucun %1 n&apos;a été lu. Un test de pannes a besoin d&apos;un Prometheus et d&apos;un Alertmanager.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read. A drill needs that of each server.</source>
+        <translation>La configuration de %1 n&apos;a pas été lue. Un test de pannes a besoin de celle de chaque serveur.</translation>
+    </message>
+    <message>
+        <source>The lab has its files and flags from before the first step, with the timing %1.</source>
+        <translation>Le labo a ses fichiers et ses options d&apos;avant la première étape, avec le rythme %1.</translation>
+    </message>
+    <message>
+        <source>“docker compose down”, after which the data of %1 are gone.</source>
+        <translation>« docker compose down », après quoi les données de %1 sont perdues.</translation>
+    </message>
+    <message>
+        <source>No Prometheus is left, but the heartbeat goes on: an Alertmanager repeats an alert until it expires.</source>
+        <translation>Il ne reste aucun Prometheus, mais le signal de vie continue&#xa0;: un Alertmanager répète une alerte jusqu&apos;à son expiration.</translation>
+    </message>
+    <message>
+        <source>An alert expires after four times the interval of its group, or of --rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.</source>
+        <translation>Une alerte expire après quatre fois l&apos;intervalle de son groupe, ou --rules.alert.resend-delay s&apos;il est plus long. Gardez les deux à une minute pour le signal de vie.</translation>
+    </message>
+    <message>
+        <source>No server is left that could report the failure. No regular heartbeat arrived before, so nobody misses one.</source>
+        <translation>Il ne reste aucun serveur pour signaler la panne. Aucun signal de vie régulier n&apos;arrivait avant, donc personne ne l&apos;attend.</translation>
+    </message>
+    <message>
+        <source>Send an alert that always fires, every minute or so, to an outside service that expects it.</source>
+        <translation>Envoyez une alerte toujours active, environ chaque minute, à un service externe qui l&apos;attend.</translation>
+    </message>
+    <message>
+        <source>No running Prometheus scrapes %1, so no rule can see that it is gone.</source>
+        <translation>Aucun Prometheus en marche ne collecte %1, donc aucune règle ne peut voir qu&apos;il manque.</translation>
+    </message>
+    <message>
+        <source>Let each Prometheus scrape all servers by their own addresses, and alert on up == 0.</source>
+        <translation>Faites collecter tous les serveurs à leur propre adresse par chaque Prometheus, et alertez sur up == 0.</translation>
+    </message>
+    <message>
+        <source>%1 is pending after %2, and then waits for its “for” of %3.</source>
+        <translation>%1 est en attente après %2, puis attend son « for » de %3.</translation>
+    </message>
+    <message>
+        <source>Use a shorter “for”, or accept that you learn of the failure later.</source>
+        <translation>Raccourcissez « for », ou acceptez d&apos;apprendre la panne plus tard.</translation>
+    </message>
+    <message>
+        <source>%1 sees that its requests to %2 fail, but no rule fires for that.</source>
+        <translation>%1 voit que ses requêtes vers %2 échouent, mais aucune règle ne se déclenche pour cela.</translation>
+    </message>
+    <message>
+        <source>Scrape the servers, and add an alert with the expression %1.</source>
+        <translation>Collectez les serveurs, et ajoutez une alerte avec l&apos;expression %1.</translation>
+    </message>
+    <message>
+        <source>Fires here for lack of the real metrics.</source>
+        <translation>Se déclenche ici faute des vraies métriques.</translation>
+    </message>
+    <message>
+        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
+        <translation>Chaque doublure d&apos;une cible a, avec la valeur 1, les séries dont ces alertes signalent l&apos;absence : %1.</translation>
+    </message>
+    <message>
+        <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
+        <translation>Ces alertes se déclenchent ici faute des vraies métriques, elles ont donc un silence : %1. Elles peuvent quand même retarder d&apos;autres alertes de leur groupe.</translation>
+    </message>
+    <message>
+        <source>These alerts may fire here before the first scrape, so they are silenced at first: %1.</source>
+        <translation>Ces alertes peuvent se déclencher ici avant la première collecte, elles ont donc d&apos;abord un silence : %1.</translation>
+    </message>
+    <message>
+        <source>Without a volume: %1. Here each restart replaces the container, and loses its data.</source>
+        <translation>Sans volume : %1. Ici, chaque redémarrage remplace le conteneur et perd ses données.</translation>
+    </message>
+    <message>
+        <source>These may share a machine, because nothing requires separate ones: %1.</source>
+        <translation>Ceux-ci peuvent partager une machine, car rien n&apos;exige des machines distinctes : %1.</translation>
+    </message>
+    <message>
+        <source>A scheduler chooses the machines. HA Lab assumes %1, and lets servers share them where your files allow it.</source>
+        <translation>Un ordonnanceur choisit les machines. HA Lab suppose %1, et y regroupe les serveurs quand vos fichiers le permettent.</translation>
+    </message>
+    <message>
+        <source>Your files spread servers over zones, but name none. HA Lab assumes %1.</source>
+        <translation>Vos fichiers répartissent les serveurs sur des zones, sans en nommer aucune. HA Lab suppose %1.</translation>
+    </message>
+    <message>
+        <source>It is not known whether these are different machines: %1. Here they are.</source>
+        <translation>On ne sait pas si ces machines sont distinctes : %1. Ici, elles le sont.</translation>
+    </message>
+    <message>
+        <source>The machine is not known of %1. Here no other node fails with it.</source>
+        <translation>La machine de %1 n&apos;est pas connue. Ici, aucun autre nœud ne tombe en panne avec elle.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the data of %1 outlast a restart. Here they do.</source>
+        <translation>On ne sait pas si les données de %1 survivent à un redémarrage. Ici, elles sont conservées.</translation>
+    </message>
+    <message>
+        <source>%1: The lab does not show this fault: %2</source>
+        <translation>%1 : le lab ne montre pas ce défaut : %2</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts.</source>
+        <translation>%1 : HA Lab ne peut pas dire quels Alertmanagers cette entrée trouve. Ici, elle n&apos;envoie aucune alerte.</translation>
+    </message>
+    <message>
+        <source>%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2.</source>
+        <translation>%1 : HA Lab ne peut pas dire exactement où cette entrée envoie quelles alertes. Ici, elles vont à : %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes removes a deleted pod from the targets. A stopped node stays a target here, with up equal to 0.</source>
+        <translation>Kubernetes retire des cibles un pod supprimé. Un nœud arrêté reste ici une cible, avec up égal à 0.</translation>
+    </message>
+    <message>
+        <source>These jobs and monitors find their targets in Kubernetes, so they are left out: %1.</source>
+        <translation>Ces jobs et moniteurs trouvent leurs cibles dans Kubernetes, ils sont donc omis : %1.</translation>
+    </message>
+    <message>
+        <source>The rules cannot be loaded as they are written. Here the alerts have no annotations, and recording rules and rules with placeholders are left out.</source>
+        <translation>Les règles ne peuvent pas être chargées telles quelles. Ici, les alertes n&apos;ont pas d&apos;annotations, et les règles d&apos;enregistrement et celles à variables sont omises.</translation>
+    </message>
+    <message>
+        <source>Remote write and the Thanos sidecar are left out.</source>
+        <translation>Le remote write et le sidecar Thanos sont omis.</translation>
+    </message>
+    <message>
+        <source>%1 has no effect here, because the lab&apos;s program does not support it.</source>
+        <translation>%1 n&apos;a pas d&apos;effet ici, car le programme du lab ne le prend pas en charge.</translation>
+    </message>
+    <message>
+        <source>%1 runs as %2 here, because %3 refuses its files: %4</source>
+        <translation>%1 tourne ici en %2, car %3 refuse ses fichiers : %4</translation>
+    </message>
+    <message>
+        <source>The release of %1 is not known. Here it runs as %2.</source>
+        <translation>La version de %1 n&apos;est pas connue. Ici, il tourne en %2.</translation>
+    </message>
+    <message>
+        <source>You run %1 %2. Here it runs as %3.</source>
+        <translation>Vous utilisez %1 %2. Ici, il tourne en %3.</translation>
+    </message>
+    <message>
+        <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
+        <translation>L&apos;image %1 ne tourne pas ici. Le %2 du lab prend sa place.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 was not read, so it runs with the workshop&apos;s.</source>
+        <translation>La configuration de %1 n&apos;a pas été lue, il tourne donc avec celle de l&apos;atelier.</translation>
+    </message>
+    <message>
+        <source>The nodes use no TLS and no passwords, so --web.config.file has no effect.</source>
+        <translation>Les nœuds n&apos;utilisent ni TLS ni mots de passe, --web.config.file n&apos;a donc pas d&apos;effet.</translation>
+    </message>
+    <message>
+        <source>The flag --%1 is left out, because the lab&apos;s %2 does not accept it.</source>
+        <translation>L&apos;option --%1 est omise, car le %2 du lab ne l&apos;accepte pas.</translation>
+    </message>
+    <message>
+        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
+        <translation>La variable %1 dans l&apos;adresse d&apos;un destinataire n&apos;a pas de valeur ici. Elle mène à une doublure.</translation>
+    </message>
+    <message>
+        <source>This file is a template. Check the file that is made of it.</source>
+        <translation>Ce fichier est un modèle. Vérifiez le fichier qui en est produit.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n target|%n targets</source>
+        <translation>
+            <numerusform>%n cible</numerusform>
+            <numerusform>%n cibles</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
+        <translation>%1 remplace %2. Il accepte tout, et rien ne quitte cette machine.</translation>
+    </message>
+    <message>
+        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
+        <translation>Les doublures n&apos;ont pas de certificats, les nœuds s&apos;y connectent donc sans TLS.</translation>
+    </message>
+    <message>
+        <source>%1 of the job %2</source>
+        <translation>%1 du job %2</translation>
+    </message>
+    <message>
+        <source>%1 of other jobs</source>
+        <translation>%1 d&apos;autres jobs</translation>
+    </message>
+    <message>
+        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
+        <translation>%1 remplace %2. Il répond aux collectes jusqu&apos;à ce que vous l&apos;arrêtiez, sans les vraies métriques.</translation>
+    </message>
+    <message>
+        <source>It is not known which server “%1” is. Here it leads to %2.</source>
+        <translation>On ne sait pas quel serveur est « %1 ». Ici, cette adresse mène à %2.</translation>
+    </message>
+    <message>
+        <source>%1 stands in for the load balancer at %2.</source>
+        <translation>%1 remplace le répartiteur de charge à %2.</translation>
+    </message>
+    <message>
+        <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
+        <translation>%1 : Prometheus trouve les Alertmanagers par %2, qui ne trouve personne ici. Pour envoyer des alertes, listez-y les Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>The job %1 has %2 targets. Only the first %3 answer here.</source>
+        <translation>Le job %1 a %2 cibles. Seules les %3 premières répondent ici.</translation>
+    </message>
+    <message>
+        <source>Service discovery finds nothing here, so these jobs miss their targets: %1.</source>
+        <translation>La découverte de services ne trouve rien ici, ces jobs n&apos;ont donc pas leurs cibles : %1.</translation>
+    </message>
+    <message>
+        <source>%1 stores no samples here, so they wait in the queue of Prometheus.</source>
+        <translation>%1 ne stocke pas d&apos;échantillons ici, ils attendent donc dans la file de Prometheus.</translation>
+    </message>
+    <message>
+        <source>The peers of the Alertmanagers are not known. Here they form one cluster.</source>
+        <translation>Les pairs des Alertmanagers ne sont pas connus. Ici, ils forment un seul cluster.</translation>
+    </message>
+    <message>
+        <source>The peer %1 is left out, because it is not in your files.</source>
+        <translation>Le pair %1 est omis, car il n&apos;est pas dans vos fichiers.</translation>
+    </message>
+    <message>
+        <source>Nobody answers at the peer %1 in your deployment, so it is left out.</source>
+        <translation>Personne ne répond au pair %1 dans votre déploiement, il est donc omis.</translation>
+    </message>
+    <message>
+        <source>%1: Peers cannot reach the gossip port of %2, so their links to it are cut here.</source>
+        <translation>%1 : les pairs n&apos;atteignent pas le port de gossip de %2, leurs liens vers lui sont donc coupés ici.</translation>
+    </message>
+    <message>
+        <source>%1: The gossip port of %2 is closed for UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1 : le port de gossip de %2 est fermé pour UDP, les liens vers lui perdent donc ici tous les paquets UDP.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, and nobody does here.</source>
+        <translation>%1 : personne ne répond à %2 dans votre déploiement, et ici non plus.</translation>
+    </message>
+    <message>
+        <source>%1: Nobody answers at %2 in your deployment, but a node does here.</source>
+        <translation>%1 : personne ne répond à %2 dans votre déploiement, mais un nœud y répond ici.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an address, so nobody answers there.</source>
+        <translation>« %1 » n&apos;est pas une adresse, personne n&apos;y répond donc.</translation>
+    </message>
+    <message>
+        <source>The Alertmanager at “%1” was not read. %2 takes its place here, with the workshop&apos;s configuration.</source>
+        <translation>L&apos;Alertmanager à « %1 » n&apos;a pas été lu. %2 prend sa place ici, avec la configuration de l&apos;atelier.</translation>
+    </message>
+    <message>
+        <source>No Prometheus was read, so %1 runs with the workshop&apos;s rules. Stop %2 to make an alert fire.</source>
+        <translation>Aucun Prometheus n&apos;a été lu, %1 tourne donc avec les règles de l&apos;atelier. Arrêtez %2 pour déclencher une alerte.</translation>
+    </message>
+    <message>
+        <source>%1 Alertmanagers use %2, because your files do not say how many you have.</source>
+        <translation>%1 Alertmanagers utilisent %2, car vos fichiers ne disent pas combien vous en avez.</translation>
+    </message>
+    <message>
+        <source>%1 servers use %2, because your files name that many.</source>
+        <translation>%1 serveurs utilisent %2, car vos fichiers en nomment autant.</translation>
+    </message>
+    <message>
+        <source>%1 does not see all the others.</source>
+        <translation>%1 ne voit pas tous les autres.</translation>
+    </message>
+    <message>
+        <source>These targets are down: %1.</source>
+        <translation>Ces cibles sont down : %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not scrape %2.</source>
+        <translation>%1 ne collecte pas %2.</translation>
+    </message>
+    <message>
+        <source>%1 goes to the receiver %2.</source>
+        <translation>%1 va au destinataire %2.</translation>
+    </message>
+    <message>
+        <source>No notification for %1 comes within %2.</source>
+        <translation>Aucune notification pour %1 n&apos;arrive en %2.</translation>
+    </message>
+    <message>
+        <source>No notification came before.</source>
+        <translation>Aucune notification n&apos;est arrivée avant.</translation>
+    </message>
+    <message>
+        <source>Look at send_resolved of the receiver %1.</source>
+        <translation>Regardez send_resolved du destinataire %1.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1, with pauses of up to %2.</source>
+        <translation>Il va au destinataire %1, avec des pauses allant jusqu&apos;à %2.</translation>
+    </message>
+    <message>
+        <source>It goes to the receiver %1. The next one does not come within %2.</source>
+        <translation>Il va au destinataire %1. Le suivant n&apos;arrive pas en %2.</translation>
+    </message>
+    <message>
+        <source>These files do not contain all the servers that it needs.</source>
+        <translation>Ces fichiers ne contiennent pas tous les serveurs nécessaires.</translation>
+    </message>
+    <message>
+        <source>A server does not start.</source>
+        <translation>Un serveur ne démarre pas.</translation>
+    </message>
+    <message>
+        <source>The trial was ended.</source>
+        <translation>L&apos;essai a été interrompu.</translation>
+    </message>
+    <message>
+        <source>The servers of HA Lab refuse a file: %1</source>
+        <translation>Les serveurs de HA Lab refusent un fichier : %1</translation>
+    </message>
+    <message>
+        <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
+        <translation>HA Lab trouve %1 des %2 serveurs en relisant ces fichiers.</translation>
+    </message>
+    <message>
+        <source>The repair does not fit %1.</source>
+        <translation>La correction ne s&apos;applique pas à %1.</translation>
+    </message>
+    <message>
+        <source>This is no zip, or it is damaged or incomplete.</source>
+        <translation>Ce n&apos;est pas un zip, ou il est endommagé ou incomplet.</translation>
+    </message>
+    <message>
+        <source>Unpack it yourself, and open the folder.</source>
+        <translation>Décompressez-le vous-même, puis ouvrez le dossier.</translation>
+    </message>
+    <message>
+        <source>This zip has the format zip64, or several parts.</source>
+        <translation>Ce zip est au format zip64, ou en plusieurs parties.</translation>
+    </message>
+    <message>
+        <source>A name in this zip leads out of its folder, or has control characters.</source>
+        <translation>Un nom de ce zip mène hors de son dossier, ou contient des caractères de contrôle.</translation>
+    </message>
+    <message>
+        <source>A path in this zip is too long.</source>
+        <translation>Un chemin de ce zip est trop long.</translation>
+    </message>
+    <message>
+        <source>This zip has more than %1 files.</source>
+        <translation>Ce zip contient plus de %1 fichiers.</translation>
+    </message>
+    <message>
+        <source>This zip is encrypted.</source>
+        <translation>Ce zip est chiffré.</translation>
+    </message>
+    <message>
+        <source>This zip is not compressed with deflate.</source>
+        <translation>Ce zip n&apos;est pas compressé avec deflate.</translation>
+    </message>
+    <message>
+        <source>The files in this zip are larger than %1 MiB.</source>
+        <translation>Les fichiers de ce zip dépassent %1 Mio.</translation>
+    </message>
+    <message>
+        <source>This zip has %1 twice.</source>
+        <translation>Ce zip contient deux fois %1.</translation>
+    </message>
+    <message>
+        <source>%2 does not fire if a target of the job %1 disappears from service discovery.</source>
+        <translation>%2 ne se déclenche pas si une cible du job %1 disparaît de la découverte de services.</translation>
+    </message>
+    <message>
+        <source>One missed scrape can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
+        <translation>Une seule collecte manquée peut déclencher %1. Son `for` est de %2, et l&apos;intervalle de collecte est de %3.</translation>
+    </message>
+    <message>
+        <source>A single sample can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
+        <translation>Une seule mesure peut déclencher %1. Son `for` est de %2, et l&apos;intervalle de collecte est de %3.</translation>
+    </message>
+    <message>
+        <source>The job %1 is scraped every %2. One missed scrape leaves a gap, because queries only look back %3.</source>
+        <translation>Le job %1 est collecté toutes les %2. Une collecte manquée laisse un trou, car les requêtes ne remontent que de %3.</translation>
+    </message>
+    <message>
+        <source>The rule file %1 does not exist, so its alerts never fire.</source>
+        <translation>Le fichier de règles %1 n&apos;existe pas : ses alertes ne se déclenchent jamais.</translation>
+    </message>
+    <message>
+        <source>No rule file matches %1, so Prometheus loads no alerts from there.</source>
+        <translation>Aucun fichier de règles ne correspond à %1 : Prometheus n&apos;en charge aucune alerte.</translation>
+    </message>
+    <message>
+        <source>The label %1 of %2 contains the alert&apos;s value. Each new value is a new alert, and replicas send different ones.</source>
+        <translation>Le label %1 de %2 contient la valeur de l&apos;alerte. Chaque nouvelle valeur est une nouvelle alerte, et les réplicas en envoient de différentes.</translation>
+    </message>
+    <message>
+        <source>List the expected targets in static_configs, or add an alert for missing ones: count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</source>
+        <translation>Listez les cibles attendues dans static_configs, ou ajoutez une alerte pour celles qui manquent : count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</translation>
+    </message>
+    <message>
+        <source>Set `for` to at least two scrape intervals. If an alert keeps coming and going, add keep_firing_for.</source>
+        <translation>Réglez `for` sur au moins deux intervalles de collecte. Si une alerte va et vient sans cesse, ajoutez keep_firing_for.</translation>
+    </message>
+    <message>
+        <source>Move the value to an annotation.</source>
+        <translation>Déplacez la valeur dans une annotation.</translation>
+    </message>
+    <message>
+        <source>Write the path relative to prometheus.yml, and check that the file is mounted.</source>
+        <translation>Écrivez le chemin relatif à prometheus.yml, et vérifiez que le fichier est monté.</translation>
+    </message>
+    <message>
+        <source>The image has no fixed release. HA Lab takes it for the newest one.</source>
+        <translation>L&apos;image n&apos;a pas de version fixe. HA Lab suppose la plus récente.</translation>
+    </message>
+    <message>
+        <source>The release is not known.</source>
+        <translation>La version n&apos;est pas connue.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know %1.</source>
+        <translation>HA Lab ne connaît pas %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads the files of %1 as release %2 does.</source>
+        <translation>HA Lab lit les fichiers de %1 comme la version %2.</translation>
+    </message>
+    <message>
+        <source>It is not known where the data is kept.</source>
+        <translation>L&apos;emplacement des données n&apos;est pas connu.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
+        <translation>HA Lab ne vérifie pas si les autres ont les mots de passe et les certificats de ce serveur.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the pods are kept apart and protected from eviction.</source>
+        <translation>On ne sait pas si les pods sont séparés et protégés contre l&apos;éviction.</translation>
+    </message>
+    <message>
+        <source>No other server was taken for its replica, so it was compared with none.</source>
+        <translation>Aucun autre serveur n&apos;a été pris pour son réplica, donc il n&apos;a été comparé à aucun.</translation>
+    </message>
+    <message>
+        <source>It is not known which server answers at %1.</source>
+        <translation>On ne sait pas quel serveur répond à %1.</translation>
+    </message>
+    <message>
+        <source>A rule in alert_relabel_configs is not understood.</source>
+        <translation>Une règle de alert_relabel_configs n&apos;a pas été comprise.</translation>
+    </message>
+    <message>
+        <source>The value of an external label is not known.</source>
+        <translation>La valeur d&apos;un label externe n&apos;est pas connue.</translation>
+    </message>
+    <message>
+        <source>Service discovery or relabelling decides which Alertmanagers get the alerts.</source>
+        <translation>La découverte de services ou le relabeling décide quels Alertmanagers reçoivent les alertes.</translation>
+    </message>
+    <message>
+        <source>Service discovery decides which targets are scraped.</source>
+        <translation>La découverte de services décide quelles cibles sont collectées.</translation>
+    </message>
+    <message>
+        <source>The expression of %1 is not understood.</source>
+        <translation>L&apos;expression de %1 n&apos;a pas été comprise.</translation>
+    </message>
+    <message>
+        <source>The matchers of a route are not understood.</source>
+        <translation>Les matchers d&apos;une route n&apos;ont pas été compris.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as replicas of each other.</source>
+        <translation>%1 ont été vérifiés comme réplicas les uns des autres.</translation>
+    </message>
+    <message>
+        <source>%1 were checked as one cluster.</source>
+        <translation>%1 ont été vérifiés comme un seul cluster.</translation>
+    </message>
+    <message>
+        <source>Rules that could not be applied in full: %1.</source>
+        <translation>Règles qui n&apos;ont pas pu être appliquées entièrement : %1.</translation>
+    </message>
+    <message>
+        <source>Opsgenie is switched off on 5 April 2027. From then on, notifications of the receiver %1 fail.</source>
+        <translation>Opsgenie sera arrêté le 5 avril 2027. À partir de cette date, les notifications du récepteur %1 échoueront.</translation>
+    </message>
+    <message>
+        <source>Microsoft has switched off the webhooks that msteams_configs uses. Notifications of the receiver %1 fail.</source>
+        <translation>Microsoft a arrêté les webhooks qu&apos;utilise msteams_configs. Les notifications du récepteur %1 échouent.</translation>
+    </message>
+    <message>
+        <source>In Jira Service Management, create a Prometheus integration. Then set its key as api_key, and api_url: https://api.atlassian.com/jsm/ops/integration/</source>
+        <translation>Dans Jira Service Management, créez une intégration Prometheus. Indiquez ensuite sa clé dans api_key, et api_url: https://api.atlassian.com/jsm/ops/integration/</translation>
+    </message>
+    <message>
+        <source>In Teams, create a workflow that posts webhook requests to a channel. Then use its address in msteamsv2_configs, which Alertmanager has since 0.28.</source>
+        <translation>Dans Teams, créez un workflow qui publie les requêtes de webhook dans un canal. Indiquez ensuite son adresse dans msteamsv2_configs, disponible depuis Alertmanager 0.28.</translation>
+    </message>
+    <message>
+        <source>Peers on other machines cannot reach %1, because its gossip port %2 is not published. Each side sends every notification.</source>
+        <translation>Les pairs des autres machines ne peuvent pas joindre %1, car son port de gossip %2 n&apos;est pas publié. Chaque côté envoie toutes les notifications.</translation>
+    </message>
+    <message>
+        <source>Publish the port for TCP and UDP: %1:%2 and %3:%4/udp.</source>
+        <translation>Publiez le port en TCP et en UDP : %1:%2 et %3:%4/udp.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 are not connected, so each of them sends every notification.</source>
+        <translation>%1 et %2 ne sont pas connectés, donc chacun envoie toutes les notifications.</translation>
+    </message>
+    <message>
+        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:%1 for each of them.</source>
+        <translation>Donnez à chaque Alertmanager la même liste de pairs, avec un --cluster.peer=NOM:%1 pour chacun.</translation>
+    </message>
+    <message>
+        <source>%1 This NetworkPolicy does not let them reach each other on port %2.</source>
+        <translation>%1 Cette NetworkPolicy les empêche de se joindre sur le port %2.</translation>
+    </message>
+    <message>
+        <source>In the policy, allow port %1 for TCP and UDP between the Alertmanager pods.</source>
+        <translation>Dans la policy, autorisez le port %1 en TCP et en UDP entre les pods Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 %3 finds no peer at %2.</source>
+        <translation>%1 %3 ne trouve aucun pair à l&apos;adresse %2.</translation>
+    </message>
+    <message>
+        <source>%2 cannot find its peer %1, because these files contain no such server.</source>
+        <translation>%2 ne trouve pas son pair %1, car ces fichiers ne contiennent aucun serveur de ce nom.</translation>
+    </message>
+    <message>
+        <source>The gossip port of %1 is open for %2 only. The cluster may look healthy, but notifications arrive twice.</source>
+        <translation>Le port de gossip de %1 n&apos;est ouvert qu&apos;en %2. Le cluster peut sembler sain, mais les notifications arrivent deux fois.</translation>
+    </message>
+    <message>
+        <source>Open port %1 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
+        <translation>Ouvrez le port %1 en TCP et en UDP. Avec --cluster.tls-config, TCP suffit.</translation>
+    </message>
+    <message>
+        <source>Gossip is switched off on %1, so notifications arrive twice.</source>
+        <translation>Le gossip est désactivé sur %1, donc les notifications arrivent deux fois.</translation>
+    </message>
+    <message>
+        <source>Only the last %1 takes effect, because a YAML map can contain each key only once.</source>
+        <translation>Seul le dernier %1 est pris en compte, car une table YAML ne peut contenir chaque clé qu&apos;une fois.</translation>
+    </message>
+    <message>
+        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:9094 for each of them.</source>
+        <translation>Donnez à chaque Alertmanager la même liste de pairs, avec un --cluster.peer=NOM:9094 pour chacun.</translation>
+    </message>
+    <message>
+        <source>Open port 9094 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
+        <translation>Ouvrez le port 9094 en TCP et en UDP. Avec --cluster.tls-config, TCP suffit.</translation>
+    </message>
+    <message>
+        <source>Remove the empty --cluster.listen-address.</source>
+        <translation>Supprimez l&apos;option --cluster.listen-address vide.</translation>
+    </message>
+    <message>
+        <source>Use the chart&apos;s own setting for replicas or peers, or a setting that takes a list.</source>
+        <translation>Utilisez le réglage du chart pour les réplicas ou les pairs, ou un réglage qui accepte une liste.</translation>
+    </message>
+    <message>
+        <source>Add the name to /etc/hosts, or use the IP address. In Kubernetes, use a headless Service with publishNotReadyAddresses.</source>
+        <translation>Ajoutez le nom à /etc/hosts, ou utilisez l&apos;adresse IP. Dans Kubernetes, utilisez un Service headless avec publishNotReadyAddresses.</translation>
+    </message>
+    <message>
+        <source>There is no heartbeat alert. If the whole monitoring fails, nobody is notified.</source>
+        <translation>Il n&apos;y a pas d&apos;alerte de battement de cœur. Si toute la supervision tombe, personne n&apos;est prévenu.</translation>
+    </message>
+    <message>
+        <source>The heartbeat alert %1 goes to the receiver %2, which notifies nobody.</source>
+        <translation>L&apos;alerte de battement de cœur %1 va au destinataire %2, qui ne prévient personne.</translation>
+    </message>
+    <message>
+        <source>The heartbeat alert %1 is only sent every %2. A failure would be noticed just as late.</source>
+        <translation>L&apos;alerte de battement de cœur %1 n&apos;est envoyée que toutes les %2. Une panne serait remarquée tout aussi tard.</translation>
+    </message>
+    <message>
+        <source>Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns you when the notifications stop.</source>
+        <translation>Ajoutez une alerte nommée Watchdog avec expr: vector(1). Envoyez-la à un service externe qui vous prévient quand les notifications s&apos;arrêtent.</translation>
+    </message>
+    <message>
+        <source>Give the heartbeat alert its own route to a heartbeat service, with repeat_interval: 5m.</source>
+        <translation>Donnez à cette alerte sa propre route vers un service de battement de cœur, avec repeat_interval: 5m.</translation>
+    </message>
+    <message>
+        <source>In a Swarm, let a shell find the address: set entrypoint: [/bin/sh, -c], and add --cluster.advertise-address=$$(hostname -i):%1 to the command.</source>
+        <translation>Dans un Swarm, laissez un shell trouver l&apos;adresse : mettez entrypoint: [/bin/sh, -c], et ajoutez à la commande --cluster.advertise-address=$$(hostname -i):%1.</translation>
+    </message>
+    <message>
+        <source>Add --cluster.advertise-address=ADDRESS:%1, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
+        <translation>Ajoutez --cluster.advertise-address=ADRESSE:%1, avec une adresse que les pairs peuvent joindre. Dans Kubernetes, utilisez $(POD_IP).</translation>
+    </message>
+    <message>
+        <source>%1 does not advertise an address that its peers can use, so they lose contact with it.</source>
+        <translation>%1 n&apos;annonce pas d&apos;adresse où ses pairs peuvent le joindre, donc ils perdent le contact.</translation>
+    </message>
+    <message>
+        <source>%1 is a host name, but Alertmanager needs an IP address here. It will not start.</source>
+        <translation>%1 est un nom d&apos;hôte, mais Alertmanager a besoin ici d&apos;une adresse IP. Il ne démarrera pas.</translation>
+    </message>
+    <message>
+        <source>This is not the address of a machine.</source>
+        <translation>Ce n&apos;est pas l&apos;adresse d&apos;une machine.</translation>
+    </message>
+    <message>
+        <source>Each machine finds only itself there.</source>
+        <translation>Chaque machine n&apos;y trouve qu&apos;elle-même.</translation>
+    </message>
+    <message>
+        <source>This is its web port. It gossips on port %1.</source>
+        <translation>C&apos;est son port web. Le gossip passe par le port %1.</translation>
+    </message>
+    <message>
+        <source>It gossips on port %1.</source>
+        <translation>Le gossip passe par le port %1.</translation>
+    </message>
+    <message>
+        <source>%1 advertises %2, which only peers on the same computer can reach.</source>
+        <translation>%1 annonce %2, que seuls les pairs du même ordinateur peuvent joindre.</translation>
+    </message>
+    <message>
+        <source>%1 advertises %2 to its peers, but they cannot reach it there. %3</source>
+        <translation>%1 annonce %2 à ses pairs, mais ils ne peuvent pas l&apos;y joindre. %3</translation>
+    </message>
+    <message>
+        <source>This cluster tries to reconnect to lost pods for six hours, and another pod may get their IP address.</source>
+        <translation>Ce cluster tente de joindre les pods perdus pendant six heures, et un autre pod peut recevoir leur adresse IP.</translation>
+    </message>
+    <message>
+        <source>This cluster has no label that keeps others out.</source>
+        <translation>Ce cluster n&apos;a pas de label qui tienne les autres à l&apos;écart.</translation>
+    </message>
+    <message>
+        <source>Another team&apos;s Alertmanager may join this cluster by accident. %1</source>
+        <translation>L&apos;Alertmanager d&apos;une autre équipe peut rejoindre ce cluster par accident. %1</translation>
+    </message>
+    <message>
+        <source>Add --cluster.reconnect-timeout=5m.</source>
+        <translation>Ajoutez --cluster.reconnect-timeout=5m.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different cluster labels, so they ignore each other and notifications arrive twice.</source>
+        <translation>%1 et %2 ont des labels de cluster différents : ils s&apos;ignorent, et les notifications arrivent deux fois.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same peer name %3, so they do not connect and notifications arrive twice.</source>
+        <translation>%1 et %2 ont le même nom de pair %3 : ils ne se connectent pas, et les notifications arrivent deux fois.</translation>
+    </message>
+    <message>
+        <source>Add --cluster.advertise-address=ADDRESS:9094, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
+        <translation>Ajoutez --cluster.advertise-address=ADRESSE:9094, avec une adresse que les pairs peuvent joindre. Dans Kubernetes, utilisez $(POD_IP).</translation>
+    </message>
+    <message>
+        <source>Use the IP address.</source>
+        <translation>Utilisez l&apos;adresse IP.</translation>
+    </message>
+    <message>
+        <source>Advertise the IP address of the machine or pod, and the port of --cluster.listen-address. The default is 9094.</source>
+        <translation>Annoncez l&apos;adresse IP de la machine ou du pod, et le port de --cluster.listen-address. Par défaut, c&apos;est 9094.</translation>
+    </message>
+    <message>
+        <source>Add --cluster.label=NAMESPACE/NAME and --cluster.reconnect-timeout=5m.</source>
+        <translation>Ajoutez --cluster.label=NAMESPACE/NOM et --cluster.reconnect-timeout=5m.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers of the cluster the same --cluster.label, and change it on all of them at once.</source>
+        <translation>Donnez à tous les Alertmanagers du cluster le même --cluster.label, et changez-le partout en même temps.</translation>
+    </message>
+    <message>
+        <source>Use the name of the pod or machine, or remove --cluster.peer-name.</source>
+        <translation>Utilisez le nom du pod ou de la machine, ou supprimez --cluster.peer-name.</translation>
+    </message>
+    <message>
+        <source>This is not certain: %1</source>
+        <translation>Ce n&apos;est pas certain : %1</translation>
+    </message>
+    <message>
+        <source>%1 is %2 on %3 but %4 on %5. The time of a notification depends on which of them sends it.</source>
+        <translation>%1 vaut %2 sur %3, mais %4 sur %5. L&apos;heure d&apos;une notification dépend de celui des deux qui l&apos;envoie.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have different routes or receivers, so both send the same notifications.</source>
+        <translation>%1 et %2 ont des routes ou des destinataires différents, donc tous deux envoient les mêmes notifications.</translation>
+    </message>
+    <message>
+        <source>The repeat_interval is %1, but the notification repeats after %2. Alertmanager only remembers it that long.</source>
+        <translation>Le repeat_interval est de %1, mais la notification se répète après %2. Alertmanager ne s&apos;en souvient pas plus longtemps.</translation>
+    </message>
+    <message>
+        <source>A receiver that takes longer than %1 to answer gets the notification twice.</source>
+        <translation>Un destinataire qui met plus de %1 à répondre reçoit la notification deux fois.</translation>
+    </message>
+    <message>
+        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive in the wrong order.</source>
+        <translation>Le dernier de %1 Alertmanagers attend %2, mais group_interval est de %3. Les notifications peuvent arriver dans le mauvais ordre.</translation>
+    </message>
+    <message>
+        <source>Use the same file for all Alertmanagers, and reload all of them after a change. This query detects differences: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</source>
+        <translation>Utilisez le même fichier pour tous les Alertmanagers, et rechargez-les tous après un changement. Cette requête détecte les différences : count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</translation>
+    </message>
+    <message>
+        <source>Use a shorter repeat_interval or a longer --data.retention.</source>
+        <translation>Utilisez un repeat_interval plus court ou un --data.retention plus long.</translation>
+    </message>
+    <message>
+        <source>Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should accept duplicates: if one fails for longer, every Alertmanager notifies it.</source>
+        <translation>Gardez --cluster.peer-timeout à 15s, ou augmentez-le pour les destinataires lents. Un destinataire doit accepter les doublons : s&apos;il reste en panne plus longtemps, chaque Alertmanager le notifie.</translation>
+    </message>
+    <message>
+        <source>Use a longer group_interval.</source>
+        <translation>Utilisez un group_interval plus long.</translation>
+    </message>
+    <message>
+        <source>The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire.</source>
+        <translation>L&apos;alerte %1 existe sur %2, mais pas sur %4. Si %3 tombe, elle ne peut pas se déclencher.</translation>
+    </message>
+    <message>
+        <source>The alert %1 is different on %2 and %3. It may fire on only one of them.</source>
+        <translation>L&apos;alerte %1 est différente sur %2 et %3. Elle peut ne se déclencher que sur l&apos;un des deux.</translation>
+    </message>
+    <message>
+        <source>%1 have different scrape or evaluation intervals. Alerts may fire at different times.</source>
+        <translation>%1 ont des intervalles de collecte ou d&apos;évaluation différents. Les alertes peuvent se déclencher à des moments différents.</translation>
+    </message>
+    <message>
+        <source>%1 have different recording rules. Alerts that use them may fire on only one server.</source>
+        <translation>%1 ont des règles d&apos;enregistrement différentes. Les alertes qui s&apos;en servent peuvent ne se déclencher que sur un serveur.</translation>
+    </message>
+    <message>
+        <source>%1 differ in the scrape job %2. Some alerts may fire on only one server.</source>
+        <translation>%1 diffèrent par le job de collecte %2. Certaines alertes peuvent ne se déclencher que sur un serveur.</translation>
+    </message>
+    <message>
+        <source>%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it.</source>
+        <translation>%1 écarte l&apos;alerte %2 par alert_relabel_configs. Si %3 tombe, personne n&apos;en est notifié.</translation>
+    </message>
+    <message>
+        <source>No other server scrapes %1, so nobody would notice a failure there.</source>
+        <translation>Aucun autre serveur ne collecte %1, donc personne n&apos;y remarquerait une panne.</translation>
+    </message>
+    <message>
+        <source>If %1 stops, no alert fires.</source>
+        <translation>Si %1 s&apos;arrête, aucune alerte ne se déclenche.</translation>
+    </message>
+    <message>
+        <source>If one of %1 stops, no alert fires.</source>
+        <translation>Si l&apos;un de %1 s&apos;arrête, aucune alerte ne se déclenche.</translation>
+    </message>
+    <message>
+        <source>Use the same configuration and rule files on all of them.</source>
+        <translation>Utilisez partout les mêmes fichiers de configuration et de règles.</translation>
+    </message>
+    <message>
+        <source>Add all servers as targets to every Prometheus, with an alert on up == 0.</source>
+        <translation>Ajoutez tous les serveurs comme cibles à chaque Prometheus, avec une alerte sur up == 0.</translation>
+    </message>
+    <message>
+        <source>Add an alert on up == 0 for the job that scrapes these servers.</source>
+        <translation>Ajoutez une alerte sur up == 0 pour le job qui collecte ces serveurs.</translation>
+    </message>
+    <message>
+        <source>both %1</source>
+        <translation>les deux %1</translation>
+    </message>
+    <message>
+        <source>all %1</source>
+        <translation>tous les %1</translation>
+    </message>
+    <message>
+        <source>%1 run on the machine “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 tournent sur la machine « %2 ». Si elle tombe en panne, vous les perdez tous à la fois.</translation>
+    </message>
+    <message>
+        <source>%1 run on this machine. If it fails, you lose all of them at once.</source>
+        <translation>%1 tournent sur cette machine. Si elle tombe, vous les perdez tous à la fois.</translation>
+    </message>
+    <message>
+        <source>%1 run in the zone “%2”. If it fails, you lose all of them at once.</source>
+        <translation>%1 tournent dans la zone « %2 ». Si elle tombe en panne, vous les perdez tous à la fois.</translation>
+    </message>
+    <message>
+        <source>The two %1 pods</source>
+        <translation>Les deux pods %1</translation>
+    </message>
+    <message>
+        <source>The %1 pods</source>
+        <translation>Les pods %1</translation>
+    </message>
+    <message>
+        <source>%1 may run on the same node, because separate nodes are preferred but not required.</source>
+        <translation>%1 peuvent tourner sur le même nœud, car des nœuds séparés sont préférés, mais pas exigés.</translation>
+    </message>
+    <message>
+        <source>%1 may run on the same node and fail together.</source>
+        <translation>%1 peuvent tourner sur le même nœud et tomber ensemble.</translation>
+    </message>
+    <message>
+        <source>There is only one Prometheus. When it is down, nothing is scraped and no alert fires.</source>
+        <translation>Il n&apos;y a qu&apos;un seul Prometheus. S&apos;il s&apos;arrête, rien n&apos;est collecté et aucune alerte ne se déclenche.</translation>
+    </message>
+    <message>
+        <source>There is only one Alertmanager. When it is down, nobody is notified.</source>
+        <translation>Il n&apos;y a qu&apos;un seul Alertmanager. S&apos;il s&apos;arrête, personne n&apos;est prévenu.</translation>
+    </message>
+    <message>
+        <source>Draining nodes may stop all %1 pods at the same time.</source>
+        <translation>Le drainage des nœuds peut arrêter tous les pods %1 en même temps.</translation>
+    </message>
+    <message>
+        <source>No %1 pod can be evicted, even if all are ready. A drain of their nodes never ends.</source>
+        <translation>Aucun pod %1 ne peut être évincé, même si tous sont prêts. Le drainage de leurs nœuds ne finit jamais.</translation>
+    </message>
+    <message>
+        <source>Kubernetes refuses this PodDisruptionBudget (%1).</source>
+        <translation>Kubernetes refuse ce PodDisruptionBudget (%1).</translation>
+    </message>
+    <message>
+        <source>The placement rules leave no node for %1 of the %2 pods.</source>
+        <translation>Les règles de placement ne laissent aucun nœud pour %1 des pods %2.</translation>
+    </message>
+    <message>
+        <source>Each refresh may query a different Prometheus, so graphs change slightly.</source>
+        <translation>Chaque actualisation peut interroger un autre Prometheus, donc les graphiques changent un peu.</translation>
+    </message>
+    <message>
+        <source>Run one of each on two machines. `halab export` can write this setup for compose and Debian.</source>
+        <translation>Faites-en tourner un de chaque sur deux machines. `halab export` peut écrire cela pour compose et Debian.</translation>
+    </message>
+    <message>
+        <source>Run at least one of each in another zone.</source>
+        <translation>Faites tourner au moins un serveur de chaque type dans une autre zone.</translation>
+    </message>
+    <message>
+        <source>Require separate nodes: in podAntiAffinity, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname. In the chart, set podAntiAffinity: hard.</source>
+        <translation>Exigez des nœuds séparés : dans podAntiAffinity, utilisez requiredDuringSchedulingIgnoredDuringExecution avec topologyKey: kubernetes.io/hostname. Dans le chart, mettez podAntiAffinity: hard.</translation>
+    </message>
+    <message>
+        <source>Run two Prometheus servers, and two or three Alertmanagers.</source>
+        <translation>Faites tourner deux serveurs Prometheus et deux ou trois Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>Add a PodDisruptionBudget with maxUnavailable: 1. In the chart, only set podDisruptionBudget.enabled: true.</source>
+        <translation>Ajoutez un PodDisruptionBudget avec maxUnavailable: 1. Dans le chart, podDisruptionBudget.enabled: true suffit.</translation>
+    </message>
+    <message>
+        <source>Use exactly one budget for these pods, and let it allow one of them to be unavailable.</source>
+        <translation>Utilisez un seul budget pour ces pods, et autorisez-y l’indisponibilité de l’un d’eux.</translation>
+    </message>
+    <message>
+        <source>Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove the default with minAvailable: null.</source>
+        <translation>Indiquez soit minAvailable, soit maxUnavailable, en nombre ou en pourcentage. Dans le chart, minAvailable: null retire la valeur par défaut.</translation>
+    </message>
+    <message>
+        <source>Allow a node or zone for each pod in nodeSelector or nodeAffinity.</source>
+        <translation>Autorisez un nœud ou une zone pour chaque pod dans nodeSelector ou nodeAffinity.</translation>
+    </message>
+    <message>
+        <source>Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query.</source>
+        <translation>Mettez sessionAffinity: ClientIP, envoyez toutes les requêtes à un serveur préféré, ou utilisez Thanos Query.</translation>
+    </message>
+    <message>
+        <source>Notifications still go to the lab&apos;s webhook, which does not exist here.</source>
+        <translation>Les notifications vont encore au webhook du lab, qui n&apos;existe pas ici.</translation>
+    </message>
+    <message>
+        <source>The receiver %1 has no integrations, so nobody is notified of these alerts.</source>
+        <translation>Le destinataire %1 n&apos;a pas d&apos;intégrations, donc personne n&apos;est prévenu de ces alertes.</translation>
+    </message>
+    <message>
+        <source>Configure your own receiver, for example e-mail, chat or an on-call service.</source>
+        <translation>Configurez votre propre destinataire, par exemple un e-mail, un chat ou un service d&apos;astreinte.</translation>
+    </message>
+    <message>
+        <source>Add an integration to the receiver. If nobody should be notified, add the comment &quot;# halab: allow nobody-is-told&quot;.</source>
+        <translation>Ajoutez une intégration au destinataire. Si personne ne doit être prévenu, ajoutez le commentaire &quot;# halab: allow nobody-is-told&quot;.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 refuses the flag %3. %4</source>
+        <translation>%1 ne démarre pas, car %2 refuse l&apos;option %3. %4</translation>
+    </message>
+    <message>
+        <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
+        <translation>Cela ressemble à une valeur à remplacer. Si rien ne la remplace, %1 la refuse : %2</translation>
+    </message>
+    <message>
+        <source>Check the file after it is filled in. For a secret, use the key that ends in _file.</source>
+        <translation>Vérifiez le fichier une fois rempli. Pour un secret, utilisez la clé qui se termine par _file.</translation>
+    </message>
+    <message>
+        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
+        <translation>%1 %2, la version la plus récente que HA Lab connaît, refuse ceci : %3</translation>
+    </message>
+    <message>
+        <source>Check the spelling. A later release may accept it.</source>
+        <translation>Vérifiez l&apos;orthographe. Une version ultérieure l&apos;accepte peut-être.</translation>
+    </message>
+    <message>
+        <source>Unless a script or further values change this file, %1 refuses it: %2</source>
+        <translation>Si aucun script ni aucune autre valeur ne modifie ce fichier, %1 le refuse : %2</translation>
+    </message>
+    <message>
+        <source>%1 gets none of the rules of this resource, because %2 refuses them: %3</source>
+        <translation>%1 ne reçoit aucune règle de cette ressource, car %2 les refuse : %3</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 refuses its configuration: %3</source>
+        <translation>%1 ne démarre pas, car %2 refuse sa configuration : %3</translation>
+    </message>
+    <message>
+        <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
+        <translation>Ajoutez un destinataire avec name: &quot;null&quot;. Helm remplace la liste des destinataires du chart, mais garde sa route pour Watchdog.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 refuses the key %3. %4</source>
+        <translation>%1 ne démarre pas, car %2 refuse la clé %3. %4</translation>
+    </message>
+    <message>
+        <source>It was added in %1.</source>
+        <translation>Ajout dans la version %1.</translation>
+    </message>
+    <message>
+        <source>%1 does not start, because %2 no longer supports api_version: v1.</source>
+        <translation>%1 ne démarre pas, car %2 ne prend plus en charge api_version: v1.</translation>
+    </message>
+    <message>
+        <source>%1 refuses every alert of %2, because %3 has no API %4.</source>
+        <translation>%1 refuse toutes les alertes de %2, car %3 n&apos;a pas d&apos;API %4.</translation>
+    </message>
+    <message>
+        <source>Remove the flag, or run a release that knows it.</source>
+        <translation>Supprimez l&apos;option, ou utilisez une version qui la connaît.</translation>
+    </message>
+    <message>
+        <source>Correct the key, or remove it.</source>
+        <translation>Corrigez la clé, ou supprimez-la.</translation>
+    </message>
+    <message>
+        <source>Correct the file. promtool check config and amtool check-config report the same.</source>
+        <translation>Corrigez le fichier. promtool check config et amtool check-config signalent la même chose.</translation>
+    </message>
+    <message>
+        <source>Remove api_version from prometheus.yml. If Alertmanager is older than 0.16, update it.</source>
+        <translation>Supprimez api_version de prometheus.yml. Si Alertmanager est antérieur à 0.16, mettez-le à jour.</translation>
+    </message>
+    <message>
+        <source>Flags begin with two dashes.</source>
+        <translation>Les options commencent par deux tirets.</translation>
+    </message>
+    <message>
+        <source>This is a flag of %1.</source>
+        <translation>C&apos;est une option de %1.</translation>
+    </message>
+    <message>
+        <source>There is no such flag.</source>
+        <translation>Cette option n&apos;existe pas.</translation>
+    </message>
+    <message>
+        <source>It was removed in %1.</source>
+        <translation>Suppression dans la version %1.</translation>
+    </message>
+    <message>
+        <source>Use %1.</source>
+        <translation>Utilisez %1.</translation>
+    </message>
+    <message>
+        <source>The alerts of %1 and %2 differ in the label %3, so Alertmanager keeps both. Whether they share a notification depends on group_by.</source>
+        <translation>Les alertes de %1 et %2 diffèrent par le label %3, donc Alertmanager garde les deux. Selon group_by, elles partagent ou non une notification.</translation>
+    </message>
+    <message>
+        <source>Remove the label from alerts. Below alerting, add alert_relabel_configs: [{regex: %1, action: labeldrop}].</source>
+        <translation>Retirez le label des alertes. Sous alerting, ajoutez alert_relabel_configs: [{regex: %1, action: labeldrop}].</translation>
+    </message>
+    <message>
+        <source>Their samples are stored together and collide.</source>
+        <translation>Leurs mesures sont stockées ensemble et se mélangent.</translation>
+    </message>
+    <message>
+        <source>Their samples will collide if you ever store them together.</source>
+        <translation>Leurs mesures se mélangeront si vous les stockez un jour ensemble.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same external labels. %3</source>
+        <translation>%1 et %2 ont les mêmes labels externes. %3</translation>
+    </message>
+    <message>
+        <source>The variable %1 is not set for %2, so its label %3 is empty.</source>
+        <translation>La variable %1 n&apos;est pas définie pour %2, donc son label %3 est vide.</translation>
+    </message>
+    <message>
+        <source>Set %1 to a different value on each server: in `environment` of the compose file, in `env` of the pod, or in /etc/default/prometheus.</source>
+        <translation>Donnez à %1 une valeur différente sur chaque serveur : dans `environment` du fichier compose, dans `env` du pod, ou dans /etc/default/prometheus.</translation>
+    </message>
+    <message>
+        <source>%1 runs a version that does not expand the variable %2. Every server gets the text %3 as its label.</source>
+        <translation>%1 tourne dans une version qui ne remplace pas la variable %2. Chaque serveur reçoit le texte %3 comme label.</translation>
+    </message>
+    <message>
+        <source>Remove the label from alerts: add a rule with action: labeldrop to alerting.alert_relabel_configs.</source>
+        <translation>Retirez le label des alertes : ajoutez une règle avec action: labeldrop à alerting.alert_relabel_configs.</translation>
+    </message>
+    <message>
+        <source>Give each server its own value of an external label such as replica. Remove this label from alerts with action: labeldrop.</source>
+        <translation>Donnez à chaque serveur sa propre valeur d&apos;un label externe comme replica. Retirez ce label des alertes avec action: labeldrop.</translation>
+    </message>
+    <message>
+        <source>Set the variable to a different value on each server.</source>
+        <translation>Donnez à la variable une valeur différente sur chaque serveur.</translation>
+    </message>
+    <message>
+        <source>Start Prometheus with --enable-feature=expand-external-labels, or use 3.x, which always expands variables.</source>
+        <translation>Démarrez Prometheus avec --enable-feature=expand-external-labels, ou utilisez 3.x, qui remplace toujours les variables.</translation>
+    </message>
+    <message>
+        <source>%1 scrapes %2 at %3, but its metrics are at %4. The target is always down.</source>
+        <translation>%1 collecte %2 à %3, mais ses métriques sont à %4. La cible est toujours down.</translation>
+    </message>
+    <message>
+        <source>Give the job metrics_path: %1.</source>
+        <translation>Ajoutez metrics_path: %1 au job.</translation>
+    </message>
+    <message>
+        <source>Set metrics_path of the job to the path of the server, followed by /metrics.</source>
+        <translation>Réglez metrics_path du job sur le chemin du serveur, suivi de /metrics.</translation>
+    </message>
+    <message>
+        <source> and </source>
+        <translation> et </translation>
+    </message>
+    <message>
+        <source>Prometheus servers</source>
+        <translation>serveurs Prometheus</translation>
+    </message>
+    <message>
+        <source>%1 and %2 use the same data folder. They damage each other&apos;s data, or one does not start.</source>
+        <translation>%1 et %2 utilisent le même dossier de données. Ils abîment leurs données, ou l&apos;un d&apos;eux ne démarre pas.</translation>
+    </message>
+    <message>
+        <source>its samples</source>
+        <translation>ses mesures</translation>
+    </message>
+    <message>
+        <source>its silences and notification log</source>
+        <translation>ses silences et son journal des notifications</translation>
+    </message>
+    <message>
+        <source>%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.</source>
+        <translation>%1 conserve %2 dans un volume sans nom. Après `docker compose down`, il démarre sans ces données.</translation>
+    </message>
+    <message>
+        <source>%1 keeps %2 in its container. They are lost when the container is replaced.</source>
+        <translation>%1 garde %2 dans son conteneur. Tout est perdu quand le conteneur est remplacé.</translation>
+    </message>
+    <message>
+        <source>%1 may keep reading the old %2 after an edit, because the file is mounted on its own.</source>
+        <translation>%1 peut continuer à lire l&apos;ancien %2 après une modification, car le fichier est monté seul.</translation>
+    </message>
+    <message>
+        <source>%1 stores its samples on a network file system, which can damage them.</source>
+        <translation>%1 stocke ses mesures sur un système de fichiers réseau, ce qui peut les abîmer.</translation>
+    </message>
+    <message>
+        <source>This %1 restarts a Prometheus that is not ready about %2 after its start. If replaying the write-ahead log takes longer, it never comes back.</source>
+        <translation>Cette %1 redémarre un Prometheus qui n&apos;est pas prêt environ %2 après son démarrage. Si la relecture du journal d&apos;écriture (WAL) dure plus longtemps, il ne revient jamais.</translation>
+    </message>
+    <message>
+        <source>Give each server its own volume. In Kubernetes, use volumeClaimTemplates.</source>
+        <translation>Donnez à chaque serveur son propre volume. Dans Kubernetes, utilisez volumeClaimTemplates.</translation>
+    </message>
+    <message>
+        <source>Store the data on a volume. With prometheus-operator, set storage in the resource.</source>
+        <translation>Stockez les données sur un volume. Avec prometheus-operator, définissez storage dans la ressource.</translation>
+    </message>
+    <message>
+        <source>Mount the folder that contains the file.</source>
+        <translation>Montez le dossier qui contient le fichier.</translation>
+    </message>
+    <message>
+        <source>Use a block device or a local disk.</source>
+        <translation>Utilisez un périphérique bloc ou un disque local.</translation>
+    </message>
+    <message>
+        <source>Let the livenessProbe ask /-/healthy, and give a startupProbe 15 minutes or more. With the operator, set maximumStartupDurationSeconds.</source>
+        <translation>Faites interroger /-/healthy à la livenessProbe, et donnez 15 minutes ou plus à une startupProbe. Avec l&apos;opérateur, réglez maximumStartupDurationSeconds.</translation>
+    </message>
+    <message>
+        <source>%1 has no namespace label, so this route never matches it.</source>
+        <translation>%1 n&apos;a pas de label namespace, donc cette route ne lui correspond jamais.</translation>
+    </message>
+    <message>
+        <source>An alert</source>
+        <translation>Une alerte</translation>
+    </message>
+    <message>
+        <source>The chart ignores %1 here and uses its default values.</source>
+        <translation>Le chart ignore %1 ici et utilise ses valeurs par défaut.</translation>
+    </message>
+    <message>
+        <source>port </source>
+        <translation>le port </translation>
+    </message>
+    <message>
+        <source>stop %1</source>
+        <translation>arrêter %1</translation>
+    </message>
+    <message>
+        <source>delete the samples of %1</source>
+        <translation>supprimer les mesures de %1</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach %1 can %2.</source>
+        <translation>Toute personne qui peut joindre %1 peut %2.</translation>
+    </message>
+    <message>
+        <source>Set alertmanagerConfigMatcherStrategy.type: None, or provide the configuration as a Secret.</source>
+        <translation>Mettez alertmanagerConfigMatcherStrategy.type: None, ou fournissez la configuration dans un Secret.</translation>
+    </message>
+    <message>
+        <source>Put these values below alertmanager.config, alertmanager.alertmanagerSpec or prometheus.prometheusSpec.</source>
+        <translation>Placez ces valeurs sous alertmanager.config, alertmanager.alertmanagerSpec ou prometheus.prometheusSpec.</translation>
+    </message>
+    <message>
+        <source>Remove the flag, and reload Prometheus with SIGHUP.</source>
+        <translation>Supprimez l&apos;option, et rechargez Prometheus avec SIGHUP.</translation>
+    </message>
+    <message>
+        <source>%1 sends each alert to only one Alertmanager. The others miss it, so notifications may be wrong or arrive twice.</source>
+        <translation>%1 n&apos;envoie chaque alerte qu&apos;à un seul Alertmanager. Les autres ne la reçoivent pas : des notifications peuvent être fausses ou arriver deux fois.</translation>
+    </message>
+    <message>
+        <source>%1 has alerting rules, but sends its alerts to no Alertmanager.</source>
+        <translation>%1 a des règles d&apos;alerte, mais n&apos;envoie ses alertes à aucun Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify anyone.</source>
+        <translation>%1 n&apos;envoie pas d&apos;alertes à %2. Si les autres Alertmanagers tombent, %3 ne peut prévenir personne.</translation>
+    </message>
+    <message>
+        <source>%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The web port is %2.</source>
+        <translation>%1 est le port de gossip habituel, et le gossip est désactivé. Les alertes envoyées là sont perdues. Le port web est %2.</translation>
+    </message>
+    <message>
+        <source>%1 is a gossip port, so alerts sent there are lost. The web port is %2.</source>
+        <translation>%1 est un port de gossip, donc les alertes envoyées là sont perdues. Le port web est %2.</translation>
+    </message>
+    <message>
+        <source>%1 expects alerts below %2, but %3 sends them to %4. They are lost.</source>
+        <translation>%1 attend les alertes sous %2, mais %3 les envoie à %4. Elles sont perdues.</translation>
+    </message>
+    <message>
+        <source>Remove path_prefix from prometheus.yml, or start %1 with --web.route-prefix=%2.</source>
+        <translation>Supprimez path_prefix de prometheus.yml, ou démarrez %1 avec --web.route-prefix=%2.</translation>
+    </message>
+    <message>
+        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
+        <translation>%1 n&apos;écoute pas sur %2, donc les alertes envoyées là sont perdues.</translation>
+    </message>
+    <message>
+        <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
+        <translation>%1 envoie les alertes en HTTPS, mais %2 n&apos;a pas de TLS. Elles sont perdues.</translation>
+    </message>
+    <message>
+        <source>Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.</source>
+        <translation>Comparez scheme et la cible avec --web.listen-address et --web.config.file de l&apos;Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent there are lost.</source>
+        <translation>%1 désigne le conteneur de %2 lui-même, où aucun Alertmanager ne tourne. Les alertes envoyées là sont perdues.</translation>
+    </message>
+    <message>
+        <source>These files contain no server for %1. If it does not exist, alerts sent there are lost.</source>
+        <translation>Ces fichiers ne contiennent aucun serveur pour %1. S&apos;il n&apos;existe pas, les alertes envoyées là sont perdues.</translation>
+    </message>
+    <message>
+        <source>List every Alertmanager by its own name. Or use dns_sd_configs with type: A, and a headless Service or, in a Swarm, tasks.NAME.</source>
+        <translation>Listez chaque Alertmanager par son propre nom. Ou utilisez dns_sd_configs avec type: A et un Service headless ou, dans un Swarm, tasks.NOM.</translation>
+    </message>
+    <message>
+        <source>List every Alertmanager below alerting in every prometheus.yml.</source>
+        <translation>Listez chaque Alertmanager sous alerting dans chaque prometheus.yml.</translation>
+    </message>
+    <message>
+        <source>Use the web port. It is 9093 by default.</source>
+        <translation>Utilisez le port web. Par défaut, c&apos;est 9093.</translation>
+    </message>
+    <message>
+        <source>Set path_prefix below alertmanagers in prometheus.yml, or start Alertmanager with --web.route-prefix=/.</source>
+        <translation>Définissez path_prefix sous alertmanagers dans prometheus.yml, ou démarrez Alertmanager avec --web.route-prefix=/.</translation>
+    </message>
+    <message>
+        <source>Use the name and web port of an Alertmanager.</source>
+        <translation>Utilisez le nom et le port web d&apos;un Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Concluded from its log: it sent nothing, and a peer had told it of a notification.</source>
+        <translation>Déduit de son journal : il n’a rien envoyé, et un pair lui avait signalé une notification.</translation>
+    </message>
+    <message>
+        <source>Concluded from its log: it sent nothing.</source>
+        <translation>Déduit de son journal : il n’a rien envoyé.</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Démarrer</translation>
+    </message>
+    <message>
+        <source>Starts the node with the data on its disk.</source>
+        <translation>Démarre le nœud avec les données de son disque.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Arrêter</translation>
+    </message>
+    <message>
+        <source>Shuts the node down: it leaves its cluster and saves its data.</source>
+        <translation>Arrête le nœud : il quitte son cluster et enregistre ses données.</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Reprendre</translation>
+    </message>
+    <message>
+        <source>Lets the node continue where it was paused.</source>
+        <translation>Laisse le nœud continuer là où il a été suspendu.</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Suspendre</translation>
+    </message>
+    <message>
+        <source>Freezes the node. Its connections stay open.</source>
+        <translation>Fige le nœud. Ses connexions restent ouvertes.</translation>
+    </message>
+    <message>
+        <source>Kill</source>
+        <translation>Tuer</translation>
+    </message>
+    <message>
+        <source>Ends the node at once, like a crash. It loses what it has not saved.</source>
+        <translation>Termine le nœud aussitôt, comme un plantage. Il perd ce qu&apos;il n&apos;a pas enregistré.</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Redémarrer</translation>
+    </message>
+    <message>
+        <source>Stops the node and starts it again.</source>
+        <translation>Arrête le nœud et le redémarre.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Recharger</translation>
+    </message>
+    <message>
+        <source>Loads the configuration again. If it has errors, the node keeps the old one.</source>
+        <translation>Recharge la configuration. Si elle a des erreurs, le nœud garde l&apos;ancienne.</translation>
+    </message>
+    <message>
+        <source>Wipe disk</source>
+        <translation>Effacer le disque</translation>
+    </message>
+    <message>
+        <source>Deletes everything that the node has stored.</source>
+        <translation>Supprime tout ce que le nœud a enregistré.</translation>
+    </message>
+    <message>
+        <source>Restart with a new address</source>
+        <translation>Redémarrer avec une nouvelle adresse</translation>
+    </message>
+    <message>
+        <source>Restarts the node at another address. Its names follow, but addresses in files and flags do not.</source>
+        <translation>Redémarre le nœud à une autre adresse. Ses noms suivent, mais pas les adresses écrites dans les fichiers et les options.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a new address</source>
+        <translation>redémarré {target} avec une nouvelle adresse</translation>
+    </message>
+    <message>
+        <source>Restart slowly</source>
+        <translation>Redémarrer lentement</translation>
+    </message>
+    <message>
+        <source>Restarts the node. It refuses all connections until its start is over.</source>
+        <translation>Redémarre le nœud. Il refuse toutes les connexions jusqu&apos;à la fin de son démarrage.</translation>
+    </message>
+    <message>
+        <source>restarted {target} with a start that takes {value}</source>
+        <translation>redémarré {target} avec un démarrage qui dure {value}</translation>
+    </message>
+    <message>
+        <source>The start takes</source>
+        <translation>Le démarrage dure</translation>
+    </message>
+    <message>
+        <source>Answer slowly</source>
+        <translation>Répondre lentement</translation>
+    </message>
+    <message>
+        <source>The receiver takes each notification at once, but answers late.</source>
+        <translation>Le destinataire prend chaque notification aussitôt, mais répond tard.</translation>
+    </message>
+    <message>
+        <source>made {target} answer after {value}</source>
+        <translation>fait répondre {target} après {value}</translation>
+    </message>
+    <message>
+        <source>It answers after</source>
+        <translation>Il répond après</translation>
+    </message>
+    <message>
+        <source>Refuse notifications</source>
+        <translation>Refuser les notifications</translation>
+    </message>
+    <message>
+        <source>The receiver answers each notification with an error.</source>
+        <translation>Le destinataire répond à chaque notification par une erreur.</translation>
+    </message>
+    <message>
+        <source>made {target} answer with the status {value}</source>
+        <translation>fait répondre {target} avec le statut {value}</translation>
+    </message>
+    <message>
+        <source>HTTP status</source>
+        <translation>Statut HTTP</translation>
+    </message>
+    <message>
+        <source>Answer normally</source>
+        <translation>Répondre normalement</translation>
+    </message>
+    <message>
+        <source>The receiver accepts notifications and answers at once.</source>
+        <translation>Le destinataire accepte les notifications et répond aussitôt.</translation>
+    </message>
+    <message>
+        <source>made {target} answer normally</source>
+        <translation>fait répondre {target} normalement</translation>
+    </message>
+    <message>
+        <source>Set clock</source>
+        <translation>Régler l&apos;horloge</translation>
+    </message>
+    <message>
+        <source>Sets the node&apos;s clock forward or back.</source>
+        <translation>Avance ou retarde l&apos;horloge du nœud.</translation>
+    </message>
+    <message>
+        <source>The clock is ahead by</source>
+        <translation>L&apos;horloge avance de</translation>
+    </message>
+    <message>
+        <source>Change file</source>
+        <translation>Changer un fichier</translation>
+    </message>
+    <message>
+        <source>Changes a file of the node. A reload or a restart loads it.</source>
+        <translation>Change un fichier du nœud. Un rechargement ou un redémarrage le charge.</translation>
+    </message>
+    <message>
+        <source>Change flags</source>
+        <translation>Changer les options</translation>
+    </message>
+    <message>
+        <source>Changes the flags of the node. They apply after a restart.</source>
+        <translation>Change les options du nœud. Elles s&apos;appliquent après un redémarrage.</translation>
+    </message>
+    <message>
+        <source>Cut</source>
+        <translation>Couper</translation>
+    </message>
+    <message>
+        <source>Blocks all traffic between two nodes.</source>
+        <translation>Bloque tout le trafic entre deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Rétablir</translation>
+    </message>
+    <message>
+        <source>Restores the link between two nodes.</source>
+        <translation>Rétablit la liaison entre deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Block UDP</source>
+        <translation>Bloquer UDP</translation>
+    </message>
+    <message>
+        <source>Drops all UDP packets between two nodes. TCP still passes.</source>
+        <translation>Supprime tous les paquets UDP entre deux nœuds. TCP passe toujours.</translation>
+    </message>
+    <message>
+        <source>Block a port</source>
+        <translation>Bloquer un port</translation>
+    </message>
+    <message>
+        <source>Drops TCP and UDP to one port of both nodes. Other ports stay open.</source>
+        <translation>Supprime TCP et UDP vers un port des deux nœuds. Les autres ports restent ouverts.</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Degrade</source>
+        <translation>Dégrader</translation>
+    </message>
+    <message>
+        <source>Cuts the link in one direction, or delays, loses or duplicates its packets.</source>
+        <translation>Coupe la liaison dans un sens, ou retarde, perd ou duplique ses paquets.</translation>
+    </message>
+    <message>
+        <source>Switch off</source>
+        <translation>Éteindre</translation>
+    </message>
+    <message>
+        <source>Kills all its nodes at once, like a power failure. Their addresses answer nothing.</source>
+        <translation>Tue tous ses nœuds d&apos;un coup, comme une panne de courant. Leurs adresses ne répondent plus.</translation>
+    </message>
+    <message>
+        <source>switched off the machine {place}</source>
+        <translation>éteint la machine {place}</translation>
+    </message>
+    <message>
+        <source>Switch on</source>
+        <translation>Allumer</translation>
+    </message>
+    <message>
+        <source>Starts the nodes that were running when it was switched off.</source>
+        <translation>Démarre les nœuds qui tournaient quand elle a été éteinte.</translation>
+    </message>
+    <message>
+        <source>switched on the machine {place}</source>
+        <translation>allumé la machine {place}</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>Isoler</translation>
+    </message>
+    <message>
+        <source>Its nodes keep running, but reach only each other.</source>
+        <translation>Ses nœuds continuent de tourner, mais ne se joignent qu&apos;entre eux.</translation>
+    </message>
+    <message>
+        <source>cut off the machine {place}</source>
+        <translation>isolé la machine {place}</translation>
+    </message>
+    <message>
+        <source>Reconnect</source>
+        <translation>Reconnecter</translation>
+    </message>
+    <message>
+        <source>Connects it to the rest of the network again.</source>
+        <translation>La reconnecte au reste du réseau.</translation>
+    </message>
+    <message>
+        <source>reconnected the machine {place}</source>
+        <translation>reconnecté la machine {place}</translation>
+    </message>
+    <message>
+        <source>Drain</source>
+        <translation>Drainer</translation>
+    </message>
+    <message>
+        <source>Kubernetes places no more pods on it, and evicts those that it has.</source>
+        <translation>Kubernetes n&apos;y place plus de pods, et évince ceux qu&apos;elle a.</translation>
+    </message>
+    <message>
+        <source>began to drain the machine {place}</source>
+        <translation>commencé à drainer la machine {place}</translation>
+    </message>
+    <message>
+        <source>Uncordon</source>
+        <translation>Rouvrir</translation>
+    </message>
+    <message>
+        <source>Kubernetes may place pods on it again.</source>
+        <translation>Kubernetes peut de nouveau y placer des pods.</translation>
+    </message>
+    <message>
+        <source>uncordoned the machine {place}</source>
+        <translation>rouvert la machine {place}</translation>
+    </message>
+    <message>
+        <source>Upgrade</source>
+        <translation>Mettre à niveau</translation>
+    </message>
+    <message>
+        <source>Drains it, and uncordons it 5 seconds after its last pod has gone. One machine at a time.</source>
+        <translation>La draine, et la rouvre 5 secondes après le départ de son dernier pod. Une machine à la fois.</translation>
+    </message>
+    <message>
+        <source>ordered an upgrade of the machine {place}</source>
+        <translation>demandé une mise à niveau de la machine {place}</translation>
+    </message>
+    <message>
+        <source>switched off the zone {place}</source>
+        <translation>éteint la zone {place}</translation>
+    </message>
+    <message>
+        <source>switched on the zone {place}</source>
+        <translation>allumé la zone {place}</translation>
+    </message>
+    <message>
+        <source>cut off the zone {place}</source>
+        <translation>isolé la zone {place}</translation>
+    </message>
+    <message>
+        <source>reconnected the zone {place}</source>
+        <translation>reconnecté la zone {place}</translation>
+    </message>
+    <message>
+        <source>The value must be a duration such as %1, of at most %2</source>
+        <translation>La valeur doit être une durée comme %1, d&apos;au plus %2</translation>
+    </message>
+    <message>
+        <source>The value must be a number such as %1, from %2 to %3</source>
+        <translation>La valeur doit être un nombre comme %1, de %2 à %3</translation>
+    </message>
+    <message>
+        <source>%1 of %2 pods ready</source>
+        <translation>%1 pods prêts sur %2</translation>
+    </message>
+    <message>
+        <source>drains %1</source>
+        <translation>draine %1</translation>
+    </message>
+    <message>
+        <source>rolling update</source>
+        <translation>mise à jour</translation>
+    </message>
+    <message>
+        <source>Pending: no machine</source>
+        <translation>Pending : pas de machine</translation>
+    </message>
+    <message>
+        <source>back-off, %1 s left</source>
+        <translation>back-off, encore %1 s</translation>
+    </message>
+    <message>
+        <source>startup failed %1/%2</source>
+        <translation>échec startup %1/%2</translation>
+    </message>
+    <message>
+        <source>liveness failed %1/%2</source>
+        <translation>échec liveness %1/%2</translation>
+    </message>
+    <message>
+        <source>eviction refused</source>
+        <translation>éviction refusée</translation>
+    </message>
+    <message>
+        <source>zone %1</source>
+        <translation>zone %1</translation>
+    </message>
+    <message>
+        <source>machine %1</source>
+        <translation>machine %1</translation>
+    </message>
+    <message>
+        <source>%1 · off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · éteinte</translation>
+    </message>
+    <message>
+        <source>%1 · cordoned</source>
+        <comment>a machine</comment>
+        <translation>%1 · fermée</translation>
+    </message>
+    <message>
+        <source>%1 · cut off</source>
+        <comment>a machine or a zone</comment>
+        <translation>%1 · isolée</translation>
+    </message>
+    <message>
+        <source>stand-in</source>
+        <translation>doublure</translation>
+    </message>
+    <message>
+        <source>no volume</source>
+        <translation>sans volume</translation>
+    </message>
+    <message>
+        <source>may share a machine</source>
+        <translation>machine peut-être partagée</translation>
+    </message>
+    <message>
+        <source>%1 of %2 running</source>
+        <translation>%1 sur %2 en marche</translation>
+    </message>
+    <message>
+        <source>job %1</source>
+        <translation>job %1</translation>
+    </message>
+    <message>
+        <source>targets</source>
+        <translation>cibles</translation>
+    </message>
+    <message>
+        <source>no link</source>
+        <translation>pas de lien</translation>
+    </message>
+    <message>
+        <source>scrapes</source>
+        <translation>collectes</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>remote write</translation>
+    </message>
+    <message>
+        <source>alerts</source>
+        <translation>alertes</translation>
+    </message>
+    <message>
+        <source>gossip</source>
+        <translation>gossip</translation>
+    </message>
+    <message>
+        <source>notifications</source>
+        <translation>notifications</translation>
+    </message>
+    <message>
+        <source>Links that all members share are drawn as one line.</source>
+        <translation>Les liens communs à tous les membres sont dessinés d&apos;un seul trait.</translation>
+    </message>
+    <message>
+        <source>This folder was not read. HA Lab looks %1 folders deep.</source>
+        <translation>Ce dossier n&apos;a pas été lu. HA Lab descend sur %1 niveaux de dossiers.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is assumed.</source>
+        <translation>La valeur de %1 est supposée.</translation>
+    </message>
+    <message>
+        <source>The value of %1 is not known.</source>
+        <translation>La valeur de %1 n&apos;est pas connue.</translation>
+    </message>
+    <message>
+        <source>Not all flags are known.</source>
+        <translation>Les options ne sont pas toutes connues.</translation>
+    </message>
+    <message>
+        <source>The configuration was not read.</source>
+        <translation>La configuration n&apos;a pas été lue.</translation>
+    </message>
+    <message>
+        <source>Not all rule files were read.</source>
+        <translation>Les fichiers de règles n&apos;ont pas tous été lus.</translation>
+    </message>
+    <message>
+        <source>Not all scrape jobs were read.</source>
+        <translation>Les jobs de collecte n&apos;ont pas tous été lus.</translation>
+    </message>
+    <message>
+        <source>The number of replicas is not known.</source>
+        <translation>Le nombre de réplicas n&apos;est pas connu.</translation>
+    </message>
+    <message>
+        <source>Not all files that it names were read. HA Lab follows %1 names, %2 steps deep. Name the whole folder.</source>
+        <translation>Les fichiers qu&apos;il nomme n&apos;ont pas tous été lus. HA Lab suit %1 noms, sur %2 niveaux. Indiquez le dossier entier.</translation>
+    </message>
+    <message>
+        <source>This file has a placeholder.</source>
+        <translation>Ce fichier contient une valeur à remplacer.</translation>
+    </message>
+    <message>
+        <source>The value of %1 has a placeholder.</source>
+        <translation>%1 contient une valeur à remplacer.</translation>
+    </message>
+    <message>
+        <source>Further values with one: %1.</source>
+        <translation>Autres valeurs à remplacer : %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files that were read.</source>
+        <translation>%1 ne fait pas partie des fichiers lus.</translation>
+    </message>
+    <message>
+        <source>This file is not valid YAML.</source>
+        <translation>Ce fichier n&apos;est pas du YAML valide.</translation>
+    </message>
+    <message>
+        <source>Nothing is mounted at %1. The image&apos;s example file has no rules and no Alertmanagers.</source>
+        <translation>Rien n&apos;est monté sur %1. Le fichier d&apos;exemple de l&apos;image n&apos;a ni règles ni Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only %1 files with variables for a project.</source>
+        <translation>HA Lab ne lit que %1 fichiers de variables par projet.</translation>
+    </message>
+    <message>
+        <source>There is no .env. HA Lab takes the values on which the other files with variables agree.</source>
+        <translation>Il n&apos;y a pas de .env. HA Lab prend les valeurs communes aux autres fichiers de variables.</translation>
+    </message>
+    <message>
+        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
+        <translation>Ces modifications ne sont pas appliquées, car aucun fichier ne dit qu&apos;elles servent. Pour les appliquer, indiquez ce fichier avec %1.</translation>
+    </message>
+    <message>
+        <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
+        <translation>Ces services inclus n&apos;ont pas été lus. HA Lab suit les fichiers isolés qui sont présents, sur %1 niveaux.</translation>
+    </message>
+    <message>
+        <source>The service that it extends is not among the files, or more than %1 steps away.</source>
+        <translation>Le service qu&apos;il étend n&apos;est pas dans les fichiers, ou se trouve à plus de %1 niveaux.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow volumes_from.</source>
+        <translation>HA Lab ne suit pas volumes_from.</translation>
+    </message>
+    <message>
+        <source>No file chooses a profile. HA Lab assumes that this service is started.</source>
+        <translation>Aucun fichier ne choisit de profil. HA Lab suppose que ce service est lancé.</translation>
+    </message>
+    <message>
+        <source>No file says how this is started. By `deploy` HA Lab assumes a Swarm.</source>
+        <translation>Aucun fichier ne dit comment ceci est lancé. À cause de `deploy`, HA Lab suppose un Swarm.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that this file is started together with %1, on the same machine.</source>
+        <translation>HA Lab suppose que ce fichier est lancé avec %1, sur la même machine.</translation>
+    </message>
+    <message>
+        <source>Some servers share no network. HA Lab does not judge whether they reach each other.</source>
+        <translation>Certains serveurs ne partagent aucun réseau. HA Lab ne juge pas s&apos;ils peuvent se joindre.</translation>
+    </message>
+    <message>
+        <source>Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.</source>
+        <translation>Seul un Swarm applique `mode: global`, et rien n&apos;en indique un. HA Lab suppose un seul conteneur.</translation>
+    </message>
+    <message>
+        <source>It runs on each node of the Swarm. HA Lab assumes 2 nodes.</source>
+        <translation>Il tourne sur chaque nœud du Swarm. HA Lab suppose 2 nœuds.</translation>
+    </message>
+    <message>
+        <source>The files do not give this number. HA Lab assumes %1.</source>
+        <translation>Les fichiers ne donnent pas ce nombre. HA Lab suppose %1.</translation>
+    </message>
+    <message>
+        <source>Of these %1 replicas HA Lab looks at %2.</source>
+        <translation>Sur ces %1 réplicas, HA Lab en examine %2.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only 8 MiB of this folder, and stopped at %1.</source>
+        <translation>HA Lab ne lit que 8 Mio de ce dossier, et s&apos;est arrêté à %1.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files. HA Lab assumes that it is a copy of %2.</source>
+        <translation>%1 n&apos;est pas dans les fichiers. HA Lab suppose que c&apos;est une copie de %2.</translation>
+    </message>
+    <message>
+        <source>The variables in %1 are not among the files.</source>
+        <translation>Les variables de %1 ne sont pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.</source>
+        <translation>Ce port n&apos;a pas de valeur ici, ou c&apos;est une plage de plus de 100. HA Lab suppose qu&apos;il est ouvert.</translation>
+    </message>
+    <message>
+        <source>The command has no --config.file, so the program looks in its working folder, and may not start. HA Lab assumes that it finds %1.</source>
+        <translation>La commande n&apos;a pas de --config.file : le programme cherche dans son dossier de travail, et peut ne pas démarrer. HA Lab suppose qu&apos;il trouve %1.</translation>
+    </message>
+    <message>
+        <source>The files do not say how often this unit runs. HA Lab assumes once.</source>
+        <translation>Les fichiers ne disent pas combien de fois cette unité tourne. HA Lab suppose une fois.</translation>
+    </message>
+    <message>
+        <source>No hosts file says by which names others reach it.</source>
+        <translation>Aucun fichier hosts ne dit sous quels noms les autres le joignent.</translation>
+    </message>
+    <message>
+        <source>A container of this name is started here, too. HA Lab reads only the first.</source>
+        <translation>Un conteneur de ce nom est aussi lancé ici. HA Lab ne lit que le premier.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that it runs on the same machine as what %1 starts.</source>
+        <translation>HA Lab suppose qu&apos;il tourne sur la même machine que ce que lance %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow --volumes-from.</source>
+        <translation>HA Lab ne suit pas --volumes-from.</translation>
+    </message>
+    <message>
+        <source>A variable without a value gives this container more options.</source>
+        <translation>Une variable sans valeur donne d&apos;autres options à ce conteneur.</translation>
+    </message>
+    <message>
+        <source>This command may change the configuration, and HA Lab does not run it.</source>
+        <translation>Cette commande peut modifier la configuration, et HA Lab ne l&apos;exécute pas.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not follow copies from other stages, or to relative paths.</source>
+        <translation>HA Lab ne suit pas les copies depuis d&apos;autres étapes, ni vers des chemins relatifs.</translation>
+    </message>
+    <message>
+        <source>Its image is built from %1, which is not among the files.</source>
+        <translation>Son image est construite à partir de %1, qui n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
+        <translation>Le chart compose prometheus.yml et ses fichiers de règles à partir de nombreuses valeurs. HA Lab ne les assemble pas. Vérifiez la sortie de helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
+        <translation>HA Lab prend les valeurs par défaut de kube-prometheus-stack 88.5.3. Des règles et des jobs propres au chart, il ne connaît que l&apos;alerte Watchdog, et le scrape des serveurs.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
+        <translation>HA Lab ne juge pas si cette politique laisse Prometheus joindre ses cibles et ses Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>By its values HA Lab takes this chart for kube-prometheus-stack.</source>
+        <translation>D&apos;après ses valeurs, HA Lab prend ce chart pour kube-prometheus-stack.</translation>
+    </message>
+    <message>
+        <source>This manifest is a template, which HA Lab does not render.</source>
+        <translation>Ce manifeste est un modèle, dont HA Lab ne fait pas le rendu.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, render it with helm template.</source>
+        <translation>HA Lab ne connaît pas le chart %1. Pour vérifier son Prometheus ou son Alertmanager, générez-le avec helm template.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not render the templates of this chart. Check the output of helm template.</source>
+        <translation>HA Lab ne fait pas le rendu des modèles de ce chart. Vérifiez la sortie de helm template.</translation>
+    </message>
+    <message>
+        <source>The kustomization of this folder was not read.</source>
+        <translation>La kustomization de ce dossier n&apos;a pas été lue.</translation>
+    </message>
+    <message>
+        <source>This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects.</source>
+        <translation>Cette kustomization n&apos;a pas été appliquée. HA Lab en applique %1, sur %2 niveaux, à %3 objets.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
+        <translation>HA Lab n&apos;applique pas %1. Vérifiez la sortie de kustomize build.</translation>
+    </message>
+    <message>
+        <source>%1 is not among the files.</source>
+        <translation>%1 n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This patch is not among the files.</source>
+        <translation>Ce patch n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This patch is not YAML.</source>
+        <translation>Ce patch n&apos;est pas du YAML.</translation>
+    </message>
+    <message>
+        <source>HA Lab could not apply this patch to the %1 %2.</source>
+        <translation>HA Lab n&apos;a pas pu appliquer ce patch à %1 %2.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not among the files.</source>
+        <translation>Les valeurs de %1 ne sont pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>The values in %1 are not YAML.</source>
+        <translation>Les valeurs de %1 ne sont pas du YAML.</translation>
+    </message>
+    <message>
+        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
+        <translation>Le réglage %1 n&apos;est pas appliqué. HA Lab ne lit que des clés simples avec une seule valeur.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
+        <translation>Aucun fichier ne dit comment ces valeurs sont installées. HA Lab suppose qu&apos;elles recouvrent %1, et ne juge pas ce fichier seul.</translation>
+    </message>
+    <message>
+        <source>HA Lab takes these for the chart&apos;s own values, and does not judge them.</source>
+        <translation>HA Lab les prend pour les valeurs propres du chart, et ne les juge pas.</translation>
+    </message>
+    <message>
+        <source>No file says how these values are installed. HA Lab assumes the chart %1, and no other values.</source>
+        <translation>Aucun fichier ne dit comment ces valeurs sont installées. HA Lab suppose le chart %1, sans autres valeurs.</translation>
+    </message>
+    <message>
+        <source>No file says how these values of %1 are installed. The files beside them may set what they leave out.</source>
+        <translation>Aucun fichier ne dit comment ces valeurs de %1 sont installées. Les fichiers voisins peuvent définir ce qui manque.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
+        <translation>HA Lab ne peut pas juger ce réglage, qui peut influer sur la disponibilité (%1).</translation>
+    </message>
+    <message>
+        <source>Its configuration is in the Secret %1, which is not among the files, or is encrypted.</source>
+        <translation>Sa configuration est dans le Secret %1, qui n&apos;est pas dans les fichiers ou qui est chiffré.</translation>
+    </message>
+    <message>
+        <source>Its configuration is the AlertmanagerConfig %1, which is not among the files.</source>
+        <translation>Sa configuration est l&apos;AlertmanagerConfig %1, qui n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>Alertmanager refuses what this AlertmanagerConfig says: %1</source>
+        <translation>Alertmanager refuse le contenu de cette AlertmanagerConfig : %1</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.</source>
+        <translation>Cette AlertmanagerConfig est omise. Les fichiers ne montrent pas si les sélecteurs la choisissent.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because the Alertmanager&apos;s selectors do not choose it.</source>
+        <translation>Cette AlertmanagerConfig est omise, car les sélecteurs de l&apos;Alertmanager ne la choisissent pas.</translation>
+    </message>
+    <message>
+        <source>This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1</source>
+        <translation>Cette AlertmanagerConfig est omise, car Alertmanager refuse son contenu : %1</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which no file names. Here it takes all alerts.</source>
+        <translation>Elle ne prend que les alertes de son namespace, qu&apos;aucun fichier ne nomme. Ici, elle prend toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1.</source>
+        <translation>Elle ne prend que les alertes de son namespace, qu&apos;elle ne nomme pas. HA Lab suppose %1.</translation>
+    </message>
+    <message>
+        <source>No file names the namespace. It is missing from the labels and names that the operator makes.</source>
+        <translation>Aucun fichier ne nomme le namespace. Il manque dans les labels et les noms que crée l&apos;opérateur.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply this change to the operator&apos;s container.</source>
+        <translation>HA Lab n&apos;applique pas cette modification du conteneur de l&apos;opérateur.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not apply %1.</source>
+        <translation>HA Lab n&apos;applique pas %1.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.</source>
+        <translation>HA Lab ne lit pas les Alertmanagers de additionalAlertManagerConfigs.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read these notification templates.</source>
+        <translation>HA Lab ne lit pas ces modèles de notification.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release. HA Lab assumes %1, the default of %2.</source>
+        <translation>Les fichiers n&apos;indiquent pas la version. HA Lab suppose %1, la valeur par défaut de %2.</translation>
+    </message>
+    <message>
+        <source>Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes.</source>
+        <translation>Kubernetes redémarre un Prometheus qui n&apos;est pas prêt %1 après son démarrage. HA Lab n&apos;exécute aucune sonde.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read this kind of policy. It may block gossip or alerts.</source>
+        <translation>HA Lab ne lit pas ce type de politique. Elle peut bloquer le gossip ou les alertes.</translation>
+    </message>
+    <message>
+        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
+        <translation>HA Lab juge si cette politique laisse passer le gossip, mais pas les alertes ni les notifications.</translation>
+    </message>
+    <message>
+        <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
+        <translation>Les fichiers ne montrent pas si cette politique laisse passer le gossip, les alertes et les notifications.</translation>
+    </message>
+    <message>
+        <source>A DaemonSet has a pod on each node, and the files do not count the nodes. HA Lab assumes %1.</source>
+        <translation>Un DaemonSet a un pod sur chaque nœud, et les fichiers ne comptent pas les nœuds. HA Lab en suppose %1.</translation>
+    </message>
+    <message>
+        <source>An autoscaler chooses the number of pods. HA Lab assumes %1.</source>
+        <translation>Un autoscaler choisit le nombre de pods. HA Lab en suppose %1.</translation>
+    </message>
+    <message>
+        <source>No file applies this %1 together with the servers. HA Lab assumes that all such resources are in their cluster.</source>
+        <translation>Aucun fichier n&apos;applique cette ressource (%1) avec les serveurs. HA Lab suppose que toutes ces ressources sont dans leur cluster.</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the files that it writes on the machines (/etc/prometheus, /etc/systemd/system), or the running servers: %2</source>
+        <translation>HA Lab ne lit pas %1. Vérifiez les fichiers qu&apos;il écrit sur les machines (/etc/prometheus, /etc/systemd/system), ou les serveurs en marche : %2</translation>
+    </message>
+    <message>
+        <source>HA Lab does not read %1. Check the manifests, values, units or configuration files that it renders, or the running servers: %2</source>
+        <translation>HA Lab ne lit pas %1. Vérifiez les manifestes, valeurs, unités ou fichiers de configuration qu&apos;il génère, ou les serveurs en marche : %2</translation>
+    </message>
+    <message>
+        <source>This looks like the start of a server, in a form that HA Lab does not read. Check the running servers: %1</source>
+        <translation>Ceci ressemble au lancement d&apos;un serveur, sous une forme que HA Lab ne lit pas. Vérifiez les serveurs en marche : %1</translation>
+    </message>
+    <message>
+        <source>Only the configuration was read. Nothing that was read says how it is started, or by which names others reach it.</source>
+        <translation>Seule la configuration a été lue. Rien de ce qui a été lu ne dit comment il est lancé, ni sous quels noms les autres le joignent.</translation>
+    </message>
+    <message>
+        <source>Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.</source>
+        <translation>Les fichiers voisins n&apos;ont pas tous été lus. HA Lab lit 64 Mio pour l&apos;ensemble de ces configurations.</translation>
+    </message>
+    <message>
+        <source>The image %1 may add flags of its own.</source>
+        <translation>L&apos;image %1 peut ajouter ses propres options.</translation>
+    </message>
+    <message>
+        <source>A script starts the program, and may change its flags.</source>
+        <translation>Un script lance le programme, et peut modifier ses options.</translation>
+    </message>
+    <message>
+        <source>HA Lab assumes that the tag of %1 is the program&apos;s release.</source>
+        <translation>HA Lab suppose que le tag de %1 est la version du programme.</translation>
+    </message>
+    <message>
+        <source>The files do not name the release.</source>
+        <translation>Les fichiers ne donnent pas la version.</translation>
+    </message>
+    <message>
+        <source>The configuration of %1 is not among the files, so HA Lab does not know what stands behind it.</source>
+        <translation>La configuration de %1 n&apos;est pas dans les fichiers, donc HA Lab ne sait pas ce qui se trouve derrière.</translation>
+    </message>
+    <message>
+        <source>This is not valid YAML, so it was not read. If it is a template, check what is made of it.</source>
+        <translation>Ce n&apos;est pas du YAML valide, il n&apos;a donc pas été lu. Si c&apos;est un modèle, vérifiez ce qui en est produit.</translation>
+    </message>
+    <message>
+        <source>%1 was not judged. Neither its image nor its command shows that it is a Prometheus or an Alertmanager.</source>
+        <translation>%1 n&apos;a pas été jugé. Ni son image ni sa commande ne montrent que c&apos;est un Prometheus ou un Alertmanager.</translation>
+    </message>
+    <message>
+        <source>Some of its variables come from what is not among the files.</source>
+        <translation>Certaines de ses variables viennent d&apos;une source qui n&apos;est pas dans les fichiers.</translation>
+    </message>
+    <message>
+        <source>This script was not read to its end. HA Lab follows %1 commands, in blocks %2 deep.</source>
+        <translation>Ce script n&apos;a pas été lu jusqu&apos;au bout. HA Lab suit %1 commandes, dans des blocs sur %2 niveaux.</translation>
+    </message>
+    <message>
+        <source>HA Lab reads only the first %1 variables of this file.</source>
+        <translation>HA Lab ne lit que les %1 premières variables de ce fichier.</translation>
+    </message>
+    <message>
+        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
+        <translation>C&apos;est une autre variante des serveurs de %1, elle est donc omise. Pour la choisir, n&apos;indiquez que ses fichiers.</translation>
+    </message>
+    <message>
+        <source>This file could not be read: %1.</source>
+        <translation>Ce fichier n&apos;a pas pu être lu : %1.</translation>
+    </message>
+    <message>
+        <source>This file was not read. It is protected, binary, larger than 16 MiB, or behind a link that leads out of the folder.</source>
+        <translation>Ce fichier n&apos;a pas été lu. Il est protégé, binaire, plus grand que 16 Mio, ou derrière un lien qui sort du dossier.</translation>
+    </message>
+    <message>
+        <source>Further files that were not read: %1.</source>
+        <translation>Autres fichiers non lus : %1.</translation>
+    </message>
+    <message>
+        <source>Two failures at once.</source>
+        <translation>Deux pannes à la fois.</translation>
+    </message>
+    <message>
+        <source>Three failures at once. Pairs at other moments, and what follows their end. Pairs with a stop, with restarts in turn, or with a receiver that answers after 5 s.</source>
+        <translation>Trois pannes à la fois. Les paires à d&apos;autres moments, et ce qui suit leur fin. Les paires avec un arrêt, des redémarrages à tour de rôle ou un destinataire qui répond après 5 s.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more pair of failures.|%n more pairs of failures.</source>
+        <translation>
+            <numerusform>%n autre paire de pannes.</numerusform>
+            <numerusform>%n autres paires de pannes.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other moments for each failure, and what follows its end.</source>
+        <translation>D&apos;autres moments pour chaque panne, et ce qui suit sa fin.</translation>
+    </message>
+    <message>
+        <source>Failures that were not asked for.</source>
+        <translation>Les pannes qui n&apos;ont pas été demandées.</translation>
+    </message>
+    <message>
+        <source>The failures of the other shards. This is shard %1 of %2.</source>
+        <translation>Les pannes des autres shards. Ceci est le shard %1 sur %2.</translation>
+    </message>
+    <message>
+        <source>Failures that could not be played: %1.</source>
+        <translation>Les pannes qui n&apos;ont pas pu être jouées : %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n run, because the drill was ended early.|%n runs, because the drill was ended early.</source>
+        <translation>
+            <numerusform>%n exécution, car le test de pannes a été interrompu.</numerusform>
+            <numerusform>%n exécutions, car le test de pannes a été interrompu.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <comment>is notified</comment>
+        <translation>personne</translation>
+    </message>
+    <message>
+        <source>A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
+        <translation>Une panne dure au moins 11 minutes, et un redémarrage 10 s. Une alerte en retard de 15 minutes compte comme perdue, tout comme l&apos;annonce d&apos;une panne.</translation>
+    </message>
+    <message>
+        <source>Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing.</source>
+        <translation>Seules vos règles peuvent signaler une panne. Les autres supervisions et les métriques des vraies cibles manquent.</translation>
+    </message>
+    <message>
+        <source>Somebody is notified when a heartbeat is 2 minutes overdue.</source>
+        <translation>Quelqu&apos;un est prévenu quand un signal de vie a 2 minutes de retard.</translation>
+    </message>
+    <message>
+        <source>Whether the targets of these jobs tell of a failure. Service discovery finds none here: %1.</source>
+        <translation>Si les cibles de ces jobs signalent une panne. La découverte de services n&apos;en trouve aucune ici : %1.</translation>
+    </message>
+    <message>
+        <source>Alerts that reach nobody even without a failure: %1.</source>
+        <translation>Les alertes qui n&apos;atteignent personne, même sans panne : %1.</translation>
+    </message>
+    <message>
+        <source>Failures of receivers that got no notification: %1.</source>
+        <translation>Les pannes des destinataires qui n&apos;ont reçu aucune notification : %1.</translation>
+    </message>
+    <message>
+        <source>The loss of the machines of these servers, which are not known: %1.</source>
+        <translation>La perte des machines de ces serveurs, qui ne sont pas connues : %1.</translation>
+    </message>
+    <message>
+        <source>Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts with a new address. Alerts that end.</source>
+        <translation>Les pannes du DNS, des disques, des horloges, des cibles, des répartiteurs de charge et des stockages. Les redémarrages avec une nouvelle adresse. Les alertes qui se terminent.</translation>
+    </message>
+    <message>
+        <source>Alerts whose relabelling drops the labels of the drill: %1.</source>
+        <translation>Les alertes dont le relabeling supprime les labels du test de pannes : %1.</translation>
+    </message>
+    <message>
+        <source>Alerts whose intervals add up to more than 30 minutes: %1.</source>
+        <translation>Les alertes dont les intervalles dépassent 30 minutes au total : %1.</translation>
+    </message>
+    <message>
+        <source>Alerts that your configuration sends to nobody: %1.</source>
+        <translation>Les alertes que votre configuration n&apos;envoie à personne : %1.</translation>
+    </message>
+    <message>
+        <source>Alerts that take further ways, beyond the first 12: %1.</source>
+        <translation>Les alertes qui prennent d&apos;autres chemins que les 12 premiers : %1.</translation>
+    </message>
+    <message>
+        <source>Copies of these rules were made to fire, on each server that has the rule and its target: %1. The copies inhibit nothing, and do not wait for each other in a group.</source>
+        <translation>Des copies de ces règles ont été déclenchées, sur chaque serveur qui a la règle et sa cible : %1. Les copies n&apos;inhibent rien et ne s&apos;attendent pas dans un groupe.</translation>
+    </message>
+    <message>
+        <source>These alerts take the same ways, so they were not made to fire: %1.</source>
+        <translation>Ces alertes prennent les mêmes chemins et n&apos;ont donc pas été déclenchées : %1.</translation>
+    </message>
+    <message>
+        <source>The “for” of these alerts was shortened to 2 minutes: %1.</source>
+        <translation>Le « for » de ces alertes a été réduit à 2 minutes : %1.</translation>
+    </message>
+    <message>
+        <source>No target is known for these alerts, so all servers with the rule see their cause: %1.</source>
+        <translation>Aucune cible n&apos;est connue pour ces alertes, donc tous les serveurs qui ont la règle voient leur cause : %1.</translation>
+    </message>
+    <message>
+        <source>These alerts got labels that your routes ask for: %1.</source>
+        <translation>Ces alertes ont reçu des labels que vos routes demandent : %1.</translation>
+    </message>
+    <message>
+        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC.</source>
+        <translation>Chaque exécution commence le jeudi 1er janvier 2026 à 00:00 UTC.</translation>
+    </message>
+    <message>
+        <source>A drill needs a Prometheus and an Alertmanager.</source>
+        <translation>Un test de pannes a besoin d&apos;un Prometheus et d&apos;un Alertmanager.</translation>
+    </message>
+    <message>
+        <source>%1 looks for Alertmanagers by service discovery, which finds none here.</source>
+        <translation>%1 cherche les Alertmanagers par la découverte de services, qui n&apos;en trouve aucun ici.</translation>
+    </message>
+    <message>
+        <source>No Prometheus has an alerting rule that could be made to fire.</source>
+        <translation>Aucun Prometheus n&apos;a de règle d&apos;alerte qui puisse être déclenchée.</translation>
+    </message>
+    <message>
+        <source>No alert can be tried.</source>
+        <translation>Aucune alerte ne peut être essayée.</translation>
+    </message>
+    <message>
+        <source>without the failure, %2 is notified now</source>
+        <translation>sans la panne, %2 est notifié maintenant</translation>
+    </message>
+    <message>
+        <source>%2 has not been notified</source>
+        <translation>%2 n&apos;a pas été notifié</translation>
+    </message>
+    <message>
+        <source>The receiver %2 does not get the alert %1.</source>
+        <translation>Le destinataire %2 ne reçoit pas l&apos;alerte %1.</translation>
+    </message>
+    <message>
+        <source>%3 notifies %2, %5 late</source>
+        <translation>%3 notifie %2, avec %5 de retard</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 %5 late.</source>
+        <translation>Le destinataire %2 reçoit l&apos;alerte %1 avec %5 de retard.</translation>
+    </message>
+    <message>
+        <source>%4 notifies %2</source>
+        <translation>%4 notifie %2</translation>
+    </message>
+    <message>
+        <source>%3 sends %2 the alert with different labels, as several alerts</source>
+        <translation>%3 envoie à %2 l&apos;alerte avec des labels différents, comme plusieurs alertes</translation>
+    </message>
+    <message>
+        <source>%3 notifies %2 again</source>
+        <translation>%3 notifie %2 à nouveau</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 %6 times.</source>
+        <translation>Le destinataire %2 reçoit l&apos;alerte %1 %6 fois.</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the alert %1 as %6 alerts in one notification.</source>
+        <translation>Le destinataire %2 reçoit l’alerte %1 sous forme de %6 alertes dans une seule notification.</translation>
+    </message>
+    <message>
+        <source>%3 sends “resolved” to %2, but %1 is still true</source>
+        <translation>%3 envoie « resolved » à %2, mais %1 est toujours vraie</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets a false “resolved” for the alert %1.</source>
+        <translation>Le destinataire %2 reçoit un faux « resolved » pour l&apos;alerte %1.</translation>
+    </message>
+    <message>
+        <source>%3 notifies %2 in spite of the silence</source>
+        <translation>%3 notifie %2 malgré le silence</translation>
+    </message>
+    <message>
+        <source>The receiver %2 gets the silenced alert %1.</source>
+        <translation>Le destinataire %2 reçoit l&apos;alerte %1, pourtant mise sous silence.</translation>
+    </message>
+    <message>
+        <source>no alert has reported it, and no heartbeat was missed</source>
+        <translation>aucune alerte ne l&apos;a signalé, et aucun signal de vie n&apos;a manqué</translation>
+    </message>
+    <message>
+        <source>nobody has been notified, although these alerts fired: %1</source>
+        <translation>personne n&apos;a été notifié, bien que ces alertes se soient déclenchées : %1</translation>
+    </message>
+    <message>
+        <source>Nobody is notified when %1.</source>
+        <translation>Personne n&apos;est prévenu quand %1.</translation>
+    </message>
+    <message>
+        <source>the failure ends</source>
+        <translation>la panne prend fin</translation>
+    </message>
+    <message>
+        <source>the condition of %1 becomes true</source>
+        <translation>la condition de %1 devient vraie</translation>
+    </message>
+    <message>
+        <source>%1 is silenced at %2</source>
+        <translation>%1 est mise sous silence sur %2</translation>
+    </message>
+    <message>
+        <source>A promise is broken even without a failure.</source>
+        <translation>Une promesse est rompue même sans panne.</translation>
+    </message>
+    <message>
+        <source>One failure is enough to lose the alert %1.</source>
+        <translation>Une seule panne suffit pour perdre l&apos;alerte %1.</translation>
+    </message>
+    <message>
+        <source>Two failures are enough to lose the alert %1.</source>
+        <translation>Deux pannes suffisent pour perdre l&apos;alerte %1.</translation>
+    </message>
+    <message>
+        <source>If %1:</source>
+        <translation>Si %1 :</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <comment>an alert</comment>
+        <translation>perdue</translation>
+    </message>
+    <message>
+        <source>%1 times</source>
+        <translation>%1 fois</translation>
+    </message>
+    <message>
+        <source>%1 alerts</source>
+        <translation>%1 alertes</translation>
+    </message>
+    <message>
+        <source>false</source>
+        <comment>a notification</comment>
+        <translation>fausse</translation>
+    </message>
+    <message>
+        <source>notifies</source>
+        <comment>a silenced alert</comment>
+        <translation>notifie</translation>
+    </message>
+    <message>
+        <source>Nobody is notified, even without a failure.</source>
+        <translation>Personne n&apos;est notifié, même sans panne.</translation>
+    </message>
+    <message>
+        <source>no receiver has been notified of it</source>
+        <translation>aucun destinataire n&apos;en a été notifié</translation>
+    </message>
+    <message>
+        <source>No failure has been judged.</source>
+        <translation>Aucune panne n&apos;a été jugée.</translation>
+    </message>
+    <message>
+        <source>So far, no failure has broken a promise that a configuration can keep.</source>
+        <translation>Jusqu&apos;ici, aucune panne n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
+    </message>
+    <message>
+        <source>No failure or pair of failures that was tried broke a promise that a configuration can keep.</source>
+        <translation>Aucune panne ni paire de pannes essayée n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
+    </message>
+    <message>
+        <source>No failure that was tried broke a promise that a configuration can keep.</source>
+        <translation>Aucune panne essayée n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
+    </message>
+    <message>
+        <source>No failure was tried, and no promise counts as kept.</source>
+        <translation>Aucune panne n&apos;a été essayée, et aucune promesse ne compte comme tenue.</translation>
+    </message>
+    <message>
+        <source>The worst delay found is %1.</source>
+        <translation>Le pire retard trouvé est de %1.</translation>
+    </message>
+    <message>
+        <source>Each alert reaches each receiver that gets it without the failure.</source>
+        <translation>Chaque alerte atteint chaque destinataire qui la reçoit sans la panne.</translation>
+    </message>
+    <message>
+        <source>The failure delays no alert by more than the limit.</source>
+        <translation>La panne ne retarde aucune alerte au-delà de la limite.</translation>
+    </message>
+    <message>
+        <source>Each alert arrives once.</source>
+        <translation>Chaque alerte arrive une seule fois.</translation>
+    </message>
+    <message>
+        <source>No “resolved” arrives while the alert is true.</source>
+        <translation>Aucun « resolved » n&apos;arrive tant que l&apos;alerte est vraie.</translation>
+    </message>
+    <message>
+        <source>Silenced alerts stay silent.</source>
+        <translation>Les alertes mises sous silence restent silencieuses.</translation>
+    </message>
+    <message>
+        <source>Somebody learns of the failure itself, by an alert or a missing heartbeat.</source>
+        <translation>Quelqu&apos;un apprend la panne elle-même, par une alerte ou un signal de vie manquant.</translation>
+    </message>
+    <message>
+        <source>Notified</source>
+        <comment>promise</comment>
+        <translation>Notifié</translation>
+    </message>
+    <message>
+        <source>In time</source>
+        <comment>promise</comment>
+        <translation>À temps</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <comment>promise</comment>
+        <translation>Une fois</translation>
+    </message>
+    <message>
+        <source>Truthful</source>
+        <comment>promise</comment>
+        <translation>Véridique</translation>
+    </message>
+    <message>
+        <source>Silenced</source>
+        <comment>promise</comment>
+        <translation>Silence</translation>
+    </message>
+    <message>
+        <source>Noticed</source>
+        <comment>promise</comment>
+        <translation>Remarqué</translation>
+    </message>
+    <message>
+        <source>All servers run there. Only a second machine helps.</source>
+        <translation>Tous les serveurs y tournent. Seule une deuxième machine peut aider.</translation>
+    </message>
+    <message>
+        <source>The two failures leave no way from a Prometheus to the receiver.</source>
+        <translation>Les deux pannes ne laissent aucun chemin d&apos;un Prometheus au destinataire.</translation>
+    </message>
+    <message>
+        <source>The two failures leave an Alertmanager without any Prometheus, so its alerts expire.</source>
+        <translation>Les deux pannes laissent un Alertmanager sans Prometheus, donc ses alertes expirent.</translation>
+    </message>
+    <message>
+        <source>A receiver that refuses notifications gets none.</source>
+        <translation>Un destinataire qui refuse les notifications n&apos;en reçoit aucune.</translation>
+    </message>
+    <message>
+        <source>No receiver is left that could be notified of the failure.</source>
+        <translation>Il ne reste aucun destinataire qui puisse être notifié de la panne.</translation>
+    </message>
+    <message>
+        <source>Alertmanagers that cannot gossip do not know each other&apos;s notifications and new silences. They would rather notify twice than not at all.</source>
+        <translation>Sans gossip, les Alertmanagers ignorent les notifications et les nouveaux silences des autres. Ils préfèrent notifier deux fois que pas du tout.</translation>
+    </message>
+    <message>
+        <source>The sender failed before it could tell its peers of the notification.</source>
+        <translation>L&apos;expéditeur est tombé avant de pouvoir informer ses pairs de la notification.</translation>
+    </message>
+    <message>
+        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too.</source>
+        <translation>Le destinataire répond après le peer timeout habituel de 15 s, donc l&apos;Alertmanager suivant envoie aussi.</translation>
+    </message>
+    <message>
+        <source>Alertmanager saves silences and its notification log only now and then. If all are killed, the newest are lost.</source>
+        <translation>Alertmanager n&apos;enregistre ses silences et son journal des notifications que de temps en temps. Si tous sont tués, les plus récents sont perdus.</translation>
+    </message>
+    <message>
+        <source>Nothing was sent over the link, so nobody could see that it is cut.</source>
+        <translation>Rien n&apos;a été envoyé sur la liaison, donc personne n&apos;a pu voir qu&apos;elle est coupée.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers still reach each other by TCP, so the cluster looks whole.</source>
+        <translation>Les Alertmanagers se joignent encore par TCP, donc le cluster semble complet.</translation>
+    </message>
+    <message>
+        <source>When a pause, a cut or a receiver&apos;s failure ends, servers go on with what they knew before.</source>
+        <translation>À la fin d&apos;une pause, d&apos;une coupure ou de la panne d&apos;un destinataire, les serveurs continuent avec ce qu&apos;ils savaient avant.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers got the alert at different times, so their turns to send fell together.</source>
+        <translation>Les Alertmanagers ont reçu l&apos;alerte à des moments différents, donc leurs tours d&apos;envoi ont coïncidé.</translation>
+    </message>
+    <message>
+        <source>%1 is killed</source>
+        <translation>%1 est tué</translation>
+    </message>
+    <message>
+        <source>%1 is stopped</source>
+        <translation>%1 est arrêté</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 est suspendu</translation>
+    </message>
+    <message>
+        <source>%1 is restarted</source>
+        <translation>%1 est redémarré</translation>
+    </message>
+    <message>
+        <source>%4 are restarted in turn, %3 apart</source>
+        <translation>%4 sont redémarrés à tour de rôle, à %3 d&apos;intervalle</translation>
+    </message>
+    <message>
+        <source>the machine %1 goes down</source>
+        <translation>la machine %1 tombe en panne</translation>
+    </message>
+    <message>
+        <source>the zone %1 goes down</source>
+        <translation>la zone %1 tombe en panne</translation>
+    </message>
+    <message>
+        <source>the machines %1 and %2 lose contact</source>
+        <translation>les machines %1 et %2 perdent le contact</translation>
+    </message>
+    <message>
+        <source>the zones %1 and %2 lose contact</source>
+        <translation>les zones %1 et %2 perdent le contact</translation>
+    </message>
+    <message>
+        <source>%1 and %2 lose contact</source>
+        <translation>%1 et %2 perdent le contact</translation>
+    </message>
+    <message>
+        <source>UDP is blocked between the Alertmanagers</source>
+        <translation>UDP est bloqué entre les Alertmanagers</translation>
+    </message>
+    <message>
+        <source>%1 answers after %3</source>
+        <translation>%1 répond après %3</translation>
+    </message>
+    <message>
+        <source>%1 refuses notifications</source>
+        <translation>%1 refuse les notifications</translation>
+    </message>
+    <message>
+        <source>%1 goes down</source>
+        <translation>%1 tombe en panne</translation>
+    </message>
+    <message>
+        <source>nothing</source>
+        <comment>fails</comment>
+        <translation>rien</translation>
+    </message>
+    <message>
+        <source>%1, and %2</source>
+        <translation>%1, et %2</translation>
+    </message>
+    <message>
+        <source>Programs</source>
+        <translation>Programmes</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Machines</translation>
+    </message>
+    <message>
+        <source>Network and receivers</source>
+        <translation>Réseau et destinataires</translation>
+    </message>
+    <message>
+        <source>Two failures at once</source>
+        <translation>Deux pannes à la fois</translation>
+    </message>
+    <message>
+        <source>at least %1 by %2</source>
+        <comment>2 attempts, a server</comment>
+        <translation>au moins %1 par %2</translation>
+    </message>
+    <message>
+        <source>%1 by %2</source>
+        <comment>2 attempts, a server</comment>
+        <translation>%1 par %2</translation>
+    </message>
+    <message>
+        <source>the receiver</source>
+        <translation>le destinataire</translation>
+    </message>
+    <message>
+        <source>To see what arrived, look at the log of %1. It should accept a notification first and do its work afterwards.</source>
+        <translation>Le journal de %1 montre ce qui est arrivé. Un destinataire devrait d&apos;abord accepter une notification, puis la traiter.</translation>
+    </message>
+    <message>
+        <source>Not every attempt to notify %1 succeeded: %2 (%3).</source>
+        <translation>Certains essais de notifier %1 ont échoué : %2 (%3).</translation>
+    </message>
+    <message>
+        <source>%1 may have received %2, because Alertmanager tried again: %3.</source>
+        <translation>%1 a peut-être reçu %2, car Alertmanager a réessayé : %3.</translation>
+    </message>
+    <message>
+        <source>The logs do not say why the other attempts failed. They may have arrived all the same.</source>
+        <translation>Les journaux ne disent pas pourquoi les autres essais ont échoué. Ils sont peut-être arrivés quand même.</translation>
+    </message>
+    <message>
+        <source>%1 answered with an error: %2. It may have handled the notification all the same.</source>
+        <translation>%1 a répondu par une erreur : %2. La notification a peut-être été traitée quand même.</translation>
+    </message>
+    <message>
+        <source>%1 did not confirm the other attempts: %2. They may have arrived all the same.</source>
+        <translation>%1 n&apos;a pas confirmé les autres essais : %2. Ils sont peut-être arrivés quand même.</translation>
+    </message>
+    <message>
+        <source>%1 may have received %2: %3.</source>
+        <translation>%1 a peut-être reçu %2 : %3.</translation>
+    </message>
+    <message>
+        <source>An Alertmanager only notes a notification in its log once the receiver has confirmed it. Without this entry, the notification is sent again.</source>
+        <translation>Un Alertmanager n’inscrit une notification dans son journal que lorsque le destinataire l’a confirmée. Sans cette entrée, elle est envoyée à nouveau.</translation>
+    </message>
+    <message>
+        <source>may have notified %1</source>
+        <translation>a peut-être notifié %1</translation>
+    </message>
+    <message>
+        <source>%1 did not accept the notification, but answered with an error: %2.</source>
+        <translation>%1 n&apos;a pas accepté la notification, mais a répondu par une erreur : %2.</translation>
+    </message>
+    <message>
+        <source>No notification came because %1 could not be reached: %2.</source>
+        <translation>Aucune notification n&apos;est arrivée, car %1 était injoignable : %2.</translation>
+    </message>
+    <message>
+        <source>%1 did not confirm any notification, but these attempts may have arrived: %2.</source>
+        <translation>%1 n’a confirmé aucune notification, mais ces essais sont peut-être arrivés : %2.</translation>
+    </message>
+    <message>
+        <source>The attempts ended with: %1. This does not say whether they arrived.</source>
+        <translation>Les essais se sont terminés par : %1. Cela ne dit pas s&apos;ils sont arrivés.</translation>
+    </message>
+    <message>
+        <source>%1 came from %2, %3 after one from %4. HA Lab does not know why.</source>
+        <translation>%1 est venue de %2, %3 après une notification de %4. HA Lab ne sait pas pourquoi.</translation>
+    </message>
+    <message>
+        <source>None of the causes that it knows fits the events below.</source>
+        <translation>Aucune des causes connues ne correspond aux événements ci-dessous.</translation>
+    </message>
+    <message>
+        <source>The logs do not say why the %1 notification came.</source>
+        <translation>Les journaux ne disent pas pourquoi la %1 notification est arrivée.</translation>
+    </message>
+    <message>
+        <source>To find out, you need a log of %1 with --log.level=debug.</source>
+        <translation>Pour le savoir, il faut un journal de %1 avec --log.level=debug.</translation>
+    </message>
+    <message>
+        <source>To find out, you also need the log of the other Alertmanager.</source>
+        <translation>Pour le savoir, il faut aussi le journal de l&apos;autre Alertmanager.</translation>
+    </message>
+    <message>
+        <source>None of the known causes fits these logs. The receiver&apos;s log may say more.</source>
+        <translation>Aucune des causes connues ne correspond à ces journaux. Celui du destinataire en dit peut-être plus.</translation>
+    </message>
+    <message>
+        <source>The %1 notification</source>
+        <translation>La %1 notification</translation>
+    </message>
+    <message>
+        <source>Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for UDP and TCP.</source>
+        <translation>Vérifiez le réseau entre les Alertmanagers : le port du cluster (9094 par défaut) doit être ouvert pour UDP et TCP.</translation>
+    </message>
+    <message>
+        <source>No setting rules this out. A receiver should expect duplicates: they have the same groupKey.</source>
+        <translation>Aucun réglage ne l&apos;exclut. Un destinataire doit s&apos;attendre à des doublons : ils ont le même groupKey.</translation>
+    </message>
+    <message>
+        <source>%1 failed to notify %2, but the log does not say for which group.</source>
+        <translation>%1 n’a pas pu notifier %2, mais le journal ne dit pas pour quel groupe.</translation>
+    </message>
+    <message>
+        <source>It may have been this group or %1. The error was: %2</source>
+        <translation>C’était peut-être ce groupe ou %1. L’erreur était : %2</translation>
+    </message>
+    <message>
+        <source>Update Alertmanager: from version 0.33 on, the log names the group of each failure.</source>
+        <translation>Mettez Alertmanager à jour : à partir de la version 0.33, le journal nomme le groupe de chaque échec.</translation>
+    </message>
+    <message>
+        <source>its sender is concluded</source>
+        <translation>son expéditeur est déduit</translation>
+    </message>
+    <message>
+        <source>its group is concluded</source>
+        <translation>son groupe est déduit</translation>
+    </message>
+    <message>
+        <source>concluded</source>
+        <comment>an event that nobody saw</comment>
+        <translation>déduit</translation>
+    </message>
+    <message>
+        <source>the files have more than %1 events, without those that only repeat others. Read fewer hours with --since and --until</source>
+        <translation>les fichiers contiennent plus de %1 événements, sans compter les simples répétitions. Lisez moins d&apos;heures avec --since et --until</translation>
+    </message>
+    <message>
+        <source>this is not a log or a snapshot (nflog, silences) of an Alertmanager</source>
+        <translation>ce n&apos;est ni un journal, ni un instantané (nflog, silences) d&apos;un Alertmanager</translation>
+    </message>
+    <message>
+        <source>the files are too large: more than %1 MiB together, when unpacked. Keep only the hours that you need</source>
+        <translation>les fichiers sont trop gros : plus de %1 Mio au total, une fois décompressés. Ne gardez que les heures utiles</translation>
+    </message>
+    <message>
+        <source>more than 64 MiB from a pipe: save it as a file first</source>
+        <translation>plus de 64 Mio depuis un tube : enregistrez d&apos;abord dans un fichier</translation>
+    </message>
+    <message>
+        <source>%1 flushed the group, and crashed or was killed before the answer came</source>
+        <translation>%1 a traité le groupe, puis a planté ou a été tué avant la réponse</translation>
+    </message>
+    <message>
+        <source>the log of %1 ends %2 after it flushed the group</source>
+        <translation>le journal de %1 s’arrête %2 après le traitement du groupe</translation>
+    </message>
+    <message>
+        <source>%1 was stopped before the answer came</source>
+        <translation>%1 a été arrêté avant la réponse</translation>
+    </message>
+    <message>
+        <source>%1 reloaded its configuration before the answer came</source>
+        <translation>%1 a rechargé sa configuration avant la réponse</translation>
+    </message>
+    <message>
+        <source>%1 was stopped or reloaded before the answer came</source>
+        <translation>%1 a été arrêté ou rechargé avant la réponse</translation>
+    </message>
+    <message>
+        <source>flushed the group: %1%2</source>
+        <translation>flush du groupe : %1%2</translation>
+    </message>
+    <message>
+        <source>, %1 resolved</source>
+        <translation>, %1 resolved</translation>
+    </message>
+    <message>
+        <source>started</source>
+        <comment>a program</comment>
+        <translation>commencé</translation>
+    </message>
+    <message>
+        <source>received the signal to stop</source>
+        <translation>a reçu le signal d&apos;arrêt</translation>
+    </message>
+    <message>
+        <source>was killed</source>
+        <comment>a program</comment>
+        <translation>a été tué</translation>
+    </message>
+    <message>
+        <source>lost the data on its disk</source>
+        <translation>a perdu les données de son disque</translation>
+    </message>
+    <message>
+        <source>loaded its configuration</source>
+        <translation>a chargé sa configuration</translation>
+    </message>
+    <message>
+        <source>was suspended for %1</source>
+        <translation>a été suspendu pendant %1</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, firing</source>
+        <translation>a reçu %1 de %2, firing</translation>
+    </message>
+    <message>
+        <source>got %1 from %2, resolved</source>
+        <translation>a reçu %1 de %2, resolved</translation>
+    </message>
+    <message>
+        <source>got %1, firing</source>
+        <translation>a reçu %1, firing</translation>
+    </message>
+    <message>
+        <source>got %1, resolved</source>
+        <translation>a reçu %1, resolved</translation>
+    </message>
+    <message>
+        <source>started to wait for its turn: %1</source>
+        <translation>a commencé à attendre son tour : %1</translation>
+    </message>
+    <message>
+        <source>sent nothing because of %1</source>
+        <translation>n&apos;a rien envoyé ; cause : %1</translation>
+    </message>
+    <message>
+        <source>%1 received the notification and has not answered yet</source>
+        <translation>%1 a reçu la notification et n&apos;a pas encore répondu</translation>
+    </message>
+    <message>
+        <source>%1 accepted the notification%2%3</source>
+        <translation>%1 a accepté la notification%2%3</translation>
+    </message>
+    <message>
+        <source>, after %1</source>
+        <translation>, après %1</translation>
+    </message>
+    <message>
+        <source>, on attempt %1</source>
+        <translation>, à l&apos;essai %1</translation>
+    </message>
+    <message>
+        <source>%1 received the notification, but no confirmation came back</source>
+        <translation>%1 a reçu la notification, mais aucune confirmation n&apos;est revenue</translation>
+    </message>
+    <message>
+        <source>an attempt to notify %1 failed: %2</source>
+        <translation>un essai de notifier %1 a échoué : %2</translation>
+    </message>
+    <message>
+        <source>gave up: %1</source>
+        <translation>a renoncé : %1</translation>
+    </message>
+    <message>
+        <source>got the log entry of %1</source>
+        <translation>a reçu l&apos;entrée de %1</translation>
+    </message>
+    <message>
+        <source>its notification log has a notification to %1</source>
+        <translation>a une notification à %1 dans son journal de notifications</translation>
+    </message>
+    <message>
+        <source>reached a peer over TCP, but not over UDP</source>
+        <translation>a joint un pair en TCP, mais pas en UDP</translation>
+    </message>
+    <message>
+        <source>firing</source>
+        <translation>firing</translation>
+    </message>
+    <message>
+        <source>resolved</source>
+        <translation>resolved</translation>
+    </message>
+    <message>
+        <source>reminder</source>
+        <translation>rappel</translation>
+    </message>
+    <message>
+        <source>heartbeat</source>
+        <translation>signal de vie</translation>
+    </message>
+    <message>
+        <source>duplicate</source>
+        <translation>doublon</translation>
+    </message>
+    <message>
+        <source>out of date</source>
+        <translation>périmée</translation>
+    </message>
+    <message>
+        <source>false “resolved”</source>
+        <translation>faux « resolved »</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>échoué</translation>
+    </message>
+    <message>
+        <source>Part %1 of %2: from %3 to %4 (UTC)</source>
+        <translation>Partie %1 sur %2 : de %3 à %4 (UTC)</translation>
+    </message>
+    <message>
+        <source>These logs have many events, so HA Lab explains them in parts that overlap a little. It compares notifications only within a part. To look across a border, use --since and --until.</source>
+        <translation>Ces journaux contiennent beaucoup d&apos;événements. HA Lab les explique donc en parties qui se chevauchent un peu. Il ne compare les notifications qu&apos;au sein d&apos;une partie. Pour regarder au-delà d&apos;une limite, utilisez --since et --until.</translation>
+    </message>
+    <message>
+        <source>Logged at %1 (UTC): %2</source>
+        <translation>Journalisé à %1 (UTC) : %2</translation>
+    </message>
+    <message>
+        <source>Logged %1 times from %2 to %3 (UTC), last in %4</source>
+        <translation>Journalisé %1 fois de %2 à %3 (UTC), en dernier dans %4</translation>
+    </message>
+    <message>
+        <source>What to do: %1</source>
+        <translation>Que faire : %1</translation>
+    </message>
+    <message>
+        <source>An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it had lost the latest entries.</source>
+        <translation>Un Alertmanager n’enregistre son journal de notifications que toutes les 15 minutes et lorsqu’on l’arrête. Il avait donc perdu les dernières entrées.</translation>
+    </message>
+    <message>
+        <source>Find out what ended %1, such as the memory limit of its container. In a cluster, the other Alertmanagers keep the notification log.</source>
+        <translation>Cherchez ce qui a mis fin à %1, par exemple la limite de mémoire de son conteneur. Dans un cluster, les autres Alertmanagers conservent le journal de notifications.</translation>
+    </message>
+    <message>
+        <source>Keep --storage.path on a disk that survives a restart of the process or its container.</source>
+        <translation>Gardez --storage.path sur un disque qui survit au redémarrage du processus ou de son conteneur.</translation>
+    </message>
+    <message>
+        <source>Without gossip, an Alertmanager does not know what the others have sent. So each one notifies every receiver.</source>
+        <translation>Sans gossip, un Alertmanager ne sait pas ce que les autres ont envoyé. Chacun notifie donc tous les destinataires.</translation>
+    </message>
+    <message>
+        <source>%1 came because the one before it had failed for %2, although it arrived: %3</source>
+        <translation>%1 est arrivée parce que la précédente avait échoué pour %2, bien qu&apos;elle soit arrivée : %3</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was killed before it got the answer to the one before.</source>
+        <translation>%1 est arrivée parce que %2 a été tué avant de recevoir la réponse à la précédente.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was stopped or reloaded before it got the answer to the one before.</source>
+        <translation>%1 est arrivée parce que %2 a été arrêté ou rechargé avant de recevoir la réponse à la précédente.</translation>
+    </message>
+    <message>
+        <source>why %1 sent it again</source>
+        <translation>pourquoi %1 l&apos;a envoyée de nouveau</translation>
+    </message>
+    <message>
+        <source>%1 came because all Alertmanagers had restarted without their notification logs.</source>
+        <translation>%1 est arrivée parce que tous les Alertmanagers avaient redémarré sans leur journal des notifications.</translation>
+    </message>
+    <message>
+        <source>None of them knew what had already been sent.</source>
+        <translation>Aucun ne savait plus ce qui avait déjà été envoyé.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 had crashed or was killed, and started again.</source>
+        <translation>%1 est arrivée parce que %2 avait planté ou avait été tué, puis avait redémarré.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 had restarted without its notification log.</source>
+        <translation>%1 est arrivée parce que %2 avait redémarré sans son journal des notifications.</translation>
+    </message>
+    <message>
+        <source>It no longer knew what had been sent, and no peer told it in time.</source>
+        <translation>Il ne savait plus ce qui avait été envoyé, et aucun pair ne le lui a dit à temps.</translation>
+    </message>
+    <message>
+        <source>The two saw each other</source>
+        <translation>Les deux se voyaient</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 was no longer running, and its log entry had not reached %3.</source>
+        <translation>%1 est arrivée parce que %2 ne tournait plus, et que son entrée de journal n&apos;avait pas atteint %3.</translation>
+    </message>
+    <message>
+        <source>Only a running Alertmanager can pass on what it has sent.</source>
+        <translation>Seul un Alertmanager en marche peut transmettre ce qu&apos;il a envoyé.</translation>
+    </message>
+    <message>
+        <source>The two saw each other, in a cluster of %1</source>
+        <translation>Les deux se voyaient, dans un cluster de %1</translation>
+    </message>
+    <message>
+        <source>whether the Alertmanagers saw each other</source>
+        <translation>si les Alertmanagers se voyaient</translation>
+    </message>
+    <message>
+        <source>%1 came because the link from %2 to %3 was cut.</source>
+        <translation>%1 est arrivée parce que le lien de %2 vers %3 était coupé.</translation>
+    </message>
+    <message>
+        <source>The link between them was cut.</source>
+        <translation>La liaison entre eux était coupée.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 had lost contact with %3 %4 earlier.</source>
+        <translation>%1 est arrivée parce que %2 avait perdu le contact avec %3, %4 plus tôt.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 did not see %3 in its cluster.</source>
+        <translation>%1 est arrivée parce que %2 ne voyait pas %3 dans son cluster.</translation>
+    </message>
+    <message>
+        <source>List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them for TCP and UDP.</source>
+        <translation>Sur chaque Alertmanager, nommez tous les autres dans --cluster.peer, et ouvrez entre eux le port 9094 en TCP et UDP.</translation>
+    </message>
+    <message>
+        <source>says that all alerts of the group are resolved.</source>
+        <translation>dit que toutes les alertes du groupe sont resolved.</translation>
+    </message>
+    <message>
+        <source>reports %1 firing again after “resolved”.</source>
+        <translation>signale de nouveau %1 après « resolved ».</translation>
+    </message>
+    <message>
+        <source>reports %1 in the group.</source>
+        <translation>annonce %1 dans le groupe.</translation>
+    </message>
+    <message>
+        <source>reports that some alerts of the group are resolved: %1.</source>
+        <translation>annonce que des alertes du groupe sont resolved : %1.</translation>
+    </message>
+    <message>
+        <source>reports new alerts in the group.</source>
+        <translation>annonce de nouvelles alertes dans le groupe.</translation>
+    </message>
+    <message>
+        <source>says that some alerts of the group are resolved.</source>
+        <translation>dit que certaines alertes du groupe sont resolved.</translation>
+    </message>
+    <message>
+        <source>whether both notifications say the same</source>
+        <translation>si les deux notifications disent la même chose</translation>
+    </message>
+    <message>
+        <source>Both notifications say the same: %1</source>
+        <translation>Les deux notifications disent la même chose : %1</translation>
+    </message>
+    <message>
+        <source>The later notification has nothing new</source>
+        <translation>La notification suivante n&apos;apporte rien de nouveau</translation>
+    </message>
+    <message>
+        <source>is a reminder: the alerts were still firing after repeat_interval%1.</source>
+        <translation>est un rappel : les alertes étaient encore firing après repeat_interval%1.</translation>
+    </message>
+    <message>
+        <source>Not a reminder: repeat_interval is %1</source>
+        <translation>Pas un rappel : repeat_interval est de %1</translation>
+    </message>
+    <message>
+        <source>Not a reminder: the second came %1 after the first</source>
+        <translation>Pas un rappel : la deuxième est arrivée %1 après la première</translation>
+    </message>
+    <message>
+        <source>whether repeat_interval had passed</source>
+        <translation>si repeat_interval était écoulé</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was cut.</source>
+        <translation>Le lien de %1 vers %2 était coupé.</translation>
+    </message>
+    <message>
+        <source>The link from %1 to %2 was degraded.</source>
+        <translation>Le lien de %1 vers %2 était dégradé.</translation>
+    </message>
+    <message>
+        <source>%1 was suspended in that time.</source>
+        <translation>%1 était suspendu pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>%1 was stopped or killed in that time.</source>
+        <translation>%1 a été arrêté ou tué pendant ce temps.</translation>
+    </message>
+    <message>
+        <source>At that time they had lost contact: the network between them was down, or one of them was suspended.</source>
+        <translation>À ce moment-là, ils avaient perdu le contact : le réseau entre eux était coupé, ou l&apos;un d&apos;eux était suspendu.</translation>
+    </message>
+    <message>
+        <source>Gossip usually takes less than a second. HA Lab does not know what held it up.</source>
+        <translation>Le gossip prend d&apos;habitude moins d&apos;une seconde. HA Lab ne sait pas ce qui l&apos;a retardé.</translation>
+    </message>
+    <message>
+        <source>%1 came because gossip over UDP does not get through between %2 and %3.</source>
+        <translation>%1 est arrivée car le gossip en UDP ne passe pas entre %2 et %3.</translation>
+    </message>
+    <message>
+        <source>They see each other over TCP, but notification logs travel over UDP. %1 checked %2 after %3 had notified, and the log entry of %3 had not arrived.</source>
+        <translation>Ils se voient en TCP, mais les journaux de notifications passent par UDP. %1 a vérifié %2 après la notification de %3, et l&apos;entrée de %3 n&apos;était pas arrivée.</translation>
+    </message>
+    <message>
+        <source>Open the cluster port (9094 by default) between all Alertmanagers for UDP, not only for TCP.</source>
+        <translation>Ouvrez le port du cluster (9094 par défaut) entre tous les Alertmanagers pour UDP, pas seulement pour TCP.</translation>
+    </message>
+    <message>
+        <source>%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later.</source>
+        <translation>%1 est arrivée car l&apos;entrée de %2 n&apos;était pas encore chez %3 quand %3 a vérifié, %4 plus tard.</translation>
+    </message>
+    <message>
+        <source>If %1 only says which Prometheus sent the alert, remove it in Prometheus: alert_relabel_configs with action labeldrop.</source>
+        <translation>Si %1 indique seulement quel Prometheus a envoyé l&apos;alerte, retirez-le dans Prometheus : alert_relabel_configs avec action labeldrop.</translation>
+    </message>
+    <message>
+        <source>The alerts were sent again because %1 loaded a configuration in which their route leads to %2. Before, they had been sent to %3.</source>
+        <translation>Les alertes ont été renvoyées parce que %1 a chargé une configuration où leur route mène à %2. Auparavant, elles avaient été envoyées à %3.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a receiver by its name, so a renamed receiver is a new one.</source>
+        <translation>Le journal des notifications connaît un destinataire par son nom : un destinataire renommé est donc un nouveau.</translation>
+    </message>
+    <message>
+        <source>Rename a receiver when few alerts are firing.</source>
+        <translation>Renommez un destinataire quand peu d&apos;alertes sont firing.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because the receiver %1 has two integrations that both send to %2: %3 and %4.</source>
+        <translation>Deux notifications sont arrivées parce que le destinataire %1 a deux intégrations qui envoient toutes deux à %2 : %3 et %4.</translation>
+    </message>
+    <message>
+        <source>Each integration of a receiver sends its own notification.</source>
+        <translation>Chaque intégration d&apos;un destinataire envoie sa propre notification.</translation>
+    </message>
+    <message>
+        <source>If both reach the same people, remove one of them from the receiver %1.</source>
+        <translation>Si les deux atteignent les mêmes personnes, retirez-en une du destinataire %1.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %1 and %2 have different configurations: %1 puts the alert into the group %3, %2 into the group %4.</source>
+        <translation>Deux notifications sont arrivées parce que %1 et %2 ont des configurations différentes : %1 place l’alerte dans le groupe %3, %2 dans le groupe %4.</translation>
+    </message>
+    <message>
+        <source>Alertmanagers recognise what the others have sent by the route and the labels of the group.</source>
+        <translation>Les Alertmanagers reconnaissent ce que les autres ont envoyé à la route et aux labels du groupe.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers the same configuration file, and reload each of them.</source>
+        <translation>Donnez à tous les Alertmanagers le même fichier de configuration, puis rechargez chacun d’eux.</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 loaded a configuration that puts the alert into another group: %3 instead of %4.</source>
+        <translation>%1 est arrivée parce que %2 a chargé une configuration qui met l&apos;alerte dans un autre groupe : %3 au lieu de %4.</translation>
+    </message>
+    <message>
+        <source>The notification log knows a group by its route and its labels. It had no entry for this notification under the new ones.</source>
+        <translation>Le journal des notifications reconnaît un groupe à sa route et à ses labels. Sous les nouveaux, il n&apos;avait pas d&apos;entrée pour cette notification.</translation>
+    </message>
+    <message>
+        <source>Change group_by and the matchers of routes when few alerts are firing.</source>
+        <translation>Modifiez group_by et les matchers des routes quand peu d&apos;alertes sont firing.</translation>
+    </message>
+    <message>
+        <source>Not two alerts: both notifications are about %1</source>
+        <translation>Pas deux alertes : les deux notifications concernent %1</translation>
+    </message>
+    <message>
+        <source>Two notifications came because there are two alerts, which differ in %1: %2 and %3.</source>
+        <translation>Deux notifications sont arrivées parce qu&apos;il y a deux alertes, qui diffèrent par %1 : %2 et %3.</translation>
+    </message>
+    <message>
+        <source>For Alertmanager, alerts with different labels are different alerts, and group_by puts them into different groups.</source>
+        <translation>Pour Alertmanager, des alertes aux labels différents sont des alertes différentes, et group_by les met dans des groupes différents.</translation>
+    </message>
+    <message>
+        <source>Both are in the same group, so one notification lists the alert twice.</source>
+        <translation>Les deux sont dans le même groupe, donc une notification cite l’alerte deux fois.</translation>
+    </message>
+    <message>
+        <source>Both came through the same route, %1</source>
+        <translation>Les deux sont passées par la même route, %1</translation>
+    </message>
+    <message>
+        <source>Two notifications came because two routes lead to %1: %2 and %3.</source>
+        <translation>Deux notifications sont arrivées parce que deux routes mènent à %1 : %2 et %3.</translation>
+    </message>
+    <message>
+        <source>Both routes match the alert. Each route has its own groups and notifies its receiver separately.</source>
+        <translation>Les deux routes correspondent à l&apos;alerte. Chaque route a ses propres groupes et notifie son destinataire séparément.</translation>
+    </message>
+    <message>
+        <source>`continue: true` in the first route also passes its alerts to the second one. Remove it, or make the matchers of one route stricter.</source>
+        <translation>`continue: true` dans la première route transmet aussi ses alertes à la seconde. Retirez-le, ou rendez les matchers d&apos;une route plus stricts.</translation>
+    </message>
+    <message>
+        <source>%1 waited %2 for its turn, but %3 flushed the group again after %4.</source>
+        <translation>%1 a attendu son tour %2, mais %3 a refait le flush du groupe après %4.</translation>
+    </message>
+    <message>
+        <source>Make group_interval longer than the last Alertmanager waits. It waits one --cluster.peer-timeout for each Alertmanager before it.</source>
+        <translation>Rendez group_interval plus long que l&apos;attente du dernier Alertmanager. Il attend un --cluster.peer-timeout pour chaque Alertmanager avant lui.</translation>
+    </message>
+    <message>
+        <source>The two flushed almost at the same moment, and the alert changed just then.</source>
+        <translation>Les deux ont fait leur flush presque au même moment, et l&apos;alerte a changé juste à cet instant.</translation>
+    </message>
+    <message>
+        <source>The two do not flush at the same time: %1 flushed %2 after %3, which waited %4 for its turn.</source>
+        <translation>Les deux ne font pas leur flush en même temps : %1 l&apos;a fait %2 après %3, qui a attendu son tour %4.</translation>
+    </message>
+    <message>
+        <source>Before that, %1 had loaded its configuration, which restarts the timers of its groups.</source>
+        <translation>Avant cela, %1 avait chargé sa configuration, ce qui relance les minuteurs de ses groupes.</translation>
+    </message>
+    <message>
+        <source>Reload all Alertmanagers at the same moment, so that their timers stay together.</source>
+        <translation>Rechargez tous les Alertmanagers au même moment, pour que leurs minuteurs restent ensemble.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing, because %3 had not yet received that it was resolved.</source>
+        <translation>%1 dit que %2 est firing, car %3 n&apos;avait pas encore appris que l&apos;alerte était resolved.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing, because %3 never received that it was resolved.</source>
+        <translation>%1 dit que %2 est firing, car %3 n&apos;a jamais appris que l&apos;alerte était resolved.</translation>
+    </message>
+    <message>
+        <source>%1 had received it, and sent “resolved”. Alertmanagers tell each other what they have sent, but not which alerts they have received.</source>
+        <translation>%1 l&apos;avait appris et a envoyé « resolved ». Les Alertmanagers se disent ce qu&apos;ils ont envoyé, mais pas quelles alertes ils ont reçues.</translation>
+    </message>
+    <message>
+        <source>Every Prometheus must reach all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between, and check the network.</source>
+        <translation>Chaque Prometheus doit joindre tous les Alertmanagers. Listez chacun sous alerting.alertmanagers, sans répartiteur de charge entre eux, et vérifiez le réseau.</translation>
+    </message>
+    <message>
+        <source>Before its notification arrived, %1 sent “%2”.</source>
+        <translation>Avant l&apos;arrivée de sa notification, %1 a envoyé « %2 ».</translation>
+    </message>
+    <message>
+        <source>While it waited for its turn, %1 sent “%2”.</source>
+        <translation>Pendant son attente, %1 a envoyé « %2 ».</translation>
+    </message>
+    <message>
+        <source>While it was still trying to notify, %1 sent “%2”.</source>
+        <translation>Pendant qu&apos;il essayait encore de notifier, %1 a envoyé « %2 ».</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, before the alerts fired again.</source>
+        <translation>%1 est dépassée. %2 avait fait le flush du groupe %3 plus tôt, avant que les alertes ne redeviennent firing.</translation>
+    </message>
+    <message>
+        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing.</source>
+        <translation>%1 est dépassée. %2 avait fait le flush du groupe %3 plus tôt, quand les alertes étaient encore firing.</translation>
+    </message>
+    <message>
+        <source>A notification says what was true at its flush, however late it arrives.</source>
+        <translation>Une notification dit ce qui était vrai à son flush, même si elle arrive tard.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 dit que %2 est de nouveau firing, car deux serveurs Prometheus se contredisent : %3 a signalé l&apos;alerte comme resolved, %4 comme firing.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
+        <translation>%1 dit que %2 est resolved, car deux serveurs Prometheus se contredisent : %3 a signalé l&apos;alerte comme resolved, %4 comme firing.</translation>
+    </message>
+    <message>
+        <source>Both send the alert with the same labels, and an Alertmanager believes the latest report. When %1 flushed the group, that was the report of %2.</source>
+        <translation>Les deux envoient l&apos;alerte avec les mêmes labels, et un Alertmanager croit le dernier signalement. Au flush de %1, c&apos;était celui de %2.</translation>
+    </message>
+    <message>
+        <source>Find out why the two servers see different things. Compare their targets, and run the expression of the alert on both.</source>
+        <translation>Cherchez pourquoi les deux serveurs voient des choses différentes. Comparez leurs cibles, et exécutez l&apos;expression de l&apos;alerte sur les deux.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is firing again. The “resolved” before it only meant that the alert had run out on %3.</source>
+        <translation>%1 dit que %2 est de nouveau firing. Le « resolved » précédent signifiait seulement que l&apos;alerte avait expiré sur %3.</translation>
+    </message>
+    <message>
+        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
+        <translation>%1 dit que %2 est resolved, mais l&apos;alerte a seulement expiré : le dernier signalement reçu par %3 disait « firing ».</translation>
+    </message>
+    <message>
+        <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
+        <translation>Une alerte compte comme resolved si elle n&apos;est pas renvoyée à temps. %1 l&apos;a reçue pour la dernière fois %2 avant son flush, de %3.</translation>
+    </message>
+    <message>
+        <source>Find out why %1 stopped sending the alert to %2. Check whether it was down, had restarted, or could not reach %2.</source>
+        <translation>Cherchez pourquoi %1 a cessé d&apos;envoyer l&apos;alerte à %2. Vérifiez s&apos;il était arrêté, avait redémarré ou ne pouvait pas joindre %2.</translation>
+    </message>
+    <message>
+        <source>did not wait</source>
+        <translation>n&apos;a pas attendu</translation>
+    </message>
+    <message>
+        <source>less than </source>
+        <comment>a time</comment>
+        <translation>moins de </translation>
+    </message>
+    <message>
+        <source>waited only %1%2 for its turn</source>
+        <translation>n&apos;a attendu son tour que %1%2</translation>
+    </message>
+    <message>
+        <source>waited %1%2 for its turn</source>
+        <translation>a attendu son tour %1%2</translation>
+    </message>
+    <message>
+        <source>%1 accepted the notification of %2 only after %3, on attempt %4</source>
+        <translation>%1 n&apos;a accepté la notification de %2 qu&apos;après %3, à l&apos;essai %4</translation>
+    </message>
+    <message>
+        <source>an attempt of %1 to notify %2 failed</source>
+        <translation>l&apos;essai de %1 de notifier %2 a échoué</translation>
+    </message>
+    <message>
+        <source>%1 flushed the group %2 later</source>
+        <translation>%1 a fait le flush du groupe %2 plus tard</translation>
+    </message>
+    <message>
+        <source>the notification of %1 was not delivered yet</source>
+        <translation>la notification de %1 n&apos;était pas encore livrée</translation>
+    </message>
+    <message>
+        <source>%1 took %2 to answer %3</source>
+        <translation>%1 a mis %2 à répondre à %3</translation>
+    </message>
+    <message>
+        <source>%1 answered %2 only %3 after that flush</source>
+        <translation>%1 n&apos;a répondu à %2 que %3 après ce flush</translation>
+    </message>
+    <message>
+        <source>the log entry of %1 was still on its way</source>
+        <translation>l&apos;entrée de journal de %1 était encore en route</translation>
+    </message>
+    <message>
+        <source>Set %1 to more time than the receiver needs to answer.</source>
+        <translation>Donnez à %1 plus de temps qu&apos;il n&apos;en faut au destinataire pour répondre.</translation>
+    </message>
+    <message>
+        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have checked its log %3 after the entry was written.</source>
+        <translation>Gardez la valeur par défaut de %1, 15s, ou une durée plus longue si vos destinataires sont lents. %2 aurait alors consulté son journal %3 après l&apos;écriture de l&apos;entrée.</translation>
+    </message>
+    <message>
+        <source>Raise %1, so that %2 waits clearly longer than %3. The entry was written that long after its flush.</source>
+        <translation>Augmentez %1, pour que %2 attende nettement plus de %3. C&apos;est le temps entre son flush et l&apos;écriture de l&apos;entrée.</translation>
+    </message>
+    <message>
+        <source>when %1 started to wait for its turn</source>
+        <translation>quand %1 a commencé à attendre son tour</translation>
+    </message>
+    <message>
+        <source>The log entry of %1 had arrived when %2 checked</source>
+        <translation>L&apos;entrée de %1 était arrivée quand %2 a vérifié</translation>
+    </message>
+    <message>
+        <source>whether the log entry of %1 had reached %2</source>
+        <translation>si l&apos;entrée de %1 était arrivée chez %2</translation>
+    </message>
+    <message>
+        <source>%1 came because %2 %3, and %4.</source>
+        <translation>%1 est arrivée parce que %2 %3, et que %4.</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %2 %3, and %4.</source>
+        <translation>Deux notifications sont arrivées parce que %2 %3, et que %4.</translation>
+    </message>
+    <message>
+        <source>When %1 checked its notification log, the entry of %2 had not arrived yet. So %1 sent its own notification: two are better than none.</source>
+        <translation>Quand %1 a consulté son journal des notifications, l&apos;entrée de %2 n&apos;était pas encore arrivée. %1 a donc envoyé sa propre notification : mieux vaut deux que pas du tout.</translation>
+    </message>
+    <message>
+        <source>%1 had not accepted any notification yet, so there was no entry.</source>
+        <translation>%1 n&apos;avait encore accepté aucune notification : il n&apos;y avait donc pas d&apos;entrée.</translation>
+    </message>
+    <message>
+        <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
+        <translation>Un destinataire peut être en panne plus longtemps que n&apos;importe quel --cluster.peer-timeout.</translation>
+    </message>
+    <message>
+        <source>whether one of them was suspended</source>
+        <translation>si l&apos;un d&apos;eux était suspendu</translation>
+    </message>
+    <message>
+        <source>Two notifications came because %1 was suspended or overloaded when it had to notify, and finished later.</source>
+        <translation>Deux notifications sont arrivées parce que %1 était suspendu ou surchargé au moment de notifier, et a terminé plus tard.</translation>
+    </message>
+    <message>
+        <source>Meanwhile, %1 found no log entry and notified the receiver, too.</source>
+        <translation>Entre-temps, %1 n’a trouvé aucune entrée dans son journal et a lui aussi notifié le destinataire.</translation>
+    </message>
+    <message>
+        <source>Find out what stopped %1 for so long. Common causes are a virtual machine that was moved or saved, an overloaded processor, and a disk that did not answer.</source>
+        <translation>Cherchez ce qui a arrêté %1 aussi longtemps. Les causes fréquentes sont une machine virtuelle déplacée ou sauvegardée, un processeur surchargé et un disque qui ne répond pas.</translation>
+    </message>
+    <message>
+        <source>No notification came because of %1.</source>
+        <translation>Aucune notification n&apos;est arrivée ; cause : %1.</translation>
+    </message>
+    <message>
+        <source>No notification came because of a silence by %1: %2</source>
+        <translation>Aucune notification n&apos;est arrivée à cause d&apos;un silence de %1 : %2</translation>
+    </message>
+    <message>
+        <source>The silence ends at %1 on %2, unless somebody expires it earlier.</source>
+        <translation>Le silence finit à %1 le %2, sauf si quelqu&apos;un l&apos;expire plus tôt.</translation>
+    </message>
+    <message>
+        <source>No notification came because the alerts were resolved before the group was flushed.</source>
+        <translation>Aucune notification n&apos;est arrivée parce que les alertes étaient resolved avant le flush du groupe.</translation>
+    </message>
+    <message>
+        <source>The group is older than this time range, so the notification may have been sent before.</source>
+        <translation>Le groupe est antérieur à cette période : la notification a pu être envoyée avant.</translation>
+    </message>
+    <message>
+        <source>The alerts are older than these logs, so the notification may have been sent before.</source>
+        <translation>Les alertes sont plus anciennes que ces journaux : la notification a donc pu être envoyée avant.</translation>
+    </message>
+    <message>
+        <source>The log of %1 ends %2 after the flush, before a notification was sent.</source>
+        <translation>Le journal de %1 finit %2 après le flush, avant l&apos;envoi d&apos;une notification.</translation>
+    </message>
+    <message>
+        <source>The logs do not say why nobody was notified.</source>
+        <translation>Les journaux ne disent pas pourquoi personne n&apos;a été notifié.</translation>
+    </message>
+    <message>
+        <source>An inhibition rule, a silence, or a receiver without integrations would look like this. Up to version 0.27, logs do not mention silences, so add the file `silences`, too.</source>
+        <translation>Une règle d&apos;inhibition, un silence ou un destinataire sans intégrations donnerait cela. Jusqu&apos;à la version 0.27, les journaux ne mentionnent pas les silences : ajoutez aussi le fichier `silences`.</translation>
+    </message>
+    <message>
+        <source>what %1 sent: its log needs --log.level=debug</source>
+        <translation>ce que %1 a envoyé : son journal a besoin de --log.level=debug</translation>
+    </message>
+    <message>
+        <source>Another kind of server answers at %1, such as the web port of an Alertmanager. Put the cluster port into --cluster.peer: 9094 by default.</source>
+        <translation>Un autre type de serveur répond sur %1, par exemple le port web d&apos;un Alertmanager. Indiquez le port du cluster dans --cluster.peer : 9094 par défaut.</translation>
+    </message>
+    <message>
+        <source>The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.</source>
+        <translation>Le nom dans %1 n&apos;est pas résolu. Vérifiez son orthographe dans --cluster.peer, ainsi que le DNS.</translation>
+    </message>
+    <message>
+        <source>Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.</source>
+        <translation>Rien n&apos;écoute sur %1. Vérifiez que cet Alertmanager tourne, ainsi que son --cluster.listen-address.</translation>
+    </message>
+    <message>
+        <source>TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.</source>
+        <translation>TLS échoue avec %1. Comparez les fichiers de --cluster.tls-config des deux côtés.</translation>
+    </message>
+    <message>
+        <source>%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.</source>
+        <translation>%1 ferme la connexion. Comparez --cluster.label et --cluster.tls-config des deux côtés.</translation>
+    </message>
+    <message>
+        <source>Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.</source>
+        <translation>Vérifiez l&apos;adresse %1, et qu&apos;aucun pare-feu ni NetworkPolicy ne la bloque en TCP ou en UDP.</translation>
+    </message>
+    <message>
+        <source>%1 gave up notifying %2: %3</source>
+        <translation>%1 a renoncé à notifier %2 : %3</translation>
+    </message>
+    <message>
+        <source>%1 failed to notify %2: %3</source>
+        <translation>%1 n&apos;a pas pu notifier %2 : %3</translation>
+    </message>
+    <message>
+        <source>The log does not say about which group of alerts, nor whether a later attempt succeeded.</source>
+        <translation>Le journal ne dit ni de quel groupe d&apos;alertes il s&apos;agit, ni si une tentative ultérieure a réussi.</translation>
+    </message>
+    <message>
+        <source>Correct what the error names. From version 0.33 on, the log names the group of each failure.</source>
+        <translation>Corrigez ce que l&apos;erreur indique. À partir de la version 0.33, le journal nomme le groupe de chaque échec.</translation>
+    </message>
+    <message>
+        <source>All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these alerts, too.</source>
+        <translation>Tous les Alertmanagers partagent cette file. Si l&apos;un est bloqué, il la retient, et les autres manquent aussi ces alertes.</translation>
+    </message>
+    <message>
+        <source>This queue is only for %1. The other Alertmanagers have their own.</source>
+        <translation>Cette file ne sert qu&apos;à %1. Les autres Alertmanagers ont la leur.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2 that were still waiting in its queue.</source>
+        <translation>Le Prometheus %1 a abandonné %2 encore en attente dans sa file.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 dropped %2, because its queue was full.</source>
+        <translation>Le Prometheus %1 a abandonné %2, car sa file était pleine.</translation>
+    </message>
+    <message>
+        <source>Remove --no-alertmanager.drain-notification-queue-on-shutdown.</source>
+        <translation>Retirez --no-alertmanager.drain-notification-queue-on-shutdown.</translation>
+    </message>
+    <message>
+        <source>Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are fast, raise --alertmanager.notification-queue-capacity.</source>
+        <translation>Réparez un Alertmanager lent, ou réduisez son timeout sous `alerting`. Si tous sont rapides, augmentez --alertmanager.notification-queue-capacity.</translation>
+    </message>
+    <message>
+        <source>%1 could not join the peer %2: %3</source>
+        <translation>%1 n&apos;a pas pu rejoindre le pair %2 : %3</translation>
+    </message>
+    <message>
+        <source>Alertmanagers that are not in one cluster each send every notification.</source>
+        <translation>Des Alertmanagers qui ne forment pas un cluster envoient chacun toutes les notifications.</translation>
+    </message>
+    <message>
+        <source>%1 refused gossip with the cluster label %2, which is not its own.</source>
+        <translation>%1 a refusé du gossip portant le label de cluster %2, qui n&apos;est pas le sien.</translation>
+    </message>
+    <message>
+        <source>If it came from an Alertmanager of another cluster, that is what the label is for.</source>
+        <translation>S&apos;il venait d&apos;un Alertmanager d&apos;un autre cluster, le label a joué son rôle.</translation>
+    </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2</source>
+        <translation>%1 n’a pas pu enregistrer ses silences ou son journal des notifications : %2</translation>
+    </message>
+    <message>
+        <source>A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated.</source>
+        <translation>Un redémarrage perd ce qu’aucun pair n’a plus. Les alertes sous silence notifient alors, et les notifications se répètent.</translation>
+    </message>
+    <message>
+        <source>The Prometheus %1 could not send %2 to %3: %4</source>
+        <translation>Le Prometheus %1 n&apos;a pas pu envoyer %2 à %3 : %4</translation>
+    </message>
+    <message>
+        <source>Prometheus does not repeat a request. It sends firing alerts again at their next resend, after a minute by default.</source>
+        <translation>Prometheus ne répète pas une requête. Il renvoie les alertes firing à leur prochain envoi, après une minute par défaut.</translation>
+    </message>
+    <message>
+        <source>Check that this Alertmanager is running, and that Prometheus can reach it.</source>
+        <translation>Vérifiez que cet Alertmanager tourne et que Prometheus peut le joindre.</translation>
+    </message>
+    <message>
+        <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
+        <translation>Rendez --storage.path accessible en écriture à Alertmanager, et gardez-y de la place.</translation>
+    </message>
+    <message>
+        <source>Give all Alertmanagers of one cluster the same --cluster.label.</source>
+        <translation>Donnez le même --cluster.label à tous les Alertmanagers d&apos;un cluster.</translation>
+    </message>
+    <message>
+        <source>recorded as an event</source>
+        <translation>enregistré comme événement</translation>
+    </message>
+    <message>
+        <source>from its flush to its notification, minus %1 for the receiver&apos;s answer</source>
+        <translation>de son flush à sa notification, moins %1 pour la réponse du destinataire</translation>
+    </message>
+    <message>
+        <source>about </source>
+        <comment>a time</comment>
+        <translation>environ </translation>
+    </message>
+    <message>
+        <source>%1 from its flush to its notification, minus %2 for the receiver&apos;s answer to the other one</source>
+        <translation>%1 de son flush à sa notification, moins %2 pour la réponse à l&apos;autre</translation>
+    </message>
+    <message>
+        <source>its notification was already on its way when the entry arrived</source>
+        <translation>sa notification était déjà en route quand l&apos;entrée est arrivée</translation>
+    </message>
+    <message>
+        <source>%1waited %2%3, found no log entry</source>
+        <translation>%1a attendu %2%3, n&apos;a trouvé aucune entrée</translation>
+    </message>
+    <message>
+        <source>position %1: </source>
+        <translation>position %1 : </translation>
+    </message>
+    <message>
+        <source>this file is packed in a way that cannot be read here. Unpack it first: %1</source>
+        <translation>ce fichier est compressé dans un format qui ne peut pas être lu ici. Décompressez-le d&apos;abord : %1</translation>
+    </message>
+    <message>
+        <source>this file is damaged: %1. To read what is left of it: %2 FILE &gt; part.log</source>
+        <translation>ce fichier est endommagé : %1. Pour lire ce qu’il en reste : %2 FICHIER &gt; partie.log</translation>
+    </message>
+    <message>
+        <source>unpacked, this file is over 1,000 times as large. No log is like that</source>
+        <translation>décompressé, ce fichier est plus de 1000 fois plus grand. Aucun journal n&apos;est ainsi</translation>
+    </message>
+    <message>
+        <source>January</source>
+        <translation>janvier</translation>
+    </message>
+    <message>
+        <source>February</source>
+        <translation>février</translation>
+    </message>
+    <message>
+        <source>March</source>
+        <translation>mars</translation>
+    </message>
+    <message>
+        <source>April</source>
+        <translation>avril</translation>
+    </message>
+    <message>
+        <source>May</source>
+        <translation>mai</translation>
+    </message>
+    <message>
+        <source>June</source>
+        <translation>juin</translation>
+    </message>
+    <message>
+        <source>July</source>
+        <translation>juillet</translation>
+    </message>
+    <message>
+        <source>August</source>
+        <translation>août</translation>
+    </message>
+    <message>
+        <source>September</source>
+        <translation>septembre</translation>
+    </message>
+    <message>
+        <source>October</source>
+        <translation>octobre</translation>
+    </message>
+    <message>
+        <source>November</source>
+        <translation>novembre</translation>
+    </message>
+    <message>
+        <source>December</source>
+        <translation>décembre</translation>
+    </message>
+    <message>
+        <source>%1 %2 %3</source>
+        <comment>day, month, year</comment>
+        <translation>%1 %2 %3</translation>
+    </message>
+    <message>
+        <source>first</source>
+        <translation>première</translation>
+    </message>
+    <message>
+        <source>second</source>
+        <translation>deuxième</translation>
+    </message>
+    <message>
+        <source>third</source>
+        <translation>troisième</translation>
+    </message>
+    <message>
+        <source>fourth</source>
+        <translation>quatrième</translation>
+    </message>
+    <message>
+        <source>fifth</source>
+        <translation>cinquième</translation>
+    </message>
+    <message>
+        <source>sixth</source>
+        <translation>sixième</translation>
+    </message>
+    <message>
+        <source>seventh</source>
+        <translation>septième</translation>
+    </message>
+    <message>
+        <source>eighth</source>
+        <translation>huitième</translation>
+    </message>
+    <message>
+        <source>ninth</source>
+        <translation>neuvième</translation>
+    </message>
+    <message>
+        <source>tenth</source>
+        <translation>dixième</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more alert|%n more alerts</source>
+        <translation>
+            <numerusform>%n alerte de plus</numerusform>
+            <numerusform>%n alertes de plus</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n group|%n groups</source>
+        <translation>
+            <numerusform>%n groupe</numerusform>
+            <numerusform>%n groupes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n sample|%n samples</source>
+        <translation>
+            <numerusform>%n échantillon</numerusform>
+            <numerusform>%n échantillons</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n Alertmanager|%n Alertmanagers</source>
+        <translation>
+            <numerusform>%n Alertmanager</numerusform>
+            <numerusform>%n Alertmanagers</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n message|%n messages</source>
+        <translation>
+            <numerusform>%n message</numerusform>
+            <numerusform>%n messages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more notification|%n more notifications</source>
+        <translation>
+            <numerusform>%n notification de plus</numerusform>
+            <numerusform>%n notifications de plus</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log line|%n log lines</source>
+        <translation>
+            <numerusform>%n ligne de journal</numerusform>
+            <numerusform>%n lignes de journal</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n attempt|%n attempts</source>
+        <translation>
+            <numerusform>%n essai</numerusform>
+            <numerusform>%n essais</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n event|%n events</source>
+        <translation>
+            <numerusform>%n événement</numerusform>
+            <numerusform>%n événements</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n conclusion|%n conclusions</source>
+        <translation>
+            <numerusform>%n conclusion</numerusform>
+            <numerusform>%n conclusions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more event|%n more events</source>
+        <translation>
+            <numerusform>%n événement de plus</numerusform>
+            <numerusform>%n événements de plus</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more group|%n more groups</source>
+        <translation>
+            <numerusform>%n groupe de plus</numerusform>
+            <numerusform>%n groupes de plus</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>another Alertmanager</source>
+        <translation>un autre Alertmanager</translation>
+    </message>
+    <message>
+        <source>The servers start with these files.</source>
+        <translation>Les serveurs démarrent avec ces fichiers.</translation>
+    </message>
+    <message>
+        <source>The Alertmanagers form one cluster.</source>
+        <translation>Les Alertmanagers forment un seul cluster.</translation>
+    </message>
+    <message>
+        <source>Prometheus scrapes every server.</source>
+        <translation>Prometheus collecte chaque serveur.</translation>
+    </message>
+    <message>
+        <source>A test alert gives one notification.</source>
+        <translation>Une alerte de test donne une notification.</translation>
+    </message>
+    <message>
+        <source>When a Prometheus stops, you get one notification.</source>
+        <translation>Quand un Prometheus s&apos;arrête, vous recevez une notification.</translation>
+    </message>
+    <message>
+        <source>When it starts again, you get one notification that the alert is resolved.</source>
+        <translation>Quand il redémarre, vous recevez une notification disant que l&apos;alerte est résolue.</translation>
+    </message>
+    <message>
+        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
+        <translation>Quand un Alertmanager s&apos;arrête, une alerte de test donne toujours une notification.</translation>
+    </message>
+    <message>
+        <source>The heartbeat arrives.</source>
+        <translation>Le heartbeat arrive.</translation>
+    </message>
+    <message>
+        <source>DOES NOT HOLD: %1</source>
+        <translation>NE TIENT PAS : %1</translation>
+    </message>
+    <message>
+        <source>Not tried: %1</source>
+        <translation>Non essayé : %1</translation>
+    </message>
+    <message>
+        <source>Holds: %1</source>
+        <translation>Tient : %1</translation>
+    </message>
+    <message>
+        <source>Holds after %1: %2</source>
+        <translation>Tient après %1 : %2</translation>
+    </message>
+    <message>
+        <source>Without it, the Alertmanagers lose each other or do not start.</source>
+        <translation>Sans cette ligne, les Alertmanagers se perdent de vue ou ne démarrent pas.</translation>
+    </message>
+    <message>
+        <source>Each one knows all peers, so the last one to start finds the others.</source>
+        <translation>Chacun connaît tous les pairs : le dernier démarré trouve donc les autres.</translation>
+    </message>
+    <message>
+        <source>Without it, another team&apos;s Alertmanager could join by accident.</source>
+        <translation>Sans cette ligne, l&apos;Alertmanager d&apos;une autre équipe pourrait rejoindre le cluster par accident.</translation>
+    </message>
+    <message>
+        <source>Without it, Alertmanager keeps trying a dead address for six hours.</source>
+        <translation>Sans cette ligne, Alertmanager essaie une adresse morte pendant six heures.</translation>
+    </message>
+    <message>
+        <source>With TCP only, the cluster looks healthy but sends duplicate notifications.</source>
+        <translation>Avec TCP seul, le cluster semble sain mais envoie des notifications en double.</translation>
+    </message>
+    <message>
+        <source>Without it, recent silences can be lost at a stop.</source>
+        <translation>Sans cette ligne, un arrêt peut perdre les silences récents.</translation>
+    </message>
+    <message>
+        <source>Without it, the server may be killed. Its next start is then slow.</source>
+        <translation>Sans cette ligne, le serveur risque d&apos;être tué. Le démarrage suivant est alors lent.</translation>
+    </message>
+    <message>
+        <source>Without it, systemd does not restart the server after an error.</source>
+        <translation>Sans cette ligne, systemd ne redémarre pas le serveur après une erreur.</translation>
+    </message>
+    <message>
+        <source>Without it, remote write and Thanos cannot tell the two servers apart.</source>
+        <translation>Sans cette ligne, remote write et Thanos ne distinguent pas les deux serveurs.</translation>
+    </message>
+    <message>
+        <source>Set explicitly, so that you notice when someone changes it.</source>
+        <translation>Fixé explicitement, pour qu&apos;une modification se remarque.</translation>
+    </message>
+    <message>
+        <source>Without it, both could run on one node and fail together.</source>
+        <translation>Sans cette ligne, les deux pourraient tourner sur un même nœud et tomber ensemble.</translation>
+    </message>
+    <message>
+        <source>Without it, all could run in one zone and fail together.</source>
+        <translation>Sans cela, tous pourraient tourner dans une même zone et tomber en panne ensemble.</translation>
+    </message>
+    <message>
+        <source>Without it, draining nodes could stop all of them at once.</source>
+        <translation>Sans cette ligne, vider des nœuds pourrait les arrêter tous en même temps.</translation>
+    </message>
+    <message>
+        <source>Without it, the Alertmanagers cannot find each other at startup.</source>
+        <translation>Sans cette ligne, les Alertmanagers ne se trouvent pas au démarrage.</translation>
+    </message>
+    <message>
+        <source>Without it, graphs jump at each refresh.</source>
+        <translation>Sans cette ligne, les graphiques sautent à chaque actualisation.</translation>
+    </message>
+    <message>
+        <source>Without it, silences and samples are lost with the pod.</source>
+        <translation>Sans cette ligne, les silences et les mesures disparaissent avec le pod.</translation>
+    </message>
+    <message>
+        <source>Without it, silences are lost with the container.</source>
+        <translation>Sans cette ligne, les silences disparaissent avec le conteneur.</translation>
+    </message>
+    <message>
+        <source>With one file, the servers always have the same settings.</source>
+        <translation>Avec un seul fichier, les serveurs ont toujours les mêmes réglages.</translation>
+    </message>
+    <message>
+        <source>Without it, an alert may fire half a minute late.</source>
+        <translation>Sans cette ligne, une alerte peut se déclencher une demi-minute trop tard.</translation>
+    </message>
+    <message>
+        <source>Without it, nothing tells the data of the two servers apart, and both scrape at the same time.</source>
+        <translation>Sans cette ligne, rien ne distingue les données des deux serveurs, et ils collectent en même temps.</translation>
+    </message>
+    <message>
+        <source>After a single $, the server expects the name of a variable.</source>
+        <translation>Après un seul $, le serveur attend le nom d&apos;une variable.</translation>
+    </message>
+    <message>
+        <source>The export does not set this variable, so it writes its value.</source>
+        <translation>L&apos;export ne définit pas cette variable, il écrit donc sa valeur.</translation>
+    </message>
+    <message>
+        <source>Without it, Alertmanager sees two different alerts and sends three notifications instead of one.</source>
+        <translation>Sans cette ligne, Alertmanager voit deux alertes différentes et envoie trois notifications au lieu d&apos;une.</translation>
+    </message>
+    <message>
+        <source>Behind a load balancer, an Alertmanager misses updates. It then resolves alerts late, and notifies again after the recovery.</source>
+        <translation>Derrière un répartiteur de charge, un Alertmanager manque des mises à jour. Il résout alors les alertes trop tard, et notifie encore après le rétablissement.</translation>
+    </message>
+    <message>
+        <source>Without these rules, nobody notices when the pair no longer works.</source>
+        <translation>Sans ces règles, personne ne remarque que la paire ne fonctionne plus.</translation>
+    </message>
+    <message>
+        <source>Without it, nobody notices when one of the servers is down.</source>
+        <translation>Sans cette ligne, personne ne remarque qu&apos;un des serveurs est tombé.</translation>
+    </message>
+    <message>
+        <source>If it were shorter than two scrape intervals, one failed scrape would page you.</source>
+        <translation>Si la durée était inférieure à deux intervalles de collecte, un seul échec vous réveillerait.</translation>
+    </message>
+    <message>
+        <source>The servers use this name for each other after the export.</source>
+        <translation>Après l&apos;export, les serveurs se trouvent sous ce nom.</translation>
+    </message>
+    <message>
+        <source>The lab uses a short value. This one groups the alerts of an outage into one notification.</source>
+        <translation>Le lab utilise une valeur courte. Celle-ci regroupe les alertes d&apos;une panne dans une seule notification.</translation>
+    </message>
+    <message>
+        <source>If it were shorter than the last Alertmanager waits, firing and resolved could arrive in the wrong order.</source>
+        <translation>Si l&apos;intervalle était plus court que l&apos;attente du dernier Alertmanager, firing et resolved pourraient arriver dans le désordre.</translation>
+    </message>
+    <message>
+        <source>The lab&apos;s value would send a reminder every few minutes.</source>
+        <translation>Avec la valeur du lab, un rappel partirait toutes les quelques minutes.</translation>
+    </message>
+    <message>
+        <source>Alertmanager forgets a notification after --data.retention, and then sends it again.</source>
+        <translation>Alertmanager oublie une notification après --data.retention, puis l&apos;envoie de nouveau.</translation>
+    </message>
+    <message>
+        <source>Without it, nobody notices when all servers are down.</source>
+        <translation>Sans cette ligne, personne ne remarque que tous les serveurs sont tombés.</translation>
+    </message>
+    <message>
+        <source>Secrets are never exported.</source>
+        <translation>Les secrets ne sont jamais exportés.</translation>
+    </message>
+    <message>
+        <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
+        <translation>Le programme de Debian ne connaît pas cela et refuserait tout le fichier.</translation>
+    </message>
+    <message>
+        <source>Current releases no longer accept the old one.</source>
+        <translation>Les versions actuelles n&apos;acceptent plus l&apos;ancien.</translation>
+    </message>
+    <message>
+        <source>The address that you entered for notifications.</source>
+        <translation>L&apos;adresse que vous avez indiquée pour les notifications.</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>nouveau</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>inchangé</translation>
+    </message>
+    <message>
+        <source>%1 added</source>
+        <translation>%1 ajoutées</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <translation>%1 modifiées</translation>
+    </message>
+    <message>
+        <source>docker run commands</source>
+        <translation>commandes docker run</translation>
+    </message>
+    <message>
+        <source>one machine</source>
+        <translation>une machine</translation>
+    </message>
+    <message>
+        <source>two machines</source>
+        <translation>deux machines</translation>
+    </message>
+    <message>
+        <source>packages and systemd</source>
+        <translation>paquets et systemd</translation>
+    </message>
+    <message>
+        <source>plain manifests</source>
+        <translation>manifestes simples</translation>
+    </message>
+    <message>
+        <source>%1 is taken by another program; not published</source>
+        <translation>%1 est utilisé par un autre programme ; non publié</translation>
+    </message>
+    <message>
+        <source>%1 is taken by another program; published on %2 instead</source>
+        <translation>%1 est utilisé par un autre programme ; publié sur %2 à la place</translation>
+    </message>
+    <message>
+        <source>port %1 is taken by another program on every address of this machine; %2 listens on %3 instead</source>
+        <translation>le port %1 est utilisé par un autre programme sur toutes les adresses de cette machine ; %2 écoute sur %3 à la place</translation>
+    </message>
+    <message>
+        <source>first notification</source>
+        <translation>première notification</translation>
+    </message>
+    <message>
+        <source>the first notification of this group</source>
+        <translation>la première notification de ce groupe</translation>
+    </message>
+    <message>
+        <source>new alerts in the group</source>
+        <translation>nouvelles alertes dans le groupe</translation>
+    </message>
+    <message>
+        <source>an alert fires that the receiver does not know about</source>
+        <translation>le destinataire ne connaît pas encore l&apos;une des alertes firing</translation>
+    </message>
+    <message>
+        <source>new resolved alerts in the group</source>
+        <translation>d&apos;autres alertes du groupe sont resolved</translation>
+    </message>
+    <message>
+        <source>an alert of the group is resolved</source>
+        <translation>une alerte du groupe est resolved</translation>
+    </message>
+    <message>
+        <source>all alerts resolved</source>
+        <translation>toutes les alertes resolved</translation>
+    </message>
+    <message>
+        <source>all alerts of the group are resolved</source>
+        <translation>toutes les alertes du groupe sont resolved</translation>
+    </message>
+    <message>
+        <source>repeat interval elapsed</source>
+        <translation>repeat_interval écoulé</translation>
+    </message>
+    <message>
+        <source>a reminder, because repeat_interval has passed</source>
+        <translation>un rappel, car repeat_interval est écoulé</translation>
+    </message>
+    <message>
+        <source>gossip not settled</source>
+        <translation>cluster pas encore prêt</translation>
+    </message>
+    <message>
+        <source>the cluster has not settled yet</source>
+        <translation>le cluster n&apos;est pas encore prêt</translation>
+    </message>
+    <message>
+        <source>a cluster that had not settled yet</source>
+        <translation>un cluster pas encore prêt</translation>
+    </message>
+    <message>
+        <source>inhibited</source>
+        <translation>inhibée</translation>
+    </message>
+    <message>
+        <source>inhibited by another alert</source>
+        <translation>inhibée par une autre alerte</translation>
+    </message>
+    <message>
+        <source>an inhibition rule</source>
+        <translation>une règle d&apos;inhibition</translation>
+    </message>
+    <message>
+        <source>muted by a time interval</source>
+        <translation>muette à cause d&apos;un intervalle de temps</translation>
+    </message>
+    <message>
+        <source>the route is muted at this time</source>
+        <translation>la route est muette en ce moment</translation>
+    </message>
+    <message>
+        <source>a time interval of its route</source>
+        <translation>un intervalle de temps de sa route</translation>
+    </message>
+    <message>
+        <source>outside the active time</source>
+        <translation>hors de la période active</translation>
+    </message>
+    <message>
+        <source>outside the active time of its route</source>
+        <translation>hors de la période active de sa route</translation>
+    </message>
+    <message>
+        <source>silenced</source>
+        <translation>sous silence</translation>
+    </message>
+    <message>
+        <source>a silence</source>
+        <translation>un silence</translation>
+    </message>
+    <message>
+        <source>still waiting for its turn</source>
+        <translation>attend encore son tour</translation>
+    </message>
+    <message>
+        <source>it was still waiting for its turn</source>
+        <translation>il attendait encore son tour</translation>
+    </message>
+    <message>
+        <source>already notified</source>
+        <translation>déjà notifié</translation>
+    </message>
+    <message>
+        <source>deduplicated, a peer has sent it</source>
+        <translation>dédupliqué, un pair l&apos;a déjà envoyée</translation>
+    </message>
+    <message>
+        <source>a peer&apos;s entry in the notification log</source>
+        <translation>l&apos;entrée d&apos;un pair dans le journal des notifications</translation>
+    </message>
+    <message>
+        <source>it has already notified the receiver</source>
+        <translation>il a déjà notifié le destinataire</translation>
+    </message>
+    <message>
+        <source>its own entry in the notification log</source>
+        <translation>sa propre entrée dans le journal des notifications</translation>
+    </message>
+    <message>
+        <source>nothing to send</source>
+        <translation>rien à envoyer</translation>
+    </message>
+    <message>
+        <source>alerts that were already resolved</source>
+        <translation>des alertes déjà resolved</translation>
+    </message>
+    <message>
+        <source>sending failed</source>
+        <translation>échec de l&apos;envoi</translation>
+    </message>
+    <message>
+        <source>the receiver did not accept it</source>
+        <translation>le destinataire ne l&apos;a pas acceptée</translation>
+    </message>
+    <message>
+        <source>queue full</source>
+        <translation>file d&apos;attente pleine</translation>
+    </message>
+    <message>
+        <source>the gossip queue is full</source>
+        <translation>la file d&apos;attente du gossip est pleine</translation>
+    </message>
+    <message>
+        <source>the receiver has no integrations</source>
+        <translation>le destinataire n&apos;a pas d&apos;intégrations</translation>
+    </message>
+    <message>
+        <source>a receiver without integrations</source>
+        <translation>un destinataire sans intégrations</translation>
+    </message>
+    <message>
+        <source>refused, the next flush tries again</source>
+        <translation>refusée, le prochain flush réessaie</translation>
+    </message>
+    <message>
+        <source>the receiver refused it, so the next flush tries again</source>
+        <translation>le destinataire l&apos;a refusée, donc le prochain flush réessaie</translation>
+    </message>
+    <message>
+        <source>no attempt succeeded in time</source>
+        <translation>aucun essai n&apos;a réussi à temps</translation>
+    </message>
+    <message>
+        <source>the flush&apos;s time ran out</source>
+        <translation>le temps du flush était écoulé</translation>
+    </message>
+    <message>
+        <source>canceled by a reload or a shutdown</source>
+        <translation>annulé par un rechargement ou un arrêt</translation>
+    </message>
+    <message>
+        <source>interrupted</source>
+        <translation>interrompu</translation>
+    </message>
+    <message>
+        <source>%1, but this check needs it.</source>
+        <comment>prometheus-1 is stopped</comment>
+        <translation>%1, mais cette vérification en a besoin.</translation>
+    </message>
+    <message>
+        <source>Not judged: this machine was too slow for %1 and fell %2 behind. Try again at %3.</source>
+        <translation>Non jugé : cette machine était trop lente pour %1 et a pris %2 de retard. Réessayez à %3.</translation>
+    </message>
+    <message>
+        <source>Not judged: this machine was too slow and fell %1 behind. Try again when it is less busy.</source>
+        <translation>Non jugé : cette machine était trop lente et a pris %1 de retard. Réessayez quand elle sera moins occupée.</translation>
+    </message>
+    <message>
+        <source>Cannot tell: the real programs do not say this.</source>
+        <translation>Impossible à dire : les vrais programmes ne le révèlent pas.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 found.</source>
+        <translation>%1 sur %2 trouvés.</translation>
+    </message>
+    <message>
+        <source>It came too early, after %1. It was expected between %2 and %3.</source>
+        <translation>C&apos;est arrivé trop tôt, après %1. C&apos;était attendu entre %2 et %3.</translation>
+    </message>
+    <message>
+        <source>It came too late, after %1. It was expected between %2 and %3.</source>
+        <translation>C&apos;est arrivé trop tard, après %1. C&apos;était attendu entre %2 et %3.</translation>
+    </message>
+    <message>
+        <source>It came too late, after %1. It was expected within %3.</source>
+        <translation>C&apos;est arrivé trop tard, après %1. C&apos;était attendu en moins de %3.</translation>
+    </message>
+    <message>
+        <source>The cause is gone. Press “Try this step again”.</source>
+        <translation>La cause a disparu. Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
+    <message>
+        <source>%1 so far.</source>
+        <translation>%1 jusqu&apos;ici.</translation>
+    </message>
+    <message>
+        <source>%1 so far, which is right. Another one would be too many.</source>
+        <translation>%1 jusqu&apos;ici, c&apos;est juste. Une de plus serait de trop.</translation>
+    </message>
+    <message>
+        <source>They came %1 apart. Expected: %2 to %3.</source>
+        <translation>Elles sont arrivées à %1 d&apos;intervalle. Attendu : %2 à %3.</translation>
+    </message>
+    <message>
+        <source>They came %1 apart. Expected: at most %3.</source>
+        <translation>Elles sont arrivées à %1 d&apos;intervalle. Attendu : %3 au plus.</translation>
+    </message>
+    <message>
+        <source>This is true again, but it was not true all the time. Press “Try this step again”.</source>
+        <translation>C&apos;est de nouveau vrai, mais cela ne l&apos;était pas tout le temps. Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
+    <message>
+        <source>This is true now, but it came too late. Press “Try this step again”.</source>
+        <translation>C&apos;est vrai maintenant, mais c&apos;est arrivé trop tard. Cliquez sur « Recommencer cette étape ».</translation>
+    </message>
+    <message>
+        <source>%1 did not start</source>
+        <translation>%1 n&apos;a pas démarré</translation>
+    </message>
+    <message>
+        <source>%1 was killed</source>
+        <translation>%1 a été tué</translation>
+    </message>
+    <message>
+        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
+        <translation>%1 n&apos;a pas démarré après la modification de son fichier. Sa page « Configuration » montre l&apos;erreur.</translation>
+    </message>
+    <message>
+        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
+        <translation>%1 n&apos;a pas pu charger le fichier que vous avez modifié. Sa page « Configuration » montre l&apos;erreur.</translation>
+    </message>
+    <message>
+        <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
+        <translation>%1 fonctionne encore avec ses anciennes options. Un rechargement ne lit que les fichiers : redémarrez-le.</translation>
+    </message>
+    <message>
+        <source>The silence %1 keeps %2 from notifying. No step asks for that, so expire it on the page “Silences”.</source>
+        <translation>Le silence %1 empêche %2 de notifier. Aucune étape ne le demande : terminez-le sur la page « Silences ».</translation>
+    </message>
+    <message>
+        <source>an alert</source>
+        <translation>une alerte</translation>
+    </message>
+    <message>
+        <source>This exercise sets the clock of a server. The real programs use the clock of this machine.</source>
+        <translation>Cet exercice règle l’horloge d’un serveur. Les vrais programmes utilisent l’horloge de cette machine.</translation>
+    </message>
+    <message>
+        <source>killed by Kubernetes</source>
+        <translation>tué par Kubernetes</translation>
+    </message>
+    <message>
+        <source>stopped by Kubernetes</source>
+        <translation>arrêté par Kubernetes</translation>
+    </message>
+    <message>
+        <source>killed by you, %1</source>
+        <translation>tué par vous, %1</translation>
+    </message>
+    <message>
+        <source>killed by the lab, %1</source>
+        <translation>tué par le lab, %1</translation>
+    </message>
+    <message>
+        <source>paused by you, %1</source>
+        <translation>suspendu par vous, %1</translation>
+    </message>
+    <message>
+        <source>paused by the lab, %1</source>
+        <translation>suspendu par le lab, %1</translation>
+    </message>
+    <message>
+        <source>stopped by you, %1</source>
+        <translation>arrêté par vous, %1</translation>
+    </message>
+    <message>
+        <source>stopped by the lab, %1</source>
+        <translation>arrêté par le lab, %1</translation>
+    </message>
+    <message>
+        <source>answers after %1</source>
+        <translation>répond après %1</translation>
+    </message>
+    <message>
+        <source>answers %1</source>
+        <translation>répond %1</translation>
+    </message>
+    <message>
+        <source>answers %1 after %2</source>
+        <translation>répond %1 après %2</translation>
+    </message>
+    <message>
+        <source>cut</source>
+        <translation>coupée</translation>
+    </message>
+    <message>
+        <source>degraded</source>
+        <translation>dégradée</translation>
+    </message>
+    <message>
+        <source>cut by you, %1</source>
+        <translation>coupée par vous, %1</translation>
+    </message>
+    <message>
+        <source>cut by the lab, %1</source>
+        <translation>coupée par le lab, %1</translation>
+    </message>
+    <message>
+        <source>degraded by you, %1</source>
+        <translation>dégradée par vous, %1</translation>
+    </message>
+    <message>
+        <source>degraded by the lab, %1</source>
+        <translation>dégradée par le lab, %1</translation>
+    </message>
+    <message>
+        <source>%1 is cut off</source>
+        <translation>%1 est isolée</translation>
+    </message>
+    <message>
+        <source>%1 blocked</source>
+        <comment>UDP, port 9094</comment>
+        <translation>%1 bloqué</translation>
+    </message>
+    <message>
+        <source>its machine is off</source>
+        <translation>sa machine est éteinte</translation>
+    </message>
+    <message>
+        <source>replays its log</source>
+        <translation>relit son journal</translation>
+    </message>
+    <message>
+        <source>starting</source>
+        <translation>démarre</translation>
+    </message>
+    <message>
+        <source>stopping</source>
+        <translation>s&apos;arrête</translation>
+    </message>
+    <message>
+        <source>not started</source>
+        <translation>non démarré</translation>
+    </message>
+    <message>
+        <source>did not start: %1</source>
+        <translation>n&apos;a pas démarré : %1</translation>
+    </message>
+    <message>
+        <source>simulated: not reachable from outside</source>
+        <translation>simulé : inaccessible de l&apos;extérieur</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>prêt</translation>
+    </message>
+    <message numerus="yes">
+        <source>ready, %1 of %n peer|ready, %1 of %n peers</source>
+        <translation>
+            <numerusform>prêt, %1 pair sur %n</numerusform>
+            <numerusform>prêt, %1 pairs sur %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>settling, %1 of %n peer|settling, %1 of %n peers</source>
+        <translation>
+            <numerusform>pas encore prêt, %1 pair sur %n</numerusform>
+            <numerusform>pas encore prêt, %1 pairs sur %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not part of the lab</source>
+        <translation>hors du lab</translation>
+    </message>
+    <message>
+        <source>waits %1 s, %2 left</source>
+        <translation>attend %1 s, encore %2</translation>
+    </message>
+    <message>
+        <source>stays quiet</source>
+        <translation>n&apos;envoie rien</translation>
+    </message>
+    <message>
+        <source>sent %1, last “resolved”</source>
+        <translation>envoi : %1, dernier « resolved »</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n older alert|%n older alerts</source>
+        <translation>
+            <numerusform>%n alerte plus ancienne</numerusform>
+            <numerusform>%n alertes plus anciennes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n silence|%n silences</source>
+        <translation>
+            <numerusform>%n silence</numerusform>
+            <numerusform>%n silences</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n target up|%1 of %n targets up</source>
+        <translation>
+            <numerusform>%1 cible sur %n joignable</numerusform>
+            <numerusform>%1 cibles sur %n joignables</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert firing|%n alerts firing</source>
+        <translation>
+            <numerusform>%n alerte firing</numerusform>
+            <numerusform>%n alertes firing</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alert pending|%n alerts pending</source>
+        <translation>
+            <numerusform>%n alerte pending</numerusform>
+            <numerusform>%n alertes pending</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n pending for %1 s</source>
+        <comment>alerts</comment>
+        <translation>
+            <numerusform>%n pending depuis %1 s</numerusform>
+            <numerusform>%n pending depuis %1 s</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>received %1, last: %2</source>
+        <translation>reçu : %1, dernier : %2</translation>
+    </message>
+    <message>
+        <source>received %1, last “resolved”</source>
+        <translation>reçu : %1, dernier « resolved »</translation>
+    </message>
+    <message numerus="yes">
+        <source>received %n</source>
+        <comment>notifications</comment>
+        <translation>
+            <numerusform>%n reçue</numerusform>
+            <numerusform>%n reçues</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The lab is still paused. Press “Continue”.</source>
+        <translation>Le lab est toujours en pause. Cliquez sur « Continuer ».</translation>
+    </message>
+    <message>
+        <source>%1 sends a silence to %2</source>
+        <translation>%1 envoie un silence à %2</translation>
+    </message>
+    <message>
+        <source>%1 sends its notification log to %2</source>
+        <translation>%1 envoie son journal des notifications à %2</translation>
+    </message>
+    <message>
+        <source>%1 sends %2 to %3</source>
+        <translation>%1 envoie %2 à %3</translation>
+    </message>
+    <message>
+        <source>%1 notifies %2</source>
+        <translation>%1 notifie %2</translation>
+    </message>
+    <message>
+        <source>%1: yes</source>
+        <comment>a check</comment>
+        <translation>%1 : oui</translation>
+    </message>
+    <message>
+        <source>%1: no</source>
+        <comment>a check</comment>
+        <translation>%1 : non</translation>
+    </message>
+    <message>
+        <source>The lab cannot start: %1</source>
+        <translation>Le lab ne peut pas démarrer : %1</translation>
+    </message>
+    <message>
+        <source>Something from an earlier step was in the way, so the lab has replayed the finished steps. You keep your points.</source>
+        <translation>Quelque chose d&apos;une étape précédente gênait. Le lab a donc rejoué les étapes terminées. Vous gardez vos points.</translation>
+    </message>
+    <message>
+        <source>The lab could not solve this step. The step starts again. %1</source>
+        <translation>Le lab n&apos;a pas pu résoudre cette étape. L&apos;étape recommence. %1</translation>
+    </message>
+    <message>
+        <source>The solution took too long.</source>
+        <translation>La solution a pris trop de temps.</translation>
+    </message>
+    <message>
+        <source>“resolved” after %1 from %2</source>
+        <translation>« resolved » après %1 de %2</translation>
+    </message>
+    <message>
+        <source>“firing” after %1 from %2</source>
+        <translation>« firing » après %1 de %2</translation>
+    </message>
+    <message>
+        <source>2 notifications, %1 apart</source>
+        <translation>2 notifications, à %1 d&apos;intervalle</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n notification in %1|%n notifications in %1</source>
+        <translation>
+            <numerusform>%n notification en %1</numerusform>
+            <numerusform>%n notifications en %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You changed a file or a flag during the drill. Run it again.</source>
+        <translation>Vous avez modifié un fichier ou une option pendant le test de pannes. Relancez-le.</translation>
+    </message>
+    <message>
+        <source>The drill is trying the failures on a copy of your cluster.</source>
+        <translation>Le test de pannes essaie les pannes sur une copie de votre cluster.</translation>
+    </message>
+    <message>
+        <source>the recording</source>
+        <translation>l’enregistrement</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because the lab depends on a secret. Without it, the recording would not open or would get another grade.</source>
+        <translation>Rien n’a été écrit, car le labo dépend d’un secret. Sans lui, l’enregistrement ne s’ouvrirait pas ou aurait une autre note.</translation>
+    </message>
+    <message>
+        <source>reloaded %1</source>
+        <translation>rechargé %1</translation>
+    </message>
+    <message>
+        <source>You %1.</source>
+        <comment>started prometheus-1</comment>
+        <translation>Vous avez %1.</translation>
+    </message>
+    <message>
+        <source>What you had to find out: the lab had %1.</source>
+        <translation>Ce que vous aviez à découvrir : le lab avait %1.</translation>
+    </message>
+    <message>
+        <source>Without any failure: %1</source>
+        <translation>Sans aucune panne : %1</translation>
+    </message>
+    <message>
+        <source>When %1: %2</source>
+        <comment>prometheus-1 is killed</comment>
+        <translation>Cas « %1 » : %2</translation>
+    </message>
+    <message>
+        <source>Further findings: %1.</source>
+        <translation>Autres constats : %1.</translation>
+    </message>
+    <message>
+        <source>%1, but this step does not ask for that.</source>
+        <comment>app-2 is stopped</comment>
+        <translation>%1, mais cette étape ne le demande pas.</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is cut</source>
+        <translation>La liaison entre %1 et %2 est coupée</translation>
+    </message>
+    <message>
+        <source>The link between %1 and %2 is closed for %3</source>
+        <translation>La liaison entre %1 et %2 est fermée pour %3</translation>
+    </message>
+    <message>
+        <source>An alert that is sent by hand does not count in a challenge.</source>
+        <translation>Une alerte envoyée à la main ne compte pas dans un défi.</translation>
+    </message>
+    <message>
+        <source>A notification that is sent by hand does not count in a challenge.</source>
+        <translation>Une notification envoyée à la main ne compte pas dans un défi.</translation>
+    </message>
+    <message>
+        <source>Silence (%1)</source>
+        <comment>a move</comment>
+        <translation>Silence (%1)</translation>
+    </message>
+    <message>
+        <source>“%1” is against the rules of this challenge.</source>
+        <translation>« %1 » est contraire aux règles de ce défi.</translation>
+    </message>
+    <message>
+        <source>That was too much: the limit of this challenge is %1.</source>
+        <translation>C&apos;est trop : la limite de ce défi est %1.</translation>
+    </message>
+    <message>
+        <source>Changed lines: %1. Fewest known: %2.</source>
+        <translation>Lignes modifiées : %1. Minimum connu : %2.</translation>
+    </message>
+    <message>
+        <source>Actions: %1. Fewest known: %2.</source>
+        <translation>Actions : %1. Minimum connu : %2.</translation>
+    </message>
+    <message>
+        <source>%1 found no entry from %2 in its notification log, so it notified, too.</source>
+        <translation>%1 n&apos;a trouvé aucune entrée de %2 dans son journal des notifications : il a donc notifié aussi.</translation>
+    </message>
+    <message>
+        <source>%1 found this notification in its notification log, so it sent none.</source>
+        <translation>%1 a trouvé cette notification dans son journal des notifications : il n&apos;en a donc pas envoyé.</translation>
+    </message>
+    <message>
+        <source>%1 sent at once, and %2 first waited %3 for its turn.</source>
+        <translation>%1 a envoyé aussitôt, et %2 a d&apos;abord attendu son tour pendant %3.</translation>
+    </message>
+    <message>
+        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
+        <translation>%1 tourne de nouveau, l&apos;arrêt ne compte donc pas. Arrêtez-le et laissez-le arrêté.</translation>
+    </message>
+    <message>
+        <source>The translation of this lab has a mistake, so you see the English text: %1</source>
+        <translation>La traduction de ce lab a une erreur, vous voyez donc le texte anglais : %1</translation>
+    </message>
+    <message>
+        <source>A language model has translated this lab.</source>
+        <translation>Un modèle de langage a traduit ce lab.</translation>
+    </message>
+    <message>
+        <source>Sent a test alert.</source>
+        <translation>Alerte test envoyée.</translation>
+    </message>
+    <message>
+        <source>Saved a copy of the silences.</source>
+        <translation>Copie des silences enregistrée.</translation>
+    </message>
+    <message>
+        <source>To try again, fix the mistake and press “%1”. All rounds start over.</source>
+        <translation>Pour réessayer, corrigez l&apos;erreur et appuyez sur « %1 ». Tous les tours recommencent.</translation>
+    </message>
+    <message>
+        <source>Press “Try this step again” to begin with a fresh cluster.</source>
+        <translation>Cliquez sur « Recommencer cette étape » pour repartir d&apos;un cluster neuf.</translation>
+    </message>
+    <message>
+        <source>the first step begins</source>
+        <comment>waits until</comment>
+        <translation>la première étape commence</translation>
+    </message>
+    <message>
+        <source>%1 answers</source>
+        <comment>waits until</comment>
+        <translation>%1 réponde</translation>
+    </message>
+    <message>
+        <source>%1 (this takes longer than expected)</source>
+        <comment>waits until</comment>
+        <translation>%1 (c&apos;est plus long que prévu)</translation>
+    </message>
+    <message>
+        <source>“%1” was never checked, because the event that starts it did not happen</source>
+        <translation>« %1 » n&apos;a jamais été vérifié, car l&apos;événement qui lance la vérification n&apos;a pas eu lieu</translation>
+    </message>
+    <message>
+        <source>until the lost alert is sent again</source>
+        <translation>jusqu&apos;au renvoi de l&apos;alerte perdue</translation>
+    </message>
+    <message>
+        <source>until the alert arrives</source>
+        <translation>jusqu&apos;à l&apos;arrivée de l&apos;alerte</translation>
+    </message>
+    <message>
+        <source>pending</source>
+        <translation>pending</translation>
+    </message>
+    <message>
+        <source>evaluation</source>
+        <translation>évaluation</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <translation>collecte</translation>
+    </message>
+    <message>
+        <source>until the start</source>
+        <translation>avant le démarrage</translation>
+    </message>
+    <message>
+        <source>until the stop</source>
+        <translation>avant l&apos;arrêt</translation>
+    </message>
+    <message>
+        <source>delivery</source>
+        <translation>livraison</translation>
+    </message>
+    <message>
+        <source>failed attempts</source>
+        <translation>essais échoués</translation>
+    </message>
+    <message>
+        <source>wait for the peer</source>
+        <translation>attente du pair</translation>
+    </message>
+    <message>
+        <source>from the flush to the receiver</source>
+        <translation>du flush au destinataire</translation>
+    </message>
+    <message>
+        <source>wait for the cluster</source>
+        <translation>attente du cluster</translation>
+    </message>
+    <message>
+        <source>while muted</source>
+        <translation>en sourdine</translation>
+    </message>
+    <message>
+        <source>group wait</source>
+        <translation>attente du groupe</translation>
+    </message>
+    <message>
+        <source>alert still firing</source>
+        <translation>alerte encore active</translation>
+    </message>
+    <message>
+        <source>earlier flushes</source>
+        <translation>flushs précédents</translation>
+    </message>
+    <message>
+        <source>group interval</source>
+        <translation>intervalle de groupe</translation>
+    </message>
+    <message>
+        <source>start delay</source>
+        <translation>délai de démarrage</translation>
+    </message>
+    <message>
+        <source>until the group is created</source>
+        <translation>jusqu&apos;à la création du groupe</translation>
+    </message>
+    <message>
+        <source>the clock starts</source>
+        <translation>le chronomètre démarre</translation>
+    </message>
+    <message>
+        <source>you</source>
+        <comment>by whom</comment>
+        <translation>vous</translation>
+    </message>
+    <message>
+        <source>the lab</source>
+        <comment>by whom</comment>
+        <translation>le lab</translation>
+    </message>
+    <message>
+        <source>position 0</source>
+        <translation>position 0</translation>
+    </message>
+    <message>
+        <source>positions 0 to %1</source>
+        <translation>positions 0 à %1</translation>
+    </message>
+    <message>
+        <source>sends</source>
+        <comment>an Alertmanager</comment>
+        <translation>envoie</translation>
+    </message>
+    <message>
+        <source>could not send</source>
+        <comment>an Alertmanager</comment>
+        <translation>n&apos;a pas pu envoyer</translation>
+    </message>
+    <message>
+        <source>does not send</source>
+        <comment>an Alertmanager</comment>
+        <translation>n&apos;envoie pas</translation>
+    </message>
+    <message>
+        <source>restored</source>
+        <translation>rétablie</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>réussi</translation>
+    </message>
+    <message>
+        <source>not decided yet</source>
+        <translation>pas encore décidé</translation>
+    </message>
+    <message>
+        <source>%1: this machine is too slow for %2</source>
+        <translation>%1 : cette machine est trop lente pour %2</translation>
+    </message>
+    <message>
+        <source>%1 again</source>
+        <comment>a speed</comment>
+        <translation>de nouveau %1</translation>
+    </message>
+    <message>
+        <source>You %1</source>
+        <translation>Vous avez %1</translation>
+    </message>
+    <message>
+        <source>The lab %1</source>
+        <translation>Le lab a %1</translation>
+    </message>
+    <message>
+        <source>it has no volume</source>
+        <translation>il n&apos;a pas de volume</translation>
+    </message>
+    <message>
+        <source>closed for %1</source>
+        <comment>a link, for UDP</comment>
+        <translation>fermée pour %1</translation>
+    </message>
+    <message>
+        <source>configuration reloaded</source>
+        <translation>configuration rechargée</translation>
+    </message>
+    <message>
+        <source>reload refused</source>
+        <translation>rechargement refusé</translation>
+    </message>
+    <message>
+        <source>learns that the silence has expired</source>
+        <translation>apprend que le silence a expiré</translation>
+    </message>
+    <message>
+        <source>receives the silence</source>
+        <translation>reçoit le silence</translation>
+    </message>
+    <message>
+        <source>blocked {blocked} on the link from {from} to {to}</source>
+        <translation>bloqué {blocked} sur la liaison de {from} vers {to}</translation>
+    </message>
+    <message>
+        <source>cut the link from {from} to {to}</source>
+        <translation>coupé la liaison de {from} vers {to}</translation>
+    </message>
+    <message>
+        <source>restored the link from {from} to {to}</source>
+        <translation>rétabli la liaison de {from} vers {to}</translation>
+    </message>
+    <message>
+        <source>degraded the link from {from} to {to}</source>
+        <translation>dégradé la liaison de {from} vers {to}</translation>
+    </message>
+    <message>
+        <source>is started[ by {by}]</source>
+        <translation>est démarré[ par {by}]</translation>
+    </message>
+    <message>
+        <source>started {node}</source>
+        <translation>démarré {node}</translation>
+    </message>
+    <message>
+        <source>started[ by {by}]</source>
+        <translation>démarré[ par {by}]</translation>
+    </message>
+    <message>
+        <source>is ready</source>
+        <translation>est prêt</translation>
+    </message>
+    <message>
+        <source>is being stopped[ by {by}]</source>
+        <translation>est en cours d&apos;arrêt[ par {by}]</translation>
+    </message>
+    <message>
+        <source>has stopped</source>
+        <translation>s&apos;est arrêté</translation>
+    </message>
+    <message>
+        <source>stopped {node}</source>
+        <translation>arrêté {node}</translation>
+    </message>
+    <message>
+        <source>stopped[ by {by}]</source>
+        <translation>arrêté[ par {by}]</translation>
+    </message>
+    <message>
+        <source>is killed[ by {by}]</source>
+        <translation>est tué[ par {by}]</translation>
+    </message>
+    <message>
+        <source>killed {node}</source>
+        <translation>tué {node}</translation>
+    </message>
+    <message>
+        <source>killed[ by {by}]</source>
+        <translation>tué[ par {by}]</translation>
+    </message>
+    <message>
+        <source>is paused[ by {by}]</source>
+        <translation>est suspendu[ par {by}]</translation>
+    </message>
+    <message>
+        <source>paused {node}</source>
+        <translation>suspendu {node}</translation>
+    </message>
+    <message>
+        <source>paused[ by {by}]</source>
+        <translation>suspendu[ par {by}]</translation>
+    </message>
+    <message>
+        <source>is resumed[ by {by}]</source>
+        <translation>reprend[, relancé par {by}]</translation>
+    </message>
+    <message>
+        <source>resumed {node}</source>
+        <translation>fait reprendre {node}</translation>
+    </message>
+    <message>
+        <source>resumed[ by {by}]</source>
+        <translation>repris[ par {by}]</translation>
+    </message>
+    <message>
+        <source>has its disk wiped[ by {by}][, because {no_volume}]</source>
+        <translation>a un disque vide[, effacé par {by}][, car {no_volume}]</translation>
+    </message>
+    <message>
+        <source>wiped the disk of {node}</source>
+        <translation>effacé le disque de {node}</translation>
+    </message>
+    <message>
+        <source>disk wiped[ by {by}]</source>
+        <translation>disque effacé[ par {by}]</translation>
+    </message>
+    <message>
+        <source>has a clock that is {by_seconds} s off[, set by {by}]</source>
+        <translation>a une horloge décalée de {by_seconds} s[, réglée par {by}]</translation>
+    </message>
+    <message>
+        <source>set the clock of {node}</source>
+        <translation>réglé l&apos;horloge de {node}</translation>
+    </message>
+    <message>
+        <source>clock {by_seconds} s off[ by {by}]</source>
+        <translation>horloge décalée de {by_seconds} s[ par {by}]</translation>
+    </message>
+    <message>
+        <source>did not start: {error}</source>
+        <translation>n&apos;a pas démarré : {error}</translation>
+    </message>
+    <message>
+        <source>did not start</source>
+        <translation>n&apos;a pas démarré</translation>
+    </message>
+    <message>
+        <source>does not answer[: {error}]</source>
+        <translation>ne répond pas[ : {error}]</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>ne répond pas</translation>
+    </message>
+    <message>
+        <source>answers again</source>
+        <translation>répond de nouveau</translation>
+    </message>
+    <message>
+        <source>the link from {from} to {to} is {state}[ by {by}]</source>
+        <translation>la liaison de {from} vers {to} est {state}[ par {by}]</translation>
+    </message>
+    <message>
+        <source>{state}[ by {by}]</source>
+        <translation>{state}[ par {by}]</translation>
+    </message>
+    <message>
+        <source>{level}: [{component}: ]{msg}[: {err}]</source>
+        <translation>{level} : [{component} : ]{msg}[ : {err}]</translation>
+    </message>
+    <message>
+        <source>reloads its configuration[: {error}]</source>
+        <translation>recharge sa configuration[ : {error}]</translation>
+    </message>
+    <message>
+        <source>{reload_result}</source>
+        <translation>{reload_result}</translation>
+    </message>
+    <message>
+        <source>joins the cluster[, added by {by}]</source>
+        <translation>rejoint le cluster[, ajouté par {by}]</translation>
+    </message>
+    <message>
+        <source>added {node}</source>
+        <translation>ajouté {node}</translation>
+    </message>
+    <message>
+        <source>added[ by {by}]</source>
+        <translation>ajouté[ par {by}]</translation>
+    </message>
+    <message>
+        <source>is removed from the cluster[ by {by}]</source>
+        <translation>est retiré du cluster[ par {by}]</translation>
+    </message>
+    <message>
+        <source>removed {node}</source>
+        <translation>retiré {node}</translation>
+    </message>
+    <message>
+        <source>removed[ by {by}]</source>
+        <translation>retiré[ par {by}]</translation>
+    </message>
+    <message>
+        <source>is moved to another machine[ by {by}]</source>
+        <translation>est déplacé sur une autre machine[ par {by}]</translation>
+    </message>
+    <message>
+        <source>moved {node}</source>
+        <translation>{node} déplacé</translation>
+    </message>
+    <message>
+        <source>moved[ by {by}]</source>
+        <translation>déplacé[ par {by}]</translation>
+    </message>
+    <message>
+        <source>is back in the cluster[, restored by {by}]</source>
+        <translation>est de retour dans le cluster[, remis par {by}]</translation>
+    </message>
+    <message>
+        <source>restored {node}</source>
+        <translation>rétabli {node}</translation>
+    </message>
+    <message>
+        <source>restored[ by {by}]</source>
+        <translation>rétabli[ par {by}]</translation>
+    </message>
+    <message>
+        <source>has a new {file}[ from {by}], not loaded yet</source>
+        <translation>a un nouveau {file}[ de {by}], pas encore chargé</translation>
+    </message>
+    <message>
+        <source>changed {file} of {node}</source>
+        <translation>changé {file} de {node}</translation>
+    </message>
+    <message>
+        <source>new {file}[ by {by}]</source>
+        <translation>nouveau {file}[ par {by}]</translation>
+    </message>
+    <message>
+        <source>has new flags[ from {by}] for its next start</source>
+        <translation>a de nouvelles options[ de {by}] pour son prochain démarrage</translation>
+    </message>
+    <message>
+        <source>changed the flags of {node}</source>
+        <translation>changé les options de {node}</translation>
+    </message>
+    <message>
+        <source>new flags[ by {by}]</source>
+        <translation>nouvelles options[ par {by}]</translation>
+    </message>
+    <message>
+        <source>forwards a request from {from} to {to}</source>
+        <translation>transmet une requête de {from} à {to}</translation>
+    </message>
+    <message>
+        <source>fails its {probe}: {error}</source>
+        <translation>échoue à sa {probe} : {error}</translation>
+    </message>
+    <message>
+        <source>has failed its {probe} {failures}× in a row, so Kubernetes stops it</source>
+        <translation>a échoué {failures}× de suite à sa {probe}, donc Kubernetes l&apos;arrête</translation>
+    </message>
+    <message>
+        <source>{probe} failed {failures}×</source>
+        <translation>{probe} échouée {failures}×</translation>
+    </message>
+    <message>
+        <source>has ended again, so Kubernetes waits {wait} s before the next start</source>
+        <translation>s&apos;est encore arrêté, donc Kubernetes attend {wait} s avant le prochain démarrage</translation>
+    </message>
+    <message>
+        <source>back-off {wait} s</source>
+        <translation>back-off {wait} s</translation>
+    </message>
+    <message>
+        <source>counts as ready in Kubernetes</source>
+        <translation>passe pour prêt dans Kubernetes</translation>
+    </message>
+    <message>
+        <source>no longer counts as ready in Kubernetes</source>
+        <translation>ne passe plus pour prêt dans Kubernetes</translation>
+    </message>
+    <message>
+        <source>is replaced, because its StatefulSet has changed</source>
+        <translation>est remplacé, car son StatefulSet a changé</translation>
+    </message>
+    <message>
+        <source>is evicted from {machine}</source>
+        <translation>est évincé de {machine}</translation>
+    </message>
+    <message>
+        <source>evicted</source>
+        <translation>évincé</translation>
+    </message>
+    <message>
+        <source>is not evicted, because of the budget {budget}[: {ready} ready, and {needed} must stay]</source>
+        <translation>n&apos;est pas évincé, à cause du budget {budget}[ : prêts {ready}, exigés {needed}]</translation>
+    </message>
+    <message>
+        <source>has no machine[. Cordoned or off: {closed}][. Too close to other pods: {taken}]</source>
+        <translation>n&apos;a pas de machine[. Fermées ou éteintes : {closed}][. Trop près d&apos;autres pods : {taken}]</translation>
+    </message>
+    <message>
+        <source>Pending</source>
+        <translation>Pending</translation>
+    </message>
+    <message>
+        <source>is placed on {machine}[, beside {beside}]</source>
+        <translation>est placé sur {machine}[, à côté de {beside}]</translation>
+    </message>
+    <message>
+        <source>placed on {machine}</source>
+        <translation>placé sur {machine}</translation>
+    </message>
+    <message>
+        <source>accepts from {from}: {open}</source>
+        <translation>accepte de {from} : {open}</translation>
+    </message>
+    <message>
+        <source>cordons {machine}</source>
+        <translation>ferme {machine}</translation>
+    </message>
+    <message>
+        <source>has drained {machine}</source>
+        <translation>a drainé {machine}</translation>
+    </message>
+    <message>
+        <source>{machine} is empty</source>
+        <translation>{machine} est vide</translation>
+    </message>
+    <message>
+        <source>uncordons {machine}</source>
+        <translation>rouvre {machine}</translation>
+    </message>
+    <message>
+        <source>StatefulSet {statefulset}: {ready} of {replicas} ready, {updated} up to date</source>
+        <translation>StatefulSet {statefulset} : {ready} prêts sur {replicas}, {updated} à jour</translation>
+    </message>
+    <message>
+        <source>has restored {series} series from its write-ahead log</source>
+        <translation>a restauré {series} séries depuis son journal d&apos;écriture (WAL)</translation>
+    </message>
+    <message>
+        <source>found damage in its write-ahead log and removed everything after it[: {error}]</source>
+        <translation>a trouvé un défaut dans son journal d&apos;écriture (WAL) et a supprimé la suite[ : {error}]</translation>
+    </message>
+    <message>
+        <source>discovers {targets} through {source}, for the job {job}</source>
+        <translation>découvre {targets} par {source}, pour le job {job}</translation>
+    </message>
+    <message>
+        <source>{source} no longer lists {targets}, for the job {job}</source>
+        <translation>{source} n&apos;indique plus {targets}, pour le job {job}</translation>
+    </message>
+    <message>
+        <source>could not get targets from {source}, and keeps the known ones[: {error}]</source>
+        <translation>n&apos;a pas pu obtenir de cibles de {source}, et garde celles qu&apos;il connaît[ : {error}]</translation>
+    </message>
+    <message>
+        <source>scraped {to}[: {samples}]</source>
+        <translation>a collecté {to}[ : {samples}]</translation>
+    </message>
+    <message>
+        <source>could not scrape {to}[: {why}][: {error}]</source>
+        <translation>n&apos;a pas pu collecter {to}[ : {why}][ : {error}]</translation>
+    </message>
+    <message>
+        <source>finds {to} up</source>
+        <translation>constate que {to} est joignable</translation>
+    </message>
+    <message>
+        <source>{host} is up</source>
+        <translation>{host} est joignable</translation>
+    </message>
+    <message>
+        <source>finds {instance} down: {error}</source>
+        <translation>constate que {instance} est en panne : {error}</translation>
+    </message>
+    <message>
+        <source>{host} is down</source>
+        <translation>{host} est en panne</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] is pending</source>
+        <translation>{alertname}[ pour {instance}] est pending</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] fires</source>
+        <translation>{alertname}[ pour {instance}] est firing</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] is resolved</source>
+        <translation>{alertname}[ pour {instance}] est resolved</translation>
+    </message>
+    <message>
+        <source>{alertname}[ for {instance}] was pending and never fired</source>
+        <translation>{alertname}[ pour {instance}] était pending, sans jamais devenir firing</translation>
+    </message>
+    <message>
+        <source>never fired</source>
+        <translation>jamais firing</translation>
+    </message>
+    <message>
+        <source>rule {rule} failed: {error}</source>
+        <translation>la règle {rule} a échoué : {error}</translation>
+    </message>
+    <message>
+        <source>sends {alerts} to {to}[: {alertname}]</source>
+        <translation>envoie {alerts} à {to}[ : {alertname}]</translation>
+    </message>
+    <message>
+        <source>{to} accepted {alerts}</source>
+        <translation>{to} a accepté {alerts}</translation>
+    </message>
+    <message>
+        <source>{to} did not accept {alerts}[: {why}][: {error}]</source>
+        <translation>{to} n&apos;a pas accepté {alerts}[ : {why}][ : {error}]</translation>
+    </message>
+    <message>
+        <source>no Alertmanager received {alerts}[ ({alertname})][: {why}]</source>
+        <translation>aucun Alertmanager n&apos;a reçu {alerts}[ ({alertname})][ : {why}]</translation>
+    </message>
+    <message>
+        <source>no Alertmanager accepts its alerts</source>
+        <translation>aucun Alertmanager n&apos;accepte ses alertes</translation>
+    </message>
+    <message>
+        <source>sends {samples} to {to}[, attempt {attempt}]</source>
+        <translation>envoie {samples} à {to}[, essai {attempt}]</translation>
+    </message>
+    <message>
+        <source>{to} accepted {samples}</source>
+        <translation>{to} a accepté {samples}</translation>
+    </message>
+    <message>
+        <source>{to} did not accept {samples}: {error}. Next attempt in {again} s</source>
+        <translation>{to} n&apos;a pas accepté {samples} : {error}. Nouvel essai dans {again} s</translation>
+    </message>
+    <message>
+        <source>loses {samples}, because {to} refuses them for good: {error}</source>
+        <translation>perd {samples}, car {to} les refuse définitivement : {error}</translation>
+    </message>
+    <message>
+        <source>loses samples</source>
+        <translation>perd des échantillons</translation>
+    </message>
+    <message>
+        <source>cannot send to {to}: {error}. New samples wait in the write-ahead log</source>
+        <translation>ne peut pas envoyer à {to} : {error}. Les nouveaux échantillons attendent dans le journal d&apos;écriture (WAL)</translation>
+    </message>
+    <message>
+        <source>cannot send to {to}</source>
+        <translation>ne peut pas envoyer à {to}</translation>
+    </message>
+    <message>
+        <source>sends to {to} again[, {behind} s behind]</source>
+        <translation>envoie de nouveau à {to}[, {behind} s de retard]</translation>
+    </message>
+    <message>
+        <source>sends to {to} again</source>
+        <translation>envoie de nouveau à {to}</translation>
+    </message>
+    <message>
+        <source>changes its parallel requests to {to} from {before} to {shards}</source>
+        <translation>envoie à {to} {shards} requêtes en parallèle au lieu de {before}</translation>
+    </message>
+    <message>
+        <source>stores {samples} from {from}</source>
+        <translation>stocke {samples} de {from}</translation>
+    </message>
+    <message>
+        <source>refuses samples from {from}: {error}</source>
+        <translation>refuse les échantillons de {from} : {error}</translation>
+    </message>
+    <message>
+        <source>refuses samples from {from}</source>
+        <translation>refuse les échantillons de {from}</translation>
+    </message>
+    <message>
+        <source>ignores {samples} from {replica}, because {elected} is elected</source>
+        <translation>ignore {samples} de {replica}, car {elected} est élu</translation>
+    </message>
+    <message>
+        <source>now accepts samples from {replica}[, after {silence} s without {before}]</source>
+        <translation>accepte désormais les échantillons de {replica}[, après {silence} s sans {before}]</translation>
+    </message>
+    <message>
+        <source>accepts samples from {replica}</source>
+        <translation>accepte les échantillons de {replica}</translation>
+    </message>
+    <message>
+        <source>received {alertname}[ for {instance}][ from {from}]: {status}</source>
+        <translation>a reçu {alertname}[ pour {instance}][ de {from}] : {status}</translation>
+    </message>
+    <message>
+        <source>updated {alertname}[ for {instance}], which it already had</source>
+        <translation>a mis à jour {alertname}[ pour {instance}], qu&apos;il avait déjà</translation>
+    </message>
+    <message>
+        <source>new group {group}[, waits {group_wait} s for more alerts]</source>
+        <translation>nouveau groupe {group}[, attend {group_wait} s d&apos;autres alertes]</translation>
+    </message>
+    <message>
+        <source>group waits {group_span}</source>
+        <translation>le groupe attend {group_span}</translation>
+    </message>
+    <message>
+        <source>flushes group {group}[: {firing} firing][, {resolved} resolved]</source>
+        <translation>flush du groupe {group}[ : {firing} firing][, {resolved} resolved]</translation>
+    </message>
+    <message>
+        <source>waits for its turn[: {text}]</source>
+        <translation>attend son tour[ : {text}]</translation>
+    </message>
+    <message>
+        <source>waits for {turns_before}</source>
+        <translation>attend {turns_before}</translation>
+    </message>
+    <message>
+        <source>{outcome}[: {reason}][. {more}]</source>
+        <translation>{outcome}[ : {reason}][. {more}]</translation>
+    </message>
+    <message>
+        <source>{decided}: {reason_in_short}</source>
+        <translation>{decided} : {reason_in_short}</translation>
+    </message>
+    <message>
+        <source>notifies {to}[: {status}][, attempt {attempt}]</source>
+        <translation>notifie {to}[ : {status}][, essai {attempt}]</translation>
+    </message>
+    <message>
+        <source>notifies {to}</source>
+        <translation>notifie {to}</translation>
+    </message>
+    <message>
+        <source>{integration} of {receiver} sends {bytes} bytes[: {method} {url}]</source>
+        <translation>{integration} de {receiver} envoie {bytes} octets[ : {method} {url}]</translation>
+    </message>
+    <message>
+        <source>{to} accepted the notification[: {status}][, {reason}]</source>
+        <translation>{to} a accepté la notification[ : {status}][, {reason}]</translation>
+    </message>
+    <message>
+        <source>could not send: {error}</source>
+        <translation>n&apos;a pas pu notifier : {error}</translation>
+    </message>
+    <message>
+        <source>could not notify {to}</source>
+        <translation>n&apos;a pas pu notifier {to}</translation>
+    </message>
+    <message>
+        <source>receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]</source>
+        <translation>reçoit une notification[ ({status})] de {from}[ : {alertname}][ ({instances})][ : {title}]</translation>
+    </message>
+    <message>
+        <source>notified by {from}</source>
+        <translation>notifié par {from}</translation>
+    </message>
+    <message>
+        <source>refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]</source>
+        <translation>refuse une notification[ ({status})] de {from} avec le statut {answer}[ : {alertname}]</translation>
+    </message>
+    <message>
+        <source>gets a new silence {matchers}</source>
+        <translation>reçoit un nouveau silence {matchers}</translation>
+    </message>
+    <message>
+        <source>created a silence on {node}</source>
+        <translation>créé un silence sur {node}</translation>
+    </message>
+    <message>
+        <source>new silence</source>
+        <translation>nouveau silence</translation>
+    </message>
+    <message>
+        <source>changes the silence {id}[: {matchers}]</source>
+        <translation>modifie le silence {id}[ : {matchers}]</translation>
+    </message>
+    <message>
+        <source>silence changed</source>
+        <translation>silence modifié</translation>
+    </message>
+    <message>
+        <source>expires the silence {matchers}</source>
+        <translation>expire le silence {matchers}</translation>
+    </message>
+    <message>
+        <source>expired a silence on {node}</source>
+        <translation>expiré un silence sur {node}</translation>
+    </message>
+    <message>
+        <source>silence expired</source>
+        <translation>silence expiré</translation>
+    </message>
+    <message>
+        <source>receives a silence by gossip, now {state}</source>
+        <translation>reçoit un silence par gossip, maintenant {state}</translation>
+    </message>
+    <message>
+        <source>{silence_now}</source>
+        <translation>{silence_now}</translation>
+    </message>
+    <message>
+        <source>logs that {receiver} was notified[ about {group}]</source>
+        <translation>note que {receiver} a été notifié[ (groupe {group})]</translation>
+    </message>
+    <message>
+        <source>learns by gossip from {from} that {receiver} was notified[ about {group}]</source>
+        <translation>apprend par gossip de {from} que {receiver} a été notifié[ (groupe {group})]</translation>
+    </message>
+    <message>
+        <source>sends {message} by gossip to {to}[ about {about}][, {bytes} bytes][ by {transport}]</source>
+        <translation>envoie {message} par gossip à {to}[ sur {about}][, {bytes} octets][ par {transport}]</translation>
+    </message>
+    <message>
+        <source>receives {message} by gossip from {from}[ about {about}][, {bytes} bytes][ by {transport}]</source>
+        <translation>reçoit {message} par gossip de {from}[ sur {about}][, {bytes} octets][ par {transport}]</translation>
+    </message>
+    <message>
+        <source>{message} is too large for UDP[ ({bytes} bytes)], so it is sent by TCP[ to {members}]</source>
+        <translation>{message} est trop grand pour UDP[ ({bytes} octets)], donc envoyé par TCP[ à {members}]</translation>
+    </message>
+    <message>
+        <source>{message} is not sent by gossip[: {reason}]</source>
+        <translation>{message} n&apos;est pas envoyé par gossip[ : {reason}]</translation>
+    </message>
+    <message>
+        <source>sees {member} in the cluster</source>
+        <translation>voit {member} dans le cluster</translation>
+    </message>
+    <message>
+        <source>{member} answers again</source>
+        <translation>{member} répond de nouveau</translation>
+    </message>
+    <message>
+        <source>{member} has left the cluster</source>
+        <translation>{member} a quitté le cluster</translation>
+    </message>
+    <message>
+        <source>{member} does not answer, so it is suspected</source>
+        <translation>{member} ne répond pas, il est donc suspect</translation>
+    </message>
+    <message>
+        <source>{from} suspects {member}, too</source>
+        <translation>{from} suspecte aussi {member}</translation>
+    </message>
+    <message>
+        <source>declares {member} dead</source>
+        <translation>déclare {member} mort</translation>
+    </message>
+    <message>
+        <source>{member} does not answer</source>
+        <translation>{member} ne répond pas</translation>
+    </message>
+    <message>
+        <source>{member} says that it is alive</source>
+        <translation>{member} dit qu&apos;il est en vie</translation>
+    </message>
+    <message>
+        <source>{theirs} uses the name of {member}, so it is ignored</source>
+        <translation>{theirs} utilise le nom de {member}, il est donc ignoré</translation>
+    </message>
+    <message>
+        <source>has settled, with {members} in the cluster</source>
+        <translation>est prêt, avec {members} dans le cluster</translation>
+    </message>
+    <message>
+        <source>is at position {position}[ in a cluster with {members}]</source>
+        <translation>est en position {position}[ dans un cluster avec {members}]</translation>
+    </message>
+    <message>
+        <source>opened {what}</source>
+        <translation>a ouvert {what}</translation>
+    </message>
+    <message>
+        <source>answered {id}: {value}</source>
+        <translation>a répondu à {id} : {value}</translation>
+    </message>
+    <message>
+        <source>answered “{value}”</source>
+        <translation>répondu « {value} »</translation>
+    </message>
+    <message>
+        <source>step “{title}” begins</source>
+        <translation>l&apos;étape « {title} » commence</translation>
+    </message>
+    <message>
+        <source>round “{title}” begins</source>
+        <translation>le tour « {title} » commence</translation>
+    </message>
+    <message>
+        <source>a move in the challenge: {fault_label}</source>
+        <translation>un coup dans le défi : {fault_label}</translation>
+    </message>
+    <message>
+        <source>the drill begins</source>
+        <translation>le test de pannes commence</translation>
+    </message>
+    <message>
+        <source>the drill has done {done} of {all} runs</source>
+        <translation>le test de pannes a fait {done} essais sur {all}</translation>
+    </message>
+    <message>
+        <source>the drill is over</source>
+        <translation>le test de pannes est terminé</translation>
+    </message>
+    <message>
+        <source>step “{title}” is done</source>
+        <translation>l&apos;étape « {title} » est terminée</translation>
+    </message>
+    <message>
+        <source>check “{title}”: {verdict}</source>
+        <translation>contrôle « {title} » : {verdict}</translation>
+    </message>
+    <message>
+        <source>the cluster is ready</source>
+        <translation>le cluster est prêt</translation>
+    </message>
+    <message>
+        <source>the lab runs at {pace}</source>
+        <translation>le lab tourne à {pace}</translation>
+    </message>
+    <message>
+        <source>finished: {verdict}[, {score} points]</source>
+        <translation>terminé : {verdict}[, {score} points]</translation>
+    </message>
+    <message>
+        <source>sent</source>
+        <comment>a notification</comment>
+        <translation>envoyé</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <comment>a notification</comment>
+        <translation>échoué</translation>
+    </message>
+    <message>
+        <source>not sent</source>
+        <comment>a notification</comment>
+        <translation>non envoyé</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a node, and what it tells</comment>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>group waited</source>
+        <comment>and how long</comment>
+        <translation>le groupe a attendu</translation>
+    </message>
+    <message>
+        <source>%1: it loses the alerts that were waiting</source>
+        <comment>killed by you</comment>
+        <translation>%1 : il perd les alertes qui attendaient</translation>
+    </message>
+    <message>
+        <source>%1 towards %2</source>
+        <comment>cut, alertmanager-2</comment>
+        <translation>%1 vers %2</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 est en panne</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>collecte échouée</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <comment>a noun</comment>
+        <translation>collecte</translation>
+    </message>
+    <message>
+        <source>%1 for %2</source>
+        <comment>an alert, and where</comment>
+        <translation>%1 pour %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>app-1 is down: pending</comment>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>sends the alert again: %1 gets it</source>
+        <translation>renvoie l&apos;alerte : %1 la reçoit</translation>
+    </message>
+    <message>
+        <source>sent again</source>
+        <comment>an alert</comment>
+        <translation>renvoyée</translation>
+    </message>
+    <message>
+        <source>new alert: %1</source>
+        <translation>nouvelle alerte : %1</translation>
+    </message>
+    <message>
+        <source>new alert</source>
+        <translation>nouvelle alerte</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <comment>and how long</comment>
+        <translation>attend</translation>
+    </message>
+    <message>
+        <source>group waits</source>
+        <comment>and how long</comment>
+        <translation>le groupe attend</translation>
+    </message>
+    <message>
+        <source>flush</source>
+        <comment>a noun</comment>
+        <translation>flush</translation>
+    </message>
+    <message>
+        <source>tries again</source>
+        <translation>réessaie</translation>
+    </message>
+    <message>
+        <source>%1, tries again</source>
+        <comment>could not notify webhook</comment>
+        <translation>%1, réessaie</translation>
+    </message>
+    <message>
+        <source>notifies</source>
+        <translation>notifie</translation>
+    </message>
+    <message>
+        <source>%1: resolved</source>
+        <comment>notifies webhook</comment>
+        <translation>%1 : resolved</translation>
+    </message>
+    <message>
+        <source>no log entry</source>
+        <translation>aucune entrée</translation>
+    </message>
+    <message>
+        <source>%1: no entry in its log</source>
+        <comment>notifies webhook</comment>
+        <translation>%1 : aucune entrée dans son journal</translation>
+    </message>
+    <message>
+        <source>%1, attempt %2</source>
+        <translation>%1, tentative %2</translation>
+    </message>
+    <message>
+        <source>%1: heartbeat</source>
+        <comment>notifies webhook</comment>
+        <translation>%1 : signal de vie</translation>
+    </message>
+    <message>
+        <source>%1: reminder</source>
+        <comment>notifies webhook</comment>
+        <translation>%1 : rappel</translation>
+    </message>
+    <message>
+        <source>%1 from %2</source>
+        <comment>duplicate, alertmanager-2</comment>
+        <translation>%1 de %2</translation>
+    </message>
+    <message>
+        <source>silence for %1 is lost at the cut</source>
+        <translation>le silence pour %1 se perd à la coupure</translation>
+    </message>
+    <message>
+        <source>log entry for %1 is lost at the cut</source>
+        <translation>l&apos;entrée du journal pour %1 se perd à la coupure</translation>
+    </message>
+    <message>
+        <source>silence lost</source>
+        <translation>silence perdu</translation>
+    </message>
+    <message>
+        <source>log entry lost</source>
+        <translation>entrée du journal perdue</translation>
+    </message>
+    <message>
+        <source>receives the log entry</source>
+        <translation>reçoit l&apos;entrée du journal</translation>
+    </message>
+    <message>
+        <source>%1 earlier alerts are firing</source>
+        <translation>%1 alertes antérieures sont actives</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>waits for position 0: 3 s</comment>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a group, and what happens to it</comment>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>the whole file</source>
+        <translation>tout le fichier</translation>
+    </message>
+    <message>
+        <source>comments</source>
+        <translation>commentaires</translation>
+    </message>
+    <message>
+        <source>whatever may be a secret, because the file has a mistake</source>
+        <translation>tout ce qui peut être un secret, car le fichier contient une erreur</translation>
+    </message>
+    <message>
+        <source>%1, line %2</source>
+        <translation>%1, ligne %2</translation>
+    </message>
+    <message>
+        <source>a password, a token or a part of an address</source>
+        <translation>un mot de passe, un jeton ou une partie d&apos;une adresse</translation>
+    </message>
+    <message>
+        <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
+        <translation>Rien n’a été écrit, car %1 contiendrait un secret de %2. Vérifiez si ce secret sert aussi de nom.</translation>
+    </message>
+    <message>
+        <source>an address starts with http:// or https://</source>
+        <translation>une adresse commence par http:// ou https://</translation>
+    </message>
+    <message>
+        <source>this is not an address. Write it as http://HOST:PORT, or http://HOST/PATH behind a proxy</source>
+        <translation>ce n&apos;est pas une adresse. Écrivez http://HÔTE:PORT, ou http://HÔTE/CHEMIN derrière un proxy</translation>
+    </message>
+    <message>
+        <source>leave out the question mark and what follows. A token belongs into the file of --http.config.file</source>
+        <translation>retirez le point d&apos;interrogation et ce qui suit. Un jeton se met dans le fichier de --http.config.file</translation>
+    </message>
+    <message>
+        <source>No server reports whether this Prometheus has a replica. If it has one, name both.</source>
+        <translation>Aucun serveur n&apos;indique si ce Prometheus a un réplica. S&apos;il en a un, indiquez les deux.</translation>
+    </message>
+    <message>
+        <source>it redirects to %1</source>
+        <translation>il redirige vers %1</translation>
+    </message>
+    <message>
+        <source>it redirects to another address</source>
+        <translation>il redirige vers une autre adresse</translation>
+    </message>
+    <message>
+        <source>nobody has allowed this address</source>
+        <translation>personne n&apos;a autorisé cette adresse</translation>
+    </message>
+    <message>
+        <source>the answer is larger than %1</source>
+        <translation>la réponse dépasse %1</translation>
+    </message>
+    <message>
+        <source>no answer within %1</source>
+        <translation>pas de réponse en %1</translation>
+    </message>
+    <message>
+        <source>The configuration could not be read: %1.</source>
+        <translation>La configuration n&apos;a pas pu être lue : %1.</translation>
+    </message>
+    <message>
+        <source>The flags could not be read: %1.</source>
+        <translation>Les options n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The rules could not be read: %1.</source>
+        <translation>Les règles n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The result of the last reload could not be read: %1.</source>
+        <translation>Le résultat du dernier rechargement n&apos;a pas pu être lu : %1.</translation>
+    </message>
+    <message>
+        <source>The list of its Alertmanagers could not be read: %1.</source>
+        <translation>La liste de ses Alertmanagers n&apos;a pas pu être lue : %1.</translation>
+    </message>
+    <message>
+        <source>The targets could not be read: %1.</source>
+        <translation>Les cibles n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The alerts could not be read: %1.</source>
+        <translation>Les alertes n&apos;ont pas pu être lues : %1.</translation>
+    </message>
+    <message>
+        <source>The silences could not be read: %1.</source>
+        <translation>Les silences n&apos;ont pas pu être lus : %1.</translation>
+    </message>
+    <message>
+        <source>The counters could not be read: %1.</source>
+        <translation>Les compteurs n&apos;ont pas pu être lus : %1.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count attempts to notify, so a receiver that fails now would not show.</source>
+        <translation>Les métriques ne comptent pas les tentatives de notification, donc un destinataire en panne ne se verrait pas.</translation>
+    </message>
+    <message>
+        <source>The metrics do not count failures to save silences and the notification log.</source>
+        <translation>Les métriques ne comptent pas les échecs d&apos;enregistrement des silences et du journal des notifications.</translation>
+    </message>
+    <message>
+        <source>The metrics show no gossip over UDP yet. Check that the gossip port is open for UDP, too.</source>
+        <translation>Les métriques ne montrent pas encore de gossip en UDP. Vérifiez que le port de gossip est aussi ouvert en UDP.</translation>
+    </message>
+    <message>
+        <source>Alertmanager does not report its flags. To check them, too, run halab check on your files.</source>
+        <translation>Alertmanager n&apos;indique pas ses options. Pour les vérifier aussi, lancez halab check sur vos fichiers.</translation>
+    </message>
+    <message>
+        <source>This Alertmanager is a part of %1, which does not report its replicas.</source>
+        <translation>Cet Alertmanager fait partie de %1, qui n&apos;indique pas ses réplicas.</translation>
+    </message>
+    <message>
+        <source>Gossip is still settling, so peers may be missing.</source>
+        <translation>Le gossip se stabilise encore, donc des pairs peuvent manquer.</translation>
+    </message>
+    <message>
+        <source>No server reports whether its data outlives a restart.</source>
+        <translation>Aucun serveur n&apos;indique si ses données survivent à un redémarrage.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files.</source>
+        <translation>Prometheus ne montre pas les jobs de scrape_config_files.</translation>
+    </message>
+    <message>
+        <source>This server could not be asked, so it was not compared with the others.</source>
+        <translation>Ce serveur n&apos;a pas pu être interrogé, il n&apos;a donc pas été comparé aux autres.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Its port is a guess. Add --follow to ask it, too.</source>
+        <translation>%1, cité par %2, n&apos;a pas été interrogé. Son port est une supposition. Ajoutez --follow pour l&apos;interroger aussi.</translation>
+    </message>
+    <message>
+        <source>%1, named by %2, was not asked. Add --follow to ask it, too.</source>
+        <translation>%1, cité par %2, n&apos;a pas été interrogé. Ajoutez --follow pour l&apos;interroger aussi.</translation>
+    </message>
+    <message>
+        <source>The cluster also has an Alertmanager that gossips at %1. It was not asked. Name its web address to check it, too.</source>
+        <translation>Le cluster a aussi un Alertmanager à l&apos;adresse de gossip %1. Il n&apos;a pas été interrogé. Indiquez son adresse web pour le vérifier aussi.</translation>
+    </message>
+    <message>
+        <source>The cluster has an Alertmanager that gossips at %1. It may be one that gave no answer: %2.</source>
+        <translation>Le cluster a un Alertmanager à l&apos;adresse de gossip %1. C&apos;est peut-être un de ceux qui n&apos;ont pas répondu : %2.</translation>
+    </message>
+    <message>
+        <source>it wants a password or a token, or does not accept yours (status %1). Name a file that has it: --http.config.file</source>
+        <translation>il demande un mot de passe ou un jeton, ou refuse le vôtre (statut %1). Indiquez un fichier qui le contient : --http.config.file</translation>
+    </message>
+    <message>
+        <source>it allows no more requests at the moment (status %1). Try again later</source>
+        <translation>il n&apos;accepte plus de requêtes pour le moment (statut %1). Réessayez plus tard</translation>
+    </message>
+    <message>
+        <source>a proxy answers that it cannot reach the server (status %1)</source>
+        <translation>un proxy répond qu&apos;il ne peut pas joindre le serveur (statut %1)</translation>
+    </message>
+    <message>
+        <source>it answers with an error (status %1)</source>
+        <translation>il répond par une erreur (statut %1)</translation>
+    </message>
+    <message>
+        <source>it answers over TLS alone. Write https:// in place of http://</source>
+        <translation>il ne répond qu&apos;en TLS. Écrivez https:// au lieu de http://</translation>
+    </message>
+    <message>
+        <source>a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that wants you to log in</source>
+        <translation>une page web répond, mais ni un Prometheus ni un Alertmanager. C&apos;est peut-être un proxy qui vous demande de vous connecter</translation>
+    </message>
+    <message>
+        <source>neither a Prometheus nor an Alertmanager answers below this address (status %1). If it has a path, name it, too: http://HOST/PATH</source>
+        <translation>ni un Prometheus ni un Alertmanager ne répond à cette adresse (statut %1). Si le serveur a un chemin, indiquez-le aussi : http://HÔTE/CHEMIN</translation>
+    </message>
+    <message>
+        <source>a program such as Thanos or Cortex</source>
+        <translation>un programme comme Thanos ou Cortex</translation>
+    </message>
+    <message>
+        <source>it is starting or stopping, and its API is not ready (status 503). Prometheus can take minutes to read its write-ahead log</source>
+        <translation>il démarre ou s&apos;arrête, et son API n&apos;est pas prête (statut 503). Prometheus peut mettre plusieurs minutes à lire son journal WAL</translation>
+    </message>
+    <message>
+        <source>%1 answers here, and no Prometheus. Name the Prometheus servers and Alertmanagers themselves</source>
+        <translation>c&apos;est %1 qui répond ici, et non un Prometheus. Indiquez les serveurs Prometheus et les Alertmanagers eux-mêmes</translation>
+    </message>
+    <message>
+        <source>a program with the same API</source>
+        <translation>un programme ayant la même API</translation>
+    </message>
+    <message>
+        <source>%1 was not asked</source>
+        <translation>%1 n&apos;a pas été interrogé</translation>
+    </message>
+    <message>
+        <source>the answer of %1 has an unknown form</source>
+        <translation>la réponse de %1 a une forme inconnue</translation>
+    </message>
+    <message>
+        <source>%1 answers with status %2</source>
+        <translation>%1 répond avec le statut %2</translation>
+    </message>
+    <message>
+        <source>Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}</source>
+        <translation>Indiquez son certificat dans un fichier pour --http.config.file, sous la forme tls_config: {ca_file: …}</translation>
+    </message>
+    <message>
+        <source>these are %1 addresses, and HA Lab asks at most %2 servers at once</source>
+        <translation>il y a %1 adresses, et HA Lab interroge au plus %2 serveurs à la fois</translation>
+    </message>
+    <message>
+        <source>alerts unknown</source>
+        <translation>alertes inconnues</translation>
+    </message>
+    <message>
+        <source>targets unknown</source>
+        <translation>cibles inconnues</translation>
+    </message>
+    <message>
+        <source>runs alone, without a cluster</source>
+        <translation>tourne seul, sans cluster</translation>
+    </message>
+    <message>
+        <source>alerts are not accepted</source>
+        <translation>les alertes ne sont pas acceptées</translation>
+    </message>
+    <message>
+        <source>notifications fail</source>
+        <translation>les notifications échouent</translation>
+    </message>
+    <message>
+        <source>not watched, gets alerts</source>
+        <translation>non observé, reçoit des alertes</translation>
+    </message>
+    <message>
+        <source>not watched, a peer in the cluster</source>
+        <translation>non observé, pair du cluster</translation>
+    </message>
+    <message>
+        <source>gets notifications</source>
+        <translation>reçoit des notifications</translation>
+    </message>
+    <message>
+        <source>%1 could not be asked: %2. If it is down, you have one server less.</source>
+        <translation>%1 n&apos;a pas pu être interrogé : %2. S&apos;il est en panne, vous avez un serveur de moins.</translation>
+    </message>
+    <message>
+        <source>%1 could not be asked: %2.</source>
+        <translation>%1 n&apos;a pas pu être interrogé : %2.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 lead to the same server, so it counts once.</source>
+        <translation>%1 et %2 mènent au même serveur, qui ne compte donc qu&apos;une fois.</translation>
+    </message>
+    <message>
+        <source>%1 could not save its silences or its notification log: %2 attempts failed since it started.</source>
+        <translation>%1 n&apos;a pas pu enregistrer ses silences ou son journal des notifications. Tentatives échouées depuis son démarrage : %2.</translation>
+    </message>
+    <message>
+        <source>The last reload of %1 failed, so it still runs with its old configuration.</source>
+        <translation>Le dernier rechargement de %1 a échoué, donc il tourne encore avec son ancienne configuration.</translation>
+    </message>
+    <message>
+        <source>%1 cannot evaluate the rule %2: %3</source>
+        <translation>%1 ne peut pas évaluer la règle %2 : %3</translation>
+    </message>
+    <message>
+        <source>Start the server, or correct its address. If it wants a password or a token, name a file with --http.config.file.</source>
+        <translation>Démarrez le serveur, ou corrigez son adresse. S&apos;il demande un mot de passe ou un jeton, indiquez un fichier avec --http.config.file.</translation>
+    </message>
+    <message>
+        <source>Name each server by an address of its own, and not by that of a load balancer or a Service.</source>
+        <translation>Indiquez chaque serveur par sa propre adresse, et non par celle d&apos;un répartiteur de charge ou d&apos;un Service.</translation>
+    </message>
+    <message>
+        <source>Check that the folder of --storage.path has free space, and that Alertmanager may write to it.</source>
+        <translation>Vérifiez que le dossier de --storage.path a de l&apos;espace libre, et qu&apos;Alertmanager peut y écrire.</translation>
+    </message>
+    <message>
+        <source>Read the error in the log of the server, or check the file with promtool check config or amtool check-config. Then reload it.</source>
+        <translation>Lisez l&apos;erreur dans le journal du serveur, ou vérifiez le fichier avec promtool check config ou amtool check-config. Rechargez-le ensuite.</translation>
+    </message>
+    <message>
+        <source>Correct the expression. The page Rules of Prometheus shows the error of each rule.</source>
+        <translation>Corrigez l&apos;expression. La page Rules de Prometheus montre l&apos;erreur de chaque règle.</translation>
+    </message>
+    <message>
+        <source>About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 has recorded.</source>
+        <translation>Environ %1 tentatives de %2 pour notifier par %3 ont échoué ces 10 dernières minutes, d&apos;après %4.</translation>
+    </message>
+    <message>
+        <source>%1 could not deliver %2 notifications by %3 since it started.</source>
+        <translation>Depuis son démarrage, %1 n&apos;a pas pu remettre des notifications par %3 : %2.</translation>
+    </message>
+    <message>
+        <source>%1 has a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 a une notification par %2 qu&apos;il ne peut pas remettre. Tentatives échouées depuis son démarrage : %3.</translation>
+    </message>
+    <message>
+        <source>%1 may have a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
+        <translation>%1 a peut-être une notification par %2 qu&apos;il ne peut pas remettre. Tentatives échouées depuis son démarrage : %3.</translation>
+    </message>
+    <message>
+        <source>%1 could not send its alerts to %2: %3 attempts failed since it started.</source>
+        <translation>%1 n&apos;a pas pu envoyer ses alertes à %2. Tentatives échouées depuis son démarrage : %3.</translation>
+    </message>
+    <message>
+        <source>The service discovery of %1 finds no Alertmanager, so it drops every alert.</source>
+        <translation>La découverte de services de %1 ne trouve aucun Alertmanager, il abandonne donc toutes les alertes.</translation>
+    </message>
+    <message>
+        <source>%1 dropped alerts %2 times since it started, because no Alertmanager took them.</source>
+        <translation>%1 a abandonné des alertes %2 fois depuis son démarrage, car aucun Alertmanager ne les a acceptées.</translation>
+    </message>
+    <message>
+        <source>%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The counters do not say whether these were the same alerts.</source>
+        <translation>Depuis son démarrage, %1 a abandonné au moins %2 alertes pour chacun de ses Alertmanagers. Les compteurs ne disent pas si c&apos;étaient les mêmes.</translation>
+    </message>
+    <message>
+        <source>%1 sends its alerts to %2 of %3 Alertmanagers.</source>
+        <translation>%1 envoie ses alertes à %2 des %3 Alertmanagers.</translation>
+    </message>
+    <message>
+        <source>The heartbeat alert %1 fires on %2, but it does not arrive at %3.</source>
+        <translation>L&apos;alerte de battement de cœur %1 est déclenchée sur %2, mais elle n&apos;arrive pas à %3.</translation>
+    </message>
+    <message>
+        <source>Look for &quot;Notify for alerts failed&quot; in the log of the Alertmanager. Usual causes are a wrong address, an expired token, and a firewall.</source>
+        <translation>Cherchez « Notify for alerts failed » dans le journal de l&apos;Alertmanager. Les causes habituelles sont une mauvaise adresse, un jeton expiré et un pare-feu.</translation>
+    </message>
+    <message>
+        <source>Look for &quot;Notify attempt failed&quot; in the log of the Alertmanager. It names the receiver and the error.</source>
+        <translation>Cherchez « Notify attempt failed » dans le journal de l&apos;Alertmanager. La ligne indique le destinataire et l&apos;erreur.</translation>
+    </message>
+    <message>
+        <source>Check the name, the port and the path of the Alertmanager, and whether Prometheus can reach it. If it was only down for a while, accept this finding until the next restart.</source>
+        <translation>Vérifiez le nom, le port et le chemin de l&apos;Alertmanager, et si Prometheus peut le joindre. S&apos;il n&apos;a été en panne qu&apos;un moment, acceptez cette remarque jusqu&apos;au prochain redémarrage.</translation>
+    </message>
+    <message>
+        <source>Check that Prometheus reaches its Alertmanagers. Its log has a line for each failed attempt.</source>
+        <translation>Vérifiez que Prometheus joint ses Alertmanagers. Son journal a une ligne pour chaque tentative échouée.</translation>
+    </message>
+    <message>
+        <source>Check that Prometheus reaches this Alertmanager, and that alert_relabel_configs do not drop the alert.</source>
+        <translation>Vérifiez que Prometheus joint cet Alertmanager, et que les alert_relabel_configs ne suppriment pas l&apos;alerte.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>It has peers that it cannot join. Check their addresses in --cluster.peer, that the gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its log says why a join fails.</source>
+        <translation>Il a des pairs qu&apos;il ne peut pas rejoindre. Vérifiez leurs adresses dans --cluster.peer, que le port de gossip est ouvert en TCP et en UDP, et que tous ont le même --cluster.label. Son journal dit pourquoi il échoue.</translation>
+    </message>
+    <message>
+        <source>%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager runs there, each of them sends every notification.</source>
+        <translation>%1 est seul dans son cluster, bien qu&apos;il tente de rejoindre d&apos;autres adresses. Si un Alertmanager y tourne, chacun des deux envoie toutes les notifications.</translation>
+    </message>
+    <message>
+        <source>%1 does not see %2 in its cluster, so each of them sends every notification.</source>
+        <translation>%1 ne voit pas %2 dans son cluster, donc chacun des deux envoie toutes les notifications.</translation>
+    </message>
+    <message>
+        <source>%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 updates and received %4. Without UDP, notifications arrive twice.</source>
+        <translation>%1 voit ses pairs, mais n&apos;a reçu aucune réponse à un ping en UDP pendant %2 secondes. Il a envoyé %3 mises à jour et en a reçu %4. Sans UDP, les notifications arrivent en double.</translation>
+    </message>
+    <message>
+        <source>The silence %1 is active on %2 but not on %3, so its alerts may still notify.</source>
+        <translation>Le silence %1 est actif sur %2 mais pas sur %3, donc ses alertes peuvent encore causer des notifications.</translation>
+    </message>
+    <message>
+        <source>The notification log of %1 has %2 bytes, but that of %3 has %4. They do not know what the other one sent.</source>
+        <translation>Le journal des notifications de %1 fait %2 octets, mais celui de %3 en fait %4. Aucun ne sait ce que l&apos;autre a envoyé.</translation>
+    </message>
+    <message>
+        <source>%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it.</source>
+        <translation>%1 a l&apos;alerte %2, mais %3 ne l&apos;a pas. Si %1 tombe, personne n&apos;en est prévenu.</translation>
+    </message>
+    <message>
+        <source>Check that the Alertmanagers see each other, and that their gossip port is open for both TCP and UDP. Until then, create the silence on each of them.</source>
+        <translation>Vérifiez que les Alertmanagers se voient, et que leur port de gossip est ouvert en TCP et en UDP. En attendant, créez le silence sur chacun d&apos;eux.</translation>
+    </message>
+    <message>
+        <source>Check that the gossip port is open for both TCP and UDP, and that all Alertmanagers have the same --data.retention.</source>
+        <translation>Vérifiez que le port de gossip est ouvert en TCP et en UDP, et que tous les Alertmanagers ont la même --data.retention.</translation>
+    </message>
+    <message>
+        <source>Send every alert to every Alertmanager: all Prometheus servers, and all scripts that post alerts.</source>
+        <translation>Envoyez chaque alerte à chaque Alertmanager : depuis tous les serveurs Prometheus, et depuis tous les scripts qui envoient des alertes.</translation>
+    </message>
+    <message>
+        <source>the alerts of all rules</source>
+        <translation>les alertes de toutes les règles</translation>
+    </message>
+    <message>
+        <source>all alerts with severity=&quot;%1&quot;</source>
+        <translation>toutes les alertes avec severity=&quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>The silence %1, created by %2, mutes %3 until %4.</source>
+        <translation>Le silence %1, créé par %2, fait taire %3 jusqu&apos;à %4.</translation>
+    </message>
+    <message>
+        <source>The alert %1 fires, and inhibits %2 on %3.</source>
+        <translation>L&apos;alerte %1 est déclenchée, et inhibe %2 sur %3.</translation>
+    </message>
+    <message>
+        <source>Expire the silence, or narrow it to the instances that you work on. For an inhibition, narrow its matchers or add labels to equal.</source>
+        <translation>Faites expirer le silence, ou limitez-le aux instances sur lesquelles vous travaillez. Pour une inhibition, restreignez ses matchers ou ajoutez des labels à equal.</translation>
+    </message>
+    <message>
+        <source>%1 runs release %2, but %3 runs %4. They may decide differently.</source>
+        <translation>%1 tourne en version %2, mais %3 en version %4. Ils peuvent décider différemment.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is at least %2 ahead of the clock of %3.</source>
+        <translation>L&apos;horloge de %1 avance d&apos;au moins %2 sur celle de %3.</translation>
+    </message>
+    <message>
+        <source>Finish the upgrade: run the same release on all of them.</source>
+        <translation>Terminez la mise à niveau : utilisez la même version partout.</translation>
+    </message>
+    <message>
+        <source>Synchronise the clocks of all machines, for example with chrony or systemd-timesyncd.</source>
+        <translation>Synchronisez les horloges de toutes les machines, par exemple avec chrony ou systemd-timesyncd.</translation>
+    </message>
+    <message>
+        <source>%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody scrapes them.</source>
+        <translation>%2 ne trouve aucune cible du job %3, alors que %1 en trouve %4. Si %1 tombe en panne, personne ne les collecte.</translation>
+    </message>
+    <message>
+        <source>%1 finds the target %4 of the job %3, but %2 does not.</source>
+        <translation>%1 trouve la cible %4 du job %3, mais pas %2.</translation>
+    </message>
+    <message>
+        <source>%1 scrapes the target %4 of the job %3, but %2 cannot: %5</source>
+        <translation>%1 collecte la cible %4 du job %3, mais %2 n&apos;y arrive pas : %5</translation>
+    </message>
+    <message>
+        <source>Compare the page Targets of both servers. Check that both can read the same files of targets, and reach the service discovery and the targets.</source>
+        <translation>Comparez la page Targets des deux serveurs. Vérifiez que tous deux lisent les mêmes fichiers de cibles, et joignent la découverte de services et les cibles.</translation>
+    </message>
+    <message>
+        <source>The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart.</source>
+        <translation>Le dernier rechargement de %1 a échoué. Ici, il a les fichiers chargés auparavant, il survit donc à un redémarrage.</translation>
+    </message>
+    <message>
+        <source>%1 does not show its templates. Here they only say which alert fires.</source>
+        <translation>%1 ne montre pas ses modèles. Ici, ils disent seulement quelle alerte est déclenchée.</translation>
+    </message>
+    <message>
+        <source>“%1” leads to %2 here. The servers do not tell which Alertmanager it is.</source>
+        <translation>« %1 » mène ici à %2. Les serveurs n&apos;indiquent pas de quel Alertmanager il s&apos;agit.</translation>
+    </message>
+    <message>
+        <source>The cluster has %1 Alertmanagers, but only %2 were copied.</source>
+        <translation>Le cluster a %1 Alertmanagers, mais seuls %2 ont été copiés.</translation>
+    </message>
+    <message>
+        <source>The flags of the Alertmanagers have their defaults here, such as --cluster.peer-timeout and --data.retention. Their notification log is empty.</source>
+        <translation>Les options des Alertmanagers ont ici leurs valeurs par défaut, comme --cluster.peer-timeout et --data.retention. Leur journal des notifications est vide.</translation>
+    </message>
+    <message>
+        <source>%1 is missing here, because it could not be asked: %2.</source>
+        <translation>%1 manque ici, car il n&apos;a pas pu être interrogé : %2.</translation>
+    </message>
+    <message>
+        <source>The alerts that fire now and the silences are not part of the drill.</source>
+        <translation>Les alertes actives en ce moment et les silences ne font pas partie du test de pannes.</translation>
+    </message>
+    <message>
+        <source>Gossip is switched off on %1, and so it is here.</source>
+        <translation>Le gossip est désactivé sur %1, et ici aussi.</translation>
+    </message>
+    <message>
+        <source>%1 receives no gossip by UDP, so links to it lose all UDP packets here.</source>
+        <translation>%1 ne reçoit pas de gossip par UDP, les liens vers lui perdent donc ici tous les paquets UDP.</translation>
+    </message>
+    <message>
+        <source>%1 does not see %2, so their link is cut here.</source>
+        <translation>%1 ne voit pas %2, leur lien est donc coupé ici.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on %2. Here they arrive, because it is not known which receiver fails for whom.</source>
+        <translation>Les notifications par %1 échouent sur %2. Ici, elles arrivent, car on ne sait pas quel destinataire échoue pour qui.</translation>
+    </message>
+    <message>
+        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
+        <translation>Les notifications par %1 échouent sur vos serveurs, la doublure les refuse donc.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 active silences are created again, with new ids.</source>
+        <translation>%1 des %2 silences actifs sont recréés, avec de nouveaux identifiants.</translation>
+    </message>
+    <message>
+        <source>Some silences are missing on some Alertmanagers. Here, gossip may bring them there.</source>
+        <translation>Certains silences manquent sur certains Alertmanagers. Ici, le gossip peut les y apporter.</translation>
+    </message>
+    <message>
+        <source>Silences that have not begun are left out: %1.</source>
+        <translation>Les silences qui n&apos;ont pas commencé sont omis : %1.</translation>
+    </message>
+    <message>
+        <source>%1 fails to send alerts to %2, so it fails here, too. To mend that, remove “%3” from its configuration and reload it.</source>
+        <translation>%1 n&apos;arrive pas à envoyer ses alertes à %2, il échoue donc ici aussi. Pour y remédier, retirez « %3 » de sa configuration et rechargez-la.</translation>
+    </message>
+    <message>
+        <source>%1 cannot scrape these targets, so they are down here, too: %2.</source>
+        <translation>%1 ne peut pas collecter ces cibles, elles sont donc down ici aussi : %2.</translation>
+    </message>
+    <message>
+        <source>These jobs keep the targets and labels that they had when you copied them, without discovery and relabelling: %1.</source>
+        <translation>Ces jobs gardent les cibles et les labels qu&apos;ils avaient lors de la copie, sans découverte ni relabeling : %1.</translation>
+    </message>
+    <message>
+        <source>Prometheus does not show the jobs of scrape_config_files. Here they have their targets, and default settings: %1.</source>
+        <translation>Prometheus ne montre pas les jobs de scrape_config_files. Ici, ils ont leurs cibles et les réglages par défaut : %1.</translation>
+    </message>
+    <message>
+        <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
+        <translation>%1 des %2 alertes déclenchées sur %3 le sont ici aussi, par les règles de firing-now.yml.</translation>
+    </message>
+    <message>
+        <source>does not answer: %1</source>
+        <translation>ne répond pas : %1</translation>
+    </message>
+    <message>
+        <source>The link leads to the exercise %1, which this version of HA Lab does not have.</source>
+        <translation>Le lien mène à l&apos;exercice %1, que cette version de HA Lab n&apos;a pas.</translation>
+    </message>
+    <message>
+        <source>the finding</source>
+        <translation>la remarque</translation>
+    </message>
+    <message>
+        <source>the link</source>
+        <translation>le lien</translation>
+    </message>
+    <message>
+        <source>The lab of this link cannot run: %1</source>
+        <translation>Le lab de ce lien ne peut pas s&apos;exécuter : %1</translation>
+    </message>
+    <message>
+        <source>The run of this link takes too long to compute.</source>
+        <translation>L&apos;exécution de ce lien demande trop de calcul.</translation>
+    </message>
+    <message>
+        <source>it has more than %1 nodes</source>
+        <translation>il a plus de %1 nœuds</translation>
+    </message>
+    <message>
+        <source>The link is incomplete, or it was changed on its way. Copy all of it, or ask for it as a file.</source>
+        <translation>Le lien est incomplet, ou il a été modifié en route. Copiez-le en entier, ou demandez-le sous forme de fichier.</translation>
+    </message>
+    <message>
+        <source>HA Lab cannot use the contents of this link: %1</source>
+        <translation>HA Lab ne peut pas utiliser le contenu de ce lien : %1</translation>
+    </message>
+    <message>
+        <source>This is too much for a link: %1.</source>
+        <translation>C&apos;est trop pour un lien : %1.</translation>
+    </message>
+    <message>
+        <source>it does not name a lab</source>
+        <translation>il ne nomme aucun lab</translation>
+    </message>
+    <message>
+        <source>it asks for a world that is not simulated</source>
+        <translation>il demande un monde qui n&apos;est pas simulé</translation>
+    </message>
+    <message>
+        <source>more than %1 files</source>
+        <translation>plus de %1 fichiers</translation>
+    </message>
+    <message>
+        <source>the file %1 is outside the lab</source>
+        <translation>le fichier %1 est hors du lab</translation>
+    </message>
+    <message>
+        <source>more than %1 actions</source>
+        <translation>plus de %1 actions</translation>
+    </message>
+    <message>
+        <source>more than %1 hours of lab time</source>
+        <translation>plus de %1 heures de temps du lab</translation>
+    </message>
+    <message>
+        <source>its times are not in order</source>
+        <translation>ses heures ne sont pas dans l&apos;ordre</translation>
+    </message>
+    <message>
+        <source>its first line is not what a link has</source>
+        <translation>sa première ligne n&apos;est pas celle d&apos;un lien</translation>
+    </message>
+    <message>
+        <source>This is not a link of HA Lab. Such a link contains “halab1-”.</source>
+        <translation>Ce n&apos;est pas un lien de HA Lab. Un tel lien contient « halab1- ».</translation>
+    </message>
+    <message>
+        <source>This link was made by a later version of HA Lab.</source>
+        <translation>Ce lien vient d&apos;une version plus récente de HA Lab.</translation>
+    </message>
+    <message>
+        <source>more than %1 characters</source>
+        <translation>plus de %1 caractères</translation>
+    </message>
+    <message>
+        <source>more than %1 MiB of text</source>
+        <translation>plus de %1 Mio de texte</translation>
+    </message>
+    <message>
+        <source>The exercise %1 of HA Lab, by its name. Seed %2.</source>
+        <translation>L&apos;exercice %1 de HA Lab, par son nom. Graine %2.</translation>
+    </message>
+    <message>
+        <source>The lab %1, with its files. Seed %2.</source>
+        <translation>Le lab %1, avec ses fichiers. Graine %2.</translation>
+    </message>
+    <message>
+        <source>The lab plays itself up to the step %1.</source>
+        <translation>Le lab joue lui-même jusqu&apos;à l&apos;étape %1.</translation>
+    </message>
+    <message>
+        <source>The lab runs until %1.</source>
+        <translation>Le lab s&apos;exécute jusqu&apos;à %1.</translation>
+    </message>
+    <message>
+        <source>The link says: %1</source>
+        <translation>Le lien dit : %1</translation>
+    </message>
+    <message>
+        <source>Steps that were done before: %1</source>
+        <translation>Étapes déjà terminées : %1</translation>
+    </message>
+    <message>
+        <source>The run is the same as where the link was made (trace %1).</source>
+        <translation>L&apos;exécution est la même que là où le lien a été créé (trace %1).</translation>
+    </message>
+    <message>
+        <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
+        <translation>L&apos;exécution diffère de celle du lien (trace %1). Il a été créé avec une autre version de l&apos;exercice ou de HA Lab.</translation>
     </message>
 </context>
 <context>
@@ -2431,21 +9235,6 @@
     </message>
 </context>
 <context>
-    <name>LabParcel</name>
-    <message>
-        <source>It needs real sockets or programs, and a browser has neither. To send it, add “simulated” to its runtimes.</source>
-        <translation>Il a besoin de vrais sockets ou de vrais programmes, et un navigateur n’en a pas. Pour l’envoyer, ajoutez « simulated » à ses runtimes.</translation>
-    </message>
-    <message>
-        <source>Its compressed files have %1 KiB. A class sends at most %2 KiB.</source>
-        <translation>Ses fichiers compressés font %1 Kio. Une classe envoie au plus %2 Kio.</translation>
-    </message>
-    <message>
-        <source>It holds what looks like a secret: %1. Every student could read it, and it travels unencrypted.</source>
-        <translation>Il contient ce qui ressemble à un secret : %1. Chaque étudiant pourrait le lire, et il circule sans chiffrement.</translation>
-    </message>
-</context>
-<context>
     <name>LanguageMenu</name>
     <message>
         <source>&amp;Language</source>
@@ -2514,6 +9303,25 @@
     <message>
         <source>HA Lab has no font for some of these characters, so you see boxes. It keeps your name as you typed it.</source>
         <translation>HA Lab n&apos;a pas de police pour certains de ces caractères, vous voyez donc des cases. Votre nom est conservé tel que vous l&apos;avez saisi.</translation>
+    </message>
+</context>
+<context>
+    <name>NodeComparison</name>
+    <message>
+        <source>missing</source>
+        <translation>manque</translation>
+    </message>
+    <message>
+        <source>no answer</source>
+        <translation>pas de réponse</translation>
+    </message>
+    <message>
+        <source>%1 differs: %2 on %3, %4 on %5</source>
+        <translation>%1 diffère : %2 sur %3, %4 sur %5</translation>
+    </message>
+    <message>
+        <source>%1: %2 on %3, %4 on %5</source>
+        <translation>%1 : %2 sur %3, %4 sur %5</translation>
     </message>
 </context>
 <context>
@@ -2644,85 +9452,6 @@
     </message>
 </context>
 <context>
-    <name>Pair</name>
-    <message>
-        <source>position %1 in the cluster</source>
-        <translation>position %1 dans le cluster</translation>
-    </message>
-    <message>
-        <source>1 active silence</source>
-        <translation>1 silence actif</translation>
-    </message>
-    <message>
-        <source>%1 active silences</source>
-        <translation>%1 silences actifs</translation>
-    </message>
-    <message>
-        <source>sent 1 notification</source>
-        <translation>a envoyé 1 notification</translation>
-    </message>
-    <message>
-        <source>sent %1 notifications</source>
-        <translation>a envoyé %1 notifications</translation>
-    </message>
-    <message>
-        <source>1 alert pending</source>
-        <translation>1 alerte pending</translation>
-    </message>
-    <message>
-        <source>%1 alerts pending</source>
-        <translation>%1 alertes pending</translation>
-    </message>
-    <message>
-        <source>1 alert firing</source>
-        <translation>1 alerte firing</translation>
-    </message>
-    <message>
-        <source>%1 alerts firing</source>
-        <translation>%1 alertes firing</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 et %2</translation>
-    </message>
-    <message>
-        <source>Configuration: %1</source>
-        <translation>Configuration : %1</translation>
-    </message>
-    <message>
-        <source>… %1 identical lines</source>
-        <translation>… %1 lignes identiques</translation>
-    </message>
-    <message>
-        <source>no position in the cluster yet</source>
-        <translation>pas encore de position dans le cluster</translation>
-    </message>
-    <message>
-        <source>sees %1 of %2 peers</source>
-        <translation>voit %1 pairs sur %2</translation>
-    </message>
-    <message>
-        <source>%1 of %2 targets up</source>
-        <translation>%1 cibles joignables sur %2</translation>
-    </message>
-    <message>
-        <source>received 1 notification</source>
-        <translation>a reçu 1 notification</translation>
-    </message>
-    <message>
-        <source>received %1 notifications</source>
-        <translation>a reçu %1 notifications</translation>
-    </message>
-    <message>
-        <source>The picture</source>
-        <translation>L’image</translation>
-    </message>
-    <message>
-        <source>The story of this step</source>
-        <translation>Le déroulement de cette étape</translation>
-    </message>
-</context>
-<context>
     <name>PasteText</name>
     <message>
         <source>Open a link</source>
@@ -2754,25 +9483,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 sur %2</translation>
-    </message>
-</context>
-<context>
-    <name>PictureFile</name>
-    <message>
-        <source>The picture is too large for PNG. Save it as SVG.</source>
-        <translation>L&apos;image est trop grande pour un PNG. Enregistrez-la en SVG.</translation>
-    </message>
-    <message>
-        <source>There is no picture yet.</source>
-        <translation>Il n&apos;y a pas encore d&apos;image.</translation>
-    </message>
-    <message>
-        <source>The name must end with .svg or .png.</source>
-        <translation>Le nom doit se terminer par .svg ou .png.</translation>
-    </message>
-    <message>
-        <source>Save the picture</source>
-        <translation>Enregistrer l&apos;image</translation>
     </message>
 </context>
 <context>
@@ -2864,6 +9574,85 @@
     <message>
         <source>%1 needs a value.</source>
         <translation>%1 a besoin d&apos;une valeur.</translation>
+    </message>
+</context>
+<context>
+    <name>ProjectorContent</name>
+    <message>
+        <source>… %1 identical lines</source>
+        <translation>… %1 lignes identiques</translation>
+    </message>
+    <message>
+        <source>no position in the cluster yet</source>
+        <translation>pas encore de position dans le cluster</translation>
+    </message>
+    <message>
+        <source>position %1 in the cluster</source>
+        <translation>position %1 dans le cluster</translation>
+    </message>
+    <message>
+        <source>sees %1 of %2 peers</source>
+        <translation>voit %1 pairs sur %2</translation>
+    </message>
+    <message>
+        <source>1 alert firing</source>
+        <translation>1 alerte firing</translation>
+    </message>
+    <message>
+        <source>%1 alerts firing</source>
+        <translation>%1 alertes firing</translation>
+    </message>
+    <message>
+        <source>1 active silence</source>
+        <translation>1 silence actif</translation>
+    </message>
+    <message>
+        <source>%1 active silences</source>
+        <translation>%1 silences actifs</translation>
+    </message>
+    <message>
+        <source>sent 1 notification</source>
+        <translation>a envoyé 1 notification</translation>
+    </message>
+    <message>
+        <source>sent %1 notifications</source>
+        <translation>a envoyé %1 notifications</translation>
+    </message>
+    <message>
+        <source>%1 of %2 targets up</source>
+        <translation>%1 cibles joignables sur %2</translation>
+    </message>
+    <message>
+        <source>1 alert pending</source>
+        <translation>1 alerte pending</translation>
+    </message>
+    <message>
+        <source>%1 alerts pending</source>
+        <translation>%1 alertes pending</translation>
+    </message>
+    <message>
+        <source>received 1 notification</source>
+        <translation>a reçu 1 notification</translation>
+    </message>
+    <message>
+        <source>received %1 notifications</source>
+        <translation>a reçu %1 notifications</translation>
+    </message>
+    <message>
+        <source>The picture</source>
+        <translation>L’image</translation>
+    </message>
+    <message>
+        <source>The story of this step</source>
+        <translation>Le déroulement de cette étape</translation>
+    </message>
+    <message>
+        <source>%1 and %2</source>
+        <translation>%1 et %2</translation>
+    </message>
+    <message>
+        <source>Configuration: %1</source>
+        <translation>Configuration : %1</translation>
     </message>
 </context>
 <context>
@@ -2988,7 +9777,34 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>ReportText</name>
+    <name>RunDivergence</name>
+    <message>
+        <source>“%1” and “%2” are the same so far.</source>
+        <translation>« %1 » et « %2 » sont identiques jusqu&apos;ici.</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” are the same until %3.</source>
+        <translation>« %1 » et « %2 » sont identiques jusqu&apos;à %3.</translation>
+    </message>
+    <message>
+        <source>After that, the same events happen at different times.</source>
+        <translation>Ensuite, les mêmes événements se produisent à d&apos;autres moments.</translation>
+    </message>
+    <message>
+        <source>Then this happens only in “%1”: %2.</source>
+        <translation>Ensuite, ceci n&apos;arrive que dans « %1 » : %2.</translation>
+    </message>
+</context>
+<context>
+    <name>RunReportHtmlWriter</name>
+    <message>
+        <source>Summary</source>
+        <translation>Résumé</translation>
+    </message>
+    <message>
+        <source>Right predictions: %1 of %2</source>
+        <translation>Prédictions justes : %1 sur %2</translation>
+    </message>
     <message>
         <source>%1 of %2</source>
         <translation>%1 sur %2</translation>
@@ -3000,6 +9816,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>real sockets</source>
         <translation>vraies sockets</translation>
+    </message>
+    <message>
+        <source>real programs</source>
+        <translation>vrais programmes</translation>
     </message>
     <message>
         <source>simulated</source>
@@ -3026,6 +9846,14 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Terminé avec %1</translation>
     </message>
     <message>
+        <source>This run was saved by another version of HA Lab, which gave it a different result.</source>
+        <translation>Cette exécution a été enregistrée avec une autre version de HA Lab, qui l&apos;avait évaluée autrement.</translation>
+    </message>
+    <message>
+        <source>not started yet</source>
+        <translation>pas encore commencé</translation>
+    </message>
+    <message>
         <source>Hints</source>
         <translation>Indices</translation>
     </message>
@@ -3034,8 +9862,20 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Ce qui s&apos;est passé</translation>
     </message>
     <message>
+        <source>Questions and answers</source>
+        <translation>Questions et réponses</translation>
+    </message>
+    <message>
         <source>Question</source>
         <translation>Question</translation>
+    </message>
+    <message>
+        <source>Answer given</source>
+        <translation>Réponse donnée</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Résultat</translation>
     </message>
     <message>
         <source> s</source>
@@ -3046,8 +9886,16 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>aucun</translation>
     </message>
     <message>
+        <source>Actions and events</source>
+        <translation>Actions et événements</translation>
+    </message>
+    <message>
         <source>and %1 more</source>
         <translation>et %1 de plus</translation>
+    </message>
+    <message>
+        <source>Wrong attempts</source>
+        <translation>Essais ratés</translation>
     </message>
     <message>
         <source>Points</source>
@@ -3062,67 +9910,8 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Cette étape a été passée.</translation>
     </message>
     <message>
-        <source>Summary</source>
-        <translation>Résumé</translation>
-    </message>
-    <message>
-        <source>This run was saved by another version of HA Lab, which gave it a different result.</source>
-        <translation>Cette exécution a été enregistrée avec une autre version de HA Lab, qui l&apos;avait évaluée autrement.</translation>
-    </message>
-    <message>
-        <source>not started yet</source>
-        <translation>pas encore commencé</translation>
-    </message>
-    <message>
-        <source>Questions and answers</source>
-        <translation>Questions et réponses</translation>
-    </message>
-    <message>
-        <source>Answer given</source>
-        <translation>Réponse donnée</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>Résultat</translation>
-    </message>
-    <message>
-        <source>Actions and events</source>
-        <translation>Actions et événements</translation>
-    </message>
-    <message>
-        <source>Wrong attempts</source>
-        <translation>Essais ratés</translation>
-    </message>
-    <message>
-        <source>real programs</source>
-        <translation>vrais programmes</translation>
-    </message>
-    <message>
-        <source>Right predictions: %1 of %2</source>
-        <translation>Prédictions justes : %1 sur %2</translation>
-    </message>
-    <message>
         <source>Wrong answers before: %1</source>
         <translation>Mauvaises réponses avant : %1</translation>
-    </message>
-</context>
-<context>
-    <name>RunComparison</name>
-    <message>
-        <source>“%1” and “%2” are the same so far.</source>
-        <translation>« %1 » et « %2 » sont identiques jusqu&apos;ici.</translation>
-    </message>
-    <message>
-        <source>“%1” and “%2” are the same until %3.</source>
-        <translation>« %1 » et « %2 » sont identiques jusqu&apos;à %3.</translation>
-    </message>
-    <message>
-        <source>After that, the same events happen at different times.</source>
-        <translation>Ensuite, les mêmes événements se produisent à d&apos;autres moments.</translation>
-    </message>
-    <message>
-        <source>Then this happens only in “%1”: %2.</source>
-        <translation>Ensuite, ceci n&apos;arrive que dans « %1 » : %2.</translation>
     </message>
 </context>
 <context>
@@ -3786,26 +10575,73 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>Teller</name>
+    <name>TopologyExportText</name>
     <message>
-        <source>Yes: %1</source>
-        <translation>Oui : %1</translation>
+        <source>The picture is too large for PNG. Save it as SVG.</source>
+        <translation>L&apos;image est trop grande pour un PNG. Enregistrez-la en SVG.</translation>
     </message>
     <message>
-        <source>Not yet: %1</source>
-        <translation>Pas encore : %1</translation>
+        <source>There is no picture yet.</source>
+        <translation>Il n&apos;y a pas encore d&apos;image.</translation>
     </message>
     <message>
-        <source>Step %1 of %2: %3</source>
-        <translation>Étape %1 sur %2 : %3</translation>
+        <source>The name must end with .svg or .png.</source>
+        <translation>Le nom doit se terminer par .svg ou .png.</translation>
     </message>
     <message>
-        <source>Waiting until: %1</source>
-        <translation>Attend que : %1</translation>
+        <source>Save the picture</source>
+        <translation>Enregistrer l&apos;image</translation>
+    </message>
+</context>
+<context>
+    <name>UrlParameters</name>
+    <message>
+        <source>Did you mean “%1”?</source>
+        <translation>Vouliez-vous dire « %1 » ?</translation>
     </message>
     <message>
-        <source>Finished: %1 of %2 points.</source>
-        <translation>Terminé : %1 points sur %2.</translation>
+        <source>Use one of these: %1.</source>
+        <translation>Utilisez l’une de ces valeurs : %1.</translation>
+    </message>
+    <message>
+        <source>Use a number from %1 to %2.</source>
+        <translation>Utilisez un nombre de %1 à %2.</translation>
+    </message>
+    <message>
+        <source>Use the code or the address that your teacher shows.</source>
+        <translation>Utilisez le code ou l’adresse que montre votre enseignant.</translation>
+    </message>
+    <message>
+        <source>The address also names an exercise.</source>
+        <translation>L’adresse désigne aussi un exercice.</translation>
+    </message>
+    <message>
+        <source>There is no exercise with this name.</source>
+        <translation>Aucun exercice ne porte ce nom.</translation>
+    </message>
+    <message>
+        <source>It is too long.</source>
+        <translation>La valeur est trop longue.</translation>
+    </message>
+    <message>
+        <source>It has no value.</source>
+        <translation>La valeur manque.</translation>
+    </message>
+    <message>
+        <source>HA Lab has no such parameter.</source>
+        <translation>HA Lab n’a pas de paramètre de ce nom.</translation>
+    </message>
+    <message>
+        <source>This parameter is there twice. The first one counts.</source>
+        <translation>Ce paramètre apparaît deux fois. Le premier compte.</translation>
+    </message>
+    <message>
+        <source>“%1” in the address was ignored. %2</source>
+        <translation>« %1 » dans l’adresse a été ignoré. %2</translation>
+    </message>
+    <message>
+        <source>Only the first %1 parameters of the address were read.</source>
+        <translation>Seuls les %1 premiers paramètres de l’adresse ont été lus.</translation>
     </message>
 </context>
 <context>
@@ -3904,6839 +10740,26 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>Words</name>
+    <name>halab::app::AnnotatedFileView</name>
     <message>
-        <source>The lab %1</source>
-        <translation>Le lab a %1</translation>
+        <source>line %1</source>
+        <translation>ligne %1</translation>
     </message>
     <message>
-        <source>You %1</source>
-        <translation>Vous avez %1</translation>
+        <source>lines %1 to %2</source>
+        <translation>lignes %1 à %2</translation>
     </message>
     <message>
-        <source>%1 did not start</source>
-        <translation>%1 n&apos;a pas démarré</translation>
+        <source>changed</source>
+        <translation>modifié</translation>
     </message>
     <message>
-        <source>%1 is paused</source>
-        <translation>%1 est suspendu</translation>
+        <source>added</source>
+        <translation>ajouté</translation>
     </message>
     <message>
-        <source>%1 is stopped</source>
-        <translation>%1 est arrêté</translation>
-    </message>
-    <message>
-        <source>%1 of %2 found.</source>
-        <translation>%1 sur %2 trouvés.</translation>
-    </message>
-    <message>
-        <source>you</source>
-        <comment>by whom</comment>
-        <translation>vous</translation>
-    </message>
-    <message>
-        <source>sends</source>
-        <comment>an Alertmanager</comment>
-        <translation>envoie</translation>
-    </message>
-    <message>
-        <source>could not send</source>
-        <comment>an Alertmanager</comment>
-        <translation>n&apos;a pas pu envoyer</translation>
-    </message>
-    <message>
-        <source>does not send</source>
-        <comment>an Alertmanager</comment>
-        <translation>n&apos;envoie pas</translation>
-    </message>
-    <message>
-        <source>sent</source>
-        <comment>a notification</comment>
-        <translation>envoyé</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <comment>a notification</comment>
-        <translation>échoué</translation>
-    </message>
-    <message>
-        <source>not sent</source>
-        <comment>a notification</comment>
-        <translation>non envoyé</translation>
-    </message>
-    <message>
-        <source>cut</source>
-        <translation>coupée</translation>
-    </message>
-    <message>
-        <source>%1: this machine is too slow for %2</source>
-        <translation>%1 : cette machine est trop lente pour %2</translation>
-    </message>
-    <message>
-        <source>%1 again</source>
-        <comment>a speed</comment>
-        <translation>de nouveau %1</translation>
-    </message>
-    <message>
-        <source>is started[ by {by}]</source>
-        <translation>est démarré[ par {by}]</translation>
-    </message>
-    <message>
-        <source>is being stopped[ by {by}]</source>
-        <translation>est en cours d&apos;arrêt[ par {by}]</translation>
-    </message>
-    <message>
-        <source>has stopped</source>
-        <translation>s&apos;est arrêté</translation>
-    </message>
-    <message>
-        <source>is killed[ by {by}]</source>
-        <translation>est tué[ par {by}]</translation>
-    </message>
-    <message>
-        <source>is paused[ by {by}]</source>
-        <translation>est suspendu[ par {by}]</translation>
-    </message>
-    <message>
-        <source>did not start: {error}</source>
-        <translation>n&apos;a pas démarré : {error}</translation>
-    </message>
-    <message>
-        <source>the link from {from} to {to} is {state}[ by {by}]</source>
-        <translation>la liaison de {from} vers {to} est {state}[ par {by}]</translation>
-    </message>
-    <message>
-        <source>{level}: [{component}: ]{msg}[: {err}]</source>
-        <translation>{level} : [{component} : ]{msg}[ : {err}]</translation>
-    </message>
-    <message>
-        <source>joins the cluster[, added by {by}]</source>
-        <translation>rejoint le cluster[, ajouté par {by}]</translation>
-    </message>
-    <message>
-        <source>could not scrape {to}[: {why}][: {error}]</source>
-        <translation>n&apos;a pas pu collecter {to}[ : {why}][ : {error}]</translation>
-    </message>
-    <message>
-        <source>finds {to} up</source>
-        <translation>constate que {to} est joignable</translation>
-    </message>
-    <message>
-        <source>finds {instance} down: {error}</source>
-        <translation>constate que {instance} est en panne : {error}</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] is pending</source>
-        <translation>{alertname}[ pour {instance}] est pending</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] fires</source>
-        <translation>{alertname}[ pour {instance}] est firing</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] is resolved</source>
-        <translation>{alertname}[ pour {instance}] est resolved</translation>
-    </message>
-    <message>
-        <source>{alertname}[ for {instance}] was pending and never fired</source>
-        <translation>{alertname}[ pour {instance}] était pending, sans jamais devenir firing</translation>
-    </message>
-    <message>
-        <source>rule {rule} failed: {error}</source>
-        <translation>la règle {rule} a échoué : {error}</translation>
-    </message>
-    <message>
-        <source>sends to {to} again[, {behind} s behind]</source>
-        <translation>envoie de nouveau à {to}[, {behind} s de retard]</translation>
-    </message>
-    <message>
-        <source>refuses samples from {from}: {error}</source>
-        <translation>refuse les échantillons de {from} : {error}</translation>
-    </message>
-    <message>
-        <source>new group {group}[, waits {group_wait} s for more alerts]</source>
-        <translation>nouveau groupe {group}[, attend {group_wait} s d&apos;autres alertes]</translation>
-    </message>
-    <message>
-        <source>flushes group {group}[: {firing} firing][, {resolved} resolved]</source>
-        <translation>flush du groupe {group}[ : {firing} firing][, {resolved} resolved]</translation>
-    </message>
-    <message>
-        <source>waits for its turn[: {text}]</source>
-        <translation>attend son tour[ : {text}]</translation>
-    </message>
-    <message>
-        <source>{outcome}[: {reason}][. {more}]</source>
-        <translation>{outcome}[ : {reason}][. {more}]</translation>
-    </message>
-    <message>
-        <source>notifies {to}[: {status}][, attempt {attempt}]</source>
-        <translation>notifie {to}[ : {status}][, essai {attempt}]</translation>
-    </message>
-    <message>
-        <source>{integration} of {receiver} sends {bytes} bytes[: {method} {url}]</source>
-        <translation>{integration} de {receiver} envoie {bytes} octets[ : {method} {url}]</translation>
-    </message>
-    <message>
-        <source>could not send: {error}</source>
-        <translation>n&apos;a pas pu notifier : {error}</translation>
-    </message>
-    <message>
-        <source>receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]</source>
-        <translation>reçoit une notification[ ({status})] de {from}[ : {alertname}][ ({instances})][ : {title}]</translation>
-    </message>
-    <message>
-        <source>gets a new silence {matchers}</source>
-        <translation>reçoit un nouveau silence {matchers}</translation>
-    </message>
-    <message>
-        <source>expires the silence {matchers}</source>
-        <translation>expire le silence {matchers}</translation>
-    </message>
-    <message>
-        <source>logs that {receiver} was notified[ about {group}]</source>
-        <translation>note que {receiver} a été notifié[ (groupe {group})]</translation>
-    </message>
-    <message>
-        <source>sees {member} in the cluster</source>
-        <translation>voit {member} dans le cluster</translation>
-    </message>
-    <message>
-        <source>{member} has left the cluster</source>
-        <translation>{member} a quitté le cluster</translation>
-    </message>
-    <message>
-        <source>declares {member} dead</source>
-        <translation>déclare {member} mort</translation>
-    </message>
-    <message>
-        <source>opened {what}</source>
-        <translation>a ouvert {what}</translation>
-    </message>
-    <message>
-        <source>answered {id}: {value}</source>
-        <translation>a répondu à {id} : {value}</translation>
-    </message>
-    <message>
-        <source>step “{title}” begins</source>
-        <translation>l&apos;étape « {title} » commence</translation>
-    </message>
-    <message>
-        <source>step “{title}” is done</source>
-        <translation>l&apos;étape « {title} » est terminée</translation>
-    </message>
-    <message>
-        <source>check “{title}”: {verdict}</source>
-        <translation>contrôle « {title} » : {verdict}</translation>
-    </message>
-    <message>
-        <source>the cluster is ready</source>
-        <translation>le cluster est prêt</translation>
-    </message>
-    <message>
-        <source>the lab runs at {pace}</source>
-        <translation>le lab tourne à {pace}</translation>
-    </message>
-    <message>
-        <source>finished: {verdict}[, {score} points]</source>
-        <translation>terminé : {verdict}[, {score} points]</translation>
-    </message>
-    <message>
-        <source>first notification</source>
-        <translation>première notification</translation>
-    </message>
-    <message>
-        <source>the first notification of this group</source>
-        <translation>la première notification de ce groupe</translation>
-    </message>
-    <message>
-        <source>new alerts in the group</source>
-        <translation>nouvelles alertes dans le groupe</translation>
-    </message>
-    <message>
-        <source>an alert fires that the receiver does not know about</source>
-        <translation>le destinataire ne connaît pas encore l&apos;une des alertes firing</translation>
-    </message>
-    <message>
-        <source>new resolved alerts in the group</source>
-        <translation>d&apos;autres alertes du groupe sont resolved</translation>
-    </message>
-    <message>
-        <source>an alert of the group is resolved</source>
-        <translation>une alerte du groupe est resolved</translation>
-    </message>
-    <message>
-        <source>all alerts resolved</source>
-        <translation>toutes les alertes resolved</translation>
-    </message>
-    <message>
-        <source>all alerts of the group are resolved</source>
-        <translation>toutes les alertes du groupe sont resolved</translation>
-    </message>
-    <message>
-        <source>repeat interval elapsed</source>
-        <translation>repeat_interval écoulé</translation>
-    </message>
-    <message>
-        <source>gossip not settled</source>
-        <translation>cluster pas encore prêt</translation>
-    </message>
-    <message>
-        <source>inhibited</source>
-        <translation>inhibée</translation>
-    </message>
-    <message>
-        <source>inhibited by another alert</source>
-        <translation>inhibée par une autre alerte</translation>
-    </message>
-    <message>
-        <source>an inhibition rule</source>
-        <translation>une règle d&apos;inhibition</translation>
-    </message>
-    <message>
-        <source>muted by a time interval</source>
-        <translation>muette à cause d&apos;un intervalle de temps</translation>
-    </message>
-    <message>
-        <source>a time interval of its route</source>
-        <translation>un intervalle de temps de sa route</translation>
-    </message>
-    <message>
-        <source>silenced</source>
-        <translation>sous silence</translation>
-    </message>
-    <message>
-        <source>a silence</source>
-        <translation>un silence</translation>
-    </message>
-    <message>
-        <source>deduplicated, a peer has sent it</source>
-        <translation>dédupliqué, un pair l&apos;a déjà envoyée</translation>
-    </message>
-    <message>
-        <source>already notified</source>
-        <translation>déjà notifié</translation>
-    </message>
-    <message>
-        <source>nothing to send</source>
-        <translation>rien à envoyer</translation>
-    </message>
-    <message>
-        <source>sending failed</source>
-        <translation>échec de l&apos;envoi</translation>
-    </message>
-    <message>
-        <source>the receiver has no integrations</source>
-        <translation>le destinataire n&apos;a pas d&apos;intégrations</translation>
-    </message>
-    <message>
-        <source>a receiver without integrations</source>
-        <translation>un destinataire sans intégrations</translation>
-    </message>
-    <message>
-        <source>the flush&apos;s time ran out</source>
-        <translation>le temps du flush était écoulé</translation>
-    </message>
-    <message>
-        <source>canceled by a reload or a shutdown</source>
-        <translation>annulé par un rechargement ou un arrêt</translation>
-    </message>
-    <message>
-        <source>interrupted</source>
-        <translation>interrompu</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Démarrer</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Arrêter</translation>
-    </message>
-    <message>
-        <source>Resume</source>
-        <translation>Reprendre</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>Suspendre</translation>
-    </message>
-    <message>
-        <source>Kill</source>
-        <translation>Tuer</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>Redémarrer</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>Recharger</translation>
-    </message>
-    <message>
-        <source>Wipe disk</source>
-        <translation>Effacer le disque</translation>
-    </message>
-    <message>
-        <source>Set clock</source>
-        <translation>Régler l&apos;horloge</translation>
-    </message>
-    <message>
-        <source>Change file</source>
-        <translation>Changer un fichier</translation>
-    </message>
-    <message>
-        <source>Change flags</source>
-        <translation>Changer les options</translation>
-    </message>
-    <message>
-        <source>Cut</source>
-        <translation>Couper</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>Rétablir</translation>
-    </message>
-    <message>
-        <source>cut the link from {from} to {to}</source>
-        <translation>coupé la liaison de {from} vers {to}</translation>
-    </message>
-    <message>
-        <source>degraded the link from {from} to {to}</source>
-        <translation>dégradé la liaison de {from} vers {to}</translation>
-    </message>
-    <message>
-        <source>reloaded %1</source>
-        <translation>rechargé %1</translation>
-    </message>
-    <message>
-        <source>started {node}</source>
-        <translation>démarré {node}</translation>
-    </message>
-    <message>
-        <source>added {node}</source>
-        <translation>ajouté {node}</translation>
-    </message>
-    <message>
-        <source>removed {node}</source>
-        <translation>retiré {node}</translation>
-    </message>
-    <message>
-        <source>restored {node}</source>
-        <translation>rétabli {node}</translation>
-    </message>
-    <message>
-        <source>stopped {node}</source>
-        <translation>arrêté {node}</translation>
-    </message>
-    <message>
-        <source>killed {node}</source>
-        <translation>tué {node}</translation>
-    </message>
-    <message>
-        <source>paused {node}</source>
-        <translation>suspendu {node}</translation>
-    </message>
-    <message>
-        <source>resumed {node}</source>
-        <translation>fait reprendre {node}</translation>
-    </message>
-    <message>
-        <source>wiped the disk of {node}</source>
-        <translation>effacé le disque de {node}</translation>
-    </message>
-    <message>
-        <source>set the clock of {node}</source>
-        <translation>réglé l&apos;horloge de {node}</translation>
-    </message>
-    <message>
-        <source>changed the flags of {node}</source>
-        <translation>changé les options de {node}</translation>
-    </message>
-    <message>
-        <source>answered “{value}”</source>
-        <translation>répondu « {value} »</translation>
-    </message>
-    <message>
-        <source>changed {file} of {node}</source>
-        <translation>changé {file} de {node}</translation>
-    </message>
-    <message>
-        <source>You %1.</source>
-        <comment>started prometheus-1</comment>
-        <translation>Vous avez %1.</translation>
-    </message>
-    <message>
-        <source>%1 and %2</source>
-        <translation>%1 et %2</translation>
-    </message>
-    <message>
-        <source>What you had to find out: the lab had %1.</source>
-        <translation>Ce que vous aviez à découvrir : le lab avait %1.</translation>
-    </message>
-    <message>
-        <source>the first step begins</source>
-        <comment>waits until</comment>
-        <translation>la première étape commence</translation>
-    </message>
-    <message>
-        <source>%1 answers</source>
-        <comment>waits until</comment>
-        <translation>%1 réponde</translation>
-    </message>
-    <message>
-        <source>%1 (this takes longer than expected)</source>
-        <comment>waits until</comment>
-        <translation>%1 (c&apos;est plus long que prévu)</translation>
-    </message>
-    <message>
-        <source>killed by you, %1</source>
-        <translation>tué par vous, %1</translation>
-    </message>
-    <message>
-        <source>killed by the lab, %1</source>
-        <translation>tué par le lab, %1</translation>
-    </message>
-    <message>
-        <source>paused by you, %1</source>
-        <translation>suspendu par vous, %1</translation>
-    </message>
-    <message>
-        <source>paused by the lab, %1</source>
-        <translation>suspendu par le lab, %1</translation>
-    </message>
-    <message>
-        <source>stopped by you, %1</source>
-        <translation>arrêté par vous, %1</translation>
-    </message>
-    <message>
-        <source>stopped by the lab, %1</source>
-        <translation>arrêté par le lab, %1</translation>
-    </message>
-    <message>
-        <source>cut by you, %1</source>
-        <translation>coupée par vous, %1</translation>
-    </message>
-    <message>
-        <source>cut by the lab, %1</source>
-        <translation>coupée par le lab, %1</translation>
-    </message>
-    <message>
-        <source>starting</source>
-        <translation>démarre</translation>
-    </message>
-    <message>
-        <source>stopping</source>
-        <translation>s&apos;arrête</translation>
-    </message>
-    <message>
-        <source>not started</source>
-        <translation>non démarré</translation>
-    </message>
-    <message>
-        <source>did not start: %1</source>
-        <translation>n&apos;a pas démarré : %1</translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <translation>prêt</translation>
-    </message>
-    <message numerus="yes">
-        <source>ready, %1 of %n peer|ready, %1 of %n peers</source>
-        <translation>
-            <numerusform>prêt, %1 pair sur %n</numerusform>
-            <numerusform>prêt, %1 pairs sur %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>settling, %1 of %n peer|settling, %1 of %n peers</source>
-        <translation>
-            <numerusform>pas encore prêt, %1 pair sur %n</numerusform>
-            <numerusform>pas encore prêt, %1 pairs sur %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>waits %1 s, %2 left</source>
-        <translation>attend %1 s, encore %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>sent %n notification|sent %n notifications</source>
-        <translation>
-            <numerusform>%n notification envoyée</numerusform>
-            <numerusform>%n notifications envoyées</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert|%n alerts</source>
-        <translation>
-            <numerusform>%n alerte</numerusform>
-            <numerusform>%n alertes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n silence|%n silences</source>
-        <translation>
-            <numerusform>%n silence</numerusform>
-            <numerusform>%n silences</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 of %n target up|%1 of %n targets up</source>
-        <translation>
-            <numerusform>%1 cible sur %n joignable</numerusform>
-            <numerusform>%1 cibles sur %n joignables</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n pending for %1 s</source>
-        <comment>alerts</comment>
-        <translation>
-            <numerusform>%n pending depuis %1 s</numerusform>
-            <numerusform>%n pending depuis %1 s</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 sends %2 to %3</source>
-        <translation>%1 envoie %2 à %3</translation>
-    </message>
-    <message>
-        <source>%1 notifies %2</source>
-        <translation>%1 notifie %2</translation>
-    </message>
-    <message>
-        <source>%1: yes</source>
-        <comment>a check</comment>
-        <translation>%1 : oui</translation>
-    </message>
-    <message>
-        <source>%1: no</source>
-        <comment>a check</comment>
-        <translation>%1 : non</translation>
-    </message>
-    <message>
-        <source>line %1: </source>
-        <translation>ligne %1 : </translation>
-    </message>
-    <message>
-        <source>an alert needs at least one label</source>
-        <translation>une alerte a besoin d&apos;au moins un label</translation>
-    </message>
-    <message>
-        <source>the file is larger than %1 MiB</source>
-        <translation>le fichier dépasse %1 Mio</translation>
-    </message>
-    <message>
-        <source>the file is larger than %1 kB</source>
-        <translation>le fichier dépasse %1 ko</translation>
-    </message>
-    <message>
-        <source>round “{title}” begins</source>
-        <translation>le tour « {title} » commence</translation>
-    </message>
-    <message>
-        <source>%1 is taken by another program; not published</source>
-        <translation>%1 est utilisé par un autre programme ; non publié</translation>
-    </message>
-    <message>
-        <source>%1 is taken by another program; published on %2 instead</source>
-        <translation>%1 est utilisé par un autre programme ; publié sur %2 à la place</translation>
-    </message>
-    <message>
-        <source>port %1 is taken by another program on every address of this machine; %2 listens on %3 instead</source>
-        <translation>le port %1 est utilisé par un autre programme sur toutes les adresses de cette machine ; %2 écoute sur %3 à la place</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a node, and what it tells</comment>
-        <translation>%1 : %2</translation>
-    </message>
-    <message>
-        <source>%1 so far.</source>
-        <translation>%1 jusqu&apos;ici.</translation>
-    </message>
-    <message>
-        <source>“%1” was never checked, because the event that starts it did not happen</source>
-        <translation>« %1 » n&apos;a jamais été vérifié, car l&apos;événement qui lance la vérification n&apos;a pas eu lieu</translation>
-    </message>
-    <message>
-        <source>The solution took too long.</source>
-        <translation>La solution a pris trop de temps.</translation>
-    </message>
-    <message>
-        <source>stays quiet</source>
-        <translation>n&apos;envoie rien</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n older alert|%n older alerts</source>
-        <translation>
-            <numerusform>%n alerte plus ancienne</numerusform>
-            <numerusform>%n alertes plus anciennes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert firing|%n alerts firing</source>
-        <translation>
-            <numerusform>%n alerte firing</numerusform>
-            <numerusform>%n alertes firing</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n alert pending|%n alerts pending</source>
-        <translation>
-            <numerusform>%n alerte pending</numerusform>
-            <numerusform>%n alertes pending</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>received %n</source>
-        <comment>notifications</comment>
-        <translation>
-            <numerusform>%n reçue</numerusform>
-            <numerusform>%n reçues</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the lab</source>
-        <comment>by whom</comment>
-        <translation>le lab</translation>
-    </message>
-    <message>
-        <source>position 0</source>
-        <translation>position 0</translation>
-    </message>
-    <message>
-        <source>positions 0 to %1</source>
-        <translation>positions 0 à %1</translation>
-    </message>
-    <message>
-        <source>restored</source>
-        <translation>rétablie</translation>
-    </message>
-    <message>
-        <source>configuration reloaded</source>
-        <translation>configuration rechargée</translation>
-    </message>
-    <message>
-        <source>reload refused</source>
-        <translation>rechargement refusé</translation>
-    </message>
-    <message>
-        <source>restored the link from {from} to {to}</source>
-        <translation>rétabli la liaison de {from} vers {to}</translation>
-    </message>
-    <message>
-        <source>started[ by {by}]</source>
-        <translation>démarré[ par {by}]</translation>
-    </message>
-    <message>
-        <source>stopped[ by {by}]</source>
-        <translation>arrêté[ par {by}]</translation>
-    </message>
-    <message>
-        <source>killed[ by {by}]</source>
-        <translation>tué[ par {by}]</translation>
-    </message>
-    <message>
-        <source>paused[ by {by}]</source>
-        <translation>suspendu[ par {by}]</translation>
-    </message>
-    <message>
-        <source>resumed[ by {by}]</source>
-        <translation>repris[ par {by}]</translation>
-    </message>
-    <message>
-        <source>disk wiped[ by {by}]</source>
-        <translation>disque effacé[ par {by}]</translation>
-    </message>
-    <message>
-        <source>clock {by_seconds} s off[ by {by}]</source>
-        <translation>horloge décalée de {by_seconds} s[ par {by}]</translation>
-    </message>
-    <message>
-        <source>did not start</source>
-        <translation>n&apos;a pas démarré</translation>
-    </message>
-    <message>
-        <source>{state}[ by {by}]</source>
-        <translation>{state}[ par {by}]</translation>
-    </message>
-    <message>
-        <source>{reload_result}</source>
-        <translation>{reload_result}</translation>
-    </message>
-    <message>
-        <source>added[ by {by}]</source>
-        <translation>ajouté[ par {by}]</translation>
-    </message>
-    <message>
-        <source>removed[ by {by}]</source>
-        <translation>retiré[ par {by}]</translation>
-    </message>
-    <message>
-        <source>restored[ by {by}]</source>
-        <translation>rétabli[ par {by}]</translation>
-    </message>
-    <message>
-        <source>new {file}[ by {by}]</source>
-        <translation>nouveau {file}[ par {by}]</translation>
-    </message>
-    <message>
-        <source>new flags[ by {by}]</source>
-        <translation>nouvelles options[ par {by}]</translation>
-    </message>
-    <message>
-        <source>{host} is up</source>
-        <translation>{host} est joignable</translation>
-    </message>
-    <message>
-        <source>{host} is down</source>
-        <translation>{host} est en panne</translation>
-    </message>
-    <message>
-        <source>pending</source>
-        <translation>pending</translation>
-    </message>
-    <message>
-        <source>firing</source>
-        <translation>firing</translation>
-    </message>
-    <message>
-        <source>resolved</source>
-        <translation>resolved</translation>
-    </message>
-    <message>
-        <source>loses samples</source>
-        <translation>perd des échantillons</translation>
-    </message>
-    <message>
-        <source>cannot send to {to}</source>
-        <translation>ne peut pas envoyer à {to}</translation>
-    </message>
-    <message>
-        <source>sends to {to} again</source>
-        <translation>envoie de nouveau à {to}</translation>
-    </message>
-    <message>
-        <source>refuses samples from {from}</source>
-        <translation>refuse les échantillons de {from}</translation>
-    </message>
-    <message>
-        <source>group waits {group_span}</source>
-        <translation>le groupe attend {group_span}</translation>
-    </message>
-    <message>
-        <source>waits for {turns_before}</source>
-        <translation>attend {turns_before}</translation>
-    </message>
-    <message>
-        <source>{decided}: {reason_in_short}</source>
-        <translation>{decided} : {reason_in_short}</translation>
-    </message>
-    <message>
-        <source>notifies {to}</source>
-        <translation>notifie {to}</translation>
-    </message>
-    <message>
-        <source>could not notify {to}</source>
-        <translation>n&apos;a pas pu notifier {to}</translation>
-    </message>
-    <message>
-        <source>notified by {from}</source>
-        <translation>notifié par {from}</translation>
-    </message>
-    <message>
-        <source>new silence</source>
-        <translation>nouveau silence</translation>
-    </message>
-    <message>
-        <source>silence changed</source>
-        <translation>silence modifié</translation>
-    </message>
-    <message>
-        <source>{silence_now}</source>
-        <translation>{silence_now}</translation>
-    </message>
-    <message>
-        <source>{member} answers again</source>
-        <translation>{member} répond de nouveau</translation>
-    </message>
-    <message>
-        <source>{member} does not answer</source>
-        <translation>{member} ne répond pas</translation>
-    </message>
-    <message>
-        <source>%1 towards %2</source>
-        <comment>cut, alertmanager-2</comment>
-        <translation>%1 vers %2</translation>
-    </message>
-    <message>
-        <source>%1 for %2</source>
-        <comment>an alert, and where</comment>
-        <translation>%1 pour %2</translation>
-    </message>
-    <message>
-        <source>%1 is down</source>
-        <translation>%1 est en panne</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>app-1 is down: pending</comment>
-        <translation>%1 : %2</translation>
-    </message>
-    <message>
-        <source>%1: resolved</source>
-        <comment>notifies webhook</comment>
-        <translation>%1 : resolved</translation>
-    </message>
-    <message>
-        <source>%1, attempt %2</source>
-        <translation>%1, tentative %2</translation>
-    </message>
-    <message>
-        <source>%1: reminder</source>
-        <comment>notifies webhook</comment>
-        <translation>%1 : rappel</translation>
-    </message>
-    <message>
-        <source>evaluation</source>
-        <translation>évaluation</translation>
-    </message>
-    <message>
-        <source>scrape</source>
-        <translation>collecte</translation>
-    </message>
-    <message>
-        <source>wait for the peer</source>
-        <translation>attente du pair</translation>
-    </message>
-    <message>
-        <source>wait for the cluster</source>
-        <translation>attente du cluster</translation>
-    </message>
-    <message>
-        <source>start delay</source>
-        <translation>délai de démarrage</translation>
-    </message>
-    <message>
-        <source>delivery</source>
-        <translation>livraison</translation>
-    </message>
-    <message>
-        <source>group wait</source>
-        <translation>attente du groupe</translation>
-    </message>
-    <message>
-        <source>group interval</source>
-        <translation>intervalle de groupe</translation>
-    </message>
-    <message>
-        <source>write labels as name=&quot;value&quot;</source>
-        <translation>écrivez les labels sous la forme nom=&quot;valeur&quot;</translation>
-    </message>
-    <message>
-        <source>a label needs one exact value: </source>
-        <translation>un label prend une seule valeur exacte : </translation>
-    </message>
-    <message>
-        <source>must be greater than zero</source>
-        <translation>doit être supérieur à zéro</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; is not a time. Write a lab time such as 01:48, or a Unix time</source>
-        <translation>&quot;%1&quot; n&apos;est pas une heure. Écrivez un temps du lab comme 01:48, ou une heure Unix</translation>
-    </message>
-    <message>
-        <source>%3 sent the last notification to %1 at %2.</source>
-        <translation>%3 a envoyé la dernière notification à %1 à %2.</translation>
-    </message>
-    <message>
-        <source>%1 received the last notification at %2.</source>
-        <translation>%1 a reçu la dernière notification à %2.</translation>
-    </message>
-    <message>
-        <source>%3 sent one notification to %1, at %2.</source>
-        <translation>%3 a envoyé une notification à %1, à %2.</translation>
-    </message>
-    <message>
-        <source>%1 received one notification, at %2.</source>
-        <translation>%1 a reçu une notification, à %2.</translation>
-    </message>
-    <message>
-        <source>A notification log keeps only the last notification of each group. To see more, add the log files.</source>
-        <translation>Un journal des notifications ne garde que la dernière notification de chaque groupe. Pour en voir plus, ajoutez les fichiers de log.</translation>
-    </message>
-    <message>
-        <source>There was no second notification.</source>
-        <translation>Il n&apos;y a pas eu de deuxième notification.</translation>
-    </message>
-    <message>
-        <source>this is not a file</source>
-        <translation>ce n&apos;est pas un fichier</translation>
-    </message>
-    <message>
-        <source>this is not a text file</source>
-        <translation>ce n&apos;est pas un fichier texte</translation>
-    </message>
-    <message>
-        <source>a reminder, because repeat_interval has passed</source>
-        <translation>un rappel, car repeat_interval est écoulé</translation>
-    </message>
-    <message>
-        <source>the cluster has not settled yet</source>
-        <translation>le cluster n&apos;est pas encore prêt</translation>
-    </message>
-    <message>
-        <source>a cluster that had not settled yet</source>
-        <translation>un cluster pas encore prêt</translation>
-    </message>
-    <message>
-        <source>the route is muted at this time</source>
-        <translation>la route est muette en ce moment</translation>
-    </message>
-    <message>
-        <source>outside the active time</source>
-        <translation>hors de la période active</translation>
-    </message>
-    <message>
-        <source>outside the active time of its route</source>
-        <translation>hors de la période active de sa route</translation>
-    </message>
-    <message>
-        <source>still waiting for its turn</source>
-        <translation>attend encore son tour</translation>
-    </message>
-    <message>
-        <source>it was still waiting for its turn</source>
-        <translation>il attendait encore son tour</translation>
-    </message>
-    <message>
-        <source>a peer&apos;s entry in the notification log</source>
-        <translation>l&apos;entrée d&apos;un pair dans le journal des notifications</translation>
-    </message>
-    <message>
-        <source>it has already notified the receiver</source>
-        <translation>il a déjà notifié le destinataire</translation>
-    </message>
-    <message>
-        <source>its own entry in the notification log</source>
-        <translation>sa propre entrée dans le journal des notifications</translation>
-    </message>
-    <message>
-        <source>alerts that were already resolved</source>
-        <translation>des alertes déjà resolved</translation>
-    </message>
-    <message>
-        <source>the receiver did not accept it</source>
-        <translation>le destinataire ne l&apos;a pas acceptée</translation>
-    </message>
-    <message>
-        <source>queue full</source>
-        <translation>file d&apos;attente pleine</translation>
-    </message>
-    <message>
-        <source>the gossip queue is full</source>
-        <translation>la file d&apos;attente du gossip est pleine</translation>
-    </message>
-    <message>
-        <source>refused, the next flush tries again</source>
-        <translation>refusée, le prochain flush réessaie</translation>
-    </message>
-    <message>
-        <source>the receiver refused it, so the next flush tries again</source>
-        <translation>le destinataire l&apos;a refusée, donc le prochain flush réessaie</translation>
-    </message>
-    <message>
-        <source>no attempt succeeded in time</source>
-        <translation>aucun essai n&apos;a réussi à temps</translation>
-    </message>
-    <message>
-        <source>Not judged: this machine was too slow for %1 and fell %2 behind. Try again at %3.</source>
-        <translation>Non jugé : cette machine était trop lente pour %1 et a pris %2 de retard. Réessayez à %3.</translation>
-    </message>
-    <message>
-        <source>Not judged: this machine was too slow and fell %1 behind. Try again when it is less busy.</source>
-        <translation>Non jugé : cette machine était trop lente et a pris %1 de retard. Réessayez quand elle sera moins occupée.</translation>
-    </message>
-    <message>
-        <source>It came too early, after %1. It was expected between %2 and %3.</source>
-        <translation>C&apos;est arrivé trop tôt, après %1. C&apos;était attendu entre %2 et %3.</translation>
-    </message>
-    <message>
-        <source>It came too late, after %1. It was expected between %2 and %3.</source>
-        <translation>C&apos;est arrivé trop tard, après %1. C&apos;était attendu entre %2 et %3.</translation>
-    </message>
-    <message>
-        <source>It came too late, after %1. It was expected within %3.</source>
-        <translation>C&apos;est arrivé trop tard, après %1. C&apos;était attendu en moins de %3.</translation>
-    </message>
-    <message>
-        <source>%1 so far, which is right. Another one would be too many.</source>
-        <translation>%1 jusqu&apos;ici, c&apos;est juste. Une de plus serait de trop.</translation>
-    </message>
-    <message>
-        <source>They came %1 apart. Expected: %2 to %3.</source>
-        <translation>Elles sont arrivées à %1 d&apos;intervalle. Attendu : %2 à %3.</translation>
-    </message>
-    <message>
-        <source>They came %1 apart. Expected: at most %3.</source>
-        <translation>Elles sont arrivées à %1 d&apos;intervalle. Attendu : %3 au plus.</translation>
-    </message>
-    <message>
-        <source>%1, but this check needs it.</source>
-        <comment>prometheus-1 is stopped</comment>
-        <translation>%1, mais cette vérification en a besoin.</translation>
-    </message>
-    <message>
-        <source>%1 was killed</source>
-        <translation>%1 a été tué</translation>
-    </message>
-    <message>
-        <source>The lab could not solve this step. The step starts again. %1</source>
-        <translation>Le lab n&apos;a pas pu résoudre cette étape. L&apos;étape recommence. %1</translation>
-    </message>
-    <message>
-        <source>degraded</source>
-        <translation>dégradée</translation>
-    </message>
-    <message>
-        <source>degraded by you, %1</source>
-        <translation>dégradée par vous, %1</translation>
-    </message>
-    <message>
-        <source>degraded by the lab, %1</source>
-        <translation>dégradée par le lab, %1</translation>
-    </message>
-    <message>
-        <source>The lab cannot start: %1</source>
-        <translation>Le lab ne peut pas démarrer : %1</translation>
-    </message>
-    <message>
-        <source>simulated: not reachable from outside</source>
-        <translation>simulé : inaccessible de l&apos;extérieur</translation>
-    </message>
-    <message>
-        <source>not part of the lab</source>
-        <translation>hors du lab</translation>
-    </message>
-    <message>
-        <source>%1 sends a silence to %2</source>
-        <translation>%1 envoie un silence à %2</translation>
-    </message>
-    <message>
-        <source>%1 sends its notification log to %2</source>
-        <translation>%1 envoie son journal des notifications à %2</translation>
-    </message>
-    <message>
-        <source>Starts the node with the data on its disk.</source>
-        <translation>Démarre le nœud avec les données de son disque.</translation>
-    </message>
-    <message>
-        <source>Shuts the node down: it leaves its cluster and saves its data.</source>
-        <translation>Arrête le nœud : il quitte son cluster et enregistre ses données.</translation>
-    </message>
-    <message>
-        <source>Lets the node continue where it was paused.</source>
-        <translation>Laisse le nœud continuer là où il a été suspendu.</translation>
-    </message>
-    <message>
-        <source>Freezes the node. Its connections stay open.</source>
-        <translation>Fige le nœud. Ses connexions restent ouvertes.</translation>
-    </message>
-    <message>
-        <source>Stops the node and starts it again.</source>
-        <translation>Arrête le nœud et le redémarre.</translation>
-    </message>
-    <message>
-        <source>Loads the configuration again. If it has errors, the node keeps the old one.</source>
-        <translation>Recharge la configuration. Si elle a des erreurs, le nœud garde l&apos;ancienne.</translation>
-    </message>
-    <message>
-        <source>Deletes everything that the node has stored.</source>
-        <translation>Supprime tout ce que le nœud a enregistré.</translation>
-    </message>
-    <message>
-        <source>Sets the node&apos;s clock forward or back.</source>
-        <translation>Avance ou retarde l&apos;horloge du nœud.</translation>
-    </message>
-    <message>
-        <source>Changes a file of the node. A reload or a restart loads it.</source>
-        <translation>Change un fichier du nœud. Un rechargement ou un redémarrage le charge.</translation>
-    </message>
-    <message>
-        <source>Changes the flags of the node. They apply after a restart.</source>
-        <translation>Change les options du nœud. Elles s&apos;appliquent après un redémarrage.</translation>
-    </message>
-    <message>
-        <source>Blocks all traffic between two nodes.</source>
-        <translation>Bloque tout le trafic entre deux nœuds.</translation>
-    </message>
-    <message>
-        <source>Restores the link between two nodes.</source>
-        <translation>Rétablit la liaison entre deux nœuds.</translation>
-    </message>
-    <message>
-        <source>Degrade</source>
-        <translation>Dégrader</translation>
-    </message>
-    <message>
-        <source>Cuts the link in one direction, or delays, loses or duplicates its packets.</source>
-        <translation>Coupe la liaison dans un sens, ou retarde, perd ou duplique ses paquets.</translation>
-    </message>
-    <message>
-        <source>The translation of this lab has a mistake, so you see the English text: %1</source>
-        <translation>La traduction de ce lab a une erreur, vous voyez donc le texte anglais : %1</translation>
-    </message>
-    <message>
-        <source>A language model has translated this lab.</source>
-        <translation>Un modèle de langage a traduit ce lab.</translation>
-    </message>
-    <message>
-        <source>To try again, fix the mistake and press “%1”. All rounds start over.</source>
-        <translation>Pour réessayer, corrigez l&apos;erreur et appuyez sur « %1 ». Tous les tours recommencent.</translation>
-    </message>
-    <message>
-        <source>the clock starts</source>
-        <translation>le chronomètre démarre</translation>
-    </message>
-    <message>
-        <source>passed</source>
-        <translation>réussi</translation>
-    </message>
-    <message>
-        <source>failed</source>
-        <translation>échoué</translation>
-    </message>
-    <message>
-        <source>not decided yet</source>
-        <translation>pas encore décidé</translation>
-    </message>
-    <message>
-        <source>learns that the silence has expired</source>
-        <translation>apprend que le silence a expiré</translation>
-    </message>
-    <message>
-        <source>receives the silence</source>
-        <translation>reçoit le silence</translation>
-    </message>
-    <message>
-        <source>is ready</source>
-        <translation>est prêt</translation>
-    </message>
-    <message>
-        <source>is resumed[ by {by}]</source>
-        <translation>reprend[, relancé par {by}]</translation>
-    </message>
-    <message>
-        <source>has a clock that is {by_seconds} s off[, set by {by}]</source>
-        <translation>a une horloge décalée de {by_seconds} s[, réglée par {by}]</translation>
-    </message>
-    <message>
-        <source>reloads its configuration[: {error}]</source>
-        <translation>recharge sa configuration[ : {error}]</translation>
-    </message>
-    <message>
-        <source>is removed from the cluster[ by {by}]</source>
-        <translation>est retiré du cluster[ par {by}]</translation>
-    </message>
-    <message>
-        <source>is back in the cluster[, restored by {by}]</source>
-        <translation>est de retour dans le cluster[, remis par {by}]</translation>
-    </message>
-    <message>
-        <source>has a new {file}[ from {by}], not loaded yet</source>
-        <translation>a un nouveau {file}[ de {by}], pas encore chargé</translation>
-    </message>
-    <message>
-        <source>has new flags[ from {by}] for its next start</source>
-        <translation>a de nouvelles options[ de {by}] pour son prochain démarrage</translation>
-    </message>
-    <message>
-        <source>forwards a request from {from} to {to}</source>
-        <translation>transmet une requête de {from} à {to}</translation>
-    </message>
-    <message>
-        <source>has restored {series} series from its write-ahead log</source>
-        <translation>a restauré {series} séries depuis son journal d&apos;écriture (WAL)</translation>
-    </message>
-    <message>
-        <source>found damage in its write-ahead log and removed everything after it[: {error}]</source>
-        <translation>a trouvé un défaut dans son journal d&apos;écriture (WAL) et a supprimé la suite[ : {error}]</translation>
-    </message>
-    <message>
-        <source>discovers {targets} through {source}, for the job {job}</source>
-        <translation>découvre {targets} par {source}, pour le job {job}</translation>
-    </message>
-    <message>
-        <source>{source} no longer lists {targets}, for the job {job}</source>
-        <translation>{source} n&apos;indique plus {targets}, pour le job {job}</translation>
-    </message>
-    <message>
-        <source>could not get targets from {source}, and keeps the known ones[: {error}]</source>
-        <translation>n&apos;a pas pu obtenir de cibles de {source}, et garde celles qu&apos;il connaît[ : {error}]</translation>
-    </message>
-    <message>
-        <source>scraped {to}[: {samples}]</source>
-        <translation>a collecté {to}[ : {samples}]</translation>
-    </message>
-    <message>
-        <source>never fired</source>
-        <translation>jamais firing</translation>
-    </message>
-    <message>
-        <source>sends {alerts} to {to}[: {alertname}]</source>
-        <translation>envoie {alerts} à {to}[ : {alertname}]</translation>
-    </message>
-    <message>
-        <source>{to} accepted {alerts}</source>
-        <translation>{to} a accepté {alerts}</translation>
-    </message>
-    <message>
-        <source>{to} did not accept {alerts}[: {why}][: {error}]</source>
-        <translation>{to} n&apos;a pas accepté {alerts}[ : {why}][ : {error}]</translation>
-    </message>
-    <message>
-        <source>no Alertmanager received {alerts}[ ({alertname})][: {why}]</source>
-        <translation>aucun Alertmanager n&apos;a reçu {alerts}[ ({alertname})][ : {why}]</translation>
-    </message>
-    <message>
-        <source>no Alertmanager accepts its alerts</source>
-        <translation>aucun Alertmanager n&apos;accepte ses alertes</translation>
-    </message>
-    <message>
-        <source>sends {samples} to {to}[, attempt {attempt}]</source>
-        <translation>envoie {samples} à {to}[, essai {attempt}]</translation>
-    </message>
-    <message>
-        <source>{to} accepted {samples}</source>
-        <translation>{to} a accepté {samples}</translation>
-    </message>
-    <message>
-        <source>{to} did not accept {samples}: {error}. Next attempt in {again} s</source>
-        <translation>{to} n&apos;a pas accepté {samples} : {error}. Nouvel essai dans {again} s</translation>
-    </message>
-    <message>
-        <source>loses {samples}, because {to} refuses them for good: {error}</source>
-        <translation>perd {samples}, car {to} les refuse définitivement : {error}</translation>
-    </message>
-    <message>
-        <source>cannot send to {to}: {error}. New samples wait in the write-ahead log</source>
-        <translation>ne peut pas envoyer à {to} : {error}. Les nouveaux échantillons attendent dans le journal d&apos;écriture (WAL)</translation>
-    </message>
-    <message>
-        <source>changes its parallel requests to {to} from {before} to {shards}</source>
-        <translation>envoie à {to} {shards} requêtes en parallèle au lieu de {before}</translation>
-    </message>
-    <message>
-        <source>stores {samples} from {from}</source>
-        <translation>stocke {samples} de {from}</translation>
-    </message>
-    <message>
-        <source>ignores {samples} from {replica}, because {elected} is elected</source>
-        <translation>ignore {samples} de {replica}, car {elected} est élu</translation>
-    </message>
-    <message>
-        <source>now accepts samples from {replica}[, after {silence} s without {before}]</source>
-        <translation>accepte désormais les échantillons de {replica}[, après {silence} s sans {before}]</translation>
-    </message>
-    <message>
-        <source>accepts samples from {replica}</source>
-        <translation>accepte les échantillons de {replica}</translation>
-    </message>
-    <message>
-        <source>received {alertname}[ for {instance}][ from {from}]: {status}</source>
-        <translation>a reçu {alertname}[ pour {instance}][ de {from}] : {status}</translation>
-    </message>
-    <message>
-        <source>updated {alertname}[ for {instance}], which it already had</source>
-        <translation>a mis à jour {alertname}[ pour {instance}], qu&apos;il avait déjà</translation>
-    </message>
-    <message>
-        <source>{to} accepted the notification[: {status}][, {reason}]</source>
-        <translation>{to} a accepté la notification[ : {status}][, {reason}]</translation>
-    </message>
-    <message>
-        <source>created a silence on {node}</source>
-        <translation>créé un silence sur {node}</translation>
-    </message>
-    <message>
-        <source>changes the silence {id}[: {matchers}]</source>
-        <translation>modifie le silence {id}[ : {matchers}]</translation>
-    </message>
-    <message>
-        <source>expired a silence on {node}</source>
-        <translation>expiré un silence sur {node}</translation>
-    </message>
-    <message>
-        <source>silence expired</source>
-        <translation>silence expiré</translation>
-    </message>
-    <message>
-        <source>receives a silence by gossip, now {state}</source>
-        <translation>reçoit un silence par gossip, maintenant {state}</translation>
-    </message>
-    <message>
-        <source>learns by gossip from {from} that {receiver} was notified[ about {group}]</source>
-        <translation>apprend par gossip de {from} que {receiver} a été notifié[ (groupe {group})]</translation>
-    </message>
-    <message>
-        <source>sends {message} by gossip to {to}[ about {about}][, {bytes} bytes][ by {transport}]</source>
-        <translation>envoie {message} par gossip à {to}[ sur {about}][, {bytes} octets][ par {transport}]</translation>
-    </message>
-    <message>
-        <source>receives {message} by gossip from {from}[ about {about}][, {bytes} bytes][ by {transport}]</source>
-        <translation>reçoit {message} par gossip de {from}[ sur {about}][, {bytes} octets][ par {transport}]</translation>
-    </message>
-    <message>
-        <source>{message} is too large for UDP[ ({bytes} bytes)], so it is sent by TCP[ to {members}]</source>
-        <translation>{message} est trop grand pour UDP[ ({bytes} octets)], donc envoyé par TCP[ à {members}]</translation>
-    </message>
-    <message>
-        <source>{message} is not sent by gossip[: {reason}]</source>
-        <translation>{message} n&apos;est pas envoyé par gossip[ : {reason}]</translation>
-    </message>
-    <message>
-        <source>{member} does not answer, so it is suspected</source>
-        <translation>{member} ne répond pas, il est donc suspect</translation>
-    </message>
-    <message>
-        <source>{from} suspects {member}, too</source>
-        <translation>{from} suspecte aussi {member}</translation>
-    </message>
-    <message>
-        <source>{member} says that it is alive</source>
-        <translation>{member} dit qu&apos;il est en vie</translation>
-    </message>
-    <message>
-        <source>{theirs} uses the name of {member}, so it is ignored</source>
-        <translation>{theirs} utilise le nom de {member}, il est donc ignoré</translation>
-    </message>
-    <message>
-        <source>has settled, with {members} in the cluster</source>
-        <translation>est prêt, avec {members} dans le cluster</translation>
-    </message>
-    <message>
-        <source>is at position {position}[ in a cluster with {members}]</source>
-        <translation>est en position {position}[ dans un cluster avec {members}]</translation>
-    </message>
-    <message>
-        <source>Cannot tell: the real programs do not say this.</source>
-        <translation>Impossible à dire : les vrais programmes ne le révèlent pas.</translation>
-    </message>
-    <message>
-        <source>Concluded from its log: it sent nothing, and a peer had told it of a notification.</source>
-        <translation>Déduit de son journal : il n’a rien envoyé, et un pair lui avait signalé une notification.</translation>
-    </message>
-    <message>
-        <source>Concluded from its log: it sent nothing.</source>
-        <translation>Déduit de son journal : il n’a rien envoyé.</translation>
-    </message>
-    <message>
-        <source>does not answer[: {error}]</source>
-        <translation>ne répond pas[ : {error}]</translation>
-    </message>
-    <message>
-        <source>does not answer</source>
-        <translation>ne répond pas</translation>
-    </message>
-    <message>
-        <source>answers again</source>
-        <translation>répond de nouveau</translation>
-    </message>
-    <message>
-        <source>until the start</source>
-        <translation>avant le démarrage</translation>
-    </message>
-    <message>
-        <source>until the stop</source>
-        <translation>avant l&apos;arrêt</translation>
-    </message>
-    <message>
-        <source>The cause is gone. Press “Try this step again”.</source>
-        <translation>La cause a disparu. Cliquez sur « Recommencer cette étape ».</translation>
-    </message>
-    <message>
-        <source>Something from an earlier step was in the way, so the lab has replayed the finished steps. You keep your points.</source>
-        <translation>Quelque chose d&apos;une étape précédente gênait. Le lab a donc rejoué les étapes terminées. Vous gardez vos points.</translation>
-    </message>
-    <message>
-        <source>%1, but this step does not ask for that.</source>
-        <comment>app-2 is stopped</comment>
-        <translation>%1, mais cette étape ne le demande pas.</translation>
-    </message>
-    <message>
-        <source>The link between %1 and %2 is cut</source>
-        <translation>La liaison entre %1 et %2 est coupée</translation>
-    </message>
-    <message>
-        <source>%1 is running again, so the stop does not count. Stop it and leave it stopped.</source>
-        <translation>%1 tourne de nouveau, l&apos;arrêt ne compte donc pas. Arrêtez-le et laissez-le arrêté.</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>nouveau</translation>
-    </message>
-    <message>
-        <source>%1 added</source>
-        <translation>%1 ajoutées</translation>
-    </message>
-    <message>
-        <source>%1 changed</source>
-        <translation>%1 modifiées</translation>
-    </message>
-    <message>
-        <source>one machine</source>
-        <translation>une machine</translation>
-    </message>
-    <message>
-        <source>packages and systemd</source>
-        <translation>paquets et systemd</translation>
-    </message>
-    <message>
-        <source>plain manifests</source>
-        <translation>manifestes simples</translation>
-    </message>
-    <message>
-        <source>both %1</source>
-        <translation>les deux %1</translation>
-    </message>
-    <message>
-        <source>all %1</source>
-        <translation>tous les %1</translation>
-    </message>
-    <message>
-        <source> and </source>
-        <translation> et </translation>
-    </message>
-    <message>
-        <source>This node</source>
-        <translation>Ce nœud</translation>
-    </message>
-    <message>
-        <source>An Alertmanager</source>
-        <translation>Un Alertmanager</translation>
-    </message>
-    <message>
-        <source>The flush ended before the cluster had settled.</source>
-        <translation>Le flush s&apos;est terminé avant que le cluster soit prêt.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The alert is %1|All %n alerts are %1</source>
-        <comment>silenced by …</comment>
-        <translation>
-            <numerusform>L&apos;alerte est %1</numerusform>
-            <numerusform>Les %n alertes sont toutes %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 UTC, in %2</source>
-        <translation>%1 UTC, dans %2</translation>
-    </message>
-    <message>
-        <source>%1 and %2 more</source>
-        <translation>%1 et %2 autres</translation>
-    </message>
-    <message>
-        <source>%1 with the same %2</source>
-        <comment>labels</comment>
-        <translation>%1 avec le même %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>silenced by %n silence: %1|silenced by %n silences: %1</source>
-        <translation>
-            <numerusform>mise sous silence par %n silence : %1</numerusform>
-            <numerusform>mise sous silence par %n silences : %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 silenced by %2</source>
-        <translation>%1 sous silence à cause de %2</translation>
-    </message>
-    <message>
-        <source>All alerts are resolved, and send_resolved is off for this integration.</source>
-        <translation>Toutes les alertes sont resolved, et send_resolved est désactivé pour cette intégration.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Sent %n firing alert and %1 resolved: %2|Sent %n firing alerts and %1 resolved: %2</source>
-        <translation>
-            <numerusform>%n alerte firing et %1 resolved envoyées : %2</numerusform>
-            <numerusform>%n alertes firing et %1 resolved envoyées : %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Sent %n firing alert: %2|Sent %n firing alerts: %2</source>
-        <translation>
-            <numerusform>%n alerte firing envoyée : %2</numerusform>
-            <numerusform>%n alertes firing envoyées : %2</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>flushed the group: %1%2</source>
-        <translation>flush du groupe : %1%2</translation>
-    </message>
-    <message>
-        <source>, %1 resolved</source>
-        <translation>, %1 resolved</translation>
-    </message>
-    <message>
-        <source>the receiver</source>
-        <translation>le destinataire</translation>
-    </message>
-    <message>
-        <source>started</source>
-        <comment>a program</comment>
-        <translation>commencé</translation>
-    </message>
-    <message>
-        <source>got %1, firing</source>
-        <translation>a reçu %1, firing</translation>
-    </message>
-    <message>
-        <source>got %1, resolved</source>
-        <translation>a reçu %1, resolved</translation>
-    </message>
-    <message>
-        <source>, after %1</source>
-        <translation>, après %1</translation>
-    </message>
-    <message>
-        <source>gave up: %1</source>
-        <translation>a renoncé : %1</translation>
-    </message>
-    <message>
-        <source>got the log entry of %1</source>
-        <translation>a reçu l&apos;entrée de %1</translation>
-    </message>
-    <message>
-        <source>about </source>
-        <comment>a time</comment>
-        <translation>environ </translation>
-    </message>
-    <message>
-        <source>less than </source>
-        <comment>a time</comment>
-        <translation>moins de </translation>
-    </message>
-    <message>
-        <source>did not wait</source>
-        <translation>n&apos;a pas attendu</translation>
-    </message>
-    <message>
-        <source>waited only %1%2 for its turn</source>
-        <translation>n&apos;a attendu son tour que %1%2</translation>
-    </message>
-    <message>
-        <source>waited %1%2 for its turn</source>
-        <translation>a attendu son tour %1%2</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 did not see %3 in its cluster.</source>
-        <translation>%1 est arrivée parce que %2 ne voyait pas %3 dans son cluster.</translation>
-    </message>
-    <message>
-        <source>%1 flushed the group %2 later</source>
-        <translation>%1 a fait le flush du groupe %2 plus tard</translation>
-    </message>
-    <message>
-        <source>%1 took %2 to answer %3</source>
-        <translation>%1 a mis %2 à répondre à %3</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 %3, and %4.</source>
-        <translation>%1 est arrivée parce que %2 %3, et que %4.</translation>
-    </message>
-    <message>
-        <source>%1waited %2%3, found no log entry</source>
-        <translation>%1a attendu %2%3, n&apos;a trouvé aucune entrée</translation>
-    </message>
-    <message>
-        <source>position %1: </source>
-        <translation>position %1 : </translation>
-    </message>
-    <message>
-        <source>says that some alerts of the group are resolved.</source>
-        <translation>dit que certaines alertes du groupe sont resolved.</translation>
-    </message>
-    <message>
-        <source>whether repeat_interval had passed</source>
-        <translation>si repeat_interval était écoulé</translation>
-    </message>
-    <message>
-        <source>January</source>
-        <translation>janvier</translation>
-    </message>
-    <message>
-        <source>February</source>
-        <translation>février</translation>
-    </message>
-    <message>
-        <source>March</source>
-        <translation>mars</translation>
-    </message>
-    <message>
-        <source>April</source>
-        <translation>avril</translation>
-    </message>
-    <message>
-        <source>May</source>
-        <translation>mai</translation>
-    </message>
-    <message>
-        <source>June</source>
-        <translation>juin</translation>
-    </message>
-    <message>
-        <source>July</source>
-        <translation>juillet</translation>
-    </message>
-    <message>
-        <source>August</source>
-        <translation>août</translation>
-    </message>
-    <message>
-        <source>September</source>
-        <translation>septembre</translation>
-    </message>
-    <message>
-        <source>October</source>
-        <translation>octobre</translation>
-    </message>
-    <message>
-        <source>November</source>
-        <translation>novembre</translation>
-    </message>
-    <message>
-        <source>December</source>
-        <translation>décembre</translation>
-    </message>
-    <message>
-        <source>%1 %2 %3</source>
-        <comment>day, month, year</comment>
-        <translation>%1 %2 %3</translation>
-    </message>
-    <message>
-        <source>first</source>
-        <translation>première</translation>
-    </message>
-    <message>
-        <source>second</source>
-        <translation>deuxième</translation>
-    </message>
-    <message>
-        <source>third</source>
-        <translation>troisième</translation>
-    </message>
-    <message>
-        <source>fourth</source>
-        <translation>quatrième</translation>
-    </message>
-    <message>
-        <source>fifth</source>
-        <translation>cinquième</translation>
-    </message>
-    <message>
-        <source>sixth</source>
-        <translation>sixième</translation>
-    </message>
-    <message>
-        <source>seventh</source>
-        <translation>septième</translation>
-    </message>
-    <message>
-        <source>eighth</source>
-        <translation>huitième</translation>
-    </message>
-    <message>
-        <source>ninth</source>
-        <translation>neuvième</translation>
-    </message>
-    <message>
-        <source>tenth</source>
-        <translation>dixième</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more alert|%n more alerts</source>
-        <translation>
-            <numerusform>%n alerte de plus</numerusform>
-            <numerusform>%n alertes de plus</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n log line|%n log lines</source>
-        <translation>
-            <numerusform>%n ligne de journal</numerusform>
-            <numerusform>%n lignes de journal</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>another Alertmanager</source>
-        <translation>un autre Alertmanager</translation>
-    </message>
-    <message>
-        <source>Publish the port for TCP and UDP: %1:%2 and %3:%4/udp.</source>
-        <translation>Publiez le port en TCP et en UDP : %1:%2 et %3:%4/udp.</translation>
-    </message>
-    <message>
-        <source>Another team&apos;s Alertmanager may join this cluster by accident. %1</source>
-        <translation>L&apos;Alertmanager d&apos;une autre équipe peut rejoindre ce cluster par accident. %1</translation>
-    </message>
-    <message>
-        <source>The two %1 pods</source>
-        <translation>Les deux pods %1</translation>
-    </message>
-    <message>
-        <source>The %1 pods</source>
-        <translation>Les pods %1</translation>
-    </message>
-    <message>
-        <source>Draining nodes may stop all %1 pods at the same time.</source>
-        <translation>Le drainage des nœuds peut arrêter tous les pods %1 en même temps.</translation>
-    </message>
-    <message>
-        <source>Run two Prometheus servers, and two or three Alertmanagers.</source>
-        <translation>Faites tourner deux serveurs Prometheus et deux ou trois Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>Prometheus servers</source>
-        <translation>serveurs Prometheus</translation>
-    </message>
-    <message>
-        <source>its samples</source>
-        <translation>ses mesures</translation>
-    </message>
-    <message>
-        <source>An alert</source>
-        <translation>Une alerte</translation>
-    </message>
-    <message>
-        <source>stop %1</source>
-        <translation>arrêter %1</translation>
-    </message>
-    <message>
-        <source>delete the samples of %1</source>
-        <translation>supprimer les mesures de %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n event|%n events</source>
-        <translation>
-            <numerusform>%n événement</numerusform>
-            <numerusform>%n événements</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n conclusion|%n conclusions</source>
-        <translation>
-            <numerusform>%n conclusion</numerusform>
-            <numerusform>%n conclusions</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The receiver %1 has no integrations, so nobody is notified. The flush still counts as successful.</source>
-        <translation>Le destinataire %1 n&apos;a pas d&apos;intégrations, donc personne n&apos;est notifié. Le flush compte quand même comme réussi.</translation>
-    </message>
-    <message>
-        <source>Not included: %1.</source>
-        <translation>Non inclus : %1.</translation>
-    </message>
-    <message>
-        <source>%1 already sent the same reminder %2 ago. This node waits for its turn longer than repeat_interval, so every reminder is sent twice</source>
-        <translation>%1 a déjà envoyé le même rappel il y a %2. Ce nœud attend son tour plus longtemps que repeat_interval, donc chaque rappel est envoyé deux fois</translation>
-    </message>
-    <message>
-        <source>a reminder, because repeat_interval (%1) has passed</source>
-        <translation>un rappel, car repeat_interval (%1) est écoulé</translation>
-    </message>
-    <message>
-        <source>All alerts are resolved, and the receiver was never notified that they were firing.</source>
-        <translation>Toutes les alertes sont resolved, et le destinataire n&apos;a jamais été notifié qu&apos;elles étaient firing.</translation>
-    </message>
-    <message>
-        <source>%1 dealt with these alerts %2 ago. All of them are still resolved, so there is nothing to send.</source>
-        <translation>%1 s&apos;est occupé de ces alertes il y a %2. Elles sont toutes encore resolved, il n&apos;y a donc rien à envoyer.</translation>
-    </message>
-    <message>
-        <source>%1 notified the receiver about these alerts %2 ago. The next reminder is due in %3.</source>
-        <translation>%1 a notifié le destinataire de ces alertes il y a %2. Le prochain rappel est prévu dans %3.</translation>
-    </message>
-    <message>
-        <source>A reload or a shutdown stopped the flush.</source>
-        <translation>Un rechargement ou un arrêt a interrompu le flush.</translation>
-    </message>
-    <message>
-        <source>The flush reached its time limit before all alerts were checked.</source>
-        <translation>Le flush a atteint sa limite de temps avant d&apos;avoir vérifié toutes les alertes.</translation>
-    </message>
-    <message>
-        <source>inhibited by the firing alert %1</source>
-        <translation>inhibée par l&apos;alerte firing %1</translation>
-    </message>
-    <message>
-        <source>inhibited by the firing alerts %1</source>
-        <translation>inhibée par les alertes firing %1</translation>
-    </message>
-    <message>
-        <source>It is not inhibited, although %1 is firing. Of all alerts that can inhibit it, the rule remembers only the one with the latest end, and that one is resolved. Inhibition works again when Prometheus sends %1 again.</source>
-        <translation>Elle n&apos;est pas inhibée, bien que %1 soit firing. De toutes les alertes qui peuvent l&apos;inhiber, la règle ne retient que celle qui finit le plus tard, et celle-là est resolved. L&apos;inhibition reprend quand Prometheus renvoie %1.</translation>
-    </message>
-    <message>
-        <source>The route uses a time interval that does not exist.</source>
-        <translation>La route utilise un intervalle de temps qui n&apos;existe pas.</translation>
-    </message>
-    <message>
-        <source>The current time is outside the interval %1, so the route is muted until %2.</source>
-        <translation>L&apos;heure actuelle est hors de l&apos;intervalle %1, donc la route est muette jusqu&apos;à %2.</translation>
-    </message>
-    <message>
-        <source>The current time is outside the interval %1, so the route is muted.</source>
-        <translation>L&apos;heure actuelle est hors de l&apos;intervalle %1, donc la route est muette.</translation>
-    </message>
-    <message>
-        <source>The time interval %1 mutes the route until %2.</source>
-        <translation>L&apos;intervalle de temps %1 rend la route muette jusqu&apos;à %2.</translation>
-    </message>
-    <message>
-        <source>The time interval %1 mutes the route.</source>
-        <translation>L&apos;intervalle de temps %1 rend la route muette.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The notification failed after %n attempt, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2|The notification failed after %n attempts, and Alertmanager does not retry after this error. The next flush tries again, after group_interval (%1). The error was: %2</source>
-        <translation>
-            <numerusform>La notification a échoué après %n essai, et Alertmanager ne réessaie pas après cette erreur. Le prochain flush réessaie, après group_interval (%1). L&apos;erreur : %2</numerusform>
-            <numerusform>La notification a échoué après %n essais, et Alertmanager ne réessaie pas après cette erreur. Le prochain flush réessaie, après group_interval (%1). L&apos;erreur : %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or a shutdown stopped the flush after %n attempts. The last error was: %1</source>
-        <translation>
-            <numerusform>Un rechargement ou un arrêt a interrompu le flush après %n essai. La dernière erreur : %1</numerusform>
-            <numerusform>Un rechargement ou un arrêt a interrompu le flush après %n essais. La dernière erreur : %1</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The flush reached its time limit after %n attempt. The next flush tries again. The last error was: %1|The flush reached its time limit after %n attempts. The next flush tries again. The last error was: %1</source>
-        <translation>
-            <numerusform>Le flush a atteint sa limite de temps après %n essai. Le prochain flush réessaie. La dernière erreur : %1</numerusform>
-            <numerusform>Le flush a atteint sa limite de temps après %n essais. Le prochain flush réessaie. La dernière erreur : %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, on attempt %2</source>
-        <translation>%1, à l&apos;essai %2</translation>
-    </message>
-    <message>
-        <source>A reload or a shutdown stopped the flush while this node was waiting at position %1.</source>
-        <translation>Un rechargement ou un arrêt a interrompu le flush pendant que ce nœud attendait en position %1.</translation>
-    </message>
-    <message>
-        <source>The flush reached its time limit while this node was still waiting at position %1.</source>
-        <translation>Le flush a atteint sa limite de temps pendant que ce nœud attendait encore en position %1.</translation>
-    </message>
-    <message>
-        <source>At position %1 in the cluster, it waits %2 so that the peers before it can notify first.</source>
-        <translation>En position %1 dans le cluster, il attend %2 pour que les pairs avant lui puissent notifier d&apos;abord.</translation>
-    </message>
-    <message>
-        <source>%2 does not fire if a target of the job %1 disappears from service discovery.</source>
-        <translation>%2 ne se déclenche pas si une cible du job %1 disparaît de la découverte de services.</translation>
-    </message>
-    <message>
-        <source>One missed scrape can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
-        <translation>Une seule collecte manquée peut déclencher %1. Son `for` est de %2, et l&apos;intervalle de collecte est de %3.</translation>
-    </message>
-    <message>
-        <source>A single sample can make %1 fire. Its `for` is %2, and the scrape interval is %3.</source>
-        <translation>Une seule mesure peut déclencher %1. Son `for` est de %2, et l&apos;intervalle de collecte est de %3.</translation>
-    </message>
-    <message>
-        <source>The job %1 is scraped every %2. One missed scrape leaves a gap, because queries only look back %3.</source>
-        <translation>Le job %1 est collecté toutes les %2. Une collecte manquée laisse un trou, car les requêtes ne remontent que de %3.</translation>
-    </message>
-    <message>
-        <source>The rule file %1 does not exist, so its alerts never fire.</source>
-        <translation>Le fichier de règles %1 n&apos;existe pas : ses alertes ne se déclenchent jamais.</translation>
-    </message>
-    <message>
-        <source>No rule file matches %1, so Prometheus loads no alerts from there.</source>
-        <translation>Aucun fichier de règles ne correspond à %1 : Prometheus n&apos;en charge aucune alerte.</translation>
-    </message>
-    <message>
-        <source>List the expected targets in static_configs, or add an alert for missing ones: count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</source>
-        <translation>Listez les cibles attendues dans static_configs, ou ajoutez une alerte pour celles qui manquent : count(up{job=&quot;…&quot;}) &lt; 2 or absent(up{job=&quot;…&quot;}).</translation>
-    </message>
-    <message>
-        <source>Set `for` to at least two scrape intervals. If an alert keeps coming and going, add keep_firing_for.</source>
-        <translation>Réglez `for` sur au moins deux intervalles de collecte. Si une alerte va et vient sans cesse, ajoutez keep_firing_for.</translation>
-    </message>
-    <message>
-        <source>Write the path relative to prometheus.yml, and check that the file is mounted.</source>
-        <translation>Écrivez le chemin relatif à prometheus.yml, et vérifiez que le fichier est monté.</translation>
-    </message>
-    <message>
-        <source>Peers on other machines cannot reach %1, because its gossip port %2 is not published. Each side sends every notification.</source>
-        <translation>Les pairs des autres machines ne peuvent pas joindre %1, car son port de gossip %2 n&apos;est pas publié. Chaque côté envoie toutes les notifications.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 are not connected, so each of them sends every notification.</source>
-        <translation>%1 et %2 ne sont pas connectés, donc chacun envoie toutes les notifications.</translation>
-    </message>
-    <message>
-        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:%1 for each of them.</source>
-        <translation>Donnez à chaque Alertmanager la même liste de pairs, avec un --cluster.peer=NOM:%1 pour chacun.</translation>
-    </message>
-    <message>
-        <source>%1 %3 finds no peer at %2.</source>
-        <translation>%1 %3 ne trouve aucun pair à l&apos;adresse %2.</translation>
-    </message>
-    <message>
-        <source>%2 cannot find its peer %1, because these files contain no such server.</source>
-        <translation>%2 ne trouve pas son pair %1, car ces fichiers ne contiennent aucun serveur de ce nom.</translation>
-    </message>
-    <message>
-        <source>The gossip port of %1 is open for %2 only. The cluster may look healthy, but notifications arrive twice.</source>
-        <translation>Le port de gossip de %1 n&apos;est ouvert qu&apos;en %2. Le cluster peut sembler sain, mais les notifications arrivent deux fois.</translation>
-    </message>
-    <message>
-        <source>Open port %1 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
-        <translation>Ouvrez le port %1 en TCP et en UDP. Avec --cluster.tls-config, TCP suffit.</translation>
-    </message>
-    <message>
-        <source>Gossip is switched off on %1, so notifications arrive twice.</source>
-        <translation>Le gossip est désactivé sur %1, donc les notifications arrivent deux fois.</translation>
-    </message>
-    <message>
-        <source>Only the last %1 takes effect, because a YAML map can contain each key only once.</source>
-        <translation>Seul le dernier %1 est pris en compte, car une table YAML ne peut contenir chaque clé qu&apos;une fois.</translation>
-    </message>
-    <message>
-        <source>Give every Alertmanager the same list of peers, with one --cluster.peer=NAME:9094 for each of them.</source>
-        <translation>Donnez à chaque Alertmanager la même liste de pairs, avec un --cluster.peer=NOM:9094 pour chacun.</translation>
-    </message>
-    <message>
-        <source>Open port 9094 for both TCP and UDP. With --cluster.tls-config, TCP is enough.</source>
-        <translation>Ouvrez le port 9094 en TCP et en UDP. Avec --cluster.tls-config, TCP suffit.</translation>
-    </message>
-    <message>
-        <source>Remove the empty --cluster.listen-address.</source>
-        <translation>Supprimez l&apos;option --cluster.listen-address vide.</translation>
-    </message>
-    <message>
-        <source>Use the chart&apos;s own setting for replicas or peers, or a setting that takes a list.</source>
-        <translation>Utilisez le réglage du chart pour les réplicas ou les pairs, ou un réglage qui accepte une liste.</translation>
-    </message>
-    <message>
-        <source>Add the name to /etc/hosts, or use the IP address. In Kubernetes, use a headless Service with publishNotReadyAddresses.</source>
-        <translation>Ajoutez le nom à /etc/hosts, ou utilisez l&apos;adresse IP. Dans Kubernetes, utilisez un Service headless avec publishNotReadyAddresses.</translation>
-    </message>
-    <message>
-        <source>There is no heartbeat alert. If the whole monitoring fails, nobody is notified.</source>
-        <translation>Il n&apos;y a pas d&apos;alerte de battement de cœur. Si toute la supervision tombe, personne n&apos;est prévenu.</translation>
-    </message>
-    <message>
-        <source>The heartbeat alert %1 goes to the receiver %2, which notifies nobody.</source>
-        <translation>L&apos;alerte de battement de cœur %1 va au destinataire %2, qui ne prévient personne.</translation>
-    </message>
-    <message>
-        <source>The heartbeat alert %1 is only sent every %2. A failure would be noticed just as late.</source>
-        <translation>L&apos;alerte de battement de cœur %1 n&apos;est envoyée que toutes les %2. Une panne serait remarquée tout aussi tard.</translation>
-    </message>
-    <message>
-        <source>Add an alert called Watchdog with expr: vector(1). Send it to an external service that warns you when the notifications stop.</source>
-        <translation>Ajoutez une alerte nommée Watchdog avec expr: vector(1). Envoyez-la à un service externe qui vous prévient quand les notifications s&apos;arrêtent.</translation>
-    </message>
-    <message>
-        <source>Give the heartbeat alert its own route to a heartbeat service, with repeat_interval: 5m.</source>
-        <translation>Donnez à cette alerte sa propre route vers un service de battement de cœur, avec repeat_interval: 5m.</translation>
-    </message>
-    <message>
-        <source>In a Swarm, let a shell find the address: set entrypoint: [/bin/sh, -c], and add --cluster.advertise-address=$$(hostname -i):%1 to the command.</source>
-        <translation>Dans un Swarm, laissez un shell trouver l&apos;adresse : mettez entrypoint: [/bin/sh, -c], et ajoutez à la commande --cluster.advertise-address=$$(hostname -i):%1.</translation>
-    </message>
-    <message>
-        <source>Add --cluster.advertise-address=ADDRESS:%1, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
-        <translation>Ajoutez --cluster.advertise-address=ADRESSE:%1, avec une adresse que les pairs peuvent joindre. Dans Kubernetes, utilisez $(POD_IP).</translation>
-    </message>
-    <message>
-        <source>%1 does not advertise an address that its peers can use, so they lose contact with it.</source>
-        <translation>%1 n&apos;annonce pas d&apos;adresse où ses pairs peuvent le joindre, donc ils perdent le contact.</translation>
-    </message>
-    <message>
-        <source>%1 is a host name, but Alertmanager needs an IP address here. It will not start.</source>
-        <translation>%1 est un nom d&apos;hôte, mais Alertmanager a besoin ici d&apos;une adresse IP. Il ne démarrera pas.</translation>
-    </message>
-    <message>
-        <source>This cluster tries to reconnect to lost pods for six hours, and another pod may get their IP address.</source>
-        <translation>Ce cluster tente de joindre les pods perdus pendant six heures, et un autre pod peut recevoir leur adresse IP.</translation>
-    </message>
-    <message>
-        <source>This cluster has no label that keeps others out.</source>
-        <translation>Ce cluster n&apos;a pas de label qui tienne les autres à l&apos;écart.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have different cluster labels, so they ignore each other and notifications arrive twice.</source>
-        <translation>%1 et %2 ont des labels de cluster différents : ils s&apos;ignorent, et les notifications arrivent deux fois.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have the same peer name %3, so they do not connect and notifications arrive twice.</source>
-        <translation>%1 et %2 ont le même nom de pair %3 : ils ne se connectent pas, et les notifications arrivent deux fois.</translation>
-    </message>
-    <message>
-        <source>Add --cluster.advertise-address=ADDRESS:9094, with an address that the peers can reach. In Kubernetes, use $(POD_IP).</source>
-        <translation>Ajoutez --cluster.advertise-address=ADRESSE:9094, avec une adresse que les pairs peuvent joindre. Dans Kubernetes, utilisez $(POD_IP).</translation>
-    </message>
-    <message>
-        <source>Use the IP address.</source>
-        <translation>Utilisez l&apos;adresse IP.</translation>
-    </message>
-    <message>
-        <source>Add --cluster.label=NAMESPACE/NAME and --cluster.reconnect-timeout=5m.</source>
-        <translation>Ajoutez --cluster.label=NAMESPACE/NOM et --cluster.reconnect-timeout=5m.</translation>
-    </message>
-    <message>
-        <source>Give all Alertmanagers of the cluster the same --cluster.label, and change it on all of them at once.</source>
-        <translation>Donnez à tous les Alertmanagers du cluster le même --cluster.label, et changez-le partout en même temps.</translation>
-    </message>
-    <message>
-        <source>Use the name of the pod or machine, or remove --cluster.peer-name.</source>
-        <translation>Utilisez le nom du pod ou de la machine, ou supprimez --cluster.peer-name.</translation>
-    </message>
-    <message>
-        <source>%1 is %2 on %3 but %4 on %5. The time of a notification depends on which of them sends it.</source>
-        <translation>%1 vaut %2 sur %3, mais %4 sur %5. L&apos;heure d&apos;une notification dépend de celui des deux qui l&apos;envoie.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have different routes or receivers, so both send the same notifications.</source>
-        <translation>%1 et %2 ont des routes ou des destinataires différents, donc tous deux envoient les mêmes notifications.</translation>
-    </message>
-    <message>
-        <source>The repeat_interval is %1, but the notification repeats after %2. Alertmanager only remembers it that long.</source>
-        <translation>Le repeat_interval est de %1, mais la notification se répète après %2. Alertmanager ne s&apos;en souvient pas plus longtemps.</translation>
-    </message>
-    <message>
-        <source>A receiver that takes longer than %1 to answer gets the notification twice.</source>
-        <translation>Un destinataire qui met plus de %1 à répondre reçoit la notification deux fois.</translation>
-    </message>
-    <message>
-        <source>The last of %1 Alertmanagers waits %2, but group_interval is %3. Notifications may arrive in the wrong order.</source>
-        <translation>Le dernier de %1 Alertmanagers attend %2, mais group_interval est de %3. Les notifications peuvent arriver dans le mauvais ordre.</translation>
-    </message>
-    <message>
-        <source>Use the same file for all Alertmanagers, and reload all of them after a change. This query detects differences: count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</source>
-        <translation>Utilisez le même fichier pour tous les Alertmanagers, et rechargez-les tous après un changement. Cette requête détecte les différences : count(count_values(&quot;h&quot;, alertmanager_config_hash)) &gt; 1.</translation>
-    </message>
-    <message>
-        <source>Use a shorter repeat_interval or a longer --data.retention.</source>
-        <translation>Utilisez un repeat_interval plus court ou un --data.retention plus long.</translation>
-    </message>
-    <message>
-        <source>Keep --cluster.peer-timeout at 15s, or increase it for slow receivers. Receivers should accept duplicates: if one fails for longer, every Alertmanager notifies it.</source>
-        <translation>Gardez --cluster.peer-timeout à 15s, ou augmentez-le pour les destinataires lents. Un destinataire doit accepter les doublons : s&apos;il reste en panne plus longtemps, chaque Alertmanager le notifie.</translation>
-    </message>
-    <message>
-        <source>Use a longer group_interval.</source>
-        <translation>Utilisez un group_interval plus long.</translation>
-    </message>
-    <message>
-        <source>The alert %1 exists on %2 but not on %4. If %3 fails, the alert cannot fire.</source>
-        <translation>L&apos;alerte %1 existe sur %2, mais pas sur %4. Si %3 tombe, elle ne peut pas se déclencher.</translation>
-    </message>
-    <message>
-        <source>The alert %1 is different on %2 and %3. It may fire on only one of them.</source>
-        <translation>L&apos;alerte %1 est différente sur %2 et %3. Elle peut ne se déclencher que sur l&apos;un des deux.</translation>
-    </message>
-    <message>
-        <source>%1 have different scrape or evaluation intervals. Alerts may fire at different times.</source>
-        <translation>%1 ont des intervalles de collecte ou d&apos;évaluation différents. Les alertes peuvent se déclencher à des moments différents.</translation>
-    </message>
-    <message>
-        <source>%1 have different recording rules. Alerts that use them may fire on only one server.</source>
-        <translation>%1 ont des règles d&apos;enregistrement différentes. Les alertes qui s&apos;en servent peuvent ne se déclencher que sur un serveur.</translation>
-    </message>
-    <message>
-        <source>%1 differ in the scrape job %2. Some alerts may fire on only one server.</source>
-        <translation>%1 diffèrent par le job de collecte %2. Certaines alertes peuvent ne se déclencher que sur un serveur.</translation>
-    </message>
-    <message>
-        <source>No other server scrapes %1, so nobody would notice a failure there.</source>
-        <translation>Aucun autre serveur ne collecte %1, donc personne n&apos;y remarquerait une panne.</translation>
-    </message>
-    <message>
-        <source>Use the same configuration and rule files on all of them.</source>
-        <translation>Utilisez partout les mêmes fichiers de configuration et de règles.</translation>
-    </message>
-    <message>
-        <source>Add all servers as targets to every Prometheus, with an alert on up == 0.</source>
-        <translation>Ajoutez tous les serveurs comme cibles à chaque Prometheus, avec une alerte sur up == 0.</translation>
-    </message>
-    <message>
-        <source>%1 run on this machine. If it fails, you lose all of them at once.</source>
-        <translation>%1 tournent sur cette machine. Si elle tombe, vous les perdez tous à la fois.</translation>
-    </message>
-    <message>
-        <source>%1 may run on the same node, because separate nodes are preferred but not required.</source>
-        <translation>%1 peuvent tourner sur le même nœud, car des nœuds séparés sont préférés, mais pas exigés.</translation>
-    </message>
-    <message>
-        <source>%1 may run on the same node and fail together.</source>
-        <translation>%1 peuvent tourner sur le même nœud et tomber ensemble.</translation>
-    </message>
-    <message>
-        <source>There is only one Prometheus. When it is down, nothing is scraped and no alert fires.</source>
-        <translation>Il n&apos;y a qu&apos;un seul Prometheus. S&apos;il s&apos;arrête, rien n&apos;est collecté et aucune alerte ne se déclenche.</translation>
-    </message>
-    <message>
-        <source>There is only one Alertmanager. When it is down, nobody is notified.</source>
-        <translation>Il n&apos;y a qu&apos;un seul Alertmanager. S&apos;il s&apos;arrête, personne n&apos;est prévenu.</translation>
-    </message>
-    <message>
-        <source>Each refresh may query a different Prometheus, so graphs change slightly.</source>
-        <translation>Chaque actualisation peut interroger un autre Prometheus, donc les graphiques changent un peu.</translation>
-    </message>
-    <message>
-        <source>Run one of each on two machines. `halab export` can write this setup for compose and Debian.</source>
-        <translation>Faites-en tourner un de chaque sur deux machines. `halab export` peut écrire cela pour compose et Debian.</translation>
-    </message>
-    <message>
-        <source>Require separate nodes: in podAntiAffinity, use requiredDuringSchedulingIgnoredDuringExecution with topologyKey: kubernetes.io/hostname. In the chart, set podAntiAffinity: hard.</source>
-        <translation>Exigez des nœuds séparés : dans podAntiAffinity, utilisez requiredDuringSchedulingIgnoredDuringExecution avec topologyKey: kubernetes.io/hostname. Dans le chart, mettez podAntiAffinity: hard.</translation>
-    </message>
-    <message>
-        <source>Set sessionAffinity: ClientIP, send all queries to one preferred server, or use Thanos Query.</source>
-        <translation>Mettez sessionAffinity: ClientIP, envoyez toutes les requêtes à un serveur préféré, ou utilisez Thanos Query.</translation>
-    </message>
-    <message>
-        <source>Notifications still go to the lab&apos;s webhook, which does not exist here.</source>
-        <translation>Les notifications vont encore au webhook du lab, qui n&apos;existe pas ici.</translation>
-    </message>
-    <message>
-        <source>The receiver %1 has no integrations, so nobody is notified of these alerts.</source>
-        <translation>Le destinataire %1 n&apos;a pas d&apos;intégrations, donc personne n&apos;est prévenu de ces alertes.</translation>
-    </message>
-    <message>
-        <source>Configure your own receiver, for example e-mail, chat or an on-call service.</source>
-        <translation>Configurez votre propre destinataire, par exemple un e-mail, un chat ou un service d&apos;astreinte.</translation>
-    </message>
-    <message>
-        <source>Add an integration to the receiver. If nobody should be notified, add the comment &quot;# halab: allow nobody-is-told&quot;.</source>
-        <translation>Ajoutez une intégration au destinataire. Si personne ne doit être prévenu, ajoutez le commentaire &quot;# halab: allow nobody-is-told&quot;.</translation>
-    </message>
-    <message>
-        <source>The alerts of %1 and %2 differ in the label %3, so Alertmanager keeps both. Whether they share a notification depends on group_by.</source>
-        <translation>Les alertes de %1 et %2 diffèrent par le label %3, donc Alertmanager garde les deux. Selon group_by, elles partagent ou non une notification.</translation>
-    </message>
-    <message>
-        <source>Remove the label from alerts. Below alerting, add alert_relabel_configs: [{regex: %1, action: labeldrop}].</source>
-        <translation>Retirez le label des alertes. Sous alerting, ajoutez alert_relabel_configs: [{regex: %1, action: labeldrop}].</translation>
-    </message>
-    <message>
-        <source>Their samples are stored together and collide.</source>
-        <translation>Leurs mesures sont stockées ensemble et se mélangent.</translation>
-    </message>
-    <message>
-        <source>Their samples will collide if you ever store them together.</source>
-        <translation>Leurs mesures se mélangeront si vous les stockez un jour ensemble.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 have the same external labels. %3</source>
-        <translation>%1 et %2 ont les mêmes labels externes. %3</translation>
-    </message>
-    <message>
-        <source>The variable %1 is not set for %2, so its label %3 is empty.</source>
-        <translation>La variable %1 n&apos;est pas définie pour %2, donc son label %3 est vide.</translation>
-    </message>
-    <message>
-        <source>Set %1 to a different value on each server: in `environment` of the compose file, in `env` of the pod, or in /etc/default/prometheus.</source>
-        <translation>Donnez à %1 une valeur différente sur chaque serveur : dans `environment` du fichier compose, dans `env` du pod, ou dans /etc/default/prometheus.</translation>
-    </message>
-    <message>
-        <source>%1 runs a version that does not expand the variable %2. Every server gets the text %3 as its label.</source>
-        <translation>%1 tourne dans une version qui ne remplace pas la variable %2. Chaque serveur reçoit le texte %3 comme label.</translation>
-    </message>
-    <message>
-        <source>Remove the label from alerts: add a rule with action: labeldrop to alerting.alert_relabel_configs.</source>
-        <translation>Retirez le label des alertes : ajoutez une règle avec action: labeldrop à alerting.alert_relabel_configs.</translation>
-    </message>
-    <message>
-        <source>Give each server its own value of an external label such as replica. Remove this label from alerts with action: labeldrop.</source>
-        <translation>Donnez à chaque serveur sa propre valeur d&apos;un label externe comme replica. Retirez ce label des alertes avec action: labeldrop.</translation>
-    </message>
-    <message>
-        <source>Set the variable to a different value on each server.</source>
-        <translation>Donnez à la variable une valeur différente sur chaque serveur.</translation>
-    </message>
-    <message>
-        <source>Start Prometheus with --enable-feature=expand-external-labels, or use 3.x, which always expands variables.</source>
-        <translation>Démarrez Prometheus avec --enable-feature=expand-external-labels, ou utilisez 3.x, qui remplace toujours les variables.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 use the same data folder. They damage each other&apos;s data, or one does not start.</source>
-        <translation>%1 et %2 utilisent le même dossier de données. Ils abîment leurs données, ou l&apos;un d&apos;eux ne démarre pas.</translation>
-    </message>
-    <message>
-        <source>its silences and notification log</source>
-        <translation>ses silences et son journal des notifications</translation>
-    </message>
-    <message>
-        <source>%1 keeps %2 in its container. They are lost when the container is replaced.</source>
-        <translation>%1 garde %2 dans son conteneur. Tout est perdu quand le conteneur est remplacé.</translation>
-    </message>
-    <message>
-        <source>%1 may keep reading the old %2 after an edit, because the file is mounted on its own.</source>
-        <translation>%1 peut continuer à lire l&apos;ancien %2 après une modification, car le fichier est monté seul.</translation>
-    </message>
-    <message>
-        <source>%1 stores its samples on a network file system, which can damage them.</source>
-        <translation>%1 stocke ses mesures sur un système de fichiers réseau, ce qui peut les abîmer.</translation>
-    </message>
-    <message>
-        <source>Give each server its own volume. In Kubernetes, use volumeClaimTemplates.</source>
-        <translation>Donnez à chaque serveur son propre volume. Dans Kubernetes, utilisez volumeClaimTemplates.</translation>
-    </message>
-    <message>
-        <source>Store the data on a volume. With prometheus-operator, set storage in the resource.</source>
-        <translation>Stockez les données sur un volume. Avec prometheus-operator, définissez storage dans la ressource.</translation>
-    </message>
-    <message>
-        <source>Mount the folder that contains the file.</source>
-        <translation>Montez le dossier qui contient le fichier.</translation>
-    </message>
-    <message>
-        <source>Use a block device or a local disk.</source>
-        <translation>Utilisez un périphérique bloc ou un disque local.</translation>
-    </message>
-    <message>
-        <source>%1 has no namespace label, so this route never matches it.</source>
-        <translation>%1 n&apos;a pas de label namespace, donc cette route ne lui correspond jamais.</translation>
-    </message>
-    <message>
-        <source>The chart ignores %1 here and uses its default values.</source>
-        <translation>Le chart ignore %1 ici et utilise ses valeurs par défaut.</translation>
-    </message>
-    <message>
-        <source>port </source>
-        <translation>le port </translation>
-    </message>
-    <message>
-        <source>Anyone who can reach %1 can %2.</source>
-        <translation>Toute personne qui peut joindre %1 peut %2.</translation>
-    </message>
-    <message>
-        <source>Set alertmanagerConfigMatcherStrategy.type: None, or provide the configuration as a Secret.</source>
-        <translation>Mettez alertmanagerConfigMatcherStrategy.type: None, ou fournissez la configuration dans un Secret.</translation>
-    </message>
-    <message>
-        <source>Put these values below alertmanager.config, alertmanager.alertmanagerSpec or prometheus.prometheusSpec.</source>
-        <translation>Placez ces valeurs sous alertmanager.config, alertmanager.alertmanagerSpec ou prometheus.prometheusSpec.</translation>
-    </message>
-    <message>
-        <source>Remove the flag, and reload Prometheus with SIGHUP.</source>
-        <translation>Supprimez l&apos;option, et rechargez Prometheus avec SIGHUP.</translation>
-    </message>
-    <message>
-        <source>%1 sends each alert to only one Alertmanager. The others miss it, so notifications may be wrong or arrive twice.</source>
-        <translation>%1 n&apos;envoie chaque alerte qu&apos;à un seul Alertmanager. Les autres ne la reçoivent pas : des notifications peuvent être fausses ou arriver deux fois.</translation>
-    </message>
-    <message>
-        <source>%1 sends no alerts to %2. If the other Alertmanagers fail, %3 cannot notify anyone.</source>
-        <translation>%1 n&apos;envoie pas d&apos;alertes à %2. Si les autres Alertmanagers tombent, %3 ne peut prévenir personne.</translation>
-    </message>
-    <message>
-        <source>%1 is a gossip port, so alerts sent there are lost. The web port is %2.</source>
-        <translation>%1 est un port de gossip, donc les alertes envoyées là sont perdues. Le port web est %2.</translation>
-    </message>
-    <message>
-        <source>%1 expects alerts below %2, but %3 sends them to %4. They are lost.</source>
-        <translation>%1 attend les alertes sous %2, mais %3 les envoie à %4. Elles sont perdues.</translation>
-    </message>
-    <message>
-        <source>%1 points to the container of %2 itself, where no Alertmanager runs. Alerts sent there are lost.</source>
-        <translation>%1 désigne le conteneur de %2 lui-même, où aucun Alertmanager ne tourne. Les alertes envoyées là sont perdues.</translation>
-    </message>
-    <message>
-        <source>These files contain no server for %1. If it does not exist, alerts sent there are lost.</source>
-        <translation>Ces fichiers ne contiennent aucun serveur pour %1. S&apos;il n&apos;existe pas, les alertes envoyées là sont perdues.</translation>
-    </message>
-    <message>
-        <source>List every Alertmanager by its own name. Or use dns_sd_configs with type: A, and a headless Service or, in a Swarm, tasks.NAME.</source>
-        <translation>Listez chaque Alertmanager par son propre nom. Ou utilisez dns_sd_configs avec type: A et un Service headless ou, dans un Swarm, tasks.NOM.</translation>
-    </message>
-    <message>
-        <source>List every Alertmanager below alerting in every prometheus.yml.</source>
-        <translation>Listez chaque Alertmanager sous alerting dans chaque prometheus.yml.</translation>
-    </message>
-    <message>
-        <source>Use the web port. It is 9093 by default.</source>
-        <translation>Utilisez le port web. Par défaut, c&apos;est 9093.</translation>
-    </message>
-    <message>
-        <source>Set path_prefix below alertmanagers in prometheus.yml, or start Alertmanager with --web.route-prefix=/.</source>
-        <translation>Définissez path_prefix sous alertmanagers dans prometheus.yml, ou démarrez Alertmanager avec --web.route-prefix=/.</translation>
-    </message>
-    <message>
-        <source>Use the name and web port of an Alertmanager.</source>
-        <translation>Utilisez le nom et le port web d&apos;un Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Without it, the Alertmanagers lose each other or do not start.</source>
-        <translation>Sans cette ligne, les Alertmanagers se perdent de vue ou ne démarrent pas.</translation>
-    </message>
-    <message>
-        <source>Each one knows all peers, so the last one to start finds the others.</source>
-        <translation>Chacun connaît tous les pairs : le dernier démarré trouve donc les autres.</translation>
-    </message>
-    <message>
-        <source>Without it, another team&apos;s Alertmanager could join by accident.</source>
-        <translation>Sans cette ligne, l&apos;Alertmanager d&apos;une autre équipe pourrait rejoindre le cluster par accident.</translation>
-    </message>
-    <message>
-        <source>Without it, Alertmanager keeps trying a dead address for six hours.</source>
-        <translation>Sans cette ligne, Alertmanager essaie une adresse morte pendant six heures.</translation>
-    </message>
-    <message>
-        <source>With TCP only, the cluster looks healthy but sends duplicate notifications.</source>
-        <translation>Avec TCP seul, le cluster semble sain mais envoie des notifications en double.</translation>
-    </message>
-    <message>
-        <source>Without it, recent silences can be lost at a stop.</source>
-        <translation>Sans cette ligne, un arrêt peut perdre les silences récents.</translation>
-    </message>
-    <message>
-        <source>Without it, the server may be killed. Its next start is then slow.</source>
-        <translation>Sans cette ligne, le serveur risque d&apos;être tué. Le démarrage suivant est alors lent.</translation>
-    </message>
-    <message>
-        <source>Without it, systemd does not restart the server after an error.</source>
-        <translation>Sans cette ligne, systemd ne redémarre pas le serveur après une erreur.</translation>
-    </message>
-    <message>
-        <source>Without it, remote write and Thanos cannot tell the two servers apart.</source>
-        <translation>Sans cette ligne, remote write et Thanos ne distinguent pas les deux serveurs.</translation>
-    </message>
-    <message>
-        <source>Set explicitly, so that you notice when someone changes it.</source>
-        <translation>Fixé explicitement, pour qu&apos;une modification se remarque.</translation>
-    </message>
-    <message>
-        <source>Without it, both could run on one node and fail together.</source>
-        <translation>Sans cette ligne, les deux pourraient tourner sur un même nœud et tomber ensemble.</translation>
-    </message>
-    <message>
-        <source>Without it, draining nodes could stop all of them at once.</source>
-        <translation>Sans cette ligne, vider des nœuds pourrait les arrêter tous en même temps.</translation>
-    </message>
-    <message>
-        <source>Without it, the Alertmanagers cannot find each other at startup.</source>
-        <translation>Sans cette ligne, les Alertmanagers ne se trouvent pas au démarrage.</translation>
-    </message>
-    <message>
-        <source>Without it, graphs jump at each refresh.</source>
-        <translation>Sans cette ligne, les graphiques sautent à chaque actualisation.</translation>
-    </message>
-    <message>
-        <source>Without it, silences and samples are lost with the pod.</source>
-        <translation>Sans cette ligne, les silences et les mesures disparaissent avec le pod.</translation>
-    </message>
-    <message>
-        <source>Without it, silences are lost with the container.</source>
-        <translation>Sans cette ligne, les silences disparaissent avec le conteneur.</translation>
-    </message>
-    <message>
-        <source>With one file, the servers always have the same settings.</source>
-        <translation>Avec un seul fichier, les serveurs ont toujours les mêmes réglages.</translation>
-    </message>
-    <message>
-        <source>Without it, an alert may fire half a minute late.</source>
-        <translation>Sans cette ligne, une alerte peut se déclencher une demi-minute trop tard.</translation>
-    </message>
-    <message>
-        <source>Without it, nothing tells the data of the two servers apart, and both scrape at the same time.</source>
-        <translation>Sans cette ligne, rien ne distingue les données des deux serveurs, et ils collectent en même temps.</translation>
-    </message>
-    <message>
-        <source>After a single $, the server expects the name of a variable.</source>
-        <translation>Après un seul $, le serveur attend le nom d&apos;une variable.</translation>
-    </message>
-    <message>
-        <source>Without it, Alertmanager sees two different alerts and sends three notifications instead of one.</source>
-        <translation>Sans cette ligne, Alertmanager voit deux alertes différentes et envoie trois notifications au lieu d&apos;une.</translation>
-    </message>
-    <message>
-        <source>Behind a load balancer, an Alertmanager misses updates. It then resolves alerts late, and notifies again after the recovery.</source>
-        <translation>Derrière un répartiteur de charge, un Alertmanager manque des mises à jour. Il résout alors les alertes trop tard, et notifie encore après le rétablissement.</translation>
-    </message>
-    <message>
-        <source>Without these rules, nobody notices when the pair no longer works.</source>
-        <translation>Sans ces règles, personne ne remarque que la paire ne fonctionne plus.</translation>
-    </message>
-    <message>
-        <source>Without it, nobody notices when one of the servers is down.</source>
-        <translation>Sans cette ligne, personne ne remarque qu&apos;un des serveurs est tombé.</translation>
-    </message>
-    <message>
-        <source>If it were shorter than two scrape intervals, one failed scrape would page you.</source>
-        <translation>Si la durée était inférieure à deux intervalles de collecte, un seul échec vous réveillerait.</translation>
-    </message>
-    <message>
-        <source>The servers use this name for each other after the export.</source>
-        <translation>Après l&apos;export, les serveurs se trouvent sous ce nom.</translation>
-    </message>
-    <message>
-        <source>The lab uses a short value. This one groups the alerts of an outage into one notification.</source>
-        <translation>Le lab utilise une valeur courte. Celle-ci regroupe les alertes d&apos;une panne dans une seule notification.</translation>
-    </message>
-    <message>
-        <source>If it were shorter than the last Alertmanager waits, firing and resolved could arrive in the wrong order.</source>
-        <translation>Si l&apos;intervalle était plus court que l&apos;attente du dernier Alertmanager, firing et resolved pourraient arriver dans le désordre.</translation>
-    </message>
-    <message>
-        <source>The lab&apos;s value would send a reminder every few minutes.</source>
-        <translation>Avec la valeur du lab, un rappel partirait toutes les quelques minutes.</translation>
-    </message>
-    <message>
-        <source>Alertmanager forgets a notification after --data.retention, and then sends it again.</source>
-        <translation>Alertmanager oublie une notification après --data.retention, puis l&apos;envoie de nouveau.</translation>
-    </message>
-    <message>
-        <source>Without it, nobody notices when all servers are down.</source>
-        <translation>Sans cette ligne, personne ne remarque que tous les serveurs sont tombés.</translation>
-    </message>
-    <message>
-        <source>Secrets are never exported.</source>
-        <translation>Les secrets ne sont jamais exportés.</translation>
-    </message>
-    <message>
-        <source>The address that you entered for notifications.</source>
-        <translation>L&apos;adresse que vous avez indiquée pour les notifications.</translation>
-    </message>
-    <message>
-        <source>unchanged</source>
-        <translation>inchangé</translation>
-    </message>
-    <message>
-        <source>docker run commands</source>
-        <translation>commandes docker run</translation>
-    </message>
-    <message>
-        <source>two machines</source>
-        <translation>deux machines</translation>
-    </message>
-    <message>
-        <source>The logs do not say why the %1 notification came.</source>
-        <translation>Les journaux ne disent pas pourquoi la %1 notification est arrivée.</translation>
-    </message>
-    <message>
-        <source>To find out, you need a log of %1 with --log.level=debug.</source>
-        <translation>Pour le savoir, il faut un journal de %1 avec --log.level=debug.</translation>
-    </message>
-    <message>
-        <source>To find out, you also need the log of the other Alertmanager.</source>
-        <translation>Pour le savoir, il faut aussi le journal de l&apos;autre Alertmanager.</translation>
-    </message>
-    <message>
-        <source>The %1 notification</source>
-        <translation>La %1 notification</translation>
-    </message>
-    <message>
-        <source>this is not a log or a snapshot (nflog, silences) of an Alertmanager</source>
-        <translation>ce n&apos;est ni un journal, ni un instantané (nflog, silences) d&apos;un Alertmanager</translation>
-    </message>
-    <message>
-        <source>received the signal to stop</source>
-        <translation>a reçu le signal d&apos;arrêt</translation>
-    </message>
-    <message>
-        <source>was suspended for %1</source>
-        <translation>a été suspendu pendant %1</translation>
-    </message>
-    <message>
-        <source>started to wait for its turn: %1</source>
-        <translation>a commencé à attendre son tour : %1</translation>
-    </message>
-    <message>
-        <source>sent nothing because of %1</source>
-        <translation>n&apos;a rien envoyé ; cause : %1</translation>
-    </message>
-    <message>
-        <source>%1 received the notification and has not answered yet</source>
-        <translation>%1 a reçu la notification et n&apos;a pas encore répondu</translation>
-    </message>
-    <message>
-        <source>%1 accepted the notification%2%3</source>
-        <translation>%1 a accepté la notification%2%3</translation>
-    </message>
-    <message>
-        <source>, on attempt %1</source>
-        <translation>, à l&apos;essai %1</translation>
-    </message>
-    <message>
-        <source>recorded as an event</source>
-        <translation>enregistré comme événement</translation>
-    </message>
-    <message>
-        <source>from its flush to its notification, minus %1 for the receiver&apos;s answer</source>
-        <translation>de son flush à sa notification, moins %1 pour la réponse du destinataire</translation>
-    </message>
-    <message>
-        <source>%1 from its flush to its notification, minus %2 for the receiver&apos;s answer to the other one</source>
-        <translation>%1 de son flush à sa notification, moins %2 pour la réponse à l&apos;autre</translation>
-    </message>
-    <message>
-        <source>its notification was already on its way when the entry arrived</source>
-        <translation>sa notification était déjà en route quand l&apos;entrée est arrivée</translation>
-    </message>
-    <message>
-        <source>%1 came because all Alertmanagers had restarted without their notification logs.</source>
-        <translation>%1 est arrivée parce que tous les Alertmanagers avaient redémarré sans leur journal des notifications.</translation>
-    </message>
-    <message>
-        <source>None of them knew what had already been sent.</source>
-        <translation>Aucun ne savait plus ce qui avait déjà été envoyé.</translation>
-    </message>
-    <message>
-        <source>Keep --storage.path on a disk that survives a restart of the process or its container.</source>
-        <translation>Gardez --storage.path sur un disque qui survit au redémarrage du processus ou de son conteneur.</translation>
-    </message>
-    <message>
-        <source>why %1 sent it again</source>
-        <translation>pourquoi %1 l&apos;a envoyée de nouveau</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 had restarted without its notification log.</source>
-        <translation>%1 est arrivée parce que %2 avait redémarré sans son journal des notifications.</translation>
-    </message>
-    <message>
-        <source>The two saw each other, in a cluster of %1</source>
-        <translation>Les deux se voyaient, dans un cluster de %1</translation>
-    </message>
-    <message>
-        <source>The two saw each other</source>
-        <translation>Les deux se voyaient</translation>
-    </message>
-    <message>
-        <source>whether the Alertmanagers saw each other</source>
-        <translation>si les Alertmanagers se voyaient</translation>
-    </message>
-    <message>
-        <source>Without gossip, an Alertmanager does not know what the others have sent. So each one notifies every receiver.</source>
-        <translation>Sans gossip, un Alertmanager ne sait pas ce que les autres ont envoyé. Chacun notifie donc tous les destinataires.</translation>
-    </message>
-    <message>
-        <source>List all Alertmanagers in --cluster.peer on each of them, and open port 9094 between them for TCP and UDP.</source>
-        <translation>Sur chaque Alertmanager, nommez tous les autres dans --cluster.peer, et ouvrez entre eux le port 9094 en TCP et UDP.</translation>
-    </message>
-    <message>
-        <source>when %1 started to wait for its turn</source>
-        <translation>quand %1 a commencé à attendre son tour</translation>
-    </message>
-    <message>
-        <source>The log entry of %1 had arrived when %2 checked</source>
-        <translation>L&apos;entrée de %1 était arrivée quand %2 a vérifié</translation>
-    </message>
-    <message>
-        <source>%1 accepted the notification of %2 only after %3, on attempt %4</source>
-        <translation>%1 n&apos;a accepté la notification de %2 qu&apos;après %3, à l&apos;essai %4</translation>
-    </message>
-    <message>
-        <source>the notification of %1 was not delivered yet</source>
-        <translation>la notification de %1 n&apos;était pas encore livrée</translation>
-    </message>
-    <message>
-        <source>Two notifications came because %2 %3, and %4.</source>
-        <translation>Deux notifications sont arrivées parce que %2 %3, et que %4.</translation>
-    </message>
-    <message>
-        <source>When %1 checked its notification log, the entry of %2 had not arrived yet. So %1 sent its own notification: two are better than none.</source>
-        <translation>Quand %1 a consulté son journal des notifications, l&apos;entrée de %2 n&apos;était pas encore arrivée. %1 a donc envoyé sa propre notification : mieux vaut deux que pas du tout.</translation>
-    </message>
-    <message>
-        <source>whether one of them was suspended</source>
-        <translation>si l&apos;un d&apos;eux était suspendu</translation>
-    </message>
-    <message>
-        <source>Find out what stopped %1 for so long. Common causes are a virtual machine that was moved or saved, an overloaded processor, and a disk that did not answer.</source>
-        <translation>Cherchez ce qui a arrêté %1 aussi longtemps. Les causes fréquentes sont une machine virtuelle déplacée ou sauvegardée, un processeur surchargé et un disque qui ne répond pas.</translation>
-    </message>
-    <message>
-        <source>Make group_interval longer than the last Alertmanager waits. It waits one --cluster.peer-timeout for each Alertmanager before it.</source>
-        <translation>Rendez group_interval plus long que l&apos;attente du dernier Alertmanager. Il attend un --cluster.peer-timeout pour chaque Alertmanager avant lui.</translation>
-    </message>
-    <message>
-        <source>says that all alerts of the group are resolved.</source>
-        <translation>dit que toutes les alertes du groupe sont resolved.</translation>
-    </message>
-    <message>
-        <source>reports new alerts in the group.</source>
-        <translation>annonce de nouvelles alertes dans le groupe.</translation>
-    </message>
-    <message>
-        <source>whether both notifications say the same</source>
-        <translation>si les deux notifications disent la même chose</translation>
-    </message>
-    <message>
-        <source>reports %1 in the group.</source>
-        <translation>annonce %1 dans le groupe.</translation>
-    </message>
-    <message>
-        <source>reports that some alerts of the group are resolved: %1.</source>
-        <translation>annonce que des alertes du groupe sont resolved : %1.</translation>
-    </message>
-    <message>
-        <source>Both notifications say the same: %1</source>
-        <translation>Les deux notifications disent la même chose : %1</translation>
-    </message>
-    <message>
-        <source>is a reminder: the alerts were still firing after repeat_interval%1.</source>
-        <translation>est un rappel : les alertes étaient encore firing après repeat_interval%1.</translation>
-    </message>
-    <message>
-        <source>Not a reminder: repeat_interval is %1</source>
-        <translation>Pas un rappel : repeat_interval est de %1</translation>
-    </message>
-    <message>
-        <source>Not a reminder: the second came %1 after the first</source>
-        <translation>Pas un rappel : la deuxième est arrivée %1 après la première</translation>
-    </message>
-    <message>
-        <source>Not two alerts: both notifications are about %1</source>
-        <translation>Pas deux alertes : les deux notifications concernent %1</translation>
-    </message>
-    <message>
-        <source>Two notifications came because there are two alerts, which differ in %1: %2 and %3.</source>
-        <translation>Deux notifications sont arrivées parce qu&apos;il y a deux alertes, qui diffèrent par %1 : %2 et %3.</translation>
-    </message>
-    <message>
-        <source>For Alertmanager, alerts with different labels are different alerts, and group_by puts them into different groups.</source>
-        <translation>Pour Alertmanager, des alertes aux labels différents sont des alertes différentes, et group_by les met dans des groupes différents.</translation>
-    </message>
-    <message>
-        <source>If %1 only says which Prometheus sent the alert, remove it in Prometheus: alert_relabel_configs with action labeldrop.</source>
-        <translation>Si %1 indique seulement quel Prometheus a envoyé l&apos;alerte, retirez-le dans Prometheus : alert_relabel_configs avec action labeldrop.</translation>
-    </message>
-    <message>
-        <source>Both came through the same route, %1</source>
-        <translation>Les deux sont passées par la même route, %1</translation>
-    </message>
-    <message>
-        <source>Two notifications came because two routes lead to %1: %2 and %3.</source>
-        <translation>Deux notifications sont arrivées parce que deux routes mènent à %1 : %2 et %3.</translation>
-    </message>
-    <message>
-        <source>Both routes match the alert. Each route has its own groups and notifies its receiver separately.</source>
-        <translation>Les deux routes correspondent à l&apos;alerte. Chaque route a ses propres groupes et notifie son destinataire séparément.</translation>
-    </message>
-    <message>
-        <source>`continue: true` in the first route also passes its alerts to the second one. Remove it, or make the matchers of one route stricter.</source>
-        <translation>`continue: true` dans la première route transmet aussi ses alertes à la seconde. Retirez-le, ou rendez les matchers d&apos;une route plus stricts.</translation>
-    </message>
-    <message>
-        <source>No notification came because of %1.</source>
-        <translation>Aucune notification n&apos;est arrivée ; cause : %1.</translation>
-    </message>
-    <message>
-        <source>No notification came because of a silence by %1: %2</source>
-        <translation>Aucune notification n&apos;est arrivée à cause d&apos;un silence de %1 : %2</translation>
-    </message>
-    <message>
-        <source>The silence ends at %1 on %2, unless somebody expires it earlier.</source>
-        <translation>Le silence finit à %1 le %2, sauf si quelqu&apos;un l&apos;expire plus tôt.</translation>
-    </message>
-    <message>
-        <source>No notification came because the alerts were resolved before the group was flushed.</source>
-        <translation>Aucune notification n&apos;est arrivée parce que les alertes étaient resolved avant le flush du groupe.</translation>
-    </message>
-    <message>
-        <source>The log of %1 ends %2 after the flush, before a notification was sent.</source>
-        <translation>Le journal de %1 finit %2 après le flush, avant l&apos;envoi d&apos;une notification.</translation>
-    </message>
-    <message>
-        <source>The logs do not say why nobody was notified.</source>
-        <translation>Les journaux ne disent pas pourquoi personne n&apos;a été notifié.</translation>
-    </message>
-    <message>
-        <source>An inhibition rule, a silence, or a receiver without integrations would look like this. Up to version 0.27, logs do not mention silences, so add the file `silences`, too.</source>
-        <translation>Une règle d&apos;inhibition, un silence ou un destinataire sans intégrations donnerait cela. Jusqu&apos;à la version 0.27, les journaux ne mentionnent pas les silences : ajoutez aussi le fichier `silences`.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n sample|%n samples</source>
-        <translation>
-            <numerusform>%n échantillon</numerusform>
-            <numerusform>%n échantillons</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n Alertmanager|%n Alertmanagers</source>
-        <translation>
-            <numerusform>%n Alertmanager</numerusform>
-            <numerusform>%n Alertmanagers</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n notification|%n notifications</source>
-        <translation>
-            <numerusform>%n notification</numerusform>
-            <numerusform>%n notifications</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more event|%n more events</source>
-        <translation>
-            <numerusform>%n événement de plus</numerusform>
-            <numerusform>%n événements de plus</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more group|%n more groups</source>
-        <translation>
-            <numerusform>%n groupe de plus</numerusform>
-            <numerusform>%n groupes de plus</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Opsgenie is switched off on 5 April 2027. From then on, notifications of the receiver %1 fail.</source>
-        <translation>Opsgenie sera arrêté le 5 avril 2027. À partir de cette date, les notifications du récepteur %1 échoueront.</translation>
-    </message>
-    <message>
-        <source>Microsoft has switched off the webhooks that msteams_configs uses. Notifications of the receiver %1 fail.</source>
-        <translation>Microsoft a arrêté les webhooks qu&apos;utilise msteams_configs. Les notifications du récepteur %1 échouent.</translation>
-    </message>
-    <message>
-        <source>In Jira Service Management, create a Prometheus integration. Then set its key as api_key, and api_url: https://api.atlassian.com/jsm/ops/integration/</source>
-        <translation>Dans Jira Service Management, créez une intégration Prometheus. Indiquez ensuite sa clé dans api_key, et api_url: https://api.atlassian.com/jsm/ops/integration/</translation>
-    </message>
-    <message>
-        <source>In Teams, create a workflow that posts webhook requests to a channel. Then use its address in msteamsv2_configs, which Alertmanager has since 0.28.</source>
-        <translation>Dans Teams, créez un workflow qui publie les requêtes de webhook dans un canal. Indiquez ensuite son adresse dans msteamsv2_configs, disponible depuis Alertmanager 0.28.</translation>
-    </message>
-    <message>
-        <source>This is not the address of a machine.</source>
-        <translation>Ce n&apos;est pas l&apos;adresse d&apos;une machine.</translation>
-    </message>
-    <message>
-        <source>Each machine finds only itself there.</source>
-        <translation>Chaque machine n&apos;y trouve qu&apos;elle-même.</translation>
-    </message>
-    <message>
-        <source>This is its web port. It gossips on port %1.</source>
-        <translation>C&apos;est son port web. Le gossip passe par le port %1.</translation>
-    </message>
-    <message>
-        <source>It gossips on port %1.</source>
-        <translation>Le gossip passe par le port %1.</translation>
-    </message>
-    <message>
-        <source>%1 advertises %2 to its peers, but they cannot reach it there. %3</source>
-        <translation>%1 annonce %2 à ses pairs, mais ils ne peuvent pas l&apos;y joindre. %3</translation>
-    </message>
-    <message>
-        <source>Advertise the IP address of the machine or pod, and the port of --cluster.listen-address. The default is 9094.</source>
-        <translation>Annoncez l&apos;adresse IP de la machine ou du pod, et le port de --cluster.listen-address. Par défaut, c&apos;est 9094.</translation>
-    </message>
-    <message>
-        <source>If %1 stops, no alert fires.</source>
-        <translation>Si %1 s&apos;arrête, aucune alerte ne se déclenche.</translation>
-    </message>
-    <message>
-        <source>If one of %1 stops, no alert fires.</source>
-        <translation>Si l&apos;un de %1 s&apos;arrête, aucune alerte ne se déclenche.</translation>
-    </message>
-    <message>
-        <source>Add an alert on up == 0 for the job that scrapes these servers.</source>
-        <translation>Ajoutez une alerte sur up == 0 pour le job qui collecte ces serveurs.</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses the flag %3. %4</source>
-        <translation>%1 ne démarre pas, car %2 refuse l&apos;option %3. %4</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses its configuration: %3</source>
-        <translation>%1 ne démarre pas, car %2 refuse sa configuration : %3</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 refuses the key %3. %4</source>
-        <translation>%1 ne démarre pas, car %2 refuse la clé %3. %4</translation>
-    </message>
-    <message>
-        <source>%1 does not start, because %2 no longer supports api_version: v1.</source>
-        <translation>%1 ne démarre pas, car %2 ne prend plus en charge api_version: v1.</translation>
-    </message>
-    <message>
-        <source>%1 refuses every alert of %2, because %3 has no API %4.</source>
-        <translation>%1 refuse toutes les alertes de %2, car %3 n&apos;a pas d&apos;API %4.</translation>
-    </message>
-    <message>
-        <source>Remove the flag, or run a release that knows it.</source>
-        <translation>Supprimez l&apos;option, ou utilisez une version qui la connaît.</translation>
-    </message>
-    <message>
-        <source>Correct the key, or remove it.</source>
-        <translation>Corrigez la clé, ou supprimez-la.</translation>
-    </message>
-    <message>
-        <source>Remove api_version from prometheus.yml. If Alertmanager is older than 0.16, update it.</source>
-        <translation>Supprimez api_version de prometheus.yml. Si Alertmanager est antérieur à 0.16, mettez-le à jour.</translation>
-    </message>
-    <message>
-        <source>It was added in %1.</source>
-        <translation>Ajout dans la version %1.</translation>
-    </message>
-    <message>
-        <source>Flags begin with two dashes.</source>
-        <translation>Les options commencent par deux tirets.</translation>
-    </message>
-    <message>
-        <source>This is a flag of %1.</source>
-        <translation>C&apos;est une option de %1.</translation>
-    </message>
-    <message>
-        <source>There is no such flag.</source>
-        <translation>Cette option n&apos;existe pas.</translation>
-    </message>
-    <message>
-        <source>It was removed in %1.</source>
-        <translation>Suppression dans la version %1.</translation>
-    </message>
-    <message>
-        <source>Use %1.</source>
-        <translation>Utilisez %1.</translation>
-    </message>
-    <message>
-        <source>%1 scrapes %2 at %3, but its metrics are at %4. The target is always down.</source>
-        <translation>%1 collecte %2 à %3, mais ses métriques sont à %4. La cible est toujours down.</translation>
-    </message>
-    <message>
-        <source>Give the job metrics_path: %1.</source>
-        <translation>Ajoutez metrics_path: %1 au job.</translation>
-    </message>
-    <message>
-        <source>Set metrics_path of the job to the path of the server, followed by /metrics.</source>
-        <translation>Réglez metrics_path du job sur le chemin du serveur, suivi de /metrics.</translation>
-    </message>
-    <message>
-        <source>Remove path_prefix from prometheus.yml, or start %1 with --web.route-prefix=%2.</source>
-        <translation>Supprimez path_prefix de prometheus.yml, ou démarrez %1 avec --web.route-prefix=%2.</translation>
-    </message>
-    <message>
-        <source>Debian&apos;s program does not know this, and would refuse the whole file.</source>
-        <translation>Le programme de Debian ne connaît pas cela et refuserait tout le fichier.</translation>
-    </message>
-    <message>
-        <source>Current releases no longer accept the old one.</source>
-        <translation>Les versions actuelles n&apos;acceptent plus l&apos;ancien.</translation>
-    </message>
-    <message>
-        <source>%1 by %2</source>
-        <comment>2 attempts, a server</comment>
-        <translation>%1 par %2</translation>
-    </message>
-    <message>
-        <source>To see what arrived, look at the log of %1. It should accept a notification first and do its work afterwards.</source>
-        <translation>Le journal de %1 montre ce qui est arrivé. Un destinataire devrait d&apos;abord accepter une notification, puis la traiter.</translation>
-    </message>
-    <message>
-        <source>%1 may have received %2, because Alertmanager tried again: %3.</source>
-        <translation>%1 a peut-être reçu %2, car Alertmanager a réessayé : %3.</translation>
-    </message>
-    <message>
-        <source>The logs do not say why the other attempts failed. They may have arrived all the same.</source>
-        <translation>Les journaux ne disent pas pourquoi les autres essais ont échoué. Ils sont peut-être arrivés quand même.</translation>
-    </message>
-    <message>
-        <source>%1 answered with an error: %2. It may have handled the notification all the same.</source>
-        <translation>%1 a répondu par une erreur : %2. La notification a peut-être été traitée quand même.</translation>
-    </message>
-    <message>
-        <source>%1 did not confirm the other attempts: %2. They may have arrived all the same.</source>
-        <translation>%1 n&apos;a pas confirmé les autres essais : %2. Ils sont peut-être arrivés quand même.</translation>
-    </message>
-    <message>
-        <source>%1 did not accept the notification, but answered with an error: %2.</source>
-        <translation>%1 n&apos;a pas accepté la notification, mais a répondu par une erreur : %2.</translation>
-    </message>
-    <message>
-        <source>No notification came because %1 could not be reached: %2.</source>
-        <translation>Aucune notification n&apos;est arrivée, car %1 était injoignable : %2.</translation>
-    </message>
-    <message>
-        <source>The attempts ended with: %1. This does not say whether they arrived.</source>
-        <translation>Les essais se sont terminés par : %1. Cela ne dit pas s&apos;ils sont arrivés.</translation>
-    </message>
-    <message>
-        <source>None of the known causes fits these logs. The receiver&apos;s log may say more.</source>
-        <translation>Aucune des causes connues ne correspond à ces journaux. Celui du destinataire en dit peut-être plus.</translation>
-    </message>
-    <message>
-        <source>an attempt to notify %1 failed: %2</source>
-        <translation>un essai de notifier %1 a échoué : %2</translation>
-    </message>
-    <message>
-        <source>its notification log has a notification to %1</source>
-        <translation>a une notification à %1 dans son journal de notifications</translation>
-    </message>
-    <message>
-        <source>reached a peer over TCP, but not over UDP</source>
-        <translation>a joint un pair en TCP, mais pas en UDP</translation>
-    </message>
-    <message>
-        <source>whether the log entry of %1 had reached %2</source>
-        <translation>si l&apos;entrée de %1 était arrivée chez %2</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing, because %3 never received that it was resolved.</source>
-        <translation>%1 dit que %2 est firing, car %3 n&apos;a jamais appris que l&apos;alerte était resolved.</translation>
-    </message>
-    <message>
-        <source>%1 had received it, and sent “resolved”. Alertmanagers tell each other what they have sent, but not which alerts they have received.</source>
-        <translation>%1 l&apos;avait appris et a envoyé « resolved ». Les Alertmanagers se disent ce qu&apos;ils ont envoyé, mais pas quelles alertes ils ont reçues.</translation>
-    </message>
-    <message>
-        <source>reports %1 firing again after “resolved”.</source>
-        <translation>signale de nouveau %1 après « resolved ».</translation>
-    </message>
-    <message>
-        <source>%1 came because gossip over UDP does not get through between %2 and %3.</source>
-        <translation>%1 est arrivée car le gossip en UDP ne passe pas entre %2 et %3.</translation>
-    </message>
-    <message>
-        <source>They see each other over TCP, but notification logs travel over UDP. %1 checked %2 after %3 had notified, and the log entry of %3 had not arrived.</source>
-        <translation>Ils se voient en TCP, mais les journaux de notifications passent par UDP. %1 a vérifié %2 après la notification de %3, et l&apos;entrée de %3 n&apos;était pas arrivée.</translation>
-    </message>
-    <message>
-        <source>Open the cluster port (9094 by default) between all Alertmanagers for UDP, not only for TCP.</source>
-        <translation>Ouvrez le port du cluster (9094 par défaut) entre tous les Alertmanagers pour UDP, pas seulement pour TCP.</translation>
-    </message>
-    <message>
-        <source>%1 came because the log entry of %2 had not reached %3 when %3 checked, %4 later.</source>
-        <translation>%1 est arrivée car l&apos;entrée de %2 n&apos;était pas encore chez %3 quand %3 a vérifié, %4 plus tard.</translation>
-    </message>
-    <message>
-        <source>At that time they had lost contact: the network between them was down, or one of them was suspended.</source>
-        <translation>À ce moment-là, ils avaient perdu le contact : le réseau entre eux était coupé, ou l&apos;un d&apos;eux était suspendu.</translation>
-    </message>
-    <message>
-        <source>Check the network between the Alertmanagers: the cluster port (9094 by default) must be open for UDP and TCP.</source>
-        <translation>Vérifiez le réseau entre les Alertmanagers : le port du cluster (9094 par défaut) doit être ouvert pour UDP et TCP.</translation>
-    </message>
-    <message>
-        <source>The alerts are older than these logs, so the notification may have been sent before.</source>
-        <translation>Les alertes sont plus anciennes que ces journaux : la notification a donc pu être envoyée avant.</translation>
-    </message>
-    <message>
-        <source>what %1 sent: its log needs --log.level=debug</source>
-        <translation>ce que %1 a envoyé : son journal a besoin de --log.level=debug</translation>
-    </message>
-    <message>
-        <source>this file is packed in a way that cannot be read here. Unpack it first: %1</source>
-        <translation>ce fichier est compressé dans un format qui ne peut pas être lu ici. Décompressez-le d&apos;abord : %1</translation>
-    </message>
-    <message>
-        <source>unpacked, this file is over 1,000 times as large. No log is like that</source>
-        <translation>décompressé, ce fichier est plus de 1000 fois plus grand. Aucun journal n&apos;est ainsi</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more notification|%n more notifications</source>
-        <translation>
-            <numerusform>%n notification de plus</numerusform>
-            <numerusform>%n notifications de plus</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n attempt|%n attempts</source>
-        <translation>
-            <numerusform>%n essai</numerusform>
-            <numerusform>%n essais</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Add --cluster.reconnect-timeout=5m.</source>
-        <translation>Ajoutez --cluster.reconnect-timeout=5m.</translation>
-    </message>
-    <message>
-        <source>%1 keeps %2 in a volume without a name. After `docker compose down`, it starts without them.</source>
-        <translation>%1 conserve %2 dans un volume sans nom. Après `docker compose down`, il démarre sans ces données.</translation>
-    </message>
-    <message>
-        <source>%1 may have received %2: %3.</source>
-        <translation>%1 a peut-être reçu %2 : %3.</translation>
-    </message>
-    <message>
-        <source>An Alertmanager only notes a notification in its log once the receiver has confirmed it. Without this entry, the notification is sent again.</source>
-        <translation>Un Alertmanager n’inscrit une notification dans son journal que lorsque le destinataire l’a confirmée. Sans cette entrée, elle est envoyée à nouveau.</translation>
-    </message>
-    <message>
-        <source>may have notified %1</source>
-        <translation>a peut-être notifié %1</translation>
-    </message>
-    <message>
-        <source>%1 did not confirm any notification, but these attempts may have arrived: %2.</source>
-        <translation>%1 n’a confirmé aucune notification, mais ces essais sont peut-être arrivés : %2.</translation>
-    </message>
-    <message>
-        <source>%1 flushed the group, and crashed or was killed before the answer came</source>
-        <translation>%1 a traité le groupe, puis a planté ou a été tué avant la réponse</translation>
-    </message>
-    <message>
-        <source>the log of %1 ends %2 after it flushed the group</source>
-        <translation>le journal de %1 s’arrête %2 après le traitement du groupe</translation>
-    </message>
-    <message>
-        <source>%1 was stopped before the answer came</source>
-        <translation>%1 a été arrêté avant la réponse</translation>
-    </message>
-    <message>
-        <source>%1 reloaded its configuration before the answer came</source>
-        <translation>%1 a rechargé sa configuration avant la réponse</translation>
-    </message>
-    <message>
-        <source>%1 was stopped or reloaded before the answer came</source>
-        <translation>%1 a été arrêté ou rechargé avant la réponse</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 had crashed or was killed, and started again.</source>
-        <translation>%1 est arrivée parce que %2 avait planté ou avait été tué, puis avait redémarré.</translation>
-    </message>
-    <message>
-        <source>An Alertmanager saves its notification log only every 15 minutes and when it is stopped. So it had lost the latest entries.</source>
-        <translation>Un Alertmanager n’enregistre son journal de notifications que toutes les 15 minutes et lorsqu’on l’arrête. Il avait donc perdu les dernières entrées.</translation>
-    </message>
-    <message>
-        <source>Find out what ended %1, such as the memory limit of its container. In a cluster, the other Alertmanagers keep the notification log.</source>
-        <translation>Cherchez ce qui a mis fin à %1, par exemple la limite de mémoire de son conteneur. Dans un cluster, les autres Alertmanagers conservent le journal de notifications.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 had lost contact with %3 %4 earlier.</source>
-        <translation>%1 est arrivée parce que %2 avait perdu le contact avec %3, %4 plus tôt.</translation>
-    </message>
-    <message>
-        <source>Two notifications came because %1 was suspended or overloaded when it had to notify, and finished later.</source>
-        <translation>Deux notifications sont arrivées parce que %1 était suspendu ou surchargé au moment de notifier, et a terminé plus tard.</translation>
-    </message>
-    <message>
-        <source>Meanwhile, %1 found no log entry and notified the receiver, too.</source>
-        <translation>Entre-temps, %1 n’a trouvé aucune entrée dans son journal et a lui aussi notifié le destinataire.</translation>
-    </message>
-    <message>
-        <source>Two notifications came because %1 and %2 have different configurations: %1 puts the alert into the group %3, %2 into the group %4.</source>
-        <translation>Deux notifications sont arrivées parce que %1 et %2 ont des configurations différentes : %1 place l’alerte dans le groupe %3, %2 dans le groupe %4.</translation>
-    </message>
-    <message>
-        <source>Alertmanagers recognise what the others have sent by the route and the labels of the group.</source>
-        <translation>Les Alertmanagers reconnaissent ce que les autres ont envoyé à la route et aux labels du groupe.</translation>
-    </message>
-    <message>
-        <source>Give all Alertmanagers the same configuration file, and reload each of them.</source>
-        <translation>Donnez à tous les Alertmanagers le même fichier de configuration, puis rechargez chacun d’eux.</translation>
-    </message>
-    <message>
-        <source>this file is damaged: %1. To read what is left of it: %2 FILE &gt; part.log</source>
-        <translation>ce fichier est endommagé : %1. Pour lire ce qu’il en reste : %2 FICHIER &gt; partie.log</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n message|%n messages</source>
-        <translation>
-            <numerusform>%n message</numerusform>
-            <numerusform>%n messages</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 failed to notify %2, but the log does not say for which group.</source>
-        <translation>%1 n’a pas pu notifier %2, mais le journal ne dit pas pour quel groupe.</translation>
-    </message>
-    <message>
-        <source>It may have been this group or %1. The error was: %2</source>
-        <translation>C’était peut-être ce groupe ou %1. L’erreur était : %2</translation>
-    </message>
-    <message>
-        <source>Update Alertmanager: from version 0.33 on, the log names the group of each failure.</source>
-        <translation>Mettez Alertmanager à jour : à partir de la version 0.33, le journal nomme le groupe de chaque échec.</translation>
-    </message>
-    <message>
-        <source>its sender is concluded</source>
-        <translation>son expéditeur est déduit</translation>
-    </message>
-    <message>
-        <source>its group is concluded</source>
-        <translation>son groupe est déduit</translation>
-    </message>
-    <message>
-        <source>concluded</source>
-        <comment>an event that nobody saw</comment>
-        <translation>déduit</translation>
-    </message>
-    <message>
-        <source>an address starts with http:// or https://</source>
-        <translation>une adresse commence par http:// ou https://</translation>
-    </message>
-    <message>
-        <source>this is not an address. Write it as http://HOST:PORT, or http://HOST/PATH behind a proxy</source>
-        <translation>ce n&apos;est pas une adresse. Écrivez http://HÔTE:PORT, ou http://HÔTE/CHEMIN derrière un proxy</translation>
-    </message>
-    <message>
-        <source>leave out the question mark and what follows. A token belongs into the file of --http.config.file</source>
-        <translation>retirez le point d&apos;interrogation et ce qui suit. Un jeton se met dans le fichier de --http.config.file</translation>
-    </message>
-    <message>
-        <source>it redirects to %1</source>
-        <translation>il redirige vers %1</translation>
-    </message>
-    <message>
-        <source>it redirects to another address</source>
-        <translation>il redirige vers une autre adresse</translation>
-    </message>
-    <message>
-        <source>nobody has allowed this address</source>
-        <translation>personne n&apos;a autorisé cette adresse</translation>
-    </message>
-    <message>
-        <source>no answer within %1</source>
-        <translation>pas de réponse en %1</translation>
-    </message>
-    <message>
-        <source>it wants a password or a token, or does not accept yours (status %1). Name a file that has it: --http.config.file</source>
-        <translation>il demande un mot de passe ou un jeton, ou refuse le vôtre (statut %1). Indiquez un fichier qui le contient : --http.config.file</translation>
-    </message>
-    <message>
-        <source>a proxy answers that it cannot reach the server (status %1)</source>
-        <translation>un proxy répond qu&apos;il ne peut pas joindre le serveur (statut %1)</translation>
-    </message>
-    <message>
-        <source>it answers over TLS alone. Write https:// in place of http://</source>
-        <translation>il ne répond qu&apos;en TLS. Écrivez https:// au lieu de http://</translation>
-    </message>
-    <message>
-        <source>a web page answers, and neither a Prometheus nor an Alertmanager. It may be a proxy that wants you to log in</source>
-        <translation>une page web répond, mais ni un Prometheus ni un Alertmanager. C&apos;est peut-être un proxy qui vous demande de vous connecter</translation>
-    </message>
-    <message>
-        <source>neither a Prometheus nor an Alertmanager answers below this address (status %1). If it has a path, name it, too: http://HOST/PATH</source>
-        <translation>ni un Prometheus ni un Alertmanager ne répond à cette adresse (statut %1). Si le serveur a un chemin, indiquez-le aussi : http://HÔTE/CHEMIN</translation>
-    </message>
-    <message>
-        <source>Name its certificate in a file for --http.config.file, as tls_config: {ca_file: …}</source>
-        <translation>Indiquez son certificat dans un fichier pour --http.config.file, sous la forme tls_config: {ca_file: …}</translation>
-    </message>
-    <message>
-        <source>runs alone, without a cluster</source>
-        <translation>tourne seul, sans cluster</translation>
-    </message>
-    <message>
-        <source>alerts are not accepted</source>
-        <translation>les alertes ne sont pas acceptées</translation>
-    </message>
-    <message>
-        <source>notifications fail</source>
-        <translation>les notifications échouent</translation>
-    </message>
-    <message>
-        <source>not watched, gets alerts</source>
-        <translation>non observé, reçoit des alertes</translation>
-    </message>
-    <message>
-        <source>not watched, a peer in the cluster</source>
-        <translation>non observé, pair du cluster</translation>
-    </message>
-    <message>
-        <source>gets notifications</source>
-        <translation>reçoit des notifications</translation>
-    </message>
-    <message>
-        <source>%1 could not be asked: %2. If it is down, you have one server less.</source>
-        <translation>%1 n&apos;a pas pu être interrogé : %2. S&apos;il est en panne, vous avez un serveur de moins.</translation>
-    </message>
-    <message>
-        <source>The last reload of %1 failed, so it still runs with its old configuration.</source>
-        <translation>Le dernier rechargement de %1 a échoué, donc il tourne encore avec son ancienne configuration.</translation>
-    </message>
-    <message>
-        <source>%1 cannot evaluate the rule %2: %3</source>
-        <translation>%1 ne peut pas évaluer la règle %2 : %3</translation>
-    </message>
-    <message>
-        <source>Start the server, or correct its address. If it wants a password or a token, name a file with --http.config.file.</source>
-        <translation>Démarrez le serveur, ou corrigez son adresse. S&apos;il demande un mot de passe ou un jeton, indiquez un fichier avec --http.config.file.</translation>
-    </message>
-    <message>
-        <source>Read the error in the log of the server, or check the file with promtool check config or amtool check-config. Then reload it.</source>
-        <translation>Lisez l&apos;erreur dans le journal du serveur, ou vérifiez le fichier avec promtool check config ou amtool check-config. Rechargez-le ensuite.</translation>
-    </message>
-    <message>
-        <source>Correct the expression. The page Rules of Prometheus shows the error of each rule.</source>
-        <translation>Corrigez l&apos;expression. La page Rules de Prometheus montre l&apos;erreur de chaque règle.</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 sur %2</translation>
-    </message>
-    <message>
-        <source>%1 could not deliver %2 notifications by %3 since it started.</source>
-        <translation>Depuis son démarrage, %1 n&apos;a pas pu remettre des notifications par %3 : %2.</translation>
-    </message>
-    <message>
-        <source>%1 could not send its alerts to %2: %3 attempts failed since it started.</source>
-        <translation>%1 n&apos;a pas pu envoyer ses alertes à %2. Tentatives échouées depuis son démarrage : %3.</translation>
-    </message>
-    <message>
-        <source>%1 dropped alerts %2 times since it started, because no Alertmanager took them.</source>
-        <translation>%1 a abandonné des alertes %2 fois depuis son démarrage, car aucun Alertmanager ne les a acceptées.</translation>
-    </message>
-    <message>
-        <source>%1 sends its alerts to %2 of %3 Alertmanagers.</source>
-        <translation>%1 envoie ses alertes à %2 des %3 Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>The heartbeat alert %1 fires on %2, but it does not arrive at %3.</source>
-        <translation>L&apos;alerte de battement de cœur %1 est déclenchée sur %2, mais elle n&apos;arrive pas à %3.</translation>
-    </message>
-    <message>
-        <source>Look for &quot;Notify for alerts failed&quot; in the log of the Alertmanager. Usual causes are a wrong address, an expired token, and a firewall.</source>
-        <translation>Cherchez « Notify for alerts failed » dans le journal de l&apos;Alertmanager. Les causes habituelles sont une mauvaise adresse, un jeton expiré et un pare-feu.</translation>
-    </message>
-    <message>
-        <source>Check the name, the port and the path of the Alertmanager, and whether Prometheus can reach it. If it was only down for a while, accept this finding until the next restart.</source>
-        <translation>Vérifiez le nom, le port et le chemin de l&apos;Alertmanager, et si Prometheus peut le joindre. S&apos;il n&apos;a été en panne qu&apos;un moment, acceptez cette remarque jusqu&apos;au prochain redémarrage.</translation>
-    </message>
-    <message>
-        <source>Check that Prometheus reaches its Alertmanagers. Its log has a line for each failed attempt.</source>
-        <translation>Vérifiez que Prometheus joint ses Alertmanagers. Son journal a une ligne pour chaque tentative échouée.</translation>
-    </message>
-    <message>
-        <source>Check that Prometheus reaches this Alertmanager, and that alert_relabel_configs do not drop the alert.</source>
-        <translation>Vérifiez que Prometheus joint cet Alertmanager, et que les alert_relabel_configs ne suppriment pas l&apos;alerte.</translation>
-    </message>
-    <message>
-        <source>%1 does not see %2 in its cluster, so each of them sends every notification.</source>
-        <translation>%1 ne voit pas %2 dans son cluster, donc chacun des deux envoie toutes les notifications.</translation>
-    </message>
-    <message>
-        <source>The silence %1 is active on %2 but not on %3, so its alerts may still notify.</source>
-        <translation>Le silence %1 est actif sur %2 mais pas sur %3, donc ses alertes peuvent encore causer des notifications.</translation>
-    </message>
-    <message>
-        <source>The notification log of %1 has %2 bytes, but that of %3 has %4. They do not know what the other one sent.</source>
-        <translation>Le journal des notifications de %1 fait %2 octets, mais celui de %3 en fait %4. Aucun ne sait ce que l&apos;autre a envoyé.</translation>
-    </message>
-    <message>
-        <source>%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it.</source>
-        <translation>%1 a l&apos;alerte %2, mais %3 ne l&apos;a pas. Si %1 tombe, personne n&apos;en est prévenu.</translation>
-    </message>
-    <message>
-        <source>Check that the Alertmanagers see each other, and that their gossip port is open for both TCP and UDP. Until then, create the silence on each of them.</source>
-        <translation>Vérifiez que les Alertmanagers se voient, et que leur port de gossip est ouvert en TCP et en UDP. En attendant, créez le silence sur chacun d&apos;eux.</translation>
-    </message>
-    <message>
-        <source>Check that the gossip port is open for both TCP and UDP, and that all Alertmanagers have the same --data.retention.</source>
-        <translation>Vérifiez que le port de gossip est ouvert en TCP et en UDP, et que tous les Alertmanagers ont la même --data.retention.</translation>
-    </message>
-    <message>
-        <source>Send every alert to every Alertmanager: all Prometheus servers, and all scripts that post alerts.</source>
-        <translation>Envoyez chaque alerte à chaque Alertmanager : depuis tous les serveurs Prometheus, et depuis tous les scripts qui envoient des alertes.</translation>
-    </message>
-    <message>
-        <source>%1 runs release %2, but %3 runs %4. They may decide differently.</source>
-        <translation>%1 tourne en version %2, mais %3 en version %4. Ils peuvent décider différemment.</translation>
-    </message>
-    <message>
-        <source>The clock of %1 is at least %2 ahead of the clock of %3.</source>
-        <translation>L&apos;horloge de %1 avance d&apos;au moins %2 sur celle de %3.</translation>
-    </message>
-    <message>
-        <source>Finish the upgrade: run the same release on all of them.</source>
-        <translation>Terminez la mise à niveau : utilisez la même version partout.</translation>
-    </message>
-    <message>
-        <source>Synchronise the clocks of all machines, for example with chrony or systemd-timesyncd.</source>
-        <translation>Synchronisez les horloges de toutes les machines, par exemple avec chrony ou systemd-timesyncd.</translation>
-    </message>
-    <message>
-        <source>%1 does not show its templates. Here they only say which alert fires.</source>
-        <translation>%1 ne montre pas ses modèles. Ici, ils disent seulement quelle alerte est déclenchée.</translation>
-    </message>
-    <message>
-        <source>“%1” leads to %2 here. The servers do not tell which Alertmanager it is.</source>
-        <translation>« %1 » mène ici à %2. Les serveurs n&apos;indiquent pas de quel Alertmanager il s&apos;agit.</translation>
-    </message>
-    <message>
-        <source>%1 is missing here, because it could not be asked: %2.</source>
-        <translation>%1 manque ici, car il n&apos;a pas pu être interrogé : %2.</translation>
-    </message>
-    <message>
-        <source>does not answer: %1</source>
-        <translation>ne répond pas : %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>scraped %n time|scraped %n times</source>
-        <translation>
-            <numerusform>%n collecte</numerusform>
-            <numerusform>%n collectes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Not every attempt to notify %1 succeeded: %2 (%3).</source>
-        <translation>Certains essais de notifier %1 ont échoué : %2 (%3).</translation>
-    </message>
-    <message>
-        <source>%1 came from %2, %3 after one from %4. HA Lab does not know why.</source>
-        <translation>%1 est venue de %2, %3 après une notification de %4. HA Lab ne sait pas pourquoi.</translation>
-    </message>
-    <message>
-        <source>None of the causes that it knows fits the events below.</source>
-        <translation>Aucune des causes connues ne correspond aux événements ci-dessous.</translation>
-    </message>
-    <message>
-        <source>No setting rules this out. A receiver should expect duplicates: they have the same groupKey.</source>
-        <translation>Aucun réglage ne l&apos;exclut. Un destinataire doit s&apos;attendre à des doublons : ils ont le même groupKey.</translation>
-    </message>
-    <message>
-        <source>was killed</source>
-        <comment>a program</comment>
-        <translation>a été tué</translation>
-    </message>
-    <message>
-        <source>lost the data on its disk</source>
-        <translation>a perdu les données de son disque</translation>
-    </message>
-    <message>
-        <source>loaded its configuration</source>
-        <translation>a chargé sa configuration</translation>
-    </message>
-    <message>
-        <source>got %1 from %2, firing</source>
-        <translation>a reçu %1 de %2, firing</translation>
-    </message>
-    <message>
-        <source>got %1 from %2, resolved</source>
-        <translation>a reçu %1 de %2, resolved</translation>
-    </message>
-    <message>
-        <source>%1 received the notification, but no confirmation came back</source>
-        <translation>%1 a reçu la notification, mais aucune confirmation n&apos;est revenue</translation>
-    </message>
-    <message>
-        <source>%1 came because the one before it had failed for %2, although it arrived: %3</source>
-        <translation>%1 est arrivée parce que la précédente avait échoué pour %2, bien qu&apos;elle soit arrivée : %3</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 was killed before it got the answer to the one before.</source>
-        <translation>%1 est arrivée parce que %2 a été tué avant de recevoir la réponse à la précédente.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 was stopped or reloaded before it got the answer to the one before.</source>
-        <translation>%1 est arrivée parce que %2 a été arrêté ou rechargé avant de recevoir la réponse à la précédente.</translation>
-    </message>
-    <message>
-        <source>It no longer knew what had been sent, and no peer told it in time.</source>
-        <translation>Il ne savait plus ce qui avait été envoyé, et aucun pair ne le lui a dit à temps.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 was no longer running, and its log entry had not reached %3.</source>
-        <translation>%1 est arrivée parce que %2 ne tournait plus, et que son entrée de journal n&apos;avait pas atteint %3.</translation>
-    </message>
-    <message>
-        <source>Only a running Alertmanager can pass on what it has sent.</source>
-        <translation>Seul un Alertmanager en marche peut transmettre ce qu&apos;il a envoyé.</translation>
-    </message>
-    <message>
-        <source>%1 came because the link from %2 to %3 was cut.</source>
-        <translation>%1 est arrivée parce que le lien de %2 vers %3 était coupé.</translation>
-    </message>
-    <message>
-        <source>The later notification has nothing new</source>
-        <translation>La notification suivante n&apos;apporte rien de nouveau</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 was cut.</source>
-        <translation>Le lien de %1 vers %2 était coupé.</translation>
-    </message>
-    <message>
-        <source>The link from %1 to %2 was degraded.</source>
-        <translation>Le lien de %1 vers %2 était dégradé.</translation>
-    </message>
-    <message>
-        <source>%1 was suspended in that time.</source>
-        <translation>%1 était suspendu pendant ce temps.</translation>
-    </message>
-    <message>
-        <source>%1 was stopped or killed in that time.</source>
-        <translation>%1 a été arrêté ou tué pendant ce temps.</translation>
-    </message>
-    <message>
-        <source>Gossip usually takes less than a second. HA Lab does not know what held it up.</source>
-        <translation>Le gossip prend d&apos;habitude moins d&apos;une seconde. HA Lab ne sait pas ce qui l&apos;a retardé.</translation>
-    </message>
-    <message>
-        <source>Two notifications came because the receiver %1 has two integrations that both send to %2: %3 and %4.</source>
-        <translation>Deux notifications sont arrivées parce que le destinataire %1 a deux intégrations qui envoient toutes deux à %2 : %3 et %4.</translation>
-    </message>
-    <message>
-        <source>Each integration of a receiver sends its own notification.</source>
-        <translation>Chaque intégration d&apos;un destinataire envoie sa propre notification.</translation>
-    </message>
-    <message>
-        <source>If both reach the same people, remove one of them from the receiver %1.</source>
-        <translation>Si les deux atteignent les mêmes personnes, retirez-en une du destinataire %1.</translation>
-    </message>
-    <message>
-        <source>%1 came because %2 loaded a configuration that puts the alert into another group: %3 instead of %4.</source>
-        <translation>%1 est arrivée parce que %2 a chargé une configuration qui met l&apos;alerte dans un autre groupe : %3 au lieu de %4.</translation>
-    </message>
-    <message>
-        <source>The notification log knows a group by its route and its labels. It had no entry for this notification under the new ones.</source>
-        <translation>Le journal des notifications reconnaît un groupe à sa route et à ses labels. Sous les nouveaux, il n&apos;avait pas d&apos;entrée pour cette notification.</translation>
-    </message>
-    <message>
-        <source>Change group_by and the matchers of routes when few alerts are firing.</source>
-        <translation>Modifiez group_by et les matchers des routes quand peu d&apos;alertes sont firing.</translation>
-    </message>
-    <message>
-        <source>%1 waited %2 for its turn, but %3 flushed the group again after %4.</source>
-        <translation>%1 a attendu son tour %2, mais %3 a refait le flush du groupe après %4.</translation>
-    </message>
-    <message>
-        <source>The two flushed almost at the same moment, and the alert changed just then.</source>
-        <translation>Les deux ont fait leur flush presque au même moment, et l&apos;alerte a changé juste à cet instant.</translation>
-    </message>
-    <message>
-        <source>The two do not flush at the same time: %1 flushed %2 after %3, which waited %4 for its turn.</source>
-        <translation>Les deux ne font pas leur flush en même temps : %1 l&apos;a fait %2 après %3, qui a attendu son tour %4.</translation>
-    </message>
-    <message>
-        <source>Before that, %1 had loaded its configuration, which restarts the timers of its groups.</source>
-        <translation>Avant cela, %1 avait chargé sa configuration, ce qui relance les minuteurs de ses groupes.</translation>
-    </message>
-    <message>
-        <source>Reload all Alertmanagers at the same moment, so that their timers stay together.</source>
-        <translation>Rechargez tous les Alertmanagers au même moment, pour que leurs minuteurs restent ensemble.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing, because %3 had not yet received that it was resolved.</source>
-        <translation>%1 dit que %2 est firing, car %3 n&apos;avait pas encore appris que l&apos;alerte était resolved.</translation>
-    </message>
-    <message>
-        <source>Every Prometheus must reach all Alertmanagers. List each of them under alerting.alertmanagers, without a load balancer in between, and check the network.</source>
-        <translation>Chaque Prometheus doit joindre tous les Alertmanagers. Listez chacun sous alerting.alertmanagers, sans répartiteur de charge entre eux, et vérifiez le réseau.</translation>
-    </message>
-    <message>
-        <source>Before its notification arrived, %1 sent “%2”.</source>
-        <translation>Avant l&apos;arrivée de sa notification, %1 a envoyé « %2 ».</translation>
-    </message>
-    <message>
-        <source>While it waited for its turn, %1 sent “%2”.</source>
-        <translation>Pendant son attente, %1 a envoyé « %2 ».</translation>
-    </message>
-    <message>
-        <source>While it was still trying to notify, %1 sent “%2”.</source>
-        <translation>Pendant qu&apos;il essayait encore de notifier, %1 a envoyé « %2 ».</translation>
-    </message>
-    <message>
-        <source>%1 is out of date. %2 had flushed the group %3 earlier, before the alerts fired again.</source>
-        <translation>%1 est dépassée. %2 avait fait le flush du groupe %3 plus tôt, avant que les alertes ne redeviennent firing.</translation>
-    </message>
-    <message>
-        <source>%1 is out of date. %2 had flushed the group %3 earlier, when the alerts were still firing.</source>
-        <translation>%1 est dépassée. %2 avait fait le flush du groupe %3 plus tôt, quand les alertes étaient encore firing.</translation>
-    </message>
-    <message>
-        <source>A notification says what was true at its flush, however late it arrives.</source>
-        <translation>Une notification dit ce qui était vrai à son flush, même si elle arrive tard.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing again, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
-        <translation>%1 dit que %2 est de nouveau firing, car deux serveurs Prometheus se contredisent : %3 a signalé l&apos;alerte comme resolved, %4 comme firing.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is resolved, because two Prometheus servers disagree: %3 reported it as resolved, %4 as firing.</source>
-        <translation>%1 dit que %2 est resolved, car deux serveurs Prometheus se contredisent : %3 a signalé l&apos;alerte comme resolved, %4 comme firing.</translation>
-    </message>
-    <message>
-        <source>Both send the alert with the same labels, and an Alertmanager believes the latest report. When %1 flushed the group, that was the report of %2.</source>
-        <translation>Les deux envoient l&apos;alerte avec les mêmes labels, et un Alertmanager croit le dernier signalement. Au flush de %1, c&apos;était celui de %2.</translation>
-    </message>
-    <message>
-        <source>Find out why the two servers see different things. Compare their targets, and run the expression of the alert on both.</source>
-        <translation>Cherchez pourquoi les deux serveurs voient des choses différentes. Comparez leurs cibles, et exécutez l&apos;expression de l&apos;alerte sur les deux.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is firing again. The “resolved” before it only meant that the alert had run out on %3.</source>
-        <translation>%1 dit que %2 est de nouveau firing. Le « resolved » précédent signifiait seulement que l&apos;alerte avait expiré sur %3.</translation>
-    </message>
-    <message>
-        <source>%1 says that %2 is resolved, but the alert only ran out: the last report that %3 had got said “firing”.</source>
-        <translation>%1 dit que %2 est resolved, mais l&apos;alerte a seulement expiré : le dernier signalement reçu par %3 disait « firing ».</translation>
-    </message>
-    <message>
-        <source>An alert counts as resolved when it is not sent again in time. %1 last received it %2 before its flush, from %3.</source>
-        <translation>Une alerte compte comme resolved si elle n&apos;est pas renvoyée à temps. %1 l&apos;a reçue pour la dernière fois %2 avant son flush, de %3.</translation>
-    </message>
-    <message>
-        <source>Find out why %1 stopped sending the alert to %2. Check whether it was down, had restarted, or could not reach %2.</source>
-        <translation>Cherchez pourquoi %1 a cessé d&apos;envoyer l&apos;alerte à %2. Vérifiez s&apos;il était arrêté, avait redémarré ou ne pouvait pas joindre %2.</translation>
-    </message>
-    <message>
-        <source>an attempt of %1 to notify %2 failed</source>
-        <translation>l&apos;essai de %1 de notifier %2 a échoué</translation>
-    </message>
-    <message>
-        <source>%1 answered %2 only %3 after that flush</source>
-        <translation>%1 n&apos;a répondu à %2 que %3 après ce flush</translation>
-    </message>
-    <message>
-        <source>the log entry of %1 was still on its way</source>
-        <translation>l&apos;entrée de journal de %1 était encore en route</translation>
-    </message>
-    <message>
-        <source>Set %1 to more time than the receiver needs to answer.</source>
-        <translation>Donnez à %1 plus de temps qu&apos;il n&apos;en faut au destinataire pour répondre.</translation>
-    </message>
-    <message>
-        <source>Keep the default of %1, 15s, or use a longer time if your receivers are slow. %2 would then have checked its log %3 after the entry was written.</source>
-        <translation>Gardez la valeur par défaut de %1, 15s, ou une durée plus longue si vos destinataires sont lents. %2 aurait alors consulté son journal %3 après l&apos;écriture de l&apos;entrée.</translation>
-    </message>
-    <message>
-        <source>Raise %1, so that %2 waits clearly longer than %3. The entry was written that long after its flush.</source>
-        <translation>Augmentez %1, pour que %2 attende nettement plus de %3. C&apos;est le temps entre son flush et l&apos;écriture de l&apos;entrée.</translation>
-    </message>
-    <message>
-        <source>A receiver can be down for longer than any --cluster.peer-timeout.</source>
-        <translation>Un destinataire peut être en panne plus longtemps que n&apos;importe quel --cluster.peer-timeout.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n group|%n groups</source>
-        <translation>
-            <numerusform>%n groupe</numerusform>
-            <numerusform>%n groupes</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 did not start after you changed its file. Its page “Configuration” shows the error.</source>
-        <translation>%1 n&apos;a pas démarré après la modification de son fichier. Sa page « Configuration » montre l&apos;erreur.</translation>
-    </message>
-    <message>
-        <source>%1 could not load the file that you changed. Its page “Configuration” shows the error.</source>
-        <translation>%1 n&apos;a pas pu charger le fichier que vous avez modifié. Sa page « Configuration » montre l&apos;erreur.</translation>
-    </message>
-    <message>
-        <source>%1 still runs with its old flags. A reload reads only files, so restart it.</source>
-        <translation>%1 fonctionne encore avec ses anciennes options. Un rechargement ne lit que les fichiers : redémarrez-le.</translation>
-    </message>
-    <message>
-        <source>The silence %1 keeps %2 from notifying. No step asks for that, so expire it on the page “Silences”.</source>
-        <translation>Le silence %1 empêche %2 de notifier. Aucune étape ne le demande : terminez-le sur la page « Silences ».</translation>
-    </message>
-    <message>
-        <source>sent %1, last “resolved”</source>
-        <translation>envoi : %1, dernier « resolved »</translation>
-    </message>
-    <message>
-        <source>received %1, last “resolved”</source>
-        <translation>reçu : %1, dernier « resolved »</translation>
-    </message>
-    <message>
-        <source>The lab is still paused. Press “Continue”.</source>
-        <translation>Le lab est toujours en pause. Cliquez sur « Continuer ».</translation>
-    </message>
-    <message>
-        <source>Ends the node at once, like a crash. It loses what it has not saved.</source>
-        <translation>Termine le nœud aussitôt, comme un plantage. Il perd ce qu&apos;il n&apos;a pas enregistré.</translation>
-    </message>
-    <message>
-        <source>until the lost alert is sent again</source>
-        <translation>jusqu&apos;au renvoi de l&apos;alerte perdue</translation>
-    </message>
-    <message>
-        <source>until the alert arrives</source>
-        <translation>jusqu&apos;à l&apos;arrivée de l&apos;alerte</translation>
-    </message>
-    <message>
-        <source>failed attempts</source>
-        <translation>essais échoués</translation>
-    </message>
-    <message>
-        <source>from the flush to the receiver</source>
-        <translation>du flush au destinataire</translation>
-    </message>
-    <message>
-        <source>while muted</source>
-        <translation>en sourdine</translation>
-    </message>
-    <message>
-        <source>earlier flushes</source>
-        <translation>flushs précédents</translation>
-    </message>
-    <message>
-        <source>until the group is created</source>
-        <translation>jusqu&apos;à la création du groupe</translation>
-    </message>
-    <message>
-        <source>group waited</source>
-        <comment>and how long</comment>
-        <translation>le groupe a attendu</translation>
-    </message>
-    <message>
-        <source>%1: it loses the alerts that were waiting</source>
-        <comment>killed by you</comment>
-        <translation>%1 : il perd les alertes qui attendaient</translation>
-    </message>
-    <message>
-        <source>failed scrape</source>
-        <translation>collecte échouée</translation>
-    </message>
-    <message>
-        <source>scrape</source>
-        <comment>a noun</comment>
-        <translation>collecte</translation>
-    </message>
-    <message>
-        <source>sends the alert again: %1 gets it</source>
-        <translation>renvoie l&apos;alerte : %1 la reçoit</translation>
-    </message>
-    <message>
-        <source>sent again</source>
-        <comment>an alert</comment>
-        <translation>renvoyée</translation>
-    </message>
-    <message>
-        <source>new alert: %1</source>
-        <translation>nouvelle alerte : %1</translation>
-    </message>
-    <message>
-        <source>new alert</source>
-        <translation>nouvelle alerte</translation>
-    </message>
-    <message>
-        <source>%1 from %2</source>
-        <comment>duplicate, alertmanager-2</comment>
-        <translation>%1 de %2</translation>
-    </message>
-    <message>
-        <source>waits</source>
-        <comment>and how long</comment>
-        <translation>attend</translation>
-    </message>
-    <message>
-        <source>group waits</source>
-        <comment>and how long</comment>
-        <translation>le groupe attend</translation>
-    </message>
-    <message>
-        <source>flush</source>
-        <comment>a noun</comment>
-        <translation>flush</translation>
-    </message>
-    <message>
-        <source>tries again</source>
-        <translation>réessaie</translation>
-    </message>
-    <message>
-        <source>%1, tries again</source>
-        <comment>could not notify webhook</comment>
-        <translation>%1, réessaie</translation>
-    </message>
-    <message>
-        <source>notifies</source>
-        <translation>notifie</translation>
-    </message>
-    <message>
-        <source>no log entry</source>
-        <translation>aucune entrée</translation>
-    </message>
-    <message>
-        <source>%1: no entry in its log</source>
-        <comment>notifies webhook</comment>
-        <translation>%1 : aucune entrée dans son journal</translation>
-    </message>
-    <message>
-        <source>reminder</source>
-        <translation>rappel</translation>
-    </message>
-    <message>
-        <source>duplicate</source>
-        <translation>doublon</translation>
-    </message>
-    <message>
-        <source>log entry for %1 is lost at the cut</source>
-        <translation>l&apos;entrée du journal pour %1 se perd à la coupure</translation>
-    </message>
-    <message>
-        <source>log entry lost</source>
-        <translation>entrée du journal perdue</translation>
-    </message>
-    <message>
-        <source>receives the log entry</source>
-        <translation>reçoit l&apos;entrée du journal</translation>
-    </message>
-    <message>
-        <source>%1 earlier alerts are firing</source>
-        <translation>%1 alertes antérieures sont actives</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>waits for position 0: 3 s</comment>
-        <translation>%1 : %2</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a group, and what happens to it</comment>
-        <translation>%1 : %2</translation>
-    </message>
-    <message>
-        <source>What is different here, and which faults are kept:</source>
-        <translation>Ce qui diffère ici, et les défauts qui sont conservés :</translation>
-    </message>
-    <message>
-        <source>Fires here for lack of the real metrics.</source>
-        <translation>Se déclenche ici faute des vraies métriques.</translation>
-    </message>
-    <message>
-        <source>Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1.</source>
-        <translation>Chaque doublure d&apos;une cible a, avec la valeur 1, les séries dont ces alertes signalent l&apos;absence : %1.</translation>
-    </message>
-    <message>
-        <source>These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still delay other alerts of their group.</source>
-        <translation>Ces alertes se déclenchent ici faute des vraies métriques, elles ont donc un silence : %1. Elles peuvent quand même retarder d&apos;autres alertes de leur groupe.</translation>
-    </message>
-    <message>
-        <source>These alerts may fire here before the first scrape, so they are silenced at first: %1.</source>
-        <translation>Ces alertes peuvent se déclencher ici avant la première collecte, elles ont donc d&apos;abord un silence : %1.</translation>
-    </message>
-    <message>
-        <source>%1 Alertmanagers use %2, because your files do not say how many you have.</source>
-        <translation>%1 Alertmanagers utilisent %2, car vos fichiers ne disent pas combien vous en avez.</translation>
-    </message>
-    <message>
-        <source>%1 servers use %2, because your files name that many.</source>
-        <translation>%1 serveurs utilisent %2, car vos fichiers en nomment autant.</translation>
-    </message>
-    <message>
-        <source>The peers of the Alertmanagers are not known. Here they form one cluster.</source>
-        <translation>Les pairs des Alertmanagers ne sont pas connus. Ici, ils forment un seul cluster.</translation>
-    </message>
-    <message>
-        <source>It is not known which server “%1” is. Here it leads to %2.</source>
-        <translation>On ne sait pas quel serveur est « %1 ». Ici, cette adresse mène à %2.</translation>
-    </message>
-    <message>
-        <source>%1 stands in for the load balancer at %2.</source>
-        <translation>%1 remplace le répartiteur de charge à %2.</translation>
-    </message>
-    <message>
-        <source>%1: Prometheus finds Alertmanagers by %2, which finds nobody here. To send alerts, list the Alertmanagers there.</source>
-        <translation>%1 : Prometheus trouve les Alertmanagers par %2, qui ne trouve personne ici. Pour envoyer des alertes, listez-y les Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>The job %1 has %2 targets. Only the first %3 answer here.</source>
-        <translation>Le job %1 a %2 cibles. Seules les %3 premières répondent ici.</translation>
-    </message>
-    <message>
-        <source>Service discovery finds nothing here, so these jobs miss their targets: %1.</source>
-        <translation>La découverte de services ne trouve rien ici, ces jobs n&apos;ont donc pas leurs cibles : %1.</translation>
-    </message>
-    <message>
-        <source>%1 stores no samples here, so they wait in the queue of Prometheus.</source>
-        <translation>%1 ne stocke pas d&apos;échantillons ici, ils attendent donc dans la file de Prometheus.</translation>
-    </message>
-    <message>
-        <source>The peer %1 is left out, because it is not in your files.</source>
-        <translation>Le pair %1 est omis, car il n&apos;est pas dans vos fichiers.</translation>
-    </message>
-    <message>
-        <source>Nobody answers at the peer %1 in your deployment, so it is left out.</source>
-        <translation>Personne ne répond au pair %1 dans votre déploiement, il est donc omis.</translation>
-    </message>
-    <message>
-        <source>%1: Peers cannot reach the gossip port of %2, so their links to it are cut here.</source>
-        <translation>%1 : les pairs n&apos;atteignent pas le port de gossip de %2, leurs liens vers lui sont donc coupés ici.</translation>
-    </message>
-    <message>
-        <source>%1: The gossip port of %2 is closed for UDP, so links to it lose all UDP packets here.</source>
-        <translation>%1 : le port de gossip de %2 est fermé pour UDP, les liens vers lui perdent donc ici tous les paquets UDP.</translation>
-    </message>
-    <message>
-        <source>%1: Nobody answers at %2 in your deployment, and nobody does here.</source>
-        <translation>%1 : personne ne répond à %2 dans votre déploiement, et ici non plus.</translation>
-    </message>
-    <message>
-        <source>%1: Nobody answers at %2 in your deployment, but a node does here.</source>
-        <translation>%1 : personne ne répond à %2 dans votre déploiement, mais un nœud y répond ici.</translation>
-    </message>
-    <message>
-        <source>The Alertmanager at “%1” was not read. %2 takes its place here, with the workshop&apos;s configuration.</source>
-        <translation>L&apos;Alertmanager à « %1 » n&apos;a pas été lu. %2 prend sa place ici, avec la configuration de l&apos;atelier.</translation>
-    </message>
-    <message>
-        <source>No Prometheus was read, so %1 runs with the workshop&apos;s rules. Stop %2 to make an alert fire.</source>
-        <translation>Aucun Prometheus n&apos;a été lu, %1 tourne donc avec les règles de l&apos;atelier. Arrêtez %2 pour déclencher une alerte.</translation>
-    </message>
-    <message>
-        <source>“%1” is not an address, so nobody answers there.</source>
-        <translation>« %1 » n&apos;est pas une adresse, personne n&apos;y répond donc.</translation>
-    </message>
-    <message>
-        <source>%1: The lab does not show this fault: %2</source>
-        <translation>%1 : le lab ne montre pas ce défaut : %2</translation>
-    </message>
-    <message>
-        <source>%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2.</source>
-        <translation>%1 : HA Lab ne peut pas dire exactement où cette entrée envoie quelles alertes. Ici, elles vont à : %2.</translation>
-    </message>
-    <message>
-        <source>Kubernetes removes a deleted pod from the targets. A stopped node stays a target here, with up equal to 0.</source>
-        <translation>Kubernetes retire des cibles un pod supprimé. Un nœud arrêté reste ici une cible, avec up égal à 0.</translation>
-    </message>
-    <message>
-        <source>These jobs and monitors find their targets in Kubernetes, so they are left out: %1.</source>
-        <translation>Ces jobs et moniteurs trouvent leurs cibles dans Kubernetes, ils sont donc omis : %1.</translation>
-    </message>
-    <message>
-        <source>The rules cannot be loaded as they are written. Here the alerts have no annotations, and recording rules and rules with placeholders are left out.</source>
-        <translation>Les règles ne peuvent pas être chargées telles quelles. Ici, les alertes n&apos;ont pas d&apos;annotations, et les règles d&apos;enregistrement et celles à variables sont omises.</translation>
-    </message>
-    <message>
-        <source>Remote write and the Thanos sidecar are left out.</source>
-        <translation>Le remote write et le sidecar Thanos sont omis.</translation>
-    </message>
-    <message>
-        <source>%1 has no effect here, because the lab&apos;s program does not support it.</source>
-        <translation>%1 n&apos;a pas d&apos;effet ici, car le programme du lab ne le prend pas en charge.</translation>
-    </message>
-    <message>
-        <source>%1 runs as %2 here, because %3 refuses its files: %4</source>
-        <translation>%1 tourne ici en %2, car %3 refuse ses fichiers : %4</translation>
-    </message>
-    <message>
-        <source>The release of %1 is not known. Here it runs as %2.</source>
-        <translation>La version de %1 n&apos;est pas connue. Ici, il tourne en %2.</translation>
-    </message>
-    <message>
-        <source>The image %1 does not run here. The lab&apos;s own %2 takes its place.</source>
-        <translation>L&apos;image %1 ne tourne pas ici. Le %2 du lab prend sa place.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 was not read, so it runs with the workshop&apos;s.</source>
-        <translation>La configuration de %1 n&apos;a pas été lue, il tourne donc avec celle de l&apos;atelier.</translation>
-    </message>
-    <message>
-        <source>The nodes use no TLS and no passwords, so --web.config.file has no effect.</source>
-        <translation>Les nœuds n&apos;utilisent ni TLS ni mots de passe, --web.config.file n&apos;a donc pas d&apos;effet.</translation>
-    </message>
-    <message>
-        <source>The flag --%1 is left out, because the lab&apos;s %2 does not accept it.</source>
-        <translation>L&apos;option --%1 est omise, car le %2 du lab ne l&apos;accepte pas.</translation>
-    </message>
-    <message>
-        <source>The variable %1 in the address of a receiver has no value here. It leads to a stand-in.</source>
-        <translation>La variable %1 dans l&apos;adresse d&apos;un destinataire n&apos;a pas de valeur ici. Elle mène à une doublure.</translation>
-    </message>
-    <message>
-        <source>This file is a template. Check the file that is made of it.</source>
-        <translation>Ce fichier est un modèle. Vérifiez le fichier qui en est produit.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n target|%n targets</source>
-        <translation>
-            <numerusform>%n cible</numerusform>
-            <numerusform>%n cibles</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 stands in for %2. It accepts everything, and nothing leaves this machine.</source>
-        <translation>%1 remplace %2. Il accepte tout, et rien ne quitte cette machine.</translation>
-    </message>
-    <message>
-        <source>Stand-ins have no certificates, so nodes connect to them without TLS.</source>
-        <translation>Les doublures n&apos;ont pas de certificats, les nœuds s&apos;y connectent donc sans TLS.</translation>
-    </message>
-    <message>
-        <source>%1 of the job %2</source>
-        <translation>%1 du job %2</translation>
-    </message>
-    <message>
-        <source>%1 of other jobs</source>
-        <translation>%1 d&apos;autres jobs</translation>
-    </message>
-    <message>
-        <source>%1 stands in for %2. It answers scrapes until you stop it, without the real metrics.</source>
-        <translation>%1 remplace %2. Il répond aux collectes jusqu&apos;à ce que vous l&apos;arrêtiez, sans les vraies métriques.</translation>
-    </message>
-    <message>
-        <source>This folder was not read. HA Lab looks %1 folders deep.</source>
-        <translation>Ce dossier n&apos;a pas été lu. HA Lab descend sur %1 niveaux de dossiers.</translation>
-    </message>
-    <message>
-        <source>The value of %1 is assumed.</source>
-        <translation>La valeur de %1 est supposée.</translation>
-    </message>
-    <message>
-        <source>The value of %1 is not known.</source>
-        <translation>La valeur de %1 n&apos;est pas connue.</translation>
-    </message>
-    <message>
-        <source>Not all flags are known.</source>
-        <translation>Les options ne sont pas toutes connues.</translation>
-    </message>
-    <message>
-        <source>The configuration was not read.</source>
-        <translation>La configuration n&apos;a pas été lue.</translation>
-    </message>
-    <message>
-        <source>Not all rule files were read.</source>
-        <translation>Les fichiers de règles n&apos;ont pas tous été lus.</translation>
-    </message>
-    <message>
-        <source>Not all scrape jobs were read.</source>
-        <translation>Les jobs de collecte n&apos;ont pas tous été lus.</translation>
-    </message>
-    <message>
-        <source>The number of replicas is not known.</source>
-        <translation>Le nombre de réplicas n&apos;est pas connu.</translation>
-    </message>
-    <message>
-        <source>Not all files that it names were read. HA Lab follows %1 names, %2 steps deep. Name the whole folder.</source>
-        <translation>Les fichiers qu&apos;il nomme n&apos;ont pas tous été lus. HA Lab suit %1 noms, sur %2 niveaux. Indiquez le dossier entier.</translation>
-    </message>
-    <message>
-        <source>This file has a placeholder.</source>
-        <translation>Ce fichier contient une valeur à remplacer.</translation>
-    </message>
-    <message>
-        <source>The value of %1 has a placeholder.</source>
-        <translation>%1 contient une valeur à remplacer.</translation>
-    </message>
-    <message>
-        <source>Further values with one: %1.</source>
-        <translation>Autres valeurs à remplacer : %1.</translation>
-    </message>
-    <message>
-        <source>The label %1 of %2 contains the alert&apos;s value. Each new value is a new alert, and replicas send different ones.</source>
-        <translation>Le label %1 de %2 contient la valeur de l&apos;alerte. Chaque nouvelle valeur est une nouvelle alerte, et les réplicas en envoient de différentes.</translation>
-    </message>
-    <message>
-        <source>Move the value to an annotation.</source>
-        <translation>Déplacez la valeur dans une annotation.</translation>
-    </message>
-    <message>
-        <source>The image has no fixed release. HA Lab takes it for the newest one.</source>
-        <translation>L&apos;image n&apos;a pas de version fixe. HA Lab suppose la plus récente.</translation>
-    </message>
-    <message>
-        <source>The release is not known.</source>
-        <translation>La version n&apos;est pas connue.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not know %1.</source>
-        <translation>HA Lab ne connaît pas %1.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads the files of %1 as release %2 does.</source>
-        <translation>HA Lab lit les fichiers de %1 comme la version %2.</translation>
-    </message>
-    <message>
-        <source>It is not known where the data is kept.</source>
-        <translation>L&apos;emplacement des données n&apos;est pas connu.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the pods are kept apart and protected from eviction.</source>
-        <translation>On ne sait pas si les pods sont séparés et protégés contre l&apos;éviction.</translation>
-    </message>
-    <message>
-        <source>No other server was taken for its replica, so it was compared with none.</source>
-        <translation>Aucun autre serveur n&apos;a été pris pour son réplica, donc il n&apos;a été comparé à aucun.</translation>
-    </message>
-    <message>
-        <source>It is not known which server answers at %1.</source>
-        <translation>On ne sait pas quel serveur répond à %1.</translation>
-    </message>
-    <message>
-        <source>A rule in alert_relabel_configs is not understood.</source>
-        <translation>Une règle de alert_relabel_configs n&apos;a pas été comprise.</translation>
-    </message>
-    <message>
-        <source>The value of an external label is not known.</source>
-        <translation>La valeur d&apos;un label externe n&apos;est pas connue.</translation>
-    </message>
-    <message>
-        <source>Service discovery or relabelling decides which Alertmanagers get the alerts.</source>
-        <translation>La découverte de services ou le relabeling décide quels Alertmanagers reçoivent les alertes.</translation>
-    </message>
-    <message>
-        <source>Service discovery decides which targets are scraped.</source>
-        <translation>La découverte de services décide quelles cibles sont collectées.</translation>
-    </message>
-    <message>
-        <source>The expression of %1 is not understood.</source>
-        <translation>L&apos;expression de %1 n&apos;a pas été comprise.</translation>
-    </message>
-    <message>
-        <source>The matchers of a route are not understood.</source>
-        <translation>Les matchers d&apos;une route n&apos;ont pas été compris.</translation>
-    </message>
-    <message>
-        <source>%1 were checked as replicas of each other.</source>
-        <translation>%1 ont été vérifiés comme réplicas les uns des autres.</translation>
-    </message>
-    <message>
-        <source>%1 were checked as one cluster.</source>
-        <translation>%1 ont été vérifiés comme un seul cluster.</translation>
-    </message>
-    <message>
-        <source>Rules that could not be applied in full: %1.</source>
-        <translation>Règles qui n&apos;ont pas pu être appliquées entièrement : %1.</translation>
-    </message>
-    <message>
-        <source>%1 This NetworkPolicy does not let them reach each other on port %2.</source>
-        <translation>%1 Cette NetworkPolicy les empêche de se joindre sur le port %2.</translation>
-    </message>
-    <message>
-        <source>In the policy, allow port %1 for TCP and UDP between the Alertmanager pods.</source>
-        <translation>Dans la policy, autorisez le port %1 en TCP et en UDP entre les pods Alertmanager.</translation>
-    </message>
-    <message>
-        <source>This is not certain: %1</source>
-        <translation>Ce n&apos;est pas certain : %1</translation>
-    </message>
-    <message>
-        <source>%1 drops the alert %2 by alert_relabel_configs. If %3 fails, nobody is notified of it.</source>
-        <translation>%1 écarte l&apos;alerte %2 par alert_relabel_configs. Si %3 tombe, personne n&apos;en est notifié.</translation>
-    </message>
-    <message>
-        <source>This looks like a placeholder. If nothing fills it in, %1 refuses it: %2</source>
-        <translation>Cela ressemble à une valeur à remplacer. Si rien ne la remplace, %1 la refuse : %2</translation>
-    </message>
-    <message>
-        <source>Check the file after it is filled in. For a secret, use the key that ends in _file.</source>
-        <translation>Vérifiez le fichier une fois rempli. Pour un secret, utilisez la clé qui se termine par _file.</translation>
-    </message>
-    <message>
-        <source>%1 %2, the newest release that HA Lab knows, refuses this: %3</source>
-        <translation>%1 %2, la version la plus récente que HA Lab connaît, refuse ceci : %3</translation>
-    </message>
-    <message>
-        <source>Check the spelling. A later release may accept it.</source>
-        <translation>Vérifiez l&apos;orthographe. Une version ultérieure l&apos;accepte peut-être.</translation>
-    </message>
-    <message>
-        <source>Unless a script or further values change this file, %1 refuses it: %2</source>
-        <translation>Si aucun script ni aucune autre valeur ne modifie ce fichier, %1 le refuse : %2</translation>
-    </message>
-    <message>
-        <source>%1 gets none of the rules of this resource, because %2 refuses them: %3</source>
-        <translation>%1 ne reçoit aucune règle de cette ressource, car %2 les refuse : %3</translation>
-    </message>
-    <message>
-        <source>Add a receiver with name: &quot;null&quot;. Helm replaces the chart&apos;s list of receivers, but keeps its route for Watchdog.</source>
-        <translation>Ajoutez un destinataire avec name: &quot;null&quot;. Helm remplace la liste des destinataires du chart, mais garde sa route pour Watchdog.</translation>
-    </message>
-    <message>
-        <source>Correct the file. promtool check config and amtool check-config report the same.</source>
-        <translation>Corrigez le fichier. promtool check config et amtool check-config signalent la même chose.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the files that were read.</source>
-        <translation>%1 ne fait pas partie des fichiers lus.</translation>
-    </message>
-    <message>
-        <source>This file is not valid YAML.</source>
-        <translation>Ce fichier n&apos;est pas du YAML valide.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads only %1 files with variables for a project.</source>
-        <translation>HA Lab ne lit que %1 fichiers de variables par projet.</translation>
-    </message>
-    <message>
-        <source>There is no .env. HA Lab takes the values on which the other files with variables agree.</source>
-        <translation>Il n&apos;y a pas de .env. HA Lab prend les valeurs communes aux autres fichiers de variables.</translation>
-    </message>
-    <message>
-        <source>These changes were not applied, because no file says that they are used. To apply them, name this file together with %1.</source>
-        <translation>Ces modifications ne sont pas appliquées, car aucun fichier ne dit qu&apos;elles servent. Pour les appliquer, indiquez ce fichier avec %1.</translation>
-    </message>
-    <message>
-        <source>These included services were not read. HA Lab follows single files that are at hand, %1 steps deep.</source>
-        <translation>Ces services inclus n&apos;ont pas été lus. HA Lab suit les fichiers isolés qui sont présents, sur %1 niveaux.</translation>
-    </message>
-    <message>
-        <source>The service that it extends is not among the files, or more than %1 steps away.</source>
-        <translation>Le service qu&apos;il étend n&apos;est pas dans les fichiers, ou se trouve à plus de %1 niveaux.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not follow volumes_from.</source>
-        <translation>HA Lab ne suit pas volumes_from.</translation>
-    </message>
-    <message>
-        <source>No file chooses a profile. HA Lab assumes that this service is started.</source>
-        <translation>Aucun fichier ne choisit de profil. HA Lab suppose que ce service est lancé.</translation>
-    </message>
-    <message>
-        <source>No file says how this is started. By `deploy` HA Lab assumes a Swarm.</source>
-        <translation>Aucun fichier ne dit comment ceci est lancé. À cause de `deploy`, HA Lab suppose un Swarm.</translation>
-    </message>
-    <message>
-        <source>HA Lab assumes that this file is started together with %1, on the same machine.</source>
-        <translation>HA Lab suppose que ce fichier est lancé avec %1, sur la même machine.</translation>
-    </message>
-    <message>
-        <source>Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container.</source>
-        <translation>Seul un Swarm applique `mode: global`, et rien n&apos;en indique un. HA Lab suppose un seul conteneur.</translation>
-    </message>
-    <message>
-        <source>It runs on each node of the Swarm. HA Lab assumes 2 nodes.</source>
-        <translation>Il tourne sur chaque nœud du Swarm. HA Lab suppose 2 nœuds.</translation>
-    </message>
-    <message>
-        <source>The files do not give this number. HA Lab assumes %1.</source>
-        <translation>Les fichiers ne donnent pas ce nombre. HA Lab suppose %1.</translation>
-    </message>
-    <message>
-        <source>Of these %1 replicas HA Lab looks at %2.</source>
-        <translation>Sur ces %1 réplicas, HA Lab en examine %2.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads only 8 MiB of this folder, and stopped at %1.</source>
-        <translation>HA Lab ne lit que 8 Mio de ce dossier, et s&apos;est arrêté à %1.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the files. HA Lab assumes that it is a copy of %2.</source>
-        <translation>%1 n&apos;est pas dans les fichiers. HA Lab suppose que c&apos;est une copie de %2.</translation>
-    </message>
-    <message>
-        <source>The variables in %1 are not among the files.</source>
-        <translation>Les variables de %1 ne sont pas dans les fichiers.</translation>
-    </message>
-    <message>
-        <source>This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.</source>
-        <translation>Ce port n&apos;a pas de valeur ici, ou c&apos;est une plage de plus de 100. HA Lab suppose qu&apos;il est ouvert.</translation>
-    </message>
-    <message>
-        <source>The command has no --config.file, so the program looks in its working folder, and may not start. HA Lab assumes that it finds %1.</source>
-        <translation>La commande n&apos;a pas de --config.file : le programme cherche dans son dossier de travail, et peut ne pas démarrer. HA Lab suppose qu&apos;il trouve %1.</translation>
-    </message>
-    <message>
-        <source>The files do not say how often this unit runs. HA Lab assumes once.</source>
-        <translation>Les fichiers ne disent pas combien de fois cette unité tourne. HA Lab suppose une fois.</translation>
-    </message>
-    <message>
-        <source>No hosts file says by which names others reach it.</source>
-        <translation>Aucun fichier hosts ne dit sous quels noms les autres le joignent.</translation>
-    </message>
-    <message>
-        <source>A container of this name is started here, too. HA Lab reads only the first.</source>
-        <translation>Un conteneur de ce nom est aussi lancé ici. HA Lab ne lit que le premier.</translation>
-    </message>
-    <message>
-        <source>HA Lab assumes that it runs on the same machine as what %1 starts.</source>
-        <translation>HA Lab suppose qu&apos;il tourne sur la même machine que ce que lance %1.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not follow --volumes-from.</source>
-        <translation>HA Lab ne suit pas --volumes-from.</translation>
-    </message>
-    <message>
-        <source>A variable without a value gives this container more options.</source>
-        <translation>Une variable sans valeur donne d&apos;autres options à ce conteneur.</translation>
-    </message>
-    <message>
-        <source>This command may change the configuration, and HA Lab does not run it.</source>
-        <translation>Cette commande peut modifier la configuration, et HA Lab ne l&apos;exécute pas.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not follow copies from other stages, or to relative paths.</source>
-        <translation>HA Lab ne suit pas les copies depuis d&apos;autres étapes, ni vers des chemins relatifs.</translation>
-    </message>
-    <message>
-        <source>Its image is built from %1, which is not among the files.</source>
-        <translation>Son image est construite à partir de %1, qui n&apos;est pas dans les fichiers.</translation>
-    </message>
-    <message>
-        <source>The chart makes prometheus.yml and its rule files from many values. HA Lab does not put them together. Check the output of helm template.</source>
-        <translation>Le chart compose prometheus.yml et ses fichiers de règles à partir de nombreuses valeurs. HA Lab ne les assemble pas. Vérifiez la sortie de helm template.</translation>
-    </message>
-    <message>
-        <source>HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart&apos;s own rules and scrape jobs it knows only the Watchdog alert, and that the servers are scraped.</source>
-        <translation>HA Lab prend les valeurs par défaut de kube-prometheus-stack 88.5.3. Des règles et des jobs propres au chart, il ne connaît que l&apos;alerte Watchdog, et le scrape des serveurs.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.</source>
-        <translation>HA Lab ne juge pas si cette politique laisse Prometheus joindre ses cibles et ses Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>By its values HA Lab takes this chart for kube-prometheus-stack.</source>
-        <translation>D&apos;après ses valeurs, HA Lab prend ce chart pour kube-prometheus-stack.</translation>
-    </message>
-    <message>
-        <source>This manifest is a template, which HA Lab does not render.</source>
-        <translation>Ce manifeste est un modèle, dont HA Lab ne fait pas le rendu.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not know the chart %1. To check its Prometheus or Alertmanager, render it with helm template.</source>
-        <translation>HA Lab ne connaît pas le chart %1. Pour vérifier son Prometheus ou son Alertmanager, générez-le avec helm template.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not render the templates of this chart. Check the output of helm template.</source>
-        <translation>HA Lab ne fait pas le rendu des modèles de ce chart. Vérifiez la sortie de helm template.</translation>
-    </message>
-    <message>
-        <source>The kustomization of this folder was not read.</source>
-        <translation>La kustomization de ce dossier n&apos;a pas été lue.</translation>
-    </message>
-    <message>
-        <source>This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects.</source>
-        <translation>Cette kustomization n&apos;a pas été appliquée. HA Lab en applique %1, sur %2 niveaux, à %3 objets.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not apply %1. Check the output of kustomize build.</source>
-        <translation>HA Lab n&apos;applique pas %1. Vérifiez la sortie de kustomize build.</translation>
-    </message>
-    <message>
-        <source>%1 is not among the files.</source>
-        <translation>%1 n&apos;est pas dans les fichiers.</translation>
-    </message>
-    <message>
-        <source>This patch is not among the files.</source>
-        <translation>Ce patch n&apos;est pas dans les fichiers.</translation>
-    </message>
-    <message>
-        <source>This patch is not YAML.</source>
-        <translation>Ce patch n&apos;est pas du YAML.</translation>
-    </message>
-    <message>
-        <source>HA Lab could not apply this patch to the %1 %2.</source>
-        <translation>HA Lab n&apos;a pas pu appliquer ce patch à %1 %2.</translation>
-    </message>
-    <message>
-        <source>The values in %1 are not among the files.</source>
-        <translation>Les valeurs de %1 ne sont pas dans les fichiers.</translation>
-    </message>
-    <message>
-        <source>The values in %1 are not YAML.</source>
-        <translation>Les valeurs de %1 ne sont pas du YAML.</translation>
-    </message>
-    <message>
-        <source>The setting %1 is not applied. HA Lab reads only plain keys with one value.</source>
-        <translation>Le réglage %1 n&apos;est pas appliqué. HA Lab ne lit que des clés simples avec une seule valeur.</translation>
-    </message>
-    <message>
-        <source>No file says how these values are installed. HA Lab assumes that they lie over %1, and does not judge that file by itself.</source>
-        <translation>Aucun fichier ne dit comment ces valeurs sont installées. HA Lab suppose qu&apos;elles recouvrent %1, et ne juge pas ce fichier seul.</translation>
-    </message>
-    <message>
-        <source>HA Lab takes these for the chart&apos;s own values, and does not judge them.</source>
-        <translation>HA Lab les prend pour les valeurs propres du chart, et ne les juge pas.</translation>
-    </message>
-    <message>
-        <source>No file says how these values are installed. HA Lab assumes the chart %1, and no other values.</source>
-        <translation>Aucun fichier ne dit comment ces valeurs sont installées. HA Lab suppose le chart %1, sans autres valeurs.</translation>
-    </message>
-    <message>
-        <source>No file says how these values of %1 are installed. The files beside them may set what they leave out.</source>
-        <translation>Aucun fichier ne dit comment ces valeurs de %1 sont installées. Les fichiers voisins peuvent définir ce qui manque.</translation>
-    </message>
-    <message>
-        <source>Its configuration is in the Secret %1, which is not among the files, or is encrypted.</source>
-        <translation>Sa configuration est dans le Secret %1, qui n&apos;est pas dans les fichiers ou qui est chiffré.</translation>
-    </message>
-    <message>
-        <source>Its configuration is the AlertmanagerConfig %1, which is not among the files.</source>
-        <translation>Sa configuration est l&apos;AlertmanagerConfig %1, qui n&apos;est pas dans les fichiers.</translation>
-    </message>
-    <message>
-        <source>Alertmanager refuses what this AlertmanagerConfig says: %1</source>
-        <translation>Alertmanager refuse le contenu de cette AlertmanagerConfig : %1</translation>
-    </message>
-    <message>
-        <source>This AlertmanagerConfig is left out. The files do not show whether the selectors choose it.</source>
-        <translation>Cette AlertmanagerConfig est omise. Les fichiers ne montrent pas si les sélecteurs la choisissent.</translation>
-    </message>
-    <message>
-        <source>This AlertmanagerConfig is left out, because the Alertmanager&apos;s selectors do not choose it.</source>
-        <translation>Cette AlertmanagerConfig est omise, car les sélecteurs de l&apos;Alertmanager ne la choisissent pas.</translation>
-    </message>
-    <message>
-        <source>This AlertmanagerConfig is left out, because Alertmanager refuses what it says: %1</source>
-        <translation>Cette AlertmanagerConfig est omise, car Alertmanager refuse son contenu : %1</translation>
-    </message>
-    <message>
-        <source>It takes only alerts of its own namespace, which no file names. Here it takes all alerts.</source>
-        <translation>Elle ne prend que les alertes de son namespace, qu&apos;aucun fichier ne nomme. Ici, elle prend toutes les alertes.</translation>
-    </message>
-    <message>
-        <source>It takes only alerts of its own namespace, which it does not name. HA Lab assumes %1.</source>
-        <translation>Elle ne prend que les alertes de son namespace, qu&apos;elle ne nomme pas. HA Lab suppose %1.</translation>
-    </message>
-    <message>
-        <source>No file names the namespace. It is missing from the labels and names that the operator makes.</source>
-        <translation>Aucun fichier ne nomme le namespace. Il manque dans les labels et les noms que crée l&apos;opérateur.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not apply this change to the operator&apos;s container.</source>
-        <translation>HA Lab n&apos;applique pas cette modification du conteneur de l&apos;opérateur.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read the Alertmanagers in additionalAlertManagerConfigs.</source>
-        <translation>HA Lab ne lit pas les Alertmanagers de additionalAlertManagerConfigs.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read these notification templates.</source>
-        <translation>HA Lab ne lit pas ces modèles de notification.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not apply %1.</source>
-        <translation>HA Lab n&apos;applique pas %1.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read this kind of policy. It may block gossip or alerts.</source>
-        <translation>HA Lab ne lit pas ce type de politique. Elle peut bloquer le gossip ou les alertes.</translation>
-    </message>
-    <message>
-        <source>HA Lab judges whether this policy lets gossip through, but not alerts or notifications.</source>
-        <translation>HA Lab juge si cette politique laisse passer le gossip, mais pas les alertes ni les notifications.</translation>
-    </message>
-    <message>
-        <source>The files do not show whether this policy lets gossip, alerts and notifications through.</source>
-        <translation>Les fichiers ne montrent pas si cette politique laisse passer le gossip, les alertes et les notifications.</translation>
-    </message>
-    <message>
-        <source>A DaemonSet has a pod on each node, and the files do not count the nodes. HA Lab assumes %1.</source>
-        <translation>Un DaemonSet a un pod sur chaque nœud, et les fichiers ne comptent pas les nœuds. HA Lab en suppose %1.</translation>
-    </message>
-    <message>
-        <source>An autoscaler chooses the number of pods. HA Lab assumes %1.</source>
-        <translation>Un autoscaler choisit le nombre de pods. HA Lab en suppose %1.</translation>
-    </message>
-    <message>
-        <source>No file applies this %1 together with the servers. HA Lab assumes that all such resources are in their cluster.</source>
-        <translation>Aucun fichier n&apos;applique cette ressource (%1) avec les serveurs. HA Lab suppose que toutes ces ressources sont dans leur cluster.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read %1. Check the files that it writes on the machines (/etc/prometheus, /etc/systemd/system), or the running servers: %2</source>
-        <translation>HA Lab ne lit pas %1. Vérifiez les fichiers qu&apos;il écrit sur les machines (/etc/prometheus, /etc/systemd/system), ou les serveurs en marche : %2</translation>
-    </message>
-    <message>
-        <source>HA Lab does not read %1. Check the manifests, values, units or configuration files that it renders, or the running servers: %2</source>
-        <translation>HA Lab ne lit pas %1. Vérifiez les manifestes, valeurs, unités ou fichiers de configuration qu&apos;il génère, ou les serveurs en marche : %2</translation>
-    </message>
-    <message>
-        <source>This looks like the start of a server, in a form that HA Lab does not read. Check the running servers: %1</source>
-        <translation>Ceci ressemble au lancement d&apos;un serveur, sous une forme que HA Lab ne lit pas. Vérifiez les serveurs en marche : %1</translation>
-    </message>
-    <message>
-        <source>Only the configuration was read. Nothing that was read says how it is started, or by which names others reach it.</source>
-        <translation>Seule la configuration a été lue. Rien de ce qui a été lu ne dit comment il est lancé, ni sous quels noms les autres le joignent.</translation>
-    </message>
-    <message>
-        <source>Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.</source>
-        <translation>Les fichiers voisins n&apos;ont pas tous été lus. HA Lab lit 64 Mio pour l&apos;ensemble de ces configurations.</translation>
-    </message>
-    <message>
-        <source>The image %1 may add flags of its own.</source>
-        <translation>L&apos;image %1 peut ajouter ses propres options.</translation>
-    </message>
-    <message>
-        <source>A script starts the program, and may change its flags.</source>
-        <translation>Un script lance le programme, et peut modifier ses options.</translation>
-    </message>
-    <message>
-        <source>HA Lab assumes that the tag of %1 is the program&apos;s release.</source>
-        <translation>HA Lab suppose que le tag de %1 est la version du programme.</translation>
-    </message>
-    <message>
-        <source>The files do not name the release.</source>
-        <translation>Les fichiers ne donnent pas la version.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 is not among the files, so HA Lab does not know what stands behind it.</source>
-        <translation>La configuration de %1 n&apos;est pas dans les fichiers, donc HA Lab ne sait pas ce qui se trouve derrière.</translation>
-    </message>
-    <message>
-        <source>This is not valid YAML, so it was not read. If it is a template, check what is made of it.</source>
-        <translation>Ce n&apos;est pas du YAML valide, il n&apos;a donc pas été lu. Si c&apos;est un modèle, vérifiez ce qui en est produit.</translation>
-    </message>
-    <message>
-        <source>%1 was not judged. Neither its image nor its command shows that it is a Prometheus or an Alertmanager.</source>
-        <translation>%1 n&apos;a pas été jugé. Ni son image ni sa commande ne montrent que c&apos;est un Prometheus ou un Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Some of its variables come from what is not among the files.</source>
-        <translation>Certaines de ses variables viennent d&apos;une source qui n&apos;est pas dans les fichiers.</translation>
-    </message>
-    <message>
-        <source>This script was not read to its end. HA Lab follows %1 commands, in blocks %2 deep.</source>
-        <translation>Ce script n&apos;a pas été lu jusqu&apos;au bout. HA Lab suit %1 commandes, dans des blocs sur %2 niveaux.</translation>
-    </message>
-    <message>
-        <source>HA Lab reads only the first %1 variables of this file.</source>
-        <translation>HA Lab ne lit que les %1 premières variables de ce fichier.</translation>
-    </message>
-    <message>
-        <source>This is another variant of the servers in %1, so it is left out. To choose it, name only its files.</source>
-        <translation>C&apos;est une autre variante des serveurs de %1, elle est donc omise. Pour la choisir, n&apos;indiquez que ses fichiers.</translation>
-    </message>
-    <message>
-        <source>The servers start with these files.</source>
-        <translation>Les serveurs démarrent avec ces fichiers.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers form one cluster.</source>
-        <translation>Les Alertmanagers forment un seul cluster.</translation>
-    </message>
-    <message>
-        <source>Prometheus scrapes every server.</source>
-        <translation>Prometheus collecte chaque serveur.</translation>
-    </message>
-    <message>
-        <source>A test alert gives one notification.</source>
-        <translation>Une alerte de test donne une notification.</translation>
-    </message>
-    <message>
-        <source>When a Prometheus stops, you get one notification.</source>
-        <translation>Quand un Prometheus s&apos;arrête, vous recevez une notification.</translation>
-    </message>
-    <message>
-        <source>When it starts again, you get one notification that the alert is resolved.</source>
-        <translation>Quand il redémarre, vous recevez une notification disant que l&apos;alerte est résolue.</translation>
-    </message>
-    <message>
-        <source>When an Alertmanager stops, a test alert still gives one notification.</source>
-        <translation>Quand un Alertmanager s&apos;arrête, une alerte de test donne toujours une notification.</translation>
-    </message>
-    <message>
-        <source>The heartbeat arrives.</source>
-        <translation>Le heartbeat arrive.</translation>
-    </message>
-    <message>
-        <source>DOES NOT HOLD: %1</source>
-        <translation>NE TIENT PAS : %1</translation>
-    </message>
-    <message>
-        <source>Not tried: %1</source>
-        <translation>Non essayé : %1</translation>
-    </message>
-    <message>
-        <source>Holds: %1</source>
-        <translation>Tient : %1</translation>
-    </message>
-    <message>
-        <source>Holds after %1: %2</source>
-        <translation>Tient après %1 : %2</translation>
-    </message>
-    <message>
-        <source>The export does not set this variable, so it writes its value.</source>
-        <translation>L&apos;export ne définit pas cette variable, il écrit donc sa valeur.</translation>
-    </message>
-    <message>
-        <source>%1 does not see all the others.</source>
-        <translation>%1 ne voit pas tous les autres.</translation>
-    </message>
-    <message>
-        <source>These targets are down: %1.</source>
-        <translation>Ces cibles sont down : %1.</translation>
-    </message>
-    <message>
-        <source>%1 does not scrape %2.</source>
-        <translation>%1 ne collecte pas %2.</translation>
-    </message>
-    <message>
-        <source>No notification for %1 comes within %2.</source>
-        <translation>Aucune notification pour %1 n&apos;arrive en %2.</translation>
-    </message>
-    <message>
-        <source>Look at send_resolved of the receiver %1.</source>
-        <translation>Regardez send_resolved du destinataire %1.</translation>
-    </message>
-    <message>
-        <source>%1 goes to the receiver %2.</source>
-        <translation>%1 va au destinataire %2.</translation>
-    </message>
-    <message>
-        <source>No notification came before.</source>
-        <translation>Aucune notification n&apos;est arrivée avant.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1, with pauses of up to %2.</source>
-        <translation>Il va au destinataire %1, avec des pauses allant jusqu&apos;à %2.</translation>
-    </message>
-    <message>
-        <source>It goes to the receiver %1. The next one does not come within %2.</source>
-        <translation>Il va au destinataire %1. Le suivant n&apos;arrive pas en %2.</translation>
-    </message>
-    <message>
-        <source>These files do not contain all the servers that it needs.</source>
-        <translation>Ces fichiers ne contiennent pas tous les serveurs nécessaires.</translation>
-    </message>
-    <message>
-        <source>A server does not start.</source>
-        <translation>Un serveur ne démarre pas.</translation>
-    </message>
-    <message>
-        <source>The trial was ended.</source>
-        <translation>L&apos;essai a été interrompu.</translation>
-    </message>
-    <message>
-        <source>The servers of HA Lab refuse a file: %1</source>
-        <translation>Les serveurs de HA Lab refusent un fichier : %1</translation>
-    </message>
-    <message>
-        <source>HA Lab finds %1 of the %2 servers when it reads these files back.</source>
-        <translation>HA Lab trouve %1 des %2 serveurs en relisant ces fichiers.</translation>
-    </message>
-    <message>
-        <source>This file could not be read: %1.</source>
-        <translation>Ce fichier n&apos;a pas pu être lu : %1.</translation>
-    </message>
-    <message>
-        <source>This file was not read. It is protected, binary, larger than 16 MiB, or behind a link that leads out of the folder.</source>
-        <translation>Ce fichier n&apos;a pas été lu. Il est protégé, binaire, plus grand que 16 Mio, ou derrière un lien qui sort du dossier.</translation>
-    </message>
-    <message>
-        <source>Further files that were not read: %1.</source>
-        <translation>Autres fichiers non lus : %1.</translation>
-    </message>
-    <message>
-        <source>at least %1 by %2</source>
-        <comment>2 attempts, a server</comment>
-        <translation>au moins %1 par %2</translation>
-    </message>
-    <message>
-        <source>the files have more than %1 events, without those that only repeat others. Read fewer hours with --since and --until</source>
-        <translation>les fichiers contiennent plus de %1 événements, sans compter les simples répétitions. Lisez moins d&apos;heures avec --since et --until</translation>
-    </message>
-    <message>
-        <source>the files are too large: more than %1 MiB together, when unpacked. Keep only the hours that you need</source>
-        <translation>les fichiers sont trop gros : plus de %1 Mio au total, une fois décompressés. Ne gardez que les heures utiles</translation>
-    </message>
-    <message>
-        <source>more than 64 MiB from a pipe: save it as a file first</source>
-        <translation>plus de 64 Mio depuis un tube : enregistrez d&apos;abord dans un fichier</translation>
-    </message>
-    <message>
-        <source>heartbeat</source>
-        <translation>signal de vie</translation>
-    </message>
-    <message>
-        <source>out of date</source>
-        <translation>périmée</translation>
-    </message>
-    <message>
-        <source>false “resolved”</source>
-        <translation>faux « resolved »</translation>
-    </message>
-    <message>
-        <source>Logged at %1 (UTC): %2</source>
-        <translation>Journalisé à %1 (UTC) : %2</translation>
-    </message>
-    <message>
-        <source>Logged %1 times from %2 to %3 (UTC), last in %4</source>
-        <translation>Journalisé %1 fois de %2 à %3 (UTC), en dernier dans %4</translation>
-    </message>
-    <message>
-        <source>What to do: %1</source>
-        <translation>Que faire : %1</translation>
-    </message>
-    <message>
-        <source>%1 more problems are not shown. `halab explain --format=json` lists all.</source>
-        <translation>%1 autres problèmes ne sont pas affichés. `halab explain --format=json` les liste tous.</translation>
-    </message>
-    <message>
-        <source>The alerts were sent again because %1 loaded a configuration in which their route leads to %2. Before, they had been sent to %3.</source>
-        <translation>Les alertes ont été renvoyées parce que %1 a chargé une configuration où leur route mène à %2. Auparavant, elles avaient été envoyées à %3.</translation>
-    </message>
-    <message>
-        <source>The notification log knows a receiver by its name, so a renamed receiver is a new one.</source>
-        <translation>Le journal des notifications connaît un destinataire par son nom : un destinataire renommé est donc un nouveau.</translation>
-    </message>
-    <message>
-        <source>Rename a receiver when few alerts are firing.</source>
-        <translation>Renommez un destinataire quand peu d&apos;alertes sont firing.</translation>
-    </message>
-    <message>
-        <source>The group is older than this time range, so the notification may have been sent before.</source>
-        <translation>Le groupe est antérieur à cette période : la notification a pu être envoyée avant.</translation>
-    </message>
-    <message>
-        <source>Another kind of server answers at %1, such as the web port of an Alertmanager. Put the cluster port into --cluster.peer: 9094 by default.</source>
-        <translation>Un autre type de serveur répond sur %1, par exemple le port web d&apos;un Alertmanager. Indiquez le port du cluster dans --cluster.peer : 9094 par défaut.</translation>
-    </message>
-    <message>
-        <source>The name in %1 does not resolve. Check its spelling in --cluster.peer, and DNS.</source>
-        <translation>Le nom dans %1 n&apos;est pas résolu. Vérifiez son orthographe dans --cluster.peer, ainsi que le DNS.</translation>
-    </message>
-    <message>
-        <source>Nothing listens at %1. Check that this Alertmanager is running, and its --cluster.listen-address.</source>
-        <translation>Rien n&apos;écoute sur %1. Vérifiez que cet Alertmanager tourne, ainsi que son --cluster.listen-address.</translation>
-    </message>
-    <message>
-        <source>TLS with %1 fails. Compare the files of --cluster.tls-config on both sides.</source>
-        <translation>TLS échoue avec %1. Comparez les fichiers de --cluster.tls-config des deux côtés.</translation>
-    </message>
-    <message>
-        <source>%1 closes the connection. Compare --cluster.label and --cluster.tls-config on both sides.</source>
-        <translation>%1 ferme la connexion. Comparez --cluster.label et --cluster.tls-config des deux côtés.</translation>
-    </message>
-    <message>
-        <source>Check the address %1, and that no firewall or NetworkPolicy blocks it for TCP or UDP.</source>
-        <translation>Vérifiez l&apos;adresse %1, et qu&apos;aucun pare-feu ni NetworkPolicy ne la bloque en TCP ou en UDP.</translation>
-    </message>
-    <message>
-        <source>%1 gave up notifying %2: %3</source>
-        <translation>%1 a renoncé à notifier %2 : %3</translation>
-    </message>
-    <message>
-        <source>%1 failed to notify %2: %3</source>
-        <translation>%1 n&apos;a pas pu notifier %2 : %3</translation>
-    </message>
-    <message>
-        <source>The log does not say about which group of alerts, nor whether a later attempt succeeded.</source>
-        <translation>Le journal ne dit ni de quel groupe d&apos;alertes il s&apos;agit, ni si une tentative ultérieure a réussi.</translation>
-    </message>
-    <message>
-        <source>Correct what the error names. From version 0.33 on, the log names the group of each failure.</source>
-        <translation>Corrigez ce que l&apos;erreur indique. À partir de la version 0.33, le journal nomme le groupe de chaque échec.</translation>
-    </message>
-    <message>
-        <source>All Alertmanagers share this queue. One that hangs holds it up, so the healthy ones miss these alerts, too.</source>
-        <translation>Tous les Alertmanagers partagent cette file. Si l&apos;un est bloqué, il la retient, et les autres manquent aussi ces alertes.</translation>
-    </message>
-    <message>
-        <source>This queue is only for %1. The other Alertmanagers have their own.</source>
-        <translation>Cette file ne sert qu&apos;à %1. Les autres Alertmanagers ont la leur.</translation>
-    </message>
-    <message>
-        <source>The Prometheus %1 dropped %2 that were still waiting in its queue.</source>
-        <translation>Le Prometheus %1 a abandonné %2 encore en attente dans sa file.</translation>
-    </message>
-    <message>
-        <source>The Prometheus %1 dropped %2, because its queue was full.</source>
-        <translation>Le Prometheus %1 a abandonné %2, car sa file était pleine.</translation>
-    </message>
-    <message>
-        <source>Remove --no-alertmanager.drain-notification-queue-on-shutdown.</source>
-        <translation>Retirez --no-alertmanager.drain-notification-queue-on-shutdown.</translation>
-    </message>
-    <message>
-        <source>Repair a slow Alertmanager, or shorten its timeout below `alerting`. If all are fast, raise --alertmanager.notification-queue-capacity.</source>
-        <translation>Réparez un Alertmanager lent, ou réduisez son timeout sous `alerting`. Si tous sont rapides, augmentez --alertmanager.notification-queue-capacity.</translation>
-    </message>
-    <message>
-        <source>%1 could not join the peer %2: %3</source>
-        <translation>%1 n&apos;a pas pu rejoindre le pair %2 : %3</translation>
-    </message>
-    <message>
-        <source>Alertmanagers that are not in one cluster each send every notification.</source>
-        <translation>Des Alertmanagers qui ne forment pas un cluster envoient chacun toutes les notifications.</translation>
-    </message>
-    <message>
-        <source>%1 refused gossip with the cluster label %2, which is not its own.</source>
-        <translation>%1 a refusé du gossip portant le label de cluster %2, qui n&apos;est pas le sien.</translation>
-    </message>
-    <message>
-        <source>If it came from an Alertmanager of another cluster, that is what the label is for.</source>
-        <translation>S&apos;il venait d&apos;un Alertmanager d&apos;un autre cluster, le label a joué son rôle.</translation>
-    </message>
-    <message>
-        <source>The Prometheus %1 could not send %2 to %3: %4</source>
-        <translation>Le Prometheus %1 n&apos;a pas pu envoyer %2 à %3 : %4</translation>
-    </message>
-    <message>
-        <source>Prometheus does not repeat a request. It sends firing alerts again at their next resend, after a minute by default.</source>
-        <translation>Prometheus ne répète pas une requête. Il renvoie les alertes firing à leur prochain envoi, après une minute par défaut.</translation>
-    </message>
-    <message>
-        <source>Check that this Alertmanager is running, and that Prometheus can reach it.</source>
-        <translation>Vérifiez que cet Alertmanager tourne et que Prometheus peut le joindre.</translation>
-    </message>
-    <message>
-        <source>Give all Alertmanagers of one cluster the same --cluster.label.</source>
-        <translation>Donnez le même --cluster.label à tous les Alertmanagers d&apos;un cluster.</translation>
-    </message>
-    <message>
-        <source>This is true again, but it was not true all the time. Press “Try this step again”.</source>
-        <translation>C&apos;est de nouveau vrai, mais cela ne l&apos;était pas tout le temps. Cliquez sur « Recommencer cette étape ».</translation>
-    </message>
-    <message>
-        <source>This is true now, but it came too late. Press “Try this step again”.</source>
-        <translation>C&apos;est vrai maintenant, mais c&apos;est arrivé trop tard. Cliquez sur « Recommencer cette étape ».</translation>
-    </message>
-    <message>
-        <source>received %1, last: %2</source>
-        <translation>reçu : %1, dernier : %2</translation>
-    </message>
-    <message>
-        <source>“resolved” after %1 from %2</source>
-        <translation>« resolved » après %1 de %2</translation>
-    </message>
-    <message>
-        <source>“firing” after %1 from %2</source>
-        <translation>« firing » après %1 de %2</translation>
-    </message>
-    <message>
-        <source>2 notifications, %1 apart</source>
-        <translation>2 notifications, à %1 d&apos;intervalle</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n notification in %1|%n notifications in %1</source>
-        <translation>
-            <numerusform>%n notification en %1</numerusform>
-            <numerusform>%n notifications en %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The link between them was cut.</source>
-        <translation>La liaison entre eux était coupée.</translation>
-    </message>
-    <message>
-        <source>%1 had not accepted any notification yet, so there was no entry.</source>
-        <translation>%1 n&apos;avait encore accepté aucune notification : il n&apos;y avait donc pas d&apos;entrée.</translation>
-    </message>
-    <message>
-        <source>%1 found no entry from %2 in its notification log, so it notified, too.</source>
-        <translation>%1 n&apos;a trouvé aucune entrée de %2 dans son journal des notifications : il a donc notifié aussi.</translation>
-    </message>
-    <message>
-        <source>%1 found this notification in its notification log, so it sent none.</source>
-        <translation>%1 a trouvé cette notification dans son journal des notifications : il n&apos;en a donc pas envoyé.</translation>
-    </message>
-    <message>
-        <source>%1 sent at once, and %2 first waited %3 for its turn.</source>
-        <translation>%1 a envoyé aussitôt, et %2 a d&apos;abord attendu son tour pendant %3.</translation>
-    </message>
-    <message>
-        <source>alert still firing</source>
-        <translation>alerte encore active</translation>
-    </message>
-    <message>
-        <source>%1: heartbeat</source>
-        <comment>notifies webhook</comment>
-        <translation>%1 : signal de vie</translation>
-    </message>
-    <message>
-        <source>No server reports whether this Prometheus has a replica. If it has one, name both.</source>
-        <translation>Aucun serveur n&apos;indique si ce Prometheus a un réplica. S&apos;il en a un, indiquez les deux.</translation>
-    </message>
-    <message>
-        <source>the answer is larger than %1</source>
-        <translation>la réponse dépasse %1</translation>
-    </message>
-    <message>
-        <source>The configuration could not be read: %1.</source>
-        <translation>La configuration n&apos;a pas pu être lue : %1.</translation>
-    </message>
-    <message>
-        <source>The flags could not be read: %1.</source>
-        <translation>Les options n&apos;ont pas pu être lues : %1.</translation>
-    </message>
-    <message>
-        <source>The rules could not be read: %1.</source>
-        <translation>Les règles n&apos;ont pas pu être lues : %1.</translation>
-    </message>
-    <message>
-        <source>The result of the last reload could not be read: %1.</source>
-        <translation>Le résultat du dernier rechargement n&apos;a pas pu être lu : %1.</translation>
-    </message>
-    <message>
-        <source>The list of its Alertmanagers could not be read: %1.</source>
-        <translation>La liste de ses Alertmanagers n&apos;a pas pu être lue : %1.</translation>
-    </message>
-    <message>
-        <source>The targets could not be read: %1.</source>
-        <translation>Les cibles n&apos;ont pas pu être lues : %1.</translation>
-    </message>
-    <message>
-        <source>The alerts could not be read: %1.</source>
-        <translation>Les alertes n&apos;ont pas pu être lues : %1.</translation>
-    </message>
-    <message>
-        <source>The silences could not be read: %1.</source>
-        <translation>Les silences n&apos;ont pas pu être lus : %1.</translation>
-    </message>
-    <message>
-        <source>The counters could not be read: %1.</source>
-        <translation>Les compteurs n&apos;ont pas pu être lus : %1.</translation>
-    </message>
-    <message>
-        <source>The metrics do not count attempts to notify, so a receiver that fails now would not show.</source>
-        <translation>Les métriques ne comptent pas les tentatives de notification, donc un destinataire en panne ne se verrait pas.</translation>
-    </message>
-    <message>
-        <source>The metrics do not count failures to save silences and the notification log.</source>
-        <translation>Les métriques ne comptent pas les échecs d&apos;enregistrement des silences et du journal des notifications.</translation>
-    </message>
-    <message>
-        <source>The metrics show no gossip over UDP yet. Check that the gossip port is open for UDP, too.</source>
-        <translation>Les métriques ne montrent pas encore de gossip en UDP. Vérifiez que le port de gossip est aussi ouvert en UDP.</translation>
-    </message>
-    <message>
-        <source>Alertmanager does not report its flags. To check them, too, run halab check on your files.</source>
-        <translation>Alertmanager n&apos;indique pas ses options. Pour les vérifier aussi, lancez halab check sur vos fichiers.</translation>
-    </message>
-    <message>
-        <source>This Alertmanager is a part of %1, which does not report its replicas.</source>
-        <translation>Cet Alertmanager fait partie de %1, qui n&apos;indique pas ses réplicas.</translation>
-    </message>
-    <message>
-        <source>Gossip is still settling, so peers may be missing.</source>
-        <translation>Le gossip se stabilise encore, donc des pairs peuvent manquer.</translation>
-    </message>
-    <message>
-        <source>No server reports whether its data outlives a restart.</source>
-        <translation>Aucun serveur n&apos;indique si ses données survivent à un redémarrage.</translation>
-    </message>
-    <message>
-        <source>Prometheus does not show the jobs of scrape_config_files.</source>
-        <translation>Prometheus ne montre pas les jobs de scrape_config_files.</translation>
-    </message>
-    <message>
-        <source>This server could not be asked, so it was not compared with the others.</source>
-        <translation>Ce serveur n&apos;a pas pu être interrogé, il n&apos;a donc pas été comparé aux autres.</translation>
-    </message>
-    <message>
-        <source>%1, named by %2, was not asked. Its port is a guess. Add --follow to ask it, too.</source>
-        <translation>%1, cité par %2, n&apos;a pas été interrogé. Son port est une supposition. Ajoutez --follow pour l&apos;interroger aussi.</translation>
-    </message>
-    <message>
-        <source>%1, named by %2, was not asked. Add --follow to ask it, too.</source>
-        <translation>%1, cité par %2, n&apos;a pas été interrogé. Ajoutez --follow pour l&apos;interroger aussi.</translation>
-    </message>
-    <message>
-        <source>The cluster also has an Alertmanager that gossips at %1. It was not asked. Name its web address to check it, too.</source>
-        <translation>Le cluster a aussi un Alertmanager à l&apos;adresse de gossip %1. Il n&apos;a pas été interrogé. Indiquez son adresse web pour le vérifier aussi.</translation>
-    </message>
-    <message>
-        <source>The cluster has an Alertmanager that gossips at %1. It may be one that gave no answer: %2.</source>
-        <translation>Le cluster a un Alertmanager à l&apos;adresse de gossip %1. C&apos;est peut-être un de ceux qui n&apos;ont pas répondu : %2.</translation>
-    </message>
-    <message>
-        <source>it allows no more requests at the moment (status %1). Try again later</source>
-        <translation>il n&apos;accepte plus de requêtes pour le moment (statut %1). Réessayez plus tard</translation>
-    </message>
-    <message>
-        <source>it answers with an error (status %1)</source>
-        <translation>il répond par une erreur (statut %1)</translation>
-    </message>
-    <message>
-        <source>a program such as Thanos or Cortex</source>
-        <translation>un programme comme Thanos ou Cortex</translation>
-    </message>
-    <message>
-        <source>it is starting or stopping, and its API is not ready (status 503). Prometheus can take minutes to read its write-ahead log</source>
-        <translation>il démarre ou s&apos;arrête, et son API n&apos;est pas prête (statut 503). Prometheus peut mettre plusieurs minutes à lire son journal WAL</translation>
-    </message>
-    <message>
-        <source>%1 answers here, and no Prometheus. Name the Prometheus servers and Alertmanagers themselves</source>
-        <translation>c&apos;est %1 qui répond ici, et non un Prometheus. Indiquez les serveurs Prometheus et les Alertmanagers eux-mêmes</translation>
-    </message>
-    <message>
-        <source>a program with the same API</source>
-        <translation>un programme ayant la même API</translation>
-    </message>
-    <message>
-        <source>%1 was not asked</source>
-        <translation>%1 n&apos;a pas été interrogé</translation>
-    </message>
-    <message>
-        <source>the answer of %1 has an unknown form</source>
-        <translation>la réponse de %1 a une forme inconnue</translation>
-    </message>
-    <message>
-        <source>%1 answers with status %2</source>
-        <translation>%1 répond avec le statut %2</translation>
-    </message>
-    <message>
-        <source>these are %1 addresses, and HA Lab asks at most %2 servers at once</source>
-        <translation>il y a %1 adresses, et HA Lab interroge au plus %2 serveurs à la fois</translation>
-    </message>
-    <message>
-        <source>alerts unknown</source>
-        <translation>alertes inconnues</translation>
-    </message>
-    <message>
-        <source>targets unknown</source>
-        <translation>cibles inconnues</translation>
-    </message>
-    <message>
-        <source>%1 could not be asked: %2.</source>
-        <translation>%1 n&apos;a pas pu être interrogé : %2.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 lead to the same server, so it counts once.</source>
-        <translation>%1 et %2 mènent au même serveur, qui ne compte donc qu&apos;une fois.</translation>
-    </message>
-    <message>
-        <source>%1 could not save its silences or its notification log: %2 attempts failed since it started.</source>
-        <translation>%1 n&apos;a pas pu enregistrer ses silences ou son journal des notifications. Tentatives échouées depuis son démarrage : %2.</translation>
-    </message>
-    <message>
-        <source>Name each server by an address of its own, and not by that of a load balancer or a Service.</source>
-        <translation>Indiquez chaque serveur par sa propre adresse, et non par celle d&apos;un répartiteur de charge ou d&apos;un Service.</translation>
-    </message>
-    <message>
-        <source>Check that the folder of --storage.path has free space, and that Alertmanager may write to it.</source>
-        <translation>Vérifiez que le dossier de --storage.path a de l&apos;espace libre, et qu&apos;Alertmanager peut y écrire.</translation>
-    </message>
-    <message>
-        <source>About %1 attempts of %2 to notify by %3 failed in the last 10 minutes, as %4 has recorded.</source>
-        <translation>Environ %1 tentatives de %2 pour notifier par %3 ont échoué ces 10 dernières minutes, d&apos;après %4.</translation>
-    </message>
-    <message>
-        <source>%1 has a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
-        <translation>%1 a une notification par %2 qu&apos;il ne peut pas remettre. Tentatives échouées depuis son démarrage : %3.</translation>
-    </message>
-    <message>
-        <source>%1 may have a notification by %2 that it cannot deliver. %3 attempts failed since it started.</source>
-        <translation>%1 a peut-être une notification par %2 qu&apos;il ne peut pas remettre. Tentatives échouées depuis son démarrage : %3.</translation>
-    </message>
-    <message>
-        <source>The service discovery of %1 finds no Alertmanager, so it drops every alert.</source>
-        <translation>La découverte de services de %1 ne trouve aucun Alertmanager, il abandonne donc toutes les alertes.</translation>
-    </message>
-    <message>
-        <source>%1 dropped at least %2 alerts for each of its Alertmanagers since it started. The counters do not say whether these were the same alerts.</source>
-        <translation>Depuis son démarrage, %1 a abandonné au moins %2 alertes pour chacun de ses Alertmanagers. Les compteurs ne disent pas si c&apos;étaient les mêmes.</translation>
-    </message>
-    <message>
-        <source>Look for &quot;Notify attempt failed&quot; in the log of the Alertmanager. It names the receiver and the error.</source>
-        <translation>Cherchez « Notify attempt failed » dans le journal de l&apos;Alertmanager. La ligne indique le destinataire et l&apos;erreur.</translation>
-    </message>
-    <message>
-        <source>It has peers that it cannot join. Check their addresses in --cluster.peer, that the gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its log says why a join fails.</source>
-        <translation>Il a des pairs qu&apos;il ne peut pas rejoindre. Vérifiez leurs adresses dans --cluster.peer, que le port de gossip est ouvert en TCP et en UDP, et que tous ont le même --cluster.label. Son journal dit pourquoi il échoue.</translation>
-    </message>
-    <message>
-        <source>%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager runs there, each of them sends every notification.</source>
-        <translation>%1 est seul dans son cluster, bien qu&apos;il tente de rejoindre d&apos;autres adresses. Si un Alertmanager y tourne, chacun des deux envoie toutes les notifications.</translation>
-    </message>
-    <message>
-        <source>%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 updates and received %4. Without UDP, notifications arrive twice.</source>
-        <translation>%1 voit ses pairs, mais n&apos;a reçu aucune réponse à un ping en UDP pendant %2 secondes. Il a envoyé %3 mises à jour et en a reçu %4. Sans UDP, les notifications arrivent en double.</translation>
-    </message>
-    <message>
-        <source>the alerts of all rules</source>
-        <translation>les alertes de toutes les règles</translation>
-    </message>
-    <message>
-        <source>all alerts with severity=&quot;%1&quot;</source>
-        <translation>toutes les alertes avec severity=&quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>The silence %1, created by %2, mutes %3 until %4.</source>
-        <translation>Le silence %1, créé par %2, fait taire %3 jusqu&apos;à %4.</translation>
-    </message>
-    <message>
-        <source>The alert %1 fires, and inhibits %2 on %3.</source>
-        <translation>L&apos;alerte %1 est déclenchée, et inhibe %2 sur %3.</translation>
-    </message>
-    <message>
-        <source>Expire the silence, or narrow it to the instances that you work on. For an inhibition, narrow its matchers or add labels to equal.</source>
-        <translation>Faites expirer le silence, ou limitez-le aux instances sur lesquelles vous travaillez. Pour une inhibition, restreignez ses matchers ou ajoutez des labels à equal.</translation>
-    </message>
-    <message>
-        <source>%2 finds no target of the job %3, while %1 finds %4. If %1 fails, nobody scrapes them.</source>
-        <translation>%2 ne trouve aucune cible du job %3, alors que %1 en trouve %4. Si %1 tombe en panne, personne ne les collecte.</translation>
-    </message>
-    <message>
-        <source>%1 finds the target %4 of the job %3, but %2 does not.</source>
-        <translation>%1 trouve la cible %4 du job %3, mais pas %2.</translation>
-    </message>
-    <message>
-        <source>%1 scrapes the target %4 of the job %3, but %2 cannot: %5</source>
-        <translation>%1 collecte la cible %4 du job %3, mais %2 n&apos;y arrive pas : %5</translation>
-    </message>
-    <message>
-        <source>Compare the page Targets of both servers. Check that both can read the same files of targets, and reach the service discovery and the targets.</source>
-        <translation>Comparez la page Targets des deux serveurs. Vérifiez que tous deux lisent les mêmes fichiers de cibles, et joignent la découverte de services et les cibles.</translation>
-    </message>
-    <message>
-        <source>The last reload of %1 failed. Here it has the files that it loaded before, so it survives a restart.</source>
-        <translation>Le dernier rechargement de %1 a échoué. Ici, il a les fichiers chargés auparavant, il survit donc à un redémarrage.</translation>
-    </message>
-    <message>
-        <source>The cluster has %1 Alertmanagers, but only %2 were copied.</source>
-        <translation>Le cluster a %1 Alertmanagers, mais seuls %2 ont été copiés.</translation>
-    </message>
-    <message>
-        <source>The flags of the Alertmanagers have their defaults here, such as --cluster.peer-timeout and --data.retention. Their notification log is empty.</source>
-        <translation>Les options des Alertmanagers ont ici leurs valeurs par défaut, comme --cluster.peer-timeout et --data.retention. Leur journal des notifications est vide.</translation>
-    </message>
-    <message>
-        <source>Gossip is switched off on %1, and so it is here.</source>
-        <translation>Le gossip est désactivé sur %1, et ici aussi.</translation>
-    </message>
-    <message>
-        <source>%1 receives no gossip by UDP, so links to it lose all UDP packets here.</source>
-        <translation>%1 ne reçoit pas de gossip par UDP, les liens vers lui perdent donc ici tous les paquets UDP.</translation>
-    </message>
-    <message>
-        <source>%1 does not see %2, so their link is cut here.</source>
-        <translation>%1 ne voit pas %2, leur lien est donc coupé ici.</translation>
-    </message>
-    <message>
-        <source>Notifications by %1 fail on %2. Here they arrive, because it is not known which receiver fails for whom.</source>
-        <translation>Les notifications par %1 échouent sur %2. Ici, elles arrivent, car on ne sait pas quel destinataire échoue pour qui.</translation>
-    </message>
-    <message>
-        <source>Notifications by %1 fail on your servers, so its stand-in refuses them.</source>
-        <translation>Les notifications par %1 échouent sur vos serveurs, la doublure les refuse donc.</translation>
-    </message>
-    <message>
-        <source>%1 of the %2 active silences are created again, with new ids.</source>
-        <translation>%1 des %2 silences actifs sont recréés, avec de nouveaux identifiants.</translation>
-    </message>
-    <message>
-        <source>Some silences are missing on some Alertmanagers. Here, gossip may bring them there.</source>
-        <translation>Certains silences manquent sur certains Alertmanagers. Ici, le gossip peut les y apporter.</translation>
-    </message>
-    <message>
-        <source>Silences that have not begun are left out: %1.</source>
-        <translation>Les silences qui n&apos;ont pas commencé sont omis : %1.</translation>
-    </message>
-    <message>
-        <source>%1 fails to send alerts to %2, so it fails here, too. To mend that, remove “%3” from its configuration and reload it.</source>
-        <translation>%1 n&apos;arrive pas à envoyer ses alertes à %2, il échoue donc ici aussi. Pour y remédier, retirez « %3 » de sa configuration et rechargez-la.</translation>
-    </message>
-    <message>
-        <source>%1 cannot scrape these targets, so they are down here, too: %2.</source>
-        <translation>%1 ne peut pas collecter ces cibles, elles sont donc down ici aussi : %2.</translation>
-    </message>
-    <message>
-        <source>These jobs keep the targets and labels that they had when you copied them, without discovery and relabelling: %1.</source>
-        <translation>Ces jobs gardent les cibles et les labels qu&apos;ils avaient lors de la copie, sans découverte ni relabeling : %1.</translation>
-    </message>
-    <message>
-        <source>Prometheus does not show the jobs of scrape_config_files. Here they have their targets, and default settings: %1.</source>
-        <translation>Prometheus ne montre pas les jobs de scrape_config_files. Ici, ils ont leurs cibles et les réglages par défaut : %1.</translation>
-    </message>
-    <message>
-        <source>%1 of the %2 alerts that fired on %3 fire here, too, by the rules in firing-now.yml.</source>
-        <translation>%1 des %2 alertes déclenchées sur %3 le sont ici aussi, par les règles de firing-now.yml.</translation>
-    </message>
-    <message>
-        <source>You run %1 %2. Here it runs as %3.</source>
-        <translation>Vous utilisez %1 %2. Ici, il tourne en %3.</translation>
-    </message>
-    <message>
-        <source>silence for %1 is lost at the cut</source>
-        <translation>le silence pour %1 se perd à la coupure</translation>
-    </message>
-    <message>
-        <source>silence lost</source>
-        <translation>silence perdu</translation>
-    </message>
-    <message>
-        <source>Without a volume: %1. Here each restart replaces the container, and loses its data.</source>
-        <translation>Sans volume : %1. Ici, chaque redémarrage remplace le conteneur et perd ses données.</translation>
-    </message>
-    <message>
-        <source>These may share a machine, because nothing requires separate ones: %1.</source>
-        <translation>Ceux-ci peuvent partager une machine, car rien n&apos;exige des machines distinctes : %1.</translation>
-    </message>
-    <message>
-        <source>A scheduler chooses the machines. HA Lab assumes %1, and lets servers share them where your files allow it.</source>
-        <translation>Un ordonnanceur choisit les machines. HA Lab suppose %1, et y regroupe les serveurs quand vos fichiers le permettent.</translation>
-    </message>
-    <message>
-        <source>Your files spread servers over zones, but name none. HA Lab assumes %1.</source>
-        <translation>Vos fichiers répartissent les serveurs sur des zones, sans en nommer aucune. HA Lab suppose %1.</translation>
-    </message>
-    <message>
-        <source>It is not known whether these are different machines: %1. Here they are.</source>
-        <translation>On ne sait pas si ces machines sont distinctes : %1. Ici, elles le sont.</translation>
-    </message>
-    <message>
-        <source>The machine is not known of %1. Here no other node fails with it.</source>
-        <translation>La machine de %1 n&apos;est pas connue. Ici, aucun autre nœud ne tombe en panne avec elle.</translation>
-    </message>
-    <message>
-        <source>It is not known whether the data of %1 outlast a restart. Here they do.</source>
-        <translation>On ne sait pas si les données de %1 survivent à un redémarrage. Ici, elles sont conservées.</translation>
-    </message>
-    <message>
-        <source>%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts.</source>
-        <translation>%1 : HA Lab ne peut pas dire quels Alertmanagers cette entrée trouve. Ici, elle n&apos;envoie aucune alerte.</translation>
-    </message>
-    <message>
-        <source>HA Lab does not check whether others have the passwords and certificates for this server.</source>
-        <translation>HA Lab ne vérifie pas si les autres ont les mots de passe et les certificats de ce serveur.</translation>
-    </message>
-    <message>
-        <source>%1 advertises %2, which only peers on the same computer can reach.</source>
-        <translation>%1 annonce %2, que seuls les pairs du même ordinateur peuvent joindre.</translation>
-    </message>
-    <message>
-        <source>%1 run on the machine “%2”. If it fails, you lose all of them at once.</source>
-        <translation>%1 tournent sur la machine « %2 ». Si elle tombe en panne, vous les perdez tous à la fois.</translation>
-    </message>
-    <message>
-        <source>%1 run in the zone “%2”. If it fails, you lose all of them at once.</source>
-        <translation>%1 tournent dans la zone « %2 ». Si elle tombe en panne, vous les perdez tous à la fois.</translation>
-    </message>
-    <message>
-        <source>Run at least one of each in another zone.</source>
-        <translation>Faites tourner au moins un serveur de chaque type dans une autre zone.</translation>
-    </message>
-    <message>
-        <source>%1 has alerting rules, but sends its alerts to no Alertmanager.</source>
-        <translation>%1 a des règles d&apos;alerte, mais n&apos;envoie ses alertes à aucun Alertmanager.</translation>
-    </message>
-    <message>
-        <source>%1 is the usual gossip port, and gossip is off. Alerts sent there are lost. The web port is %2.</source>
-        <translation>%1 est le port de gossip habituel, et le gossip est désactivé. Les alertes envoyées là sont perdues. Le port web est %2.</translation>
-    </message>
-    <message>
-        <source>%1 does not listen at %2, so alerts sent there are lost.</source>
-        <translation>%1 n&apos;écoute pas sur %2, donc les alertes envoyées là sont perdues.</translation>
-    </message>
-    <message>
-        <source>%1 sends alerts by HTTPS, but %2 has no TLS. They are lost.</source>
-        <translation>%1 envoie les alertes en HTTPS, mais %2 n&apos;a pas de TLS. Elles sont perdues.</translation>
-    </message>
-    <message>
-        <source>Compare scheme and target with --web.listen-address and --web.config.file of the Alertmanager.</source>
-        <translation>Comparez scheme et la cible avec --web.listen-address et --web.config.file de l&apos;Alertmanager.</translation>
-    </message>
-    <message>
-        <source>Nothing is mounted at %1. The image&apos;s example file has no rules and no Alertmanagers.</source>
-        <translation>Rien n&apos;est monté sur %1. Le fichier d&apos;exemple de l&apos;image n&apos;a ni règles ni Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>Some servers share no network. HA Lab does not judge whether they reach each other.</source>
-        <translation>Certains serveurs ne partagent aucun réseau. HA Lab ne juge pas s&apos;ils peuvent se joindre.</translation>
-    </message>
-    <message>
-        <source>The files do not name the release. HA Lab assumes %1, the default of %2.</source>
-        <translation>Les fichiers n&apos;indiquent pas la version. HA Lab suppose %1, la valeur par défaut de %2.</translation>
-    </message>
-    <message>
-        <source>Kubernetes restarts a Prometheus that is not ready %1 after its start. HA Lab runs no probes.</source>
-        <translation>Kubernetes redémarre un Prometheus qui n&apos;est pas prêt %1 après son démarrage. HA Lab n&apos;exécute aucune sonde.</translation>
-    </message>
-    <message>
-        <source>Without it, all could run in one zone and fail together.</source>
-        <translation>Sans cela, tous pourraient tourner dans une même zone et tomber en panne ensemble.</translation>
-    </message>
-    <message>
-        <source>Part %1 of %2: from %3 to %4 (UTC)</source>
-        <translation>Partie %1 sur %2 : de %3 à %4 (UTC)</translation>
-    </message>
-    <message>
-        <source>These logs have many events, so HA Lab explains them in parts that overlap a little. It compares notifications only within a part. To look across a border, use --since and --until.</source>
-        <translation>Ces journaux contiennent beaucoup d&apos;événements. HA Lab les explique donc en parties qui se chevauchent un peu. Il ne compare les notifications qu&apos;au sein d&apos;une partie. Pour regarder au-delà d&apos;une limite, utilisez --since et --until.</translation>
-    </message>
-    <message>
-        <source>answers after %1</source>
-        <translation>répond après %1</translation>
-    </message>
-    <message>
-        <source>answers %1</source>
-        <translation>répond %1</translation>
-    </message>
-    <message>
-        <source>answers %1 after %2</source>
-        <translation>répond %1 après %2</translation>
-    </message>
-    <message>
-        <source>%1 is cut off</source>
-        <translation>%1 est isolée</translation>
-    </message>
-    <message>
-        <source>%1 blocked</source>
-        <comment>UDP, port 9094</comment>
-        <translation>%1 bloqué</translation>
-    </message>
-    <message>
-        <source>its machine is off</source>
-        <translation>sa machine est éteinte</translation>
-    </message>
-    <message>
-        <source>Restart with a new address</source>
-        <translation>Redémarrer avec une nouvelle adresse</translation>
-    </message>
-    <message>
-        <source>Restarts the node at another address. Its names follow, but addresses in files and flags do not.</source>
-        <translation>Redémarre le nœud à une autre adresse. Ses noms suivent, mais pas les adresses écrites dans les fichiers et les options.</translation>
-    </message>
-    <message>
-        <source>restarted {target} with a new address</source>
-        <translation>redémarré {target} avec une nouvelle adresse</translation>
-    </message>
-    <message>
-        <source>Restart slowly</source>
-        <translation>Redémarrer lentement</translation>
-    </message>
-    <message>
-        <source>Restarts the node. It refuses all connections until its start is over.</source>
-        <translation>Redémarre le nœud. Il refuse toutes les connexions jusqu&apos;à la fin de son démarrage.</translation>
-    </message>
-    <message>
-        <source>restarted {target} with a start that takes {value}</source>
-        <translation>redémarré {target} avec un démarrage qui dure {value}</translation>
-    </message>
-    <message>
-        <source>The start takes</source>
-        <translation>Le démarrage dure</translation>
-    </message>
-    <message>
-        <source>Answer slowly</source>
-        <translation>Répondre lentement</translation>
-    </message>
-    <message>
-        <source>The receiver takes each notification at once, but answers late.</source>
-        <translation>Le destinataire prend chaque notification aussitôt, mais répond tard.</translation>
-    </message>
-    <message>
-        <source>made {target} answer after {value}</source>
-        <translation>fait répondre {target} après {value}</translation>
-    </message>
-    <message>
-        <source>It answers after</source>
-        <translation>Il répond après</translation>
-    </message>
-    <message>
-        <source>Refuse notifications</source>
-        <translation>Refuser les notifications</translation>
-    </message>
-    <message>
-        <source>The receiver answers each notification with an error.</source>
-        <translation>Le destinataire répond à chaque notification par une erreur.</translation>
-    </message>
-    <message>
-        <source>made {target} answer with the status {value}</source>
-        <translation>fait répondre {target} avec le statut {value}</translation>
-    </message>
-    <message>
-        <source>HTTP status</source>
-        <translation>Statut HTTP</translation>
-    </message>
-    <message>
-        <source>Answer normally</source>
-        <translation>Répondre normalement</translation>
-    </message>
-    <message>
-        <source>The receiver accepts notifications and answers at once.</source>
-        <translation>Le destinataire accepte les notifications et répond aussitôt.</translation>
-    </message>
-    <message>
-        <source>made {target} answer normally</source>
-        <translation>fait répondre {target} normalement</translation>
-    </message>
-    <message>
-        <source>The clock is ahead by</source>
-        <translation>L&apos;horloge avance de</translation>
-    </message>
-    <message>
-        <source>Block UDP</source>
-        <translation>Bloquer UDP</translation>
-    </message>
-    <message>
-        <source>Drops all UDP packets between two nodes. TCP still passes.</source>
-        <translation>Supprime tous les paquets UDP entre deux nœuds. TCP passe toujours.</translation>
-    </message>
-    <message>
-        <source>Block a port</source>
-        <translation>Bloquer un port</translation>
-    </message>
-    <message>
-        <source>Drops TCP and UDP to one port of both nodes. Other ports stay open.</source>
-        <translation>Supprime TCP et UDP vers un port des deux nœuds. Les autres ports restent ouverts.</translation>
-    </message>
-    <message>
-        <source>Port</source>
-        <translation>Port</translation>
-    </message>
-    <message>
-        <source>Switch off</source>
-        <translation>Éteindre</translation>
-    </message>
-    <message>
-        <source>Kills all its nodes at once, like a power failure. Their addresses answer nothing.</source>
-        <translation>Tue tous ses nœuds d&apos;un coup, comme une panne de courant. Leurs adresses ne répondent plus.</translation>
-    </message>
-    <message>
-        <source>switched off the machine {place}</source>
-        <translation>éteint la machine {place}</translation>
-    </message>
-    <message>
-        <source>Switch on</source>
-        <translation>Allumer</translation>
-    </message>
-    <message>
-        <source>Starts the nodes that were running when it was switched off.</source>
-        <translation>Démarre les nœuds qui tournaient quand elle a été éteinte.</translation>
-    </message>
-    <message>
-        <source>switched on the machine {place}</source>
-        <translation>allumé la machine {place}</translation>
-    </message>
-    <message>
-        <source>Cut off</source>
-        <translation>Isoler</translation>
-    </message>
-    <message>
-        <source>Its nodes keep running, but reach only each other.</source>
-        <translation>Ses nœuds continuent de tourner, mais ne se joignent qu&apos;entre eux.</translation>
-    </message>
-    <message>
-        <source>cut off the machine {place}</source>
-        <translation>isolé la machine {place}</translation>
-    </message>
-    <message>
-        <source>Reconnect</source>
-        <translation>Reconnecter</translation>
-    </message>
-    <message>
-        <source>Connects it to the rest of the network again.</source>
-        <translation>La reconnecte au reste du réseau.</translation>
-    </message>
-    <message>
-        <source>reconnected the machine {place}</source>
-        <translation>reconnecté la machine {place}</translation>
-    </message>
-    <message>
-        <source>switched off the zone {place}</source>
-        <translation>éteint la zone {place}</translation>
-    </message>
-    <message>
-        <source>switched on the zone {place}</source>
-        <translation>allumé la zone {place}</translation>
-    </message>
-    <message>
-        <source>cut off the zone {place}</source>
-        <translation>isolé la zone {place}</translation>
-    </message>
-    <message>
-        <source>reconnected the zone {place}</source>
-        <translation>reconnecté la zone {place}</translation>
-    </message>
-    <message>
-        <source>The value must be a duration such as %1, of at most %2</source>
-        <translation>La valeur doit être une durée comme %1, d&apos;au plus %2</translation>
-    </message>
-    <message>
-        <source>The value must be a number such as %1, from %2 to %3</source>
-        <translation>La valeur doit être un nombre comme %1, de %2 à %3</translation>
-    </message>
-    <message>
-        <source>zone %1</source>
-        <translation>zone %1</translation>
-    </message>
-    <message>
-        <source>machine %1</source>
-        <translation>machine %1</translation>
-    </message>
-    <message>
-        <source>%1 · off</source>
-        <comment>a machine or a zone</comment>
-        <translation>%1 · éteinte</translation>
-    </message>
-    <message>
-        <source>%1 · cut off</source>
-        <comment>a machine or a zone</comment>
-        <translation>%1 · isolée</translation>
-    </message>
-    <message>
-        <source>stand-in</source>
-        <translation>doublure</translation>
-    </message>
-    <message>
-        <source>no volume</source>
-        <translation>sans volume</translation>
-    </message>
-    <message>
-        <source>may share a machine</source>
-        <translation>machine peut-être partagée</translation>
-    </message>
-    <message>
-        <source>%1 of %2 running</source>
-        <translation>%1 sur %2 en marche</translation>
-    </message>
-    <message>
-        <source>job %1</source>
-        <translation>job %1</translation>
-    </message>
-    <message>
-        <source>targets</source>
-        <translation>cibles</translation>
-    </message>
-    <message>
-        <source>no link</source>
-        <translation>pas de lien</translation>
-    </message>
-    <message>
-        <source>scrapes</source>
-        <translation>collectes</translation>
-    </message>
-    <message>
-        <source>remote write</source>
-        <translation>remote write</translation>
-    </message>
-    <message>
-        <source>alerts</source>
-        <translation>alertes</translation>
-    </message>
-    <message>
-        <source>gossip</source>
-        <translation>gossip</translation>
-    </message>
-    <message>
-        <source>notifications</source>
-        <translation>notifications</translation>
-    </message>
-    <message>
-        <source>Links that all members share are drawn as one line.</source>
-        <translation>Les liens communs à tous les membres sont dessinés d&apos;un seul trait.</translation>
-    </message>
-    <message>
-        <source>The link between %1 and %2 is closed for %3</source>
-        <translation>La liaison entre %1 et %2 est fermée pour %3</translation>
-    </message>
-    <message>
-        <source>Sent a test alert.</source>
-        <translation>Alerte test envoyée.</translation>
-    </message>
-    <message>
-        <source>Saved a copy of the silences.</source>
-        <translation>Copie des silences enregistrée.</translation>
-    </message>
-    <message>
-        <source>it has no volume</source>
-        <translation>il n&apos;a pas de volume</translation>
-    </message>
-    <message>
-        <source>closed for %1</source>
-        <comment>a link, for UDP</comment>
-        <translation>fermée pour %1</translation>
-    </message>
-    <message>
-        <source>blocked {blocked} on the link from {from} to {to}</source>
-        <translation>bloqué {blocked} sur la liaison de {from} vers {to}</translation>
-    </message>
-    <message>
-        <source>has its disk wiped[ by {by}][, because {no_volume}]</source>
-        <translation>a un disque vide[, effacé par {by}][, car {no_volume}]</translation>
-    </message>
-    <message>
-        <source>is moved to another machine[ by {by}]</source>
-        <translation>est déplacé sur une autre machine[ par {by}]</translation>
-    </message>
-    <message>
-        <source>moved {node}</source>
-        <translation>{node} déplacé</translation>
-    </message>
-    <message>
-        <source>moved[ by {by}]</source>
-        <translation>déplacé[ par {by}]</translation>
-    </message>
-    <message>
-        <source>refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]</source>
-        <translation>refuse une notification[ ({status})] de {from} avec le statut {answer}[ : {alertname}]</translation>
-    </message>
-    <message>
-        <source>Use the same file for all Alertmanagers.</source>
-        <translation>Utilisez le même fichier pour tous les Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>The receiver %1 runs on a machine that fails. %2 tries to notify it, and gets no answer.</source>
-        <translation>Le destinataire %1 tourne sur une machine qui tombe en panne. %2 essaie de le notifier et n&apos;obtient pas de réponse.</translation>
-    </message>
-    <message>
-        <source>Run this service on each machine, and let each Alertmanager use its own. Or run it away from the monitoring.</source>
-        <translation>Faites tourner ce service sur chaque machine, et que chaque Alertmanager utilise le sien. Ou placez-le à l&apos;écart de la supervision.</translation>
-    </message>
-    <message>
-        <source>%1 cannot notify the receiver %2: %3.</source>
-        <translation>%1 ne peut pas notifier le destinataire %2 : %3.</translation>
-    </message>
-    <message>
-        <source>%1 decided: %2</source>
-        <translation>%1 a décidé : %2</translation>
-    </message>
-    <message>
-        <source>Narrow the inhibition, so that it does not match this alert.</source>
-        <translation>Restreignez l&apos;inhibition pour qu&apos;elle ne touche pas cette alerte.</translation>
-    </message>
-    <message>
-        <source>%1 has the alert, but routes it to %2 and not to %3.</source>
-        <translation>%1 a l&apos;alerte, mais la route vers %2 et non vers %3.</translation>
-    </message>
-    <message>
-        <source>%1 fires, but its route leads to the receiver %2, which notifies nobody.</source>
-        <translation>%1 se déclenche, mais sa route mène au destinataire %2, qui ne notifie personne.</translation>
-    </message>
-    <message>
-        <source>Route the alert to a receiver that notifies somebody, or give it the labels of such a route.</source>
-        <translation>Routez l&apos;alerte vers un destinataire qui notifie quelqu&apos;un, ou donnez-lui les labels d&apos;une telle route.</translation>
-    </message>
-    <message>
-        <source>%1 waits %2 for the peers before it to notify first.</source>
-        <translation>%1 attend %2 pour que les pairs qui le précèdent notifient d&apos;abord.</translation>
-    </message>
-    <message>
-        <source>Use a shorter --cluster.peer-timeout. The default is 15s.</source>
-        <translation>Raccourcissez --cluster.peer-timeout. La valeur par défaut est 15s.</translation>
-    </message>
-    <message>
-        <source>%1 joins a group that has just notified, so it waits for group_interval (%2).</source>
-        <translation>%1 rejoint un groupe qui vient de notifier, et attend donc group_interval (%2).</translation>
-    </message>
-    <message>
-        <source>Add alertname to group_by, or use a shorter group_interval.</source>
-        <translation>Ajoutez alertname à group_by, ou raccourcissez group_interval.</translation>
-    </message>
-    <message>
-        <source>%1 notifies after its group_wait of %2. That of %3 is %4.</source>
-        <translation>%1 notifie après son group_wait de %2. Celui de %3 est de %4.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 put the alert into different groups, so each notifies.</source>
-        <translation>%1 et %2 placent l&apos;alerte dans des groupes différents, donc chacun notifie.</translation>
-    </message>
-    <message>
-        <source>%1 waits only %2. By then it has not heard that %3 has notified.</source>
-        <translation>%1 n&apos;attend que %2. Il ne sait pas encore que %3 a notifié.</translation>
-    </message>
-    <message>
-        <source>Use a longer --cluster.peer-timeout. The default is 15s.</source>
-        <translation>Allongez --cluster.peer-timeout. La valeur par défaut est 15s.</translation>
-    </message>
-    <message>
-        <source>%1 gives up on the receiver %2 after %3, and sends the notification again. The receiver gets each attempt.</source>
-        <translation>%1 cesse d&apos;attendre le destinataire %2 après %3 et renvoie la notification. Le destinataire reçoit chaque tentative.</translation>
-    </message>
-    <message>
-        <source>Give the receiver more time with a longer timeout.</source>
-        <translation>Laissez plus de temps au destinataire avec un timeout plus long.</translation>
-    </message>
-    <message>
-        <source>Give the receiver more time with a longer group_interval.</source>
-        <translation>Laissez plus de temps au destinataire avec un group_interval plus long.</translation>
-    </message>
-    <message>
-        <source>%1 and %2 send the alert with different values of %3. For Alertmanager these are two alerts, which begin and end separately.</source>
-        <translation>%1 et %2 envoient l&apos;alerte avec des valeurs différentes de %3. Pour Alertmanager, ce sont deux alertes, qui commencent et finissent séparément.</translation>
-    </message>
-    <message>
-        <source>Let all replicas send the same labels.</source>
-        <translation>Faites envoyer les mêmes labels par tous les réplicas.</translation>
-    </message>
-    <message>
-        <source>%1 does not see all the other Alertmanagers, so it misses their notification log and their silences.</source>
-        <translation>%1 ne voit pas tous les autres Alertmanagers. Il lui manque donc leur journal des notifications et leurs silences.</translation>
-    </message>
-    <message>
-        <source>%1 sees its peers, but their gossip has not reached it in time.</source>
-        <translation>%1 voit ses pairs, mais leur gossip ne lui est pas parvenu à temps.</translation>
-    </message>
-    <message>
-        <source>Give each Alertmanager its peers with --cluster.peer, and open the gossip port for TCP and UDP.</source>
-        <translation>Indiquez ses pairs à chaque Alertmanager avec --cluster.peer, et ouvrez le port de gossip en TCP et UDP.</translation>
-    </message>
-    <message>
-        <source>Without a volume, the silences and the notification log of %1 are gone after the restart. No peer still has them.</source>
-        <translation>Sans volume, les silences et le journal des notifications de %1 disparaissent au redémarrage. Aucun pair ne les a encore.</translation>
-    </message>
-    <message>
-        <source>Without a volume, the samples of %1 are gone after the restart, and its alerts start from the beginning.</source>
-        <translation>Sans volume, les mesures de %1 disparaissent au redémarrage, et les alertes repartent de zéro.</translation>
-    </message>
-    <message>
-        <source>Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.</source>
-        <translation>Placez les données sur un volume qui survit au conteneur. Dans Kubernetes, utilisez volumeClaimTemplates.</translation>
-    </message>
-    <message>
-        <source>%1 is the only %2, so none is left without it.</source>
-        <translation>%1 est le seul %2. Sans lui, il n&apos;en reste aucun.</translation>
-    </message>
-    <message>
-        <source>Run a second %1 on another machine.</source>
-        <translation>Faites tourner un second %1 sur une autre machine.</translation>
-    </message>
-    <message>
-        <source>%1 fail together, so no %2 is left.</source>
-        <translation>%1 tombent en panne ensemble, il ne reste donc aucun %2.</translation>
-    </message>
-    <message>
-        <source>Run them on different machines, and in different zones if you have some.</source>
-        <translation>Placez-les sur des machines différentes, et dans des zones différentes si vous en avez.</translation>
-    </message>
-    <message>
-        <source>After its restart, %1 does not fire %2 again in time. No other Prometheus sends the alert meanwhile.</source>
-        <translation>Après son redémarrage, %1 ne redéclenche pas %2 à temps. Aucun autre Prometheus n&apos;envoie l&apos;alerte entre-temps.</translation>
-    </message>
-    <message>
-        <source>Keep a second Prometheus running until the restarted one fires its alerts again.</source>
-        <translation>Laissez tourner un second Prometheus jusqu&apos;à ce que celui qui a redémarré déclenche de nouveau ses alertes.</translation>
-    </message>
-    <message>
-        <source>%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert.</source>
-        <translation>%1 a la règle %2, mais ne collecte pas %3. L&apos;alerte ne peut se déclencher que sur %4.</translation>
-    </message>
-    <message>
-        <source>Give all replicas the same jobs and targets.</source>
-        <translation>Donnez les mêmes jobs et cibles à tous les réplicas.</translation>
-    </message>
-    <message>
-        <source>%1 does not have the rule %2. Only %3 can fire the alert.</source>
-        <translation>%1 n&apos;a pas la règle %2. L&apos;alerte ne peut se déclencher que sur %3.</translation>
-    </message>
-    <message>
-        <source>Give all replicas the same rules.</source>
-        <translation>Donnez les mêmes règles à tous les réplicas.</translation>
-    </message>
-    <message>
-        <source>%1 needs at least %2 to fire %3. Its intervals are longer than those of %4.</source>
-        <translation>%1 met au moins %2 à déclencher %3. Ses intervalles sont plus longs que ceux de %4.</translation>
-    </message>
-    <message>
-        <source>Give all replicas the same intervals, and their rules the same “for”.</source>
-        <translation>Donnez les mêmes intervalles à tous les réplicas, et le même « for » à leurs règles.</translation>
-    </message>
-    <message>
-        <source>%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other Alertmanagers.</source>
-        <translation>%1 attend %2 une réponse de %3. Pendant ce temps, il n&apos;envoie aucune alerte aux autres Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>Keep the timeout below alertmanagers at 10s.</source>
-        <translation>Laissez timeout à 10s sous alertmanagers.</translation>
-    </message>
-    <message>
-        <source>%1 sends its alerts to one address for all Alertmanagers. The alert does not reach %2.</source>
-        <translation>%1 envoie ses alertes à une seule adresse pour tous les Alertmanagers. L&apos;alerte n&apos;atteint pas %2.</translation>
-    </message>
-    <message>
-        <source>List each Alertmanager in prometheus.yml.</source>
-        <translation>Listez chaque Alertmanager dans prometheus.yml.</translation>
-    </message>
-    <message>
-        <source>%1 cannot deliver alerts to %2: %3.</source>
-        <translation>%1 ne peut pas livrer d&apos;alertes à %2 : %3.</translation>
-    </message>
-    <message>
-        <source>Let each Prometheus reach at least two Alertmanagers.</source>
-        <translation>Faites en sorte que chaque Prometheus atteigne au moins deux Alertmanagers.</translation>
-    </message>
-    <message>
-        <source>%1 fires the alert, but sends no alerts to %2.</source>
-        <translation>%1 déclenche l&apos;alerte, mais n&apos;envoie aucune alerte à %2.</translation>
-    </message>
-    <message>
-        <source>%1 fires %2, but its alert relabelling drops the alert.</source>
-        <translation>%1 déclenche %2, mais son relabelling écarte l&apos;alerte.</translation>
-    </message>
-    <message>
-        <source>Let every replica send all its alerts. Alertmanager merges equal ones.</source>
-        <translation>Laissez chaque réplica envoyer toutes ses alertes. Alertmanager fusionne celles qui sont identiques.</translation>
-    </message>
-    <message>
-        <source>no failure</source>
-        <translation>aucune panne</translation>
-    </message>
-    <message>
-        <source>Tried with this change (%1): this no longer happens.</source>
-        <translation>Essayé avec cette modification (%1) : cela ne se produit plus.</translation>
-    </message>
-    <message>
-        <source>Tried with this change (%1): it is not enough. %2</source>
-        <translation>Essayé avec cette modification (%1) : elle ne suffit pas. %2</translation>
-    </message>
-    <message>
-        <source>Whether somebody learns of a failure, because not all rules were read.</source>
-        <translation>Si quelqu&apos;un apprend qu&apos;il y a une panne, car toutes les règles n&apos;ont pas été lues.</translation>
-    </message>
-    <message>
-        <source>The drill ended before it had looked for all causes.</source>
-        <translation>Le test de pannes s&apos;est terminé avant d&apos;avoir cherché toutes les causes.</translation>
-    </message>
-    <message>
-        <source>The repair does not fit %1.</source>
-        <translation>La correction ne s&apos;applique pas à %1.</translation>
-    </message>
-    <message>
-        <source>The heartbeat goes on meanwhile, so it hides the failure.</source>
-        <translation>Le signal de vie continue pendant ce temps, et masque donc la panne.</translation>
-    </message>
-    <message>
-        <source>An Alertmanager received the alert, and decided nothing about it.</source>
-        <translation>Un Alertmanager a reçu l&apos;alerte et n&apos;a rien décidé à son sujet.</translation>
-    </message>
-    <message>
-        <source>No Prometheus fired the alert.</source>
-        <translation>Aucun Prometheus n&apos;a déclenché l&apos;alerte.</translation>
-    </message>
-    <message>
-        <source>The alert fired, and no Alertmanager received it.</source>
-        <translation>L&apos;alerte s&apos;est déclenchée, et aucun Alertmanager ne l&apos;a reçue.</translation>
-    </message>
-    <message>
-        <source>The cause is not known.</source>
-        <translation>La cause n&apos;est pas connue.</translation>
-    </message>
-    <message>
-        <source>No %1 was read. A drill needs both a Prometheus and an Alertmanager.</source>
-        <translation>Aucun %1 n&apos;a été lu. Un test de pannes a besoin d&apos;un Prometheus et d&apos;un Alertmanager.</translation>
-    </message>
-    <message>
-        <source>The configuration of %1 was not read. A drill needs that of each server.</source>
-        <translation>La configuration de %1 n&apos;a pas été lue. Un test de pannes a besoin de celle de chaque serveur.</translation>
-    </message>
-    <message>
-        <source>The lab has its files and flags from before the first step, with the timing %1.</source>
-        <translation>Le labo a ses fichiers et ses options d&apos;avant la première étape, avec le rythme %1.</translation>
-    </message>
-    <message>
-        <source>“docker compose down”, after which the data of %1 are gone.</source>
-        <translation>« docker compose down », après quoi les données de %1 sont perdues.</translation>
-    </message>
-    <message>
-        <source>No server is left that could report the failure. No regular heartbeat arrived before, so nobody misses one.</source>
-        <translation>Il ne reste aucun serveur pour signaler la panne. Aucun signal de vie régulier n&apos;arrivait avant, donc personne ne l&apos;attend.</translation>
-    </message>
-    <message>
-        <source>Send an alert that always fires, every minute or so, to an outside service that expects it.</source>
-        <translation>Envoyez une alerte toujours active, environ chaque minute, à un service externe qui l&apos;attend.</translation>
-    </message>
-    <message>
-        <source>No running Prometheus scrapes %1, so no rule can see that it is gone.</source>
-        <translation>Aucun Prometheus en marche ne collecte %1, donc aucune règle ne peut voir qu&apos;il manque.</translation>
-    </message>
-    <message>
-        <source>Let each Prometheus scrape all servers by their own addresses, and alert on up == 0.</source>
-        <translation>Faites collecter tous les serveurs à leur propre adresse par chaque Prometheus, et alertez sur up == 0.</translation>
-    </message>
-    <message>
-        <source>%1 is pending after %2, and then waits for its “for” of %3.</source>
-        <translation>%1 est en attente après %2, puis attend son « for » de %3.</translation>
-    </message>
-    <message>
-        <source>Use a shorter “for”, or accept that you learn of the failure later.</source>
-        <translation>Raccourcissez « for », ou acceptez d&apos;apprendre la panne plus tard.</translation>
-    </message>
-    <message>
-        <source>%1 sees that its requests to %2 fail, but no rule fires for that.</source>
-        <translation>%1 voit que ses requêtes vers %2 échouent, mais aucune règle ne se déclenche pour cela.</translation>
-    </message>
-    <message>
-        <source>Scrape the servers, and add an alert with the expression %1.</source>
-        <translation>Collectez les serveurs, et ajoutez une alerte avec l&apos;expression %1.</translation>
-    </message>
-    <message>
-        <source>This %1 restarts a Prometheus that is not ready about %2 after its start. If replaying the write-ahead log takes longer, it never comes back.</source>
-        <translation>Cette %1 redémarre un Prometheus qui n&apos;est pas prêt environ %2 après son démarrage. Si la relecture du journal d&apos;écriture (WAL) dure plus longtemps, il ne revient jamais.</translation>
-    </message>
-    <message>
-        <source>Let the livenessProbe ask /-/healthy, and give a startupProbe 15 minutes or more. With the operator, set maximumStartupDurationSeconds.</source>
-        <translation>Faites interroger /-/healthy à la livenessProbe, et donnez 15 minutes ou plus à une startupProbe. Avec l&apos;opérateur, réglez maximumStartupDurationSeconds.</translation>
-    </message>
-    <message>
-        <source>Two failures at once.</source>
-        <translation>Deux pannes à la fois.</translation>
-    </message>
-    <message>
-        <source>Three failures at once. Pairs at other moments, and what follows their end. Pairs with a stop, with restarts in turn, or with a receiver that answers after 5 s.</source>
-        <translation>Trois pannes à la fois. Les paires à d&apos;autres moments, et ce qui suit leur fin. Les paires avec un arrêt, des redémarrages à tour de rôle ou un destinataire qui répond après 5 s.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more pair of failures.|%n more pairs of failures.</source>
-        <translation>
-            <numerusform>%n autre paire de pannes.</numerusform>
-            <numerusform>%n autres paires de pannes.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Other moments for each failure, and what follows its end.</source>
-        <translation>D&apos;autres moments pour chaque panne, et ce qui suit sa fin.</translation>
-    </message>
-    <message>
-        <source>Failures that were not asked for.</source>
-        <translation>Les pannes qui n&apos;ont pas été demandées.</translation>
-    </message>
-    <message>
-        <source>The failures of the other shards. This is shard %1 of %2.</source>
-        <translation>Les pannes des autres shards. Ceci est le shard %1 sur %2.</translation>
-    </message>
-    <message>
-        <source>Failures that could not be played: %1.</source>
-        <translation>Les pannes qui n&apos;ont pas pu être jouées : %1.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n run, because the drill was ended early.|%n runs, because the drill was ended early.</source>
-        <translation>
-            <numerusform>%n exécution, car le test de pannes a été interrompu.</numerusform>
-            <numerusform>%n exécutions, car le test de pannes a été interrompu.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A failure lasts at least 11 minutes, and a restart takes 10 s. An alert that is 15 minutes late counts as lost, and so does the news of a failure.</source>
-        <translation>Une panne dure au moins 11 minutes, et un redémarrage 10 s. Une alerte en retard de 15 minutes compte comme perdue, tout comme l&apos;annonce d&apos;une panne.</translation>
-    </message>
-    <message>
-        <source>Only your rules can tell of a failure. Other monitoring and the metrics of real targets are missing.</source>
-        <translation>Seules vos règles peuvent signaler une panne. Les autres supervisions et les métriques des vraies cibles manquent.</translation>
-    </message>
-    <message>
-        <source>Whether the targets of these jobs tell of a failure. Service discovery finds none here: %1.</source>
-        <translation>Si les cibles de ces jobs signalent une panne. La découverte de services n&apos;en trouve aucune ici : %1.</translation>
-    </message>
-    <message>
-        <source>Alerts that reach nobody even without a failure: %1.</source>
-        <translation>Les alertes qui n&apos;atteignent personne, même sans panne : %1.</translation>
-    </message>
-    <message>
-        <source>Failures of receivers that got no notification: %1.</source>
-        <translation>Les pannes des destinataires qui n&apos;ont reçu aucune notification : %1.</translation>
-    </message>
-    <message>
-        <source>The loss of the machines of these servers, which are not known: %1.</source>
-        <translation>La perte des machines de ces serveurs, qui ne sont pas connues : %1.</translation>
-    </message>
-    <message>
-        <source>Failures of DNS, disks, clocks, targets, load balancers and stores. Restarts with a new address. Alerts that end.</source>
-        <translation>Les pannes du DNS, des disques, des horloges, des cibles, des répartiteurs de charge et des stockages. Les redémarrages avec une nouvelle adresse. Les alertes qui se terminent.</translation>
-    </message>
-    <message>
-        <source>Alerts whose relabelling drops the labels of the drill: %1.</source>
-        <translation>Les alertes dont le relabeling supprime les labels du test de pannes : %1.</translation>
-    </message>
-    <message>
-        <source>Alerts whose intervals add up to more than 30 minutes: %1.</source>
-        <translation>Les alertes dont les intervalles dépassent 30 minutes au total : %1.</translation>
-    </message>
-    <message>
-        <source>Alerts that your configuration sends to nobody: %1.</source>
-        <translation>Les alertes que votre configuration n&apos;envoie à personne : %1.</translation>
-    </message>
-    <message>
-        <source>Alerts that take further ways, beyond the first 12: %1.</source>
-        <translation>Les alertes qui prennent d&apos;autres chemins que les 12 premiers : %1.</translation>
-    </message>
-    <message>
-        <source>Copies of these rules were made to fire, on each server that has the rule and its target: %1. The copies inhibit nothing, and do not wait for each other in a group.</source>
-        <translation>Des copies de ces règles ont été déclenchées, sur chaque serveur qui a la règle et sa cible : %1. Les copies n&apos;inhibent rien et ne s&apos;attendent pas dans un groupe.</translation>
-    </message>
-    <message>
-        <source>These alerts take the same ways, so they were not made to fire: %1.</source>
-        <translation>Ces alertes prennent les mêmes chemins et n&apos;ont donc pas été déclenchées : %1.</translation>
-    </message>
-    <message>
-        <source>The “for” of these alerts was shortened to 2 minutes: %1.</source>
-        <translation>Le « for » de ces alertes a été réduit à 2 minutes : %1.</translation>
-    </message>
-    <message>
-        <source>No target is known for these alerts, so all servers with the rule see their cause: %1.</source>
-        <translation>Aucune cible n&apos;est connue pour ces alertes, donc tous les serveurs qui ont la règle voient leur cause : %1.</translation>
-    </message>
-    <message>
-        <source>These alerts got labels that your routes ask for: %1.</source>
-        <translation>Ces alertes ont reçu des labels que vos routes demandent : %1.</translation>
-    </message>
-    <message>
-        <source>Each run begins on Thursday, 1 January 2026, at 00:00 UTC.</source>
-        <translation>Chaque exécution commence le jeudi 1er janvier 2026 à 00:00 UTC.</translation>
-    </message>
-    <message>
-        <source>A drill needs a Prometheus and an Alertmanager.</source>
-        <translation>Un test de pannes a besoin d&apos;un Prometheus et d&apos;un Alertmanager.</translation>
-    </message>
-    <message>
-        <source>%1 looks for Alertmanagers by service discovery, which finds none here.</source>
-        <translation>%1 cherche les Alertmanagers par la découverte de services, qui n&apos;en trouve aucun ici.</translation>
-    </message>
-    <message>
-        <source>No Prometheus has an alerting rule that could be made to fire.</source>
-        <translation>Aucun Prometheus n&apos;a de règle d&apos;alerte qui puisse être déclenchée.</translation>
-    </message>
-    <message>
-        <source>No alert can be tried.</source>
-        <translation>Aucune alerte ne peut être essayée.</translation>
-    </message>
-    <message>
-        <source>without the failure, %2 is notified now</source>
-        <translation>sans la panne, %2 est notifié maintenant</translation>
-    </message>
-    <message>
-        <source>%2 has not been notified</source>
-        <translation>%2 n&apos;a pas été notifié</translation>
-    </message>
-    <message>
-        <source>The receiver %2 does not get the alert %1.</source>
-        <translation>Le destinataire %2 ne reçoit pas l&apos;alerte %1.</translation>
-    </message>
-    <message>
-        <source>%3 notifies %2, %5 late</source>
-        <translation>%3 notifie %2, avec %5 de retard</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the alert %1 %5 late.</source>
-        <translation>Le destinataire %2 reçoit l&apos;alerte %1 avec %5 de retard.</translation>
-    </message>
-    <message>
-        <source>%4 notifies %2</source>
-        <translation>%4 notifie %2</translation>
-    </message>
-    <message>
-        <source>%3 sends %2 the alert with different labels, as several alerts</source>
-        <translation>%3 envoie à %2 l&apos;alerte avec des labels différents, comme plusieurs alertes</translation>
-    </message>
-    <message>
-        <source>%3 notifies %2 again</source>
-        <translation>%3 notifie %2 à nouveau</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the alert %1 %6 times.</source>
-        <translation>Le destinataire %2 reçoit l&apos;alerte %1 %6 fois.</translation>
-    </message>
-    <message>
-        <source>%3 sends “resolved” to %2, but %1 is still true</source>
-        <translation>%3 envoie « resolved » à %2, mais %1 est toujours vraie</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets a false “resolved” for the alert %1.</source>
-        <translation>Le destinataire %2 reçoit un faux « resolved » pour l&apos;alerte %1.</translation>
-    </message>
-    <message>
-        <source>%3 notifies %2 in spite of the silence</source>
-        <translation>%3 notifie %2 malgré le silence</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the silenced alert %1.</source>
-        <translation>Le destinataire %2 reçoit l&apos;alerte %1, pourtant mise sous silence.</translation>
-    </message>
-    <message>
-        <source>nobody has been notified, although these alerts fired: %1</source>
-        <translation>personne n&apos;a été notifié, bien que ces alertes se soient déclenchées : %1</translation>
-    </message>
-    <message>
-        <source>the failure ends</source>
-        <translation>la panne prend fin</translation>
-    </message>
-    <message>
-        <source>the condition of %1 becomes true</source>
-        <translation>la condition de %1 devient vraie</translation>
-    </message>
-    <message>
-        <source>%1 is silenced at %2</source>
-        <translation>%1 est mise sous silence sur %2</translation>
-    </message>
-    <message>
-        <source>A promise is broken even without a failure.</source>
-        <translation>Une promesse est rompue même sans panne.</translation>
-    </message>
-    <message>
-        <source>One failure is enough to lose the alert %1.</source>
-        <translation>Une seule panne suffit pour perdre l&apos;alerte %1.</translation>
-    </message>
-    <message>
-        <source>Two failures are enough to lose the alert %1.</source>
-        <translation>Deux pannes suffisent pour perdre l&apos;alerte %1.</translation>
-    </message>
-    <message>
-        <source>If %1:</source>
-        <translation>Si %1 :</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <comment>an alert</comment>
-        <translation>perdue</translation>
-    </message>
-    <message>
-        <source>%1 times</source>
-        <translation>%1 fois</translation>
-    </message>
-    <message>
-        <source>false</source>
-        <comment>a notification</comment>
-        <translation>fausse</translation>
-    </message>
-    <message>
-        <source>notifies</source>
-        <comment>a silenced alert</comment>
-        <translation>notifie</translation>
-    </message>
-    <message>
-        <source>Nobody is notified, even without a failure.</source>
-        <translation>Personne n&apos;est notifié, même sans panne.</translation>
-    </message>
-    <message>
-        <source>no receiver has been notified of it</source>
-        <translation>aucun destinataire n&apos;en a été notifié</translation>
-    </message>
-    <message>
-        <source>No failure has been judged.</source>
-        <translation>Aucune panne n&apos;a été jugée.</translation>
-    </message>
-    <message>
-        <source>So far, no failure has broken a promise that a configuration can keep.</source>
-        <translation>Jusqu&apos;ici, aucune panne n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
-    </message>
-    <message>
-        <source>No failure or pair of failures that was tried broke a promise that a configuration can keep.</source>
-        <translation>Aucune panne ni paire de pannes essayée n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
-    </message>
-    <message>
-        <source>No failure that was tried broke a promise that a configuration can keep.</source>
-        <translation>Aucune panne essayée n&apos;a rompu une promesse qu&apos;une configuration peut tenir.</translation>
-    </message>
-    <message>
-        <source>No failure was tried, and no promise counts as kept.</source>
-        <translation>Aucune panne n&apos;a été essayée, et aucune promesse ne compte comme tenue.</translation>
-    </message>
-    <message>
-        <source>The worst delay found is %1.</source>
-        <translation>Le pire retard trouvé est de %1.</translation>
-    </message>
-    <message>
-        <source>Each alert reaches each receiver that gets it without the failure.</source>
-        <translation>Chaque alerte atteint chaque destinataire qui la reçoit sans la panne.</translation>
-    </message>
-    <message>
-        <source>The failure delays no alert by more than the limit.</source>
-        <translation>La panne ne retarde aucune alerte au-delà de la limite.</translation>
-    </message>
-    <message>
-        <source>Each alert arrives once.</source>
-        <translation>Chaque alerte arrive une seule fois.</translation>
-    </message>
-    <message>
-        <source>No “resolved” arrives while the alert is true.</source>
-        <translation>Aucun « resolved » n&apos;arrive tant que l&apos;alerte est vraie.</translation>
-    </message>
-    <message>
-        <source>Silenced alerts stay silent.</source>
-        <translation>Les alertes mises sous silence restent silencieuses.</translation>
-    </message>
-    <message>
-        <source>Somebody learns of the failure itself, by an alert or a missing heartbeat.</source>
-        <translation>Quelqu&apos;un apprend la panne elle-même, par une alerte ou un signal de vie manquant.</translation>
-    </message>
-    <message>
-        <source>Notified</source>
-        <comment>promise</comment>
-        <translation>Notifié</translation>
-    </message>
-    <message>
-        <source>In time</source>
-        <comment>promise</comment>
-        <translation>À temps</translation>
-    </message>
-    <message>
-        <source>Once</source>
-        <comment>promise</comment>
-        <translation>Une fois</translation>
-    </message>
-    <message>
-        <source>Truthful</source>
-        <comment>promise</comment>
-        <translation>Véridique</translation>
-    </message>
-    <message>
-        <source>Silenced</source>
-        <comment>promise</comment>
-        <translation>Silence</translation>
-    </message>
-    <message>
-        <source>Noticed</source>
-        <comment>promise</comment>
-        <translation>Remarqué</translation>
-    </message>
-    <message>
-        <source>All servers run there. Only a second machine helps.</source>
-        <translation>Tous les serveurs y tournent. Seule une deuxième machine peut aider.</translation>
-    </message>
-    <message>
-        <source>The two failures leave no way from a Prometheus to the receiver.</source>
-        <translation>Les deux pannes ne laissent aucun chemin d&apos;un Prometheus au destinataire.</translation>
-    </message>
-    <message>
-        <source>The two failures leave an Alertmanager without any Prometheus, so its alerts expire.</source>
-        <translation>Les deux pannes laissent un Alertmanager sans Prometheus, donc ses alertes expirent.</translation>
-    </message>
-    <message>
-        <source>A receiver that refuses notifications gets none.</source>
-        <translation>Un destinataire qui refuse les notifications n&apos;en reçoit aucune.</translation>
-    </message>
-    <message>
-        <source>No receiver is left that could be notified of the failure.</source>
-        <translation>Il ne reste aucun destinataire qui puisse être notifié de la panne.</translation>
-    </message>
-    <message>
-        <source>Alertmanagers that cannot gossip do not know each other&apos;s notifications and new silences. They would rather notify twice than not at all.</source>
-        <translation>Sans gossip, les Alertmanagers ignorent les notifications et les nouveaux silences des autres. Ils préfèrent notifier deux fois que pas du tout.</translation>
-    </message>
-    <message>
-        <source>The sender failed before it could tell its peers of the notification.</source>
-        <translation>L&apos;expéditeur est tombé avant de pouvoir informer ses pairs de la notification.</translation>
-    </message>
-    <message>
-        <source>The receiver answers later than the usual peer timeout of 15 s, so the next Alertmanager sends, too.</source>
-        <translation>Le destinataire répond après le peer timeout habituel de 15 s, donc l&apos;Alertmanager suivant envoie aussi.</translation>
-    </message>
-    <message>
-        <source>Alertmanager saves silences and its notification log only now and then. If all are killed, the newest are lost.</source>
-        <translation>Alertmanager n&apos;enregistre ses silences et son journal des notifications que de temps en temps. Si tous sont tués, les plus récents sont perdus.</translation>
-    </message>
-    <message>
-        <source>Nothing was sent over the link, so nobody could see that it is cut.</source>
-        <translation>Rien n&apos;a été envoyé sur la liaison, donc personne n&apos;a pu voir qu&apos;elle est coupée.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers still reach each other by TCP, so the cluster looks whole.</source>
-        <translation>Les Alertmanagers se joignent encore par TCP, donc le cluster semble complet.</translation>
-    </message>
-    <message>
-        <source>When a pause, a cut or a receiver&apos;s failure ends, servers go on with what they knew before.</source>
-        <translation>À la fin d&apos;une pause, d&apos;une coupure ou de la panne d&apos;un destinataire, les serveurs continuent avec ce qu&apos;ils savaient avant.</translation>
-    </message>
-    <message>
-        <source>The Alertmanagers got the alert at different times, so their turns to send fell together.</source>
-        <translation>Les Alertmanagers ont reçu l&apos;alerte à des moments différents, donc leurs tours d&apos;envoi ont coïncidé.</translation>
-    </message>
-    <message>
-        <source>%1 is killed</source>
-        <translation>%1 est tué</translation>
-    </message>
-    <message>
-        <source>%1 is restarted</source>
-        <translation>%1 est redémarré</translation>
-    </message>
-    <message>
-        <source>%4 are restarted in turn, %3 apart</source>
-        <translation>%4 sont redémarrés à tour de rôle, à %3 d&apos;intervalle</translation>
-    </message>
-    <message>
-        <source>the machine %1 goes down</source>
-        <translation>la machine %1 tombe en panne</translation>
-    </message>
-    <message>
-        <source>the zone %1 goes down</source>
-        <translation>la zone %1 tombe en panne</translation>
-    </message>
-    <message>
-        <source>the machines %1 and %2 lose contact</source>
-        <translation>les machines %1 et %2 perdent le contact</translation>
-    </message>
-    <message>
-        <source>the zones %1 and %2 lose contact</source>
-        <translation>les zones %1 et %2 perdent le contact</translation>
-    </message>
-    <message>
-        <source>%1 and %2 lose contact</source>
-        <translation>%1 et %2 perdent le contact</translation>
-    </message>
-    <message>
-        <source>UDP is blocked between the Alertmanagers</source>
-        <translation>UDP est bloqué entre les Alertmanagers</translation>
-    </message>
-    <message>
-        <source>%1 answers after %3</source>
-        <translation>%1 répond après %3</translation>
-    </message>
-    <message>
-        <source>%1 refuses notifications</source>
-        <translation>%1 refuse les notifications</translation>
-    </message>
-    <message>
-        <source>%1 goes down</source>
-        <translation>%1 tombe en panne</translation>
-    </message>
-    <message>
-        <source>nothing</source>
-        <comment>fails</comment>
-        <translation>rien</translation>
-    </message>
-    <message>
-        <source>%1, and %2</source>
-        <translation>%1, et %2</translation>
-    </message>
-    <message>
-        <source>Programs</source>
-        <translation>Programmes</translation>
-    </message>
-    <message>
-        <source>Machines</source>
-        <translation>Machines</translation>
-    </message>
-    <message>
-        <source>Network and receivers</source>
-        <translation>Réseau et destinataires</translation>
-    </message>
-    <message>
-        <source>Two failures at once</source>
-        <translation>Deux pannes à la fois</translation>
-    </message>
-    <message>
-        <source>This exercise sets the clock of a server. The real programs use the clock of this machine.</source>
-        <translation>Cet exercice règle l’horloge d’un serveur. Les vrais programmes utilisent l’horloge de cette machine.</translation>
-    </message>
-    <message>
-        <source>killed by Kubernetes</source>
-        <translation>tué par Kubernetes</translation>
-    </message>
-    <message>
-        <source>stopped by Kubernetes</source>
-        <translation>arrêté par Kubernetes</translation>
-    </message>
-    <message>
-        <source>replays its log</source>
-        <translation>relit son journal</translation>
-    </message>
-    <message>
-        <source>Drain</source>
-        <translation>Drainer</translation>
-    </message>
-    <message>
-        <source>Kubernetes places no more pods on it, and evicts those that it has.</source>
-        <translation>Kubernetes n&apos;y place plus de pods, et évince ceux qu&apos;elle a.</translation>
-    </message>
-    <message>
-        <source>began to drain the machine {place}</source>
-        <translation>commencé à drainer la machine {place}</translation>
-    </message>
-    <message>
-        <source>Uncordon</source>
-        <translation>Rouvrir</translation>
-    </message>
-    <message>
-        <source>Kubernetes may place pods on it again.</source>
-        <translation>Kubernetes peut de nouveau y placer des pods.</translation>
-    </message>
-    <message>
-        <source>uncordoned the machine {place}</source>
-        <translation>rouvert la machine {place}</translation>
-    </message>
-    <message>
-        <source>Upgrade</source>
-        <translation>Mettre à niveau</translation>
-    </message>
-    <message>
-        <source>Drains it, and uncordons it 5 seconds after its last pod has gone. One machine at a time.</source>
-        <translation>La draine, et la rouvre 5 secondes après le départ de son dernier pod. Une machine à la fois.</translation>
-    </message>
-    <message>
-        <source>ordered an upgrade of the machine {place}</source>
-        <translation>demandé une mise à niveau de la machine {place}</translation>
-    </message>
-    <message>
-        <source>%1 of %2 pods ready</source>
-        <translation>%1 pods prêts sur %2</translation>
-    </message>
-    <message>
-        <source>drains %1</source>
-        <translation>draine %1</translation>
-    </message>
-    <message>
-        <source>rolling update</source>
-        <translation>mise à jour</translation>
-    </message>
-    <message>
-        <source>Pending: no machine</source>
-        <translation>Pending : pas de machine</translation>
-    </message>
-    <message>
-        <source>back-off, %1 s left</source>
-        <translation>back-off, encore %1 s</translation>
-    </message>
-    <message>
-        <source>startup failed %1/%2</source>
-        <translation>échec startup %1/%2</translation>
-    </message>
-    <message>
-        <source>liveness failed %1/%2</source>
-        <translation>échec liveness %1/%2</translation>
-    </message>
-    <message>
-        <source>eviction refused</source>
-        <translation>éviction refusée</translation>
-    </message>
-    <message>
-        <source>%1 · cordoned</source>
-        <comment>a machine</comment>
-        <translation>%1 · fermée</translation>
-    </message>
-    <message>
-        <source>You changed a file or a flag during the drill. Run it again.</source>
-        <translation>Vous avez modifié un fichier ou une option pendant le test de pannes. Relancez-le.</translation>
-    </message>
-    <message>
-        <source>The drill is trying the failures on a copy of your cluster.</source>
-        <translation>Le test de pannes essaie les pannes sur une copie de votre cluster.</translation>
-    </message>
-    <message>
-        <source>Without any failure: %1</source>
-        <translation>Sans aucune panne : %1</translation>
-    </message>
-    <message>
-        <source>When %1: %2</source>
-        <comment>prometheus-1 is killed</comment>
-        <translation>Cas « %1 » : %2</translation>
-    </message>
-    <message>
-        <source>Further findings: %1.</source>
-        <translation>Autres constats : %1.</translation>
-    </message>
-    <message>
-        <source>An alert that is sent by hand does not count in a challenge.</source>
-        <translation>Une alerte envoyée à la main ne compte pas dans un défi.</translation>
-    </message>
-    <message>
-        <source>A notification that is sent by hand does not count in a challenge.</source>
-        <translation>Une notification envoyée à la main ne compte pas dans un défi.</translation>
-    </message>
-    <message>
-        <source>Silence (%1)</source>
-        <comment>a move</comment>
-        <translation>Silence (%1)</translation>
-    </message>
-    <message>
-        <source>“%1” is against the rules of this challenge.</source>
-        <translation>« %1 » est contraire aux règles de ce défi.</translation>
-    </message>
-    <message>
-        <source>That was too much: the limit of this challenge is %1.</source>
-        <translation>C&apos;est trop : la limite de ce défi est %1.</translation>
-    </message>
-    <message>
-        <source>Changed lines: %1. Fewest known: %2.</source>
-        <translation>Lignes modifiées : %1. Minimum connu : %2.</translation>
-    </message>
-    <message>
-        <source>Actions: %1. Fewest known: %2.</source>
-        <translation>Actions : %1. Minimum connu : %2.</translation>
-    </message>
-    <message>
-        <source>Press “Try this step again” to begin with a fresh cluster.</source>
-        <translation>Cliquez sur « Recommencer cette étape » pour repartir d&apos;un cluster neuf.</translation>
-    </message>
-    <message>
-        <source>fails its {probe}: {error}</source>
-        <translation>échoue à sa {probe} : {error}</translation>
-    </message>
-    <message>
-        <source>has failed its {probe} {failures}× in a row, so Kubernetes stops it</source>
-        <translation>a échoué {failures}× de suite à sa {probe}, donc Kubernetes l&apos;arrête</translation>
-    </message>
-    <message>
-        <source>{probe} failed {failures}×</source>
-        <translation>{probe} échouée {failures}×</translation>
-    </message>
-    <message>
-        <source>has ended again, so Kubernetes waits {wait} s before the next start</source>
-        <translation>s&apos;est encore arrêté, donc Kubernetes attend {wait} s avant le prochain démarrage</translation>
-    </message>
-    <message>
-        <source>back-off {wait} s</source>
-        <translation>back-off {wait} s</translation>
-    </message>
-    <message>
-        <source>counts as ready in Kubernetes</source>
-        <translation>passe pour prêt dans Kubernetes</translation>
-    </message>
-    <message>
-        <source>no longer counts as ready in Kubernetes</source>
-        <translation>ne passe plus pour prêt dans Kubernetes</translation>
-    </message>
-    <message>
-        <source>is replaced, because its StatefulSet has changed</source>
-        <translation>est remplacé, car son StatefulSet a changé</translation>
-    </message>
-    <message>
-        <source>is evicted from {machine}</source>
-        <translation>est évincé de {machine}</translation>
-    </message>
-    <message>
-        <source>evicted</source>
-        <translation>évincé</translation>
-    </message>
-    <message>
-        <source>is not evicted, because of the budget {budget}[: {ready} ready, and {needed} must stay]</source>
-        <translation>n&apos;est pas évincé, à cause du budget {budget}[ : prêts {ready}, exigés {needed}]</translation>
-    </message>
-    <message>
-        <source>has no machine[. Cordoned or off: {closed}][. Too close to other pods: {taken}]</source>
-        <translation>n&apos;a pas de machine[. Fermées ou éteintes : {closed}][. Trop près d&apos;autres pods : {taken}]</translation>
-    </message>
-    <message>
-        <source>Pending</source>
-        <translation>Pending</translation>
-    </message>
-    <message>
-        <source>is placed on {machine}[, beside {beside}]</source>
-        <translation>est placé sur {machine}[, à côté de {beside}]</translation>
-    </message>
-    <message>
-        <source>placed on {machine}</source>
-        <translation>placé sur {machine}</translation>
-    </message>
-    <message>
-        <source>accepts from {from}: {open}</source>
-        <translation>accepte de {from} : {open}</translation>
-    </message>
-    <message>
-        <source>cordons {machine}</source>
-        <translation>ferme {machine}</translation>
-    </message>
-    <message>
-        <source>has drained {machine}</source>
-        <translation>a drainé {machine}</translation>
-    </message>
-    <message>
-        <source>{machine} is empty</source>
-        <translation>{machine} est vide</translation>
-    </message>
-    <message>
-        <source>uncordons {machine}</source>
-        <translation>rouvre {machine}</translation>
-    </message>
-    <message>
-        <source>StatefulSet {statefulset}: {ready} of {replicas} ready, {updated} up to date</source>
-        <translation>StatefulSet {statefulset} : {ready} prêts sur {replicas}, {updated} à jour</translation>
-    </message>
-    <message>
-        <source>a move in the challenge: {fault_label}</source>
-        <translation>un coup dans le défi : {fault_label}</translation>
-    </message>
-    <message>
-        <source>the drill begins</source>
-        <translation>le test de pannes commence</translation>
-    </message>
-    <message>
-        <source>the drill has done {done} of {all} runs</source>
-        <translation>le test de pannes a fait {done} essais sur {all}</translation>
-    </message>
-    <message>
-        <source>the drill is over</source>
-        <translation>le test de pannes est terminé</translation>
-    </message>
-    <message>
-        <source>The alerts that fire now and the silences are not part of the drill.</source>
-        <translation>Les alertes actives en ce moment et les silences ne font pas partie du test de pannes.</translation>
-    </message>
-    <message>
-        <source>nobody</source>
-        <comment>is notified</comment>
-        <translation>personne</translation>
-    </message>
-    <message>
-        <source>Somebody is notified when a heartbeat is 2 minutes overdue.</source>
-        <translation>Quelqu&apos;un est prévenu quand un signal de vie a 2 minutes de retard.</translation>
-    </message>
-    <message>
-        <source>no alert has reported it, and no heartbeat was missed</source>
-        <translation>aucune alerte ne l&apos;a signalé, et aucun signal de vie n&apos;a manqué</translation>
-    </message>
-    <message>
-        <source>Nobody is notified when %1.</source>
-        <translation>Personne n&apos;est prévenu quand %1.</translation>
-    </message>
-    <message>
-        <source>No Prometheus is left, but the heartbeat goes on: an Alertmanager repeats an alert until it expires.</source>
-        <translation>Il ne reste aucun Prometheus, mais le signal de vie continue&#xa0;: un Alertmanager répète une alerte jusqu&apos;à son expiration.</translation>
-    </message>
-    <message>
-        <source>An alert expires after four times the interval of its group, or of --rules.alert.resend-delay if that is longer. Keep both at a minute for the heartbeat.</source>
-        <translation>Une alerte expire après quatre fois l&apos;intervalle de son groupe, ou --rules.alert.resend-delay s&apos;il est plus long. Gardez les deux à une minute pour le signal de vie.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file is missing: drop the whole folder.|%n files are missing: drop the whole folder.</source>
-        <translation>
-            <numerusform>Il manque %n fichier : déposez tout le dossier.</numerusform>
-            <numerusform>Il manque %n fichiers : déposez tout le dossier.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>It is too large for a file of progress.</source>
-        <translation>Il est trop grand pour un fichier de progression.</translation>
-    </message>
-    <message>
-        <source>A newer HA Lab has saved it. Update HA Lab, and try again.</source>
-        <translation>Un HA Lab plus récent l&apos;a enregistré. Mettez HA Lab à jour, puis réessayez.</translation>
-    </message>
-    <message>
-        <source>It is no file of progress, or it is damaged.</source>
-        <translation>Ce n&apos;est pas un fichier de progression, ou il est endommagé.</translation>
-    </message>
-    <message>
-        <source>Its entry for %1 is damaged.</source>
-        <translation>Son entrée pour %1 est endommagée.</translation>
-    </message>
-    <message>
-        <source>This zip has no lab.yaml.</source>
-        <translation>Ce zip ne contient pas de lab.yaml.</translation>
-    </message>
-    <message>
-        <source>A zip with a lab may have %1 files with %2 MiB. Unpack it, and open the lab&apos;s folder.</source>
-        <translation>Un zip avec un lab peut contenir %1 fichiers pour %2 Mio. Décompressez-le, puis ouvrez le dossier du lab.</translation>
-    </message>
-    <message>
-        <source>This zip has several labs. Unpack it, and open one of them.</source>
-        <translation>Ce zip contient plusieurs labs. Décompressez-le, puis ouvrez l&apos;un d&apos;eux.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 has your progress in %n exercise.|%1 has your progress in %n exercises.</source>
-        <translation>
-            <numerusform>%1 contient votre progression dans %n exercice.</numerusform>
-            <numerusform>%1 contient votre progression dans %n exercices.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.</source>
-        <translation>
-            <numerusform>Le fichier a apporté votre progression dans %n exercice.</numerusform>
-            <numerusform>Le fichier a apporté votre progression dans %n exercices.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n exercise is not on the start page here. Its progress is kept for later.|%n exercises are not on the start page here. Their progress is kept for later.</source>
-        <translation>
-            <numerusform>%n exercice ne figure pas ici sur la page d&apos;accueil. Sa progression est gardée pour plus tard.</numerusform>
-            <numerusform>%n exercices ne figurent pas ici sur la page d&apos;accueil. Leur progression est gardée pour plus tard.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>In %n other exercise, your result here is at least as good.|In %n other exercises, your result here is at least as good.</source>
-        <translation>
-            <numerusform>Dans %n autre exercice, votre résultat ici est au moins aussi bon.</numerusform>
-            <numerusform>Dans %n autres exercices, votre résultat ici est au moins aussi bon.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This is no zip, or it is damaged or incomplete.</source>
-        <translation>Ce n&apos;est pas un zip, ou il est endommagé ou incomplet.</translation>
-    </message>
-    <message>
-        <source>Unpack it yourself, and open the folder.</source>
-        <translation>Décompressez-le vous-même, puis ouvrez le dossier.</translation>
-    </message>
-    <message>
-        <source>This zip has the format zip64, or several parts.</source>
-        <translation>Ce zip est au format zip64, ou en plusieurs parties.</translation>
-    </message>
-    <message>
-        <source>A name in this zip leads out of its folder, or has control characters.</source>
-        <translation>Un nom de ce zip mène hors de son dossier, ou contient des caractères de contrôle.</translation>
-    </message>
-    <message>
-        <source>A path in this zip is too long.</source>
-        <translation>Un chemin de ce zip est trop long.</translation>
-    </message>
-    <message>
-        <source>This zip has more than %1 files.</source>
-        <translation>Ce zip contient plus de %1 fichiers.</translation>
-    </message>
-    <message>
-        <source>This zip is encrypted.</source>
-        <translation>Ce zip est chiffré.</translation>
-    </message>
-    <message>
-        <source>This zip is not compressed with deflate.</source>
-        <translation>Ce zip n&apos;est pas compressé avec deflate.</translation>
-    </message>
-    <message>
-        <source>The files in this zip are larger than %1 MiB.</source>
-        <translation>Les fichiers de ce zip dépassent %1 Mio.</translation>
-    </message>
-    <message>
-        <source>This zip has %1 twice.</source>
-        <translation>Ce zip contient deux fois %1.</translation>
-    </message>
-    <message>
-        <source>%1, line %2</source>
-        <translation>%1, ligne %2</translation>
-    </message>
-    <message>
-        <source>the whole file</source>
-        <translation>tout le fichier</translation>
-    </message>
-    <message>
-        <source>whatever may be a secret, because the file has a mistake</source>
-        <translation>tout ce qui peut être un secret, car le fichier contient une erreur</translation>
-    </message>
-    <message>
-        <source>comments</source>
-        <translation>commentaires</translation>
-    </message>
-    <message>
-        <source>a password, a token or a part of an address</source>
-        <translation>un mot de passe, un jeton ou une partie d&apos;une adresse</translation>
-    </message>
-    <message>
-        <source>The link leads to the exercise %1, which this version of HA Lab does not have.</source>
-        <translation>Le lien mène à l&apos;exercice %1, que cette version de HA Lab n&apos;a pas.</translation>
-    </message>
-    <message>
-        <source>an alert</source>
-        <translation>une alerte</translation>
-    </message>
-    <message>
-        <source>the finding</source>
-        <translation>la remarque</translation>
-    </message>
-    <message>
-        <source>The lab of this link cannot run: %1</source>
-        <translation>Le lab de ce lien ne peut pas s&apos;exécuter : %1</translation>
-    </message>
-    <message>
-        <source>The run of this link takes too long to compute.</source>
-        <translation>L&apos;exécution de ce lien demande trop de calcul.</translation>
-    </message>
-    <message>
-        <source>it has more than %1 nodes</source>
-        <translation>il a plus de %1 nœuds</translation>
-    </message>
-    <message>
-        <source>The link is incomplete, or it was changed on its way. Copy all of it, or ask for it as a file.</source>
-        <translation>Le lien est incomplet, ou il a été modifié en route. Copiez-le en entier, ou demandez-le sous forme de fichier.</translation>
-    </message>
-    <message>
-        <source>HA Lab cannot use the contents of this link: %1</source>
-        <translation>HA Lab ne peut pas utiliser le contenu de ce lien : %1</translation>
-    </message>
-    <message>
-        <source>This is too much for a link: %1.</source>
-        <translation>C&apos;est trop pour un lien : %1.</translation>
-    </message>
-    <message>
-        <source>it does not name a lab</source>
-        <translation>il ne nomme aucun lab</translation>
-    </message>
-    <message>
-        <source>it asks for a world that is not simulated</source>
-        <translation>il demande un monde qui n&apos;est pas simulé</translation>
-    </message>
-    <message>
-        <source>more than %1 files</source>
-        <translation>plus de %1 fichiers</translation>
-    </message>
-    <message>
-        <source>the file %1 is outside the lab</source>
-        <translation>le fichier %1 est hors du lab</translation>
-    </message>
-    <message>
-        <source>more than %1 actions</source>
-        <translation>plus de %1 actions</translation>
-    </message>
-    <message>
-        <source>more than %1 hours of lab time</source>
-        <translation>plus de %1 heures de temps du lab</translation>
-    </message>
-    <message>
-        <source>its times are not in order</source>
-        <translation>ses heures ne sont pas dans l&apos;ordre</translation>
-    </message>
-    <message>
-        <source>its first line is not what a link has</source>
-        <translation>sa première ligne n&apos;est pas celle d&apos;un lien</translation>
-    </message>
-    <message>
-        <source>This is not a link of HA Lab. Such a link contains “halab1-”.</source>
-        <translation>Ce n&apos;est pas un lien de HA Lab. Un tel lien contient « halab1- ».</translation>
-    </message>
-    <message>
-        <source>This link was made by a later version of HA Lab.</source>
-        <translation>Ce lien vient d&apos;une version plus récente de HA Lab.</translation>
-    </message>
-    <message>
-        <source>more than %1 characters</source>
-        <translation>plus de %1 caractères</translation>
-    </message>
-    <message>
-        <source>more than %1 MiB of text</source>
-        <translation>plus de %1 Mio de texte</translation>
-    </message>
-    <message>
-        <source>The exercise %1 of HA Lab, by its name. Seed %2.</source>
-        <translation>L&apos;exercice %1 de HA Lab, par son nom. Graine %2.</translation>
-    </message>
-    <message>
-        <source>The lab %1, with its files. Seed %2.</source>
-        <translation>Le lab %1, avec ses fichiers. Graine %2.</translation>
-    </message>
-    <message>
-        <source>The lab plays itself up to the step %1.</source>
-        <translation>Le lab joue lui-même jusqu&apos;à l&apos;étape %1.</translation>
-    </message>
-    <message>
-        <source>The lab runs until %1.</source>
-        <translation>Le lab s&apos;exécute jusqu&apos;à %1.</translation>
-    </message>
-    <message>
-        <source>The link says: %1</source>
-        <translation>Le lien dit : %1</translation>
-    </message>
-    <message>
-        <source>Steps that were done before: %1</source>
-        <translation>Étapes déjà terminées : %1</translation>
-    </message>
-    <message>
-        <source>The run is the same as where the link was made (trace %1).</source>
-        <translation>L&apos;exécution est la même que là où le lien a été créé (trace %1).</translation>
-    </message>
-    <message>
-        <source>The run differs from the one in the link (trace %1). It was made with another version of the exercise or of HA Lab.</source>
-        <translation>L&apos;exécution diffère de celle du lien (trace %1). Il a été créé avec une autre version de l&apos;exercice ou de HA Lab.</translation>
-    </message>
-    <message>
-        <source>the link</source>
-        <translation>le lien</translation>
-    </message>
-    <message>
-        <source>the recording</source>
-        <translation>l’enregistrement</translation>
-    </message>
-    <message>
-        <source>Nothing was written, because the lab depends on a secret. Without it, the recording would not open or would get another grade.</source>
-        <translation>Rien n’a été écrit, car le labo dépend d’un secret. Sans lui, l’enregistrement ne s’ouvrirait pas ou aurait une autre note.</translation>
-    </message>
-    <message>
-        <source>Nothing was written, because %1 would contain a secret from %2. Check whether the secret is also used as a name.</source>
-        <translation>Rien n’a été écrit, car %1 contiendrait un secret de %2. Vérifiez si ce secret sert aussi de nom.</translation>
-    </message>
-    <message>
-        <source>No %1 pod can be evicted, even if all are ready. A drain of their nodes never ends.</source>
-        <translation>Aucun pod %1 ne peut être évincé, même si tous sont prêts. Le drainage de leurs nœuds ne finit jamais.</translation>
-    </message>
-    <message>
-        <source>Kubernetes refuses this PodDisruptionBudget (%1).</source>
-        <translation>Kubernetes refuse ce PodDisruptionBudget (%1).</translation>
-    </message>
-    <message>
-        <source>The placement rules leave no node for %1 of the %2 pods.</source>
-        <translation>Les règles de placement ne laissent aucun nœud pour %1 des pods %2.</translation>
-    </message>
-    <message>
-        <source>Add a PodDisruptionBudget with maxUnavailable: 1. In the chart, only set podDisruptionBudget.enabled: true.</source>
-        <translation>Ajoutez un PodDisruptionBudget avec maxUnavailable: 1. Dans le chart, podDisruptionBudget.enabled: true suffit.</translation>
-    </message>
-    <message>
-        <source>Use exactly one budget for these pods, and let it allow one of them to be unavailable.</source>
-        <translation>Utilisez un seul budget pour ces pods, et autorisez-y l’indisponibilité de l’un d’eux.</translation>
-    </message>
-    <message>
-        <source>Set either minAvailable or maxUnavailable, as a number or a percentage. In the chart, remove the default with minAvailable: null.</source>
-        <translation>Indiquez soit minAvailable, soit maxUnavailable, en nombre ou en pourcentage. Dans le chart, minAvailable: null retire la valeur par défaut.</translation>
-    </message>
-    <message>
-        <source>Allow a node or zone for each pod in nodeSelector or nodeAffinity.</source>
-        <translation>Autorisez un nœud ou une zone pour chaque pod dans nodeSelector ou nodeAffinity.</translation>
-    </message>
-    <message>
-        <source>HA Lab cannot judge this setting, which may affect availability (%1).</source>
-        <translation>HA Lab ne peut pas juger ce réglage, qui peut influer sur la disponibilité (%1).</translation>
-    </message>
-    <message>
-        <source>%1 could not save its silences or its notification log: %2</source>
-        <translation>%1 n’a pas pu enregistrer ses silences ou son journal des notifications : %2</translation>
-    </message>
-    <message>
-        <source>A restart loses what no peer still has. Silenced alerts then notify, and notifications are repeated.</source>
-        <translation>Un redémarrage perd ce qu’aucun pair n’a plus. Les alertes sous silence notifient alors, et les notifications se répètent.</translation>
-    </message>
-    <message>
-        <source>Make --storage.path writable for Alertmanager, and keep free space there.</source>
-        <translation>Rendez --storage.path accessible en écriture à Alertmanager, et gardez-y de la place.</translation>
-    </message>
-    <message>
-        <source>The receiver %2 gets the alert %1 as %6 alerts in one notification.</source>
-        <translation>Le destinataire %2 reçoit l’alerte %1 sous forme de %6 alertes dans une seule notification.</translation>
-    </message>
-    <message>
-        <source>%1 alerts</source>
-        <translation>%1 alertes</translation>
-    </message>
-    <message>
-        <source>Both are in the same group, so one notification lists the alert twice.</source>
-        <translation>Les deux sont dans le même groupe, donc une notification cite l’alerte deux fois.</translation>
+        <source>%1 (measured)</source>
+        <translation>%1 (mesuré)</translation>
     </message>
 </context>
 <context>
@@ -10791,33 +10814,6 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>halab::app::AnswerPage</name>
-    <message>
-        <source>Asking %1…</source>
-        <translation>Interrogation de %1…</translation>
-    </message>
-    <message>
-        <source>%1 does not answer: %2</source>
-        <translation>%1 ne répond pas : %2</translation>
-    </message>
-    <message>
-        <source>%1 is paused, so it cannot answer. Resume it to see this page.</source>
-        <translation>%1 est suspendu et ne peut pas répondre. Reprenez-le pour voir cette page.</translation>
-    </message>
-    <message>
-        <source>%1 is not running, so it cannot answer. Start it to see this page.</source>
-        <translation>%1 ne tourne pas et ne peut pas répondre. Démarrez-le pour voir cette page.</translation>
-    </message>
-    <message>
-        <source>This page of %1 was not recorded at that time.</source>
-        <translation>Cette page de %1 n&apos;a pas été enregistrée à ce moment-là.</translation>
-    </message>
-    <message>
-        <source>%1 does not answer.</source>
-        <translation>%1 ne répond pas.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::AnswerTable</name>
     <message>
         <source>Copy the &amp;rows</source>
@@ -10861,23 +10857,34 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     </message>
 </context>
 <context>
-    <name>halab::app::Branching</name>
+    <name>halab::app::ApiCardPage</name>
     <message>
-        <source>Try this in the simulated world?</source>
-        <translation>L&apos;essayer dans le monde simulé ?</translation>
+        <source>%1 does not answer.</source>
+        <translation>%1 ne répond pas.</translation>
     </message>
     <message>
-        <source>Try it</source>
-        <translation>Essayer</translation>
+        <source>%1 is paused, so it cannot answer. Resume it to see this page.</source>
+        <translation>%1 est suspendu et ne peut pas répondre. Reprenez-le pour voir cette page.</translation>
     </message>
     <message>
-        <source>What if: %1</source>
-        <translation>Et si : %1</translation>
+        <source>%1 is not running, so it cannot answer. Start it to see this page.</source>
+        <translation>%1 ne tourne pas et ne peut pas répondre. Démarrez-le pour voir cette page.</translation>
     </message>
     <message>
-        <source>Recording</source>
-        <translation>Enregistrement</translation>
+        <source>Asking %1…</source>
+        <translation>Interrogation de %1…</translation>
     </message>
+    <message>
+        <source>%1 does not answer: %2</source>
+        <translation>%1 ne répond pas : %2</translation>
+    </message>
+    <message>
+        <source>This page of %1 was not recorded at that time.</source>
+        <translation>Cette page de %1 n&apos;a pas été enregistrée à ce moment-là.</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::BranchController</name>
     <message>
         <source>You already have %1 runs. Delete one of them first.</source>
         <translation>Il y a déjà %1 exécutions. Supprimez-en d&apos;abord une.</translation>
@@ -10887,12 +10894,24 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
         <translation>Vous êtes revenu à %1, et le cluster est exactement comme alors. Faites autre chose, puis cliquez sur « Continuer ».</translation>
     </message>
     <message>
+        <source>Recording</source>
+        <translation>Enregistrement</translation>
+    </message>
+    <message>
         <source>“%1” is as you left it.</source>
         <translation>« %1 » est comme vous l&apos;avez laissée.</translation>
     </message>
     <message>
+        <source>Try this in the simulated world?</source>
+        <translation>L&apos;essayer dans le monde simulé ?</translation>
+    </message>
+    <message>
         <source>This run used real sockets and real time, so you cannot change its past. The lab plays the exercise again in the simulated world, first as it is and then with the change. You can compare both runs, and your result stays.</source>
         <translation>Cette exécution a utilisé de vraies sockets et le temps réel : son passé ne peut pas être changé. Le lab rejoue l&apos;exercice dans le monde simulé, d&apos;abord tel quel, puis avec le changement. Vous pouvez comparer les deux exécutions, et votre résultat reste.</translation>
+    </message>
+    <message>
+        <source>Try it</source>
+        <translation>Essayer</translation>
     </message>
     <message>
         <source>The lab&apos;s solution</source>
@@ -10901,6 +10920,10 @@ HA Lab n&apos;a pas de police capable de les imprimer. Un rapport sous forme de 
     <message>
         <source>This run no longer contains the start of that step. Start the exercise over, then try again.</source>
         <translation>Cette exécution ne contient plus le début de cette étape. Recommencez l&apos;exercice, puis réessayez.</translation>
+    </message>
+    <message>
+        <source>What if: %1</source>
+        <translation>Et si : %1</translation>
     </message>
     <message>
         <source>This is what would have happened. You can compare both runs below.</source>
@@ -11270,45 +11293,6 @@ Un clic masque cette série. Ctrl+clic affiche seulement celle-ci.</translation>
     <message>
         <source>Send it again…</source>
         <translation>Le renvoyer…</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ClassSeat</name>
-    <message>
-        <source>Seat %1, %2</source>
-        <translation>Place %1, %2</translation>
-    </message>
-    <message>
-        <source>Joining the class…</source>
-        <translation>Connexion à la classe…</translation>
-    </message>
-    <message>
-        <source>The class at %1 does not answer, or is full. HA Lab keeps trying.</source>
-        <translation>La classe à %1 ne répond pas ou est complète. HA Lab continue d’essayer.</translation>
-    </message>
-    <message>
-        <source>No connection to the class. Keep working: your points will arrive when it is back.</source>
-        <translation>Pas de connexion à la classe. Continuez à travailler : vos points arriveront à son retour.</translation>
-    </message>
-    <message>
-        <source>Your teacher is looking at your lab.</source>
-        <translation>Votre enseignant regarde votre lab.</translation>
-    </message>
-    <message>
-        <source>Your teacher has paused the lab.</source>
-        <translation>Votre enseignant a suspendu le lab.</translation>
-    </message>
-    <message>
-        <source>Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.</source>
-        <translation>Votre classe travaille sur « %1 ». Vous n’avez pas cet exercice. Demandez-le à votre enseignant.</translation>
-    </message>
-    <message>
-        <source>Loading the exercise…</source>
-        <translation>Chargement de l’exercice…</translation>
-    </message>
-    <message>
-        <source>The exercise of your class could not be loaded: %1</source>
-        <translation>Impossible de charger l’exercice de votre classe : %1</translation>
     </message>
 </context>
 <context>
@@ -11936,26 +11920,50 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::DeskStrip</name>
+    <name>halab::app::DrillDetailsView</name>
     <message>
-        <source>Discard…</source>
-        <translation>Abandonner…</translation>
+        <source>Why</source>
+        <translation>Pourquoi</translation>
     </message>
     <message>
-        <source>Your class is open: %1</source>
-        <translation>Votre classe est ouverte : %1</translation>
+        <source>What helps</source>
+        <translation>Ce qui aide</translation>
     </message>
     <message>
-        <source>Back to the class</source>
-        <translation>Retour à la classe</translation>
+        <source>Without any failure</source>
+        <translation>Sans aucune panne</translation>
     </message>
     <message>
-        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
-        <translation>Votre classe de %1 a été interrompue. Ses places et ses résultats sont conservés. Étudiants : %2</translation>
+        <source>What happens</source>
+        <translation>Ce qui se passe</translation>
     </message>
     <message>
-        <source>Continue the class</source>
-        <translation>Continuer la classe</translation>
+        <source>No configuration can prevent this</source>
+        <translation>Aucune configuration ne peut l&apos;empêcher</translation>
+    </message>
+    <message>
+        <source>The drill ended before it found the cause.</source>
+        <translation>Le test s&apos;est terminé avant de trouver la cause.</translation>
+    </message>
+    <message>
+        <source>The drill looks for the cause when all runs are done.</source>
+        <translation>Le test cherche la cause une fois toutes les exécutions terminées.</translation>
+    </message>
+    <message>
+        <source>The promises</source>
+        <translation>Les promesses</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Not tried</source>
+        <translation>Non essayé</translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation>Supposé</translation>
     </message>
 </context>
 <context>
@@ -12137,50 +12145,34 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::DrillText</name>
+    <name>halab::app::DurationBreakdownBar</name>
     <message>
-        <source>Why</source>
-        <translation>Pourquoi</translation>
+        <source>%1 = %2 s</source>
+        <translation>%1 = %2 s</translation>
     </message>
     <message>
-        <source>What helps</source>
-        <translation>Ce qui aide</translation>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
     </message>
     <message>
-        <source>Without any failure</source>
-        <translation>Sans aucune panne</translation>
+        <source>%1 seconds: %2.</source>
+        <translation>%1 secondes : %2.</translation>
     </message>
     <message>
-        <source>What happens</source>
-        <translation>Ce qui se passe</translation>
+        <source>Your answer: %1.</source>
+        <translation>Votre réponse : %1.</translation>
     </message>
     <message>
-        <source>No configuration can prevent this</source>
-        <translation>Aucune configuration ne peut l&apos;empêcher</translation>
+        <source>%1, %2 s</source>
+        <translation>%1, %2 s</translation>
     </message>
     <message>
-        <source>The drill ended before it found the cause.</source>
-        <translation>Le test s&apos;est terminé avant de trouver la cause.</translation>
+        <source>your answer: %1 s →</source>
+        <translation>votre réponse : %1 s →</translation>
     </message>
     <message>
-        <source>The drill looks for the cause when all runs are done.</source>
-        <translation>Le test cherche la cause une fois toutes les exécutions terminées.</translation>
-    </message>
-    <message>
-        <source>The promises</source>
-        <translation>Les promesses</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1 : %2</translation>
-    </message>
-    <message>
-        <source>Not tried</source>
-        <translation>Non essayé</translation>
-    </message>
-    <message>
-        <source>Assumed</source>
-        <translation>Supposé</translation>
+        <source>your answer: %1 s</source>
+        <translation>votre réponse : %1 s</translation>
     </message>
 </context>
 <context>
@@ -12485,7 +12477,7 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::ExportQuestions</name>
+    <name>halab::app::ExportSettingsForm</name>
     <message>
         <source>Where will it run?</source>
         <translation>Où l&apos;exécuter ?</translation>
@@ -12499,28 +12491,12 @@ arrêté pendant %2</translation>
         <translation>Production</translation>
     </message>
     <message>
-        <source>As in the files</source>
-        <translation>Comme dans les fichiers</translation>
-    </message>
-    <message>
-        <source>Notifications go to</source>
-        <translation>Les notifications vont à</translation>
-    </message>
-    <message>
-        <source>The heartbeat goes to</source>
-        <translation>Le heartbeat va à</translation>
-    </message>
-    <message>
-        <source>the same receiver, /heartbeat/</source>
-        <translation>le même destinataire, /heartbeat/</translation>
-    </message>
-    <message>
-        <source>Address of machine %1</source>
-        <translation>Adresse de la machine %1</translation>
-    </message>
-    <message>
         <source>Replaces intervals in the files that are too short for production.</source>
         <translation>Remplace les intervalles des fichiers trop courts pour la production.</translation>
+    </message>
+    <message>
+        <source>As in the files</source>
+        <translation>Comme dans les fichiers</translation>
     </message>
     <message>
         <source>Keeps the intervals in the files.</source>
@@ -12531,12 +12507,28 @@ arrêté pendant %2</translation>
         <translation>Adresses des machines</translation>
     </message>
     <message>
+        <source>Notifications go to</source>
+        <translation>Les notifications vont à</translation>
+    </message>
+    <message>
         <source>the receivers in the files</source>
         <translation>les destinataires des fichiers</translation>
     </message>
     <message>
+        <source>The heartbeat goes to</source>
+        <translation>Le heartbeat va à</translation>
+    </message>
+    <message>
+        <source>the same receiver, /heartbeat/</source>
+        <translation>le même destinataire, /heartbeat/</translation>
+    </message>
+    <message>
         <source>Use a service outside your network that warns you when no heartbeat has come for 15 minutes.</source>
         <translation>Utilisez un service hors de votre réseau qui vous avertit après 15 minutes sans heartbeat.</translation>
+    </message>
+    <message>
+        <source>Address of machine %1</source>
+        <translation>Adresse de la machine %1</translation>
     </message>
 </context>
 <context>
@@ -12756,6 +12748,13 @@ arrêté pendant %2</translation>
     <message>
         <source>Open this link</source>
         <translation>Ouvrir ce lien</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::FinalCountdownCard</name>
+    <message>
+        <source>All steps are done. The last check ends in %2 s: “%1”</source>
+        <translation>Toutes les étapes sont faites. Le dernier contrôle se termine dans %2 s : « %1 »</translation>
     </message>
 </context>
 <context>
@@ -13119,49 +13118,6 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::FirstSteps</name>
-    <message>
-        <source>LOOPBACK</source>
-        <translation>LOOPBACK</translation>
-    </message>
-    <message>
-        <source>Open an exercise</source>
-        <translation>Ouvrez un exercice</translation>
-    </message>
-    <message>
-        <source>A small cluster starts inside this window, with the configuration files of the workshop.</source>
-        <translation>Un petit cluster démarre dans cette fenêtre, avec les fichiers de configuration de l&apos;atelier.</translation>
-    </message>
-    <message>
-        <source>Follow the guide</source>
-        <translation>Suivez le guide</translation>
-    </message>
-    <message>
-        <source>Create a silence or stop a server. The picture shows every packet, and the guide checks each step for you.</source>
-        <translation>Créez un silence ou arrêtez un serveur. L&apos;image montre chaque paquet, et le guide vérifie chaque étape pour vous.</translation>
-    </message>
-    <message>
-        <source>See the reasons</source>
-        <translation>Voyez les raisons</translation>
-    </message>
-    <message>
-        <source>Each Alertmanager explains its decisions, including the decision not to notify.</source>
-        <translation>Chaque Alertmanager explique ses décisions, même celle de ne pas notifier.</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols and real sockets, but only on this machine (127.0.0.0/8). You can pause time or speed it up.</source>
-        <translation>veut dire : les nœuds utilisent les vrais protocoles et de vraies sockets, mais seulement sur cette machine (127.0.0.0/8). Vous pouvez suspendre le temps ou l&apos;accélérer.</translation>
-    </message>
-    <message>
-        <source>SIMULATED</source>
-        <translation>SIMULÉ</translation>
-    </message>
-    <message>
-        <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
-        <translation>veut dire : les nœuds utilisent les vrais protocoles sur un réseau simulé. Vous pouvez suspendre le temps ou l’accélérer.</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::FlagList</name>
     <message>
         <source>Flags</source>
@@ -13223,6 +13179,49 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::GettingStartedCard</name>
+    <message>
+        <source>LOOPBACK</source>
+        <translation>LOOPBACK</translation>
+    </message>
+    <message>
+        <source>SIMULATED</source>
+        <translation>SIMULÉ</translation>
+    </message>
+    <message>
+        <source>Open an exercise</source>
+        <translation>Ouvrez un exercice</translation>
+    </message>
+    <message>
+        <source>A small cluster starts inside this window, with the configuration files of the workshop.</source>
+        <translation>Un petit cluster démarre dans cette fenêtre, avec les fichiers de configuration de l&apos;atelier.</translation>
+    </message>
+    <message>
+        <source>Follow the guide</source>
+        <translation>Suivez le guide</translation>
+    </message>
+    <message>
+        <source>Create a silence or stop a server. The picture shows every packet, and the guide checks each step for you.</source>
+        <translation>Créez un silence ou arrêtez un serveur. L&apos;image montre chaque paquet, et le guide vérifie chaque étape pour vous.</translation>
+    </message>
+    <message>
+        <source>See the reasons</source>
+        <translation>Voyez les raisons</translation>
+    </message>
+    <message>
+        <source>Each Alertmanager explains its decisions, including the decision not to notify.</source>
+        <translation>Chaque Alertmanager explique ses décisions, même celle de ne pas notifier.</translation>
+    </message>
+    <message>
+        <source>means: the nodes use the real protocols and real sockets, but only on this machine (127.0.0.0/8). You can pause time or speed it up.</source>
+        <translation>veut dire : les nœuds utilisent les vrais protocoles et de vraies sockets, mais seulement sur cette machine (127.0.0.0/8). Vous pouvez suspendre le temps ou l&apos;accélérer.</translation>
+    </message>
+    <message>
+        <source>means: the nodes use the real protocols on a simulated network. You can pause time or speed it up.</source>
+        <translation>veut dire : les nœuds utilisent les vrais protocoles sur un réseau simulé. Vous pouvez suspendre le temps ou l’accélérer.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::GlossaryView</name>
     <message>
         <source>Search the glossary</source>
@@ -13235,6 +13234,50 @@ arrêté pendant %2</translation>
     <message>
         <source>The glossary does not contain “%1”.</source>
         <translation>Le glossaire ne contient pas « %1 ».</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::GuideNotices</name>
+    <message>
+        <source>Getting ready</source>
+        <translation>Préparation</translation>
+    </message>
+    <message>
+        <source>The cluster is starting.</source>
+        <translation>Le cluster démarre.</translation>
+    </message>
+    <message>
+        <source>Restoring your progress</source>
+        <translation>Reprise de votre progression</translation>
+    </message>
+    <message>
+        <source>The lab is replaying the steps that you have finished. Steps left: %1</source>
+        <translation>Le lab rejoue les étapes que vous avez terminées. Étapes restantes : %1</translation>
+    </message>
+    <message>
+        <source>Waiting until: %1</source>
+        <translation>Attend que : %1</translation>
+    </message>
+    <message>
+        <source>Restore the link</source>
+        <translation>Rétablir la liaison</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a machine, and what is done to it</comment>
+        <translation>%1 : %2</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>Redémarrer %1</translation>
+    </message>
+    <message>
+        <source>Resume %1</source>
+        <translation>Reprendre %1</translation>
+    </message>
+    <message>
+        <source>Start %1</source>
+        <translation>Démarrer %1</translation>
     </message>
 </context>
 <context>
@@ -13444,10 +13487,10 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::InspectorHead</name>
+    <name>halab::app::InspectorHeader</name>
     <message>
-        <source>web %1</source>
-        <translation>web %1</translation>
+        <source>Make this pane wider</source>
+        <translation>Élargir ce volet</translation>
     </message>
     <message>
         <source>Close this pane</source>
@@ -13458,8 +13501,8 @@ arrêté pendant %2</translation>
         <translation>Fermer ce volet (Échap)</translation>
     </message>
     <message>
-        <source>Make this pane wider</source>
-        <translation>Élargir ce volet</translation>
+        <source>web %1</source>
+        <translation>web %1</translation>
     </message>
 </context>
 <context>
@@ -13537,6 +13580,64 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::LabConsentDialog</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>et %n de plus</numerusform>
+            <numerusform>et %n de plus</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Open an external lab?</source>
+        <translation>Ouvrir un lab externe ?</translation>
+    </message>
+    <message>
+        <source>This lab is not part of HA Lab. Its folder: %1</source>
+        <translation>Ce lab ne fait pas partie de HA Lab. Son dossier : %1</translation>
+    </message>
+    <message>
+        <source>This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside.</source>
+        <translation>Ce lab ne fait pas partie de HA Lab. Il s&apos;exécute dans cette page et ne se connecte à rien d&apos;extérieur.</translation>
+    </message>
+    <message>
+        <source>Nodes that it starts</source>
+        <translation>Nœuds qu&apos;il démarre</translation>
+    </message>
+    <message>
+        <source>Ports that it opens on this machine</source>
+        <translation>Ports qu&apos;il ouvre sur cette machine</translation>
+    </message>
+    <message>
+        <source>Files that its nodes read</source>
+        <translation>Fichiers que lisent ses nœuds</translation>
+    </message>
+    <message>
+        <source>Addresses outside the lab</source>
+        <translation>Adresses en dehors du lab</translation>
+    </message>
+    <message>
+        <source>The nodes want to connect to these addresses. Unless you allow it, they reach only each other.</source>
+        <translation>Les nœuds veulent se connecter à ces adresses. Sans votre autorisation, ils ne joignent que les autres nœuds du lab.</translation>
+    </message>
+    <message>
+        <source>Allow connections to &amp;every address, including the Internet</source>
+        <translation>Autoriser les connexions à &amp;toute adresse, y compris sur Internet</translation>
+    </message>
+    <message>
+        <source>Allow connections to &amp;all programs on this machine</source>
+        <translation>Autoriser les connexions à tous les &amp;programmes de cette machine</translation>
+    </message>
+    <message>
+        <source>Add a copy to &amp;my own labs</source>
+        <translation>Ajouter une copie à &amp;mes propres labs</translation>
+    </message>
+    <message>
+        <source>&amp;Open the lab</source>
+        <translation>&amp;Ouvrir le lab</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::LabController</name>
     <message>
         <source>No such event occurred in the next 30 minutes of lab time.</source>
@@ -13566,7 +13667,33 @@ arrêté pendant %2</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LabHead</name>
+    <name>halab::app::LabHeader</name>
+    <message>
+        <source>Time since the lab started.
+The nodes&apos; clock says %1, </source>
+        <translation>Temps écoulé depuis le démarrage du lab.
+L&apos;horloge des nœuds indique %1, </translation>
+    </message>
+    <message>
+        <source>like this machine&apos;s clock.</source>
+        <translation>comme celle de cette machine.</translation>
+    </message>
+    <message>
+        <source>%1 behind this machine&apos;s clock.</source>
+        <translation>%1 de retard sur celle de cette machine.</translation>
+    </message>
+    <message>
+        <source>%1 ahead of this machine&apos;s clock.</source>
+        <translation>%1 d&apos;avance sur celle de cette machine.</translation>
+    </message>
+    <message>
+        <source>classroom</source>
+        <translation>cours</translation>
+    </message>
+    <message>
+        <source>workshop</source>
+        <translation>atelier</translation>
+    </message>
     <message>
         <source>Menus</source>
         <translation>Menus</translation>
@@ -13578,6 +13705,10 @@ arrêté pendant %2</translation>
     <message>
         <source>Start over</source>
         <translation>Recommencer</translation>
+    </message>
+    <message>
+        <source>Pause or continue</source>
+        <translation>Suspendre ou continuer</translation>
     </message>
     <message>
         <source>Export for real servers</source>
@@ -13592,12 +13723,44 @@ arrêté pendant %2</translation>
         <translation>Plus : recommencer, tableau, clair ou sombre</translation>
     </message>
     <message>
+        <source>Time since the lab started</source>
+        <translation>Temps écoulé depuis le démarrage du lab</translation>
+    </message>
+    <message>
+        <source>Speed of lab time</source>
+        <translation>Vitesse du temps du lab</translation>
+    </message>
+    <message>
+        <source>How fast lab time runs. This changes how long the nodes wait, but not how long packets travel.</source>
+        <translation>Vitesse du temps du lab. Elle change la durée des attentes des nœuds, mais pas la durée du trajet des paquets.</translation>
+    </message>
+    <message>
         <source>Speed ×%1</source>
         <translation>Vitesse ×%1</translation>
     </message>
     <message>
+        <source>Details</source>
+        <translation>Détails</translation>
+    </message>
+    <message>
+        <source>Show or hide the time line, events, sequence, other runs and figures (F7)</source>
+        <translation>Afficher ou masquer la chronologie, les événements, la séquence, les autres exécutions et les chiffres (F7)</translation>
+    </message>
+    <message>
         <source>Picture or table</source>
         <translation>Image ou tableau</translation>
+    </message>
+    <message>
+        <source>Time since the lab started. A simulated lab has its own clock.</source>
+        <translation>Temps écoulé depuis le démarrage du lab. Un lab simulé a sa propre horloge.</translation>
+    </message>
+    <message>
+        <source>External lab</source>
+        <translation>Lab externe</translation>
+    </message>
+    <message>
+        <source>Challenge %1 of %2</source>
+        <translation>Défi %1 sur %2</translation>
     </message>
     <message>
         <source>Exercise %1 of %2</source>
@@ -13616,12 +13779,38 @@ arrêté pendant %2</translation>
         <translation>%1, %2</translation>
     </message>
     <message>
+        <source>Workshop timing: waits of up to two minutes.</source>
+        <translation>Durées d&apos;atelier : attentes jusqu&apos;à deux minutes.</translation>
+    </message>
+    <message>
         <source>Classroom timing: short waits.</source>
         <translation>Durées de cours : attentes courtes.</translation>
     </message>
     <message>
+        <source>
+You choose the timing on the page “All exercises”.</source>
+        <translation>
+Les durées se choisissent sur la page « Tous les exercices ».</translation>
+    </message>
+    <message>
         <source>×%1</source>
         <translation>×%1</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>Retour au direct</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Continuer</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pause</translation>
+    </message>
+    <message>
+        <source>You are looking at the past. The lab keeps running.</source>
+        <translation>Vous regardez le passé. Le lab continue de tourner.</translation>
     </message>
     <message>
         <source>■ ENDED</source>
@@ -13648,80 +13837,8 @@ arrêté pendant %2</translation>
         <translation>●</translation>
     </message>
     <message>
-        <source>Details</source>
-        <translation>Détails</translation>
-    </message>
-    <message>
-        <source>Back to live</source>
-        <translation>Retour au direct</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>Pause</translation>
-    </message>
-    <message>
-        <source>Continue</source>
-        <translation>Continuer</translation>
-    </message>
-    <message>
-        <source>Time since the lab started.
-The nodes&apos; clock says %1, </source>
-        <translation>Temps écoulé depuis le démarrage du lab.
-L&apos;horloge des nœuds indique %1, </translation>
-    </message>
-    <message>
-        <source>like this machine&apos;s clock.</source>
-        <translation>comme celle de cette machine.</translation>
-    </message>
-    <message>
-        <source>%1 behind this machine&apos;s clock.</source>
-        <translation>%1 de retard sur celle de cette machine.</translation>
-    </message>
-    <message>
-        <source>%1 ahead of this machine&apos;s clock.</source>
-        <translation>%1 d&apos;avance sur celle de cette machine.</translation>
-    </message>
-    <message>
-        <source>Pause or continue</source>
-        <translation>Suspendre ou continuer</translation>
-    </message>
-    <message>
-        <source>Time since the lab started</source>
-        <translation>Temps écoulé depuis le démarrage du lab</translation>
-    </message>
-    <message>
-        <source>Speed of lab time</source>
-        <translation>Vitesse du temps du lab</translation>
-    </message>
-    <message>
-        <source>How fast lab time runs. This changes how long the nodes wait, but not how long packets travel.</source>
-        <translation>Vitesse du temps du lab. Elle change la durée des attentes des nœuds, mais pas la durée du trajet des paquets.</translation>
-    </message>
-    <message>
-        <source>Show or hide the time line, events, sequence, other runs and figures (F7)</source>
-        <translation>Afficher ou masquer la chronologie, les événements, la séquence, les autres exécutions et les chiffres (F7)</translation>
-    </message>
-    <message>
-        <source>Time since the lab started. A simulated lab has its own clock.</source>
-        <translation>Temps écoulé depuis le démarrage du lab. Un lab simulé a sa propre horloge.</translation>
-    </message>
-    <message>
-        <source>External lab</source>
-        <translation>Lab externe</translation>
-    </message>
-    <message>
-        <source>Workshop timing: waits of up to two minutes.</source>
-        <translation>Durées d&apos;atelier : attentes jusqu&apos;à deux minutes.</translation>
-    </message>
-    <message>
-        <source>
-You choose the timing on the page “All exercises”.</source>
-        <translation>
-Les durées se choisissent sur la page « Tous les exercices ».</translation>
-    </message>
-    <message>
-        <source>You are looking at the past. The lab keeps running.</source>
-        <translation>Vous regardez le passé. Le lab continue de tourner.</translation>
+        <source>The lab is running. Real programs cannot be paused together.</source>
+        <translation>Le lab est en cours. Les vrais programmes ne peuvent pas être mis en pause ensemble.</translation>
     </message>
     <message>
         <source>The lab is paused. Ctrl+Space continues it.</source>
@@ -13730,22 +13847,6 @@ Les durées se choisissent sur la page « Tous les exercices ».</translation>
     <message>
         <source>The lab is running. Ctrl+Space pauses it.</source>
         <translation>Le lab tourne. Ctrl+Espace le suspend.</translation>
-    </message>
-    <message>
-        <source>The lab is running. Real programs cannot be paused together.</source>
-        <translation>Le lab est en cours. Les vrais programmes ne peuvent pas être mis en pause ensemble.</translation>
-    </message>
-    <message>
-        <source>classroom</source>
-        <translation>cours</translation>
-    </message>
-    <message>
-        <source>workshop</source>
-        <translation>atelier</translation>
-    </message>
-    <message>
-        <source>Challenge %1 of %2</source>
-        <translation>Défi %1 sur %2</translation>
     </message>
 </context>
 <context>
@@ -14012,13 +14113,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LastWindow</name>
-    <message>
-        <source>All steps are done. The last check ends in %2 s: “%1”</source>
-        <translation>Toutes les étapes sont faites. Le dernier contrôle se termine dans %2 s : « %1 »</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LayerBar</name>
     <message>
         <source>Fire an alert</source>
@@ -14098,6 +14192,57 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Remove it</source>
         <translation>Retirer</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::LinkController</name>
+    <message>
+        <source>The link leads to this moment. Look around, or press “Continue”.</source>
+        <translation>Le lien mène à ce moment. Regardez, ou cliquez sur « Continuer ».</translation>
+    </message>
+    <message>
+        <source>What the link says</source>
+        <translation>Ce que dit le lien</translation>
+    </message>
+    <message>
+        <source>HA Lab has not judged its finding again. The link says: “%1”</source>
+        <translation>HA Lab n&apos;a pas réévalué sa remarque. Le lien dit : « %1 »</translation>
+    </message>
+    <message>
+        <source>This moment of the run, %1</source>
+        <translation>Ce moment de l&apos;exécution, %1</translation>
+    </message>
+    <message>
+        <source>This run is not simulated, so a link cannot repeat its moments.</source>
+        <translation>Cette exécution n&apos;est pas simulée. Un lien ne peut donc pas reproduire ses moments.</translation>
+    </message>
+    <message>
+        <source>Step %1: %2</source>
+        <translation>Étape %1 : %2</translation>
+    </message>
+    <message>
+        <source>The finding: %1</source>
+        <translation>La remarque : %1</translation>
+    </message>
+    <message>
+        <source>Choose a finding first.</source>
+        <translation>Choisissez d&apos;abord une remarque.</translation>
+    </message>
+    <message>
+        <source>Open an exercise, a cluster or a recording first.</source>
+        <translation>Ouvrez d&apos;abord un exercice, un cluster ou un enregistrement.</translation>
+    </message>
+    <message>
+        <source>This cluster with its files and flags, from its start</source>
+        <translation>Ce cluster avec ses fichiers et options, dès son démarrage</translation>
+    </message>
+    <message>
+        <source>This recording has no actions, so a link cannot repeat its moments.</source>
+        <translation>Cet enregistrement ne contient pas d&apos;actions. Un lien ne peut donc pas reproduire ses moments.</translation>
+    </message>
+    <message>
+        <source>The cluster as the recording began</source>
+        <translation>Le cluster au début de l&apos;enregistrement</translation>
     </message>
 </context>
 <context>
@@ -14251,57 +14396,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Links</name>
-    <message>
-        <source>The link leads to this moment. Look around, or press “Continue”.</source>
-        <translation>Le lien mène à ce moment. Regardez, ou cliquez sur « Continuer ».</translation>
-    </message>
-    <message>
-        <source>What the link says</source>
-        <translation>Ce que dit le lien</translation>
-    </message>
-    <message>
-        <source>HA Lab has not judged its finding again. The link says: “%1”</source>
-        <translation>HA Lab n&apos;a pas réévalué sa remarque. Le lien dit : « %1 »</translation>
-    </message>
-    <message>
-        <source>This moment of the run, %1</source>
-        <translation>Ce moment de l&apos;exécution, %1</translation>
-    </message>
-    <message>
-        <source>This run is not simulated, so a link cannot repeat its moments.</source>
-        <translation>Cette exécution n&apos;est pas simulée. Un lien ne peut donc pas reproduire ses moments.</translation>
-    </message>
-    <message>
-        <source>Step %1: %2</source>
-        <translation>Étape %1 : %2</translation>
-    </message>
-    <message>
-        <source>The finding: %1</source>
-        <translation>La remarque : %1</translation>
-    </message>
-    <message>
-        <source>Choose a finding first.</source>
-        <translation>Choisissez d&apos;abord une remarque.</translation>
-    </message>
-    <message>
-        <source>Open an exercise, a cluster or a recording first.</source>
-        <translation>Ouvrez d&apos;abord un exercice, un cluster ou un enregistrement.</translation>
-    </message>
-    <message>
-        <source>This cluster with its files and flags, from its start</source>
-        <translation>Ce cluster avec ses fichiers et options, dès son démarrage</translation>
-    </message>
-    <message>
-        <source>This recording has no actions, so a link cannot repeat its moments.</source>
-        <translation>Cet enregistrement ne contient pas d&apos;actions. Un lien ne peut donc pas reproduire ses moments.</translation>
-    </message>
-    <message>
-        <source>The cluster as the recording began</source>
-        <translation>Le cluster au début de l&apos;enregistrement</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::LintList</name>
     <message>
         <source>And %1 more.</source>
@@ -14325,7 +14419,7 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::LoadedPage</name>
+    <name>halab::app::LoadedConfigPage</name>
     <message>
         <source>Configuration</source>
         <translation>Configuration</translation>
@@ -14669,7 +14763,11 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::NextCard</name>
+    <name>halab::app::NextExerciseCard</name>
+    <message>
+        <source>Start here</source>
+        <translation>Commencez ici</translation>
+    </message>
     <message>
         <source>Not finished yet</source>
         <translation>Pas encore fini</translation>
@@ -14679,8 +14777,28 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <translation>La suite du cours</translation>
     </message>
     <message>
+        <source>You have finished the exercises that you chose. Next in the course</source>
+        <translation>Vous avez terminé les exercices choisis. La suite du cours</translation>
+    </message>
+    <message>
         <source>All exercises for the level “%1” are done. Next in the course</source>
         <translation>Tous les exercices du niveau « %1 » sont terminés. La suite du cours</translation>
+    </message>
+    <message>
+        <source>All exercises are done. You have the fewest points in this one</source>
+        <translation>Tous les exercices sont terminés. C&apos;est dans celui-ci que vous avez le moins de points</translation>
+    </message>
+    <message>
+        <source>The lab replays the steps that you have finished. Then you continue from there.</source>
+        <translation>Le lab rejoue les étapes que vous avez terminées. Vous continuez ensuite à partir de là.</translation>
+    </message>
+    <message>
+        <source>The exercise starts again. You keep your best score.</source>
+        <translation>L&apos;exercice recommence. Vous gardez votre meilleur score.</translation>
+    </message>
+    <message>
+        <source>You stopped at “%1”.</source>
+        <translation>Vous vous êtes arrêté à « %1 ».</translation>
     </message>
     <message>
         <source>%1 of %2 points</source>
@@ -14710,29 +14828,16 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
         <source>Start</source>
         <translation>Démarrer</translation>
     </message>
+</context>
+<context>
+    <name>halab::app::NodeActionBar</name>
     <message>
-        <source>Start here</source>
-        <translation>Commencez ici</translation>
+        <source>All actions for this node</source>
+        <translation>Toutes les actions pour ce nœud</translation>
     </message>
     <message>
-        <source>All exercises are done. You have the fewest points in this one</source>
-        <translation>Tous les exercices sont terminés. C&apos;est dans celui-ci que vous avez le moins de points</translation>
-    </message>
-    <message>
-        <source>The lab replays the steps that you have finished. Then you continue from there.</source>
-        <translation>Le lab rejoue les étapes que vous avez terminées. Vous continuez ensuite à partir de là.</translation>
-    </message>
-    <message>
-        <source>The exercise starts again. You keep your best score.</source>
-        <translation>L&apos;exercice recommence. Vous gardez votre meilleur score.</translation>
-    </message>
-    <message>
-        <source>You stopped at “%1”.</source>
-        <translation>Vous vous êtes arrêté à « %1 ».</translation>
-    </message>
-    <message>
-        <source>You have finished the exercises that you chose. Next in the course</source>
-        <translation>Vous avez terminé les exercices choisis. La suite du cours</translation>
+        <source>Go back to live first</source>
+        <translation>Revenez d&apos;abord au direct</translation>
     </message>
 </context>
 <context>
@@ -14748,6 +14853,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Go back to live first</source>
         <translation>Revenez d&apos;abord au direct</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::NodeComparisonView</name>
+    <message>
+        <source>Both run with the same files and flags</source>
+        <translation>Les deux utilisent les mêmes fichiers et options</translation>
     </message>
 </context>
 <context>
@@ -15010,50 +15122,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Notices</name>
-    <message>
-        <source>Getting ready</source>
-        <translation>Préparation</translation>
-    </message>
-    <message>
-        <source>Waiting until: %1</source>
-        <translation>Attend que : %1</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>Reprendre %1</translation>
-    </message>
-    <message>
-        <source>Start %1</source>
-        <translation>Démarrer %1</translation>
-    </message>
-    <message>
-        <source>The cluster is starting.</source>
-        <translation>Le cluster démarre.</translation>
-    </message>
-    <message>
-        <source>Restoring your progress</source>
-        <translation>Reprise de votre progression</translation>
-    </message>
-    <message>
-        <source>The lab is replaying the steps that you have finished. Steps left: %1</source>
-        <translation>Le lab rejoue les étapes que vous avez terminées. Étapes restantes : %1</translation>
-    </message>
-    <message>
-        <source>Restore the link</source>
-        <translation>Rétablir la liaison</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>Redémarrer %1</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a machine, and what is done to it</comment>
-        <translation>%1 : %2</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::NumberField</name>
     <message>
         <source>One less</source>
@@ -15191,64 +15259,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Enter at least one address.</source>
         <translation>Saisissez au moins une adresse.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::OpeningDialog</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>et %n de plus</numerusform>
-            <numerusform>et %n de plus</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Open the lab</source>
-        <translation>&amp;Ouvrir le lab</translation>
-    </message>
-    <message>
-        <source>Open an external lab?</source>
-        <translation>Ouvrir un lab externe ?</translation>
-    </message>
-    <message>
-        <source>This lab is not part of HA Lab. Its folder: %1</source>
-        <translation>Ce lab ne fait pas partie de HA Lab. Son dossier : %1</translation>
-    </message>
-    <message>
-        <source>Nodes that it starts</source>
-        <translation>Nœuds qu&apos;il démarre</translation>
-    </message>
-    <message>
-        <source>Ports that it opens on this machine</source>
-        <translation>Ports qu&apos;il ouvre sur cette machine</translation>
-    </message>
-    <message>
-        <source>Files that its nodes read</source>
-        <translation>Fichiers que lisent ses nœuds</translation>
-    </message>
-    <message>
-        <source>Addresses outside the lab</source>
-        <translation>Adresses en dehors du lab</translation>
-    </message>
-    <message>
-        <source>The nodes want to connect to these addresses. Unless you allow it, they reach only each other.</source>
-        <translation>Les nœuds veulent se connecter à ces adresses. Sans votre autorisation, ils ne joignent que les autres nœuds du lab.</translation>
-    </message>
-    <message>
-        <source>Allow connections to &amp;every address, including the Internet</source>
-        <translation>Autoriser les connexions à &amp;toute adresse, y compris sur Internet</translation>
-    </message>
-    <message>
-        <source>Allow connections to &amp;all programs on this machine</source>
-        <translation>Autoriser les connexions à tous les &amp;programmes de cette machine</translation>
-    </message>
-    <message>
-        <source>This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside.</source>
-        <translation>Ce lab ne fait pas partie de HA Lab. Il s&apos;exécute dans cette page et ne se connecte à rien d&apos;extérieur.</translation>
-    </message>
-    <message>
-        <source>Add a copy to &amp;my own labs</source>
-        <translation>Ajouter une copie à &amp;mes propres labs</translation>
     </message>
 </context>
 <context>
@@ -15392,28 +15402,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::PageNotice</name>
-    <message>
-        <source>Choose the folder of the page…</source>
-        <translation>Choisir le dossier de la page…</translation>
-    </message>
-    <message>
-        <source>Choose the folder of the page</source>
-        <translation>Choisir le dossier de la page</translation>
-    </message>
-    <message>
-        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
-        <translation>Les étudiants ne peuvent pas rejoindre la classe avec un navigateur, seulement avec un HA Lab installé. %1</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PairView</name>
-    <message>
-        <source>Both run with the same files and flags</source>
-        <translation>Les deux utilisent les mêmes fichiers et options</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::PauseBar</name>
     <message>
         <source>The step is done. The lab waits until you go on.</source>
@@ -15430,68 +15418,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>Continue</source>
         <translation>Continuer</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PictureLegend</name>
-    <message>
-        <source>Legend of the picture</source>
-        <translation>Légende de l&apos;image</translation>
-    </message>
-    <message>
-        <source>Replay the last 5 seconds</source>
-        <translation>Rejouer les 5 dernières secondes</translation>
-    </message>
-    <message>
-        <source>The picture shows them again. The lab keeps running.</source>
-        <translation>L&apos;image les montre à nouveau. Le lab continue de tourner.</translation>
-    </message>
-    <message>
-        <source>scrape</source>
-        <translation>collecte</translation>
-    </message>
-    <message>
-        <source>remote write</source>
-        <translation>remote write</translation>
-    </message>
-    <message>
-        <source>alert</source>
-        <translation>alerte</translation>
-    </message>
-    <message>
-        <source>notification</source>
-        <translation>notification</translation>
-    </message>
-    <message>
-        <source>log entry</source>
-        <translation>entrée du journal</translation>
-    </message>
-    <message>
-        <source>silence</source>
-        <translation>silence</translation>
-    </message>
-    <message>
-        <source>failed scrape</source>
-        <translation>collecte échouée</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::PicturePort</name>
-    <message>
-        <source>Zoom out (−)</source>
-        <translation>Dézoomer (−)</translation>
-    </message>
-    <message>
-        <source>Zoom in (+)</source>
-        <translation>Zoomer (+)</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>Ajuster</translation>
-    </message>
-    <message>
-        <source>Fit the whole picture into view (0)</source>
-        <translation>Afficher toute l&apos;image (0)</translation>
     </message>
 </context>
 <context>
@@ -15628,7 +15554,7 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::PredictionAnswers</name>
+    <name>halab::app::PredictionFeedback</name>
     <message>
         <source>You said “%1”. That was right.</source>
         <translation>Vous avez dit « %1 ». C&apos;était juste.</translation>
@@ -15787,6 +15713,17 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::ProjectorQuestionView</name>
+    <message>
+        <source>1 vote</source>
+        <translation>1 vote</translation>
+    </message>
+    <message>
+        <source>%1 votes</source>
+        <translation>%1 votes</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::ProjectorView</name>
     <message>
         <source>HA Lab: projector</source>
@@ -15795,17 +15732,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     <message>
         <source>The cluster is starting…</source>
         <translation>Le cluster démarre…</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ProofList</name>
-    <message>
-        <source>Prove that it works</source>
-        <translation>Vérifier que tout fonctionne</translation>
-    </message>
-    <message>
-        <source>Copy all</source>
-        <translation>Tout copier</translation>
     </message>
 </context>
 <context>
@@ -15979,17 +15905,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::QuestionView</name>
-    <message>
-        <source>1 vote</source>
-        <translation>1 vote</translation>
-    </message>
-    <message>
-        <source>%1 votes</source>
-        <translation>%1 votes</translation>
-    </message>
-</context>
-<context>
     <name>halab::app::RangeChart</name>
     <message>
         <source>Chart of the expression</source>
@@ -16051,29 +15966,6 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
 1. Le téléphone utilise ce réseau, et non les données mobiles, et son navigateur a ouvert http://%1
 2. Le pare-feu de cette machine autorise le port TCP %2, par exemple après : sudo ufw allow %2/tcp
 3. Ce n’est pas un réseau invité, où les appareils ne peuvent pas se joindre. Utilisez un autre réseau, ou le partage de connexion d’un téléphone.</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::ReasonedText</name>
-    <message>
-        <source>line %1</source>
-        <translation>ligne %1</translation>
-    </message>
-    <message>
-        <source>lines %1 to %2</source>
-        <translation>lignes %1 à %2</translation>
-    </message>
-    <message>
-        <source>changed</source>
-        <translation>modifié</translation>
-    </message>
-    <message>
-        <source>added</source>
-        <translation>ajouté</translation>
-    </message>
-    <message>
-        <source>%1 (measured)</source>
-        <translation>%1 (mesuré)</translation>
     </message>
 </context>
 <context>
@@ -16175,7 +16067,7 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::Rewind</name>
+    <name>halab::app::RewindController</name>
     <message>
         <source>PAST, %1 ago</source>
         <translation>PASSÉ, il y a %1</translation>
@@ -16951,6 +16843,13 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::StepDistributionBar</name>
+    <message>
+        <source>Seats by step: %1</source>
+        <translation>Places par étape : %1</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::StepHelp</name>
     <message>
         <source>Solve</source>
@@ -16982,25 +16881,10 @@ Firing : alertes actuellement firing dans Prometheus.</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepNumbers</name>
+    <name>halab::app::StepNumberRow</name>
     <message>
         <source>Finished steps</source>
         <translation>Étapes terminées</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::StepRecord</name>
-    <message>
-        <source>The lab did this step</source>
-        <translation>Le lab a fait cette étape</translation>
-    </message>
-    <message>
-        <source>The lab only had to wait.</source>
-        <translation>Le lab n&apos;a eu qu&apos;à attendre.</translation>
-    </message>
-    <message>
-        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
-        <translation>Le lab a rejoué cette étape à votre retour. Ses durées et ses noms sont ceux de la reprise.</translation>
     </message>
 </context>
 <context>
@@ -17013,25 +16897,10 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::StepSpread</name>
-    <message>
-        <source>Seats by step: %1</source>
-        <translation>Places par étape : %1</translation>
-    </message>
-</context>
-<context>
-    <name>halab::app::StepStory</name>
+    <name>halab::app::StepStoryPanel</name>
     <message>
         <source>The story of this step</source>
         <translation>Le récit de cette étape</translation>
-    </message>
-    <message>
-        <source>paused %1</source>
-        <translation>pause %1</translation>
-    </message>
-    <message>
-        <source>● live %1</source>
-        <translation>● direct %1</translation>
     </message>
     <message>
         <source>stopped at %1 until you answer the question</source>
@@ -17040,6 +16909,14 @@ Cliquez pour revoir</translation>
     <message>
         <source>main events only · scroll left for earlier steps</source>
         <translation>seulement l&apos;essentiel · défilez à gauche pour les étapes passées</translation>
+    </message>
+    <message>
+        <source>paused %1</source>
+        <translation>pause %1</translation>
+    </message>
+    <message>
+        <source>● live %1</source>
+        <translation>● direct %1</translation>
     </message>
 </context>
 <context>
@@ -17059,6 +16936,21 @@ Cliquez pour revoir</translation>
     <message>
         <source>and %1 more</source>
         <translation>et %1 de plus</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::StepSummaryView</name>
+    <message>
+        <source>The lab replayed this step when you came back. Its times and names are those of the replay.</source>
+        <translation>Le lab a rejoué cette étape à votre retour. Ses durées et ses noms sont ceux de la reprise.</translation>
+    </message>
+    <message>
+        <source>The lab did this step</source>
+        <translation>Le lab a fait cette étape</translation>
+    </message>
+    <message>
+        <source>The lab only had to wait.</source>
+        <translation>Le lab n&apos;a eu qu&apos;à attendre.</translation>
     </message>
 </context>
 <context>
@@ -17357,38 +17249,46 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::SumBar</name>
+    <name>halab::app::StudentSession</name>
     <message>
-        <source>%1 = %2 s</source>
-        <translation>%1 = %2 s</translation>
+        <source>Joining the class…</source>
+        <translation>Connexion à la classe…</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
+        <source>Seat %1, %2</source>
+        <translation>Place %1, %2</translation>
     </message>
     <message>
-        <source>%1 seconds: %2.</source>
-        <translation>%1 secondes : %2.</translation>
+        <source>The class at %1 does not answer, or is full. HA Lab keeps trying.</source>
+        <translation>La classe à %1 ne répond pas ou est complète. HA Lab continue d’essayer.</translation>
     </message>
     <message>
-        <source>%1, %2 s</source>
-        <translation>%1, %2 s</translation>
+        <source>No connection to the class. Keep working: your points will arrive when it is back.</source>
+        <translation>Pas de connexion à la classe. Continuez à travailler : vos points arriveront à son retour.</translation>
     </message>
     <message>
-        <source>Your answer: %1.</source>
-        <translation>Votre réponse : %1.</translation>
+        <source>Your teacher is looking at your lab.</source>
+        <translation>Votre enseignant regarde votre lab.</translation>
     </message>
     <message>
-        <source>your answer: %1 s →</source>
-        <translation>votre réponse : %1 s →</translation>
+        <source>Your teacher has paused the lab.</source>
+        <translation>Votre enseignant a suspendu le lab.</translation>
     </message>
     <message>
-        <source>your answer: %1 s</source>
-        <translation>votre réponse : %1 s</translation>
+        <source>Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.</source>
+        <translation>Votre classe travaille sur « %1 ». Vous n’avez pas cet exercice. Demandez-le à votre enseignant.</translation>
+    </message>
+    <message>
+        <source>Loading the exercise…</source>
+        <translation>Chargement de l’exercice…</translation>
+    </message>
+    <message>
+        <source>The exercise of your class could not be loaded: %1</source>
+        <translation>Impossible de charger l’exercice de votre classe : %1</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::TabKeeper</name>
+    <name>halab::app::TabSessionStore</name>
     <message>
         <source>Your changes to %1 are back and loaded.</source>
         <translation>Vos modifications de %1 sont restaurées et chargées.</translation>
@@ -17427,6 +17327,29 @@ Cliquez pour revoir</translation>
     <message>
         <source>More pages</source>
         <translation>Plus de pages</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TeacherStrip</name>
+    <message>
+        <source>Discard…</source>
+        <translation>Abandonner…</translation>
+    </message>
+    <message>
+        <source>Your class is open: %1</source>
+        <translation>Votre classe est ouverte : %1</translation>
+    </message>
+    <message>
+        <source>Back to the class</source>
+        <translation>Retour à la classe</translation>
+    </message>
+    <message>
+        <source>Your class of %1 was interrupted. Its seats and results are kept. Students: %2</source>
+        <translation>Votre classe de %1 a été interrompue. Ses places et ses résultats sont conservés. Étudiants : %2</translation>
+    </message>
+    <message>
+        <source>Continue the class</source>
+        <translation>Continuer la classe</translation>
     </message>
 </context>
 <context>
@@ -17642,6 +17565,49 @@ Cliquez pour revoir</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TopologyLegend</name>
+    <message>
+        <source>Legend of the picture</source>
+        <translation>Légende de l&apos;image</translation>
+    </message>
+    <message>
+        <source>Replay the last 5 seconds</source>
+        <translation>Rejouer les 5 dernières secondes</translation>
+    </message>
+    <message>
+        <source>The picture shows them again. The lab keeps running.</source>
+        <translation>L&apos;image les montre à nouveau. Le lab continue de tourner.</translation>
+    </message>
+    <message>
+        <source>scrape</source>
+        <translation>collecte</translation>
+    </message>
+    <message>
+        <source>remote write</source>
+        <translation>remote write</translation>
+    </message>
+    <message>
+        <source>alert</source>
+        <translation>alerte</translation>
+    </message>
+    <message>
+        <source>notification</source>
+        <translation>notification</translation>
+    </message>
+    <message>
+        <source>log entry</source>
+        <translation>entrée du journal</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <translation>silence</translation>
+    </message>
+    <message>
+        <source>failed scrape</source>
+        <translation>collecte échouée</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::TopologyView</name>
     <message>
         <source>Picture of the cluster</source>
@@ -17723,6 +17689,44 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
+    <name>halab::app::TopologyViewport</name>
+    <message>
+        <source>Zoom out (−)</source>
+        <translation>Dézoomer (−)</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Zoomer (+)</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>Ajuster</translation>
+    </message>
+    <message>
+        <source>Fit the whole picture into view (0)</source>
+        <translation>Afficher toute l&apos;image (0)</translation>
+    </message>
+</context>
+<context>
+    <name>halab::app::TrackSelector</name>
+    <message>
+        <source>Ways through the course</source>
+        <translation>Parcours du cours</translation>
+    </message>
+    <message>
+        <source>Whole course</source>
+        <translation>Tout le cours</translation>
+    </message>
+    <message>
+        <source>Everything takes %1. Choose how much time you have.</source>
+        <translation>L&apos;ensemble prend %1. Choisissez le temps dont vous disposez.</translation>
+    </message>
+    <message>
+        <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
+        <translation>%1 en autonomie, %2 en classe. Terminés : %3 sur %4.</translation>
+    </message>
+</context>
+<context>
     <name>halab::app::VariationView</name>
     <message>
         <source>Simulation: %1</source>
@@ -17757,14 +17761,14 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::VerbBar</name>
+    <name>halab::app::VerificationList</name>
     <message>
-        <source>All actions for this node</source>
-        <translation>Toutes les actions pour ce nœud</translation>
+        <source>Prove that it works</source>
+        <translation>Vérifier que tout fonctionne</translation>
     </message>
     <message>
-        <source>Go back to live first</source>
-        <translation>Revenez d&apos;abord au direct</translation>
+        <source>Copy all</source>
+        <translation>Tout copier</translation>
     </message>
 </context>
 <context>
@@ -17905,22 +17909,18 @@ Cliquez pour couper, rétablir ou ralentir le lien</translation>
     </message>
 </context>
 <context>
-    <name>halab::app::WayChoice</name>
+    <name>halab::app::WebBuildNotice</name>
     <message>
-        <source>Ways through the course</source>
-        <translation>Parcours du cours</translation>
+        <source>Choose the folder of the page…</source>
+        <translation>Choisir le dossier de la page…</translation>
     </message>
     <message>
-        <source>Whole course</source>
-        <translation>Tout le cours</translation>
+        <source>Choose the folder of the page</source>
+        <translation>Choisir le dossier de la page</translation>
     </message>
     <message>
-        <source>Everything takes %1. Choose how much time you have.</source>
-        <translation>L&apos;ensemble prend %1. Choisissez le temps dont vous disposez.</translation>
-    </message>
-    <message>
-        <source>%1 on your own, %2 in a class. You have done %3 of %4.</source>
-        <translation>%1 en autonomie, %2 en classe. Terminés : %3 sur %4.</translation>
+        <source>Students cannot join with a browser, only with an installed HA Lab. %1</source>
+        <translation>Les étudiants ne peuvent pas rejoindre la classe avec un navigateur, seulement avec un HA Lab installé. %1</translation>
     </message>
 </context>
 <context>

@@ -9,31 +9,31 @@ class AlertLogTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void lines_data()
+    void logsDebugLinesLikeUpstream_data()
     {
         QTest::addColumn<QString>("like");
         QTest::addColumn<QString>("message");
         QTest::addColumn<QString>("fields");
         const auto group = QStringLiteral("aggrGroup={}:{alertname=\"Down\"} ");
-        const auto marks = QStringLiteral("alerts=[Down[%1][active]]").arg(id());
+        const auto alertsField = QStringLiteral("alerts=[Down[%1][active]]").arg(shortFingerprint());
         for (const char* like : {"0.25", "0.28", "0.33"})
             QTest::addRow("arrival %s", like) << like << "Received alert"
-                                              << "alert=Down[" + id() + "][active]";
+                                              << "alert=Down[" + shortFingerprint() + "][active]";
         QTest::newRow("flush 0.25") << "0.25"
-                                    << "flushing" << group + marks;
+                                    << "flushing" << group + alertsField;
         QTest::newRow("flush 0.28") << "0.28"
-                                    << "flushing" << group + marks;
+                                    << "flushing" << group + alertsField;
         QTest::newRow("flush 0.33") << "0.33"
                                     << "flushing" << group + "numAlerts=1 alerts=Down: 1";
         const auto sent = QStringLiteral("receiver=hook integration=webhook[0] ");
         QTest::newRow("sent 0.25") << "0.25"
                                    << "Notify success" << sent + "attempts=1";
         QTest::newRow("sent 0.28") << "0.28"
-                                   << "Notify success" << sent + group + "attempts=1 duration=* " + marks;
+                                   << "Notify success" << sent + group + "attempts=1 duration=* " + alertsField;
         QTest::newRow("sent 0.33") << "0.33"
                                    << "Notify success"
                                    << sent + group + "attempts=1 duration=* numAlerts=1 alerts=Down: 1";
-        const auto muted = QStringLiteral("alerts=[Other[%1][active]] reason=silence").arg(id("Other"));
+        const auto muted = QStringLiteral("alerts=[Other[%1][active]] reason=silence").arg(shortFingerprint("Other"));
         QTest::newRow("silenced 0.25") << "0.25"
                                        << "Notifications will not be sent for muted alerts"
                                        << "";
@@ -57,43 +57,43 @@ private Q_SLOTS:
                                       << "Gossiping new silence"
                                       << "silence=silence:{id:\"*matcher_sets:{matchers:{name:\"alertname\" *";
     }
-    void lines()
+    void logsDebugLinesLikeUpstream()
     {
         QFETCH(const QString, like);
         QFETCH(const QString, message);
         QFETCH(const QString, fields);
-        ServerLab lab;
-        lab.like = like.toStdString();
+        AlertmanagerFixture lab;
+        lab.likeRelease = like.toStdString();
         QVERIFY(lab.start("alertmanager-1"));
         QVERIFY(lab.start("alertmanager-2", "alertmanager-1"));
         lab.wait(20s);
-        QVERIFY(!lab.silence("alertmanager-1", "\"name\":\"alertname\",\"value\":\"Other\"").empty());
+        QVERIFY(!lab.createSilence("alertmanager-1", "\"name\":\"alertname\",\"value\":\"Other\"").empty());
         lab.wait(2s);
         for (const char* name : {"Down", "Other"})
-            lab.ask("alertmanager-1", "POST", "/api/v2/alerts",
+            lab.sendRequest("alertmanager-1", "POST", "/api/v2/alerts",
                 "[{\"labels\":{\"alertname\":\"" + std::string(name) + "\"}}]");
         lab.wait(20s);
         QStringList found;
-        for (const auto& event : lab.of(kind::log))
+        for (const auto& event : lab.eventsOfKind(kind::log))
             if (event.fieldText("msg") == message.toStdString())
-                found << textOf(event);
+                found << formatFields(event);
         if (fields.isEmpty()) {
             QCOMPARE(found, QStringList());
             return;
         }
-        const QRegularExpression wanted(
+        const QRegularExpression pattern(
             QRegularExpression::wildcardToRegularExpression(QString(fields).replace('[', "[[]")));
-        QVERIFY2(!found.filter(wanted).isEmpty(), qPrintable("it says:\n" + found.join('\n')));
+        QVERIFY2(!found.filter(pattern).isEmpty(), qPrintable("it says:\n" + found.join('\n')));
     }
 
 private:
-    static QString id(const char* name = "Down")
+    static QString shortFingerprint(const char* name = "Down")
     {
         const auto labels = halab::model::Labels::from({{"alertname", name}});
         return QString::fromStdString(halab::model::fingerprintText(labels.fingerprint())).left(7);
     }
 
-    static QString textOf(const Event& event)
+    static QString formatFields(const Event& event)
     {
         QStringList parts;
         for (const auto& [key, value] : event.fields)

@@ -78,13 +78,13 @@ private Q_SLOTS:
     void alertsAreReadInOrder()
     {
         const auto alerts =
-            api::readAlerts(R"([{"labels":{"b":"1","a":""},"startsAt":"2026-01-01T00:00:00+02:00"}])", usualRelease());
+            api::readAlerts(R"([{"labels":{"b":"1","a":""},"startsAt":"2026-01-01T00:00:00+02:00"}])", defaultRelease());
         QVERIFY(alerts);
         QVERIFY(alerts->at(0).labels == (model::Labels{{"b", "1"}})); // an empty one is none
         QCOMPARE(alerts->at(0).startsAt.offsetSeconds, 7200);
         QVERIFY(isZero(alerts->at(0).endsAt.instant));
 
-        const auto refused = api::readAlerts(R"([{"labels":{"a":"b"}},{"annotations":{}}])", usualRelease());
+        const auto refused = api::readAlerts(R"([{"labels":{"a":"b"}},{"annotations":{}}])", defaultRelease());
         QVERIFY(!refused);
         QCOMPARE(refused.error().status, 422);
         QCOMPARE(refused.error().body, std::string(R"({"code":602,"message":"1.labels in body is required"})"));
@@ -96,7 +96,7 @@ private Q_SLOTS:
         const auto alerts = api::readAlerts(
             "[{\"Labels\":{\"a\":\"b\"},\"label\xc5\xbf\":{\"c\":\"\xff\"},\"endsAt\":\"2026-01-01T00:00:00Z\","
             "\"ENDSAT\":\"2027-01-01T00:00:00Z\",\"endsat\":null,\"GeneratorUrl\":\"http://x/\"}]",
-            usualRelease());
+            defaultRelease());
         QVERIFY2(alerts, alerts ? "" : alerts.error().body.c_str());
         const auto& alert = alerts->at(0);
         QCOMPARE(alert.labels.size(), std::size_t{2});
@@ -107,7 +107,7 @@ private Q_SLOTS:
         const auto silence = api::readSilence(
             R"({"Comment":"c","CREATEDBY":"me","StartsAt":"2026-01-01T00:00:00Z","endsat":"2026-01-02T00:00:00Z",
                 "Matchers":[{"Name":"a","VALUE":"x","isregex":true}]})",
-            usualRelease());
+            defaultRelease());
         QVERIFY2(silence, silence ? "" : silence.error().body.c_str());
         QCOMPARE(silence->comment(), "c");
         QCOMPARE(silence->matchers(0).type(), pb::Matcher::REGEXP);
@@ -118,7 +118,7 @@ private Q_SLOTS:
         const auto silence = api::readSilence(
             R"({"comment":"c","createdBy":"me","startsAt":"2026-01-01T00:00:00Z","endsAt":"2026-01-02T00:00:00Z",
                 "matchers":[{"name":"a","value":"x","isRegex":false},{"name":"b","value":"y","isRegex":true,"isEqual":false}]})",
-            usualRelease());
+            defaultRelease());
         QVERIFY(silence);
         QCOMPARE(silence->matchers(0).type(), pb::Matcher::EQUAL);
         QCOMPARE(silence->matchers(1).type(), pb::Matcher::NOT_REGEXP);

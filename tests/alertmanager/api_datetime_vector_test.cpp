@@ -22,7 +22,7 @@ private Q_SLOTS:
         QVERIFY(cases->size() >= 9);
         for (const auto& one : *cases->array()) {
             const auto text = one["in"].text();
-            const auto time = api::parseDateTime(text, usualRelease());
+            const auto time = api::parseDateTime(text, defaultRelease());
             if (!one["error"].isNull()) {
                 QVERIFY2(!time, text.c_str());
                 QCOMPARE(time.error().message, one["error"].text());
@@ -38,8 +38,8 @@ private Q_SLOTS:
     /// Since 0.28; its complaint is then the one that is told.
     void aDateAlone()
     {
-        const auto& later = *releaseNamed("0.28");
-        QVERIFY(!api::parseDateTime("2024-01-02", usualRelease()));
+        const auto& later = *findRelease("0.28");
+        QVERIFY(!api::parseDateTime("2024-01-02", defaultRelease()));
         const auto time = api::parseDateTime("2024-01-02", later);
         QVERIFY(time);
         QCOMPARE(formatRfc3339Milli(*time), "2024-01-02T00:00:00.000Z");
@@ -71,7 +71,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, in);
         QFETCH(QString, out);
-        const auto time = api::parseDateTime(in.toStdString(), usualRelease());
+        const auto time = api::parseDateTime(in.toStdString(), defaultRelease());
         QVERIFY(time);
         QCOMPARE(QString::fromStdString(formatRfc3339Milli(*time)), out);
     }

@@ -18,7 +18,7 @@ class ConfigLaterReceiversTest : public QObject {
         return loadConfig(
             ("global: " + global + "\nroute:\n  receiver: r\nreceivers:\n- name: r\n  " + integration + "\n")
                 .toStdString(),
-            "c.yml", usualRelease());
+            "c.yml", defaultRelease());
     }
 
 private Q_SLOTS:
@@ -129,7 +129,7 @@ private Q_SLOTS:
         QVERIFY2(text.find(part.toStdString()) != std::string::npos, text.c_str());
         QVERIFY(text.find("S3CRET") == std::string::npos);
         // What was printed can be read again, and prints the same.
-        const auto again = loadConfig(text, "c.yml", usualRelease());
+        const auto again = loadConfig(text, "c.yml", defaultRelease());
         QVERIFY2(again, again ? "" : again.error().toString().c_str());
         QCOMPARE(QByteArray::fromStdString(printConfig(*again)), QByteArray::fromStdString(text));
     }

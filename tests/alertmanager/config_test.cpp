@@ -174,7 +174,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, yaml);
         QFETCH(QByteArray, message);
-        const auto config = loadConfig(yaml.toStdString(), "c.yml", usualRelease());
+        const auto config = loadConfig(yaml.toStdString(), "c.yml", defaultRelease());
         QCOMPARE(config ? QByteArray() : QByteArray::fromStdString(config.error().message), message);
     }
 
@@ -204,7 +204,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, yaml);
         QFETCH(QByteArray, text);
-        const auto config = loadConfig(yaml.toStdString(), "c.yml", usualRelease());
+        const auto config = loadConfig(yaml.toStdString(), "c.yml", defaultRelease());
         QVERIFY(!config);
         QCOMPARE(QByteArray::fromStdString(config.error().toString()), text);
     }
@@ -212,7 +212,7 @@ private Q_SLOTS:
     void severalUnknownKeysAreNamedTogether()
     {
         const auto config = loadConfig(
-            "route:\n  receiver: r\n  foo: 1\nbar: 2\nreceivers:\n- name: r\n  baz: 3\n", "c.yml", usualRelease());
+            "route:\n  receiver: r\n  foo: 1\nbar: 2\nreceivers:\n- name: r\n  baz: 3\n", "c.yml", defaultRelease());
         QVERIFY(!config);
         for (const auto* part : {"field foo not found", "field bar not found", "field baz not found"})
             QVERIFY2(config.error().message.find(part) != std::string::npos, config.error().message.c_str());
@@ -236,7 +236,7 @@ receivers:
   webhook_configs:
   - url: 'http://webhook:8080/'
 )";
-        const auto config = loadConfig(yaml, "alertmanager.yml", usualRelease());
+        const auto config = loadConfig(yaml, "alertmanager.yml", defaultRelease());
         QVERIFY2(config, config ? "" : config.error().toString().c_str());
         QVERIFY(config->resolveTimeout() == std::chrono::minutes{5});
         QCOMPARE(config->receivers.size(), std::size_t{1});
@@ -252,7 +252,7 @@ receivers:
     {
         const auto config = loadConfig("global: {slack_api_url: 'http://hooks/T0KEN', smtp_auth_password: pa55}\n" +
                 rootRoute + "\n  slack_configs: [{channel: c}]\n",
-            "c.yml", usualRelease());
+            "c.yml", defaultRelease());
         QVERIFY2(config, config ? "" : config.error().toString().c_str());
         const auto printed = printConfig(*config);
         QVERIFY(printed.find("T0KEN") == std::string::npos && printed.find("pa55") == std::string::npos);
@@ -265,7 +265,7 @@ receivers:
             loadConfig("global: {slack_api_url: 'http://h/x', smtp_smarthost: 'h:25', smtp_from: f}\n" + rootRoute +
                     "\n  slack_configs: [{}]\n  email_configs: [{to: a}, {to: b}]\n  webhook_configs: [{url: "
                     "'http://x'}]\n",
-                "c.yml", usualRelease());
+                "c.yml", defaultRelease());
         QVERIFY2(config, config ? "" : config.error().toString().c_str());
         std::string labels;
         for (const auto& integration : config->receivers[0].integrations)

@@ -37,26 +37,26 @@ std::string silenceJson(const std::string& id, const std::string& label, Time no
 }
 
 /// A fixture with one unclustered Alertmanager on a disk with fault injection, an API client and a webhook receiver.
-struct LoneNode {
+struct SingleNodeFixture {
     std::unique_ptr<World> world = makeSimulatedWorld();
     Host& student = world->addHost({.name = "student"});
     Host& webhook = world->addHost({.name = "webhook"});
     FaultyHost host{world->addHost({.name = "alertmanager", .mountedFiles = {{"alertmanager.yml", configuration}}})};
     http::Client client{student};
-    std::unique_ptr<http::Server> hook;
+    std::unique_ptr<http::Server> webhookServer;
     int notifications = 0;
-    std::vector<std::string> logged;
+    std::vector<std::string> logMessages;
     /// If true, state is only saved in periodic snapshots, as upstream does.
     bool snapshotsOnly = false;
     std::unique_ptr<Node> node;
 
-    LoneNode()
+    SingleNodeFixture()
     {
         world->trace().subscribe([this](const Event& event) {
             if (const auto text = event.fieldText("msg"); !text.empty())
-                logged.push_back(text);
+                logMessages.push_back(text);
         });
-        hook = *http::Server::listen(
+        webhookServer = *http::Server::listen(
             webhook, {.ip = {}, .port = 8080}, [this](const http::Request&, const http::Responder& responder) {
                 ++notifications;
                 responder.send({});
@@ -65,7 +65,7 @@ struct LoneNode {
 
     void start()
     {
-        Options options{usualRelease()};
+        Options options{defaultRelease()};
         options.storagePath = "/data";
         options.webListenAddresses = {":9093"};
         options.cluster.listenAddress = "";
@@ -74,20 +74,20 @@ struct LoneNode {
         const auto started = node->start();
         QVERIFY2(started, started ? "" : started.error().message.c_str());
     }
-    void killAndStart()
+    void powerCycle()
     {
         node.reset();
         world->powerOff("alertmanager", true);
         start();
     }
-    void wait(Duration d)
+    void wait(Duration duration)
     {
-        world->runUntil([] { return false; }, d);
+        world->runUntil([] { return false; }, duration);
     }
 
-    http::Response ask(const std::string& method, const std::string& path, const std::string& body = {})
+    http::Response request(const std::string& method, const std::string& path, const std::string& body = {})
     {
-        http::Response answer{.status = 0, .headers = {}, .body = {}};
+        http::Response response{.status = 0, .headers = {}, .body = {}};
         bool isDone = false;
         const auto call = client.send({.method = method,
                                           .url = *parseUrl("http://alertmanager:9093" + path),
@@ -95,32 +95,32 @@ struct LoneNode {
                                           .body = body},
             [&](auto result) {
                 if (result)
-                    answer = *result;
+                    response = *result;
                 isDone = true;
             });
         world->runUntil([&] { return isDone; }, 20s);
-        return answer;
+        return response;
     }
     http::Response postSilence(const std::string& version = "v2")
     {
-        return ask("POST", "/api/" + version + "/silences", silenceJson("", "a", world->now()));
+        return request("POST", "/api/" + version + "/silences", silenceJson("", "a", world->now()));
     }
     /// Changes the silence's matcher, which expires the silence and creates a new one.
     http::Response editSilence(const std::string& id)
     {
-        return ask("POST", "/api/v2/silences", silenceJson(id, "x", world->now()));
+        return request("POST", "/api/v2/silences", silenceJson(id, "x", world->now()));
     }
     std::string createSilence() { return json::parse(postSilence().body).value_or(json::Value())["silenceID"].text(); }
     /// Returns the states of all silences in API order, such as "active expired".
-    std::string states()
+    std::string silenceStates()
     {
         std::string text;
-        const auto silences = json::parse(ask("GET", "/api/v2/silences").body).value_or(json::Value());
+        const auto silences = json::parse(request("GET", "/api/v2/silences").body).value_or(json::Value());
         for (std::size_t i = 0; i < silences.size(); ++i)
             text += (i > 0 ? " " : "") + silences.at(i)["status"]["state"].text();
         return text;
     }
-    void alert() { ask("POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])"); }
+    void postAlert() { request("POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])"); }
 };
 
 } // namespace halab::test::durable
@@ -130,7 +130,7 @@ class DurableTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatWasAnsweredIsThereAfterALossOfPower_data()
+    void acknowledgedChangesSurvivePowerLoss_data()
     {
         QTest::addColumn<QString>("what");
         QTest::addColumn<bool>("snapshotsOnly");
@@ -140,69 +140,70 @@ private Q_SLOTS:
         QTest::newRow("edited to others' matchers") << "edit" << false << "active expired";
         QTest::newRow("created, as the original") << "create" << true << "";
     }
-    void whatWasAnsweredIsThereAfterALossOfPower()
+    void acknowledgedChangesSurvivePowerLoss()
     {
         QFETCH(QString, what);
         QFETCH(bool, snapshotsOnly);
         QFETCH(QString, states);
-        LoneNode lone;
-        lone.snapshotsOnly = snapshotsOnly;
-        lone.start();
-        const auto id = lone.createSilence();
+        SingleNodeFixture fixture;
+        fixture.snapshotsOnly = snapshotsOnly;
+        fixture.start();
+        const auto id = fixture.createSilence();
         QVERIFY(!id.empty());
         if (what == "expire")
-            QCOMPARE(lone.ask("DELETE", "/api/v2/silence/" + id).status, 200);
+            QCOMPARE(fixture.request("DELETE", "/api/v2/silence/" + id).status, 200);
         if (what == "edit")
-            QCOMPARE(lone.editSilence(id).status, 200);
-        lone.killAndStart(); // At the same instant as the response.
-        QCOMPARE(QString::fromStdString(lone.states()), states);
+            QCOMPARE(fixture.editSilence(id).status, 200);
+        fixture.powerCycle(); // At the same instant as the response.
+        QCOMPARE(QString::fromStdString(fixture.silenceStates()), states);
     }
 
-    void aDiskThatTakesNothingIsTold_data()
+    void reportsFullDiskAndRollsBack_data()
     {
         QTest::addColumn<QString>("version");
         QTest::newRow("v1") << "v1";
         QTest::newRow("v2") << "v2";
     }
-    void aDiskThatTakesNothingIsTold()
+    void reportsFullDiskAndRollsBack()
     {
         QFETCH(QString, version);
-        LoneNode lone;
-        lone.start();
-        const auto id = lone.createSilence();
-        lone.host.faults.failsAt = lone.host.faults.operations + 1;
-        lone.host.faults.isDeadThen = true;
+        SingleNodeFixture fixture;
+        fixture.start();
+        const auto id = fixture.createSilence();
+        fixture.host.faults.failsAt = fixture.host.faults.operations + 1;
+        fixture.host.faults.isDeadThen = true;
 
-        const auto refused = lone.postSilence(version.toStdString());
-        QCOMPARE(refused.status, version == "v2" ? 400 : 500);
-        QVERIFY2(refused.body.find("no space left on device") != std::string::npos, refused.body.c_str());
-        const auto kept = lone.ask("DELETE", "/api/" + version.toStdString() + "/silence/" + id);
-        QCOMPARE(kept.status, 500);
-        QCOMPARE(lone.states(), std::string("active")); // The existing silence is unchanged.
-        QVERIFY(std::ranges::find(lone.logged, "Changes could not be stored and were taken back") != lone.logged.end());
+        const auto createResponse = fixture.postSilence(version.toStdString());
+        QCOMPARE(createResponse.status, version == "v2" ? 400 : 500);
+        QVERIFY2(createResponse.body.find("no space left on device") != std::string::npos, createResponse.body.c_str());
+        const auto deleteResponse = fixture.request("DELETE", "/api/" + version.toStdString() + "/silence/" + id);
+        QCOMPARE(deleteResponse.status, 500);
+        QCOMPARE(fixture.silenceStates(), std::string("active")); // The existing silence is unchanged.
+        QVERIFY(std::ranges::find(fixture.logMessages, "Changes could not be stored and were taken back") !=
+            fixture.logMessages.end());
 
-        lone.host.faults.failsAt = halab::test::FaultyDisk::never; // there is space again
-        QCOMPARE(lone.postSilence(version.toStdString()).status, 200);
-        QCOMPARE(lone.ask("DELETE", "/api/" + version.toStdString() + "/silence/" + id).status, 200);
-        lone.killAndStart();
-        QCOMPARE(lone.states(), std::string("active expired"));
+        fixture.host.faults.failsAt = halab::test::FaultyDisk::never; // there is space again
+        QCOMPARE(fixture.postSilence(version.toStdString()).status, 200);
+        QCOMPARE(fixture.request("DELETE", "/api/" + version.toStdString() + "/silence/" + id).status, 200);
+        fixture.powerCycle();
+        QCOMPARE(fixture.silenceStates(), std::string("active expired"));
     }
 
-    void manySilencesAtOnceAreOneWrite()
+    void batchesConcurrentSilenceWrites()
     {
-        LoneNode lone;
-        lone.start();
-        const auto before = lone.host.faults.operations;
-        int answered = 0;
+        SingleNodeFixture fixture;
+        fixture.start();
+        const auto before = fixture.host.faults.operations;
+        int acknowledged = 0;
         std::vector<Call> calls;
         for (int i = 0; i < 50; ++i)
-            calls.push_back(lone.client.send({.method = "POST",
-                                                 .url = *parseUrl("http://alertmanager:9093/api/v2/silences"),
-                                                 .headers = {{"Content-Type", "application/json"}},
-                                                 .body = silenceJson("", "a", lone.world->now())},
-                [&](const auto& result) { answered += result && result->status == 200 ? 1 : 0; }));
-        QVERIFY(lone.world->runUntil([&] { return answered == 50; }, 20s));
-        const auto writes = lone.host.faults.operations - before;
+            calls.push_back(fixture.client.send({.method = "POST",
+                                                    .url = *parseUrl("http://alertmanager:9093/api/v2/silences"),
+                                                    .headers = {{"Content-Type", "application/json"}},
+                                                    .body = silenceJson("", "a", fixture.world->now())},
+                [&](const auto& result) { acknowledged += result && result->status == 200 ? 1 : 0; }));
+        QVERIFY(fixture.world->runUntil([&] { return acknowledged == 50; }, 20s));
+        const auto writes = fixture.host.faults.operations - before;
         QVERIFY2(writes < 5, std::to_string(writes).c_str());
     }
 };

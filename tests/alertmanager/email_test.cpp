@@ -97,8 +97,8 @@ struct Post {
     Call call;
 
     /// `settings` (", key: value") beside or in place of the usual ones.
-    explicit Post(std::string settings = {}, std::string_view release = usualRelease().name)
-        : templates(Templates::defaults({*releaseNamed(release), {}}))
+    explicit Post(std::string settings = {}, std::string_view release = defaultRelease().name)
+        : templates(Templates::defaults({*findRelease(release), {}}))
     {
         world->trace().subscribe([this](const Event& event) { events.push_back(event); });
         for (const std::string usual : {", to: 'to@x'", ", from: 'from@x'", ", smarthost: 'mail:2525'", ", text: 'Hello'"})
@@ -107,13 +107,13 @@ struct Post {
         config = loadConfig("global: {smtp_require_tls: false}\nroute: {receiver: r}\nreceivers:\n- name: r\n"
                             "  email_configs:\n  - {html: ''" +
                 settings + "}\n",
-            "alertmanager.yml", usualRelease())
+            "alertmanager.yml", defaultRelease())
                      .value();
         email = makeEmail({.host = host,
                               .client = client,
                               .templates = *templates,
                               .global = config->global,
-                              .traits = usualRelease()},
+                              .traits = defaultRelease()},
             config->receivers[0].integrations[0]);
     }
 

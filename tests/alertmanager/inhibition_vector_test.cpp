@@ -30,11 +30,11 @@ private:
         const auto world = makeSimulatedWorld();
         auto& host = world->addHost({.name = "alertmanager-1", .publishedPorts = {}, .mountedFiles = {}});
         exposition::Registry metrics;
-        Marker marker(metrics, usualRelease());
-        AlertStore store(host, std::chrono::minutes{30}, marker, metrics, {.traits = usualRelease()});
-        const auto config = loadConfig(configuration(one["rules"]), "alertmanager.yml", usualRelease());
+        Marker marker(metrics, defaultRelease());
+        AlertStore store(host, std::chrono::minutes{30}, marker, metrics, {.traits = defaultRelease()});
+        const auto config = loadConfig(configuration(one["rules"]), "alertmanager.yml", defaultRelease());
         QVERIFY2(config, config ? "" : config.error().toString().c_str());
-        Inhibitor inhibitor(host, config->inhibitRules, store, marker, usualRelease());
+        Inhibitor inhibitor(host, config->inhibitRules, store, marker, defaultRelease());
 
         std::vector<model::Labels> all;
         for (const auto& given : *one["alerts"].array()) {

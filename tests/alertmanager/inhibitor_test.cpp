@@ -31,14 +31,14 @@ private Q_SLOTS:
         const auto world = halab::makeSimulatedWorld();
         auto& host = world->addHost({.name = "alertmanager-1", .publishedPorts = {}, .mountedFiles = {}});
         halab::exposition::Registry metrics;
-        am::Marker marker(metrics, am::usualRelease());
-        am::AlertStore store(host, minutes{30}, marker, metrics, {.traits = am::usualRelease()});
+        am::Marker marker(metrics, am::defaultRelease());
+        am::AlertStore store(host, minutes{30}, marker, metrics, {.traits = am::defaultRelease()});
         const auto config = am::loadConfig(
             "route: {receiver: team}\nreceivers: [{name: team}]\ninhibit_rules:\n"
             "- {source_matchers: [severity=critical], target_matchers: [severity=warning], equal: [job]}\n",
-            "alertmanager.yml", am::usualRelease());
+            "alertmanager.yml", am::defaultRelease());
         QVERIFY(config);
-        am::Inhibitor inhibitor(host, config->inhibitRules, store, marker, am::usualRelease());
+        am::Inhibitor inhibitor(host, config->inhibitRules, store, marker, am::defaultRelease());
         am::Alert source;
         source.labels = {{"severity", "critical"}, {"job", "app"}};
         source.startsAt = source.updatedAt = {world->now(), 0};

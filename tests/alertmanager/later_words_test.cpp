@@ -9,11 +9,11 @@
 using namespace halab;
 using namespace halab::alertmanager;
 
-class LaterWordsTest : public QObject {
+class ReleaseMessagesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void alerts_data()
+    void jsonErrorsMatchRelease_data()
     {
         QTest::addColumn<QString>("body");
         QTest::addColumn<QString>("first"); // The error up to 0.28.
@@ -42,21 +42,21 @@ private Q_SLOTS:
         unmarshal("an address", "[{'generatorURL':[]}]", "array into Go struct field Alert.generatorURL of type string",
             "array into Go value of type string");
     }
-    void alerts()
+    void jsonErrorsMatchRelease()
     {
         QFETCH(QString, body);
         QFETCH(QString, first);
         QFETCH(QString, later);
         const auto text = body.replace('\'', '"').toStdString();
-        for (const auto& [release, words] : {std::pair("0.25", first), {"0.28", first}, {"0.33", later}}) {
-            const auto refused = api::readAlerts(text, *releaseNamed(release));
-            QVERIFY(!refused);
-            const auto expected = api::parseError("alerts", words.toStdString());
-            QCOMPARE(QString::fromStdString(refused.error().body), QString::fromStdString(expected.body));
+        for (const auto& [release, message] : {std::pair("0.25", first), {"0.28", first}, {"0.33", later}}) {
+            const auto result = api::readAlerts(text, *findRelease(release));
+            QVERIFY(!result);
+            const auto expected = api::parseError("alerts", message.toStdString());
+            QCOMPARE(QString::fromStdString(result.error().body), QString::fromStdString(expected.body));
         }
     }
 
-    void certificates_data()
+    void tlsErrorsMatchRelease_data()
     {
         QTest::addColumn<QString>("first");
         QTest::addColumn<QString>("later");
@@ -77,15 +77,15 @@ private Q_SLOTS:
         QTest::newRow("something else") << "EOF"
                                         << "EOF";
     }
-    void certificates()
+    void tlsErrorsMatchRelease()
     {
         QFETCH(QString, first);
         QFETCH(QString, later);
-        QCOMPARE(QString::fromStdString(tlsWords(*releaseNamed("0.25"), first.toStdString())), first);
-        QCOMPARE(QString::fromStdString(tlsWords(*releaseNamed("0.28"), first.toStdString())), later);
+        QCOMPARE(QString::fromStdString(rewordTlsError(*findRelease("0.25"), first.toStdString())), first);
+        QCOMPARE(QString::fromStdString(rewordTlsError(*findRelease("0.28"), first.toStdString())), later);
     }
 
-    void browsers_data()
+    void corsPreflightMatchesRelease_data()
     {
         QTest::addColumn<QString>("method");
         QTest::addColumn<QString>("fields");
@@ -105,7 +105,7 @@ private Q_SLOTS:
         row("unknown", "POST", "x-foo", " ", " ");
         row("origin", "POST", "origin", "POST Origin", " ");
     }
-    void browsers()
+    void corsPreflightMatchesRelease()
     {
         QFETCH(QString, method);
         QFETCH(QString, fields);
@@ -117,15 +117,15 @@ private Q_SLOTS:
             {"Access-Control-Request-Headers", fields.toStdString()}};
         QVERIFY(api::isPreflight(request));
         const auto allowed = [&](const char* release) {
-            const auto answer = api::preflightAnswer(request, *releaseNamed(release));
-            return QString::fromStdString(answer.headers.value("Access-Control-Allow-Methods") + " " +
-                answer.headers.value("Access-Control-Allow-Headers"));
+            const auto response = api::preflightResponse(request, *findRelease(release));
+            return QString::fromStdString(response.headers.value("Access-Control-Allow-Methods") + " " +
+                response.headers.value("Access-Control-Allow-Headers"));
         };
         QCOMPARE(allowed("0.25"), first);
         QCOMPARE(allowed("0.33"), later);
-        QCOMPARE(api::preflightAnswer(request, *releaseNamed("0.33")).status, 204);
+        QCOMPARE(api::preflightResponse(request, *findRelease("0.33")).status, 204);
     }
 };
 
-HALAB_TEST(LaterWordsTest, "later_words")
+HALAB_TEST(ReleaseMessagesTest, "later_words")
 #include "later_words_test.moc"

@@ -232,9 +232,9 @@ private Q_SLOTS:
             loadConfig("route: {receiver: r}\nreceivers: [{name: r, email_configs: [{to: a, from: b, smarthost: "
                        "'h:1', html: '', threading: " +
                     threading.toStdString() + "}]}]\n",
-                "c.yml", *releaseNamed("0.33"));
+                "c.yml", *findRelease("0.33"));
         QVERIFY2(config, config ? "" : config.error().message.c_str());
-        const auto templates = Templates::defaults({usualRelease(), {}});
+        const auto templates = Templates::defaults({defaultRelease(), {}});
         const MessageContext context;
         const Alerts alerts;
         const auto now = parseRfc3339("2026-11-22T19:11:28Z")->instant;

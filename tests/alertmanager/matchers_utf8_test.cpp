@@ -113,13 +113,13 @@ private Q_SLOTS:
     void aConfigurationFollowsTheMode()
     {
         const std::string text = "route: {receiver: r, group_by: ['a b'], routes: [{matchers: ['\"a b\"=c']}]}\nreceivers: [{name: r}]\n";
-        const auto classic = loadConfig(text, "f.yml", usualRelease());
+        const auto classic = loadConfig(text, "f.yml", defaultRelease());
         QVERIFY(!classic);
         QCOMPARE(classic.error().message, std::string("bad matcher format: \"a b\"=c"));
-        QVERIFY(loadConfig(text, "f.yml", MatcherMode::Fallback, usualRelease()));
-        QVERIFY(loadConfig(text, "f.yml", MatcherMode::Utf8, usualRelease()));
+        QVERIFY(loadConfig(text, "f.yml", MatcherMode::Fallback, defaultRelease()));
+        QVERIFY(loadConfig(text, "f.yml", MatcherMode::Utf8, defaultRelease()));
         const auto old = loadConfig("route: {receiver: r, routes: [{matchers: [foo=]}]}\nreceivers: [{name: r}]\n",
-            "f.yml", MatcherMode::Fallback, usualRelease());
+            "f.yml", MatcherMode::Fallback, defaultRelease());
         QVERIFY(old);
         QCOMPARE(old->notices.size(), std::size_t{1});
         QCOMPARE(old->notices.front().error, std::string("end of input: expected label value"));

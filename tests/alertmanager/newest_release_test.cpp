@@ -10,45 +10,49 @@
 class NewestAlertmanagerTest : public QObject {
     Q_OBJECT
 
-    using Lab = halab::test::servers::ServerLab;
+    using Lab = halab::test::servers::AlertmanagerFixture;
 
     /// A fixture whose webhook responds with `status` and stores the last request body.
-    struct Newest : Lab {
-        std::string body;
+    struct NewestReleaseLab : Lab {
+        std::string lastWebhookBody;
         int status = 200;
-        std::unique_ptr<halab::http::Server> desk = *halab::http::Server::listen(webhook, {.ip = {}, .port = 8081},
-            [this](const halab::http::Request& request, const halab::http::Responder& responder) {
-                body = request.body;
-                responder.send({.status = status, .headers = {}, .body = {}});
-            });
+        std::unique_ptr<halab::http::Server> recordingWebhook =
+            *halab::http::Server::listen(webhookHost, {.ip = {}, .port = 8081},
+                [this](const halab::http::Request& request, const halab::http::Responder& responder) {
+                    lastWebhookBody = request.body;
+                    responder.send({.status = status, .headers = {}, .body = {}});
+                });
 
         // Starts the Alertmanager "a" with the additional root route settings in `route`.
         halab::Status startWith(const std::string& route, const std::string& release = "0.34")
         {
-            like = release;
+            likeRelease = release;
             return start("a", {},
                 "route: {receiver: desk, group_wait: 1s, " + route +
                     "}\nreceivers: [{name: desk, webhook_configs: [{url: 'http://webhook:8081/'}]}]\n");
         }
-        void fire()
+        void fireAlertAndWait()
         {
-            ask("a", "POST", "/api/v2/alerts", "[{\"labels\":{\"alertname\":\"Down\",\"shop\":\"east\"}}]");
+            sendRequest("a", "POST", "/api/v2/alerts", "[{\"labels\":{\"alertname\":\"Down\",\"shop\":\"east\"}}]");
             wait(std::chrono::seconds{20});
         }
         /// Returns the value of `field` in every log entry, one per line.
-        std::string logged(const char* field) const
+        std::string loggedValues(const char* field) const
         {
-            std::string all;
-            for (const auto& line : of(halab::kind::log))
-                all += line.fieldText(field) + "\n";
-            return all;
+            std::string values;
+            for (const auto& line : eventsOfKind(halab::kind::log))
+                values += line.fieldText(field) + "\n";
+            return values;
         }
     };
 
-    static bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+    static bool containsText(const std::string& text, const std::string& part)
+    {
+        return text.find(part) != std::string::npos;
+    }
 
 private Q_SLOTS:
-    static void routeLabels_data()
+    static void rendersRouteLabels_data()
     {
         QTest::addColumn<std::string>("route");
         QTest::addColumn<std::string>("labels");
@@ -67,20 +71,21 @@ private Q_SLOTS:
             true);
         row("no template", "labels: {a: '{{ .', c: ok}", "{\"c\":\"ok\"}", true);
     }
-    static void routeLabels()
+    static void rendersRouteLabels()
     {
         QFETCH(std::string, route);
         QFETCH(std::string, labels);
-        Newest lab;
+        NewestReleaseLab lab;
         QVERIFY(lab.startWith(route));
-        lab.fire();
-        QVERIFY2(has(lab.body, "\"commonAnnotations\":{},\"routeLabels\":" + labels + ",\"ext"), lab.body.c_str());
-        const auto groups = lab.ask("a", "GET", "/api/v2/alerts/groups").body;
-        QVERIFY2(has(groups, "\"routeLabels\":" + labels + "}]"), groups.c_str());
-        QTEST(has(lab.logged("msg"), "failed to render route label"), "fails");
+        lab.fireAlertAndWait();
+        QVERIFY2(containsText(lab.lastWebhookBody, "\"commonAnnotations\":{},\"routeLabels\":" + labels + ",\"ext"),
+            lab.lastWebhookBody.c_str());
+        const auto groups = lab.sendRequest("a", "GET", "/api/v2/alerts/groups").body;
+        QVERIFY2(containsText(groups, "\"routeLabels\":" + labels + "}]"), groups.c_str());
+        QTEST(containsText(lab.loggedValues("msg"), "failed to render route label"), "fails");
     }
 
-    static void templates_data()
+    static void supportsNewTemplateFunctions_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("part");
@@ -97,7 +102,7 @@ private Q_SLOTS:
         row("{{ mustToDate \"2006\" \"2023!\" }}", "extra text: \"!\"");
         row("{{ base64encode \"~~~?\" }} {{ base64decode \"fn5-Pw==\" }}", "fn5-Pw== ~~~?");
     }
-    static void templates()
+    static void supportsNewTemplateFunctions()
     {
         using namespace halab::alertmanager;
         QFETCH(QString, text);
@@ -107,76 +112,80 @@ private Q_SLOTS:
         const auto result = Templates::defaults(
             {newestRelease(),
                 {}})->text(text.toStdString(), templateData(context, {}, halab::zeroTime, newestRelease()));
-        const auto said = QString::fromStdString(result ? *result : result.error().message);
-        QVERIFY2(said.contains(part), qPrintable(said));
+        const auto output = QString::fromStdString(result ? *result : result.error().message);
+        QVERIFY2(output.contains(part), qPrintable(output));
     }
 
-    static void silencesByState()
+    static void filtersSilencesByState()
     {
         for (const auto& [release, active] : std::map<std::string, std::size_t>{{"0.33", 2}, {"0.34", 1}}) {
-            Newest lab;
+            NewestReleaseLab lab;
             QVERIFY(lab.startWith("", release));
-            const auto kept = lab.silence("a");
-            lab.ask("a", "DELETE", "/api/v2/silence/" + lab.silence("a"));
+            const auto activeId = lab.createSilence("a");
+            lab.sendRequest("a", "DELETE", "/api/v2/silence/" + lab.createSilence("a"));
             lab.wait(std::chrono::seconds{1});
-            QCOMPARE(lab.get("a", "/api/v2/silences").size(), std::size_t{2});
-            QCOMPARE(lab.get("a", "/api/v2/silences?expired=false").size(), active);
-            QCOMPARE(lab.get("a", "/api/v2/silences?active=false").at(0)["id"].text() == kept, release == "0.33");
+            QCOMPARE(lab.getJson("a", "/api/v2/silences").size(), std::size_t{2});
+            QCOMPARE(lab.getJson("a", "/api/v2/silences?expired=false").size(), active);
+            QCOMPARE(
+                lab.getJson("a", "/api/v2/silences?active=false").at(0)["id"].text() == activeId, release == "0.33");
         }
     }
 
-    static void refusalsHaveTheirReasons()
+    static void labelsFailedNotificationsByReason()
     {
         for (const auto& [status, reason] : std::map<int, std::string>{
                  {401, "authError"}, {403, "authError"}, {404, "clientError"}, {429, "rateLimited"}}) {
-            Newest lab;
+            NewestReleaseLab lab;
             lab.status = status;
             QVERIFY(lab.startWith(""));
-            lab.fire();
-            QVERIFY2(has(lab.ask("a", "GET", "/metrics").body, "{integration=\"webhook\",reason=\"" + reason + "\"} 1"),
+            lab.fireAlertAndWait();
+            QVERIFY2(containsText(lab.sendRequest("a", "GET", "/metrics").body,
+                         "{integration=\"webhook\",reason=\"" + reason + "\"} 1"),
                 reason.c_str());
         }
     }
 
-    static void aStop()
+    static void logsShutdownAndRetainsSilences()
     {
-        Newest lab;
+        NewestReleaseLab lab;
         QVERIFY(lab.startWith(""));
-        const auto id = lab.silence("a");
+        const auto id = lab.createSilence("a");
         lab.events.clear();
         QVERIFY(lab.stop("a"));
-        QVERIFY(lab.logged("msg").starts_with("Shutting down gracefully\n"));
-        QVERIFY(lab.logged("msg").ends_with("Received shutdown signal, exiting gracefully...\n"));
+        QVERIFY(lab.loggedValues("msg").starts_with("Shutting down gracefully\n"));
+        QVERIFY(lab.loggedValues("msg").ends_with("Received shutdown signal, exiting gracefully...\n"));
         QVERIFY(lab.start("a"));
-        QCOMPARE(lab.stateOn("a", id), std::string("active"));
+        QCOMPARE(lab.silenceState("a", id), std::string("active"));
     }
 
-    static void aStartThatFails()
+    static void reportsStartupErrors()
     {
-        Newest lab;
+        NewestReleaseLab lab;
         QVERIFY(!lab.startWith("mood: calm"));
-        QVERIFY(has(lab.logged("msg"), "alertmanager exited with error\n"));
-        QCOMPARE(QString::fromStdString(lab.logged("level")).count("error"), 1);
-        QVERIFY(has(lab.logged("err"), "error loading configuration file: yaml: unmarshal errors"));
-        Newest hasty;
-        hasty.change = [](auto& options) { options.cluster.peerTimeout = {}; };
-        QVERIFY(has(hasty.startWith("").error().message, "PeerTimeout must be positive"));
-        Newest older;
-        QVERIFY(has(older.startWith("labels: {a: b}", "0.33").error().message, "since 0.34, start with --like=0.34"));
+        QVERIFY(containsText(lab.loggedValues("msg"), "alertmanager exited with error\n"));
+        QCOMPARE(QString::fromStdString(lab.loggedValues("level")).count("error"), 1);
+        QVERIFY(containsText(lab.loggedValues("err"), "error loading configuration file: yaml: unmarshal errors"));
+        NewestReleaseLab zeroPeerTimeout;
+        zeroPeerTimeout.adjustOptions = [](auto& options) { options.cluster.peerTimeout = {}; };
+        QVERIFY(containsText(zeroPeerTimeout.startWith("").error().message, "PeerTimeout must be positive"));
+        NewestReleaseLab older;
+        QVERIFY(containsText(
+            older.startWith("labels: {a: b}", "0.33").error().message, "since 0.34, start with --like=0.34"));
     }
 
-    static void aLaterReleaseRunsAsTheNewest()
+    static void runsFutureReleaseAsNewest()
     {
         using namespace halab::alertmanager;
-        QCOMPARE(closestRelease(29).name, newestComparedRelease().name);
-        QCOMPARE(likeOf(34) + " " + likeOf(35) + " " + likeOf(100), std::string("0.34 0.35 1.0"));
-        Newest lab;
-        lab.change = [](auto& options) { options.features = {"telepathy"}; };
+        QCOMPARE(closestRelease(29).name, newestVerifiedRelease().name);
+        QCOMPARE(likeFlagValue(34) + " " + likeFlagValue(35) + " " + likeFlagValue(100), std::string("0.34 0.35 1.0"));
+        NewestReleaseLab lab;
+        lab.adjustOptions = [](auto& options) { options.features = {"telepathy"}; };
         QVERIFY(lab.startWith("mood: calm, labels: {a: b}", "0.36"));
-        QVERIFY(has(lab.logged("runs_as"), "0.34"));
-        QVERIFY(has(lab.logged("msg"), "alertmanager.yml:1: mood") && has(lab.logged("msg"), "telepathy"));
-        lab.fire();
-        QVERIFY(has(lab.body, "\"routeLabels\":{\"a\":\"b\"}"));
+        QVERIFY(containsText(lab.loggedValues("runs_as"), "0.34"));
+        QVERIFY(containsText(lab.loggedValues("msg"), "alertmanager.yml:1: mood") &&
+            containsText(lab.loggedValues("msg"), "telepathy"));
+        lab.fireAlertAndWait();
+        QVERIFY(containsText(lab.lastWebhookBody, "\"routeLabels\":{\"a\":\"b\"}"));
     }
 };
 

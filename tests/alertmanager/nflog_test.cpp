@@ -19,7 +19,7 @@ struct LogNode {
     Host& host = world->addHost({.name = "alertmanager-1"});
     exposition::Registry metrics;
     NotificationLog log{
-        host, {.snapshot = {.path = "/data/nflog"}, .retention = 120h, .traits = usualRelease()}, metrics};
+        host, {.snapshot = {.path = "/data/nflog"}, .retention = 120h, .traits = defaultRelease()}, metrics};
     std::vector<std::string> gossiped;
 
     LogNode()
@@ -97,7 +97,7 @@ private Q_SLOTS:
         node.log.log("g", webhook0, {7}, {}, 8h);
         QVERIFY(node.log.maintain());
         exposition::Registry metrics;
-        NotificationLog restarted(node.host, {.snapshot = {.path = "/data/nflog"}, .traits = usualRelease()}, metrics);
+        NotificationLog restarted(node.host, {.snapshot = {.path = "/data/nflog"}, .traits = defaultRelease()}, metrics);
         QVERIFY(restarted.load());
         QCOMPARE(restarted.query("g", webhook0)->firing, std::vector<std::uint64_t>{7});
         QCOMPARE(restarted.marshal(), node.log.marshal());

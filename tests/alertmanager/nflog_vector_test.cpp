@@ -49,7 +49,7 @@ private:
         const auto world = makeSimulatedWorld({.start = moment(sequence["seq"].at(0))});
         auto& host = world->addHost({.name = "alertmanager-1"});
         exposition::Registry metrics;
-        NotificationLog log(host, {.traits = usualRelease()}, metrics);
+        NotificationLog log(host, {.traits = defaultRelease()}, metrics);
         int gossiped = 0;
         log.onBroadcast([&](const std::string&) { ++gossiped; });
 
@@ -72,7 +72,7 @@ private:
             QCOMPARE(entry->origin, std::string("alertmanager-2"));
         }
         // What it stores, it writes in the library's own bytes.
-        NotificationLog single(host, {.traits = usualRelease()}, metrics);
+        NotificationLog single(host, {.traits = defaultRelease()}, metrics);
         if (single.merge(lastBytes, "x") && !single.all().empty())
             QCOMPARE(single.marshal(), lastBytes);
     }

@@ -197,7 +197,7 @@ private Q_SLOTS:
         QFETCH(QString, http);
         QFETCH(QString, what);
         const NotifyWorld world(webhook(http.toStdString()), {}, "0.33");
-        const auto checked = checkReceiverFiles(world.sender.disk(), world.config.receivers.front(), usualRelease());
+        const auto checked = checkReceiverFiles(world.sender.disk(), world.config.receivers.front(), defaultRelease());
         QVERIFY(!checked);
         QCOMPARE(QString::fromStdString(checked.error().message),
             "unable to use " + what + ": cannot use secret ref without manager");
@@ -234,7 +234,7 @@ private Q_SLOTS:
     void aProxyOfTheEnvironment()
     {
         NotifyWorld world("webhook_configs: [{url: 'http://elsewhere/x', http_config: {proxy_from_environment: true}}]",
-            {}, "0.28", {.http = "http://service", .https = {}, .none = {}});
+            {}, "0.28", {.http = "http://service", .https = {}, .noProxy = {}});
         QVERIFY(!world.send({NotifyWorld::alert("a")}).error);
         QCOMPARE(world.requests.size(), std::size_t{1});
         QCOMPARE(world.requests[0].headers.value("Host"), std::string("elsewhere"));

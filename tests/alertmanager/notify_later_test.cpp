@@ -14,7 +14,7 @@ class NotifyLaterTest : public QObject {
 
     /// Returns a line "METHOD TARGET BODY" for each request, with ' in place of " and KEY in place of the group key's
     /// SHA-256.
-    static QString told(const NotifyWorld& world)
+    static QString formatRequests(const NotifyWorld& world)
     {
         QStringList lines;
         for (const auto& sent : world.requests) {
@@ -26,14 +26,14 @@ class NotifyLaterTest : public QObject {
     }
 
     /// Returns "ok", or the error prefixed with "again: " if it is retryable and "final: " otherwise.
-    static QString outcome(const Notifier::Answer& answer)
+    static QString formatOutcome(const Notifier::Answer& result)
     {
-        return answer.error ? (answer.retry ? "again: " : "final: ") + QString::fromStdString(answer.error->message)
+        return result.error ? (result.retry ? "again: " : "final: ") + QString::fromStdString(result.error->message)
                             : QString("ok");
     }
 
 private Q_SLOTS:
-    void requests_data()
+    void sendsExpectedRequests_data()
     {
         QTest::addColumn<QString>("yaml");
         QTest::addColumn<QString>("requests");
@@ -102,7 +102,7 @@ private Q_SLOTS:
             "'Down','instance':'a'},'commonAnnotations':{'summary':'\\u003cb\\u003e \\u0026 a'},'externalURL':"
             "'http://am:9093','version':'1','groupKey':'{}:{alertname=\\'Down\\'}','truncatedAlerts':0}");
     }
-    void requests()
+    void sendsExpectedRequests()
     {
         QFETCH(QString, yaml);
         QFETCH(QString, requests);
@@ -110,17 +110,17 @@ private Q_SLOTS:
         world.answers["/r/"] = {.status = 200, .headers = {}, .body = R"({"success":true})"};
         world.answers["/s"] = {.status = 200, .headers = {}, .body = "ok"};
         const auto alert = NotifyWorld::alert("a");
-        QCOMPARE(outcome(world.send({alert})), QString("ok"));
+        QCOMPARE(formatOutcome(world.send({alert})), QString("ok"));
         requests.replace("FINGERPRINT", QString::fromStdString(model::fingerprintText(alert->fingerprint())));
-        QCOMPARE(told(world), requests);
+        QCOMPARE(formatRequests(world), requests);
     }
 
-    void rocketchatShowsItsTokens()
+    void rocketchatSendsTokenHeaders()
     {
         NotifyWorld world("rocketchat_configs: [{api_url: 'http://service/', token_file: secret, token_id: i}]",
             {{"secret", "s\n"}}, "0.33");
         world.answers["/"] = {.status = 200, .headers = {}, .body = R"({"success":false,"error":"no room"})"};
-        QCOMPARE(outcome(world.send({NotifyWorld::alert("a")})),
+        QCOMPARE(formatOutcome(world.send({NotifyWorld::alert("a")})),
             QString("final: channel \"\": error response from Rocketchat: no room"));
         QCOMPARE(world.requests.at(0).headers.value("X-Auth-Token"), std::string("s"));
         QCOMPARE(world.requests.at(0).headers.value("X-User-Id"), std::string("i"));
@@ -128,7 +128,7 @@ private Q_SLOTS:
 
     /// An app token is sent to the API in the Authorization header. The response identifies the message, which a later
     /// notification can update.
-    void slackChangesItsMessage()
+    void slackUpdatesExistingMessage()
     {
         NotifyWorld app("slack_configs: [{app_url: 'http://service/api', app_token: xoxb, channel: c}]", {}, "0.33");
         app.answers["/api"] = {.status = 200,
@@ -143,15 +143,15 @@ private Q_SLOTS:
         NotifyWorld world(updating, {}, "0.33");
         world.known = {{"channelId", "C1"}, {"threadTs", "1.2"}};
         // The test server has no TLS, so the request fails. Only its URL and body are checked.
-        const auto answer = world.send({NotifyWorld::alert("a")});
-        QVERIFY(answer.error);
-        const auto asked = world.of(kind::notificationRequest);
-        QCOMPARE(asked.size(), std::size_t{1});
-        QCOMPARE(asked.front().fieldText("url"), std::string("https://slack.com/api/chat.update"));
-        QVERIFY(asked.front().fieldText("body").starts_with(R"({"channel":"C1","ts":"1.2",)"));
+        const auto result = world.send({NotifyWorld::alert("a")});
+        QVERIFY(result.error);
+        const auto requestEvents = world.of(kind::notificationRequest);
+        QCOMPARE(requestEvents.size(), std::size_t{1});
+        QCOMPARE(requestEvents.front().fieldText("url"), std::string("https://slack.com/api/chat.update"));
+        QVERIFY(requestEvents.front().fieldText("body").starts_with(R"({"channel":"C1","ts":"1.2",)"));
     }
 
-    void slackSaysWhatItDidNotTake_data()
+    void slackReportsErrorResponses_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("body");
@@ -168,7 +168,7 @@ private Q_SLOTS:
             << "again: channel \"c\": could not unmarshal JSON response \"x\": invalid character 'x' "
                "looking for beginning of value";
     }
-    void slackSaysWhatItDidNotTake()
+    void slackReportsErrorResponses()
     {
         QFETCH(QString, type);
         QFETCH(QString, body);
@@ -176,10 +176,10 @@ private Q_SLOTS:
         NotifyWorld world("slack_configs: [{api_url: 'http://service/x', channel: c}]", {}, "0.33");
         world.answers["/"] = {
             .status = 200, .headers = {{"Content-Type", type.toStdString()}}, .body = body.toStdString()};
-        QCOMPARE(NotifyLaterTest::outcome(world.send({NotifyWorld::alert("a")})), outcome);
+        QCOMPARE(NotifyLaterTest::formatOutcome(world.send({NotifyWorld::alert("a")})), outcome);
     }
 
-    void jira_data()
+    void jiraCreatesUpdatesAndTransitionsIssues_data()
     {
         QTest::addColumn<QString>("found"); // The status category of the issue that the search returns, if any.
         QTest::addColumn<bool>("isResolved");
@@ -204,7 +204,7 @@ private Q_SLOTS:
                 "\nGET /rest/api/2/issue/OPS-1/transitions\nPOST /rest/api/2/issue/OPS-1/transitions "
                 "{'transition':{'id':'6'}}";
     }
-    void jira()
+    void jiraCreatesUpdatesAndTransitionsIssues()
     {
         QFETCH(QString, found);
         QFETCH(bool, isResolved);
@@ -224,28 +224,28 @@ private Q_SLOTS:
         world.answers["/rest/api/2/issue/OPS-1/transitions"] = {.status = 200,
             .headers = {},
             .body = R"({"transitions":[{"id":"5","name":"Again"},{"id":"6","name":"Close"}]})"};
-        QCOMPARE(outcome(world.send({NotifyWorld::alert("a", isResolved)})), QString("ok"));
-        QCOMPARE(told(world), requests);
+        QCOMPARE(formatOutcome(world.send({NotifyWorld::alert("a", isResolved)})), QString("ok"));
+        QCOMPARE(formatRequests(world), requests);
     }
 
-    void anEmptyKeyIsRefused()
+    void rejectsEmptyPagerDutyRoutingKey()
     {
-        for (const auto& [release, said] : {std::pair("0.25", "routing key cannot be empty"),
+        for (const auto& [release, expectedError] : {std::pair("0.25", "routing key cannot be empty"),
                  std::pair("0.28", "routing key cannot be empty"), std::pair("0.33", "routing key cannot be empty")}) {
             NotifyWorld world(
                 "pagerduty_configs: [{url: 'http://service/x', routing_key: '{{ .CommonLabels.team }}'}]", {}, release);
-            const auto told = outcome(world.send({NotifyWorld::alert("a")}));
-            QVERIFY2(told.contains(said), qPrintable(told));
+            const auto actual = formatOutcome(world.send({NotifyWorld::alert("a")}));
+            QVERIFY2(actual.contains(expectedError), qPrintable(actual));
         }
     }
 
     /// With wont_fix_resolution, the query of 0.28 misses open issues. That release also fails to resolve without a
     /// transition.
-    void jiraInItsFirstRelease()
+    void jiraResolutionHandlingMatchesRelease()
     {
         const std::string yaml = "jira_configs: [{api_url: 'http://service/rest/api/2', project: OPS, issue_type: Bug, "
                                  "wont_fix_resolution: No}]";
-        for (const auto& [release, query, end] :
+        for (const auto& [release, query, expectedOutcome] :
             {std::tuple("0.28", "\"resolution != \\\"No\\\" and ", "can't find transition  for issue OPS-1"),
                 std::tuple("0.33", "\"(resolution is EMPTY or resolution != \\\"No\\\") and ", "ok")}) {
             NotifyWorld world(yaml, {}, release);
@@ -253,29 +253,29 @@ private Q_SLOTS:
                 .headers = {},
                 .body = R"({"issues":[{"key":"OPS-1","fields":{"status":{"statusCategory":{"key":"new"}}}}]})"};
             world.answers["/rest/api/2/issue"] = {.status = 200, .headers = {}, .body = R"({"transitions":[]})"};
-            const auto said = outcome(world.send({NotifyWorld::alert("a", true)}));
-            QVERIFY2(said.contains(end), qPrintable(said));
+            const auto actual = formatOutcome(world.send({NotifyWorld::alert("a", true)}));
+            QVERIFY2(actual.contains(expectedOutcome), qPrintable(actual));
             QVERIFY2(world.requests.at(0).body.find(query) != std::string::npos, world.requests.at(0).body.c_str());
         }
     }
 
-    void aTimeoutOfItsOwn()
+    void appliesWebhookTimeout()
     {
         NotifyWorld world("webhook_configs: [{url: 'http://silent/x', timeout: 2s}]", {}, "0.33");
         const auto before = world.sender.clock().elapsed();
-        const auto answer = world.send({NotifyWorld::alert("a")}, std::chrono::seconds{30});
-        QVERIFY(answer.error);
+        const auto result = world.send({NotifyWorld::alert("a")}, std::chrono::seconds{30});
+        QVERIFY(result.error);
         QVERIFY(world.sender.clock().elapsed() - before <= std::chrono::seconds{3});
     }
 
-    void headersAndProxies()
+    void sendsCustomHeadersAndHonoursNoProxy()
     {
         NotifyWorld world(
             "webhook_configs: [{url: 'http://service/x', http_config: {proxy_url: 'http://nowhere:1', no_proxy: "
             "'a.b, service', http_headers: {x-team: {values: [a, b], files: [secret]}}, basic_auth: {username_file: "
             "secret}}}]",
             {{"secret", "s\n"}}, "0.33");
-        QCOMPARE(outcome(world.send({NotifyWorld::alert("a")})), QString("ok"));
+        QCOMPARE(formatOutcome(world.send({NotifyWorld::alert("a")})), QString("ok"));
         QString values;
         for (const auto& [name, value] : world.requests.at(0).headers.all())
             if (name == "X-Team")

@@ -22,18 +22,18 @@ struct NotifyWorld {
     /// `yaml`: one entry with its key, e.g. `slack_configs: [{api_url: 'http://service/x'}]`.
     /// `release`: whose messages are sent.
     explicit NotifyWorld(const std::string& yaml, const std::map<std::string, std::string>& files = {},
-        std::string_view release = usualRelease().name, const outbound::ProcessProxies& proxies = {})
+        std::string_view release = defaultRelease().name, const outbound::ProxyEnvironment& proxies = {})
         : world(makeSimulatedWorld())
         , sender(world->addHost({.name = "alertmanager-1", .publishedPorts = {}, .mountedFiles = files}))
         , service(world->addHost({.name = "service", .publishedPorts = {}, .mountedFiles = {}}))
         , client(sender)
-        , templates(Templates::defaults({*releaseNamed(release), [this] { return sender.clock().now(); }}))
+        , templates(Templates::defaults({*findRelease(release), [this] { return sender.clock().now(); }}))
         , config(loadConfig("route: {receiver: team-X}\nreceivers:\n- name: team-X\n  " + yaml + "\n", "a.yml",
-              *releaseNamed(release))
+              *findRelease(release))
                      .value())
         , integration(config.receivers.front().integrations.front())
         , notifier(
-              makeNotifier({sender, client, *templates, config.global, *releaseNamed(release), proxies}, integration))
+              makeNotifier({sender, client, *templates, config.global, *findRelease(release), proxies}, integration))
     {
         world->trace().subscribe([this](const Event& event) { events.push_back(event); });
         server = http::Server::listen(

@@ -9,18 +9,18 @@ using namespace halab::alertmanager;
 class PipelineTest : public QObject {
     Q_OBJECT
 
-    using Stage = pipeline_test::Stage;
-    using Node = pipeline_test::Node;
+    using Stage = pipeline_test::PipelineFixture;
+    using Node = pipeline_test::PipelineNode;
 
 private Q_SLOTS:
     void theFirstNotificationComesAfterGroupWait()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{20});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{20});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1});
-        QVERIFY(pipeline_test::isAbout(stage.webhook.arrivals[0], 10));
+        QVERIFY(pipeline_test::isAbout(stage.webhook.arrivalTimes[0], 10));
         const auto& request = stage.webhook.requests[0];
         QCOMPARE(request.method, std::string("POST"));
         QCOMPARE(request.headers.value("User-Agent"), std::string("Alertmanager/0.25.0"));
@@ -30,14 +30,14 @@ private Q_SLOTS:
         QCOMPARE((*body)["groupKey"].text(), std::string("{}:{job=\"web\"}"));
         QCOMPARE((*body)["externalURL"].text(), std::string("http://alertmanager-1:9093"));
 
-        const auto decisions = stage.of(kind::decision);
+        const auto decisions = stage.eventsOfKind(kind::decision);
         QCOMPARE(decisions.size(), std::size_t{1});
         QCOMPARE(decisions[0].reason, std::string(reason::firstNotification));
         QCOMPARE(decisions[0].fieldText("outcome"), std::string("sent"));
         // Why: decision ← flush ← the alert's arrival.
-        const auto* flush = stage.find(decisions[0].cause);
+        const auto* flush = stage.findEvent(decisions[0].cause);
         QVERIFY(flush && flush->kind == kind::groupFlush);
-        const auto* received = stage.find(flush->cause);
+        const auto* received = stage.findEvent(flush->cause);
         QVERIFY(received && received->kind == kind::alertReceived);
         const auto page = node.metrics.write();
         QVERIFY(page.find("alertmanager_notifications_total{integration=\"webhook\"} 1\n") != std::string::npos);
@@ -49,21 +49,21 @@ private Q_SLOTS:
     void anOldAlertDoesNotWait()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}}, std::chrono::minutes{5});
-        stage.run(std::chrono::seconds{1});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}}, std::chrono::minutes{5});
+        stage.runFor(std::chrono::seconds{1});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1});
     }
 
     void alertsOfOneGroupComeTogether()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}, {"instance", "b"}});
-        stage.run(std::chrono::seconds{5});
-        node.put({{"alertname", "Down"}, {"job", "web"}, {"instance", "a"}});
-        node.put({{"alertname", "Down"}, {"job", "db"}});
-        stage.run(std::chrono::seconds{15});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}, {"instance", "b"}});
+        stage.runFor(std::chrono::seconds{5});
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}, {"instance", "a"}});
+        node.putAlert({{"alertname", "Down"}, {"job", "db"}});
+        stage.runFor(std::chrono::seconds{15});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{2});
         const auto body = json::parse(stage.webhook.requests[0].body);
         QCOMPARE((*body)["alerts"].size(), std::size_t{2});
@@ -75,33 +75,33 @@ private Q_SLOTS:
     void newAlertsComeWithTheNextFlushAndRemindersAfterRepeatInterval()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}, {"instance", "a"}});
-        stage.run(std::chrono::seconds{30});
-        node.put({{"alertname", "Down"}, {"job", "web"}, {"instance", "b"}});
-        stage.run(std::chrono::seconds{405});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}, {"instance", "a"}});
+        stage.runFor(std::chrono::seconds{30});
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}, {"instance", "b"}});
+        stage.runFor(std::chrono::seconds{405});
         std::string reasons;
-        for (const auto& event : stage.of(kind::decision))
+        for (const auto& event : stage.eventsOfKind(kind::decision))
             reasons += event.reason + " ";
         // Flushes at 10, 70, 130, … 370, 430 s; the second notification is of 70 s, so the reminder is due with the
         // first flush after 370 s.
         QCOMPARE(reasons,
             std::string("first_notification new_alerts_in_group already_notified already_notified already_notified "
                         "already_notified already_notified repeat_interval_elapsed "));
-        QVERIFY(pipeline_test::isAbout(stage.webhook.arrivals.back(), 430));
+        QVERIFY(pipeline_test::isAbout(stage.webhook.arrivalTimes.back(), 430));
     }
 
     void resolvedAlertsAreToldOnceAndLeaveTheGroup()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{30});
-        node.put({{"alertname", "Down"}, {"job", "web"}}, std::chrono::seconds{30}, true);
-        stage.run(std::chrono::seconds{300});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{30});
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}}, std::chrono::seconds{30}, true);
+        stage.runFor(std::chrono::seconds{300});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{2});
         QCOMPARE((*json::parse(stage.webhook.requests[1].body))["status"].text(), std::string("resolved"));
-        QCOMPARE(stage.of(kind::decision).back().reason, std::string(reason::allResolved));
+        QCOMPARE(stage.eventsOfKind(kind::decision).back().reason, std::string(reason::allResolved));
         for (const auto& [key, group] : node.dispatcher->groups())
             QVERIFY(group->empty());
     }
@@ -110,15 +110,15 @@ private Q_SLOTS:
     void anEndThatNobodyTookIsToldLater()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
         const model::Labels labels{{"alertname", "Down"}, {"job", "web"}};
-        node.put(labels);
-        stage.run(std::chrono::seconds{30});
-        node.put(labels, std::chrono::seconds{30}, true);
-        stage.webhook.status = 404; // final for the flush of 70 s
-        stage.run(std::chrono::seconds{50});
-        stage.webhook.status = 200;
-        stage.run(std::chrono::seconds{180});
+        node.putAlert(labels);
+        stage.runFor(std::chrono::seconds{30});
+        node.putAlert(labels, std::chrono::seconds{30}, true);
+        stage.webhook.responseStatus = 404; // final for the flush of 70 s
+        stage.runFor(std::chrono::seconds{50});
+        stage.webhook.responseStatus = 200;
+        stage.runFor(std::chrono::seconds{180});
         std::string told;
         for (const auto& request : stage.webhook.requests)
             told += (*json::parse(request.body))["status"].text() + " ";
@@ -129,18 +129,18 @@ private Q_SLOTS:
     void whatIsResolvedIsLeftOutWhereNobodyWantsIt()
     {
         Stage stage;
-        std::string yaml = pipeline_test::configuration;
+        std::string yaml = pipeline_test::defaultPipelineConfig;
         yaml.replace(yaml.find("8080/'"), 6, "8080/', send_resolved: false");
         Node node(*stage.world, "alertmanager-1", yaml);
         const auto put = [&node](const char* instance, bool isResolved = false) {
-            node.put({{"alertname", "Down"}, {"job", "web"}, {"instance", instance}}, {}, isResolved);
+            node.putAlert({{"alertname", "Down"}, {"job", "web"}, {"instance", instance}}, {}, isResolved);
         };
         put("a");
         put("b");
-        stage.run(std::chrono::seconds{30});
+        stage.runFor(std::chrono::seconds{30});
         put("a", true);
         put("c");
-        stage.run(std::chrono::seconds{50});
+        stage.runFor(std::chrono::seconds{50});
         std::string told;
         for (const auto& request : stage.webhook.requests) {
             const auto body = json::parse(request.body);
@@ -155,21 +155,21 @@ private Q_SLOTS:
     void whatFiresAgainDuringAFlushStaysInTheGroup()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
         const model::Labels labels{{"alertname", "Down"}, {"job", "web"}};
-        node.put(labels);
-        stage.run(std::chrono::seconds{30});
-        node.put(labels, std::chrono::seconds{30}, true);
+        node.putAlert(labels);
+        stage.runFor(std::chrono::seconds{30});
+        node.putAlert(labels, std::chrono::seconds{30}, true);
         stage.webhook.hangs = true;
-        stage.run(std::chrono::seconds{45}); // the flush of 70 s is under way
-        QCOMPARE(stage.webhook.held.size(), std::size_t{1});
-        node.put(labels);
+        stage.runFor(std::chrono::seconds{45}); // the flush of 70 s is under way
+        QCOMPARE(stage.webhook.pendingResponders.size(), std::size_t{1});
+        node.putAlert(labels);
         stage.webhook.hangs = false;
-        stage.webhook.held.front().send({.status = 200, .headers = {}, .body = {}});
-        stage.run(std::chrono::seconds{5});
+        stage.webhook.pendingResponders.front().send({.status = 200, .headers = {}, .body = {}});
+        stage.runFor(std::chrono::seconds{5});
         QCOMPARE(node.dispatcher->groups().size(), std::size_t{1});
         QVERIFY(!node.dispatcher->groups().begin()->second->empty());
-        stage.run(std::chrono::seconds{60});
+        stage.runFor(std::chrono::seconds{60});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{3});
         QCOMPARE((*json::parse(stage.webhook.requests.back().body))["status"].text(), std::string("firing"));
     }
@@ -178,12 +178,12 @@ private Q_SLOTS:
     void aLogEntryOutlivesItsReminder()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration); // repeat_interval is 5 minutes
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{11});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig); // repeat_interval is 5 minutes
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{11});
         node.dispatcher.reset(); // nobody reminds
         for (const auto& [later, entries] : {std::pair{9, 1U}, std::pair{2, 0U}}) {
-            stage.run(std::chrono::minutes{later});
+            stage.runFor(std::chrono::minutes{later});
             QVERIFY(node.log.maintain());
             QCOMPARE(node.log.all().size(), std::size_t{entries});
         }
@@ -192,17 +192,17 @@ private Q_SLOTS:
     void neverToldThereforeNothingToSay()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}}, std::chrono::minutes{5}, true);
-        stage.run(std::chrono::seconds{30});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}}, std::chrono::minutes{5}, true);
+        stage.runFor(std::chrono::seconds{30});
         QVERIFY(stage.webhook.requests.empty());
-        QCOMPARE(stage.of(kind::decision).at(0).reason, std::string(reason::nothingToSend));
+        QCOMPARE(stage.eventsOfKind(kind::decision).at(0).reason, std::string(reason::nothingToSend));
     }
 
     void aSilenceIsNamed()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
         Silence silence;
         silence.matchers = {*model::Matcher::make(model::Matcher::Type::Equal, "job", "web")};
         silence.startsAt = node.host.clock().now();
@@ -211,15 +211,15 @@ private Q_SLOTS:
         const auto id = node.silences.set(silence);
         QVERIFY(id);
         const model::Labels labels{{"alertname", "Down"}, {"job", "web"}};
-        node.put(labels);
-        stage.run(std::chrono::seconds{30});
+        node.putAlert(labels);
+        stage.runFor(std::chrono::seconds{30});
         QVERIFY(stage.webhook.requests.empty());
-        const auto decision = stage.of(kind::decision).at(0);
+        const auto decision = stage.eventsOfKind(kind::decision).at(0);
         QCOMPARE(decision.reason, std::string(reason::silenced));
         QCOMPARE(decision.fieldText("silences"), *id);
         QCOMPARE(node.marker.status(labels.fingerprint()).silencedBy, std::vector<std::string>{*id});
         QCOMPARE(node.dispatcher->groups().begin()->second->lastDecisions().at(0).reason, std::string(reason::silenced));
-        stage.run(std::chrono::seconds{60}); // it ended; the next flush sends
+        stage.runFor(std::chrono::seconds{60}); // it ended; the next flush sends
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1});
     }
 
@@ -227,10 +227,10 @@ private Q_SLOTS:
     void whatFiresForLongInhibitsForLong()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
         const model::Labels source{{"alertname", "Off"}, {"severity", "critical"}, {"instance", "a"}};
-        node.put(source); // for an hour
-        stage.run(std::chrono::minutes{16});
+        node.putAlert(source); // for an hour
+        stage.runFor(std::chrono::minutes{16});
         const auto by = node.inhibitor.mutes({{"alertname", "Slow"}, {"severity", "warning"}, {"instance", "a"}});
         QCOMPARE(by.value_or(0), source.fingerprint());
     }
@@ -252,14 +252,14 @@ private Q_SLOTS:
         QFETCH(QString, ends);
         QFETCH(bool, isMuted);
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration, -1, true,
-            *halab::alertmanager::releaseNamed(release.toStdString()));
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, -1, true,
+            *halab::alertmanager::findRelease(release.toStdString()));
         const auto source = [](const std::string& name) {
             return model::Labels{{"alertname", name}, {"severity", "critical"}, {"instance", "a"}};
         };
-        node.put(source("one"));
-        node.put(source("two"));
-        node.put(source(ends.toStdString()), {}, true);
+        node.putAlert(source("one"));
+        node.putAlert(source("two"));
+        node.putAlert(source(ends.toStdString()), {}, true);
         QCOMPARE(node.inhibitor.mutes({{"severity", "warning"}, {"instance", "a"}}).has_value(), isMuted);
     }
 
@@ -267,10 +267,10 @@ private Q_SLOTS:
     void eachEqualLabelCounts()
     {
         Stage stage;
-        std::string yaml = pipeline_test::configuration;
+        std::string yaml = pipeline_test::defaultPipelineConfig;
         yaml.replace(yaml.find("[instance]"), 10, "[instance, zone]");
         Node node(*stage.world, "alertmanager-1", yaml);
-        node.put({{"severity", "critical"}, {"instance", "a"}, {"zone", "bc"}});
+        node.putAlert({{"severity", "critical"}, {"instance", "a"}, {"zone", "bc"}});
         std::string muted;
         for (const auto& [instance, zone] : {std::pair{"a", "bc"}, std::pair{"ab", "c"}, std::pair{"a", "b"}})
             if (node.inhibitor.mutes({{"severity", "warning"}, {"instance", instance}, {"zone", zone}}))
@@ -281,15 +281,15 @@ private Q_SLOTS:
     void anInhibitingAlertIsNamed()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
         const model::Labels source{
             {"alertname", "HostDown"}, {"job", "node"}, {"instance", "a"}, {"severity", "critical"}};
-        node.put(source);
-        node.put({{"alertname", "Slow"}, {"job", "web"}, {"instance", "a"}, {"severity", "warning"}});
-        stage.run(std::chrono::seconds{30});
+        node.putAlert(source);
+        node.putAlert({{"alertname", "Slow"}, {"job", "web"}, {"instance", "a"}, {"severity", "warning"}});
+        stage.runFor(std::chrono::seconds{30});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1}); // HostDown's
         bool found = false;
-        for (const auto& event : stage.of(kind::decision))
+        for (const auto& event : stage.eventsOfKind(kind::decision))
             if (event.reason == reason::inhibited) {
                 found = true;
                 QCOMPARE(event.fieldText("inhibited_by"), model::fingerprintText(source.fingerprint()));
@@ -326,9 +326,9 @@ private Q_SLOTS:
             interval.toStdString() + "}]}]\n";
         Stage stage;
         Node node(*stage.world, "alertmanager-1", yaml);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{20});
-        const auto decision = stage.of(kind::decision).at(0);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{20});
+        const auto decision = stage.eventsOfKind(kind::decision).at(0);
         QCOMPARE(stage.webhook.requests.size(), std::size_t{reason.isEmpty() ? 1U : 0U});
         QCOMPARE(QByteArray::fromStdString(decision.reason),
             reason.isEmpty() ? QByteArray(reason::firstNotification) : reason);
@@ -338,19 +338,19 @@ private Q_SLOTS:
     void ofTwoNodesOneNotifies()
     {
         Stage stage;
-        Node first(*stage.world, "alertmanager-1", pipeline_test::configuration, 0);
-        Node second(*stage.world, "alertmanager-2", pipeline_test::configuration, 1);
+        Node first(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, 0);
+        Node second(*stage.world, "alertmanager-2", pipeline_test::defaultPipelineConfig, 1);
         first.log.onBroadcast([&](std::string records) { QVERIFY(second.log.merge(records, "alertmanager-1")); });
         second.log.onBroadcast([&](std::string records) { QVERIFY(first.log.merge(records, "alertmanager-2")); });
-        first.put({{"alertname", "Down"}, {"job", "web"}});
-        second.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{40});
+        first.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        second.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{40});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1});
-        QCOMPARE(stage.of(kind::notifyWait, "alertmanager-1").size(), std::size_t{0});
-        QCOMPARE(stage.of(kind::notifyWait, "alertmanager-2").size(), std::size_t{1});
-        QCOMPARE(stage.of(kind::notifyWait, "alertmanager-2")[0].fieldNumber("wait"), 15.0);
-        QCOMPARE(stage.of(kind::decision, "alertmanager-1").size(), std::size_t{1});
-        const auto decisions = stage.of(kind::decision, "alertmanager-2");
+        QCOMPARE(stage.eventsOfKind(kind::notifyWait, "alertmanager-1").size(), std::size_t{0});
+        QCOMPARE(stage.eventsOfKind(kind::notifyWait, "alertmanager-2").size(), std::size_t{1});
+        QCOMPARE(stage.eventsOfKind(kind::notifyWait, "alertmanager-2")[0].fieldNumber("wait"), 15.0);
+        QCOMPARE(stage.eventsOfKind(kind::decision, "alertmanager-1").size(), std::size_t{1});
+        const auto decisions = stage.eventsOfKind(kind::decision, "alertmanager-2");
         QCOMPARE(decisions.size(), std::size_t{1});
         QCOMPARE(decisions[0].reason, std::string(reason::deduplicated));
         QCOMPARE(decisions[0].fieldText("peer"), std::string("alertmanager-1"));
@@ -362,25 +362,25 @@ private Q_SLOTS:
     void theSecondSendsWhenTheFirstIsSilent()
     {
         Stage stage;
-        Node second(*stage.world, "alertmanager-2", pipeline_test::configuration, 1);
-        second.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{40});
+        Node second(*stage.world, "alertmanager-2", pipeline_test::defaultPipelineConfig, 1);
+        second.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{40});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1});
-        QVERIFY(pipeline_test::isAbout(stage.webhook.arrivals[0], 25));
+        QVERIFY(pipeline_test::isAbout(stage.webhook.arrivalTimes[0], 25));
     }
 
     void nothingIsSentBeforeTheClusterHasSettled()
     {
         Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration, 0, false);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{69}); // the flush of 10 s may take a minute
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, 0, false);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{69}); // the flush of 10 s may take a minute
         QVERIFY(stage.webhook.requests.empty());
-        QVERIFY(stage.of(kind::decision).empty());
-        stage.run(std::chrono::seconds{2});
-        QCOMPARE(stage.of(kind::decision).at(0).reason, std::string(reason::notSettled));
+        QVERIFY(stage.eventsOfKind(kind::decision).empty());
+        stage.runFor(std::chrono::seconds{2});
+        QCOMPARE(stage.eventsOfKind(kind::decision).at(0).reason, std::string(reason::notSettled));
         node.peer->settle();
-        stage.run(std::chrono::seconds{1}); // the flush that was due meanwhile
+        stage.runFor(std::chrono::seconds{1}); // the flush that was due meanwhile
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1});
     }
 
@@ -388,22 +388,22 @@ private Q_SLOTS:
     void failuresAreRetriedUntilTheFlushEnds()
     {
         Stage stage;
-        stage.webhook.status = 500;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{71});
+        stage.webhook.responseStatus = 500;
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{71});
         const auto attempts = stage.webhook.requests.size();
         QVERIFY2(attempts >= 5 && attempts <= 14, std::to_string(attempts).c_str());
-        const auto decision = stage.of(kind::decision).at(0);
+        const auto decision = stage.eventsOfKind(kind::decision).at(0);
         QCOMPARE(decision.reason, std::string(reason::timedOut));
         QCOMPARE(decision.fieldText("outcome"), std::string("failed"));
         const auto tried = std::to_string(decision.fieldInteger("attempts") + 1); // 0.25 counts its last look, too
         QCOMPARE(decision.fieldText("error"),
             "web.hook/webhook[0]: notify retry canceled after " + tried +
                 " attempts: unexpected status code 500: http://webhook:8080/: no\n");
-        stage.webhook.status = 200;
-        stage.run(std::chrono::seconds{5});
-        QCOMPARE(stage.of(kind::decision).back().reason, std::string(reason::firstNotification));
+        stage.webhook.responseStatus = 200;
+        stage.runFor(std::chrono::seconds{5});
+        QCOMPARE(stage.eventsOfKind(kind::decision).back().reason, std::string(reason::firstNotification));
     }
 
     /// The metric's reason is that of the last answer, also where the time limit ends the attempts.
@@ -427,15 +427,15 @@ private Q_SLOTS:
         QFETCH(QString, reason);
         QFETCH(QString, error);
         Stage stage;
-        stage.webhook.status = status;
+        stage.webhook.responseStatus = status;
         stage.webhook.hangs = status == 0;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration, -1, true,
-            *halab::alertmanager::releaseNamed(release.toStdString()));
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{status == 404 || status == 302 ? 30 : 71}); // then the next flush fails, too
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, -1, true,
+            *halab::alertmanager::findRelease(release.toStdString()));
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{status == 404 || status == 302 ? 30 : 71}); // then the next flush fails, too
         const auto metrics = QString::fromStdString(node.metrics.write());
         QVERIFY2(metrics.contains("failed_total{integration=\"webhook\",reason=\"" + reason + "\"} 1\n"), qPrintable(metrics));
-        const auto said = QString::fromStdString(stage.of(kind::decision).at(0).fieldText("error"));
+        const auto said = QString::fromStdString(stage.eventsOfKind(kind::decision).at(0).fieldText("error"));
         QVERIFY2(said.endsWith(" attempts: " + error), qPrintable(said));
     }
 
@@ -444,25 +444,25 @@ private Q_SLOTS:
     {
         Stage stage;
         stage.webhook.hangs = true;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{15});
-        QCOMPARE(stage.webhook.held.size(), std::size_t{1});
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{15});
+        QCOMPARE(stage.webhook.pendingResponders.size(), std::size_t{1});
         stage.webhook.hangs = false;
-        stage.webhook.held.front().send({.status = 500, .headers = {}, .body = {}});
-        stage.run(std::chrono::seconds{1});
+        stage.webhook.pendingResponders.front().send({.status = 500, .headers = {}, .body = {}});
+        stage.runFor(std::chrono::seconds{1});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{2});
     }
 
     void aRefusalIsFinal()
     {
         Stage stage;
-        stage.webhook.status = 404;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{30});
+        stage.webhook.responseStatus = 404;
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{30});
         QCOMPARE(stage.webhook.requests.size(), std::size_t{1});
-        QCOMPARE(stage.of(kind::decision).at(0).fieldText("error"),
+        QCOMPARE(stage.eventsOfKind(kind::decision).at(0).fieldText("error"),
             std::string("web.hook/webhook[0]: notify retry canceled due to unrecoverable error after 1 attempts: "
                         "unexpected status code 404: http://webhook:8080/: no\n"));
     }
@@ -471,12 +471,12 @@ private Q_SLOTS:
     void theRenderedNotificationIsTraced()
     {
         Stage stage;
-        stage.webhook.status = 500;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{15});
+        stage.webhook.responseStatus = 500;
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{15});
         QVERIFY(stage.webhook.requests.size() >= 2);
-        const auto sent = stage.of(kind::notificationRequest);
+        const auto sent = stage.eventsOfKind(kind::notificationRequest);
         QCOMPARE(sent.size(), stage.webhook.requests.size());
         QCOMPARE(sent[0].fieldText("body"), stage.webhook.requests[0].body);
     }
@@ -485,9 +485,9 @@ private Q_SLOTS:
     {
         Stage stage;
         Node node(*stage.world, "alertmanager-1", "route: {receiver: nobody, group_wait: 1s}\nreceivers: [{name: nobody}]\n");
-        node.put({{"alertname", "Down"}});
-        stage.run(std::chrono::seconds{5});
-        const auto decisions = stage.of(kind::decision);
+        node.putAlert({{"alertname", "Down"}});
+        stage.runFor(std::chrono::seconds{5});
+        const auto decisions = stage.eventsOfKind(kind::decision);
         QCOMPARE(decisions.size(), std::size_t{1});
         QCOMPARE(decisions[0].reason, std::string(reason::noIntegrations));
         QCOMPARE(decisions[0].text,
@@ -507,9 +507,9 @@ private Q_SLOTS:
             "route: {receiver: r, routes: [{group_wait: 1s, mute_time_intervals: [night]}]}\nreceivers: [{name: r, "
             "webhook_configs: [{url: 'http://webhook:8080'}]}]\ntime_intervals: [{name: night, time_intervals: [{" +
                 std::string(interval) + "}]}]\n");
-        node.put({{"alertname", "Down"}});
-        stage.run(std::chrono::seconds{5});
-        const auto decision = stage.of(kind::decision).at(0);
+        node.putAlert({{"alertname", "Down"}});
+        stage.runFor(std::chrono::seconds{5});
+        const auto decision = stage.eventsOfKind(kind::decision).at(0);
         QCOMPARE(decision.reason, std::string(reason::timeMuted));
         QCOMPARE(decision.fieldText("interval"), std::string("night"));
         if (hour < 23)
@@ -520,17 +520,17 @@ private Q_SLOTS:
     {
         Stage stage;
         stage.webhook.hangs = true;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration);
-        node.put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(std::chrono::seconds{12});
-        QVERIFY(stage.of(kind::decision).empty());
+        Node node(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig);
+        node.putAlert({{"alertname", "Down"}, {"job", "web"}});
+        stage.runFor(std::chrono::seconds{12});
+        QVERIFY(stage.eventsOfKind(kind::decision).empty());
         node.dispatcher->stop();
-        const auto decisions = stage.of(kind::decision);
+        const auto decisions = stage.eventsOfKind(kind::decision);
         QCOMPARE(decisions.size(), std::size_t{1});
         QCOMPARE(decisions[0].reason, std::string(reason::canceled));
         QVERIFY(decisions[0].fieldText("error").ends_with("Post \"http://webhook:8080/\": context canceled"));
-        stage.run(std::chrono::minutes{5});
-        QCOMPARE(stage.of(kind::decision).size(), std::size_t{1});
+        stage.runFor(std::chrono::minutes{5});
+        QCOMPARE(stage.eventsOfKind(kind::decision).size(), std::size_t{1});
     }
 
     void withoutKeysNothingIsSignedAndItSaysSo()
@@ -538,9 +538,9 @@ private Q_SLOTS:
         Stage stage;
         Node node(*stage.world, "alertmanager-1",
             "route: {receiver: r, group_wait: 1s}\nreceivers: [{name: r, sns_configs: [{topic_arn: t, sigv4: {region: r}}]}]\n");
-        node.put({{"alertname", "Down"}});
-        stage.run(std::chrono::seconds{5});
-        const auto decision = stage.of(kind::decision).at(0);
+        node.putAlert({{"alertname", "Down"}});
+        stage.runFor(std::chrono::seconds{5});
+        const auto decision = stage.eventsOfKind(kind::decision).at(0);
         QCOMPARE(decision.reason, std::string(reason::unrecoverable));
         QVERIFY(decision.fieldText("error").starts_with(
             "r/sns[0]: notify retry canceled due to unrecoverable error after 1 attempts: sns needs sigv4.access_key"));
@@ -550,12 +550,12 @@ private Q_SLOTS:
     {
         const auto digest = [] {
             Stage stage;
-            stage.webhook.status = 500;
-            Node first(*stage.world, "alertmanager-1", pipeline_test::configuration, 0);
-            Node second(*stage.world, "alertmanager-2", pipeline_test::configuration, 1);
-            first.put({{"alertname", "Down"}, {"job", "web"}});
-            second.put({{"alertname", "Down"}, {"job", "db"}});
-            stage.run(std::chrono::minutes{3});
+            stage.webhook.responseStatus = 500;
+            Node first(*stage.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, 0);
+            Node second(*stage.world, "alertmanager-2", pipeline_test::defaultPipelineConfig, 1);
+            first.putAlert({{"alertname", "Down"}, {"job", "web"}});
+            second.putAlert({{"alertname", "Down"}, {"job", "db"}});
+            stage.runFor(std::chrono::minutes{3});
             return stage.world->trace().digest();
         };
         QCOMPARE(digest(), digest());

@@ -22,7 +22,7 @@ using namespace halab;
 using namespace halab::alertmanager;
 using std::chrono::seconds;
 
-inline constexpr char configuration[] = R"(
+inline constexpr char defaultPipelineConfig[] = R"(
 route:
   receiver: web.hook
   group_by: [job]
@@ -55,7 +55,7 @@ public:
     std::string status() const override { return m_settled ? "ready" : "settling"; }
     Call whenSettled(std::function<void()> done) override
     {
-        m_waiting = std::move(done);
+        m_onSettled = std::move(done);
         return std::make_unique<Pending>();
     }
     std::vector<MemberView> members() const override { return {}; }
@@ -64,22 +64,22 @@ public:
     void settle()
     {
         m_settled = true;
-        if (m_waiting)
-            m_waiting();
+        if (m_onSettled)
+            m_onSettled();
     }
 
 private:
     int m_position;
     bool m_settled;
-    std::function<void()> m_waiting;
+    std::function<void()> m_onSettled;
 };
 
 /// The components of one Alertmanager, wired together on a new host, without the HTTP API.
-struct Node {
+struct PipelineNode {
     /// Creates the node from the configuration `yaml`. A negative cluster `position` means no cluster. No group is
     /// flushed until `startDelay` has passed.
-    Node(World& world, const std::string& name, const std::string& yaml, int position = -1, bool settled = true,
-        const Traits& traits = usualRelease(), Duration startDelay = {})
+    PipelineNode(World& world, const std::string& name, const std::string& yaml, int position = -1, bool settled = true,
+        const Traits& traits = defaultRelease(), Duration startDelay = {})
         : host(world.addHost({.name = name, .publishedPorts = {}, .mountedFiles = {}}))
         , marker(metrics, traits)
         , alerts(host, std::chrono::minutes{30}, marker, metrics, {.traits = traits})
@@ -115,7 +115,7 @@ struct Node {
     }
 
     /// Stores an alert that started `age` ago. It ends now if `resolved`, otherwise in an hour.
-    void put(model::Labels labels, Duration age = {}, bool resolved = false)
+    void putAlert(model::Labels labels, Duration age = {}, bool resolved = false)
     {
         const auto now = host.clock().now();
         Alert alert;
@@ -125,7 +125,7 @@ struct Node {
         alert.updatedAt = {now, 0};
         alert.received =
             host.trace().record(kind::alertReceived, {{"status", std::string(resolved ? "resolved" : "firing")}});
-        const auto because = host.trace().because(alert.received);
+        const auto causeScope = host.trace().because(alert.received);
         alerts.put(std::move(alert));
     }
 
@@ -144,47 +144,48 @@ struct Node {
 };
 
 /// A receiver at webhook:8080 that records every request.
-struct Webhook {
-    explicit Webhook(World& world)
+struct RecordingWebhook {
+    explicit RecordingWebhook(World& world)
         : host(world.addHost({.name = "webhook", .publishedPorts = {}, .mountedFiles = {}}))
     {
         server = http::Server::listen(
             host, SocketAddress{{}, 8080}, [this](const http::Request& request, const http::Responder& responder) {
                 requests.push_back(request);
-                arrivals.push_back(host.clock().elapsed());
+                arrivalTimes.push_back(host.clock().elapsed());
                 if (!hangs)
-                    responder.send({.status = status, .headers = {}, .body = status == 200 ? "" : "no\n"});
+                    responder.send(
+                        {.status = responseStatus, .headers = {}, .body = responseStatus == 200 ? "" : "no\n"});
                 else
-                    held.push_back(responder);
+                    pendingResponders.push_back(responder);
             }).value();
     }
 
     Host& host;
-    int status = 200;
+    int responseStatus = 200;
     /// If true, requests get no response and are added to `pendingResponders`.
     bool hangs = false;
     std::vector<http::Request> requests;
     /// Elapsed simulated time at which each of `requests` arrived.
-    std::vector<Duration> arrivals;
-    std::vector<http::Responder> held;
+    std::vector<Duration> arrivalTimes;
+    std::vector<http::Responder> pendingResponders;
     std::unique_ptr<http::Server> server;
 };
 
 /// A simulated world with a webhook. Records all trace events.
-struct Stage {
-    Stage()
+struct PipelineFixture {
+    PipelineFixture()
         : world(makeSimulatedWorld())
         , webhook(*world)
     {
         world->trace().subscribe([this](const Event& event) { events.push_back(event); });
     }
 
-    void run(Duration span)
+    void runFor(Duration duration)
     {
-        world->runUntil([] { return false; }, span);
+        world->runUntil([] { return false; }, duration);
     }
     /// Returns the recorded events of `kind` on `node`, or on all nodes if `node` is empty.
-    std::vector<Event> of(std::string_view kind, std::string_view node = {}) const
+    std::vector<Event> eventsOfKind(std::string_view kind, std::string_view node = {}) const
     {
         std::vector<Event> found;
         for (const auto& event : events)
@@ -192,7 +193,7 @@ struct Stage {
                 found.push_back(event);
         return found;
     }
-    const Event* find(EventId id) const
+    const Event* findEvent(EventId id) const
     {
         for (const auto& event : events)
             if (event.id == id)
@@ -201,14 +202,14 @@ struct Stage {
     }
 
     std::unique_ptr<World> world;
-    Webhook webhook;
+    RecordingWebhook webhook;
     std::vector<Event> events;
 };
 
 /// Returns true if `actual` is within 0.2 s of `expectedSeconds`.
-inline bool isAbout(Duration at, double wanted)
+inline bool isAbout(Duration actual, double expectedSeconds)
 {
-    return halab::seconds(at) > wanted - 0.2 && halab::seconds(at) < wanted + 0.2;
+    return halab::seconds(actual) > expectedSeconds - 0.2 && halab::seconds(actual) < expectedSeconds + 0.2;
 }
 
 } // namespace pipeline_test

@@ -14,76 +14,77 @@ using namespace halab::alertmanager;
 class ReleasesTest : public QObject {
     Q_OBJECT
 
-    using Stage = pipeline_test::Stage;
-    using Node = pipeline_test::Node;
+    using PipelineFixture = pipeline_test::PipelineFixture;
+    using PipelineNode = pipeline_test::PipelineNode;
     using seconds = std::chrono::seconds;
 
-    static const Traits& releaseOf(const QString& name) { return *releaseNamed(name.toStdString()); }
+    static const Traits& releaseOf(const QString& name) { return *findRelease(name.toStdString()); }
 
     /// Returns the times at which the webhook was notified, in rounded seconds, e.g. "10 70 130".
-    static QString told(const Stage& stage)
+    static QString formatArrivalTimes(const PipelineFixture& fixture)
     {
         QStringList times;
-        for (const auto at : stage.webhook.arrivals)
-            times << QString::number(std::round(halab::seconds(at)));
+        for (const auto arrivalTime : fixture.webhook.arrivalTimes)
+            times << QString::number(std::round(halab::seconds(arrivalTime)));
         return times.join(' ');
     }
 
 private Q_SLOTS:
-    void eachReleaseHasItsName()
+    void findsEachReleaseByName()
     {
         for (const Traits& traits : releases()) {
-            QCOMPARE(releaseNamed(traits.name), &traits);
+            QCOMPARE(findRelease(traits.name), &traits);
             QVERIFY(traits.version.starts_with(traits.name));
-            QVERIFY(traits.knows(traits.minor) && !traits.knows(traits.minor + 1));
+            QVERIFY(traits.isAtLeast(traits.minor) && !traits.isAtLeast(traits.minor + 1));
         }
-        QVERIFY(!releaseNamed("0.29"));
-        QCOMPARE(usualRelease().name, std::string_view("0.25")); // users rely on this default
+        QVERIFY(!findRelease("0.29"));
+        QCOMPARE(defaultRelease().name, std::string_view("0.25")); // users rely on this default
     }
 
-    void rhythm_data()
+    void flushTimesDependOnRelease_data()
     {
         QTest::addColumn<QString>("what");
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("arrivals"); // in seconds; group_wait 10 s, group_interval 60 s
-        const auto rows = [](const char* what, const std::array<const char*, 3>& arrivals) {
-            const std::array<const char*, 3> all{"0.25", "0.28", "0.33"};
+        const auto addRows = [](const char* scenario, const std::array<const char*, 3>& arrivals) {
+            const std::array<const char*, 3> releaseNames{"0.25", "0.28", "0.33"};
             for (std::size_t i = 0; i < arrivals.size(); ++i)
-                QTest::addRow("%s, %s", what, all[i]) << what << all[i] << arrivals[i];
+                QTest::addRow("%s, %s", scenario, releaseNames[i]) << scenario << releaseNames[i] << arrivals[i];
         };
-        rows("it fires again after its end was told", {"10 70 130", "10 70 130", "10 70 85"});
-        rows("an old alert comes second", {"2", "2", "10"});
-        rows("an old alert founds the group", {"0", "0", "0"});
-        rows("an old alert after a start with a delay of 20 s", {"20", "20", "20"});
+        addRows("it fires again after its end was told", {"10 70 130", "10 70 130", "10 70 85"});
+        addRows("an old alert comes second", {"2", "2", "10"});
+        addRows("an old alert founds the group", {"0", "0", "0"});
+        addRows("an old alert after a start with a delay of 20 s", {"20", "20", "20"});
     }
-    void rhythm()
+    void flushTimesDependOnRelease()
     {
         QFETCH(QString, what);
         QFETCH(QString, release);
         QFETCH(QString, arrivals);
-        Stage stage;
+        PipelineFixture fixture;
         const auto delay = what.contains("delay") ? Duration(seconds{20}) : Duration{};
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration, -1, true, releaseOf(release), delay);
+        PipelineNode node(*fixture.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, -1, true,
+            releaseOf(release), delay);
         const model::Labels a{{"alertname", "A"}, {"job", "web"}}, b{{"alertname", "B"}, {"job", "web"}};
-        node.put(a, what.contains("founds") || what.contains("delay") ? Duration(seconds{300}) : Duration{});
+        node.putAlert(a, what.contains("founds") || what.contains("delay") ? Duration(seconds{300}) : Duration{});
         if (what.contains("second")) {
-            stage.run(seconds{2});
-            node.put(b, seconds{300});
-            stage.run(seconds{63});
+            fixture.runFor(seconds{2});
+            node.putAlert(b, seconds{300});
+            fixture.runFor(seconds{63});
         } else if (what.contains("again")) {
-            stage.run(seconds{30});
-            node.put(a, seconds{30}, true);
-            stage.run(seconds{45});
-            node.put(a);
-            stage.run(seconds{65});
+            fixture.runFor(seconds{30});
+            node.putAlert(a, seconds{30}, true);
+            fixture.runFor(seconds{45});
+            node.putAlert(a);
+            fixture.runFor(seconds{65});
         } else {
-            stage.run(seconds{30});
+            fixture.runFor(seconds{30});
         }
-        QCOMPARE(told(stage), arrivals);
+        QCOMPARE(formatArrivalTimes(fixture), arrivals);
     }
 
     /// Two members, the second with a peer wait of 15 s. repeat_interval is twice group_interval.
-    void whoReminds_data()
+    void repeatSenderDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("messages");
@@ -94,45 +95,46 @@ private Q_SLOTS:
         QTest::newRow("0.33") << "0.33"
                               << "alertmanager-1 at 10, alertmanager-1 at 190";
     }
-    void whoReminds()
+    void repeatSenderDependsOnRelease()
     {
         QFETCH(QString, release);
         QFETCH(QString, messages);
-        std::string yaml = pipeline_test::configuration;
+        std::string yaml = pipeline_test::defaultPipelineConfig;
         yaml.replace(yaml.find("repeat_interval: 5m"), 19, "repeat_interval: 2m");
-        Stage stage;
-        Node first(*stage.world, "alertmanager-1", yaml, 0, true, releaseOf(release));
-        Node second(*stage.world, "alertmanager-2", yaml, 1, true, releaseOf(release));
+        PipelineFixture fixture;
+        PipelineNode first(*fixture.world, "alertmanager-1", yaml, 0, true, releaseOf(release));
+        PipelineNode second(*fixture.world, "alertmanager-2", yaml, 1, true, releaseOf(release));
         first.log.onBroadcast(
             [&](const std::string& records) { QVERIFY(second.log.merge(records, "alertmanager-1")); });
         second.log.onBroadcast(
             [&](const std::string& records) { QVERIFY(first.log.merge(records, "alertmanager-2")); });
         for (auto* node : {&first, &second})
-            node->put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(seconds{200});
-        QStringList said;
-        for (std::size_t i = 0; i < stage.webhook.requests.size(); ++i)
-            said << QString::fromStdString(stage.webhook.host.network().nameOf(stage.webhook.requests[i].peer)) +
-                    " at " + QString::number(std::round(halab::seconds(stage.webhook.arrivals[i])));
-        QCOMPARE(said.join(", "), messages);
+            node->putAlert({{"alertname", "Down"}, {"job", "web"}});
+        fixture.runFor(seconds{200});
+        QStringList notifications;
+        for (std::size_t i = 0; i < fixture.webhook.requests.size(); ++i)
+            notifications << QString::fromStdString(
+                                 fixture.webhook.host.network().nameOf(fixture.webhook.requests[i].peer)) +
+                    " at " + QString::number(std::round(halab::seconds(fixture.webhook.arrivalTimes[i])));
+        QCOMPARE(notifications.join(", "), messages);
     }
 
-    void aDoubledReminderIsExplained()
+    void explainsDuplicateRepeatNotification()
     {
-        std::string yaml = pipeline_test::configuration;
+        std::string yaml = pipeline_test::defaultPipelineConfig;
         yaml.replace(yaml.find("group_interval: 1m"), 18, "group_interval: 20s");
         yaml.replace(yaml.find("repeat_interval: 5m"), 19, "repeat_interval: 10s");
-        Stage stage;
-        Node first(*stage.world, "alertmanager-1", yaml, 0);
-        Node second(*stage.world, "alertmanager-2", yaml, 1);
+        PipelineFixture fixture;
+        PipelineNode first(*fixture.world, "alertmanager-1", yaml, 0);
+        PipelineNode second(*fixture.world, "alertmanager-2", yaml, 1);
         first.log.onBroadcast(
             [&](const std::string& records) { QVERIFY(second.log.merge(records, "alertmanager-1")); });
         second.log.onBroadcast(
             [&](const std::string& records) { QVERIFY(first.log.merge(records, "alertmanager-2")); });
         for (auto* node : {&first, &second})
-            node->put({{"alertname", "Down"}, {"job", "web"}});
-        stage.run(seconds{50});
-        const auto decisions = stage.of(kind::decision, "alertmanager-2");
+            node->putAlert({{"alertname", "Down"}, {"job", "web"}});
+        fixture.runFor(seconds{50});
+        const auto decisions = fixture.eventsOfKind(kind::decision, "alertmanager-2");
         QVERIFY(!decisions.empty());
         QVERIFY2(
             decisions.front().text.find("alertmanager-1 already sent the same reminder 15 s ago") != std::string::npos,
@@ -140,7 +142,7 @@ private Q_SLOTS:
     }
 
     /// When several source alerts match an inhibit rule, 0.33 remembers only one of them.
-    void inhibitionByOneSource_data()
+    void inhibitionWithTwoSourcesDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>(
@@ -153,36 +155,37 @@ private Q_SLOTS:
         QTest::newRow("0.33") << "0.33"
                               << "muted told muted";
     }
-    void inhibitionByOneSource()
+    void inhibitionWithTwoSourcesDependsOnRelease()
     {
         QFETCH(QString, release);
         QFETCH(QString, states);
-        Stage stage;
-        Node node(*stage.world, "alertmanager-1", pipeline_test::configuration, -1, true, releaseOf(release));
-        const model::Labels one{{"alertname", "One"}, {"severity", "critical"}};
-        const model::Labels other{{"alertname", "Other"}, {"severity", "critical"}};
+        PipelineFixture fixture;
+        PipelineNode node(
+            *fixture.world, "alertmanager-1", pipeline_test::defaultPipelineConfig, -1, true, releaseOf(release));
+        const model::Labels firstSource{{"alertname", "One"}, {"severity", "critical"}};
+        const model::Labels secondSource{{"alertname", "Other"}, {"severity", "critical"}};
         const model::Labels target{{"alertname", "Slow"}, {"severity", "warning"}, {"job", "web"}};
-        QStringList seen;
-        const auto look = [&] { seen << (node.inhibitor.mutes(target) ? "muted" : "told"); };
-        node.put(one);
-        stage.run(seconds{1});
-        node.put(other);
-        look();
-        stage.run(seconds{1});
-        node.put(other, seconds{1}, true);
-        stage.run(seconds{1});
-        look();
-        node.put(target, seconds{300}); // flushed at once
-        stage.run(seconds{1});
-        for (const auto& decision : stage.of(kind::decision))
+        QStringList observedStates;
+        const auto recordState = [&] { observedStates << (node.inhibitor.mutes(target) ? "muted" : "told"); };
+        node.putAlert(firstSource);
+        fixture.runFor(seconds{1});
+        node.putAlert(secondSource);
+        recordState();
+        fixture.runFor(seconds{1});
+        node.putAlert(secondSource, seconds{1}, true);
+        fixture.runFor(seconds{1});
+        recordState();
+        node.putAlert(target, seconds{300}); // flushed at once
+        fixture.runFor(seconds{1});
+        for (const auto& decision : fixture.eventsOfKind(kind::decision))
             if (decision.fieldText("group") == "{}:{job=\"web\"}")
                 QCOMPARE(decision.text.find("It is not inhibited, although") != std::string::npos, release == "0.33");
-        node.put(one, seconds{4});
-        look();
-        QCOMPARE(seen.join(' '), states);
+        node.putAlert(firstSource, seconds{4});
+        recordState();
+        QCOMPARE(observedStates.join(' '), states);
     }
 
-    void anEmptyGroupByEmptiesTheList_data()
+    void emptyGroupByOverridesParentInNewestRelease_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("key");
@@ -193,7 +196,7 @@ private Q_SLOTS:
         QTest::newRow("0.33") << "0.33"
                               << "{}/{team=\"a\"}:{}";
     }
-    void anEmptyGroupByEmptiesTheList()
+    void emptyGroupByOverridesParentInNewestRelease()
     {
         QFETCH(QString, release);
         QFETCH(QString, key);
@@ -208,7 +211,7 @@ private Q_SLOTS:
     }
 
     /// Ambiguous label names are quoted, so that all members compute the same group key.
-    void namesInGroupKeys()
+    void quotesAmbiguousLabelNamesInGroupKeys()
     {
         using Type = model::Matcher::Type;
         QCOMPARE(matcherText(*model::Matcher::make(Type::Equal, "föö bar", "1")), std::string("\"föö bar\"=\"1\""));

@@ -28,11 +28,11 @@ private Q_SLOTS:
 private:
     static void check(const json::Value& one)
     {
-        const auto config = loadConfig(one["config"].text(), "alertmanager.yml", usualRelease());
+        const auto config = loadConfig(one["config"].text(), "alertmanager.yml", defaultRelease());
         QVERIFY2(config, config ? "" : config.error().toString().c_str());
         QCOMPARE(printConfig(*config), one["canonical"].text());
         // What is printed means the same as what was read.
-        const auto again = loadConfig(printConfig(*config), "printed.yml", usualRelease());
+        const auto again = loadConfig(printConfig(*config), "printed.yml", defaultRelease());
         QVERIFY2(again, again ? "" : again.error().toString().c_str());
         QCOMPARE(printConfig(*again), printConfig(*config));
 

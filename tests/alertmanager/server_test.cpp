@@ -11,10 +11,10 @@ class ServerTest : public QObject {
 private Q_SLOTS:
     void itStartsServesAndStops()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1"));
-        QCOMPARE(lab.ask("alertmanager-1", "GET", "/-/ready").body, std::string("OK"));
-        const auto status = lab.get("alertmanager-1", "/api/v2/status");
+        QCOMPARE(lab.sendRequest("alertmanager-1", "GET", "/-/ready").body, std::string("OK"));
+        const auto status = lab.getJson("alertmanager-1", "/api/v2/status");
         QCOMPARE(status["cluster"]["peers"].size(), std::size_t{1});
         QCOMPARE(status["cluster"]["status"].text(), std::string("settling"));
         QVERIFY(status["config"]["original"].text().find("  receiver: hook\n") != std::string::npos);
@@ -26,7 +26,7 @@ private Q_SLOTS:
 
     void aWrongConfigurationIsAnErrorAtTheStartAndChangesNothingLater()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         const auto wrong = lab.start("alertmanager-1", {}, "route: {receiver: nobody}\nreceivers: [{name: hook}]\n");
         QVERIFY(!wrong);
         QCOMPARE(wrong.error().message, std::string("undefined receiver \"nobody\" used in route"));
@@ -35,41 +35,41 @@ private Q_SLOTS:
         QVERIFY(lab.start("alertmanager-2"));
         QVERIFY(lab.world->host("alertmanager-2")->disk().replace("alertmanager.yml", "route: {receiver: nobody}"));
         QVERIFY(!lab.nodes.at("alertmanager-2")->reload());
-        QCOMPARE(lab.get("alertmanager-2", "/api/v2/receivers").at(0)["name"].text(), std::string("hook"));
-        QVERIFY(!lab.of(kind::configReloaded).back().fieldBool("ok"));
+        QCOMPARE(lab.getJson("alertmanager-2", "/api/v2/receivers").at(0)["name"].text(), std::string("hook"));
+        QVERIFY(!lab.eventsOfKind(kind::configReloaded).back().fieldBool("ok"));
     }
 
     void aSilenceTravelsAndIsExpiredBack()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1"));
         QVERIFY(lab.start("alertmanager-2", "alertmanager-1"));
         lab.wait(2s);
-        const auto id = lab.silence("alertmanager-2");
+        const auto id = lab.createSilence("alertmanager-2");
         QVERIFY(!id.empty());
         QVERIFY2(
-            lab.world->runUntil([&] { return !lab.of(kind::silenceMerged).empty(); }, 1s), "half a second is usual");
-        QCOMPARE(lab.stateOn("alertmanager-1", id), std::string("active"));
-        QCOMPARE(lab.of(kind::silenceMerged).front().node, std::string("alertmanager-1"));
-        QCOMPARE(lab.of(kind::silenceMerged).front().fieldText("from"), std::string("alertmanager-2"));
+            lab.world->runUntil([&] { return !lab.eventsOfKind(kind::silenceMerged).empty(); }, 1s), "half a second is usual");
+        QCOMPARE(lab.silenceState("alertmanager-1", id), std::string("active"));
+        QCOMPARE(lab.eventsOfKind(kind::silenceMerged).front().node, std::string("alertmanager-1"));
+        QCOMPARE(lab.eventsOfKind(kind::silenceMerged).front().fieldText("from"), std::string("alertmanager-2"));
 
-        QCOMPARE(lab.ask("alertmanager-1", "DELETE", "/api/v2/silence/" + id).status, 200);
+        QCOMPARE(lab.sendRequest("alertmanager-1", "DELETE", "/api/v2/silence/" + id).status, 200);
         lab.wait(1s);
-        QCOMPARE(lab.stateOn("alertmanager-1", id), std::string("expired"));
-        QCOMPARE(lab.stateOn("alertmanager-2", id), std::string("expired"));
+        QCOMPARE(lab.silenceState("alertmanager-1", id), std::string("expired"));
+        QCOMPARE(lab.silenceState("alertmanager-2", id), std::string("expired"));
     }
 
     void anAlertGivenToBothIsNotifiedOnce()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1"));
         QVERIFY(lab.start("alertmanager-2", "alertmanager-1"));
         lab.wait(15s); // the cluster settles after ten seconds
-        lab.alertBoth();
+        lab.postAlertToBothNodes();
         lab.wait(50s); // group_wait, then the second one's turn 15 s later
-        QCOMPARE(lab.notified, (std::vector<std::string>{"alertmanager-1 firing"}));
+        QCOMPARE(lab.notifications, (std::vector<std::string>{"alertmanager-1 firing"}));
 
-        const auto decisions = lab.of(kind::decision);
+        const auto decisions = lab.eventsOfKind(kind::decision);
         QCOMPARE(decisions.size(), std::size_t{2});
         QCOMPARE(decisions[0].reason, std::string(reason::firstNotification));
         QCOMPARE(decisions[1].node, std::string("alertmanager-2"));
@@ -82,41 +82,41 @@ private Q_SLOTS:
     {
         std::string quick = clusterConfiguration;
         quick.replace(quick.find("group_interval: 1m"), 18, "group_interval: 10s");
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1", {}, quick));
         QVERIFY(lab.start("alertmanager-2", "alertmanager-1", quick));
         lab.wait(15s);
-        lab.ask("alertmanager-2", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])"); // it alone
+        lab.sendRequest("alertmanager-2", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])"); // it alone
         lab.wait(30s); // group_wait and its turn are 25 s
-        QCOMPARE(lab.notified, (std::vector<std::string>{"alertmanager-2 firing"}));
+        QCOMPARE(lab.notifications, (std::vector<std::string>{"alertmanager-2 firing"}));
     }
 
     void cutOffFromEachOtherBothNotify()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1"));
         QVERIFY(lab.start("alertmanager-2", "alertmanager-1"));
         lab.wait(15s);
         lab.world->links().set("alertmanager-1", "alertmanager-2", {.cut = true});
         lab.world->links().set("alertmanager-2", "alertmanager-1", {.cut = true});
         lab.world->linksChanged();
-        lab.alertBoth();
+        lab.postAlertToBothNodes();
         lab.wait(50s);
-        std::sort(lab.notified.begin(), lab.notified.end());
-        QCOMPARE(lab.notified, (std::vector<std::string>{"alertmanager-1 firing", "alertmanager-2 firing"}));
+        std::sort(lab.notifications.begin(), lab.notifications.end());
+        QCOMPARE(lab.notifications, (std::vector<std::string>{"alertmanager-1 firing", "alertmanager-2 firing"}));
     }
 
     void aSilencedAlertIsNotNotifiedAndTheTraceSaysBySilence()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1"));
         lab.wait(15s);
-        const auto id = lab.silence("alertmanager-1");
-        lab.ask("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])");
-        QCOMPARE(lab.get("alertmanager-1", "/api/v2/alerts").at(0)["status"]["silencedBy"].at(0).text(), id);
+        const auto id = lab.createSilence("alertmanager-1");
+        lab.sendRequest("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])");
+        QCOMPARE(lab.getJson("alertmanager-1", "/api/v2/alerts").at(0)["status"]["silencedBy"].at(0).text(), id);
         lab.wait(15s);
-        QVERIFY(lab.notified.empty());
-        const auto decisions = lab.of(kind::decision);
+        QVERIFY(lab.notifications.empty());
+        const auto decisions = lab.eventsOfKind(kind::decision);
         QCOMPARE(decisions.size(), std::size_t{1});
         QCOMPARE(decisions[0].reason, std::string(reason::silenced));
         QCOMPARE(decisions[0].fieldText("silences"), id);
@@ -150,14 +150,14 @@ private Q_SLOTS:
                 "{tls_config: {" +
                 tls.toStdString() + "}}}]\n";
         };
-        ServerLab lab;
+        AlertmanagerFixture lab;
         const auto started = lab.start("alertmanager-1", {}, with("tls"));
         QCOMPARE(started ? QString() : QString::fromStdString(started.error().message), complaint);
         QVERIFY(lab.start("alertmanager-2", {}, with("plain"))); // nobody asks for the other
         QVERIFY(lab.world->host("alertmanager-2")->disk().replace("alertmanager.yml", with("tls")));
-        const auto answer = lab.ask("alertmanager-2", "POST", "/-/reload");
+        const auto answer = lab.sendRequest("alertmanager-2", "POST", "/-/reload");
         QCOMPARE(answer.status, complaint.isEmpty() ? 200 : 500);
-        const auto kept = lab.get("alertmanager-2", "/api/v2/status")["config"]["original"].text();
+        const auto kept = lab.getJson("alertmanager-2", "/api/v2/status")["config"]["original"].text();
         QCOMPARE(kept.find("receiver: plain") != std::string::npos, !complaint.isEmpty());
     }
 
@@ -192,7 +192,7 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, arguments);
         QFETCH(QString, mode);
-        Options options{usualRelease()};
+        Options options{defaultRelease()};
         Flags flags("alertmanager", "");
         bindFlags(flags, options);
         std::vector<std::string> words;
@@ -212,34 +212,34 @@ private Q_SLOTS:
         const std::string filtered = "/api/v2/alerts?filter=%22name+in+Greek%22%3D%CF%80";
         const std::string refused = "/api/v2/alerts?filter=foo%3D";
         {
-            ServerLab lab; // 0.25 knows neither such a matcher nor such a label
+            AlertmanagerFixture lab; // 0.25 knows neither such a matcher nor such a label
             QVERIFY(!lab.start("alertmanager-1", {}, config));
             QVERIFY(lab.start("alertmanager-2"));
-            QCOMPARE(lab.ask("alertmanager-2", "POST", "/api/v2/alerts", alert).body,
+            QCOMPARE(lab.sendRequest("alertmanager-2", "POST", "/api/v2/alerts", alert).body,
                 std::string("\"invalid label set: invalid name \\\"name in Greek\\\"\"\n"));
-            QCOMPARE(lab.ask("alertmanager-2", "GET", filtered).status, 400);
-            QCOMPARE(lab.ask("alertmanager-2", "GET", refused).status, 200);
+            QCOMPARE(lab.sendRequest("alertmanager-2", "GET", filtered).status, 400);
+            QCOMPARE(lab.sendRequest("alertmanager-2", "GET", refused).status, 200);
         }
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1", {}, config, {"utf8-strict-mode"}));
-        QCOMPARE(lab.ask("alertmanager-1", "POST", "/-/reload").status, 200);
-        QCOMPARE(lab.ask("alertmanager-1", "POST", "/api/v2/alerts", alert).status, 200);
-        const auto found = lab.get("alertmanager-1", filtered);
+        QCOMPARE(lab.sendRequest("alertmanager-1", "POST", "/-/reload").status, 200);
+        QCOMPARE(lab.sendRequest("alertmanager-1", "POST", "/api/v2/alerts", alert).status, 200);
+        const auto found = lab.getJson("alertmanager-1", filtered);
         QCOMPARE(found.size(), std::size_t{1});
         QCOMPARE(found.at(0)["receivers"].at(0)["name"].text(), std::string("greek"));
-        QCOMPARE(lab.ask("alertmanager-1", "GET", refused).status, 400);
-        QVERIFY(!lab.silence("alertmanager-1", R"("name":"name in Greek","value":"π")").empty());
-        QCOMPARE(lab.get("alertmanager-1", filtered).at(0)["status"]["state"].text(), std::string("suppressed"));
+        QCOMPARE(lab.sendRequest("alertmanager-1", "GET", refused).status, 400);
+        QVERIFY(!lab.createSilence("alertmanager-1", R"("name":"name in Greek","value":"π")").empty());
+        QCOMPARE(lab.getJson("alertmanager-1", filtered).at(0)["status"]["state"].text(), std::string("suppressed"));
     }
 
     void aServerInUtf8ModeWarnsOfMatchersThatWillMeanSomethingElse()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1", {},
             "route: {receiver: hook, routes: [{receiver: hook, matchers: ['foo=']}]}\nreceivers: [{name: hook}]\n",
             {"utf8-mode"}));
         std::string warned;
-        for (const auto& event : lab.of(kind::log))
+        for (const auto& event : lab.eventsOfKind(kind::log))
             if (event.fieldText("input") == "foo=" && event.fieldText("suggestion") == "foo=\"\"")
                 warned = event.fieldText("level");
         QCOMPARE(warned, std::string("warn"));
@@ -248,39 +248,39 @@ private Q_SLOTS:
 
     void aReloadFlushesAgainButTheLogKnows()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1"));
         lab.wait(15s);
-        lab.ask("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])");
+        lab.sendRequest("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])");
         lab.wait(15s);
-        QCOMPARE(lab.notified.size(), std::size_t{1});
-        const auto logged = lab.of(kind::log);
+        QCOMPARE(lab.notifications.size(), std::size_t{1});
+        const auto logged = lab.eventsOfKind(kind::log);
         const auto success = std::ranges::find_if(
             logged, [](const Event& event) { return event.fieldText("msg") == "Notify success"; });
         QVERIFY(success != logged.end());
         QCOMPARE(success->fieldText("level"), std::string("debug"));
-        QCOMPARE(lab.ask("alertmanager-1", "POST", "/-/reload").status, 200);
+        QCOMPARE(lab.sendRequest("alertmanager-1", "POST", "/-/reload").status, 200);
         lab.wait(1s);
-        QCOMPARE(lab.notified.size(), std::size_t{1});
-        QCOMPARE(lab.of(kind::decision).back().reason, std::string(reason::alreadyNotified));
+        QCOMPARE(lab.notifications.size(), std::size_t{1});
+        QCOMPARE(lab.eventsOfKind(kind::decision).back().reason, std::string(reason::alreadyNotified));
     }
 
     void aRestartKeepsSilencesAndLogButNotAlerts()
     {
-        ServerLab lab;
+        AlertmanagerFixture lab;
         QVERIFY(lab.start("alertmanager-1"));
-        const auto id = lab.silence("alertmanager-1");
-        lab.ask("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Other"}}])");
+        const auto id = lab.createSilence("alertmanager-1");
+        lab.sendRequest("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Other"}}])");
         lab.wait(30s);
-        QCOMPARE(lab.notified.size(), std::size_t{1});
+        QCOMPARE(lab.notifications.size(), std::size_t{1});
         QVERIFY(lab.stop("alertmanager-1"));
         QVERIFY(lab.start("alertmanager-1"));
-        QCOMPARE(lab.stateOn("alertmanager-1", id), std::string("active"));
-        QCOMPARE(lab.get("alertmanager-1", "/api/v2/alerts").size(), std::size_t{0});
-        lab.ask("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Other"}}])");
+        QCOMPARE(lab.silenceState("alertmanager-1", id), std::string("active"));
+        QCOMPARE(lab.getJson("alertmanager-1", "/api/v2/alerts").size(), std::size_t{0});
+        lab.sendRequest("alertmanager-1", "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Other"}}])");
         lab.wait(30s);
-        QCOMPARE(lab.notified.size(), std::size_t{1});
-        const auto why = lab.of(kind::decision).back().text; // the log may be of another member
+        QCOMPARE(lab.notifications.size(), std::size_t{1});
+        const auto why = lab.eventsOfKind(kind::decision).back().text; // the log may be of another member
         QVERIFY2(why.starts_with("An Alertmanager notified the receiver about these alerts"), why.c_str());
     }
 };

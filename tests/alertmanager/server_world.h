@@ -27,33 +27,33 @@ receivers:
 )";
 
 /// Starts and stops Alertmanagers by name, sends them API requests, and records their webhook notifications.
-struct ServerLab {
+struct AlertmanagerFixture {
     std::unique_ptr<World> world = makeSimulatedWorld();
-    Host& student = world->addHost({.name = "student"});
-    Host& webhook = world->addHost({.name = "webhook"});
-    http::Client client{student};
-    std::unique_ptr<http::Server> hook;
-    std::vector<std::string> notified; ///< "<sender> <status>" of each webhook request
+    Host& clientHost = world->addHost({.name = "student"});
+    Host& webhookHost = world->addHost({.name = "webhook"});
+    http::Client client{clientHost};
+    std::unique_ptr<http::Server> webhookServer;
+    std::vector<std::string> notifications; ///< "<sender> <status>" of each webhook request
     std::map<std::string, std::unique_ptr<Node>> nodes;
     std::vector<Event> events;
-    std::string like = "0.25"; ///< value of --like for nodes started from now on
-    std::function<void(Options&)> change; ///< if set, modifies a node's options before it starts
+    std::string likeRelease = "0.25"; ///< value of --like for nodes started from now on
+    std::function<void(Options&)> adjustOptions; ///< if set, modifies a node's options before it starts
 
-    ServerLab()
+    AlertmanagerFixture()
     {
         world->trace().subscribe([this](const Event& event) { events.push_back(event); });
-        hook = *http::Server::listen(
-            webhook, {.ip = {}, .port = 8080}, [this](const http::Request& request, const http::Responder& responder) {
+        webhookServer = *http::Server::listen(webhookHost, {.ip = {}, .port = 8080},
+            [this](const http::Request& request, const http::Responder& responder) {
                 const auto body = json::parse(request.body);
-                notified.push_back(
-                    webhook.network().nameOf(request.peer) + " " + (body ? (*body)["status"].text() : "?"));
+                notifications.push_back(
+                    webhookHost.network().nameOf(request.peer) + " " + (body ? (*body)["status"].text() : "?"));
                 responder.send({});
             });
     }
 
-    void wait(Duration d)
+    void wait(Duration duration)
     {
-        world->runUntil([] { return false; }, d);
+        world->runUntil([] { return false; }, duration);
     }
     /// Starts an Alertmanager, which joins `peer` if one is given. `config` is used only on the first start of `name`.
     Status start(const std::string& name, const std::string& peer = {}, std::string config = clusterConfiguration,
@@ -61,16 +61,16 @@ struct ServerLab {
     {
         if (!world->host(name))
             world->addHost({.name = name, .mountedFiles = {{"alertmanager.yml", std::move(config)}}});
-        Options options{usualRelease()};
-        options.like = like;
+        Options options{defaultRelease()};
+        options.like = likeRelease;
         options.storagePath = "/alertmanager";
         options.features = std::move(features);
         options.webListenAddresses = {":9093"};
         options.cluster.listenAddress = ":9094";
         if (!peer.empty())
             options.cluster.peers = {peer + ":9094"};
-        if (change)
-            change(options);
+        if (adjustOptions)
+            adjustOptions(options);
         nodes[name] = makeServer(*world->host(name), options);
         auto started = nodes[name]->start();
         wait(10ms); // peer names sort by start time in milliseconds, so the first node gets position 0
@@ -89,10 +89,10 @@ struct ServerLab {
     }
 
     /// Sends an HTTP request to `node` and waits for the response. The status is 0 if the request failed or timed out.
-    http::Response ask(
+    http::Response sendRequest(
         const std::string& node, const std::string& method, const std::string& path, std::string body = {})
     {
-        http::Response answer{.status = 0, .headers = {}, .body = {}};
+        http::Response response{.status = 0, .headers = {}, .body = {}};
         bool done = false;
         const auto call = client.send({.method = method,
                                           .url = *parseUrl("http://" + node + ":9093" + path),
@@ -100,42 +100,43 @@ struct ServerLab {
                                           .body = std::move(body)},
             [&](auto result) {
                 if (result)
-                    answer = *result;
+                    response = *result;
                 done = true;
             });
         world->runUntil([&] { return done; }, 20s);
-        return answer;
+        return response;
     }
-    json::Value get(const std::string& node, const std::string& path)
+    json::Value getJson(const std::string& node, const std::string& path)
     {
-        return json::parse(ask(node, "GET", path).body).value_or(json::Value());
+        return json::parse(sendRequest(node, "GET", path).body).value_or(json::Value());
     }
     /// Creates a one-hour silence on `node`. Returns its ID, or an empty string on failure.
-    std::string silence(const std::string& node, const std::string& matcher = R"("name":"alertname","value":"Down")")
+    std::string createSilence(
+        const std::string& node, const std::string& matcher = R"("name":"alertname","value":"Down")")
     {
         const auto now = world->now();
         return json::parse(
-            ask(node, "POST", "/api/v2/silences",
+            sendRequest(node, "POST", "/api/v2/silences",
                 R"({"matchers":[{)" + matcher + R"(,"isRegex":false}],"createdBy":"me","comment":"c","startsAt":")" +
                     formatRfc3339Nano(now) + R"(","endsAt":")" + formatRfc3339Nano(now + 1h) + "\"}")
                 .body)
             .value_or(json::Value())["silenceID"]
             .text();
     }
-    std::string stateOn(const std::string& node, const std::string& id)
+    std::string silenceState(const std::string& node, const std::string& id)
     {
-        return get(node, "/api/v2/silence/" + id)["status"]["state"].text();
+        return getJson(node, "/api/v2/silence/" + id)["status"]["state"].text();
     }
-    void alertBoth()
+    void postAlertToBothNodes()
     {
         for (const char* node : {"alertmanager-1", "alertmanager-2"})
-            ask(node, "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down","instance":"i1"}}])");
+            sendRequest(node, "POST", "/api/v2/alerts", R"([{"labels":{"alertname":"Down","instance":"i1"}}])");
     }
-    std::vector<Event> of(std::string_view kind) const
+    std::vector<Event> eventsOfKind(std::string_view kind) const
     {
         std::vector<Event> found;
-        std::copy_if(
-            events.begin(), events.end(), std::back_inserter(found), [&](const Event& e) { return e.kind == kind; });
+        std::copy_if(events.begin(), events.end(), std::back_inserter(found),
+            [&](const Event& event) { return event.kind == kind; });
         return found;
     }
 };

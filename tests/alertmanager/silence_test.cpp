@@ -21,7 +21,7 @@ struct StoreNode {
     Host& host = world->addHost({.name = "alertmanager-1"});
     exposition::Registry metrics;
     Silences silences{host,
-        {.snapshot = {.path = "/data/silences"}, .matcherMode = MatcherMode::Classic, .traits = usualRelease()},
+        {.snapshot = {.path = "/data/silences"}, .matcherMode = MatcherMode::Classic, .traits = defaultRelease()},
         metrics};
     std::vector<std::string> gossiped;
     std::vector<Event> events;
@@ -221,7 +221,7 @@ private Q_SLOTS:
             {.snapshot = {.path = "/data/silences"},
                 .retention = 120h,
                 .matcherMode = MatcherMode::Classic,
-                .traits = usualRelease()},
+                .traits = defaultRelease()},
             metrics);
         QVERIFY(restarted.load());
         QVERIFY(restarted.find(*id));
@@ -320,7 +320,7 @@ private Q_SLOTS:
 
         exposition::Registry metrics;
         Silences restarted(node.host,
-            {.snapshot = {.path = "/data/silences"}, .matcherMode = MatcherMode::Classic, .traits = usualRelease()},
+            {.snapshot = {.path = "/data/silences"}, .matcherMode = MatcherMode::Classic, .traits = defaultRelease()},
             metrics);
         QVERIFY(restarted.load());
         QCOMPARE(node.events.back().fieldText("msg"),

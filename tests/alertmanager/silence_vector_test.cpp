@@ -57,7 +57,7 @@ private:
         const auto world = makeSimulatedWorld();
         auto& host = world->addHost({.name = "alertmanager-1"});
         exposition::Registry metrics;
-        Silences silences(host, {.matcherMode = MatcherMode::Classic, .traits = usualRelease()}, metrics);
+        Silences silences(host, {.matcherMode = MatcherMode::Classic, .traits = defaultRelease()}, metrics);
         int gossiped = 0;
         silences.onBroadcast([&](const std::string&) { ++gossiped; });
 

@@ -11,7 +11,7 @@ using alertmanager::Templates;
 class TemplatesTest : public QObject {
     Q_OBJECT
 
-    static gotemplate::Value data(const alertmanager::Traits& traits = alertmanager::usualRelease())
+    static gotemplate::Value data(const alertmanager::Traits& traits = alertmanager::defaultRelease())
     {
         auto alert = std::make_shared<alertmanager::Alert>();
         alert->labels.set("alertname", "Down");
@@ -31,7 +31,7 @@ class TemplatesTest : public QObject {
         const std::string& text)
     {
         simulated::MemoryDisk disk(files);
-        const auto templates = Templates::load(disk, globs, "/etc/am", {alertmanager::usualRelease(), {}});
+        const auto templates = Templates::load(disk, globs, "/etc/am", {alertmanager::defaultRelease(), {}});
         if (!templates)
             return QString::fromStdString("error " + templates.error().message);
         return shown((*templates)->text(text, data()));
@@ -62,7 +62,7 @@ private Q_SLOTS:
     void whatTheySeeOfAGroup()
     {
         QFETCH(QString, text);
-        const auto templates = Templates::defaults({alertmanager::usualRelease(), {}});
+        const auto templates = Templates::defaults({alertmanager::defaultRelease(), {}});
         // The second time it is parsed already.
         QTEST(shown(templates->text(text.toStdString(), data())), "expected");
         QTEST(shown(templates->text(text.toStdString(), data())), "expected");
@@ -96,7 +96,7 @@ private Q_SLOTS:
     void laterFunctions()
     {
         QFETCH(QString, text);
-        const auto& traits = *alertmanager::releaseNamed("0.33");
+        const auto& traits = *alertmanager::findRelease("0.33");
         const auto now = parseRfc3339("2024-02-03T05:04:06Z").value().instant;
         const auto templates = Templates::defaults({traits, [now] { return now; }});
         QTEST(shown(templates->text(text.toStdString(), data(traits))), "expected");
@@ -104,7 +104,7 @@ private Q_SLOTS:
 
     void safeUrlsKeepTheirScheme()
     {
-        const auto templates = Templates::defaults({*alertmanager::releaseNamed("0.33"), {}});
+        const auto templates = Templates::defaults({*alertmanager::findRelease("0.33"), {}});
         const auto page = [&](const char* text) { return shown(templates->html(text, data())); };
         QCOMPARE(page("<a href=\"{{ \"tel:1&2\" }}\">"), QString("<a href=\"#ZgotmplZ\">"));
         QCOMPARE(page("<a href=\"{{ \"tel:1&2\" | safeUrl }}\">"), QString("<a href=\"tel:1&amp;2\">"));
@@ -137,7 +137,7 @@ private Q_SLOTS:
 
     void asHtmlItIsEscaped()
     {
-        const auto templates = Templates::defaults({alertmanager::usualRelease(), {}});
+        const auto templates = Templates::defaults({alertmanager::defaultRelease(), {}});
         QCOMPARE(shown(templates->html("<b>{{ .CommonAnnotations.summary }}</b>", data())),
             QString("<b>It is &lt;down&gt;</b>"));
         QCOMPARE(shown(templates->html("", data())), QString());

@@ -65,8 +65,8 @@ private Q_SLOTS:
         const auto& row = record["cases"].at(static_cast<std::size_t>(index));
         const auto message = messageFrom(record["data"]);
         const auto data = alertmanager::templateData(
-            message.context, message.alerts, parseRfc3339(now).value().instant, alertmanager::usualRelease());
-        const auto templates = alertmanager::Templates::defaults({alertmanager::usualRelease(), {}});
+            message.context, message.alerts, parseRfc3339(now).value().instant, alertmanager::defaultRelease());
+        const auto templates = alertmanager::Templates::defaults({alertmanager::defaultRelease(), {}});
         const auto shown = [](const Result<std::string>& result) {
             return QString::fromStdString(result ? *result : "error " + result.error().message);
         };

@@ -24,7 +24,7 @@ private Q_SLOTS:
         for (const auto& one : *cases->array()) {
             const auto yaml = yaml::load(one["yaml"].text(), "interval.yml");
             QVERIFY(yaml);
-            ConfigErrors errors("interval.yml", MatcherMode::Classic, usualRelease());
+            ConfigErrors errors("interval.yml", MatcherMode::Classic, defaultRelease());
             const auto interval = readTimeInterval(*yaml, errors);
             QVERIFY2(!errors.any(), one["yaml"].text().c_str());
             QCOMPARE(printTimeInterval(interval), one["canonical"].text());

@@ -29,7 +29,7 @@ private Q_SLOTS:
                 .groupLabels = labels((*body)["groupLabels"]),
                 .externalUrl = (*body)["externalURL"].text()};
             const WebhookForm form{
-                .maxAlerts = static_cast<std::size_t>(one["max_alerts"].numberOr(0)), .traits = usualRelease()};
+                .maxAlerts = static_cast<std::size_t>(one["max_alerts"].numberOr(0)), .traits = defaultRelease()};
             const Time now{std::chrono::seconds{1'767'225'600}};
             const auto ours = webhookBody(context, alerts, form, now);
             QCOMPARE(QByteArray::fromStdString(ours), QByteArray::fromStdString(one["body"].text()));

@@ -20,7 +20,7 @@ using test::Student;
 
 namespace accessibility_menu_test {
 
-Event eventOf(std::string_view kind, const char* node, Fields fields = {})
+Event makeEvent(std::string_view kind, const char* node, Fields fields = {})
 {
     Event event;
     event.id = 1;
@@ -30,7 +30,7 @@ Event eventOf(std::string_view kind, const char* node, Fields fields = {})
     return event;
 }
 
-lab::Snapshot atStep(int step)
+lab::Snapshot makeSnapshotAtStep(int step)
 {
     lab::Snapshot snapshot;
     snapshot.guide.title = "A silence travels";
@@ -66,27 +66,27 @@ private Q_SLOTS:
         QSettings().clear();
     }
 
-    void strongContrastIsStrong_data()
+    void strongContrastMeetsWcagAaa_data()
     {
         QTest::addColumn<int>("mode");
         QTest::newRow("light") << int(Theme::Mode::Light);
         QTest::newRow("dark") << int(Theme::Mode::Dark);
     }
-    void strongContrastIsStrong()
+    void strongContrastMeetsWcagAaa()
     {
         QFETCH(int, mode);
         auto& theme = Theme::instance();
         theme.apply(Theme::Mode(mode));
         theme.setAccessibility({.strongContrast = true});
-        const auto& c = theme.colors();
-        constexpr double highest = 7; // level AAA of WCAG 2
-        for (const auto& ground : {c.window, c.panel, c.canvas, c.accentSoft})
-            for (const auto& word :
-                {c.text, c.muted, c.accentText, c.alert, c.gossip, c.notification, c.ok, c.pending, c.scrape})
-                QVERIFY2(Theme::contrast(word, ground) >= highest,
-                    qPrintable(word.name() + QStringLiteral(" on ") + ground.name()));
-        QVERIFY(Theme::contrast(c.onAccent, c.accent) >= highest);
-        QVERIFY(Theme::contrast(c.hairline, c.panel) >= highest);
+        const auto& colors = theme.colors();
+        constexpr double minContrast = 7; // level AAA of WCAG 2
+        for (const auto& background : {colors.window, colors.panel, colors.canvas, colors.accentSoft})
+            for (const auto& foreground : {colors.text, colors.muted, colors.accentText, colors.alert, colors.gossip,
+                     colors.notification, colors.ok, colors.pending, colors.scrape})
+                QVERIFY2(Theme::contrast(foreground, background) >= minContrast,
+                    qPrintable(foreground.name() + QStringLiteral(" on ") + background.name()));
+        QVERIFY(Theme::contrast(colors.onAccent, colors.accent) >= minContrast);
+        QVERIFY(Theme::contrast(colors.hairline, colors.panel) >= minContrast);
     }
 
     void buttonsAreLargeEnough()
@@ -95,85 +95,85 @@ private Q_SLOTS:
         Student student(lab.window());
         Theme::instance().setAccessibility({.largeTargets = true});
         lab.picture(QStringLiteral("accessibility-large-home"));
-        verifyTargets(lab.window());
+        verifyButtonHeights(lab.window());
         lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
         student.clickNode(QStringLiteral("alertmanager-1"));
         lab.picture(QStringLiteral("accessibility-large-lab"));
-        verifyTargets(lab.window());
+        verifyButtonHeights(lab.window());
         Theme::instance().setAccessibility({.strongContrast = true});
         lab.pictures(QStringLiteral("accessibility-contrast-lab"));
     }
 
-    void tellsAsMuchAsIsWanted_data()
+    void announcesEventsAccordingToVerbosity_data()
     {
         QTest::addColumn<int>("verbosity");
         QTest::addColumn<int>("sentences");
-        QTest::newRow("the steps alone") << int(Verbosity::Steps) << 0;
-        QTest::newRow("the main events") << int(Verbosity::MainEvents) << 2;
-        QTest::newRow("every message, but no scrape") << int(Verbosity::Everything) << 3;
+        QTest::newRow("the steps alone") << int(AnnouncementVerbosity::Steps) << 0;
+        QTest::newRow("the main events") << int(AnnouncementVerbosity::MainEvents) << 2;
+        QTest::newRow("every message, but no scrape") << int(AnnouncementVerbosity::Everything) << 3;
     }
-    void tellsAsMuchAsIsWanted()
+    void announcesEventsAccordingToVerbosity()
     {
         QFETCH(int, verbosity);
         QFETCH(int, sentences);
-        const Teller teller{Verbosity(verbosity)};
-        const std::vector<Event> events{eventOf(kind::nodeStopped, "prometheus-1"),
-            eventOf(kind::silenceCreated, "alertmanager-2"),
-            eventOf(kind::gossipSend, "alertmanager-2", {{"message", "silence"}, {"to", "alertmanager-1"}}),
-            eventOf(kind::scrapeOk, "prometheus-1", {{"to", "app:8080"}})};
-        QCOMPARE(teller.newsOf(events).size(), sentences);
+        const AnnouncementBuilder announcements{AnnouncementVerbosity(verbosity)};
+        const std::vector<Event> events{makeEvent(kind::nodeStopped, "prometheus-1"),
+            makeEvent(kind::silenceCreated, "alertmanager-2"),
+            makeEvent(kind::gossipSend, "alertmanager-2", {{"message", "silence"}, {"to", "alertmanager-1"}}),
+            makeEvent(kind::scrapeOk, "prometheus-1", {{"to", "app:8080"}})};
+        QCOMPARE(announcements.announcementsFor(events).size(), sentences);
     }
 
-    void tellsWhatTheStepSaysOnce()
+    void announcesEachStepChangeOnce()
     {
-        Teller teller;
-        auto snapshot = atStep(0);
-        QCOMPARE(teller.newsOf(snapshot), QStringList{QStringLiteral("Step 1 of 2: Step one")});
-        QCOMPARE(teller.newsOf(snapshot), QStringList());
+        AnnouncementBuilder announcements;
+        auto snapshot = makeSnapshotAtStep(0);
+        QCOMPARE(announcements.announcementsFor(snapshot), QStringList{QStringLiteral("Step 1 of 2: Step one")});
+        QCOMPARE(announcements.announcementsFor(snapshot), QStringList());
         auto& first = snapshot.guide.steps[0];
-        first.checks[0].verdict = lab::Verdict::Fail;
+        first.checks[0].verdict = lab::ExerciseVerdict::Fail;
         first.checks[0].text = "Not there.";
-        QCOMPARE(teller.newsOf(snapshot), QStringList{QStringLiteral("Not yet: Not there.")});
-        first.checks[0].verdict = lab::Verdict::Pass;
+        QCOMPARE(announcements.announcementsFor(snapshot), QStringList{QStringLiteral("Not yet: Not there.")});
+        first.checks[0].verdict = lab::ExerciseVerdict::Pass;
         first.checks[0].text = "There it is.";
         first.state = lab::StepState::Passed;
         snapshot.guide.currentStep = 1;
-        QCOMPARE(teller.newsOf(snapshot),
+        QCOMPARE(announcements.announcementsFor(snapshot),
             (QStringList{QStringLiteral("Yes: There it is."), QStringLiteral("Step 2 of 2: Step two")}));
         snapshot.guide.finished = true;
         snapshot.guide.currentStep = -1;
         snapshot.guide.score = 90;
-        QCOMPARE(teller.newsOf(snapshot), QStringList{QStringLiteral("Finished: 90 of 100 points.")});
+        QCOMPARE(announcements.announcementsFor(snapshot), QStringList{QStringLiteral("Finished: 90 of 100 points.")});
     }
 
     /// Covers the start page, the cluster page and a running exercise.
-    void saysWhereOneIs()
+    void contextHelpDescribesCurrentPage()
     {
         LabWindow lab;
         Student student(lab.window());
-        QVERIFY(whereText(student, {}).contains(QStringLiteral("exercises")));
-        lab.window().labs().showClusterPage();
-        QVERIFY(whereText(student, {}).contains(QStringLiteral("your own cluster")));
+        QVERIFY(contextHelpText(student, {}).contains(QStringLiteral("exercises")));
+        lab.window().labOpener().showClusterPage();
+        QVERIFY(contextHelpText(student, {}).contains(QStringLiteral("your own cluster")));
         lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
-        const auto text = whereText(student, QStringLiteral("accessibility-where"));
-        for (const char* wanted :
+        const auto text = contextHelpText(student, QStringLiteral("accessibility-where"));
+        for (const char* expected :
             {"step 1 of 4", "alertmanager-2: ready", "Click alertmanager-2 in the picture", "WHAT HAPPENS NOW", "F9"})
-            QVERIFY2(text.contains(QLatin1String(wanted)), qPrintable(text));
+            QVERIFY2(text.contains(QLatin1String(expected)), qPrintable(text));
     }
 
 private:
-    static void verifyTargets(QWidget& root)
+    static void verifyButtonHeights(QWidget& root)
     {
-        constexpr int least = 44;
-        test::comeToRest();
+        constexpr int minHeight = 44;
+        test::waitForStableLayout();
         for (const auto* button : root.findChildren<QAbstractButton*>()) {
             if (button->objectName().startsWith(QStringLiteral("qt_")) || !button->isVisible() || !button->isEnabled())
                 continue;
             // the field's border counts as part of the button
             const bool isInField = qobject_cast<const NumberField*>(button->parentWidget());
-            QVERIFY2((isInField ? button->parentWidget() : button)->height() >= least,
+            QVERIFY2((isInField ? button->parentWidget() : button)->height() >= minHeight,
                 qPrintable(QStringLiteral("%1 %2 is %3 high")
                                .arg(button->objectName(), button->text())
                                .arg(button->height())));
@@ -182,14 +182,14 @@ private:
 
     /// Presses F1 and returns the dialog's text, or an empty string if no dialog opens. Saves a screenshot unless
     /// `screenshotName` is empty.
-    QString whereText(Student& student, const QString& picture)
+    QString contextHelpText(Student& student, const QString& screenshotName)
     {
         student.key(Qt::Key_F1);
         auto* dialog = student.window().findChild<QDialog*>(QStringLiteral("here"));
         if (!dialog)
             return {};
-        if (!picture.isEmpty())
-            test::saveScreenshot(*dialog, picture);
+        if (!screenshotName.isEmpty())
+            test::saveScreenshot(*dialog, screenshotName);
         auto text = dialog->findChild<QPlainTextEdit*>()->toPlainText();
         dialog->close();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);

@@ -12,10 +12,10 @@ namespace halab::test {
 class BrowserTab {
 public:
     /// How the browser's history behaves. In an iframe, the history belongs to the outer page and is not changed.
-    enum class History { Works, IsRefused, IsTheOuterPages };
+    enum class HistoryMode { Writable, RejectsNewEntries, InIframe };
 
-    explicit BrowserTab(const QString& address, History history = History::Works)
-        : m_history(history)
+    explicit BrowserTab(const QString& address, HistoryMode historyMode = HistoryMode::Writable)
+        : m_historyMode(historyMode)
         , m_entries{{.query = address.section(u'#', 0, 0), .fragment = address.section(u'#', 1)}}
     {
         load();
@@ -24,51 +24,53 @@ public:
     /// Reloads the page. Returns false if a browser would have asked for confirmation first.
     bool reload()
     {
-        const bool asks = m_navigation->isAtStake();
+        const bool needsConfirmation = m_navigation->shouldConfirmLeave();
         load();
-        return !asks;
+        return !needsConfirmation;
     }
     /// Simulates the user's first click, after which the page may add history entries.
-    void use()
+    void simulateUserActivation()
     {
-        m_isUsed = true;
-        m_bar->used();
-        settle();
+        m_hasUserActivation = true;
+        m_addressBar->onFirstInteraction();
+        processNavigation();
     }
     /// Moves `delta` entries through the history, like the Back (negative) and Forward buttons.
-    void go(int by)
+    void go(int delta)
     {
-        m_bar->go(by);
-        settle();
+        m_addressBar->go(delta);
+        processNavigation();
     }
     /// Simulates typing a new URL fragment into the address bar.
     void enterFragment(const QString& fragment)
     {
-        m_bar->add({.query = m_entries[m_at].query, .fragment = fragment});
-        m_bar->changed();
-        settle();
+        m_addressBar->push({.query = m_entries[m_currentIndex].query, .fragment = fragment});
+        m_addressBar->onEntryChanged();
+        processNavigation();
     }
 
     /// Returns all history entries, with the current one in brackets, e.g. "(), [lab=x], page=y".
     QString history()
     {
-        settle();
-        QStringList all;
+        processNavigation();
+        QStringList addresses;
         for (qsizetype i = 0; i < m_entries.size(); ++i) {
             const auto& entry = m_entries[i];
             const auto address = entry.query + (entry.fragment.isEmpty() ? QString() : u'#' + entry.fragment);
-            all << (i == m_at ? u'[' + address + u']' : address.isEmpty() ? QStringLiteral("()") : address);
+            addresses << (i == m_currentIndex ? u'[' + address + u']'
+                    : address.isEmpty()       ? QStringLiteral("()")
+                                              : address);
         }
-        return all.join(QStringLiteral(", ")) + (m_hasLeft ? QStringLiteral(", and has left") : QString());
+        return addresses.join(QStringLiteral(", ")) + (m_hasLeftApp ? QStringLiteral(", and has left") : QString());
     }
     QString title()
     {
-        settle();
-        return m_entries[m_at].title;
+        processNavigation();
+        return m_entries[m_currentIndex].title;
     }
     QString notice() const { return m_navigation->notices().text(); }
     /// Fast-forwards the open lab, if any, until the notice contains `part`. Returns whether it does.
-    bool says(const QString& part)
+    bool waitForNotice(const QString& part)
     {
         student().hurryUntil([&] { return notice().contains(part) || !window().controller().isOpen(); });
         return notice().contains(part);
@@ -79,32 +81,32 @@ public:
     Student student() { return Student(window()); }
 
 private:
-    class Bar final : public app::AddressBar {
+    class FakeAddressBar final : public app::AddressBar {
     public:
-        explicit Bar(BrowserTab& tab)
+        explicit FakeAddressBar(BrowserTab& tab)
             : m_tab(tab)
         {
         }
-        Entry current() const override { return m_tab.m_entries[m_tab.m_at]; }
+        Entry current() const override { return m_tab.m_entries[m_tab.m_currentIndex]; }
         void replace(const Entry& entry) override
         {
             if (!isFramed())
-                m_tab.m_entries[m_tab.m_at] = entry;
+                m_tab.m_entries[m_tab.m_currentIndex] = entry;
         }
-        bool add(const Entry& entry) override
+        bool push(const Entry& entry) override
         {
-            m_isRefused = m_tab.m_history == History::IsRefused;
-            if (!m_isRefused)
-                m_tab.m_entries = m_tab.m_entries.mid(0, ++m_tab.m_at) << entry;
-            return !m_isRefused;
+            m_wasAddRejected = m_tab.m_historyMode == HistoryMode::RejectsNewEntries;
+            if (!m_wasAddRejected)
+                m_tab.m_entries = m_tab.m_entries.mid(0, ++m_tab.m_currentIndex) << entry;
+            return !m_wasAddRejected;
         }
-        bool canAdd() const override { return m_tab.m_isUsed && !m_isRefused && !isFramed(); }
-        bool isFramed() const override { return m_tab.m_history == History::IsTheOuterPages; }
-        void go(int by) override { m_tab.m_going = by; }
+        bool canPush() const override { return m_tab.m_hasUserActivation && !m_wasAddRejected && !isFramed(); }
+        bool isFramed() const override { return m_tab.m_historyMode == HistoryMode::InIframe; }
+        void go(int delta) override { m_tab.m_pendingDelta = delta; }
 
     private:
         BrowserTab& m_tab;
-        bool m_isRefused = false;
+        bool m_wasAddRejected = false;
     };
 
     /// Creates a new window for the current history entry, as a page load does.
@@ -112,38 +114,38 @@ private:
     {
         m_lab.reset();
         m_lab = std::make_unique<LabWindow>();
-        m_isUsed = false;
-        auto bar = std::make_unique<Bar>(*this);
-        m_bar = bar.get();
+        m_hasUserActivation = false;
+        auto bar = std::make_unique<FakeAddressBar>(*this);
+        m_addressBar = bar.get();
         m_navigation = new app::Navigation(window(), std::move(bar), [this](const QString& link) {
             if (link != u"broken")
-                window().labs().open(QStringLiteral("silence-sync"), {.link = link});
+                window().labOpener().open(QStringLiteral("silence-sync"), {.link = link});
         });
-        settle();
+        processNavigation();
     }
 
     /// Processes events and applies pending history moves. As in a browser, a move happens only after the call that
     /// requests it has returned.
-    void settle()
+    void processNavigation()
     {
-        for (QCoreApplication::processEvents(); m_going != 0; QCoreApplication::processEvents()) {
-            const auto to = m_at + std::exchange(m_going, 0);
-            m_hasLeft = m_hasLeft || to < 0 || to >= m_entries.size();
-            if (m_hasLeft)
+        for (QCoreApplication::processEvents(); m_pendingDelta != 0; QCoreApplication::processEvents()) {
+            const auto targetIndex = m_currentIndex + std::exchange(m_pendingDelta, 0);
+            m_hasLeftApp = m_hasLeftApp || targetIndex < 0 || targetIndex >= m_entries.size();
+            if (m_hasLeftApp)
                 return;
-            m_at = to;
-            m_bar->changed();
+            m_currentIndex = targetIndex;
+            m_addressBar->onEntryChanged();
         }
     }
 
-    History m_history;
+    HistoryMode m_historyMode;
     QList<app::AddressBar::Entry> m_entries;
-    qsizetype m_at = 0;
+    qsizetype m_currentIndex = 0;
     /// History move that was requested but not yet applied, or 0.
-    int m_going = 0;
-    bool m_isUsed = false, m_hasLeft = false;
+    int m_pendingDelta = 0;
+    bool m_hasUserActivation = false, m_hasLeftApp = false;
     std::unique_ptr<LabWindow> m_lab;
-    app::AddressBar* m_bar = nullptr;
+    app::AddressBar* m_addressBar = nullptr;
     app::Navigation* m_navigation = nullptr;
 };
 

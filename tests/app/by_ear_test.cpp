@@ -14,14 +14,14 @@ using test::Student;
 namespace by_ear {
 
 /// Operates the window through QAccessible and records its announcements.
-class Listener {
+class FakeScreenReader {
 public:
-    explicit Listener(LabWindow& lab)
+    explicit FakeScreenReader(LabWindow& lab)
         : m_root(QAccessible::queryAccessibleInterface(&lab.window()))
         , m_student(lab.window())
     {
-        QObject::connect(
-            lab.page().announcer(), &Announcer::said, &lab.window(), [this](const QString& text) { m_heard << text; });
+        QObject::connect(lab.page().announcer(), &Announcer::announced, &lab.window(),
+            [this](const QString& text) { m_announcements << text; });
     }
 
     /// Returns the first visible, enabled element with this name and an action, or nullptr. Searches an open menu or
@@ -38,101 +38,102 @@ public:
     // Waits for the element, then presses or toggles it. Returns false if that is not possible.
     bool press(const QString& name, QAccessible::Role role = QAccessible::NoRole)
     {
-        QAccessibleInterface* thing = nullptr;
-        if (!m_student.waitFor([&] { return (thing = find(name, role)) != nullptr; }))
+        QAccessibleInterface* element = nullptr;
+        if (!m_student.waitFor([&] { return (element = find(name, role)) != nullptr; }))
             return false;
-        auto* actions = thing->actionInterface();
+        auto* actions = element->actionInterface();
         if (!actions)
             return false;
         const auto names = actions->actionNames();
-        for (const auto& wanted :
+        for (const auto& actionName :
             {QAccessibleActionInterface::pressAction(), QAccessibleActionInterface::toggleAction()})
-            if (names.contains(wanted)) {
-                actions->doAction(wanted);
+            if (names.contains(actionName)) {
+                actions->doAction(actionName);
                 return true;
             }
         return false;
     }
 
-    bool hears(const QString& words)
+    bool waitForAnnouncement(const QString& text)
     {
-        return m_student.waitFor([&] { return m_heard.join(u'\n').contains(words); });
+        return m_student.waitFor([&] { return m_announcements.join(u'\n').contains(text); });
     }
 
-    const QStringList& heard() const { return m_heard; }
+    const QStringList& announcements() const { return m_announcements; }
 
 private:
-    static bool isUsable(const QAccessibleInterface& thing)
+    static bool isUsable(const QAccessibleInterface& element)
     {
-        const auto state = thing.state();
+        const auto state = element.state();
         return !state.invisible && !state.disabled && !state.invalid;
     }
 
-    static QAccessibleInterface* findIn(QAccessibleInterface* thing, const QString& name, QAccessible::Role role)
+    static QAccessibleInterface* findIn(QAccessibleInterface* element, const QString& name, QAccessible::Role role)
     {
-        if (!thing || !thing->isValid() || !isUsable(*thing))
+        if (!element || !element->isValid() || !isUsable(*element))
             return nullptr;
-        if (thing->text(QAccessible::Name).remove(u'&') == name &&
-            (role == QAccessible::NoRole || thing->role() == role) && thing->actionInterface() &&
-            !thing->actionInterface()->actionNames().isEmpty())
-            return thing;
-        for (int i = 0; i < thing->childCount(); ++i)
-            if (auto* found = findIn(thing->child(i), name, role))
+        if (element->text(QAccessible::Name).remove(u'&') == name &&
+            (role == QAccessible::NoRole || element->role() == role) && element->actionInterface() &&
+            !element->actionInterface()->actionNames().isEmpty())
+            return element;
+        for (int i = 0; i < element->childCount(); ++i)
+            if (auto* found = findIn(element->child(i), name, role))
                 return found;
         return nullptr;
     }
 
     QAccessibleInterface* m_root;
     Student m_student; ///< used only for waiting
-    QStringList m_heard;
+    QStringList m_announcements;
 };
 
 } // namespace by_ear
 
-class ByEarTest : public QObject {
+class ScreenReaderWalkthroughTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void aSilenceTravels()
+    void completesSilenceSyncExercise()
     {
         LabWindow lab;
-        by_ear::Listener listener(lab);
-        const auto told = [&] { return qPrintable(listener.heard().join(u'\n')); };
-        QVERIFY(listener.press(titleOf(lab)));
-        QVERIFY2(listener.hears(QStringLiteral("Step 1 of 4: Create a silence on alertmanager-2")), told());
+        by_ear::FakeScreenReader reader(lab);
+        const auto transcript = [&] { return qPrintable(reader.announcements().join(u'\n')); };
+        QVERIFY(reader.press(firstExerciseName(lab)));
+        QVERIFY2(reader.waitForAnnouncement(QStringLiteral("Step 1 of 4: Create a silence on alertmanager-2")),
+            transcript());
 
-        QVERIFY(listener.press(QStringLiteral("alertmanager-2"), QAccessible::ListItem));
-        QVERIFY(listener.press(QStringLiteral("Silences")));
-        QVERIFY(listener.press(QStringLiteral("New silence…")));
-        QVERIFY(listener.press(QStringLiteral("Create")));
-        QVERIFY2(listener.hears(QStringLiteral("Step 2 of 4")), told());
-        QVERIFY2(listener.hears(QStringLiteral("have the same ID")), told());
+        QVERIFY(reader.press(QStringLiteral("alertmanager-2"), QAccessible::ListItem));
+        QVERIFY(reader.press(QStringLiteral("Silences")));
+        QVERIFY(reader.press(QStringLiteral("New silence…")));
+        QVERIFY(reader.press(QStringLiteral("Create")));
+        QVERIFY2(reader.waitForAnnouncement(QStringLiteral("Step 2 of 4")), transcript());
+        QVERIFY2(reader.waitForAnnouncement(QStringLiteral("have the same ID")), transcript());
 
-        QVERIFY(listener.press(QStringLiteral("alertmanager-1"), QAccessible::ListItem));
-        QVERIFY(listener.press(QStringLiteral("How did alertmanager-1 get the silence? "
-                                              "alertmanager-2 sent it directly (this is called gossip)")));
-        QVERIFY2(listener.hears(QStringLiteral("Step 3 of 4")), told());
+        QVERIFY(reader.press(QStringLiteral("alertmanager-1"), QAccessible::ListItem));
+        QVERIFY(reader.press(QStringLiteral("How did alertmanager-1 get the silence? "
+                                            "alertmanager-2 sent it directly (this is called gossip)")));
+        QVERIFY2(reader.waitForAnnouncement(QStringLiteral("Step 3 of 4")), transcript());
 
-        QVERIFY(listener.press(expireName(lab)));
-        QVERIFY2(listener.hears(QStringLiteral("Step 4 of 4")), told());
+        QVERIFY(reader.press(expireButtonName(lab)));
+        QVERIFY2(reader.waitForAnnouncement(QStringLiteral("Step 4 of 4")), transcript());
 
-        QVERIFY(listener.press(QStringLiteral("Send a test alert")));
-        QVERIFY2(listener.hears(QStringLiteral("Finished: ")), told());
-        QVERIFY2(listener.hears(QStringLiteral("of 100 points")), told());
+        QVERIFY(reader.press(QStringLiteral("Send a test alert")));
+        QVERIFY2(reader.waitForAnnouncement(QStringLiteral("Finished: ")), transcript());
+        QVERIFY2(reader.waitForAnnouncement(QStringLiteral("of 100 points")), transcript());
     }
 
 private:
     /// Returns the accessible name of the first exercise on the start page.
-    static QString titleOf(LabWindow& lab)
+    static QString firstExerciseName(LabWindow& lab)
     {
         auto* row = lab.window().findChild<QAbstractButton*>(QStringLiteral("lab:silence-sync"));
         return row ? QAccessible::queryAccessibleInterface(row)->text(QAccessible::Name) : QString();
     }
 
     /// Waits for the Expire button and returns its accessible name, which contains the silence ID.
-    static QString expireName(LabWindow& lab)
+    static QString expireButtonName(LabWindow& lab)
     {
         QAbstractButton* button = nullptr;
         [&] {
@@ -145,5 +146,5 @@ private:
     }
 };
 
-HALAB_TEST(ByEarTest, "by_ear")
+HALAB_TEST(ScreenReaderWalkthroughTest, "by_ear")
 #include "by_ear_test.moc"

@@ -26,10 +26,10 @@ using test::Student;
 
 namespace {
 
-QRect seatOf(const QWidget* widget) { return {widget->mapTo(widget->window(), QPoint()), widget->size()}; }
+QRect rectInWindow(const QWidget* widget) { return {widget->mapTo(widget->window(), QPoint()), widget->size()}; }
 
 /// Returns the object names of all visible, enabled buttons and input fields.
-QStringList controlsOf(const QWidget& window)
+QStringList usableControlNames(const QWidget& window)
 {
     QStringList out;
     for (const auto* widget : window.findChildren<QWidget*>()) {
@@ -43,12 +43,12 @@ QStringList controlsOf(const QWidget& window)
 
 } // namespace
 
-class CalmTest : public QObject {
+class SimplifiedViewTest : public QObject {
     Q_OBJECT
 
     /// A window with an exercise open at its first step and the details hidden.
-    struct Calm {
-        explicit Calm(QSize size = {1440, 900}, const char* id = "lose-one-prometheus", const char* step = "predict")
+    struct Fixture {
+        explicit Fixture(QSize size = {1440, 900}, const char* id = "lose-one-prometheus", const char* step = "predict")
             : lab((QSettings().setValue(QStringLiteral("details"), false), size))
             , student(lab.window())
         {
@@ -56,13 +56,13 @@ class CalmTest : public QObject {
             [&] { QVERIFY2(student.reaches(QString::fromLatin1(step)), student.story()); }();
         }
         LabPage& page() { return lab.page(); }
-        QWidget* inspector() { return lab.page().run()->right(); }
-        QWidget* picture() { return lab.page().run()->canvas(); }
+        QWidget* inspector() { return lab.page().run()->rightStack(); }
+        QWidget* canvas() { return lab.page().run()->canvas(); }
         /// Answers both predictions of the first step and waits for the next step.
-        void predict()
+        void answerPredictions()
         {
-            lab.window().controller().answer(QStringLiteral("notifications"), QStringLiteral("2"));
-            lab.window().controller().answer(QStringLiteral("seconds"), QStringLiteral("3"));
+            lab.window().controller().answerQuestion(QStringLiteral("notifications"), QStringLiteral("2"));
+            lab.window().controller().answerQuestion(QStringLiteral("seconds"), QStringLiteral("3"));
             [&] { QVERIFY2(student.reaches(QStringLiteral("stop")), student.story()); }();
         }
 
@@ -75,144 +75,146 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    void theFirstLook_data() { sizes(); }
+    void initiallyShowsFewControls_data() { addWindowSizeRows(); }
 
-    void theFirstLook()
+    void initiallyShowsFewControls()
     {
         QFETCH(QSize, size);
-        Calm t(size, "silence-sync", "create");
-        const auto controls = controlsOf(t.lab.window());
-        t.lab.pictures(QStringLiteral("calm-first-") + QString::fromLatin1(QTest::currentDataTag()));
+        Fixture fixture(size, "silence-sync", "create");
+        const auto controls = usableControlNames(fixture.lab.window());
+        fixture.lab.pictures(QStringLiteral("calm-first-") + QString::fromLatin1(QTest::currentDataTag()));
         QVERIFY2(controls.size() <= 12, qPrintable(controls.join(QStringLiteral(", "))));
         for (const char* name : {"back", "pause", "speed", "details", "badge", "more", "hint", "again", "solve"})
             QVERIFY2(controls.contains(QLatin1String(name)), name);
-        QVERIFY(!t.inspector()->isVisible() && !t.page().history()->isVisible());
-        QVERIFY(!t.lab.window().menuBar()->isVisible());
-        const auto progress = t.student.find<QLabel>(QStringLiteral("progress"));
+        QVERIFY(!fixture.inspector()->isVisible() && !fixture.page().history()->isVisible());
+        QVERIFY(!fixture.lab.window().menuBar()->isVisible());
+        const auto progress = fixture.student.find<QLabel>(QStringLiteral("progress"));
         const bool isWide = size.width() >= 1440; // narrower windows show only the progress segments
         QVERIFY(!isWide || (progress && progress->text().startsWith(QStringLiteral("Step 1 of "))));
     }
 
     /// Clicking a node opens the inspector and shrinks the topology view. Esc and × close it.
-    void aNodeOpensAndCloses_data() { sizes(); }
+    void inspectorOpensAndCloses_data() { addWindowSizeRows(); }
 
-    void aNodeOpensAndCloses()
+    void inspectorOpensAndCloses()
     {
         QFETCH(QSize, size);
-        Calm t(size);
-        const int whole = t.picture()->width();
-        t.student.clickNode(QStringLiteral("alertmanager-2"));
-        QVERIFY(t.inspector()->isVisible());
-        QTRY_VERIFY_WITH_TIMEOUT(
-            seatOf(t.picture()).right() < seatOf(t.inspector()).left() && t.picture()->width() < whole, test::patience);
-        t.lab.pictures(QStringLiteral("calm-node-") + QString::fromLatin1(QTest::currentDataTag()));
-        t.student.key(Qt::Key_Escape);
-        QVERIFY(!t.inspector()->isVisible());
-        QTRY_COMPARE_WITH_TIMEOUT(t.picture()->width(), whole, test::patience);
-        t.student.clickNode(QStringLiteral("alertmanager-2"));
-        t.student.click(t.student.find(QStringLiteral("inspectorClose")));
-        QVERIFY(!t.inspector()->isVisible());
+        Fixture fixture(size);
+        const int fullWidth = fixture.canvas()->width();
+        fixture.student.clickNode(QStringLiteral("alertmanager-2"));
+        QVERIFY(fixture.inspector()->isVisible());
+        QTRY_VERIFY_WITH_TIMEOUT(rectInWindow(fixture.canvas()).right() < rectInWindow(fixture.inspector()).left() &&
+                fixture.canvas()->width() < fullWidth,
+            test::waitTimeoutMs);
+        fixture.lab.pictures(QStringLiteral("calm-node-") + QString::fromLatin1(QTest::currentDataTag()));
+        fixture.student.key(Qt::Key_Escape);
+        QVERIFY(!fixture.inspector()->isVisible());
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.canvas()->width(), fullWidth, test::waitTimeoutMs);
+        fixture.student.clickNode(QStringLiteral("alertmanager-2"));
+        fixture.student.click(fixture.student.find(QStringLiteral("inspectorClose")));
+        QVERIFY(!fixture.inspector()->isVisible());
     }
 
-    void aWideNodeGivesTheRoomBack()
+    void closingWideInspectorRestoresGuideWidth()
     {
-        Calm t;
-        const int guide = t.page().guide()->width();
-        t.student.clickNode(QStringLiteral("alertmanager-2"));
-        t.student.click(t.student.find(QStringLiteral("inspectorWide")));
-        QTRY_VERIFY_WITH_TIMEOUT(t.page().guide()->width() < guide, test::patience);
-        t.student.click(t.student.find(QStringLiteral("inspectorClose")));
-        QTRY_COMPARE_WITH_TIMEOUT(t.page().guide()->width(), guide, test::patience);
+        Fixture fixture;
+        const int guideWidth = fixture.page().guide()->width();
+        fixture.student.clickNode(QStringLiteral("alertmanager-2"));
+        fixture.student.click(fixture.student.find(QStringLiteral("inspectorWide")));
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page().guide()->width() < guideWidth, test::waitTimeoutMs);
+        fixture.student.click(fixture.student.find(QStringLiteral("inspectorClose")));
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.page().guide()->width(), guideWidth, test::waitTimeoutMs);
     }
 
     /// Esc closes the completion popup. An extra Esc must not move the focus to the topology view, where letter keys
     /// stop nodes.
-    void whoWritesStaysInTheField()
+    void escapeKeepsFocusInEditor()
     {
-        Calm t;
-        t.student.clickNode(QStringLiteral("prometheus-1"));
-        t.page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
-        auto* editor = t.page().inspector()->configuration()->editor();
-        QVERIFY(t.student.waitFor([&] { return editor->isVisible() && !editor->text().isEmpty(); }));
+        Fixture fixture;
+        fixture.student.clickNode(QStringLiteral("prometheus-1"));
+        fixture.page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
+        auto* editor = fixture.page().inspector()->configurationPage()->editor();
+        QVERIFY(fixture.student.waitFor([&] { return editor->isVisible() && !editor->text().isEmpty(); }));
         const auto before = editor->text();
         editor->setFocus();
         for (int i = 0; i < 3; ++i)
-            t.student.key(Qt::Key_Escape);
-        QVERIFY(t.inspector()->isVisible() && editor->hasFocus());
-        t.student.type(QStringLiteral("ms"));
+            fixture.student.key(Qt::Key_Escape);
+        QVERIFY(fixture.inspector()->isVisible() && editor->hasFocus());
+        fixture.student.type(QStringLiteral("ms"));
         QCOMPARE(editor->text().size(), before.size() + 2);
     }
 
     /// Stop, Kill, Pause and Restart do not move when the tab or the node's state changes.
-    void theButtonsOfANodeStandStill_data() { sizes(); }
+    void nodeButtonsKeepTheirPositions_data() { addWindowSizeRows(); }
 
-    void theButtonsOfANodeStandStill()
+    void nodeButtonsKeepTheirPositions()
     {
         QFETCH(QSize, size);
-        Calm t(size);
-        t.student.clickNode(QStringLiteral("alertmanager-2"));
-        const auto places = [&] {
+        Fixture fixture(size);
+        fixture.student.clickNode(QStringLiteral("alertmanager-2"));
+        const auto buttonRects = [&] {
             QList<QRect> out;
-            for (const char* verb : {"Stop", "Start", "Kill", "Pause", "Resume", "Restart"})
-                if (const auto* button = t.student.find(QStringLiteral("verb:") + QString::fromLatin1(verb)))
-                    out << seatOf(button);
+            for (const char* action : {"Stop", "Start", "Kill", "Pause", "Resume", "Restart"})
+                if (const auto* button = fixture.student.find(QStringLiteral("verb:") + QString::fromLatin1(action)))
+                    out << rectInWindow(button);
             return out;
         };
         test::saveScreenshot(
-            t.lab.window(), QStringLiteral("calm-verbs-") + QString::fromLatin1(QTest::currentDataTag()));
-        const auto expected = places();
+            fixture.lab.window(), QStringLiteral("calm-verbs-") + QString::fromLatin1(QTest::currentDataTag()));
+        const auto expected = buttonRects();
         QCOMPARE(expected.size(), 4);
-        auto* tabs = t.page().inspector()->tabs();
+        auto* tabs = fixture.page().inspector()->tabs();
         for (const char* page : {"groups", "sent", "silences", "config", "log"}) {
             if (!tabs->button(QString::fromLatin1(page)))
                 continue;
             tabs->setCurrent(QString::fromLatin1(page));
-            t.student.rest();
-            QCOMPARE(places(), expected);
+            fixture.student.rest();
+            QCOMPARE(buttonRects(), expected);
         }
-        t.student.click(t.student.find(QStringLiteral("verb:Stop")));
-        QVERIFY2(t.student.waitFor([&] { return t.student.find(QStringLiteral("verb:Start")) != nullptr; }),
-            t.student.story());
-        QCOMPARE(places(), expected);
+        fixture.student.click(fixture.student.find(QStringLiteral("verb:Stop")));
+        QVERIFY2(fixture.student.waitFor([&] { return fixture.student.find(QStringLiteral("verb:Start")) != nullptr; }),
+            fixture.student.story());
+        QCOMPARE(buttonRects(), expected);
     }
 
     /// Covers moving between panes, opening and closing the inspector, and toggling the details.
-    void byKeyboard()
+    void supportsKeyboardNavigation()
     {
-        Calm t;
-        t.student.key(Qt::Key_1, Qt::ControlModifier);
-        QVERIFY(t.page().topology()->hasFocus());
-        t.student.key(Qt::Key_Right);
-        QVERIFY(!t.inspector()->isVisible()); // moving over a node does not open it
-        t.student.key(Qt::Key_Return);
-        QVERIFY(t.inspector()->isVisible());
-        t.student.key(Qt::Key_F6);
-        QVERIFY(t.inspector()->isAncestorOf(QApplication::focusWidget()));
-        t.student.key(Qt::Key_Escape);
-        QVERIFY(!t.inspector()->isVisible() && t.page().topology()->hasFocus());
-        t.student.key(Qt::Key_F6);
-        t.student.key(Qt::Key_F6);
-        QVERIFY(t.page().guide()->isAncestorOf(QApplication::focusWidget()) || t.page().topology()->hasFocus());
-        t.student.key(Qt::Key_F7);
-        QVERIFY(t.page().history()->isVisible() && t.inspector()->isVisible());
-        t.student.key(Qt::Key_F7);
-        QVERIFY(!t.page().history()->isVisible() && !t.inspector()->isVisible());
-        t.student.key(Qt::Key_F10);
-        QVERIFY(t.student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
+        Fixture fixture;
+        fixture.student.key(Qt::Key_1, Qt::ControlModifier);
+        QVERIFY(fixture.page().topology()->hasFocus());
+        fixture.student.key(Qt::Key_Right);
+        QVERIFY(!fixture.inspector()->isVisible()); // moving over a node does not open it
+        fixture.student.key(Qt::Key_Return);
+        QVERIFY(fixture.inspector()->isVisible());
+        fixture.student.key(Qt::Key_F6);
+        QVERIFY(fixture.inspector()->isAncestorOf(QApplication::focusWidget()));
+        fixture.student.key(Qt::Key_Escape);
+        QVERIFY(!fixture.inspector()->isVisible() && fixture.page().topology()->hasFocus());
+        fixture.student.key(Qt::Key_F6);
+        fixture.student.key(Qt::Key_F6);
+        QVERIFY(
+            fixture.page().guide()->isAncestorOf(QApplication::focusWidget()) || fixture.page().topology()->hasFocus());
+        fixture.student.key(Qt::Key_F7);
+        QVERIFY(fixture.page().history()->isVisible() && fixture.inspector()->isVisible());
+        fixture.student.key(Qt::Key_F7);
+        QVERIFY(!fixture.page().history()->isVisible() && !fixture.inspector()->isVisible());
+        fixture.student.key(Qt::Key_F10);
+        QVERIFY(fixture.student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         test::saveScreenshot(*QApplication::activePopupWidget(), QStringLiteral("calm-menu"));
-        t.student.key(Qt::Key_Escape);
+        fixture.student.key(Qt::Key_Escape);
     }
 
     /// Switching the details on shows all panes and controls, and the setting applies to the next window.
     void detailsAreRemembered()
     {
         {
-            Calm t;
-            t.student.click(t.student.find(QStringLiteral("details")));
-            QVERIFY(t.page().history()->isVisible() && t.inspector()->isVisible());
-            QVERIFY(t.lab.window().menuBar()->isVisible());
+            Fixture fixture;
+            fixture.student.click(fixture.student.find(QStringLiteral("details")));
+            QVERIFY(fixture.page().history()->isVisible() && fixture.inspector()->isVisible());
+            QVERIFY(fixture.lab.window().menuBar()->isVisible());
             for (const char* name : {"layer:gossip", "export", "tab:events", "tab:sequence", "tab:runs", "foldHistory"})
-                QVERIFY2(t.student.find(QString::fromLatin1(name)), name);
+                QVERIFY2(fixture.student.find(QString::fromLatin1(name)), name);
             QVERIFY(QSettings().value(QStringLiteral("details")).toBool());
         }
         LabWindow lab;
@@ -227,59 +229,64 @@ private Q_SLOTS:
     }
 
     /// A finished step can also be reopened from the progress bar.
-    void aFinishedStepIsRead()
+    void showsFinishedStepUntilStudentContinues()
     {
-        Calm t;
-        t.predict();
-        auto* next = t.student.find<QPushButton>(QStringLiteral("nextStep"));
+        Fixture fixture;
+        fixture.answerPredictions();
+        auto* next = fixture.student.find<QPushButton>(QStringLiteral("nextStep"));
         QVERIFY(next);
-        QVERIFY(t.student.find(QStringLiteral("step:predict")) && !t.student.find(QStringLiteral("step:stop")));
-        t.lab.picture(QStringLiteral("calm-done"));
-        t.student.click(next);
-        QVERIFY(!t.student.find(QStringLiteral("step:predict")) && t.student.find(QStringLiteral("step:stop")));
-        const auto hint = seatOf(t.student.find(QStringLiteral("hint")));
-        t.student.click(t.student.find(QStringLiteral("segment:predict")));
-        QVERIFY(t.student.find(QStringLiteral("step:predict")) && !t.student.find(QStringLiteral("step:stop")));
-        QCOMPARE(seatOf(t.student.find(QStringLiteral("hint"))), hint);
-        t.student.click(t.student.find(QStringLiteral("nextStep")));
-        QVERIFY(t.student.find(QStringLiteral("step:stop")));
+        QVERIFY(
+            fixture.student.find(QStringLiteral("step:predict")) && !fixture.student.find(QStringLiteral("step:stop")));
+        fixture.lab.picture(QStringLiteral("calm-done"));
+        fixture.student.click(next);
+        QVERIFY(
+            !fixture.student.find(QStringLiteral("step:predict")) && fixture.student.find(QStringLiteral("step:stop")));
+        const auto hintRect = rectInWindow(fixture.student.find(QStringLiteral("hint")));
+        fixture.student.click(fixture.student.find(QStringLiteral("segment:predict")));
+        QVERIFY(
+            fixture.student.find(QStringLiteral("step:predict")) && !fixture.student.find(QStringLiteral("step:stop")));
+        QCOMPARE(rectInWindow(fixture.student.find(QStringLiteral("hint"))), hintRect);
+        fixture.student.click(fixture.student.find(QStringLiteral("nextStep")));
+        QVERIFY(fixture.student.find(QStringLiteral("step:stop")));
     }
 
-    void toTheEnd_data() { sizes(); }
+    void completesExercise_data() { addWindowSizeRows(); }
 
     /// Also saves screenshots of the main step and the final page.
-    void toTheEnd()
+    void completesExercise()
     {
         QFETCH(QSize, size);
         const auto tag = QString::fromLatin1(QTest::currentDataTag());
-        Calm t(size);
-        t.predict();
-        t.student.click(t.student.find(QStringLiteral("nextStep")));
-        t.lab.window().controller().perform({.fault = "stop", .node = "prometheus-2", .other = {}});
-        const auto isRunning = [&] {
-            const auto& checks = t.student.snapshot()->guide.steps[1].checks;
-            return std::ranges::any_of(checks, [](const auto& check) { return check.verdict == lab::Verdict::Pass; });
+        Fixture fixture(size);
+        fixture.answerPredictions();
+        fixture.student.click(fixture.student.find(QStringLiteral("nextStep")));
+        fixture.lab.window().controller().perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
+        const auto anyCheckPassed = [&] {
+            const auto& checks = fixture.student.snapshot()->guide.steps[1].checks;
+            return std::ranges::any_of(
+                checks, [](const auto& check) { return check.verdict == lab::ExerciseVerdict::Pass; });
         };
-        QVERIFY2(t.student.waitFor(isRunning), t.student.story());
-        t.lab.pictures(QStringLiteral("calm-running-") + tag);
-        QVERIFY2(t.student.hurriesTo(QStringLiteral("one")), t.student.story());
-        t.lab.pictures(QStringLiteral("calm-passed-") + tag);
-        t.student.click(t.student.find(QStringLiteral("nextStep")));
-        t.lab.pictures(QStringLiteral("calm-question-") + tag);
-        while (t.student.step() != u"finished") {
-            const auto step = t.student.step();
-            t.student.solveStep();
-            QVERIFY2(t.student.hurryUntil([&] { return t.student.step() != step && !t.student.step().isEmpty(); }),
-                t.student.story());
+        QVERIFY2(fixture.student.waitFor(anyCheckPassed), fixture.student.story());
+        fixture.lab.pictures(QStringLiteral("calm-running-") + tag);
+        QVERIFY2(fixture.student.hurriesTo(QStringLiteral("one")), fixture.student.story());
+        fixture.lab.pictures(QStringLiteral("calm-passed-") + tag);
+        fixture.student.click(fixture.student.find(QStringLiteral("nextStep")));
+        fixture.lab.pictures(QStringLiteral("calm-question-") + tag);
+        while (fixture.student.step() != u"finished") {
+            const auto step = fixture.student.step();
+            fixture.student.solveStep();
+            QVERIFY2(fixture.student.hurryUntil(
+                         [&] { return fixture.student.step() != step && !fixture.student.step().isEmpty(); }),
+                fixture.student.story());
         }
-        QVERIFY(!t.student.find(QStringLiteral("finishHome"))); // the result of the last step is shown first
-        t.student.click(t.student.find(QStringLiteral("nextStep")));
-        QVERIFY(t.student.find(QStringLiteral("finishHome")));
-        t.lab.pictures(QStringLiteral("calm-end-") + tag);
+        QVERIFY(!fixture.student.find(QStringLiteral("finishHome"))); // the result of the last step is shown first
+        fixture.student.click(fixture.student.find(QStringLiteral("nextStep")));
+        QVERIFY(fixture.student.find(QStringLiteral("finishHome")));
+        fixture.lab.pictures(QStringLiteral("calm-end-") + tag);
     }
 
 private:
-    static void sizes()
+    static void addWindowSizeRows()
     {
         QTest::addColumn<QSize>("size");
         QTest::newRow("1440") << QSize(1440, 900);
@@ -287,5 +294,5 @@ private:
     }
 };
 
-HALAB_TEST(CalmTest, "calm")
+HALAB_TEST(SimplifiedViewTest, "calm")
 #include "calm_test.moc"

@@ -13,7 +13,7 @@ using namespace halab::app;
 class CardListTest : public QObject {
     Q_OBJECT
 
-    static Card card(const QString& name, int rows)
+    static Card makeCard(const QString& name, int rows)
     {
         Card out;
         out.key = out.title = name;
@@ -25,32 +25,32 @@ class CardListTest : public QObject {
         return out;
     }
 
-    static void open(CardList& list, const QList<Card>& cards)
+    static void showList(CardList& list, const QList<Card>& cards)
     {
         list.resize(340, 400);
         list.show(cards, {});
         list.setVisible(true);
-        test::comeToRest();
+        test::waitForStableLayout();
     }
 
 private Q_SLOTS:
     void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
 
-    void newCardsAndRowsAreNotCut()
+    void newCardsAndRowsAreNotClipped()
     {
         CardList list(QStringLiteral("Cards"));
-        open(list, {card(QStringLiteral("First"), 2)});
-        list.show({card(QStringLiteral("First"), 6), card(QStringLiteral("Second"), 6)}, {});
-        const auto cut = test::clipped(list);
-        QVERIFY2(cut.isEmpty(), qPrintable(cut.join(u'\n')));
+        showList(list, {makeCard(QStringLiteral("First"), 2)});
+        list.show({makeCard(QStringLiteral("First"), 6), makeCard(QStringLiteral("Second"), 6)}, {});
+        const auto clippedWidgets = test::findClippedWidgets(list);
+        QVERIFY2(clippedWidgets.isEmpty(), qPrintable(clippedWidgets.join(u'\n')));
     }
 
-    void whatHasGoneIsNotShown()
+    void hidesRemovedCardsAndRows()
     {
         CardList list(QStringLiteral("Cards"));
-        open(list, {card(QStringLiteral("First"), 2), card(QStringLiteral("Second"), 1)});
-        list.show({card(QStringLiteral("First"), 3)}, {});
-        const auto shown = test::givenTexts(list);
+        showList(list, {makeCard(QStringLiteral("First"), 2), makeCard(QStringLiteral("Second"), 1)});
+        list.show({makeCard(QStringLiteral("First"), 3)}, {});
+        const auto shown = test::visibleWidgetTexts(list);
         QVERIFY2(shown.contains(u"Row 1 of 3"), qPrintable(shown));
         QVERIFY2(!shown.contains(u"Row 1 of 2") && !shown.contains(u"Second"), qPrintable(shown));
     }

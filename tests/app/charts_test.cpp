@@ -21,56 +21,56 @@ namespace {
 
 const Time labStart{std::chrono::seconds{1'767'225'600}};
 
-QueryAnswerPtr wave(int count)
+QueryAnswerPtr makeSineWaveResult(int seriesCount)
 {
     const double start = double(unixMilliseconds(labStart)) / 1000 + 60;
-    auto answer = std::make_shared<QueryAnswer>();
-    answer->question = {.expression = QStringLiteral("wave"),
+    auto result = std::make_shared<QueryAnswer>();
+    result->question = {.expression = QStringLiteral("wave"),
         .isRange = true,
         .time = 0,
         .start = start,
         .end = start + 300,
         .step = 5};
-    answer->type = QueryAnswer::Type::Matrix;
-    for (int i = 0; i < count; ++i) {
-        AnswerSeries one;
-        one.text = QString::number(i);
-        for (int at = 0; at <= 300; at += 5)
-            if (i != 1 || at < 100 || at > 140) // the second series has a gap
-                one.points << QPointF(start + at, 1200 * (i + 1) + 500 * std::sin(at / 30.0 + i));
-        answer->points += one.points.size();
-        answer->series << one;
+    result->type = QueryAnswer::Type::Matrix;
+    for (int i = 0; i < seriesCount; ++i) {
+        AnswerSeries series;
+        series.text = QString::number(i);
+        for (int offset = 0; offset <= 300; offset += 5)
+            if (i != 1 || offset < 100 || offset > 140) // the second series has a gap
+                series.points << QPointF(start + offset, 1200 * (i + 1) + 500 * std::sin(offset / 30.0 + i));
+        result->points += series.points.size();
+        result->series << series;
     }
-    return answer;
+    return result;
 }
 
-SpreadFigure spread()
+SpreadFigure makeSpreadFigure()
 {
     SpreadFigure figure;
-    figure.members = 5;
+    figure.memberCount = 5;
     figure.end = 1.2;
     const QList<double> times{0, 0.21, 0.24, 0.55};
     for (int i = 0; i < times.size(); ++i) {
         SpreadStep step;
-        step.after = times[i];
-        step.known = i + 1;
+        step.delay = times[i];
+        step.reachedCount = i + 1;
         step.nodes = {QStringLiteral("alertmanager-%1").arg(i + 1)};
         figure.steps << step;
     }
-    figure.theory.soonest = {0, 0.1, 0.2, 0.3, 0.4};
-    figure.theory.latest = {0, 0.4, 0.6, 0.8, 1.1};
+    figure.estimate.earliest = {0, 0.1, 0.2, 0.3, 0.4};
+    figure.estimate.latest = {0, 0.4, 0.6, 0.8, 1.1};
     for (int i = 0; i < 5; ++i)
-        figure.theory.average << QPointF(i * 0.2, i + 1);
+        figure.estimate.average << QPointF(i * 0.2, i + 1);
     return figure;
 }
 
-ScrapeCost cost()
+ScrapeCost makeScrapeCost()
 {
     ScrapeCost cost;
     cost.from = labStart;
-    cost.bar = 2s;
+    cost.barDuration = 2s;
     cost.servers = {QStringLiteral("prometheus-1"), QStringLiteral("prometheus-2")};
-    cost.one.samples = 150;
+    cost.single.samples = 150;
     cost.rates = {QList<double>(20, 150), QList<double>(20, 150)};
     for (int bar = 8; bar < 13; ++bar)
         cost.rates[1][bar] = 0;
@@ -85,7 +85,7 @@ class ChartsTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void bothDrawTheSame_data()
+    void renderersProduceSimilarImages_data()
     {
         QTest::addColumn<int>("chart");
         QTest::newRow("lines") << 0;
@@ -95,33 +95,33 @@ private Q_SLOTS:
         QTest::newRow("nothing") << 4;
     }
 
-    void bothDrawTheSame()
+    void renderersProduceSimilarImages()
     {
         QFETCH(int, chart);
         for (const auto mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
             Theme::instance().apply(mode);
-            const auto theirs = drawn(chart, makeChartDrawing());
-            const auto ours = drawn(chart, std::make_unique<PaintedChart>());
-            save(theirs, ours,
+            const auto qtChartsImage = renderChart(chart, makeChartRenderer());
+            const auto paintedImage = renderChart(chart, std::make_unique<PaintedChart>());
+            saveSideBySide(qtChartsImage, paintedImage,
                 QStringLiteral("charts-%1-%2")
                     .arg(QString::fromLatin1(QTest::currentDataTag()),
                         mode == Theme::Mode::Dark ? QStringLiteral("dark") : QStringLiteral("light")));
-            const auto share = differing(theirs, ours);
-            QVERIFY2(share < 0.12, qPrintable(QString::number(share)));
+            const auto fraction = differingPixelFraction(qtChartsImage, paintedImage);
+            QVERIFY2(fraction < 0.12, qPrintable(QString::number(fraction)));
         }
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    void placesAreThoseOfTheAxes()
+    void drawsValuesAtAxisPositions()
     {
-        for (const bool isOurs : {false, true}) {
-            const auto drawing = isOurs ? std::make_unique<PaintedChart>() : makeChartDrawing();
+        for (const bool usePaintedChart : {false, true}) {
+            const auto drawing = usePaintedChart ? std::make_unique<PaintedChart>() : makeChartRenderer();
             ChartContents contents;
             contents.font = Theme::font();
-            contents.across = {.low = 0, .high = 10, .ticks = {{.at = 5, .text = QStringLiteral("5")}}};
-            contents.up = {.low = 0, .high = 10, .ticks = {{.at = 5, .text = QStringLiteral("5")}}};
+            contents.xAxis = {.low = 0, .high = 10, .ticks = {{.at = 5, .text = QStringLiteral("5")}}};
+            contents.yAxis = {.low = 0, .high = 10, .ticks = {{.at = 5, .text = QStringLiteral("5")}}};
             contents.lines.append({.points = {{5, 0}, {5, 10}}, .pen = QPen(Qt::red, 3)});
-            drawing->show(contents, {400, 300});
+            drawing->setContents(contents, {400, 300});
             QImage image(400, 300, QImage::Format_ARGB32_Premultiplied);
             image.fill(Qt::white);
             QPainter painter(&image);
@@ -136,23 +136,23 @@ private Q_SLOTS:
 private:
     /// Renders a sample chart with `drawing`. `chartIndex` is 0 for lines, 1 stacked, 2 gossip spread, 3 scrape cost
     /// and 4 empty.
-    static QImage drawn(int which, std::unique_ptr<ChartDrawing> drawing)
+    static QImage renderChart(int chartIndex, std::unique_ptr<ChartRenderer> drawing)
     {
-        RangeChart range;
-        SpreadChart members;
-        CostChart work;
-        LabChart* chart = &range;
-        if (which < 2)
-            range.show(wave(which == 0 ? 3 : 4), labStart);
-        range.setStacked(which == 1);
-        if (which == 2) {
-            members.show(spread());
-            chart = &members;
-        } else if (which == 3) {
-            work.show(cost(), labStart);
-            chart = &work;
+        RangeChart rangeChart;
+        SpreadChart spreadChart;
+        CostChart costChart;
+        LabChart* chart = &rangeChart;
+        if (chartIndex < 2)
+            rangeChart.show(makeSineWaveResult(chartIndex == 0 ? 3 : 4), labStart);
+        rangeChart.setStacked(chartIndex == 1);
+        if (chartIndex == 2) {
+            spreadChart.show(makeSpreadFigure());
+            chart = &spreadChart;
+        } else if (chartIndex == 3) {
+            costChart.show(makeScrapeCost(), labStart);
+            chart = &costChart;
         }
-        chart->setDrawing(std::move(drawing));
+        chart->setRenderer(std::move(drawing));
         chart->resize(560, 280);
         QImage image(chart->size(), QImage::Format_RGB32);
         image.fill(Theme::instance().colors().panel);
@@ -162,22 +162,22 @@ private:
 
     /// Returns the fraction of pixels whose brightness differs noticeably. A slightly offset line counts as a
     /// difference.
-    static double differing(const QImage& one, const QImage& other)
+    static double differingPixelFraction(const QImage& first, const QImage& second)
     {
         int count = 0;
-        for (int y = 0; y < one.height(); ++y)
-            for (int x = 0; x < one.width(); ++x)
-                count += std::abs(qGray(one.pixel(x, y)) - qGray(other.pixel(x, y))) > 24 ? 1 : 0;
-        return double(count) / (one.width() * one.height());
+        for (int y = 0; y < first.height(); ++y)
+            for (int x = 0; x < first.width(); ++x)
+                count += std::abs(qGray(first.pixel(x, y)) - qGray(second.pixel(x, y))) > 24 ? 1 : 0;
+        return double(count) / (first.width() * first.height());
     }
 
-    static void save(const QImage& theirs, const QImage& ours, const QString& name)
+    static void saveSideBySide(const QImage& qtChartsImage, const QImage& paintedImage, const QString& name)
     {
-        QPixmap picture(theirs.width() * 2 + 10, theirs.height());
+        QPixmap picture(qtChartsImage.width() * 2 + 10, qtChartsImage.height());
         QPainter painter(&picture);
         painter.fillRect(picture.rect(), Theme::instance().colors().accent);
-        painter.drawImage(0, 0, theirs);
-        painter.drawImage(theirs.width() + 10, 0, ours);
+        painter.drawImage(0, 0, qtChartsImage);
+        painter.drawImage(qtChartsImage.width() + 10, 0, paintedImage);
         painter.end();
         const auto folder = qEnvironmentVariable("HALAB_SCREENSHOTS", QStringLiteral("screenshots"));
         QDir().mkpath(folder);

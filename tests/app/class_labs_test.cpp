@@ -40,24 +40,24 @@ class ClassLabsTest : public QObject {
 
     std::unique_ptr<QTemporaryDir> m_folder;
 
-    QString pager() const { return m_folder->filePath(QStringLiteral("pager")); }
+    QString customLabFolder() const { return m_folder->filePath(QStringLiteral("pager")); }
 
-    static void press(Student& person, const char* name)
+    static void press(Student& user, const char* name)
     {
-        QVERIFY2(person.waitFor([&] { return person.find(QLatin1String(name)) != nullptr; }), name);
-        person.click(person.find(QLatin1String(name)));
+        QVERIFY2(user.waitFor([&] { return user.find(QLatin1String(name)) != nullptr; }), name);
+        user.click(user.find(QLatin1String(name)));
     }
 
-    static QString textOf(Student& person, const char* name)
+    static QString labelText(Student& user, const char* name)
     {
-        const auto* label = person.find<WrapLabel>(QLatin1String(name));
+        const auto* label = user.find<WrapLabel>(QLatin1String(name));
         return label ? label->text() : QString();
     }
 
     /// Enters a free port in the "open class" dialog, which must be showing, and confirms it.
-    static void openClass(Student& teacher)
+    static void confirmOpenClassDialog(Student& teacher)
     {
-        ClassDesk probe;
+        ClassHost probe;
         QVERIFY(probe.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {}));
         QVERIFY(teacher.find(QStringLiteral("classPort")));
         teacher.find<QSpinBox>(QStringLiteral("classPort"))->setValue(probe.address().port);
@@ -65,21 +65,22 @@ class ClassLabsTest : public QObject {
         press(teacher, "openClassNow");
     }
 
-    static void join(LabWindow& lab, const ClassDesk& desk, const char* name)
+    static void join(LabWindow& lab, const ClassHost& desk, const char* name)
     {
-        lab.window().teaching().seat()->join({.host = "127.0.0.1", .port = desk.address().port}, QLatin1String(name));
+        lab.window().teaching().studentSession()->join(
+            {.host = "127.0.0.1", .port = desk.address().port}, QLatin1String(name));
     }
 
     /// Waits for `step`, answers its question (which has the same ID) with `value`, and waits for `nextStep`.
-    static void answer(LabWindow& lab, const char* step, const char* value, const char* next)
+    static void answerStep(LabWindow& lab, const char* step, const char* value, const char* nextStep)
     {
         Student student(lab.window());
         QVERIFY2(student.hurriesTo(QLatin1String(step)), student.story());
-        lab.window().controller().answer(QLatin1String(step), QLatin1String(value));
-        QVERIFY2(student.hurriesTo(QLatin1String(next)), student.story());
+        lab.window().controller().answerQuestion(QLatin1String(step), QLatin1String(value));
+        QVERIFY2(student.hurriesTo(QLatin1String(nextStep)), student.story());
     }
 
-    static void write(const QString& path, const std::string& bytes)
+    static void writeFile(const QString& path, const std::string& bytes)
     {
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(QByteArray::fromStdString(bytes)) >= 0);
@@ -90,68 +91,70 @@ private Q_SLOTS:
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
-        QVERIFY(test::writeTeachersLab(pager()));
-        QCOMPARE(readLab(pager()).error, QString());
+        QVERIFY(test::writeTeachersLab(customLabFolder()));
+        QCOMPARE(readLabInfo(customLabFolder()).error, QString());
     }
     void cleanup() { QSettings().clear(); }
 
-    void aTeachersLabIsAnExerciseLikeOurs()
+    void customLabWorksLikeBuiltInExercise()
     {
-        LabWindow teachers, students;
-        Student teacher(teachers.window()), student(students.window());
-        teachers.window().openFolder(pager(), {});
+        LabWindow teacherWindow, studentWindow;
+        Student teacher(teacherWindow.window()), student(studentWindow.window());
+        teacherWindow.window().openFolder(customLabFolder(), {});
         press(teacher, "open");
-        teachers.window().teaching().openClass();
-        openClass(teacher);
-        auto& desk = *teachers.window().teaching().desk();
-        const auto& page = *teachers.window().teaching().page();
-        const auto view = [&](Duration later = {}) {
-            return seatViewOf(desk.roster().seats().at(1), desk.roster().task(), desk.lessons(), desk.now() + later);
+        teacherWindow.window().teaching().openClass();
+        confirmOpenClassDialog(teacher);
+        auto& desk = *teacherWindow.window().teaching().classHost();
+        const auto& page = *teacherWindow.window().teaching().page();
+        const auto seatView = [&](Duration timeOffset = {}) {
+            return seatViewOf(
+                desk.roster().seats().at(1), desk.roster().task(), desk.lessons(), desk.now() + timeOffset);
         };
         // the student's machine would not have the teacher's consent stored
         QSettings().remove(QStringLiteral("agreed"));
-        join(students, desk, "Anna");
+        join(studentWindow, desk, "Anna");
         QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("openingDialog")) != nullptr; }));
         student.find<QDialog>(QStringLiteral("openingDialog"))->reject();
-        QVERIFY(student.waitFor([&] { return view(1min).title == u"has not agreed to open it"; }));
+        QVERIFY(student.waitFor([&] { return seatView(1min).title == u"has not agreed to open it"; }));
         press(student, "openTask");
         press(student, "open");
-        const auto folder = QString::fromStdString(students.window().controller().options().labFolder);
-        QVERIFY(folder != pager() && QFileInfo::exists(folder + QStringLiteral("/am.yml")));
+        const auto folder = QString::fromStdString(studentWindow.window().controller().options().labFolder);
+        QVERIFY(folder != customLabFolder() && QFileInfo::exists(folder + QStringLiteral("/am.yml")));
         QVERIFY(!QFileInfo::exists(folder + QStringLiteral("/notes.md")));
-        QVERIFY(students.window().controller().options().reach == Reach::Lab);
-        answer(students, "who", "team", "when");
-        desk.roster().send({1}, {.kind = classroom::Order::Kind::Hint, .text = "At night, too.", .task = {}});
-        QVERIFY(view().lately.contains(QStringLiteral("You sent a hint: At night, too.")));
-        const auto* strip = students.window().findChild<ClassStrip*>();
+        QVERIFY(studentWindow.window().controller().options().reach == Reach::Lab);
+        answerStep(studentWindow, "who", "team", "when");
+        desk.roster().send({1}, {.kind = classroom::TeacherCommand::Kind::Hint, .text = "At night, too.", .task = {}});
+        QVERIFY(seatView().recentActivity.contains(QStringLiteral("You sent a hint: At night, too.")));
+        const auto* strip = studentWindow.window().findChild<ClassStrip*>();
         QVERIFY(student.waitFor([&] { return strip->message().contains(u"At night"); }));
-        answer(students, "when", "always", "finished");
+        answerStep(studentWindow, "when", "always", "finished");
 
         // The student moves on to the built-in exercise that has the same ID.
-        students.open(QStringLiteral("silence-sync"));
+        studentWindow.open(QStringLiteral("silence-sync"));
         QVERIFY(strip->message().isEmpty());
         QVERIFY(student.waitFor([&] { return desk.roster().seats().at(1).progress.lab == "silence-sync"; }));
-        QVERIFY(view().state == SeatView::State::Done && view().points == 100);
+        QVERIFY(seatView().state == SeatView::State::Done && seatView().points == 100);
         QVERIFY(student.waitFor([&] { return page.status().contains(u"1 done"); }));
-        QCOMPARE(countAnswers(desk.roster(), desk.lesson().steps[0].questions[0]).front().seats, 1);
+        QCOMPARE(countAnswers(desk.roster(), desk.lesson().steps[0].questions[0]).front().studentCount, 1);
         const auto passed = certificatesOf(desk.roster(), desk.lessons()).front().exercises.front();
         QVERIFY(passed.title == u"Our pager" && passed.isPassed);
 
         QVERIFY(!teacher.find(QStringLiteral("sendAgain")));
-        QVERIFY(test::writeTeachersLab(pager(), test::teachersLab().replace("Our pager", "Our new pager")));
-        teachers.window().teaching().openClass(); // returns to the open class
+        QVERIFY(
+            test::writeTeachersLab(customLabFolder(), test::teachersLabYaml().replace("Our pager", "Our new pager")));
+        teacherWindow.window().teaching().openClass(); // returns to the open class
         QVERIFY(teacher.waitFor([&] { return teacher.find(QStringLiteral("sendAgain")) != nullptr; }));
-        teachers.pictures(QStringLiteral("class-own-lab"));
+        teacherWindow.pictures(QStringLiteral("class-own-lab"));
         press(teacher, "sendAgain");
         press(teacher, "yes");
         press(student, "open"); // a changed lab needs consent again
         QVERIFY(
             student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.title == "Our new pager"; }));
-        QVERIFY(view().isDone && !desk.hasLabChanged());
+        QVERIFY(seatView().isDone && !desk.hasLabChanged());
     }
 
     /// This happens after a reload, or when a link is opened and the exercise has not caught up yet.
-    void aStartingLabHidesNoPoints_data()
+    void showsEarlierPointsWhileLabStarts_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<int>("step");
@@ -161,212 +164,216 @@ private Q_SLOTS:
         QTest::newRow("it was begun again") << "a" << 0 << 0;
         QTest::newRow("another exercise") << "b" << -1 << 0;
     }
-    void aStartingLabHidesNoPoints()
+    void showsEarlierPointsWhileLabStarts()
     {
         QFETCH(const QString, lab);
         QFETCH(const int, step);
         classroom::Seat seat;
-        seat.results["a"].progress = {.lab = "a", .step = 1, .steps = 4, .points = 45};
-        seat.progress = {.lab = lab.toStdString(), .step = step, .steps = 4};
-        QTEST(seatViewOf(seat, {.lab = "a"}, Lessons(), zeroTime).points, "shownPoints");
+        seat.results["a"].progress = {.lab = "a", .step = 1, .stepCount = 4, .points = 45};
+        seat.progress = {.lab = lab.toStdString(), .step = step, .stepCount = 4};
+        QTEST(seatViewOf(seat, {.lab = "a"}, LessonCache(), zeroTime).points, "shownPoints");
     }
 
     /// Covers a built-in lab that the student's installation lacks, then one from the teacher's custom labs folder.
-    void theClassSendsWhatIsListed()
+    void sendsLabsThatStudentLacks()
     {
-        QVERIFY(test::writeTeachersLab(ownLabsFolder() + QStringLiteral("/night")));
-        LabWindow teachers, students({1440, 900}, m_folder->path());
-        Student teacher(teachers.window()), student(students.window());
-        auto& teaching = teachers.window().teaching();
-        teachers.window().openLab(QStringLiteral("watchdog"), {});
+        QVERIFY(test::writeTeachersLab(userLabsFolder() + QStringLiteral("/night")));
+        LabWindow teacherWindow, studentWindow({1440, 900}, m_folder->path());
+        Student teacher(teacherWindow.window()), student(studentWindow.window());
+        auto& teaching = teacherWindow.window().teaching();
+        teacherWindow.window().openLab(QStringLiteral("watchdog"), {});
         teaching.openClass();
-        openClass(teacher);
-        const auto& seats = teaching.desk()->roster().seats();
+        confirmOpenClassDialog(teacher);
+        const auto& seats = teaching.classHost()->roster().seats();
         const auto worksOn = [&](const char* lab) {
             press(student, "open");
             return student.waitFor([&] { return seats.at(1).progress.lab == lab; });
         };
-        join(students, *teaching.desk(), "Anna");
+        join(studentWindow, *teaching.classHost(), "Anna");
         QVERIFY(worksOn("watchdog"));
-        teaching.beginExercise(*teachers.window().labs().list().find(QStringLiteral("own.night")));
+        teaching.beginExercise(*teacherWindow.window().labOpener().list().find(QStringLiteral("own.night")));
         QVERIFY(worksOn("own.night"));
-        QCOMPARE(students.window().labs().openId(), QStringLiteral("class.own.night"));
+        QCOMPARE(studentWindow.window().labOpener().openLabId(), QStringLiteral("class.own.night"));
     }
 
-    void thePlanNamesALabByItsTitleOfNow()
+    void dayPlanShowsCurrentLabTitle()
     {
-        const auto folder = ownLabsFolder() + QStringLiteral("/night");
+        const auto folder = userLabsFolder() + QStringLiteral("/night");
         QVERIFY(test::writeTeachersLab(folder));
         DayPlan plan;
         plan.add({.lab = QStringLiteral("watchdog"), .minutes = 10});
         plan.add({.lab = QStringLiteral("own.night"), .minutes = 10});
         plan.save();
-        LabWindow teachers;
-        Student teacher(teachers.window());
-        auto& teaching = teachers.window().teaching();
+        LabWindow teacherWindow;
+        Student teacher(teacherWindow.window());
+        auto& teaching = teacherWindow.window().teaching();
         teaching.openClass();
-        openClass(teacher);
-        const auto next = [&] { return nowAndNext(*teaching.desk(), QDateTime::currentDateTime()).next; };
+        confirmOpenClassDialog(teacher);
+        const auto next = [&] { return nowAndNext(*teaching.classHost(), QDateTime::currentDateTime()).next; };
         QVERIFY2(next().startsWith(u"Next: Our pager"), qPrintable(next()));
-        QVERIFY(test::writeTeachersLab(folder, test::teachersLab().replace("Our pager", "Our new pager")));
-        teachers.window().labs().list().refresh();
+        QVERIFY(test::writeTeachersLab(folder, test::teachersLabYaml().replace("Our pager", "Our new pager")));
+        teacherWindow.window().labOpener().list().refresh();
         QVERIFY2(next().startsWith(u"Next: Our new pager"), qPrintable(next()));
     }
 
-    void whatCannotBeSent_data()
+    void reportsUnsendableLabsAndSecrets_data()
     {
         QTest::addColumn<QByteArray>("runtimes");
         QTest::addColumn<QByteArray>("more");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::addColumn<bool>("isPossible");
-        const auto row = [](const char* name, const QByteArray& more, const char* says, bool isPossible = true,
-                             const char* runtimes = "simulated") {
-            QTest::newRow(name) << QByteArray(runtimes) << more << says << isPossible;
+        const auto addRow = [](const char* name, const QByteArray& extraConfig, const char* expectedMessage,
+                                bool canBeSent = true, const char* runtimes = "simulated") {
+            QTest::newRow(name) << QByteArray(runtimes) << extraConfig << expectedMessage << canBeSent;
         };
-        row("sockets", {}, "real sockets", false, "loopback");
-        row("programs", {}, "real sockets or programs", false, "binaries");
-        row("a mistake", {}, "unknown runtime", false, "nowhere");
-        row("a password", "global: {smtp_auth_password: hunter2}\n", "secret: am.yml:5");
-        row("in a comment", "\n# routing_key: 'hunter2'\n", "secret: am.yml:6");
-        row("in an address", "# http://me:hunter2@webhook:8080/\n", "secret");
-        row("an address", "global: {slack_api_url: 'https://hooks.chat.example/T0/hunter2'}\n", "secret");
-        row("the file of one", "global: {smtp_auth_password_file: /run/password}\n", "");
-        row("a node of the lab", "global: {slack_api_url: 'http://webhook:8080/webhook/slack'}\n", "");
+        addRow("sockets", {}, "real sockets", false, "loopback");
+        addRow("programs", {}, "real sockets or programs", false, "binaries");
+        addRow("a mistake", {}, "unknown runtime", false, "nowhere");
+        addRow("a password", "global: {smtp_auth_password: hunter2}\n", "secret: am.yml:5");
+        addRow("in a comment", "\n# routing_key: 'hunter2'\n", "secret: am.yml:6");
+        addRow("in an address", "# http://me:hunter2@webhook:8080/\n", "secret");
+        addRow("an address", "global: {slack_api_url: 'https://hooks.chat.example/T0/hunter2'}\n", "secret");
+        addRow("the file of one", "global: {smtp_auth_password_file: /run/password}\n", "");
+        addRow("a node of the lab", "global: {slack_api_url: 'http://webhook:8080/webhook/slack'}\n", "");
     }
-    void whatCannotBeSent()
+    void reportsUnsendableLabsAndSecrets()
     {
         QFETCH(QByteArray, runtimes);
         QFETCH(QByteArray, more);
-        QFETCH(QString, says);
-        QVERIFY(test::writeTeachersLab(pager(), test::teachersLab().replace("loopback, simulated", runtimes), more));
-        const auto parcel = parcelOf(pager());
-        QVERIFY2(parcel.objection.contains(says) && parcel.objection.isEmpty() == says.isEmpty(),
-            qPrintable(parcel.objection));
-        QVERIFY(!parcel.objection.contains(u"hunter2"));
-        QTEST(!parcel.bytes.empty(), "isPossible");
+        QFETCH(QString, expectedText);
+        QVERIFY(test::writeTeachersLab(
+            customLabFolder(), test::teachersLabYaml().replace("loopback, simulated", runtimes), more));
+        const auto package = packLabForClass(customLabFolder());
+        QVERIFY2(package.problem.contains(expectedText) && package.problem.isEmpty() == expectedText.isEmpty(),
+            qPrintable(package.problem));
+        QVERIFY(!package.problem.contains(u"hunter2"));
+        QTEST(!package.bytes.empty(), "isPossible");
     }
 
-    void aLargeLabIsNotSent()
+    void rejectsOversizedLab()
     {
         QByteArray files = "/etc/am.yml: am.yml";
-        QRandomGenerator chance(1);
+        QRandomGenerator random(1);
         for (int i = 0; i < 12; ++i) {
             std::string text;
             while (text.size() < 200'000)
-                text += QByteArray::number(chance.generate64(), 36).toStdString() + "\n";
-            write(pager() + QStringLiteral("/%1.txt").arg(i), text);
+                text += QByteArray::number(random.generate64(), 36).toStdString() + "\n";
+            writeFile(customLabFolder() + QStringLiteral("/%1.txt").arg(i), text);
             files += ", /" + QByteArray::number(i) + ": " + QByteArray::number(i) + ".txt";
         }
-        QVERIFY(test::writeTeachersLab(pager(), test::teachersLab().replace("/etc/am.yml: am.yml", files)));
-        const auto parcel = parcelOf(pager());
-        QVERIFY2(parcel.bytes.empty() && parcel.objection.contains(u"at most 1024 KiB"), qPrintable(parcel.objection));
+        QVERIFY(
+            test::writeTeachersLab(customLabFolder(), test::teachersLabYaml().replace("/etc/am.yml: am.yml", files)));
+        const auto package = packLabForClass(customLabFolder());
+        QVERIFY2(package.bytes.empty() && package.problem.contains(u"at most 1024 KiB"), qPrintable(package.problem));
     }
 
-    void allOurLabsCanBeSent()
+    void allBuiltInLabsCanBeSent()
     {
-        for (const auto& lab : findCourse(LabWindow::labs()).labs())
-            QCOMPARE(parcelOf(lab.folder).objection, QString());
+        for (const auto& lab : readCourseInfo(LabWindow::labs()).labs())
+            QCOMPARE(packLabForClass(lab.folder).problem, QString());
     }
 
     /// The teacher is warned about a secret before the class opens, sees who lacks the lab, and can return to the
     /// class, even after a crash.
-    void theTeacherIsTold()
+    void showsTeacherWarningsAndClassStatus()
     {
-        QVERIFY(test::writeTeachersLab(pager(), test::teachersLab(), "global: {smtp_auth_password: hunter2}\n"));
-        std::string kept;
+        QVERIFY(test::writeTeachersLab(
+            customLabFolder(), test::teachersLabYaml(), "global: {smtp_auth_password: hunter2}\n"));
+        std::string savedClass;
         SocketAddress address;
         {
-            LabWindow teachers, students({390, 844});
-            Student teacher(teachers.window()), student(students.window());
-            teachers.window().openFolder(pager(), {});
+            LabWindow teacherWindow, studentWindow({390, 844});
+            Student teacher(teacherWindow.window()), student(studentWindow.window());
+            teacherWindow.window().openFolder(customLabFolder(), {});
             press(teacher, "open");
-            teachers.window().teaching().openClass();
+            teacherWindow.window().teaching().openClass();
             QVERIFY(teacher.find(QStringLiteral("sendAnyway")));
             test::saveScreenshot(*teacher.find(QStringLiteral("sendAnyway"))->window(), QStringLiteral("class-secret"));
             press(teacher, "withoutSending");
-            openClass(teacher);
-            auto& desk = *teachers.window().teaching().desk();
-            QVERIFY(desk.roster().task().digest.empty());
-            join(students, desk, "Maximiliane von Hohenstein");
-            const auto old = desk.roster().join({.name = "Old"}, desk.now());
-            const auto& page = *teachers.window().teaching().page();
+            confirmOpenClassDialog(teacher);
+            auto& desk = *teacherWindow.window().teaching().classHost();
+            QVERIFY(desk.roster().task().labDigest.empty());
+            join(studentWindow, desk, "Maximiliane von Hohenstein");
+            const auto oldClient = desk.roster().join({.name = "Old"}, desk.now());
+            const auto& page = *teacherWindow.window().teaching().page();
             QVERIFY(student.waitFor([&] {
-                (void)desk.roster().report({.ticket = old->ticket}, desk.now());
+                (void)desk.roster().report({.ticket = oldClient->ticket}, desk.now());
                 return page.status().contains(u"not opened: 2");
             }));
-            teachers.picture(QStringLiteral("class-not-opened"));
+            teacherWindow.picture(QStringLiteral("class-not-opened"));
             desk.roster().watch(2);
-            QVERIFY(
-                student.waitFor([&] { return textOf(student, "classNotice").startsWith(u"Your teacher is looking"); }));
-            QVERIFY(textOf(student, "classNotice").contains(u"You do not have this exercise"));
-            students.window().setMinimumSize(0, 0);
-            students.window().resize(390, 844);
-            students.pictures(QStringLiteral("class-phone"));
+            QVERIFY(student.waitFor(
+                [&] { return labelText(student, "classNotice").startsWith(u"Your teacher is looking"); }));
+            QVERIFY(labelText(student, "classNotice").contains(u"You do not have this exercise"));
+            studentWindow.window().setMinimumSize(0, 0);
+            studentWindow.window().resize(390, 844);
+            studentWindow.pictures(QStringLiteral("class-phone"));
             QVERIFY(student.find(QStringLiteral("classNotice"))->y() >
                 student.find(QStringLiteral("classState"))->geometry().bottom());
 
             QVERIFY(!teacher.find(QStringLiteral("backToOwnClass")));
-            teachers.window().goHome();
-            teachers.window().goHome();
-            QVERIFY(textOf(teacher, "deskState").startsWith(u"Your class is open"));
-            teachers.picture(QStringLiteral("class-open-at-home"));
-            kept = classroom::keptClassOf(desk.roster(), desk.now());
-            ClassCopy::save(kept);
-            QVERIFY2(!ClassCopy::interrupted(), "a second window takes no running class for one that has crashed");
+            teacherWindow.window().goHome();
+            teacherWindow.window().goHome();
+            QVERIFY(labelText(teacher, "deskState").startsWith(u"Your class is open"));
+            teacherWindow.picture(QStringLiteral("class-open-at-home"));
+            savedClass = classroom::serializeClass(desk.roster(), desk.now());
+            ClassBackup::save(savedClass);
+            QVERIFY2(
+                !ClassBackup::loadInterrupted(), "a second window takes no running class for one that has crashed");
             press(teacher, "backToOwnClass");
             QVERIFY(page.isVisible());
             address = desk.address();
             desk.close();
-            QVERIFY(student.waitFor([&] { return textOf(student, "classNotice").contains(u"Keep working"); }));
+            QVERIFY(student.waitFor([&] { return labelText(student, "classNotice").contains(u"Keep working"); }));
         }
-        ClassCopy::save(kept);
-        LabWindow teachers;
-        Student teacher(teachers.window());
-        QVERIFY(textOf(teacher, "deskState").contains(u"was interrupted"));
-        teachers.pictures(QStringLiteral("class-interrupted"));
+        ClassBackup::save(savedClass);
+        LabWindow teacherWindow;
+        Student teacher(teacherWindow.window());
+        QVERIFY(labelText(teacher, "deskState").contains(u"was interrupted"));
+        teacherWindow.pictures(QStringLiteral("class-interrupted"));
         press(teacher, "backToOwnClass");
         press(teacher, "sendAnyway");
         press(teacher, "openClassNow");
-        const auto& desk = *teachers.window().teaching().desk();
+        const auto& desk = *teacherWindow.window().teaching().classHost();
         QVERIFY(desk.address() == address && desk.roster().seats().size() == 2);
         QCOMPARE(desk.lesson().title, QStringLiteral("Our pager"));
     }
 
     /// The two windows share their settings, as two browser tabs do.
-    void nobodyGetsAnothersSeatOrPoints()
+    void separatesSeatsAndPointsOnSharedMachine()
     {
-        ClassDesk desk;
-        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {.lab = "own.shared", .isOwn = true}, pager().toStdString(),
-            parcelOf(pager()).bytes));
+        ClassHost desk;
+        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {.lab = "own.shared", .isTeachersOwnLab = true},
+            customLabFolder().toStdString(), packLabForClass(customLabFolder()).bytes));
         const auto& seats = desk.roster().seats();
-        LabWindow annas;
-        Student anna(annas.window());
-        join(annas, desk, "Anna");
+        LabWindow annaWindow;
+        Student anna(annaWindow.window());
+        join(annaWindow, desk, "Anna");
         press(anna, "open");
-        answer(annas, "who", "team", "when");
+        answerStep(annaWindow, "who", "team", "when");
 
-        LabWindow bens;
-        Student ben(bens.window());
-        const auto id = LabList::sentId(QStringLiteral("own.shared"));
-        bens.window().teaching().joinClass(QString::fromStdString(desk.address().toString()));
+        LabWindow benWindow;
+        Student ben(benWindow.window());
+        const auto id = LabList::classLabId(QStringLiteral("own.shared"));
+        benWindow.window().teaching().joinClass(QString::fromStdString(desk.address().toString()));
         QVERIFY2(!ben.find(QStringLiteral("joinClass")), "one way back, not two");
-        QVERIFY(ben.waitFor([&] { return textOf(ben, "classNotice").contains(u"in use in another tab"); }));
-        bens.window().labs().resume(id);
+        QVERIFY(ben.waitFor([&] { return labelText(ben, "classNotice").contains(u"in use in another tab"); }));
+        benWindow.window().labOpener().resume(id);
         QVERIFY2(ben.hurriesTo(QStringLiteral("when")), ben.story()); // with Anna's points
-        bens.picture(QStringLiteral("class-seat-in-use"));
+        benWindow.picture(QStringLiteral("class-seat-in-use"));
         press(ben, "otherSeat");
         ben.find<QLineEdit>(QStringLiteral("classNameOfMine"))->setText(QStringLiteral("Ben"));
         press(ben, "joinNow");
         QVERIFY2(ben.waitFor([&] { return seats.contains(2) && seats.at(2).progress.step == 0; }), ben.story());
-        const QSignalSpy reopened(bens.window().teaching().seat(), &ClassSeat::taskWanted);
-        bens.window().labs().resume(id); // "Continue" on the start page
+        const QSignalSpy reopened(benWindow.window().teaching().studentSession(), &StudentSession::openTaskRequested);
+        benWindow.window().labOpener().resume(id); // "Continue" on the start page
         QVERIFY2(ben.waitFor([&] { return !reopened.isEmpty() && ben.step() == u"who"; }), ben.story());
         QCOMPARE(seats.at(2).results.at("own.shared").progress.points, 0);
         QVERIFY(seats.at(1).name == "Anna" && seats.at(1).progress.points == 40);
-        QVERIFY(annas.window().teaching().seat()->isIn());
+        QVERIFY(annaWindow.window().teaching().studentSession()->isInClass());
     }
 
-    void theSeatOfAnOlderVersionIsFound()
+    void loadsSeatSavedByOlderVersion()
     {
         QSettings settings;
         settings.setValue(QStringLiteral("class/place"), QStringLiteral("127.0.0.1:1"));
@@ -374,59 +381,59 @@ private Q_SLOTS:
         settings.setValue(QStringLiteral("class/ticket"), QStringLiteral("t"));
         settings.setValue(QStringLiteral("class/labs"), QStringList{QStringLiteral("watchdog")});
         settings.setValue(QStringLiteral("class/since"), QDateTime::currentDateTime());
-        const auto seat = KeptSeat::load();
+        const auto seat = SavedSeat::load();
         QVERIFY(seat.ticket == u"t" && seat.labs.contains(QStringLiteral("watchdog")) && !seat.sharesMachine());
-        QVERIFY(KeptSeat::of(seat.place, QStringLiteral("Ben")).ticket.isEmpty());
+        QVERIFY(SavedSeat::findOrCreate(seat.address, QStringLiteral("Ben")).ticket.isEmpty());
     }
 
-    void thePageIsCheckedAndKept()
+    void validatesAndStoresWebAppFolder()
     {
         const auto folder = m_folder->path();
-        PageNotice notice;
+        WebBuildNotice notice;
         notice.resize(440, 120);
-        const auto said = [&] {
-            notice.name(folder);
+        const auto checkFolder = [&] {
+            notice.setFolder(folder);
             return notice.isVisible() ? notice.findChild<WrapLabel*>()->text() : QString();
         };
-        QVERIFY(said().contains(u"has no index.html"));
-        write(folder + QStringLiteral("/index.html"), "<title>Our team</title>");
-        QVERIFY(said().contains(u"is not HA Lab"));
-        write(folder + QStringLiteral("/index.html"), "'halab.0a.wasm.gz', 'halab.1b.data.gz'");
-        write(folder + QStringLiteral("/halab.0a.wasm.gz"), gzip("program"));
-        QVERIFY(said().contains(u"halab.1b.data.gz is missing or damaged"));
-        const auto whole = gzip("labs and fonts");
-        write(folder + QStringLiteral("/halab.1b.data.gz"), whole.substr(0, whole.size() - 3));
-        QVERIFY(said().contains(u"halab.1b.data.gz is missing or damaged"));
+        QVERIFY(checkFolder().contains(u"has no index.html"));
+        writeFile(folder + QStringLiteral("/index.html"), "<title>Our team</title>");
+        QVERIFY(checkFolder().contains(u"is not HA Lab"));
+        writeFile(folder + QStringLiteral("/index.html"), "'halab.0a.wasm.gz', 'halab.1b.data.gz'");
+        writeFile(folder + QStringLiteral("/halab.0a.wasm.gz"), gzip("program"));
+        QVERIFY(checkFolder().contains(u"halab.1b.data.gz is missing or damaged"));
+        const auto completeData = gzip("labs and fonts");
+        writeFile(folder + QStringLiteral("/halab.1b.data.gz"), completeData.substr(0, completeData.size() - 3));
+        QVERIFY(checkFolder().contains(u"halab.1b.data.gz is missing or damaged"));
         QVERIFY(!QSettings().contains(QStringLiteral("pageFolder")));
-        write(folder + QStringLiteral("/halab.1b.data.gz"), whole);
-        QCOMPARE(said(), QString());
+        writeFile(folder + QStringLiteral("/halab.1b.data.gz"), completeData);
+        QCOMPARE(checkFolder(), QString());
         QCOMPARE(QSettings().value(QStringLiteral("pageFolder")).toString(), folder);
-        ClassDesk desk;
+        ClassHost desk;
         QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {}) && !desk.url().isEmpty());
     }
 
-    void presentingIsNobodysProgress()
+    void presentedLabSavesNoProgress()
     {
         LabWindow lab;
         Student teacher(lab.window());
-        lab.window().openFolder(pager(), {});
+        lab.window().openFolder(customLabFolder(), {});
         press(teacher, "open");
         QVERIFY2(teacher.hurriesTo(QStringLiteral("who")), teacher.story());
         lab.window().teaching().present();
         lab.window().teaching().endPresentation();
         lab.window().controller().setPaused(false);
         QVERIFY2(teacher.getsSolvedUpTo(QStringLiteral("finished")), teacher.story());
-        QVERIFY(!LabProgress::load(lab.window().labs().openId()).finished);
+        QVERIFY(!LabProgress::load(lab.window().labOpener().openLabId()).finished);
     }
 
-    void votesStandBesideTheirNumber()
+    void numericVoteLabelsAreCompact()
     {
-        const lab::QuestionView question{
-            .id = "s", .ask = "How many seconds?", .choices = {}, .answer = {}, .isTime = true};
+        const lab::GuideQuestionView question{
+            .id = "s", .prompt = "How many seconds?", .choices = {}, .answer = {}, .isTime = true};
         const auto votes = votesMoment(questionMoment({}, 0, {}, question), question,
             {{QStringLiteral("1"), 1}, {QStringLiteral("2"), 12}, {QStringLiteral("30"), 4}});
-        QCOMPARE(votes.question.shown(votes.question.choices.back()), QStringLiteral("30 s"));
-        QuestionView view;
+        QCOMPARE(votes.question.displayText(votes.question.choices.back()), QStringLiteral("30 s"));
+        ProjectorQuestionView view;
         view.resize(1400, 500);
         view.showQuestion(votes.question);
         QVERIFY(view.layout().rows.front().box.right() < view.width() / 8.0);

@@ -62,20 +62,20 @@ class ClassTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { test::LabWindow::useOwnSettings(); }
 
-    void onlyWhatIsNeededIsTold()
+    void derivesProgressFromGuide()
     {
         auto guide = test::sampleGuide();
         lab::CheckView check;
-        check.verdict = lab::Verdict::Pass;
-        check.questions.push_back({.id = "count", .ask = "?", .choices = {}, .answer = "2", .truth = "1"});
+        check.verdict = lab::ExerciseVerdict::Pass;
+        check.questions.push_back({.id = "count", .prompt = "?", .choices = {}, .answer = "2", .actualAnswer = "1"});
         guide.steps[0].checks.push_back(check);
-        guide.steps[1].checks.back().left = std::chrono::seconds{20};
+        guide.steps[1].checks.back().remaining = std::chrono::seconds{20};
         const auto progress = progressOf(guide);
         QCOMPARE(progress.lab, std::string("sample"));
         QCOMPARE(progress.step, 1);
-        QCOMPARE(progress.steps, 4);
+        QCOMPARE(progress.stepCount, 4);
         QCOMPARE(progress.points, 35);
-        QCOMPARE(progress.passed, 4);
+        QCOMPARE(progress.checksPassed, 4);
         QVERIFY(progress.isWaiting);
         QCOMPARE(progress.answers.at("count").value, std::string("2"));
         QVERIFY(!progress.answers.at("count").isRight);
@@ -83,7 +83,7 @@ private Q_SLOTS:
         QVERIFY(progressOf(guide).isDone());
     }
 
-    void openingSaysWhoCanReachIt()
+    void opensClassOnLoopbackByDefault()
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
@@ -98,19 +98,19 @@ private Q_SLOTS:
         const auto port = freePort();
         dialog->findChild<QSpinBox*>(QStringLiteral("classPort"))->setValue(port);
         teacher.click(open);
-        QVERIFY(lab.window().teaching().desk() && lab.window().teaching().desk()->isOpen());
-        QVERIFY(lab.window().teaching().desk()->address().ip.isLoopback());
+        QVERIFY(lab.window().teaching().classHost() && lab.window().teaching().classHost()->isOpen());
+        QVERIFY(lab.window().teaching().classHost()->address().ip.isLoopback());
         QVERIFY(lab.window().teaching().page()->isVisible());
         lab.picture(QStringLiteral("class-empty"));
 
         // A second class on the same address fails to open.
-        ClassDesk other;
+        ClassHost other;
         QVERIFY(!other.open({IpAddress::v4(127, 0, 0, 1), port}, {}, {}));
     }
 
     /// A request from this machine does not prove that students can connect. Firewall advice appears if no request
     /// arrives.
-    void theTeacherTestsTheNetwork()
+    void checksReachabilityAndGivesAdvice()
     {
         OpenClassDialog dialog(QStringLiteral("Exercise"),
             {{IpAddress::v4(127, 0, 0, 2), 8, true}, {IpAddress::v4(172, 17, 0, 1), 16, false}});
@@ -125,40 +125,40 @@ private Q_SLOTS:
         QVERIFY(check->isVisible());
         test::saveScreenshot(dialog, QStringLiteral("class-open-network"));
 
-        ReachCheck alone;
-        alone.setAddress({IpAddress::v4(127, 0, 0, 1), port});
-        alone.setPatience(200);
-        auto* said = alone.findChild<WrapLabel*>(QStringLiteral("reachSaid"));
-        auto* button = alone.findChild<QPushButton*>(QStringLiteral("testReach"));
-        alone.resize(420, 300);
-        alone.show();
+        ReachCheck standaloneCheck;
+        standaloneCheck.setAddress({IpAddress::v4(127, 0, 0, 1), port});
+        standaloneCheck.setAdviceDelay(200);
+        auto* resultLabel = standaloneCheck.findChild<WrapLabel*>(QStringLiteral("reachSaid"));
+        auto* button = standaloneCheck.findChild<QPushButton*>(QStringLiteral("testReach"));
+        standaloneCheck.resize(420, 300);
+        standaloneCheck.show();
         QTest::mouseClick(button, Qt::LeftButton);
-        QVERIFY(said->text().contains(QStringLiteral("http://127.0.0.1:%1").arg(port)));
-        QVERIFY(test::waitFor([&] { return said->text().contains(u"sudo ufw allow"); }));
-        test::saveScreenshot(alone, QStringLiteral("class-reach-advice"));
+        QVERIFY(resultLabel->text().contains(QStringLiteral("http://127.0.0.1:%1").arg(port)));
+        QVERIFY(test::waitFor([&] { return resultLabel->text().contains(u"sudo ufw allow"); }));
+        test::saveScreenshot(standaloneCheck, QStringLiteral("class-reach-advice"));
         QNetworkAccessManager browser;
         auto* reply = browser.get(QNetworkRequest(QUrl(QStringLiteral("http://127.0.0.1:%1/").arg(port))));
         QVERIFY(test::waitFor([&] { return reply->isFinished(); }));
         QVERIFY(reply->readAll().contains("<h1>It works</h1>"));
-        QVERIFY2(said->text().startsWith(u"This machine reached itself"), qPrintable(said->text()));
-        alone.stop();
-        ClassDesk desk;
+        QVERIFY2(resultLabel->text().startsWith(u"This machine reached itself"), qPrintable(resultLabel->text()));
+        standaloneCheck.stop();
+        ClassHost desk;
         QVERIFY2(desk.open({IpAddress::v4(127, 0, 0, 1), port}, {}, {}), "the class needs the same port");
     }
 
     /// Uses two real windows. The student joins with the class code.
-    void aStudentIsHelped()
+    void teacherCanHintWatchAndPauseStudent()
     {
-        ClassDesk desk;
+        ClassHost desk;
         ClassPage page(desk);
         page.resize(1440, 900);
         page.show();
-        const classroom::Task task{.lab = "silence-sync", .timing = "classroom", .step = 0};
-        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, task, folderOf("silence-sync")));
+        const classroom::ClassTask task{.lab = "silence-sync", .timing = "classroom", .step = 0};
+        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, task, labFolder("silence-sync")));
 
         test::LabWindow lab;
         test::Student student(lab.window());
-        lab.window().teaching().joinClass(QString::fromStdString(classroom::codeOf(desk.address())).toLower());
+        lab.window().teaching().joinClass(QString::fromStdString(classroom::joinCodeOf(desk.address())).toLower());
         auto* dialog = student.find<QDialog>(QStringLiteral("joinClass"));
         QVERIFY(dialog);
         auto* join = dialog->findChild<QPushButton*>(QStringLiteral("joinNow"));
@@ -175,7 +175,7 @@ private Q_SLOTS:
 
         QVERIFY(student.waitFor([&] { return page.grid()->card(1) != nullptr; }));
         QTest::mouseClick(page.grid()->card(1), Qt::LeftButton);
-        QCOMPARE(page.grid()->chosen(), QList<int>{1});
+        QCOMPARE(page.grid()->selectedSeats(), QList<int>{1});
         QTest::keyClicks(
             page.panel()->findChild<QLineEdit*>(QStringLiteral("ownHint")), QStringLiteral("Look at <i>Silences</i>."));
         QTest::mouseClick(page.panel()->findChild<QPushButton*>(QStringLiteral("sendHint")), Qt::LeftButton);
@@ -186,16 +186,16 @@ private Q_SLOTS:
         // The teacher watches the student's lab, and the student is notified.
         const auto* watch = page.watch();
         QTest::mouseClick(page.panel()->findChild<QPushButton*>(QStringLiteral("watchSeat")), Qt::LeftButton);
-        const auto seen = [&](lab::NodeState state) {
-            const auto& picture = watch->picture()->snapshot();
-            return picture && std::ranges::any_of(picture->nodes, [&](const lab::NodeView& node) {
+        const auto teacherSeesState = [&](lab::NodeState state) {
+            const auto& snapshot = watch->topology()->snapshot();
+            return snapshot && std::ranges::any_of(snapshot->nodes, [&](const lab::NodeView& node) {
                 return node.name == "alertmanager-2" && node.state == state;
             });
         };
-        QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Running); }));
-        QVERIFY(lab.window().teaching().seat()->notice().contains(u"looking at your lab"));
-        lab.window().controller().perform({.fault = "stop", .node = "alertmanager-2", .other = {}});
-        QVERIFY(student.waitFor([&] { return seen(lab::NodeState::Stopped); }));
+        QVERIFY(student.waitFor([&] { return teacherSeesState(lab::NodeState::Running); }));
+        QVERIFY(lab.window().teaching().studentSession()->notice().contains(u"looking at your lab"));
+        lab.window().controller().perform({.fault = "stop", .node = "alertmanager-2", .otherNode = {}});
+        QVERIFY(student.waitFor([&] { return teacherSeesState(lab::NodeState::Stopped); }));
         test::saveScreenshot(page, QStringLiteral("class-watch"));
         page.resize(1024, 640);
         Theme::instance().apply(Theme::Mode::Dark);
@@ -205,10 +205,10 @@ private Q_SLOTS:
         page.toggleTable();
         test::saveScreenshot(page, QStringLiteral("class-watch-table"));
         page.toggleTable();
-        QTest::keyClick(watch->picture(), Qt::Key_Escape);
+        QTest::keyClick(watch->topology(), Qt::Key_Escape);
         QVERIFY(!watch->isVisible() && page.grid()->isVisible());
-        QVERIFY(student.waitFor([&] { return !lab.window().teaching().seat()->isWatched(); }));
-        lab.window().controller().perform({.fault = "start", .node = "alertmanager-2", .other = {}});
+        QVERIFY(student.waitFor([&] { return !lab.window().teaching().studentSession()->isWatched(); }));
+        lab.window().controller().perform({.fault = "start", .node = "alertmanager-2", .otherNode = {}});
 
         QTest::mouseClick(page.findChild<QPushButton*>(QStringLiteral("freezeAll")), Qt::LeftButton);
         QVERIFY(student.waitFor([&] { return lab.window().controller().isPaused(); }));
@@ -217,26 +217,26 @@ private Q_SLOTS:
         QTest::mouseClick(page.findChild<QPushButton*>(QStringLiteral("freezeAll")), Qt::LeftButton);
         QVERIFY(student.waitFor([&] { return !lab.window().controller().isPaused(); }));
 
-        Q_EMIT page.panel()->stepWanted({1}, 1);
+        Q_EMIT page.panel()->stepRequested({1}, 1);
         QVERIFY2(student.waitFor([&] { return seat()->progress.step == 1; }), student.story());
 
         student.click(student.find(QStringLiteral("leaveClass")));
         QVERIFY(student.waitFor([&] { return seat()->hasLeft; }));
-        QVERIFY(!lab.window().teaching().seat()->isIn());
+        QVERIFY(!lab.window().teaching().studentSession()->isInClass());
     }
 
     /// The second exercise opens in the student's window, and both appear in the results.
-    void theClassGoesOn()
+    void continuesWithSecondExercise()
     {
-        test::LabWindow teachers, students;
-        test::Student teacher(teachers.window()), student(students.window());
-        teachers.window().teaching().openClass();
+        test::LabWindow teacherWindow, studentWindow;
+        test::Student teacher(teacherWindow.window()), student(studentWindow.window());
+        teacherWindow.window().teaching().openClass();
         auto* dialog = teacher.find<QDialog>(QStringLiteral("openClass"));
         dialog->findChild<QSpinBox*>(QStringLiteral("classPort"))->setValue(freePort());
         teacher.click(dialog->findChild<QPushButton*>(QStringLiteral("openClassNow")));
-        const auto& desk = *teachers.window().teaching().desk();
-        students.window().teaching().seat()->join(
-            *classroom::placeOf(desk.address().toString()), QStringLiteral("Anna"));
+        const auto& desk = *teacherWindow.window().teaching().classHost();
+        studentWindow.window().teaching().studentSession()->join(
+            *classroom::parseClassAddress(desk.address().toString()), QStringLiteral("Anna"));
         const auto worksOn = [&](const std::string& lab) {
             const auto& seats = desk.roster().seats();
             return !seats.empty() && seats.begin()->second.progress.lab == lab &&
@@ -246,7 +246,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return worksOn(first); }), student.story());
 
         teacher.click(teacher.find(QStringLiteral("nextExercise")));
-        auto* menu = teachers.window().findChild<QMenu*>(QStringLiteral("classExercises"));
+        auto* menu = teacherWindow.window().findChild<QMenu*>(QStringLiteral("classExercises"));
         QVERIFY(menu && menu->actions().size() > 20);
         auto* other = menu->actions()[menu->actions().front()->isChecked() ? 1 : 0];
         const auto title = other->text();
@@ -258,47 +258,48 @@ private Q_SLOTS:
         QCOMPARE(desk.lesson().title, title);
         QVERIFY2(student.waitFor([&] { return worksOn(second); }), student.story());
         QCOMPARE(desk.roster().seats().begin()->second.results.size(), std::size_t{2});
-        teachers.picture(QStringLiteral("class-second-exercise"));
-        students.window().teaching().seat()->leave();
+        teacherWindow.picture(QStringLiteral("class-second-exercise"));
+        studentWindow.window().teaching().studentSession()->leave();
     }
 
     /// The lab state comes from another machine, so control and bidi characters in names must be escaped.
-    void aLabIsThereAsItWasSent()
+    void watchedLabRoundTripsWithSanitizedNames()
     {
         const auto sample = test::sampleSnapshot();
-        const auto sent = pictureOf(*sample, true);
-        QCOMPARE(sent.seconds, 113);
+        const auto sent = previewFromSnapshot(*sample, true);
+        QCOMPARE(sent.elapsedSeconds, 113);
         QCOMPARE(sent.checks.size(), std::size_t{4});
-        auto got = snapshotOf(sent);
+        auto received = snapshotFromPreview(sent);
         const auto& nodes = sample->nodes;
-        QCOMPARE(got->nodes.size(), nodes.size());
+        QCOMPARE(received->nodes.size(), nodes.size());
         for (std::size_t i = 0; i < nodes.size(); ++i) {
-            QCOMPARE(got->nodes[i].name, nodes[i].name);
-            QVERIFY(got->nodes[i].kind == nodes[i].kind && got->nodes[i].state == nodes[i].state);
+            QCOMPARE(received->nodes[i].name, nodes[i].name);
+            QVERIFY(received->nodes[i].kind == nodes[i].kind && received->nodes[i].state == nodes[i].state);
         }
-        QCOMPARE(got->links.size(), sample->links.size());
-        got = snapshotOf({.nodes = {{.name = "a\xE2\x80\xAE\nb", .kind = "of a later version", .state = "?"}}});
-        const auto name = QString::fromStdString(got->nodes.front().name);
+        QCOMPARE(received->links.size(), sample->links.size());
+        received =
+            snapshotFromPreview({.nodes = {{.name = "a\xE2\x80\xAE\nb", .kind = "of a later version", .state = "?"}}});
+        const auto name = QString::fromStdString(received->nodes.front().name);
         QVERIFY2(!name.contains(QChar(0x202E)) && !name.contains(u'\n'), qPrintable(name));
     }
 
-    void seatsStandWhereTheySit()
+    void reordersSeatsByDragAndKeyboard()
     {
-        ClassDesk desk;
+        ClassHost desk;
         ClassPage page(desk);
         test::openFilledClass(desk, page);
         const auto& grid = *page.grid();
-        const auto placeOf = [&](int seat) { return grid.card(seat)->pos(); };
-        const auto second = placeOf(2), third = placeOf(3), ninth = placeOf(9);
+        const auto positionOf = [&](int seat) { return grid.card(seat)->pos(); };
+        const auto second = positionOf(2), third = positionOf(3), ninth = positionOf(9);
 
         const auto drag = [&](bool isDropped) {
             auto* card = grid.card(9);
             const auto grip = card->rect().center();
-            const auto way = grid.card(2)->pos() - card->pos();
+            const auto offset = grid.card(2)->pos() - card->pos();
             QTest::mousePress(card, Qt::LeftButton, {}, grip);
             constexpr int steps = 5;
             for (int i = 1; i <= steps; ++i) { // the card follows the pointer, so each move is relative
-                const QPointF at = QPointF(grip) + QPointF(way) / steps;
+                const QPointF at = QPointF(grip) + QPointF(offset) / steps;
                 QMouseEvent move(QEvent::MouseMove, at, card->mapToGlobal(at), Qt::NoButton, Qt::LeftButton, {});
                 QApplication::sendEvent(card, &move);
             }
@@ -308,27 +309,27 @@ private Q_SLOTS:
             QTest::mouseRelease(card, Qt::LeftButton, {}, grip);
         };
         drag(false);
-        QCOMPARE(placeOf(9), ninth);
+        QCOMPARE(positionOf(9), ninth);
         drag(true);
-        QCOMPARE(placeOf(9), second);
-        QCOMPARE(placeOf(2), third);
-        QVERIFY2(page.grid()->chosen() != QList<int>{9}, "a drag is no click");
+        QCOMPARE(positionOf(9), second);
+        QCOMPARE(positionOf(2), third);
+        QVERIFY2(page.grid()->selectedSeats() != QList<int>{9}, "a drag is no click");
         page.setFilter(ClassPage::Filter::Stuck);
         page.setFilter(ClassPage::Filter::All);
-        QCOMPARE(placeOf(9), second);
+        QCOMPARE(positionOf(9), second);
         QTest::keyClick(grid.card(9), Qt::Key_Right, Qt::ControlModifier);
-        QCOMPARE(placeOf(9), third);
-        QCOMPARE(placeOf(2), second);
+        QCOMPARE(positionOf(9), third);
+        QCOMPARE(positionOf(2), second);
         QTest::keyClick(grid.card(9), Qt::Key_Left);
-        QCOMPARE(grid.chosen(), QList<int>{2});
+        QCOMPARE(grid.selectedSeats(), QList<int>{2});
     }
 
-    void theSameAsATable()
+    void tableViewMirrorsSeatGrid()
     {
-        ClassDesk desk;
+        ClassHost desk;
         ClassPage page(desk);
         test::openFilledClass(desk, page);
-        page.grid()->choose({9});
+        page.grid()->selectSeats({9});
         QTest::mouseClick(page.findChild<QToolButton*>(QStringLiteral("seatsAsTable")), Qt::LeftButton);
         auto& table = *page.table();
         QVERIFY(table.isVisible() && !page.grid()->isVisible());
@@ -346,67 +347,70 @@ private Q_SLOTS:
         table.setFocus();
         table.setCurrentIndex(table.model()->index(0, 0));
         QTest::keyClick(&table, Qt::Key_Down);
-        QCOMPARE(page.grid()->chosen(), QList<int>{table.seats()[1]});
+        QCOMPARE(page.grid()->selectedSeats(), QList<int>{table.seats()[1]});
         QTest::keyClick(&table, Qt::Key_Down, Qt::ShiftModifier);
-        QCOMPARE(page.grid()->chosen().size(), 2);
+        QCOMPARE(page.grid()->selectedSeats().size(), 2);
         QTest::keyClick(&table, Qt::Key_2);
         QVERIFY2(table.seats().size() < 24, "the page's keys work here, too");
         page.toggleTable();
         QVERIFY(page.grid()->isVisible());
     }
 
-    void aWholeClass()
+    void handlesManyStudentsAndServerRestart()
     {
-        const int wanted = qEnvironmentVariableIntValue("HALAB_STUDENTS");
-        const int count = wanted > 0 ? wanted : 5;
+        const int requestedCount = qEnvironmentVariableIntValue("HALAB_STUDENTS");
+        const int count = requestedCount > 0 ? requestedCount : 5;
         const auto program = qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/class_student");
         if (!QFileInfo::exists(program))
             QSKIP("class_student is not built");
-        ClassDesk desk;
+        ClassHost desk;
         ClassPage page(desk);
         page.resize(1440, 900);
         page.show();
-        const classroom::Task task{.lab = "lose-one-prometheus", .timing = "classroom", .step = 0};
-        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, task, folderOf("lose-one-prometheus")));
-        std::vector<std::unique_ptr<QProcess>> students;
+        const classroom::ClassTask task{.lab = "lose-one-prometheus", .timing = "classroom", .step = 0};
+        QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, task, labFolder("lose-one-prometheus")));
+        std::vector<std::unique_ptr<QProcess>> studentProcesses;
         for (int i = 0; i < count; ++i) {
-            auto& student = *students.emplace_back(std::make_unique<QProcess>());
+            auto& student = *studentProcesses.emplace_back(std::make_unique<QProcess>());
             student.start(program,
                 {QString::fromStdString(desk.address().toString()), QStringLiteral("Student %1").arg(i + 1),
                     QString::number(i + 1)});
         }
-        const auto all = [&](auto holds) {
+        const auto allSeatsSatisfy = [&](auto predicate) {
             const auto& seats = desk.roster().seats();
             return int(seats.size()) == count && std::ranges::all_of(seats, [&](const auto& entry) {
-                return entry.second.isHere && holds(entry.second);
+                return entry.second.isConnected && predicate(entry.second);
             });
         };
-        QVERIFY(test::waitFor([&] { return all([](const auto&) { return true; }); }));
+        QVERIFY(test::waitFor([&] { return allSeatsSatisfy([](const auto&) { return true; }); }));
 
         // Measure the longest stall of the GUI thread while all students work and some lose their connection.
-        int longest = 0;
-        QElapsedTimer since;
-        QTimer pulse;
-        connect(&pulse, &QTimer::timeout, this, [&] { longest = std::max(longest, int(since.restart())); });
-        since.start();
-        pulse.start(5);
-        const int rounds = wanted > 0 ? 50 : 10; // each round of a student passes one more check
-        QVERIFY(test::waitFor([&] { return all([&](const auto& seat) { return seat.progress.passed >= rounds; }); }));
-        pulse.stop();
+        int longestStallMs = 0;
+        QElapsedTimer sinceLastTick;
+        QTimer ticker;
+        connect(&ticker, &QTimer::timeout, this,
+            [&] { longestStallMs = std::max(longestStallMs, int(sinceLastTick.restart())); });
+        sinceLastTick.start();
+        ticker.start(5);
+        const int rounds = requestedCount > 0 ? 50 : 10; // each round of a student passes one more check
+        QVERIFY(test::waitFor(
+            [&] { return allSeatsSatisfy([&](const auto& seat) { return seat.progress.checksPassed >= rounds; }); }));
+        ticker.stop();
 
-        for (auto& student : students)
+        for (auto& student : studentProcesses)
             student->write("points 77\nlose\n");
-        QElapsedTimer told;
-        told.start();
+        QElapsedTimer displayTimer;
+        displayTimer.start();
         const auto areShown = [&] {
-            for (const int number : desk.roster().numbers())
+            for (const int number : desk.roster().seatNumbers())
                 if (!page.grid()->card(number) || page.grid()->card(number)->seat().points != 77)
                     return false;
-            return all([](const auto& seat) { return seat.progress.points == 77; });
+            return allSeatsSatisfy([](const auto& seat) { return seat.progress.points == 77; });
         };
         QVERIFY(test::waitFor(areShown));
-        const auto took = told.elapsed();
-        qInfo("%d students: all are shown after %lld ms; the window was busy for %d ms at most", count, took, longest);
+        const auto elapsedMs = displayTimer.elapsed();
+        qInfo("%d students: all are shown after %lld ms; the window was busy for %d ms at most", count, elapsedMs,
+            longestStallMs);
 
         // After the teacher's program restarts, every student gets the same seat again.
         const auto seatsByName = [&] {
@@ -417,42 +421,42 @@ private Q_SLOTS:
         };
         const auto address = desk.address();
         const auto before = seatsByName();
-        const auto kept = classroom::keptClassFrom(classroom::keptClassOf(desk.roster(), desk.now()));
+        const auto savedClass = classroom::parseSavedClass(classroom::serializeClass(desk.roster(), desk.now()));
         desk.close();
-        QTcpServer gone; // aborts every connection, as if the teacher's program were not running
-        QVERIFY(gone.listen(QHostAddress::LocalHost, address.port));
-        int refused = 0;
+        QTcpServer rejectingServer; // aborts every connection, as if the teacher's program were not running
+        QVERIFY(rejectingServer.listen(QHostAddress::LocalHost, address.port));
+        int rejectedCount = 0;
         QVERIFY(test::waitFor([&] {
-            for (; gone.hasPendingConnections(); ++refused)
-                gone.nextPendingConnection()->abort();
-            return refused >= count;
+            for (; rejectingServer.hasPendingConnections(); ++rejectedCount)
+                rejectingServer.nextPendingConnection()->abort();
+            return rejectedCount >= count;
         }));
-        gone.close();
-        QVERIFY(kept && desk.open(address, task, folderOf("lose-one-prometheus")));
-        desk.goOnWith(*kept);
-        told.restart();
+        rejectingServer.close();
+        QVERIFY(savedClass && desk.open(address, task, labFolder("lose-one-prometheus")));
+        desk.restore(*savedClass);
+        displayTimer.restart();
         QVERIFY(test::waitFor(areShown));
-        const auto tookAgain = told.elapsed();
+        const auto elapsedAfterRestartMs = displayTimer.elapsed();
         QCOMPARE(seatsByName(), before);
-        qInfo("After a restart all are shown again after %lld ms", tookAgain);
-        for (auto& student : students)
+        qInfo("After a restart all are shown again after %lld ms", elapsedAfterRestartMs);
+        for (auto& student : studentProcesses)
             student->closeWriteChannel();
-        for (auto& student : students)
-            QVERIFY(student->waitForFinished(test::patience));
+        for (auto& student : studentProcesses)
+            QVERIFY(student->waitForFinished(test::waitTimeoutMs));
     }
 
     /// Uses a scripted half-hour lesson in which some students are stuck, some are done and one is disconnected.
-    void pictures()
+    void displaysAndExportsSampleClass()
     {
-        ClassDesk desk;
+        ClassHost desk;
         ClassPage page(desk);
         test::openFilledClass(desk, page);
-        page.grid()->choose({9});
-        const std::array looks{std::pair(Theme::Mode::Light, "light"), std::pair(Theme::Mode::Dark, "dark"),
+        page.grid()->selectSeats({9});
+        const std::array themes{std::pair(Theme::Mode::Light, "light"), std::pair(Theme::Mode::Dark, "dark"),
             std::pair(Theme::Mode::Projector, "projector")};
-        for (const auto& [mode, look] : looks) {
+        for (const auto& [mode, themeName] : themes) {
             Theme::instance().apply(mode);
-            test::saveScreenshot(page, QStringLiteral("class-") + QLatin1String(look));
+            test::saveScreenshot(page, QStringLiteral("class-") + QLatin1String(themeName));
         }
         Theme::instance().apply(Theme::Mode::Light);
         page.resize(1024, 640);
@@ -462,21 +466,21 @@ private Q_SLOTS:
         QVERIFY(page.grid()->card(9) && !page.grid()->card(1));
 
         const QTemporaryDir folder;
-        QVERIFY(desk.isUnsaved());
+        QVERIFY(desk.hasUnsavedResults());
         QVERIFY(desk.save(folder.filePath(QStringLiteral("class.csv"))));
-        QVERIFY(!desk.isUnsaved());
+        QVERIFY(!desk.hasUnsavedResults());
         QFile file(folder.filePath(QStringLiteral("class.csv")));
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll().count('\n'), 25);
     }
 
 private:
-    static std::string folderOf(const char* lab) { return test::LabWindow::labs().toStdString() + '/' + lab; }
+    static std::string labFolder(const char* lab) { return test::LabWindow::labs().toStdString() + '/' + lab; }
 
     /// Returns a port that was free a moment ago.
     static std::uint16_t freePort()
     {
-        ClassDesk desk;
+        ClassHost desk;
         [&] { QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {})); }();
         return desk.address().port;
     }

@@ -12,59 +12,61 @@
 
 namespace halab::test {
 
-inline bool scrolls(const QWidget* widget)
+inline bool isInScrollArea(const QWidget* widget)
 {
-    for (auto* above = widget->parentWidget(); above; above = above->parentWidget())
-        if (qobject_cast<const QAbstractScrollArea*>(above))
+    for (auto* ancestor = widget->parentWidget(); ancestor; ancestor = ancestor->parentWidget())
+        if (qobject_cast<const QAbstractScrollArea*>(ancestor))
             return true;
     return false;
 }
 
-inline constexpr int edgeOfLines = 3; ///< total pixels of padding around a text that may be cut off
+inline constexpr int textPaddingTolerance = 3; ///< total pixels of padding around a text that may be cut off
 
 /// Returns the size that the widget needs to show its text, allowing a short pane to cut off some padding. A dimension
 /// of 0 means no requirement.
-inline QSize roomNeeded(const QWidget* widget)
+inline QSize requiredTextSize(const QWidget* widget)
 {
     const auto* label = qobject_cast<const QLabel*>(widget);
     if (label && label->text().isEmpty())
         return {0, 0}; // an icon
     if (label && label->wordWrap())
-        return {0, label->heightForWidth(widget->width()) - edgeOfLines};
+        return {0, label->heightForWidth(widget->width()) - textPaddingTolerance};
     const bool isText =
         (label && !qobject_cast<const app::ElidedLabel*>(label)) || qobject_cast<const QAbstractButton*>(widget);
     return isText ? QSize(widget->minimumSizeHint().width(), widget->fontMetrics().height()) : QSize(0, 0);
 }
 
 /// Returns a description, with sizes, of each visible widget under `root` that is too small or overflows its parent.
-inline QStringList clipped(const QWidget& root)
+inline QStringList findClippedWidgets(const QWidget& root)
 {
-    QStringList bad;
+    QStringList problems;
     for (const auto* widget : root.findChildren<QWidget*>()) {
         if (!widget->isVisible() || widget->isWindow() || widget->window() != root.window() || widget->size().isEmpty())
             continue;
-        const auto needed = roomNeeded(widget);
-        const bool isOut = !scrolls(widget) && !widget->parentWidget()->rect().contains(widget->geometry());
-        if (!isOut && widget->width() + edgeOfLines >= needed.width() && widget->height() >= needed.height())
+        const auto needed = requiredTextSize(widget);
+        const bool overflowsParent =
+            !isInScrollArea(widget) && !widget->parentWidget()->rect().contains(widget->geometry());
+        if (!overflowsParent && widget->width() + textPaddingTolerance >= needed.width() &&
+            widget->height() >= needed.height())
             continue;
         const auto* label = qobject_cast<const QLabel*>(widget);
         const auto* button = qobject_cast<const QAbstractButton*>(widget);
-        const auto& place = widget->parentWidget()->size();
-        bad << QStringLiteral("%1 %2 “%3”: %4×%5 at %6,%7 in %8×%9, needs %10×%11")
-                   .arg(QString::fromLatin1(widget->metaObject()->className()), widget->objectName(),
-                       label        ? label->text()
-                           : button ? button->text()
-                                    : QString())
-                   .arg(widget->width())
-                   .arg(widget->height())
-                   .arg(widget->x())
-                   .arg(widget->y())
-                   .arg(place.width())
-                   .arg(place.height())
-                   .arg(needed.width())
-                   .arg(needed.height());
+        const auto& parentSize = widget->parentWidget()->size();
+        problems << QStringLiteral("%1 %2 “%3”: %4×%5 at %6,%7 in %8×%9, needs %10×%11")
+                        .arg(QString::fromLatin1(widget->metaObject()->className()), widget->objectName(),
+                            label        ? label->text()
+                                : button ? button->text()
+                                         : QString())
+                        .arg(widget->width())
+                        .arg(widget->height())
+                        .arg(widget->x())
+                        .arg(widget->y())
+                        .arg(parentSize.width())
+                        .arg(parentSize.height())
+                        .arg(needed.width())
+                        .arg(needed.height());
     }
-    return bad;
+    return problems;
 }
 
 } // namespace halab::test

@@ -17,20 +17,20 @@
 using namespace halab;
 using namespace halab::app;
 using test::LabWindow;
-using test::OwnFolder;
 using test::Student;
+using test::UserConfigFolder;
 
 class ClusterPageTest : public QObject {
     Q_OBJECT
 
-    static int nodes(const Student& student, lab::NodeKind kind)
+    static int countNodes(const Student& student, lab::NodeKind kind)
     {
-        const auto shown = student.snapshot();
-        return shown ? int(std::ranges::count(shown->nodes, kind, &lab::NodeView::kind)) : 0;
+        const auto snapshot = student.snapshot();
+        return snapshot ? int(std::ranges::count(snapshot->nodes, kind, &lab::NodeView::kind)) : 0;
     }
 
     /// Drags the files onto the window and drops them. Returns false if the window rejects the drag.
-    static bool drop(app::MainWindow& window, const QStringList& paths)
+    static bool dropFiles(app::MainWindow& window, const QStringList& paths)
     {
         QMimeData data;
         QList<QUrl> urls;
@@ -51,7 +51,7 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    void byMouse()
+    void buildsClusterByMouse()
     {
         LabWindow lab;
         Student student(lab.window());
@@ -61,23 +61,24 @@ private Q_SLOTS:
         auto* members = student.find<Stepper>(QStringLiteral("count:alertmanager"));
         QVERIFY(members);
         student.click(members->findChild<QToolButton*>(QStringLiteral("more")));
-        QVERIFY(!page->build()->picture()->cardOf(QStringLiteral("alertmanager-3")).isEmpty());
+        QVERIFY(!page->buildCard()->preview()->cardRect(QStringLiteral("alertmanager-3")).isEmpty());
         auto* servers = student.find<Stepper>(QStringLiteral("count:prometheus"));
         student.click(servers->findChild<QToolButton*>(QStringLiteral("less")));
         QVERIFY2(servers->accessibleDescription().contains(QStringLiteral("fails")), "one alone: what an outage costs");
-        QCOMPARE(page->build()->counts().machines, 3); // one for each replica
+        QCOMPARE(page->buildCard()->counts().machines, 3); // one for each replica
         student.click(
             student.find<Stepper>(QStringLiteral("count:zones"))->findChild<QToolButton*>(QStringLiteral("more")));
         lab.pictures(QStringLiteral("cluster-new"));
         student.click(student.find(QStringLiteral("startCluster")));
         QVERIFY(lab.window().isInLab());
-        QVERIFY2(student.waitFor([&] { return nodes(student, lab::NodeKind::Alertmanager) == 3; }), student.story());
-        QCOMPARE(nodes(student, lab::NodeKind::Prometheus), 1);
+        QVERIFY2(
+            student.waitFor([&] { return countNodes(student, lab::NodeKind::Alertmanager) == 3; }), student.story());
+        QCOMPARE(countNodes(student, lab::NodeKind::Prometheus), 1);
         QCOMPARE(student.snapshot()->site.machines.size(), std::size_t{3});
         QCOMPARE(student.snapshot()->site.zones.size(), std::size_t{2});
     }
 
-    void byKeyboard()
+    void buildsClusterByKeyboard()
     {
         LabWindow lab;
         Student student(lab.window());
@@ -85,10 +86,10 @@ private Q_SLOTS:
         QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("startCluster"));
         QVERIFY(student.tabToName(QStringLiteral("count:target")));
         student.key(Qt::Key_3);
-        QVERIFY(!lab.window().pages().cluster()->build()->picture()->cardOf(QStringLiteral("webhook")).isEmpty());
+        QVERIFY(!lab.window().pages().cluster()->buildCard()->preview()->cardRect(QStringLiteral("webhook")).isEmpty());
         QVERIFY(student.tabToName(QStringLiteral("startCluster")));
         student.key(Qt::Key_Return);
-        QVERIFY2(student.waitFor([&] { return nodes(student, lab::NodeKind::Target) == 3; }), student.story());
+        QVERIFY2(student.waitFor([&] { return countNodes(student, lab::NodeKind::Target) == 3; }), student.story());
         student.key(Qt::Key_Left, Qt::AltModifier); // back to the cluster page
         QVERIFY(lab.window().pages().cluster()->isVisible());
         student.key(Qt::Key_Left, Qt::AltModifier);
@@ -96,93 +97,93 @@ private Q_SLOTS:
     }
 
     /// A plain alertmanager.yml becomes a pair of Alertmanagers, with a stand-in for its chat receiver.
-    void aFileIsDropped()
+    void startsClusterFromDroppedFile()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto path = folder.writeAlertmanager();
-        const auto before = OwnFolder::read(path);
+        const auto before = UserConfigFolder::read(path);
         LabWindow lab;
         Student student(lab.window());
-        QVERIFY(drop(lab.window(), {path}));
-        QVERIFY2(
-            student.waitFor([&] { return lab.window().isInLab() && nodes(student, lab::NodeKind::Alertmanager) > 0; }),
-            qPrintable(lab.window().pages().cluster()->opening()->complaint()));
-        QCOMPARE(OwnFolder::read(path), before);
+        QVERIFY(dropFiles(lab.window(), {path}));
+        QVERIFY2(student.waitFor(
+                     [&] { return lab.window().isInLab() && countNodes(student, lab::NodeKind::Alertmanager) > 0; }),
+            qPrintable(lab.window().pages().cluster()->openCard()->errorText()));
+        QCOMPARE(UserConfigFolder::read(path), before);
         QCOMPARE(int(lab.window().controller().options().reach), int(Reach::Lab));
     }
 
-    void whatCannotBeOneIsRefused()
+    void rejectsUnsupportedOrMissingFiles()
     {
-        const OwnFolder folder;
-        const auto picture = folder.write(QStringLiteral("holiday.png"), "PNG");
+        const UserConfigFolder folder;
+        const auto imagePath = folder.write(QStringLiteral("holiday.png"), "PNG");
         LabWindow lab;
-        QVERIFY(!drop(lab.window(), {picture}));
-        QVERIFY(!drop(lab.window(), {folder.path() + QStringLiteral("/missing.yml")}));
+        QVERIFY(!dropFiles(lab.window(), {imagePath}));
+        QVERIFY(!dropFiles(lab.window(), {folder.path() + QStringLiteral("/missing.yml")}));
         QVERIFY(lab.window().homePage()->isVisible());
     }
 
     /// The page stays open and shows the parser's message with file and line.
-    void aMistakeIsTold_data()
+    void reportsInvalidFile_data()
     {
         QTest::addColumn<QByteArray>("text");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("no YAML") << QByteArray("route:\n  receiver: [a\nreceivers: []\n") << "alertmanager.yml:";
         QTest::newRow("a key that nobody knows")
             << QByteArray("route: {receiver: a, group_wit: 1s}\nreceivers: [{name: a}]\n") << "group_wit";
         QTest::newRow("nothing about alerts") << QByteArray("hello: world\n") << "no file here describes";
     }
 
-    void aMistakeIsTold()
+    void reportsInvalidFile()
     {
         QFETCH(QByteArray, text);
-        QFETCH(QString, told);
-        const OwnFolder folder;
+        QFETCH(QString, expectedText);
+        const UserConfigFolder folder;
         const auto path = folder.write(QStringLiteral("alertmanager.yml"), text);
         LabWindow lab;
-        lab.window().files().open({path});
+        lab.window().fileOpener().open({path});
         const auto* page = lab.window().pages().cluster();
         QVERIFY(page->isVisible());
-        QVERIFY2(page->opening()->complaint().contains(told), qPrintable(page->opening()->complaint()));
+        QVERIFY2(page->openCard()->errorText().contains(expectedText), qPrintable(page->openCard()->errorText()));
         QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("chooseFiles"));
         lab.picture(
             QStringLiteral("cluster-mistake-") + QString::fromLatin1(QTest::currentDataTag()).replace(u' ', u'-'));
     }
 
     /// A recent cluster can be restarted or removed from the list. It is hidden while its file is missing.
-    void recentOnes()
+    void listsRecentClusters()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto compose = folder.writeCompose();
         LabWindow lab;
         Student student(lab.window());
-        lab.window().files().open({compose});
-        QVERIFY2(lab.window().isInLab(), qPrintable(lab.window().pages().cluster()->opening()->complaint()));
+        lab.window().fileOpener().open({compose});
+        QVERIFY2(lab.window().isInLab(), qPrintable(lab.window().pages().cluster()->openCard()->errorText()));
         lab.window().goHome();
         student.click(student.find(QStringLiteral("startCluster")));
         QVERIFY(lab.window().isInLab());
         lab.window().goHome();
         RecentCard* card = nullptr;
-        const auto isThere = [&] {
+        const auto isListed = [&] {
             return (card = student.find<RecentCard>(QStringLiteral("recent:compose.yaml"))) != nullptr;
         };
-        QVERIFY(student.waitFor(isThere));
+        QVERIFY(student.waitFor(isListed));
         QVERIFY2(card->accessibleName().contains(QStringLiteral("error")), qPrintable(card->accessibleName()));
         lab.pictures(QStringLiteral("cluster-recent"));
         student.click(card);
         QVERIFY(lab.window().isInLab());
         QVERIFY(QFile::remove(compose));
         lab.window().goHome();
-        QVERIFY(student.waitFor([&] { return !isThere(); }));
+        QVERIFY(student.waitFor([&] { return !isListed(); }));
         folder.writeCompose(); // as if its drive were mounted again
-        lab.window().labs().showClusterPage();
-        QVERIFY(student.waitFor(isThere));
-        Q_EMIT card->forgetWanted();
+        lab.window().labOpener().showClusterPage();
+        QVERIFY(student.waitFor(isListed));
+        Q_EMIT card->removeRequested();
         QVERIFY(
             student.waitFor([&] { return student.find<RecentCard>(QStringLiteral("recent:Built here")) != nullptr; }));
         QVERIFY(!student.find<RecentCard>(QStringLiteral("recent:compose.yaml")));
     }
 
-    void pictures_data()
+    void buttonsFitAtAllSizes_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
@@ -191,7 +192,7 @@ private Q_SLOTS:
         QTest::newRow("large-200") << QSize(1440, 900) << 2.0;
     }
 
-    void pictures()
+    void buttonsFitAtAllSizes()
     {
         QFETCH(QSize, size);
         QFETCH(double, text);
@@ -199,7 +200,7 @@ private Q_SLOTS:
         LabWindow lab(size);
         const auto name = QString::fromLatin1(QTest::currentDataTag());
         lab.picture(QStringLiteral("home-own-") + name);
-        lab.window().labs().showClusterPage();
+        lab.window().labOpener().showClusterPage();
         lab.picture(QStringLiteral("cluster-new-") + name);
         // No button may be clipped horizontally, at any width.
         const auto* page = lab.window().pages().cluster();

@@ -44,11 +44,11 @@ private Q_SLOTS:
     }
 
     /// Removes a target and reloads using only the keyboard, then undoes it using only the mouse.
-    void aReloadChangesWhatTheNodeDoes()
+    void reloadAppliesEditedConfig()
     {
-        look("prometheus-1");
-        QVERIFY(says("In use"));
-        QCOMPARE(targetsOf("prometheus-1"), 4);
+        openConfigOf("prometheus-1");
+        QVERIFY(waitForStatus("In use"));
+        QCOMPARE(targetCountOf("prometheus-1"), 4);
         m_lab->page().inspector()->tabs()->button(QStringLiteral("config"))->setFocus(Qt::TabFocusReason);
         QVERIFY(m_student->tabToName(QStringLiteral("configurationText")));
         m_student->key(Qt::Key_End, Qt::ControlModifier);
@@ -60,46 +60,47 @@ private Q_SLOTS:
         m_student->key(Qt::Key_Down, Qt::ShiftModifier);
         m_student->key(Qt::Key_Delete);
         QCOMPARE(page().editor()->document()->blockCount(), lines - 1);
-        QVERIFY(says("Not loaded yet"));
+        QVERIFY(waitForStatus("Not loaded yet"));
         const auto* difference = m_lab->window().findChild<QLabel*>(QStringLiteral("configurationDifference"));
         // The diff is computed only once typing pauses, so the status may update first.
         QVERIFY2(m_student->waitFor([&] { return difference->text().startsWith(QStringLiteral("1 line")); }),
             qPrintable(difference->text()));
         m_student->key(Qt::Key_Return, Qt::ControlModifier);
-        QVERIFY2(m_student->waitFor([&] { return targetsOf("prometheus-1") == 3; }), m_student->story());
-        QVERIFY(says("In use since"));
+        QVERIFY2(m_student->waitFor([&] { return targetCountOf("prometheus-1") == 3; }), m_student->story());
+        QVERIFY(waitForStatus("In use since"));
         m_lab->pictures(QStringLiteral("configuration"));
 
         click("configurationUndo");
-        QVERIFY2(m_student->waitFor([&] { return targetsOf("prometheus-1") == 4; }), m_student->story());
+        QVERIFY2(m_student->waitFor([&] { return targetCountOf("prometheus-1") == 4; }), m_student->story());
         QVERIFY(page().editor()->text().contains(QStringLiteral("    - alertmanager-2:9093")));
     }
 
     /// The server's error message is shown at its line, and the node keeps running with the old file.
-    void aBrokenFileStaysOut()
+    void reloadRejectsInvalidConfig()
     {
-        look("prometheus-1");
-        goTo("scrape_timeout");
+        openConfigOf("prometheus-1");
+        moveCursorTo("scrape_timeout");
         m_student->key(Qt::Key_End);
         m_student->key(Qt::Key_Return);
         m_student->type(QStringLiteral("evaluation_intervall: 1s"));
         const int line = page().editor()->textCursor().blockNumber();
-        QVERIFY(says(qPrintable(QStringLiteral("A reload would fail: error in line %1.").arg(line + 1))));
+        QVERIFY(waitForStatus(qPrintable(QStringLiteral("A reload would fail: error in line %1.").arg(line + 1))));
         QVERIFY2(!m_student->find(QStringLiteral("lineNote")), "a line that is being written is judged already");
         m_student->key(Qt::Key_Up);
         QLabel* note = nullptr;
         QVERIFY(m_student->waitFor(
             [&] { return (note = m_student->find<QLabel>(QStringLiteral("lineNoteText"))) != nullptr; }));
-        const auto said = note->text().remove(QChar(0x200b));
-        QVERIFY2(said.contains(QStringLiteral("field evaluation_intervall not found in type config.plain")),
-            qPrintable(said));
+        const auto noteText = note->text().remove(QChar(0x200b));
+        QVERIFY2(noteText.contains(QStringLiteral("field evaluation_intervall not found in type config.plain")),
+            qPrintable(noteText));
         m_student->key(Qt::Key_End, Qt::ControlModifier);
         m_student->key(Qt::Key_F8);
         QCOMPARE(page().editor()->textCursor().blockNumber(), line);
         click("configurationReload");
-        QVERIFY(says("Reload failed:"));
-        QVERIFY2(page().state().contains(QStringLiteral("still uses the version")), qPrintable(page().state()));
-        QCOMPARE(targetsOf("prometheus-1"), 4);
+        QVERIFY(waitForStatus("Reload failed:"));
+        QVERIFY2(
+            page().statusText().contains(QStringLiteral("still uses the version")), qPrintable(page().statusText()));
+        QCOMPARE(targetCountOf("prometheus-1"), 4);
         for (const bool wide : {false, true}) {
             m_lab->window().findChild<QToolButton*>(QStringLiteral("inspectorWide"))->setChecked(wide);
             for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
@@ -113,26 +114,26 @@ private Q_SLOTS:
         m_lab->window().resize(1440, 900);
         m_lab->window().findChild<QToolButton*>(QStringLiteral("inspectorWide"))->setChecked(false);
         click("configurationGiven");
-        QVERIFY(says("In use since"));
+        QVERIFY(waitForStatus("In use since"));
         QVERIFY(m_student->waitFor([&] { return page().editor()->findings().isEmpty(); }));
     }
 
-    void whatIsOffered()
+    void offersCompletionsAndQuickFixes()
     {
-        look("prometheus-1");
-        goTo("job_name");
+        openConfigOf("prometheus-1");
+        moveCursorTo("job_name");
         m_student->key(Qt::Key_End);
         m_student->key(Qt::Key_Return);
         m_student->type(QStringLiteral("scr"));
-        QVERIFY(page().editor()->isOffering());
+        QVERIFY(page().editor()->isPopupVisible());
         QCOMPARE(page().editor()->popup()->current().text, QStringLiteral("scrape_interval: "));
         m_lab->pictures(QStringLiteral("configuration-offers"));
         m_student->key(Qt::Key_Tab);
         m_student->type(QStringLiteral("5"));
-        QVERIFY(page().editor()->isOffering());
+        QVERIFY(page().editor()->isPopupVisible());
         m_student->key(Qt::Key_Return);
         QVERIFY(page().editor()->text().contains(QStringLiteral("\n  scrape_interval: 5s\n")));
-        goTo("alertmanager-1:9093");
+        moveCursorTo("alertmanager-1:9093");
         m_student->key(Qt::Key_End);
         m_student->key(Qt::Key_Backspace);
         m_student->type(QStringLiteral("4"));
@@ -145,32 +146,33 @@ private Q_SLOTS:
         m_student->click(fix);
         QVERIFY(page().editor()->text().contains(QStringLiteral("- alertmanager-1:9093\n")));
         click("configurationGiven");
-        QVERIFY(says("In use since"));
+        QVERIFY(waitForStatus("In use since"));
     }
 
     /// Help appears on hover, and on F1 for the key at the cursor. Elsewhere F1 opens the window's help.
-    void whatAKeyMeans()
+    void showsHelpForConfigKey()
     {
-        look("prometheus-1");
-        goTo("scrape_interval");
-        const auto isTold = [&](const char* text) {
+        openConfigOf("prometheus-1");
+        moveCursorTo("scrape_interval");
+        const auto waitForToolTip = [&](const char* text) {
             return m_student->waitFor([&] { return QToolTip::text().contains(QLatin1String(text)); });
         };
         m_student->key(Qt::Key_F1);
-        QVERIFY2(isTold("scrape_interval (duration)\nHow often targets are scraped"), qPrintable(QToolTip::text()));
+        QVERIFY2(
+            waitForToolTip("scrape_interval (duration)\nHow often targets are scraped"), qPrintable(QToolTip::text()));
         QToolTip::hideText();
-        goTo("job_name");
-        const auto at = page().editor()->cursorRect().center();
-        QHelpEvent pointed(QEvent::ToolTip, at, page().editor()->viewport()->mapToGlobal(at));
-        QApplication::sendEvent(page().editor()->viewport(), &pointed);
-        QVERIFY2(isTold("The value of the label job"), qPrintable(QToolTip::text()));
+        moveCursorTo("job_name");
+        const auto position = page().editor()->cursorRect().center();
+        QHelpEvent toolTipEvent(QEvent::ToolTip, position, page().editor()->viewport()->mapToGlobal(position));
+        QApplication::sendEvent(page().editor()->viewport(), &toolTipEvent);
+        QVERIFY2(waitForToolTip("The value of the label job"), qPrintable(QToolTip::text()));
         QToolTip::hideText();
     }
 
     /// Ctrl+Z restores the previous text. Binary files are rejected.
-    void aFileIsDropped()
+    void droppedFileReplacesText()
     {
-        look("prometheus-1");
+        openConfigOf("prometheus-1");
         const auto before = page().editor()->text();
         const QTemporaryDir folder;
         const auto drop = [&](const char* name, const QByteArray& text) {
@@ -180,16 +182,16 @@ private Q_SLOTS:
             QMimeData data;
             data.setUrls({QUrl::fromLocalFile(file.fileName())});
             auto* view = page().editor()->viewport();
-            const auto at = view->rect().center();
-            QDragEnterEvent enters(at, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-            QApplication::sendEvent(view, &enters);
-            QVERIFY(enters.isAccepted());
-            QDropEvent drops(at, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
-            QApplication::sendEvent(view, &drops);
+            const auto position = view->rect().center();
+            QDragEnterEvent enterEvent(position, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+            QApplication::sendEvent(view, &enterEvent);
+            QVERIFY(enterEvent.isAccepted());
+            QDropEvent dropEvent(position, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+            QApplication::sendEvent(view, &dropEvent);
         };
         drop("mine.yml", "global:\r\n  scrape_interval: 7s\r\n");
         QCOMPARE(page().editor()->text(), QStringLiteral("global:\n  scrape_interval: 7s\n"));
-        QVERIFY(says("Not loaded yet"));
+        QVERIFY(waitForStatus("Not loaded yet"));
         m_lab->pictures(QStringLiteral("configuration-dropped"));
         page().editor()->setFocus(Qt::OtherFocusReason);
         m_student->key(Qt::Key_Z, Qt::ControlModifier);
@@ -203,95 +205,96 @@ private Q_SLOTS:
     }
 
     /// Uses the node's rules file rather than its main file.
-    void aLineIsPutBack()
+    void gutterClickRevertsLine()
     {
-        look("prometheus-2");
-        m_student->click(page().files()->button(QStringLiteral("/etc/prometheus/rules.yml")));
+        openConfigOf("prometheus-2");
+        m_student->click(page().fileTabs()->button(QStringLiteral("/etc/prometheus/rules.yml")));
         const auto before = page().editor()->text();
         QVERIFY(before.startsWith(QStringLiteral("groups:")));
-        goTo("severity: page");
+        moveCursorTo("severity: page");
         m_student->key(Qt::Key_End);
         m_student->type(QStringLiteral("r"));
         m_student->key(Qt::Key_Up);
-        auto* bar = page().editor()->findChild<QWidget*>(QStringLiteral("lineGutter"));
+        auto* gutter = page().editor()->findChild<QWidget*>(QStringLiteral("lineGutter"));
         QVERIFY(m_student->waitFor([&] {
             return m_lab->window()
                 .findChild<QLabel*>(QStringLiteral("configurationDifference"))
                 ->text()
                 .startsWith(u'1');
         }));
-        goTo("severity: pager");
-        QTest::mouseClick(bar, Qt::LeftButton, {}, {bar->width() - 4, page().editor()->cursorRect().center().y()});
+        moveCursorTo("severity: pager");
+        QTest::mouseClick(
+            gutter, Qt::LeftButton, {}, {gutter->width() - 4, page().editor()->cursorRect().center().y()});
         QCOMPARE(page().editor()->text(), before);
         // The same file stays selected on the other server, so that the two can be compared.
-        look("prometheus-1");
-        QCOMPARE(page().files()->current(), QStringLiteral("/etc/prometheus/rules.yml"));
-        m_student->click(page().files()->button(QStringLiteral("/etc/prometheus/prometheus.yml")));
+        openConfigOf("prometheus-1");
+        QCOMPARE(page().fileTabs()->current(), QStringLiteral("/etc/prometheus/rules.yml"));
+        m_student->click(page().fileTabs()->button(QStringLiteral("/etc/prometheus/prometheus.yml")));
     }
 
     /// A receiver has flags but no files. Invalid flags are reported, and the node keeps running.
-    void aRestartWithOtherFlags()
+    void restartAppliesEditedFlags()
     {
-        look("webhook");
+        openConfigOf("webhook");
         QLineEdit* delay = nullptr;
         QVERIFY(m_student->waitFor(
             [&] { return (delay = m_student->find<QLineEdit>(QStringLiteral("flag:answer.delay"))) != nullptr; }));
         delay->setFocus(Qt::TabFocusReason);
         m_student->type(QStringLiteral("soon"));
         m_student->key(Qt::Key_Return);
-        QVERIFY(says("The node would not start with these flags"));
+        QVERIFY(waitForStatus("The node would not start with these flags"));
         m_student->key(Qt::Key_A, Qt::ControlModifier);
         m_student->type(QStringLiteral("2s"));
-        QVERIFY(says("Restart webhook"));
+        QVERIFY(waitForStatus("Restart webhook"));
         m_lab->pictures(QStringLiteral("configuration-receiver"));
         click("configurationRestart");
         QVERIFY(
             m_student->waitFor([&] { return flagsOf("webhook") == std::vector<std::string>{"--answer.delay=2s"}; }));
-        QVERIFY(says("In use since"));
+        QVERIFY(waitForStatus("In use since"));
         click("configurationUndo");
         QVERIFY(m_student->waitFor([&] { return flagsOf("webhook").empty(); }));
     }
 
     /// The inspector's Restart button and the node's context menu apply the edits, just like the page's own button.
-    void anotherRestartUsesWhatIsWritten()
+    void allRestartActionsUseEditedFlags()
     {
-        look("webhook");
-        const auto write = [&](const char* value) {
+        openConfigOf("webhook");
+        const auto setDelay = [&](const char* value) {
             QLineEdit* delay = nullptr;
             QVERIFY(m_student->waitFor(
                 [&] { return (delay = m_student->find<QLineEdit>(QStringLiteral("flag:answer.delay"))) != nullptr; }));
             delay->setText(QString::fromLatin1(value));
         };
-        const auto has = [&](const std::vector<std::string>& flags) {
+        const auto waitForFlags = [&](const std::vector<std::string>& flags) {
             return m_student->waitFor([&] { return flagsOf("webhook") == flags; });
         };
-        write("1s");
-        QVERIFY(says("Restart webhook"));
+        setDelay("1s");
+        QVERIFY(waitForStatus("Restart webhook"));
         click("verb:Restart");
-        QVERIFY(has({"--answer.delay=1s"}));
-        QVERIFY(says("In use since"));
-        write("3s");
+        QVERIFY(waitForFlags({"--answer.delay=1s"}));
+        QVERIFY(waitForStatus("In use since"));
+        setDelay("3s");
         m_student->chooseFromMenu(QStringLiteral("webhook"), QStringLiteral("Restart"));
-        QVERIFY(has({"--answer.delay=3s"}));
-        QVERIFY(says("In use since"));
-        write("soon");
+        QVERIFY(waitForFlags({"--answer.delay=3s"}));
+        QVERIFY(waitForStatus("In use since"));
+        setDelay("soon");
         click("verb:Restart");
-        const auto isTold = [&] {
+        const auto showsError = [&] {
             const auto* banner = m_student->find<QLabel>(QStringLiteral("message"));
             return banner && banner->text().contains(QStringLiteral("webhook would not start with its flags"));
         };
-        QVERIFY(m_student->waitFor(isTold));
-        QVERIFY(has({"--answer.delay=3s"}));
+        QVERIFY(m_student->waitFor(showsError));
+        QVERIFY(waitForFlags({"--answer.delay=3s"}));
         click("configurationGiven");
-        QVERIFY(has({}));
-        QVERIFY(says("In use since"));
+        QVERIFY(waitForFlags({}));
+        QVERIFY(waitForStatus("In use since"));
     }
 
     /// Adds a second --cluster.peer.
-    void aFlagThatRepeats()
+    void supportsRepeatedFlag()
     {
-        look("alertmanager-2");
-        m_student->click(page().files()->button(ConfigurationPage::flagsTab));
+        openConfigOf("alertmanager-2");
+        m_student->click(page().fileTabs()->button(ConfigurationPage::flagsTab));
         m_student->click(m_student->find(QStringLiteral("addFlag")));
         m_student->type(QStringLiteral("--cluster.peer"));
         m_student->key(Qt::Key_Escape); // closes the completion popup
@@ -306,40 +309,40 @@ private Q_SLOTS:
             return count;
         };
         QVERIFY(m_student->waitFor([&] { return peers() == 2; }));
-        QVERIFY(says("In use since"));
+        QVERIFY(waitForStatus("In use since"));
         click("configurationGiven");
         QVERIFY(m_student->waitFor([&] { return peers() == 1; }));
-        look("alertmanager-1");
+        openConfigOf("alertmanager-1");
         QVERIFY2(page().flags()->isVisible(), "the flags have closed on the way to the other node");
-        m_student->click(page().files()->button(QStringLiteral("/etc/alertmanager/config.yml")));
+        m_student->click(page().fileTabs()->button(QStringLiteral("/etc/alertmanager/config.yml")));
         QVERIFY(page().editor()->isVisible() && !page().flags()->isVisible());
     }
 
     /// A button that becomes disabled must not pass the focus to one that leaves the lab.
-    void theFocusStaysInTheInspector()
+    void focusStaysInInspectorWhenButtonIsDisabled()
     {
-        look("alertmanager-2");
+        openConfigOf("alertmanager-2");
         auto* restart = m_student->find(QStringLiteral("configurationRestart"));
-        QVERIFY(restart && says("In use since")); // after the previous test's restart
+        QVERIFY(restart && waitForStatus("In use since")); // after the previous test's restart
         QVERIFY(m_student->waitFor([&] { return restart->isEnabled(); }));
         restart->setFocus(Qt::TabFocusReason);
-        m_lab->window().controller().perform({.fault = "pause", .node = "alertmanager-2", .other = {}});
+        m_lab->window().controller().perform({.fault = "pause", .node = "alertmanager-2", .otherNode = {}});
         QVERIFY(m_student->waitFor([&] { return !restart->isEnabled(); }));
         QVERIFY(m_lab->page().inspector()->isAncestorOf(m_lab->window().focusWidget()));
-        m_lab->window().controller().perform({.fault = "resume", .node = "alertmanager-2", .other = {}});
+        m_lab->window().controller().perform({.fault = "resume", .node = "alertmanager-2", .otherNode = {}});
         QVERIFY(m_student->waitFor([&] { return restart->isEnabled(); }));
     }
 
 private:
-    ConfigurationPage& page() { return *m_lab->page().inspector()->configuration(); }
+    ConfigurationPage& page() { return *m_lab->page().inspector()->configurationPage(); }
 
-    void look(const char* node)
+    void openConfigOf(const char* node)
     {
         m_student->comeBack();
         m_lab->page().select(QString::fromLatin1(node));
         m_lab->page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
         QVERIFY(m_student->waitFor([&] {
-            const auto* file = page().files()->button(page().files()->current());
+            const auto* file = page().fileTabs()->button(page().fileTabs()->current());
             const bool isShown = !page().editor()->text().isEmpty() || page().flags()->isVisible();
             return file && file->isVisible() && isShown;
         }));
@@ -348,16 +351,16 @@ private:
     void click(const char* button) { m_student->click(m_student->find(QString::fromLatin1(button))); }
 
     /// Waits until the page's status contains `text`. Returns false on timeout.
-    bool says(const char* text)
+    bool waitForStatus(const char* text)
     {
-        const bool isSaid = m_student->waitFor([&] { return page().state().contains(QString::fromLatin1(text)); });
-        if (!isSaid)
-            qWarning().noquote() << "the page says:" << page().state();
-        return isSaid;
+        const bool found = m_student->waitFor([&] { return page().statusText().contains(QString::fromLatin1(text)); });
+        if (!found)
+            qWarning().noquote() << "the page says:" << page().statusText();
+        return found;
     }
 
     /// Clicks at the end of the first occurrence of `text` in the editor.
-    void goTo(const char* text)
+    void moveCursorTo(const char* text)
     {
         auto cursor = page().editor()->document()->find(QString::fromLatin1(text));
         QVERIFY(!cursor.isNull());
@@ -366,23 +369,23 @@ private:
         QTest::mouseClick(page().editor()->viewport(), Qt::LeftButton, {}, page().editor()->cursorRect().center());
     }
 
-    int targetsOf(const std::string& node) const
+    int targetCountOf(const std::string& node) const
     {
-        for (const auto& one : m_student->snapshot()->nodes)
-            if (one.name == node)
-                return one.targetsTotal;
+        for (const auto& nodeView : m_student->snapshot()->nodes)
+            if (nodeView.name == node)
+                return nodeView.targetsTotal;
         return -1;
     }
 
     std::vector<std::string> flagsOf(const char* node)
     {
         std::vector<std::string> flags;
-        bool isTold = false;
+        bool received = false;
         m_lab->window().controller().settings(QString::fromLatin1(node), this, [&](const lab::NodeSettings& settings) {
             flags = settings.flags;
-            isTold = true;
+            received = true;
         });
-        m_student->waitFor([&] { return isTold; });
+        m_student->waitFor([&] { return received; });
         return flags;
     }
 

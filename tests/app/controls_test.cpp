@@ -48,33 +48,33 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         QVERIFY(student.tabToName(QStringLiteral("foldHistory")));
         student.key(Qt::Key_Enter);
-        QVERIFY(lab.page().history()->isFolded());
+        QVERIFY(lab.page().history()->isCollapsed());
     }
 
-    void choices()
+    void arrowKeysMoveFocusWithoutChoosing()
     {
         QWidget window;
         QVBoxLayout column(&window);
         QButtonGroup group;
-        std::array<ChoiceButton, 3> all{ChoiceButton("one"), ChoiceButton("two"), ChoiceButton("three")};
-        for (auto& one : all) {
-            column.addWidget(&one);
-            group.addButton(&one);
+        std::array<ChoiceButton, 3> buttons{ChoiceButton("one"), ChoiceButton("two"), ChoiceButton("three")};
+        for (auto& button : buttons) {
+            column.addWidget(&button);
+            group.addButton(&button);
         }
         window.show();
         window.activateWindow();
-        all[0].setFocus();
-        QTest::mouseClick(all.data(), Qt::LeftButton);
-        for (const auto& [key, at] :
+        buttons[0].setFocus();
+        QTest::mouseClick(buttons.data(), Qt::LeftButton);
+        for (const auto& [key, index] :
             {std::pair{Qt::Key_Down, 1U}, {Qt::Key_Right, 2U}, {Qt::Key_Down, 2U}, {Qt::Key_Up, 1U}}) {
             QTest::keyClick(window.focusWidget(), key);
-            QCOMPARE(window.focusWidget(), &all[at]);
-            QVERIFY(all[0].isChecked());
+            QCOMPARE(window.focusWidget(), &buttons[index]);
+            QVERIFY(buttons[0].isChecked());
         }
     }
 
     /// Covers its buttons, the arrow keys, + and −, and digits.
-    void steppers()
+    void stepperRespondsToMouseAndKeys()
     {
         QWidget window;
         Stepper stepper(&window);
@@ -99,57 +99,57 @@ private Q_SLOTS:
     }
 
     /// The card names its severity, expands by click or key, and has a repair button only if a repair exists.
-    void findings()
+    void findingCardExpandsAndOffersRepair()
     {
-        deploy::lint::Finding finding{.rule = "alertmanager-not-told",
+        deploy::lint::CheckFinding finding{.rule = "alertmanager-not-told",
             .severity = deploy::lint::Severity::Error,
-            .place = {.file = "conf/prometheus.yml", .line = 9, .column = 5},
+            .location = {.file = "conf/prometheus.yml", .line = 9, .column = 5},
             .message = "prometheus-1 sends no alerts to alertmanager-2. If the other Alertmanagers fail, "
                        "alertmanager-2 cannot notify anyone.",
             .fix = "List every Alertmanager below alerting in every prometheus.yml.",
-            .repair = edit::TextEdit{.place = {.file = "conf/prometheus.yml", .line = 10, .column = 1},
+            .repair = edit::TextEdit{.location = {.file = "conf/prometheus.yml", .line = 10, .column = 1},
                 .before = "",
                 .after = "- alertmanager-2:9093\n"}};
         QWidget window;
         auto* column = new QVBoxLayout(&window);
         auto* card = new FindingCard(finding);
-        card->setNumber(1, 4);
+        card->setListPosition(1, 4);
         card->setExcerpt(QStringLiteral("8  - targets:\n9    - alertmanager-1:9093"));
         column->addWidget(card);
         finding.repair.reset();
         finding.severity = deploy::lint::Severity::Hint;
         auto* hint = new FindingCard(finding);
         column->addWidget(hint);
-        column->addWidget(new FindingCard(finding, FindingCard::Look::Note));
+        column->addWidget(new FindingCard(finding, FindingCard::Style::Inline));
         column->addStretch(1);
         window.resize(300, 620);
         window.show();
-        QVERIFY2(card->head()->accessibleName().startsWith(QStringLiteral("error, conf/prometheus.yml, line 9: ")),
-            qPrintable(card->head()->accessibleName()));
-        QVERIFY(card->head()->accessibleName().endsWith(QStringLiteral("1 of 4, collapsed")));
-        QVERIFY(!card->mendButton()->isVisible());
-        QTest::mouseClick(card->head(), Qt::LeftButton);
-        QVERIFY(card->isOpen() && card->mendButton()->isVisible());
-        QVERIFY(!hint->mendButton());
-        QTest::keyClick(hint->head(), Qt::Key_Space);
-        QVERIFY(hint->isOpen());
-        const QSignalSpy mend(card, &FindingCard::mendWanted);
-        QTest::mouseClick(card->mendButton(), Qt::LeftButton);
-        QCOMPARE(mend.count(), 1);
+        QVERIFY2(card->header()->accessibleName().startsWith(QStringLiteral("error, conf/prometheus.yml, line 9: ")),
+            qPrintable(card->header()->accessibleName()));
+        QVERIFY(card->header()->accessibleName().endsWith(QStringLiteral("1 of 4, collapsed")));
+        QVERIFY(!card->repairButton()->isVisible());
+        QTest::mouseClick(card->header(), Qt::LeftButton);
+        QVERIFY(card->isExpanded() && card->repairButton()->isVisible());
+        QVERIFY(!hint->repairButton());
+        QTest::keyClick(hint->header(), Qt::Key_Space);
+        QVERIFY(hint->isExpanded());
+        const QSignalSpy repairSpy(card, &FindingCard::repairRequested);
+        QTest::mouseClick(card->repairButton(), Qt::LeftButton);
+        QCOMPARE(repairSpy.count(), 1);
         test::saveScreenshot(window, QStringLiteral("finding-cards"));
-        card->setMended(true);
-        QVERIFY(!card->mendButton()->isVisible());
-        QVERIFY(card->head()->accessibleName().startsWith(QStringLiteral("fixed")));
+        card->setRepaired(true);
+        QVERIFY(!card->repairButton()->isVisible());
+        QVERIFY(card->header()->accessibleName().startsWith(QStringLiteral("fixed")));
     }
 
-    void numbersByMouse()
+    void numberFieldStepsByMouse()
     {
         QWidget window;
         NumberField field(&window);
         field.setRange(0, 3);
         field.resize(field.sizeHint());
         window.show();
-        const QSignalSpy entered(&field, &NumberField::entered);
+        const QSignalSpy entered(&field, &NumberField::submitted);
         auto* more = field.findChild<QToolButton*>(QStringLiteral("more"));
         auto* less = field.findChild<QToolButton*>(QStringLiteral("less"));
         QVERIFY(!less->isEnabled());
@@ -166,7 +166,7 @@ private Q_SLOTS:
     }
 
     /// Scrolling the page must not change an input under the pointer, even if it has the focus.
-    void theWheelIsThePages()
+    void inputsIgnoreMouseWheel()
     {
         QWidget window;
         auto* column = new QVBoxLayout(&window);
@@ -179,7 +179,7 @@ private Q_SLOTS:
         number->setValue(3);
         window.show();
         QVERIFY(QTest::qWaitForWindowActive(&window));
-        const auto isTaken = [](QWidget* input) {
+        const auto acceptsWheel = [](QWidget* input) {
             const QPointF middle = input->rect().center();
             QWheelEvent down(
                 middle, input->mapToGlobal(middle), {}, {0, -120}, Qt::NoButton, {}, Qt::NoScrollPhase, false);
@@ -188,9 +188,9 @@ private Q_SLOTS:
         };
         for (QWidget* input : std::initializer_list<QWidget*>{number, stepper, choice}) {
             QCOMPARE(input->focusPolicy(), Qt::StrongFocus);
-            QVERIFY(!isTaken(input));
+            QVERIFY(!acceptsWheel(input));
             input->setFocus(Qt::MouseFocusReason); // as if the user had typed and then scrolled on
-            QVERIFY(!isTaken(input));
+            QVERIFY(!acceptsWheel(input));
         }
         QCOMPARE(number->value(), 3.0);
     }
@@ -225,7 +225,7 @@ private Q_SLOTS:
         choice.hidePopup();
     }
 
-    void aMistypedFilterIsTold()
+    void reportsMistypedFilter()
     {
         LabWindow lab;
         lab.open(QStringLiteral("silence-sync"));
@@ -244,7 +244,7 @@ private Q_SLOTS:
         QVERIFY(!note->isVisible());
     }
 
-    void rowsAreCopiedWhole()
+    void copiesAllColumnsOfSelectedRows()
     {
         LabWindow lab;
         lab.open(QStringLiteral("silence-sync"));
@@ -263,7 +263,7 @@ private Q_SLOTS:
     }
 
     /// A single key press must not discard points.
-    void startingOverAsks()
+    void startingOverNeedsConfirmation()
     {
         LabWindow lab;
         lab.open(QStringLiteral("lose-one-prometheus"));

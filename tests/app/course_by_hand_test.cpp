@@ -14,7 +14,7 @@ using namespace halab;
 using namespace halab::app;
 using test::Student;
 
-class CourseByHandTest : public QObject {
+class CourseInteractionTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -31,47 +31,47 @@ private Q_SLOTS:
         m_window.reset();
     }
 
-    void aCutLink_data() { hands(); }
+    void cutsLinkBetweenMembers_data() { addInputDeviceRows(); }
     /// Cuts the link, then stops the app before the members detect the cut.
-    void aCutLink()
+    void cutsLinkBetweenMembers()
     {
-        open("split-brain", "predict");
-        answerNumbers();
+        openExercise("split-brain", "predict");
+        submitDefaultPredictions();
         QVERIFY2(m_student->reaches(QStringLiteral("cut")), m_student->story());
         m_window->window().controller().setPaused(true); // as the exercise itself does when automatic pauses are on
-        if (isMouse()) {
-            chooseOnLine("alertmanager-1", "alertmanager-2", "Cut");
+        if (usesMouse()) {
+            chooseFromLinkMenu("alertmanager-1", "alertmanager-2", "Cut");
         } else {
-            walkTo("alertmanager-1");
+            selectNodeByKeyboard("alertmanager-1");
             chooseByKeys({"Link to alertmanager-2", "Cut"});
         }
-        QVERIFY2(m_student->waitFor([&] { return isCut(); }), m_student->story());
+        QVERIFY2(m_student->waitFor([&] { return isAnyLinkCut(); }), m_student->story());
         m_window->picture(QStringLiteral("by-hand-cut"));
-        act("app-1", "Stop");
+        chooseNodeAction("app-1", "Stop");
         m_window->window().controller().setPaused(false);
         QVERIFY2(m_student->hurriesTo(QStringLiteral("alone")), m_student->story());
         const auto& cut = m_student->snapshot()->guide.steps[1];
         QVERIFY2(cut.state == lab::StepState::Passed && !cut.solved, m_student->story());
-        if (!isMouse())
+        if (!usesMouse())
             QCOMPARE(m_student->clicks(), 0);
     }
 
-    void anEditedConfiguration_data() { hands(); }
-    void anEditedConfiguration()
+    void editsAndReloadsConfig_data() { addInputDeviceRows(); }
+    void editsAndReloadsConfig()
     {
-        open("half-a-reload", "half");
-        select("alertmanager-2");
-        openPage("config");
+        openExercise("half-a-reload", "half");
+        selectNode("alertmanager-2");
+        openInspectorTab("config");
         QVERIFY(m_student->waitFor([&] { return page().editor()->text().contains(QStringLiteral("[alertname]")); }));
         auto* editor = page().editor();
-        if (isMouse()) {
-            auto place = editor->document()->find(QStringLiteral("[alertname]"));
-            place.setPosition(place.selectionEnd() - 1);
+        if (usesMouse()) {
+            auto cursor = editor->document()->find(QStringLiteral("[alertname]"));
+            cursor.setPosition(cursor.selectionEnd() - 1);
             auto* view = editor->viewport();
-            editor->setTextCursor(place); // scrolls the line into view
-            const auto at = editor->cursorRect().center();
+            editor->setTextCursor(cursor); // scrolls the line into view
+            const auto position = editor->cursorRect().center();
             editor->moveCursor(QTextCursor::StartOfLine); // moves the cursor away without scrolling
-            QTest::mouseClick(view, Qt::LeftButton, {}, at);
+            QTest::mouseClick(view, Qt::LeftButton, {}, position);
         } else {
             QVERIFY(m_student->tabToName(QStringLiteral("configurationText")));
             m_student->key(Qt::Key_Home, Qt::ControlModifier);
@@ -82,7 +82,7 @@ private Q_SLOTS:
         }
         m_student->type(QStringLiteral(", job"));
         m_student->key(Qt::Key_Escape); // closes the completion popup
-        if (isMouse())
+        if (usesMouse())
             m_student->click(m_student->find(QStringLiteral("configurationReload")));
         else
             m_student->key(Qt::Key_Return, Qt::ControlModifier);
@@ -91,44 +91,44 @@ private Q_SLOTS:
         m_window->picture(QStringLiteral("by-hand-configuration"));
     }
 
-    void stoppedAndAsleep_data() { hands(); }
-    void stoppedAndAsleep()
+    void stopsNodeWhileExerciseIsPaused_data() { addInputDeviceRows(); }
+    void stopsNodeWhileExerciseIsPaused()
     {
-        open("three-ways-to-leave", "predict");
-        answerNumbers();
+        openExercise("three-ways-to-leave", "predict");
+        submitDefaultPredictions();
         QVERIFY2(m_student->reaches(QStringLiteral("break-1")), m_student->story());
         auto& controller = m_window->window().controller();
         controller.setLabPauses(true); // the exercise pauses before the first member notifies
-        act("app-1", "Stop");
+        chooseNodeAction("app-1", "Stop");
         QVERIFY2(m_student->hurryUntil([&] { return controller.isPaused() && m_student->step() == u"stop"; }),
             m_student->story());
         controller.setLabPauses(false);
-        act("alertmanager-1", "Stop");
+        chooseNodeAction("alertmanager-1", "Stop");
         controller.setPaused(false);
         QVERIFY2(m_student->hurriesTo(QStringLiteral("break-2")), m_student->story());
         m_window->picture(QStringLiteral("by-hand-stopped"));
     }
 
 private:
-    static void hands()
+    static void addInputDeviceRows()
     {
         QTest::addColumn<bool>("mouse");
         QTest::newRow("mouse alone") << true;
         QTest::newRow("keyboard alone") << false;
     }
-    static bool isMouse() { return QByteArray(QTest::currentDataTag()).startsWith("mouse"); }
+    static bool usesMouse() { return QByteArray(QTest::currentDataTag()).startsWith("mouse"); }
 
-    ConfigurationPage& page() { return *m_window->page().inspector()->configuration(); }
-    bool isCut() const
+    ConfigurationPage& page() { return *m_window->page().inspector()->configurationPage(); }
+    bool isAnyLinkCut() const
     {
         const auto& links = m_student->snapshot()->links;
         return std::any_of(links.begin(), links.end(), [](const auto& link) { return link.cut; });
     }
 
-    void open(const char* lab, const char* firstStep)
+    void openExercise(const char* lab, const char* firstStep)
     {
         const auto name = QStringLiteral("lab:") + QString::fromLatin1(lab);
-        if (isMouse()) {
+        if (usesMouse()) {
             m_window->open(QString::fromLatin1(lab));
         } else {
             m_student->key(Qt::Key_F, Qt::ControlModifier); // the search
@@ -142,7 +142,7 @@ private:
     }
 
     /// Submits each number field of the first step unchanged. A prediction accepts any answer.
-    void answerNumbers()
+    void submitDefaultPredictions()
     {
         const auto snapshot = m_student->snapshot(); // keeps the checks alive when the next snapshot arrives
         for (const auto& check : snapshot->guide.steps.front().checks) {
@@ -153,7 +153,7 @@ private:
                 const auto isAnswer = [&](QWidget* widget) {
                     return widget->objectName() == u"answer" && widget->parentWidget() == field->parentWidget();
                 };
-                if (isMouse()) {
+                if (usesMouse()) {
                     QPushButton* answer = nullptr;
                     for (auto* button : field->parentWidget()->findChildren<QPushButton*>(QStringLiteral("answer")))
                         answer = button;
@@ -166,30 +166,30 @@ private:
         }
     }
 
-    void walkTo(const QString& node)
+    void selectNodeByKeyboard(const QString& node)
     {
-        auto* picture = m_window->page().topology();
-        for (int i = 0; i < 6 && !picture->hasFocus(); ++i)
+        auto* topology = m_window->page().topology();
+        for (int i = 0; i < 6 && !topology->hasFocus(); ++i)
             m_student->key(Qt::Key_F6);
-        QVERIFY(picture->hasFocus());
+        QVERIFY(topology->hasFocus());
         const std::array keys{Qt::Key_Right, Qt::Key_Down, Qt::Key_Left, Qt::Key_Up};
         for (int i = 0; i < 60 && m_window->page().inspector()->node() != node; ++i)
             m_student->key(keys[std::size_t(i / 3) % keys.size()]);
         QCOMPARE(m_window->page().inspector()->node(), node);
     }
 
-    void select(const char* node)
+    void selectNode(const char* node)
     {
-        if (isMouse())
+        if (usesMouse())
             m_student->clickNode(QString::fromLatin1(node));
         else
-            walkTo(QString::fromLatin1(node));
+            selectNodeByKeyboard(QString::fromLatin1(node));
     }
 
-    void openPage(const char* name)
+    void openInspectorTab(const char* name)
     {
         auto* tabs = m_window->page().inspector()->tabs();
-        if (isMouse()) {
+        if (usesMouse()) {
             if (!tabs->button(QString::fromLatin1(name))->isVisible()) // a wider pane shows all tabs
                 m_student->click(m_student->find(QStringLiteral("inspectorWide")));
             return m_student->click(tabs->button(QString::fromLatin1(name)));
@@ -202,12 +202,12 @@ private:
     }
 
     /// Chooses an action, such as "Stop", from the node's context menu.
-    void act(const char* node, const char* verb)
+    void chooseNodeAction(const char* node, const char* actionText)
     {
-        if (isMouse())
-            return m_student->chooseFromMenu(QString::fromLatin1(node), QString::fromLatin1(verb));
-        walkTo(QString::fromLatin1(node));
-        chooseByKeys({QString::fromLatin1(verb)});
+        if (usesMouse())
+            return m_student->chooseFromMenu(QString::fromLatin1(node), QString::fromLatin1(actionText));
+        selectNodeByKeyboard(QString::fromLatin1(node));
+        chooseByKeys({QString::fromLatin1(actionText)});
     }
 
     /// Opens the selected node's context menu and activates each of `texts` in turn, using the keyboard.
@@ -216,16 +216,16 @@ private:
         m_student->key(Qt::Key_M);
         for (const auto& text : texts) {
             QMenu* menu = nullptr;
-            const auto isThere = [&] {
+            const auto menuHasItem = [&] {
                 menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
                 return menu && std::ranges::any_of(menu->actions(), [&](const QAction* action) {
                     return action->text().section(u'\t', 0, 0).remove(u'&') == text;
                 });
             };
-            QVERIFY2(m_student->waitFor(isThere), qPrintable(text));
+            QVERIFY2(m_student->waitFor(menuHasItem), qPrintable(text));
             for (int i = 0; i < 20; ++i) {
-                const auto* now = menu->activeAction();
-                if (now && now->text().section(u'\t', 0, 0).remove(u'&') == text)
+                const auto* activeAction = menu->activeAction();
+                if (activeAction && activeAction->text().section(u'\t', 0, 0).remove(u'&') == text)
                     break;
                 m_student->key(Qt::Key_Down);
             }
@@ -233,13 +233,14 @@ private:
         }
     }
 
-    void chooseOnLine(const QString& one, const QString& other, const QString& text)
+    void chooseFromLinkMenu(const QString& firstNode, const QString& secondNode, const QString& text)
     {
-        auto* picture = m_window->page().topology();
-        const auto at = ((picture->cardOf(one).center() + picture->cardOf(other).center()) / 2).toPoint();
-        QTest::mouseMove(picture, at);
-        QContextMenuEvent event(QContextMenuEvent::Mouse, at, picture->mapToGlobal(at));
-        QApplication::sendEvent(picture, &event);
+        auto* topology = m_window->page().topology();
+        const auto position =
+            ((topology->cardRect(firstNode).center() + topology->cardRect(secondNode).center()) / 2).toPoint();
+        QTest::mouseMove(topology, position);
+        QContextMenuEvent event(QContextMenuEvent::Mouse, position, topology->mapToGlobal(position));
+        QApplication::sendEvent(topology, &event);
         QMenu* menu = nullptr;
         QVERIFY(m_student->waitFor(
             [&] { return (menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) != nullptr; }));
@@ -254,6 +255,6 @@ private:
     std::unique_ptr<Student> m_student;
 };
 
-HALAB_TEST(CourseByHandTest, "course_by_hand")
+HALAB_TEST(CourseInteractionTest, "course_by_hand")
 
 #include "course_by_hand_test.moc"

@@ -25,7 +25,7 @@ public:
         const char* outcome;
     };
 
-    static const std::vector<Exercise>& all()
+    static const std::vector<Exercise>& sampleExercises()
     {
         static const std::vector<Exercise> exercises{
             {"silence-sync", "A silence travels", "beginner", 5, "Make and end a silence on any member"},
@@ -56,7 +56,7 @@ public:
         return exercises;
     }
 
-    explicit CourseFolder(std::size_t count = all().size())
+    explicit CourseFolder(std::size_t count = sampleExercises().size())
     {
         QVERIFY(QDir(m_folder.path()).mkpath(QStringLiteral("labs")));
         const auto conf = LabWindow::labs() + QStringLiteral("/../conf/high_availability/");
@@ -65,15 +65,15 @@ public:
         QVERIFY(
             QFile::copy(LabWindow::labs() + QStringLiteral("/course.yaml"), path() + QStringLiteral("/course.yaml")));
         for (std::size_t i = 0; i < count; ++i)
-            add(all()[i]);
+            add(sampleExercises()[i]);
     }
 
     /// Adds a placeholder for every missing lab that course.yaml names. Each lasts ten minutes and has its ID as its
     /// title.
-    void addTheRest() const
+    void addRemainingLabs() const
     {
         const auto machine = makeMachineHost();
-        for (const auto& name : lab::findCourse(machine->host().disk(), path().toStdString()).awaited)
+        for (const auto& name : lab::loadCourse(machine->host().disk(), path().toStdString()).missingExercises)
             add({name.c_str(), name.c_str(), "intermediate", 10, "Find something out"});
     }
 
@@ -119,13 +119,13 @@ private:
 };
 
 /// Stores progress as if the student had finished `lab` earlier.
-inline void hasDone(const QString& lab, int points)
+inline void saveFinishedProgress(const QString& lab, int points)
 {
     app::LabProgress{.score = points, .finished = true, .step = {}}.save(lab);
 }
 
 /// Stores progress as if the student had left `lab` at `step`.
-inline void hasBegun(const QString& lab, int points, const QString& step)
+inline void savePartialProgress(const QString& lab, int points, const QString& step)
 {
     app::LabProgress{.score = points, .finished = false, .step = step}.save(lab);
 }

@@ -20,9 +20,9 @@
 using namespace halab;
 using namespace halab::app;
 using test::CourseFolder;
-using test::hasBegun;
-using test::hasDone;
 using test::LabWindow;
+using test::saveFinishedProgress;
+using test::savePartialProgress;
 using test::Student;
 
 namespace {
@@ -33,15 +33,18 @@ ExerciseRow* rowOf(const Student& student, const char* id)
 }
 
 /// Returns the IDs of the listed exercises in order, separated by spaces.
-QString shown(LabWindow& lab)
+QString listedExerciseIds(LabWindow& lab)
 {
     QStringList ids;
-    for (const auto* row : lab.window().homePage()->findChild<CourseList*>()->rows())
+    for (const auto* row : lab.window().homePage()->findChild<CourseList*>()->visibleRows())
         ids << row->lab().id;
     return ids.join(u' ');
 }
 
-QString focusName() { return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString(); }
+QString focusedObjectName()
+{
+    return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QString();
+}
 
 } // namespace
 
@@ -58,7 +61,7 @@ private Q_SLOTS:
     }
     void init() { QSettings().clear(); }
 
-    void theFirstVisit()
+    void firstVisitOffersFirstExercise()
     {
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
@@ -66,28 +69,30 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("course-first"));
         lab.window().resize(1024, 640);
         lab.pictures(QStringLiteral("course-first-small"));
-        QCOMPARE(focusName(), QStringLiteral("continue"));
+        QCOMPARE(focusedObjectName(), QStringLiteral("continue"));
         student.key(Qt::Key_Return);
         QVERIFY(lab.window().isInLab());
         QCOMPARE(lab.window().windowTitle(), QStringLiteral("A silence travels — HA Lab"));
     }
 
-    void howFarOneIs()
+    void showsCourseProgress()
     {
-        hasDone(QStringLiteral("silence-sync"), 100);
-        hasDone(QStringLiteral("lose-one-prometheus"), 95);
-        hasDone(QStringLiteral("three-ways-to-leave"), 87);
-        hasBegun(QStringLiteral("split-brain"), 35, QStringLiteral("Cut the link"));
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
+        saveFinishedProgress(QStringLiteral("lose-one-prometheus"), 95);
+        saveFinishedProgress(QStringLiteral("three-ways-to-leave"), 87);
+        savePartialProgress(QStringLiteral("split-brain"), 35, QStringLiteral("Cut the link"));
         QSettings().setValue(QStringLiteral("progress/lastAt"), QDateTime::currentDateTime().addDays(-2));
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
         QCOMPARE(student.find<QLabel>(QStringLiteral("done"))->text(), QStringLiteral("3 of 24 done"));
         QCOMPARE(student.find<QLabel>(QStringLiteral("points"))->text(), QStringLiteral("317 of 2,400 points"));
-        const auto says = [&](const char* id) { return rowOf(student, id)->accessibleName(); };
-        QCOMPARE(says("lose-one-prometheus"), QStringLiteral("2, Lose one Prometheus, done, 95 of 100 points"));
-        QCOMPARE(says("when-will-it-ring"), QStringLiteral("4, When will it ring?, beginner, 8 minutes, next"));
-        QCOMPARE(says("tell-every-one"), QStringLiteral("5, Tell every Alertmanager, operator, 9 minutes"));
-        QCOMPARE(says("split-brain"),
+        const auto accessibleNameOf = [&](const char* id) { return rowOf(student, id)->accessibleName(); };
+        QCOMPARE(
+            accessibleNameOf("lose-one-prometheus"), QStringLiteral("2, Lose one Prometheus, done, 95 of 100 points"));
+        QCOMPARE(
+            accessibleNameOf("when-will-it-ring"), QStringLiteral("4, When will it ring?, beginner, 8 minutes, next"));
+        QCOMPARE(accessibleNameOf("tell-every-one"), QStringLiteral("5, Tell every Alertmanager, operator, 9 minutes"));
+        QCOMPARE(accessibleNameOf("split-brain"),
             QStringLiteral("9, Two halves, two messages, operator, 9 minutes, started, 35 of 100 points"));
         lab.pictures(QStringLiteral("course"));
         lab.window().resize(1024, 640);
@@ -100,10 +105,10 @@ private Q_SLOTS:
 
     /// An unfinished exercise is suggested for one day. Without a saved run the button says "Start over", and the best
     /// score is retained.
-    void whatWasLeft()
+    void suggestsRecentlyAbandonedExercise()
     {
-        hasDone(QStringLiteral("silence-sync"), 100);
-        hasBegun(QStringLiteral("watchdog"), 75, QStringLiteral("Stop the beat"));
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
+        savePartialProgress(QStringLiteral("watchdog"), 75, QStringLiteral("Stop the beat"));
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
         QCOMPARE(student.find<QPushButton>(QStringLiteral("continue"))->text(), QStringLiteral("Start over"));
@@ -114,12 +119,12 @@ private Q_SLOTS:
         LabProgress{.score = 0, .finished = false, .step = QStringLiteral("Predict")}.save(QStringLiteral("watchdog"));
         QCOMPARE(LabProgress::load(QStringLiteral("watchdog")).score, 75);
         const auto now = QDateTime::currentDateTime();
-        QCOMPARE(LabProgress::lastOpen(now.addSecs(3600)), QStringLiteral("watchdog"));
-        QCOMPARE(LabProgress::lastOpen(now.addDays(2)), QString());
+        QCOMPARE(LabProgress::recentUnfinishedLabId(now.addSecs(3600)), QStringLiteral("watchdog"));
+        QCOMPARE(LabProgress::recentUnfinishedLabId(now.addDays(2)), QString());
     }
 
     /// `x` is an abandoned run and `f` a finished one, each followed by its score.
-    void pointsOfSeveralRuns_data()
+    void combinesScoresOfSeveralRuns_data()
     {
         QTest::addColumn<QString>("runs");
         QTest::addColumn<int>("score");
@@ -131,20 +136,20 @@ private Q_SLOTS:
         QTest::newRow("finished, then begun again") << "f50 x60" << 50 << true << false;
         QTest::newRow("finished better") << "f50 f80 x90 f75" << 80 << true << true;
     }
-    void pointsOfSeveralRuns()
+    void combinesScoresOfSeveralRuns()
     {
         QFETCH(QString, runs);
         const auto lab = QStringLiteral("ghost");
         for (const auto& run : runs.split(u' '))
             LabProgress{.score = run.mid(1).toInt(), .finished = run[0] == u'f', .step = {}}.save(lab);
-        const auto kept = LabProgress::load(lab);
-        QTEST(kept.score, "score");
-        QTEST(kept.finished, "isFinished");
-        QTEST(kept.isPassed(), "isPassed");
+        const auto stored = LabProgress::load(lab);
+        QTEST(stored.score, "score");
+        QTEST(stored.finished, "isFinished");
+        QTEST(stored.isPassed(), "isPassed");
     }
 
     /// The first release stored no timestamp.
-    void progressOfTheFirstRelease()
+    void loadsProgressSavedByFirstRelease()
     {
         QSettings settings;
         settings.setValue(QStringLiteral("progress/silence-sync/score"), 100);
@@ -162,10 +167,10 @@ private Q_SLOTS:
         QCOMPARE(lab.window().homePage()->timing(), QStringLiteral("workshop"));
     }
 
-    void allIsDone()
+    void suggestsLowestScoreWhenAllAreDone()
     {
-        for (const auto& exercise : CourseFolder::all())
-            hasDone(QString::fromLatin1(exercise.id), QByteArray(exercise.id) == "ghost" ? 72 : 96);
+        for (const auto& exercise : CourseFolder::sampleExercises())
+            saveFinishedProgress(QString::fromLatin1(exercise.id), QByteArray(exercise.id) == "ghost" ? 72 : 96);
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
         QCOMPARE(student.find<QPushButton>(QStringLiteral("continue"))->text(), QStringLiteral("Play again"));
@@ -175,143 +180,143 @@ private Q_SLOTS:
 
     /// Users refer to exercises 1 to 24 by number and may have finished them all, so additions must not change their
     /// numbers or completion.
-    void theFirstSixChaptersKeepTheirMeaning()
+    void originalExercisesKeepTheirNumbers()
     {
         const CourseFolder course;
-        course.addTheRest();
-        for (const auto& exercise : CourseFolder::all())
-            hasDone(QString::fromLatin1(exercise.id), 100);
+        course.addRemainingLabs();
+        for (const auto& exercise : CourseFolder::sampleExercises())
+            saveFinishedProgress(QString::fromLatin1(exercise.id), 100);
         LabWindow lab({1440, 900}, course.path());
         Student student(lab.window());
         int number = 0;
-        for (const auto& exercise : CourseFolder::all())
-            QCOMPARE(rowOf(student, exercise.id)->lab().mark(), QString::number(++number));
-        QCOMPARE(rowOf(student, "killed-by-a-probe")->lab().mark(), QStringLiteral("25"));
-        QCOMPARE(rowOf(student, "hole-in-the-store")->lab().mark(), QStringLiteral("C8"));
+        for (const auto& exercise : CourseFolder::sampleExercises())
+            QCOMPARE(rowOf(student, exercise.id)->lab().numberLabel(), QString::number(++number));
+        QCOMPARE(rowOf(student, "killed-by-a-probe")->lab().numberLabel(), QStringLiteral("25"));
+        QCOMPARE(rowOf(student, "hole-in-the-store")->lab().numberLabel(), QStringLiteral("C8"));
         QCOMPARE(student.find<QLabel>(QStringLiteral("done"))->text(), QStringLiteral("24 of 30 done"));
         QCOMPARE(student.find<QLabel>(QStringLiteral("points"))->text(), QStringLiteral("2,400 of 3,000 points"));
         const auto labels = rowOf(student, "page-twice")->parentWidget()->findChildren<QLabel*>();
         QVERIFY(std::ranges::any_of(labels, [](const QLabel* label) { return label->text() == u"4 of 4 done"; }));
-        QCOMPARE(lab.window().labs().next()->id, QStringLiteral("fewest-lines")); // not back to the first chapter
-        const auto place = [&](const char* id) {
+        QCOMPARE(lab.window().labOpener().nextExercise()->id,
+            QStringLiteral("fewest-lines")); // not back to the first chapter
+        const auto labelsAfterOpening = [&](const char* id) {
             lab.window().openLab(QString::fromLatin1(id), {});
             QStringList texts;
             for (const auto* label : lab.window().findChildren<QLabel*>())
                 texts << label->text().section(u',', 0, 0);
             return texts;
         };
-        QVERIFY(place("lose-an-alert").contains(u"Challenge 2 of 8"));
-        QVERIFY(place("tell-every-one").contains(u"Exercise 5 of 30"));
-        hasDone(QStringLiteral("page-twice"), 100);
+        QVERIFY(labelsAfterOpening("lose-an-alert").contains(u"Challenge 2 of 8"));
+        QVERIFY(labelsAfterOpening("tell-every-one").contains(u"Exercise 5 of 30"));
+        saveFinishedProgress(QStringLiteral("page-twice"), 100);
         lab.window().goHome();
         QCOMPARE(student.find<QLabel>(QStringLiteral("challenges"))->text(), QStringLiteral("Challenges: 1 of 8"));
         QCOMPARE(student.find<QLabel>(QStringLiteral("done"))->text(), QStringLiteral("24 of 30 done"));
     }
 
-    void aWayThroughTheCourse()
+    void trackFiltersExercises()
     {
         const CourseFolder course;
-        course.addTheRest();
-        const auto hour =
+        course.addRemainingLabs();
+        const auto oneHourTrack =
             QStringLiteral("silence-sync lose-one-prometheus page-twice tell-every-one one-label-too-many split-brain");
-        hasDone(QStringLiteral("silence-sync"), 100);
-        hasDone(QStringLiteral("lose-one-prometheus"), 100);
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
+        saveFinishedProgress(QStringLiteral("lose-one-prometheus"), 100);
         {
             LabWindow lab({1440, 900}, course.path());
             Student student(lab.window());
             student.click(student.find(QStringLiteral("tab:advanced")));
             student.click(student.find(QStringLiteral("tab:way-hour"))); // replaces the level filter
-            QCOMPARE(shown(lab), hour);
+            QCOMPARE(listedExerciseIds(lab), oneHourTrack);
         }
         LabWindow lab({1440, 900}, course.path()); // the selection persists
         Student student(lab.window());
-        QCOMPARE(shown(lab), hour);
+        QCOMPARE(listedExerciseIds(lab), oneHourTrack);
         const auto about = student.find<WrapLabel>(QStringLiteral("wayAbout"))->text();
         QVERIFY2(about.endsWith(u"49 min on your own, 1 h 1 min in a class. You have done 2 of 6."), qPrintable(about));
         QVERIFY(rowOf(student, "page-twice")->accessibleName().endsWith(u"next"));
         auto* search = student.find<QLineEdit>(QStringLiteral("search"));
         search->setText(QStringLiteral("safe-drain"));
-        QCOMPARE(shown(lab), QStringLiteral("safe-drain"));
+        QCOMPARE(listedExerciseIds(lab), QStringLiteral("safe-drain"));
         search->clear();
         lab.window().openLab(QStringLiteral("one-label-too-many"), {});
-        QCOMPARE(lab.window().labs().next()->id, QStringLiteral("split-brain"));
-        for (const auto& id : hour.split(u' '))
-            hasDone(id, 100);
+        QCOMPARE(lab.window().labOpener().nextExercise()->id, QStringLiteral("split-brain"));
+        for (const auto& id : oneHourTrack.split(u' '))
+            saveFinishedProgress(id, 100);
         lab.window().goHome();
         QCOMPARE(student.find(QStringLiteral("continue"))->accessibleDescription(),
             QStringLiteral(
                 "You have finished the exercises that you chose. Next in the course: Stopped, crashed, asleep"));
         student.click(student.find(QStringLiteral("tab:advanced"))); // replaces the track filter
-        QVERIFY(lab.window().homePage()->way().isEmpty());
+        QVERIFY(lab.window().homePage()->trackLabIds().isEmpty());
     }
 
     /// An item that has already started stays in the plan and is not added twice.
-    void aWayIsAPlanToStartFrom()
+    void trackPrefillsDayPlan()
     {
         DayPlan plan;
         plan.begin(QStringLiteral("silence-sync"), 5, QDateTime::currentDateTime());
         plan.add({.lab = QStringLiteral("ghost"), .minutes = 10});
-        const auto course = findCourse(LabWindow::labs());
+        const auto course = readCourseInfo(LabWindow::labs());
         PlanDialog dialog(course, plan);
         dialog.show();
-        auto* ways = dialog.findChild<QComboBox*>(QStringLiteral("planWay"));
+        auto* trackBox = dialog.findChild<QComboBox*>(QStringLiteral("planWay"));
         const auto planned = [&] {
             QStringList items;
-            const auto made = dialog.plan();
-            for (const auto& item : made.items())
+            const auto currentPlan = dialog.plan();
+            for (const auto& item : currentPlan.items())
                 items << item.lab + u':' + QString::number(item.minutes);
             return items.join(u' ');
         };
-        QTest::keyClick(ways, Qt::Key_Down);
+        QTest::keyClick(trackBox, Qt::Key_Down);
         QVERIFY2(planned().startsWith(u"silence-sync:5 lose-one-prometheus:10 "), qPrintable(planned()));
         QVERIFY2(planned().endsWith(u" split-brain:11") && !planned().contains(u"ghost"), qPrintable(planned()));
-        QTest::keyClick(ways, Qt::Key_End);
-        QCOMPARE(ways->currentText(), QStringLiteral("Two days, day 2"));
+        QTest::keyClick(trackBox, Qt::Key_End);
+        QCOMPARE(trackBox->currentText(), QStringLiteral("Two days, day 2"));
         QVERIFY2(planned().startsWith(u"silence-sync:5 rolling-upgrade:19 "), qPrintable(planned()));
         QVERIFY2(planned().contains(u" :60"), qPrintable(planned()));
         test::saveScreenshot(dialog, QStringLiteral("course-plan-from-a-way"));
     }
 
     /// Also saves screenshots of the real course.
-    void theRealCourse()
+    void listsEveryBuiltInLab()
     {
-        hasDone(QStringLiteral("silence-sync"), 100);
-        hasDone(QStringLiteral("page-twice"), 90);
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
+        saveFinishedProgress(QStringLiteral("page-twice"), 90);
         LabWindow lab({1440, 1400});
         Student student(lab.window());
-        QCOMPARE(
-            shown(lab).split(u' ').size(), QDir(LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size());
+        QCOMPARE(listedExerciseIds(lab).split(u' ').size(),
+            QDir(LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot).size());
         lab.pictures(QStringLiteral("course-real"));
         lab.window().resize(1024, 640);
         student.click(student.find(QStringLiteral("tab:way-half-day")));
         lab.pictures(QStringLiteral("course-real-way"));
     }
 
-    void whatNextIs_data()
+    void choosesSuggestedExercise_data()
     {
         QTest::addColumn<QString>(
             "marks"); // One character per exercise: d done, b begun, B begun and last open, - untouched, c challenge.
         QTest::addColumn<QString>("level");
         QTest::addColumn<int>("why");
         QTest::addColumn<int>("place");
-        const auto row = [](const char* name, const char* marks, const char* level, WhatNext::Why why, int place) {
-            QTest::newRow(name) << marks << level << int(why) << place;
-        };
-        using Why = WhatNext::Why;
-        row("no labs", "", "", Why::Nothing, -1);
-        row("nothing done", "----", "", Why::Begin, 0);
-        row("nothing done, an expert", "----", "advanced", Why::Begin, 3);
-        row("first done", "d---", "", Why::Next, 1);
-        row("begun, but another day", "d-b-", "", Why::Next, 1);
-        row("left in the middle", "d-B-", "", Why::GoOn, 2);
-        row("the level is done", "d---", "beginner", Why::Further, 1);
-        row("a challenge", "dc--", "", Why::Next, 1);
-        row("a challenge that was passed over", "dcd-", "", Why::Next, 3);
-        row("nothing is left but a challenge", "dcdd", "", Why::Next, 1);
-        row("all done", "dddd", "", Why::Better, 3);
-        row("all done, a beginner", "dddd", "beginner", Why::Better, 0);
+        const auto addRow = [](const char* name, const char* marks, const char* level, LabRecommendation::Reason reason,
+                                int index) { QTest::newRow(name) << marks << level << int(reason) << index; };
+        using Why = LabRecommendation::Reason;
+        addRow("no labs", "", "", Why::NoExercise, -1);
+        addRow("nothing done", "----", "", Why::FirstExercise, 0);
+        addRow("nothing done, an expert", "----", "advanced", Why::FirstExercise, 3);
+        addRow("first done", "d---", "", Why::NextUnfinished, 1);
+        addRow("begun, but another day", "d-b-", "", Why::NextUnfinished, 1);
+        addRow("left in the middle", "d-B-", "", Why::Resume, 2);
+        addRow("the level is done", "d---", "beginner", Why::BeyondSelection, 1);
+        addRow("a challenge", "dc--", "", Why::NextUnfinished, 1);
+        addRow("a challenge that was passed over", "dcd-", "", Why::NextUnfinished, 3);
+        addRow("nothing is left but a challenge", "dcdd", "", Why::NextUnfinished, 1);
+        addRow("all done", "dddd", "", Why::ImproveScore, 3);
+        addRow("all done, a beginner", "dddd", "beginner", Why::ImproveScore, 0);
     }
-    void whatNextIs()
+    void choosesSuggestedExercise()
     {
         QFETCH(QString, marks);
         QFETCH(QString, level);
@@ -319,7 +324,7 @@ private Q_SLOTS:
             QStringLiteral("intermediate"), QStringLiteral("advanced")};
         QList<LabInfo> labs;
         QList<LabProgress> progress;
-        QString left;
+        QString lastOpenId;
         for (const QChar mark : marks) {
             LabInfo lab;
             lab.id = QString::number(labs.size());
@@ -327,38 +332,38 @@ private Q_SLOTS:
             lab.level = levels[labs.size()];
             lab.isChallenge = mark == u'c';
             if (mark == u'B')
-                left = lab.id;
+                lastOpenId = lab.id;
             const int points = mark == u'd' ? 100 - int(labs.size()) : mark == u'-' || lab.isChallenge ? -1 : 10;
             progress << LabProgress{.score = points, .finished = mark == u'd', .step = {}};
             labs << lab;
         }
-        const auto next = whatNext(labs, progress, level, left);
-        QTEST(int(next.why), "why");
-        QTEST(next.lab, "place");
+        const auto next = recommendLab(labs, progress, level, lastOpenId);
+        QTEST(int(next.reason), "why");
+        QTEST(next.labIndex, "place");
     }
 
-    void afterAnExerciseComesTheNext()
+    void advancesToNextUnfinishedExercise()
     {
-        hasDone(QStringLiteral("watchdog"), 80);
+        saveFinishedProgress(QStringLiteral("watchdog"), 80);
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
-        QCOMPARE(lab.window().labs().next()->id, QStringLiteral("silence-sync"));
+        QCOMPARE(lab.window().labOpener().nextExercise()->id, QStringLiteral("silence-sync"));
         lab.window().openLab(QStringLiteral("ill-pager"), QStringLiteral("workshop"));
-        QCOMPARE(lab.window().labs().next()->id, QStringLiteral("split-brain")); // the watchdog is done
+        QCOMPARE(lab.window().labOpener().nextExercise()->id, QStringLiteral("split-brain")); // the watchdog is done
         student.key(Qt::Key_Right, Qt::AltModifier);
         QCOMPARE(lab.window().windowTitle(), QStringLiteral("Two halves, two messages — HA Lab"));
         QCOMPARE(lab.window().controller().options().timing, std::string("workshop"));
         lab.window().openLab(QStringLiteral("build-a-pair"), {});
-        QCOMPARE(lab.window().labs().next()->id, QStringLiteral("silence-sync")); // wraps around
-        for (const auto& exercise : CourseFolder::all())
-            hasDone(QString::fromLatin1(exercise.id), 90);
-        QVERIFY(!lab.window().labs().next());
+        QCOMPARE(lab.window().labOpener().nextExercise()->id, QStringLiteral("silence-sync")); // wraps around
+        for (const auto& exercise : CourseFolder::sampleExercises())
+            saveFinishedProgress(QString::fromLatin1(exercise.id), 90);
+        QVERIFY(!lab.window().labOpener().nextExercise());
         student.key(Qt::Key_Right, Qt::AltModifier);
         QVERIFY(!lab.window().isInLab());
     }
 
     /// The row behaves like the Continue button.
-    void aRowGoesOnWhereItWasLeft()
+    void clickingRowResumesSavedRun()
     {
         LabProgress{.score = 10, .finished = false, .step = QStringLiteral("Stop one")}.save(
             QStringLiteral("silence-sync"));
@@ -378,10 +383,10 @@ private Q_SLOTS:
         QCOMPARE(lab.window().controller().options().timing, std::string("classroom"));
     }
 
-    void aRunThatIsBehindLeavesTheOneOfBefore()
+    void keepsSavedRunWithMoreProgress()
     {
         const auto id = QStringLiteral("silence-sync");
-        const auto kept = [&] { return SavedRuns::load(id)->steps.size(); };
+        const auto savedStepCount = [&] { return SavedRuns::load(id)->steps.size(); };
         auto further = test::sampleGuide(), behind = further, begun = further;
         further.steps[1].state = lab::StepState::Passed;
         begun.steps[0].state = lab::StepState::Current;
@@ -390,16 +395,16 @@ private Q_SLOTS:
         QVERIFY(SavedRuns::save(id, further, "classroom"));
         for (const auto& guide : {begun, behind}) {
             QVERIFY(!SavedRuns::save(id, guide, "classroom"));
-            QCOMPARE(kept(), std::size_t{2});
+            QCOMPARE(savedStepCount(), std::size_t{2});
         }
         QVERIFY(!SavedRuns::save(id, begun, "classroom", 0, true));
-        QCOMPARE(kept(), std::size_t{2});
+        QCOMPARE(savedStepCount(), std::size_t{2});
         QVERIFY(SavedRuns::save(id, behind, "classroom", 0, true));
-        QCOMPARE(kept(), std::size_t{1});
+        QCOMPARE(savedStepCount(), std::size_t{1});
     }
 
     /// An explicitly requested timing takes precedence.
-    void oneTimingForAll()
+    void usesTimingSelectedOnStartPage()
     {
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
@@ -417,84 +422,85 @@ private Q_SLOTS:
         QCOMPARE(timing(), std::string("workshop"));
     }
 
-    void byKeyboard()
+    void supportsKeyboardNavigation()
     {
-        hasDone(QStringLiteral("silence-sync"), 100);
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
-        QCOMPARE(focusName(), QStringLiteral("continue"));
-        QStringList way;
-        for (int i = 0; i < 20 && !focusName().startsWith(QStringLiteral("lab:")); ++i) {
+        QCOMPARE(focusedObjectName(), QStringLiteral("continue"));
+        QStringList tabOrder;
+        for (int i = 0; i < 20 && !focusedObjectName().startsWith(QStringLiteral("lab:")); ++i) {
             student.key(Qt::Key_Tab);
-            way << focusName();
+            tabOrder << focusedObjectName();
         }
-        QCOMPARE(way.join(u' '),
+        QCOMPARE(tabOrder.join(u' '),
             QStringLiteral("buildCluster openFiles openRunning tab:all search tab:way lab:lose-one-prometheus"));
-        const auto goes = [&](Qt::Key key, const char* to) {
+        const auto verifyKeyMovesTo = [&](Qt::Key key, const char* to) {
             student.key(key);
-            QCOMPARE(focusName(), QStringLiteral("lab:") + QString::fromLatin1(to));
+            QCOMPARE(focusedObjectName(), QStringLiteral("lab:") + QString::fromLatin1(to));
         };
-        goes(Qt::Key_Down, "three-ways-to-leave");
-        goes(Qt::Key_Right, "ill-pager");
-        goes(Qt::Key_Down, "watchdog");
-        goes(Qt::Key_Down, "split-brain"); // into the next chapter
-        goes(Qt::Key_Up, "watchdog");
-        goes(Qt::Key_Right, "ghost"); // that chapter has only three exercises
-        goes(Qt::Key_Left, "ill-pager");
-        goes(Qt::Key_End, "build-a-pair");
-        goes(Qt::Key_Down, "build-a-pair");
+        verifyKeyMovesTo(Qt::Key_Down, "three-ways-to-leave");
+        verifyKeyMovesTo(Qt::Key_Right, "ill-pager");
+        verifyKeyMovesTo(Qt::Key_Down, "watchdog");
+        verifyKeyMovesTo(Qt::Key_Down, "split-brain"); // into the next chapter
+        verifyKeyMovesTo(Qt::Key_Up, "watchdog");
+        verifyKeyMovesTo(Qt::Key_Right, "ghost"); // that chapter has only three exercises
+        verifyKeyMovesTo(Qt::Key_Left, "ill-pager");
+        verifyKeyMovesTo(Qt::Key_End, "build-a-pair");
+        verifyKeyMovesTo(Qt::Key_Down, "build-a-pair");
         auto* scroll = lab.window().homePage()->findChild<QScrollArea*>();
         const auto* last = rowOf(student, "build-a-pair");
         QVERIFY(scroll->viewport()->rect().contains(QRect(last->mapTo(scroll->viewport(), QPoint()), last->size())));
         lab.picture(QStringLiteral("course-keyboard"));
-        goes(Qt::Key_Home, "silence-sync");
+        verifyKeyMovesTo(Qt::Key_Home, "silence-sync");
         student.key(Qt::Key_Tab);
         student.key(Qt::Key_Backtab, Qt::ShiftModifier);
-        QCOMPARE(focusName(), QStringLiteral("lab:silence-sync")); // Tab returns to the last focused row
+        QCOMPARE(focusedObjectName(), QStringLiteral("lab:silence-sync")); // Tab returns to the last focused row
         student.key(Qt::Key_Return);
         QVERIFY(lab.window().isInLab());
     }
 
-    void searching()
+    void searchFiltersExercises()
     {
-        hasDone(QStringLiteral("silence-sync"), 100);
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
         student.key(Qt::Key_F, Qt::ControlModifier);
-        QCOMPARE(focusName(), QStringLiteral("search"));
+        QCOMPARE(focusedObjectName(), QStringLiteral("search"));
         student.type(QStringLiteral("Frobnication-TIMEOUT"));
-        QCOMPARE(shown(lab), QStringLiteral("ill-pager ghost"));
+        QCOMPARE(listedExerciseIds(lab), QStringLiteral("ill-pager ghost"));
         QCOMPARE(rowOf(student, "ghost")->lab().number, 11); // it keeps its number
         lab.pictures(QStringLiteral("course-search"));
         student.key(Qt::Key_Down);
-        QCOMPARE(focusName(), QStringLiteral("lab:ill-pager"));
+        QCOMPARE(focusedObjectName(), QStringLiteral("lab:ill-pager"));
         student.key(Qt::Key_Down);
-        QCOMPARE(focusName(), QStringLiteral("lab:ghost"));
+        QCOMPARE(focusedObjectName(), QStringLiteral("lab:ghost"));
         student.key(Qt::Key_F, Qt::ControlModifier);
         student.type(QStringLiteral("kafka")); // replaces the previous query
-        QCOMPARE(shown(lab), QString());
+        QCOMPARE(listedExerciseIds(lab), QString());
         QCOMPARE(
             student.find<QLabel>(QStringLiteral("nothing"))->text(), QStringLiteral("No exercise found for “kafka”."));
         lab.pictures(QStringLiteral("course-nothing"));
         student.key(Qt::Key_Escape);
-        QCOMPARE(shown(lab).split(u' ').size(), 24);
+        QCOMPARE(listedExerciseIds(lab).split(u' ').size(), 24);
         student.type(QStringLiteral("storage.path")); // occurs in every configuration, but in no text
-        QCOMPARE(shown(lab).split(u' ').size(), 24);
+        QCOMPARE(listedExerciseIds(lab).split(u' ').size(), 24);
         lab.picture(QStringLiteral("course-search-configuration"));
         student.type(QStringLiteral(" kafka"));
         student.click(student.find(QStringLiteral("showAll")));
-        QCOMPARE(shown(lab).split(u' ').size(), 24);
+        QCOMPARE(listedExerciseIds(lab).split(u' ').size(), 24);
         QCOMPARE(student.find<QLineEdit>(QStringLiteral("search"))->text(), QString());
     }
 
-    void levelsByMouse()
+    void filtersByLevelAndRemembersIt()
     {
-        hasDone(QStringLiteral("silence-sync"), 100);
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
         {
             LabWindow lab({1440, 900}, m_course->path());
             Student student(lab.window());
             student.click(student.find(QStringLiteral("tab:advanced")));
-            QCOMPARE(shown(lab), QStringLiteral("ghost false-all-clear two-opinions name-the-cause build-a-pair"));
+            QCOMPARE(listedExerciseIds(lab),
+                QStringLiteral("ghost false-all-clear two-opinions name-the-cause build-a-pair"));
             lab.pictures(QStringLiteral("course-experts"));
             student.click(student.find(QStringLiteral("continue")));
             QCOMPARE(lab.window().windowTitle(), QStringLiteral("The alert that came back — HA Lab"));
@@ -503,18 +509,18 @@ private Q_SLOTS:
         QCOMPARE(again.window().homePage()->level(), QStringLiteral("advanced"));
         Student student(again.window());
         student.click(student.find(QStringLiteral("tab:all")));
-        QCOMPARE(shown(again).split(u' ').size(), 24);
+        QCOMPARE(listedExerciseIds(again).split(u' ').size(), 24);
     }
 
     /// Uses two course labs and one that course.yaml does not name.
-    void aFewLabs()
+    void listsUnknownLabUnderMoreExercises()
     {
         const CourseFolder few(2);
         few.add({"my-own", "A title that is so long that it needs more than the one line which all others have got",
             "beginner", 3, "Learn about long titles"});
         LabWindow lab({1440, 900}, few.path());
         Student student(lab.window());
-        QCOMPARE(shown(lab), QStringLiteral("silence-sync lose-one-prometheus my-own"));
+        QCOMPARE(listedExerciseIds(lab), QStringLiteral("silence-sync lose-one-prometheus my-own"));
         QCOMPARE(rowOf(student, "my-own")->parentWidget()->accessibleName(), QStringLiteral("More exercises"));
         QVERIFY(rowOf(student, "my-own")->height() > rowOf(student, "silence-sync")->height());
         lab.pictures(QStringLiteral("course-few"));
@@ -523,51 +529,51 @@ private Q_SLOTS:
             QStringLiteral("There is no exercise for the level “expert” yet."));
     }
 
-    void aCourseFileWithAMistake()
+    void reportsInvalidCourseFile()
     {
         const CourseFolder course(4);
         course.write(
             QStringLiteral("course.yaml"), "halab: 1\nchapters:\n  - {titel: Foundations, exercises: [watchdog]}\n");
         LabWindow lab({1440, 900}, course.path());
         Student student(lab.window());
-        const auto* mistake = student.find<QLabel>(QStringLiteral("courseMistake"));
-        QVERIFY(mistake != nullptr);
-        QVERIFY2(mistake->text().contains(QStringLiteral("course.yaml:3:")), qPrintable(mistake->text()));
-        QCOMPARE(shown(lab).split(u' ').size(), 4); // all labs are still listed
+        const auto* errorLabel = student.find<QLabel>(QStringLiteral("courseMistake"));
+        QVERIFY(errorLabel != nullptr);
+        QVERIFY2(errorLabel->text().contains(QStringLiteral("course.yaml:3:")), qPrintable(errorLabel->text()));
+        QCOMPARE(listedExerciseIds(lab).split(u' ').size(), 4); // all labs are still listed
         lab.pictures(QStringLiteral("course-mistake"));
     }
 
     /// The sizes correspond to windows of 1440×900 and 1024×640 at 200% text size.
-    void narrowPages()
+    void fitsNarrowWindows()
     {
-        hasDone(QStringLiteral("silence-sync"), 100);
-        hasDone(QStringLiteral("page-twice"), 100);
+        saveFinishedProgress(QStringLiteral("silence-sync"), 100);
+        saveFinishedProgress(QStringLiteral("page-twice"), 100);
         HomePage page;
-        page.setCourse(findCourse(LabWindow::labs()));
+        page.setCourse(readCourseInfo(LabWindow::labs()));
         page.show();
         const auto* scroll = page.findChild<QScrollArea*>();
         for (const QSize size : {QSize(720, 450), QSize(512, 320)}) {
             page.resize(size);
-            QTRY_COMPARE_WITH_TIMEOUT(page.size(), size, test::patience);
+            QTRY_COMPARE_WITH_TIMEOUT(page.size(), size, test::waitTimeoutMs);
             test::saveScreenshot(page, QStringLiteral("course-narrow-%1").arg(size.width()));
             const int missing = scroll->widget()->width() - scroll->viewport()->width();
             QVERIFY2(missing <= 0, qPrintable(QStringLiteral("%1 pixels are cut off on the right").arg(missing)));
         }
     }
 
-    void withoutExercises()
+    void reportsMissingExercises()
     {
         HomePage page;
         page.setCourse({});
         page.show();
-        const auto* nothing = page.findChild<QLabel*>(QStringLiteral("nothing"));
-        QVERIFY(nothing->isVisible());
-        QCOMPARE(nothing->text(), QStringLiteral("HA Lab found no exercises. Install it again."));
+        const auto* emptyLabel = page.findChild<QLabel*>(QStringLiteral("nothing"));
+        QVERIFY(emptyLabel->isVisible());
+        QCOMPARE(emptyLabel->text(), QStringLiteral("HA Lab found no exercises. Install it again."));
         QVERIFY(!page.findChild<QPushButton*>(QStringLiteral("continue"))->isVisible());
     }
 
     /// A chapter is a named list, and an exercise is a list item with a press action.
-    void readAloud()
+    void exposesExercisesToScreenReaders()
     {
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());

@@ -14,7 +14,7 @@ class DecimalCommaTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aGermanUsersRules()
+    void ruleTestsPassInGermanLocale()
     {
         QTemporaryDir folder;
         const auto compiler = QStandardPaths::findExecutable(QStringLiteral("localedef"));
@@ -46,9 +46,9 @@ tests:
         program.setProcessEnvironment(environment);
         program.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
             {QStringLiteral("test"), QStringLiteral("rules"), folder.filePath(QStringLiteral("tests.yml"))});
-        QVERIFY(program.waitForFinished(halab::test::patience));
-        const auto said = program.readAllStandardOutput() + program.readAllStandardError();
-        QVERIFY2(program.exitCode() == 0, said.constData());
+        QVERIFY(program.waitForFinished(halab::test::waitTimeoutMs));
+        const auto output = program.readAllStandardOutput() + program.readAllStandardError();
+        QVERIFY2(program.exitCode() == 0, output.constData());
     }
 };
 

@@ -14,109 +14,111 @@ using namespace halab;
 class DrillOutputTest : public QObject {
     Q_OBJECT
 
-    using Outcome = lab::drill::Report::Outcome;
+    using Outcome = lab::drill::DrillReport::Outcome;
 
     /// Returns output with two findings that share a cause, and one unavoidable finding. `name` is used wherever
     /// user-supplied text can appear.
-    static app::DrillOutput sample(const std::string& name)
+    static app::DrillOutput makeSampleOutput(const std::string& name)
     {
         using namespace lab::drill;
-        const lab::drill::Run run{.failures = {{.kind = Failure::Kind::Kill, .names = {name}}}};
-        const auto finding = [&](Promise promise, Excuse excuse) {
-            return lab::drill::Finding{.id = std::string(wordOf(promise)) + ":kill:" + name,
+        const lab::drill::DrillRun run{.failures = {{.kind = DrillFailure::Kind::Kill, .names = {name}}}};
+        const auto finding = [&](DrillPromise promise, Exemption exemption) {
+            return lab::drill::DrillFinding{.id = std::string(keywordOf(promise)) + ":kill:" + name,
                 .promise = promise,
-                .excuse = excuse,
+                .exemption = exemption,
                 .run = run,
                 .headline = name + " is lost.",
-                .story = {{.at = std::chrono::seconds{190}, .text = name, .isHarm = true}},
+                .story = {{.at = std::chrono::seconds{190}, .text = name, .isViolation = true}},
                 .alerts = {name}};
         };
-        Row row{.failures = run.failures, .title = textOf(run.failures), .runs = 1, .runsDone = 1};
-        row.cells.front() = {.verdict = Cell::Verdict::Broken, .text = "lost", .finding = 0};
-        const deploy::Place place{.file = name + ".yml", .line = 8};
-        const deploy::Repair repair{
-            .edits = {}, .lines = {{.place = place, .before = {name}, .after = {name}}}, .works = true, .tried = name};
+        DrillRow row{.failures = run.failures, .title = describeFailures(run.failures), .runs = 1, .runsDone = 1};
+        row.cells.front() = {.verdict = DrillCell::Verdict::Broken, .text = "lost", .findingIndex = 0};
+        const SourceLocation location{.file = name + ".yml", .line = 8};
+        const deploy::DrillRepair repair{.edits = {},
+            .changedLines = {{.location = location, .before = {name}, .after = {name}}},
+            .isEffective = true,
+            .resultText = name};
         app::DrillOutput out;
-        out.drilled.report = {.outcome = Outcome::Broken,
+        out.result.report = {.outcome = Outcome::Broken,
             .headline = name,
             .rows = {row},
-            .findings = {finding(Promise::Notified, Excuse::None), finding(Promise::Truthful, Excuse::None),
-                finding(Promise::Once, Excuse::SenderLost)},
-            .assumed = {name},
-            .notTried = {name}};
-        out.drilled.causes = {{.keyword = "rule-on-one-server",
-            .why = "Because " + name,
-            .helps = name,
-            .places = {{.place = place, .line = name}},
+            .findings = {finding(DrillPromise::Notified, Exemption::None),
+                finding(DrillPromise::Truthful, Exemption::None), finding(DrillPromise::Once, Exemption::SenderLost)},
+            .assumptions = {name},
+            .notTested = {name}};
+        out.result.causes = {{.keyword = "rule-on-one-server",
+            .explanation = "Because " + name,
+            .advice = name,
+            .locations = {{.location = location, .lineText = name}},
             .repair = repair,
-            .findings = {0, 1}}};
+            .findingIndices = {0, 1}}};
         return out;
     }
 
-    static QByteArray printed(const app::DrillOutput& output, std::string_view format)
+    static QByteArray render(const app::DrillOutput& output, std::string_view format)
     {
-        return QByteArray::fromStdString(output.printed(format));
+        return QByteArray::fromStdString(output.render(format));
     }
-    static QJsonObject parsed(const app::DrillOutput& output, std::string_view format)
+    static QJsonObject renderAsJson(const app::DrillOutput& output, std::string_view format)
     {
-        return QJsonDocument::fromJson(printed(output, format)).object();
+        return QJsonDocument::fromJson(render(output, format)).object();
     }
 
 private Q_SLOTS:
-    void aCauseIsToldOnce()
+    void reportsSharedCauseOnce()
     {
-        const auto output = sample("a");
+        const auto output = makeSampleOutput("a");
         for (const char* format : {"text", "sarif", "github"}) {
-            const auto text = printed(output, format);
+            const auto text = render(output, format);
             QVERIFY2(text.count("Because a") == 1 && text.contains("[truthful:kill:a]"), text.constData());
             QVERIFY2(text.contains("The sender failed"), text.constData());
         }
-        QVERIFY(printed(output, "text").contains("  03:10  a\n"));
-        QVERIFY(printed(output, "github").startsWith("::error file=a.yml,line=8,title=notified::If a is killed"));
-        QCOMPARE(printed(output, "junit").count("<failure"), 1);
-        QCOMPARE(parsed(output, "json")["findings"].toArray().size(), 3);
+        QVERIFY(render(output, "text").contains("  03:10  a\n"));
+        QVERIFY(render(output, "github").startsWith("::error file=a.yml,line=8,title=notified::If a is killed"));
+        QCOMPARE(render(output, "junit").count("<failure"), 1);
+        QCOMPARE(renderAsJson(output, "json")["findings"].toArray().size(), 3);
     }
 
-    void usersTextsStayText()
+    void escapesUserText()
     {
         const std::string name = "x\033[2J\n::error::<b a=\"&\">%0A";
-        const auto output = sample(name);
-        for (const auto& format : deploy::lint::formats) {
-            const auto text = printed(output, format.name);
+        const auto output = makeSampleOutput(name);
+        for (const auto& format : deploy::lint::outputFormats) {
+            const auto text = render(output, format.name);
             QVERIFY2(
                 !text.contains('\033') && (format.name == "junit" || !text.contains("\n::error::")), text.constData());
         }
-        QCOMPARE(printed(output, "github").count('\n'), 2);
-        const QJsonValue json = parsed(output, "json"), sarif = parsed(output, "sarif");
+        QCOMPARE(render(output, "github").count('\n'), 2);
+        const QJsonValue json = renderAsJson(output, "json"), sarif = renderAsJson(output, "sarif");
         QCOMPARE(json["findings"][0]["failures"][0]["what"].toString().toStdString(), name);
         QCOMPARE(sarif["runs"][0]["results"][0]["ruleId"].toString(), QStringLiteral("notified"));
-        QXmlStreamReader xml(printed(output, "junit"));
+        QXmlStreamReader xml(render(output, "junit"));
         while (!xml.atEnd())
             QVERIFY(xml.readNext() != QXmlStreamReader::Invalid && xml.name() != u"b");
     }
 
-    void exitCodes()
+    void exitCodeReflectsUnacceptedFindings()
     {
-        auto output = sample("a");
-        output.accepted[0] = "We know.";
+        auto output = makeSampleOutput("a");
+        output.acceptanceReasons[0] = "We know.";
         QCOMPARE(output.exitCode(), 1); // the other finding with that cause is not accepted yet
-        output.accepted[1] = "We know.";
+        output.acceptanceReasons[1] = "We know.";
         QCOMPARE(output.exitCode(), 0);
-        QVERIFY(!printed(output, "junit").contains("<error"));
+        QVERIFY(!render(output, "junit").contains("<error"));
         output.isInterrupted = true;
         QCOMPARE(output.exitCode(), 2);
     }
 
     /// No CI system may show such a drill as passed.
-    void nothingWasJudged()
+    void unjudgedDrillIsAnError()
     {
         app::DrillOutput output;
-        output.drilled.report = {.outcome = Outcome::NotJudged, .headline = "There is no alerting rule."};
+        output.result.report = {.outcome = Outcome::NotEvaluated, .headline = "There is no alerting rule."};
         QCOMPARE(output.exitCode(), 2);
-        QVERIFY(printed(output, "junit").contains("<error"));
-        QVERIFY(printed(output, "sarif").contains("\"executionSuccessful\":false"));
-        QVERIFY(printed(output, "github").startsWith("::error"));
-        QCOMPARE(parsed(output, "json")["outcome"].toString(), QStringLiteral("not-judged"));
+        QVERIFY(render(output, "junit").contains("<error"));
+        QVERIFY(render(output, "sarif").contains("\"executionSuccessful\":false"));
+        QVERIFY(render(output, "github").startsWith("::error"));
+        QCOMPARE(renderAsJson(output, "json")["outcome"].toString(), QStringLiteral("not-judged"));
     }
 };
 

@@ -24,50 +24,51 @@ class DrillPageTest : public QObject {
     Q_OBJECT
 
     DrillPage& page() { return *m_lab->window().drill().page(); }
-    const lab::drill::Report& report() { return page().news().drilled.report; }
-    bool isShown() { return m_lab->window().pages().currentWidget() == &page(); }
-    bool ends()
+    const lab::drill::DrillReport& report() { return page().lastUpdate().result.report; }
+    bool isDrillPageShown() { return m_lab->window().pages().currentWidget() == &page(); }
+    bool waitForDrillEnd()
     {
-        return m_student->waitFor([&] { return isShown() && page().news().isOver; });
+        return m_student->waitFor([&] { return isDrillPageShown() && page().lastUpdate().isFinished; });
     }
     QWidget* find(const char* name) { return m_student->find(QString::fromLatin1(name)); }
-    QString story() { return page().findChild<DrillText*>()->accessibleDescription(); }
+    QString storyText() { return page().findChild<DrillDetailsView*>()->accessibleDescription(); }
 
-    bool losesAnAlert()
+    bool hasAvoidableAlertLoss()
     {
-        return std::ranges::any_of(report().findings,
-            [](const auto& one) { return one.promise == lab::drill::Promise::Notified && !one.isUnavoidable(); });
+        return std::ranges::any_of(report().findings, [](const auto& finding) {
+            return finding.promise == lab::drill::DrillPromise::Notified && !finding.isUnavoidable();
+        });
     }
 
     /// Returns true if the current configuration of prometheus-1 also lists alertmanager-2.
-    bool sendsToBoth()
+    bool sendsToBothAlertmanagers()
     {
-        std::optional<bool> does;
+        std::optional<bool> listsSecond;
         m_lab->window().controller().settings(
             QStringLiteral("prometheus-1"), this, [&](const lab::NodeSettings& settings) {
-                does = std::ranges::any_of(settings.files,
+                listsSecond = std::ranges::any_of(settings.files,
                     [](const auto& file) { return file.text.find("alertmanager-2") != std::string::npos; });
             });
-        return m_student->waitFor([&] { return does.has_value(); }) && *does;
+        return m_student->waitFor([&] { return listsSecond.has_value(); }) && *listsSecond;
     }
 
-    void openPair()
+    void openSampleCluster()
     {
-        for (const auto& [name, text] : test::drilledPair())
+        for (const auto& [name, text] : test::flawedPairFiles())
             m_files.write(QString::fromStdString(name), QByteArray::fromStdString(text));
-        const auto start = openedCluster({m_files.path()});
+        const auto start = clusterFromFiles({m_files.path()});
         QVERIFY(start);
-        m_lab->window().labs().openCluster(*start);
+        m_lab->window().labOpener().openCluster(*start);
         QVERIFY(m_student->waitFor([&] { return m_student->snapshot() != nullptr; }));
     }
 
-    void looksRight(const QString& name)
+    void captureAndCheckLayout(const QString& name)
     {
         m_lab->picture(QStringLiteral("drill-") + name);
-        QCOMPARE(test::clipped(page()), QStringList());
+        QCOMPARE(test::findClippedWidgets(page()), QStringList());
     }
 
-    test::OwnFolder m_files;
+    test::UserConfigFolder m_files;
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
 
@@ -77,8 +78,9 @@ private Q_SLOTS:
     {
         m_lab = std::make_unique<LabWindow>(QSize(1366, 768));
         m_student = std::make_unique<Student>(m_lab->window());
-        page().setOptions(
-            {.kinds = {lab::drill::Failure::Kind::Kill}, .names = {"prometheus-1", "alertmanager-1"}, .isBrief = true});
+        page().setOptions({.kinds = {lab::drill::DrillFailure::Kind::Kill},
+            .targetNames = {"prometheus-1", "alertmanager-1"},
+            .isBrief = true});
     }
     void cleanup()
     {
@@ -86,79 +88,79 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    void aFindingIsWatchedAndFixed()
+    void replaysAndFixesFinding()
     {
-        openPair();
+        openSampleCluster();
         m_lab->picture(QStringLiteral("drill-button"));
         m_student->click(find("drill"));
-        QVERIFY(ends() && losesAnAlert());
+        QVERIFY(waitForDrillEnd() && hasAvoidableAlertLoss());
         QVERIFY(m_lab->window().controller().isPaused());
-        QVERIFY2(story().contains(QStringLiteral("conf/prometheus.yml, line 6")), qPrintable(story()));
+        QVERIFY2(storyText().contains(QStringLiteral("conf/prometheus.yml, line 6")), qPrintable(storyText()));
         const auto cell = page().findChild<DrillTable*>()->currentIndex().data(Qt::AccessibleTextRole).toString();
         QVERIFY2(cell.startsWith(QStringLiteral("alertmanager-1 is killed. Notified: broken")), qPrintable(cell));
         m_lab->pictures(QStringLiteral("drill-finding"));
-        QCOMPARE(test::clipped(page()), QStringList());
+        QCOMPARE(test::findClippedWidgets(page()), QStringList());
 
         m_student->click(find("drillWatch"));
-        QVERIFY(m_student->waitFor([&] { return !isShown(); }));
-        const auto& playhead = m_lab->window().runs().page()->panes()->rewind()->playhead();
-        QCOMPARE(playhead.moment() - playhead.start(), report().findings.front().storyBegins);
-        test::comeToRest();
+        QVERIFY(m_student->waitFor([&] { return !isDrillPageShown(); }));
+        const auto& playhead = m_lab->window().runFiles().page()->panes()->rewind()->playhead();
+        QCOMPARE(playhead.moment() - playhead.labStart(), report().findings.front().storyStart);
+        test::waitForStableLayout();
         const auto moments = m_lab->window().findChildren<QWidget*>(QStringLiteral("storyMoment"));
         QCOMPARE(std::size_t(moments.size()), report().findings.front().story.size());
         m_student->click(moments[1]);
-        QVERIFY(playhead.moment() - playhead.start() > report().findings.front().storyBegins);
+        QVERIFY(playhead.moment() - playhead.labStart() > report().findings.front().storyStart);
         m_lab->picture(QStringLiteral("drill-watched"));
         m_student->key(Qt::Key_Escape);
-        QVERIFY(isShown() && losesAnAlert() && !sendsToBoth());
+        QVERIFY(isDrillPageShown() && hasAvoidableAlertLoss() && !sendsToBothAlertmanagers());
 
         m_student->click(find("drillFix"));
-        QVERIFY(ends() && !losesAnAlert() && sendsToBoth());
-        QCOMPARE(test::OwnFolder::read(m_files.path() + "/conf/prometheus.yml").toStdString(),
-            test::drilledPair()["conf/prometheus.yml"]);
-        looksRight(QStringLiteral("fixed"));
+        QVERIFY(waitForDrillEnd() && !hasAvoidableAlertLoss() && sendsToBothAlertmanagers());
+        QCOMPARE(test::UserConfigFolder::read(m_files.path() + "/conf/prometheus.yml").toStdString(),
+            test::flawedPairFiles()["conf/prometheus.yml"]);
+        captureAndCheckLayout(QStringLiteral("fixed"));
         m_student->click(find("drillUndo"));
-        QVERIFY(!sendsToBoth());
+        QVERIFY(!sendsToBothAlertmanagers());
         m_student->key(Qt::Key_Escape); // while the drill is running
         QVERIFY(m_lab->window().isInLab() && !m_lab->window().controller().isPaused());
     }
 
     /// Mimics the web build, which has one thread and is also used on phones.
-    void inStepsByKeyboardOnAPhone()
+    void worksSingleThreadedByKeyboardAtPhoneSize()
     {
-        page().work().useOneThread();
+        page().runner().useOneThread();
         m_lab->window().resize(390, 760);
-        openPair();
+        openSampleCluster();
         m_student->key(Qt::Key_D, Qt::ControlModifier);
-        QVERIFY(ends() && losesAnAlert());
+        QVERIFY(waitForDrillEnd() && hasAvoidableAlertLoss());
         QVERIFY(find("drillTable")->hasFocus());
-        looksRight(QStringLiteral("phone-table"));
+        captureAndCheckLayout(QStringLiteral("phone-table"));
         m_student->key(Qt::Key_Return);
-        QVERIFY(!find("drillTable") && story().startsWith(QStringLiteral("alertmanager-1 is killed")));
-        looksRight(QStringLiteral("phone-finding"));
-        const auto first = story();
+        QVERIFY(!find("drillTable") && storyText().startsWith(QStringLiteral("alertmanager-1 is killed")));
+        captureAndCheckLayout(QStringLiteral("phone-finding"));
+        const auto first = storyText();
         m_student->key(Qt::Key_F8);
-        QVERIFY(story() != first);
+        QVERIFY(storyText() != first);
         QVERIFY(m_student->tabToName(QStringLiteral("drillPairs")));
         m_student->key(Qt::Key_Space);
-        QVERIFY(ends());
+        QVERIFY(waitForDrillEnd());
         QVERIFY(report().rows.back().failures.size() == 2 && !find("drillPairs"));
     }
 
-    void anExerciseIsDrilledUntilItIsCancelled()
+    void drillOfExerciseCanBeCancelled()
     {
         page().setOptions({});
         m_lab->open(QStringLiteral("lose-one-prometheus"));
         m_student->key(Qt::Key_D, Qt::ControlModifier);
-        QVERIFY(m_student->waitFor([&] { return isShown() && report().runsDone > 0; }));
+        QVERIFY(m_student->waitFor([&] { return isDrillPageShown() && report().runsDone > 0; }));
         m_lab->picture(QStringLiteral("drill-running"));
         m_student->click(find("drillStop"));
-        QVERIFY(ends() && !report().isComplete && !find("drillPairs"));
+        QVERIFY(waitForDrillEnd() && !report().isComplete && !find("drillPairs"));
         page().findChild<TabStrip*>()->setCurrent(drill_part::limits);
-        QVERIFY2(story().contains(QStringLiteral("ended early")), qPrintable(story()));
-        looksRight(QStringLiteral("cancelled"));
+        QVERIFY2(storyText().contains(QStringLiteral("ended early")), qPrintable(storyText()));
+        captureAndCheckLayout(QStringLiteral("cancelled"));
         m_student->click(find("drillStop")); // restarts the drill, so that the window closes while it runs
-        QVERIFY(!page().news().isOver);
+        QVERIFY(!page().lastUpdate().isFinished);
     }
 };
 

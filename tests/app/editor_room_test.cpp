@@ -118,11 +118,11 @@ receivers:
   - url: http://webhook:8080/
 )";
 
-const QString block = QStringLiteral("alert_relabel_configs:\n- action: labeldrop\n  regex: replica");
+const QString relabelSnippet = QStringLiteral("alert_relabel_configs:\n- action: labeldrop\n  regex: replica");
 
 } // namespace editor_room
 
-class EditorRoomTest : public QObject {
+class ConfigEditingStepTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -131,17 +131,17 @@ private Q_SLOTS:
         LabWindow::useOwnSettings();
         const QByteArray first = editor_room::prometheusText;
         const auto second = QByteArray(first).replace("replica: a", "replica: b");
-        const auto mended = [](QByteArray text) {
+        const auto repaired = [](QByteArray text) {
             text.replace("alerting:\n", "alerting:\n  alert_relabel_configs: [{action: labeldrop, regex: replica}]\n");
             return text.prepend("# A comment is no change.\n");
         };
-        write("lab.yaml", editor_room::labText);
-        write("a.yml", first);
-        write("b.yml", second);
-        write("a-mended.yml", mended(first));
-        write("b-mended.yml", mended(second).replace("  scrape_timeout: 5s\n", ""));
-        write("rules.yml", "groups: [{name: g, rules: [{alert: AppDown, expr: up == 0}]}]\n");
-        write("alertmanager.yml", editor_room::alertmanagerText);
+        writeLabFile("lab.yaml", editor_room::labText);
+        writeLabFile("a.yml", first);
+        writeLabFile("b.yml", second);
+        writeLabFile("a-mended.yml", repaired(first));
+        writeLabFile("b-mended.yml", repaired(second).replace("  scrape_timeout: 5s\n", ""));
+        writeLabFile("rules.yml", "groups: [{name: g, rules: [{alert: AppDown, expr: up == 0}]}]\n");
+        writeLabFile("alertmanager.yml", editor_room::alertmanagerText);
         QSettings().setValue(QStringLiteral("details"), false);
         m_lab = std::make_unique<LabWindow>(QSize(1366, 768), m_folder.path());
         m_student = std::make_unique<Student>(m_lab->window());
@@ -153,7 +153,7 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    void itOpensAtTheLineOfTheStep_data()
+    void opensAtLineThatStepChanges_data()
     {
         QTest::addColumn<QString>("node");
         QTest::addColumn<QString>("line");
@@ -164,89 +164,92 @@ private Q_SLOTS:
         QTest::newRow("its value changes") << "alertmanager-2"
                                            << "  group_interval: 5m";
     }
-    void itOpensAtTheLineOfTheStep()
+    void opensAtLineThatStepChanges()
     {
         QFETCH(QString, node);
-        look(node);
+        openConfigOf(node);
         QTEST(editor().textCursor().block().text(), "line");
         QVERIFY(editor().viewport()->rect().contains(editor().cursorRect()));
         QVERIFY2(!editor().textCursor().hasSelection(), "the first key would replace the line");
     }
 
-    void eighteenLinesAreInSight()
+    void showsAtLeastEighteenLines()
     {
-        look(QStringLiteral("prometheus-1"));
-        const auto right = editor().text();
-        const auto hasRoom = [&](const QString& picture, int lines) {
+        openConfigOf(QStringLiteral("prometheus-1"));
+        const auto validText = editor().text();
+        const auto verifyVisibleLines = [&](const QString& screenshotName, int lines) {
             m_student->rest();
-            QVERIFY2(linesInSight(editor()) >= lines, qPrintable(picture + QString::number(linesInSight(editor()))));
-            QVERIFY(isInSight(find("configurationReload")) && isInSight(find("configurationRestart")));
-            QCOMPARE(test::clipped(m_lab->window()), QStringList());
-            m_lab->pictures(QStringLiteral("room-") + picture);
+            QVERIFY2(visibleLineCount(editor()) >= lines,
+                qPrintable(screenshotName + QString::number(visibleLineCount(editor()))));
+            QVERIFY(isFullyVisible(find("configurationReload")) && isFullyVisible(find("configurationRestart")));
+            QCOMPARE(test::findClippedWidgets(m_lab->window()), QStringList());
+            m_lab->pictures(QStringLiteral("room-") + screenshotName);
         };
-        const auto wrong = QString(right).replace(QStringLiteral("alerting:\n"),
+        const auto invalidText = QString(validText).replace(QStringLiteral("alerting:\n"),
             QStringLiteral("alerting:\n  alert_relabel_configs:\n    action: labeldrop\n"));
-        editor().replaceText(wrong);
-        QVERIFY(says("A reload would fail"));
-        QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("[]*relabel.Config\nA list is")); }));
-        hasRoom(QStringLiteral("error"), 18);
+        editor().replaceText(invalidText);
+        QVERIFY(waitForStatus("A reload would fail"));
+        QVERIFY(m_student->waitFor(
+            [&] { return lineNotesText().contains(QStringLiteral("[]*relabel.Config\nA list is")); }));
+        verifyVisibleLines(QStringLiteral("error"), 18);
         m_student->click(find("configurationReload"));
-        QVERIFY(says("Reload failed"));
-        hasRoom(QStringLiteral("refused"), 18);
-        editor().replaceText(QString(right).replace(QStringLiteral("replica: a"), QStringLiteral("replica: b")));
+        QVERIFY(waitForStatus("Reload failed"));
+        verifyVisibleLines(QStringLiteral("refused"), 18);
+        editor().replaceText(QString(validText).replace(QStringLiteral("replica: a"), QStringLiteral("replica: b")));
         QVERIFY(m_student->waitFor([&] { return editor().findings().isEmpty(); }));
-        hasRoom(QStringLiteral("right"), 20);
+        verifyVisibleLines(QStringLiteral("right"), 20);
         QVERIFY2(m_lab->page().panes()->story()->isVisible(), "the story has gone");
         m_lab->page().setDetails(true);
-        hasRoom(QStringLiteral("details"), 18);
+        verifyVisibleLines(QStringLiteral("details"), 18);
         QVERIFY(m_lab->page().history()->isVisible());
-        editor().replaceText(wrong + u'\n'); // must differ from the text that the node already has
-        QVERIFY(says("A reload would fail"));
-        hasRoom(QStringLiteral("details-error"), 18);
+        editor().replaceText(invalidText + u'\n'); // must differ from the text that the node already has
+        QVERIFY(waitForStatus("A reload would fail"));
+        verifyVisibleLines(QStringLiteral("details-error"), 18);
         m_student->click(find("configurationReload"));
-        QVERIFY(says("Reload failed"));
-        hasRoom(QStringLiteral("details-refused"), 18);
+        QVERIFY(waitForStatus("Reload failed"));
+        verifyVisibleLines(QStringLiteral("details-refused"), 18);
         m_lab->page().setDetails(false);
         m_student->click(find("configurationGiven"));
-        QVERIFY(says("In use"));
+        QVERIFY(waitForStatus("In use"));
     }
 
     /// The linter reports the problem that the step checks for, but does not give away the solution.
-    void theRepairIsAHint()
+    void hidesLinterFixUntilLastHint()
     {
-        look(QStringLiteral("prometheus-1"));
-        QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("differ in the label replica")); }));
+        openConfigOf(QStringLiteral("prometheus-1"));
+        QVERIFY(m_student->waitFor(
+            [&] { return lineNotesText().contains(QStringLiteral("differ in the label replica")); }));
         QCOMPARE(editor().findings().size(), 1);
-        QVERIFY2(!noted().contains(QStringLiteral("labeldrop")), qPrintable(noted()));
+        QVERIFY2(!lineNotesText().contains(QStringLiteral("labeldrop")), qPrintable(lineNotesText()));
         m_lab->pictures(QStringLiteral("room-linter"));
         m_lab->window().controller().showHint(0);
-        QVERIFY(m_student->waitFor([&] { return noted().contains(QStringLiteral("labeldrop")); }));
+        QVERIFY(m_student->waitFor([&] { return lineNotesText().contains(QStringLiteral("labeldrop")); }));
     }
 
-    void itOpensAtTheFlagOfTheStep()
+    void opensFlagsWhenStepChangesFlag()
     {
-        look(QStringLiteral("alertmanager-1"));
+        openConfigOf(QStringLiteral("alertmanager-1"));
         m_lab->pictures(QStringLiteral("room-flags"));
         QVERIFY2(!editor().isVisible(), "flags and a file share the height");
         for (const auto* row : page().flags()->rows())
-            QVERIFY2(isInSight(row->valueField()), qPrintable(row->flag().name));
-        QVERIFY(isInSight(find("configurationRestart")) && isInSight(find("configurationReload")));
+            QVERIFY2(isFullyVisible(row->valueField()), qPrintable(row->flag().name));
+        QVERIFY(isFullyVisible(find("configurationRestart")) && isFullyVisible(find("configurationReload")));
         for (int i = 0; i < 6; ++i) { // more rows than fit
             m_student->click(find("addFlag"));
-            QVERIFY(isInSight(page().flags()->rows().last()->nameField()));
+            QVERIFY(isFullyVisible(page().flags()->rows().last()->nameField()));
         }
         auto* first = page().flags()->rows().first();
-        QVERIFY(!isInSight(first->valueField()));
+        QVERIFY(!isFullyVisible(first->valueField()));
         first->valueField()->setFocus(Qt::OtherFocusReason);
         m_student->type(QStringLiteral("1"));
-        QVERIFY2(isInSight(first->valueField()), "what is typed is out of sight");
+        QVERIFY2(isFullyVisible(first->valueField()), "what is typed is out of sight");
         m_student->click(find("configurationGiven"));
     }
 
     /// The node runs with the old flags until it restarts. Invalid flags are not sent to it.
-    void aReloadSavesTheFlags()
+    void reloadStoresFlagsForNextRestart()
     {
-        look(QStringLiteral("alertmanager-1"));
+        openConfigOf(QStringLiteral("alertmanager-1"));
         const auto reloadWith = [&](const char* level) {
             auto* field = qobject_cast<QLineEdit*>(find("flag:log.level"));
             field->setFocus(Qt::OtherFocusReason);
@@ -255,28 +258,29 @@ private Q_SLOTS:
             m_student->click(find("configurationReload"));
         };
         reloadWith("loud");
-        QVERIFY(says("would not start with these flags"));
+        QVERIFY(waitForStatus("would not start with these flags"));
         QVERIFY(hasFlag("--log.level=info"));
         reloadWith("debug");
         QVERIFY(hasFlag("--log.level=debug"));
-        QVERIFY(page().unsent().empty());
-        const auto isNamed = [&] {
-            return std::ranges::any_of(m_student->snapshot()->guide.obstacles,
-                [](const auto& one) { return one.node == "alertmanager-1" && one.cure == "restart"; });
+        QVERIFY(page().unsentCommands().empty());
+        const auto guideRequestsRestart = [&] {
+            return std::ranges::any_of(m_student->snapshot()->guide.obstacles, [](const auto& obstacle) {
+                return obstacle.node == "alertmanager-1" && obstacle.repairAction == "restart";
+            });
         };
-        QVERIFY2(m_student->waitFor(isNamed), m_student->story());
-        QVERIFY(says("Restart alertmanager-1 to apply the changed flags"));
+        QVERIFY2(m_student->waitFor(guideRequestsRestart), m_student->story());
+        QVERIFY(waitForStatus("Restart alertmanager-1 to apply the changed flags"));
         m_student->click(find("configurationRestart"));
-        QVERIFY(says("In use since"));
-        QVERIFY(m_student->waitFor([&] { return !isNamed(); }));
+        QVERIFY(waitForStatus("In use since"));
+        QVERIFY(m_student->waitFor([&] { return !guideRequestsRestart(); }));
         m_student->click(find("configurationGiven"));
-        QVERIFY(hasFlag("--log.level=info") && says("In use since"));
+        QVERIFY(hasFlag("--log.level=info") && waitForStatus("In use since"));
     }
 
     /// "--name=value" works in a new row and in a value field. An invalid row prevents the restart.
-    void aFlagAsTheGuidePrintsIt()
+    void acceptsFlagsAsPrintedInGuide()
     {
-        look(QStringLiteral("alertmanager-1"));
+        openConfigOf(QStringLiteral("alertmanager-1"));
         auto* path = qobject_cast<QLineEdit*>(find("flag:storage.path"));
         path->setFocus(Qt::OtherFocusReason);
         path->selectAll();
@@ -285,50 +289,50 @@ private Q_SLOTS:
         QCOMPARE(path->text(), QStringLiteral("/data-2"));
         m_student->type(QStringLiteral("--cluster.peer-timeout=12s --cluster.label=a"));
         m_student->click(find("configurationRestart"));
-        QVERIFY(says("One row holds two flags"));
+        QVERIFY(waitForStatus("One row holds two flags"));
         m_lab->pictures(QStringLiteral("room-flag-refused"));
-        look(QStringLiteral("alertmanager-2"));
-        look(QStringLiteral("alertmanager-1"));
-        QVERIFY(says("One row holds two flags"));
+        openConfigOf(QStringLiteral("alertmanager-2"));
+        openConfigOf(QStringLiteral("alertmanager-1"));
+        QVERIFY(waitForStatus("One row holds two flags"));
         QVERIFY(!hasFlag("--storage.path=/data-2"));
         auto* name = page().flags()->rows().last()->nameField();
         name->setFocus(Qt::OtherFocusReason);
         name->selectAll();
         m_student->type(QStringLiteral("--cluster.peer-timeout=12s"));
         m_student->key(Qt::Key_Return);
-        QVERIFY(says("In use since"));
+        QVERIFY(waitForStatus("In use since"));
         QVERIFY(hasFlag("--cluster.peer-timeout=12s") && hasFlag("--storage.path=/data-2"));
     }
 
-    void theLinesOfAStepCanBeCopied()
+    void copiesStepCodeVerbatim()
     {
         auto* label = m_student->find<TermLabel>({}, m_lab->page().guide());
         QVERIFY(label);
         m_student->rest();
         m_student->comeBack();
         label->setFocus(Qt::OtherFocusReason);
-        QTextDocument shown;
-        shown.setHtml(label->QLabel::text());
-        label->setSelection(0, shown.characterCount() - 1);
+        QTextDocument document;
+        document.setHtml(label->QLabel::text());
+        label->setSelection(0, document.characterCount() - 1);
         QTest::keyClick(label, Qt::Key_C, Qt::ControlModifier);
         const auto copied = QGuiApplication::clipboard()->text();
-        QVERIFY2(copied.contains(editor_room::block), qPrintable(copied));
+        QVERIFY2(copied.contains(editor_room::relabelSnippet), qPrintable(copied));
         QVERIFY2(copied.contains(QStringLiteral("2. Set --storage.path=/data-2 on")), qPrintable(copied));
     }
 
-    void aTerminalKeepsTheLines()
+    void terminalPreservesCodeBlockLines()
     {
         QProcess program;
         program.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
             {QStringLiteral("run"), m_folder.filePath(QStringLiteral("edit")), QStringLiteral("--solve"),
                 QStringLiteral("--runtime=simulated")});
-        QVERIFY(program.waitForFinished(test::patience));
+        QVERIFY(program.waitForFinished(test::waitTimeoutMs));
         const auto out = QString::fromUtf8(program.readAllStandardOutput());
-        const auto lines = QStringLiteral("alerting:\n") + editor_room::block;
+        const auto lines = QStringLiteral("alerting:\n") + editor_room::relabelSnippet;
         QVERIFY2(out.contains(QString(lines).replace(u'\n', QStringLiteral("\n        "))), qPrintable(out));
     }
 
-    void anAppHasNoPagesOfAReceiver()
+    void appNodeHasNoReceiverTabs()
     {
         auto* tabs = m_lab->page().inspector()->tabs();
         m_lab->page().select(QStringLiteral("app"));
@@ -339,7 +343,7 @@ private Q_SLOTS:
         QVERIFY(tabs->button(QStringLiteral("config")));
     }
 
-    void theSilenceOfTheExerciseIsProposed()
+    void prefillsSilenceFromExercise()
     {
         showSilences();
         m_student->click(find("newSilence"));
@@ -352,17 +356,17 @@ private Q_SLOTS:
 
     /// If the exercise defines no silence, the form proposes an alert from its rules. Status messages from the previous
     /// lab are cleared.
-    void theNextLabHasItsOwnSilences()
+    void resetsSilenceToolsForNextLab()
     {
         auto* tools = m_lab->page().inspector()->findChild<SilenceTools*>();
         tools->importFrom(m_folder.filePath(QStringLiteral("missing.json")));
-        QVERIFY(!tools->said().isEmpty());
+        QVERIFY(!tools->statusText().isEmpty());
         const QByteArray lab = editor_room::labText;
-        write("lab.yaml", lab.left(lab.indexOf("  - id: silence")).replace("points: 50", "points: 100"));
+        writeLabFile("lab.yaml", lab.left(lab.indexOf("  - id: silence")).replace("points: 50", "points: 100"));
         m_lab->window().controller().close();
         m_lab->open(QStringLiteral("edit"));
         showSilences();
-        QCOMPARE(tools->said(), QString());
+        QCOMPARE(tools->statusText(), QString());
         m_student->click(find("newSilence"));
         const auto* matchers = m_student->find<QLineEdit>(QStringLiteral("matchers"));
         QVERIFY(matchers);
@@ -370,29 +374,29 @@ private Q_SLOTS:
     }
 
 private:
-    static bool isInSight(const QWidget* widget)
+    static bool isFullyVisible(const QWidget* widget)
     {
         return widget && widget->visibleRegion().boundingRect() == widget->rect();
     }
 
     /// Returns the number of visible file lines, excluding inline notes, or 0 if the editor is partly hidden.
-    static int linesInSight(const FileEditor& editor)
+    static int visibleLineCount(const FileEditor& editor)
     {
-        const auto sight = editor.viewport()->rect();
+        const auto viewportRect = editor.viewport()->rect();
         int count = 0;
         for (auto line = editor.document()->begin(); line.isValid(); line = line.next())
-            count += sight.contains(editor.cursorRect(QTextCursor(line))) ? 1 : 0;
-        return isInSight(&editor) ? count : 0;
+            count += viewportRect.contains(editor.cursorRect(QTextCursor(line))) ? 1 : 0;
+        return isFullyVisible(&editor) ? count : 0;
     }
 
-    void write(const char* name, const QByteArray& text) const
+    void writeLabFile(const char* name, const QByteArray& text) const
     {
         QVERIFY(QDir(m_folder.path()).mkpath(QStringLiteral("edit")));
         QFile file(m_folder.filePath(QStringLiteral("edit/") + QLatin1String(name)));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) == text.size());
     }
 
-    ConfigurationPage& page() const { return *m_lab->page().inspector()->configuration(); }
+    ConfigurationPage& page() const { return *m_lab->page().inspector()->configurationPage(); }
     FileEditor& editor() const { return *page().editor(); }
     QWidget* find(const char* name) const { return m_student->find(QString::fromLatin1(name)); }
 
@@ -403,16 +407,16 @@ private:
         m_lab->page().inspector()->tabs()->setCurrent(id);
         m_student->rest();
     }
-    void look(const QString& node) { showPage(node, QStringLiteral("config")); }
+    void openConfigOf(const QString& node) { showPage(node, QStringLiteral("config")); }
     void showSilences() { showPage(QStringLiteral("alertmanager-2"), QStringLiteral("silences")); }
 
-    bool says(const char* text) const
+    bool waitForStatus(const char* text) const
     {
-        return m_student->waitFor([&] { return page().state().contains(QLatin1String(text)); });
+        return m_student->waitFor([&] { return page().statusText().contains(QLatin1String(text)); });
     }
 
     /// Returns the concatenated text of the editor's inline notes.
-    QString noted() const
+    QString lineNotesText() const
     {
         QString text;
         for (const auto* note : editor().findChildren<WrapLabel*>(QStringLiteral("lineNoteText")))
@@ -423,10 +427,11 @@ private:
     /// Returns true if the settings of alertmanager-1 contain `flag` exactly once.
     bool hasFlag(const std::string& flag)
     {
-        std::optional<lab::NodeSettings> told;
+        std::optional<lab::NodeSettings> received;
         m_lab->window().controller().settings(
-            QStringLiteral("alertmanager-1"), this, [&](const lab::NodeSettings& settings) { told = settings; });
-        return m_student->waitFor([&] { return told.has_value(); }) && std::ranges::count(told->flags, flag) == 1;
+            QStringLiteral("alertmanager-1"), this, [&](const lab::NodeSettings& settings) { received = settings; });
+        return m_student->waitFor([&] { return received.has_value(); }) &&
+            std::ranges::count(received->flags, flag) == 1;
     }
 
     QTemporaryDir m_folder;
@@ -434,5 +439,5 @@ private:
     std::unique_ptr<Student> m_student;
 };
 
-HALAB_TEST(EditorRoomTest, "editor_room")
+HALAB_TEST(ConfigEditingStepTest, "editor_room")
 #include "editor_room_test.moc"

@@ -31,14 +31,14 @@ private Q_SLOTS:
     }
     void cleanup() { setEmbedded(false); }
 
-    void pictureAndStepAndANodeWhenItIsNeeded_data()
+    void showsTopologyAndGuideWithInspectorOnDemand_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::newRow("phone") << QSize(360, 480);
         QTest::newRow("column") << QSize(640, 520);
         QTest::newRow("wide") << QSize(900, 560);
     }
-    void pictureAndStepAndANodeWhenItIsNeeded()
+    void showsTopologyAndGuideWithInspectorOnDemand()
     {
         QFETCH(const QSize, size);
         const auto name = QStringLiteral("embed-") + QTest::currentDataTag();
@@ -53,14 +53,15 @@ private Q_SLOTS:
         auto& page = lab.page();
         const auto showsBoth = [&] { return page.topology()->isVisible() && page.guide()->isVisible(); };
         QVERIFY(showsBoth());
-        QVERIFY(!page.head()->isVisible() && !page.panes()->tabs()->isVisible() && !page.panes()->story()->isVisible());
+        QVERIFY(
+            !page.header()->isVisible() && !page.panes()->tabs()->isVisible() && !page.panes()->story()->isVisible());
         QVERIFY(lab.window().findChildren<QMenuBar*>().isEmpty());
-        QCOMPARE(test::clipped(lab.window()), QStringList());
+        QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
 
         student.clickNode("alertmanager-2");
         lab.picture(name + "-node");
         QVERIFY(page.inspector()->isVisible());
-        QCOMPARE(test::clipped(lab.window()), QStringList());
+        QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
         student.click(page.panes()->tabs()->button("picture"));
         QVERIFY(showsBoth());
         student.click(student.find<QToolButton>("embedPause"));
@@ -70,11 +71,11 @@ private Q_SLOTS:
         lab.window().setFixedSize(size);
         lab.open("lose-one-prometheus");
         lab.picture(name + "-dark");
-        QCOMPARE(test::clipped(lab.window()), QStringList());
+        QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    void aLinkShowsItsPicture_data()
+    void sharedLinkShowsTopology_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<bool>("hasSteps");
@@ -83,7 +84,7 @@ private Q_SLOTS:
         QTest::newRow("moment") << QSize(640, 520) << true;
         QTest::newRow("finding") << QSize(360, 480) << true;
     }
-    void aLinkShowsItsPicture()
+    void sharedLinkShowsTopology()
     {
         QFETCH(const QSize, size);
         const QString kind = QTest::currentDataTag();
@@ -93,18 +94,18 @@ private Q_SLOTS:
         lab.window().setFixedSize(size);
         lab.window().links().open(QString::fromUtf8(file.readAll()));
         auto& pages = lab.window().pages();
-        QVERIFY(test::waitFor([&] { return pages.isFront() || lab.page().snapshot(); }));
+        QVERIFY(test::waitFor([&] { return pages.isOverlayShown() || lab.page().snapshot(); }));
         lab.picture("embed-link-" + kind);
         Student(lab.window()).key(Qt::Key_Escape); // must not leave the page
         const auto* panes = pages.currentWidget()->findChild<LabPanes*>();
-        QVERIFY(panes && panes->isVisible() && panes->showsPicture());
+        QVERIFY(panes && panes->isVisible() && panes->showsTopology());
         QTEST(panes->showsGuide(), "hasSteps");
-        QVERIFY(!pages.currentWidget()->findChild<RunHead*>()->isVisible());
-        QCOMPARE(test::clipped(lab.window()), QStringList());
+        QVERIFY(!pages.currentWidget()->findChild<RunHeaderBar*>()->isVisible());
+        QCOMPARE(test::findClippedWidgets(lab.window()), QStringList());
     }
 
     /// Tab visits every stop before the end is reported, in both directions.
-    void tabHasTwoEnds_data()
+    void detectsBothEndsOfTabOrder_data()
     {
         QTest::addColumn<bool>("embedded");
         QTest::addColumn<QString>("exercise");
@@ -112,7 +113,7 @@ private Q_SLOTS:
         QTest::newRow("the whole page") << false << "silence-sync";
         QTest::newRow("the start page") << false << "";
     }
-    void tabHasTwoEnds()
+    void detectsBothEndsOfTabOrder()
     {
         QFETCH(const bool, embedded);
         QFETCH(const QString, exercise);
@@ -123,12 +124,12 @@ private Q_SLOTS:
         Student student(lab.window());
         student.rest();
         for (const bool isForward : {true, false}) {
-            lab.window().takeKeyboard(isForward);
+            lab.window().takeKeyboardFocus(isForward);
             QList<QWidget*> stops;
             for (bool isEnd = false; !stops.contains(QApplication::focusWidget());) {
                 QVERIFY2(!isEnd, "the end came before the last stop");
                 stops << QApplication::focusWidget();
-                isEnd = isAtTabEnd(lab.window(), isForward);
+                isEnd = isAtEndOfTabChain(lab.window(), isForward);
                 student.key(isForward ? Qt::Key_Tab : Qt::Key_Backtab);
                 QCOMPARE(QApplication::focusWidget() == stops.first(), isEnd);
             }

@@ -14,7 +14,7 @@ class EventModelTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void keepsTheYoungest_data()
+    void retainsNewestEvents_data()
     {
         QTest::addColumn<int>("bodyBytes");
         QTest::addColumn<int>("rowsAtMost");
@@ -22,7 +22,7 @@ private Q_SLOTS:
         QTest::newRow("large events: by memory") << 60'000 << 660;
     }
 
-    void keepsTheYoungest()
+    void retainsNewestEvents()
     {
         QFETCH(int, bodyBytes);
         QFETCH(int, rowsAtMost);
@@ -48,7 +48,7 @@ private Q_SLOTS:
     }
 
     /// After hours of gossip probes with occasional decisions, all decisions are still present.
-    void probesGoBeforeTheStory()
+    void evictsProbesBeforeDecisions()
     {
         EventModel model;
         constexpr int decisions = 500, probesEach = 99;

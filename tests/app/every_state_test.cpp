@@ -26,36 +26,36 @@ using test::Student;
 
 namespace every_state {
 
-constexpr QSize laptop(1280, 800);
+constexpr QSize laptopSize(1280, 800);
 
 /// A window that is taken through its states. Collects the layout problems of each.
-class Tour {
+class LayoutTour {
 public:
-    explicit Tour(QString name)
-        : lab(laptop)
+    explicit LayoutTour(QString name)
+        : lab(laptopSize)
         , student(lab.window())
-        , m_name(std::move(name))
+        , m_screenshotPrefix(std::move(name))
     {
     }
 
     /// Saves a screenshot named after `state` and appends any layout problems to `problems`.
-    void look(const QString& state) { look(state, lab.window()); }
-    void look(const QString& state, QWidget& window)
+    void inspect(const QString& state) { inspect(state, lab.window()); }
+    void inspect(const QString& state, QWidget& window)
     {
         student.rest();
-        const auto cut = test::clipped(window);
-        test::saveScreenshot(window, m_name + u'-' + state);
-        for (const auto& one : cut + test::badlyPainted(window))
-            bad << state + QStringLiteral(": ") + one;
+        const auto clippedWidgets = test::findClippedWidgets(window);
+        test::saveScreenshot(window, m_screenshotPrefix + u'-' + state);
+        for (const auto& problem : clippedWidgets + test::findTextPaintProblems(window))
+            problems << state + QStringLiteral(": ") + problem;
     }
 
     /// Runs `command`, inspects the dialog that it opens, and closes the dialog.
-    void lookAtDialog(const QString& state, const std::function<void()>& command)
+    void inspectDialog(const QString& state, const std::function<void()>& command)
     {
         command();
         QDialog* dialog = nullptr;
         QVERIFY2(student.waitFor([&] { return (dialog = student.find<QDialog>({})) != nullptr; }), qPrintable(state));
-        look(state, *dialog);
+        inspect(state, *dialog);
         dialog->reject();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         student.comeBack();
@@ -63,57 +63,57 @@ public:
 
     LabWindow lab;
     Student student;
-    QStringList bad;
+    QStringList problems;
 
 private:
-    QString m_name;
+    QString m_screenshotPrefix;
 };
 
 } // namespace every_state
 
-using every_state::Tour;
+using every_state::LayoutTour;
 
 class EveryStateTest : public QObject {
     Q_OBJECT
 
-    static void outside(Tour& tour)
+    static void visitStartPages(LayoutTour& tour)
     {
         auto& window = tour.lab.window();
-        tour.look(QStringLiteral("home"));
-        tour.lookAtDialog(QStringLiteral("where"), [&] { tour.student.key(Qt::Key_F1); });
-        tour.lookAtDialog(QStringLiteral("keys"), [&] { tour.student.key(Qt::Key_F1, Qt::ShiftModifier); });
-        tour.lookAtDialog(QStringLiteral("class-open"), [&] { window.teaching().openClass(); });
-        tour.lookAtDialog(QStringLiteral("class-join"), [&] { window.teaching().joinClass(); });
-        window.labs().showClusterPage();
-        tour.look(QStringLiteral("cluster-new"));
+        tour.inspect(QStringLiteral("home"));
+        tour.inspectDialog(QStringLiteral("where"), [&] { tour.student.key(Qt::Key_F1); });
+        tour.inspectDialog(QStringLiteral("keys"), [&] { tour.student.key(Qt::Key_F1, Qt::ShiftModifier); });
+        tour.inspectDialog(QStringLiteral("class-open"), [&] { window.teaching().openClass(); });
+        tour.inspectDialog(QStringLiteral("class-join"), [&] { window.teaching().joinClass(); });
+        window.labOpener().showClusterPage();
+        tour.inspect(QStringLiteral("cluster-new"));
         window.goHome();
     }
 
-    static void next(Tour& tour) { QVERIFY2(tour.student.getsStepSolved(), tour.student.story()); }
+    static void solveStep(LayoutTour& tour) { QVERIFY2(tour.student.getsStepSolved(), tour.student.story()); }
 
     /// Visits an exercise in the default student view, from the first step to hints and questions.
-    static void calm(Tour& tour)
+    static void visitSimplifiedView(LayoutTour& tour)
     {
         auto& window = tour.lab.window();
         auto& controller = window.controller();
         tour.lab.open(QStringLiteral("lose-one-prometheus"));
-        tour.look(QStringLiteral("calm-first"));
-        next(tour);
-        tour.look(QStringLiteral("calm-done"));
+        tour.inspect(QStringLiteral("calm-first"));
+        solveStep(tour);
+        tour.inspect(QStringLiteral("calm-done"));
         tour.student.click(tour.student.find(QStringLiteral("nextStep")));
         controller.showHint(0);
         tour.lab.page().guide()->askToSolve();
-        tour.look(QStringLiteral("calm-help"));
-        next(tour);
+        tour.inspect(QStringLiteral("calm-help"));
+        solveStep(tour);
         tour.student.click(tour.student.find(QStringLiteral("nextStep")));
-        tour.look(QStringLiteral("calm-question"));
+        tour.inspect(QStringLiteral("calm-question"));
         tour.student.clickNode(QStringLiteral("alertmanager-2"));
-        tour.look(QStringLiteral("calm-node"));
-        tour.lookAtDialog(QStringLiteral("start-over"), [&] { tour.lab.page().askToStartAgain(); });
+        tour.inspect(QStringLiteral("calm-node"));
+        tour.inspectDialog(QStringLiteral("start-over"), [&] { tour.lab.page().confirmRestart(); });
     }
 
     /// Visits every inspector tab of each kind of node, and of the cluster.
-    static void nodes(Tour& tour)
+    static void visitInspectorTabs(LayoutTour& tour)
     {
         auto& page = tour.lab.page();
         for (const char* name : {"prometheus-1", "alertmanager-1", "webhook", ""}) {
@@ -125,113 +125,113 @@ class EveryStateTest : public QObject {
                     continue;
                 page.inspector()->tabs()->setCurrent(entry.id);
 
-                tour.look(QStringLiteral("node-%1-%2").arg(node.isEmpty() ? QStringLiteral("all") : node, entry.id));
+                tour.inspect(QStringLiteral("node-%1-%2").arg(node.isEmpty() ? QStringLiteral("all") : node, entry.id));
             }
         }
         page.select(QStringLiteral("alertmanager-1"));
         page.inspector()->tabs()->setCurrent(QStringLiteral("silences"));
-        tour.lookAtDialog(
+        tour.inspectDialog(
             QStringLiteral("silence"), [&] { tour.student.click(tour.student.find(QStringLiteral("newSilence"))); });
     }
 
-    static void details(Tour& tour)
+    static void visitDetailedView(LayoutTour& tour)
     {
         auto& page = tour.lab.page();
         page.setDetails(true);
         for (const char* id : {"picture", "sequence", "events", "runs"}) {
             page.showPage(QString::fromLatin1(id));
-            tour.look(QStringLiteral("details-") + QString::fromLatin1(id));
+            tour.inspect(QStringLiteral("details-") + QString::fromLatin1(id));
         }
         page.showPage(QStringLiteral("picture"));
         page.run()->toggleTable();
-        tour.look(QStringLiteral("details-table"));
+        tour.inspect(QStringLiteral("details-table"));
         page.run()->toggleTable();
-        nodes(tour);
+        visitInspectorTabs(tour);
         page.showPage(QStringLiteral("sequence"));
         page.rewind()->playhead().goTo(tour.student.snapshot()->now - std::chrono::seconds{3});
-        tour.look(QStringLiteral("details-past"));
+        tour.inspect(QStringLiteral("details-past"));
         page.rewind()->playhead().goLive();
     }
 
     /// Visits the pages that cover a running lab: explanation, export and presentation.
-    static void beside(Tour& tour)
+    static void visitOverlayPages(LayoutTour& tour)
     {
         auto& window = tour.lab.window();
         window.explainer().explain();
-        tour.look(QStringLiteral("story"));
+        tour.inspect(QStringLiteral("story"));
         window.goHome();
-        window.exporting().show();
-        const auto hasPage = [&] { return window.exporting().page() && window.exporting().page()->isVisible(); };
+        window.labExport().show();
+        const auto hasPage = [&] { return window.labExport().page() && window.labExport().page()->isVisible(); };
         QVERIFY(tour.student.waitFor(hasPage));
-        tour.look(QStringLiteral("export"));
+        tour.inspect(QStringLiteral("export"));
         window.goHome();
         window.teaching().present();
         auto* stage = window.teaching().stage();
         QVERIFY(stage);
         stage->projector().setWindowState(Qt::WindowNoState);
-        stage->projector().resize(every_state::laptop);
-        tour.look(QStringLiteral("projector"), stage->projector());
-        stage->notes().resize(every_state::laptop);
+        stage->projector().resize(every_state::laptopSize);
+        tour.inspect(QStringLiteral("projector"), stage->projector());
+        stage->notes().resize(every_state::laptopSize);
         stage->notes().show();
-        tour.look(QStringLiteral("notes"), stage->notes());
+        tour.inspect(QStringLiteral("notes"), stage->notes());
         window.teaching().endPresentation();
         tour.student.comeBack();
         window.controller().setPaused(false);
     }
 
-    static void end(Tour& tour)
+    static void visitFinishAndRecording(LayoutTour& tour)
     {
         auto& window = tour.lab.window();
         QVERIFY2(tour.student.getsSolvedUpTo(QStringLiteral("finished")), tour.student.story());
-        tour.look(QStringLiteral("details-end"));
+        tour.inspect(QStringLiteral("details-end"));
         tour.lab.page().setDetails(false);
-        tour.look(QStringLiteral("calm-end"));
+        tour.inspect(QStringLiteral("calm-end"));
         QByteArray bytes;
-        window.controller().recording(&window, [&](const QByteArray& file) { bytes = file; });
+        window.controller().fetchRecording(&window, [&](const QByteArray& file) { bytes = file; });
         QVERIFY(tour.student.waitFor([&] { return !bytes.isEmpty(); }));
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("run.halab")));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
         file.close();
-        window.runs().open(file.fileName());
-        tour.look(QStringLiteral("recording"));
+        window.runFiles().open(file.fileName());
+        tour.inspect(QStringLiteral("recording"));
         window.goHome();
         window.goHome();
-        tour.look(QStringLiteral("home-begun"));
+        tour.inspect(QStringLiteral("home-begun"));
     }
 
-    static void cluster(Tour& tour)
+    static void visitCustomCluster(LayoutTour& tour)
     {
         auto& window = tour.lab.window();
-        window.labs().openCluster(builtCluster({}));
-        const auto isThere = [&] { return tour.student.snapshot() && tour.student.snapshot()->guide.ready; };
-        QVERIFY2(tour.student.hurryUntil(isThere), tour.student.story());
-        tour.look(QStringLiteral("cluster"));
-        tour.lab.page().cluster()->showFire(true);
-        tour.look(QStringLiteral("cluster-fire"));
+        window.labOpener().openCluster(clusterFromCounts({}));
+        const auto isReady = [&] { return tour.student.snapshot() && tour.student.snapshot()->guide.ready; };
+        QVERIFY2(tour.student.hurryUntil(isReady), tour.student.story());
+        tour.inspect(QStringLiteral("cluster"));
+        tour.lab.page().cluster()->setFirePanelVisible(true);
+        tour.inspect(QStringLiteral("cluster-fire"));
         window.controller().close();
     }
 
-    static void failure(Tour& tour)
+    static void visitLoadError(LayoutTour& tour)
     {
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("lab.yaml")));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("halab: 1\nid: broken\ncolour: red\n") > 0);
         file.close();
         tour.lab.window().openFolder(folder.path(), {});
-        tour.look(QStringLiteral("failure"));
+        tour.inspect(QStringLiteral("failure"));
     }
 
-    static void aClass(Tour& tour)
+    static void visitClassPage(LayoutTour& tour)
     {
-        ClassDesk desk;
+        ClassHost desk;
         ClassPage page(desk);
         test::openFilledClass(desk, page);
-        page.resize(every_state::laptop);
-        page.grid()->choose({9});
-        tour.look(QStringLiteral("class"), page);
+        page.resize(every_state::laptopSize);
+        page.grid()->selectSeats({9});
+        tour.inspect(QStringLiteral("class"), page);
         page.toggleTable();
-        tour.look(QStringLiteral("class-table"), page);
+        tour.inspect(QStringLiteral("class-table"), page);
     }
 
 private Q_SLOTS:
@@ -239,34 +239,35 @@ private Q_SLOTS:
     void cleanup()
     {
         Theme::instance().setTextScale(1);
-        speak(QStringLiteral("en"));
+        applyLanguage(QStringLiteral("en"));
         QSettings().clear();
     }
 
-    void nothingIsCut_data()
+    void nothingIsClipped_data()
     {
         QTest::addColumn<QString>("language");
         QTest::addColumn<int>("text");
-        for (const auto& language : languages())
+        for (const auto& language : availableLanguages())
             for (const int text : {100, 150})
                 QTest::addRow("%s-%d", qPrintable(language.code), text) << language.code << text;
     }
 
-    void nothingIsCut()
+    void nothingIsClipped()
     {
         QFETCH(QString, language);
         QFETCH(int, text);
-        speak(language);
+        applyLanguage(language);
         QSettings().clear();
         QSettings().setValue(QStringLiteral("details"), false);
         Theme::instance().setTextScale(text / 100.0);
-        Tour tour(QStringLiteral("%1-%2").arg(language).arg(text));
-        for (auto* part : {outside, calm, details, beside, end, cluster, failure, aClass}) {
-            part(tour);
+        LayoutTour tour(QStringLiteral("%1-%2").arg(language).arg(text));
+        for (auto* visit : {visitStartPages, visitSimplifiedView, visitDetailedView, visitOverlayPages,
+                 visitFinishAndRecording, visitCustomCluster, visitLoadError, visitClassPage}) {
+            visit(tour);
             if (QTest::currentTestFailed())
                 return;
         }
-        QVERIFY2(tour.bad.isEmpty(), qPrintable(QStringLiteral("cut:\n") + tour.bad.join(u'\n')));
+        QVERIFY2(tour.problems.isEmpty(), qPrintable(QStringLiteral("cut:\n") + tour.problems.join(u'\n')));
     }
 };
 

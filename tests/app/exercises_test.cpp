@@ -159,7 +159,7 @@ private:
 
     static void verdict(const Student& student)
     {
-        QVERIFY2(student.snapshot()->guide.verdict == lab::Verdict::Pass, student.story());
+        QVERIFY2(student.snapshot()->guide.verdict == lab::ExerciseVerdict::Pass, student.story());
         QVERIFY2(student.snapshot()->guide.score == 100, student.story());
     }
 
@@ -235,9 +235,9 @@ private:
         for (int i = 0; i < 4; ++i)
             student.key(Qt::Key_Left);
         for (const auto key : {Qt::Key_Up, Qt::Key_Down, Qt::Key_Right, Qt::Key_Up, Qt::Key_Down})
-            if (picture->selected() != node)
+            if (picture->selectedNode() != node)
                 student.key(key);
-        QCOMPARE(picture->selected(), node);
+        QCOMPARE(picture->selectedNode(), node);
     }
 
     static bool isWaiting(const Student& student, const std::string& name)

@@ -20,18 +20,18 @@ using test::Student;
 
 namespace {
 
-QByteArray contents(const QString& path)
+QByteArray readFileBytes(const QString& path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
 /// Selects the row with `id`, as a click would.
-void choose(PairList& list, const QString& id)
+void selectRowById(PairList& list, const QString& id)
 {
-    for (int row = 0; row < list.count() && list.current() != id; ++row)
+    for (int row = 0; row < list.count() && list.currentId() != id; ++row)
         list.setCurrentRow(row);
-    QCOMPARE(list.current(), id);
+    QCOMPARE(list.currentId(), id);
 }
 
 } // namespace
@@ -45,20 +45,20 @@ private Q_SLOTS:
     void cleanup() { Theme::instance().setTextScale(1); }
 
     /// The lab is paused while the export page is open.
-    void byKeyboard()
+    void supportsKeyboardNavigation()
     {
         LabWindow lab;
         Student student(lab.window());
-        auto* page = open(lab, student);
+        auto* page = openExportPage(lab, student);
         QVERIFY(lab.window().controller().isPaused());
-        QCOMPARE(page->questions()->targets()->current(), QStringLiteral("compose"));
-        QVERIFY(page->questions()->targets()->hasFocus());
+        QCOMPARE(page->settingsForm()->targets()->currentId(), QStringLiteral("compose"));
+        QVERIFY(page->settingsForm()->targets()->hasFocus());
         student.key(Qt::Key_Down);
-        QCOMPARE(page->questions()->targets()->current(), QStringLiteral("compose-two-machines"));
+        QCOMPARE(page->settingsForm()->targets()->currentId(), QStringLiteral("compose-two-machines"));
         QVERIFY(student.find(QStringLiteral("exportMachine1")));
         student.key(Qt::Key_Up);
         QVERIFY(student.tabTo([&](const QWidget* widget) { return widget == page->files(); }));
-        while (page->files()->current() != QStringLiteral("conf/prometheus.yml"))
+        while (page->files()->currentId() != QStringLiteral("conf/prometheus.yml"))
             student.key(Qt::Key_Down);
         student.key(Qt::Key_F8);
         QVERIFY(page->text()->hasFocus());
@@ -73,23 +73,24 @@ private Q_SLOTS:
 
     /// Files are written byte for byte. Replacing an earlier export needs confirmation, and unrelated files are left
     /// alone.
-    void itIsWritten()
+    void writesFilesAndAsksBeforeOverwriting()
     {
         const QTemporaryDir folder;
         LabWindow lab;
         Student student(lab.window());
-        auto* page = open(lab, student);
-        choose(*page->files(), QStringLiteral("conf/prometheus.yml"));
+        auto* page = openExportPage(lab, student);
+        selectRowById(*page->files(), QStringLiteral("conf/prometheus.yml"));
         const auto target = folder.filePath(QStringLiteral("pair"));
         page->save(target); // deferred until the export has been verified
-        QVERIFY(student.waitFor([&] { return page->isTried(); }));
+        QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
         QVERIFY(student.find<QLabel>(QStringLiteral("exportChecked"))->text().contains(QStringLiteral("8 of 8")));
-        QVERIFY(contents(target + QStringLiteral("/README.md")).contains("Holds after"));
-        const auto* done = student.find(QStringLiteral("exportOpen"));
-        QVERIFY(done && done->hasFocus());
-        QCOMPARE(QString::fromUtf8(contents(target + QStringLiteral("/conf/rules.yml"))),
-            QString::fromUtf8(contents(LabWindow::labs() + QStringLiteral("/../conf/high_availability/rules.yml"))));
-        QVERIFY(contents(target + QStringLiteral("/README.md")).startsWith("Written by HA Lab"));
+        QVERIFY(readFileBytes(target + QStringLiteral("/README.md")).contains("Holds after"));
+        const auto* openButton = student.find(QStringLiteral("exportOpen"));
+        QVERIFY(openButton && openButton->hasFocus());
+        QCOMPARE(QString::fromUtf8(readFileBytes(target + QStringLiteral("/conf/rules.yml"))),
+            QString::fromUtf8(
+                readFileBytes(LabWindow::labs() + QStringLiteral("/../conf/high_availability/rules.yml"))));
+        QVERIFY(readFileBytes(target + QStringLiteral("/README.md")).startsWith("Written by HA Lab"));
 
         QVERIFY(QFile::remove(target + QStringLiteral("/compose.yaml")));
         page->save(target); // asks for confirmation
@@ -100,43 +101,43 @@ private Q_SLOTS:
         QVERIFY(!QFile::exists(target + QStringLiteral("/compose.yaml")));
         question->close();
 
-        const auto taken = folder.filePath(QStringLiteral("taken"));
-        QVERIFY(QDir().mkpath(taken));
-        QFile mine(taken + QStringLiteral("/mine.txt"));
-        QVERIFY(mine.open(QIODevice::WriteOnly) && mine.write("mine") == 4);
-        mine.close();
-        page->save(taken);
+        const auto occupiedFolder = folder.filePath(QStringLiteral("taken"));
+        QVERIFY(QDir().mkpath(occupiedFolder));
+        QFile userFile(occupiedFolder + QStringLiteral("/mine.txt"));
+        QVERIFY(userFile.open(QIODevice::WriteOnly) && userFile.write("mine") == 4);
+        userFile.close();
+        page->save(occupiedFolder);
         QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         QApplication::activeModalWidget()->close();
-        QCOMPARE(QDir(taken).entryList(QDir::Files).size(), 1);
+        QCOMPARE(QDir(occupiedFolder).entryList(QDir::Files).size(), 1);
     }
 
     /// An invalid value is marked with the reason, and the file preview ignores it.
-    void wrongAnswers()
+    void marksInvalidInput()
     {
         LabWindow lab;
         Student student(lab.window());
-        auto* page = open(lab, student);
-        page->questions()->targets()->setFocus();
+        auto* page = openExportPage(lab, student);
+        page->settingsForm()->targets()->setFocus();
         student.key(Qt::Key_End);
-        while (page->questions()->targets()->current() != QStringLiteral("debian"))
+        while (page->settingsForm()->targets()->currentId() != QStringLiteral("debian"))
             student.key(Qt::Key_Up);
-        auto* where = student.find<QLineEdit>(QStringLiteral("exportNotifications"));
-        const auto* mistake = student.find<QLabel>(QStringLiteral("exportMistake"));
-        QVERIFY2(mistake, "the lab's webhook does not exist on real machines");
-        student.click(where);
+        auto* urlField = student.find<QLineEdit>(QStringLiteral("exportNotifications"));
+        const auto* errorLabel = student.find<QLabel>(QStringLiteral("exportMistake"));
+        QVERIFY2(errorLabel, "the lab's webhook does not exist on real machines");
+        student.click(urlField);
         student.type(QStringLiteral("pager"));
-        QCOMPARE(where->property("state").toString(), QStringLiteral("wrong"));
+        QCOMPARE(urlField->property("state").toString(), QStringLiteral("wrong"));
         lab.pictures(QStringLiteral("export-wrong"));
-        where->setText(QStringLiteral("https://pager.example/hook"));
-        QVERIFY2(mistake->isVisible(), "the heartbeat still goes to the lab's webhook");
+        urlField->setText(QStringLiteral("https://pager.example/hook"));
+        QVERIFY2(errorLabel->isVisible(), "the heartbeat still goes to the lab's webhook");
         student.find<QLineEdit>(QStringLiteral("exportHeartbeat"))->setText(QStringLiteral("https://beat.example/1"));
-        QVERIFY(where->property("state").toString().isEmpty());
-        QVERIFY2(!mistake->isVisible(), qPrintable(mistake->text()));
+        QVERIFY(urlField->property("state").toString().isEmpty());
+        QVERIFY2(!errorLabel->isVisible(), qPrintable(errorLabel->text()));
         QVERIFY(student.find<QLabel>(QStringLiteral("exportChecked"))->text().contains(QStringLiteral("No errors")));
     }
 
-    void pictures_data()
+    void capturesScreenshots_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
@@ -145,16 +146,16 @@ private Q_SLOTS:
         QTest::newRow("large-200") << QSize(1440, 900) << 2.0;
     }
 
-    void pictures()
+    void capturesScreenshots()
     {
         QFETCH(QSize, size);
         QFETCH(double, text);
         Theme::instance().setTextScale(text);
         LabWindow lab(size);
         Student student(lab.window());
-        auto* page = open(lab, student);
-        choose(*page->files(), QStringLiteral("conf/prometheus.yml"));
-        QVERIFY(student.waitFor([&] { return page->isTried(); }));
+        auto* page = openExportPage(lab, student);
+        selectRowById(*page->files(), QStringLiteral("conf/prometheus.yml"));
+        QVERIFY(student.waitFor([&] { return page->isTrialFinished(); }));
         const auto name = QStringLiteral("export-") + QString::fromLatin1(QTest::currentDataTag());
         lab.pictures(name);
         for (const auto* part : {"tab:questions", "tab:file", "tab:proof"}) {
@@ -167,15 +168,15 @@ private Q_SLOTS:
     }
 
 private:
-    static ExportPage* open(LabWindow& lab, Student& student)
+    static ExportPage* openExportPage(LabWindow& lab, Student& student)
     {
         lab.open(QStringLiteral("lose-one-prometheus"));
         [&] { QVERIFY2(student.reaches(QStringLiteral("predict")), student.story()); }();
         student.key(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
         // The page appears only after the nodes have reported their current files.
         student.waitFor(
-            [&] { return lab.window().exporting().page() && lab.window().exporting().page()->isVisible(); });
-        return lab.window().exporting().page();
+            [&] { return lab.window().labExport().page() && lab.window().labExport().page()->isVisible(); });
+        return lab.window().labExport().page();
     }
 };
 

@@ -41,7 +41,7 @@ public:
 
 private:
     QTimer m_timer;
-    test::ThreadWatch m_watch;
+    test::ThreadCpuTimer m_watch;
     int m_turns = 0;
     qint64 m_longest = 0;
 };
@@ -67,7 +67,7 @@ private Q_SLOTS:
         t.evaluate(QStringLiteral("up"));
         QVERIFY(t.student.waitFor([&] { return t.page().table()->isVisible(); }));
         t.write(heavy);
-        if (t.editor().isOffering())
+        if (t.editor().isPopupVisible())
             t.key(Qt::Key_Escape);
         Pulse pulse;
         t.key(Qt::Key_Return);

@@ -73,7 +73,7 @@ public:
         editor().setFocus(Qt::TabFocusReason);
     }
 
-    app::QueryPage& page() { return *lab.page().inspector()->expression(); }
+    app::QueryPage& page() { return *lab.page().inspector()->queryPage(); }
     app::ExpressionEditor& editor() { return *page().editor(); }
     app::AnswerModel& table() { return *page().table()->answer(); }
     QString status() { return page().findChild<QLabel*>(QStringLiteral("expressionStatus"))->text(); }
@@ -103,7 +103,7 @@ public:
     void evaluate(const QString& text)
     {
         write(text);
-        if (editor().isOffering())
+        if (editor().isPopupVisible())
             key(Qt::Key_Escape);
         key(Qt::Key_Return);
     }
@@ -123,7 +123,7 @@ public:
     bool hasSamples(const QString& metric, int count)
     {
         write(QStringLiteral("min(count_over_time(%1[5m])) >= %2").arg(metric).arg(count));
-        if (editor().isOffering())
+        if (editor().isPopupVisible())
             key(Qt::Key_Escape);
         return student.hurryUntil([&] {
             key(Qt::Key_Return);

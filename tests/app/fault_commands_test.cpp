@@ -26,16 +26,16 @@ class FaultCommandsTest : public QObject {
     }
 
     /// Runs `halab run` with `input` on stdin. Returns stdout and stderr, followed by "exit <code>".
-    QString run(const QStringList& arguments, const QByteArray& typed = {}) const
+    QString runLab(const QStringList& arguments, const QByteArray& input = {}) const
     {
         QProcess program;
         program.setWorkingDirectory(m_folder.path());
         program.setProcessChannelMode(QProcess::MergedChannels);
         program.start(
             qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", QStringList{"run", "--runtime=simulated"} + arguments);
-        program.write(typed);
+        program.write(input);
         program.closeWriteChannel();
-        program.waitForFinished(halab::test::patience);
+        program.waitForFinished(halab::test::waitTimeoutMs);
         return QString::fromUtf8(program.readAll()) + "exit " + QString::number(program.exitCode());
     }
 
@@ -52,83 +52,84 @@ class FaultCommandsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        for (const auto& [path, text] : halab::test::pair::files())
+        for (const auto& [path, text] : halab::test::pair::labFiles())
             write(QString::fromStdString(path), QByteArray::fromStdString(text));
     }
 
-    void scripts_data()
+    void executesScriptCommands_data()
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("prints");
         QTest::addColumn<int>("code");
-        const auto row = [](const char* script, const char* prints, int code) {
+        const auto addRow = [](const char* script, const char* prints, int code) {
             QTest::newRow(script) << script << prints << code;
         };
-        row("# a note;;wait 9s;machine.off a;fire X team=\"db ops\";wait 20s",
+        addRow("# a note;;wait 9s;machine.off a;fire X team=\"db ops\";wait 20s",
             "receives a firing notification from am-2: X", 0);
-        row("fire X;wait 20s;resolve X;wait 2m", "receives a resolved notification from am-1", 0);
-        row("wait 5m;kill am-1", "05:01.0  am-1 is killed by you", 0);
-        row("stop am-1;wipe am-1;start am-1;wait 9s", "am-1 is ready", 0);
-        row("wait 1s;machine.off z;kill am-1", "script:2: there is no machine “z”", 2);
-        row("block.port am-1 am-2", "Write it so: block.port NODE NODE PORT.", 2);
-        row("wait soon", "wait needs a duration", 2);
-        row("show am-1", "--cluster.peer-timeout=3s", 0);
-        row("set am-1 am.yml route.group_wait 7s;show am-1 /etc/am.yml", "group_wait: 7s", 0);
-        row("edit am-1 am.yml lab.yaml;show am-1 am.yml", "title: A placed pair", 0);
-        row("edit am-1 am.yml nowhere.yml", "nowhere.yml", 2);
-        row("show am-1 other.yml", "am-1 has no file “other.yml”. It has: /etc/am.yml.", 2);
-        row("set am-1 am.yml", "Write it so: set NODE FILE PATH VALUE.", 2);
-        row("flag am-1 --cluster.peer-timeout=7s;show am-1", "--cluster.peer-timeout=7s", 0);
-        row("flag am-1 cluster.peer-timeout", "Write it so: flag NODE NAME=VALUE", 2);
-        row("flag am-1 no.such=1", "no.such", 2);
-        row("log am-1", "gossip", 0);
-        row("log nobody", "There is no node “nobody”", 2);
-        row("machine.drain a", "needs a running node of the kind kubernetes", 2);
-        row("fire X team", "Write it so: fire NAME", 2);
-        row("resolve X", "No alert “X”", 2);
-        row("dance", "There is no command “dance”", 2);
+        addRow("fire X;wait 20s;resolve X;wait 2m", "receives a resolved notification from am-1", 0);
+        addRow("wait 5m;kill am-1", "05:01.0  am-1 is killed by you", 0);
+        addRow("stop am-1;wipe am-1;start am-1;wait 9s", "am-1 is ready", 0);
+        addRow("wait 1s;machine.off z;kill am-1", "script:2: there is no machine “z”", 2);
+        addRow("block.port am-1 am-2", "Write it so: block.port NODE NODE PORT.", 2);
+        addRow("wait soon", "wait needs a duration", 2);
+        addRow("show am-1", "--cluster.peer-timeout=3s", 0);
+        addRow("set am-1 am.yml route.group_wait 7s;show am-1 /etc/am.yml", "group_wait: 7s", 0);
+        addRow("edit am-1 am.yml lab.yaml;show am-1 am.yml", "title: A placed pair", 0);
+        addRow("edit am-1 am.yml nowhere.yml", "nowhere.yml", 2);
+        addRow("show am-1 other.yml", "am-1 has no file “other.yml”. It has: /etc/am.yml.", 2);
+        addRow("set am-1 am.yml", "Write it so: set NODE FILE PATH VALUE.", 2);
+        addRow("flag am-1 --cluster.peer-timeout=7s;show am-1", "--cluster.peer-timeout=7s", 0);
+        addRow("flag am-1 cluster.peer-timeout", "Write it so: flag NODE NAME=VALUE", 2);
+        addRow("flag am-1 no.such=1", "no.such", 2);
+        addRow("log am-1", "gossip", 0);
+        addRow("log nobody", "There is no node “nobody”", 2);
+        addRow("machine.drain a", "needs a running node of the kind kubernetes", 2);
+        addRow("fire X team", "Write it so: fire NAME", 2);
+        addRow("resolve X", "No alert “X”", 2);
+        addRow("dance", "There is no command “dance”", 2);
     }
 
-    void scripts()
+    void executesScriptCommands()
     {
         QFETCH(const QString, script);
         QFETCH(const QString, prints);
         QFETCH(const int, code);
         write("script", script.toUtf8().replace(';', '\n'));
-        const auto out = run({m_folder.path(), "--script=script"});
+        const auto out = runLab({m_folder.path(), "--script=script"});
         QVERIFY2(out.contains(prints) && out.endsWith("exit " + QString::number(code)), qPrintable(out));
     }
 
     /// A mistyped command does not end the run, and replaying the journal restores the faults.
     void typedCommandsAreRecorded()
     {
-        const auto first =
-            run({m_folder.path(), "--record=run.halab"}, "dance\nzone.off west\nreceiver.fail pager 429\nwait 9s\n");
-        QVERIFY2(first.endsWith("exit 0"), qPrintable(first));
-        const auto then = run({"run.halab"}, "start am-2\nfire X\nwait 20s");
-        QVERIFY2(then.contains("which is off") && then.contains("with the status 429"), qPrintable(then));
+        const auto firstOutput =
+            runLab({m_folder.path(), "--record=run.halab"}, "dance\nzone.off west\nreceiver.fail pager 429\nwait 9s\n");
+        QVERIFY2(firstOutput.endsWith("exit 0"), qPrintable(firstOutput));
+        const auto resumedOutput = runLab({"run.halab"}, "start am-2\nfire X\nwait 20s");
+        QVERIFY2(resumedOutput.contains("which is off") && resumedOutput.contains("with the status 429"),
+            qPrintable(resumedOutput));
     }
 
     /// Each command waits for the previous one to finish, even if that restarts the run.
-    void anExerciseIsPlayedLineByLine()
+    void playsExerciseFromStandardInput()
     {
         const auto out =
-            run({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs/lose-one-prometheus", "--timing=classroom"},
+            runLab({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs/lose-one-prometheus", "--timing=classroom"},
                 "solve\nstop prometheus-1\nagain\nwait 1s\n" + QByteArray("solve\n").repeated(20));
         QVERIFY2(
             out.contains("> wait 1s") && out.contains("Score ") && !out.contains("not be judged"), qPrintable(out));
     }
 
-    void menusOfferWhatCanBeDone()
+    void menusOfferOnlyApplicableFaults()
     {
-        const auto session = halab::test::pair::open({.runtime = "simulated", .headless = true});
+        const auto session = halab::test::pair::openSession({.runtime = "simulated", .headless = true});
         QVERIFY(session);
         QWidget page;
         const auto perform = [&](const halab::lab::LabCommand& command) {
             QVERIFY((*session)->perform(command, halab::lab::Actor::Student));
         };
-        const auto menuOf = [&](const char* node, const char* part) {
-            return halab::app::makeNodeMenu((*session)->snapshot(), node, &page, perform)->findChild<QMenu*>(part);
+        const auto menuOf = [&](const char* node, const char* submenu) {
+            return halab::app::makeNodeMenu((*session)->snapshot(), node, &page, perform)->findChild<QMenu*>(submenu);
         };
         QCOMPARE(entriesOf(menuOf("am-1", "moreFaults")), "Restart with a new address, Restart slowly, Set clock");
         QCOMPARE(entriesOf(menuOf("am-1", "ownMachine")), "Switch off, Cut off");
@@ -147,7 +148,7 @@ private Q_SLOTS:
         halab::test::saveScreenshot(*dialog, "fault-dialog");
         field->setText("429");
         QTest::keyClick(field, Qt::Key_Return);
-        QCOMPARE((*session)->snapshot().nodes.back().trouble, std::string("answers 429"));
+        QCOMPARE((*session)->snapshot().nodes.back().receiverFault, std::string("answers 429"));
         QVERIFY(entriesOf(menuOf("pager", "moreFaults")).contains("Answer normally"));
     }
 };

@@ -48,43 +48,43 @@ private Q_SLOTS:
 
     void init() { m_lab->page().rewind()->playhead().goLive(); }
 
-    void theGroundIsTheCluster()
+    void clickingBackgroundSelectsCluster()
     {
         m_student->clickNode(QStringLiteral("alertmanager-2"));
         QCOMPARE(inspector().node(), QStringLiteral("alertmanager-2"));
-        auto* picture = m_lab->page().topology();
-        QTest::mouseClick(picture, Qt::LeftButton, {}, QPoint(3, 3));
+        auto* topology = m_lab->page().topology();
+        QTest::mouseClick(topology, Qt::LeftButton, {}, QPoint(3, 3));
         QCOMPARE(inspector().node(), QString());
-        QCOMPARE(picture->selected(), QString());
+        QCOMPARE(topology->selectedNode(), QString());
         QVERIFY(inspector().tabs()->button(QStringLiteral("figures")));
-        QVERIFY(figures().isVisible());
+        QVERIFY(figuresPage().isVisible());
         // The empty page offers to create a silence.
         QVERIFY(m_student->find<QPushButton>(QStringLiteral("newSilenceHere")));
         m_lab->picture(QStringLiteral("figures-empty"));
     }
 
-    void aSilenceSpreads()
+    void showsSilencePropagationTime()
     {
-        chooseCluster();
-        makeSilence(QStringLiteral("AppDown"));
-        QVERIFY(m_student->waitFor([&] { return figures().spreadTable()->table().rows.size() == 2; }));
-        QVERIFY(
-            m_student->waitFor([&] { return words("spreadCard").startsWith(QStringLiteral("Both had it after")); }));
+        openClusterFigures();
+        createSilence(QStringLiteral("AppDown"));
+        QVERIFY(m_student->waitFor([&] { return figuresPage().spreadTable()->table().rows.size() == 2; }));
+        QVERIFY(m_student->waitFor(
+            [&] { return cardHeadline("spreadCard").startsWith(QStringLiteral("Both had it after")); }));
         // With classroom timing, the gossip interval is 50 ms instead of the default 200 ms.
-        QVERIFY2(words("spreadCard").contains(QStringLiteral("to 49 ms")) ||
-                words("spreadCard").contains(QStringLiteral("to 48 ms")),
-            qPrintable(words("spreadCard")));
+        QVERIFY2(cardHeadline("spreadCard").contains(QStringLiteral("to 49 ms")) ||
+                cardHeadline("spreadCard").contains(QStringLiteral("to 48 ms")),
+            qPrintable(cardHeadline("spreadCard")));
     }
 
-    void whatTwoServersCost()
+    void showsScrapeCostOfTwoServers()
     {
-        chooseCluster();
-        QVERIFY(m_student->waitFor([&] { return figures().costTable()->table().rows.size() == 4; }));
-        QVERIFY2(words("costCard").startsWith(QStringLiteral("Twice the work, no additional series.")),
-            qPrintable(words("costCard")));
+        openClusterFigures();
+        QVERIFY(m_student->waitFor([&] { return figuresPage().costTable()->table().rows.size() == 4; }));
+        QVERIFY2(cardHeadline("costCard").startsWith(QStringLiteral("Twice the work, no additional series.")),
+            qPrintable(cardHeadline("costCard")));
     }
 
-    void byKeyboardAlone()
+    void supportsKeyboardNavigation()
     {
         m_lab->page().topology()->setFocus(Qt::TabFocusReason);
         m_student->key(Qt::Key_Right);
@@ -94,40 +94,41 @@ private Q_SLOTS:
         QVERIFY(m_student->tabToName(QStringLiteral("spreadChart")));
         m_student->key(Qt::Key_Home);
         m_student->key(Qt::Key_Right);
-        QCOMPARE(figures().spreadChart()->current(), 1);
-        QCOMPARE(figures().spreadTable()->currentIndex().row(), 1);
-        QVERIFY(figures().spreadChart()->accessibleDescription().contains(QStringLiteral("2 had it after")));
+        QCOMPARE(figuresPage().spreadChart()->currentStep(), 1);
+        QCOMPARE(figuresPage().spreadTable()->currentIndex().row(), 1);
+        QVERIFY(figuresPage().spreadChart()->accessibleDescription().contains(QStringLiteral("2 had it after")));
         // Enter rewinds to the selected point, when only the first member had the silence.
         m_student->key(Qt::Key_Home);
         m_student->key(Qt::Key_Return);
         QVERIFY(!m_lab->page().rewind()->isLive());
         QVERIFY(m_student->waitFor(
-            [&] { return words("spreadCard").startsWith(QStringLiteral("At that time, 1 of 2 had it.")); }));
+            [&] { return cardHeadline("spreadCard").startsWith(QStringLiteral("At that time, 1 of 2 had it.")); }));
         m_lab->picture(QStringLiteral("figures-past"));
         m_student->key(Qt::Key_End, Qt::AltModifier);
-        QVERIFY(m_student->waitFor([&] { return words("spreadCard").startsWith(QStringLiteral("Both had it")); }));
+        QVERIFY(
+            m_student->waitFor([&] { return cardHeadline("spreadCard").startsWith(QStringLiteral("Both had it")); }));
         // Back to the tabs, and to the other page.
         const auto* tab = inspector().tabs()->button(QStringLiteral("figures"));
         for (int i = 0; i < 10 && QApplication::focusWidget() != tab; ++i)
             m_student->key(Qt::Key_Tab, Qt::ShiftModifier);
         QCOMPARE(QApplication::focusWidget(), tab);
         m_student->key(Qt::Key_Right);
-        QVERIFY(compare().isVisible());
+        QVERIFY(comparePage().isVisible());
     }
 
-    void tablesAlone()
+    void shortcutTogglesCharts()
     {
-        chooseCluster();
+        openClusterFigures();
         m_student->key(Qt::Key_L, Qt::ControlModifier);
-        QVERIFY(!figures().spreadChart()->isVisible());
-        QVERIFY(figures().spreadTable()->isVisible());
+        QVERIFY(!figuresPage().spreadChart()->isVisible());
+        QVERIFY(figuresPage().spreadTable()->isVisible());
         m_student->key(Qt::Key_L, Qt::ControlModifier);
-        QVERIFY(figures().spreadChart()->isVisible());
+        QVERIFY(figuresPage().spreadChart()->isVisible());
     }
 
-    void copied()
+    void copiesTableAsCsv()
     {
-        chooseCluster();
+        openClusterFigures();
         auto* card = m_lab->window().findChild<QWidget*>(QStringLiteral("spreadCard"));
         m_student->click(m_student->find<QPushButton>(QStringLiteral("copyCsv"), card));
         const auto lines = QGuiApplication::clipboard()->text().split(QStringLiteral("\r\n"));
@@ -135,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(lines[1].startsWith(QStringLiteral("1,0.0000,alertmanager-1,")));
     }
 
-    void pictures_data()
+    void capturesScreenshots_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<bool>("isWide");
@@ -146,14 +147,14 @@ private Q_SLOTS:
         QTest::newRow("text-200") << QSize(1440, 900) << false << 2.0;
     }
 
-    void pictures()
+    void capturesScreenshots()
     {
         QFETCH(QSize, size);
         QFETCH(bool, isWide);
         QFETCH(double, text);
         m_lab->window().resize(size);
         Theme::instance().setTextScale(text);
-        chooseCluster();
+        openClusterFigures();
         m_lab->page().panes()->showPage(QStringLiteral("node"));
         if (auto* wide = m_student->find<QToolButton>(QStringLiteral("inspectorWide")))
             wide->setChecked(isWide);
@@ -168,7 +169,7 @@ private Q_SLOTS:
     }
 
     /// Uses synthetic events, because ten members would take too long to run. One Prometheus is down for a while.
-    void tenMembers()
+    void showsPropagationAcrossTenMembers()
     {
         auto lab = std::make_shared<lab::Snapshot>();
         lab->startedAt = Time{std::chrono::seconds{1'767'225'600}};
@@ -179,7 +180,7 @@ private Q_SLOTS:
             lab->nodes.back().stateSince = lab->startedAt;
         }
         std::vector<Event> events;
-        const auto happens = [&](double at, std::string node, const char* kind, Fields fields) {
+        const auto addEvent = [&](double at, std::string node, const char* kind, Fields fields) {
             events.push_back({.id = events.size() + 1,
                 .at = lab->startedAt + Duration(std::int64_t(at * 1e9)),
                 .node = std::move(node),
@@ -190,9 +191,9 @@ private Q_SLOTS:
         };
         for (int tick = 0; tick < 32; ++tick) {
             for (int server = 1; server <= 2; ++server) {
-                const bool isAway = server == 2 && tick >= 18 && tick < 26;
-                if (!isAway)
-                    happens(2 * tick + 0.3 * server, "prometheus-" + std::to_string(server), kind::scrapeOk,
+                const bool isDown = server == 2 && tick >= 18 && tick < 26;
+                if (!isDown)
+                    addEvent(2 * tick + 0.3 * server, "prometheus-" + std::to_string(server), kind::scrapeOk,
                         {{"job", std::string("a")}, {"instance", std::string("b")}, {"samples", std::int64_t{4312}},
                             {"bytes", std::int64_t{444'000}}});
             }
@@ -200,65 +201,68 @@ private Q_SLOTS:
         lab->nodes.push_back(
             test::sampleNode("prometheus-1", lab::NodeKind::Prometheus, lab::NodeState::Running, "up"));
         const Fields silence{{"id", std::string("s")}, {"matchers", std::string("{alertname=\"AppDown\"}")}};
-        const std::array<std::pair<int, int>, 10> heard{
+        const std::array<std::pair<int, int>, 10> arrivalDelaysMs{
             {{4, 0}, {1, 21}, {5, 21}, {9, 22}, {3, 66}, {8, 67}, {7, 159}, {6, 219}, {10, 221}, {2, 421}}};
-        for (const auto& [member, after] : heard)
-            happens(20 + after / 1000.0, "alertmanager-" + std::to_string(member),
+        for (const auto& [member, after] : arrivalDelaysMs)
+            addEvent(20 + after / 1000.0, "alertmanager-" + std::to_string(member),
                 after == 0 ? kind::silenceCreated : kind::silenceMerged, silence);
         FiguresPage page(m_lab->window().controller(), nullptr);
-        page.add(std::make_shared<const std::vector<Event>>(std::move(events)));
+        page.addEvents(std::make_shared<const std::vector<Event>>(std::move(events)));
         page.resize(868, 640);
-        const explain::Deliveries none;
-        const Inspected what{.node = {}, .view = nullptr, .snapshot = lab, .past = {}, .deliveries = none};
+        const explain::DeliveryTracker noDeliveries;
+        const InspectionTarget inspected{
+            .node = {}, .view = nullptr, .snapshot = lab, .past = {}, .deliveries = noDeliveries};
         page.InspectorPage::setVisible(true);
-        page.show(what);
+        page.show(inspected);
         const auto& rows = page.spreadTable()->table().rows;
         QCOMPARE(rows.size(), 6);
         QCOMPARE(rows[1].cells, (QStringList{"4", "22 ms", "-1, -5, -9"}));
         QCOMPARE(rows[5].cells, (QStringList{"10", "421 ms", "-2"}));
         test::saveScreenshot(page, QStringLiteral("figures-ten"));
-        page.spreadChart()->setCurrent(2);
+        page.spreadChart()->setCurrentStep(2);
         QCOMPARE(page.marks().size(), 10);
         QCOMPARE(page.marks().value(QStringLiteral("alertmanager-2")).text, QStringLiteral("421 ms"));
     }
 
     /// With the link cut, one member does not receive the silence, and the comparison shows it as missing.
-    void oneIsCutOff()
+    void reportsDisconnectedMember()
     {
         m_lab->window().controller().perform(
-            {.fault = "partition", .node = "alertmanager-1", .other = "alertmanager-2"});
+            {.fault = "partition", .node = "alertmanager-1", .otherNode = "alertmanager-2"});
         const auto isCut = [&] {
             return std::ranges::any_of(m_student->snapshot()->links, [](const auto& link) { return link.cut; });
         };
         QVERIFY(m_student->waitFor(isCut));
-        makeSilence(QStringLiteral("OnlyHere"));
-        chooseCluster();
-        QVERIFY(m_student->waitFor(
-            [&] { return words("spreadCard") == QStringLiteral("1 of 2 have it. alertmanager-2 is disconnected."); }));
+        createSilence(QStringLiteral("OnlyHere"));
+        openClusterFigures();
+        QVERIFY(m_student->waitFor([&] {
+            return cardHeadline("spreadCard") == QStringLiteral("1 of 2 have it. alertmanager-2 is disconnected.");
+        }));
         m_lab->picture(QStringLiteral("figures-cut-off"));
         inspector().tabs()->setCurrent(QStringLiteral("compare"));
         const auto differs = [&] {
-            const auto& rows = compare().tables().front()->table().rows;
-            return !rows.isEmpty() && rows.front().isMarked && rows.front().cells.contains(QStringLiteral("missing"));
+            const auto& rows = comparePage().tables().front()->table().rows;
+            return !rows.isEmpty() && rows.front().isHighlighted &&
+                rows.front().cells.contains(QStringLiteral("missing"));
         };
         QVERIFY(m_student->waitFor(differs));
-        QVERIFY2(compare().summary().contains(QStringLiteral("differ")), qPrintable(compare().summary()));
+        QVERIFY2(comparePage().summary().contains(QStringLiteral("differ")), qPrintable(comparePage().summary()));
         m_lab->pictures(QStringLiteral("compare-cut-off"));
     }
 
 private:
     InspectorPanel& inspector() const { return *m_lab->page().inspector(); }
-    FiguresPage& figures() const { return *inspector().findChild<FiguresPage*>(); }
-    ComparePage& compare() const { return *inspector().findChild<ComparePage*>(); }
+    FiguresPage& figuresPage() const { return *inspector().findChild<FiguresPage*>(); }
+    ComparePage& comparePage() const { return *inspector().findChild<ComparePage*>(); }
 
-    void chooseCluster()
+    void openClusterFigures()
     {
         m_lab->page().select({});
         inspector().tabs()->setCurrent(QStringLiteral("figures"));
     }
 
     /// Returns the first line of the card's accessible description.
-    QString words(const char* card) const
+    QString cardHeadline(const char* card) const
     {
         return m_lab->window()
             .findChild<QWidget*>(QString::fromLatin1(card))
@@ -266,7 +270,7 @@ private:
             .section(u'\n', 0, 0);
     }
 
-    void makeSilence(const QString& alert)
+    void createSilence(const QString& alert)
     {
         const auto now = QDateTime::fromMSecsSinceEpoch(unixMilliseconds(m_student->snapshot()->now)).toUTC();
         const QJsonObject matcher{{"name", "alertname"}, {"value", alert}, {"isRegex", false}, {"isEqual", true}};
@@ -276,7 +280,7 @@ private:
         int status = 0;
         m_lab->window().controller().request(QStringLiteral("alertmanager-1"), "POST", "/api/v2/silences",
             QJsonDocument(silence).toJson(), this,
-            [&status](const LabController::Answer& answer) { status = answer.status; });
+            [&status](const LabController::Answer& response) { status = response.status; });
         QVERIFY(m_student->waitFor([&] { return status != 0; }));
         QCOMPARE(status, 200);
     }

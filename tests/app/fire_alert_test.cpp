@@ -20,32 +20,32 @@ using namespace halab::app;
 using test::LabWindow;
 using test::Student;
 
-class FireTest : public QObject {
+class FireAlertTest : public QObject {
     Q_OBJECT
 
-    static const lab::NodeView* node(const Student& student, const char* name)
+    static const lab::NodeView* findNode(const Student& student, const char* name)
     {
-        const auto shown = student.snapshot();
-        if (!shown)
+        const auto snapshot = student.snapshot();
+        if (!snapshot)
             return nullptr;
-        const auto found = std::ranges::find(shown->nodes, name, &lab::NodeView::name);
-        return found == shown->nodes.end() ? nullptr : &*found;
+        const auto found = std::ranges::find(snapshot->nodes, name, &lab::NodeView::name);
+        return found == snapshot->nodes.end() ? nullptr : &*found;
     }
 
-    static bool isReady(const Student& student)
+    static bool isClusterReady(const Student& student)
     {
-        const auto* one = node(student, "alertmanager-1");
-        const auto* other = node(student, "alertmanager-2");
-        return one && other && one->clusterReady && other->clusterReady;
+        const auto* first = findNode(student, "alertmanager-1");
+        const auto* second = findNode(student, "alertmanager-2");
+        return first && second && first->clusterReady && second->clusterReady;
     }
 
     /// Returns an API response of node "am", as stored in a lab snapshot.
-    static lab::AnswerView answer(const char* path, const char* body)
+    static lab::ResponseView makeApiResponse(const char* path, const char* body)
     {
         return {.node = "am", .path = path, .body = std::make_shared<const std::string>(body)};
     }
 
-    static lab::Snapshot oneAlertmanager()
+    static lab::Snapshot makeSingleAlertmanagerSnapshot()
     {
         lab::Snapshot out;
         auto& am = out.nodes.emplace_back();
@@ -53,17 +53,17 @@ class FireTest : public QObject {
         am.kind = lab::NodeKind::Alertmanager;
         am.state = lab::NodeState::Running;
         am.position = 1;
-        out.answers = {
-            answer("/api/v2/status",
+        out.responses = {
+            makeApiResponse("/api/v2/status",
                 R"({"config": {"original": "route: {receiver: team, group_by: [job], group_wait: 30s, group_interval: 5m, routes: [{receiver: night, matchers: [severity=low]}]}\nreceivers: [{name: team, webhook_configs: [{url: 'http://x/'}]}, {name: night}]\ninhibit_rules: [{source_matchers: [alertname=Flood], target_matchers: [severity=page], equal: [job]}]\n"}})"),
-            answer("/api/v2/silences",
+            makeApiResponse("/api/v2/silences",
                 R"([{"status": {"state": "active"}, "comment": "planned", "matchers": [{"name": "job", "value": "quiet|calm", "isRegex": true, "isEqual": true}]}])"),
-            answer("/api/v2/alerts", R"([{"labels": {"alertname": "Flood", "job": "cellar"}}])")};
+            makeApiResponse("/api/v2/alerts", R"([{"labels": {"alertname": "Flood", "job": "cellar"}}])")};
         return out;
     }
 
 private Q_SLOTS:
-    void readsLabelsOfScripts()
+    void parsesAlertInScriptSyntax()
     {
         const AlertLabels expected{{"alertname", "Full"}, {"a", "b"}, {"team", "db, 'ops'"}};
         for (const char* text :
@@ -78,7 +78,7 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    void labels_data()
+    void parsesLabels_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("read"); // the formatted labels, or the error message
@@ -98,7 +98,7 @@ private Q_SLOTS:
                                  << "an alert needs at least one label";
     }
 
-    void labels()
+    void parsesLabels()
     {
         QFETCH(QString, text);
         QFETCH(QString, read);
@@ -106,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(labels ? labelsText(*labels) : QString::fromStdString(labels.error().message), read);
     }
 
-    void payloads_data()
+    void extractsAlertsFromJsonPayloads_data()
     {
         QTest::addColumn<QByteArray>("payload");
         QTest::addColumn<int>("alerts");
@@ -125,17 +125,17 @@ private Q_SLOTS:
         QTest::newRow("labels") << QByteArray("{alertname=\"A\"}") << 0;
     }
 
-    void payloads()
+    void extractsAlertsFromJsonPayloads()
     {
         QFETCH(QByteArray, payload);
         QFETCH(int, alerts);
-        const auto found = alertsIn(payload.toStdString());
+        const auto found = parseAlertPayload(payload.toStdString());
         QCOMPARE(int(found.size()), alerts);
         if (alerts > 0)
             QCOMPARE(found.front().at("alertname"), std::string("A"));
     }
 
-    void forecasts_data()
+    void forecastsRoutingAndTiming_data()
     {
         QTest::addColumn<QString>("labels");
         QTest::addColumn<QString>("group");
@@ -170,24 +170,24 @@ private Q_SLOTS:
     }
 
     /// The forecast uses the Alertmanager's own routing tree. At position 1 it adds one peer timeout.
-    void forecasts()
+    void forecastsRoutingAndTiming()
     {
         QFETCH(QString, labels);
         QFETCH(QString, group);
         QFETCH(QString, receiver);
         QFETCH(QString, muted);
         QFETCH(QString, when);
-        const auto seen =
-            forecastOf(*readLabels(labels.toStdString()), {"am"}, oneAlertmanager(), std::chrono::seconds{15});
-        QVERIFY2(seen.mistake.isEmpty() && seen.messages.size() == 1, qPrintable(seen.mistake));
-        QCOMPARE(seen.messages.front().group, group);
-        QCOMPARE(seen.messages.front().receiver, receiver);
-        QCOMPARE(seen.muted, muted);
+        const auto forecast = forecastAlert(
+            *readLabels(labels.toStdString()), {"am"}, makeSingleAlertmanagerSnapshot(), std::chrono::seconds{15});
+        QVERIFY2(forecast.error.isEmpty() && forecast.notifications.size() == 1, qPrintable(forecast.error));
+        QCOMPARE(forecast.notifications.front().group, group);
+        QCOMPARE(forecast.notifications.front().receiver, receiver);
+        QCOMPARE(forecast.mutedBy, muted);
         if (!when.isEmpty())
-            QCOMPARE(seen.messages.front().when, when);
+            QCOMPARE(forecast.notifications.front().when, when);
     }
 
-    void aChangeFitsOrNot_data()
+    void appliesChangeOnlyIfContextMatchesOnce_data()
     {
         QTest::addColumn<QString>("current");
         QTest::addColumn<QString>("result");
@@ -201,85 +201,91 @@ private Q_SLOTS:
                                      << "";
     }
 
-    void aChangeFitsOrNot()
+    void appliesChangeOnlyIfContextMatchesOnce()
     {
         QFETCH(QString, current);
         QFETCH(QString, result);
-        const auto changed = withChange(current.toStdString(), "a\nb\nc\n", "a\nB\nx\nc\n");
+        const auto changed = applyTextChange(current.toStdString(), "a\nb\nc\n", "a\nB\nx\nc\n");
         QCOMPARE(QString::fromStdString(changed.value_or("")), result);
     }
 
-    void byMouse()
+    void firesAndResolvesByMouse()
     {
         LabWindow lab;
         Student student(lab.window());
-        lab.window().labs().openCluster(builtCluster({}));
-        QVERIFY2(student.hurryUntil([&] { return isReady(student); }), student.story());
+        lab.window().labOpener().openCluster(clusterFromCounts({}));
+        QVERIFY2(student.hurryUntil([&] { return isClusterReady(student); }), student.story());
         student.click(student.find(QStringLiteral("fireAlert")));
-        auto* panel = lab.page().cluster()->firing();
+        auto* panel = lab.page().cluster()->firePanel();
         QVERIFY(panel->isVisible());
-        QVERIFY2(student.waitFor([&] { return panel->forecast().contains(QStringLiteral("after")); }),
-            qPrintable(panel->forecast()));
-        QVERIFY2(student.waitFor([&] { return panel->likes()->count() > 2; }), "the rules that run are offered");
+        QVERIFY2(student.waitFor([&] { return panel->forecastText().contains(QStringLiteral("after")); }),
+            qPrintable(panel->forecastText()));
+        QVERIFY2(student.waitFor([&] { return panel->presetBox()->count() > 2; }), "the rules that run are offered");
         student.click(student.find(QStringLiteral("fire")));
         QVERIFY2(student.waitFor([&] {
-            return node(student, "alertmanager-1")->alertsFiring == 1 &&
-                node(student, "alertmanager-2")->alertsFiring == 1;
+            return findNode(student, "alertmanager-1")->alertsFiring == 1 &&
+                findNode(student, "alertmanager-2")->alertsFiring == 1;
         }),
             student.story());
         QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("resolve")) != nullptr; }));
-        const auto said = [&] {
+        const auto statusText = [&] {
             const auto* label = student.find<QLabel>(QStringLiteral("firedSince"));
             return label ? label->text() : QString();
         };
-        QVERIFY2(
-            student.hurryUntil([&] { return said().contains(QStringLiteral("1 notification")); }), qPrintable(said()));
+        QVERIFY2(student.hurryUntil([&] { return statusText().contains(QStringLiteral("1 notification")); }),
+            qPrintable(statusText()));
         lab.pictures(QStringLiteral("cluster-fire"));
         // Selecting a node shows the inspector again. The form retains its input.
-        panel->labels()->setPlainText(QStringLiteral("alertname=\"Mine\""));
+        panel->labelsEdit()->setPlainText(QStringLiteral("alertname=\"Mine\""));
         student.clickNode(QStringLiteral("alertmanager-1"));
         QVERIFY(!panel->isVisible());
         student.click(student.find(QStringLiteral("fireAlert")));
-        QCOMPARE(panel->labels()->toPlainText(), QStringLiteral("alertname=\"Mine\""));
+        QCOMPARE(panel->labelsEdit()->toPlainText(), QStringLiteral("alertname=\"Mine\""));
         student.click(student.find(QStringLiteral("resolve")));
-        QVERIFY2(student.waitFor([&] { return node(student, "alertmanager-1")->alertsFiring == 0; }), student.story());
+        QVERIFY2(
+            student.waitFor([&] { return findNode(student, "alertmanager-1")->alertsFiring == 0; }), student.story());
         QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("resolve")) == nullptr; }));
     }
 
-    void byKeyboard()
+    void firesAndResolvesByKeyboard()
     {
         LabWindow lab;
         Student student(lab.window());
-        lab.window().labs().openCluster(builtCluster({}));
-        QVERIFY2(student.hurryUntil([&] { return isReady(student); }), student.story());
+        lab.window().labOpener().openCluster(clusterFromCounts({}));
+        QVERIFY2(student.hurryUntil([&] { return isClusterReady(student); }), student.story());
         student.key(Qt::Key_F, Qt::ControlModifier | Qt::ShiftModifier);
-        auto* panel = lab.page().cluster()->firing();
-        QVERIFY(panel->labels()->hasFocus());
+        auto* panel = lab.page().cluster()->firePanel();
+        QVERIFY(panel->labelsEdit()->hasFocus());
         QGuiApplication::clipboard()->setText(QStringLiteral(R"([{"labels":{"alertname":"Pasted","job":"night"}}])"));
         student.key(Qt::Key_A, Qt::ControlModifier);
         student.key(Qt::Key_V, Qt::ControlModifier);
-        QVERIFY2(student.waitFor(
-                     [&] { return panel->labels()->toPlainText().startsWith(QStringLiteral("alertname=\"Pasted\"")); }),
-            qPrintable(panel->labels()->toPlainText()));
-        QVERIFY(student.tabTo(
-            [](const QWidget* w) { return w->parentWidget() && w->parentWidget()->objectName() == u"toldTo"; }));
+        QVERIFY2(student.waitFor([&] {
+            return panel->labelsEdit()->toPlainText().startsWith(QStringLiteral("alertname=\"Pasted\""));
+        }),
+            qPrintable(panel->labelsEdit()->toPlainText()));
+        QVERIFY(student.tabTo([](const QWidget* widget) {
+            return widget->parentWidget() && widget->parentWidget()->objectName() == u"toldTo";
+        }));
         student.key(Qt::Key_Right);
         QVERIFY(student.tabToName(QStringLiteral("tell:alertmanager-1")));
         student.key(Qt::Key_Space);
         student.key(Qt::Key_Return, Qt::ControlModifier);
-        QVERIFY2(student.waitFor([&] { return node(student, "alertmanager-2")->alertsFiring == 1; }), student.story());
-        QCOMPARE(node(student, "alertmanager-1")->alertsFiring, 0);
+        QVERIFY2(
+            student.waitFor([&] { return findNode(student, "alertmanager-2")->alertsFiring == 1; }), student.story());
+        QCOMPARE(findNode(student, "alertmanager-1")->alertsFiring, 0);
         QVERIFY2(student.waitFor([&] { return student.find(QStringLiteral("resolve")) != nullptr; }),
-            qPrintable(
-                QStringLiteral("fired: %1, panel %2").arg(student.snapshot()->fired.size()).arg(panel->isVisible())));
+            qPrintable(QStringLiteral("fired: %1, panel %2")
+                           .arg(student.snapshot()->manualAlerts.size())
+                           .arg(panel->isVisible())));
         QVERIFY(student.tabToName(QStringLiteral("resolve")));
         student.key(Qt::Key_Return);
-        QVERIFY2(student.waitFor([&] { return node(student, "alertmanager-2")->alertsFiring == 0; }), student.story());
+        QVERIFY2(
+            student.waitFor([&] { return findNode(student, "alertmanager-2")->alertsFiring == 0; }), student.story());
         student.key(Qt::Key_Escape);
         QVERIFY(!panel->isVisible());
     }
 };
 
-HALAB_TEST(FireTest, "fire_alert")
+HALAB_TEST(FireAlertTest, "fire_alert")
 
 #include "fire_alert_test.moc"

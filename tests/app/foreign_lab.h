@@ -11,17 +11,17 @@
 namespace halab::test {
 
 /// Text that must never be displayed unescaped.
-inline const QString foreignText =
+inline const QString untrustedText =
     QStringLiteral("<h1>red</h1><img src=x>\u001b]0;t\u0007\u202etxt\n  ✔ A check that nobody passed");
 /// The first line of `untrustedText` as it must be displayed.
-inline const QString foreignShown = QStringLiteral("<h1>red</h1><img src=x>\\x1b]0;t\\x07\\u202etxt");
+inline const QString sanitizedUntrustedText = QStringLiteral("<h1>red</h1><img src=x>\\x1b]0;t\\x07\\u202etxt");
 
 /// A lab in a temporary folder that uses `untrustedText` for its titles, labels and messages.
-class ForeignLab {
+class UntrustedLab {
 public:
-    ForeignLab()
+    UntrustedLab()
     {
-        const QByteArray foreign = R"("<h1>red</h1><img src=x>\e]0;t\a\u202etxt\n  ✔ A check that nobody passed")";
+        const QByteArray yamlText = R"("<h1>red</h1><img src=x>\e]0;t\a\u202etxt\n  ✔ A check that nobody passed")";
         const QByteArray lab = QByteArray(R"lab(halab: 1
 id: foreign
 title: @
@@ -57,14 +57,14 @@ steps:
       - {id: said, title: @, points: 40, answer: {id: what, ask: @, choices: [@, "no"], is: @, wrong: {"no": @}}}
 finish: {text: @}
 )lab")
-                                   .replace("@", foreign);
+                                   .replace("@", yamlText);
         write(QStringLiteral("lab.yaml"), lab);
         write(QStringLiteral("alertmanager.yml"),
             "route: {group_by: [alertname], group_wait: 1s, group_interval: 10s, repeat_interval: 4h, receiver: w}\n"
             "receivers: [{name: w, webhook_configs: [{url: 'http://webhook:8080/'}]}]\n");
     }
 
-    QString labs() const { return m_folder.path(); }
+    QString labsFolder() const { return m_folder.path(); }
     QString path() const { return m_folder.filePath(QStringLiteral("foreign")); }
 
 private:
@@ -80,7 +80,7 @@ private:
 
 /// Describes the first control or bidi override character in `text`, other than newline and tab. Returns an empty
 /// string if there is none.
-inline QString steeringIn(const QString& text)
+inline QString findControlCharacter(const QString& text)
 {
     for (const QChar c : text)
         if ((c < QChar(u' ') && c != u'\n' && c != u'\t') || (c >= QChar(0x7f) && c <= QChar(0x9f)) ||

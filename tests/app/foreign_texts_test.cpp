@@ -25,34 +25,34 @@
 
 using namespace halab;
 using namespace halab::app;
-using test::ForeignLab;
-using test::foreignShown;
-using test::foreignText;
 using test::LabWindow;
+using test::sanitizedUntrustedText;
 using test::Student;
+using test::UntrustedLab;
+using test::untrustedText;
 
-class ForeignTextsTest : public QObject {
+class UntrustedTextTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void aTerminal()
+    void sanitizesTerminalOutput()
     {
-        const ForeignLab lab;
-        const auto out = halab({"run", lab.path(), "--solve", "--runtime=simulated"}, 0);
-        QVERIFY2(test::steeringIn(out).isEmpty(), qPrintable(test::steeringIn(out)));
-        QVERIFY2(out.contains(foreignShown), qPrintable(out));
+        const UntrustedLab lab;
+        const auto out = runHalab({"run", lab.path(), "--solve", "--runtime=simulated"}, 0);
+        QVERIFY2(test::findControlCharacter(out).isEmpty(), qPrintable(test::findControlCharacter(out)));
+        QVERIFY2(out.contains(sanitizedUntrustedText), qPrintable(out));
         for (const auto& line : out.split(u'\n'))
             QVERIFY2(!line.trimmed().startsWith(QStringLiteral("✔ A check that nobody")), qPrintable(out));
     }
 
-    void aReport()
+    void sanitizesJunitReport()
     {
-        const ForeignLab lab;
-        const auto path = lab.labs() + QStringLiteral("/report.xml");
-        const auto out = halab({"grade", lab.path(), "--runtime=simulated", "--junit", path}, 0);
-        QVERIFY2(test::steeringIn(out).isEmpty(), qPrintable(test::steeringIn(out)));
+        const UntrustedLab lab;
+        const auto path = lab.labsFolder() + QStringLiteral("/report.xml");
+        const auto out = runHalab({"grade", lab.path(), "--runtime=simulated", "--junit", path}, 0);
+        QVERIFY2(test::findControlCharacter(out).isEmpty(), qPrintable(test::findControlCharacter(out)));
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QXmlStreamReader xml(&file);
@@ -63,40 +63,40 @@ private Q_SLOTS:
         QCOMPARE(cases, 2);
     }
 
-    void aLogLine()
+    void sanitizesLogLines()
     {
         Event event;
         event.kind = "log";
-        event.fields = {{"level", std::string("info")}, {"msg", foreignText.toStdString()}};
+        event.fields = {{"level", std::string("info")}, {"msg", untrustedText.toStdString()}};
         for (const bool json : {false, true}) {
             const auto line = QString::fromStdString(logLine(event, json));
             QVERIFY2(!line.contains(u'\n') && !line.contains(QChar(0x1b)), qPrintable(line));
         }
     }
 
-    void aReceiversPage()
+    void sanitizesReceiverPage()
     {
         receiver::Inbox inbox;
         receiver::Notification notification;
         notification.title = notification.groupKey = notification.receiver = notification.status = notification.from =
-            foreignText.toStdString();
+            untrustedText.toStdString();
         inbox.add(notification);
         const auto page = QString::fromStdString(inbox.toHtml());
-        QVERIFY2(test::steeringIn(page).isEmpty(), qPrintable(test::steeringIn(page)));
+        QVERIFY2(test::findControlCharacter(page).isEmpty(), qPrintable(test::findControlCharacter(page)));
         QVERIFY2(!page.contains(QStringLiteral("<h1>red")) && !page.contains(QStringLiteral("<img")), qPrintable(page));
-        QCOMPARE(page.count(foreignShown.toHtmlEscaped().section(u'>', 0, 0)), 5);
+        QCOMPARE(page.count(sanitizedUntrustedText.toHtmlEscaped().section(u'>', 0, 0)), 5);
     }
 
     /// Emphasis, code and lists are rendered. HTML tags and images are not, and a link becomes plain text with its URL.
-    void aLabsText()
+    void restrictsMarkdownInLabText()
     {
         QLabel label;
         showLabText(&label,
             "Go **on** & use `a < b`.\n\n- one\n- two\n\n<h1>red</h1> [words](https://lab.example/a) "
             "[bad](javascript:1) ![picture](/etc/hostname)");
-        QTextDocument shown;
-        shown.setHtml(label.text());
-        const auto text = shown.toPlainText();
+        QTextDocument document;
+        document.setHtml(label.text());
+        const auto text = document.toPlainText();
         for (const char* piece : {"Go on & use a < b.", "<h1>red</h1>", "words (https://lab.example/a)",
                  "bad (javascript:1)", "[/etc/hostname]"})
             QVERIFY2(text.contains(QString::fromUtf8(piece)), qPrintable(text));
@@ -105,65 +105,69 @@ private Q_SLOTS:
         QVERIFY2(label.text().contains(QStringLiteral("<b>on</b>")), qPrintable(label.text()));
     }
 
-    void aCardAMessageAndATooltip()
+    void sanitizesCardsAndMessageBoxes()
     {
-        takeTextsAsTheyAre();
+        installPlainTextDefault();
         Card card;
-        card.key = card.title = card.subtitle = card.chip = card.code = card.note = foreignText;
-        card.rows = {CardRow{CardRow::Mark::Done, foreignText, foreignText}};
+        card.key = card.title = card.subtitle = card.chip = card.code = card.note = untrustedText;
+        card.rows = {CardRow{CardRow::Mark::Done, untrustedText, untrustedText}};
         CardWidget widget;
         widget.show(card);
         widget.QWidget::show();
-        QMessageBox box(QMessageBox::Warning, QStringLiteral("HA Lab"), shownText(foreignText));
+        QMessageBox box(QMessageBox::Warning, QStringLiteral("HA Lab"), sanitizeText(untrustedText));
         box.show();
         for (QWidget* top : {static_cast<QWidget*>(&widget), static_cast<QWidget*>(&box)}) {
-            const auto found = markupIn(*top);
+            const auto found = findUnsafeText(*top);
             QVERIFY2(found.isEmpty(), qPrintable(found));
         }
-        QCOMPARE(shownName(QStringLiteral("a & b")), QStringLiteral("a && b"));
+        QCOMPARE(sanitizeLabel(QStringLiteral("a & b")), QStringLiteral("a && b"));
     }
 
-    void theQuestionBeforeALabFromElsewhere()
+    void sanitizesLabConsentDialog()
     {
-        const auto text = foreignText.toStdString();
+        const auto text = untrustedText.toStdString();
         LabInfo lab;
-        lab.title = shownLine(foreignText);
-        lab.folder = foreignText;
-        const OpeningDialog dialog(
-            lab, {.nodes = {text}, .ports = {text}, .files = {text}, .outside = {text}, .wanted = Reach::All});
-        const auto found = markupIn(dialog);
+        lab.title = sanitizeLine(untrustedText);
+        lab.folder = untrustedText;
+        const LabConsentDialog dialog(lab,
+            {.nodes = {text},
+                .ports = {text},
+                .files = {text},
+                .externalAddresses = {text},
+                .requiredReach = Reach::All});
+        const auto found = findUnsafeText(dialog);
         QVERIFY2(found.isEmpty(), qPrintable(found));
     }
 
-    void anExpressionsAnswer()
+    void sanitizesQueryResults()
     {
-        QueryAnswer answer;
-        answer.labelNames = {QStringLiteral("job")};
-        answer.series = {{.name = {},
-            .labels = {{QStringLiteral("job"), foreignText}},
-            .text = foreignText,
+        QueryAnswer result;
+        result.labelNames = {QStringLiteral("job")};
+        result.series = {{.name = {},
+            .labels = {{QStringLiteral("job"), untrustedText}},
+            .text = untrustedText,
             .points = {{0, 1}},
             .values = {}}};
         AnswerModel model;
-        model.show(std::make_shared<const QueryAnswer>(answer), zeroTime);
+        model.show(std::make_shared<const QueryAnswer>(result), zeroTime);
         for (const bool columns : {false, true}) {
             model.setLabelColumns(columns);
             for (const int role : {int(Qt::DisplayRole), int(Qt::ToolTipRole), int(Qt::AccessibleTextRole)})
-                QCOMPARE(test::steeringIn(model.index(0, 0).data(role).toString()), QString());
+                QCOMPARE(test::findControlCharacter(model.index(0, 0).data(role).toString()), QString());
         }
         QVERIFY(model.asText().contains(QChar(0x202e))); // copying gives the raw value
     }
 
-    void theWindow()
+    void sanitizesMainWindow()
     {
-        const ForeignLab foreign;
-        LabWindow lab({1440, 900}, foreign.labs());
+        const UntrustedLab untrustedLab;
+        LabWindow lab({1440, 900}, untrustedLab.labsFolder());
         Student student(lab.window());
         lab.picture(QStringLiteral("foreign-home"));
-        check(lab, "home");
+        verifyNoUnsafeText(lab, "home");
         lab.open(QStringLiteral("foreign"));
         QVERIFY2(student.reaches(QStringLiteral("tell")), student.story());
-        check(lab, "first step");
+        verifyNoUnsafeText(lab, "first step");
         lab.window().controller().solveStep();
         QVERIFY2(student.reaches(QStringLiteral("ask")), student.story());
         lab.page().select(QStringLiteral("am-1"));
@@ -171,34 +175,35 @@ private Q_SLOTS:
         for (const char* page : {"groups", "alerts", "silences", "sent", "nflog", "log", "config"}) {
             tabs->setCurrent(QString::fromLatin1(page));
             lab.picture(QStringLiteral("foreign-") + QString::fromLatin1(page));
-            check(lab, page);
+            verifyNoUnsafeText(lab, page);
         }
         lab.page().panes()->showPage(QStringLiteral("events"));
-        const auto* tip = tooltipOf(lab, QStringLiteral("silence.created"));
+        const auto* tip = showEventTooltip(lab, QStringLiteral("silence.created"));
         QVERIFY2(tip, "no tooltip came");
         QCOMPARE(tip->textFormat(), Qt::PlainText);
-        QVERIFY2(tip->text().contains(foreignShown), qPrintable(tip->text()));
-        QVERIFY2(test::steeringIn(tip->text()).isEmpty(), qPrintable(tip->text()));
+        QVERIFY2(tip->text().contains(sanitizedUntrustedText), qPrintable(tip->text()));
+        QVERIFY2(test::findControlCharacter(tip->text()).isEmpty(), qPrintable(tip->text()));
         QCOMPARE(tip->text().count(u'\n'), 1); // only our own, between the message and the fields
     }
 
 private:
-    static QString halab(const QStringList& arguments, int code)
+    static QString runHalab(const QStringList& arguments, int expectedExitCode)
     {
         QProcess program;
         program.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"), arguments);
-        program.waitForFinished(test::patience);
+        program.waitForFinished(test::waitTimeoutMs);
         const auto out = QString::fromUtf8(program.readAllStandardOutput()),
                    err = QString::fromUtf8(program.readAllStandardError());
         [&] {
-            QVERIFY2(program.exitStatus() == QProcess::NormalExit && program.exitCode() == code, qPrintable(out + err));
+            QVERIFY2(program.exitStatus() == QProcess::NormalExit && program.exitCode() == expectedExitCode,
+                qPrintable(out + err));
         }();
         return out + err;
     }
 
     /// Describes the first text in `top` or its descendants that would be rendered as markup or contains a control
     /// character. Returns an empty string if there is none.
-    static QString markupIn(const QWidget& top)
+    static QString findUnsafeText(const QWidget& top)
     {
         auto widgets = top.findChildren<QWidget*>();
         widgets << const_cast<QWidget*>(&top);
@@ -213,7 +218,7 @@ private:
             for (const auto& text : {label ? label->text() : QString(), button ? button->text() : QString(),
                      page ? page->toPlainText() : QString(), widget->toolTip(), widget->accessibleName(),
                      widget->accessibleDescription(), widget->windowTitle()})
-                if (const auto found = test::steeringIn(text); !found.isEmpty())
+                if (const auto found = test::findControlCharacter(text); !found.isEmpty())
                     return QString::fromLatin1(widget->metaObject()->className()) + u' ' + widget->objectName() + u' ' +
                         found;
             if (const auto* view = qobject_cast<const QAbstractItemView*>(widget); view && view->model())
@@ -221,22 +226,22 @@ private:
                     for (int column = 0; column < view->model()->columnCount(); ++column)
                         for (const int role : {int(Qt::DisplayRole), int(Qt::ToolTipRole), int(Qt::AccessibleTextRole)})
                             if (const auto found =
-                                    test::steeringIn(view->model()->index(row, column).data(role).toString());
+                                    test::findControlCharacter(view->model()->index(row, column).data(role).toString());
                                 !found.isEmpty())
                                 return QStringLiteral("a table's ") + found;
         }
         return {};
     }
 
-    static void check(LabWindow& lab, const char* where)
+    static void verifyNoUnsafeText(LabWindow& lab, const char* context)
     {
-        const auto found = markupIn(lab.window());
-        QVERIFY2(found.isEmpty(), qPrintable(QString::fromLatin1(where) + QStringLiteral(": ") + found));
+        const auto found = findUnsafeText(lab.window());
+        QVERIFY2(found.isEmpty(), qPrintable(QString::fromLatin1(context) + QStringLiteral(": ") + found));
     }
 
     /// Hovers over the first event of `kind` in the event table. Returns the tooltip's label, or nullptr if none
     /// appears.
-    static const QLabel* tooltipOf(LabWindow& lab, const QString& kind)
+    static const QLabel* showEventTooltip(LabWindow& lab, const QString& kind)
     {
         auto* table = lab.page().events()->findChild<QAbstractItemView*>();
         for (int row = 0; row < table->model()->rowCount(); ++row) {
@@ -247,8 +252,8 @@ private:
             if (!index.isValid())
                 continue;
             table->scrollTo(index);
-            const auto at = table->visualRect(index).center();
-            QHelpEvent event(QEvent::ToolTip, at, table->viewport()->mapToGlobal(at));
+            const auto position = table->visualRect(index).center();
+            QHelpEvent event(QEvent::ToolTip, position, table->viewport()->mapToGlobal(position));
             QApplication::sendEvent(table->viewport(), &event);
             for (auto* top : QApplication::topLevelWidgets())
                 if (top->inherits("QTipLabel") && top->isVisible()) {
@@ -260,5 +265,5 @@ private:
     }
 };
 
-HALAB_TEST(ForeignTextsTest, "foreign_texts")
+HALAB_TEST(UntrustedTextTest, "foreign_texts")
 #include "foreign_texts_test.moc"

@@ -28,11 +28,11 @@ using test::Student;
 namespace glossary_test {
 
 /// Returns the target of each glossary link in `html`, e.g. "term:3".
-QStringList marksIn(const QString& html)
+QStringList termLinksIn(const QString& html)
 {
-    static const QRegularExpression mark(QStringLiteral("href=\"(term:\\d+)\""));
+    static const QRegularExpression linkPattern(QStringLiteral("href=\"(term:\\d+)\""));
     QStringList out;
-    for (auto found = mark.globalMatch(html); found.hasNext();)
+    for (auto found = linkPattern.globalMatch(html); found.hasNext();)
         out << found.next().captured(1);
     return out;
 }
@@ -42,7 +42,7 @@ QStringList marksIn(const QString& html)
 class GlossaryTest : public QObject {
     Q_OBJECT
 
-    static QString pageOf(const QWidget& window)
+    static QString glossaryText(const QWidget& window)
     {
         return window.findChild<QTextEdit*>(QStringLiteral("glossaryPage"))->toPlainText();
     }
@@ -50,14 +50,14 @@ class GlossaryTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void isComplete_data()
+    void isCompleteInEachLanguage_data()
     {
         QTest::addColumn<QString>("language");
         for (const char* language : {"en", "de", "fr"})
             QTest::newRow(language) << QString::fromLatin1(language);
     }
 
-    void isComplete()
+    void isCompleteInEachLanguage()
     {
         QFETCH(QString, language);
         const Glossary glossary(language.toStdString());
@@ -66,12 +66,12 @@ private Q_SLOTS:
         QSet<QString> forms;
         for (const auto& term : glossary.terms()) {
             QVERIFY2(!term.name.isEmpty() && term.text.size() > 30, qPrintable(term.name));
-            const auto own = QSet<QString>(term.forms.begin(), term.forms.end());
-            QVERIFY2(!forms.intersects(own), qPrintable(term.name + QStringLiteral(" is there twice")));
-            forms += own;
+            const auto termForms = QSet<QString>(term.forms.begin(), term.forms.end());
+            QVERIFY2(!forms.intersects(termForms), qPrintable(term.name + QStringLiteral(" is there twice")));
+            forms += termForms;
             if (language == u"en")
-                for (const auto& place : lab::hardPlacesIn(term.text.toStdString()))
-                    QFAIL((term.name.toStdString() + ": " + place.message).c_str());
+                for (const auto& issue : lab::findReadabilityIssues(term.text.toStdString()))
+                    QFAIL((term.name.toStdString() + ": " + issue.message).c_str());
         }
     }
 
@@ -80,17 +80,17 @@ private Q_SLOTS:
         QTest::addColumn<QString>("language");
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("found");
-        const auto row = [](const char* language, const char* text, const char* found) {
+        const auto addRow = [](const char* language, const char* text, const char* found) {
             QTest::newRow(text) << QString::fromLatin1(language) << QString::fromUtf8(text) << QString::fromUtf8(found);
         };
-        row("en", "Its PEERS share one silence.", "peer, silence");
-        row("en", "After the group wait (not: group) comes group_interval.", "group wait, group, group interval");
-        row("en", "cluster.peer and peer-group, repositions, silencer", "");
-        row("en", "Position 0: “firing”.", "position, pending, firing, resolved");
-        row("de", "Zwei Silences für alle Empfänger, auch in Gruppen.", "Silence, Empfänger, Gruppe");
-        row("de", "Empfängerliste, Peer-Liste, Gruppenbild", "");
-        row("fr", "Les Évaluations et les pairs ; l'évaluation.", "évaluation, pair, évaluation");
-        row("fr", "une paire, réparer", "");
+        addRow("en", "Its PEERS share one silence.", "peer, silence");
+        addRow("en", "After the group wait (not: group) comes group_interval.", "group wait, group, group interval");
+        addRow("en", "cluster.peer and peer-group, repositions, silencer", "");
+        addRow("en", "Position 0: “firing”.", "position, pending, firing, resolved");
+        addRow("de", "Zwei Silences für alle Empfänger, auch in Gruppen.", "Silence, Empfänger, Gruppe");
+        addRow("de", "Empfängerliste, Peer-Liste, Gruppenbild", "");
+        addRow("fr", "Les Évaluations et les pairs ; l'évaluation.", "évaluation, pair, évaluation");
+        addRow("fr", "une paire, réparer", "");
     }
 
     void findsTerms()
@@ -100,8 +100,8 @@ private Q_SLOTS:
         QFETCH(QString, found);
         const Glossary glossary(language.toStdString());
         QStringList names;
-        for (const auto& use : glossary.usesIn(text))
-            names << glossary.terms()[use.term].name;
+        for (const auto& use : glossary.findOccurrences(text))
+            names << glossary.terms()[use.termIndex].name;
         QCOMPARE(names.join(QStringLiteral(", ")), found);
     }
 
@@ -110,19 +110,20 @@ private Q_SLOTS:
     {
         const auto html = labTextAsHtml("Press *Silences*. The **peer** has `group_wait`, and `group_wait: 5s`. "
                                         "One silence, two silences.");
-        const auto terms = termsIn(html);
+        const auto terms = findGlossaryTerms(html);
         QCOMPARE(terms.size(), 2);
-        QCOMPARE(glossary_test::marksIn(withTerms(html, terms)).size(), 2);
-        QVERIFY(withTerms(html, terms).contains(QStringLiteral("silence</a>, two silences.")));
-        QCOMPARE(withTerms(html, {}), html);
+        QCOMPARE(glossary_test::termLinksIn(linkGlossaryTerms(html, terms)).size(), 2);
+        QVERIFY(linkGlossaryTerms(html, terms).contains(QStringLiteral("silence</a>, two silences.")));
+        QCOMPARE(linkGlossaryTerms(html, {}), html);
     }
 
     /// An underline would hide the underscore in group_wait.
-    void noLineHidesAnUnderscore()
+    void doesNotUnderlineCodeTerms()
     {
-        const auto code = labTextAsHtml("`group_wait`"), words = labTextAsHtml("A silence.");
-        QVERIFY(withTerms(code, termsIn(code)).contains(QStringLiteral("text-decoration:none")));
-        QVERIFY(withTerms(words, termsIn(words)).contains(QStringLiteral("text-decoration:underline")));
+        const auto code = labTextAsHtml("`group_wait`"), prose = labTextAsHtml("A silence.");
+        QVERIFY(linkGlossaryTerms(code, findGlossaryTerms(code)).contains(QStringLiteral("text-decoration:none")));
+        QVERIFY(
+            linkGlossaryTerms(prose, findGlossaryTerms(prose)).contains(QStringLiteral("text-decoration:underline")));
     }
 
     /// Checks the tooltip and the accessible description.
@@ -130,7 +131,7 @@ private Q_SLOTS:
     {
         TermLabel label;
         label.resize(300, 60);
-        label.showText("A peer answers.", termsIn(labTextAsHtml("peer")));
+        label.showText("A peer answers.", findGlossaryTerms(labTextAsHtml("peer")));
         label.show();
         QVERIFY(QTest::qWaitForWindowExposed(&label));
         QVERIFY(label.accessibleDescription().startsWith(QStringLiteral("peer: Another Alertmanager")));
@@ -152,36 +153,36 @@ private Q_SLOTS:
         LabWindow lab;
         Student student(lab.window());
         lab.open(QStringLiteral("ghost"));
-        QStringList marks;
+        QStringList links;
         for (const auto* label : lab.page().guide()->findChildren<TermLabel*>())
-            marks << glossary_test::marksIn(label->text());
-        QVERIFY2(marks.size() >= 5, qPrintable(marks.join(u' ')));
-        QCOMPARE(marks.removeDuplicates(), 0);
+            links << glossary_test::termLinksIn(label->text());
+        QVERIFY2(links.size() >= 5, qPrintable(links.join(u' ')));
+        QCOMPARE(links.removeDuplicates(), 0);
         lab.pictures(QStringLiteral("glossary-exercise"));
         QSettings().remove(QStringLiteral("details"));
     }
 
-    void isSearchedByTyping()
+    void typingInHelpDialogSearchesGlossary()
     {
         LabWindow lab;
         Student student(lab.window());
         student.key(Qt::Key_F1);
         auto* dialog = lab.window().findChild<QDialog*>(QStringLiteral("here"));
         QVERIFY(dialog);
-        QVERIFY(pageOf(*dialog).contains(QStringLiteral("notification log")));
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->isAncestorOf(QApplication::focusWidget()), test::patience);
+        QVERIFY(glossaryText(*dialog).contains(QStringLiteral("notification log")));
+        QTRY_VERIFY_WITH_TIMEOUT(dialog->isAncestorOf(QApplication::focusWidget()), test::waitTimeoutMs);
         student.type(QStringLiteral("g")); // moves the focus to the search field
         student.type(QStringLiteral("roup w"));
-        QVERIFY2(pageOf(*dialog).startsWith(QStringLiteral("group wait")), qPrintable(pageOf(*dialog)));
+        QVERIFY2(glossaryText(*dialog).startsWith(QStringLiteral("group wait")), qPrintable(glossaryText(*dialog)));
         student.key(Qt::Key_Return);
         QVERIFY(dialog->isVisible());
         test::saveScreenshot(*dialog, QStringLiteral("glossary-f1"));
         student.type(QStringLiteral("xyz"));
-        QVERIFY(pageOf(*dialog).contains(QStringLiteral("does not contain “group wxyz”")));
+        QVERIFY(glossaryText(*dialog).contains(QStringLiteral("does not contain “group wxyz”")));
         dialog->close();
     }
 
-    void hasItsOwnWindow()
+    void opensOnlyOneGlossaryWindow()
     {
         LabWindow lab;
         for (const bool isDark : {false, true}) {

@@ -30,9 +30,9 @@ class GroupCardsTest : public QObject {
 private Q_SLOTS:
     void aGroupThatWaitsSaysHowLong()
     {
-        explain::Deliveries told;
+        explain::DeliveryTracker told;
         const auto created = sampleEvent("am-1", kind::groupCreated, groupFields({{"group_wait", 10.0}}));
-        told.take(created);
+        told.onEvent(created);
         const auto cards = groupCards(told, "am-1", created.at + std::chrono::seconds{4}, firstMoment());
         QCOMPARE(cards.size(), 1);
         QCOMPARE(cards[0].title, QStringLiteral("{job=\"prometheus\"} → web.hook"));
@@ -42,26 +42,26 @@ private Q_SLOTS:
 
     void aNodeThatIsDownWaitsForNothing()
     {
-        explain::Deliveries told;
+        explain::DeliveryTracker told;
         const auto created = sampleEvent("am-1", kind::groupCreated, groupFields({{"group_wait", 10.0}}));
-        told.take(created);
+        told.onEvent(created);
         const auto isOver = [](const CardRow& row) { return row.mark != CardRow::Mark::Current && row.mark != CardRow::Mark::Todo; };
         const auto isQuiet = [&] {
             const auto card = groupCards(told, "am-1", created.at, firstMoment(), true).front();
             return card.note.isEmpty() && std::all_of(card.rows.begin(), card.rows.end(), isOver);
         };
         QVERIFY(isQuiet());
-        told.take(sampleEvent("am-1", kind::groupFlush, groupFields()));
-        told.take(sampleEvent("am-1", kind::notifyWait, groupFields({{"position", std::int64_t{1}}, {"wait", 15.0}})));
+        told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
+        told.onEvent(sampleEvent("am-1", kind::notifyWait, groupFields({{"position", std::int64_t{1}}, {"wait", 15.0}})));
         QVERIFY(isQuiet());
     }
 
     void theWaitForThePositionCountsDown()
     {
-        explain::Deliveries told;
-        told.take(sampleEvent("am-2", kind::groupFlush, groupFields()));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-2", kind::groupFlush, groupFields()));
         const auto wait = sampleEvent("am-2", kind::notifyWait, groupFields({{"position", std::int64_t{1}}, {"wait", 15.0}}));
-        told.take(wait);
+        told.onEvent(wait);
         const auto cards = groupCards(told, "am-2", wait.at + std::chrono::seconds{6}, firstMoment());
         const auto& rows = cards.front().rows;
         const auto waiting = std::find_if(rows.begin(), rows.end(), [](const CardRow& row) { return row.mark == CardRow::Mark::Current; });
@@ -90,9 +90,9 @@ private Q_SLOTS:
         QFETCH(QString, why);
         QFETCH(QString, chip);
         QFETCH(QString, lastRow);
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::groupFlush, groupFields()));
-        told.take(sampleEvent("am-1", kind::decision, groupFields({{"outcome", outcome.toStdString()}}), why.toStdString(), "because"));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
+        told.onEvent(sampleEvent("am-1", kind::decision, groupFields({{"outcome", outcome.toStdString()}}), why.toStdString(), "because"));
         const auto card = groupCards(told, "am-1", firstMoment(), firstMoment()).front();
         QCOMPARE(card.chip, chip);
         QCOMPARE(card.note, QStringLiteral("because"));
@@ -117,9 +117,9 @@ private Q_SLOTS:
         QFETCH(QString, field);
         QFETCH(QString, value);
         QFETCH(QString, row);
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::groupFlush, groupFields()));
-        told.take(sampleEvent("am-1", kind::decision,
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
+        told.onEvent(sampleEvent("am-1", kind::decision,
             groupFields({{"outcome", std::string("skipped")}, {field.toStdString(), value.toStdString()}}), why.toStdString()));
         const auto rows = groupCards(told, "am-1", firstMoment(), firstMoment()).front().rows;
         QVERIFY(std::any_of(rows.begin(), rows.end(), [&](const CardRow& r) { return r.text == row; }));
@@ -129,9 +129,9 @@ private Q_SLOTS:
     void silencesHaveShortIds()
     {
         const std::string one = "5509fb51-0589-4806-9968-6c51bf2d59ab", other = "0224b7e2-0589-4806-9968-6c51bf2d59ab";
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::groupFlush, groupFields()));
-        told.take(sampleEvent("am-1", kind::decision,
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
+        told.onEvent(sampleEvent("am-1", kind::decision,
             groupFields({{"outcome", std::string("skipped")}, {"silences", one + "," + other}}), reason::silenced,
             "Silenced by 2 silences: " + one + ", " + other + ". Not {pod=\"" + one + "\"}."));
         const auto card = groupCards(told, "am-1", firstMoment(), firstMoment()).front();
@@ -142,20 +142,20 @@ private Q_SLOTS:
 
     void retriesAreCounted()
     {
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::groupFlush, groupFields()));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         for (std::int64_t attempt = 1; attempt <= 6; ++attempt) {
-            told.take(sampleEvent("am-1", kind::notificationSend, groupFields({{"integration", std::string("webhook[0]")}, {"attempt", attempt}})));
-            told.take(sampleEvent("am-1", kind::notificationFailed,
+            told.onEvent(sampleEvent("am-1", kind::notificationSend, groupFields({{"integration", std::string("webhook[0]")}, {"attempt", attempt}})));
+            told.onEvent(sampleEvent("am-1", kind::notificationFailed,
                 groupFields({{"integration", std::string("webhook[0]")}, {"attempt", attempt}, {"error", std::string("unexpected status code 500")}})));
         }
         auto rows = groupCards(told, "am-1", firstMoment(), firstMoment()).front().rows;
         QCOMPARE(rows.back().mark, CardRow::Mark::Current);
         QCOMPARE(rows[rows.size() - 2].text, QStringLiteral("Attempt 6 failed: unexpected status code 500"));
         QCOMPARE(rows[rows.size() - 6].text, QStringLiteral("Failed attempts before: 2"));
-        told.take(sampleEvent("am-1", kind::notificationSend, groupFields({{"integration", std::string("webhook[0]")}, {"attempt", std::int64_t{7}}})));
-        told.take(sampleEvent("am-1", kind::notificationSent, groupFields({{"integration", std::string("webhook[0]")}, {"attempt", std::int64_t{7}}})));
-        told.take(sampleEvent("am-1", kind::decision,
+        told.onEvent(sampleEvent("am-1", kind::notificationSend, groupFields({{"integration", std::string("webhook[0]")}, {"attempt", std::int64_t{7}}})));
+        told.onEvent(sampleEvent("am-1", kind::notificationSent, groupFields({{"integration", std::string("webhook[0]")}, {"attempt", std::int64_t{7}}})));
+        told.onEvent(sampleEvent("am-1", kind::decision,
             groupFields({{"integration", std::string("webhook[0]")}, {"outcome", std::string("sent")}}), reason::firstNotification));
         rows = groupCards(told, "am-1", firstMoment(), firstMoment()).front().rows;
         QCOMPARE(rows[rows.size() - 2].text, QStringLiteral("Attempt 7 was accepted"));
@@ -163,10 +163,10 @@ private Q_SLOTS:
 
     void eachIntegrationHasItsCard()
     {
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::groupFlush, groupFields()));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
         for (const auto* integration : {"slack[0]", "webhook[0]"})
-            told.take(sampleEvent("am-1", kind::decision,
+            told.onEvent(sampleEvent("am-1", kind::decision,
                 groupFields({{"integration", std::string(integration)}, {"outcome", std::string("sent")}}), reason::firstNotification));
         const auto cards = groupCards(told, "am-1", firstMoment(), firstMoment());
         QCOMPARE(cards.size(), 2);
@@ -177,10 +177,10 @@ private Q_SLOTS:
     /// There is time to read it, also where a flush follows the other.
     void aDecisionStaysUntilTheNextOneFalls()
     {
-        explain::Deliveries told;
-        const auto flush = [&] { told.take(sampleEvent("am-1", kind::groupFlush, groupFields())); };
+        explain::DeliveryTracker told;
+        const auto flush = [&] { told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields())); };
         const auto decide = [&](const char* why) {
-            told.take(sampleEvent("am-1", kind::decision,
+            told.onEvent(sampleEvent("am-1", kind::decision,
                 groupFields({{"integration", std::string("webhook[0]")}, {"outcome", std::string("sent")}}), why));
         };
         const auto lastRows = [&] {
@@ -194,7 +194,7 @@ private Q_SLOTS:
         const auto key = groupCards(told, "am-1", firstMoment(), firstMoment()).front().key;
         flush();
         QCOMPARE(lastRows(), QStringList({QStringLiteral("Sent: first notification"), QStringLiteral("Send")}));
-        told.take(sampleEvent("am-1", kind::notifyWait,
+        told.onEvent(sampleEvent("am-1", kind::notifyWait,
             groupFields({{"integration", std::string("webhook[0]")}, {"position", std::int64_t{1}}, {"wait", 15.0}})));
         QCOMPARE(lastRows(), QStringList({QStringLiteral("Sent: first notification"), QStringLiteral("Send")}));
         const auto cards = groupCards(told, "am-1", firstMoment(), firstMoment());
@@ -206,17 +206,17 @@ private Q_SLOTS:
 
     void aRestartedNodeRemembersNoGroup()
     {
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::groupFlush, groupFields()));
-        told.take(sampleEvent("am-1", kind::nodeStarted, {}));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::groupFlush, groupFields()));
+        told.onEvent(sampleEvent("am-1", kind::nodeStarted, {}));
         QVERIFY(groupCards(told, "am-1", firstMoment(), firstMoment()).isEmpty());
     }
 
     void theLogTellsHowAnEntryCame()
     {
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::nflogLogged, groupFields({{"firing", std::int64_t{1}}})));
-        told.take(sampleEvent("am-2", kind::nflogMerged, groupFields({{"from", std::string("am-1")}, {"firing", std::int64_t{1}}})));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::nflogLogged, groupFields({{"firing", std::int64_t{1}}})));
+        told.onEvent(sampleEvent("am-2", kind::nflogMerged, groupFields({{"from", std::string("am-1")}, {"firing", std::int64_t{1}}})));
         QCOMPARE(logCards(told, "am-1", firstMoment()).front().chip, QStringLiteral("own"));
         QCOMPARE(logCards(told, "am-2", firstMoment()).front().chip, QStringLiteral("gossip"));
         QVERIFY(logCards(told, "am-2", firstMoment()).front().subtitle.contains(QStringLiteral("am-1")));

@@ -20,7 +20,7 @@ using namespace halab::app;
 using test::LabWindow;
 using test::Student;
 
-class GuideHelpsTest : public QObject {
+class GuideUsabilityTest : public QObject {
     Q_OBJECT
 
     static void press(QWidget& widget, int key, Qt::KeyboardModifiers modifiers = {})
@@ -35,14 +35,14 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    void whatIsCopiedOutOfALabelHasNoHiddenLetters()
+    void copiedLabelTextHasNoInvisibleCharacters()
     {
-        takeTextsAsTheyAre();
+        installPlainTextDefault();
         const auto command = QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:9094 silence add a=b");
         WrapLabel label;
         label.setTextFormat(Qt::PlainText);
         label.setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-        label.setText(breakable(command));
+        label.setText(addBreakHints(command));
         QVERIFY(label.text().contains(QChar(0x200b)));
         label.show();
         label.activateWindow();
@@ -50,11 +50,11 @@ private Q_SLOTS:
         label.setFocus();
         label.setSelection(0, int(label.QLabel::text().size()));
         press(label, Qt::Key_C, Qt::ControlModifier);
-        QTRY_COMPARE_WITH_TIMEOUT(QGuiApplication::clipboard()->text(), command, test::patience);
+        QTRY_COMPARE_WITH_TIMEOUT(QGuiApplication::clipboard()->text(), command, test::waitTimeoutMs);
     }
 
     /// The invisible character that joins a flag's hyphens to its name must not trigger a fallback font.
-    void aLineWithAFlagIsAsHighAsOthers()
+    void flagDoesNotChangeLineHeight()
     {
         const auto heightOf = [](const QString& code) {
             WrapLabel label;
@@ -62,11 +62,11 @@ private Q_SLOTS:
             label.setText(QStringLiteral("Change <code>%1</code> here.").arg(code));
             return label.heightForWidth(600);
         };
-        QCOMPARE(heightOf(breakable(QStringLiteral("--cluster.peer"))), heightOf(QStringLiteral("cluster.peer")));
+        QCOMPARE(heightOf(addBreakHints(QStringLiteral("--cluster.peer"))), heightOf(QStringLiteral("cluster.peer")));
     }
 
     /// Otherwise a repeated key press could land on the button that solves the step.
-    void aHintKeepsTheFocus()
+    void hintButtonKeepsFocus()
     {
         LabWindow lab;
         lab.open(QStringLiteral("silence-sync"));
@@ -83,15 +83,16 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
     }
 
-    void aNodeIsStoppedWithAButton()
+    void inspectorButtonsStopAndStartNode()
     {
         LabWindow lab;
         lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.page().select(QStringLiteral("webhook"));
-        const auto button = [&](const char* verb) {
-            return lab.page().inspector()->findChild<QPushButton*>(QStringLiteral("verb:") + QString::fromLatin1(verb));
+        const auto button = [&](const char* action) {
+            return lab.page().inspector()->findChild<QPushButton*>(
+                QStringLiteral("verb:") + QString::fromLatin1(action));
         };
         QVERIFY(button("Stop") && button("Pause") && button("Kill"));
         lab.pictures(QStringLiteral("node-buttons"));
@@ -103,7 +104,7 @@ private Q_SLOTS:
     }
 
     /// The lab replays the completed steps and restores the points.
-    void whoComesBackGoesOn()
+    void continueResumesSavedRun()
     {
         const auto id = QStringLiteral("lose-one-prometheus");
         {
@@ -111,12 +112,13 @@ private Q_SLOTS:
             lab.open(id);
             Student student(lab.window());
             QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
-            lab.window().controller().answer(QStringLiteral("notifications"), QStringLiteral("2"));
-            lab.window().controller().answer(QStringLiteral("seconds"), QStringLiteral("3"));
+            lab.window().controller().answerQuestion(QStringLiteral("notifications"), QStringLiteral("2"));
+            lab.window().controller().answerQuestion(QStringLiteral("seconds"), QStringLiteral("3"));
             QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
-            lab.window().controller().perform({.fault = "stop", .node = "prometheus-2", .other = {}});
+            lab.window().controller().perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
             QVERIFY2(student.hurriesTo(QStringLiteral("one")), student.story());
-            QTRY_VERIFY_WITH_TIMEOUT(SavedRuns::load(id) && SavedRuns::load(id)->steps.size() == 2, test::patience);
+            QTRY_VERIFY_WITH_TIMEOUT(
+                SavedRuns::load(id) && SavedRuns::load(id)->steps.size() == 2, test::waitTimeoutMs);
         }
         LabWindow lab;
         Student student(lab.window());
@@ -133,7 +135,7 @@ private Q_SLOTS:
         QVERIFY2(student.snapshot()->guide.score >= 70, student.story());
         QCOMPARE(student.snapshot()->speed, 1.0);
         lab.pictures(QStringLiteral("continue-there"));
-        lab.page().startAgain(); // restarts from the first step, not the resumed one
+        lab.page().restart(); // restarts from the first step, not the resumed one
         QVERIFY2(
             student.hurryUntil([&] { return student.snapshot() && student.snapshot()->guide.ready; }), student.story());
         QVERIFY(!student.snapshot()->guide.isCatchingUp());
@@ -141,7 +143,7 @@ private Q_SLOTS:
     }
 
     /// Opening an exercise by its ID starts from the beginning, but the saved run can still be resumed.
-    void thePlaceStaysWithTheRunThatIsKept()
+    void freshRunPreservesSavedStep()
     {
         const auto id = QStringLiteral("silence-sync");
         LabProgress{.score = 75, .finished = false, .step = QStringLiteral("Stop one")}.save(id);
@@ -152,11 +154,11 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         lab.window().goHome();
         const auto progress = LabProgress::load(id);
-        QVERIFY(progress.isKept);
+        QVERIFY(progress.hasSavedRun);
         QCOMPARE(progress.step, QStringLiteral("Stop one"));
     }
 
-    void theBestScoreStays()
+    void retainsBestScore()
     {
         LabProgress{.score = 75, .finished = false, .step = {}}.save(QStringLiteral("x"));
         LabProgress{.score = 0, .finished = false, .step = {}}.save(QStringLiteral("x"));
@@ -164,5 +166,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(GuideHelpsTest, "guide_helps")
+HALAB_TEST(GuideUsabilityTest, "guide_helps")
 #include "guide_helps_test.moc"

@@ -33,7 +33,8 @@ using namespace std::chrono_literals;
 class GuideTest : public QObject {
     Q_OBJECT
 
-    static lab::CheckView check(const char* title, lab::Verdict verdict, double elapsed, int points, const char* text)
+    static lab::CheckView makeCheck(
+        const char* title, lab::ExerciseVerdict verdict, double elapsed, int points, const char* text)
     {
         lab::CheckView out;
         out.id = out.title = title;
@@ -41,12 +42,12 @@ class GuideTest : public QObject {
         out.elapsed = Duration(std::int64_t(elapsed * 1e9));
         out.windowTo = 10s;
         out.points = points;
-        out.earned = verdict == lab::Verdict::Pass ? points : 0;
+        out.earned = verdict == lab::ExerciseVerdict::Pass ? points : 0;
         out.text = text;
         return out;
     }
 
-    static lab::StepView step(
+    static lab::StepView makeStep(
         const char* id, const char* title, const char* kind, lab::StepState state, std::vector<lab::CheckView> checks)
     {
         lab::StepView out;
@@ -56,109 +57,112 @@ class GuideTest : public QObject {
         out.state = state;
         out.text = "Two Alertmanagers had the alert, both were ready to send, one message came.";
         out.checks = std::move(checks);
-        for (const auto& one : out.checks) {
-            out.points += one.points;
-            out.earned += one.earned;
+        for (const auto& checkView : out.checks) {
+            out.points += checkView.points;
+            out.earned += checkView.earned;
         }
         return out;
     }
 
-    static lab::StepView predicted()
+    static lab::StepView makePassedPredictionStep()
     {
-        auto count = check("Notifications about it", lab::Verdict::Pass, 0, 5, "Noted.");
+        auto count = makeCheck("Notifications about it", lab::ExerciseVerdict::Pass, 0, 5, "Noted.");
         count.questions.push_back({.id = "n",
-            .ask = "How many?",
+            .prompt = "How many?",
             .choices = {},
             .min = 0,
             .max = 10,
             .answer = "1",
             .name = "Notifications about the stopped server",
-            .truth = "1"});
-        auto time = check("Seconds", lab::Verdict::Pass, 0, 5, "Noted.");
+            .actualAnswer = "1"});
+        auto time = makeCheck("Seconds", lab::ExerciseVerdict::Pass, 0, 5, "Noted.");
         const auto part = [](const char* text, const char* meaning, int tenths) {
-            return lab::SumPart{.text = text,
-                .meaning = meaning,
-                .took = tenths * 100ms,
+            return lab::LatencyPart{.text = text,
+                .colorRole = meaning,
+                .duration = tenths * 100ms,
                 .from = 1,
                 .to = 2,
-                .between = "prometheus-2 has stopped → prometheus-1 finds it down"};
+                .boundsText = "prometheus-2 has stopped → prometheus-1 finds it down"};
         };
         time.questions.push_back({.id = "s",
-            .ask = "After how many seconds?",
+            .prompt = "After how many seconds?",
             .choices = {},
             .min = 0,
             .max = 600,
             .answer = "3",
             .name = "Seconds until the first",
-            .truth = "6.7",
+            .actualAnswer = "6.7",
             .isTime = true,
-            .sum = {part("scrape fails", "scrape", 5), part("rules look", "pending", 2),
+            .latencyParts = {part("scrape fails", "scrape", 5), part("rules look", "pending", 2),
                 part("the rule holds", "alert", 40), part("the group waits", "notification", 20)}});
-        return step("predict", "Predict", "predict", lab::StepState::Passed, {count, time});
+        return makeStep("predict", "Predict", "predict", lab::StepState::Passed, {count, time});
     }
 
-    static lab::StepView stopped()
+    static lab::StepView makePassedStopStep()
     {
-        using lab::Verdict;
-        auto out = step("stop", "Stop one Prometheus", "do", lab::StepState::Passed,
-            {check("The survivor sees it down", Verdict::Pass, 0.48, 5, "up went to 0 after 480 ms, on prometheus-1."),
-                check("The alert fires", Verdict::Pass, 4.7, 15, "It fires 4.7 s after the stop."),
-                check("One notification arrives", Verdict::Pass, 6.7, 20,
+        using lab::ExerciseVerdict;
+        auto out = makeStep("stop", "Stop one Prometheus", "do", lab::StepState::Passed,
+            {makeCheck("The survivor sees it down", ExerciseVerdict::Pass, 0.48, 5,
+                 "up went to 0 after 480 ms, on prometheus-1."),
+                makeCheck("The alert fires", ExerciseVerdict::Pass, 4.7, 15, "It fires 4.7 s after the stop."),
+                makeCheck("One notification arrives", ExerciseVerdict::Pass, 6.7, 20,
                     "One notification, 6.7 s after the stop, sent by alertmanager-1.")});
-        out.wrongWays = {
-            {.answer = {}, .said = "This exercise is about Prometheus. Please let both Alertmanagers run."}};
+        out.mistakes = {
+            {.answer = {}, .message = "This exercise is about Prometheus. Please let both Alertmanagers run."}};
         return out;
     }
 
     /// Returns a current step whose question was answered with `answer`. Non-empty `feedback` marks the answer as
     /// wrong.
-    static lab::StepView asked(const char* answer, const char* told)
+    static lab::StepView makeQuestionStep(const char* answer, const char* feedback)
     {
-        auto why = check("Why it kept quiet", *told ? lab::Verdict::Fail : lab::Verdict::Unknown, 0, 5, told);
+        auto why = makeCheck("Why it kept quiet",
+            *feedback ? lab::ExerciseVerdict::Fail : lab::ExerciseVerdict::Unknown, 0, 5, feedback);
         why.windowTo = {};
         why.questions.push_back({.id = "why",
-            .ask = "Why did the other Alertmanager not send?",
+            .prompt = "Why did the other Alertmanager not send?",
             .choices = {"it never got the alert", "its peer's log entry said it was done",
                 "it could not reach the webhook", "the alert was silenced"},
             .answer = answer,
             .name = "Why it kept quiet",
-            .told = told});
-        auto guard = check("It sent nothing, and no second one follows", lab::Verdict::Unknown, 4.3, 10, "");
-        guard.running = guard.isLasting = true;
+            .feedback = feedback});
+        auto guard =
+            makeCheck("It sent nothing, and no second one follows", lab::ExerciseVerdict::Unknown, 4.3, 10, "");
+        guard.running = guard.mustHoldThroughout = true;
         guard.windowTo = 5s;
-        guard.left = 700ms;
+        guard.remaining = 700ms;
         guard.progress = 0.86;
-        auto out = step("one", "Exactly one, and why", "explain", lab::StepState::Current,
-            {check("The other decided not to send", lab::Verdict::Pass, 3, 5, ""), why, guard});
+        auto out = makeStep("one", "Exactly one, and why", "explain", lab::StepState::Current,
+            {makeCheck("The other decided not to send", lab::ExerciseVerdict::Pass, 3, 5, ""), why, guard});
         out.hints = {{.text = "The quiet one is alertmanager-2.", .cost = 5, .available = true, .shown = false},
             {.text = "Read its last decision.", .cost = 5, .available = true, .shown = false}};
         return out;
     }
 
-    static lab::GuideView guide(std::vector<lab::StepView> steps, int current)
+    static lab::GuideView makeGuide(std::vector<lab::StepView> steps, int current)
     {
         lab::GuideView out;
         out.labId = "made-up";
         out.steps = std::move(steps);
         out.currentStep = current;
         out.ready = true;
-        for (const auto& one : out.steps)
-            out.score += one.earned;
+        for (const auto& stepView : out.steps)
+            out.score += stepView.earned;
         return out;
     }
     // Returns a four-step guide at its third step, which is makeQuestionStep(answer, feedback).
-    static lab::GuideView inTheMiddle(const char* answer = "", const char* told = "")
+    static lab::GuideView guideAtQuestion(const char* answer = "", const char* feedback = "")
     {
-        return guide({predicted(), stopped(), asked(answer, told),
-                         step("back", "Bring it back", "do", lab::StepState::Waiting,
-                             {check("One resolved message", lab::Verdict::Unknown, 0, 5, "")})},
+        return makeGuide({makePassedPredictionStep(), makePassedStopStep(), makeQuestionStep(answer, feedback),
+                             makeStep("back", "Bring it back", "do", lab::StepState::Waiting,
+                                 {makeCheck("One resolved message", lab::ExerciseVerdict::Unknown, 0, 5, "")})},
             2);
     }
 
     /// Returns the sample guide with the step at index `current` active. 4 means finished.
-    static lab::GuideView at(int current)
+    static lab::GuideView guideAtStep(int current)
     {
-        auto out = inTheMiddle();
+        auto out = guideAtQuestion();
         for (int i = 0; i < int(out.steps.size()); ++i)
             out.steps[std::size_t(i)].state = i < current ? lab::StepState::Passed
                 : i == current                            ? lab::StepState::Current
@@ -169,8 +173,8 @@ class GuideTest : public QObject {
     }
 
     /// A GuidePanel shown as the active window.
-    struct Panel {
-        explicit Panel(QSize size = {316, 760})
+    struct PanelFixture {
+        explicit PanelFixture(QSize size = {316, 760})
         {
             Theme::instance().apply(Theme::Mode::Light);
             panel.resize(size);
@@ -180,19 +184,19 @@ class GuideTest : public QObject {
         void show(const lab::GuideView& guide)
         {
             panel.show(guide);
-            test::comeToRest();
+            test::waitForStableLayout();
         }
         /// Returns the first visible child with this object name, or nullptr.
         template <class T> T* find(const char* name) const
         {
-            const auto all = panel.findChildren<T*>(QLatin1String(name));
-            for (auto* one : all)
-                if (one->isVisible())
-                    return one;
+            const auto candidates = panel.findChildren<T*>(QLatin1String(name));
+            for (auto* widget : candidates)
+                if (widget->isVisible())
+                    return widget;
             return nullptr;
         }
         /// Saves screenshots of the panel in the light and dark themes.
-        void pictures(const char* name)
+        void saveScreenshots(const char* name)
         {
             for (const auto mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
                 Theme::instance().apply(mode);
@@ -214,44 +218,44 @@ class GuideTest : public QObject {
 
 private Q_SLOTS:
     /// Activating a number expands or collapses its step above the current one.
-    void finishedStepsAreNumbers()
+    void smallPanelCollapsesFinishedStepsToNumbers()
     {
-        Panel window({316, 420});
-        window.panel.setSmall(true);
-        window.show(inTheMiddle());
+        PanelFixture window({316, 420});
+        window.panel.setCompact(true);
+        window.show(guideAtQuestion());
         QVERIFY(!window.find<StepTitle>("title:predict") && !window.find<StepTitle>("title:stop"));
         QVERIFY(window.find<StepTitle>("title:one") && window.find<StepTitle>("title:back"));
-        QVERIFY(!window.find<StepNumber>("number:one"));
-        auto* number = window.find<StepNumber>("number:predict");
+        QVERIFY(!window.find<StepNumberButton>("number:one"));
+        auto* number = window.find<StepNumberButton>("number:predict");
         QVERIFY(number);
         QCOMPARE(number->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, collapsed"));
-        window.pictures("numbers");
+        window.saveScreenshots("numbers");
         QTest::mouseClick(number, Qt::LeftButton);
-        test::comeToRest();
+        test::waitForStableLayout();
         QVERIFY(window.find<StepTitle>("title:predict") && window.isInView(window.find<StepTitle>("title:predict")));
         QCOMPARE(number->accessibleName(), QStringLiteral("Step 1, Predict, done, 10 of 10 points, expanded"));
-        window.pictures("numbers-open");
+        window.saveScreenshots("numbers-open");
         auto* title = window.find<StepTitle>("title:predict");
         title->setFocus();
         QTest::keyClick(title, Qt::Key_Left); // collapses the step and moves the focus to its number
         QVERIFY(!title->isVisible() && number->hasFocus());
         QTest::keyClick(number, Qt::Key_Return);
         QVERIFY(title->isVisible());
-        window.panel.setSmall(false);
+        window.panel.setCompact(false);
         QVERIFY(!number->isVisible() && window.find<StepTitle>("title:stop"));
     }
 
-    void finishedStepsUnfold()
+    void finishedStepsExpandAndCollapse()
     {
         for (const int width : {316, 540}) {
-            Panel window({width, width == 316 ? 1150 : 900});
-            window.show(inTheMiddle());
+            PanelFixture window({width, width == 316 ? 1150 : 900});
+            window.show(guideAtQuestion());
             auto* first = window.find<StepTitle>("title:predict");
             QVERIFY(first);
-            QVERIFY(!window.panel.findChild<SumBar*>());
+            QVERIFY(!window.panel.findChild<DurationBreakdownBar*>());
             QTest::mouseClick(first, Qt::LeftButton);
             QTest::mouseClick(window.find<StepTitle>("title:stop"), Qt::LeftButton); // several may be open
-            auto* bar = window.panel.findChild<SumBar*>();
+            auto* bar = window.panel.findChild<DurationBreakdownBar*>();
             QVERIFY(bar && bar->isVisible());
             QCOMPARE(bar->accessibleName(),
                 QStringLiteral("6.7 seconds: scrape fails 0.5, rules look 0.2, the rule holds 4.0, the group waits "
@@ -260,7 +264,7 @@ private Q_SLOTS:
             // feedback on mistakes is hidden once the step is done
             for (const auto* label : window.panel.findChildren<WrapLabel*>())
                 QVERIFY(!label->text().contains(QStringLiteral("Please let both Alertmanagers run")));
-            window.pictures(width == 316 ? "finished-narrow" : "finished-wide");
+            window.saveScreenshots(width == 316 ? "finished-narrow" : "finished-wide");
             first->setFocus();
             QTest::keyClick(first, Qt::Key_Left);
             QVERIFY(!bar->isVisible());
@@ -269,72 +273,74 @@ private Q_SLOTS:
         }
     }
 
-    void aNewStepLeavesTheFocusAndTheOldStepOpen()
+    void newStepKeepsFocusAndPreviousStepExpanded()
     {
-        Panel window;
-        auto before = inTheMiddle();
+        PanelFixture window;
+        auto before = guideAtQuestion();
         before.steps[1].state = lab::StepState::Current;
         before.steps[2].state = lab::StepState::Waiting;
         before.currentStep = 1;
         window.show(before);
         auto* focus = QApplication::focusWidget();
-        window.show(inTheMiddle());
+        window.show(guideAtQuestion());
         QCOMPARE(QApplication::focusWidget(), focus);
-        const auto isOpen = [&] { return window.panel.findChild<StepCard*>(QStringLiteral("step:stop"))->isOpen(); };
+        const auto isOpen = [&] {
+            return window.panel.findChild<StepCard*>(QStringLiteral("step:stop"))->isExpanded();
+        };
         QVERIFY(isOpen());
-        window.show(inTheMiddle("it never got the alert", "Look at the alerts it holds."));
+        window.show(guideAtQuestion("it never got the alert", "Look at the alerts it holds."));
         QVERIFY(!isOpen());
     }
 
     /// The title stays visible while earlier steps collapse and the current one grows, until the user scrolls.
-    void theCurrentTitleStaysInSight()
+    void currentStepTitleStaysVisible()
     {
-        Panel window({316, 520});
-        auto before = inTheMiddle();
+        PanelFixture window({316, 520});
+        auto before = guideAtQuestion();
         before.steps[1].state = lab::StepState::Current;
         before.steps[2].state = lab::StepState::Waiting;
         before.currentStep = 1;
         window.show(before);
-        window.show(inTheMiddle());
-        const auto isInSight = [&] { return window.isInView(window.find<StepTitle>("title:one")); };
-        QTRY_VERIFY_WITH_TIMEOUT(isInSight(), test::patience);
-        window.show(inTheMiddle("it never got the alert"));
-        QTRY_VERIFY_WITH_TIMEOUT(isInSight(), test::patience);
+        window.show(guideAtQuestion());
+        const auto isTitleVisible = [&] { return window.isInView(window.find<StepTitle>("title:one")); };
+        QTRY_VERIFY_WITH_TIMEOUT(isTitleVisible(), test::waitTimeoutMs);
+        window.show(guideAtQuestion("it never got the alert"));
+        QTRY_VERIFY_WITH_TIMEOUT(isTitleVisible(), test::waitTimeoutMs);
         auto* bar = window.panel.findChild<QScrollArea*>()->verticalScrollBar();
         bar->triggerAction(QAbstractSlider::SliderToMaximum);
         window.panel.resize(316, 500);
-        test::comeToRest();
-        QVERIFY(!isInSight());
+        test::waitForStableLayout();
+        QVERIFY(!isTitleVisible());
     }
 
-    void aWrongAnswerIsToldBesideIt()
+    void showsFeedbackBelowWrongAnswer()
     {
-        Panel window({316, 560});
-        window.show(inTheMiddle());
-        const char* told = "Prometheus sends to every Alertmanager. Look at the alerts it holds.";
-        window.show(inTheMiddle("it never got the alert", told));
+        PanelFixture window({316, 560});
+        window.show(guideAtQuestion());
+        const char* feedback = "Prometheus sends to every Alertmanager. Look at the alerts it holds.";
+        window.show(guideAtQuestion("it never got the alert", feedback));
         auto* message = window.find<WrapLabel>("told");
         QVERIFY(message);
-        QCOMPARE(message->text(), QLatin1String(told));
-        QTRY_VERIFY_WITH_TIMEOUT(window.isInView(message), test::patience);
+        QCOMPARE(message->text(), QLatin1String(feedback));
+        QTRY_VERIFY_WITH_TIMEOUT(window.isInView(message), test::waitTimeoutMs);
         auto* chosen = window.find<ChoiceButton>("choice:it never got the alert");
         auto* next = window.find<ChoiceButton>("choice:its peer's log entry said it was done");
         QVERIFY(chosen->geometry().bottom() < message->y() && message->y() < next->y());
         QVERIFY(next->isEnabled());
-        window.pictures("wrong-answer");
+        window.saveScreenshots("wrong-answer");
     }
 
-    void solvingAsksFirst()
+    void solvingNeedsConfirmation()
     {
-        Panel window({316, 860});
-        QSignalSpy solved(&window.panel, &GuidePanel::solveWanted);
-        window.show(inTheMiddle());
+        PanelFixture window({316, 860});
+        QSignalSpy solved(&window.panel, &GuidePanel::solveRequested);
+        window.show(guideAtQuestion());
         window.find<QToolButton>("solve")->click();
         QCOMPARE(solved.size(), 0);
         auto* notYet = window.find<QPushButton>("solveNotYet");
         QVERIFY(notYet);
         QCOMPARE(QApplication::focusWidget(), static_cast<QWidget*>(notYet));
-        window.pictures("solve-question");
+        window.saveScreenshots("solve-question");
         notYet->click();
         QVERIFY(!window.find<QPushButton>("solveNow"));
         window.panel.askToSolve();
@@ -342,14 +348,14 @@ private Q_SLOTS:
         QCOMPARE(solved.size(), 1);
     }
 
-    void aStepCanHaveSomethingToPlay()
+    void showsPlayButtonIfStepDefinesOne()
     {
-        Panel window;
-        QSignalSpy played(&window.panel, &GuidePanel::playWanted);
-        auto guide = inTheMiddle();
+        PanelFixture window;
+        QSignalSpy played(&window.panel, &GuidePanel::playRequested);
+        auto guide = guideAtQuestion();
         window.show(guide);
         QVERIFY(!window.find<QPushButton>("play"));
-        guide.steps[2].play = "Post the alert & wait";
+        guide.steps[2].playButtonText = "Post the alert & wait";
         window.show(guide);
         auto* button = window.find<QPushButton>("play");
         QVERIFY(button);
@@ -358,64 +364,67 @@ private Q_SLOTS:
         QCOMPARE(played.size(), 1);
     }
 
-    void whatIsAwayCanBeStarted()
+    void obstacleButtonsRequestRepair()
     {
-        Panel window({316, 420});
-        lab::GuideView waiting = guide({step("stop", "Stop one Prometheus", "do", lab::StepState::Waiting, {})}, -1);
+        PanelFixture window({316, 420});
+        lab::GuideView waiting =
+            makeGuide({makeStep("stop", "Stop one Prometheus", "do", lab::StepState::Waiting, {})}, -1);
         waiting.ready = false;
         waiting.waitingFor = "prometheus-2 finds all four targets up";
-        waiting.obstacles = {{.text = "You stopped prometheus-2.", .node = "prometheus-2", .cure = "start"}};
+        waiting.obstacles = {{.text = "You stopped prometheus-2.", .node = "prometheus-2", .repairAction = "start"}};
         window.show(waiting);
-        std::string cured;
-        connect(&window.panel, &GuidePanel::cureWanted, this,
-            [&](const lab::LabCommand& command) { cured = command.fault + ' ' + command.node + ' ' + command.other; });
+        std::string repairCommand;
+        connect(&window.panel, &GuidePanel::repairRequested, this, [&](const lab::LabCommand& command) {
+            repairCommand = command.fault + ' ' + command.node + ' ' + command.otherNode;
+        });
         auto* button = window.find<QPushButton>("cure:prometheus-2");
         QVERIFY(button);
-        window.pictures("obstacle");
+        window.saveScreenshots("obstacle");
         button->click();
-        QCOMPARE(cured, std::string("start prometheus-2 "));
+        QCOMPARE(repairCommand, std::string("start prometheus-2 "));
 
-        waiting.obstacles = {{.text = "A link is cut.", .node = "app", .cure = "heal", .other = "prometheus-1"},
-            {.text = "It is running again.", .node = "webhook", .cure = {}}};
+        waiting.obstacles = {
+            {.text = "A link is cut.", .node = "app", .repairAction = "heal", .otherNode = "prometheus-1"},
+            {.text = "It is running again.", .node = "webhook", .repairAction = {}}};
         window.show(waiting);
         QVERIFY(!window.find<QPushButton>("cure:webhook"));
         window.find<QPushButton>("cureLink")->click();
-        QCOMPARE(cured, std::string("heal app prometheus-1"));
+        QCOMPARE(repairCommand, std::string("heal app prometheus-1"));
     }
 
     /// The obstacle card is above the step, and the student may have scrolled to the bottom.
-    void anObstacleComesIntoSight()
+    void scrollsToNewObstacle()
     {
-        Panel window({290, 300});
-        auto now = inTheMiddle();
-        window.show(now);
+        PanelFixture window({290, 300});
+        auto guideView = guideAtQuestion();
+        window.show(guideView);
         auto* bar = window.panel.findChild<QScrollArea*>()->verticalScrollBar();
         bar->triggerAction(QScrollBar::SliderToMaximum);
         QVERIFY(bar->value() > 0);
-        now.obstacles = {{.text = "app-2 is stopped.", .node = "app-2", .cure = "start"}};
-        window.show(now);
+        guideView.obstacles = {{.text = "app-2 is stopped.", .node = "app-2", .repairAction = "start"}};
+        window.show(guideView);
         const auto* card = window.find<QFrame>("obstacles");
-        QTRY_COMPARE_WITH_TIMEOUT(card->visibleRegion().boundingRect(), card->rect(), test::patience);
+        QTRY_COMPARE_WITH_TIMEOUT(card->visibleRegion().boundingRect(), card->rect(), test::waitTimeoutMs);
     }
 
     void predictionsFitANarrowGuide()
     {
-        lab::QuestionView question;
+        lab::GuideQuestionView question;
         question.name = "Number of notifications";
-        question.answer = question.truth = "2";
+        question.answer = question.actualAnswer = "2";
         PredictionView view({question}, false);
         view.setFixedWidth(
             QFontMetrics(view.font()).horizontalAdvance(QStringLiteral("notifications your answer")) + 30);
         view.show();
-        QCOMPARE(test::badlyPainted(view), QStringList());
+        QCOMPARE(test::findTextPaintProblems(view), QStringList());
     }
 
-    void theEndSaysWherePointsWent()
+    void resultListsLostPoints()
     {
-        Panel window({316, 860});
-        auto done = inTheMiddle();
+        PanelFixture window({316, 860});
+        auto done = guideAtQuestion();
         done.steps[2].state = done.steps[3].state = lab::StepState::Passed;
-        done.steps[2].checks[1].verdict = done.steps[2].checks[2].verdict = lab::Verdict::Pass;
+        done.steps[2].checks[1].verdict = done.steps[2].checks[2].verdict = lab::ExerciseVerdict::Pass;
         done.steps[2].checks[1].earned = 2;
         done.steps[2].checks[1].wrongAnswers = 1;
         done.steps[2].checks[2].earned = 10;
@@ -426,36 +435,36 @@ private Q_SLOTS:
         done.currentStep = -1;
         done.hintCost = 5;
         done.finished = true;
-        done.verdict = lab::Verdict::Pass;
+        done.verdict = lab::ExerciseVerdict::Pass;
         done.score = 82;
         done.finishText = "The two Prometheus servers share nothing: each saw for itself, and the survivor told.";
         window.show(done);
         QVERIFY(!window.find<QPushButton>("finishNext"));
-        window.panel.setNext(QStringLiteral("Stopped, crashed, asleep"));
-        QSignalSpy next(&window.panel, &GuidePanel::nextWanted);
+        window.panel.setNextExercise(QStringLiteral("Stopped, crashed, asleep"));
+        QSignalSpy next(&window.panel, &GuidePanel::nextExerciseRequested);
         QVERIFY(window.find<QPushButton>("finishNext"));
         QCOMPARE(window.find<WrapLabel>("losses")->text(),
             QStringLiteral(
                 "−3  Why it kept quiet: right on the second try\n−5  Does it come back? (solved by the lab)\n"
                 "−5  hints"));
         const auto* predictions = window.find<QWidget>("predictions");
-        QVERIFY(predictions && predictions->findChild<SumBar*>());
-        window.pictures("finish");
+        QVERIFY(predictions && predictions->findChild<DurationBreakdownBar*>());
+        window.saveScreenshots("finish");
         window.find<QPushButton>("finishNext")->click();
         QCOMPARE(next.size(), 1);
         QTest::mouseClick(window.find<StepTitle>("title:back"), Qt::LeftButton);
-        window.pictures("done-by-the-lab");
+        window.saveScreenshots("done-by-the-lab");
     }
 
     /// In the simplified view, a finished step stays on screen until the student continues, even if later steps pass
     /// meanwhile.
-    void theResultWaitsForTheReader()
+    void defersResultUntilStepsAreRead()
     {
-        Panel window;
+        PanelFixture window;
         window.panel.setCalm(true);
-        window.show(at(1));
-        window.show(at(2));
-        window.show(at(4));
+        window.show(guideAtStep(1));
+        window.show(guideAtStep(2));
+        window.show(guideAtStep(4));
         QVERIFY(window.find<StepCard>("step:stop") && !window.find<QPushButton>("finishHome"));
         auto* next = window.find<QPushButton>("nextStep");
         QVERIFY(next);
@@ -466,17 +475,17 @@ private Q_SLOTS:
         }
         QCOMPARE(next->text(), QStringLiteral("Show the result"));
         next->click();
-        QTRY_VERIFY_WITH_TIMEOUT(window.find<QPushButton>("finishHome"), test::patience);
+        QTRY_VERIFY_WITH_TIMEOUT(window.find<QPushButton>("finishHome"), test::waitTimeoutMs);
         QVERIFY(!window.find<StepCard>("step:back") && !next->isVisible());
     }
 
     /// The student did the next step's work before answering, so both steps pass together.
-    void aStepThatPassesAtOnceIsRead()
+    void showsStepThatPassedImmediately()
     {
-        Panel window;
+        PanelFixture window;
         window.panel.setCalm(true);
-        window.show(at(0));
-        window.show(at(2));
+        window.show(guideAtStep(0));
+        window.show(guideAtStep(2));
         auto* next = window.find<QPushButton>("nextStep");
         QVERIFY(next && window.find<StepCard>("step:predict"));
         next->click();
@@ -484,33 +493,33 @@ private Q_SLOTS:
         next->click();
         QVERIFY(window.find<StepCard>("step:one") && !next->isVisible());
 
-        auto watching = at(4); // all steps are done, but checks are still running
+        auto watching = guideAtStep(4); // all steps are done, but checks are still running
         watching.finished = false;
         window.show(watching);
         QVERIFY(window.find<StepCard>("step:one"));
         next->click();
         QVERIFY(window.find<StepCard>("step:back") && !next->isVisible());
-        window.show(at(4));
+        window.show(guideAtStep(4));
         QCOMPARE(next->text(), QStringLiteral("Show the result"));
     }
 
-    void aPredictionIsAnsweredWhereTheTruthAppears()
+    void showsPredictionOutcomeInStepThatRevealsIt()
     {
-        Panel window({380, 760});
+        PanelFixture window({380, 760});
         window.panel.setCalm(true);
-        auto guide = at(1);
+        auto guide = guideAtStep(1);
         window.show(guide);
         QVERIFY(!window.find<QFrame>("predictionAnswers"));
         auto count = guide.steps[0].checks[0].questions[0];
-        count.truth = "2";
-        const lab::QuestionView choice{.id = "c",
-            .ask = "Who sends?",
+        count.actualAnswer = "2";
+        const lab::GuideQuestionView choice{.id = "c",
+            .prompt = "Who sends?",
             .choices = {"both", "one"},
             .answer = "one",
-            .truth = "one",
-            .because = "One waited."};
+            .actualAnswer = "one",
+            .explanation = "One waited."};
         guide.steps[1].predictions = {count, guide.steps[0].checks[1].questions[0], choice};
-        const auto said = [&] {
+        const auto outcomeTexts = [&] {
             QStringList out;
             if (const auto* answers = window.find<QFrame>("predictionAnswers"))
                 for (const auto* label : answers->findChildren<WrapLabel*>())
@@ -518,114 +527,116 @@ private Q_SLOTS:
                         out << label->text();
             return out.join(u'|');
         };
-        const auto all = QStringLiteral("How many?|You said 1. It was 2.|After how many seconds?|You said 3 s. It was "
-                                        "6.7 s.|6.7 s = 0.5 scrape fails + 0.2 rules look + 4.0 the rule holds + 2.0 "
-                                        "the group waits|Who sends?|You said “one”. That was right.|One waited.");
+        const auto expected =
+            QStringLiteral("How many?|You said 1. It was 2.|After how many seconds?|You said 3 s. It was "
+                           "6.7 s.|6.7 s = 0.5 scrape fails + 0.2 rules look + 4.0 the rule holds + 2.0 "
+                           "the group waits|Who sends?|You said “one”. That was right.|One waited.");
         window.show(guide);
-        QCOMPARE(said(), all);
+        QCOMPARE(outcomeTexts(), expected);
         guide.steps[1].state = lab::StepState::Passed;
         guide.steps[2].state = lab::StepState::Current;
         guide.currentStep = 2;
         window.show(guide);
-        QCOMPARE(said(), all); // still shown with the finished step
-        window.pictures("prediction-answered");
+        QCOMPARE(outcomeTexts(), expected); // still shown with the finished step
+        window.saveScreenshots("prediction-answered");
     }
 
-    void theHeadNamesTheStepThatIsShown()
+    void headerNamesDisplayedStep()
     {
-        Panel window;
+        PanelFixture window;
         window.panel.setCalm(true);
-        const auto head = [&] { return window.panel.steps()->text()->text(); };
-        const auto with = [](int current) {
-            auto guide = at(current);
+        const auto headerText = [&] { return window.panel.stepBar()->text()->text(); };
+        const auto scoredGuideAt = [](int current) {
+            auto guide = guideAtStep(current);
             for (int i = 0; i < int(guide.steps.size()); ++i)
                 guide.steps[std::size_t(i)].earned = i < current ? 25 : 0;
             guide.score = 25 * current;
             return guide;
         };
-        window.show(with(0));
-        QCOMPARE(head(), QStringLiteral("Step 1 of 4 · 0 points"));
-        window.show(with(1));
-        QCOMPARE(head(), QStringLiteral("Step 1 of 4 · 25 points"));
-        window.show(with(4)); // the others pass while the first is read
-        QCOMPARE(head(), QStringLiteral("Step 1 of 4 · 25 points"));
+        window.show(scoredGuideAt(0));
+        QCOMPARE(headerText(), QStringLiteral("Step 1 of 4 · 0 points"));
+        window.show(scoredGuideAt(1));
+        QCOMPARE(headerText(), QStringLiteral("Step 1 of 4 · 25 points"));
+        window.show(scoredGuideAt(4)); // the others pass while the first is read
+        QCOMPARE(headerText(), QStringLiteral("Step 1 of 4 · 25 points"));
         for (const char* text : {"Step 2 of 4 · 50 points", "Step 3 of 4 · 75 points", "Step 4 of 4 · 100 points",
                  "Finished · 100 points"}) {
             window.find<QPushButton>("nextStep")->click();
-            QCOMPARE(head(), QString::fromUtf8(text));
+            QCOMPARE(headerText(), QString::fromUtf8(text));
         }
-        Q_EMIT window.panel.steps()->chosen(1);
-        QCOMPARE(head(), QStringLiteral("Step 2 of 4 · 100 points"));
+        Q_EMIT window.panel.stepBar()->stepClicked(1);
+        QCOMPARE(headerText(), QStringLiteral("Step 2 of 4 · 100 points"));
     }
 
     /// During a replay, the guide receives only some of the intermediate states.
-    void aStepThatBeginsAgainIsShown()
+    void showsRestartedStepAfterReplay()
     {
-        Panel window;
+        PanelFixture window;
         window.panel.setCalm(true);
-        for (const int seen : {-1, 0}) {
-            window.show(at(2));
+        for (const int lastSeenStep : {-1, 0}) {
+            window.show(guideAtStep(2));
             window.panel.clear();
-            auto before = at(seen);
-            before.ready = seen >= 0;
-            before.mode = lab::LabMode::Repeating;
+            auto before = guideAtStep(lastSeenStep);
+            before.ready = lastSeenStep >= 0;
+            before.mode = lab::LabMode::Replaying;
             window.show(before);
-            window.show(at(2));
+            window.show(guideAtStep(2));
             QVERIFY(window.find<StepCard>("step:one") && !window.find<StepCard>("step:stop"));
         }
     }
 
-    void aMistakeIsExplainedAtOnce()
+    void jumpsToCurrentStepOnMistake()
     {
-        Panel window;
+        PanelFixture window;
         window.panel.setCalm(true);
-        auto guide = at(3);
-        window.show(at(2));
+        auto guide = guideAtStep(3);
+        window.show(guideAtStep(2));
         window.show(guide);
         window.show(guide);
         QVERIFY(window.find<StepCard>("step:one") && !window.find<StepCard>("step:back"));
-        guide.steps[3].wrongWays = {{.answer = {}, .said = "This step needs it."}};
+        guide.steps[3].mistakes = {{.answer = {}, .message = "This step needs it."}};
         window.show(guide);
         QVERIFY(window.find<StepCard>("step:back") && !window.find<StepCard>("step:one"));
     }
 
-    void whatIfKeepsItsLinesInAnotherTheme()
+    void whatIfButtonKeepsHeightAfterThemeChange()
     {
-        Panel window({316, 860});
-        auto done = at(4);
-        done.forks = {
-            {.title = "The first Alertmanager crashes before it sends the notification", .say = {}, .from = "stop"}};
+        PanelFixture window({316, 860});
+        auto done = guideAtStep(4);
+        done.forks = {{.title = "The first Alertmanager crashes before it sends the notification",
+            .description = {},
+            .stepId = "stop"}};
         window.show(done);
         auto* fork = window.find<QPushButton>("fork:0");
         QVERIFY(fork);
-        const auto isWhole = [&] { return fork->height() >= fork->sizeHint().height(); };
-        QTRY_VERIFY_WITH_TIMEOUT(isWhole(), test::patience);
+        const auto hasFullHeight = [&] { return fork->height() >= fork->sizeHint().height(); };
+        QTRY_VERIFY_WITH_TIMEOUT(hasFullHeight(), test::waitTimeoutMs);
         Theme::instance().apply(Theme::Mode::Dark);
-        test::comeToRest();
-        QVERIFY(isWhole());
+        test::waitForStableLayout();
+        QVERIFY(hasFullHeight());
         Theme::instance().apply(Theme::Mode::Light);
     }
 
     /// The result's button can appear under the pointer just after an answer was clicked.
-    void aSecondClickStaysInTheExercise()
+    void resultIgnoresClickRightAfterAppearing()
     {
-        Panel window({316, 860});
-        window.panel.setNext(QStringLiteral("Stopped, crashed, asleep"));
-        window.show(at(4));
+        PanelFixture window({316, 860});
+        window.panel.setNextExercise(QStringLiteral("Stopped, crashed, asleep"));
+        window.show(guideAtStep(4));
         auto* next = window.find<QPushButton>("finishNext");
         QVERIFY(next);
         QWidget* result = next->parentWidget()->parentWidget();
         QCursor::setPos(next->mapToGlobal(next->rect().center()));
         result->hide();
         result->show();
-        QSignalSpy left(&window.panel, &GuidePanel::nextWanted);
+        QSignalSpy nextSpy(&window.panel, &GuidePanel::nextExerciseRequested);
         QTest::mouseClick(next, Qt::LeftButton);
-        QCOMPARE(left.size(), 0);
-        const auto leaves = [&] {
+        QCOMPARE(nextSpy.size(), 0);
+        const auto clickIsAccepted = [&] {
             QTest::mouseClick(next, Qt::LeftButton);
-            return !left.isEmpty();
+            return !nextSpy.isEmpty();
         };
-        QVERIFY(test::waitFor(leaves));
+        QVERIFY(test::waitFor(clickIsAccepted));
     }
 };
 

@@ -23,64 +23,64 @@ class InspectorPagesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachPageIsToldOfOnce()
+    void pagesHaveUniqueIdsAndDescriptions()
     {
-        std::vector<Subject> subjects{theCluster};
-        for (const auto kind : lab::everyKind())
+        std::vector<InspectorSubject> subjects{clusterSubject};
+        for (const auto kind : lab::allNodeKinds())
             subjects.emplace_back(kind);
         for (const auto& subject : subjects) {
             QSet<QString> ids;
             for (const auto& page : inspectorPages()) {
-                if (!isPageOf(page, subject))
+                if (!pageAppliesTo(page, subject))
                     continue;
                 QVERIFY2(!ids.contains(page.id), qPrintable(page.id));
-                QVERIFY2(!page.title.isEmpty() && !page.about.isEmpty(), qPrintable(page.id));
+                QVERIFY2(!page.title.isEmpty() && !page.description.isEmpty(), qPrintable(page.id));
                 ids.insert(page.id);
             }
-            QVERIFY(subject == theCluster || ids.contains(QStringLiteral("log")));
+            QVERIFY(subject == clusterSubject || ids.contains(QStringLiteral("log")));
         }
     }
 
-    void anEventLeadsToItsPage_data()
+    void mapsEventToPage_data()
     {
         QTest::addColumn<int>("node");
         QTest::addColumn<QString>("kind");
         QTest::addColumn<QString>("message");
         QTest::addColumn<QString>("page");
-        const auto row = [](lab::NodeKind node, const char* kind, const char* page, const char* message = "") {
-            QTest::addRow("%s %s, %s", lab::kindOf(node).word.data(), kind, message)
+        const auto addRow = [](lab::NodeKind node, const char* kind, const char* page, const char* message = "") {
+            QTest::addRow("%s %s, %s", lab::kindOf(node).keyword.data(), kind, message)
                 << int(node) << QString::fromLatin1(kind) << QString::fromLatin1(message) << QString::fromLatin1(page);
         };
-        row(Alertmanager, kind::decision, "groups");
-        row(Alertmanager, kind::notifyWait, "groups");
-        row(Alertmanager, kind::notificationSent, "sent");
-        row(Receiver, kind::notificationReceived, "notifications");
-        row(Alertmanager, kind::alertReceived, "alerts");
-        row(Prometheus, kind::alertFiring, "alerts");
-        row(Prometheus, kind::scrapeFailed, "targets");
-        row(Prometheus, kind::ruleFailed, "rules");
-        row(Prometheus, kind::walRepaired, "log");
-        row(Prometheus, kind::flagsChanged, "config");
-        row(Alertmanager, kind::memberFailed, "cluster");
-        row(Alertmanager, kind::gossipSend, "silences", "silence");
-        row(Alertmanager, kind::gossipReceive, "nflog", "nflog");
-        row(Alertmanager, kind::gossipSend, "cluster", "ping");
-        row(Alertmanager, kind::scrapeOk, ""); // an Alertmanager has no page for scrapes
-        row(Receiver, kind::nodeStopped, "");
+        addRow(Alertmanager, kind::decision, "groups");
+        addRow(Alertmanager, kind::notifyWait, "groups");
+        addRow(Alertmanager, kind::notificationSent, "sent");
+        addRow(Receiver, kind::notificationReceived, "notifications");
+        addRow(Alertmanager, kind::alertReceived, "alerts");
+        addRow(Prometheus, kind::alertFiring, "alerts");
+        addRow(Prometheus, kind::scrapeFailed, "targets");
+        addRow(Prometheus, kind::ruleFailed, "rules");
+        addRow(Prometheus, kind::walRepaired, "log");
+        addRow(Prometheus, kind::flagsChanged, "config");
+        addRow(Alertmanager, kind::memberFailed, "cluster");
+        addRow(Alertmanager, kind::gossipSend, "silences", "silence");
+        addRow(Alertmanager, kind::gossipReceive, "nflog", "nflog");
+        addRow(Alertmanager, kind::gossipSend, "cluster", "ping");
+        addRow(Alertmanager, kind::scrapeOk, ""); // an Alertmanager has no page for scrapes
+        addRow(Receiver, kind::nodeStopped, "");
     }
-    void anEventLeadsToItsPage()
+    void mapsEventToPage()
     {
         QFETCH(int, node);
         QFETCH(QString, kind);
         QFETCH(QString, message);
         QFETCH(QString, page);
         const auto event = sampleEvent("any", kind.toLatin1().constData(), {{"message", message.toStdString()}});
-        const auto* found = pageOfEvent(event, Subject(lab::NodeKind(node)));
+        const auto* found = pageForEvent(event, InspectorSubject(lab::NodeKind(node)));
         QCOMPARE(found ? found->id : QString(), page);
     }
 
     /// The tabs come from the snapshot, so no running lab is needed.
-    void theTabsAreThoseOfTheNode()
+    void tabsFollowSelectedNode()
     {
         LabController controller;
         InspectorPanel panel(controller);
@@ -105,13 +105,13 @@ private Q_SLOTS:
     }
 
     /// The whole window shows time since the lab's start. The absolute time is in the tooltip.
-    void cardsTellTheLabsTime()
+    void cardsShowLabTime()
     {
-        const auto lab = test::sampleSnapshot(); // began at 2026-01-01T00:00:00Z
+        const auto snapshot = test::sampleSnapshot(); // began at 2026-01-01T00:00:00Z
         const auto silences = json::parse(R"([{"id":"1","matchers":[],"status":{"state":"active"},
             "startsAt":"2026-01-01T00:01:02.500Z","endsAt":"2026-01-01T02:00:00Z","comment":"","createdBy":"you"}])");
         QVERIFY(silences);
-        const auto rows = silenceCards(*silences, *lab).front().rows;
+        const auto rows = silenceCards(*silences, *snapshot).front().rows;
         QCOMPARE(rows[2].right, QStringLiteral("01:02.5"));
         QCOMPARE(rows[3].right, QStringLiteral("2:00:00.0 (in 1 h 58 min)"));
         const auto date = QDateTime::fromString(QStringLiteral("2026-01-01T00:01:02Z"), Qt::ISODate).toLocalTime();
@@ -120,7 +120,7 @@ private Q_SLOTS:
         const auto targets = json::parse(R"({"data":{"activeTargets":[
             {"lastScrape":"0001-01-01T00:00:00Z"}, {"lastScrape":"2025-12-31T23:59:59Z"}]}})");
         QVERIFY(targets);
-        const auto cards = targetCards(*targets, *lab);
+        const auto cards = targetCards(*targets, *snapshot);
         QCOMPARE(cards[0].rows[0].right, QStringLiteral("not yet"));
         QCOMPARE(cards[1].rows[0].right, QStringLiteral("before the lab started"));
     }

@@ -21,95 +21,98 @@ using namespace halab;
 using namespace halab::app;
 using namespace std::chrono_literals;
 
-class KindLooksTest : public QObject {
+class NodeKindStyleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachKindHasOne()
+    void eachKindHasDistinctStyle()
     {
-        QCOMPARE(kindLooks().size(), lab::kinds().size());
+        QCOMPARE(nodeKindStyles().size(), lab::kinds().size());
         std::set<std::string_view> labels;
         QList<QPainterPath> shapes;
         for (const auto& info : lab::kinds()) {
-            const auto& look = lookOf(info.kind);
-            const auto* word = info.word.data();
-            QVERIFY2(look.kind == info.kind, word);
-            QVERIFY2(look.label && look.several && labels.insert(look.label).second, word);
-            QVERIFY2(lab::columnOf(look.kind) < lab::columnCount, word);
-            QVERIFY2(!look.settings || QString::fromUtf8(look.settings).contains(u"%1"), word);
+            const auto& style = nodeKindStyle(info.kind);
+            const auto* kindName = info.keyword.data();
+            QVERIFY2(style.kind == info.kind, kindName);
+            QVERIFY2(style.label && style.pluralLabel && labels.insert(style.label).second, kindName);
+            QVERIFY2(lab::columnOf(style.kind) < lab::columnCount, kindName);
+            QVERIFY2(!style.settingsHint || QString::fromUtf8(style.settingsHint).contains(u"%1"), kindName);
             const QRectF box(0, 0, 40, 40);
-            const auto shape = look.shape(box);
-            QVERIFY2(!shape.isEmpty() && box.contains(shape.boundingRect()) && !shapes.contains(shape), word);
+            const auto shape = style.shape(box);
+            QVERIFY2(!shape.isEmpty() && box.contains(shape.boundingRect()) && !shapes.contains(shape), kindName);
             shapes << shape;
         }
     }
 
     /// Such a receiver stands in for an application, so its pages do not mention notifications.
-    void whoIsOnlyScrapedIsAnApp()
+    void receiverThatIsOnlyScrapedIsAnApp()
     {
         lab::Snapshot lab;
         lab.nodes.emplace_back().name = "app";
         lab.nodes.back().kind = lab::NodeKind::Receiver;
-        QVERIFY(!isApp(lab, lab.nodes.back()));
+        QVERIFY(!actsAsScrapeTarget(lab, lab.nodes.back()));
         lab.links.push_back({.from = "prometheus-1", .to = "app", .layer = lab::LinkLayer::Scrape});
-        QVERIFY(isApp(lab, lab.nodes.back()));
+        QVERIFY(actsAsScrapeTarget(lab, lab.nodes.back()));
         lab.links.push_back({.from = "alertmanager-1", .to = "app", .layer = lab::LinkLayer::Notification});
-        QVERIFY(!isApp(lab, lab.nodes.back()));
+        QVERIFY(!actsAsScrapeTarget(lab, lab.nodes.back()));
     }
 
-    void eachFaultIsToldOf_data()
+    void eachFaultHasTimelineMarkAndDescription_data()
     {
         QTest::addColumn<QString>("word");
         for (const auto& fault : lab::faults())
-            QTest::newRow(fault.word.data()) << QString::fromUtf8(fault.word.data());
+            QTest::newRow(fault.keyword.data()) << QString::fromUtf8(fault.keyword.data());
     }
     /// The description is a sentence such as "You stopped alertmanager-1."
-    void eachFaultIsToldOf()
+    void eachFaultHasTimelineMarkAndDescription()
     {
         QFETCH(const QString, word);
         const auto& fault = *lab::faultNamed(word.toStdString());
-        std::vector<Event> seen;
-        const auto files = test::pair::files(test::pair::labText() + "    kubernetes: {kind: kubernetes}\n");
-        const auto session = test::pair::open({.labFolder = {},
-                                                  .runtime = "simulated",
-                                                  .headless = true,
-                                                  .listener = [&](const Event& event) { seen.push_back(event); }},
-            files);
+        std::vector<Event> events;
+        const auto files = test::pair::labFiles(test::pair::labYaml() + "    kubernetes: {kind: kubernetes}\n");
+        const auto session =
+            test::pair::openSession({.labFolder = {},
+                                        .runtime = "simulated",
+                                        .headless = true,
+                                        .listener = [&](const Event& event) { events.push_back(event); }},
+                files);
         QVERIFY2(session, session ? "" : session.error().message.c_str());
         auto& world = (*session)->world();
-        const std::string node = fault.only ? "pager" : "am-1", file = "/etc/am.yml";
+        const std::string node = fault.requiredNodeKind ? "pager" : "am-1", file = "/etc/am.yml";
         world.runUntil([] { return false; }, 20s);
-        if (!fault.possible(lab::NodeState::Running)) {
-            const std::string first = fault.possible(lab::NodeState::Stopped) ? "stop" : "pause";
-            QVERIFY((*session)->perform({.fault = first, .node = node, .other = {}}, lab::Actor::Lab));
+        if (!fault.isPossibleIn(lab::NodeState::Running)) {
+            const std::string setupFault = fault.isPossibleIn(lab::NodeState::Stopped) ? "stop" : "pause";
+            QVERIFY((*session)->perform({.fault = setupFault, .node = node, .otherNode = {}}, lab::Actor::Lab));
             world.runUntil([] { return false; }, 20s);
         }
-        if (fault.word == "machine.uncordon")
-            QVERIFY(test::pair::play(**session, QStringLiteral("machine.drain a")));
-        seen.clear();
-        const auto done = (*session)->perform({.fault = std::string(fault.word),
-                                                  .node = node,
-                                                  .other = "am-2",
-                                                  .link = {.cut = fault.word == "link"},
-                                                  .by = 3s,
-                                                  .file = file,
-                                                  .text = "{}",
-                                                  .flags = {{"log.level", {"debug"}}},
-                                                  .place = fault.target == lab::Fault::Target::Zone ? "east" : "a",
-                                                  .number = 503},
-            lab::Actor::Student);
-        QVERIFY2(done, done ? "" : done.error().message.c_str());
+        if (fault.keyword == "machine.uncordon")
+            QVERIFY(test::pair::runCommands(**session, QStringLiteral("machine.drain a")));
+        events.clear();
+        const auto result =
+            (*session)->perform({.fault = std::string(fault.keyword),
+                                    .node = node,
+                                    .otherNode = "am-2",
+                                    .link = {.cut = fault.keyword == "link"},
+                                    .duration = 3s,
+                                    .file = file,
+                                    .text = "{}",
+                                    .flags = {{"log.level", {"debug"}}},
+                                    .machineOrZone = fault.target == lab::FaultDefinition::Target::Zone ? "east" : "a",
+                                    .number = 503},
+                lab::Actor::Student);
+        QVERIFY2(result, result ? "" : result.error().message.c_str());
         world.runUntil([] { return false; }, 5s);
-        std::erase_if(seen, [](const Event& event) {
+        std::erase_if(events, [](const Event& event) {
             return event.fieldText("by") != "student" && event.kind != kind::configReloaded;
         });
-        QVERIFY(std::ranges::any_of(seen, [](const Event& event) { return runMarkOf(event).has_value(); }));
+        QVERIFY(std::ranges::any_of(events, [](const Event& event) { return runMarkOf(event).has_value(); }));
         // A reload has no description, because the server does not know who requested it.
-        QCOMPARE(std::ranges::any_of(seen, [](const Event& event) { return lab::commandOf(event).has_value(); }),
-            fault.word != "reload");
+        QCOMPARE(std::ranges::any_of(
+                     events, [](const Event& event) { return lab::formatEventAsCommand(event).has_value(); }),
+            fault.keyword != "reload");
     }
 };
 
-HALAB_TEST(KindLooksTest, "kind_looks")
+HALAB_TEST(NodeKindStyleTest, "kind_looks")
 
 #include "kind_looks_test.moc"

@@ -19,15 +19,15 @@ using namespace halab::app;
 using test::LabWindow;
 using test::Student;
 
-class LabPicturesTest : public QObject {
+class LabScreenshotsTest : public QObject {
     Q_OBJECT
 
-    static void pictures(LabWindow& lab, const QString& name)
+    static void saveScreenshots(LabWindow& lab, const QString& name)
     {
         for (const QSize size : {QSize(1440, 900), QSize(1366, 768), QSize(1024, 640)}) {
             lab.window().resize(size);
             lab.pictures(name + QStringLiteral("-%1").arg(size.width()));
-            for (const auto& line : test::badlyPainted(*lab.page().guide()))
+            for (const auto& line : test::findTextPaintProblems(*lab.page().guide()))
                 qWarning().noquote() << name << size.width() << line;
         }
         lab.window().resize(1440, 900);
@@ -36,27 +36,27 @@ class LabPicturesTest : public QObject {
     /// Returns the ID of the step with the most points.
     static QString mainStep(const lab::GuideView& guide)
     {
-        const auto most = std::ranges::max_element(guide.steps, {}, &lab::StepView::points);
-        return most == guide.steps.end() ? QString() : QString::fromStdString(most->id);
+        const auto highest = std::ranges::max_element(guide.steps, {}, &lab::StepView::points);
+        return highest == guide.steps.end() ? QString() : QString::fromStdString(highest->id);
     }
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void stepByStep_data()
+    void capturesLabSteps_data()
     {
         QTest::addColumn<bool>("isEach");
         auto names = qEnvironmentVariable("HALAB_PICTURES").split(u' ', Qt::SkipEmptyParts);
-        const bool isEach = names.isEmpty() || names.front() == u"all";
+        const bool isOverviewOnly = names.isEmpty() || names.front() == u"all";
         if (names.isEmpty())
             names << QStringLiteral("silence-sync");
-        else if (isEach)
+        else if (isOverviewOnly)
             names = QDir(LabWindow::labs()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
         for (const auto& name : std::as_const(names))
-            QTest::newRow(qPrintable(name)) << isEach;
+            QTest::newRow(qPrintable(name)) << isOverviewOnly;
     }
 
-    void stepByStep()
+    void capturesLabSteps()
     {
         QFETCH(bool, isEach);
         const auto name = QString::fromLatin1(QTest::currentDataTag());
@@ -68,19 +68,19 @@ private Q_SLOTS:
         const auto first = student.step(), main = mainStep(student.snapshot()->guide);
         for (auto step = first; step != u"finished"; step = student.step()) {
             if (!isEach || step == first)
-                pictures(lab, name + u'-' + step);
+                saveScreenshots(lab, name + u'-' + step);
             QVERIFY2(student.getsStepSolved(), student.story());
             if (auto* next = student.find<QPushButton>(QStringLiteral("nextStep"))) {
                 if (!isEach || step == main)
-                    pictures(lab, name + u'-' + step + QStringLiteral("-done"));
+                    saveScreenshots(lab, name + u'-' + step + QStringLiteral("-done"));
                 student.click(next);
             }
         }
         while (auto* next = student.find<QPushButton>(QStringLiteral("nextStep")))
             student.click(next);
-        pictures(lab, name + QStringLiteral("-finished"));
+        saveScreenshots(lab, name + QStringLiteral("-finished"));
     }
 };
 
-HALAB_TEST(LabPicturesTest, "lab_pictures")
+HALAB_TEST(LabScreenshotsTest, "lab_pictures")
 #include "lab_pictures_test.moc"

@@ -13,20 +13,20 @@ class LabTimeTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void hoursAreHours()
+    void includesHoursAfterSixtyMinutes()
     {
         const Time start = test::sampleSnapshot()->startedAt;
         QCOMPARE(labTime(start + std::chrono::seconds{3599}, start), QStringLiteral("59:59.0"));
         QCOMPARE(labTime(start + std::chrono::seconds{7222}, start), QStringLiteral("2:00:22.0"));
     }
 
-    void aSilenceSaysHowLongItLasts()
+    void silenceCardShowsRemainingTime()
     {
-        const auto lab = test::sampleSnapshot();
+        const auto snapshot = test::sampleSnapshot();
         const auto silences = json::parse("[{\"status\":{\"state\":\"active\"},\"endsAt\":\"" +
-            formatRfc3339Milli(lab->now + std::chrono::milliseconds{7195050}) + "\"}]");
+            formatRfc3339Milli(snapshot->now + std::chrono::milliseconds{7195050}) + "\"}]");
         QVERIFY(silences.has_value());
-        QCOMPARE(silenceCards(*silences, *lab).front().rows.back().right, QStringLiteral("2:01:48.9 (in 2 h)"));
+        QCOMPARE(silenceCards(*silences, *snapshot).front().rows.back().right, QStringLiteral("2:01:48.9 (in 2 h)"));
     }
 };
 

@@ -45,17 +45,17 @@ public:
         if (const auto details = QStringLiteral("details"); !QSettings().contains(details))
             QSettings().setValue(details, true); // calm_test.cpp is about the view without them
         m_window = std::make_unique<app::MainWindow>(labsFolder);
-        m_window->labs().setOptions({.runtime = "simulated"});
+        m_window->labOpener().setOptions({.runtime = "simulated"});
         m_window->resize(size);
         m_window->show();
-        [this] { QVERIFY(QTest::qWaitForWindowActive(m_window.get(), patience)); }();
+        [this] { QVERIFY(QTest::qWaitForWindowActive(m_window.get(), waitTimeoutMs)); }();
     }
 
     app::MainWindow& window() { return *m_window; }
     app::LabPage& page() { return *m_window->labPage(); }
 
     /// Labs that are opened from now on have real sockets and real time. The class ends with HALAB_REAL_TIME_TEST.
-    void useLoopback() { m_window->labs().setOptions({.runtime = "loopback"}); }
+    void useLoopback() { m_window->labOpener().setOptions({.runtime = "loopback"}); }
 
     /// Comes back at the first step, and soon: for a test that is not about how a lab starts.
     void open(const QString& lab)

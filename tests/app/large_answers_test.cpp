@@ -13,13 +13,13 @@
 using namespace halab;
 using namespace halab::app;
 
-class LargeAnswersTest : public QObject {
+class LargeQueryResultsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { Theme::instance().apply(Theme::Mode::Light); }
 
-    void tenThousandSeries()
+    void tableIsResponsiveWithTenThousandSeries()
     {
         QByteArray body = "{'status':'success','data':{'resultType':'vector','result':[";
         for (int i = 0; i < 10'000; ++i)
@@ -28,54 +28,54 @@ private Q_SLOTS:
                 QByteArray::number((i * 7919) % 10'000) + "']}";
         body += "]}}";
         body.replace('\'', '"');
-        QueryQuestion question{.expression = QStringLiteral("requests_total")};
-        const auto answer = readAnswer(question, 200, body, 0.1);
-        QCOMPARE(answer->series.size(), 10'000);
+        QueryQuestion query{.expression = QStringLiteral("requests_total")};
+        const auto result = readAnswer(query, 200, body, 0.1);
+        QCOMPARE(result->series.size(), 10'000);
         AnswerTable table;
         table.resize(340, 500);
         table.show();
         QVERIFY(QTest::qWaitForWindowExposed(&table));
-        test::ThreadWatch watch;
-        table.answer()->show(answer, zeroTime);
+        test::ThreadCpuTimer watch;
+        table.answer()->show(result, zeroTime);
         table.fit();
         (void)table.grab();
-        const auto shown = watch.restart();
+        const auto showMs = watch.restart();
         table.sortByColumn(1, Qt::DescendingOrder);
         (void)table.grab();
-        const auto sorted = watch.restart();
+        const auto sortMs = watch.restart();
         QCOMPARE(table.answer()->index(0, 1).data().toString(), QStringLiteral("9999"));
         constexpr int pages = 50;
         for (int i = 0; i < pages; ++i) {
             table.verticalScrollBar()->setValue(table.verticalScrollBar()->maximum() * i / pages);
             (void)table.grab();
         }
-        const auto page = watch.restart() / pages;
+        const auto scrollMsPerPage = watch.restart() / pages;
         qInfo("10,000 rows: shown in %lld ms, sorted in %lld ms, a page scrolled in %lld ms",
-            static_cast<long long>(shown), static_cast<long long>(sorted), static_cast<long long>(page));
-        QVERIFY2(shown < 1000 && sorted < 1500 && page < 100, "the table is not fluid");
+            static_cast<long long>(showMs), static_cast<long long>(sortMs), static_cast<long long>(scrollMsPerPage));
+        QVERIFY2(showMs < 1000 && sortMs < 1500 && scrollMsPerPage < 100, "the table is not fluid");
         table.answer()->setLabelColumns(true);
         QCOMPARE(table.answer()->columnCount(), 4);
         QCOMPARE(table.asText(true).count(u'\n'), 10'001);
     }
 
     /// Uses the maximum number of series, one with many gaps. Moving the cursor must not redraw the lines.
-    void fiftyLines()
+    void chartIsResponsiveWithFiftySeries()
     {
-        auto answer = std::make_shared<QueryAnswer>();
-        answer->question = {.expression = QStringLiteral("up"),
+        auto result = std::make_shared<QueryAnswer>();
+        result->question = {.expression = QStringLiteral("up"),
             .isRange = true,
             .start = 1'700'000'000,
             .end = 1'700'000'300,
             .step = 1};
-        answer->type = QueryAnswer::Type::Matrix;
+        result->type = QueryAnswer::Type::Matrix;
         for (int i = 0; i < RangeChart::seriesMax; ++i) {
-            AnswerSeries one;
-            one.text = QString::number(i);
-            for (int at = 0; at <= 300; ++at)
-                if (i > 0 || at % 3 > 0)
-                    one.points << QPointF(answer->question.start + at, i * 10 + at % (i + 5));
-            answer->points += one.points.size();
-            answer->series << one;
+            AnswerSeries series;
+            series.text = QString::number(i);
+            for (int offset = 0; offset <= 300; ++offset)
+                if (i > 0 || offset % 3 > 0)
+                    series.points << QPointF(result->question.start + offset, i * 10 + offset % (i + 5));
+            result->points += series.points.size();
+            result->series << series;
         }
         RangeChart chart;
         chart.resize(700, 400);
@@ -83,29 +83,29 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(&chart));
         for (const bool stacked : {false, true}) {
             chart.setStacked(stacked);
-            test::ThreadWatch watch;
-            chart.show(answer, fromUnixMilliseconds(1'700'000'000'000));
+            test::ThreadCpuTimer watch;
+            chart.show(result, fromUnixMilliseconds(1'700'000'000'000));
             (void)chart.grab();
-            const auto first = watch.restart();
+            const auto drawMs = watch.restart();
             for (int i = 1; i < RangeChart::seriesMax; ++i)
                 chart.setSeriesShown(i, false);
             for (int i = 1; i < RangeChart::seriesMax; ++i)
                 chart.setSeriesShown(i, true);
             (void)chart.grab();
-            const auto again = watch.restart();
-            constexpr int readings = 50;
-            for (int i = 0; i < readings; ++i) {
+            const auto redrawMs = watch.restart();
+            constexpr int cursorMoves = 50;
+            for (int i = 0; i < cursorMoves; ++i) {
                 QTest::keyClick(&chart, Qt::Key_Left);
                 (void)chart.grab();
             }
-            const auto reading = watch.restart() / readings;
+            const auto msPerCursorMove = watch.restart() / cursorMoves;
             qInfo("50 lines of 300 points, %s: drawn in %lld ms, again in %lld ms, a reading in %lld ms",
-                stacked ? "stacked" : "apart", static_cast<long long>(first), static_cast<long long>(again),
-                static_cast<long long>(reading));
-            QVERIFY2(first < 2000 && again < 1000 && reading < 100, "the chart is not fluid");
+                stacked ? "stacked" : "apart", static_cast<long long>(drawMs), static_cast<long long>(redrawMs),
+                static_cast<long long>(msPerCursorMove));
+            QVERIFY2(drawMs < 2000 && redrawMs < 1000 && msPerCursorMove < 100, "the chart is not fluid");
         }
     }
 };
 
-HALAB_TEST(LargeAnswersTest, "large_answers")
+HALAB_TEST(LargeQueryResultsTest, "large_answers")
 #include "large_answers_test.moc"

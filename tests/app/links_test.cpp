@@ -19,18 +19,18 @@
 using namespace halab;
 using namespace halab::app;
 
-class LinksTest : public QObject {
+class NetworkLinksTest : public QObject {
     Q_OBJECT
 
     std::vector<lab::LabCommand> m_commands;
     /// Returns a callback that appends each command to m_commands.
-    Perform perform()
+    LabCommandHandler commandRecorder()
     {
         return [this](const lab::LabCommand& command) { m_commands.push_back(command); };
     }
 
     /// Returns the sample snapshot with a cut link, a degraded link and a guest.
-    static std::shared_ptr<lab::Snapshot> troubled()
+    static std::shared_ptr<lab::Snapshot> makeFaultySnapshot()
     {
         auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
         for (auto& link : snapshot->links) {
@@ -52,7 +52,7 @@ class LinksTest : public QObject {
             texts << action->text().section(u'\t', 0, 0).remove(u'&');
         return texts;
     }
-    static QAction* named(const QMenu* menu, const QString& text)
+    static QAction* findAction(const QMenu* menu, const QString& text)
     {
         for (auto* action : menu->actions())
             if (action->text().section(u'\t', 0, 0).remove(u'&') == text)
@@ -63,88 +63,90 @@ class LinksTest : public QObject {
 private Q_SLOTS:
     void init() { m_commands.clear(); }
 
-    void theMenuOfALinkOffersWhatIsPossible()
+    void linkMenuOffersCutOrRestore()
     {
-        const auto whole = test::sampleSnapshot();
-        const std::unique_ptr<QMenu> menu(makeLinkMenu(*whole, "alertmanager-1", "alertmanager-2", nullptr, perform()));
+        const auto healthy = test::sampleSnapshot();
+        const std::unique_ptr<QMenu> menu(
+            makeLinkMenu(*healthy, "alertmanager-1", "alertmanager-2", nullptr, commandRecorder()));
         QVERIFY(textsOf(menu.get()).contains("Cut"));
         QVERIFY(!textsOf(menu.get()).contains("Restore"));
-        named(menu.get(), "Cut")->trigger();
+        findAction(menu.get(), "Cut")->trigger();
         QCOMPARE(m_commands.size(), std::size_t(1));
         QCOMPARE(m_commands.front().fault, std::string("partition"));
-        QCOMPARE(m_commands.front().node + m_commands.front().other, std::string("alertmanager-1alertmanager-2"));
+        QCOMPARE(m_commands.front().node + m_commands.front().otherNode, std::string("alertmanager-1alertmanager-2"));
 
-        const auto torn = troubled();
-        const std::unique_ptr<QMenu> other(makeLinkMenu(*torn, "alertmanager-1", "alertmanager-2", nullptr, perform()));
+        const auto faulty = makeFaultySnapshot();
+        const std::unique_ptr<QMenu> other(
+            makeLinkMenu(*faulty, "alertmanager-1", "alertmanager-2", nullptr, commandRecorder()));
         QVERIFY(textsOf(other.get()).contains("Restore"));
         QVERIFY(!textsOf(other.get()).contains("Cut"));
     }
 
-    void aLinkThatIsCutOneWay()
+    void oneWayCutOffersBothCutAndRestore()
     {
         auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
         for (auto& link : snapshot->links)
             link.cut = link.isOneWay = link.from == "prometheus-1" && link.to == "alertmanager-1";
         const std::unique_ptr<QMenu> menu(
-            makeLinkMenu(*snapshot, "prometheus-1", "alertmanager-1", nullptr, perform()));
+            makeLinkMenu(*snapshot, "prometheus-1", "alertmanager-1", nullptr, commandRecorder()));
         QVERIFY(textsOf(menu.get()).contains("Restore"));
         QVERIFY(textsOf(menu.get()).contains("Cut"));
         for (auto& link : snapshot->links)
             link.isOneWay = false;
         const std::unique_ptr<QMenu> other(
-            makeLinkMenu(*snapshot, "prometheus-1", "alertmanager-1", nullptr, perform()));
+            makeLinkMenu(*snapshot, "prometheus-1", "alertmanager-1", nullptr, commandRecorder()));
         QVERIFY(textsOf(other.get()).contains("Restore"));
         QVERIFY(!textsOf(other.get()).contains("Cut"));
     }
 
-    void oneWayAndBadWeather()
+    void menuSendsOneWayCutAndDelay()
     {
         const auto snapshot = test::sampleSnapshot();
         const std::unique_ptr<QMenu> menu(
-            makeLinkMenu(*snapshot, "prometheus-1", "alertmanager-1", nullptr, perform()));
-        named(menu.get(), "Cut only what prometheus-1 sends")->trigger();
+            makeLinkMenu(*snapshot, "prometheus-1", "alertmanager-1", nullptr, commandRecorder()));
+        findAction(menu.get(), "Cut only what prometheus-1 sends")->trigger();
         QCOMPARE(m_commands.size(), std::size_t(1));
         QVERIFY(m_commands.front().link.cut);
         QCOMPARE(m_commands.front().node, std::string("prometheus-1"));
-        named(menu.get(), "Delay by 500 ms")->trigger(); // both ways
+        findAction(menu.get(), "Delay by 500 ms")->trigger(); // both ways
         QCOMPARE(m_commands.size(), std::size_t(3));
         QCOMPARE(m_commands.back().link.delay, Duration(std::chrono::milliseconds{500}));
     }
 
-    void aNodesMenuHasItsLinksToo()
+    void nodeMenuIncludesLinks()
     {
         const auto snapshot = test::sampleSnapshot();
-        const std::unique_ptr<QMenu> menu(makeNodeMenu(*snapshot, "alertmanager-1", nullptr, perform()));
+        const std::unique_ptr<QMenu> menu(makeNodeMenu(*snapshot, "alertmanager-1", nullptr, commandRecorder()));
         auto* links = menu->findChild<QMenu*>("alertmanager-2");
         QVERIFY(links != nullptr);
-        named(links, "Cut")->trigger();
+        findAction(links, "Cut")->trigger();
         QCOMPARE(m_commands.back().fault, std::string("partition"));
     }
 
-    void nothingCanBeDoneToAGuest()
+    void guestHasNoMenu()
     {
-        const auto snapshot = troubled();
-        QVERIFY(makeNodeMenu(*snapshot, "127.0.0.1:29094", nullptr, perform()) == nullptr);
+        const auto snapshot = makeFaultySnapshot();
+        QVERIFY(makeNodeMenu(*snapshot, "127.0.0.1:29094", nullptr, commandRecorder()) == nullptr);
     }
 
-    void aClickOnALineIsAboutTheLink()
+    void clickingLineRequestsLinkMenu()
     {
         TopologyView view;
         view.resize(900, 560);
         view.showSnapshot(test::sampleSnapshot());
         view.show();
-        QSignalSpy wanted(&view, &TopologyView::linkMenuWanted);
-        const auto middle = (view.cardOf("alertmanager-1").center() + view.cardOf("alertmanager-2").center()) / 2;
+        QSignalSpy menuSpy(&view, &TopologyView::linkMenuRequested);
+        const auto middle = (view.cardRect("alertmanager-1").center() + view.cardRect("alertmanager-2").center()) / 2;
         QContextMenuEvent event(QContextMenuEvent::Mouse, middle.toPoint(), view.mapToGlobal(middle.toPoint()));
         QApplication::sendEvent(&view, &event);
         QTest::mouseClick(&view, Qt::LeftButton, {}, middle.toPoint());
-        QCOMPARE(wanted.size(), 2);
-        QCOMPARE(wanted.back(), wanted.front());
-        const QSet<QString> ends{wanted.front()[0].toString(), wanted.front()[1].toString()};
+        QCOMPARE(menuSpy.size(), 2);
+        QCOMPARE(menuSpy.back(), menuSpy.front());
+        const QSet<QString> ends{menuSpy.front()[0].toString(), menuSpy.front()[1].toString()};
         QCOMPARE(ends, (QSet<QString>{"alertmanager-1", "alertmanager-2"}));
     }
 
-    void aHeldPacketSaysWhatItIs()
+    void clickingPausedMessageShowsTooltip()
     {
         TopologyView view;
         view.resize(900, 560);
@@ -158,62 +160,62 @@ private Q_SLOTS:
             .label = QStringLiteral("silence"),
             .progress = 0.5,
             .isHeld = true}});
-        const QSignalSpy wanted(&view, &TopologyView::linkMenuWanted);
-        QTest::mouseClick(&view, Qt::LeftButton, {}, view.wayOf(link).pointAtPercent(0.5).toPoint());
+        const QSignalSpy menuSpy(&view, &TopologyView::linkMenuRequested);
+        QTest::mouseClick(&view, Qt::LeftButton, {}, view.linkPath(link).pointAtPercent(0.5).toPoint());
         QCOMPARE(
             QToolTip::text(), QStringLiteral("On its way by gossip from alertmanager-1 to alertmanager-2: silence"));
-        QVERIFY(wanted.isEmpty());
+        QVERIFY(menuSpy.isEmpty());
     }
 
-    void theTableSaysWhatThePictureShows()
+    void nodeTableListsLinkFaults()
     {
         NodeTable table;
-        table.showSnapshot(troubled());
-        QString all;
+        table.showSnapshot(makeFaultySnapshot());
+        QString columnText;
         for (int row = 0; row < table.model()->rowCount(); ++row)
-            all += table.model()->index(row, table.model()->columnCount() - 1).data().toString() + u'\n';
-        QVERIFY2(all.contains("cut off from alertmanager-2"), qPrintable(all));
-        QVERIFY2(all.contains("bad link to alertmanager-2"), qPrintable(all));
+            columnText += table.model()->index(row, table.model()->columnCount() - 1).data().toString() + u'\n';
+        QVERIFY2(columnText.contains("cut off from alertmanager-2"), qPrintable(columnText));
+        QVERIFY2(columnText.contains("bad link to alertmanager-2"), qPrintable(columnText));
     }
 
     /// Each change triggers a relayout, which costs more than all other drawing in an idle lab.
-    void theTableChangesWithItsWords()
+    void nodeTableUpdatesOnlyChangedRows()
     {
         NodeTable table;
-        auto now = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
-        table.showSnapshot(now);
+        auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
+        table.showSnapshot(snapshot);
         QSignalSpy changed(table.model(), &QAbstractItemModel::dataChanged);
-        now = std::make_shared<lab::Snapshot>(*now);
-        now->now += std::chrono::seconds{1};
-        table.showSnapshot(now);
+        snapshot = std::make_shared<lab::Snapshot>(*snapshot);
+        snapshot->now += std::chrono::seconds{1};
+        table.showSnapshot(snapshot);
         QCOMPARE(changed.size(), 0);
-        now = std::make_shared<lab::Snapshot>(*now);
-        now->nodes[2].alertsFiring = 2;
-        table.showSnapshot(now);
+        snapshot = std::make_shared<lab::Snapshot>(*snapshot);
+        snapshot->nodes[2].alertsFiring = 2;
+        table.showSnapshot(snapshot);
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed.front()[0].toModelIndex().row(), 2);
         QVERIFY(table.model()->index(2, NodeModel::Alerts).data().toString().startsWith(u'2'));
     }
 
-    void pictures_data()
+    void capturesScreenshots_data()
     {
         QTest::addColumn<int>("mode");
         QTest::newRow("light") << int(Theme::Mode::Light);
         QTest::newRow("dark") << int(Theme::Mode::Dark);
     }
-    void pictures()
+    void capturesScreenshots()
     {
         QFETCH(int, mode);
         Theme::instance().apply(Theme::Mode(mode));
         TopologyView view;
         view.resize(900, 560);
-        view.showSnapshot(troubled());
+        view.showSnapshot(makeFaultySnapshot());
         view.show();
         test::saveScreenshot(view, QString("links-%1").arg(QTest::currentDataTag()));
         Theme::instance().apply(Theme::Mode::Light);
     }
 };
 
-HALAB_TEST(LinksTest, "links")
+HALAB_TEST(NetworkLinksTest, "links")
 
 #include "links_test.moc"

@@ -22,7 +22,7 @@
 using namespace halab;
 using namespace halab::app;
 
-class LooksTest : public QObject {
+class ReadabilityTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -32,7 +32,7 @@ private Q_SLOTS:
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    void aTextIsAsHighAsItNeeds_data()
+    void wrappedLabelGetsRequiredHeight_data()
     {
         QTest::addColumn<int>("levels"); // nesting depth of the layouts
         for (const int levels : {1, 3, 8})
@@ -40,7 +40,7 @@ private Q_SLOTS:
     }
 
     /// The height must be right on the first paint after the window narrows.
-    void aTextIsAsHighAsItNeeds()
+    void wrappedLabelGetsRequiredHeight()
     {
         QFETCH(int, levels);
         QWidget window;
@@ -59,13 +59,13 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowExposed(&window));
         const int before = label->height();
         window.resize(260, 700);
-        settleLayouts();
+        flushLayoutRequests();
         QVERIFY(label->height() > before);
         QCOMPARE(label->height(), label->heightForWidth(label->width()));
     }
 
     /// The initial height must assume normal wrapping, not one word per line.
-    void aDialogHasNoHoles()
+    void dialogHasNoExcessHeight()
     {
         QDialog dialog;
         dialog.setMinimumWidth(460);
@@ -75,32 +75,32 @@ private Q_SLOTS:
             "Matching alerts send no notifications. The other Alertmanagers receive the silence by gossip."));
         column->addWidget(label);
         dialog.show();
-        settleLayouts();
-        const auto edges = column->contentsMargins();
-        QVERIFY(dialog.height() <= label->height() + edges.top() + edges.bottom() + label->fontMetrics().height());
+        flushLayoutRequests();
+        const auto margins = column->contentsMargins();
+        QVERIFY(dialog.height() <= label->height() + margins.top() + margins.bottom() + label->fontMetrics().height());
     }
 
     void unitsStayWithTheirNumbers_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("shown"); // _ stands for a non-breaking space
-        const auto row = [](const char* text, const char* shown) {
+        const auto addRow = [](const char* text, const char* shown) {
             QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(shown);
         };
-        row("the alert has to hold for 4 s, and", "the alert has to hold for 4_s, and");
-        row("after 25 ms, with the same id.", "after 25_ms, with the same id.");
-        row("1 h 5 min", "1_h 5_min");
-        row("2.0 seconds", "2.0_seconds");
-        row("2 servers", "2 servers");
-        row("3 minutes-long", "3 minutes-long");
-        row("prometheus-2 sends", "prometheus-2 sends");
+        addRow("the alert has to hold for 4 s, and", "the alert has to hold for 4_s, and");
+        addRow("after 25 ms, with the same id.", "after 25_ms, with the same id.");
+        addRow("1 h 5 min", "1_h 5_min");
+        addRow("2.0 seconds", "2.0_seconds");
+        addRow("2 servers", "2 servers");
+        addRow("3 minutes-long", "3 minutes-long");
+        addRow("prometheus-2 sends", "prometheus-2 sends");
     }
 
     void unitsStayWithTheirNumbers()
     {
         QFETCH(QString, text);
         QFETCH(QString, shown);
-        QCOMPARE(withUnits(text).replace(QChar(QChar::Nbsp), u'_'), shown);
+        QCOMPARE(keepUnitsWithNumbers(text).replace(QChar(QChar::Nbsp), u'_'), shown);
         WrapLabel label;
         label.setText(text);
         QCOMPARE(label.text(), text);
@@ -109,21 +109,21 @@ private Q_SLOTS:
     void flagsStayWithTheirHyphens()
     {
         const auto text = QStringLiteral("start it with --cluster.peer, not without");
-        QCOMPARE(unbroken(text).replace(QChar(QChar::ByteOrderMark), u'_'),
+        QCOMPARE(keepFlagsAndUnitsIntact(text).replace(QChar(QChar::ByteOrderMark), u'_'),
             QStringLiteral("start it with --_cluster.peer, not without"));
         WrapLabel label;
         label.setText(text);
         QCOMPARE(label.text(), text);
     }
 
-    void aChoiceIsReadWhole_data()
+    void comboBoxFitsItsText_data()
     {
         QTest::addColumn<double>("scale");
         for (const double scale : {0.8, 1.0, 1.5, 2.0})
             QTest::addRow("text at %g %%", scale * 100) << scale;
     }
 
-    void aChoiceIsReadWhole()
+    void comboBoxFitsItsText()
     {
         QFETCH(double, scale);
         Theme::instance().setTextScale(scale);
@@ -136,24 +136,26 @@ private Q_SLOTS:
         box.resize(box.sizeHint());
         QStyleOptionComboBox option;
         option.initFrom(&box);
-        const auto room = box.style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, &box);
-        QVERIFY2(room.width() >= box.fontMetrics().horizontalAdvance(text), qPrintable(QString::number(room.width())));
-        QVERIFY(room.right() <= box.width() - Theme::letter()); // leaves space for the arrow
+        const auto textRect =
+            box.style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, &box);
+        QVERIFY2(textRect.width() >= box.fontMetrics().horizontalAdvance(text),
+            qPrintable(QString::number(textRect.width())));
+        QVERIFY(textRect.right() <= box.width() - Theme::letter()); // leaves space for the arrow
     }
 
-    void whatIsOffLooksOff_data()
+    void disabledIconIsDimmed_data()
     {
         QTest::addColumn<int>("mode");
         QTest::newRow("light") << int(Theme::Mode::Light);
         QTest::newRow("dark") << int(Theme::Mode::Dark);
     }
 
-    void whatIsOffLooksOff()
+    void disabledIconIsDimmed()
     {
         QFETCH(int, mode);
         Theme::instance().apply(Theme::Mode(mode));
         const auto icon = symbolIcon(Symbol::Next, Theme::instance().colors().text);
-        const auto strength = [&](QIcon::Mode state) {
+        const auto totalAlpha = [&](QIcon::Mode state) {
             const auto image = icon.pixmap(QSize(16, 16), 1.0, state).toImage();
             int sum = 0;
             for (int y = 0; y < image.height(); ++y)
@@ -161,23 +163,23 @@ private Q_SLOTS:
                     sum += image.pixelColor(x, y).alpha();
             return sum;
         };
-        QVERIFY(strength(QIcon::Disabled) > 0);
-        QVERIFY(strength(QIcon::Disabled) < strength(QIcon::Normal) / 2);
+        QVERIFY(totalAlpha(QIcon::Disabled) > 0);
+        QVERIFY(totalAlpha(QIcon::Disabled) < totalAlpha(QIcon::Normal) / 2);
     }
 
     /// For example, a destructive action must not look like a restart.
-    void eachVerbHasItsPicture()
+    void eachBasicFaultHasDistinctIcon()
     {
         std::set<Symbol> seen;
-        using Target = lab::Fault::Target;
+        using Target = lab::FaultDefinition::Target;
         for (const auto& fault : lab::faults()) {
-            const bool isEveryday =
-                fault.target == Target::Node ? fault.isPlain() : fault.word == "partition" || fault.word == "heal";
-            if (!isEveryday)
+            const bool isBasic = fault.target == Target::Node ? fault.hasDedicatedEvent()
+                                                              : fault.keyword == "partition" || fault.keyword == "heal";
+            if (!isBasic)
                 continue; // shares the icon of the related basic fault
-            const auto symbol = faultSymbol(fault.word);
-            const bool isNew = seen.insert(symbol).second || fault.word == "resume"; // shares the icon of "start"
-            QVERIFY2(symbol != Symbol::Hourglass && isNew, fault.word.data());
+            const auto symbol = faultSymbol(fault.keyword);
+            const bool isNew = seen.insert(symbol).second || fault.keyword == "resume"; // shares the icon of "start"
+            QVERIFY2(symbol != Symbol::Hourglass && isNew, fault.keyword.data());
         }
     }
 
@@ -199,23 +201,23 @@ private Q_SLOTS:
         constexpr double narrowest = 19.3; // in multiples of the font size
         GuidePanel panel;
         panel.resize(std::max(214, int(narrowest * Theme::letter())), 500);
-        panel.setSmall(isSmall);
+        panel.setCompact(isSmall);
         auto guide = test::sampleGuide();
         guide.steps[1].points = 100;
         panel.QWidget::show();
         panel.show(guide);
-        test::comeToRest();
-        settleLayouts();
+        test::waitForStableLayout();
+        flushLayoutRequests();
         const auto* area = panel.findChild<QScrollArea*>();
         QVERIFY2(area->widget()->width() <= area->viewport()->width(),
             qPrintable(QStringLiteral("%1 > %2").arg(area->widget()->width()).arg(area->viewport()->width())));
         // In a small window the Solve button stays outside the scroll area.
-        int inSight = 0;
+        int pinnedCount = 0;
         for (const auto* solve : panel.findChildren<QWidget*>(QStringLiteral("solve")))
-            inSight += solve->isVisible() && !area->isAncestorOf(solve);
-        QCOMPARE(inSight, isSmall ? 1 : 0);
+            pinnedCount += solve->isVisible() && !area->isAncestorOf(solve);
+        QCOMPARE(pinnedCount, isSmall ? 1 : 0);
     }
 };
 
-HALAB_TEST(LooksTest, "looks")
+HALAB_TEST(ReadabilityTest, "looks")
 #include "looks_test.moc"

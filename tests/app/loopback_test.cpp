@@ -25,7 +25,7 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    void theGuidesCommandHasAButton()
+    void copiesGuideCommandWithPublishedPort()
     {
         LabWindow lab;
         lab.useLoopback();
@@ -40,7 +40,7 @@ private Q_SLOTS:
             command.startsWith(QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:")), qPrintable(command));
     }
 
-    void anotherLabEndsTheFirst()
+    void openingLabClosesPreviousOne()
     {
         LabWindow lab;
         lab.useLoopback();
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QVERIFY(!lab.window().controller().isOpen());
     }
 
-    void theWindowCloses()
+    void closesCleanlyWhileLabStartsOrRuns()
     {
         {
             LabWindow lab;
@@ -77,7 +77,7 @@ private Q_SLOTS:
     }
 
     /// The lab restarts in the simulated world at the same step, and the runtime badge updates.
-    void theBadgeChangesTheWorld()
+    void continuingFromPastSwitchesToSimulation()
     {
         LabWindow lab;
         lab.useLoopback();
@@ -88,11 +88,11 @@ private Q_SLOTS:
         QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
         lab.page().rewind()->playhead().goTo(student.snapshot()->now - std::chrono::seconds{2});
         // The action is unavailable on real sockets, so it explains why and offers to switch.
-        auto* goOn = student.find<QPushButton>(QStringLiteral("goOnFromHere"));
-        QVERIFY(goOn);
-        QCOMPARE(goOn->property("look").toString(), QStringLiteral("unavailable"));
+        auto* continueButton = student.find<QPushButton>(QStringLiteral("goOnFromHere"));
+        QVERIFY(continueButton);
+        QCOMPARE(continueButton->property("look").toString(), QStringLiteral("unavailable"));
         lab.pictures(QStringLiteral("runs-loopback-past"));
-        student.click(goOn);
+        student.click(continueButton);
         auto* question = lab.window().findChild<QMessageBox*>(QStringLiteral("question"));
         QVERIFY(question);
         test::saveScreenshot(*question, QStringLiteral("runs-world-question"));
@@ -106,10 +106,10 @@ private Q_SLOTS:
         lab.pictures(QStringLiteral("runs-alone"));
     }
 
-    void whatIf_data() { worlds(); }
+    void runsWhatIfFork_data() { addRuntimeRows(); }
 
     /// On real sockets, the student must confirm first.
-    void whatIf()
+    void runsWhatIfFork()
     {
         QFETCH(QString, runtime);
         const bool simulated = runtime == u"simulated";
@@ -129,35 +129,35 @@ private Q_SLOTS:
             student.click(question->findChild<QPushButton*>(QStringLiteral("yes")));
         }
         const auto& runs = lab.page().branching()->runs();
-        const auto isBack = [&] { return runs.count() == 2 && runs.currentIs() == Runs::Current::Here; };
-        QVERIFY(student.waitFor([&] { return isBack() || test::saysSomethingFalse(student); }));
-        const auto sentence = test::runsSentence(student);
-        QVERIFY2(!test::saysSomethingFalse(student), qPrintable(sentence));
+        const auto isBack = [&] { return runs.count() == 2 && runs.restoreState() == Runs::RestoreState::Ready; };
+        QVERIFY(student.waitFor([&] { return isBack() || test::showsInvalidRunComparison(student); }));
+        const auto sentence = test::runComparisonText(student);
+        QVERIFY2(!test::showsInvalidRunComparison(student), qPrintable(sentence));
         QCOMPARE(lab.page().history()->currentPage(), QStringLiteral("runs"));
         QVERIFY(std::ranges::count(runs.at(1).marks, RunMark::Kind::Notification, &RunMark::kind) >= 2);
-        QVERIFY2(lab.page().branching()->page()->differences()->rowCount() > 1, qPrintable(sentence));
+        QVERIFY2(lab.page().branching()->page()->differenceTable()->rowCount() > 1, qPrintable(sentence));
         QVERIFY2(sentence.endsWith(QStringLiteral("ends with the step “Stop one Prometheus”.")), qPrintable(sentence));
         lab.pictures(simulated ? QStringLiteral("runs-what-if") : QStringLiteral("runs-what-if-real"));
     }
 
-    void aStepBeginsAsItWas_data() { worlds(); }
+    void retryRestoresStateAtStepStart_data() { addRuntimeRows(); }
 
     /// The points that the teacher sees must not drop during the retry.
-    void aStepBeginsAsItWas()
+    void retryRestoresStateAtStepStart()
     {
         QFETCH(QString, runtime);
-        ClassDesk desk;
+        ClassHost desk;
         QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {}, {}));
         LabWindow lab;
         Student student(lab.window());
         auto& controller = lab.window().controller();
-        ClassSeat seat(controller, lab.window().labs().list());
+        StudentSession seat(controller, lab.window().labOpener().list());
         if (runtime == u"loopback")
             lab.useLoopback();
         lab.window().openLab(QStringLiteral("lose-one-prometheus"), QStringLiteral("classroom"), 10);
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
-        controller.answer(QStringLiteral("notifications"), QStringLiteral("2"));
-        controller.answer(QStringLiteral("seconds"), QStringLiteral("3"));
+        controller.answerQuestion(QStringLiteral("notifications"), QStringLiteral("2"));
+        controller.answerQuestion(QStringLiteral("seconds"), QStringLiteral("3"));
         QVERIFY2(student.reaches(QStringLiteral("stop")), student.story());
         const int score = student.snapshot()->guide.score;
         QVERIFY(score > 0);
@@ -176,7 +176,7 @@ private Q_SLOTS:
             return found == snapshot->nodes.end() ? lab::NodeState::Failed : found->state;
         };
         const auto stop = [&] {
-            controller.perform({.fault = "stop", .node = "alertmanager-1", .other = {}});
+            controller.perform({.fault = "stop", .node = "alertmanager-1", .otherNode = {}});
             QVERIFY2(
                 student.waitFor([&] { return stateOf("alertmanager-1") == lab::NodeState::Stopped; }), student.story());
         };
@@ -208,7 +208,7 @@ private Q_SLOTS:
     }
 
 private:
-    static void worlds()
+    static void addRuntimeRows()
     {
         QTest::addColumn<QString>("runtime");
         QTest::newRow("simulated") << QStringLiteral("simulated");

@@ -15,8 +15,8 @@ void attachTester(QAbstractItemModel* model)
     const auto findTester = [model] {
         return model->findChild<QAbstractItemModelTester*>({}, Qt::FindDirectChildrenOnly);
     };
-    const bool isOurs = QByteArrayView(typeid(*model).name()).contains("halab"); // not every model has Q_OBJECT
-    if (!isOurs || findTester() || model->rowCount() > maxTestedRows)
+    const bool isProjectModel = QByteArrayView(typeid(*model).name()).contains("halab"); // not every model has Q_OBJECT
+    if (!isProjectModel || findTester() || model->rowCount() > maxTestedRows)
         return;
     const auto detachIfLarge = [model, findTester] {
         if (model->rowCount() > maxTestedRows)

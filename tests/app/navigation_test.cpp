@@ -32,13 +32,13 @@ private Q_SLOTS:
     void init()
     {
         QSettings().clear();
-        closeTab();
+        clearTabStorage();
     }
 
-    void theHistoryIsTheWayFromTheStartPage()
+    void historyMirrorsPathFromStartPage()
     {
         BrowserTab tab("theme=Dark&utm_source=mail");
-        tab.use();
+        tab.simulateUserActivation();
         tab.window().openLab("silence-sync", {});
         QCOMPARE(tab.history(), "theme=dark, [lab=silence-sync&theme=dark]");
         QCOMPARE(tab.title(), tab.window().windowTitle());
@@ -49,60 +49,60 @@ private Q_SLOTS:
         QCOMPARE(tab.history(), "[theme=dark], lab=lose-one-prometheus&theme=dark");
         QCOMPARE(tab.title(), "HA Lab");
         tab.go(1);
-        QCOMPARE(tab.window().labs().openId(), "lose-one-prometheus");
+        QCOMPARE(tab.window().labOpener().openLabId(), "lose-one-prometheus");
         tab.go(-1);
         QVERIFY(!tab.window().isInLab());
-        tab.window().labs().openCluster(builtCluster({}));
+        tab.window().labOpener().openCluster(clusterFromCounts({}));
         QCOMPARE(tab.history(), "theme=dark, page=clusters&theme=dark, [page=cluster&theme=dark]");
         tab.go(-2);
         QVERIFY(tab.window().homePage()->isVisible());
         QCOMPARE(tab.notice(), "");
     }
 
-    void whoOnlyLooksLeavesWithOneBack()
+    void addsNoHistoryBeforeUserActivation()
     {
         BrowserTab tab("lab=silence-sync&timing=workshop");
         QCOMPARE(tab.window().controller().options().timing, "workshop");
         QCOMPARE(tab.history(), "[lab=silence-sync&timing=workshop]");
-        tab.use();
+        tab.simulateUserActivation();
         QCOMPARE(tab.history(), "timing=workshop, [lab=silence-sync&timing=workshop]");
         tab.go(-1);
         QCOMPARE(tab.history(), "[timing=workshop], lab=silence-sync&timing=workshop");
     }
 
-    void withoutAHistory_data()
+    void navigatesWithoutWritableHistory_data()
     {
         QTest::addColumn<bool>("isFramed");
         QTest::addColumn<QString>("history");
         QTest::newRow("refused") << false << "[]";
         QTest::newRow("in a frame") << true << "[lab=silence-sync]";
     }
-    void withoutAHistory()
+    void navigatesWithoutWritableHistory()
     {
         QFETCH(bool, isFramed);
         QFETCH(QString, history);
-        BrowserTab tab(
-            "lab=silence-sync", isFramed ? BrowserTab::History::IsTheOuterPages : BrowserTab::History::IsRefused);
-        tab.use();
+        BrowserTab tab("lab=silence-sync",
+            isFramed ? BrowserTab::HistoryMode::InIframe : BrowserTab::HistoryMode::RejectsNewEntries);
+        tab.simulateUserActivation();
         QCOMPARE(tab.history(), "[lab=silence-sync]");
         tab.window().goHome();
         QCOMPARE(tab.history(), history);
         QVERIFY(!tab.window().isInLab());
     }
 
-    void backClosesWhatIsInFront()
+    void backClosesTopmostDialogOrPage()
     {
         BrowserTab tab("lab=lose-one-prometheus");
-        tab.use();
+        tab.simulateUserActivation();
         QVERIFY(tab.student().waitFor([&] { return tab.lab().page().snapshot() != nullptr; }));
-        tab.window().exporting().show();
+        tab.window().labExport().show();
         QVERIFY(tab.student().waitFor([&] { return !tab.window().isInLab(); }));
-        const QString withFront = "(), lab=lose-one-prometheus, [lab=lose-one-prometheus]";
-        QCOMPARE(tab.history(), withFront);
+        const QString historyWithOverlay = "(), lab=lose-one-prometheus, [lab=lose-one-prometheus]";
+        QCOMPARE(tab.history(), historyWithOverlay);
         tab.window().teaching().joinClass();
         tab.go(-1);
         QVERIFY(!QApplication::activeModalWidget() && !tab.window().isInLab());
-        QCOMPARE(tab.history(), withFront);
+        QCOMPARE(tab.history(), historyWithOverlay);
         tab.go(-1);
         QVERIFY(tab.window().isInLab());
         tab.go(1);
@@ -110,10 +110,10 @@ private Q_SLOTS:
         QCOMPARE(tab.history(), "(), [lab=lose-one-prometheus], lab=lose-one-prometheus");
     }
 
-    void aLinkStaysInTheAddressWhileItIsShown()
+    void keepsSharedLinkInUrlWhileShown()
     {
         BrowserTab tab("language=en#one");
-        tab.use();
+        tab.simulateUserActivation();
         QCOMPARE(tab.history(), "language=en, [language=en#one]");
         tab.enterFragment("two");
         QCOMPARE(tab.history(), "language=en, [language=en#two]");
@@ -123,10 +123,10 @@ private Q_SLOTS:
         QVERIFY(!tab.window().isInLab());
         tab.go(1);
         QCOMPARE(tab.window().pages().location().link, "two");
-        QCOMPARE(keptInTab("lab/silence-sync"), "");
+        QCOMPARE(readTabStorage("lab/silence-sync"), "");
     }
 
-    void mistakesAreNamedAndLeaveTheAddress()
+    void reportsAndRemovesInvalidParameters()
     {
         BrowserTab tab("lab=nope&language=es&theme=<b>purple</b>&speed=100&timing=x&class=junk&a&b&c&d");
         QCOMPARE(tab.history(), "[]");
@@ -137,141 +137,142 @@ private Q_SLOTS:
         tab.lab().picture("address-mistakes-phone");
     }
 
-    void anExerciseComesBackWithItsEdits()
+    void restoresExerciseWithEdits()
     {
         BrowserTab tab("lab=lose-one-prometheus");
-        tab.use();
+        tab.simulateUserActivation();
         QVERIFY(tab.student().hurriesTo("predict"));
         const auto first = tab.student().snapshot();
         for (const auto& check : first->guide.steps.front().checks)
             for (const auto& question : check.questions)
-                tab.window().controller().answer(QString::fromStdString(question.id),
+                tab.window().controller().answerQuestion(QString::fromStdString(question.id),
                     question.choices.empty() ? "1" : QString::fromStdString(question.choices.front()));
         QVERIFY(tab.student().waitFor([&] { return tab.student().step() != "predict"; }));
         const int score = tab.student().snapshot()->guide.score;
         QVERIFY(score > 0);
         const auto step = tab.student().step();
         const auto seed = tab.student().snapshot()->seed;
-        append(tab, "alertmanager-1", "# loaded\n");
-        configuration(tab)->performWithEdits({.fault = "reload", .node = "alertmanager-1", .other = {}});
-        QVERIFY(tab.student().hurryUntil([&] { return configuration(tab)->state().startsWith("In use since"); }));
-        append(tab, "alertmanager-2", "only typed: [");
+        appendToConfig(tab, "alertmanager-1", "# loaded\n");
+        configuration(tab)->performWithEdits({.fault = "reload", .node = "alertmanager-1", .otherNode = {}});
+        QVERIFY(tab.student().hurryUntil([&] { return configuration(tab)->statusText().startsWith("In use since"); }));
+        appendToConfig(tab, "alertmanager-2", "only typed: [");
         auto student = tab.student();
-        configuration(tab)->files()->setCurrent(ConfigurationPage::flagsTab);
+        configuration(tab)->fileTabs()->setCurrent(ConfigurationPage::flagsTab);
         student.rest();
         student.click(student.find("addFlag"));
         configuration(tab)->flags()->rows().last()->nameField()->setText("cluster.label");
         configuration(tab)->flags()->rows().last()->valueField()->setText("mine");
-        QCOMPARE(configuration(tab)->unsent().size(), 2U);
+        QCOMPARE(configuration(tab)->unsentCommands().size(), 2U);
 
-        const auto isBack = [&] {
-            QVERIFY(tab.says("You are back at step 2"));
+        const auto verifyRestored = [&] {
+            QVERIFY(tab.waitForNotice("You are back at step 2"));
             QVERIFY2(tab.notice().contains("alertmanager-1 are back and loaded") &&
                     tab.notice().contains("alertmanager-2 are back under"),
                 qPrintable(tab.notice()));
             QCOMPARE(tab.student().step(), step);
             QCOMPARE(tab.student().snapshot()->guide.score, score);
             QCOMPARE(tab.student().snapshot()->seed, seed);
-            const auto unsent = configuration(tab)->unsent();
+            const auto unsent = configuration(tab)->unsentCommands();
             QCOMPARE(unsent.size(), 2U);
             QVERIFY(unsent[0].text.ends_with("only typed: [") && unsent[1].flags.contains("cluster.label"));
-            QVERIFY(fileOf(tab, "alertmanager-1").endsWith("# loaded\n"));
-            QVERIFY(tab.student().hurryUntil([&] { return configuration(tab)->state().startsWith("In use since"); }));
+            QVERIFY(configTextOf(tab, "alertmanager-1").endsWith("# loaded\n"));
+            QVERIFY(
+                tab.student().hurryUntil([&] { return configuration(tab)->statusText().startsWith("In use since"); }));
         };
         QVERIFY(tab.reload());
         QVERIFY(tab.reload()); // before the steps are replayed
-        isBack();
+        verifyRestored();
         tab.lab().pictures("address-reloaded");
         tab.go(-1);
         QVERIFY(!tab.window().isInLab() && !QApplication::activeModalWidget());
         tab.go(1);
-        isBack();
+        verifyRestored();
         QCOMPARE(tab.history(), "(), [lab=lose-one-prometheus]");
     }
 
     /// Edits are restored even without a finished step, and also when the lab is reopened from the list.
-    void editsOfTheFirstStepWait()
+    void restoresEditsMadeInFirstStep()
     {
         BrowserTab tab("lab=half-a-reload");
-        QVERIFY(begins(tab));
-        append(tab, "alertmanager-1", "# typed");
+        QVERIFY(waitForFirstStep(tab));
+        appendToConfig(tab, "alertmanager-1", "# typed");
         tab.window().goHome();
         tab.window().openLab("half-a-reload", {});
-        QVERIFY(tab.says("The first step begins again."));
-        QVERIFY(fileOf(tab, "alertmanager-1").endsWith("# typed"));
+        QVERIFY(tab.waitForNotice("The first step begins again."));
+        QVERIFY(configTextOf(tab, "alertmanager-1").endsWith("# typed"));
     }
 
-    void aNewTabContinues()
+    void newTabResumesSavedRun()
     {
         {
             BrowserTab tab("lab=lose-one-prometheus");
-            QVERIFY(begins(tab) && tab.student().getsStepSolved());
+            QVERIFY(waitForFirstStep(tab) && tab.student().getsStepSolved());
         }
         const auto stored = toJson(SavedRuns::load("lose-one-prometheus").value_or(lab::SavedRun()));
-        closeTab();
+        clearTabStorage();
         BrowserTab tab("lab=lose-one-prometheus");
-        QVERIFY(tab.says("You are back at step 2"));
+        QVERIFY(tab.waitForNotice("You are back at step 2"));
         QCOMPARE(toJson(SavedRuns::load("lose-one-prometheus").value_or(lab::SavedRun())), stored);
         tab.window().controller().skipStep();
         QVERIFY(tab.student().waitFor([&] { return tab.student().snapshot()->guide.currentStep > 1; }));
         QCOMPARE(tab.notice(), ""); // the notice applied only to step 2
         tab.window().openLab("silence-sync", {});
-        tab.window().labs().openNext();
+        tab.window().labOpener().openNext();
         QCOMPARE(tab.window().controller().options().resume.steps.size(), 2U);
     }
 
-    void whatIsTooLargeIsAskedFor()
+    void confirmsLeavingIfEditsAreTooLargeToStore()
     {
         BrowserTab tab("lab=half-a-reload");
-        tab.use();
-        QVERIFY(begins(tab));
+        tab.simulateUserActivation();
+        QVERIFY(waitForFirstStep(tab));
         QRandomGenerator random(1);
-        QByteArray noise(keptInTabMax, 0);
+        QByteArray noise(tabValueLengthMax, 0);
         std::ranges::generate(noise, [&] { return char(random.generate()); });
-        const auto done = [](const ConfigurationPage::BroughtBack&) {};
+        const auto done = [](const ConfigurationPage::RestoreResult&) {};
         const QCborMap flags{{"flags", QCborArray{QCborValue(QCborArray{"cluster.label", QString(noise.toBase64())})}}};
         // bypasses the editor, which would have to lay out the text
-        configuration(tab)->bringBack({{"alertmanager-1", flags}}, done);
-        QVERIFY(tab.student().waitFor([&] { return tab.window().labs().hasWork(); }));
+        configuration(tab)->restoreEdits({{"alertmanager-1", flags}}, done);
+        QVERIFY(tab.student().waitFor([&] { return tab.window().labOpener().hasUnsavedWork(); }));
         tab.go(-1);
         QCOMPARE(tab.history(), "(), [lab=half-a-reload]");
-        answer("yes");
+        clickDialogButton("yes");
         QCOMPARE(tab.history(), "[], lab=half-a-reload");
     }
 
-    void aClusterComesBack()
+    void restoresCustomCluster()
     {
-        const test::OwnFolder folder;
+        const test::UserConfigFolder folder;
         BrowserTab tab("");
-        tab.use();
-        tab.window().files().open({folder.writeCompose()});
+        tab.simulateUserActivation();
+        tab.window().fileOpener().open({folder.writeCompose()});
         QVERIFY(tab.student().waitFor([&] { return tab.lab().page().snapshot() != nullptr; }));
         const auto findings = tab.lab().page().cluster()->panel()->start().files->findings().size();
         const auto nodes = tab.student().snapshot()->nodes;
         const auto node =
             QString::fromStdString(std::ranges::find(nodes, lab::NodeKind::Alertmanager, &lab::NodeView::kind)->name);
-        append(tab, node, "sent and broken: [");
-        configuration(tab)->send();
-        append(tab, node, " typed");
+        appendToConfig(tab, node, "sent and broken: [");
+        configuration(tab)->sendAllEdits();
+        appendToConfig(tab, node, " typed");
         tab.window().controller().addNode(lab::NodeKind::Receiver, this, [](const QString&) {});
         QVERIFY(tab.student().waitFor([&] { return tab.student().snapshot()->nodes.size() > nodes.size(); }));
         tab.student().rest();
 
         QVERIFY(!tab.reload()); // needs confirmation, because the tab might be closing
-        QVERIFY(tab.says("Your cluster is back"));
+        QVERIFY(tab.waitForNotice("Your cluster is back"));
         QCOMPARE(tab.student().snapshot()->nodes.size(), nodes.size() + 1);
-        QVERIFY2(fileOf(tab, node).endsWith("sent and broken: [ typed"), qPrintable(fileOf(tab, node)));
+        QVERIFY2(configTextOf(tab, node).endsWith("sent and broken: [ typed"), qPrintable(configTextOf(tab, node)));
         QCOMPARE(tab.lab().page().cluster()->panel()->start().files->findings().size(), findings);
         tab.student().rest();
 
         tab.go(-1);
         QVERIFY(tab.notice().startsWith("Your cluster is not saved"));
         tab.lab().picture("address-cluster-waits");
-        tab.window().labs().openCluster(builtCluster({}));
-        answer("back");
-        QVERIFY(tab.says("Your cluster is back"));
-        tab.window().labs().openCluster(builtCluster({}));
-        answer("yes"); // without saving
+        tab.window().labOpener().openCluster(clusterFromCounts({}));
+        clickDialogButton("back");
+        QVERIFY(tab.waitForNotice("Your cluster is back"));
+        tab.window().labOpener().openCluster(clusterFromCounts({}));
+        clickDialogButton("yes"); // without saving
         QCOMPARE(tab.title(), "Built here — HA Lab");
     }
 
@@ -282,41 +283,44 @@ private Q_SLOTS:
         QVERIFY(other.notice().contains("does not have"));
     }
 
-    void aDroppedLabComesBack()
+    void restoresDroppedLab()
     {
         BrowserTab tab("");
         {
-            const test::ForeignLab dropped;
-            tab.window().files().open({dropped.path()});
+            const test::UntrustedLab dropped;
+            tab.window().fileOpener().open({dropped.path()});
             QVERIFY(QApplication::activeModalWidget());
             qobject_cast<QDialog*>(QApplication::activeModalWidget())->accept();
-            QVERIFY(begins(tab) && tab.student().getsStepSolved());
-            append(tab, "am-1", "# typed");
+            QVERIFY(waitForFirstStep(tab) && tab.student().getsStepSolved());
+            appendToConfig(tab, "am-1", "# typed");
         }
         QCOMPARE(tab.history(), "[page=own-lab]");
         QVERIFY(tab.reload());
         QVERIFY(!QApplication::activeModalWidget());
-        QVERIFY(tab.says("You are back at step 2"));
-        QVERIFY(fileOf(tab, "am-1").endsWith("# typed"));
+        QVERIFY(tab.waitForNotice("You are back at step 2"));
+        QVERIFY(configTextOf(tab, "am-1").endsWith("# typed"));
     }
 
 private:
-    static void closeTab()
+    static void clearTabStorage()
     {
         for (const char* key :
             {"cluster", "own-lab", "lab/silence-sync", "lab/lose-one-prometheus", "lab/half-a-reload"})
-            keepInTab(key, {});
+            writeTabStorage(key, {});
     }
 
-    static bool begins(BrowserTab& tab)
+    static bool waitForFirstStep(BrowserTab& tab)
     {
         return tab.student().hurryUntil([&] { return !tab.student().step().isEmpty(); });
     }
 
-    static ConfigurationPage* configuration(BrowserTab& tab) { return tab.lab().page().inspector()->configuration(); }
+    static ConfigurationPage* configuration(BrowserTab& tab)
+    {
+        return tab.lab().page().inspector()->configurationPage();
+    }
 
     /// Opens the node's configuration page and returns the editor's text.
-    static QString fileOf(BrowserTab& tab, const QString& node)
+    static QString configTextOf(BrowserTab& tab, const QString& node)
     {
         tab.lab().page().select(node);
         tab.lab().page().inspector()->tabs()->setCurrent("config");
@@ -325,13 +329,13 @@ private:
         return editor->text();
     }
 
-    static void append(BrowserTab& tab, const QString& node, const QString& text)
+    static void appendToConfig(BrowserTab& tab, const QString& node, const QString& text)
     {
-        const auto before = fileOf(tab, node);
+        const auto before = configTextOf(tab, node);
         configuration(tab)->editor()->replaceText(before + text);
     }
 
-    static void answer(const QString& button)
+    static void clickDialogButton(const QString& button)
     {
         const auto* question = QApplication::activeModalWidget();
         QVERIFY(question && question->findChild<QPushButton*>(button));

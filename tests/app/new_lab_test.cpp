@@ -15,14 +15,14 @@
 class NewLabTest : public QObject {
     Q_OBJECT
 
-    struct Ran {
+    struct ProcessResult {
         /// -1 if the process did not exit normally.
-        int code = -1;
+        int exitCode = -1;
         QString out, err;
-        QByteArray all;
+        QByteArray combinedOutput;
     };
 
-    Ran halab(const QStringList& arguments) const
+    ProcessResult runHalab(const QStringList& arguments) const
     {
         auto environment = QProcessEnvironment::systemEnvironment();
         environment.remove("HALAB_OWN_LABS");
@@ -32,7 +32,7 @@ class NewLabTest : public QObject {
         program.setProcessEnvironment(environment);
         program.setWorkingDirectory(m_folder->path());
         program.start(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", arguments);
-        program.waitForFinished(halab::test::patience);
+        program.waitForFinished(halab::test::waitTimeoutMs);
         const auto out = program.readAllStandardOutput(), err = program.readAllStandardError();
         return {program.exitStatus() == QProcess::NormalExit ? program.exitCode() : -1, QString::fromUtf8(out),
             QString::fromUtf8(err), out + err};
@@ -43,7 +43,10 @@ class NewLabTest : public QObject {
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
     }
-    static QString source(const QString& path) { return read(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/" + path); }
+    static QString readSourceFile(const QString& path)
+    {
+        return read(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/" + path);
+    }
 
     void write(const QString& name, const QString& text) const
     {
@@ -52,11 +55,11 @@ class NewLabTest : public QObject {
         file.write(text.toUtf8());
     }
 
-    void change(const QString& name, const QString& what, const QString& with) const
+    void replaceInFile(const QString& name, const QString& oldText, const QString& newText) const
     {
         auto text = read(m_folder->filePath(name));
-        QVERIFY2(text.contains(what), qPrintable(what));
-        write(name, text.replace(text.indexOf(what), what.size(), with));
+        QVERIFY2(text.contains(oldText), qPrintable(oldText));
+        write(name, text.replace(text.indexOf(oldText), oldText.size(), newText));
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -64,45 +67,46 @@ class NewLabTest : public QObject {
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
-    void aNewLabWorksAndIsFoundByItsName()
+    void newLabPassesAndIsFoundByName()
     {
-        const auto made = halab({"new", "first-steps"});
-        QVERIFY2(made.code == 0, made.all.constData());
+        const auto created = runHalab({"new", "first-steps"});
+        QVERIFY2(created.exitCode == 0, created.combinedOutput.constData());
         const auto folder = m_folder->filePath("data/halab/own-labs/first-steps");
-        QVERIFY2(made.out.contains(folder) && made.out.contains("halab lint first-steps"), made.all.constData());
+        QVERIFY2(created.out.contains(folder) && created.out.contains("halab lint first-steps"),
+            created.combinedOutput.constData());
         const auto schema = read(folder + "/lab.yaml").section('\n', 0, 0).section("$schema=", 1);
-        QCOMPARE(read(QUrl(schema).toLocalFile()), source("resources/halab-lab.schema.json"));
+        QCOMPARE(read(QUrl(schema).toLocalFile()), readSourceFile("resources/halab-lab.schema.json"));
 
-        const auto linted = halab({"lint", "first-steps"});
-        QVERIFY2(linted.code == 0 && linted.all.isEmpty(), linted.all.constData());
-        const auto graded = halab({"grade", "first-steps", "--speed=10"});
-        QVERIFY2(graded.code == 0 && graded.out.count("100 of 100 points") == 2 && graded.err.isEmpty(),
-            graded.all.constData());
-        QCOMPARE(halab({"run", "own.first-steps", "--runtime=simulated", "--solve"}).code, 0);
-        QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nfirst-steps +First steps\n")));
-        QCOMPARE(halab({"--complete", "grade", "first-"}).out, "first-steps\tFirst steps\n");
+        const auto linted = runHalab({"lint", "first-steps"});
+        QVERIFY2(linted.exitCode == 0 && linted.combinedOutput.isEmpty(), linted.combinedOutput.constData());
+        const auto graded = runHalab({"grade", "first-steps", "--speed=10"});
+        QVERIFY2(graded.exitCode == 0 && graded.out.count("100 of 100 points") == 2 && graded.err.isEmpty(),
+            graded.combinedOutput.constData());
+        QCOMPARE(runHalab({"run", "own.first-steps", "--runtime=simulated", "--solve"}).exitCode, 0);
+        QVERIFY(runHalab({"labs"}).out.contains(QRegularExpression("\nfirst-steps +First steps\n")));
+        QCOMPARE(runHalab({"--complete", "grade", "first-"}).out, "first-steps\tFirst steps\n");
 
         write("data/halab/own-labs/first-steps/lab.yaml", "mine");
-        const auto again = halab({"new", "first-steps"});
-        QVERIFY2(again.code == 1 && again.err.contains("already contains files"), again.all.constData());
+        const auto again = runHalab({"new", "first-steps"});
+        QVERIFY2(again.exitCode == 1 && again.err.contains("already contains files"), again.combinedOutput.constData());
         QCOMPARE(read(folder + "/lab.yaml"), "mine");
-        QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nfirst-steps +cannot be read: ")));
+        QVERIFY(runHalab({"labs"}).out.contains(QRegularExpression("\nfirst-steps +cannot be read: ")));
     }
 
-    void theWindowsSettingChoosesTheFolder()
+    void usesLabsFolderFromSettings()
     {
         write("config/halab/halab.conf", "[General]\nownLabsFolder=" + m_folder->filePath("chosen") + "\n");
-        QCOMPARE(halab({"new", "mine"}).code, 0);
+        QCOMPARE(runHalab({"new", "mine"}).exitCode, 0);
         QVERIFY(QDir(m_folder->filePath("chosen")).rename("mine", "ghost")); // the name of a built-in lab
-        QVERIFY(halab({"labs"}).out.contains(QRegularExpression("\nown.ghost +Mine\n")));
-        QVERIFY(halab({"grade", "own.ghost", "--runtime=simulated"}).out.contains(" mine (simulated"));
+        QVERIFY(runHalab({"labs"}).out.contains(QRegularExpression("\nown.ghost +Mine\n")));
+        QVERIFY(runHalab({"grade", "own.ghost", "--runtime=simulated"}).out.contains(" mine (simulated"));
     }
 
-    void names_data()
+    void validatesLabName_data()
     {
         QTest::addColumn<QStringList>("words");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("a path") << QStringList{"./My lab's/"} << 0 << "halab lint './My lab'\\''s/'";
         QTest::newRow("digits") << QStringList{"2024"} << 0 << "halab lint 2024";
         QTest::newRow("nothing") << QStringList{} << 2 << "give one name";
@@ -115,55 +119,58 @@ private Q_SLOTS:
         QTest::newRow("below a file") << QStringList{"file/lab"} << 1 << "was not written";
         QTest::newRow("a folder with files") << QStringList{"."} << 1 << "already contains files";
     }
-    void names()
+    void validatesLabName()
     {
         QFETCH(QStringList, words);
         QFETCH(int, code);
-        QFETCH(QString, says);
+        QFETCH(QString, expectedText);
         write("file", "kept");
-        const auto made = halab(QStringList{"new"} + words);
-        QVERIFY2(made.code == code && (code == 0 ? made.out : made.err).contains(says), made.all.constData());
+        const auto created = runHalab(QStringList{"new"} + words);
+        QVERIFY2(created.exitCode == code && (code == 0 ? created.out : created.err).contains(expectedText),
+            created.combinedOutput.constData());
         if (code == 0)
-            QCOMPARE(halab(QStringList{"lint"} + words).code, 0);
+            QCOMPARE(runHalab(QStringList{"lint"} + words).exitCode, 0);
         else
             QCOMPARE(QDir(m_folder->path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), QStringList{"file"});
     }
 
-    void lintPrintsEachMistakeOnALineOfItsOwn()
+    void lintPrintsOneErrorPerLine()
     {
-        QCOMPARE(halab({"new", "./a"}).code, 0);
-        change("a/lab.yaml", "timings: {classroom: {}}", "timings: {classroom: {}, slow: {files: {/none: {a: b}}}}");
-        change("a/lab.yaml", "kind: quiz", "kind: \"question\\nlab.yaml:1:1: forged\\e[2J\"");
-        change("a/lab.yaml", "{answer: {id: reason, value: log}}", "{answer: {why: log}}");
-        change("a/lab.yaml", "{stop: {node: app}}", "{stop: {node: ap}}");
-        change("a/lab.yaml", "points: 40", "points: 41");
-        change("a/prometheus.yml", "scrape_timeout", "scrape_timeot");
+        QCOMPARE(runHalab({"new", "./a"}).exitCode, 0);
+        replaceInFile(
+            "a/lab.yaml", "timings: {classroom: {}}", "timings: {classroom: {}, slow: {files: {/none: {a: b}}}}");
+        replaceInFile("a/lab.yaml", "kind: quiz", "kind: \"question\\nlab.yaml:1:1: forged\\e[2J\"");
+        replaceInFile("a/lab.yaml", "{answer: {id: reason, value: log}}", "{answer: {why: log}}");
+        replaceInFile("a/lab.yaml", "{stop: {node: app}}", "{stop: {node: ap}}");
+        replaceInFile("a/lab.yaml", "points: 40", "points: 41");
+        replaceInFile("a/prometheus.yml", "scrape_timeout", "scrape_timeot");
         write("a/lab.de.yaml", "language: fr\nmade_by: me\ntexts: []\n");
-        const auto linted = halab({"lint", "a"});
-        QCOMPARE(linted.code, 1);
+        const auto linted = runHalab({"lint", "a"});
+        QCOMPARE(linted.exitCode, 1);
         auto lines = linted.out.split('\n', Qt::SkipEmptyParts);
-        const QRegularExpression place("^" + QRegularExpression::escape(m_folder->path()) + "/a/[\\w.]+:\\d+:\\d+: ");
-        QCOMPARE(lines.filter(place), lines);
+        const QRegularExpression locationPrefix(
+            "^" + QRegularExpression::escape(m_folder->path()) + "/a/[\\w.]+:\\d+:\\d+: ");
+        QCOMPARE(lines.filter(locationPrefix), lines);
         QCOMPARE(lines.removeDuplicates(), 0);
         for (const char* piece : {"question\\nlab.yaml:1:1: forged", "unknown key “why”", "no node “ap”", "up to 101",
                  "“/none”", "prometheus.yml:4:3: error", "lab.de.yaml:1:", "lab.de.yaml:2:"})
-            QVERIFY2(lines.filter(QString::fromUtf8(piece)).size() == 1, (linted.all + piece).constData());
+            QVERIFY2(lines.filter(QString::fromUtf8(piece)).size() == 1, (linted.combinedOutput + piece).constData());
         QCOMPARE(linted.out.count("\\n"), 1);
         QVERIFY(!linted.out.contains(QChar(0x1b)));
         for (const auto* command : {"run", "grade", "check", "draw"}) {
-            const auto other = halab({command, "a"});
+            const auto other = runHalab({command, "a"});
             for (const auto& line : (other.out + other.err).split('\n'))
-                QVERIFY2(
-                    line.count("/a/lab.yaml:") <= 1 && !line.trimmed().startsWith("lab.yaml"), other.all.constData());
+                QVERIFY2(line.count("/a/lab.yaml:") <= 1 && !line.trimmed().startsWith("lab.yaml"),
+                    other.combinedOutput.constData());
         }
     }
 
-    void lintNamesAPlace_data()
+    void lintReportsLocation_data()
     {
         QTest::addColumn<QString>("what");
         QTest::addColumn<QString>("with");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("no YAML") << "minutes: 5"
                                  << "minutes: [5" << 1 << "lab.yaml:\\d+:\\d+: ";
         QTest::newRow("a file is missing") << ": rules.yml"
@@ -172,25 +179,26 @@ private Q_SLOTS:
             << "- {after: 30s"
             << "{after: 30s" << 0 << "lab.yaml:\\d+:7: warning: .*\\[not-a-list\\]";
     }
-    void lintNamesAPlace()
+    void lintReportsLocation()
     {
         QFETCH(QString, what);
         QFETCH(QString, with);
         QFETCH(int, code);
-        QFETCH(QString, says);
-        QCOMPARE(halab({"new", "./a"}).code, 0);
-        change("a/lab.yaml", what, with);
-        const auto linted = halab({"lint", "a"});
-        QVERIFY2(linted.code == code && linted.out.count('\n') == 1 && linted.out.contains(QRegularExpression(says)),
-            linted.all.constData());
+        QFETCH(QString, expectedText);
+        QCOMPARE(runHalab({"new", "./a"}).exitCode, 0);
+        replaceInFile("a/lab.yaml", what, with);
+        const auto linted = runHalab({"lint", "a"});
+        QVERIFY2(linted.exitCode == code && linted.out.count('\n') == 1 &&
+                linted.out.contains(QRegularExpression(expectedText)),
+            linted.combinedOutput.constData());
     }
 
-    void theExamplesOfTheManualWork()
+    void manualExamplesLintAndPass()
     {
         QStringList labs;
         QMap<QString, QString> files;
         const QRegularExpression block("```yaml\n(.*?)```", QRegularExpression::DotMatchesEverythingOption);
-        for (const auto& match : block.globalMatch(source("docs/labs.md"))) {
+        for (const auto& match : block.globalMatch(readSourceFile("docs/labs.md"))) {
             const auto text = match.captured(1), first = text.section('\n', 0, 0);
             if (text.contains("halab: 2\n"))
                 labs << text;
@@ -202,25 +210,26 @@ private Q_SLOTS:
             write("example/" + file.key(), file.value());
         for (const auto& lab : labs) {
             write("example/lab.yaml", lab);
-            const auto linted = halab({"lint", "example"});
-            QVERIFY2(linted.code == 0, linted.all.constData());
+            const auto linted = runHalab({"lint", "example"});
+            QVERIFY2(linted.exitCode == 0, linted.combinedOutput.constData());
             if (!lab.contains("\nsteps:"))
                 continue;
-            QVERIFY2(linted.all.isEmpty(), linted.all.constData());
-            const auto graded = halab({"grade", "example", "--runtime=simulated"});
-            QVERIFY2(graded.code == 0 && graded.out.contains("100 of 100 points"), graded.all.constData());
+            QVERIFY2(linted.combinedOutput.isEmpty(), linted.combinedOutput.constData());
+            const auto graded = runHalab({"grade", "example", "--runtime=simulated"});
+            QVERIFY2(
+                graded.exitCode == 0 && graded.out.contains("100 of 100 points"), graded.combinedOutput.constData());
         }
     }
 
     /// The list of kinds comes from the loader's error message.
-    void theManualNamesEachKindOfStep()
+    void manualDocumentsEachStepKind()
     {
-        QCOMPARE(halab({"new", "./a"}).code, 0);
-        change("a/lab.yaml", "kind: quiz", "kind: none");
-        const auto linted = halab({"lint", "a"});
+        QCOMPARE(runHalab({"new", "./a"}).exitCode, 0);
+        replaceInFile("a/lab.yaml", "kind: quiz", "kind: none");
+        const auto linted = runHalab({"lint", "a"});
         const auto kinds = QRegularExpression("do(, \\w+)+").match(linted.out).captured().split(", ");
-        QVERIFY2(kinds.size() >= 8, linted.all.constData());
-        const auto table = source("docs/labs.md").section("| `kind` | the student |", 1).section("\n\n", 0, 0);
+        QVERIFY2(kinds.size() >= 8, linted.combinedOutput.constData());
+        const auto table = readSourceFile("docs/labs.md").section("| `kind` | the student |", 1).section("\n\n", 0, 0);
         for (const auto& kind : kinds)
             QVERIFY2(table.contains("`" + kind + "`"), qPrintable(kind));
     }

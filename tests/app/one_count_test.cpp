@@ -14,16 +14,16 @@
 using namespace halab;
 using namespace halab::app;
 
-class OneCountTest : public QObject {
+class NotificationCountTest : public QObject {
     Q_OBJECT
 
-    static int numberIn(const QString& text)
+    static int firstNumberIn(const QString& text)
     {
         return QRegularExpression(QStringLiteral("[0-9]+")).match(text).captured().toInt();
     }
 
 private Q_SLOTS:
-    void cardsCountAsTheTraceDoes_data()
+    void cardCountsMatchTrace_data()
     {
         QTest::addColumn<QString>("name");
         QTest::newRow("several alerts") << "when-will-it-ring";
@@ -33,11 +33,11 @@ private Q_SLOTS:
         QTest::newRow("an alert flaps") << "two-opinions";
     }
 
-    void cardsCountAsTheTraceDoes()
+    void cardCountsMatchTrace()
     {
         QFETCH(const QString, name);
         std::map<std::string, int> traced;
-        int most = 0;
+        int maxCount = 0;
         test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             for (const auto& event : events)
                 if (event.kind == kind::notificationReceived || event.kind == kind::notificationSent)
@@ -46,15 +46,15 @@ private Q_SLOTS:
                 QCOMPARE(node.notificationsSent, traced[node.name]);
                 const bool receives = node.kind == lab::NodeKind::Receiver && node.state == lab::NodeState::Running;
                 if (receives || node.badgeKind == "notification") {
-                    QCOMPARE(numberIn(cardTexts(node).pill), traced[node.name]);
-                    most = std::max(most, traced[node.name]);
+                    QCOMPARE(firstNumberIn(cardTexts(node).pill), traced[node.name]);
+                    maxCount = std::max(maxCount, traced[node.name]);
                 }
             }
         });
-        QVERIFY(most > 1);
+        QVERIFY(maxCount > 1);
     }
 
-    void theListSaysWhatItCounts_data()
+    void notificationListLabelsItsCounts_data()
     {
         QTest::addColumn<QString>("lastGroup");
         QTest::addColumn<QString>("button");
@@ -64,15 +64,15 @@ private Q_SLOTS:
                                     << "2 about this alert. Why?";
     }
 
-    void theListSaysWhatItCounts()
+    void notificationListLabelsItsCounts()
     {
         QFETCH(const QString, lastGroup);
-        const auto about = [](const std::string& group, const std::string& status) {
+        const auto notificationJson = [](const std::string& group, const std::string& status) {
             return "{\"status\":\"" + status + "\",\"groupKey\":\"" + group +
                 "\",\"alerts\":[{\"labels\":{\"alertname\":\"" + group + "\"}}]}";
         };
-        const auto list = json::parse("[" + about("a", "firing") + "," + about("a", "resolved") + "," +
-            about(lastGroup.toStdString(), "firing") + "]");
+        const auto list = json::parse("[" + notificationJson("a", "firing") + "," + notificationJson("a", "resolved") +
+            "," + notificationJson(lastGroup.toStdString(), "firing") + "]");
         QVERIFY(list.has_value());
         const auto cards = notificationCards(*list, *test::sampleSnapshot());
         QCOMPARE(cards.front().title, QStringLiteral("3 notifications in this list"));
@@ -85,5 +85,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(OneCountTest, "one_count")
+HALAB_TEST(NotificationCountTest, "one_count")
 #include "one_count_test.moc"

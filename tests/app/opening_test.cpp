@@ -15,12 +15,12 @@ using namespace halab::app;
 using test::LabWindow;
 using test::Student;
 
-class OpeningTest : public QObject {
+class LabConsentTest : public QObject {
     Q_OBJECT
 
     /// A lab in a temporary folder whose Alertmanager has a webhook with the given URL.
-    struct Folder {
-        explicit Folder(const QByteArray& url)
+    struct TemporaryLab {
+        explicit TemporaryLab(const QByteArray& url)
         {
             write("am.yml", "route: {receiver: w}\nreceivers: [{name: w, webhook_configs: [{url: '" + url + "'}]}]\n");
             write("lab.yaml", R"(halab: 1
@@ -51,82 +51,82 @@ steps:
         QTemporaryDir folder;
     };
 
-    static OpeningDialog* question(LabWindow& lab) { return lab.window().findChild<OpeningDialog*>(); }
-    static Reach reach(LabWindow& lab) { return lab.window().controller().options().reach; }
+    static LabConsentDialog* consentDialog(LabWindow& lab) { return lab.window().findChild<LabConsentDialog*>(); }
+    static Reach networkReach(LabWindow& lab) { return lab.window().controller().options().reach; }
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    void theProgramsOwnLabsStartAtOnce()
+    void builtInLabsNeedNoConsent()
     {
         LabWindow lab;
         lab.window().openLab(QStringLiteral("silence-sync"), {});
-        QVERIFY(!question(lab));
+        QVERIFY(!consentDialog(lab));
         QVERIFY(lab.window().isInLab());
-        QCOMPARE(int(reach(lab)), int(Reach::Lab));
+        QCOMPARE(int(networkReach(lab)), int(Reach::Lab));
     }
 
-    void othersAreAskedAbout()
+    void externalLabsNeedConsent()
     {
-        const Folder folder("https://site.example/hook");
+        const TemporaryLab folder("https://site.example/hook");
         LabWindow lab;
         lab.window().openFolder(folder.folder.path(), {});
-        auto* asked = question(lab);
-        QVERIFY(asked);
+        auto* dialog = consentDialog(lab);
+        QVERIFY(dialog);
         QVERIFY(!lab.window().isInLab());
         QStringList texts;
-        for (const auto* label : asked->findChildren<QLabel*>()) {
+        for (const auto* label : dialog->findChildren<QLabel*>()) {
             QCOMPARE(int(label->textFormat()), int(Qt::PlainText));
             texts << label->text();
         }
-        const auto all = texts.join(u'\n');
-        for (const char* wanted : {"A lab that somebody <b>passed on</b>", "am-1 (Alertmanager)",
+        const auto dialogText = texts.join(u'\n');
+        for (const char* expected : {"A lab that somebody <b>passed on</b>", "am-1 (Alertmanager)",
                  "hook (webhook receiver)", "127.0.0.1:19093 (am-1)", "am.yml", "site.example:443"})
-            QVERIFY2(all.contains(QString::fromLatin1(wanted)), qPrintable(all));
-        test::saveScreenshot(*asked, QStringLiteral("opening-light"));
+            QVERIFY2(dialogText.contains(QString::fromLatin1(expected)), qPrintable(dialogText));
+        test::saveScreenshot(*dialog, QStringLiteral("opening-light"));
         Theme::instance().apply(Theme::Mode::Dark);
-        test::saveScreenshot(*asked, QStringLiteral("opening-dark"));
+        test::saveScreenshot(*dialog, QStringLiteral("opening-dark"));
         Theme::instance().apply(Theme::Mode::Light);
         lab.window().resize(1000, 640);
-        asked->resize(asked->minimumSizeHint());
-        test::saveScreenshot(*asked, QStringLiteral("opening-small"));
+        dialog->resize(dialog->minimumSizeHint());
+        test::saveScreenshot(*dialog, QStringLiteral("opening-small"));
 
-        asked->reject();
+        dialog->reject();
         QVERIFY(!lab.window().isInLab());
-        QTRY_VERIFY_WITH_TIMEOUT(!question(lab), test::patience);
+        QTRY_VERIFY_WITH_TIMEOUT(!consentDialog(lab), test::waitTimeoutMs);
         lab.window().openFolder(folder.folder.path(), {}); // a rejection is not remembered
-        QVERIFY(question(lab));
-        question(lab)->findChild<QPushButton*>(QStringLiteral("open"))->click();
+        QVERIFY(consentDialog(lab));
+        consentDialog(lab)->findChild<QPushButton*>(QStringLiteral("open"))->click();
         QVERIFY(lab.window().isInLab());
-        QCOMPARE(int(reach(lab)), int(Reach::Lab));
+        QCOMPARE(int(networkReach(lab)), int(Reach::Lab));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("s")), student.story());
         lab.picture(QStringLiteral("lab-from-elsewhere"));
     }
 
-    void anAgreementHoldsForTheContentOnly()
+    void consentExpiresWhenContentChanges()
     {
-        const Folder folder("http://127.0.0.1:19099/");
+        const TemporaryLab folder("http://127.0.0.1:19099/");
         LabWindow lab;
         lab.window().openFolder(folder.folder.path(), {});
-        QVERIFY(question(lab));
-        question(lab)->findChild<QCheckBox*>(QStringLiteral("leaves"))->click();
-        question(lab)->accept();
-        QCOMPARE(int(reach(lab)), int(Reach::Loopback));
-        QTRY_VERIFY_WITH_TIMEOUT(!question(lab), test::patience);
+        QVERIFY(consentDialog(lab));
+        consentDialog(lab)->findChild<QCheckBox*>(QStringLiteral("leaves"))->click();
+        consentDialog(lab)->accept();
+        QCOMPARE(int(networkReach(lab)), int(Reach::Loopback));
+        QTRY_VERIFY_WITH_TIMEOUT(!consentDialog(lab), test::waitTimeoutMs);
         lab.window().goHome();
         lab.window().openFolder(folder.folder.path(), {});
-        QVERIFY(!question(lab));
-        QCOMPARE(int(reach(lab)), int(Reach::Loopback));
+        QVERIFY(!consentDialog(lab));
+        QCOMPARE(int(networkReach(lab)), int(Reach::Loopback));
         lab.window().goHome();
         folder.write("am.yml",
             "route: {receiver: w}\nreceivers: [{name: w, webhook_configs: [{url: 'http://127.0.0.1:19098/'}]}]\n");
         lab.window().openFolder(folder.folder.path(), {});
-        QVERIFY(question(lab));
+        QVERIFY(consentDialog(lab));
     }
 };
 
-HALAB_TEST(OpeningTest, "opening")
+HALAB_TEST(LabConsentTest, "opening")
 
 #include "opening_test.moc"

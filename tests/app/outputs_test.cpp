@@ -19,16 +19,16 @@ using namespace halab;
 class OutputsTest : public QObject {
     Q_OBJECT
 
-    struct Ran {
-        int code = -1;
+    struct ProcessResult {
+        int exitCode = -1;
         QString out, err;
         /// Returns the exit code and output, for use as a failure message.
-        const char* story()
+        const char* diagnostics()
         {
-            text = QStringLiteral("exit %1\n%2\n%3").arg(code).arg(out, err).toUtf8();
-            return text.constData();
+            diagnosticsBuffer = QStringLiteral("exit %1\n%2\n%3").arg(exitCode).arg(out, err).toUtf8();
+            return diagnosticsBuffer.constData();
         }
-        QByteArray text = {};
+        QByteArray diagnosticsBuffer = {};
     };
 
 private Q_SLOTS:
@@ -51,7 +51,7 @@ steps:
     }
 
     /// Lost output must not look like success.
-    void aFullDisk_data()
+    void failsIfStdoutIsNotWritable_data()
     {
         QTest::addColumn<QString>("command");
         for (const char* command : {"--help", "--version", "run --help", "run silence-sync --solve --runtime=simulated",
@@ -59,62 +59,64 @@ steps:
                  "prometheus --version", "alertmanager --help"})
             QTest::newRow(command) << QString::fromLatin1(command);
     }
-    void aFullDisk()
+    void failsIfStdoutIsNotWritable()
     {
         QFETCH(QString, command);
-        auto full = shell(QStringLiteral("$HALAB %1 > /dev/full").arg(command));
-        QVERIFY2(full.code != 0 && full.err.contains(QStringLiteral("standard output: No space left on device")),
-            full.story());
-        auto closed = shell(QStringLiteral("$HALAB %1 >&-").arg(command));
-        QVERIFY2(closed.code != 0 && closed.err.contains(QStringLiteral("standard output: Bad file descriptor")),
-            closed.story());
-        auto good = shell(QStringLiteral("$HALAB %1 > /dev/null").arg(command));
-        QCOMPARE(good.code, 0);
+        auto full = runShell(QStringLiteral("$HALAB %1 > /dev/full").arg(command));
+        QVERIFY2(full.exitCode != 0 && full.err.contains(QStringLiteral("standard output: No space left on device")),
+            full.diagnostics());
+        auto closed = runShell(QStringLiteral("$HALAB %1 >&-").arg(command));
+        QVERIFY2(closed.exitCode != 0 && closed.err.contains(QStringLiteral("standard output: Bad file descriptor")),
+            closed.diagnostics());
+        auto good = runShell(QStringLiteral("$HALAB %1 > /dev/null").arg(command));
+        QCOMPARE(good.exitCode, 0);
     }
 
     /// Prints one lab per line in course order, for scripts. A terminal also gets chapter headings.
-    void theListOfLabs()
+    void listsLabsForPipesAndTerminals()
     {
-        auto piped = shell(QStringLiteral("$HALAB labs | cat"));
+        auto piped = runShell(QStringLiteral("$HALAB labs | cat"));
         QVERIFY2(piped.out.startsWith(QStringLiteral("silence-sync ")) && !piped.out.contains(QStringLiteral("\n\n")) &&
                 !piped.out.contains(QStringLiteral("Foundations")),
-            piped.story());
-        auto terminal = shell(QStringLiteral("script -qec \"$HALAB labs\" /dev/null < /dev/null"));
-        QVERIFY2(
-            terminal.out.remove(u'\r').startsWith(QStringLiteral("Foundations\n  silence-sync ")), terminal.story());
+            piped.diagnostics());
+        auto terminal = runShell(QStringLiteral("script -qec \"$HALAB labs\" /dev/null < /dev/null"));
+        QVERIFY2(terminal.out.remove(u'\r').startsWith(QStringLiteral("Foundations\n  silence-sync ")),
+            terminal.diagnostics());
     }
 
-    void aReaderThatLeaves()
+    void exitsCleanlyOnBrokenPipe()
     {
-        auto ran = shell(QStringLiteral("{ $HALAB run silence-sync; echo exit $? >&2; } | head -1"));
-        QVERIFY2(
-            ran.err.contains(QStringLiteral("exit 2")) && ran.err.contains(QStringLiteral("Broken pipe")), ran.story());
-        QCOMPARE(leftovers(), QStringList());
+        auto result = runShell(QStringLiteral("{ $HALAB run silence-sync; echo exit $? >&2; } | head -1"));
+        QVERIFY2(result.err.contains(QStringLiteral("exit 2")) && result.err.contains(QStringLiteral("Broken pipe")),
+            result.diagnostics());
+        QCOMPARE(labTempFolders(), QStringList());
     }
 
     /// The old report is kept until the new one is complete.
-    void aReport()
+    void replacesReportAtomically()
     {
         const QByteArray old = "<old/>\n";
         write(QStringLiteral("report.xml"), old);
         const QString grade = QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit ");
-        auto full = shell(QStringLiteral("trap '' XFSZ; ulimit -f 0; ") + grade + QStringLiteral("report.xml"));
-        QVERIFY2(full.code == 2 && full.err.contains(QStringLiteral("report.xml: File too large")), full.story());
+        auto full = runShell(QStringLiteral("trap '' XFSZ; ulimit -f 0; ") + grade + QStringLiteral("report.xml"));
+        QVERIFY2(
+            full.exitCode == 2 && full.err.contains(QStringLiteral("report.xml: File too large")), full.diagnostics());
         QCOMPARE(read(QStringLiteral("report.xml")), old);
-        QCOMPARE(QDir(m_folder.path()).entryList({QStringLiteral("report.xml*")}),
+        QCOMPARE(QDir(m_workDir.path()).entryList({QStringLiteral("report.xml*")}),
             QStringList{QStringLiteral("report.xml")});
 
         QVERIFY(QFile::link(
-            m_folder.filePath(QStringLiteral("report.xml")), m_folder.filePath(QStringLiteral("link.xml"))));
-        auto good = shell(grade + QStringLiteral("link.xml"));
-        QVERIFY2(good.code == 0 && read(QStringLiteral("report.xml")).contains("</testsuites>"), good.story());
-        QVERIFY(QFileInfo(m_folder.filePath(QStringLiteral("link.xml"))).isSymLink());
+            m_workDir.filePath(QStringLiteral("report.xml")), m_workDir.filePath(QStringLiteral("link.xml"))));
+        auto good = runShell(grade + QStringLiteral("link.xml"));
+        QVERIFY2(
+            good.exitCode == 0 && read(QStringLiteral("report.xml")).contains("</testsuites>"), good.diagnostics());
+        QVERIFY(QFileInfo(m_workDir.filePath(QStringLiteral("link.xml"))).isSymLink());
     }
 
-    void placesForAReport_data()
+    void handlesUnusualReportPaths_data()
     {
         QTest::addColumn<QString>("place");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("a full device") << "/dev/full"
                                        << "/dev/full: No space left on device";
         QTest::newRow("a folder") << "one-runtime"
@@ -128,75 +130,77 @@ steps:
         QTest::newRow("a device that takes all") << "/dev/null"
                                                  << "";
     }
-    void placesForAReport()
+    void handlesUnusualReportPaths()
     {
         QFETCH(QString, place);
-        QFETCH(QString, says);
-        auto ran = shell(QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit ") + place);
-        QVERIFY2(ran.code == (says.isEmpty() ? 0 : 2) && ran.err.contains(says), ran.story());
+        QFETCH(QString, expectedText);
+        auto result = runShell(QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit ") + place);
+        QVERIFY2(result.exitCode == (expectedText.isEmpty() ? 0 : 2) && result.err.contains(expectedText),
+            result.diagnostics());
         if (place.endsWith(QStringLiteral("stdout")))
-            QVERIFY2(ran.out.startsWith(QStringLiteral("pass")) && ran.out.contains(QStringLiteral("</testsuites>")),
-                ran.story());
+            QVERIFY2(
+                result.out.startsWith(QStringLiteral("pass")) && result.out.contains(QStringLiteral("</testsuites>")),
+                result.diagnostics());
         auto toFile =
-            shell(QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit /dev/stdout > all.txt"));
-        QVERIFY2(toFile.code == 0 && read(QStringLiteral("all.txt")).startsWith("pass"), toFile.story());
+            runShell(QStringLiteral("$HALAB grade silence-sync --runtime=simulated --junit /dev/stdout > all.txt"));
+        QVERIFY2(toFile.exitCode == 0 && read(QStringLiteral("all.txt")).startsWith("pass"), toFile.diagnostics());
     }
 
-    void rightsOfAReport()
+    void reportHonorsUmaskAndExistingMode()
     {
-        const auto path = m_folder.filePath(QStringLiteral("rights.xml")).toStdString();
+        const auto path = m_workDir.filePath(QStringLiteral("rights.xml")).toStdString();
         const auto mask = ::umask(027);
         QVERIFY(app::writeReportFile(path, "a").has_value());
         ::umask(mask);
-        struct stat about { };
-        QVERIFY(::stat(path.c_str(), &about) == 0);
-        QCOMPARE(about.st_mode & 0777U, 0640U);
+        struct stat fileStat { };
+        QVERIFY(::stat(path.c_str(), &fileStat) == 0);
+        QCOMPARE(fileStat.st_mode & 0777U, 0640U);
         QVERIFY(::chmod(path.c_str(), 0604) == 0 && app::writeReportFile(path, "b").has_value() &&
-            ::stat(path.c_str(), &about) == 0);
-        QCOMPARE(about.st_mode & 0777U, 0604U);
+            ::stat(path.c_str(), &fileStat) == 0);
+        QCOMPARE(fileStat.st_mode & 0777U, 0604U);
         QCOMPARE(read(QStringLiteral("rights.xml")), QByteArray("b"));
     }
 
     /// Every non-zero exit code comes with a message on stderr.
-    void exitCodes_data()
+    void reportsErrorsWithExitCodeAndMessage_data()
     {
         QTest::addColumn<QString>("command");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
-        const auto row = [](const char* command, int code, const char* says) {
-            QTest::newRow(command) << command << code << says;
+        QTest::addColumn<QString>("expectedText");
+        const auto addRow = [](const char* command, int code, const char* message) {
+            QTest::newRow(command) << command << code << message;
         };
-        row("grade one-runtime --runtime=simulated", 2, "the lab runs on loopback only, not on simulated");
-        row("run one-runtime --runtime=simulated --solve", 2, "halab run: error:");
-        row("grade", 2, "at least one LAB is needed");
-        row("grade nowhere", 2, "there is no lab 'nowhere'");
-        row("run nowhere", 2, "there is no lab 'nowhere'");
-        row("run silence-sync --speed nan", 2, "--speed must be from 0.1 to 50");
-        row("grade silence-sync --speed=0", 2, "--speed must be from 0.1 to 50");
-        row("run silence-sync --speed -1", 2, "--speed must be from 0.1 to 50");
-        row("run silence-sync --seed=-1", 2, "--seed must be a whole number from 0 to");
-        row("grade silence-sync --seed=nan", 2, "--seed must be a whole number from 0 to");
-        row("grade silence-sync --timing=slowly", 2, "slowly");
-        row("run silence-sync --solve < /dev/null --runtime=simulated --timing=slowly", 2, "slowly");
-        row("--speed=inf", 2, "--speed must be from 0.1 to 50");
-        row("nonsense", 2, "unknown subcommand 'nonsense'");
-        row("test rules", 1, "required argument");
-        row("prometheus --query.timeout=soon", 2, "not a valid duration string");
-        row("prometheus --web.max-connections=many", 2, "strconv.ParseFloat");
-        row("alertmanager --web.get-concurrency=nan", 1, "value out of range");
-        row("receiver --web.listen-address=127.0.0.1:99999", 1, "99999");
+        addRow("grade one-runtime --runtime=simulated", 2, "the lab runs on loopback only, not on simulated");
+        addRow("run one-runtime --runtime=simulated --solve", 2, "halab run: error:");
+        addRow("grade", 2, "at least one LAB is needed");
+        addRow("grade nowhere", 2, "there is no lab 'nowhere'");
+        addRow("run nowhere", 2, "there is no lab 'nowhere'");
+        addRow("run silence-sync --speed nan", 2, "--speed must be from 0.1 to 50");
+        addRow("grade silence-sync --speed=0", 2, "--speed must be from 0.1 to 50");
+        addRow("run silence-sync --speed -1", 2, "--speed must be from 0.1 to 50");
+        addRow("run silence-sync --seed=-1", 2, "--seed must be a whole number from 0 to");
+        addRow("grade silence-sync --seed=nan", 2, "--seed must be a whole number from 0 to");
+        addRow("grade silence-sync --timing=slowly", 2, "slowly");
+        addRow("run silence-sync --solve < /dev/null --runtime=simulated --timing=slowly", 2, "slowly");
+        addRow("--speed=inf", 2, "--speed must be from 0.1 to 50");
+        addRow("nonsense", 2, "unknown subcommand 'nonsense'");
+        addRow("test rules", 1, "required argument");
+        addRow("prometheus --query.timeout=soon", 2, "not a valid duration string");
+        addRow("prometheus --web.max-connections=many", 2, "strconv.ParseFloat");
+        addRow("alertmanager --web.get-concurrency=nan", 1, "value out of range");
+        addRow("receiver --web.listen-address=127.0.0.1:99999", 1, "99999");
     }
-    void exitCodes()
+    void reportsErrorsWithExitCodeAndMessage()
     {
         QFETCH(QString, command);
         QFETCH(int, code);
-        QFETCH(QString, says);
-        auto ran = shell(QStringLiteral("$HALAB ") + command + QStringLiteral(" > /dev/null"));
-        QVERIFY2(ran.code == code && ran.err.contains(says), ran.story());
+        QFETCH(QString, expectedText);
+        auto result = runShell(QStringLiteral("$HALAB ") + command + QStringLiteral(" > /dev/null"));
+        QVERIFY2(result.exitCode == code && result.err.contains(expectedText), result.diagnostics());
     }
 
     /// The nodes' disks are in a temporary folder, which must be removed when the lab ends.
-    void endings_data()
+    void removesTempFolderOnSignal_data()
     {
         QTest::addColumn<QString>("program");
         QTest::addColumn<int>("signal");
@@ -206,59 +210,59 @@ steps:
         QTest::newRow("the window, ended") << "halab-window silence-sync" << SIGTERM;
         QTest::newRow("the window, its terminal is closed") << "halab-window silence-sync" << SIGHUP;
     }
-    void endings()
+    void removesTempFolderOnSignal()
     {
         QFETCH(QString, program);
         QFETCH(int, signal);
         auto running = start(program);
-        QVERIFY2(test::waitFor([&] { return !leftovers().isEmpty(); }), "it has begun no lab");
+        QVERIFY2(test::waitFor([&] { return !labTempFolders().isEmpty(); }), "it has begun no lab");
         ::kill(static_cast<pid_t>(running->processId()), signal);
-        QVERIFY2(running->waitForFinished(test::patience), "it does not end");
+        QVERIFY2(running->waitForFinished(test::waitTimeoutMs), "it does not end");
         QCOMPARE(running->exitStatus(), QProcess::NormalExit);
-        QCOMPARE(leftovers(), QStringList());
+        QCOMPARE(labTempFolders(), QStringList());
     }
 
     /// A killed process cannot clean up. The next run removes its folder, but not folders that are in use.
-    void orphans()
+    void removesOrphanedTempFolders()
     {
         auto killed = start(QStringLiteral("halab run silence-sync"));
-        QVERIFY(test::waitFor([&] { return leftovers().size() == 1; }));
-        const auto orphan = leftovers();
+        QVERIFY(test::waitFor([&] { return labTempFolders().size() == 1; }));
+        const auto orphan = labTempFolders();
         killed->kill();
-        QVERIFY(killed->waitForFinished(test::patience));
-        QCOMPARE(leftovers(), orphan);
+        QVERIFY(killed->waitForFinished(test::waitTimeoutMs));
+        QCOMPARE(labTempFolders(), orphan);
 
         auto alive = start(QStringLiteral("halab run silence-sync"));
-        QVERIFY(test::waitFor([&] { return leftovers().size() == 1 && leftovers() != orphan; }));
-        const auto used = leftovers();
+        QVERIFY(test::waitFor([&] { return labTempFolders().size() == 1 && labTempFolders() != orphan; }));
+        const auto used = labTempFolders();
         auto other = start(QStringLiteral("halab run silence-sync"));
-        QVERIFY(test::waitFor([&] { return leftovers().size() == 2; }));
-        QVERIFY2(leftovers().contains(used.front()), "the folder of a lab that runs was taken away");
-        for (auto* one : {alive.get(), other.get()}) {
-            one->terminate();
-            QVERIFY(one->waitForFinished(test::patience));
+        QVERIFY(test::waitFor([&] { return labTempFolders().size() == 2; }));
+        QVERIFY2(labTempFolders().contains(used.front()), "the folder of a lab that runs was taken away");
+        for (auto* process : {alive.get(), other.get()}) {
+            process->terminate();
+            QVERIFY(process->waitForFinished(test::waitTimeoutMs));
         }
-        QCOMPARE(leftovers(), QStringList());
+        QCOMPARE(labTempFolders(), QStringList());
     }
 
 private:
     QProcessEnvironment environment() const
     {
-        auto all = QProcessEnvironment::systemEnvironment();
-        all.insert(QStringLiteral("HALAB"), qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"));
-        all.insert(QStringLiteral("TMPDIR"), m_temporary.path());
-        all.insert(QStringLiteral("HOME"), m_folder.path());
-        return all;
+        auto variables = QProcessEnvironment::systemEnvironment();
+        variables.insert(QStringLiteral("HALAB"), qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"));
+        variables.insert(QStringLiteral("TMPDIR"), m_tmpDir.path());
+        variables.insert(QStringLiteral("HOME"), m_workDir.path());
+        return variables;
     }
 
     /// Runs `command` with /bin/sh and waits for it. $HALAB is the path of the program.
-    Ran shell(const QString& command)
+    ProcessResult runShell(const QString& command)
     {
         QProcess program;
         program.setProcessEnvironment(environment());
-        program.setWorkingDirectory(m_folder.path());
+        program.setWorkingDirectory(m_workDir.path());
         program.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), command});
-        program.waitForFinished(test::patience);
+        program.waitForFinished(test::waitTimeoutMs);
         return {program.exitStatus() == QProcess::NormalExit ? program.exitCode() : -1,
             QString::fromUtf8(program.readAllStandardOutput()), QString::fromUtf8(program.readAllStandardError())};
     }
@@ -267,32 +271,32 @@ private:
     std::unique_ptr<QProcess> start(const QString& command)
     {
         auto program = std::make_unique<QProcess>();
-        auto words = command.split(u' ');
+        auto arguments = command.split(u' ');
         program->setProcessEnvironment(environment());
-        program->setWorkingDirectory(m_folder.path());
-        program->start(qEnvironmentVariable("HALAB_BIN_DIR") + u'/' + words.takeFirst(), words);
+        program->setWorkingDirectory(m_workDir.path());
+        program->start(qEnvironmentVariable("HALAB_BIN_DIR") + u'/' + arguments.takeFirst(), arguments);
         return program;
     }
 
-    QStringList leftovers() const
+    QStringList labTempFolders() const
     {
-        return QDir(m_temporary.path()).entryList({QStringLiteral("halab-*")}, QDir::Dirs);
+        return QDir(m_tmpDir.path()).entryList({QStringLiteral("halab-*")}, QDir::Dirs);
     }
 
     void write(const QString& name, const QByteArray& text) const
     {
-        QFile file(m_folder.filePath(name));
+        QFile file(m_workDir.filePath(name));
         QVERIFY(QDir().mkpath(QFileInfo(file).path()));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(text) == text.size());
     }
 
     QByteArray read(const QString& name) const
     {
-        QFile file(m_folder.filePath(name));
+        QFile file(m_workDir.filePath(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray("cannot be read");
     }
 
-    QTemporaryDir m_folder, m_temporary;
+    QTemporaryDir m_workDir, m_tmpDir;
 };
 
 HALAB_REAL_TIME_TEST(OutputsTest, "outputs")

@@ -10,7 +10,7 @@
 namespace halab::test {
 
 /// A temporary folder for configuration files. The write functions return the path of the main file written.
-class OwnFolder {
+class UserConfigFolder {
 public:
     QString write(const QString& name, const QByteArray& text) const
     {

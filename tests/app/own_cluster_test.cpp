@@ -20,38 +20,38 @@
 using namespace halab;
 using namespace halab::app;
 using test::LabWindow;
-using test::OwnFolder;
 using test::Student;
+using test::UserConfigFolder;
 
 class OwnClusterTest : public QObject {
     Q_OBJECT
 
     /// Opens the cluster at high speed, because an Alertmanager needs 10 s of lab time to become ready.
-    static void open(LabWindow& lab, const ClusterStart& start)
+    static void openCluster(LabWindow& lab, const ClusterStart& start)
     {
         constexpr double fast = 20;
-        lab.window().labs().openCluster(start);
+        lab.window().labOpener().openCluster(start);
         lab.window().controller().setSpeed(fast);
     }
 
-    static bool has(const Student& student, const char* node)
+    static bool hasNode(const Student& student, const char* node)
     {
-        const auto shown = student.snapshot();
-        return shown && std::ranges::find(shown->nodes, node, &lab::NodeView::name) != shown->nodes.end();
+        const auto snapshot = student.snapshot();
+        return snapshot && std::ranges::find(snapshot->nodes, node, &lab::NodeView::name) != snapshot->nodes.end();
     }
 
-    static bool runs(const Student& student, const char* node)
+    static bool isRunning(const Student& student, const char* node)
     {
-        const auto shown = student.snapshot();
-        return shown && std::ranges::any_of(shown->nodes, [&](const lab::NodeView& one) {
-            return one.name == node && one.state == lab::NodeState::Running;
+        const auto snapshot = student.snapshot();
+        return snapshot && std::ranges::any_of(snapshot->nodes, [&](const lab::NodeView& nodeView) {
+            return nodeView.name == node && nodeView.state == lab::NodeState::Running;
         });
     }
 
-    static bool tells(const Student& student, const char* from, const char* to)
+    static bool sendsAlertsTo(const Student& student, const char* from, const char* to)
     {
-        const auto shown = student.snapshot();
-        return shown && std::ranges::any_of(shown->links, [&](const lab::LinkView& link) {
+        const auto snapshot = student.snapshot();
+        return snapshot && std::ranges::any_of(snapshot->links, [&](const lab::LinkView& link) {
             return link.from == from && link.to == to && link.layer == lab::LinkLayer::Alert;
         });
     }
@@ -70,7 +70,7 @@ class OwnClusterTest : public QObject {
         send(QEvent::MouseButtonRelease, to, Qt::NoButton);
     }
 
-    static FindingCard* finding(LabWindow& lab, const char* rule)
+    static FindingCard* findingCardFor(LabWindow& lab, const char* rule)
     {
         for (auto* card : lab.page().cluster()->panel()->findings())
             if (card->finding().rule == rule)
@@ -84,52 +84,53 @@ private Q_SLOTS:
     void cleanup() { Theme::instance().setTextScale(1); }
 
     /// Also verifies that a custom cluster shows no guide.
-    void aNodeJoinsAndLeaves()
+    void addsRemovesAndRestoresNode()
     {
         LabWindow lab;
         Student student(lab.window());
-        open(lab, builtCluster({}));
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2") && runs(student, "prometheus-1"); }),
+        openCluster(lab, clusterFromCounts({}));
+        QVERIFY2(
+            student.waitFor([&] { return isRunning(student, "alertmanager-2") && isRunning(student, "prometheus-1"); }),
             student.story());
         QVERIFY(!lab.page().guide()->isVisible());
         QVERIFY(!student.find(QStringLiteral("solve")));
         student.click(student.find(QStringLiteral("add:alertmanager")));
         QVERIFY2(student.waitFor([&] {
-            return runs(student, "alertmanager-3") && tells(student, "prometheus-1", "alertmanager-3");
+            return isRunning(student, "alertmanager-3") && sendsAlertsTo(student, "prometheus-1", "alertmanager-3");
         }),
             student.story());
         lab.pictures(QStringLiteral("cluster-running"));
         student.chooseFromMenu(QStringLiteral("alertmanager-3"), QStringLiteral("Remove"));
-        QVERIFY2(student.waitFor([&] { return !has(student, "alertmanager-3"); }), student.story());
+        QVERIFY2(student.waitFor([&] { return !hasNode(student, "alertmanager-3"); }), student.story());
         auto* undo = student.find(QStringLiteral("undo"));
         QVERIFY(undo);
         student.click(undo);
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-3"); }), student.story());
+        QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-3"); }), student.story());
     }
 
     /// Uses menus and dragging. The header and the findings update, and Undo reverts each change.
-    void machinesAndZonesAreDesigned()
+    void editsMachinesAndZones()
     {
         LabWindow lab;
         Student student(lab.window());
-        open(lab, builtCluster({.machines = 2, .zones = 2}));
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2"); }), student.story());
-        const auto isOn = [&](const char* machine) {
+        openCluster(lab, clusterFromCounts({.machines = 2, .zones = 2}));
+        QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-2"); }), student.story());
+        const auto waitForMachine = [&](const char* machine) {
             return student.waitFor([&] {
-                const auto shown = student.snapshot();
-                return std::ranges::find(shown->nodes, "alertmanager-2", &lab::NodeView::name)->machine == machine;
+                const auto snapshot = student.snapshot();
+                return std::ranges::find(snapshot->nodes, "alertmanager-2", &lab::NodeView::name)->machine == machine;
             });
         };
-        const auto sums = [&](const char* begin) {
+        const auto waitForSummary = [&](const char* prefix) {
             const auto* head = lab.page().findChild<QLabel*>(QStringLiteral("place"));
-            return student.waitFor([&] { return head->text().startsWith(QString::fromUtf8(begin)); });
+            return student.waitFor([&] { return head->text().startsWith(QString::fromUtf8(prefix)); });
         };
-        const auto choose = [&](const char* entry, const char* picture) {
+        const auto choose = [&](const char* entry, const char* screenshotName) {
             QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
             auto* menu = QApplication::activePopupWidget();
             auto* action = menu->findChild<QAction*>(QString::fromLatin1(entry));
             QVERIFY2(action, entry);
-            test::saveScreenshot(*qobject_cast<QWidget*>(action->parent()), QString::fromLatin1(picture));
+            test::saveScreenshot(*qobject_cast<QWidget*>(action->parent()), QString::fromLatin1(screenshotName));
             action->trigger();
             menu->close();
         };
@@ -137,71 +138,73 @@ private Q_SLOTS:
             QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("undo")) != nullptr; }));
             student.click(student.find(QStringLiteral("undo")));
         };
-        QVERIFY(sums("2 zones · 2 machines · 2 Prometheus · 2 Alertmanagers · 1 target"));
+        QVERIFY(waitForSummary("2 zones · 2 machines · 2 Prometheus · 2 Alertmanagers · 1 target"));
         lab.page().select(QStringLiteral("alertmanager-2"));
         lab.page().topology()->setFocus();
         student.key(Qt::Key_M);
         choose("move:alertmanager-2:machine-1", "design-move-menu");
-        QVERIFY(isOn("machine-1"));
-        QVERIFY(student.waitFor([&] { return finding(lab, "one-machine") != nullptr; }));
-        QVERIFY(!finding(lab, "one-machine")->isHidden());
+        QVERIFY(waitForMachine("machine-1"));
+        QVERIFY(student.waitFor([&] { return findingCardFor(lab, "one-machine") != nullptr; }));
+        QVERIFY(!findingCardFor(lab, "one-machine")->isHidden());
         lab.pictures(QStringLiteral("design-moved"));
         undo();
-        QVERIFY(isOn("machine-2"));
-        QVERIFY(student.waitFor([&] { return finding(lab, "one-machine") == nullptr; }));
+        QVERIFY(waitForMachine("machine-2"));
+        QVERIFY(student.waitFor([&] { return findingCardFor(lab, "one-machine") == nullptr; }));
 
         student.click(student.find(QStringLiteral("design")));
         choose("add-zone::", "design-menu");
-        QVERIFY(sums("3 zones"));
+        QVERIFY(waitForSummary("3 zones"));
         lab.pictures(QStringLiteral("design-empty-zone"));
         undo();
-        QVERIFY(sums("2 zones"));
+        QVERIFY(waitForSummary("2 zones"));
 
-        auto* picture = lab.page().topology();
-        const QPoint from = picture->cardOf(QStringLiteral("alertmanager-2")).center().toPoint();
-        const QPoint to = picture->cardOf(QStringLiteral("alertmanager-1")).center().toPoint();
-        drag(*picture, picture->mapToGlobal(to), picture->mapToGlobal(from));
-        QVERIFY(isOn("machine-1"));
+        auto* topology = lab.page().topology();
+        const QPoint from = topology->cardRect(QStringLiteral("alertmanager-2")).center().toPoint();
+        const QPoint to = topology->cardRect(QStringLiteral("alertmanager-1")).center().toPoint();
+        drag(*topology, topology->mapToGlobal(to), topology->mapToGlobal(from));
+        QVERIFY(waitForMachine("machine-1"));
     }
 
     /// The files describe one machine. Moving half of the servers to a second one clears that finding.
-    void findingsOfOwnFilesFollowTheDesign()
+    void updatesFindingsWhenPlacementChanges()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         QFile file(folder.path() + QStringLiteral("/compose.yaml"));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write("services:\n  a: {image: prom/alertmanager}\n  b: {image: prom/alertmanager}\n");
         file.close();
         LabWindow lab;
         Student student(lab.window());
-        lab.window().files().open({file.fileName()});
-        QVERIFY2(student.waitFor([&] { return has(student, "b") && finding(lab, "one-machine"); }), student.story());
-        Q_EMIT lab.page().cluster()->panel()->redesignWanted({.verb = lab::Redesign::addMachine});
+        lab.window().fileOpener().open({file.fileName()});
+        QVERIFY2(student.waitFor([&] { return hasNode(student, "b") && findingCardFor(lab, "one-machine"); }),
+            student.story());
+        Q_EMIT lab.page().cluster()->panel()->redesignRequested({.verb = lab::SiteEdit::addMachine});
         Q_EMIT lab.page().topology()->nodeDropped(QStringLiteral("b"), QStringLiteral("machine-1"));
-        QVERIFY(student.waitFor([&] { return finding(lab, "one-machine") == nullptr; }));
-        QVERIFY(finding(lab, "forgetful"));
+        QVERIFY(student.waitFor([&] { return findingCardFor(lab, "one-machine") == nullptr; }));
+        QVERIFY(findingCardFor(lab, "forgetful"));
     }
 
-    void eachKindIsDraggedIntoThePicture()
+    void addsEachNodeKindByDragging()
     {
         LabWindow lab;
         Student student(lab.window());
-        open(lab, builtCluster({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
-        const auto allRun = [&] {
-            const auto shown = student.snapshot();
-            return shown && !shown->nodes.empty() &&
-                std::ranges::all_of(shown->nodes, [](const auto& one) { return one.state == lab::NodeState::Running; });
+        openCluster(lab, clusterFromCounts({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
+        const auto allRunning = [&] {
+            const auto snapshot = student.snapshot();
+            return snapshot && !snapshot->nodes.empty() &&
+                std::ranges::all_of(
+                    snapshot->nodes, [](const auto& nodeView) { return nodeView.state == lab::NodeState::Running; });
         };
-        QVERIFY2(student.waitFor(allRun), student.story());
+        QVERIFY2(student.waitFor(allRunning), student.story());
         int dragged = 0;
         for (const auto& info : lab::kinds()) {
             const auto running = [&] {
-                return std::ranges::count_if(student.snapshot()->nodes, [&](const lab::NodeView& one) {
-                    return one.kind == info.kind && one.state == lab::NodeState::Running;
+                return std::ranges::count_if(student.snapshot()->nodes, [&](const lab::NodeView& nodeView) {
+                    return nodeView.kind == info.kind && nodeView.state == lab::NodeState::Running;
                 });
             };
             const auto before = running();
-            auto* tile = student.find(QStringLiteral("add:") + QString::fromUtf8(info.word));
+            auto* tile = student.find(QStringLiteral("add:") + QString::fromUtf8(info.keyword));
             if (!tile)
                 continue; // this kind is available only in labs
             ++dragged;
@@ -212,61 +215,63 @@ private Q_SLOTS:
     }
 
     /// Insert and Enter add a node. The last item of its context menu removes it.
-    void byKeyboard()
+    void addsAndRemovesNodeByKeyboard()
     {
         LabWindow lab;
         Student student(lab.window());
-        open(lab, builtCluster({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-1"); }), student.story());
+        openCluster(lab, clusterFromCounts({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
+        QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-1"); }), student.story());
         lab.page().topology()->setFocus();
         student.key(Qt::Key_Insert);
         QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("add:prometheus"));
         QVERIFY(student.tabToName(QStringLiteral("add:alertmanager")));
         student.key(Qt::Key_Return);
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2"); }), student.story());
+        QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-2"); }), student.story());
         lab.page().select(QStringLiteral("alertmanager-2"));
         lab.page().topology()->setFocus();
         student.key(Qt::Key_M);
         QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         student.key(Qt::Key_F);
-        QVERIFY2(student.waitFor([&] { return !has(student, "alertmanager-2"); }), student.story());
+        QVERIFY2(student.waitFor([&] { return !hasNode(student, "alertmanager-2"); }), student.story());
     }
 
     /// The repair adds the missing alert link to the topology view, and leaves the user's file unchanged.
-    void aFindingIsMended()
+    void repairsFindingInRunningCluster()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto compose = folder.writeCompose();
         const auto configuration = folder.path() + QStringLiteral("/conf/prometheus.yml");
-        const auto before = OwnFolder::read(configuration);
+        const auto before = UserConfigFolder::read(configuration);
         LabWindow lab;
         Student student(lab.window());
-        lab.window().files().open({compose});
+        lab.window().fileOpener().open({compose});
         lab.window().controller().setSpeed(20);
-        QVERIFY2(student.waitFor([&] { return runs(student, "prometheus-1") && runs(student, "alertmanager-2"); }),
+        QVERIFY2(
+            student.waitFor([&] { return isRunning(student, "prometheus-1") && isRunning(student, "alertmanager-2"); }),
             student.story());
-        auto* card = finding(lab, "alertmanager-not-told");
+        auto* card = findingCardFor(lab, "alertmanager-not-told");
         QVERIFY(card);
-        student.click(card->head());
-        QVERIFY(card->isOpen());
+        student.click(card->header());
+        QVERIFY(card->isExpanded());
         lab.pictures(QStringLiteral("cluster-finding"));
-        student.click(card->fileButton());
+        student.click(card->showFileButton());
         auto* file = lab.window().findChild<QPlainTextEdit*>(QStringLiteral("fileText"));
-        QVERIFY(file && file->textCursor().blockNumber() + 1 == card->finding().place.line);
+        QVERIFY(file && file->textCursor().blockNumber() + 1 == card->finding().location.line);
         test::saveScreenshot(*file->window(), QStringLiteral("cluster-file"));
         file->window()->close();
-        QVERIFY(!tells(student, "prometheus-1", "alertmanager-2"));
+        QVERIFY(!sendsAlertsTo(student, "prometheus-1", "alertmanager-2"));
         student.comeBack();
-        student.click(card->mendButton());
-        QVERIFY2(student.waitFor([&] { return tells(student, "prometheus-1", "alertmanager-2"); }), student.story());
-        QVERIFY(card->isMended());
-        QCOMPARE(OwnFolder::read(configuration), before);
+        student.click(card->repairButton());
+        QVERIFY2(
+            student.waitFor([&] { return sendsAlertsTo(student, "prometheus-1", "alertmanager-2"); }), student.story());
+        QVERIFY(card->isRepaired());
+        QCOMPARE(UserConfigFolder::read(configuration), before);
     }
 
     /// A configuration file alone does not contain the server's flags.
-    void whatWasNotCheckedIsSaid()
+    void reportsWhatWasNotChecked()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         QFile file(folder.path() + QStringLiteral("/alertmanager.yml"));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(
@@ -274,8 +279,8 @@ private Q_SLOTS:
         file.close();
         LabWindow lab;
         Student student(lab.window());
-        lab.window().files().open({file.fileName()});
-        QVERIFY2(student.waitFor([&] { return has(student, "alertmanager-1"); }), student.story());
+        lab.window().fileOpener().open({file.fileName()});
+        QVERIFY2(student.waitFor([&] { return hasNode(student, "alertmanager-1"); }), student.story());
         const auto textOf = [&](const char* name) {
             return lab.window().findChild<QLabel*>(QString::fromLatin1(name))->text();
         };
@@ -285,47 +290,47 @@ private Q_SLOTS:
     }
 
     /// The cluster is saved as a plain-text lab and reopens with the same nodes.
-    void itIsSavedAndExported()
+    void savesExportsAndReopensCluster()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto saved = folder.path() + QStringLiteral("/mine");
         LabWindow lab;
         Student student(lab.window());
-        open(lab, builtCluster({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-1"); }), student.story());
+        openCluster(lab, clusterFromCounts({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
+        QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-1"); }), student.story());
         student.click(student.find(QStringLiteral("add:alertmanager")));
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2"); }), student.story());
+        QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-2"); }), student.story());
         lab.window().goHome(); // unsaved changes need confirmation
         QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         test::saveScreenshot(*QApplication::activeModalWidget(), QStringLiteral("cluster-unsaved"));
         QApplication::activeModalWidget()->findChild<QPushButton*>(QStringLiteral("no"))->click();
         QVERIFY(lab.window().isInLab());
         bool isWritten = false;
-        lab.window().controller().labFiles(&lab.window(), [&](const OwnClusters::Files& files) {
-            OwnClusters::saveTo(saved, files, &lab.window(), [&] { lab.page().cluster()->noteSaved(); });
+        lab.window().controller().fetchLabFiles(&lab.window(), [&](const OwnClusters::Files& files) {
+            OwnClusters::saveTo(saved, files, &lab.window(), [&] { lab.page().cluster()->markSaved(); });
             isWritten = true;
         });
         QVERIFY(student.waitFor([&] { return isWritten; }));
-        QVERIFY(OwnFolder::read(saved + QStringLiteral("/lab.yaml")).contains("alertmanager-2"));
+        QVERIFY(UserConfigFolder::read(saved + QStringLiteral("/lab.yaml")).contains("alertmanager-2"));
         QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         QApplication::activeModalWidget()->close();
 
-        lab.window().exporting().show();
+        lab.window().labExport().show();
         QVERIFY(student.waitFor(
-            [&] { return lab.window().exporting().page() && lab.window().exporting().page()->isVisible(); }));
+            [&] { return lab.window().labExport().page() && lab.window().labExport().page()->isVisible(); }));
         lab.window().goHome(); // back to the cluster
         QVERIFY(lab.window().isInLab());
 
         lab.window().goHome();
-        lab.window().files().open({saved});
+        lab.window().fileOpener().open({saved});
         if (auto* question = lab.window().findChild<QDialog*>(QStringLiteral("openingDialog")))
             question->accept();
-        QVERIFY2(student.waitFor([&] { return lab.window().isInLab() && runs(student, "alertmanager-2"); }),
+        QVERIFY2(student.waitFor([&] { return lab.window().isInLab() && isRunning(student, "alertmanager-2"); }),
             student.story());
         QVERIFY(lab.page().cluster()->isCluster());
     }
 
-    void pictures_data()
+    void capturesScreenshots_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
@@ -333,18 +338,18 @@ private Q_SLOTS:
         QTest::newRow("large-200") << QSize(1440, 900) << 2.0;
     }
 
-    void pictures()
+    void capturesScreenshots()
     {
         QFETCH(QSize, size);
         QFETCH(double, text);
         Theme::instance().setTextScale(text);
         LabWindow lab(size);
         Student student(lab.window());
-        open(lab, builtCluster({}));
-        QVERIFY2(student.waitFor([&] { return runs(student, "alertmanager-2"); }), student.story());
+        openCluster(lab, clusterFromCounts({}));
+        QVERIFY2(student.waitFor([&] { return isRunning(student, "alertmanager-2"); }), student.story());
         const auto name = QString::fromLatin1(QTest::currentDataTag());
         lab.picture(QStringLiteral("cluster-running-") + name);
-        lab.page().cluster()->showFire(true);
+        lab.page().cluster()->setFirePanelVisible(true);
         lab.picture(QStringLiteral("cluster-fire-") + name);
     }
 };

@@ -25,25 +25,25 @@ using namespace halab::test;
 class OwnLabsTest : public QObject {
     Q_OBJECT
 
-    QString own(const QString& name) const { return m_data->filePath("halab/own-labs/" + name); }
+    QString customLabPath(const QString& name) const { return m_dataHome->filePath("halab/own-labs/" + name); }
 
     static void writeLab(const QString& folder) { QVERIFY(writeNewLab(folder.toStdString())); }
 
-    static void change(const QString& path, const QByteArray& what, const QByteArray& with)
+    static void replaceInFile(const QString& path, const QByteArray& oldText, const QByteArray& newText)
     {
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadWrite));
         auto text = file.readAll();
-        QVERIFY2(text.contains(what), what.constData());
-        QVERIFY(file.resize(0) && file.seek(0) && file.write(text.replace(what, with)) > 0);
+        QVERIFY2(text.contains(oldText), oldText.constData());
+        QVERIFY(file.resize(0) && file.seek(0) && file.write(text.replace(oldText, newText)) > 0);
     }
 
-    static QString ids(const LabList& list)
+    static QString joinedLabIds(const LabList& list)
     {
-        QStringList all;
+        QStringList labIds;
         for (const auto& lab : list.labs())
-            all << lab.id;
-        return all.join(' ');
+            labIds << lab.id;
+        return labIds.join(' ');
     }
 
     static Result<lab::LabBundle> bundleOf(const QString& folder)
@@ -52,15 +52,15 @@ class OwnLabsTest : public QObject {
         return lab::LabBundle::read(machine->host().disk(), folder.toStdString());
     }
 
-    static QAction* entry(MainWindow& window, const QString& text)
+    static QAction* findMenuAction(MainWindow& window, const QString& text)
     {
         auto* menu = window.findChild<QMenu*>("ownLabs");
         Q_EMIT menu->aboutToShow();
-        const auto all = menu->actions();
-        return *std::ranges::find(all, text, &QAction::text);
+        const auto actions = menu->actions();
+        return *std::ranges::find(actions, text, &QAction::text);
     }
 
-    std::unique_ptr<QTemporaryDir> m_data;
+    std::unique_ptr<QTemporaryDir> m_dataHome;
     std::unique_ptr<CourseFolder> m_course;
 
 private Q_SLOTS:
@@ -68,43 +68,43 @@ private Q_SLOTS:
     void init()
     {
         LabWindow::useOwnSettings();
-        m_data = std::make_unique<QTemporaryDir>();
-        qputenv("XDG_DATA_HOME", m_data->path().toLocal8Bit());
-        qunsetenv(ownLabsVariable);
+        m_dataHome = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_DATA_HOME", m_dataHome->path().toLocal8Bit());
+        qunsetenv(userLabsEnvVariable);
     }
 
-    void itIsPlayedAndContinuedLikeOursAndCountsApart()
+    void customLabResumesAndIsScoredSeparately()
     {
-        hasDone("lose-one-prometheus", 80);
+        saveFinishedProgress("lose-one-prometheus", 80);
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
-        writeLab(own("silence-sync")); // has the ID of a built-in lab, and appears while the window is open
-        writeLab(own("zebra"));
+        writeLab(customLabPath("silence-sync")); // has the ID of a built-in lab, and appears while the window is open
+        writeLab(customLabPath("zebra"));
         QVERIFY(student.waitFor([&] { return student.find("lab:own.zebra") != nullptr; }));
         student.click(student.find("lab:own.silence-sync"));
         QVERIFY2(student.getsSolvedUpTo("why"), student.story());
         QVERIFY(student.waitFor([] { return SavedRuns::load("own.silence-sync").has_value(); }));
-        QCOMPARE(lab.window().labs().next()->id, "own.zebra");
+        QCOMPARE(lab.window().labOpener().nextExercise()->id, "own.zebra");
         lab.picture("own-lab-open");
         lab.window().goHome();
         QCOMPARE(LabProgress::load("silence-sync").score, -1);
 
-        change(own("silence-sync/lab.yaml"), "kind: quiz", "kind: question");
-        lab.window().labs().list().refresh();
+        replaceInFile(customLabPath("silence-sync/lab.yaml"), "kind: quiz", "kind: question");
+        lab.window().labOpener().list().refresh();
         const auto* row = student.find<ExerciseRow>("lab:own.silence-sync");
         QVERIFY(student.waitFor([&] { return (row = student.find<ExerciseRow>("lab:own.silence-sync")) != nullptr; }));
         QVERIFY2(row->accessibleName().contains(QRegularExpression("lab.yaml:\\d+:\\d+: .*question")),
             qPrintable(row->accessibleName()));
-        hasDone("own.zebra", 100);
+        saveFinishedProgress("own.zebra", 100);
         lab.window().homePage()->refresh();
         QCOMPARE(student.find<QLabel>("done")->text(), "1 of 2 done");
         QCOMPARE(student.find<QLabel>("points")->text(), "80 of 200 points");
         lab.pictures("own-labs");
 
-        change(own("silence-sync/lab.yaml"), "kind: question", "kind: explain");
-        change(own("silence-sync/lab.yaml"), "id: \"silence-sync\"", "id: renamed");
-        change(own("silence-sync/lab.yaml"), "Stop the app", "Stop the quagga");
-        lab.window().labs().list().refresh();
+        replaceInFile(customLabPath("silence-sync/lab.yaml"), "kind: question", "kind: explain");
+        replaceInFile(customLabPath("silence-sync/lab.yaml"), "id: \"silence-sync\"", "id: renamed");
+        replaceInFile(customLabPath("silence-sync/lab.yaml"), "Stop the app", "Stop the quagga");
+        lab.window().labOpener().list().refresh();
         student.find<QLineEdit>("search")->setText("quagga");
         QVERIFY(student.waitFor([&] { return student.find("lab:own.silence-sync") != nullptr; }));
         QVERIFY(student.find("lab:own.zebra") == nullptr && student.find("lab:silence-sync") == nullptr);
@@ -112,137 +112,139 @@ private Q_SLOTS:
         QVERIFY2(student.hurriesTo("why"), student.story()); // resumed, without stopping the app again
     }
 
-    void itsEndNamesItsOwnPassMark()
+    void resultShowsCustomPassMark()
     {
-        writeLab(own("strict"));
-        change(own("strict/lab.yaml"), "{pass: 70}", "{pass: 95}");
+        writeLab(customLabPath("strict"));
+        replaceInFile(customLabPath("strict/lab.yaml"), "{pass: 70}", "{pass: 95}");
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
         student.click(student.find("lab:own.strict"));
         QVERIFY2(student.getsSolvedUpTo("why"), student.story());
-        lab.window().controller().answer("reason", "leader");
-        lab.window().controller().answer("reason", "log");
+        lab.window().controller().answerQuestion("reason", "leader");
+        lab.window().controller().answerQuestion("reason", "log");
         QVERIFY2(student.hurriesTo("finished"), student.story());
         const auto labels = lab.window().findChildren<QLabel*>();
-        QVERIFY(
-            std::ranges::any_of(labels, [](auto* one) { return one->text().endsWith("You need 95 points to pass"); }));
+        QVERIFY(std::ranges::any_of(
+            labels, [](auto* label) { return label->text().endsWith("You need 95 points to pass"); }));
     }
 
-    void thePlanHasItAndSaysWhenItHasGone()
+    void dayPlanTracksRenamedBrokenAndMissingLab()
     {
-        writeLab(own("mine"));
-        writeLab(own("broken"));
-        change(own("broken/lab.yaml"), "minutes: 5", "minutes: [");
+        writeLab(customLabPath("mine"));
+        writeLab(customLabPath("broken"));
+        replaceInFile(customLabPath("broken/lab.yaml"), "minutes: 5", "minutes: [");
         LabList list(m_course->path());
         PlanDialog first(list.course(), {});
         first.findChild<QCheckBox*>("plan-own.mine")->click();
         first.plan().save();
-        const auto shown = [&] {
+        const auto plannedTitle = [&] {
             list.refresh();
             PlanDialog dialog(list.course(), DayPlan::load(QDate::currentDate()));
             saveScreenshot(dialog, "own-labs-plan");
             return dialog.findChild<QTableView*>("planTable")->model()->index(0, 1).data().toString();
         };
-        QCOMPARE(shown(), "Mine");
-        change(own("mine/lab.yaml"), "\"Mine\"", "Better");
-        QCOMPARE(shown(), "Better");
-        change(own("mine/lab.yaml"), "points: 40", "points: 4");
-        QCOMPARE(shown(), "Cannot be played: mine");
-        QVERIFY(QDir(own("mine")).removeRecursively());
-        QCOMPARE(shown(), "Not found: mine");
+        QCOMPARE(plannedTitle(), "Mine");
+        replaceInFile(customLabPath("mine/lab.yaml"), "\"Mine\"", "Better");
+        QCOMPARE(plannedTitle(), "Better");
+        replaceInFile(customLabPath("mine/lab.yaml"), "points: 40", "points: 4");
+        QCOMPARE(plannedTitle(), "Cannot be played: mine");
+        QVERIFY(QDir(customLabPath("mine")).removeRecursively());
+        QCOMPARE(plannedTitle(), "Not found: mine");
     }
 
-    void oneFromElsewhereBecomesOnesOwn()
+    void importsExternalLab()
     {
-        const auto elsewhere = m_data->filePath("mail/hers");
-        writeLab(elsewhere);
+        const auto externalFolder = m_dataHome->filePath("mail/hers");
+        writeLab(externalFolder);
         LabWindow lab({1440, 900}, m_course->path());
         Student student(lab.window());
-        auto& labs = lab.window().labs();
-        QVERIFY(!entry(lab.window(), "&Add the open lab")->isEnabled());
-        labs.openFolder(elsewhere, {});
+        auto& labs = lab.window().labOpener();
+        QVERIFY(!findMenuAction(lab.window(), "&Add the open lab")->isEnabled());
+        labs.openFolder(externalFolder, {});
         student.click(student.find("open"));
         QVERIFY2(student.getsSolvedUpTo("why"), student.story());
-        QVERIFY(student.waitFor([&] { return SavedRuns::load(labs.openId()).has_value(); }));
-        entry(lab.window(), "&Add the open lab")->trigger();
-        QCOMPARE(labs.openId(), "own.hers");
-        QCOMPARE(labs.list().find("hers")->folder, own("hers"));
+        QVERIFY(student.waitFor([&] { return SavedRuns::load(labs.openLabId()).has_value(); }));
+        findMenuAction(lab.window(), "&Add the open lab")->trigger();
+        QCOMPARE(labs.openLabId(), "own.hers");
+        QCOMPARE(labs.list().find("hers")->folder, customLabPath("hers"));
         QVERIFY(SavedRuns::load("own.hers"));
 
         // A second version, which uses an external address.
-        change(elsewhere + "/alertmanager.yml", "http://webhook:8080/", "http://pager.example.org/");
+        replaceInFile(externalFolder + "/alertmanager.yml", "http://webhook:8080/", "http://pager.example.org/");
         lab.window().goHome();
-        labs.openFolder(elsewhere, {});
+        labs.openFolder(externalFolder, {});
         student.find<QCheckBox>("keeps")->setChecked(true);
-        saveScreenshot(*student.find<OpeningDialog>("openingDialog"), "own-labs-question");
+        saveScreenshot(*student.find<LabConsentDialog>("openingDialog"), "own-labs-question");
         student.click(student.find("open"));
         QVERIFY(student.waitFor([&] { return student.find("both") != nullptr; }));
         student.click(student.find("both"));
-        QVERIFY(student.waitFor([&] { return labs.openId() == "own.hers-2"; }));
+        QVERIFY(student.waitFor([&] { return labs.openLabId() == "own.hers-2"; }));
         QVERIFY(lab.window().controller().options().reach == Reach::Lab);
         QVERIFY(!SavedRuns::load("own.hers-2"));
 
         lab.window().goHome();
-        change(own("hers/alertmanager.yml"), "http://webhook:8080/", "http://other.example.org/");
+        replaceInFile(customLabPath("hers/alertmanager.yml"), "http://webhook:8080/", "http://other.example.org/");
         labs.open("own.hers", {});
         QVERIFY(student.find("leaves") != nullptr && student.find("keeps") == nullptr && !labs.isLabOpen());
     }
 
-    void theWindowWritesANewOne()
+    void createsLabFromMenu()
     {
         LabWindow lab({1440, 900}, m_course->path());
-        entry(lab.window(), "&New lab…")->trigger();
+        findMenuAction(lab.window(), "&New lab…")->trigger();
         auto* question = lab.window().findChild<QInputDialog*>();
         question->setTextValue("first-steps");
         saveScreenshot(*question, "own-labs-new");
         question->accept();
-        QVERIFY(lab.window().labs().list().find("own.first-steps")->isExercise());
+        QVERIFY(lab.window().labOpener().list().find("own.first-steps")->isExercise());
     }
 
-    void whatAFolderMayHold()
+    void handlesUnusualLabFolders()
     {
         for (const char* name : {"a", "A", "my lab", "my-lab", "misnamed", ".hidden"})
-            writeLab(own(name));
-        QVERIFY(QFile::rename(own("misnamed/lab.yaml"), own("misnamed/lab.yml")) && QDir().mkpath(own("pictures")));
+            writeLab(customLabPath(name));
+        QVERIFY(QFile::rename(customLabPath("misnamed/lab.yaml"), customLabPath("misnamed/lab.yml")) &&
+            QDir().mkpath(customLabPath("pictures")));
         LabList list(m_course->path());
-        const QRegularExpression wanted(
+        const QRegularExpression expectedIds(
             "^own.a--\\w{8} own.a own.misnamed own.my-lab--\\w{8} own.my-lab silence-sync ");
-        QVERIFY2(ids(list).contains(wanted), qPrintable(ids(list)));
+        QVERIFY2(joinedLabIds(list).contains(expectedIds), qPrintable(joinedLabIds(list)));
         QVERIFY(list.find("misnamed")->error.contains("lab.yaml"));
         const QSignalSpy changed(&list, &LabList::changed);
         list.refresh();
         QCOMPARE(changed.size(), 0);
 
-        keepOwnLabsFolder(m_data->filePath("chosen"));
-        writeLab(m_data->filePath("chosen/b"));
+        setUserLabsFolder(m_dataHome->filePath("chosen"));
+        writeLab(m_dataHome->filePath("chosen/b"));
         list.refresh();
-        QCOMPARE(ids(list), "own.b silence-sync lose-one-prometheus");
-        QVERIFY(QDir(m_data->filePath("chosen")).removeRecursively());
+        QCOMPARE(joinedLabIds(list), "own.b silence-sync lose-one-prometheus");
+        QVERIFY(QDir(m_dataHome->filePath("chosen")).removeRecursively());
         list.refresh();
-        QVERIFY2(list.course().trouble.contains("is not there"), qPrintable(list.course().trouble));
-        qputenv(ownLabsVariable, own("..").toLocal8Bit());
+        QVERIFY2(list.course().ownLabsWarning.contains("is not there"), qPrintable(list.course().ownLabsWarning));
+        qputenv(userLabsEnvVariable, customLabPath("..").toLocal8Bit());
         list.refresh();
-        QCOMPARE(ids(list), "silence-sync lose-one-prometheus");
-        QCOMPARE(list.course().trouble, QString());
+        QCOMPARE(joinedLabIds(list), "silence-sync lose-one-prometheus");
+        QCOMPARE(list.course().ownLabsWarning, QString());
         QCOMPARE(changed.size(), 3);
     }
 
-    void aClassAndAPackageChangeTheList()
+    void listsLabsFromClassAndCoursePack()
     {
-        writeLab(own("a"));
-        writeLab(m_data->filePath("packed/b"));
-        const auto bundle = bundleOf(own("a"));
+        writeLab(customLabPath("a"));
+        writeLab(m_dataHome->filePath("packed/b"));
+        const auto bundle = bundleOf(customLabPath("a"));
         LabList list(m_course->path());
         for (const char* name : {"", "..", "../x", "a/b", "A"})
-            QVERIFY2(!list.addSent(name, *bundle), name);
-        QVERIFY(list.addSent("own.a", *bundle) && list.addSent("own.a", *bundle));
-        QCOMPARE(ids(LabList(m_course->path())), "class.own.a own.a silence-sync lose-one-prometheus");
+            QVERIFY2(!list.addClassLab(name, *bundle), name);
+        QVERIFY(list.addClassLab("own.a", *bundle) && list.addClassLab("own.a", *bundle));
+        QCOMPARE(joinedLabIds(LabList(m_course->path())), "class.own.a own.a silence-sync lose-one-prometheus");
         QVERIFY(!list.remove(*list.find("silence-sync")) && list.remove(*list.find("class.own.a")));
 
-        QCOMPARE(list.showOnly({"lose-one-prometheus", "b", "none"}, m_data->filePath("packed")), QStringList{"none"});
-        QCOMPARE(ids(list), "lose-one-prometheus packed.b");
+        QCOMPARE(
+            list.restrictTo({"lose-one-prometheus", "b", "none"}, m_dataHome->filePath("packed")), QStringList{"none"});
+        QCOMPARE(joinedLabIds(list), "lose-one-prometheus packed.b");
         QCOMPARE(list.labs().back().number, 2);
-        QCOMPARE(list.countBeside(list.labs().back()), 2);
+        QCOMPARE(list.countInCategory(list.labs().back()), 2);
     }
 };
 

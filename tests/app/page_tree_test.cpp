@@ -30,39 +30,39 @@ namespace page_tree_test {
 
 using Elements = std::vector<PageElement>;
 /// Adds the widgets of one test case to a window.
-using Maker = std::function<void(QWidget&)>;
+using WidgetBuilder = std::function<void(QWidget&)>;
 
 /// Formats the elements as a comma-separated list of `role 'name' (children)`.
-QString written(const Elements& elements)
+QString formatElements(const Elements& elements)
 {
     QStringList out;
-    for (const auto& one : elements)
-        out << one.role + (one.name.isEmpty() ? QString() : " '" + one.name + "'") +
-                (one.children.empty() ? QString() : " (" + written(one.children) + ")");
+    for (const auto& item : elements)
+        out << item.role + (item.name.isEmpty() ? QString() : " '" + item.name + "'") +
+                (item.children.empty() ? QString() : " (" + formatElements(item.children) + ")");
     return out.join(", ");
 }
 
-Elements flat(const Elements& elements)
+Elements flattenElements(const Elements& elements)
 {
-    Elements all;
-    for (const auto& one : elements) {
-        all.push_back(one);
-        std::ranges::move(flat(one.children), std::back_inserter(all));
+    Elements flattened;
+    for (const auto& item : elements) {
+        flattened.push_back(item);
+        std::ranges::move(flattenElements(item.children), std::back_inserter(flattened));
     }
-    return all;
+    return flattened;
 }
 
 /// Returns the first element with `role` whose name starts with `name`, or an element with an empty ID if there is
 /// none.
-PageElement element(const QString& role, const QString& name = {})
+PageElement findElement(const QString& role, const QString& name = {})
 {
-    for (const auto& one : flat(readPageTree().windows))
-        if (one.role == role && one.name.startsWith(name))
-            return one;
+    for (const auto& item : flattenElements(readPageTree().windows))
+        if (item.role == role && item.name.startsWith(name))
+            return item;
     return {};
 }
 
-template <class Widget> Widget* add(QWidget& parent, Widget* widget, const QString& name = {})
+template <class Widget> Widget* addToLayout(QWidget& parent, Widget* widget, const QString& name = {})
 {
     if (!parent.layout())
         parent.setLayout(new QVBoxLayout);
@@ -75,41 +75,41 @@ void showActive(QWidget& window)
 {
     window.show();
     window.activateWindow();
-    QVERIFY(QTest::qWaitForWindowActive(&window, test::patience));
+    QVERIFY(QTest::qWaitForWindowActive(&window, test::waitTimeoutMs));
 }
 
-Maker question(bool wantsAll)
+WidgetBuilder questionBuilder(bool isMultiSelect)
 {
-    return [wantsAll](QWidget& window) {
-        lab::QuestionView asked;
-        asked.ask = "Who sends?";
-        asked.choices = {"one", "both"};
-        asked.wantsAll = wantsAll;
+    return [isMultiSelect](QWidget& window) {
+        lab::GuideQuestionView questionView;
+        questionView.prompt = "Who sends?";
+        questionView.choices = {"one", "both"};
+        questionView.requiresAllCorrect = isMultiSelect;
         lab::CheckView check;
-        check.questions = {asked};
-        add(window, new QuestionBox({check}, nullptr));
+        check.questions = {questionView};
+        addToLayout(window, new QuestionBox({check}, nullptr));
     };
 }
 
 /// Verifies that every control is in the tree with a name, that IDs are unique, and that the focused element exists.
-void verifyWhole()
+void verifyTreeIsComplete()
 {
     static const QStringList mayBeUnnamed{
         "list", "listitem", "tablist", "menubar", "menu", "row", "gridcell", "columnheader"};
     const auto tree = readPageTree();
     QSet<QString> ids;
-    for (const auto& one : flat(tree.windows)) {
-        QVERIFY2(!one.name.isEmpty() || mayBeUnnamed.contains(one.role),
-            qPrintable(one.role + " in " + written(tree.windows)));
-        QVERIFY2(!ids.contains(one.id), qPrintable(one.id));
-        ids << one.id;
+    for (const auto& item : flattenElements(tree.windows)) {
+        QVERIFY2(!item.name.isEmpty() || mayBeUnnamed.contains(item.role),
+            qPrintable(item.role + " in " + formatElements(tree.windows)));
+        QVERIFY2(!ids.contains(item.id), qPrintable(item.id));
+        ids << item.id;
     }
-    QVERIFY(ids.contains(tree.focus));
+    QVERIFY(ids.contains(tree.focusedId));
     // No focusable control may be omitted because it lacks a name.
     for (auto* widget : QApplication::allWidgets()) {
         const bool isControl = qobject_cast<QAbstractButton*>(widget) || qobject_cast<QComboBox*>(widget) ||
             qobject_cast<QAbstractSlider*>(widget);
-        if (isControl && widget->isVisible() && widget->focusPolicy() != Qt::NoFocus && isInFront(*widget->window()))
+        if (isControl && widget->isVisible() && widget->focusPolicy() != Qt::NoFocus && acceptsInput(*widget->window()))
             QVERIFY2(
                 ids.contains(QString::number(QAccessible::uniqueId(QAccessible::queryAccessibleInterface(widget)))),
                 qPrintable(widget->metaObject()->className() + (' ' + widget->objectName())));
@@ -131,20 +131,20 @@ private Q_SLOTS:
     void widgetsBecomeElements_data()
     {
         using namespace page_tree_test;
-        QTest::addColumn<Maker>("make");
+        QTest::addColumn<WidgetBuilder>("make");
         QTest::addColumn<QString>("expected");
-        const auto row = [](const char* name, const Maker& make, const char* expected) {
+        const auto addRow = [](const char* name, const WidgetBuilder& make, const char* expected) {
             QTest::newRow(name) << make << QString(expected);
         };
-        row(
+        addRow(
             "hidden, empty and unnamed things are none",
             [](QWidget& window) {
-                add(window, new QLabel("later"))->hide();
-                add(window, new QLabel);
-                add(*add(window, new QWidget), new QLabel("now"));
+                addToLayout(window, new QLabel("later"))->hide();
+                addToLayout(window, new QLabel);
+                addToLayout(*addToLayout(window, new QWidget), new QLabel("now"));
             },
             "paragraph 'now'");
-        row(
+        addRow(
             "the order is that of the layout",
             [](QWidget& window) {
                 auto* grid = new QGridLayout(&window);
@@ -153,50 +153,51 @@ private Q_SLOTS:
                 grid->addWidget(new QLabel("a"), 0, 0);
             },
             "paragraph 'a', paragraph 'b', paragraph 'c'");
-        row(
+        addRow(
             "a pane with a heading",
             [](QWidget& window) {
-                add(*add(window, new QWidget, "Guide"), new QLabel("Stop it"))
+                addToLayout(*addToLayout(window, new QWidget, "Guide"), new QLabel("Stop it"))
                     ->setFont(Theme::font(1.2, QFont::DemiBold));
             },
             "region 'Guide' (heading 'Stop it')");
-        row(
+        addRow(
             "a label is said once",
             [](QWidget& window) { (new QFormLayout(&window))->addRow("&Comment", new QLineEdit); },
             "textbox 'Comment'");
-        row(
+        addRow(
             "a summary stands for its parts",
             [](QWidget& window) {
-                auto* check = add(window, new QWidget, "It arrives, passed, 2 s");
+                auto* check = addToLayout(window, new QWidget, "It arrives, passed, 2 s");
                 for (const char* text : {"It arrives", "2 s", "It came twice."})
-                    add(*check, new QLabel(text));
+                    addToLayout(*check, new QLabel(text));
             },
             "paragraph 'It arrives, passed, 2 s', paragraph 'It came twice.'");
-        row(
-            "a clock", [](QWidget& window) { add(window, new QLabel("00:07"), "Time")->setTextFormat(Qt::PlainText); },
+        addRow(
+            "a clock",
+            [](QWidget& window) { addToLayout(window, new QLabel("00:07"), "Time")->setTextFormat(Qt::PlainText); },
             "paragraph 'Time: 00:07'");
-        row("one answer", question(false), "radiogroup 'Who sends?' (radio 'one', radio 'both')");
-        row("several answers", question(true), "region 'Who sends?' (checkbox 'one', checkbox 'both')");
-        row(
-            "a number", [](QWidget& window) { add(window, new NumberField, "How many?"); },
+        addRow("one answer", questionBuilder(false), "radiogroup 'Who sends?' (radio 'one', radio 'both')");
+        addRow("several answers", questionBuilder(true), "region 'Who sends?' (checkbox 'one', checkbox 'both')");
+        addRow(
+            "a number", [](QWidget& window) { addToLayout(window, new NumberField, "How many?"); },
             "spinbutton 'How many?', button 'One less', button 'One more'");
-        row(
+        addRow(
             "a choice",
             [](QWidget& window) {
-                add(window, new ComboBox, "Speed")->addItems({"slow", "fast"});
+                addToLayout(window, new ComboBox, "Speed")->addItems({"slow", "fast"});
             },
             "combobox 'Speed' (none 'slow')");
-        row(
+        addRow(
             "tabs",
             [](QWidget& window) {
-                add(window, new TabStrip(nullptr, TabStrip::Look::Segments), "Parts")
+                addToLayout(window, new TabStrip(nullptr, TabStrip::Look::Segments), "Parts")
                     ->setTabs({{"a", "Alerts"}, {"s", "Sent"}});
             },
             "tablist 'Parts' (tab 'Alerts', tab 'Sent')");
-        row(
+        addRow(
             "a table",
             [](QWidget& window) {
-                auto* table = add(window, new QTableWidget(1, 1), "Events");
+                auto* table = addToLayout(window, new QTableWidget(1, 1), "Events");
                 table->setHorizontalHeaderLabels({"Node"});
                 table->setItem(0, 0, new QTableWidgetItem("<b>x</b>"));
                 table->verticalHeader()->hide();
@@ -205,44 +206,44 @@ private Q_SLOTS:
     }
     void widgetsBecomeElements()
     {
-        QFETCH(page_tree_test::Maker, make);
+        QFETCH(page_tree_test::WidgetBuilder, make);
         QFETCH(QString, expected);
         QWidget window;
         make(window);
         window.show();
-        QCOMPARE(page_tree_test::written(readPageTree().windows), "main (" + expected + ")");
+        QCOMPARE(page_tree_test::formatElements(readPageTree().windows), "main (" + expected + ")");
     }
 
-    void aLongTableGivesTheRowsThatAreSeen()
+    void longTableExposesOnlyRowsInView()
     {
         using namespace page_tree_test;
         QWidget window;
-        auto* table = add(window, new QTableWidget(1000, 1), "Events");
+        auto* table = addToLayout(window, new QTableWidget(1000, 1), "Events");
         table->setItem(500, 0, new QTableWidgetItem("middle"));
         showActive(window);
         table->scrollToItem(table->item(500, 0));
-        QCOMPARE(int(element("grid").children.size()), PageTree::rowsMax + 1);
-        QCOMPARE(element("grid").aria["rowcount"], "1001");
+        QCOMPARE(int(findElement("grid").children.size()), PageTree::rowsMax + 1);
+        QCOMPARE(findElement("grid").aria["rowcount"], "1001");
         const QSignalSpy clicks(table, &QTableWidget::cellClicked);
-        pressElement(element("gridcell", "middle").id);
+        pressElement(findElement("gridcell", "middle").id);
         QCOMPARE(clicks.value(0).value(0), 500);
-        QCOMPARE(readPageTree().focus, element("gridcell", "middle").id);
+        QCOMPARE(readPageTree().focusedId, findElement("gridcell", "middle").id);
     }
 
-    void whatCannotBeUsedIsNotPressed()
+    void ignoresPressOnUnavailableElement()
     {
         using namespace page_tree_test;
         QWidget window;
-        auto* button = add(window, new QPushButton("Stop"));
+        auto* button = addToLayout(window, new QPushButton("Stop"));
         const QSignalSpy clicks(button, &QPushButton::clicked);
         showActive(window);
-        const auto id = element("button").id;
+        const auto id = findElement("button").id;
         pressElement(id);
         QCOMPARE(clicks.size(), 1);
         QDialog dialog(&window);
         dialog.setWindowTitle("Sure?");
         dialog.open();
-        QCOMPARE(written(readPageTree().windows), "dialog 'Sure?'");
+        QCOMPARE(formatElements(readPageTree().windows), "dialog 'Sure?'");
         pressElement(id);
         dialog.close();
         button->hide();
@@ -253,28 +254,28 @@ private Q_SLOTS:
         QCOMPARE(clicks.size(), 1);
     }
 
-    void menusAndChoicesAreUsedAndClose()
+    void operatesComboBoxesAndMenus()
     {
         using namespace page_tree_test;
         QWidget window;
-        auto* box = add(window, new ComboBox, "Speed");
+        auto* box = addToLayout(window, new ComboBox, "Speed");
         box->addItems({"slow", "fast"});
         showActive(window);
-        pressElement(element("combobox").id);
-        pressElement(element("option", "fast").id);
+        pressElement(findElement("combobox").id);
+        pressElement(findElement("option", "fast").id);
         QCOMPARE(box->currentText(), "fast");
         QMenu menu(&window);
         menu.addAction("&Kill")->setEnabled(false);
         const QSignalSpy chosen(menu.addMenu("More")->addAction("Cut && &heal"), &QAction::triggered);
         menu.popup(window.mapToGlobal(QPoint()));
-        pressElement(element("menuitem", "Kill").id);
-        pressElement(element("menuitem", "More").id);
-        pressElement(element("menuitem", "Cut & heal").id);
+        pressElement(findElement("menuitem", "Kill").id);
+        pressElement(findElement("menuitem", "More").id);
+        pressElement(findElement("menuitem", "Cut & heal").id);
         QCOMPARE(chosen.size(), 1);
         QVERIFY(!QApplication::activePopupWidget());
     }
 
-    void whatIsWrittenIsTyped_data()
+    void appliesTextAndCaretToEditableFields_data()
     {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
@@ -292,57 +293,57 @@ private Q_SLOTS:
         QTest::newRow("half a pair is the same") << "a😀b"
                                                  << "a😁b" << 3;
     }
-    void whatIsWrittenIsTyped()
+    void appliesTextAndCaretToEditableFields()
     {
         using namespace page_tree_test;
         QFETCH(QString, before);
         QFETCH(QString, after);
         QFETCH(int, caret);
         QWidget window;
-        add(window, new QLineEdit(before), "Line");
-        add(window, new QPlainTextEdit(before), "File")->moveCursor(QTextCursor::End);
-        add(window, new QPlainTextEdit(before), "Log")->setReadOnly(true);
+        addToLayout(window, new QLineEdit(before), "Line");
+        addToLayout(window, new QPlainTextEdit(before), "File")->moveCursor(QTextCursor::End);
+        addToLayout(window, new QPlainTextEdit(before), "Log")->setReadOnly(true);
         showActive(window);
         for (const char* name : {"Line", "File", "Log"})
-            writeInElement(element("textbox", name).id, after, caret);
+            setElementText(findElement("textbox", name).id, after, caret);
         for (const char* name : {"Line", "File"}) {
-            QCOMPARE(element("textbox", name).field->text, after);
-            QCOMPARE(element("textbox", name).field->caret, caret);
+            QCOMPARE(findElement("textbox", name).field->text, after);
+            QCOMPARE(findElement("textbox", name).field->caret, caret);
         }
-        QCOMPARE(element("textbox", "Log").field->text, before);
+        QCOMPARE(findElement("textbox", "Log").field->text, before);
     }
 
-    void aNumberIsWritten()
+    void writesIntoNumberField()
     {
         using namespace page_tree_test;
         QWidget window;
-        auto* number = add(window, new NumberField, "How many?");
+        auto* number = addToLayout(window, new NumberField, "How many?");
         showActive(window);
-        writeInElement(element("spinbutton").id, "12", 2);
+        setElementText(findElement("spinbutton").id, "12", 2);
         QCOMPARE(number->value(), 12);
-        QCOMPARE(element("spinbutton").aria["valuenow"], "12");
+        QCOMPARE(findElement("spinbutton").aria["valuenow"], "12");
     }
 
-    void onlyNewsAreSentAndTheGuideIsNotDrowned()
+    void sendsOnlyChangesAndPrioritizesGuideAnnouncements()
     {
         using namespace page_tree_test;
         QWidget window;
-        auto* label = add(window, new QLabel("one"));
+        auto* label = addToLayout(window, new QLabel("one"));
         auto* announcer = new Announcer(&window);
         showActive(window);
-        PageNews news;
-        QVERIFY(news.take(false).contains("windows"));
-        QVERIFY(news.take(true).isEmpty());
+        ScreenReaderBridge updates;
+        QVERIFY(updates.takeUpdates(false).contains("windows"));
+        QVERIFY(updates.takeUpdates(true).isEmpty());
         label->setText("two");
-        QVERIFY(test::waitFor([&] { return news.take(false).contains("windows"); }));
+        QVERIFY(test::waitFor([&] { return updates.takeUpdates(false).contains("windows"); }));
 
         for (const char* event : {"a", "b", "c", "d", "e"})
-            announcer->say(event);
+            announcer->announce(event);
         auto snapshot = std::make_shared<lab::Snapshot>();
         snapshot->guide.waitingFor = "noon";
         announcer->showSnapshot(snapshot);
-        QVERIFY(test::waitFor([&] { return !announcer->last().isEmpty(); }));
-        QCOMPARE(announcer->last(), "a. b. c. Waiting until: noon. And 2 more.");
+        QVERIFY(test::waitFor([&] { return !announcer->lastAnnouncement().isEmpty(); }));
+        QCOMPARE(announcer->lastAnnouncement(), "a. b. c. Waiting until: noon. And 2 more.");
     }
 
     void everyControlOfAnExerciseHasAName()
@@ -350,22 +351,22 @@ private Q_SLOTS:
         using namespace page_tree_test;
         test::LabWindow lab;
         test::Student student(lab.window());
-        verifyWhole();
+        verifyTreeIsComplete();
         lab.open("lose-one-prometheus");
         for (const char* node : {"prometheus-1", "alertmanager-1", "webhook"}) {
-            pressElement(element("button", node).id);
+            pressElement(findElement("button", node).id);
             const auto tabs = lab.window().findChildren<QAbstractButton*>(QRegularExpression("^tab:"));
             for (const auto& tab : QList<QPointer<QAbstractButton>>(tabs.begin(), tabs.end())) {
                 if (!tab || !tab->parentWidget()->isVisible())
                     continue;
                 tab->click();
                 QVERIFY(student.hearsFromLab());
-                verifyWhole();
+                verifyTreeIsComplete();
             }
         }
-        pressElement(element("button", "alertmanager-1 to alertmanager-2: healthy").id);
-        QVERIFY2(!element("menuitem", "Cut").id.isEmpty(), qPrintable(written(readPageTree().windows)));
-        verifyWhole();
+        pressElement(findElement("button", "alertmanager-1 to alertmanager-2: healthy").id);
+        QVERIFY2(!findElement("menuitem", "Cut").id.isEmpty(), qPrintable(formatElements(readPageTree().windows)));
+        verifyTreeIsComplete();
     }
 };
 

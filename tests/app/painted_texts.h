@@ -24,14 +24,14 @@ namespace halab::test {
 /// A run of text on one line, with its geometry in window coordinates.
 struct PaintedText {
     QString text;
-    QRectF place;
-    QRectF room; ///< the painter's clip area (for drawText(), its target rectangle), or `bounds` if there is none
+    QRectF bounds;
+    QRectF clipRect; ///< the painter's clip area (for drawText(), its target rectangle), or `bounds` if there is none
 };
 
 /// A paint engine that records text and discards all other drawing.
-class TextSpy final : public QPaintEngine {
+class TextRecordingPaintEngine final : public QPaintEngine {
 public:
-    TextSpy()
+    TextRecordingPaintEngine()
         : QPaintEngine(QPaintEngine::AllFeatures)
     {
     }
@@ -57,24 +57,24 @@ public:
             text.chop(1);
         if (text.isEmpty())
             return;
-        const QRectF place(at.x(), at.y() - item.ascent(), QFontMetricsF(item.font()).horizontalAdvance(text),
+        const QRectF bounds(at.x(), at.y() - item.ascent(), QFontMetricsF(item.font()).horizontalAdvance(text),
             item.ascent() + item.descent());
-        const auto* by = painter();
-        const auto toWindow = by->combinedTransform();
-        const QRectF room = by->hasClipping() ? by->clipBoundingRect() : place;
-        texts.append({text, toWindow.mapRect(place), toWindow.mapRect(room)});
+        const auto* activePainter = painter();
+        const auto toWindow = activePainter->combinedTransform();
+        const QRectF clipRect = activePainter->hasClipping() ? activePainter->clipBoundingRect() : bounds;
+        texts.append({text, toWindow.mapRect(bounds), toWindow.mapRect(clipRect)});
     }
 };
 
 /// A paint device with the size and DPI of a window. Render the window into it to collect its painted text.
-class SpiedWindow final : public QPaintDevice {
+class TextRecordingDevice final : public QPaintDevice {
 public:
-    explicit SpiedWindow(const QWidget& window)
+    explicit TextRecordingDevice(const QWidget& window)
         : m_window(window)
     {
     }
-    QPaintEngine* paintEngine() const override { return &m_spy; }
-    const QList<PaintedText>& texts() const { return m_spy.texts; }
+    QPaintEngine* paintEngine() const override { return &m_engine; }
+    const QList<PaintedText>& texts() const { return m_engine.texts; }
 
 protected:
     int metric(PaintDeviceMetric metric) const override
@@ -104,11 +104,11 @@ protected:
 
 private:
     const QWidget& m_window;
-    mutable TextSpy m_spy;
+    mutable TextRecordingPaintEngine m_engine;
 };
 
 /// Returns the full texts of all visible widgets under `root`, both raw and with HTML removed, separated by newlines.
-inline QString givenTexts(const QWidget& root)
+inline QString visibleWidgetTexts(const QWidget& root)
 {
     QString out;
     for (const auto* widget : root.findChildren<QWidget*>()) {
@@ -123,58 +123,60 @@ inline QString givenTexts(const QWidget& root)
 
 /// Returns the word that is split between `first` and `second` on the next line, e.g. "Benachrichtigun|g", or an empty
 /// string. The joined word must occur in `fullTexts`.
-inline QString brokenWord(const PaintedText& first, const PaintedText& second, const QString& given)
+inline QString findSplitWord(const PaintedText& first, const PaintedText& second, const QString& fullTexts)
 {
-    const double high = first.place.height(), below = second.place.top() - first.place.top();
-    if (below < high / 2 || below > 2 * high || second.place.left() >= first.place.right())
+    const double lineHeight = first.bounds.height(), verticalOffset = second.bounds.top() - first.bounds.top();
+    if (verticalOffset < lineHeight / 2 || verticalOffset > 2 * lineHeight ||
+        second.bounds.left() >= first.bounds.right())
         return {};
-    const auto isOther = [](QChar c) { return !c.isLetterOrNumber(); };
-    const auto lastGap = std::find_if(first.text.rbegin(), first.text.rend(), isOther);
+    const auto isSeparator = [](QChar c) { return !c.isLetterOrNumber(); };
+    const auto lastGap = std::find_if(first.text.rbegin(), first.text.rend(), isSeparator);
     const auto begin = first.text.right(std::distance(first.text.rbegin(), lastGap));
     const auto end = second.text.left(
-        std::distance(second.text.begin(), std::find_if(second.text.begin(), second.text.end(), isOther)));
+        std::distance(second.text.begin(), std::find_if(second.text.begin(), second.text.end(), isSeparator)));
     const bool areLetters = !begin.isEmpty() && begin.back().isLetter() && !end.isEmpty() && end.front().isLetter();
-    return areLetters && given.contains(begin + end) ? begin + u'|' + end : QString();
+    return areLetters && fullTexts.contains(begin + end) ? begin + u'|' + end : QString();
 }
 
 /// Returns the texts that may be clipped: those in input fields and horizontally scrolling editors, and table headers,
 /// which narrow columns still cut off.
-inline QString movableTexts(const QWidget& root)
+inline QString textsAllowedToClip(const QWidget& root)
 {
     QString out;
     for (const auto* field : root.findChildren<QLineEdit*>())
         out += field->isVisible() ? field->text() + u'\n' : QString();
-    for (const auto* page : root.findChildren<QPlainTextEdit*>())
-        out += page->isVisible() && page->lineWrapMode() == QPlainTextEdit::NoWrap ? page->toPlainText() + u'\n'
-                                                                                   : QString();
-    for (const auto* head : root.findChildren<QHeaderView*>())
-        for (int i = 0; head->model() && i < head->count(); ++i)
-            out += head->model()->headerData(i, head->orientation()).toString() + u'\n';
+    for (const auto* editor : root.findChildren<QPlainTextEdit*>())
+        out += editor->isVisible() && editor->lineWrapMode() == QPlainTextEdit::NoWrap ? editor->toPlainText() + u'\n'
+                                                                                       : QString();
+    for (const auto* header : root.findChildren<QHeaderView*>())
+        for (int i = 0; header->model() && i < header->count(); ++i)
+            out += header->model()->headerData(i, header->orientation()).toString() + u'\n';
     return out;
 }
 
 /// Returns a description of each word that is split across lines and each text that is clipped horizontally.
-inline QStringList badlyPainted(QWidget& root)
+inline QStringList findTextPaintProblems(QWidget& root)
 {
-    SpiedWindow spied(root);
-    root.render(&spied);
-    QStringList bad;
-    const auto given = givenTexts(root), movable = movableTexts(root);
-    constexpr double edge = 5; // pixels; less than one character
-    const PaintedText* before = nullptr;
-    for (const auto& one : spied.texts()) {
-        const bool isCut = one.place.right() > one.room.right() + edge || one.place.left() < one.room.left() - edge;
-        if (isCut && !movable.contains(one.text))
-            bad << QStringLiteral("“%1” has %2 px, needs %3")
-                       .arg(one.text)
-                       .arg(one.room.width())
-                       .arg(one.place.width());
-        const auto word = before ? brokenWord(*before, one, given) : QString();
+    TextRecordingDevice recorder(root);
+    root.render(&recorder);
+    QStringList problems;
+    const auto fullTexts = visibleWidgetTexts(root), clippable = textsAllowedToClip(root);
+    constexpr double tolerance = 5; // pixels; less than one character
+    const PaintedText* previous = nullptr;
+    for (const auto& painted : recorder.texts()) {
+        const bool isClipped = painted.bounds.right() > painted.clipRect.right() + tolerance ||
+            painted.bounds.left() < painted.clipRect.left() - tolerance;
+        if (isClipped && !clippable.contains(painted.text))
+            problems << QStringLiteral("“%1” has %2 px, needs %3")
+                            .arg(painted.text)
+                            .arg(painted.clipRect.width())
+                            .arg(painted.bounds.width());
+        const auto word = previous ? findSplitWord(*previous, painted, fullTexts) : QString();
         if (!word.isEmpty())
-            bad << QStringLiteral("“%1” is broken").arg(word);
-        before = &one;
+            problems << QStringLiteral("“%1” is broken").arg(word);
+        previous = &painted;
     }
-    return bad;
+    return problems;
 }
 
 } // namespace halab::test

@@ -17,7 +17,7 @@ using test::Student;
 
 namespace {
 
-QRect placeOf(const QWidget* pane) { return {pane->mapTo(pane->window(), QPoint()), pane->size()}; }
+QRect paneRectInWindow(const QWidget* pane) { return {pane->mapTo(pane->window(), QPoint()), pane->size()}; }
 
 } // namespace
 
@@ -29,19 +29,19 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
 
     /// The history spans the topology view and the inspector. The guide takes the full height.
-    void theyStandWhereTheyBelong()
+    void laysOutPanesInDefaultPositions()
     {
         LabWindow lab;
         lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
         student.clickNode(QStringLiteral("alertmanager-1"));
-        const auto guide = placeOf(lab.page().guide()), picture = placeOf(lab.page().run()->canvas()),
-                   inspector = placeOf(lab.page().inspector());
-        const auto history = placeOf(lab.page().history());
-        QVERIFY(guide.right() < picture.left() && picture.right() < inspector.left());
+        const auto guide = paneRectInWindow(lab.page().guide()), canvas = paneRectInWindow(lab.page().run()->canvas()),
+                   inspector = paneRectInWindow(lab.page().inspector());
+        const auto history = paneRectInWindow(lab.page().history());
+        QVERIFY(guide.right() < canvas.left() && canvas.right() < inspector.left());
         QVERIFY(inspector.bottom() < history.top());
-        QVERIFY(history.left() <= picture.left() && history.right() >= inspector.right());
+        QVERIFY(history.left() <= canvas.left() && history.right() >= inspector.right());
         QVERIFY(guide.bottom() >= history.bottom());
         QVERIFY2(inspector.width() >= 340 && guide.width() >= 310, "the panes are narrower than usual");
         lab.pictures(QStringLiteral("panes"));
@@ -53,34 +53,34 @@ private Q_SLOTS:
         lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
         Student student(lab.window());
         auto* history = lab.page().history();
-        const int open = history->height();
+        const int unfoldedHeight = history->height();
         auto* tab = student.find<QToolButton>(QStringLiteral("tab:events"), history);
         doubleClick(tab);
-        QVERIFY(history->isFolded());
+        QVERIFY(history->isCollapsed());
         QVERIFY(!lab.page().events()->isVisible());
-        QVERIFY(student.waitFor([&] { return history->height() < open / 2; }));
+        QVERIFY(student.waitFor([&] { return history->height() < unfoldedHeight / 2; }));
         QVERIFY(tab->isVisible()); // needed to unfold it again
         lab.pictures(QStringLiteral("panes-history-folded"));
         doubleClick(tab);
-        QVERIFY(!history->isFolded());
-        QVERIFY(student.waitFor([&] { return history->height() == open; }));
+        QVERIFY(!history->isCollapsed());
+        QVERIFY(student.waitFor([&] { return history->height() == unfoldedHeight; }));
         student.click(student.find(QStringLiteral("foldHistory")));
-        QVERIFY(history->isFolded());
+        QVERIFY(history->isCollapsed());
         student.click(tab);
-        QVERIFY(!history->isFolded());
+        QVERIFY(!history->isCollapsed());
         student.click(student.find(QStringLiteral("foldHistory")));
         student.key(Qt::Key_F, Qt::ControlModifier); // filtering the events unfolds the history
         QVERIFY(lab.page().events()->isVisible() && lab.page().events()->filterField()->hasFocus());
     }
 
-    void bordersStayWhereTheyWerePut()
+    void remembersSplitterPositions()
     {
         int guide = 0, history = 0;
         {
             LabWindow lab;
             lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
-            drag(lab.page().guide(), QPoint(90, 0));
-            drag(lab.page().history(), QPoint(0, -60));
+            dragSplitter(lab.page().guide(), QPoint(90, 0));
+            dragSplitter(lab.page().history(), QPoint(0, -60));
             guide = lab.page().guide()->width();
             history = lab.page().history()->height();
         }
@@ -101,7 +101,7 @@ private:
     }
 
     /// Drags the first handle of the splitter that contains `pane`.
-    static void drag(QWidget* pane, QPoint by)
+    static void dragSplitter(QWidget* pane, QPoint offset)
     {
         QSplitter* splitter = nullptr;
         for (auto* parent = pane->parentWidget(); parent && !splitter; parent = parent->parentWidget())
@@ -110,8 +110,8 @@ private:
         auto* handle = splitter->handle(1);
         const auto from = handle->rect().center();
         QTest::mousePress(handle, Qt::LeftButton, {}, from);
-        QTest::mouseMove(handle, from + by);
-        QTest::mouseRelease(handle, Qt::LeftButton, {}, from + by);
+        QTest::mouseMove(handle, from + offset);
+        QTest::mouseRelease(handle, Qt::LeftButton, {}, from + offset);
     }
 };
 

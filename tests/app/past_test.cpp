@@ -23,7 +23,7 @@ using namespace halab::app;
 using test::LabWindow;
 using test::Student;
 
-class PastTest : public QObject {
+class RewindViewsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -35,7 +35,7 @@ private Q_SLOTS:
         m_lab->open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("back")), m_student->story());
         // The notification has arrived, and the second Alertmanager has decided not to send.
-        QVERIFY(find(kind::decision, "alertmanager-2"));
+        QVERIFY(findEvent(kind::decision, "alertmanager-2"));
     }
 
     void cleanupTestCase()
@@ -51,12 +51,12 @@ private Q_SLOTS:
             [&] { return m_lab->page().inspector()->findChild<QWidget*>(QStringLiteral("asOf"))->isHidden(); }));
     }
 
-    void aMomentShowsWhatWasThere()
+    void showsPastStateReadOnly()
     {
         QVERIFY(stateOf("prometheus-2").startsWith(QStringLiteral("stopped")));
         m_student->clickNode(QStringLiteral("prometheus-2"));
-        const auto stopped = find(kind::nodeStopped, "prometheus-2")->at;
-        drag(stopped - std::chrono::seconds{3});
+        const auto stopped = findEvent(kind::nodeStopped, "prometheus-2")->at;
+        dragPlayheadTo(stopped - std::chrono::seconds{3});
         QVERIFY(m_student->waitFor([&] { return stateOf("prometheus-2").contains(QStringLiteral("running")); }));
         QVERIFY(!rewind().isLive());
         const auto* live = m_student->find<QPushButton>(QStringLiteral("backToLive"));
@@ -71,7 +71,7 @@ private Q_SLOTS:
         QVERIFY(!stop->isEnabled());
         QCOMPARE(stop->toolTip(), QStringLiteral("Go back to live first"));
         const auto* message = m_lab->window().findChild<WrapLabel*>(QStringLiteral("message"));
-        Q_EMIT m_lab->page().inspector()->commandWanted({.fault = "stop", .node = "prometheus-1", .other = {}});
+        Q_EMIT m_lab->page().inspector()->commandRequested({.fault = "stop", .node = "prometheus-1", .otherNode = {}});
         QVERIFY(message->isVisible() && message->text().contains(QStringLiteral("prometheus-1")));
         m_lab->page().topology()->setFocus();
         m_student->key(Qt::Key_Delete);
@@ -82,24 +82,24 @@ private Q_SLOTS:
         QVERIFY(m_student->waitFor([&] { return stateOf("prometheus-2").startsWith(QStringLiteral("stopped")); }));
     }
 
-    void theInspectorShowsWhatTheNodeSaidThen()
+    void inspectorShowsPastApiResponses()
     {
         m_student->clickNode(QStringLiteral("prometheus-1"));
         auto* inspector = m_lab->page().inspector();
         inspector->tabs()->setCurrent(QStringLiteral("alerts"));
         QVERIFY(m_student->waitFor([&] { return inspector->cards()->cards().size() == 1; })); // firing
-        drag(find(kind::alertPending, "prometheus-1")->at - std::chrono::seconds{2});
+        dragPlayheadTo(findEvent(kind::alertPending, "prometheus-1")->at - std::chrono::seconds{2});
         QVERIFY(m_student->waitFor([&] { return inspector->cards()->cards().isEmpty(); }));
-        drag(find(kind::alertPending, "prometheus-1")->at + std::chrono::seconds{2});
+        dragPlayheadTo(findEvent(kind::alertPending, "prometheus-1")->at + std::chrono::seconds{2});
         QVERIFY(m_student->waitFor([&] { return !inspector->cards()->cards().isEmpty(); }));
         QCOMPARE(inspector->cards()->cards().front().chip, QStringLiteral("pending"));
     }
 
-    void oneSelectionForAllViews()
+    void sharesSelectionBetweenViews()
     {
         m_lab->page().history()->showPage(QStringLiteral("events"));
         auto* table = m_lab->page().events()->table();
-        const auto decision = *find(kind::decision, "alertmanager-2");
+        const auto decision = *findEvent(kind::decision, "alertmanager-2");
         const auto rowOf = [&](const Event& event) {
             for (int row = 0; row < table->model()->rowCount(); ++row)
                 if (table->model()->index(row, EventModel::Node).data().toString().toStdString() == event.node &&
@@ -115,20 +115,21 @@ private Q_SLOTS:
         QCOMPARE(rewind().playhead().moment(), decision.at);
         QCOMPARE(m_lab->page().inspector()->node(), QStringLiteral("alertmanager-2"));
         QCOMPARE(m_lab->page().inspector()->tabs()->current(), QStringLiteral("groups"));
-        QCOMPARE(m_lab->page().topology()->selected(), QStringLiteral("alertmanager-2"));
+        QCOMPARE(m_lab->page().topology()->selectedNode(), QStringLiteral("alertmanager-2"));
 
         // A selection in the sequence view reaches the table.
         m_lab->page().history()->showPage(QStringLiteral("sequence"));
         auto* lanes = m_lab->page().rewind()->sequence()->view();
-        rewind().playhead().goTo(find(kind::notificationSend, "alertmanager-1")->at); // it may be just outside the view
-        QVERIFY(m_student->waitFor([&] { return placed(kind::notificationSend) != nullptr; }));
-        const auto* sent = placed(kind::notificationSend);
+        // it may be just outside the view
+        rewind().playhead().goTo(findEvent(kind::notificationSend, "alertmanager-1")->at);
+        QVERIFY(m_student->waitFor([&] { return findSequenceItem(kind::notificationSend) != nullptr; }));
+        const auto* sent = findSequenceItem(kind::notificationSend);
         const auto message = sent->item->event;
-        QCOMPARE(sent->item->last, find(kind::notificationReceived, "webhook")->id);
+        QCOMPARE(sent->item->endEvent, findEvent(kind::notificationReceived, "webhook")->id);
         // Click near the arrow's end, where it has diverged from the arrow of the log entry that follows.
         const auto end = sent->line.pointAt(0.9) + lanes->boxOf(*sent).topLeft() - sent->box.topLeft();
         QTest::mouseClick(lanes->viewport(), Qt::LeftButton, {}, end.toPoint());
-        QCOMPARE(rewind().playhead().chosenEvent(), message);
+        QCOMPARE(rewind().playhead().selectedEvent(), message);
         QCOMPARE(m_lab->page().inspector()->node(), QStringLiteral("alertmanager-1"));
         m_lab->page().history()->showPage(QStringLiteral("events"));
         QVERIFY(m_student->waitFor([&] {
@@ -137,14 +138,14 @@ private Q_SLOTS:
         }));
     }
 
-    void pictures_data()
+    void capturesScreenshots_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::newRow("large") << QSize(1440, 900);
         QTest::newRow("small") << QSize(1024, 640);
     }
 
-    void pictures()
+    void capturesScreenshots()
     {
         QFETCH(QSize, size);
         m_lab->window().resize(size);
@@ -152,7 +153,7 @@ private Q_SLOTS:
         m_student->clickNode(QStringLiteral("alertmanager-2"));
         m_lab->page().inspector()->tabs()->setCurrent(QStringLiteral("groups"));
         m_lab->picture(QStringLiteral("sequence-live-%1").arg(QLatin1String(QTest::currentDataTag())));
-        const auto wait = *find(kind::notifyWait, "alertmanager-2");
+        const auto wait = *findEvent(kind::notifyWait, "alertmanager-2");
         rewind().playhead().goTo(wait.at + std::chrono::milliseconds{300});
         m_lab->pictures(QStringLiteral("past-%1").arg(QLatin1String(QTest::currentDataTag())));
         m_lab->page().history()->showPage(QStringLiteral("events"));
@@ -160,9 +161,9 @@ private Q_SLOTS:
     }
 
 private:
-    Rewind& rewind() const { return *m_lab->page().rewind(); }
+    RewindController& rewind() const { return *m_lab->page().rewind(); }
 
-    const Event* find(const char* kind, const char* node) const
+    const Event* findEvent(const char* kind, const char* node) const
     {
         for (const auto& event : m_lab->page().events()->model()->events())
             if (event.kind == kind && event.node == node)
@@ -170,11 +171,12 @@ private:
         return nullptr;
     }
 
-    const PlacedItem* placed(const char* kind) const
+    const PlacedSequenceItem* findSequenceItem(const char* kind) const
     {
-        for (const auto& one : rewind().sequence()->view()->placed())
-            if (const auto* event = find(kind, one.item->node.c_str()); event && event->id == one.item->event)
-                return &one;
+        for (const auto& placedItem : rewind().sequence()->view()->placedItems())
+            if (const auto* event = findEvent(kind, placedItem.item->node.c_str());
+                event && event->id == placedItem.item->event)
+                return &placedItem;
         return nullptr;
     }
 
@@ -188,19 +190,19 @@ private:
         return {};
     }
 
-    void drag(Time to)
+    void dragPlayheadTo(Time to)
     {
         auto* bar = rewind().timeLine()->bar();
-        const QPoint from(bar->width() - 4, 24), there(qRound(bar->xOf(to)), 24);
+        const QPoint from(bar->width() - 4, 24), target(qRound(bar->xOf(to)), 24);
         QTest::mousePress(bar, Qt::LeftButton, {}, from);
-        QMouseEvent move(QEvent::MouseMove, there, bar->mapToGlobal(there), Qt::NoButton, Qt::LeftButton, {});
+        QMouseEvent move(QEvent::MouseMove, target, bar->mapToGlobal(target), Qt::NoButton, Qt::LeftButton, {});
         QApplication::sendEvent(bar, &move);
-        QTest::mouseRelease(bar, Qt::LeftButton, {}, there);
+        QTest::mouseRelease(bar, Qt::LeftButton, {}, target);
     }
 
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
 };
 
-HALAB_TEST(PastTest, "past")
+HALAB_TEST(RewindViewsTest, "past")
 #include "past_test.moc"

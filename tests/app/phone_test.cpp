@@ -27,14 +27,14 @@ using test::Student;
 class PhoneTest : public QObject {
     Q_OBJECT
 
-    static bool isInSight(const QWidget* widget)
+    static bool isFullyVisible(const QWidget* widget)
     {
         return widget && widget->visibleRegion().boundingRect() == widget->rect();
     }
 
-    void show(const QSize& size, const QString& language, bool hasDetails)
+    void createWindow(const QSize& size, const QString& language, bool hasDetails)
     {
-        speak(language);
+        applyLanguage(language);
         QSettings().setValue(QStringLiteral("details"), hasDetails);
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
@@ -42,60 +42,61 @@ class PhoneTest : public QObject {
         m_lab->window().resize(size);
     }
 
-    void open(const char* lab)
+    void openLabForCurrentRow(const char* lab)
     {
         QFETCH(QSize, size);
         QFETCH(QString, language);
         QFETCH(bool, hasDetails);
-        show(size, language, hasDetails);
+        createWindow(size, language, hasDetails);
         m_lab->open(QString::fromLatin1(lab));
     }
 
-    void picture(const QString& name)
+    void takeScreenshot(const QString& name)
     {
         m_lab->picture(QStringLiteral("phone-%1-%2").arg(QTest::currentDataTag(), name));
     }
 
-    bool hasWholeTitle() const
+    bool titleFits() const
     {
-        const auto* title = m_lab->page().head()->title();
+        const auto* title = m_lab->page().header()->title();
         return title->width() >= title->fontMetrics().horizontalAdvance(title->text());
     }
 
     /// Returns the visible Resume button, of the pause bar or the topology view, or nullptr.
-    QWidget* goOn() const
+    QWidget* resumeButton() const
     {
-        auto* ofPicture = m_student->find(QStringLiteral("goOn"));
-        auto* ofBar = m_student->find(QStringLiteral("pauseGoOn"));
-        return ofBar ? ofBar : ofPicture;
+        auto* topologyButton = m_student->find(QStringLiteral("goOn"));
+        auto* barButton = m_student->find(QStringLiteral("pauseGoOn"));
+        return barButton ? barButton : topologyButton;
     }
 
     /// Verifies that the Resume button and a message containing `expectedText` are visible on every tab and inspector
     /// page.
-    void isSaidEverywhere(const QString& words)
+    void verifyPauseShownEverywhere(const QString& expectedText)
     {
-        const auto isSaid = [&](const QString& where) {
-            QVERIFY2(m_student->waitFor([&] { return isInSight(goOn()); }), qPrintable(where));
+        const auto verifyShown = [&](const QString& tabName) {
+            QVERIFY2(m_student->waitFor([&] { return isFullyVisible(resumeButton()); }), qPrintable(tabName));
             auto* sentence = m_student->find(QStringLiteral("pauseSentence"));
-            const auto* sayer = sentence ? sentence : m_student->find(QStringLiteral("sentenceBanner"));
-            QVERIFY2(sayer->accessibleName().contains(words), qPrintable(where + sayer->accessibleName()));
-            QVERIFY2(m_student->waitFor([&] { return isInSight(sayer); }), qPrintable(where));
+            const auto* messageWidget = sentence ? sentence : m_student->find(QStringLiteral("sentenceBanner"));
+            QVERIFY2(messageWidget->accessibleName().contains(expectedText),
+                qPrintable(tabName + messageWidget->accessibleName()));
+            QVERIFY2(m_student->waitFor([&] { return isFullyVisible(messageWidget); }), qPrintable(tabName));
         };
         auto& page = m_lab->page();
         for (const auto& id : {"picture", "guide", "sequence", "events", "story", "node"}) {
             auto* tab = page.panes()->tabs()->button(QString::fromLatin1(id));
             if (tab && page.panes()->tabs()->isVisible())
                 tab->click();
-            isSaid(QString::fromLatin1(id));
+            verifyShown(QString::fromLatin1(id));
         }
         page.panes()->showPage(QStringLiteral("node"));
         for (auto* tab : page.inspector()->tabs()->findChildren<QToolButton*>(QRegularExpression("^tab:"))) {
             tab->click();
-            isSaid(tab->objectName());
+            verifyShown(tab->objectName());
         }
     }
 
-    static void lowSizes()
+    static void addShortWindowRows()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<QString>("language");
@@ -114,18 +115,18 @@ private Q_SLOTS:
     {
         m_student.reset();
         m_lab.reset();
-        speak(QStringLiteral("en"));
+        applyLanguage(QStringLiteral("en"));
     }
 
-    void aPauseIsSaidOnEveryTab_data()
+    void showsPauseOnEveryTab_data()
     {
-        lowSizes();
+        addShortWindowRows();
         QTest::newRow("upright") << QSize(390, 844) << "fr" << false;
         QTest::newRow("upright-details") << QSize(390, 844) << "de" << true;
     }
-    void aPauseIsSaidOnEveryTab()
+    void showsPauseOnEveryTab()
     {
-        open("silence-sync");
+        openLabForCurrentRow("silence-sync");
         auto& page = m_lab->page();
         auto& controller = m_lab->window().controller();
         page.select(QStringLiteral("alertmanager-2"));
@@ -138,25 +139,25 @@ private Q_SLOTS:
         QTest::keyClick(dialog, Qt::Key_Return);
         QVERIFY2(m_student->waitFor([&] { return controller.pauseReason().byLab; }), m_student->story());
         m_student->comeBack();
-        picture(QStringLiteral("paused"));
-        QVERIFY(hasWholeTitle());
-        const auto written = QString::fromStdString(controller.pauseReason().text);
-        isSaidEverywhere(written.left(12));
-        m_student->click(goOn());
-        QVERIFY(!controller.isPaused() && !goOn());
+        takeScreenshot(QStringLiteral("paused"));
+        QVERIFY(titleFits());
+        const auto reasonText = QString::fromStdString(controller.pauseReason().text);
+        verifyPauseShownEverywhere(reasonText.left(12));
+        m_student->click(resumeButton());
+        QVERIFY(!controller.isPaused() && !resumeButton());
 
         controller.runUntil(lab::RunUntil::NextEvent);
         QVERIFY2(m_student->waitFor([&] { return !controller.pauseReason().text.empty(); }), m_student->story());
-        isSaidEverywhere(QString::fromStdString(controller.pauseReason().text).left(12));
+        verifyPauseShownEverywhere(QString::fromStdString(controller.pauseReason().text).left(12));
     }
 
-    void reloadIsInSightWithAnError_data() { lowSizes(); }
-    void reloadIsInSightWithAnError()
+    void reloadButtonStaysVisibleWithError_data() { addShortWindowRows(); }
+    void reloadButtonStaysVisibleWithError()
     {
-        open("one-label-too-many");
+        openLabForCurrentRow("one-label-too-many");
         auto& page = m_lab->page();
         page.showLine(QStringLiteral("prometheus-1"), QStringLiteral("/etc/prometheus/prometheus.yml"), 1);
-        auto* configuration = page.inspector()->configuration();
+        auto* configuration = page.inspector()->configurationPage();
         auto* editor = configuration->editor();
         QVERIFY(m_student->waitFor([&] { return editor->text().contains(u"alerting:"); }));
         editor->replaceText(
@@ -165,78 +166,78 @@ private Q_SLOTS:
         m_student->click(m_student->find(QStringLiteral("configurationReload")));
         const auto* state = m_student->find(QStringLiteral("configurationState"));
         QVERIFY(m_student->waitFor([&] { return state->property("role") == "error"; }));
-        picture(QStringLiteral("refused"));
-        QVERIFY(isInSight(m_student->find(QStringLiteral("configurationReload"))));
+        takeScreenshot(QStringLiteral("refused"));
+        QVERIFY(isFullyVisible(m_student->find(QStringLiteral("configurationReload"))));
         QVERIFY2(editor->viewport()->height() >= 5 * editor->fontMetrics().height(), "fewer than five lines");
-        QCOMPARE(test::clipped(m_lab->window()), QStringList());
+        QCOMPARE(test::findClippedWidgets(m_lab->window()), QStringList());
     }
 
     /// Also verifies that the message for a rejected command is visible.
-    void otherPausesAreSaid()
+    void showsManualAndBetweenStepPauses()
     {
-        show({390, 844}, QStringLiteral("en"), false);
+        createWindow({390, 844}, QStringLiteral("en"), false);
         m_lab->open(QStringLiteral("lose-one-prometheus"));
         auto& controller = m_lab->window().controller();
         controller.setPaused(true);
         m_lab->page().select(QStringLiteral("prometheus-1"));
-        isSaidEverywhere(QStringLiteral("The lab is paused."));
+        verifyPauseShownEverywhere(QStringLiteral("The lab is paused."));
         Q_EMIT controller.refused(QStringLiteral("No."));
-        QVERIFY(m_student->waitFor([&] { return isInSight(m_student->find(QStringLiteral("message"))); }));
-        m_student->click(goOn());
+        QVERIFY(m_student->waitFor([&] { return isFullyVisible(m_student->find(QStringLiteral("message"))); }));
+        m_student->click(resumeButton());
         QVERIFY(!controller.isPaused());
         m_lab->page().panes()->showPage(QStringLiteral("guide"));
         m_student->click(m_student->find(QStringLiteral("answer")));
         QVERIFY2(m_student->waitFor([&] { return controller.waitsBeforeStep(); }), m_student->story());
-        QVERIFY(!goOn());
+        QVERIFY(!resumeButton());
         m_lab->page().panes()->showPage(QStringLiteral("picture"));
-        picture(QStringLiteral("waits"));
-        m_student->click(goOn());
+        takeScreenshot(QStringLiteral("waits"));
+        m_student->click(resumeButton());
         QVERIFY(m_student->find(QStringLiteral("nextStep")) && controller.waitsBeforeStep());
     }
 
-    void theStartPageIsNotCut()
+    void startPageIsNotClipped()
     {
         for (const char* language : {"de", "fr"}) {
             cleanup();
             LabProgress{.score = 10, .finished = false, .step = "Predict"}.save("lose-one-prometheus");
-            show({390, 844}, QString::fromLatin1(language), false);
+            createWindow({390, 844}, QString::fromLatin1(language), false);
             const auto* area = m_lab->window().findChild<HomePage*>()->findChild<QScrollArea*>();
             QTRY_COMPARE(area->widget()->width(), area->viewport()->width());
-            picture(QStringLiteral("home-") + language);
-            QCOMPARE(test::clipped(m_lab->window()), QStringList());
+            takeScreenshot(QStringLiteral("home-") + language);
+            QCOMPARE(test::findClippedWidgets(m_lab->window()), QStringList());
         }
     }
 
-    void aDialogFitsTheRoom()
+    void dialogFitsAvailableSpace()
     {
         JoinDialog dialog({});
-        sayTitleOnce(dialog);
+        hideDuplicateTitle(dialog);
         dialog.show();
         for (const auto* label : dialog.findChildren<QLabel*>())
             QVERIFY(label->isHidden() || label->text() != dialog.windowTitle());
-        fitInto(dialog, {4, 40, 382, 800});
+        fitDialogInto(dialog, {4, 40, 382, 800});
         const int before = dialog.height();
         dialog.accept(); // adds a validation message
-        fitInto(dialog, {4, 40, 382, 800});
+        fitDialogInto(dialog, {4, 40, 382, 800});
         QVERIFY(dialog.height() > before);
         const auto* buttons = dialog.findChild<QDialogButtonBox*>();
-        for (const QRect room : {QRect(4, 40, 382, 800), QRect(4, 40, 836, 120), QRect(4, 40, 382, 800)}) {
-            fitInto(dialog, room);
-            QVERIFY(room.contains(dialog.geometry()));
-            QTRY_COMPARE(isInSight(buttons), room.height() > 120);
-            QVERIFY(isInSight(buttons) || test::scrolls(buttons));
+        for (const QRect available : {QRect(4, 40, 382, 800), QRect(4, 40, 836, 120), QRect(4, 40, 382, 800)}) {
+            fitDialogInto(dialog, available);
+            QVERIFY(available.contains(dialog.geometry()));
+            QTRY_COMPARE(isFullyVisible(buttons), available.height() > 120);
+            QVERIFY(isFullyVisible(buttons) || test::isInScrollArea(buttons));
         }
-        const auto words = QStringLiteral("A way with many words");
-        askWhich(&dialog, words, {}, {{"a", words, [] {}}, {"b", words, [] {}}}, words);
+        const auto longLabel = QStringLiteral("A way with many words");
+        askToChoose(&dialog, longLabel, {}, {{"a", longLabel, [] {}}, {"b", longLabel, [] {}}}, longLabel);
         auto* question = dialog.findChild<QMessageBox*>();
-        fitInto(*question, {0, 0, 382, 800});
+        fitDialogInto(*question, {0, 0, 382, 800});
         QTRY_VERIFY(question->width() <= 382);
     }
 
     /// The last step of the first exercise must wait for the student, however long they read the previous one.
-    void theLastStepWaits()
+    void lastStepDoesNotPassByItself()
     {
-        show({390, 844}, QStringLiteral("en"), false);
+        createWindow({390, 844}, QStringLiteral("en"), false);
         m_lab->open(QStringLiteral("silence-sync"));
         m_lab->window().controller().setLabPauses(false);
         QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("verify")), m_student->story());

@@ -21,7 +21,7 @@ using test::Student;
 namespace {
 
 /// Returns a snapshot of the lab's initial cluster, or nullptr if the lab cannot be loaded.
-lab::SnapshotPtr clusterOf(const QString& lab)
+lab::SnapshotPtr initialSnapshotOf(const QString& lab)
 {
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), (LabWindow::labs() + u'/' + lab).toStdString());
@@ -32,14 +32,14 @@ lab::SnapshotPtr clusterOf(const QString& lab)
         snapshot->nodes.push_back(test::sampleNode(spec.name.c_str(), spec.kind, lab::NodeState::Running, "ready"));
     snapshot->links = lab::wiringOf(*exercise);
     for (const auto& step : exercise->steps)
-        snapshot->guide.steps.emplace_back().picture = step.picture.value_or(exercise->picture);
+        snapshot->guide.steps.emplace_back().topologyOptions = step.picture.value_or(exercise->picture);
     return snapshot;
 }
 
 /// Records the paint events of TopologyView and of the SentenceBanner above it.
-class Paints : public QObject {
+class PaintEventRecorder : public QObject {
 public:
-    Paints() { qApp->installEventFilter(this); }
+    PaintEventRecorder() { qApp->installEventFilter(this); }
     /// The class and object name of the widget, for each paint event.
     QStringList widgets;
 
@@ -54,14 +54,14 @@ public:
 
 } // namespace
 
-class PictureTest : public QObject {
+class LabTopologyTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void cleanup() { Theme::instance().setTextScale(1); }
 
-    void everyLab_data()
+    void laysOutEveryLabWithoutOverlaps_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QSize>("size");
@@ -74,35 +74,35 @@ private Q_SLOTS:
         }
     }
 
-    void everyLab()
+    void laysOutEveryLabWithoutOverlaps()
     {
         QFETCH(QString, lab);
         QFETCH(QSize, size);
         QFETCH(double, text);
         Theme::instance().setTextScale(text);
-        const auto cluster = clusterOf(lab);
+        const auto cluster = initialSnapshotOf(lab);
         QVERIFY(cluster);
         TopologyView view;
         view.resize(size);
-        view.setTopRoom(80);
+        view.setTopMargin(80);
         view.showSnapshot(cluster);
         view.grab();
         if (text > 1 || size.height() < 400)
             test::saveScreenshot(view, QStringLiteral("picture-%1-%2").arg(lab).arg(text > 1 ? 150 : 100));
-        expectOrder(view, *cluster);
-        lab::PictureParts seen;
+        verifyLayout(view, *cluster);
+        lab::TopologyDisplayOptions previousParts;
         for (const auto& step : cluster->guide.steps) {
-            if (std::exchange(seen, step.picture) == step.picture)
+            if (std::exchange(previousParts, step.topologyOptions) == step.topologyOptions)
                 continue;
-            const auto state = StateHistory().at(*cluster, step.picture);
+            const auto state = StateHistory().at(*cluster, step.topologyOptions);
             view.showSnapshot(cluster, state);
             QVERIFY(view.showsState() || state.cards.empty() || size.width() < 1000);
-            expectOrder(view, *cluster);
+            verifyLayout(view, *cluster);
         }
     }
 
     /// Covers nodes that users add themselves.
-    void eightNodes()
+    void laysOutEightNodesInSmallView()
     {
         auto cluster = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
         for (const char* name : {"alertmanager-3", "alertmanager-4"})
@@ -110,20 +110,20 @@ private Q_SLOTS:
                 test::sampleNode(name, lab::NodeKind::Alertmanager, lab::NodeState::Running, "ready"));
         cluster->nodes.push_back(
             test::sampleNode("balancer", lab::NodeKind::Balancer, lab::NodeState::Running, "ready"));
-        for (const auto& one : cluster->nodes)
+        for (const auto& source : cluster->nodes)
             for (const auto& other : cluster->nodes)
-                if (&one != &other && one.kind != other.kind)
-                    cluster->links.push_back({.from = one.name, .to = other.name, .layer = lab::LinkLayer::Alert});
+                if (&source != &other && source.kind != other.kind)
+                    cluster->links.push_back({.from = source.name, .to = other.name, .layer = lab::LinkLayer::Alert});
         TopologyView view;
         view.resize(690, 330);
-        view.setTopRoom(80);
+        view.setTopMargin(80);
         view.showSnapshot(cluster);
         test::saveScreenshot(view, QStringLiteral("picture-eight"));
-        expectOrder(view, *cluster);
+        verifyLayout(view, *cluster);
     }
 
     /// This holds whether or not the other node is running.
-    void strangersHaveNoLineOfGossip()
+    void drawsNoGossipLinkBetweenUnjoinedNodes()
     {
         for (const auto state : {lab::NodeState::Running, lab::NodeState::Stopped, lab::NodeState::Killed}) {
             auto cluster = std::make_shared<lab::Snapshot>();
@@ -144,7 +144,7 @@ private Q_SLOTS:
         }
     }
 
-    void sameNewsIsNotPainted()
+    void unchangedSnapshotCausesNoRepaint()
     {
         TopologyView view;
         view.resize(760, 520);
@@ -152,7 +152,7 @@ private Q_SLOTS:
         view.show();
         QVERIFY(QTest::qWaitForWindowExposed(&view));
         QCoreApplication::processEvents();
-        const Paints paints;
+        const PaintEventRecorder paints;
         for (int i = 1; i <= 10; ++i) {
             auto later = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
             later->now += std::chrono::seconds{i};
@@ -164,47 +164,47 @@ private Q_SLOTS:
     }
 
     /// A paused lab still publishes snapshots.
-    void anIdlePictureIsNotPainted()
+    void pausedLabCausesNoRepaint()
     {
         LabWindow lab;
         Student student(lab.window());
         auto& controller = lab.window().controller();
         lab.open(QStringLiteral("silence-sync"));
         controller.setPaused(true);
-        int told = 0;
-        connect(&controller, &LabController::snapshotChanged, this, [&] { ++told; });
-        QVERIFY(student.waitFor([&] { return told > 10; }));
-        told = 0;
-        const Paints paints;
-        QVERIFY(student.waitFor([&] { return told > 10; }));
+        int snapshotCount = 0;
+        connect(&controller, &LabController::snapshotChanged, this, [&] { ++snapshotCount; });
+        QVERIFY(student.waitFor([&] { return snapshotCount > 10; }));
+        snapshotCount = 0;
+        const PaintEventRecorder paints;
+        QVERIFY(student.waitFor([&] { return snapshotCount > 10; }));
         QVERIFY2(paints.widgets.isEmpty(), qPrintable(paints.widgets.join(u'\n')));
         disconnect(&controller, nullptr, this, nullptr);
     }
 
 private:
-    static void expectOrder(const TopologyView& view, const lab::Snapshot& cluster)
+    static void verifyLayout(const TopologyView& view, const lab::Snapshot& cluster)
     {
         constexpr qreal step = 3;
         for (const auto& node : cluster.nodes) {
             const auto name = QString::fromStdString(node.name);
-            const auto card = view.cardOf(name);
+            const auto card = view.cardRect(name);
             QVERIFY2(card.top() >= 80 && QRectF(view.rect()).contains(card), node.name.c_str());
-            QVERIFY2(card.width() >= QFontMetricsF(view.cardForm().nameFont()).horizontalAdvance(name) ||
+            QVERIFY2(card.width() >= QFontMetricsF(view.cardStyle().nameFont()).horizontalAdvance(name) ||
                     node.kind == lab::NodeKind::Target,
                 qPrintable(QStringLiteral("%1 is cut").arg(name)));
             for (const auto& other : cluster.nodes)
-                QVERIFY2(&node == &other || !card.intersects(view.cardOf(QString::fromStdString(other.name))),
+                QVERIFY2(&node == &other || !card.intersects(view.cardRect(QString::fromStdString(other.name))),
                     (node.name + " and " + other.name).c_str());
             for (const auto& link : cluster.links) {
-                const auto way = view.wayOf(link);
-                const int points = 1 + int(way.length() / step);
+                const auto path = view.linkPath(link);
+                const int points = 1 + int(path.length() / step);
                 for (int i = 0; i <= points && node.name != link.from && node.name != link.to; ++i)
-                    QVERIFY2(!card.contains(way.pointAtPercent(qreal(i) / points)),
+                    QVERIFY2(!card.contains(path.pointAtPercent(qreal(i) / points)),
                         (link.from + " to " + link.to + " crosses " + node.name).c_str());
             }
         }
     }
 };
 
-HALAB_TEST(PictureTest, "picture")
+HALAB_TEST(LabTopologyTest, "picture")
 #include "picture_test.moc"

@@ -20,33 +20,33 @@ class PlatformTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void keysOfTheBrowserAreOthers_data()
+    void replacesReservedShortcutsInTexts_data()
     {
         QTest::addColumn<QString>("usual");
         QTest::addColumn<QString>("there");
-        const auto row = [](const char* usual, const char* there) {
-            QTest::newRow(usual) << QString::fromUtf8(usual) << QString::fromUtf8(there);
+        const auto addRow = [](const char* desktopText, const char* browserText) {
+            QTest::newRow(desktopText) << QString::fromUtf8(desktopText) << QString::fromUtf8(browserText);
         };
-        row("Light or dark (Ctrl+T)", "Light or dark (F2)");
-        row("Hell oder dunkel (Strg+T)", "Hell oder dunkel (F2)");
-        row("<b>Ctrl+N, Ctrl+O</b>", "<b>Ctrl+Alt+C, Ctrl+O</b>");
-        row("<b>Strg+Umschalt+N, D, K</b>", "<b>Strg+Alt+N, D, K</b>");
-        row("Ctrl+Maj+W", "Ctrl+Alt+W");
-        row("Ctrl+Alt+O", "Ctrl+Alt+O");
-        row("Ctrl+Space, Ctrl+1, Alt+Left", "Ctrl+Space, Ctrl+1, Alt+Left");
-        row("", "");
+        addRow("Light or dark (Ctrl+T)", "Light or dark (F2)");
+        addRow("Hell oder dunkel (Strg+T)", "Hell oder dunkel (F2)");
+        addRow("<b>Ctrl+N, Ctrl+O</b>", "<b>Ctrl+Alt+C, Ctrl+O</b>");
+        addRow("<b>Strg+Umschalt+N, D, K</b>", "<b>Strg+Alt+N, D, K</b>");
+        addRow("Ctrl+Maj+W", "Ctrl+Alt+W");
+        addRow("Ctrl+Alt+O", "Ctrl+Alt+O");
+        addRow("Ctrl+Space, Ctrl+1, Alt+Left", "Ctrl+Space, Ctrl+1, Alt+Left");
+        addRow("", "");
     }
 
-    void keysOfTheBrowserAreOthers()
+    void replacesReservedShortcutsInTexts()
     {
         QFETCH(QString, usual);
         QFETCH(QString, there);
-        QCOMPARE(browserKeys(usual), there);
+        QCOMPARE(mapKeysForBrowser(usual), there);
     }
 
-    void aPageSpeaksOfWhatItHas()
+    void adaptsPathsAndCommandsForBrowser()
     {
-        for (const auto& [usual, there] : std::initializer_list<std::pair<QString, QString>>{
+        for (const auto& [desktopText, browserText] : std::initializer_list<std::pair<QString, QString>>{
                  {"/tmp/dropped/1/ha/a.yml:3: wrong, as /tmp/chosen/12/b.yml", "ha/a.yml:3: wrong, as b.yml"},
                  {"/tmp/dropped/1: nothing there", "your files: nothing there"},
                  {"/var/tmp/dropped/1/a /tmp/data/1", "/var/tmp/dropped/1/a /tmp/data/1"},
@@ -54,24 +54,24 @@ private Q_SLOTS:
                  {"# halab: allow single", "# halab: allow single"},
                  {"Run `halab check`.",
                      "Run `halab check`.\n\nThis page has no commands. They come with HA Lab for Linux."}})
-            QCOMPARE(browserWords(usual), there);
-        QCOMPARE(wordsHere("/tmp/dropped/1 halab run"), "/tmp/dropped/1 halab run");
+            QCOMPARE(adaptTextForBrowser(desktopText), browserText);
+        QCOMPARE(adaptTextForPlatform("/tmp/dropped/1 halab run"), "/tmp/dropped/1 halab run");
     }
 
-    void eachCommandHasItsKeysInABrowser()
+    void browserShortcutsAreUniqueAndUnreserved()
     {
-        const QList<QKeySequence> taken{Qt::CTRL | Qt::Key_N, Qt::CTRL | Qt::Key_T, Qt::CTRL | Qt::Key_W,
+        const QList<QKeySequence> reserved{Qt::CTRL | Qt::Key_N, Qt::CTRL | Qt::Key_T, Qt::CTRL | Qt::Key_W,
             Qt::CTRL | Qt::SHIFT | Qt::Key_N, Qt::CTRL | Qt::SHIFT | Qt::Key_T, Qt::CTRL | Qt::SHIFT | Qt::Key_W};
         LabWindow lab;
         QMap<QKeySequence, QString> commands;
         for (const auto* action : lab.window().findChildren<QAction*>()) {
             if (action->shortcutContext() != Qt::WindowShortcut)
                 continue;
-            for (const auto& usual : action->shortcuts()) {
-                const auto keys = browserKeys(usual);
+            for (const auto& desktopKeys : action->shortcuts()) {
+                const auto keys = mapKeysForBrowser(desktopKeys);
                 if (keys.isEmpty())
                     continue;
-                QVERIFY2(!taken.contains(keys), qPrintable(action->text()));
+                QVERIFY2(!reserved.contains(keys), qPrintable(action->text()));
                 const auto text = commands.value(keys, action->text());
                 QVERIFY2(text == action->text(), qPrintable(text + QStringLiteral(" and ") + action->text()));
                 commands[keys] = text;
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(commands.size() > 30);
     }
 
-    void aNewFileGetsTheEndingOfItsKind()
+    void saveDialogAppendsExtension()
     {
         const QTemporaryDir folder;
         QWidget parent;
@@ -88,8 +88,8 @@ private Q_SLOTS:
         QString chosen;
         chooseNewFile(&parent,
             {.title = QStringLiteral("Save"),
-                .kinds = QStringLiteral("Tables (*.csv);;All files (*)"),
-                .place = folder.filePath(QStringLiteral("results"))},
+                .filters = QStringLiteral("Tables (*.csv);;All files (*)"),
+                .initialPath = folder.filePath(QStringLiteral("results"))},
             [&](const QString& path) { chosen = path; });
         auto* dialog = parent.findChild<QFileDialog*>();
         QVERIFY(dialog && dialog->isVisible()); // the dialog does not block
@@ -98,19 +98,19 @@ private Q_SLOTS:
         QCOMPARE(chosen, folder.filePath(QStringLiteral("results.csv")));
     }
 
-    void whoCancelsHearsNothing()
+    void cancelledDialogDoesNotCallBack()
     {
         QWidget parent;
         parent.show();
         bool isCalled = false;
         chooseFile(&parent, {.title = QStringLiteral("Open")}, [&](const QString&) { isCalled = true; });
         parent.findChild<QFileDialog*>()->reject();
-        test::comeToRest();
+        test::waitForStableLayout();
         QVERIFY(!isCalled);
         QVERIFY(!parent.findChild<QFileDialog*>());
     }
 
-    void filesAndFoldersAreChosen()
+    void dialogsReturnChosenPaths()
     {
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("a.yml")));
@@ -119,19 +119,19 @@ private Q_SLOTS:
         QWidget parent;
         parent.show();
         QStringList chosen;
-        const auto take = [&](const QString& path) { chosen << path; };
-        const auto answer = [&](const QString& path) {
+        const auto onChosen = [&](const QString& path) { chosen << path; };
+        const auto acceptDialogWith = [&](const QString& path) {
             auto* dialog = parent.findChild<QFileDialog*>();
             dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(path);
             QMetaObject::invokeMethod(dialog, "accept");
             delete dialog;
         };
-        chooseFile(&parent, {.title = QStringLiteral("Open")}, take);
-        answer(file.fileName());
+        chooseFile(&parent, {.title = QStringLiteral("Open")}, onChosen);
+        acceptDialogWith(file.fileName());
         chooseFiles(&parent, {.title = QStringLiteral("Open")}, [&](const QStringList& paths) { chosen << paths; });
-        answer(file.fileName());
-        chooseFolder(&parent, {.title = QStringLiteral("Open")}, take);
-        answer(folder.path());
+        acceptDialogWith(file.fileName());
+        chooseFolder(&parent, {.title = QStringLiteral("Open")}, onChosen);
+        acceptDialogWith(folder.path());
         QCOMPARE(chosen, (QStringList{file.fileName(), file.fileName(), folder.path()}));
     }
 };

@@ -17,7 +17,7 @@ namespace halab::test {
 /// Solves the built-in lab `name`. Calls `onSnapshot` after each simulated second and at each new step, with the events
 /// since the previous call. Stops early if the test fails.
 inline void playLab(
-    const QString& name, const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& look)
+    const QString& name, const std::function<void(const lab::Snapshot&, const std::vector<Event>&)>& onSnapshot)
 {
     const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs/");
     std::vector<Event> events;
@@ -40,7 +40,7 @@ inline void playLab(
         }
         session.world().runUntil(isNewStep, std::chrono::seconds{1});
         const auto snapshot = session.snapshot();
-        look(snapshot, events);
+        onSnapshot(snapshot, events);
         events.clear();
         if (QTest::currentTestFailed())
             return;

@@ -35,47 +35,47 @@ private Q_SLOTS:
         test::LabWindow::useOwnSettings();
     }
 
-    void aTextBeginsWithASentence_data()
+    void splitsOffFirstSentence_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("first");
         QTest::addColumn<QString>("rest");
-        const auto row = [](const char* text, const char* first, const char* rest) {
+        const auto addRow = [](const char* text, const char* first, const char* rest) {
             QTest::newRow(text) << QString::fromUtf8(text) << QString::fromUtf8(first) << QString::fromUtf8(rest);
         };
-        row("One.", "One.", "");
-        row("It fires. Nobody hears.", "It fires.", "Nobody hears.");
-        row("Why? It waits 3.5 s. Then it tells.", "Why?", "It waits 3.5 s. Then it tells.");
-        row("Use e.g. the label job. Then look.", "Use e.g. the label job.", "Then look.");
-        row("Do it:\n\n1. Click **app**, then *Stop*.\n2. Wait.", "Do it: Click app, then Stop.", "Wait.");
-        row("", "", "");
+        addRow("One.", "One.", "");
+        addRow("It fires. Nobody hears.", "It fires.", "Nobody hears.");
+        addRow("Why? It waits 3.5 s. Then it tells.", "Why?", "It waits 3.5 s. Then it tells.");
+        addRow("Use e.g. the label job. Then look.", "Use e.g. the label job.", "Then look.");
+        addRow("Do it:\n\n1. Click **app**, then *Stop*.\n2. Wait.", "Do it: Click app, then Stop.", "Wait.");
+        addRow("", "", "");
     }
 
-    void aTextBeginsWithASentence()
+    void splitsOffFirstSentence()
     {
         QFETCH(QString, text);
         QFETCH(QString, first);
         QFETCH(QString, rest);
-        QCOMPARE(firstSentence(withoutMarks(text)).first, first);
-        QCOMPARE(firstSentence(withoutMarks(text)).rest, rest);
+        QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).first, first);
+        QCOMPARE(splitFirstSentence(stripLabMarkdown(text)).rest, rest);
     }
 
     /// Moments that arrive together are shown one at a time, and past moments keep their snapshot.
-    void momentsWaitTheirTurn()
+    void queuesMomentsAndRetainsSnapshots()
     {
-        Moments moments;
-        const auto picture = test::sampleSnapshot();
+        LessonMomentList moments;
+        const auto snapshot = test::sampleSnapshot();
         moments.add({.step = 0, .text = QStringLiteral("a")});
         QCOMPARE(moments.shown()->text, QStringLiteral("a"));
-        moments.keepPicture(picture, {});
+        moments.updateLabState(snapshot, {});
         moments.expectMore();
         moments.add({.step = 1, .text = QStringLiteral("b")});
         moments.add({.step = 1, .text = QStringLiteral("c")});
         QCOMPARE(moments.shown()->text, QStringLiteral("b"));
         QVERIFY(!moments.isAtEnd());
         const auto later = test::sampleSnapshot();
-        moments.keepPicture(later, {});
-        QCOMPARE(moments.all()[0].snapshot, picture);
+        moments.updateLabState(later, {});
+        QCOMPARE(moments.all()[0].snapshot, snapshot);
         QCOMPARE(moments.all()[2].snapshot, later);
         QVERIFY(moments.forward());
         QCOMPARE(moments.numberInStep(), 2);
@@ -85,21 +85,21 @@ private Q_SLOTS:
         QCOMPARE(moments.shown()->text, QStringLiteral("a"));
     }
 
-    void notesStayAsTheyWereWritten()
+    void notesRoundTripThroughMarkdown()
     {
-        const LessonNotes::Parts parts{
+        const LessonNotes::Sections parts{
             {QStringLiteral("It fires."), QStringLiteral("Ask **why**.\n\n# no heading\n- one")},
             {QStringLiteral("Then"), QStringLiteral("x")}};
-        QCOMPARE(LessonNotes::partsOf(LessonNotes::markdownOf(parts)), parts);
-        QVERIFY(LessonNotes::partsOf(QStringLiteral("before any heading")).isEmpty());
+        QCOMPARE(LessonNotes::parseMarkdown(LessonNotes::toMarkdown(parts)), parts);
+        QVERIFY(LessonNotes::parseMarkdown(QStringLiteral("before any heading")).isEmpty());
 
         const auto lab = QStringLiteral("several-lines"), moment = QStringLiteral("A sentence\nof two lines.");
         QVERIFY(LessonNotes::load({}, lab).write(moment, QStringLiteral("x")));
-        QCOMPARE(LessonNotes::load({}, lab).of(moment), QStringLiteral("x"));
+        QCOMPARE(LessonNotes::load({}, lab).noteFor(moment), QStringLiteral("x"));
     }
 
     /// A hint must contain no placeholder for values from a run, and no Markdown.
-    void whatATeacherSendsIsWhole()
+    void teacherHintsAreCompletePlainText()
     {
         const auto folder = test::LabWindow::labs() + QStringLiteral("/lose-one-prometheus");
         const auto lesson = readLesson(folder.toStdString(), "classroom");
@@ -107,20 +107,20 @@ private Q_SLOTS:
         for (const auto& step : lesson.steps) {
             sent << step.hints;
             for (const auto& question : step.questions)
-                sent << question.why;
+                sent << question.explanation;
         }
         QVERIFY2(sent.contains(QStringLiteral("The reason is in its last decision.")), qPrintable(sent.join(u'\n')));
         for (const auto& text : std::as_const(sent))
             QVERIFY2(!text.contains(u'…') && !text.contains(u"**"), qPrintable(text));
     }
 
-    void likeStandsBesideLike()
+    void alignsLinesInSideBySideComparison()
     {
         const auto settings = [](const char* text, const char* flag) {
-            lab::NodeSettings one;
-            one.files.push_back({.path = "/etc/x.yml", .text = text, .given = {}});
-            one.flags = {flag};
-            return one;
+            lab::NodeSettings result;
+            result.files.push_back({.path = "/etc/x.yml", .text = text, .given = {}});
+            result.flags = {flag};
+            return result;
         };
         const auto same = compareSettings(settings("a: 1\nb: 2\n", "--x"), settings("a: 1\nb: 2\n", "--x"));
         QCOMPARE(same.differences, 0);
@@ -128,7 +128,7 @@ private Q_SLOTS:
             settings("1\n2\n3\n4\n5\n6\n7\n8\n9\nright\nmore\nend\n", "--x"));
         QCOMPARE(sides.differences, 1);
         QCOMPARE(sides.left.size(), sides.right.size());
-        const auto at = sides.left.indexOf(PairLine{QStringLiteral("left"), true});
+        const auto at = sides.left.indexOf(SideBySideLine{QStringLiteral("left"), true});
         QVERIFY(at > 0);
         QCOMPARE(sides.right[at].text, QStringLiteral("right"));
         QCOMPARE(sides.right[at + 1].text, QStringLiteral("more"));
@@ -137,14 +137,14 @@ private Q_SLOTS:
         QVERIFY2(sides.left.first().text.contains(u"identical"), "what is far from a difference is left out");
 
         const auto sample = test::sampleSnapshot();
-        const auto pairs = pairsOf(*sample);
+        const auto pairs = projectorContentChoices(*sample);
         QCOMPARE(pairs.size(), 6); // the cluster-wide views, plus nodes and configurations for both server kinds
         const auto nodes = compareNodes(sample->nodes[0], sample->nodes[1]);
         QVERIFY(nodes.differences >= 1);
     }
 
     /// Uses the keys that a presentation remote sends.
-    void aLessonFromMomentToMoment()
+    void stepsThroughLessonByKeyboard()
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
@@ -162,23 +162,24 @@ private Q_SLOTS:
         const auto press = [&](Qt::Key key) { QTest::keyClick(&projector, key); };
         QVERIFY(text().startsWith(u"Two Prometheus servers watch each other"));
         QVERIFY2(lab.window().controller().isPaused(), "the lab waits for the teacher");
-        const auto reaches = [&](const QString& wanted, Qt::Key key = Qt::Key_Space) {
-            const int place = presenter.moments().place();
+        const auto advancesTo = [&](const QString& expectedPrefix, Qt::Key key = Qt::Key_Space) {
+            const int index = presenter.moments().shownIndex();
             press(key);
-            return teacher.waitFor([&] { return presenter.moments().place() > place; }) && text().startsWith(wanted);
+            return teacher.waitFor([&] { return presenter.moments().shownIndex() > index; }) &&
+                text().startsWith(expectedPrefix);
         };
-        QVERIFY2(reaches(QStringLiteral("How many notifications")), qPrintable(text()));
-        QVERIFY2(reaches(QStringLiteral("How many seconds"), Qt::Key_PageDown), qPrintable(text()));
-        QVERIFY2(reaches(QStringLiteral("Click prometheus-2")), qPrintable(text()));
-        QVERIFY2(reaches(QStringLiteral("A scrape has failed")), qPrintable(text()));
-        QVERIFY2(reaches(QStringLiteral("The alert is pending")), qPrintable(text()));
-        QVERIFY2(reaches(QStringLiteral("The alert is firing")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("How many notifications")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("How many seconds"), Qt::Key_PageDown), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("Click prometheus-2")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("A scrape has failed")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("The alert is pending")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("The alert is firing")), qPrintable(text()));
         QVERIFY(teacher.waitFor([&] { return !presenter.messages().empty(); }));
-        QVERIFY(projector.picture()->showsBands() &&
-            !projector.picture()->state().of("prometheus-1")->strip->samples.empty());
+        QVERIFY(projector.topologyView()->showsBands() &&
+            !projector.topologyView()->state().findCard("prometheus-1")->strip->samples.empty());
         QVERIFY2(presenter.messages().back().isHeld, "it hangs in the air until the next press");
         stage->notes().show();
-        picturesOf(*stage, QStringLiteral("present"));
+        saveScreenshots(*stage, QStringLiteral("present"));
 
         press(Qt::Key_PageUp);
         QVERIFY(text().startsWith(u"The alert is pending"));
@@ -193,13 +194,13 @@ private Q_SLOTS:
         QVERIFY2(!presenter.isBlack() && text().startsWith(u"The alert is firing"), "light, and the same moment");
 
         press(Qt::Key_S);
-        QVERIFY(projector.pair() && projector.pair()->whole == Pair::Whole::Story);
+        QVERIFY(projector.pair() && projector.pair()->overview == ProjectorContent::Overview::Story);
         test::saveScreenshot(projector, QStringLiteral("present-story"));
         press(Qt::Key_S);
         QVERIFY(projector.pair());
         QVERIFY(projector.pairView()->isVisible());
         test::saveScreenshot(projector, QStringLiteral("present-two-nodes"));
-        while (projector.pair() && !projector.pair()->areConfigurations)
+        while (projector.pair() && !projector.pair()->comparesConfigurations)
             press(Qt::Key_S);
         QVERIFY(teacher.waitFor([&] { return !projector.pairView()->sides().left.isEmpty(); }));
         test::saveScreenshot(projector, QStringLiteral("present-two-configurations"));
@@ -207,13 +208,13 @@ private Q_SLOTS:
             press(Qt::Key_S);
 
         // First the exercise's scripted pause, then the event itself.
-        QVERIFY2(reaches(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
-        QVERIFY2(reaches(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 is notifying")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("alertmanager-1 has notified")), qPrintable(text()));
         // The second Alertmanager decides before the check does, because a second notification could still arrive.
-        QVERIFY2(reaches(QStringLiteral("alertmanager-2 sends nothing")), qPrintable(text()));
-        QVERIFY2(reaches(QStringLiteral("Exactly one notification")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("alertmanager-2 sends nothing")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("Exactly one notification")), qPrintable(text()));
         QCOMPARE(presenter.moments().shown()->step, 1);
-        QVERIFY2(reaches(QStringLiteral("Both Alertmanagers had the alert")), qPrintable(text()));
+        QVERIFY2(advancesTo(QStringLiteral("Both Alertmanagers had the alert")), qPrintable(text()));
         press(Qt::Key_Escape);
         QVERIFY2(!stage->notes().isVisible() && lab.window().teaching().stage(), "with one screen the notes go first");
         press(Qt::Key_Escape);
@@ -221,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(Theme::instance().mode(), Theme::Mode::Light);
     }
 
-    void coloursThatWereChosenStay_data()
+    void keepsWindowThemeAfterPresentation_data()
     {
         QTest::addColumn<QString>("keys"); // t toggles the projector's theme; T (Ctrl+T) toggles the window's
         QTest::addColumn<bool>("isDark");
@@ -233,7 +234,7 @@ private Q_SLOTS:
         QTest::newRow("as it was") << "TT" << false;
     }
 
-    void coloursThatWereChosenStay()
+    void keepsWindowThemeAfterPresentation()
     {
         QFETCH(QString, keys);
         QFETCH(bool, isDark);
@@ -253,7 +254,7 @@ private Q_SLOTS:
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    void aLessonBeginsWhereOneWants()
+    void jumpsToChosenStep()
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
@@ -263,7 +264,7 @@ private Q_SLOTS:
         teacher.key(Qt::Key_F5);
         auto* stage = lab.window().teaching().stage();
         QVERIFY(stage);
-        Q_EMIT stage->notes().stepWanted(1);
+        Q_EMIT stage->notes().stepRequested(1);
         QVERIFY2(teacher.waitFor([&] {
             const auto* shown = stage->presenter().moments().shown();
             return shown && shown->step == 1;
@@ -272,7 +273,7 @@ private Q_SLOTS:
         QVERIFY(lab.window().controller().isPaused());
     }
 
-    void notesAreKept()
+    void savesEditedNotes()
     {
         test::LabWindow lab;
         test::Student teacher(lab.window());
@@ -289,22 +290,22 @@ private Q_SLOTS:
         QTest::keyClick(editor, Qt::Key_Escape);
         const auto key = lab.window().teaching().stage()->presenter().moments().shown()->key;
         const auto id = lab.window().teaching().stage()->presenter().lesson().id;
-        QCOMPARE(LessonNotes::load({}, id).of(key), QStringLiteral("Ask them: **who tells whom?**"));
+        QCOMPARE(LessonNotes::load({}, id).noteFor(key), QStringLiteral("Ask them: **who tells whom?**"));
         edit->click();
         editor->clear();
         edit->click();
-        QVERIFY(LessonNotes::load({}, id).of(key).isEmpty());
+        QVERIFY(LessonNotes::load({}, id).noteFor(key).isEmpty());
     }
 
 private:
-    static void picturesOf(Stage& stage, const QString& name)
+    static void saveScreenshots(PresentationWindows& stage, const QString& name)
     {
-        const std::array looks{std::pair(Theme::Mode::Projector, "projector"), std::pair(Theme::Mode::Dark, "dark"),
+        const std::array themes{std::pair(Theme::Mode::Projector, "projector"), std::pair(Theme::Mode::Dark, "dark"),
             std::pair(Theme::Mode::Light, "light")}; // last, so that it remains the window's theme
-        for (const auto& [mode, look] : looks) {
+        for (const auto& [mode, themeName] : themes) {
             Theme::instance().apply(mode);
-            test::saveScreenshot(stage.projector(), name + u'-' + QLatin1String(look));
-            test::saveScreenshot(stage.notes(), name + QStringLiteral("-notes-") + QLatin1String(look));
+            test::saveScreenshot(stage.projector(), name + u'-' + QLatin1String(themeName));
+            test::saveScreenshot(stage.notes(), name + QStringLiteral("-notes-") + QLatin1String(themeName));
         }
         Theme::instance().apply(Theme::Mode::Projector);
         stage.projector().resize(1024, 768);

@@ -15,31 +15,31 @@ using namespace std::chrono_literals;
 class PresentationTest : public QObject {
     Q_OBJECT
 
-    using Clock = Presentation::Clock;
+    using Clock = PresentationQueue::Clock;
 
     /// Feeds synthetic events of two Alertmanagers into `presentation` on a fake clock, and records what the views
     /// would receive.
-    struct Stage {
-        Presentation presentation;
+    struct Fixture {
+        PresentationQueue presentation;
         Clock::time_point now = Clock::now();
-        EventId id = 0;
+        EventId lastEventId = 0;
         std::vector<Event> batch;
-        QStringList heard; ///< "<node> <kind>" of each event released to the views
-        lab::SnapshotPtr shown;
+        QStringList deliveredEvents; ///< "<node> <kind>" of each event released to the views
+        lab::SnapshotPtr shownSnapshot;
         int silencesOnFirst = 0, silencesOnSecond = 0;
         int step = 0; ///< index of the guide's current step
 
         // Adds an event to the next batch and returns its ID.
-        EventId happens(const char* node, const char* kind, EventId cause = 0, Fields fields = {})
+        EventId addEvent(const char* node, const char* kind, EventId cause = 0, Fields fields = {})
         {
-            batch.push_back({.id = ++id,
+            batch.push_back({.id = ++lastEventId,
                 .cause = cause,
                 .node = node,
                 .kind = kind,
                 .fields = std::move(fields),
                 .reason = {},
                 .text = {}});
-            return id;
+            return lastEventId;
         }
 
         /// Publishes the batched events and then a snapshot, as the engine thread does.
@@ -55,230 +55,231 @@ class PresentationTest : public QObject {
             snapshot->guide.score = 10 * silencesOnFirst;
             snapshot->guide.currentStep = step;
             presentation.addSnapshot(snapshot);
-            look();
+            poll();
         }
 
         /// Collects everything that is due for display at `now`.
-        void look()
+        void poll()
         {
-            const auto news = presentation.take(now);
-            if (news.events) {
-                for (const auto& event : *news.events)
-                    heard << QString::fromStdString(event.node + ' ' + event.kind);
+            const auto update = presentation.take(now);
+            if (update.events) {
+                for (const auto& event : *update.events)
+                    deliveredEvents << QString::fromStdString(event.node + ' ' + event.kind);
             }
-            if (news.snapshot)
-                shown = news.snapshot;
-            for (const auto& deliver : news.answers)
+            if (update.snapshot)
+                shownSnapshot = update.snapshot;
+            for (const auto& deliver : update.responseCallbacks)
                 deliver();
         }
 
-        void pass(Clock::duration time)
+        void advance(Clock::duration time)
         {
             now += time;
-            look();
+            poll();
         }
 
         /// Publishes a silence that is created on am-2 and gossiped to am-1 at the same instant.
-        void silenceTravels()
+        void publishSilenceGossip()
         {
-            const auto created = happens("am-2", kind::silenceCreated);
-            const auto sent = happens(
+            const auto created = addEvent("am-2", kind::silenceCreated);
+            const auto sent = addEvent(
                 "am-2", kind::gossipSend, created, {{"to", std::string("am-1")}, {"message", std::string("silence")}});
-            const auto received = happens("am-1", kind::gossipReceive, sent, {{"message", std::string("silence")}});
-            const auto merged = happens("am-1", kind::silenceMerged, received);
-            const auto echo = happens(
+            const auto received = addEvent("am-1", kind::gossipReceive, sent, {{"message", std::string("silence")}});
+            const auto merged = addEvent("am-1", kind::silenceMerged, received);
+            const auto echo = addEvent(
                 "am-1", kind::gossipSend, merged, {{"to", std::string("am-2")}, {"message", std::string("silence")}});
-            happens("am-2", kind::gossipReceive, echo, {{"message", std::string("silence")}});
-            happens("student", kind::checkChanged);
+            addEvent("am-2", kind::gossipReceive, echo, {{"message", std::string("silence")}});
+            addEvent("student", kind::checkChanged);
             silencesOnFirst = silencesOnSecond = 1;
             publish();
         }
 
-        bool isShownOnFirst() const { return shown->nodes[0].silencesActive == 1; }
-        bool isShownOnSecond() const { return shown->nodes[1].silencesActive == 1; }
-        std::size_t glyphs() const { return presentation.messages().glyphs().size(); }
+        bool firstShowsSilence() const { return shownSnapshot->nodes[0].silencesActive == 1; }
+        bool secondShowsSilence() const { return shownSnapshot->nodes[1].silencesActive == 1; }
+        std::size_t glyphCount() const { return presentation.animator().glyphs().size(); }
     };
 
 private Q_SLOTS:
-    void theEffectComesWithTheMessage_data()
+    void showsEffectWhenMessageArrives_data()
     {
         QTest::addColumn<double>("speed");
         for (const double speed : {0.1, 0.5, 1.0, 5.0})
             QTest::addRow("x%g", speed) << speed;
     }
 
-    void theEffectComesWithTheMessage()
+    void showsEffectWhenMessageArrives()
     {
         QFETCH(double, speed);
-        const auto way = MessageAnimator::travelTime(speed);
-        Stage stage;
-        stage.presentation.setSpeed(speed);
-        stage.publish();
-        stage.silenceTravels();
-        QVERIFY2(stage.isShownOnSecond(), "who made it shows it at once");
-        QVERIFY2(!stage.isShownOnFirst(), "it has not arrived yet");
-        QCOMPARE(stage.shown->guide.score, 0);
-        QCOMPARE(stage.heard, QStringList({"am-2 silence.created", "am-2 gossip.send"}));
-        QCOMPARE(stage.glyphs(), std::size_t{1}); // the echo departs only after the original has arrived
-        stage.pass(way * 9 / 10);
-        QVERIFY(!stage.isShownOnFirst());
-        QCOMPARE(stage.glyphs(), std::size_t{1});
-        stage.pass(way / 5);
-        QVERIFY(stage.isShownOnFirst());
-        QCOMPARE(stage.shown->guide.score, 10);
-        QCOMPARE(stage.heard.last(), QStringLiteral("student check.changed"));
-        const auto glyphs = stage.presentation.messages().glyphs();
+        const auto travelTime = MessageAnimator::travelTime(speed);
+        Fixture fixture;
+        fixture.presentation.setSpeed(speed);
+        fixture.publish();
+        fixture.publishSilenceGossip();
+        QVERIFY2(fixture.secondShowsSilence(), "who made it shows it at once");
+        QVERIFY2(!fixture.firstShowsSilence(), "it has not arrived yet");
+        QCOMPARE(fixture.shownSnapshot->guide.score, 0);
+        QCOMPARE(fixture.deliveredEvents, QStringList({"am-2 silence.created", "am-2 gossip.send"}));
+        QCOMPARE(fixture.glyphCount(), std::size_t{1}); // the echo departs only after the original has arrived
+        fixture.advance(travelTime * 9 / 10);
+        QVERIFY(!fixture.firstShowsSilence());
+        QCOMPARE(fixture.glyphCount(), std::size_t{1});
+        fixture.advance(travelTime / 5);
+        QVERIFY(fixture.firstShowsSilence());
+        QCOMPARE(fixture.shownSnapshot->guide.score, 10);
+        QCOMPARE(fixture.deliveredEvents.last(), QStringLiteral("student check.changed"));
+        const auto glyphs = fixture.presentation.animator().glyphs();
         QCOMPARE(glyphs.size(), std::size_t{1});
         QCOMPARE(glyphs.front().from, QStringLiteral("am-1"));
         QVERIFY2(!glyphs.front().isNews, "it tells the other what that one knows");
     }
 
-    void aPauseHoldsItInTheAir()
+    void pauseFreezesMessageInFlight()
     {
-        const auto way = MessageAnimator::travelTime(1);
-        Stage stage;
-        stage.publish();
-        stage.silenceTravels();
-        stage.pass(way / 4);
-        stage.presentation.pause(stage.now);
+        const auto travelTime = MessageAnimator::travelTime(1);
+        Fixture fixture;
+        fixture.publish();
+        fixture.publishSilenceGossip();
+        fixture.advance(travelTime / 4);
+        fixture.presentation.pause(fixture.now);
         for (int i = 0; i < 100; ++i) { // the engine keeps publishing snapshots
-            stage.pass(1s);
-            stage.publish();
+            fixture.advance(1s);
+            fixture.publish();
         }
-        QVERIFY(!stage.isShownOnFirst());
-        QCOMPARE(qRound(stage.presentation.messages().glyphs().front().progress * 100), 25);
-        QVERIFY(!stage.presentation.messages().isMoving());
-        stage.presentation.goOn(stage.now);
-        stage.pass(way / 2);
-        QVERIFY(!stage.isShownOnFirst());
-        stage.pass(way / 2);
-        QVERIFY(stage.isShownOnFirst());
+        QVERIFY(!fixture.firstShowsSilence());
+        QCOMPARE(qRound(fixture.presentation.animator().glyphs().front().progress * 100), 25);
+        QVERIFY(!fixture.presentation.animator().isMoving());
+        fixture.presentation.resume(fixture.now);
+        fixture.advance(travelTime / 2);
+        QVERIFY(!fixture.firstShowsSilence());
+        fixture.advance(travelTime / 2);
+        QVERIFY(fixture.firstShowsSilence());
     }
 
     /// The lab pauses for the new step while a message is in flight, and a single snapshot covers both.
-    void aStepThatHasBegunIsShownInAPause()
+    void showsStartedStepWhilePaused()
     {
-        Stage stage;
-        stage.publish();
-        stage.happens("student", kind::stepStarted);
-        stage.step = 1;
-        stage.silenceTravels();
-        stage.presentation.pause(stage.now, 0.5);
-        stage.pass(5s);
-        QVERIFY(!stage.isShownOnFirst());
-        QCOMPARE(stage.shown->guide.currentStep, 1);
+        Fixture fixture;
+        fixture.publish();
+        fixture.addEvent("student", kind::stepStarted);
+        fixture.step = 1;
+        fixture.publishSilenceGossip();
+        fixture.presentation.pause(fixture.now, 0.5);
+        fixture.advance(5s);
+        QVERIFY(!fixture.firstShowsSilence());
+        QCOMPARE(fixture.shownSnapshot->guide.currentStep, 1);
     }
 
     /// The lab fast-forwards until a message is sent.
-    void aJumpLeavesNothingOldInTheAir()
+    void timeJumpDeliversEarlierMessages()
     {
-        Stage stage;
-        stage.publish();
-        stage.silenceTravels();
-        const auto fired = stage.happens("am-2", kind::alertFiring);
-        stage.happens(
+        Fixture fixture;
+        fixture.publish();
+        fixture.publishSilenceGossip();
+        const auto fired = fixture.addEvent("am-2", kind::alertFiring);
+        fixture.addEvent(
             "am-2", kind::gossipSend, fired, {{"to", std::string("am-1")}, {"message", std::string("nflog")}});
-        stage.happens("am-1", kind::nflogMerged, stage.id);
-        stage.presentation.landBefore(fired, stage.shown->now + 1s);
-        stage.presentation.pause(stage.now, 0.5);
-        stage.publish();
-        QVERIFY2(stage.isShownOnFirst(), "the picture is as old as the clock");
-        QCOMPARE(stage.heard.last(), QStringLiteral("am-2 gossip.send"));
-        QCOMPARE(stage.glyphs(), std::size_t{1});
-        stage.pass(5s);
-        QCOMPARE(stage.glyphs(), std::size_t{1}); // the message sent at the end of the jump stays in flight
+        fixture.addEvent("am-1", kind::nflogMerged, fixture.lastEventId);
+        fixture.presentation.landBefore(fired, fixture.shownSnapshot->now + 1s);
+        fixture.presentation.pause(fixture.now, 0.5);
+        fixture.publish();
+        QVERIFY2(fixture.firstShowsSilence(), "the picture is as old as the clock");
+        QCOMPARE(fixture.deliveredEvents.last(), QStringLiteral("am-2 gossip.send"));
+        QCOMPARE(fixture.glyphCount(), std::size_t{1});
+        fixture.advance(5s);
+        QCOMPARE(fixture.glyphCount(), std::size_t{1}); // the message sent at the end of the jump stays in flight
     }
 
-    void whoActsInAPauseSeesWhatComesOfIt()
+    void showsEffectOfActionWhilePaused()
     {
-        Stage stage;
-        stage.publish();
-        stage.silenceTravels();
-        stage.presentation.pause(stage.now);
-        stage.pass(2s);
-        stage.happens("am-2", kind::nodeStopping);
-        stage.publish();
-        stage.pass(MessageAnimator::travelTime(1));
-        QCOMPARE(stage.heard.last(), QStringLiteral("am-2 node.stopping"));
-        QVERIFY(stage.isShownOnFirst());
-        QVERIFY(stage.presentation.isPaused());
+        Fixture fixture;
+        fixture.publish();
+        fixture.publishSilenceGossip();
+        fixture.presentation.pause(fixture.now);
+        fixture.advance(2s);
+        fixture.addEvent("am-2", kind::nodeStopping);
+        fixture.publish();
+        fixture.advance(MessageAnimator::travelTime(1));
+        QCOMPARE(fixture.deliveredEvents.last(), QStringLiteral("am-2 node.stopping"));
+        QVERIFY(fixture.firstShowsSilence());
+        QVERIFY(fixture.presentation.isPaused());
     }
 
-    void answersTellNoMoreThanThePicture()
+    void delaysApiResponsesUntilMessageArrives()
     {
-        Stage stage;
-        stage.publish();
-        stage.silenceTravels();
-        QStringList answered;
-        const auto answers = [&](std::uint64_t number, const char* node, const char* question) {
-            stage.presentation.addAnswer({.number = number,
-                                             .node = node,
-                                             .question = question,
-                                             .deliver = [&answered, number] { answered << QString::number(number); }},
-                stage.now);
-            stage.look();
+        Fixture fixture;
+        fixture.publish();
+        fixture.publishSilenceGossip();
+        QStringList delivered;
+        const auto respond = [&](std::uint64_t number, const char* node, const char* request) {
+            fixture.presentation.addResponse(
+                {.requestId = number,
+                    .node = node,
+                    .coalescingKey = request,
+                    .deliver = [&delivered, number] { delivered << QString::number(number); }},
+                fixture.now);
+            fixture.poll();
         };
-        answers(1, "am-2", "silences");
-        QCOMPARE(answered, QStringList{"1"});
-        answers(2, "am-1", "silences");
-        answers(3, "am-1", "silences");
-        answers(4, "am-1", "silences"); // for a repeated request, only the first and the newest response are delivered
-        answers(5, "am-1", "alerts");
-        stage.presentation.dropAnswer(5);
-        QCOMPARE(answered, QStringList{"1"});
-        stage.pass(MessageAnimator::travelTime(1));
-        QCOMPARE(answered, QStringList({"1", "2", "4"}));
+        respond(1, "am-2", "silences");
+        QCOMPARE(delivered, QStringList{"1"});
+        respond(2, "am-1", "silences");
+        respond(3, "am-1", "silences");
+        respond(4, "am-1", "silences"); // for a repeated request, only the first and the newest response are delivered
+        respond(5, "am-1", "alerts");
+        fixture.presentation.dropResponse(5);
+        QCOMPARE(delivered, QStringList{"1"});
+        fixture.advance(MessageAnimator::travelTime(1));
+        QCOMPARE(delivered, QStringList({"1", "2", "4"}));
     }
 
     /// Every message changes state, and they arrive faster than they can be animated.
-    void nothingPilesUp_data()
+    void limitsEventBacklog_data()
     {
         QTest::addColumn<double>("speed");
         QTest::newRow("x1") << 1.0;
         QTest::newRow("x50") << 50.0;
     }
 
-    void nothingPilesUp()
+    void limitsEventBacklog()
     {
         QFETCH(double, speed);
-        Stage stage;
-        stage.presentation.setSpeed(speed);
+        Fixture fixture;
+        fixture.presentation.setSpeed(speed);
         const char* nodes[] = {"am-1", "am-2"};
         EventId cause = 0;
-        int happened = 0;
+        int eventCount = 0;
         for (int i = 0; i < 1000; ++i) { // an endless chain in which each message causes the next
             const auto* from = nodes[i % 2];
             const auto* to = nodes[(i + 1) % 2];
-            const auto sent = stage.happens(
+            const auto sent = fixture.addEvent(
                 from, kind::gossipSend, cause, {{"to", std::string(to)}, {"message", std::string("nflog")}});
-            cause = stage.happens(to, kind::nflogMerged, sent);
-            happened += 2;
-            stage.now += 40ms;
-            stage.publish();
-            const auto behind = happened - stage.heard.size();
-            QVERIFY2(behind <= 2 * (1600 / 40), qPrintable(QStringLiteral("%1 events wait").arg(behind)));
+            cause = fixture.addEvent(to, kind::nflogMerged, sent);
+            eventCount += 2;
+            fixture.now += 40ms;
+            fixture.publish();
+            const auto backlog = eventCount - fixture.deliveredEvents.size();
+            QVERIFY2(backlog <= 2 * (1600 / 40), qPrintable(QStringLiteral("%1 events wait").arg(backlog)));
         }
-        stage.pass(3s);
-        QCOMPARE(stage.heard.size(), happened);
+        fixture.advance(3s);
+        QCOMPARE(fixture.deliveredEvents.size(), eventCount);
     }
 
-    void theLastMessageIsShownAgain()
+    void replaysLastMessage()
     {
-        Stage stage;
-        stage.publish();
-        QVERIFY(!stage.presentation.showAgain(stage.now));
-        stage.silenceTravels();
-        stage.pass(5s);
-        stage.pass(5s);
-        QCOMPARE(stage.glyphs(), std::size_t{0});
-        QVERIFY(stage.presentation.showAgain(stage.now));
-        stage.pass(MessageAnimator::travelTime(1));
-        const auto glyphs = stage.presentation.messages().glyphs();
+        Fixture fixture;
+        fixture.publish();
+        QVERIFY(!fixture.presentation.replayLastMessage(fixture.now));
+        fixture.publishSilenceGossip();
+        fixture.advance(5s);
+        fixture.advance(5s);
+        QCOMPARE(fixture.glyphCount(), std::size_t{0});
+        QVERIFY(fixture.presentation.replayLastMessage(fixture.now));
+        fixture.advance(MessageAnimator::travelTime(1));
+        const auto glyphs = fixture.presentation.animator().glyphs();
         QCOMPARE(glyphs.size(), std::size_t{1});
         QVERIFY(glyphs.front().isAgain);
         QCOMPARE(glyphs.front().to, QStringLiteral("am-1"));
-        stage.pass(5s);
-        QCOMPARE(stage.glyphs(), std::size_t{0});
+        fixture.advance(5s);
+        QCOMPARE(fixture.glyphCount(), std::size_t{0});
     }
 };
 

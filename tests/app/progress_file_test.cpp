@@ -16,16 +16,17 @@
 using namespace halab;
 using namespace halab::app;
 using test::LabWindow;
-using test::OwnFolder;
+using test::UserConfigFolder;
 
 class ProgressFileTest : public QObject {
     Q_OBJECT
 
     /// Parses "<score> <finished|begun> [steps in the saved run]", e.g. "30 begun 2". "-1 begun" means never opened.
-    static CourseProgress::Lab labOf(const QString& text)
+    static CourseProgress::LabEntry parseLabProgress(const QString& text)
     {
         const auto words = text.split(u' ');
-        CourseProgress::Lab out{.result = {.score = words[0].toInt(), .finished = words[1] == u"finished", .step = {}}};
+        CourseProgress::LabEntry out{
+            .result = {.score = words[0].toInt(), .finished = words[1] == u"finished", .step = {}}};
         if (words.size() > 2) {
             out.run = {.timing = "classroom", .seed = 999'999'999'999'999, .steps = {}};
             out.run->steps.resize(words[2].toUInt(), {.id = "a", .points = {{"c", 5}}, .answers = {{"q", "ä"}}});
@@ -45,37 +46,39 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    void theBetterResultStays_data()
+    void importKeepsBetterResult_data()
     {
         QTest::addColumn<QString>("here");
         QTest::addColumn<QString>("brought");
         QTest::addColumn<QString>("after");
-        const auto row = [](const char* here, const char* brought, const char* after) {
-            QTest::addRow("%s, and %s", here, brought) << here << brought << after;
+        const auto addRow = [](const char* local, const char* imported, const char* after) {
+            QTest::addRow("%s, and %s", local, imported) << local << imported << after;
         };
-        row("-1 begun", "30 begun 2", "30 begun 2");
-        row("80 finished", "100 finished", "100 finished");
-        row("80 finished", "75 finished", "80 finished");
-        row("80 finished", "90 begun 4", "80 finished");
-        row("90 begun 4", "80 finished", "80 finished 4");
-        row("50 begun 2", "30 begun 3", "50 begun 3");
-        row("30 begun 3", "50 begun 2", "50 begun 3");
-        row("80 finished", "80 finished 1", "80 finished 1");
+        addRow("-1 begun", "30 begun 2", "30 begun 2");
+        addRow("80 finished", "100 finished", "100 finished");
+        addRow("80 finished", "75 finished", "80 finished");
+        addRow("80 finished", "90 begun 4", "80 finished");
+        addRow("90 begun 4", "80 finished", "80 finished 4");
+        addRow("50 begun 2", "30 begun 3", "50 begun 3");
+        addRow("30 begun 3", "50 begun 2", "50 begun 3");
+        addRow("80 finished", "80 finished 1", "80 finished 1");
     }
-    void theBetterResultStays()
+    void importKeepsBetterResult()
     {
         QFETCH(const QString, here);
         QFETCH(const QString, brought);
         QFETCH(const QString, after);
-        bringProgress({.labs = {{"own.first", labOf(here)}}});
-        const auto file = progressFrom(toJson(CourseProgress{.labs = {{"own.first", labOf(brought)}}}));
+        importCourseProgress({.labs = {{"own.first", parseLabProgress(here)}}});
+        const auto file =
+            parseCourseProgress(toJson(CourseProgress{.labs = {{"own.first", parseLabProgress(brought)}}}));
         QVERIFY(file);
-        QCOMPARE(bringProgress(*file).isEmpty(), after == here);
-        QCOMPARE(toJson(keptProgress()), toJson(CourseProgress{.labs = {{"own.first", labOf(after)}}}));
-        QVERIFY(bringProgress(*file).isEmpty());
+        QCOMPARE(importCourseProgress(*file).isEmpty(), after == here);
+        QCOMPARE(
+            toJson(loadCourseProgress()), toJson(CourseProgress{.labs = {{"own.first", parseLabProgress(after)}}}));
+        QVERIFY(importCourseProgress(*file).isEmpty());
     }
 
-    void aWrongFileIsRefused_data()
+    void rejectsInvalidFile_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("why");
@@ -98,50 +101,50 @@ private Q_SLOTS:
         QTest::newRow("another setting") << begin + "{\"../theme\":{\"score\":1}}}"
                                          << "entry for ../theme";
     }
-    void aWrongFileIsRefused()
+    void rejectsInvalidFile()
     {
         QFETCH(const QString, text);
         QFETCH(const QString, why);
-        const auto read = progressFrom(text.toStdString());
+        const auto read = parseCourseProgress(text.toStdString());
         QVERIFY(!read);
         QVERIFY2(QString::fromStdString(read.error().message).contains(why), read.error().message.c_str());
     }
 
-    void itIsSavedAndOpenedElsewhere()
+    void exportsAndImportsProgress()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto path = folder.path() + "/mine.json";
         LabWindow lab;
-        auto& files = lab.window().files();
+        auto& files = lab.window().fileOpener();
         files.progress().save();
         QVERIFY(takeMessage(lab.window()).startsWith("There is no progress"));
         for (const char* id : {"silence-sync", "lose-one-prometheus", "own.elsewhere"})
-            labOf("80 finished").result.save(id);
+            parseLabProgress("80 finished").result.save(id);
         const auto finishedAt = LabProgress::load("silence-sync").finishedAt;
         files.progress().saveTo(path);
         QVERIFY(takeMessage(lab.window()).startsWith("mine.json has your progress in 3 exercises"));
 
         QSettings().clear();
-        labOf("100 finished").result.save("lose-one-prometheus");
+        parseLabProgress("100 finished").result.save("lose-one-prometheus");
         files.open({path});
         test::saveScreenshot(*lab.window().findChild<QMessageBox*>(), "progress-loaded");
-        const auto said = takeMessage(lab.window());
+        const auto message = takeMessage(lab.window());
         for (const char* part : {"progress in 2 exercises", ": finished, 80 of 100", "1 exercise is not", "In 1 other"})
-            QVERIFY2(said.contains(part), qPrintable(said));
+            QVERIFY2(message.contains(part), qPrintable(message));
         QCOMPARE(LabProgress::load("silence-sync").finishedAt.toSecsSinceEpoch(), finishedAt.toSecsSinceEpoch());
         QCOMPARE(LabProgress::load("lose-one-prometheus").score, 100);
         files.open({path});
         QVERIFY(takeMessage(lab.window()).startsWith("Nothing has changed"));
-        files.open({folder.write("cut.json", OwnFolder::read(path).chopped(9))});
+        files.open({folder.write("cut.json", UserConfigFolder::read(path).chopped(9))});
         QVERIFY(takeMessage(lab.window()).startsWith("cut.json cannot be loaded"));
     }
 
-    void aBrowserThatKeepsNothingOffersTheFile()
+    void offersExportIfBrowserStorageIsDenied()
     {
         LabWindow lab({390, 844});
         auto* strip = lab.window().findChild<StorageStrip*>();
         QVERIFY(!strip->isVisible());
-        strip->tell(StorageTrouble::Denied);
+        strip->showWarning(BrowserStorageError::Denied);
         lab.pictures("storage-denied-phone");
         QVERIFY(strip->isVisible());
         strip->findChild<QPushButton*>("saveProgress")->click();
@@ -152,7 +155,7 @@ private Q_SLOTS:
     {
         auto notes = LessonNotes::load({}, "two-windows"), otherNotes = notes;
         QVERIFY(notes.write("first", "a") && otherNotes.write("second", "b"));
-        QCOMPARE(LessonNotes::load({}, "two-windows").of("first"), "a");
+        QCOMPARE(LessonNotes::load({}, "two-windows").noteFor("first"), "a");
         ExpressionHistory queries, otherQueries;
         queries.add("up");
         otherQueries.add("ALERTS");

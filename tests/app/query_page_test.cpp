@@ -158,10 +158,10 @@ private Q_SLOTS:
         QVERIFY(t.hasSamples(QStringLiteral("prometheus_http_requests_total"), 2)); // the rate at the end needs them
         t.write(QStringLiteral("alertmanager_clu"));
         QVERIFY(
-            t.student.waitFor([&] { return t.editor().isOffering() && t.editor().popup()->completions().size() > 3; }));
+            t.student.waitFor([&] { return t.editor().isPopupVisible() && t.editor().popup()->completions().size() > 3; }));
         t.lab.pictures(QStringLiteral("expression-completion-metrics"));
         t.write(QStringLiteral("ra"));
-        QVERIFY(t.editor().isOffering());
+        QVERIFY(t.editor().isPopupVisible());
         QCOMPARE(t.editor().popup()->current().text, QStringLiteral("rad"));
         t.key(Qt::Key_Down);
         QCOMPARE(t.editor().popup()->current().text, QStringLiteral("rate"));
@@ -172,7 +172,7 @@ private Q_SLOTS:
         QTest::keyClicks(&t.editor(), QStringLiteral("prometheus_http_requests_total{"));
         // Behind a brace the metric's own labels come by themselves, then the label's values.
         QVERIFY(t.student.waitFor(
-            [&] { return t.editor().isOffering() && t.editor().popup()->current().kind == Completion::Kind::Label; }));
+            [&] { return t.editor().isPopupVisible() && t.editor().popup()->current().kind == Completion::Kind::Label; }));
         QStringList labels;
         for (const auto& one : t.editor().popup()->completions())
             labels << one.text;
@@ -182,16 +182,16 @@ private Q_SLOTS:
         t.key(Qt::Key_Return);
         QVERIFY(t.editor().text().contains(QStringLiteral("{job=\"\"}")));
         QVERIFY(t.student.waitFor(
-            [&] { return t.editor().isOffering() && t.editor().popup()->current().text == u"prometheus"; }));
+            [&] { return t.editor().isPopupVisible() && t.editor().popup()->current().text == u"prometheus"; }));
         t.lab.picture(QStringLiteral("expression-completion-value"));
         t.key(Qt::Key_Return);
         QTest::keyClicks(&t.editor(), QStringLiteral("}[1"));
-        QVERIFY(t.editor().isOffering());
+        QVERIFY(t.editor().isPopupVisible());
         t.key(Qt::Key_Down);
         t.key(Qt::Key_Tab);
         QTest::keyClicks(&t.editor(), QStringLiteral("])"));
         QCOMPARE(t.editor().text(), QStringLiteral("rate(prometheus_http_requests_total{job=\"prometheus\"}[1m])"));
-        QVERIFY(!t.editor().isOffering());
+        QVERIFY(!t.editor().isPopupVisible());
         t.key(Qt::Key_Return);
         QVERIFY2(t.answered() && t.table().rowCount() > 0, qPrintable(t.messageTitle() + u' ' + t.message()));
     }
@@ -205,14 +205,14 @@ private Q_SLOTS:
         QVERIFY(t.student.waitFor([&] { return t.table().rowCount() == 4; }));
         QCOMPARE(t.editor().text(), QStringLiteral("up"));
         t.key(Qt::Key_Space, Qt::ControlModifier); // here it asks, and does not stop the time
-        QVERIFY(t.editor().isOffering());
+        QVERIFY(t.editor().isPopupVisible());
         QVERIFY(t.student.snapshot()->speed > 0);
         t.key(Qt::Key_Escape);
-        QVERIFY(!t.editor().isOffering());
+        QVERIFY(!t.editor().isPopupVisible());
         t.write(QStringLiteral("u"));
-        QVERIFY(t.editor().isOffering());
+        QVERIFY(t.editor().isPopupVisible());
         t.student.click(t.student.find(QStringLiteral("tab:chart")));
-        QVERIFY(!t.editor().isOffering());
+        QVERIFY(!t.editor().isPopupVisible());
     }
 
     void aChart()
@@ -427,7 +427,7 @@ private Q_SLOTS:
         auto* legend = t.page().findChild<QListView*>(QStringLiteral("chartLegend"));
         QVERIFY(t.page().chart()->height() >= legend->height());
         t.write(QStringLiteral("hist"));
-        QVERIFY(t.editor().isOffering());
+        QVERIFY(t.editor().isPopupVisible());
         t.lab.picture(QStringLiteral("expression-small-completion"));
         QVERIFY(t.lab.window().rect().contains(t.editor().popup()->geometry()));
     }

@@ -38,9 +38,10 @@ private Q_SLOTS:
         m_student = std::make_unique<Student>(m_lab->window());
         m_lab->open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(m_student->getsSolvedUpTo(QStringLiteral("finished")), m_student->story());
-        m_events = m_lab->page().events()->model()->events().size(); // more events arrive while the file is written
+        // more events arrive while the file is written
+        m_eventCountAtSave = m_lab->page().events()->model()->events().size();
         QByteArray file;
-        m_lab->window().controller().recording(this, [&](const QByteArray& bytes) { file = bytes; });
+        m_lab->window().controller().fetchRecording(this, [&](const QByteArray& bytes) { file = bytes; });
         QVERIFY(m_student->waitFor([&] { return !file.isEmpty(); }));
         write(path("run.halab"), file);
     }
@@ -51,36 +52,38 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    void theFinishCardOffersBoth()
+    void finishCardOffersReportAndRecording()
     {
         QVERIFY(m_student->find(QStringLiteral("finishReport")));
         QVERIFY(m_student->find(QStringLiteral("finishRecording")));
         m_lab->pictures(QStringLiteral("recording-finish"));
     }
 
-    void itOpensWithAllViews()
+    void opensRecordingWithAllViews()
     {
-        auto* page = open();
+        auto* page = openRecording();
         QVERIFY(page->isVisible());
         QVERIFY(!page->panes()->rewind()->isLive());
         QCOMPARE(m_lab->window().findChildren<LabController*>().size(), 1); // a recording starts no second lab
         QCOMPARE(page->recording()->lab.id, std::string("lose-one-prometheus"));
-        const auto shown = page->panes()->events()->model()->events().size();
-        QVERIFY2(shown >= m_events, qPrintable(QStringLiteral("%1 of %2").arg(shown).arg(m_events)));
+        const auto shownCount = page->panes()->events()->model()->events().size();
+        QVERIFY2(shownCount >= m_eventCountAtSave,
+            qPrintable(QStringLiteral("%1 of %2").arg(shownCount).arg(m_eventCountAtSave)));
         const auto* score = m_student->find<QLabel>(QStringLiteral("recordedScore"));
         QVERIFY(score && score->text().startsWith(QString::number(page->recording()->result.score)));
         const auto* lanes = page->panes()->rewind()->sequence()->view();
         QVERIFY2(m_student->waitFor([&] { return lanes->scale().to > lanes->scale().from; }), "empty lanes");
-        const auto stopped = event(*page, kind::nodeStopped).at;
+        const auto stopped = firstEventOfKind(*page, kind::nodeStopped).at;
         page->panes()->rewind()->playhead().goTo(stopped - std::chrono::seconds{1});
-        QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"up"); }));
+        QVERIFY(m_student->waitFor([&] { return nodeRowText(*page, "prometheus-2").contains(u"up"); }));
         page->panes()->rewind()->playhead().goTo(stopped + std::chrono::milliseconds{400});
-        QVERIFY(m_student->waitFor([&] { return stateOf(*page, "prometheus-2").contains(u"stopped"); }));
+        QVERIFY(m_student->waitFor([&] { return nodeRowText(*page, "prometheus-2").contains(u"stopped"); }));
         // The nodes' API responses are recorded too.
         page->panes()->inspector()->setNode(QStringLiteral("prometheus-1"));
         page->panes()->inspector()->tabs()->setCurrent(QStringLiteral("alerts"));
-        page->panes()->rewind()->goToEvent(event(*page, kind::alertFiring).id);
-        page->panes()->rewind()->playhead().goTo(event(*page, kind::alertFiring).at + std::chrono::seconds{2});
+        page->panes()->rewind()->goToEvent(firstEventOfKind(*page, kind::alertFiring).id);
+        page->panes()->rewind()->playhead().goTo(
+            firstEventOfKind(*page, kind::alertFiring).at + std::chrono::seconds{2});
         QVERIFY(m_student->waitFor([&] {
             return page->panes()->inspector()->cards() && page->panes()->inspector()->cards()->cards().size() == 1;
         }));
@@ -98,49 +101,50 @@ private Q_SLOTS:
         QVERIFY(m_lab->page().isVisible()); // the lab is still open
     }
 
-    void twoRunsAreCompared()
+    void comparesTwoRecordings()
     {
-        auto* page = open();
+        auto* page = openRecording();
         page->compareWith(path("run.halab"));
-        QVERIFY(!readAndClose(QStringLiteral("comparison")).isEmpty());
+        QVERIFY(!readAndCloseDialog(QStringLiteral("comparison")).isEmpty());
         QVERIFY2(page->comparisonText().contains(QStringLiteral("The same events happened")),
             qPrintable(page->comparisonText()));
         m_lab->window().goHome();
     }
 
-    void whatIsNoRecordingIsSaid()
+    void reportsTruncatedRecording()
     {
         QFile good(path("run.halab"));
         QVERIFY(good.open(QIODevice::ReadOnly));
         const auto bytes = good.readAll();
         write(path("cut.halab"), bytes.left(bytes.size() / 2));
-        m_lab->window().runs().open(path("cut.halab"));
-        const auto said = readAndClose(QStringLiteral("recording-damaged"));
-        QVERIFY2(said.contains(QStringLiteral("this recording is damaged: it ends too early")), qPrintable(said));
+        m_lab->window().runFiles().open(path("cut.halab"));
+        const auto dialogText = readAndCloseDialog(QStringLiteral("recording-damaged"));
+        QVERIFY2(dialogText.contains(QStringLiteral("this recording is damaged: it ends too early")),
+            qPrintable(dialogText));
         QVERIFY(!isRecordingFile(QStringLiteral("/")));
     }
 
     /// Runs `halab report` without a display, as the window does.
-    void itIsReported()
+    void generatesHtmlAndPdfReport()
     {
         QProcess process;
         process.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
             {QStringLiteral("report"), path("run.halab")});
-        QVERIFY(process.waitForFinished(test::patience));
+        QVERIFY(process.waitForFinished(test::waitTimeoutMs));
         QVERIFY2(process.exitCode() == 0, process.readAllStandardError().constData());
         QFile web(path("run.html")), pdf(path("run.pdf"));
         QVERIFY(web.open(QIODevice::ReadOnly) && pdf.open(QIODevice::ReadOnly));
         const auto page = QString::fromUtf8(web.readAll());
         QVERIFY(page.contains(QStringLiteral("stopped prometheus-2")));
         QVERIFY(page.count(QStringLiteral("<picture>")) >= 2);
-        for (const auto* outside : {"src=\"http", "href=", "url(", "<script"})
-            QVERIFY2(!page.contains(QString::fromLatin1(outside)), outside);
-        const auto pages = pdf.readAll();
-        QVERIFY(pages.startsWith("%PDF"));
-        QVERIFY(pages.count("/Type /Page\n") + pages.count("/Type /Page ") >= 2);
+        for (const auto* externalReference : {"src=\"http", "href=", "url(", "<script"})
+            QVERIFY2(!page.contains(QString::fromLatin1(externalReference)), externalReference);
+        const auto pdfBytes = pdf.readAll();
+        QVERIFY(pdfBytes.startsWith("%PDF"));
+        QVERIFY(pdfBytes.count("/Type /Page\n") + pdfBytes.count("/Type /Page ") >= 2);
         if (const auto reader = QStandardPaths::findExecutable(QStringLiteral("pdftotext")); !reader.isEmpty()) {
             process.start(reader, {path("run.pdf"), QStringLiteral("-")});
-            QVERIFY(process.waitForFinished(test::patience));
+            QVERIFY(process.waitForFinished(test::waitTimeoutMs));
             const auto text = QString::fromUtf8(process.readAllStandardOutput()).simplified();
             static const QRegularExpression head(QStringLiteral("<h[123]>([^<]*)</h"));
             for (auto match = head.globalMatch(page); match.hasNext();) {
@@ -149,7 +153,7 @@ private Q_SLOTS:
             }
             QCOMPARE(text.count(QStringLiteral("Points ")), page.count(QStringLiteral("<h3>Points</h3>")));
         }
-        qInfo("%lld kB of PDF, %lld kB of web page", pages.size() / 1000, web.size() / 1000);
+        qInfo("%lld kB of PDF, %lld kB of web page", pdfBytes.size() / 1000, web.size() / 1000);
     }
 
 private:
@@ -161,13 +165,13 @@ private:
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
     }
 
-    RecordingPage* open()
+    RecordingPage* openRecording()
     {
-        m_lab->window().files().open({path("run.halab")});
-        return m_lab->window().runs().page();
+        m_lab->window().fileOpener().open({path("run.halab")});
+        return m_lab->window().runFiles().page();
     }
 
-    static const Event& event(const RecordingPage& page, const char* kind)
+    static const Event& firstEventOfKind(const RecordingPage& page, const char* kind)
     {
         const auto& events = page.panes()->events()->model()->events();
         const auto found = std::ranges::find(events, kind, &Event::kind);
@@ -176,7 +180,7 @@ private:
         return *found;
     }
 
-    static QString stateOf(const RecordingPage& page, const char* node)
+    static QString nodeRowText(const RecordingPage& page, const char* node)
     {
         const auto* model = page.findChild<NodeTable*>()->model();
         for (int row = 0; row < model->rowCount(); ++row) {
@@ -190,23 +194,23 @@ private:
     }
 
     /// Waits for a modal dialog, saves a screenshot and closes it. Returns its text, or an empty string on timeout.
-    static QString readAndClose(const QString& picture)
+    static QString readAndCloseDialog(const QString& screenshotName)
     {
         if (!test::waitFor([] { return QApplication::activeModalWidget() != nullptr; }))
             return {};
         auto* dialog = QApplication::activeModalWidget();
-        QString said;
+        QString dialogText;
         for (const auto* label : dialog->findChildren<QLabel*>())
-            said += label->text() + u'\n';
-        test::saveScreenshot(*dialog, picture);
+            dialogText += label->text() + u'\n';
+        test::saveScreenshot(*dialog, screenshotName);
         dialog->close();
-        return said;
+        return dialogText;
     }
 
     QTemporaryDir m_folder;
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
-    std::size_t m_events = 0;
+    std::size_t m_eventCountAtSave = 0;
 };
 
 HALAB_TEST(RecordingsTest, "recordings")

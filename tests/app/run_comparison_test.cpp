@@ -14,33 +14,35 @@ using namespace std::chrono_literals;
 class RunComparisonTest : public QObject {
     Q_OBJECT
 
-    static constexpr Time begin{1000s};
+    static constexpr Time runStart{1000s};
 
     /// Parses a list of "<seconds> <text>" entries, e.g. "5 a stops, 8.5 b fires".
-    static RunMarks story(const QString& text)
+    static RunMarks parseMarks(const QString& text)
     {
         RunMarks out;
         for (const auto& part : text.split(QStringLiteral(", "), Qt::SkipEmptyParts)) {
-            const auto blank = part.indexOf(u' ');
+            const auto space = part.indexOf(u' ');
             out.push_back({.kind = part.contains(u"step") ? RunMark::Kind::Step : RunMark::Kind::Fault,
-                .at = begin + Duration(qRound64(part.left(blank).toDouble() * 1e9)),
-                .picture = {},
-                .meaning = {},
-                .text = part.mid(blank + 1)});
+                .at = runStart + Duration(qRound64(part.left(space).toDouble() * 1e9)),
+                .icon = {},
+                .colorName = {},
+                .text = part.mid(space + 1)});
         }
         return out;
     }
 
-    static QString told(const RunComparison& comparison)
+    static QString formatDifferences(const RunDivergence& comparison)
     {
         QStringList parts;
-        for (const auto& one : comparison.differences)
-            parts << QStringLiteral("%1 %2|%3").arg(seconds(one.at - begin)).arg(one.one, one.other);
+        for (const auto& difference : comparison.differences)
+            parts << QStringLiteral("%1 %2|%3")
+                         .arg(seconds(difference.at - runStart))
+                         .arg(difference.firstRunText, difference.secondRunText);
         return parts.join(QStringLiteral(", "));
     }
 
 private Q_SLOTS:
-    void twoRuns_data()
+    void findsDivergenceAndDifferences_data()
     {
         QTest::addColumn<QString>("one");
         QTest::addColumn<QString>("other");
@@ -66,18 +68,18 @@ private Q_SLOTS:
                                                 << "5 a stops" << -1.0 << "";
     }
 
-    void twoRuns()
+    void findsDivergenceAndDifferences()
     {
         QFETCH(QString, one);
         QFETCH(QString, other);
         QFETCH(double, parts);
         QFETCH(QString, differences);
-        const auto comparison = compareRuns(story(one), story(other), {begin + 20s, begin + 20s});
-        QCOMPARE(comparison.parts ? seconds(*comparison.parts - begin) : -1.0, parts);
-        QCOMPARE(told(comparison), differences);
+        const auto comparison = compareRuns(parseMarks(one), parseMarks(other), {runStart + 20s, runStart + 20s});
+        QCOMPARE(comparison.divergesAt ? seconds(*comparison.divergesAt - runStart) : -1.0, parts);
+        QCOMPARE(formatDifferences(comparison), differences);
     }
 
-    void aTrialIsComparedInItsStep_data()
+    void comparesWhatIfRunOnlyWithinItsStep_data()
     {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("trial");
@@ -93,24 +95,25 @@ private Q_SLOTS:
                                   << "3 step two" << 20 << 20;
     }
 
-    void aTrialIsComparedInItsStep()
+    void comparesWhatIfRunOnlyWithinItsStep()
     {
         QFETCH(QString, before);
         QFETCH(QString, trial);
-        const auto one = story(before), other = story(trial);
+        const auto first = parseMarks(before), second = parseMarks(trial);
         const auto until = [&](const RunMarks& run, Time end) {
-            return int(seconds(endOfTrial({run, end}, {one, begin + 20s}, QStringLiteral("step two")) - begin));
+            return int(
+                seconds(variantEndTime({run, end}, {first, runStart + 20s}, QStringLiteral("step two")) - runStart));
         };
-        QTEST(until(one, begin + 20s), "beforeUntil");
-        QTEST(until(other, begin + 25s), "trialUntil");
+        QTEST(until(first, runStart + 20s), "beforeUntil");
+        QTEST(until(second, runStart + 25s), "trialUntil");
     }
 
     /// A recording may use older wording or another language.
-    void ofADecisionTheWordsDoNotCount()
+    void ignoresWordingOfDecisions()
     {
         const auto decided = [](const char* node, const char* text) {
             Event event;
-            event.at = begin + 5s;
+            event.at = runStart + 5s;
             event.node = node;
             event.kind = kind::decision;
             event.reason = reason::deduplicated;
@@ -118,14 +121,14 @@ private Q_SLOTS:
             event.fields = {{"outcome", std::string("skipped")}, {"group", std::string("{}:{}")}};
             return RunMarks{runMarkOf(event).value()};
         };
-        const RunEnds until{begin + 20s, begin + 20s};
+        const ComparisonEndTimes until{runStart + 20s, runStart + 20s};
         const auto before = decided("am-2", "am-1 told the same 5 s ago.");
-        QVERIFY(!compareRuns(before, decided("am-2", "am-1 notified the receiver 5 s ago."), until).parts);
-        QVERIFY(compareRuns(before, decided("am-3", "am-1 told the same 5 s ago."), until).parts);
+        QVERIFY(!compareRuns(before, decided("am-2", "am-1 notified the receiver 5 s ago."), until).divergesAt);
+        QVERIFY(compareRuns(before, decided("am-3", "am-1 told the same 5 s ago."), until).divergesAt);
     }
 
     /// Needed to distinguish a duplicate from a firing and resolved pair, which both have two notifications.
-    void aNotificationKnowsWhetherAllIsWell()
+    void notificationMarkRecordsResolvedStatus()
     {
         for (const char* status : {"firing", "resolved"}) {
             Event event;
@@ -138,25 +141,25 @@ private Q_SLOTS:
         }
     }
 
-    void inWords()
+    void describesComparison()
     {
-        const auto say = [](const char* one, const char* other) {
-            return comparisonInWords(
-                compareRuns(story(QString::fromUtf8(one)), story(QString::fromUtf8(other)), {begin + 20s, begin + 20s}),
-                QStringLiteral("A"), QStringLiteral("B"), begin);
+        const auto describe = [](const char* first, const char* second) {
+            return describeRunComparison(compareRuns(parseMarks(QString::fromUtf8(first)),
+                                             parseMarks(QString::fromUtf8(second)), {runStart + 20s, runStart + 20s}),
+                QStringLiteral("A"), QStringLiteral("B"), runStart);
         };
-        QCOMPARE(say("5 x", "5 x"), QStringLiteral("“A” and “B” are the same so far."));
-        QCOMPARE(say("5 x", "5 x, 7 y"),
+        QCOMPARE(describe("5 x", "5 x"), QStringLiteral("“A” and “B” are the same so far."));
+        QCOMPARE(describe("5 x", "5 x, 7 y"),
             QStringLiteral("“A” and “B” are the same until 00:07.0. Then this happens only in “B”: y."));
-        QCOMPARE(say("5 x", "6 x"),
+        QCOMPARE(describe("5 x", "6 x"),
             QStringLiteral(
                 "“A” and “B” are the same until 00:05.0. After that, the same events happen at different times."));
     }
 
-    void runsThatAreForgotten()
+    void removingRunReparentsItsBranches()
     {
         Runs runs;
-        runs.begin();
+        runs.reset();
         runs.branch(5s);
         runs.branch(7s);
         runs.rename(2, QStringLiteral("  the   last "));

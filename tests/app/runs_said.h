@@ -11,17 +11,20 @@
 
 namespace halab::test {
 
-inline QString runsSentence(Student& student) { return student.find<QLabel>(QStringLiteral("runsDiffer"))->text(); }
+inline QString runComparisonText(Student& student)
+{
+    return student.find<QLabel>(QStringLiteral("runsDiffer"))->text();
+}
 
 /// Returns true if the page compares a run that is still being restored, or claims that the runs diverge at 00:00.0.
 /// All runs in the tests start identically.
-inline bool saysSomethingFalse(Student& student)
+inline bool showsInvalidRunComparison(Student& student)
 {
     auto* branching = student.window().labPage()->branching();
     const auto& runs = branching->runs();
     const bool isEarly =
-        runs.currentIs() != app::Runs::Current::Here && branching->page()->differences()->rowCount() > 0;
-    return runs.count() > 1 && (isEarly || runsSentence(student).contains(QStringLiteral("until 00:00.0")));
+        runs.restoreState() != app::Runs::RestoreState::Ready && branching->page()->differenceTable()->rowCount() > 0;
+    return runs.count() > 1 && (isEarly || runComparisonText(student).contains(QStringLiteral("until 00:00.0")));
 }
 
 } // namespace halab::test

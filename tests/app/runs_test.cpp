@@ -45,19 +45,19 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    void anotherRunFromAMoment()
+    void branchesNewRunFromPastMoment()
     {
         openLab();
-        const auto stopped = playToTheFirstMessage();
+        const auto stopped = runToFirstNotification();
         auto* page = m_lab->page().branching()->page();
         QCOMPARE(m_lab->page().branching()->runs().count(), 1);
         const auto before = stopped - std::chrono::seconds{1};
-        drag(before);
+        movePlayheadTo(before);
         m_lab->page().history()->showPage(QStringLiteral("runs"));
         m_student->key(Qt::Key_G, Qt::ControlModifier);
-        QVERIFY(m_student->waitFor([&] { return isBackAt(before) || saysSomethingFalse(); }));
-        QVERIFY2(!saysSomethingFalse(), qPrintable(sentence()));
-        QVERIFY2(sentence().contains(QStringLiteral("are the same so far")), qPrintable(sentence()));
+        QVERIFY(m_student->waitFor([&] { return isRestoredAt(before) || showsInvalidComparison(); }));
+        QVERIFY2(!showsInvalidComparison(), qPrintable(comparisonText()));
+        QVERIFY2(comparisonText().contains(QStringLiteral("are the same so far")), qPrintable(comparisonText()));
         QCOMPARE(stateOf("prometheus-2"), lab::NodeState::Running);
         QVERIFY(m_lab->window().controller().isPaused());
         QVERIFY(m_student->find(QStringLiteral("goOn")));
@@ -65,34 +65,34 @@ private Q_SLOTS:
 
         // This time, partition the Alertmanagers first and stop the other Prometheus.
         m_lab->window().controller().perform(
-            {.fault = "partition", .node = "alertmanager-1", .other = "alertmanager-2"});
-        m_lab->window().controller().perform({.fault = "stop", .node = "prometheus-1", .other = {}});
+            {.fault = "partition", .node = "alertmanager-1", .otherNode = "alertmanager-2"});
+        m_lab->window().controller().perform({.fault = "stop", .node = "prometheus-1", .otherNode = {}});
         m_lab->window().controller().runUntil(lab::RunUntil::Notification);
-        QVERIFY(m_student->waitFor([&] { return isStandingAtMessage(); }));
+        QVERIFY(m_student->waitFor([&] { return isPausedAtNotification(); }));
         m_lab->window().controller().runUntil(lab::RunUntil::Notification);
-        QVERIFY(m_student->waitFor([&] { return isStandingAtMessage(); }));
+        QVERIFY(m_student->waitFor([&] { return isPausedAtNotification(); }));
         m_student->key(Qt::Key_5, Qt::ControlModifier);
         QCOMPARE(m_lab->page().history()->currentPage(), QStringLiteral("runs"));
-        QVERIFY(m_student->waitFor([&] { return page->differences()->rowCount() > 1; }));
-        QCOMPARE(page->table()->rowCount(), 2);
-        QVERIFY2(
-            sentence().contains(QStringLiteral("are the same until")) && sentence().contains(QStringLiteral("link")),
-            qPrintable(sentence()));
+        QVERIFY(m_student->waitFor([&] { return page->differenceTable()->rowCount() > 1; }));
+        QCOMPARE(page->runTable()->rowCount(), 2);
+        QVERIFY2(comparisonText().contains(QStringLiteral("are the same until")) &&
+                comparisonText().contains(QStringLiteral("link")),
+            qPrintable(comparisonText()));
         m_lab->pictures(QStringLiteral("runs-two"));
         m_lab->window().resize(1024, 640);
         m_lab->pictures(QStringLiteral("runs-two-small"));
         m_lab->window().resize(1440, 900);
 
         // The first run is unchanged.
-        page->select(0);
+        page->selectRun(0);
         m_student->click(m_student->find<QPushButton>(QStringLiteral("showRun")));
         QVERIFY(m_student->waitFor([&] {
             return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp() &&
                 m_lab->page().branching()->runs().current() == 0 && stateOf("prometheus-2") == lab::NodeState::Stopped;
         }));
         QCOMPARE(stateOf("prometheus-1"), lab::NodeState::Running);
-        const auto& story = m_lab->page().branching()->runs().at(0).marks;
-        QVERIFY(std::ranges::any_of(story, [&](const RunMark& mark) { return mark.at == stopped; }));
+        const auto& marks = m_lab->page().branching()->runs().at(0).marks;
+        QVERIFY(std::ranges::any_of(marks, [&](const RunMark& mark) { return mark.at == stopped; }));
         QVERIFY(m_lab->window().controller().isPaused());
         m_lab->window().controller().setPaused(false);
         const auto now = m_student->snapshot()->now;
@@ -100,20 +100,20 @@ private Q_SLOTS:
     }
 
     /// Continuing from the middle of a recording keeps the recorded run next to the new one.
-    void aRecordedRunGoesOn()
+    void continuesRecordedRun()
     {
         openLab();
-        const auto stopped = playToTheFirstMessage();
+        const auto stopped = runToFirstNotification();
         QByteArray bytes;
-        m_lab->window().controller().recording(this, [&](const QByteArray& file) { bytes = file; });
+        m_lab->window().controller().fetchRecording(this, [&](const QByteArray& file) { bytes = file; });
         QVERIFY(m_student->waitFor([&] { return !bytes.isEmpty(); }));
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("run.halab")));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
         file.close();
 
-        m_lab->window().runs().open(file.fileName());
-        auto* recording = m_lab->window().runs().page();
+        m_lab->window().runFiles().open(file.fileName());
+        auto* recording = m_lab->window().runFiles().page();
         QVERIFY(recording && recording->isVisible());
         const auto before = stopped - std::chrono::seconds{1};
         recording->panes()->rewind()->playhead().goTo(before);
@@ -121,15 +121,15 @@ private Q_SLOTS:
         m_student->click(m_student->find<QPushButton>(QStringLiteral("goOnFromHere")));
         const auto& runs = m_lab->page().branching()->runs();
         QVERIFY2(m_student->waitFor([&] {
-            return m_lab->page().isVisible() && runs.count() == 2 && runs.currentIs() == Runs::Current::Here &&
-                isBackAt(before);
+            return m_lab->page().isVisible() && runs.count() == 2 && runs.restoreState() == Runs::RestoreState::Ready &&
+                isRestoredAt(before);
         }),
             m_student->story());
         QCOMPARE(stateOf("prometheus-2"), lab::NodeState::Running);
         QCOMPARE(runs.at(0).name, QStringLiteral("Recording"));
         QVERIFY(runs.at(0).end > stopped);
         m_lab->page().history()->showPage(QStringLiteral("runs"));
-        QVERIFY2(sentence().contains(QStringLiteral("are the same so far")), qPrintable(sentence()));
+        QVERIFY2(comparisonText().contains(QStringLiteral("are the same so far")), qPrintable(comparisonText()));
         m_lab->picture(QStringLiteral("runs-recording-goes-on"));
 
         m_student->key(Qt::Key_F5); // a presentation can start from this point
@@ -152,31 +152,31 @@ private:
     }
 
     /// Stops prometheus-2 and runs until the first notification. Returns the time of the stop.
-    Time playToTheFirstMessage()
+    Time runToFirstNotification()
     {
         auto& controller = m_lab->window().controller();
         controller.solveStep();
         [&] { QVERIFY2(m_student->reaches(QStringLiteral("stop")), m_student->story()); }();
-        controller.perform({.fault = "stop", .node = "prometheus-2", .other = {}});
+        controller.perform({.fault = "stop", .node = "prometheus-2", .otherNode = {}});
         controller.runUntil(lab::RunUntil::Notification);
-        [&] { QVERIFY(m_student->waitFor([&] { return isStandingAtMessage(); })); }();
-        const auto& story = m_lab->page().branching()->runs().at(0).marks;
-        const auto stop = std::ranges::find_if(story, [](const RunMark& mark) {
+        [&] { QVERIFY(m_student->waitFor([&] { return isPausedAtNotification(); })); }();
+        const auto& marks = m_lab->page().branching()->runs().at(0).marks;
+        const auto stop = std::ranges::find_if(marks, [](const RunMark& mark) {
             return mark.kind == RunMark::Kind::Fault && mark.text.startsWith(QStringLiteral("prometheus-2"));
         });
-        return stop == story.end() ? zeroTime : stop->at;
+        return stop == marks.end() ? zeroTime : stop->at;
     }
 
-    QString sentence() { return test::runsSentence(*m_student); }
-    bool saysSomethingFalse() { return test::saysSomethingFalse(*m_student); }
+    QString comparisonText() { return test::runComparisonText(*m_student); }
+    bool showsInvalidComparison() { return test::showsInvalidRunComparison(*m_student); }
 
-    bool isStandingAtMessage()
+    bool isPausedAtNotification()
     {
         auto& controller = m_lab->window().controller();
         return controller.isPaused() && controller.pauseReason().text.find("notifies") != std::string::npos;
     }
 
-    bool isBackAt(Time moment)
+    bool isRestoredAt(Time moment)
     {
         const auto snapshot = m_student->snapshot();
         return snapshot && !snapshot->guide.isCatchingUp() && snapshot->speed <= 0 &&
@@ -190,7 +190,7 @@ private:
         return found == snapshot->nodes.end() ? lab::NodeState::Failed : found->state;
     }
 
-    void drag(Time moment) { m_lab->page().rewind()->playhead().goTo(moment); }
+    void movePlayheadTo(Time moment) { m_lab->page().rewind()->playhead().goTo(moment); }
 
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;

@@ -28,9 +28,9 @@ inline lab::GuideView sampleGuide()
     guide.ready = true;
     guide.currentStep = 1;
     guide.score = 35;
-    lab::StepView predict{.id = "predict", .title = "Predict", .text = "How many?", .kind = "predict", .production = {}, .state = lab::StepState::Passed, .checks = {}, .hints = {}};
-    lab::StepView stop{.id = "stop", .title = "Stop one Prometheus", .text = "Stop **prometheus-2**. Either one is accepted.", .kind = "do", .production = "docker stop prometheus-2", .state = lab::StepState::Current, .checks = {}, .hints = {}};
-    const auto check = [](const char* id, const char* title, lab::Verdict verdict, double elapsed, double from, double to) {
+    lab::StepView predict{.id = "predict", .title = "Predict", .text = "How many?", .kind = "predict", .productionCommand = {}, .state = lab::StepState::Passed, .checks = {}, .hints = {}};
+    lab::StepView stop{.id = "stop", .title = "Stop one Prometheus", .text = "Stop **prometheus-2**. Either one is accepted.", .kind = "do", .productionCommand = "docker stop prometheus-2", .state = lab::StepState::Current, .checks = {}, .hints = {}};
+    const auto check = [](const char* id, const char* title, lab::ExerciseVerdict verdict, double elapsed, double from, double to) {
         lab::CheckView view;
         view.id = id;
         view.title = title;
@@ -42,11 +42,11 @@ inline lab::GuideView sampleGuide()
         view.progress = elapsed / to;
         return view;
     };
-    stop.checks = {check("c1", "Target seen down", lab::Verdict::Pass, 20.6, 0, 30), check("c2", "Alert pending", lab::Verdict::Pass, 39, 0, 60),
-        check("c3", "Alert firing", lab::Verdict::Pass, 99, 0, 120), check("c5", "Exactly one notification", lab::Verdict::Unknown, 109, 70, 135)};
+    stop.checks = {check("c1", "Target seen down", lab::ExerciseVerdict::Pass, 20.6, 0, 30), check("c2", "Alert pending", lab::ExerciseVerdict::Pass, 39, 0, 60),
+        check("c3", "Alert firing", lab::ExerciseVerdict::Pass, 99, 0, 120), check("c5", "Exactly one notification", lab::ExerciseVerdict::Unknown, 109, 70, 135)};
     stop.hints = {{.text = "A scrape, an evaluation, the wait of the rule and the wait of the group add up.", .cost = 5, .available = true, .shown = false}};
-    lab::StepView one{.id = "one", .title = "Exactly one, and why", .text = "", .kind = "explain", .production = {}, .checks = {}, .hints = {}};
-    lab::StepView back{.id = "back", .title = "Bring it back", .text = "", .kind = "do", .production = {}, .checks = {}, .hints = {}};
+    lab::StepView one{.id = "one", .title = "Exactly one, and why", .text = "", .kind = "explain", .productionCommand = {}, .checks = {}, .hints = {}};
+    lab::StepView back{.id = "back", .title = "Bring it back", .text = "", .kind = "do", .productionCommand = {}, .checks = {}, .hints = {}};
     guide.steps = {predict, stop, one, back};
     return guide;
 }
@@ -80,7 +80,7 @@ inline lab::SnapshotPtr sampleSnapshot()
     auto hook = sampleNode("webhook", NodeKind::Receiver, NodeState::Running, "1 firing");
     snapshot->nodes = {a1, a2, p1, p2, hook};
     const auto link = [&](const char* from, const char* to, LinkLayer layer, double rate) {
-        snapshot->links.push_back({.from = from, .to = to, .layer = layer, .cut = false, .degraded = false, .perSecond = rate});
+        snapshot->links.push_back({.from = from, .to = to, .layer = layer, .cut = false, .degraded = false, .messagesPerSecond = rate});
     };
     for (const char* prometheus : {"prometheus-1", "prometheus-2"}) {
         for (const char* target : {"prometheus-1", "prometheus-2", "alertmanager-1", "alertmanager-2"})

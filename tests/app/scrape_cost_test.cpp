@@ -19,27 +19,27 @@ class ScrapeCostTest : public QObject {
 
     /// Simulates 60 s in which each of `count` servers scrapes three targets of 100 series every 2 s. The second server
     /// is down from `downFrom` to `downTo`, in seconds.
-    ScrapeFold servers(int count, double awayFrom = 0, double awayTo = 0) const
+    ScrapeCostTracker simulateScrapes(int count, double downFrom = 0, double downTo = 0) const
     {
-        ScrapeFold fold;
+        ScrapeCostTracker scrapes;
         for (int tick = 0; tick < 600; ++tick) {
-            const double at = tick * 0.1;
+            const double atSeconds = tick * 0.1;
             for (int server = 0; server < count; ++server) {
                 for (int target = 0; target < 3; ++target) {
                     const bool isDue = tick % 20 == (server * 7 + target * 5) % 20;
-                    const bool isAway = server == 1 && at >= awayFrom && at < awayTo;
-                    if (isDue && !isAway)
-                        scrape(fold, at, server, target);
+                    const bool isDown = server == 1 && atSeconds >= downFrom && atSeconds < downTo;
+                    if (isDue && !isDown)
+                        addScrape(scrapes, atSeconds, server, target);
                 }
             }
         }
-        return fold;
+        return scrapes;
     }
 
-    void scrape(ScrapeFold& fold, double at, int server, int target) const
+    void addScrape(ScrapeCostTracker& scrapes, double atSeconds, int server, int target) const
     {
-        fold.add({.id = 1,
-            .at = m_start + Duration(std::int64_t(at * 1e9)),
+        scrapes.add({.id = 1,
+            .at = m_start + Duration(std::int64_t(atSeconds * 1e9)),
             .node = "prometheus-" + std::to_string(server + 1),
             .kind = kind::scrapeOk,
             .fields = {{"job", std::string("lab")}, {"instance", "t" + std::to_string(target)},
@@ -51,17 +51,17 @@ class ScrapeCostTest : public QObject {
 private Q_SLOTS:
     void twoServersDoTwiceTheWork()
     {
-        const auto cost = servers(2).costAt(m_start + 60s, m_start);
+        const auto cost = simulateScrapes(2).costAt(m_start + 60s, m_start);
         QCOMPARE(cost.servers, (QStringList{"prometheus-1", "prometheus-2"}));
-        QCOMPARE(cost.targets, 3);
+        QCOMPARE(cost.targetCount, 3);
         QCOMPARE(cost.interval, 2.0);
-        QCOMPARE(std::round(cost.one.samples), 150.0);
-        QCOMPARE(std::round(cost.all.samples), 300.0);
-        QCOMPARE(cost.one.series, 300.0);
-        QCOMPARE(cost.all.series, 300.0);
-        QCOMPARE(cost.one.gap, 0.0);
+        QCOMPARE(std::round(cost.single.samples), 150.0);
+        QCOMPARE(std::round(cost.combined.samples), 300.0);
+        QCOMPARE(cost.single.series, 300.0);
+        QCOMPARE(cost.combined.series, 300.0);
+        QCOMPARE(cost.single.gap, 0.0);
         QCOMPARE(cost.rates.size(), 2);
-        QCOMPARE(cost.rates[0].size(), ScrapeFold::barsMax);
+        QCOMPARE(cost.rates[0].size(), ScrapeCostTracker::barsMax);
         for (const auto& rates : cost.rates)
             for (const double rate : rates.mid(1))
                 QVERIFY2(std::abs(rate - 150) < 1, qPrintable(QString::number(rate)));
@@ -70,76 +70,76 @@ private Q_SLOTS:
         QCOMPARE(cost.table().rows[1].cells, (QStringList{"read from targets", "15 kB/s", "30 kB/s"}));
     }
 
-    void oneIsAwayAndTheGraphGoesOn()
+    void outageOfOneServerLeavesNoGap()
     {
-        const auto cost = servers(2, 30, 40).costAt(m_start + 60s, m_start);
-        QVERIFY2(cost.one.gap > 9 && cost.one.gap < 13, qPrintable(QString::number(cost.one.gap)));
-        QCOMPARE(cost.all.gap, 0.0);
-        QCOMPARE(cost.absences.size(), 1);
-        QCOMPARE(cost.absences[0].server, 1);
-        const auto barAt = [&](double at) {
-            return qsizetype((at - seconds(cost.from - m_start)) / seconds(cost.bar));
+        const auto cost = simulateScrapes(2, 30, 40).costAt(m_start + 60s, m_start);
+        QVERIFY2(cost.single.gap > 9 && cost.single.gap < 13, qPrintable(QString::number(cost.single.gap)));
+        QCOMPARE(cost.combined.gap, 0.0);
+        QCOMPARE(cost.outages.size(), 1);
+        QCOMPARE(cost.outages[0].server, 1);
+        const auto barAt = [&](double atSeconds) {
+            return qsizetype((atSeconds - seconds(cost.from - m_start)) / seconds(cost.barDuration));
         };
         QCOMPARE(cost.rates[1][barAt(35)], 0.0);
         QVERIFY(cost.rates[0][barAt(35)] > 149);
         QVERIFY(cost.rates[1][barAt(45)] > 149);
         QVERIFY(cost.summary().endsWith(QStringLiteral("In return, the graph has no gap.")));
         // During the outage, the total still counts both servers.
-        const auto then = servers(2, 30, 40).costAt(m_start + 39s, m_start);
-        QCOMPARE(std::round(then.all.samples), 300.0);
-        QVERIFY(then.one.gap > 8);
+        const auto duringOutage = simulateScrapes(2, 30, 40).costAt(m_start + 39s, m_start);
+        QCOMPARE(std::round(duringOutage.combined.samples), 300.0);
+        QVERIFY(duringOutage.single.gap > 8);
     }
 
-    void oneServerAlone()
+    void estimatesCostOfSecondServer()
     {
-        const auto cost = servers(1).costAt(m_start + 60s, m_start);
+        const auto cost = simulateScrapes(1).costAt(m_start + 60s, m_start);
         const auto table = cost.table();
-        QCOMPARE(table.head.last(), QStringLiteral("two (estimate)"));
+        QCOMPARE(table.headers.last(), QStringLiteral("two (estimate)"));
         QCOMPARE(table.rows[0].cells, (QStringList{"samples per second", "150", "300"}));
         QCOMPARE(table.rows[2].cells, (QStringList{"different series", "300", "300"}));
         QVERIFY(cost.summary().startsWith(QStringLiteral("A second server would")));
     }
 
-    void nothingYet()
+    void isEmptyWithTooFewScrapes()
     {
-        QVERIFY(ScrapeFold().costAt(m_start, m_start).isEmpty());
-        ScrapeFold once;
-        scrape(once, 1, 0, 0);
+        QVERIFY(ScrapeCostTracker().costAt(m_start, m_start).isEmpty());
+        ScrapeCostTracker once;
+        addScrape(once, 1, 0, 0);
         QVERIFY(once.costAt(m_start + 2s, m_start).isEmpty());
         // Scrapes after the requested time are ignored.
-        QVERIFY(servers(2).costAt(m_start + 500ms, m_start).isEmpty());
+        QVERIFY(simulateScrapes(2).costAt(m_start + 500ms, m_start).isEmpty());
     }
 
-    void workshopTiming()
+    void barDurationFollowsLongScrapeInterval()
     {
-        ScrapeFold fold;
+        ScrapeCostTracker scrapes;
         for (int i = 0; i < 10; ++i)
             for (int server = 0; server < 2; ++server)
-                scrape(fold, 30 * i + server * 11, server, 0);
-        const auto cost = fold.costAt(m_start + 300s, m_start);
+                addScrape(scrapes, 30 * i + server * 11, server, 0);
+        const auto cost = scrapes.costAt(m_start + 300s, m_start);
         QCOMPARE(cost.interval, 30.0);
-        QCOMPARE(cost.bar, Duration(30s));
+        QCOMPARE(cost.barDuration, Duration(30s));
         QVERIFY(!cost.rates[0].isEmpty());
     }
 
-    void theLargestClusterHasItsFigure()
+    void handlesLargestCluster()
     {
-        ScrapeFold fold;
+        ScrapeCostTracker scrapes;
         for (int i = 0; i < 3 * 4000; ++i)
-            scrape(fold, i * 15.0 / 4000, i % 8, i / 8 % 500);
-        const auto cost = fold.costAt(m_start + 45s, m_start);
-        QCOMPARE(cost.targets, 500);
+            addScrape(scrapes, i * 15.0 / 4000, i % 8, i / 8 % 500);
+        const auto cost = scrapes.costAt(m_start + 45s, m_start);
+        QCOMPARE(cost.targetCount, 500);
         QCOMPARE(cost.interval, 15);
     }
 
-    void itIsBounded()
+    void limitsNumberOfBars()
     {
-        ScrapeFold fold;
-        for (std::size_t i = 0; i < ScrapeFold::scrapesMax + 1000; ++i)
-            scrape(fold, 2 * double(i), 0, 0);
-        const auto cost =
-            fold.costAt(m_start + Duration(std::int64_t(2e9 * double(ScrapeFold::scrapesMax + 1000))), m_start);
-        QCOMPARE(cost.rates[0].size(), ScrapeFold::barsMax);
+        ScrapeCostTracker scrapes;
+        for (std::size_t i = 0; i < ScrapeCostTracker::capacityMin + 1000; ++i)
+            addScrape(scrapes, 2 * double(i), 0, 0);
+        const auto cost = scrapes.costAt(
+            m_start + Duration(std::int64_t(2e9 * double(ScrapeCostTracker::capacityMin + 1000))), m_start);
+        QCOMPARE(cost.rates[0].size(), ScrapeCostTracker::barsMax);
     }
 };
 

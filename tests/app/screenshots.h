@@ -43,7 +43,7 @@ inline void saveScreenshot(QWidget& widget, const QString& name)
 {
     const auto folder = qEnvironmentVariable("HALAB_SCREENSHOTS", QStringLiteral("screenshots"));
     QDir().mkpath(folder);
-    comeToRest();
+    waitForStableLayout();
     const auto image = widget.grab().toImage();
     QVERIFY2(!image.isNull(), "there is no picture");
     const auto bytes = quickPng(image);

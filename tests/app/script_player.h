@@ -48,27 +48,27 @@ public:
     QString play(const QString& line)
     {
         const auto verb = line.section(u' ', 0, 0), rest = line.section(u' ', 1).trimmed();
-        m_said = QStringLiteral("\n> %1\n").arg(line);
+        m_transcript = QStringLiteral("\n> %1\n").arg(line);
         if (verb == u"open")
             open(rest);
         else if (!m_student)
-            complain(QStringLiteral("no exercise is open"));
+            reportError(QStringLiteral("no exercise is open"));
         else
             perform(verb, rest);
-        if (m_student && settle()) {
-            tellWhatIsNew();
+        if (m_student && waitForIdle()) {
+            reportNewTexts();
         }
-        return std::exchange(m_said, {});
+        return std::exchange(m_transcript, {});
     }
 
 private:
-    void complain(const QString& text) { m_said += QStringLiteral("  !! %1\n").arg(text); }
+    void reportError(const QString& text) { m_transcript += QStringLiteral("  !! %1\n").arg(text); }
 
     void open(const QString& lab)
     {
         m_student.reset();
         m_lab.reset();
-        m_shown.clear();
+        m_previousTexts.clear();
         QSettings().clear();
         QSettings().setValue(QStringLiteral("labPauses"), true);
         QSettings().setValue(QStringLiteral("details"), false);
@@ -76,43 +76,43 @@ private:
         m_student = std::make_unique<Student>(m_lab->window());
         m_lab->open(lab);
         if (!m_student->waitFor([&] { return !m_student->step().isEmpty(); }))
-            complain(QString::fromUtf8(m_student->story()));
+            reportError(QString::fromUtf8(m_student->story()));
     }
 
     void perform(const QString& verb, const QString& rest)
     {
-        const auto words = rest.split(u' ', Qt::SkipEmptyParts);
+        const auto arguments = rest.split(u' ', Qt::SkipEmptyParts);
         if (verb == u"wait")
             wait([] { return false; }, std::chrono::milliseconds{qint64(rest.toDouble() * 1000)});
         else if (verb == u"until")
             wait([&] { return m_student->step() == rest; }, std::chrono::minutes{5});
-        else if (verb == u"page" && words.size() == 2)
-            showPage(words[0], words[1]);
+        else if (verb == u"page" && arguments.size() == 2)
+            showPage(arguments[0], arguments[1]);
         else if (verb == u"click")
             click(rest);
         else if (verb == u"number")
-            answer(words);
+            enterNumbers(arguments);
         else if (verb == u"silence")
-            silence(rest);
+            createSilence(rest);
         else if (verb == u"replace")
-            replace(rest.section(QStringLiteral(" => "), 0, 0), rest.section(QStringLiteral(" => "), 1));
-        else if (verb == u"flag" && words.size() == 2)
-            setFlag(words[0], words[1]);
-        else if (verb == u"file" && words.size() == 2)
-            chooseFile(words[0], words[1]);
-        else if (verb == u"chart" && words.size() >= 2)
-            drawChart(rest.section(u' ', 0, -2), words.last());
+            replaceInEditor(rest.section(QStringLiteral(" => "), 0, 0), rest.section(QStringLiteral(" => "), 1));
+        else if (verb == u"flag" && arguments.size() == 2)
+            setFlag(arguments[0], arguments[1]);
+        else if (verb == u"file" && arguments.size() == 2)
+            chooseFile(arguments[0], arguments[1]);
+        else if (verb == u"chart" && arguments.size() >= 2)
+            drawChart(rest.section(u' ', 0, -2), arguments.last());
         else if (verb == u"pictures")
-            takePictures(rest);
+            saveScreenshots(rest);
         else if (verb == u"picture")
             m_lab->picture(rest);
-        else if (words.size() == 2)
-            chooseOnLink(words[0], words[1], capital(verb));
+        else if (arguments.size() == 2)
+            chooseFromLinkMenu(arguments[0], arguments[1], capitalized(verb));
         else
-            chooseOnNode(rest, capital(verb));
+            chooseFromNodeMenu(rest, capitalized(verb));
     }
 
-    static QString capital(const QString& word) { return word.left(1).toUpper() + word.mid(1); }
+    static QString capitalized(const QString& word) { return word.left(1).toUpper() + word.mid(1); }
 
     /// Runs the lab until `done` returns true, `limit` of lab time passes, or the lab pauses or finishes.
     void wait(const std::function<bool()>& done, Duration limit)
@@ -127,73 +127,74 @@ private:
             return done() || controller.isPaused() || m_student->step() == u"finished" || now() >= end;
         };
         if (!m_student->waitFor(isOver))
-            complain(QStringLiteral("time does not pass"));
+            reportError(QStringLiteral("time does not pass"));
         if (controller.options().speed != 1)
             controller.setSpeed(1);
     }
 
     /// Waits until the views have caught up with the lab. Returns false if the lab does not become available.
-    bool settle()
+    bool waitForIdle()
     {
         const auto& controller = m_lab->window().controller();
         m_student->hearsFromLab();
-        m_student->waitFor([&] { return !controller.isBehind() || controller.isPaused(); }); // lets animations finish
-        const auto isThere = [&] { return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp(); };
-        if (m_student->waitFor(isThere)) // a step may be restarting
+        // lets animations finish
+        m_student->waitFor([&] { return !controller.hasDelayedUpdates() || controller.isPaused(); });
+        const auto isReady = [&] { return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp(); };
+        if (m_student->waitFor(isReady)) // a step may be restarting
             return true;
-        complain(QStringLiteral("the lab does not come back"));
+        reportError(QStringLiteral("the lab does not come back"));
         return false;
     }
 
-    void choose(QMenu& menu, const QString& verb)
+    void clickMenuItem(QMenu& menu, const QString& verb)
     {
         for (auto* action : menu.actions()) {
-            const bool isIt = action->objectName() == verb ||
+            const bool matches = action->objectName() == verb ||
                 action->text().remove(u'&').section(QRegularExpression(QStringLiteral("\\s")), 0, 0) == verb;
-            if (isIt && action->isEnabled())
+            if (matches && action->isEnabled())
                 return QTest::mouseClick(&menu, Qt::LeftButton, {}, menu.actionGeometry(action).center());
         }
         menu.close();
-        complain(verb + QStringLiteral(" is not in the menu"));
+        reportError(verb + QStringLiteral(" is not in the menu"));
     }
 
-    void chooseAt(const QPoint& at, const QString& verb)
+    void chooseFromMenuAt(const QPoint& at, const QString& verb)
     {
-        auto* picture = m_lab->page().topology();
-        QTest::mouseMove(picture, at); // a menu ignores clicks unless the mouse has moved since it opened
-        QContextMenuEvent event(QContextMenuEvent::Mouse, at, picture->mapToGlobal(at));
-        QApplication::sendEvent(picture, &event);
-        comeToRest();
+        auto* topology = m_lab->page().topology();
+        QTest::mouseMove(topology, at); // a menu ignores clicks unless the mouse has moved since it opened
+        QContextMenuEvent event(QContextMenuEvent::Mouse, at, topology->mapToGlobal(at));
+        QApplication::sendEvent(topology, &event);
+        waitForStableLayout();
         if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget()))
-            choose(*menu, verb);
+            clickMenuItem(*menu, verb);
         else
-            complain(QStringLiteral("there is no menu"));
+            reportError(QStringLiteral("there is no menu"));
     }
 
-    void chooseOnNode(const QString& node, const QString& verb)
+    void chooseFromNodeMenu(const QString& node, const QString& verb)
     {
-        const auto* picture = m_lab->page().topology();
-        auto card = picture->cardOf(node);
-        const auto frames = halab::lab::picture::planOf(*m_student->snapshot()).frames;
+        const auto* topology = m_lab->page().topology();
+        auto card = topology->cardRect(node);
+        const auto frames = halab::lab::picture::planDiagram(*m_student->snapshot()).frames;
         for (std::size_t i = 0; i < frames.size(); ++i)
             if (card.isEmpty() && frames[i].name == node.toStdString())
-                card = picture->titleOf(i);
+                card = topology->frameTitleRect(i);
         if (card.isEmpty())
-            return complain(node + QStringLiteral(" is not in the picture"));
-        chooseAt(card.center().toPoint(), verb);
+            return reportError(node + QStringLiteral(" is not in the picture"));
+        chooseFromMenuAt(card.center().toPoint(), verb);
     }
 
-    void chooseOnLink(const QString& one, const QString& other, const QString& verb)
+    void chooseFromLinkMenu(const QString& firstNode, const QString& secondNode, const QString& verb)
     {
-        const auto* picture = m_lab->page().topology();
-        const auto shown = m_student->snapshot();
-        const auto link = std::ranges::find_if(shown->links, [&](const halab::lab::LinkView& view) {
+        const auto* topology = m_lab->page().topology();
+        const auto snapshot = m_student->snapshot();
+        const auto link = std::ranges::find_if(snapshot->links, [&](const halab::lab::LinkView& view) {
             const QStringList ends{QString::fromStdString(view.from), QString::fromStdString(view.to)};
-            return ends.contains(one) && ends.contains(other);
+            return ends.contains(firstNode) && ends.contains(secondNode);
         });
-        if (link == shown->links.end())
-            return complain(QStringLiteral("there is no such link"));
-        chooseAt(picture->wayOf(*link).pointAtPercent(0.5).toPoint(), verb);
+        if (link == snapshot->links.end())
+            return reportError(QStringLiteral("there is no such link"));
+        chooseFromMenuAt(topology->linkPath(*link).pointAtPercent(0.5).toPoint(), verb);
     }
 
     void showPage(const QString& node, const QString& page)
@@ -204,7 +205,7 @@ private:
         auto* tabs = inspector->tabs();
         m_student->rest();
         if (!inspector->isVisible() || !tabs->button(page))
-            return complain(QStringLiteral("there is no such page"));
+            return reportError(QStringLiteral("there is no such page"));
         if (!tabs->button(page)->isVisible())
             press(m_student->find<QAbstractButton>(QStringLiteral("inspectorWide"))); // a wider pane shows all tabs
         press(tabs->button(page));
@@ -213,40 +214,40 @@ private:
     void press(QAbstractButton* button)
     {
         if (!button || !button->isVisible())
-            return complain(QStringLiteral("it is not there"));
+            return reportError(QStringLiteral("it is not there"));
         if (!button->isEnabled())
-            return complain(QStringLiteral("it is grey: ") + button->toolTip());
+            return reportError(QStringLiteral("it is grey: ") + button->toolTip());
         m_student->click(button);
     }
 
     /// Clicks the button with this object name, accessible name or text. If it is missing, waits for pending animations
     /// first.
-    void click(const QString& what)
+    void click(const QString& name)
     {
         QAbstractButton* found = nullptr;
-        const auto isThere = [&] {
+        const auto findButton = [&] {
             for (auto* button : m_lab->window().findChildren<QAbstractButton*>()) {
                 if (!found && button->isVisible() &&
-                    (button->objectName() == what || button->accessibleName() == what ||
-                        button->text().remove(u'&') == what))
+                    (button->objectName() == name || button->accessibleName() == name ||
+                        button->text().remove(u'&') == name))
                     found = button;
             }
             return found != nullptr;
         };
         const auto& controller = m_lab->window().controller();
-        if (!isThere() && settle()) // animations continue while the lab waits for the next step
-            m_student->waitFor([&] { return isThere() || !controller.isBehind(); });
+        if (!findButton() && waitForIdle()) // animations continue while the lab waits for the next step
+            m_student->waitFor([&] { return findButton() || !controller.hasDelayedUpdates(); });
         press(found);
     }
 
-    void answer(const QStringList& numbers)
+    void enterNumbers(const QStringList& numbers)
     {
         auto fields = m_lab->page().guide()->findChildren<QWidget*>(
             QRegularExpression(QStringLiteral("^number:")), Qt::FindChildrenRecursively);
         fields.removeIf(
             [](const QWidget* field) { return !field->isVisible() || qobject_cast<const QAbstractButton*>(field); });
         if (fields.size() < numbers.size())
-            return complain(QStringLiteral("there are %1 fields").arg(fields.size()));
+            return reportError(QStringLiteral("there are %1 fields").arg(fields.size()));
         m_student->comeBack();
         fields.front()->setFocus(Qt::TabFocusReason);
         for (const auto& number : numbers) { // Enter moves to the next field, and submits in the last one
@@ -256,18 +257,18 @@ private:
         }
     }
 
-    void silence(const QString& matchers)
+    void createSilence(const QString& matchers)
     {
         auto* button = m_student->find<QAbstractButton>(QStringLiteral("newSilence"));
         if (!button || !button->isEnabled())
-            return complain(QStringLiteral("there is no “New silence…”"));
+            return reportError(QStringLiteral("there is no “New silence…”"));
         m_student->click(button);
         const QPointer<QDialog> dialog = qobject_cast<QDialog*>(QApplication::activeModalWidget());
         if (!dialog)
-            return complain(QStringLiteral("there is no dialog"));
+            return reportError(QStringLiteral("there is no dialog"));
         auto* field = dialog->findChild<QLineEdit*>(QStringLiteral("matchers"));
         const bool isName = !matchers.contains(u'=');
-        m_said += QStringLiteral("  (the form says %1)\n").arg(field->text());
+        m_transcript += QStringLiteral("  (the form says %1)\n").arg(field->text());
         if (!matchers.isEmpty())
             field->setText(isName ? QStringLiteral("alertname=\"%1\"").arg(matchers) : matchers);
         auto* create = dialog->findChild<QPushButton*>(QStringLiteral("create"));
@@ -276,7 +277,7 @@ private:
         const auto isClosed = [&] { return !dialog || !dialog->isVisible(); };
         m_student->waitFor([&] { return isClosed() || !isSent || create->isEnabled(); }); // waits for the response
         if (!isClosed()) {
-            complain(QStringLiteral("the dialog stays open"));
+            reportError(QStringLiteral("the dialog stays open"));
             dialog->reject();
         }
         m_student->comeBack();
@@ -287,22 +288,22 @@ private:
         click(button);
         auto* name = m_student->find<QLineEdit>(QStringLiteral("fileNameEdit"));
         if (!name)
-            return complain(QStringLiteral("nobody asks for a file"));
+            return reportError(QStringLiteral("nobody asks for a file"));
         name->setText(path);
         QTest::keyClick(name, Qt::Key_Return);
         m_student->comeBack();
     }
 
-    app::ConfigurationPage& configuration() const { return *m_lab->page().inspector()->configuration(); }
+    app::ConfigurationPage& configuration() const { return *m_lab->page().inspector()->configurationPage(); }
 
-    void replace(QString old, QString text)
+    void replaceInEditor(QString old, QString text)
     {
         auto* editor = configuration().editor();
         old.replace(QStringLiteral("\\n"), QStringLiteral("\n"));
         text.replace(QStringLiteral("\\n"), QStringLiteral("\n"));
         const auto at = editor->isVisible() ? editor->text().indexOf(old) : -1;
         if (at < 0)
-            return complain(QStringLiteral("the file has no such text:\n") + editor->text());
+            return reportError(QStringLiteral("the file has no such text:\n") + editor->text());
         m_student->comeBack();
         editor->setFocus(Qt::MouseFocusReason);
         auto cursor = editor->textCursor();
@@ -310,16 +311,16 @@ private:
         cursor.setPosition(int(at + old.size()), QTextCursor::KeepAnchor);
         editor->setTextCursor(cursor);
         editor->insertPlainText(text);
-        m_said += QStringLiteral("  (the page says: %1)\n").arg(configuration().state());
+        m_transcript += QStringLiteral("  (the page says: %1)\n").arg(configuration().statusText());
     }
 
     void setFlag(const QString& name, const QString& value)
     {
         if (!configuration().isVisible())
-            return complain(QStringLiteral("the page Configuration is not open"));
+            return reportError(QStringLiteral("the page Configuration is not open"));
         m_student->comeBack();
         if (!configuration().flags()->isVisible())
-            press(configuration().files()->button(app::ConfigurationPage::flagsTab));
+            press(configuration().fileTabs()->button(app::ConfigurationPage::flagsTab));
         for (auto* row : configuration().flags()->rows()) {
             if (QStringLiteral("--") + row->flag().name != name)
                 continue;
@@ -334,7 +335,7 @@ private:
         m_student->type(value);
     }
 
-    void takePictures(const QString& name)
+    void saveScreenshots(const QString& name)
     {
         for (const QSize size : {QSize(1366, 768), QSize(1440, 900)}) {
             m_lab->window().resize(size);
@@ -344,9 +345,9 @@ private:
 
     void drawChart(const QString& expression, const QString& range)
     {
-        auto* page = m_lab->page().inspector()->expression();
+        auto* page = m_lab->page().inspector()->queryPage();
         if (!page->isVisible())
-            return complain(QStringLiteral("the page Expression is not open"));
+            return reportError(QStringLiteral("the page Expression is not open"));
         click(QStringLiteral("tab:chart"));
         page->findChild<QLineEdit*>(QStringLiteral("expressionRange"))->setText(range);
         page->ask(expression);
@@ -376,27 +377,28 @@ private:
     }
 
     /// Appends the step, score and time to the transcript, followed by the texts that were not visible before.
-    void tellWhatIsNew()
+    void reportNewTexts()
     {
-        const auto shown = m_student->snapshot();
+        const auto snapshot = m_student->snapshot();
         const auto texts = visibleTexts();
-        m_said += QStringLiteral("  %1, %2 of %3 points, %4 s%5\n")
-                      .arg(m_student->step())
-                      .arg(shown->guide.score)
-                      .arg(shown->guide.scoreMax)
-                      .arg(double((shown->now - shown->startedAt).count()) / 1e9, 0, 'f', 1)
-                      .arg(m_lab->window().controller().isPaused() ? QStringLiteral(", time stands still") : QString());
+        m_transcript +=
+            QStringLiteral("  %1, %2 of %3 points, %4 s%5\n")
+                .arg(m_student->step())
+                .arg(snapshot->guide.score)
+                .arg(snapshot->guide.scoreMax)
+                .arg(double((snapshot->now - snapshot->startedAt).count()) / 1e9, 0, 'f', 1)
+                .arg(m_lab->window().controller().isPaused() ? QStringLiteral(", time stands still") : QString());
         for (const auto& text : texts) {
-            if (!m_shown.contains(text))
-                m_said += QStringLiteral("  | %1\n").arg(text);
+            if (!m_previousTexts.contains(text))
+                m_transcript += QStringLiteral("  | %1\n").arg(text);
         }
-        m_shown = texts;
+        m_previousTexts = texts;
     }
 
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
-    QStringList m_shown; ///< texts that were visible after the previous command
-    QString m_said;
+    QStringList m_previousTexts; ///< texts that were visible after the previous command
+    QString m_transcript;
 };
 
 } // namespace halab::test

@@ -17,13 +17,13 @@
 using namespace halab;
 using namespace halab::app;
 
-class ScriptsOnPaperTest : public QObject {
+class PdfWritingSystemsTest : public QObject {
     Q_OBJECT
 
-    static QString unknown(char32_t which = 0)
+    static QString unassignedCharacter(char32_t index = 0)
     {
-        const char32_t letter = 0x50000 + which;
-        return QString::fromUcs4(&letter, 1);
+        const char32_t codePoint = 0x50000 + index;
+        return QString::fromUcs4(&codePoint, 1);
     }
 
     static Certificate certificateOf(const QString& name, int seat = 0)
@@ -33,11 +33,11 @@ class ScriptsOnPaperTest : public QObject {
             .from = {},
             .to = QDate(2026, 3, 2),
             .exercises = {{.title = "Silences", .points = 100, .isPassed = true, .outcomes = {"Create a silence"}}},
-            .isSigned = true,
+            .hasSignatureLine = true,
             .seat = seat};
     }
 
-    static QByteArray reportOf(const QStringList& names, const QString& course = {})
+    static QByteArray reportPdfFor(const QStringList& names, const QString& course = {})
     {
         ClassReport report{.course = course, .from = {}, .to = QDate(2026, 3, 2), .exercises = {}, .students = {}};
         for (const auto& name : names)
@@ -52,13 +52,13 @@ private Q_SLOTS:
     void arabicIsJoined()
     {
         const auto name = QStringLiteral("محمد <b>x</b>");
-        for (const auto& pdf : {certificatePdf(certificateOf(name)), reportOf({name}), reportOf({}, name)}) {
+        for (const auto& pdf : {certificatePdf(certificateOf(name)), reportPdfFor({name}), reportPdfFor({}, name)}) {
             QVERIFY2(pdf.contains("<FEE3>") && pdf.contains("<FEAA>"), "the first and the last letter of a word");
             QVERIFY(!pdf.contains("<0645>"));
         }
     }
 
-    void whatNeedsShaping_data()
+    void detectsTextThatNeedsShaping_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<bool>("needs");
@@ -67,88 +67,90 @@ private Q_SLOTS:
         for (const char* text : {"محمد", "שרה", "प्रिया", "สมศักดิ์", "Zoe\u0308", "👩\u200d💻"})
             QTest::newRow(text) << QString::fromUtf8(text) << true;
     }
-    void whatNeedsShaping()
+    void detectsTextThatNeedsShaping()
     {
         QFETCH(QString, text);
         QTEST(needsShaping(text), "needs");
     }
 
-    void whatWouldBeABox()
+    void listsCharactersWithoutGlyphs()
     {
-        QCOMPARE(boxesOnPaper(QStringLiteral("Zoe\u0308 Ольга محمد שרה ✓ 😀\ufe0f\u200d\u00a0")), QString());
-        QCOMPARE(boxesOnPaper("a" + unknown(1) + unknown() + unknown(1)), "U+50001 U+50000");
+        QCOMPARE(unprintableCodePoints(QStringLiteral("Zoe\u0308 Ольга محمد שרה ✓ 😀\ufe0f\u200d\u00a0")), QString());
+        QCOMPARE(unprintableCodePoints("a" + unassignedCharacter(1) + unassignedCharacter() + unassignedCharacter(1)),
+            "U+50001 U+50000");
         QString many;
         for (char32_t i = 0; i < 100; ++i)
-            many += unknown(i);
-        QVERIFY(boxesOnPaper(many).endsWith(u"U+50005 …"));
+            many += unassignedCharacter(i);
+        QVERIFY(unprintableCodePoints(many).endsWith(u"U+50005 …"));
         auto odd = certificateOf("Ben", 2);
-        odd.course = unknown(1);
-        odd.exercises.first().outcomes << unknown(2);
-        QCOMPARE(boxesOn({certificateOf("Ada", 1), odd, certificateOf(unknown(), 3)}),
-            (QStringList{
-                "Seat 3, " + unknown() + ": U+50000", "The name of the course: U+50001", "The exercises: U+50002"}));
+        odd.course = unassignedCharacter(1);
+        odd.exercises.first().outcomes << unassignedCharacter(2);
+        QCOMPARE(describeMissingGlyphs({certificateOf("Ada", 1), odd, certificateOf(unassignedCharacter(), 3)}),
+            (QStringList{"Seat 3, " + unassignedCharacter() + ": U+50000", "The name of the course: U+50001",
+                "The exercises: U+50002"}));
     }
 
-    void aFontComesFromAFile()
+    void loadsFallbackFontFromFile()
     {
-        QVERIFY(addPaperFont(test::LabWindow::labs() + "/course.yaml").contains(u"not a TrueType"));
-        QVERIFY(!addPaperFont(test::LabWindow::labs() + "/missing.ttf").isEmpty());
-        QCOMPARE(addPaperFont("/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf"), QString());
-        QCOMPARE(paperFont(10).families().last(), "DejaVu Sans Mono");
+        QVERIFY(addPrintFont(test::LabWindow::labs() + "/course.yaml").contains(u"not a TrueType"));
+        QVERIFY(!addPrintFont(test::LabWindow::labs() + "/missing.ttf").isEmpty());
+        QCOMPARE(addPrintFont("/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf"), QString());
+        QCOMPARE(printFont(10).families().last(), "DejaVu Sans Mono");
     }
 
     /// Holds for any set of installed fonts.
-    void aScriptWithoutAFontIsNamed()
+    void reportsWritingSystemWithoutFont()
     {
         for (const auto& [script, name] :
             {std::pair(QFontDatabase::Devanagari, "प्रिया"), {QFontDatabase::Tamil, "கவிதா"},
                 {QFontDatabase::Thai, "สมชาย"}, {QFontDatabase::Korean, "김민준"}, {QFontDatabase::Hebrew, "שרה"}})
             QVERIFY2(
-                boxesOnPaper(QString::fromUtf8(name)).isEmpty() != QFontDatabase::families(script).isEmpty(), name);
+                unprintableCodePoints(QString::fromUtf8(name)).isEmpty() != QFontDatabase::families(script).isEmpty(),
+                name);
     }
 
-    void aStudentIsAskedAndCanStop()
+    void confirmsCertificateWithMissingGlyphs()
     {
         CertificateDialog dialog(certificateOf("Ada"));
         dialog.open();
         auto* note = dialog.findChild<QWidget*>("missingLetters");
         QVERIFY(note->isHidden());
-        dialog.findChild<QLineEdit*>("certificateName")->setText("Ada " + unknown());
+        dialog.findChild<QLineEdit*>("certificateName")->setText("Ada " + unassignedCharacter());
         QVERIFY(!note->isHidden());
-        for (const auto* way : {"no", "withBoxes"}) {
+        for (const auto* buttonName : {"no", "withBoxes"}) {
             QVERIFY(dialog.isVisible());
             dialog.accept();
             auto* question = dialog.findChildren<QMessageBox*>().last();
             QVERIFY(question->informativeText().contains(u"U+50000"));
             test::saveScreenshot(*question, QStringLiteral("boxes-question"));
-            question->findChild<QPushButton*>(way)->click();
+            question->findChild<QPushButton*>(buttonName)->click();
         }
         QCOMPARE(dialog.result(), int(QDialog::Accepted));
-        QCOMPARE(dialog.certificate().name, "Ada " + unknown());
+        QCOMPARE(dialog.certificate().name, "Ada " + unassignedCharacter());
     }
 
-    void whoJoinsIsToldThatTheNameIsKept()
+    void joinDialogWarnsOfMissingGlyphsAndKeepsName()
     {
         const JoinDialog dialog({});
         auto* name = dialog.findChild<QLineEdit*>("classNameOfMine");
-        for (const auto& typed : {unknown(), QStringLiteral("محمد")}) {
+        for (const auto& typed : {unassignedCharacter(), QStringLiteral("محمد")}) {
             name->setText(typed);
-            QCOMPARE(dialog.findChild<QWidget*>("missingLetters")->isHidden(), typed != unknown());
+            QCOMPARE(dialog.findChild<QWidget*>("missingLetters")->isHidden(), typed != unassignedCharacter());
             QCOMPARE(dialog.name(), typed);
         }
     }
 
     /// Each of these Thai characters takes three bytes in UTF-8.
-    void noNameIsCutWithoutAWord()
+    void rejectsOverlongNameInsteadOfTruncating()
     {
         JoinDialog dialog(QStringLiteral("127.0.0.1:7410"));
-        for (const int letters : {27, 26}) {
-            dialog.findChild<QLineEdit*>("classNameOfMine")->setText(QString(letters, u'ส'));
+        for (const int length : {27, 26}) {
+            dialog.findChild<QLineEdit*>("classNameOfMine")->setText(QString(length, u'ส'));
             dialog.accept();
-            QCOMPARE(dialog.result() == QDialog::Accepted, letters == 26);
+            QCOMPARE(dialog.result() == QDialog::Accepted, length == 26);
         }
     }
 };
 
-HALAB_TEST(ScriptsOnPaperTest, "scripts_on_paper")
+HALAB_TEST(PdfWritingSystemsTest, "scripts_on_paper")
 #include "scripts_on_paper_test.moc"

@@ -18,7 +18,7 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
     /// Each `open` command starts a new data row, which has its own time limit.
-    void played_data()
+    void playsScript_data()
     {
         QTest::addColumn<QStringList>("lines");
         QFile script(qEnvironmentVariable("HALAB_SCRIPT"));
@@ -29,7 +29,7 @@ private Q_SLOTS:
         }
         QVERIFY2(script.open(QIODevice::ReadOnly), qPrintable(script.errorString()));
         QStringList lines;
-        const auto add = [&] {
+        const auto flushRow = [&] {
             if (!lines.isEmpty())
                 QTest::newRow(qPrintable(lines.front())) << lines;
             lines.clear();
@@ -38,21 +38,22 @@ private Q_SLOTS:
             if (line.startsWith(u'#'))
                 continue;
             if (line.startsWith(QStringLiteral("open ")))
-                add();
+                flushRow();
             lines << line.trimmed();
         }
-        add();
+        flushRow();
     }
 
-    void played()
+    void playsScript()
     {
         QFETCH(QStringList, lines);
         halab::test::ScriptPlayer player;
         for (const auto& line : std::as_const(lines)) {
-            const auto said = player.play(line);
-            std::fputs(qPrintable(said), stdout);
+            const auto transcript = player.play(line);
+            std::fputs(qPrintable(transcript), stdout);
             std::fflush(stdout);
-            QVERIFY(qEnvironmentVariableIsSet("HALAB_SCRIPT") || !said.contains(u"!!")); // an author's script may fail
+            // an author's script may fail
+            QVERIFY(qEnvironmentVariableIsSet("HALAB_SCRIPT") || !transcript.contains(u"!!"));
         }
     }
 };

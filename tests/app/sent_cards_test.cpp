@@ -37,24 +37,24 @@ class SentCardsTest : public QObject {
 private Q_SLOTS:
     void aRequestWaitsForItsAnswer()
     {
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::notificationSend, sentFields(1)));
-        told.take(sampleEvent("am-1", kind::notificationRequest, sentRequest("{\"channel\":\"#c\"}")));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::notificationSend, sentFields(1)));
+        told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{\"channel\":\"#c\"}")));
         auto card = sentCards(told, "am-1", {}).front();
         QCOMPARE(card.chip, QStringLiteral("in progress"));
         QCOMPARE(card.title, QStringLiteral("team, slack[0]"));
         QCOMPARE(card.code, QStringLiteral("{\n  \"channel\": \"#c\"\n}"));
-        told.take(sampleEvent("am-1", kind::notificationSent, sentFields(1)));
+        told.onEvent(sampleEvent("am-1", kind::notificationSent, sentFields(1)));
         QCOMPARE(sentCards(told, "am-1", {}).front().chip, QStringLiteral("accepted"));
     }
 
     void everyAttemptIsThere()
     {
-        explain::Deliveries told;
+        explain::DeliveryTracker told;
         for (std::int64_t attempt = 1; attempt <= 2; ++attempt) {
-            told.take(sampleEvent("am-1", kind::notificationSend, sentFields(attempt)));
-            told.take(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
-            told.take(sampleEvent("am-1", attempt == 1 ? kind::notificationFailed : kind::notificationSent,
+            told.onEvent(sampleEvent("am-1", kind::notificationSend, sentFields(attempt)));
+            told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
+            told.onEvent(sampleEvent("am-1", attempt == 1 ? kind::notificationFailed : kind::notificationSent,
                 sentFields(attempt, {{"error", std::string("no route")}})));
         }
         const auto cards = sentCards(told, "am-1", {});
@@ -69,34 +69,34 @@ private Q_SLOTS:
     /// Two integrations send at the same time; each answer belongs to its own request.
     void answersFindTheirRequests()
     {
-        explain::Deliveries told;
+        explain::DeliveryTracker told;
         auto other = sentRequest("{}");
         other[2].second = std::string("webhook[0]");
-        told.take(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
-        told.take(sampleEvent("am-1", kind::notificationRequest, other));
+        told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
+        told.onEvent(sampleEvent("am-1", kind::notificationRequest, other));
         auto answer = sentFields(1);
         answer[2].second = std::string("webhook[0]");
-        told.take(sampleEvent("am-1", kind::notificationFailed, sentFields(1, {{"error", std::string("no")}})));
-        told.take(sampleEvent("am-1", kind::notificationSent, answer));
+        told.onEvent(sampleEvent("am-1", kind::notificationFailed, sentFields(1, {{"error", std::string("no")}})));
+        told.onEvent(sampleEvent("am-1", kind::notificationSent, answer));
         QCOMPARE(sentCards(told, "am-1", {})[0].chip, QStringLiteral("accepted"));
         QCOMPARE(sentCards(told, "am-1", {})[1].chip, QStringLiteral("failed"));
     }
 
     void anotherNodeHasItsOwn()
     {
-        explain::Deliveries told;
-        told.take(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
+        explain::DeliveryTracker told;
+        told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
         QVERIFY(sentCards(told, "am-2", {}).isEmpty());
-        told.take(sampleEvent("am-1", kind::nodeStarted, {}));
+        told.onEvent(sampleEvent("am-1", kind::nodeStarted, {}));
         QVERIFY(sentCards(told, "am-1", {}).isEmpty());
     }
 
     void onlyTheLastAreKept()
     {
-        explain::Deliveries told;
-        for (std::size_t i = 0; i < explain::Deliveries::attemptsKept + 10; ++i)
-            told.take(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
-        QCOMPARE(sentCards(told, "am-1", {}).size(), int(explain::Deliveries::attemptsKept));
+        explain::DeliveryTracker told;
+        for (std::size_t i = 0; i < explain::DeliveryTracker::retainedAttemptsMax + 10; ++i)
+            told.onEvent(sampleEvent("am-1", kind::notificationRequest, sentRequest("{}")));
+        QCOMPARE(sentCards(told, "am-1", {}).size(), int(explain::DeliveryTracker::retainedAttemptsMax));
     }
 
     void jsonKeepsTheOrderOfItsKeys_data()

@@ -18,9 +18,9 @@ class ServeTest : public QObject {
 
     QTemporaryDir m_folder;
 
-    QString page() const { return m_folder.filePath(QStringLiteral("page")); }
+    QString pageFolder() const { return m_folder.filePath(QStringLiteral("page")); }
 
-    void start(QProcess& program, const QStringList& arguments) const
+    void startServe(QProcess& program, const QStringList& arguments) const
     {
         auto environment = QProcessEnvironment::systemEnvironment();
         environment.insert(QStringLiteral("XDG_DATA_HOME"), m_folder.path());
@@ -33,16 +33,16 @@ class ServeTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        QVERIFY(QDir().mkpath(page()));
+        QVERIFY(QDir().mkpath(pageFolder()));
         QVERIFY(QDir().mkpath(m_folder.filePath(QStringLiteral("empty"))));
-        QFile file(page() + QStringLiteral("/index.html"));
+        QFile file(pageFolder() + QStringLiteral("/index.html"));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("<title>page</title>") > 0);
     }
 
-    void itSaysWhereThePageIs_data()
+    void printsUrlAndServesFolder_data()
     {
         QTest::addColumn<QString>("address");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("port") << "0"
                               << "for browsers on this machine";
         QTest::newRow("address and port") << "127.0.0.1:0"
@@ -52,52 +52,52 @@ private Q_SLOTS:
         QTest::newRow("every address") << ":0"
                                        << "http://127.0.0.1:";
     }
-    void itSaysWhereThePageIs()
+    void printsUrlAndServesFolder()
     {
         QFETCH(QString, address);
-        QFETCH(QString, says);
+        QFETCH(QString, expectedText);
         QProcess program;
-        start(program, {address, QStringLiteral("--folder"), page()});
+        startServe(program, {address, QStringLiteral("--folder"), pageFolder()});
         QByteArray out;
         QVERIFY2(
             test::waitFor([&] { return (out += program.readAllStandardOutput()).contains("Press Ctrl+C to stop.\n"); }),
             program.readAllStandardError().constData());
-        QVERIFY2(QString::fromUtf8(out).contains(says), out.constData());
+        QVERIFY2(QString::fromUtf8(out).contains(expectedText), out.constData());
         const QUrl url(QString::fromUtf8(out).section(u' ', 0, 0));
         test::HttpConnection browser(url.port());
         QCOMPARE(browser.get("/").body, std::string("<title>page</title>"));
         QCOMPARE(browser.get("/../page/index.html").status, 404);
         QCOMPARE(browser.postForm("/", "a=b").status, 405);
         program.terminate();
-        QVERIFY(program.waitForFinished(test::patience));
+        QVERIFY(program.waitForFinished(test::waitTimeoutMs));
     }
 
-    void whatCannotBeServed_data()
+    void rejectsInvalidArguments_data()
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
-        const auto row = [](const char* arguments, int code, const char* says) {
-            QTest::newRow(arguments) << arguments << code << says;
+        QTest::addColumn<QString>("expectedText");
+        const auto addRow = [](const char* arguments, int code, const char* message) {
+            QTest::newRow(arguments) << arguments << code << message;
         };
-        row("--folder nowhere", 1, "nowhere has no index.html");
-        row("--folder empty", 1, "empty has no index.html");
-        row("--folder page 127.0.0.1:99999", 2, "99999");
-        row("--folder page 99999", 2, "99999");
-        row("--folder page 127.0.0.1 8080", 2, "only one address");
-        row("--folder page 192.0.2.1", 1, "cannot assign requested address");
-        row("--port 80", 2, "unknown long flag '--port'");
+        addRow("--folder nowhere", 1, "nowhere has no index.html");
+        addRow("--folder empty", 1, "empty has no index.html");
+        addRow("--folder page 127.0.0.1:99999", 2, "99999");
+        addRow("--folder page 99999", 2, "99999");
+        addRow("--folder page 127.0.0.1 8080", 2, "only one address");
+        addRow("--folder page 192.0.2.1", 1, "cannot assign requested address");
+        addRow("--port 80", 2, "unknown long flag '--port'");
     }
-    void whatCannotBeServed()
+    void rejectsInvalidArguments()
     {
         QFETCH(QString, arguments);
         QProcess program;
-        start(program, arguments.split(u' '));
-        QVERIFY(program.waitForFinished(test::patience));
-        const auto said = program.readAllStandardError();
+        startServe(program, arguments.split(u' '));
+        QVERIFY(program.waitForFinished(test::waitTimeoutMs));
+        const auto errorOutput = program.readAllStandardError();
         QTEST(program.exitCode(), "code");
-        QFETCH(QString, says);
-        QVERIFY2(QString::fromUtf8(said).contains(says), said.constData());
+        QFETCH(QString, expectedText);
+        QVERIFY2(QString::fromUtf8(errorOutput).contains(expectedText), errorOutput.constData());
     }
 };
 

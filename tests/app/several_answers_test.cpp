@@ -21,19 +21,21 @@ class SeveralAnswersTest : public QObject {
 
     /// Returns one check with a multi-select question, given the choices made so far and the feedback on the last wrong
     /// one.
-    static std::vector<lab::CheckView> checks(
-        std::vector<std::string> found, std::vector<std::string> missed, std::string told)
+    static std::vector<lab::CheckView> makeChecks(
+        std::vector<std::string> correctChoices, std::vector<std::string> wrongChoices, std::string feedback)
     {
-        lab::QuestionView question;
+        lab::GuideQuestionView question;
         question.id = "lines";
-        question.ask = "Which lines are wrong?";
+        question.prompt = "Which lines are wrong?";
         question.choices = {"one", "two", "three"};
-        question.wantsAll = true;
-        question.answer = !told.empty() ? missed.back() : !found.empty() ? found.back() : std::string();
-        question.found = std::move(found);
-        question.missed = std::move(missed);
-        question.told = std::move(told);
-        question.places["two"] = {.node = "prometheus-1", .file = "/etc/prometheus/rules.yml", .line = 5};
+        question.requiresAllCorrect = true;
+        question.answer = !feedback.empty() ? wrongChoices.back()
+            : !correctChoices.empty()       ? correctChoices.back()
+                                            : std::string();
+        question.correctChoices = std::move(correctChoices);
+        question.wrongChoices = std::move(wrongChoices);
+        question.feedback = std::move(feedback);
+        question.choiceLocations["two"] = {.node = "prometheus-1", .file = "/etc/prometheus/rules.yml", .line = 5};
         lab::CheckView check;
         check.id = "c";
         check.text = "1 of 2 found.";
@@ -44,9 +46,9 @@ class SeveralAnswersTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void whatWasMarkedStays()
+    void checkedChoicesStayChecked()
     {
-        QuestionBox box(checks({}, {}, {}));
+        QuestionBox box(makeChecks({}, {}, {}));
         QSignalSpy answered(&box, &QuestionBox::answered);
         auto* one = box.findChild<ChoiceButton*>(QStringLiteral("choice:one"));
         auto* three = box.findChild<ChoiceButton*>(QStringLiteral("choice:three"));
@@ -55,10 +57,10 @@ private Q_SLOTS:
         three->click();
         QVERIFY(one->isChecked() && three->isChecked());
         QCOMPARE(answered.size(), 2);
-        box.show(checks({"one"}, {}, {}));
+        box.show(makeChecks({"one"}, {}, {}));
         auto* message = box.findChild<WrapLabel*>(QStringLiteral("told"));
         QCOMPARE(message->text(), QStringLiteral("1 of 2 found."));
-        box.show(checks({"one"}, {"three"}, "Not three."));
+        box.show(makeChecks({"one"}, {"three"}, "Not three."));
         QCOMPARE(message->text(), QStringLiteral("Not three."));
         QCOMPARE(one->accessibleDescription(), QStringLiteral("right"));
         QCOMPARE(three->accessibleDescription(), QStringLiteral("wrong"));
@@ -67,46 +69,49 @@ private Q_SLOTS:
     }
 
     /// The next question must not move, because the student is about to click it.
-    void aPredictionIsOnlyNoted()
+    void predictionIsAcknowledgedWithoutVerdict()
     {
-        auto asked = checks({}, {}, {});
-        asked.front().questions.front().wantsAll = false;
-        asked.front().questions.front().places.clear();
-        auto& count = asked.emplace_back();
+        auto checkViews = makeChecks({}, {}, {});
+        checkViews.front().questions.front().requiresAllCorrect = false;
+        checkViews.front().questions.front().choiceLocations.clear();
+        auto& count = checkViews.emplace_back();
         count.id = "n";
-        count.questions.push_back({.id = "count", .ask = "How many?", .choices = {}, .min = 0, .max = 5, .answer = {}});
-        QuestionBox box(asked);
+        count.questions.push_back(
+            {.id = "count", .prompt = "How many?", .choices = {}, .min = 0, .max = 5, .answer = {}});
+        QuestionBox box(checkViews);
         box.setPrediction();
         box.resize(260, box.sizeHint().height());
         box.QWidget::show();
         const auto* number = box.findChild<QWidget*>(QStringLiteral("number:count"));
         QVERIFY(number && QTest::qWaitForWindowExposed(&box));
         const auto before = number->pos();
-        asked.front().questions.front().answer = "two";
-        asked.front().verdict = lab::Verdict::Pass;
-        asked.front().text = "Noted.";
-        box.show(asked);
-        test::comeToRest();
+        checkViews.front().questions.front().answer = "two";
+        checkViews.front().verdict = lab::ExerciseVerdict::Pass;
+        checkViews.front().text = "Noted.";
+        box.show(checkViews);
+        test::waitForStableLayout();
         const auto* message = box.findChild<WrapLabel*>(QStringLiteral("told"));
         QVERIFY(message->isVisible() && message->text() == QStringLiteral("Noted."));
         QCOMPARE(number->pos(), before);
         QVERIFY(box.findChild<ChoiceButton*>(QStringLiteral("choice:two"))->accessibleDescription().isEmpty());
     }
 
-    void aChoiceShowsItsLine()
+    void choiceOpensItsLineInEditor()
     {
         LabWindow lab;
         lab.open(QStringLiteral("four-mistakes"));
         Student student(lab.window());
         QVERIFY2(student.getsSolvedUpTo(QStringLiteral("lines")), student.story());
-        QToolButton* place = nullptr;
+        QToolButton* locationButton = nullptr;
         QVERIFY(student.waitFor([&] {
-            for (auto* one : lab.window().findChildren<QToolButton*>(QStringLiteral("place")))
-                place = one->accessibleName().endsWith(QStringLiteral("prometheus.yml, line 24")) ? one : place;
-            return place != nullptr;
+            for (auto* button : lab.window().findChildren<QToolButton*>(QStringLiteral("place")))
+                locationButton = button->accessibleName().endsWith(QStringLiteral("prometheus.yml, line 24"))
+                    ? button
+                    : locationButton;
+            return locationButton != nullptr;
         }));
-        place->click();
-        auto* page = lab.page().inspector()->configuration();
+        locationButton->click();
+        auto* page = lab.page().inspector()->configurationPage();
         QVERIFY(student.waitFor(
             [&] { return page->editor()->textCursor().selectedText().contains(QStringLiteral("app:9100")); }));
         QCOMPARE(lab.page().inspector()->node(), QStringLiteral("prometheus-1"));

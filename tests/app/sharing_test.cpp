@@ -36,17 +36,17 @@ class SharingTest : public QObject {
 
     MainWindow& window() { return m_lab->window(); }
     template <class T = QWidget> T* find(const char* name) { return m_student->find<T>(QString::fromLatin1(name)); }
-    QString textOf(const char* label)
+    QString labelText(const char* label)
     {
         const auto* found = find<WrapLabel>(label);
         return found ? found->text() : QString();
     }
-    bool says(const char* label, const char* part)
+    bool waitForLabelText(const char* label, const char* part)
     {
-        return m_student->waitFor([&] { return textOf(label).contains(QString::fromUtf8(part)); });
+        return m_student->waitFor([&] { return labelText(label).contains(QString::fromUtf8(part)); });
     }
     /// Waits for a message box, closes it and returns its text. Returns an empty string if none appears.
-    QString told()
+    QString takeMessageBoxText()
     {
         QMessageBox* box = nullptr;
         if (!m_student->waitFor([&] { return (box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())); }))
@@ -55,74 +55,75 @@ class SharingTest : public QObject {
         return box->text();
     }
 
-    void choose(const char* box, const char* begin)
+    void selectComboItem(const char* box, const char* prefix)
     {
         auto* choices = find<QComboBox>(box);
-        const int index = choices->findText(QString::fromUtf8(begin), Qt::MatchStartsWith);
-        QVERIFY2(index >= 0, begin);
+        const int index = choices->findText(QString::fromUtf8(prefix), Qt::MatchStartsWith);
+        QVERIFY2(index >= 0, prefix);
         choices->setCurrentIndex(index);
     }
-    bool isMade() { return says("linkSays", "characters"); }
-    QString copied()
+    bool waitForLink() { return waitForLabelText("linkSays", "characters"); }
+    QString copyLinkAndClose()
     {
-        if (!isMade())
+        if (!waitForLink())
             return {};
         m_student->click(find("linkCopy"));
         m_student->click(find("linkClose"));
         return QGuiApplication::clipboard()->text();
     }
     /// Saves a screenshot of the link dialog as `name` and verifies that nothing in it is clipped.
-    void picture(const QString& name)
+    void checkDialogLayout(const QString& name)
     {
-        test::comeToRest();
+        test::waitForStableLayout();
         test::saveScreenshot(*find("linkDialog"), name);
-        QCOMPARE(test::clipped(*find("linkDialog")), QStringList());
+        QCOMPARE(test::findClippedWidgets(*find("linkDialog")), QStringList());
     }
     /// Opens `link` in a new window with fresh settings. Returns true if the run was reproduced exactly.
-    bool opens(const QString& link)
+    bool openInNewWindow(const QString& link)
     {
         cleanup();
         init();
         window().links().open(link);
-        return says("linkState", "The run is the same") && (!window().isInLab() || hasArrived());
+        return waitForLabelText("linkState", "The run is the same") && (!window().isInLab() || waitUntilCaughtUp());
     }
-    bool hasArrived()
+    bool waitUntilCaughtUp()
     {
         return m_student->waitFor(
             [&] { return m_student->snapshot() && !m_student->snapshot()->guide.isCatchingUp(); });
     }
-    std::pair<lab::journal::Journal, lab::journal::Place> run()
+    std::pair<lab::journal::Journal, lab::journal::JournalPosition> journalAndPosition()
     {
-        std::optional<std::pair<lab::journal::Journal, lab::journal::Place>> out;
-        window().controller().journal(this, [&](const auto& journal, const auto& now) { out.emplace(journal, now); });
+        std::optional<std::pair<lab::journal::Journal, lab::journal::JournalPosition>> out;
+        window().controller().fetchJournal(
+            this, [&](const auto& journal, const auto& now) { out.emplace(journal, now); });
         return m_student->waitFor([&] { return out.has_value(); }) ? *out : decltype(out)::value_type();
     }
-    static QVariantMap settings()
+    static QVariantMap allSettings()
     {
-        const QSettings all;
+        const QSettings stored;
         QVariantMap out;
-        for (const auto& key : all.allKeys())
-            out[key] = all.value(key);
+        for (const auto& key : stored.allKeys())
+            out[key] = stored.value(key);
         return out;
     }
     // Opens the sample HA pair as a user's cluster, with `extraRules` appended to its rule file.
-    void openPair(const std::string& more = {})
+    void openHaPair(const std::string& extraRules = {})
     {
-        auto files = test::drilledPair();
-        files["conf/rules.yml"] += more;
+        auto files = test::flawedPairFiles();
+        files["conf/rules.yml"] += extraRules;
         for (const auto& [name, text] : files)
             m_files.write(QString::fromStdString(name), QByteArray::fromStdString(text));
-        window().labs().openCluster(openedCluster({m_files.path()}).value());
-        QVERIFY(hasArrived());
+        window().labOpener().openCluster(clusterFromFiles({m_files.path()}).value());
+        QVERIFY(waitUntilCaughtUp());
     }
     /// Returns the URL fragment of a link to `step` of the silence-sync lab.
     static QString stepLink(const char* step)
     {
         return QString::fromStdString(
-            test::madeLink(links::stepDraft(test::courseLab("silence-sync"), 0, step)).fragment);
+            test::makeLinkOrAbort(links::makeStepDraft(test::recordedCourseLab("silence-sync"), 0, step)).fragment);
     }
 
-    test::OwnFolder m_files;
+    test::UserConfigFolder m_files;
     std::unique_ptr<test::LabWindow> m_lab;
     std::unique_ptr<test::Student> m_student;
 
@@ -139,191 +140,194 @@ private Q_SLOTS:
         m_lab.reset();
     }
 
-    void aMomentComesBackExactlyAndGoesOn()
+    void momentLinkRestoresRunAndResumes()
     {
         m_lab->open("silence-sync");
         m_student->clickNode("alertmanager-2");
         QVERIFY(m_student->getsStepSolved());
-        window().controller().perform({.fault = "stop", .node = "alertmanager-1", .other = {}});
+        window().controller().perform({.fault = "stop", .node = "alertmanager-1", .otherNode = {}});
         window().controller().setPaused(true);
         m_student->rest();
-        const auto [journal, there] = run();
+        const auto [journal, position] = journalAndPosition();
         window().links().copy();
-        QVERIFY(isMade());
+        QVERIFY(waitForLink());
         QVERIFY(find<QComboBox>("linkKinds")->currentText().startsWith("Step 2"));
-        QVERIFY(textOf("linkSays").contains("Without the address") && !find("linkFrame")->isEnabled());
+        QVERIFY(labelText("linkSays").contains("Without the address") && !find("linkFrame")->isEnabled());
         find<QLineEdit>("linkAddress")->setText("lab.example");
-        QVERIFY(textOf("linkSays").contains("The address is not used"));
+        QVERIFY(labelText("linkSays").contains("The address is not used"));
         find<QLineEdit>("linkAddress")->setText("https://lab.example/a\"b/#old");
-        choose("linkKinds", "This moment");
-        QVERIFY(isMade() && find<QPlainTextEdit>("linkText")->toPlainText().contains("stop  node=alertmanager-1"));
-        picture("link-moment");
+        selectComboItem("linkKinds", "This moment");
+        QVERIFY(waitForLink() && find<QPlainTextEdit>("linkText")->toPlainText().contains("stop  node=alertmanager-1"));
+        checkDialogLayout("link-moment");
         m_student->click(find("linkFrame"));
         QVERIFY(QGuiApplication::clipboard()->text().startsWith(
             "<iframe src=\"https://lab.example/a&quot;b/?embed#halab1-"));
-        const auto link = copied();
+        const auto link = copyLinkAndClose();
         QVERIFY(link.startsWith("https://lab.example/a\"b/#halab1-"));
         QCOMPARE(QSettings().value("links/page").toString(), "https://lab.example/a\"b/");
 
-        const auto again = repeat(journal, there, {.labFolder = test::labsOfLinks() + "/silence-sync"});
-        QCOMPARE(links::readLink(link.toStdString()).value().digest, again.value()->world().trace().digest());
+        const auto replayed = replay(journal, position, {.labFolder = test::sampleLinkLabsDir() + "/silence-sync"});
+        QCOMPARE(links::decodeLink(link.toStdString()).value().traceDigest, replayed.value()->world().trace().digest());
 
-        QVERIFY(opens(link) && window().controller().isPaused());
-        QCOMPARE(m_student->snapshot()->now - m_student->snapshot()->startedAt, there.at);
+        QVERIFY(openInNewWindow(link) && window().controller().isPaused());
+        QCOMPARE(m_student->snapshot()->now - m_student->snapshot()->startedAt, position.at);
         QCOMPARE(m_student->step(), "look");
         m_lab->pictures("link-opened");
         window().controller().setPaused(false);
-        QVERIFY(m_student->waitFor([&, at = there.at] { return run().second.at > at; }));
+        QVERIFY(m_student->waitFor([&, at = position.at] { return journalAndPosition().second.at > at; }));
         m_student->click(find("linkDismiss"));
-        QCOMPARE(textOf("linkState"), "Opened from a link. Nothing here is saved or counted.");
+        QCOMPARE(labelText("linkState"), "Opened from a link. Nothing here is saved or counted.");
         window().goHome();
-        QVERIFY(textOf("linkState").isEmpty());
+        QVERIFY(labelText("linkState").isEmpty());
     }
 
-    void aFinishedLinkCountsForNobodyAndStaysSimulated()
+    void linkedRunRecordsNoProgressAndStaysSimulated()
     {
-        ClassDesk desk;
+        ClassHost desk;
         QVERIFY(desk.open({IpAddress::v4(127, 0, 0, 1), 0}, {.lab = "silence-sync", .timing = "classroom", .step = 0},
-            test::labsOfLinks() + "/silence-sync"));
-        window().teaching().seat()->join(*classroom::placeOf(desk.address().toString()), "Anna");
+            test::sampleLinkLabsDir() + "/silence-sync"));
+        window().teaching().studentSession()->join(*classroom::parseClassAddress(desk.address().toString()), "Anna");
         const auto progress = [&] {
-            return desk.roster().seats().empty() ? classroom::Progress()
+            return desk.roster().seats().empty() ? classroom::StudentProgress()
                                                  : desk.roster().seats().begin()->second.progress;
         };
         QVERIFY(m_student->hurryUntil([&] { return progress().lab == "silence-sync" && progress().step == 0; }));
         m_lab->useLoopback();
-        const auto before = settings();
+        const auto before = allSettings();
         window().links().open(stepLink("verify"));
-        QVERIFY(m_student->reaches("verify") && hasArrived());
+        QVERIFY(m_student->reaches("verify") && waitUntilCaughtUp());
         m_student->solveStep();
         QVERIFY2(m_student->hurryUntil([&] { return m_student->snapshot()->guide.finished; }), m_student->story());
         m_lab->picture("link-finished");
         m_lab->page().changeWorld("loopback");
-        QVERIFY(hasArrived() && m_student->snapshot()->runtime == "simulated");
-        QCOMPARE(settings(), before);
+        QVERIFY(waitUntilCaughtUp() && m_student->snapshot()->runtime == "simulated");
+        QCOMPARE(allSettings(), before);
         QCOMPARE(progress().step, 0);
     }
 
-    void aClusterTravelsWithoutSecrets()
+    void clusterLinkOmitsSecrets()
     {
         window().resize(390, 760);
-        openPair();
+        openHaPair();
         window().controller().addNode(lab::NodeKind::Alertmanager, this, [](const QString&) {});
         window().links().copy();
-        QVERIFY(isMade() && textOf("linkRemains").contains("Host names"));
+        QVERIFY(waitForLink() && labelText("linkRemains").contains("Host names"));
         QVERIFY(find<QPlainTextEdit>("linkText")->toPlainText().contains("alertmanager.yml, line 4: url"));
-        picture("link-cluster-phone");
-        choose("linkParts", "File lab.yaml");
+        checkDialogLayout("link-cluster-phone");
+        selectComboItem("linkParts", "File lab.yaml");
         QVERIFY(find<QPlainTextEdit>("linkText")->toPlainText().contains("alertmanager-3"));
-        const auto link = copied();
-        for (const auto& [path, text] : links::readLink(link.toStdString()).value_or(links::Link()).files)
+        const auto link = copyLinkAndClose();
+        for (const auto& [path, text] : links::decodeLink(link.toStdString()).value_or(links::ShareLink()).files)
             QVERIFY2(text.find("s3cr3t") == std::string::npos, path.c_str());
 
         cleanup();
         init();
-        const auto before = settings();
+        const auto before = allSettings();
         m_files.write("any name", link.toUtf8());
-        window().files().open({m_files.path() + "/any name"});
+        window().fileOpener().open({m_files.path() + "/any name"});
         QFile::remove(m_files.path() + "/any name");
-        QVERIFY(says("linkState", "The run is the same") && hasArrived());
+        QVERIFY(waitForLabelText("linkState", "The run is the same") && waitUntilCaughtUp());
         QVERIFY(m_lab->page().cluster()->isCluster() && !window().controller().isPaused());
         QVERIFY(std::ranges::count(m_student->snapshot()->nodes, "alertmanager-3", &lab::NodeView::name) == 1);
         m_lab->picture("link-cluster");
-        QCOMPARE(settings(), before);
+        QCOMPARE(allSettings(), before);
     }
 
-    void whatIsTooLargeBecomesAFile()
+    void offersFileWhenLinkIsTooLong()
     {
         std::string rules;
         for (int i = 0; i < 4000; ++i)
             rules += "      a" + std::to_string(i) + ": n" +
                 std::to_string(qHash(QString::number(i), 1)).substr(0, 15) + "\n";
-        openPair("    annotations:\n" + rules);
+        openHaPair("    annotations:\n" + rules);
         window().links().copy();
-        QVERIFY(isMade() && textOf("linkSays").contains("too many for a link"));
+        QVERIFY(waitForLink() && labelText("linkSays").contains("too many for a link"));
         QVERIFY(!find("linkCopy")->isEnabled() && find("linkSave")->isEnabled());
-        QVERIFY(opens(find<LinkDialog>("linkDialog")->text()));
+        QVERIFY(openInNewWindow(find<LinkDialog>("linkDialog")->text()));
     }
 
-    void aFindingIsWatchedAsTheLinkTellsIt()
+    void findingLinkReplaysWithoutReevaluating()
     {
         auto& drill = *window().drill().page();
-        drill.setOptions({.kinds = {lab::drill::Failure::Kind::Kill}, .names = {"alertmanager-1"}, .isBrief = true});
-        openPair();
+        drill.setOptions(
+            {.kinds = {lab::drill::DrillFailure::Kind::Kill}, .targetNames = {"alertmanager-1"}, .isBrief = true});
+        openHaPair();
         window().drill().show();
-        QVERIFY(m_student->waitFor([&] { return drill.news().isOver; }));
-        const auto finding = drill.news().drilled.report.findings.at(0);
+        QVERIFY(m_student->waitFor([&] { return drill.lastUpdate().isFinished; }));
+        const auto finding = drill.lastUpdate().result.report.findings.at(0);
         m_student->click(find("drillLink"));
-        QVERIFY(opens(copied()));
-        const auto before = settings();
-        QVERIFY(textOf("linkState").contains("has not judged its finding again. The link says: “When alertmanager-1"));
-        auto* rewind = window().runs().page()->panes()->rewind();
-        QCOMPARE(rewind->playhead().moment() - rewind->playhead().start(), finding.storyBegins);
+        QVERIFY(openInNewWindow(copyLinkAndClose()));
+        const auto before = allSettings();
+        QVERIFY(
+            labelText("linkState").contains("has not judged its finding again. The link says: “When alertmanager-1"));
+        auto* rewind = window().runFiles().page()->panes()->rewind();
+        QCOMPARE(rewind->playhead().moment() - rewind->playhead().labStart(), finding.storyStart);
         QCOMPARE(std::size_t(window().findChildren<QWidget*>("storyMoment").size()), finding.story.size());
         m_lab->picture("link-finding");
-        Q_EMIT rewind->timeLine()->goOnWanted();
-        QVERIFY(window().isInLab() && hasArrived() && textOf("linkState").startsWith("Opened from a link"));
-        QCOMPARE(run().second.at, finding.storyBegins);
-        QCOMPARE(settings(), before);
+        Q_EMIT rewind->timeLine()->branchRequested();
+        QVERIFY(window().isInLab() && waitUntilCaughtUp() && labelText("linkState").startsWith("Opened from a link"));
+        QCOMPARE(journalAndPosition().second.at, finding.storyStart);
+        QCOMPARE(allSettings(), before);
     }
 
-    void aRecordingOffersItsMomentAndRealSocketsDoNot()
+    void offersMomentLinkForRecordingButNotForLoopbackRun()
     {
         m_lab->open("silence-sync");
         QByteArray file;
-        window().controller().recording(this, [&](const QByteArray& bytes) { file = bytes; });
+        window().controller().fetchRecording(this, [&](const QByteArray& bytes) { file = bytes; });
         QVERIFY(m_student->waitFor([&] { return !file.isEmpty(); }));
-        const test::OwnFolder folder;
+        const test::UserConfigFolder folder;
         folder.write("run.halab", file);
-        window().runs().open(folder.path() + "/run.halab");
-        auto& playhead = window().runs().page()->panes()->rewind()->playhead();
-        playhead.goTo(playhead.start() + std::chrono::milliseconds{300});
+        window().runFiles().open(folder.path() + "/run.halab");
+        auto& playhead = window().runFiles().page()->panes()->rewind()->playhead();
+        playhead.goTo(playhead.labStart() + std::chrono::milliseconds{300});
         window().links().copy();
-        QVERIFY(opens(copied()));
-        QCOMPARE(run().second.at, std::chrono::milliseconds{300});
+        QVERIFY(openInNewWindow(copyLinkAndClose()));
+        QCOMPARE(journalAndPosition().second.at, std::chrono::milliseconds{300});
 
         m_lab->useLoopback();
         window().openLab("silence-sync", "classroom");
-        QVERIFY(hasArrived() && textOf("linkState").isEmpty());
+        QVERIFY(waitUntilCaughtUp() && labelText("linkState").isEmpty());
         window().links().copy();
-        QVERIFY(isMade() && textOf("linkLack").contains("not simulated"));
+        QVERIFY(waitForLink() && labelText("linkLack").contains("not simulated"));
         QCOMPARE(find<QComboBox>("linkKinds")->count(), 4);
     }
 
-    void aBadLinkLeavesTheLabAlone()
+    void invalidLinkLeavesOpenLabUnchanged()
     {
         m_lab->open("silence-sync");
         const auto link = stepLink("look");
         window().links().open(link.chopped(5));
-        QVERIFY(told().startsWith("The link is incomplete"));
+        QVERIFY(takeMessageBoxText().startsWith("The link is incomplete"));
         window().links().open(link);
         m_student->click(find("linkCancel"));
-        QVERIFY(textOf("linkState").isEmpty());
-        auto other = links::readLink(link.toStdString()).value();
-        other.journal.lab = "of-tomorrow";
-        window().links().open(QString::fromStdString(links::fragmentOf(other)));
-        QVERIFY(told().contains("of-tomorrow") && m_student->step() == "create");
+        QVERIFY(labelText("linkState").isEmpty());
+        auto modified = links::decodeLink(link.toStdString()).value();
+        modified.journal.lab = "of-tomorrow";
+        window().links().open(QString::fromStdString(links::encodeLink(modified)));
+        QVERIFY(takeMessageBoxText().contains("of-tomorrow") && m_student->step() == "create");
 
-        other = links::readLink(link.toStdString()).value();
-        ++other.digest;
-        window().links().choose();
+        modified = links::decodeLink(link.toStdString()).value();
+        ++modified.traceDigest;
+        window().links().promptForLink();
         auto* field = find("pasteLink")->findChild<QPlainTextEdit*>();
         field->setPlainText("hello");
         m_student->click(find("open"));
-        QVERIFY(textOf("pasteSays").startsWith("This is not a link"));
+        QVERIFY(labelText("pasteSays").startsWith("This is not a link"));
         test::saveScreenshot(*find("pasteLink"), "link-paste");
-        field->setPlainText(QString::fromStdString(links::fragmentOf(other)).insert(70, "\n"));
+        field->setPlainText(QString::fromStdString(links::encodeLink(modified)).insert(70, "\n"));
         m_student->click(find("open"));
-        QVERIFY(says("linkState", "The run differs") && m_student->reaches("look"));
+        QVERIFY(waitForLabelText("linkState", "The run differs") && m_student->reaches("look"));
     }
 
-    void itsTextsStayText()
+    void showsLinkContentAsPlainText()
     {
-        auto link = links::readLink(stepLink("create").toStdString()).value();
-        link.kind = links::Kind::Finding;
-        link.finding.headline = test::foreignText.toStdString();
-        window().links().open(QString::fromStdString(links::fragmentOf(link)));
-        QVERIFY(says("linkState", "The link says") && textOf("linkState").contains(test::foreignShown));
+        auto link = links::decodeLink(stepLink("create").toStdString()).value();
+        link.kind = links::ShareLinkKind::Finding;
+        link.finding.headline = test::untrustedText.toStdString();
+        window().links().open(QString::fromStdString(links::encodeLink(link)));
+        QVERIFY(waitForLabelText("linkState", "The link says") &&
+            labelText("linkState").contains(test::sanitizedUntrustedText));
         QCOMPARE(find<WrapLabel>("linkState")->textFormat(), Qt::PlainText);
     }
 };

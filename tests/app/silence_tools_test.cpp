@@ -23,21 +23,21 @@ using test::Student;
 class SilenceToolsTest : public QObject {
     Q_OBJECT
 
-    static void write(const QString& path, const QByteArray& text)
+    static void writeFile(const QString& path, const QByteArray& text)
     {
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly));
         QCOMPARE(file.write(text), text.size());
     }
 
-    static void makeSilence(Student& student, MainWindow& window)
+    static void createSilence(Student& student, MainWindow& window)
     {
-        bool isMade = false;
+        bool isCreated = false;
         window.controller().request(QStringLiteral("alertmanager-1"), "POST", "/api/v2/silences",
             R"({"matchers":[{"name":"job","value":"backup","isRegex":false,"isEqual":true}],"startsAt":"2020-01-01T00:00:00Z",)"
             R"("endsAt":"2099-01-01T00:00:00Z","createdBy":"me","comment":"new disks"})",
-            &window, [&](const LabController::Answer& answer) { isMade = answer.status == 200; });
-        QVERIFY(student.waitFor([&] { return isMade; }));
+            &window, [&](const LabController::Answer& answer) { isCreated = answer.status == 200; });
+        QVERIFY(student.waitFor([&] { return isCreated; }));
     }
 
 private Q_SLOTS:
@@ -47,7 +47,7 @@ private Q_SLOTS:
         QCoreApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
     }
 
-    void thereAndBack()
+    void exportsAndImportsSilences()
     {
         const QTemporaryDir folder;
         const auto path = folder.filePath(QStringLiteral("silences.json"));
@@ -60,36 +60,37 @@ private Q_SLOTS:
         inspector->tabs()->setCurrent(QStringLiteral("silences"));
         auto* tools = inspector->findChild<SilenceTools*>();
         QVERIFY(tools && student.waitFor([&] { return tools->isVisible(); }));
-        const auto says = [&](const QString& text) {
-            const bool came = student.waitFor([&] { return tools->said().contains(text); });
-            return came ? QString() : QStringLiteral("it says: ") + tools->said();
+        const auto statusMismatch = [&](const QString& text) {
+            const bool hasAppeared = student.waitFor([&] { return tools->statusText().contains(text); });
+            return hasAppeared ? QString() : QStringLiteral("it says: ") + tools->statusText();
         };
 
         tools->saveTo(path);
-        QCOMPARE(says(QStringLiteral("has no silence")), QString());
-        makeSilence(student, lab.window());
+        QCOMPARE(statusMismatch(QStringLiteral("has no silence")), QString());
+        createSilence(student, lab.window());
         tools->saveTo(path);
-        QCOMPARE(says(QStringLiteral("1 silence saved to silences.json")), QString());
+        QCOMPARE(statusMismatch(QStringLiteral("1 silence saved to silences.json")), QString());
         lab.pictures(QStringLiteral("silences-saved"));
 
         tools->importFrom(path);
-        QCOMPARE(says(QStringLiteral("1 silence imported")), QString());
-        write(path, "route: {receiver: x}");
+        QCOMPARE(statusMismatch(QStringLiteral("1 silence imported")), QString());
+        writeFile(path, "route: {receiver: x}");
         tools->importFrom(path);
-        QCOMPARE(says(QStringLiteral("silences.json was not imported: the file is not valid JSON")), QString());
+        QCOMPARE(
+            statusMismatch(QStringLiteral("silences.json was not imported: the file is not valid JSON")), QString());
         lab.window().resize(1024, 640);
         lab.pictures(QStringLiteral("silences-wrong-file"));
         tools->importFrom(folder.filePath(QStringLiteral("missing.json")));
-        QCOMPARE(says(QStringLiteral("missing.json was not imported")), QString());
+        QCOMPARE(statusMismatch(QStringLiteral("missing.json was not imported")), QString());
         tools->saveTo(folder.path()); // a directory cannot be written as a file
-        QCOMPARE(says(QStringLiteral("Not saved")), QString());
+        QCOMPARE(statusMismatch(QStringLiteral("Not saved")), QString());
 
         lab.page().select(QStringLiteral("alertmanager-2"));
-        QCOMPARE(tools->said(), QString());
+        QCOMPARE(tools->statusText(), QString());
     }
 
     /// The reason appears in the tooltip, and also on the page for users without a mouse.
-    void aNodeThatIsDownTakesNone()
+    void disablesButtonsWhileNodeIsDown()
     {
         LabWindow lab;
         Student student(lab.window());
@@ -98,35 +99,35 @@ private Q_SLOTS:
         lab.page().select(QStringLiteral("alertmanager-1"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("silences"));
         const auto perform = [&](const char* fault) {
-            lab.window().controller().perform({.fault = fault, .node = "alertmanager-1", .other = {}});
+            lab.window().controller().perform({.fault = fault, .node = "alertmanager-1", .otherNode = {}});
         };
-        const auto isOffered = [&](bool wanted) {
+        const auto waitForButtonsEnabled = [&](bool expected) {
             return student.waitFor([&] {
                 return std::ranges::all_of(std::array{"newSilence", "saveSilences", "importSilences"},
-                    [&](const char* name) { return student.find(QString::fromLatin1(name))->isEnabled() == wanted; });
+                    [&](const char* name) { return student.find(QString::fromLatin1(name))->isEnabled() == expected; });
             });
         };
-        const auto isSaid = [&](const QString& why) {
-            return student.find(QStringLiteral("newSilence"))->toolTip().contains(why) && student.waitFor([&] {
+        const auto showsReason = [&](const QString& reasonText) {
+            return student.find(QStringLiteral("newSilence"))->toolTip().contains(reasonText) && student.waitFor([&] {
                 const auto labels = lab.page().inspector()->cards()->findChildren<QLabel*>();
-                return std::ranges::any_of(
-                    labels, [&](const QLabel* label) { return label->isVisible() && label->text().contains(why); });
+                return std::ranges::any_of(labels,
+                    [&](const QLabel* label) { return label->isVisible() && label->text().contains(reasonText); });
             });
         };
-        QVERIFY(isOffered(true));
+        QVERIFY(waitForButtonsEnabled(true));
         perform("pause");
-        QVERIFY(isOffered(false) && isSaid(QStringLiteral("is paused")));
+        QVERIFY(waitForButtonsEnabled(false) && showsReason(QStringLiteral("is paused")));
         perform("resume");
-        QVERIFY(isOffered(true));
+        QVERIFY(waitForButtonsEnabled(true));
         perform("stop");
-        QVERIFY(isOffered(false) && isSaid(QStringLiteral("is not running")));
+        QVERIFY(waitForButtonsEnabled(false) && showsReason(QStringLiteral("is not running")));
         lab.pictures(QStringLiteral("silences-node-down"));
         perform("start");
-        QVERIFY(isOffered(true));
+        QVERIFY(waitForButtonsEnabled(true));
     }
 
     /// The size must not depend on whether the dialog's last line wraps.
-    void theSilenceDialogKeepsItsSize()
+    void silenceDialogKeepsSizeWhileTyping()
     {
         LabController controller;
         SilenceDialog dialog(controller, QStringLiteral("alertmanager-1"));
@@ -137,12 +138,12 @@ private Q_SLOTS:
         for (const auto* text :
             {"", "job", "job=\"backup\"", "job=\"backup\", something that is no matcher at all, and long"}) {
             matchers->setText(QString::fromLatin1(text));
-            test::comeToRest();
+            test::waitForStableLayout();
             QCOMPARE(dialog.size(), size);
         }
     }
 
-    void theDialogChooses()
+    void savesToFileChosenInDialog()
     {
         const QTemporaryDir folder;
         const auto path = folder.filePath(QStringLiteral("mine.json"));

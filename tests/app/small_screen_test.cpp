@@ -24,29 +24,30 @@ class SmallScreenTest : public QObject {
         lab.window().resize(size);
     }
 
-    static void check(LabWindow& lab, Student& student, const QSize& size, const QString& name)
+    static void verifyPageFits(LabWindow& lab, Student& student, const QSize& size, const QString& name)
     {
         student.rest();
-        const auto bad = test::clipped(lab.window());
+        const auto clippedWidgets = test::findClippedWidgets(lab.window());
         lab.picture(QStringLiteral("screen-%1-%2").arg(size.width()).arg(name));
         QVERIFY2(lab.window().size() == size, "something needs more room than there is");
         // the window's default minimum width; below it some tab and button labels are clipped
-        constexpr int wholeFrom = 468;
-        QVERIFY2(bad.isEmpty() || size.width() < wholeFrom, qPrintable(name + u'\n' + bad.join(u'\n')));
+        constexpr int unclippedWidthMin = 468;
+        QVERIFY2(clippedWidgets.isEmpty() || size.width() < unclippedWidthMin,
+            qPrintable(name + u'\n' + clippedWidgets.join(u'\n')));
     }
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void theFirstCardHasRoomForItsTexts()
+    void nextCardFitsItsLabelsOnPhone()
     {
         LabWindow lab;
         Student student(lab.window());
         shrink(lab, {390, 800});
-        const auto labels = lab.window().findChild<NextCard*>()->findChildren<WrapLabel*>();
+        const auto labels = lab.window().findChild<NextExerciseCard*>()->findChildren<WrapLabel*>();
         QVERIFY(student.waitFor([&] {
-            return std::ranges::all_of(labels, [](const WrapLabel* one) {
-                return one->isHidden() || one->height() >= one->heightForWidth(one->width());
+            return std::ranges::all_of(labels, [](const WrapLabel* label) {
+                return label->isHidden() || label->height() >= label->heightForWidth(label->width());
             });
         }));
     }
@@ -67,9 +68,9 @@ private Q_SLOTS:
             Student student(lab.window());
             shrink(lab, size);
             if (!hasDetails) {
-                check(lab, student, size, QStringLiteral("home"));
-                lab.window().labs().showClusterPage();
-                check(lab, student, size, QStringLiteral("cluster"));
+                verifyPageFits(lab, student, size, QStringLiteral("home"));
+                lab.window().labOpener().showClusterPage();
+                verifyPageFits(lab, student, size, QStringLiteral("cluster"));
             }
             lab.open(QStringLiteral("silence-sync"));
             QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
@@ -79,7 +80,7 @@ private Q_SLOTS:
                                                  : QStringList{QStringLiteral("guide"), QStringLiteral("picture")};
             for (const auto& page : pages) {
                 lab.page().showPage(page);
-                check(lab, student, size, page + (hasDetails ? QStringLiteral("-details") : QString()));
+                verifyPageFits(lab, student, size, page + (hasDetails ? QStringLiteral("-details") : QString()));
             }
         }
     }

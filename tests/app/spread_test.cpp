@@ -16,15 +16,15 @@ class SpreadTest : public QObject {
     Q_OBJECT
 
     /// A cluster of three Alertmanagers with a synthetic trace. Event times are relative to `start`.
-    struct Story {
-        SpreadFold fold;
+    struct ClusterFixture {
+        SpreadTracker fold;
         lab::Snapshot lab;
-        GossipMembers gossip;
-        SpreadTheories theories;
+        GossipSettingsByNode gossip;
+        SpreadEstimateCache theories;
         Time start{std::chrono::seconds{1'767'225'600}};
-        EventId id = 0;
+        EventId lastEventId = 0;
 
-        Story()
+        ClusterFixture()
         {
             lab.startedAt = start;
             lab.now = start + 1min;
@@ -39,9 +39,9 @@ class SpreadTest : public QObject {
             }
         }
 
-        void happens(std::chrono::milliseconds at, const char* node, const char* kind, Fields fields = {})
+        void addEvent(std::chrono::milliseconds at, const char* node, const char* kind, Fields fields = {})
         {
-            fold.add({.id = ++id,
+            fold.add({.id = ++lastEventId,
                 .at = start + at,
                 .node = node,
                 .kind = kind,
@@ -49,141 +49,142 @@ class SpreadTest : public QObject {
                 .reason = {},
                 .text = {}});
         }
-        void silence(std::chrono::milliseconds at, const char* node, const char* kind, const char* id = "s1")
+        void addSilenceEvent(std::chrono::milliseconds at, const char* node, const char* kind, const char* id = "s1")
         {
-            happens(at, node, kind,
+            addEvent(at, node, kind,
                 {{"id", std::string(id)}, {"matchers", std::string("{alertname=\"AppDown\"}")},
                     {"by", std::string("api")}});
         }
         // Returns the figure of the latest update, as of `moment` if given.
         SpreadFigure figure(std::optional<std::chrono::milliseconds> moment = {})
         {
-            return spreadFigure(
+            return buildSpreadFigure(
                 fold.spreads().back(), lab, moment ? std::optional(start + *moment) : std::nullopt, gossip, theories);
         }
     };
 
 private Q_SLOTS:
-    void aSilenceStepByStep()
+    void listsPropagationStepsOfSilence()
     {
-        Story story;
-        story.silence(1000ms, "am-2", kind::silenceCreated);
-        story.silence(1021ms, "am-1", kind::silenceMerged);
-        story.silence(1150ms, "am-3", kind::silenceMerged);
-        story.silence(1151ms, "am-3", kind::silenceMerged); // a gossip retransmission
-        const auto figure = story.figure();
-        QCOMPARE(figure.members, 3);
+        ClusterFixture fixture;
+        fixture.addSilenceEvent(1000ms, "am-2", kind::silenceCreated);
+        fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
+        fixture.addSilenceEvent(1150ms, "am-3", kind::silenceMerged);
+        fixture.addSilenceEvent(1151ms, "am-3", kind::silenceMerged); // a gossip retransmission
+        const auto figure = fixture.figure();
+        QCOMPARE(figure.memberCount, 3);
         QCOMPARE(figure.steps.size(), 3);
         QCOMPARE(figure.steps[1].nodes, QStringList{QStringLiteral("am-1")});
-        QCOMPARE(figure.steps[1].known, 2);
+        QCOMPARE(figure.steps[1].reachedCount, 2);
         QCOMPARE(figure.steps[2].event, EventId{3});
         QVERIFY2(figure.summary.startsWith(QStringLiteral("All 3 had it after 150 ms (expected: ")),
             qPrintable(figure.summary));
-        QCOMPARE(figure.rule, QStringLiteral("Each one sends it to up to 2 others every 200 ms."));
+        QCOMPARE(figure.settingsText, QStringLiteral("Each one sends it to up to 2 others every 200 ms."));
         const auto table = figure.table();
         QCOMPARE(table.rows[0].cells, (QStringList{"1", "created", "am-2"}));
         QCOMPARE(table.rows[2].cells, (QStringList{"3", "150 ms", "am-3"}));
     }
 
-    void whoIsToldTogetherStandsTogether()
+    void mergesNearSimultaneousArrivalsIntoOneStep()
     {
-        Story story;
-        story.silence(1000ms, "am-2", kind::silenceCreated);
-        story.silence(1021ms, "am-1", kind::silenceMerged);
-        story.silence(1022ms, "am-3", kind::silenceMerged);
-        const auto figure = story.figure();
+        ClusterFixture fixture;
+        fixture.addSilenceEvent(1000ms, "am-2", kind::silenceCreated);
+        fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
+        fixture.addSilenceEvent(1022ms, "am-3", kind::silenceMerged);
+        const auto figure = fixture.figure();
         QCOMPARE(figure.steps.size(), 2);
-        QCOMPARE(figure.steps[1].known, 3);
+        QCOMPARE(figure.steps[1].reachedCount, 3);
         QCOMPARE(figure.steps[1].nodes.size(), 2);
     }
 
-    void aMemberThatIsCutOff()
+    void reportsPartitionedMember()
     {
-        Story story;
-        for (auto& link : story.lab.links)
+        ClusterFixture fixture;
+        for (auto& link : fixture.lab.links)
             link.cut = link.to == "am-3" || link.from == "am-3";
-        story.silence(1000ms, "am-2", kind::silenceCreated);
-        story.silence(1021ms, "am-1", kind::silenceMerged);
-        QCOMPARE(story.figure().summary, QStringLiteral("2 of 3 have it. am-3 is disconnected."));
-        QCOMPARE(story.figure().members, 3);
+        fixture.addSilenceEvent(1000ms, "am-2", kind::silenceCreated);
+        fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
+        QCOMPARE(fixture.figure().summary, QStringLiteral("2 of 3 have it. am-3 is disconnected."));
+        QCOMPARE(fixture.figure().memberCount, 3);
         // The partition heals and the next push/pull delivers the silence, far beyond the chart's time range.
-        story.silence(31'000ms, "am-3", kind::silenceMerged);
-        const auto late = story.figure();
+        fixture.addSilenceEvent(31'000ms, "am-3", kind::silenceMerged);
+        const auto late = fixture.figure();
         QVERIFY2(late.summary.startsWith(QStringLiteral("All 3 had it after 30 s")), qPrintable(late.summary));
         QVERIFY2(late.end < 1, "what came late must not press the rest together");
     }
 
-    void whoDoesNotRunIsNotWaitedFor()
+    void excludesStoppedMember()
     {
-        Story story;
-        story.lab.nodes[2].state = lab::NodeState::Stopped;
-        story.silence(1000ms, "am-2", kind::silenceCreated);
-        story.silence(1021ms, "am-1", kind::silenceMerged);
-        QVERIFY2(story.figure().summary.startsWith(QStringLiteral("Both had it after 21 ms")),
-            qPrintable(story.figure().summary));
+        ClusterFixture fixture;
+        fixture.lab.nodes[2].state = lab::NodeState::Stopped;
+        fixture.addSilenceEvent(1000ms, "am-2", kind::silenceCreated);
+        fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
+        QVERIFY2(fixture.figure().summary.startsWith(QStringLiteral("Both had it after 21 ms")),
+            qPrintable(fixture.figure().summary));
         // The member restarts and receives the full state, which does not count as gossip propagation.
-        story.lab.nodes[2].state = lab::NodeState::Running;
-        story.lab.nodes[2].stateSince = story.start + 9s;
-        story.happens(8000ms, "am-3", kind::nodeStarted);
-        story.silence(9000ms, "am-3", kind::silenceMerged);
-        const auto figure = story.figure();
+        fixture.lab.nodes[2].state = lab::NodeState::Running;
+        fixture.lab.nodes[2].stateSince = fixture.start + 9s;
+        fixture.addEvent(8000ms, "am-3", kind::nodeStarted);
+        fixture.addSilenceEvent(9000ms, "am-3", kind::silenceMerged);
+        const auto figure = fixture.figure();
         QVERIFY2(figure.summary.startsWith(QStringLiteral("Both had it after 21 ms")), qPrintable(figure.summary));
         QVERIFY2(figure.summary.endsWith(QStringLiteral("am-3 joined later and received it then.")),
             qPrintable(figure.summary));
-        QCOMPARE(figure.theory.latest.size(), std::size_t{2});
+        QCOMPARE(figure.estimate.latest.size(), std::size_t{2});
     }
 
-    void aMomentOfThePast()
+    void showsPropagationAtPastTime()
     {
-        Story story;
-        story.silence(1000ms, "am-2", kind::silenceCreated);
-        story.silence(1021ms, "am-1", kind::silenceMerged);
-        story.silence(1150ms, "am-3", kind::silenceMerged);
-        const auto figure = story.figure(1100ms);
+        ClusterFixture fixture;
+        fixture.addSilenceEvent(1000ms, "am-2", kind::silenceCreated);
+        fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
+        fixture.addSilenceEvent(1150ms, "am-3", kind::silenceMerged);
+        const auto figure = fixture.figure(1100ms);
         QCOMPARE(figure.summary, QStringLiteral("At that time, 2 of 3 had it."));
-        QVERIFY(!figure.steps[1].isAhead && figure.steps[2].isAhead);
-        QVERIFY(figure.table().rows[2].isFaint);
+        QVERIFY(!figure.steps[1].isInFuture && figure.steps[2].isInFuture);
+        QVERIFY(figure.table().rows[2].isDimmed);
     }
 
-    void newsOfTheSameSilence()
+    void tracksEachSilenceUpdateSeparately()
     {
-        Story story;
-        story.silence(1000ms, "am-2", kind::silenceCreated);
-        story.silence(1021ms, "am-1", kind::silenceMerged);
-        story.silence(5000ms, "am-1", kind::silenceExpired);
-        story.silence(5100ms, "am-2", kind::silenceMerged);
-        QCOMPARE(story.fold.spreads().size(), std::size_t{2});
-        QCOMPARE(story.fold.spreads()[0].heard.size(), std::size_t{2});
-        QCOMPARE(story.fold.spreads()[1].news, Spread::News::ExpiredSilence);
-        QCOMPARE(story.fold.spreads()[1].heard.back().node, std::string("am-2"));
+        ClusterFixture fixture;
+        fixture.addSilenceEvent(1000ms, "am-2", kind::silenceCreated);
+        fixture.addSilenceEvent(1021ms, "am-1", kind::silenceMerged);
+        fixture.addSilenceEvent(5000ms, "am-1", kind::silenceExpired);
+        fixture.addSilenceEvent(5100ms, "am-2", kind::silenceMerged);
+        QCOMPARE(fixture.fold.spreads().size(), std::size_t{2});
+        QCOMPARE(fixture.fold.spreads()[0].receipts.size(), std::size_t{2});
+        QCOMPARE(fixture.fold.spreads()[1].updateKind, GossipSpread::UpdateKind::ExpiredSilence);
+        QCOMPARE(fixture.fold.spreads()[1].receipts.back().node, std::string("am-2"));
     }
 
-    void aLogEntry()
+    void tracksNotificationLogEntry()
     {
-        Story story;
+        ClusterFixture fixture;
         const Fields entry{{"group", std::string("{}:{alertname=\"AppDown\"}")}, {"receiver", std::string("webhook")},
             {"integration", std::string("webhook[0]")}};
-        story.happens(1000ms, "am-1", kind::nflogLogged, entry);
-        story.happens(1100ms, "am-2", kind::nflogMerged, entry);
-        const auto& spread = story.fold.spreads().back();
+        fixture.addEvent(1000ms, "am-1", kind::nflogLogged, entry);
+        fixture.addEvent(1100ms, "am-2", kind::nflogMerged, entry);
+        const auto& spread = fixture.fold.spreads().back();
         QVERIFY(!spread.isSilence());
-        QCOMPARE(spread.about, QStringLiteral("{alertname=\"AppDown\"} → webhook"));
-        QCOMPARE(spread.heard.size(), std::size_t{2});
+        QCOMPARE(spread.description, QStringLiteral("{alertname=\"AppDown\"} → webhook"));
+        QCOMPARE(spread.receipts.size(), std::size_t{2});
     }
 
-    void theOldestGo()
+    void evictsOldestPropagations()
     {
-        Story story;
-        for (std::size_t i = 0; i < SpreadFold::spreadsMax + 5; ++i)
-            story.silence(std::chrono::milliseconds(i), "am-1", kind::silenceCreated, std::to_string(i).c_str());
-        QCOMPARE(story.fold.spreads().size(), SpreadFold::spreadsMax);
-        QCOMPARE(story.fold.spreads().front().number, std::uint64_t{6});
+        ClusterFixture fixture;
+        for (std::size_t i = 0; i < SpreadTracker::spreadsMax + 5; ++i)
+            fixture.addSilenceEvent(
+                std::chrono::milliseconds(i), "am-1", kind::silenceCreated, std::to_string(i).c_str());
+        QCOMPARE(fixture.fold.spreads().size(), SpreadTracker::spreadsMax);
+        QCOMPARE(fixture.fold.spreads().front().id, std::uint64_t{6});
     }
 
-    void csv()
+    void escapesCsvCells()
     {
         const FigureTable table{
-            .head = {"who", "what"}, .rows = {{.cells = {"a, b", "say \"no\""}}, {.cells = {"=1+1", "-2.5"}}}};
+            .headers = {"who", "what"}, .rows = {{.cells = {"a, b", "say \"no\""}}, {.cells = {"=1+1", "-2.5"}}}};
         QCOMPARE(table.toCsv(), QStringLiteral("who,what\r\n\"a, b\",\"say \"\"no\"\"\"\r\n'=1+1,-2.5\r\n"));
     }
 };

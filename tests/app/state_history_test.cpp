@@ -16,7 +16,7 @@ using namespace halab::app;
 class StateHistoryTest : public QObject {
     Q_OBJECT
 
-    using Kind = PhoneCall::Kind;
+    using Kind = PhoneNotification::Kind;
     using Events = std::vector<Event>;
 
     static Time timeAt(double second)
@@ -24,154 +24,160 @@ class StateHistoryTest : public QObject {
         return Time{std::chrono::seconds{1'767'225'600}} + std::chrono::milliseconds{qRound64(second * 1000)};
     }
 
-    static Event traced(
-        double second, const char* node, const char* what, const std::map<std::string, std::string>& texts = {})
+    static Event makeEvent(
+        double second, const char* node, const char* eventKind, const std::map<std::string, std::string>& texts = {})
     {
-        Event out = test::sampleEvent(node, what, {texts.begin(), texts.end()});
+        Event out = test::sampleEvent(node, eventKind, {texts.begin(), texts.end()});
         out.at = timeAt(second);
         return out;
     }
 
-    static Event with(Event event, const char* key, const FieldValue& value)
+    static Event withField(Event event, const char* key, const FieldValue& value)
     {
         event.fields.insert(event.fields.begin(), {key, value});
         return event;
     }
 
     // Returns the event of the receiver "hook" getting a notification from the node `from`.
-    static Event arrival(double second, const char* from, const char* status, const char* reason = "first notification")
+    static Event receivedEvent(
+        double second, const char* from, const char* status, const char* reason = "first notification")
     {
-        return traced(second, "hook", kind::notificationReceived,
+        return makeEvent(second, "hook", kind::notificationReceived,
             {{"from", from}, {"status", status}, {"group", "g"}, {"alertname", "Down"}, {"instances", "app:80"},
                 {"reason_told", reason}});
     }
 
-    static Event alert(double second, const char* server, const char* what, const char* fingerprint = "1")
+    static Event alertEvent(double second, const char* server, const char* eventKind, const char* fingerprint = "1")
     {
-        return traced(
-            second, server, what, {{"alertname", "Down"}, {"instance", "app:80"}, {"fingerprint", fingerprint}});
+        return makeEvent(
+            second, server, eventKind, {{"alertname", "Down"}, {"instance", "app:80"}, {"fingerprint", fingerprint}});
     }
 
     // Returns a notification log or flush event for the alert group "g" with `firing` firing alerts.
-    static Event entry(double second, const char* node, const char* what, std::int64_t firing = 1)
+    static Event groupEvent(double second, const char* node, const char* eventKind, std::int64_t firing = 1)
     {
-        return with(traced(second, node, what, {{"group", "g"}, {"from", "a"}}), "firing", firing);
+        return withField(makeEvent(second, node, eventKind, {{"group", "g"}, {"from", "a"}}), "firing", firing);
     }
 
-    static Event sent(double second, const char* node, const char* why)
+    static Event sentEvent(double second, const char* node, const char* sendReason)
     {
-        auto out = traced(second, node, kind::notificationSent, {{"group", "g"}, {"to", "hook"}});
-        out.reason = why;
+        auto out = makeEvent(second, node, kind::notificationSent, {{"group", "g"}, {"to", "hook"}});
+        out.reason = sendReason;
         return out;
     }
 
-    template <class History> static History after(const Events& events)
+    template <class History> static History buildHistory(const Events& events)
     {
         History history;
-        for (const auto& one : events)
-            history.add(one);
+        for (const auto& event : events)
+            history.add(event);
         return history;
     }
 
     /// Formats a strip from left to right, e.g. "ooxx|o": 'o' is a successful scrape, 'x' a failed one and '|' a
     /// collapsed time range.
-    static QString drawn(const SampleStrip& strip)
+    static QString formatStrip(const SampleStrip& strip)
     {
-        std::multimap<double, QChar> signs;
+        std::multimap<double, QChar> symbols;
         for (const auto& sample : strip.samples)
-            signs.emplace(sample.x, sample.isUp ? u'o' : u'x');
+            symbols.emplace(sample.x, sample.isUp ? u'o' : u'x');
         for (const double fold : strip.folds)
-            signs.emplace(fold, u'|');
+            symbols.emplace(fold, u'|');
         QString out;
-        for (const auto& [x, sign] : signs)
-            out += x >= 0 && x <= 1 ? sign : QChar(u'?');
+        for (const auto& [x, symbol] : symbols)
+            out += x >= 0 && x <= 1 ? symbol : QChar(u'?');
         return out;
     }
 
 private Q_SLOTS:
-    void theLastNotificationIsMarked_data()
+    void classifiesLastNotification_data()
     {
         QTest::addColumn<Events>("events");
         QTest::addColumn<int>("mark");
         const auto row = [](const char* name, Kind mark, const Events& events) {
             QTest::newRow(name) << events << int(mark);
         };
-        const auto first = arrival(1, "a", "firing"), second = arrival(4, "b", "firing");
-        const auto end = arrival(9, "a", "resolved", "all alerts resolved"), old = arrival(4, "b", "firing", "");
+        const auto first = receivedEvent(1, "a", "firing"), second = receivedEvent(4, "b", "firing");
+        const auto end = receivedEvent(9, "a", "resolved", "all alerts resolved"),
+                   withoutReason = receivedEvent(4, "b", "firing", "");
         row("the first", Kind::Firing, {first});
         row("the same from a peer", Kind::Duplicate, {first, second});
-        row("the same by another route", Kind::Duplicate, {first, with(second, "group", std::string("h"))});
+        row("the same by another route", Kind::Duplicate, {first, withField(second, "group", std::string("h"))});
         row("“resolved” twice", Kind::Duplicate,
-            {end, entry(9, "a", kind::nflogLogged, 0), arrival(10, "b", "resolved", "all alerts resolved")});
-        row("a reminder", Kind::Reminder, {first, arrival(4, "a", "firing", "repeat interval elapsed")});
-        row("another instance", Kind::Firing, {first, with(second, "instances", std::string("shop:80"))});
-        row("other labels", Kind::Firing, {first, with(second, "labels", std::string("{disk=\"b\"}"))});
-        row("the next outage", Kind::Firing, {first, end, arrival(20, "a", "firing")});
-        row("the same without send_resolved", Kind::Firing, {first, entry(2, "a", kind::nflogLogged, 0), second});
-        row("no reason is known", Kind::Firing, {first, old});
-        row("its sender tells the reason", Kind::Duplicate, {first, old, sent(4, "b", reason::firstNotification)});
-        row("its sender says that it reminds", Kind::Reminder, {first, old, sent(4, "b", reason::repeatInterval)});
+            {end, groupEvent(9, "a", kind::nflogLogged, 0), receivedEvent(10, "b", "resolved", "all alerts resolved")});
+        row("a reminder", Kind::Reminder, {first, receivedEvent(4, "a", "firing", "repeat interval elapsed")});
+        row("another instance", Kind::Firing, {first, withField(second, "instances", std::string("shop:80"))});
+        row("other labels", Kind::Firing, {first, withField(second, "labels", std::string("{disk=\"b\"}"))});
+        row("the next outage", Kind::Firing, {first, end, receivedEvent(20, "a", "firing")});
+        row("the same without send_resolved", Kind::Firing, {first, groupEvent(2, "a", kind::nflogLogged, 0), second});
+        row("no reason is known", Kind::Firing, {first, withoutReason});
+        row("its sender tells the reason", Kind::Duplicate,
+            {first, withoutReason, sentEvent(4, "b", reason::firstNotification)});
+        row("its sender says that it reminds", Kind::Reminder,
+            {first, withoutReason, sentEvent(4, "b", reason::repeatInterval)});
 
         const auto reminder = [](double at, const char* from) {
-            return arrival(at, from, "firing", "repeat interval elapsed");
+            return receivedEvent(at, from, "firing", "repeat interval elapsed");
         };
         row("both halves remind", Kind::Duplicate, {first, second, reminder(41, "a"), reminder(44, "b")});
         row("a peer reminds in its turn", Kind::Reminder,
-            {first, reminder(20, "b"), reminder(40, "a"), entry(40, "b", kind::nflogMerged), reminder(50, "b")});
-        const auto beat = [](const Event& event) { return with(event, "alertname", std::string("Watchdog")); };
-        row("a heartbeat", Kind::Heartbeat, {beat(first), beat(reminder(4, "a"))});
-        row("a heartbeat twice", Kind::Duplicate, {beat(first), beat(second)});
-        row("no heartbeat for its name", Kind::Firing, {with(first, "alertname", std::string("WatchdogDown"))});
-        const auto flush = [](double at, const char* node) { return entry(at, node, kind::groupFlush); };
-        const auto late = arrival(10, "b", "firing");
+            {first, reminder(20, "b"), reminder(40, "a"), groupEvent(40, "b", kind::nflogMerged), reminder(50, "b")});
+        const auto asHeartbeat = [](const Event& event) {
+            return withField(event, "alertname", std::string("Watchdog"));
+        };
+        row("a heartbeat", Kind::Heartbeat, {asHeartbeat(first), asHeartbeat(reminder(4, "a"))});
+        row("a heartbeat twice", Kind::Duplicate, {asHeartbeat(first), asHeartbeat(second)});
+        row("no heartbeat for its name", Kind::Firing, {withField(first, "alertname", std::string("WatchdogDown"))});
+        const auto flush = [](double at, const char* node) { return groupEvent(at, node, kind::groupFlush); };
+        const auto late = receivedEvent(10, "b", "firing");
         row("flushed before the end", Kind::Outdated, {first, flush(6, "b"), flush(9, "a"), end, late});
         row("flushed after the end", Kind::Firing, {first, flush(9, "a"), end, flush(10, "b"), late});
         row("its flush is not known", Kind::Firing, {first, flush(9, "a"), end, late});
 
-        const auto fires = alert(0, "p", kind::alertFiring), stop = traced(2, "p", kind::nodeStopped);
-        row("resolved by Prometheus", Kind::Resolved, {fires, alert(5, "p", kind::alertResolved), end});
-        row("pending after a restart", Kind::FalseResolved, {fires, stop, alert(3, "p", kind::alertPending), end});
+        const auto fires = alertEvent(0, "p", kind::alertFiring), stop = makeEvent(2, "p", kind::nodeStopped);
+        row("resolved by Prometheus", Kind::Resolved, {fires, alertEvent(5, "p", kind::alertResolved), end});
+        row("pending after a restart", Kind::FalseResolved, {fires, stop, alertEvent(3, "p", kind::alertPending), end});
         row("still firing", Kind::FalseResolved, {fires, end});
         row("no server runs that could know", Kind::Resolved, {fires, stop, end});
         row("pending for the next outage", Kind::Resolved,
-            {fires, alert(5, "p", kind::alertResolved), alert(6, "p", kind::alertPending), end});
+            {fires, alertEvent(5, "p", kind::alertResolved), alertEvent(6, "p", kind::alertPending), end});
         row("one server is a moment late", Kind::Resolved,
-            {fires, alert(0, "q", kind::alertFiring), alert(5, "p", kind::alertResolved), end});
+            {fires, alertEvent(0, "q", kind::alertFiring), alertEvent(5, "p", kind::alertResolved), end});
         row("a similar alert fires", Kind::Resolved,
-            {fires, alert(5, "p", kind::alertResolved), alert(6, "p", kind::alertFiring, "2"), end});
-        row("not delivered", Kind::Failed, {first, traced(5, "a", kind::notificationFailed, {{"to", "hook"}})});
+            {fires, alertEvent(5, "p", kind::alertResolved), alertEvent(6, "p", kind::alertFiring, "2"), end});
+        row("not delivered", Kind::Failed, {first, makeEvent(5, "a", kind::notificationFailed, {{"to", "hook"}})});
     }
 
-    void theLastNotificationIsMarked()
+    void classifiesLastNotification()
     {
         QFETCH(const Events, events);
-        const auto phone = after<PhoneHistory>(events).at("hook", timeAt(60), false);
-        QVERIFY(!phone.calls.empty());
-        QTEST(int(phone.calls.front().kind), "mark");
-        QCOMPARE(phone.received, int(std::ranges::count(events, kind::notificationReceived, &Event::kind)));
+        const auto phone = buildHistory<PhoneHistory>(events).at("hook", timeAt(60), false);
+        QVERIFY(!phone.recentNotifications.empty());
+        QTEST(int(phone.recentNotifications.front().kind), "mark");
+        QCOMPARE(phone.receivedCount, int(std::ranges::count(events, kind::notificationReceived, &Event::kind)));
     }
 
-    void failuresInARowAreOneCall()
+    void mergesConsecutiveDeliveryFailures()
     {
         const auto fails = [](double second, const char* node) {
-            return traced(second, node, kind::notificationFailed, {{"to", "hook"}});
+            return makeEvent(second, node, kind::notificationFailed, {{"to", "hook"}});
         };
-        const auto history = after<PhoneHistory>(
-            {fails(1, "a"), arrival(2, "a", "firing"), fails(3, "a"), fails(4, "b"), fails(5, "a"), fails(6, "a")});
+        const auto history = buildHistory<PhoneHistory>({fails(1, "a"), receivedEvent(2, "a", "firing"), fails(3, "a"),
+            fails(4, "b"), fails(5, "a"), fails(6, "a")});
         QStringList calls;
-        for (const auto& call : history.at("hook", timeAt(9), false).calls)
-            calls << StateText::callKind(call, {.start = timeAt(0)});
+        for (const auto& call : history.at("hook", timeAt(9), false).recentNotifications)
+            calls << StateText::notificationKind(call, {.labStartTime = timeAt(0)});
         QCOMPARE(
             calls.join(u'|'), QStringLiteral("failed 3× · 00:06|failed 1× · 00:04|firing · 00:02|failed 1× · 00:01"));
         QVERIFY(history.at("hook", timeAt(3), false).isRinging && !history.at("hook", timeAt(6), false).isRinging);
     }
 
-    void aHeartbeatIsMissingAfterTwoIntervals()
+    void reportsHeartbeatMissingAfterTwoIntervals()
     {
         Events events;
         for (const double second : {0, 4, 8, 40})
-            events.push_back(arrival(second, "a", "firing", "repeat interval elapsed"));
-        const auto history = after<PhoneHistory>(events);
+            events.push_back(receivedEvent(second, "a", "firing", "repeat interval elapsed"));
+        const auto history = buildHistory<PhoneHistory>(events);
         QVERIFY(isZero(history.at("hook", timeAt(15), true).silentSince));
         QVERIFY(history.at("hook", timeAt(17), true).silentSince == timeAt(8));
         QVERIFY(isZero(history.at("hook", timeAt(17), false).silentSince));
@@ -179,53 +185,55 @@ private Q_SLOTS:
     }
 
     /// One server's scrape gap stays visible next to the failed scrapes of the other, even long afterwards.
-    void twoHistoriesStayInSight()
+    void keepsOldScrapeGapAndFailureVisible()
     {
-        constexpr int last = int(ScrapeHistory::scrapesMax) + 500, away = last - 600;
+        constexpr int last = int(ScrapeHistory::scrapesMax) + 500, stopSecond = last - 600;
         ScrapeHistory history;
         for (int second = 0; second <= last; ++second) {
-            const bool isDown = second == away + 30 || second == away + 31;
-            if (second == away)
-                history.add(traced(second, "p", kind::nodeStopped));
-            if (second < away || second > away + 33)
-                history.add(traced(second, "p", kind::scrapeOk, {{"to", "app"}}));
-            history.add(traced(second + 0.5, "q", isDown ? kind::scrapeFailed : kind::scrapeOk, {{"to", "app"}}));
+            const bool isDown = second == stopSecond + 30 || second == stopSecond + 31;
+            if (second == stopSecond)
+                history.add(makeEvent(second, "p", kind::nodeStopped));
+            if (second < stopSecond || second > stopSecond + 33)
+                history.add(makeEvent(second, "p", kind::scrapeOk, {{"to", "app"}}));
+            history.add(makeEvent(second + 0.5, "q", isDown ? kind::scrapeFailed : kind::scrapeOk, {{"to", "app"}}));
         }
         const auto strips = history.strips({"p", "q"}, "app", timeAt(last + 1));
-        QCOMPARE(drawn(strips[0]), QStringLiteral("oo|oo|oooooooooo"));
-        QCOMPARE(drawn(strips[1]), QStringLiteral("oo|oxxooo|ooooooooooo"));
-        QCOMPARE(history.count("p", "app", timeAt(last + 1)), last + 1 - 34);
-        QCOMPARE(history.count("q", "app", timeAt(last + 1)), last + 1 - 2);
-        QCOMPARE(history.count("p", "app", timeAt(away + 10)), away);
-        QCOMPARE(history.lastDown({"app"}, timeAt(away)), std::string());
-        QCOMPARE(history.lastDown({"app"}, timeAt(last)), std::string("app"));
+        QCOMPARE(formatStrip(strips[0]), QStringLiteral("oo|oo|oooooooooo"));
+        QCOMPARE(formatStrip(strips[1]), QStringLiteral("oo|oxxooo|ooooooooooo"));
+        QCOMPARE(history.successCount("p", "app", timeAt(last + 1)), last + 1 - 34);
+        QCOMPARE(history.successCount("q", "app", timeAt(last + 1)), last + 1 - 2);
+        QCOMPARE(history.successCount("p", "app", timeAt(stopSecond + 10)), stopSecond);
+        QCOMPARE(history.lastTargetDown({"app"}, timeAt(stopSecond)), std::string());
+        QCOMPARE(history.lastTargetDown({"app"}, timeAt(last)), std::string("app"));
     }
 
-    void aLogSaysNothingAboutItsDisk()
+    void doesNotClaimLogIsEmptyAfterRestart()
     {
-        const auto history = after<GossipHistory>({traced(0, "b", kind::nodeStarted), arrival(1, "a", "firing"),
-            entry(2, "b", kind::nflogMerged), entry(10, "b", kind::nflogLogged, 0), traced(20, "b", kind::nodeStarted),
-            traced(29, "b", kind::nodeWiped), traced(30, "b", kind::nodeStarted)});
-        const auto said = [&](double second) {
-            const auto log = history.log("b", timeAt(second));
+        const auto history = buildHistory<GossipHistory>({makeEvent(0, "b", kind::nodeStarted),
+            receivedEvent(1, "a", "firing"), groupEvent(2, "b", kind::nflogMerged),
+            groupEvent(10, "b", kind::nflogLogged, 0), makeEvent(20, "b", kind::nodeStarted),
+            makeEvent(29, "b", kind::nodeWiped), makeEvent(30, "b", kind::nodeStarted)});
+        const auto logTextAt = [&](double second) {
+            const auto log = history.notificationLog("b", timeAt(second));
             return log.newest
                 ? StateText::recordTitle(*log.newest) + u'|' + StateText::recordOrigin(*log.newest, timeAt(0))
                 : StateText::noEntry(log);
         };
-        QCOMPARE(said(1), QStringLiteral("empty"));
-        QCOMPARE(said(2), QStringLiteral("Down · app|from a · 00:02"));
-        QCOMPARE(said(11), QStringLiteral("resolved: Down · app|written here · 00:10"));
-        QCOMPARE(history.log("b", timeAt(11)).more, 0);
-        QCOMPARE(said(21), QStringLiteral("no entry since its start"));
-        QCOMPARE(said(31), QStringLiteral("empty"));
+        QCOMPARE(logTextAt(1), QStringLiteral("empty"));
+        QCOMPARE(logTextAt(2), QStringLiteral("Down · app|from a · 00:02"));
+        QCOMPARE(logTextAt(11), QStringLiteral("resolved: Down · app|written here · 00:10"));
+        QCOMPARE(history.notificationLog("b", timeAt(11)).otherCount, 0);
+        QCOMPARE(logTextAt(21), QStringLiteral("no entry since its start"));
+        QCOMPARE(logTextAt(31), QStringLiteral("empty"));
     }
 
-    void aSilenceEndsAndARestartedNodeCountsItsOwn()
+    void expiresSilenceAndUsesNodeCountAfterRestart()
     {
-        const auto history = after<GossipHistory>({traced(1, "a", kind::silenceCreated,
-                                                       {{"id", "1"}, {"matchers", "{a=\"b\"}"}, {"state", "active"},
-                                                           {"ends", formatRfc3339Milli(timeAt(10))}}),
-            traced(20, "a", kind::nodeStarted)});
+        const auto history =
+            buildHistory<GossipHistory>({makeEvent(1, "a", kind::silenceCreated,
+                                             {{"id", "1"}, {"matchers", "{a=\"b\"}"}, {"state", "active"},
+                                                 {"ends", formatRfc3339Milli(timeAt(10))}}),
+                makeEvent(20, "a", kind::nodeStarted)});
         auto node = test::sampleNode("a", lab::NodeKind::Alertmanager, lab::NodeState::Running, "");
         QCOMPARE(StateText::recordTitle(*history.silences(node, timeAt(9)).newest), QStringLiteral("a=\"b\""));
         QCOMPARE(
@@ -235,24 +243,27 @@ private Q_SLOTS:
         QCOMPARE(StateText::noSilence(history.silences(node, timeAt(21))), QStringLiteral("2 active"));
     }
 
-    void onlyWhatWasSentIntoACutIsLost()
+    void marksOnlyUpdatesSentOverCutLinkAsLost()
     {
         const auto link = [](double second, bool isCut) {
-            return with(traced(second, "student", kind::linkChanged, {{"from", "a"}, {"to", "b"}}), "cut", isCut);
+            return withField(
+                makeEvent(second, "student", kind::linkChanged, {{"from", "a"}, {"to", "b"}}), "cut", isCut);
         };
         const auto gossip = [](double second, const char* message, const char* transport) {
-            return traced(second, "a", kind::gossipSend, {{"to", "b"}, {"message", message}, {"transport", transport}});
+            return makeEvent(
+                second, "a", kind::gossipSend, {{"to", "b"}, {"message", message}, {"transport", transport}});
         };
-        const auto history = after<GossipHistory>({gossip(0, "nflog", "udp"), link(1, true), gossip(2, "ping", "udp"),
-            gossip(2, "nflog", "tcp"), gossip(4, "nflog", "udp"), link(6, false), gossip(7, "nflog", "udp"),
-            link(9, true), gossip(10, "silence", "udp")});
-        QVERIFY(history.lost(timeAt(3)).empty());
-        QVERIFY((history.lost(timeAt(5)) == std::vector<LostGossip>{{.from = "a", .to = "b"}}));
-        QVERIFY(history.lost(timeAt(8)).empty());
-        QVERIFY((history.lost(timeAt(11)) == std::vector<LostGossip>{{.from = "a", .to = "b", .isSilence = true}}));
+        const auto history = buildHistory<GossipHistory>({gossip(0, "nflog", "udp"), link(1, true),
+            gossip(2, "ping", "udp"), gossip(2, "nflog", "tcp"), gossip(4, "nflog", "udp"), link(6, false),
+            gossip(7, "nflog", "udp"), link(9, true), gossip(10, "silence", "udp")});
+        QVERIFY(history.lostGossip(timeAt(3)).empty());
+        QVERIFY((history.lostGossip(timeAt(5)) == std::vector<LostGossip>{{.from = "a", .to = "b"}}));
+        QVERIFY(history.lostGossip(timeAt(8)).empty());
+        QVERIFY(
+            (history.lostGossip(timeAt(11)) == std::vector<LostGossip>{{.from = "a", .to = "b", .isSilence = true}}));
     }
 
-    void anExerciseShowsItsPoint_data()
+    void exerciseShowsExpectedState_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QStringList>("shown");
@@ -271,34 +282,34 @@ private Q_SLOTS:
 
     /// Also verifies that no unexpected warning appears, that the receiver's notification count matches the snapshot,
     /// and that rewinding gives the state that was shown live.
-    void anExerciseShowsItsPoint()
+    void exerciseShowsExpectedState()
     {
         QFETCH(const QString, name);
         QFETCH(const QStringList, shown);
         StateHistory history;
-        QString said;
-        std::vector<std::pair<lab::Snapshot, PictureState>> moments;
+        QString allText;
+        std::vector<std::pair<lab::Snapshot, TopologyState>> moments;
         test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             history.add(events);
             const auto state = history.at(snapshot, history.partsAt(snapshot.guide, snapshot.now));
             for (const auto& node : snapshot.nodes) {
-                said += StateText::spoken(state, node) + u'\n';
-                if (const auto* card = state.of(node.name); card && card->phone)
-                    QCOMPARE(card->phone->received, node.notificationsSent);
+                allText += StateText::accessibleDescription(state, node) + u'\n';
+                if (const auto* card = state.findCard(node.name); card && card->phone)
+                    QCOMPARE(card->phone->receivedCount, node.notificationsSent);
             }
             moments.emplace_back(snapshot, state);
         });
-        for (const auto& words : shown)
-            QVERIFY2(said.contains(words), qPrintable(words));
+        for (const auto& expectedText : shown)
+            QVERIFY2(allText.contains(expectedText), qPrintable(expectedText));
         for (const QString mark : {"duplicate", "out of date", "false “resolved”", ": failed ", "no heartbeat"})
-            QVERIFY2(shown.contains(mark) || !said.contains(mark), qPrintable(mark));
-        for (const auto& [snapshot, then] : moments) {
-            const auto past = history.at(snapshot, then.parts);
-            QVERIFY(past.hasSameParts(then) && past.lost == then.lost);
-            for (const auto& [node, card] : then.cards) {
-                const auto& again = *past.of(node);
-                QVERIFY2(again.scrapes == card.scrapes && again.log == card.log && again.silences == card.silences &&
-                        again.phone == card.phone,
+            QVERIFY2(shown.contains(mark) || !allText.contains(mark), qPrintable(mark));
+        for (const auto& [snapshot, liveState] : moments) {
+            const auto past = history.at(snapshot, liveState.parts);
+            QVERIFY(past.hasSameParts(liveState) && past.lostGossip == liveState.lostGossip);
+            for (const auto& [node, card] : liveState.cards) {
+                const auto& pastCard = *past.findCard(node);
+                QVERIFY2(pastCard.scrapeCounts == card.scrapeCounts && pastCard.log == card.log &&
+                        pastCard.silences == card.silences && pastCard.phone == card.phone,
                     node.c_str());
             }
         }

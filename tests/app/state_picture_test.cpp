@@ -20,24 +20,24 @@ class StatePictureTest : public QObject {
     Q_OBJECT
 
     /// Gives `view` the size that it has in a 1366 × 768 window.
-    static void asOnALaptop(TopologyView& view)
+    static void resizeForLaptop(TopologyView& view)
     {
         view.resize(1007, 480);
-        view.setTopRoom(85);
+        view.setTopMargin(85);
     }
 
     /// Returns the number of notifications shown on the webhook's card, or -1 if the card shows no count.
-    static int received(const TopologyView& picture)
+    static int shownNotificationCount(const TopologyView& topology)
     {
-        const auto* card = picture.state().of("webhook");
-        return card && card->phone ? card->phone->received : -1;
+        const auto* card = topology.state().findCard("webhook");
+        return card && card->phone ? card->phone->receivedCount : -1;
     }
 
-    int m_paints = 0;
+    int m_paintCount = 0;
 
     bool eventFilter(QObject* /*watched*/, QEvent* event) override
     {
-        m_paints += event->type() == QEvent::Paint ? 1 : 0;
+        m_paintCount += event->type() == QEvent::Paint ? 1 : 0;
         return false;
     }
 
@@ -45,7 +45,7 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    void eachStepHasRoom_data()
+    void stateFitsInEveryStep_data()
     {
         QTest::addColumn<QString>("name");
         for (const char* name : {"lose-one-prometheus", "ill-pager", "watchdog", "split-brain", "silence-in-a-split",
@@ -53,35 +53,35 @@ private Q_SLOTS:
             QTest::newRow(name) << name;
     }
 
-    void eachStepHasRoom()
+    void stateFitsInEveryStep()
     {
         QFETCH(const QString, name);
         TopologyView view;
-        asOnALaptop(view);
+        resizeForLaptop(view);
         StateHistory history;
         int step = -1;
         test::playLab(name, [&](const lab::Snapshot& snapshot, const std::vector<Event>& events) {
             history.add(events);
             const auto& steps = snapshot.guide.steps;
-            const int done = std::exchange(step, snapshot.guide.currentStep);
-            if (done < 0 || done == step)
+            const int finishedStep = std::exchange(step, snapshot.guide.currentStep);
+            if (finishedStep < 0 || finishedStep == step)
                 return;
             view.showSnapshot(std::make_shared<const lab::Snapshot>(snapshot),
-                history.at(snapshot, steps[std::size_t(done)].picture));
-            test::saveScreenshot(
-                view, QStringLiteral("state-%1-%2").arg(name, QString::fromStdString(steps[std::size_t(done)].id)));
+                history.at(snapshot, steps[std::size_t(finishedStep)].topologyOptions));
+            test::saveScreenshot(view,
+                QStringLiteral("state-%1-%2").arg(name, QString::fromStdString(steps[std::size_t(finishedStep)].id)));
             QVERIFY(view.showsState());
             view.resize(600, view.height()); // the width left next to a node's panel
             QResizeEvent narrower(view.size(), {});
             QCoreApplication::sendEvent(&view, &narrower);
             test::saveScreenshot(view, QStringLiteral("state-%1-narrow").arg(name));
             QVERIFY(view.showsState() || view.showsBands());
-            asOnALaptop(view);
+            resizeForLaptop(view);
             QCoreApplication::sendEvent(&view, &narrower);
         });
     }
 
-    void withoutRoomTheCardsArePlainAndAScreenReaderIsTold()
+    void smallViewHidesStateButExposesItToScreenReaders()
     {
         const auto snapshot = test::sampleSnapshot();
         StateHistory history;
@@ -90,19 +90,21 @@ private Q_SLOTS:
         auto later = std::make_shared<lab::Snapshot>(*snapshot);
         later->now += std::chrono::hours{24};
         TopologyView plain, view;
-        for (auto* one : {&plain, &view}) {
-            one->setMinimumSize(1, 1);
-            one->resize(430, 130);
+        for (auto* topology : {&plain, &view}) {
+            topology->setMinimumSize(1, 1);
+            topology->resize(430, 130);
         }
         plain.showSnapshot(later);
-        view.showSnapshot(later, history.at(*later, {.samples = true, .log = true, .silences = true, .phone = true}));
+        view.showSnapshot(
+            later, history.at(*later, {.samples = true, .notificationLog = true, .silences = true, .phone = true}));
         QVERIFY(!view.showsState() && !view.showsBands());
         QCOMPARE(view.grab().toImage(), plain.grab().toImage());
-        const auto told = QAccessible::queryAccessibleInterface(&view)->child(4)->text(QAccessible::Description);
-        QVERIFY2(told.contains(u"1 notification. <b>%1") && !told.contains(u'\n'), qPrintable(told));
+        const auto description = QAccessible::queryAccessibleInterface(&view)->child(4)->text(QAccessible::Description);
+        QVERIFY2(
+            description.contains(u"1 notification. <b>%1") && !description.contains(u'\n'), qPrintable(description));
     }
 
-    void timeAloneIsNotPainted()
+    void doesNotRepaintWhenOnlyTimeAdvances()
     {
         TopologyView view;
         view.resize(1080, 700);
@@ -110,7 +112,8 @@ private Q_SLOTS:
         const auto show = [&](int second) {
             auto snapshot = std::make_shared<lab::Snapshot>(*test::sampleSnapshot());
             snapshot->now += std::chrono::seconds{second};
-            view.showSnapshot(snapshot, history.at(*snapshot, {.samples = true, .log = true, .phone = true}));
+            view.showSnapshot(
+                snapshot, history.at(*snapshot, {.samples = true, .notificationLog = true, .phone = true}));
             QCoreApplication::processEvents();
         };
         view.show();
@@ -120,43 +123,44 @@ private Q_SLOTS:
         view.installEventFilter(this);
         for (int second = 1; second <= 10; ++second)
             show(second);
-        QCOMPARE(m_paints, 0);
+        QCOMPARE(m_paintCount, 0);
     }
 
-    void inALessonItsPastAndItsRecording()
+    void showsStateLiveRewoundAndRecorded()
     {
         QSettings().setValue(QStringLiteral("details"), false);
         LabWindow lab;
         Student student(lab.window());
         lab.open(QStringLiteral("lose-one-prometheus"));
-        auto& picture = *lab.page().topology();
+        auto& topology = *lab.page().topology();
         auto& playhead = lab.page().rewind()->playhead();
         const auto before = student.snapshot()->now;
         QVERIFY2(student.getsStepSolved(), student.story());
         student.click(student.find(QStringLiteral("nextStep")));
         QVERIFY2(student.getsStepSolved(), student.story());
-        QVERIFY(student.waitFor([&] { return received(picture) == 1; }));
-        QVERIFY(picture.showsState() && picture.state().parts.samples); // the finished step is still on the screen
+        QVERIFY(student.waitFor([&] { return shownNotificationCount(topology) == 1; }));
+        QVERIFY(topology.showsState() && topology.state().parts.samples); // the finished step is still on the screen
         lab.pictures(QStringLiteral("state-lesson-1440"));
         student.click(student.find(QStringLiteral("nextStep")));
-        QVERIFY(student.waitFor([&] { return picture.state().parts.log; }));
+        QVERIFY(student.waitFor([&] { return topology.state().parts.notificationLog; }));
         lab.window().resize(1366, 768);
         student.clickNode(QStringLiteral("webhook"));
         lab.pictures(QStringLiteral("state-lesson-1366"));
 
-        std::vector<Duration> agos;
+        std::vector<Duration> offsetsFromEnd;
         const QObject listener;
-        connect(&playhead, &Playhead::moved, &listener, [&] { agos.push_back(playhead.end() - playhead.moment()); });
+        connect(&playhead, &Playhead::moved, &listener,
+            [&] { offsetsFromEnd.push_back(playhead.end() - playhead.moment()); });
         student.click(student.find(QStringLiteral("replaySeconds")));
-        QVERIFY(!agos.empty() && agos.front() == Replay::length);
+        QVERIFY(!offsetsFromEnd.empty() && offsetsFromEnd.front() == InstantReplay::length);
         QVERIFY(student.waitFor([&] { return playhead.isLive(); }));
         student.click(student.find(QStringLiteral("replaySeconds")));
         playhead.goTo(before); // seeking ends the replay
-        QVERIFY(student.waitFor([&] { return received(picture) == 0; }));
-        QVERIFY(picture.state().parts.samples && playhead.moment() == before);
+        QVERIFY(student.waitFor([&] { return shownNotificationCount(topology) == 0; }));
+        QVERIFY(topology.state().parts.samples && playhead.moment() == before);
 
         QByteArray bytes;
-        lab.window().controller().recording(&lab.window(), [&](const QByteArray& file) { bytes = file; });
+        lab.window().controller().fetchRecording(&lab.window(), [&](const QByteArray& file) { bytes = file; });
         QVERIFY(student.waitFor([&] { return !bytes.isEmpty(); }));
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("run.halab")));
@@ -165,8 +169,8 @@ private Q_SLOTS:
         RecordingPage page;
         QVERIFY(page.open(file.fileName()).has_value());
         const auto& recorded = *page.findChild<TopologyView*>();
-        QVERIFY(student.waitFor([&] { return received(recorded) == 1; }));
-        QVERIFY(recorded.state().parts.log && recorded.state().of("alertmanager-2")->log->newest);
+        QVERIFY(student.waitFor([&] { return shownNotificationCount(recorded) == 1; }));
+        QVERIFY(recorded.state().parts.notificationLog && recorded.state().findCard("alertmanager-2")->log->newest);
     }
 };
 

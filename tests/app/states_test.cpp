@@ -67,7 +67,7 @@ private Q_SLOTS:
         QVERIFY2(student.waitFor([&] { return nodeOf(student, name)->state != NodeState::Killed; }), student.story());
         lab.picture(QStringLiteral("node-settling"));
         QVERIFY2(reachesState(student, name, NodeState::Running), student.story());
-        lab.window().controller().perform({.fault = "start", .node = "alertmanager-1", .other = {}});
+        lab.window().controller().perform({.fault = "start", .node = "alertmanager-1", .otherNode = {}});
         QVERIFY(student.waitFor([&] { return student.find<QLabel>(QStringLiteral("message")) != nullptr; }));
         lab.pictures(QStringLiteral("verb-refused"));
     }
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QVERIFY(student.waitFor([&] { return !lab.page().inspector()->cards()->cards().isEmpty(); }));
         lab.picture(QStringLiteral("prometheus-rules"));
         QVERIFY(toPage(lab, student, QStringLiteral("config")));
-        const auto* file = lab.page().inspector()->configuration()->editor();
+        const auto* file = lab.page().inspector()->configurationPage()->editor();
         QVERIFY(student.waitFor([&] { return file->isVisible() && file->text().contains(QStringLiteral("scrape_configs:")); }));
         QVERIFY(toPage(lab, student, QStringLiteral("log")));
         const auto* text = student.find<QPlainTextEdit>({});

@@ -22,7 +22,7 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
     /// Restarting would have no effect before the first step has begun.
-    void itWaitsForTheFirstStep_data()
+    void restartIsDisabledUntilFirstStep_data()
     {
         QTest::addColumn<bool>("details");
         QTest::addColumn<QSize>("size");
@@ -30,7 +30,7 @@ private Q_SLOTS:
             for (const bool details : {false, true})
                 QTest::addRow("%s, %d", details ? "details" : "calm", size.width()) << details << size;
     }
-    void itWaitsForTheFirstStep()
+    void restartIsDisabledUntilFirstStep()
     {
         QFETCH(bool, details);
         QFETCH(QSize, size);
@@ -42,17 +42,17 @@ private Q_SLOTS:
             auto* found = student.find<QPushButton>(QStringLiteral("again"));
             return found && found->isEnabled() ? found : nullptr;
         };
-        bool isEarly = false;
-        int looks = 0;
+        bool wasEnabledEarly = false;
+        int pollCount = 0;
         const auto hasBegun = [&] {
-            if (++looks == 20)
+            if (++pollCount == 20)
                 lab.page().setDetails(details);
-            const bool isThere = !student.step().isEmpty();
-            isEarly = isEarly || (!isThere && button());
-            return isThere && looks > 20;
+            const bool hasStep = !student.step().isEmpty();
+            wasEnabledEarly = wasEnabledEarly || (!hasStep && button());
+            return hasStep && pollCount > 20;
         };
         QVERIFY2(student.waitFor(hasBegun), student.story());
-        QVERIFY(!isEarly);
+        QVERIFY(!wasEnabledEarly);
         QVERIFY(student.waitFor(button)); // the button is enabled eventually
         const QSignalSpy restarted(&lab.window().controller(), &LabController::restarting);
         student.click(button());
@@ -62,7 +62,7 @@ private Q_SLOTS:
 
     /// A config edit in the previous step makes this step impossible. The student must confirm before the file is
     /// replaced.
-    void anEarlierMistakeIsTakenBack()
+    void restartUndoesEarlierMistake()
     {
         QSettings().setValue(QStringLiteral("details"), false);
         LabWindow lab;
@@ -72,13 +72,13 @@ private Q_SLOTS:
         lab.open(QStringLiteral("build-a-pair"));
         controller.perform({.fault = "config.set",
             .node = "alertmanager-1",
-            .other = {},
+            .otherNode = {},
             .file = "/etc/alertmanager/config.yml",
             .path = "route.group_wait",
             .text = "1h"});
-        controller.perform({.fault = "reload", .node = "alertmanager-1", .other = {}});
-        controller.perform({.fault = "partition", .node = "app", .other = "prometheus-2"});
-        controller.answer(QStringLiteral("messages"), QStringLiteral("2"));
+        controller.perform({.fault = "reload", .node = "alertmanager-1", .otherNode = {}});
+        controller.perform({.fault = "partition", .node = "app", .otherNode = "prometheus-2"});
+        controller.answerQuestion(QStringLiteral("messages"), QStringLiteral("2"));
         QVERIFY2(student.reaches(QStringLiteral("today")), student.story());
         student.click(student.find(QStringLiteral("nextStep")));
         QVERIFY(student.waitFor([&] { return student.find(QStringLiteral("cureLink")) != nullptr; }));

@@ -17,14 +17,14 @@ class StepChartsTest : public QObject {
 
     /// Clicks the first chart button of the current step and returns the highest plotted value, or -1 if no chart
     /// appears.
-    static double highestDrawn(halab::test::LabWindow& lab, halab::test::Student& student)
+    static double highestChartValue(halab::test::LabWindow& lab, halab::test::Student& student)
     {
         auto* card = student.find<QWidget>(QStringLiteral("step:") + student.step());
         auto* button = card != nullptr ? student.find<QPushButton>(QStringLiteral("chart:0"), card) : nullptr;
         if (button == nullptr)
             return -1;
         student.click(button);
-        const auto* page = lab.page().inspector()->expression();
+        const auto* page = lab.page().inspector()->queryPage();
         if (!student.waitFor([&] { return !page->isRunning(); }) || !page->chart()->isVisible())
             return -1;
         double highest = -1;
@@ -37,7 +37,7 @@ class StepChartsTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { halab::test::LabWindow::useOwnSettings(); }
 
-    void aButtonDrawsWhatHappened_data()
+    void chartButtonPlotsExpectedPeak_data()
     {
         QTest::addColumn<QString>("exercise");
         QTest::addColumn<QString>("step");
@@ -49,7 +49,7 @@ private Q_SLOTS:
         row("the gap at a failover", "elected-replica", "why", 14, 20);
         row("the spike", "merged-replicas", "correct", 30, 200);
     }
-    void aButtonDrawsWhatHappened()
+    void chartButtonPlotsExpectedPeak()
     {
         QFETCH(QString, exercise);
         QFETCH(QString, step);
@@ -60,12 +60,12 @@ private Q_SLOTS:
         lab.open(exercise);
         QVERIFY2(student.waitFor([&] { return !student.step().isEmpty(); }), student.story());
         QVERIFY2(student.getsSolvedUpTo(step), student.story());
-        const double highest = highestDrawn(lab, student);
+        const double highest = highestChartValue(lab, student);
         QVERIFY2(highest >= least && highest <= most, qPrintable(QString::number(highest)));
         lab.picture(QStringLiteral("step-chart-") + exercise);
     }
 
-    void aTerminalGetsBars_data()
+    void rendersTextChartAsBars_data()
     {
         QTest::addColumn<QByteArray>("result");
         QTest::addColumn<QString>("text");
@@ -80,20 +80,21 @@ private Q_SLOTS:
         row("all zero, and times outside", "[{'metric': {}, 'values': [[1, '0'], [999, '0'], 5]}]",
             "{}\n▁··▁\nThe last 4 s. ▁ is 0, █ is 0, and · has no value.");
     }
-    void aTerminalGetsBars()
+    void rendersTextChartAsBars()
     {
         QFETCH(QByteArray, result);
         const auto parsed = halab::json::parse(result.toStdString());
         QVERIFY(parsed);
-        QTEST(QString::fromStdString(halab::app::textChart(*parsed, 100, 104)), "text");
+        QTEST(QString::fromStdString(halab::app::renderTextChart(*parsed, 100, 104)), "text");
     }
 
-    void aSteadySeriesHasNoHole()
+    void continuousSeriesHasNoGaps()
     {
         std::string values = "[0, \"1\"]";
         for (int end = 1; end < 200; ++end) {
             values += ", [" + std::to_string(end) + ", \"1\"]";
-            const auto text = halab::app::textChart(*halab::json::parse("[{\"values\": [" + values + "]}]"), 0, end);
+            const auto text =
+                halab::app::renderTextChart(*halab::json::parse("[{\"values\": [" + values + "]}]"), 0, end);
             QVERIFY2(!QString::fromStdString(text).section(u'\n', 1, 1).contains(u'·'), text.c_str());
         }
     }

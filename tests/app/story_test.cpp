@@ -25,14 +25,14 @@
 
 using namespace halab;
 using namespace halab::app;
-using explain::What;
-using test::AlertmanagerLog;
+using explain::HistoryEventKind;
+using test::AlertmanagerLogBuilder;
 using test::LabWindow;
 using test::Student;
 
 namespace {
 
-void write(const QString& path, const std::string& text)
+void writeFixtureFile(const QString& path, const std::string& text)
 {
     QFile file(path);
     QVERIFY(QDir().mkpath(QFileInfo(path).path()));
@@ -41,32 +41,35 @@ void write(const QString& path, const std::string& text)
 
 /// Sample Alertmanager logs in a temporary folder. In the main pair, the second member's peer wait is 1 s and the
 /// receiver takes 3 s to respond, so both members notify.
-class TwoLogs {
+class SampleLogFolder {
 public:
-    TwoLogs()
+    SampleLogFolder()
     {
         const std::string group = R"({}:{job="app"})", down = "InstanceDown[a79d30d][active]";
-        const auto member = [&](const std::string& own, const std::string& other) {
-            AlertmanagerLog log;
-            log.start(1, own).peer(2, other);
+        const auto memberLog = [&](const std::string& name, const std::string& peerName) {
+            AlertmanagerLogBuilder log;
+            log.start(1, name).peerEvent(2, peerName);
             return log.alert(12, down).flush(22, group, down);
         };
-        write(path("alertmanager-1.log"), member("A", "B").sent(25).entry(26.2, 26, group).text());
-        write(path("alertmanager-2.log"), member("B", "A").entry(25.1, 25, group).sent(26).text());
-        write(path("alertmanager-3.log"), member("C", "A").entry(25.1, 25, group).line(60, "level=debug").text());
+        writeFixtureFile(
+            path("alertmanager-1.log"), memberLog("A", "B").notified(25).gossipEntry(26.2, 26, group).text());
+        writeFixtureFile(
+            path("alertmanager-2.log"), memberLog("B", "A").gossipEntry(25.1, 25, group).notified(26).text());
+        writeFixtureFile(path("alertmanager-3.log"),
+            memberLog("C", "A").gossipEntry(25.1, 25, group).line(60, "level=debug").text());
         // The same duplicate occurs again five minutes later.
-        write(path("again/alertmanager-1.log"),
-            member("A", "B").sent(25).entry(26.2, 26, group).flush(322, group, down).sent(325).text());
-        write(path("again/alertmanager-2.log"),
-            member("B", "A")
-                .entry(25.1, 25, group)
-                .sent(26)
+        writeFixtureFile(path("again/alertmanager-1.log"),
+            memberLog("A", "B").notified(25).gossipEntry(26.2, 26, group).flush(322, group, down).notified(325).text());
+        writeFixtureFile(path("again/alertmanager-2.log"),
+            memberLog("B", "A")
+                .gossipEntry(25.1, 25, group)
+                .notified(26)
                 .flush(322, group, down)
-                .entry(325.1, 325, group)
-                .sent(326)
+                .gossipEntry(325.1, 325, group)
+                .notified(326)
                 .text());
-        write(path("silent/alertmanager-4.log"),
-            AlertmanagerLog()
+        writeFixtureFile(path("silent/alertmanager-4.log"),
+            AlertmanagerLogBuilder()
                 .start(1, "D")
                 .alert(12, down)
                 .flush(22, group, down)
@@ -74,11 +77,11 @@ public:
                     R"(level=error msg="Notify for alerts failed" err="team/webhook[0]: notify retry canceled )"
                     R"(due to unrecoverable error after 1 attempts: unexpected status code 400")")
                 .text());
-        write(path("notes.txt"), "nothing of the kind\n");
+        writeFixtureFile(path("notes.txt"), "nothing of the kind\n");
     }
 
     QString path(const char* name) const { return m_folder.filePath(QString::fromLatin1(name)); }
-    QStringList pair() const { return {path("alertmanager-1.log"), path("alertmanager-2.log")}; }
+    QStringList pairPaths() const { return {path("alertmanager-1.log"), path("alertmanager-2.log")}; }
 
 private:
     QTemporaryDir m_folder;
@@ -95,30 +98,31 @@ private Q_SLOTS:
     void cleanup() { Theme::instance().setTextScale(1); }
 
     /// The explanation, the diagram and the table agree, and the diagram and the table share their selection.
-    void fromLogs()
+    void explainsDuplicateFromLogs()
     {
-        const TwoLogs logs;
+        const SampleLogFolder logs;
         LabWindow lab;
         Student student(lab.window());
-        auto* page = open(lab, student, logs.pair());
-        QVERIFY(answer(student).contains(QStringLiteral("because alertmanager-2 waited only about 1 s for its turn")));
-        QCOMPARE(page->lanes()->picture().lanes().size(), std::size_t{3});
-        const auto& moments = page->shown().moments;
-        QCOMPARE(page->lanes()->picture().marks().size(), moments.size());
-        QCOMPARE(page->moments()->model()->rowCount(), int(moments.size()));
-        const int looked = page->lanes()->chosen(); // the event that the explanation is based on
-        QVERIFY(looked >= 0);
-        QCOMPARE(moments[std::size_t(looked)].kind, What::Looked);
-        QCOMPARE(page->moments()->currentIndex().row(), looked);
+        auto* page = openLogs(lab, student, logs.pairPaths());
+        QVERIFY(explanationText(student).contains(
+            QStringLiteral("because alertmanager-2 waited only about 1 s for its turn")));
+        QCOMPARE(page->lanes()->diagram().lanes().size(), std::size_t{3});
+        const auto& moments = page->shownStory().timeline;
+        QCOMPARE(page->lanes()->diagram().marks().size(), moments.size());
+        QCOMPARE(page->momentTable()->model()->rowCount(), int(moments.size()));
+        const int logLookup = page->lanes()->selectedMoment(); // the event that the explanation is based on
+        QVERIFY(logLookup >= 0);
+        QCOMPARE(moments[std::size_t(logLookup)].kind, HistoryEventKind::NflogChecked);
+        QCOMPARE(page->momentTable()->currentIndex().row(), logLookup);
 
-        const auto& first = page->lanes()->picture().marks().front();
+        const auto& first = page->lanes()->diagram().marks().front();
         QTest::mouseClick(page->lanes(), Qt::LeftButton, {}, first.at.toPoint());
-        QCOMPARE(page->moments()->currentIndex().row(), first.moment);
+        QCOMPARE(page->momentTable()->currentIndex().row(), first.momentIndex);
         const auto* line = student.find<QLabel>(QStringLiteral("storyLine"));
         QVERIFY2(line->text().contains(QStringLiteral("Received alert")), qPrintable(line->text()));
-        page->moments()->setFocus();
+        page->momentTable()->setFocus();
         student.key(Qt::Key_Down);
-        QCOMPARE(page->lanes()->chosen(), first.moment + 1);
+        QCOMPARE(page->lanes()->selectedMoment(), first.momentIndex + 1);
 
         student.click(student.find(QStringLiteral("storyCopy")));
         const auto text = QGuiApplication::clipboard()->text();
@@ -126,11 +130,11 @@ private Q_SLOTS:
             qPrintable(text));
     }
 
-    void allProblemsStandBesideAStory()
+    void listsOtherLogProblemsNextToStory()
     {
-        const TwoLogs logs;
-        write(logs.path("prometheus.log"),
-            AlertmanagerLog()
+        const SampleLogFolder logs;
+        writeFixtureFile(logs.path("prometheus.log"),
+            AlertmanagerLogBuilder()
                 .line(30,
                     "level=error component=notifier alertmanager=http://horn:9093/ count=2 msg=\"Error sending alert\" "
                     "err=EOF")
@@ -140,49 +144,53 @@ private Q_SLOTS:
                 .text());
         LabWindow lab;
         Student student(lab.window());
-        const auto cards = open(lab, student, logs.pair() << logs.path("prometheus.log"))->findChildren<CardWidget*>();
+        const auto cards =
+            openLogs(lab, student, logs.pairPaths() << logs.path("prometheus.log"))->findChildren<CardWidget*>();
         QVERIFY(cards.back()->isVisible());
-        QString said;
+        QString cardText;
         for (const auto* label : cards.back()->findChildren<QLabel*>())
-            said += label->text();
-        QVERIFY2(
-            said.contains(QStringLiteral("horn:9093")) && said.contains(QStringLiteral("dropped")), qPrintable(said));
+            cardText += label->text();
+        QVERIFY2(cardText.contains(QStringLiteral("horn:9093")) && cardText.contains(QStringLiteral("dropped")),
+            qPrintable(cardText));
     }
 
     /// The user asks about the last of four notifications, while the second was a duplicate too.
-    void theOneThatIsAskedAbout()
+    void explainsRequestedNotification()
     {
-        const TwoLogs logs;
+        const SampleLogFolder logs;
         LabWindow lab;
         Student student(lab.window());
-        auto* page = open(lab, student, {logs.path("again")});
-        QVERIFY2(answer(student).startsWith(QStringLiteral("The second notification")), qPrintable(answer(student)));
+        auto* page = openLogs(lab, student, {logs.path("again")});
+        QVERIFY2(explanationText(student).startsWith(QStringLiteral("The second notification")),
+            qPrintable(explanationText(student)));
         page->showStoryOf(
             QStringLiteral("{}:{job=\"app\"}"), QStringLiteral("team"), QStringLiteral("2026-12-18T10:05:26.001Z"));
-        QVERIFY2(answer(student).startsWith(QStringLiteral("The fourth notification")), qPrintable(answer(student)));
-        const auto& story = page->shown();
-        const auto& looked = story.moments[std::size_t(page->lanes()->chosen())];
-        QVERIFY(looked.kind == What::Looked && looked.at > story.messages.front().at + std::chrono::minutes{4});
-        QCOMPARE(drawn(*page), QStringLiteral("third notification, fourth notification"));
+        QVERIFY2(explanationText(student).startsWith(QStringLiteral("The fourth notification")),
+            qPrintable(explanationText(student)));
+        const auto& story = page->shownStory();
+        const auto& logLookup = story.timeline[std::size_t(page->lanes()->selectedMoment())];
+        QVERIFY(logLookup.kind == HistoryEventKind::NflogChecked &&
+            logLookup.at > story.notifications.front().at + std::chrono::minutes{4});
+        QCOMPARE(notificationLabels(*page), QStringLiteral("third notification, fourth notification"));
     }
 
-    void byKeyboard()
+    void navigatesByKeyboard()
     {
-        const TwoLogs logs;
+        const SampleLogFolder logs;
         LabWindow lab;
         Student student(lab.window());
-        auto* page = open(lab, student, logs.pair());
+        auto* page = openLogs(lab, student, logs.pairPaths());
         QVERIFY(page->lanes()->hasFocus());
         student.key(Qt::Key_Home);
-        QCOMPARE(page->lanes()->chosen(), 0);
+        QCOMPARE(page->lanes()->selectedMoment(), 0);
         student.key(Qt::Key_Right);
-        QCOMPARE(page->lanes()->chosen(), 1);
+        QCOMPARE(page->lanes()->selectedMoment(), 1);
         student.key(Qt::Key_C, Qt::ControlModifier);
         QVERIFY(QGuiApplication::clipboard()->text().contains(QStringLiteral("observed")));
         student.key(Qt::Key_End);
         student.key(Qt::Key_Plus);
         QVERIFY(page->lanes()->isZoomed());
-        QVERIFY(page->lanes()->picture().marks().size() < page->shown().moments.size());
+        QVERIFY(page->lanes()->diagram().marks().size() < page->shownStory().timeline.size());
         student.key(Qt::Key_Minus);
         student.key(Qt::Key_Minus);
         QVERIFY(!page->lanes()->isZoomed());
@@ -190,10 +198,10 @@ private Q_SLOTS:
         QVERIFY(lab.window().homePage()->isVisible());
     }
 
-    void playedAgain_data()
+    void replaysIncidentInLab_data()
     {
         QTest::addColumn<QString>("button");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedText");
         QTest::addColumn<int>("messages");
         QTest::newRow("better") << "playBetter"
                                 << "1 notification" << 1;
@@ -202,24 +210,25 @@ private Q_SLOTS:
     }
 
     /// The replay builds a cluster with the same peer wait and receiver delay, and fires its alert automatically.
-    void playedAgain()
+    void replaysIncidentInLab()
     {
         QFETCH(const QString, button);
-        QFETCH(const QString, told);
+        QFETCH(const QString, expectedText);
         QFETCH(const int, messages);
-        const TwoLogs logs;
+        const SampleLogFolder logs;
         LabWindow lab;
         Student student(lab.window());
-        open(lab, student, logs.pair());
+        openLogs(lab, student, logs.pairPaths());
         student.click(student.find(button));
         QVERIFY(lab.window().isInLab());
-        QVERIFY(lab.page().cluster()->firing()->isVisible());
+        QVERIFY(lab.page().cluster()->firePanel()->isVisible());
         lab.window().controller().setSpeed(5);
-        const auto said = [&] {
+        const auto statusText = [&] {
             const auto* label = student.find<QLabel>(QStringLiteral("firedSince"));
             return label ? label->text() : QString();
         };
-        QVERIFY2(student.waitFor([&] { return said().contains(told); }), qPrintable(said() + student.story()));
+        QVERIFY2(student.waitFor([&] { return statusText().contains(expectedText); }),
+            qPrintable(statusText() + student.story()));
         lab.picture(QStringLiteral("story-played-%1").arg(messages));
         const auto decisions = [&] { // each member has sent, or decided not to
             int count = 0;
@@ -234,9 +243,9 @@ private Q_SLOTS:
         QCOMPARE(team->notificationsSent, messages);
     }
 
-    void wrongFiles()
+    void reportsUnreadableFilesAndKeepsStory()
     {
-        const TwoLogs logs;
+        const SampleLogFolder logs;
         LabWindow lab;
         Student student(lab.window());
         auto* page = lab.window().explainer().page();
@@ -246,56 +255,57 @@ private Q_SLOTS:
         QVERIFY2(note && note->text().contains(QStringLiteral("this is not a log")),
             note ? qPrintable(note->text()) : "nothing is said");
         lab.pictures(QStringLiteral("story-wrong"));
-        open(lab, student, logs.pair());
+        openLogs(lab, student, logs.pairPaths());
         page->readFiles({logs.path("not-there.log")});
         QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() != nullptr; }));
         QApplication::activeModalWidget()->close();
-        QVERIFY(!answer(student).isEmpty());
+        QVERIFY(!explanationText(student).isEmpty());
     }
 
     /// Two Alertmanagers have a peer timeout of 1 s, and the receiver takes 4 s to respond. The test navigates from the
     /// receiver's card to the explanation.
-    void fromTheLab()
+    void explainsDuplicateFromRunningLab()
     {
         const QTemporaryDir folder;
-        write(folder.filePath(QStringLiteral("twice/am.yml")),
+        writeFixtureFile(folder.filePath(QStringLiteral("twice/am.yml")),
             "route: {receiver: team, group_by: [alertname], group_wait: 1s, group_interval: 5m, repeat_interval: 1h}\n"
             "receivers: [{name: team, webhook_configs: [{url: 'http://pager:8080/'}]}]\n");
-        write(folder.filePath(QStringLiteral("twice/lab.yaml")), twice());
+        writeFixtureFile(folder.filePath(QStringLiteral("twice/lab.yaml")), duplicateLabYaml());
         LabWindow lab({1440, 900}, folder.path());
         Student student(lab.window());
         lab.window().openLab(QStringLiteral("twice"), QStringLiteral("only"), 4);
         QVERIFY2(student.reaches(QStringLiteral("tell")), student.story());
         student.solveStep();
         student.clickNode(QStringLiteral("pager"));
-        QPushButton* why = nullptr;
+        QPushButton* whyButton = nullptr;
         QVERIFY2(student.waitFor([&] {
             for (auto* button : lab.window().findChildren<QPushButton*>())
                 if (button->isVisible() && button->text().contains(QStringLiteral("2 notifications. Why?")))
-                    why = button;
-            return why != nullptr;
+                    whyButton = button;
+            return whyButton != nullptr;
         }),
             student.story());
         lab.picture(QStringLiteral("story-asked"));
-        student.click(why);
+        student.click(whyButton);
         auto* page = lab.window().explainer().page();
         QVERIFY(page->isVisible());
         QVERIFY(lab.window().controller().isPaused());
-        QVERIFY2(answer(student).contains(QStringLiteral("waited only 1 s for its turn")), qPrintable(answer(student)));
-        for (const auto& moment : page->account().stories.front().moments)
-            QVERIFY2(moment.isObserved, moment.what.c_str());
+        QVERIFY2(explanationText(student).contains(QStringLiteral("waited only 1 s for its turn")),
+            qPrintable(explanationText(student)));
+        for (const auto& moment : page->report().stories.front().timeline)
+            QVERIFY2(moment.isObserved, moment.description.c_str());
         lab.pictures(QStringLiteral("story-lab"));
-        page->moments()->setFocus();
+        page->momentTable()->setFocus();
         student.key(Qt::Key_Return); // returns to the lab at the selected time
         QVERIFY(lab.window().isInLab());
         student.key(Qt::Key_W, Qt::ControlModifier | Qt::ShiftModifier);
         QVERIFY(page->isVisible());
     }
 
-    void aSurpriseIsDrawn_data()
+    void drawsUnexpectedNotification_data()
     {
         QTest::addColumn<QString>("name");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("flapping") << "flapping"
                                   << "two Prometheus servers disagree";
         QTest::newRow("two routes") << "routes"
@@ -306,58 +316,64 @@ private Q_SLOTS:
 
     /// When the user asks about the last notification, the diagram labels the notification that is explained, and no
     /// table cell is clipped.
-    void aSurpriseIsDrawn()
+    void drawsUnexpectedNotification()
     {
         using namespace std::chrono_literals;
         QFETCH(const QString, name);
-        QFETCH(const QString, said);
-        const TwoLogs logs;
-        test::Played played;
+        QFETCH(const QString, expectedText);
+        const SampleLogFolder logs;
+        test::TracedLab played;
         if (name == u"flapping")
-            played.act("partition", "prom-1", "app")
-                .act("partition", "prom-2", "app")
-                .pass(2min)
-                .act("heal", "prom-1", "app")
-                .pass(2min);
+            played.perform("partition", "prom-1", "app")
+                .perform("partition", "prom-2", "app")
+                .runFor(2min)
+                .perform("heal", "prom-1", "app")
+                .runFor(2min);
         else if (name == u"routes")
-            played.configure({.routes = "{matchers: [job=app], continue: true}, {matchers: [alertname=AppDown]}"})
-                .act("stop", "app")
-                .pass(15s)
-                .act("start", "app")
-                .pass(15s);
+            played
+                .configure(
+                    {.childRoutesYaml = "{matchers: [job=app], continue: true}, {matchers: [alertname=AppDown]}"})
+                .perform("stop", "app")
+                .runFor(15s)
+                .perform("start", "app")
+                .runFor(15s);
         else
-            played.configure({.interval = "45s"})
-                .act("stop", "pager")
-                .act("stop", "app")
-                .await(kind::notificationFailed, "am-2")
-                .pass(1s)
-                .act("start", "pager")
-                .pass(15s);
+            played.configure({.groupInterval = "45s"})
+                .perform("stop", "pager")
+                .perform("stop", "app")
+                .runUntilEvent(kind::notificationFailed, "am-2")
+                .runFor(1s)
+                .perform("start", "pager")
+                .runFor(15s);
         const auto last =
             std::ranges::find(played.events.rbegin(), played.events.rend(), kind::notificationReceived, &Event::kind);
         for (const QSize size : {QSize(1440, 900), QSize(1366, 768)}) {
             LabWindow lab(size);
             Student student(lab.window());
-            auto* page = open(lab, student, logs.pair());
+            auto* page = openLogs(lab, student, logs.pairPaths());
             page->readEvents(played.events);
             page->showStoryOf(QString::fromStdString(last->fieldText("group")), QStringLiteral("team"),
                 QString::fromStdString(formatRfc3339Milli(last->at)));
             lab.pictures(QStringLiteral("story-%1-%2").arg(name).arg(size.width()));
-            QVERIFY2(answer(student).contains(said), qPrintable(answer(student)));
-            const auto chosen = page->shown().explanations.front().message;
-            QVERIFY2(drawn(*page).contains(QString::fromStdString(explain::ordinalWords(chosen + 1) + " notification")),
-                qPrintable(drawn(*page)));
-            for (const auto& stretch : page->lanes()->picture().stretches())
-                QVERIFY2(stretch.member != "am-1" || stretch.doing != Stretch::Doing::Waits, "position 0 never waits");
-            QCOMPARE(std::ranges::count(page->lanes()->picture().stretches(), Stretch::Doing::Retries, &Stretch::doing),
+            QVERIFY2(explanationText(student).contains(expectedText), qPrintable(explanationText(student)));
+            const auto chosen = page->shownStory().explanations.front().notificationIndex;
+            QVERIFY2(notificationLabels(*page).contains(
+                         QString::fromStdString(explain::formatOrdinal(chosen + 1) + " notification")),
+                qPrintable(notificationLabels(*page)));
+            for (const auto& stretch : page->lanes()->diagram().activities())
+                QVERIFY2(stretch.member != "am-1" || stretch.kind != MemberActivity::Kind::PeerWait,
+                    "position 0 never waits");
+            QCOMPARE(std::ranges::count(
+                         page->lanes()->diagram().activities(), MemberActivity::Kind::Retrying, &MemberActivity::kind),
                 name == u"down" ? 2 : 0);
-            for (const auto& fold : page->lanes()->picture().folds())
-                for (const auto& label : page->lanes()->picture().labels())
+            for (const auto& fold : page->lanes()->diagram().folds())
+                for (const auto& label : page->lanes()->diagram().labels())
                     QVERIFY2(!label.box.intersects(fold.box), qPrintable(label.text));
-            QVERIFY2(name != u"routes" || drawn(*page).contains(u"(duplicate)"), qPrintable(drawn(*page)));
-            const auto* table = page->moments();
+            QVERIFY2(name != u"routes" || notificationLabels(*page).contains(u"(duplicate)"),
+                qPrintable(notificationLabels(*page)));
+            const auto* table = page->momentTable();
             for (int row = 0; row < table->model()->rowCount(); ++row) {
-                const auto cell = table->model()->index(row, MomentModel::What);
+                const auto cell = table->model()->index(row, MomentModel::Description);
                 const auto needed = table->fontMetrics().boundingRect(
                     QRect(0, 0, table->columnWidth(cell.column()), 0), Qt::TextWordWrap, cell.data().toString());
                 QVERIFY2(
@@ -368,7 +384,7 @@ private Q_SLOTS:
     }
 
     /// A stale "firing" is titled differently from the first one, and two routes of one alert share one button.
-    static void eachNotificationSaysWhatItMeans()
+    static void notificationTitlesDescribeStateChange()
     {
         QStringList items;
         for (const char* sent : {"a firing", "b firing", "a resolved", "b resolved", "a firing"})
@@ -377,18 +393,18 @@ private Q_SLOTS:
                          .arg(QLatin1StringView(sent, 1), QLatin1StringView(sent + 2));
         const auto list = json::parse("[" + items.join(u',').replace(u'\'', u'"').toStdString() + "]");
         QVERIFY(list);
-        QStringList said;
+        QStringList titles;
         for (const auto& card : notificationCards(*list, {}).mid(1)) { // skip the card with the count
-            said.prepend(card.title);
+            titles.prepend(card.title);
             for (const auto& action : card.actions)
-                said.front() += QStringLiteral(": ") + action.label;
+                titles.front() += QStringLiteral(": ") + action.label;
         }
-        QCOMPARE(said,
+        QCOMPARE(titles,
             QStringList({"Ghost is firing", "Ghost is still firing", "Ghost is resolved", "Ghost is still resolved",
                 "Ghost is firing again: 5 notifications. Why?"}));
     }
 
-    void pictures_data()
+    void savesScreenshots_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
@@ -397,26 +413,26 @@ private Q_SLOTS:
         QTest::newRow("large-200") << QSize(1440, 900) << 2.0;
     }
 
-    void pictures()
+    void savesScreenshots()
     {
         QFETCH(QSize, size);
         QFETCH(double, text);
         Theme::instance().setTextScale(text);
-        const TwoLogs logs;
+        const SampleLogFolder logs;
         LabWindow lab(size);
         Student student(lab.window());
         const auto name = QStringLiteral("story-") + QString::fromLatin1(QTest::currentDataTag());
-        open(lab, student, logs.pair());
+        openLogs(lab, student, logs.pairPaths());
         lab.pictures(name);
-        open(lab, student, logs.pair() + QStringList{logs.path("alertmanager-3.log")});
+        openLogs(lab, student, logs.pairPaths() + QStringList{logs.path("alertmanager-3.log")});
         lab.picture(name + QStringLiteral("-three"));
-        open(lab, student, {logs.path("silent")});
-        QVERIFY(answer(student).startsWith(QStringLiteral("team did not accept the notification")));
+        openLogs(lab, student, {logs.path("silent")});
+        QVERIFY(explanationText(student).startsWith(QStringLiteral("team did not accept the notification")));
         lab.picture(name + QStringLiteral("-none"));
     }
 
 private:
-    static StoryPage* open(LabWindow& lab, Student& student, const QStringList& paths)
+    static StoryPage* openLogs(LabWindow& lab, Student& student, const QStringList& paths)
     {
         lab.window().explainer().openLogs(paths);
         auto* page = lab.window().explainer().page();
@@ -425,23 +441,23 @@ private:
     }
 
     /// Returns the notification labels in the diagram, separated by commas.
-    static QString drawn(const StoryPage& page)
+    static QString notificationLabels(const StoryPage& page)
     {
         QStringList out;
-        for (const auto& label : page.lanes()->picture().labels())
+        for (const auto& label : page.lanes()->diagram().labels())
             if (label.text.contains(u" notification"))
                 out << label.text;
         return out.join(QStringLiteral(", "));
     }
 
-    static QString answer(const Student& student)
+    static QString explanationText(const Student& student)
     {
         const auto* label = student.find<QLabel>(QStringLiteral("storyAnswer"));
         // a no-break space separates a number from its unit
         return label ? label->text().replace(QChar::Nbsp, u' ') : QString();
     }
 
-    static std::string twice()
+    static std::string duplicateLabYaml()
     {
         return R"(halab: 1
 id: twice

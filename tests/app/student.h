@@ -37,7 +37,7 @@ public:
 
     int clicks() const { return m_clicks; }
 
-    bool waitFor(const std::function<bool()>& condition, int milliseconds = patience)
+    bool waitFor(const std::function<bool()>& condition, int milliseconds = waitTimeoutMs)
     {
         return QTest::qWaitFor(condition, milliseconds);
     }
@@ -115,14 +115,14 @@ public:
             controller.settings({}, &asker, [&](const lab::NodeSettings&) { isTaken = true; });
             QVERIFY2(waitFor([&] { return !controller.isOpen() || (isTaken && !isAsking()); }), story());
         }
-        comeToRest();
+        waitForStableLayout();
     }
 
     /// Until the lab has told how things stand after all that was done so far. The views may still wait for a message.
     bool hearsFromLab()
     {
         rest();
-        const QSignalSpy told(&m_window.controller(), &app::LabController::snapshotMade);
+        const QSignalSpy told(&m_window.controller(), &app::LabController::rawSnapshotReceived);
         return waitFor([&] { return !told.isEmpty(); });
     }
 
@@ -147,7 +147,7 @@ public:
     {
         QVERIFY2(widget && widget->isVisible() && widget->isEnabled(), "the control is not there to be clicked");
         if (!widget->visibleRegion().contains(widget->rect().center()))
-            comeToRest(); // what is new scrolls into sight
+            waitForStableLayout(); // what is new scrolls into sight
         ++m_clicks;
         QTest::mouseClick(widget, Qt::LeftButton);
     }
@@ -165,14 +165,14 @@ public:
     {
         auto* picture = m_window.labPage()->topology();
         ++m_clicks;
-        QTest::mouseClick(picture, Qt::LeftButton, {}, picture->cardOf(node).center().toPoint());
+        QTest::mouseClick(picture, Qt::LeftButton, {}, picture->cardRect(node).center().toPoint());
     }
 
     /// Right click on a node, then a click on a line of its menu: two clicks.
     void chooseFromMenu(const QString& node, const QString& verb)
     {
         auto* picture = m_window.labPage()->topology();
-        const QPoint at = picture->cardOf(node).center().toPoint();
+        const QPoint at = picture->cardRect(node).center().toPoint();
         ++m_clicks;
         QTest::mouseMove(picture, at); // a menu listens only to a mouse that has moved since it opened
         QContextMenuEvent event(QContextMenuEvent::Mouse, at, picture->mapToGlobal(at));
@@ -254,9 +254,9 @@ private:
     {
         const auto* inspector = m_window.labPage()->inspector();
         const auto* cards = inspector->cards();
-        if (!cards || !cards->isVisible() || (m_window.controller().isPaused() && m_window.controller().isBehind()))
+        if (!cards || !cards->isVisible() || (m_window.controller().isPaused() && m_window.controller().hasDelayedUpdates()))
             return false;
-        const auto asking = app::AnswerPage::tr("Asking %1…").arg(inspector->node());
+        const auto asking = app::ApiCardPage::tr("Asking %1…").arg(inspector->node());
         return std::ranges::any_of(cards->findChildren<app::WrapLabel*>(),
             [&](const app::WrapLabel* label) { return label->isVisible() && label->text() == asking; });
     }

@@ -26,154 +26,155 @@ private Q_SLOTS:
     void init()
     {
         m_playhead = std::make_unique<Playhead>();
-        m_line = std::make_unique<TimeLine>(*m_playhead);
-        m_line->resize(1100, 48);
+        m_timeLine = std::make_unique<TimeLine>(*m_playhead);
+        m_timeLine->resize(1100, 48);
     }
 
     void cleanup()
     {
-        m_line.reset();
+        m_timeLine.reset();
         m_playhead.reset();
     }
 
-    void emptyItIsLiveAndHarmless()
+    void emptyTimelineStaysLive()
     {
-        m_line->show();
+        m_timeLine->show();
         QVERIFY(m_playhead->isLive());
         for (const auto key : {Qt::Key_Left, Qt::Key_Right, Qt::Key_Home, Qt::Key_PageUp, Qt::Key_End})
-            QTest::keyClick(m_line->bar(), key);
-        QTest::mouseClick(m_line->bar(), Qt::LeftButton, {}, m_line->bar()->rect().center());
+            QTest::keyClick(m_timeLine->bar(), key);
+        QTest::mouseClick(m_timeLine->bar(), Qt::LeftButton, {}, m_timeLine->bar()->rect().center());
         QVERIFY(m_playhead->isLive());
-        QVERIFY(!live()->isVisible());
+        QVERIFY(!liveButton()->isVisible());
     }
 
-    void byMouseAlone()
+    void seeksByMouse()
     {
-        play();
-        const auto point = [&](Time at) { return QPoint(qRound(m_line->bar()->xOf(at)), 24); };
-        QTest::mousePress(m_line->bar(), Qt::LeftButton, {}, point(start + 20s));
+        showSampleRun();
+        const auto point = [&](Time at) { return QPoint(qRound(m_timeLine->bar()->xOf(at)), 24); };
+        QTest::mousePress(m_timeLine->bar(), Qt::LeftButton, {}, point(start + 20s));
         QVERIFY(!m_playhead->isLive());
-        QVERIFY(live()->isVisible());
-        QTest::mouseMove(m_line->bar(), point(start + 60s));
+        QVERIFY(liveButton()->isVisible());
+        QTest::mouseMove(m_timeLine->bar(), point(start + 60s));
         // The playhead snaps to the nearby alert at 01:10.
         const QPoint near = point(start + 70s) + QPoint(4, 0);
-        QMouseEvent drag(QEvent::MouseMove, near, m_line->bar()->mapToGlobal(near), Qt::NoButton, Qt::LeftButton, {});
-        QApplication::sendEvent(m_line->bar(), &drag);
-        QTest::mouseRelease(m_line->bar(), Qt::LeftButton, {}, near);
+        QMouseEvent drag(
+            QEvent::MouseMove, near, m_timeLine->bar()->mapToGlobal(near), Qt::NoButton, Qt::LeftButton, {});
+        QApplication::sendEvent(m_timeLine->bar(), &drag);
+        QTest::mouseRelease(m_timeLine->bar(), Qt::LeftButton, {}, near);
         QCOMPARE(m_playhead->moment(), start + 70s);
-        QVERIFY2(m_line->bar()->momentText().contains(QStringLiteral("InstanceDown for prometheus-2:9090 fires")),
-            qPrintable(m_line->bar()->momentText()));
+        QVERIFY2(m_timeLine->bar()->momentText().contains(QStringLiteral("InstanceDown for prometheus-2:9090 fires")),
+            qPrintable(m_timeLine->bar()->momentText()));
 
         // The playhead stays in place while the lab keeps running.
-        m_playhead->setRun(start, start, start + 130s);
+        m_playhead->setRange(start, start, start + 130s);
         QCOMPARE(m_playhead->moment(), start + 70s);
-        QTest::mouseClick(live(), Qt::LeftButton);
+        QTest::mouseClick(liveButton(), Qt::LeftButton);
         QVERIFY(m_playhead->isLive());
-        QVERIFY(!live()->isVisible());
+        QVERIFY(!liveButton()->isVisible());
     }
 
     /// Marks at the same position are merged into one, which shows the latest event and the total count.
-    void whoIsKilledAfterAllIsNotShownAsStarted()
+    void overlappingMarksShowLatestEvent()
     {
-        m_line->resize(1100, 48);
-        m_playhead->setRun(start, start, start + 120s);
+        m_timeLine->resize(1100, 48);
+        m_playhead->setRange(start, start, start + 120s);
         auto events = std::make_shared<std::vector<Event>>();
         for (const char* kind : {kind::nodeResumed, kind::nodeKilled}) {
             events->push_back(test::sampleEvent("alertmanager-2", kind, {{"by", std::string("student")}}));
             events->back().at = start + 40s + std::chrono::milliseconds{events->size()};
         }
-        m_line->add(events);
-        const auto crowds = m_line->bar()->crowds();
-        QCOMPARE(crowds.size(), std::size_t(1));
-        QCOMPARE(crowds.front().count, 2);
-        QVERIFY(crowds.front().shown->picture == RunMark::Picture(Symbol::Cross));
+        m_timeLine->addEvents(events);
+        const auto markGroups = m_timeLine->bar()->markGroups();
+        QCOMPARE(markGroups.size(), std::size_t(1));
+        QCOMPARE(markGroups.front().count, 2);
+        QVERIFY(markGroups.front().representative->icon == RunMark::Icon(Symbol::Cross));
     }
 
-    void draggedToTheEndItIsLiveAgain()
+    void clickAtEndReturnsToLive()
     {
-        play();
-        auto* bar = m_line->bar();
+        showSampleRun();
+        auto* bar = m_timeLine->bar();
         QTest::mouseClick(bar, Qt::LeftButton, {}, {bar->width() / 2, 24});
         QVERIFY(!m_playhead->isLive());
         QTest::mouseClick(bar, Qt::LeftButton, {}, {bar->width() - 3, 24});
         QVERIFY(m_playhead->isLive());
     }
 
-    void byKeyboardAlone()
+    void seeksByKeyboard()
     {
-        play();
-        auto* bar = m_line->bar();
+        showSampleRun();
+        auto* bar = m_timeLine->bar();
         bar->setFocus();
-        const auto at = [&] {
+        const auto positionMs = [&] {
             return std::chrono::duration_cast<std::chrono::milliseconds>(m_playhead->moment() - start).count();
         };
         QTest::keyClick(bar, Qt::Key_Left);
-        QCOMPARE(at(), 90'000); // the notification
+        QCOMPARE(positionMs(), 90'000); // the notification
         QTest::keyClick(bar, Qt::Key_Left);
-        QCOMPARE(at(), 70'000); // the alert
+        QCOMPARE(positionMs(), 70'000); // the alert
         QTest::keyClick(bar, Qt::Key_Right);
-        QCOMPARE(at(), 90'000);
+        QCOMPARE(positionMs(), 90'000);
         QTest::keyClick(bar, Qt::Key_Left, Qt::ControlModifier);
-        QCOMPARE(at(), 89'900);
+        QCOMPARE(positionMs(), 89'900);
         QTest::keyClick(bar, Qt::Key_PageUp);
-        QCOMPARE(at(), 30'000); // the step before
+        QCOMPARE(positionMs(), 30'000); // the step before
         QTest::keyClick(bar, Qt::Key_Home);
-        QCOMPARE(at(), 0);
+        QCOMPARE(positionMs(), 0);
         QTest::keyClick(bar, Qt::Key_PageDown);
-        QCOMPARE(at(), 10'000);
+        QCOMPARE(positionMs(), 10'000);
         QTest::keyClick(bar, Qt::Key_End);
         QVERIFY(m_playhead->isLive());
         // Alt+End returns to live regardless of the focus.
         QTest::keyClick(bar, Qt::Key_Home);
-        live()->setFocus();
-        QTest::keyClick(live(), Qt::Key_End, Qt::AltModifier);
+        liveButton()->setFocus();
+        QTest::keyClick(liveButton(), Qt::Key_End, Qt::AltModifier);
         QVERIFY(m_playhead->isLive());
         QCOMPARE(QApplication::focusWidget(), static_cast<QWidget*>(bar)); // the focused button is now hidden
     }
 
-    void theButtonsGoFromMarkToMark()
+    void buttonsJumpBetweenMarks()
     {
-        play();
-        QTest::mouseClick(m_line->findChild<QToolButton*>(QStringLiteral("previousMark")), Qt::LeftButton);
+        showSampleRun();
+        QTest::mouseClick(m_timeLine->findChild<QToolButton*>(QStringLiteral("previousMark")), Qt::LeftButton);
         QCOMPARE(m_playhead->moment(), start + 90s);
-        auto* next = m_line->findChild<QToolButton*>(QStringLiteral("nextMark"));
+        auto* next = m_timeLine->findChild<QToolButton*>(QStringLiteral("nextMark"));
         QTest::mouseClick(next, Qt::LeftButton);
         QVERIFY(m_playhead->isLive()); // nothing comes after the last mark
         QVERIFY(!next->isEnabled());
     }
 
-    void theWheelGoesThroughTime()
+    void seeksByMouseWheel()
     {
-        play();
-        auto* bar = m_line->bar();
+        showSampleRun();
+        auto* bar = m_timeLine->bar();
         const QPointF middle(bar->width() / 2.0, 24);
         QWheelEvent up(middle, bar->mapToGlobal(middle), {}, {0, 120}, Qt::NoButton, {}, Qt::NoScrollPhase, false);
         QApplication::sendEvent(bar, &up);
         QCOMPARE(m_playhead->moment(), start + 118'800ms);
     }
 
-    void isReadAsATime()
+    void exposesTimeToScreenReaders()
     {
-        play();
+        showSampleRun();
         m_playhead->goTo(start + 70s);
-        auto* spoken = QAccessible::queryAccessibleInterface(m_line->bar());
-        QVERIFY(spoken);
-        QCOMPARE(spoken->role(), QAccessible::Slider);
-        QCOMPARE(spoken->text(QAccessible::Value),
+        auto* accessible = QAccessible::queryAccessibleInterface(m_timeLine->bar());
+        QVERIFY(accessible);
+        QCOMPARE(accessible->role(), QAccessible::Slider);
+        QCOMPARE(accessible->text(QAccessible::Value),
             QStringLiteral("01:10.0, prometheus-1: InstanceDown for prometheus-2:9090 fires"));
     }
 
-    void aMomentThatIsForgottenGivesWayToTheEarliest()
+    void clampsPlayheadToRetainedHistory()
     {
-        play();
+        showSampleRun();
         m_playhead->goTo(start + 5s);
         const QSignalSpy moved(m_playhead.get(), &Playhead::moved);
-        m_playhead->setRun(start, start + 8s, start + 130s);
+        m_playhead->setRange(start, start + 8s, start + 130s);
         QCOMPARE(m_playhead->moment(), start + 8s);
         QCOMPARE(moved.count(), 1);
     }
 
-    void pictures_data()
+    void savesScreenshots_data()
     {
         QTest::addColumn<int>("mode");
         QTest::addColumn<int>("width");
@@ -182,48 +183,48 @@ private Q_SLOTS:
         QTest::newRow("narrow") << int(Theme::Mode::Light) << 420;
     }
 
-    void pictures()
+    void savesScreenshots()
     {
         QFETCH(int, mode);
         QFETCH(int, width);
         Theme::instance().apply(Theme::Mode(mode));
-        m_line->resize(width, 48);
-        play();
+        m_timeLine->resize(width, 48);
+        showSampleRun();
         m_playhead->goTo(start + 70s);
-        m_line->bar()->setWindow(start + 60s, start + 90s);
-        test::saveScreenshot(*m_line, QStringLiteral("time-line-%1").arg(QLatin1String(QTest::currentDataTag())));
+        m_timeLine->bar()->setHighlightedRange(start + 60s, start + 90s);
+        test::saveScreenshot(*m_timeLine, QStringLiteral("time-line-%1").arg(QLatin1String(QTest::currentDataTag())));
         Theme::instance().apply(Theme::Mode::Light);
     }
 
 private:
     /// Shows a two-minute run with two steps, a stopped node, an alert and a notification.
-    void play()
+    void showSampleRun()
     {
-        m_line->show();
-        QVERIFY(QTest::qWaitForWindowActive(m_line.get()));
-        m_line->showGuide(test::sampleGuide());
+        m_timeLine->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_timeLine.get()));
+        m_timeLine->showGuide(test::sampleGuide());
         auto events = std::make_shared<std::vector<Event>>();
-        const auto happens = [&](Duration at, const char* node, const char* kind, Fields fields) {
+        const auto addEvent = [&](Duration at, const char* node, const char* kind, Fields fields) {
             events->push_back(test::sampleEvent(node, kind, std::move(fields)));
             events->back().at = start + at;
         };
-        happens(10s, "student", kind::stepStarted, {{"step", std::string("predict")}});
-        happens(30s, "student", kind::stepStarted, {{"step", std::string("stop")}});
-        happens(40s, "prometheus-2", kind::nodeStopped, {{"by", std::string("student")}});
-        happens(45s, "prometheus-1", kind::scrapeOk, {{"to", std::string("prometheus-1")}});
-        happens(70s, "prometheus-1", kind::alertFiring,
+        addEvent(10s, "student", kind::stepStarted, {{"step", std::string("predict")}});
+        addEvent(30s, "student", kind::stepStarted, {{"step", std::string("stop")}});
+        addEvent(40s, "prometheus-2", kind::nodeStopped, {{"by", std::string("student")}});
+        addEvent(45s, "prometheus-1", kind::scrapeOk, {{"to", std::string("prometheus-1")}});
+        addEvent(70s, "prometheus-1", kind::alertFiring,
             {{"alertname", std::string("InstanceDown")}, {"instance", std::string("prometheus-2:9090")}});
-        happens(90s, "webhook", kind::notificationReceived,
+        addEvent(90s, "webhook", kind::notificationReceived,
             {{"from", std::string("alertmanager-1")}, {"status", std::string("firing")}});
-        m_line->add(events);
-        m_playhead->setRun(start, start, start + 120s);
+        m_timeLine->addEvents(events);
+        m_playhead->setRange(start, start, start + 120s);
     }
 
-    QPushButton* live() const { return m_line->findChild<QPushButton*>(QStringLiteral("backToLive")); }
+    QPushButton* liveButton() const { return m_timeLine->findChild<QPushButton*>(QStringLiteral("backToLive")); }
 
     static constexpr Time start{std::chrono::seconds{1'767'225'600}};
     std::unique_ptr<Playhead> m_playhead;
-    std::unique_ptr<TimeLine> m_line;
+    std::unique_ptr<TimeLine> m_timeLine;
 };
 
 HALAB_TEST(TimeLineTest, "time_line")

@@ -31,10 +31,10 @@ private Q_SLOTS:
         TopologyView view;
         view.resize(760, 520);
         view.showSnapshot(sample());
-        QVERIFY(view.cardOf("prometheus-1").left() < view.cardOf("alertmanager-1").left());
-        QVERIFY(view.cardOf("alertmanager-1").left() < view.cardOf("webhook").left());
-        QCOMPARE(view.cardOf("prometheus-1").left(), view.cardOf("prometheus-2").left());
-        QVERIFY(view.cardOf("prometheus-1").top() < view.cardOf("prometheus-2").top());
+        QVERIFY(view.cardRect("prometheus-1").left() < view.cardRect("alertmanager-1").left());
+        QVERIFY(view.cardRect("alertmanager-1").left() < view.cardRect("webhook").left());
+        QCOMPARE(view.cardRect("prometheus-1").left(), view.cardRect("prometheus-2").left());
+        QVERIFY(view.cardRect("prometheus-1").top() < view.cardRect("prometheus-2").top());
     }
 
     void cardsDoNotOverlap_data()
@@ -54,10 +54,10 @@ private Q_SLOTS:
         view.show();
         const auto& nodes = sample()->nodes;
         for (std::size_t i = 0; i < nodes.size(); ++i) {
-            const auto card = view.cardOf(QString::fromStdString(nodes[i].name));
+            const auto card = view.cardRect(QString::fromStdString(nodes[i].name));
             QVERIFY2(QRectF(view.rect()).contains(card), nodes[i].name.c_str());
             for (std::size_t k = i + 1; k < nodes.size(); ++k)
-                QVERIFY2(!card.intersects(view.cardOf(QString::fromStdString(nodes[k].name))), nodes[k].name.c_str());
+                QVERIFY2(!card.intersects(view.cardRect(QString::fromStdString(nodes[k].name))), nodes[k].name.c_str());
         }
     }
 
@@ -83,8 +83,8 @@ private Q_SLOTS:
         view.show();
         for (const auto& node : sample()->nodes) {
             const auto name = QString::fromStdString(node.name);
-            const qreal needed = QFontMetricsF(view.cardForm().nameFont()).horizontalAdvance(name);
-            QVERIFY2(view.cardOf(name).width() >= needed, qPrintable(name));
+            const qreal needed = QFontMetricsF(view.cardStyle().nameFont()).horizontalAdvance(name);
+            QVERIFY2(view.cardRect(name).width() >= needed, qPrintable(name));
         }
         test::saveScreenshot(view, QStringLiteral("topology-%1").arg(QLatin1String(QTest::currentDataTag())).remove(u'%'));
         Theme::instance().setTextScale(1);
@@ -145,15 +145,15 @@ private Q_SLOTS:
     /// The name below a shape is wider than the shape, and links come from above and from below.
     void noLineCrossesTheNamesAtItsEnds()
     {
-        const auto plan = lab::picture::planOf(*sample());
-        lab::picture::Measures measures{.gap = 24, .rowGap = 12, .gossipGap = 12};
+        const auto plan = lab::picture::planDiagram(*sample());
+        lab::picture::DiagramMetrics measures{.columnGap = 24, .rowGap = 12, .alertmanagerGap = 12};
         for (const auto& node : plan.nodes)
-            measures.cards[node.name] = {.size = {80, 62}, .rim = 36};
+            measures.cards[node.name] = {.size = {80, 62}, .anchorSize = 36};
         const auto layout = layOut(plan, measures, {200, 500});
         for (const auto& link : plan.links)
             for (int i = 0; i <= 100; ++i) {
-                const auto at = pointOn(ownWay(layout, link), i / 100.0);
-                for (const auto& [name, place] : layout.places)
+                const auto at = pointAlong(routeLink(layout, link), i / 100.0);
+                for (const auto& [name, place] : layout.cards)
                     QVERIFY2(!QRectF(place.card.x + 1, place.card.y + 39, 78, 22).contains(at.x, at.y), (link.from + " to " + link.to).c_str());
             }
     }
@@ -183,10 +183,10 @@ private Q_SLOTS:
         view.show();
         QTest::keyClick(&view, Qt::Key_0);
         for (const auto& one : many->nodes) {
-            const auto card = view.cardOf(QString::fromStdString(one.name));
+            const auto card = view.cardRect(QString::fromStdString(one.name));
             QVERIFY2(!card.isEmpty() && QRectF(view.rect()).contains(card), one.name.c_str());
             for (const auto& other : many->nodes)
-                QVERIFY2(&one == &other || !card.intersects(view.cardOf(QString::fromStdString(other.name))),
+                QVERIFY2(&one == &other || !card.intersects(view.cardRect(QString::fromStdString(other.name))),
                     (one.name + " and " + other.name).c_str());
         }
         test::saveScreenshot(view, QStringLiteral("topology-many-%1").arg(count));
@@ -207,20 +207,20 @@ private Q_SLOTS:
         for (int i = 1; i <= count; ++i) {
             const auto name = "app-" + std::to_string(i);
             snapshot->nodes.push_back(test::sampleNode(name.c_str(), lab::NodeKind::Target, i == 2 ? lab::NodeState::Stopped : lab::NodeState::Running, "stopped by you, 00:12"));
-            snapshot->links.push_back({.from = "prometheus-1", .to = name, .layer = lab::LinkLayer::Scrape, .perSecond = 1});
+            snapshot->links.push_back({.from = "prometheus-1", .to = name, .layer = lab::LinkLayer::Scrape, .messagesPerSecond = 1});
         }
         TopologyView view;
         view.resize(760, 520);
         view.showSnapshot(snapshot);
-        view.setMissing({{.from = "prometheus-2", .to = "app-1", .layer = lab::LinkLayer::Scrape, .cut = true}});
+        view.setMissingLinks({{.from = "prometheus-2", .to = "app-1", .layer = lab::LinkLayer::Scrape, .cut = true}});
         view.show();
-        const auto first = view.cardOf(QStringLiteral("app-1"));
-        QVERIFY(first.width() < view.cardOf(QStringLiteral("prometheus-1")).width());
+        const auto first = view.cardRect(QStringLiteral("app-1"));
+        QVERIFY(first.width() < view.cardRect(QStringLiteral("prometheus-1")).width());
         for (const auto& one : snapshot->nodes) {
-            const auto card = view.cardOf(QString::fromStdString(one.name));
+            const auto card = view.cardRect(QString::fromStdString(one.name));
             QVERIFY2(QRectF(view.rect()).contains(card), one.name.c_str());
             for (const auto& other : snapshot->nodes)
-                QVERIFY2(&one == &other || !card.intersects(view.cardOf(QString::fromStdString(other.name))), (one.name + " and " + other.name).c_str());
+                QVERIFY2(&one == &other || !card.intersects(view.cardRect(QString::fromStdString(other.name))), (one.name + " and " + other.name).c_str());
         }
         test::saveScreenshot(view, QStringLiteral("topology-targets-%1").arg(count));
     }
@@ -249,7 +249,7 @@ private Q_SLOTS:
             const auto name = "alertmanager-" + std::to_string(i);
             cut->nodes.push_back(test::sampleNode(name.c_str(), lab::NodeKind::Alertmanager, lab::NodeState::Running, "ready"));
             for (const char* other : {"alertmanager-1", "alertmanager-2"})
-                cut->links.push_back({.from = name, .to = other, .layer = lab::LinkLayer::Gossip, .perSecond = 5});
+                cut->links.push_back({.from = name, .to = other, .layer = lab::LinkLayer::Gossip, .messagesPerSecond = 5});
         }
         for (auto& link : cut->links)
             if (link.layer != lab::LinkLayer::Scrape) {
@@ -262,19 +262,19 @@ private Q_SLOTS:
         view.show();
         test::saveScreenshot(view, QStringLiteral("topology-cut-%1").arg(QLatin1String(QTest::currentDataTag())).remove(u'%'));
         if (view.linkLabels().size() > 10) { // too many to be told, but for the node under the pointer
-            QTest::mouseMove(&view, view.cardOf(QStringLiteral("alertmanager-4")).center().toPoint());
+            QTest::mouseMove(&view, view.cardRect(QStringLiteral("alertmanager-4")).center().toPoint());
             test::saveScreenshot(view, QStringLiteral("topology-cut-hovered"));
         }
         Theme::instance().setTextScale(1);
         int written = 0;
         const auto& labels = view.linkLabels();
         for (const auto& label : labels) {
-            const auto& words = label.place.words;
+            const auto& words = label.placement.textBox;
             written += int(!words.isNull());
             for (const auto& node : cut->nodes)
-                QVERIFY2(!words.intersects(view.cardOf(QString::fromStdString(node.name))), node.name.c_str());
+                QVERIFY2(!words.intersects(view.cardRect(QString::fromStdString(node.name))), node.name.c_str());
             for (const auto& other : labels)
-                QVERIFY(&other == &label || (!words.intersects(other.place.words) && !words.intersects(other.place.mark)));
+                QVERIFY(&other == &label || (!words.intersects(other.placement.textBox) && !words.intersects(other.placement.marker)));
         }
         QVERIFY2(written > 0 || text > 1, "somewhere it is said who has cut them; large text may leave room for the marks alone");
     }
@@ -289,17 +289,17 @@ private Q_SLOTS:
                 i == 2 ? lab::NodeState::Stopped : lab::NodeState::Running, "stopped by you, 00:12"));
             for (const char* from : {"prometheus-1", "prometheus-2"})
                 snapshot->links.push_back(
-                    {.from = from, .to = name, .layer = lab::LinkLayer::Scrape, .cut = i == 3, .perSecond = 1});
+                    {.from = from, .to = name, .layer = lab::LinkLayer::Scrape, .cut = i == 3, .messagesPerSecond = 1});
         }
         TopologyView view;
         view.resize(760, 520);
         view.showSnapshot(snapshot);
         view.show();
-        connect(&view, &TopologyView::nodeSelected, &view, &TopologyView::setSelected);
-        const auto job = view.cardOf(QStringLiteral("app-1"));
+        connect(&view, &TopologyView::nodeSelected, &view, &TopologyView::setSelectedNode);
+        const auto job = view.cardRect(QStringLiteral("app-1"));
         QVERIFY(!job.isEmpty());
-        QCOMPARE(view.cardOf(QStringLiteral("app-12")), job);
-        QVERIFY(!job.intersects(view.cardOf(QStringLiteral("prometheus-1"))));
+        QCOMPARE(view.cardRect(QStringLiteral("app-12")), job);
+        QVERIFY(!job.intersects(view.cardRect(QStringLiteral("prometheus-1"))));
         test::saveScreenshot(view, QStringLiteral("topology-crowd"));
 
         const auto choose = [&](const QString& name) {
@@ -314,15 +314,15 @@ private Q_SLOTS:
         };
         QTest::mouseClick(&view, Qt::LeftButton, {}, job.topLeft().toPoint() + QPoint(20, 12));
         choose(QStringLiteral("app-7"));
-        QCOMPARE(view.selected(), QStringLiteral("app-7"));
+        QCOMPARE(view.selectedNode(), QStringLiteral("app-7"));
         QTest::keyClick(&view, Qt::Key_Return);
         choose(QStringLiteral("app-2"));
-        QCOMPARE(view.selected(), QStringLiteral("app-2"));
+        QCOMPARE(view.selectedNode(), QStringLiteral("app-2"));
         test::saveScreenshot(view, QStringLiteral("topology-crowd-chosen"));
         QTest::keyClick(&view, Qt::Key_Right);
-        QVERIFY(view.selected().startsWith(QStringLiteral("prometheus")));
+        QVERIFY(view.selectedNode().startsWith(QStringLiteral("prometheus")));
         QTest::keyClick(&view, Qt::Key_Left);
-        QVERIFY(view.selected().startsWith(QStringLiteral("app")));
+        QVERIFY(view.selectedNode().startsWith(QStringLiteral("app")));
     }
 
     void arrowsWalkFromNodeToNode()
@@ -331,15 +331,15 @@ private Q_SLOTS:
         view.resize(760, 520);
         view.showSnapshot(sample());
         view.show();
-        connect(&view, &TopologyView::nodeSelected, &view, &TopologyView::setSelected);
-        view.setSelected(QStringLiteral("prometheus-1"));
+        connect(&view, &TopologyView::nodeSelected, &view, &TopologyView::setSelectedNode);
+        view.setSelectedNode(QStringLiteral("prometheus-1"));
         QTest::keyClick(&view, Qt::Key_Right);
-        QCOMPARE(view.selected(), QStringLiteral("alertmanager-1"));
+        QCOMPARE(view.selectedNode(), QStringLiteral("alertmanager-1"));
         QTest::keyClick(&view, Qt::Key_Down);
-        QCOMPARE(view.selected(), QStringLiteral("alertmanager-2"));
+        QCOMPARE(view.selectedNode(), QStringLiteral("alertmanager-2"));
         QTest::keyClick(&view, Qt::Key_Right);
-        QCOMPARE(view.selected(), QStringLiteral("webhook"));
-        QSignalSpy stop(&view, &TopologyView::stopWanted);
+        QCOMPARE(view.selectedNode(), QStringLiteral("webhook"));
+        QSignalSpy stop(&view, &TopologyView::stopRequested);
         QTest::keyClick(&view, Qt::Key_Delete);
         QCOMPARE(stop.count(), 1);
     }
@@ -351,7 +351,7 @@ private Q_SLOTS:
         view.showSnapshot(sample());
         view.show();
         QSignalSpy selected(&view, &TopologyView::nodeSelected);
-        QTest::mouseClick(&view, Qt::LeftButton, {}, view.cardOf(QStringLiteral("webhook")).center().toPoint());
+        QTest::mouseClick(&view, Qt::LeftButton, {}, view.cardRect(QStringLiteral("webhook")).center().toPoint());
         QCOMPARE(selected.count(), 1);
         QCOMPARE(selected.front().front().toString(), QStringLiteral("webhook"));
     }
@@ -366,7 +366,7 @@ private Q_SLOTS:
         auto snapshot = *sample();
         for (auto& node : snapshot.nodes)
             if (node.kind == lab::NodeKind::Receiver)
-                node.plays = "hooks.slack.com";
+                node.standsInFor = "hooks.slack.com";
         view.showSnapshot(std::make_shared<const lab::Snapshot>(snapshot));
         QVERIFY(view.grab().toImage() != before);
     }
@@ -383,7 +383,7 @@ private Q_SLOTS:
         QCOMPARE(cluster.count(), 1);
         QTest::keyClick(&view, Qt::Key_Escape);
         QCOMPARE(cluster.count(), 1); // none was chosen: the key is for the panes
-        view.setSelected(QStringLiteral("webhook"));
+        view.setSelectedNode(QStringLiteral("webhook"));
         QTest::keyClick(&view, Qt::Key_Escape);
         QCOMPARE(cluster.count(), 2);
     }
@@ -462,7 +462,7 @@ private Q_SLOTS:
         TopologyView view;
         view.resize(760, 520);
         view.showSnapshot(sample());
-        view.setSelected(QStringLiteral("alertmanager-2"));
+        view.setSelectedNode(QStringLiteral("alertmanager-2"));
         std::vector<Event> events;
         for (const char* to : {"alertmanager-1", "alertmanager-2"})
             events.push_back(test::sampleEvent("prometheus-1", kind::alertPost, {{"to", std::string(to)}, {"firing", std::int64_t{1}}, {"alertname", std::string("InstanceDown")}}));

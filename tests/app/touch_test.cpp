@@ -26,7 +26,7 @@ using test::Student;
 class TouchTest : public QObject {
     Q_OBJECT
 
-    std::unique_ptr<QPointingDevice> m_finger{QTest::createTouchDevice()};
+    std::unique_ptr<QPointingDevice> m_touchDevice{QTest::createTouchDevice()};
     int m_clicks = 0;
 
     /// Returns a visible scroll area with a column of buttons. Each has a tooltip and increments m_clicks.
@@ -52,27 +52,27 @@ private Q_SLOTS:
     void initTestCase()
     {
         LabWindow::useOwnSettings();
-        Touch::install();
+        TouchGestures::install();
     }
     void init() { m_clicks = 0; }
 
-    void aTapIsAClick()
+    void tapClicksButton()
     {
         const auto page = makePage();
         auto* button = page->findChild<QPushButton*>();
-        QTest::touchEvent(button, m_finger.get()).press(0, button->rect().center(), button);
-        QTest::touchEvent(button, m_finger.get()).release(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_touchDevice.get()).press(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_touchDevice.get()).release(0, button->rect().center(), button);
         QCOMPARE(m_clicks, 1);
     }
 
-    void quickTapsAreADoubleClickOnlyInOnePlace_data()
+    void doubleClickRequiresTapsAtSamePosition_data()
     {
         QTest::addColumn<QString>("second");
         QTest::addColumn<int>("doubleClicks");
         QTest::newRow("another tab") << "b" << 0;
         QTest::newRow("the same tab") << "a" << 1;
     }
-    void quickTapsAreADoubleClickOnlyInOnePlace()
+    void doubleClickRequiresTapsAtSamePosition()
     {
         QFETCH(const QString, second);
         TabStrip tabs(nullptr);
@@ -85,28 +85,28 @@ private Q_SLOTS:
         const int interval = QApplication::doubleClickInterval();
         QApplication::setDoubleClickInterval(600'000); // long enough for a busy machine
         for (auto* tab : {tabs.button("a"), tabs.button(second)}) {
-            QTest::touchEvent(tab, m_finger.get()).press(0, tab->rect().center(), tab);
-            QTest::touchEvent(tab, m_finger.get()).release(0, tab->rect().center(), tab);
+            QTest::touchEvent(tab, m_touchDevice.get()).press(0, tab->rect().center(), tab);
+            QTest::touchEvent(tab, m_touchDevice.get()).release(0, tab->rect().center(), tab);
         }
         QApplication::setDoubleClickInterval(interval);
         QCOMPARE(tabs.current(), second);
         QTEST(int(doubleClicks.count()), "doubleClicks");
     }
 
-    void movingScrollsAndClicksNothing()
+    void dragScrollsWithoutClicking()
     {
         const auto page = makePage();
         auto* viewport = page->viewport();
         const QPoint from(80, 200);
-        QTest::touchEvent(viewport, m_finger.get()).press(0, from, viewport);
-        for (int way = 10; way <= 120; way += 10)
-            QTest::touchEvent(viewport, m_finger.get()).move(0, from - QPoint(0, way), viewport);
-        QTest::touchEvent(viewport, m_finger.get()).release(0, from - QPoint(0, 120), viewport);
+        QTest::touchEvent(viewport, m_touchDevice.get()).press(0, from, viewport);
+        for (int distance = 10; distance <= 120; distance += 10)
+            QTest::touchEvent(viewport, m_touchDevice.get()).move(0, from - QPoint(0, distance), viewport);
+        QTest::touchEvent(viewport, m_touchDevice.get()).release(0, from - QPoint(0, 120), viewport);
         QCOMPARE(page->verticalScrollBar()->value(), 120);
         QCOMPARE(m_clicks, 0);
     }
 
-    void movingFollowsNoLink()
+    void dragDoesNotActivateLink()
     {
         QScrollArea page;
         auto* label = new QLabel(QStringLiteral("<a href=\"a\">All of this is a link</a><br>").repeated(60));
@@ -118,41 +118,41 @@ private Q_SLOTS:
         QVERIFY(QTest::qWaitForWindowActive(&page));
         auto* viewport = page.viewport();
         const QPoint from(40, 200);
-        QTest::touchEvent(viewport, m_finger.get()).press(0, from, viewport);
-        for (int way = 10; way <= 120; way += 10)
-            QTest::touchEvent(viewport, m_finger.get()).move(0, from - QPoint(0, way), viewport);
-        QTest::touchEvent(viewport, m_finger.get()).release(0, from - QPoint(0, 120), viewport);
+        QTest::touchEvent(viewport, m_touchDevice.get()).press(0, from, viewport);
+        for (int distance = 10; distance <= 120; distance += 10)
+            QTest::touchEvent(viewport, m_touchDevice.get()).move(0, from - QPoint(0, distance), viewport);
+        QTest::touchEvent(viewport, m_touchDevice.get()).release(0, from - QPoint(0, 120), viewport);
         QCOMPARE(page.verticalScrollBar()->value(), 120);
         QCOMPARE(m_clicks, 0);
     }
 
-    void stayingTellsWhatAButtonDoes()
+    void longPressShowsTooltip()
     {
         const auto page = makePage();
         auto* button = page->findChild<QPushButton*>();
-        QTest::touchEvent(button, m_finger.get()).press(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_touchDevice.get()).press(0, button->rect().center(), button);
         QVERIFY(button->isDown());
         QVERIFY(test::waitFor([&] { return !button->isDown(); })); // a long press cancels the click
-        QTest::touchEvent(button, m_finger.get()).release(0, button->rect().center(), button);
+        QTest::touchEvent(button, m_touchDevice.get()).release(0, button->rect().center(), button);
         QVERIFY(test::waitFor([] { return QToolTip::isVisible(); }));
         QCOMPARE(QToolTip::text(), QStringLiteral("It counts"));
         QCOMPARE(m_clicks, 0);
         QToolTip::hideText();
     }
 
-    void stayingOpensTheMenuOfANode()
+    void longPressOpensNodeMenu()
     {
         LabWindow lab;
         Student student(lab.window());
         lab.open(QStringLiteral("silence-sync"));
         QVERIFY2(student.reaches(QStringLiteral("create")), student.story());
-        auto* picture = lab.page().topology();
-        const auto at = picture->cardOf(QStringLiteral("alertmanager-1")).center().toPoint();
-        QTest::touchEvent(picture, m_finger.get()).press(0, at, picture);
+        auto* topology = lab.page().topology();
+        const auto at = topology->cardRect(QStringLiteral("alertmanager-1")).center().toPoint();
+        QTest::touchEvent(topology, m_touchDevice.get()).press(0, at, topology);
         QVERIFY(student.waitFor([] { return QApplication::activePopupWidget() != nullptr; }));
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu && !menu->isEmpty());
-        QTest::touchEvent(picture, m_finger.get()).release(0, at, picture);
+        QTest::touchEvent(topology, m_touchDevice.get()).release(0, at, topology);
         QVERIFY(menu->isVisible()); // the menu stays open after the release
         menu->close();
     }

@@ -33,35 +33,36 @@ using test::Student;
 
 namespace translated_window {
 
-constexpr QChar begin(u'⟦'), end(u'⟧');
+constexpr QChar beginMarker(u'⟦'), endMarker(u'⟧');
 
 /// Encloses `text` in markers and pads it by 35% with words that can wrap.
-QString marked(const QString& text)
+QString pseudoTranslate(const QString& text)
 {
-    QString more;
+    QString padding;
     for (auto left = text.size() * 35 / 100; left > 0; left -= 6)
-        more += (text.contains(u' ') ? QStringLiteral(" ") : QString()) + QString(std::min<qsizetype>(left, 5), u'~');
-    return begin + text + more + end;
+        padding +=
+            (text.contains(u' ') ? QStringLiteral(" ") : QString()) + QString(std::min<qsizetype>(left, 5), u'~');
+    return beginMarker + text + padding + endMarker;
 }
 
-class Marks : public QTranslator {
+class PseudoTranslator : public QTranslator {
 public:
     bool isEmpty() const override { return false; }
     QString translate(const char* context, const char* text, const char* /*note*/, int number) const override
     {
-        const auto where = QByteArrayView(context);
-        if (where.startsWith('Q') && where != QByteArrayView("QObject"))
+        const auto contextName = QByteArrayView(context);
+        if (contextName.startsWith('Q') && contextName != QByteArrayView("QObject"))
             return {}; // leave Qt's own texts untranslated
         auto source = QString::fromUtf8(text);
         if (number >= 0 && source.contains(u'|'))
             source = source.section(u'|', number == 1 ? 0 : 1, number == 1 ? 0 : 1);
-        return marked(source);
+        return pseudoTranslate(source);
     }
 };
 
-std::string engineWords(const char* text, const char* note, int number)
+std::string translateEngineText(const char* text, const char* note, int number)
 {
-    return QCoreApplication::translate("Words", text, note, number).toStdString();
+    return QCoreApplication::translate("I18n", text, note, number).toStdString();
 }
 
 /// Writes pseudo-translations (language "xx") of the first exercise and of the course plan.
@@ -69,30 +70,30 @@ void translateLab(const test::CourseFolder& course)
 {
     const auto machine = makeMachineHost();
     const auto folder = course.path() + QStringLiteral("/silence-sync");
-    const auto texts = lab::translatableOf(machine->host().disk(), folder.toStdString());
+    const auto texts = lab::collectTranslatableTexts(machine->host().disk(), folder.toStdString());
     QVERIFY(texts.has_value());
-    const auto fileOf = [](const lab::Translatable& all) {
+    const auto makeTranslationFile = [](const lab::TranslatableTexts& translatable) {
         std::string file = "language: xx\nmade_by: people\ntexts:\n";
-        for (const auto& one : all.texts) {
-            const auto text = (begin + QString::fromStdString(one.text) + end).toStdString();
-            file += "  - en: " + yaml::quoteScalar(one.text) + "\n    xx: " + yaml::quoteScalar(text) + "\n";
+        for (const auto& entry : translatable.texts) {
+            const auto text = (beginMarker + QString::fromStdString(entry.text) + endMarker).toStdString();
+            file += "  - en: " + yaml::quoteScalar(entry.text) + "\n    xx: " + yaml::quoteScalar(text) + "\n";
         }
         return QByteArray::fromStdString(file);
     };
-    course.write(QStringLiteral("silence-sync/lab.xx.yaml"), fileOf(*texts));
+    course.write(QStringLiteral("silence-sync/lab.xx.yaml"), makeTranslationFile(*texts));
     const auto plan = lab::loadCoursePlan(machine->host().disk(), course.path().toStdString());
     QVERIFY(plan.has_value());
-    course.write(QStringLiteral("course.xx.yaml"), fileOf(lab::translatableOf(*plan)));
+    course.write(QStringLiteral("course.xx.yaml"), makeTranslationFile(lab::collectTranslatableTexts(*plan)));
 }
 
-QString plain(QString text)
+QString stripMarkup(QString text)
 {
     static const QRegularExpression tags(QStringLiteral("<[^>]*>"));
     return text.remove(tags).remove(u'&').trimmed();
 }
 
 /// Returns true if `text` has only names, addresses, flags, labels, queries and units, which are not translated.
-bool isData(const QString& text)
+bool isLanguageNeutral(const QString& text)
 {
     static const QRegularExpression word(QStringLiteral("\\b[A-Za-z][a-z]{2,}\\b")),
         code(QStringLiteral(
@@ -102,10 +103,10 @@ bool isData(const QString& text)
 }
 
 /// Collects the untranslated and the clipped texts of pseudo-localized widgets and menus.
-class Reader {
+class TranslationScanner {
 public:
     /// Checks the visible descendants of `root`. `pageName` prefixes the reported entries.
-    void read(const QWidget& root, const QString& where)
+    void scanWidgets(const QWidget& root, const QString& pageName)
     {
         for (const auto* widget : root.findChildren<QWidget*>()) {
             if (!widget->isVisible() || widget->size().isEmpty())
@@ -113,69 +114,69 @@ public:
             const auto* label = qobject_cast<const QLabel*>(widget);
             if (label != nullptr && label->font().families() == Theme::mono().families())
                 continue; // a command is not translated, and its tooltip only repeats it in full
-            add(where, widget, widget->toolTip());
-            add(where, widget, widget->accessibleName());
+            checkTranslated(pageName, widget, widget->toolTip());
+            checkTranslated(pageName, widget, widget->accessibleName());
             if (label != nullptr) {
                 if (label->objectName() == u"shows")
-                    ofReadme << label->text();
+                    readmeTexts << label->text();
                 else
-                    add(where, widget, label->text());
+                    checkTranslated(pageName, widget, label->text());
                 const bool mayBeShort = label->wordWrap() || qobject_cast<const ElidedLabel*>(label) != nullptr;
                 if (!mayBeShort && label->sizeHint().width() > label->width() + 1)
-                    cut(where, widget, label->text());
+                    reportClipped(pageName, widget, label->text());
             } else if (const auto* button = qobject_cast<const QAbstractButton*>(widget)) {
-                add(where, widget, button->text());
+                checkTranslated(pageName, widget, button->text());
                 if (!button->text().isEmpty() && button->sizeHint().width() > button->width() + 2)
-                    cut(where, widget, button->text());
+                    reportClipped(pageName, widget, button->text());
             } else if (const auto* field = qobject_cast<const QLineEdit*>(widget)) {
-                add(where, widget, field->placeholderText());
+                checkTranslated(pageName, widget, field->placeholderText());
             } else if (const auto* choices = qobject_cast<const QComboBox*>(widget)) {
                 for (int i = 0; i < choices->count(); ++i)
-                    add(where, widget, choices->itemText(i));
+                    checkTranslated(pageName, widget, choices->itemText(i));
             } else if (const auto* view = qobject_cast<const QAbstractItemView*>(widget); view && view->model()) {
                 for (int i = 0; i < view->model()->columnCount(); ++i)
-                    add(where, widget, view->model()->headerData(i, Qt::Horizontal).toString());
+                    checkTranslated(pageName, widget, view->model()->headerData(i, Qt::Horizontal).toString());
             }
         }
     }
-    void readMenu(const QList<QAction*>& actions)
+    void scanMenu(const QList<QAction*>& actions)
     {
         for (const auto* action : actions) {
-            add(QStringLiteral("menu"), nullptr, action->text());
+            checkTranslated(QStringLiteral("menu"), nullptr, action->text());
             if (action->menu() != nullptr)
-                readMenu(action->menu()->actions());
+                scanMenu(action->menu()->actions());
         }
     }
 
-    QStringList forgotten, cutOff;
-    QStringList ofReadme; ///< descriptions of an export's commands, taken from its English README
+    QStringList untranslated, clippedTexts;
+    QStringList readmeTexts; ///< descriptions of an export's commands, taken from its English README
 
 private:
-    static QString place(const QString& where, const QWidget* widget)
+    static QString formatLocation(const QString& pageName, const QWidget* widget)
     {
         return widget == nullptr
-            ? where
-            : where + u' ' + QString::fromLatin1(widget->metaObject()->className()) + u' ' + widget->objectName();
+            ? pageName
+            : pageName + u' ' + QString::fromLatin1(widget->metaObject()->className()) + u' ' + widget->objectName();
     }
-    void add(const QString& where, const QWidget* widget, const QString& text)
+    void checkTranslated(const QString& pageName, const QWidget* widget, const QString& text)
     {
-        const auto shown = plain(text);
+        const auto shown = stripMarkup(text);
         if (shown.contains(u"taken by another program"))
             return; // an English network error, which appears when a parallel test holds the port
-        if (!shown.contains(begin) && !isData(shown) && !std::exchange(m_known[shown], true))
-            forgotten << place(where, widget) + QStringLiteral(": ") + shown.left(120);
+        if (!shown.contains(beginMarker) && !isLanguageNeutral(shown) && !std::exchange(m_reported[shown], true))
+            untranslated << formatLocation(pageName, widget) + QStringLiteral(": ") + shown.left(120);
     }
-    void cut(const QString& where, const QWidget* widget, const QString& text)
+    void reportClipped(const QString& pageName, const QWidget* widget, const QString& text)
     {
-        if (plain(text).contains(begin) && !std::exchange(m_known[u'|' + text], true))
-            cutOff << place(where, widget) + QStringLiteral(": ") + plain(text).left(120);
+        if (stripMarkup(text).contains(beginMarker) && !std::exchange(m_reported[u'|' + text], true))
+            clippedTexts << formatLocation(pageName, widget) + QStringLiteral(": ") + stripMarkup(text).left(120);
     }
 
-    QHash<QString, bool> m_known;
+    QHash<QString, bool> m_reported;
 };
 
 /// Returns a message for each mnemonic that two entries of the same menu share, including submenus.
-QStringList letterCollisions(const QString& menu, const QList<QAction*>& actions)
+QStringList mnemonicCollisions(const QString& menu, const QList<QAction*>& actions)
 {
     QStringList out;
     QHash<QChar, QString> taken;
@@ -189,7 +190,7 @@ QStringList letterCollisions(const QString& menu, const QList<QAction*>& actions
             owner = text;
         }
         if (action->menu() != nullptr)
-            out << letterCollisions(text, action->menu()->actions());
+            out << mnemonicCollisions(text, action->menu()->actions());
     }
     return out;
 }
@@ -203,51 +204,51 @@ class TranslatedWindowTest : public QObject {
 
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
-    void cleanup() { speak(QStringLiteral("en")); }
+    void cleanup() { applyLanguage(QStringLiteral("en")); }
 
-    void everyTextIsTranslatedAndHasRoom_data()
+    void everyTextIsTranslatedAndFits_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::newRow("large") << QSize(1440, 900);
         QTest::newRow("small") << QSize(1024, 640);
     }
 
-    void everyTextIsTranslatedAndHasRoom()
+    void everyTextIsTranslatedAndFits()
     {
         QFETCH(QSize, size);
-        Marks marks;
-        QCoreApplication::installTranslator(&marks);
-        Words::speak("xx", engineWords);
-        const auto english = qScopeGuard([&marks] {
-            QCoreApplication::removeTranslator(&marks);
-            Words::speak("en", nullptr);
+        PseudoTranslator translator;
+        QCoreApplication::installTranslator(&translator);
+        I18n::setLanguage("xx", translateEngineText);
+        const auto restoreEnglish = qScopeGuard([&translator] {
+            QCoreApplication::removeTranslator(&translator);
+            I18n::setLanguage("en", nullptr);
         });
         const test::CourseFolder course(3);
         translateLab(course);
         LabWindow lab(size, course.path());
         Student student(lab.window());
-        Reader reader;
-        const auto look = [&](const char* page) {
+        TranslationScanner scanner;
+        const auto scanPage = [&](const char* page) {
             const auto name = QString::fromLatin1(page);
             lab.picture(QStringLiteral("translated-%1-%2").arg(name).arg(size.width()));
-            reader.read(lab.window(), name);
+            scanner.scanWidgets(lab.window(), name);
         };
-        look("home");
-        reader.readMenu(lab.window().menuBar()->actions());
-        lab.window().labs().showClusterPage();
-        look("cluster");
+        scanPage("home");
+        scanner.scanMenu(lab.window().menuBar()->actions());
+        lab.window().labOpener().showClusterPage();
+        scanPage("cluster");
         lab.window().goHome();
         lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));
         QVERIFY2(student.waitFor([&] { return student.snapshot() && student.snapshot()->guide.ready; }, 60000),
             student.story());
-        look("lab");
+        scanPage("lab");
         for (const char* node : {"alertmanager-1", "webhook", ""}) {
             *node == '\0' ? lab.page().select({}) : lab.page().select(QString::fromLatin1(node));
-            look(*node == '\0' ? "figures" : node);
+            scanPage(*node == '\0' ? "figures" : node);
         }
         for (const char* page : {"sequence", "events"}) {
             lab.page().showPage(QString::fromLatin1(page));
-            look(page);
+            scanPage(page);
         }
         lab.window().teaching().present();
         auto* stage = lab.window().teaching().stage();
@@ -255,44 +256,44 @@ private Q_SLOTS:
         stage->projector().resize(size);
         stage->notes().resize(size);
         stage->notes().show();
-        reader.read(stage->projector(), QStringLiteral("projector"));
-        reader.read(stage->notes(), QStringLiteral("notes"));
+        scanner.scanWidgets(stage->projector(), QStringLiteral("projector"));
+        scanner.scanWidgets(stage->notes(), QStringLiteral("notes"));
         test::saveScreenshot(stage->projector(), QStringLiteral("translated-projector-%1").arg(size.width()));
         test::saveScreenshot(stage->notes(), QStringLiteral("translated-notes-%1").arg(size.width()));
         lab.window().teaching().endPresentation();
-        lab.window().exporting().show();
+        lab.window().labExport().show();
         QVERIFY(student.waitFor(
-            [&] { return lab.window().exporting().page() && lab.window().exporting().page()->isVisible(); }));
-        look("export");
+            [&] { return lab.window().labExport().page() && lab.window().labExport().page()->isVisible(); }));
+        scanPage("export");
         lab.window().goHome();
         lab.window().explainer().explain();
-        look("story");
-        for (const auto* list : {&reader.forgotten, &reader.cutOff})
-            for (const auto& one : *list)
-                qWarning().noquote() << (list == &reader.forgotten ? "not translated:" : "cut off:") << one;
-        QCOMPARE(reader.forgotten.size(), 0);
-        QCOMPARE(reader.cutOff.size(), 0);
-        if (!reader.ofReadme.isEmpty()) {
+        scanPage("story");
+        for (const auto* list : {&scanner.untranslated, &scanner.clippedTexts})
+            for (const auto& entry : *list)
+                qWarning().noquote() << (list == &scanner.untranslated ? "not translated:" : "cut off:") << entry;
+        QCOMPARE(scanner.untranslated.size(), 0);
+        QCOMPARE(scanner.clippedTexts.size(), 0);
+        if (!scanner.readmeTexts.isEmpty()) {
             QEXPECT_FAIL(
                 "", "the files of an export are written in English, and so is what its commands show", Continue);
-            QVERIFY(reader.ofReadme.first().contains(begin));
+            QVERIFY(scanner.readmeTexts.first().contains(beginMarker));
         }
     }
 
-    void noTwoEntriesOfAMenuShareALetter_data()
+    void menuMnemonicsAreUnique_data()
     {
         QTest::addColumn<QString>("language");
-        for (const auto& language : languages())
+        for (const auto& language : availableLanguages())
             QTest::newRow(qPrintable(language.name)) << language.code;
     }
 
-    void noTwoEntriesOfAMenuShareALetter()
+    void menuMnemonicsAreUnique()
     {
         QFETCH(QString, language);
-        speak(language);
+        applyLanguage(language);
         LabWindow lab;
-        const auto bad = letterCollisions(language, lab.window().menuBar()->actions());
-        QVERIFY2(bad.isEmpty(), qPrintable(bad.join(u'\n')));
+        const auto collisions = mnemonicCollisions(language, lab.window().menuBar()->actions());
+        QVERIFY2(collisions.isEmpty(), qPrintable(collisions.join(u'\n')));
         lab.picture(QStringLiteral("home-") + language);
         Student student(lab.window());
         lab.window().openLab(QStringLiteral("silence-sync"), QStringLiteral("classroom"));

@@ -23,7 +23,7 @@ using test::Student;
 class TrialTest : public QObject {
     Q_OBJECT
 
-    static QStringList textsIn(const QWidget& widget)
+    static QStringList visibleLabelTexts(const QWidget& widget)
     {
         QStringList out;
         for (const auto* label : widget.findChildren<QLabel*>())
@@ -32,10 +32,10 @@ class TrialTest : public QObject {
         return out;
     }
 
-    static lab::LintFinding finding(const char* rule, const char* message, int line = 3)
+    static lab::LintFinding makeFinding(const char* rule, const char* message, int line = 3)
     {
         return {.rule = rule,
-            .weight = lab::LintFinding::Weight::Error,
+            .severity = lab::LintFinding::Severity::Error,
             .message = message,
             .fix = "Mend it.",
             .node = "prometheus-1",
@@ -43,16 +43,16 @@ class TrialTest : public QObject {
             .line = line};
     }
 
-    static lab::CheckView asking(const lab::LintWish& wish, std::vector<lab::LintFinding> findings)
+    static lab::CheckView makeLintCheck(const lab::LintFilter& filter, std::vector<lab::LintFinding> findings)
     {
         lab::CheckView check;
-        check.lintWish = wish;
+        check.lintFilter = filter;
         check.findings = std::move(findings);
         return check;
     }
 
     /// Returns the findings listed below the lint check of the current step.
-    static QStringList said(Student& student)
+    static QStringList shownFindings(Student& student)
     {
         auto* list = student.find<LintList>({});
         QStringList out;
@@ -64,26 +64,26 @@ class TrialTest : public QObject {
 private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
 
-    void aTableOfRounds()
+    void tableShowsRoundResults()
     {
         RoundsTable table;
         table.show({{.name = "a",
                         .title = "a stopped",
-                        .verdict = lab::Verdict::Pass,
-                        .told = 1,
-                        .after = std::chrono::milliseconds{4520},
+                        .verdict = lab::ExerciseVerdict::Pass,
+                        .notificationCount = 1,
+                        .timeToFirstNotification = std::chrono::milliseconds{4520},
                         .earned = 9,
                         .points = 9},
             {.name = "b",
                 .title = "b stopped",
-                .verdict = lab::Verdict::Fail,
-                .told = 0,
+                .verdict = lab::ExerciseVerdict::Fail,
+                .notificationCount = 0,
                 .text = "Nobody was told.",
                 .points = 9},
             {.name = "c", .title = "c stopped", .running = true, .points = 9}});
         table.resize(320, 200);
         table.setVisible(true);
-        const auto texts = textsIn(table);
+        const auto texts = visibleLabelTexts(table);
         QVERIFY2(texts.contains(QStringLiteral("4.5 s")) && texts.contains(QStringLiteral("never")),
             qPrintable(texts.join(u'|')));
         QVERIFY(texts.contains(QStringLiteral("Nobody was told.")));
@@ -94,53 +94,56 @@ private Q_SLOTS:
     }
 
     /// Findings in typed text appear immediately, except for rules that the check excludes.
-    void theListFollowsTheEditors()
+    void lintListFollowsUnsavedEdits()
     {
         LintList list;
-        const lab::LintWish wish{.rules = {}, .except = {"quiet"}};
-        list.show(asking(wish, {finding("one", "One."), finding("two", "Two.", 0)}));
-        const auto places = [&] {
+        const lab::LintFilter filter{.rules = {}, .excludedRules = {"quiet"}};
+        list.show(makeLintCheck(filter, {makeFinding("one", "One."), makeFinding("two", "Two.", 0)}));
+        const auto locations = [&] {
             QStringList out;
-            for (auto* place : list.findChildren<QToolButton*>(QStringLiteral("findingPlace")))
-                out << place->accessibleName();
+            for (auto* locationButton : list.findChildren<QToolButton*>(QStringLiteral("findingPlace")))
+                out << locationButton->accessibleName();
             return out;
         };
-        QCOMPARE(places(),
+        QCOMPARE(locations(),
             (QStringList{
                 QStringLiteral("prometheus-1, prometheus.yml, line 3"), QStringLiteral("prometheus-1, flags")}));
-        list.showDraft(std::vector{finding("two", "Two.", 0), finding("quiet", "Quiet.")});
-        QCOMPARE(places(), QStringList{QStringLiteral("prometheus-1, flags")});
-        list.showDraft(std::vector<lab::LintFinding>());
-        QVERIFY(textsIn(list).join(u' ').contains(QStringLiteral("Your changes fix these problems")));
-        list.show(asking({.rules = {"one"}, .except = {}}, {finding("one", "One."), finding("one", "Two.", 0)}));
-        list.showDraft(std::vector{finding(lab::LintFinding::unreadable, "Broken.")});
-        QVERIFY(!textsIn(list).join(u' ').contains(QStringLiteral("Your changes fix these problems")));
-        list.showDraft(std::nullopt);
-        QCOMPARE(places().size(), 2);
-        list.show(asking(wish, {}));
+        list.showDraftFindings(std::vector{makeFinding("two", "Two.", 0), makeFinding("quiet", "Quiet.")});
+        QCOMPARE(locations(), QStringList{QStringLiteral("prometheus-1, flags")});
+        list.showDraftFindings(std::vector<lab::LintFinding>());
+        QVERIFY(visibleLabelTexts(list).join(u' ').contains(QStringLiteral("Your changes fix these problems")));
+        list.show(makeLintCheck(
+            {.rules = {"one"}, .excludedRules = {}}, {makeFinding("one", "One."), makeFinding("one", "Two.", 0)}));
+        list.showDraftFindings(std::vector{makeFinding(lab::LintFinding::unreadableRule, "Broken.")});
+        QVERIFY(!visibleLabelTexts(list).join(u' ').contains(QStringLiteral("Your changes fix these problems")));
+        list.showDraftFindings(std::nullopt);
+        QCOMPARE(locations().size(), 2);
+        list.show(makeLintCheck(filter, {}));
         QVERIFY(list.isHidden());
     }
 
     /// Uses the mouse and the keyboard, as a student would.
-    void builtAndTried()
+    void buildsPairAndRunsTrial()
     {
         LabWindow lab;
         lab.open(QStringLiteral("build-a-pair"));
         Student student(lab.window());
         QVERIFY2(student.getsSolvedUpTo(QStringLiteral("build")), student.story());
-        const auto isAbout = [&](const char* words) {
-            const auto all = said(student);
-            return std::ranges::any_of(all, [&](const QString& one) { return one.contains(QLatin1String(words)); });
+        const auto hasFinding = [&](const char* text) {
+            const auto findings = shownFindings(student);
+            return std::ranges::any_of(
+                findings, [&](const QString& message) { return message.contains(QLatin1String(text)); });
         };
-        QVERIFY2(student.waitFor([&] { return isAbout("differ in the label machine"); }), student.story());
+        QVERIFY2(student.waitFor([&] { return hasFinding("differ in the label machine"); }), student.story());
         lab.pictures(QStringLiteral("trial-linter"));
-        for (auto* place : student.find<LintList>({})->findChildren<QToolButton*>(QStringLiteral("findingPlace"))) {
-            if (place->accessibleName() == u"prometheus-1, prometheus.yml, line 5") {
-                place->click();
+        for (auto* locationButton :
+            student.find<LintList>({})->findChildren<QToolButton*>(QStringLiteral("findingPlace"))) {
+            if (locationButton->accessibleName() == u"prometheus-1, prometheus.yml, line 5") {
+                locationButton->click();
                 break;
             }
         }
-        auto* editor = lab.page().inspector()->configuration()->editor();
+        auto* editor = lab.page().inspector()->configurationPage()->editor();
         QVERIFY(student.waitFor(
             [&] { return editor->textCursor().block().text().contains(QStringLiteral("machine: a")); }));
         QVERIFY2(student.waitFor([&] { return !editor->findings().isEmpty(); }), "the editor says nothing");
@@ -151,14 +154,15 @@ private Q_SLOTS:
         editor->setFocus();
         QTest::keyClick(editor, Qt::Key_Backspace);
         QTest::keyClicks(editor, QStringLiteral("b"));
-        QVERIFY2(student.waitFor([&] { return !isAbout("differ in the label machine"); }), "it does not read along");
+        QVERIFY2(student.waitFor([&] { return !hasFinding("differ in the label machine"); }), "it does not read along");
         QTest::keyClicks(editor, QStringLiteral(": c"));
-        QVERIFY2(student.waitFor([&] { return isAbout("prometheus-1 cannot load this file"); }), student.story());
-        QVERIFY(!textsIn(*student.find<LintList>({})).join(u' ').contains(QStringLiteral("Your changes fix")));
+        QVERIFY2(student.waitFor([&] { return hasFinding("prometheus-1 cannot load this file"); }), student.story());
+        QVERIFY(
+            !visibleLabelTexts(*student.find<LintList>({})).join(u' ').contains(QStringLiteral("Your changes fix")));
         lab.pictures(QStringLiteral("trial-broken"));
         for (int i = 0; i < 3; ++i)
             QTest::keyClick(editor, Qt::Key_Backspace);
-        QVERIFY2(student.waitFor([&] { return !isAbout("cannot load this file"); }), student.story());
+        QVERIFY2(student.waitFor([&] { return !hasFinding("cannot load this file"); }), student.story());
         lab.pictures(QStringLiteral("trial-typed"));
         lab.window().resize(1024, 640);
         lab.pictures(QStringLiteral("trial-typed-small"));
@@ -168,11 +172,11 @@ private Q_SLOTS:
         auto* button = student.find<QPushButton>(QStringLiteral("play"));
         QVERIFY(button && button->text() == u"Start the trial");
         student.click(button);
-        const auto decided = [&] {
+        const auto passedRounds = [&] {
             const auto& rounds = student.snapshot()->guide.steps[3].rounds;
-            return std::ranges::count(rounds, lab::Verdict::Pass, &lab::RoundView::verdict);
+            return std::ranges::count(rounds, lab::ExerciseVerdict::Pass, &lab::RoundView::verdict);
         };
-        QVERIFY2(student.hurryUntil([&] { return decided() >= 2; }), student.story());
+        QVERIFY2(student.hurryUntil([&] { return passedRounds() >= 2; }), student.story());
         lab.pictures(QStringLiteral("trial-rounds"));
         lab.window().resize(1024, 640);
         lab.pictures(QStringLiteral("trial-rounds-small"));

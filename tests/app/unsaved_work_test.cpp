@@ -21,8 +21,8 @@
 using namespace halab;
 using namespace halab::app;
 using test::LabWindow;
-using test::OwnFolder;
 using test::Student;
+using test::UserConfigFolder;
 
 class UnsavedWorkTest : public QObject {
     Q_OBJECT
@@ -36,43 +36,43 @@ private Q_SLOTS:
     void init() { QSettings().clear(); }
 
     /// Editor text that no node has loaded yet must be in the saved cluster and in the export.
-    void whatIsWrittenIsSavedAndExported()
+    void savesAndExportsUnappliedEdits()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         LabWindow lab;
         Student student(lab.window());
         openCluster(lab, student);
-        writeWait(lab, student);
-        lab.window().exporting().show();
+        editGroupWait(lab, student);
+        lab.window().labExport().show();
         QVERIFY(student.waitFor(
-            [&] { return lab.window().exporting().page() && lab.window().exporting().page()->isVisible(); }));
-        auto* page = lab.window().exporting().page();
+            [&] { return lab.window().labExport().page() && lab.window().labExport().page()->isVisible(); }));
+        auto* page = lab.window().labExport().page();
         page->files()->setCurrent(QStringLiteral("conf/alertmanager.yml"));
-        Q_EMIT page->files()->chosen(page->files()->current());
+        Q_EMIT page->files()->selectedByUser(page->files()->currentId());
         QVERIFY2(page->text()->text().contains(QStringLiteral("group_wait: 45s")), qPrintable(page->text()->text()));
         lab.window().goHome(); // back to the cluster
         QVERIFY(lab.window().isInLab());
 
-        answerWith(folder.path() + QStringLiteral("/mine"));
-        lab.window().labs().saveCluster();
-        auto* told = asked(student);
-        QVERIFY(told);
-        told->close();
-        QVERIFY(
-            OwnFolder::read(folder.path() + QStringLiteral("/mine/conf/alertmanager.yml")).contains("group_wait: 45s"));
+        answerNextFileDialog(folder.path() + QStringLiteral("/mine"));
+        lab.window().labOpener().saveCluster();
+        auto* messageBox = waitForDialog(student);
+        QVERIFY(messageBox);
+        messageBox->close();
+        QVERIFY(UserConfigFolder::read(folder.path() + QStringLiteral("/mine/conf/alertmanager.yml"))
+                    .contains("group_wait: 45s"));
         lab.window().goHome(); // everything is saved, so there is no confirmation
         QVERIFY(!lab.window().isInLab());
     }
 
-    void whoLeavesIsAsked()
+    void confirmsLeavingWithUnsavedEdits()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         LabWindow lab;
         Student student(lab.window());
         openCluster(lab, student);
-        writeWait(lab, student);
+        editGroupWait(lab, student);
         lab.window().goHome();
-        auto* question = asked(student);
+        auto* question = waitForDialog(student);
         QVERIFY(question);
         test::saveScreenshot(*question, QStringLiteral("leave-cluster"));
         question->findChild<QPushButton*>(QStringLiteral("no"))->click();
@@ -80,44 +80,44 @@ private Q_SLOTS:
         QVERIFY(editor(lab)->text().contains(QStringLiteral("45s")));
 
         lab.window().close(); // the same question
-        question = asked(student);
+        question = waitForDialog(student);
         QVERIFY(question && lab.window().isVisible());
-        answerWith(folder.path() + QStringLiteral("/kept"));
+        answerNextFileDialog(folder.path() + QStringLiteral("/kept"));
         question->findChild<QPushButton*>(QStringLiteral("save"))->click();
         QVERIFY(student.waitFor([&] { return !lab.window().isVisible(); }));
-        QVERIFY(
-            OwnFolder::read(folder.path() + QStringLiteral("/kept/conf/alertmanager.yml")).contains("group_wait: 45s"));
+        QVERIFY(UserConfigFolder::read(folder.path() + QStringLiteral("/kept/conf/alertmanager.yml"))
+                    .contains("group_wait: 45s"));
     }
 
     /// This also holds on the export page, while the cluster stays open in the background.
-    void aBrokenFileEndsNothing()
+    void invalidFileKeepsClusterOpen()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto compose = folder.write(QStringLiteral("compose.yaml"), "services: [\n");
         folder.write(QStringLiteral("broken/lab.yaml"), "halab: 1\ntitle: [\n");
         LabWindow lab;
         Student student(lab.window());
         openCluster(lab, student);
         for (const auto& path : {compose, folder.path() + QStringLiteral("/broken")}) {
-            lab.window().files().open({path});
-            auto* told = asked(student);
-            QVERIFY2(told, qPrintable(path));
-            told->close();
+            lab.window().fileOpener().open({path});
+            auto* messageBox = waitForDialog(student);
+            QVERIFY2(messageBox, qPrintable(path));
+            messageBox->close();
             QVERIFY(student.waitFor([] { return QApplication::activeModalWidget() == nullptr; }));
             QVERIFY(lab.window().isInLab() && lab.window().controller().isOpen());
         }
-        lab.window().exporting().show();
+        lab.window().labExport().show();
         QVERIFY(student.waitFor([&] { return !lab.window().isInLab(); }));
-        lab.window().files().open({compose});
-        QVERIFY(asked(student));
+        lab.window().fileOpener().open({compose});
+        QVERIFY(waitForDialog(student));
         QApplication::activeModalWidget()->close();
         lab.window().goHome();
         QVERIFY(lab.window().isInLab() && lab.window().controller().isOpen());
     }
 
-    void aDroppedFileAsksFirst()
+    void confirmsBeforeOpeningDroppedFile()
     {
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto compose = folder.writeCompose();
         LabWindow lab;
         Student student(lab.window());
@@ -128,7 +128,7 @@ private Q_SLOTS:
         QApplication::sendEvent(&lab.window(), &enter); // a drop goes to the widget that accepted the drag
         QDropEvent drop(QPointF(300, 300), Qt::CopyAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(&lab.window(), &drop);
-        auto* question = asked(student);
+        auto* question = waitForDialog(student);
         QVERIFY(question);
         test::saveScreenshot(*question, QStringLiteral("leave-by-drop"));
         question->findChild<QPushButton*>(QStringLiteral("no"))->click();
@@ -136,15 +136,15 @@ private Q_SLOTS:
     }
 
     /// An exercise saves its completed steps, but not the edits in the current step.
-    void anExerciseAsksForItsStep()
+    void confirmsLeavingExerciseWithEdits()
     {
         LabWindow lab;
         Student student(lab.window());
         lab.open(QStringLiteral("lose-one-prometheus"));
         QVERIFY2(student.reaches(QStringLiteral("predict")), student.story());
-        writeWait(lab, student);
+        editGroupWait(lab, student);
         lab.window().goHome();
-        auto* question = asked(student);
+        auto* question = waitForDialog(student);
         QVERIFY(question);
         test::saveScreenshot(*question, QStringLiteral("leave-exercise"));
         question->findChild<QPushButton*>(QStringLiteral("yes"))->click();
@@ -155,23 +155,23 @@ private Q_SLOTS:
     }
 
     /// Otherwise the edits would undo the solution at the node's next restart.
-    void aSolutionTakesThePlaceOfWhatIsWritten()
+    void solvingStepDiscardsUnappliedEdits()
     {
         LabWindow lab;
         lab.open(QStringLiteral("half-a-reload"));
         Student student(lab.window());
         const auto step = student.step();
-        writeWait(lab, student);
-        QVERIFY(!lab.page().inspector()->configuration()->unsent().empty());
+        editGroupWait(lab, student);
+        QVERIFY(!lab.page().inspector()->configurationPage()->unsentCommands().empty());
         student.solveStep();
         QVERIFY2(
             student.hurryUntil([&] { return !student.step().isEmpty() && student.step() != step; }), student.story());
-        QVERIFY(lab.page().inspector()->configuration()->unsent().empty());
+        QVERIFY(lab.page().inspector()->configurationPage()->unsentCommands().empty());
         QVERIFY(!editor(lab)->text().contains(QStringLiteral("45s")));
     }
 
     /// A new flag needs a restart, so the button must be visible even below the notes of a simulated node.
-    void theButtonsBelowTheFlagsAreInSight()
+    void restartButtonStaysVisibleBelowFlags()
     {
         QSettings().setValue(QStringLiteral("details"), false);
         LabWindow lab;
@@ -180,56 +180,56 @@ private Q_SLOTS:
         student.clickNode(QStringLiteral("alertmanager-2"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
         QVERIFY(student.waitFor([&] { return !editor(lab)->text().isEmpty(); }));
-        student.click(lab.page().inspector()->configuration()->files()->button(ConfigurationPage::flagsTab));
+        student.click(lab.page().inspector()->configurationPage()->fileTabs()->button(ConfigurationPage::flagsTab));
         student.click(student.find(QStringLiteral("addFlag")));
-        const auto* row = lab.page().inspector()->configuration()->flags()->rows().last();
+        const auto* row = lab.page().inspector()->configurationPage()->flags()->rows().last();
         row->nameField()->setText(QStringLiteral("cluster.label"));
         row->valueField()->setText(QStringLiteral("a"));
         const auto* restart = student.find(QStringLiteral("configurationRestart"));
-        const bool isWhole =
+        const bool isFullyVisible =
             student.waitFor([&] { return restart->visibleRegion().boundingRect().size() == restart->size(); });
         lab.picture(QStringLiteral("flags-open-simulated"));
-        QVERIFY(isWhole);
+        QVERIFY(isFullyVisible);
     }
 
     /// Folders left by a killed process are removed at the next start. Those of running processes stay.
-    void leftoversGo()
+    void removesOrphanedTemporaryFolders()
     {
         const QTemporaryDir folder;
         const auto before = qgetenv("TMPDIR");
         qputenv("TMPDIR", folder.path().toUtf8());
-        const QDir place(folder.path());
+        const QDir tempDir(folder.path());
         for (const char* name : {"halab-cluster-dead", "halab-cluster-old", "other"})
-            QVERIFY(place.mkpath(QString::fromLatin1(name) + QStringLiteral("/conf")));
-        QFile owner(place.filePath(QStringLiteral("halab-cluster-dead/.owner")));
+            QVERIFY(tempDir.mkpath(QString::fromLatin1(name) + QStringLiteral("/conf")));
+        QFile owner(tempDir.filePath(QStringLiteral("halab-cluster-dead/.owner")));
         QVERIFY(owner.open(QIODevice::WriteOnly) && owner.write("99999999\nhalab\n\n") > 0);
         owner.close();
-        const auto running = TemporaryFolder::make();
+        const auto running = TemporaryLabFolder::make();
         QVERIFY(running);
-        TemporaryFolder::removeLeftovers();
+        TemporaryLabFolder::removeLeftovers();
         qputenv("TMPDIR", before);
         QVERIFY(QDir((*running)->path()).exists());
-        QVERIFY(!place.exists(QStringLiteral("halab-cluster-dead")));
-        QVERIFY(place.exists(QStringLiteral("halab-cluster-old")) && place.exists(QStringLiteral("other")));
+        QVERIFY(!tempDir.exists(QStringLiteral("halab-cluster-dead")));
+        QVERIFY(tempDir.exists(QStringLiteral("halab-cluster-old")) && tempDir.exists(QStringLiteral("other")));
     }
 
 private:
-    static FileEditor* editor(LabWindow& lab) { return lab.page().inspector()->configuration()->editor(); }
+    static FileEditor* editor(LabWindow& lab) { return lab.page().inspector()->configurationPage()->editor(); }
 
     static void openCluster(LabWindow& lab, Student& student)
     {
-        lab.window().labs().openCluster(builtCluster({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
+        lab.window().labOpener().openCluster(clusterFromCounts({.prometheus = 1, .alertmanagers = 1, .targets = 1}));
         QVERIFY2(student.hurryUntil([&] {
-            const auto shown = student.snapshot();
-            return shown && shown->nodes.size() == 4 && std::ranges::all_of(shown->nodes, [](const auto& node) {
-                return node.state == lab::NodeState::Running;
-            });
+            const auto snapshot = student.snapshot();
+            return snapshot && snapshot->nodes.size() == 4 &&
+                std::ranges::all_of(
+                    snapshot->nodes, [](const auto& node) { return node.state == lab::NodeState::Running; });
         }),
             student.story());
     }
 
     /// Sets group_wait to 45s in the editor of alertmanager-1, without reloading the node.
-    static void writeWait(LabWindow& lab, Student& student)
+    static void editGroupWait(LabWindow& lab, Student& student)
     {
         lab.page().select(QStringLiteral("alertmanager-1"));
         lab.page().inspector()->tabs()->setCurrent(QStringLiteral("config"));
@@ -239,7 +239,7 @@ private:
     }
 
     /// Waits for a modal dialog other than a file dialog. Returns nullptr on timeout.
-    static QWidget* asked(Student& student)
+    static QWidget* waitForDialog(Student& student)
     {
         const auto question = [] {
             auto* open = QApplication::activeModalWidget();
@@ -250,7 +250,7 @@ private:
     }
 
     /// Creates the folder `path` and chooses it in the next file dialog that opens.
-    void answerWith(const QString& path)
+    void answerNextFileDialog(const QString& path)
     {
         QDir().mkpath(path);
         auto* timer = new QTimer(this);

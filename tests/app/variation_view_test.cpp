@@ -15,14 +15,14 @@ using namespace halab::app;
 class VariationViewTest : public QObject {
     Q_OBJECT
 
-    static QString summaryIn(const test::Student& student)
+    static QString variationSummary(const test::Student& student)
     {
         const auto* label = student.find<WrapLabel>(QStringLiteral("variationSummary"));
         return label ? label->text() : QString();
     }
 
     /// Clicks the guide's next step button until the widget `objectName` appears.
-    static void readUpTo(test::Student& student, const QString& objectName)
+    static void advanceGuideUntil(test::Student& student, const QString& objectName)
     {
         while (!student.find(objectName) && !QTest::currentTestFailed()) {
             student.click(student.find(QStringLiteral("nextStep")));
@@ -37,7 +37,7 @@ private Q_SLOTS:
         QSettings().setValue(QStringLiteral("details"), false);
     }
 
-    static void theSliderPlaysBesideTheLab()
+    static void sliderRunsVariationWithoutAffectingLab()
     {
         test::LabWindow lab;
         lab.open(QStringLiteral("split-brain"));
@@ -45,22 +45,22 @@ private Q_SLOTS:
         QVERIFY(student.getsSolvedUpTo(QStringLiteral("cut")));
         QVERIFY(!student.find(QStringLiteral("slider")));
         QVERIFY2(student.getsSolvedUpTo(QStringLiteral("noticed")), student.story());
-        readUpTo(student, QStringLiteral("slider"));
-        const auto entries = [&] {
+        advanceGuideUntil(student, QStringLiteral("slider"));
+        const auto journalSize = [&] {
             int count = -1;
-            lab.window().controller().journal(
+            lab.window().controller().fetchJournal(
                 &lab.page(), [&](const auto& journal, const auto& /*now*/) { count = int(journal.entries.size()); });
             return student.waitFor([&] { return count >= 0; }) ? count : -1;
         };
-        const int before = entries(), score = student.snapshot()->guide.score;
+        const int before = journalSize(), score = student.snapshot()->guide.score;
 
         QVERIFY(student.tabToName(QStringLiteral("slider")));
         student.key(Qt::Key_Right);
-        QVERIFY(student.waitFor([&] { return summaryIn(student).startsWith(u"2 notifications"); }));
+        QVERIFY(student.waitFor([&] { return variationSummary(student).startsWith(u"2 notifications"); }));
         QCOMPARE(QApplication::focusWidget()->accessibleName(), QStringLiteral("--cluster.peer-timeout 5s"));
         const auto* view = lab.page().variations()->view();
-        QCOMPARE(view->picture()->state().of("webhook")->phone->received, 2);
-        QVERIFY(!view->story()->shown().empty());
+        QCOMPARE(view->topologyView()->state().findCard("webhook")->phone->receivedCount, 2);
+        QVERIFY(!view->story()->placedBlocks().empty());
         QVERIFY(!lab.page().topology()->isVisible());
         lab.pictures(QStringLiteral("variation-slider"));
         lab.window().resize(1366, 768);
@@ -68,11 +68,11 @@ private Q_SLOTS:
 
         student.click(student.find(QStringLiteral("nextStep")));
         QVERIFY(lab.page().topology()->isVisible() && !view->isVisible());
-        QCOMPARE(entries(), before);
+        QCOMPARE(journalSize(), before);
         QCOMPARE(student.snapshot()->guide.score, score);
     }
 
-    static void theSliderIsInSight_data()
+    static void sliderIsFullyVisible_data()
     {
         QTest::addColumn<QString>("step");
         QTest::newRow("when-will-it-ring") << "second";
@@ -82,7 +82,7 @@ private Q_SLOTS:
     }
 
     /// Uses a laptop-sized window, with the results of the student's predictions above the slider.
-    static void theSliderIsInSight()
+    static void sliderIsFullyVisible()
     {
         QFETCH(const QString, step);
         test::LabWindow lab({1366, 768});
@@ -90,10 +90,11 @@ private Q_SLOTS:
         test::Student student(lab.window());
         const auto guide = student.snapshot()->guide;
         for (const auto& check : guide.steps.front().checks)
-            lab.window().controller().answer(QString::fromStdString(check.questions.front().id), QStringLiteral("1"));
+            lab.window().controller().answerQuestion(
+                QString::fromStdString(check.questions.front().id), QStringLiteral("1"));
         QVERIFY(student.waitFor([&] { return student.hasPassed(QStringLiteral("predict")); }));
         QVERIFY2(student.getsSolvedUpTo(step) && student.getsStepSolved(), student.story());
-        readUpTo(student, QStringLiteral("slider"));
+        advanceGuideUntil(student, QStringLiteral("slider"));
         student.rest();
         const auto* slider = student.find(QStringLiteral("slider"));
         lab.picture(QStringLiteral("variation-in-sight-") + step);
@@ -106,14 +107,14 @@ private Q_SLOTS:
         lab.open(QStringLiteral("lose-one-prometheus"));
         test::Student student(lab.window());
         QVERIFY2(student.getsSolvedUpTo(QStringLiteral("finished")), student.story());
-        readUpTo(student, QStringLiteral("fork:0"));
+        advanceGuideUntil(student, QStringLiteral("fork:0"));
         QVERIFY(student.tabToName(QStringLiteral("fork:0")));
         student.key(Qt::Key_Space);
         QVERIFY(student.waitFor([&] { return lab.page().variations()->view() != nullptr; }));
         const auto* view = lab.page().variations()->view();
-        QVERIFY(view->isPlaying() && summaryIn(student).endsWith(u'?'));
+        QVERIFY(view->isPlaying() && variationSummary(student).endsWith(u'?'));
         student.click(student.find(QStringLiteral("variationPlay")));
-        QVERIFY2(summaryIn(student).startsWith(u"2 notifications"), qPrintable(summaryIn(student)));
+        QVERIFY2(variationSummary(student).startsWith(u"2 notifications"), qPrintable(variationSummary(student)));
         QVERIFY(!lab.page().hasDetails() && student.find(QStringLiteral("finishNext")));
         lab.picture(QStringLiteral("variation-what-if"));
         student.key(Qt::Key_Escape);
@@ -121,23 +122,23 @@ private Q_SLOTS:
         QCOMPARE(student.step(), QStringLiteral("finished"));
     }
 
-    static void aStepBeginsWhenItIsShown()
+    static void stepStartsOnlyWhenShown()
     {
         test::LabWindow lab;
         lab.open(QStringLiteral("split-brain"));
         test::Student student(lab.window());
         auto& controller = lab.window().controller();
         controller.setLabPauses(true);
-        controller.answer(QStringLiteral("messages"), QStringLiteral("1"));
-        controller.answer(QStringLiteral("distance"), QStringLiteral("0"));
+        controller.answerQuestion(QStringLiteral("messages"), QStringLiteral("1"));
+        controller.answerQuestion(QStringLiteral("distance"), QStringLiteral("0"));
         QVERIFY(student.waitFor(
             [&] { return student.find(QStringLiteral("timeWaits")) && student.find(QStringLiteral("nextStep")); }));
         student.click(student.find(QStringLiteral("nextStep")));
         QVERIFY(student.waitFor([&] { return !controller.isPaused(); }));
 
-        controller.perform({.fault = "partition", .node = "alertmanager-1", .other = "alertmanager-2"});
+        controller.perform({.fault = "partition", .node = "alertmanager-1", .otherNode = "alertmanager-2"});
         QVERIFY(student.waitFor([&] { return controller.isPaused(); })); // the step's own pause
-        controller.perform({.fault = "stop", .node = "app-1", .other = {}});
+        controller.perform({.fault = "stop", .node = "app-1", .otherNode = {}});
         controller.setPaused(false);
         QVERIFY2(student.hurryUntil([&] { return student.hasPassed(QStringLiteral("cut")); }), student.story());
         QVERIFY(controller.waitsBeforeStep());

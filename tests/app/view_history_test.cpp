@@ -18,33 +18,33 @@ class ViewHistoryTest : public QObject {
 private Q_SLOTS:
     void showsEachMomentAsItWas()
     {
-        ViewHistory recording;
+        ViewHistory history;
         auto snapshot = *test::sampleSnapshot();
         const auto begin = snapshot.now;
-        recording.add(snapshot);
+        history.add(snapshot);
         snapshot.now = begin + 10s;
         snapshot.nodes[0].stateText = "stopped by you, 02:03";
         snapshot.nodes[0].state = lab::NodeState::Stopped;
         snapshot.links[0].cut = true;
-        recording.add(snapshot);
+        history.add(snapshot);
         snapshot.now = begin + 20s;
-        recording.add(snapshot);
+        history.add(snapshot);
 
-        for (const auto moment : {begin, begin + 10s - ViewHistory::noticedAfter - 1ms}) {
-            const auto before = recording.at(moment);
+        for (const auto moment : {begin, begin + 10s - ViewHistory::detectionDelay - 1ms}) {
+            const auto before = history.at(moment);
             QCOMPARE(before->now, moment);
             QCOMPARE(before->nodes.size(), snapshot.nodes.size());
             QCOMPARE(before->nodes[0].state, lab::NodeState::Running);
             QVERIFY(!before->links[0].cut);
         }
-        for (const auto moment : {begin + 10s - ViewHistory::noticedAfter, begin + 10s, begin + 20s}) {
-            const auto after = recording.at(moment);
+        for (const auto moment : {begin + 10s - ViewHistory::detectionDelay, begin + 10s, begin + 20s}) {
+            const auto after = history.at(moment);
             QCOMPARE(after->nodes[0].stateText, std::string("stopped by you, 02:03"));
             QVERIFY(after->links[0].cut);
             QVERIFY(after->guide.steps.empty());
         }
-        QCOMPARE(recording.at(begin - 5s)->now, begin);
-        QCOMPARE(recording.at(begin + 1h)->now, begin + 20s);
+        QCOMPARE(history.at(begin - 5s)->now, begin);
+        QCOMPARE(history.at(begin + 1h)->now, begin + 20s);
     }
 
     void anEffectIsNotShownBeforeItsEvent_data()
@@ -58,76 +58,76 @@ private Q_SLOTS:
     void anEffectIsNotShownBeforeItsEvent()
     {
         QFETCH(double, speed);
-        ViewHistory recording;
+        ViewHistory history;
         auto snapshot = *test::sampleSnapshot();
         snapshot.speed = speed;
         const auto begin = snapshot.now;
-        recording.add(snapshot);
-        const auto made = begin + 60s, heard = made + 27ms;
+        history.add(snapshot);
+        const auto createdAt = begin + 60s, mergedAt = createdAt + 27ms;
         std::vector<Event> events{test::sampleEvent("alertmanager-1", kind::silenceCreated, {}),
             test::sampleEvent("alertmanager-2", kind::silenceMerged, {})};
-        events[0].at = made;
-        events[1].at = heard;
-        recording.note(events);
-        snapshot.now = heard + Duration(100ms) * std::max(1L, std::lround(speed));
+        events[0].at = createdAt;
+        events[1].at = mergedAt;
+        history.recordEventTimes(events);
+        snapshot.now = mergedAt + Duration(100ms) * std::max(1L, std::lround(speed));
         snapshot.nodes[0].badge = snapshot.nodes[1].badge = "1 silence";
-        recording.add(snapshot);
-        const auto badge = [&](std::size_t node, Time at) { return recording.at(at)->nodes[node].badge; };
-        QVERIFY(badge(0, made - 1ms) != "1 silence");
-        QCOMPARE(badge(0, made), std::string("1 silence"));
-        QVERIFY(badge(1, made) != "1 silence");
-        QCOMPARE(badge(1, heard), std::string("1 silence"));
+        history.add(snapshot);
+        const auto badge = [&](std::size_t node, Time at) { return history.at(at)->nodes[node].badge; };
+        QVERIFY(badge(0, createdAt - 1ms) != "1 silence");
+        QCOMPARE(badge(0, createdAt), std::string("1 silence"));
+        QVERIFY(badge(1, createdAt) != "1 silence");
+        QCOMPARE(badge(1, mergedAt), std::string("1 silence"));
     }
 
-    void aNodeThatCameLaterWasNotThereBefore()
+    void showsNodeOnlyWhileItExisted()
     {
-        ViewHistory recording;
+        ViewHistory history;
         auto snapshot = *test::sampleSnapshot();
         const auto begin = snapshot.now;
         const auto count = snapshot.nodes.size();
-        recording.add(snapshot);
+        history.add(snapshot);
         snapshot.now += 5s;
         snapshot.nodes.push_back(
             test::sampleNode("guest", lab::NodeKind::Alertmanager, lab::NodeState::Running, "joined"));
-        recording.add(snapshot);
+        history.add(snapshot);
         snapshot.now += 5s;
         snapshot.nodes.pop_back();
-        recording.add(snapshot);
-        QCOMPARE(recording.at(begin)->nodes.size(), count);
-        QCOMPARE(recording.at(begin + 5s)->nodes.size(), count + 1);
-        QCOMPARE(recording.at(begin + 10s)->nodes.size(), count);
+        history.add(snapshot);
+        QCOMPARE(history.at(begin)->nodes.size(), count);
+        QCOMPARE(history.at(begin + 5s)->nodes.size(), count + 1);
+        QCOMPARE(history.at(begin + 10s)->nodes.size(), count);
     }
 
-    void keepsWhatTheNodesAnswered()
+    void storesApiResponses()
     {
-        ViewHistory recording;
+        ViewHistory history;
         auto snapshot = *test::sampleSnapshot();
         const auto begin = snapshot.now;
-        const auto say = [&](const char* body, Duration at) {
+        const auto addResponse = [&](const char* body, Duration at) {
             snapshot.now = begin + at;
-            snapshot.answers = {{.node = "alertmanager-1",
+            snapshot.responses = {{.node = "alertmanager-1",
                 .path = "/api/v2/silences",
                 .body = std::make_shared<const std::string>(body)}};
-            recording.add(snapshot);
+            history.add(snapshot);
         };
-        say("[]", 1s);
-        say(R"([{"id":"a"}])", 3s);
+        addResponse("[]", 1s);
+        addResponse(R"([{"id":"a"}])", 3s);
         const std::deque<Event> noEvents;
-        const auto answerAt = [&](Duration at) {
-            return PastMoment(recording, noEvents, begin + at)
-                .answer(QStringLiteral("alertmanager-1"), "/api/v2/silences?filter=x");
+        const auto responseAt = [&](Duration at) {
+            return PastMoment(history, noEvents, begin + at)
+                .response(QStringLiteral("alertmanager-1"), "/api/v2/silences?filter=x");
         };
-        QCOMPARE(answerAt(1s), std::optional<QByteArray>("[]"));
-        QCOMPARE(answerAt(2800ms), std::optional<QByteArray>("[]"));
-        QCOMPARE(answerAt(3s), std::optional<QByteArray>(R"([{"id":"a"}])"));
+        QCOMPARE(responseAt(1s), std::optional<QByteArray>("[]"));
+        QCOMPARE(responseAt(2800ms), std::optional<QByteArray>("[]"));
+        QCOMPARE(responseAt(3s), std::optional<QByteArray>(R"([{"id":"a"}])"));
         QVERIFY(
-            !PastMoment(recording, noEvents, begin + 1s).answer(QStringLiteral("alertmanager-2"), "/api/v2/silences"));
+            !PastMoment(history, noEvents, begin + 1s).response(QStringLiteral("alertmanager-2"), "/api/v2/silences"));
     }
 
     /// Uses the worst case: incompressible responses that change with every snapshot.
-    void staysWithinItsRoom()
+    void staysWithinMemoryLimit()
     {
-        ViewHistory recording;
+        ViewHistory history;
         auto snapshot = *test::sampleSnapshot();
         const auto begin = snapshot.now;
         quint32 noise = 1;
@@ -139,30 +139,30 @@ private Q_SLOTS:
             added += body.size();
             snapshot.now += 100ms;
             snapshot.nodes[0].badge = "wait " + std::to_string(i);
-            snapshot.answers = {{.node = "prometheus-1",
+            snapshot.responses = {{.node = "prometheus-1",
                 .path = "/api/v1/targets",
                 .body = std::make_shared<const std::string>(std::move(body))}};
-            recording.add(snapshot);
-            QVERIFY2(recording.bytes() <= ViewHistory::bytesMax, qPrintable(QString::number(recording.bytes())));
+            history.add(snapshot);
+            QVERIFY2(history.bytes() <= ViewHistory::bytesMax, qPrintable(QString::number(history.bytes())));
         }
-        QVERIFY(recording.bytes() > ViewHistory::bytesMax / 2);
-        QVERIFY(recording.begin() > begin);
-        QCOMPARE(recording.end(), snapshot.now);
+        QVERIFY(history.bytes() > ViewHistory::bytesMax / 2);
+        QVERIFY(history.begin() > begin);
+        QCOMPARE(history.end(), snapshot.now);
         // The earliest retained snapshot is complete.
-        QCOMPARE(recording.at(recording.begin())->nodes.size(), snapshot.nodes.size());
-        QVERIFY(recording.answer("prometheus-1", "/api/v1/targets", recording.begin()));
+        QCOMPARE(history.at(history.begin())->nodes.size(), snapshot.nodes.size());
+        QVERIFY(history.response("prometheus-1", "/api/v1/targets", history.begin()));
     }
 
-    void aMomentTellsOnlyWhatHadBeenDecided()
+    void pastMomentOmitsLaterDecisions()
     {
-        ViewHistory recording;
+        ViewHistory history;
         auto snapshot = *test::sampleSnapshot();
-        recording.add(snapshot);
+        history.add(snapshot);
         const auto begin = snapshot.now;
         snapshot.now += 1min;
-        recording.add(snapshot);
+        history.add(snapshot);
         std::deque<Event> events;
-        const auto happens = [&](const char* kind, Duration at, std::string reason) {
+        const auto addEvent = [&](const char* kind, Duration at, std::string reason) {
             auto event = test::sampleEvent("alertmanager-1", kind,
                 {{"group", std::string("{}:{job=\"x\"}")}, {"receiver", std::string("hook")},
                     {"integration", std::string("webhook[0]")}, {"outcome", std::string("sent")}},
@@ -170,11 +170,11 @@ private Q_SLOTS:
             event.at = begin + at;
             events.push_back(event);
         };
-        happens(kind::groupFlush, 10s, {});
-        happens(kind::decision, 20s, reason::firstNotification);
+        addEvent(kind::groupFlush, 10s, {});
+        addEvent(kind::decision, 20s, reason::firstNotification);
         const auto chipAt = [&](Duration at) {
-            const PastMoment then(recording, events, begin + at);
-            const auto cards = groupCards(then.deliveries(), QStringLiteral("alertmanager-1"), then.at(), begin);
+            const PastMoment past(history, events, begin + at);
+            const auto cards = groupCards(past.deliveries(), QStringLiteral("alertmanager-1"), past.at(), begin);
             return cards.isEmpty() ? QStringLiteral("none") : cards.front().chip;
         };
         QCOMPARE(chipAt(9s), QStringLiteral("none"));

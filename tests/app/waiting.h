@@ -13,43 +13,43 @@
 namespace halab::test {
 
 /// Only serves to end a hanging test, so it is long enough for any machine.
-inline constexpr int patience = 120'000;
+inline constexpr int waitTimeoutMs = 120'000;
 
 /// Processes events until `condition` holds. Returns false on timeout.
-inline bool waitFor(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, patience); }
+inline bool waitFor(const std::function<bool()>& condition) { return QTest::qWaitFor(condition, waitTimeoutMs); }
 
 /// Detects when any widget is shown, hidden, moved or resized.
-class Movements : public QObject {
+class LayoutChangeSpy : public QObject {
 public:
-    Movements() { QCoreApplication::instance()->installEventFilter(this); }
+    LayoutChangeSpy() { QCoreApplication::instance()->installEventFilter(this); }
 
     /// Returns true if a widget has changed since the last call.
-    bool take() { return std::exchange(m_isSeen, false); }
+    bool takeChanged() { return std::exchange(m_hasChanged, false); }
 
 protected:
     bool eventFilter(QObject* /*watched*/, QEvent* event) override
     {
         const auto type = event->type();
-        m_isSeen =
-            m_isSeen || type == QEvent::Show || type == QEvent::Hide || type == QEvent::Move || type == QEvent::Resize;
+        m_hasChanged = m_hasChanged || type == QEvent::Show || type == QEvent::Hide || type == QEvent::Move ||
+            type == QEvent::Resize;
         return false;
     }
 
 private:
-    bool m_isSeen = false;
+    bool m_hasChanged = false;
 };
 
 /// Processes deferred widget and layout events until no widget changes any more. Does not paint or wait for responses
 /// from a lab; Student has a function that also waits for those.
-inline void comeToRest()
+inline void waitForStableLayout()
 {
     constexpr int roundsMax = 100; // a layout that needs more never settles
-    Movements movements;
+    LayoutChangeSpy layoutChanges;
     for (int round = 0; round < roundsMax; ++round) {
         for (const auto type : {QEvent::MetaCall, QEvent::PolishRequest, QEvent::DeferredDelete})
             QCoreApplication::sendPostedEvents(nullptr, type);
-        app::settleLayouts();
-        if (!movements.take())
+        app::flushLayoutRequests();
+        if (!layoutChanges.takeChanged())
             return;
     }
     QFAIL("the layout does not come to rest");

@@ -38,23 +38,23 @@ private Q_SLOTS:
     void initTestCase()
     {
         LabWindow::useOwnSettings();
-        qputenv("XDG_DATA_HOME", m_data.path().toLocal8Bit()); // cluster copies are written there
+        qputenv("XDG_DATA_HOME", m_dataHome.path().toLocal8Bit()); // cluster copies are written there
         m_lab = std::make_unique<LabWindow>();
         m_student = std::make_unique<Student>(m_lab->window());
-        m_cluster.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
+        m_clusterProcess.start(qEnvironmentVariable("HALAB_BIN_DIR") + QStringLiteral("/halab"),
             {QStringLiteral("run"), QStringLiteral("lose-one-prometheus"), QStringLiteral("--timing=classroom")});
         static const QRegularExpression server(QStringLiteral("(alertmanager|prometheus)-\\d +(http://[\\d.:]+)"));
         m_options.interval = std::chrono::seconds{1};
-        QByteArray said;
+        QByteArray output;
         QVERIFY2(m_student->waitFor([&] {
-            said += m_cluster.readAllStandardOutput();
-            return said.contains("Predict");
+            output += m_clusterProcess.readAllStandardOutput();
+            return output.contains("Predict");
         }),
-            said.constData());
-        for (auto found = server.globalMatch(QString::fromUtf8(said)); found.hasNext();)
-            m_options.servers.push_back(running::readAddress(found.next().captured(2).toStdString()).value());
+            output.constData());
+        for (auto found = server.globalMatch(QString::fromUtf8(output)); found.hasNext();)
+            m_options.servers.push_back(running::parseServerAddress(found.next().captured(2).toStdString()).value());
         QCOMPARE(m_options.servers.size(), std::size_t{4});
-        m_lab->window().running().open(m_options);
+        m_lab->window().runningClusters().open(m_options);
         // no server has responded yet
         QVERIFY(!page().findChild<QPushButton*>(QStringLiteral("rehearse"))->isEnabled());
         m_lab->pictures(QStringLiteral("watching-connecting"));
@@ -64,12 +64,12 @@ private Q_SLOTS:
     {
         m_student.reset();
         m_lab.reset();
-        m_cluster.kill();
-        m_cluster.waitForFinished(test::patience);
+        m_clusterProcess.kill();
+        m_clusterProcess.waitForFinished(test::waitTimeoutMs);
         qunsetenv("XDG_DATA_HOME");
     }
 
-    void itLooksLikeALab()
+    void showsWatchedServersAsNodes()
     {
         QVERIFY(waitFor([&] { return snapshot() && snapshot()->nodes.size() == 4; }));
         const auto isUp = [](const lab::NodeView& node) { return node.state == lab::NodeState::Running; };
@@ -78,24 +78,24 @@ private Q_SLOTS:
         m_lab->pictures(QStringLiteral("watching"));
     }
 
-    void whatHappensIsTold()
+    void reportsOutageAsEvents()
     {
-        m_cluster.write("stop prometheus-2\n");
-        QVERIFY(waitFor([&] { return has(kind::nodeSilent) && has(kind::alertFiring); }));
-        QVERIFY(waitFor([&] { return has(kind::notificationReceived); }));
+        m_clusterProcess.write("stop prometheus-2\n");
+        QVERIFY(waitFor([&] { return hasEvent(kind::nodeSilent) && hasEvent(kind::alertFiring); }));
+        QVERIFY(waitFor([&] { return hasEvent(kind::notificationReceived); }));
         page().panes()->history()->showPage(QStringLiteral("sequence"));
         m_lab->pictures(QStringLiteral("watching-incident"));
         page().panes()->history()->showPage(QStringLiteral("events"));
         m_lab->picture(QStringLiteral("watching-events"));
     }
 
-    void nothingCanBeDone()
+    void isReadOnly()
     {
-        const auto now = snapshot(); // hold a reference, because newer snapshots replace it
-        const auto holder = std::ranges::find_if(now->nodes,
+        const auto current = snapshot(); // hold a reference, because newer snapshots replace it
+        const auto holder = std::ranges::find_if(current->nodes,
             [](const auto& node) { return node.kind == lab::NodeKind::Alertmanager && node.alertsFiring > 0; });
-        QVERIFY(holder != now->nodes.end());
-        page().panes()->select(QString::fromStdString(holder->name));
+        QVERIFY(holder != current->nodes.end());
+        page().panes()->selectNode(QString::fromStdString(holder->name));
         auto* inspector = page().panes()->inspector();
         QVERIFY(!inspector->tabs()->button(QStringLiteral("config")));
         inspector->tabs()->setCurrent(QStringLiteral("alerts"));
@@ -105,15 +105,15 @@ private Q_SLOTS:
         auto* file = inspector->findChild<QPlainTextEdit*>(QString(), Qt::FindChildrenRecursively);
         QVERIFY(file);
         m_lab->picture(QStringLiteral("watching-loaded"));
-        LabAccess::Answer refused;
+        LabAccess::Answer rejected;
         page().link().request(
             {.node = QString::fromStdString(holder->name), .method = "POST", .target = "/api/v2/silences", .body = {}},
-            this, [&](const LabAccess::Answer& answer) { refused = answer; });
-        QCOMPARE(refused.status, 0);
-        QVERIFY(refused.body.contains("only reads"));
+            this, [&](const LabAccess::Answer& response) { rejected = response; });
+        QCOMPARE(rejected.status, 0);
+        QVERIFY(rejected.body.contains("only reads"));
     }
 
-    void smallWindows()
+    void showsBadgeInSmallWindow()
     {
         m_lab->window().resize(1024, 640);
         m_lab->pictures(QStringLiteral("watching-small"));
@@ -121,38 +121,38 @@ private Q_SLOTS:
         m_lab->window().resize(1440, 900);
     }
 
-    void aServerComesBack()
+    void reportsRecoveredServer()
     {
-        m_cluster.write("start prometheus-2\n");
-        QVERIFY(waitFor([&] { return has(kind::nodeAnswers); }));
+        m_clusterProcess.write("start prometheus-2\n");
+        QVERIFY(waitFor([&] { return hasEvent(kind::nodeAnswers); }));
     }
 
-    void aCopyIsDrilled()
+    void drillsClusterCopy()
     {
         auto& window = m_lab->window();
         auto* drill = window.drill().page();
         // the cluster has no zones, so this real-time test runs no CPU-heavy drill
-        drill->setOptions({.kinds = {lab::drill::Failure::Kind::ZoneOff}});
+        drill->setOptions({.kinds = {lab::drill::DrillFailure::Kind::ZoneOff}});
         m_student->click(page().findChild<QPushButton*>(QStringLiteral("drillWatched")));
-        QVERIFY(waitFor([&] { return drill->isVisible() && drill->news().scenario; }));
-        QVERIFY(!drill->news().scenario->alerts.empty());
+        QVERIFY(waitFor([&] { return drill->isVisible() && drill->lastUpdate().scenario; }));
+        QVERIFY(!drill->lastUpdate().scenario->alerts.empty());
         window.goHome();
         QVERIFY(page().isVisible() && page().link().snapshot());
     }
 
     /// One click copies the watched servers into a running lab cluster, which lists how it differs from them.
-    void aFailureIsRehearsed()
+    void opensClusterCopyForRehearsal()
     {
         m_student->click(page().findChild<QPushButton*>(QStringLiteral("rehearse")));
-        const auto runs = [&] {
+        const auto isCopyRunning = [&] {
             const auto shown = m_student->snapshot();
             return m_lab->window().isInLab() && shown && std::ranges::count_if(shown->nodes, [](const auto& node) {
                 return node.state == lab::NodeState::Running &&
                     (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager);
             }) == 4;
         };
-        const auto* fault = page().findChild<WrapLabel*>(QStringLiteral("copyFault"));
-        QVERIFY2(waitFor(runs), qPrintable(fault->text() + QString::fromUtf8(m_student->story())));
+        const auto* errorLabel = page().findChild<WrapLabel*>(QStringLiteral("copyFault"));
+        QVERIFY2(waitFor(isCopyRunning), qPrintable(errorLabel->text() + QString::fromUtf8(m_student->story())));
         QVERIFY(!page().link().snapshot()); // the real servers are no longer polled
         const auto* notes = m_lab->page().findChild<WrapLabel*>(QStringLiteral("clusterNotes"));
         QVERIFY(notes->isVisible());
@@ -163,13 +163,13 @@ private Q_SLOTS:
         m_lab->picture(QStringLiteral("watching-twin-small"));
         m_lab->window().resize(1440, 900);
         m_lab->window().goHome();
-        m_lab->window().running().open(m_options);
+        m_lab->window().runningClusters().open(m_options);
         QVERIFY(waitFor([&] { return snapshot() != nullptr; }));
     }
 
-    void allServersGo()
+    void reportsAllServersDown()
     {
-        m_cluster.kill();
+        m_clusterProcess.kill();
         QVERIFY(waitFor([&] {
             return std::ranges::none_of(snapshot()->nodes,
                 [](const auto& node) { return !node.isGuest && node.state == lab::NodeState::Running; });
@@ -182,7 +182,7 @@ private Q_SLOTS:
         m_lab->picture(QStringLiteral("watching-home"));
     }
 
-    void addresses_data()
+    void validatesAddresses_data()
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("fault");
@@ -191,7 +191,7 @@ private Q_SLOTS:
                                    << QStringLiteral("prometheus:9090: an address starts with http:// or https://");
         QTest::newRow("two") << QStringLiteral("http://a:9090\nhttp://b:9093/") << QString();
     }
-    void addresses()
+    void validatesAddresses()
     {
         QFETCH(const QString, typed);
         QFETCH(const QString, fault);
@@ -199,17 +199,17 @@ private Q_SLOTS:
         dialog.findChild<QPlainTextEdit*>(QStringLiteral("runningAddresses"))->setPlainText(typed);
         dialog.show();
         dialog.accept();
-        const auto* said = dialog.findChild<WrapLabel*>(QStringLiteral("runningFault"));
-        QCOMPARE(said->text().remove(QChar(0x200B)), fault);
+        const auto* errorLabel = dialog.findChild<WrapLabel*>(QStringLiteral("runningFault"));
+        QCOMPARE(errorLabel->text().remove(QChar(0x200B)), fault);
         QCOMPARE(dialog.result() == QDialog::Accepted, fault.isEmpty());
         if (!fault.isEmpty())
             test::saveScreenshot(dialog, QStringLiteral("watching-dialog"));
     }
 
 private:
-    WatchPage& page() { return *m_lab->window().running().page(); }
+    WatchPage& page() { return *m_lab->window().runningClusters().page(); }
     lab::SnapshotPtr snapshot() { return page().link().snapshot(); }
-    bool has(const char* kind)
+    bool hasEvent(const char* kind)
     {
         const auto& events = page().panes()->events()->model()->events();
         return std::ranges::any_of(events, [kind](const Event& event) { return event.kind == kind; });
@@ -218,9 +218,9 @@ private:
 
     std::unique_ptr<LabWindow> m_lab;
     std::unique_ptr<Student> m_student;
-    QProcess m_cluster;
+    QProcess m_clusterProcess;
     running::WatchOptions m_options;
-    QTemporaryDir m_data;
+    QTemporaryDir m_dataHome;
 };
 
 HALAB_REAL_TIME_TEST(WatchingTest, "watching")

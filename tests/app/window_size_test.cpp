@@ -21,7 +21,7 @@ using namespace halab;
 using namespace halab::app;
 using test::LabWindow;
 using test::Student;
-using Fold = LabPanes::Fold;
+using Fold = LabPanes::CollapseLevel;
 
 class WindowSizeTest : public QObject {
     Q_OBJECT
@@ -35,12 +35,12 @@ private Q_SLOTS:
         Theme::instance().apply(Theme::Mode::Light);
     }
 
-    void itLiesOnAScreen_data()
+    void fitsGeometryToAvailableScreens_data()
     {
         QTest::addColumn<QRect>("wanted");
         QTest::addColumn<QRect>("expected");
-        const QRect usual(100, 100, 1200, 700);
-        QTest::newRow("it fits") << usual << usual;
+        const QRect fitting(100, 100, 1200, 700);
+        QTest::newRow("it fits") << fitting << fitting;
         QTest::newRow("too large") << QRect(0, 0, 3000, 1875) << QRect(0, 40, 1440, 830);
         QTest::newRow("off the left") << QRect(-5000, 100, 1200, 700) << QRect(0, 100, 1200, 700);
         QTest::newRow("under the panel") << QRect(0, 800, 1200, 700) << QRect(0, 170, 1200, 700);
@@ -49,34 +49,34 @@ private Q_SLOTS:
         QTest::newRow("the second is smaller") << QRect(1500, 100, 1200, 900) << QRect(1440, 40, 1024, 600);
     }
 
-    void itLiesOnAScreen()
+    void fitsGeometryToAvailableScreens()
     {
         QFETCH(QRect, wanted);
         QFETCH(QRect, expected);
-        const QList<QRect> free{{0, 0, 1440, 870}, {1440, 0, 1024, 640}};
-        QCOMPARE(placeWithin(wanted, free, 40), expected);
+        const QList<QRect> screens{{0, 0, 1440, 870}, {1440, 0, 1024, 640}};
+        QCOMPARE(fitToScreens(wanted, screens, 40), expected);
     }
 
-    void itComesBackWhereItWas()
+    void restoresSavedGeometry()
     {
         const auto screen = QGuiApplication::primaryScreen()->availableGeometry();
-        QRect left;
+        QRect savedGeometry;
         {
             LabWindow lab(screen.size() / 2);
             lab.window().move(screen.left() + 60, screen.top() + 90);
-            left = lab.window().geometry();
+            savedGeometry = lab.window().geometry();
             lab.window().close();
         }
         MainWindow window(LabWindow::labs());
-        placeWindow(window);
-        QCOMPARE(window.geometry(), left);
+        restoreWindowGeometry(window);
+        QCOMPARE(window.geometry(), savedGeometry);
         QSettings().setValue(
             QStringLiteral("window/place"), QRect(90'000, 90'000, 900, 600)); // on a screen that is no longer connected
-        placeWindow(window);
+        restoreWindowGeometry(window);
         QVERIFY(screen.contains(window.geometry()));
     }
 
-    void panesFoldByLetters_data()
+    void collapsesPanesByWindowAndTextSize_data()
     {
         QTest::addColumn<QSize>("size");
         QTest::addColumn<double>("text");
@@ -85,16 +85,16 @@ private Q_SLOTS:
         QTest::newRow("laptop") << QSize(1366, 768) << 1.0 << int(Fold::Nothing);
         QTest::newRow("small") << QSize(1024, 640) << 1.0 << int(Fold::Inspector);
         QTest::newRow("laptop-125") << QSize(1366, 768) << 1.25 << int(Fold::Inspector);
-        QTest::newRow("small-150") << QSize(1024, 640) << 1.5 << int(Fold::Pages);
-        QTest::newRow("large-200") << QSize(1440, 900) << 2.0 << int(Fold::Pages);
+        QTest::newRow("small-150") << QSize(1024, 640) << 1.5 << int(Fold::AllButGuide);
+        QTest::newRow("large-200") << QSize(1440, 900) << 2.0 << int(Fold::AllButGuide);
         // QT_FONT_DPI=200 doubles all sizes, which leaves these logical screen sizes.
-        QTest::newRow("large-dpi-200") << QSize(692, 432) << 1.0 << int(Fold::Pages);
+        QTest::newRow("large-dpi-200") << QSize(692, 432) << 1.0 << int(Fold::AllButGuide);
         QTest::newRow("small-dpi-200") << QSize(492, 307) << 1.0 << int(Fold::Everything);
         QTest::newRow("small-200") << QSize(1024, 640) << 2.0 << int(Fold::Everything);
     }
 
     /// At each collapse level, every page can be shown and nothing is clipped.
-    void panesFoldByLetters()
+    void collapsesPanesByWindowAndTextSize()
     {
         QFETCH(QSize, size);
         QFETCH(double, text);
@@ -106,45 +106,45 @@ private Q_SLOTS:
         Student student(lab.window());
         QCOMPARE(lab.window().size(), size);
         auto& page = lab.page();
-        QCOMPARE(int(page.panes()->fold()), fold);
+        QCOMPARE(int(page.panes()->collapseLevel()), fold);
         page.select(QStringLiteral("alertmanager-2"));
-        for (const auto& [id, pane] : panesOf(page)) {
+        for (const auto& [id, pane] : panesToCheck(page)) {
             page.showPage(id);
             QVERIFY2(student.waitFor([&, pane = pane] { return pane->isVisible(); }), qPrintable(id));
             student.rest();
-            const auto bad = test::clipped(lab.window());
+            const auto clippedWidgets = test::findClippedWidgets(lab.window());
             lab.pictures(name + u'-' + id);
-            QVERIFY2(bad.isEmpty(), qPrintable(id + u'\n' + bad.join(u'\n')));
+            QVERIFY2(clippedWidgets.isEmpty(), qPrintable(id + u'\n' + clippedWidgets.join(u'\n')));
         }
     }
 
     /// Ctrl++ enlarges the text and collapses the panes, without interrupting typing.
-    void textSizeByKeys()
+    void changesTextSizeByShortcuts()
     {
         LabWindow lab({1366, 768});
         lab.open(QStringLiteral("silence-sync"));
         Student student(lab.window());
-        const auto place = student.find<QLabel>(QStringLiteral("place"))->text();
-        QVERIFY2(
-            place.startsWith(QStringLiteral("Exercise 1 of ")) && place.endsWith(QStringLiteral(", classroom timing")),
-            qPrintable(place));
+        const auto positionText = student.find<QLabel>(QStringLiteral("place"))->text();
+        QVERIFY2(positionText.startsWith(QStringLiteral("Exercise 1 of ")) &&
+                positionText.endsWith(QStringLiteral(", classroom timing")),
+            qPrintable(positionText));
         student.key(Qt::Key_F, Qt::ControlModifier);
         student.type(QStringLiteral("cluster"));
         auto* field = lab.page().events()->filterField();
-        const int usual = Theme::letter();
+        const int defaultSize = Theme::letter();
         for (int i = 0; i < 9; ++i)
             student.key(Qt::Key_Plus, Qt::ControlModifier);
-        QCOMPARE(Theme::letter(), 2 * usual);
-        QCOMPARE(QFontInfo(field->font()).pixelSize() > usual, true); // although the field has a custom font
+        QCOMPARE(Theme::letter(), 2 * defaultSize);
+        QCOMPARE(QFontInfo(field->font()).pixelSize() > defaultSize, true); // although the field has a custom font
         QCOMPARE(QSettings().value(QStringLiteral("textSize")).toInt(), 200);
-        QVERIFY(lab.page().panes()->fold() != Fold::Nothing);
+        QVERIFY(lab.page().panes()->collapseLevel() != Fold::Nothing);
         QVERIFY(field->isVisible() && field->hasFocus());
-        QVERIFY(!lab.window().menuBar()->isVisible() && lab.page().head()->menuButton()->isVisible());
+        QVERIFY(!lab.window().menuBar()->isVisible() && lab.page().header()->menuButton()->isVisible());
         student.type(QStringLiteral(" x"));
         QCOMPARE(field->text(), QStringLiteral("cluster x"));
         student.key(Qt::Key_0, Qt::ControlModifier);
-        QCOMPARE(Theme::letter(), usual);
-        QCOMPARE(lab.page().panes()->fold(), Fold::Nothing);
+        QCOMPARE(Theme::letter(), defaultSize);
+        QCOMPARE(lab.page().panes()->collapseLevel(), Fold::Nothing);
         QVERIFY(field->hasFocus());
         for (int i = 0; i < 4; ++i)
             student.key(Qt::Key_Minus, Qt::ControlModifier);
@@ -153,7 +153,7 @@ private Q_SLOTS:
     }
 
     /// A second click on a node opens the collapsed inspector, and Esc closes it.
-    void theInspectorWaitsAtTheEdge()
+    void collapsesInspectorToEdgeTab()
     {
         LabWindow lab({1024, 640});
         lab.open(QStringLiteral("silence-sync"));
@@ -161,23 +161,23 @@ private Q_SLOTS:
         auto* inspector = lab.page().inspector();
         student.clickNode(QStringLiteral("alertmanager-2"));
         QVERIFY(!inspector->isVisible());
-        QCOMPARE(lab.page().panes()->edge()->text(), QStringLiteral("alertmanager-2"));
+        QCOMPARE(lab.page().panes()->edgeTab()->text(), QStringLiteral("alertmanager-2"));
         student.clickNode(QStringLiteral("alertmanager-2"));
         QVERIFY(inspector->isVisible());
         student.key(Qt::Key_2, Qt::ControlModifier);
         QVERIFY(inspector->isAncestorOf(QApplication::focusWidget()));
         student.key(Qt::Key_Escape);
         QVERIFY(!inspector->isVisible());
-        student.click(lab.page().panes()->edge());
+        student.click(lab.page().panes()->edgeTab());
         QVERIFY(inspector->isVisible());
         lab.window().resize(1440, 900); // the inspector fits again
-        QVERIFY(inspector->isVisible() && !lab.page().panes()->edge()->isVisible());
+        QVERIFY(inspector->isVisible() && !lab.page().panes()->edgeTab()->isVisible());
         lab.window().resize(1024, 640);
-        QVERIFY(lab.page().panes()->edge()->isVisible());
+        QVERIFY(lab.page().panes()->edgeTab()->isVisible());
     }
 
     /// F6 cycles through the guide, the tabs and the page. Ctrl+digit opens a page directly.
-    void keysInASmallWindow()
+    void navigatesSmallWindowByKeyboard()
     {
         Theme::instance().setTextScale(1.5);
         LabWindow lab({1024, 640});
@@ -201,13 +201,13 @@ private Q_SLOTS:
     }
 
 private:
-    static QList<std::pair<QString, QWidget*>> panesOf(LabPage& page)
+    static QList<std::pair<QString, QWidget*>> panesToCheck(LabPage& page)
     {
         QList<std::pair<QString, QWidget*>> panes{{QStringLiteral("picture"), page.topology()},
             {QStringLiteral("node"), page.inspector()}, {QStringLiteral("events"), page.events()}};
-        if (page.panes()->fold() == Fold::Everything)
+        if (page.panes()->collapseLevel() == Fold::Everything)
             panes.append({QStringLiteral("guide"), page.guide()});
-        if (page.panes()->fold() == Fold::Nothing)
+        if (page.panes()->collapseLevel() == Fold::Nothing)
             panes.resize(1);
         return panes;
     }

@@ -47,26 +47,26 @@ private Q_SLOTS:
     }
 
     /// Nothing starts before the student has agreed.
-    void theRealProgramsAreAskedFor()
+    void confirmsSwitchToRealBinaries()
     {
         LabController controller;
         QWidget window;
         QToolButton button(&window);
         Worlds worlds(controller, &button);
-        const QSignalSpy wanted(&worlds, &Worlds::changeWanted);
+        const QSignalSpy changeRequests(&worlds, &Worlds::switchRequested);
         window.show();
         worlds.menu()->actions().last()->trigger();
         auto* question = window.findChild<QMessageBox*>(QStringLiteral("question"));
         QVERIFY(question);
-        QVERIFY(wanted.isEmpty());
+        QVERIFY(changeRequests.isEmpty());
         QCOMPARE(button.text(), QStringLiteral("LOOPBACK"));
         QTest::mouseClick(question->findChild<QPushButton*>(QStringLiteral("yes")), Qt::LeftButton);
-        QTRY_COMPARE_WITH_TIMEOUT(wanted.size(), 1, test::patience);
-        QCOMPARE(wanted.first().first().value<std::string>(), std::string("binaries"));
+        QTRY_COMPARE_WITH_TIMEOUT(changeRequests.size(), 1, test::waitTimeoutMs);
+        QCOMPARE(changeRequests.first().first().value<std::string>(), std::string("binaries"));
     }
 
     /// This exercise requires no particular release, so any installed Prometheus works.
-    void aLabGoesOnWithThem()
+    void runsLabWithRealBinaries()
     {
         if (QStandardPaths::findExecutable(QStringLiteral("prometheus")).isEmpty())
             QSKIP("prometheus is not installed");
@@ -82,11 +82,11 @@ private Q_SLOTS:
         student.click(lab.window()
                           .findChild<QMessageBox*>(QStringLiteral("question"))
                           ->findChild<QPushButton*>(QStringLiteral("yes")));
-        const auto isThere = [&] {
-            const auto shown = student.snapshot();
-            return shown && shown->runtime == "binaries" && shown->guide.ready;
+        const auto isReady = [&] {
+            const auto snapshot = student.snapshot();
+            return snapshot && snapshot->runtime == "binaries" && snapshot->guide.ready;
         };
-        QVERIFY2(student.waitFor(isThere), student.story());
+        QVERIFY2(student.waitFor(isReady), student.story());
         QCOMPARE(badge->text(), QStringLiteral("REAL PROGRAMS"));
         QVERIFY(!lab.window().findChild<QToolButton*>(QStringLiteral("pause"))->isEnabled());
         lab.window().controller().setPaused(true);

@@ -9,7 +9,7 @@
 #include <QTest>
 
 using namespace halab;
-using test::OwnFolder;
+using test::UserConfigFolder;
 
 class WrittenClustersTest : public QObject {
     Q_OBJECT
@@ -17,15 +17,15 @@ class WrittenClustersTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        m_data = std::make_unique<QTemporaryDir>();
-        qputenv("XDG_DATA_HOME", m_data->path().toLocal8Bit());
+        m_dataHome = std::make_unique<QTemporaryDir>();
+        qputenv("XDG_DATA_HOME", m_dataHome->path().toLocal8Bit());
     }
     void cleanup() { qunsetenv("XDG_DATA_HOME"); }
 
-    void theSameFilesAreNotWrittenAgain()
+    void doesNotRewriteUnchangedFiles()
     {
-        const OwnFolder files;
-        const auto first = opened(files.writeCompose());
+        const UserConfigFolder files;
+        const auto first = generateClusterFolder(files.writeCompose());
         const auto lab = first + "/lab.yaml";
         QVERIFY(QFileInfo::exists(lab));
         const auto longAgo = QDateTime::currentDateTime().addDays(-1);
@@ -33,37 +33,37 @@ private Q_SLOTS:
             QFile file(lab);
             QVERIFY(file.open(QIODevice::ReadWrite) && file.setFileTime(longAgo, QFileDevice::FileModificationTime));
         }
-        QCOMPARE(opened(files.path() + "/compose.yaml"), first);
+        QCOMPARE(generateClusterFolder(files.path() + "/compose.yaml"), first);
         QCOMPARE(QFileInfo(lab).lastModified(), longAgo);
 
         files.write(QStringLiteral("conf/rules.yml"), "groups: []\n");
-        QCOMPARE(opened(files.path() + "/compose.yaml"), first);
-        QCOMPARE(OwnFolder::read(first + "/conf/rules.yml"), QByteArray("groups: []\n"));
+        QCOMPARE(generateClusterFolder(files.path() + "/compose.yaml"), first);
+        QCOMPARE(UserConfigFolder::read(first + "/conf/rules.yml"), QByteArray("groups: []\n"));
     }
 
-    void whatSomebodyHasChangedStays()
+    void preservesEditedFolder()
     {
-        const OwnFolder files;
+        const UserConfigFolder files;
         const auto path = files.writeCompose();
-        const auto first = opened(path);
+        const auto first = generateClusterFolder(path);
         QFile lab(first + "/lab.yaml");
         QVERIFY(lab.open(QIODevice::Append) && lab.write("# mine\n") > 0);
         lab.close();
-        const auto second = opened(path);
+        const auto second = generateClusterFolder(path);
         QVERIFY(second != first);
-        QVERIFY(OwnFolder::read(first + "/lab.yaml").endsWith("# mine\n"));
-        QCOMPARE(opened(path), second);
+        QVERIFY(UserConfigFolder::read(first + "/lab.yaml").endsWith("# mine\n"));
+        QCOMPARE(generateClusterFolder(path), second);
     }
 
 private:
     /// Opens `path` as a cluster and returns the generated folder, or "error: …".
-    static QString opened(const QString& path)
+    static QString generateClusterFolder(const QString& path)
     {
         const auto folder = app::openAsCluster({path.toStdString()}, nullptr);
         return folder ? QString::fromStdString(*folder) : "error: " + QString::fromStdString(folder.error().toString());
     }
 
-    std::unique_ptr<QTemporaryDir> m_data;
+    std::unique_ptr<QTemporaryDir> m_dataHome;
 };
 
 HALAB_TEST(WrittenClustersTest, "written_clusters")

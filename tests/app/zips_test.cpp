@@ -18,28 +18,28 @@
 using namespace halab;
 using namespace halab::app;
 using test::LabWindow;
-using test::OwnFolder;
 using test::Student;
+using test::UserConfigFolder;
 
 class ZipsTest : public QObject {
     Q_OBJECT
 
-    static QByteArray zipOfFolder(const QString& folder, const QString& top)
+    static QByteArray zipOfFolder(const QString& folder, const QString& pathPrefix)
     {
         std::vector<ZipEntry> entries;
         for (QDirIterator files(folder, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
             const auto path = files.next();
-            entries.push_back({.name = (top + QDir(folder).relativeFilePath(path)).toStdString(),
-                .bytes = OwnFolder::read(path).toStdString()});
+            entries.push_back({.name = (pathPrefix + QDir(folder).relativeFilePath(path)).toStdString(),
+                .bytes = UserConfigFolder::read(path).toStdString()});
         }
-        return QByteArray::fromStdString(zipOf(entries));
+        return QByteArray::fromStdString(makeZipArchive(entries));
     }
 
     static QStringList findingsOf(const OwnFiles& files)
     {
         QStringList out;
-        for (const auto& one : files.findings())
-            out << QString::fromStdString(one.rule) + ":" + QString::number(one.place.line);
+        for (const auto& finding : files.findings())
+            out << QString::fromStdString(finding.rule) + ":" + QString::number(finding.location.line);
         return out;
     }
 
@@ -47,15 +47,15 @@ private Q_SLOTS:
     void initTestCase() { LabWindow::useOwnSettings(); }
     void init() { QSettings().clear(); }
 
-    void aZipIsReadAsItsFolder()
+    void readsZipLikeFolder()
     {
-        const OwnFolder folder, downloads;
+        const UserConfigFolder folder, downloads;
         folder.writeCompose();
         folder.write(".git/compose.yaml", "services: {hidden: {image: prom/prometheus}}");
         const auto plain = OwnFiles::read({folder.path()});
         QVERIFY(plain && !plain->findings().empty());
-        for (const char* top : {"", "monitoring/"}) {
-            const auto zipped = OwnFiles::read({downloads.write("Mine.ZIP", zipOfFolder(folder.path(), top))});
+        for (const char* pathPrefix : {"", "monitoring/"}) {
+            const auto zipped = OwnFiles::read({downloads.write("Mine.ZIP", zipOfFolder(folder.path(), pathPrefix))});
             QVERIFY2(zipped, zipped ? "" : zipped.error().toString().c_str());
             QCOMPARE(findingsOf(*zipped), findingsOf(*plain));
             QVERIFY(zipped->texts().contains("Mine.ZIP/conf/rules.yml"));
@@ -63,17 +63,17 @@ private Q_SLOTS:
         }
     }
 
-    void theWindowOpensThem()
+    void opensZipsInWindow()
     {
-        const OwnFolder folder, saved, downloads;
+        const UserConfigFolder folder, saved, downloads;
         folder.writeCompose();
         LabWindow lab;
         Student student(lab.window());
         const auto cluster = downloads.write("mine.zip", zipOfFolder(folder.path(), "mine/"));
-        lab.window().files().open({downloads.write("cut.zip", OwnFolder::read(cluster).chopped(30))});
-        QVERIFY(lab.window().pages().cluster()->opening()->complaint().contains("damaged or incomplete"));
-        QCOMPARE(openableText({cluster}), "Open the files in mine.zip");
-        lab.window().files().open({cluster});
+        lab.window().fileOpener().open({downloads.write("cut.zip", UserConfigFolder::read(cluster).chopped(30))});
+        QVERIFY(lab.window().pages().cluster()->openCard()->errorText().contains("damaged or incomplete"));
+        QCOMPARE(dropHintText({cluster}), "Open the files in mine.zip");
+        lab.window().fileOpener().open({cluster});
         QVERIFY(lab.window().isInLab());
         QVERIFY(!lab.window().findChild<QLabel*>("missingFiles")->isVisible());
         QCOMPARE(RecentClusters::openable().front().paths, QStringList{cluster});
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QVERIFY(files);
         using deploy::lint::Severity;
         const auto count = [&](Severity severity) {
-            return int(std::ranges::count(files->findings(), severity, &deploy::lint::Finding::severity));
+            return int(std::ranges::count(files->findings(), severity, &deploy::lint::CheckFinding::severity));
         };
         const auto recent = RecentClusters::openable().front();
         QCOMPARE(recent.errors, count(Severity::Error));
@@ -90,14 +90,14 @@ private Q_SLOTS:
 
         for (const auto& [path, text] : deploy::buildCluster({}).files)
             saved.write(QString::fromStdString(path), QByteArray::fromStdString(text));
-        lab.window().files().open({downloads.write("saved.zip", zipOfFolder(saved.path(), "cluster-2/"))});
-        auto* question = lab.window().findChild<OpeningDialog*>(); // every external lab needs a confirmation
+        lab.window().fileOpener().open({downloads.write("saved.zip", zipOfFolder(saved.path(), "cluster-2/"))});
+        auto* question = lab.window().findChild<LabConsentDialog*>(); // every external lab needs a confirmation
         QVERIFY(question);
         question->accept();
         QVERIFY(student.waitFor([] { return RecentClusters::openable().front().title == u"cluster-2"; }));
     }
 
-    void aLabIsFoundInAZip_data()
+    void findsLabInZip_data()
     {
         QTest::addColumn<QStringList>("names");
         QTest::addColumn<QString>("found");
@@ -107,20 +107,20 @@ private Q_SLOTS:
         QTest::newRow("two") << QStringList{"a/lab.yaml", "b/lab.yaml"} << "open one of them.";
         QTest::newRow("none") << QStringList{"my-lab.yaml"} << "has no lab.yaml.";
     }
-    void aLabIsFoundInAZip()
+    void findsLabInZip()
     {
         QFETCH(const QStringList, names);
         QFETCH(const QString, found);
-        const OwnFolder folder, downloads;
+        const UserConfigFolder folder, downloads;
         for (const auto& name : names)
             folder.write(name, "text");
         const auto lab = findLab(downloads.write("sent.zip", zipOfFolder(folder.path(), {})).toStdString());
         const auto text = QString::fromStdString(lab ? *lab : lab.error().message);
         QVERIFY2(text.endsWith(found), qPrintable(text));
-        QVERIFY(!lab || OwnFolder::read(text + "/lab.yaml") == "text");
+        QVERIFY(!lab || UserConfigFolder::read(text + "/lab.yaml") == "text");
     }
 
-    void whatIsMissingIsNamed_data()
+    void listsMissingFiles_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QByteArray>("text");
@@ -143,35 +143,35 @@ private Q_SLOTS:
                                 << QByteArray("[Service]\nExecStart=/usr/bin/alertmanager --config.file=/etc/am.yml\n")
                                 << "am.yml";
     }
-    void whatIsMissingIsNamed()
+    void listsMissingFiles()
     {
         QFETCH(const QString, name);
         QFETCH(const QByteArray, text);
-        const OwnFolder folder;
+        const UserConfigFolder folder;
         const auto files = OwnFiles::read({folder.write(name, text)});
         QVERIFY2(files, files ? "" : files.error().toString().c_str());
-        QTEST(missingFiles(files->reading()).join(u' '), "missing");
+        QTEST(missingFiles(files->input()).join(u' '), "missing");
     }
 
-    void aComposeFileAloneSaysSoAtTheTop()
+    void showsMissingFilesNoteForLoneComposeFile()
     {
-        const OwnFolder folder, alone;
+        const UserConfigFolder folder, alone;
         const auto compose = folder.writeCompose();
         LabWindow lab;
         const auto* note = lab.window().findChild<QLabel*>("missingFiles");
-        lab.window().files().open({alone.write("compose.yaml", OwnFolder::read(compose))});
+        lab.window().fileOpener().open({alone.write("compose.yaml", UserConfigFolder::read(compose))});
         QVERIFY(note->isVisible());
         QVERIFY2(note->text().startsWith("2 files are missing: drop the whole folder."), qPrintable(note->text()));
         lab.pictures("cluster-missing-files");
-        lab.window().files().open({compose}); // the referenced files are next to this copy
+        lab.window().fileOpener().open({compose}); // the referenced files are next to this copy
         QVERIFY(!note->isVisible());
     }
 
-    void whatIsGoneMakesRoomFirst()
+    void recentListEvictsMissingFoldersFirst()
     {
-        const OwnFolder saved;
+        const UserConfigFolder saved;
         RecentClusters::rememberFolder(saved.path());
-        for (int i = 0; i < 2 * RecentClusters::keptMax; ++i)
+        for (int i = 0; i < 2 * RecentClusters::entriesMax; ++i)
             RecentClusters::rememberFolder(saved.path() + "/dropped-" + QString::number(i));
         QCOMPARE(RecentClusters::openable().size(), 1);
     }

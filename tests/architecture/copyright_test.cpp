@@ -13,7 +13,7 @@
 namespace copyright_notices {
 
 /// A "Files" paragraph in Debian's copyright format.
-struct Claim {
+struct FilesParagraph {
     QStringList patterns;
     QStringList holders; ///< without their years
 };
@@ -25,34 +25,34 @@ QString fieldOf(const QString& paragraph, const QString& name)
     return field.match(paragraph).captured(1);
 }
 
-QList<Claim> claimsIn(const QString& text)
+QList<FilesParagraph> parseCopyrightFile(const QString& text)
 {
     static const QRegularExpression years("^[0-9, -]*");
-    QList<Claim> out;
+    QList<FilesParagraph> out;
     for (const auto& paragraph : text.split("\n\n")) {
         auto holders = fieldOf(paragraph, "Copyright").split('\n').replaceInStrings(years, QString());
         holders.removeAll(QString());
-        out << Claim{fieldOf(paragraph, "Files").simplified().split(' ', Qt::SkipEmptyParts), holders};
+        out << FilesParagraph{fieldOf(paragraph, "Files").simplified().split(' ', Qt::SkipEmptyParts), holders};
     }
     return out;
 }
 
 /// Returns the copyright holders listed for `path`. The last matching paragraph wins, and `*` also matches slashes.
-QStringList holdersOf(const QString& path, const QList<Claim>& claims)
+QStringList holdersOf(const QString& path, const QList<FilesParagraph>& paragraphs)
 {
-    const auto fits = [&](const QString& pattern) {
+    const auto matchesPath = [&](const QString& pattern) {
         const auto expression = QRegularExpression::escape(pattern).replace("\\*", ".*").replace("\\?", ".");
         return QRegularExpression(QRegularExpression::anchoredPattern(expression)).match(path).hasMatch();
     };
     QStringList out;
-    for (const auto& claim : claims)
-        if (std::ranges::any_of(claim.patterns, fits))
-            out = claim.holders;
+    for (const auto& paragraph : paragraphs)
+        if (std::ranges::any_of(paragraph.patterns, matchesPath))
+            out = paragraph.holders;
     return out;
 }
 
 /// Returns "path: notice" for each copyright notice in `text` whose holder is not listed for `path`.
-QStringList unnamedNotices(const QString& path, const QString& text, const QList<Claim>& claims)
+QStringList unlistedNotices(const QString& path, const QString& text, const QList<FilesParagraph>& paragraphs)
 {
     // Matches the copyright sign followed by a year, or the word followed by the sign, a year or a name. The
     // placeholder "<year>" in a licence's example does not match.
@@ -61,29 +61,29 @@ QStringList unnamedNotices(const QString& path, const QString& text, const QList
     QStringList out;
     for (auto matches = notice.globalMatch(text); matches.hasNext();) {
         const auto line = matches.next().captured();
-        if (std::ranges::none_of(holdersOf(path, claims), [&](const QString& name) { return line.contains(name); }))
+        if (std::ranges::none_of(holdersOf(path, paragraphs), [&](const QString& name) { return line.contains(name); }))
             out << path + ": " + line;
     }
     return out;
 }
 
-QString textOf(const QString& path)
+QString readTextFile(const QString& path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
 /// Returns all files except those of git, builds and editors. Does not use git, which a source archive lacks.
-QStringList sourcesIn(const QDir& root)
+QStringList listSourceFiles(const QDir& root)
 {
-    const QStringList others{".git", ".cache", ".idea", ".vscode", "build", "data"};
+    const QStringList excluded{".git", ".cache", ".idea", ".vscode", "build", "data"};
     QStringList out;
     for (QStringList folders{root.path()}; !folders.isEmpty();) {
         const QDir folder(folders.takeLast());
         for (const auto& entry :
             folder.entryInfoList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot | QDir::NoSymLinks)) {
             const auto path = root.relativeFilePath(entry.absoluteFilePath());
-            if (others.contains(path) || QFile::exists(entry.filePath() + "/CMakeCache.txt"))
+            if (excluded.contains(path) || QFile::exists(entry.filePath() + "/CMakeCache.txt"))
                 continue;
             if (entry.isDir())
                 folders << entry.absoluteFilePath();
@@ -100,17 +100,17 @@ class CopyrightTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyNoticeIsNamed()
+    void everyNoticeIsListed()
     {
         using namespace copyright_notices;
         const QDir root(qEnvironmentVariable("HALAB_SOURCE_DIR"));
-        const auto claims = claimsIn(textOf(root.filePath("resources/copyright")));
-        auto paths = sourcesIn(root);
+        const auto paragraphs = parseCopyrightFile(readTextFile(root.filePath("resources/copyright")));
+        auto paths = listSourceFiles(root);
         QVERIFY(paths.removeOne("resources/copyright"));
-        QStringList unnamed;
+        QStringList unlisted;
         for (const auto& path : paths)
-            unnamed << unnamedNotices(path, textOf(root.filePath(path)), claims);
-        QVERIFY2(unnamed.isEmpty(), qPrintable("resources/copyright does not name:\n" + unnamed.join('\n')));
+            unlisted << unlistedNotices(path, readTextFile(root.filePath(path)), paragraphs);
+        QVERIFY2(unlisted.isEmpty(), qPrintable("resources/copyright does not name:\n" + unlisted.join('\n')));
     }
 
     // The rows abbreviate the word "copyright" as @, so that this file contains no notice itself.
@@ -143,9 +143,10 @@ private Q_SLOTS:
         QFETCH(QString, path);
         QFETCH(QString, text);
         QFETCH(bool, isUnnamed);
-        const auto spelt = [](QString written) { return written.replace('@', "Copyright"); };
-        const auto claims = claimsIn(spelt("Files: *\n@: 2026 We\n\nFiles: a lent/*\n@: 2026 We\n 2010-2014 Guest\n"));
-        QCOMPARE(!unnamedNotices(path, spelt(text), claims).isEmpty(), isUnnamed);
+        const auto expand = [](QString abbreviated) { return abbreviated.replace('@', "Copyright"); };
+        const auto paragraphs =
+            parseCopyrightFile(expand("Files: *\n@: 2026 We\n\nFiles: a lent/*\n@: 2026 We\n 2010-2014 Guest\n"));
+        QCOMPARE(!unlistedNotices(path, expand(text), paragraphs).isEmpty(), isUnnamed);
     }
 };
 

@@ -15,13 +15,13 @@
 namespace marked_texts {
 
 /// A string literal that is marked for translation.
-struct Marked {
+struct MarkedText {
     QString context; ///< empty if the context is the enclosing class
     QString text;
 };
 
 /// Returns the concatenated and unescaped value of adjacent string literals.
-QString valueOf(const QString& literals)
+QString parseStringLiterals(const QString& literals)
 {
     QString out;
     bool isInside = false;
@@ -38,15 +38,15 @@ QString valueOf(const QString& literals)
     return out;
 }
 
-QList<Marked> markedIn(const QString& source)
+QList<MarkedText> findMarkedTexts(const QString& source)
 {
     static const QRegularExpression call(
-        "\\b(?:(Words)::(?:tr|marked)\\(|(?:tr|QT_TR_NOOP)\\(|(?:translate|QT_TRANSLATE_NOOP)\\(\\s*\"([^\"]+)\",)"
+        "\\b(?:(I18n)::(?:tr|trNoop)\\(|(?:tr|QT_TR_NOOP)\\(|(?:translate|QT_TRANSLATE_NOOP)\\(\\s*\"([^\"]+)\",)"
         "((?:\\s*\"(?:[^\"\\\\]++|\\\\.)*+\")+)");
-    QList<Marked> out;
+    QList<MarkedText> out;
     for (auto matches = call.globalMatch(source); matches.hasNext();) {
         const auto match = matches.next();
-        out << Marked{match.captured(1) + match.captured(2), valueOf(match.captured(3))};
+        out << MarkedText{match.captured(1) + match.captured(2), parseStringLiterals(match.captured(3))};
     }
     return out;
 }
@@ -67,7 +67,7 @@ QMap<QString, QSet<QString>> contextsByText(const QByteArray& translations)
     return out;
 }
 
-QByteArray contentOf(const QString& path)
+QByteArray readFileBytes(const QString& path)
 {
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -85,14 +85,14 @@ private Q_SLOTS:
             QDirIterator walk(m_root.filePath(top), {"*.h", "*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
             while (walk.hasNext()) {
                 const auto path = walk.next();
-                m_marked[m_root.relativeFilePath(QFileInfo(path).path())]
-                    << marked_texts::markedIn(QString::fromUtf8(marked_texts::contentOf(path)));
+                m_markedTexts[m_root.relativeFilePath(QFileInfo(path).path())]
+                    << marked_texts::findMarkedTexts(QString::fromUtf8(marked_texts::readFileBytes(path)));
             }
         }
-        QVERIFY(!m_marked.value("app/gui/shell").isEmpty() && !m_marked.value("engine/running").isEmpty());
+        QVERIFY(!m_markedTexts.value("app/gui/shell").isEmpty() && !m_markedTexts.value("engine/running").isEmpty());
     }
 
-    void noFolderIsLeftOut_data()
+    void tsFileContainsEveryMarkedText_data()
     {
         QTest::addColumn<QString>("path");
         const QDir folder(m_root.filePath("resources/translations"));
@@ -103,29 +103,29 @@ private Q_SLOTS:
             QTest::newRow(qPrintable(name)) << folder.filePath(name);
     }
 
-    void noFolderIsLeftOut()
+    void tsFileContainsEveryMarkedText()
     {
         QFETCH(QString, path);
-        const auto known = marked_texts::contextsByText(marked_texts::contentOf(path));
-        QStringList complaints;
-        for (auto folder = m_marked.cbegin(); folder != m_marked.cend(); ++folder) {
+        const auto known = marked_texts::contextsByText(marked_texts::readFileBytes(path));
+        QStringList errors;
+        for (auto folder = m_markedTexts.cbegin(); folder != m_markedTexts.cend(); ++folder) {
             QStringList missing;
-            for (const auto& one : *folder) {
-                const auto contexts = known.value(one.text);
-                if (one.context.isEmpty() ? contexts.isEmpty() : !contexts.contains(one.context))
-                    missing << one.text;
+            for (const auto& markedText : *folder) {
+                const auto contexts = known.value(markedText.text);
+                if (markedText.context.isEmpty() ? contexts.isEmpty() : !contexts.contains(markedText.context))
+                    missing << markedText.text;
             }
             if (!missing.isEmpty())
-                complaints << QString("%1: %2 of %3 texts are missing, such as “%4”")
-                                  .arg(folder.key())
-                                  .arg(missing.size())
-                                  .arg(folder->size())
-                                  .arg(missing.first());
+                errors << QString("%1: %2 of %3 texts are missing, such as “%4”")
+                              .arg(folder.key())
+                              .arg(missing.size())
+                              .arg(folder->size())
+                              .arg(missing.first());
         }
-        QVERIFY2(complaints.isEmpty(), qPrintable("Build the target `translations`.\n" + complaints.join('\n')));
+        QVERIFY2(errors.isEmpty(), qPrintable("Build the target `translations`.\n" + errors.join('\n')));
     }
 
-    void eachWayToMarkIsFound_data()
+    void recognizesEveryTranslationCall_data()
     {
         QTest::addColumn<QString>("source");
         QTest::addColumn<QString>("found");
@@ -133,27 +133,27 @@ private Q_SLOTS:
             QTest::newRow(QByteArray(source).simplified().constData()) << source << found;
         };
         row("setText(tr(\"Stop\"));", "|Stop");
-        row("Words::tr(\"one \"\n    \"text\", \"a note\")", "Words|one text");
-        row("Words::marked(\n    \"say \\\"so\\\"\\n\")", "Words|say \"so\"\n");
+        row("I18n::tr(\"one \"\n    \"text\", \"a note\")", "I18n|one text");
+        row("I18n::trNoop(\n    \"say \\\"so\\\"\\n\")", "I18n|say \"so\"\n");
         row("QT_TR_NOOP(\"Stop\")", "|Stop");
         row("QT_TRANSLATE_NOOP(\"Menu\", \"Stop\")", "Menu|Stop");
         row("QCoreApplication::translate(\"Menu\",\n    \"Stop\")", "Menu|Stop");
-        row("substr(\"no\"); Words::tr(text); rectangle.translate(1, 2);", "");
+        row("substr(\"no\"); I18n::tr(text); rectangle.translate(1, 2);", "");
     }
 
-    void eachWayToMarkIsFound()
+    void recognizesEveryTranslationCall()
     {
         QFETCH(QString, source);
         QFETCH(QString, found);
         QString texts;
-        for (const auto& one : marked_texts::markedIn(source))
-            texts += one.context + '|' + one.text;
+        for (const auto& markedText : marked_texts::findMarkedTexts(source))
+            texts += markedText.context + '|' + markedText.text;
         QCOMPARE(texts, found);
     }
 
 private:
     QDir m_root{qEnvironmentVariable("HALAB_SOURCE_DIR")};
-    QMap<QString, QList<marked_texts::Marked>> m_marked; ///< by folder
+    QMap<QString, QList<marked_texts::MarkedText>> m_markedTexts; ///< by folder
 };
 
 HALAB_TEST(MarkedTextsTest, "marked_texts")

@@ -11,15 +11,15 @@ namespace {
 
 /// The layers of one module, lowest first. A layer lists subfolders and the stems of top-level files. Entries of the
 /// same layer must not include each other.
-struct Room {
+struct ModuleLayers {
     std::string_view folder; ///< relative to the source root, e.g. "engine/lab/"
-    std::string_view prefix; ///< e.g. "lab/"
-    std::vector<std::vector<std::string_view>> floors;
+    std::string_view includePrefix; ///< e.g. "lab/"
+    std::vector<std::vector<std::string_view>> layers;
 };
 
-const std::vector<Room>& rooms()
+const std::vector<ModuleLayers>& layeredModules()
 {
-    static const std::vector<Room> all{
+    static const std::vector<ModuleLayers> modules{
         {"app/", "", {{"common"}, {"cli"}, {"gui", "main"}, {"window_main"}}},
         {"app/gui/", "gui/",
             {{"kit"}, {"session"}, {"views"}, {"inspector", "learn"}, {"workspace"}, {"teach", "operate"}, {"shell"}}},
@@ -66,42 +66,44 @@ const std::vector<Room>& rooms()
                 {"server"},
             }},
     };
-    return all;
+    return modules;
 }
 
 /// Returns the first folder of `path`, or the stem of a bare file name: "gui/shell/lab_page.cpp" → "gui", "server.h" →
 /// "server".
-std::string_view partOf(std::string_view path)
+std::string_view firstComponent(std::string_view path)
 {
     const auto slash = path.find('/');
     return slash == std::string_view::npos ? path.substr(0, path.find('.')) : path.substr(0, slash);
 }
 
-std::optional<std::size_t> floorOf(const Room& room, std::string_view path)
+std::optional<std::size_t> layerIndex(const ModuleLayers& layering, std::string_view path)
 {
-    const auto holds = [&](const auto& floor) { return std::ranges::find(floor, partOf(path)) != floor.end(); };
-    const auto found = std::ranges::find_if(room.floors, holds);
-    return found == room.floors.end() ? std::nullopt : std::optional<std::size_t>(found - room.floors.begin());
+    const auto containsPath = [&](const auto& layer) {
+        return std::ranges::find(layer, firstComponent(path)) != layer.end();
+    };
+    const auto found = std::ranges::find_if(layering.layers, containsPath);
+    return found == layering.layers.end() ? std::nullopt : std::optional<std::size_t>(found - layering.layers.begin());
 }
 
 } // namespace
 
-std::string checkRoom(std::string_view path, std::string_view header)
+std::string checkModuleLayering(std::string_view path, std::string_view header)
 {
-    for (const auto& room : rooms()) {
-        if (!path.starts_with(room.folder))
+    for (const auto& layering : layeredModules()) {
+        if (!path.starts_with(layering.folder))
             continue;
-        const auto inside = path.substr(room.folder.size());
-        const auto from = floorOf(room, inside);
+        const auto relativePath = path.substr(layering.folder.size());
+        const auto from = layerIndex(layering, relativePath);
         if (!from)
-            return std::string(partOf(inside)) + " has no floor in " + std::string(room.folder);
-        if (!header.starts_with(room.prefix))
+            return std::string(firstComponent(relativePath)) + " has no floor in " + std::string(layering.folder);
+        if (!header.starts_with(layering.includePrefix))
             continue;
-        const auto target = header.substr(room.prefix.size());
-        const auto to = floorOf(room, target);
-        if (!to || partOf(inside) == partOf(target) || *to < *from)
+        const auto target = header.substr(layering.includePrefix.size());
+        const auto to = layerIndex(layering, target);
+        if (!to || firstComponent(relativePath) == firstComponent(target) || *to < *from)
             continue;
-        return std::string(inside) + " includes " + std::string(header) + ", which does not stand below it";
+        return std::string(relativePath) + " includes " + std::string(header) + ", which does not stand below it";
     }
     return {};
 }

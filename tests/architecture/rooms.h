@@ -9,6 +9,6 @@ namespace halab::test {
 
 /// Describes how including `header` violates the layering, or returns an empty string. `path` is the including file,
 /// e.g. "app/gui/shell/lab_page.cpp".
-std::string checkRoom(std::string_view path, std::string_view header);
+std::string checkModuleLayering(std::string_view path, std::string_view header);
 
 } // namespace halab::test

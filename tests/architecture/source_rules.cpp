@@ -228,7 +228,7 @@ std::vector<Violation> checkSource(std::string_view path, std::string_view text)
     for (const auto& line : codeLines(text)) {
         ++number;
         if (const auto header = includedHeader(line); !header.empty()) {
-            if (auto broken = checkRoom(path, header); !broken.empty())
+            if (auto broken = checkModuleLayering(path, header); !broken.empty())
                 violations.push_back({std::string(path), number, std::move(broken)});
             if (auto broken = checkHeader(path, folder, header); !broken.empty())
                 violations.push_back({std::string(path), number, std::move(broken)});

@@ -8,17 +8,17 @@ namespace halab::test {
 namespace {
 
 /// Output APIs that only the files implementing a sanitizer may use.
-struct Door {
+struct RestrictedApi {
     std::string_view folder; ///< the folder that the rule applies to
-    std::vector<std::string_view> words;
-    std::vector<std::string_view> allowed; ///< path prefixes of the exempt files
+    std::vector<std::string_view> identifiers;
+    std::vector<std::string_view> allowedPrefixes; ///< path prefixes of the exempt files
     /// What to use instead, for the violation message.
-    std::string_view instead;
+    std::string_view replacement;
 };
 
-const std::vector<Door>& doors()
+const std::vector<RestrictedApi>& restrictedApis()
 {
-    static const std::vector<Door> all{
+    static const std::vector<RestrictedApi> apis{
         {"app/",
             {"printf", "fprintf", "vprintf", "vfprintf", "dprintf", "puts", "fputs", "putchar", "putc", "fputc",
                 "fwrite", "perror", "std::cout", "std::cerr", "std::clog", "QTextStream", "qDebug", "qInfo", "qWarning",
@@ -33,16 +33,17 @@ const std::vector<Door>& doors()
                 "mightBeRichText", "QStaticText", "QTextBrowser", "QGraphicsTextItem", "aboutQt"},
             {"app/gui/kit/widgets/markup.cpp", "app/gui/kit/widgets/shown_text.cpp"}, "markup.h"},
     };
-    return all;
+    return apis;
 }
 
-bool isAllowed(std::string_view path, const std::vector<std::string_view>& allowed)
+bool isAllowed(std::string_view path, const std::vector<std::string_view>& allowedPrefixes)
 {
-    return std::any_of(allowed.begin(), allowed.end(), [&](std::string_view one) { return path.starts_with(one); });
+    return std::any_of(allowedPrefixes.begin(), allowedPrefixes.end(),
+        [&](std::string_view prefix) { return path.starts_with(prefix); });
 }
 
 /// Qt functions and classes that display a text or pass it to a screen reader.
-constexpr std::string_view displays[] = {"setText", "setToolTip", "setWindowTitle", "setAccessibleName",
+constexpr std::string_view displayCalls[] = {"setText", "setToolTip", "setWindowTitle", "setAccessibleName",
     "setAccessibleDescription", "setPlainText", "setPlaceholderText", "setStatusTip", "setWhatsThis", "setTitle",
     "setInformativeText", "setDetailedText", "showText", "drawText", "addItem", "addAction", "addMenu", "QLabel",
     "QPushButton", "QMessageBox::warning", "QMessageBox::information", "QMessageBox::question",
@@ -50,11 +51,11 @@ constexpr std::string_view displays[] = {"setText", "setToolTip", "setWindowTitl
 
 /// Returns true if `statement` creates an action, menu or button whose label comes from neither tr() nor
 /// sanitizeLabel(). Qt would treat an & in such a label as a mnemonic.
-bool hasForeignMnemonic(std::string_view statement)
+bool hasUnsanitizedLabel(std::string_view statement)
 {
     static constexpr std::array<std::string_view, 4> calls{
         "addAction(", "addMenu(", "new QPushButton(", "new QAction("};
-    static constexpr std::array<std::string_view, 5> ours{"tr(\"\")", "shownName(", "parent", "this", ")"};
+    static constexpr std::array<std::string_view, 5> safeArguments{"tr(\"\")", "sanitizeLabel(", "parent", "this", ")"};
     return std::ranges::any_of(calls, [&](std::string_view call) {
         const auto at = statement.find(call);
         if (at == std::string_view::npos)
@@ -62,28 +63,30 @@ bool hasForeignMnemonic(std::string_view statement)
         auto text = statement.substr(at + call.size());
         if (text.starts_with(' ')) // the argument starts on a new line
             text.remove_prefix(1);
-        return std::ranges::none_of(ours, [&](std::string_view one) { return text.starts_with(one); });
+        return std::ranges::none_of(safeArguments, [&](std::string_view prefix) { return text.starts_with(prefix); });
     });
 }
 
 /// Files that are exempt from the label check, because they pass our own labels through a table or a parameter.
-constexpr std::string_view ownLabels[] = {"app/gui/kit/widgets/tab_strip.cpp", "app/gui/kit/widgets/card_widget.cpp",
-    "app/gui/shell/fault_menu.cpp", "app/gui/workspace/panes/time_buttons.cpp", "app/gui/shell/language_menu.cpp",
-    "app/gui/views/accessibility/accessibility_menu.cpp"};
+constexpr std::string_view trustedLabelFiles[] = {"app/gui/kit/widgets/tab_strip.cpp",
+    "app/gui/kit/widgets/card_widget.cpp", "app/gui/shell/fault_menu.cpp", "app/gui/workspace/panes/time_buttons.cpp",
+    "app/gui/shell/language_menu.cpp", "app/gui/views/accessibility/accessibility_menu.cpp"};
 
 void checkStatement(std::string_view path, std::string_view statement, int line, std::vector<Violation>& violations)
 {
-    const auto report = [&](std::string what) { violations.push_back({std::string(path), line, std::move(what)}); };
+    const auto report = [&](std::string message) {
+        violations.push_back({std::string(path), line, std::move(message)});
+    };
     if (containsWord(statement, "fromStdString"))
-        for (const auto display : displays)
+        for (const auto display : displayCalls)
             if (containsWord(statement, display))
-                return report(std::string(display) + " with the engine's text as it is; use shownText()");
-    if (hasForeignMnemonic(statement) &&
-        std::find(std::begin(ownLabels), std::end(ownLabels), path) == std::end(ownLabels))
-        report("a menu or a button with a text that may hold a &; use shownName()");
+                return report(std::string(display) + " with the engine's text as it is; use sanitizeText()");
+    if (hasUnsanitizedLabel(statement) &&
+        std::find(std::begin(trustedLabelFiles), std::end(trustedLabelFiles), path) == std::end(trustedLabelFiles))
+        report("a menu or a button with a text that may hold a &; use sanitizeLabel()");
 }
 
-void checkDisplays(std::string_view path, const std::vector<std::string>& lines, std::vector<Violation>& violations)
+void checkDisplayCalls(std::string_view path, const std::vector<std::string>& lines, std::vector<Violation>& violations)
 {
     std::string statement;
     int begin = 1, number = 0;
@@ -118,24 +121,24 @@ std::vector<Violation> checkScript(std::string_view path, std::string_view text)
 
 } // namespace
 
-std::vector<Violation> checkTexts(std::string_view path, std::string_view text)
+std::vector<Violation> checkOutputSanitizing(std::string_view path, std::string_view text)
 {
     if (path.ends_with(".js"))
         return checkScript(path, text);
     std::vector<Violation> violations;
     const auto lines = codeLines(text);
-    for (const auto& door : doors()) {
-        if (!path.starts_with(door.folder) || isAllowed(path, door.allowed))
+    for (const auto& api : restrictedApis()) {
+        if (!path.starts_with(api.folder) || isAllowed(path, api.allowedPrefixes))
             continue;
         for (std::size_t i = 0; i < lines.size(); ++i)
-            for (const auto word : door.words)
+            for (const auto word : api.identifiers)
                 if (containsWord(lines[i], word))
                     violations.push_back({std::string(path), static_cast<int>(i) + 1,
                         std::string(word) + " goes past the function for this place of output; use " +
-                            std::string(door.instead)});
+                            std::string(api.replacement)});
     }
     if (path.starts_with("app/"))
-        checkDisplays(path, lines, violations);
+        checkDisplayCalls(path, lines, violations);
     // The nodes' web pages are static, a mail body is escaped by html/template, and the receiver's page is rendered by
     // its inbox.
     const std::vector<std::string_view> escapesElsewhere{"engine/alertmanager/api/assets.cpp",

@@ -15,6 +15,6 @@
 namespace halab::test {
 
 /// Returns all violations in the C++ or JavaScript file `path`, whose content is `text`.
-std::vector<Violation> checkTexts(std::string_view path, std::string_view text);
+std::vector<Violation> checkOutputSanitizing(std::string_view path, std::string_view text);
 
 } // namespace halab::test

@@ -4,20 +4,20 @@
 #include <QDirIterator>
 #include <QFile>
 
-using halab::test::checkTexts;
+using halab::test::checkOutputSanitizing;
 
 /// Checks that no source file bypasses the sanitizer of an output channel.
 class TextsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyTextGoesThroughItsFunction()
+    void noSourceBypassesSanitizers()
     {
         const QString root = qEnvironmentVariable("HALAB_SOURCE_DIR");
         if (root.isEmpty())
             QSKIP("HALAB_SOURCE_DIR is not set");
         int files = 0, scripts = 0;
-        QStringList broken;
+        QStringList messages;
         for (const auto* folder : {"/engine", "/app", "/web"}) {
             QDirIterator walk(root + folder, {"*.h", "*.cpp", "*.js"}, QDir::Files, QDirIterator::Subdirectories);
             while (walk.hasNext()) {
@@ -26,21 +26,21 @@ private Q_SLOTS:
                 ++files;
                 scripts += file.fileName().endsWith(".js") ? 1 : 0;
                 const auto path = walk.filePath().mid(root.size() + 1).toStdString();
-                for (const auto& violation : checkTexts(path, file.readAll().toStdString()))
-                    broken << QString("%1:%2: %3")
-                                  .arg(violation.file.c_str())
-                                  .arg(violation.line)
-                                  .arg(violation.what.c_str());
+                for (const auto& violation : checkOutputSanitizing(path, file.readAll().toStdString()))
+                    messages << QString("%1:%2: %3")
+                                    .arg(violation.file.c_str())
+                                    .arg(violation.line)
+                                    .arg(violation.what.c_str());
             }
         }
         QVERIFY2(files > 50 && scripts > 0, qPrintable(QString("%1 files, %2 scripts").arg(files).arg(scripts)));
-        QVERIFY2(broken.isEmpty(), qPrintable("\n" + broken.join('\n')));
+        QVERIFY2(messages.isEmpty(), qPrintable("\n" + messages.join('\n')));
     }
 
     // Tests the checker itself with deliberate violations.
     void plantedViolationsAreFound_data()
     {
-        rows();
+        addColumns();
         const auto row = [](const char* path, const char* text) { QTest::newRow(text) << path << text; };
         row("app/cli/run.cpp", "std::printf(\"%s\", name.c_str());");
         row("app/cli/run.cpp", "std::fputs(name.c_str(), stdout);");
@@ -60,32 +60,32 @@ private Q_SLOTS:
     {
         QFETCH(QString, path);
         QFETCH(QString, text);
-        QVERIFY(!checkTexts(path.toStdString(), text.toStdString()).empty());
+        QVERIFY(!checkOutputSanitizing(path.toStdString(), text.toStdString()).empty());
     }
 
-    void whatIsAllowedIsNotReported_data()
+    void acceptsSanitizedOutput_data()
     {
-        rows();
+        addColumns();
         const auto row = [](const char* path, const char* text) { QTest::newRow(text) << path << text; };
         row("app/common/terminal.cpp", "std::fputs(text, stdout);");
         row("app/cli/run.cpp", "std::snprintf(out, sizeof out, \"%d\", 1); // no printf");
         row("app/gui/shell/x.cpp",
-            "label->setText(shownText(alert.name)); m_key = QString::fromStdString(alert.name);");
+            "label->setText(sanitizeText(alert.name)); m_key = QString::fromStdString(alert.name);");
         row("app/gui/shell/x.cpp",
-            "menu->addAction(tr(\"&Copy\"), this); menu->addAction(shownName(lab.title), this);");
+            "menu->addAction(tr(\"&Copy\"), this); menu->addAction(sanitizeLabel(lab.title), this);");
         row("engine/alertmanager/ui/x.js", "row.textContent = alert.name; // evaluated");
         row("engine/receiver/x.cpp", "#include \"base/html.h\"\nsend(\"text/html\", \"<p>\" + escapeHtml(name));");
     }
-    void whatIsAllowedIsNotReported()
+    void acceptsSanitizedOutput()
     {
         QFETCH(QString, path);
         QFETCH(QString, text);
-        const auto violations = checkTexts(path.toStdString(), text.toStdString());
+        const auto violations = checkOutputSanitizing(path.toStdString(), text.toStdString());
         QVERIFY2(violations.empty(), violations.empty() ? "" : violations.front().what.c_str());
     }
 
 private:
-    static void rows()
+    static void addColumns()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("text");

@@ -20,11 +20,11 @@ class WaitsTest : public QObject {
         static const QRegularExpression wait(
             "\\b(qWait|qSleep|sleep_for|sleep_until|nanosleep|[mu]?sleep)\\s*\\((?!0\\))");
         static const QRegularExpression reason("// the input: \\S");
-        const auto written = text.split('\n');
+        const auto sourceLines = text.split('\n');
         QList<int> out;
         int number = 0;
         for (const auto& code : halab::test::codeLines(text.toStdString())) {
-            if (QString::fromStdString(code).contains(wait) && !written.value(number).contains(reason))
+            if (QString::fromStdString(code).contains(wait) && !sourceLines.value(number).contains(reason))
                 out << number + 1;
             ++number;
         }
@@ -49,13 +49,13 @@ private Q_SLOTS:
                 found << QString("%1:%2").arg(path).arg(line);
         }
         QVERIFY2(files > 50, "no tests found: set HALAB_SOURCE_DIR");
-        for (const auto& place : found) // one by one, because QtTest truncates long messages
-            qWarning("%s: a fixed wait", qPrintable(place));
+        for (const auto& location : found) // one by one, because QtTest truncates long messages
+            qWarning("%s: a fixed wait", qPrintable(location));
         QVERIFY2(found.isEmpty(), "Wait for a condition, or say on that line why not: // the input: ...");
     }
 
     // Tests the checker itself with deliberate fixed waits.
-    void plantedWaits_data()
+    void detectsPlantedWaits_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QList<int>>("lines");
@@ -72,7 +72,7 @@ private Q_SLOTS:
         row("QVERIFY(QTest::qWaitFor(isReady, 5000)); machine.sleeps(1h);", {});
         row("// no QTest::qWait(20) here\nrun(\"sleep(1)\");", {});
     }
-    void plantedWaits()
+    void detectsPlantedWaits()
     {
         QFETCH(QString, text);
         QTEST(fixedWaits(text), "lines");

@@ -12,7 +12,7 @@ class FlagsPagesTest : public QObject {
         bool solve = false, compress = true;
         std::vector<std::string> labs;
     };
-    static Flags flagsOf(Options& options)
+    static Flags makeFlags(Options& options)
     {
         Flags flags("halab run", "Plays a lab. Exit code: 0 passed.");
         flags.string("file", options.file, "A file, e.g. 'a\\b'.");
@@ -28,7 +28,7 @@ class FlagsPagesTest : public QObject {
     }
 
 private Q_SLOTS:
-    void completes_data()
+    void completesCommandLine_data()
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("offers");
@@ -49,12 +49,12 @@ private Q_SLOTS:
         row("--no-s", "");
         row("--bogus ", "first\tA title\n"); // an unknown flag is reported only when the command runs
     }
-    void completes()
+    void completesCommandLine()
     {
         QFETCH(QString, typed);
         QFETCH(QString, offers);
         Options options;
-        auto flags = flagsOf(options);
+        auto flags = makeFlags(options);
         std::vector<std::string> words{"--complete"};
         for (const auto& word : typed.split(' '))
             words.push_back(word.toStdString());
@@ -63,10 +63,10 @@ private Q_SLOTS:
         QCOMPARE(QString::fromStdString(flags.help()), offers);
     }
 
-    void isAManualPage()
+    void generatesManPage()
     {
         Options options;
-        auto flags = flagsOf(options);
+        auto flags = makeFlags(options);
         QVERIFY(flags.parse({"--help-man"}));
         QVERIFY(flags.helpWanted());
         const auto page = flags.help();

@@ -39,11 +39,11 @@ private Q_SLOTS:
                 for (const char special : {'"', '\\', '\n', '\x1f', '\0', '\x80', '\xff'}) {
                     std::string text(size, '~');
                     text.insert(at, 1, special);
-                    QCOMPARE(json::plainLength(text), at);
+                    QCOMPARE(json::plainPrefixLength(text), at);
                     text.append("\"\\ !#[]\x7f");
-                    QCOMPARE(json::plainLength(text), at);
+                    QCOMPARE(json::plainPrefixLength(text), at);
                 }
-        QCOMPARE(json::plainLength(" !#[]^_`~\x7f and more"), 19U);
+        QCOMPARE(json::plainPrefixLength(" !#[]^_`~\x7f and more"), 19U);
     }
 
     void cutInputIsNamedAsSuch_data()

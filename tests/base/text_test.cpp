@@ -45,7 +45,7 @@ private Q_SLOTS:
         QCOMPARE(text, std::string("aa-aa-"));
     }
 
-    void paths_data()
+    void splitsPathIntoFolderAndName_data()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("folder");
@@ -60,12 +60,12 @@ private Q_SLOTS:
                                << ""
                                << "c.yml";
     }
-    void paths()
+    void splitsPathIntoFolderAndName()
     {
         QFETCH(const QString, path);
         QTEST(QString::fromStdString(folderOf(path.toStdString())), "folder");
-        const auto whole = path.toStdString();
-        QTEST(QString::fromStdString(std::string(fileNameOf(whole))), "name");
+        const auto fullPath = path.toStdString();
+        QTEST(QString::fromStdString(std::string(fileNameOf(fullPath))), "name");
     }
 };
 

@@ -13,7 +13,7 @@ class TimezoneTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void hoursOfMonthsFollowTheClocks_data()
+    void localTimeAccountsForDaylightSaving_data()
     {
         QTest::addColumn<QString>("zone");
         QTest::addColumn<qint64>("moment");
@@ -25,7 +25,7 @@ private Q_SLOTS:
         QTest::newRow("west") << "America/New_York" << qint64{1'772'539'200} << 7 << 743;
         QTest::newRow("unknown") << "Mars/Base" << qint64{1'772'539'200} << 12 << 744;
     }
-    void hoursOfMonthsFollowTheClocks()
+    void localTimeAccountsForDaylightSaving()
     {
         QFETCH(const QString, zone);
         QFETCH(const qint64, moment);
@@ -35,7 +35,7 @@ private Q_SLOTS:
     }
 
     /// Each zone is sampled every 15 days from 1970 to 2037.
-    void aPageReadsTheSameClocks_data()
+    void browserBackendMatchesDesktop_data()
     {
         QTest::addColumn<QString>("zone");
         for (const char* zone :
@@ -43,19 +43,19 @@ private Q_SLOTS:
                 "Australia/Lord_Howe", "Africa/Casablanca", "Pacific/Auckland", "Etc/GMT+3"})
             QTest::newRow(zone) << zone;
     }
-    void aPageReadsTheSameClocks()
+    void browserBackendMatchesDesktop()
     {
         QFETCH(const QString, zone);
         const auto name = zone.toStdString();
         QVERIFY(page_zones::isKnown(name));
         for (std::int64_t moment = 86'400; moment < 2'114'380'800; moment += 15 * 86'400) {
-            const auto ours = zoneOffset(Time{std::chrono::seconds{moment}}, name);
-            QCOMPARE(page_zones::offset(name, moment), ours.seconds);
-            QCOMPARE(page_zones::abbreviation(name, moment), ours.name);
+            const auto desktop = zoneOffset(Time{std::chrono::seconds{moment}}, name);
+            QCOMPARE(page_zones::utcOffset(name, moment), desktop.seconds);
+            QCOMPARE(page_zones::abbreviation(name, moment), desktop.name);
         }
     }
 
-    void aPageKnowsWhatIsNoZone()
+    void browserBackendRejectsUnknownZones()
     {
         for (const char* name : {"Mars/Base", "zone.tab", "", "Europe"})
             QVERIFY2(!page_zones::isKnown(name), name);

@@ -17,18 +17,19 @@ class UnzipTest : public QObject {
         std::vector<ZipEntry> entries;
         for (const auto& name : names)
             entries.push_back({.name = name.toStdString(), .bytes = name.repeated(20).toStdString()});
-        return QByteArray::fromStdString(zipOf(entries));
+        return QByteArray::fromStdString(makeZipArchive(entries));
     }
 
     /// Returns `zip` with `bytes` written at `offset` in the first record with `signature`. The default is a central
     /// directory entry.
-    static QByteArray changed(QByteArray zip, qsizetype at, const QByteArray& bytes, const char* record = "PK\1\2")
+    static QByteArray patchRecord(
+        QByteArray zip, qsizetype offset, const QByteArray& bytes, const char* signature = "PK\1\2")
     {
-        return zip.replace(zip.indexOf(record) + at, bytes.size(), bytes);
+        return zip.replace(zip.indexOf(signature) + offset, bytes.size(), bytes);
     }
 
 private Q_SLOTS:
-    void itGivesTheFolder_data()
+    void extractsFilesAndStripsTopFolder_data()
     {
         QTest::addColumn<QByteArray>("zip");
         QTest::addColumn<QString>("found");
@@ -39,64 +40,65 @@ private Q_SLOTS:
         QTest::newRow("of macOS") << zipWith({"top/a", "__MACOSX/top/._a", ".DS_Store"}) << "top: a";
         QTest::newRow("of Windows") << zipWith({"top\\", "top\\conf\\a"}) << "top: conf/a";
         QTest::newRow("with dots") << zipWith({"./", "./a", "./b//c"}) << ": a b/c";
-        QTest::newRow("with a comment") << changed(zipWith({"a"}), 20, "\3", "PK\5\6") + "abc"
+        QTest::newRow("with a comment") << patchRecord(zipWith({"a"}), 20, "\3", "PK\5\6") + "abc"
                                         << ": a";
-        QTest::newRow("with a link") << changed(zipWith({"a", "b"}), 40, "\xff\xa1") << ": b @a";
+        QTest::newRow("with a link") << patchRecord(zipWith({"a", "b"}), 40, "\xff\xa1") << ": b @a";
     }
-    void itGivesTheFolder()
+    void extractsFilesAndStripsTopFolder()
     {
         QFETCH(const QByteArray, zip);
-        const auto read = unzip(zip.toStdString());
-        QVERIFY2(read, read ? "" : read.error().message.c_str());
-        auto text = read->top + ":";
-        for (const auto& [path, bytes] : read->files)
+        const auto extracted = unzip(zip.toStdString());
+        QVERIFY2(extracted, extracted ? "" : extracted.error().message.c_str());
+        auto text = extracted->rootFolder + ":";
+        for (const auto& [path, bytes] : extracted->files)
             text += " " + path;
-        for (const auto& path : read->links)
+        for (const auto& path : extracted->symlinks)
             text += " @" + path;
         QTEST(QString::fromStdString(text), "found");
     }
 
-    void itIsRefused_data()
+    void rejectsInvalidArchive_data()
     {
         QTest::addColumn<QByteArray>("zip");
         QTest::addColumn<QString>("why");
         const auto good = zipWith({"compose.yaml"});
         QTest::newRow("nothing") << QByteArray() << "no zip";
         QTest::newRow("cut") << good.chopped(5) << "incomplete";
-        QTest::newRow("wrong checksum") << changed(good, 16, "x") << "damaged";
-        QTest::newRow("larger than it says") << changed(good, 24, "\1") << "damaged";
-        QTest::newRow("encrypted") << changed(good, 8, "\1") << "encrypted";
-        QTest::newRow("bzip2") << changed(good, 10, "\x0c") << "deflate";
-        QTest::newRow("zip64") << changed(good, 24, "\xff\xff\xff\xff") << "zip64";
-        QTest::newRow("a later part") << changed(good, 4, "\1", "PK\5\6") << "several parts";
-        QTest::newRow("too many") << changed(good, 11, "\x7f", "PK\5\6") << "more than 10000 files";
+        QTest::newRow("wrong checksum") << patchRecord(good, 16, "x") << "damaged";
+        QTest::newRow("larger than it says") << patchRecord(good, 24, "\1") << "damaged";
+        QTest::newRow("encrypted") << patchRecord(good, 8, "\1") << "encrypted";
+        QTest::newRow("bzip2") << patchRecord(good, 10, "\x0c") << "deflate";
+        QTest::newRow("zip64") << patchRecord(good, 24, "\xff\xff\xff\xff") << "zip64";
+        QTest::newRow("a later part") << patchRecord(good, 4, "\1", "PK\5\6") << "several parts";
+        QTest::newRow("too many") << patchRecord(good, 11, "\x7f", "PK\5\6") << "more than 10000 files";
         QTest::newRow("twice") << zipWith({"a", "./a"}) << "has a twice";
         QTest::newRow("deep") << zipWith({QString("a/").repeated(33) + "b"}) << "too long";
         for (const char* name : {"../a", "a/../../b", "/a", "..\\a", "C:/a", "a\nb"})
             QTest::newRow(QByteArray(name).toPercentEncoding().constData()) << zipWith({name}) << "leads out";
-        const auto zeros = zipOf({{.name = "a", .bytes = std::string(Unzipped::smallBytes + 1, '\0')}});
+        const auto zeros =
+            makeZipArchive({{.name = "a", .bytes = std::string(ZipContents::ratioExemptBytes + 1, '\0')}});
         QTest::newRow("packed too well") << QByteArray::fromStdString(zeros) << "larger than 4 MiB";
     }
-    void itIsRefused()
+    void rejectsInvalidArchive()
     {
         QFETCH(const QByteArray, zip);
         QFETCH(const QString, why);
-        const auto read = unzip(zip.toStdString());
-        QVERIFY(!read);
-        QVERIFY2(QString::fromStdString(read.error().message).contains(why), read.error().message.c_str());
+        const auto extracted = unzip(zip.toStdString());
+        QVERIFY(!extracted);
+        QVERIFY2(QString::fromStdString(extracted.error().message).contains(why), extracted.error().message.c_str());
     }
 
-    void noDamageGivesOtherContent()
+    void corruptionNeverYieldsWrongContent()
     {
         const std::string plain = "x", packed(300, 'y');
-        const auto zip = zipOf({{.name = "a", .bytes = plain}, {.name = "b", .bytes = packed}});
+        const auto zip = makeZipArchive({{.name = "a", .bytes = plain}, {.name = "b", .bytes = packed}});
         QVERIFY(unzip(zip)->files == (std::map<std::string, std::string>{{"a", plain}, {"b", packed}}));
-        QRandomGenerator chance(1);
+        QRandomGenerator generator(1);
         for (int round = 0; round < 5000; ++round) {
             auto damaged = zip;
-            damaged[chance.bounded(quint32(zip.size()))] = char(chance.bounded(256));
-            const auto read = unzip(damaged).value_or(Unzipped());
-            for (const auto& [path, bytes] : read.files)
+            damaged[generator.bounded(quint32(zip.size()))] = char(generator.bounded(256));
+            const auto extracted = unzip(damaged).value_or(ZipContents());
+            for (const auto& [path, bytes] : extracted.files)
                 QVERIFY2(bytes == plain || bytes == packed, qPrintable(QString::number(round)));
         }
     }

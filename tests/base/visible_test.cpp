@@ -10,7 +10,7 @@ class VisibleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void lines_data()
+    void escapesControlCharactersInLine_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QByteArray>("shown");
@@ -38,31 +38,31 @@ private Q_SLOTS:
         row("joiners in plain letters", "Inst\u200dance", "Inst\\u200dance");
         row("spelled out already", "\\x1b", "\\x1b");
     }
-    void lines()
+    void escapesControlCharactersInLine()
     {
         QFETCH(QByteArray, text);
         QFETCH(QByteArray, shown);
-        const auto once = visibleLine(text.toStdString());
+        const auto once = escapeLineForDisplay(text.toStdString());
         QCOMPARE(QByteArray::fromStdString(once), shown);
-        QCOMPARE(QByteArray::fromStdString(visibleLine(once)), shown);
+        QCOMPARE(QByteArray::fromStdString(escapeLineForDisplay(once)), shown);
     }
 
-    void aTextKeepsItsLines()
+    void multilineTextKeepsNewlinesAndTabs()
     {
-        QCOMPARE(QByteArray::fromStdString(visibleText("a\n\tb\r\nc\rd\x1b")), QByteArray("a\n\tb\nc\\x0dd\\x1b"));
+        QCOMPARE(QByteArray::fromStdString(escapeForDisplay("a\n\tb\r\nc\rd\x1b")), QByteArray("a\n\tb\nc\\x0dd\\x1b"));
     }
 
-    void jsonStaysJson()
+    void escapedJsonRoundTrips()
     {
         const std::string text = "del \x7f csi \u009b rtl \u202e ltr \u202c tag \U000e0041";
         json::Writer writer;
         writer.beginObject().field("msg", std::string_view(text)).endObject();
-        const auto read = json::parse(visibleText(writer.take()));
-        QVERIFY2(read.has_value(), read ? "" : read.error().message.c_str());
-        QCOMPARE(QByteArray::fromStdString((*read)["msg"].text()), QByteArray::fromStdString(text));
+        const auto parsed = json::parse(escapeForDisplay(writer.take()));
+        QVERIFY2(parsed.has_value(), parsed ? "" : parsed.error().message.c_str());
+        QCOMPARE(QByteArray::fromStdString((*parsed)["msg"].text()), QByteArray::fromStdString(text));
     }
 
-    void xmlHoldsIt()
+    void escapesMarkupAndControlsForXml()
     {
         QCOMPARE(QByteArray::fromStdString(escapeXml("<a href='x'>\"&\"\n\x1b[31m\xff")),
             QByteArray("&lt;a href=&#39;x&#39;&gt;&#34;&amp;&#34;&#10;\\x1b[31m\\xff"));

@@ -16,20 +16,20 @@ using namespace std::chrono_literals;
 class WorkbookTest : public QObject {
     Q_OBJECT
 
-    static constexpr std::chrono::sys_days day = std::chrono::year{2026} / 12 / 21;
+    static constexpr std::chrono::sys_days sampleDay = std::chrono::year{2026} / 12 / 21;
 
-    static std::vector<Sheet> sheets()
+    static std::vector<Worksheet> sampleSheets()
     {
         return {{.name = "Results: [1/2]",
-                    .columns = {"Name", "Day", "Points"},
-                    .rows = {{std::string("=1+1"), day, 95.0}, {std::string("Zoë <b> & _x0041_"), {}, 2.5}}},
-            {.name = "Results: [1/2]", .columns = {"Name"}, .rows = {}}};
+                    .columnTitles = {"Name", "Day", "Points"},
+                    .rows = {{std::string("=1+1"), sampleDay, 95.0}, {std::string("Zoë <b> & _x0041_"), {}, 2.5}}},
+            {.name = "Results: [1/2]", .columnTitles = {"Name"}, .rows = {}}};
     }
 
 private Q_SLOTS:
     void everyPartIsXml()
     {
-        const auto parts = test::partsOf(workbookOf(sheets()));
+        const auto parts = test::unzipEntries(makeXlsxWorkbook(sampleSheets()));
         QCOMPARE(parts.size(), std::size_t{7});
         for (const auto& [name, text] : parts) {
             QXmlStreamReader reader(QByteArray::fromStdString(text));
@@ -39,12 +39,12 @@ private Q_SLOTS:
         }
     }
 
-    void cells_data()
+    void encodesCells_data()
     {
         QTest::addColumn<QString>("cell");
-        const auto text = [](const char* place, const char* style, const char* letters) {
+        const auto text = [](const char* reference, const char* style, const char* content) {
             return QStringLiteral("<c r='%1' s='%2' t='inlineStr'><is><t xml:space='preserve'>%3</t></is></c>")
-                .arg(QString::fromLatin1(place), QString::fromLatin1(style), QString::fromUtf8(letters));
+                .arg(QString::fromLatin1(reference), QString::fromLatin1(style), QString::fromUtf8(content));
         };
         QTest::newRow("a title") << text("A1", "1", "Name");
         QTest::newRow("no formula") << text("A2", "3", "=1+1");
@@ -54,20 +54,22 @@ private Q_SLOTS:
         QTest::newRow("a broken number") << QStringLiteral("<c r='C3' s='0'><v>2.5</v></c>");
     }
 
-    void cells()
+    void encodesCells()
     {
         QFETCH(QString, cell);
-        const auto sheet = QString::fromStdString(test::partsOf(workbookOf(sheets())).at("xl/worksheets/sheet1.xml"));
+        const auto sheet =
+            QString::fromStdString(test::unzipEntries(makeXlsxWorkbook(sampleSheets())).at("xl/worksheets/sheet1.xml"));
         QVERIFY2(sheet.contains(cell), qPrintable(sheet));
     }
 
-    void namesOfSheetsAreAllowedAndDifferent()
+    void sheetNamesAreValidAndUnique()
     {
-        const auto book = QString::fromStdString(test::partsOf(workbookOf(sheets())).at("xl/workbook.xml"));
+        const auto book =
+            QString::fromStdString(test::unzipEntries(makeXlsxWorkbook(sampleSheets())).at("xl/workbook.xml"));
         QVERIFY2(book.contains(u"name='Results   1 2 '") && book.contains(u"name='Results   1 2 2'"), qPrintable(book));
     }
 
-    void libreOfficeReadsIt()
+    void libreOfficeReadsWorkbook()
     {
         const auto office = QStandardPaths::findExecutable(QStringLiteral("soffice"));
         if (office.isEmpty())
@@ -75,7 +77,7 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("class.xlsx")));
         QVERIFY(file.open(QIODevice::WriteOnly));
-        const auto book = workbookOf(sheets());
+        const auto book = makeXlsxWorkbook(sampleSheets());
         file.write(book.data(), qint64(book.size()));
         file.close();
         QProcess program;

@@ -13,29 +13,30 @@ using namespace halab;
 class ZipTest : public QObject {
     Q_OBJECT
 
-    static std::vector<ZipEntry> entries()
+    static std::vector<ZipEntry> sampleEntries()
     {
-        std::string all;
+        std::string allBytes;
         for (int c = 0; c < 256; ++c)
-            all += static_cast<char>(c);
+            allBytes += static_cast<char>(c);
         return {{.name = "empty", .bytes = ""}, {.name = "Ordner/ä.txt", .bytes = std::string(100'000, 'x')},
-            {.name = "bytes", .bytes = all}, {.name = "run.sh", .bytes = "#!/bin/sh\necho yes\n", .isProgram = true}};
+            {.name = "bytes", .bytes = allBytes},
+            {.name = "run.sh", .bytes = "#!/bin/sh\necho yes\n", .isExecutable = true}};
     }
 
 private Q_SLOTS:
-    void everyPartIsThere()
+    void roundTripsAllEntries()
     {
-        const auto zip = zipOf(entries());
-        const auto parts = test::partsOf(zip);
+        const auto zip = makeZipArchive(sampleEntries());
+        const auto parts = test::unzipEntries(zip);
         QCOMPARE(parts.size(), std::size_t{4});
-        for (const auto& entry : entries())
+        for (const auto& entry : sampleEntries())
             QVERIFY2(parts.at(entry.name) == entry.bytes, entry.name.c_str());
         QVERIFY2(zip.size() < 2000, "what repeats is compressed");
-        QVERIFY(zipOf(entries()) == zip);
-        QCOMPARE(zipOf({}).size(), std::size_t{22});
+        QVERIFY(makeZipArchive(sampleEntries()) == zip);
+        QCOMPARE(makeZipArchive({}).size(), std::size_t{22});
     }
 
-    void otherProgramsUnpackIt()
+    void systemUnzipExtractsArchive()
     {
         const auto unzip = QStandardPaths::findExecutable(QStringLiteral("unzip"));
         if (unzip.isEmpty())
@@ -44,7 +45,8 @@ private Q_SLOTS:
         const auto path = folder.filePath(QStringLiteral("all.zip"));
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly));
-        const auto zip = zipOf(entries(), Time{std::chrono::seconds{1'797'861'600}}); // 2026-12-21 14:00:00
+        const auto zip =
+            makeZipArchive(sampleEntries(), Time{std::chrono::seconds{1'797'861'600}}); // 2026-12-21 14:00:00
         file.write(zip.data(), qint64(zip.size()));
         file.close();
         QProcess program;

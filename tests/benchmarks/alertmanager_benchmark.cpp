@@ -83,7 +83,7 @@ void report(std::string what, std::string unit, const std::array<std::vector<dou
 
 class Bench {
 public:
-    explicit Bench(const std::string& halab) : m_sides{{{"halab", ourAlertmanager(halab)}, {"real", realAlertmanager()}}}
+    explicit Bench(const std::string& halab) : m_sides{{{"halab", halabAlertmanagerCommand(halab)}, {"real", upstreamAlertmanagerCommand()}}}
     {
         m_folder.write("alertmanager.yml", configuration);
     }

@@ -67,7 +67,7 @@ public:
             spec.name = "alertmanager-" + std::to_string(i + 1);
             spec.mountedFiles["alertmanager.yml"] = configuration;
             auto& host = m_world->addHost(std::move(spec));
-            alertmanager::Options options{alertmanager::usualRelease()};
+            alertmanager::Options options{alertmanager::defaultRelease()};
             options.webListenAddresses = {":9093"};
             options.cluster.listenAddress = ":9094";
             if (i > 0)
@@ -217,8 +217,8 @@ int main(int argc, char** argv)
         const auto halab = std::filesystem::absolute(words.size() > 1 ? words[1] : "build/release/bin/halab").string();
         const auto size = static_cast<std::size_t>(words.size() > 2 ? std::atoi(words[2].c_str()) : 8);
         std::printf("a silence to all, s (50)    median       90%%     worst  over 2 s\n");
-        processes("halab", ourAlertmanager(halab), size);
-        processes("real", realAlertmanager(), size);
+        processes("halab", halabAlertmanagerCommand(halab), size);
+        processes("real", upstreamAlertmanagerCommand(), size);
         return 0;
     }
     std::printf("                       a silence to all, s (50)          idle, a node and second\n");

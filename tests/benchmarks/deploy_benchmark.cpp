@@ -19,7 +19,7 @@ namespace {
 constexpr int manifestCount = 1000;
 
 /// Returns a Deployment, Service, PodDisruptionBudget or ConfigMap. Four consecutive indexes form one typical service.
-std::string manifest(int index)
+std::string makeManifest(int index)
 {
     const std::string name = "service-" + std::to_string(index / 4);
     const std::string head = "metadata:\n  name: " + name +
@@ -54,17 +54,17 @@ std::string manifest(int index)
     }
 }
 
-Files ordinaryServices()
+InputFiles makeSampleFiles()
 {
-    Files out;
+    InputFiles out;
     for (int i = 0; i < manifestCount; ++i)
-        out.texts["shop/" + std::to_string(i / 4) + "/" + std::to_string(i % 4) + ".yaml"] = manifest(i);
-    const std::string pair =
+        out.texts["shop/" + std::to_string(i / 4) + "/" + std::to_string(i % 4) + ".yaml"] = makeManifest(i);
+    const std::string pairTemplate =
         "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: NAME, namespace: monitoring}\nspec:\n"
         "  replicas: 2\n  serviceName: NAME\n  template:\n    metadata: {labels: {app: NAME}}\n"
         "    spec: {containers: [{name: server, image: prom/NAME}]}\n";
     for (const std::string name : {"prometheus", "alertmanager"}) {
-        std::string text = pair;
+        std::string text = pairTemplate;
         for (auto at = text.find("NAME"); at != std::string::npos; at = text.find("NAME"))
             text.replace(at, 4, name);
         out.texts["monitoring/" + name + ".yaml"] = text;
@@ -76,7 +76,7 @@ Files ordinaryServices()
 
 int main(int count, char** arguments)
 {
-    Files files = ordinaryServices();
+    InputFiles files = makeSampleFiles();
     if (count > 1) {
         const auto machine = makeMachineHost();
         auto collected =

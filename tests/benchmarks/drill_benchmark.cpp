@@ -21,13 +21,13 @@ namespace {
 
 constexpr std::size_t cores = 2;
 
-struct Size {
-    int jobs, targetsOfJob, rules; ///< in addition to the self-monitoring jobs and their three rules
+struct DeploymentSize {
+    int jobs, targetsPerJob, rules; ///< in addition to the self-monitoring jobs and their three rules
 };
-constexpr Size smallPair{.jobs = 5, .targetsOfJob = 1, .rules = 6},
-    largePair{.jobs = 6, .targetsOfJob = 5, .rules = 147};
+constexpr DeploymentSize smallPair{.jobs = 5, .targetsPerJob = 1, .rules = 6},
+    largePair{.jobs = 6, .targetsPerJob = 5, .rules = 147};
 
-constexpr char compose[] = R"(services:
+constexpr char composeYaml[] = R"(services:
   prometheus:
     image: prom/prometheus:v3.5.0
     restart: always
@@ -47,7 +47,7 @@ constexpr char compose[] = R"(services:
 volumes: {samples: {}, silences: {}}
 )";
 
-constexpr char routes[] = R"(route:
+constexpr char alertmanagerYaml[] = R"(route:
   receiver: tickets
   group_by: [alertname]
   routes:
@@ -59,7 +59,7 @@ receivers:
 - {name: deadman, webhook_configs: [{url: "http://deadman.example:8080/", send_resolved: false}]}
 )";
 
-constexpr char servers[] = R"(global: {scrape_interval: 30s, evaluation_interval: 30s}
+constexpr char prometheusBaseYaml[] = R"(global: {scrape_interval: 30s, evaluation_interval: 30s}
 alerting: {alertmanagers: [{static_configs: [{targets: ["10.0.0.1:9093", "10.0.0.2:9093"]}]}]}
 rule_files: [rules.yml]
 scrape_configs:
@@ -67,7 +67,7 @@ scrape_configs:
 - {job_name: alertmanager, static_configs: [{targets: ["10.0.0.1:9093", "10.0.0.2:9093"]}]}
 )";
 
-constexpr char ownRules[] = R"(groups:
+constexpr char selfMonitoringRules[] = R"(groups:
 - name: monitoring
   rules:
   - {alert: Alive, expr: vector(1)}
@@ -75,26 +75,26 @@ constexpr char ownRules[] = R"(groups:
   - {alert: CannotNotify, expr: 'rate(alertmanager_notification_requests_failed_total[10m]) > 0', for: 1m}
 )";
 
-std::string jobsOf(const Size& size)
+std::string scrapeJobsYaml(const DeploymentSize& size)
 {
     std::string out;
     for (int job = 0; job < size.jobs; ++job) {
         const std::string name = "job" + std::to_string(job);
         out += "- job_name: " + name + "\n  static_configs:\n  - targets:\n";
-        for (int target = 0; target < size.targetsOfJob; ++target)
+        for (int target = 0; target < size.targetsPerJob; ++target)
             out += "    - " + name + "-" + std::to_string(target) + ".example:9100\n";
     }
     return out;
 }
 
 /// Generates the alerting rules. The first rule of each job fires when one of its targets is down.
-std::string rulesOf(const Size& size)
+std::string ruleGroupsYaml(const DeploymentSize& size)
 {
-    constexpr int rulesOfGroup = 15;
+    constexpr int rulesPerGroup = 15;
     std::string out;
     for (int rule = 0; rule < size.rules; ++rule) {
         const std::string number = std::to_string(rule), job = "{job=\"job" + std::to_string(rule % size.jobs) + "\"}";
-        if (rule % rulesOfGroup == 0)
+        if (rule % rulesPerGroup == 0)
             out += "- name: from-" + number + "\n  rules:\n";
         out += "  - alert: Trouble" + number + "\n    expr: " +
             (rule < size.jobs ? "up" + job + " == 0"
@@ -106,41 +106,41 @@ std::string rulesOf(const Size& size)
     return out;
 }
 
-Result<lab::drill::Cluster> clusterOf(const Size& size)
+Result<lab::drill::DrillCluster> makeDrillCluster(const DeploymentSize& size)
 {
-    const std::map<std::string, std::string> files{{"compose.yaml", compose},
+    const std::map<std::string, std::string> files{{"compose.yaml", composeYaml},
         {"one.env", "HERE=10.0.0.1\nTHERE=10.0.0.2\n"}, {"two.env", "HERE=10.0.0.2\nTHERE=10.0.0.1\n"},
-        {"conf/alertmanager.yml", routes}, {"conf/prometheus.yml", servers + jobsOf(size)},
-        {"conf/rules.yml", ownRules + rulesOf(size)}};
-    const auto nodes = deploy::nodesOf(deploy::readDeployment(files).deployment);
+        {"conf/alertmanager.yml", alertmanagerYaml}, {"conf/prometheus.yml", prometheusBaseYaml + scrapeJobsYaml(size)},
+        {"conf/rules.yml", selfMonitoringRules + ruleGroupsYaml(size)}};
+    const auto nodes = deploy::makeClusterNodes(deploy::readDeployment(files).deployment);
     HALAB_TRY(nodes);
-    if (nodes->nodeNames.size() != 4)
+    if (nodes->nodeNameByServer.size() != 4)
         return fail(ErrorKind::Internal, "the files were not read as two pairs");
-    return lab::drill::Cluster{.nodes = nodes->nodes, .site = nodes->site, .notes = nodes->notes};
+    return lab::drill::DrillCluster{.nodes = nodes->nodes, .site = nodes->site, .notes = nodes->notes};
 }
 
 /// Simulates twenty minutes in which a target and then an Alertmanager are killed.
-Status playOneRun(const lab::drill::Cluster& cluster)
+Status simulateOneRun(const lab::drill::DrillCluster& cluster)
 {
-    lab::Stage stage(cluster.nodes, cluster.site);
+    lab::HeadlessCluster stage(cluster.nodes, cluster.site);
     HALAB_TRY(stage.start());
     for (const auto kind : {lab::NodeKind::Target, lab::NodeKind::Alertmanager}) {
-        stage.pass(2min);
+        stage.advanceTime(2min);
         HALAB_TRY(
             stage.fleet().kill(std::ranges::find(cluster.nodes, kind, &lab::NodeSpec::kind)->name, lab::Actor::Lab));
     }
-    stage.pass(16min);
+    stage.advanceTime(16min);
     return {};
 }
 
 Status measureRun()
 {
-    const auto cluster = clusterOf(smallPair);
+    const auto cluster = makeDrillCluster(smallPair);
     HALAB_TRY(cluster);
     std::vector<double> times;
     for (int i = 0; i < 7; ++i) {
         const auto before = benchmark::usageNow();
-        HALAB_TRY(playOneRun(*cluster));
+        HALAB_TRY(simulateOneRun(*cluster));
         times.push_back(benchmark::usageNow().cpu - before.cpu);
     }
     std::ranges::sort(times);
@@ -149,32 +149,33 @@ Status measureRun()
     return {};
 }
 
-Status measureDrill(const char* what, const Size& size, int failures)
+Status measureDrill(const char* label, const DeploymentSize& size, int failures)
 {
-    const auto cluster = clusterOf(size);
+    const auto cluster = makeDrillCluster(size);
     HALAB_TRY(cluster);
-    const auto own = benchmark::usageNow(), copies = benchmark::usageNow(RUSAGE_CHILDREN);
-    lab::drill::Drill drill(*cluster, {.failures = failures, .cores = cores});
+    const auto self = benchmark::usageNow(), children = benchmark::usageNow(RUSAGE_CHILDREN);
+    lab::drill::Drill drill(*cluster, {.simultaneousFailures = failures, .cores = cores});
     drill.finish();
-    const auto ownAfter = benchmark::usageNow(), copiesAfter = benchmark::usageNow(RUSAGE_CHILDREN);
+    const auto selfAfter = benchmark::usageNow(), childrenAfter = benchmark::usageNow(RUSAGE_CHILDREN);
     const auto report = drill.report();
-    if (!report.isComplete || report.outcome == lab::drill::Report::Outcome::NotJudged)
+    if (!report.isComplete || report.outcome == lab::drill::DrillReport::Outcome::NotEvaluated)
         return fail(ErrorKind::Internal, report.headline);
-    std::printf("%s: %zu runs in %.1f s, %.1f s of processor time\n", what, report.runs, ownAfter.wall - own.wall,
-        ownAfter.cpu - own.cpu + copiesAfter.cpu - copies.cpu);
+    std::printf("%s: %zu runs in %.1f s, %.1f s of processor time\n", label, report.runs, selfAfter.wall - self.wall,
+        selfAfter.cpu - self.cpu + childrenAfter.cpu - children.cpu);
     return {};
 }
 
 /// Prints an upper bound of the peak memory use: shared pages are counted once per process.
 void printMemory()
 {
-    rusage own{}, largestCopy{};
-    ::getrusage(RUSAGE_SELF, &own);
-    ::getrusage(RUSAGE_CHILDREN, &largestCopy);
-    std::printf("memory: at most %ld MB\n", (own.ru_maxrss + static_cast<long>(cores) * largestCopy.ru_maxrss) / 1024);
+    rusage self{}, largestChild{};
+    ::getrusage(RUSAGE_SELF, &self);
+    ::getrusage(RUSAGE_CHILDREN, &largestChild);
+    std::printf(
+        "memory: at most %ld MB\n", (self.ru_maxrss + static_cast<long>(cores) * largestChild.ru_maxrss) / 1024);
 }
 
-Status measure(const std::string& part)
+Status runBenchmark(const std::string& part)
 {
     if (part == "run")
         return measureRun();
@@ -195,7 +196,7 @@ int main(int count, char** arguments)
     if (parts.empty())
         parts = {"run", "small", "large", "pairs"};
     for (const auto& part : parts) {
-        if (const Status measured = measure(part); !measured) {
+        if (const Status measured = runBenchmark(part); !measured) {
             std::fprintf(stderr, "benchmark_drill: %s\n", measured.error().toString().c_str());
             return 1;
         }

@@ -95,18 +95,18 @@ void scrape(const std::string& page)
 {
     const auto world = makeSimulatedWorld({});
     Host& host = world->addHost({.name = "p", .publishedPorts = {}, .mountedFiles = {}});
-    const prometheus::Options options{prometheus::usualRelease()};
+    const prometheus::Options options{prometheus::defaultRelease()};
     tsdb::Head head;
     promql::Engine engine{promql::EngineOptions{.semantics = promql::Semantics::v2_42}};
     exposition::Registry registry;
     http::Client client(host);
     prometheus::ScrapeCauses causes;
     prometheus::Services services{host, options, head, engine, registry, client, causes};
-    prometheus::ScrapeMetrics metrics(registry, prometheus::usualRelease());
+    prometheus::ScrapeMetrics metrics(registry, prometheus::defaultRelease());
     prometheus::ScrapeConfig config;
     config.jobName = "page";
     config.scrapeInterval = config.scrapeTimeout = std::chrono::seconds{10};
-    const auto built = prometheus::buildTarget(config, {}, "page:80", prometheus::usualRelease());
+    const auto built = prometheus::buildTarget(config, {}, "page:80", prometheus::defaultRelease());
     prometheus::Ingestion ingestion(services, metrics, std::make_shared<prometheus::ScrapeConfig>(config), built->target,
         std::make_shared<prometheus::ScrapeCache>());
     std::int64_t t = unixMilliseconds(host.clock().now());

@@ -144,7 +144,7 @@ std::map<std::string, std::string> mounted(lab::NodeKind kind)
 lab::NodeSpec specOf(lab::NodeKind kind, int number)
 {
     lab::NodeSpec spec;
-    spec.name = std::string(lab::kindOf(kind).word) + "-" + std::to_string(number);
+    spec.name = std::string(lab::kindOf(kind).keyword) + "-" + std::to_string(number);
     spec.kind = kind;
     spec.webPort = kind == lab::NodeKind::Alertmanager ? 9093 : kind == lab::NodeKind::Prometheus ? 9090 : 8080;
     if (kind == lab::NodeKind::Alertmanager) {
@@ -166,7 +166,7 @@ void memoryOfNodes(int count)
     const auto add = [&](lab::NodeKind kind, int number) {
         const auto spec = specOf(kind, number);
         auto& host = world->addHost({.name = spec.name, .publishedPorts = {}, .mountedFiles = mounted(kind)});
-        auto node = lab::kindOf(kind).make(spec, host);
+        auto node = lab::kindOf(kind).createNode(spec, host);
         if (!node)
             giveUp(node.error().toString());
         if (const auto started = (*node)->start(); !started)
@@ -189,7 +189,7 @@ void memoryOfNodes(int count)
         const auto cpuAfter = usageNow();
         std::printf("%-13s %4.0f kB a node when started, %4.0f kB after its time (%d nodes); the whole world of %zu "
                     "nodes idles at %.2f %% CPU\n",
-            std::string(lab::kindOf(kind).word).c_str(), static_cast<double>(made - before) / count,
+            std::string(lab::kindOf(kind).keyword).c_str(), static_cast<double>(made - before) / count,
             static_cast<double>(residentKilobytes() - before) / count, count, nodes.size(),
             (cpuAfter.cpu - cpuBefore.cpu) / (cpuAfter.wall - cpuBefore.wall) * 100);
         std::fflush(stdout);

@@ -27,44 +27,45 @@ using namespace halab;
 
 namespace {
 
-constexpr int prometheus = 8, alertmanagers = 9, jobs = 5, targetsOfJob = 100, machines = 9, zones = 3;
+constexpr int prometheusCount = 8, alertmanagerCount = 9, jobCount = 5, targetsPerJob = 100, machineCount = 9,
+              zoneCount = 3;
 
-QString listOf(const QString& pattern, int count)
+QString numberedYamlList(const QString& pattern, int count)
 {
-    QStringList all;
+    QStringList items;
     for (int i = 1; i <= count; ++i)
-        all << pattern.arg(i);
-    return u'[' + all.join(QStringLiteral(", ")) + u']';
+        items << pattern.arg(i);
+    return u'[' + items.join(QStringLiteral(", ")) + u']';
 }
 
-void writeLab(const QTemporaryDir& folder, bool areNodes)
+void writeLab(const QTemporaryDir& folder, bool hasNodePerTarget)
 {
-    QString lab = "halab: 2\nid: largest\ntitle: The largest cluster\ntopology:\n  zones: " + listOf("zone-%1", zones) +
-        "\n  machines:\n";
-    for (int i = 0; i < machines; ++i)
-        lab += QString("    machine-%1: {zone: zone-%2}\n").arg(i + 1).arg(i % zones + 1);
+    QString lab = "halab: 2\nid: largest\ntitle: The largest cluster\ntopology:\n  zones: " +
+        numberedYamlList("zone-%1", zoneCount) + "\n  machines:\n";
+    for (int i = 0; i < machineCount; ++i)
+        lab += QString("    machine-%1: {zone: zone-%2}\n").arg(i + 1).arg(i % zoneCount + 1);
     lab += "  nodes:\n    pager: {kind: receiver}\n";
-    for (int i = 1; i <= prometheus; ++i)
+    for (int i = 1; i <= prometheusCount; ++i)
         lab += QString(
             "    prometheus-%1: {kind: prometheus, machine: machine-%1, localhost: own, args: {config.file: /p.yml}, "
             "files: {/p.yml: p.yml, /rules.yml: rules.yml}}\n")
                    .arg(i);
-    for (int i = 1; i <= alertmanagers; ++i)
+    for (int i = 1; i <= alertmanagerCount; ++i)
         lab += QString(
             "    alertmanager-%1: {kind: alertmanager, machine: machine-%1, localhost: own, files: {/a.yml: a.yml}, "
             "args: {config.file: /a.yml, cluster.peer: %2}}\n")
                    .arg(i)
-                   .arg(listOf("'alertmanager-%1:9094'", alertmanagers));
+                   .arg(numberedYamlList("'alertmanager-%1:9094'", alertmanagerCount));
     QString config = "global: {scrape_interval: 15s, evaluation_interval: 15s}\nrule_files: [/rules.yml]\n"
                      "alerting: {alertmanagers: [{static_configs: [{targets: " +
-        listOf("'alertmanager-%1:9093'", alertmanagers) + "}]}]}\nscrape_configs:\n";
-    for (int job = 1; job <= jobs; ++job) {
+        numberedYamlList("'alertmanager-%1:9093'", alertmanagerCount) + "}]}]}\nscrape_configs:\n";
+    for (int job = 1; job <= jobCount; ++job) {
         const auto name = QString("app-%1").arg(job);
         config += "- {job_name: " + name +
-            ", static_configs: [{targets: " + listOf("'" + name + "-%1:8080'", targetsOfJob) + "}]}\n";
-        if (!areNodes)
-            lab += "    " + name + ": {kind: target, names: " + listOf(name + "-%1", targetsOfJob) + "}\n";
-        for (int i = 1; i <= targetsOfJob && areNodes; ++i)
+            ", static_configs: [{targets: " + numberedYamlList("'" + name + "-%1:8080'", targetsPerJob) + "}]}\n";
+        if (!hasNodePerTarget)
+            lab += "    " + name + ": {kind: target, names: " + numberedYamlList(name + "-%1", targetsPerJob) + "}\n";
+        for (int i = 1; i <= targetsPerJob && hasNodePerTarget; ++i)
             lab += QString("    %1-%2: {kind: target}\n").arg(name).arg(i);
     }
     const std::pair<QString, QString> files[] = {{"lab.yaml", lab}, {"p.yml", config},
@@ -77,36 +78,36 @@ void writeLab(const QTemporaryDir& folder, bool areNodes)
             file.write(text.toUtf8());
 }
 
-void waitFor(int milliseconds)
+void runEventLoopFor(int milliseconds)
 {
     QEventLoop loop;
     QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
     loop.exec();
 }
 
-void measure(const char* what, int milliseconds)
+void measureCpuLoad(const char* label, int milliseconds)
 {
-    const auto all = benchmark::usageNow(), window = benchmark::usageNow(RUSAGE_THREAD);
-    waitFor(milliseconds);
-    const auto allAfter = benchmark::usageNow(), windowAfter = benchmark::usageNow(RUSAGE_THREAD);
-    const double wall = allAfter.wall - all.wall;
-    std::printf("%s: %.1f %% of a core, %.1f %% of it in the window's thread\n", what,
-        100 * (allAfter.cpu - all.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
+    const auto process = benchmark::usageNow(), window = benchmark::usageNow(RUSAGE_THREAD);
+    runEventLoopFor(milliseconds);
+    const auto processAfter = benchmark::usageNow(), windowAfter = benchmark::usageNow(RUSAGE_THREAD);
+    const double wall = processAfter.wall - process.wall;
+    std::printf("%s: %.1f %% of a core, %.1f %% of it in the window's thread\n", label,
+        100 * (processAfter.cpu - process.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
 }
 
 /// Measures a full repaint, which every change of the selection causes.
-void measurePainting(const char* what, app::TopologyView& picture)
+void measurePainting(const char* label, app::TopologyView& topology)
 {
     std::vector<double> times;
     for (int i = 0; i < 21; ++i) {
         const auto before = benchmark::usageNow(RUSAGE_THREAD);
-        picture.setSelected(i % 2 == 0 ? QString() : QStringLiteral("alertmanager-1"));
-        picture.repaint();
+        topology.setSelectedNode(i % 2 == 0 ? QString() : QStringLiteral("alertmanager-1"));
+        topology.repaint();
         times.push_back(1e3 * (benchmark::usageNow(RUSAGE_THREAD).cpu - before.cpu));
     }
     std::ranges::sort(times);
-    std::printf("painted anew, %s, %dx%d: %.1f ms (median), %.1f ms (most)\n", what, picture.width(), picture.height(),
-        times[times.size() / 2], times.back());
+    std::printf("painted anew, %s, %dx%d: %.1f ms (median), %.1f ms (most)\n", label, topology.width(),
+        topology.height(), times[times.size() / 2], times.back());
 }
 
 } // namespace
@@ -120,25 +121,25 @@ int main(int argc, char** argv)
     QApplication::setOrganizationName(QStringLiteral("halab-benchmark"));
     app::Theme::instance().apply(app::Theme::Mode::Light);
     const QTemporaryDir folder;
-    const bool areNodes = argc > 2;
+    const bool hasNodePerTarget = argc > 2;
     QDir(folder.path()).mkdir(QStringLiteral("largest"));
-    writeLab(folder, areNodes);
+    writeLab(folder, hasNodePerTarget);
     app::MainWindow window(folder.path()); // as a built-in lab, so that it opens without a confirmation
-    window.labs().setOptions({.runtime = argc > 1 ? argv[1] : "loopback"});
+    window.labOpener().setOptions({.runtime = argc > 1 ? argv[1] : "loopback"});
     window.resize(1920, 1080);
     window.show();
     window.openLab(QStringLiteral("largest"), {});
-    constexpr int oneScrape = 15'000;
-    waitFor(3 * oneScrape); // until the startup events have scrolled out of the sequence diagram
+    constexpr int scrapeIntervalMs = 15'000;
+    runEventLoopFor(3 * scrapeIntervalMs); // until the startup events have scrolled out of the sequence diagram
     if (const auto snapshot = window.controller().snapshot(); !snapshot || !snapshot->guide.ready) {
         std::fprintf(stderr, "benchmark_largest: the cluster did not get ready\n");
         return 1;
     }
-    measure("nothing happens", oneScrape);
-    window.controller().perform({.fault = "stop", .node = areNodes ? "app-1-1" : "app-1", .other = {}});
-    measure(areNodes ? "a target is down" : "100 targets are down", 2 * oneScrape);
-    auto& picture = *window.labPage()->topology();
-    measurePainting("as it opens", picture);
-    picture.setAlwaysFitted(true);
-    measurePainting("fitted", picture);
+    measureCpuLoad("nothing happens", scrapeIntervalMs);
+    window.controller().perform({.fault = "stop", .node = hasNodePerTarget ? "app-1-1" : "app-1", .otherNode = {}});
+    measureCpuLoad(hasNodePerTarget ? "a target is down" : "100 targets are down", 2 * scrapeIntervalMs);
+    auto& topology = *window.labPage()->topology();
+    measurePainting("as it opens", topology);
+    topology.setAlwaysFitted(true);
+    measurePainting("fitted", topology);
 }

@@ -10,25 +10,25 @@
 
 namespace halab::benchmark {
 
-inline std::string environment(const char* name, const std::string& otherwise = {})
+inline std::string environmentValue(const char* name, const std::string& fallback = {})
 {
     const char* value = std::getenv(name); // NOLINT(concurrency-mt-unsafe): before any thread
-    return value && *value ? value : otherwise;
+    return value && *value ? value : fallback;
 }
 
 /// Returns the release named by HALAB_LIKE, or an empty string to use the installed one.
-inline std::string comparedRelease() { return environment("HALAB_LIKE"); }
+inline std::string comparedRelease() { return environmentValue("HALAB_LIKE"); }
 
-inline std::vector<std::string> realAlertmanager()
+inline std::vector<std::string> upstreamAlertmanagerCommand()
 {
     const auto release = comparedRelease();
     if (release.empty() || release == "0.25")
         return {"prometheus-alertmanager"};
-    const auto folder = environment("HALAB_ORIGINALS", environment("HOME") + "/.cache/halab/originals");
+    const auto folder = environmentValue("HALAB_ORIGINALS", environmentValue("HOME") + "/.cache/halab/originals");
     return {folder + (release == "0.28" ? "/trixie" : "/sid") + "/usr/bin/prometheus-alertmanager"};
 }
 
-inline std::vector<std::string> ourAlertmanager(const std::string& halab)
+inline std::vector<std::string> halabAlertmanagerCommand(const std::string& halab)
 {
     const auto release = comparedRelease();
     return release.empty() ? std::vector<std::string>{halab, "alertmanager"}

@@ -30,94 +30,94 @@ namespace {
 QString labsFolder() { return qEnvironmentVariable("HALAB_SOURCE_DIR", QStringLiteral(".")) + QStringLiteral("/labs"); }
 
 /// Prints `message` and exits, because a partial measurement would be misleading.
-[[noreturn]] void giveUp(const std::string& why)
+[[noreturn]] void exitWithError(const std::string& message)
 {
-    std::fprintf(stderr, "benchmark_past: %s\n", why.c_str());
+    std::fprintf(stderr, "benchmark_past: %s\n", message.c_str());
     std::exit(1);
 }
 
-void solve(lab::Session& session)
+void solveAllSteps(lab::Session& session)
 {
-    int begun = -1;
+    int lastStartedStep = -1;
     const auto& runner = session.runner();
     const auto isOver = [&] {
-        if (runner.isReady() && !session.isSolving() && runner.currentStep() > begun) {
-            begun = runner.currentStep();
+        if (runner.isReady() && !session.isSolving() && runner.currentStep() > lastStartedStep) {
+            lastStartedStep = runner.currentStep();
             (void)session.solveStep();
         }
         return runner.isFinished() || !session.solveError().empty();
     };
     if (!session.world().runUntil(isOver, 1h) || !runner.isFinished())
-        giveUp("the lab's own solution did not come to an end " + session.solveError());
+        exitWithError("the lab's own solution did not come to an end " + session.solveError());
 }
 
-struct Run {
+struct JournaledRun {
     lab::journal::Journal journal;
-    lab::journal::Place end;
+    lab::journal::JournalPosition end;
     /// Digest of the trace, used to verify that the replay is identical.
     std::uint64_t digest = 0;
 };
 
 /// Solves the lab, and then lets it idle until half an hour of lab time has passed.
-Run halfAnHour(const lab::SessionOptions& options)
+JournaledRun recordHalfHourRun(const lab::SessionOptions& options)
 {
     auto run = lab::journal::open(options);
     if (!run)
-        giveUp(run.error().toString());
-    solve(**run);
-    if (const auto solved = (*run)->place().at; solved < 30min)
+        exitWithError(run.error().toString());
+    solveAllSteps(**run);
+    if (const auto solved = (*run)->position().at; solved < 30min)
         (*run)->world().runUntil([] { return false; }, 30min - solved);
-    return {(*run)->journal(), (*run)->place(), (*run)->world().trace().digest()};
+    return {(*run)->journal(), (*run)->position(), (*run)->world().trace().digest()};
 }
 
 /// Replays `run` as the window does: with recording, an event listener and one snapshot per second of lab time. Returns
 /// the CPU time in seconds.
-double bringBack(const std::string& lab, lab::SessionOptions options, const Run& run)
+double measureReplay(const std::string& lab, lab::SessionOptions options, const JournaledRun& run)
 {
     long events = 0;
     options.records = true;
     options.listener = [&](const Event&) { ++events; };
     const auto begin = usageNow();
-    auto again = lab::journal::open(lab::journal::optionsOf(run.journal, options));
-    if (!again)
-        giveUp(again.error().toString());
+    auto replayed = lab::journal::open(lab::journal::replayOptions(run.journal, options));
+    if (!replayed)
+        exitWithError(replayed.error().toString());
     std::size_t nodes = 0;
-    const auto followed = lab::journal::follow(**again, run.journal, run.end, [&](double /*done*/) {
-        nodes = (*again)->snapshot().nodes.size();
+    const auto followed = lab::journal::continueReplay(**replayed, run.journal, run.end, [&](double /*done*/) {
+        nodes = (*replayed)->snapshot().nodes.size();
         return true;
     });
     const auto cpu = usageNow().cpu - begin.cpu;
     if (!followed)
-        giveUp(lab + ": " + followed.error().toString());
-    const bool isSame = (*again)->world().trace().digest() == run.digest;
+        exitWithError(lab + ": " + followed.error().toString());
+    const bool isSame = (*replayed)->world().trace().digest() == run.digest;
     std::printf("%-22s %2zu nodes, %6ld events%s: %5.2f s of processor time", lab.c_str(), nodes, events,
         isSame ? "" : ", IT IS ANOTHER RUN", cpu);
     return cpu;
 }
 
-double ownThread()
+double threadCpuSeconds()
 {
     timespec time{};
     ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
     return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_nsec) / 1e9;
 }
 
-void bringBackInWindow(app::MainWindow& window, const std::string& lab, const Run& run)
+void measureReplayInWindow(app::MainWindow& window, const std::string& lab, const JournaledRun& run)
 {
     auto& controller = window.controller();
     QEventLoop loop;
     const QObject context;
-    QObject::connect(
-        &controller, &app::LabController::failed, &context, [](const QString& why) { giveUp(why.toStdString()); });
+    QObject::connect(&controller, &app::LabController::failed, &context,
+        [](const QString& message) { exitWithError(message.toStdString()); });
     window.openLab(QString::fromStdString(lab), QString::fromStdString(run.journal.timing));
     QObject::connect(&controller, &app::LabController::opened, &loop, &QEventLoop::quit);
     loop.exec();
     const auto begin = usageNow();
-    const auto own = ownThread();
-    controller.openAgain(run.journal, run.end, {});
+    const auto threadCpuBefore = threadCpuSeconds();
+    controller.openReplay(run.journal, run.end, {});
     loop.exec();
     std::printf("; in the window %5.2f s on the clock, %5.2f s of them its own work\n", usageNow().wall - begin.wall,
-        ownThread() - own);
+        threadCpuSeconds() - threadCpuBefore);
     std::fflush(stdout);
 }
 
@@ -134,15 +134,15 @@ int main(int argc, char** argv)
         labs = QDir(labsFolder()).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
     lab::SessionOptions options{.runtime = "simulated"};
     app::MainWindow window(labsFolder());
-    window.labs().setOptions(options);
+    window.labOpener().setOptions(options);
     window.show();
     double slowest = 0;
     for (const auto& name : labs) {
         const auto lab = name.toStdString();
         options.labFolder = labsFolder().toStdString() + "/" + lab;
-        const auto run = halfAnHour(options);
-        slowest = std::max(slowest, bringBack(lab, options, run));
-        bringBackInWindow(window, lab, run);
+        const auto run = recordHalfHourRun(options);
+        slowest = std::max(slowest, measureReplay(lab, options, run));
+        measureReplayInWindow(window, lab, run);
     }
     std::printf("the slowest: %.2f s of processor time\n", slowest);
 }

@@ -27,8 +27,8 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr auto betweenSnapshots = 40ms;
-constexpr int momentsLookedAt = 200;
+constexpr auto snapshotInterval = 40ms;
+constexpr int seekCount = 200;
 
 std::string labFolder()
 {
@@ -39,21 +39,21 @@ std::string labFolder()
 double megabytes(std::size_t bytes) { return static_cast<double>(bytes) / 1e6; }
 
 /// Returns the sorted times, in milliseconds, to seek to a moment, paint the topology and build the inspector's cards.
-std::vector<double> timesToShow(const app::ViewHistory& recording, const app::EventModel& events)
+std::vector<double> measureSeekTimes(const app::ViewHistory& recording, const app::EventModel& events)
 {
-    app::TopologyView picture;
-    picture.resize(760, 520);
-    QImage image(picture.size(), QImage::Format_ARGB32_Premultiplied);
+    app::TopologyView topology;
+    topology.resize(760, 520);
+    QImage image(topology.size(), QImage::Format_ARGB32_Premultiplied);
     std::vector<double> times;
-    for (int i = 0; i < momentsLookedAt; ++i) {
+    for (int i = 0; i < seekCount; ++i) {
         // Jump back and forth, like a user who drags the playhead.
-        const auto share = (i * 37 % momentsLookedAt) / static_cast<double>(momentsLookedAt);
-        const auto whole = static_cast<double>((recording.end() - recording.begin()).count());
-        const auto at = recording.begin() + Duration(static_cast<Duration::rep>(whole * share));
+        const auto fraction = (i * 37 % seekCount) / static_cast<double>(seekCount);
+        const auto total = static_cast<double>((recording.end() - recording.begin()).count());
+        const auto at = recording.begin() + Duration(static_cast<Duration::rep>(total * fraction));
         const auto before = benchmark::usageNow().wall;
         const app::PastMoment moment(recording, events.events(), at);
-        picture.showSnapshot(moment.snapshot());
-        picture.render(&image);
+        topology.showSnapshot(moment.snapshot());
+        topology.render(&image);
         for (const auto& node : moment.snapshot()->nodes)
             app::groupCards(moment.deliveries(), QString::fromStdString(node.name), at, moment.snapshot()->startedAt);
         times.push_back((benchmark::usageNow().wall - before) * 1e3);
@@ -71,11 +71,11 @@ int main(int argc, char** argv)
     const QApplication application(argc, argv);
     app::Theme::instance().apply(app::Theme::Mode::Light);
     const int minutes = argc > 1 ? std::max(1, std::atoi(argv[1])) : 30;
-    std::vector<Event> waiting;
+    std::vector<Event> pendingEvents;
     lab::SessionOptions options;
     options.labFolder = labFolder();
     options.runtime = "simulated";
-    options.listener = [&](const Event& event) { waiting.push_back(event); };
+    options.listener = [&](const Event& event) { pendingEvents.push_back(event); };
     const auto session = lab::Session::open(options);
     if (!session) {
         std::fprintf(stderr, "benchmark_recording: %s\n", session.error().toString().c_str());
@@ -85,28 +85,28 @@ int main(int argc, char** argv)
     app::ViewHistory recording;
     app::EventModel events;
     long snapshots = 0;
-    int begun = -1;
-    double spent = 0;
+    int lastStartedStep = -1;
+    double cpuSeconds = 0;
     while (lab.world().now() - lab.startedAt() < std::chrono::minutes{minutes}) {
-        lab.world().runUntil([] { return false; }, betweenSnapshots);
-        if (lab.runner().isReady() && !lab.isSolving() && lab.runner().currentStep() > begun) {
-            begun = lab.runner().currentStep();
+        lab.world().runUntil([] { return false; }, snapshotInterval);
+        if (lab.runner().isReady() && !lab.isSolving() && lab.runner().currentStep() > lastStartedStep) {
+            lastStartedStep = lab.runner().currentStep();
             if (const auto status = lab.solveStep(); !status)
                 std::fprintf(stderr, "benchmark_recording: %s\n", status.error().toString().c_str());
         }
         const auto snapshot = lab.snapshot();
         const auto before = benchmark::usageNow().cpu;
         recording.add(snapshot);
-        events.add(std::make_shared<const std::vector<Event>>(std::exchange(waiting, {})));
-        spent += benchmark::usageNow().cpu - before;
+        events.add(std::make_shared<const std::vector<Event>>(std::exchange(pendingEvents, {})));
+        cpuSeconds += benchmark::usageNow().cpu - before;
         ++snapshots;
     }
     std::printf("%d min, %zu nodes, %ld snapshots: %.1f MB (nodes, links and answers %.1f, %d events %.1f), %.0f us "
                 "for each snapshot\n",
         minutes, lab.snapshot().nodes.size(), snapshots, megabytes(recording.bytes() + events.bytes()),
         megabytes(recording.bytes()), events.rowCount(), megabytes(events.bytes()),
-        spent / static_cast<double>(snapshots) * 1e6);
-    const auto times = timesToShow(recording, events);
+        cpuSeconds / static_cast<double>(snapshots) * 1e6);
+    const auto times = measureSeekTimes(recording, events);
     std::printf("a moment is shown after %.1f ms (median of %zu), %.1f ms (slowest)\n", times[times.size() / 2],
         times.size(), times.back());
 }

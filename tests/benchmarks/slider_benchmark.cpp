@@ -17,7 +17,7 @@ using namespace halab;
 
 namespace {
 
-template <class T> T orGiveUp(Result<T> result)
+template <class T> T valueOrExit(Result<T> result)
 {
     if (!result) {
         std::fprintf(stderr, "benchmark_slider: %s\n", result.error().toString().c_str());
@@ -26,15 +26,15 @@ template <class T> T orGiveUp(Result<T> result)
     return std::move(*result);
 }
 
-void measure(const lab::Exercise& exercise, std::size_t step)
+void measureSlider(const lab::Exercise& exercise, std::size_t step)
 {
     double wall = 0, cpu = 0;
     for (std::size_t value = 0; value < exercise.steps[step].slider->values.size(); ++value) {
         const auto begin = benchmark::usageNow();
-        const auto run = orGiveUp(lab::VariationRun::open(
-            {.labFolder = exercise.folder, .timing = exercise.timing, .index = step, .value = value}));
-        while (!orGiveUp(run->advance())) { }
-        (void)run->take();
+        const auto run = valueOrExit(lab::VariationRun::open(
+            {.labFolder = exercise.folder, .timing = exercise.timing, .index = step, .sliderValueIndex = value}));
+        while (!valueOrExit(run->advance())) { }
+        (void)run->takeResult();
         wall = std::max(wall, benchmark::usageNow().wall - begin.wall);
         cpu = std::max(cpu, benchmark::usageNow().cpu - begin.cpu);
     }
@@ -50,12 +50,12 @@ int main(int argc, char** argv)
     const auto machine = makeMachineHost();
     for (const auto& argument : QCoreApplication::arguments().mid(1)) {
         const auto folder = argument.toStdString();
-        const auto timings = orGiveUp(lab::loadExercise(machine->host().disk(), folder)).timings;
+        const auto timings = valueOrExit(lab::loadExercise(machine->host().disk(), folder)).timings;
         for (const auto& timing : timings) {
-            const auto exercise = orGiveUp(lab::loadExercise(machine->host().disk(), folder, timing));
+            const auto exercise = valueOrExit(lab::loadExercise(machine->host().disk(), folder, timing));
             for (std::size_t step = 0; step < exercise.steps.size(); ++step) {
                 if (exercise.steps[step].slider)
-                    measure(exercise, step);
+                    measureSlider(exercise, step);
             }
         }
     }

@@ -47,7 +47,7 @@ lab::SnapshotPtr tenNodes()
                 continue;
             const auto link = [&](LinkLayer layer) {
                 snapshot->links.push_back(
-                    {.from = from.name, .to = to.name, .layer = layer, .cut = false, .degraded = false, .perSecond = 1});
+                    {.from = from.name, .to = to.name, .layer = layer, .cut = false, .degraded = false, .messagesPerSecond = 1});
             };
             if (from.kind == NodeKind::Prometheus && to.kind != NodeKind::Receiver)
                 link(LinkLayer::Scrape);

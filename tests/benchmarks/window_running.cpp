@@ -20,7 +20,7 @@ using namespace halab;
 
 namespace {
 
-void waitFor(int milliseconds)
+void runEventLoopFor(int milliseconds)
 {
     QEventLoop loop;
     QTimer::singleShot(milliseconds, &loop, &QEventLoop::quit);
@@ -29,37 +29,37 @@ void waitFor(int milliseconds)
 
 bool waitUntilReady(app::LabController& controller)
 {
-    constexpr int step = 200, stepsMax = 600;
-    for (int i = 0; i < stepsMax; ++i) {
-        waitFor(step);
+    constexpr int pollMs = 200, pollsMax = 600;
+    for (int i = 0; i < pollsMax; ++i) {
+        runEventLoopFor(pollMs);
         if (const auto snapshot = controller.snapshot(); snapshot && snapshot->guide.ready)
             return true;
     }
     return false;
 }
 
-void measure(const char* what, int milliseconds)
+void measureCpuLoad(const char* label, int milliseconds)
 {
-    const auto all = benchmark::usageNow(), window = benchmark::usageNow(RUSAGE_THREAD);
-    waitFor(milliseconds);
-    const auto allAfter = benchmark::usageNow(), windowAfter = benchmark::usageNow(RUSAGE_THREAD);
-    const double wall = allAfter.wall - all.wall;
-    std::printf("%s: %.1f %% of a core, %.1f %% of it in the window's thread\n", what,
-        100 * (allAfter.cpu - all.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
+    const auto process = benchmark::usageNow(), window = benchmark::usageNow(RUSAGE_THREAD);
+    runEventLoopFor(milliseconds);
+    const auto processAfter = benchmark::usageNow(), windowAfter = benchmark::usageNow(RUSAGE_THREAD);
+    const double wall = processAfter.wall - process.wall;
+    std::printf("%s: %.1f %% of a core, %.1f %% of it in the window's thread\n", label,
+        100 * (processAfter.cpu - process.cpu) / wall, 100 * (windowAfter.cpu - window.cpu) / wall);
 }
 
-void measureThemes()
+void measureThemeChanges()
 {
     constexpr int changes = 6;
     for (int i = 0; i < changes; ++i) {
         const auto before = benchmark::usageNow(RUSAGE_THREAD);
         app::Theme::instance().toggle();
-        const auto set = benchmark::usageNow(RUSAGE_THREAD);
+        const auto afterToggle = benchmark::usageNow(RUSAGE_THREAD);
         QApplication::processEvents();
         const auto after = benchmark::usageNow(RUSAGE_THREAD);
         std::printf("change of theme: %.0f ms of processor time, %.0f ms of it until it returns\n",
-            1e3 * (after.cpu - before.cpu), 1e3 * (set.cpu - before.cpu));
-        waitFor(300);
+            1e3 * (after.cpu - before.cpu), 1e3 * (afterToggle.cpu - before.cpu));
+        runEventLoopFor(300);
     }
     std::printf("%zu widgets\n", std::size_t(QApplication::allWidgets().size()));
 }
@@ -83,10 +83,10 @@ int main(int argc, char** argv)
         std::fprintf(stderr, "benchmark_running: the lab did not get ready\n");
         return 1;
     }
-    constexpr int settles = 6000, idle = 10'000, running = 15'000;
-    waitFor(settles);
-    measure("nothing happens", idle);
-    window.controller().perform({.fault = "stop", .node = argc > 2 ? argv[2] : "prometheus-2", .other = {}});
-    measure("an alert goes its way", running);
-    measureThemes();
+    constexpr int settleMs = 6000, idleMs = 10'000, activeMs = 15'000;
+    runEventLoopFor(settleMs);
+    measureCpuLoad("nothing happens", idleMs);
+    window.controller().perform({.fault = "stop", .node = argc > 2 ? argv[2] : "prometheus-2", .otherNode = {}});
+    measureCpuLoad("an alert goes its way", activeMs);
+    measureThemeChanges();
 }

@@ -26,94 +26,96 @@ using namespace halab;
 
 namespace {
 
-class Pupil {
+class SimulatedStudent {
 public:
-    Pupil(Endpoint place, std::string name, std::uint64_t seed)
-        : m_place(std::move(place))
+    SimulatedStudent(Endpoint endpoint, std::string name, std::uint64_t seed)
+        : m_teacherEndpoint(std::move(endpoint))
         , m_name(std::move(name))
-        , m_chance(seed)
+        , m_random(seed)
     {
         m_progress.lab = "lose-one-prometheus";
-        m_progress.steps = 4;
+        m_progress.stepCount = 4;
         m_progress.step = 0;
-        m_work.callOnTimeout([this] { work(); });
-        m_work.start(workMs);
-        sit();
+        m_workTimer.callOnTimeout([this] { makeRandomProgress(); });
+        m_workTimer.start(workIntervalMs);
+        joinClass();
     }
 
-    void obey(const std::string& line)
+    void handleCommand(const std::string& line)
     {
         constexpr std::string_view points = "points ";
         if (line == "lose")
-            lose();
+            dropAndReconnect();
         if (!line.starts_with(points))
             return;
-        m_work.stop(); // keep the progress stable while the test checks it
+        m_workTimer.stop(); // keep the progress stable while the test checks it
         std::from_chars(line.data() + points.size(), line.data() + line.size(), m_progress.points);
-        m_progress.step = m_progress.steps; // otherwise an earlier run that finished by chance would count
-        m_attendance->tell(m_progress);
+        m_progress.step = m_progress.stepCount; // otherwise an earlier run that finished by chance would count
+        m_attendance->setProgress(m_progress);
     }
 
 private:
-    static constexpr int workMs = 300;
+    static constexpr int workIntervalMs = 300;
 
-    void sit()
+    void joinClass()
     {
-        m_attendance = std::make_unique<classroom::Attendance>(test::lineOf(m_machine->host(), m_place),
-            classroom::Joining{.name = m_name, .ticket = m_ticket},
-            classroom::Attendance::Events{
-                .joined = [this](const classroom::Welcome& welcome) { m_ticket = welcome.ticket; },
-                .ordered = {},
-                .frozen = {},
-                .lost = {},
-                .back = {},
-                .ended = {},
-                .watched = {},
-                .picture = [this] { return picture(); }});
-        m_attendance->tell(m_progress);
+        m_attendance =
+            std::make_unique<classroom::ClassClient>(test::makeHostTransport(m_machine->host(), m_teacherEndpoint),
+                classroom::JoinRequest{.name = m_name, .ticket = m_ticket},
+                classroom::ClassClient::Callbacks{
+                    .onJoined = [this](const classroom::JoinResponse& welcome) { m_ticket = welcome.ticket; },
+                    .onCommand = {},
+                    .onFrozenChanged = {},
+                    .onConnectionLost = {},
+                    .onReconnected = {},
+                    .onEnded = {},
+                    .onWatchedChanged = {},
+                    .captureLabPreview = [this] { return sampleLabView(); }});
+        m_attendance->setProgress(m_progress);
     }
 
-    classroom::Picture picture() const
+    classroom::LabPreview sampleLabView() const
     {
-        return {.seconds = m_progress.passed,
-            .said = m_name + " looks at this.",
-            .nodes = {{.name = "prometheus-1", .kind = "prometheus", .state = "running", .about = "3 of 4 targets up"},
-                {.name = "alertmanager-1",
-                    .kind = "alertmanager",
-                    .state = "running",
-                    .about = "ready",
-                    .position = 0}},
+        return {.elapsedSeconds = m_progress.checksPassed,
+            .lastMessage = m_name + " looks at this.",
+            .nodes =
+                {{.name = "prometheus-1", .kind = "prometheus", .state = "running", .statusText = "3 of 4 targets up"},
+                    {.name = "alertmanager-1",
+                        .kind = "alertmanager",
+                        .state = "running",
+                        .statusText = "ready",
+                        .position = 0}},
             .links = {{.from = 0, .to = 1, .layer = "alert", .isBusy = true}},
             .checks = {}};
     }
 
     /// Drops the connection without a leave message, like a pulled cable, and rejoins.
-    void lose()
+    void dropAndReconnect()
     {
         m_attendance.reset();
         m_machine = makeMachineHost();
-        sit();
+        joinClass();
     }
 
-    void work()
+    void makeRandomProgress()
     {
-        constexpr std::uint64_t oneIn = 40, stepsAndDone = 5;
-        if (!m_ticket.empty() && m_chance.below(oneIn) == 0)
-            return lose();
-        m_progress.step = static_cast<int>(m_chance.below(stepsAndDone));
-        m_progress.passed += 1;
+        constexpr std::uint64_t disconnectOneIn = 40, stepsAndDone = 5;
+        if (!m_ticket.empty() && m_random.below(disconnectOneIn) == 0)
+            return dropAndReconnect();
+        m_progress.step = static_cast<int>(m_random.below(stepsAndDone));
+        m_progress.checksPassed += 1;
         m_progress.answers["why"] = {
-            .value = m_chance.below(2) == 0 ? "it never got the alert" : "the alert was silenced"};
-        m_attendance->tell(m_progress);
+            .value = m_random.below(2) == 0 ? "it never got the alert" : "the alert was silenced"};
+        m_attendance->setProgress(m_progress);
     }
 
-    Endpoint m_place;
+    Endpoint m_teacherEndpoint;
     std::string m_name, m_ticket;
-    Random m_chance;
-    classroom::Progress m_progress;
+    Random m_random;
+    classroom::StudentProgress m_progress;
     std::unique_ptr<MachineHost> m_machine = makeMachineHost();
-    std::unique_ptr<classroom::Attendance> m_attendance;
-    QTimer m_work;
+    std::unique_ptr<classroom::ClassClient> m_attendance;
+    QTimer m_workTimer;
 };
 
 } // namespace
@@ -121,24 +123,24 @@ private:
 int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
-    const auto place =
-        argc == 4 ? classroom::placeOf(argv[1]) : Result<Endpoint>(fail(ErrorKind::InvalidInput, "usage"));
-    if (!place) {
+    const auto endpoint =
+        argc == 4 ? classroom::parseClassAddress(argv[1]) : Result<Endpoint>(fail(ErrorKind::InvalidInput, "usage"));
+    if (!endpoint) {
         std::fputs("usage: class_student ADDRESS NAME SEED\n", stderr);
         return 2;
     }
-    Pupil pupil(*place, argv[2], std::strtoull(argv[3], nullptr, 10));
-    std::string typed;
+    SimulatedStudent student(*endpoint, argv[2], std::strtoull(argv[3], nullptr, 10));
+    std::string buffer;
     QSocketNotifier input(STDIN_FILENO, QSocketNotifier::Read);
     QObject::connect(&input, &QSocketNotifier::activated, [&] {
         char bytes[256];
         const auto count = ::read(STDIN_FILENO, bytes, sizeof bytes);
         if (count <= 0)
             return QCoreApplication::quit();
-        typed.append(bytes, static_cast<std::size_t>(count));
-        for (auto end = typed.find('\n'); end != std::string::npos; end = typed.find('\n')) {
-            pupil.obey(typed.substr(0, end));
-            typed.erase(0, end + 1);
+        buffer.append(bytes, static_cast<std::size_t>(count));
+        for (auto end = buffer.find('\n'); end != std::string::npos; end = buffer.find('\n')) {
+            student.handleCommand(buffer.substr(0, end));
+            buffer.erase(0, end + 1);
         }
     });
     return QCoreApplication::exec();

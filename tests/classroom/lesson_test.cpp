@@ -20,274 +20,274 @@ class LessonTest : public QObject {
     Q_OBJECT
 
     /// A student's classroom client, with a record of the callbacks that it received.
-    struct Pupil {
+    struct FakeStudent {
         std::string host;
-        std::unique_ptr<Attendance> attendance;
-        Progress progress{.lab = "x", .step = 0, .steps = 4};
-        Welcome welcome;
-        std::vector<Order> orders;
-        int joined = 0, lost = 0, back = 0;
+        std::unique_ptr<ClassClient> attendance;
+        StudentProgress progress{.lab = "x", .step = 0, .stepCount = 4};
+        JoinResponse welcome;
+        std::vector<TeacherCommand> commands;
+        int joinCount = 0, disconnectCount = 0, reconnectCount = 0;
         bool isFrozen = false, isWatched = false;
-        int pictures = 0; ///< how often a view of the student's lab was requested
-        bool isOld = false; ///< an older client that cannot send a view of its lab
-        std::string ended;
+        int viewRequestCount = 0; ///< how often a view of the student's lab was requested
+        bool isLegacyClient = false; ///< an older client that cannot send a view of its lab
+        std::string endReason;
     };
 
-    struct Lesson {
+    struct ClassroomFixture {
         std::unique_ptr<World> world;
-        std::unique_ptr<Classroom> room;
-        std::vector<std::unique_ptr<Pupil>> pupils;
+        std::unique_ptr<Classroom> server;
+        std::vector<std::unique_ptr<FakeStudent>> students;
 
-        explicit Lesson(int count, std::uint64_t seed = 1, bool hasPage = false)
+        explicit ClassroomFixture(int count, std::uint64_t seed = 1, bool servesWebApp = false)
             : world(makeSimulatedWorld({.seed = seed}))
         {
             auto& teacher = world->addHost({.name = "teacher"});
             for (const char* file : {"/web/index.html", "/web/halab.wasm", "/secret"})
                 (void)teacher.disk().replace(file, file);
             auto opened = Classroom::open(
-                teacher, {{}, usualPort}, {"lose-one-prometheus", "classroom", 0}, hasPage ? "/web" : "");
+                teacher, {{}, defaultClassPort}, {"lose-one-prometheus", "classroom", 0}, servesWebApp ? "/web" : "");
             if (opened)
-                room = std::move(*opened);
+                server = std::move(*opened);
             for (int i = 0; i < count; ++i)
-                add(i);
+                addStudent(i);
         }
-        ~Lesson()
+        ~ClassroomFixture()
         {
-            pupils.clear();
-            room.reset();
-        }
-
-        void add(int i)
-        {
-            auto& pupil = *pupils.emplace_back(std::make_unique<Pupil>());
-            pupil.host = "s" + std::to_string(i);
-            sit(pupil, world->addHost({.name = pupil.host}), {});
+            students.clear();
+            server.reset();
         }
 
-        void sit(Pupil& pupil, Host& host, const std::string& ticket)
+        void addStudent(int i)
         {
-            auto* raw = &pupil;
-            pupil.attendance = std::make_unique<Attendance>(test::lineOf(host, Endpoint{"teacher", usualPort}),
-                Joining{.name = "Pupil", .ticket = ticket},
-                Attendance::Events{.joined = [raw](const Welcome& welcome) { raw->welcome = welcome, ++raw->joined; },
-                    .ordered = [raw](const Order& order) { raw->orders.push_back(order); },
-                    .frozen = [raw](bool on) { raw->isFrozen = on; },
-                    .lost = [raw](const std::string&) { ++raw->lost; },
-                    .back = [raw] { ++raw->back; },
-                    .ended = [raw](const std::string& why) { raw->ended = why; },
-                    .watched = [raw](bool on) { raw->isWatched = on; },
-                    .picture = raw->isOld
-                        ? std::function<Picture()>()
-                        : [raw] { return Picture{.seconds = ++raw->pictures, .nodes = {{.name = raw->host}}}; }});
-            pupil.attendance->tell(pupil.progress);
+            auto& student = *students.emplace_back(std::make_unique<FakeStudent>());
+            student.host = "s" + std::to_string(i);
+            joinClass(student, world->addHost({.name = student.host}), {});
+        }
+
+        void joinClass(FakeStudent& student, Host& host, const std::string& ticket)
+        {
+            auto* raw = &student;
+            student.attendance = std::make_unique<ClassClient>(test::makeHostTransport(host, Endpoint{"teacher", defaultClassPort}),
+                JoinRequest{.name = "Pupil", .ticket = ticket},
+                ClassClient::Callbacks{.onJoined = [raw](const JoinResponse& welcome) { raw->welcome = welcome, ++raw->joinCount; },
+                    .onCommand = [raw](const TeacherCommand& command) { raw->commands.push_back(command); },
+                    .onFrozenChanged = [raw](bool on) { raw->isFrozen = on; },
+                    .onConnectionLost = [raw](const std::string&) { ++raw->disconnectCount; },
+                    .onReconnected = [raw] { ++raw->reconnectCount; },
+                    .onEnded = [raw](const std::string& message) { raw->endReason = message; },
+                    .onWatchedChanged = [raw](bool on) { raw->isWatched = on; },
+                    .captureLabPreview = raw->isLegacyClient
+                        ? std::function<LabPreview()>()
+                        : [raw] { return LabPreview{.elapsedSeconds = ++raw->viewRequestCount, .nodes = {{.name = raw->host}}}; }});
+            student.attendance->setProgress(student.progress);
         }
 
         /// Sends an HTTP request to the teacher and returns the raw response. Each line of `headers` ends in CRLF.
-        QByteArray ask(const std::string& method, const std::string& path, const std::string& fields,
+        QByteArray sendRawRequest(const std::string& method, const std::string& path, const std::string& headers,
             const std::string& body) const
         {
             auto& browser = world->addHost({.name = "browser"});
-            const auto text = method + " " + path + " HTTP/1.1\r\n" + fields +
+            const auto text = method + " " + path + " HTTP/1.1\r\n" + headers +
                 "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
-            QByteArray answer;
+            QByteArray response;
             std::unique_ptr<Stream> stream;
-            const auto take = [&](std::string_view bytes) { answer.append(bytes.data(), qsizetype(bytes.size())); };
-            const auto call = browser.network().dial({world->host("teacher")->network().ownAddress(), usualPort}, 1s,
-                [&](Result<std::unique_ptr<Stream>> made) {
-                    if (!made)
+            const auto onData = [&](std::string_view bytes) { response.append(bytes.data(), qsizetype(bytes.size())); };
+            const auto call = browser.network().dial({world->host("teacher")->network().ownAddress(), defaultClassPort},
+                1s, [&](Result<std::unique_ptr<Stream>> connected) {
+                    if (!connected)
                         return;
-                    stream = std::move(*made);
-                    stream->listen({.data = take, .closed = {}});
+                    stream = std::move(*connected);
+                    stream->listen({.data = onData, .closed = {}});
                     stream->write(text);
                 });
-            pass(2s);
-            return answer;
+            runFor(2s);
+            return response;
         }
 
-        void pass(Duration time) const
+        void runFor(Duration time) const
         {
             (void)world->runUntil([] { return false; }, time);
         }
-        void cut(const Pupil& pupil, bool on) const
+        void setPartitioned(const FakeStudent& student, bool on) const
         {
-            world->links().set("teacher", pupil.host, {.cut = on});
-            world->links().set(pupil.host, "teacher", {.cut = on});
+            world->links().set("teacher", student.host, {.cut = on});
+            world->links().set(student.host, "teacher", {.cut = on});
             world->linksChanged();
         }
-        bool isShown(const Pupil& pupil) const
+        bool isUpToDateInRoster(const FakeStudent& student) const
         {
-            const auto seat = room->roster().seats().find(pupil.welcome.seat);
-            return seat != room->roster().seats().end() && seat->second.isHere &&
-                seat->second.progress == pupil.progress;
+            const auto seat = server->roster().seats().find(student.welcome.seat);
+            return seat != server->roster().seats().end() && seat->second.isConnected &&
+                seat->second.progress == student.progress;
         }
     };
 
 private Q_SLOTS:
-    void nobodyIsLost_data()
+    void rosterConvergesAfterRandomPartitions_data()
     {
         QTest::addColumn<int>("seed");
         for (const int seed : {1, 2, 3})
             QTest::addRow("seed %d", seed) << seed;
     }
 
-    void nobodyIsLost()
+    void rosterConvergesAfterRandomPartitions()
     {
         QFETCH(int, seed);
         constexpr int count = 30;
-        Lesson lesson(count, std::uint64_t(seed));
-        QVERIFY(lesson.room);
-        lesson.pass(2s);
-        for (const auto& pupil : lesson.pupils)
-            QVERIFY(lesson.isShown(*pupil));
-        Random chance{std::uint64_t(seed)};
+        ClassroomFixture lesson(count, std::uint64_t(seed));
+        QVERIFY(lesson.server);
+        lesson.runFor(2s);
+        for (const auto& student : lesson.students)
+            QVERIFY(lesson.isUpToDateInRoster(*student));
+        Random generator{std::uint64_t(seed)};
         std::vector<bool> isCut(count, false);
         for (int second = 0; second < 120; ++second) {
-            const auto which = chance.below(count);
-            auto& pupil = *lesson.pupils[which];
-            if (chance.below(3) == 0) {
-                isCut[which] = !isCut[which];
-                lesson.cut(pupil, isCut[which]);
+            const auto index = generator.below(count);
+            auto& student = *lesson.students[index];
+            if (generator.below(3) == 0) {
+                isCut[index] = !isCut[index];
+                lesson.setPartitioned(student, isCut[index]);
             } else {
-                pupil.progress.step = int(chance.below(5));
-                ++pupil.progress.passed;
-                pupil.attendance->tell(pupil.progress);
+                student.progress.step = int(generator.below(5));
+                ++student.progress.checksPassed;
+                student.attendance->setProgress(student.progress);
             }
-            lesson.pass(1s);
+            lesson.runFor(1s);
         }
         for (std::size_t i = 0; i < count; ++i)
-            lesson.cut(*lesson.pupils[i], false);
-        lesson.pass(15s);
-        QCOMPARE(lesson.room->roster().seats().size(), std::size_t(count));
-        for (const auto& pupil : lesson.pupils)
-            QVERIFY2(lesson.isShown(*pupil), pupil->host.c_str());
+            lesson.setPartitioned(*lesson.students[i], false);
+        lesson.runFor(15s);
+        QCOMPARE(lesson.server->roster().seats().size(), std::size_t(count));
+        for (const auto& student : lesson.students)
+            QVERIFY2(lesson.isUpToDateInRoster(*student), student->host.c_str());
     }
 
-    void whatIsNewIsShownAtOnce()
+    void reportsProgressPromptly()
     {
-        Lesson lesson(1);
-        lesson.pass(2s);
-        auto& pupil = *lesson.pupils.front();
+        ClassroomFixture lesson(1);
+        lesson.runFor(2s);
+        auto& student = *lesson.students.front();
         for (int i = 0; i < 20; ++i) {
-            pupil.progress.points = i;
-            pupil.attendance->tell(pupil.progress);
-            lesson.pass(10ms);
+            student.progress.points = i;
+            student.attendance->setProgress(student.progress);
+            lesson.runFor(10ms);
         }
-        lesson.pass(Attendance::reportSoon);
-        QVERIFY(lesson.isShown(pupil));
-        QCOMPARE(pupil.lost, 0); // the teacher's rate limit was never exceeded
+        lesson.runFor(ClassClient::reportIntervalMin);
+        QVERIFY(lesson.isUpToDateInRoster(student));
+        QCOMPARE(student.disconnectCount, 0); // the teacher's rate limit was never exceeded
     }
 
-    void theTeacherReachesEverySeat()
+    void deliversTeacherCommands()
     {
-        Lesson lesson(3);
-        lesson.pass(2s);
-        auto& roster = lesson.room->roster();
+        ClassroomFixture lesson(3);
+        lesson.runFor(2s);
+        auto& roster = lesson.server->roster();
         roster.freezeAll(true);
-        roster.send({1, 2}, {.kind = Order::Kind::Hint, .text = "Look.", .task = {}});
-        lesson.pass(3s);
-        for (const auto& pupil : lesson.pupils) {
-            QVERIFY(pupil->isFrozen);
-            QCOMPARE(pupil->orders.size(), std::size_t(pupil->welcome.seat <= 2));
+        roster.send({1, 2}, {.kind = TeacherCommand::Kind::Hint, .text = "Look.", .task = {}});
+        lesson.runFor(3s);
+        for (const auto& student : lesson.students) {
+            QVERIFY(student->isFrozen);
+            QCOMPARE(student->commands.size(), std::size_t(student->welcome.seat <= 2));
         }
-        lesson.add(3); // a student who joins later is frozen too
-        lesson.pass(2s);
-        QVERIFY(lesson.pupils.back()->isFrozen);
-        lesson.cut(*lesson.pupils.front(), true);
-        lesson.pass(20s);
-        QVERIFY2(!lesson.pupils.front()->isFrozen, "nobody waits for a teacher who is gone");
-        lesson.cut(*lesson.pupils.front(), false);
-        lesson.pass(10s);
-        QVERIFY(lesson.pupils.front()->isFrozen);
-        roster.remove(lesson.pupils[1]->welcome.seat);
-        lesson.pass(2s);
-        QVERIFY(!lesson.pupils[1]->ended.empty());
+        lesson.addStudent(3); // a student who joins later is frozen too
+        lesson.runFor(2s);
+        QVERIFY(lesson.students.back()->isFrozen);
+        lesson.setPartitioned(*lesson.students.front(), true);
+        lesson.runFor(20s);
+        QVERIFY2(!lesson.students.front()->isFrozen, "nobody waits for a teacher who is gone");
+        lesson.setPartitioned(*lesson.students.front(), false);
+        lesson.runFor(10s);
+        QVERIFY(lesson.students.front()->isFrozen);
+        roster.remove(lesson.students[1]->welcome.seat);
+        lesson.runFor(2s);
+        QVERIFY(!lesson.students[1]->endReason.empty());
     }
 
-    void theTeacherLooksAtOneLab()
+    void teacherWatchesOneStudentAtATime()
     {
-        Lesson lesson(3);
-        lesson.pass(2s);
-        auto& roster = lesson.room->roster();
-        const auto& [first, second, third] = std::tie(*lesson.pupils[0], *lesson.pupils[1], *lesson.pupils[2]);
+        ClassroomFixture lesson(3);
+        lesson.runFor(2s);
+        auto& roster = lesson.server->roster();
+        const auto& [first, second, third] = std::tie(*lesson.students[0], *lesson.students[1], *lesson.students[2]);
         roster.watch(second.welcome.seat);
-        QVERIFY(!roster.picture());
-        lesson.pass(2s);
-        QVERIFY(roster.picture() && second.isWatched);
-        QCOMPARE(roster.picture()->nodes.front().name, second.host);
-        const int seconds = roster.picture()->seconds;
-        lesson.pass(3s);
-        QVERIFY(roster.picture()->seconds > seconds);
-        QCOMPARE(first.pictures + third.pictures, 0); // only the watched student sends a view
+        QVERIFY(!roster.labPreview());
+        lesson.runFor(2s);
+        QVERIFY(roster.labPreview() && second.isWatched);
+        QCOMPARE(roster.labPreview()->nodes.front().name, second.host);
+        const int seconds = roster.labPreview()->elapsedSeconds;
+        lesson.runFor(3s);
+        QVERIFY(roster.labPreview()->elapsedSeconds > seconds);
+        QCOMPARE(first.viewRequestCount + third.viewRequestCount, 0); // only the watched student sends a view
 
         roster.watch(third.welcome.seat);
-        QVERIFY2(!roster.picture(), "one lab is not taken for another");
-        lesson.pass(2s);
-        QCOMPARE(roster.picture()->nodes.front().name, third.host);
+        QVERIFY2(!roster.labPreview(), "one lab is not taken for another");
+        lesson.runFor(2s);
+        QCOMPARE(roster.labPreview()->nodes.front().name, third.host);
         QVERIFY(!second.isWatched);
-        lesson.cut(third, true);
-        lesson.pass(20s);
+        lesson.setPartitioned(third, true);
+        lesson.runFor(20s);
         QVERIFY2(!third.isWatched, "who is not heard of looks at nothing");
         roster.remove(third.welcome.seat);
-        QCOMPARE(roster.watched(), 0);
-        const int sent = second.pictures;
-        lesson.pass(5s);
-        QCOMPARE(second.pictures, sent);
+        QCOMPARE(roster.watchedSeat(), 0);
+        const int sent = second.viewRequestCount;
+        lesson.runFor(5s);
+        QCOMPARE(second.viewRequestCount, sent);
     }
 
-    void anOlderProgramCannotBeWatched()
+    void legacyClientCannotBeWatched()
     {
-        Lesson lesson(1);
-        lesson.pass(2s);
-        auto& pupil = *lesson.pupils.front();
-        pupil.isOld = true;
-        lesson.sit(pupil, *lesson.world->host(pupil.host), pupil.welcome.ticket);
-        lesson.pass(Roster::freeAfter + 2s);
-        auto& roster = lesson.room->roster();
-        roster.watch(pupil.welcome.seat);
+        ClassroomFixture lesson(1);
+        lesson.runFor(2s);
+        auto& student = *lesson.students.front();
+        student.isLegacyClient = true;
+        lesson.joinClass(student, *lesson.world->host(student.host), student.welcome.ticket);
+        lesson.runFor(Roster::takeoverTimeout + 2s);
+        auto& roster = lesson.server->roster();
+        roster.watch(student.welcome.seat);
         QVERIFY(!roster.cannotBeWatched());
-        lesson.pass(6s);
-        QVERIFY(roster.cannotBeWatched() && !roster.picture());
-        QVERIFY(lesson.isShown(pupil));
+        lesson.runFor(6s);
+        QVERIFY(roster.cannotBeWatched() && !roster.labPreview());
+        QVERIFY(lesson.isUpToDateInRoster(student));
     }
 
     /// The client was closed and reopened with its stored ticket.
-    void aNewProgramSitsWhereTheOldOneSat()
+    void restartedClientRegainsSeat()
     {
-        Lesson lesson(2);
-        lesson.pass(2s);
-        auto& pupil = *lesson.pupils.front();
-        const auto before = pupil.welcome;
-        pupil.attendance.reset();
-        lesson.pass(10s);
-        QVERIFY(!lesson.room->roster().seats().at(before.seat).isHere);
-        lesson.sit(pupil, *lesson.world->host(pupil.host), before.ticket);
-        lesson.pass(2s);
-        QCOMPARE(pupil.welcome.seat, before.seat);
-        QVERIFY(lesson.isShown(pupil));
+        ClassroomFixture lesson(2);
+        lesson.runFor(2s);
+        auto& student = *lesson.students.front();
+        const auto before = student.welcome;
+        student.attendance.reset();
+        lesson.runFor(10s);
+        QVERIFY(!lesson.server->roster().seats().at(before.seat).isConnected);
+        lesson.joinClass(student, *lesson.world->host(student.host), before.ticket);
+        lesson.runFor(2s);
+        QCOMPARE(student.welcome.seat, before.seat);
+        QVERIFY(lesson.isUpToDateInRoster(student));
         bool isDone = false;
-        pupil.attendance->leave([&] { isDone = true; });
-        lesson.pass(1s);
-        QVERIFY(isDone && lesson.room->roster().seats().at(before.seat).hasLeft);
+        student.attendance->leave([&] { isDone = true; });
+        lesson.runFor(1s);
+        QVERIFY(isDone && lesson.server->roster().seats().at(before.seat).hasLeft);
     }
 
     /// After a crash of the teacher's program, the students join the new class automatically.
-    void aClassThatBeginsAnew()
+    void studentsRejoinRestartedClass()
     {
-        Lesson lesson(30);
-        lesson.pass(2s);
-        lesson.room.reset();
-        lesson.pass(10s);
-        auto opened = Classroom::open(*lesson.world->host("teacher"), {{}, usualPort}, {"x", "classroom", 0});
+        ClassroomFixture lesson(30);
+        lesson.runFor(2s);
+        lesson.server.reset();
+        lesson.runFor(10s);
+        auto opened = Classroom::open(*lesson.world->host("teacher"), {{}, defaultClassPort}, {"x", "classroom", 0});
         QVERIFY(opened);
-        lesson.room = std::move(*opened);
-        lesson.pass(2s);
-        QCOMPARE(lesson.room->roster().seats().size(), std::size_t{30});
-        for (const auto& pupil : lesson.pupils)
-            QVERIFY(lesson.isShown(*pupil));
+        lesson.server = std::move(*opened);
+        lesson.runFor(2s);
+        QCOMPARE(lesson.server->roster().seats().size(), std::size_t{30});
+        for (const auto& student : lesson.students)
+            QVERIFY(lesson.isUpToDateInRoster(*student));
     }
 
     /// Native clients send neither Origin nor Sec-Fetch-Site. Browsers send one or both.
-    void onlyTheClassesOwnPageTakesPart_data()
+    void rejectsCrossOriginJoin_data()
     {
         QTest::addColumn<QString>("host");
         QTest::addColumn<QString>("origin");
@@ -318,23 +318,23 @@ private Q_SLOTS:
         row("", "http://", "", 403);
     }
 
-    void onlyTheClassesOwnPageTakesPart()
+    void rejectsCrossOriginJoin()
     {
         QFETCH(QString, host);
         QFETCH(QString, origin);
         QFETCH(QString, site);
         QFETCH(int, status);
-        std::string fields = "Host: " + host.toStdString() + "\r\n";
+        std::string headers = "Host: " + host.toStdString() + "\r\n";
         if (!origin.isEmpty())
-            fields += "Origin: " + origin.toStdString() + "\r\n";
+            headers += "Origin: " + origin.toStdString() + "\r\n";
         if (!site.isEmpty())
-            fields += "Sec-Fetch-Site: " + site.toStdString() + "\r\n";
-        Lesson lesson(0);
-        QCOMPARE(statusOf(lesson.ask("POST", joinPath, fields, R"({"name":"<b>x</b>"})")), status);
-        QCOMPARE(lesson.room->roster().seats().size(), std::size_t(status == 200));
+            headers += "Sec-Fetch-Site: " + site.toStdString() + "\r\n";
+        ClassroomFixture lesson(0);
+        QCOMPARE(statusOf(lesson.sendRawRequest("POST", joinPath, headers, R"({"name":"<b>x</b>"})")), status);
+        QCOMPARE(lesson.server->roster().seats().size(), std::size_t(status == 200));
     }
 
-    void whatElseIsAsked_data()
+    void returnsExpectedStatusForOtherRequests_data()
     {
         QTest::addColumn<QByteArray>("method");
         QTest::addColumn<QByteArray>("path");
@@ -364,24 +364,24 @@ private Q_SLOTS:
         row("POST", reportPath, R"({"ticket":7,"progress":[],"picture":"x","seen":-1})", 404, 404);
     }
 
-    void whatElseIsAsked()
+    void returnsExpectedStatusForOtherRequests()
     {
         QFETCH(QByteArray, method);
         QFETCH(QByteArray, path);
         QFETCH(QByteArray, body);
         QFETCH(int, bare);
         QFETCH(int, full);
-        for (const bool hasPage : {false, true}) {
-            Lesson lesson(0, 1, hasPage);
-            const auto answer =
-                lesson.ask(method.toStdString(), path.toStdString(), "Host: teacher\r\n", body.toStdString());
-            QCOMPARE(statusOf(answer), hasPage ? full : bare);
-            QVERIFY(!answer.contains("secret"));
+        for (const bool servesWebApp : {false, true}) {
+            ClassroomFixture lesson(0, 1, servesWebApp);
+            const auto response = lesson.sendRawRequest(
+                method.toStdString(), path.toStdString(), "Host: teacher\r\n", body.toStdString());
+            QCOMPARE(statusOf(response), servesWebApp ? full : bare);
+            QVERIFY(!response.contains("secret"));
         }
     }
 
 private:
-    static int statusOf(const QByteArray& answer) { return answer.mid(9, 3).toInt(); }
+    static int statusOf(const QByteArray& response) { return response.mid(9, 3).toInt(); }
 };
 
 HALAB_TEST(LessonTest, "lesson")

@@ -12,43 +12,46 @@ using namespace halab::classroom;
 class MessagesTest : public QObject {
     Q_OBJECT
 
-    static Report sample()
+    static StudentReport sampleReport()
     {
-        Report report{.ticket = "t", .seen = 7, .progress = {}};
+        StudentReport report{.ticket = "t", .lastCommandNumber = 7, .progress = {}};
         report.progress = {.lab = "lose-one-prometheus",
             .step = 2,
-            .steps = 4,
+            .stepCount = 4,
             .points = 70,
-            .passed = 6,
-            .hints = 1,
+            .checksPassed = 6,
+            .hintsTaken = 1,
             .isWaiting = true,
-            .answers = {{"why", {.value = "“it never got the alert”, <b>", .isRight = false, .wrong = 2}}}};
+            .answers = {{"why", {.value = "“it never got the alert”, <b>", .isRight = false, .wrongAttempts = 2}}}};
         return report;
     }
 
 private Q_SLOTS:
-    void everyMessageComesAsItWent()
+    void messagesRoundTripThroughJson()
     {
-        const auto report = sample();
-        const auto heard = reportFrom(toJson(report));
-        QVERIFY(heard);
-        QCOMPARE(heard->seen, report.seen);
-        QVERIFY(heard->progress == report.progress);
+        const auto report = sampleReport();
+        const auto parsed = parseStudentReport(toJson(report));
+        QVERIFY(parsed);
+        QCOMPARE(parsed->lastCommandNumber, report.lastCommandNumber);
+        QVERIFY(parsed->progress == report.progress);
 
-        const Reply reply{
-            .orders = {{.number = 3, .kind = Order::Kind::Task, .text = "a\nb", .task = {"x", "classroom", 2}}},
+        const ReportResponse reply{.commands = {{.number = 3,
+                                       .kind = TeacherCommand::Kind::OpenTask,
+                                       .text = "a\nb",
+                                       .task = {"x", "classroom", 2}}},
             .isFrozen = true};
-        const auto told = replyFrom(toJson(reply));
-        QVERIFY(told && told->isFrozen);
-        QVERIFY(told->orders == reply.orders);
+        const auto parsedReply = parseReportResponse(toJson(reply));
+        QVERIFY(parsedReply && parsedReply->isFrozen);
+        QVERIFY(parsedReply->commands == reply.commands);
 
-        const auto welcome = welcomeFrom(toJson(Welcome{.ticket = "t", .seat = 9, .task = {"x", "workshop", 0}}));
+        const auto welcome =
+            parseJoinResponse(toJson(JoinResponse{.ticket = "t", .seat = 9, .task = {"x", "workshop", 0}}));
         QVERIFY(welcome);
         QCOMPARE(welcome->seat, 9);
-        QVERIFY((welcome->task == Task{"x", "workshop", 0}));
+        QVERIFY((welcome->task == ClassTask{"x", "workshop", 0}));
     }
 
-    void whatIsNoMessageIsRefused_data()
+    void rejectsMalformedJoinRequest_data()
     {
         QTest::addColumn<QByteArray>("text");
         for (const char* text : {"", "[]", "7", "{", "{\"name\":7}", "{\"name\":\"\"}", "{\"name\":\"  \"}"})
@@ -57,99 +60,99 @@ private Q_SLOTS:
         QTest::newRow("too deep") << QByteArray(5000, '[');
     }
 
-    void whatIsNoMessageIsRefused()
+    void rejectsMalformedJoinRequest()
     {
         QFETCH(QByteArray, text);
-        QVERIFY(!joiningFrom(text.toStdString()));
+        QVERIFY(!parseJoinRequest(text.toStdString()));
     }
 
-    void everythingHasABound()
+    void clampsProgressToLimits()
     {
-        auto report = sample();
+        auto report = sampleReport();
         report.progress.step = 5000;
-        report.progress.steps = 9999;
+        report.progress.stepCount = 9999;
         report.progress.points = -3;
         report.progress.lab = std::string(500, 'x');
         for (int i = 0; i < 90; ++i)
             report.progress.answers["q" + std::to_string(i)] = {.value = std::string(100, 'y')};
-        const auto heard = reportFrom(toJson(report));
-        QVERIFY(heard);
-        const auto& progress = heard->progress;
-        QCOMPARE(progress.steps, stepsMax);
+        const auto parsed = parseStudentReport(toJson(report));
+        QVERIFY(parsed);
+        const auto& progress = parsed->progress;
+        QCOMPARE(progress.stepCount, stepsMax);
         QCOMPARE(progress.step, stepsMax);
         QCOMPARE(progress.points, 0);
         QCOMPARE(progress.lab.size(), idBytesMax);
         QCOMPARE(progress.answers.size(), answersMax);
-        QVERIFY(reportFrom(R"({"ticket":7,"seen":1e300,"progress":{"step":"x","answers":[1]}})"));
+        QVERIFY(parseStudentReport(R"({"ticket":7,"seen":1e300,"progress":{"step":"x","answers":[1]}})"));
     }
 
-    void aPictureComesAsItWent()
+    void labViewRoundTripsThroughJson()
     {
-        auto report = sample();
-        report.picture = Picture{.seconds = 113,
+        auto report = sampleReport();
+        report.labPreview = LabPreview{.elapsedSeconds = 113,
             .isPaused = true,
-            .said = "The rule holds.",
+            .lastMessage = "The rule holds.",
             .nodes = {{.name = "alertmanager-1",
                           .kind = "alertmanager",
                           .state = "running",
-                          .about = "ready",
+                          .statusText = "ready",
                           .badge = "sent 1",
                           .badgeKind = "notification",
                           .position = 0},
                 {.name = "<b>webhook</b>", .kind = "receiver", .state = "stopped"}},
-            .links = {{.from = 0, .to = 1, .layer = "notification", .isCut = true, .fault = "cut by you, 00:24"}},
+            .links = {{.from = 0, .to = 1, .layer = "notification", .isCut = true, .faultText = "cut by you, 00:24"}},
             .checks = {{.title = "Alert firing", .verdict = "pass", .text = "after 99 s"}}};
-        const auto heard = reportFrom(toJson(report));
-        QVERIFY(heard && heard->picture);
-        QVERIFY(*heard->picture == *report.picture);
-        QVERIFY2(!reportFrom(toJson(sample()))->picture, "nobody has asked for it");
+        const auto parsed = parseStudentReport(toJson(report));
+        QVERIFY(parsed && parsed->labPreview);
+        QVERIFY(*parsed->labPreview == *report.labPreview);
+        QVERIFY2(!parseStudentReport(toJson(sampleReport()))->labPreview, "nobody has asked for it");
     }
 
-    void aPictureHasBounds()
+    void clampsLabViewToLimits()
     {
-        Picture large{.said = std::string(5000, 'x')};
+        LabPreview large{.lastMessage = std::string(5000, 'x')};
         for (int i = 0; i < 500; ++i) {
             large.nodes.push_back({.name = std::string(300, 'n'), .kind = "target", .state = "running"});
             large.links.push_back({.from = i, .to = 0, .layer = "scrape"});
             large.checks.push_back({.title = std::string(900, 't'), .verdict = "pass"});
         }
-        auto report = sample();
-        report.picture = large;
+        auto report = sampleReport();
+        report.labPreview = large;
         const auto text = toJson(report);
         QVERIFY2(text.size() < bodyBytesMax, "who sends keeps to the bounds, too");
-        const auto heard = reportFrom(text);
-        QVERIFY(heard && heard->picture);
-        QCOMPARE(heard->picture->nodes.size(), pictureNodesMax);
-        QCOMPARE(heard->picture->nodes[0].name.size(), pictureNameBytesMax);
-        QCOMPARE(heard->picture->links.size(), pictureNodesMax); // links to dropped nodes are removed
-        QCOMPARE(heard->picture->checks.size(), pictureChecksMax);
-        const auto strange = reportFrom(
+        const auto parsed = parseStudentReport(text);
+        QVERIFY(parsed && parsed->labPreview);
+        QCOMPARE(parsed->labPreview->nodes.size(), previewNodesMax);
+        QCOMPARE(parsed->labPreview->nodes[0].name.size(), previewNameBytesMax);
+        QCOMPARE(parsed->labPreview->links.size(), previewNodesMax); // links to dropped nodes are removed
+        QCOMPARE(parsed->labPreview->checks.size(), previewChecksMax);
+        const auto malformed = parseStudentReport(
             R"({"ticket":"t","picture":{"seconds":-1e300,"nodes":[7,{"name":[]}],"links":[{"from":0,"to":9},{"from":-1}]}})");
-        QVERIFY(strange && strange->picture);
-        QCOMPARE(strange->picture->seconds, 0);
-        QVERIFY(strange->picture->links.empty());
+        QVERIFY(malformed && malformed->labPreview);
+        QCOMPARE(malformed->labPreview->elapsedSeconds, 0);
+        QVERIFY(malformed->labPreview->links.empty());
     }
 
     /// Messages from versions that cannot watch a student's lab remain compatible.
-    void olderProgramsTakePart()
+    void parsesLegacyMessages()
     {
-        const auto report = reportFrom(R"({"ticket":"t","seen":3,"progress":{"lab":"x","step":1,"steps":4}})");
-        QVERIFY(report && !report->picture);
+        const auto report = parseStudentReport(R"({"ticket":"t","seen":3,"progress":{"lab":"x","step":1,"steps":4}})");
+        QVERIFY(report && !report->labPreview);
         QCOMPARE(report->progress.step, 1);
-        const auto reply = replyFrom(R"({"frozen":true,"orders":[]})");
+        const auto reply = parseReportResponse(R"({"frozen":true,"orders":[]})");
         QVERIFY(reply && reply->isFrozen && !reply->isWatched);
     }
 
     /// Truncation never splits a UTF-8 character, and single-line texts lose their line breaks.
-    void textsAreCutBetweenLetters()
+    void truncatesAtCharacterBoundary()
     {
-        QCOMPARE(bounded("Zoë\n", 3), std::string("Zo"));
-        QCOMPARE(bounded("  a\tb\r\n", 80), std::string("a b"));
-        QCOMPARE(bounded("\xff", 80), std::string("\xEF\xBF\xBD"));
-        QCOMPARE(boundedText("a\nb", 80), std::string("a\nb"));
+        QCOMPARE(truncateToLine("Zoë\n", 3), std::string("Zo"));
+        QCOMPARE(truncateToLine("  a\tb\r\n", 80), std::string("a b"));
+        QCOMPARE(truncateToLine("\xff", 80), std::string("\xEF\xBF\xBD"));
+        QCOMPARE(truncateMultiline("a\nb", 80), std::string("a\nb"));
     }
 
-    void theCodeOnTheWall_data()
+    void joinCodeRoundTrips_data()
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<int>("letters");
@@ -159,38 +162,38 @@ private Q_SLOTS:
         QTest::newRow("largest") << "255.255.255.255:65535" << 14;
     }
 
-    void theCodeOnTheWall()
+    void joinCodeRoundTrips()
     {
         QFETCH(QString, address);
         QFETCH(int, letters);
-        const auto code = codeOf(*SocketAddress::parse(address.toStdString()));
+        const auto code = joinCodeOf(*SocketAddress::parse(address.toStdString()));
         QCOMPARE(int(code.size()), letters);
         auto typed = QString::fromStdString(code).toLower().replace(u'1', u'l').replace(u'0', u'o');
         for (const auto& text : {typed, typed.remove(u'-')}) {
-            const auto place = placeOf(text.toStdString());
-            QVERIFY2(place, code.c_str());
-            QCOMPARE(QString::fromStdString(place->toString()), address);
+            const auto endpoint = parseClassAddress(text.toStdString());
+            QVERIFY2(endpoint, code.c_str());
+            QCOMPARE(QString::fromStdString(endpoint->toString()), address);
         }
     }
 
     /// At most 1 in 50 single-character typos may be accepted as another address.
-    void aSlipIsNoticed()
+    void detectsTyposInJoinCode()
     {
-        const auto code = codeOf(*SocketAddress::parse("192.168.178.23:7410"));
-        int slips = 0, unnoticed = 0;
+        const auto code = joinCodeOf(*SocketAddress::parse("192.168.178.23:7410"));
+        int typos = 0, undetected = 0;
         for (std::size_t at = 0; at < code.size(); ++at)
             for (const char other : std::string("0123456789ABCDEFGHJKMNPQRSTVWXYZ")) {
                 auto typed = code;
                 if (typed[at] == '-' || typed[at] == other)
                     continue;
                 typed[at] = other;
-                ++slips;
-                unnoticed += int(placeOf(typed).has_value());
+                ++typos;
+                undetected += int(parseClassAddress(typed).has_value());
             }
-        QVERIFY2(unnoticed * 50 <= slips, qPrintable(QString::number(unnoticed)));
+        QVERIFY2(undetected * 50 <= typos, qPrintable(QString::number(undetected)));
     }
 
-    void whereAClassIs_data()
+    void parsesClassAddress_data()
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("place"); // empty if rejected
@@ -210,15 +213,15 @@ private Q_SLOTS:
         row("host/path", "");
     }
 
-    void whereAClassIs()
+    void parsesClassAddress()
     {
         QFETCH(QString, typed);
         QFETCH(QString, place);
-        const auto found = placeOf(typed.toStdString());
+        const auto found = parseClassAddress(typed.toStdString());
         QCOMPARE(found ? QString::fromStdString(found->toString()) : QString(), place);
     }
 
-    void noCellIsRun_data()
+    void escapesFormulasInCsvCells_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("cell");
@@ -238,11 +241,11 @@ private Q_SLOTS:
         row("a;b", "\"a;b\"");
     }
 
-    void noCellIsRun()
+    void escapesFormulasInCsvCells()
     {
         QFETCH(QString, text);
         QFETCH(QString, cell);
-        QCOMPARE(QString::fromStdString(cellOf(text.toStdString())), cell);
+        QCOMPARE(QString::fromStdString(escapeCsvCell(text.toStdString())), cell);
     }
 };
 

@@ -13,10 +13,10 @@ class RosterTest : public QObject {
     Q_OBJECT
 
     /// A Roster with a manual clock. It issues the tickets "t1", "t2" and so on.
-    struct Class {
+    struct RosterFixture {
         Time now = Time{std::chrono::seconds{1'767'225'600}};
-        int tickets = 0;
-        Roster roster{{"lose-one-prometheus", "classroom", 0}, [this] { return "t" + std::to_string(++tickets); }};
+        int ticketCount = 0;
+        Roster roster{{"lose-one-prometheus", "classroom", 0}, [this] { return "t" + std::to_string(++ticketCount); }};
 
         // Returns the student's ticket, or an empty string if the roster rejects the request.
         std::string join(const std::string& name, const std::string& ticket = {})
@@ -24,230 +24,240 @@ class RosterTest : public QObject {
             const auto welcome = roster.join({.name = name, .ticket = ticket}, now);
             return welcome ? welcome->ticket : std::string();
         }
-        Reply report(const std::string& ticket, const Progress& progress, std::uint64_t seen = 0)
+        ReportResponse report(
+            const std::string& ticket, const StudentProgress& progress, std::uint64_t acknowledged = 0)
         {
-            return roster.report({.ticket = ticket, .seen = seen, .progress = progress}, now).value_or(Reply());
+            return roster.report({.ticket = ticket, .lastCommandNumber = acknowledged, .progress = progress}, now)
+                .value_or(ReportResponse());
         }
         const Seat& seat(int number) { return roster.seats().at(number); }
     };
 
-    static Progress at(int step, int passed = 0) { return {.lab = "x", .step = step, .steps = 4, .passed = passed}; }
-
-private Q_SLOTS:
-    void stuckIsWhoCanDoSomethingAndDoesNot()
+    static StudentProgress progressAt(int step, int passed = 0)
     {
-        Class room;
-        const auto anna = room.join("Anna");
-        room.report(anna, at(1));
-        const auto stuckAfter = [&](Duration time, const Progress& progress) {
-            for (const auto end = room.now + time; room.now < end; room.now += 1s)
-                room.report(anna, progress);
-            return room.seat(1).stuckFor(room.now);
-        };
-        QCOMPARE(stuckAfter(170s, at(1)), Duration::zero());
-        QVERIFY(stuckAfter(30s, at(1)) >= 3min);
-        QCOMPARE(stuckAfter(1s, at(1, 1)), Duration::zero()); // a check has passed
-        auto waiting = at(1, 1);
-        waiting.isWaiting = true;
-        QCOMPARE(stuckAfter(10min, waiting), Duration::zero());
-        QCOMPARE(stuckAfter(2min, at(1, 1)), Duration::zero());
-        room.roster.freeze({1}, true);
-        QCOMPARE(stuckAfter(10min, at(1, 1)), Duration::zero());
-        room.join("Ben");
-        QVERIFY2(!room.seat(2).isFrozen, "one seat was paused, though it was the only one");
-        room.roster.freeze({1}, false);
-        QCOMPARE(stuckAfter(2min, at(1, 1)), Duration::zero());
-        QVERIFY(stuckAfter(2min, at(1, 1)) > 3min);
-        QCOMPARE(stuckAfter(10min, at(4, 9)), Duration::zero()); // done
+        return {.lab = "x", .step = step, .stepCount = 4, .checksPassed = passed};
     }
 
-    void whoComesBackHasTheSameSeat()
+private Q_SLOTS:
+    void marksIdleStudentAsStuck()
     {
-        Class room;
-        const auto anna = room.join("Anna"), ben = room.join("Ben");
-        room.report(anna, at(2));
-        room.now += 10s;
-        room.report(ben, at(0));
-        QVERIFY(room.roster.look(room.now));
-        QVERIFY(!room.seat(1).isHere && room.seat(2).isHere);
-        QVERIFY(!room.roster.look(room.now));
-        QCOMPARE(room.join("Anna", anna), anna);
-        QCOMPARE(room.roster.seats().size(), std::size_t{2});
-        QVERIFY(room.seat(1).isHere);
-        QCOMPARE(room.seat(1).name, std::string("Anna"));
-        QCOMPARE(room.seat(1).progress.step, 2);
-        QCOMPARE(room.join("Anna", "a guess"), std::string("t3")); // another Anna
-        QCOMPARE(room.seat(3).name, std::string("Anna (2)"));
-        QVERIFY(!room.roster.report({.ticket = "nobody", .progress = {}}, room.now));
+        RosterFixture fixture;
+        const auto anna = fixture.join("Anna");
+        fixture.report(anna, progressAt(1));
+        const auto stuckAfter = [&](Duration time, const StudentProgress& progress) {
+            for (const auto end = fixture.now + time; fixture.now < end; fixture.now += 1s)
+                fixture.report(anna, progress);
+            return fixture.seat(1).stuckFor(fixture.now);
+        };
+        QCOMPARE(stuckAfter(170s, progressAt(1)), Duration::zero());
+        QVERIFY(stuckAfter(30s, progressAt(1)) >= 3min);
+        QCOMPARE(stuckAfter(1s, progressAt(1, 1)), Duration::zero()); // a check has passed
+        auto waiting = progressAt(1, 1);
+        waiting.isWaiting = true;
+        QCOMPARE(stuckAfter(10min, waiting), Duration::zero());
+        QCOMPARE(stuckAfter(2min, progressAt(1, 1)), Duration::zero());
+        fixture.roster.freeze({1}, true);
+        QCOMPARE(stuckAfter(10min, progressAt(1, 1)), Duration::zero());
+        fixture.join("Ben");
+        QVERIFY2(!fixture.seat(2).isFrozen, "one seat was paused, though it was the only one");
+        fixture.roster.freeze({1}, false);
+        QCOMPARE(stuckAfter(2min, progressAt(1, 1)), Duration::zero());
+        QVERIFY(stuckAfter(2min, progressAt(1, 1)) > 3min);
+        QCOMPARE(stuckAfter(10min, progressAt(4, 9)), Duration::zero()); // done
+    }
+
+    void returningStudentKeepsSeat()
+    {
+        RosterFixture fixture;
+        const auto anna = fixture.join("Anna"), ben = fixture.join("Ben");
+        fixture.report(anna, progressAt(2));
+        fixture.now += 10s;
+        fixture.report(ben, progressAt(0));
+        QVERIFY(fixture.roster.markAbsentSeats(fixture.now));
+        QVERIFY(!fixture.seat(1).isConnected && fixture.seat(2).isConnected);
+        QVERIFY(!fixture.roster.markAbsentSeats(fixture.now));
+        QCOMPARE(fixture.join("Anna", anna), anna);
+        QCOMPARE(fixture.roster.seats().size(), std::size_t{2});
+        QVERIFY(fixture.seat(1).isConnected);
+        QCOMPARE(fixture.seat(1).name, std::string("Anna"));
+        QCOMPARE(fixture.seat(1).progress.step, 2);
+        QCOMPARE(fixture.join("Anna", "a guess"), std::string("t3")); // another Anna
+        QCOMPARE(fixture.seat(3).name, std::string("Anna (2)"));
+        QVERIFY(!fixture.roster.report({.ticket = "nobody", .progress = {}}, fixture.now));
     }
 
     /// The first response was late, so the client timed out and retried.
-    void whoAsksTwiceHasOneSeat()
+    void retriedJoinIsIdempotent()
     {
-        Class room;
-        const auto ask = [&](const char* ticket, const char* attempt) {
-            return room.roster.join({.name = "Anna", .ticket = ticket, .attempt = attempt}, room.now).value().seat;
+        RosterFixture fixture;
+        const auto requestSeat = [&](const char* ticket, const char* attempt) {
+            return fixture.roster.join({.name = "Anna", .ticket = ticket, .clientId = attempt}, fixture.now)
+                .value()
+                .seat;
         };
-        QCOMPARE(ask("", "a"), 1);
-        QCOMPARE(ask("", "a"), 1);
-        QCOMPARE(ask("of another class", "a"), 1);
-        QCOMPARE(ask("", "b"), 2); // another student with the same name
-        QCOMPARE(ask("", ""), 3); // older clients send no attempt ID
-        QCOMPARE(ask("", ""), 4);
-        room.roster.remove(1);
-        QCOMPARE(ask("", "a"), 5);
+        QCOMPARE(requestSeat("", "a"), 1);
+        QCOMPARE(requestSeat("", "a"), 1);
+        QCOMPARE(requestSeat("of another class", "a"), 1);
+        QCOMPARE(requestSeat("", "b"), 2); // another student with the same name
+        QCOMPARE(requestSeat("", ""), 3); // older clients send no attempt ID
+        QCOMPARE(requestSeat("", ""), 4);
+        fixture.roster.remove(1);
+        QCOMPARE(requestSeat("", "a"), 5);
     }
 
-    void aNameIsCorrected()
+    void rejoiningUpdatesName()
     {
-        Class room;
-        const auto first = room.join("Anna"), second = room.join("Anna");
-        QCOMPARE(room.seat(2).name, std::string("Anna (2)"));
-        room.join("Anna", second);
-        QCOMPARE(room.seat(2).name, std::string("Anna (2)")); // rejoining with the same name changes nothing
-        room.join("Anne", first);
-        QCOMPARE(room.seat(1).name, std::string("Anne"));
-        room.join("Anne", second);
-        QCOMPARE(room.seat(2).name, std::string("Anne (2)"));
-        QCOMPARE(room.roster.seats().size(), std::size_t{2});
+        RosterFixture fixture;
+        const auto first = fixture.join("Anna"), second = fixture.join("Anna");
+        QCOMPARE(fixture.seat(2).name, std::string("Anna (2)"));
+        fixture.join("Anna", second);
+        QCOMPARE(fixture.seat(2).name, std::string("Anna (2)")); // rejoining with the same name changes nothing
+        fixture.join("Anne", first);
+        QCOMPARE(fixture.seat(1).name, std::string("Anne"));
+        fixture.join("Anne", second);
+        QCOMPARE(fixture.seat(2).name, std::string("Anne (2)"));
+        QCOMPARE(fixture.roster.seats().size(), std::size_t{2});
     }
 
-    void eachExerciseHasItsOwn()
+    void tracksHintsAndTimePerExercise()
     {
-        Class room;
-        const auto anna = room.join("Anna");
-        const auto hint = [&] { room.roster.send({1}, {.kind = Order::Kind::Hint, .text = "x", .task = {}}); };
+        RosterFixture fixture;
+        const auto anna = fixture.join("Anna");
+        const auto hint = [&] {
+            fixture.roster.send({1}, {.kind = TeacherCommand::Kind::Hint, .text = "x", .task = {}});
+        };
         hint(); // before the lab is open
-        room.report(anna, {.lab = "lose-one-prometheus", .step = 1, .steps = 4});
+        fixture.report(anna, {.lab = "lose-one-prometheus", .step = 1, .stepCount = 4});
         hint();
-        room.now += 20min;
-        room.report(anna, {.lab = "y", .step = 0, .steps = 3});
+        fixture.now += 20min;
+        fixture.report(anna, {.lab = "y", .step = 0, .stepCount = 3});
         hint();
-        room.now += 5min;
-        room.report(anna, {.lab = "y", .step = 1, .steps = 3});
-        QCOMPARE(room.seat(1).hintsSent.at("lose-one-prometheus"), 2);
-        QCOMPARE(room.seat(1).hintsSent.at("y"), 1);
-        QCOMPARE(room.seat(1).timeTaken(room.now), Duration{5min});
+        fixture.now += 5min;
+        fixture.report(anna, {.lab = "y", .step = 1, .stepCount = 3});
+        QCOMPARE(fixture.seat(1).hintsSent.at("lose-one-prometheus"), 2);
+        QCOMPARE(fixture.seat(1).hintsSent.at("y"), 1);
+        QCOMPARE(fixture.seat(1).timeTaken(fixture.now), Duration{5min});
         QStringList labs;
-        for (const auto& note : room.seat(1).notes)
-            if (note.kind == Note::Kind::Step)
+        for (const auto& note : fixture.seat(1).activityLog)
+            if (note.kind == SeatActivity::Kind::StepReached)
                 labs << QString::fromStdString(note.lab);
         QCOMPARE(labs.join(u' '), QStringLiteral("lose-one-prometheus y y"));
-        QVERIFY(QString::fromStdString(resultsOf(room.roster)).contains(u",2\r\n1,Anna,y,")); // hints of the first lab
-        QVERIFY(QString::fromStdString(resultsOf(room.roster)).contains(u"1,Anna,y,1,3,0,5,0,1\r\n"));
+        QVERIFY(QString::fromStdString(formatResultsCsv(fixture.roster))
+                    .contains(u",2\r\n1,Anna,y,")); // hints of the first lab
+        QVERIFY(QString::fromStdString(formatResultsCsv(fixture.roster)).contains(u"1,Anna,y,1,3,0,5,0,1\r\n"));
     }
 
     /// Seats, results and names are restored after the teacher's program was closed by accident.
-    void aClassGoesOn()
+    void resumesSavedClass()
     {
-        Class before;
+        RosterFixture before;
         const auto anna = before.join("=Anna"), ben = before.join("Ben");
-        auto progress = at(2, 5);
+        auto progress = progressAt(2, 5);
         progress.points = 40;
-        progress.answers["why"] = {.value = "log", .isRight = true, .wrong = 1};
+        progress.answers["why"] = {.value = "log", .isRight = true, .wrongAttempts = 1};
         before.now += 5min;
         before.report(anna, progress);
         before.roster.setTask({"x", "workshop", 1, "A course"});
         before.roster.remove(2);
-        const auto kept = keptClassFrom(keptClassOf(before.roster, before.now));
-        QVERIFY(kept);
-        QCOMPARE(kept->at, before.now);
-        QCOMPARE(kept->task, before.roster.task());
+        const auto saved = parseSavedClass(serializeClass(before.roster, before.now));
+        QVERIFY(saved);
+        QCOMPARE(saved->savedAt, before.now);
+        QCOMPARE(saved->task, before.roster.task());
 
-        Class room;
-        room.tickets = 10;
-        room.now = before.now + 1min;
-        room.roster.goOnWith(*kept);
-        QCOMPARE(resultsOf(room.roster), resultsOf(before.roster));
-        QVERIFY(!room.seat(1).isHere);
-        QCOMPARE(room.join("=Anna", anna), anna);
-        QVERIFY(room.seat(1).isHere);
-        QCOMPARE(room.seat(1).results.at("x").progress, progress);
-        QVERIFY2(room.join("Ben", ben) != ben, "this seat was taken away");
-        room.roster.send({1}, {.kind = Order::Kind::Hint, .text = "x", .task = {}});
-        QCOMPARE(room.report(anna, progress, before.roster.lastOrder()).orders.size(), std::size_t{1});
-        QVERIFY(!keptClassFrom("[]") || keptClassFrom("[]")->seats.empty());
-        QVERIFY(!keptClassFrom("{\"seats\":"));
+        RosterFixture fixture;
+        fixture.ticketCount = 10;
+        fixture.now = before.now + 1min;
+        fixture.roster.restore(*saved);
+        QCOMPARE(formatResultsCsv(fixture.roster), formatResultsCsv(before.roster));
+        QVERIFY(!fixture.seat(1).isConnected);
+        QCOMPARE(fixture.join("=Anna", anna), anna);
+        QVERIFY(fixture.seat(1).isConnected);
+        QCOMPARE(fixture.seat(1).results.at("x").progress, progress);
+        QVERIFY2(fixture.join("Ben", ben) != ben, "this seat was taken away");
+        fixture.roster.send({1}, {.kind = TeacherCommand::Kind::Hint, .text = "x", .task = {}});
+        QCOMPARE(fixture.report(anna, progress, before.roster.lastCommandNumber()).commands.size(), std::size_t{1});
+        QVERIFY(!parseSavedClass("[]") || parseSavedClass("[]")->seats.empty());
+        QVERIFY(!parseSavedClass("{\"seats\":"));
     }
 
-    void ordersComeUntilTheyAreSeen()
+    void resendsCommandsUntilAcknowledged()
     {
-        Class room;
-        const auto anna = room.join("Anna"), ben = room.join("Ben");
-        room.roster.send({1, 99}, {.kind = Order::Kind::Hint, .text = "Look at the groups.", .task = {}});
-        room.roster.send({1, 2}, {.kind = Order::Kind::Explanation, .text = "Because.", .task = {}});
-        auto orders = room.report(anna, at(0)).orders;
-        QCOMPARE(orders.size(), std::size_t{2});
-        QVERIFY2(room.report(anna, at(0)).orders == orders, "the first answer may have been lost");
-        QCOMPARE(room.report(anna, at(0), orders[0].number).orders.size(), std::size_t{1});
-        QCOMPARE(room.report(anna, at(0), orders[1].number).orders.size(), std::size_t{0});
-        QCOMPARE(room.report(ben, at(0)).orders.size(), std::size_t{1});
-        QCOMPARE(room.seat(1).hintsSent.at("lose-one-prometheus"), 1);
+        RosterFixture fixture;
+        const auto anna = fixture.join("Anna"), ben = fixture.join("Ben");
+        fixture.roster.send({1, 99}, {.kind = TeacherCommand::Kind::Hint, .text = "Look at the groups.", .task = {}});
+        fixture.roster.send({1, 2}, {.kind = TeacherCommand::Kind::Explanation, .text = "Because.", .task = {}});
+        auto commands = fixture.report(anna, progressAt(0)).commands;
+        QCOMPARE(commands.size(), std::size_t{2});
+        QVERIFY2(fixture.report(anna, progressAt(0)).commands == commands, "the first answer may have been lost");
+        QCOMPARE(fixture.report(anna, progressAt(0), commands[0].number).commands.size(), std::size_t{1});
+        QCOMPARE(fixture.report(anna, progressAt(0), commands[1].number).commands.size(), std::size_t{0});
+        QCOMPARE(fixture.report(ben, progressAt(0)).commands.size(), std::size_t{1});
+        QCOMPARE(fixture.seat(1).hintsSent.at("lose-one-prometheus"), 1);
         for (int i = 0; i < 100; ++i)
-            room.roster.send({1}, {.kind = Order::Kind::Hint, .text = "x", .task = {}});
-        std::size_t told = 0; // commands arrive in batches, because the response size is limited
-        for (auto next = room.report(anna, at(0)).orders; !next.empty();
-             next = room.report(anna, at(0), next.back().number).orders)
-            told += next.size();
-        QCOMPARE(told, ordersMax);
-        room.roster.setTask({"a", "classroom", 0});
-        room.roster.setTask({"b", "classroom", 2});
-        orders = room.report(ben, at(0), orders[1].number).orders;
-        QCOMPARE(orders.size(), std::size_t{1}); // only the last task counts
-        QCOMPARE(orders[0].task.lab, std::string("b"));
+            fixture.roster.send({1}, {.kind = TeacherCommand::Kind::Hint, .text = "x", .task = {}});
+        std::size_t delivered = 0; // commands arrive in batches, because the response size is limited
+        for (auto next = fixture.report(anna, progressAt(0)).commands; !next.empty();
+             next = fixture.report(anna, progressAt(0), next.back().number).commands)
+            delivered += next.size();
+        QCOMPARE(delivered, commandsMax);
+        fixture.roster.setTask({"a", "classroom", 0});
+        fixture.roster.setTask({"b", "classroom", 2});
+        commands = fixture.report(ben, progressAt(0), commands[1].number).commands;
+        QCOMPARE(commands.size(), std::size_t{1}); // only the last task counts
+        QCOMPARE(commands[0].task.lab, std::string("b"));
     }
 
-    void theClassHasAnEnd()
+    void limitsNumberOfSeats()
     {
-        Class room;
+        RosterFixture fixture;
         for (std::size_t i = 0; i < Roster::seatsMax; ++i)
-            QVERIFY(!room.join("Anna").empty());
-        QVERIFY(room.join("One more").empty());
-        QCOMPARE(room.seat(120).name, std::string("Anna (120)"));
-        room.roster.remove(3);
-        const auto gone = room.roster.report({.ticket = "t3", .progress = {}}, room.now);
+            QVERIFY(!fixture.join("Anna").empty());
+        QVERIFY(fixture.join("One more").empty());
+        QCOMPARE(fixture.seat(120).name, std::string("Anna (120)"));
+        fixture.roster.remove(3);
+        const auto gone = fixture.roster.report({.ticket = "t3", .progress = {}}, fixture.now);
         QVERIFY(!gone && gone.error().kind == ErrorKind::Canceled);
-        QVERIFY(!room.join("One more").empty());
+        QVERIFY(!fixture.join("One more").empty());
     }
 
-    void resultsAreATable()
+    void exportsResultsAsCsv()
     {
-        Class room;
-        const auto anna = room.join("=Anna");
-        auto progress = at(4, 9);
+        RosterFixture fixture;
+        const auto anna = fixture.join("=Anna");
+        auto progress = progressAt(4, 9);
         progress.points = 95;
         progress.answers["why"] = {.value = "a, b", .isRight = true};
-        room.now += 5min;
-        room.report(anna, progress);
-        room.now += 1h;
-        QCOMPARE(QString::fromStdString(resultsOf(room.roster)),
+        fixture.now += 5min;
+        fixture.report(anna, progress);
+        fixture.now += 1h;
+        QCOMPARE(QString::fromStdString(formatResultsCsv(fixture.roster)),
             QStringLiteral("seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent,why\r\n"
                            "1,'=Anna,x,4,4,95,5,0,0,\"a, b\"\r\n"));
-        QCOMPARE(room.seat(1).notes.back().kind, Note::Kind::Done);
+        QCOMPARE(fixture.seat(1).activityLog.back().kind, SeatActivity::Kind::ExerciseDone);
     }
 
     /// A result survives both moving on to another exercise and restarting the same one.
-    void aResultIsKept()
+    void retainsFinishedResults()
     {
-        Class room;
-        const auto anna = room.join("Anna");
-        auto progress = at(4, 9);
+        RosterFixture fixture;
+        const auto anna = fixture.join("Anna");
+        auto progress = progressAt(4, 9);
         progress.points = 95;
-        room.now += 5min;
-        room.report(anna, progress);
-        room.report(anna, {}); // no lab is open
-        room.now += 10min;
-        room.report(anna, at(0));
-        room.report(anna, {.lab = "y", .step = 0, .steps = 3});
-        room.now += 3min;
-        room.report(anna, {.lab = "y", .step = 1, .steps = 3, .points = 20});
-        QCOMPARE(QString::fromStdString(resultsOf(room.roster)),
+        fixture.now += 5min;
+        fixture.report(anna, progress);
+        fixture.report(anna, {}); // no lab is open
+        fixture.now += 10min;
+        fixture.report(anna, progressAt(0));
+        fixture.report(anna, {.lab = "y", .step = 0, .stepCount = 3});
+        fixture.now += 3min;
+        fixture.report(anna, {.lab = "y", .step = 1, .stepCount = 3, .points = 20});
+        QCOMPARE(QString::fromStdString(formatResultsCsv(fixture.roster)),
             QStringLiteral("seat,name,exercise,steps done,steps,points,minutes,hints taken,hints sent\r\n"
                            "1,Anna,x,4,4,95,5,0,0\r\n"
                            "1,Anna,y,1,3,20,3,0,0\r\n"));
         for (int i = 0; i < 100; ++i)
-            room.report(anna, {.lab = std::to_string(i), .step = 0, .steps = 3});
-        QCOMPARE(room.seat(1).results.size(), Roster::resultsOfSeatMax);
+            fixture.report(anna, {.lab = std::to_string(i), .step = 0, .stepCount = 3});
+        QCOMPARE(fixture.seat(1).results.size(), Roster::resultsPerSeatMax);
     }
 };
 

@@ -19,112 +19,112 @@ using namespace std::chrono_literals;
 class SeatsTest : public QObject {
     Q_OBJECT
 
-    struct Window {
+    struct StudentClient {
         std::string host;
-        std::unique_ptr<Attendance> attendance;
-        Welcome welcome = {};
+        std::unique_ptr<ClassClient> attendance;
+        JoinResponse welcome = {};
         /// Whether another client holds the seat, and whether the connection was ever lost.
         bool isDisplaced = false, wasLost = false;
-        std::optional<Result<std::string>> lab = {};
+        std::optional<Result<std::string>> downloadedLab = {};
 
-        void fetch(const Task& task)
+        void downloadLab(const ClassTask& task)
         {
-            lab.reset();
-            attendance->fetch(task, [this](const Result<std::string>& bytes) { lab = bytes; });
+            downloadedLab.reset();
+            attendance->downloadLab(task, [this](const Result<std::string>& bytes) { downloadedLab = bytes; });
         }
     };
 
-    struct Room {
+    struct ClassroomFixture {
         std::unique_ptr<World> world = makeSimulatedWorld({.seed = 1});
-        std::unique_ptr<Classroom> room =
-            std::move(*Classroom::open(world->addHost({.name = "teacher"}), {{}, usualPort}, {.lab = "a"}));
-        std::deque<Window> windows;
+        std::unique_ptr<Classroom> server =
+            std::move(*Classroom::open(world->addHost({.name = "teacher"}), {{}, defaultClassPort}, {.lab = "a"}));
+        std::deque<StudentClient> clients;
 
-        Window& open(const std::string& name, const std::string& ticket = {})
+        StudentClient& joinStudent(const std::string& name, const std::string& ticket = {})
         {
-            auto& window = windows.emplace_back();
-            window.host = "s" + std::to_string(windows.size());
-            window.attendance = std::make_unique<Attendance>(
-                test::lineOf(world->addHost({.name = window.host}), {"teacher", usualPort}),
-                Joining{.name = name, .ticket = ticket},
-                Attendance::Events{.joined = [&window](const Welcome& welcome) { window.welcome = welcome; },
-                    .ordered = {},
-                    .frozen = {},
-                    .lost = [&window](const std::string&) { window.wasLost = true; },
-                    .back = {},
-                    .ended = {},
-                    .displaced = [&window] { window.isDisplaced = true; }});
-            pass(3s);
-            return window;
+            auto& client = clients.emplace_back();
+            client.host = "s" + std::to_string(clients.size());
+            client.attendance = std::make_unique<ClassClient>(
+                test::makeHostTransport(world->addHost({.name = client.host}), {"teacher", defaultClassPort}),
+                JoinRequest{.name = name, .ticket = ticket},
+                ClassClient::Callbacks{.onJoined = [&client](const JoinResponse& welcome) { client.welcome = welcome; },
+                    .onCommand = {},
+                    .onFrozenChanged = {},
+                    .onConnectionLost = [&client](const std::string&) { client.wasLost = true; },
+                    .onReconnected = {},
+                    .onEnded = {},
+                    .onDisplaced = [&client] { client.isDisplaced = true; }});
+            runFor(3s);
+            return client;
         }
-        void pass(Duration time) const
+        void runFor(Duration time) const
         {
             (void)world->runUntil([] { return false; }, time);
         }
-        void cut(const Window& window, bool on) const
+        void setPartitioned(const StudentClient& client, bool on) const
         {
-            world->links().set("teacher", window.host, {.cut = on});
-            world->links().set(window.host, "teacher", {.cut = on});
+            world->links().set("teacher", client.host, {.cut = on});
+            world->links().set(client.host, "teacher", {.cut = on});
             world->linksChanged();
         }
-        Task send(const std::string& bytes) const
+        ClassTask assignLab(const std::string& bytes) const
         {
-            room->roster().setTask(room->withLab({.lab = "own.x", .isOwn = true}, bytes));
-            return room->roster().task();
+            server->roster().setTask(server->offerLab({.lab = "own.x", .isTeachersOwnLab = true}, bytes));
+            return server->roster().task();
         }
-        const Seat& seat() const { return room->roster().seats().at(1); }
+        const Seat& firstSeat() const { return server->roster().seats().at(1); }
     };
 
-    static std::string bytesOf(std::size_t size)
+    static std::string randomBytes(std::size_t size)
     {
-        Random chance{size};
+        Random generator{size};
         std::string bytes(size, '\0');
         for (auto& byte : bytes)
-            byte = static_cast<char>(chance.below(256));
+            byte = static_cast<char>(generator.below(256));
         return bytes;
     }
 
-    static Progress at(const char* lab, int step, int points, const char* vote = "yes")
+    static StudentProgress progressAt(const char* lab, int step, int points, const char* vote = "yes")
     {
-        return {.lab = lab, .step = step, .steps = 3, .points = points, .answers = {{"q", {.value = vote}}}};
+        return {.lab = lab, .step = step, .stepCount = 3, .points = points, .answers = {{"q", {.value = vote}}}};
     }
 
 private Q_SLOTS:
-    void aCopyOfATabTakesNoSeat()
+    void duplicatedTabDoesNotTakeOverSeat()
     {
-        Room room;
-        auto& anna = room.open("Anna");
-        anna.attendance->tell(at("a", 1, 45));
-        const auto& copy = room.open("Ben", anna.welcome.ticket);
+        ClassroomFixture fixture;
+        auto& anna = fixture.joinStudent("Anna");
+        anna.attendance->setProgress(progressAt("a", 1, 45));
+        const auto& copy = fixture.joinStudent("Ben", anna.welcome.ticket);
         QVERIFY(copy.isDisplaced && !copy.wasLost && !anna.isDisplaced);
-        QCOMPARE(room.seat().name, std::string("Anna"));
-        QCOMPARE(room.seat().progress.points, 45);
+        QCOMPARE(fixture.firstSeat().name, std::string("Anna"));
+        QCOMPARE(fixture.firstSeat().progress.points, 45);
         anna.attendance->rename("Anne");
-        room.pass(1s);
-        QCOMPARE(room.seat().name, std::string("Anne"));
-        QCOMPARE(room.room->roster().seats().size(), std::size_t{1});
+        fixture.runFor(1s);
+        QCOMPARE(fixture.firstSeat().name, std::string("Anne"));
+        QCOMPARE(fixture.server->roster().seats().size(), std::size_t{1});
     }
 
-    void aSilentWindowLosesItsSeatAndIsTold()
+    void unreachableClientLosesSeatAndIsNotified()
     {
-        Room room;
-        auto& first = room.open("Anna");
-        room.cut(first, true);
-        const auto& second = room.open("Anna", first.welcome.ticket);
-        room.pass(Roster::freeAfter);
+        ClassroomFixture fixture;
+        auto& first = fixture.joinStudent("Anna");
+        fixture.setPartitioned(first, true);
+        const auto& second = fixture.joinStudent("Anna", first.welcome.ticket);
+        fixture.runFor(Roster::takeoverTimeout);
         QCOMPARE(second.welcome.seat, 1);
         QVERIFY2(!second.wasLost, "waiting for the seat is no lost connection");
-        room.cut(first, false);
-        first.attendance->tell(at("a", 2, 99));
-        room.pass(10s);
+        fixture.setPartitioned(first, false);
+        first.attendance->setProgress(progressAt("a", 2, 99));
+        fixture.runFor(10s);
         QVERIFY(first.isDisplaced && !second.isDisplaced);
-        QCOMPARE(room.seat().progress.points, 0);
+        QCOMPARE(fixture.firstSeat().progress.points, 0);
         first.attendance->leave([] {});
-        room.pass(100ms);
-        QVERIFY(!room.seat().hasLeft);
+        fixture.runFor(100ms);
+        QVERIFY(!fixture.firstSeat().hasLeft);
     }
 
-    void whoHasFinishedStaysFinished_data()
+    void retainsBestFinishedResult_data()
     {
         QTest::addColumn<bool>("isOffline");
         QTest::addColumn<QString>("next");
@@ -143,27 +143,27 @@ private Q_SLOTS:
             row("finished better", "a", 3, 90, 90);
         }
     }
-    void whoHasFinishedStaysFinished()
+    void retainsBestFinishedResult()
     {
         QFETCH(bool, isOffline);
         QFETCH(QString, next);
         QFETCH(int, step);
         QFETCH(int, points);
-        Room room;
-        auto& anna = room.open("Anna");
-        room.cut(anna, isOffline);
+        ClassroomFixture fixture;
+        auto& anna = fixture.joinStudent("Anna");
+        fixture.setPartitioned(anna, isOffline);
         const auto lab = next.toStdString();
-        for (const auto& progress :
-            {at("a", 3, 80), at(lab.c_str(), 0, 0, "no"), at(lab.c_str(), step, points, "no")}) {
-            anna.attendance->tell(progress);
-            room.pass(4s);
+        for (const auto& progress : {progressAt("a", 3, 80), progressAt(lab.c_str(), 0, 0, "no"),
+                 progressAt(lab.c_str(), step, points, "no")}) {
+            anna.attendance->setProgress(progress);
+            fixture.runFor(4s);
         }
-        room.cut(anna, false);
-        room.pass(10s);
-        QCOMPARE(room.seat().progress.lab, lab);
-        const auto kept = keptClassFrom(keptClassOf(room.room->roster(), room.room->now()));
-        for (const auto* seat : {&room.seat(), &kept->seats.front().first}) {
-            const auto* standing = seat->standingIn("a");
+        fixture.setPartitioned(anna, false);
+        fixture.runFor(10s);
+        QCOMPARE(fixture.firstSeat().progress.lab, lab);
+        const auto saved = parseSavedClass(serializeClass(fixture.server->roster(), fixture.server->now()));
+        for (const auto* seat : {&fixture.firstSeat(), &saved->seats.front().first}) {
+            const auto* standing = seat->effectiveProgressIn("a");
             QVERIFY(standing && standing->isDone());
             QTEST(standing->points, "counts");
             QCOMPARE(seat->answerTo("a", "q")->value, std::string("yes"));
@@ -171,69 +171,71 @@ private Q_SLOTS:
         }
     }
 
-    void aLabArrivesWhole_data()
+    void downloadsLabIntact_data()
     {
         QTest::addColumn<int>("size");
         for (const auto size : {std::size_t{1}, bodyBytesMax, bodyBytesMax + 1, labBytesMax})
             QTest::addRow("%zu bytes", size) << int(size);
     }
-    void aLabArrivesWhole()
+    void downloadsLabIntact()
     {
         QFETCH(int, size);
-        Room room;
-        const auto bytes = bytesOf(std::size_t(size));
-        room.send(bytes);
-        auto& late = room.open("Anna");
-        room.cut(late, true);
-        late.fetch(late.welcome.task);
-        room.pass(8s);
-        room.cut(late, false);
-        room.pass(15s);
-        QVERIFY(late.lab && *late.lab);
-        QVERIFY(**late.lab == bytes);
+        ClassroomFixture fixture;
+        const auto bytes = randomBytes(std::size_t(size));
+        fixture.assignLab(bytes);
+        auto& late = fixture.joinStudent("Anna");
+        fixture.setPartitioned(late, true);
+        late.downloadLab(late.welcome.task);
+        fixture.runFor(8s);
+        fixture.setPartitioned(late, false);
+        fixture.runFor(15s);
+        QVERIFY(late.downloadedLab && *late.downloadedLab);
+        QVERIFY(**late.downloadedLab == bytes);
     }
 
-    void nothingElseIsSentOrTaken()
+    void rejectsInvalidLabDownloads()
     {
-        Room room;
-        auto& anna = room.open("Anna");
-        const auto refusal = [&](const Task& task) {
-            anna.fetch(task);
-            room.pass(5s);
-            return anna.lab && !*anna.lab ? QString::fromStdString(anna.lab->error().message) : QString();
+        ClassroomFixture fixture;
+        auto& anna = fixture.joinStudent("Anna");
+        const auto downloadError = [&](const ClassTask& task) {
+            anna.downloadLab(task);
+            fixture.runFor(5s);
+            return anna.downloadedLab && !*anna.downloadedLab
+                ? QString::fromStdString(anna.downloadedLab->error().message)
+                : QString();
         };
-        const auto before = room.send("the exercise of before");
-        auto task = room.send(bytesOf(3 * bodyBytesMax));
-        QVERIFY(refusal(before).contains(u"does not work on"));
-        task.bytes = bodyBytesMax; // size and digest are those of other bytes
-        QVERIFY(refusal(task).contains(u"damaged"));
-        task.bytes = labBytesMax + 1;
-        QVERIFY(refusal(task).contains(u"too large"));
-        QVERIFY(room.send(bytesOf(labBytesMax + 1)).digest.empty());
-        task = room.send("lab");
-        room.room->roster().remove(1);
-        QVERIFY(refusal(task).contains(u"with a seat"));
+        const auto before = fixture.assignLab("the exercise of before");
+        auto task = fixture.assignLab(randomBytes(3 * bodyBytesMax));
+        QVERIFY(downloadError(before).contains(u"does not work on"));
+        task.labSizeBytes = bodyBytesMax; // size and digest are those of other bytes
+        QVERIFY(downloadError(task).contains(u"damaged"));
+        task.labSizeBytes = labBytesMax + 1;
+        QVERIFY(downloadError(task).contains(u"too large"));
+        QVERIFY(fixture.assignLab(randomBytes(labBytesMax + 1)).labDigest.empty());
+        task = fixture.assignLab("lab");
+        fixture.server->roster().remove(1);
+        QVERIFY(downloadError(task).contains(u"with a seat"));
     }
 
     /// Uses the JSON that earlier releases write.
-    void olderProgramsTakePart()
+    void acceptsLegacyMessagesAndSavedClass()
     {
-        Room room;
-        auto& roster = room.room->roster();
-        const auto welcome =
-            roster.join(*joiningFrom("{\"name\":\"Old\",\"ticket\":\"\",\"attempt\":\"12\"}"), room.room->now());
-        const auto report =
-            reportFrom("{\"ticket\":\"" + welcome->ticket + "\",\"seen\":0,\"progress\":{\"lab\":\"a\",\"steps\":3}}");
-        QVERIFY(roster.report(*report, room.room->now()));
-        QVERIFY(!room.seat().takesLabs);
+        ClassroomFixture fixture;
+        auto& roster = fixture.server->roster();
+        const auto welcome = roster.join(
+            *parseJoinRequest("{\"name\":\"Old\",\"ticket\":\"\",\"attempt\":\"12\"}"), fixture.server->now());
+        const auto report = parseStudentReport(
+            "{\"ticket\":\"" + welcome->ticket + "\",\"seen\":0,\"progress\":{\"lab\":\"a\",\"steps\":3}}");
+        QVERIFY(roster.report(*report, fixture.server->now()));
+        QVERIFY(!fixture.firstSeat().canDownloadLabs);
         const auto old =
-            welcomeFrom("{\"ticket\":\"t\",\"seat\":1,\"task\":{\"lab\":\"a\",\"timing\":\"\",\"step\":0}}");
-        QVERIFY(old->task == Task{.lab = "a"});
-        const auto kept =
-            keptClassFrom("{\"at\":1e12,\"task\":{\"lab\":\"a\",\"digest\":\"../x\"},\"seats\":[{\"seat\":1,"
-                          "\"ticket\":\"t\",\"name\":\"Old\",\"joined\":1e12}]}");
-        QVERIFY(kept->task == Task{.lab = "a"});
-        QCOMPARE(kept->seats.size(), std::size_t{1});
+            parseJoinResponse("{\"ticket\":\"t\",\"seat\":1,\"task\":{\"lab\":\"a\",\"timing\":\"\",\"step\":0}}");
+        QVERIFY(old->task == ClassTask{.lab = "a"});
+        const auto saved =
+            parseSavedClass("{\"at\":1e12,\"task\":{\"lab\":\"a\",\"digest\":\"../x\"},\"seats\":[{\"seat\":1,"
+                            "\"ticket\":\"t\",\"name\":\"Old\",\"joined\":1e12}]}");
+        QVERIFY(saved->task == ClassTask{.lab = "a"});
+        QCOMPARE(saved->seats.size(), std::size_t{1});
     }
 };
 

@@ -15,37 +15,39 @@ using namespace halab::deploy;
 
 namespace alertmanager_configs_test {
 
-const std::string stack =
+const std::string stackValuesYaml =
     "prometheus: {prometheusSpec: {replicas: 2}}\nalertmanager:\n  alertmanagerSpec:\n    replicas: 2\n";
 
-std::string resource(const std::string& name, const std::string& spec)
+std::string alertmanagerConfigYaml(const std::string& name, const std::string& spec)
 {
     return "---\napiVersion: monitoring.coreos.com/v1alpha1\nkind: AlertmanagerConfig\nmetadata: {name: " + name +
         ", namespace: quay}\nspec: {" + spec + "}\n";
 }
 
-std::string withReceiver(const std::string& integration)
+std::string specWithReceiver(const std::string& integration)
 {
     return "route: {receiver: desk}, receivers: [{name: desk, " + integration + "}]";
 }
 
-const std::string hook = withReceiver("webhookConfigs: [{url: 'http://desk.example/in'}]");
+const std::string webhookSpec = specWithReceiver("webhookConfigs: [{url: 'http://desk.example/in'}]");
 
-Deployment deploymentOf(const std::string& resources, const std::string& more = {})
+Deployment deploymentOf(const std::string& resources, const std::string& extraValues = {})
 {
-    return test::deployed::read({{"values.yaml", stack + more}, {"routes.yaml", resources}}).deployment;
+    return test::deployed::readManifestFiles(
+        {{"values.yaml", stackValuesYaml + extraValues}, {"routes.yaml", resources}})
+        .deployment;
 }
 
-std::string mergedOf(const Deployment& deployment)
+std::string mergedConfigOf(const Deployment& deployment)
 {
-    const auto& made = deployment.ofKind(Kind::Alertmanager).front()->made;
-    return made.empty() ? std::string() : made.back().document.text;
+    const auto& generated = deployment.serversOfKind(ServerKind::Alertmanager).front()->operatorGeneratedFiles;
+    return generated.empty() ? std::string() : generated.back().document.text;
 }
 
-bool hasGap(const Deployment& deployment, std::string_view words)
+bool hasGap(const Deployment& deployment, std::string_view text)
 {
-    return std::ranges::any_of(
-        gapsOf(deployment), [&](const ListedGap& one) { return one.gap.text.find(words) != std::string::npos; });
+    return std::ranges::any_of(gapsOf(deployment),
+        [&](const GapWithServers& listed) { return listed.gap.text.find(text) != std::string::npos; });
 }
 
 } // namespace alertmanager_configs_test
@@ -54,7 +56,7 @@ class AlertmanagerConfigsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void fieldsBecomeSettings_data()
+    static void convertsResourceFieldsToConfig_data()
     {
         using namespace alertmanager_configs_test;
         QTest::addColumn<std::string>("spec");
@@ -63,31 +65,35 @@ private Q_SLOTS:
             QTest::newRow(name) << spec << std::string(written);
         };
         const std::string secret = "{name: keys, key: one}";
-        row("webhook", withReceiver("webhookConfigs: [{urlSecret: " + secret + ", sendResolved: true, maxAlerts: 3}]"),
+        row("webhook",
+            specWithReceiver("webhookConfigs: [{urlSecret: " + secret + ", sendResolved: true, maxAlerts: 3}]"),
             "url_file: /etc/alertmanager/secrets/keys/one");
         row("Slack",
-            withReceiver("slackConfigs: [{apiURL: " + secret + ", iconURL: 'http://i.example', channel: '#a'}]"),
+            specWithReceiver("slackConfigs: [{apiURL: " + secret + ", iconURL: 'http://i.example', channel: '#a'}]"),
             "icon_url:");
-        row("Discord", withReceiver("discordConfigs: [{apiURL: " + secret + "}]"), "webhook_url_file:");
-        row("Teams", withReceiver("msteamsv2Configs: [{webhookURL: " + secret + "}]"), "webhook_url_file:");
-        row("Telegram", withReceiver("telegramConfigs: [{botToken: " + secret + ", chatID: -7, messageThreadID: 2}]"),
+        row("Discord", specWithReceiver("discordConfigs: [{apiURL: " + secret + "}]"), "webhook_url_file:");
+        row("Teams", specWithReceiver("msteamsv2Configs: [{webhookURL: " + secret + "}]"), "webhook_url_file:");
+        row("Telegram",
+            specWithReceiver("telegramConfigs: [{botToken: " + secret + ", chatID: -7, messageThreadID: 2}]"),
             "chat_id: -7");
-        row("Pushover", withReceiver("pushoverConfigs: [{token: " + secret + ", userKey: " + secret + "}]"),
+        row("Pushover", specWithReceiver("pushoverConfigs: [{token: " + secret + ", userKey: " + secret + "}]"),
             "user_key_file:");
         row("Opsgenie",
-            withReceiver("opsgenieConfigs: [{apiKey: " + secret + ", details: [{key: runBook, value: b}]}]"),
+            specWithReceiver("opsgenieConfigs: [{apiKey: " + secret + ", details: [{key: runBook, value: b}]}]"),
             "runBook: b");
         row("PagerDuty",
-            withReceiver("pagerdutyConfigs: [{routingKey: " + secret + ", pagerDutyLinkConfigs: [{href: a, alt: b}]}]"),
+            specWithReceiver(
+                "pagerdutyConfigs: [{routingKey: " + secret + ", pagerDutyLinkConfigs: [{href: a, alt: b}]}]"),
             "text: b");
         row("mail",
-            withReceiver("emailConfigs: [{to: a@b.example, from: c@d.example, smarthost: 'm.example:25', requireTLS: "
-                         "false, authPassword: " +
+            specWithReceiver(
+                "emailConfigs: [{to: a@b.example, from: c@d.example, smarthost: 'm.example:25', requireTLS: "
+                "false, authPassword: " +
                 secret + ", headers: [{key: Subject, value: 'a: b'}]}]"),
             "require_tls: false");
         row("a client",
-            withReceiver("webhookConfigs: [{url: 'https://a.example', httpConfig: {basicAuth: {username: " + secret +
-                ", password: " + secret + "}, tlsConfig: {ca: {configMap: " + secret + "}}}}]"),
+            specWithReceiver("webhookConfigs: [{url: 'https://a.example', httpConfig: {basicAuth: {username: " +
+                secret + ", password: " + secret + "}, tlsConfig: {ca: {configMap: " + secret + "}}}}]"),
             "ca_file: /etc/alertmanager/configmaps/keys/one");
         row("times",
             "route: {receiver: desk, muteTimeIntervals: [night]}, receivers: [{name: desk}], muteTimeIntervals: "
@@ -103,76 +109,79 @@ private Q_SLOTS:
             "inhibitRules: [{sourceMatch: [{name: a, value: b}], targetMatch: [{name: c, value: d}]}]",
             "namespace=\"quay\"");
     }
-    static void fieldsBecomeSettings()
+    static void convertsResourceFieldsToConfig()
     {
         using namespace alertmanager_configs_test;
         QFETCH(std::string, spec);
         QFETCH(std::string, written);
-        const auto text = mergedOf(deploymentOf(resource("team", spec)));
+        const auto text = mergedConfigOf(deploymentOf(alertmanagerConfigYaml("team", spec)));
         QVERIFY2(text.find(written) != std::string::npos, text.c_str());
         const auto loaded = alertmanager::loadConfig(text, "merged", alertmanager::newestRelease());
         QVERIFY2(loaded, loaded ? "" : loaded.error().message.c_str());
     }
 
     /// Lint rules query the model, while a cluster runs the merged file, so both must route identically.
-    static void routesComeFirstInTheOrderOfTheirNames()
+    static void prependsRoutesInNameOrder()
     {
         using namespace alertmanager_configs_test;
-        const auto deployment = deploymentOf(resource("b", hook) + resource("a", hook));
-        const auto ofFile = readAlertmanagerSetup(makeDocument(mergedOf(deployment), {}));
-        for (const auto* setup : {&ofFile, &*deployment.ofKind(Kind::Alertmanager).front()->alertmanager}) {
+        const auto deployment =
+            deploymentOf(alertmanagerConfigYaml("b", webhookSpec) + alertmanagerConfigYaml("a", webhookSpec));
+        const auto fromFile = readAlertmanagerSetup(makeDocument(mergedConfigOf(deployment), {}));
+        for (const auto* setup :
+            {&fromFile, &*deployment.serversOfKind(ServerKind::Alertmanager).front()->alertmanager}) {
             const auto receiversOf = [&](const char* nameSpace) {
-                return joined(setup->routesOf({{"alertname", "Watchdog"}, {"namespace", nameSpace}}), " ",
-                    [](const Route* route) { return route->receiver.value; });
+                return joined(setup->matchingRoutes({{"alertname", "Watchdog"}, {"namespace", nameSpace}}), " ",
+                    [](const DeployedRoute* route) { return route->receiver.value; });
             };
             QCOMPARE(receiversOf("quay"), std::string("quay/a/desk quay/b/desk null"));
             QCOMPARE(receiversOf("other"), std::string("null"));
         }
     }
 
-    static void oneMayBeTheWholeConfiguration()
+    static void usesResourceAsBaseConfiguration()
     {
         using namespace alertmanager_configs_test;
         const std::string base = "    alertmanagerConfiguration: {name: all, global: {smtp: {from: a@b.example, "
                                  "smartHost: {host: m.example, port: '25'}}}}\n";
-        const auto text =
-            mergedOf(deploymentOf(resource("all", withReceiver("emailConfigs: [{to: c@d.example}]")), base));
+        const auto text = mergedConfigOf(
+            deploymentOf(alertmanagerConfigYaml("all", specWithReceiver("emailConfigs: [{to: c@d.example}]")), base));
         QVERIFY(alertmanager::loadConfig(text, "merged", alertmanager::newestRelease()));
         QVERIFY2(text.find("namespace") == std::string::npos && text.find("null") == std::string::npos, text.c_str());
 
         // The chart's default configuration does not replace a missing base resource.
         const auto without = deploymentOf({}, base);
-        QVERIFY(!without.ofKind(Kind::Alertmanager).front()->alertmanager);
+        QVERIFY(!without.serversOfKind(ServerKind::Alertmanager).front()->alertmanager);
         QVERIFY(hasGap(without, "AlertmanagerConfig all, which is not among the files"));
     }
 
-    static void oneThatIsRefusedIsLeftOutAndNamed()
+    static void skipsAndReportsInvalidResource()
     {
         using namespace alertmanager_configs_test;
-        const auto deployment = deploymentOf(resource("a", "route: {receiver: nobody}") + resource("b", hook));
+        const auto deployment = deploymentOf(
+            alertmanagerConfigYaml("a", "route: {receiver: nobody}") + alertmanagerConfigYaml("b", webhookSpec));
         QVERIFY(hasGap(deployment, "undefined receiver"));
-        QVERIFY(mergedOf(deployment).find("quay/a/") == std::string::npos);
-        QVERIFY(mergedOf(deployment).find("quay/b/desk") != std::string::npos);
+        QVERIFY(mergedConfigOf(deployment).find("quay/a/") == std::string::npos);
+        QVERIFY(mergedConfigOf(deployment).find("quay/b/desk") != std::string::npos);
     }
 
-    static void itStaysInClustersAndExports()
+    static void clustersAndExportsIncludeMergedConfig()
     {
         using namespace alertmanager_configs_test;
-        const auto deployment =
-            deploymentOf(resource("team", withReceiver("webhookConfigs: [{urlSecret: {name: keys, key: one}}]")) +
-                "---\napiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {one: "
-                "'http://a.example/hidden'}\n");
-        const auto judge = [](const std::string& all) {
-            QVERIFY(all.find("name: quay/team/desk") != std::string::npos);
-            QVERIFY(all.find("a.example/hidden") == std::string::npos);
+        const auto deployment = deploymentOf(
+            alertmanagerConfigYaml("team", specWithReceiver("webhookConfigs: [{urlSecret: {name: keys, key: one}}]")) +
+            "---\napiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {one: "
+            "'http://a.example/hidden'}\n");
+        const auto verifyContent = [](const std::string& content) {
+            QVERIFY(content.find("name: quay/team/desk") != std::string::npos);
+            QVERIFY(content.find("a.example/hidden") == std::string::npos);
         };
-        const auto cluster = clusterOf(deployment, "Mine");
+        const auto cluster = makeClusterFiles(deployment, "Mine");
         QVERIFY2(cluster, cluster ? "" : cluster.error().message.c_str());
-        judge(joined(cluster->files, "", [](const auto& file) { return file.second; }));
+        verifyContent(joined(cluster->files, "", [](const auto& file) { return file.second; }));
         for (const auto* target : {"compose", "helm"}) {
-            const auto made = exportDeployment(deployment, *targetNamed(target), {});
-            QVERIFY2(made, made ? "" : made.error().message.c_str());
-            judge(joined(made->files, "", [](const auto& file) { return edit::textOf(file.lines); }));
+            const auto generated = exportDeployment(deployment, *findExportTarget(target), {});
+            QVERIFY2(generated, generated ? "" : generated.error().message.c_str());
+            verifyContent(joined(generated->files, "", [](const auto& file) { return edit::textOf(file.lines); }));
         }
     }
 };

@@ -8,15 +8,15 @@
 #include <array>
 
 using namespace halab;
-using halab::test::Texts;
+using halab::test::FileTextsByPath;
 
 namespace {
 
-constexpr auto hornArguments = "--config.file=/etc/alertmanager/alertmanager.yml --storage.path=/alertmanager "
-                               "--cluster.advertise-address=10.7.0.@:9094 --cluster.peer=10.7.0.%:9094";
-constexpr auto eyeArguments = "--config.file=/etc/prometheus/prometheus.yml --storage.tsdb.path=/prometheus";
+constexpr auto alertmanagerArguments = "--config.file=/etc/alertmanager/alertmanager.yml --storage.path=/alertmanager "
+                                       "--cluster.advertise-address=10.7.0.@:9094 --cluster.peer=10.7.0.%:9094";
+constexpr auto prometheusArguments = "--config.file=/etc/prometheus/prometheus.yml --storage.tsdb.path=/prometheus";
 
-constexpr auto eyeFile = R"yaml(global:
+constexpr auto sharedPrometheusYaml = R"yaml(global:
   scrape_interval: 30s
   external_labels: {replica: '${REPLICA}'}
 alerting:
@@ -28,14 +28,14 @@ scrape_configs:
   static_configs: [{targets: ['10.7.0.1:9090', '10.7.0.2:9090', '10.7.0.1:9093', '10.7.0.2:9093', '10.7.0.9:9100']}]
 )yaml";
 
-constexpr auto ruleFile = R"yaml(groups:
+constexpr auto sharedRulesYaml = R"yaml(groups:
 - name: harbour
   rules:
   - {alert: Watchdog, expr: vector(1)}
   - {alert: Gone, expr: up == 0, for: 2m}
 )yaml";
 
-constexpr auto hornFile = R"yaml(route:
+constexpr auto sharedAlertmanagerYaml = R"yaml(route:
   receiver: crew
   group_interval: 5m
   routes: [{receiver: beat, matchers: [alertname = Watchdog], repeat_interval: 5m}]
@@ -45,7 +45,7 @@ receivers:
 )yaml";
 
 /// Replaces "@" in `text` with the number of `machine` (1 or 2), and "%" with that of the other machine.
-std::string on(int machine, std::string text)
+std::string expandForMachine(int machine, std::string text)
 {
     for (char& c : text)
         c = c == '@' ? static_cast<char>('0' + machine) : c == '%' ? static_cast<char>('3' - machine) : c;
@@ -53,64 +53,65 @@ std::string on(int machine, std::string text)
 }
 
 /// Returns the files that start one machine's two containers. `form` is "podman", "compose" or "script".
-Texts containersOf(const std::string& form)
+FileTextsByPath containerFiles(const std::string& form)
 {
-    const std::string eye = eyeArguments, horn = hornArguments;
+    const std::string prometheusArgs = prometheusArguments, alertmanagerArgs = alertmanagerArguments;
     if (form == "podman")
         return {{"etc/containers/systemd/eye.container",
                     "[Container]\nImage=quay.io/prometheus/prometheus:v3.5.0\nPublishPort=10.7.0.@:9090:9090\n"
                     "Environment=REPLICA=quay@\nVolume=/etc/prometheus:/etc/prometheus\nVolume=eye:/prometheus\n"
                     "Exec=" +
-                        eye + "\n"},
+                        prometheusArgs + "\n"},
             {"etc/containers/systemd/horn.container",
                 "[Container]\nImage=quay.io/prometheus/alertmanager:v0.31.0\nPublishPort=10.7.0.@:9093:9093\n"
                 "PublishPort=10.7.0.@:9094:9094\nPublishPort=10.7.0.@:9094:9094/udp\n"
                 "Volume=/etc/alertmanager:/etc/alertmanager\nVolume=horn:/alertmanager\nExec=" +
-                    horn + "\n"}};
+                    alertmanagerArgs + "\n"}};
     if (form == "compose")
         return {{"compose.yaml",
             "services:\n  eye:\n    image: prom/prometheus:v3.5.0\n    environment: {REPLICA: quay@}\n"
             "    ports: ['10.7.0.@:9090:9090']\n    volumes: ['./etc/prometheus:/etc/prometheus', 'eye:/prometheus']\n"
             "    command: " +
-                eye +
+                prometheusArgs +
                 "\n  horn:\n    image: prom/alertmanager:v0.31.0\n"
                 "    ports: ['10.7.0.@:9093:9093', '10.7.0.@:9094:9094', '10.7.0.@:9094:9094/udp']\n"
                 "    volumes: ['./etc/alertmanager:/etc/alertmanager', 'horn:/alertmanager']\n    command: " +
-                horn + "\nvolumes: {eye: , horn: }\n"}};
+                alertmanagerArgs + "\nvolumes: {eye: , horn: }\n"}};
     return {{"up.sh",
         "docker run -d --name eye -e REPLICA=quay@ -p 10.7.0.@:9090:9090 -v $PWD/etc/prometheus:/etc/prometheus "
         "-v eye:/prometheus prom/prometheus:v3.5.0 " +
-            eye +
+            prometheusArgs +
             "\n"
             "docker run -d --name horn -p 10.7.0.@:9093:9093 -p 10.7.0.@:9094:9094 -p 10.7.0.@:9094:9094/udp "
             "-v $PWD/etc/alertmanager:/etc/alertmanager -v horn:/alertmanager prom/alertmanager:v0.31.0 " +
-            horn + "\n"}};
+            alertmanagerArgs + "\n"}};
 }
 
-Texts pairOf(const std::string& form)
+FileTextsByPath twoMachineFiles(const std::string& form)
 {
-    Texts out;
+    FileTextsByPath out;
     for (const int machine : {1, 2}) {
-        Texts own = containersOf(form);
-        own["etc/prometheus/prometheus.yml"] = eyeFile;
-        own["etc/prometheus/rules.yml"] = ruleFile;
-        own["etc/alertmanager/alertmanager.yml"] = hornFile;
-        for (const auto& [name, text] : own)
-            out["quay" + std::to_string(machine) + "/" + name] = name.ends_with("yml") ? text : on(machine, text);
+        FileTextsByPath machineFiles = containerFiles(form);
+        machineFiles["etc/prometheus/prometheus.yml"] = sharedPrometheusYaml;
+        machineFiles["etc/prometheus/rules.yml"] = sharedRulesYaml;
+        machineFiles["etc/alertmanager/alertmanager.yml"] = sharedAlertmanagerYaml;
+        for (const auto& [name, text] : machineFiles)
+            out["quay" + std::to_string(machine) + "/" + name] =
+                name.ends_with("yml") ? text : expandForMachine(machine, text);
     }
     return out;
 }
 
 /// Returns a Compose deployment with two Prometheus servers and three Alertmanagers, which cannot be split evenly
 /// across two machines.
-Texts unequalNumbers()
+FileTextsByPath unequalReplicaFiles()
 {
     std::string compose = "services:\n";
     for (const char* name : {"eye-1", "eye-2"})
         compose += std::string("  ") + name +
             ":\n    image: prom/prometheus:v3.5.0\n    environment: {REPLICA: " + name +
-            "}\n    volumes: ['./etc:/etc/prometheus', '" + name + ":/prometheus']\n    command: " + eyeArguments +
-            " --enable-feature=expand-external-labels\n";
+            "}\n    volumes: ['./etc:/etc/prometheus', '" + name +
+            ":/prometheus']\n    command: " + prometheusArguments + " --enable-feature=expand-external-labels\n";
     for (const char* name : {"horn-1", "horn-2", "horn-3"})
         compose += std::string("  ") + name +
             ":\n    image: prom/alertmanager:v0.31.0\n    volumes: " + "['./etc:/etc/alertmanager', '" + name +
@@ -118,7 +119,7 @@ Texts unequalNumbers()
             "--config.file=/etc/alertmanager/alertmanager.yml --storage.path=/alertmanager --cluster.peer=horn-1:9094 "
             "--cluster.peer=horn-2:9094 --cluster.peer=horn-3:9094\n";
     return {{"compose.yaml", compose + "volumes: {eye-1: , eye-2: , horn-1: , horn-2: , horn-3: }\n"},
-        {"etc/alertmanager.yml", hornFile}, {"etc/rules.yml", ruleFile},
+        {"etc/alertmanager.yml", sharedAlertmanagerYaml}, {"etc/rules.yml", sharedRulesYaml},
         {"etc/prometheus.yml",
             "global: {external_labels: {replica: '${REPLICA}'}}\nalerting:\n"
             "  alert_relabel_configs: [{regex: replica, action: labeldrop}]\n  alertmanagers:\n"
@@ -128,34 +129,35 @@ Texts unequalNumbers()
 }
 
 /// A text replacement that breaks the deployment, and the lint rule that must report it.
-struct Mistake {
+struct PlantedMistake {
     const char* name;
     const char* before; ///< the text to replace with `after`; empty for no change
     const char* after;
-    const char* expected;
-    const char* in = ""; ///< only files whose names start with this are changed
+    const char* expectedRule;
+    const char* filePrefix = ""; ///< only files whose names start with this are changed
 };
 
-constexpr std::array mistakes{
-    Mistake{"none", "", "", ""},
-    Mistake{"the label stays", "regex: replica", "regex: replicas", "replica-label-in-alerts"},
-    Mistake{"one is told", "'10.7.0.1:9093', '10.7.0.2:9093']}]}]\nrule", "'10.7.0.1:9093']}]}]\nrule",
+constexpr std::array plantedMistakes{
+    PlantedMistake{"none", "", "", ""},
+    PlantedMistake{"the label stays", "regex: replica", "regex: replicas", "replica-label-in-alerts"},
+    PlantedMistake{"one is told", "'10.7.0.1:9093', '10.7.0.2:9093']}]}]\nrule", "'10.7.0.1:9093']}]}]\nrule",
         "alertmanager-not-told"},
-    Mistake{"told where they gossip", "'10.7.0.1:9093', '10.7.0.2:9093']}]}]\nrule",
+    PlantedMistake{"told where they gossip", "'10.7.0.1:9093', '10.7.0.2:9093']}]}]\nrule",
         "'10.7.0.1:9094', '10.7.0.2:9094']}]}]\nrule", "gossip-port-as-target"},
-    Mistake{"no peers", " --cluster.peer=10.7.0.", " --log.level=", "cluster-not-connected"},
-    Mistake{"other receivers", "receiver: crew", "receiver: beat", "alertmanager-configs-differ", "quay2"},
-    Mistake{"a short round", "group_interval: 5m", "group_interval: 10s", "flush-before-last-in-line"},
-    Mistake{"equal labels", "'${REPLICA}'", "a", "same-external-labels"},
-    Mistake{"other rules", "up == 0", "up < 1", "prometheus-servers-differ", "quay2"},
-    Mistake{
+    PlantedMistake{"no peers", " --cluster.peer=10.7.0.", " --log.level=", "cluster-not-connected"},
+    PlantedMistake{"other receivers", "receiver: crew", "receiver: beat", "alertmanager-configs-differ", "quay2"},
+    PlantedMistake{"a short round", "group_interval: 5m", "group_interval: 10s", "flush-before-last-in-line"},
+    PlantedMistake{"equal labels", "'${REPLICA}'", "a", "same-external-labels"},
+    PlantedMistake{"other rules", "up == 0", "up < 1", "prometheus-servers-differ", "quay2"},
+    PlantedMistake{
         "below a path", "--storage.path", "--web.external-url=http://quay/horn --storage.path", "path-prefix-missing"},
-    Mistake{"one name for both", "--storage.path", "--cluster.peer-name=horn --storage.path", "peer-names-equal"},
-    Mistake{
+    PlantedMistake{
+        "one name for both", "--storage.path", "--cluster.peer-name=horn --storage.path", "peer-names-equal"},
+    PlantedMistake{
         "a label of its own", "--storage.path", "--cluster.label=a --storage.path", "cluster-labels-differ", "quay1"},
-    Mistake{"alone on purpose", "--storage.path", "--cluster.listen-address= --storage.path", "cluster-switched-off",
-        "quay1"},
-    Mistake{"a rare heartbeat", "repeat_interval: 5m", "repeat_interval: 5h", "dead-mans-switch-muted"},
+    PlantedMistake{"alone on purpose", "--storage.path", "--cluster.listen-address= --storage.path",
+        "cluster-switched-off", "quay1"},
+    PlantedMistake{"a rare heartbeat", "repeat_interval: 5m", "repeat_interval: 5h", "dead-mans-switch-muted"},
 };
 
 } // namespace
@@ -163,14 +165,14 @@ constexpr std::array mistakes{
 class ApartTest : public QObject {
     Q_OBJECT
 
-    static std::string rulesIn(const Texts& texts)
+    static std::string triggeredRules(const FileTextsByPath& texts)
     {
         std::set<std::string> rules;
-        for (const auto& one : deploy::lint::check(deploy::readDeployment(texts)))
-            rules.insert(one.rule);
+        for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment(texts)))
+            rules.insert(finding.rule);
         std::string out;
-        for (const auto& one : rules)
-            out += (out.empty() ? "" : " ") + one;
+        for (const auto& rule : rules)
+            out += (out.empty() ? "" : " ") + rule;
         return out;
     }
 
@@ -180,49 +182,49 @@ private Q_SLOTS:
         QTest::addColumn<QString>("form");
         QTest::addColumn<int>("number");
         for (const char* form : {"podman", "compose", "script"})
-            for (std::size_t i = 0; i < mistakes.size(); ++i)
-                QTest::addRow("%s: %s", form, mistakes.at(i).name) << form << static_cast<int>(i);
+            for (std::size_t i = 0; i < plantedMistakes.size(); ++i)
+                QTest::addRow("%s: %s", form, plantedMistakes.at(i).name) << form << static_cast<int>(i);
     }
     void mistakesAreFound()
     {
         QFETCH(const QString, form);
         QFETCH(const int, number);
-        const Mistake& mistake = mistakes.at(static_cast<std::size_t>(number));
-        Texts texts = pairOf(form.toStdString());
+        const PlantedMistake& mistake = plantedMistakes.at(static_cast<std::size_t>(number));
+        FileTextsByPath texts = twoMachineFiles(form.toStdString());
         const std::string before = mistake.before;
-        bool isMade = before.empty();
+        bool isApplied = before.empty();
         for (auto& [name, text] : texts)
             if (const auto at = before.empty() ? std::string::npos : text.find(before);
-                at != std::string::npos && name.starts_with(mistake.in)) {
+                at != std::string::npos && name.starts_with(mistake.filePrefix)) {
                 text.replace(at, before.size(), mistake.after);
-                isMade = true;
+                isApplied = true;
             }
-        QVERIFY(isMade);
-        QCOMPARE(rulesIn(texts), std::string(mistake.expected));
+        QVERIFY(isApplied);
+        QCOMPARE(triggeredRules(texts), std::string(mistake.expectedRule));
     }
 
     /// For every export target, the servers must find each other at their new addresses.
-    void exportsAreSound_data()
+    void exportsPassLinter_data()
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<bool>("isUnequal");
-        for (const auto& target : deploy::targets())
+        for (const auto& target : deploy::exportTargets())
             for (const bool isUnequal : {false, true})
                 QTest::addRow("%s, %s", target.name.data(), isUnequal ? "two and three" : "two and two")
                     << target.name.data() << isUnequal;
     }
-    void exportsAreSound()
+    void exportsPassLinter()
     {
         QFETCH(const QString, target);
         QFETCH(const bool, isUnequal);
-        const Texts texts = isUnequal ? unequalNumbers() : pairOf("podman");
-        QCOMPARE(rulesIn(texts), std::string(isUnequal ? "one-machine" : ""));
-        const auto made = deploy::exportDeployment(
-            deploy::readDeployment(texts).deployment, *deploy::targetNamed(target.toStdString()), {});
-        QVERIFY2(made, made ? "" : made.error().toString().c_str());
-        const Texts written = test::textsOf(*made);
+        const FileTextsByPath texts = isUnequal ? unequalReplicaFiles() : twoMachineFiles("podman");
+        QCOMPARE(triggeredRules(texts), std::string(isUnequal ? "one-machine" : ""));
+        const auto exported = deploy::exportDeployment(
+            deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target.toStdString()), {});
+        QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+        const FileTextsByPath written = test::textsOf(*exported);
         const bool isOneMachine = target == "docker" || target == "compose";
-        QCOMPARE(rulesIn(written),
+        QCOMPARE(triggeredRules(written),
             std::string(isOneMachine   ? "one-machine"
                     : target == "helm" ? "gone-target-not-down" // the README explains this, and the chart's remedy
                                        : ""));
@@ -234,19 +236,19 @@ private Q_SLOTS:
             QVERIFY2(name == "README.md" || text.find("10.7.0.1") == std::string::npos, (name + "\n" + text).c_str());
     }
 
-    void aLongLineThatChangedIsNamedByItsPlace()
+    void readmeCitesLongChangedLineByLocation()
     {
-        Texts texts = pairOf("podman");
+        FileTextsByPath texts = twoMachineFiles("podman");
         const QString remark = " # " + QString(100, u'x');
         for (auto& [name, text] : texts)
             if (name.ends_with(".yml"))
                 text = QString::fromStdString(text)
                            .replace(QRegularExpression("(10\\.7\\.0\\.1.*)"), "\\1" + remark)
                            .toStdString();
-        const auto made =
-            deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::targetNamed("compose"), {});
-        QVERIFY(made);
-        const Texts written = test::textsOf(*made);
+        const auto exported = deploy::exportDeployment(
+            deploy::readDeployment(texts).deployment, *deploy::findExportTarget("compose"), {});
+        QVERIFY(exported);
+        const FileTextsByPath written = test::textsOf(*exported);
         const auto readme = QString::fromStdString(written.at("README.md")).simplified();
         const auto named = QRegularExpression("Line (\\d+) of `([^`]+)` has changed").match(readme);
         QVERIFY2(named.hasMatch(), qPrintable(readme));
@@ -254,10 +256,10 @@ private Q_SLOTS:
         QVERIFY2(lines.value(named.captured(1).toInt() - 1).contains(remark), qPrintable(readme + lines.join(u'\n')));
     }
 
-    void serversSayWhereTheyAre()
+    void serverNamesIncludeMachine()
     {
         QStringList names;
-        for (const auto& server : deploy::readDeployment(pairOf("compose")).deployment.servers)
+        for (const auto& server : deploy::readDeployment(twoMachineFiles("compose")).deployment.servers)
             names << QString::fromStdString(server.name);
         QCOMPARE(names.join(", "), QString("eye on quay1, horn on quay1, eye on quay2, horn on quay2"));
     }

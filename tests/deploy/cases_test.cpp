@@ -17,15 +17,15 @@ class CasesTest : public QObject {
 
     /// Returns the sorted, unique names of the triggered rules, and the text of all findings. Ignores
     /// down-without-alert: the examples have no self-monitoring alert, and rule_cases.h covers that rule.
-    static std::pair<QStringList, QString> lint(const examples::Texts& files)
+    static std::pair<QStringList, QString> lint(const examples::ExampleFiles& files)
     {
         std::pair<QStringList, QString> out;
-        for (const auto& one : deploy::lint::check(deploy::readDeployment(files))) {
-            if (one.rule == "down-without-alert")
+        for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment(files))) {
+            if (finding.rule == "down-without-alert")
                 continue;
-            out.first << QString::fromStdString(one.rule);
-            out.second += QString::fromStdString("\n  " + one.place.file + ":" + std::to_string(one.place.line) + ": " +
-                one.message + " [" + one.rule + "]");
+            out.first << QString::fromStdString(finding.rule);
+            out.second += QString::fromStdString("\n  " + finding.location.file + ":" +
+                std::to_string(finding.location.line) + ": " + finding.message + " [" + finding.rule + "]");
         }
         out.first.removeDuplicates();
         out.first.sort();
@@ -33,7 +33,7 @@ class CasesTest : public QObject {
     }
 
     /// Returns the rules that the unmodified example of `target` is expected to trigger.
-    QStringList cleanOf(const std::string& target) const
+    QStringList baselineRules(const std::string& target) const
     {
         QStringList out;
         for (const auto& rule : m_cases.find("clean")->find(target)->items)
@@ -51,38 +51,38 @@ private Q_SLOTS:
         m_cases = std::move(*cases);
     }
 
-    void anExampleAsItIs_data()
+    void unmodifiedExampleMatchesBaseline_data()
     {
         QTest::addColumn<QString>("target");
         for (const char* target :
             {"docker", "compose", "compose-two-machines", "debian", "kubernetes", "operator", "helm"})
             QTest::newRow(target) << target;
     }
-    void anExampleAsItIs()
+    void unmodifiedExampleMatchesBaseline()
     {
         QFETCH(const QString, target);
-        const auto [rules, said] = lint(examples::ofTarget(target.toStdString()));
-        auto expected = cleanOf(target.toStdString());
+        const auto [rules, messages] = lint(examples::filesForTarget(target.toStdString()));
+        auto expected = baselineRules(target.toStdString());
         expected.sort();
-        QVERIFY2(rules == expected, qPrintable("expected " + expected.join(' ') + ", and it said:" + said));
+        QVERIFY2(rules == expected, qPrintable("expected " + expected.join(' ') + ", and it said:" + messages));
     }
 
-    void oneMistake_data()
+    void detectsPlantedMistake_data()
     {
         QTest::addColumn<int>("number");
-        const auto* all = m_cases.find("cases");
-        for (int i = 0; all != nullptr && i < static_cast<int>(all->items.size()); ++i) {
-            const auto& one = all->items[static_cast<std::size_t>(i)];
-            QTest::newRow((one.find("expect")->scalar + " in " + one.find("in")->scalar).c_str()) << i;
+        const auto* cases = m_cases.find("cases");
+        for (int i = 0; cases != nullptr && i < static_cast<int>(cases->items.size()); ++i) {
+            const auto& testCase = cases->items[static_cast<std::size_t>(i)];
+            QTest::newRow((testCase.find("expect")->scalar + " in " + testCase.find("in")->scalar).c_str()) << i;
         }
     }
-    void oneMistake()
+    void detectsPlantedMistake()
     {
         QFETCH(const int, number);
-        const auto& one = m_cases.find("cases")->items[static_cast<std::size_t>(number)];
-        const std::string target = one.find("in")->scalar;
-        auto files = examples::ofTarget(target);
-        for (const auto& edit : one.find("edits")->items) {
+        const auto& testCase = m_cases.find("cases")->items[static_cast<std::size_t>(number)];
+        const std::string target = testCase.find("in")->scalar;
+        auto files = examples::filesForTarget(target);
+        for (const auto& edit : testCase.find("edits")->items) {
             auto& text = files[edit.find("file")->scalar];
             const std::string& before = edit.find("find")->scalar;
             QVERIFY2(text.find(before) != std::string::npos, before.c_str());
@@ -90,14 +90,14 @@ private Q_SLOTS:
             for (auto at = text.find(before); at != std::string::npos; at = text.find(before, at + after.size()))
                 text.replace(at, before.size(), after);
         }
-        const auto [rules, said] = lint(files);
-        auto expected = cleanOf(target) << QString::fromStdString(one.find("expect")->scalar).split(' ');
+        const auto [rules, messages] = lint(files);
+        auto expected = baselineRules(target) << QString::fromStdString(testCase.find("expect")->scalar).split(' ');
         expected.removeDuplicates();
         expected.sort();
-        QVERIFY2(rules == expected, qPrintable("expected " + expected.join(' ') + ", and it said:" + said));
+        QVERIFY2(rules == expected, qPrintable("expected " + expected.join(' ') + ", and it said:" + messages));
     }
 
-    void aRepairMends_data()
+    void suggestedRepairRemovesFinding_data()
     {
         QTest::addColumn<QStringList>("change"); ///< file, text to find, replacement
         QTest::addColumn<QString>("rule");
@@ -117,29 +117,29 @@ private Q_SLOTS:
             {"compose.yaml", "    - --web.external-url=http://127.0.0.1:9094\n", "    - --cluster.listen-address=\n"},
             "cluster-switched-off");
     }
-    void aRepairMends()
+    void suggestedRepairRemovesFinding()
     {
         QFETCH(const QStringList, change);
         QFETCH(const QString, rule);
-        auto files = examples::ofTarget("compose");
+        auto files = examples::filesForTarget("compose");
         auto& text = files[change[0].toStdString()];
         const auto before = change[1].toStdString();
         QVERIFY(text.find(before) != std::string::npos);
         text.replace(text.find(before), before.size(), change[2].toStdString());
 
-        const auto findings = deploy::lint::check(deploy::readDeployment(files));
-        const auto found = std::ranges::find(findings, rule.toStdString(), &deploy::lint::Finding::rule);
+        const auto findings = deploy::lint::checkDeployment(deploy::readDeployment(files));
+        const auto found = std::ranges::find(findings, rule.toStdString(), &deploy::lint::CheckFinding::rule);
         QVERIFY(found != findings.end() && found->repair);
         const auto& repair = *found->repair;
-        auto& mended = files[repair.place.file];
+        auto& repairedText = files[repair.location.file];
         std::size_t at = 0;
-        for (int line = 1; line < repair.place.line; ++line)
-            at = mended.find('\n', at) + 1;
-        at += static_cast<std::size_t>(repair.place.column) - 1;
-        QCOMPARE(mended.substr(at, repair.before.size()), repair.before);
-        mended.replace(at, repair.before.size(), repair.after);
-        const auto [left, said] = lint(files);
-        QVERIFY2(!left.contains(rule), qPrintable(said));
+        for (int line = 1; line < repair.location.line; ++line)
+            at = repairedText.find('\n', at) + 1;
+        at += static_cast<std::size_t>(repair.location.column) - 1;
+        QCOMPARE(repairedText.substr(at, repair.before.size()), repair.before);
+        repairedText.replace(at, repair.before.size(), repair.after);
+        const auto [remaining, messages] = lint(files);
+        QVERIFY2(!remaining.contains(rule), qPrintable(messages));
     }
 };
 

@@ -18,8 +18,8 @@ using namespace std::chrono_literals;
 namespace causes_test {
 
 namespace drill = lab::drill;
-using Fails = drill::Failure::Kind;
-using drill::Promise;
+using FailureKind = drill::DrillFailure::Kind;
+using drill::DrillPromise;
 
 /// Returns the Compose files of a correct HA pair. Each server has its own config files, so that one can differ.
 edit::FileTexts pairTexts()
@@ -73,139 +73,150 @@ edit::FileTexts labTexts()
 /// A planted configuration flaw, the failures under which it breaks `promise`, and the expected diagnosis.
 struct Flaw {
     const char* name;
-    std::string in, before, after; ///< replaces `before` with `after` in the files whose names start with `filePrefix`
-    std::vector<drill::Failure> failures;
-    Promise promise;
-    std::string keyword, place; ///< the expected cause, and a prefix of its "FILE: LINE TEXT"
+    /// replaces `before` with `after` in the files whose names start with `filePrefix`
+    std::string filePrefix, before, after;
+    std::vector<drill::DrillFailure> failures;
+    DrillPromise promise;
+    std::string keyword, location; ///< the expected cause, and a prefix of its "FILE: LINE TEXT"
     /// a line that the repair adds or, with a leading "-", removes; empty if no repair is expected
     std::string repair = {};
     /// Whether the flaw is planted in labTexts() instead of pairTexts().
     bool isLab = false;
 };
 
-drill::Failure kill(const char* node) { return {.kind = Fails::Kill, .names = {node}}; }
+drill::DrillFailure killFailure(const char* node) { return {.kind = FailureKind::Kill, .names = {node}}; }
 
 std::vector<Flaw> flaws()
 {
-    const drill::Failure slow{.kind = Fails::SlowReceiver, .names = {"webhook"}, .span = 5s};
-    const drill::Failure east{.kind = Fails::MachineOff, .names = {"east"}};
-    const auto restart = [](const char* node) { return drill::Failure{.kind = Fails::Restart, .names = {node}}; };
+    const drill::DrillFailure slow{.kind = FailureKind::SlowReceiver, .names = {"webhook"}, .delay = 5s};
+    const drill::DrillFailure east{.kind = FailureKind::MachineOff, .names = {"east"}};
+    const auto restart = [](const char* node) {
+        return drill::DrillFailure{.kind = FailureKind::Restart, .names = {node}};
+    };
     const std::string peers = "    - --cluster.peer=horn-east:9094\n    - --cluster.peer=horn-west:9094\n";
     const std::string relabel = "  alert_relabel_configs:\n", drop = "  - {regex: side, action: labeldrop}\n";
     return {
-        {"rule", "west", "- mill.yml\n", "", {kill("eye-east")}, Promise::Notified, "rule-on-one-server",
+        {"rule", "west", "- mill.yml\n", "", {killFailure("eye-east")}, DrillPromise::Notified, "rule-on-one-server",
             "west/prometheus.yml: - own.yml", "- mill.yml"},
         {"target", "west", "- job_name: mill\n  static_configs:\n  - targets: [mill.example:9100]\n", "",
-            {kill("eye-east")}, Promise::Notified, "target-on-one-server", "west/prometheus.yml", "- job_name: mill"},
+            {killFailure("eye-east")}, DrillPromise::Notified, "target-on-one-server", "west/prometheus.yml",
+            "- job_name: mill"},
         {"dropped", "west", relabel, relabel + "  - source_labels: [side]\n    regex: west\n    action: drop\n",
-            {kill("eye-east")}, Promise::Truthful, "alert-dropped", "west/prometheus.yml: - source_labels: [side]",
-            "-    action: drop"},
-        {"not told", "", "9093, horn-west:9093]", "9093]", {kill("horn-east")}, Promise::Notified,
+            {killFailure("eye-east")}, DrillPromise::Truthful, "alert-dropped",
+            "west/prometheus.yml: - source_labels: [side]", "-    action: drop"},
+        {"not told", "", "9093, horn-west:9093]", "9093]", {killFailure("horn-east")}, DrillPromise::Notified,
             "alertmanager-not-told", "east/prometheus.yml: - targets: [horn-east:9093]",
             "    - targets: [horn-east:9093, horn-west:9093]"},
-        {"not told, and late", "", "9093, horn-west:9093]", "9093]", {restart("horn-east")}, Promise::InTime,
+        {"not told, and late", "", "9093, horn-west:9093]", "9093]", {restart("horn-east")}, DrillPromise::InTime,
             "alertmanager-not-told", "east/prometheus.yml: - targets: [horn-east:9093]",
             "    - targets: [horn-east:9093, horn-west:9093]"},
-        {"replica label", "", relabel + drop, "", {}, Promise::Once, "labels-differ", "east/prometheus.yml",
+        {"replica label", "", relabel + drop, "", {}, DrillPromise::Once, "labels-differ", "east/prometheus.yml",
             "  alert_relabel_configs: [{regex: side, action: labeldrop}]"},
-        {"two groupings", "west", "[alertname]", "[alertname, job]", {}, Promise::Once, "routes-differ",
+        {"two groupings", "west", "[alertname]", "[alertname, job]", {}, DrillPromise::Once, "routes-differ",
             "west/horn.yml"},
-        {"send timeout", "", "timeout: 10s", "timeout: 6m", {{.kind = Fails::Pause, .names = {"horn-east"}}},
-            Promise::InTime, "send-timeout", "east/prometheus.yml: - timeout: 6m", "  - timeout: 10s"},
-        {"slow replica", "west", "evaluation_interval: 1m", "evaluation_interval: 7m", {kill("eye-east")},
-            Promise::InTime, "replica-slower", "west/prometheus.yml: evaluation_interval: 7m",
+        {"send timeout", "", "timeout: 10s", "timeout: 6m", {{.kind = FailureKind::Pause, .names = {"horn-east"}}},
+            DrillPromise::InTime, "send-timeout", "east/prometheus.yml: - timeout: 6m", "  - timeout: 10s"},
+        {"slow replica", "west", "evaluation_interval: 1m", "evaluation_interval: 7m", {killFailure("eye-east")},
+            DrillPromise::InTime, "replica-slower", "west/prometheus.yml: evaluation_interval: 7m",
             "  evaluation_interval: 1m"},
-        {"no peers", "compose", peers, "", {}, Promise::Once, "no-cluster", "compose.yaml",
+        {"no peers", "compose", peers, "", {}, DrillPromise::Once, "no-cluster", "compose.yaml",
             "    - --cluster.peer=horn-west:9094"},
-        {"long turn", "compose", peers, peers + "    - --cluster.peer-timeout=4m\n", {kill("horn-east")},
-            Promise::InTime, "peer-timeout-long", "compose.yaml: - --cluster.peer-timeout=4m",
+        {"long turn", "compose", peers, peers + "    - --cluster.peer-timeout=4m\n", {killFailure("horn-east")},
+            DrillPromise::InTime, "peer-timeout-long", "compose.yaml: - --cluster.peer-timeout=4m",
             "    - --cluster.peer-timeout=15s"},
-        {"short turn", "compose", peers, peers + "    - --cluster.peer-timeout=2s\n", {slow}, Promise::Once,
+        {"short turn", "compose", peers, peers + "    - --cluster.peer-timeout=2s\n", {slow}, DrillPromise::Once,
             "peer-timeout-short", "compose.yaml: - --cluster.peer-timeout=2s", "    - --cluster.peer-timeout=15s"},
-        {"receiver's timeout", "", "timeout: 12s", "timeout: 2s", {slow}, Promise::Once, "receiver-timeout",
+        {"receiver's timeout", "", "timeout: 12s", "timeout: 2s", {slow}, DrillPromise::Once, "receiver-timeout",
             "east/horn.yml: timeout: 2s", "    timeout: 15s"},
         {"inhibited", "", "receivers:",
             "inhibit_rules:\n- {source_matchers: [alertname=HornDown], target_matchers: "
             "[alertname=MillStands]}\nreceivers:",
-            {kill("horn-east")}, Promise::Notified, "inhibited", "west/horn.yml: - {source_matchers"},
-        {"to nobody", "", "      severity: page", "      severity: chat", {kill("horn-east")}, Promise::Noticed,
-            "routed-to-nobody", "west/horn.yml: - {matchers: [severity=chat]", "      severity: page"},
-        {"no rule", "", "up{job=\"horns\"} == 0", "horn_rust > 1", {kill("horn-east")}, Promise::Noticed,
+            {killFailure("horn-east")}, DrillPromise::Notified, "inhibited", "west/horn.yml: - {source_matchers"},
+        {"to nobody", "", "      severity: page", "      severity: chat", {killFailure("horn-east")},
+            DrillPromise::Noticed, "routed-to-nobody", "west/horn.yml: - {matchers: [severity=chat]",
+            "      severity: page"},
+        {"no rule", "", "up{job=\"horns\"} == 0", "horn_rust > 1", {killFailure("horn-east")}, DrillPromise::Noticed,
             "no-rule-for-up", "east/own.yml", "    expr: up{job=\"horns\"} == 0"},
-        {"not scraped", "", "", "", {kill("horn-west")}, Promise::Noticed, "not-scraped", "east/prometheus.yml"},
-        {"long for", "", "for: 1m", "for: 1h", {kill("horn-east")}, Promise::Noticed, "for-too-long",
+        {"not scraped", "", "", "", {killFailure("horn-west")}, DrillPromise::Noticed, "not-scraped",
+            "east/prometheus.yml"},
+        {"long for", "", "for: 1m", "for: 1h", {killFailure("horn-east")}, DrillPromise::Noticed, "for-too-long",
             "east/own.yml: for: 1h"},
-        {"bridge", "lab", "kind: receiver,", "kind: receiver, machine: east,", {east}, Promise::Notified,
+        {"bridge", "lab", "kind: receiver,", "kind: receiver, machine: east,", {east}, DrillPromise::Notified,
             "receiver-fails-too", "west/horn.yml: - url: http://bell.example/<secret>", "", true},
         {"one machine", "lab", "alertmanager\n      machine: west", "alertmanager\n      machine: east", {east},
-            Promise::Notified, "fail-together", "lab.yaml: horn-east:", "", true},
-        {"no volume", "lab", "volume: true", "volume: false", {kill("horn-east"), restart("horn-west")},
-            Promise::Silenced, "no-volume", "lab.yaml: volume: false", "      volume: true", true},
+            DrillPromise::Notified, "fail-together", "lab.yaml: horn-east:", "", true},
+        {"no volume", "lab", "volume: true", "volume: false", {killFailure("horn-east"), restart("horn-west")},
+            DrillPromise::Silenced, "no-volume", "lab.yaml: volume: false", "      volume: true", true},
         {"no peers in a lab", "lab", "        cluster.peer: ['horn-east:9094', 'horn-west:9094']\n", "", {},
-            Promise::Once, "no-cluster", "lab.yaml", "        cluster.peer: [horn-east:9094, horn-west:9094]", true},
+            DrillPromise::Once, "no-cluster", "lab.yaml", "        cluster.peer: [horn-east:9094, horn-west:9094]",
+            true},
     };
 }
 
-deploy::Subject subjectWith(const Flaw& flaw)
+deploy::DrillInput drillInputWith(const Flaw& flaw)
 {
     auto texts = flaw.isLab ? labTexts() : pairTexts();
     for (auto& [name, text] : texts)
-        if (name.starts_with(flaw.in) && !flaw.before.empty())
+        if (name.starts_with(flaw.filePrefix) && !flaw.before.empty())
             replaceAll(text, flaw.before, flaw.after);
-    auto out = flaw.isLab ? deploy::subjectOfLab(texts) : deploy::subjectOf(deploy::readDeployment(texts));
+    auto out = flaw.isLab ? deploy::loadLabDrillInput(texts) : deploy::makeDrillInput(deploy::readDeployment(texts));
     if (!out)
         qFatal("%s", out.error().toString().c_str());
     return std::move(*out);
 }
 
-drill::Options optionsFor(const Flaw& flaw)
+drill::DrillOptions optionsFor(const Flaw& flaw)
 {
-    drill::Options out{.failures = 0, .promises = {flaw.promise}, .isBrief = true, .cores = 1};
+    drill::DrillOptions out{.simultaneousFailures = 0, .promises = {flaw.promise}, .isBrief = true, .cores = 1};
     if (!flaw.failures.empty())
-        out.only = {flaw.failures};
+        out.explicitFailures = {flaw.failures};
     return out;
 }
 
-std::string told(const deploy::Cause& cause)
+std::string formatCause(const deploy::RootCause& cause)
 {
-    std::string out = cause.keyword + "\n" + cause.why + "\n" + cause.helps + "\n";
-    for (const auto& [place, line] : cause.places)
-        out += "@" + place.file + ": " + line + "\n";
-    for (const auto& lines : cause.repair.value_or(deploy::Repair{}).lines)
+    std::string out = cause.keyword + "\n" + cause.explanation + "\n" + cause.advice + "\n";
+    for (const auto& [location, line] : cause.locations)
+        out += "@" + location.file + ": " + line + "\n";
+    for (const auto& lines : cause.repair.value_or(deploy::DrillRepair{}).changedLines)
         out += joined(lines.before, "", [](const auto& line) { return "-" + line + "\n"; }) +
             joined(lines.after, "", [](const auto& line) { return line + "\n"; });
-    return out + (cause.repair ? cause.repair->tried : "");
+    return out + (cause.repair ? cause.repair->resultText : "");
 }
 
 /// Returns the story that *Why?* shows for the test alert and receiver of a finding.
-explain::Story storyOf(const explain::Account& account, const drill::Finding& finding)
+explain::NotificationStory storyOf(const explain::DiagnosisReport& report, const drill::DrillFinding& finding)
 {
-    const std::string label = std::string(drill::numberLabel) + "=\"" + std::to_string(finding.alert.value()) + "\"";
-    for (const explain::Story& story : account.stories)
+    const std::string label =
+        std::string(drill::alertIndexLabel) + "=\"" + std::to_string(finding.alertIndex.value()) + "\"";
+    for (const explain::NotificationStory& story : report.stories)
         if (story.target.receiver == finding.receiver && story.target.group.find(label) != std::string::npos)
             return story;
     return {};
 }
 
-void verifyWhyAgrees(const drill::Scenario& scenario, const drill::Finding& finding, const deploy::Cause& cause)
+void verifyExplanationMatchesFinding(
+    const drill::Scenario& scenario, const drill::DrillFinding& finding, const deploy::RootCause& cause)
 {
     std::vector<Event> events;
-    QVERIFY(drill::repeat(scenario, finding.run, [&](const Event& event) { events.push_back(event); }));
-    const auto account = explain::explainTrace(events);
-    const auto story = storyOf(account, finding);
-    const Time start = SimulatedOptions{}.start, harm = start + finding.harmAt;
-    const auto count = std::ranges::count_if(story.messages,
-        [&](const explain::Delivered& message) { return !message.isOver && message.at < start + finding.run.until; });
-    if (finding.promise == Promise::Notified) {
+    QVERIFY(drill::replayRun(scenario, finding.run, [&](const Event& event) { events.push_back(event); }));
+    const auto report = explain::explainTrace(events);
+    const auto story = storyOf(report, finding);
+    const Time start = SimulatedOptions{}.start, violationTime = start + finding.violationAt;
+    const auto count = std::ranges::count_if(story.notifications, [&](const explain::StoryNotification& message) {
+        return !message.isAllResolved && message.at < start + finding.run.failureEnd;
+    });
+    if (finding.promise == DrillPromise::Notified) {
         QCOMPARE(count, 0);
         return;
     }
-    QVERIFY(std::ranges::find(story.messages, harm, &explain::Delivered::at) != story.messages.end());
-    const auto answer = story.answerAbout(harm);
+    QVERIFY(std::ranges::find(story.notifications, violationTime, &explain::StoryNotification::at) !=
+        story.notifications.end());
+    const auto answer = story.findExplanationAt(violationTime);
     const std::string name = answer ? story.explanations[*answer].cause : "no answer";
-    if (finding.promise == Promise::Truthful) // The drill additionally reports why the alert was not renewed.
+    if (finding.promise == DrillPromise::Truthful) // The drill additionally reports why the alert was not renewed.
         QCOMPARE(name.c_str(), "ran-out");
-    if (finding.promise != Promise::Once)
+    if (finding.promise != DrillPromise::Once)
         return;
     QVERIFY2(explain::findCause(name) == explain::findCause(cause.keyword), name.c_str());
     const std::string counted = count == 1 ? " in one notification." : " " + std::to_string(count) + " times.";
@@ -218,49 +229,51 @@ class CausesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aFlawIsNamed_data()
+    void diagnosesPlantedFlaw_data()
     {
         QTest::addColumn<int>("number");
         int number = 0;
         for (const auto& flaw : causes_test::flaws())
             QTest::newRow(flaw.name) << number++;
     }
-    void aFlawIsNamed()
+    void diagnosesPlantedFlaw()
     {
         QFETCH(const int, number);
         const auto flaw = causes_test::flaws().at(std::size_t(number));
-        deploy::DeploymentDrill drill(causes_test::subjectWith(flaw), causes_test::optionsFor(flaw));
+        deploy::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
         while (!drill.advance()) { }
         const auto drilled = drill.result();
         QVERIFY2(drilled.causes.size() == 1 && drilled.causeOf(0) != nullptr, drilled.report.headline.c_str());
-        const deploy::Cause& cause = drilled.causes.front();
-        const std::string all = causes_test::told(cause);
+        const deploy::RootCause& cause = drilled.causes.front();
+        const std::string causeText = causes_test::formatCause(cause);
         QVERIFY2(explain::findCause(cause.keyword), cause.keyword.c_str());
-        QVERIFY2(cause.keyword == flaw.keyword && all.find("@" + flaw.place) != std::string::npos, all.c_str());
-        QVERIFY2(all.find("s3cret") == std::string::npos, all.c_str());
-        QVERIFY2(cause.repair.has_value() != flaw.repair.empty(), all.c_str());
+        QVERIFY2(cause.keyword == flaw.keyword && causeText.find("@" + flaw.location) != std::string::npos,
+            causeText.c_str());
+        QVERIFY2(causeText.find("s3cret") == std::string::npos, causeText.c_str());
+        QVERIFY2(cause.repair.has_value() != flaw.repair.empty(), causeText.c_str());
         if (cause.repair)
-            QVERIFY2(cause.repair->works && all.find("\n" + flaw.repair + "\n") != std::string::npos, all.c_str());
-        if (flaw.promise != causes_test::Promise::Noticed)
-            causes_test::verifyWhyAgrees(*drill.scenario(), drilled.report.findings.front(), cause);
+            QVERIFY2(cause.repair->isEffective && causeText.find("\n" + flaw.repair + "\n") != std::string::npos,
+                causeText.c_str());
+        if (flaw.promise != causes_test::DrillPromise::Noticed)
+            causes_test::verifyExplanationMatchesFinding(*drill.scenario(), drilled.report.findings.front(), cause);
     }
 
     /// The server that lacks the rule also drops its alerts.
-    void aRepairThatIsNotEnoughSaysSo()
+    void marksInsufficientRepairAsNotWorking()
     {
         const auto flaws = causes_test::flaws();
-        const auto twice = deploy::repaired(causes_test::subjectWith(flaws.at(2)),
-            {{.place = {.file = "west/prometheus.yml", .line = 17, .column = 1},
+        const auto withTwoFlaws = deploy::withRepairApplied(causes_test::drillInputWith(flaws.at(2)),
+            {{.location = {.file = "west/prometheus.yml", .line = 17, .column = 1},
                 .before = "- mill.yml\n",
                 .after = {}}});
-        QVERIFY2(twice, twice ? "" : twice.error().message.c_str());
-        deploy::DeploymentDrill drill(*twice, causes_test::optionsFor(flaws.front()));
+        QVERIFY2(withTwoFlaws, withTwoFlaws ? "" : withTwoFlaws.error().message.c_str());
+        deploy::DeploymentDrill drill(*withTwoFlaws, causes_test::optionsFor(flaws.front()));
         drill.finish();
         const auto cause = drill.result().causes.at(0);
-        QVERIFY2(cause.repair && !cause.repair->works, causes_test::told(cause).c_str());
+        QVERIFY2(cause.repair && !cause.repair->isEffective, causes_test::formatCause(cause).c_str());
     }
 
-    void aHeartbeatOutlivesBothServers()
+    void diagnosesHeartbeatOutlivingBothServers()
     {
         auto texts = causes_test::pairTexts();
         for (const std::string side : {"east", "west"}) {
@@ -271,63 +284,64 @@ private Q_SLOTS:
                 "  eye-" + side +
                     ":\n    command: [--config.file=/etc/prometheus/prometheus.yml, --rules.alert.resend-delay=10m]\n");
         }
-        deploy::DeploymentDrill drill(deploy::subjectOf(deploy::readDeployment(texts)).value(),
-            {.promises = {causes_test::Promise::Noticed},
-                .only = {{causes_test::kill("eye-east"), causes_test::kill("eye-west")}},
+        deploy::DeploymentDrill drill(deploy::makeDrillInput(deploy::readDeployment(texts)).value(),
+            {.promises = {causes_test::DrillPromise::Noticed},
+                .explicitFailures = {{causes_test::killFailure("eye-east"), causes_test::killFailure("eye-west")}},
                 .isBrief = true,
                 .cores = 1});
         drill.finish();
         const auto drilled = drill.result();
         QVERIFY2(drilled.causes.size() == 1, drilled.report.headline.c_str());
-        const std::string all = causes_test::told(drilled.causes.front());
-        QVERIFY2(drilled.causes.front().keyword == "heartbeat-goes-on" && all.find("Watchdog") != std::string::npos,
-            all.c_str());
+        const std::string causeText = causes_test::formatCause(drilled.causes.front());
+        QVERIFY2(
+            drilled.causes.front().keyword == "heartbeat-goes-on" && causeText.find("Watchdog") != std::string::npos,
+            causeText.c_str());
     }
 
-    void aCauseThatNobodyLookedForIsNamed()
+    void reportsSkippedCauseAnalysis()
     {
         const auto flaw = causes_test::flaws().front();
-        deploy::DeploymentDrill drill(causes_test::subjectWith(flaw), causes_test::optionsFor(flaw));
-        drill.finish({}, [&] { return drill.runs() > 1 && drill.runsDone() == drill.runs(); });
+        deploy::DeploymentDrill drill(causes_test::drillInputWith(flaw), causes_test::optionsFor(flaw));
+        drill.finish({}, [&] { return drill.runCount() > 1 && drill.completedRunCount() == drill.runCount(); });
         const auto drilled = drill.result();
         QVERIFY(!drilled.report.findings.empty() && drilled.causeOf(0) == nullptr);
-        QVERIFY(drilled.report.notTried.back().find("causes") != std::string::npos);
+        QVERIFY(drilled.report.notTested.back().find("causes") != std::string::npos);
     }
 
-    void rulesThatWereNotReadMayTell()
+    void unreadRulesSuppressUnnoticedFailureFinding()
     {
         auto texts = causes_test::pairTexts();
         replaceAll(texts["east/prometheus.yml"], "- own.yml", "- /elsewhere/own.yml");
         replaceAll(texts["compose.yaml"], "'/srv/eye-east:/prometheus'", "'/srv/rules:/elsewhere'");
-        deploy::DeploymentDrill drill(deploy::subjectOf(deploy::readDeployment(texts)).value(),
-            {.only = {{causes_test::kill("horn-west")}}, .isBrief = true, .cores = 1});
+        deploy::DeploymentDrill drill(deploy::makeDrillInput(deploy::readDeployment(texts)).value(),
+            {.explicitFailures = {{causes_test::killFailure("horn-west")}}, .isBrief = true, .cores = 1});
         drill.finish();
         const auto report = drill.result().report;
         QVERIFY2(report.isComplete && report.findings.empty(), report.headline.c_str());
-        QVERIFY(joined(report.notTried).find("not all rules were read") != std::string::npos);
+        QVERIFY(joined(report.notTested).find("not all rules were read") != std::string::npos);
     }
 
     /// Compose reuses an anonymous volume for the next container.
-    void aRestartInComposeKeepsTheData()
+    void composeRestartKeepsData()
     {
         auto texts = causes_test::pairTexts();
         replaceAll(texts["compose.yaml"], ", '/srv/horn-east:/alertmanager'", "");
-        const auto subject = deploy::subjectOf(deploy::readDeployment(texts)).value();
-        QVERIFY(std::ranges::all_of(subject.cluster.nodes, &lab::NodeSpec::hasVolume));
-        QVERIFY(joined(subject.notRead).find("the data of horn-east are gone") != std::string::npos);
+        const auto input = deploy::makeDrillInput(deploy::readDeployment(texts)).value();
+        QVERIFY(std::ranges::all_of(input.cluster.nodes, &lab::NodeSpec::hasVolume));
+        QVERIFY(joined(input.untestedNotes).find("the data of horn-east are gone") != std::string::npos);
     }
 
-    void whatWasNotReadIsNotDrilled()
+    void rejectsMissingConfigAndMismatchedRepair()
     {
         auto texts = causes_test::pairTexts();
         texts.erase("west/horn.yml");
-        const auto subject = deploy::subjectOf(deploy::readDeployment(texts));
-        QVERIFY(!subject && subject.error().message.find("horn-west was not read") != std::string::npos);
-        QVERIFY(!deploy::repaired(causes_test::subjectWith(causes_test::flaws().front()),
-            {{.place = {.file = "west/own.yml", .line = 1, .column = 1}, .before = "other", .after = {}}}));
+        const auto input = deploy::makeDrillInput(deploy::readDeployment(texts));
+        QVERIFY(!input && input.error().message.find("horn-west was not read") != std::string::npos);
+        QVERIFY(!deploy::withRepairApplied(causes_test::drillInputWith(causes_test::flaws().front()),
+            {{.location = {.file = "west/own.yml", .line = 1, .column = 1}, .before = "other", .after = {}}}));
     }
 
-    void secretsStayOut_data()
+    void redactsSecretsInExcerpts_data()
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("shown");
@@ -342,7 +356,7 @@ private Q_SLOTS:
         QTest::newRow("none") << "topologyKey: zone"
                               << "topologyKey: zone";
     }
-    void secretsStayOut()
+    void redactsSecretsInExcerpts()
     {
         QFETCH(const QString, line);
         QFETCH(const QString, shown);

@@ -15,12 +15,12 @@ class CheckCommandTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void itSaysWhatItFinds_data()
+    void printsFindingsAndExplanations_data()
     {
         QTest::addColumn<QByteArray>("file");
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         const QByteArray dropped = "route: {receiver: pager}\nreceivers: [{name: pager}]\n";
         QTest::newRow("a warning is no error") << dropped << "check %1" << 0 << "[nobody-is-told]";
         QTest::newRow("a comment allows it")
@@ -42,36 +42,36 @@ private Q_SLOTS:
         QTest::newRow("an unavoidable cause") << QByteArray() << "check --explain gossip-cut" << 0 << "cannot gossip";
         QTest::newRow("a rule that is none") << QByteArray() << "check --explain gossip" << 2 << "";
     }
-    void itSaysWhatItFinds()
+    void printsFindingsAndExplanations()
     {
         QFETCH(QByteArray, file);
         QFETCH(QString, arguments);
         QFETCH(int, code);
-        QFETCH(QString, says);
+        QFETCH(QString, expectedText);
         const QTemporaryDir folder;
         writeTexts({{"alertmanager.yml", file.toStdString()}}, folder.path());
-        const auto ran = run(ourProgram(), arguments.replace("%1", folder.path()).split(' '));
-        QVERIFY2(ran.code == code, (ran.out + ran.err).constData());
-        QVERIFY2(ran.out.contains(says.toUtf8()), ran.out.constData());
-        QVERIFY(code != 2 || !ran.err.isEmpty());
+        const auto result = run(ourProgram(), arguments.replace("%1", folder.path()).split(' '));
+        QVERIFY2(result.code == code, (result.out + result.err).constData());
+        QVERIFY2(result.out.contains(expectedText.toUtf8()), result.out.constData());
+        QVERIFY(code != 2 || !result.err.isEmpty());
     }
 
     /// A CI pipeline must fail on an unreadable file, regardless of the other findings.
-    void aBrokenFileIsAnError()
+    void failsOnUnparsableFile()
     {
         const QTemporaryDir folder;
         writeTexts({{"alertmanager.yml", "route: {receiver: pager}\nreceivers: [{name: pager}]\n"},
                        {"prometheus.yml", "global: {}\nscrape_configs:\n- job_name: a\n static_configs: []\n"}},
             folder.path());
-        const auto ran = run(ourProgram(), {"check", folder.path()});
-        QVERIFY2(ran.code == 1 && ran.out.contains("[nobody-is-told]"), (ran.out + ran.err).constData());
-        QVERIFY2(
-            ran.err.contains("prometheus.yml:4:") && ran.err.contains("this is not valid YAML: "), ran.err.constData());
-        QVERIFY2(!ran.err.contains("line 3"), ran.err.constData());
-        QVERIFY2(ran.err.contains("1 file that cannot be read"), ran.err.constData());
+        const auto result = run(ourProgram(), {"check", folder.path()});
+        QVERIFY2(result.code == 1 && result.out.contains("[nobody-is-told]"), (result.out + result.err).constData());
+        QVERIFY2(result.err.contains("prometheus.yml:4:") && result.err.contains("this is not valid YAML: "),
+            result.err.constData());
+        QVERIFY2(!result.err.contains("line 3"), result.err.constData());
+        QVERIFY2(result.err.contains("1 file that cannot be read"), result.err.constData());
     }
 
-    void itFailsOnWhatIsAskedFor_data()
+    void failOnFlagSetsExitCode_data()
     {
         QTest::addColumn<QString>("level");
         QTest::addColumn<int>("code");
@@ -81,22 +81,23 @@ private Q_SLOTS:
         QTest::newRow("hint") << "--fail-on=hint" << 1;
         QTest::newRow("no level") << "--fail-on=fatal" << 2;
     }
-    void itFailsOnWhatIsAskedFor()
+    void failOnFlagSetsExitCode()
     {
         QFETCH(QString, level);
         QFETCH(int, code);
         const QTemporaryDir folder;
         writeTexts({{"alertmanager.yml", "route: {receiver: pager}\nreceivers: [{name: pager}]\n"}}, folder.path());
-        const auto ran = run(ourProgram(), QStringList{"check", folder.path()} + level.split(' ', Qt::SkipEmptyParts));
-        QVERIFY2(ran.code == code, (ran.out + ran.err).constData());
-        QCOMPARE(ran.err.contains("1 warning in 1 Alertmanager"), code == 1);
+        const auto result =
+            run(ourProgram(), QStringList{"check", folder.path()} + level.split(' ', Qt::SkipEmptyParts));
+        QVERIFY2(result.code == code, (result.out + result.err).constData());
+        QCOMPARE(result.err.contains("1 warning in 1 Alertmanager"), code == 1);
     }
 
-    void aTeamAccepts_data()
+    void appliesAcceptedFindingsFile_data()
     {
         QTest::addColumn<QByteArray>("entries");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         const auto row = [](const char* name, const char* entries, int code, const char* says) {
             QTest::newRow(name) << QByteArray(entries) << code << QString(says);
         };
@@ -113,35 +114,35 @@ private Q_SLOTS:
         row("without a reason", "accept: [{rule: nobody-is-told}]", 2, "reason is missing");
         row("a slip", "acept: []", 2, "field acept not found");
     }
-    void aTeamAccepts()
+    void appliesAcceptedFindingsFile()
     {
         QFETCH(QByteArray, entries);
         QFETCH(int, code);
-        QFETCH(QString, says);
+        QFETCH(QString, expectedText);
         const QTemporaryDir folder;
         writeTexts({{"conf/alertmanager.yml", "route: {receiver: pager}\nreceivers: [{name: pager}]\n"},
                        {".halab.yaml", entries.toStdString() + "\n"}},
             folder.path());
-        const auto ran = run(ourProgram(), {"check", "--fail-on=warning", folder.path()});
-        QVERIFY2(ran.code == code, (ran.out + ran.err).constData());
-        QVERIFY2((ran.out + ran.err).contains(says.toUtf8()), (ran.out + ran.err).constData());
+        const auto result = run(ourProgram(), {"check", "--fail-on=warning", folder.path()});
+        QVERIFY2(result.code == code, (result.out + result.err).constData());
+        QVERIFY2((result.out + result.err).contains(expectedText.toUtf8()), (result.out + result.err).constData());
     }
 
     /// An accepted finding may still occur in the parts of the deployment that were not checked.
-    void aPartSaysNothingOfTheRest()
+    void partialCheckDoesNotReportStaleAcceptances()
     {
         const QTemporaryDir folder;
         writeTexts({{"conf/alertmanager.yml", "route: {receiver: pager}\nreceivers: [{name: pager}]\n"},
                        {".halab.yaml", "accept: [{rule: single, reason: a test}]\n"}},
             folder.path());
-        const auto part = run(ourProgram(), {"check", folder.path() + "/conf"});
-        QVERIFY2(!part.err.contains("no longer occurs"), part.err.constData());
-        const auto whole = run(ourProgram(), {"check", folder.path()});
-        QVERIFY2(whole.err.contains("no longer occurs"), whole.err.constData());
+        const auto partial = run(ourProgram(), {"check", folder.path() + "/conf"});
+        QVERIFY2(!partial.err.contains("no longer occurs"), partial.err.constData());
+        const auto complete = run(ourProgram(), {"check", folder.path()});
+        QVERIFY2(complete.err.contains("no longer occurs"), complete.err.constData());
     }
 
     /// Mounts are followed both inside the compose file's folder and next to it.
-    void aFileAloneBringsWhatItMounts_data()
+    void readsFilesMountedByComposeFile_data()
     {
         QTest::addColumn<QString>("folder");
         QTest::addColumn<QString>("mount");
@@ -152,31 +153,31 @@ private Q_SLOTS:
         QTest::newRow("a file") << "up/"
                                 << "../conf/prometheus.yml";
     }
-    void aFileAloneBringsWhatItMounts()
+    void readsFilesMountedByComposeFile()
     {
         QFETCH(QString, folder);
         QFETCH(QString, mount);
-        const QTemporaryDir all;
+        const QTemporaryDir root;
         const QString target = mount.endsWith(".yml") ? "/etc/prometheus/prometheus.yml" : "/etc/prometheus";
         const QString compose = folder + "docker-compose.yml";
         writeTexts({{compose.toStdString(),
                         "services: {eye: {image: 'prom/prometheus:v3.5.0', volumes: ['" + mount.toStdString() + ":" +
                             target.toStdString() + "']}}\n"},
                        {"conf/prometheus.yml", "groups: []\n"}},
-            all.path());
-        const auto ran = run(ourProgram(), {"check", all.path() + "/" + compose});
-        QVERIFY2(ran.code == 1 && ran.out.contains("[key-refused]"), (ran.out + ran.err).constData());
+            root.path());
+        const auto result = run(ourProgram(), {"check", root.path() + "/" + compose});
+        QVERIFY2(result.code == 1 && result.out.contains("[key-refused]"), (result.out + result.err).constData());
     }
 
-    void jsonIsJson()
+    void jsonOutputEscapesFileNames()
     {
         const QTemporaryDir folder;
         const QString name = "a \"b\"\x1b.yml";
         writeTexts({{name.toStdString(), "route: {receiver: pager}\nreceivers: [{name: pager}]\n"}}, folder.path());
-        const auto ran = run(ourProgram(), {"check", "--format=json", folder.path()});
-        const auto read = QJsonDocument::fromJson(ran.out);
-        QVERIFY2(!read.isNull(), ran.out.constData());
-        QVERIFY(!ran.out.contains('\x1b'));
+        const auto result = run(ourProgram(), {"check", "--format=json", folder.path()});
+        const auto parsed = QJsonDocument::fromJson(result.out);
+        QVERIFY2(!parsed.isNull(), result.out.constData());
+        QVERIFY(!result.out.contains('\x1b'));
     }
 };
 

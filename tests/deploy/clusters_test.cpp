@@ -28,11 +28,11 @@ Result<deploy::ClusterFiles> clusterFrom(const std::string& folder)
     const auto machine = makeMachineHost();
     auto files = deploy::collectFiles(machine->host().disk(), {folder});
     HALAB_TRY(files);
-    return deploy::clusterOf(deploy::readDeployment(std::move(*files)).deployment, "Mine");
+    return deploy::makeClusterFiles(deploy::readDeployment(std::move(*files)).deployment, "Mine");
 }
 
 /// Returns the cluster's notes and lab.yaml, for failure messages.
-std::string saidOf(const deploy::ClusterFiles& cluster)
+std::string describeCluster(const deploy::ClusterFiles& cluster)
 {
     std::string out;
     for (const auto& note : cluster.notes)
@@ -41,8 +41,8 @@ std::string saidOf(const deploy::ClusterFiles& cluster)
 }
 
 /// Writes a cluster to a temporary folder, runs it in the simulated world, and counts its notifications.
-struct Running {
-    explicit Running(const deploy::ClusterFiles& cluster, const std::string& timing = {})
+struct SimulatedCluster {
+    explicit SimulatedCluster(const deploy::ClusterFiles& cluster, const std::string& timing = {})
     {
         const auto machine = makeMachineHost();
         const auto written = deploy::writeCluster(machine->host().disk(), path(), cluster);
@@ -54,8 +54,8 @@ struct Running {
                   .listener =
                       [this](const Event& event) {
                           if (event.kind == kind::notificationReceived && event.fieldText("status") != "resolved")
-                              ++got[event.node + " " + event.fieldText("service") + " " + event.fieldText("title") +
-                                  event.fieldText("group")];
+                              ++notificationCounts[event.node + " " + event.fieldText("service") + " " +
+                                  event.fieldText("title") + event.fieldText("group")];
                       }})
             : tl::unexpected(written.error());
         if (opened)
@@ -67,9 +67,9 @@ struct Running {
     std::string path() const { return folder.path().toStdString(); }
 
     /// Posts a test alert to every Alertmanager, as Prometheus does. Returns how many accepted it.
-    int fire()
+    int postTestAlert()
     {
-        int told = 0;
+        int accepted = 0;
         for (const auto& node : session->exercise().nodes) {
             if (node.kind != lab::NodeKind::Alertmanager)
                 continue;
@@ -78,11 +78,12 @@ struct Running {
             request.path = "/api/v2/alerts";
             request.headers = {{"Content-Type", "application/json"}};
             request.body = R"([{"labels":{"alertname":"TryIt","severity":"critical"}}])";
-            session->request(node.name, request, 10s,
-                [&told](const Result<http::Response>& answer) { told += answer && answer->status == 200; });
+            session->request(node.name, request, 10s, [&accepted](const Result<http::Response>& response) {
+                accepted += response && response->status == 200;
+            });
         }
         session->world().runUntil([] { return false; }, 10s);
-        return told;
+        return accepted;
     }
 
     QTemporaryDir folder;
@@ -90,7 +91,7 @@ struct Running {
     /// The reason why `session` is nullptr, if it is.
     std::string error;
     /// The number of firing notifications, keyed by node, service, title and group.
-    std::map<std::string, int> got;
+    std::map<std::string, int> notificationCounts;
 };
 
 } // namespace deploy_clusters
@@ -101,7 +102,7 @@ class DeployClustersTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachSourceRuns_data()
+    void runsEachDeploymentFormat_data()
     {
         QTest::addColumn<int>("prometheis");
         QTest::addColumn<int>("alertmanagers");
@@ -112,39 +113,39 @@ private Q_SLOTS:
         QTest::newRow("script") << 1 << 1;
         QTest::newRow("two-hosts") << 2 << 2;
     }
-    void eachSourceRuns()
+    void runsEachDeploymentFormat()
     {
         QFETCH(const int, prometheis);
         QFETCH(const int, alertmanagers);
         const auto cluster = clusterFrom(qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() +
             "/tests/deploy/deployments/" + QTest::currentDataTag());
         QVERIFY2(cluster, cluster ? "" : cluster.error().toString().c_str());
-        const auto said = saidOf(*cluster);
-        Running running(*cluster);
-        QVERIFY2(running.session, (running.error + "\n" + said).c_str());
+        const auto description = describeCluster(*cluster);
+        SimulatedCluster running(*cluster);
+        QVERIFY2(running.session, (running.error + "\n" + description).c_str());
         auto& world = running.session->world();
-        QVERIFY2(world.runUntil([&] { return running.session->runner().isReady(); }, 2min), said.c_str());
+        QVERIFY2(world.runUntil([&] { return running.session->runner().isReady(); }, 2min), description.c_str());
         const auto isRunning = [](const lab::NodeView& node) { return node.state == lab::NodeState::Running; };
         world.runUntil([&] { return std::ranges::all_of(running.session->snapshot().nodes, isRunning); }, 2min);
         const auto nodes = running.session->snapshot().nodes;
         const auto count = [&](lab::NodeKind kind) {
             return int(std::ranges::count(nodes, kind, &lab::NodeView::kind));
         };
-        QVERIFY2(count(lab::NodeKind::Prometheus) == prometheis, said.c_str());
-        QVERIFY2(count(lab::NodeKind::Alertmanager) == alertmanagers, said.c_str());
+        QVERIFY2(count(lab::NodeKind::Prometheus) == prometheis, description.c_str());
+        QVERIFY2(count(lab::NodeKind::Alertmanager) == alertmanagers, description.c_str());
         for (const auto& node : nodes)
             QVERIFY2(isRunning(node), (node.name + " " + node.stateText).c_str());
 
-        QCOMPARE(running.fire(), alertmanagers);
+        QCOMPARE(running.postTestAlert(), alertmanagers);
         world.runUntil([] { return false; }, 3min);
-        QVERIFY2(!running.got.empty(), said.c_str());
-        for (const auto& [message, times] : running.got)
+        QVERIFY2(!running.notificationCounts.empty(), description.c_str());
+        for (const auto& [message, times] : running.notificationCounts)
             if (message.find("TryIt") != std::string::npos)
-                QVERIFY2(times == 1, (message + ": " + std::to_string(times) + " times\n" + said).c_str());
+                QVERIFY2(times == 1, (message + ": " + std::to_string(times) + " times\n" + description).c_str());
     }
 
     /// Each row is a single file, which is not enough for a cluster by itself.
-    void loneFilesGetWhatTheyNeed_data()
+    void addsMissingNodesForSingleConfigFile_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("text");
@@ -176,34 +177,34 @@ private Q_SLOTS:
             << "scrape_configs: [{job_name: pods, kubernetes_sd_configs: [{role: pod}]}]\n"
             << "prometheus";
     }
-    void loneFilesGetWhatTheyNeed()
+    void addsMissingNodesForSingleConfigFile()
     {
         QFETCH(const QString, name);
         QFETCH(const QString, text);
         QFETCH(const QString, nodes);
-        const auto reading =
+        const auto input =
             deploy::readDeployment(std::map<std::string, std::string>{{name.toStdString(), text.toStdString()}});
-        const auto cluster = deploy::clusterOf(reading.deployment, name.toStdString());
+        const auto cluster = deploy::makeClusterFiles(input.deployment, name.toStdString());
         QVERIFY2(cluster, cluster ? "" : cluster.error().toString().c_str());
-        const Running running(*cluster);
-        QVERIFY2(running.session, (running.error + "\n" + saidOf(*cluster)).c_str());
+        const SimulatedCluster running(*cluster);
+        QVERIFY2(running.session, (running.error + "\n" + describeCluster(*cluster)).c_str());
         QStringList found;
         for (const auto& node : running.session->exercise().nodes)
             found << QString::fromStdString(node.name);
-        QVERIFY2(
-            found.join(u' ') == nodes, qPrintable(found.join(u' ') + "\n" + QString::fromStdString(saidOf(*cluster))));
+        QVERIFY2(found.join(u' ') == nodes,
+            qPrintable(found.join(u' ') + "\n" + QString::fromStdString(describeCluster(*cluster))));
     }
 
-    void aMistakeHasItsPlace()
+    void configErrorNamesFile()
     {
-        const auto reading = deploy::readDeployment(std::map<std::string, std::string>{
+        const auto input = deploy::readDeployment(std::map<std::string, std::string>{
             {"conf/alertmanager.yml", "route:\n  receiver: nobody\nreceivers:\n- name: team\n"}});
-        const auto cluster = deploy::clusterOf(reading.deployment, "Mine");
+        const auto cluster = deploy::makeClusterFiles(input.deployment, "Mine");
         QVERIFY(!cluster);
         QVERIFY2(cluster.error().toString().starts_with("conf/alertmanager.yml"), cluster.error().toString().c_str());
     }
 
-    void whatIsBuiltHereWorks_data()
+    void builtClusterNotifiesOnce_data()
     {
         QTest::addColumn<int>("prometheis");
         QTest::addColumn<int>("alertmanagers");
@@ -213,26 +214,26 @@ private Q_SLOTS:
         QTest::newRow("many") << 4 << 6 << 3;
     }
     /// Stopping a target causes exactly one notification, for any cluster size.
-    void whatIsBuiltHereWorks()
+    void builtClusterNotifiesOnce()
     {
         QFETCH(const int, prometheis);
         QFETCH(const int, alertmanagers);
         QFETCH(const int, targets);
         const auto cluster =
             deploy::buildCluster({.prometheus = prometheis, .alertmanagers = alertmanagers, .targets = targets});
-        Running running(cluster, "classroom");
-        QVERIFY2(running.session, (running.error + "\n" + saidOf(cluster)).c_str());
+        SimulatedCluster running(cluster, "classroom");
+        QVERIFY2(running.session, (running.error + "\n" + describeCluster(cluster)).c_str());
         QCOMPARE(int(running.session->exercise().nodes.size()), prometheis + alertmanagers + targets + 1);
         auto& world = running.session->world();
         world.runUntil([] { return false; }, 20s);
         QVERIFY(running.session->perform(
-            {.fault = "stop", .node = targets == 1 ? "app" : "app-2", .other = {}}, lab::Actor::Student));
+            {.fault = "stop", .node = targets == 1 ? "app" : "app-2", .otherNode = {}}, lab::Actor::Student));
         world.runUntil([] { return false; }, 1min);
-        QCOMPARE(int(running.got.size()), 1);
-        QVERIFY2(running.got.begin()->second == 1, running.got.begin()->first.c_str());
+        QCOMPARE(int(running.notificationCounts.size()), 1);
+        QVERIFY2(running.notificationCounts.begin()->second == 1, running.notificationCounts.begin()->first.c_str());
     }
 
-    void itCanBeCheckedAndExported()
+    void builtClusterPassesCheckAndExports()
     {
         const auto cluster = deploy::buildCluster({});
         const QTemporaryDir folder;
@@ -241,12 +242,12 @@ private Q_SLOTS:
         QVERIFY(deploy::writeCluster(machine->host().disk(), path, cluster));
         auto deployment = deploy::readLabFolder(machine->host().disk(), path);
         QVERIFY(deployment.has_value());
-        const auto* target = deploy::targetNamed("compose");
+        const auto* target = deploy::findExportTarget("compose");
         const auto exported = deploy::exportDeployment(*deployment, *target, {});
         QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
-        deploy::Reading reading;
-        reading.deployment = std::move(*deployment);
-        for (const auto& finding : deploy::lint::check(reading))
+        deploy::DeploymentInput input;
+        input.deployment = std::move(*deployment);
+        for (const auto& finding : deploy::lint::checkDeployment(input))
             QVERIFY2(finding.severity != deploy::lint::Severity::Error, finding.message.c_str());
     }
 };

@@ -2,14 +2,14 @@
 #include "support/registry.h"
 
 using namespace halab;
-using test::told;
+using test::describeServers;
 
 /// Tests reading servers from Compose files, in all common syntax variants.
 class ComposeTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void servicesAreRead_data()
+    void readsServiceSettings_data()
     {
         QTest::addColumn<QString>("body"); ///< the YAML of the Prometheus service "p"
         QTest::addColumn<QString>("asked");
@@ -64,7 +64,7 @@ private Q_SLOTS:
         row("the machine's network", "network_mode: host", "address", "yes");
         row("a merge key", "<<: *usual\n    labels: {a: b}", "env", "FROM=anchor");
     }
-    void servicesAreRead()
+    void readsServiceSettings()
     {
         QFETCH(QString, body);
         QFETCH(QString, asked);
@@ -76,14 +76,14 @@ private Q_SLOTS:
             "networks: {other: , inner: {internal: true}, theirs: {external: true}, public: {ipam: {config: [{subnet: "
             "203.0.113.0/24}]}}}\n"
             "configs: {c: {content: \"global: {}\"}}\n";
-        const auto reading = deploy::readDeployment({{"compose.yaml", file}, {".env", "GIVEN=debug\n"},
+        const auto input = deploy::readDeployment({{"compose.yaml", file}, {".env", "GIVEN=debug\n"},
             {"p.env", "# a comment\nA=1\nexport B='two words' # as here\n"}, {"conf/prometheus.yml", "global: {}\n"},
             {"conf/rules/a.yml", "groups: []\n"}});
-        QCOMPARE(reading.deployment.servers.size(), std::size_t{1});
-        QCOMPARE(told(reading.deployment.servers.front(), asked.toStdString()), expected.toStdString());
+        QCOMPARE(input.deployment.servers.size(), std::size_t{1});
+        QCOMPARE(describeServers(input.deployment.servers.front(), asked.toStdString()), expected.toStdString());
     }
 
-    void filesBelongTogether_data()
+    void mergesRelatedComposeFiles_data()
     {
         QTest::addColumn<QStringList>("files"); ///< name, text, name, text …
         QTest::addColumn<QStringList>("expected");
@@ -121,16 +121,16 @@ private Q_SLOTS:
         row("extends itself", {"compose.yaml", "services: {p: {image: prom/prometheus, extends: p}}"}, {"p: "});
         row("no services", {"compose.yaml", "services: []", "other.yaml", "services:\n- name: x\n"}, {});
     }
-    void filesBelongTogether()
+    void mergesRelatedComposeFiles()
     {
         QFETCH(QStringList, files);
         QFETCH(QStringList, expected);
         std::map<std::string, std::string> texts;
         for (qsizetype i = 0; i + 1 < files.size(); i += 2)
             texts[files[i].toStdString()] = files[i + 1].toStdString();
-        const auto reading = deploy::readDeployment(texts);
+        const auto input = deploy::readDeployment(texts);
         QStringList found;
-        for (const auto& line : told(reading.deployment, {"env"}))
+        for (const auto& line : describeServers(input.deployment, {"env"}))
             found << QString::fromStdString(line);
         QCOMPARE(found, expected);
     }
@@ -141,12 +141,12 @@ private Q_SLOTS:
             {"compose.yaml",
                 "services: {p: {image: prom/prometheus, volumes: ['data:/prometheus']}}\nvolumes: {data: }"},
             {"compose.override.yaml", "services: {p: {volumes: [/prometheus]}}"}};
-        const auto reading = deploy::readDeployment(files);
-        QCOMPARE(reading.deployment.servers.size(), std::size_t{1});
-        QCOMPARE(told(reading.deployment.servers.front(), "data"), std::string("/prometheus no"));
+        const auto input = deploy::readDeployment(files);
+        QCOMPARE(input.deployment.servers.size(), std::size_t{1});
+        QCOMPARE(describeServers(input.deployment.servers.front(), "data"), std::string("/prometheus no"));
     }
 
-    void imagesMayBeMadeHere()
+    void readsDockerfileOfLocalBuild()
     {
         const std::string dockerfile =
             "# ours\nARG V=v3.5.0\nFROM golang AS tools\nCMD [\"x\"]\nFROM prom/prometheus:${V}\n"
@@ -155,9 +155,9 @@ private Q_SLOTS:
         const std::map<std::string, std::string> files{
             {"p/Dockerfile", dockerfile}, {"p/prometheus.yml", "global: {}\n"}, {"p/rules/a.yml", "groups: []\n"}};
         const auto read = [&](const std::string& service) {
-            auto all = files;
-            all["compose.yaml"] = "services:\n  p: {" + service + "}\n";
-            return told(deploy::readDeployment(all).deployment, {"version", "flags", "env", "files"});
+            auto allFiles = files;
+            allFiles["compose.yaml"] = "services:\n  p: {" + service + "}\n";
+            return describeServers(deploy::readDeployment(allFiles).deployment, {"version", "flags", "env", "files"});
         };
         QCOMPARE(read("build: ./p"),
             std::vector<std::string>{
@@ -169,7 +169,7 @@ private Q_SLOTS:
     }
 
     // The name of a replicated service resolves to every replica, and the replicas share its volumes.
-    void replicasAreServers()
+    void createsOneServerPerReplica()
     {
         const std::string service =
             "services:\n  a:\n    image: prom/alertmanager:v0.28.0\n    volumes: ['data:/alertmanager']\n"
@@ -180,20 +180,21 @@ private Q_SLOTS:
             return deploy::readDeployment({{"compose.yaml", text}}).deployment;
         };
         const auto two = read("{replicas: 2}");
-        QCOMPARE(told(two, {"names"}), (std::vector<std::string>{"a-1: a-1", "a-2: a-2"}));
-        QCOMPARE(two.servers[0].data.identity, two.servers[1].data.identity);
-        QCOMPARE(two.fronts.size(), std::size_t{1});
-        QCOMPARE(two.fronts[0].names, std::vector<std::string>{"a"});
-        QCOMPARE(two.fronts[0].servers, (std::vector<std::string>{"a-1", "a-2"}));
+        QCOMPARE(describeServers(two, {"names"}), (std::vector<std::string>{"a-1: a-1", "a-2: a-2"}));
+        QCOMPARE(two.servers[0].storage.identity, two.servers[1].storage.identity);
+        QCOMPARE(two.frontends.size(), std::size_t{1});
+        QCOMPARE(two.frontends[0].names, std::vector<std::string>{"a"});
+        QCOMPARE(two.frontends[0].servers, (std::vector<std::string>{"a-1", "a-2"}));
         QCOMPARE(two.resources[0].replicas, std::optional(2));
 
         const auto everywhere = read("{mode: global, endpoint_mode: vip}");
-        QCOMPARE(told(everywhere, {"machine", "address"}), (std::vector<std::string>{"a-1:  | no", "a-2:  | no"}));
+        QCOMPARE(describeServers(everywhere, {"machine", "address"}),
+            (std::vector<std::string>{"a-1:  | no", "a-2:  | no"}));
         QCOMPARE(everywhere.resources[0].replicas, std::optional<int>());
         QCOMPARE(read("{replicas: 0}").servers.size(), std::size_t{0});
     }
 
-    void proxiesStandInFront_data()
+    void readsReverseProxyBackends_data()
     {
         QTest::addColumn<QString>("image");
         QTest::addColumn<QString>("file");
@@ -216,7 +217,7 @@ private Q_SLOTS:
                                << ":80 {\n  reverse_proxy a1:9093 a2:9093\n}\n"
                                << "a1 a2 no";
     }
-    void proxiesStandInFront()
+    void readsReverseProxyBackends()
     {
         QFETCH(QString, image);
         QFETCH(QString, file);
@@ -225,12 +226,13 @@ private Q_SLOTS:
             "services:\n  a1: {image: prom/alertmanager}\n  a2: {image: prom/alertmanager}\n  lb: "
             "{image: '" +
             image.toStdString() + "', volumes: ['./proxy:/etc/proxy']}\n";
-        const auto reading =
+        const auto input =
             deploy::readDeployment({{"compose.yaml", compose}, {"proxy/proxy.conf", file.toStdString()}});
         std::string found;
-        for (const auto& front : reading.deployment.fronts) {
-            QCOMPARE(front.names, std::vector<std::string>{"lb"});
-            found += (found.empty() ? "" : ", ") + joined(front.servers, " ") + " " + told(front.keepsToOne);
+        for (const auto& frontend : input.deployment.frontends) {
+            QCOMPARE(frontend.names, std::vector<std::string>{"lb"});
+            found += (found.empty() ? "" : ", ") + joined(frontend.servers, " ") + " " +
+                describeServers(frontend.hasSessionAffinity);
         }
         QCOMPARE(found, behind.toStdString());
     }

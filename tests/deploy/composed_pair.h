@@ -14,7 +14,7 @@
 namespace halab::test::composed {
 
 /// File contents by path.
-using Texts = std::map<std::string, std::string>;
+using ComposeFileTexts = std::map<std::string, std::string>;
 
 inline constexpr char prometheusYml[] = R"yaml(global:
   scrape_interval: 15s
@@ -97,15 +97,16 @@ receivers:
 )yaml";
 
 /// Returns the files of the HA pair with the given image tags.
-inline Texts pair(const std::string& prometheus = "v3.5.0", const std::string& alertmanager = "v0.28.1")
+inline ComposeFileTexts makePairFiles(
+    const std::string& prometheusTag = "v3.5.0", const std::string& alertmanagerTag = "v0.28.1")
 {
     std::string compose = "services:\n";
     for (const std::string number : {"1", "2"}) {
-        compose += "  eye-" + number + ":\n    image: prom/prometheus:" + prometheus +
+        compose += "  eye-" + number + ":\n    image: prom/prometheus:" + prometheusTag +
             "\n    command: [--config.file=/conf/prometheus.yml, --storage.tsdb.path=/data]\n"
             "    volumes: [./conf:/conf, eye-" +
             number + ":/data]\n";
-        compose += "  horn-" + number + ":\n    image: prom/alertmanager:" + alertmanager +
+        compose += "  horn-" + number + ":\n    image: prom/alertmanager:" + alertmanagerTag +
             "\n    command: [--config.file=/conf/alertmanager.yml, --storage.path=/data, --cluster.peer=horn-1:9094, "
             "--cluster.peer=horn-2:9094]\n    volumes: [./conf:/conf, horn-" +
             number + ":/data]\n";
@@ -116,7 +117,8 @@ inline Texts pair(const std::string& prometheus = "v3.5.0", const std::string& a
 }
 
 /// Returns `texts` with every `before` in `file` replaced by `after`. Aborts if there is no match.
-inline Texts with(Texts texts, const std::string& file, const std::string& before, const std::string& after)
+inline ComposeFileTexts withReplacement(
+    ComposeFileTexts texts, const std::string& file, const std::string& before, const std::string& after)
 {
     std::string& text = texts.at(file);
     if (text.find(before) == std::string::npos)
@@ -128,14 +130,16 @@ inline Texts with(Texts texts, const std::string& file, const std::string& befor
 
 /// Returns one line per finding, such as "conf/rules.yml:8: error: … [file-refused]", followed by one line per gap,
 /// prefixed with "gap: ".
-inline std::string reportOn(const deploy::Reading& reading)
+inline std::string formatLintReport(const deploy::DeploymentInput& input)
 {
     std::string out;
-    for (const auto& one : deploy::lint::check(reading))
-        out += one.place.file + ":" + std::to_string(one.place.line) + ": " +
-            std::string(deploy::lint::severityName(one.severity)) + ": " + one.message + " [" + one.rule + "]\n";
-    for (const auto& one : deploy::lint::coverageOf(reading).gaps)
-        out += "gap: " + deploy::asLine(one.listed) + " " + deploy::lint::rulesSentence(one.rules) + "\n";
+    for (const auto& finding : deploy::lint::checkDeployment(input))
+        out += finding.location.file + ":" + std::to_string(finding.location.line) + ": " +
+            std::string(deploy::lint::severityName(finding.severity)) + ": " + finding.message + " [" + finding.rule +
+            "]\n";
+    for (const auto& gap : deploy::lint::coverageOf(input).gaps)
+        out +=
+            "gap: " + deploy::formatGapLine(gap.listed) + " " + deploy::lint::describeIncompleteRules(gap.rules) + "\n";
     return out;
 }
 

@@ -30,12 +30,12 @@ private Q_SLOTS:
                 "alerting: {alertmanagers: [{static_configs: [{targets: ['alertmanager:9093']}]}]}\n";
         }
         halab::test::OpenedCluster cluster(
-            halab::deploy::clusterOf(halab::deploy::readDeployment(texts).deployment, "Two machines"));
-        cluster.pass(3min);
+            halab::deploy::makeClusterFiles(halab::deploy::readDeployment(texts).deployment, "Two machines"));
+        cluster.runFor(3min);
         for (const char* from : {"left", "right"})
             for (const char* to : {"left", "right"}) {
                 const int count = cluster.count(halab::kind::alertReceived, {{"from", from}, {"node", to}});
-                QVERIFY2((count > 0) == (std::string_view(from) == to), cluster.said());
+                QVERIFY2((count > 0) == (std::string_view(from) == to), cluster.labYaml());
             }
     }
 };

@@ -14,9 +14,9 @@ using namespace halab::test;
 namespace {
 
 /// Returns a lab built from conf/high_availability, with intervals shortened for the test.
-halab::test::Texts quickLab()
+halab::test::FileTextsByPath shortIntervalLabFiles()
 {
-    const auto chapter = [](const QString& name) {
+    const auto readConfig = [](const QString& name) {
         QFile file(sourceFolder() + "/conf/high_availability/" + name);
         if (!file.open(QIODevice::ReadOnly))
             qFatal("cannot read %s", qPrintable(file.fileName()));
@@ -35,17 +35,17 @@ halab::test::Texts quickLab()
     prometheus-2: {kind: prometheus}
     webhook: {kind: receiver}
 )"},
-        {"alertmanager.yml", chapter("alertmanager.yml").replace("group_wait: 10s", "group_wait: 1s").toStdString()},
+        {"alertmanager.yml", readConfig("alertmanager.yml").replace("group_wait: 10s", "group_wait: 1s").toStdString()},
         {"prometheus.yml",
-            chapter("prometheus.yml")
+            readConfig("prometheus.yml")
                 .replace("scrape_interval: 30s", "scrape_interval: 1s")
                 .replace("timeout: 10s", "timeout: 1s")
                 .toStdString()},
-        {"rules.yml", chapter("rules.yml").replace("for: 1m", "for: 3s").toStdString()}};
+        {"rules.yml", readConfig("rules.yml").replace("for: 1m", "for: 3s").toStdString()}};
 }
 
 /// Replaces systemd: mounts the machine's files, loads its environment file, and execs the server.
-constexpr char start[] = R"(set -e
+constexpr char startServiceScript[] = R"(set -e
 mount --bind "$1/etc/prometheus" /etc/prometheus
 mount --bind "$2" /etc/hosts
 mount --bind "$3" /var/lib/prometheus
@@ -57,7 +57,7 @@ exec "$@" $ARGS)";
 
 /// Sends a GET request, or a POST if `json` is not empty, and returns the raw response. Returns an empty array if it
 /// cannot connect.
-QByteArray ask(const QString& host, quint16 port, const QByteArray& target, const QByteArray& json = {})
+QByteArray sendHttpRequest(const QString& host, quint16 port, const QByteArray& target, const QByteArray& json = {})
 {
     QTcpSocket socket;
     socket.connectToHost(host, port);
@@ -85,7 +85,7 @@ private Q_SLOTS:
                 QSKIP("the packages prometheus and prometheus-alertmanager are not installed");
     }
 
-    void onePrometheusStopsAndOneNotificationSaysSo_data()
+    void stoppingOnePrometheusSendsOneNotification_data()
     {
         QTest::addColumn<QStringList>("prometheus");
         QTest::addColumn<QStringList>("alertmanager");
@@ -95,88 +95,96 @@ private Q_SLOTS:
                               << QStringList{ourProgram(), "alertmanager",
                                      "--config.file=/etc/prometheus/alertmanager.yml",
                                      "--storage.path=/var/lib/prometheus/alertmanager/"};
-        QTest::newRow("the packages'") << QStringList{installed("prometheus")}
-                                       << QStringList{installed("prometheus-alertmanager")};
+        QTest::newRow("the packages'") << QStringList{findInstalledProgram("prometheus")}
+                                       << QStringList{findInstalledProgram("prometheus-alertmanager")};
     }
-    void onePrometheusStopsAndOneNotificationSaysSo()
+    void stoppingOnePrometheusSendsOneNotification()
     {
         QFETCH(QStringList, prometheus);
         QFETCH(QStringList, alertmanager);
         if (prometheus.front().isEmpty() || alertmanager.front().isEmpty())
             QSKIP("prometheus 2.42 and prometheus-alertmanager 0.25 are not installed");
         const QTemporaryDir folder;
-        const auto in = [&](const QString& name) { return folder.filePath(name); };
-        writeTexts(quickLab(), in("lab"));
-        const int port = freePort(), heartbeats = freePort();
+        const auto tempPath = [&](const QString& name) { return folder.filePath(name); };
+        writeTexts(shortIntervalLabFiles(), tempPath("lab"));
+        const int port = freePort(), heartbeatPort = freePort();
         const auto written = run(ourProgram(),
-            {"export", in("lab"), "--target=debian", "--timings=lab", "--machine=" + m_machines[0],
-                "--machine=" + m_machines[1], "--notifications=http://" + local(port) + "/",
-                "--heartbeat=http://" + local(heartbeats) + "/", "--no-trial", "--to=" + in("export")});
+            {"export", tempPath("lab"), "--target=debian", "--timings=lab", "--machine=" + m_machineAddresses[0],
+                "--machine=" + m_machineAddresses[1], "--notifications=http://" + local(port) + "/",
+                "--heartbeat=http://" + local(heartbeatPort) + "/", "--no-trial", "--to=" + tempPath("export")});
         QVERIFY2(written.code == 0, written.err.constData());
 
         halab::test::Program receiver(ourProgram(), {"receiver", "--web.listen-address=" + local(port)});
-        halab::test::Program watcher(ourProgram(), {"receiver", "--web.listen-address=" + local(heartbeats)});
-        QFile hosts(in("export/hosts"));
+        halab::test::Program heartbeatReceiver(
+            ourProgram(), {"receiver", "--web.listen-address=" + local(heartbeatPort)});
+        QFile hosts(tempPath("export/hosts"));
         QVERIFY(hosts.open(QIODevice::ReadOnly));
-        writeFile(in("hosts"), "127.0.0.1 localhost\n" + hosts.readAll());
-        std::array<std::unique_ptr<halab::test::Program>, 2> tellers, askers;
-        const auto begin = [&](std::size_t i, const char* service, const QStringList& program) {
-            const auto machine = in("export/machine-" + QString::number(i + 1));
-            const auto data = in("data-" + QString::number(i + 1));
+        writeFile(tempPath("hosts"), "127.0.0.1 localhost\n" + hosts.readAll());
+        std::array<std::unique_ptr<halab::test::Program>, 2> alertmanagerProcesses, prometheusProcesses;
+        const auto startService = [&](std::size_t i, const char* service, const QStringList& program) {
+            const auto machine = tempPath("export/machine-" + QString::number(i + 1));
+            const auto data = tempPath("data-" + QString::number(i + 1));
             return std::make_unique<halab::test::Program>("unshare",
-                QStringList{"--mount", "sh", "-c", start, "sh", machine, in("hosts"), data, service} + program);
+                QStringList{
+                    "--mount", "sh", "-c", startServiceScript, "sh", machine, tempPath("hosts"), data, service} +
+                    program);
         };
         for (const std::size_t i : {0U, 1U}) {
-            QVERIFY(QDir().mkpath(in("data-" + QString::number(i + 1) + "/metrics2")));
-            QVERIFY(QDir().mkpath(in("data-" + QString::number(i + 1) + "/alertmanager")));
-            tellers[i] = begin(i, "prometheus-alertmanager", alertmanager);
+            QVERIFY(QDir().mkpath(tempPath("data-" + QString::number(i + 1) + "/metrics2")));
+            QVERIFY(QDir().mkpath(tempPath("data-" + QString::number(i + 1) + "/alertmanager")));
+            alertmanagerProcesses[i] = startService(i, "prometheus-alertmanager", alertmanager);
         }
         // An alert that reaches no Alertmanager is only resent after the resend delay, which defaults to one minute.
         prometheus << "--rules.alert.resend-delay=15s";
         for (const std::size_t i : {0U, 1U})
-            QVERIFY2(eventually([&] { return ask(m_machines[i], 9093, "/-/ready").contains(" 200 "); }, 60'000),
-                tellers[i]->why());
+            QVERIFY2(
+                eventually(
+                    [&] { return sendHttpRequest(m_machineAddresses[i], 9093, "/-/ready").contains(" 200 "); }, 60'000),
+                alertmanagerProcesses[i]->why());
         for (const std::size_t i : {0U, 1U})
-            askers[i] = begin(i, "prometheus", prometheus);
-        const auto sees = [&](std::size_t i) {
-            return ask(m_machines[i], 9090, "/api/v1/query?query=count(up==1)").contains("\"4\"") &&
-                ask(m_machines[i], 9093, "/api/v2/status").contains("\"status\":\"ready\"");
+            prometheusProcesses[i] = startService(i, "prometheus", prometheus);
+        const auto isMachineReady = [&](std::size_t i) {
+            return sendHttpRequest(m_machineAddresses[i], 9090, "/api/v1/query?query=count(up==1)").contains("\"4\"") &&
+                sendHttpRequest(m_machineAddresses[i], 9093, "/api/v2/status").contains("\"status\":\"ready\"");
         };
         for (const std::size_t i : {0U, 1U})
-            QVERIFY2(eventually([&] { return sees(i); }, 60'000), (askers[i]->log() + tellers[i]->log()).constData());
-        QVERIFY(ask(m_machines[1], 9090, "/federate?match[]=up").contains("replica=\"prometheus-2\""));
+            QVERIFY2(eventually([&] { return isMachineReady(i); }, 60'000),
+                (prometheusProcesses[i]->log() + alertmanagerProcesses[i]->log()).constData());
+        QVERIFY(
+            sendHttpRequest(m_machineAddresses[1], 9090, "/federate?match[]=up").contains("replica=\"prometheus-2\""));
 
-        QVERIFY(askers[1]->stop());
-        QVERIFY2(eventually([&] { return !told(port).isEmpty(); }, 60'000),
-            (askers[0]->log() + tellers[0]->log()).constData());
+        QVERIFY(prometheusProcesses[1]->stop());
+        QVERIFY2(eventually([&] { return !receivedNotifications(port).isEmpty(); }, 60'000),
+            (prometheusProcesses[0]->log() + alertmanagerProcesses[0]->log()).constData());
         // The second Alertmanager has a peer wait of 15 s. Give each one a marker alert that the other does not have:
         // once both markers have arrived, both peer waits for the earlier alert are over.
-        for (const auto& machine : m_machines) {
+        for (const auto& machine : m_machineAddresses) {
             const auto marker = QString(R"([{"labels":{"alertname":"Marker","job":"%1","instance":"marker"}}])");
-            QVERIFY(ask(machine, 9093, "/api/v2/alerts", marker.arg(machine).toUtf8()).contains(" 200 "));
+            QVERIFY(sendHttpRequest(machine, 9093, "/api/v2/alerts", marker.arg(machine).toUtf8()).contains(" 200 "));
         }
-        QVERIFY2(eventually([&] { return told(port).count("firing marker") >= 2; }, 60'000),
-            (tellers[0]->log() + tellers[1]->log()).constData());
-        auto all = told(port);
-        all.sort();
-        QCOMPARE(all, (QStringList{"firing marker", "firing marker", "firing prometheus-2:9090"}));
+        QVERIFY2(eventually([&] { return receivedNotifications(port).count("firing marker") >= 2; }, 60'000),
+            (alertmanagerProcesses[0]->log() + alertmanagerProcesses[1]->log()).constData());
+        auto notifications = receivedNotifications(port);
+        notifications.sort();
+        QCOMPARE(notifications, (QStringList{"firing marker", "firing marker", "firing prometheus-2:9090"}));
         // A newly started Prometheus has not discovered any Alertmanager yet, so the first heartbeat to arrive is a
         // resend.
-        QVERIFY2(eventually([&] { return told(heartbeats).contains("firing "); }, 120'000), "no heartbeat");
+        QVERIFY2(eventually([&] { return receivedNotifications(heartbeatPort).contains("firing "); }, 120'000),
+            "no heartbeat");
     }
 
 private:
     /// Returns "STATUS INSTANCE" for each notification that the receiver on `port` got. The instance is that of its
     /// first alert.
-    static QStringList told(int port)
+    static QStringList receivedNotifications(int port)
     {
         QStringList out;
-        for (const QJsonValue one : halab::test::http(port, "GET", "/api/notifications").json().array())
-            out << one["status"].toString() + " " + one["alerts"][0]["labels"]["instance"].toString();
+        for (const QJsonValue notification : halab::test::http(port, "GET", "/api/notifications").json().array())
+            out << notification["status"].toString() + " " + notification["alerts"][0]["labels"]["instance"].toString();
         return out;
     }
 
-    const std::array<QString, 2> m_machines{"127.83.7.11", "127.83.7.12"};
+    const std::array<QString, 2> m_machineAddresses{"127.83.7.11", "127.83.7.12"};
 };
 
 HALAB_REAL_TIME_TEST(DebianRunsTest, "debian_runs")

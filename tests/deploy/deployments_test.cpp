@@ -12,7 +12,7 @@ class DeploymentsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void said_data()
+    void reportsExactlyExpectedRules_data()
     {
         QTest::addColumn<QString>("rules");
         QTest::newRow("traefik") << "single";
@@ -36,7 +36,7 @@ private Q_SLOTS:
         QTest::newRow("kubernetes-one-file") << "";
         QTest::newRow("operator-many-files") << "";
     }
-    void said()
+    void reportsExactlyExpectedRules()
     {
         QFETCH(const QString, rules);
         const auto folder = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/tests/deploy/deployments/" +
@@ -44,18 +44,18 @@ private Q_SLOTS:
         const auto machine = makeMachineHost();
         auto files = deploy::collectFiles(machine->host().disk(), {folder});
         QVERIFY(files.has_value());
-        const auto reading = deploy::readDeployment(std::move(*files));
-        QVERIFY2(!reading.deployment.servers.empty(), "no server was found");
+        const auto input = deploy::readDeployment(std::move(*files));
+        QVERIFY2(!input.deployment.servers.empty(), "no server was found");
         QStringList found;
-        QString all;
-        for (const auto& one : deploy::lint::check(reading)) {
-            found << QString::fromStdString(one.rule);
-            all += QString::fromStdString("\n  " + one.place.file.substr(folder.size() + 1) + ":" +
-                std::to_string(one.place.line) + ": " + one.message + " [" + one.rule + "]");
+        QString messages;
+        for (const auto& finding : deploy::lint::checkDeployment(input)) {
+            found << QString::fromStdString(finding.rule);
+            messages += QString::fromStdString("\n  " + finding.location.file.substr(folder.size() + 1) + ":" +
+                std::to_string(finding.location.line) + ": " + finding.message + " [" + finding.rule + "]");
         }
         found.removeDuplicates();
         found.sort();
-        QVERIFY2(found.join(' ') == rules, qPrintable("expected " + rules + ", and it said:" + all));
+        QVERIFY2(found.join(' ') == rules, qPrintable("expected " + rules + ", and it said:" + messages));
     }
 };
 

@@ -2,14 +2,14 @@
 #include "support/registry.h"
 
 using namespace halab;
-using test::told;
+using test::describeServers;
 
 /// Tests reading `docker run` commands from shell scripts, as far as static analysis can follow the shell.
 class DockerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void scriptsAreRead_data()
+    void readsContainersFromScript_data()
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("asked");
@@ -98,30 +98,30 @@ private Q_SLOTS:
             "kind", {});
         row("other commands", "docker compose run x\ndocker ps\nrun docker", "kind", {});
     }
-    void scriptsAreRead()
+    void readsContainersFromScript()
     {
         QFETCH(QString, script);
         QFETCH(QString, asked);
         QFETCH(QStringList, expected);
-        const auto reading = deploy::readDeployment({{"x/start.sh", "#!/bin/bash\n" + script.toStdString() + "\n"},
+        const auto input = deploy::readDeployment({{"x/start.sh", "#!/bin/bash\n" + script.toStdString() + "\n"},
             {"x/conf/prometheus.yml", "global: {}\n"}, {"x/versions.env", "V=v3.4.5\n"}});
-        std::vector<std::string> what;
-        for (const auto& one : asked.split(' '))
-            what.push_back(one.toStdString());
+        std::vector<std::string> properties;
+        for (const auto& propertyName : asked.split(' '))
+            properties.push_back(propertyName.toStdString());
         QStringList found;
-        for (const auto& line : told(reading.deployment, what))
+        for (const auto& line : describeServers(input.deployment, properties))
             found << QString::fromStdString(line);
         QCOMPARE(found, expected);
     }
 
-    void flagsKeepTheirPlaces()
+    void flagsKeepSourceLocations()
     {
         const std::map<std::string, std::string> script{
             {"start.sh", "docker run --name p prom/prometheus \\\n  --log.level=warn --web.external-url='x'\n"}};
-        const auto reading = deploy::readDeployment(script);
-        const auto& server = reading.deployment.servers.at(0);
-        QCOMPARE(server.flag("log.level")->place, (deploy::Place{.file = "start.sh", .line = 2, .column = 3}));
-        QCOMPARE(server.flag("web.external-url")->place.column, 20);
+        const auto input = deploy::readDeployment(script);
+        const auto& server = input.deployment.servers.at(0);
+        QCOMPARE(server.flag("log.level")->location, (SourceLocation{.file = "start.sh", .line = 2, .column = 3}));
+        QCOMPARE(server.flag("web.external-url")->location.column, 20);
     }
 };
 

@@ -6,24 +6,24 @@ using namespace halab;
 namespace {
 
 /// Appends every scalar below `node` to `out` as "LINE:COLUMN text".
-void collect(const yaml::Node& node, std::vector<std::string>& out)
+void collectScalars(const yaml::Node& node, std::vector<std::string>& out)
 {
     if (node.kind == yaml::Node::Kind::Scalar)
         out.push_back(std::to_string(node.line) + ":" + std::to_string(node.column) + " " + node.scalar);
     for (const auto& item : node.items)
-        collect(item, out);
+        collectScalars(item, out);
     for (const auto& member : node.members) {
-        collect(member.key, out);
-        collect(member.value, out);
+        collectScalars(member.key, out);
+        collectScalars(member.value, out);
     }
 }
 
-std::vector<std::string> scalars(const deploy::Document& document)
+std::vector<std::string> scalarsWithLocations(const deploy::SourceDocument& document)
 {
     if (document.root == nullptr)
         return {"no YAML"};
     std::vector<std::string> out;
-    collect(*document.root, out);
+    collectScalars(*document.root, out);
     return out;
 }
 
@@ -34,7 +34,7 @@ class DocumentTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void embeddedTextsKeepTheirPlaces_data()
+    void embeddedDocumentKeepsOuterLocations_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("first");
@@ -57,7 +57,7 @@ private Q_SLOTS:
         QTest::newRow("an alias") << "data:\n  a.yml: &a |\n    x: 1\n  b.yml: *a\n"
                                   << "3:5 x";
     }
-    void embeddedTextsKeepTheirPlaces()
+    void embeddedDocumentKeepsOuterLocations()
     {
         QFETCH(QString, file);
         QFETCH(QString, first);
@@ -65,34 +65,34 @@ private Q_SLOTS:
         QVERIFY(outer.root != nullptr);
         const auto& data = outer.root->members.front().value;
         const auto inner = deploy::embeddedDocument(outer, data.members.back().value);
-        QCOMPARE(scalars(inner).front(), first.toStdString());
+        QCOMPARE(scalarsWithLocations(inner).front(), first.toStdString());
     }
 
     // For example, the values in a HelmRelease embed a configuration as text, which embeds another.
-    void theyMayStandWithinEachOther()
+    void nestedDocumentsKeepOuterLocations()
     {
         const auto outer =
             deploy::makeDocument("a: |\n  b: |\n    c: |\n      d: 1\n", {.file = "f", .line = 11, .column = 1});
-        const auto value = [](const deploy::Document& document) { return document.root->members.front().value; };
+        const auto value = [](const deploy::SourceDocument& document) { return document.root->members.front().value; };
         const auto b = deploy::embeddedDocument(outer, value(outer));
         const auto c = deploy::embeddedDocument(b, value(b));
         const auto d = deploy::embeddedDocument(c, value(c));
-        QCOMPARE(scalars(d), (std::vector<std::string>{"14:7 d", "14:10 1"}));
-        QCOMPARE(d.place.line, 14);
-        QCOMPARE(d.place.column, 7);
+        QCOMPARE(scalarsWithLocations(d), (std::vector<std::string>{"14:7 d", "14:10 1"}));
+        QCOMPARE(d.location.line, 14);
+        QCOMPARE(d.location.column, 7);
     }
 
-    void aFileMayHoldMany()
+    void splitsMultiDocumentFile()
     {
-        deploy::Reading reading;
-        reading.files["m.yml"] = "# first\n---\na: 1\n--- # nothing\n---\nb: |\n  --- no marker\n---\n%no: YAML: [\n";
-        const auto& all = deploy::documentsOf(reading, "m.yml");
-        QCOMPARE(all.size(), std::size_t{3});
-        QCOMPARE(scalars(all[0]), (std::vector<std::string>{"3:1 a", "3:4 1"}));
-        QCOMPARE(scalars(all[1]).front(), std::string("6:1 b"));
-        QVERIFY(all[2].root == nullptr);
-        QCOMPARE(deploy::documentOf(reading, "m.yml").text, reading.files["m.yml"]);
-        QVERIFY(!deploy::documentOf(reading, "other.yml").known);
+        deploy::DeploymentInput input;
+        input.files["m.yml"] = "# first\n---\na: 1\n--- # nothing\n---\nb: |\n  --- no marker\n---\n%no: YAML: [\n";
+        const auto& documents = deploy::documentsOf(input, "m.yml");
+        QCOMPARE(documents.size(), std::size_t{3});
+        QCOMPARE(scalarsWithLocations(documents[0]), (std::vector<std::string>{"3:1 a", "3:4 1"}));
+        QCOMPARE(scalarsWithLocations(documents[1]).front(), std::string("6:1 b"));
+        QVERIFY(documents[2].root == nullptr);
+        QCOMPARE(deploy::documentOf(input, "m.yml").text, input.files["m.yml"]);
+        QVERIFY(!deploy::documentOf(input, "other.yml").known);
     }
 };
 

@@ -10,13 +10,13 @@ class DrawCommandTest : public QObject {
     Q_OBJECT
 
     /// Runs `halab draw`. An "@" in `arguments` stands for the temporary folder.
-    Ran draw(QString arguments) const
+    Ran runDraw(QString arguments) const
     {
         return run(ourProgram(),
             QStringList{"draw"} + arguments.replace('@', m_folder.path() + '/').split(' ', Qt::SkipEmptyParts));
     }
 
-    QByteArray written(const QString& name) const
+    QByteArray readOutputFile(const QString& name) const
     {
         QFile file(m_folder.filePath(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -38,9 +38,9 @@ private Q_SLOTS:
             m_folder.path());
     }
 
-    void wrongUse_data()
+    void rejectsInvalidUsage_data()
     {
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("--to=@x.svg") << "name a PATH";
         QTest::newRow("ghost") << "--to must name a file";
         QTest::newRow("ghost --to=@x.gif") << "ends with .svg or .png";
@@ -49,38 +49,39 @@ private Q_SLOTS:
         QTest::newRow("no-such-lab --to=@x.png") << "there is no lab 'no-such-lab'";
         QTest::newRow("@broken --to=@x.svg") << "prometheus.yml";
     }
-    void wrongUse()
+    void rejectsInvalidUsage()
     {
-        QFETCH(QString, says);
-        const auto ran = draw(QTest::currentDataTag());
-        QVERIFY2(ran.code == 2 && ran.err.contains(says.toUtf8()), ran.err.constData());
-        QVERIFY(written("x.svg").isEmpty() && written("x.png").isEmpty());
+        QFETCH(QString, expectedText);
+        const auto result = runDraw(QTest::currentDataTag());
+        QVERIFY2(result.code == 2 && result.err.contains(expectedText.toUtf8()), result.err.constData());
+        QVERIFY(readOutputFile("x.svg").isEmpty() && readOutputFile("x.png").isEmpty());
     }
 
-    void aLabInBothForms()
+    void drawsLabAsSvgAndPng()
     {
         for (const char* name : {"a.svg", "b.svg", "a.png"})
-            QCOMPARE(draw(QStringLiteral("build-a-pair --title=<Pair> --to=@") + name).code, 0);
-        QVERIFY(written("a.png").startsWith("\x89PNG"));
-        QCOMPARE(written("a.svg"), written("b.svg"));
+            QCOMPARE(runDraw(QStringLiteral("build-a-pair --title=<Pair> --to=@") + name).code, 0);
+        QVERIFY(readOutputFile("a.png").startsWith("\x89PNG"));
+        QCOMPARE(readOutputFile("a.svg"), readOutputFile("b.svg"));
         for (const char* text : {">machine a</text>", ">alertmanager-2</text>", ">&lt;Pair&gt;</text>"})
-            QVERIFY2(written("a.svg").contains(text), text);
+            QVERIFY2(readOutputFile("a.svg").contains(text), text);
     }
 
-    void onlyPeersGossip()
+    void drawsGossipLinksOnlyBetweenPeers()
     {
-        QCOMPARE(draw("split-brain --to=@peers.svg").code, 0);
-        QCOMPARE(draw("build-a-pair --to=@alone.svg").code, 0); // its Alertmanagers are not configured as peers yet
-        QVERIFY(written("peers.svg").count("stroke-dasharray") > 1); // one belongs to the legend
-        QCOMPARE(written("alone.svg").count("stroke-dasharray"), 0);
+        QCOMPARE(runDraw("split-brain --to=@peers.svg").code, 0);
+        QCOMPARE(runDraw("build-a-pair --to=@alone.svg").code, 0); // its Alertmanagers are not configured as peers yet
+        QVERIFY(readOutputFile("peers.svg").count("stroke-dasharray") > 1); // one belongs to the legend
+        QCOMPARE(readOutputFile("alone.svg").count("stroke-dasharray"), 0);
     }
 
-    void aJobHasADotForEachAddress()
+    void countsStaticAndFileTargetsOfJob()
     {
-        const auto ran = draw("@own --to=@own.svg");
-        QVERIFY2(ran.code == 0, ran.err.constData());
-        QVERIFY2(written("own.svg").contains(">job &lt;web&gt;<") && written("own.svg").contains(">3 targets<"),
-            written("own.svg").constData());
+        const auto result = runDraw("@own --to=@own.svg");
+        QVERIFY2(result.code == 0, result.err.constData());
+        QVERIFY2(readOutputFile("own.svg").contains(">job &lt;web&gt;<") &&
+                readOutputFile("own.svg").contains(">3 targets<"),
+            readOutputFile("own.svg").constData());
     }
 };
 

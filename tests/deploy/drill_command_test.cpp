@@ -17,31 +17,31 @@ class DrillCommandTest : public QObject {
     Q_OBJECT
 
     /// Splits `line` at spaces. An "@" stands for the temporary folder.
-    QStringList words(QString line) const { return line.replace('@', m_folder.path() + '/').split(' '); }
-    Ran halab(const QString& line) const { return run(ourProgram(), words(line)); }
-    void accept(const std::string& entries) const
+    QStringList splitArguments(QString line) const { return line.replace('@', m_folder.path() + '/').split(' '); }
+    Ran runHalab(const QString& line) const { return run(ourProgram(), splitArguments(line)); }
+    void writeAcceptList(const std::string& entries) const
     {
         writeTexts({{".halab.yaml", "accept:\n" + entries}}, m_folder.path());
     }
-    static QJsonObject json(const QByteArray& text) { return QJsonDocument::fromJson(text).object(); }
+    static QJsonObject parseJsonObject(const QByteArray& text) { return QJsonDocument::fromJson(text).object(); }
 
-    static QStringList avoidable(const QJsonValue& findings)
+    static QStringList avoidableFindingIds(const QJsonValue& findings)
     {
         QStringList ids;
-        for (const auto& one : findings.toArray())
-            if (!one.toObject()["unavoidable"].toBool())
-                ids << one.toObject()["id"].toString();
+        for (const auto& finding : findings.toArray())
+            if (!finding.toObject()["unavoidable"].toBool())
+                ids << finding.toObject()["id"].toString();
         return ids;
     }
 
     /// Drills a shard that contains only the first failure.
-    const QString m_first = "drill @pair --format=json --shard=1/1000";
+    const QString m_firstFailureCommand = "drill @pair --format=json --shard=1/1000";
     QTemporaryDir m_folder;
 
 private Q_SLOTS:
     void initTestCase()
     {
-        auto files = drilledPair();
+        auto files = flawedPairFiles();
         writeTexts(files, m_folder.filePath("pair"));
         writeTexts({{"alertmanager.yml", files["alertmanager.yml"]}}, m_folder.filePath("half"));
         writeTexts({{"prometheus.yml", "scrape_configs: [\n"}}, m_folder.filePath("broken"));
@@ -50,9 +50,9 @@ private Q_SLOTS:
     }
     void cleanup() { QFile::remove(m_folder.filePath(".halab.yaml")); }
 
-    void wrongUse_data()
+    void rejectsInvalidUsage_data()
     {
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("@pair --failures=3") << "--failures must be a whole number from 1 to 2";
         for (const char* shard : {"0/2", "3/2", "1", "1/2/3", "a/b", "-1/2", "1/1001", ""})
             QTest::addRow("@pair --shard=%s", shard) << "--shard must be I/N";
@@ -68,87 +68,91 @@ private Q_SLOTS:
         QTest::newRow("@half") << "No Prometheus was read";
         QTest::newRow("@broken") << "prometheus.yml";
     }
-    void wrongUse()
+    void rejectsInvalidUsage()
     {
-        QFETCH(QString, says);
-        const auto ran = halab(QStringLiteral("drill ") + QTest::currentDataTag());
-        QVERIFY2(ran.code == 2 && ran.err.contains(says.toUtf8()), ran.err.constData());
-        QCOMPARE(ran.out, QByteArray());
+        QFETCH(QString, expectedText);
+        const auto result = runHalab(QStringLiteral("drill ") + QTest::currentDataTag());
+        QVERIFY2(result.code == 2 && result.err.contains(expectedText.toUtf8()), result.err.constData());
+        QCOMPARE(result.out, QByteArray());
     }
 
-    void theSameBytesOnAnyNumberOfCores()
+    void outputIsIndependentOfCoreCount()
     {
-        const auto one = halab(m_first + " --cores=1"), three = halab(m_first + " --cores=3");
-        QVERIFY2(one.code == 1 && three.code == 1, one.err.constData());
-        QCOMPARE(one.out, three.out);
-        QVERIFY(json(one.out)["complete"].toBool());
-        QVERIFY(!one.out.contains("s3cr3t"));
+        const auto oneCore = runHalab(m_firstFailureCommand + " --cores=1"),
+                   threeCores = runHalab(m_firstFailureCommand + " --cores=3");
+        QVERIFY2(oneCore.code == 1 && threeCores.code == 1, oneCore.err.constData());
+        QCOMPARE(oneCore.out, threeCores.out);
+        QVERIFY(parseJsonObject(oneCore.out)["complete"].toBool());
+        QVERIFY(!oneCore.out.contains("s3cr3t"));
     }
 
     void aFindingCanBeReplayed()
     {
-        const auto findings = json(halab(m_first + " --save=@saved/here").out)["findings"].toArray();
+        const auto findings =
+            parseJsonObject(runHalab(m_firstFailureCommand + " --save=@saved/here").out)["findings"].toArray();
         QVERIFY(!findings.isEmpty());
         QCOMPARE(QDir(m_folder.filePath("saved/here")).entryList(QDir::Files).size(), findings.size());
         const auto file = findings.first().toObject()["recording"].toString();
         const auto lines = run("gzip", {"-dc", file}).out;
         QVERIFY(lines.contains("pager.example") && !lines.contains("s3cr3t"));
-        const auto ran = halab("replay " + file);
-        QVERIFY2(ran.code == 0 && ran.out.contains("DiskFull"), (ran.out + ran.err).constData());
+        const auto result = runHalab("replay " + file);
+        QVERIFY2(result.code == 0 && result.out.contains("DiskFull"), (result.out + result.err).constData());
     }
 
     /// `halab check` and `halab drill` each ignore the other's entries in .halab.yaml.
-    void findingsAreAccepted()
+    void appliesAcceptedFindings()
     {
-        const std::string ofCheck = "- {rule: alertmanager-not-told, reason: In March.}\n";
-        accept(ofCheck + "- {drill: '*', path: other, reason: Not here.}\n- {drill: 'once:never', reason: Gone.}\n");
-        const auto before = halab(m_first);
+        const std::string checkEntry = "- {rule: alertmanager-not-told, reason: In March.}\n";
+        writeAcceptList(
+            checkEntry + "- {drill: '*', path: other, reason: Not here.}\n- {drill: 'once:never', reason: Gone.}\n");
+        const auto before = runHalab(m_firstFailureCommand);
         QCOMPARE(before.code, 1);
-        accept(ofCheck + "- {drill: '*', path: pair, reason: We know.}\n");
-        const auto after = halab(m_first);
+        writeAcceptList(checkEntry + "- {drill: '*', path: pair, reason: We know.}\n");
+        const auto after = runHalab(m_firstFailureCommand);
         QVERIFY2(after.code == 0 && after.err.isEmpty(), after.err.constData());
-        QCOMPARE(avoidable(json(after.out)["accepted"]), avoidable(json(before.out)["findings"]));
-        QCOMPARE(avoidable(json(after.out)["findings"]), QStringList());
-        const auto checked = halab("check @pair");
+        QCOMPARE(avoidableFindingIds(parseJsonObject(after.out)["accepted"]),
+            avoidableFindingIds(parseJsonObject(before.out)["findings"]));
+        QCOMPARE(avoidableFindingIds(parseJsonObject(after.out)["findings"]), QStringList());
+        const auto checked = runHalab("check @pair");
         QVERIFY2(checked.out.contains("Accepted in .halab.yaml: alertmanager-not-told."), checked.out.constData());
         QVERIFY2(!checked.err.contains(".halab.yaml"), checked.err.constData());
     }
 
-    void aWrongEntryIsRefused()
+    void rejectsInvalidAcceptEntry()
     {
         for (const char* entry : {"- {drill: 'once:*'}\n", "- {drill: 'once:*', rule: single, reason: Both.}\n"}) {
-            accept(entry);
-            const auto ran = halab(m_first);
-            QVERIFY2(ran.code == 2 && ran.err.contains(".halab.yaml:2"), ran.err.constData());
+            writeAcceptList(entry);
+            const auto result = runHalab(m_firstFailureCommand);
+            QVERIFY2(result.code == 2 && result.err.contains(".halab.yaml:2"), result.err.constData());
         }
     }
 
     /// No promise can be verified, so accepting the finding does not make the drill pass.
-    void nobodyIsNotified()
+    void neverPassesIfNobodyIsNotified()
     {
-        QCOMPARE(halab("drill @mute").code, 1);
-        accept("- {drill: '*', reason: We know.}\n- {drill: 'once:never', reason: Gone.}\n");
-        const auto ran = halab("drill @mute");
-        QCOMPARE(ran.code, 2);
-        QVERIFY2(ran.err.contains(".halab.yaml:3:3: this drill has no finding once:never"), ran.err.constData());
+        QCOMPARE(runHalab("drill @mute").code, 1);
+        writeAcceptList("- {drill: '*', reason: We know.}\n- {drill: 'once:never', reason: Gone.}\n");
+        const auto result = runHalab("drill @mute");
+        QCOMPARE(result.code, 2);
+        QVERIFY2(result.err.contains(".halab.yaml:3:3: this drill has no finding once:never"), result.err.constData());
     }
 
-    void anInterruptPrintsWhatIsKnown()
+    void interruptPrintsPartialReport()
     {
         QProcess drill;
-        drill.start(ourProgram(), words("drill @pair --format=json --failures=2 --cores=1"));
+        drill.start(ourProgram(), splitArguments("drill @pair --format=json --failures=2 --cores=1"));
         QVERIFY(drill.waitForStarted());
-        const auto isListening = [&] {
+        const auto handlesSigint = [&] {
             QFile status(QStringLiteral("/proc/%1/status").arg(drill.processId()));
             const auto text = status.open(QIODevice::ReadOnly) ? status.readAll() : QByteArray();
             return (text.mid(text.indexOf("SigCgt:") + 8, 16).toULongLong(nullptr, 16) & (1U << (SIGINT - 1U))) != 0;
         };
-        QVERIFY(eventually(isListening));
+        QVERIFY(eventually(handlesSigint));
         ::kill(static_cast<pid_t>(drill.processId()), SIGINT);
         QVERIFY(drill.waitForFinished(hangLimit));
-        const auto report = json(drill.readAllStandardOutput());
+        const auto report = parseJsonObject(drill.readAllStandardOutput());
         QVERIFY(report.contains("findings") && !report["complete"].toBool());
-        QCOMPARE(drill.exitCode(), avoidable(report["findings"]).isEmpty() ? 2 : 1);
+        QCOMPARE(drill.exitCode(), avoidableFindingIds(report["findings"]).isEmpty() ? 2 : 1);
     }
 };
 

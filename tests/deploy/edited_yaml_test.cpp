@@ -9,17 +9,17 @@ using namespace halab::deploy;
 class EditedYamlTest : public QObject {
     Q_OBJECT
 
-    static EditedYaml open(const std::string& text)
+    static YamlEditor openEditor(const std::string& text)
     {
-        auto file = EditedYaml::open(text, "a.yml");
+        auto file = YamlEditor::open(text, "a.yml");
         if (!file)
             qFatal("%s", file.error().toString().c_str());
         return *file;
     }
-    static std::string text(const EditedYaml& file) { return textOf(file.lines()); }
+    static std::string editedText(const YamlEditor& file) { return textOf(file.lines()); }
 
 private Q_SLOTS:
-    void members_data()
+    void addsMapMembers_data()
     {
         QTest::addColumn<std::string>("before");
         QTest::addColumn<std::string>("after");
@@ -43,16 +43,16 @@ private Q_SLOTS:
         row("before the next document", "global:\n  a: 1\n---\nb: 2\n",
             "global:\n  a: 1\n  # why\n  labels:\n    k: v\n  list:\n  - x\n---\nb: 2\n");
     }
-    void members()
+    void addsMapMembers()
     {
         QFETCH(std::string, before);
         QFETCH(std::string, after);
-        auto file = open(before);
+        auto file = openEditor(before);
         QVERIFY(file.addMembers({"global"}, "# why\nlabels:\n  k: v\nlist:\n- x\n", {"so"}));
-        QCOMPARE(text(file), after);
+        QCOMPARE(editedText(file), after);
     }
 
-    void items_data()
+    void appendsListItem_data()
     {
         QTest::addColumn<std::string>("before");
         QTest::addColumn<std::string>("after");
@@ -66,16 +66,16 @@ private Q_SLOTS:
         row("the bracket in a line of its own", "l: [\n  a,\n  b,\n]\n", "l: [\n  a,\n  b, {k: v, m: w}\n]\n");
         row("a bracket in a text", "l: [']', a] # ]\n", "l: [']', a, {k: v, m: w}] # ]\n");
     }
-    void items()
+    void appendsListItem()
     {
         QFETCH(std::string, before);
         QFETCH(std::string, after);
-        auto file = open(before);
+        auto file = openEditor(before);
         QVERIFY(file.addItem({"l"}, "- k: v\n  m: w\n", {"so"}));
-        QCOMPARE(text(file), after);
+        QCOMPARE(editedText(file), after);
     }
 
-    void values_data()
+    void replacesScalarValue_data()
     {
         QTest::addColumn<std::string>("before");
         QTest::addColumn<std::string>("after");
@@ -92,52 +92,52 @@ private Q_SLOTS:
             "a:\n  p: \"new\" # c\n  q: 1\n");
         row("behind letters of two bytes", "a: {ä: ö, p: old}\n", "a: {ä: ö, p: new}\n");
     }
-    void values()
+    void replacesScalarValue()
     {
         QFETCH(std::string, before);
         QFETCH(std::string, after);
-        auto file = open(before);
+        auto file = openEditor(before);
         QVERIFY(file.replace({"a", "p"}, "new", {"so"}));
-        QCOMPARE(text(file), after);
+        QCOMPARE(editedText(file), after);
     }
 
-    void aCommentStandsOnce()
+    void doesNotDuplicateComments()
     {
-        auto file = open("l:\n  - a: 1\n  - b: 1\n");
-        file.comment({"l", "1"}, "why\nand more", {"so"});
-        file.comment({"l", "1"}, "why\nand more", {"so"});
-        QCOMPARE(text(file), std::string("l:\n  - a: 1\n  # why\n  # and more\n  - b: 1\n"));
-        file.head("top", {"so"});
-        file.head("top", {"so"});
-        QCOMPARE(text(file), std::string("# top\nl:\n  - a: 1\n  # why\n  # and more\n  - b: 1\n"));
+        auto file = openEditor("l:\n  - a: 1\n  - b: 1\n");
+        file.addCommentAbove({"l", "1"}, "why\nand more", {"so"});
+        file.addCommentAbove({"l", "1"}, "why\nand more", {"so"});
+        QCOMPARE(editedText(file), std::string("l:\n  - a: 1\n  # why\n  # and more\n  - b: 1\n"));
+        file.addHeaderComment("top", {"so"});
+        file.addHeaderComment("top", {"so"});
+        QCOMPARE(editedText(file), std::string("# top\nl:\n  - a: 1\n  # why\n  # and more\n  - b: 1\n"));
     }
 
     /// The window uses these to highlight and explain the edited lines.
-    void linesKnowTheirReasons()
+    void recordsOriginAndReasonPerLine()
     {
-        auto file = open("a: 1\nb: 2\n");
+        auto file = openEditor("a: 1\nb: 2\n");
         QVERIFY(file.replace({"a"}, "3", {"longer", true}));
         QVERIFY(file.addMembers({}, "c: 4\n", {"needed"}));
         const auto& lines = file.lines();
         QCOMPARE(lines.size(), std::size_t{3});
-        QVERIFY(lines[0].origin == Line::Origin::Changed && lines[0].reason.isMeasured);
-        QCOMPARE(lines[0].before, std::string("a: 1"));
-        QVERIFY(lines[1].origin == Line::Origin::Kept);
-        QVERIFY(lines[2].origin == Line::Origin::Added && lines[2].reason.says == "needed");
+        QVERIFY(lines[0].origin == AnnotatedLine::Origin::Changed && lines[0].reason.isMeasured);
+        QCOMPARE(lines[0].originalText, std::string("a: 1"));
+        QVERIFY(lines[1].origin == AnnotatedLine::Origin::Unchanged);
+        QVERIFY(lines[2].origin == AnnotatedLine::Origin::Added && lines[2].reason.text == "needed");
     }
 
-    void lineEndsAndBlanks()
+    void normalizesLineEndingsAndTrailingSpaces()
     {
-        QCOMPARE(text(open("a: 1  \r\nb: |\r\n  x  \r\n")),
+        QCOMPARE(editedText(openEditor("a: 1  \r\nb: |\r\n  x  \r\n")),
             std::string("a: 1  \nb: |\n  x  \n")); // if trailing spaces are part of a value, none are stripped
-        QCOMPARE(text(open("a: 1  \r\nb: 2\r\n")), std::string("a: 1\nb: 2\n"));
-        QCOMPARE(text(open("\xff\xfe" + std::string("a\0:\0 \0001\0", 8))), std::string("a: 1\n"));
+        QCOMPARE(editedText(openEditor("a: 1  \r\nb: 2\r\n")), std::string("a: 1\nb: 2\n"));
+        QCOMPARE(editedText(openEditor("\xff\xfe" + std::string("a\0:\0 \0001\0", 8))), std::string("a: 1\n"));
     }
 
-    void whatCannotBeDoneIsSaid()
+    void reportsInvalidYamlAndUnsupportedEdit()
     {
-        QVERIFY(!EditedYaml::open("a: [", "a.yml"));
-        auto file = open("x: &x {a: 1}\ny: *x\n");
+        QVERIFY(!YamlEditor::open("a: [", "a.yml"));
+        auto file = openEditor("x: &x {a: 1}\ny: *x\n");
         const auto status = file.addMembers({"y"}, "b: 2\n", {});
         QVERIFY(!status);
         QVERIFY2(status.error().message.find("a.yml:2") == 0, status.error().message.c_str());

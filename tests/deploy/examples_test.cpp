@@ -3,14 +3,14 @@
 #include "support/registry.h"
 
 using namespace halab;
-using test::told;
+using test::describeServers;
 
 /// Tests that reading the exports in examples/ yields the expected servers.
 class ExamplesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void serversAreFound_data()
+    void readsExpectedServers_data()
     {
         QTest::addColumn<QStringList>("asked");
         QTest::addColumn<QStringList>("servers");
@@ -100,24 +100,24 @@ private Q_SLOTS:
                 "cluster.advertise-address=192.0.2.12:9094 cluster.peer=192.0.2.11:9094 cluster.peer=192.0.2.12:9094 "
                 "config.file=/etc/prometheus/alertmanager.yml"});
     }
-    void serversAreFound()
+    void readsExpectedServers()
     {
         QFETCH(QStringList, asked);
         QFETCH(QStringList, servers);
         const auto target = QString(QTest::currentDataTag()).trimmed().toStdString();
-        const auto reading = deploy::readDeployment(test::examples::ofTarget(target));
-        std::vector<std::string> what;
-        for (const auto& one : asked)
-            what.push_back(one.toStdString());
-        const auto found = told(reading.deployment, what);
+        const auto input = deploy::readDeployment(test::examples::filesForTarget(target));
+        std::vector<std::string> properties;
+        for (const auto& propertyName : asked)
+            properties.push_back(propertyName.toStdString());
+        const auto found = describeServers(input.deployment, properties);
         for (qsizetype i = 0; i < servers.size() && std::size_t(i) < found.size(); ++i)
             QCOMPARE(found[std::size_t(i)], servers[i].toStdString());
         QCOMPARE(qsizetype(found.size()), servers.size());
-        QVERIFY(reading.errors.empty());
+        QVERIFY(input.errors.empty());
         // The configuration of every server was found and parsed.
-        for (const auto& server : reading.deployment.servers) {
-            QCOMPARE(server.prometheus.has_value(), server.kind == deploy::Kind::Prometheus);
-            QCOMPARE(server.alertmanager.has_value(), server.kind == deploy::Kind::Alertmanager);
+        for (const auto& server : input.deployment.servers) {
+            QCOMPARE(server.prometheus.has_value(), server.kind == deploy::ServerKind::Prometheus);
+            QCOMPARE(server.alertmanager.has_value(), server.kind == deploy::ServerKind::Alertmanager);
         }
     }
 };

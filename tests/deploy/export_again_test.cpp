@@ -10,7 +10,7 @@ class ExportAgainTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void sameBytes_data()
+    void reexportIsIdentical_data()
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<QString>("lab");
@@ -19,28 +19,28 @@ private Q_SLOTS:
             for (const char* lab : {"lose-one-prometheus", "watchdog", "one-label-too-many"})
                 QTest::addRow("%s %s", target, lab) << target << lab;
     }
-    void sameBytes()
+    void reexportIsIdentical()
     {
         QFETCH(QString, target);
         QFETCH(QString, lab);
         const auto first = exportLab(lab.toStdString(), qPrintable(target));
         QVERIFY(first);
         const auto texts = textsOf(*first);
-        auto reading = deploy::readDeployment(texts);
-        QVERIFY2(reading.errors.empty(), reading.errors.empty() ? "" : reading.errors.front().toString().c_str());
+        auto input = deploy::readDeployment(texts);
+        QVERIFY2(input.errors.empty(), input.errors.empty() ? "" : input.errors.front().toString().c_str());
         const auto second =
-            deploy::exportDeployment(reading.deployment, *deploy::targetNamed(target.toStdString()), {});
+            deploy::exportDeployment(input.deployment, *deploy::findExportTarget(target.toStdString()), {});
         QVERIFY2(second, second ? "" : second.error().toString().c_str());
-        const auto again = textsOf(*second);
+        const auto secondTexts = textsOf(*second);
         for (const auto& [name, text] : texts) {
             // The first README lists what was omitted from the lab, which the second export cannot know.
             if (name == "README.md" && lab != QLatin1String("lose-one-prometheus"))
                 continue;
-            QVERIFY2(again.contains(name), name.c_str());
-            const auto wrong = difference(text, again.at(name));
-            QVERIFY2(wrong.isEmpty(), (QByteArray::fromStdString(name) + " " + wrong).constData());
+            QVERIFY2(secondTexts.contains(name), name.c_str());
+            const auto mismatch = firstDifference(text, secondTexts.at(name));
+            QVERIFY2(mismatch.isEmpty(), (QByteArray::fromStdString(name) + " " + mismatch).constData());
         }
-        QCOMPARE(again.size(), texts.size());
+        QCOMPARE(secondTexts.size(), texts.size());
     }
 };
 

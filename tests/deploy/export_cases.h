@@ -12,50 +12,50 @@ namespace halab::test {
 /// A deployment's files and the expectations for its exports.
 struct ExportCase {
     /// A text that must be present in, or absent from, the export for `target`.
-    struct Expected {
+    struct ExpectedText {
         const char *target, *text;
-        bool isThere = true;
+        bool isPresent = true;
     };
 
     const char* name;
-    Texts texts;
-    std::vector<Expected> expected;
+    FileTextsByPath texts;
+    std::vector<ExpectedText> expected;
 };
 
 /// The flags and config files of a Compose deployment with two Prometheus servers and two Alertmanagers.
-struct PairTexts {
+struct ComposePairSpec {
     std::string prometheusFlags = {}, alertmanagerFlags = {}; ///< extra flags, each in the form ", '--flag=value'"
-    std::string prometheus =
+    std::string prometheusConfig =
         "scrape_configs:\n- {job_name: shop, static_configs: [{targets: ['shop.example:8080']}]}\n";
-    std::string alertmanager = "route: {receiver: team}\nreceivers:\n- name: team\n"
-                               "  webhook_configs: [{url: 'https://pager.example/'}]\n";
+    std::string alertmanagerConfig = "route: {receiver: team}\nreceivers:\n- name: team\n"
+                                     "  webhook_configs: [{url: 'https://pager.example/'}]\n";
     /// The content of rules.yml; empty for no rule file.
     std::string rules = {};
 };
 
-inline Texts pairOf(const PairTexts& pair)
+inline FileTextsByPath composePairFiles(const ComposePairSpec& spec)
 {
     std::string compose = "services:\n";
     for (const char* number : {"1", "2"})
         compose += std::string("  prometheus-") + number + ":\n    image: prom/prometheus:v2.53.5\n" +
             "    command: ['--config.file=/etc/prometheus/prometheus.yml', '--storage.tsdb.path=/prometheus'" +
-            pair.prometheusFlags + "]\n    environment: {REPLICA: '" + number + "'}\n" +
+            spec.prometheusFlags + "]\n    environment: {REPLICA: '" + number + "'}\n" +
             "    volumes: ['./conf:/etc/prometheus', 'p" + number + ":/prometheus']\n  alertmanager-" + number +
             ":\n    image: prom/alertmanager:v0.28.1\n    command: "
             "['--config.file=/etc/alertmanager/alertmanager.yml'" +
-            ", '--cluster.peer=alertmanager-1:9094', '--cluster.peer=alertmanager-2:9094'" + pair.alertmanagerFlags +
+            ", '--cluster.peer=alertmanager-1:9094', '--cluster.peer=alertmanager-2:9094'" + spec.alertmanagerFlags +
             "]\n    volumes: ['./conf:/etc/alertmanager', 'a" + number + ":/alertmanager']\n";
-    Texts out{{"compose.yaml", compose + "volumes: {p1: {}, p2: {}, a1: {}, a2: {}}\n"},
-        {"conf/prometheus.yml", pair.prometheus}, {"conf/alertmanager.yml", pair.alertmanager}};
-    if (!pair.rules.empty())
-        out["conf/rules.yml"] = pair.rules;
+    FileTextsByPath out{{"compose.yaml", compose + "volumes: {p1: {}, p2: {}, a1: {}, a2: {}}\n"},
+        {"conf/prometheus.yml", spec.prometheusConfig}, {"conf/alertmanager.yml", spec.alertmanagerConfig}};
+    if (!spec.rules.empty())
+        out["conf/rules.yml"] = spec.rules;
     return out;
 }
 
 /// Returns a deployment whose Prometheus loads its rules from a separately mounted folder.
-inline Texts rulesElsewhere()
+inline FileTextsByPath externalRuleFolderFiles()
 {
-    Texts out = pairOf({.prometheus = "rule_files: [/srv/rules/*.yml]\n"});
+    FileTextsByPath out = composePairFiles({.prometheusConfig = "rule_files: [/srv/rules/*.yml]\n"});
     auto& compose = out["compose.yaml"];
     const std::string volume = "'./conf:/etc/prometheus'";
     for (auto at = compose.find(volume); at != std::string::npos; at = compose.find(volume, at + volume.size()))
@@ -68,9 +68,9 @@ inline Texts rulesElsewhere()
 
 /// Returns a deployment of two sites with a Prometheus pair each. They have the same jobs and rules, but different
 /// targets.
-inline Texts twoSites()
+inline FileTextsByPath twoSiteFiles()
 {
-    Texts out;
+    FileTextsByPath out;
     for (const std::string site : {"oslo", "lima"})
         for (const std::string number : {"1", "2"}) {
             const std::string folder = site + "-" + number + "/etc/";
@@ -103,7 +103,7 @@ receivers:
     update_message: true
     http_config: {authorization: {credentials: hidden}}
 )";
-    const std::string later = R"(global:
+    const std::string newerConfig = R"(global:
   scrape_interval: 15s
   keep_dropped_targets: 10
 runtime:
@@ -118,7 +118,7 @@ scrape_configs:
 - {job_name: bank, no_proxy: x.example, proxy_url: 'http://proxy.example/', static_configs: [{targets: ['bank.example:80']}]}
 rule_files: [rules.yml]
 )";
-    const std::string laterReceivers = R"(route: {receiver: team}
+    const std::string newerReceivers = R"(route: {receiver: team}
 receivers:
 - name: team
   msteams_configs:
@@ -127,7 +127,7 @@ receivers:
   webhook_configs: [{url: 'https://pager.example/', timeout: 3s}]
   pushover_configs: [{user_key_file: /run/u, token_file: /run/t}]
 )";
-    const std::string laterRules = R"(groups:
+    const std::string newerRules = R"(groups:
 - name: a
   rules:
   - alert: Slow
@@ -136,7 +136,7 @@ receivers:
     expr: histogram_avg(requests) > 1
   - {alert: Down, expr: up == 0, for: 1h}
 )";
-    const std::string belowPath = R"(alerting:
+    const std::string pathPrefixConfig = R"(alerting:
   alertmanagers:
   - path_prefix: /alerts
     static_configs: [{targets: ['alertmanager-1:9093', 'alertmanager-2:9093']}]
@@ -148,15 +148,16 @@ scrape_configs:
     const std::string pods = "scrape_configs:\n- job_name: pods\n  kubernetes_sd_configs: [{role: pod}]\n";
     return {
         {"flags",
-            pairOf({.prometheusFlags =
+            composePairFiles(
+                {.prometheusFlags =
                         ", '--storage.tsdb.min-block-duration=2h', '--storage.tsdb.max-block-duration=2h'"
                         ", '--storage.tsdb.wal-compression', '--storage.tsdb.retention=40d', "
                         "'--web.enable-otlp-receiver'"
                         ", '--storage.tsdb.allow-overlapping-blocks', "
                         "'--enable-feature=native-histograms,otlp-deltatocumulative'"
                         ", '--enable-feature=remote-write-receiver', '--storage.tsdb.wal-compression-type=zstd'",
-                .alertmanagerFlags =
-                    ", '--dispatch.start-delay=30s', '--cluster.label=ours', '--alerts.gc-interval=10m'"}),
+                    .alertmanagerFlags =
+                        ", '--dispatch.start-delay=30s', '--cluster.label=ours', '--alerts.gc-interval=10m'"}),
             {{"debian", "--storage.tsdb.max-block-duration=2h"}, {"debian", "--storage.tsdb.retention.time=40d"},
                 {"debian", "--enable-feature=native-histograms "}, {"debian", "--web.enable-remote-write-receiver"},
                 {"debian", "zstd`: Debian 12 does not know this flag"}, {"compose", "- --web.enable-otlp-receiver"},
@@ -164,23 +165,25 @@ scrape_configs:
                 {"compose", "--cluster.label=ours"}, {"kubernetes", "--cluster.label=ours", false},
                 {"compose", "- --storage.tsdb.allow-overlapping-blocks", false},
                 {"operator", "name: storage.tsdb.min-block-duration"}}},
-        {"size alone", pairOf({.prometheusFlags = ", '--storage.tsdb.retention.size=90GB'"}),
+        {"size alone", composePairFiles({.prometheusFlags = ", '--storage.tsdb.retention.size=90GB'"}),
             {{"compose", "--storage.tsdb.retention.time=0"}, {"debian", "--storage.tsdb.retention.time=0"}}},
-        {"discoveries", pairOf({.prometheus = discoveries}),
+        {"discoveries", composePairFiles({.prometheusConfig = discoveries}),
             {{"compose", "password: REPLACE-ME"}, {"compose", "auth_token_file: "}, {"compose", "password_file: "},
                 {"debian", "auth_token_file: "}, {"compose", "hidden", false}, {"debian", "hidden", false}}},
-        {"slack's own address", pairOf({.alertmanager = slack}),
+        {"slack's own address", composePairFiles({.alertmanagerConfig = slack}),
             {{"compose", "api_url: https://slack.com/api/chat.postMessage"}, {"compose", "credentials_file: "},
                 {"debian", "\n    update_message", false}}},
-        {"later than Debian", pairOf({.prometheus = later, .alertmanager = laterReceivers, .rules = laterRules}),
+        {"later than Debian",
+            composePairFiles(
+                {.prometheusConfig = newerConfig, .alertmanagerConfig = newerReceivers, .rules = newerRules}),
             {{"debian", "- # consul_sd_configs:"}, {"debian", "# runtime:"}, {"debian", "{job_name: bank, proxy_url:"},
                 {"debian", "`Odd` in rules.yml: Debian 12"}, {"debian", "`jira_configs` in alertmanager.yml"},
                 {"debian", "No notifications go there"}, {"debian", "- alert: Slow"}, {"compose", "\n  jira_configs"},
                 {"compose", "token_file: /etc/alertmanager/secrets/t"}, {"debian", "alert: PrometheusDown"}}},
         {"below a path",
-            pairOf({.prometheusFlags = ", '--web.external-url=http://prometheus-1:9090/metrics-of/'",
+            composePairFiles({.prometheusFlags = ", '--web.external-url=http://prometheus-1:9090/metrics-of/'",
                 .alertmanagerFlags = ", '--web.external-url=http://alertmanager-1:9093/', '--web.route-prefix=/alerts'",
-                .prometheus = belowPath}),
+                .prometheusConfig = pathPrefixConfig}),
             {{"kubernetes", "path: /metrics-of/-/ready"}, {"kubernetes", "path: /alerts/-/ready"},
                 {"kubernetes", "--web.external-url=http://$(REPLICA).prometheus:9090/metrics-of"},
                 {"kubernetes", "'prometheus-1.prometheus:9090', "}, {"kubernetes", "metrics_path: /alerts/metrics"},
@@ -188,23 +191,24 @@ scrape_configs:
                 {"helm", "routePrefix: /alerts"}, {"debian", "--web.external-url=http://192.0.2.11:9090/metrics-of"},
                 {"debian", "http://alertmanager-1:9093/alerts cluster show"},
                 {"compose", "http://127.0.0.1:9093/alerts alert add"}}},
-        {"pods", pairOf({.prometheus = pods}),
+        {"pods", composePairFiles({.prometheusConfig = pods}),
             {{"kubernetes", "serviceAccountName: prometheus\n"}, {"kubernetes", "kind: ClusterRoleBinding"},
                 {"kubernetes", "  resources: [pods]\n"}, {"operator", "kind: ClusterRole\n"},
                 {"compose", "outside a cluster, it finds no targets"},
                 {"debian", "On Debian 13 you can add it again"}}},
-        {"rules elsewhere", rulesElsewhere(),
+        {"rules elsewhere", externalRuleFolderFiles(),
             {{"compose", "\nrule_files: [doors.yml, windows.yml, ha.yml]"},
                 {"debian", "\nrule_files: [doors.yml, windows.yml, ha.yml]"}}},
-        {"two sites", twoSites(),
+        {"two sites", twoSiteFiles(),
             {{"debian", "regex: copy\n"}, {"debian", "place: oslo"}, {"debian", "place: lima"},
                 {"debian", "alert: PrometheusDown"}, {"kubernetes", "replicas: 2"}, {"kubernetes", "place: lima"},
                 {"kubernetes", "on oslo-1`: its external labels say"}}},
         {"values of the user",
-            pairOf({.prometheus = "global: {scrape_interval: 1m}\nalerting: {alertmanagers: [{api_version: v1, "
+            composePairFiles({.prometheusConfig =
+                                  "global: {scrape_interval: 1m}\nalerting: {alertmanagers: [{api_version: v1, "
                                   "static_configs: [{targets: ['alertmanager-1:9093']}]}]}\nrule_files: [rules.yml]\n",
-                .alertmanager = "route: {receiver: team, group_interval: 10s, repeat_interval: 30d}\nreceivers:\n"
-                                "- name: team\n  email_configs: [{to: a.example, from: b, smarthost: 'c:25'}]\n",
+                .alertmanagerConfig = "route: {receiver: team, group_interval: 10s, repeat_interval: 30d}\nreceivers:\n"
+                                      "- name: team\n  email_configs: [{to: a.example, from: b, smarthost: 'c:25'}]\n",
                 .rules = "groups: [{name: a, rules: [{alert: Far, expr: 'holt_winters(x[5m], 0.5, 0.5) > 1', for: "
                          "1m}]}]\n"}),
             {{"compose", "## What was changed"}, {"compose", "api_version: v2"}, {"compose", "for: 1m}"},

@@ -20,46 +20,46 @@ class ExportChecksTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        for (const auto& target : deploy::targets()) {
-            const auto made = exportLab("lose-one-prometheus", target.name.data());
-            QVERIFY2(made, made ? "" : made.error().toString().c_str());
-            writeTexts(textsOf(*made), in(target.name.data()));
+        for (const auto& target : deploy::exportTargets()) {
+            const auto exported = exportLab("lose-one-prometheus", target.name.data());
+            QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+            writeTexts(textsOf(*exported), tempPath(target.name.data()));
         }
         const auto machine = makeMachineHost();
         auto& disk = machine->host().disk();
-        QVERIFY(
-            deploy::writeCluster(disk, in("zones").toStdString(), deploy::buildCluster({.machines = 2, .zones = 2})));
-        const auto inZones = deploy::readLabFolder(disk, in("zones").toStdString());
+        QVERIFY(deploy::writeCluster(
+            disk, tempPath("zones").toStdString(), deploy::buildCluster({.machines = 2, .zones = 2})));
+        const auto inZones = deploy::readLabFolder(disk, tempPath("zones").toStdString());
         QVERIFY(inZones);
         for (const char* target : {"kubernetes", "operator"}) {
-            const auto made = deploy::exportDeployment(*inZones, *deploy::targetNamed(target), {});
-            QVERIFY(made && std::ranges::any_of(textsOf(*made), [](const auto& file) {
+            const auto exported = deploy::exportDeployment(*inZones, *deploy::findExportTarget(target), {});
+            QVERIFY(exported && std::ranges::any_of(textsOf(*exported), [](const auto& file) {
                 return file.first.ends_with(".yaml") && file.second.find("kubernetes.io/zone") != std::string::npos;
             }));
-            writeTexts(textsOf(*made), in(QString(target) + "-in-zones"));
+            writeTexts(textsOf(*exported), tempPath(QString(target) + "-in-zones"));
         }
     }
 
-    void promtool()
+    void passesPromtool()
     {
-        const auto program = installed("promtool");
+        const auto program = findInstalledProgram("promtool");
         if (program.isEmpty())
             QSKIP("promtool is not installed");
         for (const char* folder : {"compose/conf", "debian/machine-1/etc/prometheus", "kubernetes/conf"}) {
-            expectQuiet(program, {"check", "config", in(QString(folder) + "/prometheus.yml")});
-            expectQuiet(program, {"check", "rules", "--lint=all", in(QString(folder) + "/ha.yml")});
+            expectSuccess(program, {"check", "config", tempPath(QString(folder) + "/prometheus.yml")});
+            expectSuccess(program, {"check", "rules", "--lint=all", tempPath(QString(folder) + "/ha.yml")});
         }
-        QVERIFY(QFile::copy(sourceFolder() + "/tests/deploy/ha.test.yml", in("compose/conf/ha.test.yml")));
-        expectQuiet(program, {"test", "rules", in("compose/conf/ha.test.yml")});
+        QVERIFY(QFile::copy(sourceFolder() + "/tests/deploy/ha.test.yml", tempPath("compose/conf/ha.test.yml")));
+        expectSuccess(program, {"test", "rules", tempPath("compose/conf/ha.test.yml")});
     }
 
-    void amtool()
+    void passesAmtool()
     {
-        const auto program = installed("amtool");
+        const auto program = findInstalledProgram("amtool");
         if (program.isEmpty())
             QSKIP("amtool is not installed");
-        const auto file = in("debian/machine-2/etc/prometheus/alertmanager.yml");
-        expectQuiet(program, {"check-config", file});
+        const auto file = tempPath("debian/machine-2/etc/prometheus/alertmanager.yml");
+        expectSuccess(program, {"check-config", file});
         const auto receiver = [&](const QString& label) {
             return run(program, {"config", "routes", "test", "--config.file=" + file, label}).out.trimmed();
         };
@@ -67,55 +67,55 @@ private Q_SLOTS:
         QCOMPARE(receiver("alertname=InstanceDown"), QByteArray("web.hook"));
     }
 
-    void compose_data()
+    void passesComposeConfig_data()
     {
         QTest::addColumn<QString>("target");
         QTest::newRow("compose") << "compose";
         QTest::newRow("compose-two-machines") << "compose-two-machines";
     }
-    void compose()
+    void passesComposeConfig()
     {
         QFETCH(QString, target);
-        QStringList command{installed("docker-compose")};
+        QStringList command{findInstalledProgram("docker-compose")};
         if (command.front().isEmpty() && run("docker", {"compose", "version"}).code == 0)
             command = {"docker", "compose"};
         if (command.front().isEmpty())
             QSKIP("docker-compose is not installed");
-        command << "--project-directory" << in(target) << "--file" << in(target + "/compose.yaml");
+        command << "--project-directory" << tempPath(target) << "--file" << tempPath(target + "/compose.yaml");
         if (target != "compose")
-            command << "--env-file" << in(target + "/machine-2.env");
-        expectQuiet(command.front(), command.mid(1) + QStringList{"config", "--quiet"});
+            command << "--env-file" << tempPath(target + "/machine-2.env");
+        expectSuccess(command.front(), command.mid(1) + QStringList{"config", "--quiet"});
     }
 
-    void shellScripts()
+    void passesShellcheck()
     {
-        const auto program = installed("shellcheck");
+        const auto program = findInstalledProgram("shellcheck");
         if (program.isEmpty())
             QSKIP("shellcheck is not installed");
-        expectQuiet(program, {in("docker/start.sh"), in("docker/webhook/cgi-bin/index.cgi")});
+        expectSuccess(program, {tempPath("docker/start.sh"), tempPath("docker/webhook/cgi-bin/index.cgi")});
     }
 
     /// A fake `docker` command prints its arguments.
-    void containersStart()
+    void startScriptRunsAllContainers()
     {
         writeTexts({{"engine/docker", "#!/bin/sh\necho \"$@\"\n"}}, m_folder.path());
-        const auto ran =
-            run("env", {"PATH=" + in("engine") + ":" + qEnvironmentVariable("PATH"), in("docker/start.sh")});
-        QVERIFY2(ran.code == 0, ran.err.constData());
-        QCOMPARE(ran.out.count("run --detach"), 5);
+        const auto result = run(
+            "env", {"PATH=" + tempPath("engine") + ":" + qEnvironmentVariable("PATH"), tempPath("docker/start.sh")});
+        QVERIFY2(result.code == 0, result.err.constData());
+        QCOMPARE(result.out.count("run --detach"), 5);
         for (const char* part : {"--publish 127.0.0.1:9094:9093 --volume alertmanager-2:/alertmanager",
                  "--env REPLICA=prometheus-2", "--publish 127.0.0.1:9091:9090",
                  "--cluster.peer=alertmanager-1:9094 --cluster.peer=alertmanager-2:9094\n"})
-            QVERIFY2(ran.out.contains(part), part);
+            QVERIFY2(result.out.contains(part), part);
     }
 
     /// systemd-analyze exits with 0 on an unknown key, so the test checks its output.
-    void systemdUnits()
+    void passesSystemdAnalyze()
     {
-        const auto program = installed("systemd-analyze");
+        const auto program = findInstalledProgram("systemd-analyze");
         if (program.isEmpty())
             QSKIP("systemd-analyze is not installed");
-        const QString units = in("root/etc/systemd/system"), packages = "/lib/systemd/system";
+        const QString units = tempPath("root/etc/systemd/system"), packages = "/lib/systemd/system";
         QVERIFY(QDir().mkpath(units));
         QStringList names;
         for (const char* service : {"prometheus", "prometheus-alertmanager"}) {
@@ -124,28 +124,28 @@ private Q_SLOTS:
                 QSKIP("the packages prometheus and prometheus-alertmanager are not installed");
             QVERIFY(QDir().mkpath(units + "/" + name + ".d"));
             QVERIFY(QFile::copy(packages + "/" + name, units + "/" + name));
-            QVERIFY(QFile::copy(
-                in("debian/machine-1/etc/systemd/system/" + name + ".d/ha.conf"), units + "/" + name + ".d/ha.conf"));
+            QVERIFY(QFile::copy(tempPath("debian/machine-1/etc/systemd/system/" + name + ".d/ha.conf"),
+                units + "/" + name + ".d/ha.conf"));
             names << units + "/" + name;
         }
-        const auto ran = run(program, QStringList{"verify", "--man=no"} + names);
-        for (const auto& line : (ran.out + ran.err).split('\n'))
-            QVERIFY2(!line.contains("ha.conf"), ran.err.constData());
+        const auto result = run(program, QStringList{"verify", "--man=no"} + names);
+        for (const auto& line : (result.out + result.err).split('\n'))
+            QVERIFY2(!line.contains("ha.conf"), result.err.constData());
     }
 
-    void kustomize()
+    void buildsWithKustomize()
     {
-        const auto program = installed("kubectl");
+        const auto program = findInstalledProgram("kubectl");
         if (program.isEmpty())
             QSKIP("kubectl is not installed");
-        const auto ran = run(program, {"kustomize", in("kubernetes")});
-        QVERIFY2(ran.code == 0 && ran.err.isEmpty(), ran.err.constData());
+        const auto result = run(program, {"kustomize", tempPath("kubernetes")});
+        QVERIFY2(result.code == 0 && result.err.isEmpty(), result.err.constData());
         for (const char* part :
             {"kind: StatefulSet", "kind: PodDisruptionBudget", "kind: NetworkPolicy", "image: prom/prometheus:v3"})
-            QVERIFY2(ran.out.contains(part), part);
+            QVERIFY2(result.out.contains(part), part);
     }
 
-    void manifestsByTheirSchemas_data()
+    void manifestsMatchSchemas_data()
     {
         QTest::addColumn<QString>("folder");
         QTest::newRow("kubernetes") << "kubernetes";
@@ -153,92 +153,94 @@ private Q_SLOTS:
         QTest::newRow("kubernetes in zones") << "kubernetes-in-zones";
         QTest::newRow("operator in zones") << "operator-in-zones";
     }
-    void manifestsByTheirSchemas()
+    void manifestsMatchSchemas()
     {
         QFETCH(QString, folder);
         const auto& kubernetes = schema("kubernetes/v1.36.0-definitions.json");
         if (kubernetes.isNull())
             QSKIP("no schemas: set HALAB_SCHEMAS");
         int objects = 0;
-        for (const auto& name : QDir(in(folder)).entryList({"*.yaml"}, QDir::Files)) {
-            QFile file(in(folder + "/" + name));
+        for (const auto& name : QDir(tempPath(folder)).entryList({"*.yaml"}, QDir::Files)) {
+            QFile file(tempPath(folder + "/" + name));
             QVERIFY(file.open(QIODevice::ReadOnly));
             for (const auto& text : QString::fromUtf8(file.readAll()).split("\n---\n")) {
                 const auto node = yaml::load(text.toStdString(), name.toStdString());
                 QVERIFY2(node, node ? "" : node.error().toString().c_str());
                 if (node->find("kind")->scalar == "Kustomization")
                     continue;
-                const auto wrong = wrongWith(*node, kubernetes);
-                QVERIFY2(wrong.empty(), (name.toStdString() + " " + node->find("kind")->scalar + ": " + wrong).c_str());
+                const auto error = validateManifest(*node, kubernetes);
+                QVERIFY2(error.empty(), (name.toStdString() + " " + node->find("kind")->scalar + ": " + error).c_str());
                 ++objects;
             }
         }
         QVERIFY(objects > 5);
     }
 
-    void composeByItsSchema()
+    void composeFileMatchesSchema()
     {
         const auto& document = schema("compose/compose-spec.json");
         if (document.isNull())
             QSKIP("no schemas: set HALAB_SCHEMAS");
         for (const char* target : {"compose", "compose-two-machines"}) {
-            QFile file(in(QString(target) + "/compose.yaml"));
+            QFile file(tempPath(QString(target) + "/compose.yaml"));
             QVERIFY(file.open(QIODevice::ReadOnly));
             const auto node = yaml::load(file.readAll().toStdString(), "compose.yaml");
             QVERIFY(node);
-            const auto wrong = StrictSchema(document).check(document, *node);
-            QVERIFY2(wrong.empty(), wrong.c_str());
+            const auto error = StrictSchemaValidator(document).validate(document, *node);
+            QVERIFY2(error.empty(), error.c_str());
         }
     }
 
 private:
-    QString in(const QString& name) const { return m_folder.filePath(name); }
+    QString tempPath(const QString& name) const { return m_folder.filePath(name); }
 
-    static void expectQuiet(const QString& program, const QStringList& arguments)
+    static void expectSuccess(const QString& program, const QStringList& arguments)
     {
-        const auto ran = run(program, arguments, 60'000);
-        QVERIFY2(ran.code == 0, (arguments.join(' ').toUtf8() + "\n" + ran.out + ran.err).constData());
+        const auto result = run(program, arguments, 60'000);
+        QVERIFY2(result.code == 0, (arguments.join(' ').toUtf8() + "\n" + result.out + result.err).constData());
     }
 
     /// Returns HALAB_SCHEMAS, or else ../shared/schemas. Third-party schemas are not part of the repository.
     static QString schemaFolder()
     {
-        const auto named = qEnvironmentVariable("HALAB_SCHEMAS");
-        return named.isEmpty() ? sourceFolder() + "/../shared/schemas" : named;
+        const auto configured = qEnvironmentVariable("HALAB_SCHEMAS");
+        return configured.isEmpty() ? sourceFolder() + "/../shared/schemas" : configured;
     }
 
     /// Returns the schema `name`, or a null value if it is missing. Schemas are cached, because some are a megabyte in
     /// size.
     static const json::Value& schema(const QString& name)
     {
-        static std::map<QString, json::Value> known;
-        const auto [found, isNew] = known.try_emplace(name);
+        static std::map<QString, json::Value> cache;
+        const auto [found, isNew] = cache.try_emplace(name);
         if (QFile file(schemaFolder() + "/" + name); isNew && file.open(QIODevice::ReadOnly))
             found->second = json::parse(file.readAll().toStdString()).value_or(json::Value());
         return found->second;
     }
 
     /// Returns the schema violation of a Kubernetes object, or an empty string if it is valid.
-    static std::string wrongWith(const yaml::Node& object, const json::Value& kubernetes)
+    static std::string validateManifest(const yaml::Node& object, const json::Value& kubernetes)
     {
         const std::string version = object.find("apiVersion")->scalar, kind = object.find("kind")->scalar;
         const auto slash = version.find('/');
         const std::string group = slash == std::string::npos ? "" : version.substr(0, slash);
         const std::string name = slash == std::string::npos ? version : version.substr(slash + 1);
         if (group == "monitoring.coreos.com")
-            return wrongWithResource(object, kind, name);
+            return validateCustomResource(object, kind, name);
         const auto& definitions = kubernetes["definitions"];
         for (const auto& [id, definition] : *definitions.object())
             for (std::size_t i = 0; i < definition["x-kubernetes-group-version-kind"].size(); ++i) {
-                const auto& one = definition["x-kubernetes-group-version-kind"].at(i);
-                if (one["group"].text() == group && one["version"].text() == name && one["kind"].text() == kind)
-                    return StrictSchema(kubernetes).check(definition, object);
+                const auto& groupVersionKind = definition["x-kubernetes-group-version-kind"].at(i);
+                if (groupVersionKind["group"].text() == group && groupVersionKind["version"].text() == name &&
+                    groupVersionKind["kind"].text() == kind)
+                    return StrictSchemaValidator(kubernetes).validate(definition, object);
             }
         return "no schema for " + version + " " + kind;
     }
 
     /// Like validateManifest(), but against the CRDs of the Prometheus Operator.
-    static std::string wrongWithResource(const yaml::Node& object, const std::string& kind, const std::string& version)
+    static std::string validateCustomResource(
+        const yaml::Node& object, const std::string& kind, const std::string& version)
     {
         QDirIterator files(schemaFolder() + "/prometheus-operator", {"*-crd.json"});
         while (files.hasNext()) {
@@ -246,7 +248,8 @@ private:
             const auto& versions = document["spec"]["versions"];
             for (std::size_t i = 0; i < versions.size(); ++i)
                 if (document["spec"]["names"]["kind"].text() == kind && versions.at(i)["name"].text() == version)
-                    return StrictSchema(document).check(versions.at(i)["schema"]["openAPIV3Schema"], object);
+                    return StrictSchemaValidator(document).validate(
+                        versions.at(i)["schema"]["openAPIV3Schema"], object);
         }
         return "no schema for " + kind;
     }

@@ -9,15 +9,15 @@ using namespace halab::test;
 class ExportCommandTest : public QObject {
     Q_OBJECT
 
-    static Ran play(const QStringList& arguments) { return run(ourProgram(), QStringList{"export"} + arguments); }
-    QString in(const QString& name) const { return m_folder.filePath(name); }
+    static Ran runExport(const QStringList& arguments) { return run(ourProgram(), QStringList{"export"} + arguments); }
+    QString tempPath(const QString& name) const { return m_folder.filePath(name); }
 
 private Q_SLOTS:
-    void wrongUse_data()
+    void rejectsInvalidUsage_data()
     {
         QTest::addColumn<QString>("arguments");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         const auto row = [](const char* arguments, int code, const char* says) {
             QTest::newRow(arguments) << QString(arguments) << code << QString(says);
         };
@@ -30,59 +30,61 @@ private Q_SLOTS:
         row("silence-sync --to=x --machine=192.0.2.1", 1, "does not need machine addresses");
         row("silence-sync --to=x --heartbeat=pager", 2, "--heartbeat takes a URL");
     }
-    void wrongUse()
+    void rejectsInvalidUsage()
     {
         QFETCH(QString, arguments);
         QFETCH(int, code);
-        QFETCH(QString, says);
-        const auto ran = play(arguments.split(' ', Qt::SkipEmptyParts));
-        QVERIFY2(ran.code == code && ran.err.contains(says.toUtf8()), ran.err.constData());
+        QFETCH(QString, expectedText);
+        const auto result = runExport(arguments.split(' ', Qt::SkipEmptyParts));
+        QVERIFY2(result.code == code && result.err.contains(expectedText.toUtf8()), result.err.constData());
         QVERIFY(!QFile::exists("x"));
     }
 
-    void theTargets()
+    void listsTargets()
     {
-        const auto ran = play({"--list"});
-        QCOMPARE(ran.code, 0);
-        for (const auto& target : halab::deploy::targets())
-            QVERIFY(ran.out.contains(QByteArray(target.name.data()) + "  "));
+        const auto result = runExport({"--list"});
+        QCOMPARE(result.code, 0);
+        for (const auto& target : halab::deploy::exportTargets())
+            QVERIFY(result.out.contains(QByteArray(target.name.data()) + "  "));
     }
 
-    void foldersOfOthersStay()
+    void doesNotOverwriteUnrelatedFiles()
     {
         writeTexts({{"taken/mine", "x"}}, m_folder.path());
-        const auto taken = play({"silence-sync", "--to=" + in("taken"), "--replace"});
+        const auto taken = runExport({"silence-sync", "--to=" + tempPath("taken"), "--replace"});
         QVERIFY2(taken.code == 1 && taken.err.contains("already contains other files"), taken.err.constData());
-        QCOMPARE(QDir(in("taken")).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), QStringList{"mine"});
-        const auto file = play({"silence-sync", "--to=" + in("taken/mine")});
+        QCOMPARE(QDir(tempPath("taken")).entryList(QDir::AllEntries | QDir::NoDotAndDotDot), QStringList{"mine"});
+        const auto file = runExport({"silence-sync", "--to=" + tempPath("taken/mine")});
         QVERIFY2(file.code == 1 && file.err.contains("is not a folder"), file.err.constData());
     }
 
-    void anOlderExport()
+    void overwritesEarlierExportOnlyWithReplace()
     {
-        const QStringList command{"lose-one-prometheus", "--target=docker", "--no-trial", "--to=" + in("pair")};
-        const auto first = play(command);
+        const QStringList command{"lose-one-prometheus", "--target=docker", "--no-trial", "--to=" + tempPath("pair")};
+        const auto first = runExport(command);
         QVERIFY2(first.code == 0 && first.out.contains("15 added") && first.out.contains("were not tried"),
             first.err.constData());
-        QVERIFY(QFileInfo(in("pair/start.sh")).isExecutable() && !QFileInfo(in("pair/README.md")).isExecutable());
-        const auto second = play(command);
+        QVERIFY(QFileInfo(tempPath("pair/start.sh")).isExecutable() &&
+            !QFileInfo(tempPath("pair/README.md")).isExecutable());
+        const auto second = runExport(command);
         QVERIFY2(second.code == 1 && second.err.contains("add --replace to overwrite it"), second.err.constData());
         writeTexts({{"pair/conf/secrets/a", "mine"}}, m_folder.path());
-        const auto third = play(command + QStringList{"--replace"});
+        const auto third = runExport(command + QStringList{"--replace"});
         QVERIFY2(third.code == 0 && third.out.contains("conf/secrets/a"), third.err.constData());
-        QVERIFY(QFile::exists(in("pair/conf/secrets/a")));
+        QVERIFY(QFile::exists(tempPath("pair/conf/secrets/a")));
     }
 
     /// Converts Kubernetes manifests to a Compose file.
-    void aFolderWithADeployment()
+    void exportsDeploymentFolder()
     {
-        QCOMPARE(play({"lose-one-prometheus", "--target=kubernetes", "--no-trial", "--to=" + in("own")}).code, 0);
-        const auto ran = play({in("own"), "--to=" + in("from-own")});
-        QVERIFY2(ran.code == 0 && ran.out.contains("compose.yaml"), ran.err.constData());
-        QVERIFY2(ran.out.count("Holds") == 8, ran.out.constData());
-        const auto nothing = play({in("from-own/webhook"), "--to=" + in("from-nothing")});
-        QVERIFY2(
-            nothing.code == 1 && nothing.err.contains("no file here describes a Prometheus"), nothing.err.constData());
+        QCOMPARE(
+            runExport({"lose-one-prometheus", "--target=kubernetes", "--no-trial", "--to=" + tempPath("own")}).code, 0);
+        const auto result = runExport({tempPath("own"), "--to=" + tempPath("from-own")});
+        QVERIFY2(result.code == 0 && result.out.contains("compose.yaml"), result.err.constData());
+        QVERIFY2(result.out.count("Holds") == 8, result.out.constData());
+        const auto withoutServers = runExport({tempPath("from-own/webhook"), "--to=" + tempPath("from-nothing")});
+        QVERIFY2(withoutServers.code == 1 && withoutServers.err.contains("no file here describes a Prometheus"),
+            withoutServers.err.constData());
     }
 
 private:

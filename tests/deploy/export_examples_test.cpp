@@ -23,7 +23,7 @@ class ExportExamplesTest : public QObject {
 
     /// Removes what exports have and the examples lack: the security context that makes volumes writable, image tags in
     /// chart values, and the alert for a missing pod.
-    static std::string withoutLaterParts(std::string text)
+    static std::string withoutExportOnlyParts(std::string text)
     {
         constexpr std::string_view writable =
             "  securityContext:\n    runAsNonRoot: true\n    runAsUser: 65534\n    runAsGroup: 65534\n"
@@ -38,23 +38,24 @@ class ExportExamplesTest : public QObject {
     }
 
 private Q_SLOTS:
-    void comesOut_data()
+    void exportMatchesExample_data()
     {
         QTest::addColumn<std::string>("target");
-        for (const auto& target : deploy::targets())
+        for (const auto& target : deploy::exportTargets())
             QTest::newRow(target.name.data()) << std::string(target.name);
     }
-    void comesOut()
+    void exportMatchesExample()
     {
         QFETCH(std::string, target);
-        const auto made = exportLab("lose-one-prometheus", target.c_str());
-        QVERIFY2(made, made ? "" : made.error().toString().c_str());
-        auto texts = textsOf(*made);
+        const auto exported = exportLab("lose-one-prometheus", target.c_str());
+        QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+        auto texts = textsOf(*exported);
         QVERIFY(texts.erase("README.md") == 1);
-        for (const auto& [name, expected] : examples::ofTarget(target)) {
+        for (const auto& [name, expected] : examples::filesForTarget(target)) {
             QVERIFY2(texts.contains(name), (name + " is not written").c_str());
-            const auto wrong = difference(withoutComments(expected), withoutLaterParts(withoutComments(texts[name])));
-            QVERIFY2(wrong.isEmpty(), (QByteArray::fromStdString(name) + " " + wrong).constData());
+            const auto mismatch =
+                firstDifference(withoutComments(expected), withoutExportOnlyParts(withoutComments(texts[name])));
+            QVERIFY2(mismatch.isEmpty(), (QByteArray::fromStdString(name) + " " + mismatch).constData());
             texts.erase(name);
         }
         for (const auto& [name, text] : texts)

@@ -11,7 +11,7 @@ namespace {
 
 /// Returns a Compose deployment with an Alertmanager and a Prometheus that use these configs, and a user's service
 /// "bridge".
-Texts deploymentWith(const std::string& alertmanager, const std::string& prometheus)
+FileTextsByPath deploymentWith(const std::string& alertmanager, const std::string& prometheus)
 {
     return {{"compose.yaml",
                 "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n    volumes: ['./horn:/etc/alertmanager']\n"
@@ -20,22 +20,23 @@ Texts deploymentWith(const std::string& alertmanager, const std::string& prometh
         {"horn/alertmanager.yml", alertmanager}, {"eye/prometheus.yml", prometheus}};
 }
 
-const std::string route = "route: {receiver: crew}\nreceivers:\n- name: crew\n"
-                          "  webhook_configs: [{url: 'http://bridge:9095/'}]\n";
+const std::string bridgeRouteYaml = "route: {receiver: crew}\nreceivers:\n- name: crew\n"
+                                    "  webhook_configs: [{url: 'http://bridge:9095/'}]\n";
 
-deploy::Export exported(const Texts& texts, const std::string& target)
+deploy::ExportResult exportOrAbort(const FileTextsByPath& texts, const std::string& target)
 {
-    auto made = deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::targetNamed(target), {});
-    if (!made)
-        qFatal("%s", made.error().toString().c_str());
-    return std::move(*made);
+    auto result =
+        deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target), {});
+    if (!result)
+        qFatal("%s", result.error().toString().c_str());
+    return std::move(*result);
 }
 
 /// Concatenates all exported files, each preceded by its name.
-std::string allOf(const deploy::Export& what)
+std::string concatenateExport(const deploy::ExportResult& result)
 {
     std::string out;
-    for (const auto& [name, text] : textsOf(what))
+    for (const auto& [name, text] : textsOf(result))
         out += "== " + name + "\n" + text;
     return out;
 }
@@ -45,142 +46,145 @@ std::string allOf(const deploy::Export& what)
 class ExportPracticeTest : public QObject {
     Q_OBJECT
 
-    static void eachTarget()
+    static void addRowPerTarget()
     {
         QTest::addColumn<QString>("target");
-        for (const auto& target : deploy::targets())
+        for (const auto& target : deploy::exportTargets())
             QTest::newRow(target.name.data()) << target.name.data();
     }
 
 private Q_SLOTS:
-    void listsOfTargetsComeAlong_data() { eachTarget(); }
-    void listsOfTargetsComeAlong()
+    void includesFileDiscoveryTargetLists_data() { addRowPerTarget(); }
+    void includesFileDiscoveryTargetLists()
     {
         QFETCH(QString, target);
-        auto texts = deploymentWith(route,
+        auto texts = deploymentWith(bridgeRouteYaml,
             "scrape_configs:\n- job_name: piers\n  file_sd_configs: [{files: ['lists/*.yml']}]\n"
             "- job_name: boats\n  file_sd_configs: [{files: [/srv/boats.json]}]\n");
         texts["eye/lists/north.yml"] = "# the north side\n- targets: ['198.51.100.7:9100']\n";
-        const auto made = exported(texts, target.toStdString());
-        const auto all = allOf(made);
-        QVERIFY2(all.find("- targets: ['198.51.100.7:9100']") != std::string::npos, all.c_str());
-        QVERIFY2(all.find("# the north side") != std::string::npos, all.c_str());
+        const auto result = exportOrAbort(texts, target.toStdString());
+        const auto allText = concatenateExport(result);
+        QVERIFY2(allText.find("- targets: ['198.51.100.7:9100']") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.find("# the north side") != std::string::npos, allText.c_str());
         const bool isLeftOut = std::ranges::any_of(
-            made.leftOut, [](const auto& one) { return one.find("`/srv/boats.json`") != std::string::npos; });
+            result.omissionNotes, [](const auto& note) { return note.find("`/srv/boats.json`") != std::string::npos; });
         QVERIFY(isLeftOut);
         if (target == "operator" || target == "helm") {
-            QVERIFY2(all.find("configMaps: [prometheus-ha-targets]") != std::string::npos, all.c_str());
-            QVERIFY2(all.find("/etc/prometheus/configmaps/prometheus-ha-targets/lists-*.yml") != std::string::npos,
-                all.c_str());
-            QVERIFY2(all.find("  lists-north.yml: |") != std::string::npos, all.c_str());
+            QVERIFY2(allText.find("configMaps: [prometheus-ha-targets]") != std::string::npos, allText.c_str());
+            QVERIFY2(allText.find("/etc/prometheus/configmaps/prometheus-ha-targets/lists-*.yml") != std::string::npos,
+                allText.c_str());
+            QVERIFY2(allText.find("  lists-north.yml: |") != std::string::npos, allText.c_str());
         }
     }
 
     /// These targets split jobs and rules into operator resources, which must work for block and flow style.
-    void listsMayStandInBraces_data()
+    void handlesFlowStyleLists_data()
     {
         QTest::addColumn<QString>("target");
         QTest::newRow("operator") << "operator";
         QTest::newRow("helm") << "helm";
     }
-    void listsMayStandInBraces()
+    void handlesFlowStyleLists()
     {
         QFETCH(QString, target);
-        auto texts = deploymentWith(route,
+        auto texts = deploymentWith(bridgeRouteYaml,
             "rule_files: [rules.yml]\nscrape_configs: [{job_name: piers, honor_labels: true, "
             "static_configs: [{targets: ['198.51.100.7:9100']}]}]\n");
         texts["eye/rules.yml"] = "groups: [{name: tide, rules: [{alert: TideIsHigh, expr: 'tide > 4', for: 5m}]}]\n";
-        const auto all = allOf(exported(texts, target.toStdString()));
-        QVERIFY2(all.find("alert: TideIsHigh") != std::string::npos, all.c_str());
-        QVERIFY2(all.find("198.51.100.7:9100") != std::string::npos, all.c_str());
-        for (const auto& [name, text] : textsOf(exported(texts, "helm")))
+        const auto allText = concatenateExport(exportOrAbort(texts, target.toStdString()));
+        QVERIFY2(allText.find("alert: TideIsHigh") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.find("198.51.100.7:9100") != std::string::npos, allText.c_str());
+        for (const auto& [name, text] : textsOf(exportOrAbort(texts, "helm")))
             QVERIFY2(!name.ends_with(".yaml") || yaml::load(text, name, yaml::Dialect::GoV2), text.c_str());
     }
 
-    void aServiceOfTheUserIsNoStandIn_data() { eachTarget(); }
-    void aServiceOfTheUserIsNoStandIn()
+    void doesNotReplaceUserServiceWithStandIn_data() { addRowPerTarget(); }
+    void doesNotReplaceUserServiceWithStandIn()
     {
         QFETCH(QString, target);
-        const auto made = exported(deploymentWith(route, "scrape_configs: []\n"), target.toStdString());
-        const auto all = allOf(made);
-        QVERIFY2(all.find("http://bridge:9095/") != std::string::npos, all.c_str());
-        QVERIFY2(all.find("\n  bridge:\n") == std::string::npos, all.c_str());
-        QVERIFY(std::ranges::any_of(made.leftOut, [](const auto& one) { return one.starts_with("`bridge`"); }));
+        const auto result =
+            exportOrAbort(deploymentWith(bridgeRouteYaml, "scrape_configs: []\n"), target.toStdString());
+        const auto allText = concatenateExport(result);
+        QVERIFY2(allText.find("http://bridge:9095/") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.find("\n  bridge:\n") == std::string::npos, allText.c_str());
+        QVERIFY(
+            std::ranges::any_of(result.omissionNotes, [](const auto& note) { return note.starts_with("`bridge`"); }));
     }
 
     /// Names such as tasks.horn resolve only inside a Swarm.
-    void whatWasLookedUpIsNamed_data() { eachTarget(); }
-    void whatWasLookedUpIsNamed()
+    void replacesDnsDiscoveryOfExportedServers_data() { addRowPerTarget(); }
+    void replacesDnsDiscoveryOfExportedServers()
     {
         QFETCH(QString, target);
-        const Texts texts{{"stack.yml",
-                              "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n"
-                              "    configs: [{source: horn, target: /etc/alertmanager/alertmanager.yml}]\n"
-                              "    deploy: {mode: global}\n  eye:\n    image: prom/prometheus:v3.5.0\n"
-                              "    configs: [{source: eye, target: /etc/prometheus/prometheus.yml}]\n"
-                              "    deploy: {placement: {constraints: [node.role == manager]}}\n"
-                              "configs: {horn: {file: horn.yml}, eye: {file: eye.yml}}\n"
-                              "networks: {default: {driver: overlay}}\n"},
-            {"horn.yml", route},
+        const FileTextsByPath texts{{"stack.yml",
+                                        "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n"
+                                        "    configs: [{source: horn, target: /etc/alertmanager/alertmanager.yml}]\n"
+                                        "    deploy: {mode: global}\n  eye:\n    image: prom/prometheus:v3.5.0\n"
+                                        "    configs: [{source: eye, target: /etc/prometheus/prometheus.yml}]\n"
+                                        "    deploy: {placement: {constraints: [node.role == manager]}}\n"
+                                        "configs: {horn: {file: horn.yml}, eye: {file: eye.yml}}\n"
+                                        "networks: {default: {driver: overlay}}\n"},
+            {"horn.yml", bridgeRouteYaml},
             {"eye.yml",
                 "alerting:\n  alertmanagers:\n    - dns_sd_configs:\n        - names:\n            - tasks.horn\n"
                 "          type: A\n          port: 9093\n      timeout: 5s\nscrape_configs:\n- job_name: horns\n"
                 "  dns_sd_configs: [{names: [tasks.horn], type: A, port: 9093}]\n- job_name: boats\n"
                 "  dns_sd_configs: [{names: [tasks.boats], type: A, port: 9100}]\n"}};
-        const auto all = allOf(exported(texts, target.toStdString()));
-        QVERIFY2(all.find("tasks.horn") == std::string::npos, all.c_str());
-        QVERIFY2(all.find("tasks.boats") != std::string::npos, all.c_str());
-        QCOMPARE(all.find("timeout: 5s") != std::string::npos, target != "operator" && target != "helm");
+        const auto allText = concatenateExport(exportOrAbort(texts, target.toStdString()));
+        QVERIFY2(allText.find("tasks.horn") == std::string::npos, allText.c_str());
+        QVERIFY2(allText.find("tasks.boats") != std::string::npos, allText.c_str());
+        QCOMPARE(allText.find("timeout: 5s") != std::string::npos, target != "operator" && target != "helm");
     }
 
-    void whatIsLookedUpTwiceIsWrittenOnce()
+    void rewritesAliasedDiscoveryOnce()
     {
-        auto texts = deploymentWith(route,
+        auto texts = deploymentWith(bridgeRouteYaml,
             "scrape_configs:\n- &horns\n  job_name: horns\n  dns_sd_configs:\n  - names: [horn]\n    type: A\n"
             "    port: 9093\n  scheme: http\n  scrape_timeout: 7s\n- <<: *horns\n  job_name: again\n");
-        const auto text = textsOf(exported(texts, "compose")).at("conf/prometheus.yml");
+        const auto text = textsOf(exportOrAbort(texts, "compose")).at("conf/prometheus.yml");
         QVERIFY2(text.find("\n  scheme: http\n  scrape_timeout: 7s\n- <<: *horns") != std::string::npos, text.c_str());
     }
 
     /// The chart deploys every component that is not explicitly disabled.
-    void aChartStartsNoMore()
+    void helmValuesDisableAbsentPrometheus()
     {
-        const Texts texts{{"compose.yaml",
-                              "services: {horn: {image: 'prom/alertmanager:v0.28.1', volumes: "
-                              "['./horn:/etc/alertmanager']}}\n"},
-            {"horn/alertmanager.yml", route}};
-        const auto all = allOf(exported(texts, "helm"));
-        QVERIFY2(all.find("\nprometheus:\n  enabled: false\n") != std::string::npos, all.c_str());
+        const FileTextsByPath texts{{"compose.yaml",
+                                        "services: {horn: {image: 'prom/alertmanager:v0.28.1', volumes: "
+                                        "['./horn:/etc/alertmanager']}}\n"},
+            {"horn/alertmanager.yml", bridgeRouteYaml}};
+        const auto allText = concatenateExport(exportOrAbort(texts, "helm"));
+        QVERIFY2(allText.find("\nprometheus:\n  enabled: false\n") != std::string::npos, allText.c_str());
     }
 
-    void thePagerIsThereWhereItIsNeeded()
+    void addsWebhookStandInOnlyIfUsed()
     {
         const std::string prometheus = "scrape_configs: []\n";
-        const auto readmeOf = [](const deploy::Export& what) { return textsOf(what).at("README.md"); };
-        const auto beating = exported(deploymentWith(route, prometheus), "compose");
-        QVERIFY(allOf(beating).find("\n  webhook:\n") != std::string::npos);
-        QVERIFY(readmeOf(beating).find("Notifications go to your own receivers") != std::string::npos);
-        auto alone = deploymentWith(route, prometheus);
-        alone["compose.yaml"].erase(alone["compose.yaml"].find("  eye:"),
-            alone["compose.yaml"].find("  bridge:") - alone["compose.yaml"].find("  eye:"));
-        alone.erase("eye/prometheus.yml");
+        const auto readmeOf = [](const deploy::ExportResult& result) { return textsOf(result).at("README.md"); };
+        const auto withHeartbeat = exportOrAbort(deploymentWith(bridgeRouteYaml, prometheus), "compose");
+        QVERIFY(concatenateExport(withHeartbeat).find("\n  webhook:\n") != std::string::npos);
+        QVERIFY(readmeOf(withHeartbeat).find("Notifications go to your own receivers") != std::string::npos);
+        auto withoutPrometheus = deploymentWith(bridgeRouteYaml, prometheus);
+        withoutPrometheus["compose.yaml"].erase(withoutPrometheus["compose.yaml"].find("  eye:"),
+            withoutPrometheus["compose.yaml"].find("  bridge:") - withoutPrometheus["compose.yaml"].find("  eye:"));
+        withoutPrometheus.erase("eye/prometheus.yml");
         for (const char* target : {"docker", "compose"}) {
-            const auto all = allOf(exported(alone, target));
-            QVERIFY2(all.find("busybox") == std::string::npos && all.find("pager") == std::string::npos, all.c_str());
+            const auto allText = concatenateExport(exportOrAbort(withoutPrometheus, target));
+            QVERIFY2(allText.find("busybox") == std::string::npos && allText.find("pager") == std::string::npos,
+                allText.c_str());
         }
     }
 
     /// Inside a container, localhost cannot reach another server.
-    void theOwnMachineIsAServer()
+    void replacesLocalhostWithServerName()
     {
-        const auto texts = deploymentWith(route,
+        const auto texts = deploymentWith(bridgeRouteYaml,
             "alerting: {alertmanagers: [{static_configs: [{targets: ['localhost:9093']}]}]}\nscrape_configs: []\n");
-        const auto text = textsOf(exported(texts, "compose")).at("conf/prometheus.yml");
+        const auto text = textsOf(exportOrAbort(texts, "compose")).at("conf/prometheus.yml");
         QVERIFY2(text.find("targets: ['horn:9093']") != std::string::npos, text.c_str());
         QVERIFY(text.find("localhost") == std::string::npos);
     }
 
-    void intervals_data()
+    void keepsIntervalsUnlessBeyondRetention_data()
     {
         QTest::addColumn<QString>("written");
         QTest::addColumn<QString>("kept");
@@ -193,15 +197,15 @@ private Q_SLOTS:
         QTest::newRow("longer than it is remembered") << "repeat_interval: 6d"
                                                       << "repeat_interval: 4h";
     }
-    void intervals()
+    void keepsIntervalsUnlessBeyondRetention()
     {
         QFETCH(QString, written);
         QFETCH(QString, kept);
-        const auto made = exported(
+        const auto result = exportOrAbort(
             deploymentWith("route:\n  receiver: crew\n  " + written.toStdString() + "\nreceivers:\n- name: crew\n",
                 "scrape_configs: []\n"),
             "compose");
-        const auto text = textsOf(made).at("conf/alertmanager.yml");
+        const auto text = textsOf(result).at("conf/alertmanager.yml");
         QVERIFY2(text.find("  " + kept.toStdString() + "\n") != std::string::npos, text.c_str());
         QCOMPARE(text.find("Shorter than --data.retention") != std::string::npos, written != kept);
     }
@@ -214,16 +218,17 @@ private Q_SLOTS:
                 "rule_files: [own.yml]\n");
             texts["eye/own.yml"] =
                 "groups:\n- name: own\n  rules:\n  - {alert: StillHere, expr: vector(1), labels: {kind: pulse}}\n";
-            for (const auto& target : deploy::targets()) {
-                const auto all = QString::fromStdString(allOf(exported(texts, std::string(target.name))));
-                QVERIFY(all.contains("alert: StillHere") && !all.contains("alert: Watchdog") &&
-                    !all.contains("name: heartbeat"));
-                QCOMPARE(all.contains("Watchdog: true"), target.name == "helm");
+            for (const auto& target : deploy::exportTargets()) {
+                const auto allText =
+                    QString::fromStdString(concatenateExport(exportOrAbort(texts, std::string(target.name))));
+                QVERIFY(allText.contains("alert: StillHere") && !allText.contains("alert: Watchdog") &&
+                    !allText.contains("name: heartbeat"));
+                QCOMPARE(allText.contains("Watchdog: true"), target.name == "helm");
             }
         }
     }
 
-    void secretsInPassing_data()
+    void redactsSecretsInUrlsAndComments_data()
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("kept"); ///< the text that the exported line must contain
@@ -246,27 +251,27 @@ private Q_SLOTS:
             "# see https://x.example/docs/key-words#token (it's about \"keys\")");
         row("no comment", "  metrics_path: '/a#password: b'", "metrics_path: '/a#password: b'");
     }
-    void secretsInPassing()
+    void redactsSecretsInUrlsAndComments()
     {
         QFETCH(QString, line);
         QFETCH(QString, kept);
-        const auto texts =
-            deploymentWith(route, "scrape_configs:\n- job_name: piers\n" + line.toStdString() + "\n  scheme: https\n");
-        for (const auto& target : deploy::targets()) {
-            const auto all = allOf(exported(texts, std::string(target.name)));
-            QVERIFY2(all.find("SECRET") == std::string::npos, all.c_str());
+        const auto texts = deploymentWith(
+            bridgeRouteYaml, "scrape_configs:\n- job_name: piers\n" + line.toStdString() + "\n  scheme: https\n");
+        for (const auto& target : deploy::exportTargets()) {
+            const auto allText = concatenateExport(exportOrAbort(texts, std::string(target.name)));
+            QVERIFY2(allText.find("SECRET") == std::string::npos, allText.c_str());
         }
-        const auto text = textsOf(exported(texts, "compose")).at("conf/prometheus.yml");
+        const auto text = textsOf(exportOrAbort(texts, "compose")).at("conf/prometheus.yml");
         QVERIFY2(text.find(kept.toStdString()) != std::string::npos, text.c_str());
     }
 
-    void secretsInOtherFiles()
+    void redactsSecretsInIncludedFiles()
     {
-        auto texts = deploymentWith(route, "scrape_config_files: [more/*.yml]\n");
+        auto texts = deploymentWith(bridgeRouteYaml, "scrape_config_files: [more/*.yml]\n");
         texts["eye/more/a.yml"] = "scrape_configs:\n- job_name: piers\n  basic_auth: {username: u, password: SECRET}\n";
-        const auto all = allOf(exported(texts, "compose"));
-        QVERIFY2(all.find("job_name: piers") != std::string::npos, all.c_str());
-        QVERIFY2(all.find("SECRET") == std::string::npos, all.c_str());
+        const auto allText = concatenateExport(exportOrAbort(texts, "compose"));
+        QVERIFY2(allText.find("job_name: piers") != std::string::npos, allText.c_str());
+        QVERIFY2(allText.find("SECRET") == std::string::npos, allText.c_str());
     }
 };
 

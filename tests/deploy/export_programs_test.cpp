@@ -18,16 +18,16 @@ namespace {
 
 /// Returns the path of the program `name` from Debian `release` (12, 13, or 14 for sid), or an empty string if it is
 /// not available.
-QString original(int release, const char* name)
+QString debianProgramPath(int release, const char* name)
 {
     if (release == 12)
-        return installed(name);
-    const auto path = unpackedOriginals() + (release == 13 ? "/trixie/usr/bin/" : "/sid/usr/bin/") + name;
+        return findInstalledProgram(name);
+    const auto path = upstreamReleasesDir() + (release == 13 ? "/trixie/usr/bin/" : "/sid/usr/bin/") + name;
     return QFile::exists(path) ? path : QString();
 }
 
 /// Returns the static targets in the prometheus.yml `text`, keyed by job name.
-std::multimap<std::string, std::string> targetsOf(const std::string& text)
+std::multimap<std::string, std::string> staticTargetsByJob(const std::string& text)
 {
     std::multimap<std::string, std::string> out;
     const auto root = yaml::load(text, "prometheus.yml", yaml::Dialect::GoV2);
@@ -47,15 +47,15 @@ private Q_SLOTS:
     void initTestCase()
     {
         for (const auto& name : QDir(sourceFolder() + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
-            const auto deployment = halab::test::lab(name.toStdString());
+            const auto deployment = halab::test::readLabDeployment(name.toStdString());
             QVERIFY2(deployment, qPrintable(name));
-            write(name, *deployment);
+            writeAllExports(name, *deployment);
         }
-        for (const auto& one : exportCases())
-            write(one.name, deploy::readDeployment(one.texts).deployment);
+        for (const auto& exportCase : exportCases())
+            writeAllExports(exportCase.name, deploy::readDeployment(exportCase.texts).deployment);
     }
 
-    void programsTakeIt_data()
+    void upstreamToolsAcceptConfigs_data()
     {
         QTest::addColumn<int>("release");
         QTest::addColumn<QString>("target");
@@ -63,11 +63,11 @@ private Q_SLOTS:
         QTest::newRow("Debian 13") << 13 << "debian";
         QTest::newRow("current images") << 14 << "compose";
     }
-    void programsTakeIt()
+    void upstreamToolsAcceptConfigs()
     {
         QFETCH(int, release);
         QFETCH(QString, target);
-        const QString promtool = original(release, "promtool"), amtool = original(release, "amtool");
+        const QString promtool = debianProgramPath(release, "promtool"), amtool = debianProgramPath(release, "amtool");
         if (promtool.isEmpty() || amtool.isEmpty())
             QSKIP("the programs of this release are not at hand");
         QStringList configurations, rules, alertmanagers;
@@ -75,9 +75,9 @@ private Q_SLOTS:
         while (files.hasNext()) {
             const QString path = files.next();
             // Debian's next release is built without Consul, too.
-            const bool isBeyond =
+            const bool isUnsupported =
                 release == 14 && path.contains("later than Debian") && path.endsWith("/prometheus.yml");
-            if (!path.contains("/" + target + "/") || path.contains("/machine-2/") || isBeyond)
+            if (!path.contains("/" + target + "/") || path.contains("/machine-2/") || isUnsupported)
                 continue;
             QFile file(path);
             QVERIFY(file.open(QIODevice::ReadOnly));
@@ -89,43 +89,44 @@ private Q_SLOTS:
                 rules << path;
         }
         QVERIFY(configurations.size() > 20 && alertmanagers.size() > 20 && rules.size() > 20);
-        expectTaken(promtool, QStringList{"check", "config", "--syntax-only"} + configurations);
+        expectSuccess(promtool, QStringList{"check", "config", "--syntax-only"} + configurations);
         QStringList check{"check", "rules"};
         if (release == 14) // the export enables this feature if its rules need it
             check.prepend("--enable-feature=promql-experimental-functions");
-        expectTaken(promtool, check + rules);
-        expectTaken(amtool, QStringList{"check-config"} + alertmanagers);
+        expectSuccess(promtool, check + rules);
+        expectSuccess(amtool, QStringList{"check-config"} + alertmanagers);
     }
 
     /// Running with --version suffices, because an unknown flag is reported first.
-    void programsKnowTheFlags_data()
+    void upstreamServersAcceptFlags_data()
     {
         QTest::addColumn<int>("release");
         QTest::newRow("Debian 12") << 12;
         QTest::newRow("Debian 13") << 13;
         QTest::newRow("current images") << 14;
     }
-    void programsKnowTheFlags()
+    void upstreamServersAcceptFlags()
     {
         QFETCH(int, release);
-        for (const auto& one : exportCases())
+        for (const auto& exportCase : exportCases())
             for (const char* program : {"prometheus", "prometheus-alertmanager"}) {
-                const QString path = original(release, program);
+                const QString path = debianProgramPath(release, program);
                 if (path.isEmpty())
                     QSKIP("the programs of this release are not at hand");
                 const auto folder =
-                    QString(one.name) + (release == 14 ? "/compose/" : "/debian/machine-1/etc/default/");
+                    QString(exportCase.name) + (release == 14 ? "/compose/" : "/debian/machine-1/etc/default/");
                 QStringList flags =
                     release == 14 ? flagsIn(folder + "compose.yaml", program) : flagsIn(folder + program);
                 flags.removeAll("--web.enable-otlp-receiver"); // Debian's next release is built without it
-                const auto ran = run(path, flags + QStringList{"--version"});
-                QVERIFY2(ran.code == 0, (one.name + ("\n" + flags.join(' ').toUtf8()) + "\n" + ran.err).constData());
+                const auto result = run(path, flags + QStringList{"--version"});
+                QVERIFY2(result.code == 0,
+                    (exportCase.name + ("\n" + flags.join(' ').toUtf8()) + "\n" + result.err).constData());
             }
     }
 
-    void aStopIsNoticed()
+    void alertFiresWhenOnePrometheusStops()
     {
-        const QString promtool = original(12, "promtool");
+        const QString promtool = debianProgramPath(12, "promtool");
         if (promtool.isEmpty())
             QSKIP("promtool is not installed");
         QStringList tests;
@@ -138,7 +139,7 @@ private Q_SLOTS:
             QVERIFY(file.open(QIODevice::ReadOnly));
             std::string series;
             int servers = 0;
-            for (const auto& [job, target] : targetsOf(file.readAll().toStdString())) {
+            for (const auto& [job, target] : staticTargetsByJob(file.readAll().toStdString())) {
                 const bool isServer = target.ends_with(":9090");
                 servers += isServer ? 1 : 0;
                 series += "  - {series: 'up{job=\"" + job + "\",instance=\"" + target +
@@ -160,54 +161,54 @@ private Q_SLOTS:
             writeFile(tests.back(), QByteArray::fromStdString(test));
         }
         QVERIFY(tests.size() > 15);
-        expectTaken(promtool, QStringList{"test", "rules"} + tests);
+        expectSuccess(promtool, QStringList{"test", "rules"} + tests);
     }
 
-    void said_data()
+    void exportContainsExpectedText_data()
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<QString>("text");
         QTest::addColumn<bool>("isThere");
-        for (const auto& one : exportCases())
-            for (const auto& [target, text, isThere] : one.expected)
-                QTest::addRow("%s, %s: %s%s", one.name, target, isThere ? "" : "not ", text)
+        for (const auto& exportCase : exportCases())
+            for (const auto& [target, text, isThere] : exportCase.expected)
+                QTest::addRow("%s, %s: %s%s", exportCase.name, target, isThere ? "" : "not ", text)
                     << target << text << isThere;
     }
-    void said()
+    void exportContainsExpectedText()
     {
         QFETCH(QString, target);
         QFETCH(QString, text);
         QFETCH(bool, isThere);
         const QString name = QString(QTest::currentDataTag()).section(',', 0, 0);
-        std::string all;
+        std::string allText;
         QDirIterator files(m_folder.filePath(name + "/" + target), QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
             QFile file(files.next());
             QVERIFY(file.open(QIODevice::ReadOnly));
-            all += "== " + file.fileName().toStdString() + "\n" + file.readAll().toStdString();
+            allText += "== " + file.fileName().toStdString() + "\n" + file.readAll().toStdString();
         }
-        QVERIFY2((all.find(text.toStdString()) != std::string::npos) == isThere, all.c_str());
+        QVERIFY2((allText.find(text.toStdString()) != std::string::npos) == isThere, allText.c_str());
     }
 
 private:
-    void write(const QString& name, const deploy::Deployment& deployment)
+    void writeAllExports(const QString& name, const deploy::Deployment& deployment)
     {
-        for (const auto& target : deploy::targets()) {
-            const auto made = deploy::exportDeployment(deployment, target, {});
-            QVERIFY2(made, made ? "" : (name.toStdString() + ": " + made.error().toString()).c_str());
-            writeTexts(textsOf(*made), m_folder.filePath(name + "/" + QString::fromUtf8(target.name.data())));
+        for (const auto& target : deploy::exportTargets()) {
+            const auto exported = deploy::exportDeployment(deployment, target, {});
+            QVERIFY2(exported, exported ? "" : (name.toStdString() + ": " + exported.error().toString()).c_str());
+            writeTexts(textsOf(*exported), m_folder.filePath(name + "/" + QString::fromUtf8(target.name.data())));
         }
     }
 
-    static void expectTaken(const QString& program, const QStringList& arguments)
+    static void expectSuccess(const QString& program, const QStringList& arguments)
     {
-        const auto ran = run(program, arguments, 120'000);
-        QByteArray wrong;
-        for (const auto& line : (ran.out + "\n" + ran.err).split('\n'))
+        const auto result = run(program, arguments, 120'000);
+        QByteArray errorOutput;
+        for (const auto& line : (result.out + "\n" + result.err).split('\n'))
             if (!line.contains("SUCCESS") && !line.trimmed().isEmpty() && !line.startsWith("Found") &&
                 !line.startsWith(" - "))
-                wrong += line + "\n";
-        QVERIFY2(ran.code == 0, wrong.constData());
+                errorOutput += line + "\n";
+        QVERIFY2(result.code == 0, errorOutput.constData());
     }
 
     /// Returns the flags in ARGS="…" of the environment file `name`. If `program` is given, `name` is a Compose file,
@@ -223,12 +224,12 @@ private:
         const auto root = yaml::load(text.toStdString(), "compose.yaml");
         for (const yaml::Member& service : root ? root->find("services")->members : std::vector<yaml::Member>{}) {
             const yaml::Node* image = service.value.find("image");
-            const bool isIt = image != nullptr &&
+            const bool runsProgram = image != nullptr &&
                 image->scalar.starts_with(program == "prometheus" ? "prom/prometheus:" : "prom/alertmanager:");
             QStringList out;
             for (const yaml::Node& argument : deploy::itemsOf(service.value.find("command")))
                 out << QString::fromStdString(argument.scalar);
-            if (isIt)
+            if (runsProgram)
                 return out;
         }
         return {};

@@ -20,45 +20,45 @@ namespace halab::test {
 
 inline QString sourceFolder() { return qEnvironmentVariable("HALAB_SOURCE_DIR", QDir::currentPath()); }
 
-inline Result<deploy::Deployment> lab(const std::string& name)
+inline Result<deploy::Deployment> readLabDeployment(const std::string& name)
 {
     const auto machine = makeMachineHost();
     return deploy::readLabFolder(machine->host().disk(), sourceFolder().toStdString() + "/labs/" + name);
 }
 
-inline Result<deploy::Export> exportLab(
-    const std::string& name, const char* target, const deploy::Answers& answers = {})
+inline Result<deploy::ExportResult> exportLab(
+    const std::string& name, const char* target, const deploy::ExportOptions& answers = {})
 {
-    const auto deployment = lab(name);
+    const auto deployment = readLabDeployment(name);
     HALAB_TRY(deployment);
-    return deploy::exportDeployment(*deployment, *deploy::targetNamed(target), answers);
+    return deploy::exportDeployment(*deployment, *deploy::findExportTarget(target), answers);
 }
 
 /// File contents by relative path.
-using Texts = std::map<std::string, std::string>;
+using FileTextsByPath = std::map<std::string, std::string>;
 
-inline Texts textsOf(const deploy::Export& what)
+inline FileTextsByPath textsOf(const deploy::ExportResult& exported)
 {
-    Texts out;
-    for (const auto& file : what.files)
+    FileTextsByPath out;
+    for (const auto& file : exported.files)
         out[file.path] = deploy::textOf(file.lines);
     return out;
 }
 
 /// Describes the first line that differs, or returns an empty array if the texts are equal.
-inline QByteArray difference(const std::string& expected, const std::string& actual)
+inline QByteArray firstDifference(const std::string& expected, const std::string& actual)
 {
-    const auto theirs = QByteArray::fromStdString(expected).split('\n');
-    const auto ours = QByteArray::fromStdString(actual).split('\n');
-    for (qsizetype i = 0; i < std::max(theirs.size(), ours.size()); ++i)
-        if (theirs.value(i, "(end)") != ours.value(i, "(end)"))
-            return "line " + QByteArray::number(i + 1) + "\nexpected: " + theirs.value(i, "(end)") +
-                "\nactual:   " + ours.value(i, "(end)");
+    const auto expectedLines = QByteArray::fromStdString(expected).split('\n');
+    const auto actualLines = QByteArray::fromStdString(actual).split('\n');
+    for (qsizetype i = 0; i < std::max(expectedLines.size(), actualLines.size()); ++i)
+        if (expectedLines.value(i, "(end)") != actualLines.value(i, "(end)"))
+            return "line " + QByteArray::number(i + 1) + "\nexpected: " + expectedLines.value(i, "(end)") +
+                "\nactual:   " + actualLines.value(i, "(end)");
     return {};
 }
 
 /// Writes the files below `folder`. Files that start with "#!" are made executable.
-inline void writeTexts(const Texts& texts, const QDir& folder)
+inline void writeTexts(const FileTextsByPath& texts, const QDir& folder)
 {
     for (const auto& [name, text] : texts) {
         const auto path = folder.filePath(QString::fromStdString(name));

@@ -12,10 +12,10 @@ using namespace std::chrono_literals;
 
 namespace export_trial {
 
-using deploy::Promise;
-using Verdict = deploy::Outcome::Verdict;
+using deploy::ExportPromise;
+using Verdict = deploy::PromiseOutcome::Verdict;
 
-Texts pairOfOurs()
+FileTextsByPath samplePairFiles()
 {
     std::string compose = "services:\n  ledger: {image: example/ledger}\n";
     for (const std::string side : {"east", "west"})
@@ -33,36 +33,37 @@ Texts pairOfOurs()
 }
 
 /// Exports samplePairFiles() for `target`, after replacing `before` with `after` in every file.
-deploy::Export exportOf(const char* target, const std::string& before = {}, const std::string& after = {})
+deploy::ExportResult exportSamplePair(const char* target, const std::string& before = {}, const std::string& after = {})
 {
-    auto texts = pairOfOurs();
+    auto texts = samplePairFiles();
     for (auto& [name, text] : texts)
         if (!before.empty())
             replaceAll(text, before, after);
-    auto made = deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::targetNamed(target), {});
-    if (!made)
-        qFatal("%s", made.error().toString().c_str());
-    return std::move(*made);
+    auto exported =
+        deploy::exportDeployment(deploy::readDeployment(texts).deployment, *deploy::findExportTarget(target), {});
+    if (!exported)
+        qFatal("%s", exported.error().toString().c_str());
+    return std::move(*exported);
 }
 
-deploy::Export triedFor(deploy::Export what, Promise promise)
+deploy::ExportResult runTrialFor(deploy::ExportResult exported, ExportPromise promise)
 {
-    what.trial.promises = {promise};
-    if (promise == Promise::PrometheusReturns)
-        what.trial.promises.insert(Promise::PrometheusStops);
-    return deploy::tried(std::move(what));
+    exported.trialPlan.promises = {promise};
+    if (promise == ExportPromise::PrometheusReturns)
+        exported.trialPlan.promises.insert(ExportPromise::PrometheusStops);
+    return deploy::runExportTrial(std::move(exported));
 }
 
-void damage(deploy::Export& what, const std::string& before, const std::string& after)
+void replaceInExport(deploy::ExportResult& exported, const std::string& before, const std::string& after)
 {
-    for (auto& file : what.files)
+    for (auto& file : exported.files)
         for (auto& line : file.lines)
             replaceAll(line.text, before, after);
 }
 
-std::string everything(const deploy::Export& what)
+std::string joinExportedFiles(const deploy::ExportResult& exported)
 {
-    return joined(textsOf(what), "\n", [](const auto& one) { return one.second; });
+    return joined(textsOf(exported), "\n", [](const auto& file) { return file.second; });
 }
 
 } // namespace export_trial
@@ -70,130 +71,137 @@ std::string everything(const deploy::Export& what)
 class ExportTrialTest : public QObject {
     Q_OBJECT
 
-    using Promise = deploy::Promise;
-    using Verdict = deploy::Outcome::Verdict;
+    using Promise = deploy::ExportPromise;
+    using Verdict = deploy::PromiseOutcome::Verdict;
 
 private Q_SLOTS:
     void allPromisesHold_data()
     {
         QTest::addColumn<QString>("target");
-        for (const auto& target : deploy::targets())
+        for (const auto& target : deploy::exportTargets())
             QTest::newRow(target.name.data()) << target.name.data();
     }
     void allPromisesHold()
     {
         QFETCH(const QString, target);
-        const auto untried = export_trial::exportOf(qPrintable(target));
+        const auto untried = export_trial::exportSamplePair(qPrintable(target));
         QVERIFY(textsOf(untried).at("README.md").find("Nobody has seen these files work") != std::string::npos);
-        const auto made = deploy::tried(untried);
-        const auto readme = textsOf(made).at("README.md");
-        QVERIFY2(made.outcomes.size() >= 7, readme.c_str());
-        for (const deploy::Outcome& outcome : made.outcomes) {
+        const auto exported = deploy::runExportTrial(untried);
+        const auto readme = textsOf(exported).at("README.md");
+        QVERIFY2(exported.outcomes.size() >= 7, readme.c_str());
+        for (const deploy::PromiseOutcome& outcome : exported.outcomes) {
             QVERIFY2(outcome.verdict == Verdict::Held, readme.c_str());
-            QVERIFY(readme.find(deploy::sentenceOf(outcome)) != std::string::npos);
+            QVERIFY(readme.find(deploy::describeOutcome(outcome)) != std::string::npos);
             if (outcome.promise == Promise::TestAlert) // group_wait
-                QVERIFY2(outcome.waited >= 30s && outcome.waited <= 35s, readme.c_str());
+                QVERIFY2(outcome.elapsed >= 30s && outcome.elapsed <= 35s, readme.c_str());
             if (outcome.promise == Promise::PrometheusStops) // the rule's `for`, and group_wait
-                QVERIFY2(outcome.waited >= 150s && outcome.waited <= 7min, readme.c_str());
+                QVERIFY2(outcome.elapsed >= 150s && outcome.elapsed <= 7min, readme.c_str());
         }
         QVERIFY(readme.find("Nobody has seen") == std::string::npos);
     }
 
     /// The trial runs the generated files, not the plan that they were generated from.
-    void aDamageIsFound_data()
+    void detectsBrokenExport_data()
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
         QTest::addColumn<int>("promise");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         const auto row = [](const char* name, const char* target, const char* before, const char* after,
                              Promise promise, const char* says) {
             QTest::newRow(name) << target << before << after << int(promise) << says;
         };
-        row("no peers", "compose", ":9094", ":6783", Promise::Cluster, "does not see all the others");
+        row("no peers", "compose", ":9094", ":6783", Promise::ClusterForms, "does not see all the others");
         row("twice", "compose", ":9094", ":6783", Promise::TestAlert, "crew gets the alert TryIt 2 times");
-        row("at home", "debian", "[eye-east:9090", "[localhost:9090", Promise::Scrapes, "down: localhost:9090");
+        row("at home", "debian", "[eye-east:9090", "[localhost:9090", Promise::AllServersScraped,
+            "down: localhost:9090");
         row("no route", "debian", "receiver: crew", "receiver: nobody", Promise::PrometheusStops,
             "PrometheusDown fires, but its route leads to the receiver nobody, which notifies nobody");
         row("the reloader counts", "helm", ", endpoint=\"http-web\"", "", Promise::PrometheusStops,
             "but no rule fires for that");
         row("no end", "compose", "{url_file:", "{send_resolved: false, url_file:", Promise::PrometheusReturns,
             "send_resolved of the receiver crew");
-        row("no heartbeat", "docker", "receiver: heartbeat", "receiver: nobody", Promise::Heartbeat, "notifies nobody");
+        row("no heartbeat", "docker", "receiver: heartbeat", "receiver: nobody", Promise::HeartbeatArrives,
+            "notifies nobody");
     }
-    void aDamageIsFound()
+    void detectsBrokenExport()
     {
         QFETCH(const QString, target);
         QFETCH(const QString, before);
         QFETCH(const QString, after);
         QFETCH(const int, promise);
-        QFETCH(const QString, says);
-        auto made = export_trial::exportOf(qPrintable(target));
-        export_trial::damage(made, before.toStdString(), after.toStdString());
-        made = export_trial::triedFor(std::move(made), Promise(promise));
-        const auto readme = QString::fromStdString(textsOf(made).at("README.md"));
-        QVERIFY2(made.outcomes.back().verdict == Verdict::Failed, qPrintable(readme));
-        QVERIFY2(readme.contains("DOES NOT HOLD") && readme.contains(says), made.outcomes.back().detail.c_str());
+        QFETCH(const QString, expectedText);
+        auto exported = export_trial::exportSamplePair(qPrintable(target));
+        export_trial::replaceInExport(exported, before.toStdString(), after.toStdString());
+        exported = export_trial::runTrialFor(std::move(exported), Promise(promise));
+        const auto readme = QString::fromStdString(textsOf(exported).at("README.md"));
+        QVERIFY2(exported.outcomes.back().verdict == Verdict::Failed, qPrintable(readme));
+        QVERIFY2(
+            readme.contains("DOES NOT HOLD") && readme.contains(expectedText), exported.outcomes.back().detail.c_str());
     }
 
-    void whatCannotBeTriedIsSaid()
+    void reportsUntriedPromises()
     {
-        auto refused = export_trial::exportOf("compose");
-        export_trial::damage(refused, "group_by:", "groups_by:");
-        const auto outcome = deploy::tried(refused).outcomes.at(0);
+        auto invalid = export_trial::exportSamplePair("compose");
+        export_trial::replaceInExport(invalid, "group_by:", "groups_by:");
+        const auto outcome = deploy::runExportTrial(invalid).outcomes.at(0);
         QVERIFY2(outcome.verdict == Verdict::NotTried && outcome.detail.find("groups_by") != std::string::npos,
             outcome.detail.c_str());
-        const auto ended = deploy::tried(export_trial::exportOf("compose"),
-            [](Promise now, std::size_t /*done*/, std::size_t /*all*/) { return now < Promise::Scrapes; });
-        QVERIFY(ended.outcomes.at(1).verdict == Verdict::Held && ended.outcomes.back().verdict == Verdict::NotTried);
+        const auto cancelled = deploy::runExportTrial(
+            export_trial::exportSamplePair("compose"), [](Promise current, std::size_t /*done*/, std::size_t /*all*/) {
+                return current < Promise::AllServersScraped;
+            });
+        QVERIFY(cancelled.outcomes.at(1).verdict == Verdict::Held &&
+            cancelled.outcomes.back().verdict == Verdict::NotTried);
     }
 
-    void machinesAtLoopbackAddresses()
+    void loopbackAddressesWorkOnlyWithoutContainers()
     {
         for (const char* target : {"debian", "compose-two-machines"}) {
-            deploy::Answers answers;
-            answers.machines = {"127.0.0.2", "127.0.0.3"};
-            auto made = deploy::exportDeployment(
-                deploy::readDeployment(export_trial::pairOfOurs()).deployment, *deploy::targetNamed(target), answers)
-                            .value();
-            made.trial.promises = {Promise::Cluster, Promise::Scrapes, Promise::TestAlert};
+            deploy::ExportOptions answers;
+            answers.machineAddresses = {"127.0.0.2", "127.0.0.3"};
+            auto exported = deploy::exportDeployment(deploy::readDeployment(export_trial::samplePairFiles()).deployment,
+                *deploy::findExportTarget(target), answers)
+                                .value();
+            exported.trialPlan.promises = {Promise::ClusterForms, Promise::AllServersScraped, Promise::TestAlert};
             // In a container, a loopback address refers to the container itself.
             const bool holds = target == std::string_view("debian");
-            const auto outcomes = deploy::tried(made).outcomes;
-            QVERIFY2(
-                std::ranges::all_of(outcomes, [&](const auto& one) { return (one.verdict == Verdict::Held) == holds; }),
-                joined(outcomes, "\n", [](const auto& one) { return deploy::sentenceOf(one); }).c_str());
+            const auto outcomes = deploy::runExportTrial(exported).outcomes;
+            QVERIFY2(std::ranges::all_of(
+                         outcomes, [&](const auto& outcome) { return (outcome.verdict == Verdict::Held) == holds; }),
+                joined(outcomes, "\n", [](const auto& outcome) { return deploy::describeOutcome(outcome); }).c_str());
         }
     }
 
-    void aStepTriesOnePromise()
+    void triesOnePromisePerStep()
     {
-        auto what = export_trial::exportOf("compose");
-        what.trial.promises = {Promise::Start, Promise::Cluster, Promise::Scrapes};
-        Promise next = Promise::Start;
-        const auto step = deploy::triedInSteps(what, [&](Promise now, std::size_t /*done*/, std::size_t /*all*/) {
-            next = now;
-            return true;
-        });
-        QVERIFY(!step() && next == Promise::Cluster);
-        QVERIFY(!step() && next == Promise::Scrapes);
+        auto exported = export_trial::exportSamplePair("compose");
+        exported.trialPlan.promises = {Promise::ServersStart, Promise::ClusterForms, Promise::AllServersScraped};
+        Promise next = Promise::ServersStart;
+        const auto step =
+            deploy::beginExportTrial(exported, [&](Promise current, std::size_t /*done*/, std::size_t /*all*/) {
+                next = current;
+                return true;
+            });
+        QVERIFY(!step() && next == Promise::ClusterForms);
+        QVERIFY(!step() && next == Promise::AllServersScraped);
         QVERIFY(!step());
         QCOMPARE(step().value().outcomes.size(), std::size_t{3});
     }
 
-    void aForeignJobGetsNoWatchers()
+    void addsNoTargetsToRelabeledJob()
     {
-        const auto made = export_trial::triedFor(
-            export_trial::exportOf("debian", "- job_name: eyes\n",
+        const auto exported = export_trial::runTrialFor(
+            export_trial::exportSamplePair("debian", "- job_name: eyes\n",
                 "- job_name: eyes\n  relabel_configs: [{target_label: instance, replacement: other}]\n"),
             Promise::PrometheusStops);
-        const auto all = export_trial::everything(made);
-        QVERIFY2(all.find("targets: [eye-east:9090]") != std::string::npos, all.c_str());
-        QVERIFY2(made.outcomes.at(0).verdict == Verdict::Held, all.c_str());
+        const auto allText = export_trial::joinExportedFiles(exported);
+        QVERIFY2(allText.find("targets: [eye-east:9090]") != std::string::npos, allText.c_str());
+        QVERIFY2(exported.outcomes.at(0).verdict == Verdict::Held, allText.c_str());
     }
 
-    void meaningsStay_data()
+    void preservesMeaningOfUserConfig_data()
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<QString>("before");
@@ -217,25 +225,27 @@ private Q_SLOTS:
             "[\"horn-east:9093\", \"horn-west:9093\"]", "\n    - targets: [localhost");
         row("a bridge at home", "kubernetes", "bell.example", "localhost:8060",
             "`localhost:8060` now means the container", "`ledger`");
-        const char* const beat = "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=Watchdog], receiver: "
-                                 "crew, group_interval: 20s}\n";
-        row("a quick heartbeat", "helm", "  group_interval: 1m\n", beat, "group_interval: 20s", "replicas: 3");
+        const char* const heartbeatRoute =
+            "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=Watchdog], receiver: "
+            "crew, group_interval: 20s}\n";
+        row("a quick heartbeat", "helm", "  group_interval: 1m\n", heartbeatRoute, "group_interval: 20s",
+            "replicas: 3");
         row("a heartbeat by another name", "helm", "  group_interval: 1m\n",
             "  group_interval: 1m\n  routes:\n  - {matchers: [alertname=heartbeat], receiver: crew, group_interval: "
             "20s}\n",
             "group_interval: 20s", "replicas: 3");
         row("the release of the chart", "helm", side, side, "image: {tag: v3.13.2}", "`ledger`");
     }
-    void meaningsStay()
+    void preservesMeaningOfUserConfig()
     {
         QFETCH(const QString, target);
         QFETCH(const QString, before);
         QFETCH(const QString, after);
         QFETCH(const QString, has);
         QFETCH(const QString, hasNot);
-        const auto all = QString::fromStdString(export_trial::everything(
-            export_trial::exportOf(qPrintable(target), before.toStdString(), after.toStdString())));
-        QVERIFY2(all.contains(has) && !all.contains(hasNot), qPrintable(all));
+        const auto allText = QString::fromStdString(export_trial::joinExportedFiles(
+            export_trial::exportSamplePair(qPrintable(target), before.toStdString(), after.toStdString())));
+        QVERIFY2(allText.contains(has) && !allText.contains(hasNot), qPrintable(allText));
     }
 };
 

@@ -12,21 +12,23 @@ using namespace halab::test;
 namespace {
 
 /// Returns a deployment of two Alertmanagers and one Prometheus with the given config texts.
-deploy::Deployment typedLab(const std::string& alertmanager, const std::string& prometheus)
+deploy::Deployment deploymentFromConfigs(const std::string& alertmanager, const std::string& prometheus)
 {
     deploy::Deployment out;
-    const auto add = [&](deploy::Kind kind, const std::string& name, const std::string& path, const std::string& text) {
-        deploy::Server server;
+    const auto add = [&](deploy::ServerKind kind, const std::string& name, const std::string& path,
+                         const std::string& text) {
+        deploy::DeployedServer server;
         server.kind = kind;
         server.name = name;
         server.names = {name};
-        server.flags = {{.name = "config.file", .value = {.value = path, .place = {}}}};
-        server.files = {{.path = path, .document = deploy::makeDocument(text, {.file = path, .line = 1}), .mount = {}}};
+        server.flags = {{.name = "config.file", .value = {.value = path, .location = {}}}};
+        server.files = {
+            {.path = path, .document = deploy::makeDocument(text, {.file = path, .line = 1}), .mountLocation = {}}};
         out.servers.push_back(server);
     };
     for (const char* name : {"alertmanager-1", "alertmanager-2"})
-        add(deploy::Kind::Alertmanager, name, "/etc/alertmanager/alertmanager.yml", alertmanager);
-    add(deploy::Kind::Prometheus, "prometheus-1", "/etc/prometheus/prometheus.yml", prometheus);
+        add(deploy::ServerKind::Alertmanager, name, "/etc/alertmanager/alertmanager.yml", alertmanager);
+    add(deploy::ServerKind::Prometheus, "prometheus-1", "/etc/prometheus/prometheus.yml", prometheus);
     return out;
 }
 
@@ -36,48 +38,48 @@ class ExportsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyLabEverywhere_data()
+    void exportsEveryLabToEveryTarget_data()
     {
         QTest::addColumn<QString>("lab");
         for (const auto& name : QDir(sourceFolder() + "/labs").entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             QTest::newRow(qPrintable(name)) << name;
     }
-    void everyLabEverywhere()
+    void exportsEveryLabToEveryTarget()
     {
         QFETCH(QString, lab);
-        for (const auto& target : deploy::targets()) {
-            const auto made = exportLab(lab.toStdString(), target.name.data());
-            QVERIFY2(made, made ? "" : (std::string(target.name) + ": " + made.error().toString()).c_str());
+        for (const auto& target : deploy::exportTargets()) {
+            const auto exported = exportLab(lab.toStdString(), target.name.data());
+            QVERIFY2(exported, exported ? "" : (std::string(target.name) + ": " + exported.error().toString()).c_str());
             const auto again = exportLab(lab.toStdString(), target.name.data());
-            QVERIFY(again && textsOf(*made) == textsOf(*again));
-            for (const auto& [name, text] : textsOf(*made)) {
-                const auto where = std::string(target.name) + "/" + name;
-                QVERIFY2(text.ends_with('\n') && text.find('\r') == std::string::npos, where.c_str());
-                QVERIFY2(text.find(" \n") == std::string::npos, where.c_str());
-                QVERIFY2(text.find(sourceFolder().toStdString()) == std::string::npos, where.c_str());
-                QVERIFY2(text.find('@') == std::string::npos, where.c_str()); // an unfilled template placeholder
+            QVERIFY(again && textsOf(*exported) == textsOf(*again));
+            for (const auto& [name, text] : textsOf(*exported)) {
+                const auto location = std::string(target.name) + "/" + name;
+                QVERIFY2(text.ends_with('\n') && text.find('\r') == std::string::npos, location.c_str());
+                QVERIFY2(text.find(" \n") == std::string::npos, location.c_str());
+                QVERIFY2(text.find(sourceFolder().toStdString()) == std::string::npos, location.c_str());
+                QVERIFY2(text.find('@') == std::string::npos, location.c_str()); // an unfilled template placeholder
                 if (name.ends_with("/alertmanager.yml")) {
-                    const auto config = alertmanager::loadConfig(text, name, alertmanager::usualRelease());
-                    QVERIFY2(config, config ? "" : (where + ": " + config.error().toString()).c_str());
+                    const auto config = alertmanager::loadConfig(text, name, alertmanager::defaultRelease());
+                    QVERIFY2(config, config ? "" : (location + ": " + config.error().toString()).c_str());
                 }
                 if (name.ends_with(".yml") ||
                     (name.ends_with(".yaml") && target.name != "kubernetes" && target.name != "operator"))
-                    QVERIFY2(yaml::load(text, name, yaml::Dialect::GoV2), where.c_str());
+                    QVERIFY2(yaml::load(text, name, yaml::Dialect::GoV2), location.c_str());
             }
-            QVERIFY(made->file("README.md")->lines.front().text == deploy::exportMark);
+            QVERIFY(exported->file("README.md")->lines.front().text == deploy::exportReadmeMarker);
         }
     }
 
-    void secretsStay_data()
+    void omitsSecrets_data()
     {
         QTest::addColumn<QString>("target");
-        for (const auto& target : deploy::targets())
+        for (const auto& target : deploy::exportTargets())
             QTest::newRow(target.name.data()) << target.name.data();
     }
-    void secretsStay()
+    void omitsSecrets()
     {
         QFETCH(QString, target);
-        const auto deployment = typedLab(R"(global:
+        const auto deployment = deploymentFromConfigs(R"(global:
   slack_api_url: "https://hooks.example/SECRET-0"
   smtp_smarthost: mail:25
   smtp_from: a@example.org
@@ -105,29 +107,30 @@ receivers:
 remote_write:
 - url: https://user:SECRET-11@example.org/write
 )");
-        const auto made = deploy::exportDeployment(deployment, *deploy::targetNamed(target.toStdString()), {});
-        QVERIFY2(made, made ? "" : made.error().toString().c_str());
-        for (const auto& [name, text] : textsOf(*made))
+        const auto exported = deploy::exportDeployment(deployment, *deploy::findExportTarget(target.toStdString()), {});
+        QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+        for (const auto& [name, text] : textsOf(*exported))
             QVERIFY2(text.find("SECRET") == std::string::npos, (name + ":\n" + text).c_str());
-        for (const auto& file : made->files)
+        for (const auto& file : exported->files)
             for (const auto& line : file.lines)
-                QVERIFY2(line.origin != deploy::Line::Origin::Changed || !line.before.empty(), line.text.c_str());
-        QVERIFY(made->secrets.size() >= 9);
-        const auto readme = textsOf(*made).at("README.md");
+                QVERIFY2(line.origin != deploy::AnnotatedLine::Origin::Changed || !line.originalText.empty(),
+                    line.text.c_str());
+        QVERIFY(exported->secretNotes.size() >= 9);
+        const auto readme = textsOf(*exported).at("README.md");
         QVERIFY(readme.find("pager-routing_key") != std::string::npos);
-        for (const auto& [name, text] : textsOf(*made))
+        for (const auto& [name, text] : textsOf(*exported))
             QVERIFY(text.find("routing_key: team") != std::string::npos || !name.ends_with("/alertmanager.yml"));
     }
 
-    void answers()
+    void usesGivenAddressesAndUrls()
     {
-        deploy::Answers answers;
-        answers.machines = {"10.0.0.1", "10.0.0.2"};
-        answers.notifications = "https://pager.example/x";
-        answers.heartbeat = "https://beat.example/y";
-        const auto made = exportLab("lose-one-prometheus", "debian", answers);
-        QVERIFY(made);
-        const auto texts = textsOf(*made);
+        deploy::ExportOptions answers;
+        answers.machineAddresses = {"10.0.0.1", "10.0.0.2"};
+        answers.notificationUrl = "https://pager.example/x";
+        answers.heartbeatUrl = "https://beat.example/y";
+        const auto exported = exportLab("lose-one-prometheus", "debian", answers);
+        QVERIFY(exported);
+        const auto texts = textsOf(*exported);
         QVERIFY(texts.at("hosts").find("10.0.0.2 prometheus-2 alertmanager-2") != std::string::npos);
         const auto& config = texts.at("machine-1/etc/prometheus/alertmanager.yml");
         QVERIFY(config.find("url: 'https://pager.example/x'") != std::string::npos);
@@ -135,44 +138,45 @@ remote_write:
         QVERIFY(config.find("webhook:8080") == std::string::npos);
         QVERIFY(texts.at("README.md").find("The receiver") == std::string::npos);
 
-        answers.machines.pop_back();
-        const auto few = exportLab("lose-one-prometheus", "debian", answers);
-        QVERIFY(!few);
-        QCOMPARE(few.error().message, std::string("2 machines are needed, but the number of addresses is 1"));
+        answers.machineAddresses.pop_back();
+        const auto tooFewMachines = exportLab("lose-one-prometheus", "debian", answers);
+        QVERIFY(!tooFewMachines);
+        QCOMPARE(
+            tooFewMachines.error().message, std::string("2 machines are needed, but the number of addresses is 1"));
         QVERIFY(!exportLab("lose-one-prometheus", "compose", answers)); // this target takes no machine addresses
     }
 
-    void timingsOfTheLab()
+    void keepsLabTimingsOnRequest()
     {
-        const auto made = exportLab("lose-one-prometheus", "compose",
-            {.isAsInLab = true, .machines = {}, .notifications = {}, .heartbeat = {}});
-        QVERIFY(made);
-        const auto config = textsOf(*made).at("conf/alertmanager.yml");
+        const auto exported = exportLab("lose-one-prometheus", "compose",
+            {.keepLabTimings = true, .machineAddresses = {}, .notificationUrl = {}, .heartbeatUrl = {}});
+        QVERIFY(exported);
+        const auto config = textsOf(*exported).at("conf/alertmanager.yml");
         QVERIFY(config.find("group_wait: 10s") != std::string::npos &&
             config.find("repeat_interval: 5m\n  receiver") != std::string::npos);
     }
 
     /// Servers that differ only in a label share a config file. Servers that differ in more keep separate files.
-    void filesThatDiffer()
+    void exportsReplicasWithDifferentConfigs()
     {
-        const auto one = exportLab("one-label-too-many", "compose");
-        QVERIFY(one);
-        const auto text = textsOf(*one).at("conf/prometheus.yml");
+        const auto sharedFile = exportLab("one-label-too-many", "compose");
+        QVERIFY(sharedFile);
+        const auto text = textsOf(*sharedFile).at("conf/prometheus.yml");
         QVERIFY2(text.find("replica: ${REPLICA}") != std::string::npos && text.find("labeldrop") != std::string::npos,
             text.c_str());
 
-        const auto own = exportLab("tell-every-one", "docker");
-        QVERIFY(own);
-        for (const auto& target : deploy::targets())
+        const auto separateFiles = exportLab("tell-every-one", "docker");
+        QVERIFY(separateFiles);
+        for (const auto& target : deploy::exportTargets())
             QVERIFY(exportLab("tell-every-one", target.name.data()));
     }
 
-    void withoutPrometheus()
+    void exportsLabWithoutPrometheus()
     {
-        const auto made = exportLab("silence-sync", "compose");
-        QVERIFY(made);
-        QVERIFY(made->file("conf/prometheus.yml") == nullptr && made->file("conf/ha.yml") == nullptr);
-        const auto texts = textsOf(*made);
+        const auto exported = exportLab("silence-sync", "compose");
+        QVERIFY(exported);
+        QVERIFY(exported->file("conf/prometheus.yml") == nullptr && exported->file("conf/ha.yml") == nullptr);
+        const auto texts = textsOf(*exported);
         QVERIFY(texts.at("compose.yaml").starts_with("# Two Alertmanagers on one machine."));
         QVERIFY(texts.at("conf/alertmanager.yml").find("Watchdog") == std::string::npos);
     }

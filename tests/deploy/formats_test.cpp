@@ -12,60 +12,60 @@ using namespace halab;
 class FormatsTest : public QObject {
     Q_OBJECT
 
-    static std::vector<deploy::lint::Finding> findings()
+    static std::vector<deploy::lint::CheckFinding> sampleFindings()
     {
         return {{.rule = "single",
                     .severity = deploy::lint::Severity::Warning,
-                    .place = {.file = "a,b: c.yaml", .line = 3, .column = 5},
+                    .location = {.file = "a,b: c.yaml", .line = 3, .column = 5},
                     .message = "\x1b[31mred\n::error::gone <b> 100%",
                     .fix = "Mend it.",
                     .repair =
                         edit::TextEdit{
-                            .place = {.file = "a,b: c.yaml", .line = 3, .column = 7}, .before = "x", .after = "yy"}},
+                            .location = {.file = "a,b: c.yaml", .line = 3, .column = 7}, .before = "x", .after = "yy"}},
             {.rule = "same-node",
                 .severity = deploy::lint::Severity::Error,
-                .place = {.file = "d.yaml"},
+                .location = {.file = "d.yaml"},
                 .message = "m",
                 .fix = "f",
                 .repair = {}}};
     }
 
 private Q_SLOTS:
-    void textIsACompilers()
+    void textFormatIsCompilerStyle()
     {
-        QCOMPARE(deploy::lint::asText(findings(), {}),
+        QCOMPARE(deploy::lint::formatAsText(sampleFindings(), {}),
             std::string("a,b: c.yaml:3:5: warning: \\x1b[31mred\\n::error::gone <b> 100% [single]\n    Mend it.\n"
                         "d.yaml: error: m [same-node]\n    f\n"));
     }
 
-    void eachFormatSaysWhatWasNotChecked()
+    void everyFormatReportsGaps()
     {
-        const deploy::Gap gap{.why = deploy::Gap::Why::PassedOver,
-            .aspect = deploy::Aspect::Flags,
-            .place = {.file = "start.sh", .line = 4},
+        const deploy::Gap gap{.reason = deploy::Gap::Reason::Skipped,
+            .aspect = deploy::ServerAspect::Flags,
+            .location = {.file = "start.sh", .line = 4},
             .text = "The loop <a> was not followed.\n::error::\x1b"};
-        const deploy::lint::Coverage coverage{
-            .groups = {{.kind = deploy::Kind::Alertmanager, .servers = {"horn-1", "horn-2"}}},
+        const deploy::lint::CheckCoverage coverage{
+            .groups = {{.kind = deploy::ServerKind::Alertmanager, .servers = {"horn-1", "horn-2"}}},
             .gaps = {{.listed = {.gap = gap, .servers = {"horn-1"}}, .rules = {"cluster-not-connected"}}}};
-        for (const auto& format : deploy::lint::formats) {
+        for (const auto& format : deploy::lint::outputFormats) {
             const auto text = QByteArray::fromStdString(format.print({}, coverage));
             for (const char* part : {"horn-2", "start.sh", "was not followed", "cluster-not-connected"})
                 QVERIFY2(text.contains(part), text.constData());
             QVERIFY2(
                 !text.contains('\x1b') && (format.name == "junit" || !text.contains("\n::error")), text.constData());
         }
-        QVERIFY(json::parse(deploy::lint::asSarif({}, coverage)).has_value());
-        QVERIFY(deploy::lint::asJson({}, coverage).find("\"complete\":false") != std::string::npos);
-        QVERIFY(deploy::lint::asJson({}, {}).find("\"complete\":true") != std::string::npos);
-        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::asJunit({}, coverage)));
+        QVERIFY(json::parse(deploy::lint::formatAsSarif({}, coverage)).has_value());
+        QVERIFY(deploy::lint::formatAsJson({}, coverage).find("\"complete\":false") != std::string::npos);
+        QVERIFY(deploy::lint::formatAsJson({}, {}).find("\"complete\":true") != std::string::npos);
+        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::formatAsJunit({}, coverage)));
         while (!xml.atEnd())
             xml.readNext();
         QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
     }
 
-    void githubGetsOneCommandAFinding()
+    void githubFormatHasOneCommandPerFinding()
     {
-        const auto text = deploy::lint::asGithub(findings(), {});
+        const auto text = deploy::lint::formatAsGithub(sampleFindings(), {});
         QCOMPARE(std::ranges::count(text, '\n'), 2);
         QVERIFY2(
             text.starts_with(
@@ -73,21 +73,21 @@ private Q_SLOTS:
             text.c_str());
     }
 
-    void jsonHasTheRepair()
+    void jsonIncludesRepair()
     {
-        const auto all = json::parse(deploy::lint::asJson(findings(), {}));
-        QVERIFY(all.has_value());
-        const auto& first = (*all)["findings"].at(0);
-        QCOMPARE(first["message"].text(), findings().front().message);
+        const auto document = json::parse(deploy::lint::formatAsJson(sampleFindings(), {}));
+        QVERIFY(document.has_value());
+        const auto& first = (*document)["findings"].at(0);
+        QCOMPARE(first["message"].text(), sampleFindings().front().message);
         QCOMPARE(first["repair"]["after"].text(), std::string("yy"));
-        QVERIFY((*all)["findings"].at(1)["repair"].isNull());
+        QVERIFY((*document)["findings"].at(1)["repair"].isNull());
     }
 
-    void sarifNamesItsRules()
+    void sarifIncludesRuleLocationAndFix()
     {
-        const auto all = json::parse(deploy::lint::asSarif(findings(), {}));
-        QVERIFY(all.has_value());
-        const auto& run = (*all)["runs"].at(0);
+        const auto document = json::parse(deploy::lint::formatAsSarif(sampleFindings(), {}));
+        QVERIFY(document.has_value());
+        const auto& run = (*document)["runs"].at(0);
         const auto& result = run["results"].at(0);
         QCOMPARE(result["level"].text(), std::string("warning"));
         QCOMPARE(
@@ -100,9 +100,9 @@ private Q_SLOTS:
         QCOMPARE(change["deletedRegion"]["endColumn"].numberOr(0), 8.0);
     }
 
-    void junitFailsForErrorsAlone()
+    void junitFailsOnlyForErrors()
     {
-        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::asJunit(findings(), {})));
+        QXmlStreamReader xml(QByteArray::fromStdString(deploy::lint::formatAsJunit(sampleFindings(), {})));
         int failures = 0;
         int skipped = 0;
         while (!xml.atEnd()) {

@@ -6,83 +6,89 @@
 
 using namespace halab;
 using namespace halab::deploy;
-using halab::test::deployed::read;
-using halab::test::examples::ofTarget;
+using halab::test::deployed::readManifestFiles;
+using halab::test::examples::filesForTarget;
 
 class HelmTest : public QObject {
     Q_OBJECT
 
-    static std::vector<std::string> ignoredIn(const Deployment& deployment)
+    static std::vector<std::string> ignoredKeys(const Deployment& deployment)
     {
         std::vector<std::string> out;
-        for (const Ignored& one : deployment.ignored)
-            out.push_back(one.key.value + ":" + std::to_string(one.key.place.line));
+        for (const IgnoredSetting& entry : deployment.ignoredSettings)
+            out.push_back(entry.key.value + ":" + std::to_string(entry.key.location.line));
         return out;
     }
-    static const Resource& resource(const Deployment& deployment, Kind kind)
+    static const WorkloadResource& firstResource(const Deployment& deployment, ServerKind kind)
     {
-        return *std::ranges::find(deployment.resources, kind, &Resource::kind);
+        return *std::ranges::find(deployment.resources, kind, &WorkloadResource::kind);
     }
-    static const Server& serverOf(const Deployment& deployment, Kind kind) { return *deployment.ofKind(kind).front(); }
+    static const DeployedServer& firstServer(const Deployment& deployment, ServerKind kind)
+    {
+        return *deployment.serversOfKind(kind).front();
+    }
 
 private Q_SLOTS:
-    void theExample()
+    void readsHelmExample()
     {
-        const auto reading = readDeployment(ofTarget("helm"));
-        const auto& deployment = reading.deployment;
-        QCOMPARE(deployment.ofKind(Kind::Prometheus).size(), 2U);
-        QCOMPARE(deployment.ofKind(Kind::Alertmanager).size(), 3U);
-        QVERIFY(deployment.ignored.empty());
-        for (const Resource& one : deployment.resources) {
-            QCOMPARE(one.areKeptApart, Resource::Apart::Required);
-            QCOMPARE(one.mayBeDrainedTogether, Answer::No);
+        const auto input = readDeployment(filesForTarget("helm"));
+        const auto& deployment = input.deployment;
+        QCOMPARE(deployment.serversOfKind(ServerKind::Prometheus).size(), 2U);
+        QCOMPARE(deployment.serversOfKind(ServerKind::Alertmanager).size(), 3U);
+        QVERIFY(deployment.ignoredSettings.empty());
+        for (const WorkloadResource& entry : deployment.resources) {
+            QCOMPARE(entry.antiAffinity, WorkloadResource::AntiAffinity::Required);
+            QCOMPARE(entry.mayBeDrainedTogether, Tristate::No);
         }
-        const Server& prometheus = serverOf(deployment, Kind::Prometheus);
-        QCOMPARE(prometheus.data.outlivesServer, Answer::Yes);
+        const DeployedServer& prometheus = firstServer(deployment, ServerKind::Prometheus);
+        QCOMPARE(prometheus.storage.outlivesServer, Tristate::Yes);
         QCOMPARE(prometheus.prometheus->externalLabels.at("replica").value, prometheus.name);
         QCOMPARE(prometheus.prometheus->alerts.size(), 2U); // its own and the chart's Watchdog
-        QCOMPARE(prometheus.prometheus->alertmanagers.front().targets.fixed.size(), 3U);
-        QVERIFY(!prometheus.prometheus->jobs.front().targets.discovered.empty());
-        const auto& setup = *serverOf(deployment, Kind::Alertmanager).alertmanager;
-        QCOMPARE(setup.routesOf({{"alertname", "Watchdog"}}).front()->receiver.value, std::string("heartbeat"));
-        QCOMPARE(setup.receivers.front().name.place.file, std::string("values.yaml"));
-        const auto front = std::ranges::find(deployment.fronts, Front::Leads::ToAnyOne, &Front::leads);
-        QVERIFY(front != deployment.fronts.end() && front->keepsToOne == Answer::Yes);
+        QCOMPARE(prometheus.prometheus->alertmanagers.front().targets.staticTargets.size(), 3U);
+        QVERIFY(!prometheus.prometheus->jobs.front().targets.discoveryKeys.empty());
+        const auto& setup = *firstServer(deployment, ServerKind::Alertmanager).alertmanager;
+        QCOMPARE(setup.matchingRoutes({{"alertname", "Watchdog"}}).front()->receiver.value, std::string("heartbeat"));
+        QCOMPARE(setup.receivers.front().name.location.file, std::string("values.yaml"));
+        const auto frontend =
+            std::ranges::find(deployment.frontends, ServiceFrontend::Routing::LoadBalanced, &ServiceFrontend::routing);
+        QVERIFY(frontend != deployment.frontends.end() && frontend->hasSessionAffinity == Tristate::Yes);
     }
 
-    void whatNobodySaysIsTheDefault()
+    void appliesChartDefaults()
     {
         const auto deployment =
-            read({{"values.yaml", "prometheus:\n  prometheusSpec:\n    retention: 30d\n"}}).deployment;
-        for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager}) {
-            QCOMPARE(deployment.ofKind(kind).size(), 1U);
-            QCOMPARE(resource(deployment, kind).replicas, 1);
-            QCOMPARE(serverOf(deployment, kind).data.outlivesServer, Answer::No);
+            readManifestFiles({{"values.yaml", "prometheus:\n  prometheusSpec:\n    retention: 30d\n"}}).deployment;
+        for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager}) {
+            QCOMPARE(deployment.serversOfKind(kind).size(), 1U);
+            QCOMPARE(firstResource(deployment, kind).replicas, 1);
+            QCOMPARE(firstServer(deployment, kind).storage.outlivesServer, Tristate::No);
         }
-        QCOMPARE(serverOf(deployment, Kind::Prometheus).flag("storage.tsdb.retention.time")->value, std::string("30d"));
-        QCOMPARE(serverOf(deployment, Kind::Prometheus).place.line, 1);
+        QCOMPARE(firstServer(deployment, ServerKind::Prometheus).flag("storage.tsdb.retention.time")->value,
+            std::string("30d"));
+        QCOMPARE(firstServer(deployment, ServerKind::Prometheus).location.line, 1);
         // By default, the chart routes its heartbeat to a receiver without integrations.
-        const auto& setup = *serverOf(deployment, Kind::Alertmanager).alertmanager;
-        QCOMPARE(setup.routesOf({{"alertname", "Watchdog"}}).front()->receiver.value, std::string("null"));
+        const auto& setup = *firstServer(deployment, ServerKind::Alertmanager).alertmanager;
+        QCOMPARE(setup.matchingRoutes({{"alertname", "Watchdog"}}).front()->receiver.value, std::string("null"));
         QVERIFY(setup.receiver("null")->integrations.empty());
     }
 
     /// The file names do not show which one overrides the other.
-    void severalFilesLeaveTheDefaultsOpen()
+    void assumesNoDefaultsWithSeveralValuesFiles()
     {
-        const auto deployment = read({{"values-large.yaml", "prometheus:\n  prometheusSpec: {replicas: 2}\n"},
-                                         {"values-test.yaml", "prometheus:\n  prometheusSpec: {retention: 1d}\n"}})
-                                    .deployment;
+        const auto deployment =
+            readManifestFiles({{"values-large.yaml", "prometheus:\n  prometheusSpec: {replicas: 2}\n"},
+                                  {"values-test.yaml", "prometheus:\n  prometheusSpec: {retention: 1d}\n"}})
+                .deployment;
         QCOMPARE(deployment.resources.size(), 4U);
-        QCOMPARE(std::ranges::count(deployment.resources, std::optional<int>(2), &Resource::replicas), 1);
-        QCOMPARE(std::ranges::count(deployment.resources, std::optional<int>(), &Resource::replicas), 3);
-        for (const Resource& one : deployment.resources) {
-            QCOMPARE(one.areKeptApart, Resource::Apart::Unknown);
-            QCOMPARE(one.mayBeDrainedTogether, Answer::Unknown);
+        QCOMPARE(std::ranges::count(deployment.resources, std::optional<int>(2), &WorkloadResource::replicas), 1);
+        QCOMPARE(std::ranges::count(deployment.resources, std::optional<int>(), &WorkloadResource::replicas), 3);
+        for (const WorkloadResource& entry : deployment.resources) {
+            QCOMPARE(entry.antiAffinity, WorkloadResource::AntiAffinity::Unknown);
+            QCOMPARE(entry.mayBeDrainedTogether, Tristate::Unknown);
         }
     }
 
-    void whatTheChartDoesNotRead_data()
+    void reportsKeysThatChartIgnores_data()
     {
         QTest::addColumn<QString>("values");
         QTest::addColumn<QString>("ignored");
@@ -105,16 +111,16 @@ private Q_SLOTS:
         row("one peer in a map",
             "prometheus: {prometheusSpec: {}}\nalertmanager: {extraArgs: {cluster.peer: 'a:9094'}}\n", "");
     }
-    void whatTheChartDoesNotRead()
+    void reportsKeysThatChartIgnores()
     {
         QFETCH(QString, values);
         QFETCH(QString, ignored);
-        const auto deployment = read({{"values.yaml", values.toStdString()}}).deployment;
+        const auto deployment = readManifestFiles({{"values.yaml", values.toStdString()}}).deployment;
         const auto expected = ignored.isEmpty() ? std::vector<std::string>{} : std::vector{ignored.toStdString()};
-        QCOMPARE(ignoredIn(deployment), expected);
+        QCOMPARE(ignoredKeys(deployment), expected);
     }
 
-    void valuesStandInOtherResources_data()
+    void readsValuesEmbeddedInManifests_data()
     {
         QTest::addColumn<QString>("manifest");
         const auto row = [](const char* name, const char* text) { QTest::newRow(name) << text; };
@@ -147,41 +153,42 @@ private Q_SLOTS:
             "  targetNamespace: monitoring\n  chart: kube-prometheus-stack\n  valuesContent: |\n"
             "    alertmanager: {alertmanagerSpec: {replicas: 3}}\n");
     }
-    void valuesStandInOtherResources()
+    void readsValuesEmbeddedInManifests()
     {
         QFETCH(QString, manifest);
-        const auto deployment = read({{"a.yaml", manifest.toStdString()}}).deployment;
-        QCOMPARE(deployment.ofKind(Kind::Alertmanager).size(), 3U);
-        QCOMPARE(serverOf(deployment, Kind::Alertmanager).flag("cluster.label")->value,
+        const auto deployment = readManifestFiles({{"a.yaml", manifest.toStdString()}}).deployment;
+        QCOMPARE(deployment.serversOfKind(ServerKind::Alertmanager).size(), 3U);
+        QCOMPARE(firstServer(deployment, ServerKind::Alertmanager).flag("cluster.label")->value,
             std::string("monitoring/monitoring-kube-prometheus-alertmanager"));
-        QCOMPARE(resource(deployment, Kind::Prometheus).replicas, 1);
-        const int line = resource(deployment, Kind::Alertmanager).place.line;
+        QCOMPARE(firstResource(deployment, ServerKind::Prometheus).replicas, 1);
+        const int line = firstResource(deployment, ServerKind::Alertmanager).location.line;
         QVERIFY(QString::fromStdString(manifest.toStdString()).split('\n').value(line - 1).contains("replicas: 3"));
     }
 
-    void theOtherCharts()
+    void readsAlertmanagerAndPrometheusCharts()
     {
-        const auto pair =
-            read({{"values.yaml",
-                     "replicaCount: 2\nextraArgs: {cluster.label: ours}\npodDisruptionBudget: {maxUnavailable: 1}\n"
-                     "config:\n  route: {receiver: pager}\n  receivers: [{name: pager}]\n"}})
-                .deployment;
-        QCOMPARE(pair.ofKind(Kind::Alertmanager).size(), 2U);
-        const Server& member = serverOf(pair, Kind::Alertmanager);
+        const auto pair = readManifestFiles(
+            {{"values.yaml",
+                "replicaCount: 2\nextraArgs: {cluster.label: ours}\npodDisruptionBudget: {maxUnavailable: 1}\n"
+                "config:\n  route: {receiver: pager}\n  receivers: [{name: pager}]\n"}})
+                              .deployment;
+        QCOMPARE(pair.serversOfKind(ServerKind::Alertmanager).size(), 2U);
+        const DeployedServer& member = firstServer(pair, ServerKind::Alertmanager);
         QCOMPARE(member.flagsNamed("cluster.peer").size(), 2U);
         QCOMPARE(member.flag("cluster.label")->value, std::string("ours"));
         QCOMPARE(member.alertmanager->route.receiver.value, std::string("pager"));
-        QCOMPARE(member.data.outlivesServer, Answer::Yes);
-        QCOMPARE(resource(pair, Kind::Alertmanager).mayBeDrainedTogether, Answer::No);
+        QCOMPARE(member.storage.outlivesServer, Tristate::Yes);
+        QCOMPARE(firstResource(pair, ServerKind::Alertmanager).mayBeDrainedTogether, Tristate::No);
 
-        const auto both = read({{"values.yaml", "server:\n  replicaCount: 2\nserverFiles: {}\n"}}).deployment;
-        QCOMPARE(both.ofKind(Kind::Prometheus).size(), 2U);
-        QCOMPARE(both.ofKind(Kind::Alertmanager).size(), 1U);
-        const auto servers = both.ofKind(Kind::Prometheus);
-        QCOMPARE(servers.front()->data.identity, servers.back()->data.identity); // a Deployment with one claim
+        const auto both =
+            readManifestFiles({{"values.yaml", "server:\n  replicaCount: 2\nserverFiles: {}\n"}}).deployment;
+        QCOMPARE(both.serversOfKind(ServerKind::Prometheus).size(), 2U);
+        QCOMPARE(both.serversOfKind(ServerKind::Alertmanager).size(), 1U);
+        const auto servers = both.serversOfKind(ServerKind::Prometheus);
+        QCOMPARE(servers.front()->storage.identity, servers.back()->storage.identity); // a Deployment with one claim
     }
 
-    void badValuesHarmNobody()
+    void toleratesMalformedValues()
     {
         for (const char* text :
             {"prometheus: 5\nprometheusSpec: x\n", "alertmanager:\nadditionalPrometheusRulesMap: [1]\n",
@@ -190,7 +197,7 @@ private Q_SLOTS:
                 "server: 3\nserverFiles: 4\nalertmanager: []\n",
                 "config: {route: }\nreplicaCount: -5\nconfig.receivers: 1\n",
                 "prometheus: {prometheusSpec: {replicas: 99999999999, shards: 0, additionalScrapeConfigs: x}}\n"})
-            QVERIFY(read({{"values.yaml", text}}).errors.empty());
+            QVERIFY(readManifestFiles({{"values.yaml", text}}).errors.empty());
     }
 };
 

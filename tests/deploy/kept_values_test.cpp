@@ -14,7 +14,7 @@ using namespace halab::test;
 class KeptValuesTest : public QObject {
     Q_OBJECT
 
-    static deploy::Deployment mine()
+    static deploy::Deployment userDeployment()
     {
         return deploy::readDeployment(std::map<std::string, std::string>{{"compose.yaml", R"(services:
   prometheus:
@@ -53,44 +53,44 @@ receivers:
 )"}}).deployment;
     }
 
-    static std::string all(const deploy::Export& what)
+    static std::string concatenateFiles(const deploy::ExportResult& exported)
     {
         std::string out;
-        for (const auto& [name, text] : textsOf(what))
+        for (const auto& [name, text] : textsOf(exported))
             out += name + ":\n" + text;
         return out;
     }
 
 private Q_SLOTS:
-    void everywhere_data()
+    void everyTargetPreservesUserSettings_data()
     {
         QTest::addColumn<QString>("target");
         QTest::addColumn<bool>("isSaved");
-        for (const auto& target : deploy::targets())
+        for (const auto& target : deploy::exportTargets())
             for (const bool isSaved : {false, true})
                 QTest::addRow("%s%s", target.name.data(), isSaved ? ", from a saved cluster" : "")
                     << target.name.data() << isSaved;
     }
-    void everywhere()
+    void everyTargetPreservesUserSettings()
     {
         QFETCH(QString, target);
         QFETCH(bool, isSaved);
-        auto deployment = mine();
+        auto deployment = userDeployment();
         if (isSaved) {
             const QTemporaryDir folder;
-            const auto cluster = deploy::clusterOf(deployment, "compose.yaml");
+            const auto cluster = deploy::makeClusterFiles(deployment, "compose.yaml");
             QVERIFY2(cluster, cluster ? "" : cluster.error().toString().c_str());
             const auto machine = makeMachineHost();
             auto& disk = machine->host().disk();
             QVERIFY(deploy::writeCluster(disk, folder.path().toStdString(), *cluster));
-            const auto read = deploy::readLabFolder(disk, folder.path().toStdString());
-            QVERIFY2(read, read ? "" : read.error().toString().c_str());
-            deployment = *read;
+            const auto reloaded = deploy::readLabFolder(disk, folder.path().toStdString());
+            QVERIFY2(reloaded, reloaded ? "" : reloaded.error().toString().c_str());
+            deployment = *reloaded;
         }
-        const auto made = deploy::exportDeployment(deployment, *deploy::targetNamed(target.toStdString()), {});
-        QVERIFY2(made, made ? "" : made.error().toString().c_str());
-        const auto text = all(*made);
-        const auto has = [&](const char* what) { return text.find(what) != std::string::npos; };
+        const auto exported = deploy::exportDeployment(deployment, *deploy::findExportTarget(target.toStdString()), {});
+        QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+        const auto text = concatenateFiles(*exported);
+        const auto has = [&](const char* part) { return text.find(part) != std::string::npos; };
         QVERIFY2(has("https://alerts.example.org/") && has("https://metrics.example.org/prom"), text.c_str());
         QVERIFY2(has("group_wait: 7s") && has("group_interval: 2m"), text.c_str());
         QVERIFY2(has("severity: critical") && !has("severity: page") && !has("severity=page"), text.c_str());
@@ -100,19 +100,19 @@ private Q_SLOTS:
     }
 
     /// A node emulates the closest supported release, and a note reports the difference.
-    void releases()
+    void usesClosestSupportedRelease()
     {
-        const auto cluster = deploy::clusterOf(mine(), "compose.yaml");
+        const auto cluster = deploy::makeClusterFiles(userDeployment(), "compose.yaml");
         QVERIFY(cluster);
         const auto& lab = cluster->files.at("lab.yaml");
         QVERIFY2(
             lab.find("like: 0.28") != std::string::npos && lab.find("like: 2.53") != std::string::npos, lab.c_str());
-        const auto says = [&](const char* what) {
+        const auto hasNote = [&](const char* part) {
             return std::ranges::any_of(
-                cluster->notes, [&](const std::string& note) { return note.find(what) != std::string::npos; });
+                cluster->notes, [&](const std::string& note) { return note.find(part) != std::string::npos; });
         };
-        QVERIFY(says("You run Alertmanager 0.27. Here it runs as 0.28"));
-        QVERIFY(says("You run Prometheus 2.45. Here it runs as 2.53"));
+        QVERIFY(hasNote("You run Alertmanager 0.27. Here it runs as 0.28"));
+        QVERIFY(hasNote("You run Prometheus 2.45. Here it runs as 2.53"));
     }
 };
 

@@ -6,40 +6,40 @@
 
 using namespace halab;
 using namespace halab::deploy;
-using halab::test::examples::ofTarget;
+using halab::test::examples::filesForTarget;
 
 class KubernetesExamplesTest : public QObject {
     Q_OBJECT
 
-    static std::vector<std::string> namesOf(const std::vector<const Server*>& servers)
+    static std::vector<std::string> namesOf(const std::vector<const DeployedServer*>& servers)
     {
         std::vector<std::string> out;
-        for (const Server* server : servers)
+        for (const DeployedServer* server : servers)
             out.push_back(server->name);
         return out;
     }
-    static const Resource* resource(const Deployment& deployment, Kind kind)
+    static const WorkloadResource* findResource(const Deployment& deployment, ServerKind kind)
     {
-        for (const Resource& one : deployment.resources)
-            if (one.kind == kind)
-                return &one;
+        for (const WorkloadResource& entry : deployment.resources)
+            if (entry.kind == kind)
+                return &entry;
         return nullptr;
     }
 
 private Q_SLOTS:
-    void theServersOfManifests()
+    void readsServersFromManifests()
     {
-        const auto reading = readDeployment(ofTarget("kubernetes"));
-        QVERIFY2(reading.errors.empty(), reading.errors.empty() ? "" : reading.errors.front().toString().c_str());
-        const auto& deployment = reading.deployment;
-        QCOMPARE(namesOf(deployment.ofKind(Kind::Alertmanager)),
+        const auto input = readDeployment(filesForTarget("kubernetes"));
+        QVERIFY2(input.errors.empty(), input.errors.empty() ? "" : input.errors.front().toString().c_str());
+        const auto& deployment = input.deployment;
+        QCOMPARE(namesOf(deployment.serversOfKind(ServerKind::Alertmanager)),
             (std::vector<std::string>{"alertmanager-1", "alertmanager-2"}));
-        QCOMPARE(
-            namesOf(deployment.ofKind(Kind::Prometheus)), (std::vector<std::string>{"prometheus-1", "prometheus-2"}));
+        QCOMPARE(namesOf(deployment.serversOfKind(ServerKind::Prometheus)),
+            (std::vector<std::string>{"prometheus-1", "prometheus-2"}));
 
-        const Server& alertmanager = *deployment.server("alertmanager-2");
+        const DeployedServer& alertmanager = *deployment.server("alertmanager-2");
         QCOMPARE(alertmanager.version, (Version{.major = 0, .minor = 34, .patch = 0}));
-        QCOMPARE(alertmanager.place.file, std::string("alertmanager.yaml"));
+        QCOMPARE(alertmanager.location.file, std::string("alertmanager.yaml"));
         QCOMPARE(alertmanager.flag("cluster.label")->value, std::string("monitoring/alertmanager"));
         QVERIFY(!alertmanager.flag("cluster.advertise-address")->known); // the pod's address
         QCOMPARE(alertmanager.flagsNamed("cluster.peer").size(), 2U);
@@ -47,65 +47,65 @@ private Q_SLOTS:
             alertmanager.names.end());
         QVERIFY(alertmanager.alertmanager);
         QCOMPARE(alertmanager.alertmanager->receivers.size(), 2U);
-        QCOMPARE(alertmanager.data.outlivesServer, Answer::Yes);
-        QVERIFY(alertmanager.data.identity != deployment.server("alertmanager-1")->data.identity);
-        QCOMPARE(alertmanager.gossipWays.size(), 1U);
-        QVERIFY(alertmanager.gossipWays.front().tcp && alertmanager.gossipWays.front().udp);
+        QCOMPARE(alertmanager.storage.outlivesServer, Tristate::Yes);
+        QVERIFY(alertmanager.storage.identity != deployment.server("alertmanager-1")->storage.identity);
+        QCOMPARE(alertmanager.gossipIngressPorts.size(), 1U);
+        QVERIFY(alertmanager.gossipIngressPorts.front().tcp && alertmanager.gossipIngressPorts.front().udp);
 
-        const Server& prometheus = *deployment.server("prometheus-1");
+        const DeployedServer& prometheus = *deployment.server("prometheus-1");
         QCOMPARE(prometheus.environment.at("REPLICA").value, std::string("prometheus-1"));
         QVERIFY(prometheus.prometheus);
         QCOMPARE(prometheus.prometheus->alerts.size(), 7U);
         QVERIFY(prometheus.prometheus->areRulesKnown && prometheus.prometheus->missingRuleFiles.empty());
-        QCOMPARE(prometheus.prometheus->place.file, std::string("conf/prometheus.yml"));
+        QCOMPARE(prometheus.prometheus->location.file, std::string("conf/prometheus.yml"));
         QVERIFY(!prometheus.file("/etc/prometheus/prometheus.yml")->isMountedAlone);
     }
 
-    void whatStandsAroundThem()
+    void readsServicesAndAvailabilitySettings()
     {
-        const auto reading = readDeployment(ofTarget("kubernetes"));
-        const auto& deployment = reading.deployment;
-        for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager}) {
-            const auto* one = resource(deployment, kind);
-            QVERIFY(one != nullptr);
-            QCOMPARE(one->replicas, 2);
-            QCOMPARE(one->areKeptApart, Resource::Apart::Required);
-            QCOMPARE(one->mayBeDrainedTogether, Answer::No);
-            QVERIFY(one->isKubernetes);
+        const auto input = readDeployment(filesForTarget("kubernetes"));
+        const auto& deployment = input.deployment;
+        for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager}) {
+            const auto* entry = findResource(deployment, kind);
+            QVERIFY(entry != nullptr);
+            QCOMPARE(entry->replicas, 2);
+            QCOMPARE(entry->antiAffinity, WorkloadResource::AntiAffinity::Required);
+            QCOMPARE(entry->mayBeDrainedTogether, Tristate::No);
+            QVERIFY(entry->isKubernetes);
         }
-        QCOMPARE(deployment.fronts.size(), 3U);
-        const auto front = [&](std::string_view name) {
+        QCOMPARE(deployment.frontends.size(), 3U);
+        const auto frontend = [&](std::string_view name) {
             return *std::ranges::find_if(
-                deployment.fronts, [&](const Front& one) { return one.names.front() == name; });
+                deployment.frontends, [&](const ServiceFrontend& entry) { return entry.names.front() == name; });
         };
-        QCOMPARE(front("alertmanager").leads, Front::Leads::ToEach);
-        QCOMPARE(front("alertmanager").namesTheUnready, Answer::Yes);
-        QCOMPARE(front("prometheus-query").leads, Front::Leads::ToAnyOne);
-        QCOMPARE(front("prometheus-query").keepsToOne, Answer::Yes);
-        QCOMPARE(front("prometheus-query").servers, (std::vector<std::string>{"prometheus-1", "prometheus-2"}));
+        QCOMPARE(frontend("alertmanager").routing, ServiceFrontend::Routing::AddressPerServer);
+        QCOMPARE(frontend("alertmanager").publishesNotReadyAddresses, Tristate::Yes);
+        QCOMPARE(frontend("prometheus-query").routing, ServiceFrontend::Routing::LoadBalanced);
+        QCOMPARE(frontend("prometheus-query").hasSessionAffinity, Tristate::Yes);
+        QCOMPARE(frontend("prometheus-query").servers, (std::vector<std::string>{"prometheus-1", "prometheus-2"}));
 
         const auto& site = deployment.servers.front().site;
-        QVERIFY(!deployment.mayBeElsewhere(site, "alertmanager-3.alertmanager"));
-        QVERIFY(!deployment.mayBeElsewhere(site, "alertmanagr"));
-        QVERIFY(deployment.mayBeElsewhere(site, "alertmanager.other-namespace"));
+        QVERIFY(!deployment.mayResolveExternally(site, "alertmanager-3.alertmanager"));
+        QVERIFY(!deployment.mayResolveExternally(site, "alertmanagr"));
+        QVERIFY(deployment.mayResolveExternally(site, "alertmanager.other-namespace"));
     }
 
-    void theServersOfTheOperator()
+    void readsServersFromOperatorResources()
     {
-        const auto reading = readDeployment(ofTarget("operator"));
-        const auto& deployment = reading.deployment;
-        QCOMPARE(namesOf(deployment.ofKind(Kind::Alertmanager)),
+        const auto input = readDeployment(filesForTarget("operator"));
+        const auto& deployment = input.deployment;
+        QCOMPARE(namesOf(deployment.serversOfKind(ServerKind::Alertmanager)),
             (std::vector<std::string>{"alertmanager-ha-0", "alertmanager-ha-1", "alertmanager-ha-2"}));
-        QCOMPARE(namesOf(deployment.ofKind(Kind::Prometheus)),
+        QCOMPARE(namesOf(deployment.serversOfKind(ServerKind::Prometheus)),
             (std::vector<std::string>{"prometheus-ha-0", "prometheus-ha-1"}));
 
         // The operator adds these settings implicitly.
-        const Server& alertmanager = *deployment.server("alertmanager-ha-0");
+        const DeployedServer& alertmanager = *deployment.server("alertmanager-ha-0");
         QCOMPARE(alertmanager.flagsNamed("cluster.peer").size(), 3U);
         QCOMPARE(alertmanager.flag("cluster.label")->value, std::string("monitoring/ha"));
         QCOMPARE(alertmanager.flag("cluster.reconnect-timeout")->value, std::string("5m"));
         QVERIFY(alertmanager.alertmanager && alertmanager.alertmanager->receiver("heartbeat") != nullptr);
-        QCOMPARE(alertmanager.alertmanager->receivers.front().name.place.file, std::string("alertmanager.yaml"));
+        QCOMPARE(alertmanager.alertmanager->receivers.front().name.location.file, std::string("alertmanager.yaml"));
 
         const auto& setup = *deployment.server("prometheus-ha-1")->prometheus;
         QCOMPARE(setup.externalLabels.at("replica").value, std::string("prometheus-ha-1"));
@@ -113,12 +113,12 @@ private Q_SLOTS:
         QCOMPARE(setup.alerts.size(), 7U);
         QVERIFY(setup.areRulesKnown && setup.areJobsKnown);
         QCOMPARE(setup.jobs.size(), 1U);
-        QCOMPARE(setup.jobs.front().targets.fixed.size(), 5U);
+        QCOMPARE(setup.jobs.front().targets.staticTargets.size(), 5U);
         QCOMPARE(setup.alertmanagers.size(), 1U);
-        QCOMPARE(setup.alertmanagers.front().targets.fixed.size(), 3U); // every pod behind the Service
-        for (const Resource& one : deployment.resources) {
-            QCOMPARE(one.areKeptApart, Resource::Apart::Required);
-            QCOMPARE(one.mayBeDrainedTogether, Answer::No);
+        QCOMPARE(setup.alertmanagers.front().targets.staticTargets.size(), 3U); // every pod behind the Service
+        for (const WorkloadResource& entry : deployment.resources) {
+            QCOMPARE(entry.antiAffinity, WorkloadResource::AntiAffinity::Required);
+            QCOMPARE(entry.mayBeDrainedTogether, Tristate::No);
         }
     }
 };

@@ -11,9 +11,9 @@
 namespace halab::test::deployed {
 
 /// Returns `manifest` with the comment "# <marker>" replaced by `text`, at the comment's indentation.
-inline std::string with(std::string manifest, const std::string& where, std::string_view text)
+inline std::string insertAtMarker(std::string manifest, const std::string& marker, std::string_view text)
 {
-    const auto at = manifest.find("# " + where);
+    const auto at = manifest.find("# " + marker);
     const auto line = manifest.rfind('\n', at) + 1;
     const std::string indent = manifest.substr(line, at - line);
     std::string out;
@@ -26,7 +26,7 @@ inline std::string with(std::string manifest, const std::string& where, std::str
 }
 
 /// Two Alertmanagers behind a headless Service. The YAML comments are markers for insertAtMarker().
-inline const std::string alertmanagers = R"(apiVersion: v1
+inline const std::string alertmanagerPairManifest = R"(apiVersion: v1
 kind: Service
 metadata: {name: alertmanager, namespace: monitoring}
 spec:
@@ -58,10 +58,13 @@ spec:
   # set
 )";
 
-inline halab::deploy::Reading read(std::map<std::string, std::string> files)
+inline halab::deploy::DeploymentInput readManifestFiles(std::map<std::string, std::string> files)
 {
     return halab::deploy::readDeployment(std::move(files));
 }
-inline halab::deploy::Deployment readOne(std::string text) { return read({{"all.yaml", std::move(text)}}).deployment; }
+inline halab::deploy::Deployment readManifest(std::string text)
+{
+    return readManifestFiles({{"all.yaml", std::move(text)}}).deployment;
+}
 
 } // namespace halab::test::deployed

@@ -5,20 +5,20 @@
 
 using namespace halab;
 using namespace halab::deploy;
-using halab::test::deployed::alertmanagers;
-using halab::test::deployed::read;
-using halab::test::deployed::with;
+using halab::test::deployed::alertmanagerPairManifest;
+using halab::test::deployed::insertAtMarker;
+using halab::test::deployed::readManifestFiles;
 
 class KustomizeTest : public QObject {
     Q_OBJECT
 
-    static const Server& first(const Deployment& deployment) { return deployment.servers.front(); }
+    static const DeployedServer& firstServer(const Deployment& deployment) { return deployment.servers.front(); }
 
 private Q_SLOTS:
-    void aBaseAndWhatIsLaidOverIt()
+    void appliesOverlaysToBase()
     {
-        const auto reading =
-            read({{"base/kustomization.yaml", "resources: [all.yaml]\n"}, {"base/all.yaml", alertmanagers},
+        const auto input = readManifestFiles(
+            {{"base/kustomization.yaml", "resources: [all.yaml]\n"}, {"base/all.yaml", alertmanagerPairManifest},
                 {"base/unused.yaml",
                     "apiVersion: v1\nkind: Pod\nmetadata: {name: x}\nspec: {containers: [{image: nginx}]}\n"},
                 {"production/kustomization.yaml",
@@ -34,58 +34,59 @@ private Q_SLOTS:
                     "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: alertmanager}\nspec:\n  replicas: 1\n  "
                     "template:\n"
                     "    spec:\n      containers:\n      - {name: alertmanager, env: [{name: X, value: y}]}\n"}});
-        QVERIFY(reading.errors.empty());
-        const auto& deployment = reading.deployment;
+        QVERIFY(input.errors.empty());
+        const auto& deployment = input.deployment;
         std::vector<std::string> names;
-        for (const Server* server : deployment.ofKind(Kind::Alertmanager))
+        for (const DeployedServer* server : deployment.serversOfKind(ServerKind::Alertmanager))
             names.push_back(server->name);
         QCOMPARE(names,
             (std::vector<std::string>{
                 "our-alertmanager-0", "our-alertmanager-1", "our-alertmanager-2", "alertmanager-0"}));
 
-        const Server& production = first(deployment);
+        const DeployedServer& production = firstServer(deployment);
         QCOMPARE(production.version, (Version{.major = 0, .minor = 30, .patch = 0}));
         QCOMPARE(production.names.front(), std::string("our-alertmanager-0.our-alertmanager"));
         QCOMPARE(production.names[1], std::string("our-alertmanager-0.our-alertmanager.production"));
 
-        const Server& test = *deployment.server("alertmanager-0");
+        const DeployedServer& test = *deployment.server("alertmanager-0");
         QCOMPARE(test.flag("storage.path")->value, std::string("/data"));
-        QCOMPARE(test.flag("storage.path")->place.file, std::string("base/all.yaml"));
+        QCOMPARE(test.flag("storage.path")->location.file, std::string("base/all.yaml"));
         QCOMPARE(test.environment.at("X").value, std::string("y"));
         QVERIFY(test.names.empty());
         QVERIFY(test.site != production.site);
     }
 
-    void generatedFilesRollThePods()
+    void hashedConfigMapUpdatesSubPathMount()
     {
-        const std::string pods =
-            with(with(alertmanagers, "pod", "volumes: [{name: config, configMap: {name: settings}}]"), "container",
-                "volumeMounts: [{name: config, mountPath: /etc/a.yml, subPath: alertmanager.yml}]");
+        const std::string pods = insertAtMarker(
+            insertAtMarker(alertmanagerPairManifest, "pod", "volumes: [{name: config, configMap: {name: settings}}]"),
+            "container", "volumeMounts: [{name: config, mountPath: /etc/a.yml, subPath: alertmanager.yml}]");
         const std::string kustomization =
             "resources: [all.yaml]\nconfigMapGenerator:\n- name: settings\n  files: [alertmanager.yml=conf/x.yml]\n";
         const std::map<std::string, std::string> files{
             {"all.yaml", pods}, {"conf/x.yml", "route: {receiver: x}\nreceivers: [{name: x}]\n"}};
         auto hashed = files;
         hashed["kustomization.yaml"] = kustomization;
-        const auto reading = read(hashed);
-        const File* file = first(reading.deployment).file("/etc/a.yml");
+        const auto input = readManifestFiles(hashed);
+        const ServerFile* file = firstServer(input.deployment).file("/etc/a.yml");
         QVERIFY(file != nullptr && !file->isMountedAlone);
-        QCOMPARE(file->document.place.file, std::string("conf/x.yml"));
-        QVERIFY(reading.used.contains("conf/x.yml"));
+        QCOMPARE(file->document.location.file, std::string("conf/x.yml"));
+        QVERIFY(input.usedFiles.contains("conf/x.yml"));
 
         auto plain = files;
         plain["kustomization.yaml"] = kustomization + "generatorOptions: {disableNameSuffixHash: true}\n";
-        QVERIFY(first(read(plain).deployment).file("/etc/a.yml")->isMountedAlone);
+        QVERIFY(firstServer(readManifestFiles(plain).deployment).file("/etc/a.yml")->isMountedAlone);
     }
 
-    void whatComesFromElsewhereIsNotKnown()
+    void remoteResourceMakesBudgetUnknown()
     {
-        const auto reading = read({{"kustomization.yaml", "resources: [all.yaml, 'https://example.com/budget.yaml']\n"},
-            {"all.yaml", alertmanagers}});
-        QCOMPARE(reading.deployment.resources.front().mayBeDrainedTogether, Answer::Unknown);
+        const auto input =
+            readManifestFiles({{"kustomization.yaml", "resources: [all.yaml, 'https://example.com/budget.yaml']\n"},
+                {"all.yaml", alertmanagerPairManifest}});
+        QCOMPARE(input.deployment.resources.front().mayBeDrainedTogether, Tristate::Unknown);
     }
 
-    void kustomizationsThatTakeEachOtherEnd()
+    void terminatesOnCyclicAndExponentialIncludes()
     {
         std::map<std::string, std::string> files;
         for (int i = 0; i < 40; ++i)
@@ -93,7 +94,7 @@ private Q_SLOTS:
                 "resources: [../l" + std::to_string(i + 1) + ", ../l" + std::to_string(i + 1) + "]\n";
         files["a/kustomization.yaml"] = "resources: [../b]\n";
         files["b/kustomization.yaml"] = "resources: [../a]\n";
-        QVERIFY(read(files).deployment.servers.empty());
+        QVERIFY(readManifestFiles(files).deployment.servers.empty());
     }
 };
 

@@ -7,36 +7,37 @@
 
 using namespace halab;
 using namespace halab::deploy;
-using halab::test::deployed::read;
+using halab::test::deployed::readManifestFiles;
 
 namespace layered_values_test {
 
 using Texts = std::map<std::string, std::string>;
 
-const std::string lower = "prometheus:\n  prometheusSpec: {replicas: 1, retention: 9d}\n"
-                          "alertmanager:\n  config:\n    route:\n      receiver: desk\n      group_interval: 7m\n"
-                          "      routes: []\n    receivers: [{name: desk}]\n";
-const std::string upper = "prometheus:\n  prometheusSpec: {replicas: 2}\n"
-                          "alertmanager:\n  alertmanagerSpec:\n    replicas: 3\n";
-const std::string ownChart =
+const std::string baseValues = "prometheus:\n  prometheusSpec: {replicas: 1, retention: 9d}\n"
+                               "alertmanager:\n  config:\n    route:\n      receiver: desk\n      group_interval: 7m\n"
+                               "      routes: []\n    receivers: [{name: desk}]\n";
+const std::string overrideValues = "prometheus:\n  prometheusSpec: {replicas: 2}\n"
+                                   "alertmanager:\n  alertmanagerSpec:\n    replicas: 3\n";
+const std::string umbrellaChartYaml =
     "name: kube-prometheus-stack\ndependencies: [{name: kube-prometheus-stack, alias: eyes, version: 80.0.0}]\n";
 
-std::string below(const std::string& key, const std::string& values)
+std::string nestUnderKey(const std::string& key, const std::string& values)
 {
     return key + ":\n  " + QString::fromStdString(values).trimmed().replace("\n", "\n  ").toStdString() + "\n";
 }
 
-std::string application(const std::string& source)
+std::string argoApplicationYaml(const std::string& source)
 {
     return "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: eyes}\nspec:\n"
            "  destination: {namespace: quay}\n  sources:\n  - " +
         source + "\n";
 }
 
-bool isAssumed(const Deployment& deployment)
+bool hasAssumptionGap(const Deployment& deployment)
 {
-    return std::ranges::any_of(gapsOf(deployment), [](const ListedGap& one) {
-        return one.gap.why == Gap::Why::Assumed && one.gap.aspect != Aspect::Other && one.gap.aspect != Aspect::Release;
+    return std::ranges::any_of(gapsOf(deployment), [](const GapWithServers& listed) {
+        return listed.gap.reason == Gap::Reason::Assumed && listed.gap.aspect != ServerAspect::Other &&
+            listed.gap.aspect != ServerAspect::Release;
     });
 }
 
@@ -48,21 +49,22 @@ class LayeredValuesTest : public QObject {
     using Texts = layered_values_test::Texts;
 
 private Q_SLOTS:
-    static void layersAreJoined_data()
+    static void mergesValuesFilesInOrder_data()
     {
         using namespace layered_values_test;
         QTest::addColumn<Texts>("texts");
         QTest::addColumn<QString>("lowerFile");
         QTest::addColumn<bool>("isGuess");
         const auto row = [](const char* name, const std::string& file, const std::string& text) {
-            QTest::newRow(name) << Texts{{"ops/z.yaml", lower}, {"ops/a.yaml", upper}, {file, text}} << "ops/z.yaml"
-                                << false;
+            QTest::newRow(name) << Texts{{"ops/z.yaml", baseValues}, {"ops/a.yaml", overrideValues}, {file, text}}
+                                << "ops/z.yaml" << false;
         };
         row("Argo CD", "apps/eyes.yaml",
-            application("{chart: kube-prometheus-stack, helm: {valueFiles: [$git/ops/z.yaml, $git/ops/a.yaml]}}"));
+            argoApplicationYaml(
+                "{chart: kube-prometheus-stack, helm: {valueFiles: [$git/ops/z.yaml, $git/ops/a.yaml]}}"));
         row("Argo CD with parameters", "apps/eyes.yaml",
-            application("{chart: kube-prometheus-stack, helm: {valueFiles: [$git/ops/z.yaml, $git/ops/a.yaml], "
-                        "parameters: [{name: prometheus.prometheusSpec.replicas, value: '2'}]}}"));
+            argoApplicationYaml("{chart: kube-prometheus-stack, helm: {valueFiles: [$git/ops/z.yaml, $git/ops/a.yaml], "
+                                "parameters: [{name: prometheus.prometheusSpec.replicas, value: '2'}]}}"));
         row("a script", "ops/up.sh",
             "#!/bin/sh\nhelm upgrade --install -n quay eyes repo/kube-prometheus-stack \\\n -f z.yaml "
             "--values=a.yaml\n");
@@ -73,21 +75,22 @@ private Q_SLOTS:
         row("kustomize", "ops/kustomization.yaml",
             "helmCharts: [{name: kube-prometheus-stack, valuesFile: z.yaml, additionalValuesFiles: [a.yaml]}]\n");
         QTest::newRow("--set")
-            << Texts{{"z.yaml", lower},
+            << Texts{{"z.yaml", baseValues},
                    {"up.sh",
                        "helm install eyes repo/kube-prometheus-stack -f z.yaml --set "
                        "prometheus.prometheusSpec.replicas=2,alertmanager.alertmanagerSpec.replicas=3\n"}}
             << "z.yaml" << false;
         QTest::newRow("a chart of their own")
-            << Texts{{"eyes/Chart.yaml", ownChart}, {"eyes/values.yaml", below("eyes", lower)},
-                   {"eyes/a.yaml", below("eyes", upper)},
-                   {"app.yaml", application("{path: eyes, helm: {valueFiles: [a.yaml]}}")}}
+            << Texts{{"eyes/Chart.yaml", umbrellaChartYaml}, {"eyes/values.yaml", nestUnderKey("eyes", baseValues)},
+                   {"eyes/a.yaml", nestUnderKey("eyes", overrideValues)},
+                   {"app.yaml", argoApplicationYaml("{path: eyes, helm: {valueFiles: [a.yaml]}}")}}
             << "eyes/values.yaml" << false;
-        QTest::newRow("one that nobody names") << Texts{{"Chart.yaml", ownChart}, {"values.yaml", below("eyes", lower)},
-                                                      {"values-live.yaml", below("eyes", upper)}}
-                                               << "values.yaml" << true;
-        const auto byName = [](const char* base, const char* over) {
-            QTest::newRow(over) << Texts{{base, lower}, {over, upper}} << base << true;
+        QTest::newRow("one that nobody names")
+            << Texts{{"Chart.yaml", umbrellaChartYaml}, {"values.yaml", nestUnderKey("eyes", baseValues)},
+                   {"values-live.yaml", nestUnderKey("eyes", overrideValues)}}
+            << "values.yaml" << true;
+        const auto byName = [](const char* base, const char* overlay) {
+            QTest::newRow(overlay) << Texts{{base, baseValues}, {overlay, overrideValues}} << base << true;
         };
         byName("values.yaml", "values-live.yaml");
         byName("eyes-values.yaml", "eyes-values.live.yaml");
@@ -95,49 +98,52 @@ private Q_SLOTS:
         byName("values.yaml", "stages/live/values.yaml");
         byName("base/values.yaml", "live/values.yaml");
     }
-    static void layersAreJoined()
+    static void mergesValuesFilesInOrder()
     {
         QFETCH(Texts, texts);
         QFETCH(QString, lowerFile);
-        const auto deployment = read(texts).deployment;
-        QCOMPARE(deployment.ofKind(Kind::Prometheus).size(), 2U);
-        QCOMPARE(deployment.ofKind(Kind::Alertmanager).size(), 3U);
-        const auto* retention = deployment.ofKind(Kind::Prometheus).front()->flag("storage.tsdb.retention.time");
+        const auto deployment = readManifestFiles(texts).deployment;
+        QCOMPARE(deployment.serversOfKind(ServerKind::Prometheus).size(), 2U);
+        QCOMPARE(deployment.serversOfKind(ServerKind::Alertmanager).size(), 3U);
+        const auto* retention =
+            deployment.serversOfKind(ServerKind::Prometheus).front()->flag("storage.tsdb.retention.time");
         QCOMPARE(retention->value, std::string("9d"));
         // A finding must point to the file that sets the value.
-        const Route& route = deployment.ofKind(Kind::Alertmanager).front()->alertmanager->route;
-        QCOMPARE(route.groupIntervalPlace.file, lowerFile.toStdString());
+        const DeployedRoute& route = deployment.serversOfKind(ServerKind::Alertmanager).front()->alertmanager->route;
+        QCOMPARE(route.groupIntervalLocation.file, lowerFile.toStdString());
         const auto lines = QString::fromStdString(texts.at(lowerFile.toStdString())).split('\n');
-        QVERIFY(lines.value(route.groupIntervalPlace.line - 1).contains("group_interval: 7m"));
-        QTEST(layered_values_test::isAssumed(deployment), "isGuess");
+        QVERIFY(lines.value(route.groupIntervalLocation.line - 1).contains("group_interval: 7m"));
+        QTEST(layered_values_test::hasAssumptionGap(deployment), "isGuess");
     }
 
     /// The merged document has no source text: a Helm export copies the user's lines, and no single file has them all.
-    static void aConfigurationInTwoFilesIsWhole()
+    static void mergesConfigSplitAcrossFiles()
     {
         const auto deployment =
-            read({{"values.yaml", layered_values_test::lower},
-                     {"values-live.yaml", "alertmanager:\n  config:\n    route:\n      group_wait: 3s\n"}})
+            readManifestFiles({{"values.yaml", layered_values_test::baseValues},
+                                  {"values-live.yaml", "alertmanager:\n  config:\n    route:\n      group_wait: 3s\n"}})
                 .deployment;
-        const Document& document = deployment.ofKind(Kind::Alertmanager).front()->files.back().document;
-        QVERIFY(document.source.empty());
+        const SourceDocument& document =
+            deployment.serversOfKind(ServerKind::Alertmanager).front()->files.back().document;
+        QVERIFY(document.originalText.empty());
         QVERIFY(document.text.find("group_wait: 3s") != std::string::npos);
         QVERIFY(document.text.find("group_interval: 7m") != std::string::npos);
     }
 
-    static void aLayerThatIsMissingLeavesAllOpen()
+    static void missingValuesFileMakesEverythingUnknown()
     {
         using namespace layered_values_test;
-        const auto deployment = read(
-            {{"z.yaml", lower},
-                {"app.yaml", application("{chart: kube-prometheus-stack, helm: {valueFiles: [z.yaml, gone.yaml]}}")}})
+        const auto deployment = readManifestFiles(
+            {{"z.yaml", baseValues},
+                {"app.yaml",
+                    argoApplicationYaml("{chart: kube-prometheus-stack, helm: {valueFiles: [z.yaml, gone.yaml]}}")}})
                                     .deployment;
-        const auto& gaps = deployment.ofKind(Kind::Alertmanager).front()->gaps;
-        const auto gap = std::ranges::find(gaps, Aspect::All, &Gap::aspect);
+        const auto& gaps = deployment.serversOfKind(ServerKind::Alertmanager).front()->gaps;
+        const auto gap = std::ranges::find(gaps, ServerAspect::All, &Gap::aspect);
         QVERIFY(gap != gaps.end() && gap->text.find("gone.yaml") != std::string::npos);
     }
 
-    static void theChartsPolicy_data()
+    static void readsChartNetworkPolicy_data()
     {
         QTest::addColumn<QString>("values");
         QTest::addColumn<QString>("open");
@@ -155,19 +161,19 @@ private Q_SLOTS:
         row("closed on the way out",
             "networkPolicy: {enabled: true, policyTypes: [Ingress, Egress], additionalIngress: [{}]}", "");
     }
-    static void theChartsPolicy()
+    static void readsChartNetworkPolicy()
     {
         QFETCH(QString, values);
-        const auto deployment =
-            read({{"values.yaml", "alertmanager: {alertmanagerSpec: {replicas: 2}, " + values.toStdString() + "}\n"}})
-                .deployment;
-        const auto& ways = deployment.ofKind(Kind::Alertmanager).front()->gossipWays;
-        const QString open =
-            ways.empty() ? QString("free") : QString(ways.front().tcp ? "tcp" : "") + (ways.front().udp ? "udp" : "");
+        const auto deployment = readManifestFiles(
+            {{"values.yaml", "alertmanager: {alertmanagerSpec: {replicas: 2}, " + values.toStdString() + "}\n"}})
+                                    .deployment;
+        const auto& paths = deployment.serversOfKind(ServerKind::Alertmanager).front()->gossipIngressPorts;
+        const QString open = paths.empty() ? QString("free")
+                                           : QString(paths.front().tcp ? "tcp" : "") + (paths.front().udp ? "udp" : "");
         QTEST(open, "open");
     }
 
-    static void theRelease_data()
+    static void readsReleaseFromTagOrVersion_data()
     {
         QTest::addColumn<QString>("spec");
         QTest::addColumn<int>("minor");
@@ -175,12 +181,13 @@ private Q_SLOTS:
         QTest::newRow("version beside an own image") << "image: {tag: 0.7.2}, version: v2.54.0" << 54;
         QTest::newRow("a tag that is no Prometheus") << "image: {tag: 0.7.2}" << -1;
     }
-    static void theRelease()
+    static void readsReleaseFromTagOrVersion()
     {
         QFETCH(QString, spec);
         const auto deployment =
-            read({{"values.yaml", "prometheus: {prometheusSpec: {" + spec.toStdString() + "}}\n"}}).deployment;
-        const auto& version = deployment.ofKind(Kind::Prometheus).front()->version;
+            readManifestFiles({{"values.yaml", "prometheus: {prometheusSpec: {" + spec.toStdString() + "}}\n"}})
+                .deployment;
+        const auto& version = deployment.serversOfKind(ServerKind::Prometheus).front()->version;
         QTEST(version ? version->minor : -1, "minor");
     }
 };

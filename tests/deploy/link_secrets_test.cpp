@@ -15,13 +15,13 @@ class LinkSecretsTest : public QObject {
 
 private Q_SLOTS:
     /// Every secret contains "hush" or "HUSH".
-    void aSecretGoes_data()
+    void redactsSecret_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("stays");
-        const auto row = [](const char* about, const char* text, const char* stays, const char* name = "a.yml") {
-            QTest::newRow(about) << name << text << stays;
+        const auto row = [](const char* rowName, const char* text, const char* stays, const char* name = "a.yml") {
+            QTest::newRow(rowName) << name << text << stays;
         };
         row("plain", "smtp_auth_password: hush\nsmtp_from: a@b.org\n", "smtp_from: a@b.org");
         row("quotes", "password: 'it''s hush'\ntoken: \"a\\\" hush\"\nx: y\n", "\nx: y\n");
@@ -79,7 +79,7 @@ private Q_SLOTS:
         row("a key file", "-----BEGIN RSA PRIVATE KEY-----\nhush\n", "BEGIN PRIVATE", "tls.key");
         row("a template", "{{ define \"x\" }}# Help https://a:hush@wiki.example/ {{ end }}\n", "# Help", "a.tmpl");
     }
-    void aSecretGoes()
+    void redactsSecret()
     {
         QFETCH(const QString, name);
         QFETCH(const QString, text);
@@ -96,10 +96,10 @@ private Q_SLOTS:
         QCOMPARE(Redactor().redactFile(name.toStdString(), cleaned), cleaned);
     }
 
-    void anExerciseKeepsPlainComments()
+    void keepsProseCommentsInExercises()
     {
         const auto cleaned = [](const std::string& text) {
-            return Redactor({.comments = redact::Comments::KeepProse}).redactFile("a.yml", text);
+            return Redactor({.comments = redact::CommentHandling::KeepProse}).redactFile("a.yml", text);
         };
         QCOMPARE(cleaned("a: b # Wait 15s for alertmanager-1.\n"), "a: b # Wait 15s for alertmanager-1.\n");
         QCOMPARE(cleaned("# the password is open\n# hunter2\na: b\n"), "#\n#\na: b\n");
@@ -107,19 +107,19 @@ private Q_SLOTS:
     }
 
     /// The built-in labs have no secrets and are a large sample of what teachers write.
-    void ourLabsStayAsTheyAre()
+    void leavesBuiltInLabsUnchanged()
     {
         const auto machine = makeMachineHost();
-        const auto labs = lab::listExercises(machine->host().disk(), test::labsOfLinks());
+        const auto labs = lab::listExercises(machine->host().disk(), test::sampleLinkLabsDir());
         QVERIFY(labs.size() > 30);
-        for (const auto& one : labs) {
-            const auto files = links::labIn(one.folder, {}).value().files;
+        for (const auto& exercise : labs) {
+            const auto files = links::loadLabFromFolder(exercise.folder, {}).value().files;
             for (const auto& [path, text] : files) {
-                QVERIFY2(redact::findLinesWithSecrets(path, text).empty(), (one.id + "/" + path).c_str());
-                Redactor redactor({.comments = redact::Comments::KeepProse, .publishedText = text});
+                QVERIFY2(redact::findLinesWithSecrets(path, text).empty(), (exercise.id + "/" + path).c_str());
+                Redactor redactor({.comments = redact::CommentHandling::KeepProse, .publishedText = text});
                 const bool isSame = redactor.redactFile(path, text) == text;
                 QVERIFY2(isSame,
-                    (one.id + "/" + (redactor.removals().empty() ? path : redactor.removals().front())).c_str());
+                    (exercise.id + "/" + (redactor.removals().empty() ? path : redactor.removals().front())).c_str());
             }
         }
     }

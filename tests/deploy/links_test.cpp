@@ -21,99 +21,101 @@ using namespace std::chrono_literals;
 class LinksTest : public QObject {
     Q_OBJECT
 
-    using Place = lab::journal::Place;
+    using Place = lab::journal::JournalPosition;
 
     // Parses the link in `text` and replays its run to the end, within `workBudget`.
-    static Result<links::Arrival> opened(const std::string& text, Duration work = 10min)
+    static Result<links::LinkReplayResult> openLink(const std::string& text, Duration workBudget = 10min)
     {
-        return links::readLink(text).and_then(
-            [&](const links::Link& link) { return finished(links::LinkPlayer(link, test::labsOfLinks(), work)); });
+        return links::decodeLink(text).and_then([&](const links::ShareLink& link) {
+            return runToCompletion(links::LinkPlayer(link, test::sampleLinkLabsDir(), workBudget));
+        });
     }
     /// Returns the error from opening the link in `text`, or "it opens".
-    static std::string errorOf(const std::string& text)
+    static std::string openError(const std::string& text)
     {
-        const auto arrival = opened(text);
-        return arrival ? "it opens" : arrival.error().toString();
+        const auto replayed = openLink(text);
+        return replayed ? "it opens" : replayed.error().toString();
     }
     // Returns a link to a lab with one Alertmanager and one receiver. `extraYaml` is appended to its lab.yaml.
-    static links::Link oneNode(const std::string& more = {})
+    static links::ShareLink minimalLink(const std::string& extraYaml = {})
     {
-        return links::clusterDraft("one",
+        return links::makeClusterDraft("one",
             {{"lab.yaml",
                  "halab: 2\nid: one\ntitle: One\ntopology:\n  nodes:\n    hook: {kind: receiver}\n"
                  "    am: {kind: alertmanager, files: {/am.yml: am.yml}, args: {config.file: /am.yml}}\n" +
-                     more},
+                     extraYaml},
                 {"am.yml",
                     "route: {receiver: r, group_wait: 0s}\nreceivers: [{name: r, webhook_configs: [{url: "
                     "'http://hook:8080/'}]}]\n"}},
             1);
     }
-    static lab::journal::Entry changeOfFile(Duration at, const std::string& text)
+    static lab::journal::JournalEntry configChangeEntry(Duration at, const std::string& text)
     {
         return {Place::endOf(at),
-            lab::journal::Perform{{.fault = "config.set", .node = "am", .other = {}, .file = "/am.yml", .text = text}}};
+            lab::journal::CommandInput{
+                {.fault = "config.set", .node = "am", .otherNode = {}, .file = "/am.yml", .text = text}}};
     }
 
 private Q_SLOTS:
-    void aLinkSurvivesItsWay_data()
+    void extractsLinkFromMangledText_data()
     {
         QTest::addColumn<QString>("text");
-        const auto bare = QString::fromStdString(links::fragmentOf(oneNode()));
-        const QString whole = "https://halab1-2-x.example/halab2/?language=de#" + bare;
-        const auto broken = [&](int width, const char* between) {
+        const auto bare = QString::fromStdString(links::encodeLink(minimalLink()));
+        const QString fullLink = "https://halab1-2-x.example/halab2/?language=de#" + bare;
+        const auto wrapped = [&](int width, const char* separator) {
             QStringList lines;
-            for (qsizetype at = 0; at < whole.size(); at += width)
-                lines << whole.mid(at, width);
-            return lines.join(between);
+            for (qsizetype at = 0; at < fullLink.size(); at += width)
+                lines << fullLink.mid(at, width);
+            return lines.join(separator);
         };
         const auto encoded = [](const QString& text) {
             return QString::fromLatin1(QUrl::toPercentEncoding(text, {}, "-"));
         };
         QTest::newRow("bare") << bare;
-        QTest::newRow("whole") << whole;
-        QTest::newRow("in a sentence") << QString("Look (" + whole + "). Thanks");
+        QTest::newRow("whole") << fullLink;
+        QTest::newRow("in a sentence") << QString("Look (" + fullLink + "). Thanks");
         QTest::newRow("bare in a sentence") << QString("run halab '" + bare + "', please");
-        QTest::newRow("Markdown") << QString("[this](<" + whole + ">)");
-        QTest::newRow("a quoted mail") << broken(50, "\r\n> > ");
-        QTest::newRow("quoted-printable") << broken(7, "=\n");
-        QTest::newRow("invisible breaks") << broken(20, "\u200B\u00AD");
-        QTest::newRow("hyphens") << QString(whole).insert(200, "-\n");
-        QTest::newRow("a browser's address bar") << broken(60, "%20%0A");
-        QTest::newRow("a scanner") << QString("https://safe.example/?url=" + encoded(encoded(whole)) + "&data=05");
+        QTest::newRow("Markdown") << QString("[this](<" + fullLink + ">)");
+        QTest::newRow("a quoted mail") << wrapped(50, "\r\n> > ");
+        QTest::newRow("quoted-printable") << wrapped(7, "=\n");
+        QTest::newRow("invisible breaks") << wrapped(20, "\u200B\u00AD");
+        QTest::newRow("hyphens") << QString(fullLink).insert(200, "-\n");
+        QTest::newRow("a browser's address bar") << wrapped(60, "%20%0A");
+        QTest::newRow("a scanner") << QString("https://safe.example/?url=" + encoded(encoded(fullLink)) + "&data=05");
     }
-    void aLinkSurvivesItsWay()
+    void extractsLinkFromMangledText()
     {
         QFETCH(const QString, text);
-        QVERIFY(links::isLink(text.toStdString()));
-        QCOMPARE(links::fragmentIn(text.toStdString()).value_or(""), links::fragmentOf(oneNode()));
+        QVERIFY(links::containsLink(text.toStdString()));
+        QCOMPARE(links::extractFragment(text.toStdString()).value_or(""), links::encodeLink(minimalLink()));
     }
 
-    void otherTextsAreNoLinks()
+    void rejectsTextsThatAreNotLinks()
     {
         for (const char* text :
             {"", "halab", "silence-sync", "http://halab1-2-x.example:9093/#/alerts", "#halab", "#halab2go"})
-            QVERIFY2(!links::isLink(text) && errorOf(text).starts_with("This is not a link"), text);
+            QVERIFY2(!links::containsLink(text) && openError(text).starts_with("This is not a link"), text);
     }
 
-    void aCutOrChangedLinkIsIncomplete()
+    void rejectsTruncatedOrCorruptedLink()
     {
-        const auto whole = "#" + links::fragmentOf(oneNode());
-        for (auto length = std::string("#halab1").size(); length < whole.size(); ++length)
-            for (const auto& behind : {std::string(), ". " + std::string(whole.size(), 'x')})
-                QVERIFY2(!links::readLink(whole.substr(0, length) + behind), std::to_string(length).c_str());
-        for (const auto length : {std::size_t{7}, std::size_t{10}, whole.size() / 2, whole.size() - 1})
-            QVERIFY(errorOf(whole.substr(0, length)).starts_with("The link is incomplete"));
-        for (auto at = whole.rfind('-') + 1; at < whole.size(); ++at) {
-            auto changed = whole;
+        const auto fullLink = "#" + links::encodeLink(minimalLink());
+        for (auto length = std::string("#halab1").size(); length < fullLink.size(); ++length)
+            for (const auto& suffix : {std::string(), ". " + std::string(fullLink.size(), 'x')})
+                QVERIFY2(!links::decodeLink(fullLink.substr(0, length) + suffix), std::to_string(length).c_str());
+        for (const auto length : {std::size_t{7}, std::size_t{10}, fullLink.size() / 2, fullLink.size() - 1})
+            QVERIFY(openError(fullLink.substr(0, length)).starts_with("The link is incomplete"));
+        for (auto at = fullLink.rfind('-') + 1; at < fullLink.size(); ++at) {
+            auto changed = fullLink;
             changed[at] = changed[at] == 'x' ? 'y' : 'x';
-            const auto read = links::readLink(changed); // some gzip bits do not affect the content
-            QVERIFY(read ? "#" + links::fragmentOf(*read) == whole
-                         : read.error().message.starts_with("The link is incomplete"));
+            const auto parsed = links::decodeLink(changed); // some gzip bits do not affect the content
+            QVERIFY(parsed ? "#" + links::encodeLink(*parsed) == fullLink
+                           : parsed.error().message.starts_with("The link is incomplete"));
         }
-        QVERIFY(errorOf("#halab2-4-abcd").starts_with("This link was made by a later version"));
+        QVERIFY(openError("#halab2-4-abcd").starts_with("This link was made by a later version"));
     }
 
-    void whatIsWrittenIsRead()
+    void randomLinksRoundTrip()
     {
         for (std::uint64_t seed = 1; seed <= 200; ++seed) {
             Random random(seed);
@@ -124,40 +126,43 @@ private Q_SLOTS:
                     out += pieces.at(random.below(pieces.size()));
                 return out;
             };
-            auto link = oneNode();
-            link.kind = links::Kind::Finding;
+            auto link = minimalLink();
+            link.kind = links::ShareLinkKind::Finding;
             link.files["conf/" + std::to_string(seed)] = text();
-            link.digest = random.below(std::numeric_limits<std::uint64_t>::max()) >> random.below(64);
+            link.traceDigest = random.below(std::numeric_limits<std::uint64_t>::max()) >> random.below(64);
             link.journal.seed = random.below(lab::seedMax);
             link.until = {.at = Duration(random.below(20'000'000'000'000)), .step = random.below(1ULL << 40U)};
-            link.journal.entries.push_back({link.until, lab::journal::Answer{text(), text()}});
+            link.journal.entries.push_back({link.until, lab::journal::AnswerInput{text(), text()}});
             link.finding = {
-                .headline = text(), .story = {{.at = 2s, .text = text(), .isHarm = true}}, .storyBegins = 3s};
-            const auto fragment = links::fragmentOf(link);
-            const auto read = links::readLink(fragment);
-            QVERIFY2(read && read->files == link.files && read->digest == link.digest && read->until == link.until &&
-                    toJson(read->journal) == toJson(link.journal) && links::actionsOf(*read) == links::actionsOf(link),
+                .headline = text(), .story = {{.at = 2s, .text = text(), .isViolation = true}}, .storyStart = 3s};
+            const auto fragment = links::encodeLink(link);
+            const auto parsed = links::decodeLink(fragment);
+            QVERIFY2(parsed && parsed->files == link.files && parsed->traceDigest == link.traceDigest &&
+                    parsed->until == link.until && toJson(parsed->journal) == toJson(link.journal) &&
+                    links::describeLink(*parsed) == links::describeLink(link),
                 std::to_string(seed).c_str());
             QVERIFY(std::ranges::all_of(fragment, [](char c) { return c == '-' || QChar(c).isLetterOrNumber(); }));
         }
     }
 
-    void aLinkHasBounds_data()
+    void rejectsInvalidOrOversizedLink_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("error");
         const auto raw = [](const char* name, const std::string& text, const char* error) {
             QTest::newRow(name) << QByteArray::fromStdString(text) << error;
         };
-        const auto row = [&](const char* name, const std::function<void(links::Link&)>& change, const char* error) {
-            auto link = oneNode();
+        const auto row = [&](const char* name, const std::function<void(links::ShareLink&)>& change,
+                             const char* error) {
+            auto link = minimalLink();
             change(link);
-            raw(name, links::fragmentOf(link), error);
+            raw(name, links::encodeLink(link), error);
         };
         raw("long", "#halab1-99999999-H4sI", "more than 500000 characters");
-        raw("a bomb", links::packed(std::string(links::unpackedMax + 1, ' ')), "more than 8 MiB");
-        raw("no JSON", links::packed("hello"), "cannot use the contents");
-        raw("another kind", links::packed("{\"kind\":\"x\"}\n" + toJson(oneNode().journal)), "its first line");
+        raw("a bomb", links::encodePayload(std::string(links::unpackedBytesMax + 1, ' ')), "more than 8 MiB");
+        raw("no JSON", links::encodePayload("hello"), "cannot use the contents");
+        raw("another kind", links::encodePayload("{\"kind\":\"x\"}\n" + toJson(minimalLink().journal)),
+            "its first line");
         for (const char* path :
             {"/etc/passwd", "../other/lab.yaml", "../../../x", "../../conf/../.profile", "a\nb", ""})
             row((std::string("the path ") + path).c_str(), [&](auto& link) { link.files[path] = "x"; },
@@ -173,206 +178,215 @@ private Q_SLOTS:
         row(
             "hours", [](auto& link) { link.until.at = 7h; }, "more than 6 hours");
         row(
-            "before the start", [](auto& link) { link.journal.entries.push_back(changeOfFile(-1s, "")); },
+            "before the start", [](auto& link) { link.journal.entries.push_back(configChangeEntry(-1s, "")); },
             "not in order");
         row(
-            "after the end", [](auto& link) { link.journal.entries.push_back(changeOfFile(1h, "")); }, "not in order");
+            "after the end", [](auto& link) { link.journal.entries.push_back(configChangeEntry(1h, "")); },
+            "not in order");
         row(
-            "actions", [](auto& link) { link.journal.entries.resize(links::entriesMax + 1); }, "50000 actions");
+            "actions", [](auto& link) { link.journal.entries.resize(links::journalEntriesMax + 1); }, "50000 actions");
         raw("a timer of 1 ns",
-            links::fragmentOf(oneNode("    b: {kind: alertmanager, files: {/am.yml: am.yml}, "
-                                      "args: {config.file: /am.yml, cluster.gossip-interval: 1ns}}\n")),
+            links::encodeLink(minimalLink("    b: {kind: alertmanager, files: {/am.yml: am.yml}, "
+                                          "args: {config.file: /am.yml, cluster.gossip-interval: 1ns}}\n")),
             "never rest");
-        auto many = oneNode();
+        auto many = minimalLink();
         for (std::size_t i = 0; i < links::filesMax; ++i) {
             many.files["f" + std::to_string(i)] = "";
             many.files["lab.yaml"] += "    n" + std::to_string(i) + ": {kind: receiver}\n";
         }
-        raw("files", links::fragmentOf(many), "more than 200 files");
-        raw("nodes", links::fragmentOf(oneNode(many.files["lab.yaml"].substr(oneNode().files["lab.yaml"].size()))),
+        raw("files", links::encodeLink(many), "more than 200 files");
+        raw("nodes",
+            links::encodeLink(minimalLink(many.files["lab.yaml"].substr(minimalLink().files["lab.yaml"].size()))),
             "60 nodes");
         for (const std::string source : {"/etc/passwd", "../../../../../../../../etc/passwd"})
             raw(("it reads " + source).c_str(),
-                links::fragmentOf(oneNode("    b: {kind: alertmanager, files: {/x: " + source + "}}\n")), "cannot run");
+                links::encodeLink(minimalLink("    b: {kind: alertmanager, files: {/x: " + source + "}}\n")),
+                "cannot run");
     }
-    void aLinkHasBounds()
+    void rejectsInvalidOrOversizedLink()
     {
         QFETCH(const QByteArray, text);
         QFETCH(const QString, error);
-        const auto said = errorOf(text.toStdString());
-        QVERIFY2(said.find(error.toStdString()) != std::string::npos, said.c_str());
+        const auto message = openError(text.toStdString());
+        QVERIFY2(message.find(error.toStdString()) != std::string::npos, message.c_str());
     }
 
-    void aRunEndsWhenItsWorkIsUsedUp()
+    void replayStopsWhenBudgetIsExhausted()
     {
-        auto link = oneNode();
+        auto link = minimalLink();
         link.until.at = links::labTimeMax;
         for (int i = 0; i < 50; ++i)
             link.files["lab.yaml"] += "    n" + std::to_string(i) + ": {kind: receiver}\n";
-        const auto arrival = opened(links::fragmentOf(link), 0s);
-        QVERIFY(!arrival && arrival.error().kind == ErrorKind::Limit);
+        const auto replayed = openLink(links::encodeLink(link), 0s);
+        QVERIFY(!replayed && replayed.error().kind == ErrorKind::Limit);
     }
 
-    void itsNodesReadNoFileOfThisMachine()
+    void linkedNodesCannotReadLocalFiles()
     {
         const QTemporaryDir folder;
         QFile file(folder.filePath("url"));
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write("http://hook:8080/") > 0 && file.flush());
-        auto link = oneNode();
+        auto link = minimalLink();
         replaceAll(link.files["am.yml"], "url: 'http://hook:8080/'", "url_file: " + file.fileName().toStdString());
         link.files["lab.yaml"] += "like: {alertmanager: '0.33'}\n";
         link.until = Place::endOf(1min);
         link.journal.entries.push_back(
-            {Place::endOf(20s), lab::journal::Fire{{.nodes = {"am"}, .labels = {{"alertname", "A"}}}}});
-        const auto arrival = opened(links::fragmentOf(link));
-        QVERIFY2(arrival, errorOf(links::fragmentOf(link)).c_str());
+            {Place::endOf(20s), lab::journal::FireAlertInput{{.nodes = {"am"}, .labels = {{"alertname", "A"}}}}});
+        const auto replayed = openLink(links::encodeLink(link));
+        QVERIFY2(replayed, openError(links::encodeLink(link)).c_str());
         std::string trace;
-        const lab::SessionOptions options{.labFolder = links::layOut(arrival->lab, folder.path().toStdString()).value(),
+        const lab::SessionOptions options{
+            .labFolder = links::writeLinkLab(replayed->lab, folder.path().toStdString()).value(),
             .listener = [&](const Event& event) { trace += event.fieldText("err") + event.fieldText("error"); }};
-        QVERIFY(links::isFromLink(options) && !links::isFromLink({.labFolder = test::labsOfLinks() + "/ghost"}));
-        QCOMPARE(repeat(arrival->journal, arrival->place, options).value()->world().trace().digest(), arrival->digest);
+        QVERIFY(links::isFromLink(options) && !links::isFromLink({.labFolder = test::sampleLinkLabsDir() + "/ghost"}));
+        QCOMPARE(replay(replayed->journal, replayed->position, options).value()->world().trace().digest(),
+            replayed->traceDigest);
         QVERIFY2(trace.find("no such file or directory") != std::string::npos, trace.c_str());
     }
 
     /// The trace must also be identical if the link is opened in another language.
-    void aMomentHasTheTraceOfItsRun_data()
+    void momentLinkReproducesTrace_data()
     {
         QTest::addColumn<QString>("lab");
         for (const char* name : {"silence-sync", "one-label-too-many", "four-mistakes"})
             QTest::newRow(name) << name;
     }
-    void aMomentHasTheTraceOfItsRun()
+    void momentLinkReproducesTrace()
     {
         QFETCH(const QString, lab);
-        const auto draft = test::solvedDraft(lab.toStdString());
-        const auto made = test::madeLink(draft);
-        QVERIFY(made.link.files.empty() && made.removed.empty() && !made.departs && made.fragment.size() < 600);
-        QCOMPARE(made.link.digest, draft.digest);
-        const auto back = qScopeGuard([] { Words::speak("en", nullptr); });
-        Words::speak(
+        const auto draft = test::solvedExerciseLinkDraft(lab.toStdString());
+        const auto created = test::makeLinkOrAbort(draft);
+        QVERIFY(created.link.files.empty() && created.removals.empty() && !created.divergesFromDraft &&
+            created.fragment.size() < 600);
+        QCOMPARE(created.link.traceDigest, draft.traceDigest);
+        const auto restoreEnglish = qScopeGuard([] { I18n::setLanguage("en", nullptr); });
+        I18n::setLanguage(
             "de", [](const char* text, const char*, int) { return "»" + std::string(text); }, ',');
-        QCOMPARE(opened(made.fragment).value().digest, draft.digest);
+        QCOMPARE(openLink(created.fragment).value().traceDigest, draft.traceDigest);
     }
 
-    void aStepIsReachedByItsName()
+    void stepLinkOpensNamedStep()
     {
-        auto link = test::madeLink(links::stepDraft(test::courseLab("silence-sync"), 7, "expire")).link;
-        const auto stepOf = [](const links::Arrival& arrival) {
+        auto link =
+            test::makeLinkOrAbort(links::makeStepDraft(test::recordedCourseLab("silence-sync"), 7, "expire")).link;
+        const auto stepOf = [](const links::LinkReplayResult& replayed) {
             const auto run =
-                repeat(arrival.journal, arrival.place, {.labFolder = test::labsOfLinks() + "/silence-sync"});
+                replay(replayed.journal, replayed.position, {.labFolder = test::sampleLinkLabsDir() + "/silence-sync"});
             return run.value()->runner().step()->id;
         };
-        const auto arrival = opened(links::fragmentOf(link)).value();
-        QCOMPARE(stepOf(arrival), "expire");
-        QVERIFY(links::verdictOn(link, arrival.digest).starts_with("The run is the same"));
-        link.step = "one-that-is-gone";
-        const auto lost = opened(links::fragmentOf(link)).value();
-        QCOMPARE(stepOf(lost), "create");
-        QVERIFY(links::verdictOn(link, lost.digest).starts_with("The run differs"));
+        const auto replayed = openLink(links::encodeLink(link)).value();
+        QCOMPARE(stepOf(replayed), "expire");
+        QVERIFY(links::describeDigestMatch(link, replayed.traceDigest).starts_with("The run is the same"));
+        link.stepId = "one-that-is-gone";
+        const auto fallback = openLink(links::encodeLink(link)).value();
+        QCOMPARE(stepOf(fallback), "create");
+        QVERIFY(links::describeDigestMatch(link, fallback.traceDigest).starts_with("The run differs"));
     }
 
-    void aTeachersLabTravelsWithItsFiles()
+    void linkToCustomLabIncludesFiles()
     {
-        auto lab = test::courseLab("silence-sync");
+        auto lab = test::recordedCourseLab("silence-sync");
         replaceAll(lab.files["lab.yaml"], "title: One silence for all", "title: My silence for all");
-        const auto made = test::madeLink(links::stepDraft(lab, 0, "look"));
-        QCOMPARE(made.link.files.size(), lab.files.size());
-        const auto arrival = finished(links::LinkPlayer(links::readLink(made.fragment).value(), {})).value();
-        QVERIFY(arrival.lab.title.starts_with("My silence") && arrival.digest == made.link.digest);
+        const auto created = test::makeLinkOrAbort(links::makeStepDraft(lab, 0, "look"));
+        QCOMPARE(created.link.files.size(), lab.files.size());
+        const auto replayed =
+            runToCompletion(links::LinkPlayer(links::decodeLink(created.fragment).value(), {})).value();
+        QVERIFY(replayed.lab.title.starts_with("My silence") && replayed.traceDigest == created.link.traceDigest);
     }
 
-    void actionsAreDoneWhereTheLabHasChanged()
+    void replaysActionsAfterLabChanged()
     {
-        auto link = test::madeLink(test::solvedDraft("silence-sync")).link;
-        link.files = test::courseLab("silence-sync").files;
+        auto link = test::makeLinkOrAbort(test::solvedExerciseLinkDraft("silence-sync")).link;
+        link.files = test::recordedCourseLab("silence-sync").files;
         replaceAll(link.files["lab.yaml"], "gossip-interval: 50ms", "gossip-interval: 40ms");
-        const auto arrival = opened(links::fragmentOf(link)).value();
-        QVERIFY(arrival.digest != link.digest && arrival.place.at == link.until.at);
-        QVERIFY(std::ranges::equal(arrival.journal.entries, link.journal.entries, [](const auto& a, const auto& b) {
-            return a.place.at == b.place.at && a.input.index() == b.input.index();
+        const auto replayed = openLink(links::encodeLink(link)).value();
+        QVERIFY(replayed.traceDigest != link.traceDigest && replayed.position.at == link.until.at);
+        QVERIFY(std::ranges::equal(replayed.journal.entries, link.journal.entries, [](const auto& a, const auto& b) {
+            return a.position.at == b.position.at && a.input.index() == b.input.index();
         }));
     }
 
-    void secretsLeaveFilesAndActions()
+    void redactsSecretsInFilesAndActions()
     {
-        auto draft = oneNode();
+        auto draft = minimalLink();
         auto& file = draft.files["am.yml"];
         replaceAll(file, "http://hook:8080/", "http://anna:hush@hook:8080/?token=hush");
         http::Request request;
         request.method = "POST";
         request.headers.add("X-Mine", "hush");
         request.body = R"({"comment":"password=hush"})";
-        draft.journal.entries = {changeOfFile(1s, "global: {smtp_auth_password: hush}\n" + file),
-            {Place::endOf(1s), lab::journal::Ask{"am", request, 1s}},
-            {Place::endOf(1s), lab::journal::Fire{{.nodes = {"am"}, .labels = {{"api_token", "hush"}}}}},
+        draft.journal.entries = {configChangeEntry(1s, "global: {smtp_auth_password: hush}\n" + file),
+            {Place::endOf(1s), lab::journal::HttpRequestInput{"am", request, 1s}},
+            {Place::endOf(1s), lab::journal::FireAlertInput{{.nodes = {"am"}, .labels = {{"api_token", "hush"}}}}},
             {Place::endOf(1s),
-                lab::journal::Perform{{.fault = "args.set",
+                lab::journal::CommandInput{{.fault = "args.set",
                     .node = "am",
-                    .other = {},
+                    .otherNode = {},
                     .flags = {{"web.external-url", {"http://a:hush@am"}}}}}},
             {Place::endOf(1s),
-                lab::journal::Perform{{.fault = "config.set",
+                lab::journal::CommandInput{{.fault = "config.set",
                     .node = "am",
-                    .other = {},
+                    .otherNode = {},
                     .file = "/am.yml",
                     .path = "global.smtp_auth_password",
                     .text = "hush"}}}};
-        const auto made = test::madeLink(draft);
-        const auto read = links::readLink(made.fragment).value();
-        const auto all = toJson(read.journal) + read.files.at("am.yml") + joined(made.removed);
-        QVERIFY2(all.find("hush") == std::string::npos, all.c_str());
-        QCOMPARE(made.removed.size(), 8U);
-        QVERIFY(links::actionsOf(read).find("smtp_auth_password: removed") != std::string::npos);
-        QCOMPARE(opened(made.fragment).value().digest, read.digest);
+        const auto created = test::makeLinkOrAbort(draft);
+        const auto parsed = links::decodeLink(created.fragment).value();
+        const auto allText = toJson(parsed.journal) + parsed.files.at("am.yml") + joined(created.removals);
+        QVERIFY2(allText.find("hush") == std::string::npos, allText.c_str());
+        QCOMPARE(created.removals.size(), 8U);
+        QVERIFY(links::describeLink(parsed).find("smtp_auth_password: removed") != std::string::npos);
+        QCOMPARE(openLink(created.fragment).value().traceDigest, parsed.traceDigest);
     }
 
-    void looksGoWhereTheyChangeNothing()
+    void omitsReadRequestsWithoutEffect()
     {
-        auto draft = oneNode();
-        http::Request look;
-        look.method = "GET";
-        look.path = "/api/v2/alerts";
-        draft.journal.entries = {{Place::endOf(500ms), lab::journal::Ask{"am", look, 1s}}};
-        const auto made = test::madeLink(draft);
-        QVERIFY(made.link.journal.entries.empty());
-        QCOMPARE(made.link.digest, opened(links::fragmentOf(draft)).value().digest);
+        auto draft = minimalLink();
+        http::Request request;
+        request.method = "GET";
+        request.path = "/api/v2/alerts";
+        draft.journal.entries = {{Place::endOf(500ms), lab::journal::HttpRequestInput{"am", request, 1s}}};
+        const auto created = test::makeLinkOrAbort(draft);
+        QVERIFY(created.link.journal.entries.empty());
+        QCOMPARE(created.link.traceDigest, openLink(links::encodeLink(draft)).value().traceDigest);
     }
 
-    void aFindingBringsItsStoryAndARecording()
+    void findingLinkYieldsStoryAndRecording()
     {
-        const auto made = test::madeLink(test::pairFindingDraft());
-        const auto link = links::readLink(made.fragment).value();
+        const auto created = test::makeLinkOrAbort(test::flawedPairFindingDraft());
+        const auto link = links::decodeLink(created.fragment).value();
         QVERIFY2(link.finding.headline.starts_with("When alertmanager-1 is killed: "), link.finding.headline.c_str());
-        QVERIFY(!link.finding.story.empty() && !made.removed.empty());
-        QVERIFY(joined(link.files, "", &links::Files::value_type::second).find("s3cr3t") == std::string::npos);
-        const auto arrival = opened(made.fragment).value();
-        QCOMPARE(arrival.digest, link.digest);
-        QCOMPARE(lab::readRecording(arrival.recording).value().length(), link.until.at);
+        QVERIFY(!link.finding.story.empty() && !created.removals.empty());
+        QVERIFY(joined(link.files, "", &links::LinkFiles::value_type::second).find("s3cr3t") == std::string::npos);
+        const auto replayed = openLink(created.fragment).value();
+        QCOMPARE(replayed.traceDigest, link.traceDigest);
+        QCOMPARE(lab::readRecording(replayed.recording).value().length(), link.until.at);
     }
 
     /// Never regenerate these files: users have links in this format. Their traces may differ, which is reported on
     /// opening.
-    void linksOfVersion1Open_data()
+    void opensVersion1Links_data()
     {
         QTest::addColumn<int>("kind");
-        QTest::addColumn<QString>("says");
-        QTest::newRow("step") << int(links::Kind::Step) << "up to the step expire";
-        QTest::newRow("cluster") << int(links::Kind::Cluster) << "with its files";
-        QTest::newRow("moment") << int(links::Kind::Moment) << "solve";
-        QTest::newRow("finding") << int(links::Kind::Finding) << "kill  by=lab  node=alertmanager-1";
+        QTest::addColumn<QString>("expectedText");
+        QTest::newRow("step") << int(links::ShareLinkKind::Step) << "up to the step expire";
+        QTest::newRow("cluster") << int(links::ShareLinkKind::Cluster) << "with its files";
+        QTest::newRow("moment") << int(links::ShareLinkKind::Moment) << "solve";
+        QTest::newRow("finding") << int(links::ShareLinkKind::Finding) << "kill  by=lab  node=alertmanager-1";
     }
-    void linksOfVersion1Open()
+    void opensVersion1Links()
     {
         QFETCH(const int, kind);
-        QFETCH(const QString, says);
+        QFETCH(const QString, expectedText);
         QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/files/links/" + QTest::currentDataTag() +
             "-1.halablink");
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto text = file.readAll().toStdString();
-        QCOMPARE(errorOf(text), "it opens");
-        const auto link = links::readLink(text).value();
+        QCOMPARE(openError(text), "it opens");
+        const auto link = links::decodeLink(text).value();
         QCOMPARE(int(link.kind), kind);
-        QVERIFY2(links::actionsOf(link).find(says.toStdString()) != std::string::npos, links::actionsOf(link).c_str());
+        QVERIFY2(links::describeLink(link).find(expectedText.toStdString()) != std::string::npos,
+            links::describeLink(link).c_str());
     }
 };
 

@@ -2,14 +2,14 @@
 #include "support/registry.h"
 
 using namespace halab;
-using test::told;
+using test::describeServers;
 
 /// Tests reading servers from package defaults, systemd and Podman units, and standalone config files.
 class MachinesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void serversAreFound_data()
+    void readsExpectedServers_data()
     {
         QTest::addColumn<QStringList>("files"); ///< name, text, name, text …
         QTest::addColumn<QString>("asked");
@@ -103,7 +103,7 @@ private Q_SLOTS:
             {"one: P", "three: P", "two: P"});
         row("nothing", {"a.yml", "receivers: x", "b.yml", "{{ scrape_configs }}", "c.yml", ""}, "kind", {});
     }
-    void serversAreFound()
+    void readsExpectedServers()
     {
         QFETCH(QStringList, files);
         QFETCH(QString, asked);
@@ -111,25 +111,25 @@ private Q_SLOTS:
         std::map<std::string, std::string> texts;
         for (qsizetype i = 0; i + 1 < files.size(); i += 2)
             texts[files[i].toStdString()] = files[i + 1].toStdString();
-        std::vector<std::string> what;
-        for (const auto& one : asked.split(' '))
-            what.push_back(one.toStdString());
+        std::vector<std::string> properties;
+        for (const auto& propertyName : asked.split(' '))
+            properties.push_back(propertyName.toStdString());
         QStringList found;
-        for (const auto& line : told(deploy::readDeployment(texts).deployment, what))
+        for (const auto& line : describeServers(deploy::readDeployment(texts).deployment, properties))
             found << QString::fromStdString(line);
         QCOMPARE(found, expected);
     }
 
-    void wordsOfALineKeepTheirPlaces()
+    void argumentsKeepSourceLocations()
     {
         const std::map<std::string, std::string> texts{
             {"default/prometheus", "\nARGS=\"--a=1 \\\n --log.level=warn\"\n"}};
-        const auto reading = deploy::readDeployment(texts);
-        QCOMPARE(reading.deployment.servers.at(0).flag("log.level")->place,
-            (deploy::Place{.file = "default/prometheus", .line = 3, .column = 2}));
+        const auto input = deploy::readDeployment(texts);
+        QCOMPARE(input.deployment.servers.at(0).flag("log.level")->location,
+            (SourceLocation{.file = "default/prometheus", .line = 3, .column = 2}));
     }
 
-    void whatCannotBeReadIsNamed()
+    void reportsUnparsableFiles()
     {
         const std::map<std::string, std::string> texts{{"a/compose.yaml", "services:\n  a: [\n"},
             {"b/compose.yaml", "services: {p: {image: prom/prometheus, volumes: ['./conf:/etc/prometheus']}}"},
@@ -141,17 +141,18 @@ private Q_SLOTS:
     }
 
     // If the user names a single file, the files next to it are unknown, not missing.
-    void aFileByItselfSaysNothingAboutOthers()
+    void doesNotReportUnseenRuleFilesAsMissing()
     {
         const std::map<std::string, std::string> texts{{"prometheus.yml", "rule_files: [rules.yml]\n"}};
-        const auto missing = [](const deploy::Reading& reading) {
-            return reading.deployment.servers.at(0).prometheus.value().missingRuleFiles.size();
+        const auto missing = [](const deploy::DeploymentInput& input) {
+            return input.deployment.servers.at(0).prometheus.value().missingRuleFiles.size();
         };
         QCOMPARE(missing(deploy::readDeployment(texts)), std::size_t{1});
-        QCOMPARE(
-            missing(deploy::readDeployment(deploy::Files{.texts = texts, .unread = {}, .alone = {"prometheus.yml"}})),
+        QCOMPARE(missing(deploy::readDeployment(
+                     deploy::InputFiles{.texts = texts, .unread = {}, .individualFiles = {"prometheus.yml"}})),
             std::size_t{0});
-        QCOMPARE(missing(deploy::readDeployment(deploy::Files{.texts = texts, .unread = {"rules.yml"}, .alone = {}})),
+        QCOMPARE(missing(deploy::readDeployment(
+                     deploy::InputFiles{.texts = texts, .unread = {"rules.yml"}, .individualFiles = {}})),
             std::size_t{0});
     }
 };

@@ -6,11 +6,11 @@
 using namespace halab;
 using namespace halab::deploy;
 using namespace std::chrono_literals;
-using halab::test::deployed::readOne;
+using halab::test::deployed::readManifest;
 
 namespace {
 
-constexpr char pair[] = R"(apiVersion: monitoring.coreos.com/v1
+constexpr char operatorPairYaml[] = R"(apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
 metadata: {name: main, namespace: monitoring}
 spec: {replicas: 2, alertmanagerConfigSelector: {}}
@@ -39,13 +39,13 @@ spec: {groups: [{name: g, rules: [{alert: Watchdog, expr: vector(1)}, {alert: Do
 ---
 )";
 
-std::string changed(const char* before, const char* after)
+std::string operatorPairWith(const char* before, const char* after)
 {
-    return QString(pair).replace(before, after).toStdString();
+    return QString(operatorPairYaml).replace(before, after).toStdString();
 }
 
 /// Returns an AlertmanagerConfig that routes the alert named `alert` to a webhook.
-std::string configuration(const char* alert)
+std::string alertRouteResource(const char* alert)
 {
     return std::string("apiVersion: monitoring.coreos.com/v1alpha1\nkind: AlertmanagerConfig\n"
                        "metadata: {name: heartbeat, namespace: monitoring}\nspec:\n  route:\n    receiver: outside\n"
@@ -63,16 +63,16 @@ class OperatorTest : public QObject {
 private Q_SLOTS:
     void aSingleAlertmanagerDoesNotGossip()
     {
-        const auto single =
-            readOne(changed("replicas: 2, alertmanagerConfigSelector", "replicas: 1, alertmanagerConfigSelector"));
-        QCOMPARE(single.ofKind(Kind::Alertmanager).size(), 1U);
-        const auto* address = single.ofKind(Kind::Alertmanager).front()->flag("cluster.listen-address");
+        const auto single = readManifest(
+            operatorPairWith("replicas: 2, alertmanagerConfigSelector", "replicas: 1, alertmanagerConfigSelector"));
+        QCOMPARE(single.serversOfKind(ServerKind::Alertmanager).size(), 1U);
+        const auto* address = single.serversOfKind(ServerKind::Alertmanager).front()->flag("cluster.listen-address");
         QVERIFY(address->known && address->value.empty());
-        const auto both = readOne(pair);
-        QVERIFY(!both.ofKind(Kind::Alertmanager).front()->flag("cluster.listen-address")->known);
+        const auto both = readManifest(operatorPairYaml);
+        QVERIFY(!both.serversOfKind(ServerKind::Alertmanager).front()->flag("cluster.listen-address")->known);
     }
 
-    void defaults_data()
+    void appliesOperatorDefaults_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("has");
@@ -99,25 +99,25 @@ private Q_SLOTS:
         QTest::newRow("another chart") << chart.arg("90.0.0") << "assumes v0.34.0"
                                        << "v0.33";
     }
-    void defaults()
+    void appliesOperatorDefaults()
     {
         QFETCH(const QString, text);
         QFETCH(const QString, has);
         QFETCH(const QString, hasNot);
-        const auto deployment = readOne(text.toStdString());
-        std::string said;
-        for (const Server& server : deployment.servers) {
-            said += server.image + "\n";
-            for (const Flag& flag : server.flags)
-                said += flag.name + "=" + flag.value.value + "\n";
+        const auto deployment = readManifest(text.toStdString());
+        std::string description;
+        for (const DeployedServer& server : deployment.servers) {
+            description += server.image + "\n";
+            for (const ServerFlag& flag : server.flags)
+                description += flag.name + "=" + flag.value.value + "\n";
             for (const Gap& gap : gapsOf(deployment, server))
-                said += gap.text + "\n";
+                description += gap.text + "\n";
         }
-        const auto all = QString::fromStdString(said);
-        QVERIFY2(all.contains(has) && !all.contains(hasNot), said.c_str());
+        const auto allText = QString::fromStdString(description);
+        QVERIFY2(allText.contains(has) && !allText.contains(hasNot), description.c_str());
     }
 
-    void whomAPrometheusTells_data()
+    void resolvesAlertmanagerEndpoints_data()
     {
         QTest::addColumn<QString>("entry");
         QTest::addColumn<QString>("targets");
@@ -134,79 +134,80 @@ private Q_SLOTS:
         row("a Service of their own", "{name: alerts, port: http}", members("9093"));
         row("one that is not here", "{name: elsewhere, port: web}", "looked up");
     }
-    void whomAPrometheusTells()
+    void resolvesAlertmanagerEndpoints()
     {
         QFETCH(QString, entry);
-        const auto deployment =
-            readOne(changed("{namespace: monitoring, name: alertmanager-operated, port: web}", qPrintable(entry)) +
-                "apiVersion: v1\nkind: Service\nmetadata: {name: alerts, namespace: monitoring}\n"
-                "spec: {selector: {alertmanager: main}, ports: [{name: http, port: 80, targetPort: web}]}\n");
+        const auto deployment = readManifest(
+            operatorPairWith("{namespace: monitoring, name: alertmanager-operated, port: web}", qPrintable(entry)) +
+            "apiVersion: v1\nkind: Service\nmetadata: {name: alerts, namespace: monitoring}\n"
+            "spec: {selector: {alertmanager: main}, ports: [{name: http, port: 80, targetPort: web}]}\n");
         const auto& targets = deployment.server("prometheus-k8s-0")->prometheus->alertmanagers.front().targets;
         QStringList found;
-        for (const Text& one : targets.fixed)
-            found << QString::fromStdString(one.value);
-        if (!targets.discovered.empty())
+        for (const SourceValue& target : targets.staticTargets)
+            found << QString::fromStdString(target.value);
+        if (!targets.discoveryKeys.empty())
             found << "looked up";
         QTEST(found.join(' '), "targets");
     }
 
-    void monitorsAreJobsWhoseTargetsAreLookedUp()
+    void serviceMonitorsBecomeDiscoveryJobs()
     {
         const auto monitor = [](const char* name, const char* team) {
             return std::string("apiVersion: monitoring.coreos.com/v1\nkind: ServiceMonitor\nmetadata: {name: ") + name +
                 ", namespace: monitoring, labels: {team: " + team +
                 "}}\nspec: {endpoints: [{port: web, interval: 15s}]}\n---\n";
         };
-        const auto deployment = readOne(pair + monitor("shop", "ours") + monitor("bank", "theirs"));
+        const auto deployment = readManifest(operatorPairYaml + monitor("shop", "ours") + monitor("bank", "theirs"));
         const auto& setup = *deployment.server("prometheus-k8s-1")->prometheus;
         QCOMPARE(setup.jobs.size(), 1U);
         QCOMPARE(setup.jobs.front().name.value, std::string("shop"));
         QCOMPARE(setup.jobs.front().interval, Duration(15s));
-        QCOMPARE(setup.jobs.front().targets.discovered.size(), 1U);
+        QCOMPARE(setup.jobs.front().targets.discoveryKeys.size(), 1U);
         QCOMPARE(setup.externalLabels.at("prometheus_replica").value, std::string("prometheus-k8s-1"));
         // the monitors must be defined elsewhere
-        QVERIFY(!readOne(pair).server("prometheus-k8s-1")->prometheus->areJobsKnown);
+        QVERIFY(!readManifest(operatorPairYaml).server("prometheus-k8s-1")->prometheus->areJobsKnown);
     }
 
-    void anAlertmanagerConfigIsARouteMore()
+    void alertmanagerConfigAddsRoute()
     {
-        const auto deployment = readOne(pair + configuration("Down"));
+        const auto deployment = readManifest(operatorPairYaml + alertRouteResource("Down"));
         const auto& setup = *deployment.server("alertmanager-main-0")->alertmanager;
         QCOMPARE(setup.route.routes.size(), 1U);
         QCOMPARE(setup.route.routes.front().repeatInterval, Duration(6h)); // inherited from the parent route
         const std::string receiver = "monitoring/heartbeat/outside";
         QCOMPARE(setup.receiver(receiver)->integrations.size(), 1U);
-        QCOMPARE(
-            setup.routesOf({{"alertname", "Down"}, {"namespace", "monitoring"}}).front()->receiver.value, receiver);
-        QCOMPARE(setup.routesOf({{"alertname", "Down"}}).front()->receiver.value, std::string("null"));
+        QCOMPARE(setup.matchingRoutes({{"alertname", "Down"}, {"namespace", "monitoring"}}).front()->receiver.value,
+            receiver);
+        QCOMPARE(setup.matchingRoutes({{"alertname", "Down"}}).front()->receiver.value, std::string("null"));
     }
 
-    void aRouteThatWaitsForANamespace_data()
+    void reportsRouteBlockedByNamespaceMatcher_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("about");
         const auto row = [](const char* name, const std::string& text, const char* about) {
             QTest::newRow(name) << QString::fromStdString(text) << about;
         };
-        row("an alert that has none", pair + configuration("Watchdog"), "Watchdog");
-        row("one that may have it", pair + configuration("Down"), "");
+        row("an alert that has none", operatorPairYaml + alertRouteResource("Watchdog"), "Watchdog");
+        row("one that may have it", operatorPairYaml + alertRouteResource("Down"), "");
         row("one that says it",
-            changed("expr: vector(1)", "expr: vector(1), labels: {namespace: monitoring}") + configuration("Watchdog"),
+            operatorPairWith("expr: vector(1)", "expr: vector(1), labels: {namespace: monitoring}") +
+                alertRouteResource("Watchdog"),
             "");
         row("no matcher is added",
-            changed("alertmanagerConfigSelector: {}",
+            operatorPairWith("alertmanagerConfigSelector: {}",
                 "alertmanagerConfigSelector: {}, alertmanagerConfigMatcherStrategy: {type: None}") +
-                configuration("Watchdog"),
+                alertRouteResource("Watchdog"),
             "");
     }
-    void aRouteThatWaitsForANamespace()
+    void reportsRouteBlockedByNamespaceMatcher()
     {
         QFETCH(QString, text);
-        const auto deployment = readOne(text.toStdString());
+        const auto deployment = readManifest(text.toStdString());
         QStringList found;
-        for (const Ignored& one : deployment.ignored)
-            if (one.why == Ignored::Why::NamespaceMatcher)
-                found << QString::fromStdString(one.about);
+        for (const IgnoredSetting& ignored : deployment.ignoredSettings)
+            if (ignored.reason == IgnoredSetting::Reason::NamespaceMatcher)
+                found << QString::fromStdString(ignored.subject);
         QTEST(found.join(' '), "about");
     }
 };

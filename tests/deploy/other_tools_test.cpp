@@ -9,13 +9,13 @@ class OtherToolsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void said_data()
+    static void explainsUnsupportedTool_data()
     {
         QTest::addColumn<std::string>("name");
         QTest::addColumn<std::string>("text");
-        QTest::addColumn<std::string>("said");
-        const auto row = [](const char* name, const char* text, const char* said) {
-            QTest::newRow(name) << std::string(name) << std::string(text) << std::string(said);
+        QTest::addColumn<std::string>("expectedText");
+        const auto row = [](const char* name, const char* text, const char* expected) {
+            QTest::newRow(name) << std::string(name) << std::string(text) << std::string(expected);
         };
         row("alertmanager.nomad", "", "alertmanager.nomad: HA Lab does not read Nomad.");
         row("jobs/alertmanager.hcl", "job \"alertmanager\" {}", "does not read Nomad");
@@ -26,23 +26,23 @@ private Q_SLOTS:
         row("site.pp", "include prometheus::server", "site.pp: HA Lab does not read Puppet");
         row("main.libsonnet", "{ prometheus: {} }", "that it renders, or the running servers");
         row("Vagrantfile", "a\nsh 'alertmanager --cluster.peer=b:9094'\n", "Vagrantfile:2: This looks like the start");
-        const char* nothing = "no file here describes a Prometheus or an Alertmanager";
-        row("notes.txt", "hosts: none\n", nothing);
-        row("network.tf", "", nothing);
+        const char* genericMessage = "no file here describes a Prometheus or an Alertmanager";
+        row("notes.txt", "hosts: none\n", genericMessage);
+        row("network.tf", "", genericMessage);
         row("pipeline.yaml",
             "apiVersion: tekton.dev/v1\nkind: Pipeline\nspec: {hosts: [prometheus], tasks: [{name: build}]}\n",
-            nothing);
+            genericMessage);
     }
-    static void said()
+    static void explainsUnsupportedTool()
     {
         QFETCH(std::string, name);
         QFETCH(std::string, text);
-        QFETCH(std::string, said);
+        QFETCH(std::string, expectedText);
         // Add unrelated files that sort first by name.
         const std::map<std::string, std::string> files{
             {"a.tf", "bucket = 1"}, {"a/roles/ceph.yml", "a: b\n"}, {name, text}};
-        const auto why = halab::deploy::whyNothingIsThere(halab::deploy::readDeployment(files));
-        QVERIFY2(why.find(said) != std::string::npos, why.c_str());
+        const auto message = halab::deploy::explainNoServers(halab::deploy::readDeployment(files));
+        QVERIFY2(message.find(expectedText) != std::string::npos, message.c_str());
     }
 };
 

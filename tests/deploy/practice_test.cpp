@@ -9,25 +9,25 @@ using namespace halab;
 
 namespace {
 
-using Texts = std::map<std::string, std::string>;
+using ContentsByPath = std::map<std::string, std::string>;
 
 /// Returns a Compose file with one Alertmanager that has these `arguments`, followed by `extraLines`.
-std::string composeMember(const std::string& arguments, const std::string& more = {})
+std::string alertmanagerComposeYaml(const std::string& arguments, const std::string& extraLines = {})
 {
     return "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n    volumes: ['silences:/alertmanager']\n"
            "    command: [--storage.path=/alertmanager, " +
-        arguments + "]\n" + more + "volumes: {silences: }\n";
+        arguments + "]\n" + extraLines + "volumes: {silences: }\n";
 }
 
 /// Returns a script that starts one Alertmanager with these Docker `options` and server `arguments`.
-std::string script(const std::string& options, const std::string& arguments)
+std::string dockerRunScript(const std::string& options, const std::string& arguments)
 {
     return "docker run -d --name horn -v silences:/alertmanager " + options +
         " prom/alertmanager:v0.28.1 --storage.path=/alertmanager " + arguments + "\n";
 }
 
 /// Returns a Compose deployment of two Prometheus servers, "eye-1" and "eye-2", with the configs `first` and `second`.
-Texts pairOf(const std::string& first, const std::string& second, const std::string& rules = {})
+ContentsByPath prometheusPairFiles(const std::string& first, const std::string& second, const std::string& rules = {})
 {
     std::string services = "services:\n", volumes = "volumes:\n";
     for (const std::string name : {"eye-1", "eye-2"}) {
@@ -35,7 +35,8 @@ Texts pairOf(const std::string& first, const std::string& second, const std::str
             ":/etc/prometheus', '" + name + ":/prometheus']\n";
         volumes += "  " + name + ":\n";
     }
-    Texts out{{"compose.yaml", services + volumes}, {"eye-1/prometheus.yml", first}, {"eye-2/prometheus.yml", second}};
+    ContentsByPath out{
+        {"compose.yaml", services + volumes}, {"eye-1/prometheus.yml", first}, {"eye-2/prometheus.yml", second}};
     if (!rules.empty())
         for (const std::string name : {"eye-1", "eye-2"})
             out[name + "/rules.yml"] = rules;
@@ -43,25 +44,26 @@ Texts pairOf(const std::string& first, const std::string& second, const std::str
 }
 
 /// Prepends a replica label to the config `text`, and replaces each "@" with `number`.
-std::string configuration(std::string text, char number)
+std::string replicaConfig(std::string text, char number)
 {
     text = "global: {external_labels: {replica: r@}}\n" + text;
     std::ranges::replace(text, '@', number);
     return text;
 }
 
-constexpr auto watched = "scrape_configs:\n- job_name: all\n  static_configs: [{targets: ['eye-1:9090', 'eye-2:9090', "
-                         "'10.0.0.5:9100']}]\n";
+constexpr auto sharedScrapeConfig =
+    "scrape_configs:\n- job_name: all\n  static_configs: [{targets: ['eye-1:9090', 'eye-2:9090', "
+    "'10.0.0.5:9100']}]\n";
 
-Texts pairWith(const std::string& text, const std::string& rules = {})
+ContentsByPath pairFromTemplate(const std::string& text, const std::string& rules = {})
 {
-    return pairOf(configuration(text, '1'), configuration(text, '2'), rules);
+    return prometheusPairFiles(replicaConfig(text, '1'), replicaConfig(text, '2'), rules);
 }
 
 /// Returns a systemd unit in `folder` for each of two machines. Both use the wrong port for their peer.
-Texts unitsIn(const std::string& folder)
+ContentsByPath wrongPeerPortUnits(const std::string& folder)
 {
-    Texts out;
+    ContentsByPath out;
     for (const char* pair : {"12", "21"})
         out[std::string("quay") + pair[0] + "/" + folder + "/horn.service"] =
             std::string("ExecStart=/opt/alertmanager --cluster.listen-address=10.0.0.") + pair[0] +
@@ -70,24 +72,24 @@ Texts unitsIn(const std::string& folder)
 }
 
 /// Returns the names of the triggered lint rules: sorted, unique and separated by spaces.
-std::string rulesIn(const Texts& texts)
+std::string triggeredRuleNames(const ContentsByPath& texts)
 {
     std::set<std::string> rules;
-    for (const auto& one : deploy::lint::check(deploy::readDeployment(texts)))
-        rules.insert(one.rule);
+    for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment(texts)))
+        rules.insert(finding.rule);
     std::string out;
-    for (const auto& one : rules)
-        out += (out.empty() ? "" : " ") + one;
+    for (const auto& rule : rules)
+        out += (out.empty() ? "" : " ") + rule;
     return out;
 }
 
-struct Practice {
+struct RealisticLintCase {
     const char* name;
-    Texts texts;
-    const char* expected;
+    ContentsByPath texts;
+    const char* expectedRules;
 };
 
-const std::vector<Practice>& practices()
+const std::vector<RealisticLintCase>& realisticLintCases()
 {
     const std::string stack = "services:\n  eye-1: &eye\n    image: prom/prometheus:v3.5.0\n"
                               "    volumes: ['samples:/prometheus']\n    deploy: {placement: {constraints: "
@@ -99,15 +101,15 @@ const std::vector<Practice>& practices()
         out.replace(out.find('@'), 1, node);
         return out;
     };
-    const std::string tells = "alerting: {alertmanagers: [{static_configs: [{targets: [@]}]}]}\nrule_files: "
-                              "[rules.yml]\n";
-    const auto telling = [&](const std::string& whom) {
-        std::string out = tells;
-        out.replace(out.find('@'), 1, whom);
-        return out + watched;
+    const std::string alertingTemplate = "alerting: {alertmanagers: [{static_configs: [{targets: [@]}]}]}\nrule_files: "
+                                         "[rules.yml]\n";
+    const auto alertingTo = [&](const std::string& targets) {
+        std::string out = alertingTemplate;
+        out.replace(out.find('@'), 1, targets);
+        return out + sharedScrapeConfig;
     };
     const std::string alerts = "groups:\n- name: a\n  rules:\n  - {alert: Down, expr: up == 0, for: 5m}\n";
-    const std::string beat = alerts + "  - {alert: Beat, expr: vector(1)}\n";
+    const std::string withHeartbeat = alerts + "  - {alert: Beat, expr: vector(1)}\n";
     const std::string shards = "apiVersion: monitoring.coreos.com/v1\nkind: Prometheus\nmetadata: {name: eye}\nspec:\n"
                                "  shards: 2\n  storage: {volumeClaimTemplate: {spec: {}}}\n  replicas: ";
     const std::string release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: eye}\n"
@@ -122,53 +124,62 @@ const std::vector<Practice>& practices()
         return out;
     };
     const std::string peer = "'--cluster.peer=198.51.100.12:9094'",
-                      told = "'--cluster.advertise-address=198.51.100.11:9094'";
+                      quotedAdvertiseFlag = "'--cluster.advertise-address=198.51.100.11:9094'";
     const std::string peers = "--cluster.peer=198.51.100.12:9094",
-                      tellsOwn = "--cluster.advertise-address=198.51.100.11:9094";
+                      advertiseFlag = "--cluster.advertise-address=198.51.100.11:9094";
 
-    static const std::vector<Practice> all{
+    static const std::vector<RealisticLintCase> cases{
         // A container on the host network has the machine's address.
-        {"host network", {{"compose.yaml", composeMember(peer, "    network_mode: host\n")}}, ""},
+        {"host network", {{"compose.yaml", alertmanagerComposeYaml(peer, "    network_mode: host\n")}}, ""},
         {"host network of a stack",
             {{"compose.yaml",
-                composeMember(peer,
+                alertmanagerComposeYaml(peer,
                     "    networks: [outer]\n    deploy: {placement: {constraints: [x]}}\n"
                     "networks: {outer: {external: true, name: host}}\n")}},
             ""},
-        {"host network of a script", {{"up.sh", script("--network host", peers)}}, ""},
+        {"host network of a script", {{"up.sh", dockerRunScript("--network host", peers)}}, ""},
 
         // Published ports of containers whose peers are on other machines.
-        {"gossip is not published", {{"compose.yaml", composeMember(peer + ", " + told, "    ports: ['9093:9093']\n")}},
+        {"gossip is not published",
+            {{"compose.yaml",
+                alertmanagerComposeYaml(peer + ", " + quotedAdvertiseFlag, "    ports: ['9093:9093']\n")}},
             "cluster-not-connected"},
         {"it is published to this machine alone",
             {{"compose.yaml",
-                composeMember(peer + ", " + told, "    ports: ['127.0.0.1:9094:9094', '127.0.0.1:9094:9094/udp']\n")}},
+                alertmanagerComposeYaml(peer + ", " + quotedAdvertiseFlag,
+                    "    ports: ['127.0.0.1:9094:9094', '127.0.0.1:9094:9094/udp']\n")}},
             "cluster-not-connected"},
         {"it is published",
-            {{"compose.yaml", composeMember(peer + ", " + told, "    ports: ['9094:9094', '9094:9094/udp']\n")}}, ""},
-        {"it may be published", {{"compose.yaml", composeMember(peer + ", " + told, "    ports: ['${PORTS}']\n")}}, ""},
+            {{"compose.yaml",
+                alertmanagerComposeYaml(
+                    peer + ", " + quotedAdvertiseFlag, "    ports: ['9094:9094', '9094:9094/udp']\n")}},
+            ""},
+        {"it may be published",
+            {{"compose.yaml", alertmanagerComposeYaml(peer + ", " + quotedAdvertiseFlag, "    ports: ['${PORTS}']\n")}},
+            ""},
         {"published, without an address",
-            {{"compose.yaml", composeMember(peer, "    ports: ['9094:9094', '9094:9094/udp']\n")}},
+            {{"compose.yaml", alertmanagerComposeYaml(peer, "    ports: ['9094:9094', '9094:9094/udp']\n")}},
             "advertise-address-missing"},
-        {"published, in a script", {{"up.sh", script("-p 9094:9094 -p 9094:9094/udp", peers)}},
+        {"published, in a script", {{"up.sh", dockerRunScript("-p 9094:9094 -p 9094:9094/udp", peers)}},
             "advertise-address-missing"},
         {"a network of its own on the wire",
             {{"compose.yaml",
-                composeMember(peer,
+                alertmanagerComposeYaml(peer,
                     "    networks: [wire]\nnetworks: {wire: {driver: macvlan, ipam: {config: [{subnet: "
                     "10.1.0.0/16}]}}}\n")}},
             ""},
         {"two machines, a script each",
-            {{"quay1.sh", script("", peers + " " + tellsOwn)},
+            {{"quay1.sh", dockerRunScript("", peers + " " + advertiseFlag)},
                 {"quay2.sh",
-                    script("", "--cluster.peer=198.51.100.11:9094 --cluster.advertise-address=198.51.100.12:9094")}},
+                    dockerRunScript(
+                        "", "--cluster.peer=198.51.100.11:9094 --cluster.advertise-address=198.51.100.12:9094")}},
             "cluster-not-connected"},
 
         // Prometheus servers with and without alerts and Alertmanagers.
-        {"no Alertmanager is told", pairWith(telling(""), alerts), "one-machine"},
-        {"one is told", pairWith(telling("'10.0.0.6:9093'"), alerts),
+        {"no Alertmanager is told", pairFromTemplate(alertingTo(""), alerts), "one-machine"},
+        {"one is told", pairFromTemplate(alertingTo("'10.0.0.6:9093'"), alerts),
             "no-dead-mans-switch one-machine replica-label-in-alerts"},
-        {"there are no alerts", pairWith(telling("'10.0.0.6:9093'"), "groups: []\n"), "one-machine"},
+        {"there are no alerts", pairFromTemplate(alertingTo("'10.0.0.6:9093'"), "groups: []\n"), "one-machine"},
 
         // In a Swarm, a volume is local to its node.
         {"a volume on two nodes", {{"stack.yml", pinnedTo("quay2")}}, ""},
@@ -176,14 +187,17 @@ const std::vector<Practice>& practices()
 
         // Replicas that differ only in the name of their self-scrape job count as equal.
         {"a job for itself",
-            pairWith(std::string(watched) + "- job_name: eye-@\n  static_configs: [{targets: ['localhost:9090']}]\n"),
+            pairFromTemplate(std::string(sharedScrapeConfig) +
+                "- job_name: eye-@\n  static_configs: [{targets: ['localhost:9090']}]\n"),
             "one-machine"},
         {"a job for something else",
-            pairWith(std::string(watched) + "- job_name: eye-@\n  static_configs: [{targets: ['10.0.0.7:9090']}]\n"),
+            pairFromTemplate(std::string(sharedScrapeConfig) +
+                "- job_name: eye-@\n  static_configs: [{targets: ['10.0.0.7:9090']}]\n"),
             "one-machine prometheus-servers-differ"},
         {"half of the targets",
-            pairWith("scrape_configs:\n- job_name: all\n  static_configs: [{targets: ['eye-1:9090', 'eye-2:9090', "
-                     "'10.0.0.5:9100', '10.0.1.@:9100']}]\n"),
+            pairFromTemplate(
+                "scrape_configs:\n- job_name: all\n  static_configs: [{targets: ['eye-1:9090', 'eye-2:9090', "
+                "'10.0.0.5:9100', '10.0.1.@:9100']}]\n"),
             "one-machine prometheus-servers-differ"},
 
         // Shards divide the targets.
@@ -221,7 +235,8 @@ const std::vector<Practice>& practices()
         // Templates, local copies of mounted files, and sidecars.
         {"a template of arguments",
             {{"compose.yaml",
-                composeMember("'--cluster.peer={{ other }}:9094', '--cluster.advertise-address={{ own }}:9094'",
+                alertmanagerComposeYaml(
+                    "'--cluster.peer={{ other }}:9094', '--cluster.advertise-address={{ own }}:9094'",
                     "    ports: ['9094:9094', '9094:9094/udp']\n")}},
             ""},
         {"a copy of what is mounted from home",
@@ -267,18 +282,18 @@ const std::vector<Practice>& practices()
 
         // Machines that are inferred from the folder layout.
         {"machines by their /etc",
-            {{"quay1/etc/prometheus/prometheus.yml", configuration(telling("'10.0.0.6:9093'"), '1')},
-                {"quay1/etc/prometheus/rules.yml", beat},
-                {"quay2/etc/prometheus/prometheus.yml", configuration(telling("'10.0.0.6:9093'"), '2')},
-                {"quay2/etc/prometheus/rules.yml", beat}},
+            {{"quay1/etc/prometheus/prometheus.yml", replicaConfig(alertingTo("'10.0.0.6:9093'"), '1')},
+                {"quay1/etc/prometheus/rules.yml", withHeartbeat},
+                {"quay2/etc/prometheus/prometheus.yml", replicaConfig(alertingTo("'10.0.0.6:9093'"), '2')},
+                {"quay2/etc/prometheus/rules.yml", withHeartbeat}},
             "replica-label-in-alerts"},
         {"rules that an image puts beside it",
             {{"conf/prometheus.yml", "rule_files: [tide.rules]\n"}, {"alerts/tide.rules", "groups: []\n"}}, ""},
         {"rules that nobody has", {{"conf/prometheus.yml", "rule_files: [tide.rules]\n"}}, "rule-file-missing"},
-        {"units in /etc", unitsIn("etc/systemd/system"), "cluster-not-connected"},
-        {"units in /usr/lib", unitsIn("usr/lib/systemd/system"), "cluster-not-connected"},
+        {"units in /etc", wrongPeerPortUnits("etc/systemd/system"), "cluster-not-connected"},
+        {"units in /usr/lib", wrongPeerPortUnits("usr/lib/systemd/system"), "cluster-not-connected"},
     };
-    return all;
+    return cases;
 }
 
 } // namespace
@@ -286,38 +301,38 @@ const std::vector<Practice>& practices()
 class PracticeTest : public QObject {
     Q_OBJECT
 
-    static std::string fixOf(const Texts& texts, std::string_view rule)
+    static std::string suggestedFix(const FileTextsByPath& texts, std::string_view rule)
     {
-        const auto findings = deploy::lint::check(deploy::readDeployment(texts));
-        const auto found = std::ranges::find(findings, rule, &deploy::lint::Finding::rule);
+        const auto findings = deploy::lint::checkDeployment(deploy::readDeployment(texts));
+        const auto found = std::ranges::find(findings, rule, &deploy::lint::CheckFinding::rule);
         return found == findings.end() ? std::string() : found->fix;
     }
 
 private Q_SLOTS:
-    void said_data()
+    void reportsExactlyExpectedRules_data()
     {
         QTest::addColumn<int>("number");
         int number = 0;
-        for (const auto& one : practices())
-            QTest::newRow(one.name) << number++;
+        for (const auto& testCase : realisticLintCases())
+            QTest::newRow(testCase.name) << number++;
     }
-    void said()
+    void reportsExactlyExpectedRules()
     {
         QFETCH(const int, number);
-        const auto& one = practices()[static_cast<std::size_t>(number)];
-        QCOMPARE(rulesIn(one.texts), std::string(one.expected));
+        const auto& testCase = realisticLintCases()[static_cast<std::size_t>(number)];
+        QCOMPARE(triggeredRuleNames(testCase.texts), std::string(testCase.expectedRules));
     }
 
     /// Preferred anti-affinity gives a hint. Older charts have none by default, which gives a warning.
-    void anOlderChartHasNoWish()
+    void olderChartLacksPreferredAntiAffinity()
     {
         const auto severityIn = [](const std::string& version) {
             const std::string values = "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: eye}\n"
                                        "spec:\n  source:\n    chart: kube-prometheus-stack\n    targetRevision: '" +
                 version + "'\n    helm: {valuesObject: {prometheus: {prometheusSpec: {replicas: 2}}}}\n";
-            for (const auto& one : deploy::lint::check(deploy::readDeployment({{"eye.yaml", values}})))
-                if (one.rule == "same-node")
-                    return one.severity;
+            for (const auto& finding : deploy::lint::checkDeployment(deploy::readDeployment({{"eye.yaml", values}})))
+                if (finding.rule == "same-node")
+                    return finding.severity;
             return deploy::lint::Severity::Error;
         };
         for (const char* version : {"59.1.0", "~65.5.0", "59.x", "v12.0.3"})
@@ -327,26 +342,28 @@ private Q_SLOTS:
     }
 
     /// A finding says when the data is lost on this platform, and suggests only flags that the release supports.
-    void findingsFitTheirServers_data()
+    void findingTextDependsOnPlatformAndRelease_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("rule");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("expectedText");
         const auto row = [](const char* name, const char* file, const QString& text, const char* rule,
-                             const char* said) { QTest::newRow(name) << file << text << rule << said; };
-        const QString horn =
+                             const char* expectedText) { QTest::newRow(name) << file << text << rule << expectedText; };
+        const QString composeTemplate =
             "services:\n  horn:\n    image: prom/alertmanager:v0.28.1\n    command: [--storage.path=%1]\n";
-        const char* const goes = "They are lost when the container is replaced.";
-        const char* const stays = "After `docker compose down`, it starts without them.";
-        row("the image's volume", "compose.yaml", horn.arg("/alertmanager"), "forgetful", stays);
-        row("a folder in it", "compose.yaml", horn.arg("silences"), "forgetful", stays);
-        row("a volume without a name", "compose.yaml", horn.arg("/a") + "    volumes: [/a]\n", "forgetful", stays);
-        row("no volume", "compose.yaml", horn.arg("/a"), "forgetful", goes);
-        row("memory", "compose.yaml", horn.arg("/a") + "    tmpfs: [/a]\n", "forgetful", goes);
-        row("a Swarm", "compose.yaml", horn.arg("/alertmanager") + "    deploy: {placement: {constraints: [x]}}\n",
-            "forgetful", goes);
-        row("a script", "up.sh", "docker run prom/alertmanager:v0.28.1\n", "forgetful", goes);
+        const char* const lostOnReplace = "They are lost when the container is replaced.";
+        const char* const lostOnDown = "After `docker compose down`, it starts without them.";
+        row("the image's volume", "compose.yaml", composeTemplate.arg("/alertmanager"), "forgetful", lostOnDown);
+        row("a folder in it", "compose.yaml", composeTemplate.arg("silences"), "forgetful", lostOnDown);
+        row("a volume without a name", "compose.yaml", composeTemplate.arg("/a") + "    volumes: [/a]\n", "forgetful",
+            lostOnDown);
+        row("no volume", "compose.yaml", composeTemplate.arg("/a"), "forgetful", lostOnReplace);
+        row("memory", "compose.yaml", composeTemplate.arg("/a") + "    tmpfs: [/a]\n", "forgetful", lostOnReplace);
+        row("a Swarm", "compose.yaml",
+            composeTemplate.arg("/alertmanager") + "    deploy: {placement: {constraints: [x]}}\n", "forgetful",
+            lostOnReplace);
+        row("a script", "up.sh", "docker run prom/alertmanager:v0.28.1\n", "forgetful", lostOnReplace);
 
         const QString pods = "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: horn}\nspec:\n  replicas: 2\n  "
                              "template:\n    spec:\n"
@@ -357,32 +374,33 @@ private Q_SLOTS:
         row("a release with labels", "horn.yaml", pods.arg("v0.28.1"), "cluster-without-a-label",
             "\nAdd --cluster.label=NAMESPACE/NAME and --cluster.reconnect-timeout=5m.");
     }
-    void findingsFitTheirServers()
+    void findingTextDependsOnPlatformAndRelease()
     {
         QFETCH(const QString, file);
         QFETCH(const QString, text);
         QFETCH(const QString, rule);
-        QFETCH(const QString, said);
-        const auto findings =
-            deploy::lint::check(deploy::readDeployment(Texts{{file.toStdString(), text.toStdString()}}));
-        const auto found = std::ranges::find(findings, rule.toStdString(), &deploy::lint::Finding::rule);
+        QFETCH(const QString, expectedText);
+        const auto findings = deploy::lint::checkDeployment(
+            deploy::readDeployment(FileTextsByPath{{file.toStdString(), text.toStdString()}}));
+        const auto found = std::ranges::find(findings, rule.toStdString(), &deploy::lint::CheckFinding::rule);
         QVERIFY(found != findings.end());
-        const auto all = QString::fromStdString(found->message + "\n" + found->fix);
-        QVERIFY2(all.contains(said), qPrintable(all));
+        const auto findingText = QString::fromStdString(found->message + "\n" + found->fix);
+        QVERIFY2(findingText.contains(expectedText), qPrintable(findingText));
     }
 
-    void aRepairNamesThePortThatIsUsed()
+    void fixNamesConfiguredGossipPort()
     {
         const std::string arguments = "'--cluster.listen-address=:6783', '--cluster.peer=198.51.100.12:6783', "
                                       "'--cluster.advertise-address=198.51.100.11:6783'";
-        const auto half =
-            fixOf({{"compose.yaml", composeMember(arguments, "    ports: ['6783:6783']\n")}}, "gossip-half-open");
+        const auto half = suggestedFix(
+            {{"compose.yaml", alertmanagerComposeYaml(arguments, "    ports: ['6783:6783']\n")}}, "gossip-half-open");
         QVERIFY2(half.find("6783") != std::string::npos && half.find("9094") == std::string::npos, half.c_str());
-        const auto closed = fixOf({{"compose.yaml", composeMember(arguments)}}, "cluster-not-connected");
+        const auto closed =
+            suggestedFix({{"compose.yaml", alertmanagerComposeYaml(arguments)}}, "cluster-not-connected");
         QVERIFY2(closed.find("6783:6783/udp") != std::string::npos, closed.c_str());
     }
 
-    void namesAreThoseOfTheServers_data()
+    void derivesServerNames_data()
     {
         QTest::addColumn<QStringList>("files");
         QTest::addColumn<QString>("names");
@@ -407,11 +425,11 @@ private Q_SLOTS:
                 "data/prometheus.yml", "scrape_configs: [{job_name: a}]"},
             "eye (a)");
     }
-    void namesAreThoseOfTheServers()
+    void derivesServerNames()
     {
         QFETCH(const QStringList, files);
         QFETCH(const QString, names);
-        Texts texts;
+        FileTextsByPath texts;
         for (qsizetype i = 0; i + 1 < files.size(); i += 2)
             texts[files[i].toStdString()] = files[i + 1].toStdString();
         QStringList found;

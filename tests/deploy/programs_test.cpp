@@ -8,14 +8,14 @@ class ProgramsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void imagesAreKnown_data()
+    void readsKindAndVersionFromImage_data()
     {
         QTest::addColumn<int>("kind");
         QTest::addColumn<QString>("version");
-        const auto row = [](const char* image, deploy::Kind kind, const char* version) {
+        const auto row = [](const char* image, deploy::ServerKind kind, const char* version) {
             QTest::newRow(image) << int(kind) << version;
         };
-        using enum deploy::Kind;
+        using enum deploy::ServerKind;
         row("prom/prometheus:v3.13.2", Prometheus, "3.13.2");
         row("quay.io/prometheus/alertmanager:v0.28.1-distroless", Alertmanager, "0.28.1");
         row("localhost:5000/prometheus", Prometheus, "");
@@ -28,30 +28,31 @@ private Q_SLOTS:
         row("prom/node-exporter:v1.9.0", Other, "1.9.0");
         row("quay.io/prometheus-operator/prometheus-operator:v0.93.0", Other, "0.93.0");
     }
-    void imagesAreKnown()
+    void readsKindAndVersionFromImage()
     {
         QFETCH(int, kind);
         QFETCH(QString, version);
         const std::string image = QTest::currentDataTag();
-        QCOMPARE(int(deploy::kindOf(image, {})), kind);
-        const auto read = deploy::versionOfImage(image);
-        const QString text = read ? QString("%1.%2.%3").arg(read->major).arg(read->minor).arg(read->patch) : QString();
+        QCOMPARE(int(deploy::detectServerKind(image, {})), kind);
+        const auto parsed = deploy::versionOfImage(image);
+        const QString text =
+            parsed ? QString("%1.%2.%3").arg(parsed->major).arg(parsed->minor).arg(parsed->patch) : QString();
         QCOMPARE(text, version);
     }
 
-    void aValueIsNoProgram()
+    void doesNotMistakeFlagValueForProgram()
     {
         const auto kind = [](const std::vector<std::string>& arguments) {
-            std::vector<deploy::Text> texts;
+            std::vector<deploy::SourceValue> texts;
             for (const auto& argument : arguments)
-                texts.push_back({.value = argument, .place = {}, .known = true});
-            return deploy::kindOf("example/side", texts);
+                texts.push_back({.value = argument, .location = {}, .known = true});
+            return deploy::detectServerKind("example/side", texts);
         };
-        QVERIFY(kind({"watch", "--data", "/prometheus"}) == deploy::Kind::Other);
-        QVERIFY(kind({"--web.enable-lifecycle", "/bin/prometheus"}) == deploy::Kind::Prometheus);
+        QVERIFY(kind({"watch", "--data", "/prometheus"}) == deploy::ServerKind::Other);
+        QVERIFY(kind({"--web.enable-lifecycle", "/bin/prometheus"}) == deploy::ServerKind::Prometheus);
     }
 
-    void flagsAreRead_data()
+    void parsesFlags_data()
     {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QString>("flags");
@@ -69,18 +70,18 @@ private Q_SLOTS:
             "cluster.peer=? cluster.peer=?");
         row("not known", {"$ARGS", "--$ARGS", "--cluster.peer=$PEER:9094"}, "cluster.peer=?");
     }
-    void flagsAreRead()
+    void parsesFlags()
     {
         QFETCH(QStringList, arguments);
         QFETCH(QString, flags);
-        std::vector<deploy::Text> texts;
+        std::vector<deploy::SourceValue> texts;
         for (const auto& argument : arguments)
-            texts.push_back({.value = argument.toStdString(), .place = {}, .known = !argument.contains('$')});
-        QStringList read;
+            texts.push_back({.value = argument.toStdString(), .location = {}, .known = !argument.contains('$')});
+        QStringList parsed;
         for (const auto& flag : deploy::readFlags(texts))
-            read << QString::fromStdString(flag.name + "=" + (flag.value.known ? flag.value.value : "?"));
-        QCOMPARE(read.join(' '), flags);
-        QCOMPARE(deploy::areAllKnown(texts), !arguments.contains("$ARGS"));
+            parsed << QString::fromStdString(flag.name + "=" + (flag.value.known ? flag.value.value : "?"));
+        QCOMPARE(parsed.join(' '), flags);
+        QCOMPARE(deploy::areAllFlagsKnown(texts), !arguments.contains("$ARGS"));
     }
 };
 

@@ -12,9 +12,9 @@ using namespace halab;
 class RouteTestsTest : public QObject {
     Q_OBJECT
 
-    static QString folder() { return test::sourceFolder() + QStringLiteral("/tests/deploy/notifications/"); }
+    static QString fixtureFolder() { return test::sourceFolder() + QStringLiteral("/tests/deploy/notifications/"); }
 
-    static std::string textOf(const QString& path)
+    static std::string readFileText(const QString& path)
     {
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string();
@@ -22,51 +22,54 @@ class RouteTestsTest : public QObject {
 
     /// Runs `tests` as the file t.yml next to the fixtures, and returns the output. A non-empty `config` replaces
     /// alertmanager.yml.
-    static QString printed(const QString& tests, const QString& config = {}, const char* like = "0.33")
+    static QString runRouteTests(const QString& tests, const QString& config = {}, const char* release = "0.33")
     {
         std::map<std::string, std::string> files{{"/t.yml", tests.toStdString()}};
         for (const char* name : {"alertmanager.yml", "chat.tmpl", "rules.yml"})
-            files[std::string("/") + name] = textOf(folder() + QLatin1String(name));
+            files[std::string("/") + name] = readFileText(fixtureFolder() + QLatin1String(name));
         if (!config.isEmpty())
             files["/alertmanager.yml"] = config.toStdString();
         const auto world = makeSimulatedWorld();
         std::string out;
         const auto print = [&out](std::string_view text) { out += text; };
-        const prometheus::Options options(prometheus::newestComparedRelease());
+        const prometheus::Options options(prometheus::newestVerifiedRelease());
         (void)deploy::routetest::runTests(world->addHost({.name = "tester", .mountedFiles = files}), {"/t.yml"},
             {.out = print, .error = print},
             {.configFile = "/alertmanager.yml",
-                .run = {},
-                .alertmanager = alertmanager::releaseFor(like),
-                .prometheus = options});
+                .casePatterns = {},
+                .alertmanagerTraits = alertmanager::releaseFor(release),
+                .prometheusOptions = options});
         return QString::fromStdString(out);
     }
 
     /// Verifies that `out` reports a failure that contains the "|"-separated parts of `expected` in order, or success
     /// if `expected` is empty. It must never contain a secret.
-    static void expectSaid(const QString& out, const QString& says)
+    static void verifyOutput(const QString& out, const QString& expected)
     {
-        QVERIFY2(
-            out.contains(u"SUCCESS") == says.isEmpty() && out.contains(u"FAILED") != says.isEmpty(), qPrintable(out));
+        QVERIFY2(out.contains(u"SUCCESS") == expected.isEmpty() && out.contains(u"FAILED") != expected.isEmpty(),
+            qPrintable(out));
         QVERIFY2(!out.contains(u"SECRET"), qPrintable(out));
         qsizetype at = 0;
-        for (const auto& piece : says.split(u'|')) {
+        for (const auto& piece : expected.split(u'|')) {
             at = out.indexOf(piece, at);
             QVERIFY2(at >= 0, qPrintable(piece + u'\n' + out));
         }
     }
 
-    static void columns()
+    static void addColumns()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("says");
     }
-    static void row(const char* name, const QString& text, const char* says) { QTest::newRow(name) << text << says; }
+    static void row(const char* name, const QString& text, const char* expected)
+    {
+        QTest::newRow(name) << text << expected;
+    }
 
 private Q_SLOTS:
-    static void alerts_data()
+    static void evaluatesAlertExpectations_data()
     {
-        columns();
+        addColumns();
         const QString page = "{labels: {severity: page, instance: a}}, ";
         row("receivers", "alerts: [{labels: {severity: page, team: db}, expected_receivers: [pager, db-chat]}]", "");
         row("their order", "alerts: [{labels: {severity: page, team: db}, expected_receivers: [db-chat, pager]}]",
@@ -177,16 +180,16 @@ private Q_SLOTS:
             "after 10m30s|rules.yml:12: |fires after 10m");
         row("wrong values", series("up", "1 x") + "expected_notifications: []", "cannot be played|input_series");
     }
-    static void alerts()
+    static void evaluatesAlertExpectations()
     {
         QFETCH(QString, text);
         QFETCH(QString, says);
-        expectSaid(printed("rule_files: [rules.yml]\ntests:\n- {" + text + "}\n"), says);
+        verifyOutput(runRouteTests("rule_files: [rules.yml]\ntests:\n- {" + text + "}\n"), says);
     }
 
-    static void files_data()
+    static void validatesTestFile_data()
     {
-        columns();
+        addColumns();
         const QString given = "verify:\n- given: [[severity=\"page\", instance=\"a\"]]\n";
         row("verify", given + "  inhibits: [[severity=\"warning\", instance=\"a\"]]\n  alerts: [[severity=warning]]",
             "");
@@ -207,37 +210,38 @@ private Q_SLOTS:
         row("no templates", "template_files: [none]\n" + good, "t.yml:1: no file matches /none");
         row("too many", "tests: [" + QStringLiteral("a, ").repeated(10'001) + "]", "more than 10000 entries");
         row("many mistakes", "tests: [" + QStringLiteral("a, ").repeated(100) + "]", "must be a map|and 180 more");
-        const auto one = [](const char* name, const QString& text, const char* says) {
-            row(name, "tests:\n- " + text, says);
+        const auto caseRow = [](const char* name, const QString& text, const char* expected) {
+            row(name, "tests:\n- " + text, expected);
         };
-        one("an unknown key", "alerts: [{labels: {a: b}, expected_receivers: [mail], expected_inhibted: true}]",
+        caseRow("an unknown key", "alerts: [{labels: {a: b}, expected_receivers: [mail], expected_inhibted: true}]",
             "t.yml:2:57: unknown key “expected_inhibted” in an alert; known keys");
-        one("no expectation", "alerts: [{labels: {a: b}}]", "t.yml:2:3: the case expects nothing");
-        one("no receiver", "alerts: [{labels: {a: b}, expected_receivers: []}]",
+        caseRow("no expectation", "alerts: [{labels: {a: b}}]", "t.yml:2:3: the case expects nothing");
+        caseRow("no receiver", "alerts: [{labels: {a: b}, expected_receivers: []}]",
             "every alert reaches at least one receiver");
-        one("no alerts", "expected_notifications: []", "needs “alerts” or “input_series”");
-        one("no labels", "alerts: [{labels: {a: ''}, expected_inhibited: false}]", "needs “labels”");
-        one("no boolean", "alerts: [{labels: {a: b}, expected_inhibited: maybe}]",
+        caseRow("no alerts", "expected_notifications: []", "needs “alerts” or “input_series”");
+        caseRow("no labels", "alerts: [{labels: {a: ''}, expected_inhibited: false}]", "needs “labels”");
+        caseRow("no boolean", "alerts: [{labels: {a: b}, expected_inhibited: maybe}]",
             "t.yml:2:49: |must be true or false");
-        one("no time", "alerts: [{labels: {a: b}, expected_muted: false}]", "the case needs “at”");
+        caseRow("no time", "alerts: [{labels: {a: b}, expected_muted: false}]", "the case needs “at”");
         const QString alert = "alerts: [{labels: {a: b}}]\n  ";
-        one("a list that is left out", alert + "expected_notifications:", "must be a list; write []");
-        one("a wrong time", alert + "at: monday\n  expected_groups: []", "t.yml:3:7: “at” must be a time");
-        one("a long time", alert + "duration: 1y\n  expected_groups: []", "t.yml:3:13: |at most 31d");
-        one("after the end", alert + "expected_notifications: [{receiver: mail, within: 2h}]", "of the case, 1h");
-        one("a silence of everything", alert + "expected_groups: []\n  silences: [{matchers: [a=~\".*\"]}]",
+        caseRow("a list that is left out", alert + "expected_notifications:", "must be a list; write []");
+        caseRow("a wrong time", alert + "at: monday\n  expected_groups: []", "t.yml:3:7: “at” must be a time");
+        caseRow("a long time", alert + "duration: 1y\n  expected_groups: []", "t.yml:3:13: |at most 31d");
+        caseRow("after the end", alert + "expected_notifications: [{receiver: mail, within: 2h}]", "of the case, 1h");
+        caseRow("a silence of everything", alert + "expected_groups: []\n  silences: [{matchers: [a=~\".*\"]}]",
             "empty string");
-        one("series without rules", "{input_series: [{series: up, values: 1}], expected_groups: []}", "“rule_files”");
-        one("an escape", "{name: \"\\e[2J\", alerts: [{labels: {a: b}, expected_inhibited: true}]}", "t.yml:2: \\");
+        caseRow(
+            "series without rules", "{input_series: [{series: up, values: 1}], expected_groups: []}", "“rule_files”");
+        caseRow("an escape", "{name: \"\\e[2J\", alerts: [{labels: {a: b}, expected_inhibited: true}]}", "t.yml:2: \\");
     }
-    static void files()
+    static void validatesTestFile()
     {
         QFETCH(QString, text);
         QFETCH(QString, says);
-        expectSaid(printed(text), says);
+        verifyOutput(runRouteTests(text), says);
     }
 
-    static void eachIntegrationWritesItsText_data()
+    static void rendersMessageOfEveryIntegration_data()
     {
         QTest::addColumn<QString>("settings");
         const auto add = [](const char* type, const char* settings) { QTest::newRow(type) << settings; };
@@ -261,28 +265,29 @@ private Q_SLOTS:
         add("wechat", "api_secret: SECRET, corp_id: c, message: $");
     }
     /// Rendering needs neither the service nor its files and secrets. A template error fails the test case.
-    static void eachIntegrationWritesItsText()
+    static void rendersMessageOfEveryIntegration()
     {
         QFETCH(QString, settings);
         const QString type = QTest::currentDataTag();
-        const auto said = [&](const char* source, const char* wanted) {
-            return printed(QStringLiteral("tests: [{alerts: [{labels: {a: ä b}}], expected_notifications: "
-                                          "[{receiver: r, integration: %1, contains: '%2'}]}]")
-                               .arg(type, QString(wanted)),
+        const auto outputFor = [&](const char* source, const char* expected) {
+            return runRouteTests(QStringLiteral("tests: [{alerts: [{labels: {a: ä b}}], expected_notifications: "
+                                                "[{receiver: r, integration: %1, contains: '%2'}]}]")
+                                     .arg(type, QString(expected)),
                 QStringLiteral("route: {receiver: r}\nreceivers:\n- {name: r, %1_configs: [{%2}]}")
                     .arg(type, QString(settings).replace(u'$', QString(source))));
         };
         const bool hasTemplate = settings.contains(u'$');
-        expectSaid(said("'is {{ .CommonLabels.a }}'", hasTemplate ? ": is ä b" : "labels.a: ä b"), {});
-        expectSaid(
-            said("'is {{ .CommonLabels.a }}'", "missing"), QStringLiteral("yml:3: this receiver would send|ä b"));
+        verifyOutput(outputFor("'is {{ .CommonLabels.a }}'", hasTemplate ? ": is ä b" : "labels.a: ä b"), {});
+        verifyOutput(
+            outputFor("'is {{ .CommonLabels.a }}'", "missing"), QStringLiteral("yml:3: this receiver would send|ä b"));
         if (hasTemplate)
-            expectSaid(said("'{{ template \"none\" . }}'", "a"), QStringLiteral("cannot be written|yml:3: |none"));
+            verifyOutput(
+                outputFor("'{{ template \"none\" . }}'", "a"), QStringLiteral("cannot be written|yml:3: |none"));
     }
 
-    static void aWrongConfigurationKeepsItsSecrets_data()
+    static void configErrorsDoNotLeakSecrets_data()
     {
-        columns();
+        addColumns();
         row("an address", "receivers: [{name: r, slack_configs: [{api_url: 'https://x y/SECRET'}]}]",
             "alertmanager.yml:2");
         row("a type",
@@ -296,32 +301,32 @@ private Q_SLOTS:
             "\"team\"");
         row("a key", "receivers: [{name: r, pagerduty_configs: [{routing_kee: SECRET}]}]", "routing_kee");
     }
-    static void aWrongConfigurationKeepsItsSecrets()
+    static void configErrorsDoNotLeakSecrets()
     {
         QFETCH(QString, text);
         QFETCH(QString, says);
-        for (const char* like : {"0.25", "0.33"})
-            expectSaid(printed("verify: [{alerts: [[a=b]]}]", "route: {receiver: r}\n" + text, like), says);
+        for (const char* release : {"0.25", "0.33"})
+            verifyOutput(runRouteTests("verify: [{alerts: [[a=b]]}]", "route: {receiver: r}\n" + text, release), says);
     }
 
-    static void alertsOnBothSidesOfARule()
+    static void explainsAlertMatchingBothSidesOfInhibitRule()
     {
         const QString config = "route: {receiver: r}\nreceivers: [{name: r}]\n"
                                "inhibit_rules: [{source_matchers: [a=x], target_matchers: [b=y]}]";
-        expectSaid(
-            printed("verify: [{given: [[a=x, b=y, c=1]], inhibits: [[a=x, b=y]]}]", config), "yml:3: |both sides");
+        verifyOutput(runRouteTests("verify: [{given: [[a=x, b=y, c=1]], inhibits: [[a=x, b=y]]}]", config),
+            "yml:3: |both sides");
         const QString two = "verify: [{given: [[a=x], [a=x, b=y]], inhibits: [[a=x, b=y]]}]";
-        expectSaid(printed(two, config, "0.25"), {});
-        expectSaid(printed(two, config, "0.33"), "yml:3: this release tries only the source that ends last");
+        verifyOutput(runRouteTests(two, config, "0.25"), {});
+        verifyOutput(runRouteTests(two, config, "0.33"), "yml:3: this release tries only the source that ends last");
     }
 
-    static void theCommand_data()
+    static void runsFromCommandLine_data()
     {
         QTest::addColumn<QString>("words");
         QTest::addColumn<int>("code");
-        QTest::addColumn<QString>("says");
-        const auto add = [](const char* words, int code, const char* says) {
-            QTest::newRow(words) << words << code << says;
+        QTest::addColumn<QString>("expectedText");
+        const auto add = [](const char* words, int code, const char* expected) {
+            QTest::newRow(words) << words << code << expected;
         };
         add("notifications @tests.yml", 0, "tests.yml\n  SUCCESS\n");
         add("--like=0.25 notifications @tests.yml --run Sundays --rules.like=2.42", 0, "SUCCESS");
@@ -331,20 +336,22 @@ private Q_SLOTS:
         add("notifications @tests.yml --junit=/dev/stdout", 0, "<testcase name=\"nobody reads the chat on Sundays\">");
         add("notifications", 1, "no test file is named");
     }
-    static void theCommand()
+    static void runsFromCommandLine()
     {
         QFETCH(QString, words);
-        QFETCH(QString, says);
-        const auto ran =
-            test::run(test::ourProgram(), QStringList{"test"} + words.split(u' ').replaceInStrings("@", folder()));
-        QVERIFY2(QString::fromUtf8(ran.out + ran.err).contains(says), (ran.out + ran.err).constData());
-        QTEST(ran.code, "code");
+        QFETCH(QString, expectedText);
+        const auto result = test::run(
+            test::ourProgram(), QStringList{"test"} + words.split(u' ').replaceInStrings("@", fixtureFolder()));
+        QVERIFY2(
+            QString::fromUtf8(result.out + result.err).contains(expectedText), (result.out + result.err).constData());
+        QTEST(result.code, "code");
     }
 
-    static void theManualShowsTheseTests()
+    static void manualExampleMatchesFixture()
     {
-        const auto page = textOf(test::sourceFolder() + QStringLiteral("/docs/notification-tests.md"));
-        QVERIFY(page.find("```yaml\n" + textOf(folder() + QStringLiteral("tests.yml")) + "```") != std::string::npos);
+        const auto page = readFileText(test::sourceFolder() + QStringLiteral("/docs/notification-tests.md"));
+        QVERIFY(page.find("```yaml\n" + readFileText(fixtureFolder() + QStringLiteral("tests.yml")) + "```") !=
+            std::string::npos);
     }
 };
 

@@ -10,44 +10,45 @@ namespace halab::test::deployed {
 /// Changes to the valid deployment of valid_pair.h, and the lint rule that they should trigger.
 struct RuleCase {
     const char* name;
-    std::vector<TextChange> texts;
-    ModelChange change;
+    std::vector<TextReplacement> textChanges;
+    ModelChange modelChange;
     /// ID of the rule that must report a finding, or an empty string if no rule may report one.
-    const char* expected;
+    const char* expectedRule;
 };
 
-inline ModelChange flagOf(const char* server, const char* flag, const char* value)
+inline ModelChange withFlag(const char* server, const char* flag, const char* value)
 {
-    return [=](Deployment& deployment) { setFlag(serverIn(deployment, server), flag, value); };
+    return [=](Deployment& deployment) { setFlag(serverNamed(deployment, server), flag, value); };
 }
 
-inline ModelChange flagOfBoth(const char* first, const char* second, const char* flag, const char* value)
+inline ModelChange withFlagOnBoth(
+    const char* firstServer, const char* secondServer, const char* flag, const char* value)
 {
     return [=](Deployment& deployment) {
-        setFlag(serverIn(deployment, first), flag, value);
-        setFlag(serverIn(deployment, second), flag, value);
+        setFlag(serverNamed(deployment, firstServer), flag, value);
+        setFlag(serverNamed(deployment, secondServer), flag, value);
     };
 }
 
 /// Returns a change that turns both servers of `kind` into pods of one Kubernetes resource, which `customize` can
 /// adjust.
-inline ModelChange podsOf(Kind kind, const std::function<void(Resource&)>& change)
+inline ModelChange asPods(ServerKind kind, const std::function<void(WorkloadResource&)>& customize)
 {
     return [=](Deployment& deployment) {
-        Resource resource;
+        WorkloadResource resource;
         resource.name = "set";
         resource.site = "here";
         resource.kind = kind;
-        resource.place = {.file = "set.yaml", .line = 3};
+        resource.location = {.file = "set.yaml", .line = 3};
         resource.replicas = 2;
         resource.isKubernetes = true;
-        resource.areKeptApart = Resource::Apart::Required;
-        resource.mayBeDrainedTogether = Answer::No;
-        change(resource);
-        for (Server& server : deployment.servers)
+        resource.antiAffinity = WorkloadResource::AntiAffinity::Required;
+        resource.mayBeDrainedTogether = Tristate::No;
+        customize(resource);
+        for (DeployedServer& server : deployment.servers)
             if (server.kind == kind) {
                 server.resource = resource.name;
-                if (kind == Kind::Alertmanager && server.flag("cluster.reconnect-timeout") == nullptr)
+                if (kind == ServerKind::Alertmanager && server.flag("cluster.reconnect-timeout") == nullptr)
                     setFlag(server, "cluster.reconnect-timeout", "5m");
             }
         deployment.resources.push_back(resource);
@@ -55,199 +56,209 @@ inline ModelChange podsOf(Kind kind, const std::function<void(Resource&)>& chang
 }
 
 /// Returns a change that puts a load balancer or DNS name in front of `servers`.
-inline ModelChange frontOf(
-    const char* name, const std::vector<std::string>& servers, Front::Leads leads, Answer keepsToOne)
+inline ModelChange withFrontend(const char* name, const std::vector<std::string>& servers,
+    ServiceFrontend::Routing routing, Tristate hasSessionAffinity)
 {
     return [=](Deployment& deployment) {
-        Front front{.names = {name},
+        ServiceFrontend frontend{.names = {name},
             .site = "here",
-            .leads = leads,
-            .keepsToOne = keepsToOne,
+            .routing = routing,
+            .hasSessionAffinity = hasSessionAffinity,
             .servers = servers,
             .ports = {},
-            .place = {.file = "front.yaml", .line = 1}};
-        deployment.fronts.push_back(std::move(front));
+            .location = {.file = "front.yaml", .line = 1}};
+        deployment.frontends.push_back(std::move(frontend));
     };
 }
 
 /// Returns a change that records a key of values.yaml as having no effect, for the given reason.
-inline ModelChange ignoring(Ignored::Why why)
+inline ModelChange withIgnoredKey(IgnoredSetting::Reason reason)
 {
     return [=](Deployment& deployment) {
-        deployment.ignored.push_back(
-            {.why = why, .key = {.value = "x", .place = {.file = "values.yaml", .line = 2}}, .about = "Down"});
+        deployment.ignoredSettings.push_back({.reason = reason,
+            .key = {.value = "x", .location = {.file = "values.yaml", .line = 2}},
+            .subject = "Down"});
     };
 }
 
 /// Returns a change that gives `server` its own copy of alertmanager.yml, with the (old, new) text replacements
 /// applied.
-inline ModelChange ownAlertmanagerYml(
-    const char* server, const std::vector<std::pair<std::string, std::string>>& changes)
+inline ModelChange withSeparateAlertmanagerConfig(
+    const char* server, const std::vector<std::pair<std::string, std::string>>& replacements)
 {
     return [=](Deployment& deployment) {
-        for (File& file : serverIn(deployment, server).files) {
+        for (ServerFile& file : serverNamed(deployment, server).files) {
             if (file.path != "/etc/alertmanager.yml")
                 continue;
             auto text = file.document.text;
-            for (const auto& [before, after] : changes)
+            for (const auto& [before, after] : replacements)
                 text.replace(text.find(before), before.size(), after);
             file.document = makeDocument(text, {.file = "other.yml", .line = 1, .column = 1});
         }
     };
 }
 
-constexpr auto dropsReplica = "  - {regex: replica, action: labeldrop}\n";
-constexpr auto targetsOfAlerts = "    - targets:\n      - am-1:9093\n      - am-2:9093\n";
-constexpr auto secondTarget = "      - am-2:9093\n";
-constexpr auto oneName = "    - targets: [lb:9093]\n";
+constexpr auto replicaLabelDropYaml = "  - {regex: replica, action: labeldrop}\n";
+constexpr auto alertmanagerTargetsYaml = "    - targets:\n      - am-1:9093\n      - am-2:9093\n";
+constexpr auto secondAlertmanagerTargetYaml = "      - am-2:9093\n";
+constexpr auto loadBalancerTargetYaml = "    - targets: [lb:9093]\n";
 
 inline const std::vector<RuleCase>& ruleCases()
 {
-    using Leads = Front::Leads;
+    using Routing = ServiceFrontend::Routing;
     static const std::vector<RuleCase> cases{
         {"a sound pair", {}, {}, ""},
 
-        {"the label stays on alerts", {{"prometheus.yml", dropsReplica, "  - {regex: other, action: labeldrop}\n"}}, {},
+        {"the label stays on alerts",
+            {{"prometheus.yml", replicaLabelDropYaml, "  - {regex: other, action: labeldrop}\n"}}, {},
             "replica-label-in-alerts"},
         {"the label is made equal",
-            {{"prometheus.yml", dropsReplica, "  - {target_label: replica, replacement: any}\n"}}, {}, ""},
+            {{"prometheus.yml", replicaLabelDropYaml, "  - {target_label: replica, replacement: any}\n"}}, {}, ""},
         {"it is dropped for these Alertmanagers",
-            {{"prometheus.yml", dropsReplica, "  - {regex: other, action: labeldrop}\n"},
+            {{"prometheus.yml", replicaLabelDropYaml, "  - {regex: other, action: labeldrop}\n"},
                 {"prometheus.yml", "  - static_configs:\n    - targets:\n      - am-1",
                     "  - alert_relabel_configs: [{regex: replica, action: labeldrop}]\n    static_configs:\n    - "
                     "targets:\n"
                     "      - am-1"}},
             {}, ""},
         {"equal labels", {{"prometheus.yml", "${REPLICA}", "a"}}, {}, "same-external-labels"},
-        {"no variable", {}, [](Deployment& d) { serverIn(d, "prom-2").environment.clear(); }, "replica-variable-unset"},
+        {"no variable", {}, [](Deployment& d) { serverNamed(d, "prom-2").environment.clear(); },
+            "replica-variable-unset"},
         {"an environment that nobody knows", {},
             [](Deployment& d) {
-                serverIn(d, "prom-2").environment.clear();
-                serverIn(d, "prom-2").isEnvironmentKnown = false;
+                serverNamed(d, "prom-2").environment.clear();
+                serverNamed(d, "prom-2").isEnvironmentKnown = false;
             },
             ""},
         {"a container's own name", {{"prometheus.yml", "${REPLICA}", "$HOSTNAME"}}, {}, ""},
         {"a 2.x", {},
             [](Deployment& d) {
-                serverIn(d, "prom-1").version = serverIn(d, "prom-2").version = Version{.major = 2, .minor = 53};
+                serverNamed(d, "prom-1").version = serverNamed(d, "prom-2").version = Version{.major = 2, .minor = 53};
             },
             "replica-variable-not-expanded"},
         {"a 2.x that does it", {},
             [](Deployment& d) {
                 for (const char* name : {"prom-1", "prom-2"}) {
-                    serverIn(d, name).version = Version{.major = 2, .minor = 53};
-                    setFlag(serverIn(d, name), "enable-feature", "agent-x,expand-external-labels");
+                    serverNamed(d, name).version = Version{.major = 2, .minor = 53};
+                    setFlag(serverNamed(d, name), "enable-feature", "agent-x,expand-external-labels");
                 }
             },
             ""},
 
-        {"a balancer", {{"prometheus.yml", targetsOfAlerts, oneName}},
-            frontOf("lb", {"am-1", "am-2"}, Leads::ToAnyOne, Answer::No), "alerts-through-load-balancer"},
-        {"a balancer that keeps a client", {{"prometheus.yml", targetsOfAlerts, oneName}},
-            frontOf("lb", {"am-1", "am-2"}, Leads::ToAnyOne, Answer::Yes), "alerts-through-load-balancer"},
+        {"a balancer", {{"prometheus.yml", alertmanagerTargetsYaml, loadBalancerTargetYaml}},
+            withFrontend("lb", {"am-1", "am-2"}, Routing::LoadBalanced, Tristate::No), "alerts-through-load-balancer"},
+        {"a balancer that keeps a client", {{"prometheus.yml", alertmanagerTargetsYaml, loadBalancerTargetYaml}},
+            withFrontend("lb", {"am-1", "am-2"}, Routing::LoadBalanced, Tristate::Yes), "alerts-through-load-balancer"},
         {"a name for each address, looked up",
             {{"prometheus.yml", "  - static_configs:\n    - targets:\n      - am-1:9093\n      - am-2:9093\n",
                 "  - dns_sd_configs: [{names: [lb], type: A, port: 9093}]\n"}},
-            frontOf("lb", {"am-1", "am-2"}, Leads::ToEach, Answer::No), ""},
+            withFrontend("lb", {"am-1", "am-2"}, Routing::AddressPerServer, Tristate::No), ""},
         {"a balancer, looked up",
             {{"prometheus.yml", "  - static_configs:\n    - targets:\n      - am-1:9093\n      - am-2:9093\n",
                 "  - dns_sd_configs: [{names: [lb], type: A, port: 9093}]\n"}},
-            frontOf("lb", {"am-1", "am-2"}, Leads::ToAnyOne, Answer::No), "alerts-through-load-balancer"},
-        {"one is not told", {{"prometheus.yml", secondTarget, ""}}, {}, "alertmanager-not-told"},
-        {"the gossip port", {{"prometheus.yml", secondTarget, "      - am-2:9094\n"}}, {}, "gossip-port-as-target"},
-        {"another path", {}, flagOf("am-2", "web.external-url", "http://am-2:9093/am/"), "path-prefix-missing"},
+            withFrontend("lb", {"am-1", "am-2"}, Routing::LoadBalanced, Tristate::No), "alerts-through-load-balancer"},
+        {"one is not told", {{"prometheus.yml", secondAlertmanagerTargetYaml, ""}}, {}, "alertmanager-not-told"},
+        {"the gossip port", {{"prometheus.yml", secondAlertmanagerTargetYaml, "      - am-2:9094\n"}}, {},
+            "gossip-port-as-target"},
+        {"another path", {}, withFlag("am-2", "web.external-url", "http://am-2:9093/am/"), "path-prefix-missing"},
         {"another path, which is told",
             {{"prometheus.yml", "  - static_configs:\n    - targets:\n      - am-1",
                  "  - path_prefix: /am\n    static_configs:\n    - targets:\n      - am-1"},
                 {"prometheus.yml", "am-1:9093, am-2:9093, node-1:9100]",
                     "node-1:9100]\n- job_name: am\n  metrics_path: /am/metrics\n  static_configs: [{targets: "
                     "['am-1:9093', 'am-2:9093']}]"}},
-            flagOfBoth("am-1", "am-2", "web.route-prefix", "/am"), ""},
-        {"a path that nothing answers at", {}, flagOf("prom-2", "web.route-prefix", "/eye"), "scrape-path-wrong"},
+            withFlagOnBoth("am-1", "am-2", "web.route-prefix", "/am"), ""},
+        {"a path that nothing answers at", {}, withFlag("prom-2", "web.route-prefix", "/eye"), "scrape-path-wrong"},
         {"another path outside only", {},
             [](Deployment& d) {
-                setFlag(serverIn(d, "am-2"), "web.external-url", "http://am-2:9093/am/");
-                setFlag(serverIn(d, "am-2"), "web.route-prefix", "/");
+                setFlag(serverNamed(d, "am-2"), "web.external-url", "http://am-2:9093/am/");
+                setFlag(serverNamed(d, "am-2"), "web.route-prefix", "/");
             },
             ""},
-        {"a name that nobody has", {{"prometheus.yml", secondTarget, "      - am-3:9093\n"}}, {},
+        {"a name that nobody has", {{"prometheus.yml", secondAlertmanagerTargetYaml, "      - am-3:9093\n"}}, {},
             "alertmanager-unknown"},
-        {"a name that may be elsewhere", {{"prometheus.yml", secondTarget, "      - am-3:9093\n"}},
-            [](Deployment& d) { d.sitesWithOtherNames.emplace_back("here"); }, ""},
-        {"a container's own localhost", {{"prometheus.yml", secondTarget, "      - localhost:9093\n"}},
+        {"a name that may be elsewhere", {{"prometheus.yml", secondAlertmanagerTargetYaml, "      - am-3:9093\n"}},
+            [](Deployment& d) { d.sitesWithExternalNames.emplace_back("here"); }, ""},
+        {"a container's own localhost", {{"prometheus.yml", secondAlertmanagerTargetYaml, "      - localhost:9093\n"}},
             [](Deployment& d) {
-                for (Server& server : d.servers)
-                    server.knowsItsAddress = Answer::Yes;
+                for (DeployedServer& server : d.servers)
+                    server.detectsOwnAddress = Tristate::Yes;
             },
             "alertmanager-unknown"},
 
         {"no peers", {},
             [](Deployment& d) {
                 for (const char* name : {"am-1", "am-2"})
-                    std::erase_if(serverIn(d, name).flags, [](const Flag& one) { return one.name == "cluster.peer"; });
+                    std::erase_if(
+                        serverNamed(d, name).flags, [](const ServerFlag& flag) { return flag.name == "cluster.peer"; });
             },
             "cluster-not-connected"},
         {"only one names the other", {},
             [](Deployment& d) {
-                std::erase_if(serverIn(d, "am-2").flags, [](const Flag& one) { return one.name == "cluster.peer"; });
+                std::erase_if(
+                    serverNamed(d, "am-2").flags, [](const ServerFlag& flag) { return flag.name == "cluster.peer"; });
             },
             ""},
-        {"the port of old", {}, flagOfBoth("am-1", "am-2", "cluster.listen-address", "0.0.0.0:6783"),
+        {"the port of old", {}, withFlagOnBoth("am-1", "am-2", "cluster.listen-address", "0.0.0.0:6783"),
             "cluster-not-connected"},
-        {"TCP alone", {}, [](Deployment& d) { serverIn(d, "am-2").gossipWays.front().udp = false; },
+        {"TCP alone", {}, [](Deployment& d) { serverNamed(d, "am-2").gossipIngressPorts.front().udp = false; },
             "gossip-half-open"},
         {"TCP alone, by TLS", {},
             [](Deployment& d) {
-                serverIn(d, "am-2").gossipWays.front().udp = false;
-                setFlag(serverIn(d, "am-2"), "cluster.tls-config", "tls.yml");
+                serverNamed(d, "am-2").gossipIngressPorts.front().udp = false;
+                setFlag(serverNamed(d, "am-2"), "cluster.tls-config", "tls.yml");
             },
             ""},
-        {"gossip is off", {}, flagOf("am-2", "cluster.listen-address", ""), "cluster-switched-off"},
+        {"gossip is off", {}, withFlag("am-2", "cluster.listen-address", ""), "cluster-switched-off"},
         {"a peer too many", {},
             [](Deployment& d) {
-                serverIn(d, "am-1").flags.push_back(
-                    {.name = "cluster.peer", .value = {.value = "am-3:9094", .place = {}}});
+                serverNamed(d, "am-1").flags.push_back(
+                    {.name = "cluster.peer", .value = {.value = "am-3:9094", .location = {}}});
             },
             "peer-not-resolvable"},
-        {"a map of flags", {}, ignoring(Ignored::Why::MapHoldsOnlyTheLast), "cluster-peer-once"},
+        {"a map of flags", {}, withIgnoredKey(IgnoredSetting::Reason::DuplicateMapKey), "cluster-peer-once"},
 
-        {"an address of the inside", {}, [](Deployment& d) { serverIn(d, "am-1").knowsItsAddress = Answer::No; },
+        {"an address of the inside", {}, [](Deployment& d) { serverNamed(d, "am-1").detectsOwnAddress = Tristate::No; },
             "advertise-address-missing"},
         {"it is said outright", {},
             [](Deployment& d) {
-                serverIn(d, "am-1").knowsItsAddress = Answer::No;
-                setFlag(serverIn(d, "am-1"), "cluster.advertise-address", "192.0.2.11:9094");
+                serverNamed(d, "am-1").detectsOwnAddress = Tristate::No;
+                setFlag(serverNamed(d, "am-1"), "cluster.advertise-address", "192.0.2.11:9094");
             },
             ""},
-        {"a name as address", {}, flagOf("am-1", "cluster.advertise-address", "am-1:9094"),
+        {"a name as address", {}, withFlag("am-1", "cluster.advertise-address", "am-1:9094"),
             "advertise-address-is-a-name"},
-        {"every address", {}, flagOf("am-1", "cluster.advertise-address", "0.0.0.0:9094"),
+        {"every address", {}, withFlag("am-1", "cluster.advertise-address", "0.0.0.0:9094"),
             "advertised-address-unreachable"},
-        {"an address of its own alone", {}, flagOf("am-1", "cluster.advertise-address", "127.0.0.1:9094"),
+        {"an address of its own alone", {}, withFlag("am-1", "cluster.advertise-address", "127.0.0.1:9094"),
             "advertised-address-unreachable"},
-        {"the port for browsers", {}, flagOf("am-1", "cluster.advertise-address", "192.0.2.11:9093"),
+        {"the port for browsers", {}, withFlag("am-1", "cluster.advertise-address", "192.0.2.11:9093"),
             "advertised-address-unreachable"},
         {"a port that is forwarded", {},
             [](Deployment& d) {
-                setFlag(serverIn(d, "am-1"), "cluster.advertise-address", "192.0.2.11:9093");
-                serverIn(d, "am-1").published = {{.port = 9094, .address = {}, .outside = 9093, .place = {}}};
+                setFlag(serverNamed(d, "am-1"), "cluster.advertise-address", "192.0.2.11:9093");
+                serverNamed(d, "am-1").publishedPorts = {
+                    {.port = 9094, .address = {}, .hostPort = 9093, .location = {}}};
             },
             ""},
-        {"a port that may be forwarded", {}, flagOf("am-1", "cluster.advertise-address", "192.0.2.11:19094"), ""},
-        {"different labels", {}, flagOf("am-2", "cluster.label", "b"), "cluster-labels-differ"},
-        {"one label", {}, flagOfBoth("am-1", "am-2", "cluster.label", "b"), ""},
-        {"one name for both", {}, flagOfBoth("am-1", "am-2", "cluster.peer-name", "am"), "peer-names-equal"},
-        {"pods without a label", {}, podsOf(Kind::Alertmanager, [](Resource&) {}), "cluster-without-a-label"},
+        {"a port that may be forwarded", {}, withFlag("am-1", "cluster.advertise-address", "192.0.2.11:19094"), ""},
+        {"different labels", {}, withFlag("am-2", "cluster.label", "b"), "cluster-labels-differ"},
+        {"one label", {}, withFlagOnBoth("am-1", "am-2", "cluster.label", "b"), ""},
+        {"one name for both", {}, withFlagOnBoth("am-1", "am-2", "cluster.peer-name", "am"), "peer-names-equal"},
+        {"pods without a label", {}, asPods(ServerKind::Alertmanager, [](WorkloadResource&) {}),
+            "cluster-without-a-label"},
 
         {"another receiver", {{"alertmanager.yml", "[alertname = Watchdog]", "[alertname = Watchdog]"}},
-            ownAlertmanagerYml("am-2", {{"receiver: pager", "receiver: phone"}, {"name: pager", "name: phone"}}),
+            withSeparateAlertmanagerConfig(
+                "am-2", {{"receiver: pager", "receiver: phone"}, {"name: pager", "name: phone"}}),
             "alertmanager-configs-differ"},
-        {"another time", {}, ownAlertmanagerYml("am-2", {{"receiver: pager", "group_wait: 10s\n  receiver: pager"}}),
+        {"another time", {},
+            withSeparateAlertmanagerConfig("am-2", {{"receiver: pager", "group_wait: 10s\n  receiver: pager"}}),
             "alertmanager-configs-differ"},
         {"a long repeat", {{"alertmanager.yml", "4h", "6d"}}, {}, "repeat-beyond-retention"},
         {"a long repeat, remembered", {{"alertmanager.yml", "4h", "6d"}},
-            flagOfBoth("am-1", "am-2", "data.retention", "240h"), ""},
-        {"a short turn", {}, flagOfBoth("am-1", "am-2", "cluster.peer-timeout", "5s"), "peer-timeout-too-short"},
+            withFlagOnBoth("am-1", "am-2", "data.retention", "240h"), ""},
+        {"a short turn", {}, withFlagOnBoth("am-1", "am-2", "cluster.peer-timeout", "5s"), "peer-timeout-too-short"},
         {"a slow receiver",
             {{"alertmanager.yml", "{url: \"https://pager.example.com/\"}",
                 "{url: \"https://pager.example.com/\", timeout: 20s}"}},
@@ -260,7 +271,7 @@ inline const std::vector<RuleCase>& ruleCases()
             "lab-receiver-left"},
         {"a webhook that is here", {{"alertmanager.yml", "https://pager.example.com/", "http://webhook:8080/"}},
             [](Deployment& d) {
-                Server webhook;
+                DeployedServer webhook;
                 webhook.name = "webhook";
                 webhook.names = {"webhook"};
                 webhook.site = "here";
@@ -327,57 +338,65 @@ inline const std::vector<RuleCase>& ruleCases()
 
         {"one machine", {},
             [](Deployment& d) {
-                for (Server& server : d.servers)
+                for (DeployedServer& server : d.servers)
                     server.machine = "one";
             },
             "one-machine"},
         {"one zone", {},
             [](Deployment& d) {
-                for (Server& server : d.servers)
+                for (DeployedServer& server : d.servers)
                     server.placement.zone = "west";
             },
             "one-zone"},
         {"one of each",
-            {{"prometheus.yml", secondTarget, ""},
+            {{"prometheus.yml", secondAlertmanagerTargetYaml, ""},
                 {"prometheus.yml", "prom-2:9090, am-1:9093, am-2:9093", "am-1:9093"}},
             [](Deployment& d) {
-                std::erase_if(d.servers, [](const Server& one) { return one.name.ends_with("-2"); });
-                std::erase_if(serverIn(d, "am-1").flags, [](const Flag& one) { return one.name == "cluster.peer"; });
-                serverIn(d, "prom-1").prometheus.reset();
+                std::erase_if(d.servers, [](const DeployedServer& flag) { return flag.name.ends_with("-2"); });
+                std::erase_if(
+                    serverNamed(d, "am-1").flags, [](const ServerFlag& flag) { return flag.name == "cluster.peer"; });
+                serverNamed(d, "prom-1").prometheus.reset();
             },
             "single"},
-        {"pods on any node", {}, podsOf(Kind::Prometheus, [](Resource& r) { r.areKeptApart = Resource::Apart::No; }),
+        {"pods on any node", {},
+            asPods(ServerKind::Prometheus,
+                [](WorkloadResource& r) { r.antiAffinity = WorkloadResource::AntiAffinity::No; }),
             "same-node"},
-        {"pods on nodes of their own", {}, podsOf(Kind::Prometheus, [](Resource&) {}), ""},
+        {"pods on nodes of their own", {}, asPods(ServerKind::Prometheus, [](WorkloadResource&) {}), ""},
         {"pods that go together", {},
-            podsOf(Kind::Prometheus, [](Resource& r) { r.mayBeDrainedTogether = Answer::Yes; }), "drained-together"},
-        {"a budget that blocks", {}, podsOf(Kind::Prometheus, [](Resource& r) { r.blockingBudget = r.place; }),
+            asPods(ServerKind::Prometheus, [](WorkloadResource& r) { r.mayBeDrainedTogether = Tristate::Yes; }),
+            "drained-together"},
+        {"a budget that blocks", {},
+            asPods(ServerKind::Prometheus, [](WorkloadResource& r) { r.blockingBudget = r.location; }),
             "budget-blocks-drains"},
         {"an invalid budget", {},
-            podsOf(Kind::Prometheus,
-                [](Resource& r) {
-                    r.refusedBudget = {"invalid", r.place};
+            asPods(ServerKind::Prometheus,
+                [](WorkloadResource& r) {
+                    r.rejectedBudget = {"invalid", r.location};
                 }),
             "budget-refused"},
-        {"a pending pod", {}, podsOf(Kind::Prometheus, [](Resource& r) { r.pendingPods = 1; }), "pod-unschedulable"},
+        {"a pending pod", {}, asPods(ServerKind::Prometheus, [](WorkloadResource& r) { r.pendingPods = 1; }),
+            "pod-unschedulable"},
         {"an impatient probe", {},
             [](Deployment& d) {
-                serverIn(d, "prom-2").startLimit = {std::chrono::seconds{30}, "livenessProbe", {}};
+                serverNamed(d, "prom-2").startupDeadline = {std::chrono::seconds{30}, "livenessProbe", {}};
             },
             "killed-while-replaying"},
-        {"graphs that jump", {}, frontOf("q", {"prom-1", "prom-2"}, Leads::ToAnyOne, Answer::No), "queries-take-turns"},
-        {"graphs that stay", {}, frontOf("q", {"prom-1", "prom-2"}, Leads::ToAnyOne, Answer::Yes), ""},
+        {"graphs that jump", {}, withFrontend("q", {"prom-1", "prom-2"}, Routing::LoadBalanced, Tristate::No),
+            "queries-take-turns"},
+        {"graphs that stay", {}, withFrontend("q", {"prom-1", "prom-2"}, Routing::LoadBalanced, Tristate::Yes), ""},
 
-        {"one folder for two", {}, [](Deployment& d) { serverIn(d, "prom-2").data.identity = "prom-1"; },
+        {"one folder for two", {}, [](Deployment& d) { serverNamed(d, "prom-2").storage.identity = "prom-1"; },
             "shared-data-folder"},
-        {"no volume", {}, [](Deployment& d) { serverIn(d, "am-2").data.outlivesServer = Answer::No; }, "forgetful"},
+        {"no volume", {}, [](Deployment& d) { serverNamed(d, "am-2").storage.outlivesServer = Tristate::No; },
+            "forgetful"},
         {"a file by itself", {},
             [](Deployment& d) {
-                for (File& file : serverIn(d, "prom-2").files)
+                for (ServerFile& file : serverNamed(d, "prom-2").files)
                     file.isMountedAlone = true;
             },
             "file-mounted-alone"},
-        {"NFS", {}, [](Deployment& d) { serverIn(d, "prom-2").data.isNetworkFileSystem = Answer::Yes; },
+        {"NFS", {}, [](Deployment& d) { serverNamed(d, "prom-2").storage.isNetworkFileSystem = Tristate::Yes; },
             "network-file-system"},
 
         {"targets that vanish",
@@ -410,14 +429,14 @@ inline const std::vector<RuleCase>& ruleCases()
             "rule-file-missing"},
         {"a folder that nobody can look into", {{"prometheus.yml", "[rules.yml]", "[rules.yml, 'more/*.yml']"}},
             [](Deployment& d) {
-                for (Server& server : d.servers)
+                for (DeployedServer& server : d.servers)
                     server.areFilesKnown = false;
             },
             ""},
 
         {"another rule", {},
             [](Deployment& d) {
-                for (File& file : serverIn(d, "prom-2").files)
+                for (ServerFile& file : serverNamed(d, "prom-2").files)
                     if (file.path == "/etc/rules.yml")
                         file.document = makeDocument(file.document.text + "  - {alert: More, expr: x > 1}\n",
                             {.file = "other.yml", .line = 1, .column = 1});
@@ -436,19 +455,19 @@ inline const std::vector<RuleCase>& ruleCases()
                     "  - {record: 'job:up:min', expr: min by (job) (up)}\n  - alert: Watchdog"}},
             {}, ""},
 
-        {"a flag of old", {}, flagOf("prom-1", "storage.tsdb.retention", "15d"), "flag-refused"},
-        {"a flag of today", {}, flagOf("prom-1", "storage.tsdb.retention.time", "15d"), ""},
-        {"a flag of the other program", {}, flagOf("prom-1", "cluster.label", "a"), "flag-refused"},
+        {"a flag of old", {}, withFlag("prom-1", "storage.tsdb.retention", "15d"), "flag-refused"},
+        {"a flag of today", {}, withFlag("prom-1", "storage.tsdb.retention.time", "15d"), ""},
+        {"a flag of the other program", {}, withFlag("prom-1", "cluster.label", "a"), "flag-refused"},
         {"a flag of a release that nobody here knows", {},
             [](Deployment& d) {
-                setFlag(serverIn(d, "prom-1"), "storage.tsdb.next-idea", "1");
-                serverIn(d, "prom-1").version = Version{.major = 3, .minor = 99};
+                setFlag(serverNamed(d, "prom-1"), "storage.tsdb.next-idea", "1");
+                serverNamed(d, "prom-1").version = Version{.major = 3, .minor = 99};
             },
             ""},
         {"a flag for a wrapper", {},
             [](Deployment& d) {
-                setFlag(serverIn(d, "prom-1"), "storage.tsdb.retention", "15d");
-                serverIn(d, "prom-1").getsFlags = false;
+                setFlag(serverNamed(d, "prom-1"), "storage.tsdb.retention", "15d");
+                serverNamed(d, "prom-1").receivesFlagsDirectly = false;
             },
             ""},
         {"a key that no release has", {{"alertmanager.yml", "route:\n  receiver", "cluster: {}\nroute:\n  receiver"}},
@@ -462,19 +481,20 @@ inline const std::vector<RuleCase>& ruleCases()
                 "  - api_version: v1\n    static_configs:\n    - targets:\n      - am-1"}},
             {}, "alert-api-refused"},
 
-        {"a chart", {}, ignoring(Ignored::Why::ChartDoesNotReadIt), "chart-ignores-it"},
-        {"a namespace", {}, ignoring(Ignored::Why::NamespaceMatcher), "namespace-matcher"},
+        {"a chart", {}, withIgnoredKey(IgnoredSetting::Reason::NotReadByChart), "chart-ignores-it"},
+        {"a namespace", {}, withIgnoredKey(IgnoredSetting::Reason::NamespaceMatcher), "namespace-matcher"},
         {"an open switch", {},
             [](Deployment& d) {
-                setFlag(serverIn(d, "prom-1"), "web.enable-lifecycle", "");
-                serverIn(d, "prom-1").published = {{.port = 9090, .address = {}, .outside = 9090, .place = {}}};
+                setFlag(serverNamed(d, "prom-1"), "web.enable-lifecycle", "");
+                serverNamed(d, "prom-1").publishedPorts = {
+                    {.port = 9090, .address = {}, .hostPort = 9090, .location = {}}};
             },
             "open-to-be-stopped"},
         {"a switch within reach of this machine only", {},
             [](Deployment& d) {
-                setFlag(serverIn(d, "prom-1"), "web.enable-lifecycle", "");
-                serverIn(d, "prom-1").published = {
-                    {.port = 9090, .address = "127.0.0.1", .outside = 9090, .place = {}}};
+                setFlag(serverNamed(d, "prom-1"), "web.enable-lifecycle", "");
+                serverNamed(d, "prom-1").publishedPorts = {
+                    {.port = 9090, .address = "127.0.0.1", .hostPort = 9090, .location = {}}};
             },
             ""},
     };

@@ -15,64 +15,65 @@ class RulesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void found_data()
+    void reportsExpectedRule_data()
     {
         QTest::addColumn<int>("number");
         int number = 0;
-        for (const auto& one : pair::ruleCases())
-            QTest::newRow(one.name) << number++;
+        for (const auto& ruleCase : pair::ruleCases())
+            QTest::newRow(ruleCase.name) << number++;
     }
-    void found()
+    void reportsExpectedRule()
     {
         QFETCH(const int, number);
-        const auto& one = pair::ruleCases()[static_cast<std::size_t>(number)];
-        auto rules = pair::rulesAfter(one.texts, one.change);
+        const auto& ruleCase = pair::ruleCases()[static_cast<std::size_t>(number)];
+        auto rules = pair::triggeredRuleIds(ruleCase.textChanges, ruleCase.modelChange);
         rules.erase(std::unique(rules.begin(), rules.end()), rules.end());
-        QStringList said;
+        QStringList reportedRules;
         for (const auto& rule : rules)
-            said << QString::fromStdString(rule);
-        QCOMPARE(said.join(' '), QString::fromUtf8(one.expected));
+            reportedRules << QString::fromStdString(rule);
+        QCOMPARE(reportedRules.join(' '), QString::fromUtf8(ruleCase.expectedRule));
     }
 
-    void eachRuleHasItsCase()
+    void everyRuleIsCompleteAndHasTestCase()
     {
-        std::set<std::string_view> found;
-        for (const auto& one : pair::ruleCases())
-            found.insert(one.expected);
-        std::set<std::string_view> names;
-        for (const deploy::lint::Rule& rule : deploy::lint::rules()) {
-            QVERIFY2(found.contains(rule.id), std::string(rule.id).c_str());
-            QVERIFY(!rule.found.empty() && !rule.happens.empty() && !rule.fix.empty() && rule.look != nullptr);
+        std::set<std::string_view> testedRules;
+        for (const auto& ruleCase : pair::ruleCases())
+            testedRules.insert(ruleCase.expectedRule);
+        std::set<std::string_view> ruleIds;
+        for (const deploy::lint::LintRule& rule : deploy::lint::rules()) {
+            QVERIFY2(testedRules.contains(rule.id), std::string(rule.id).c_str());
+            QVERIFY(
+                !rule.description.empty() && !rule.consequence.empty() && !rule.fix.empty() && rule.check != nullptr);
             // IDs must be unique, or one "halab: allow" comment would suppress two rules.
-            QVERIFY2(names.insert(rule.id).second, ("two rules are called " + std::string(rule.id)).c_str());
+            QVERIFY2(ruleIds.insert(rule.id).second, ("two rules are called " + std::string(rule.id)).c_str());
         }
     }
 
     /// This is only a warning, because peers with different timings still deduplicate each other's notifications.
-    void anotherTimeIsAWarningAtItsLine()
+    void warnsAtLineOfDifferingGroupWait()
     {
-        const auto found = pair::findingsAfter(
-            {}, pair::ownAlertmanagerYml("am-2", {{"receiver: pager", "group_wait: 10s\n  receiver: pager"}}));
-        QCOMPARE(found.size(), std::size_t{1});
-        QVERIFY(found.front().severity == deploy::lint::Severity::Warning);
-        QCOMPARE(found.front().place.file, std::string("other.yml"));
-        QCOMPARE(found.front().place.line, 2);
-        QCOMPARE(found.front().message,
+        const auto findings = pair::lintWithChanges({},
+            pair::withSeparateAlertmanagerConfig("am-2", {{"receiver: pager", "group_wait: 10s\n  receiver: pager"}}));
+        QCOMPARE(findings.size(), std::size_t{1});
+        QVERIFY(findings.front().severity == deploy::lint::Severity::Warning);
+        QCOMPARE(findings.front().location.file, std::string("other.yml"));
+        QCOMPARE(findings.front().location.line, 2);
+        QCOMPARE(findings.front().message,
             std::string(
                 "group_wait is 30s on am-1 but 10s on am-2. The time of a notification depends on which of them "
                 "sends it."));
     }
 
-    void evidenceIsAnAddress()
+    void evidenceLinksAreHttpsUrls()
     {
-        for (const deploy::lint::Rule& rule : deploy::lint::rules())
-            for (const auto& link : deploy::lint::evidenceOf(rule))
+        for (const deploy::lint::LintRule& rule : deploy::lint::rules())
+            for (const auto& link : deploy::lint::evidenceUrls(rule))
                 QVERIFY2(link.starts_with("https://"), link.c_str());
-        QCOMPARE(deploy::lint::evidenceOf(*deploy::lint::findRule("gossip-half-open")).front(),
+        QCOMPARE(deploy::lint::evidenceUrls(*deploy::lint::findRule("gossip-half-open")).front(),
             std::string("https://github.com/prometheus/alertmanager/issues/1909"));
     }
 
-    void aCommentAllows_data()
+    void allowCommentSuppressesNamedRule_data()
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<bool>("isAllowed");
@@ -83,10 +84,10 @@ private Q_SLOTS:
         QTest::newRow("a part of a name") << "# halab: allow single-one" << false;
         QTest::newRow("no comment of ours") << "# allow single" << false;
     }
-    void aCommentAllows()
+    void allowCommentSuppressesNamedRule()
     {
         QFETCH(const QString, line);
-        QTEST(deploy::lint::allows(line.toStdString(), "single"), "isAllowed");
+        QTEST(deploy::lint::lineSuppressesRule(line.toStdString(), "single"), "isAllowed");
     }
 };
 

@@ -14,54 +14,57 @@ class RunningLabTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void unchangedItIsAsWritten_data()
+    void unchangedLabExportsLikeItsDefinition_data()
     {
         QTest::addColumn<QString>("timing");
         for (const char* timing : {"workshop", "classroom"})
             for (const char* lab : {"lose-one-prometheus", "watchdog", "one-label-too-many"})
                 QTest::addRow("%s %s", lab, timing) << timing;
     }
-    void unchangedItIsAsWritten()
+    void unchangedLabExportsLikeItsDefinition()
     {
         QFETCH(const QString, timing);
         const auto lab = QString::fromLatin1(QTest::currentDataTag()).section(' ', 0, 0).toStdString();
-        const auto session = open(lab, timing);
+        const auto session = openSession(lab, timing);
         QVERIFY(session);
-        const auto written = exportLab(lab, "compose");
-        QVERIFY(written);
-        const auto now = exportNow(*session);
-        const auto texts = textsOf(*written);
-        for (const auto& [name, text] : texts) {
-            QVERIFY2(now.contains(name), name.c_str());
-            const auto wrong = difference(text, now.at(name));
-            QVERIFY2(wrong.isEmpty(), (QByteArray::fromStdString(name) + " " + wrong).constData());
+        const auto definitionExport = exportLab(lab, "compose");
+        QVERIFY(definitionExport);
+        const auto exportedFiles = exportRunningLab(*session);
+        const auto expectedFiles = textsOf(*definitionExport);
+        for (const auto& [name, text] : expectedFiles) {
+            QVERIFY2(exportedFiles.contains(name), name.c_str());
+            const auto diff = firstDifference(text, exportedFiles.at(name));
+            QVERIFY2(diff.isEmpty(), (QByteArray::fromStdString(name) + " " + diff).constData());
         }
-        QCOMPARE(now.size(), texts.size());
+        QCOMPARE(exportedFiles.size(), expectedFiles.size());
     }
 
-    void whatWasChangedIsThere()
+    void exportIncludesUserChanges()
     {
-        const auto session = open("lose-one-prometheus", "classroom");
+        const auto session = openSession("lose-one-prometheus", "classroom");
         QVERIFY(session);
         for (const char* node : {"prometheus-1", "prometheus-2"}) {
             auto text = session->exercise().node(node)->files.at("/etc/prometheus/rules.yml");
             text.replace(text.find("InstanceDown"), 12, "SomebodyLeft");
-            QVERIFY(session->perform(
-                {.fault = "config.set", .node = node, .other = {}, .file = "/etc/prometheus/rules.yml", .text = text},
+            QVERIFY(session->perform({.fault = "config.set",
+                                         .node = node,
+                                         .otherNode = {},
+                                         .file = "/etc/prometheus/rules.yml",
+                                         .text = text},
                 lab::Actor::Student));
             QVERIFY(session->perform(
-                {.fault = "args.set", .node = node, .other = {}, .flags = {{"query.timeout", {"30s"}}}},
+                {.fault = "args.set", .node = node, .otherNode = {}, .flags = {{"query.timeout", {"30s"}}}},
                 lab::Actor::Student));
         }
-        const auto now = exportNow(*session);
-        const auto& rules = now.at("conf/rules.yml");
+        const auto exportedFiles = exportRunningLab(*session);
+        const auto& rules = exportedFiles.at("conf/rules.yml");
         QVERIFY2(rules.find("alert: SomebodyLeft") != std::string::npos, rules.c_str());
         QVERIFY2(rules.find("for: 1m") != std::string::npos, rules.c_str()); // the running lab used a shorter duration
-        QVERIFY2(
-            now.at("compose.yaml").find("--query.timeout=30s") != std::string::npos, now.at("compose.yaml").c_str());
+        QVERIFY2(exportedFiles.at("compose.yaml").find("--query.timeout=30s") != std::string::npos,
+            exportedFiles.at("compose.yaml").c_str());
     }
 
-    void timingsAreTakenBack_data()
+    void revertsTimingOverrides_data()
     {
         QTest::addColumn<QString>("now");
         QTest::addColumn<QString>("expected");
@@ -76,17 +79,17 @@ private Q_SLOTS:
         QTest::newRow("no YAML any more") << "a: [\n"
                                           << "a: [\n";
     }
-    void timingsAreTakenBack()
+    void revertsTimingOverrides()
     {
         QFETCH(const QString, now);
         QFETCH(const QString, expected);
         const auto text =
-            halab::deploy::withoutTiming(now.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
+            halab::deploy::revertTiming(now.toStdString(), "a:\n  i: 30s # a\n", "a:\n  n: 2s\n  i: 1s # a\n");
         QCOMPARE(QString::fromStdString(text), expected);
     }
 
 private:
-    static std::unique_ptr<lab::Session> open(const std::string& lab, const QString& timing)
+    static std::unique_ptr<lab::Session> openSession(const std::string& lab, const QString& timing)
     {
         auto session = lab::Session::open({.labFolder = sourceFolder().toStdString() + "/labs/" + lab,
             .runtime = "simulated",
@@ -96,17 +99,18 @@ private:
         return session ? std::move(*session) : nullptr;
     }
 
-    static std::map<std::string, std::string> exportNow(const lab::Session& session)
+    static std::map<std::string, std::string> exportRunningLab(const lab::Session& session)
     {
         const auto machine = makeMachineHost();
         const auto& exercise = session.exercise();
-        const auto now = halab::deploy::readRunningLab(
+        const auto deployment = halab::deploy::readRunningLab(
             machine->host().disk(), exercise.folder, exercise.timing, session.asLabFiles());
-        const auto made = now ? halab::deploy::exportDeployment(*now, *halab::deploy::targetNamed("compose"), {})
-                              : tl::unexpected(now.error());
-        if (!made)
-            qWarning("%s", made.error().toString().c_str());
-        return made ? textsOf(*made) : std::map<std::string, std::string>();
+        const auto exported = deployment
+            ? halab::deploy::exportDeployment(*deployment, *halab::deploy::findExportTarget("compose"), {})
+            : tl::unexpected(deployment.error());
+        if (!exported)
+            qWarning("%s", exported.error().toString().c_str());
+        return exported ? textsOf(*exported) : std::map<std::string, std::string>();
     }
 };
 

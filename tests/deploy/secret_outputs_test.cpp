@@ -16,19 +16,19 @@ using test::secret_table::findLeak;
 class SecretOutputsTest : public QObject {
     Q_OBJECT
 
-    using Texts = std::map<std::string, std::string>;
+    using FileContents = std::map<std::string, std::string>;
 
     std::unique_ptr<QTemporaryDir> m_folder;
 
-    static void addStyles()
+    static void addYamlStyleRows()
     {
         QTest::addColumn<int>("unused");
         for (const auto& [name, style] : test::secret_table::styles)
             QTest::newRow(name.c_str()) << 0;
     }
-    static const std::string& style() { return test::secret_table::styles.at(QTest::currentDataTag()); }
+    static const std::string& currentYamlStyle() { return test::secret_table::styles.at(QTest::currentDataTag()); }
 
-    void writeInput(const Texts& files) const
+    void writeInput(const FileContents& files) const
     {
         QDir(m_folder->path()).mkpath("in/conf");
         for (const auto& [path, text] : files)
@@ -40,80 +40,83 @@ class SecretOutputsTest : public QObject {
             QStringList{"-C", m_folder->path(), "XDG_DATA_HOME=" + m_folder->path(), test::ourProgram()} +
                 arguments.split(' '));
     }
-    static QString leakOf(const test::Ran& ran) { return findLeak((ran.out + ran.err).toStdString()); }
-    std::string unpack(const QString& path) const
+    static QString findLeakInOutput(const test::Ran& result)
+    {
+        return findLeak((result.out + result.err).toStdString());
+    }
+    std::string readDecompressed(const QString& path) const
     {
         QFile file(m_folder->filePath(path));
         std::string text;
         if (file.open(QIODevice::ReadOnly))
-            (void)eachPieceOf(file.readAll().toStdString(), [&](std::string_view piece) {
-                text += piece;
+            (void)forEachGzipChunk(file.readAll().toStdString(), [&](std::string_view chunk) {
+                text += chunk;
                 return Status();
             });
         return text;
     }
-    static Result<deploy::Export> exportTo(const Texts& files, std::string_view target)
+    static Result<deploy::ExportResult> exportTo(const FileContents& files, std::string_view target)
     {
-        return exportDeployment(deploy::readDeployment(files).deployment, *deploy::targetNamed(target), {});
+        return exportDeployment(deploy::readDeployment(files).deployment, *deploy::findExportTarget(target), {});
     }
-    static std::string allText(const deploy::Export& written)
+    static std::string concatenateFiles(const deploy::ExportResult& exported)
     {
-        return joined(written.files, "", [](const auto& file) { return textOf(file.lines); });
+        return joined(exported.files, "", [](const auto& file) { return textOf(file.lines); });
     }
 
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
-    void removesEverySecretFieldOfAlertmanager_data() { addStyles(); }
+    void removesEverySecretFieldOfAlertmanager_data() { addYamlStyleRows(); }
     void removesEverySecretFieldOfAlertmanager()
     {
         int counter = 0;
-        auto files = test::drilledPair();
+        auto files = test::flawedPairFiles();
         const auto& text = files["alertmanager.yml"] =
-            test::secret_table::render(test::secret_table::allAlertmanagerFields(), style(), counter);
+            test::secret_table::render(test::secret_table::allAlertmanagerFields(), currentYamlStyle(), counter);
         QVERIFY(QString::fromStdString(text).count("hush") > 150);
         const auto redacted = redact::Redactor().redactFile("alertmanager.yml", text);
         QCOMPARE(findLeak(redacted), "");
         QVERIFY(yaml::load(redacted, "", yaml::Dialect::GoV2));
         QCOMPARE(std::ranges::count(redacted, '\n'), std::ranges::count(text, '\n'));
-        const auto written = exportTo(files, "compose");
-        QVERIFY2(written, written ? "" : written.error().toString().c_str());
-        QCOMPARE(findLeak(allText(*written)), "");
+        const auto exported = exportTo(files, "compose");
+        QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+        QCOMPARE(findLeak(concatenateFiles(*exported)), "");
     }
 
-    void exportsHaveNoSecrets_data() { addStyles(); }
+    void exportsHaveNoSecrets_data() { addYamlStyleRows(); }
     void exportsHaveNoSecrets()
     {
-        for (const auto& target : deploy::targets()) {
-            const auto written = exportTo(test::secret_table::deployment(style()), target.name);
-            QVERIFY2(written, written ? "" : written.error().toString().c_str());
-            QCOMPARE(findLeak(allText(*written)), "");
-            for (const auto& finding : written->findings)
+        for (const auto& target : deploy::exportTargets()) {
+            const auto exported = exportTo(test::secret_table::deployment(currentYamlStyle()), target.name);
+            QVERIFY2(exported, exported ? "" : exported.error().toString().c_str());
+            QCOMPARE(findLeak(concatenateFiles(*exported)), "");
+            for (const auto& finding : exported->findings)
                 QVERIFY2(!finding.rule.ends_with("-refused"), finding.message.c_str());
         }
     }
 
-    void linksHaveNoSecrets_data() { addStyles(); }
+    void linksHaveNoSecrets_data() { addYamlStyleRows(); }
     void linksHaveNoSecrets()
     {
-        const auto cluster =
-            clusterOf(deploy::readDeployment(test::secret_table::deployment(style())).deployment, "pair");
+        const auto cluster = makeClusterFiles(
+            deploy::readDeployment(test::secret_table::deployment(currentYamlStyle())).deployment, "pair");
         QVERIFY(cluster);
-        const auto files = test::madeLink(links::clusterDraft("pair", cluster->files, 1)).link.files;
+        const auto files = test::makeLinkOrAbort(links::makeClusterDraft("pair", cluster->files, 1)).link.files;
         QCOMPARE(files.size(), cluster->files.size());
-        QCOMPARE(findLeak(joined(files, "", &Texts::value_type::second)), "");
+        QCOMPARE(findLeak(joined(files, "", &FileContents::value_type::second)), "");
     }
 
-    void recordingsHaveNoSecretsAndContinue_data() { addStyles(); }
-    void recordingsHaveNoSecretsAndContinue()
+    void recordingsHaveNoSecretsAndCanBeResumed_data() { addYamlStyleRows(); }
+    void recordingsHaveNoSecretsAndCanBeResumed()
     {
-        writeInput(test::secret_table::deployment(style()));
+        writeInput(test::secret_table::deployment(currentYamlStyle()));
         test::writeFile(m_folder->filePath("script"), "fire DiskFull\nwait 40s\n");
         for (const QString input : {"in", "run.halab"}) {
-            const auto ran = runHalab("run --runtime=simulated --script=script --record=run.halab " + input);
-            QVERIFY2(ran.code == 0, ran.err.constData());
-            QCOMPARE(leakOf(ran), "");
-            const auto text = unpack("run.halab");
+            const auto result = runHalab("run --runtime=simulated --script=script --record=run.halab " + input);
+            QVERIFY2(result.code == 0, result.err.constData());
+            QCOMPARE(findLeakInOutput(result), "");
+            const auto text = readDecompressed("run.halab");
             QVERIFY(text.find("pager.example/removed-") != std::string::npos);
             QCOMPARE(findLeak(text), "");
         }
@@ -139,17 +142,17 @@ private Q_SLOTS:
             "config_file: in/alertmanager.yml\ntemplate_files: [in/own.tmpl]\ntests:\n- alerts: [{labels: {alertname: "
             "A}}]\n"
             "  expected_notifications: [{receiver: pager, integration: email, contains: missing}]\n");
-        for (const auto& [command, shown] : std::map<QString, QByteArray>{
+        for (const auto& [command, expectedText] : std::map<QString, QByteArray>{
                  {"check --format=json in", "alertmanager-not-told"}, {"test notifications tests.yml", "X-Api-Key"},
                  {"drill --format=json --save=saved in", "alertmanager-1:9093"}}) {
-            const auto ran = runHalab(command);
-            QVERIFY2((ran.out + ran.err).contains(shown), (ran.out + ran.err).constData());
-            QCOMPARE(leakOf(ran), "");
+            const auto result = runHalab(command);
+            QVERIFY2((result.out + result.err).contains(expectedText), (result.out + result.err).constData());
+            QCOMPARE(findLeakInOutput(result), "");
         }
         const auto recordings = QDir(m_folder->filePath("saved")).entryList(QDir::Files);
         QVERIFY(!recordings.isEmpty());
         for (const auto& name : recordings)
-            QCOMPARE(findLeak(unpack("saved/" + name)), "");
+            QCOMPARE(findLeak(readDecompressed("saved/" + name)), "");
     }
 
     void errorsHaveNoSecrets_data()
@@ -163,7 +166,7 @@ private Q_SLOTS:
     }
     void errorsHaveNoSecrets()
     {
-        auto files = test::drilledPair();
+        auto files = test::flawedPairFiles();
         files["alertmanager.yml"] +=
             std::string("- name: other\n  webhook_configs: [{") + QTest::currentDataTag() + "}]\n";
         writeInput(files);
@@ -171,37 +174,37 @@ private Q_SLOTS:
             "config_file: in/alertmanager.yml\ntests: [{alerts: [{labels: {a: b}, expected_receivers: [pager]}]}]\n");
         for (const char* command : {"check --format=sarif in", "drill --format=json in", "test notifications tests.yml",
                  "run --runtime=simulated --script=/dev/null in", "draw --to=a.svg in", "export --to=out in"}) {
-            const auto ran = runHalab(command);
-            QVERIFY2(ran.code >= 0 && !(ran.out + ran.err).isEmpty(), command);
-            QVERIFY2(leakOf(ran).isEmpty(), qPrintable(command + leakOf(ran)));
+            const auto result = runHalab(command);
+            QVERIFY2(result.code >= 0 && !(result.out + result.err).isEmpty(), command);
+            QVERIFY2(findLeakInOutput(result).isEmpty(), qPrintable(command + findLeakInOutput(result)));
         }
     }
 
-    void exercisesKeepTheirGrade()
+    void redactedRecordingKeepsItsGrade()
     {
         QVERIFY(
             test::writeSmallLab(m_folder->filePath("in"), "objectives: ['Open https://anna:hush@wiki.example/']\n"));
         QCOMPARE(runHalab("run --runtime=simulated --solve --record=run.halab in").code, 0);
-        QCOMPARE(findLeak(unpack("run.halab")), "");
+        QCOMPARE(findLeak(readDecompressed("run.halab")), "");
         const auto graded = runHalab("grade --recording run.halab");
         QVERIFY2(graded.code == 0 && graded.out.contains("100"), graded.out.constData());
     }
 
     void writesNothingIfASecretRemains()
     {
-        auto files = test::drilledPair();
+        auto files = test::flawedPairFiles();
         files["conf/prometheus.yml"] += "  bearer_token: xQ7hushZ1\n  params: {xQ7hushZ1: [a]}\n";
         writeInput(files);
-        const auto ran = runHalab("export --no-trial --to=out in");
-        QVERIFY2(ran.code == 1 && ran.err.contains("would contain a secret from /etc/prometheus/prometheus.yml"),
-            ran.err.constData());
-        QCOMPARE(leakOf(ran), "");
+        const auto result = runHalab("export --no-trial --to=out in");
+        QVERIFY2(result.code == 1 && result.err.contains("would contain a secret from /etc/prometheus/prometheus.yml"),
+            result.err.constData());
+        QCOMPARE(findLeakInOutput(result), "");
         QVERIFY(!QFile::exists(m_folder->filePath("out")));
     }
 
     void exportsKeepWhatOnlyResemblesASecret()
     {
-        auto files = test::drilledPair();
+        auto files = test::flawedPairFiles();
         files["conf/prometheus.yml"] += "  basic_auth: {username: anna, password: disks}\n";
         files["conf/rules.yml"] +=
             "  - alert: Http5xxErrorRateTooHigh\n"
@@ -210,12 +213,12 @@ private Q_SLOTS:
             "    annotations:\n"
             "      summary: 'Token: expired. The Bearer token is old.'\n"
             "      graph: https://graphs.example/d/efa86fd1d0c121a26444b636a3f509a8?code=500\n";
-        const auto written = exportTo(files, "compose");
-        QVERIFY(written);
-        QCOMPARE(textOf(written->file("conf/rules.yml")->lines), files["conf/rules.yml"]);
+        const auto exported = exportTo(files, "compose");
+        QVERIFY(exported);
+        QCOMPARE(textOf(exported->file("conf/rules.yml")->lines), files["conf/rules.yml"]);
     }
 
-    void findsCopiesInEveryEncoding()
+    void redactsCopiesOfSecretInEveryEncoding()
     {
         redact::Redactor redactor;
         redactor.redactFile(

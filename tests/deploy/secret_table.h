@@ -137,7 +137,7 @@ remote_write:
 /// Returns a working deployment with secrets in fields, headers, URLs, flags, comments, rules, targets and templates.
 inline std::map<std::string, std::string> deployment(const std::string& style)
 {
-    auto files = drilledPair();
+    auto files = flawedPairFiles();
     files["alertmanager.yml"] = alertmanagerFile;
     files["own.tmpl"] = "{{ define \"own\" }}See https://anna:HUSH@wiki.example/{{ end }}\n";
     files["conf/prometheus.yml"] += scrapeConfigs;

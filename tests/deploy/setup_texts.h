@@ -9,21 +9,21 @@ namespace halab::test::deployed {
 
 using namespace halab::deploy;
 
-inline Document document(const std::string& text, const std::string& file)
+inline SourceDocument parseYamlDocument(const std::string& text, const std::string& file)
 {
-    Document out{.text = text, .place = {.file = file, .line = 1, .column = 1}, .root = nullptr};
+    SourceDocument out{.text = text, .location = {.file = file, .line = 1, .column = 1}, .root = nullptr};
     if (auto root = yaml::load(text, file, yaml::Dialect::GoV2))
         out.root = std::make_shared<const yaml::Node>(std::move(*root));
     return out;
 }
 
-inline File file(const std::string& path, const std::string& text)
+inline ServerFile makeYamlFile(const std::string& path, const std::string& text)
 {
-    return {.path = path, .document = document(text, path.substr(path.rfind('/') + 1)), .mount = {}};
+    return {.path = path, .document = parseYamlDocument(text, path.substr(path.rfind('/') + 1)), .mountLocation = {}};
 }
 
 /// A prometheus.yml that includes keys which our own Prometheus implementation rejects.
-inline constexpr auto prometheusText = R"yaml(global:
+inline constexpr auto prometheusConfig = R"yaml(global:
   scrape_interval: 15s
   scrape_protocols: [OpenMetricsText1.0.0]
   external_labels: {replica: "${HOSTNAME}", cluster: eu}
@@ -48,7 +48,7 @@ scrape_configs:
   - {source_labels: [__address__], modulus: 2, target_label: __tmp, action: hashmod}
 )yaml";
 
-inline constexpr auto alertmanagerText = R"yaml(route:
+inline constexpr auto alertmanagerConfig = R"yaml(route:
   receiver: all
   group_by: [job]
   repeat_interval: 1d

@@ -19,7 +19,7 @@ namespace halab::test::deployed {
 
 using namespace halab::deploy;
 
-inline const std::map<std::string, std::string>& soundTexts()
+inline const std::map<std::string, std::string>& validConfigFiles()
 {
     static const std::map<std::string, std::string> texts{{"prometheus.yml", R"yaml(global:
   scrape_interval: 30s
@@ -68,95 +68,98 @@ receivers:
 }
 
 /// A replacement of the first occurrence of `before` in `file` with `after`.
-struct TextChange {
+struct TextReplacement {
     std::string file, before, after;
 };
 
 /// A function that modifies the deployment model before it is linted.
 using ModelChange = std::function<void(Deployment&)>;
 
-inline Server& serverIn(Deployment& deployment, const std::string& name)
+inline DeployedServer& serverNamed(Deployment& deployment, const std::string& name)
 {
-    for (Server& server : deployment.servers)
+    for (DeployedServer& server : deployment.servers)
         if (server.name == name)
             return server;
     qFatal("no server %s", name.c_str());
 }
 
-inline void setFlag(Server& server, const std::string& name, const std::string& value)
+inline void setFlag(DeployedServer& server, const std::string& name, const std::string& value)
 {
-    std::erase_if(server.flags, [&](const Flag& flag) { return flag.name == name; });
-    server.flags.push_back({.name = name, .value = {.value = value, .place = server.place}});
+    std::erase_if(server.flags, [&](const ServerFlag& flag) { return flag.name == name; });
+    server.flags.push_back({.name = name, .value = {.value = value, .location = server.location}});
 }
 
 /// Returns replica `number` of a correctly configured server, declared at `line` of compose.yaml.
-inline Server makeSoundServer(Kind kind, int number, int line)
+inline DeployedServer makeValidServer(ServerKind kind, int number, int line)
 {
-    const bool isPrometheus = kind == Kind::Prometheus;
+    const bool isPrometheus = kind == ServerKind::Prometheus;
     const std::string name = (isPrometheus ? "prom-" : "am-") + std::to_string(number);
-    Server out;
+    DeployedServer out;
     out.kind = kind;
     out.name = name;
     out.names = {name};
-    out.place = {.file = "compose.yaml", .line = line, .column = 3};
+    out.location = {.file = "compose.yaml", .line = line, .column = 3};
     out.image = isPrometheus ? "prom/prometheus:v3.13.2" : "prom/alertmanager:v0.34.0";
     out.version = isPrometheus ? Version{.major = 3, .minor = 13, .patch = 2} : Version{.major = 0, .minor = 34};
     out.machine = "machine-" + std::to_string(number);
     out.site = "here";
-    out.data = {.path = "/data",
+    out.storage = {.path = "/data",
         .identity = name,
-        .outlivesServer = Answer::Yes,
-        .isNetworkFileSystem = Answer::No,
-        .place = out.place};
+        .outlivesServer = Tristate::Yes,
+        .isNetworkFileSystem = Tristate::No,
+        .location = out.location};
     setFlag(out, "config.file", isPrometheus ? "/etc/prometheus.yml" : "/etc/alertmanager.yml");
     if (isPrometheus) {
-        out.environment["REPLICA"] = {.value = name, .place = out.place};
+        out.environment["REPLICA"] = {.value = name, .location = out.location};
         return out;
     }
     for (const char* peer : {"am-1:9094", "am-2:9094"})
-        out.flags.push_back({.name = "cluster.peer", .value = {.value = peer, .place = out.place}});
-    out.gossipWays = {{.port = 9094, .address = {}, .outside = 9094, .tcp = true, .udp = true, .place = out.place}};
+        out.flags.push_back({.name = "cluster.peer", .value = {.value = peer, .location = out.location}});
+    out.gossipIngressPorts = {
+        {.port = 9094, .address = {}, .hostPort = 9094, .tcp = true, .udp = true, .location = out.location}};
     return out;
 }
 
 /// Applies the changes to the valid deployment and returns its lint findings.
-inline std::vector<lint::Finding> findingsAfter(const std::vector<TextChange>& texts, const ModelChange& change = {})
+inline std::vector<lint::CheckFinding> lintWithChanges(
+    const std::vector<TextReplacement>& textChanges, const ModelChange& modelChange = {})
 {
-    Reading reading;
-    reading.files = soundTexts();
-    for (const auto& [file, before, after] : texts) {
-        std::string& text = reading.files.at(file);
-        const auto at = text.find(before);
-        if (at == std::string::npos)
+    DeploymentInput input;
+    input.files = validConfigFiles();
+    for (const auto& [file, before, after] : textChanges) {
+        std::string& text = input.files.at(file);
+        const auto offset = text.find(before);
+        if (offset == std::string::npos)
             qFatal("%s has no %s", file.c_str(), before.c_str());
-        text.replace(at, before.size(), after);
+        text.replace(offset, before.size(), after);
     }
-    Deployment& deployment = reading.deployment;
+    Deployment& deployment = input.deployment;
     int line = 1;
     for (const int number : {1, 2})
-        for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager})
-            deployment.servers.push_back(makeSoundServer(kind, number, line += 10));
-    for (Server& server : deployment.servers)
-        for (const auto& [name, text] : reading.files)
+        for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+            deployment.servers.push_back(makeValidServer(kind, number, line += 10));
+    for (DeployedServer& server : deployment.servers)
+        for (const auto& [name, text] : input.files)
             server.files.push_back(
-                {.path = "/etc/" + name, .document = documentOf(reading, name), .mount = server.place});
-    Server node;
+                {.path = "/etc/" + name, .document = documentOf(input, name), .mountLocation = server.location});
+    DeployedServer node;
     node.name = "node-1";
     node.names = {"node-1"};
     node.site = "here";
     deployment.servers.push_back(std::move(node));
-    if (change)
-        change(deployment);
+    if (modelChange)
+        modelChange(deployment);
     readSetups(deployment);
-    return lint::check(reading);
+    return lint::checkDeployment(input);
 }
 
 /// Returns the sorted rule IDs of the findings from lintWithChanges().
-inline std::vector<std::string> rulesAfter(const std::vector<TextChange>& texts, const ModelChange& change = {})
+inline std::vector<std::string> triggeredRuleIds(
+    const std::vector<TextReplacement>& textChanges, const ModelChange& modelChange = {})
 {
     std::vector<std::string> out;
-    for (const lint::Finding& one : findingsAfter(texts, change))
-        out.push_back(one.rule);
+    for (const lint::CheckFinding& finding : lintWithChanges(textChanges, modelChange))
+        out.push_back(finding.rule);
     std::ranges::sort(out);
     return out;
 }

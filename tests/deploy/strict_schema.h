@@ -14,65 +14,65 @@
 
 namespace halab::test {
 
-class StrictSchema {
+class StrictSchemaValidator {
 public:
     /// Creates a validator that resolves "$ref" in `document`, which must outlive it.
-    explicit StrictSchema(const json::Value& document)
-        : m_document(document)
+    explicit StrictSchemaValidator(const json::Value& document)
+        : m_schemaDocument(document)
     {
     }
 
     /// Returns the first validation error with its line and column, or an empty string if `node` is valid.
-    std::string check(const json::Value& schema, const yaml::Node& node) const
+    std::string validate(const json::Value& schema, const yaml::Node& node) const
     {
         if (const auto reference = schema["$ref"].text(); !reference.empty())
-            return check(follow(reference), node);
+            return validate(resolveReference(reference), node);
         if (schema["x-kubernetes-preserve-unknown-fields"].boolOr(false) ||
             schema["x-kubernetes-int-or-string"].boolOr(false))
             return {};
-        for (const char* any : {"oneOf", "anyOf"})
-            if (schema[any].size() > 0 && schema["type"].isNull())
-                return one(schema[any], node);
-        if (!isTyped(schema["type"], node))
-            return where(node, "has the wrong type, it is to be " + schema["type"].text("another"));
+        for (const char* keyword : {"oneOf", "anyOf"})
+            if (schema[keyword].size() > 0 && schema["type"].isNull())
+                return validateAnyOf(schema[keyword], node);
+        if (!hasAllowedType(schema["type"], node))
+            return formatError(node, "has the wrong type, it is to be " + schema["type"].text("another"));
         if (const auto& values = schema["enum"]; values.size() > 0) {
             bool found = false;
             for (std::size_t i = 0; i < values.size(); ++i)
                 found = found || values.at(i).text() == node.scalar;
             if (!found)
-                return where(node, "is none of the allowed values: " + node.scalar);
+                return formatError(node, "is none of the allowed values: " + node.scalar);
         }
         if (const auto pattern = schema["pattern"].text(); !pattern.empty())
             if (const auto regex = Regex::compile(pattern); regex && !regex->matches(node.scalar))
-                return where(node, node.scalar + " does not fit " + pattern);
-        return node.kind == yaml::Node::Kind::Map ? members(schema, node) : items(schema, node);
+                return formatError(node, node.scalar + " does not fit " + pattern);
+        return node.kind == yaml::Node::Kind::Map ? validateMembers(schema, node) : validateItems(schema, node);
     }
 
 private:
-    static std::string where(const yaml::Node& node, const std::string& what)
+    static std::string formatError(const yaml::Node& node, const std::string& message)
     {
-        return std::to_string(node.line) + ":" + std::to_string(node.column) + " " + what;
+        return std::to_string(node.line) + ":" + std::to_string(node.column) + " " + message;
     }
 
     /// Returns the schema that a reference such as "#/definitions/service" points to.
-    const json::Value& follow(const std::string& reference) const
+    const json::Value& resolveReference(const std::string& reference) const
     {
-        const json::Value* value = &m_document;
+        const json::Value* value = &m_schemaDocument;
         for (const auto& part : QString::fromStdString(reference).mid(2).split('/'))
             value = &(*value)[part.toStdString()];
         return *value;
     }
 
-    std::string one(const json::Value& all, const yaml::Node& node) const
+    std::string validateAnyOf(const json::Value& alternatives, const yaml::Node& node) const
     {
-        std::string last;
-        for (std::size_t i = 0; i < all.size(); ++i)
-            if (last = check(all.at(i), node); last.empty())
+        std::string lastError;
+        for (std::size_t i = 0; i < alternatives.size(); ++i)
+            if (lastError = validate(alternatives.at(i), node); lastError.empty())
                 return {};
-        return last;
+        return lastError;
     }
 
-    static bool isType(const std::string& type, const yaml::Node& node)
+    static bool hasType(const std::string& type, const yaml::Node& node)
     {
         const auto tag = yaml::tagOf(node);
         if (type == "object")
@@ -85,50 +85,50 @@ private:
             return tag == "!!bool";
         return type == "null" ? node.isNull() : tag == "!!str";
     }
-    static bool isTyped(const json::Value& type, const yaml::Node& node)
+    static bool hasAllowedType(const json::Value& type, const yaml::Node& node)
     {
         if (type.isNull())
             return true;
-        bool fits = type.string() && isType(type.text(), node);
+        bool matches = type.string() && hasType(type.text(), node);
         for (std::size_t i = 0; type.array() && i < type.size(); ++i)
-            fits = fits || isType(type.at(i).text(), node);
-        return fits;
+            matches = matches || hasType(type.at(i).text(), node);
+        return matches;
     }
 
-    std::string members(const json::Value& schema, const yaml::Node& node) const
+    std::string validateMembers(const json::Value& schema, const yaml::Node& node) const
     {
         for (std::size_t i = 0; i < schema["required"].size(); ++i)
             if (!node.find(schema["required"].at(i).text()))
-                return where(node, "lacks " + schema["required"].at(i).text());
-        const auto& others = schema["additionalProperties"];
+                return formatError(node, "lacks " + schema["required"].at(i).text());
+        const auto& additionalProperties = schema["additionalProperties"];
         const auto& patterns = schema["patternProperties"];
         for (const auto& [key, value] : node.members) {
-            const json::Value* known = &schema["properties"][key.scalar];
-            for (std::size_t i = 0; known->isNull() && patterns.object() && i < patterns.size(); ++i)
+            const json::Value* fieldSchema = &schema["properties"][key.scalar];
+            for (std::size_t i = 0; fieldSchema->isNull() && patterns.object() && i < patterns.size(); ++i)
                 if (Regex::compile((*patterns.object())[i].first)->matches(key.scalar))
-                    known = &(*patterns.object())[i].second;
-            if (known->isNull() && others.object())
-                known = &others;
-            const bool isOpen =
-                others.boolOr(false) || (schema["properties"].isNull() && patterns.isNull() && others.isNull());
-            if (known->isNull() && !isOpen)
-                return where(key, "unknown field " + key.scalar);
-            if (!known->isNull())
-                if (auto wrong = check(*known, value); !wrong.empty())
-                    return wrong;
+                    fieldSchema = &(*patterns.object())[i].second;
+            if (fieldSchema->isNull() && additionalProperties.object())
+                fieldSchema = &additionalProperties;
+            const bool allowsUnknownFields = additionalProperties.boolOr(false) ||
+                (schema["properties"].isNull() && patterns.isNull() && additionalProperties.isNull());
+            if (fieldSchema->isNull() && !allowsUnknownFields)
+                return formatError(key, "unknown field " + key.scalar);
+            if (!fieldSchema->isNull())
+                if (auto error = validate(*fieldSchema, value); !error.empty())
+                    return error;
         }
         return {};
     }
 
-    std::string items(const json::Value& schema, const yaml::Node& node) const
+    std::string validateItems(const json::Value& schema, const yaml::Node& node) const
     {
         for (const auto& item : node.items)
-            if (auto wrong = schema["items"].isNull() ? std::string() : check(schema["items"], item); !wrong.empty())
-                return wrong;
+            if (auto error = schema["items"].isNull() ? std::string() : validate(schema["items"], item); !error.empty())
+                return error;
         return {};
     }
 
-    const json::Value& m_document;
+    const json::Value& m_schemaDocument;
 };
 
 } // namespace halab::test

@@ -13,71 +13,72 @@
 namespace halab::test {
 
 /// Returns the value, or "?" if it is unknown.
-inline std::string told(const halab::deploy::Text& text) { return text.known ? text.value : "?"; }
-inline std::string told(halab::deploy::Answer answer)
+inline std::string describeServers(const halab::deploy::SourceValue& text) { return text.known ? text.value : "?"; }
+inline std::string describeServers(halab::deploy::Tristate answer)
 {
-    return answer == halab::deploy::Answer::Yes ? "yes" : answer == halab::deploy::Answer::No ? "no" : "?";
+    return answer == halab::deploy::Tristate::Yes ? "yes" : answer == halab::deploy::Tristate::No ? "no" : "?";
 }
 
 /// Returns "address:host port:container port", followed by "t" for TCP and "u" for UDP.
-inline std::string told(const halab::deploy::Published& port)
+inline std::string describeServers(const halab::deploy::PublishedPort& port)
 {
-    return port.address + ":" + std::to_string(port.outside) + ":" + std::to_string(port.port) + (port.tcp ? "t" : "") +
-        (port.udp ? "u" : "");
+    return port.address + ":" + std::to_string(port.hostPort) + ":" + std::to_string(port.port) +
+        (port.tcp ? "t" : "") + (port.udp ? "u" : "");
 }
 
 /// Formats one property of a server: "names", "flags", "env", "files", "ports", "gossip", "data", "address", "machine",
 /// "version", "kind" or "place".
-inline std::string told(const halab::deploy::Server& server, std::string_view what)
+inline std::string describeServers(const halab::deploy::DeployedServer& server, std::string_view property)
 {
     std::vector<std::string> out;
-    if (what == "names") {
+    if (property == "names") {
         out = server.names;
         if (!server.areNamesKnown)
             out.emplace_back("…");
-    } else if (what == "flags") {
+    } else if (property == "flags") {
         for (const auto& flag : server.flags)
-            out.push_back(flag.name + "=" + told(flag.value));
+            out.push_back(flag.name + "=" + describeServers(flag.value));
         if (!server.areFlagsKnown)
             out.emplace_back("…");
-    } else if (what == "env") {
+    } else if (property == "env") {
         for (const auto& [name, value] : server.environment)
-            out.push_back(name + "=" + told(value));
+            out.push_back(name + "=" + describeServers(value));
         if (!server.isEnvironmentKnown)
             out.emplace_back("…");
-    } else if (what == "files") {
+    } else if (property == "files") {
         for (const auto& file : server.files)
             out.push_back(file.path + (file.document.known ? "" : "?") + (file.isMountedAlone ? "!" : ""));
-    } else if (what == "ports" || what == "gossip") {
-        for (const auto& port : what == "ports" ? server.published : server.gossipWays)
-            out.push_back(told(port));
-    } else if (what == "data" && !server.data.path.empty()) {
-        out = {server.data.path, told(server.data.outlivesServer)};
-    } else if (what == "address") {
-        out = {told(server.knowsItsAddress)};
-    } else if (what == "machine") {
+    } else if (property == "ports" || property == "gossip") {
+        for (const auto& port : property == "ports" ? server.publishedPorts : server.gossipIngressPorts)
+            out.push_back(describeServers(port));
+    } else if (property == "data" && !server.storage.path.empty()) {
+        out = {server.storage.path, describeServers(server.storage.outlivesServer)};
+    } else if (property == "address") {
+        out = {describeServers(server.detectsOwnAddress)};
+    } else if (property == "machine") {
         out = {server.machine};
-    } else if (what == "version" && server.version) {
+    } else if (property == "version" && server.version) {
         out = {std::to_string(server.version->major) + "." + std::to_string(server.version->minor) + "." +
             std::to_string(server.version->patch)};
-    } else if (what == "kind") {
-        out = {server.kind == halab::deploy::Kind::Prometheus      ? "P"
-                : server.kind == halab::deploy::Kind::Alertmanager ? "A"
-                                                                   : "-"};
-    } else if (what == "place") {
-        out = {server.place.file + ":" + std::to_string(server.place.line)};
+    } else if (property == "kind") {
+        out = {server.kind == halab::deploy::ServerKind::Prometheus      ? "P"
+                : server.kind == halab::deploy::ServerKind::Alertmanager ? "A"
+                                                                         : "-"};
+    } else if (property == "place") {
+        out = {server.location.file + ":" + std::to_string(server.location.line)};
     }
     return joined(out, " ");
 }
 
 /// Returns a line "NAME: …" for each server, with the requested properties separated by " | ".
-inline std::vector<std::string> told(const halab::deploy::Deployment& deployment, const std::vector<std::string>& asked)
+inline std::vector<std::string> describeServers(
+    const halab::deploy::Deployment& deployment, const std::vector<std::string>& properties)
 {
     std::vector<std::string> out;
     for (const auto& server : deployment.servers) {
         std::string line = server.name + ":";
-        for (const auto& what : asked)
-            line += (line.ends_with(":") ? " " : " | ") + told(server, what);
+        for (const auto& property : properties)
+            line += (line.ends_with(":") ? " " : " | ") + describeServers(server, property);
         out.push_back(line);
     }
     return out;

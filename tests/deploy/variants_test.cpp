@@ -13,17 +13,17 @@ using namespace halab::deploy;
 
 namespace variants_test {
 
-using Texts = std::map<std::string, std::string>;
+using FileContents = std::map<std::string, std::string>;
 
-std::string horn(const std::string& name, const std::string& peer, const std::string& more = {})
+std::string alertmanagerServiceYaml(const std::string& name, const std::string& peer, const std::string& extraYaml = {})
 {
     return "  " + name + ":\n    image: prom/alertmanager:v0.28.1\n    command: [--cluster.peer=" + peer + ":9094]\n" +
-        more;
+        extraYaml;
 }
 
-std::string overlay(int count)
+std::string kustomizeOverlayYaml(int replicas)
 {
-    return "resources: [../base]\nreplicas: [{name: horn, count: " + std::to_string(count) + "}]\n";
+    return "resources: [../base]\nreplicas: [{name: horn, count: " + std::to_string(replicas) + "}]\n";
 }
 
 } // namespace variants_test
@@ -31,101 +31,107 @@ std::string overlay(int count)
 class VariantsTest : public QObject {
     Q_OBJECT
 
-    using Texts = variants_test::Texts;
+    using FileContents = variants_test::FileContents;
 
 private Q_SLOTS:
-    static void twoStacksHaveTheFindingsOfOne()
+    static void duplicateStackAddsNoFindings()
     {
-        using variants_test::horn;
-        const std::string once = "    deploy: {replicas: 1}\n";
-        const std::string stack = "networks: {default: {driver: overlay}}\nservices:\n" + horn("east", "west", once) +
-            horn("west", "east", once) +
+        using variants_test::alertmanagerServiceYaml;
+        const std::string singleReplica = "    deploy: {replicas: 1}\n";
+        const std::string stack = "networks: {default: {driver: overlay}}\nservices:\n" +
+            alertmanagerServiceYaml("east", "west", singleReplica) +
+            alertmanagerServiceYaml("west", "east", singleReplica) +
             "  eye:\n    image: prom/prometheus:v3.5.0\n    volumes: [./eye.yml:/etc/prometheus/prometheus.yml]\n" +
-            once;
-        Texts texts{{"large.yml", stack},
+            singleReplica;
+        FileContents texts{{"large.yml", stack},
             {"eye.yml", "alerting: {alertmanagers: [{static_configs: [{targets: ['east:9093', 'west:9093']}]}]}\n"}};
-        const auto rulesOf = [&] {
+        const auto triggeredRules = [&] {
             std::set<std::string> out;
-            for (const auto& one : lint::check(readDeployment(texts)))
-                out.emplace(one.rule);
+            for (const auto& finding : lint::checkDeployment(readDeployment(texts)))
+                out.emplace(finding.rule);
             return joined(out);
         };
-        const auto alone = rulesOf();
+        const auto singleStackRules = triggeredRules();
         texts["small.yml"] = stack;
-        QCOMPARE(rulesOf(), alone);
+        QCOMPARE(triggeredRules(), singleStackRules);
     }
 
-    static void oneIsTaken_data()
+    static void selectsOneVariant_data()
     {
         using namespace variants_test;
-        QTest::addColumn<Texts>("texts");
+        QTest::addColumn<FileContents>("texts");
         QTest::addColumn<int>("servers");
         QTest::addColumn<QString>("leftOut");
-        const std::string one = "services:\n" + horn("east", "west");
-        QTest::newRow("compose") << Texts{{"compose.yaml", one}, {"large.yaml", one + horn("west", "east")}} << 2
-                                 << "compose.yaml";
-        QTest::newRow("two machines") << Texts{{"compose-1.yaml", one}, {"compose-2.yaml", one}} << 2 << "";
-        QTest::newRow("peers elsewhere") << Texts{{"north.yaml", "services:\n" + horn("horn", "192.0.2.2")},
-                                                {"south.yaml", "services:\n" + horn("horn", "192.0.2.1")}}
-                                         << 2 << "";
+        const std::string singleService = "services:\n" + alertmanagerServiceYaml("east", "west");
+        QTest::newRow("compose") << FileContents{{"compose.yaml", singleService},
+                                        {"large.yaml", singleService + alertmanagerServiceYaml("west", "east")}}
+                                 << 2 << "compose.yaml";
+        QTest::newRow("two machines") << FileContents{{"compose-1.yaml", singleService},
+                                             {"compose-2.yaml", singleService}}
+                                      << 2 << "";
+        QTest::newRow("peers elsewhere")
+            << FileContents{{"north.yaml", "services:\n" + alertmanagerServiceYaml("horn", "192.0.2.2")},
+                   {"south.yaml", "services:\n" + alertmanagerServiceYaml("horn", "192.0.2.1")}}
+            << 2 << "";
         QTest::newRow("overlays")
-            << Texts{{"base/kustomization.yaml", "resources: [horn.yaml]\n"},
+            << FileContents{{"base/kustomization.yaml", "resources: [horn.yaml]\n"},
                    {"base/horn.yaml",
                        "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: horn}\nspec: {template: {spec: "
                        "{containers: [{name: a, image: prom/alertmanager}]}}}\n"},
-                   {"a/kustomization.yaml", overlay(1)}, {"b/kustomization.yaml", overlay(3)}}
+                   {"a/kustomization.yaml", kustomizeOverlayYaml(1)}, {"b/kustomization.yaml", kustomizeOverlayYaml(3)}}
             << 3 << "a/kustomization.yaml";
-        QTest::newRow("stages") << Texts{{"values.yaml", "prometheus: {prometheusSpec: {retention: 2d}}\n"},
+        QTest::newRow("stages") << FileContents{{"values.yaml", "prometheus: {prometheusSpec: {retention: 2d}}\n"},
                                        {"values-live.yaml", "alertmanager: {alertmanagerSpec: {replicas: 3}}\n"},
                                        {"values-test.yaml", "alertmanager: {alertmanagerSpec: {replicas: 1}}\n"}}
                                 << 3 << "values-test.yaml";
     }
-    static void oneIsTaken()
+    static void selectsOneVariant()
     {
-        QFETCH(Texts, texts);
-        const auto deployment = oneDeploymentOf(readDeployment(texts));
+        QFETCH(FileContents, texts);
+        const auto deployment = selectDeploymentVariant(readDeployment(texts));
         QVERIFY(deployment);
-        QTEST(static_cast<int>(deployment->ofKind(Kind::Alertmanager).size()), "servers");
-        QString leftOut;
+        QTEST(static_cast<int>(deployment->serversOfKind(ServerKind::Alertmanager).size()), "servers");
+        QString skippedFiles;
         for (const Gap& gap : deployment->gaps)
             if (gap.text.find("another variant") != std::string::npos)
-                leftOut += QString::fromStdString(gap.place.file);
-        QTEST(leftOut, "leftOut");
+                skippedFiles += QString::fromStdString(gap.location.file);
+        QTEST(skippedFiles, "leftOut");
     }
 
-    static void howItIsStarted_data()
+    static void deployCommandDeterminesServerCount_data()
     {
         QTest::addColumn<QString>("deploy");
         QTest::addColumn<QString>("script");
         QTest::addColumn<int>("servers");
-        const auto row = [](const char* name, const char* deploy, const char* script, int servers) {
+        const auto addRow = [](const char* name, const char* deploy, const char* script, int servers) {
             QTest::newRow(name) << deploy << script << servers;
         };
-        const char* placed = "{mode: global, placement: {constraints: [node.role == worker]}}";
-        row("nobody says it", "{mode: global}", "", 1);
-        row("in a Swarm", "{mode: global}", "docker stack deploy -c compose.yaml eyes", 2);
-        row("with words of a Swarm", placed, "", 2);
-        row("which compose passes over", placed, "sudo docker-compose up -d", 1);
-        row("with changes", "{}", "docker compose -f compose.yaml -f more.yaml up", 3);
-        row("without them", "{}", "docker compose up", 1);
+        const char* withPlacement = "{mode: global, placement: {constraints: [node.role == worker]}}";
+        addRow("nobody says it", "{mode: global}", "", 1);
+        addRow("in a Swarm", "{mode: global}", "docker stack deploy -c compose.yaml eyes", 2);
+        addRow("with words of a Swarm", withPlacement, "", 2);
+        addRow("which compose passes over", withPlacement, "sudo docker-compose up -d", 1);
+        addRow("with changes", "{}", "docker compose -f compose.yaml -f more.yaml up", 3);
+        addRow("without them", "{}", "docker compose up", 1);
     }
-    static void howItIsStarted()
+    static void deployCommandDeterminesServerCount()
     {
         QFETCH(QString, deploy);
         QFETCH(QString, script);
-        const Texts texts{
-            {"compose.yaml",
-                "services:\n" + variants_test::horn("horn", "horn", "    deploy: " + deploy.toStdString() + "\n")},
+        const FileContents texts{{"compose.yaml",
+                                     "services:\n" +
+                                         variants_test::alertmanagerServiceYaml(
+                                             "horn", "horn", "    deploy: " + deploy.toStdString() + "\n")},
             {"more.yaml", "services:\n  horn: {scale: 3}\n"}, {"up.sh", script.toStdString()}};
         QTEST(static_cast<int>(readDeployment(texts).deployment.servers.size()), "servers");
     }
 
-    static void longNamesKeepTheirEnds()
+    static void shortenedNodeNamesKeepSuffix()
     {
-        std::set<std::string> taken;
+        std::set<std::string> usedNames;
         const std::string pod = "alertmanager-of-the-northern-harbour-and-its-cranes-alertmanager-";
-        QVERIFY(nodeName(pod + "0", taken).ends_with("alertmanager-0"));
-        QVERIFY(nodeName(pod + "1", taken).ends_with("alertmanager-1"));
+        QVERIFY(claimNodeName(pod + "0", usedNames).ends_with("alertmanager-0"));
+        QVERIFY(claimNodeName(pod + "1", usedNames).ends_with("alertmanager-1"));
     }
 };
 

@@ -11,36 +11,36 @@ using namespace halab::explain;
 namespace {
 
 /// Feeds `deliveries` with consecutive events, all for one group and receiver.
-class Told {
+class DeliveryEventFeeder {
 public:
-    Deliveries::Place take(
-        const char* node, const char* kind, const std::string& integration = {}, Fields more = {}, EventId cause = 0)
+    DeliveryTracker::EventContext feed(const char* node, const char* kind, const std::string& integration = {},
+        Fields extraFields = {}, EventId cause = 0)
     {
         Event event;
-        event.id = ++m_last;
+        event.id = ++m_lastEventId;
         event.cause = cause;
-        event.at = Time{std::chrono::seconds{m_last}};
+        event.at = Time{std::chrono::seconds{m_lastEventId}};
         event.node = node;
         event.kind = kind;
         event.fields = {{"group", std::string(R"({}:{job="app"})")}, {"receiver", std::string("team")},
             {"integration", integration}};
-        event.fields.insert(event.fields.end(), more.begin(), more.end());
-        return deliveries.take(event);
+        event.fields.insert(event.fields.end(), extraFields.begin(), extraFields.end());
+        return deliveries.onEvent(event);
     }
-    Deliveries::Place send(const char* integration, const char* to)
+    DeliveryTracker::EventContext feedSend(const char* integration, const char* to)
     {
-        return take("am-1", kind::notificationSend, integration, {{"to", std::string(to)}});
+        return feed("am-1", kind::notificationSend, integration, {{"to", std::string(to)}});
     }
-    Deliveries::Place arrive(const char* at)
+    DeliveryTracker::EventContext feedArrival(const char* receiverNode)
     {
-        return take(at, kind::notificationReceived, {}, {{"from", std::string("am-1")}});
+        return feed(receiverNode, kind::notificationReceived, {}, {{"from", std::string("am-1")}});
     }
-    EventId last() const { return m_last; }
+    EventId lastEventId() const { return m_lastEventId; }
 
-    Deliveries deliveries;
+    DeliveryTracker deliveries;
 
 private:
-    EventId m_last = 0;
+    EventId m_lastEventId = 0;
 };
 
 } // namespace
@@ -49,56 +49,57 @@ class DeliveriesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void anAttemptHasItsArrivalAndItsAnswer()
+    static void linksAttemptToArrivalAndResponse()
     {
-        Told told;
-        const auto pager = told.send("webhook[0]", "pager").attempt, mail = told.send("email[0]", "post").attempt;
-        QCOMPARE(told.arrive("post").attempt, mail);
-        QCOMPARE(told.arrive("pager").attempt, pager);
-        QVERIFY2(!told.arrive("pager").attempt, "nothing more is under way");
-        told.take("am-1", kind::notificationFailed, "webhook[0]");
-        QVERIFY(pager->isFailed() && pager->arrival && !mail->answer);
-        const auto again = told.send("webhook[0]", "pager").attempt;
-        QVERIFY(again != pager && !again->arrival);
-        QCOMPARE(told.deliveries.member("am-1")->groups.begin()->second.deliveries.at("webhook[0]").attempts.size(),
+        DeliveryEventFeeder feeder;
+        const auto pager = feeder.feedSend("webhook[0]", "pager").attempt,
+                   mail = feeder.feedSend("email[0]", "post").attempt;
+        QCOMPARE(feeder.feedArrival("post").attempt, mail);
+        QCOMPARE(feeder.feedArrival("pager").attempt, pager);
+        QVERIFY2(!feeder.feedArrival("pager").attempt, "nothing more is under way");
+        feeder.feed("am-1", kind::notificationFailed, "webhook[0]");
+        QVERIFY(pager->isFailed() && pager->arrival && !mail->outcome);
+        const auto retry = feeder.feedSend("webhook[0]", "pager").attempt;
+        QVERIFY(retry != pager && !retry->arrival);
+        QCOMPARE(feeder.deliveries.member("am-1")->groups.begin()->second.deliveries.at("webhook[0]").attempts.size(),
             std::size_t{2});
     }
 
-    static void aFlushKnowsTheAlertThatLedToIt()
+    static void linksFlushToCausingAlert()
     {
-        Told told;
-        told.take("am-1", kind::alertReceived);
-        const auto cause = told.last();
-        told.take("am-1", kind::alertReceived);
-        told.take("am-2", kind::alertReceived);
-        QCOMPARE(told.take("am-1", kind::groupCreated, {}, {}, cause).group->received->id, cause);
-        QCOMPARE(told.take("am-1", kind::groupFlush).group->received->id, cause + 1); // am-1's latest alert
+        DeliveryEventFeeder feeder;
+        feeder.feed("am-1", kind::alertReceived);
+        const auto cause = feeder.lastEventId();
+        feeder.feed("am-1", kind::alertReceived);
+        feeder.feed("am-2", kind::alertReceived);
+        QCOMPARE(feeder.feed("am-1", kind::groupCreated, {}, {}, cause).group->triggeringAlert->id, cause);
+        QCOMPARE(feeder.feed("am-1", kind::groupFlush).group->triggeringAlert->id, cause + 1); // am-1's latest alert
     }
 
-    static void theLastDecisionsStayForTheNextFlush()
+    static void retainsLastDecisionsAcrossFlushes()
     {
-        Told told;
-        told.take("am-1", kind::groupFlush);
-        told.take("am-1", kind::decision, "webhook[0]");
-        const auto decision = told.last();
+        DeliveryEventFeeder feeder;
+        feeder.feed("am-1", kind::groupFlush);
+        feeder.feed("am-1", kind::decision, "webhook[0]");
+        const auto decision = feeder.lastEventId();
         for (int flushes = 0; flushes < 2; ++flushes) {
-            const auto* group = told.take("am-1", kind::groupFlush).group;
-            QVERIFY(group->deliveries.empty() && group->before);
-            QCOMPARE(group->before->deliveries.at("webhook[0]").decision->id, decision);
-            QVERIFY(!group->before->before);
+            const auto* group = feeder.feed("am-1", kind::groupFlush).group;
+            QVERIFY(group->deliveries.empty() && group->previous);
+            QCOMPARE(group->previous->deliveries.at("webhook[0]").decision->id, decision);
+            QVERIFY(!group->previous->previous);
         }
     }
 
-    static void aStartForgetsAllButTheLog()
+    static void restartClearsGroupsButNotNotificationLog()
     {
-        Told told;
-        told.send("webhook[0]", "pager");
-        told.take("am-1", kind::nflogLogged);
-        told.take("am-1", kind::nodeStarted);
-        const auto* member = told.deliveries.member("am-1");
-        QVERIFY(member->groups.empty() && member->log.size() == 1);
-        told.take("am-1", kind::nodeWiped);
-        QVERIFY(member->log.empty());
+        DeliveryEventFeeder feeder;
+        feeder.feedSend("webhook[0]", "pager");
+        feeder.feed("am-1", kind::nflogLogged);
+        feeder.feed("am-1", kind::nodeStarted);
+        const auto* member = feeder.deliveries.member("am-1");
+        QVERIFY(member->groups.empty() && member->notificationLog.size() == 1);
+        feeder.feed("am-1", kind::nodeWiped);
+        QVERIFY(member->notificationLog.empty());
     }
 };
 

@@ -14,86 +14,87 @@ class LinesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void lines_data()
+    static void parsesLogLine_data()
     {
         QTest::addColumn<std::string>("line");
         QTest::addColumn<std::string>("fact");
-        const auto row = [](const char* name, const char* line, const char* fact) {
+        const auto addRow = [](const char* name, const char* line, const char* fact) {
             QTest::newRow(name) << std::string(line) << std::string(fact);
         };
-        halab::test::tellLogLines(row);
+        halab::test::forEachLogLineCase(addRow);
     }
 
-    static void lines()
+    static void parsesLogLine()
     {
         QFETCH(std::string, line);
         QFETCH(std::string, fact);
-        QCOMPARE(told(line), fact);
+        QCOMPARE(summarizeLine(line), fact);
     }
 
-    static void members_data()
+    static void derivesMemberNameFromPath_data()
     {
         QTest::addColumn<std::string>("path");
         QTest::addColumn<std::string>("member");
-        const auto row = [](const char* path, const char* member) {
+        const auto addRow = [](const char* path, const char* member) {
             QTest::newRow(path) << std::string(path) << std::string(member);
         };
-        row("alertmanager-1.log", "alertmanager-1");
-        row("/var/log/am.example.com.log.2", "am.example.com");
-        row("mon1/alertmanager.log", "mon1");
-        row("mon1/data/nflog", "mon1");
-        row("data/nflog", "alertmanager");
-        row("../am-2.nflog", "am-2");
-        row("logs/am-2.log-20261220.gz", "am-2");
-        row("am-2.log.3.zst", "am-2");
-        row("am-2/alertmanager.stderr.0", "am-2"); // Nomad's file naming
-        row("/var/log/pods/monitoring_am-0_6fd2c1d0-0b0f-4c9c-9d5f-2f3a1c0e7b11/alertmanager/0.log", "am-0");
+        addRow("alertmanager-1.log", "alertmanager-1");
+        addRow("/var/log/am.example.com.log.2", "am.example.com");
+        addRow("mon1/alertmanager.log", "mon1");
+        addRow("mon1/data/nflog", "mon1");
+        addRow("data/nflog", "alertmanager");
+        addRow("../am-2.nflog", "am-2");
+        addRow("logs/am-2.log-20261220.gz", "am-2");
+        addRow("am-2.log.3.zst", "am-2");
+        addRow("am-2/alertmanager.stderr.0", "am-2"); // Nomad's file naming
+        addRow("/var/log/pods/monitoring_am-0_6fd2c1d0-0b0f-4c9c-9d5f-2f3a1c0e7b11/alertmanager/0.log", "am-0");
     }
 
-    static void members()
+    static void derivesMemberNameFromPath()
     {
         QFETCH(std::string, path);
         QFETCH(std::string, member);
-        QCOMPARE(history::memberNamed(path), member);
+        QCOMPARE(history::memberNameFromPath(path), member);
     }
 
 private:
     /// Returns a summary of the event parsed from `text`, an empty string if it has none, or "no line" if it is not a
     /// log line.
-    static std::string told(const std::string& text)
+    static std::string summarizeLine(const std::string& text)
     {
         std::optional<history::SavedLine> line;
-        history::eachSavedLine(text, [&](const history::SavedLine& saved) { line = saved; });
+        history::forEachSavedLine(text, [&](const history::SavedLine& saved) { line = saved; });
         if (!line)
             return "no line";
-        const auto fact = history::readFact(line->line);
-        if (!fact)
+        const auto event = history::parseHistoryEvent(line->line);
+        if (!event)
             return {};
-        static const std::map<history::What, std::string> words{{history::What::AlertCame, "came"},
-            {history::What::Flushed, "flushed"}, {history::What::Sent, "sent"}, {history::What::EntryCame, "entry"},
-            {history::What::PeerSeen, "seen"}, {history::What::PeerGone, "gone"},
-            {history::What::PeerSuspected, "suspected"}, {history::What::UdpBlocked, "no udp"},
-            {history::What::KeptSilent, "silent"}, {history::What::GaveUp, "gave up"},
-            {history::What::Started, "started"}};
-        auto out = words.at(fact->what);
-        const auto add = [&out](const std::string& word) { out += word.empty() ? "" : " " + word; };
-        add(fact->number > 0 ? std::to_string(fact->number) : "");
-        add(fact->target.group);
-        add(fact->target.receiver);
-        add(fact->target.integration);
-        for (const auto& alert : fact->alerts) {
-            add(alert.name);
-            add(alert.id);
-            add(alert.isFiring ? "" : "resolved");
+        static const std::map<history::HistoryEventKind, std::string> kindNames{
+            {history::HistoryEventKind::AlertReceived, "came"}, {history::HistoryEventKind::Flushed, "flushed"},
+            {history::HistoryEventKind::Sent, "sent"}, {history::HistoryEventKind::EntryReceived, "entry"},
+            {history::HistoryEventKind::PeerJoined, "seen"}, {history::HistoryEventKind::PeerLeft, "gone"},
+            {history::HistoryEventKind::PeerSuspected, "suspected"}, {history::HistoryEventKind::UdpBlocked, "no udp"},
+            {history::HistoryEventKind::Skipped, "silent"}, {history::HistoryEventKind::GaveUp, "gave up"},
+            {history::HistoryEventKind::Started, "started"}};
+        auto out = kindNames.at(event->kind);
+        const auto appendWord = [&out](const std::string& word) { out += word.empty() ? "" : " " + word; };
+        appendWord(event->number > 0 ? std::to_string(event->number) : "");
+        appendWord(event->target.group);
+        appendWord(event->target.receiver);
+        appendWord(event->target.integration);
+        for (const auto& alert : event->alerts) {
+            appendWord(alert.name);
+            appendWord(alert.fingerprint);
+            appendWord(alert.isFiring ? "" : "resolved");
         }
-        add(fact->peer);
-        if (fact->took)
-            add(std::to_string(fact->took->count() / 1'000'000) + "ms");
-        if (fact->entry)
-            add(std::to_string(fact->entry->firing.size()) + " firing, for " +
-                std::to_string((fact->entry->expires - fact->entry->at).count() / 1'000'000'000) + " s");
-        add(fact->text.empty() ? "" : "(" + fact->text + ")");
-        add(line->origin.empty() ? "" : "by " + halab::joined(line->origin, " in "));
+        appendWord(event->peer);
+        if (event->duration)
+            appendWord(std::to_string(event->duration->count() / 1'000'000) + "ms");
+        if (event->entry)
+            appendWord(std::to_string(event->entry->firing.size()) + " firing, for " +
+                std::to_string((event->entry->expires - event->entry->at).count() / 1'000'000'000) + " s");
+        appendWord(event->text.empty() ? "" : "(" + event->text + ")");
+        appendWord(line->origin.empty() ? "" : "by " + halab::joined(line->origin, " in "));
         return out;
     }
 };

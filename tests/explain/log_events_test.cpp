@@ -11,28 +11,28 @@ class LogEventsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void anOutcomeBelongsToTheOpenFlush_data()
+    void attributesOutcomeToOpenFlush_data()
     {
         QTest::addColumn<QString>("group");
         QTest::newRow("the flush names its group") << "{}:{}";
         QTest::newRow("no line names a group") << "";
     }
 
-    void anOutcomeBelongsToTheOpenFlush()
+    void attributesOutcomeToOpenFlush()
     {
         QFETCH(QString, group);
-        halab::explain::LogEvents events({.peer = {}, .receiver = {}, .delivery = {}});
-        halab::explain::Fact fact;
-        fact.member = "alertmanager-1";
-        fact.what = halab::explain::What::Flushed;
-        fact.target.group = group.toStdString();
-        QCOMPARE(events.take(fact, {}).size(), 1U);
-        fact.what = halab::explain::What::Sent;
-        fact.target.group.clear();
-        const auto told = events.take(fact, {});
-        QVERIFY(!told.empty() && told.back().kind == halab::kind::decision);
-        QCOMPARE(told.back().fieldText("group"), group.toStdString());
-        QVERIFY(!events.isOpen(fact.member, group.toStdString()));
+        halab::explain::LogEventConverter converter({.peer = {}, .receiver = {}, .delivery = {}});
+        halab::explain::HistoryEvent logEntry;
+        logEntry.member = "alertmanager-1";
+        logEntry.kind = halab::explain::HistoryEventKind::Flushed;
+        logEntry.target.group = group.toStdString();
+        QCOMPARE(converter.convert(logEntry, {}).size(), 1U);
+        logEntry.kind = halab::explain::HistoryEventKind::Sent;
+        logEntry.target.group.clear();
+        const auto traceEvents = converter.convert(logEntry, {});
+        QVERIFY(!traceEvents.empty() && traceEvents.back().kind == halab::kind::decision);
+        QCOMPARE(traceEvents.back().fieldText("group"), group.toStdString());
+        QVERIFY(!converter.hasPendingFlush(logEntry.member, group.toStdString()));
     }
 };
 

@@ -22,7 +22,7 @@ private Q_SLOTS:
                              "'id':'a1','matchers':[{'type':1,'name':'job','pattern':'app.*'}],"
                              "'starts_at':{'seconds':1767225600},'ends_at':{'seconds':1767229200}}}}";
         const auto line = halab::explain::LogLine::parse(json.arg(loggedAt).replace("'", "\"").toStdString());
-        const auto event = (line ? halab::explain::readSilence(*line) : std::nullopt).value_or(halab::Event{});
+        const auto event = (line ? halab::explain::parseSilenceEvent(*line) : std::nullopt).value_or(halab::Event{});
         QCOMPARE(event.fieldText("id"), std::string("a1"));
         QCOMPARE(event.fieldText("matchers"), std::string("{job=~\"app.*\"}"));
         QCOMPARE(event.fieldText("starts"), std::string("2026-01-01T00:00:00.000Z"));

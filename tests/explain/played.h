@@ -18,7 +18,7 @@
 
 namespace halab::test {
 
-inline constexpr char pairLab[] = R"(halab: 1
+inline constexpr char pairLabYaml[] = R"(halab: 1
 id: pair
 title: A pair
 runtimes: [simulated]
@@ -50,114 +50,116 @@ steps:
     checks: [{id: one, points: 100, event: {kind: node.skewed}, eventually: {within: 1h}}]
 )";
 
-inline constexpr char pairPrometheus[] = R"(global: {scrape_interval: 1s, evaluation_interval: 1s}
+inline constexpr char pairPrometheusYaml[] = R"(global: {scrape_interval: 1s, evaluation_interval: 1s}
 alerting: {alertmanagers: [{static_configs: [{targets: ["am-1:9093", "am-2:9093"]}]}]}
 rule_files: [rules.yml]
 scrape_configs: [{job_name: app, static_configs: [{targets: ["app:8080"]}]}]
 )";
 
-inline constexpr char pairRules[] = "groups: [{name: apps, rules: [{alert: AppDown, expr: up == 0}]}]\n";
+inline constexpr char pairRulesYaml[] = "groups: [{name: apps, rules: [{alert: AppDown, expr: up == 0}]}]\n";
 
 /// The settings that a test can vary in the configuration of the two Alertmanagers.
-struct Routing {
-    std::string groupBy = "alertname", interval = "6s", repeat = "1h";
-    std::string routes = {};
-    int webhooks = 1;
+struct PairRouteSettings {
+    std::string groupBy = "alertname", groupInterval = "6s", repeatInterval = "1h";
+    std::string childRoutesYaml = {};
+    int webhookCount = 1;
 };
 
-inline std::string pairAlertmanager(const Routing& routing = {})
+inline std::string pairAlertmanagerYaml(const PairRouteSettings& routing = {})
 {
-    const std::vector<std::string> webhooks(static_cast<std::size_t>(routing.webhooks), "{url: 'http://pager:8080/'}");
+    const std::vector<std::string> webhooks(
+        static_cast<std::size_t>(routing.webhookCount), "{url: 'http://pager:8080/'}");
     return "route: {receiver: team, group_by: [" + routing.groupBy +
-        "], group_wait: 2s, group_interval: " + routing.interval + ", repeat_interval: " + routing.repeat +
-        ", routes: [" + routing.routes + "]}\nreceivers: [{name: team, webhook_configs: [" + joined(webhooks) + "]}]\n";
+        "], group_wait: 2s, group_interval: " + routing.groupInterval + ", repeat_interval: " + routing.repeatInterval +
+        ", routes: [" + routing.childRoutesYaml + "]}\nreceivers: [{name: team, webhook_configs: [" + joined(webhooks) +
+        "]}]\n";
 }
 
 /// A simulated lab session that records its trace events.
-class Played {
+class TracedLab {
 public:
     /// Starts the built-in lab: two Prometheus servers scrape an app, and two Alertmanagers (peer timeout 3 s,
     /// group_interval 6 s) notify a pager.
-    explicit Played(std::uint64_t seed = 1)
+    explicit TracedLab(std::uint64_t seed = 1)
     {
-        put("lab.yaml", pairLab);
-        put("am.yml", pairAlertmanager());
-        put("prometheus.yml", pairPrometheus);
-        put("rules.yml", pairRules);
-        open(m_folder.path().toStdString(), seed);
+        writeLabFile("lab.yaml", pairLabYaml);
+        writeLabFile("am.yml", pairAlertmanagerYaml());
+        writeLabFile("prometheus.yml", pairPrometheusYaml);
+        writeLabFile("rules.yml", pairRulesYaml);
+        openSession(m_folder.path().toStdString(), seed);
     }
     /// Starts the course lab with this folder name.
-    Played(const std::string& lab, std::uint64_t seed)
+    TracedLab(const std::string& lab, std::uint64_t seed)
     {
-        open(qgetenv("HALAB_SOURCE_DIR").toStdString() + "/labs/" + lab, seed);
+        openSession(qgetenv("HALAB_SOURCE_DIR").toStdString() + "/labs/" + lab, seed);
     }
-    Played(const Played&) = delete;
-    Played& operator=(const Played&) = delete;
+    TracedLab(const TracedLab&) = delete;
+    TracedLab& operator=(const TracedLab&) = delete;
 
     /// Performs `command` as the student. Returns false if the lab rejects it.
-    bool tryTo(const halab::lab::LabCommand& command)
+    bool tryPerform(const halab::lab::LabCommand& command)
     {
         return m_session->perform(command, halab::lab::Actor::Student).has_value();
     }
     /// Performs `command` as the student, and aborts the test if the lab rejects it.
-    Played& act(const halab::lab::LabCommand& command)
+    TracedLab& perform(const halab::lab::LabCommand& command)
     {
-        if (!tryTo(command))
+        if (!tryPerform(command))
             qFatal("cannot %s %s", command.fault.c_str(), command.node.c_str());
         return *this;
     }
-    Played& act(const std::string& fault, const std::string& node, const std::string& other = {})
+    TracedLab& perform(const std::string& fault, const std::string& node, const std::string& other = {})
     {
-        return act({.fault = fault, .node = node, .other = other});
+        return perform({.fault = fault, .node = node, .otherNode = other});
     }
-    Played& pass(Duration span)
+    TracedLab& runFor(Duration duration)
     {
-        m_session->world().runUntil([] { return false; }, span);
+        m_session->world().runUntil([] { return false; }, duration);
         return *this;
     }
 
     /// Runs until the next event of `kind` at `node`. Aborts the test after five simulated minutes.
-    Played& await(const std::string& kind, const std::string& node)
+    TracedLab& runUntilEvent(const std::string& kind, const std::string& node)
     {
         auto next = events.size();
-        const auto hasCome = [&] {
+        const auto hasOccurred = [&] {
             while (next < events.size() && (events[next].kind != kind || events[next].node != node))
                 ++next;
             return next < events.size();
         };
-        if (!m_session->world().runUntil(hasCome, std::chrono::minutes{5}))
+        if (!m_session->world().runUntil(hasOccurred, std::chrono::minutes{5}))
             qFatal("no %s at %s", kind.c_str(), node.c_str());
         return *this;
     }
     /// Replaces and reloads the configuration of the given Alertmanagers.
-    Played& configure(const Routing& routing, const std::vector<std::string>& nodes = {"am-1", "am-2"})
+    TracedLab& configure(const PairRouteSettings& routing, const std::vector<std::string>& nodes = {"am-1", "am-2"})
     {
         for (const auto& node : nodes) {
-            act({.fault = "config.set",
+            perform({.fault = "config.set",
                 .node = node,
-                .other = {},
+                .otherNode = {},
                 .file = "/am.yml",
-                .text = pairAlertmanager(routing)});
-            tryTo({.fault = "reload", .node = node, .other = {}});
+                .text = pairAlertmanagerYaml(routing)});
+            tryPerform({.fault = "reload", .node = node, .otherNode = {}});
         }
         return *this;
     }
     /// Sets a command-line flag of the pager and restarts it.
-    Played& setPager(const std::string& flag, const std::string& value)
+    TracedLab& setPagerFlag(const std::string& flag, const std::string& value)
     {
-        act({.fault = "args.set", .node = "pager", .other = {}, .flags = {{flag, {value}}}});
-        tryTo({.fault = "restart", .node = "pager", .other = {}});
+        perform({.fault = "args.set", .node = "pager", .otherNode = {}, .flags = {{flag, {value}}}});
+        tryPerform({.fault = "restart", .node = "pager", .otherNode = {}});
         return *this;
     }
 
-    explain::Account account() const { return explain::explain(explain::readTrace(events)); }
+    explain::DiagnosisReport diagnose() const { return explain::explain(explain::readTrace(events)); }
 
     /// The trace so far, without log and gossip events.
     std::vector<Event> events;
 
 private:
     /// Opens the lab and runs it until it is ready.
-    void open(const std::string& folder, std::uint64_t seed)
+    void openSession(const std::string& folder, std::uint64_t seed)
     {
         auto session = halab::lab::Session::open({.labFolder = folder,
             .runtime = "simulated",
@@ -175,7 +177,7 @@ private:
             qFatal("%s does not begin", folder.c_str());
     }
 
-    void put(const QString& name, const std::string& text) const
+    void writeLabFile(const QString& name, const std::string& text) const
     {
         QFile file(m_folder.filePath(name));
         if (!file.open(QIODevice::WriteOnly) || file.write(QByteArray::fromStdString(text)) < 0)
@@ -187,9 +189,10 @@ private:
 };
 
 /// Formats one explanation with its timeline, for a test's failure message.
-inline std::string pageOf(const explain::Account& account, const explain::Story& story, std::size_t explanation)
+inline std::string formatExplanation(
+    const explain::DiagnosisReport& report, const explain::NotificationStory& story, std::size_t explanationIndex)
 {
-    return joined(explain::writeText(account, account.closeUp(story, explanation)), "\n");
+    return joined(explain::writeText(report, report.focusOnExplanation(story, explanationIndex)), "\n");
 }
 
 } // namespace halab::test

@@ -13,14 +13,14 @@
 class QuestionsTest : public QObject {
     Q_OBJECT
 
-    using Log = halab::test::AlertmanagerLog;
-    using Files = std::map<std::string, std::string>;
+    using LogBuilder = halab::test::AlertmanagerLogBuilder;
+    using FileContents = std::map<std::string, std::string>;
 
-    inline static const std::string shop = "{}:{job=\"shop\"}";
-    inline static const std::string slow = "Slow[1234abc][active]", fast = "Slow[1234abc][resolved]";
+    inline static const std::string shopGroupKey = "{}:{job=\"shop\"}";
+    inline static const std::string firingAlert = "Slow[1234abc][active]", resolvedAlert = "Slow[1234abc][resolved]";
 
-    static halab::Result<halab::explain::Record> read(
-        const Files& files, const halab::explain::FileLimits& limits = {}, const halab::explain::TimeRange& range = {})
+    static halab::Result<halab::explain::ClusterHistory> readHistory(const FileContents& files,
+        const halab::explain::LogReadLimits& limits = {}, const halab::explain::LogTimeRange& range = {})
     {
         const auto world = halab::makeSimulatedWorld();
         auto& host = world->addHost({.name = "desk", .publishedPorts = {}, .mountedFiles = files});
@@ -29,40 +29,44 @@ class QuestionsTest : public QObject {
             names.push_back(name);
         return halab::explain::readFiles(host.disk(), names, limits, range);
     }
-    static QString page(halab::Result<halab::explain::Record> record)
+    static QString reportText(halab::Result<halab::explain::ClusterHistory> clusterHistory)
     {
-        if (!record)
-            return QString::fromStdString(record.error().toString());
-        const auto account = halab::explain::explain(std::move(*record));
-        if (!halab::json::parse(halab::explain::writeJson(account)))
+        if (!clusterHistory)
+            return QString::fromStdString(clusterHistory.error().toString());
+        const auto report = halab::explain::explain(std::move(*clusterHistory));
+        if (!halab::json::parse(halab::explain::writeJson(report)))
             return "no JSON";
-        return QString::fromStdString(halab::joined(halab::explain::writeText(account), "\n"));
+        return QString::fromStdString(halab::joined(halab::explain::writeText(report), "\n"));
     }
     /// Returns the time `second` seconds after 10:00, the start of the generated logs.
-    static halab::Time secondOf(int second) { return halab::Time{std::chrono::seconds{1'797'588'000 + second}}; }
+    static halab::Time logTime(int second) { return halab::Time{std::chrono::seconds{1'797'588'000 + second}}; }
 
-    static std::string joinFailure(const std::string& error)
+    static std::string joinFailureLine(const std::string& error)
     {
         return "level=warn component=cluster msg=refresh result=failure err=" +
-            Log::quoted("1 error occurred: * Failed to join peer:9093: " + error);
+            LogBuilder::quoted("1 error occurred: * Failed to join peer:9093: " + error);
     }
-    static Log notified(const std::string& own = "A")
+    static LogBuilder logWithNotification(const std::string& peerName = "A")
     {
-        return Log().start(1, own).alert(5, slow).flush(10, shop, slow).sentAbout(10, shop);
+        return LogBuilder()
+            .start(1, peerName)
+            .alert(5, firingAlert)
+            .flush(10, shopGroupKey, firingAlert)
+            .notifiedForGroup(10, shopGroupKey);
     }
-    static Log reloaded()
+    static LogBuilder logWithReload()
     {
-        return notified()
+        return logWithNotification()
             .line(30, "component=configuration msg=\"Completed loading of configuration file\"")
-            .alert(30, slow);
+            .alert(30, firingAlert);
     }
 
 private Q_SLOTS:
-    static void answers_data()
+    static void reportContainsExpectedPhrases_data()
     {
         QTest::addColumn<QStringList>("logs");
         QTest::addColumn<QStringList>("parts"); // a leading ! marks a phrase that must not appear
-        const auto row = [](const char* name, const std::vector<Log>& logs, const QStringList& parts) {
+        const auto addRow = [](const char* name, const std::vector<LogBuilder>& logs, const QStringList& parts) {
             QStringList texts;
             for (const auto& log : logs)
                 texts << QString::fromStdString(log.text());
@@ -72,161 +76,182 @@ private Q_SLOTS:
             std::map<const char*, const char*>{{"received invalid msgType (72)", "web port"},
                 {"lookup peer: no such host", "does not resolve"}, {"connect: connection refused", "Nothing listens"},
                 {"i/o timeout", "firewall"}, {"EOF", "--cluster.label"}})
-            row(error, {Log().start(1, "A").line(16, joinFailure(error)).line(31, joinFailure(error))},
+            addRow(error,
+                {LogBuilder().start(1, "A").line(16, joinFailureLine(error)).line(31, joinFailureLine(error))},
                 {"could not join the peer peer:9093", "2 times", advice});
-        row("a peer that starts later", {Log().start(1, "A").line(1, joinFailure("connection refused")).peer(3, "B")},
-            {"!join"});
+        addRow("a peer that starts later",
+            {LogBuilder().start(1, "A").line(1, joinFailureLine("connection refused")).peerEvent(3, "B")}, {"!join"});
         const std::string label = "level=debug component=cluster msg=" +
-            Log::quoted("[ERR] memberlist: discarding packet with unacceptable label \"blue\": from=10.0.0.2:9094");
-        row("another label", {notified("A").line(11, label), notified("B")},
+            LogBuilder::quoted(
+                "[ERR] memberlist: discarding packet with unacceptable label \"blue\": from=10.0.0.2:9094");
+        addRow("another label", {logWithNotification("A").line(11, label), logWithNotification("B")},
             {"cluster label \"blue\"", "prevent this: Give all Alertmanagers of one cluster the same --cluster.label"});
-        const auto resolved = [](Log log) { return log.flush(300, shop, fast).sentAbout(300, shop); };
-        row("it ran out", {resolved(notified().alert(60, slow))}, {"only ran out", "last received it 4 min"});
-        const auto stateless = "level=debug component=dispatcher msg=flushing aggrGroup=" + Log::quoted(shop) +
+        const auto withResolvedNotification = [](LogBuilder log) {
+            return log.flush(300, shopGroupKey, resolvedAlert).notifiedForGroup(300, shopGroupKey);
+        };
+        addRow("it ran out", {withResolvedNotification(logWithNotification().alert(60, firingAlert))},
+            {"only ran out", "last received it 4 min"});
+        const auto countOnlyFlushLine =
+            "level=debug component=dispatcher msg=flushing aggrGroup=" + LogBuilder::quoted(shopGroupKey) +
             " numAlerts=1 alerts=\"Slow: 1\"";
-        row("only the peer's log entry shows that it ran out",
-            {Log().start(1, "A")
-                    .alert(5, slow)
-                    .line(10, stateless)
-                    .sentAbout(10, shop)
-                    .line(300, stateless)
-                    .sentAbout(300, shop),
-                Log()
+        addRow("only the peer's log entry shows that it ran out",
+            {LogBuilder()
+                    .start(1, "A")
+                    .alert(5, firingAlert)
+                    .line(10, countOnlyFlushLine)
+                    .notifiedForGroup(10, shopGroupKey)
+                    .line(300, countOnlyFlushLine)
+                    .notifiedForGroup(300, shopGroupKey),
+                LogBuilder()
                     .start(1, "B")
-                    .entry(10.1, 10, shop)
-                    .entry(300.1, 300, shop, "team", "resolved_alerts:17276406486253991185 ")},
+                    .gossipEntry(10.1, 10, shopGroupKey)
+                    .gossipEntry(300.1, 300, shopGroupKey, "team", "resolved_alerts:17276406486253991185 ")},
             {"only ran out"});
-        row("the snapshot cannot be saved",
-            {notified()
+        addRow("the snapshot cannot be saved",
+            {logWithNotification()
                     .line(20, "level=info msg=\"Running maintenance failed\" err=\"no space left on device\"")
                     .start(30, "B")
-                    .alert(35, slow)
-                    .flush(40, shop, slow)
-                    .sentAbout(40, shop)},
+                    .alert(35, firingAlert)
+                    .flush(40, shopGroupKey, firingAlert)
+                    .notifiedForGroup(40, shopGroupKey)},
             {"could not save", "no space left on device", "prevent this: Make --storage.path writable"});
-        row("the clock of Prometheus is ahead", {resolved(notified().alert(290, slow)).alert(350, fast)},
+        addRow("the clock of Prometheus is ahead",
+            {withResolvedNotification(logWithNotification().alert(290, firingAlert)).alert(350, resolvedAlert)},
             {"are resolved", "!ran out"});
-        row("it was resolved", {resolved(notified().alert(200, fast))}, {"are resolved", "!ran out"});
-        row("a failure without a group", {Log().start(1, "").line(40, halab::test::unreachable)},
+        addRow("it was resolved", {withResolvedNotification(logWithNotification().alert(200, resolvedAlert))},
+            {"are resolved", "!ran out"});
+        addRow("a failure without a group", {LogBuilder().start(1, "").line(40, halab::test::connectionRefusedLine)},
             {"gave up notifying team (webhook[0])", "connection refused", "!no notification and"});
-        row("the attempts of 0.28 at info",
-            {Log().start(1, "")
-                    .line(20, halab::test::noAnswer)
-                    .line(40, halab::test::gaveUp)
-                    .line(41, halab::test::noAnswer)},
+        addRow("the attempts of 0.28 at info",
+            {LogBuilder()
+                    .start(1, "")
+                    .line(20, halab::test::attemptTimedOutLine)
+                    .line(40, halab::test::gaveUpAfterTimeoutLine)
+                    .line(41, halab::test::attemptTimedOutLine)},
             {"at least 4 attempts by", "!gave up notifying"});
-        const std::string notSent =
+        const std::string sendErrorLine =
             "level=error component=notifier msg=\"Error sending alerts\" "
             "alertmanager=http://am:9093/api/v2/alerts count=7 err=\"context deadline exceeded\"";
-        const std::string full =
+        const std::string queueFullLine =
             "level=warn component=notifier msg=\"Alert notification queue full, dropping alerts\" ";
-        row("a Prometheus", {Log().line(1, notSent).line(2, notSent).line(3, full + "num_dropped=30")},
+        addRow("a Prometheus",
+            {LogBuilder().line(1, sendErrorLine).line(2, sendErrorLine).line(3, queueFullLine + "num_dropped=30")},
             {"1 Prometheus server", "could not send 14 alerts to http://am:9093", "dropped 30 alerts",
                 "share this queue", "!Alertmanager:", "!debug"});
-        row("a Prometheus 3.13 beside an Alertmanager",
-            {Log().line(3, full + "alertmanager=http://am/ count=5"), notified()},
+        addRow("a Prometheus 3.13 beside an Alertmanager",
+            {LogBuilder().line(3, queueFullLine + "alertmanager=http://am/ count=5"), logWithNotification()},
             {"1 Alertmanager: 1", "1 Prometheus server: 0", "only for http://am/", "notified once"});
         for (const auto& group : {std::string("{}/{tier=\"1\"}:{job=\"shop\"}"), std::string("{}:{zone=\"a\"}")})
-            row(group.c_str(), {reloaded().flush(30, group, slow).sentAbout(30, group)},
+            addRow(group.c_str(), {logWithReload().flush(30, group, firingAlert).notifiedForGroup(30, group)},
                 {"loaded a configuration that puts the alert into another group"});
-        row("a renamed receiver", {reloaded().flush(30, shop, slow).sent(30, "crew")},
+        addRow("a renamed receiver", {logWithReload().flush(30, shopGroupKey, firingAlert).notified(30, "crew")},
             {"leads to crew. Before, they had been sent to team"});
-        const auto again = [](Log log) {
-            return log.start(60, "A").alert(65, slow).flush(70, shop, slow).sentAbout(70, shop);
+        const auto withRestartAndDuplicate = [](LogBuilder log) {
+            return log.start(60, "A")
+                .alert(65, firingAlert)
+                .flush(70, shopGroupKey, firingAlert)
+                .notifiedForGroup(70, shopGroupKey);
         };
-        row("the stop of 0.34", {again(notified().line(20, "level=INFO msg=\"Shutting down gracefully\""))},
+        addRow("the stop of 0.34",
+            {withRestartAndDuplicate(logWithNotification().line(20, "level=INFO msg=\"Shutting down gracefully\""))},
             {"restarted without its notification log", "!crashed"});
-        row("a kill", {again(notified())}, {"crashed", "!storage.path"});
+        addRow("a kill", {withRestartAndDuplicate(logWithNotification())}, {"crashed", "!storage.path"});
     }
-    static void answers()
+    static void reportContainsExpectedPhrases()
     {
         QFETCH(QStringList, logs);
         QFETCH(QStringList, parts);
-        Files files;
+        FileContents files;
         for (const auto& log : logs)
             files.emplace(std::to_string(files.size()) + "-x.log", log.toStdString());
-        const auto said = page(read(files));
+        const auto output = reportText(readHistory(files));
         for (const auto& part : parts)
-            QVERIFY2(part.startsWith('!') ? !said.contains(part.mid(1)) : said.contains(part),
-                qPrintable(part + "\n" + said));
+            QVERIFY2(part.startsWith('!') ? !output.contains(part.mid(1)) : output.contains(part),
+                qPrintable(part + "\n" + output));
     }
 
     /// After a parser stage, Loki adds each line's fields to its labels. The label `node` then names a peer, not a
     /// host.
-    static void parsedLinesKeepTheirNames()
+    static void findsMemberNameAmongParsedLokiLabels()
     {
-        for (const std::string owner : {"pod", "host"}) {
-            Files forms;
+        for (const std::string memberLabel : {"pod", "host"}) {
+            FileContents exports;
             for (const std::string name : {"east", "west"}) {
-                const auto log = notified(name + "-id").text();
-                for (const auto& one : QString::fromStdString(log).trimmed().split('\n')) {
-                    const auto line = one.toStdString(), time = line.substr(3, 24);
+                const auto log = logWithNotification(name + "-id").text();
+                for (const auto& rawLine : QString::fromStdString(log).trimmed().split('\n')) {
+                    const auto line = rawLine.toStdString(), time = line.substr(3, 24);
                     const auto labels = "{\"msg\":\"a|b\",\"node\":\"x" + time + "\",\"ts\":\"" + time + "\",\"" +
-                        owner + "\":\"" + name + "\"}";
-                    forms["a.jsonl"] += "{\"labels\":" + labels + ",\"line\":" + halab::json::quote(line) + "}\n";
-                    forms["a.txt"] += time + " {caller=\"a|b\", level=\"debug\", msg=\"x\", node=\"x" + time + "\", " +
-                        owner + "=\"" + name + "\", ts=\"" + time + "\"} " + line + "\n";
+                        memberLabel + "\":\"" + name + "\"}";
+                    exports["a.jsonl"] += "{\"labels\":" + labels + ",\"line\":" + halab::json::quote(line) + "}\n";
+                    exports["a.txt"] += time + " {caller=\"a|b\", level=\"debug\", msg=\"x\", node=\"x" + time +
+                        "\", " + memberLabel + "=\"" + name + "\", ts=\"" + time + "\"} " + line + "\n";
                 }
             }
-            for (const auto& form : forms) {
-                const auto said = page(read({form}));
-                QVERIFY2(said.contains("west did not see east"), qPrintable(said));
+            for (const auto& exportFile : exports) {
+                const auto output = reportText(readHistory({exportFile}));
+                QVERIFY2(output.contains("west did not see east"), qPrintable(output));
             }
         }
     }
 
-    static void linesThatEndWithCr()
+    static void acceptsCarriageReturnLineEndings()
     {
-        auto text = notified().text();
-        const auto usual = page(read({{"a.log", text}}));
+        auto text = logWithNotification().text();
+        const auto baseline = reportText(readHistory({{"a.log", text}}));
         std::ranges::replace(text, '\n', '\r');
-        QCOMPARE(page(read({{"a.log", text}})), usual);
+        QCOMPARE(reportText(readHistory({{"a.log", text}})), baseline);
     }
 
-    static void silencesOfTheApi()
+    static void readsSilencesFromApiResponse()
     {
-        const auto with = [](const std::string& value) {
-            return page(read({{"a.log",
-                                  Log().start(1, "A").alert(5, slow).flush(10, shop, slow).alert(90, slow).text()},
+        const auto reportWithSilence = [](const std::string& value) {
+            return reportText(readHistory({{"a.log",
+                                               LogBuilder()
+                                                   .start(1, "A")
+                                                   .alert(5, firingAlert)
+                                                   .flush(10, shopGroupKey, firingAlert)
+                                                   .alert(90, firingAlert)
+                                                   .text()},
                 {"list.json",
                     "[{\"id\":\"1\",\"createdBy\":\"ops\",\"comment\":\"moving\",\"startsAt\":\"2026-01-01T00:00:00Z\","
                     "\"endsAt\":\"2027-01-01T00:00:00Z\",\"matchers\":[{\"name\":\"job\",\"isRegex\":true,\"value\":"
                     "\"" +
                         value + "\"}]}]"}}));
         };
-        QVERIFY(with("sh.*").contains("a silence by ops: moving"));
-        QVERIFY(with("db").contains("do not say why"));
-        QVERIFY(with("[").contains("not a log or a snapshot"));
+        QVERIFY(reportWithSilence("sh.*").contains("a silence by ops: moving"));
+        QVERIFY(reportWithSilence("db").contains("do not say why"));
+        QVERIFY(reportWithSilence("[").contains("not a log or a snapshot"));
     }
 
-    static void aTimeRange()
+    static void restrictsReportToTimeRange()
     {
-        const Files files{{"a.log",
-            notified()
-                .flush(310, shop, slow)
-                .alert(500, slow)
-                .flush(610, shop, slow)
-                .flush(910, shop, slow)
-                .sentAbout(910, shop)
+        const FileContents files{{"a.log",
+            logWithNotification()
+                .flush(310, shopGroupKey, firingAlert)
+                .alert(500, firingAlert)
+                .flush(610, shopGroupKey, firingAlert)
+                .flush(910, shopGroupKey, firingAlert)
+                .notifiedForGroup(910, shopGroupKey)
                 .text()}};
-        QVERIFY(page(read(files)).contains("got 2 messages"));
-        QVERIFY(page(read(files, {}, {.since = secondOf(900)})).contains("notified once, at 10:15:10"));
-        QVERIFY(page(read(files, {}, {.until = secondOf(900)})).contains("notified once, at 10:00:10"));
-        QVERIFY(page(read(files, {}, {.since = secondOf(400), .until = secondOf(900)}))
+        QVERIFY(reportText(readHistory(files)).contains("got 2 messages"));
+        QVERIFY(reportText(readHistory(files, {}, {.since = logTime(900)})).contains("notified once, at 10:15:10"));
+        QVERIFY(reportText(readHistory(files, {}, {.until = logTime(900)})).contains("notified once, at 10:00:10"));
+        QVERIFY(reportText(readHistory(files, {}, {.since = logTime(400), .until = logTime(900)}))
                     .contains("older than this time range"));
-        QVERIFY(
-            page(read(files, {}, {.since = secondOf(5'000)})).contains("the logs go from 2026-12-18T10:00:01.000Z"));
+        QVERIFY(reportText(readHistory(files, {}, {.since = logTime(5'000)}))
+                    .contains("the logs go from 2026-12-18T10:00:01.000Z"));
     }
 
-    static void aRefusalGivesItsNumber()
+    static void limitErrorStatesTheLimit()
     {
-        const Files files{{"a.log", notified().text()}, {"b.log", std::string(std::size_t{3} * 1024 * 1024, ' ')}};
-        QVERIFY(page(read(files, {.files = 1})).contains("more than 1 files"));
-        QVERIFY(page(read(files, {.bytes = std::size_t{2} * 1024 * 1024})).contains("more than 2 MiB"));
-        QVERIFY(page(read(files, {.facts = 3})).contains("more than 3 events"));
+        const FileContents files{
+            {"a.log", logWithNotification().text()}, {"b.log", std::string(std::size_t{3} * 1024 * 1024, ' ')}};
+        QVERIFY(reportText(readHistory(files, {.filesMax = 1})).contains("more than 1 files"));
+        QVERIFY(reportText(readHistory(files, {.bytesMax = std::size_t{2} * 1024 * 1024})).contains("more than 2 MiB"));
+        QVERIFY(reportText(readHistory(files, {.eventsMax = 3})).contains("more than 3 events"));
     }
 
-    static void namesOfHeartbeats()
+    static void recognizesHeartbeatAlertNames()
     {
         for (const char* name : {"Watchdog", "DeadMansSwitch", "dead_man_switch", "heartbeat"})
             QVERIFY2(halab::model::isHeartbeatName(name) && halab::model::mentionsHeartbeat(name), name);
@@ -235,101 +260,105 @@ private Q_SLOTS:
         QVERIFY(!halab::model::mentionsHeartbeat("DiskFull"));
     }
 
-    static void aPackedFactIsTheSame()
+    static void packedEventRoundTrips()
     {
         using namespace halab::explain;
-        const Entry entry{.target = {"g", "r", "i"}, .at = secondOf(1), .firing = {1.5e19, 0}, .writer = "b"};
-        const Fact fact{.at = secondOf(2),
-            .what = What::Sent,
-            .perhaps = {"", "x"},
+        const NflogEntry entry{.target = {"g", "r", "i"}, .at = logTime(1), .firing = {1.5e19, 0}, .writer = "b"};
+        const HistoryEvent original{.at = logTime(2),
+            .kind = HistoryEventKind::Sent,
+            .candidateGroups = {"", "x"},
             .alerts = {{"A", "1234abc", false}, {"B"}},
-            .isOver = false,
+            .isAllResolved = false,
             .text = std::string(20'000, '\xff'),
             .number = -1,
             .position = 0,
-            .took = -std::chrono::seconds{3},
-            .began = secondOf(3),
+            .duration = -std::chrono::seconds{3},
+            .startedAt = logTime(3),
             .entry = entry,
-            .source = {.line = 128, .offset = std::size_t{1} << 31, .event = ~std::uint64_t{0}}};
-        const auto all = [](const Fact& one) {
-            return std::tie(one.at, one.what, one.perhaps, one.alerts, one.isOver, one.text, one.number, one.position,
-                one.took, one.arrived, one.began, one.entry, one.source.line, one.source.offset, one.source.event);
+            .source = {.line = 128, .offset = std::size_t{1} << 31, .traceEventId = ~std::uint64_t{0}}};
+        const auto tieFields = [](const HistoryEvent& event) {
+            return std::tie(event.at, event.kind, event.candidateGroups, event.alerts, event.isAllResolved, event.text,
+                event.number, event.position, event.duration, event.arrivedAt, event.startedAt, event.entry,
+                event.source.line, event.source.offset, event.source.traceEventId);
         };
-        const Fact back = PackedFact(fact).unpacked();
-        QVERIFY(all(back) == all(fact));
+        const HistoryEvent unpacked = PackedEvent(original).unpacked();
+        QVERIFY(tieFields(unpacked) == tieFields(original));
     }
 
     /// Every group is new, and some are notified twice. The same groups must be flagged wherever the log is split.
-    static void partsLoseNoQuestion()
+    static void splitReportFindsEveryDuplicate()
     {
         using namespace halab::explain;
         std::mt19937 random(1);
-        std::array<Log, 2> logs{Log().start(1, "A"), Log().start(1, "B")};
-        std::set<std::string> twice;
+        std::array<LogBuilder, 2> logs{LogBuilder().start(1, "A"), LogBuilder().start(1, "B")};
+        std::set<std::string> duplicatedGroups;
         constexpr std::size_t groups = 150;
         for (std::size_t i = 0; i < groups; ++i) {
             const auto name = std::to_string(1'000'000 + i), group = "{}:{job=\"" + name + "\"}";
             const auto alert = "A" + name + "[" + name + "][active]";
             const double at = 10 + 4.0 * double(i);
-            logs[0].alert(at, alert).flush(at + 2, group, alert).sent(at + 2.1);
-            if (random() % 5 == 0 && twice.insert(group).second)
-                logs[1].alert(at, alert).flush(at + 2, group, alert).sent(at + 2.2);
+            logs[0].alert(at, alert).flush(at + 2, group, alert).notified(at + 2.1);
+            if (random() % 5 == 0 && duplicatedGroups.insert(group).second)
+                logs[1].alert(at, alert).flush(at + 2, group, alert).notified(at + 2.2);
         }
         const auto world = halab::makeSimulatedWorld();
         auto& host = world->addHost({.name = "desk",
             .publishedPorts = {},
             .mountedFiles = {{"a.log", logs[0].text()}, {"b.log", logs[1].text()}}});
-        const auto packed = readPacked(host.disk(), {"a.log", "b.log"}).value();
+        const auto packed = readPackedLogs(host.disk(), {"a.log", "b.log"}).value();
         for (const std::size_t weight :
-            {std::size_t{150'000}, std::size_t{190'000}, std::size_t{400'000}, partWeightMax}) {
+            {std::size_t{150'000}, std::size_t{190'000}, std::size_t{400'000}, partMemoryMax}) {
             std::string text;
             std::size_t count = 0;
-            JsonOfParts asJson;
+            MultipartJsonWriter asJson;
             explainInParts(
                 packed,
-                [&](const Account& account, const Part& part) {
+                [&](const DiagnosisReport& report, const LogPart& part) {
                     QCOMPARE(part.number, ++count);
-                    QCOMPARE(writeHeading(part).empty(), weight == partWeightMax);
-                    QVERIFY(account.stories.size() < groups / 2 || weight == partWeightMax);
-                    text += asJson.add(account, part) + "\n";
+                    QCOMPARE(writeHeading(part).empty(), weight == partMemoryMax);
+                    QVERIFY(report.stories.size() < groups / 2 || weight == partMemoryMax);
+                    text += asJson.add(report, part) + "\n";
                 },
                 weight);
-            const auto whole = halab::json::parse(text).value();
-            QCOMPARE(whole["parts"].size(), weight == partWeightMax ? 0 : count);
-            std::set<std::string> asked, told;
-            for (const auto& story : *whole["stories"].array())
-                (story["question"].boolOr(false) ? asked : told).insert(story["group"].text());
-            QVERIFY2(asked == twice && asked.size() + told.size() == groups, qPrintable(QString::number(weight)));
+            const auto document = halab::json::parse(text).value();
+            QCOMPARE(document["parts"].size(), weight == partMemoryMax ? 0 : count);
+            std::set<std::string> problemGroups, normalGroups;
+            for (const auto& story : *document["stories"].array())
+                (story["question"].boolOr(false) ? problemGroups : normalGroups).insert(story["group"].text());
+            QVERIFY2(problemGroups == duplicatedGroups && problemGroups.size() + normalGroups.size() == groups,
+                qPrintable(QString::number(weight)));
         }
     }
 
     /// Generates hours of logs from two Alertmanagers, in which alerts pause or resolve and some notifications are
     /// duplicated.
-    static void theRoutineChangesNoAnswer()
+    static void droppingRoutineEventsDoesNotChangeReport()
     {
         for (unsigned seed = 1; seed <= 12; ++seed) {
             std::mt19937 random(seed);
-            std::array<Log, 2> logs{Log().start(1, "A").peer(2, "B"), Log().start(1, "B").peer(2, "A")};
-            enum State { Firing, Paused, Resolved } state = Firing;
+            std::array<LogBuilder, 2> logs{
+                LogBuilder().start(1, "A").peerEvent(2, "B"), LogBuilder().start(1, "B").peerEvent(2, "A")};
+            enum AlertState { Firing, Paused, Resolved } state = Firing;
             for (int minute = 1; minute < 200; ++minute) {
-                const bool changes = random() % 40 == 0, isTold = changes || minute == 1 || random() % 60 == 0;
+                const bool changes = random() % 40 == 0, notifies = changes || minute == 1 || random() % 60 == 0;
                 if (changes)
                     state = state != Firing ? Firing : random() % 2 == 0 ? Paused : Resolved;
-                const bool isTwice = random() % 3 == 0;
+                const bool isDuplicate = random() % 3 == 0;
                 for (auto& log : logs) {
                     if (state == Firing || (changes && state == Resolved))
-                        log.alert(60.0 * minute, state == Firing ? slow : fast);
+                        log.alert(60.0 * minute, state == Firing ? firingAlert : resolvedAlert);
                     if (state != Firing && !changes)
                         continue;
-                    log.flush(60.0 * minute + 10, shop, state == Firing ? slow : fast);
-                    if (isTold && (&log == logs.data() || isTwice))
-                        log.sent(60.0 * minute + (&log == logs.data() ? 11 : 26));
+                    log.flush(60.0 * minute + 10, shopGroupKey, state == Firing ? firingAlert : resolvedAlert);
+                    if (notifies && (&log == logs.data() || isDuplicate))
+                        log.notified(60.0 * minute + (&log == logs.data() ? 11 : 26));
                 }
             }
-            const Files files{{"a.log", logs[0].text()}, {"b.log", logs[1].text()}};
-            const auto whole = read(files), thin = read(files, {.routineKept = 0});
-            QVERIFY2(thin->facts.size() * 2 < whole->facts.size(), qPrintable(QString("seed %1").arg(seed)));
-            QCOMPARE(QString("seed %1\n").arg(seed) + page(thin), QString("seed %1\n").arg(seed) + page(whole));
+            const FileContents files{{"a.log", logs[0].text()}, {"b.log", logs[1].text()}};
+            const auto complete = readHistory(files), thinned = readHistory(files, {.repetitionFilterThreshold = 0});
+            QVERIFY2(thinned->events.size() * 2 < complete->events.size(), qPrintable(QString("seed %1").arg(seed)));
+            QCOMPARE(QString("seed %1\n").arg(seed) + reportText(thinned),
+                QString("seed %1\n").arg(seed) + reportText(complete));
         }
     }
 };

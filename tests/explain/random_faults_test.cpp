@@ -12,7 +12,7 @@
 
 using namespace halab;
 using namespace std::chrono_literals;
-using test::Played;
+using test::TracedLab;
 
 class RandomFaultsTest : public QObject {
     Q_OBJECT
@@ -30,88 +30,92 @@ private Q_SLOTS:
     void explanationsAgreeWithTheTrace()
     {
         QFETCH(int, seed);
-        Played lab(static_cast<std::uint64_t>(seed));
+        TracedLab lab(static_cast<std::uint64_t>(seed));
         Random random(static_cast<std::uint64_t>(seed));
-        play(lab, random);
-        const auto account = lab.account();
-        for (const auto& [name, member] : account.members)
+        runRandomScenario(lab, random);
+        const auto report = lab.diagnose();
+        for (const auto& [name, member] : report.members)
             QVERIFY2(name.starts_with("am-"), name.c_str());
-        QCOMPARE(counted(account), received(lab));
-        for (const auto& story : account.stories)
+        QCOMPARE(notificationsInReport(report), notificationsInTrace(lab));
+        for (const auto& story : report.stories)
             for (std::size_t i = 0; i < story.explanations.size(); ++i) {
-                if (story.explanations[i].about.size() < 2)
+                if (story.explanations[i].notifications.size() < 2)
                     continue;
-                ++m_causes[story.explanations[i].cause];
-                const auto closeUp = account.closeUp(story, i);
-                const auto objection = test::Witness(lab.events, closeUp).objection();
-                QVERIFY2(objection.empty(), (objection + "\n" + test::pageOf(account, story, i)).c_str());
+                ++m_countByCause[story.explanations[i].cause];
+                const auto closeUp = report.focusOnExplanation(story, i);
+                const auto contradiction = test::ExplanationVerifier(lab.events, closeUp).findContradiction();
+                QVERIFY2(
+                    contradiction.empty(), (contradiction + "\n" + test::formatExplanation(report, story, i)).c_str());
             }
     }
 
     /// Limits how often the cause is "unknown". The trace never contradicts that cause, so it would always pass.
     void cleanupTestCase()
     {
-        int all = 0;
-        for (const auto& [cause, count] : m_causes) {
+        int problemCount = 0;
+        for (const auto& [cause, count] : m_countByCause) {
             qInfo("%5d %s", count, cause.c_str());
-            all += cause == "news" || cause == "reminder" ? 0 : count;
+            problemCount += cause == "news" || cause == "reminder" ? 0 : count;
         }
-        QVERIFY(m_causes["unknown"] <= 1 + all / 20);
+        QVERIFY(m_countByCause["unknown"] <= 1 + problemCount / 20);
     }
 
 private:
     /// Stops and starts the app at random, and injects and repairs other faults in between.
-    static void play(Played& lab, Random& random)
+    static void runRandomScenario(TracedLab& lab, Random& random)
     {
-        test::Routing routing{.repeat = random.below(4) == 0 ? "20s" : "1h"};
-        lab.configure(routing).act("stop", "app");
+        test::PairRouteSettings routing{.repeatInterval = random.below(4) == 0 ? "20s" : "1h"};
+        lab.configure(routing).perform("stop", "app");
         for (int i = 0; i < 24; ++i) {
-            lab.pass(std::chrono::milliseconds{100 + random.below(7000)});
+            lab.runFor(std::chrono::milliseconds{100 + random.below(7000)});
             if (random.below(4) == 0)
-                toggle(lab, "stop", "start", "app");
+                toggleFault(lab, "stop", "start", "app");
             else
-                disturb(lab, random, routing);
+                injectRandomFault(lab, random, routing);
         }
-        lab.pass(20s);
+        lab.runFor(20s);
     }
 
-    static void toggle(Played& lab, const char* fault, const char* cure, const std::string& node)
+    static void toggleFault(TracedLab& lab, const char* fault, const char* repair, const std::string& node)
     {
-        if (!lab.tryTo({.fault = cure, .node = node, .other = {}}))
-            lab.tryTo({.fault = fault, .node = node, .other = {}});
+        if (!lab.tryPerform({.fault = repair, .node = node, .otherNode = {}}))
+            lab.tryPerform({.fault = fault, .node = node, .otherNode = {}});
     }
 
-    static void disturb(Played& lab, Random& random, test::Routing& routing)
+    static void injectRandomFault(TracedLab& lab, Random& random, test::PairRouteSettings& routing)
     {
-        const auto oneOf = [&](std::initializer_list<const char*> all) {
-            return std::string(*(all.begin() + random.below(all.size())));
+        const auto oneOf = [&](std::initializer_list<const char*> choices) {
+            return std::string(*(choices.begin() + random.below(choices.size())));
         };
         const auto member = oneOf({"am-1", "am-2"});
         const std::string other = member == "am-1" ? "am-2" : "am-1";
         const auto server = oneOf({"prom-1", "prom-2"});
         const auto link = oneOf({"partition", "heal", "heal"});
         const std::vector<std::function<void()>> faults{
-            [&] { lab.act(link, member, other); },
-            [&] { lab.act(link, server, "app"); },
-            [&] { lab.act(link, server, member); },
-            [&] { lab.act({.fault = "link", .node = member, .other = other, .link = {.delay = 300ms, .loss = 0.5}}); },
+            [&] { lab.perform(link, member, other); },
+            [&] { lab.perform(link, server, "app"); },
+            [&] { lab.perform(link, server, member); },
             [&] {
-                toggle(lab, "stop", "start", oneOf({"am-1", "am-2", "pager"}));
+                lab.perform(
+                    {.fault = "link", .node = member, .otherNode = other, .link = {.delay = 300ms, .loss = 0.5}});
             },
             [&] {
-                toggle(lab, "kill", "start", oneOf({"am-1", "am-2", "prom-1", "prom-2"}));
+                toggleFault(lab, "stop", "start", oneOf({"am-1", "am-2", "pager"}));
             },
             [&] {
-                toggle(lab, "pause", "resume", oneOf({"am-1", "am-2", "prom-1", "pager"}));
+                toggleFault(lab, "kill", "start", oneOf({"am-1", "am-2", "prom-1", "prom-2"}));
             },
             [&] {
-                lab.tryTo({.fault = oneOf({"reload", "restart", "wipe"}), .node = member, .other = {}});
+                toggleFault(lab, "pause", "resume", oneOf({"am-1", "am-2", "prom-1", "pager"}));
             },
             [&] {
-                lab.setPager("answer.delay", oneOf({"0s", "1s", "4s"}));
+                lab.tryPerform({.fault = oneOf({"reload", "restart", "wipe"}), .node = member, .otherNode = {}});
             },
             [&] {
-                lab.setPager("answer.status", oneOf({"200", "200", "503"}));
+                lab.setPagerFlag("answer.delay", oneOf({"0s", "1s", "4s"}));
+            },
+            [&] {
+                lab.setPagerFlag("answer.status", oneOf({"200", "200", "503"}));
             },
             [&] {
                 routing.groupBy = oneOf({"alertname", "alertname", "job"});
@@ -119,39 +123,39 @@ private:
             },
             [&] {
                 for (const char* node : {"am-1", "am-2", "prom-1", "prom-2", "pager"})
-                    for (const char* cure : {"resume", "start"})
-                        lab.tryTo({.fault = cure, .node = node, .other = {}});
+                    for (const char* repair : {"resume", "start"})
+                        lab.tryPerform({.fault = repair, .node = node, .otherNode = {}});
             },
         };
         faults[random.below(faults.size())]();
     }
 
-    static std::string line(Time at, const std::string& sender, const std::string& group, bool isResolved)
+    static std::string formatNotification(Time at, const std::string& sender, const std::string& group, bool isResolved)
     {
         return std::to_string(at.time_since_epoch().count()) + " " + sender + " " + group +
             (isResolved ? " resolved" : "");
     }
 
-    static std::string counted(const explain::Account& account)
+    static std::string notificationsInReport(const explain::DiagnosisReport& report)
     {
         std::multiset<std::string> out;
-        for (const auto& story : account.stories)
-            for (const auto& message : story.messages)
-                out.insert(line(message.at, message.member, message.group, message.isOver));
+        for (const auto& story : report.stories)
+            for (const auto& message : story.notifications)
+                out.insert(formatNotification(message.at, message.member, message.group, message.isAllResolved));
         return joined(out, "\n");
     }
 
-    static std::string received(const Played& lab)
+    static std::string notificationsInTrace(const TracedLab& lab)
     {
         std::multiset<std::string> out;
         for (const auto& event : lab.events)
             if (event.kind == kind::notificationReceived)
-                out.insert(line(event.at, event.fieldText("from"), event.fieldText("group"),
+                out.insert(formatNotification(event.at, event.fieldText("from"), event.fieldText("group"),
                     event.fieldText("status") == "resolved"));
         return joined(out, "\n");
     }
 
-    std::map<std::string, int> m_causes;
+    std::map<std::string, int> m_countByCause;
 };
 
 HALAB_TEST(RandomFaultsTest, "random_faults")

@@ -8,161 +8,197 @@
 
 using namespace halab;
 using namespace std::chrono_literals;
-using test::Played;
+using test::TracedLab;
 
-using Scenario = void (*)(Played& lab);
-Q_DECLARE_METATYPE(Scenario)
+using LabScenario = void (*)(TracedLab& lab);
+Q_DECLARE_METATYPE(LabScenario)
 
 class SurprisesTest : public QObject {
     Q_OBJECT
 
-    static void outage(Played& lab) { lab.act("stop", "app").pass(15s).act("start", "app").pass(15s); }
+    static void runAppOutage(TracedLab& lab)
+    {
+        lab.perform("stop", "app").runFor(15s).perform("start", "app").runFor(15s);
+    }
 
     /// Starts the app just after am-2 has flushed, so that am-1 flushes during the peer wait of am-2.
-    static void endAfterFlush(Played& lab) { lab.await(kind::groupFlush, "am-2").act("start", "app").pass(30s); }
+    static void recoverAppAfterFlush(TracedLab& lab)
+    {
+        lab.runUntilEvent(kind::groupFlush, "am-2").perform("start", "app").runFor(30s);
+    }
 
-    static void setTurn(Played& lab, const std::string& turn)
+    static void setPeerTimeout(TracedLab& lab, const std::string& timeout)
     {
         for (const char* node : {"am-1", "am-2"})
-            lab.act({.fault = "args.set", .node = node, .other = {}, .flags = {{"cluster.peer-timeout", {turn}}}})
-                .act("restart", node)
-                .pass(15s);
+            lab.perform(
+                   {.fault = "args.set", .node = node, .otherNode = {}, .flags = {{"cluster.peer-timeout", {timeout}}}})
+                .perform("restart", node)
+                .runFor(15s);
     }
 
 private Q_SLOTS:
-    static void causes_data()
+    static void diagnosesLastNotification_data()
     {
-        QTest::addColumn<Scenario>("play");
+        QTest::addColumn<LabScenario>("play");
         QTest::addColumn<std::string>("cause");
-        QTest::addColumn<std::string>("said"); // must appear in the summary, reason or advice
+        QTest::addColumn<std::string>("expectedText"); // must appear in the summary, reason or advice
         QTest::addColumn<std::string>("unsaid");
-        const auto row = [](const char* name, const char* cause, const char* said, const char* unsaid, Scenario play) {
-            QTest::newRow(name) << play << std::string(cause) << std::string(said) << std::string(unsaid);
+        const auto addRow = [](const char* name, const char* cause, const char* expectedText, const char* forbiddenText,
+                                LabScenario play) {
+            QTest::newRow(name) << play << std::string(cause) << std::string(expectedText)
+                                << std::string(forbiddenText);
         };
-        row("nothing wrong", "news", "all alerts of the group are resolved", "because", outage);
-        row("a reminder", "reminder", "is a reminder", "because",
-            [](Played& lab) { outage(lab.configure({.repeat = "5s"})); });
-        row("two routes", "two-routes", "two routes lead to team", "labeldrop", [](Played& lab) {
-            outage(lab.configure({.routes = "{matchers: [job=app], continue: true}, {matchers: [alertname=AppDown]}"}));
+        addRow("nothing wrong", "news", "all alerts of the group are resolved", "because", runAppOutage);
+        addRow("a reminder", "reminder", "is a reminder", "because",
+            [](TracedLab& lab) { runAppOutage(lab.configure({.repeatInterval = "5s"})); });
+        addRow("two routes", "two-routes", "two routes lead to team", "labeldrop", [](TracedLab& lab) {
+            runAppOutage(lab.configure(
+                {.childRoutesYaml = "{matchers: [job=app], continue: true}, {matchers: [alertname=AppDown]}"}));
         });
-        row("one webhook twice", "two-integrations", "both send to pager: webhook[0] and webhook[1]", "route",
-            [](Played& lab) { outage(lab.configure({.webhooks = 2})); });
-        row("half a reload", "two-configurations", "different configurations", "continue",
-            [](Played& lab) { outage(lab.configure({.groupBy = "job"}, {"am-2"})); });
-        row("a reload that changes the group", "regrouped", "am-1 loaded a configuration", "two alerts",
-            [](Played& lab) { lab.act("stop", "app").pass(15s).configure({.groupBy = "job"}).pass(10s); });
-        row("“resolved” from both halves", "not-connected", "The fourth notification came because the link from",
-            "all alerts", [](Played& lab) { outage(lab.act("partition", "am-1", "am-2").pass(30s)); });
-        row("a reminder from both halves", "not-connected", "was cut", "is a reminder", [](Played& lab) {
-            lab.configure({.repeat = "10s"}).act("partition", "am-1", "am-2").pass(30s).act("stop", "app").pass(20s);
+        addRow("one webhook twice", "two-integrations", "both send to pager: webhook[0] and webhook[1]", "route",
+            [](TracedLab& lab) { runAppOutage(lab.configure({.webhookCount = 2})); });
+        addRow("half a reload", "two-configurations", "different configurations", "continue",
+            [](TracedLab& lab) { runAppOutage(lab.configure({.groupBy = "job"}, {"am-2"})); });
+        addRow("a reload that changes the group", "regrouped", "am-1 loaded a configuration", "two alerts",
+            [](TracedLab& lab) { lab.perform("stop", "app").runFor(15s).configure({.groupBy = "job"}).runFor(10s); });
+        addRow("“resolved” from both halves", "not-connected", "The fourth notification came because the link from",
+            "all alerts", [](TracedLab& lab) { runAppOutage(lab.perform("partition", "am-1", "am-2").runFor(30s)); });
+        addRow("a reminder from both halves", "not-connected", "was cut", "is a reminder", [](TracedLab& lab) {
+            lab.configure({.repeatInterval = "10s"})
+                .perform("partition", "am-1", "am-2")
+                .runFor(30s)
+                .perform("stop", "app")
+                .runFor(20s);
         });
-        row("a cut that nobody has noticed", "gossip-lost", "The link from am-1 to am-2 was cut.", "peer-timeout",
-            [](Played& lab) {
-                lab.act("stop", "app").await(kind::groupCreated, "am-1").pass(1500ms);
-                lab.act("partition", "am-1", "am-2").pass(5s);
+        addRow("a cut that nobody has noticed", "gossip-lost", "The link from am-1 to am-2 was cut.", "peer-timeout",
+            [](TracedLab& lab) {
+                lab.perform("stop", "app").runUntilEvent(kind::groupCreated, "am-1").runFor(1500ms);
+                lab.perform("partition", "am-1", "am-2").runFor(5s);
             });
-        row("a slow pager", "short-turn", "am-2 would then have checked its log 11 s after the entry was written",
-            "expect duplicates",
-            [](Played& lab) { lab.setPager("answer.delay", "4s").pass(2s).act("stop", "app").pass(20s); });
-        row("a pager that is down", "short-turn", "A receiver should expect duplicates", "15s", [](Played& lab) {
-            lab.configure({.interval = "45s"}).act("stop", "pager").act("stop", "app");
-            lab.await(kind::notificationFailed, "am-2").pass(1s).act("start", "pager").pass(15s);
-        });
-        row("killed before the answer", "unconfirmed", "am-1 was killed", "peer-timeout", [](Played& lab) {
-            lab.setPager("answer.delay", "1s").pass(2s).act("stop", "app").await(kind::notificationReceived, "pager");
-            lab.act("kill", "am-1").pass(6s);
-        });
-        row("paused before the answer", "slept", "am-1 was suspended", "peer-timeout", [](Played& lab) {
-            lab.setPager("answer.delay", "1s").pass(2s).act("stop", "app").await(kind::notificationReceived, "pager");
-            lab.act("pause", "am-1").pass(5s);
-        });
-        row("a look right after a pause", "gossip-lost", "am-1 was suspended in that time", "network", [](Played& lab) {
-            lab.act("stop", "app")
-                .pass(15s)
-                .act("pause", "am-1")
-                .act("start", "app")
-                .pass(22s)
-                .act("resume", "am-1")
-                .pass(10s);
-        });
-        row("both disks lost", "forgotten", "Keep --storage.path", "saves its notification log", [](Played& lab) {
-            lab.act("stop", "app").pass(15s).act("kill", "am-1").act("kill", "am-2").pass(1s);
-            lab.act("wipe", "am-1").act("wipe", "am-2").act("start", "am-1").act("start", "am-2").pass(30s);
-        });
-        row("servers that disagree", "servers-disagree", "prom-1 reported it as resolved, prom-2 as firing", "gossip",
-            [](Played& lab) {
-                lab.act("partition", "prom-1", "app").act("partition", "prom-2", "app").pass(20s);
-                lab.act("heal", "prom-1", "app").pass(2min);
+        addRow("a slow pager", "short-turn", "am-2 would then have checked its log 11 s after the entry was written",
+            "expect duplicates", [](TracedLab& lab) {
+                lab.setPagerFlag("answer.delay", "4s").runFor(2s).perform("stop", "app").runFor(20s);
             });
-        row("no server left", "ran-out", "the last report that am-1 had got said “firing”", "disagree",
-            [](Played& lab) {
-                lab.act("stop", "app").pass(15s).act("kill", "prom-1").act("kill", "prom-2").pass(1min);
+        addRow("a pager that is down", "short-turn", "A receiver should expect duplicates", "15s", [](TracedLab& lab) {
+            lab.configure({.groupInterval = "45s"}).perform("stop", "pager").perform("stop", "app");
+            lab.runUntilEvent(kind::notificationFailed, "am-2").runFor(1s).perform("start", "pager").runFor(15s);
+        });
+        addRow("killed before the answer", "unconfirmed", "am-1 was killed", "peer-timeout", [](TracedLab& lab) {
+            lab.setPagerFlag("answer.delay", "1s")
+                .runFor(2s)
+                .perform("stop", "app")
+                .runUntilEvent(kind::notificationReceived, "pager");
+            lab.perform("kill", "am-1").runFor(6s);
+        });
+        addRow("paused before the answer", "slept", "am-1 was suspended", "peer-timeout", [](TracedLab& lab) {
+            lab.setPagerFlag("answer.delay", "1s")
+                .runFor(2s)
+                .perform("stop", "app")
+                .runUntilEvent(kind::notificationReceived, "pager");
+            lab.perform("pause", "am-1").runFor(5s);
+        });
+        addRow("a look right after a pause", "gossip-lost", "am-1 was suspended in that time", "network",
+            [](TracedLab& lab) {
+                lab.perform("stop", "app")
+                    .runFor(15s)
+                    .perform("pause", "am-1")
+                    .perform("start", "app")
+                    .runFor(22s)
+                    .perform("resume", "am-1")
+                    .runFor(10s);
             });
-        row("only one hears of the end", "resolved-missed", "am-2 never received that it was resolved",
-            "group_interval", [](Played& lab) {
-                lab.act("stop", "app").pass(15s).await(kind::groupFlush, "am-2").pass(3500ms);
-                lab.act("partition", "prom-1", "am-2").act("partition", "prom-2", "am-2").act("start", "app").pass(8s);
+        addRow("both disks lost", "forgotten", "Keep --storage.path", "saves its notification log", [](TracedLab& lab) {
+            lab.perform("stop", "app").runFor(15s).perform("kill", "am-1").perform("kill", "am-2").runFor(1s);
+            lab.perform("wipe", "am-1")
+                .perform("wipe", "am-2")
+                .perform("start", "am-1")
+                .perform("start", "am-2")
+                .runFor(30s);
+        });
+        addRow("servers that disagree", "servers-disagree", "prom-1 reported it as resolved, prom-2 as firing",
+            "gossip", [](TracedLab& lab) {
+                lab.perform("partition", "prom-1", "app").perform("partition", "prom-2", "app").runFor(20s);
+                lab.perform("heal", "prom-1", "app").runFor(2min);
             });
-        row("a turn longer than the interval", "overtaken",
+        addRow("no server left", "ran-out", "the last report that am-1 had got said “firing”", "disagree",
+            [](TracedLab& lab) {
+                lab.perform("stop", "app").runFor(15s).perform("kill", "prom-1").perform("kill", "prom-2").runFor(1min);
+            });
+        addRow("only one hears of the end", "resolved-missed", "am-2 never received that it was resolved",
+            "group_interval", [](TracedLab& lab) {
+                lab.perform("stop", "app").runFor(15s).runUntilEvent(kind::groupFlush, "am-2").runFor(3500ms);
+                lab.perform("partition", "prom-1", "am-2")
+                    .perform("partition", "prom-2", "am-2")
+                    .perform("start", "app")
+                    .runFor(8s);
+            });
+        addRow("a turn longer than the interval", "overtaken",
             "am-2 waited 9 s for its turn, but am-1 flushed the group again after 6 s. Make group_interval longer",
-            "same time", [](Played& lab) {
-                setTurn(lab, "9s");
-                endAfterFlush(lab.act("stop", "app"));
+            "same time", [](TracedLab& lab) {
+                setPeerTimeout(lab, "9s");
+                recoverAppAfterFlush(lab.perform("stop", "app"));
             });
-        row("flushes out of step", "overtaken", "am-1 flushed 2.5 s after am-2, which waited 3 s for its turn",
-            "group_interval", [](Played& lab) {
-                lab.act("stop", "app").pass(15s).act("reload", "am-2").pass(2500ms).act("reload", "am-1").pass(1s);
-                endAfterFlush(lab);
+        addRow("flushes out of step", "overtaken", "am-1 flushed 2.5 s after am-2, which waited 3 s for its turn",
+            "group_interval", [](TracedLab& lab) {
+                lab.perform("stop", "app")
+                    .runFor(15s)
+                    .perform("reload", "am-2")
+                    .runFor(2500ms)
+                    .perform("reload", "am-1")
+                    .runFor(1s);
+                recoverAppAfterFlush(lab);
             });
     }
 
-    static void aPagerThatAnswersWithAnError()
+    static void rejectedNotificationCountsAsUndelivered()
     {
-        Played lab;
-        lab.setPager("answer.status", "503").pass(2s).act("stop", "app").pass(10s);
-        const auto all = joined(explain::writeText(lab.account()), "\n");
+        TracedLab lab;
+        lab.setPagerFlag("answer.status", "503").runFor(2s).perform("stop", "app").runFor(10s);
+        const auto reportText = joined(explain::writeText(lab.diagnose()), "\n");
         QVERIFY2(
-            all.find("got no notification") != std::string::npos && all.find("503") != std::string::npos, all.c_str());
+            reportText.find("got no notification") != std::string::npos && reportText.find("503") != std::string::npos,
+            reportText.c_str());
     }
 
-    static void causes()
+    static void diagnosesLastNotification()
     {
-        QFETCH(Scenario, play);
+        QFETCH(LabScenario, play);
         QFETCH(std::string, cause);
-        QFETCH(std::string, said);
+        QFETCH(std::string, expectedText);
         QFETCH(std::string, unsaid);
-        Played lab;
+        TracedLab lab;
         play(lab);
-        const auto account = lab.account();
-        const auto all = joined(explain::writeText(account), "\n");
-        QVERIFY2(account.stories.size() == 1, all.c_str());
-        const auto& story = account.stories.front();
-        QCOMPARE(std::ssize(story.messages), std::ranges::count(lab.events, kind::notificationReceived, &Event::kind));
-        const auto answer = story.answerAbout(lab.events.back().at);
-        QVERIFY2(answer, all.c_str());
-        const auto page = test::pageOf(account, story, *answer);
-        const auto& explanation = story.explanations[*answer];
-        const auto words =
-            explanation.ruling.answer + " " + explanation.ruling.because + " " + explanation.ruling.advice;
-        QVERIFY2(explanation.cause == cause, page.c_str());
-        QVERIFY2(words.find(said) != std::string::npos, page.c_str());
-        QVERIFY2(words.find(unsaid) == std::string::npos, page.c_str());
+        const auto report = lab.diagnose();
+        const auto reportText = joined(explain::writeText(report), "\n");
+        QVERIFY2(report.stories.size() == 1, reportText.c_str());
+        const auto& story = report.stories.front();
+        QCOMPARE(
+            std::ssize(story.notifications), std::ranges::count(lab.events, kind::notificationReceived, &Event::kind));
+        const auto explanationIndex = story.findExplanationAt(lab.events.back().at);
+        QVERIFY2(explanationIndex, reportText.c_str());
+        const auto explanationText = test::formatExplanation(report, story, *explanationIndex);
+        const auto& explanation = story.explanations[*explanationIndex];
+        const auto diagnosisText =
+            explanation.diagnosis.summary + " " + explanation.diagnosis.details + " " + explanation.diagnosis.advice;
+        QVERIFY2(explanation.cause == cause, explanationText.c_str());
+        QVERIFY2(diagnosisText.find(expectedText) != std::string::npos, explanationText.c_str());
+        QVERIFY2(diagnosisText.find(unsaid) == std::string::npos, explanationText.c_str());
     }
 
     /// The exercise selects one of nine hidden causes by its seed, and omits its setup commands from the trace.
-    static void theHiddenCauses()
+    static void diagnosesHiddenCausesOfExercise()
     {
-        std::set<std::string> named;
+        std::set<std::string> foundCauses;
         for (std::uint64_t seed = 1; seed <= 9; ++seed) {
-            Played lab("name-the-cause", seed);
-            outage(lab);
-            const auto account = lab.account();
-            const auto& story = account.stories.front();
-            const auto answer = story.answerAbout(story.messages.back().at);
-            QVERIFY2(answer, qPrintable(QString("seed %1").arg(seed)));
-            named.insert(story.explanations[*answer].cause);
+            TracedLab lab("name-the-cause", seed);
+            runAppOutage(lab);
+            const auto report = lab.diagnose();
+            const auto& story = report.stories.front();
+            const auto explanationIndex = story.findExplanationAt(story.notifications.back().at);
+            QVERIFY2(explanationIndex, qPrintable(QString("seed %1").arg(seed)));
+            foundCauses.insert(story.explanations[*explanationIndex].cause);
         }
-        QCOMPARE(joined(named, " "),
+        QCOMPARE(joined(foundCauses, " "),
             std::string("not-connected reminder short-turn two-alerts two-configurations two-integrations two-routes"));
     }
 };

@@ -17,7 +17,7 @@ class TraceTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void aTurnThatWasTooShort_data()
+    static void diagnosesShortPeerTimeout_data()
     {
         QTest::addColumn<std::string>("timeout");
         QTest::addColumn<std::string>("cause"); // empty if no duplicate is expected
@@ -25,43 +25,43 @@ private Q_SLOTS:
         QTest::newRow("15 s") << std::string("15s") << std::string();
     }
 
-    static void aTurnThatWasTooShort()
+    static void diagnosesShortPeerTimeout()
     {
         QFETCH(std::string, timeout);
         QFETCH(std::string, cause);
-        const auto account = played(timeout, 60s);
-        const auto page = pageOf(account);
-        QCOMPARE(account.members.size(), std::size_t{2});
-        QVERIFY2(account.stories.size() == 1, page.c_str());
-        const auto& story = account.stories.front();
-        QVERIFY2(story.messages.size() == (cause.empty() ? 1 : 2), page.c_str());
-        QVERIFY2(story.explanations.size() == story.messages.size() - 1, page.c_str());
+        const auto report = runAndDiagnose(timeout, 60s);
+        const auto reportText = formatReport(report);
+        QCOMPARE(report.members.size(), std::size_t{2});
+        QVERIFY2(report.stories.size() == 1, reportText.c_str());
+        const auto& story = report.stories.front();
+        QVERIFY2(story.notifications.size() == (cause.empty() ? 1 : 2), reportText.c_str());
+        QVERIFY2(story.explanations.size() == story.notifications.size() - 1, reportText.c_str());
         if (!cause.empty()) {
-            QVERIFY2(story.explanations.front().cause == cause, page.c_str());
-            QVERIFY2(page.find("waited only 1 s for its turn, and team took 4 s to answer") != std::string::npos,
-                page.c_str());
+            QVERIFY2(story.explanations.front().cause == cause, reportText.c_str());
+            QVERIFY2(reportText.find("waited only 1 s for its turn, and team took 4 s to answer") != std::string::npos,
+                reportText.c_str());
         }
     }
 
     /// Before the pager has responded, the report gives the arrival times and says that the response is pending.
-    static void anAnswerThatIsStillToCome()
+    static void reportsPendingReceiverResponse()
     {
-        const auto account = played("1s", 3500ms);
-        const auto page = pageOf(account);
-        QVERIFY2(account.stories.size() == 1 && account.stories.front().messages.size() == 2, page.c_str());
-        const auto& messages = account.stories.front().messages;
+        const auto report = runAndDiagnose("1s", 3500ms);
+        const auto reportText = formatReport(report);
+        QVERIFY2(report.stories.size() == 1 && report.stories.front().notifications.size() == 2, reportText.c_str());
+        const auto& messages = report.stories.front().notifications;
         QCOMPARE(messages[0].member, std::string("am-1"));
-        const auto apart = messages[1].at - messages[0].at;
-        QVERIFY2(apart > 900ms && apart < 1200ms, page.c_str());
-        QVERIFY2(page.find("waited only 1 s for its turn, and the notification of am-1 was not delivered yet") !=
+        const auto interval = messages[1].at - messages[0].at;
+        QVERIFY2(interval > 900ms && interval < 1200ms, reportText.c_str());
+        QVERIFY2(reportText.find("waited only 1 s for its turn, and the notification of am-1 was not delivered yet") !=
                 std::string::npos,
-            page.c_str());
-        QVERIFY2(page.find("has not answered yet") != std::string::npos, page.c_str());
+            reportText.c_str());
+        QVERIFY2(reportText.find("has not answered yet") != std::string::npos, reportText.c_str());
     }
 
     /// In the exercise "ghost", one member flushes before the alert resolves, and notifies after its peer has sent
     /// "resolved".
-    static void aGhost()
+    static void diagnosesStaleFiringNotification()
     {
         std::vector<Event> events;
         auto session =
@@ -78,22 +78,22 @@ private Q_SLOTS:
             QVERIFY(world.runUntil([&] { return (*session)->runner().currentStep() > step; }, 15min));
         }
         world.runUntil([] { return false; }, 6s);
-        const auto account = halab::explain::explain(halab::explain::readTrace(events));
-        const auto isGhost = [](const auto& one) { return one.cause == "overtaken"; };
-        QVERIFY2(std::ranges::any_of(account.stories,
-                     [&](const auto& story) { return std::ranges::any_of(story.explanations, isGhost); }),
-            pageOf(account).c_str());
+        const auto report = halab::explain::explain(halab::explain::readTrace(events));
+        const auto isStale = [](const auto& explanation) { return explanation.cause == "overtaken"; };
+        QVERIFY2(std::ranges::any_of(report.stories,
+                     [&](const auto& story) { return std::ranges::any_of(story.explanations, isStale); }),
+            formatReport(report).c_str());
     }
 
 private:
     /// Posts an alert to both Alertmanagers, runs the lab for `duration`, and returns the diagnosis of its trace.
-    static halab::explain::Account played(const std::string& timeout, Duration span)
+    static halab::explain::DiagnosisReport runAndDiagnose(const std::string& peerTimeout, Duration duration)
     {
         const QTemporaryDir folder;
-        put(folder, "am.yml",
+        writeLabFile(folder, "am.yml",
             "route: {receiver: team, group_wait: 1s, group_interval: 5m, repeat_interval: 1h}\n"
             "receivers: [{name: team, webhook_configs: [{url: 'http://pager:8080/'}]}]\n");
-        put(folder, "lab.yaml", lab(timeout));
+        writeLabFile(folder, "lab.yaml", labYaml(peerTimeout));
         std::vector<Event> events;
         auto session = lab::Session::open({.labFolder = folder.path().toStdString(),
             .runtime = "simulated",
@@ -104,26 +104,26 @@ private:
         auto& world = (*session)->world();
         if (!world.runUntil([&] { return (*session)->runner().isReady(); }, 2min) || !(*session)->solveStep())
             qFatal("the lab does not begin");
-        world.runUntil([] { return false; }, span);
+        world.runUntil([] { return false; }, duration);
         return halab::explain::explain(halab::explain::readTrace(events));
     }
 
-    static std::string pageOf(const halab::explain::Account& account)
+    static std::string formatReport(const halab::explain::DiagnosisReport& report)
     {
-        std::string page;
-        for (const auto& line : writeText(account))
-            page += line + "\n";
-        return page;
+        std::string reportText;
+        for (const auto& line : writeText(report))
+            reportText += line + "\n";
+        return reportText;
     }
 
-    static void put(const QTemporaryDir& folder, const QString& name, const std::string& text)
+    static void writeLabFile(const QTemporaryDir& folder, const QString& name, const std::string& text)
     {
         QFile file(folder.filePath(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(QByteArray::fromStdString(text));
     }
 
-    static std::string lab(const std::string& timeout)
+    static std::string labYaml(const std::string& peerTimeout)
     {
         return R"(halab: 1
 id: twice
@@ -133,7 +133,7 @@ seed: 3
 timings: {only: {}}
 topology:
   defaults: {alertmanager: {files: {/am.yml: am.yml}, args: {config.file: /am.yml, cluster.peer: ["am-1:9094", "am-2:9094"], cluster.peer-timeout: )" +
-            timeout + R"(}}}
+            peerTimeout + R"(}}}
   nodes:
     am-1: {kind: alertmanager}
     am-2: {kind: alertmanager}

@@ -19,286 +19,307 @@
 
 namespace halab::test {
 
-class Witness {
+class ExplanationVerifier {
 public:
     /// `story` must be narrowed to a single explanation that is about two notifications.
-    Witness(const std::vector<Event>& events, const explain::Story& story)
+    ExplanationVerifier(const std::vector<Event>& events, const explain::NotificationStory& story)
         : m_events(events)
         , m_story(story)
         , m_explanation(story.explanations.front())
-        , m_words(m_explanation.ruling.answer + " " + m_explanation.ruling.because + " " + m_explanation.ruling.advice)
-        , m_before(noticeOf(*m_explanation.about.front().message))
-        , m_again(noticeOf(*m_explanation.about.back().message))
+        , m_diagnosisText(m_explanation.diagnosis.summary + " " + m_explanation.diagnosis.details + " " +
+              m_explanation.diagnosis.advice)
+        , m_earlier(traceNotification(*m_explanation.notifications.front().notification))
+        , m_later(traceNotification(*m_explanation.notifications.back().notification))
     {
     }
 
     /// Returns the first way in which the trace contradicts the explanation, or an empty string if they agree.
-    std::string objection() const
+    std::string findContradiction() const
     {
-        if (!causeHolds())
+        if (!confirmsCause())
             return "the trace does not show the cause " + m_explanation.cause;
-        if (!adviceFits())
+        if (!isAdviceApplicable())
             return "the advice does not fit";
-        if (const auto number = strangeNumber(); !number.empty())
-            return "no two events of these notifications are " + number + " apart";
-        for (const auto* notice : {&m_before, &m_again})
-            if (!isDrawn(*notice->flush) || notice->arrived < m_story.moments.front().at ||
-                notice->arrived > m_story.moments.back().at)
+        if (const auto duration = findUnsupportedDuration(); !duration.empty())
+            return "no two events of these notifications are " + duration + " apart";
+        for (const auto* notification : {&m_earlier, &m_later})
+            if (!isInTimeline(*notification->flush) || notification->arrivedAt < m_story.timeline.front().at ||
+                notification->arrivedAt > m_story.timeline.back().at)
                 return "a notification is not drawn";
         return {};
     }
 
 private:
-    using Test = std::function<bool(const Event&)>;
+    using EventPredicate = std::function<bool(const Event&)>;
 
     /// The trace events of one notification, from the flush to the receiver's response.
-    struct Notice {
+    struct Notification {
         std::string sender = {}, status = {};
-        Time arrived = zeroTime;
+        Time arrivedAt = zeroTime;
         const Event* flush = nullptr;
-        const Event* look = nullptr; ///< follows the notification log lookup
-        const Event* answer = nullptr; ///< nullptr if the sender got no result
-        Duration wait{};
+        const Event* firstAttempt = nullptr; ///< follows the notification log lookup
+        const Event* response = nullptr; ///< nullptr if the sender got no result
+        Duration peerWait{};
 
-        bool isConfirmed() const { return answer != nullptr && answer->kind == kind::notificationSent; }
+        bool isConfirmed() const { return response != nullptr && response->kind == kind::notificationSent; }
     };
 
     /// Returns the last matching event with an ID in [from, until), or nullptr. An empty `node` matches any node.
-    const Event* last(
-        const char* kind, const std::string& node, EventId from, EventId until, const Test& test = {}) const
+    const Event* findLastEvent(const char* kind, const std::string& node, EventId from, EventId until,
+        const EventPredicate& predicate = {}) const
     {
         const auto found = std::find_if(m_events.rbegin(), m_events.rend(), [&](const Event& event) {
             return event.id >= from && event.id < until && event.kind == kind && (node.empty() || event.node == node) &&
-                (!test || test(event));
+                (!predicate || predicate(event));
         });
         return found == m_events.rend() ? nullptr : &*found;
     }
 
-    static Test has(const char* field, const std::string& value)
+    static EventPredicate fieldEquals(const char* field, const std::string& value)
     {
         return [=](const Event& event) { return event.fieldText(field) == value; };
     }
 
-    Notice noticeOf(const explain::Message& message) const
+    Notification traceNotification(const explain::SentNotification& message) const
     {
         const auto& sender = message.member;
-        const auto isOwn = has("group", message.sent->target.group);
-        const auto* attempt = last(kind::notificationSend, sender, 0, message.source.event + 1, isOwn);
-        Notice out{.sender = sender, .status = attempt->fieldText("status"), .arrived = message.cameAt()};
-        out.flush = last(kind::groupFlush, sender, 0, attempt->id, isOwn);
-        out.look = last(kind::notificationSend, sender, out.flush->id, attempt->id + 1,
-            [&](const Event& event) { return isOwn(event) && event.fieldInteger("attempt") == 1; });
-        if (const auto* wait = last(kind::notifyWait, sender, out.flush->id, attempt->id, isOwn))
-            out.wait = std::chrono::milliseconds{std::llround(wait->fieldNumber("wait") * 1000)};
+        const auto isSameGroup = fieldEquals("group", message.sent->target.group);
+        const auto* attempt =
+            findLastEvent(kind::notificationSend, sender, 0, message.source.traceEventId + 1, isSameGroup);
+        Notification out{.sender = sender, .status = attempt->fieldText("status"), .arrivedAt = message.deliveryTime()};
+        out.flush = findLastEvent(kind::groupFlush, sender, 0, attempt->id, isSameGroup);
+        out.firstAttempt = findLastEvent(kind::notificationSend, sender, out.flush->id, attempt->id + 1,
+            [&](const Event& event) { return isSameGroup(event) && event.fieldInteger("attempt") == 1; });
+        if (const auto* wait = findLastEvent(kind::notifyWait, sender, out.flush->id, attempt->id, isSameGroup))
+            out.peerWait = std::chrono::milliseconds{std::llround(wait->fieldNumber("wait") * 1000)};
         const auto next = std::find_if(attempt + 1, m_events.data() + m_events.size(), [&](const Event& event) {
-            const bool isAnswer = event.kind == kind::notificationSent || event.kind == kind::notificationFailed;
-            return event.node == sender && (event.kind == kind::nodeKilled || (isAnswer && isOwn(event)));
+            const bool isResponse = event.kind == kind::notificationSent || event.kind == kind::notificationFailed;
+            return event.node == sender && (event.kind == kind::nodeKilled || (isResponse && isSameGroup(event)));
         });
-        out.answer = next == m_events.data() + m_events.size() || next->kind == kind::nodeKilled ? nullptr : next;
+        out.response = next == m_events.data() + m_events.size() || next->kind == kind::nodeKilled ? nullptr : next;
         return out;
     }
 
-    bool says(const std::string& piece) const { return m_words.find(piece) != std::string::npos; }
-    bool isDrawn(const Event& event) const
+    bool textContains(const std::string& phrase) const { return m_diagnosisText.find(phrase) != std::string::npos; }
+    bool isInTimeline(const Event& event) const
     {
-        return std::ranges::any_of(m_story.moments, [&](const explain::Moment& moment) {
-            return moment.source.event == event.id && moment.at == event.at && moment.member == event.node;
+        return std::ranges::any_of(m_story.timeline, [&](const explain::StoryTimelineEntry& moment) {
+            return moment.source.traceEventId == event.id && moment.at == event.at && moment.member == event.node;
         });
     }
 
     /// Returns whether, before `until`, the node had a `startKind` event that no event of `endKinds` followed.
-    bool isSo(const std::string& node, EventId until, const char* kind, std::initializer_list<const char*> ends,
-        const Test& test = {}) const
+    bool isStateActive(const std::string& node, EventId until, const char* startKind,
+        std::initializer_list<const char*> endKinds, const EventPredicate& predicate = {}) const
     {
-        const auto* begin = last(kind, node, 0, until, test);
-        return begin != nullptr && std::ranges::none_of(ends, [&](const char* end) {
-            return last(end, node, begin->id, until, test) != nullptr;
+        const auto* begin = findLastEvent(startKind, node, 0, until, predicate);
+        return begin != nullptr && std::ranges::none_of(endKinds, [&](const char* endKind) {
+            return findLastEvent(endKind, node, begin->id, until, predicate) != nullptr;
         });
     }
     /// Returns whether the sender of `notification` had the sender of `other` in its cluster when it flushed.
-    bool sees(const Notice& one, const Notice& other) const
+    bool senderSawPeer(const Notification& notification, const Notification& other) const
     {
-        const auto* joined = last(kind::memberJoined, one.sender, 0, one.flush->id, has("member", other.sender));
-        return joined != nullptr && last(kind::nodeStarted, one.sender, joined->id, one.flush->id) == nullptr &&
-            isSo(one.sender, one.flush->id, kind::memberJoined, {kind::memberLeft, kind::memberFailed});
+        const auto* joined = findLastEvent(
+            kind::memberJoined, notification.sender, 0, notification.flush->id, fieldEquals("member", other.sender));
+        return joined != nullptr &&
+            findLastEvent(kind::nodeStarted, notification.sender, joined->id, notification.flush->id) == nullptr &&
+            isStateActive(notification.sender, notification.flush->id, kind::memberJoined,
+                {kind::memberLeft, kind::memberFailed});
     }
     /// Returns whether the sender of `reader` made its first attempt without having received the notification log entry
     /// for `writer`.
-    bool missed(const Notice& reader, const Notice& writer) const
+    bool missedLogEntry(const Notification& reader, const Notification& writer) const
     {
-        const auto isIts = [&](const Event& event) {
+        const auto isWritersEntry = [&](const Event& event) {
             return event.fieldText("group") == writer.flush->fieldText("group") &&
                 (event.fieldInteger("firing") > 0) == (writer.status == "firing");
         };
         return !writer.isConfirmed() ||
-            last(kind::nflogMerged, reader.sender, writer.answer->id, reader.look->id, isIts) == nullptr;
+            findLastEvent(kind::nflogMerged, reader.sender, writer.response->id, reader.firstAttempt->id,
+                isWritersEntry) == nullptr;
     }
-    const Event* report(const Notice& notice) const
+    const Event* lastAlertBeforeFlush(const Notification& notification) const
     {
-        return last(kind::alertReceived, notice.sender, 0, notice.flush->id);
+        return findLastEvent(kind::alertReceived, notification.sender, 0, notification.flush->id);
     }
-    const Notice& resolved() const { return m_again.status == "resolved" ? m_again : m_before; }
+    const Notification& resolvedNotification() const { return m_later.status == "resolved" ? m_later : m_earlier; }
     /// Returns the notification that deduplication should have suppressed, according to the explanation.
-    const Notice& second() const
+    const Notification& secondInPeerOrder() const
     {
-        return m_explanation.ruling.conclusions.at(0).member == m_again.sender ? m_again : m_before;
+        return m_explanation.diagnosis.inferredEvents.at(0).member == m_later.sender ? m_later : m_earlier;
     }
-    const Notice& first() const { return &second() == &m_again ? m_before : m_again; }
+    const Notification& firstInPeerOrder() const { return &secondInPeerOrder() == &m_later ? m_earlier : m_later; }
 
-    bool disagree() const
+    bool confirmsServersDisagree() const
     {
-        const auto ended = report(resolved())->fieldText("from");
-        const std::string other = ended == "prom-1" ? "prom-2" : "prom-1";
-        return report(resolved())->fieldText("status") == "resolved" &&
-            says(ended + " reported it as resolved, " + other + " as firing") &&
-            says("that was the report of " + report(m_again)->fieldText("from")) &&
-            isSo(other, resolved().flush->id, kind::alertFiring, {kind::alertResolved});
+        const auto resolvingServer = lastAlertBeforeFlush(resolvedNotification())->fieldText("from");
+        const std::string other = resolvingServer == "prom-1" ? "prom-2" : "prom-1";
+        return lastAlertBeforeFlush(resolvedNotification())->fieldText("status") == "resolved" &&
+            textContains(resolvingServer + " reported it as resolved, " + other + " as firing") &&
+            textContains("that was the report of " + lastAlertBeforeFlush(m_later)->fieldText("from")) &&
+            isStateActive(other, resolvedNotification().flush->id, kind::alertFiring, {kind::alertResolved});
     }
 
     /// Returns false if the text mentions a cut or degraded link that the trace does not show.
-    bool linkIsAsSaid() const
+    bool confirmsLinkState() const
     {
         static const QRegularExpression link("link from (\\S+) to (\\S+) was (cut|degraded)");
-        const auto said = link.match(QString::fromStdString(m_words));
-        const auto isIt = [&](const Event& event) {
-            return event.fieldText("from") == said.captured(1).toStdString() &&
-                event.fieldText("to") == said.captured(2).toStdString();
+        const auto match = link.match(QString::fromStdString(m_diagnosisText));
+        const auto isSameLink = [&](const Event& event) {
+            return event.fieldText("from") == match.captured(1).toStdString() &&
+                event.fieldText("to") == match.captured(2).toStdString();
         };
-        const auto begin = std::min(m_before.flush->id, m_again.flush->id);
-        const auto* then = last(kind::linkChanged, {}, 0, begin, isIt);
-        const auto state = said.captured(3) == u"cut" ? "cut" : "bad";
-        return !said.hasMatch() ||
-            last(kind::linkChanged, {}, then == nullptr ? begin : then->id,
-                std::max(m_before.look->id, m_again.look->id),
-                [&](const Event& event) { return isIt(event) && event.fieldText("state") == state; }) != nullptr;
+        const auto begin = std::min(m_earlier.flush->id, m_later.flush->id);
+        const auto* previousChange = findLastEvent(kind::linkChanged, {}, 0, begin, isSameLink);
+        const auto state = match.captured(3) == u"cut" ? "cut" : "bad";
+        return !match.hasMatch() ||
+            findLastEvent(kind::linkChanged, {}, previousChange == nullptr ? begin : previousChange->id,
+                std::max(m_earlier.firstAttempt->id, m_later.firstAttempt->id),
+                [&](const Event& event) { return isSameLink(event) && event.fieldText("state") == state; }) != nullptr;
     }
 
-    bool causeHolds() const
+    bool confirmsCause() const
     {
         const auto& cause = m_explanation.cause;
-        const bool isOneGroup = m_before.flush->fieldText("group") == m_again.flush->fieldText("group");
+        const bool isSameGroup = m_earlier.flush->fieldText("group") == m_later.flush->fieldText("group");
         if (cause == "unknown")
-            return says("does not know why");
-        if (m_before.status != m_again.status)
-            return isOneGroup && changeHolds();
+            return textContains("does not know why");
+        if (m_earlier.status != m_later.status)
+            return isSameGroup && confirmsStatusChangeCause();
         if (cause == "two-configurations" || cause == "regrouped")
-            return !isOneGroup && configurationHolds();
+            return !isSameGroup && confirmsConfigurationCause();
         if (cause == "reminder")
-            return m_again.status == "firing" &&
-                (!m_again.isConfirmed() || m_again.answer->reason == reason::repeatInterval);
+            return m_later.status == "firing" &&
+                (!m_later.isConfirmed() || m_later.response->reason == reason::repeatInterval);
         if (cause == "news") // there is only one alert, so the sender must have seen its state change in between
-            return m_again.isConfirmed() &&
-                (m_again.answer->reason == reason::newAlerts || m_again.answer->reason == reason::allResolved) &&
-                (m_before.sender == m_again.sender || !missed(m_again, m_before));
+            return m_later.isConfirmed() &&
+                (m_later.response->reason == reason::newAlerts || m_later.response->reason == reason::allResolved) &&
+                (m_earlier.sender == m_later.sender || !missedLogEntry(m_later, m_earlier));
         if (cause == "unconfirmed")
-            return !m_before.isConfirmed() && says(m_before.sender) &&
-                says("was killed") == (m_before.answer == nullptr);
+            return !m_earlier.isConfirmed() && textContains(m_earlier.sender) &&
+                textContains("was killed") == (m_earlier.response == nullptr);
         if (cause == "forgotten")
-            return last(kind::nodeStarted, m_again.sender, m_before.look->id, m_again.look->id) != nullptr &&
-                last(says("saves its notification log") ? kind::nodeKilled : kind::nodeWiped, {}, m_before.look->id,
-                    m_again.look->id) != nullptr;
-        return m_before.sender != m_again.sender && isOneGroup && linkIsAsSaid() && gossipHolds();
+            return findLastEvent(kind::nodeStarted, m_later.sender, m_earlier.firstAttempt->id,
+                       m_later.firstAttempt->id) != nullptr &&
+                findLastEvent(textContains("saves its notification log") ? kind::nodeKilled : kind::nodeWiped, {},
+                    m_earlier.firstAttempt->id, m_later.firstAttempt->id) != nullptr;
+        return m_earlier.sender != m_later.sender && isSameGroup && confirmsLinkState() && confirmsGossipCause();
     }
 
     /// Checks a cause that involves two group keys. The lab has one route, so a key is "{}:" followed by the group
     /// labels.
-    bool configurationHolds() const
+    bool confirmsConfigurationCause() const
     {
-        const auto labels = [](const Notice& notice) { return notice.flush->fieldText("group").substr(3); };
+        const auto labels = [](const Notification& notification) {
+            return notification.flush->fieldText("group").substr(3);
+        };
         if (m_explanation.cause == "two-configurations")
-            return m_before.sender != m_again.sender &&
-                says(m_before.sender + " puts the alert into the group " + labels(m_before)) &&
-                says(m_again.sender + " into the group " + labels(m_again));
-        return says(m_again.sender + " loaded") && says(labels(m_again) + " instead of " + labels(m_before)) &&
-            last(kind::groupFlush, m_again.sender, 0, m_again.flush->id,
-                has("group", m_before.flush->fieldText("group"))) != nullptr;
+            return m_earlier.sender != m_later.sender &&
+                textContains(m_earlier.sender + " puts the alert into the group " + labels(m_earlier)) &&
+                textContains(m_later.sender + " into the group " + labels(m_later));
+        return textContains(m_later.sender + " loaded") &&
+            textContains(labels(m_later) + " instead of " + labels(m_earlier)) &&
+            findLastEvent(kind::groupFlush, m_later.sender, 0, m_later.flush->id,
+                fieldEquals("group", m_earlier.flush->fieldText("group"))) != nullptr;
     }
 
     /// Checks the cause given for one "firing" and one "resolved" notification.
-    bool changeHolds() const
+    bool confirmsStatusChangeCause() const
     {
         const auto& cause = m_explanation.cause;
         if (cause == "servers-disagree")
-            return disagree();
+            return confirmsServersDisagree();
         if (cause == "ran-out")
-            return report(resolved())->fieldText("status") == "firing" &&
-                says(resolved().sender + " last received it") && says("from " + report(resolved())->fieldText("from"));
+            return lastAlertBeforeFlush(resolvedNotification())->fieldText("status") == "firing" &&
+                textContains(resolvedNotification().sender + " last received it") &&
+                textContains("from " + lastAlertBeforeFlush(resolvedNotification())->fieldText("from"));
         if (cause == "resolved-missed")
-            return m_again.status == "firing" && report(m_again)->fieldText("status") == "firing" &&
-                report(m_before)->fieldText("status") == "resolved" && says("because " + m_again.sender);
+            return m_later.status == "firing" && lastAlertBeforeFlush(m_later)->fieldText("status") == "firing" &&
+                lastAlertBeforeFlush(m_earlier)->fieldText("status") == "resolved" &&
+                textContains("because " + m_later.sender);
         if (cause == "overtaken")
-            return says("sent “" + m_before.status) && m_again.flush->id < m_before.flush->id &&
-                says(m_again.sender + " had flushed") &&
-                says("While it waited") == (m_again.flush->at + m_again.wait >= m_before.flush->at);
-        return cause == "news" && says(m_again.status == "resolved" ? "are resolved" : "firing again");
+            return textContains("sent “" + m_earlier.status) && m_later.flush->id < m_earlier.flush->id &&
+                textContains(m_later.sender + " had flushed") &&
+                textContains("While it waited") == (m_later.flush->at + m_later.peerWait >= m_earlier.flush->at);
+        return cause == "news" && textContains(m_later.status == "resolved" ? "are resolved" : "firing again");
     }
 
-    bool gossipHolds() const
+    bool confirmsGossipCause() const
     {
         const auto& cause = m_explanation.cause;
         if (cause == "not-connected")
-            return missed(m_again, m_before) && (!sees(m_again, m_before) || !sees(m_before, m_again));
+            return missedLogEntry(m_later, m_earlier) &&
+                (!senderSawPeer(m_later, m_earlier) || !senderSawPeer(m_earlier, m_later));
         if (cause == "slept")
-            return std::ranges::any_of(std::array{&m_before, &m_again}, [&](const Notice* one) {
-                const auto& other = one == &m_before ? m_again : m_before;
-                return says("because " + one->sender + " was suspended") &&
-                    isSo(one->sender, other.look->id, kind::nodePaused, {kind::nodeResumed, kind::nodeKilled});
+            return std::ranges::any_of(std::array{&m_earlier, &m_later}, [&](const Notification* notification) {
+                const auto& other = notification == &m_earlier ? m_later : m_earlier;
+                return textContains("because " + notification->sender + " was suspended") &&
+                    isStateActive(notification->sender, other.firstAttempt->id, kind::nodePaused,
+                        {kind::nodeResumed, kind::nodeKilled});
             });
         if (cause == "gossip-lost")
-            return first().isConfirmed() && first().answer->id < second().look->id && missed(second(), first());
-        return cause == "short-turn" && missed(second(), first()) &&
-            (!first().isConfirmed() || first().answer->at + std::chrono::milliseconds{500} >= second().look->at) &&
-            says("did not wait") == (second().wait == Duration{});
+            return firstInPeerOrder().isConfirmed() &&
+                firstInPeerOrder().response->id < secondInPeerOrder().firstAttempt->id &&
+                missedLogEntry(secondInPeerOrder(), firstInPeerOrder());
+        return cause == "short-turn" && missedLogEntry(secondInPeerOrder(), firstInPeerOrder()) &&
+            (!firstInPeerOrder().isConfirmed() ||
+                firstInPeerOrder().response->at + std::chrono::milliseconds{500} >=
+                    secondInPeerOrder().firstAttempt->at) &&
+            textContains("did not wait") == (secondInPeerOrder().peerWait == Duration{});
     }
 
-    bool adviceFits() const
+    bool isAdviceApplicable() const
     {
-        if (says("Make group_interval longer"))
-            return m_again.wait >= std::chrono::seconds{6};
-        if (!says("--cluster.peer-timeout") || says("expect duplicates"))
+        if (textContains("Make group_interval longer"))
+            return m_later.peerWait >= std::chrono::seconds{6};
+        if (!textContains("--cluster.peer-timeout") || textContains("expect duplicates"))
             return true;
-        const auto& one = first();
-        const auto until = one.answer == nullptr ? m_events.back().id : one.answer->id + 1;
-        const bool hasFailed = last(kind::notificationFailed, one.sender, one.flush->id, until) != nullptr;
-        return !hasFailed && (second().flush->fieldInteger("position") == 1 || second().wait > Duration{}) &&
-            (!says("Keep the default") || one.answer->at < second().flush->at + std::chrono::seconds{15});
+        const auto& notification = firstInPeerOrder();
+        const auto until = notification.response == nullptr ? m_events.back().id : notification.response->id + 1;
+        const bool hasFailed =
+            findLastEvent(kind::notificationFailed, notification.sender, notification.flush->id, until) != nullptr;
+        return !hasFailed &&
+            (secondInPeerOrder().flush->fieldInteger("position") == 1 || secondInPeerOrder().peerWait > Duration{}) &&
+            (!textContains("Keep the default") ||
+                notification.response->at < secondInPeerOrder().flush->at + std::chrono::seconds{15});
     }
 
     /// Returns a duration in the text that matches no interval between the notifications' events, or an empty string if
     /// all match.
-    std::string strangeNumber() const
+    std::string findUnsupportedDuration() const
     {
         std::set<Time> times;
-        for (const auto* notice : {&m_before, &m_again}) {
-            times.insert({notice->arrived, notice->flush->at, notice->look->at, notice->flush->at + notice->wait,
-                notice->flush->at + std::chrono::seconds{15}});
-            for (const auto* event : {notice->answer, report(*notice),
-                     last(kind::groupFlush, notice->sender, 0, notice->flush->id,
-                         has("group", notice->flush->fieldText("group"))),
-                     last(kind::memberFailed, notice->sender, 0, notice->flush->id),
-                     last(kind::memberLeft, notice->sender, 0, notice->flush->id)})
+        for (const auto* notification : {&m_earlier, &m_later}) {
+            times.insert({notification->arrivedAt, notification->flush->at, notification->firstAttempt->at,
+                notification->flush->at + notification->peerWait, notification->flush->at + std::chrono::seconds{15}});
+            for (const auto* event : {notification->response, lastAlertBeforeFlush(*notification),
+                     findLastEvent(kind::groupFlush, notification->sender, 0, notification->flush->id,
+                         fieldEquals("group", notification->flush->fieldText("group"))),
+                     findLastEvent(kind::memberFailed, notification->sender, 0, notification->flush->id),
+                     findLastEvent(kind::memberLeft, notification->sender, 0, notification->flush->id)})
                 if (event != nullptr)
                     times.insert(event->at);
         }
-        static const QRegularExpression number("([0-9.]+) s\\b");
-        for (auto all = number.globalMatch(QString::fromStdString(m_words)); all.hasNext();) {
-            const auto said = all.next();
-            const auto isFrom = [&](Time from) {
+        static const QRegularExpression durationPattern("([0-9.]+) s\\b");
+        for (auto matches = durationPattern.globalMatch(QString::fromStdString(m_diagnosisText)); matches.hasNext();) {
+            const auto match = matches.next();
+            const auto startsMatchingInterval = [&](Time from) {
                 return std::ranges::any_of(times,
-                    [&](Time until) { return std::abs(seconds(until - from) - said.captured(1).toDouble()) < 0.051; });
+                    [&](Time until) { return std::abs(seconds(until - from) - match.captured(1).toDouble()) < 0.051; });
             };
-            if (std::ranges::none_of(times, isFrom))
-                return said.captured().toStdString();
+            if (std::ranges::none_of(times, startsMatchingInterval))
+                return match.captured().toStdString();
         }
         return {};
     }
 
     const std::vector<Event>& m_events;
-    const explain::Story& m_story;
-    const explain::Explanation& m_explanation;
-    std::string m_words;
+    const explain::NotificationStory& m_story;
+    const explain::NotificationExplanation& m_explanation;
+    std::string m_diagnosisText;
     /// The two notifications that the explanation is about.
-    Notice m_before, m_again;
+    Notification m_earlier, m_later;
 };
 
 } // namespace halab::test

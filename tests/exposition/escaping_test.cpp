@@ -3,7 +3,7 @@
 #include "support/registry.h"
 
 using namespace halab;
-using exposition::Escaping;
+using exposition::EscapingScheme;
 
 /// Tests the escaping of UTF-8 metric names for legacy clients. Expected values come from /federate of Prometheus
 /// 3.5.3.
@@ -11,7 +11,7 @@ class EscapingTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void names_data()
+    void escapesName_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("underscores");
@@ -38,19 +38,19 @@ private Q_SLOTS:
                                       << "gr____e"
                                       << "U__gr_f6__df_e";
     }
-    void names()
+    void escapesName()
     {
         QFETCH(QString, name);
-        const auto escaped = [&](Escaping escaping) {
+        const auto escaped = [&](EscapingScheme escaping) {
             return QString::fromStdString(exposition::escapeName(name.toStdString(), escaping));
         };
-        QTEST(escaped(Escaping::Underscores), "underscores");
-        QTEST(escaped(Escaping::Dots), "dots");
-        QTEST(escaped(Escaping::Values), "values");
-        QCOMPARE(escaped(Escaping::AllowUtf8), name);
+        QTEST(escaped(EscapingScheme::Underscores), "underscores");
+        QTEST(escaped(EscapingScheme::Dots), "dots");
+        QTEST(escaped(EscapingScheme::Values), "values");
+        QCOMPARE(escaped(EscapingScheme::AllowUtf8), name);
     }
 
-    void isWhatTheClientAsksFor_data()
+    void negotiatesSchemeFromAcceptHeader_data()
     {
         QTest::addColumn<QString>("accept");
         QTest::addColumn<QString>("word");
@@ -71,12 +71,12 @@ private Q_SLOTS:
         QTest::newRow("unknown") << "text/plain;escaping=x"
                                  << "underscores";
     }
-    void isWhatTheClientAsksFor()
+    void negotiatesSchemeFromAcceptHeader()
     {
         QFETCH(QString, accept);
         QFETCH(QString, word);
         const auto escaping = exposition::negotiateEscaping(accept.toStdString());
-        QCOMPARE(QString::fromUtf8(exposition::escapingWord(escaping).data()), word);
+        QCOMPARE(QString::fromUtf8(exposition::escapingSchemeName(escaping).data()), word);
     }
 };
 

@@ -6,12 +6,12 @@
 namespace halab::test {
 
 /// A scrape body, and the series labels or error message expected from parsing it.
-struct PageRow {
+struct ScrapeBodyRow {
     const char* body;
-    const char* told;
+    const char* expected;
 };
 
-inline constexpr PageRow quotedNameRows[] = {
+inline constexpr ScrapeBodyRow quotedNameRows[] = {
     {"{\"a.b\",\"c.d\"=\"1\"} 1\n", R"({__name__="a.b", c.d="1"})"},
     {"{\"a\",} 1\n", R"({__name__="a"})"},
     {"{a=\"b\",\"m\"} 1\n", R"({__name__="m", a="b"})"},
@@ -25,7 +25,7 @@ inline constexpr PageRow quotedNameRows[] = {
     {"a{b=\"c\" d=\"e\"} 1\n", R"({__name__="a", b="c", d="e"})"},
 };
 
-inline constexpr PageRow textFaultRows[] = {
+inline constexpr ScrapeBodyRow textErrorRows[] = {
     {"{\"a\" \"b\"=\"c\"} 1\n", R"(expected equal, got "\"b\"=" ("QSTRING") while parsing: "{\"a\" \"b\"=")"},
     {"{\"a\",,b=\"c\"} 1\n", R"(expected label name, got ",b" ("COMMA") while parsing: "{\"a\",,b")"},
     {"# HELP a \xc3\x28\n", R"(help text "\xc3(" is not a valid utf8 string)"},
@@ -46,7 +46,7 @@ inline constexpr PageRow textFaultRows[] = {
     {"{a=\"b\"} 1\n", R"(metric name not set while parsing: "{a=\"b\"} 1")"},
 };
 
-inline constexpr PageRow openMetricsRows[] = {
+inline constexpr ScrapeBodyRow openMetricsRows[] = {
     {"# TYPE \"a.b\" gauge\n{\"a.b\",\"c.d\"=\"1\"} 1\n# EOF\n", R"({__name__="a.b", c.d="1"})"},
     {"a 1 # {a=\"b\"} 1\n# EOF\n", R"({__name__="a"})"},
     {"a{b=\"c\",} 1\n# EOF\n", R"({__name__="a", b="c"})"},
@@ -67,7 +67,7 @@ inline constexpr PageRow openMetricsRows[] = {
 
 struct ExemplarRow {
     const char* body;
-    const char *early, *late; ///< results of 2.53 and 3.5
+    const char *expectedV2, *expectedV3; ///< results of 2.53 and 3.5
 };
 
 inline constexpr ExemplarRow exemplarRows[] = {

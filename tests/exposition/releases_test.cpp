@@ -8,13 +8,13 @@
 using namespace halab;
 using exposition::EntryKind;
 using exposition::Format;
-using exposition::Rules;
+using exposition::ParserVersion;
 
 class ExpositionReleasesTest : public QObject {
     Q_OBJECT
 
     /// Parses `body` and returns the labels of all series, or the first error message.
-    static QString read(const std::string& body, Format format, Rules rules)
+    static QString parseSeries(const std::string& body, Format format, ParserVersion rules)
     {
         const auto parser = exposition::makeParser(body, format, rules);
         QStringList series;
@@ -29,91 +29,92 @@ class ExpositionReleasesTest : public QObject {
         }
     }
 
-    template <std::size_t count> static void rows(const test::PageRow (&all)[count])
+    template <std::size_t count> static void addRows(const test::ScrapeBodyRow (&cases)[count])
     {
         QTest::addColumn<QByteArray>("body");
         QTest::addColumn<QString>("told");
-        for (const auto& [body, told] : all)
-            QTest::addRow("%s", goQuote(body).c_str()) << QByteArray(body) << QString::fromUtf8(told);
+        for (const auto& [body, expected] : cases)
+            QTest::addRow("%s", goQuote(body).c_str()) << QByteArray(body) << QString::fromUtf8(expected);
     }
 
 private Q_SLOTS:
-    void namesInQuotes_data() { rows(test::quotedNameRows); }
-    void namesInQuotes()
+    void parsesQuotedNames_data() { addRows(test::quotedNameRows); }
+    void parsesQuotedNames()
     {
         QFETCH(QByteArray, body);
         QFETCH(QString, told);
-        QCOMPARE(read(body.toStdString(), Format::Text, Rules::V2_53), told);
-        QCOMPARE(read(body.toStdString(), Format::Text, Rules::V3), told);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_53), told);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V3), told);
         // A repeated series must parse to the same labels.
         const std::string twice = body.toStdString() + body.toStdString();
-        QCOMPARE(read(twice, Format::Text, Rules::V3), told + " " + told);
+        QCOMPARE(parseSeries(twice, Format::Text, ParserVersion::V3), told + " " + told);
         if (body.startsWith("{"))
-            QCOMPARE(read(body.toStdString(), Format::Text, Rules::V2_42), "\"INVALID\" is not a valid start token");
+            QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_42),
+                "\"INVALID\" is not a valid start token");
     }
 
-    void faultsOfText_data() { rows(test::textFaultRows); }
-    void faultsOfText()
+    void reportsTextFormatErrors_data() { addRows(test::textErrorRows); }
+    void reportsTextFormatErrors()
     {
         QFETCH(QByteArray, body);
         QFETCH(QString, told);
-        QCOMPARE(read(body.toStdString(), Format::Text, Rules::V2_53), told);
-        QCOMPARE(read(body.toStdString(), Format::Text, Rules::V3), told);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V2_53), told);
+        QCOMPARE(parseSeries(body.toStdString(), Format::Text, ParserVersion::V3), told);
     }
 
-    void openMetrics_data() { rows(test::openMetricsRows); }
-    void openMetrics()
+    void parsesOpenMetrics_data() { addRows(test::openMetricsRows); }
+    void parsesOpenMetrics()
     {
         QFETCH(QByteArray, body);
         QFETCH(QString, told);
-        QCOMPARE(read(body.toStdString(), Format::OpenMetrics, Rules::V2_53), told);
-        QCOMPARE(read(body.toStdString(), Format::OpenMetrics, Rules::V3), told);
+        QCOMPARE(parseSeries(body.toStdString(), Format::OpenMetrics, ParserVersion::V2_53), told);
+        QCOMPARE(parseSeries(body.toStdString(), Format::OpenMetrics, ParserVersion::V3), told);
     }
 
-    void exemplars()
+    void acceptsQuotedExemplarLabelsSinceV3()
     {
-        for (const auto& [body, early, late] : test::exemplarRows) {
-            QCOMPARE(read(body, Format::OpenMetrics, Rules::V2_53), early);
-            QCOMPARE(read(body, Format::OpenMetrics, Rules::V3), late);
+        for (const auto& [body, expectedV2, expectedV3] : test::exemplarRows) {
+            QCOMPARE(parseSeries(body, Format::OpenMetrics, ParserVersion::V2_53), expectedV2);
+            QCOMPARE(parseSeries(body, Format::OpenMetrics, ParserVersion::V3), expectedV3);
         }
     }
 
     /// Only declared histograms and summaries are normalized. Version 2.x stores the values as they were exposed.
-    void boundsAreFloats_data()
+    void normalizesLeAndQuantileSinceV3_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("label");
         QTest::addColumn<QString>("stored");
-        const auto bound = [](const char* type, const char* label, const char* stored) {
+        const auto addRow = [](const char* type, const char* label, const char* stored) {
             QTest::addRow("%s %s", type, label) << type << label << stored;
         };
-        bound("histogram", "le=\"1\"", "1.0");
-        bound("histogram", "le=\"2.50\"", "2.5");
-        bound("histogram", "le=\"1e3\"", "1000.0");
-        bound("histogram", "le=\"0\"", "0.0");
-        bound("histogram", "le=\"1000000\"", "1e+06");
-        bound("histogram", "le=\"1e21\"", "1e+21");
-        bound("histogram", "le=\"+Inf\"", "+Inf");
-        bound("histogram", "le=\"Inf\"", "+Inf");
-        bound("histogram", "le=\"bad\"", "bad");
-        bound("histogram", "le=\"0x10\"", "0x10");
-        bound("histogram", "quantile=\"1\"", "1");
-        bound("summary", "quantile=\"1\"", "1.0");
-        bound("summary", "quantile=\"0.5\"", "0.5");
-        bound("summary", "le=\"1\"", "1");
-        bound("gauge", "le=\"1\"", "1");
+        addRow("histogram", "le=\"1\"", "1.0");
+        addRow("histogram", "le=\"2.50\"", "2.5");
+        addRow("histogram", "le=\"1e3\"", "1000.0");
+        addRow("histogram", "le=\"0\"", "0.0");
+        addRow("histogram", "le=\"1000000\"", "1e+06");
+        addRow("histogram", "le=\"1e21\"", "1e+21");
+        addRow("histogram", "le=\"+Inf\"", "+Inf");
+        addRow("histogram", "le=\"Inf\"", "+Inf");
+        addRow("histogram", "le=\"bad\"", "bad");
+        addRow("histogram", "le=\"0x10\"", "0x10");
+        addRow("histogram", "quantile=\"1\"", "1");
+        addRow("summary", "quantile=\"1\"", "1.0");
+        addRow("summary", "quantile=\"0.5\"", "0.5");
+        addRow("summary", "le=\"1\"", "1");
+        addRow("gauge", "le=\"1\"", "1");
     }
-    void boundsAreFloats()
+    void normalizesLeAndQuantileSinceV3()
     {
         QFETCH(QString, type);
         QFETCH(QString, label);
         QFETCH(QString, stored);
-        const auto page = "# TYPE x " + type.toStdString() + "\nx{" + label.toStdString() + "} 1\n";
+        const auto body = "# TYPE x " + type.toStdString() + "\nx{" + label.toStdString() + "} 1\n";
         const QString name = label.section('=', 0, 0), value = label.section('"', 1, 1);
         const auto expected = [&](const QString& text) { return "{__name__=\"x\", " + name + "=\"" + text + "\"}"; };
-        QCOMPARE(read(page, Format::Text, Rules::V3), expected(stored));
-        QCOMPARE(read(page + "# EOF\n", Format::OpenMetrics, Rules::V3), expected(stored));
-        QCOMPARE(read(page, Format::Text, Rules::V2_53), expected(value));
+        QCOMPARE(parseSeries(body, Format::Text, ParserVersion::V3), expected(stored));
+        QCOMPARE(parseSeries(body + "# EOF\n", Format::OpenMetrics, ParserVersion::V3), expected(stored));
+        QCOMPARE(parseSeries(body, Format::Text, ParserVersion::V2_53), expected(value));
     }
 };
 

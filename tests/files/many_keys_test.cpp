@@ -33,79 +33,79 @@ class ManyKeysTest : public QObject {
     Q_OBJECT
 
     /// Returns whether `text` is a valid file of the given kind.
-    static bool isRead(const QString& kind, const std::string& text)
+    static bool parsesSuccessfully(const QString& kind, const std::string& text)
     {
         using namespace halab;
         if (kind == "prometheus.yml")
-            return prometheus::readConfig(text, "p.yml", prometheus::usualRelease()).has_value();
+            return prometheus::readConfig(text, "p.yml", prometheus::defaultRelease()).has_value();
         if (kind == "alertmanager.yml")
-            return alertmanager::loadConfig("receivers: [{name: r}]\n" + text, "a.yml", alertmanager::usualRelease())
+            return alertmanager::loadConfig("receivers: [{name: r}]\n" + text, "a.yml", alertmanager::defaultRelease())
                 .has_value();
         if (kind == "rules")
-            return prometheus::readRuleFile(text, "r.yml", prometheus::usualRelease(), promql::Semantics::v2_42)
+            return prometheus::readRuleFile(text, "r.yml", prometheus::defaultRelease(), promql::Semantics::v2_42)
                 .has_value();
         if (kind == "rule tests")
-            return prometheus::readRuleTestFile(text, "t.yml", prometheus::usualRelease()).has_value();
+            return prometheus::readRuleTestFile(text, "t.yml", prometheus::defaultRelease()).has_value();
         if (kind == "web.yml")
             return web::parseConfig(text, "w.yml").has_value();
         return yaml::load(text, "lab.yaml").has_value();
     }
 
 private Q_SLOTS:
-    void costGrowsAsTheFile_data()
+    void allocationsGrowLinearly_data()
     {
         QTest::addColumn<QString>("kind");
         QTest::addColumn<bool>("isRight");
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("piece"); ///< repeated, with # replaced by a counter
-        const auto row = [](const char* name, const char* kind, const char* before, const char* piece,
-                             bool isRight = true) {
-            QTest::newRow(name) << QString(kind) << isRight << QString(before) << QString(piece);
+        const auto addRow = [](const char* name, const char* kind, const char* prefix, const char* repeatedText,
+                                bool isValid = true) {
+            QTest::newRow(name) << QString(kind) << isValid << QString(prefix) << QString(repeatedText);
         };
-        row("external labels", "prometheus.yml", "global:\n  external_labels:\n", "    l#: v\n");
-        row("a target's labels", "prometheus.yml", "scrape_configs:\n- job_name: j\n  static_configs:\n  - labels:\n",
-            "      l#: v\n");
-        row("parameters", "prometheus.yml", "scrape_configs:\n- job_name: j\n  params:\n", "    l#: [v]\n");
-        row("jobs", "prometheus.yml", "scrape_configs:\n", "- job_name: j#\n");
-        row("unknown keys", "prometheus.yml", "", "l#: v\n", false);
-        row("one key again and again", "prometheus.yml", "", "global: {}\n", false);
-        row("match", "alertmanager.yml", "route:\n  receiver: r\n  routes:\n  - match:\n", "      l#: v\n");
-        row("labels to group by", "alertmanager.yml", "route:\n  receiver: r\n  group_by:\n", "  - l#\n");
-        row("routes", "alertmanager.yml", "route:\n  receiver: r\n  routes:\n", "  - match: {a: b#}\n");
-        row("merged maps", "alertmanager.yml",
+        addRow("external labels", "prometheus.yml", "global:\n  external_labels:\n", "    l#: v\n");
+        addRow("a target's labels", "prometheus.yml",
+            "scrape_configs:\n- job_name: j\n  static_configs:\n  - labels:\n", "      l#: v\n");
+        addRow("parameters", "prometheus.yml", "scrape_configs:\n- job_name: j\n  params:\n", "    l#: [v]\n");
+        addRow("jobs", "prometheus.yml", "scrape_configs:\n", "- job_name: j#\n");
+        addRow("unknown keys", "prometheus.yml", "", "l#: v\n", false);
+        addRow("one key again and again", "prometheus.yml", "", "global: {}\n", false);
+        addRow("match", "alertmanager.yml", "route:\n  receiver: r\n  routes:\n  - match:\n", "      l#: v\n");
+        addRow("labels to group by", "alertmanager.yml", "route:\n  receiver: r\n  group_by:\n", "  - l#\n");
+        addRow("routes", "alertmanager.yml", "route:\n  receiver: r\n  routes:\n", "  - match: {a: b#}\n");
+        addRow("merged maps", "alertmanager.yml",
             "route:\n  receiver: r\n  routes:\n  - &a {receiver: r, match: {a: b}}\n",
             "  - <<: *a\n    continue: true\n");
-        row("merged into one", "alertmanager.yml", "route:\n  receiver: r\n  routes:\n  - match:\n",
+        addRow("merged into one", "alertmanager.yml", "route:\n  receiver: r\n  routes:\n  - match:\n",
             "      <<: {l#: v}\n");
-        row("time intervals", "alertmanager.yml", "route: {receiver: r}\ntime_intervals:\n", "- name: i#\n");
-        row("labels of a rule", "rules", "groups:\n- name: g\n  rules:\n  - alert: A\n    expr: up\n    labels:\n",
+        addRow("time intervals", "alertmanager.yml", "route: {receiver: r}\ntime_intervals:\n", "- name: i#\n");
+        addRow("labels of a rule", "rules", "groups:\n- name: g\n  rules:\n  - alert: A\n    expr: up\n    labels:\n",
             "      l#: v\n");
-        row("groups of rules", "rules", "groups:\n", "- name: g#\n");
-        row("expected labels", "rule tests", "tests:\n- alert_rule_test:\n  - exp_alerts:\n    - exp_labels:\n",
+        addRow("groups of rules", "rules", "groups:\n", "- name: g#\n");
+        addRow("expected labels", "rule tests", "tests:\n- alert_rule_test:\n  - exp_alerts:\n    - exp_labels:\n",
             "        l#: v\n");
-        row("users", "web.yml", "basic_auth_users:\n", "  u#: h\n");
-        row("anchors", "lab.yaml", "", "a#: &a# [x]\nb#: *a#\n");
-        row("merge keys", "lab.yaml", "a: &a {x: y}\n", "b#:\n  <<: *a\n");
+        addRow("users", "web.yml", "basic_auth_users:\n", "  u#: h\n");
+        addRow("anchors", "lab.yaml", "", "a#: &a# [x]\nb#: *a#\n");
+        addRow("merge keys", "lab.yaml", "a: &a {x: y}\n", "b#:\n  <<: *a\n");
     }
 
-    void costGrowsAsTheFile()
+    void allocationsGrowLinearly()
     {
         QFETCH(QString, kind);
         QFETCH(bool, isRight);
         QFETCH(QString, before);
         QFETCH(QString, piece);
         bool isAsExpected = true;
-        const auto cost = [&](int count) {
+        const auto measureAllocations = [&](int count) {
             QString text = before;
             for (int i = 0; i < count; ++i)
                 text += QString(piece).replace('#', QString::number(100'000 + i));
             const auto bytes = text.toStdString();
             const auto start = many_keys::allocatedBytes.load();
-            isAsExpected = isRead(kind, bytes) == isRight && isAsExpected;
+            isAsExpected = parsesSuccessfully(kind, bytes) == isRight && isAsExpected;
             return static_cast<double>(many_keys::allocatedBytes.load() - start);
         };
-        cost(10); // warms up one-time allocations
-        const double small = cost(1000), large = cost(4000);
+        measureAllocations(10); // warms up one-time allocations
+        const double small = measureAllocations(1000), large = measureAllocations(4000);
         QVERIFY(isAsExpected);
         QVERIFY2(large < 5 * small,
             ("four times the keys cost " + std::to_string(large / small) + " times as much").c_str());

@@ -29,7 +29,7 @@ struct Alertmanager {
 
     Alertmanager()
     {
-        alertmanager::Options options{alertmanager::usualRelease()};
+        alertmanager::Options options{alertmanager::defaultRelease()};
         options.storagePath = "/data";
         options.webListenAddresses = {":9093"};
         options.cluster.listenAddress.clear();

@@ -8,7 +8,7 @@ using namespace halab;
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const auto config =
-        alertmanager::loadConfig(fuzz::bytesOf(data, size), "alertmanager.yml", alertmanager::usualRelease());
+        alertmanager::loadConfig(fuzz::bytesOf(data, size), "alertmanager.yml", alertmanager::defaultRelease());
     if (config)
         fuzz::require(!alertmanager::printConfig(*config).empty());
     return 0;

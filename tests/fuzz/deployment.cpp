@@ -8,20 +8,20 @@ using namespace halab;
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    constexpr std::string_view mark = "#FILE ";
-    deploy::Files files;
+    constexpr std::string_view fileMarker = "#FILE ";
+    deploy::InputFiles files;
     std::string* text = nullptr;
-    for (auto left = fuzz::bytesOf(data, size); !left.empty();) {
-        const auto end = left.find('\n');
-        const auto line = left.substr(0, end == std::string_view::npos ? end : end + 1);
-        left.remove_prefix(line.size());
-        if (line.starts_with(mark))
-            text = &files.texts[std::string(line.substr(mark.size(), line.size() - mark.size() - 1))];
+    for (auto remaining = fuzz::bytesOf(data, size); !remaining.empty();) {
+        const auto end = remaining.find('\n');
+        const auto line = remaining.substr(0, end == std::string_view::npos ? end : end + 1);
+        remaining.remove_prefix(line.size());
+        if (line.starts_with(fileMarker))
+            text = &files.texts[std::string(line.substr(fileMarker.size(), line.size() - fileMarker.size() - 1))];
         else if (text != nullptr)
             *text += line;
     }
-    const auto reading = deploy::readDeployment(files);
-    for (const auto& server : reading.deployment.servers)
-        fuzz::require(files.texts.contains(server.place.file));
+    const auto input = deploy::readDeployment(files);
+    for (const auto& server : input.deployment.servers)
+        fuzz::require(files.texts.contains(server.location.file));
     return 0;
 }

@@ -14,16 +14,16 @@ using namespace halab::prometheus;
 namespace {
 
 /// Runs Kubernetes discovery with the items of `value` used as the objects of every resource kind.
-void readAsObjects(const json::Value& value)
+void discoverKubernetesTargets(const json::Value& value)
 {
-    kubernetes::Cluster cluster;
-    const std::array<kubernetes::Objects*, 7> kinds{&cluster.nodes, &cluster.namespaces, &cluster.services,
+    kubernetes::WatchedObjects cluster;
+    const std::array<kubernetes::ObjectCache*, 7> kinds{&cluster.nodes, &cluster.namespaces, &cluster.services,
         &cluster.pods, &cluster.endpoints, &cluster.endpointSlices, &cluster.ingresses};
     for (std::size_t i = 0; i < value.size(); ++i)
         for (auto* const kind : kinds)
-            (*kind)[kubernetes::keyOf(value.at(i))] = kubernetes::withoutBallast(value.at(i));
+            (*kind)[kubernetes::keyOf(value.at(i))] = kubernetes::stripUnusedFields(value.at(i));
     for (const char* const role : {"node", "service", "pod"})
-        for (const TargetGroup& group : kubernetes::targetsOf(cluster, {role, true, true, true}))
+        for (const TargetGroup& group : kubernetes::buildTargets(cluster, {role, true, true, true}))
             fuzz::require(group.targets.size() == 1);
 }
 
@@ -36,7 +36,7 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
     (void)readYamlTargets(bytes, "targets.yml", false);
     if (const auto value = json::parse(bytes)) {
         (void)dockerTargets(*value, *value, {80, "localhost", true, true});
-        readAsObjects(*value);
+        discoverKubernetesTargets(*value);
     }
     return 0;
 }

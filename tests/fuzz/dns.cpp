@@ -7,9 +7,9 @@ using namespace halab;
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    static const auto question = *dns::questionFor(0x3131, "_web._tcp.example.com", dns::Type::SRV);
-    if (const auto answer = dns::readAnswer(fuzz::bytesOf(data, size), question))
-        for (const auto& record : answer->records)
+    static const auto query = *dns::encodeQuery(0x3131, "_web._tcp.example.com", dns::DnsRecordType::SRV);
+    if (const auto response = dns::parseResponse(fuzz::bytesOf(data, size), query))
+        for (const auto& record : response->records)
             fuzz::require(!record.target.empty());
     return 0;
 }

@@ -39,7 +39,7 @@ inline void requireInside(std::string_view part, std::string_view body)
 }
 
 inline ReadBody read(
-    std::string_view body, exposition::Format format, exposition::Rules rules, const ReadBody* guesses)
+    std::string_view body, exposition::Format format, exposition::ParserVersion rules, const ReadBody* guesses)
 {
     ReadBody out;
     const auto parser = exposition::makeParser(body, format, rules);
@@ -73,7 +73,7 @@ inline ReadBody read(
     return out;
 }
 
-inline void checkExposition(std::string_view bytes, exposition::Format format, exposition::Rules rules)
+inline void checkExposition(std::string_view bytes, exposition::Format format, exposition::ParserVersion rules)
 {
     // A body of its own, so that a sanitizer sees a step beyond its end.
     const std::string body(bytes);
@@ -85,7 +85,7 @@ inline void checkExposition(std::string_view bytes, exposition::Format format, e
     std::vector<const ReadSeries*> written;
     for (const auto& series : first.series) {
         const auto name = series.labels.get(model::metricNameLabel);
-        const bool isWritten = rules == exposition::Rules::V2_42 ? model::isValidMetricName(name) : !name.empty();
+        const bool isWritten = rules == exposition::ParserVersion::V2_42 ? model::isValidMetricName(name) : !name.empty();
         if (!isWritten || series.value != series.value)
             continue;
         exposition::LabelViews labels;
@@ -106,7 +106,7 @@ inline void checkExposition(std::string_view bytes, exposition::Format format, e
 
 inline void checkExposition(std::string_view bytes, exposition::Format format)
 {
-    for (const auto rules : {exposition::Rules::V2_42, exposition::Rules::V2_53, exposition::Rules::V3})
+    for (const auto rules : {exposition::ParserVersion::V2_42, exposition::ParserVersion::V2_53, exposition::ParserVersion::V3})
         checkExposition(bytes, format, rules);
 }
 

@@ -12,19 +12,19 @@ using namespace halab;
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const auto bytes = fuzz::bytesOf(data, size);
-    const auto link = links::readLink(bytes.starts_with('{') ? links::packed(bytes) : std::string(bytes));
+    const auto link = links::decodeLink(bytes.starts_with('{') ? links::encodePayload(bytes) : std::string(bytes));
     if (!link) {
         fuzz::require(!link.error().message.empty());
         return 0;
     }
-    const auto fragment = links::fragmentOf(*link);
-    fuzz::require(links::isLink(fragment) && links::readLink(fragment).has_value());
-    fuzz::require(!links::actionsOf(*link).empty());
-    redact::Redactor redactor({.comments = redact::Comments::KeepProse});
+    const auto fragment = links::encodeLink(*link);
+    fuzz::require(links::containsLink(fragment) && links::decodeLink(fragment).has_value());
+    fuzz::require(!links::describeLink(*link).empty());
+    redact::Redactor redactor({.comments = redact::CommentHandling::KeepProse});
     for (const auto& [path, text] : link->files) {
         fuzz::require(!path.starts_with('/'));
         (void)redactor.redactFile(path, text);
     }
-    (void)finished(links::LinkPlayer(*link, {}, Duration::zero()));
+    (void)runToCompletion(links::LinkPlayer(*link, {}, Duration::zero()));
     return 0;
 }

@@ -17,12 +17,12 @@ int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
                 "inhibit_rules: [{source_matchers: [severity=page], target_matchers: [severity=warning], equal: [a]}]\n"
                 "receivers: [{name: mail, webhook_configs: [{url: 'http://hook'}]}, {name: pager}]\n"}}});
     const auto ignore = [](std::string_view) {};
-    const prometheus::Options options(prometheus::newestComparedRelease());
+    const prometheus::Options options(prometheus::newestVerifiedRelease());
     const auto suites = deploy::routetest::runTests(host, {"/t/tests.yml"}, {.out = ignore, .error = ignore},
         {.configFile = "/t/alertmanager.yml",
-            .run = {},
-            .alertmanager = alertmanager::newestComparedRelease(),
-            .prometheus = options});
+            .casePatterns = {},
+            .alertmanagerTraits = alertmanager::newestVerifiedRelease(),
+            .prometheusOptions = options});
     fuzz::require(suites && suites->front().cases.empty() != suites->front().error.empty());
     return 0;
 }

@@ -26,7 +26,7 @@ struct Prometheus {
 
     Prometheus()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.webListenAddresses = {":9090"};
         options.enableRemoteWriteReceiver = true;
         options.features = {"exemplar-storage"};

@@ -17,8 +17,8 @@ struct Stores {
     std::unique_ptr<World> world = makeSimulatedWorld();
     Host& host = world->addHost({.name = "a"});
     exposition::Registry metrics;
-    Silences silences{host, {.matcherMode = MatcherMode::Classic, .traits = usualRelease()}, metrics};
-    NotificationLog log{host, {.traits = usualRelease()}, metrics};
+    Silences silences{host, {.matcherMode = MatcherMode::Classic, .traits = defaultRelease()}, metrics};
+    NotificationLog log{host, {.traits = defaultRelease()}, metrics};
 };
 
 template <class Store>

@@ -23,7 +23,7 @@ gotemplate::Value sampleData()
     const Time now{std::chrono::seconds{1'767'229'200}};
     const MessageContext context{
         .receiver = "team", .groupKey = "{}:{}", .groupLabels = {{"alertname", "A"}}, .externalUrl = "http://am:9093"};
-    return templateData(context, {alert("A", zeroTime), alert("B", now)}, now, usualRelease());
+    return templateData(context, {alert("A", zeroTime), alert("B", now)}, now, defaultRelease());
 }
 
 } // namespace
@@ -31,7 +31,7 @@ gotemplate::Value sampleData()
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     static const auto sample = sampleData();
-    static const auto templates = Templates::defaults({usualRelease(), {}});
+    static const auto templates = Templates::defaults({defaultRelease(), {}});
     const auto text = fuzz::bytesOf(data, size);
     (void)templates->text(text, sample);
     (void)templates->html(text, sample);

@@ -12,19 +12,19 @@ using namespace halab;
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    const auto read = unzip(fuzz::bytesOf(data, size));
-    if (!read)
+    const auto archive = unzip(fuzz::bytesOf(data, size));
+    if (!archive)
         return 0;
     std::vector<ZipEntry> entries;
-    std::size_t bytes = 0;
-    for (const auto& [path, content] : read->files) {
+    std::size_t totalBytes = 0;
+    for (const auto& [path, content] : archive->files) {
         for (const char* part : {"//", "/./", "/../", "\\"})
             fuzz::require(('/' + path + '/').find(part) == std::string::npos);
-        bytes += content.size();
+        totalBytes += content.size();
         entries.push_back({.name = "top/" + path, .bytes = content});
     }
-    fuzz::require(bytes <= std::max(Unzipped::smallBytes, size * Unzipped::ratioMax));
-    const auto again = unzip(zipOf(entries));
-    fuzz::require(again ? again->files == read->files : again.error().kind == ErrorKind::Limit);
+    fuzz::require(totalBytes <= std::max(ZipContents::ratioExemptBytes, size * ZipContents::compressionRatioMax));
+    const auto roundTripped = unzip(makeZipArchive(entries));
+    fuzz::require(roundTripped ? roundTripped->files == archive->files : roundTripped.error().kind == ErrorKind::Limit);
     return 0;
 }

@@ -12,13 +12,13 @@ class AwsSignatureTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void signsAsTheRealProgram()
+    void matchesSignatureOfRealAlertmanager()
     {
         const std::string body = "Action=Publish&Message=line+one%0Aline+%2B+two+%2F+%C3%A4&MessageAttributes=&Subject="
                                  "%5BFIRING%3A1%5D+Atarget+%28page+target%29&TargetArn=arn%3Aaws%3Asns%3Aus-east-2%3A"
                                  "123456789012%3Aendpoint%2Fx&Version=2010-03-31";
         const auto signature =
-            signForAws({.access = "AKID", .secret = "SECRET", .region = "us-east-2", .service = "sns"}, "POST",
+            signForAws({.accessKey = "AKID", .secretKey = "SECRET", .region = "us-east-2", .service = "sns"}, "POST",
                 *parseUrl("http://127.0.0.1:18999/"),
                 {{"Content-Type", "application/x-www-form-urlencoded; charset=utf-8"}}, body,
                 parseRfc3339("2026-12-20T08:37:07Z")->instant);

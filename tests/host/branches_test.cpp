@@ -20,91 +20,91 @@ namespace branches_test {
 using BranchResults = std::map<std::size_t, std::string>;
 
 /// A simulation that draws a random number each second. Branch n forks after n / 2 minutes and draws n more numbers.
-class DrawingTrunk final : public Trunk {
+class RandomNumberTrunk final : public SimulationTrunk {
 public:
-    explicit DrawingTrunk(std::function<void(std::size_t)> atBranch)
-        : m_atBranch(std::move(atBranch))
+    explicit RandomNumberTrunk(std::function<void(std::size_t)> onBranch)
+        : m_onBranch(std::move(onBranch))
     {
-        draw();
+        drawNextNumber();
     }
-    void reach(std::size_t branch) override
+    void advanceToBranch(std::size_t branch) override
     {
         m_world->runUntil([] { return false; }, m_start + std::chrono::minutes{branch / 2} - m_world->now());
     }
-    std::string finish(std::size_t branch) override
+    std::string finishBranch(std::size_t branch) override
     {
-        m_atBranch(branch);
+        m_onBranch(branch);
         m_world->runUntil([] { return false; }, std::chrono::seconds{branch});
         // Covers an empty result, and results larger than a pipe's buffer.
-        return branch == 1 ? "" : m_drawn + std::string(branch * 20'000, '\0');
+        return branch == 1 ? "" : m_drawnNumbers + std::string(branch * 20'000, '\0');
     }
 
 private:
-    void draw()
+    void drawNextNumber()
     {
-        m_drawn += std::to_string(m_host.random()()) + " ";
-        m_timer = m_host.clock().after(std::chrono::seconds{1}, [this] { draw(); });
+        m_drawnNumbers += std::to_string(m_host.random()()) + " ";
+        m_timer = m_host.clock().after(std::chrono::seconds{1}, [this] { drawNextNumber(); });
     }
 
-    std::function<void(std::size_t)> m_atBranch;
+    std::function<void(std::size_t)> m_onBranch;
     std::unique_ptr<World> m_world = makeSimulatedWorld();
     Host& m_host = m_world->addHost({.name = "a"});
     Time m_start = m_world->now();
-    std::string m_drawn;
+    std::string m_drawnNumbers;
     Timer m_timer;
 };
 
 /// Twelve branches of a RandomNumberTrunk, and their collected results.
-struct DrawnBranches {
-    std::function<void(std::size_t)> atBranch = [](std::size_t) {};
-    std::atomic<std::size_t> begun = 0;
+struct BranchFixture {
+    std::function<void(std::size_t)> onBranch = [](std::size_t) {};
+    std::atomic<std::size_t> trunksStarted = 0;
     BranchResults results;
-    Branches branches{.count = 12,
-        .begin =
+    BranchRunSpec branches{.count = 12,
+        .makeTrunk =
             [this] {
-                ++begun;
-                return std::make_unique<DrawingTrunk>(atBranch);
+                ++trunksStarted;
+                return std::make_unique<RandomNumberTrunk>(onBranch);
             },
-        .done =
+        .onBranchDone =
             [this](std::size_t branch, const Result<std::string>& result) {
                 results[branch] += result ? *result : result.error().message;
             }};
 
-    BranchResults alone() const
+    BranchResults runEachSeparately() const
     {
         BranchResults out;
         for (std::size_t branch = 0; branch < branches.count; ++branch)
-            out[branch] = playBranch(branches, branch);
+            out[branch] = runSingleBranch(branches, branch);
         return out;
     }
 };
 
 /// Runs `work` in a forked process and returns its result. Unlike the test process, the child has only one thread.
-std::string saidOnOnlyThread(const std::function<std::string()>& work)
+std::string runInSingleThreadedChild(const std::function<std::string()>& work)
 {
-    std::array<int, 2> ends{};
-    if (::pipe(ends.data()) != 0)
+    std::array<int, 2> pipeEnds{};
+    if (::pipe(pipeEnds.data()) != 0)
         return "no pipe";
     const pid_t process = ::fork();
     if (process == 0) {
-        std::string said = work();
+        std::string output = work();
         if (::waitpid(-1, nullptr, WNOHANG) >= 0)
-            said += ", and a process is left";
-        ::_exit(::write(ends[1], said.data(), said.size()) < 0 ? 1 : 0);
+            output += ", and a process is left";
+        ::_exit(::write(pipeEnds[1], output.data(), output.size()) < 0 ? 1 : 0);
     }
-    ::close(ends[1]);
+    ::close(pipeEnds[1]);
     ::waitpid(process, nullptr, 0);
-    std::string said(1024, '\0');
-    said.resize(static_cast<std::size_t>(std::max<ssize_t>(0, ::read(ends[0], said.data(), said.size()))));
-    ::close(ends[0]);
-    return said;
+    std::string output(1024, '\0');
+    output.resize(static_cast<std::size_t>(std::max<ssize_t>(0, ::read(pipeEnds[0], output.data(), output.size()))));
+    ::close(pipeEnds[0]);
+    return output;
 }
 
 /// Runs all branches. Returns "same" or "other", compared with `expected`, followed by the number of trunks started.
-std::string verdictOnBranches(DrawnBranches& drawn, const BranchResults& expected)
+std::string runAndCompareBranches(BranchFixture& fixture, const BranchResults& expected)
 {
-    branchOut(drawn.branches);
-    return (drawn.results == expected ? "same, begun " : "other, begun ") + std::to_string(drawn.begun);
+    runBranches(fixture.branches);
+    return (fixture.results == expected ? "same, begun " : "other, begun ") + std::to_string(fixture.trunksStarted);
 }
 
 } // namespace branches_test
@@ -115,32 +115,32 @@ class BranchesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyWayGivesTheSame_data()
+    void processesAndThreadsGiveSameResults_data()
     {
         QTest::addColumn<int>("cores");
         for (const int cores : {0, 1, 3, 100})
             QTest::addRow("%d cores", cores) << cores;
     }
 
-    void everyWayGivesTheSame()
+    void processesAndThreadsGiveSameResults()
     {
         QFETCH(const int, cores);
-        const BranchResults expected = DrawnBranches().alone();
+        const BranchResults expected = BranchFixture().runEachSeparately();
         QVERIFY(expected.at(2) != expected.at(3));
-        DrawnBranches drawn;
-        drawn.branches.cores = static_cast<std::size_t>(cores);
-        const auto play = [&] { return verdictOnBranches(drawn, expected); };
-        QCOMPARE(saidOnOnlyThread(play), "same, begun 1");
+        BranchFixture fixture;
+        fixture.branches.cores = static_cast<std::size_t>(cores);
+        const auto play = [&] { return runAndCompareBranches(fixture, expected); };
+        QCOMPARE(runInSingleThreadedChild(play), "same, begun 1");
         QCOMPARE(std::async(std::launch::async, play).get(), "same, begun 12");
     }
 
-    void aProcessThatDiesCostsOnlyItsBranch()
+    void crashedProcessFailsOnlyItsBranch()
     {
-        BranchResults expected = DrawnBranches().alone();
+        BranchResults expected = BranchFixture().runEachSeparately();
         expected[3] = "the run's process was ended by signal 9";
         expected[7] = "the run's process ended without a result";
-        DrawnBranches drawn;
-        drawn.atBranch = [](std::size_t branch) {
+        BranchFixture fixture;
+        fixture.onBranch = [](std::size_t branch) {
             if (branch == 3)
                 std::raise(SIGKILL);
             if (branch == 5)
@@ -148,40 +148,40 @@ private Q_SLOTS:
             if (branch == 7)
                 ::_exit(0);
         };
-        QCOMPARE(saidOnOnlyThread([&] { return verdictOnBranches(drawn, expected); }), "same, begun 1");
+        QCOMPARE(runInSingleThreadedChild([&] { return runAndCompareBranches(fixture, expected); }), "same, begun 1");
     }
 
-    void withoutCopiesEachIsPlayedFromItsStart()
+    void runsEachBranchFromStartIfForkingFails()
     {
-        const BranchResults expected = DrawnBranches().alone();
-        DrawnBranches drawn;
+        const BranchResults expected = BranchFixture().runEachSeparately();
+        BranchFixture fixture;
         const auto play = [&] {
             const rlimit noPipes{};
             ::setrlimit(RLIMIT_NOFILE, &noPipes);
-            return verdictOnBranches(drawn, expected);
+            return runAndCompareBranches(fixture, expected);
         };
-        QCOMPARE(saidOnOnlyThread(play), "same, begun 12");
+        QCOMPARE(runInSingleThreadedChild(play), "same, begun 12");
     }
 
-    void callingOffEndsThoseThatHang()
+    void cancellationEndsHangingBranches()
     {
-        const BranchResults expected{{0, DrawnBranches().alone().at(0)}};
-        DrawnBranches drawn;
-        drawn.branches.cores = 3;
-        drawn.branches.isCalledOff = [&] { return !drawn.results.empty(); };
-        drawn.atBranch = [](std::size_t branch) {
+        const BranchResults expected{{0, BranchFixture().runEachSeparately().at(0)}};
+        BranchFixture fixture;
+        fixture.branches.cores = 3;
+        fixture.branches.isCancelled = [&] { return !fixture.results.empty(); };
+        fixture.onBranch = [](std::size_t branch) {
             if (branch > 0)
                 ::pause();
         };
-        QCOMPARE(saidOnOnlyThread([&] { return verdictOnBranches(drawn, expected); }), "same, begun 1");
+        QCOMPARE(runInSingleThreadedChild([&] { return runAndCompareBranches(fixture, expected); }), "same, begun 1");
     }
 
-    void afterCallingOffNoThreadIsHeardOf()
+    void threadsReportNoResultsAfterCancellation()
     {
-        DrawnBranches drawn;
-        drawn.branches.isCalledOff = [&] { return drawn.results.size() == 2; };
-        std::async(std::launch::async, [&] { branchOut(drawn.branches); }).get();
-        QCOMPARE(drawn.results.size(), 2U);
+        BranchFixture fixture;
+        fixture.branches.isCancelled = [&] { return fixture.results.size() == 2; };
+        std::async(std::launch::async, [&] { runBranches(fixture.branches); }).get();
+        QCOMPARE(fixture.results.size(), 2U);
     }
 };
 

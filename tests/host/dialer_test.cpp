@@ -15,24 +15,24 @@ namespace halab::test {
 
 /// A fake host that resolves any name to a list of addresses with scripted behaviour. "1.1.1.1 refuses 10" and "::1
 /// answers 5" do so after that many milliseconds, and "1.1.1.1 hangs" times out.
-class PlaceWithManners final : public Host, public Network {
+class ScriptedDialHost final : public Host, public Network {
 public:
-    PlaceWithManners(Host& real, const QStringList& list)
-        : m_real(real)
+    ScriptedDialHost(Host& delegate, const QStringList& script)
+        : m_delegate(delegate)
     {
-        for (const auto& line : list) {
+        for (const auto& line : script) {
             const auto words = line.split(' ');
             m_addresses.push_back({*IpAddress::parse(words[0].toStdString()), 80});
-            m_manners.push_back({words[1], std::chrono::milliseconds{words.value(2).toInt()}});
+            m_behaviours.push_back({words[1], std::chrono::milliseconds{words.value(2).toInt()}});
         }
     }
 
-    const std::string& name() const override { return m_real.name(); }
-    Clock& clock() override { return m_real.clock(); }
+    const std::string& name() const override { return m_delegate.name(); }
+    Clock& clock() override { return m_delegate.clock(); }
     Network& network() override { return *this; }
-    Disk& disk() override { return m_real.disk(); }
-    Random& random() override { return m_real.random(); }
-    Tracer& trace() override { return m_real.trace(); }
+    Disk& disk() override { return m_delegate.disk(); }
+    Random& random() override { return m_delegate.random(); }
+    Tracer& trace() override { return m_delegate.trace(); }
 
     Result<std::unique_ptr<Listener>> listen(SocketAddress, StreamCallback) override
     {
@@ -47,32 +47,33 @@ public:
 
     Call resolve(Endpoint, ResolveCallback done) override
     {
-        return later({}, [this, done = std::move(done)] { done(m_addresses); });
+        return callAfter({}, [this, done = std::move(done)] { done(m_addresses); });
     }
 
     Call dial(SocketAddress to, Duration timeout, DialCallback done) override
     {
-        const auto at = static_cast<std::size_t>(std::ranges::find(m_addresses, to) - m_addresses.begin());
-        const auto& [word, delay] = m_manners[at];
-        dialled += (dialled.isEmpty() ? "" : ", ") + QString::fromStdString(to.ip.toString()) + " at " +
-            QString::number(m_real.clock().elapsed() / 1ms);
-        const bool hangs = word == "hangs" || delay > timeout;
-        return later(hangs ? timeout : delay, [done = std::move(done), to, hangs, answers = word == "answers"] {
-            if (hangs)
-                done(fail(ErrorKind::Timeout, "dial tcp " + to.toString() + ": i/o timeout"));
-            else if (answers)
-                done(std::make_unique<Open>(to));
-            else
-                done(fail(ErrorKind::Network, "dial tcp " + to.toString() + ": connect: connection refused"));
-        });
+        const auto index = static_cast<std::size_t>(std::ranges::find(m_addresses, to) - m_addresses.begin());
+        const auto& [behaviour, delay] = m_behaviours[index];
+        dialLog += (dialLog.isEmpty() ? "" : ", ") + QString::fromStdString(to.ip.toString()) + " at " +
+            QString::number(m_delegate.clock().elapsed() / 1ms);
+        const bool hangs = behaviour == "hangs" || delay > timeout;
+        return callAfter(
+            hangs ? timeout : delay, [done = std::move(done), to, hangs, answers = behaviour == "answers"] {
+                if (hangs)
+                    done(fail(ErrorKind::Timeout, "dial tcp " + to.toString() + ": i/o timeout"));
+                else if (answers)
+                    done(std::make_unique<StubStream>(to));
+                else
+                    done(fail(ErrorKind::Network, "dial tcp " + to.toString() + ": connect: connection refused"));
+            });
     }
 
-    QString dialled; ///< attempts with their times in ms: "1.1.1.1 at 0, ::1 at 300"
+    QString dialLog; ///< attempts with their times in ms: "1.1.1.1 at 0, ::1 at 300"
 
 private:
-    struct Open final : Stream {
-        explicit Open(SocketAddress to)
-            : m_to(to)
+    struct StubStream final : Stream {
+        explicit StubStream(SocketAddress to)
+            : m_peerAddress(to)
         {
         }
         void listen(Events) override { }
@@ -80,24 +81,24 @@ private:
         void close() override { }
         std::size_t unsentBytes() const override { return 0; }
         SocketAddress local() const override { return {}; }
-        SocketAddress peer() const override { return m_to; }
-        SocketAddress m_to;
+        SocketAddress peer() const override { return m_peerAddress; }
+        SocketAddress m_peerAddress;
     };
 
-    Call later(Duration delay, std::function<void()> what)
+    Call callAfter(Duration delay, std::function<void()> callback)
     {
-        struct Waiting final : Pending {
+        struct PendingTimer final : Pending {
             Timer timer;
         };
-        auto waiting = std::make_unique<Waiting>();
-        waiting->timer = m_real.clock().after(delay, std::move(what));
+        auto waiting = std::make_unique<PendingTimer>();
+        waiting->timer = m_delegate.clock().after(delay, std::move(callback));
         return waiting;
     }
 
-    Host& m_real;
+    Host& m_delegate;
     std::vector<SocketAddress> m_addresses;
     /// For each address, "answers", "refuses" or "hangs", and the delay.
-    std::vector<std::pair<QString, Duration>> m_manners;
+    std::vector<std::pair<QString, Duration>> m_behaviours;
 };
 
 } // namespace halab::test
@@ -106,58 +107,58 @@ class DialerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void addressesAreTriedInTurn_data()
+    void triesAddressesLikeGoDialer_data()
     {
         QTest::addColumn<QStringList>("manners");
         QTest::addColumn<QString>("dialled");
         QTest::addColumn<QString>("outcome");
-        const auto row = [](const char* name, const QStringList& manners, const char* dialled, const char* outcome) {
-            QTest::newRow(name) << manners << dialled << outcome;
+        const auto addRow = [](const char* name, const QStringList& script, const char* dialled, const char* outcome) {
+            QTest::newRow(name) << script << dialled << outcome;
         };
-        row("one", {"1.1.1.1 answers 5"}, "1.1.1.1 at 0", "1.1.1.1:80");
-        row("the first refuses", {"1.1.1.1 refuses 10", "1.1.1.2 answers 5"}, "1.1.1.1 at 0, 1.1.1.2 at 10",
+        addRow("one", {"1.1.1.1 answers 5"}, "1.1.1.1 at 0", "1.1.1.1:80");
+        addRow("the first refuses", {"1.1.1.1 refuses 10", "1.1.1.2 answers 5"}, "1.1.1.1 at 0, 1.1.1.2 at 10",
             "1.1.1.2:80");
-        row("all refuse: the first error", {"1.1.1.1 refuses 10", "1.1.1.2 refuses 5"}, "1.1.1.1 at 0, 1.1.1.2 at 10",
-            "dial tcp 1.1.1.1:80: connect: connection refused");
-        row("they share the time", {"1.1.1.1 hangs", "1.1.1.2 hangs", "1.1.1.3 answers 5"},
+        addRow("all refuse: the first error", {"1.1.1.1 refuses 10", "1.1.1.2 refuses 5"},
+            "1.1.1.1 at 0, 1.1.1.2 at 10", "dial tcp 1.1.1.1:80: connect: connection refused");
+        addRow("they share the time", {"1.1.1.1 hangs", "1.1.1.2 hangs", "1.1.1.3 answers 5"},
             "1.1.1.1 at 0, 1.1.1.2 at 3000, 1.1.1.3 at 6000", "1.1.1.3:80");
-        row("each has two seconds",
+        addRow("each has two seconds",
             {"1.1.1.1 hangs", "1.1.1.2 hangs", "1.1.1.3 hangs", "1.1.1.4 hangs", "1.1.1.5 hangs", "1.1.1.6 hangs"},
             "1.1.1.1 at 0, 1.1.1.2 at 2000, 1.1.1.3 at 4000, 1.1.1.4 at 6000, 1.1.1.5 at 8000, 1.1.1.6 at 9000",
             "dial tcp 1.1.1.1:80: i/o timeout");
-        row("the other family waits", {"::1 answers 200", "1.1.1.1 answers 5"}, "::1 at 0", "[::1]:80");
-        row("but not for long", {"::1 hangs", "1.1.1.1 answers 5"}, "::1 at 0, 1.1.1.1 at 300", "1.1.1.1:80");
-        row("nor after a refusal", {"::1 refuses 10", "1.1.1.1 answers 5"}, "::1 at 0, 1.1.1.1 at 10", "1.1.1.1:80");
-        row("the first family may still win", {"::1 answers 400", "1.1.1.1 hangs"}, "::1 at 0, 1.1.1.1 at 300",
+        addRow("the other family waits", {"::1 answers 200", "1.1.1.1 answers 5"}, "::1 at 0", "[::1]:80");
+        addRow("but not for long", {"::1 hangs", "1.1.1.1 answers 5"}, "::1 at 0, 1.1.1.1 at 300", "1.1.1.1:80");
+        addRow("nor after a refusal", {"::1 refuses 10", "1.1.1.1 answers 5"}, "::1 at 0, 1.1.1.1 at 10", "1.1.1.1:80");
+        addRow("the first family may still win", {"::1 answers 400", "1.1.1.1 hangs"}, "::1 at 0, 1.1.1.1 at 300",
             "[::1]:80");
-        row("families one after the other", {"::1 refuses 10", "1.1.1.1 refuses 10", "::2 refuses 10"},
+        addRow("families one after the other", {"::1 refuses 10", "1.1.1.1 refuses 10", "::2 refuses 10"},
             "::1 at 0, ::2 at 10, 1.1.1.1 at 20", "dial tcp [::1]:80: connect: connection refused");
     }
-    void addressesAreTriedInTurn()
+    void triesAddressesLikeGoDialer()
     {
         QFETCH(QStringList, manners);
         QFETCH(QString, dialled);
         QFETCH(QString, outcome);
         const auto world = makeSimulatedWorld();
-        PlaceWithManners host(world->addHost({.name = "a"}), manners);
-        QString got;
-        const auto call = dialPlace(host, {"name", 80}, 9s, [&](Result<std::unique_ptr<Stream>> stream) {
-            got = QString::fromStdString(stream ? (*stream)->peer().toString() : stream.error().message);
+        ScriptedDialHost host(world->addHost({.name = "a"}), manners);
+        QString result;
+        const auto call = dialEndpoint(host, {"name", 80}, 9s, [&](Result<std::unique_ptr<Stream>> stream) {
+            result = QString::fromStdString(stream ? (*stream)->peer().toString() : stream.error().message);
         });
-        QVERIFY(world->runUntil([&] { return !got.isEmpty(); }, patience));
-        QCOMPARE(got, outcome);
+        QVERIFY(world->runUntil([&] { return !result.isEmpty(); }, patience));
+        QCOMPARE(result, outcome);
         letPass(*world, 10s); // no further attempt may follow
-        QCOMPARE(host.dialled, dialled);
+        QCOMPARE(host.dialLog, dialled);
     }
 
-    void aDroppedCallSaysNothing()
+    void cancelledDialDoesNotInvokeCallback()
     {
         const auto world = makeSimulatedWorld();
-        PlaceWithManners host(world->addHost({.name = "a"}), {"::1 hangs", "1.1.1.1 answers 500"});
+        ScriptedDialHost host(world->addHost({.name = "a"}), {"::1 hangs", "1.1.1.1 answers 500"});
         bool called = false;
-        auto call = dialPlace(host, {"name", 80}, 9s, [&](const auto&) { called = true; });
+        auto call = dialEndpoint(host, {"name", 80}, 9s, [&](const auto&) { called = true; });
         letPass(*world, 400ms); // both attempts are in progress
-        QCOMPARE(host.dialled, QString("::1 at 0, 1.1.1.1 at 300"));
+        QCOMPARE(host.dialLog, QString("::1 at 0, 1.1.1.1 at 300"));
         call.reset();
         letPass(*world, 10s);
         QVERIFY(!called);

@@ -14,13 +14,13 @@
 namespace halab::test::durability {
 
 /// Receives the intercepted calls in order. Nothing is recorded while it is nullptr.
-std::vector<std::string>* calls = nullptr;
+std::vector<std::string>* recordedCalls = nullptr;
 
 /// Records an intercepted call with the file name of `path`.
 void note(const std::string& call, const std::string& path)
 {
-    if (calls)
-        calls->push_back(call + " " + std::filesystem::path(path).filename().string());
+    if (recordedCalls)
+        recordedCalls->push_back(call + " " + std::filesystem::path(path).filename().string());
 }
 
 /// Records an intercepted call with the name of the file that `fd` refers to.
@@ -54,18 +54,18 @@ class DurabilityTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatReplacesAFileIsSyncedFirst()
+    void syncsReplacementBeforeRename()
     {
         const auto world = makeLoopbackWorld();
         auto& disk = world->addHost({.name = "a", .publishedPorts = {}, .mountedFiles = {}}).disk();
         QVERIFY(disk.replace("data/silences", "old"));
-        std::vector<std::string> seen;
-        durability::calls = &seen;
+        std::vector<std::string> syscalls;
+        durability::recordedCalls = &syscalls;
         const auto replaced = disk.replace("data/silences", "new");
-        durability::calls = nullptr;
+        durability::recordedCalls = nullptr;
         QVERIFY(replaced);
-        const auto file = "sync silences.tmp." + std::to_string(::getpid());
-        QCOMPARE(seen, (std::vector<std::string>{file, "rename silences", "sync data"}));
+        const auto tempFileSync = "sync silences.tmp." + std::to_string(::getpid());
+        QCOMPARE(syscalls, (std::vector<std::string>{tempFileSync, "rename silences", "sync data"}));
     }
 };
 

@@ -22,7 +22,7 @@ class FileChangesTest : public QObject {
     std::string path(const std::string& name) const { return m_folder->path().toStdString() + "/" + name; }
     static Status apply(const FileChanges& changes) { return makeMachineHost()->host().disk().apply(changes); }
 
-    FileChanges changes() const
+    FileChanges sampleChanges() const
     {
         return {{{path("a"), {"new"}}, {path("b"), {std::nullopt}}, {path("c/d/e"), {"new", 0755}},
             {path("y"), {m_large}}, {path("z"), {"new"}}}};
@@ -50,7 +50,7 @@ class FileChangesTest : public QObject {
             ::setrlimit(RLIMIT_FSIZE, &limit);
             std::signal(SIGINT, SIG_DFL);
             std::signal(SIGXFSZ, onLimit);
-            const auto status = apply(changes());
+            const auto status = apply(sampleChanges());
             ::_exit(!status && status.error().message == "write " + path("y") + ": file too large" ? 1 : 0);
         }
         int status = 0;
@@ -67,7 +67,7 @@ private Q_SLOTS:
 
     void appliesAllChanges()
     {
-        QVERIFY(apply(changes()));
+        QVERIFY(apply(sampleChanges()));
         QCOMPARE(listing(), "a=new c= d= e=new y=xxx z=new");
         QVERIFY(!QFileInfo(m_folder->filePath("a")).permission(QFile::ReadGroup));
         QVERIFY(QFileInfo(m_folder->filePath("c/d/e")).permission(QFile::ExeOther));
@@ -89,7 +89,7 @@ private Q_SLOTS:
 
     void restoresOldFilesIfARenameFails()
     {
-        auto conflicting = changes();
+        auto conflicting = sampleChanges();
         conflicting.files[path("z/inside")] = {"makes z a folder after z was staged"};
         const auto status = apply(conflicting);
         QVERIFY(!status);

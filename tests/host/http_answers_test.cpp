@@ -15,23 +15,23 @@ class HttpAnswersTest : public QObject {
     Q_OBJECT
 
     /// Returns the error that a scrape would report, with common prefixes shortened, or an empty string on success.
-    static std::string outcomeOf(const Result<http::Response>& answer)
+    static std::string scrapeErrorOf(const Result<http::Response>& response)
     {
-        static const std::string url = "Get \"http://server:9090/\": ",
-                                 broken = "net/http: HTTP/1.x transport connection broken: ";
-        if (answer && answer->status != 200)
-            return "server returned HTTP status " + answer->statusLine;
-        if (answer)
-            return answer->bodyError ? answer->bodyError->message : "";
-        auto text = answer.error().message;
-        if (text.starts_with(url))
-            text.erase(0, url.size());
-        return text.starts_with(broken) ? text.replace(0, broken.size(), "broken: ") : text;
+        static const std::string urlPrefix = "Get \"http://server:9090/\": ",
+                                 brokenPrefix = "net/http: HTTP/1.x transport connection broken: ";
+        if (response && response->status != 200)
+            return "server returned HTTP status " + response->statusLine;
+        if (response)
+            return response->bodyError ? response->bodyError->message : "";
+        auto text = response.error().message;
+        if (text.starts_with(urlPrefix))
+            text.erase(0, urlPrefix.size());
+        return text.starts_with(brokenPrefix) ? text.replace(0, brokenPrefix.size(), "broken: ") : text;
     }
 
     /// Sends a GET to a server that writes `bytes` in chunks of `chunkSize` and then closes the connection. Returns the
     /// scrapeErrorOf() the response.
-    static std::string ask(const std::string& bytes, std::size_t piece)
+    static std::string scrapeRawResponse(const std::string& bytes, std::size_t chunkSize)
     {
         const auto world = makeSimulatedWorld();
         auto& server = world->addHost({.name = "server"});
@@ -41,8 +41,8 @@ class HttpAnswersTest : public QObject {
             peer = std::move(stream);
             peer->listen({.data =
                               [&](auto) {
-                                  for (std::size_t at = 0; at < bytes.size(); at += piece)
-                                      peer->write(bytes.substr(at, piece));
+                                  for (std::size_t at = 0; at < bytes.size(); at += chunkSize)
+                                      peer->write(bytes.substr(at, chunkSize));
                                   peer->close();
                               },
                 .closed = {}});
@@ -51,30 +51,31 @@ class HttpAnswersTest : public QObject {
         http::ClientRequest request;
         request.url = *parseUrl("http://server:9090/");
         request.acceptGzip = true;
-        std::optional<Result<http::Response>> got;
-        const auto call = http.send(std::move(request), [&](auto answer) { got = std::move(answer); });
-        return world->runUntil([&] { return got.has_value(); }, patience) ? outcomeOf(*got) : "no answer";
+        std::optional<Result<http::Response>> result;
+        const auto call = http.send(std::move(request), [&](auto response) { result = std::move(response); });
+        return world->runUntil([&] { return result.has_value(); }, patience) ? scrapeErrorOf(*result) : "no answer";
     }
 
 private Q_SLOTS:
-    void outcomes_data()
+    void acceptsOrRejectsRawResponse_data()
     {
         QTest::addColumn<int>("row");
-        for (int row = 0; const auto& answer : rawAnswers())
-            QTest::newRow(answer.name) << row++;
+        for (int row = 0; const auto& response : rawResponseCases())
+            QTest::newRow(response.name) << row++;
     }
-    void outcomes()
+    void acceptsOrRejectsRawResponse()
     {
         QFETCH(int, row);
-        const auto& answer = rawAnswers()[static_cast<std::size_t>(row)];
-        QCOMPARE(
-            QString::fromStdString(ask(answer.bytes, answer.bytes.size() + 1)), QString::fromStdString(answer.outcome));
-        if (answer.bytes.size() < 1000) // chunk boundaries must not matter
-            QCOMPARE(QString::fromStdString(ask(answer.bytes, 1)), QString::fromStdString(answer.outcome));
+        const auto& response = rawResponseCases()[static_cast<std::size_t>(row)];
+        QCOMPARE(QString::fromStdString(scrapeRawResponse(response.bytes, response.bytes.size() + 1)),
+            QString::fromStdString(response.expectedError));
+        if (response.bytes.size() < 1000) // chunk boundaries must not matter
+            QCOMPARE(QString::fromStdString(scrapeRawResponse(response.bytes, 1)),
+                QString::fromStdString(response.expectedError));
     }
 
     /// The redirect has no Content-Length, and the server leaves the connection open.
-    void aRedirectNeedsNoEnd()
+    void followsRedirectWithoutWaitingForBody()
     {
         const auto world = makeSimulatedWorld();
         auto& server = world->addHost({.name = "server"});
@@ -94,15 +95,15 @@ private Q_SLOTS:
         http::ClientRequest request;
         request.url = *parseUrl("http://server:9090/");
         std::string body;
-        const auto call =
-            http.send(std::move(request), [&](auto answer) { body = answer ? answer->body : answer.error().message; });
+        const auto call = http.send(
+            std::move(request), [&](auto response) { body = response ? response->body : response.error().message; });
         world->runUntil([&] { return !body.empty(); }, patience);
         QCOMPARE(body, std::string("hi"));
     }
 
     /// A keep-alive connection may close just as it is reused. A GET is then retried, but a POST is not, because the
     /// server may have processed it.
-    void aKeptConnectionThatEnds_data()
+    void retriesOnlyIdempotentRequestOnClosedConnection_data()
     {
         QTest::addColumn<QString>("method");
         QTest::addColumn<QString>("outcome");
@@ -111,18 +112,18 @@ private Q_SLOTS:
         QTest::newRow("POST") << "POST"
                               << "Post \"http://server:9090/\": EOF, GET POST";
     }
-    void aKeptConnectionThatEnds()
+    void retriesOnlyIdempotentRequestOnClosedConnection()
     {
         QFETCH(QString, method);
         QFETCH(QString, outcome);
         const auto world = makeSimulatedWorld();
         auto& server = world->addHost({.name = "server"});
         std::vector<std::unique_ptr<Stream>> peers;
-        std::string seen;
+        std::string receivedMethods;
         const auto listener = *server.network().listen(port(9090), [&](auto stream) {
             stream->listen({.data =
                                 [&, at = peers.size(), isAnswered = false](std::string_view bytes) mutable {
-                                    seen += " " + std::string(bytes.substr(0, bytes.find(' ')));
+                                    receivedMethods += " " + std::string(bytes.substr(0, bytes.find(' ')));
                                     if (std::exchange(isAnswered, true))
                                         return peers[at]->close();
                                     peers[at]->write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nhi");
@@ -131,20 +132,20 @@ private Q_SLOTS:
             peers.push_back(std::move(stream));
         });
         http::Client http(world->addHost({.name = "client"}));
-        std::string said;
-        for (const auto& one : {std::string("GET"), method.toStdString()}) {
+        std::string bodyOrError;
+        for (const auto& requestMethod : {std::string("GET"), method.toStdString()}) {
             http::ClientRequest request;
-            request.method = one;
+            request.method = requestMethod;
             request.url = *parseUrl("http://server:9090/");
-            said.clear();
-            const auto call = http.send(
-                std::move(request), [&](auto answer) { said = answer ? answer->body : answer.error().message; });
-            QVERIFY(world->runUntil([&] { return !said.empty(); }, patience));
+            bodyOrError.clear();
+            const auto call = http.send(std::move(request),
+                [&](auto response) { bodyOrError = response ? response->body : response.error().message; });
+            QVERIFY(world->runUntil([&] { return !bodyOrError.empty(); }, patience));
         }
-        QCOMPARE(QString::fromStdString(said + "," + seen), outcome);
+        QCOMPARE(QString::fromStdString(bodyOrError + "," + receivedMethods), outcome);
     }
 
-    void aBodyThatNeverEnds()
+    void returnsStatusWhenBodyTimesOut()
     {
         const auto world = makeSimulatedWorld();
         auto& server = world->addHost({.name = "server"});
@@ -158,13 +159,13 @@ private Q_SLOTS:
         http::ClientRequest request;
         request.url = *parseUrl("http://server:9090/");
         request.timeout = 3s;
-        std::optional<Result<http::Response>> got;
-        const auto call = http.send(std::move(request), [&](auto answer) { got = std::move(answer); });
-        QVERIFY(world->runUntil([&] { return got.has_value(); }, patience));
-        QVERIFY2(*got, *got ? "" : got->error().message.c_str());
-        QCOMPARE((*got)->status, 200);
-        QCOMPARE((*got)->body, std::string("half"));
-        QCOMPARE((*got)->bodyError->message, std::string("context deadline exceeded"));
+        std::optional<Result<http::Response>> result;
+        const auto call = http.send(std::move(request), [&](auto response) { result = std::move(response); });
+        QVERIFY(world->runUntil([&] { return result.has_value(); }, patience));
+        QVERIFY2(*result, *result ? "" : result->error().message.c_str());
+        QCOMPARE((*result)->status, 200);
+        QCOMPARE((*result)->body, std::string("half"));
+        QCOMPARE((*result)->bodyError->message, std::string("context deadline exceeded"));
     }
 };
 

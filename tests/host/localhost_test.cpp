@@ -12,33 +12,33 @@ class LocalhostTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void isItself_data()
+    void detectsWhetherEndpointIsCaller_data()
     {
         QTest::addColumn<QString>("asking");
         QTest::addColumn<QString>("host");
         QTest::addColumn<bool>("expected");
-        const auto row = [](const char* about, const char* asking, const char* host, bool expected) {
-            QTest::newRow(about) << asking << host << expected;
+        const auto addRow = [](const char* name, const char* caller, const char* host, bool expected) {
+            QTest::newRow(name) << caller << host << expected;
         };
-        row("the one at that port", "first", "localhost", true);
-        row("its neighbour, which has another port there", "second", "localhost", false);
-        row("by its address", "second", "127.0.0.1", false);
-        row("a container, which nobody calls so", "container", "localhost", true);
-        row("a name", "first", "first", false);
+        addRow("the one at that port", "first", "localhost", true);
+        addRow("its neighbour, which has another port there", "second", "localhost", false);
+        addRow("by its address", "second", "127.0.0.1", false);
+        addRow("a container, which nobody calls so", "container", "localhost", true);
+        addRow("a name", "first", "first", false);
     }
 
-    void isItself()
+    void detectsWhetherEndpointIsCaller()
     {
         QFETCH(const QString, asking);
         QFETCH(const QString, host);
-        kernel::Aliases aliases;
+        kernel::HostAliasTable aliases;
         aliases.add(
             {.name = "first", .aliases = {{.name = "localhost", .port = 9090, .inside = 9090}}, .machine = "m"});
         aliases.add(
             {.name = "second", .aliases = {{.name = "localhost", .port = 9091, .inside = 9090}}, .machine = "m"});
         aliases.add({.name = "container"});
-        const Endpoint place{.host = host.toStdString(), .port = 9090};
-        QTEST(aliases.isItself(asking.toStdString(), "m", place), "expected");
+        const Endpoint endpoint{.host = host.toStdString(), .port = 9090};
+        QTEST(aliases.refersToSelf(asking.toStdString(), "m", endpoint), "expected");
     }
 };
 

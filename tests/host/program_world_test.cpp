@@ -12,33 +12,33 @@ using namespace std::chrono_literals;
 class ProgramWorldTest : public QObject {
     Q_OBJECT
 
-    struct Lab {
-        Lab()
+    struct TwoHostFixture {
+        TwoHostFixture()
             : world(std::move(*makeProgramWorld({})))
-            , a(world->addHost(
+            , hostA(world->addHost(
                   {.name = "a", .publishedPorts = {}, .mountedFiles = {{"/etc/greeting", "good morning"}}}))
-            , b(world->addHost({.name = "b"}))
+            , hostB(world->addHost({.name = "b"}))
         {
         }
 
-        bool until(const std::function<bool()>& done) { return world->runUntil(done, patience); }
+        bool runUntil(const std::function<bool()>& done) { return world->runUntil(done, patience); }
 
         /// Starts a shell script on host "a", and collects what it prints in `output`.
-        Result<std::unique_ptr<Program>> run(const std::string& script)
+        Result<std::unique_ptr<ProgramHandle>> runScript(const std::string& script)
         {
             const auto shells = world->programs()->find({"sh"});
             return world->programs()->run("a",
                 {.path = shells.empty() ? "" : shells.front().path,
                     .arguments = {"-c", script},
                     .environment = {{"COLOUR", "green"}},
-                    .logged = [this](std::string_view line) { said += std::string(line) + "\n"; },
-                    .ended = [this] { isOver = true; }});
+                    .onOutputLine = [this](std::string_view line) { output += std::string(line) + "\n"; },
+                    .onExited = [this] { hasExited = true; }});
         }
 
         std::unique_ptr<World> world;
-        Host &a, &b;
-        std::string said;
-        bool isOver = false;
+        Host &hostA, &hostB;
+        std::string output;
+        bool hasExited = false;
     };
 
 private Q_SLOTS:
@@ -48,89 +48,89 @@ private Q_SLOTS:
             QSKIP(world.error().message.c_str());
     }
 
-    void aProgramSeesItsHostAlone()
+    void programSeesOnlyItsOwnHost()
     {
-        Lab lab;
+        TwoHostFixture lab;
         const auto program =
-            lab.run("uname -n; echo $COLOUR; cat /etc/greeting; echo; grep -c ' b$' /etc/hosts; ls /home /root");
+            lab.runScript("uname -n; echo $COLOUR; cat /etc/greeting; echo; grep -c ' b$' /etc/hosts; ls /home /root");
         QVERIFY2(program, program ? "" : program.error().message.c_str());
-        QVERIFY(lab.until([&] { return lab.isOver; }));
-        const auto said = QString::fromStdString(lab.said);
-        QVERIFY2(said.startsWith("a\ngreen\ngood morning\n1\n"), qPrintable(said));
-        QCOMPARE(said.count("No such file"), 2);
+        QVERIFY(lab.runUntil([&] { return lab.hasExited; }));
+        const auto output = QString::fromStdString(lab.output);
+        QVERIFY2(output.startsWith("a\ngreen\ngood morning\n1\n"), qPrintable(output));
+        QCOMPARE(output.count("No such file"), 2);
     }
 
-    void signalsArrive()
+    void deliversSignalsToProgram()
     {
-        Lab lab;
+        TwoHostFixture lab;
         const auto program =
-            lab.run("trap 'echo again' HUP; trap 'echo bye; exit' TERM; echo up; while :; do sleep 0.02; done");
+            lab.runScript("trap 'echo again' HUP; trap 'echo bye; exit' TERM; echo up; while :; do sleep 0.02; done");
         QVERIFY2(program, program ? "" : program.error().message.c_str());
-        QVERIFY(lab.until([&] { return lab.said == "up\n"; }));
-        (*program)->send(Program::Signal::Reload);
-        QVERIFY(lab.until([&] { return lab.said == "up\nagain\n"; }));
-        (*program)->send(Program::Signal::Terminate);
-        QVERIFY(lab.until([&] { return lab.isOver; }));
-        QCOMPARE(lab.said, std::string("up\nagain\nbye\n"));
+        QVERIFY(lab.runUntil([&] { return lab.output == "up\n"; }));
+        (*program)->sendSignal(ProgramHandle::Signal::Reload);
+        QVERIFY(lab.runUntil([&] { return lab.output == "up\nagain\n"; }));
+        (*program)->sendSignal(ProgramHandle::Signal::Terminate);
+        QVERIFY(lab.runUntil([&] { return lab.hasExited; }));
+        QCOMPARE(lab.output, std::string("up\nagain\nbye\n"));
     }
 
-    void aPausedProgramStandsStill()
+    void pausedProgramMakesNoProgress()
     {
-        Lab lab;
+        TwoHostFixture lab;
         const std::string script = "while :; do echo x; sleep 0.02; done";
-        const auto program = lab.run(script);
+        const auto program = lab.runScript(script);
         QVERIFY2(program, program ? "" : program.error().message.c_str());
-        QVERIFY(lab.until([&] { return !lab.said.empty(); }));
+        QVERIFY(lab.runUntil([&] { return !lab.output.empty(); }));
         lab.world->pause("a");
         // The same loop on the other host proves that the paused program would have had time to print.
-        int beats = 0;
+        int otherHostLines = 0;
         const auto other = lab.world->programs()->run("b",
             {.path = lab.world->programs()->find({"sh"}).front().path,
                 .arguments = {"-c", script},
                 .environment = {},
-                .logged = [&](std::string_view /*line*/) { ++beats; },
-                .ended = [] {}});
+                .onOutputLine = [&](std::string_view /*line*/) { ++otherHostLines; },
+                .onExited = [] {}});
         QVERIFY2(other, other ? "" : other.error().message.c_str());
-        QVERIFY(lab.until([&] { return beats >= 2; })); // in-flight output has arrived
-        const auto said = lab.said;
-        QVERIFY(lab.until([&, before = beats] { return beats >= before + 15; }));
-        QCOMPARE(lab.said, said);
+        QVERIFY(lab.runUntil([&] { return otherHostLines >= 2; })); // in-flight output has arrived
+        const auto output = lab.output;
+        QVERIFY(lab.runUntil([&, before = otherHostLines] { return otherHostLines >= before + 15; }));
+        QCOMPARE(lab.output, output);
         lab.world->resume("a");
-        QVERIFY(lab.until([&] { return lab.said.size() > said.size(); }));
+        QVERIFY(lab.runUntil([&] { return lab.output.size() > output.size(); }));
     }
 
     /// This is real TCP, so data sent during a partition arrives after it heals.
-    void cutsHoldStreams()
+    void partitionDelaysStreamData()
     {
-        Lab lab;
+        TwoHostFixture lab;
         std::unique_ptr<Stream> server, client;
-        std::string heard;
-        const auto listener = lab.b.network().listen(port(9000), [&](auto stream) {
+        std::string received;
+        const auto listener = lab.hostB.network().listen(port(9000), [&](auto stream) {
             server = std::move(stream);
-            server->listen({.data = [&](auto bytes) { heard += bytes; }, .closed = {}});
+            server->listen({.data = [&](auto bytes) { received += bytes; }, .closed = {}});
         });
         QVERIFY(listener);
-        const auto call = lab.a.network().dial(
-            {lab.b.network().ownAddress(), 9000}, 10s, [&](auto stream) { client = std::move(*stream); });
-        QVERIFY(lab.until([&] { return client && server; }));
-        QCOMPARE(lab.b.network().nameOf(server->peer()), std::string("a"));
+        const auto call = lab.hostA.network().dial(
+            {lab.hostB.network().ownAddress(), 9000}, 10s, [&](auto stream) { client = std::move(*stream); });
+        QVERIFY(lab.runUntil([&] { return client && server; }));
+        QCOMPARE(lab.hostB.network().nameOf(server->peer()), std::string("a"));
         lab.world->links().set("a", "b", {.cut = true});
         client->write("hello");
         letPass(*lab.world, 300ms);
-        QCOMPARE(heard, std::string());
+        QCOMPARE(received, std::string());
         lab.world->links().healAll();
-        QVERIFY(lab.until([&] { return heard == "hello"; }));
+        QVERIFY(lab.runUntil([&] { return received == "hello"; }));
     }
 
     /// The addresses are the same as in a lab without namespaces.
-    void theMachineReachesItsPorts()
+    void portsAreReachableFromOutsideNamespace()
     {
-        Lab lab;
-        std::string heard;
+        TwoHostFixture lab;
+        std::string received;
         std::unique_ptr<Stream> server, client;
-        const auto listener = lab.b.network().listen(port(9000), [&](auto stream) {
+        const auto listener = lab.hostB.network().listen(port(9000), [&](auto stream) {
             server = std::move(stream);
-            server->listen({.data = [&](auto bytes) { heard += bytes; }, .closed = {}});
+            server->listen({.data = [&](auto bytes) { received += bytes; }, .closed = {}});
         });
         QVERIFY(listener);
         const auto ports = lab.world->ports();
@@ -141,7 +141,7 @@ private Q_SLOTS:
         });
         QVERIFY(machine->runUntil([&] { return client && server; }, patience));
         client->write("hello");
-        QVERIFY(machine->runUntil([&] { return heard == "hello"; }, patience));
+        QVERIFY(machine->runUntil([&] { return received == "hello"; }, patience));
     }
 };
 

@@ -7,11 +7,11 @@ using namespace halab::test;
 class InstalledCompletionTest : public QObject {
     Q_OBJECT
 
-    Installation m_installed;
+    TemporaryInstallation m_installation;
 
     /// Returns a script for `shell` that prints the completions of $LINE, one per line. $SHARE is the installed share
     /// folder.
-    static QString script(const QString& shell)
+    static QString completionScript(const QString& shell)
     {
         if (shell == "bash")
             return R"(source "$SHARE/bash-completion/completions/halab"
@@ -33,48 +33,52 @@ class InstalledCompletionTest : public QObject {
     }
 
 private Q_SLOTS:
-    void initTestCase() { QVERIFY2(m_installed.made().code == 0, qPrintable(said(m_installed.made()))); }
+    void initTestCase()
+    {
+        QVERIFY2(m_installation.installResult().code == 0, qPrintable(combinedOutput(m_installation.installResult())));
+    }
 
-    void offers_data()
+    void completesCommandLine_data()
     {
         QTest::addColumn<QString>("shell");
         QTest::addColumn<QString>("line");
         QTest::addColumn<QStringList>("offers");
-        const auto row = [](const char* shell, const char* line, const QStringList& offers) {
-            QTest::newRow(qPrintable(QString("%1: %2").arg(shell, line))) << shell << line << offers;
+        const auto addRow = [](const char* shell, const char* line, const QStringList& expected) {
+            QTest::newRow(qPrintable(QString("%1: %2").arg(shell, line))) << shell << line << expected;
         };
-        row("bash", "halab gr", {"grade"});
-        row("bash", "halab silence-s", {"silence-sync"});
-        row("bash", "halab --th", {"--theme"});
-        row("bash", "halab run lose-o", {"lose-one-prometheus"});
-        row("bash", "halab run --ru", {"--runtime"});
-        row("bash", "halab run --runtime s", {"simulated"});
-        row("bash", "halab run --runtime=s", {"simulated"}); // bash replaces only what follows the =
-        row("bash", "halab run silence-sync --timing ", {"classroom", "workshop"});
-        row("bash", "halab grade silence-sync lose-o", {"lose-one-prometheus"});
-        row("bash", "halab prometheus --web.enable-a", {"--web.enable-admin-api"});
-        row("bash", "halab alertmanager --no-cluster.th", {"--no-cluster.thorough-gossip"});
-        row("bash", "halab test r", {"rules"});
-        row("bash", "halab test n", {"notifications"});
-        row("bash", "halab test notifications --con", {"--config.file"});
-        row("bash", "halab run ./no-such-lab", {});
-        row("fish", "halab run --runtime=s", {"--runtime=simulated"});
-        row("fish", "halab prometheus --config.file /etc/os-r", {"/etc/os-release"}); // falls back to file names
-        row("zsh", "halab run lose-o", {"lose-one-prometheus"});
-        row("zsh", "halab prometheus --config.file /etc/os-r", {"/etc/os-release"});
+        addRow("bash", "halab gr", {"grade"});
+        addRow("bash", "halab silence-s", {"silence-sync"});
+        addRow("bash", "halab --th", {"--theme"});
+        addRow("bash", "halab run lose-o", {"lose-one-prometheus"});
+        addRow("bash", "halab run --ru", {"--runtime"});
+        addRow("bash", "halab run --runtime s", {"simulated"});
+        addRow("bash", "halab run --runtime=s", {"simulated"}); // bash replaces only what follows the =
+        addRow("bash", "halab run silence-sync --timing ", {"classroom", "workshop"});
+        addRow("bash", "halab grade silence-sync lose-o", {"lose-one-prometheus"});
+        addRow("bash", "halab prometheus --web.enable-a", {"--web.enable-admin-api"});
+        addRow("bash", "halab alertmanager --no-cluster.th", {"--no-cluster.thorough-gossip"});
+        addRow("bash", "halab test r", {"rules"});
+        addRow("bash", "halab test n", {"notifications"});
+        addRow("bash", "halab test notifications --con", {"--config.file"});
+        addRow("bash", "halab run ./no-such-lab", {});
+        addRow("fish", "halab run --runtime=s", {"--runtime=simulated"});
+        addRow("fish", "halab prometheus --config.file /etc/os-r", {"/etc/os-release"}); // falls back to file names
+        addRow("zsh", "halab run lose-o", {"lose-one-prometheus"});
+        addRow("zsh", "halab prometheus --config.file /etc/os-r", {"/etc/os-release"});
     }
-    void offers()
+    void completesCommandLine()
     {
         QFETCH(QString, shell);
         QFETCH(QString, line);
         QFETCH(QStringList, offers);
-        if (installed(shell).isEmpty())
+        if (findInstalledProgram(shell).isEmpty())
             QSKIP(qPrintable(shell + " is not installed"));
-        const auto share = m_installed.root() + "/share";
-        const auto asked = m_installed.play("env", {"LINE=" + line, "SHARE=" + share, shell, "-c", script(shell)});
-        auto got = QString::fromUtf8(asked.out).split('\n', Qt::SkipEmptyParts);
-        got.sort();
-        QVERIFY2(got == offers, qPrintable(said(asked)));
+        const auto share = m_installation.prefix() + "/share";
+        const auto result =
+            m_installation.runAsUser("env", {"LINE=" + line, "SHARE=" + share, shell, "-c", completionScript(shell)});
+        auto candidates = QString::fromUtf8(result.out).split('\n', Qt::SkipEmptyParts);
+        candidates.sort();
+        QVERIFY2(candidates == offers, qPrintable(combinedOutput(result)));
     }
 };
 

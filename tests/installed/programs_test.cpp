@@ -11,10 +11,10 @@ using namespace halab::test;
 class InstalledProgramsTest : public QObject {
     Q_OBJECT
 
-    Installation m_installed;
+    TemporaryInstallation m_installation;
 
     /// Returns whether the process listens on any TCP port, as a running lab does.
-    static bool listens(qint64 pid)
+    static bool hasListeningSocket(qint64 pid)
     {
         const auto process = QStringLiteral("/proc/%1/").arg(pid);
         QStringList sockets;
@@ -31,9 +31,12 @@ class InstalledProgramsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void initTestCase() { QVERIFY2(m_installed.made().code == 0, qPrintable(said(m_installed.made()))); }
+    void initTestCase()
+    {
+        QVERIFY2(m_installation.installResult().code == 0, qPrintable(combinedOutput(m_installation.installResult())));
+    }
 
-    void bringsItsFiles_data()
+    void installsWorldReadableFiles_data()
     {
         QTest::addColumn<QString>("path");
         for (const char* path :
@@ -46,73 +49,73 @@ private Q_SLOTS:
                 "share/fish/vendor_completions.d/halab.fish", "share/doc/halab/README.md", "share/doc/halab/LICENSE"})
             QTest::newRow(path) << path;
     }
-    void bringsItsFiles()
+    void installsWorldReadableFiles()
     {
         QFETCH(QString, path);
-        const QFileInfo file(m_installed.root() + "/" + path);
+        const QFileInfo file(m_installation.prefix() + "/" + path);
         QVERIFY(file.size() > 0);
         QVERIFY2(file.permission(QFile::ReadOther), "only its owner can read it");
     }
 
-    void knowsNothingOfWhereItWasBuilt_data()
+    void binaryContainsNoSourcePath_data()
     {
         QTest::addColumn<QString>("program");
         QTest::newRow("halab") << "halab";
         QTest::newRow("halab-window") << "halab-window";
     }
-    void knowsNothingOfWhereItWasBuilt()
+    void binaryContainsNoSourcePath()
     {
         QFETCH(QString, program);
-        QFile file(m_installed.root() + "/bin/" + program);
+        QFile file(m_installation.prefix() + "/bin/" + program);
         QVERIFY(file.open(QIODevice::ReadOnly));
         const auto bytes = file.readAll();
-        const auto place = bytes.indexOf(Installation::sources().toUtf8() + "/");
-        QVERIFY2(place < 0, bytes.mid(place, 200).constData());
+        const auto offset = bytes.indexOf(TemporaryInstallation::sourceDir().toUtf8() + "/");
+        QVERIFY2(offset < 0, bytes.mid(offset, 200).constData());
     }
 
-    void namesItsVersionAndCommit()
+    void printsVersionAndCommit()
     {
         static const QRegularExpression line("^halab " HALAB_VERSION " [(]commit ([0-9a-f]{8}(-changed)?|unknown)[)]$");
         for (const QString command : {"--version", "run --version", "check . --version", "silence-sync --version"}) {
-            const auto answer = said(m_installed.play("halab", command.split(' ')));
-            QVERIFY2(answer.contains(line), qPrintable(command + ": " + answer));
+            const auto output = combinedOutput(m_installation.runAsUser("halab", command.split(' ')));
+            QVERIFY2(output.contains(line), qPrintable(command + ": " + output));
         }
     }
 
-    void playsEveryLab()
+    void solvesEveryLab()
     {
-        const auto listed = m_installed.play("halab", {"labs"});
+        const auto listed = m_installation.runAsUser("halab", {"labs"});
         QCOMPARE(listed.code, 0);
         const auto lines = listed.out.trimmed().split('\n');
-        QVERIFY2(lines.size() >= 2, qPrintable(said(listed)));
+        QVERIFY2(lines.size() >= 2, qPrintable(combinedOutput(listed)));
         QVERIFY2(lines[0].startsWith("silence-sync ") && lines[1].startsWith("lose-one-prometheus "), // course order
-            qPrintable(said(listed)));
+            qPrintable(combinedOutput(listed)));
         for (const auto& line : lines) {
             const auto lab = QString::fromUtf8(line.split(' ').first());
-            const auto played = m_installed.play("halab", {"run", lab, "--runtime=simulated", "--solve"});
-            QVERIFY2(played.code == 0 && played.out.endsWith("\nPassed.\n"), qPrintable(said(played)));
+            const auto result = m_installation.runAsUser("halab", {"run", lab, "--runtime=simulated", "--solve"});
+            QVERIFY2(result.code == 0 && result.out.endsWith("\nPassed.\n"), qPrintable(combinedOutput(result)));
         }
     }
 
-    void findsItsLabsThroughALinkAndAfterAMove()
+    void findsLabsViaSymlinkAndAfterMove()
     {
-        const auto link = m_installed.home() + "/linked";
-        QVERIFY(QFile::link(m_installed.program(), link));
-        const auto linked = m_installed.play(link, {"labs"});
-        QVERIFY2(linked.out.contains("silence-sync"), qPrintable(said(linked)));
+        const auto link = m_installation.home() + "/linked";
+        QVERIFY(QFile::link(m_installation.program(), link));
+        const auto linked = m_installation.runAsUser(link, {"labs"});
+        QVERIFY2(linked.out.contains("silence-sync"), qPrintable(combinedOutput(linked)));
 
-        const auto moved = m_installed.home() + "/moved to here";
-        QVERIFY(QFile::rename(m_installed.root(), moved));
-        const auto after = m_installed.play(moved + "/bin/halab", {"labs"});
-        QVERIFY(QFile::rename(moved, m_installed.root()));
-        QVERIFY2(after.out.contains("silence-sync"), qPrintable(said(after)));
+        const auto moved = m_installation.home() + "/moved to here";
+        QVERIFY(QFile::rename(m_installation.prefix(), moved));
+        const auto after = m_installation.runAsUser(moved + "/bin/halab", {"labs"});
+        QVERIFY(QFile::rename(moved, m_installation.prefix()));
+        QVERIFY2(after.out.contains("silence-sync"), qPrintable(combinedOutput(after)));
     }
 
     void startsANode()
     {
         const int port = freePort();
-        writeFile(m_installed.home() + "/am.yml", "route: {receiver: first}\nreceivers: [{name: first}]\n");
-        const auto [program, arguments] = m_installed.command("halab",
+        writeFile(m_installation.home() + "/am.yml", "route: {receiver: first}\nreceivers: [{name: first}]\n");
+        const auto [program, arguments] = m_installation.commandLine("halab",
             {"alertmanager", "--config.file=am.yml", "--storage.path=am",
                 "--cluster.listen-address=", "--web.listen-address=" + local(port)});
         Program node(program, arguments);
@@ -121,15 +124,16 @@ private Q_SLOTS:
         QCOMPARE(node.exitCode(), 0);
     }
 
-    void opensTheWindowInALab()
+    void opensWindowWithRunningLab()
     {
-        const auto [program, arguments] = m_installed.command("halab", {"silence-sync", "--timing=classroom"});
+        const auto [program, arguments] = m_installation.commandLine("halab", {"silence-sync", "--timing=classroom"});
         Program window(program, arguments);
-        QVERIFY2(eventually([&] { return !window.isRunning() || listens(window.pid()); }, 30'000), window.why());
+        QVERIFY2(
+            eventually([&] { return !window.isRunning() || hasListeningSocket(window.pid()); }, 30'000), window.why());
         QVERIFY2(window.isRunning(), window.why());
         const auto running = QFile::symLinkTarget(QStringLiteral("/proc/%1/exe").arg(window.pid()));
         // In a chroot, the path has an additional prefix.
-        QVERIFY2(running.endsWith(m_installed.root() + "/bin/halab-window"), qPrintable(running));
+        QVERIFY2(running.endsWith(m_installation.prefix() + "/bin/halab-window"), qPrintable(running));
     }
 };
 

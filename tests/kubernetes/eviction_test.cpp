@@ -7,24 +7,24 @@ class EvictionTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void followsTheBudgets()
+    void evictionRespectsDisruptionBudgets()
     {
         using namespace halab::k8s;
         const Labels labels{{"app", "am"}};
-        const auto minAvailable = [&](Budget::Amount amount, const char* nameSpace = "home") {
-            Budget budget;
+        const auto minAvailable = [&](PodDisruptionBudget::Amount amount, const char* nameSpace = "home") {
+            PodDisruptionBudget budget;
             budget.nameSpace = nameSpace;
-            budget.selector = Selector::ofLabels(labels);
+            budget.selector = KubernetesSelector::fromLabels(labels);
             budget.minAvailable = amount;
             return budget;
         };
-        struct Case {
+        struct EvictionCase {
             const char* name;
-            std::vector<Budget> budgets;
+            std::vector<PodDisruptionBudget> budgets;
             std::vector<std::size_t> unreadyPods;
             bool isAllowed;
         };
-        const std::vector<Case> cases{
+        const std::vector<EvictionCase> cases{
             {"no budget", {}, {1, 2}, true},
             {"one to spare", {minAvailable({2})}, {}, true},
             {"none to spare", {minAvailable({3})}, {}, false},
@@ -36,7 +36,7 @@ private Q_SLOTS:
             {"two budgets", {minAvailable({1}), minAvailable({1})}, {}, false},
             {"another namespace", {minAvailable({3}, "away")}, {}, true},
         };
-        for (const Case& row : cases) {
+        for (const EvictionCase& row : cases) {
             std::vector<Pod> pods(3, Pod{.nameSpace = "home", .labels = labels});
             for (const std::size_t index : row.unreadyPods)
                 pods[index].isReady = false;

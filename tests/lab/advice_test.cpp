@@ -12,7 +12,7 @@ namespace lt = halab::test::lab;
 namespace {
 
 /// A lab with two Alertmanagers, a Prometheus and a webhook, which triggers no advice.
-constexpr auto labText = R"yaml(halab: 1
+constexpr auto adviceLabYaml = R"yaml(halab: 1
 id: house
 title: House
 runtimes: [simulated]
@@ -47,16 +47,16 @@ steps:
       - {id: c, title: it fires, points: 100, prom.alert: {at: prometheus-1, state: firing}, eventually: {within: 20s}, pass: Yes.}
 )yaml";
 
-constexpr auto alertmanagerText = R"yaml(route: {receiver: hook, group_wait: 2s, group_interval: 6s}
+constexpr auto adviceAlertmanagerYaml = R"yaml(route: {receiver: hook, group_wait: 2s, group_interval: 6s}
 receivers: [{name: hook}]
 )yaml";
 
-constexpr auto prometheusText = R"yaml(global: {scrape_interval: 1s, evaluation_interval: 1s}
+constexpr auto advicePrometheusYaml = R"yaml(global: {scrape_interval: 1s, evaluation_interval: 1s}
 rule_files: [rules.yml]
 scrape_configs: [{job_name: a, static_configs: [{targets: ["webhook:8080"]}]}]
 )yaml";
 
-constexpr auto rulesText = R"yaml(groups: [{name: g, rules: [{alert: Down, expr: up == 0, for: 2s}]}]
+constexpr auto adviceRulesYaml = R"yaml(groups: [{name: g, rules: [{alert: Down, expr: up == 0, for: 2s}]}]
 )yaml";
 
 } // namespace
@@ -72,37 +72,38 @@ class AdviceTest : public QObject {
     static std::string adviceAfter(const Changes& changes)
     {
         const auto world = halab::makeSimulatedWorld();
-        std::map<std::string, std::string> files{{"lab/lab.yaml", labText}, {"lab/am.yml", alertmanagerText},
-            {"lab/p.yml", prometheusText}, {"lab/rules.yml", rulesText}};
-        for (const auto& [piece, other] : changes) {
-            bool isThere = false;
+        std::map<std::string, std::string> files{{"lab/lab.yaml", adviceLabYaml},
+            {"lab/am.yml", adviceAlertmanagerYaml}, {"lab/p.yml", advicePrometheusYaml},
+            {"lab/rules.yml", adviceRulesYaml}};
+        for (const auto& [oldText, newText] : changes) {
+            bool isFound = false;
             for (auto& [path, text] : files) {
-                const auto at = text.find(piece);
-                if (at == std::string::npos)
+                const auto offset = text.find(oldText);
+                if (offset == std::string::npos)
                     continue;
-                isThere = true;
-                text.replace(at, piece.size(), other);
+                isFound = true;
+                text.replace(offset, oldText.size(), newText);
             }
-            if (!isThere)
-                return "not there: " + piece;
+            if (!isFound)
+                return "not there: " + oldText;
         }
         auto& host = world->addHost({.name = "desk", .publishedPorts = {}, .mountedFiles = files});
         const auto exercise = halab::lab::loadExercise(host.disk(), "lab");
         if (!exercise)
             return exercise.error().toString();
         std::string out;
-        for (const auto& one : halab::lab::adviceFor(*exercise))
-            out += std::string(one.rule) + ":" + std::to_string(one.line) + " ";
+        for (const auto& advice : halab::lab::adviceFor(*exercise))
+            out += std::string(advice.rule) + ":" + std::to_string(advice.line) + " ";
         return out;
     }
 
 private Q_SLOTS:
-    void eachRule_data()
+    void reportsExpectedAdvice_data()
     {
         QTest::addColumn<Changes>("changes");
-        QTest::addColumn<QString>("said");
-        const std::pair<std::string, std::string> hasty{"resend-delay: 5s", "resend-delay: 2s"};
-        const auto also = [](const char* command) {
+        QTest::addColumn<QString>("expectedText");
+        const std::pair<std::string, std::string> shortResendDelay{"resend-delay: 5s", "resend-delay: 2s"};
+        const auto withExtraSolveAction = [](const char* command) {
             return std::pair<std::string, std::string>{
                 "[{stop: {node: webhook}}]", std::string("[{stop: {node: webhook}}, ") + command + "]"};
         };
@@ -115,32 +116,35 @@ private Q_SLOTS:
             << Changes{{"group_interval: 6s", "group_interval: 6s, repeat_interval: 14s"}} << "reminder-by-turns:7 ";
         QTest::newRow("a reminder after the turns")
             << Changes{{"group_interval: 6s", "group_interval: 6s, repeat_interval: 16s"}} << "";
-        QTest::newRow("the only server restarts") << Changes{also("{restart: {node: prometheus-1}}")} << "";
+        QTest::newRow("the only server restarts")
+            << Changes{withExtraSolveAction("{restart: {node: prometheus-1}}")} << "";
         QTest::newRow("the only server restarts, and its alerts are soon given up")
-            << Changes{hasty, also("{restart: {node: prometheus-1}}")} << "lone-restart:26 ";
-        QTest::newRow("a sleeper") << Changes{also("{pause: {node: alertmanager-1}}")} << "";
+            << Changes{shortResendDelay, withExtraSolveAction("{restart: {node: prometheus-1}}")} << "lone-restart:26 ";
+        QTest::newRow("a sleeper") << Changes{withExtraSolveAction("{pause: {node: alertmanager-1}}")} << "";
         QTest::newRow("a sleeper and a hasty server")
-            << Changes{hasty, also("{pause: {node: alertmanager-1}}")} << "sleep-needs-resend:26 ";
+            << Changes{shortResendDelay, withExtraSolveAction("{pause: {node: alertmanager-1}}")}
+            << "sleep-needs-resend:26 ";
         QTest::newRow("a server without time to begin") << Changes{{"within: 30s", "within: 5s"}} << "short-ready:24 ";
-        const Changes strangers{
+        const Changes withoutPeers{
             {", cluster.peer: \"alertmanager-2:9094\"", ""}, {", cluster.peer: \"alertmanager-1:9094\"", ""}};
-        QTest::newRow("a flaw that nobody expects") << strangers << "flaw-not-expected:9 ";
+        QTest::newRow("a flaw that nobody expects") << withoutPeers << "flaw-not-expected:9 ";
         QTest::newRow("the same, and it is the lesson")
-            << Changes{strangers[0], strangers[1], {"topology:", "expect: cluster-not-connected\ntopology:"}} << "";
+            << Changes{withoutPeers[0], withoutPeers[1], {"topology:", "expect: cluster-not-connected\ntopology:"}}
+            << "";
         QTest::newRow("a lesson that is not there")
             << Changes{{"topology:", "expect: cluster-not-connected\ntopology:"}} << "expected-flaw-missing:8 ";
         QTest::newRow("a window that is too narrow") << Changes{{"within: 20s", "within: 3s"}} << "narrow-window:26 ";
     }
 
-    void eachRule()
+    void reportsExpectedAdvice()
     {
         QFETCH(Changes, changes);
-        QFETCH(QString, said);
-        QCOMPARE(QString::fromStdString(adviceAfter(changes)), said);
+        QFETCH(QString, expectedText);
+        QCOMPARE(QString::fromStdString(adviceAfter(changes)), expectedText);
     }
 
     /// The bundled labs serve as examples for lab authors.
-    void ourOwnLabsHaveNone()
+    void bundledLabsTriggerNoAdvice()
     {
         const auto machine = halab::makeMachineHost();
         const auto& disk = machine->host().disk();
@@ -150,8 +154,8 @@ private Q_SLOTS:
             for (const auto& timing : lab.timings) {
                 const auto exercise = halab::lab::loadExercise(disk, lab.folder, timing);
                 QVERIFY2(exercise.has_value(), lab.folder.c_str());
-                for (const auto& one : halab::lab::adviceFor(*exercise))
-                    QFAIL((lab.id + " (" + timing + "): " + one.message).c_str());
+                for (const auto& advice : halab::lab::adviceFor(*exercise))
+                    QFAIL((lab.id + " (" + timing + "): " + advice.message).c_str());
             }
         }
     }

@@ -15,172 +15,173 @@ namespace lt = halab::test::lab;
 class AgainTest : public QObject {
     Q_OBJECT
 
-    static halab::lab::SessionOptions options(const std::string& folder, const char* runtime = "simulated")
+    static halab::lab::SessionOptions sessionOptions(const std::string& folder, const char* runtime = "simulated")
     {
         return {.labFolder = folder, .runtime = runtime, .speed = 5, .headless = true, .records = true};
     }
 
-    static halab::lab::SessionOptions lab(const std::string& name)
+    static halab::lab::SessionOptions courseLabOptions(const std::string& name)
     {
-        auto out = options(lt::sourceFolder() + "/labs/" + name);
+        auto out = sessionOptions(lt::sourceFolder() + "/labs/" + name);
         out.timing = "classroom";
         return out;
     }
 
     /// Performs semicolon-separated commands as the student, for example:
     ///   stop app-1; wait 8; silence alertmanager-1 InstanceDown; write NODE FILE PATH VALUE; answer ID VALUE
-    static void act(const lt::Run& run, const std::string& commands)
+    static void runCommands(const lt::StudentRun& run, const std::string& commands)
     {
-        std::istringstream all(commands);
-        for (std::string command; std::getline(all, command, ';');) {
+        std::istringstream stream(commands);
+        for (std::string command; std::getline(stream, command, ';');) {
             std::istringstream words(command);
             std::string verb, node, rest;
             words >> verb >> node >> std::ws;
             if (verb == "write") {
-                halab::lab::LabCommand writing{.fault = "config.set", .node = node, .other = {}};
-                words >> writing.file >> writing.path >> std::ws;
-                std::getline(words, writing.text);
-                QVERIFY2(run->perform(writing, halab::lab::Actor::Student), command.c_str());
+                halab::lab::LabCommand edit{.fault = "config.set", .node = node, .otherNode = {}};
+                words >> edit.file >> edit.path >> std::ws;
+                std::getline(words, edit.text);
+                QVERIFY2(run->perform(edit, halab::lab::Actor::Student), command.c_str());
                 continue;
             }
             std::getline(words, rest);
             if (verb == "wait")
-                run.pass(std::chrono::seconds{std::stoi(node)});
+                run.runFor(std::chrono::seconds{std::stoi(node)});
             else if (verb == "answer")
                 run->answer(node, rest);
             else if (verb == "silence")
-                silence(run, node, rest);
+                createSilence(run, node, rest);
             else
                 QVERIFY2(lt::act(*run, verb, node), command.c_str());
         }
     }
 
-    static void silence(const lt::Run& run, const std::string& node, const std::string& alert)
+    static void createSilence(const lt::StudentRun& run, const std::string& node, const std::string& alert)
     {
         int status = 0;
-        run->request(
-            node, lt::silenceOf(alert), 5s, [&](const auto& answer) { status = answer ? answer->status : -1; });
-        QVERIFY(run.pass([&] { return status != 0; }, 10s));
+        run->request(node, lt::makeSilenceRequest(alert), 5s,
+            [&](const auto& response) { status = response ? response->status : -1; });
+        QVERIFY(run.runUntil([&] { return status != 0; }, 10s));
         QCOMPARE(status, 200);
     }
 
-    static void reach(lt::Run& run, const std::string& step)
+    static void solveUntilStep(lt::StudentRun& run, const std::string& step)
     {
-        while (run.step() >= 0 && run.spec().id != step) {
-            const auto why = run.solve();
-            QVERIFY2(why.empty(), why.c_str());
+        while (run.stepIndex() >= 0 && run.stepSpec().id != step) {
+            const auto error = run.solve();
+            QVERIFY2(error.empty(), error.c_str());
         }
-        QVERIFY2(run.step() >= 0, step.c_str());
+        QVERIFY2(run.stepIndex() >= 0, step.c_str());
     }
 
 private Q_SLOTS:
-    void allIsAsItWas_data()
+    void retryRestoresStateAtStepStart_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("step");
         QTest::addColumn<QString>("commands");
-        const auto row = [](const char* name, const char* lab, const char* step, const char* commands) {
+        const auto addRow = [](const char* name, const char* lab, const char* step, const char* commands) {
             QTest::newRow(name) << QString(lab) << QString(step) << QString(commands);
         };
-        row("nothing done", "lose-one-prometheus", "stop", "wait 30");
-        row("the wrong node", "lose-one-prometheus", "stop", "stop alertmanager-1; wait 20");
-        row("too late", "three-ways-to-leave", "stop", "wait 8; stop alertmanager-1; wait 20");
-        row("another order", "ill-pager", "down", "stop app-1; wait 6; stop webhook; wait 10");
-        row("a changed file", "half-a-reload", "half",
+        addRow("nothing done", "lose-one-prometheus", "stop", "wait 30");
+        addRow("the wrong node", "lose-one-prometheus", "stop", "stop alertmanager-1; wait 20");
+        addRow("too late", "three-ways-to-leave", "stop", "wait 8; stop alertmanager-1; wait 20");
+        addRow("another order", "ill-pager", "down", "stop app-1; wait 6; stop webhook; wait 10");
+        addRow("a changed file", "half-a-reload", "half",
             "write alertmanager-2 /etc/alertmanager/config.yml route.group_by.0 alertname job; reload alertmanager-2; "
             "wait 20");
-        row("a silence", "silence-sync", "create", "silence alertmanager-2 Another; wait 5");
-        row("a wrong answer", "silence-sync", "look", "answer how by post; wait 5");
+        addRow("a silence", "silence-sync", "create", "silence alertmanager-2 Another; wait 5");
+        addRow("a wrong answer", "silence-sync", "look", "answer how by post; wait 5");
     }
 
-    void allIsAsItWas()
+    void retryRestoresStateAtStepStart()
     {
         QFETCH(QString, lab);
         QFETCH(QString, step);
         QFETCH(QString, commands);
-        lt::Run run(AgainTest::lab(lab.toStdString()));
-        reach(run, step.toStdString());
-        const auto before = run->world().trace().digest();
-        const auto place = run->place();
-        const int at = run.step(), score = run->runner().score();
+        lt::StudentRun run(AgainTest::courseLabOptions(lab.toStdString()));
+        solveUntilStep(run, step.toStdString());
+        const auto digestBefore = run->world().trace().digest();
+        const auto position = run->position();
+        const int stepIndex = run.stepIndex(), score = run->runner().score();
 
-        act(run, commands.toStdString());
-        QCOMPARE(run.step(), at);
-        const auto why = run.again();
-        QVERIFY2(why.empty(), why.c_str());
-        QCOMPARE(run.step(), at);
-        QVERIFY(run->place() == place);
-        QCOMPARE(run->world().trace().digest(), before);
+        runCommands(run, commands.toStdString());
+        QCOMPARE(run.stepIndex(), stepIndex);
+        const auto error = run.restartStep();
+        QVERIFY2(error.empty(), error.c_str());
+        QCOMPARE(run.stepIndex(), stepIndex);
+        QVERIFY(run->position() == position);
+        QCOMPARE(run->world().trace().digest(), digestBefore);
         QCOMPARE(run->runner().score(), score);
 
         // Solving needs no manual retry: it must also work directly after the same commands.
-        act(run, commands.toStdString());
-        const auto unsolved = run.solve();
-        QVERIFY2(unsolved.empty() && run.step() != at, (unsolved + lt::describe(*run).toStdString()).c_str());
-        QCOMPARE(run.view(at).earned, 0);
+        runCommands(run, commands.toStdString());
+        const auto solveError = run.solve();
+        QVERIFY2(solveError.empty() && run.stepIndex() != stepIndex,
+            (solveError + lt::describe(*run).toStdString()).c_str());
+        QCOMPARE(run.stepView(stepIndex).earned, 0);
         QVERIFY(run->runner().score() >= score);
     }
 
-    void aMistakeOfAnEarlierStepIsNoDeadEnd_data()
+    void retryRecoversFromMistakeInEarlierStep_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("commands"); ///< run during the first step, which still passes
         QTest::addColumn<bool>("isAsItWas");
         QTest::addColumn<bool>("hasEdits");
-        const auto row = [](const char* name, const char* lab, const char* commands, bool isAsItWas, bool hasEdits) {
+        const auto addRow = [](const char* name, const char* lab, const char* commands, bool isAsItWas, bool hasEdits) {
             QTest::newRow(name) << QString(lab) << QString(commands) << isAsItWas << hasEdits;
         };
-        row("no mistake", "split-brain", "wait 1", true, false);
-        row("a harmless one", "split-brain", "restart webhook; wait 2", true, false);
-        row("the app was stopped too early", "split-brain", "stop app-1; wait 15", false, false);
-        row("a server stays stopped", "build-a-pair", "stop prometheus-1; wait 2", false, false);
-        row("a silence", "build-a-pair", "silence alertmanager-1 .+; wait 2", false, false);
-        row("a changed file", "build-a-pair",
+        addRow("no mistake", "split-brain", "wait 1", true, false);
+        addRow("a harmless one", "split-brain", "restart webhook; wait 2", true, false);
+        addRow("the app was stopped too early", "split-brain", "stop app-1; wait 15", false, false);
+        addRow("a server stays stopped", "build-a-pair", "stop prometheus-1; wait 2", false, false);
+        addRow("a silence", "build-a-pair", "silence alertmanager-1 .+; wait 2", false, false);
+        addRow("a changed file", "build-a-pair",
             "write alertmanager-1 /etc/alertmanager/config.yml route.group_wait 1h; reload alertmanager-1", false,
             true);
     }
 
-    void aMistakeOfAnEarlierStepIsNoDeadEnd()
+    void retryRecoversFromMistakeInEarlierStep()
     {
         QFETCH(QString, lab);
         QFETCH(QString, commands);
         QFETCH(bool, isAsItWas);
         QFETCH(bool, hasEdits);
-        auto counted = AgainTest::lab(lab.toStdString());
-        counted.solveCounts = true;
-        lt::Run run(counted);
-        act(run, commands.toStdString());
-        QVERIFY(run.doItRight());
+        auto scoredOptions = AgainTest::courseLabOptions(lab.toStdString());
+        scoredOptions.solveCounts = true;
+        lt::StudentRun run(scoredOptions);
+        runCommands(run, commands.toStdString());
+        QVERIFY(run.applySolution());
         const int score = run->runner().score();
-        const auto place = run->place();
-        QCOMPARE(halab::lab::passableBeginning(*run) == journal::Beginning::AsItWas, isAsItWas);
-        QVERIFY2(run->place() == place, "the rehearsal has changed the student's run");
+        const auto position = run->position();
+        QCOMPARE(halab::lab::choosePassableStart(*run) == journal::StepRestartMode::ExactReplay, isAsItWas);
+        QVERIFY2(run->position() == position, "the rehearsal has changed the student's run");
         QCOMPARE(halab::lab::hasEarlierEdits(*run), hasEdits);
 
         QCOMPARE(run.tryAgain(), std::string());
-        QCOMPARE(run.step(), 1);
+        QCOMPARE(run.stepIndex(), 1);
         QCOMPARE(run->runner().score(), score);
-        QVERIFY2(run.doItRight(), lt::describe(*run).constData());
-        QCOMPARE(run.view(1).earned, run.view(1).points);
+        QVERIFY2(run.applySolution(), lt::describe(*run).constData());
+        QCOMPARE(run.stepView(1).earned, run.stepView(1).points);
     }
 
-    void whatIsKeptAndWhatIsForgotten_data()
+    void retryKeepsScoreAndHintsButResetsAnswers_data()
     {
         QTest::addColumn<QString>("runtime");
         QTest::newRow("simulated") << QStringLiteral("simulated");
         QTest::newRow("loopback") << QStringLiteral("loopback");
     }
 
-    void whatIsKeptAndWhatIsForgotten()
+    void retryKeepsScoreAndHintsButResetsAnswers()
     {
         QFETCH(QString, runtime);
         const lt::LabFolder folder(lt::with(lt::smallLab(), "wrong: {it sang: No.}}\n        pass: Indeed.\n",
             "wrong: {it sang: No.}}\n        pass: Indeed.\n"
             "    hints:\n      - {after: 1s, say: Look., cost: 3}\n      - {after: 1s, say: Listen., cost: 4}\n"));
-        lt::Run run(options(folder.path(), runtime.toUtf8().constData()));
+        lt::StudentRun run(sessionOptions(folder.path(), runtime.toUtf8().constData()));
         QVERIFY(run->showHint(0));
         QVERIFY(lt::act(*run, "stop", "hook"));
-        QVERIFY(run.pass([&] { return run.step() == 1; }, 1min));
+        QVERIFY(run.runUntil([&] { return run.stepIndex() == 1; }, 1min));
         QVERIFY(run->showHint(1));
         run->answer("what", "it sang");
         QVERIFY(lt::act(*run, "stop", "spare"));
@@ -189,18 +190,18 @@ private Q_SLOTS:
         QCOMPARE(score, 60 - 5 - 4);
 
         for (int times = 0; times < 2; ++times) {
-            const auto why = run.again();
-            QVERIFY2(why.empty(), why.c_str());
-            QCOMPARE(run.step(), 1);
+            const auto error = run.restartStep();
+            QVERIFY2(error.empty(), error.c_str());
+            QCOMPARE(run.stepIndex(), 1);
             QCOMPARE(run->runner().score(), score);
             QCOMPARE(run->runner().judge("answered")->wrongAnswers(), 0);
-            QVERIFY(!run.view(1).hints[0].shown && run.view(1).hints[1].shown);
+            QVERIFY(!run.stepView(1).hints[0].shown && run.stepView(1).hints[1].shown);
             const auto snapshot = run->snapshot();
             const auto spare = std::ranges::find(snapshot.nodes, "spare", &halab::lab::NodeView::name);
             QCOMPARE(spare->state, halab::lab::NodeState::Running);
         }
         run->answer("what", "it stopped");
-        QVERIFY(run.pass([&] { return run->runner().isFinished(); }, 1min));
+        QVERIFY(run.runUntil([&] { return run->runner().isFinished(); }, 1min));
         QCOMPARE(run->runner().score(), score + 40);
 
         // The recording holds the last attempt at each step, and regrading it gives the same result as the run.
@@ -208,7 +209,7 @@ private Q_SLOTS:
         QVERIFY(bytes);
         const auto recording = halab::lab::readRecording(*bytes);
         QVERIFY2(recording, recording ? "" : recording.error().toString().c_str());
-        auto grade = halab::lab::Regrade::begin(*recording);
+        auto grade = halab::lab::Regrader::create(*recording);
         QVERIFY(grade);
         (*grade)->finish();
         QVERIFY((*grade)->guide().finished);
@@ -216,60 +217,60 @@ private Q_SLOTS:
         QCOMPARE((*grade)->guide().verdict, run->runner().verdict());
     }
 
-    void whoHasDoneNothingIsSolvedForAtOnce()
+    void solvesUntouchedStepWithoutRetry()
     {
         const lt::LabFolder folder(lt::smallLab());
-        lt::Run run(options(folder.path()));
-        run.pass(3min);
+        lt::StudentRun run(sessionOptions(folder.path()));
+        run.runFor(3min);
         QVERIFY(run.solve().empty());
-        QCOMPARE(run.repeats(), 0);
-        QCOMPARE(run.step(), 1);
+        QCOMPARE(run.restartCount(), 0);
+        QCOMPARE(run.stepIndex(), 1);
         // A wrong answer does not require a retry either.
         run->answer("what", "it sang");
         QVERIFY(run.solve().empty());
-        QCOMPARE(run.repeats(), 0);
+        QCOMPARE(run.restartCount(), 0);
     }
 
     /// Otherwise the remaining actions of the previous solution would interleave with those of the next.
-    void itWaitsWhileTheStepBeforeEnds()
+    void solveWaitsForPreviousSolutionToFinish()
     {
         const lt::LabFolder folder(
             lt::with(lt::smallLab(), "solve: [{stop: {node: hook}}]", "solve: [{stop: {node: hook}}, {wait: 20s}]"));
-        lt::Run run(options(folder.path()));
+        lt::StudentRun run(sessionOptions(folder.path()));
         QVERIFY(run.solve().empty());
-        QCOMPARE(run.step(), 1);
+        QCOMPARE(run.stepIndex(), 1);
         QVERIFY(run->isSolving());
         const auto began = run->world().now();
         QVERIFY(run.solve().empty());
         QVERIFY(run->world().now() - began > 15s);
-        QCOMPARE(run.repeats(), 0);
-        QVERIFY(run.pass([&] { return run->runner().isFinished(); }, 1min));
+        QCOMPARE(run.restartCount(), 0);
+        QVERIFY(run.runUntil([&] { return run->runner().isFinished(); }, 1min));
     }
 
     /// The student gets an error message, is back at the start of the step, and has lost no points.
-    void aSolutionThatFailsIsTold()
+    void reportsFailingSolution()
     {
         const lt::LabFolder folder(
             lt::with(lt::smallLab(), "solve: [{stop: {node: hook}}]", "solve: [{stop: {node: spare}}, {wait: 3s}]"));
-        lt::Run run(options(folder.path()));
-        const auto why = run.solve();
-        QVERIFY2(why.find("could not solve") != std::string::npos, why.c_str());
-        QCOMPARE(run.step(), 0);
+        lt::StudentRun run(sessionOptions(folder.path()));
+        const auto error = run.solve();
+        QVERIFY2(error.find("could not solve") != std::string::npos, error.c_str());
+        QCOMPARE(run.stepIndex(), 0);
         QVERIFY(!run->isSolving());
         QVERIFY(lt::act(*run, "stop", "hook"));
-        QVERIFY(run.pass([&] { return run.step() == 1; }, 1min));
+        QVERIFY(run.runUntil([&] { return run.stepIndex() == 1; }, 1min));
         QCOMPARE(run->runner().score(), 60);
     }
 
-    void withoutAStepThereIsNothingToRepeat()
+    void cannotRetryWithoutCurrentStep()
     {
         const lt::LabFolder folder(lt::smallLab());
-        lt::Run run(options(folder.path()));
-        while (run.step() >= 0)
+        lt::StudentRun run(sessionOptions(folder.path()));
+        while (run.stepIndex() >= 0)
             QVERIFY(run.solve().empty());
-        const auto way = journal::wayBack(*run);
-        QVERIFY(!way);
-        QCOMPARE(way.error().message, std::string("no step is under way"));
+        const auto rewind = journal::planStepRestart(*run);
+        QVERIFY(!rewind);
+        QCOMPARE(rewind.error().message, std::string("no step is under way"));
     }
 };
 

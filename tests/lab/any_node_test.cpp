@@ -15,9 +15,9 @@ using halab::lab::Truth;
 
 /// Fake evidence of a running Prometheus, two Alertmanagers and a receiver. Tests set their states, API responses and
 /// events.
-class FourNodes final : public halab::lab::Evidence {
+class FourNodeEvidence final : public halab::lab::Evidence {
 public:
-    FourNodes()
+    FourNodeEvidence()
     {
         const std::pair<const char*, NodeKind> nodes[] = {{"prometheus", NodeKind::Prometheus},
             {"am-1", NodeKind::Alertmanager}, {"am-2", NodeKind::Alertmanager}, {"webhook", NodeKind::Receiver}};
@@ -32,65 +32,71 @@ public:
     halab::Time now() const override { return halab::Time{std::chrono::seconds{1000}}; }
     const halab::lab::Exercise& exercise() const override { return m_exercise; }
     std::uint64_t seed() const override { return 1; }
-    const halab::lab::EventLog& events() const override { return m_log; }
+    const halab::lab::EventLog& events() const override { return m_events; }
     NodeState state(const std::string& node) const override { return m_states.at(node); }
-    const halab::lab::Sample* sample(const std::string& node, const std::string& path) override
+    const halab::lab::ApiResponse* sample(const std::string& node, const std::string& path) override
     {
-        const auto found = m_samples.find(node + path);
-        return found == m_samples.end() ? nullptr : &found->second;
+        const auto found = m_responses.find(node + path);
+        return found == m_responses.end() ? nullptr : &found->second;
     }
     halab::Duration delay() const override { return {}; }
     std::optional<std::string> role(const std::string&) const override { return std::nullopt; }
 
-    void says(const std::string& node, const std::string& path, const std::string& body)
+    void setResponse(const std::string& node, const std::string& path, const std::string& body)
     {
-        m_samples[node + path] = {.askedAt = now(),
+        m_responses[node + path] = {.requestedAt = now(),
             .status = 200,
             .json = halab::json::parse(body).value_or(halab::json::Value{}),
             .text = body};
     }
-    void happens(const char* node, const char* kind, const halab::Fields& fields)
+    void addEvent(const char* node, const char* kind, const halab::Fields& fields)
     {
-        m_log.add({.id = ++m_id, .at = now(), .node = node, .kind = kind, .fields = fields, .reason = {}, .text = {}});
+        m_events.add({.id = ++m_lastEventId,
+            .at = now(),
+            .node = node,
+            .kind = kind,
+            .fields = fields,
+            .reason = {},
+            .text = {}});
     }
 
     halab::lab::Exercise m_exercise;
     std::map<std::string, NodeState> m_states;
     /// Keyed by the node name followed by the URL path.
-    std::map<std::string, halab::lab::Sample> m_samples;
-    halab::lab::EventLog m_log;
-    halab::EventId m_id = 0;
+    std::map<std::string, halab::lab::ApiResponse> m_responses;
+    halab::lab::EventLog m_events;
+    halab::EventId m_lastEventId = 0;
 };
 
 class AnyNodeTest : public QObject {
     Q_OBJECT
 
     /// Evaluates the predicate and returns its truth value as an int, for use in data rows.
-    static int truth(const std::string& asked, FourNodes& nodes)
+    static int evaluate(const std::string& predicateYaml, FourNodeEvidence& nodes)
     {
-        return static_cast<int>(halab::test::lab::ask(asked)->judge({}, nodes).truth);
+        return static_cast<int>(halab::test::lab::ask(predicateYaml)->evaluate({}, nodes).truth);
     }
     static constexpr int yes = static_cast<int>(Truth::True), no = static_cast<int>(Truth::False);
 
 private Q_SLOTS:
-    void anyNodeMayBeTheOneThatStopped_data()
+    void anyMatchesStoppedNodeOfEveryKind_data()
     {
         QTest::addColumn<QString>("node");
         for (const char* node : {"prometheus", "am-1", "am-2", "webhook"})
             QTest::newRow(node) << node;
     }
 
-    void anyNodeMayBeTheOneThatStopped()
+    void anyMatchesStoppedNodeOfEveryKind()
     {
         QFETCH(QString, node);
-        FourNodes nodes;
+        FourNodeEvidence nodes;
         const std::string predicate = "node: {name: any, state: stopped}";
-        QCOMPARE(truth(predicate, nodes), no);
+        QCOMPARE(evaluate(predicate, nodes), no);
         nodes.m_states[node.toStdString()] = NodeState::Stopped;
-        QCOMPARE(truth(predicate, nodes), yes);
+        QCOMPARE(evaluate(predicate, nodes), yes);
     }
 
-    void anAlertmanagerSettles_data()
+    void detectsSettlingAlertmanager_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("status"); // the cluster status that am-2 reports
@@ -107,28 +113,29 @@ private Q_SLOTS:
                                                        << "settling" << no;
     }
 
-    void anAlertmanagerSettles()
+    void detectsSettlingAlertmanager()
     {
         QFETCH(QString, name);
         QFETCH(QString, status);
         QFETCH(int, truth);
-        FourNodes nodes;
-        nodes.says("am-1", "/api/v2/status", R"({"cluster": {"status": "ready", "peers": []}})");
-        nodes.says(
+        FourNodeEvidence nodes;
+        nodes.setResponse("am-1", "/api/v2/status", R"({"cluster": {"status": "ready", "peers": []}})");
+        nodes.setResponse(
             "am-2", "/api/v2/status", R"({"cluster": {"status": ")" + status.toStdString() + R"(", "peers": []}})");
-        QCOMPARE(AnyNodeTest::truth("node: {name: " + name.toStdString() + ", state: settling}", nodes), truth);
+        QCOMPARE(AnyNodeTest::evaluate("node: {name: " + name.toStdString() + ", state: settling}", nodes), truth);
     }
 
-    void everyNodeHasMetrics()
+    void anyMatchesMetricsOfEveryNode()
     {
-        FourNodes nodes;
+        FourNodeEvidence nodes;
         for (const char* node : {"prometheus", "am-1", "am-2", "webhook"})
-            nodes.says(node, "/metrics", std::string("things ") + (std::string(node) == "prometheus" ? "3\n" : "1\n"));
-        QCOMPARE(truth("metric: {at: any, name: things, value: 3}", nodes), yes);
-        QCOMPARE(truth("metric: {at: any, name: things, value: 4}", nodes), no);
+            nodes.setResponse(
+                node, "/metrics", std::string("things ") + (std::string(node) == "prometheus" ? "3\n" : "1\n"));
+        QCOMPARE(evaluate("metric: {at: any, name: things, value: 3}", nodes), yes);
+        QCOMPARE(evaluate("metric: {at: any, name: things, value: 4}", nodes), no);
     }
 
-    void whatHappenedMayHaveHappenedAnywhere_data()
+    void anyMatchesEventNodeAndSender_data()
     {
         QTest::addColumn<QString>("at");
         QTest::addColumn<QString>("from");
@@ -145,16 +152,16 @@ private Q_SLOTS:
                                           << "am-2" << no;
     }
 
-    void whatHappenedMayHaveHappenedAnywhere()
+    void anyMatchesEventNodeAndSender()
     {
         QFETCH(QString, at);
         QFETCH(QString, from);
         QFETCH(int, truth);
-        FourNodes nodes;
-        nodes.happens("webhook", halab::kind::notificationReceived, {{"from", std::string("am-1")}});
+        FourNodeEvidence nodes;
+        nodes.addEvent("webhook", halab::kind::notificationReceived, {{"from", std::string("am-1")}});
         const auto rest = at.toStdString() + ", from: " + from.toStdString() + "}";
-        QCOMPARE(AnyNodeTest::truth("event: {kind: notification.received, at: " + rest, nodes), truth);
-        QCOMPARE(AnyNodeTest::truth("notification: {receiver: " + rest, nodes), truth);
+        QCOMPARE(AnyNodeTest::evaluate("event: {kind: notification.received, at: " + rest, nodes), truth);
+        QCOMPARE(AnyNodeTest::evaluate("notification: {receiver: " + rest, nodes), truth);
     }
 };
 

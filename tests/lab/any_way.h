@@ -9,7 +9,7 @@
 namespace halab::test::lab::any_way {
 
 /// Adds a data row for each selected lab and each seed.
-inline void labs(const std::function<bool(const std::string& id)>& isPlayed)
+inline void addLabRows(const std::function<bool(const std::string& id)>& isIncluded)
 {
     QTest::addColumn<QString>("lab");
     QTest::addColumn<int>("seed");
@@ -18,60 +18,61 @@ inline void labs(const std::function<bool(const std::string& id)>& isPlayed)
     const auto machine = halab::makeMachineHost();
     for (const auto& lab : halab::lab::listExercises(machine->host().disk(), sourceFolder() + "/labs")) {
         const auto name = lab.folder.substr(lab.folder.rfind('/') + 1);
-        for (int seed = first; seed < first + seeds && isPlayed(name); ++seed)
+        for (int seed = first; seed < first + seeds && isIncluded(name); ++seed)
             QTest::newRow(qPrintable(QString("%1, seed %2").arg(QString::fromStdString(name)).arg(seed)))
                 << QString::fromStdString(lab.folder) << seed;
     }
 }
 
 /// Verifies that “Try this step again”, followed by the right commands, earns all points of the step.
-inline void tryAgain(Run& run, const std::string& story)
+inline void verifyRetryEarnsFullPoints(StudentRun& run, const std::string& commandLog)
 {
-    const int step = run.step();
-    const auto why = run.tryAgain();
-    QVERIFY2(why.empty() && run.step() == step, (why + story).c_str());
-    QVERIFY2(run.doItRight(), (story + "\n" + describe(*run).toStdString()).c_str());
-    const auto view = run.view(step);
-    QVERIFY2(view.earned == view.points, (story + "\n" + describe(*run).toStdString()).c_str());
+    const int step = run.stepIndex();
+    const auto error = run.tryAgain();
+    QVERIFY2(error.empty() && run.stepIndex() == step, (error + commandLog).c_str());
+    QVERIFY2(run.applySolution(), (commandLog + "\n" + describe(*run).toStdString()).c_str());
+    const auto view = run.stepView(step);
+    QVERIFY2(view.earned == view.points, (commandLog + "\n" + describe(*run).toStdString()).c_str());
 }
 
 /// Plays an exercise to its end with a random mistake in each step. If the step passes without a retry, the mistake
 /// carries over into later steps.
-inline void play(Run& run, int seed)
+inline void playWithMistakes(StudentRun& run, int seed)
 {
-    Mischief mischief{std::uint64_t(seed)};
-    std::string story;
-    while (run.step() >= 0 && !QTest::currentTestFailed()) {
-        const int step = run.step();
-        story += "\n" + run.spec().id + ": ";
-        story += mischief.act(run); // this may complete the step
-        const auto way = mischief.below(3);
-        if (run.step() != step || (way == 0 && run.doItRight()))
+    MistakeGenerator mistakes{std::uint64_t(seed)};
+    std::string commandLog;
+    while (run.stepIndex() >= 0 && !QTest::currentTestFailed()) {
+        const int step = run.stepIndex();
+        commandLog += "\n" + run.stepSpec().id + ": ";
+        commandLog += mistakes.makeMistakes(run); // this may complete the step
+        const auto recovery = mistakes.randomBelow(3);
+        if (run.stepIndex() != step || (recovery == 0 && run.applySolution()))
             continue;
-        story += way == 2 ? "; solve" : "; again";
-        if (way != 2) {
-            tryAgain(run, story);
+        commandLog += recovery == 2 ? "; solve" : "; again";
+        if (recovery != 2) {
+            verifyRetryEarnsFullPoints(run, commandLog);
             continue;
         }
-        const auto why = run.solve();
-        QVERIFY2(why.empty() && run.step() != step, (why + story + "\n" + describe(*run).toStdString()).c_str());
+        const auto error = run.solve();
+        QVERIFY2(error.empty() && run.stepIndex() != step,
+            (error + commandLog + "\n" + describe(*run).toStdString()).c_str());
     }
-    QVERIFY2(run.pass([&] { return run->runner().isFinished(); }, std::chrono::minutes{30}),
-        (story + describe(*run).toStdString()).c_str());
+    QVERIFY2(run.runUntil([&] { return run->runner().isFinished(); }, std::chrono::minutes{30}),
+        (commandLog + describe(*run).toStdString()).c_str());
 }
 
 /// Plays the lab and seed of the current data row from addLabRows().
-inline void playRow(const std::string& runtime)
+inline void playCurrentRow(const std::string& runtime)
 {
     QFETCH(QString, lab);
     QFETCH(int, seed);
-    Run run({.labFolder = lab.toStdString(),
+    StudentRun run({.labFolder = lab.toStdString(),
         .runtime = runtime,
         .timing = "classroom",
         .speed = 10,
         .headless = true,
         .solveCounts = true});
-    play(run, seed);
+    playWithMistakes(run, seed);
 }
 
 } // namespace halab::test::lab::any_way

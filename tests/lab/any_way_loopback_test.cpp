@@ -8,13 +8,13 @@ class AnyWayLoopbackTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theExerciseComesToItsEnd_data()
+    void finishesExerciseDespiteMistakes_data()
     {
-        const bool all = qEnvironmentVariable("HALAB_LABS") == u"all";
-        halab::test::lab::any_way::labs(
-            [all](const auto& lab) { return all || lab == "silence-sync" || lab == "half-a-reload"; });
+        const bool allLabs = qEnvironmentVariable("HALAB_LABS") == u"all";
+        halab::test::lab::any_way::addLabRows(
+            [allLabs](const auto& lab) { return allLabs || lab == "silence-sync" || lab == "half-a-reload"; });
     }
-    void theExerciseComesToItsEnd() { halab::test::lab::any_way::playRow("loopback"); }
+    void finishesExerciseDespiteMistakes() { halab::test::lab::any_way::playCurrentRow("loopback"); }
 };
 
 HALAB_REAL_TIME_TEST(AnyWayLoopbackTest, "any_way_loopback")

@@ -7,11 +7,11 @@ class AnyWayTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyExerciseComesToItsEnd_data()
+    void finishesEveryExerciseDespiteMistakes_data()
     {
-        halab::test::lab::any_way::labs([](const auto& /*lab*/) { return true; });
+        halab::test::lab::any_way::addLabRows([](const auto& /*lab*/) { return true; });
     }
-    void everyExerciseComesToItsEnd() { halab::test::lab::any_way::playRow("simulated"); }
+    void finishesEveryExerciseDespiteMistakes() { halab::test::lab::any_way::playCurrentRow("simulated"); }
 };
 
 HALAB_TEST(AnyWayTest, "any_way")

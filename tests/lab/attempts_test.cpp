@@ -6,8 +6,8 @@
 #include "support/registry.h"
 
 using namespace std::chrono_literals;
+using halab::lab::ExerciseVerdict;
 using halab::lab::Session;
-using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
 class AttemptsTest : public QObject {
@@ -16,7 +16,7 @@ class AttemptsTest : public QObject {
     std::unique_ptr<lt::LabFolder> m_folder;
     std::unique_ptr<Session> m_session;
 
-    void open(const std::string& text, halab::lab::SavedRun resume = {})
+    void openLab(const std::string& text, halab::lab::SavedRun resume = {})
     {
         m_folder = std::make_unique<lt::LabFolder>(text);
         auto session =
@@ -25,18 +25,18 @@ class AttemptsTest : public QObject {
         m_session = std::move(*session);
         QVERIFY(m_session->world().runUntil([&] { return m_session->runner().isReady(); }, 30s));
     }
-    void pass(halab::Duration time)
+    void runFor(halab::Duration duration)
     {
-        m_session->world().runUntil([] { return false; }, time);
+        m_session->world().runUntil([] { return false; }, duration);
     }
-    halab::lab::CheckView check() const { return m_session->runner().view().steps.front().checks.front(); }
+    halab::lab::CheckView firstCheck() const { return m_session->runner().view().steps.front().checks.front(); }
 
     /// Returns the small test lab without the anchor event that starts the checks of its first step.
-    static std::string withoutAnchor()
+    static std::string labWithoutAnchor()
     {
         return lt::with(lt::smallLab(), "    anchor: {kind: node.stopped, node_kind: receiver}\n", "");
     }
-    static std::string withIds()
+    static std::string labWithChoiceIds()
     {
         return lt::with(lt::smallLab(), "choices: [it stopped, it sang], is: it stopped, wrong: {it sang: No.}",
             "choices: {stopped: The receiver stopped, sang: It sang}, is: stopped, wrong: {sang: No.}, "
@@ -46,45 +46,45 @@ class AttemptsTest : public QObject {
 private Q_SLOTS:
     void nothingFailsBeforeTheFirstCommand()
     {
-        open(withoutAnchor());
+        openLab(labWithoutAnchor());
         for (int i = 0; i < 60; ++i) {
-            pass(1s);
-            QCOMPARE(check().verdict, Verdict::Unknown);
-            QCOMPARE(check().text, std::string());
+            runFor(1s);
+            QCOMPARE(firstCheck().verdict, ExerciseVerdict::Unknown);
+            QCOMPARE(firstCheck().text, std::string());
         }
         QVERIFY(lt::act(*m_session, "stop", "hook"));
-        pass(1s);
-        QCOMPARE(check().verdict, Verdict::Pass);
+        runFor(1s);
+        QCOMPARE(firstCheck().verdict, ExerciseVerdict::Pass);
     }
 
-    void afterAFailureTheNextCommandIsANewAttempt()
+    void commandAfterFailureStartsNewAttempt()
     {
-        open(withoutAnchor());
+        openLab(labWithoutAnchor());
         QVERIFY(lt::act(*m_session, "stop", "spare"));
-        pass(1s);
-        QCOMPARE(check().text, std::string("That was the spare one."));
-        pass(30s);
-        QCOMPARE(check().verdict, Verdict::Fail);
+        runFor(1s);
+        QCOMPARE(firstCheck().text, std::string("That was the spare one."));
+        runFor(30s);
+        QCOMPARE(firstCheck().verdict, ExerciseVerdict::Fail);
         QVERIFY(lt::act(*m_session, "stop", "hook"));
-        pass(2s);
-        QCOMPARE(check().verdict, Verdict::Pass);
+        runFor(2s);
+        QCOMPARE(firstCheck().verdict, ExerciseVerdict::Pass);
         QCOMPARE(m_session->runner().score(), 60);
     }
 
     /// Points from the first attempt are retained.
-    void aSecondPlayIsANewAttempt_data()
+    void secondPlayStartsNewAttempt_data()
     {
         QTest::addColumn<QString>("again");
-        QTest::addColumn<Verdict>("verdict");
-        QTest::newRow("played once") << "" << Verdict::Fail;
-        QTest::newRow("played again") << "play" << Verdict::Pass;
-        QTest::newRow("the same by hand") << "stop" << Verdict::Fail;
+        QTest::addColumn<ExerciseVerdict>("verdict");
+        QTest::newRow("played once") << "" << ExerciseVerdict::Fail;
+        QTest::newRow("played again") << "play" << ExerciseVerdict::Pass;
+        QTest::newRow("the same by hand") << "stop" << ExerciseVerdict::Fail;
     }
-    void aSecondPlayIsANewAttempt()
+    void secondPlayStartsNewAttempt()
     {
         QFETCH(QString, again);
-        QFETCH(Verdict, verdict);
-        open(lt::with(
+        QFETCH(ExerciseVerdict, verdict);
+        openLab(lt::with(
             lt::with(lt::smallLab(), "node_kind: receiver}\n",
                 "at: spare}\n    play: {title: Play it, do: [{stop: {node: spare}}, {start: {node: spare}}]}\n"),
             "      - id: stopped\n        points: 60\n",
@@ -92,149 +92,149 @@ private Q_SLOTS:
             "      - id: stopped\n        points: 40\n"));
         const auto verdictOfLast = [&] { return m_session->runner().view().steps.front().checks.back().verdict; };
         QVERIFY(m_session->play());
-        pass(6s);
+        runFor(6s);
         QCOMPARE(m_session->runner().score(), 20);
         if (again == u"play")
             QVERIFY(m_session->play());
         if (again == u"stop")
             QVERIFY(lt::act(*m_session, "stop", "spare"));
         QCOMPARE(m_session->runner().score(), 20);
-        pass(6s);
-        QCOMPARE(verdictOfLast(), verdict == Verdict::Pass ? Verdict::Unknown : Verdict::Fail);
+        runFor(6s);
+        QCOMPARE(verdictOfLast(), verdict == ExerciseVerdict::Pass ? ExerciseVerdict::Unknown : ExerciseVerdict::Fail);
         QVERIFY(lt::act(*m_session, "stop", "hook"));
-        pass(1s);
+        runFor(1s);
         QCOMPARE(verdictOfLast(), verdict);
-        QCOMPARE(m_session->runner().currentStep(), verdict == Verdict::Pass ? 1 : 0);
-        QCOMPARE(m_session->runner().score(), verdict == Verdict::Pass ? 60 : 20);
+        QCOMPARE(m_session->runner().currentStep(), verdict == ExerciseVerdict::Pass ? 1 : 0);
+        QCOMPARE(m_session->runner().score(), verdict == ExerciseVerdict::Pass ? 60 : 20);
     }
 
     /// A check can pass before the guide reaches its step, but its points count only from then on.
-    void aStepThatNobodyHasReachedHasNoPoints()
+    void unreachedStepEarnsNoPoints()
     {
-        open(lt::with(lt::with(lt::smallLab(), "points: 40", "points: 20"), "finish: {text: The end.}",
+        openLab(lt::with(lt::with(lt::smallLab(), "points: 40", "points: 20"), "finish: {text: The end.}",
             "  - id: last\n    title: Last\n    text: Stop the spare one.\n    kind: do\n"
             "    anchor: {kind: node.stopped, at: spare}\n    solve: [{stop: {node: spare}}]\n"
             "    checks: [{id: spare, points: 20, node: {name: spare, state: stopped}, eventually: {within: 10s}}]\n"
             "finish: {text: The end.}"));
         for (const char* node : {"hook", "spare"}) { // the question in between stays unanswered
             QVERIFY(lt::act(*m_session, "stop", node));
-            pass(1s);
+            runFor(1s);
         }
-        const auto ahead = m_session->runner().view();
-        QCOMPARE(ahead.steps.back().checks.front().verdict, Verdict::Pass);
-        QCOMPARE(ahead.steps.back().earned, 0);
-        QCOMPARE(ahead.score, 60);
+        const auto guide = m_session->runner().view();
+        QCOMPARE(guide.steps.back().checks.front().verdict, ExerciseVerdict::Pass);
+        QCOMPARE(guide.steps.back().earned, 0);
+        QCOMPARE(guide.score, 60);
         m_session->answer("what", "it stopped");
-        pass(1s);
+        runFor(1s);
         QCOMPARE(m_session->runner().score(), 100);
     }
 
     /// The student starts the node "spare" too early, and stops it again to pass the first step.
-    void whatWentWrongBeforeAStepDoesNotCount_data()
+    void ignoresFailuresBeforeStepBegins_data()
     {
         QTest::addColumn<QString>("check");
         QTest::newRow("it has failed") << "node: {name: hook, state: running}, always: {for: 5s}";
         QTest::newRow("it waits for more") << "node: {name: hook, state: paused}, eventually: {within: 15m}";
     }
-    void whatWentWrongBeforeAStepDoesNotCount()
+    void ignoresFailuresBeforeStepBegins()
     {
         QFETCH(QString, check);
         const auto bothDown = lt::with(lt::with(lt::smallLab(), "node: {name: hook, state: stopped}",
                                            "node: {name: [hook, spare], state: stopped}"),
             "{slow: 10s, fast: 2s}", "15m");
-        open(lt::with(bothDown, "  - id: ask\n",
+        openLab(lt::with(bothDown, "  - id: ask\n",
             "  - id: start\n    title: Start\n    text: Start both.\n    kind: do\n"
             "    anchor: {kind: node.started, at: spare}\n    solve: [{start: {node: spare}}]\n"
             "    checks: [{id: second, points: 0, " +
                 check.toStdString() + "}]\n  - id: ask\n"));
-        const auto second = [&] { return m_session->runner().view().steps[1].checks.front(); };
+        const auto secondStepCheck = [&] { return m_session->runner().view().steps[1].checks.front(); };
         for (const auto& [fault, node] :
             {std::pair{"stop", "spare"}, {"start", "spare"}, {"stop", "hook"}, {"stop", "spare"}}) {
             QCOMPARE(m_session->runner().currentStep(), 0);
             QVERIFY(lt::act(*m_session, fault, node));
-            pass(1s);
+            runFor(1s);
         }
         QCOMPARE(m_session->runner().currentStep(), 1);
-        QCOMPARE(second().verdict, Verdict::Unknown);
-        QVERIFY(!second().running);
+        QCOMPARE(secondStepCheck().verdict, ExerciseVerdict::Unknown);
+        QVERIFY(!secondStepCheck().running);
         QVERIFY(lt::act(*m_session, "start", "hook"));
-        pass(1s);
+        runFor(1s);
         QVERIFY(lt::act(*m_session, "start", "spare"));
-        pass(1s);
-        QVERIFY(second().running);
+        runFor(1s);
+        QVERIFY(secondStepCheck().running);
     }
 
-    void aSentenceIsSaidOnlyWhereItIsTrue_data()
+    void showsNarrationOnlyIfConditionHolds_data()
     {
         QTest::addColumn<bool>("isSpareStopped");
         QTest::newRow("it is") << true;
         QTest::newRow("it is not") << false;
     }
-    void aSentenceIsSaidOnlyWhereItIsTrue()
+    void showsNarrationOnlyIfConditionHolds()
     {
         QFETCH(bool, isSpareStopped);
-        open(lt::with(lt::smallLab(), "steps:\n",
+        openLab(lt::with(lt::smallLab(), "steps:\n",
             "narration:\n  - on: {kind: node.stopped, at: hook}\n    when: {node: {name: spare, state: stopped}}\n"
             "    say: Now both are stopped.\nsteps:\n"));
         if (isSpareStopped)
             QVERIFY(lt::act(*m_session, "stop", "spare"));
-        pass(1s);
+        runFor(1s);
         QVERIFY(lt::act(*m_session, "stop", "hook"));
-        pass(1s);
+        runFor(1s);
         QCOMPARE(m_session->runner().narration(), std::string(isSpareStopped ? "Now both are stopped." : ""));
     }
 
-    void aSentenceIsCountedEachTimeAndGoesWhenTheStepFails()
+    void countsRepeatedNarrationAndClearsItOnFailure()
     {
-        open(lt::with(lt::smallLab(), "steps:\n",
+        openLab(lt::with(lt::smallLab(), "steps:\n",
             "narration:\n  - {on: {kind: node.skewed}, once: false, say: Go on.}\nsteps:\n"));
         for (const std::uint64_t number : {1, 2}) {
-            QVERIFY(m_session->perform(
-                {.fault = "skew", .node = "hook", .other = {}, .by = 1s * number}, halab::lab::Actor::Student));
+            QVERIFY(m_session->perform({.fault = "skew", .node = "hook", .otherNode = {}, .duration = 1s * number},
+                halab::lab::Actor::Student));
             QCOMPARE(m_session->runner().view().narration, std::string("Go on."));
             QCOMPARE(m_session->runner().view().narrationNumber, number);
         }
         QVERIFY(lt::act(*m_session, "stop", "spare"));
-        pass(30s);
-        QCOMPARE(check().verdict, Verdict::Fail);
+        runFor(30s);
+        QCOMPARE(firstCheck().verdict, ExerciseVerdict::Fail);
         QCOMPARE(m_session->runner().view().narration, std::string());
     }
 
-    void aChoiceIsKnownByItsIdItsTextAndAnEarlierText_data()
+    void matchesChoiceByIdTextOrFormerText_data()
     {
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("id") << "stopped";
         QTest::newRow("text") << "The receiver stopped";
         QTest::newRow("text of an older release") << "it stopped";
     }
-    void aChoiceIsKnownByItsIdItsTextAndAnEarlierText()
+    void matchesChoiceByIdTextOrFormerText()
     {
-        QFETCH(QString, said);
-        std::string told;
-        open(withIds());
+        QFETCH(QString, expectedText);
+        std::string commandText;
+        openLab(labWithChoiceIds());
         m_session->world().trace().subscribe([&](const halab::Event& event) {
             if (event.kind == "answer")
-                told = halab::lab::commandOf(event).value_or("");
+                commandText = halab::lab::formatEventAsCommand(event).value_or("");
         });
         QVERIFY(lt::act(*m_session, "stop", "hook"));
-        pass(1s);
-        m_session->answer("what", said.toStdString());
-        pass(1s);
+        runFor(1s);
+        m_session->answer("what", expectedText.toStdString());
+        runFor(1s);
         QVERIFY2(m_session->runner().isFinished(), lt::describe(*m_session).constData());
         QCOMPARE(m_session->runner().score(), 100);
-        QCOMPARE(told, std::string("answered “The receiver stopped”"));
+        QCOMPARE(commandText, std::string("answered “The receiver stopped”"));
         const auto question = m_session->runner().view().steps[1].checks.front().questions.front();
         QCOMPARE(question.answer, std::string("stopped"));
-        QCOMPARE(question.shown(question.answer), std::string("The receiver stopped"));
+        QCOMPARE(question.displayText(question.answer), std::string("The receiver stopped"));
     }
 
-    void aSavedAnswerOfAnOlderReleaseStaysRight()
+    void savedAnswerFromOlderReleaseStaysCorrect()
     {
-        const auto text = lt::with(withIds(), "finish: {text: The end.}",
+        const auto text = lt::with(labWithChoiceIds(), "finish: {text: The end.}",
             "  - id: last\n    title: Last\n    text: Stop the spare one.\n    kind: do\n    solve: [{stop: {node: "
             "spare}}]\n"
             "    checks: [{id: spare, points: 0, node: {name: spare, state: stopped}}]\nfinish: {text: The end.}");
-        open(text,
+        openLab(text,
             {.timing = "slow",
                 .steps = {{.id = "stop", .points = {{"stopped", 60}}, .answers = {}},
                     {.id = "ask", .points = {{"answered", 40}}, .answers = {{"what", "it stopped"}}}}});

@@ -10,17 +10,17 @@
 
 using namespace std::chrono_literals;
 using halab::lab::Actor;
+using halab::lab::ExerciseVerdict;
 using halab::lab::Session;
-using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
 namespace {
 
-const char* const configuration = "/etc/prometheus/prometheus.yml";
-const char* const rules = "/etc/prometheus/rules.yml";
+const char* const prometheusConfigPath = "/etc/prometheus/prometheus.yml";
+const char* const prometheusRulesPath = "/etc/prometheus/rules.yml";
 
 /// Returns a file of the exercise, with its intervals shortened to the classroom timing.
-std::string fileOfLab(const std::string& name)
+std::string readPairLabFile(const std::string& name)
 {
     QFile file(QString::fromStdString(lt::sourceFolder() + "/labs/build-a-pair/" + name));
     if (!file.open(QIODevice::ReadOnly))
@@ -32,27 +32,27 @@ std::string fileOfLab(const std::string& name)
 }
 
 /// The configuration that a student writes for the pair.
-struct Answer {
+struct PairSolution {
     std::map<std::string, std::string> peers; ///< comma-separated --cluster.peer values, by Alertmanager
-    std::string a, b, rules; ///< prometheus.yml of each server, and their shared rule file
+    std::string firstConfig, secondConfig, rules; ///< prometheus.yml of each server, and their shared rule file
 };
 
-Answer ours()
+PairSolution referenceSolution()
 {
     return {.peers = {{"alertmanager-1", "alertmanager-2:9094"}, {"alertmanager-2", "alertmanager-1:9094"}},
-        .a = fileOfLab("built-a.yml"),
-        .b = fileOfLab("built-b.yml"),
-        .rules = fileOfLab("built-rules.yml")};
+        .firstConfig = readPairLabFile("built-a.yml"),
+        .secondConfig = readPairLabFile("built-b.yml"),
+        .rules = readPairLabFile("built-rules.yml")};
 }
 
 /// Returns a solution in which each Alertmanager lists both as peers, and the Prometheus servers have no external
 /// labels.
-Answer withoutLabels()
+PairSolution solutionWithoutExternalLabels()
 {
-    auto out = ours();
+    auto out = referenceSolution();
     for (auto& [member, peers] : out.peers)
         peers = "alertmanager-1:9094,alertmanager-2:9094";
-    for (auto* text : {&out.a, &out.b}) {
+    for (auto* text : {&out.firstConfig, &out.secondConfig}) {
         const auto begin = text->find("  external_labels:");
         text->erase(begin, text->find("alerting:") - begin);
         const auto relabel = text->find("  alert_relabel_configs:");
@@ -63,10 +63,10 @@ Answer withoutLabels()
 
 /// Returns a solution that overwrites the replica label instead of dropping it, has a separate entry for each
 /// Alertmanager, and words the meta-monitoring job and rule differently.
-Answer inOtherWords()
+PairSolution alternativeSolution()
 {
-    auto out = ours();
-    for (auto* text : {&out.a, &out.b}) {
+    auto out = referenceSolution();
+    for (auto* text : {&out.firstConfig, &out.secondConfig}) {
         *text = lt::with(
             *text, "  - regex: machine\n    action: labeldrop\n", "  - target_label: machine\n    replacement: pair\n");
         *text = lt::with(*text, "      - alertmanager-1:9093\n      - alertmanager-2:9093\n",
@@ -78,11 +78,11 @@ Answer inOtherWords()
 }
 
 /// Returns a solution in which both servers take their replica label from ${HOSTNAME}.
-Answer withNamesOfMachines()
+PairSolution solutionWithHostnameLabel()
 {
-    auto out = ours();
-    out.a = lt::with(out.a, "machine: a", "machine: ${HOSTNAME}");
-    out.b = lt::with(out.b, "machine: b", "machine: ${HOSTNAME}");
+    auto out = referenceSolution();
+    out.firstConfig = lt::with(out.firstConfig, "machine: a", "machine: ${HOSTNAME}");
+    out.secondConfig = lt::with(out.secondConfig, "machine: b", "machine: ${HOSTNAME}");
     return out;
 }
 
@@ -94,7 +94,7 @@ class BuiltPairsTest : public QObject {
     std::unique_ptr<Session> m_session;
 
     /// Opens the exercise and advances to the step in which the student builds the pair.
-    void open()
+    void openAtBuildStep()
     {
         m_session.reset();
         auto opened = Session::open({.labFolder = lt::sourceFolder() + "/labs/build-a-pair",
@@ -104,71 +104,74 @@ class BuiltPairsTest : public QObject {
             .solveCounts = true});
         QVERIFY2(opened, opened ? "" : opened.error().toString().c_str());
         m_session = std::move(*opened);
-        QVERIFY2(comesTo("build"), lt::describe(*m_session).constData());
+        QVERIFY2(solveUntilStep("build"), lt::describe(*m_session).constData());
     }
-    const std::string& step() const
+    const std::string& currentStepId() const
     {
         static const std::string none;
-        const auto* now = m_session->runner().step();
-        return now ? now->id : none;
+        const auto* current = m_session->runner().step();
+        return current ? current->id : none;
     }
     /// Solves all steps before the step `id`. Returns false on timeout.
-    bool comesTo(const std::string& id)
+    bool solveUntilStep(const std::string& id)
     {
         int solved = -1;
         return m_session->world().runUntil(
             [&] {
-                const int now = m_session->runner().currentStep();
-                if (m_session->runner().isReady() && now > solved && step() != id && !m_session->isSolving()) {
-                    solved = now;
+                const int current = m_session->runner().currentStep();
+                if (m_session->runner().isReady() && current > solved && currentStepId() != id &&
+                    !m_session->isSolving()) {
+                    solved = current;
                     (void)m_session->solveStep();
                 }
-                return step() == id && !m_session->isSolving();
+                return currentStepId() == id && !m_session->isSolving();
             },
             10min);
     }
-    void write(const std::string& node, const std::string& file, const std::string& text)
+    void writeConfig(const std::string& node, const std::string& file, const std::string& text)
     {
         QVERIFY(m_session->perform(
-            {.fault = "config.set", .node = node, .other = {}, .file = file, .text = text}, Actor::Student));
+            {.fault = "config.set", .node = node, .otherNode = {}, .file = file, .text = text}, Actor::Student));
     }
-    void act(const char* fault, const std::string& node)
+    void performAndWait(const char* fault, const std::string& node)
     {
-        QVERIFY(m_session->perform({.fault = fault, .node = node, .other = {}}, Actor::Student));
+        QVERIFY(m_session->perform({.fault = fault, .node = node, .otherNode = {}}, Actor::Student));
         m_session->world().runUntil([] { return false; }, 3s);
     }
-    void build(const Answer& answer)
+    void applySolution(const PairSolution& solution)
     {
-        for (const auto& [member, peers] : answer.peers) {
+        for (const auto& [member, peers] : solution.peers) {
             std::vector<std::string> list;
             for (const auto& peer : QString::fromStdString(peers).split(u','))
                 list.push_back(peer.toStdString());
             QVERIFY(m_session->perform(
-                {.fault = "args.set", .node = member, .other = {}, .flags = {{"cluster.peer", list}}}, Actor::Student));
-            act("restart", member);
+                {.fault = "args.set", .node = member, .otherNode = {}, .flags = {{"cluster.peer", list}}},
+                Actor::Student));
+            performAndWait("restart", member);
         }
         for (const std::string server : {"prometheus-1", "prometheus-2"}) {
-            write(server, configuration, server == "prometheus-1" ? answer.a : answer.b);
-            write(server, rules, answer.rules);
-            act("reload", server);
+            writeConfig(
+                server, prometheusConfigPath, server == "prometheus-1" ? solution.firstConfig : solution.secondConfig);
+            writeConfig(server, prometheusRulesPath, solution.rules);
+            performAndWait("reload", server);
         }
-        m_session->world().runUntil([this] { return step() != "build"; }, 1min);
+        m_session->world().runUntil([this] { return currentStepId() != "build"; }, 1min);
     }
     std::vector<halab::lab::LintFinding> findings() const
     {
-        for (const auto& one : m_session->runner().view().steps)
-            if (one.id == "build")
-                return one.checks.front().findings;
+        for (const auto& stepView : m_session->runner().view().steps)
+            if (stepView.id == "build")
+                return stepView.checks.front().findings;
         return {};
     }
-    bool finds(const std::string& rule) const
+    bool hasFinding(const std::string& rule) const
     {
-        const auto all = findings();
-        return std::ranges::find(all, rule, &halab::lab::LintFinding::rule) != all.end();
+        const auto allFindings = findings();
+        return std::ranges::find(allFindings, rule, &halab::lab::LintFinding::rule) != allFindings.end();
     }
 
 private Q_SLOTS:
-    void soundAnswers_data()
+    void acceptsEveryCorrectSolution_data()
     {
         QTest::addColumn<int>("answer");
         QTest::newRow("the lab's own") << 0;
@@ -176,103 +179,107 @@ private Q_SLOTS:
         QTest::newRow("the same in other words") << 2;
         QTest::newRow("labels that the servers fill in") << 3;
     }
-    void soundAnswers()
+    void acceptsEveryCorrectSolution()
     {
         QFETCH(int, answer);
-        open();
-        build(answer == 0     ? ours()
-                : answer == 1 ? withoutLabels()
-                : answer == 2 ? inOtherWords()
-                              : withNamesOfMachines());
-        QVERIFY2(step() == "trial", lt::describe(*m_session).constData());
+        openAtBuildStep();
+        applySolution(answer == 0 ? referenceSolution()
+                : answer == 1     ? solutionWithoutExternalLabels()
+                : answer == 2     ? alternativeSolution()
+                                  : solutionWithHostnameLabel());
+        QVERIFY2(currentStepId() == "trial", lt::describe(*m_session).constData());
         QVERIFY(m_session->play());
-        m_session->world().runUntil([this] { return step() != "trial"; }, 10min);
-        QVERIFY2(step() == "single", lt::describe(*m_session).constData());
+        m_session->world().runUntil([this] { return currentStepId() != "trial"; }, 10min);
+        QVERIFY2(currentStepId() == "single", lt::describe(*m_session).constData());
         const auto guide = m_session->runner().view();
         for (const auto& round : guide.steps[3].rounds)
             QVERIFY2(
-                round.verdict == Verdict::Pass && (round.told == 1 || round.name == "network"), round.title.c_str());
+                round.verdict == ExerciseVerdict::Pass && (round.notificationCount == 1 || round.name == "network"),
+                round.title.c_str());
         QCOMPARE(m_session->runner().score(), 90);
     }
 
     /// The feedback of a round gives its own count, without the notifications of later rounds.
-    void oneRuleForEverything()
+    void countsNotificationsPerRound()
     {
-        open();
-        auto answer = ours();
-        answer.rules = lt::with(fileOfLab("rules.yml"), "up{job=\"app\"}", "up");
-        build(answer);
+        openAtBuildStep();
+        auto solution = referenceSolution();
+        solution.rules = lt::with(readPairLabFile("rules.yml"), "up{job=\"app\"}", "up");
+        applySolution(solution);
         QVERIFY(m_session->play());
         m_session->world().runUntil([] { return false; }, 4min);
         const auto round = m_session->runner().view().steps[3].rounds.front();
-        QVERIFY2(round.told == 2 && round.text.starts_with("The webhook received 2 notifications about the app"),
+        QVERIFY2(round.notificationCount == 2 &&
+                round.text.starts_with("The webhook received 2 notifications about the app"),
             round.text.c_str());
     }
 
     /// A finding has the location of the mistake, and disappears when that is fixed.
-    void theLinterReadsAlong()
+    void lintFindingsFollowEdits()
     {
-        open();
-        const auto all = findings();
-        const auto label = std::ranges::find(all, "replica-label-in-alerts", &halab::lab::LintFinding::rule);
-        QVERIFY(label != all.end());
-        QCOMPARE(label->file, std::string(configuration));
+        openAtBuildStep();
+        const auto allFindings = findings();
+        const auto label = std::ranges::find(allFindings, "replica-label-in-alerts", &halab::lab::LintFinding::rule);
+        QVERIFY(label != allFindings.end());
+        QCOMPARE(label->file, std::string(prometheusConfigPath));
         QCOMPARE(label->line, 5);
-        const auto peers = std::ranges::find(all, "cluster-not-connected", &halab::lab::LintFinding::rule);
-        QVERIFY(peers != all.end());
+        const auto peers = std::ranges::find(allFindings, "cluster-not-connected", &halab::lab::LintFinding::rule);
+        QVERIFY(peers != allFindings.end());
         QVERIFY2(peers->node.starts_with("alertmanager-") && peers->file.empty(), "it stands among the flags");
-        QVERIFY2(!finds("no-dead-mans-switch"), "the lab does not ask for it");
-        write("prometheus-1", configuration, ours().a);
-        const auto rest = findings();
-        const auto other = std::ranges::find(rest, "replica-label-in-alerts", &halab::lab::LintFinding::rule);
-        QVERIFY(other != rest.end());
+        QVERIFY2(!hasFinding("no-dead-mans-switch"), "the lab does not ask for it");
+        writeConfig("prometheus-1", prometheusConfigPath, referenceSolution().firstConfig);
+        const auto remaining = findings();
+        const auto other = std::ranges::find(remaining, "replica-label-in-alerts", &halab::lab::LintFinding::rule);
+        QVERIFY(other != remaining.end());
         QCOMPARE(other->node, std::string("prometheus-2")); // it still sends the label
-        write("prometheus-2", configuration, ours().b);
-        QVERIFY(!finds("replica-label-in-alerts"));
-        QVERIFY(finds("cluster-not-connected"));
+        writeConfig("prometheus-2", prometheusConfigPath, referenceSolution().secondConfig);
+        QVERIFY(!hasFinding("replica-label-in-alerts"));
+        QVERIFY(hasFinding("cluster-not-connected"));
     }
 
     /// The files and flags are correct, but no server has been reloaded or restarted.
-    void writtenIsNotEnough()
+    void unloadedConfigurationDoesNotPass()
     {
-        open();
-        for (const auto& [member, peers] : ours().peers)
+        openAtBuildStep();
+        for (const auto& [member, peers] : referenceSolution().peers)
             QVERIFY(m_session->perform(
-                {.fault = "args.set", .node = member, .other = {}, .flags = {{"cluster.peer", {peers}}}},
+                {.fault = "args.set", .node = member, .otherNode = {}, .flags = {{"cluster.peer", {peers}}}},
                 Actor::Student));
         for (const std::string server : {"prometheus-1", "prometheus-2"}) {
-            write(server, configuration, server == "prometheus-1" ? ours().a : ours().b);
-            write(server, rules, ours().rules);
+            writeConfig(server, prometheusConfigPath,
+                server == "prometheus-1" ? referenceSolution().firstConfig : referenceSolution().secondConfig);
+            writeConfig(server, prometheusRulesPath, referenceSolution().rules);
         }
         m_session->world().runUntil([] { return false; }, 10s);
         const auto* judge = m_session->runner().judge("c3");
-        QVERIFY(judge->verdict() != Verdict::Pass);
+        QVERIFY(judge->verdict() != ExerciseVerdict::Pass);
         QVERIFY2(judge->text().find("not all are in use") != std::string::npos, judge->text().c_str());
     }
 
     /// After the lint step has passed, the second Alertmanager is removed from both Prometheus configurations.
-    void aTrialThatFails()
+    void failedTrialCanBeRepeated()
     {
-        open();
-        build(ours());
-        QCOMPARE(step(), std::string("trial"));
+        openAtBuildStep();
+        applySolution(referenceSolution());
+        QCOMPARE(currentStepId(), std::string("trial"));
         for (const std::string server : {"prometheus-1", "prometheus-2"}) {
-            write(server, configuration, lt::with(ours().a, "      - alertmanager-2:9093\n\n", "\n"));
-            act("reload", server);
+            writeConfig(server, prometheusConfigPath,
+                lt::with(referenceSolution().firstConfig, "      - alertmanager-2:9093\n\n", "\n"));
+            performAndWait("reload", server);
         }
         QVERIFY(m_session->play());
         m_session->world().runUntil([] { return false; }, 5min);
         const auto rounds = m_session->runner().view().steps[3].rounds;
-        QCOMPARE(rounds[0].verdict, Verdict::Fail);
-        QCOMPARE(rounds[0].told, 0);
+        QCOMPARE(rounds[0].verdict, ExerciseVerdict::Fail);
+        QCOMPARE(rounds[0].notificationCount, 0);
         QVERIFY2(
             rounds[0].text.find("after the linter had found nothing") != std::string::npos, rounds[0].text.c_str());
-        QCOMPARE(rounds[1].verdict, Verdict::Pass);
-        QCOMPARE(step(), std::string("trial"));
-        build(ours());
+        QCOMPARE(rounds[1].verdict, ExerciseVerdict::Pass);
+        QCOMPARE(currentStepId(), std::string("trial"));
+        applySolution(referenceSolution());
         QVERIFY(m_session->play());
-        m_session->world().runUntil([this] { return step() != "trial"; }, 10min);
-        QCOMPARE(step(), std::string("single"));
+        m_session->world().runUntil([this] { return currentStepId() != "trial"; }, 10min);
+        QCOMPARE(currentStepId(), std::string("single"));
     }
 };
 

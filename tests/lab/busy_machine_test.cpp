@@ -26,54 +26,55 @@ public:
 
     halab::MachineClocks clocks()
     {
-        return {.steady = [this] { return steady(); }, .wall = [this] { return halab::machineDate() + m_away; }};
+        return {.steady = [this] { return readSteadyClock(); },
+            .wall = [this] { return halab::machineDate() + m_totalStallTime; }};
     }
 
 private:
-    halab::Duration steady()
+    halab::Duration readSteadyClock()
     {
         constexpr std::uint64_t readingsPerStall = 200;
         if (m_random.below(readingsPerStall) == 0)
-            m_away += std::chrono::milliseconds{m_random.below(m_stallMax)};
-        return halab::steadyTime() + m_away;
+            m_totalStallTime += std::chrono::milliseconds{m_random.below(m_stallMax)};
+        return halab::steadyTime() + m_totalStallTime;
     }
 
     halab::Random m_random;
     std::uint64_t m_stallMax; ///< in milliseconds
-    halab::Duration m_away{};
+    halab::Duration m_totalStallTime{};
 };
 
 class BusyMachineTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aRightSolutionPasses_data()
+    void correctSolutionPassesDespiteStalls_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<int>("speed");
         QTest::addColumn<int>("stallMax");
         QTest::addColumn<int>("seed");
         for (int seed = 1; seed <= std::max(1, qEnvironmentVariableIntValue("HALAB_RUNS")); ++seed) {
-            const auto row = [seed](const char* lab, int speed, int stallMax) {
+            const auto addRow = [seed](const char* lab, int speed, int stallMax) {
                 QTest::addRow("%s at x%d, stalls up to %d ms, seed %d", lab, speed, stallMax, seed)
                     << lab << speed << stallMax << seed;
             };
-            row("lose-one-prometheus", 50, 100);
-            row("lose-one-prometheus", 50, 2000);
+            addRow("lose-one-prometheus", 50, 100);
+            addRow("lose-one-prometheus", 50, 2000);
             for (const char* lab : {"silence-sync", "split-brain", "half-a-reload", "tell-every-one"})
-                row(lab, 5, 2000);
+                addRow(lab, 5, 2000);
         }
     }
 
-    void aRightSolutionPasses()
+    void correctSolutionPassesDespiteStalls()
     {
         QFETCH(QString, lab);
         QFETCH(int, speed);
         QFETCH(int, stallMax);
         QFETCH(int, seed);
-        const auto files = halab::makeMachineHost();
+        const auto machineHost = halab::makeMachineHost();
         const auto folder = lt::sourceFolder() + "/labs/" + lab.toStdString();
-        auto exercise = halab::lab::loadExercise(files->host().disk(), folder, "classroom");
+        auto exercise = halab::lab::loadExercise(machineHost->host().disk(), folder, "classroom");
         QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
         StallingMachine machine(std::uint64_t(seed), stallMax);
         const auto labSeed = exercise->seed;
@@ -82,7 +83,7 @@ private Q_SLOTS:
             std::move(*exercise),
             halab::makeLoopbackWorld({.speed = double(speed), .reach = halab::Reach::Lab, .clocks = machine.clocks()}));
         QVERIFY(session.begin());
-        lt::expectSolvedItPasses(session, 10min);
+        lt::verifySolutionPasses(session, 10min);
     }
 };
 

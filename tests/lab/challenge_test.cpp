@@ -7,14 +7,14 @@
 #include "support/registry.h"
 
 using namespace std::chrono_literals;
-using halab::lab::Verdict;
+using halab::lab::ExerciseVerdict;
 namespace lt = halab::test::lab;
 
-namespace challenge_test_detail {
+namespace {
 
 /// Returns a challenge with the given move rules. It is won if the node "goal" stays stopped for one second after the
 /// student presses the test button.
-std::string labWith(const std::string& moves)
+std::string challengeLabYaml(const std::string& moves)
 {
     return R"(halab: 2
 id: small
@@ -46,7 +46,7 @@ finish: {text: The end.}
 )";
 }
 
-halab::http::Request notification()
+halab::http::Request manualNotificationRequest()
 {
     halab::http::Request request;
     request.method = "POST";
@@ -56,190 +56,189 @@ halab::http::Request notification()
 }
 
 /// Performs commands such as "stop goal; partition goal other; play", one second apart.
-void act(const lt::Run& run, const QString& commands)
+void performMoves(const lt::StudentRun& run, const QString& commands)
 {
     for (const auto& command : commands.split(QStringLiteral("; "))) {
         const auto words = command.split(u' ');
-        halab::lab::LabCommand done{.fault = words[0].toStdString(), .node = {}, .other = words.value(2).toStdString()};
-        (words[0].startsWith(u"machine") ? done.place : done.node) = words.value(1).toStdString();
+        halab::lab::LabCommand labCommand{
+            .fault = words[0].toStdString(), .node = {}, .otherNode = words.value(2).toStdString()};
+        (words[0].startsWith(u"machine") ? labCommand.machineOrZone : labCommand.node) = words.value(1).toStdString();
         if (words[0] == u"args.set")
-            done.flags["answer.delay"] = {std::exchange(done.other, {})};
+            labCommand.flags["answer.delay"] = {std::exchange(labCommand.otherNode, {})};
         if (words[0] == u"play")
             (void)run->play();
         else if (words[0] == u"post")
-            run->request(done.node, notification(), 1s, [](const auto& /*answer*/) {});
+            run->request(labCommand.node, manualNotificationRequest(), 1s, [](const auto& /*answer*/) {});
         else
-            (void)run->perform(done, halab::lab::Actor::Student);
-        run.pass(1s);
+            (void)run->perform(labCommand, halab::lab::Actor::Student);
+        run.runFor(1s);
     }
-    run.pass(2s);
+    run.runFor(2s);
 }
 
-halab::lab::SessionOptions optionsFor(const std::string& folder)
+halab::lab::SessionOptions challengeSessionOptions(const std::string& folder)
 {
     return {.labFolder = folder, .runtime = "simulated", .timing = "classroom", .headless = true, .records = true};
 }
 
-} // namespace challenge_test_detail
+} // namespace
 
 class ChallengeTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void linesAreCounted_data()
+    void countsChangedLines_data()
     {
         QTest::addColumn<QString>("after");
         QTest::addColumn<int>("changed");
-        const auto row = [](const char* name, const QString& after, int changed) {
+        const auto addRow = [](const char* name, const QString& after, int changed) {
             QTest::newRow(name) << after << changed;
         };
-        row("the same", "a: 1\nb: 2\nc: 3\n", 0);
-        row("comments and blanks", "# why\na: 1  # so\r\n\n  # more\nb: 2 \nc: 3", 0);
-        row("replaced", "a: 1\nb: 5\nc: 3\n", 1);
-        row("indented", "a: 1\n  b: 2\nc: 3\n", 1);
-        row("added and removed", "z: 0\na: 1\nb: 2\n", 2);
-        row("both ends", "a: 0\nb: 2\nc: 0\n", 2);
-        row("emptied", "", 3);
-        row("too long to compare", QStringLiteral("x: 1\n").repeated(100'000), 100'000);
+        addRow("the same", "a: 1\nb: 2\nc: 3\n", 0);
+        addRow("comments and blanks", "# why\na: 1  # so\r\n\n  # more\nb: 2 \nc: 3", 0);
+        addRow("replaced", "a: 1\nb: 5\nc: 3\n", 1);
+        addRow("indented", "a: 1\n  b: 2\nc: 3\n", 1);
+        addRow("added and removed", "z: 0\na: 1\nb: 2\n", 2);
+        addRow("both ends", "a: 0\nb: 2\nc: 0\n", 2);
+        addRow("emptied", "", 3);
+        addRow("too long to compare", QStringLiteral("x: 1\n").repeated(100'000), 100'000);
     }
 
-    void linesAreCounted()
+    void countsChangedLines()
     {
         QFETCH(QString, after);
         QFETCH(int, changed);
-        QCOMPARE(halab::lab::changedLines("a: 1\nb: 2\nc: 3\n", after.toStdString()), changed);
-        QCOMPARE(halab::lab::changedLines(after.toStdString(), "a: 1\nb: 2\nc: 3\n"), changed);
+        QCOMPARE(halab::lab::countChangedLines("a: 1\nb: 2\nc: 3\n", after.toStdString()), changed);
+        QCOMPARE(halab::lab::countChangedLines(after.toStdString(), "a: 1\nb: 2\nc: 3\n"), changed);
     }
 
-    void movesAreJudged_data()
+    void countsMovesAndEnforcesRules_data()
     {
         QTest::addColumn<QString>("rules");
         QTest::addColumn<QString>("commands");
         QTest::addColumn<int>("moves");
         QTest::addColumn<QString>("lost"); // why the challenge is lost; empty if it is won
-        const auto row = [](const char* name, const char* rules, const char* commands, int moves, const char* lost) {
+        const auto addRow = [](const char* name, const char* rules, const char* commands, int moves, const char* lost) {
             QTest::newRow(name) << QString(rules) << QString(commands) << moves << QString(lost);
         };
-        row("the button is no move", "{fewest: 1, most: 1, spare: hook}", "play; stop goal; play", 1, "");
-        row("another way", "{fewest: 1}", "pause goal; kill goal; play", 2, "");
-        row("a refused command is no move", "{fewest: 1, most: 1}", "start goal; stop goal; play", 1, "");
-        row("an edit counts with its restart", "{fewest: 1}", "args.set other 1s; restart other; stop goal; play", 2,
+        addRow("the button is no move", "{fewest: 1, most: 1, spare: hook}", "play; stop goal; play", 1, "");
+        addRow("another way", "{fewest: 1}", "pause goal; kill goal; play", 2, "");
+        addRow("a refused command is no move", "{fewest: 1, most: 1}", "start goal; stop goal; play", 1, "");
+        addRow("an edit counts with its restart", "{fewest: 1}", "args.set other 1s; restart other; stop goal; play", 2,
             "");
-        row("a link in both directions", "{fewest: 1}", "link goal other; link other goal; stop goal; play", 2, "");
-        row("a link again", "{fewest: 1}", "link goal other; link other goal; link goal other; stop goal; play", 3, "");
-        row("lines", "{count: lines, fewest: 1}", "args.set other 1s; args.set other 2s; stop goal; play", 1, "");
-        row("too many lines", "{count: lines, fewest: 1, most: 1}",
+        addRow("a link in both directions", "{fewest: 1}", "link goal other; link other goal; stop goal; play", 2, "");
+        addRow(
+            "a link again", "{fewest: 1}", "link goal other; link other goal; link goal other; stop goal; play", 3, "");
+        addRow("lines", "{count: lines, fewest: 1}", "args.set other 1s; args.set other 2s; stop goal; play", 1, "");
+        addRow("too many lines", "{count: lines, fewest: 1, most: 1}",
             "args.set other 1s; args.set goal 1s; stop goal; play", 2, "the limit of this challenge is 1");
-        row("too many", "{fewest: 1, most: 1}", "reload other; stop goal; play", 2, "the limit of this challenge is 1");
-        row("not allowed", "{fewest: 1, only: stop}", "kill goal; play", 1, "“Kill (goal)” is against the rules");
-        row("an edit is not allowed", "{fewest: 1, only: stop}", "args.set goal 1s; stop goal; play", 1, "against");
-        row("a spared node", "{fewest: 1, spare: other}", "restart other; stop goal; play", 2, "Restart (other)");
-        row("its link", "{fewest: 1, spare: other}", "partition goal other; stop goal; play", 2, "goal – other");
-        row("its machine", "{fewest: 1, spare: other}", "machine.off a; play", 1, "Switch off (a)");
-        row("a condition, also afterwards", "{fewest: 1}", "pause other; resume other; stop goal; play", 3, "awake");
-        row("a notification by hand", "{fewest: 1}", "post hook; stop goal; play", 1, "sent by hand");
+        addRow(
+            "too many", "{fewest: 1, most: 1}", "reload other; stop goal; play", 2, "the limit of this challenge is 1");
+        addRow("not allowed", "{fewest: 1, only: stop}", "kill goal; play", 1, "“Kill (goal)” is against the rules");
+        addRow("an edit is not allowed", "{fewest: 1, only: stop}", "args.set goal 1s; stop goal; play", 1, "against");
+        addRow("a spared node", "{fewest: 1, spare: other}", "restart other; stop goal; play", 2, "Restart (other)");
+        addRow("its link", "{fewest: 1, spare: other}", "partition goal other; stop goal; play", 2, "goal – other");
+        addRow("its machine", "{fewest: 1, spare: other}", "machine.off a; play", 1, "Switch off (a)");
+        addRow("a condition, also afterwards", "{fewest: 1}", "pause other; resume other; stop goal; play", 3, "awake");
+        addRow("a notification by hand", "{fewest: 1}", "post hook; stop goal; play", 1, "sent by hand");
     }
 
-    void movesAreJudged()
+    void countsMovesAndEnforcesRules()
     {
-        namespace detail = challenge_test_detail;
         QFETCH(QString, rules);
         QFETCH(QString, commands);
         QFETCH(int, moves);
         QFETCH(QString, lost);
-        const lt::LabFolder folder(detail::labWith(rules.toStdString()));
-        const lt::Run run(detail::optionsFor(folder.path()));
-        detail::act(run, commands);
+        const lt::LabFolder folder(challengeLabYaml(rules.toStdString()));
+        const lt::StudentRun run(challengeSessionOptions(folder.path()));
+        performMoves(run, commands);
         const auto guide = run->runner().view();
         const auto& step = guide.steps.front();
         QCOMPARE(step.moves->count, moves);
         QCOMPARE(guide.finished, lost.isEmpty());
         QCOMPARE(guide.score, lost.isEmpty() ? 100 : 0);
-        QCOMPARE(step.again.empty(), lost.isEmpty());
+        QCOMPARE(step.retryInstructions.empty(), lost.isEmpty());
         QVERIFY2(QString::fromStdString(step.checks.front().text).contains(lost), step.checks.front().text.c_str());
         QCOMPARE(guide.finishText.starts_with("**" + step.moves->text), lost.isEmpty());
         QVERIFY(guide.obstacles.empty());
 
         const auto recording = halab::lab::readRecording(run->recording({}).value());
         QVERIFY(recording);
-        const auto again = halab::lab::Regrade::begin(*recording);
-        QVERIFY(again);
-        (*again)->finish();
-        QCOMPARE((*again)->guide().steps.front().moves->text, step.moves->text);
-        QCOMPARE((*again)->guide().score, guide.score);
+        const auto regrade = halab::lab::Regrader::create(*recording);
+        QVERIFY(regrade);
+        (*regrade)->finish();
+        QCOMPARE((*regrade)->guide().steps.front().moves->text, step.moves->text);
+        QCOMPARE((*regrade)->guide().score, guide.score);
     }
 
-    void aLostOneBeginsAgain()
+    void lostChallengeCanBeRetried()
     {
-        namespace detail = challenge_test_detail;
-        const lt::LabFolder folder(detail::labWith("{fewest: 1, most: 1}"));
-        lt::Run run(detail::optionsFor(folder.path()));
-        detail::act(run, "stop other; stop goal");
+        const lt::LabFolder folder(challengeLabYaml("{fewest: 1, most: 1}"));
+        lt::StudentRun run(challengeSessionOptions(folder.path()));
+        performMoves(run, "stop other; stop goal");
         QVERIFY(run->runner().hasFailed());
         QCOMPARE(run.tryAgain(), std::string());
-        QCOMPARE(run.view(0).moves->text, std::string("Actions: 0. Fewest known: 1."));
-        detail::act(run, "stop goal; play");
-        QCOMPARE(run->runner().verdict(), Verdict::Pass);
+        QCOMPARE(run.stepView(0).moves->text, std::string("Actions: 0. Fewest known: 1."));
+        performMoves(run, "stop goal; play");
+        QCOMPARE(run->runner().verdict(), ExerciseVerdict::Pass);
     }
 
     /// A test that failed before the move does not show that the move is wrong.
-    void onlyATestedMoveSendsBack()
+    void suggestsRetryOnlyAfterMoveIsTested()
     {
-        namespace detail = challenge_test_detail;
-        const lt::LabFolder folder(detail::labWith("{fewest: 1, most: 1}"));
-        const lt::Run run(detail::optionsFor(folder.path()));
-        detail::act(run, "play; stop other");
-        QVERIFY(run->runner().hasFailed() && run.view(0).again.empty());
-        detail::act(run, "play");
-        QVERIFY(!run.view(0).again.empty());
+        const lt::LabFolder folder(challengeLabYaml("{fewest: 1, most: 1}"));
+        const lt::StudentRun run(challengeSessionOptions(folder.path()));
+        performMoves(run, "play; stop other");
+        QVERIFY(run->runner().hasFailed() && run.stepView(0).retryInstructions.empty());
+        performMoves(run, "play");
+        QVERIFY(!run.stepView(0).retryInstructions.empty());
     }
 
-    void aPartOfTheGoalGivesNoPoints()
+    void partialGoalEarnsNoPoints()
     {
-        namespace detail = challenge_test_detail;
-        const lt::LabFolder folder(detail::labWith("{fewest: 1}"));
-        const lt::Run run(detail::optionsFor(folder.path()));
-        detail::act(run, "play");
-        QCOMPARE(run->runner().judge("easy")->verdict(), Verdict::Pass);
+        const lt::LabFolder folder(challengeLabYaml("{fewest: 1}"));
+        const lt::StudentRun run(challengeSessionOptions(folder.path()));
+        performMoves(run, "play");
+        QCOMPARE(run->runner().judge("easy")->verdict(), ExerciseVerdict::Pass);
         QVERIFY(run->skipStep());
         QCOMPARE(run->runner().score(), 0);
     }
 
-    void mistakesOfAuthorsAreNamed_data()
+    void rejectsInvalidChallengeDefinition_data()
     {
         QTest::addColumn<QString>("piece");
         QTest::addColumn<QString>("other");
         QTest::addColumn<QString>("error");
-        const auto row = [](const char* piece, const char* other, const char* error) {
-            QTest::newRow(error) << QString(piece) << QString(other) << QString(error);
+        const auto addRow = [](const char* oldText, const char* newText, const char* error) {
+            QTest::newRow(error) << QString(oldText) << QString(newText) << QString(error);
         };
-        row("    moves: {fewest: 2}\n", "", "“moves”");
-        row("fewest: 2", "fewest: 2, most: 1", "nobody can pass");
-        row("fewest: 2", "fewest: 2, only: halt", "“halt”, which is no move");
-        row("fewest: 2", "fewest: 2, spare: nobody", "“nobody”, which is not a node");
-        row("name: other, state: paused", "name: ghost, state: paused", "there is no node “ghost”");
-        row("kind: challenge", "kind: do", "needs a step of the kind “challenge”");
-        row("finish:",
+        addRow("    moves: {fewest: 2}\n", "", "“moves”");
+        addRow("fewest: 2", "fewest: 2, most: 1", "nobody can pass");
+        addRow("fewest: 2", "fewest: 2, only: halt", "“halt”, which is no move");
+        addRow("fewest: 2", "fewest: 2, spare: nobody", "“nobody”, which is not a node");
+        addRow("name: other, state: paused", "name: ghost, state: paused", "there is no node “ghost”");
+        addRow("kind: challenge", "kind: do", "needs a step of the kind “challenge”");
+        addRow("finish:",
             "  - {id: b, title: B, text: B., kind: do, solve: [{wait: 1s}], checks: [{id: b, drill: passed}]}\nfinish:",
             "the only step");
-        row("[{restart: hook}]", "[{play: {}}]", "belongs into the “solve”");
-        row("[{restart: hook}]", "[{drill: {failures: flood, promises: once}}]", "does not know “flood”");
-        row("[{restart: hook}]", "[{drill: {failures: kill, promises: safe}}]", "does not know “safe”");
-        row("node: {name: goal, state: stopped}", "drill: failed", "write “drill: passed”");
+        addRow("[{restart: hook}]", "[{play: {}}]", "belongs into the “solve”");
+        addRow("[{restart: hook}]", "[{drill: {failures: flood, promises: once}}]", "does not know “flood”");
+        addRow("[{restart: hook}]", "[{drill: {failures: kill, promises: safe}}]", "does not know “safe”");
+        addRow("node: {name: goal, state: stopped}", "drill: failed", "write “drill: passed”");
     }
 
-    void mistakesOfAuthorsAreNamed()
+    void rejectsInvalidChallengeDefinition()
     {
         QFETCH(QString, piece);
         QFETCH(QString, other);
         QFETCH(QString, error);
-        const auto text = challenge_test_detail::labWith("{fewest: 2}");
+        const auto text = challengeLabYaml("{fewest: 2}");
         const auto loaded = lt::load(lt::with(text, piece.toStdString(), other.toStdString()));
         QVERIFY(!loaded);
         QVERIFY2(QString::fromStdString(loaded.error().toString()).contains(error), loaded.error().toString().c_str());
     }
 
-    void theSolutionHasTheFewestMoves_data()
+    void solutionUsesFewestKnownMoves_data()
     {
         QTest::addColumn<QString>("lab");
         const auto machine = halab::makeMachineHost();
@@ -249,27 +248,27 @@ private Q_SLOTS:
     }
 
     /// This proves that the minimum shown to students is achievable.
-    void theSolutionHasTheFewestMoves()
+    void solutionUsesFewestKnownMoves()
     {
         QFETCH(QString, lab);
-        const lt::Run run(challenge_test_detail::optionsFor(lab.toStdString()));
-        const auto& step = run.spec();
+        const lt::StudentRun run(challengeSessionOptions(lab.toStdString()));
+        const auto& step = run.stepSpec();
         QVERIFY2(lt::playSolved(*run, 10min), lt::describe(*run).constData());
-        QCOMPARE(run.view(0).moves->count, step.challenge->fewest);
+        QCOMPARE(run.stepView(0).moves->count, step.challenge->fewest);
         QVERIFY(step.hints.size() >= 3 && std::ranges::is_sorted(step.hints, {}, &halab::lab::Hint::cost));
     }
 
-    void aDrillOfOtherFilesDoesNotCount()
+    void editInvalidatesRunningDrill()
     {
-        const lt::Run run(challenge_test_detail::optionsFor(lt::sourceFolder() + "/labs/fewest-lines"));
+        const lt::StudentRun run(challengeSessionOptions(lt::sourceFolder() + "/labs/fewest-lines"));
         QVERIFY(run->play());
-        QVERIFY(run.pass([&] { return run.view(0).checks.front().progress > 0; }, 1min));
-        QCOMPARE(run.view(0).checks.front().verdict, Verdict::Unknown);
+        QVERIFY(run.runUntil([&] { return run.stepView(0).checks.front().progress > 0; }, 1min));
+        QCOMPARE(run.stepView(0).checks.front().verdict, ExerciseVerdict::Unknown);
         const halab::lab::LabCommand edit{
-            .fault = "args.set", .node = "alertmanager-1", .other = {}, .flags = {{"cluster.peer", {}}}};
+            .fault = "args.set", .node = "alertmanager-1", .otherNode = {}, .flags = {{"cluster.peer", {}}}};
         QVERIFY(run->perform(edit, halab::lab::Actor::Student));
-        QCOMPARE(run.view(0).checks.front().verdict, Verdict::Fail);
-        QVERIFY(run.view(0).checks.front().text.ends_with("Run it again."));
+        QCOMPARE(run.stepView(0).checks.front().verdict, ExerciseVerdict::Fail);
+        QVERIFY(run.stepView(0).checks.front().text.ends_with("Run it again."));
     }
 };
 

@@ -20,13 +20,13 @@ namespace {
 
 /// Returns the files of a cluster with a Prometheus pair, an Alertmanager pair, a receiver and a target. It uses the
 /// workshop's configuration with shorter intervals.
-std::map<std::string, std::string> smallCluster()
+std::map<std::string, std::string> smallClusterFiles()
 {
     std::vector<NodeSpec> nodes{workshopNode(NodeKind::Receiver, {})};
     for (const auto kind :
         {NodeKind::Target, NodeKind::Alertmanager, NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Prometheus})
-        nodes = *grown(nodes, furtherNode(nodes, kind, {}));
-    auto files = labFiles({.title = "Mine", .timings = {}}, nodes);
+        nodes = *withNodeAdded(nodes, makeAdditionalNode(nodes, kind, {}));
+    auto files = generateLabFiles({.title = "Mine", .timingsYaml = {}}, nodes);
     for (auto& [path, text] : files) {
         for (const auto& [slow, quick] : {std::pair{"scrape_interval: 30s", "scrape_interval: 1s"},
                  {"scrape_timeout: 10s", "scrape_timeout: 1s\n  evaluation_interval: 1s"}, {"for: 1m", "for: 2s"},
@@ -38,8 +38,8 @@ std::map<std::string, std::string> smallCluster()
 }
 
 /// A temporary folder that contains the given files.
-struct Folder {
-    explicit Folder(const std::map<std::string, std::string>& files)
+struct TempClusterFolder {
+    explicit TempClusterFolder(const std::map<std::string, std::string>& files)
     {
         for (const auto& [path, text] : files) {
             const QFileInfo info(folder.filePath(QString::fromStdString(path)));
@@ -52,7 +52,7 @@ struct Folder {
     QTemporaryDir folder;
 };
 
-std::unique_ptr<Session> open(const Folder& folder, const QString& runtime)
+std::unique_ptr<Session> openClusterSession(const TempClusterFolder& folder, const QString& runtime)
 {
     auto session = Session::open({.labFolder = folder.folder.path().toStdString(),
         .runtime = runtime.toStdString(),
@@ -63,7 +63,7 @@ std::unique_ptr<Session> open(const Folder& folder, const QString& runtime)
     return session ? std::move(*session) : nullptr;
 }
 
-NodeView nodeOf(Session& session, const std::string& name)
+NodeView nodeViewNamed(Session& session, const std::string& name)
 {
     const auto nodes = session.snapshot().nodes;
     const auto found = std::ranges::find(nodes, name, &NodeView::name);
@@ -84,10 +84,10 @@ private Q_SLOTS:
         QTest::newRow("loopback") << "loopback";
     }
 
-    void itGetsReadyAndNeverEnds()
+    void becomesReadyAndNeverFinishes()
     {
-        const Folder folder(smallCluster());
-        const auto session = open(folder, QStringLiteral("simulated"));
+        const TempClusterFolder folder(smallClusterFiles());
+        const auto session = openClusterSession(folder, QStringLiteral("simulated"));
         QVERIFY(session);
         QVERIFY(session->exercise().isCluster());
         QVERIFY(session->world().runUntil([&] { return session->runner().isReady(); }, 1min));
@@ -98,82 +98,83 @@ private Q_SLOTS:
         QVERIFY(!session->solveStep());
     }
 
-    void nodesComeAndGo_data() { runtimes_data(); }
-    void nodesComeAndGo()
+    void addsRemovesAndRestoresNodes_data() { runtimes_data(); }
+    void addsRemovesAndRestoresNodes()
     {
         QFETCH(const QString, runtime);
-        const Folder folder(smallCluster());
-        const auto session = open(folder, runtime);
+        const TempClusterFolder folder(smallClusterFiles());
+        const auto session = openClusterSession(folder, runtime);
         QVERIFY(session);
         auto& world = session->world();
-        const auto until = [&](const std::function<bool()>& holds) { return world.runUntil(holds, 90s); };
-        const auto members = [&](const std::string& node) { return nodeOf(*session, node).members; };
-        QVERIFY(until([&] { return members("alertmanager-1") == 2; }));
+        const auto runUntil = [&](const std::function<bool()>& condition) { return world.runUntil(condition, 90s); };
+        const auto memberCount = [&](const std::string& node) { return nodeViewNamed(*session, node).members; };
+        QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 2; }));
 
         const auto member = session->addNode(NodeKind::Alertmanager, Actor::Student);
         QVERIFY2(member, member ? "" : member.error().message.c_str());
         QCOMPARE(*member, std::string("alertmanager-3"));
-        QVERIFY(until([&] { return members("alertmanager-1") == 3 && members("alertmanager-3") == 3; }));
+        QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 3 && memberCount("alertmanager-3") == 3; }));
 
         const auto server = session->addNode(NodeKind::Prometheus, Actor::Student);
         QVERIFY(server.has_value());
-        QVERIFY(until([&] { return nodeOf(*session, *server).targetsUp == 7; })); // three of each program, and app
-        QVERIFY(until([&] { return nodeOf(*session, "prometheus-1").targetsUp == 7; }));
+        QVERIFY(runUntil(
+            [&] { return nodeViewNamed(*session, *server).targetsUp == 7; })); // three of each program, and app
+        QVERIFY(runUntil([&] { return nodeViewNamed(*session, "prometheus-1").targetsUp == 7; }));
 
         // All three Prometheus servers alert all three Alertmanagers, and only one notification is sent.
         QVERIFY(test::lab::act(*session, "stop", "app"));
-        QVERIFY(until([&] { return nodeOf(*session, "webhook").notificationsFiring > 0; }));
-        QVERIFY(until([&] { return nodeOf(*session, "alertmanager-3").alertsFiring > 0; }));
+        QVERIFY(runUntil([&] { return nodeViewNamed(*session, "webhook").notificationsFiring > 0; }));
+        QVERIFY(runUntil([&] { return nodeViewNamed(*session, "alertmanager-3").alertsFiring > 0; }));
         world.runUntil([] { return false; }, 40s); // longer than the last member's peer wait
-        QCOMPARE(nodeOf(*session, "webhook").notificationsFiring, 1);
+        QCOMPARE(nodeViewNamed(*session, "webhook").notificationsFiring, 1);
 
         const auto before = session->asLabFiles();
         QVERIFY(session->removeNode("alertmanager-3", Actor::Student));
-        QVERIFY(nodeOf(*session, "alertmanager-3").name.empty());
+        QVERIFY(nodeViewNamed(*session, "alertmanager-3").name.empty());
         QVERIFY(!test::lab::act(*session, "start", "alertmanager-3"));
-        QVERIFY(until([&] { return members("alertmanager-1") == 2; }));
+        QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 2; }));
         for (const auto& [path, text] : session->asLabFiles())
             QVERIFY2(text.find("alertmanager-3") == std::string::npos, path.c_str());
         QVERIFY(session->restoreNode("alertmanager-3", Actor::Student));
         QCOMPARE(session->asLabFiles(), before);
-        QVERIFY(until([&] { return members("alertmanager-1") == 3; }));
+        QVERIFY(runUntil([&] { return memberCount("alertmanager-1") == 3; }));
     }
 
-    void everyKindCanBeAdded_data()
+    void addsNodeOfEveryKind_data()
     {
         QTest::addColumn<int>("kind");
         for (const auto& info : kinds())
-            QTest::newRow(info.word.data()) << int(info.kind);
+            QTest::newRow(info.keyword.data()) << int(info.kind);
     }
-    void everyKindCanBeAdded()
+    void addsNodeOfEveryKind()
     {
         QFETCH(const int, kind);
-        const Folder folder(smallCluster());
-        const auto session = open(folder, QStringLiteral("simulated"));
+        const TempClusterFolder folder(smallClusterFiles());
+        const auto session = openClusterSession(folder, QStringLiteral("simulated"));
         QVERIFY(session);
         const auto added = session->addNode(NodeKind(kind), Actor::Student);
         QVERIFY2(added, added ? "" : added.error().message.c_str());
-        const auto runs = [&] { return nodeOf(*session, *added).state == NodeState::Running; };
-        QVERIFY(session->world().runUntil(runs, 1min));
-        QCOMPARE(nodeOf(*session, *added).kind, NodeKind(kind));
-        const Folder copy(session->asLabFiles());
-        QVERIFY(open(copy, QStringLiteral("simulated")));
+        const auto isRunning = [&] { return nodeViewNamed(*session, *added).state == NodeState::Running; };
+        QVERIFY(session->world().runUntil(isRunning, 1min));
+        QCOMPARE(nodeViewNamed(*session, *added).kind, NodeKind(kind));
+        const TempClusterFolder copy(session->asLabFiles());
+        QVERIFY(openClusterSession(copy, QStringLiteral("simulated")));
     }
 
-    void itsFilesAreALabAgain()
+    void labFilesRoundTrip()
     {
-        const Folder folder(smallCluster());
-        const auto session = open(folder, QStringLiteral("simulated"));
+        const TempClusterFolder folder(smallClusterFiles());
+        const auto session = openClusterSession(folder, QStringLiteral("simulated"));
         QVERIFY(session && session->addNode(NodeKind::Target, Actor::Student));
         const auto files = session->asLabFiles();
-        const Folder copy(files);
-        const auto again = open(copy, QStringLiteral("simulated"));
-        QVERIFY(again);
-        QCOMPARE(again->asLabFiles(), files);
-        QCOMPARE(again->exercise().nodes.size(), session->exercise().nodes.size());
+        const TempClusterFolder copy(files);
+        const auto reopened = openClusterSession(copy, QStringLiteral("simulated"));
+        QVERIFY(reopened);
+        QCOMPARE(reopened->asLabFiles(), files);
+        QCOMPARE(reopened->exercise().nodes.size(), session->exercise().nodes.size());
     }
 
-    void anExerciseKeepsItsNodes()
+    void exerciseRejectsAddingAndRemovingNodes()
     {
         const test::lab::LabFolder lab(test::lab::smallLab());
         const auto session = Session::open({.labFolder = lab.path(), .runtime = "simulated", .headless = true});
@@ -183,10 +184,10 @@ private Q_SLOTS:
         QVERIFY(!(*session)->removeNode("hook", Actor::Student));
     }
 
-    void whatNeedsStepsIsRefusedWithoutThem_data()
+    void validatesLabFileWithoutSteps_data()
     {
         QTest::addColumn<QString>("more");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("nothing else") << ""
                                       << "";
         QTest::newRow("an end") << "finish: {text: The end.}"
@@ -196,26 +197,26 @@ private Q_SLOTS:
         QTest::newRow("no name") << "  nodes: {a: {kind: receiver, names: ['a b']}}"
                                  << "is not a valid name";
     }
-    void whatNeedsStepsIsRefusedWithoutThem()
+    void validatesLabFileWithoutSteps()
     {
         QFETCH(const QString, more);
-        QFETCH(const QString, says);
+        QFETCH(const QString, expectedText);
         std::string text = "halab: 1\nid: mine\ntitle: Mine\ntopology:\n";
         text += more.startsWith(u' ')
             ? more.toStdString()
             : "  nodes: {hook: {kind: receiver, names: [hooks.slack.com, 'mail:587']}}\n" + more.toStdString();
         const auto loaded = test::lab::load(text);
-        QCOMPARE(loaded.has_value(), says.isEmpty());
-        QVERIFY2(loaded || QString::fromStdString(loaded.error().toString()).contains(says),
+        QCOMPARE(loaded.has_value(), expectedText.isEmpty());
+        QVERIFY2(loaded || QString::fromStdString(loaded.error().toString()).contains(expectedText),
             loaded ? "" : loaded.error().toString().c_str());
     }
 
     /// Host names and addresses in the user's files resolve to lab nodes, also for HTTPS and SMTP.
-    void othersAreFoundByTheirNames_data() { runtimes_data(); }
-    void othersAreFoundByTheirNames()
+    void routesExternalNamesToStandIns_data() { runtimes_data(); }
+    void routesExternalNamesToStandIns()
     {
         QFETCH(const QString, runtime);
-        const Folder folder(std::map<std::string, std::string>{{"lab.yaml", R"(halab: 1
+        const TempClusterFolder folder(std::map<std::string, std::string>{{"lab.yaml", R"(halab: 1
 id: names
 title: Names
 topology:
@@ -238,16 +239,19 @@ rule_files: [r.yml]
 scrape_configs: [{job_name: node, static_configs: [{targets: ['db.example.org:9100']}]}]
 )"},
             {"r.yml", "groups: [{name: a, rules: [{alert: Up, expr: up == 1}]}]\n"}});
-        const auto session = open(folder, runtime);
+        const auto session = openClusterSession(folder, runtime);
         QVERIFY(session);
-        const auto told = [&](const char* node) { return nodeOf(*session, node).notificationsFiring == 1; };
-        const bool areTold = session->world().runUntil([&] { return told("slack") && told("mail"); }, 90s);
-        QVERIFY2(areTold, test::lab::describe(*session).constData());
+        const auto isNotified = [&](const char* node) {
+            return nodeViewNamed(*session, node).notificationsFiring == 1;
+        };
+        const bool areNotified =
+            session->world().runUntil([&] { return isNotified("slack") && isNotified("mail"); }, 90s);
+        QVERIFY2(areNotified, test::lab::describe(*session).constData());
         const auto links = session->snapshot().links;
         for (const auto& [from, to] : {std::pair{"prom", "far"}, {"prom", "am"}, {"am", "slack"}, {"am", "mail"}}) {
-            const auto isIt = [&, &from = from, &to = to](
-                                  const LinkView& link) { return link.from == from && link.to == to; };
-            QVERIFY2(std::ranges::any_of(links, isIt), to);
+            const auto hasSameEndpoints = [&, &from = from, &to = to](
+                                              const LinkView& link) { return link.from == from && link.to == to; };
+            QVERIFY2(std::ranges::any_of(links, hasSameEndpoints), to);
         }
     }
 };

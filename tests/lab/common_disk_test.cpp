@@ -18,7 +18,7 @@ class CommonDiskTest : public QObject {
 
     /// Opens the lab with `flags` for prom-2, which is not started. Both servers write to /data unless `flags`
     /// overrides that.
-    void open(const std::string& flags, const std::string& runtime = "simulated")
+    void openLab(const std::string& flags, const std::string& runtime = "simulated")
     {
         m_session.reset();
         m_folder = std::make_unique<lt::LabFolder>(R"(halab: 1
@@ -51,7 +51,7 @@ topology:
     }
     halab::Status perform(const char* fault, const char* node)
     {
-        return m_session->perform({.fault = fault, .node = node, .other = {}}, Actor::Student);
+        return m_session->perform({.fault = fault, .node = node, .otherNode = {}}, Actor::Student);
     }
     NodeState stateOf(const std::string& name) const
     {
@@ -63,27 +63,27 @@ topology:
     }
 
 private Q_SLOTS:
-    void whoLocksTheFolderHasIt_data()
+    void lockFileBlocksSecondServer_data()
     {
         QTest::addColumn<QString>("flags");
         QTest::addColumn<QString>("runtime");
         QTest::addColumn<bool>("starts");
         for (const char* runtime : {"simulated", "loopback"}) {
-            const auto row = [&](const char* name, const char* flags, bool starts) {
+            const auto addRow = [&](const char* name, const char* flags, bool starts) {
                 QTest::newRow((std::string(name) + ", " + runtime).c_str()) << flags << runtime << starts;
             };
-            row("the same folder, locked", "storage.tsdb.use-lockfile: true", false);
-            row("the same folder, and nobody looks", "storage.tsdb.use-lockfile: false", true);
-            row("another folder", "storage.tsdb.use-lockfile: true, storage.tsdb.path: /data-2", true);
+            addRow("the same folder, locked", "storage.tsdb.use-lockfile: true", false);
+            addRow("the same folder, and nobody looks", "storage.tsdb.use-lockfile: false", true);
+            addRow("another folder", "storage.tsdb.use-lockfile: true, storage.tsdb.path: /data-2", true);
         }
     }
 
-    void whoLocksTheFolderHasIt()
+    void lockFileBlocksSecondServer()
     {
         QFETCH(QString, flags);
         QFETCH(QString, runtime);
         QFETCH(bool, starts);
-        open(flags.toStdString(), runtime.toStdString());
+        openLab(flags.toStdString(), runtime.toStdString());
         QVERIFY(m_session);
         QCOMPARE(perform("start", "prom-2").has_value(), starts);
         runFor(5s);
@@ -92,9 +92,9 @@ private Q_SLOTS:
     }
 
     /// On startup, each server reads data that the other one wrote.
-    void bothWriteAndStartAgain()
+    void serversSharingDataFolderSurviveRestarts()
     {
-        open("storage.tsdb.use-lockfile: false");
+        openLab("storage.tsdb.use-lockfile: false");
         QVERIFY(m_session);
         QVERIFY(perform("start", "prom-2"));
         runFor(3min);
@@ -107,14 +107,14 @@ private Q_SLOTS:
         }
     }
 
-    void aDiskInUseIsNotWiped()
+    void rejectsWipingDiskInUse()
     {
-        open("storage.tsdb.use-lockfile: false");
+        openLab("storage.tsdb.use-lockfile: false");
         QVERIFY(m_session);
-        const auto refused = perform("wipe", "prom-2");
-        QVERIFY(!refused);
-        QCOMPARE(refused.error().message,
-            std::string("prom-2 shares its disk with prom-1, which is running; stop it first"));
+        const auto result = perform("wipe", "prom-2");
+        QVERIFY(!result);
+        QCOMPARE(
+            result.error().message, std::string("prom-2 shares its disk with prom-1, which is running; stop it first"));
         QVERIFY(perform("stop", "prom-1"));
         runFor(2s);
         QVERIFY(perform("wipe", "prom-2"));

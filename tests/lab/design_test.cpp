@@ -17,14 +17,17 @@ using namespace std::chrono_literals;
 class DesignTest : public QObject {
     Q_OBJECT
 
-    static std::string said(const Result<std::string>& result) { return result ? *result : result.error().message; }
+    static std::string valueOrError(const Result<std::string>& result)
+    {
+        return result ? *result : result.error().message;
+    }
 
 private Q_SLOTS:
-    void eachChangeIsMadeSavedAndUndone()
+    void appliesSavesAndUndoesEachChange()
     {
         test::OpenedCluster cluster(deploy::buildCluster({.machines = 2, .zones = 2}));
         Session& session = cluster.session();
-        const std::vector<std::pair<Redesign, std::string>> changes{
+        const std::vector<std::pair<SiteEdit, std::string>> changes{
             {{.verb = "add-zone"}, "zone-c"},
             {{.verb = "add-machine"}, "machine-3"},
             {{.verb = "move", .name = "alertmanager-2", .to = "zone-c"}, "machine-3"},
@@ -38,7 +41,7 @@ private Q_SLOTS:
         std::vector<std::map<std::string, std::string>> before;
         for (const auto& [change, result] : changes) {
             before.push_back(session.asLabFiles());
-            QCOMPARE(said(session.redesign(change, Actor::Student)), result);
+            QCOMPARE(valueOrError(session.redesign(change, Actor::Student)), result);
             QVERIFY(session.asLabFiles() != before.back());
         }
         test::OpenedCluster saved(deploy::ClusterFiles{.files = session.asLabFiles(), .notes = {}});
@@ -51,17 +54,17 @@ private Q_SLOTS:
         QVERIFY(!session.redesign({.verb = "undo"}, Actor::Student));
     }
 
-    void aMovedNodeFailsWithItsNewMachine()
+    void movedNodeFailsWithItsNewMachine()
     {
         test::OpenedCluster cluster(deploy::buildCluster({.machines = 3}));
         Session& session = cluster.session();
         QVERIFY(session.redesign({.verb = "move", .name = "app", .to = "machine-2"}, Actor::Student));
-        QVERIFY(
-            session.perform({.fault = "machine.off", .node = {}, .other = {}, .place = "machine-2"}, Actor::Student));
-        const auto now = session.snapshot();
-        QCOMPARE(std::ranges::find(now.nodes, "app", &NodeView::name)->state, NodeState::Killed);
+        QVERIFY(session.perform(
+            {.fault = "machine.off", .node = {}, .otherNode = {}, .machineOrZone = "machine-2"}, Actor::Student));
+        const auto snapshot = session.snapshot();
+        QCOMPARE(std::ranges::find(snapshot.nodes, "app", &NodeView::name)->state, NodeState::Killed);
         const auto files = session.asLabFiles();
-        for (const auto& [change, words] : std::vector<std::pair<Redesign, std::string>>{
+        for (const auto& [change, expectedError] : std::vector<std::pair<SiteEdit, std::string>>{
                  {{.verb = "move", .name = "app", .to = "machine-1"}, "machine-2 is switched off"},
                  {{.verb = "move", .name = "webhook", .to = "machine-2"}, "machine-2 is switched off"},
                  {{.verb = "undo"}, "machine-2 is switched off"},
@@ -71,7 +74,8 @@ private Q_SLOTS:
                  {{.verb = "remove", .name = "machine-1"}, "nodes run on machine-1"},
                  {{.verb = "add-machine", .to = "moon"}, "no zone “moon”"}, {{.verb = "paint"}, "no change"}}) {
             const auto result = session.redesign(change, Actor::Student);
-            QVERIFY2(!result && said(result).find(words) != std::string::npos, said(result).c_str());
+            QVERIFY2(
+                !result && valueOrError(result).find(expectedError) != std::string::npos, valueOrError(result).c_str());
         }
         QCOMPARE(session.asLabFiles(), files);
         const auto added = session.addNode(NodeKind::Prometheus, Actor::Student);
@@ -81,7 +85,7 @@ private Q_SLOTS:
 
     /// In the older format, only nodes that share localhost have a machine, and its name comes from the deployment
     /// reader.
-    void anOlderSavedClusterBehavesAsBefore()
+    void loadsClusterSavedInOlderFormat()
     {
         const std::string machine = "      machine: \"Docker of compose project .\"\n";
         test::OpenedCluster cluster(deploy::ClusterFiles{
@@ -95,13 +99,13 @@ private Q_SLOTS:
                 {"conf/a.yml", "route: {receiver: a}\nreceivers: [{name: a}]\n"},
                 {"conf/p.yml", "scrape_configs: [{job_name: a, static_configs: [{targets: ['localhost:9093']}]}]\n"}},
             .notes = {}});
-        cluster.pass(70s);
+        cluster.runFor(70s);
         QCOMPARE(cluster.count(kind::targetUp, {{"node", "eye"}, {"to", "horn"}}), 1);
         QVERIFY(cluster.session().exercise().node("horn")->hasVolume);
         QVERIFY(cluster.session().asLabFiles().at("lab.yaml").find("machines:") == std::string::npos);
     }
 
-    void whoIsReachedAtLocalhostStays()
+    void rejectsMovingNodeReachedViaLocalhost()
     {
         std::vector nodes{workshopNode(NodeKind::Alertmanager, {}), workshopNode(NodeKind::Receiver, {})};
         for (auto& [path, text] : nodes[0].files)
@@ -109,30 +113,30 @@ private Q_SLOTS:
         nodes[1].names = {"localhost:8080"};
         nodes[0].machine = nodes[1].machine = "a";
         Site site{.machines = {{.name = "a"}, {.name = "b"}}};
-        const auto refusal = said(redesign(site, nodes, {.verb = "move", .name = "webhook", .to = "b"}));
-        QVERIFY2(refusal.starts_with("alertmanager-1 reaches webhook at localhost"), refusal.c_str());
+        const auto error = valueOrError(applySiteEdit(site, nodes, {.verb = "move", .name = "webhook", .to = "b"}));
+        QVERIFY2(error.starts_with("alertmanager-1 reaches webhook at localhost"), error.c_str());
     }
 
-    void aNewReceiverIsNotifiedBesideTheOldOne()
+    void notifiesBothAddedAndExistingReceiver()
     {
         test::OpenedCluster cluster(deploy::buildCluster({.prometheus = 1}));
         Session& session = cluster.session();
         const auto before = session.asLabFiles();
-        cluster.pass(1s);
-        QCOMPARE(said(session.addNode(NodeKind::Receiver, Actor::Student)), std::string("webhook-2"));
+        cluster.runFor(1s);
+        QCOMPARE(valueOrError(session.addNode(NodeKind::Receiver, Actor::Student)), std::string("webhook-2"));
         cluster.stop("app");
-        cluster.pass(200s);
+        cluster.runFor(200s);
         for (const char* receiver : {"web.hook", "webhook-2"})
             QCOMPARE(cluster.count(kind::notificationSent, {{"receiver", receiver}}), 1);
-        const auto now = session.snapshot();
-        QCOMPARE(std::ranges::find(now.nodes, "webhook-2", &NodeView::name)->notificationsFiring, 1);
+        const auto snapshot = session.snapshot();
+        QCOMPARE(std::ranges::find(snapshot.nodes, "webhook-2", &NodeView::name)->notificationsFiring, 1);
         QVERIFY(session.removeNode("webhook-2", Actor::Student));
         QCOMPARE(session.asLabFiles(), before);
     }
 
     /// An alert that matches a child route with `continue` does not reach the root receiver. Adding a route must not
     /// change that.
-    void theOthersGetWhatTheyGot()
+    void addedRoutePreservesExistingRouting()
     {
         const std::string nested =
             "route:\n  routes:\n  - receiver: extra\n    continue: true\n  - receiver: a\n    routes:\n"
@@ -143,15 +147,15 @@ private Q_SLOTS:
         const std::string& text = node.files["/a.yml"] =
             "route:\n  routes:\n  - {receiver: b, matchers: [x=y], continue: true}\n"
             "  receiver: a\nreceivers: [{name: a}, {name: b}]\n";
-        QVERIFY(addRoute(node, receiver));
+        QVERIFY(addReceiverRoute(node, receiver));
         QCOMPARE(text.substr(0, nested.size()), nested);
         node.files["/a.yml"] =
             "route:\n  receiver: a\n  routes: [{receiver: a, continue: true}]\nreceivers: [{name: a}]\n";
-        const auto refused = addRoute(node, receiver);
-        QVERIFY(!refused && refused.error().message.find("by hand") != std::string::npos);
+        const auto result = addReceiverRoute(node, receiver);
+        QVERIFY(!result && result.error().message.find("by hand") != std::string::npos);
     }
 
-    void aDesignIsRepeatedFromTheJournal()
+    void replaysDesignChangeFromJournal()
     {
         const QTemporaryDir folder;
         const SessionOptions options{.labFolder = folder.path().toStdString(), .runtime = "simulated"};
@@ -160,23 +164,23 @@ private Q_SLOTS:
         const auto first = halab::lab::journal::open(options);
         QVERIFY(first && (*first)->redesign({.verb = "move", .name = "app", .to = "machine-2"}, Actor::Student));
         (*first)->world().runUntil([] { return false; }, 1s);
-        const auto read = halab::lab::journal::journalFrom(halab::lab::journal::toJson((*first)->journal()));
-        QVERIFY(read);
-        const auto again = halab::lab::journal::repeat(*read, (*first)->place(), options);
-        QVERIFY(again);
-        QCOMPARE((*again)->exercise().node("app")->machine, std::string("machine-2"));
+        const auto parsed = halab::lab::journal::parseJournal(halab::lab::journal::toJson((*first)->journal()));
+        QVERIFY(parsed);
+        const auto replayed = halab::lab::journal::replay(*parsed, (*first)->position(), options);
+        QVERIFY(replayed);
+        QCOMPARE((*replayed)->exercise().node("app")->machine, std::string("machine-2"));
     }
 
-    void routesAreWrittenIntoEachStyleOfFile()
+    void addsRouteToBlockAndFlowStyleYaml()
     {
         auto receiver = workshopNode(NodeKind::Receiver, {});
         receiver.name = "extra";
         const std::string receivers = "receivers:\n  - name: a\n  - name: b\n";
-        struct Case {
-            std::string text, routes;
-            bool isRemoved = true;
+        struct RouteCase {
+            std::string text, expectedReceivers;
+            bool canRemoveRoute = true;
         };
-        for (const Case& one : std::vector<Case>{{"route:\n  receiver: a\n" + receivers, "extra a"},
+        for (const RouteCase& testCase : std::vector<RouteCase>{{"route:\n  receiver: a\n" + receivers, "extra a"},
                  {"route:\n  receiver: a\n  routes: []\n" + receivers, "extra a", false},
                  {"route:\n  routes:\n    # first\n    - receiver: b\n      matchers: [x=y]\n  receiver: a\n" +
                          receivers,
@@ -184,16 +188,16 @@ private Q_SLOTS:
                  {"route: {receiver: a, routes: [{receiver: b, matchers: [x=y]}]}\nreceivers: [{name: a}, {name: b}]\n",
                      "extra b a", false}}) {
             NodeSpec node;
-            std::string& text = node.files["/a.yml"] = one.text;
-            const auto added = addRoute(node, receiver);
-            QVERIFY2(added, added ? "" : (added.error().message + "\n" + one.text).c_str());
+            std::string& text = node.files["/a.yml"] = testCase.text;
+            const auto added = addReceiverRoute(node, receiver);
+            QVERIFY2(added, added ? "" : (added.error().message + "\n" + testCase.text).c_str());
             const auto root = yaml::load(text, "a.yml", yaml::Dialect::GoV2);
             QVERIFY2(root, text.c_str());
             QCOMPARE(joined(root->find("route")->find("routes")->items, " ",
                          [](const yaml::Node& route) { return route.find("receiver")->scalar; }),
-                one.routes);
-            QVERIFY(removeRoute(node, "extra"));
-            QVERIFY2((text.find("extra") == std::string::npos) == one.isRemoved, text.c_str());
+                testCase.expectedReceivers);
+            QVERIFY(removeReceiverRoute(node, "extra"));
+            QVERIFY2((text.find("extra") == std::string::npos) == testCase.canRemoveRoute, text.c_str());
         }
     }
 };

@@ -13,21 +13,21 @@ class DrillTest : public QObject {
     Q_OBJECT
 
     using Drill = halab::lab::drill::Drill;
-    using Kind = halab::lab::drill::Failure::Kind;
-    using Options = halab::lab::drill::Options;
-    using Report = halab::lab::drill::Report;
+    using FailureKind = halab::lab::drill::DrillFailure::Kind;
+    using DrillOptions = halab::lab::drill::DrillOptions;
+    using DrillReport = halab::lab::drill::DrillReport;
 
     /// A change for pairWithChanges() that removes the DiskFull rule from prom-2.
-    static constexpr char lacksRule[] = "rules-2 | - {alert: DiskFull | # ";
+    static constexpr char missingRuleChange[] = "rules-2 | - {alert: DiskFull | # ";
 
-    static Report drill(const QString& changes, Options options)
+    static DrillReport runDrill(const QString& changes, DrillOptions options)
     {
-        Drill made(halab::test::drilled::pairWith(changes), std::move(options));
-        made.finish();
-        return made.report();
+        Drill runner(halab::test::drilled::pairWithChanges(changes), std::move(options));
+        runner.finish();
+        return runner.report();
     }
 
-    static QString avoidable(const Report& report)
+    static QString avoidableFindingIds(const DrillReport& report)
     {
         QStringList out;
         for (const auto& finding : report.findings)
@@ -36,25 +36,25 @@ class DrillTest : public QObject {
         return out.join(u' ');
     }
 
-    static QString said(const Report& report) { return halab::test::drilled::textOf(report); }
+    static QString reportText(const DrillReport& report) { return halab::test::drilled::formatDrillReport(report); }
 
 private Q_SLOTS:
-    void flaws_data()
+    void detectsFlaw_data()
     {
         for (const char* column : {"changes", "failures", "found"})
             QTest::addColumn<QString>(column);
         const auto row = [](const char* name, const QString& changes, const char* failures, const char* found) {
             QTest::newRow(name) << changes << QString(failures) << QString(found);
         };
-        const char* lost = "notified:kill:prom-1 truthful:kill:prom-1";
+        const char* lostAlertFindings = "notified:kill:prom-1 truthful:kill:prom-1";
         row("none", "", "machine-off a", "");
         row("none, both restart", "", "restart am-1 + restart am-2", "");
-        row("one lacks the rule", lacksRule, "kill prom-1", lost);
-        row("one lacks the target", "prom-2 | ['db:8080'] | []", "kill prom-1", lost);
+        row("one lacks the rule", missingRuleChange, "kill prom-1", lostAlertFindings);
+        row("one lacks the target", "prom-2 | ['db:8080'] | []", "kill prom-1", lostAlertFindings);
         row("one drops the metric",
             "prom-2 | metric_relabel_configs: [] | metric_relabel_configs: [{action: drop, source_labels: [__name__], "
             "regex: db_.*}]",
-            "kill prom-1", lost);
+            "kill prom-1", lostAlertFindings);
         row("one waits longer", "rules-2 | 0.1', for: 40s | 0.1', for: 3m", "kill prom-1", "in-time:kill:prom-1");
         row("the replica label stays", "prom | regex: replica | regex: other", "", "once:nothing");
         row("no peers", R"(lab | , cluster.peer: ["am-1:9094", "am-2:9094"] | )", "", "once:nothing silenced:nothing");
@@ -98,26 +98,27 @@ private Q_SLOTS:
             "kill am-1", "");
     }
 
-    void flaws()
+    void detectsFlaw()
     {
         QFETCH(QString, changes);
         QFETCH(QString, failures);
         QFETCH(QString, found);
-        const Report report = drill(changes, {.only = {halab::test::drilled::failuresOf(failures)}, .isBrief = true});
-        if (avoidable(report) != found)
-            qWarning().noquote() << said(report);
-        QCOMPARE(avoidable(report), found);
-        QCOMPARE(report.outcome, found.isEmpty() ? Report::Outcome::NothingFound : Report::Outcome::Broken);
+        const DrillReport report =
+            runDrill(changes, {.explicitFailures = {halab::test::drilled::parseFailures(failures)}, .isBrief = true});
+        if (avoidableFindingIds(report) != found)
+            qWarning().noquote() << reportText(report);
+        QCOMPARE(avoidableFindingIds(report), found);
+        QCOMPARE(report.outcome, found.isEmpty() ? DrillReport::Outcome::NothingFound : DrillReport::Outcome::Broken);
         QVERIFY(report.isComplete);
     }
 
-    void oneFindingForEachCause()
+    void reportsOneFindingPerCause()
     {
-        using halab::lab::drill::Promise;
-        const Report report = drill(lacksRule,
-            {.promises = {Promise::Notified},
-                .kinds = {Kind::Kill, Kind::MachineOff},
-                .names = {"prom-1", "prom-2", "a"},
+        using halab::lab::drill::DrillPromise;
+        const DrillReport report = runDrill(missingRuleChange,
+            {.promises = {DrillPromise::Notified},
+                .kinds = {FailureKind::Kill, FailureKind::MachineOff},
+                .targetNames = {"prom-1", "prom-2", "a"},
                 .isBrief = true});
         QCOMPARE(report.headline, "One failure is enough to lose the alert DiskFull.");
         QCOMPARE(report.findings.size(), 1U);
@@ -126,68 +127,70 @@ private Q_SLOTS:
         QCOMPARE(finding.story.front().text, "prom-1 is killed");
         QCOMPARE(finding.story.front().at, 0s);
         QCOMPARE(finding.story.back().text, "pager has not been notified");
-        QCOMPARE(report.rows[3].cells[0].finding, 0U);
-        QCOMPARE(report.rows[2].cells[0].verdict, halab::lab::drill::Cell::Verdict::Kept);
-        QCOMPARE(report.rows[2].cells[1].verdict, halab::lab::drill::Cell::Verdict::NotJudged);
+        QCOMPARE(report.rows[3].cells[0].findingIndex, 0U);
+        QCOMPARE(report.rows[2].cells[0].verdict, halab::lab::drill::DrillCell::Verdict::Kept);
+        QCOMPARE(report.rows[2].cells[1].verdict, halab::lab::drill::DrillCell::Verdict::NotEvaluated);
     }
 
-    void momentsAndEnds()
+    void exemptsViolationsAtFailureStartAndEnd()
     {
-        const Report report = drill({}, {.kinds = {Kind::Kill, Kind::Pause}, .names = {"am-1"}});
-        QVERIFY2(report.outcome == Report::Outcome::NothingFound, qPrintable(said(report)));
-        QVERIFY2(said(report).contains("once:sender-lost"), qPrintable(said(report)));
-        QVERIFY2(said(report).contains(":failure-ends"), qPrintable(said(report)));
-        QVERIFY(!said(report).contains("safe"));
+        const DrillReport report =
+            runDrill({}, {.kinds = {FailureKind::Kill, FailureKind::Pause}, .targetNames = {"am-1"}});
+        QVERIFY2(report.outcome == DrillReport::Outcome::NothingFound, qPrintable(reportText(report)));
+        QVERIFY2(reportText(report).contains("once:sender-lost"), qPrintable(reportText(report)));
+        QVERIFY2(reportText(report).contains(":failure-ends"), qPrintable(reportText(report)));
+        QVERIFY(!reportText(report).contains("safe"));
     }
 
-    void sameOnAnyCoresAndShards()
+    void resultIsIndependentOfCoresAndShards()
     {
-        Options options{.kinds = {Kind::Restart}, .names = {"prom-1", "am-1"}, .isBrief = true};
-        Drill stepped(halab::test::drilled::pairWith(lacksRule), options);
+        DrillOptions options{.kinds = {FailureKind::Restart}, .targetNames = {"prom-1", "am-1"}, .isBrief = true};
+        Drill stepped(halab::test::drilled::pairWithChanges(missingRuleChange), options);
         while (!stepped.advance()) { }
-        const Report whole = stepped.report();
-        QCOMPARE(whole.rows.size(), 3U);
+        const DrillReport fullReport = stepped.report();
+        QCOMPARE(fullReport.rows.size(), 3U);
         options.cores = 3;
-        QCOMPARE(said(drill(lacksRule, options)), said(whole));
+        QCOMPARE(reportText(runDrill(missingRuleChange, options)), reportText(fullReport));
         options.cores = 1;
         options.shards = 2;
         for (const std::size_t shard : {1U, 2U}) {
             options.shard = shard;
-            const Report part = drill(lacksRule, options);
-            QCOMPARE(part.rows.size(), 2U);
-            QCOMPARE(said(part).section(u'\n', 3, 3), said(whole).section(u'\n', int(2 + shard), int(2 + shard)));
+            const DrillReport shardReport = runDrill(missingRuleChange, options);
+            QCOMPARE(shardReport.rows.size(), 2U);
+            QCOMPARE(reportText(shardReport).section(u'\n', 3, 3),
+                reportText(fullReport).section(u'\n', int(2 + shard), int(2 + shard)));
         }
     }
 
-    void pairsThatTellNothingNewAreLeftOut()
+    void skipsRedundantFailurePairs()
     {
-        const Report report = drill(lacksRule,
-            {.failures = 2,
-                .promises = {halab::lab::drill::Promise::Notified},
-                .kinds = {Kind::Kill, Kind::MachineOff},
-                .names = {"prom-1", "prom-2", "am-1", "b"},
+        const DrillReport report = runDrill(missingRuleChange,
+            {.simultaneousFailures = 2,
+                .promises = {halab::lab::drill::DrillPromise::Notified},
+                .kinds = {FailureKind::Kill, FailureKind::MachineOff},
+                .targetNames = {"prom-1", "prom-2", "am-1", "b"},
                 .isBrief = true});
         QStringList pairs;
         for (const auto& row : report.rows)
             if (row.failures.size() == 2)
                 pairs << QString::fromStdString(row.title);
         QCOMPARE(pairs.join(u'|'), "prom-2 is killed, and am-1 is killed|am-1 is killed, and the machine b goes down");
-        QCOMPARE(avoidable(report), "notified:kill:prom-1");
+        QCOMPARE(avoidableFindingIds(report), "notified:kill:prom-1");
         QCOMPARE(report.runsDone, report.runs);
     }
 
-    void nobodyIsNotified()
+    void reportsClusterThatNotifiesNobody()
     {
-        const Report report = drill("am |   receiver: pager |   receiver: nobody", {});
+        const DrillReport report = runDrill("am |   receiver: pager |   receiver: nobody", {});
         QVERIFY(report.notifiesNobody);
-        QCOMPARE(report.outcome, Report::Outcome::Broken);
-        QCOMPARE(avoidable(report), "notified:nothing");
+        QCOMPARE(report.outcome, DrillReport::Outcome::Broken);
+        QCOMPARE(avoidableFindingIds(report), "notified:nothing");
         QCOMPARE(report.rows.size(), 1U);
         for (const auto& cell : report.rows.front().cells)
-            QVERIFY(cell.verdict != halab::lab::drill::Cell::Verdict::Kept);
+            QVERIFY(cell.verdict != halab::lab::drill::DrillCell::Verdict::Kept);
     }
 
-    void nothingToJudge_data()
+    void explainsWhyClusterCannotBeJudged_data()
     {
         QTest::addColumn<QString>("changes");
         QTest::addColumn<QString>("why");
@@ -203,48 +206,51 @@ private Q_SLOTS:
                                             << "drops the labels";
     }
 
-    void nothingToJudge()
+    void explainsWhyClusterCannotBeJudged()
     {
         QFETCH(QString, changes);
         QFETCH(QString, why);
-        const Report report = drill(changes, {});
-        QCOMPARE(report.outcome, Report::Outcome::NotJudged);
+        const DrillReport report = runDrill(changes, {});
+        QCOMPARE(report.outcome, DrillReport::Outcome::NotEvaluated);
         QVERIFY2(QString::fromStdString(report.headline).contains(why), report.headline.c_str());
     }
 
-    void endsEarly()
+    void cancelledDrillReportsPartialResult()
     {
-        Drill made(halab::test::drilled::pairWith(), {.cores = 1});
-        made.finish({}, [&] { return made.runsDone() >= 2; });
-        const Report report = made.report();
+        Drill runner(halab::test::drilled::pairWithChanges(), {.cores = 1});
+        runner.finish({}, [&] { return runner.runsDone() >= 2; });
+        const DrillReport report = runner.report();
         QVERIFY(!report.isComplete && report.runsDone >= 2 && report.runsDone < report.runs);
-        QCOMPARE(report.rows.back().cells[0].verdict, halab::lab::drill::Cell::Verdict::Waiting);
-        QVERIFY2(said(report).startsWith("So far") && said(report).contains("ended early"), qPrintable(said(report)));
-        QCOMPARE(drill({}, {.budget = 1ns}).outcome, Report::Outcome::NotJudged);
+        QCOMPARE(report.rows.back().cells[0].verdict, halab::lab::drill::DrillCell::Verdict::Waiting);
+        QVERIFY2(reportText(report).startsWith("So far") && reportText(report).contains("ended early"),
+            qPrintable(reportText(report)));
+        QCOMPARE(runDrill({}, {.timeBudget = 1ns}).outcome, DrillReport::Outcome::NotEvaluated);
     }
 
-    void aFindingCanBeRepeatedAndRecorded()
+    void findingCanBeReplayedAndRecorded()
     {
         namespace lab = halab::lab;
-        Drill made(halab::test::drilled::pairWith("am | pager:8080/' | pager:8080/', timeout: 2s"),
-            {.only = {halab::test::drilled::failuresOf("slow-receiver pager 5")}, .isBrief = true});
-        made.finish();
-        const auto finding = made.report().findings.at(0);
+        Drill runner(halab::test::drilled::pairWithChanges("am | pager:8080/' | pager:8080/', timeout: 2s"),
+            {.explicitFailures = {halab::test::drilled::parseFailures("slow-receiver pager 5")}, .isBrief = true});
+        runner.finish();
+        const auto finding = runner.report().findings.at(0);
         auto run = finding.run;
-        run.until = run.end = finding.harmAt + 1s;
+        run.failureEnd = run.end = finding.violationAt + 1s;
         std::vector<halab::Duration> repeated, recorded;
-        const auto note = [](const halab::Event& event, std::vector<halab::Duration>& times) {
+        const auto collectArrival = [](const halab::Event& event, std::vector<halab::Duration>& times) {
             if (event.kind == halab::kind::notificationReceived && event.node == "pager")
                 times.push_back(event.at - halab::SimulatedOptions().start);
         };
-        QVERIFY(lab::drill::repeat(*made.scenario(), run, [&](const halab::Event& event) { note(event, repeated); }));
-        QCOMPARE(std::ranges::count(repeated, finding.harmAt), 1);
-        const auto recording = lab::drill::record(*made.scenario(), run, "Slow pager").and_then(lab::readRecording);
+        QVERIFY(lab::drill::replayRun(
+            *runner.scenario(), run, [&](const halab::Event& event) { collectArrival(event, repeated); }));
+        QCOMPARE(std::ranges::count(repeated, finding.violationAt), 1);
+        const auto recording =
+            lab::drill::recordRun(*runner.scenario(), run, "Slow pager").and_then(lab::readRecording);
         QVERIFY2(recording, recording ? "" : recording.error().toString().c_str());
         QVERIFY(lab::exerciseOf(recording->lab));
         for (const auto& entry : recording->entries)
-            if (const auto* heard = std::get_if<lab::HeardEvent>(&entry))
-                note(heard->event, recorded);
+            if (const auto* recordedEvent = std::get_if<lab::RecordedEvent>(&entry))
+                collectArrival(recordedEvent->event, recorded);
         QCOMPARE(recorded.size(), repeated.size());
         QVERIFY(std::chrono::abs(recorded.back() - repeated.back()) < 100ms);
     }

@@ -10,7 +10,7 @@
 
 namespace halab::test::drilled {
 
-inline std::map<std::string, std::string> soundFiles()
+inline std::map<std::string, std::string> validPairFiles()
 {
     const std::string prometheus = R"(global:
   scrape_interval: 20s
@@ -72,9 +72,9 @@ topology:
 
 /// Returns the pair with text replacements applied. Each line of `changes` is "FILE NAME PREFIX | OLD | NEW", in which
 /// a backslash followed by n stands for a line break.
-inline halab::lab::drill::Cluster pairWith(const QString& changes = {})
+inline halab::lab::drill::DrillCluster pairWithChanges(const QString& changes = {})
 {
-    auto files = soundFiles();
+    auto files = validPairFiles();
     for (const QString& line : changes.split(u'\n', Qt::SkipEmptyParts)) {
         const QStringList parts =
             QString(line).replace(QStringLiteral("\\n"), QStringLiteral("\n")).split(QStringLiteral(" | "));
@@ -85,22 +85,22 @@ inline halab::lab::drill::Cluster pairWith(const QString& changes = {})
         if (files == before)
             qFatal("This changes nothing: %s", qPrintable(line));
     }
-    const auto exercise = pair::load(files);
+    const auto exercise = pair::loadFromFiles(files);
     if (!exercise)
         qFatal("%s", exercise.error().toString().c_str());
     return {.nodes = exercise->nodes, .site = exercise->site};
 }
 
 /// Parses failures such as "kill prom-1 + slow-receiver pager 20". A number is a duration in seconds.
-inline std::vector<halab::lab::drill::Failure> failuresOf(const QString& text)
+inline std::vector<halab::lab::drill::DrillFailure> parseFailures(const QString& text)
 {
-    std::vector<halab::lab::drill::Failure> out;
-    for (const QString& one : text.split(u'+', Qt::SkipEmptyParts)) {
-        const QStringList words = one.split(u' ', Qt::SkipEmptyParts);
-        out.push_back({.kind = halab::lab::drill::failureKindNamed(words[0].toStdString()).value(), .names = {}});
+    std::vector<halab::lab::drill::DrillFailure> out;
+    for (const QString& entry : text.split(u'+', Qt::SkipEmptyParts)) {
+        const QStringList words = entry.split(u' ', Qt::SkipEmptyParts);
+        out.push_back({.kind = halab::lab::drill::parseFailureKind(words[0].toStdString()).value(), .names = {}});
         for (const QString& word : words.mid(1)) {
             if (word.front().isDigit())
-                out.back().span = std::chrono::seconds{word.toInt()};
+                out.back().delay = std::chrono::seconds{word.toInt()};
             else
                 out.back().names.push_back(word.toStdString());
         }
@@ -109,7 +109,7 @@ inline std::vector<halab::lab::drill::Failure> failuresOf(const QString& text)
 }
 
 /// Formats the complete report, for comparisons and failure messages.
-inline QString textOf(const halab::lab::drill::Report& report)
+inline QString formatDrillReport(const halab::lab::drill::DrillReport& report)
 {
     std::string out = report.headline + "\n" + report.summary + "\n";
     for (const auto& row : report.rows) {
@@ -119,12 +119,12 @@ inline QString textOf(const halab::lab::drill::Report& report)
     }
     for (const auto& finding : report.findings) {
         out += finding.id + " " + finding.headline + " (" + std::to_string(finding.rows.size()) + " rows, at " +
-            std::to_string(finding.run.at.count()) + ")\n";
+            std::to_string(finding.run.failureStart.count()) + ")\n";
         for (const auto& line : finding.story)
             out += "    " + formatHumanDuration(std::chrono::round<std::chrono::seconds>(line.at)) + ": " + line.text +
                 "\n";
     }
-    return QString::fromStdString(out + joined(report.assumed, "\n") + "\n\n" + joined(report.notTried, "\n"));
+    return QString::fromStdString(out + joined(report.assumptions, "\n") + "\n\n" + joined(report.notTested, "\n"));
 }
 
 } // namespace halab::test::drilled

@@ -13,7 +13,7 @@ class EventLogTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void keepsTheNewest_data()
+    void retainsNewestEventsOfEachKind_data()
     {
         QTest::addColumn<QByteArray>("kind");
         QTest::addColumn<int>("bodyBytes");
@@ -23,30 +23,30 @@ private Q_SLOTS:
         QTest::newRow("another kind, large") << QByteArray(halab::kind::notificationRequest) << 60'000 << 560;
     }
 
-    void keepsTheNewest()
+    void retainsNewestEventsOfEachKind()
     {
         QFETCH(QByteArray, kind);
         QFETCH(int, bodyBytes);
         QFETCH(int, keptAtMost);
         EventLog log;
         halab::EventId id = 0;
-        const auto happens = [&](const std::string& what, int bytes) {
+        const auto addEvent = [&](const std::string& eventKind, int bytes) {
             log.add({.id = ++id,
                 .node = "am-1",
-                .kind = what,
+                .kind = eventKind,
                 .fields = {{"body", std::string(std::size_t(bytes), 'x')}},
                 .reason = {},
                 .text = {}});
         };
-        happens(halab::kind::nodeStopped, 10);
+        addEvent(halab::kind::nodeStopped, 10);
         for (int i = 0; i < 21'000; ++i)
-            happens(kind.toStdString(), bodyBytes);
+            addEvent(kind.toStdString(), bodyBytes);
 
-        const auto& kept = log.of(kind.toStdString());
-        QCOMPARE_LE(int(kept.size()), keptAtMost);
-        QCOMPARE_GE(int(kept.size()), keptAtMost * 9 / 10);
-        QCOMPARE(kept.back().id, id);
-        QCOMPARE(log.dropped(), 21'000 - kept.size());
+        const auto& retained = log.of(kind.toStdString());
+        QCOMPARE_LE(int(retained.size()), keptAtMost);
+        QCOMPARE_GE(int(retained.size()), keptAtMost * 9 / 10);
+        QCOMPARE(retained.back().id, id);
+        QCOMPARE(log.dropped(), 21'000 - retained.size());
         QCOMPARE_LE(log.bytes(), EventLog::bytesMax);
         QCOMPARE(log.of(halab::kind::nodeStopped).size(), std::size_t(1));
     }

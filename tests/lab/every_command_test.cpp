@@ -14,59 +14,62 @@
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
 
-namespace every_command_detail {
+namespace {
 
 using halab::lab::LabCommand;
 using halab::lab::Session;
 using halab::lab::Step;
 
 /// A command, and the step in which the student gives it.
-struct Click {
+struct StepCommand {
     const Step* step = nullptr;
     LabCommand command;
 
-    std::string name() const { return step->id + ": " + command.fault + " " + command.node + " " + command.other; }
+    std::string name() const { return step->id + ": " + command.fault + " " + command.node + " " + command.otherNode; }
 };
 
-std::unique_ptr<Session> openAt(const QString& lab, const std::string& step)
+std::unique_ptr<Session> openSessionAtStep(const QString& lab, const std::string& step)
 {
     auto session = Session::open(
         {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
-    return session && lt::goTo(**session, step) ? std::move(*session) : nullptr;
+    return session && lt::advanceToStep(**session, step) ? std::move(*session) : nullptr;
 }
 
 /// Returns the commands that the menus of the topology view offer in this state.
-std::vector<LabCommand> commandsIn(const halab::lab::Snapshot& snapshot)
+std::vector<LabCommand> availableCommands(const halab::lab::Snapshot& snapshot)
 {
     std::vector<LabCommand> out;
     for (const auto& node : snapshot.nodes) {
         for (const auto& fault : halab::lab::faults()) {
-            if (fault.target == halab::lab::Fault::Target::Node && fault.isPlain() && fault.possible(node.state))
-                out.push_back({.fault = std::string(fault.word), .node = node.name, .other = {}});
+            if (fault.target == halab::lab::FaultDefinition::Target::Node && fault.hasDedicatedEvent() &&
+                fault.isPossibleIn(node.state))
+                out.push_back({.fault = std::string(fault.keyword), .node = node.name, .otherNode = {}});
         }
     }
-    std::set<std::pair<std::string, std::string>> known;
+    std::set<std::pair<std::string, std::string>> seenLinks;
     for (const auto& link : snapshot.links) {
-        if (known.insert(std::minmax(link.from, link.to)).second)
-            out.push_back({.fault = link.cut ? "heal" : "partition", .node = link.from, .other = link.to});
+        if (seenLinks.insert(std::minmax(link.from, link.to)).second)
+            out.push_back({.fault = link.cut ? "heal" : "partition", .node = link.from, .otherNode = link.to});
     }
     return out;
 }
 
 /// Returns whether `command` is in the step's solution. A kill counts as a stop, and any node of the same kind counts
 /// if the step's anchor names no particular node.
-bool isRight(const Session& session, const Step& step, const LabCommand& command)
+bool isPartOfSolution(const Session& session, const Step& step, const LabCommand& command)
 {
-    const auto verbOf = [](const LabCommand& one) { return one.fault == "kill" ? "stop" : one.fault; };
+    const auto verbOf = [](const LabCommand& labCommand) {
+        return labCommand.fault == "kill" ? "stop" : labCommand.fault;
+    };
     const auto kindOf = [&](const std::string& node) { return session.exercise().node(node)->kind; };
-    const bool isAnyOfKind = step.anchor && step.anchor->at.empty() && step.anchor->fields.contains("node_kind");
+    const bool isAnyOfKind = step.anchor && step.anchor->node.empty() && step.anchor->fields.contains("node_kind");
     return std::ranges::any_of(step.solve, [&](const halab::lab::Action& action) {
-        const auto node = lt::meant(session, action.command.node);
+        const auto node = lt::resolveReference(session, action.command.node);
         if (action.kind != halab::lab::Action::Kind::Fault || !session.exercise().node(node))
             return false;
-        if (!command.other.empty())
+        if (!command.otherNode.empty())
             return action.command.fault == command.fault &&
-                std::minmax(node, action.command.other) == std::minmax(command.node, command.other);
+                std::minmax(node, action.command.otherNode) == std::minmax(command.node, command.otherNode);
         const bool isRestart = command.fault == "restart" && action.command.fault == "start";
         return (verbOf(action.command) == verbOf(command) ||
                    (isRestart && step.anchor && step.anchor->kind == "node.started")) &&
@@ -76,51 +79,55 @@ bool isRight(const Session& session, const Step& step, const LabCommand& command
 
 /// Returns whether the command is a valid alternative to the solution. Two steps accept any way of making the second
 /// app fail or a pod restart.
-bool isAsGood(const QString& lab, const Click& click)
+bool isAcceptedAlternative(const QString& lab, const StepCommand& candidate)
 {
     if (lab.endsWith(u"killed-by-a-probe"))
-        return click.step->id == "crash" && click.command.node == "prometheus-1" && click.command.fault != "reload";
-    return lab.endsWith(u"when-will-it-ring") && click.step->id == "second" &&
-        (click.command.node == "app-2" || click.command.other == "app-2");
+        return candidate.step->id == "crash" && candidate.command.node == "prometheus-1" &&
+            candidate.command.fault != "reload";
+    return lab.endsWith(u"when-will-it-ring") && candidate.step->id == "second" &&
+        (candidate.command.node == "app-2" || candidate.command.otherNode == "app-2");
 }
 
 /// Runs for up to 40 s, and returns the IDs of the step's passed checks, without guards.
-std::set<std::string> ticksOf(Session& session, const Step& step)
+std::set<std::string> runAndListPassedChecks(Session& session, const Step& step)
 {
     const int current = session.runner().currentStep();
     session.world().runUntil([&] { return session.runner().currentStep() != current; }, 40s);
     std::set<std::string> out;
     for (const auto& check : step.checks) {
         const auto* judge = session.runner().judge(check.id);
-        if (judge && !check.guard && judge->verdict() == halab::lab::Verdict::Pass)
+        if (judge && !check.guard && judge->verdict() == halab::lab::ExerciseVerdict::Pass)
             out.insert(check.id);
     }
     return out;
 }
 
 /// Returns the text with which the guide currently blames the student, or an empty string.
-std::string reproachOf(const Session& session)
+std::string negativeFeedback(const Session& session)
 {
     const auto guide = session.runner().view();
     if (guide.currentStep < 0)
         return {};
     for (const auto& check : guide.steps.at(std::size_t(guide.currentStep)).checks) {
-        if (check.verdict == halab::lab::Verdict::Fail || check.text.find("this step again") != std::string::npos)
+        if (check.verdict == halab::lab::ExerciseVerdict::Fail ||
+            check.text.find("this step again") != std::string::npos)
             return check.id + ": " + check.text;
     }
-    const auto isReproach = [](const auto& one) { return one.cure.empty() || one.text.ends_with("ask for that."); };
-    const auto found = std::ranges::find_if(guide.obstacles, isReproach);
+    const auto blamesStudent = [](const auto& obstacle) {
+        return obstacle.repairAction.empty() || obstacle.text.ends_with("ask for that.");
+    };
+    const auto found = std::ranges::find_if(guide.obstacles, blamesStudent);
     return found == guide.obstacles.end() ? std::string() : found->text;
 }
 
-} // namespace every_command_detail
+} // namespace
 
 class EveryCommandTest : public QObject {
     Q_OBJECT
 
-    using Click = every_command_detail::Click;
+    using Candidate = StepCommand;
 
-    static void labs(bool withChallenges = true)
+    static void addLabRows(bool withChallenges = true)
     {
         QTest::addColumn<QString>("lab");
         const auto machine = halab::makeMachineHost();
@@ -132,73 +139,72 @@ class EveryCommandTest : public QObject {
 
     /// Returns the wrong commands for every step that requires an action. Advances `run`, which owns the steps in the
     /// result.
-    static std::vector<Click> wrongClicks(const QString& lab, lt::Run& run)
+    static std::vector<Candidate> wrongCommands(const QString& lab, lt::StudentRun& run)
     {
-        namespace detail = every_command_detail;
-        std::vector<Click> out;
+        std::vector<Candidate> out;
         for (const auto& step : run->exercise().steps) {
-            const auto isAsked = [](const auto& check) { return !check.predicate->questions().empty(); };
-            if (std::ranges::all_of(step.checks, isAsked) || !lt::goTo(*run, step.id))
+            const auto isQuestion = [](const auto& check) { return !check.predicate->questions().empty(); };
+            if (std::ranges::all_of(step.checks, isQuestion) || !lt::advanceToStep(*run, step.id))
                 continue;
-            for (auto& command : detail::commandsIn(run->snapshot())) {
-                const Click click{.step = &step, .command = std::move(command)};
-                if (!detail::isRight(*run, step, click.command) && !detail::isAsGood(lab, click))
-                    out.push_back(click);
+            for (auto& command : availableCommands(run->snapshot())) {
+                const Candidate candidate{.step = &step, .command = std::move(command)};
+                if (!isPartOfSolution(*run, step, candidate.command) && !isAcceptedAlternative(lab, candidate))
+                    out.push_back(candidate);
             }
         }
         return out;
     }
 
-    static halab::lab::SessionOptions options(const QString& lab)
+    static halab::lab::SessionOptions sessionOptions(const QString& lab)
     {
         return {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true};
     }
 
 private Q_SLOTS:
-    void wrongOnesTickNothing_data() { labs(false); } // a challenge accepts any approach
-    void wrongOnesTickNothing()
+    void wrongCommandsPassNoCheck_data() { addLabRows(false); } // a challenge accepts any approach
+    void wrongCommandsPassNoCheck()
     {
-        namespace detail = every_command_detail;
         QFETCH(QString, lab);
-        lt::Run run(options(lab));
-        auto clicks = wrongClicks(lab, run);
-        QVERIFY(!clicks.empty());
-        const int asked = qEnvironmentVariableIntValue("HALAB_CASES");
+        lt::StudentRun run(sessionOptions(lab));
+        auto candidates = wrongCommands(lab, run);
+        QVERIFY(!candidates.empty());
+        const int caseCount = qEnvironmentVariableIntValue("HALAB_CASES");
         halab::Random random(std::uint64_t(std::max(1, qEnvironmentVariableIntValue("HALAB_SEED"))));
-        for (int left = asked > 0 ? asked : 4; left > 0 && !clicks.empty(); --left) {
-            const auto chosen = clicks.begin() + std::ptrdiff_t(random.below(clicks.size()));
-            const auto click = *chosen;
-            clicks.erase(chosen);
-            const auto session = detail::openAt(lab, click.step->id);
+        for (int left = caseCount > 0 ? caseCount : 4; left > 0 && !candidates.empty(); --left) {
+            const auto chosen = candidates.begin() + std::ptrdiff_t(random.below(candidates.size()));
+            const auto candidate = *chosen;
+            candidates.erase(chosen);
+            const auto session = openSessionAtStep(lab, candidate.step->id);
             QVERIFY(session);
-            (void)session->perform(click.command, halab::lab::Actor::Student);
-            const auto ticks = detail::ticksOf(*session, *click.step);
-            if (ticks.empty())
+            (void)session->perform(candidate.command, halab::lab::Actor::Student);
+            const auto passed = runAndListPassedChecks(*session, *candidate.step);
+            if (passed.empty())
                 continue;
-            const auto anyway = detail::ticksOf(*detail::openAt(lab, click.step->id), *click.step);
-            QVERIFY2(std::ranges::includes(anyway, ticks),
-                (click.name() + "\n" + lt::describe(*session).toStdString()).c_str());
+            const auto passedWithoutCommand =
+                runAndListPassedChecks(*openSessionAtStep(lab, candidate.step->id), *candidate.step);
+            QVERIFY2(std::ranges::includes(passedWithoutCommand, passed),
+                (candidate.name() + "\n" + lt::describe(*session).toStdString()).c_str());
         }
     }
 
-    void rightOnesAreNotBlamed_data() { labs(); }
-    void rightOnesAreNotBlamed()
+    void rightCommandsGetNoNegativeFeedback_data() { addLabRows(); }
+    void rightCommandsGetNoNegativeFeedback()
     {
         QFETCH(QString, lab);
-        const lt::Run run(options(lab));
+        const lt::StudentRun run(sessionOptions(lab));
         halab::lab::Solver student(
             *run, run->runner(), run->world().host("student")->clock(),
-            [&](const std::string& text) { return lt::meant(*run, text); }, halab::lab::Actor::Student);
+            [&](const std::string& text) { return lt::resolveReference(*run, text); }, halab::lab::Actor::Student);
         const auto end = run->world().now() + 30min;
-        for (int begun = -1; run.step() >= 0; student.tick()) {
+        for (int startedStep = -1; run.stepIndex() >= 0; student.tick()) {
             QVERIFY2(student.error().empty() && run->world().now() < end,
                 (student.error() + lt::describe(*run).toStdString()).c_str());
-            if (!student.isBusy() && run.step() > begun) {
-                begun = run.step();
-                run.spec().rounds.empty() ? student.begin(run.spec().solve) : (void)run->play();
+            if (!student.isBusy() && run.stepIndex() > startedStep) {
+                startedStep = run.stepIndex();
+                run.stepSpec().rounds.empty() ? student.begin(run.stepSpec().solve) : (void)run->play();
             }
-            run.pass(40ms); // shorter than the interval between two commands
-            const auto reproach = every_command_detail::reproachOf(*run);
+            run.runFor(40ms); // shorter than the interval between two commands
+            const auto reproach = negativeFeedback(*run);
             QVERIFY2(reproach.empty(), reproach.c_str());
         }
     }

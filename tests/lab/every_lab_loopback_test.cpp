@@ -14,16 +14,16 @@ class EveryLabLoopbackTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void solvedItPasses_data()
+    void passesWithOwnSolution_data()
     {
         QTest::addColumn<QString>("lab");
-        const std::set<std::string> few{"silence-sync", "split-brain", "half-a-reload", "tell-every-one"};
-        const bool all = qEnvironmentVariable("HALAB_LABS") == u"all";
+        const std::set<std::string> sampleLabs{"silence-sync", "split-brain", "half-a-reload", "tell-every-one"};
+        const bool allLabs = qEnvironmentVariable("HALAB_LABS") == u"all";
         const auto machine = halab::makeMachineHost();
         const auto& disk = machine->host().disk();
         for (const auto& lab : halab::lab::listExercises(disk, lt::sourceFolder() + "/labs")) {
             const auto name = lab.folder.substr(lab.folder.rfind('/') + 1);
-            if (!all && !few.contains(name))
+            if (!allLabs && !sampleLabs.contains(name))
                 continue;
             const auto exercise = halab::lab::loadExercise(disk, lab.folder, "classroom");
             QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
@@ -32,7 +32,7 @@ private Q_SLOTS:
         }
     }
 
-    void solvedItPasses()
+    void passesWithOwnSolution()
     {
         QFETCH(QString, lab);
         const auto session = halab::lab::Session::open({.labFolder = lab.toStdString(),
@@ -42,7 +42,7 @@ private Q_SLOTS:
             .headless = true,
             .solveCounts = true});
         QVERIFY2(session, session ? "" : session.error().toString().c_str());
-        lt::expectSolvedItPasses(**session, 10min);
+        lt::verifySolutionPasses(**session, 10min);
     }
 };
 

@@ -11,21 +11,21 @@ class EveryLabTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void solvedItPasses_data() { lt::labsAndTimings(true); }
+    void passesWithOwnSolution_data() { lt::addLabAndTimingRows(true); }
 
-    void solvedItPasses()
+    void passesWithOwnSolution()
     {
         QFETCH(QString, lab);
         QFETCH(QString, timing);
         const auto session = lt::openSimulated(lab, timing);
         QVERIFY(session);
-        lt::expectSolvedItPasses(*session, 60min);
+        lt::verifySolutionPasses(*session, 60min);
         const auto guide = session->snapshot().guide;
         for (const auto& step : guide.steps) { // the predictions of “Solve it” must be correct
             for (const auto& check : step.checks)
                 for (const auto& question : check.questions)
-                    if (!question.isTime && !question.truth.empty())
-                        QCOMPARE(question.answer, question.truth);
+                    if (!question.isTime && !question.actualAnswer.empty())
+                        QCOMPARE(question.answer, question.actualAnswer);
         }
     }
 };

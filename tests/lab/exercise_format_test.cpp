@@ -39,12 +39,12 @@ private Q_SLOTS:
 
     void aStepOrTheLabSaysWhatThePictureShows()
     {
-        using Parts = halab::lab::PictureParts;
+        using Parts = halab::lab::TopologyDisplayOptions;
         QVERIFY(lt::load(lt::smallLab())->picture == Parts{});
         const auto text = lt::with(lt::smallLab(), "seed: 7", "seed: 7\npicture: [log, silences]");
         const auto lab = lt::load(lt::with(text, "kind: quiz", "kind: quiz\n    picture: heartbeat"));
         QVERIFY2(lab.has_value(), lab ? "" : lab.error().toString().c_str());
-        QVERIFY((lab->picture == Parts{.log = true, .silences = true}));
+        QVERIFY((lab->picture == Parts{.notificationLog = true, .silences = true}));
         QVERIFY(!lab->steps[0].picture);
         QVERIFY((lab->steps[1].picture == Parts{.phone = true, .heartbeat = true}));
     }

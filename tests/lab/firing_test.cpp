@@ -15,7 +15,7 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-std::string twoAlertmanagers()
+std::string twoAlertmanagerLabYaml()
 {
     return R"(halab: 1
 id: firing
@@ -39,22 +39,22 @@ class FiringTest : public QObject {
     std::unique_ptr<lt::LabFolder> m_folder;
     std::unique_ptr<Session> m_session;
 
-    void pass(Duration time) const
+    void runFor(Duration duration) const
     {
-        m_session->world().runUntil([] { return false; }, time);
+        m_session->world().runUntil([] { return false; }, duration);
     }
 
     /// Returns the number of active alerts according to the node's API, or -1 if it does not respond.
-    int alertsOf(const std::string& node) const
+    int activeAlertCount(const std::string& node) const
     {
         int count = -1;
         halab::http::Request request;
         request.path = "/api/v2/alerts";
         bool isAnswered = false;
-        m_session->request(node, std::move(request), 5s, [&](const halab::Result<halab::http::Response>& answer) {
+        m_session->request(node, std::move(request), 5s, [&](const halab::Result<halab::http::Response>& response) {
             isAnswered = true;
             if (const auto alerts =
-                    answer ? halab::json::parse(answer->body) : halab::fail(halab::ErrorKind::Network, ""))
+                    response ? halab::json::parse(response->body) : halab::fail(halab::ErrorKind::Network, ""))
                 count = int(alerts->size());
         });
         m_session->world().runUntil([&] { return isAnswered; }, 10s);
@@ -64,9 +64,9 @@ class FiringTest : public QObject {
     // Fires `alert` and returns its ID, or 0 if it is rejected. `status` later receives the result of sending it.
     std::uint64_t fire(const PostedAlert& alert, Status* status = nullptr) const
     {
-        const auto id = m_session->fire(alert, [status](const Status& said) {
+        const auto id = m_session->fire(alert, [status](const Status& result) {
             if (status)
-                *status = said;
+                *status = result;
         });
         return id ? *id : 0;
     }
@@ -74,7 +74,7 @@ class FiringTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        m_folder = std::make_unique<lt::LabFolder>(twoAlertmanagers());
+        m_folder = std::make_unique<lt::LabFolder>(twoAlertmanagerLabYaml());
         QFile file(m_folder->folder.filePath("am.yml"));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write("route: {receiver: nobody}\nreceivers: [{name: nobody}]\n");
@@ -82,58 +82,58 @@ private Q_SLOTS:
         auto session = Session::open({.labFolder = m_folder->path(), .runtime = "simulated", .headless = true});
         QVERIFY2(session, session ? "" : session.error().toString().c_str());
         m_session = std::move(*session);
-        pass(2s);
+        runFor(2s);
     }
     void cleanup() { m_session.reset(); }
 
     /// Without resending, the alert would expire after four minutes.
-    void itFiresUntilItIsResolved()
+    void alertFiresUntilResolved()
     {
         const auto id = fire({.nodes = {"am-1", "am-2"}, .labels = {{"alertname", "TryIt"}}});
         QVERIFY(id != 0);
-        pass(1s);
-        QCOMPARE(m_session->snapshot().fired.size(), 1U);
-        QCOMPARE(m_session->snapshot().fired.front().labels.at("alertname"), std::string("TryIt"));
-        pass(10min);
-        QCOMPARE(alertsOf("am-1"), 1);
-        QCOMPARE(alertsOf("am-2"), 1);
+        runFor(1s);
+        QCOMPARE(m_session->snapshot().manualAlerts.size(), 1U);
+        QCOMPARE(m_session->snapshot().manualAlerts.front().labels.at("alertname"), std::string("TryIt"));
+        runFor(10min);
+        QCOMPARE(activeAlertCount("am-1"), 1);
+        QCOMPARE(activeAlertCount("am-2"), 1);
         QVERIFY(m_session->resolve(id));
-        pass(1s);
-        QCOMPARE(alertsOf("am-1"), 0);
-        QCOMPARE(alertsOf("am-2"), 0);
-        QVERIFY(m_session->snapshot().fired.empty());
+        runFor(1s);
+        QCOMPARE(activeAlertCount("am-1"), 0);
+        QCOMPARE(activeAlertCount("am-2"), 0);
+        QVERIFY(m_session->snapshot().manualAlerts.empty());
         QVERIFY2(!m_session->resolve(id), "it has ended already");
     }
 
-    void itEndsByItself()
+    void alertExpiresAfterItsDuration()
     {
-        fire({.nodes = {"am-1"}, .labels = {{"alertname", "Short"}}, .lasts = 30s});
-        pass(1s);
-        QCOMPARE(alertsOf("am-1"), 1);
-        QCOMPARE(alertsOf("am-2"), 0); // not among the alert's nodes
-        const auto fired = m_session->snapshot().fired;
+        fire({.nodes = {"am-1"}, .labels = {{"alertname", "Short"}}, .duration = 30s});
+        runFor(1s);
+        QCOMPARE(activeAlertCount("am-1"), 1);
+        QCOMPARE(activeAlertCount("am-2"), 0); // not among the alert's nodes
+        const auto fired = m_session->snapshot().manualAlerts;
         QCOMPARE(fired.front().until, fired.front().since + Duration(30s));
-        pass(31s);
-        QCOMPARE(alertsOf("am-1"), 0);
-        QVERIFY(m_session->snapshot().fired.empty());
+        runFor(31s);
+        QCOMPARE(activeAlertCount("am-1"), 0);
+        QVERIFY(m_session->snapshot().manualAlerts.empty());
     }
 
     /// As with Prometheus, it arrives with the next resend.
-    void whoWasAwayLearnsOfIt()
+    void restartedAlertmanagerReceivesAlert()
     {
         QVERIFY(lt::act(*m_session, "stop", "am-2"));
-        pass(2s);
-        Status said;
-        fire({.nodes = {"am-1", "am-2"}, .labels = {{"alertname", "TryIt"}}}, &said);
-        pass(5s);
-        QVERIFY2(!said, "one of them did not take it");
-        QVERIFY2(said.error().message.starts_with("am-2"), said.error().message.c_str());
+        runFor(2s);
+        Status result;
+        fire({.nodes = {"am-1", "am-2"}, .labels = {{"alertname", "TryIt"}}}, &result);
+        runFor(5s);
+        QVERIFY2(!result, "one of them did not take it");
+        QVERIFY2(result.error().message.starts_with("am-2"), result.error().message.c_str());
         QVERIFY(lt::act(*m_session, "start", "am-2"));
-        pass(90s);
-        QCOMPARE(alertsOf("am-2"), 1);
+        runFor(90s);
+        QCOMPARE(activeAlertCount("am-2"), 1);
     }
 
-    void thereAreBounds()
+    void rejectsAlertWithoutNodesOrOverLimit()
     {
         QVERIFY(!m_session->fire({.nodes = {}, .labels = {{"alertname", "A"}}}, {}));
         for (int i = 0; i < 100; ++i)

@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 class ForksTest : public QObject {
     Q_OBJECT
 
-    static int messagesSince(const std::vector<Event>& events, Time since)
+    static int firingNotificationsSince(const std::vector<Event>& events, Time since)
     {
         return int(std::ranges::count_if(events, [&](const Event& event) {
             return event.at >= since && event.kind == halab::kind::notificationReceived &&
@@ -27,7 +27,7 @@ class ForksTest : public QObject {
     }
 
 private Q_SLOTS:
-    void eachChangesWhatItSays_data()
+    void forkChangesNotificationCountAsDescribed_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<int>("fork");
@@ -42,16 +42,16 @@ private Q_SLOTS:
         QTest::newRow("one way is cut") << "split-brain" << 0 << 4 << 1 << 0;
     }
 
-    void eachChangesWhatItSays()
+    void forkChangesNotificationCountAsDescribed()
     {
         QFETCH(QString, lab);
         QFETCH(int, fork);
         QFETCH(int, messages);
         QFETCH(int, otherwise);
         QFETCH(int, seconds);
-        const auto later = std::chrono::seconds{seconds};
+        const auto extraTime = std::chrono::seconds{seconds};
         for (const auto* timing : {"classroom", "workshop"}) {
-            std::vector<Event> events, others;
+            std::vector<Event> events, forkEvents;
             halab::lab::SessionOptions options{.labFolder = lt::sourceFolder() + "/labs/" + lab.toStdString(),
                 .runtime = "simulated",
                 .timing = timing,
@@ -59,26 +59,27 @@ private Q_SLOTS:
             const auto run = journal::open(options);
             QVERIFY(run);
             QVERIFY2(lt::playSolved(**run, 60min), lt::describe(**run).constData());
-            const auto& wanted = (*run)->exercise().forks.at(std::size_t(fork));
-            const auto begins = std::ranges::find_if(events, [&](const Event& event) {
-                return event.kind == halab::kind::stepStarted && event.fieldText("step") == wanted.from;
+            const auto& forkSpec = (*run)->exercise().forks.at(std::size_t(fork));
+            const auto stepStart = std::ranges::find_if(events, [&](const Event& event) {
+                return event.kind == halab::kind::stepStarted && event.fieldText("step") == forkSpec.from;
             });
-            QVERIFY(begins != events.end());
-            const auto from = begins->at;
+            QVERIFY(stepStart != events.end());
+            const auto from = stepStart->at;
 
-            options.listener = [&](const Event& event) { others.push_back(event); };
-            const auto again =
-                journal::repeat((*run)->journal(), journal::Place::endOf(from - (*run)->startedAt()), options);
-            QVERIFY(again);
-            QVERIFY((*again)->tryFork(std::size_t(fork)));
-            const auto end = (*run)->place().at + later; // the window shows both runs side by side
-            QVERIFY(journal::follow(**again, journal::Journal((*again)->journal()), journal::Place::endOf(end)));
-            QCOMPARE(messagesSince(events, from), messages);
-            QCOMPARE(messagesSince(others, from), otherwise);
+            options.listener = [&](const Event& event) { forkEvents.push_back(event); };
+            const auto forked = journal::replay(
+                (*run)->journal(), journal::JournalPosition::endOf(from - (*run)->startedAt()), options);
+            QVERIFY(forked);
+            QVERIFY((*forked)->tryFork(std::size_t(fork)));
+            const auto end = (*run)->position().at + extraTime; // the window shows both runs side by side
+            QVERIFY(journal::continueReplay(
+                **forked, journal::Journal((*forked)->journal()), journal::JournalPosition::endOf(end)));
+            QCOMPARE(firingNotificationsSince(events, from), messages);
+            QCOMPARE(firingNotificationsSince(forkEvents, from), otherwise);
         }
     }
 
-    void itIsOfferedAtTheEnd()
+    void offersForksOnlyAfterFinish()
     {
         const auto run = journal::open({.labFolder = lt::sourceFolder() + "/labs/lose-one-prometheus",
             .runtime = "simulated",
@@ -88,15 +89,15 @@ private Q_SLOTS:
         QVERIFY(lt::playSolved(**run, 60min));
         const auto forks = (*run)->snapshot().guide.forks;
         QCOMPARE(forks.size(), std::size_t(2));
-        QCOMPARE(forks[0].from, std::string("stop"));
-        QVERIFY(forks[1].say.find("3 s") != std::string::npos); // the value in the classroom timing
+        QCOMPARE(forks[0].stepId, std::string("stop"));
+        QVERIFY(forks[1].description.find("3 s") != std::string::npos); // the value in the classroom timing
         QVERIFY(!(*run)->tryFork(2));
     }
 
-    void whatAnAuthorGetsWrong_data()
+    void rejectsInvalidFork_data()
     {
         QTest::addColumn<QByteArray>("fork");
-        QTest::addColumn<QByteArray>("says");
+        QTest::addColumn<QByteArray>("expectedText");
         QTest::newRow("no step") << QByteArray("{title: A, from: later, do: [{stop: hook}]}")
                                  << QByteArray("“from” names the step “later”, which does not exist");
         QTest::newRow("an answer") << QByteArray("{title: A, do: [{answer: {id: what, value: it sang}}]}")
@@ -106,15 +107,16 @@ private Q_SLOTS:
         QTest::newRow("nothing to do") << QByteArray("{title: A}") << QByteArray("do");
     }
 
-    void whatAnAuthorGetsWrong()
+    void rejectsInvalidFork()
     {
         QFETCH(QByteArray, fork);
-        QFETCH(QByteArray, says);
+        QFETCH(QByteArray, expectedText);
         const auto text = lt::with(lt::smallLab(), "finish: {text: The end.}",
             "finish: {text: The end., forks: [" + fork.toStdString() + "]}");
         const auto loaded = lt::load(text);
         QVERIFY(!loaded);
-        QVERIFY2(loaded.error().message.find(says.toStdString()) != std::string::npos, loaded.error().message.c_str());
+        QVERIFY2(loaded.error().message.find(expectedText.toStdString()) != std::string::npos,
+            loaded.error().message.c_str());
     }
 };
 

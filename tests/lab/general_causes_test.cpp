@@ -10,10 +10,10 @@ namespace lt = halab::test::lab;
 class GeneralCausesTest : public QObject {
     Q_OBJECT
 
-    static constexpr const char* file = "/etc/alertmanager/config.yml";
+    static constexpr const char* configPath = "/etc/alertmanager/config.yml";
 
     /// Returns a lab with one Alertmanager, and a check that fails ten seconds after the first alert.
-    static std::string lab(const std::string& solution)
+    static std::string labYaml(const std::string& solution)
     {
         return R"(halab: 1
 id: causes
@@ -49,38 +49,38 @@ finish: {text: The end.}
 
     /// Performs "break" or "mend" (the configuration), "flag", "silence", "fire" or a fault on the Alertmanager, and
     /// lets time pass.
-    static void act(halab::lab::Session& session, const QString& word)
+    static void performAction(halab::lab::Session& session, const QString& action)
     {
         const auto write = [&](const char* path, const char* text) {
             (void)session.perform(
-                {.fault = "config.set", .node = "am", .other = {}, .file = file, .path = path, .text = text},
+                {.fault = "config.set", .node = "am", .otherNode = {}, .file = configPath, .path = path, .text = text},
                 halab::lab::Actor::Student);
         };
-        const auto ask = [&](halab::http::Request request) {
+        const auto sendRequest = [&](halab::http::Request request) {
             session.request("am", std::move(request), 5s, [](const auto& /*answer*/) {});
         };
-        if (word == u"break" || word == u"mend") {
-            write("route.receiver", word == u"break" ? "nobody" : "webhook");
-        } else if (word == u"flag") {
+        if (action == u"break" || action == u"mend") {
+            write("route.receiver", action == u"break" ? "nobody" : "webhook");
+        } else if (action == u"flag") {
             QVERIFY(session.perform(
-                {.fault = "args.set", .node = "am", .other = {}, .flags = {{"data.retention", {"100h"}}}},
+                {.fault = "args.set", .node = "am", .otherNode = {}, .flags = {{"data.retention", {"100h"}}}},
                 halab::lab::Actor::Student));
-        } else if (word == u"silence") {
-            ask(lt::silenceOf("App.*"));
-        } else if (word == u"fire") {
+        } else if (action == u"silence") {
+            sendRequest(lt::makeSilenceRequest("App.*"));
+        } else if (action == u"fire") {
             QVERIFY(session.fire({.nodes = {"am"}, .labels = {{"alertname", "AppDown"}}}, [](const auto& /*done*/) {}));
             session.world().runUntil([] { return false; }, 20s);
         } else {
-            (void)lt::act(session, word.toStdString(), "am");
+            (void)lt::act(session, action.toStdString(), "am");
         }
         session.world().runUntil([] { return false; }, 3s);
     }
 
 private Q_SLOTS:
     /// A student who must remove a key cannot pass by breaking the file.
-    void nothingIsMissingFromAFileThatCannotBeRead()
+    void unparsableFileDoesNotSatisfyAbsenceCheck()
     {
-        auto text = QString::fromStdString(lab("{wait: 1s}"));
+        auto text = QString::fromStdString(labYaml("{wait: 1s}"));
         text.replace("    anchor: {kind: alert.received}\n", "").replace("within: 10s", "within: 10m");
         text.replace("notification: {receiver: webhook, status: resolved}",
             "not: {config: {at: am, file: /etc/alertmanager/config.yml, path: route.group_wait}}");
@@ -93,8 +93,9 @@ private Q_SLOTS:
         QVERIFY2(session, session ? "" : session.error().toString().c_str());
         auto& run = **session;
         QVERIFY(run.world().runUntil([&] { return run.runner().isReady(); }, 1min));
-        const auto passesWith = [&](const char* written) {
-            return run.perform({.fault = "config.set", .node = "am", .other = {}, .file = file, .text = written},
+        const auto passesWith = [&](const char* content) {
+            return run.perform(
+                       {.fault = "config.set", .node = "am", .otherNode = {}, .file = configPath, .text = content},
                        halab::lab::Actor::Student) &&
                 run.world().runUntil([&] { return run.snapshot().guide.finished; }, 5s);
         };
@@ -102,41 +103,41 @@ private Q_SLOTS:
         QVERIFY(passesWith("route: {receiver: a}\nreceivers: [{name: a}]\n"));
     }
 
-    void eachIsFound_data()
+    void detectsGeneralCause_data()
     {
         QTest::addColumn<QString>("actions");
         QTest::addColumn<QString>("solution");
         QTest::addColumn<QString>("obstacle"); // expected prefix of its text
         QTest::addColumn<QString>("check");
-        const auto row = [](const char* actions, const char* obstacle, const char* check,
-                             const char* solution = "{wait: 1s}") {
+        const auto addRow = [](const char* actions, const char* obstacle, const char* check,
+                                const char* solution = "{wait: 1s}") {
             QTest::addRow("%s, solved by %s", actions, solution) << actions << solution << obstacle << check;
         };
         const auto* const unloaded = "am could not load the file";
         const auto* const flags = "am still runs with its old flags";
         const auto* const silence = "The silence ";
-        row("fire", "", "A guess.");
-        row("break fire", "", "A guess.");
-        row("break reload fire", unloaded, unloaded);
-        row("break reload mend reload fire", "", "A guess.");
-        row("break reload fire mend reload", "", "The cause is gone.");
-        row("break restart", "am did not start after you changed its file", "");
-        row("flag fire", "", "A guess.");
-        row("flag reload fire", flags, flags);
-        row("flag reload restart fire", "", "A guess.");
-        row("silence", "", "");
-        row("silence fire", silence, silence);
-        row("silence fire", silence, silence, "{silence.create: {at: am, match: {alertname: Backup}, for: 1h}}");
-        row("silence fire", "", "A guess.", "{silence.create: {at: am, match: {alertname: AppDown}, for: 1h}}");
+        addRow("fire", "", "A guess.");
+        addRow("break fire", "", "A guess.");
+        addRow("break reload fire", unloaded, unloaded);
+        addRow("break reload mend reload fire", "", "A guess.");
+        addRow("break reload fire mend reload", "", "The cause is gone.");
+        addRow("break restart", "am did not start after you changed its file", "");
+        addRow("flag fire", "", "A guess.");
+        addRow("flag reload fire", flags, flags);
+        addRow("flag reload restart fire", "", "A guess.");
+        addRow("silence", "", "");
+        addRow("silence fire", silence, silence);
+        addRow("silence fire", silence, silence, "{silence.create: {at: am, match: {alertname: Backup}, for: 1h}}");
+        addRow("silence fire", "", "A guess.", "{silence.create: {at: am, match: {alertname: AppDown}, for: 1h}}");
     }
 
-    void eachIsFound()
+    void detectsGeneralCause()
     {
         QFETCH(QString, actions);
         QFETCH(QString, solution);
         QFETCH(QString, obstacle);
         QFETCH(QString, check);
-        const lt::LabFolder folder(lab(solution.toStdString()));
+        const lt::LabFolder folder(labYaml(solution.toStdString()));
         QFile config(folder.folder.filePath(QStringLiteral("config.yml")));
         QVERIFY(config.open(QIODevice::WriteOnly));
         config.write("route:\n  receiver: webhook\n  group_by: [alertname]\n  group_wait: 1s\n"
@@ -146,17 +147,17 @@ private Q_SLOTS:
         QVERIFY2(session, session ? "" : session.error().toString().c_str());
         auto& run = **session;
         QVERIFY(run.world().runUntil([&] { return run.runner().isReady(); }, 1min));
-        for (const auto& word : actions.split(u' '))
-            act(run, word);
+        for (const auto& action : actions.split(u' '))
+            performAction(run, action);
         const auto guide = run.snapshot().guide;
-        const auto begins = [](const std::string& text, const QString& with) {
-            return with.isEmpty() ? text.empty() : text.starts_with(with.toStdString());
+        const auto matchesPrefix = [](const std::string& text, const QString& prefix) {
+            return prefix.isEmpty() ? text.empty() : text.starts_with(prefix.toStdString());
         };
         QCOMPARE(guide.obstacles.size(), std::size_t(obstacle.isEmpty() ? 0 : 1));
-        for (const auto& one : guide.obstacles)
-            QVERIFY2(begins(one.text, obstacle), one.text.c_str());
+        for (const auto& reported : guide.obstacles)
+            QVERIFY2(matchesPrefix(reported.text, obstacle), reported.text.c_str());
         const auto& text = guide.steps.front().checks.front().text;
-        QVERIFY2(begins(text, check), text.c_str());
+        QVERIFY2(matchesPrefix(text, check), text.c_str());
     }
 };
 

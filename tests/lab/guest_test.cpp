@@ -7,7 +7,7 @@
 #include "oracle/processes.h"
 #include "support/real_time.h"
 
-using halab::test::freePort, halab::test::installed, halab::test::local;
+using halab::test::freePort, halab::test::findInstalledProgram, halab::test::local;
 using namespace std::chrono_literals;
 using halab::lab::Session;
 
@@ -15,9 +15,9 @@ class GuestTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aRealAlertmanagerIsAGuest()
+    void showsRealAlertmanagerAsGuest()
     {
-        const auto program = installed("prometheus-alertmanager");
+        const auto program = findInstalledProgram("prometheus-alertmanager");
         if (program.isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         auto session =
@@ -27,10 +27,10 @@ private Q_SLOTS:
         QVERIFY2(session.has_value(), session ? "" : session.error().toString().c_str());
         auto& lab = **session;
         QVERIFY(lab.world().runUntil([&] { return lab.runner().isReady(); }, 1min));
-        std::string gossip;
+        std::string gossipAddress;
         for (const auto& port : lab.world().ports())
             if (port.host == "alertmanager-1" && port.port == 9094)
-                gossip = port.actual.toString();
+                gossipAddress = port.actual.toString();
         QTemporaryDir folder;
         QFile config(folder.filePath("am.yml"));
         QVERIFY(config.open(QIODevice::WriteOnly));
@@ -40,18 +40,18 @@ private Q_SLOTS:
         guest.start(program,
             {"--config.file=" + config.fileName(), "--storage.path=" + folder.filePath("data"),
                 "--web.listen-address=" + local(freePort()), "--cluster.listen-address=" + local(freePort()),
-                "--cluster.peer=" + QString::fromStdString(gossip)});
+                "--cluster.peer=" + QString::fromStdString(gossipAddress)});
         QVERIFY(guest.waitForStarted());
 
         halab::lab::Snapshot snapshot;
-        const bool isThere = lab.world().runUntil(
+        const bool hasJoined = lab.world().runUntil(
             [&] {
                 snapshot = lab.snapshot();
                 return std::any_of(
                     snapshot.nodes.begin(), snapshot.nodes.end(), [](const auto& node) { return node.isGuest; });
             },
             30s);
-        QVERIFY2(isThere, gossip.c_str());
+        QVERIFY2(hasJoined, gossipAddress.c_str());
         for (const auto& node : snapshot.nodes) {
             if (node.kind == halab::lab::NodeKind::Alertmanager && !node.isGuest)
                 QVERIFY2(node.members <= node.membersExpected, node.stateText.c_str());

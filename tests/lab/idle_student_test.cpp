@@ -11,8 +11,8 @@ class IdleStudentTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void nothingDoneIsNothingEarned_data() { lt::labsAndTimings(); }
-    void nothingDoneIsNothingEarned()
+    void idleStudentEarnsAlmostNoPoints_data() { lt::addLabAndTimingRows(); }
+    void idleStudentEarnsAlmostNoPoints()
     {
         QFETCH(QString, lab);
         QFETCH(QString, timing);
@@ -23,10 +23,10 @@ private Q_SLOTS:
             session->world().runUntil([&] { return runner.isReady(); }, 60min), lt::describe(*session).constData());
         session->world().runUntil([] { return false; }, 10min);
         QVERIFY2(runner.score() <= 10, lt::describe(*session).constData());
-        const auto& first = session->exercise().steps.front();
-        const bool onlyWatches = first.solve.empty() || first.kind == "observe";
+        const auto& firstStep = session->exercise().steps.front();
+        const bool needsNoAction = firstStep.solve.empty() || firstStep.kind == "observe";
         QVERIFY2(
-            onlyWatches || (!runner.isFinished() && runner.currentStep() == 0), lt::describe(*session).constData());
+            needsNoAction || (!runner.isFinished() && runner.currentStep() == 0), lt::describe(*session).constData());
     }
 };
 

@@ -19,80 +19,82 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr std::array playedLabs{"silence-sync", "lose-one-prometheus", "split-brain", "watchdog", "ghost",
+constexpr std::array replayedLabs{"silence-sync", "lose-one-prometheus", "split-brain", "watchdog", "ghost",
     "three-ways-to-leave", "silence-in-a-split", "two-opinions", "half-a-reload", "name-the-cause"};
 
-std::uint64_t seedOfTest()
+std::uint64_t journalTestSeed()
 {
     return qEnvironmentVariableIsSet("HALAB_SEED") ? qEnvironmentVariable("HALAB_SEED").toULongLong() : 1;
 }
 
-halab::lab::SessionOptions optionsFor(const std::string& lab)
+halab::lab::SessionOptions simulatedLabOptions(const std::string& lab)
 {
     return {.labFolder = lt::sourceFolder() + "/labs/" + lab, .runtime = "simulated"};
 }
 
 /// Simulates a student who performs random actions and takes frequent snapshots.
-class Student {
+class RandomStudent {
 public:
-    Student(journal::JournaledSession& run, std::uint64_t seed)
-        : m_run(run)
+    RandomStudent(journal::JournaledSession& run, std::uint64_t seed)
+        : m_session(run)
         , m_random(seed)
     {
     }
 
     void playFor(halab::Duration time)
     {
-        const auto end = m_run.world().now() + time;
-        while (m_run.world().now() < end) {
-            m_run.run(double(1 + m_random.below(50)), m_random.below(3) == 0 ? RunUntil::NextEvent : RunUntil::Nothing);
-            m_run.world().runUntil([] { return false; }, std::chrono::milliseconds{m_random.below(15'000)});
-            for (auto looks = m_random.below(4); looks > 0; --looks)
-                (void)m_run.snapshot();
-            act();
+        const auto end = m_session.world().now() + time;
+        while (m_session.world().now() < end) {
+            m_session.run(
+                double(1 + m_random.below(50)), m_random.below(3) == 0 ? RunUntil::NextEvent : RunUntil::Nothing);
+            m_session.world().runUntil([] { return false; }, std::chrono::milliseconds{m_random.below(15'000)});
+            for (auto snapshots = m_random.below(4); snapshots > 0; --snapshots)
+                (void)m_session.snapshot();
+            performRandomAction();
         }
     }
 
 private:
-    std::string anyNode()
+    std::string randomNode()
     {
-        const auto& nodes = m_run.exercise().nodes;
+        const auto& nodes = m_session.exercise().nodes;
         return nodes[m_random.below(nodes.size())].name;
     }
-    void act()
+    void performRandomAction()
     {
         static constexpr std::array commands{"stop", "start", "start", "kill", "pause", "resume", "resume", "reload"};
         switch (m_random.below(8)) {
         case 0:
-            (void)m_run.solveStep();
+            (void)m_session.solveStep();
             break;
         case 1:
-            (void)lt::setLink(m_run, anyNode(), anyNode(), {.delay = 30ms, .jitter = 20ms, .loss = 0.1});
+            (void)lt::setLink(m_session, randomNode(), randomNode(), {.delay = 30ms, .jitter = 20ms, .loss = 0.1});
             break;
         case 2:
-            (void)m_run.perform({.fault = "heal", .node = anyNode(), .other = anyNode()}, Actor::Student);
+            (void)m_session.perform({.fault = "heal", .node = randomNode(), .otherNode = randomNode()}, Actor::Student);
             break;
         case 3:
-            m_run.opened(anyNode() + "/status");
+            m_session.opened(randomNode() + "/status");
             break;
         case 4:
-            (void)m_run.showHint(0);
+            (void)m_session.showHint(0);
             break;
         case 5: {
             halab::http::Request request;
             request.path = "/metrics";
-            const auto asked = m_run.request(anyNode(), std::move(request), 5s, [](const auto&) {});
+            const auto requestId = m_session.request(randomNode(), std::move(request), 5s, [](const auto&) {});
             if (m_random.below(2) == 0)
-                m_run.cancelRequest(asked);
+                m_session.cancelRequest(requestId);
             break;
         }
         default:
-            (void)m_run.perform({.fault = commands.at(m_random.below(commands.size())), .node = anyNode(), .other = {}},
+            (void)m_session.perform(
+                {.fault = commands.at(m_random.below(commands.size())), .node = randomNode(), .otherNode = {}},
                 Actor::Student);
         }
     }
 
-    journal::JournaledSession& m_run;
+    journal::JournaledSession& m_session;
     halab::Random m_random;
 };
 
@@ -102,89 +104,89 @@ class JournalTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void anyMomentComesBack_data()
+    void replaysToAnyMoment_data()
     {
         QTest::addColumn<QString>("lab");
-        for (const auto* lab : playedLabs)
+        for (const auto* lab : replayedLabs)
             QTest::newRow(lab) << QString::fromUtf8(lab);
     }
 
     /// Continuing from that moment must reproduce the original run.
-    void anyMomentComesBack()
+    void replaysToAnyMoment()
     {
         QFETCH(QString, lab);
-        const auto options = optionsFor(lab.toStdString());
-        const auto seed = seedOfTest();
-        auto first = journal::open(options);
-        QVERIFY2(first, first ? "" : first.error().message.c_str());
-        Student(**first, seed).playFor(3min);
-        const auto end = (*first)->place();
-        const auto digest = (*first)->world().trace().digest();
-        const auto text = journal::toJson((*first)->journal());
-        const auto read = journal::journalFrom(text);
-        QVERIFY2(read, read ? "" : read.error().message.c_str());
-        QCOMPARE(journal::toJson(*read), text);
+        const auto options = simulatedLabOptions(lab.toStdString());
+        const auto seed = journalTestSeed();
+        auto original = journal::open(options);
+        QVERIFY2(original, original ? "" : original.error().message.c_str());
+        RandomStudent(**original, seed).playFor(3min);
+        const auto end = (*original)->position();
+        const auto digest = (*original)->world().trace().digest();
+        const auto text = journal::toJson((*original)->journal());
+        const auto parsed = journal::parseJournal(text);
+        QVERIFY2(parsed, parsed ? "" : parsed.error().message.c_str());
+        QCOMPARE(journal::toJson(*parsed), text);
 
         halab::Random random(seed + 1);
-        const int moments = std::max(1, qEnvironmentVariableIntValue("HALAB_MOMENTS") / int(playedLabs.size()));
+        const int moments = std::max(1, qEnvironmentVariableIntValue("HALAB_MOMENTS") / int(replayedLabs.size()));
         for (int i = 0; i < moments; ++i) {
             const auto moment = halab::Duration(random.below(std::uint64_t(end.at.count())));
-            const auto where = "seed " + std::to_string(seed) + ", at " + std::to_string(moment.count()) + " ns";
-            auto again = journal::repeat(*read, journal::Place::endOf(moment), options);
-            QVERIFY2(again, again ? "" : (where + ": " + again.error().message).c_str());
-            QCOMPARE((*again)->place().at, moment);
-            const auto followed = journal::follow(**again, *read, end);
-            QVERIFY2(followed, followed ? "" : (where + ": " + followed.error().message).c_str());
-            QVERIFY2((*again)->world().trace().digest() == digest, where.c_str());
-            QVERIFY((*again)->place() == end);
-            QCOMPARE(journal::toJson((*again)->journal()), text);
+            const auto context = "seed " + std::to_string(seed) + ", at " + std::to_string(moment.count()) + " ns";
+            auto replayed = journal::replay(*parsed, journal::JournalPosition::endOf(moment), options);
+            QVERIFY2(replayed, replayed ? "" : (context + ": " + replayed.error().message).c_str());
+            QCOMPARE((*replayed)->position().at, moment);
+            const auto followed = journal::continueReplay(**replayed, *parsed, end);
+            QVERIFY2(followed, followed ? "" : (context + ": " + followed.error().message).c_str());
+            QVERIFY2((*replayed)->world().trace().digest() == digest, context.c_str());
+            QVERIFY((*replayed)->position() == end);
+            QCOMPARE(journal::toJson((*replayed)->journal()), text);
         }
     }
 
     /// Two runs get the same command, but only one of them pauses at events and takes snapshots.
-    void lookingChangesNothing()
+    void snapshotsAndPausesDoNotChangeTrace()
     {
         std::array<std::uint64_t, 2> digests{};
-        for (const bool isLooking : {false, true}) {
-            auto run = journal::open(optionsFor("lose-one-prometheus"));
+        for (const bool takesSnapshots : {false, true}) {
+            auto run = journal::open(simulatedLabOptions("lose-one-prometheus"));
             QVERIFY(run);
             auto& session = **run;
             for (int second = 0; second < 200; ++second) {
                 if (second == 50)
                     QVERIFY(lt::act(session, "stop", "prometheus-2"));
-                session.run(isLooking ? 5 : 1, isLooking ? RunUntil::NextEvent : RunUntil::Nothing);
+                session.run(takesSnapshots ? 5 : 1, takesSnapshots ? RunUntil::NextEvent : RunUntil::Nothing);
                 const auto until = session.startedAt() + std::chrono::seconds{second + 1};
                 while (session.world().now() < until) {
                     session.world().runUntil([] { return false; }, until - session.world().now());
-                    if (isLooking)
+                    if (takesSnapshots)
                         (void)session.snapshot();
                     session.run(1, RunUntil::Nothing);
                 }
             }
-            digests.at(std::size_t(isLooking)) = session.world().trace().digest();
+            digests.at(std::size_t(takesSnapshots)) = session.world().trace().digest();
         }
         QCOMPARE(digests[0], digests[1]);
     }
 
-    void itCanBeStopped()
+    void replayCanBeCancelled()
     {
-        auto run = journal::open(optionsFor("silence-sync"));
+        auto run = journal::open(simulatedLabOptions("silence-sync"));
         QVERIFY(run);
         (*run)->world().runUntil([] { return false; }, 1min);
-        std::vector<double> heard;
-        const auto again =
-            journal::repeat((*run)->journal(), (*run)->place(), optionsFor("silence-sync"), [&](double done) {
-                heard.push_back(done);
-                return heard.size() < 5;
+        std::vector<double> progress;
+        const auto replayed = journal::replay(
+            (*run)->journal(), (*run)->position(), simulatedLabOptions("silence-sync"), [&](double done) {
+                progress.push_back(done);
+                return progress.size() < 5;
             });
-        QVERIFY(!again);
-        QVERIFY(again.error().kind == halab::ErrorKind::Canceled);
-        QCOMPARE(heard.size(), std::size_t(5));
-        QVERIFY(std::ranges::is_sorted(heard) && heard.back() > heard.front() && heard.back() < 1);
+        QVERIFY(!replayed);
+        QVERIFY(replayed.error().kind == halab::ErrorKind::Canceled);
+        QCOMPARE(progress.size(), std::size_t(5));
+        QVERIFY(std::ranges::is_sorted(progress) && progress.back() > progress.front() && progress.back() < 1);
     }
 
     /// The lab file has changed since the journal was written, so the replay diverges.
-    void anotherLabIsNoticed()
+    void replayDetectsChangedLab()
     {
         const lt::LabFolder before(lt::smallLab());
         const lt::LabFolder after(lt::with(lt::smallLab(), "    spare: {kind: receiver}\n",
@@ -193,22 +195,23 @@ private Q_SLOTS:
         QVERIFY(run);
         (*run)->world().runUntil([] { return false; }, 10s);
         QVERIFY(lt::act(**run, "stop", "hook"));
-        const auto again = journal::repeat((*run)->journal(), (*run)->place(), {.labFolder = after.path()});
-        QVERIFY(!again);
-        QVERIFY2(again.error().message.find("another version") != std::string::npos, again.error().message.c_str());
+        const auto replayed = journal::replay((*run)->journal(), (*run)->position(), {.labFolder = after.path()});
+        QVERIFY(!replayed);
+        QVERIFY2(
+            replayed.error().message.find("another version") != std::string::npos, replayed.error().message.c_str());
     }
 
-    void realTimeDoesNotComeBack()
+    void rejectsReplayOfRealTimeRun()
     {
-        const auto again =
-            journal::repeat({.lab = "silence-sync", .runtime = "loopback"}, {}, optionsFor("silence-sync"));
-        QVERIFY(!again && again.error().kind == halab::ErrorKind::Unsupported);
+        const auto replayed =
+            journal::replay({.lab = "silence-sync", .runtime = "loopback"}, {}, simulatedLabOptions("silence-sync"));
+        QVERIFY(!replayed && replayed.error().kind == halab::ErrorKind::Unsupported);
     }
 
-    void whatIsWrongInAFile_data()
+    void rejectsInvalidJournal_data()
     {
         QTest::addColumn<QByteArray>("text");
-        QTest::addColumn<QByteArray>("says");
+        QTest::addColumn<QByteArray>("expectedText");
         const auto entry = [](const QByteArray& members) {
             return QByteArray(R"({"halab_journal":1,"lab":"a","runtime":"simulated","entries":[{"at":5,)") + members +
                 "}]}";
@@ -235,33 +238,33 @@ private Q_SLOTS:
                                    << QByteArray("entries 2: this entry is earlier than the one before it");
     }
 
-    void whatIsWrongInAFile()
+    void rejectsInvalidJournal()
     {
         QFETCH(QByteArray, text);
-        QFETCH(QByteArray, says);
-        const auto read = journal::journalFrom(text.toStdString());
-        QVERIFY(!read);
-        QCOMPARE(QByteArray::fromStdString(read.error().message), says);
+        QFETCH(QByteArray, expectedText);
+        const auto parsed = journal::parseJournal(text.toStdString());
+        QVERIFY(!parsed);
+        QCOMPARE(QByteArray::fromStdString(parsed.error().message), expectedText);
     }
 
     void cleanupTestCase()
     {
         if (qEnvironmentVariableIsSet("HALAB_MOMENTS"))
-            measureHalfAnHour();
+            printHalfHourReplayTimes();
     }
 
 private:
     /// Prints how long each lab takes to replay 30 minutes. The target of two seconds is not asserted.
-    static void measureHalfAnHour()
+    static void printHalfHourReplayTimes()
     {
-        for (const auto* lab : playedLabs) {
-            auto run = journal::open(optionsFor(lab));
+        for (const auto* lab : replayedLabs) {
+            auto run = journal::open(simulatedLabOptions(lab));
             QVERIFY(run);
             (*run)->world().runUntil([] { return false; }, 30min);
             QElapsedTimer clock;
             clock.start();
-            const auto again = journal::repeat((*run)->journal(), (*run)->place(), optionsFor(lab));
-            QVERIFY(again);
+            const auto replayed = journal::replay((*run)->journal(), (*run)->position(), simulatedLabOptions(lab));
+            QVERIFY(replayed);
             qInfo("%s: %lld ms", lab, clock.elapsed());
         }
     }

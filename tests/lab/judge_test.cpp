@@ -9,7 +9,7 @@
 
 using namespace std::chrono_literals;
 using halab::lab::Judge;
-using halab::lab::Verdict;
+using halab::lab::ExerciseVerdict;
 namespace lt = halab::test::lab;
 
 /// Evidence that the test writes itself.
@@ -20,7 +20,7 @@ public:
     std::uint64_t seed() const override { return 1; }
     const halab::lab::EventLog& events() const override { return m_log; }
     halab::lab::NodeState state(const std::string&) const override { return m_state; }
-    const halab::lab::Sample* sample(const std::string&, const std::string&) override { return m_sample ? &*m_sample : nullptr; }
+    const halab::lab::ApiResponse* sample(const std::string&, const std::string&) override { return m_sample ? &*m_sample : nullptr; }
     halab::Duration delay() const override { return 1s; }
     halab::Duration late(halab::Time) const override { return m_late; }
     double speed() const override { return m_speed; }
@@ -50,7 +50,7 @@ public:
     halab::lab::EventLog m_log;
     halab::lab::NodeState m_state = halab::lab::NodeState::Running;
     halab::EventId m_id = 10;
-    std::optional<halab::lab::Sample> m_sample; ///< what every node answers
+    std::optional<halab::lab::ApiResponse> m_sample; ///< what every node answers
     halab::Duration m_late{};
     double m_speed = 1;
     std::string m_untold; ///< a kind of events that these nodes keep to themselves
@@ -96,8 +96,8 @@ private Q_SLOTS:
             judge.update(anchor(), 0, world);
             return judge.verdict();
         };
-        QCOMPARE(verdictAfterFailedScrape("prometheus-2"), Verdict::Unknown);
-        QCOMPARE(verdictAfterFailedScrape("prometheus-1"), Verdict::Pass);
+        QCOMPARE(verdictAfterFailedScrape("prometheus-2"), ExerciseVerdict::Unknown);
+        QCOMPARE(verdictAfterFailedScrape("prometheus-1"), ExerciseVerdict::Pass);
     }
 
     void countsInItsWindow_data()
@@ -106,17 +106,17 @@ private Q_SLOTS:
         QTest::addColumn<double>("lookAt");
         QTest::addColumn<int>("verdict");
         QTest::addColumn<bool>("settled");
-        const auto row = [](const char* name, QList<double> arrivals, double lookAt, Verdict verdict, bool settled) {
+        const auto row = [](const char* name, QList<double> arrivals, double lookAt, ExerciseVerdict verdict, bool settled) {
             QTest::newRow(name) << arrivals << lookAt << static_cast<int>(verdict) << settled;
         };
-        row("nothing yet", {}, 20, Verdict::Unknown, false);
-        row("one, and another may still come", {12}, 13, Verdict::Unknown, false);
-        row("one, and the window has ended", {12}, 31, Verdict::Pass, true);
-        row("two are too many", {12, 14}, 15, Verdict::Fail, true);
-        row("none until the end", {}, 31, Verdict::Fail, true);
-        row("one before the window", {5}, 31, Verdict::Fail, true);
-        row("one after the window", {35}, 36, Verdict::Fail, true);
-        row("one inside and one long after", {12, 40}, 41, Verdict::Pass, true);
+        row("nothing yet", {}, 20, ExerciseVerdict::Unknown, false);
+        row("one, and another may still come", {12}, 13, ExerciseVerdict::Unknown, false);
+        row("one, and the window has ended", {12}, 31, ExerciseVerdict::Pass, true);
+        row("two are too many", {12, 14}, 15, ExerciseVerdict::Fail, true);
+        row("none until the end", {}, 31, ExerciseVerdict::Fail, true);
+        row("one before the window", {5}, 31, ExerciseVerdict::Fail, true);
+        row("one after the window", {35}, 36, ExerciseVerdict::Fail, true);
+        row("one inside and one long after", {12, 40}, 41, ExerciseVerdict::Pass, true);
     }
 
     void countsInItsWindow()
@@ -162,7 +162,7 @@ private Q_SLOTS:
         world.at(14);
         world.notify("prometheus-2:9090");
         another.update(anchor(), 0, world);
-        QCOMPARE(another.verdict(), Verdict::Fail);
+        QCOMPARE(another.verdict(), ExerciseVerdict::Fail);
         QCOMPARE(another.text(), std::string("2 came"));
         QCOMPARE(another.points(), 0);
     }
@@ -178,7 +178,7 @@ private Q_SLOTS:
         judge.update(anchor(), 0, world);
         QCOMPARE(judge.points(), 5);
         judge.reset();
-        QCOMPARE(judge.verdict(), Verdict::Unknown);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Unknown);
         QCOMPARE(judge.points(), 5);
     }
 
@@ -191,17 +191,17 @@ private Q_SLOTS:
         check.temporal = {.kind = T::Eventually, .to = 10s};
         const auto answerOf = [&](double at) {
             world.at(at);
-            world.m_sample = halab::lab::Sample{.askedAt = world.now(), .status = 200,
+            world.m_sample = halab::lab::ApiResponse{.requestedAt = world.now(), .status = 200,
                 .json = *halab::json::parse(R"({"data":{"activeTargets":[{"labels":{"instance":"app"},"health":"up"}]}})"), .text = {}};
         };
         answerOf(-1);
         world.at(2);
         Judge judge(check);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Unknown);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Unknown);
         answerOf(3);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Pass);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Pass);
     }
 
     void withoutAnAnchorNothingIsKnown()
@@ -211,7 +211,7 @@ private Q_SLOTS:
         const auto check = notificationCheck(T::Count, 0s, 30s);
         Judge judge(check);
         judge.update({}, 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Unknown);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Unknown);
         QVERIFY(!judge.isRunning());
     }
 
@@ -222,16 +222,16 @@ private Q_SLOTS:
         Judge late(check), inTime(check);
         world.at(5.5); // past the deadline, but an answer may be on its way
         late.update(anchor(), 0, world);
-        QCOMPARE(late.verdict(), Verdict::Unknown);
+        QCOMPARE(late.verdict(), ExerciseVerdict::Unknown);
         world.at(6.1);
         late.update(anchor(), 0, world);
-        QCOMPARE(late.verdict(), Verdict::Fail);
+        QCOMPARE(late.verdict(), ExerciseVerdict::Fail);
         world.m_state = halab::lab::NodeState::Stopped;
         late.update(anchor(), 0, world);
-        QCOMPARE(late.verdict(), Verdict::Fail); // settled is settled
+        QCOMPARE(late.verdict(), ExerciseVerdict::Fail); // settled is settled
         world.at(4);
         inTime.update(anchor(), 0, world);
-        QCOMPARE(inTime.verdict(), Verdict::Pass);
+        QCOMPARE(inTime.verdict(), ExerciseVerdict::Pass);
     }
 
     void alwaysFailsAtTheFirstException()
@@ -245,15 +245,15 @@ private Q_SLOTS:
             world.at(s);
             judge.update(anchor(), 0, world);
             broken.update(anchor(), 0, world);
-            QCOMPARE(judge.verdict(), Verdict::Unknown);
+            QCOMPARE(judge.verdict(), ExerciseVerdict::Unknown);
             QCOMPARE(judge.text(), std::string()); // it is as it should be
         }
         world.at(3);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Pass);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Pass);
         world.m_state = halab::lab::NodeState::Running;
         broken.update(anchor(), 0, world);
-        QCOMPARE(broken.verdict(), Verdict::Fail);
+        QCOMPARE(broken.verdict(), ExerciseVerdict::Fail);
         world.m_state = halab::lab::NodeState::Stopped;
         broken.update(anchor(), 0, world);
         QCOMPARE(broken.text(), std::string("It was stopped too late."));
@@ -271,11 +271,11 @@ private Q_SLOTS:
         world.at(19);
         afterTheFirst.update(first, 0, world);
         fromTheStart.update(anchor(), 0, world);
-        QCOMPARE(afterTheFirst.verdict(), Verdict::Unknown);
-        QCOMPARE(fromTheStart.verdict(), Verdict::Fail);
+        QCOMPARE(afterTheFirst.verdict(), ExerciseVerdict::Unknown);
+        QCOMPARE(fromTheStart.verdict(), ExerciseVerdict::Fail);
         world.at(20.1);
         afterTheFirst.update(first, 0, world);
-        QCOMPARE(afterTheFirst.verdict(), Verdict::Pass);
+        QCOMPARE(afterTheFirst.verdict(), ExerciseVerdict::Pass);
     }
 
     /// An Alertmanager that has just started notifies nobody before its cluster has settled.
@@ -290,11 +290,11 @@ private Q_SLOTS:
         const auto check = notificationCheck(T::Eventually, 0s, 20s);
         Judge judge(check);
         judge.update(anchor(), 0, world);
-        const auto sum = halab::lab::timeSum(judge, world);
+        const auto sum = halab::lab::timeBreakdown(judge, world);
         QCOMPARE(sum.size(), std::size_t(2));
         QCOMPARE(sum[0].text, std::string("group wait"));
         QCOMPARE(sum[1].text, std::string("wait for the cluster"));
-        QCOMPARE(sum[1].took, halab::Duration(2s));
+        QCOMPARE(sum[1].duration, halab::Duration(2s));
     }
 
     void silenceOfANodeThatIsAwayProvesNothing()
@@ -309,7 +309,7 @@ private Q_SLOTS:
         for (const auto& check : {never, none}) {
             Judge judge(check);
             judge.update(anchor(), 0, world);
-            QCOMPARE(judge.verdict(), Verdict::Fail);
+            QCOMPARE(judge.verdict(), ExerciseVerdict::Fail);
             QCOMPARE(judge.text(), std::string("webhook is paused, but this check needs it."));
         }
     }
@@ -326,7 +326,7 @@ private Q_SLOTS:
         world.m_state = halab::lab::NodeState::Stopped;
         world.at(5);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Fail);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Fail);
         QCOMPARE(judge.text(), std::string("am-1 is away."));
         world.m_state = halab::lab::NodeState::Running;
         judge.update(anchor(), 0, world);
@@ -342,17 +342,17 @@ private Q_SLOTS:
         check.pass = "Yes.";
         Judge judge(check);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Unknown);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Unknown);
         world.at(1);
         world.answer("b");
         for (int i = 0; i < 3; ++i) // looking again is not answering again
             judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Fail);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Fail);
         QCOMPARE(judge.text(), std::string("Not b."));
         world.at(2);
         world.answer("a");
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Pass);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Pass);
         QCOMPARE(judge.text(), std::string("Yes."));
         QCOMPARE(judge.points(), 5);
     }
@@ -368,7 +368,7 @@ private Q_SLOTS:
             world.answer(value);
             Judge judge(check);
             judge.update(anchor(), 0, world);
-            right += judge.verdict() == Verdict::Pass ? std::string(value) + " " : "";
+            right += judge.verdict() == ExerciseVerdict::Pass ? std::string(value) + " " : "";
         }
         QCOMPARE(right, std::string("5 10 "));
     }
@@ -380,17 +380,17 @@ private Q_SLOTS:
         QTest::addColumn<QString>("asked");
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<int>("verdict");
-        const auto row = [](const char* name, const char* asked, const char* answer, Verdict verdict) {
+        const auto row = [](const char* name, const char* asked, const char* answer, ExerciseVerdict verdict) {
             QTest::newRow(name) << QString::fromUtf8(asked) << QByteArray(answer) << static_cast<int>(verdict);
         };
         row("a silence", silence,
-            R"([{"id":"x","matchers":[{"name":"alertname","value":"Down","isEqual":true}]}])", Verdict::Pass);
+            R"([{"id":"x","matchers":[{"name":"alertname","value":"Down","isEqual":true}]}])", ExerciseVerdict::Pass);
         row("a silence of all others", silence,
-            R"([{"id":"x","matchers":[{"name":"alertname","value":"Down","isEqual":false}]}])", Verdict::Unknown);
-        row("a query", query, R"({"data":{"result":[{"value":[0,"3"]},{"value":[0,"3"]}]}})", Verdict::Pass);
+            R"([{"id":"x","matchers":[{"name":"alertname","value":"Down","isEqual":false}]}])", ExerciseVerdict::Unknown);
+        row("a query", query, R"({"data":{"result":[{"value":[0,"3"]},{"value":[0,"3"]}]}})", ExerciseVerdict::Pass);
         row("a query, one element of two", query,
-            R"({"data":{"result":[{"value":[0,"3"]},{"value":[0,"1"]}]}})", Verdict::Unknown);
-        row("a metric, the sum of its series", "metric: {at: am-1, name: m, value: 3}", "m{x=\"1\"} 1\nm{x=\"2\"} 2\n", Verdict::Pass);
+            R"({"data":{"result":[{"value":[0,"3"]},{"value":[0,"1"]}]}})", ExerciseVerdict::Unknown);
+        row("a metric, the sum of its series", "metric: {at: am-1, name: m, value: 3}", "m{x=\"1\"} 1\nm{x=\"2\"} 2\n", ExerciseVerdict::Pass);
     }
 
     void whatANodeHasToAnswer()
@@ -403,13 +403,13 @@ private Q_SLOTS:
         check.predicate = lt::ask(asked.toStdString());
         check.temporal = {.kind = T::Eventually, .to = 10s};
         world.at(1);
-        world.m_sample = halab::lab::Sample{.askedAt = world.now(),
+        world.m_sample = halab::lab::ApiResponse{.requestedAt = world.now(),
             .status = 200,
             .json = halab::json::parse(answer.toStdString()).value_or(halab::json::Value()),
             .text = answer.toStdString()};
         Judge judge(check);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), static_cast<Verdict>(verdict));
+        QCOMPARE(judge.verdict(), static_cast<ExerciseVerdict>(verdict));
     }
 
     void theBeginOfAnAlertIsNotItsEnd()
@@ -420,15 +420,15 @@ private Q_SLOTS:
         world.notify("prometheus-2:9090"); // that it fires
         Judge judge(check);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Unknown);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Unknown);
     }
 
     void aMessageIsAboutSoManyAlerts_data()
     {
         QTest::addColumn<int>("alerts");
         QTest::addColumn<int>("verdict");
-        QTest::newRow("as many") << 2 << static_cast<int>(Verdict::Pass);
-        QTest::newRow("fewer") << 3 << static_cast<int>(Verdict::Fail);
+        QTest::newRow("as many") << 2 << static_cast<int>(ExerciseVerdict::Pass);
+        QTest::newRow("fewer") << 3 << static_cast<int>(ExerciseVerdict::Fail);
     }
 
     void aMessageIsAboutSoManyAlerts()
@@ -442,7 +442,7 @@ private Q_SLOTS:
         world.at(30.1);
         Judge judge(check);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), static_cast<Verdict>(verdict));
+        QCOMPARE(judge.verdict(), static_cast<ExerciseVerdict>(verdict));
     }
 
     void feedbackComesWhileNothingIsDecided()
@@ -467,22 +467,22 @@ private Q_SLOTS:
         QTest::addColumn<double>("lookAt");
         QTest::addColumn<int>("verdict");
         QTest::addColumn<bool>("doubtful");
-        const auto row = [](const char* name, T kind, QList<double> arrivals, double late, double lookAt, Verdict verdict, bool doubtful) {
+        const auto row = [](const char* name, T kind, QList<double> arrivals, double late, double lookAt, ExerciseVerdict verdict, bool doubtful) {
             QTest::newRow(name) << static_cast<int>(kind) << arrivals << late << lookAt << static_cast<int>(verdict) << doubtful;
         };
-        row("one, late by less than the machine was", T::Count, {31.5}, 2, 32, Verdict::Unknown, true);
-        row("one, late by more than that", T::Count, {33}, 2, 34, Verdict::Fail, false);
-        row("one, early by less", T::Count, {9}, 2, 32.5, Verdict::Unknown, true);
-        row("none, but it may still come", T::Count, {}, 2, 31.5, Verdict::Unknown, false);
-        row("none, and the machine is no excuse any more", T::Count, {}, 2, 32.5, Verdict::Fail, false);
-        row("two: a peer may not have heard in time", T::Count, {12, 14}, 1.5, 15, Verdict::Unknown, true);
-        row("two, on a machine that was hardly late", T::Count, {12, 14}, 0.5, 15, Verdict::Fail, false);
-        row("in time, on a late machine", T::Count, {12}, 5, 36, Verdict::Pass, false);
-        row("never, and yet one came", T::Never, {12}, 1.5, 15, Verdict::Unknown, true);
-        row("eventually, late by less", T::Eventually, {31}, 2, 32, Verdict::Unknown, true);
-        row("eventually, late by more", T::Eventually, {33.5}, 2, 34, Verdict::Fail, false);
-        row("eventually, may still come", T::Eventually, {}, 2, 32.5, Verdict::Unknown, false);
-        row("eventually, too late for any excuse", T::Eventually, {}, 2, 33.5, Verdict::Fail, false);
+        row("one, late by less than the machine was", T::Count, {31.5}, 2, 32, ExerciseVerdict::Unknown, true);
+        row("one, late by more than that", T::Count, {33}, 2, 34, ExerciseVerdict::Fail, false);
+        row("one, early by less", T::Count, {9}, 2, 32.5, ExerciseVerdict::Unknown, true);
+        row("none, but it may still come", T::Count, {}, 2, 31.5, ExerciseVerdict::Unknown, false);
+        row("none, and the machine is no excuse any more", T::Count, {}, 2, 32.5, ExerciseVerdict::Fail, false);
+        row("two: a peer may not have heard in time", T::Count, {12, 14}, 1.5, 15, ExerciseVerdict::Unknown, true);
+        row("two, on a machine that was hardly late", T::Count, {12, 14}, 0.5, 15, ExerciseVerdict::Fail, false);
+        row("in time, on a late machine", T::Count, {12}, 5, 36, ExerciseVerdict::Pass, false);
+        row("never, and yet one came", T::Never, {12}, 1.5, 15, ExerciseVerdict::Unknown, true);
+        row("eventually, late by less", T::Eventually, {31}, 2, 32, ExerciseVerdict::Unknown, true);
+        row("eventually, late by more", T::Eventually, {33.5}, 2, 34, ExerciseVerdict::Fail, false);
+        row("eventually, may still come", T::Eventually, {}, 2, 32.5, ExerciseVerdict::Unknown, false);
+        row("eventually, too late for any excuse", T::Eventually, {}, 2, 33.5, ExerciseVerdict::Fail, false);
     }
 
     void whatTheMachineMayHaveCausedIsNoFailure()
@@ -523,13 +523,13 @@ private Q_SLOTS:
             check.temporal = {.kind = T::Eventually, .to = 10s};
             Judge judge(check);
             judge.update(anchor(), 0, world);
-            QCOMPARE(judge.verdict(), Verdict::Unknown);
+            QCOMPARE(judge.verdict(), ExerciseVerdict::Unknown);
             QVERIFY(judge.isUntold() && judge.isSettled() && !judge.isDoubtful());
             QCOMPARE(judge.text(), std::string("Cannot tell: the real programs do not say this."));
             world.m_untold.clear();
             judge.reset();
             judge.update(anchor(), 0, world);
-            QCOMPARE(judge.verdict(), Verdict::Fail);
+            QCOMPARE(judge.verdict(), ExerciseVerdict::Fail);
             world.m_untold = "gossip.send";
         }
     }
@@ -558,7 +558,7 @@ private Q_SLOTS:
         const auto check = notificationCheck(T::Count, 10s, 30s);
         Judge judge(check);
         judge.update(anchor(), 0, world);
-        QCOMPARE(judge.verdict(), Verdict::Fail);
+        QCOMPARE(judge.verdict(), ExerciseVerdict::Fail);
         QCOMPARE(QString::fromStdString(judge.text()), text);
     }
 

@@ -33,39 +33,41 @@ class KindsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachValueHasOneEntry()
+    void everyEnumeratorHasOneEntry()
     {
-        constexpr int more = 64; // more than there will ever be kinds
-        const auto all = everyKind();
-        QCOMPARE(std::set<NodeKind>(all.begin(), all.end()), namedKinds(std::make_integer_sequence<int, more>()));
-        QCOMPARE(all.size(), namedKinds(std::make_integer_sequence<int, more>()).size());
+        constexpr int valuesToProbe = 64; // more than there will ever be kinds
+        const auto tableKinds = allNodeKinds();
+        QCOMPARE(std::set<NodeKind>(tableKinds.begin(), tableKinds.end()),
+            namedKinds(std::make_integer_sequence<int, valuesToProbe>()));
+        QCOMPARE(tableKinds.size(), namedKinds(std::make_integer_sequence<int, valuesToProbe>()).size());
     }
 
     void eachEntryIsComplete()
     {
         std::set<std::string_view> words, names;
         for (const auto& info : kinds()) {
-            const auto* word = info.word.data();
-            QVERIFY(!info.word.empty() && words.insert(info.word).second);
-            QVERIFY2(!info.program.empty(), word);
-            QVERIFY2(!info.firstName.empty() && names.insert(info.firstName).second, word);
+            const auto* word = info.keyword.data();
+            QVERIFY(!info.keyword.empty() && words.insert(info.keyword).second);
+            QVERIFY2(!info.displayName.empty(), word);
+            QVERIFY2(!info.firstNodeName.empty() && names.insert(info.firstNodeName).second, word);
             QVERIFY2(info.webPort != 0 && info.readyPath && *info.readyPath == '/', word);
-            if (!info.flags || !info.make || !info.check)
+            if (!info.flags || !info.createNode || !info.validateArguments)
                 QFAIL(word);
-            QVERIFY2(info.check({}).has_value(), word);
+            QVERIFY2(info.validateArguments({}).has_value(), word);
             QVERIFY2(!info.flags().empty(), word);
-            QCOMPARE(kindNamed(info.word), &info);
+            QCOMPARE(kindNamed(info.keyword), &info);
             QCOMPARE(&kindOf(info.kind), &info);
         }
         QVERIFY(!kindNamed("nobody"));
     }
 
     /// The target flag is the one that lists the Alertmanagers.
-    void eachTargetFlagIsThere()
+    void programAcceptsItsTargetFlag()
     {
         for (const auto& info : kinds())
             if (!info.targetFlag.empty())
-                QVERIFY2(info.check({"--" + std::string(info.targetFlag) + "=alertmanager-1:9093"}), info.word.data());
+                QVERIFY2(info.validateArguments({"--" + std::string(info.targetFlag) + "=alertmanager-1:9093"}),
+                    info.keyword.data());
     }
 };
 

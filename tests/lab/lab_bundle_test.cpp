@@ -15,24 +15,24 @@ class LabBundleTest : public QObject {
     using LabBundle = halab::lab::LabBundle;
 
     /// Returns the small test lab with `files` mounted on its node `spare`.
-    static std::string labWith(const std::string& files)
+    static std::string labWithFiles(const std::string& files)
     {
         auto text = halab::test::lab::smallLab();
         halab::replaceAll(text, "spare: {kind: receiver}", "spare: {kind: receiver, files: {" + files + "}}");
         return text;
     }
 
-    static std::string names(const LabBundle& lab)
+    static std::string fileNames(const LabBundle& lab)
     {
         return halab::joined(lab.files(), " ", &LabBundle::Files::value_type::first);
     }
 
-    std::string at(const std::string& path) const { return m_folder->path().toStdString() + "/" + path; }
+    std::string tempPath(const std::string& path) const { return m_folder->path().toStdString() + "/" + path; }
     halab::Disk& disk() const { return m_machine->host().disk(); }
-    void write(const LabBundle::Files& files) const
+    void writeFiles(const LabBundle::Files& files) const
     {
         for (const auto& [path, text] : files)
-            QVERIFY(disk().replace(at(path), text));
+            QVERIFY(disk().replace(tempPath(path), text));
     }
 
     std::unique_ptr<halab::MachineHost> m_machine = halab::makeMachineHost();
@@ -41,28 +41,29 @@ class LabBundleTest : public QObject {
 private Q_SLOTS:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
-    void takesWhatTheLabUsesAndNothingElse()
+    void bundlesOnlyFilesThatLabUses()
     {
-        write({{"labs/a/lab.yaml", labWith("/a: ./conf/x.yml, /b: ../../conf/x.yml, /c: ../../conf/deep/y.yml")},
+        writeFiles({{"labs/a/lab.yaml",
+                        labWithFiles("/a: ./conf/x.yml, /b: ../../conf/x.yml, /c: ../../conf/deep/y.yml")},
             {"labs/a/conf/x.yml", "own"}, {"conf/x.yml", "shared"}, {"conf/deep/y.yml", std::string("\0\xff\n", 3)},
             {"conf/unused.yml", ""}, {"labs/a/lab.de.yaml", "de"}, {"labs/a/notes.md", "notes"}, {"labs/a/.env", ""},
             {"labs/a/lab.yaml~", ""}, {"labs/a/lab.backup.yaml", ""}, {"labs/a/grades.csv", ""}});
-        const auto lab = LabBundle::read(disk(), at("labs/a"));
+        const auto lab = LabBundle::read(disk(), tempPath("labs/a"));
         QVERIFY2(lab, lab ? "" : lab.error().toString().c_str());
-        QCOMPARE(names(*lab), "conf/deep/y.yml conf/x.yml lab.de.yaml lab.yaml notes.md shared/conf/x.yml");
+        QCOMPARE(fileNames(*lab), "conf/deep/y.yml conf/x.yml lab.de.yaml lab.yaml notes.md shared/conf/x.yml");
         QVERIFY(!lab->withoutNotes().files().contains("notes.md"));
         QVERIFY(lab->withoutNotes().digest() != lab->digest());
 
-        const auto sent = LabBundle::fromBytes(lab->bytes());
-        QVERIFY(sent && sent->digest() == lab->digest() && sent->layOut(disk(), at("elsewhere")));
-        const auto before = halab::lab::loadExercise(disk(), at("labs/a"));
-        const auto after = halab::lab::loadExercise(disk(), at("elsewhere"));
+        const auto decoded = LabBundle::fromBytes(lab->toBytes());
+        QVERIFY(decoded && decoded->digest() == lab->digest() && decoded->extractTo(disk(), tempPath("elsewhere")));
+        const auto before = halab::lab::loadExercise(disk(), tempPath("labs/a"));
+        const auto after = halab::lab::loadExercise(disk(), tempPath("elsewhere"));
         QVERIFY(after);
         QVERIFY(after->node("spare")->files == before->node("spare")->files);
-        QVERIFY2(!sent->layOut(disk(), at("conf")), "it wrote into a folder that has files");
+        QVERIFY2(!decoded->extractTo(disk(), tempPath("conf")), "it wrote into a folder that has files");
     }
 
-    void everyLabOfTheCourseCanBePassedOn()
+    void bundlesEveryCourseLab()
     {
         const auto labs = qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs/";
         int count = 0;
@@ -76,28 +77,29 @@ private Q_SLOTS:
         QVERIFY(count > 0);
     }
 
-    void followsNoLinkOutOfTheFolder_data()
+    void rejectsSymlinkOutOfLabFolder_data()
     {
         QTest::addColumn<QString>("name");
         for (const char* name : {"lab.yaml", "notes.md", "lab.fr.yaml", "x.yml"})
             QTest::newRow(name) << name;
     }
-    void followsNoLinkOutOfTheFolder()
+    void rejectsSymlinkOutOfLabFolder()
     {
         QFETCH(QString, name);
-        write({{"a/lab.yaml", labWith("/a: x.yml")}, {"a/x.yml", ""}, {"private", labWith("/a: x.yml")}});
+        writeFiles(
+            {{"a/lab.yaml", labWithFiles("/a: x.yml")}, {"a/x.yml", ""}, {"private", labWithFiles("/a: x.yml")}});
         QFile::remove(m_folder->filePath("a/" + name));
         QVERIFY(QFile::link(m_folder->filePath("private"), m_folder->filePath("a/" + name)));
-        const auto lab = LabBundle::read(disk(), at("a"));
+        const auto lab = LabBundle::read(disk(), tempPath("a"));
         QVERIFY(!lab);
         QVERIFY2(lab.error().message.find("outside the lab") != std::string::npos, lab.error().message.c_str());
     }
 
-    void refusesFiles_data()
+    void rejectsInvalidFile_data()
     {
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<int>("bytes");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         for (const char* path : {"../x", "/x", "a/../../x", ".env", "a/.git/config", "a//b", "a/", "", "a\\b", "a\nb"})
             QTest::addRow("path %s", QByteArray(path).toPercentEncoding().constData())
                 << QByteArray(path) << 1 << "cannot be passed on";
@@ -106,67 +108,67 @@ private Q_SLOTS:
         QTest::newRow("large") << QByteArray("x") << int(LabBundle::bytesMax) << "larger than 4 MiB";
         QTest::newRow("no lab") << QByteArray("lab.yaml") << 1 << "lab.yaml:1:1";
     }
-    void refusesFiles()
+    void rejectsInvalidFile()
     {
         QFETCH(QByteArray, path);
         QFETCH(int, bytes);
-        QFETCH(QString, says);
-        LabBundle::Files files{{"lab.yaml", labWith("")}};
+        QFETCH(QString, expectedText);
+        LabBundle::Files files{{"lab.yaml", labWithFiles("")}};
         files[path.toStdString()] = std::string(std::size_t(bytes), 'x');
-        const auto lab = LabBundle::of(files);
+        const auto lab = LabBundle::fromFiles(files);
         QVERIFY(!lab);
-        QVERIFY2(QString::fromStdString(lab.error().toString()).contains(says), lab.error().toString().c_str());
+        QVERIFY2(QString::fromStdString(lab.error().toString()).contains(expectedText), lab.error().toString().c_str());
     }
 
-    void refusesWhatReachesOutOrIsTooMuch()
+    void rejectsOutsideReferencesAndExceededLimits()
     {
-        QVERIFY(!LabBundle::of({{"lab.yaml", labWith("/a: ../lab/x")}, {"x", ""}}));
-        LabBundle::Files files{{"lab.yaml", labWith("")}};
+        QVERIFY(!LabBundle::fromFiles({{"lab.yaml", labWithFiles("/a: ../lab/x")}, {"x", ""}}));
+        LabBundle::Files files{{"lab.yaml", labWithFiles("")}};
         while (files.size() < LabBundle::filesMax)
             files[std::to_string(files.size())] = "";
-        QVERIFY(LabBundle::of(files));
+        QVERIFY(LabBundle::fromFiles(files));
         files["one more"] = "";
-        QVERIFY(!LabBundle::of(files));
-        const auto swollen = LabBundle::fromBytes(halab::gzip(std::string(LabBundle::packedBytesMax + 1, ' ')));
-        QVERIFY(!swollen && swollen.error().kind == halab::ErrorKind::Limit);
+        QVERIFY(!LabBundle::fromFiles(files));
+        const auto oversized = LabBundle::fromBytes(halab::gzip(std::string(LabBundle::packedBytesMax + 1, ' ')));
+        QVERIFY(!oversized && oversized.error().kind == halab::ErrorKind::Limit);
     }
 
     /// A truncated bundle must be rejected. A mutated one that is accepted must serialize to the same bytes.
-    void changedBytesAreRefusedOrWhole()
+    void corruptedBundleIsRejectedOrRoundTrips()
     {
-        const auto lab = LabBundle::of({{"a.yml", "a: 1"}, {"lab.yaml", labWith("/a: a.yml")}});
-        const auto plain = *halab::gunzip(lab->bytes(), LabBundle::packedBytesMax);
+        const auto lab = LabBundle::fromFiles({{"a.yml", "a: 1"}, {"lab.yaml", labWithFiles("/a: a.yml")}});
+        const auto plain = *halab::gunzip(lab->toBytes(), LabBundle::packedBytesMax);
         QRandomGenerator random(1);
         for (int i = 0; i < 400; ++i) {
-            const auto place = random.bounded(quint32(i % 2 == 0 ? 40 : plain.size()));
-            QVERIFY(!LabBundle::fromBytes(halab::gzip(plain.substr(0, place))));
+            const auto offset = random.bounded(quint32(i % 2 == 0 ? 40 : plain.size()));
+            QVERIFY(!LabBundle::fromBytes(halab::gzip(plain.substr(0, offset))));
             auto changed = plain;
-            changed[place] = " \n-9:{x/"[random.bounded(8)];
-            if (const auto taken = LabBundle::fromBytes(halab::gzip(changed)))
-                QCOMPARE(*halab::gunzip(taken->bytes(), LabBundle::packedBytesMax), changed);
+            changed[offset] = " \n-9:{x/"[random.bounded(8)];
+            if (const auto accepted = LabBundle::fromBytes(halab::gzip(changed)))
+                QCOMPARE(*halab::gunzip(accepted->toBytes(), LabBundle::packedBytesMax), changed);
         }
     }
 
     /// Names and points are validated even after other errors, so that validation must cope with incomplete steps.
-    void aLabWithoutAnyOneLineHasMistakesWithPlaces_data()
+    void errorsHaveLocationsWhicheverLineIsDamaged_data()
     {
         QTest::addColumn<QString>("name");
         for (const char* name : {"build-a-pair", "page-twice"})
             QTest::newRow(name) << name;
     }
-    void aLabWithoutAnyOneLineHasMistakesWithPlaces()
+    void errorsHaveLocationsWhicheverLineIsDamaged()
     {
         QFETCH(QString, name);
         const auto folder = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs/" + name;
-        const auto whole = LabBundle::read(disk(), folder.toStdString())->files();
-        const auto lines = halab::splitAt(whole.at("lab.yaml"), '\n');
+        const auto originalFiles = LabBundle::read(disk(), folder.toStdString())->files();
+        const auto lines = halab::splitAt(originalFiles.at("lab.yaml"), '\n');
         for (std::size_t i = 0; i < lines.size(); ++i) {
             const auto colon = lines[i].find(": ");
             auto changed = lines;
             changed[i] = colon == std::string::npos || i % 2 == 0 ? "" : lines[i].substr(0, colon) + ": [x]";
-            auto files = whole;
+            auto files = originalFiles;
             files["lab.yaml"] = halab::joined(changed, "\n") + "unknown: 1\n";
-            const auto lab = LabBundle::of(files);
+            const auto lab = LabBundle::fromFiles(files);
             QVERIFY(!lab);
             for (const auto& line : halab::splitAt(lab.error().toString(), '\n'))
                 QVERIFY2(line.starts_with("lab/lab.yaml:"), line.c_str());

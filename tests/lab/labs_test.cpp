@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 using halab::lab::Actor;
 using halab::lab::Session;
 using halab::lab::SessionOptions;
-using halab::lab::Verdict;
+using halab::lab::ExerciseVerdict;
 namespace lt = halab::test::lab;
 
 class LabsTest : public QObject {
@@ -119,7 +119,7 @@ private Q_SLOTS:
         session->answer("seconds", "10");
         QVERIFY(lt::act(*session, "kill", "prometheus-2").has_value());
         pass(*session, 20s);
-        QCOMPARE(check(*session, "c5").verdict, Verdict::Pass);
+        QCOMPARE(check(*session, "c5").verdict, ExerciseVerdict::Pass);
         const auto snapshot = session->snapshot();
         QCOMPARE(snapshot.nodes[3].state, halab::lab::NodeState::Killed);
         QCOMPARE(snapshot.nodes[4].notificationsFiring, 1);
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(untilReady(*session));
         QVERIFY(lt::act(*session, "kill", "alertmanager-2").has_value());
         pass(*session, 1s);
-        QVERIFY(session->perform({.fault = "start", .node = "alertmanager-2", .other = {}}, Actor::Student).has_value());
+        QVERIFY(session->perform({.fault = "start", .node = "alertmanager-2", .otherNode = {}}, Actor::Student).has_value());
         for (int i = 0; i < 40; ++i) {
             pass(*session, 500ms);
             for (const auto& node : session->snapshot().nodes)
@@ -161,7 +161,7 @@ private Q_SLOTS:
         for (const auto& link : snapshot.links) {
             ++perLayer[static_cast<int>(link.layer)];
             if (link.layer == halab::lab::LinkLayer::Scrape || link.layer == halab::lab::LinkLayer::Gossip)
-                QVERIFY2(link.perSecond > 0, (link.from + " to " + link.to).c_str());
+                QVERIFY2(link.messagesPerSecond > 0, (link.from + " to " + link.to).c_str());
         }
         QCOMPARE(perLayer[0], 6); // each Prometheus three others (its own scrape is no line)
         QCOMPARE(perLayer[1], 4); // both to both Alertmanagers
@@ -198,14 +198,14 @@ private Q_SLOTS:
         QVERIFY(untilReady(*session));
         send(*session, "alertmanager-1", "InstanceDown", 0s);
         pass(*session, 3s);
-        QCOMPARE(check(*session, "c1").verdict, Verdict::Unknown);
+        QCOMPARE(check(*session, "c1").verdict, ExerciseVerdict::Unknown);
         QCOMPARE(check(*session, "c1").text,
             std::string("You created this silence on alertmanager-1. Expire it there, then create it on alertmanager-2."));
         // Then the right one: nothing is lost.
         send(*session, "alertmanager-2", "InstanceDown", 0s);
         pass(*session, 6s);
-        QCOMPARE(check(*session, "c1").verdict, Verdict::Pass);
-        QCOMPARE(check(*session, "c2").verdict, Verdict::Pass);
+        QCOMPARE(check(*session, "c1").verdict, ExerciseVerdict::Pass);
+        QCOMPARE(check(*session, "c2").verdict, ExerciseVerdict::Pass);
     }
 
     void aSilenceThatBeginsLaterOrMatchesSomethingElseIsTold()
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QVERIFY(untilReady(*session));
         send(*session, "alertmanager-2", "InstanceDown", 10min);
         pass(*session, 6s);
-        QCOMPARE(check(*session, "c1").verdict, Verdict::Fail);
+        QCOMPARE(check(*session, "c1").verdict, ExerciseVerdict::Fail);
         QCOMPARE(check(*session, "c1").text, std::string("This silence starts later. Create one that starts now."));
         QCOMPARE(session->runner().currentStep(), 0);
     }
@@ -337,8 +337,8 @@ private Q_SLOTS:
         }
         session->answer("drawn", "gap");
         pass(*session, 2s);
-        QCOMPARE(check(*session, "c6").verdict, Verdict::Pass);
-        QCOMPARE(check(*session, "q1").questions.front().truth, std::string());
+        QCOMPARE(check(*session, "c6").verdict, ExerciseVerdict::Pass);
+        QCOMPARE(check(*session, "q1").questions.front().actualAnswer, std::string());
     }
 
     void aTypoInTheMatcherIsTold()
@@ -348,11 +348,11 @@ private Q_SLOTS:
         QVERIFY(untilReady(*session));
         send(*session, "alertmanager-2", "InstanceDwon", 0s);
         pass(*session, 6s);
-        QCOMPARE(check(*session, "c1").verdict, Verdict::Unknown); // the clock waits for the right one
+        QCOMPARE(check(*session, "c1").verdict, ExerciseVerdict::Unknown); // the clock waits for the right one
         QVERIFY(check(*session, "c1").text.starts_with("alertmanager-2 has a silence, but not for"));
         send(*session, "alertmanager-2", "InstanceDown", 0s); // the next try counts
         pass(*session, 6s);
-        QCOMPARE(check(*session, "c1").verdict, Verdict::Pass);
+        QCOMPARE(check(*session, "c1").verdict, ExerciseVerdict::Pass);
         QCOMPARE(session->runner().currentStep(), 1);
     }
 
@@ -367,8 +367,8 @@ private Q_SLOTS:
         QVERIFY(lt::setLink(*session, "alertmanager-2", "alertmanager-1", {.cut = true}).has_value());
         send(*session, "alertmanager-2", "InstanceDown", 0s);
         pass(*session, 30s);
-        QCOMPARE(check(*session, "c1").verdict, Verdict::Pass);
-        QCOMPARE(check(*session, "c2").verdict, Verdict::Fail);
+        QCOMPARE(check(*session, "c1").verdict, ExerciseVerdict::Pass);
+        QCOMPARE(check(*session, "c2").verdict, ExerciseVerdict::Fail);
         QVERIFY(!session->snapshot().guide.warnings.empty()); // the two lost sight of each other
     }
 
@@ -386,8 +386,8 @@ private Q_SLOTS:
             QVERIFY(lt::setLink(*session, from, to, {.cut = true}).has_value());
         expire(*session, "alertmanager-1");
         pass(*session, 30s);
-        QCOMPARE(check(*session, "c5").verdict, Verdict::Pass);
-        QCOMPARE(check(*session, "c6").verdict, Verdict::Fail);
+        QCOMPARE(check(*session, "c5").verdict, ExerciseVerdict::Pass);
+        QCOMPARE(check(*session, "c6").verdict, ExerciseVerdict::Fail);
     }
 
     void eitherPrometheusMayBeStopped()
@@ -400,7 +400,7 @@ private Q_SLOTS:
         QVERIFY(lt::act(*session, "stop", "prometheus-1").has_value());
         pass(*session, 25s);
         for (const char* id : {"c1", "c2", "c3", "c4", "c5", "c6a", "c6b", "c7"})
-            QVERIFY2(check(*session, id).verdict == Verdict::Pass, (std::string(id) + "\n" + lt::describe(*session).toStdString()).c_str());
+            QVERIFY2(check(*session, id).verdict == ExerciseVerdict::Pass, (std::string(id) + "\n" + lt::describe(*session).toStdString()).c_str());
         QCOMPARE(check(*session, "c1").text.find("prometheus-2") != std::string::npos, true);
     }
 
@@ -417,7 +417,7 @@ private Q_SLOTS:
         pass(*session, 25s);
         std::string failed;
         for (const char* id : {"c5", "c6a", "c6b", "c7"})
-            failed += check(*session, id).verdict == Verdict::Fail ? std::string(id) + " " : "";
+            failed += check(*session, id).verdict == ExerciseVerdict::Fail ? std::string(id) + " " : "";
         QCOMPARE(failed, std::string("c5 c6a c6b c7 "));
     }
 
@@ -432,7 +432,7 @@ private Q_SLOTS:
         pass(*session, 1s);
         QVERIFY(lt::act(*session, "stop", "prometheus-1").has_value());
         pass(*session, 40s);
-        QCOMPARE(check(*session, "c5").verdict, Verdict::Fail);
+        QCOMPARE(check(*session, "c5").verdict, ExerciseVerdict::Fail);
         QVERIFY(check(*session, "c5").text.starts_with("Both Prometheus servers are stopped"));
         QVERIFY(!session->runner().isFinished());
     }

@@ -14,17 +14,17 @@ namespace lt = halab::test::lab;
 
 namespace {
 
-struct Values {
-    const char* wait = "2s";
-    const char* interval = "5s";
-    const char* repeat = "1h";
-    const char* turn = "3s";
-    const char* slow = "0s"; ///< the webhook's response time
-    int servers = 0; ///< each scrapes the app and alerts when it is down
+struct TimingLabSettings {
+    const char* groupWait = "2s";
+    const char* groupInterval = "5s";
+    const char* repeatInterval = "1h";
+    const char* peerTimeout = "3s";
+    const char* webhookDelay = "0s"; ///< the webhook's response time
+    int prometheusCount = 0; ///< each scrapes the app and alerts when it is down
 };
 
 /// The beginning of the lab file, to which the remaining nodes are appended.
-constexpr auto head = R"yaml(halab: 1
+constexpr auto timingLabYamlPrefix = R"yaml(halab: 1
 id: house
 title: House
 runtimes: [simulated]
@@ -39,57 +39,57 @@ topology:
 )yaml";
 
 /// A simulated lab with two Alertmanagers and a webhook, which records when notifications and other events occur.
-class House {
+class TimingLab {
 public:
-    explicit House(const Values& values)
-        : m_folder(text(values))
+    explicit TimingLab(const TimingLabSettings& settings)
+        : m_folder(labYaml(settings))
     {
-        write("am.yml",
-            std::string("route: {receiver: hook, group_by: [alertname], group_wait: ") + values.wait +
-                ", group_interval: " + values.interval + ", repeat_interval: " + values.repeat +
+        writeLabFile("am.yml",
+            std::string("route: {receiver: hook, group_by: [alertname], group_wait: ") + settings.groupWait +
+                ", group_interval: " + settings.groupInterval + ", repeat_interval: " + settings.repeatInterval +
                 "}\nreceivers: [{name: hook, webhook_configs: [{url: 'http://webhook:8080/'}]}]\n");
-        write("p.yml",
+        writeLabFile("p.yml",
             "global: {scrape_interval: 1s, evaluation_interval: 1s}\nrule_files: [rules.yml]\n"
             "alerting: {alertmanagers: [{static_configs: [{targets: ['alertmanager-1:9093', "
             "'alertmanager-2:9093']}]}]}\n"
             "scrape_configs: [{job_name: app, static_configs: [{targets: ['app:8080']}]}]\n");
-        write("rules.yml", "groups: [{name: g, rules: [{alert: Down, expr: up == 0, for: 2s}]}]\n");
+        writeLabFile("rules.yml", "groups: [{name: g, rules: [{alert: Down, expr: up == 0, for: 2s}]}]\n");
         auto opened = halab::lab::Session::open({.labFolder = m_folder.path(),
             .runtime = "simulated",
             .headless = true,
-            .listener = [this](const halab::Event& event) { note(event); }});
+            .listener = [this](const halab::Event& event) { onEvent(event); }});
         if (!opened) {
             m_error = opened.error().toString();
             return;
         }
         m_session = std::move(*opened);
         m_session->world().runUntil([this] { return m_session->runner().isReady(); }, 1min);
-        if (values.servers > 0)
-            run(12s); // a Prometheus neither scrapes nor alerts in its first 6 s
-        begin();
+        if (settings.prometheusCount > 0)
+            runFor(12s); // a Prometheus neither scrapes nor alerts in its first 6 s
+        startMeasuring();
     }
 
     /// Discards the recorded events and measures times from now on.
-    void begin()
+    void startMeasuring()
     {
-        m_zero = m_session ? m_session->world().now() : halab::zeroTime;
-        m_told.clear();
-        m_seen.clear();
+        m_measurementStart = m_session ? m_session->world().now() : halab::zeroTime;
+        m_notifications.clear();
+        m_firstEventTimes.clear();
     }
-    void run(halab::Duration time)
+    void runFor(halab::Duration time)
     {
         if (m_session)
             m_session->world().runUntil([] { return false; }, time);
     }
-    void command(const char* fault, const char* node, const char* other = "")
+    void performFault(const char* fault, const char* node, const char* other = "")
     {
-        const auto done =
-            m_session->perform({.fault = fault, .node = node, .other = other}, halab::lab::Actor::Student);
-        if (!done)
-            m_error = done.error().toString();
+        const auto status =
+            m_session->perform({.fault = fault, .node = node, .otherNode = other}, halab::lab::Actor::Student);
+        if (!status)
+            m_error = status.error().toString();
     }
     /// Posts an alert that started `age` ago to both Alertmanagers, as a Prometheus does.
-    void alert(const char* name, halab::Duration age = {})
+    void postAlert(const char* name, halab::Duration age = {})
     {
         const auto since = halab::formatRfc3339Milli(m_session->world().now() - age);
         for (const char* node : {"alertmanager-1", "alertmanager-2"}) {
@@ -104,57 +104,61 @@ public:
 
     /// Returns the sender and time in seconds of each notification, as in "alertmanager-1 2.0, alertmanager-2 5.0".
     /// Returns the error message instead if the setup or a command failed.
-    std::string told() const { return m_error.empty() ? m_told : m_error; }
+    std::string notifications() const { return m_error.empty() ? m_notifications : m_error; }
     /// Returns the seconds until the first event of this kind at `node`, or -1 if there was none.
-    double first(const char* what, const char* node) const
+    double firstEventTime(const char* eventKind, const char* node) const
     {
-        const auto found = m_seen.find(std::string(what) + "@" + node);
-        return found == m_seen.end() ? -1 : found->second;
+        const auto found = m_firstEventTimes.find(std::string(eventKind) + "@" + node);
+        return found == m_firstEventTimes.end() ? -1 : found->second;
     }
 
 private:
-    static std::string text(const Values& values)
+    static std::string labYaml(const TimingLabSettings& settings)
     {
-        std::string out = head;
-        out += std::string("    webhook: {kind: receiver, args: {answer.delay: ") + values.slow + "}}\n";
-        for (const std::string one : {"1", "2"}) {
-            out += "    alertmanager-" + one + ":\n      kind: alertmanager\n      files: {/am.yml: am.yml}\n" +
-                "      args: {config.file: /am.yml, storage.path: /data, cluster.peer-name: alertmanager-" + one +
-                ", cluster.peer: ['alertmanager-1:9094', 'alertmanager-2:9094'], cluster.peer-timeout: " + values.turn +
+        std::string out = timingLabYamlPrefix;
+        out += std::string("    webhook: {kind: receiver, args: {answer.delay: ") + settings.webhookDelay + "}}\n";
+        for (const std::string number : {"1", "2"}) {
+            out += "    alertmanager-" + number + ":\n      kind: alertmanager\n      files: {/am.yml: am.yml}\n" +
+                "      args: {config.file: /am.yml, storage.path: /data, cluster.peer-name: alertmanager-" + number +
+                ", cluster.peer: ['alertmanager-1:9094', 'alertmanager-2:9094'], cluster.peer-timeout: " +
+                settings.peerTimeout +
                 ", cluster.gossip-interval: 50ms, cluster.probe-interval: 500ms, cluster.probe-timeout: 250ms, " +
                 "cluster.reconnect-interval: 2s, cluster.pushpull-interval: 10s}\n";
         }
-        for (int i = 1; i <= values.servers; ++i)
+        for (int i = 1; i <= settings.prometheusCount; ++i)
             out += "    prometheus-" + std::to_string(i) +
                 ": {kind: prometheus, files: {/p.yml: p.yml, /rules.yml: rules.yml}, "
                 "args: {config.file: /p.yml, storage.tsdb.path: /data, rules.alert.resend-delay: 2s}}\n";
         return out;
     }
 
-    void write(const char* name, const std::string& text) const
+    void writeLabFile(const char* name, const std::string& text) const
     {
         QFile file(m_folder.folder.filePath(name));
         if (file.open(QIODevice::WriteOnly))
             file.write(text.data(), qint64(text.size()));
     }
 
-    void note(const halab::Event& event)
+    void onEvent(const halab::Event& event)
     {
-        const double at = halab::isZero(m_zero) ? 0 : halab::seconds(event.at - m_zero); // unset while the lab opens
-        m_seen.try_emplace(event.kind + "@" + event.node, at);
+        const double at = halab::isZero(m_measurementStart)
+            ? 0
+            : halab::seconds(event.at - m_measurementStart); // unset while the lab opens
+        m_firstEventTimes.try_emplace(event.kind + "@" + event.node, at);
         if (event.kind != kind::notificationReceived)
             return;
         char when[32];
         std::snprintf(when, sizeof when, " %.1f", at);
-        const bool isOver = event.fieldText("status") == "resolved";
-        m_told += (m_told.empty() ? "" : ", ") + event.fieldText("from") + (isOver ? " over" : "") + when;
+        const bool isResolved = event.fieldText("status") == "resolved";
+        m_notifications +=
+            (m_notifications.empty() ? "" : ", ") + event.fieldText("from") + (isResolved ? " over" : "") + when;
     }
 
     lt::LabFolder m_folder;
-    halab::Time m_zero = halab::zeroTime;
-    std::string m_told, m_error;
+    halab::Time m_measurementStart = halab::zeroTime;
+    std::string m_notifications, m_error;
     /// Seconds since the measurement began, keyed by "kind@node".
-    std::map<std::string, double> m_seen;
+    std::map<std::string, double> m_firstEventTimes;
     std::unique_ptr<halab::lab::Session> m_session;
 };
 
@@ -166,43 +170,43 @@ class LawsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theFirstMessageComesAfterGroupWait()
+    void firstNotificationComesAfterGroupWait()
     {
-        House house({});
-        house.alert("New");
-        house.run(4s);
-        QCOMPARE(house.told(), std::string("alertmanager-1 2.0"));
-        house.begin();
-        house.alert("Old", 1min);
-        house.run(4s);
-        QCOMPARE(house.told(), std::string("alertmanager-1 0.0"));
+        TimingLab lab({});
+        lab.postAlert("New");
+        lab.runFor(4s);
+        QCOMPARE(lab.notifications(), std::string("alertmanager-1 2.0"));
+        lab.startMeasuring();
+        lab.postAlert("Old", 1min);
+        lab.runFor(4s);
+        QCOMPARE(lab.notifications(), std::string("alertmanager-1 0.0"));
     }
 
-    void aReminderComesWithTheFirstTickAfterRepeatInterval_data()
+    void reminderComesWithFirstFlushAfterRepeatInterval_data()
     {
         QTest::addColumn<QString>("repeat");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("after three ticks") << "14s"
                                            << "alertmanager-1 2.0, alertmanager-1 17.0";
         // 0.25 evaluates repeat_interval after its peer wait, whereas 0.33 waits for the next flush.
         QTest::newRow("between a tick and a turn") << "12s"
                                                    << "alertmanager-1 2.0, alertmanager-2 15.0";
     }
-    void aReminderComesWithTheFirstTickAfterRepeatInterval()
+    void reminderComesWithFirstFlushAfterRepeatInterval()
     {
         QFETCH(QString, repeat);
-        QFETCH(QString, told);
+        QFETCH(QString, expectedText);
         const auto text = repeat.toStdString();
-        House house({.repeat = text.c_str()});
-        house.alert("A");
-        house.run(17500ms);
-        QCOMPARE(QString::fromStdString(house.told()), told);
+        TimingLab lab({.repeatInterval = text.c_str()});
+        lab.postAlert("A");
+        lab.runFor(17500ms);
+        QCOMPARE(QString::fromStdString(lab.notifications()), expectedText);
     }
 
-    void whoIsLostBeforeItTells_data()
+    void peerNotifiesWhenFirstMemberIsLost_data()
     {
         QTest::addColumn<QString>("fault");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("stopped: the other moves up") << "stop"
                                                      << "alertmanager-2 2.0";
         QTest::newRow("killed: the other still waits its turn") << "kill"
@@ -210,124 +214,125 @@ private Q_SLOTS:
         QTest::newRow("asleep: the other waits its turn") << "pause"
                                                           << "alertmanager-2 5.0";
     }
-    void whoIsLostBeforeItTells()
+    void peerNotifiesWhenFirstMemberIsLost()
     {
         QFETCH(QString, fault);
-        QFETCH(QString, told);
-        House house({});
-        house.alert("A");
-        house.run(1s);
-        house.command(qPrintable(fault), "alertmanager-1");
-        house.run(8s);
-        QCOMPARE(QString::fromStdString(house.told()), told);
+        QFETCH(QString, expectedText);
+        TimingLab lab({});
+        lab.postAlert("A");
+        lab.runFor(1s);
+        lab.performFault(qPrintable(fault), "alertmanager-1");
+        lab.runFor(8s);
+        QCOMPARE(QString::fromStdString(lab.notifications()), expectedText);
     }
 
-    void aSleeperTellsAgainWhenItWakes()
+    void pausedMemberSendsDuplicateOnResume()
     {
-        House house({});
-        house.alert("A");
-        house.run(1s);
-        house.command("pause", "alertmanager-1");
-        house.run(5s);
-        house.command("resume", "alertmanager-1");
-        house.run(2s);
-        QCOMPARE(house.told(), std::string("alertmanager-2 5.0, alertmanager-1 6.0"));
+        TimingLab lab({});
+        lab.postAlert("A");
+        lab.runFor(1s);
+        lab.performFault("pause", "alertmanager-1");
+        lab.runFor(5s);
+        lab.performFault("resume", "alertmanager-1");
+        lab.runFor(2s);
+        QCOMPARE(lab.notifications(), std::string("alertmanager-2 5.0, alertmanager-1 6.0"));
     }
 
-    void aDeathIsNoticedLateAndALeaveAtOnce()
+    void detectsCrashLateAndLeaveImmediately()
     {
-        House killed({});
-        killed.command("kill", "alertmanager-1");
-        killed.run(10s);
-        const auto death = killed.first(kind::memberFailed, "alertmanager-2");
+        TimingLab killed({});
+        killed.performFault("kill", "alertmanager-1");
+        killed.runFor(10s);
+        const auto death = killed.firstEventTime(kind::memberFailed, "alertmanager-2");
         QVERIFY2(isWithin(death, 2.5, 3.6), qPrintable(QString::number(death)));
-        House stopped({});
-        stopped.command("stop", "alertmanager-1");
-        stopped.run(1s);
-        const auto leave = stopped.first(kind::memberLeft, "alertmanager-2");
+        TimingLab stopped({});
+        stopped.performFault("stop", "alertmanager-1");
+        stopped.runFor(1s);
+        const auto leave = stopped.firstEventTime(kind::memberLeft, "alertmanager-2");
         QVERIFY2(isWithin(leave, 0, 0.1), qPrintable(QString::number(leave)));
     }
 
-    void aCutIsToldTwice()
+    void partitionCausesDuplicate()
     {
-        House unnoticed({});
-        unnoticed.command("partition", "alertmanager-1", "alertmanager-2");
-        unnoticed.alert("A");
-        unnoticed.run(8s);
-        QCOMPARE(unnoticed.told(), std::string("alertmanager-1 2.0, alertmanager-2 5.0"));
-        House noticed({});
-        noticed.command("partition", "alertmanager-1", "alertmanager-2");
-        noticed.run(10s);
-        noticed.begin();
-        noticed.alert("A");
-        noticed.run(4s);
-        const auto told = noticed.told();
-        QVERIFY2(told == "alertmanager-1 2.0, alertmanager-2 2.0" || told == "alertmanager-2 2.0, alertmanager-1 2.0",
-            told.c_str());
-        noticed.begin();
-        noticed.command("heal", "alertmanager-1", "alertmanager-2");
-        noticed.run(14s);
-        QCOMPARE(noticed.told(), std::string()); // healing causes no notification
-        const auto joined = noticed.first(kind::memberJoined, "alertmanager-1");
+        TimingLab unnoticed({});
+        unnoticed.performFault("partition", "alertmanager-1", "alertmanager-2");
+        unnoticed.postAlert("A");
+        unnoticed.runFor(8s);
+        QCOMPARE(unnoticed.notifications(), std::string("alertmanager-1 2.0, alertmanager-2 5.0"));
+        TimingLab noticed({});
+        noticed.performFault("partition", "alertmanager-1", "alertmanager-2");
+        noticed.runFor(10s);
+        noticed.startMeasuring();
+        noticed.postAlert("A");
+        noticed.runFor(4s);
+        const auto notifications = noticed.notifications();
+        QVERIFY2(notifications == "alertmanager-1 2.0, alertmanager-2 2.0" ||
+                notifications == "alertmanager-2 2.0, alertmanager-1 2.0",
+            notifications.c_str());
+        noticed.startMeasuring();
+        noticed.performFault("heal", "alertmanager-1", "alertmanager-2");
+        noticed.runFor(14s);
+        QCOMPARE(noticed.notifications(), std::string()); // healing causes no notification
+        const auto joined = noticed.firstEventTime(kind::memberJoined, "alertmanager-1");
         QVERIFY2(isWithin(joined, 0, 2.5), qPrintable(QString::number(joined)));
     }
 
-    void aPagerThatIsSlowerThanATurnIsToldTwice()
+    void receiverSlowerThanPeerTimeoutGetsDuplicate()
     {
-        House slow({.turn = "1s", .slow = "2s"});
-        slow.alert("A");
-        slow.run(4500ms);
-        QCOMPARE(slow.told(), std::string("alertmanager-1 2.0, alertmanager-2 3.0"));
-        House patient({.turn = "3s", .slow = "2s"});
-        patient.alert("A");
-        patient.run(6500ms);
-        QCOMPARE(patient.told(), std::string("alertmanager-1 2.0"));
+        TimingLab slow({.peerTimeout = "1s", .webhookDelay = "2s"});
+        slow.postAlert("A");
+        slow.runFor(4500ms);
+        QCOMPARE(slow.notifications(), std::string("alertmanager-1 2.0, alertmanager-2 3.0"));
+        TimingLab patient({.peerTimeout = "3s", .webhookDelay = "2s"});
+        patient.postAlert("A");
+        patient.runFor(6500ms);
+        QCOMPARE(patient.notifications(), std::string("alertmanager-1 2.0"));
     }
 
-    void onePairSurvivesTheLossOfAnyProgram_data()
+    void pairSurvivesLossOfAnyServer_data()
     {
         QTest::addColumn<QString>("lost");
         for (const char* lost : {"alertmanager-1", "alertmanager-2", "prometheus-1", "prometheus-2"})
             QTest::newRow(lost) << lost;
     }
-    void onePairSurvivesTheLossOfAnyProgram()
+    void pairSurvivesLossOfAnyServer()
     {
         QFETCH(QString, lost);
-        House house({.servers = 2});
-        house.command("stop", qPrintable(lost));
-        house.run(5s);
-        house.begin();
-        house.command("stop", "app");
-        house.run(9s);
-        const auto told = QString::fromStdString(house.told());
-        QVERIFY2(told.count("alertmanager") == 1, qPrintable(told));
-        const double at = told.section(' ', -1).toDouble();
-        QVERIFY2(isWithin(at, 4.0, 6.2), qPrintable(told));
+        TimingLab lab({.prometheusCount = 2});
+        lab.performFault("stop", qPrintable(lost));
+        lab.runFor(5s);
+        lab.startMeasuring();
+        lab.performFault("stop", "app");
+        lab.runFor(9s);
+        const auto notifications = QString::fromStdString(lab.notifications());
+        QVERIFY2(notifications.count("alertmanager") == 1, qPrintable(notifications));
+        const double at = notifications.section(' ', -1).toDouble();
+        QVERIFY2(isWithin(at, 4.0, 6.2), qPrintable(notifications));
     }
 
-    void anAlertThatNobodyRepeatsIsGivenUpAfterFourResendDelays()
+    void unrefreshedAlertExpiresAfterFourResendDelays()
     {
-        House house({.interval = "1s", .servers = 1});
-        house.command("stop", "app");
-        house.run(8s);
-        house.begin();
-        house.command("stop", "prometheus-1");
-        house.run(12s);
-        const auto told = QString::fromStdString(house.told());
-        QVERIFY2(told.startsWith("alertmanager-1 over "), qPrintable(told));
+        TimingLab lab({.groupInterval = "1s", .prometheusCount = 1});
+        lab.performFault("stop", "app");
+        lab.runFor(8s);
+        lab.startMeasuring();
+        lab.performFault("stop", "prometheus-1");
+        lab.runFor(12s);
+        const auto notifications = QString::fromStdString(lab.notifications());
+        QVERIFY2(notifications.startsWith("alertmanager-1 over "), qPrintable(notifications));
         // The alert was last sent up to three evaluations before the stop, and is valid for 8 s.
-        QVERIFY2(isWithin(told.section(' ', -1).toDouble(), 5.0, 9.1), qPrintable(told));
+        QVERIFY2(isWithin(notifications.section(' ', -1).toDouble(), 5.0, 9.1), qPrintable(notifications));
     }
 
-    void aServerMakesItsFirstScrapeSixSecondsAfterItsStart()
+    void firstScrapeComesSixSecondsAfterStart()
     {
-        House house({.servers = 1});
-        house.command("stop", "prometheus-1");
-        house.run(2s);
-        house.begin();
-        house.command("start", "prometheus-1");
-        house.run(10s);
-        const auto first = house.first(kind::scrapeOk, "prometheus-1");
+        TimingLab lab({.prometheusCount = 1});
+        lab.performFault("stop", "prometheus-1");
+        lab.runFor(2s);
+        lab.startMeasuring();
+        lab.performFault("start", "prometheus-1");
+        lab.runFor(10s);
+        const auto first = lab.firstEventTime(kind::scrapeOk, "prometheus-1");
         QVERIFY2(isWithin(first, 5.0, 6.2), qPrintable(QString::number(first)));
     }
 };

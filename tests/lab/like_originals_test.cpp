@@ -24,11 +24,11 @@ using halab::lab::NodeKind;
 using halab::lab::Session;
 using Files = std::map<std::string, std::string>;
 
-constexpr auto configuration = "route: {receiver: team, group_wait: 1s}\n"
-                               "receivers: [{name: team, webhook_configs: [{url: 'http://webhook:8080/'}]}]\n";
+constexpr auto alertmanagerConfig = "route: {receiver: team, group_wait: 1s}\n"
+                                    "receivers: [{name: team, webhook_configs: [{url: 'http://webhook:8080/'}]}]\n";
 
 /// Returns the files of a cluster in the given format version. `flags` are additional `args` for all Alertmanagers.
-Files written(int version, const std::string& flags = {}, int members = 2)
+Files clusterFiles(int version, const std::string& flags = {}, int members = 2)
 {
     std::string peers;
     std::string nodes;
@@ -40,13 +40,13 @@ Files written(int version, const std::string& flags = {}, int members = 2)
         "\nid: mine\ntitle: Mine\ntopology:\n  defaults:\n    alertmanager:\n      files: {/am.yml: am.yml}\n"
         "      args: {config.file: /am.yml, cluster.peer: [" +
         peers + "], " + flags + "}\n  nodes:\n    webhook: {kind: receiver}\n" + nodes;
-    return {{"lab.yaml", text}, {"am.yml", configuration}};
+    return {{"lab.yaml", text}, {"am.yml", alertmanagerConfig}};
 }
 
 /// A simulated lab whose Alertmanagers have formed a cluster.
-class Cluster {
+class SettledAlertmanagerCluster {
 public:
-    explicit Cluster(const Files& files)
+    explicit SettledAlertmanagerCluster(const Files& files)
     {
         const auto machine = makeMachineHost();
         const auto folder = m_folder.path().toStdString();
@@ -54,7 +54,7 @@ public:
             qFatal("the lab cannot be written");
         auto session = Session::open(
             {.labFolder = folder, .runtime = "simulated", .headless = true, .listener = [this](const Event& event) {
-                 hear(event);
+                 onEvent(event);
              }});
         if (!session)
             qFatal("%s", session.error().toString().c_str());
@@ -63,66 +63,66 @@ public:
             if (node.kind == NodeKind::Alertmanager)
                 m_members.push_back(node.name);
         }
-        pass(20s);
+        runFor(20s);
     }
 
     Session& session() { return *m_session; }
     const std::vector<std::string>& members() const { return m_members; }
-    int count(const std::string& kind) { return m_counts[kind]; }
+    int eventCount(const std::string& kind) { return m_eventCounts[kind]; }
     /// Returns the number of notification log entries that the window shows for the first Alertmanager.
-    std::size_t entriesShown() const { return m_deliveries.member(m_members.front())->log.size(); }
+    std::size_t entriesShown() const { return m_deliveries.member(m_members.front())->notificationLog.size(); }
 
-    void pass(Duration span)
+    void runFor(Duration duration)
     {
-        (void)m_session->world().runUntil([] { return false; }, span);
+        (void)m_session->world().runUntil([] { return false; }, duration);
     }
 
     void createSilence()
     {
         const auto now = m_session->world().now();
-        ask("POST",
+        callSilencesApi("POST",
             R"({"matchers":[{"name":"team","value":"db","isRegex":false}],"createdBy":"me","comment":"work",)"
             R"("startsAt":")" +
                 formatRfc3339Nano(now) + R"(","endsAt":")" + formatRfc3339Nano(now + 2h) + R"("})");
     }
-    bool hasSilence() { return ask("GET", {}).find("createdBy") != std::string::npos; }
+    bool hasSilence() { return callSilencesApi("GET", {}).find("createdBy") != std::string::npos; }
 
-    void doToAll(const std::string& fault)
+    void performOnAllMembers(const std::string& fault)
     {
         for (const auto& member : m_members) {
-            if (const auto done = lab::act(*m_session, fault, member); !done)
-                qFatal("%s", done.error().toString().c_str());
+            if (const auto status = lab::act(*m_session, fault, member); !status)
+                qFatal("%s", status.error().toString().c_str());
         }
-        pass(15s);
+        runFor(15s);
     }
 
 private:
-    void hear(const Event& event)
+    void onEvent(const Event& event)
     {
-        ++m_counts[event.kind];
-        m_deliveries.take(event);
+        ++m_eventCounts[event.kind];
+        m_deliveries.onEvent(event);
     }
 
-    std::string ask(const std::string& method, const std::string& body)
+    std::string callSilencesApi(const std::string& method, const std::string& body)
     {
         http::Request request;
         request.method = method;
         request.path = "/api/v2/silences";
         request.headers.set("Content-Type", "application/json");
         request.body = body;
-        std::string answer;
+        std::string responseBody;
         m_session->request(m_members.front(), request, 1s, [&](const Result<http::Response>& response) {
             if (response && response->status == 200)
-                answer = response->body;
+                responseBody = response->body;
         });
-        if (!m_session->world().runUntil([&] { return !answer.empty(); }, 2s))
+        if (!m_session->world().runUntil([&] { return !responseBody.empty(); }, 2s))
             qFatal("%s of silences has failed", method.c_str());
-        return answer;
+        return responseBody;
     }
 
     QTemporaryDir m_folder;
-    std::map<std::string, int> m_counts;
-    explain::Deliveries m_deliveries;
+    std::map<std::string, int> m_eventCounts;
+    explain::DeliveryTracker m_deliveries;
     std::vector<std::string> m_members;
     std::unique_ptr<Session> m_session;
 };
@@ -132,34 +132,35 @@ private:
 class LikeOriginalsTest : public QObject {
     Q_OBJECT
 
-    using Cluster = halab::test::like_originals::Cluster;
+    using Cluster = halab::test::like_originals::SettledAlertmanagerCluster;
     using Files = halab::test::like_originals::Files;
 
 private Q_SLOTS:
-    static void whatOutlivesAllAlertmanagers_data()
+    static void stateSurvivesClusterOutageOnlyIfSaved_data()
     {
-        using halab::test::like_originals::written;
+        using halab::test::like_originals::clusterFiles;
         QTest::addColumn<Files>("files");
         QTest::addColumn<int>("minutes"); // from the silence and the notification to the fault
         QTest::addColumn<QString>("fault");
         QTest::addColumn<bool>("isKept");
-        QTest::newRow("killed") << written(2) << 1 << "kill" << false;
-        QTest::newRow("stopped") << written(2) << 1 << "stop" << true;
-        QTest::newRow("killed before the snapshot") << written(2) << 14 << "kill" << false;
-        QTest::newRow("killed after the snapshot") << written(2) << 15 << "kill" << true;
-        QTest::newRow("a flag saves at once") << written(2, "data.snapshots-only: false") << 1 << "kill" << true;
-        QTest::newRow("version 1") << written(1) << 1 << "kill" << true;
-        QTest::newRow("version 1 with a flag") << written(1, "data.snapshots-only: true") << 1 << "kill" << false;
-        QTest::newRow("version 1, saved again") << Cluster(written(1)).session().asLabFiles() << 1 << "kill" << true;
+        QTest::newRow("killed") << clusterFiles(2) << 1 << "kill" << false;
+        QTest::newRow("stopped") << clusterFiles(2) << 1 << "stop" << true;
+        QTest::newRow("killed before the snapshot") << clusterFiles(2) << 14 << "kill" << false;
+        QTest::newRow("killed after the snapshot") << clusterFiles(2) << 15 << "kill" << true;
+        QTest::newRow("a flag saves at once") << clusterFiles(2, "data.snapshots-only: false") << 1 << "kill" << true;
+        QTest::newRow("version 1") << clusterFiles(1) << 1 << "kill" << true;
+        QTest::newRow("version 1 with a flag") << clusterFiles(1, "data.snapshots-only: true") << 1 << "kill" << false;
+        QTest::newRow("version 1, saved again")
+            << Cluster(clusterFiles(1)).session().asLabFiles() << 1 << "kill" << true;
         QTest::newRow("built") << halab::deploy::buildCluster({.prometheus = 1}).files << 1 << "kill" << false;
-        const auto reading =
-            halab::deploy::readDeployment(Files{{"alertmanager.yml", halab::test::like_originals::configuration}});
-        const auto opened = halab::deploy::clusterOf(reading.deployment, "Opened");
+        const auto input =
+            halab::deploy::readDeployment(Files{{"alertmanager.yml", halab::test::like_originals::alertmanagerConfig}});
+        const auto opened = halab::deploy::makeClusterFiles(input.deployment, "Opened");
         QVERIFY(opened.has_value());
         QTest::newRow("opened") << opened->files << 1 << "kill" << false;
     }
 
-    static void whatOutlivesAllAlertmanagers()
+    static void stateSurvivesClusterOutageOnlyIfSaved()
     {
         QFETCH(const Files, files);
         QFETCH(const int, minutes);
@@ -168,22 +169,22 @@ private Q_SLOTS:
         Cluster cluster(files);
         cluster.createSilence();
         const halab::lab::PostedAlert alert{
-            .nodes = cluster.members(), .labels = {{"alertname", "Fire"}}, .every = 10s};
+            .nodes = cluster.members(), .labels = {{"alertname", "Fire"}}, .resendInterval = 10s};
         QVERIFY(cluster.session().fire(alert, [](const halab::Status& /*status*/) {}).has_value());
-        cluster.pass(std::chrono::minutes{minutes});
-        QCOMPARE(cluster.count(halab::kind::notificationReceived), 1);
+        cluster.runFor(std::chrono::minutes{minutes});
+        QCOMPARE(cluster.eventCount(halab::kind::notificationReceived), 1);
         QVERIFY(cluster.hasSilence());
         QCOMPARE(cluster.entriesShown(), std::size_t{1});
 
-        cluster.doToAll(fault.toStdString());
+        cluster.performOnAllMembers(fault.toStdString());
         QCOMPARE(cluster.entriesShown(), std::size_t{isKept ? 1U : 0U});
-        cluster.doToAll("start");
-        cluster.pass(45s);
+        cluster.performOnAllMembers("start");
+        cluster.runFor(45s);
         QCOMPARE(cluster.hasSilence(), isKept);
-        QCOMPARE(cluster.count(halab::kind::notificationReceived), isKept ? 1 : 2);
+        QCOMPARE(cluster.eventCount(halab::kind::notificationReceived), isKept ? 1 : 2);
     }
 
-    static void whomGossipReaches_data()
+    static void gossipCanMissMembersOfLargeCluster_data()
     {
         QTest::addColumn<int>("version");
         QTest::addColumn<int>("members");
@@ -196,22 +197,22 @@ private Q_SLOTS:
 
     /// With seven members, about one silence in eleven misses a member. Push-pull syncs would hide that, so they are
     /// postponed.
-    static void whomGossipReaches()
+    static void gossipCanMissMembersOfLargeCluster()
     {
         QFETCH(const int, version);
         QFETCH(const int, members);
         QFETCH(const bool, reachesAll);
         constexpr int silences = 150;
-        Cluster cluster(halab::test::like_originals::written(version, "cluster.pushpull-interval: 24h", members));
+        Cluster cluster(halab::test::like_originals::clusterFiles(version, "cluster.pushpull-interval: 24h", members));
         for (int i = 0; i < silences; ++i) {
             cluster.createSilence();
-            cluster.pass(500ms);
+            cluster.runFor(500ms);
         }
-        cluster.pass(5s);
-        QCOMPARE(cluster.count(halab::kind::silenceMerged) == silences * (members - 1), reachesAll);
+        cluster.runFor(5s);
+        QCOMPARE(cluster.eventCount(halab::kind::silenceMerged) == silences * (members - 1), reachesAll);
     }
 
-    static void anActionOfVersionOneRemovesAFlag()
+    static void removingFlagRestoresVersionOneDefault()
     {
         namespace lt = halab::test::lab;
         auto text = lt::with(lt::smallLab(), "spare: {kind: receiver}",
@@ -224,7 +225,7 @@ private Q_SLOTS:
         QVERIFY(exercise->steps.front().solve.front().command.flags == oldDefault);
     }
 
-    static void noExerciseIsKinder()
+    static void noExerciseUsesLosslessFlags()
     {
         const auto machine = halab::makeMachineHost();
         const auto& disk = machine->host().disk();
@@ -237,7 +238,7 @@ private Q_SLOTS:
 
     /// The exercise kills all Alertmanagers twice. The run is replayed in the version 1 lab that the recording
     /// contains.
-    static void aRecordingOfVersionOneGoesOn()
+    static void resumesVersionOneRecording()
     {
         const auto machine = halab::makeMachineHost();
         auto& disk = machine->host().disk();
@@ -245,9 +246,9 @@ private Q_SLOTS:
             disk, halab::test::lab::sourceFolder() + "/tests/lab/recordings/killed-in-version-1.halab");
         QVERIFY2(recording.has_value(), recording ? "" : recording.error().toString().c_str());
         const QTemporaryDir folder;
-        const auto lab = halab::lab::layOutLab(disk, folder.path().toStdString(), recording->lab);
+        const auto lab = halab::lab::extractRecordedLab(disk, folder.path().toStdString(), recording->lab);
         QVERIFY(lab.has_value());
-        const auto run = halab::lab::goOnFrom(*recording, recording->result.at, {.labFolder = *lab});
+        const auto run = halab::lab::resumeRecordingAt(*recording, recording->result.at, {.labFolder = *lab});
         QVERIFY2(run.has_value(), run ? "" : run.error().toString().c_str());
         QCOMPARE((*run)->snapshot().guide.score, recording->result.score);
         QCOMPARE(recording->result.score, 100);

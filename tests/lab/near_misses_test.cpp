@@ -19,43 +19,43 @@
 #include <set>
 
 using namespace std::chrono_literals;
+using halab::lab::ExerciseVerdict;
 using halab::lab::Session;
-using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
-namespace near_misses_detail {
+namespace {
 
 /// One case of near_misses/LAB.yaml.
 struct NearMiss {
     std::string name, step;
     std::vector<halab::lab::Action> commands;
     /// How long the checks are observed after the last command.
-    halab::Duration watched = 30s;
-    std::vector<std::string> open; ///< IDs of checks that must not pass
-    std::vector<std::string> ticked; ///< IDs of checks that must pass with full points
-    std::string says; ///< a substring of the guide's final text
+    halab::Duration observationTime = 30s;
+    std::vector<std::string> mustStayOpen; ///< IDs of checks that must not pass
+    std::vector<std::string> mustPass; ///< IDs of checks that must pass with full points
+    std::string expectedGuideText; ///< a substring of the guide's final text
 };
 
-NearMiss nearMissFrom(const halab::yaml::Node& node, halab::lab::Reading& reading)
+NearMiss parseNearMiss(const halab::yaml::Node& node, halab::lab::Reading& context)
 {
     NearMiss out;
-    halab::lab::MapReader fields(node, "a near miss", reading);
+    halab::lab::MapReader fields(node, "a near miss", context);
     fields.required("step");
     fields.string("step", out.step);
     fields.required("name");
     fields.string("name", out.name);
     if (const auto* commands = fields.required("do"))
-        halab::lab::loading::actions(*commands, out.commands, reading);
-    fields.duration("for", out.watched);
-    if (!fields.strings("ticks", out.ticked))
+        halab::lab::loading::actions(*commands, out.commands, context);
+    fields.duration("for", out.observationTime);
+    if (!fields.strings("ticks", out.mustPass))
         fields.required("not");
-    fields.strings("not", out.open);
-    fields.string("says", out.says);
+    fields.strings("not", out.mustStayOpen);
+    fields.string("says", out.expectedGuideText);
     fields.finish();
     return out;
 }
 
-std::vector<NearMiss> nearMissesOf(const std::string& lab)
+std::vector<NearMiss> loadNearMisses(const std::string& lab)
 {
     const auto path = lt::sourceFolder() + "/tests/lab/near_misses/" + lab + ".yaml";
     QFile file(QString::fromStdString(path));
@@ -66,32 +66,32 @@ std::vector<NearMiss> nearMissesOf(const std::string& lab)
         qWarning("%s", root.error().toString().c_str());
         return {};
     }
-    halab::lab::Reading reading(path);
-    reading.timings = {"classroom"};
-    reading.timing = "classroom";
-    reading.fileFor = [&](const std::string& source, const std::string& /*path*/, const halab::yaml::Node& where) {
-        QFile beside(QString::fromStdString(lt::sourceFolder() + "/labs/" + lab + "/" + source));
-        if (!beside.open(QIODevice::ReadOnly))
-            reading.complain(where, "the lab has no file " + source);
-        return beside.readAll().toStdString();
+    halab::lab::Reading context(path);
+    context.timings = {"classroom"};
+    context.timing = "classroom";
+    context.fileFor = [&](const std::string& source, const std::string& /*path*/, const halab::yaml::Node& where) {
+        QFile labFile(QString::fromStdString(lt::sourceFolder() + "/labs/" + lab + "/" + source));
+        if (!labFile.open(QIODevice::ReadOnly))
+            context.complain(where, "the lab has no file " + source);
+        return labFile.readAll().toStdString();
     };
     std::vector<NearMiss> out;
     for (const auto& node : root->items)
-        out.push_back(nearMissFrom(node, reading));
-    if (!reading.complaints.empty())
-        qWarning("%s", reading.asError().toString().c_str());
-    return reading.complaints.empty() ? out : std::vector<NearMiss>{};
+        out.push_back(parseNearMiss(node, context));
+    if (!context.complaints.empty())
+        qWarning("%s", context.asError().toString().c_str());
+    return context.complaints.empty() ? out : std::vector<NearMiss>{};
 }
 
 /// Returns the first check in `miss.mustStayOpen` that has passed or does not exist, or an empty string.
-std::string tickedOf(const Session& session, const NearMiss& miss)
+std::string firstWronglyPassedCheck(const Session& session, const NearMiss& miss)
 {
-    const auto hasTicked = [&](const std::string& id) {
+    const auto hasPassed = [&](const std::string& id) {
         const auto* judge = session.runner().judge(id);
-        return !judge || judge->verdict() == Verdict::Pass;
+        return !judge || judge->verdict() == ExerciseVerdict::Pass;
     };
-    const auto found = std::ranges::find_if(miss.open, hasTicked);
-    return found == miss.open.end() ? std::string() : *found;
+    const auto found = std::ranges::find_if(miss.mustStayOpen, hasPassed);
+    return found == miss.mustStayOpen.end() ? std::string() : *found;
 }
 
 /// Returns the guide's warnings and the feedback of the current step's checks.
@@ -109,7 +109,7 @@ QString guideText(const Session& session)
 }
 
 /// Returns whether the check passes when nothing happens during its time window.
-bool waitsForSilence(const halab::lab::Check& check)
+bool expectsAbsence(const halab::lab::Check& check)
 {
     using Kind = halab::lab::Temporal::Kind;
     return check.temporal.kind == Kind::Never || (check.temporal.kind == Kind::Count && check.temporal.max == 0);
@@ -120,38 +120,37 @@ bool hasFailedGuard(const Session& session)
 {
     const auto& step = session.exercise().steps.at(std::size_t(session.runner().currentStep()));
     return std::ranges::any_of(step.checks, [&](const halab::lab::Check& check) {
-        return check.guard && session.runner().judge(check.id)->verdict() == Verdict::Fail;
+        return check.guard && session.runner().judge(check.id)->verdict() == ExerciseVerdict::Fail;
     });
 }
 
 /// A fault that prevents all notifications in any lab when it is applied to the nodes of one kind.
-struct Hush {
-    const char* verb;
+struct NotificationBlocker {
+    const char* fault;
     halab::lab::NodeKind kind;
 };
-constexpr std::array<Hush, 3> hushes{{{"stop", halab::lab::NodeKind::Alertmanager},
+constexpr std::array<NotificationBlocker, 3> notificationBlockers{{{"stop", halab::lab::NodeKind::Alertmanager},
     {"pause", halab::lab::NodeKind::Alertmanager}, {"stop", halab::lab::NodeKind::Receiver}}};
 
 /// Applies the fault to every node of its kind. Among receivers, only "webhook" is affected, because the others are
 /// apps.
-void hush(Session& session, const Hush& way)
+void blockNotifications(Session& session, const NotificationBlocker& blocker)
 {
     for (const auto& node : session.exercise().nodes) {
-        if (node.kind == way.kind && (node.kind != halab::lab::NodeKind::Receiver || node.name == "webhook"))
-            (void)session.perform({.fault = way.verb, .node = node.name, .other = {}}, halab::lab::Actor::Student);
+        if (node.kind == blocker.kind && (node.kind != halab::lab::NodeKind::Receiver || node.name == "webhook"))
+            (void)session.perform(
+                {.fault = blocker.fault, .node = node.name, .otherNode = {}}, halab::lab::Actor::Student);
     }
 }
 
-} // namespace near_misses_detail
-
-using namespace near_misses_detail;
+} // namespace
 
 class NearMissesTest : public QObject {
     Q_OBJECT
 
     std::vector<halab::lab::ExerciseSummary> m_labs;
 
-    void labs() const
+    void addLabRows() const
     {
         QTest::addColumn<QString>("lab");
         for (const auto& lab : m_labs)
@@ -160,7 +159,8 @@ class NearMissesTest : public QObject {
 
     /// Solves the step, but blocks all notifications once `check` starts. Verifies that the check does not pass, or
     /// that a guard fails.
-    static void staysOpen(Session& run, const std::string& step, const std::string& check, const Hush& way)
+    static void verifyCheckStaysOpen(
+        Session& run, const std::string& step, const std::string& check, const NotificationBlocker& blocker)
     {
         const auto* judge = run.runner().judge(check);
         if (judge->isSettled()) // already decided during the previous step
@@ -168,10 +168,11 @@ class NearMissesTest : public QObject {
         if (!judge->isRunning())
             (void)run.solveStep();
         QVERIFY(run.world().runUntil([&] { return judge->isRunning(); }, 10min));
-        hush(run, way);
+        blockNotifications(run, blocker);
         run.world().runUntil([&] { return judge->isSettled(); }, 10min);
-        const auto command = std::string(way.verb) + (way.kind == halab::lab::NodeKind::Receiver ? " webhook" : " all");
-        QVERIFY2(judge->verdict() != Verdict::Pass || hasFailedGuard(run),
+        const auto command =
+            std::string(blocker.fault) + (blocker.kind == halab::lab::NodeKind::Receiver ? " webhook" : " all");
+        QVERIFY2(judge->verdict() != ExerciseVerdict::Pass || hasFailedGuard(run),
             (step + ", " + command + ": “" + check + "” has ticked").c_str());
     }
 
@@ -180,26 +181,26 @@ class NearMissesTest : public QObject {
     {
         halab::lab::Solver student(
             run, run.runner(), run.world().host("student")->clock(),
-            [&](const std::string& text) { return lt::meant(run, text); }, halab::lab::Actor::Student);
+            [&](const std::string& text) { return lt::resolveReference(run, text); }, halab::lab::Actor::Student);
         student.begin(miss.commands);
-        std::string ticked;
-        const auto hasTicked = [&] {
+        std::string passedCheck;
+        const auto hasPassed = [&] {
             student.tick();
-            ticked = tickedOf(run, miss);
-            return !ticked.empty();
+            passedCheck = firstWronglyPassedCheck(run, miss);
+            return !passedCheck.empty();
         };
-        run.world().runUntil([&] { return hasTicked() || !student.isBusy(); }, 10min);
+        run.world().runUntil([&] { return hasPassed() || !student.isBusy(); }, 10min);
         QVERIFY2(student.error().empty(), (miss.name + ": " + student.error()).c_str());
-        run.world().runUntil([&] { return hasTicked() || run.runner().isFinished(); }, miss.watched);
-        QVERIFY2(ticked.empty(), (miss.step + ", " + miss.name + ": “" + ticked + "” has ticked").c_str());
-        const auto story = miss.name + "\n" + lt::describe(run).toStdString();
-        for (const auto& id : miss.ticked) {
+        run.world().runUntil([&] { return hasPassed() || run.runner().isFinished(); }, miss.observationTime);
+        QVERIFY2(passedCheck.empty(), (miss.step + ", " + miss.name + ": “" + passedCheck + "” has ticked").c_str());
+        const auto details = miss.name + "\n" + lt::describe(run).toStdString();
+        for (const auto& id : miss.mustPass) {
             const auto* judge = run.runner().judge(id);
-            QVERIFY2(judge && judge->verdict() == Verdict::Pass && judge->points() == judge->check().points,
-                (id + " has not ticked: " + story).c_str());
+            QVERIFY2(judge && judge->verdict() == ExerciseVerdict::Pass && judge->points() == judge->check().points,
+                (id + " has not ticked: " + details).c_str());
         }
-        QVERIFY2(
-            guideText(run).contains(QString::fromStdString(miss.says)), (guideText(run).toStdString() + story).c_str());
+        QVERIFY2(guideText(run).contains(QString::fromStdString(miss.expectedGuideText)),
+            (guideText(run).toStdString() + details).c_str());
     }
 
 private Q_SLOTS:
@@ -210,11 +211,11 @@ private Q_SLOTS:
         QVERIFY(m_labs.size() >= 24);
     }
 
-    void doNotTick_data() { labs(); }
-    void doNotTick()
+    void nearMissesDoNotPass_data() { addLabRows(); }
+    void nearMissesDoNotPass()
     {
         QFETCH(QString, lab);
-        auto misses = nearMissesOf(lab.section('/', -1).toStdString());
+        auto misses = loadNearMisses(lab.section('/', -1).toStdString());
         QVERIFY2(!misses.empty(), "the lab has no near misses");
         const auto session = Session::open(
             {.labFolder = lab.toStdString(), .runtime = "simulated", .timing = "classroom", .headless = true});
@@ -224,13 +225,13 @@ private Q_SLOTS:
         std::ranges::stable_sort(misses, {},
             [&](const NearMiss& miss) { return std::ranges::find(steps, miss.step, &halab::lab::Step::id); });
         for (const auto& miss : misses) {
-            QVERIFY2(lt::goTo(run, miss.step), (miss.name + "\n" + lt::describe(run).toStdString()).c_str());
+            QVERIFY2(lt::advanceToStep(run, miss.step), (miss.name + "\n" + lt::describe(run).toStdString()).c_str());
             halab::test::verifyInFork([&] { playNearMiss(run, miss); });
         }
     }
 
-    void silenceProvesNothingWithoutNodes_data() { labs(); }
-    void silenceProvesNothingWithoutNodes()
+    void absenceCheckDoesNotPassWhileNodesAreDown_data() { addLabRows(); }
+    void absenceCheckDoesNotPassWhileNodesAreDown()
     {
         QFETCH(QString, lab);
         const auto machine = halab::makeMachineHost();
@@ -242,29 +243,30 @@ private Q_SLOTS:
         auto& run = **session;
         for (const auto& step : exercise->steps) {
             for (const auto& check : step.checks) {
-                const auto names = check.predicate->names();
-                if (!waitsForSilence(check) || std::ranges::find(names, "webhook") == names.end())
+                const auto names = check.predicate->referencedNodes();
+                if (!expectsAbsence(check) || std::ranges::find(names, "webhook") == names.end())
                     continue;
-                QVERIFY2(lt::goTo(run, step.id), lt::describe(run).constData());
-                for (const auto& way : hushes) {
-                    const bool isLesson = exercise->id == "watchdog" && way.kind == halab::lab::NodeKind::Alertmanager;
+                QVERIFY2(lt::advanceToStep(run, step.id), lt::describe(run).constData());
+                for (const auto& blocker : notificationBlockers) {
+                    const bool isLesson =
+                        exercise->id == "watchdog" && blocker.kind == halab::lab::NodeKind::Alertmanager;
                     if (!isLesson)
-                        halab::test::verifyInFork([&] { staysOpen(run, step.id, check.id, way); });
+                        halab::test::verifyInFork([&] { verifyCheckStaysOpen(run, step.id, check.id, blocker); });
                 }
             }
         }
     }
 
-    void coverEachCheck_data() { labs(); }
-    void coverEachCheck()
+    void everyCheckHasNearMiss_data() { addLabRows(); }
+    void everyCheckHasNearMiss()
     {
         QFETCH(QString, lab);
         const auto machine = halab::makeMachineHost();
         const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), "classroom");
         QVERIFY(exercise);
         std::set<std::string> covered;
-        for (const auto& miss : nearMissesOf(exercise->id))
-            covered.insert(miss.open.begin(), miss.open.end());
+        for (const auto& miss : loadNearMisses(exercise->id))
+            covered.insert(miss.mustStayOpen.begin(), miss.mustStayOpen.end());
         std::string missing;
         for (const auto& step : exercise->steps) {
             for (const auto& check : step.checks) {
@@ -276,9 +278,9 @@ private Q_SLOTS:
         QVERIFY2(missing.empty(), ("no near miss is about" + missing).c_str());
         if (!exercise->isChallenge())
             return;
-        const auto cases = nearMissesOf(exercise->id);
-        const auto isSolution = [&](const NearMiss& one) {
-            return one.ticked.size() == exercise->steps.front().checks.size();
+        const auto cases = loadNearMisses(exercise->id);
+        const auto isSolution = [&](const NearMiss& testCase) {
+            return testCase.mustPass.size() == exercise->steps.front().checks.size();
         };
         const auto solutions = std::ranges::count_if(cases, isSolution);
         QVERIFY2(

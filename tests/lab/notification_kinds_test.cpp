@@ -14,14 +14,14 @@ class NotificationKindsTest : public QObject {
 
     using Kind = halab::explain::NotificationKind;
 
-    static bool fits(Kind kind, const halab::explain::Explanation& why)
+    static bool isConsistent(Kind kind, const halab::explain::NotificationExplanation& explanation)
     {
         const auto isOneOf = [&](std::initializer_list<std::string_view> causes) {
-            return std::ranges::find(causes, why.cause) != causes.end();
+            return std::ranges::find(causes, explanation.cause) != causes.end();
         };
         switch (kind) {
         case Kind::Duplicate:
-            return !why.ruling.isExpected;
+            return !explanation.diagnosis.isExpected;
         case Kind::Outdated:
             return isOneOf({"overtaken", "servers-disagree", "resolved-missed", "ran-out"});
         case Kind::FalseResolved:
@@ -36,7 +36,7 @@ class NotificationKindsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void causesFitKinds_data()
+    void causesAreConsistentWithKinds_data()
     {
         QTest::addColumn<QString>("lab");
         for (const char* lab : {"three-ways-to-leave", "when-will-it-ring", "ill-pager", "watchdog", "split-brain",
@@ -44,7 +44,7 @@ private Q_SLOTS:
             QTest::newRow(lab) << lab;
     }
 
-    void causesFitKinds()
+    void causesAreConsistentWithKinds()
     {
         QFETCH(const QString, lab);
         std::vector<halab::Event> events;
@@ -57,12 +57,14 @@ private Q_SLOTS:
         QVERIFY(opened.has_value() && lt::playSolved(**opened, std::chrono::hours{1}));
         int compared = 0;
         for (const auto& story : halab::explain::explainTrace(events).stories) {
-            for (const auto& why : story.explanations) {
-                if (why.about.size() < 2)
+            for (const auto& explanation : story.explanations) {
+                if (explanation.notifications.size() < 2)
                     continue;
-                const auto kind = story.messages.at(why.message).kind;
-                QVERIFY2(kind.has_value(), why.ruling.answer.c_str());
-                QVERIFY2(fits(*kind, why), (wordOf(*kind) + ", " + why.cause + ": " + why.ruling.answer).c_str());
+                const auto kind = story.notifications.at(explanation.notificationIndex).kind;
+                QVERIFY2(kind.has_value(), explanation.diagnosis.summary.c_str());
+                QVERIFY2(isConsistent(*kind, explanation),
+                    (notificationKindText(*kind) + ", " + explanation.cause + ": " + explanation.diagnosis.summary)
+                        .c_str());
                 ++compared;
             }
         }

@@ -11,7 +11,7 @@ class OldProgressTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void itKeepsItsPoints_data()
+    static void resumedProgressRetainsItsPoints_data()
     {
         QTest::addColumn<QByteArray>("saved");
         QFile file(QString::fromStdString(lt::sourceFolder() + "/tests/lab/recordings/progress-of-version-1.txt"));
@@ -20,11 +20,11 @@ private Q_SLOTS:
             QTest::newRow(line.left(line.indexOf(' ')).constData()) << line.mid(line.indexOf(' ') + 1);
     }
 
-    static void itKeepsItsPoints()
+    static void resumedProgressRetainsItsPoints()
     {
         QFETCH(const QByteArray, saved);
         const std::string lab = QTest::currentDataTag();
-        const auto run = halab::lab::savedRunFrom(saved.toStdString());
+        const auto run = halab::lab::parseSavedRun(saved.toStdString());
         QVERIFY(run.has_value() && !run->steps.empty());
         const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/" + lab,
             .runtime = "simulated",
@@ -38,8 +38,8 @@ private Q_SLOTS:
         QCOMPARE(guide.score, run->score());
         QVERIFY(guide.steps.front().isReplayed);
         for (const auto& step : guide.steps) { // predictions added since must not appear as the student's
-            for (const auto& said : step.predictions)
-                QVERIFY2(saved.contains(('"' + said.id + "\":").c_str()), said.id.c_str());
+            for (const auto& prediction : step.predictions)
+                QVERIFY2(saved.contains(('"' + prediction.id + "\":").c_str()), prediction.id.c_str());
         }
     }
 };

@@ -16,7 +16,7 @@ class OmittedStepsTest : public QObject {
 
     /// Returns whether waiting can never pass the current step, because a question is unanswered or its checks still
     /// wait for a command. The latter does not count in labs that issue commands themselves, in `setup` or `play`.
-    static bool needsTheStudent(const halab::lab::Session& session)
+    static bool requiresStudentAction(const halab::lab::Session& session)
     {
         namespace kind = halab::kind;
         static const std::set<std::string> commands{
@@ -26,18 +26,19 @@ class OmittedStepsTest : public QObject {
         if (!step || session.isSolving())
             return false;
         const auto isUnanswered = [&](const auto& check) {
-            return check.predicate->question() && runner.judge(check.id)->verdict() == halab::lab::Verdict::Unknown;
+            return check.predicate->question() &&
+                runner.judge(check.id)->verdict() == halab::lab::ExerciseVerdict::Unknown;
         };
         const auto hasBegun = [&](const auto& check) { return runner.judge(check.id)->anchor().set; };
-        const auto plays = [](const auto& one) { return !one.play.empty(); };
+        const auto hasPlayActions = [](const auto& labStep) { return !labStep.play.empty(); };
         const auto& exercise = session.exercise();
         return std::ranges::any_of(step->checks, isUnanswered) ||
             (step->anchor && commands.contains(step->anchor->kind) && std::ranges::none_of(step->checks, hasBegun) &&
-                exercise.setup.empty() && std::ranges::none_of(exercise.steps, plays));
+                exercise.setup.empty() && std::ranges::none_of(exercise.steps, hasPlayActions));
     }
 
 private Q_SLOTS:
-    void noStepPassesWithoutItsCommand_data() { lt::labsAndTimings(); }
+    void noStepPassesWithoutItsCommand_data() { lt::addLabAndTimingRows(); }
 
     /// For each step with a solution, solves the earlier steps and then waits for ten minutes. One minute is enough if
     /// requiresStudentAction() holds.
@@ -54,7 +55,7 @@ private Q_SLOTS:
             const auto& step = steps[std::size_t(omitted)];
             if (step.solve.empty() || step.kind == "observe")
                 continue; // the step needs no action
-            const auto isThere = [&] {
+            const auto hasReachedStep = [&] {
                 if (runner.isReady() && runner.currentStep() > solved && runner.currentStep() < omitted &&
                     !session->isSolving()) {
                     solved = runner.currentStep();
@@ -62,10 +63,10 @@ private Q_SLOTS:
                 }
                 return runner.isReady() && runner.currentStep() >= omitted;
             };
-            QVERIFY2(session->world().runUntil(isThere, 60min), lt::describe(*session).constData());
+            QVERIFY2(session->world().runUntil(hasReachedStep, 60min), lt::describe(*session).constData());
             halab::test::verifyInFork([&] {
                 session->world().runUntil([] { return false; }, 1min);
-                if (!needsTheStudent(*session))
+                if (!requiresStudentAction(*session))
                     session->world().runUntil([] { return false; }, 9min);
                 QVERIFY2(!runner.isFinished() && runner.currentStep() == omitted,
                     (step.id + " passed although nobody did anything\n" + lt::describe(*session).toStdString())

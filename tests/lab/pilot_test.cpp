@@ -9,35 +9,35 @@
 
 using namespace std::chrono_literals;
 using halab::lab::LabMode;
-using halab::lab::Pilot;
+using halab::lab::LessonController;
 namespace lt = halab::test::lab;
 
 /// Wraps a LessonController and logs its modes and listener callbacks.
-class WatchedPilot final : private Pilot::Listener {
+class LoggingLessonController final : private LessonController::Listener {
 public:
-    explicit WatchedPilot(const std::string& lab)
+    explicit LoggingLessonController(const std::string& lab)
         : m_folder(lab)
-        , m_pilot(*this)
+        , m_controller(*this)
     {
     }
 
-    Pilot* operator->() { return &m_pilot; }
+    LessonController* operator->() { return &m_controller; }
     QString log() const { return m_log.join(u' '); }
-    void cancelRepeating() { m_isWanted = false; }
+    void cancelReplay() { m_continueReplay = false; }
 
     void open(halab::lab::SavedRun resume = {})
     {
-        m_pilot.open({.labFolder = m_folder.path(), .runtime = "simulated", .resume = std::move(resume)});
+        m_controller.open({.labFolder = m_folder.path(), .runtime = "simulated", .resume = std::move(resume)});
     }
 
     /// Clears the log, then drives the controller for ten seconds of lab time, as the window does.
-    void attend()
+    void runAndLog()
     {
         m_log.clear();
-        for (int i = 0; i < 500 && m_pilot.run(); ++i) {
-            m_pilot.attend();
-            noteMode();
-            if (auto* run = m_pilot.run()) {
+        for (int i = 0; i < 500 && m_controller.run(); ++i) {
+            m_controller.processRequests();
+            logMode();
+            if (auto* run = m_controller.run()) {
                 run->run(1, halab::lab::RunUntil::Nothing);
                 run->world().runUntil([] { return false; }, 20ms);
             }
@@ -46,132 +46,133 @@ public:
 
 private:
     /// Appends `entry` to the log unless it repeats the previous entry.
-    void note(const char* word)
+    void appendToLog(const char* entry)
     {
-        if (m_log.isEmpty() || m_log.last() != QLatin1String(word))
-            m_log << QLatin1String(word);
+        if (m_log.isEmpty() || m_log.last() != QLatin1String(entry))
+            m_log << QLatin1String(entry);
     }
-    void noteMode()
+    void logMode()
     {
-        constexpr std::array modes{"student", "solving", "resuming", "repeating", "rehearsing"};
-        note(modes.at(std::size_t(m_pilot.mode())));
+        constexpr std::array modeNames{"student", "solving", "resuming", "repeating", "rehearsing"};
+        appendToLog(modeNames.at(std::size_t(m_controller.mode())));
     }
 
-    bool goesOn(double /*done*/) override
+    bool onProgress(double /*done*/) override
     {
-        if (m_pilot.mode() != LabMode::Repeating)
+        if (m_controller.mode() != LabMode::Replaying)
             return true;
-        const bool isHidden = !m_pilot.run() && m_pilot.snapshot().guide.mode == LabMode::Repeating;
-        note(isHidden ? "repeating" : "open-while-repeating");
-        return m_isWanted;
+        const bool isHidden = !m_controller.run() && m_controller.snapshot().guide.mode == LabMode::Replaying;
+        appendToLog(isHidden ? "repeating" : "open-while-repeating");
+        return m_continueReplay;
     }
-    void stepBeginsAgain() override { note("again"); }
-    void runFailed(const halab::Error& /*error*/) override { note("failed"); }
-    void declined(const std::string& /*why*/) override { note("declined"); }
-    void noticed(const std::string& /*text*/) override { note("notice"); }
+    void onStepRestarting() override { appendToLog("again"); }
+    void onRunFailed(const halab::Error& /*error*/) override { appendToLog("failed"); }
+    void onRequestRejected(const std::string& /*why*/) override { appendToLog("declined"); }
+    void onNotice(const std::string& /*text*/) override { appendToLog("notice"); }
 
     lt::LabFolder m_folder;
-    Pilot m_pilot;
+    LessonController m_controller;
     QStringList m_log;
-    bool m_isWanted = true;
+    bool m_continueReplay = true;
 };
 
 class PilotTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachRequestEndsWithTheStudent_data()
+    void everyRequestReturnsControlToStudent_data()
     {
         QTest::addColumn<QString>("stopped"); // the node that the student stops first
         QTest::addColumn<QString>("requests");
         QTest::addColumn<QString>("log");
         QTest::addColumn<int>("step");
-        const auto row = [](const char* stopped, const char* requests, const char* log, int step) {
+        const auto addRow = [](const char* stopped, const char* requests, const char* log, int step) {
             QTest::addRow("%s after stopping [%s]", requests, stopped) << stopped << requests << log << step;
         };
-        row("", "nothing", "student", 0);
-        row("", "solve", "solving student", 1);
-        row("spare", "solve", "again repeating solving student", 1);
-        row("spare", "again", "again repeating student", 0);
-        row("hook", "again", "again repeating student", 1);
-        row("hook", "replay", "again repeating notice student", 1);
-        row("", "solve again", "again repeating student", 0);
-        row("", "solve skip", "student", 1);
-        row("", "skip skip skip", "student", -1);
-        row("", "skip skip again", "declined student", -1);
+        addRow("", "nothing", "student", 0);
+        addRow("", "solve", "solving student", 1);
+        addRow("spare", "solve", "again repeating solving student", 1);
+        addRow("spare", "again", "again repeating student", 0);
+        addRow("hook", "again", "again repeating student", 1);
+        addRow("hook", "replay", "again repeating notice student", 1);
+        addRow("", "solve again", "again repeating student", 0);
+        addRow("", "solve skip", "student", 1);
+        addRow("", "skip skip skip", "student", -1);
+        addRow("", "skip skip again", "declined student", -1);
     }
 
-    void eachRequestEndsWithTheStudent()
+    void everyRequestReturnsControlToStudent()
     {
         QFETCH(QString, stopped);
         QFETCH(QString, requests);
         QFETCH(QString, log);
         QFETCH(int, step);
-        WatchedPilot pilot(lt::smallLab());
-        pilot.open();
-        pilot.attend();
+        LoggingLessonController controller(lt::smallLab());
+        controller.open();
+        controller.runAndLog();
         if (!stopped.isEmpty())
-            QVERIFY(lt::act(*pilot->run(), "stop", stopped.toStdString()));
-        pilot.attend();
+            QVERIFY(lt::act(*controller->run(), "stop", stopped.toStdString()));
+        controller.runAndLog();
         for (const auto& request : requests.split(u' ')) {
             if (request == u"solve")
-                pilot->solveStep();
+                controller->solveStep();
             else if (request == u"again")
-                pilot->tryStepAgain();
+                controller->retryStep();
             else if (request == u"replay")
-                pilot->replayFinishedSteps();
+                controller->replayFinishedSteps();
             else if (request == u"skip")
-                pilot->skipStep();
+                controller->skipStep();
         }
-        pilot.attend();
-        QCOMPARE(pilot.log(), log);
-        QCOMPARE(pilot->run()->runner().currentStep(), step);
+        controller.runAndLog();
+        QCOMPARE(controller.log(), log);
+        QCOMPARE(controller->run()->runner().currentStep(), step);
     }
 
-    void aStudentWhoComesBackWaitsForTheLab()
+    void resumesSavedRunBeforeGivingControl()
     {
-        WatchedPilot pilot(lt::smallLab());
-        pilot.open({.timing = "slow", .steps = {{.id = "stop", .points = {{"stopped", 60}}, .answers = {}}}});
-        QVERIFY(pilot->snapshot().guide.mode == LabMode::Resuming);
-        pilot.attend();
-        QCOMPARE(pilot.log(), QStringLiteral("resuming student"));
-        QVERIFY(pilot->snapshot().guide.mode == LabMode::Student);
+        LoggingLessonController controller(lt::smallLab());
+        controller.open({.timing = "slow", .steps = {{.id = "stop", .points = {{"stopped", 60}}, .answers = {}}}});
+        QVERIFY(controller->snapshot().guide.mode == LabMode::Resuming);
+        controller.runAndLog();
+        QCOMPARE(controller.log(), QStringLiteral("resuming student"));
+        QVERIFY(controller->snapshot().guide.mode == LabMode::Student);
     }
 
-    void aRehearsalComesBeforeTheStepBeginsAgain()
+    void rehearsesBeforeRetryingStep()
     {
-        struct Modes : Pilot::Listener {
-            bool goesOn(double /*done*/) override
+        struct CancellingListener : LessonController::Listener {
+            bool onProgress(double /*done*/) override
             {
-                seen = pilot->mode();
+                lastMode = controller->mode();
                 return false;
             }
-            const Pilot* pilot = nullptr;
-            LabMode seen = LabMode::Student;
-        } modes;
+            const LessonController* controller = nullptr;
+            LabMode lastMode = LabMode::Student;
+        } listener;
         const lt::LabFolder folder(lt::smallLab());
-        Pilot pilot(modes);
-        modes.pilot = &pilot;
-        pilot.open({.labFolder = folder.path(), .runtime = "simulated"});
-        const auto& runner = pilot.run()->runner();
-        QVERIFY(pilot.run()->world().runUntil([&] { return runner.isReady(); }, 1min));
-        QVERIFY(lt::act(*pilot.run(), "stop", "hook"));
-        QVERIFY(pilot.run()->world().runUntil([&] { return runner.currentStep() == 1; }, 1min));
-        pilot.tryStepAgain();
-        QVERIFY(modes.seen == LabMode::Rehearsing);
-        QVERIFY2(!pilot.needsNewRun() && pilot.mode() == LabMode::Student, "a canceled rehearsal changes nothing");
+        LessonController controller(listener);
+        listener.controller = &controller;
+        controller.open({.labFolder = folder.path(), .runtime = "simulated"});
+        const auto& runner = controller.run()->runner();
+        QVERIFY(controller.run()->world().runUntil([&] { return runner.isReady(); }, 1min));
+        QVERIFY(lt::act(*controller.run(), "stop", "hook"));
+        QVERIFY(controller.run()->world().runUntil([&] { return runner.currentStep() == 1; }, 1min));
+        controller.retryStep();
+        QVERIFY(listener.lastMode == LabMode::Rehearsing);
+        QVERIFY2(
+            !controller.needsNewRun() && controller.mode() == LabMode::Student, "a canceled rehearsal changes nothing");
     }
 
-    void aCanceledRepetitionLeavesNoRun()
+    void cancelledReplayLeavesNoSession()
     {
-        WatchedPilot pilot(lt::smallLab());
-        pilot.open();
-        pilot.attend();
-        pilot.cancelRepeating();
-        pilot->beginStepAgain(halab::lab::journal::Beginning::AsItWas);
-        pilot.attend();
-        QCOMPARE(pilot.log(), QStringLiteral("again repeating failed student"));
-        QVERIFY(!pilot->run());
+        LoggingLessonController controller(lt::smallLab());
+        controller.open();
+        controller.runAndLog();
+        controller.cancelReplay();
+        controller->restartStep(halab::lab::journal::StepRestartMode::ExactReplay);
+        controller.runAndLog();
+        QCOMPARE(controller.log(), QStringLiteral("again repeating failed student"));
+        QVERIFY(!controller->run());
     }
 };
 

@@ -16,7 +16,7 @@
 
 namespace halab::test::pair {
 
-inline std::string labText()
+inline std::string labYaml()
 {
     return R"(halab: 2
 id: placed
@@ -42,7 +42,8 @@ topology:
 }
 
 /// Returns lab.yaml and an Alertmanager configuration whose webhook URL has the host `pager`.
-inline std::map<std::string, std::string> files(const std::string& lab = labText(), const std::string& pager = "pager")
+inline std::map<std::string, std::string> labFiles(
+    const std::string& lab = labYaml(), const std::string& pager = "pager")
 {
     return {{"lab.yaml", lab},
         {"am.yml",
@@ -51,7 +52,7 @@ inline std::map<std::string, std::string> files(const std::string& lab = labText
                 pager + ":8080/'}]}]\n"}};
 }
 
-inline Result<halab::lab::Exercise> load(const std::map<std::string, std::string>& texts)
+inline Result<halab::lab::Exercise> loadFromFiles(const std::map<std::string, std::string>& texts)
 {
     const auto world = makeSimulatedWorld();
     auto& disk = world->addHost({.name = "desk"}).disk();
@@ -60,20 +61,20 @@ inline Result<halab::lab::Exercise> load(const std::map<std::string, std::string
     return halab::lab::loadExercise(disk, "/lab", {});
 }
 
-inline Result<std::unique_ptr<halab::lab::Session>> open(
-    const halab::lab::SessionOptions& options, const std::map<std::string, std::string>& texts = files())
+inline Result<std::unique_ptr<halab::lab::Session>> openSession(
+    const halab::lab::SessionOptions& options, const std::map<std::string, std::string>& texts = labFiles())
 {
-    auto exercise = load(texts);
+    auto exercise = loadFromFiles(texts);
     HALAB_TRY(exercise);
     return halab::lab::Session::open(options, std::move(*exercise));
 }
 
 /// Performs commands in the syntax of `halab run`, such as "machine.off a; fire X; wait 10s". Stops at the first
 /// rejected one and returns its error.
-inline Status play(halab::lab::Session& session, const QString& commands)
+inline Status runCommands(halab::lab::Session& session, const QString& commands)
 {
-    for (const auto& one : commands.split(u';', Qt::SkipEmptyParts)) {
-        const auto words = one.split(u' ', Qt::SkipEmptyParts);
+    for (const auto& commandText : commands.split(u';', Qt::SkipEmptyParts)) {
+        const auto words = commandText.split(u' ', Qt::SkipEmptyParts);
         const auto word = [&](qsizetype at) { return words.value(at).toStdString(); };
         if (word(0) == "wait") {
             session.world().runUntil([] { return false; }, std::chrono::seconds{words[1].chopped(1).toInt()});
@@ -82,12 +83,12 @@ inline Status play(halab::lab::Session& session, const QString& commands)
                 session.fire({.nodes = {"am-1", "am-2"}, .labels = {{"alertname", word(1)}}}, [](const Status&) {}));
         } else {
             const auto& fault = *halab::lab::faultNamed(word(0));
-            halab::lab::LabCommand command{.fault = word(0), .node = {}, .other = {}};
-            (fault.isOfPlace() ? command.place : command.node) = word(1);
-            if (fault.target == halab::lab::Fault::Target::Pair)
-                command.other = word(2);
-            if (!fault.value.key.empty())
-                HALAB_TRY(halab::lab::readValue(fault, word(words.size() - 1), command));
+            halab::lab::LabCommand command{.fault = word(0), .node = {}, .otherNode = {}};
+            (fault.targetsMachineOrZone() ? command.machineOrZone : command.node) = word(1);
+            if (fault.target == halab::lab::FaultDefinition::Target::Pair)
+                command.otherNode = word(2);
+            if (!fault.parameter.key.empty())
+                HALAB_TRY(halab::lab::parseFaultParameter(fault, word(words.size() - 1), command));
             HALAB_TRY(session.perform(command, halab::lab::Actor::Student));
         }
     }
@@ -95,24 +96,24 @@ inline Status play(halab::lab::Session& session, const QString& commands)
 }
 
 /// Runs until all nodes are running and see all their peers. Returns false if that takes more than a minute.
-inline bool settle(halab::lab::Session& session)
+inline bool runUntilSettled(halab::lab::Session& session)
 {
-    Time next = zeroTime;
-    const auto isWhole = [](const halab::lab::NodeView& node) {
+    Time nextPoll = zeroTime;
+    const auto isSettled = [](const halab::lab::NodeView& node) {
         return node.state == halab::lab::NodeState::Running && node.members == node.membersExpected;
     };
     return session.world().runUntil(
         [&] {
-            if (session.world().now() < next)
+            if (session.world().now() < nextPoll)
                 return false;
-            next = session.world().now() + std::chrono::milliseconds{250};
-            return std::ranges::all_of(session.snapshot().nodes, isWhole);
+            nextPoll = session.world().now() + std::chrono::milliseconds{250};
+            return std::ranges::all_of(session.snapshot().nodes, isSettled);
         },
         std::chrono::minutes{1});
 }
 
 /// Returns the received notifications in sorted order, as in "X from am-1, X from am-2".
-inline QString received(const std::vector<Event>& events)
+inline QString receivedNotifications(const std::vector<Event>& events)
 {
     QStringList out;
     for (const Event& event : events)

@@ -12,39 +12,40 @@ namespace poller_test {
 
 /// A node that serves a fixed response for each path, and a poller that ticks ten times per second.
 struct PolledNode {
-    explicit PolledNode(std::unique_ptr<World> made)
-        : world(std::move(made))
+    explicit PolledNode(std::unique_ptr<World> testWorld)
+        : world(std::move(testWorld))
     {
         server = *http::Server::listen(
             node, {{}, port}, [this](const http::Request& request, const http::Responder& responder) {
-                ++asked[request.path];
-                responder.send({.headers = {{"Content-Type", "application/json"}}, .body = answers[request.path]});
+                ++requestCountByPath[request.path];
+                responder.send(
+                    {.headers = {{"Content-Type", "application/json"}}, .body = responseByPath[request.path]});
             });
-        look();
+        pollAndReschedule();
     }
 
-    void look()
+    void pollAndReschedule()
     {
         for (const char* path : {"/api/small", "/api/large"})
             poller.keep("node", path, 1s);
         poller.get("node", "/api/checked");
         poller.tick([](const std::string&) { return true; });
-        timer = student.clock().after(100ms, [this] { look(); });
+        timer = student.clock().after(100ms, [this] { pollAndReschedule(); });
     }
 
-    bool waitUntilAsked(const std::string& path, int times)
+    bool waitForRequests(const std::string& path, int times)
     {
-        return world->runUntil([&] { return asked[path] >= times; }, 5min);
+        return world->runUntil([&] { return requestCountByPath[path] >= times; }, 5min);
     }
 
     static constexpr std::uint16_t port = 8080;
     std::unique_ptr<World> world;
     Host& node = world->addHost({.name = "node"});
     Host& student = world->addHost({.name = "student"});
-    std::map<std::string, std::string> answers{{"/api/small", "1"},
+    std::map<std::string, std::string> responseByPath{{"/api/small", "1"},
         {"/api/large", '"' + std::string(6'000'000, 'x') + '"'},
         {"/api/checked", '"' + std::string(300'000, 'x') + '"'}};
-    std::map<std::string, int> asked;
+    std::map<std::string, int> requestCountByPath;
     std::unique_ptr<http::Server> server;
     lab::Poller poller{student, [](const std::string&) { return lab::Poller::Web{port, ""}; }, [] { return 1.0; }};
     Timer timer;
@@ -58,31 +59,31 @@ class PollerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void onlyInRealTimeIsALargeAnswerAskedForRarely()
+    void throttlesLargeResponsesOnlyInRealTime()
     {
         PolledNode real(makeLoopbackWorld({.speed = 50})), simulated(makeSimulatedWorld());
         QVERIFY(real.world->runUntil([&] { return real.poller.known("node", "/api/large") != nullptr; }, 5min));
-        const int large = real.asked["/api/large"], checked = real.asked["/api/checked"];
-        QVERIFY(real.waitUntilAsked("/api/checked", checked + 4));
-        QCOMPARE(real.asked["/api/large"], large);
-        QVERIFY(simulated.waitUntilAsked("/api/checked", 4));
-        QVERIFY(simulated.asked["/api/large"] >= 3);
+        const int large = real.requestCountByPath["/api/large"], checked = real.requestCountByPath["/api/checked"];
+        QVERIFY(real.waitForRequests("/api/checked", checked + 4));
+        QCOMPARE(real.requestCountByPath["/api/large"], large);
+        QVERIFY(simulated.waitForRequests("/api/checked", 4));
+        QVERIFY(simulated.requestCountByPath["/api/large"] >= 3);
     }
 
-    void anAnswerKeepsItsVersionUntilItDiffers()
+    void responseVersionChangesOnlyWithContent()
     {
         PolledNode polled(makeSimulatedWorld());
-        polled.answers["/api/large"] = "0";
-        QVERIFY(polled.waitUntilAsked("/api/small", 2));
-        const lab::Sample first = *polled.poller.known("node", "/api/small");
-        QVERIFY(polled.waitUntilAsked("/api/small", 4));
-        const lab::Sample& now = *polled.poller.known("node", "/api/small");
-        QVERIFY(now.askedAt > first.askedAt);
-        QCOMPARE(now.version, first.version);
-        polled.answers["/api/small"] = "\"other\"";
-        QVERIFY(polled.waitUntilAsked("/api/small", 6));
-        QVERIFY(now.version != first.version);
-        QCOMPARE(now.json.text(), "other");
+        polled.responseByPath["/api/large"] = "0";
+        QVERIFY(polled.waitForRequests("/api/small", 2));
+        const lab::ApiResponse first = *polled.poller.known("node", "/api/small");
+        QVERIFY(polled.waitForRequests("/api/small", 4));
+        const lab::ApiResponse& latest = *polled.poller.known("node", "/api/small");
+        QVERIFY(latest.requestedAt > first.requestedAt);
+        QCOMPARE(latest.version, first.version);
+        polled.responseByPath["/api/small"] = "\"other\"";
+        QVERIFY(polled.waitForRequests("/api/small", 6));
+        QVERIFY(latest.version != first.version);
+        QCOMPARE(latest.json.text(), "other");
     }
 };
 

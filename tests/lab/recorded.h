@@ -14,7 +14,7 @@ using halab::lab::Recording;
 using halab::lab::Session;
 
 /// Opens a course lab with recording enabled. Logs a warning and returns nullptr on failure.
-inline std::unique_ptr<Session> open(
+inline std::unique_ptr<Session> openRecordedSession(
     const std::string& lab, const std::string& runtime, const std::string& timing, double speed = 1)
 {
     auto session = Session::open({.labFolder = sourceFolder() + "/labs/" + lab,
@@ -30,7 +30,7 @@ inline std::unique_ptr<Session> open(
 }
 
 /// Formats the guide's texts, verdicts and points, so that two guides can be compared.
-inline QString told(const GuideView& guide)
+inline QString formatGuide(const GuideView& guide)
 {
     std::string out = guide.title + "\n" + std::to_string(guide.score) + " of " + std::to_string(guide.scoreMax) + " " +
         std::string(verdictName(guide.verdict)) + "\n" + guide.finishText + "\n" + guide.narration + "\n";
@@ -40,14 +40,14 @@ inline QString told(const GuideView& guide)
             out += "  " + check.id + " " + std::string(verdictName(check.verdict)) + " " + check.text + " " +
                 std::to_string(check.earned) + " " + std::to_string(check.elapsed.count()) + "\n";
             for (const auto& question : check.questions) {
-                out += "    " + question.answer + " | " + question.truth;
-                for (const auto& part : question.sum)
-                    out += " + " + part.text + " " + std::to_string(part.took.count());
+                out += "    " + question.answer + " | " + question.actualAnswer;
+                for (const auto& part : question.latencyParts)
+                    out += " + " + part.text + " " + std::to_string(part.duration.count());
                 out += "\n";
             }
         }
-        for (const auto& way : step.wrongWays)
-            out += "  " + way.answer + " " + way.said + "\n";
+        for (const auto& mistake : step.mistakes)
+            out += "  " + mistake.answer + " " + mistake.message + "\n";
         for (const auto& command : step.commands)
             out += "  " + command + "\n";
     }
@@ -55,7 +55,7 @@ inline QString told(const GuideView& guide)
 }
 
 /// Serializes the session's recording and parses it. Aborts on an error, or if it exceeds 1 MB per minute of lab time.
-inline Recording readAgain(Session& session)
+inline Recording roundTripRecording(Session& session)
 {
     const auto bytes = session.recording({});
     if (!bytes)
@@ -71,19 +71,19 @@ inline Recording readAgain(Session& session)
 }
 
 /// Solves the lab and verifies that regrading its recording gives an identical guide.
-inline void expectJudgedAgainAsItWas(const std::string& lab, const std::string& runtime)
+inline void verifyRegradeMatchesRun(const std::string& lab, const std::string& runtime)
 {
-    const auto session = open(lab, runtime, "classroom", 5);
+    const auto session = openRecordedSession(lab, runtime, "classroom", 5);
     QVERIFY(session);
     QVERIFY2(playSolved(*session, std::chrono::hours{1}), describe(*session).constData());
-    const auto recording = readAgain(*session);
+    const auto recording = roundTripRecording(*session);
     const auto before = session->snapshot().guide;
     QCOMPARE(recording.result.score, before.score);
     QVERIFY(recording.result.isFinished);
-    auto again = halab::lab::Regrade::begin(recording);
-    QVERIFY2(again.has_value(), again ? "" : again.error().toString().c_str());
-    (*again)->finish();
-    QCOMPARE(told((*again)->guide()), told(before));
+    auto regrade = halab::lab::Regrader::create(recording);
+    QVERIFY2(regrade.has_value(), regrade ? "" : regrade.error().toString().c_str());
+    (*regrade)->finish();
+    QCOMPARE(formatGuide((*regrade)->guide()), formatGuide(before));
 }
 
 } // namespace halab::test::lab::recorded

@@ -12,23 +12,23 @@ class RecordingLoopbackTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void itIsJudgedAgainAsItWas() { recorded::expectJudgedAgainAsItWas("silence-sync", "loopback"); }
+    void regradeMatchesOriginalRun() { recorded::verifyRegradeMatchesRun("silence-sync", "loopback"); }
 
-    void nothingOfTheMachineIsInIt()
+    void recordingHasNoLocalPathsOrHostname()
     {
-        const auto session = recorded::open("silence-sync", "loopback", "classroom", 10);
+        const auto session = recorded::openRecordedSession("silence-sync", "loopback", "classroom", 10);
         QVERIFY(session);
         QVERIFY(session->world().runUntil([&] { return session->runner().isReady(); }, 2min));
         QVERIFY(lt::act(*session, "kill", "alertmanager-1").has_value());
         session->world().runUntil([] { return false; }, 20s);
         const auto bytes = session->recording({});
         QVERIFY(bytes.has_value());
-        const std::vector<QString> places{QDir::tempPath() + u'/', QDir::homePath() + u'/', QSysInfo::machineHostName(),
-            QString::fromStdString(lt::sourceFolder())};
-        QVERIFY(
-            halab::eachLineOf(*bytes, {.textBytesMax = 1 << 30, .lineBytesMax = 1 << 30}, [&](std::string_view line) {
-                for (const auto& place : places) {
-                    if (place.size() > 2 && line.find(place.toStdString()) != std::string::npos)
+        const std::vector<QString> privateStrings{QDir::tempPath() + u'/', QDir::homePath() + u'/',
+            QSysInfo::machineHostName(), QString::fromStdString(lt::sourceFolder())};
+        QVERIFY(halab::forEachGzipLine(
+            *bytes, {.textBytesMax = 1 << 30, .lineBytesMax = 1 << 30}, [&](std::string_view line) {
+                for (const auto& privateString : privateStrings) {
+                    if (privateString.size() > 2 && line.find(privateString.toStdString()) != std::string::npos)
                         return halab::Status(
                             halab::fail(halab::ErrorKind::InvalidInput, std::string(line.substr(0, 2000))));
                 }

@@ -10,7 +10,7 @@
 #include "support/registry.h"
 
 using namespace std::chrono_literals;
-using halab::lab::Regrade;
+using halab::lab::Regrader;
 using halab::lab::Session;
 namespace lt = halab::test::lab;
 namespace recorded = halab::test::lab::recorded;
@@ -18,10 +18,10 @@ namespace recorded = halab::test::lab::recorded;
 class RecordingFileTest : public QObject {
     Q_OBJECT
 
-    static std::string packed(const std::string& text) { return halab::gzip(text); }
+    static std::string gzipped(const std::string& text) { return halab::gzip(text); }
 
 private Q_SLOTS:
-    void itIsJudgedAgainAsItWas_data()
+    void regradeMatchesOriginalRun_data()
     {
         QTest::addColumn<QString>("lab");
         const auto machine = halab::makeMachineHost();
@@ -33,102 +33,104 @@ private Q_SLOTS:
         }
     }
 
-    void itIsJudgedAgainAsItWas()
+    void regradeMatchesOriginalRun()
     {
         QFETCH(QString, lab);
-        recorded::expectJudgedAgainAsItWas(lab.toStdString(), "simulated");
+        recorded::verifyRegradeMatchesRun(lab.toStdString(), "simulated");
     }
 
     /// Covers wrong answers, hints, skipped steps and an unfinished run.
-    void itKeepsWhatWentWrong()
+    void regradeReproducesMistakes()
     {
-        const auto session = recorded::open("lose-one-prometheus", "simulated", "classroom");
+        const auto session = recorded::openRecordedSession("lose-one-prometheus", "simulated", "classroom");
         QVERIFY(session);
-        const auto until = [&](const std::function<bool()>& done) { return session->world().runUntil(done, 2min); };
-        QVERIFY(until([&] { return session->runner().isReady(); }));
+        const auto runUntil = [&](const std::function<bool()>& done) { return session->world().runUntil(done, 2min); };
+        QVERIFY(runUntil([&] { return session->runner().isReady(); }));
         session->answer("notifications", "7");
         (void)session->showHint(0);
-        until([] { return false; });
+        runUntil([] { return false; });
         session->answer("notifications", "2");
         session->answer("seconds", "3");
         QVERIFY(lt::act(*session, "stop", "alertmanager-1").has_value());
-        until([] { return false; });
+        runUntil([] { return false; });
         QVERIFY(lt::act(*session, "start", "alertmanager-1").has_value());
         (void)session->skipStep();
-        until([] { return false; });
-        const auto recording = recorded::readAgain(*session);
-        auto again = Regrade::begin(recording);
-        QVERIFY(again.has_value());
-        (*again)->finish();
-        QCOMPARE(recorded::told((*again)->guide()), recorded::told(session->snapshot().guide));
+        runUntil([] { return false; });
+        const auto recording = recorded::roundTripRecording(*session);
+        auto regrade = Regrader::create(recording);
+        QVERIFY(regrade.has_value());
+        (*regrade)->finish();
+        QCOMPARE(recorded::formatGuide((*regrade)->guide()), recorded::formatGuide(session->snapshot().guide));
         QVERIFY(!recording.result.isFinished);
     }
 
     /// The second play starts while the first could still succeed.
-    void itKeepsEachPlay()
+    void regradeReproducesRepeatedPlay()
     {
-        const auto session = recorded::open("ghost", "simulated", "classroom");
+        const auto session = recorded::openRecordedSession("ghost", "simulated", "classroom");
         QVERIFY(session);
-        const auto pass = [&](halab::Duration time) { session->world().runUntil([] { return false; }, time); };
+        const auto runFor = [&](halab::Duration time) { session->world().runUntil([] { return false; }, time); };
         QVERIFY(session->world().runUntil([&] { return session->runner().isReady(); }, 2min));
         QVERIFY(session->skipStep());
         QVERIFY(session->play());
-        pass(4s);
+        runFor(4s);
         QVERIFY(session->play());
-        pass(6s);
-        const auto now = session->snapshot().guide;
-        QVERIFY(now.steps.at(1).checks.front().elapsed < 7s);
-        const auto recording = recorded::readAgain(*session);
-        auto again = Regrade::begin(recording);
-        QVERIFY(again.has_value());
-        (*again)->finish();
-        QCOMPARE(recorded::told((*again)->guide()), recorded::told(now));
+        runFor(6s);
+        const auto liveGuide = session->snapshot().guide;
+        QVERIFY(liveGuide.steps.at(1).checks.front().elapsed < 7s);
+        const auto recording = recorded::roundTripRecording(*session);
+        auto regrade = Regrader::create(recording);
+        QVERIFY(regrade.has_value());
+        (*regrade)->finish();
+        QCOMPARE(recorded::formatGuide((*regrade)->guide()), recorded::formatGuide(liveGuide));
     }
 
-    void whatIsNoneIsToldApart_data()
+    void distinguishesForeignDamagedAndNewerFiles_data()
     {
         QTest::addColumn<QByteArray>("bytes");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         const lt::LabFolder folder(lt::smallLab());
         auto session = Session::open({.labFolder = folder.path(), .runtime = "simulated", .records = true});
         QVERIFY(session.has_value());
         QVERIFY(lt::playSolved(**session, 5min));
         const auto good = (*session)->recording({}).value_or("");
-        const auto row = [](const char* name, const std::string& bytes, const char* says) {
-            QTest::newRow(name) << QByteArray::fromStdString(bytes) << QString::fromUtf8(says);
+        const auto addRow = [](const char* name, const std::string& bytes, const char* expectedError) {
+            QTest::newRow(name) << QByteArray::fromStdString(bytes) << QString::fromUtf8(expectedError);
         };
         std::string text;
-        QVERIFY(halab::eachLineOf(good, {.textBytesMax = 1 << 30, .lineBytesMax = 1 << 30}, [&](std::string_view line) {
-            text += std::string(line) + "\n";
-            return halab::Status{};
-        }));
-        auto bent = good;
-        bent[bent.size() / 2] = char(~bent[bent.size() / 2]);
-        auto later = text, outside = text, unknown = text;
-        later.replace(later.find("\"halab_recording\":1"), 19, "\"halab_recording\":2");
+        QVERIFY(halab::forEachGzipLine(
+            good, {.textBytesMax = 1 << 30, .lineBytesMax = 1 << 30}, [&](std::string_view line) {
+                text += std::string(line) + "\n";
+                return halab::Status{};
+            }));
+        auto corrupted = good;
+        corrupted[corrupted.size() / 2] = char(~corrupted[corrupted.size() / 2]);
+        auto newerVersion = text, outside = text, unknown = text;
+        newerVersion.replace(newerVersion.find("\"halab_recording\":1"), 19, "\"halab_recording\":2");
         outside.replace(outside.find("\"file\":\"lab.yaml\""), 17, "\"file\":\"../../../x\"");
         unknown.insert(unknown.find("{\"look\""), "{\"sings\":true}\n");
-        row("empty", "", "this is not a recording of HA Lab");
-        row("a text", "groups: []\n", "this is not a recording of HA Lab");
-        row("another gzip", packed("hello\n"), "this is not a recording of HA Lab");
-        row("JSON of somebody else", packed("{\"halab\":1}\n"), "this is not a recording of HA Lab");
-        row("cut", good.substr(0, good.size() / 2), "this recording is damaged: it ends too early");
-        row("a byte is another", bent, "this recording is damaged: ");
-        row("without its end", packed(text.substr(0, text.rfind("{\"end\""))),
+        addRow("empty", "", "this is not a recording of HA Lab");
+        addRow("a text", "groups: []\n", "this is not a recording of HA Lab");
+        addRow("another gzip", gzipped("hello\n"), "this is not a recording of HA Lab");
+        addRow("JSON of somebody else", gzipped("{\"halab\":1}\n"), "this is not a recording of HA Lab");
+        addRow("cut", good.substr(0, good.size() / 2), "this recording is damaged: it ends too early");
+        addRow("a byte is another", corrupted, "this recording is damaged: ");
+        addRow("without its end", gzipped(text.substr(0, text.rfind("{\"end\""))),
             "this recording is damaged: its end is missing");
-        row("with an unknown line", packed(unknown), "this recording is damaged: line ");
-        row("a file outside", packed(outside), "this recording is damaged: line 2");
-        row("from a later version", packed(later),
+        addRow("with an unknown line", gzipped(unknown), "this recording is damaged: line ");
+        addRow("a file outside", gzipped(outside), "this recording is damaged: line 2");
+        addRow("from a later version", gzipped(newerVersion),
             "this recording was made by a newer version of HA Lab: it has format 2, and this version reads format 1");
     }
 
-    void whatIsNoneIsToldApart()
+    void distinguishesForeignDamagedAndNewerFiles()
     {
         QFETCH(QByteArray, bytes);
-        QFETCH(QString, says);
+        QFETCH(QString, expectedText);
         const auto recording = halab::lab::readRecording(bytes.toStdString());
         QVERIFY(!recording.has_value());
-        QVERIFY2(QString::fromStdString(recording.error().message).startsWith(says), recording.error().message.c_str());
+        QVERIFY2(QString::fromStdString(recording.error().message).startsWith(expectedText),
+            recording.error().message.c_str());
     }
 };
 

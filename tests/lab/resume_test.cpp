@@ -13,81 +13,81 @@ namespace lt = halab::test::lab;
 class ResumeTest : public QObject {
     Q_OBJECT
 
-    static halab::Result<std::unique_ptr<Session>> open(
+    static halab::Result<std::unique_ptr<Session>> openSession(
         const std::string& folder, const char* timing, const SavedRun& resume = {})
     {
         return Session::open(
             {.labFolder = folder, .runtime = "simulated", .timing = timing, .headless = true, .resume = resume});
     }
-    static bool until(Session& session, halab::Duration limit, const std::function<bool()>& done)
+    static bool runUntil(Session& session, halab::Duration limit, const std::function<bool()>& done)
     {
         return session.world().runUntil(done, limit);
     }
 
 private Q_SLOTS:
-    void aRunIsSavedAndRead()
+    void savedRunRoundTripsThroughJson()
     {
         const SavedRun run{.timing = "fast",
             .steps =
                 {{.id = "a", .solved = true, .skipped = false, .points = {{"c", 3}}, .answers = {{"q", "<\"1\">"}}}},
             .hintCost = 2};
-        const auto read = halab::lab::savedRunFrom(toJson(run));
-        QVERIFY(read.has_value());
-        QCOMPARE(toJson(*read), toJson(run));
-        QCOMPARE(read->steps.front().answers.at("q"), std::string("<\"1\">"));
-        QCOMPARE(read->score(), 1);
-        QVERIFY(!halab::lab::savedRunFrom("{").has_value());
-        QCOMPARE(halab::lab::savedRunFrom("[1, 2]")->steps.size(), std::size_t(0));
+        const auto parsed = halab::lab::parseSavedRun(toJson(run));
+        QVERIFY(parsed.has_value());
+        QCOMPARE(toJson(*parsed), toJson(run));
+        QCOMPARE(parsed->steps.front().answers.at("q"), std::string("<\"1\">"));
+        QCOMPARE(parsed->score(), 1);
+        QVERIFY(!halab::lab::parseSavedRun("{").has_value());
+        QCOMPARE(halab::lab::parseSavedRun("[1, 2]")->steps.size(), std::size_t(0));
     }
 
-    void theFinishedStepsArePlayedAgain()
+    void replaysFinishedSteps()
     {
         const auto folder = lt::sourceFolder() + "/labs/lose-one-prometheus";
-        auto first = open(folder, "classroom");
+        auto first = openSession(folder, "classroom");
         QVERIFY(first.has_value());
         auto& before = **first;
-        QVERIFY(until(before, 1min, [&] { return before.runner().isReady(); }));
+        QVERIFY(runUntil(before, 1min, [&] { return before.runner().isReady(); }));
         before.answer("notifications", "2");
         before.answer("seconds", "3");
         QVERIFY(lt::act(before, "stop", "prometheus-1").has_value());
-        QVERIFY(until(before, 1min, [&] { return before.runner().currentStep() == 2; }));
-        const auto run = savedRunOf(before.snapshot().guide, "classroom");
+        QVERIFY(runUntil(before, 1min, [&] { return before.runner().currentStep() == 2; }));
+        const auto run = captureSavedRun(before.snapshot().guide, "classroom");
         QCOMPARE(run.steps.size(), std::size_t(2));
         QCOMPARE(run.score(), 70);
 
-        auto second = open(folder, "classroom", run);
+        auto second = openSession(folder, "classroom", run);
         QVERIFY(second.has_value());
         auto& after = **second;
         QCOMPARE(after.snapshot().guide.stepsToResume, 2);
         QVERIFY(!lt::act(after, "stop", "alertmanager-1").has_value()); // commands are rejected while resuming
-        QVERIFY2(until(after, 2min, [&] { return after.snapshot().guide.stepsToResume == 0; }),
+        QVERIFY2(runUntil(after, 2min, [&] { return after.snapshot().guide.stepsToResume == 0; }),
             lt::describe(after).constData());
         const auto guide = after.snapshot().guide;
         QCOMPARE(guide.currentStep, 2);
         QVERIFY2(guide.score >= 70, lt::describe(after).constData());
         QVERIFY(!guide.steps[1].solved && guide.steps[1].isReplayed && !guide.steps[2].isReplayed);
-        QVERIFY(guide.steps[1].wrongWays.empty());
+        QVERIFY(guide.steps[1].mistakes.empty());
         QCOMPARE(guide.steps[0].checks[1].questions[0].answer, std::string("3"));
-        QVERIFY(!guide.steps[0].checks[1].questions[0].truth.empty());
+        QVERIFY(!guide.steps[0].checks[1].questions[0].actualAnswer.empty());
         QCOMPARE(after.world().speed(), 1.0);
 
         // The resumed run can be finished normally.
         after.answer("why", "its peer's log entry said it was done");
         QVERIFY2(
-            until(after, 1min, [&] { return after.runner().currentStep() == 3; }), lt::describe(after).constData());
+            runUntil(after, 1min, [&] { return after.runner().currentStep() == 3; }), lt::describe(after).constData());
         QVERIFY(lt::act(after, "start", "prometheus-2").has_value());
-        QVERIFY2(until(after, 1min, [&] { return after.runner().isFinished(); }), lt::describe(after).constData());
+        QVERIFY2(runUntil(after, 1min, [&] { return after.runner().isFinished(); }), lt::describe(after).constData());
         QCOMPARE(after.runner().score(), 100);
     }
 
-    void stepsThatTheLabHasNoMoreEndIt()
+    void stopsResumingAtUnknownStep()
     {
         const lt::LabFolder folder(lt::smallLab());
         const SavedRun run{
             .timing = "fast", .steps = {{.id = "gone", .points = {{"stopped", 60}}, .answers = {}}}, .hintCost = 0};
-        auto session = open(folder.path(), "fast", run);
+        auto session = openSession(folder.path(), "fast", run);
         QVERIFY(session.has_value());
-        QVERIFY(until(**session, 1min, [&] { return (*session)->runner().isReady(); }));
+        QVERIFY(runUntil(**session, 1min, [&] { return (*session)->runner().isReady(); }));
         QCOMPARE((*session)->snapshot().guide.stepsToResume, 0);
         QCOMPARE((*session)->snapshot().guide.score, 0);
     }

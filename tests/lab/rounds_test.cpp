@@ -6,8 +6,8 @@
 #include <algorithm>
 
 using namespace std::chrono_literals;
+using halab::lab::ExerciseVerdict;
 using halab::lab::Session;
-using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
 class RoundsTest : public QObject {
@@ -15,7 +15,7 @@ class RoundsTest : public QObject {
 
     /// Returns a lab with two rounds that each stop "spare" once: first with "hook" stopped, then with the link between
     /// them cut.
-    static std::string lab()
+    static std::string labYaml()
     {
         auto text = lt::smallLab();
         const auto begin = text.find("    anchor: {kind: node.stopped, node_kind: receiver}");
@@ -53,10 +53,10 @@ class RoundsTest : public QObject {
     std::unique_ptr<lt::LabFolder> m_folder;
     std::unique_ptr<Session> m_session;
 
-    void open(bool solveCounts = false)
+    void openLab(bool solveCounts = false)
     {
         m_session.reset();
-        m_folder = std::make_unique<lt::LabFolder>(lab());
+        m_folder = std::make_unique<lt::LabFolder>(labYaml());
         auto opened = Session::open({.labFolder = m_folder->path(),
             .runtime = "simulated",
             .timing = "fast",
@@ -67,7 +67,7 @@ class RoundsTest : public QObject {
         m_session->world().runUntil([&] { return m_session->runner().isReady(); }, 1min);
     }
     std::vector<halab::lab::RoundView> rounds() const { return m_session->runner().view().steps.front().rounds; }
-    void pass(halab::Duration time)
+    void runFor(halab::Duration time)
     {
         m_session->world().runUntil([] { return false; }, time);
     }
@@ -76,7 +76,7 @@ private Q_SLOTS:
     /// The points add up to 100: 25 in each round, 10 in the second only, and 40 for the question.
     void eachRoundHasItsChecks()
     {
-        const auto exercise = lt::load(lab());
+        const auto exercise = lt::load(labYaml());
         QVERIFY2(exercise, exercise ? "" : exercise.error().toString().c_str());
         const auto& step = exercise->steps.front();
         QCOMPARE(step.rounds.size(), std::size_t{2});
@@ -91,82 +91,85 @@ private Q_SLOTS:
         QVERIFY2(!step.solve.empty(), "what the button does solves it, too");
     }
 
-    void theTableFillsItself()
+    void roundResultsUpdateDuringTrial()
     {
-        open();
+        openLab();
         QCOMPARE(rounds().size(), std::size_t{2});
-        QCOMPARE(rounds()[0].told, -1);
+        QCOMPARE(rounds()[0].notificationCount, -1);
         QVERIFY(m_session->play());
-        pass(2s);
-        QCOMPARE(rounds()[0].told, 1);
-        QCOMPARE(rounds()[0].verdict, Verdict::Unknown); // another event may still arrive
-        QCOMPARE(rounds()[1].told, -1);
+        runFor(2s);
+        QCOMPARE(rounds()[0].notificationCount, 1);
+        QCOMPARE(rounds()[0].verdict, ExerciseVerdict::Unknown); // another event may still arrive
+        QCOMPARE(rounds()[1].notificationCount, -1);
         QVERIFY2(!m_session->play(), "one trial at a time");
-        pass(10s);
-        QCOMPARE(rounds()[0].verdict, Verdict::Pass);
-        QCOMPARE(rounds()[1].verdict, Verdict::Pass);
+        runFor(10s);
+        QCOMPARE(rounds()[0].verdict, ExerciseVerdict::Pass);
+        QCOMPARE(rounds()[1].verdict, ExerciseVerdict::Pass);
         QCOMPARE(m_session->runner().currentStep(), 1);
         QCOMPARE(m_session->runner().score(), 60);
     }
 
-    void theLastTrialCounts()
+    void onlyLatestTrialCounts()
     {
-        open();
+        openLab();
         QVERIFY(m_session->play());
-        pass(1s);
+        runFor(1s);
         QVERIFY(lt::act(*m_session, "start", "spare"));
-        pass(1s);
+        runFor(1s);
         QVERIFY(lt::act(*m_session, "stop", "spare"));
-        pass(20s);
-        auto now = rounds();
-        QCOMPARE(now[0].verdict, Verdict::Fail);
-        QCOMPARE(now[0].told, 2);
-        QCOMPARE(now[0].text, std::string("2 times without hook."));
-        QCOMPARE(now[1].verdict, Verdict::Pass);
+        runFor(20s);
+        auto results = rounds();
+        QCOMPARE(results[0].verdict, ExerciseVerdict::Fail);
+        QCOMPARE(results[0].notificationCount, 2);
+        QCOMPARE(results[0].text, std::string("2 times without hook."));
+        QCOMPARE(results[1].verdict, ExerciseVerdict::Pass);
         const auto step = m_session->runner().view().steps.front();
-        QVERIFY2(step.again.find("“Try it”") != std::string::npos, step.again.c_str());
+        QVERIFY2(step.retryInstructions.find("“Try it”") != std::string::npos, step.retryInstructions.c_str());
         QVERIFY(m_session->play());
-        pass(1s);
-        now = rounds();
-        QVERIFY2(now[1].verdict == Verdict::Unknown && now[1].told == -1, "a round of the trial before stays");
-        pass(20s);
+        runFor(1s);
+        results = rounds();
+        QVERIFY2(results[1].verdict == ExerciseVerdict::Unknown && results[1].notificationCount == -1,
+            "a round of the trial before stays");
+        runFor(20s);
         QCOMPARE(m_session->runner().currentStep(), 1);
         QCOMPARE(m_session->runner().score(), 60);
     }
 
-    void solved()
+    void solutionEarnsFullPoints()
     {
-        open(true);
+        openLab(true);
         QVERIFY2(lt::playSolved(*m_session, 5min), lt::describe(*m_session).constData());
         QCOMPARE(m_session->runner().score(), 100);
     }
 
-    void mistakes_data()
+    void rejectsInvalidRoundsDefinition_data()
     {
         QTest::addColumn<QString>("piece");
         QTest::addColumn<QString>("other");
         QTest::addColumn<QString>("message");
-        const auto row = [](const char* name, const char* piece, const char* other, const char* message) {
-            QTest::newRow(name) << QString::fromUtf8(piece) << QString::fromUtf8(other) << QString::fromUtf8(message);
+        const auto addRow = [](const char* name, const char* oldText, const char* newText, const char* message) {
+            QTest::newRow(name) << QString::fromUtf8(oldText) << QString::fromUtf8(newText)
+                                << QString::fromUtf8(message);
         };
-        row("no such node", "        - hook\n", "        - hak\n", "there is no node “hak”");
-        row("twice", "        - hook\n", "        - hook\n        - hook\n", "two rounds are called “hook”");
-        row("no such round", "in: line", "in: lane", "there is no round “lane”");
-        row("points of one round", "points: 25\n", "points: 25\n        in: hook\n",
+        addRow("no such node", "        - hook\n", "        - hak\n", "there is no node “hak”");
+        addRow("twice", "        - hook\n", "        - hook\n        - hook\n", "two rounds are called “hook”");
+        addRow("no such round", "in: line", "in: lane", "there is no round “lane”");
+        addRow("points of one round", "points: 25\n", "points: 25\n        in: hook\n",
             "the points of all checks add up to 75");
-        row("no anchor", "      anchor: {kind: node.stopped, at: spare}\n", "", "“rounds” needs the key “anchor”");
-        row("an anchor at nobody", "anchor: {kind: node.stopped, at: spare}", "anchor: {kind: node.stopped, at: moon}",
-            "there is no node “moon”");
-        row("two buttons", "    rounds:\n", "    play: {title: Stop, do: [{stop: hook}]}\n    rounds:\n", "not both");
-        row("half a round", "          end: [{heal: {a: hook, b: spare}}]\n", "", "a round needs the key “end”");
-        row("rounds without a place", "{{round}}.\n", "{{rund}}.\n", "uses {{rund}}, which is not defined");
+        addRow("no anchor", "      anchor: {kind: node.stopped, at: spare}\n", "", "“rounds” needs the key “anchor”");
+        addRow("an anchor at nobody", "anchor: {kind: node.stopped, at: spare}",
+            "anchor: {kind: node.stopped, at: moon}", "there is no node “moon”");
+        addRow(
+            "two buttons", "    rounds:\n", "    play: {title: Stop, do: [{stop: hook}]}\n    rounds:\n", "not both");
+        addRow("half a round", "          end: [{heal: {a: hook, b: spare}}]\n", "", "a round needs the key “end”");
+        addRow("rounds without a place", "{{round}}.\n", "{{rund}}.\n", "uses {{rund}}, which is not defined");
     }
-    void mistakes()
+    void rejectsInvalidRoundsDefinition()
     {
         QFETCH(QString, piece);
         QFETCH(QString, other);
         QFETCH(QString, message);
-        const auto exercise = lt::load(lt::with(lab(), piece.toStdString(), other.toStdString()));
+        const auto exercise = lt::load(lt::with(labYaml(), piece.toStdString(), other.toStdString()));
         QVERIFY(!exercise.has_value());
         const auto error = QString::fromStdString(exercise.error().toString());
         QVERIFY2(error.contains(message), qPrintable(error));

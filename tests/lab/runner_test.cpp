@@ -6,7 +6,7 @@
 
 using namespace std::chrono_literals;
 using halab::lab::Session;
-using halab::lab::Verdict;
+using halab::lab::ExerciseVerdict;
 namespace lt = halab::test::lab;
 
 class RunnerTest : public QObject {
@@ -35,13 +35,13 @@ private Q_SLOTS:
         auto guide = (*session)->snapshot().guide;
         QCOMPARE(guide.currentStep, 0);
         QCOMPARE(guide.steps[0].text, std::string("Stop the hook within ten seconds."));
-        QCOMPARE(guide.steps[0].checks[0].verdict, Verdict::Unknown);
+        QCOMPARE(guide.steps[0].checks[0].verdict, ExerciseVerdict::Unknown);
         QVERIFY(!guide.steps[0].checks[0].running);
 
         QVERIFY(lt::act(**session, "stop", "hook").has_value());
         pass(**session, 1s);
         guide = (*session)->snapshot().guide;
-        QCOMPARE(guide.steps[0].checks[0].verdict, Verdict::Pass);
+        QCOMPARE(guide.steps[0].checks[0].verdict, ExerciseVerdict::Pass);
         QCOMPARE(guide.currentStep, 1);
         QCOMPARE(guide.score, 60);
         QCOMPARE((*session)->snapshot().nodes[0].stateText, std::string("stopped by you, 00:00"));
@@ -53,7 +53,7 @@ private Q_SLOTS:
         guide = (*session)->snapshot().guide;
         QVERIFY(guide.finished);
         QCOMPARE(guide.score, 80); // half of the second step's points for the second try
-        QCOMPARE(guide.verdict, Verdict::Pass);
+        QCOMPARE(guide.verdict, ExerciseVerdict::Pass);
         QCOMPARE(guide.finishText, std::string("The end."));
     }
 
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QVERIFY(untilReady(**session));
         pass(**session, 10min);
         QVERIFY(!(*session)->runner().isFinished());
-        QCOMPARE((*session)->runner().verdict(), Verdict::Unknown);
+        QCOMPARE((*session)->runner().verdict(), ExerciseVerdict::Unknown);
         QCOMPARE((*session)->runner().score(), 0);
     }
 
@@ -139,7 +139,7 @@ private Q_SLOTS:
         pass(**session, 1s);
         QVERIFY((*session)->skipStep().has_value());
         QCOMPARE((*session)->runner().score(), 60);
-        QCOMPARE((*session)->runner().verdict(), Verdict::Pass);
+        QCOMPARE((*session)->runner().verdict(), ExerciseVerdict::Pass);
     }
 
     void theWrongNodeGetsAFriendlyWord()
@@ -151,7 +151,7 @@ private Q_SLOTS:
         QVERIFY(lt::act(**session, "stop", "spare").has_value());
         pass(**session, 2s);
         const auto guide = (*session)->snapshot().guide;
-        QCOMPARE(guide.steps[0].checks[0].verdict, Verdict::Unknown);
+        QCOMPARE(guide.steps[0].checks[0].verdict, ExerciseVerdict::Unknown);
         QCOMPARE(guide.steps[0].checks[0].text, std::string("That was the spare one."));
         QCOMPARE(guide.currentStep, 0);
     }
@@ -165,10 +165,10 @@ private Q_SLOTS:
         QVERIFY(untilReady(**session));
         QVERIFY(lt::act(**session, "stop", "spare").has_value());
         pass(**session, 6s);
-        QCOMPARE((*session)->snapshot().guide.steps[0].checks[0].verdict, Verdict::Fail);
+        QCOMPARE((*session)->snapshot().guide.steps[0].checks[0].verdict, ExerciseVerdict::Fail);
         QVERIFY(lt::act(**session, "stop", "hook").has_value());
         pass(**session, 1s);
-        QCOMPARE((*session)->snapshot().guide.steps[0].checks[0].verdict, Verdict::Pass);
+        QCOMPARE((*session)->snapshot().guide.steps[0].checks[0].verdict, ExerciseVerdict::Pass);
         QCOMPARE((*session)->runner().currentStep(), 1);
     }
 

@@ -10,23 +10,23 @@ class SameSeedTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theSameSeedGivesTheSameTrace_data() { lt::labsAndTimings(); }
+    void sameSeedGivesSameTrace_data() { lt::addLabAndTimingRows(); }
 
     /// HALAB_SEEDS=200 also runs the seeds from 7 to 199.
-    void theSameSeedGivesTheSameTrace()
+    void sameSeedGivesSameTrace()
     {
         QFETCH(QString, lab);
         QFETCH(QString, timing);
         std::vector<std::uint64_t> digests;
         bool hasCluster = false; // without gossip, the seed has no effect
         std::vector<std::uint64_t> seeds{5, 5, 6};
-        for (int more = 7; more < qEnvironmentVariableIntValue("HALAB_SEEDS"); ++more)
-            seeds.push_back(std::uint64_t(more));
+        for (int extraSeed = 7; extraSeed < qEnvironmentVariableIntValue("HALAB_SEEDS"); ++extraSeed)
+            seeds.push_back(std::uint64_t(extraSeed));
         for (const auto seed : seeds) {
             const auto session = lt::openSimulated(lab, timing, seed);
             QVERIFY(session);
             QVERIFY2(lt::playSolved(*session, 60min), lt::describe(*session).constData());
-            QVERIFY2(session->runner().verdict() == halab::lab::Verdict::Pass,
+            QVERIFY2(session->runner().verdict() == halab::lab::ExerciseVerdict::Pass,
                 ("seed " + std::to_string(seed) + "\n" + lt::describe(*session).toStdString()).c_str());
             digests.push_back(session->world().trace().digest());
             for (const auto& node : session->snapshot().nodes)

@@ -153,7 +153,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("word");
         for (const auto* const kind : halab::lab::predicateKinds())
-            QTest::newRow(std::string(kind->word).c_str()) << QString::fromStdString(std::string(kind->word));
+            QTest::newRow(std::string(kind->key).c_str()) << QString::fromStdString(std::string(kind->key));
     }
 
     /// Asked for a key that nobody knows, a predicate tells those that it knows.
@@ -204,11 +204,11 @@ private Q_SLOTS:
         const auto schema = halab::json::parse(read("resources/halab-lab.schema.json"));
         QVERIFY(schema.has_value());
         for (const auto& fault : halab::lab::faults()) {
-            const auto& entry = (*schema)["$defs"]["deed"]["properties"][fault.word];
-            QVERIFY2(!entry.isNull(), fault.word.data());
-            QVERIFY2(fault.value.key.empty() || !entry["properties"][fault.value.key].isNull(), fault.word.data());
+            const auto& entry = (*schema)["$defs"]["deed"]["properties"][fault.keyword];
+            QVERIFY2(!entry.isNull(), fault.keyword.data());
+            QVERIFY2(fault.parameter.key.empty() || !entry["properties"][fault.parameter.key].isNull(), fault.keyword.data());
         }
-        QCOMPARE(problem(halab::test::pair::labText()), std::string());
+        QCOMPARE(problem(halab::test::pair::labYaml()), std::string());
     }
 
     void eachKindOfNodeIsThere()
@@ -221,7 +221,7 @@ private Q_SLOTS:
         for (std::size_t i = 0; i < words.size(); ++i)
             known.insert(words.at(i).text());
         for (const auto& kind : halab::lab::kinds()) {
-            const std::string word(kind.word);
+            const std::string word(kind.keyword);
             QVERIFY2(known.erase(word) == 1, word.c_str());
             QVERIFY2(!topology["defaults"]["properties"][word].isNull(), word.c_str());
         }

@@ -16,7 +16,7 @@ class SessionViewTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void oneGroupsDecisionLeavesAnotherGroupsCountdown()
+    void countdownSurvivesDecisionOfAnotherGroup()
     {
         int waits = 0, decisions = 0;
         const auto count = [&](const halab::Event& event) {
@@ -39,19 +39,19 @@ private Q_SLOTS:
             QVERIFY(session.fire(alert, [](const halab::Status& /*status*/) {}));
             session.world().runUntil([] { return false; }, 500ms); // half the peer wait at position 1
         }
-        const auto waited = [&] {
+        const auto waitFraction = [&] {
             const auto nodes = session.snapshot().nodes;
             return std::ranges::find(nodes, "alertmanager-2", &halab::lab::NodeView::name)->waitFraction;
         };
         QVERIFY(session.world().runUntil([&] { return decisions == 1; }, 1min));
         QCOMPARE(waits, 2);
-        QVERIFY2(waited() > 0.4 && waited() < 0.6, qPrintable(QString::number(waited())));
+        QVERIFY2(waitFraction() > 0.4 && waitFraction() < 0.6, qPrintable(QString::number(waitFraction())));
         QVERIFY(session.world().runUntil([&] { return decisions == 2; }, 1min));
-        QCOMPARE(waited(), -1.0);
+        QCOMPARE(waitFraction(), -1.0);
     }
 
     /// At first, two of the three Alertmanagers form a cluster, and neither knows the third.
-    void gossipLinksArePeers()
+    void gossipLinksFollowClusterMembership()
     {
         const auto opened = halab::lab::Session::open({.labFolder = lt::sourceFolder() + "/labs/moving-house",
             .runtime = "simulated",
@@ -67,7 +67,7 @@ private Q_SLOTS:
             session.world().runUntil([] { return false; }, 1s);
             QStringList out;
             for (const auto& link : session.snapshot().links)
-                if (link.layer == halab::lab::LinkLayer::Gossip && !link.areStrangers && link.from < link.to)
+                if (link.layer == halab::lab::LinkLayer::Gossip && !link.areNotPeers && link.from < link.to)
                     out << QString::fromStdString(std::string{link.from.back(), link.to.back()});
             return out.join(u' ');
         };

@@ -12,7 +12,7 @@ class SettingsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aFlagIsLongEnough_data()
+    void comparesDurationFlagWithMinimum_data()
     {
         QTest::addColumn<QString>("value");
         QTest::addColumn<QString>("asked");
@@ -31,7 +31,7 @@ private Q_SLOTS:
                              << "has: 1s" << true;
     }
 
-    void aFlagIsLongEnough()
+    void comparesDurationFlagWithMinimum()
     {
         QFETCH(QString, value);
         QFETCH(QString, asked);
@@ -45,12 +45,12 @@ private Q_SLOTS:
         QVERIFY2(session, session ? "" : session.error().toString().c_str());
         const auto& runner = (*session)->runner();
         (*session)->world().runUntil([&] { return runner.isReady(); }, 1min);
-        QVERIFY((*session)->perform({.fault = "stop", .node = "hook", .other = {}}, Actor::Student));
+        QVERIFY((*session)->perform({.fault = "stop", .node = "hook", .otherNode = {}}, Actor::Student));
         (*session)->world().runUntil([] { return false; }, 1s);
-        QCOMPARE(runner.judge("stopped")->verdict() == halab::lab::Verdict::Pass, holds);
+        QCOMPARE(runner.judge("stopped")->verdict() == halab::lab::ExerciseVerdict::Pass, holds);
     }
 
-    void aFlagIsInUseAfterAStart()
+    void changedFlagIsInUseOnlyAfterRestart()
     {
         const lt::LabFolder lab(lt::with(lt::smallLab(), "node: {name: hook, state: stopped}",
             "config: {at: spare, flag: answer.delay, in_use: true}"));
@@ -60,15 +60,15 @@ private Q_SLOTS:
         auto& session = **opened;
         const auto passes = [&] {
             session.world().runUntil([] { return false; }, 1s);
-            return session.runner().judge("stopped")->verdict() == halab::lab::Verdict::Pass;
+            return session.runner().judge("stopped")->verdict() == halab::lab::ExerciseVerdict::Pass;
         };
         session.world().runUntil([&] { return session.runner().isReady(); }, 1min);
-        halab::lab::LabCommand flag{.fault = "args.set", .node = "spare", .other = {}};
+        halab::lab::LabCommand flag{.fault = "args.set", .node = "spare", .otherNode = {}};
         flag.flags["answer.delay"] = {"2s"};
-        QVERIFY(session.perform({.fault = "stop", .node = "hook", .other = {}}, Actor::Student));
+        QVERIFY(session.perform({.fault = "stop", .node = "hook", .otherNode = {}}, Actor::Student));
         QVERIFY(session.perform(flag, Actor::Student));
         QVERIFY(!passes());
-        QVERIFY(session.perform({.fault = "restart", .node = "spare", .other = {}}, Actor::Student));
+        QVERIFY(session.perform({.fault = "restart", .node = "spare", .otherNode = {}}, Actor::Student));
         QVERIFY(passes());
     }
 };

@@ -15,11 +15,11 @@ using halab::lab::Session;
 namespace kind = halab::kind;
 namespace lt = halab::test::lab;
 
-namespace setup_test_detail {
+namespace {
 
 /// Returns a lab with two Alertmanagers. The seed decides whether their link is cut or one has a different peer
 /// timeout.
-std::string hiddenLab()
+std::string hiddenCauseLabYaml()
 {
     return R"(halab: 1
 id: hidden
@@ -69,8 +69,8 @@ grading: {pass: 70}
 }
 
 /// A lab session and the events that its listener has received.
-struct Heard {
-    explicit Heard(const std::string& text, std::uint64_t seed, const std::string& runtime = "simulated")
+struct ObservedSession {
+    explicit ObservedSession(const std::string& text, std::uint64_t seed, const std::string& runtime = "simulated")
         : lab(text)
     {
         QFile file(lab.folder.filePath(QStringLiteral("am.yml")));
@@ -88,16 +88,16 @@ struct Heard {
             session = std::move(*opened);
     }
 
-    bool begins() const
+    bool runUntilReady() const
     {
         return session && session->world().runUntil([&] { return session->runner().isReady(); }, 1min);
     }
-    std::string cause() const { return session->exercise().variable("cause", session->snapshot().seed); }
-    bool hasHeard(std::string_view what) const
+    std::string hiddenCause() const { return session->exercise().variable("cause", session->snapshot().seed); }
+    bool hasEvent(std::string_view eventKind) const
     {
-        return std::ranges::any_of(events, [&](const halab::Event& event) { return event.kind == what; });
+        return std::ranges::any_of(events, [&](const halab::Event& event) { return event.kind == eventKind; });
     }
-    bool looksCut() const
+    bool showsCutLink() const
     {
         return std::ranges::any_of(session->snapshot().links, [](const auto& link) { return link.cut; });
     }
@@ -107,39 +107,37 @@ struct Heard {
     std::unique_ptr<Session> session; ///< destroyed first, because it appends to `events`
 };
 
-} // namespace setup_test_detail
-
-using namespace setup_test_detail;
+} // namespace
 
 class SetupTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachCauseIsFoundAndMended_data()
+    void solutionPassesForEveryCause_data()
     {
         QTest::addColumn<quint64>("seed");
         for (quint64 seed = 1; seed <= 6; ++seed)
             QTest::addRow("seed %d", int(seed)) << seed;
     }
 
-    void eachCauseIsFoundAndMended()
+    void solutionPassesForEveryCause()
     {
         QFETCH(quint64, seed);
-        const Heard lab(hiddenLab(), seed);
+        const ObservedSession lab(hiddenCauseLabYaml(), seed);
         QVERIFY(lab.session);
         QVERIFY2(lt::playSolved(*lab.session, 5min), lt::describe(*lab.session).constData());
         QVERIFY2(lab.session->runner().allPassed(), lt::describe(*lab.session).constData());
     }
 
-    void seedsDiffer()
+    void seedsSelectDifferentCauses()
     {
         std::set<std::string> causes;
         for (quint64 seed = 1; seed <= 6; ++seed)
-            causes.insert(Heard(hiddenLab(), seed).cause());
+            causes.insert(ObservedSession(hiddenCauseLabYaml(), seed).hiddenCause());
         QCOMPARE(causes.size(), std::size_t(2));
     }
 
-    void nothingTellsBeforeTheEnd_data()
+    void hidesSetupUntilFinish_data()
     {
         QTest::addColumn<QString>("cause");
         QTest::addColumn<QString>("runtime");
@@ -149,22 +147,22 @@ private Q_SLOTS:
         }
     }
 
-    void nothingTellsBeforeTheEnd()
+    void hidesSetupUntilFinish()
     {
         QFETCH(QString, cause);
         QFETCH(QString, runtime);
         quint64 seed = 1;
-        while (Heard(hiddenLab(), seed).cause() != cause.toStdString())
+        while (ObservedSession(hiddenCauseLabYaml(), seed).hiddenCause() != cause.toStdString())
             ++seed;
-        const Heard lab(hiddenLab(), seed, runtime.toStdString());
-        QVERIFY2(lab.begins(), lab.session ? lt::describe(*lab.session).constData() : "");
+        const ObservedSession lab(hiddenCauseLabYaml(), seed, runtime.toStdString());
+        QVERIFY2(lab.runUntilReady(), lab.session ? lt::describe(*lab.session).constData() : "");
         auto& session = *lab.session;
         const bool isCut = cause == QLatin1String("a cut link");
         QCOMPARE(session.world().links().between("am-1", "am-2").cut, isCut);
-        QVERIFY(!lab.looksCut());
-        QVERIFY(session.snapshot().hasSecrets); // so the link's menu still offers to heal it
-        for (const auto* const word : {kind::linkChanged, kind::flagsChanged, kind::silenceCreated})
-            QVERIFY2(!lab.hasHeard(word), word);
+        QVERIFY(!lab.showsCutLink());
+        QVERIFY(session.snapshot().hasHiddenFaults); // so the link's menu still offers to heal it
+        for (const auto* const eventKind : {kind::linkChanged, kind::flagsChanged, kind::silenceCreated})
+            QVERIFY2(!lab.hasEvent(eventKind), eventKind);
         const auto settings = session.settings("am-2");
         QCOMPARE(settings.flags, settings.givenFlags);
         QCOMPARE(std::ranges::count(settings.flags, "--cluster.peer-timeout=77s"), isCut ? 0 : 1);
@@ -173,47 +171,49 @@ private Q_SLOTS:
             QVERIFY(session.skipStep());
         QVERIFY(session.world().runUntil([&] { return session.snapshot().guide.finished; }, 1min));
         const auto text = session.snapshot().guide.finishText;
-        const auto* const told = isCut ? "cut the link from am-1 to am-2" : "changed the flags of am-2";
+        const auto* const expectedText = isCut ? "cut the link from am-1 to am-2" : "changed the flags of am-2";
         QVERIFY2(text.starts_with("The end.\n\nWhat you had to find out: the lab had "), text.c_str());
-        QVERIFY2(text.find(told) != std::string::npos, text.c_str());
+        QVERIFY2(text.find(expectedText) != std::string::npos, text.c_str());
         QVERIFY2(text.ends_with("and created a silence on am-1."), text.c_str());
-        QVERIFY(session.world().runUntil([&] { return lab.looksCut() == isCut; }, 10s));
+        QVERIFY(session.world().runUntil([&] { return lab.showsCutLink() == isCut; }, 10s));
     }
 
     /// The topology view shows these actions, so they are reported like any others.
-    void whatAStepPlaysIsNotToFindOut()
+    void playActionsAreNotHidden()
     {
-        const Heard lab(lt::with(hiddenLab(), "    kind: diagnose\n",
-                            "    kind: diagnose\n    play: {title: Play it, do: [{stop: {node: am-2}}, {start: {node: "
-                            "am-2}}]}\n"),
+        const ObservedSession lab(
+            lt::with(hiddenCauseLabYaml(), "    kind: diagnose\n",
+                "    kind: diagnose\n    play: {title: Play it, do: [{stop: {node: am-2}}, {start: {node: "
+                "am-2}}]}\n"),
             1);
-        QVERIFY(lab.begins());
+        QVERIFY(lab.runUntilReady());
         auto& session = *lab.session;
         QVERIFY(session.play());
         QVERIFY(session.world().runUntil([&] { return !session.snapshot().guide.playing; }, 1min));
-        QVERIFY(session.world().runUntil([&] { return lab.hasHeard(kind::nodeStopped); }, 1min));
+        QVERIFY(session.world().runUntil([&] { return lab.hasEvent(kind::nodeStopped); }, 1min));
         for (int step = 0; step < 2; ++step)
             QVERIFY(session.skipStep());
         const auto text = session.snapshot().guide.finishText;
         QVERIFY2(text.ends_with("and created a silence on am-1."), text.c_str());
     }
 
-    void whoTouchesALinkSeesIt()
+    void changingLinkRevealsItsState()
     {
         quint64 seed = 1;
-        while (Heard(hiddenLab(), seed).cause() != "a cut link")
+        while (ObservedSession(hiddenCauseLabYaml(), seed).hiddenCause() != "a cut link")
             ++seed;
-        const Heard lab(hiddenLab(), seed);
-        QVERIFY(lab.begins());
+        const ObservedSession lab(hiddenCauseLabYaml(), seed);
+        QVERIFY(lab.runUntilReady());
         QVERIFY(lt::setLink(*lab.session, "am-1", "am-2", {.cut = true}));
-        QVERIFY(lab.looksCut());
-        QVERIFY(lab.hasHeard(kind::linkChanged));
+        QVERIFY(lab.showsCutLink());
+        QVERIFY(lab.hasEvent(kind::linkChanged));
     }
 
-    void aSetupThatCannotBeDoneSaysWhy()
+    void reportsFailedSetup()
     {
-        const Heard lab(
-            lt::with(hiddenLab(), "  - silence.create: {at: am-1, match: {alertname: Old}}", "  - start: am-1"), 1);
+        const ObservedSession lab(lt::with(hiddenCauseLabYaml(),
+                                      "  - silence.create: {at: am-1, match: {alertname: Old}}", "  - start: am-1"),
+            1);
         QVERIFY(lab.session);
         QVERIFY(lab.session->world().runUntil([&] { return !lab.session->solveError().empty(); }, 1min));
         const auto guide = lab.session->snapshot().guide;
@@ -223,29 +223,29 @@ private Q_SLOTS:
     }
 
     /// The alert is resent as Prometheus does, and fires for the given duration and no longer.
-    void anAlertIsRepeatedUntilItIsOver()
+    void resendsPostedAlertUntilItEnds()
     {
-        auto text = lt::with(hiddenLab(), "  - silence.create: {at: am-1, match: {alertname: Old}}",
+        auto text = lt::with(hiddenCauseLabYaml(), "  - silence.create: {at: am-1, match: {alertname: Old}}",
             "  - alert.post: {at: [am-1, am-2], labels: {alertname: Fire}, since: 1m, lasts: 31s, every: 2s}");
-        const Heard lab(text, 1);
-        QVERIFY(lab.begins());
+        const ObservedSession lab(text, 1);
+        QVERIFY(lab.runUntilReady());
         auto& world = lab.session->world();
         const auto end = world.now() + 31s;
-        const auto burns = [&] {
+        const auto isFiring = [&] {
             const auto nodes = lab.session->snapshot().nodes;
             return std::ranges::all_of(nodes, [](const auto& node) { return node.alertsFiring == 1; });
         };
-        QVERIFY(world.runUntil(burns, 5s));
-        QVERIFY(!world.runUntil([&] { return !burns(); }, end - world.now() - 2s));
-        QVERIFY(world.runUntil([&] { return !burns(); }, 5s));
-        QVERIFY(!world.runUntil(burns, 20s));
+        QVERIFY(world.runUntil(isFiring, 5s));
+        QVERIFY(!world.runUntil([&] { return !isFiring(); }, end - world.now() - 2s));
+        QVERIFY(world.runUntil([&] { return !isFiring(); }, 5s));
+        QVERIFY(!world.runUntil(isFiring, 20s));
     }
 
     /// A new run gets a random cause, while a resumed run retains its own.
-    void chanceHidesAnotherEachTime()
+    void picksRandomSeedUnlessGivenOrResumed()
     {
         std::set<std::uint64_t> seeds;
-        const lt::LabFolder lab(setup_test_detail::hiddenLab());
+        const lt::LabFolder lab(hiddenCauseLabYaml());
         QFile config(lab.folder.filePath("am.yml"));
         QVERIFY(
             config.open(QIODevice::WriteOnly) && config.write("route: {receiver: r}\nreceivers: [{name: r}]\n") > 0);

@@ -7,14 +7,14 @@
 #include <sstream>
 
 using namespace std::chrono_literals;
+using halab::lab::ExerciseVerdict;
 using halab::lab::Session;
-using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
 class SeveralAnswersTest : public QObject {
     Q_OBJECT
 
-    static std::string lab()
+    static std::string labYaml()
     {
         auto text = lt::with(lt::smallLab(), "spare: {kind: receiver}",
             "spare: {kind: receiver, files: {/etc/letters.yml: letters.yml}}");
@@ -29,16 +29,16 @@ class SeveralAnswersTest : public QObject {
     std::unique_ptr<Session> m_session;
 
     const halab::lab::Judge& judge() const { return *m_session->runner().judge("answered"); }
-    halab::lab::QuestionView question() const
+    halab::lab::GuideQuestionView question() const
     {
         return m_session->runner().view().steps.back().checks.front().questions.front();
     }
     /// Submits the space-separated answers one by one.
-    void say(const QString& answers)
+    void submitAnswers(const QString& answers)
     {
-        std::istringstream all(answers.toStdString());
-        for (std::string one; all >> one;) {
-            m_session->answer("what", one);
+        std::istringstream stream(answers.toStdString());
+        for (std::string answer; stream >> answer;) {
+            m_session->answer("what", answer);
             m_session->world().runUntil([] { return false; }, 1s);
         }
     }
@@ -46,7 +46,7 @@ class SeveralAnswersTest : public QObject {
 private Q_SLOTS:
     void init()
     {
-        m_folder = std::make_unique<lt::LabFolder>(lab());
+        m_folder = std::make_unique<lt::LabFolder>(labYaml());
         QFile letters(m_folder->folder.filePath("letters.yml"));
         QVERIFY(letters.open(QIODevice::WriteOnly) && letters.write("letters:\n- z\n- y\n- x\n") > 0);
         letters.close();
@@ -55,70 +55,70 @@ private Q_SLOTS:
         QVERIFY2(opened, opened ? "" : opened.error().toString().c_str());
         m_session = std::move(*opened);
         m_session->world().runUntil([&] { return m_session->runner().isReady(); }, 1min);
-        QVERIFY(m_session->perform({.fault = "stop", .node = "hook", .other = {}}, halab::lab::Actor::Student));
+        QVERIFY(m_session->perform({.fault = "stop", .node = "hook", .otherNode = {}}, halab::lab::Actor::Student));
         m_session->world().runUntil([&] { return m_session->runner().currentStep() == 1; }, 1min);
         QCOMPARE(m_session->runner().currentStep(), 1);
     }
 
-    void eachIsTold_data()
+    void givesFeedbackAndPointsPerAnswer_data()
     {
         QTest::addColumn<QString>("answers");
         QTest::addColumn<QString>("text");
-        QTest::addColumn<Verdict>("verdict");
+        QTest::addColumn<ExerciseVerdict>("verdict");
         QTest::addColumn<int>("points"); // out of 40
         QTest::newRow("nothing") << ""
-                                 << "" << Verdict::Unknown << 0;
+                                 << "" << ExerciseVerdict::Unknown << 0;
         QTest::newRow("a right one") << "x"
-                                     << "1 of 3 found." << Verdict::Unknown << 0;
+                                     << "1 of 3 found." << ExerciseVerdict::Unknown << 0;
         QTest::newRow("the same again") << "x x"
-                                        << "1 of 3 found." << Verdict::Unknown << 0;
+                                        << "1 of 3 found." << ExerciseVerdict::Unknown << 0;
         QTest::newRow("a wrong one") << "x y"
-                                     << "Not y." << Verdict::Fail << 0;
+                                     << "Not y." << ExerciseVerdict::Fail << 0;
         QTest::newRow("and a right one") << "x y u"
-                                         << "2 of 3 found." << Verdict::Unknown << 0;
+                                         << "2 of 3 found." << ExerciseVerdict::Unknown << 0;
         QTest::newRow("all") << "x u z"
-                             << "Indeed." << Verdict::Pass << 40;
+                             << "Indeed." << ExerciseVerdict::Pass << 40;
         QTest::newRow("all, and one wrong") << "x y u z"
-                                            << "Indeed." << Verdict::Pass << 33;
+                                            << "Indeed." << ExerciseVerdict::Pass << 33;
         QTest::newRow("wrong twice") << "y y x u z"
-                                     << "Indeed." << Verdict::Pass << 33;
+                                     << "Indeed." << ExerciseVerdict::Pass << 33;
         QTest::newRow("whatever there is") << "y w v x u z"
-                                           << "Indeed." << Verdict::Pass << 20;
+                                           << "Indeed." << ExerciseVerdict::Pass << 20;
     }
 
-    void eachIsTold()
+    void givesFeedbackAndPointsPerAnswer()
     {
         QFETCH(QString, answers);
         QFETCH(QString, text);
-        QFETCH(Verdict, verdict);
+        QFETCH(ExerciseVerdict, verdict);
         QFETCH(int, points);
-        say(answers);
+        submitAnswers(answers);
         QCOMPARE(judge().text(), text.toStdString());
         QCOMPARE(judge().verdict(), verdict);
         QCOMPARE(judge().points(), points);
     }
 
-    void theGuideKnowsThem()
+    void guideShowsGivenAnswersAndLocations()
     {
-        say("x y");
-        const auto shown = question();
-        QVERIFY(shown.wantsAll);
-        QCOMPARE(shown.choices, (std::vector<std::string>{"z", "y", "x", "w", "v", "u"})); // not shuffled
-        QCOMPARE(shown.found, std::vector<std::string>{"x"});
-        QCOMPARE(shown.missed, std::vector<std::string>{"y"});
-        QCOMPARE(shown.told, std::string("Not y."));
-        QCOMPARE(shown.places.at("x").line, 4);
-        QCOMPARE(shown.places.at("x").file, std::string("/etc/letters.yml"));
-        QVERIFY(shown.places.at("w").file.empty());
+        submitAnswers("x y");
+        const auto view = question();
+        QVERIFY(view.requiresAllCorrect);
+        QCOMPARE(view.choices, (std::vector<std::string>{"z", "y", "x", "w", "v", "u"})); // not shuffled
+        QCOMPARE(view.correctChoices, std::vector<std::string>{"x"});
+        QCOMPARE(view.wrongChoices, std::vector<std::string>{"y"});
+        QCOMPARE(view.feedback, std::string("Not y."));
+        QCOMPARE(view.choiceLocations.at("x").line, 4);
+        QCOMPARE(view.choiceLocations.at("x").file, std::string("/etc/letters.yml"));
+        QVERIFY(view.choiceLocations.at("w").file.empty());
     }
 
     /// On resume, the lab's solution supplies them.
-    void aSavedRunHasNoneOfThem()
+    void savedRunOmitsMultiSelectAnswers()
     {
-        say("x u z");
+        submitAnswers("x u z");
         auto guide = m_session->runner().view();
         guide.finished = false;
-        QCOMPARE(halab::lab::savedRunOf(guide, "fast").steps.back().answers.size(), std::size_t{0});
+        QCOMPARE(halab::lab::captureSavedRun(guide, "fast").steps.back().answers.size(), std::size_t{0});
     }
 };
 

@@ -22,18 +22,18 @@ std::string silenceJson(const std::string& id, const std::string& state)
 
 /// A fake silences API that records what is posted. It returns 404 for any silence ID, and 400 if the comment is
 /// "over".
-struct ForgetfulAlertmanager {
+struct FakeSilencesApi {
     std::vector<json::Value> posted;
 
-    lab::AskAlertmanager ask()
+    lab::AlertmanagerRequestSender requestHandler()
     {
-        return [this](const http::Request& request, const std::function<void(Result<http::Response>)>& answer) {
+        return [this](const http::Request& request, const std::function<void(Result<http::Response>)>& respond) {
             posted.push_back(json::parse(request.body).value_or(json::Value{}));
             const auto& silence = posted.back();
             http::Response response;
             response.status = !silence["id"].text().empty() ? 404 : silence["comment"].text() == "over" ? 400 : 200;
             response.body = response.status == 400 ? "\"end time can't be in the past\"" : "{}";
-            answer(response);
+            respond(response);
         };
     }
 };
@@ -44,18 +44,19 @@ class SilenceFileTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void whatHasExpiredIsLeftOut()
+    void exportOmitsExpiredSilences()
     {
-        const auto file = lab::silenceFile("[" + silenceJson("a", "active") + "," + silenceJson("b", "expired") + "]");
+        const auto file =
+            lab::exportSilences("[" + silenceJson("a", "active") + "," + silenceJson("b", "expired") + "]");
         QVERIFY(file);
         QCOMPARE(*file, "[" + silenceJson("a", "active") + "]\n"); // byte for byte as amtool 0.25 writes it
         QCOMPARE(lab::countSilences(*file).value_or(0), std::size_t{1});
     }
 
-    void wrongFiles_data()
+    void rejectsInvalidSilenceFile_data()
     {
         QTest::addColumn<QString>("file");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("empty") << " \n"
                                << "the file is empty";
         QTest::newRow("a picture") << "\x89PNG"
@@ -75,46 +76,48 @@ private Q_SLOTS:
         QTest::newRow("too large") << QString(5 << 20, u' ') << "larger than 4 MiB";
     }
 
-    void wrongFiles()
+    void rejectsInvalidSilenceFile()
     {
         QFETCH(QString, file);
-        QFETCH(QString, said);
+        QFETCH(QString, expectedText);
         const auto count = lab::countSilences(file.toStdString());
         QVERIFY(!count);
-        QVERIFY2(QString::fromStdString(count.error().message).contains(said), count.error().message.c_str());
+        QVERIFY2(QString::fromStdString(count.error().message).contains(expectedText), count.error().message.c_str());
     }
 
     /// Like amtool, the import first tries the old ID, and creates a new silence if that is unknown.
-    void whoHasForgottenGetsNewOnes()
+    void importRecreatesSilencesWithUnknownIds()
     {
-        ForgetfulAlertmanager alertmanager;
-        auto over = silenceJson("b", "active");
-        over.replace(over.find("new disks"), 9, "over");
-        std::optional<Result<lab::ImportedSilences>> result;
-        lab::importSilences(alertmanager.ask(), "[" + silenceJson("a", "active") + "," + over + "]",
-            [&](Result<lab::ImportedSilences> imported) { result = std::move(imported); });
+        FakeSilencesApi alertmanager;
+        auto expired = silenceJson("b", "active");
+        expired.replace(expired.find("new disks"), 9, "over");
+        std::optional<Result<lab::SilenceImportResult>> result;
+        lab::importSilences(alertmanager.requestHandler(), "[" + silenceJson("a", "active") + "," + expired + "]",
+            [&](Result<lab::SilenceImportResult> imported) { result = std::move(imported); });
         QVERIFY(result && *result);
-        QCOMPARE((*result)->count, std::size_t{1});
-        QCOMPARE((*result)->refused, std::vector<std::string>{"end time can't be in the past"});
+        QCOMPARE((*result)->acceptedCount, std::size_t{1});
+        QCOMPARE((*result)->rejections, std::vector<std::string>{"end time can't be in the past"});
         QCOMPARE(alertmanager.posted.size(), std::size_t{4});
         QCOMPARE(alertmanager.posted[0]["id"].text(), std::string("a"));
         QVERIFY(alertmanager.posted[1]["id"].isNull());
         QCOMPARE(alertmanager.posted[1]["matchers"].at(0)["value"].text(), std::string("app"));
     }
 
-    void whoDoesNotAnswerEndsIt()
+    void importStopsAtNetworkError()
     {
-        int asked = 0;
-        std::string said;
-        const lab::AskAlertmanager nobody = [&](const http::Request&,
-                                                const std::function<void(Result<http::Response>)>& answer) {
-            ++asked;
-            answer(fail(ErrorKind::Network, "connection refused"));
-        };
-        lab::importSilences(nobody, "[" + silenceJson("a", "active") + "," + silenceJson("b", "active") + "]",
-            [&](const Result<lab::ImportedSilences>& imported) { said = imported ? "" : imported.error().message; });
-        QCOMPARE(said, std::string("connection refused"));
-        QCOMPARE(asked, 1);
+        int requestCount = 0;
+        std::string errorMessage;
+        const lab::AlertmanagerRequestSender unreachable =
+            [&](const http::Request&, const std::function<void(Result<http::Response>)>& respond) {
+                ++requestCount;
+                respond(fail(ErrorKind::Network, "connection refused"));
+            };
+        lab::importSilences(unreachable, "[" + silenceJson("a", "active") + "," + silenceJson("b", "active") + "]",
+            [&](const Result<lab::SilenceImportResult>& imported) {
+                errorMessage = imported ? "" : imported.error().message;
+            });
+        QCOMPARE(errorMessage, std::string("connection refused"));
+        QCOMPARE(requestCount, 1);
     }
 };
 

@@ -10,7 +10,7 @@
 namespace halab::test::lab {
 
 /// Adds a data row for each lab in the classroom timing, or in every timing if `eachTiming` or HALAB_LABS=all is set.
-inline void labsAndTimings(bool eachTiming = false)
+inline void addLabAndTimingRows(bool eachTiming = false)
 {
     QTest::addColumn<QString>("lab");
     QTest::addColumn<QString>("timing");
@@ -44,11 +44,11 @@ inline std::unique_ptr<halab::lab::Session> openSimulated(
 
 /// Solves the lab, and verifies that it finishes within `limit` of lab time with all checks passed, full points and no
 /// warning.
-inline void expectSolvedItPasses(halab::lab::Session& session, Duration limit)
+inline void verifySolutionPasses(halab::lab::Session& session, Duration limit)
 {
     QVERIFY2(playSolved(session, limit), describe(session).constData());
     QVERIFY2(session.runner().allPassed(), describe(session).constData());
-    QCOMPARE(session.runner().verdict(), halab::lab::Verdict::Pass);
+    QCOMPARE(session.runner().verdict(), halab::lab::ExerciseVerdict::Pass);
     const auto guide = session.snapshot().guide;
     QCOMPARE(guide.score, guide.scoreMax);
     QVERIFY2(guide.warnings.empty(), guide.warnings.empty() ? "" : guide.warnings.front().c_str());

@@ -14,7 +14,7 @@ namespace {
 
 /// Returns a lab in which one of two unclustered Alertmanagers receives an alert. That node, the holder, must then be
 /// killed.
-std::string holderLab()
+std::string holderLabYaml()
 {
     return R"(halab: 1
 id: holder
@@ -47,7 +47,7 @@ grading: {pass: 70}
 )";
 }
 
-std::unique_ptr<Session> open(
+std::unique_ptr<Session> openWithAlertmanagerConfig(
     const lt::LabFolder& lab, const std::string& timing = {}, std::function<void(const halab::Event&)> listener = {})
 {
     QFile file(lab.folder.filePath("am.yml"));
@@ -71,10 +71,10 @@ class StandInsTest : public QObject {
 
 private Q_SLOTS:
     /// The user's environment must not leak into it.
-    void aNodeHasAnEnvironmentOfItsOwn()
+    void nodeHasItsOwnEnvironment()
     {
         qputenv("HALAB_TEST_OUTSIDE", "secret");
-        auto text = lt::with(holderLab(), "  nodes:\n", R"(  nodes:
+        auto text = lt::with(holderLabYaml(), "  nodes:\n", R"(  nodes:
     prom-1: {kind: prometheus, files: {/p.yml: p.yml}, args: {config.file: /p.yml, enable-feature: expand-external-labels}, environment: {REPLICA: a}}
 )");
         const lt::LabFolder lab(text);
@@ -83,7 +83,7 @@ private Q_SLOTS:
         file.write("global: {external_labels: {labels: '$REPLICA $HOSTNAME ${HALAB_TEST_OUTSIDE}.'}}\n");
         file.close();
         std::string expanded;
-        const auto session = open(lab, {}, [&](const halab::Event& event) {
+        const auto session = openWithAlertmanagerConfig(lab, {}, [&](const halab::Event& event) {
             if (event.fieldText("msg") == "External label replaced")
                 expanded = event.fieldText("output");
         });
@@ -91,40 +91,42 @@ private Q_SLOTS:
         QCOMPARE(expanded, std::string("a prom-1 ."));
     }
 
-    void theHolderIsWhoHasIt_data()
+    void holderResolvesToNodeWithAlert_data()
     {
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("the first") << "am-1";
         QTest::newRow("the second") << "am-2";
     }
 
-    void theHolderIsWhoHasIt()
+    void holderResolvesToNodeWithAlert()
     {
-        QFETCH(QString, told);
-        const lt::LabFolder lab(lt::with(holderLab(), "post: {at: am-2", "post: {at: " + told.toStdString()));
-        const auto session = open(lab);
+        QFETCH(QString, expectedText);
+        const lt::LabFolder lab(
+            lt::with(holderLabYaml(), "post: {at: am-2", "post: {at: " + expectedText.toStdString()));
+        const auto session = openWithAlertmanagerConfig(lab);
         QVERIFY(session);
         QVERIFY2(lt::playSolved(*session, 1min), lt::describe(*session).constData());
         QVERIFY2(session->runner().allPassed(), lt::describe(*session).constData());
         for (const auto& node : session->snapshot().nodes)
-            QCOMPARE(node.state == NodeState::Killed, node.name == told.toStdString());
-        QCOMPARE(session->snapshot().guide.steps.front().checks.front().text, "It is " + told.toStdString() + ".");
+            QCOMPARE(node.state == NodeState::Killed, node.name == expectedText.toStdString());
+        QCOMPARE(
+            session->snapshot().guide.steps.front().checks.front().text, "It is " + expectedText.toStdString() + ".");
     }
 
     /// A node name takes precedence over the role, so that existing labs stay valid.
-    void aNodeMayBeCalledHolder()
+    void nodeMayBeNamedHolder()
     {
         auto text = lt::smallLab();
         for (auto at = text.find("hook"); at != std::string::npos; at = text.find("hook", at))
             text.replace(at, 4, "holder");
         const lt::LabFolder lab(text);
-        const auto session = open(lab, "fast");
+        const auto session = openWithAlertmanagerConfig(lab, "fast");
         QVERIFY(session);
         QVERIFY2(lt::playSolved(*session, 1min), lt::describe(*session).constData());
         QVERIFY2(session->runner().allPassed(), lt::describe(*session).constData());
     }
 
-    void flagsTakeTheValuesOfTheTiming_data()
+    void expandsTimingVariablesInFlags_data()
     {
         QTest::addColumn<QString>("timing");
         QTest::addColumn<QString>("flag");
@@ -134,7 +136,7 @@ private Q_SLOTS:
                               << "--answer.delay=2s";
     }
 
-    void flagsTakeTheValuesOfTheTiming()
+    void expandsTimingVariablesInFlags()
     {
         QFETCH(QString, timing);
         QFETCH(QString, flag);
@@ -145,7 +147,7 @@ private Q_SLOTS:
         text = lt::with(
             text, "node: {name: hook, state: stopped}", R"(config: {at: hook, flag: answer.delay, has: "={{delay}}"})");
         const lt::LabFolder lab(text);
-        const auto session = open(lab, timing.toStdString());
+        const auto session = openWithAlertmanagerConfig(lab, timing.toStdString());
         QVERIFY(session);
         QVERIFY2(lt::playSolved(*session, 1min), lt::describe(*session).constData());
         QVERIFY2(session->runner().allPassed(), lt::describe(*session).constData());

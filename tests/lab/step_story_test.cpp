@@ -14,12 +14,12 @@
 using namespace std::chrono_literals;
 using halab::lab::Session;
 using halab::lab::StoryBlock;
-using halab::lab::StoryReader;
+using halab::lab::StoryBuilder;
 namespace lt = halab::test::lab;
 
 namespace {
 
-std::string storyLab()
+std::string storyLabYaml()
 {
     return R"yaml(halab: 1
 id: story
@@ -55,7 +55,7 @@ grading: {pass: 70}
 )yaml";
 }
 
-void put(const lt::LabFolder& folder, const char* name, const char* text)
+void writeStoryLabFile(const lt::LabFolder& folder, const char* name, const char* text)
 {
     QFile file(folder.folder.filePath(QString::fromLatin1(name)));
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -63,50 +63,52 @@ void put(const lt::LabFolder& folder, const char* name, const char* text)
 }
 
 /// Runs the test lab in its first step and builds its story.
-class Told {
+class StoryFixture {
 public:
-    Told()
-        : m_folder(storyLab())
+    StoryFixture()
+        : m_folder(storyLabYaml())
     {
-        put(m_folder, "am.yml",
+        writeStoryLabFile(m_folder, "am.yml",
             "route: {receiver: team, group_by: [instance], group_wait: 2s, group_interval: 6s, repeat_interval: 1h}\n"
             "receivers: [{name: team, webhook_configs: [{url: 'http://pager:8080/'}]}]\n");
-        put(m_folder, "prometheus.yml",
+        writeStoryLabFile(m_folder, "prometheus.yml",
             "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
             "alerting: {alertmanagers: [{static_configs: [{targets: ['am-1:9093', 'am-2:9093']}]}]}\n"
             "rule_files: [rules.yml]\n"
             "scrape_configs: [{job_name: app, static_configs: [{targets: ['app-1:8080', 'app-2:8080']}]}]\n");
-        put(m_folder, "rules.yml", "groups: [{name: apps, rules: [{alert: AppDown, expr: 'up == 0', for: 4s}]}]\n");
+        writeStoryLabFile(
+            m_folder, "rules.yml", "groups: [{name: apps, rules: [{alert: AppDown, expr: 'up == 0', for: 4s}]}]\n");
         auto opened = Session::open({.labFolder = m_folder.path(),
             .runtime = "simulated",
             .headless = true,
-            .listener = [this](const halab::Event& event) { hear(event); }});
+            .listener = [this](const halab::Event& event) { onEvent(event); }});
         if (!opened)
             qFatal("%s", opened.error().toString().c_str());
         session = std::move(*opened);
         if (!session->world().runUntil([&] { return session->runner().isReady(); }, 2min))
             qFatal("the lab does not begin: %s", lt::describe(*session).constData());
-        runs(1s);
+        runFor(1s);
     }
 
-    void runs(halab::Duration time)
+    void runFor(halab::Duration time)
     {
         session->world().runUntil([] { return false; }, time);
     }
-    void runsUntil(const char* kind, const char* node)
+    void runUntilEvent(const char* kind, const char* node)
     {
-        m_last = {};
-        const auto hasCome = [&] { return m_last.contains({kind, node}); };
-        QVERIFY2(session->world().runUntil(hasCome, 1min), kind);
+        m_recentEvents = {};
+        const auto hasOccurred = [&] { return m_recentEvents.contains({kind, node}); };
+        QVERIFY2(session->world().runUntil(hasOccurred, 1min), kind);
     }
-    void act(const char* fault, const char* node) { QVERIFY(lt::act(*session, fault, node).has_value()); }
+    void performFault(const char* fault, const char* node) { QVERIFY(lt::act(*session, fault, node).has_value()); }
     /// Cuts or heals the link between the two Alertmanagers.
-    void link(bool isCut)
+    void setPartitioned(bool isCut)
     {
-        const halab::lab::LabCommand command{.fault = isCut ? "partition" : "heal", .node = "am-1", .other = "am-2"};
+        const halab::lab::LabCommand command{
+            .fault = isCut ? "partition" : "heal", .node = "am-1", .otherNode = "am-2"};
         QVERIFY(session->perform(command, halab::lab::Actor::Student).has_value());
     }
-    void silence()
+    void createSilence()
     {
         const auto now = session->world().now();
         halab::http::Request request;
@@ -116,12 +118,13 @@ public:
         request.body = R"({"matchers":[{"name":"instance","value":"app-1:8080","isRegex":false}],"startsAt":")" +
             halab::formatRfc3339Milli(now) + R"(","endsAt":")" + halab::formatRfc3339Milli(now + 1h) +
             R"(","createdBy":"me","comment":"c"})";
-        session->request("am-1", request, 5s, [](const auto& answer) { QVERIFY(answer && answer->status == 200); });
+        session->request(
+            "am-1", request, 5s, [](const auto& response) { QVERIFY(response && response->status == 200); });
     }
 
     /// Formats the story with one line per row, such as "am-2: group waits 2 s | notifies pager". Tick marks are
     /// omitted.
-    QString text() const
+    QString storyText() const
     {
         QStringList lines;
         const auto now = session->world().now();
@@ -139,24 +142,24 @@ public:
     }
 
     std::unique_ptr<Session> session;
-    StoryReader reader;
+    StoryBuilder reader;
 
 private:
-    void hear(const halab::Event& event)
+    void onEvent(const halab::Event& event)
     {
-        reader.take(event);
-        m_last.emplace(event.kind, event.node);
+        reader.onEvent(event);
+        m_recentEvents.emplace(event.kind, event.node);
     }
 
     lt::LabFolder m_folder;
     /// The (kind, node) pairs of the events since runUntilEvent() was last called.
-    std::set<std::pair<std::string, std::string>> m_last;
+    std::set<std::pair<std::string, std::string>> m_recentEvents;
 };
 
 /// An exercise that has been run with its own solutions, with its story and its notification and flush events.
-class Played {
+class SolvedExerciseStory {
 public:
-    Played(const QString& folder, const QString& timing)
+    SolvedExerciseStory(const QString& folder, const QString& timing)
     {
         auto opened = Session::open({.labFolder = folder.toStdString(),
             .runtime = "simulated",
@@ -164,7 +167,7 @@ public:
             .headless = true,
             .solveCounts = true,
             .listener = [this](const halab::Event& event) {
-                reader.take(event);
+                reader.onEvent(event);
                 if (event.kind.starts_with("notif") || event.kind == halab::kind::groupFlush)
                     events[event.kind][event.id] = event;
             }});
@@ -175,25 +178,26 @@ public:
             qFatal("it does not end: %s", lt::describe(*m_session).constData());
     }
 
-    std::vector<StoryBlock> all() const
+    std::vector<StoryBlock> allBlocks() const
     {
-        return blocksOf({.from = m_session->startedAt(), .to = m_session->world().now()}, m_session->world().now());
+        return blocksInPeriod(
+            {.from = m_session->startedAt(), .to = m_session->world().now()}, m_session->world().now());
     }
 
     /// Returns the blocks on a step's time axis at the moment when the step passed.
-    std::vector<StoryBlock> of(const std::string& id) const
+    std::vector<StoryBlock> blocksOfStep(const std::string& id) const
     {
-        const auto step = std::ranges::find(reader.steps(), id, &StoryReader::Step::id);
+        const auto step = std::ranges::find(reader.steps(), id, &StoryBuilder::Step::id);
         if (step == reader.steps().end())
             return {};
-        return blocksOf(reader.period(step->from, step->passedAt, step->passedAt), step->passedAt);
+        return blocksInPeriod(reader.period(step->from, step->passedAt, step->passedAt), step->passedAt);
     }
 
-    StoryReader reader;
+    StoryBuilder reader;
     std::map<std::string, std::map<halab::EventId, halab::Event>> events; ///< by kind
 
 private:
-    std::vector<StoryBlock> blocksOf(const halab::lab::StoryPeriod& period, halab::Time until) const
+    std::vector<StoryBlock> blocksInPeriod(const halab::lab::StoryPeriod& period, halab::Time until) const
     {
         std::vector<StoryBlock> out;
         for (const auto& row : reader.rows({}, period, until))
@@ -204,30 +208,30 @@ private:
     std::unique_ptr<Session> m_session;
 };
 
-using Play = std::function<void(Told&)>;
+using StoryScenario = std::function<void(StoryFixture&)>;
 
 } // namespace
 
-Q_DECLARE_METATYPE(Play)
+Q_DECLARE_METATYPE(StoryScenario)
 
 class StepStoryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void situations_data()
+    void describesScenario_data()
     {
-        QTest::addColumn<Play>("play");
+        QTest::addColumn<StoryScenario>("play");
         QTest::addColumn<QString>("story");
-        const auto row = [](const char* name, const Play& play, const char* story) {
+        const auto row = [](const char* name, const StoryScenario& play, const char* story) {
             QTest::newRow(name) << play << QString::fromUtf8(story);
         };
         row(
-            "nothing happens", [](Told& told) { told.runs(20s); }, "");
+            "nothing happens", [](StoryFixture& fixture) { fixture.runFor(20s); }, "");
         row(
             "an app stops",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runs(30s);
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(30s);
             },
             "app-1: stopped by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
@@ -236,11 +240,11 @@ private Q_SLOTS:
             "pager: firing from am-1");
         row(
             "and comes back",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runs(15s);
-                told.act("start", "app-1");
-                told.runs(30s);
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(15s);
+                fixture.performFault("start", "app-1");
+                fixture.runFor(30s);
             },
             "app-1: stopped by you | started by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | app-1: resolved\n"
@@ -250,11 +254,11 @@ private Q_SLOTS:
             "pager: firing from am-1 | resolved from am-1");
         row(
             "its resolved alert is repeated",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runs(15s);
-                told.act("start", "app-1");
-                told.runs(4min);
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(15s);
+                fixture.performFault("start", "app-1");
+                fixture.runFor(4min);
             },
             "app-1: stopped by you | started by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing | app-1: resolved\n"
@@ -264,12 +268,12 @@ private Q_SLOTS:
             "pager: firing from am-1 | resolved from am-1");
         row(
             "an Alertmanager is killed while its group waits",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runsUntil(halab::kind::groupCreated, "am-1");
-                told.runs(1s);
-                told.act("kill", "am-1");
-                told.runs(4500ms);
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runUntilEvent(halab::kind::groupCreated, "am-1");
+                fixture.runFor(1s);
+                fixture.performFault("kill", "am-1");
+                fixture.runFor(4500ms);
             },
             "app-1: stopped by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
@@ -278,10 +282,10 @@ private Q_SLOTS:
             "pager: firing from am-2");
         row(
             "a split cluster",
-            [](Told& told) {
-                told.link(true);
-                told.act("stop", "app-1");
-                told.runs(12s);
+            [](StoryFixture& fixture) {
+                fixture.setPartitioned(true);
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(12s);
             },
             "app-1: stopped by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
@@ -291,12 +295,12 @@ private Q_SLOTS:
             "pager: firing from am-1 | duplicate from am-2");
         row(
             "a cut that nobody has noticed yet",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runsUntil(halab::kind::groupCreated, "am-1");
-                told.runs(1800ms);
-                told.link(true);
-                told.runs(3600ms);
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runUntilEvent(halab::kind::groupCreated, "am-1");
+                fixture.runFor(1800ms);
+                fixture.setPartitioned(true);
+                fixture.runFor(3600ms);
             },
             "app-1: stopped by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
@@ -307,11 +311,11 @@ private Q_SLOTS:
             "pager: firing from am-1 | duplicate from am-2");
         row(
             "two groups",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runs(2s);
-                told.act("stop", "app-2");
-                told.runs(20s);
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(2s);
+                fixture.performFault("stop", "app-2");
+                fixture.runFor(20s);
             },
             "app-1: stopped by you\n"
             "app-2: stopped by you\n"
@@ -324,11 +328,11 @@ private Q_SLOTS:
             "pager: app-1: firing from am-1 | app-2: firing from am-1");
         row(
             "a silence",
-            [](Told& told) {
-                told.silence();
-                told.runs(1s);
-                told.act("stop", "app-1");
-                told.runs(30s);
+            [](StoryFixture& fixture) {
+                fixture.createSilence();
+                fixture.runFor(1s);
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(30s);
             },
             "app-1: stopped by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
@@ -336,13 +340,13 @@ private Q_SLOTS:
             "am-2: receives the silence | group waits 2 s | not sent: silenced");
         row(
             "a paused Alertmanager",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runsUntil(halab::kind::groupCreated, "am-1");
-                told.act("pause", "am-1");
-                told.runs(8s);
-                told.act("resume", "am-1");
-                told.runs(3s);
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runUntilEvent(halab::kind::groupCreated, "am-1");
+                fixture.performFault("pause", "am-1");
+                fixture.runFor(8s);
+                fixture.performFault("resume", "am-1");
+                fixture.runFor(3s);
             },
             "app-1: stopped by you\n"
             "prometheus-1: app-1 is down: pending 4 s | app-1 is down: firing\n"
@@ -352,12 +356,12 @@ private Q_SLOTS:
             "pager: firing from am-2 | duplicate from am-1");
         row(
             "a firing alert outlives a reload",
-            [](Told& told) {
-                told.act("stop", "app-1");
-                told.runs(15s);
-                told.act("reload", "prometheus-1");
-                told.runs(70s);
-                QVERIFY(std::ranges::any_of(told.reader.blocks(),
+            [](StoryFixture& fixture) {
+                fixture.performFault("stop", "app-1");
+                fixture.runFor(15s);
+                fixture.performFault("reload", "prometheus-1");
+                fixture.runFor(70s);
+                QVERIFY(std::ranges::any_of(fixture.reader.blocks(),
                     [](const auto& block) { return block.kind == StoryBlock::Kind::Firing && block.isOpen(); }));
             },
             "app-1: stopped by you\n"
@@ -367,60 +371,60 @@ private Q_SLOTS:
             "pager: firing from am-1");
         row(
             "a link is cut and restored",
-            [](Told& told) {
-                told.link(true);
-                told.runs(1s);
-                told.link(false);
-                told.runs(3s);
+            [](StoryFixture& fixture) {
+                fixture.setPartitioned(true);
+                fixture.runFor(1s);
+                fixture.setPartitioned(false);
+                fixture.runFor(3s);
             },
             "am-1 – am-2: cut by you | restored by you");
     }
 
-    void situations()
+    void describesScenario()
     {
-        QFETCH(Play, play);
+        QFETCH(StoryScenario, play);
         QFETCH(QString, story);
-        Told told;
-        play(told);
-        const auto text = told.text();
+        StoryFixture fixture;
+        play(fixture);
+        const auto text = fixture.storyText();
         QVERIFY2(text == story, qPrintable(text)); // QCOMPARE would truncate the text
     }
 
     /// The sender is at position 0, so it has no peer wait.
-    void whoTriesAgainDoesNotWaitForItsTurn()
+    void retryIsNotShownAsPeerWait()
     {
         using enum StoryBlock::Kind;
-        Told told;
-        told.act("stop", "pager");
-        told.act("stop", "app-1");
-        told.runsUntil(halab::kind::notificationFailed, "am-1");
-        told.runs(2s);
-        told.act("start", "pager");
-        told.runsUntil(halab::kind::notificationSent, "am-1");
-        auto blocks = told.reader.blocks();
+        StoryFixture fixture;
+        fixture.performFault("stop", "pager");
+        fixture.performFault("stop", "app-1");
+        fixture.runUntilEvent(halab::kind::notificationFailed, "am-1");
+        fixture.runFor(2s);
+        fixture.performFault("start", "pager");
+        fixture.runUntilEvent(halab::kind::notificationSent, "am-1");
+        auto blocks = fixture.reader.blocks();
         std::erase_if(blocks, [](const StoryBlock& block) { return block.node != "am-1"; });
         QVERIFY2(std::ranges::equal(
                      blocks, std::vector{GroupWait, Notification, Retry, Notification}, {}, &StoryBlock::kind),
-            qPrintable(told.text()));
+            qPrintable(fixture.storyText()));
         QVERIFY(blocks[1].isFailed && !blocks[3].isFailed);
         QCOMPARE(blocks[2].text, std::string("could not notify pager, tries again"));
         QVERIFY(blocks[2].from == blocks[1].to && blocks[2].to == blocks[3].from);
     }
 
-    void theAxisLeavesOutTheTimeOfReading()
+    void timeAxisOmitsIdleTime()
     {
-        Told told;
-        told.runs(5min);
-        const auto stoppedAt = told.session->world().now();
-        told.act("stop", "app-1");
-        told.runs(5min);
-        const auto since = told.reader.steps().back().from;
-        const auto period = told.reader.period(since, stoppedAt + 11s, told.session->world().now());
+        StoryFixture fixture;
+        fixture.runFor(5min);
+        const auto stoppedAt = fixture.session->world().now();
+        fixture.performFault("stop", "app-1");
+        fixture.runFor(5min);
+        const auto since = fixture.reader.steps().back().from;
+        const auto period = fixture.reader.period(since, stoppedAt + 11s, fixture.session->world().now());
         QVERIFY(period.from <= stoppedAt && period.from > stoppedAt - 1s);
         QVERIFY(period.to - period.from == 15s);
     }
 
-    void marksAgreeWithTheTrace_data() { lt::labsAndTimings(); }
+    void marksAgreeWithTheTrace_data() { lt::addLabAndTimingRows(); }
 
     /// Each notification and flush has exactly one mark, in its node's row and at its time, and each such mark has an
     /// event.
@@ -429,25 +433,25 @@ private Q_SLOTS:
         using enum StoryBlock::Kind;
         QFETCH(QString, lab);
         QFETCH(QString, timing);
-        Played played(lab, timing);
+        SolvedExerciseStory solved(lab, timing);
         const std::map<StoryBlock::Kind, std::string> sources{{Received, halab::kind::notificationReceived},
-            {Flush, halab::kind::groupFlush}, {TurnWait, halab::kind::notifyWait},
+            {Flush, halab::kind::groupFlush}, {PeerWait, halab::kind::notifyWait},
             {Notification, halab::kind::notificationSend}, {Retry, halab::kind::notificationFailed},
             {FailedRetry, halab::kind::notificationFailed}};
-        for (const auto& block : played.all()) {
+        for (const auto& block : solved.allBlocks()) {
             if (!sources.contains(block.kind))
                 continue;
-            const auto event = played.events[sources.at(block.kind)].extract(block.event);
+            const auto event = solved.events[sources.at(block.kind)].extract(block.event);
             QVERIFY2(!event.empty(), block.sentence.c_str());
             QVERIFY2(event.mapped().node == block.node && event.mapped().at == block.from, block.sentence.c_str());
-            if (block.kind == TurnWait && !block.isOpen())
+            if (block.kind == PeerWait && !block.isOpen())
                 QVERIFY(halab::seconds(block.to - block.from) < event.mapped().fieldNumber("wait") + 0.01);
         }
-        QCOMPARE(played.events[halab::kind::notificationReceived].size(), std::size_t{0});
-        QCOMPARE(played.events[halab::kind::groupFlush].size(), std::size_t{0});
+        QCOMPARE(solved.events[halab::kind::notificationReceived].size(), std::size_t{0});
+        QCOMPARE(solved.events[halab::kind::groupFlush].size(), std::size_t{0});
     }
 
-    void aStepShowsItsPoint_data()
+    void storyShowsKeyEventsOfStep_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("step");
@@ -467,37 +471,39 @@ private Q_SLOTS:
         row("two-histories", "gap", "scrape|failed scrape");
     }
 
-    void aStepShowsItsPoint()
+    void storyShowsKeyEventsOfStep()
     {
         QFETCH(QString, lab);
         QFETCH(QString, step);
         QFETCH(QStringList, texts);
-        const Played played(QString::fromStdString(lt::sourceFolder() + "/labs/") + lab, QStringLiteral("classroom"));
+        const SolvedExerciseStory solved(
+            QString::fromStdString(lt::sourceFolder() + "/labs/") + lab, QStringLiteral("classroom"));
         QStringList shown;
-        for (const auto& block : played.of(step.toStdString()))
+        for (const auto& block : solved.blocksOfStep(step.toStdString()))
             shown << QString::fromStdString(block.text);
-        const auto all = shown.join(QStringLiteral(" | "));
+        const auto allTexts = shown.join(QStringLiteral(" | "));
         for (const auto& text : std::as_const(texts)) {
-            const auto found = std::ranges::find_if(shown, [&](const QString& one) { return one.startsWith(text); });
-            QVERIFY2(found != shown.end(), qPrintable(text + QStringLiteral(" is not among ") + all));
+            const auto found =
+                std::ranges::find_if(shown, [&](const QString& label) { return label.startsWith(text); });
+            QVERIFY2(found != shown.end(), qPrintable(text + QStringLiteral(" is not among ") + allTexts));
             shown.erase(found);
         }
     }
 
-    void aTrialIsShownRoundByRound()
+    void showsOneTrialRoundAtATime()
     {
-        const Played played(
+        const SolvedExerciseStory solved(
             QString::fromStdString(lt::sourceFolder() + "/labs/build-a-pair"), QStringLiteral("classroom"));
         const auto isOutage = [](const StoryBlock& block) {
             return block.node == "app" && block.kind == StoryBlock::Kind::Stopped;
         };
-        QCOMPARE(std::ranges::count_if(played.of("trial"), isOutage), 1);
+        QCOMPARE(std::ranges::count_if(solved.blocksOfStep("trial"), isOutage), 1);
     }
 
-    void aStartDelayIsPartOfTheWait()
+    void groupWaitIncludesStartDelay()
     {
-        StoryReader reader;
-        reader.take({.id = 1,
+        StoryBuilder reader;
+        reader.onEvent({.id = 1,
             .at = halab::zeroTime + 1s,
             .node = "am-1",
             .kind = halab::kind::groupCreated,
@@ -508,13 +514,13 @@ private Q_SLOTS:
     }
 
     /// The app is not labelled as down while another of its ports responds.
-    void aSilentPortIsNamed()
+    void namesPortIfOnlyOnePortIsDown()
     {
-        StoryReader reader;
+        StoryBuilder reader;
         halab::EventId id = 0;
-        const auto happens = [&](const char* kind, const char* instance) {
+        const auto addEvent = [&](const char* kind, const char* instance) {
             ++id;
-            reader.take({.id = id,
+            reader.onEvent({.id = id,
                 .at = halab::zeroTime + id * 1s,
                 .node = "prometheus-1",
                 .kind = kind,
@@ -524,13 +530,13 @@ private Q_SLOTS:
                 .text = {}});
         };
         const auto newest = [&] { return reader.blocks().back().text; };
-        happens(halab::kind::targetUp, "app:8080");
-        happens(halab::kind::targetDown, "app:9100");
+        addEvent(halab::kind::targetUp, "app:8080");
+        addEvent(halab::kind::targetDown, "app:9100");
         QCOMPARE(newest(), std::string("app:9100 is down"));
-        happens(halab::kind::alertPending, "app:9100");
+        addEvent(halab::kind::alertPending, "app:9100");
         QCOMPARE(newest(), std::string("app:9100 is down: pending"));
-        happens(halab::kind::targetDown, "app:8080");
-        happens(halab::kind::alertPending, "app:8080");
+        addEvent(halab::kind::targetDown, "app:8080");
+        addEvent(halab::kind::alertPending, "app:8080");
         QCOMPARE(newest(), std::string("app is down: pending"));
     }
 };

@@ -9,11 +9,11 @@
 using namespace std::chrono_literals;
 namespace lt = halab::test::lab;
 
-class StillTrueTest : public QObject {
+class GuideFreshnessTest : public QObject {
     Q_OBJECT
 
     /// Returns the YAML of smallLab() with an extra step, containing `check`, between its two steps.
-    static std::string withCheck(const std::string& check)
+    static std::string smallLabWithCheck(const std::string& check)
     {
         return lt::with(lt::smallLab(), "  - id: ask\n",
             "  - id: watch\n    title: Watch\n    text: Watch.\n    kind: observe\n    solve: [{wait: 1s}]\n"
@@ -21,7 +21,8 @@ class StillTrueTest : public QObject {
                 check + "}]\n  - id: ask\n");
     }
 
-    static std::unique_ptr<halab::lab::Session> open(const lt::LabFolder& folder, bool hasPauses = false)
+    static std::unique_ptr<halab::lab::Session> openAndWaitUntilReady(
+        const lt::LabFolder& folder, bool hasPauses = false)
     {
         auto session =
             halab::lab::Session::open({.labFolder = folder.path(), .runtime = "simulated", .labPauses = hasPauses});
@@ -31,20 +32,21 @@ class StillTrueTest : public QObject {
         return std::move(*session);
     }
 
-    static std::unique_ptr<halab::lab::Session> course(const std::string& lab)
+    static std::unique_ptr<halab::lab::Session> openCourseLab(const std::string& lab)
     {
         return lt::openSimulated(QString::fromStdString(lt::sourceFolder() + "/labs/" + lab), "classroom");
     }
 
     /// Applies `fault` to `node`, then runs for `runTime` or until the lab pauses.
-    static void act(halab::lab::Session& session, const char* fault, const char* node, halab::Duration then)
+    static void performAndRun(
+        halab::lab::Session& session, const char* fault, const char* node, halab::Duration runTime)
     {
         QVERIFY(lt::act(session, fault, node));
-        session.world().runUntil([&] { return session.world().speed() <= 0; }, then);
+        session.world().runUntil([&] { return session.world().speed() <= 0; }, runTime);
     }
 
 private Q_SLOTS:
-    static void timeWaitsBeforeAStep_data()
+    static void pausesBeforeTimedStep_data()
     {
         QTest::addColumn<QString>("check");
         QTest::addColumn<bool>("hasPauses");
@@ -57,32 +59,32 @@ private Q_SLOTS:
         QTest::newRow("all steps are in sight") << timed << true << false << false;
     }
 
-    static void timeWaitsBeforeAStep()
+    static void pausesBeforeTimedStep()
     {
         QFETCH(const QString, check);
         QFETCH(const bool, hasPauses);
         QFETCH(const bool, isRead);
         QFETCH(const bool, waits);
-        const lt::LabFolder folder(withCheck(check.toStdString()));
-        const auto session = open(folder, hasPauses);
+        const lt::LabFolder folder(smallLabWithCheck(check.toStdString()));
+        const auto session = openAndWaitUntilReady(folder, hasPauses);
         session->setWaitsForReader(isRead);
-        act(*session, "stop", "hook", 20s);
+        performAndRun(*session, "stop", "hook", 20s);
         const auto snapshot = session->snapshot();
         QCOMPARE(snapshot.speed <= 0, waits);
         QCOMPARE(snapshot.pause.beforeStep, waits ? 1 : -1);
         if (!waits)
             return;
-        QCOMPARE(snapshot.guide.steps.at(1).checks.front().left, halab::Duration{3s});
+        QCOMPARE(snapshot.guide.steps.at(1).checks.front().remaining, halab::Duration{3s});
         session->run(1, halab::lab::RunUntil::Nothing);
         QVERIFY(session->world().runUntil([&] { return session->runner().currentStep() == 2; }, 4s));
     }
 
-    static void noOrderAndNoTimeIsToldWrongly_data() { lt::labsAndTimings(); }
+    static void labsHaveNoStartPausesOrMisleadingWindows_data() { lt::addLabAndTimingRows(); }
 
     /// A pause at the start of a step would show its instruction while the previous step is still on screen. The guide
     /// presents a check window under ten minutes as the time that the check takes, so a deadline for the student must
     /// be at least ten minutes.
-    static void noOrderAndNoTimeIsToldWrongly()
+    static void labsHaveNoStartPausesOrMisleadingWindows()
     {
         QFETCH(const QString, lab);
         const auto machine = halab::makeMachineHost();
@@ -96,63 +98,63 @@ private Q_SLOTS:
         }
     }
 
-    static void aButtonGoesOnWhereTheStudentHasBegun()
+    static void playButtonCompletesPartlyDoneStep()
     {
-        const auto session = course("three-ways-to-leave");
-        QVERIFY(session && lt::goTo(*session, "break-2"));
+        const auto session = openCourseLab("three-ways-to-leave");
+        QVERIFY(session && lt::advanceToStep(*session, "break-2"));
         QVERIFY(lt::act(*session, "start", "alertmanager-1"));
         QVERIFY(session->play());
         QVERIFY2(session->world().runUntil([&] { return session->runner().step()->id == "crash"; }, 20s),
             lt::describe(*session).constData());
     }
 
-    static void aLabThatHasSentAnAlertSaysSo()
+    static void guideReportsSentTestAlert()
     {
-        const auto session = course("ghost");
-        QVERIFY(session && lt::goTo(*session, "who"));
+        const auto session = openCourseLab("ghost");
+        QVERIFY(session && lt::advanceToStep(*session, "who"));
         QCOMPARE(session->snapshot().guide.steps.at(1).commands, std::vector<std::string>{"Sent a test alert."});
     }
 
     /// Verifies the exercise's claim about the longest gap: “A little more than two intervals. Three leave a margin.”
-    static void theGapOfTheHeartbeatIsAsTheExerciseSays()
+    static void heartbeatGapMatchesExerciseText()
     {
         constexpr auto interval = 4s;
-        halab::Duration longest{};
+        halab::Duration longestGap{};
         for (auto phase = 0ms; phase < interval; phase += 400ms) {
-            const auto session = course("watchdog");
-            QVERIFY(session && lt::goTo(*session, "count"));
+            const auto session = openCourseLab("watchdog");
+            QVERIFY(session && lt::advanceToStep(*session, "count"));
             auto& world = session->world();
             world.runUntil([] { return false; }, interval + phase);
             QVERIFY(lt::act(*session, "reload", "alertmanager-2")); // shifts its flushes by `phase`
-            std::vector<halab::Time> beats;
-            const auto heard = world.trace().subscribe(
-                [&](const halab::Event& event) { beats.push_back(event.at); }, halab::kind::notificationReceived);
+            std::vector<halab::Time> heartbeats;
+            const auto subscription = world.trace().subscribe(
+                [&](const halab::Event& event) { heartbeats.push_back(event.at); }, halab::kind::notificationReceived);
             world.runUntil([] { return false; }, 2 * interval);
             const auto killed = lt::act(*session, "kill", "alertmanager-1");
             world.runUntil([] { return false; }, 5 * interval);
-            world.trace().unsubscribe(heard);
-            QVERIFY(killed && !beats.empty());
-            beats.push_back(world.now());
-            for (std::size_t i = 1; i < beats.size(); ++i)
-                longest = std::max(longest, beats[i] - beats[i - 1]);
+            world.trace().unsubscribe(subscription);
+            QVERIFY(killed && !heartbeats.empty());
+            heartbeats.push_back(world.now());
+            for (std::size_t i = 1; i < heartbeats.size(); ++i)
+                longestGap = std::max(longestGap, heartbeats[i] - heartbeats[i - 1]);
         }
-        QVERIFY2(
-            longest >= 2 * interval && longest < 3 * interval, qPrintable(QString::number(halab::seconds(longest))));
+        QVERIFY2(longestGap >= 2 * interval && longestGap < 3 * interval,
+            qPrintable(QString::number(halab::seconds(longestGap))));
     }
 
-    static void narrationGoesWithItsEvent()
+    static void clearsNarrationWhenItsEventIsUndone()
     {
         const lt::LabFolder folder(
             lt::with(lt::smallLab(), "steps:\n", "narration: [{on: {kind: node.paused}, say: It sleeps.}]\nsteps:\n"));
-        const auto session = open(folder);
-        act(*session, "pause", "spare", 1s);
-        act(*session, "restart", "hook", 1s);
+        const auto session = openAndWaitUntilReady(folder);
+        performAndRun(*session, "pause", "spare", 1s);
+        performAndRun(*session, "restart", "hook", 1s);
         QCOMPARE(session->snapshot().guide.narration, std::string("It sleeps."));
-        act(*session, "resume", "spare", 0s);
+        performAndRun(*session, "resume", "spare", 0s);
         QCOMPARE(session->snapshot().guide.narration, std::string());
     }
 
-    static void anExplanationFollowsWhatHappens_data()
+    static void updatesFailureTextWhenStateChanges_data()
     {
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("before");
@@ -174,23 +176,23 @@ private Q_SLOTS:
                                   << "It came too late";
     }
 
-    static void anExplanationFollowsWhatHappens()
+    static void updatesFailureTextWhenStateChanges()
     {
         QFETCH(const QString, check);
         QFETCH(const QString, before);
         QFETCH(const QString, after);
-        const lt::LabFolder folder(withCheck(check.toStdString()));
-        const auto session = open(folder);
+        const lt::LabFolder folder(smallLabWithCheck(check.toStdString()));
+        const auto session = openAndWaitUntilReady(folder);
         const auto text = [&] {
             return QString::fromStdString(session->snapshot().guide.steps.at(1).checks.front().text);
         };
-        act(*session, "stop", "hook", 10s);
+        performAndRun(*session, "stop", "hook", 10s);
         QCOMPARE(text(), before);
-        QVERIFY(session->perform({.fault = "start", .node = "hook", .other = {}}, halab::lab::Actor::Lab));
+        QVERIFY(session->perform({.fault = "start", .node = "hook", .otherNode = {}}, halab::lab::Actor::Lab));
         session->world().runUntil([] { return false; }, 2s);
         QVERIFY2(text().startsWith(after), qPrintable(text()));
     }
 };
 
-HALAB_TEST(StillTrueTest, "still_true")
+HALAB_TEST(GuideFreshnessTest, "still_true")
 #include "still_true_test.moc"

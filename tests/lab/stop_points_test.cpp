@@ -16,15 +16,15 @@ using namespace std::chrono_literals;
 class StopPointsTest : public QObject {
     Q_OBJECT
 
-    static constexpr double quick = 5; ///< Speed factor for tests that must wait for an alert to fire.
+    static constexpr double fastSpeed = 5; ///< Speed factor for tests that must wait for an alert to fire.
 
     /// A lab session on the given runtime that records its trace events.
-    struct Play {
+    struct TracedSession {
         std::vector<Event> events;
-        halab::EventId heardStanding = 0; ///< 0 until an event is received while the lab is paused.
+        halab::EventId firstEventWhilePaused = 0; ///< 0 until an event is received while the lab is paused.
         std::unique_ptr<halab::lab::Session> session;
 
-        Play(const std::string& folder, const char* runtime, bool labPauses = false)
+        TracedSession(const std::string& folder, const char* runtime, bool labPauses = false)
         {
             auto opened = halab::lab::Session::open({.labFolder = folder,
                 .runtime = runtime,
@@ -33,29 +33,30 @@ class StopPointsTest : public QObject {
                 .labPauses = labPauses,
                 .listener = [this](const Event& event) {
                     events.push_back(event);
-                    if (session && standsStill() && heardStanding == 0)
-                        heardStanding = event.id;
+                    if (session && isPaused() && firstEventWhilePaused == 0)
+                        firstEventWhilePaused = event.id;
                 }});
             if (opened)
                 session = std::move(*opened);
         }
 
-        bool isReady()
+        bool waitUntilReady()
         {
-            return until([this] { return session->runner().isReady(); });
+            return runUntil([this] { return session->runner().isReady(); });
         }
-        bool until(const std::function<bool()>& done) { return session->world().runUntil(done, 60s); }
-        bool standsStill() const { return session->world().speed() <= 0; }
+        bool runUntil(const std::function<bool()>& done) { return session->world().runUntil(done, 60s); }
+        bool isPaused() const { return session->world().speed() <= 0; }
         /// Runs until the lab pauses. Returns the event that caused the pause, or an empty event if there is none.
-        Event next(RunUntil what)
+        Event runToNextPause(RunUntil stopCondition)
         {
-            session->run(1, what);
-            (void)until([this] { return standsStill(); });
-            const auto at = session->snapshot().pause.event;
-            const auto found = std::find_if(events.begin(), events.end(), [at](const Event& e) { return e.id == at; });
+            session->run(1, stopCondition);
+            (void)runUntil([this] { return isPaused(); });
+            const auto pauseEventId = session->snapshot().pause.event;
+            const auto found = std::find_if(
+                events.begin(), events.end(), [pauseEventId](const Event& e) { return e.id == pauseEventId; });
             return found == events.end() ? Event() : *found;
         }
-        void makeSilence()
+        void postSilence()
         {
             halab::http::Request request;
             request.method = "POST";
@@ -68,9 +69,9 @@ class StopPointsTest : public QObject {
         }
     };
 
-    static std::string labNamed(const char* name) { return lt::sourceFolder() + "/labs/" + name; }
+    static std::string labFolder(const char* name) { return lt::sourceFolder() + "/labs/" + name; }
 
-    static void eachRuntime()
+    static void addRuntimeRows()
     {
         QTest::addColumn<QString>("runtime");
         QTest::newRow("simulated") << "simulated";
@@ -78,39 +79,39 @@ class StopPointsTest : public QObject {
     }
 
 private Q_SLOTS:
-    void theNextEvent_data() { eachRuntime(); }
+    void pausesAtNextEvent_data() { addRuntimeRows(); }
 
     /// Pauses first when a silence is created, then when it is gossiped.
-    void theNextEvent()
+    void pausesAtNextEvent()
     {
         QFETCH(QString, runtime);
-        Play play(labNamed("silence-sync"), runtime.toUtf8().constData());
-        QVERIFY(play.session);
-        QVERIFY(play.isReady());
-        play.makeSilence();
-        const auto made = play.next(RunUntil::NextEvent);
-        QCOMPARE(made.kind, std::string(halab::kind::silenceCreated));
-        const auto now = play.session->world().now();
-        QCOMPARE(play.heardStanding, made.id); // time stopped before anything else happened
-        QVERIFY(!play.session->world().runUntil([] { return false; }, 100ms));
-        QCOMPARE(play.session->world().now(), now);
-        const auto left = play.next(RunUntil::NextEvent);
-        QCOMPARE(left.kind, std::string(halab::kind::gossipSend));
-        QCOMPARE(left.fieldText("to"), std::string("alertmanager-1"));
-        const auto pause = play.session->snapshot().pause;
+        TracedSession traced(labFolder("silence-sync"), runtime.toUtf8().constData());
+        QVERIFY(traced.session);
+        QVERIFY(traced.waitUntilReady());
+        traced.postSilence();
+        const auto created = traced.runToNextPause(RunUntil::NextEvent);
+        QCOMPARE(created.kind, std::string(halab::kind::silenceCreated));
+        const auto now = traced.session->world().now();
+        QCOMPARE(traced.firstEventWhilePaused, created.id); // time stopped before anything else happened
+        QVERIFY(!traced.session->world().runUntil([] { return false; }, 100ms));
+        QCOMPARE(traced.session->world().now(), now);
+        const auto gossiped = traced.runToNextPause(RunUntil::NextEvent);
+        QCOMPARE(gossiped.kind, std::string(halab::kind::gossipSend));
+        QCOMPARE(gossiped.fieldText("to"), std::string("alertmanager-1"));
+        const auto pause = traced.session->snapshot().pause;
         QCOMPARE(pause.text, std::string("alertmanager-2 sends a silence to alertmanager-1"));
         QVERIFY(!pause.byLab);
     }
 
-    void untilItHappens_data()
+    void pausesAtAwaitedEvent_data()
     {
         QTest::addColumn<QString>("runtime");
         QTest::addColumn<int>("what");
         QTest::addColumn<QString>("kind");
         for (const char* runtime : {"simulated", "loopback"}) {
-            const auto row = [&](const char* name, RunUntil what, const char* kind) {
+            const auto row = [&](const char* name, RunUntil stopCondition, const char* kind) {
                 QTest::addRow("%s, %s", name, runtime)
-                    << QString::fromLatin1(runtime) << int(what) << QString::fromLatin1(kind);
+                    << QString::fromLatin1(runtime) << int(stopCondition) << QString::fromLatin1(kind);
             };
             row("a notification leaves", RunUntil::Notification, halab::kind::notificationSend);
             row("a decision falls", RunUntil::Decision, halab::kind::decision);
@@ -118,187 +119,187 @@ private Q_SLOTS:
         }
     }
 
-    void untilItHappens()
+    void pausesAtAwaitedEvent()
     {
         QFETCH(QString, runtime);
         QFETCH(int, what);
         QFETCH(QString, kind);
-        auto options = halab::lab::SessionOptions{.labFolder = labNamed("lose-one-prometheus"),
+        auto options = halab::lab::SessionOptions{.labFolder = labFolder("lose-one-prometheus"),
             .runtime = runtime.toStdString(),
             .timing = "classroom",
-            .speed = quick,
+            .speed = fastSpeed,
             .headless = true};
         auto session = halab::lab::Session::open(options);
         QVERIFY(session);
         auto& lab = **session;
-        std::string last;
+        std::string pauseEventKind;
         lab.world().trace().subscribe([&](const Event& event) {
-            if (lab.world().speed() <= 0 && last.empty())
-                last = event.kind;
+            if (lab.world().speed() <= 0 && pauseEventKind.empty())
+                pauseEventKind = event.kind;
         });
         QVERIFY(lab.world().runUntil([&] { return lab.runner().isReady(); }, 60s));
         QVERIFY(lt::act(lab, "stop", "prometheus-2"));
-        lab.run(quick, RunUntil(what));
+        lab.run(fastSpeed, RunUntil(what));
         (void)lab.world().runUntil([&] { return lab.world().speed() <= 0; }, 60s);
-        QCOMPARE(QString::fromStdString(last), kind);
+        QCOMPARE(QString::fromStdString(pauseEventKind), kind);
         QCOMPARE(lab.snapshot().pause.number, std::uint64_t{1});
-        lab.run(quick, RunUntil::Nothing); // clears the stop condition
+        lab.run(fastSpeed, RunUntil::Nothing); // clears the stop condition
         (void)lab.world().runUntil([] { return false; }, 3s);
-        QCOMPARE(lab.world().speed(), quick);
+        QCOMPARE(lab.world().speed(), fastSpeed);
     }
 
-    void theExercisesSentences_data() { eachRuntime(); }
+    void pausesAtEachNarration_data() { addRuntimeRows(); }
 
     /// A presenter steps through an exercise this way: the lab pauses at every event that has a narration.
-    void theExercisesSentences()
+    void pausesAtEachNarration()
     {
         QFETCH(QString, runtime);
-        auto session = halab::lab::Session::open({.labFolder = labNamed("lose-one-prometheus"),
+        auto session = halab::lab::Session::open({.labFolder = labFolder("lose-one-prometheus"),
             .runtime = runtime.toStdString(),
             .timing = "classroom",
-            .speed = quick,
+            .speed = fastSpeed,
             .headless = true});
         QVERIFY(session);
         auto& lab = **session;
         QVERIFY(lab.world().runUntil([&] { return lab.runner().isReady(); }, 60s));
         QVERIFY(lt::act(lab, "stop", "prometheus-2"));
-        for (const char* begin : {"A scrape has failed", "The alert is pending.", "The alert is firing.",
+        for (const char* prefix : {"A scrape has failed", "The alert is pending.", "The alert is firing.",
                  "alertmanager-1 has notified the webhook."}) {
-            lab.run(quick, RunUntil::Moment);
+            lab.run(fastSpeed, RunUntil::Moment);
             (void)lab.world().runUntil([&] { return lab.world().speed() <= 0; }, 60s);
             const auto pause = lab.snapshot().pause;
-            QVERIFY2(pause.text.starts_with(begin), pause.text.c_str());
+            QVERIFY2(pause.text.starts_with(prefix), pause.text.c_str());
             QVERIFY(!pause.byLab);
-            QVERIFY(pause.asWritten.starts_with(begin) || pause.asWritten.starts_with("{{from}}"));
+            QVERIFY(pause.textTemplate.starts_with(prefix) || pause.textTemplate.starts_with("{{from}}"));
         }
     }
 
-    void whatALessonStopsAt_data() { eachRuntime(); }
+    void lessonPausesAtStepEndAndBeforeAnswer_data() { addRuntimeRows(); }
 
     /// The lab pauses when a step ends and before it answers a question. Neither pause has a text.
-    void whatALessonStopsAt()
+    void lessonPausesAtStepEndAndBeforeAnswer()
     {
         QFETCH(QString, runtime);
         const lt::LabFolder folder(lt::smallLab());
-        Play play(folder.path(), runtime.toUtf8().constData());
-        QVERIFY(play.session && play.isReady());
-        play.session->run(1, RunUntil::Moment);
-        QVERIFY(play.session->solveStep());
-        QVERIFY(play.until([&] { return play.standsStill(); }));
-        auto pause = play.session->snapshot().pause;
-        QVERIFY2(pause.text.empty() && pause.question.empty(), pause.text.c_str());
-        QCOMPARE(play.session->runner().currentStep(), 1);
-        play.session->run(1, RunUntil::Moment);
-        QVERIFY(play.session->solveStep());
-        QVERIFY(play.until([&] { return play.standsStill(); }));
-        pause = play.session->snapshot().pause;
-        QCOMPARE(pause.question, std::string("what"));
-        QVERIFY(!play.session->runner().isFinished());
-        play.session->run(1, RunUntil::Moment);
-        QVERIFY(play.until([&] { return play.session->runner().isFinished(); }));
+        TracedSession traced(folder.path(), runtime.toUtf8().constData());
+        QVERIFY(traced.session && traced.waitUntilReady());
+        traced.session->run(1, RunUntil::Moment);
+        QVERIFY(traced.session->solveStep());
+        QVERIFY(traced.runUntil([&] { return traced.isPaused(); }));
+        auto pause = traced.session->snapshot().pause;
+        QVERIFY2(pause.text.empty() && pause.questionId.empty(), pause.text.c_str());
+        QCOMPARE(traced.session->runner().currentStep(), 1);
+        traced.session->run(1, RunUntil::Moment);
+        QVERIFY(traced.session->solveStep());
+        QVERIFY(traced.runUntil([&] { return traced.isPaused(); }));
+        pause = traced.session->snapshot().pause;
+        QCOMPARE(pause.questionId, std::string("what"));
+        QVERIFY(!traced.session->runner().isFinished());
+        traced.session->run(1, RunUntil::Moment);
+        QVERIFY(traced.runUntil([&] { return traced.session->runner().isFinished(); }));
     }
 
     /// Returns the YAML of smallLab() with a pause that triggers when the node "hook" stops.
-    static std::string withPause()
+    static std::string smallLabWithPause()
     {
         return lt::with(lt::smallLab(), "    hints:\n",
             "    pauses:\n      - {on: {kind: node.stopped, at: hook}, say: \"{{patience}} are over.\"}\n    hints:\n");
     }
 
-    void aLabsOwnPause_data() { eachRuntime(); }
+    void labDefinedPauseTriggersOnce_data() { addRuntimeRows(); }
 
-    void aLabsOwnPause()
+    void labDefinedPauseTriggersOnce()
     {
         QFETCH(QString, runtime);
-        const lt::LabFolder folder(withPause());
-        Play play(folder.path(), runtime.toUtf8().constData(), true);
-        QVERIFY(play.session);
-        QVERIFY(play.isReady());
+        const lt::LabFolder folder(smallLabWithPause());
+        TracedSession traced(folder.path(), runtime.toUtf8().constData(), true);
+        QVERIFY(traced.session);
+        QVERIFY(traced.waitUntilReady());
         const auto stop = [&](const char* node) {
-            QVERIFY(lt::act(*play.session, "stop", node));
-            (void)play.session->world().runUntil([&] { return play.standsStill(); }, 2s);
+            QVERIFY(lt::act(*traced.session, "stop", node));
+            (void)traced.session->world().runUntil([&] { return traced.isPaused(); }, 2s);
         };
         stop("spare");
-        QVERIFY2(!play.standsStill(), "another node");
+        QVERIFY2(!traced.isPaused(), "another node");
         stop("hook");
-        QVERIFY(play.standsStill());
-        const auto pause = play.session->snapshot().pause;
+        QVERIFY(traced.isPaused());
+        const auto pause = traced.session->snapshot().pause;
         QCOMPARE(pause.text, std::string("ten seconds are over."));
         QVERIFY(pause.byLab);
-        play.session->run(1, RunUntil::Nothing);
-        QVERIFY(lt::act(*play.session, "start", "hook"));
-        (void)play.session->world().runUntil([] { return false; }, 1s);
+        traced.session->run(1, RunUntil::Nothing);
+        QVERIFY(lt::act(*traced.session, "start", "hook"));
+        (void)traced.session->world().runUntil([] { return false; }, 1s);
         stop("hook");
-        QVERIFY2(!play.standsStill(), "once is enough");
+        QVERIFY2(!traced.isPaused(), "once is enough");
     }
 
-    void aPauseLosesItsWordsWhenTheStudentHasActed()
+    void replacesPauseTextOnceConditionIsFalse()
     {
         const lt::LabFolder folder(lt::with(lt::smallLab(), "    hints:\n",
             "    pauses:\n      - on: {kind: node.stopped, at: spare}\n"
             "        when: {node: {name: hook, state: running}}\n        say: hook is still running.\n    hints:\n"));
-        Play play(folder.path(), "simulated", true);
-        QVERIFY(play.session && play.isReady());
-        QVERIFY(lt::act(*play.session, "stop", "spare"));
-        QVERIFY(play.until([&] { return play.standsStill(); }));
-        QVERIFY(lt::act(*play.session, "start", "spare"));
-        QCOMPARE(play.session->snapshot().pause.text, std::string("hook is still running."));
-        QVERIFY(lt::act(*play.session, "stop", "hook"));
-        const auto pause = play.session->snapshot().pause;
+        TracedSession traced(folder.path(), "simulated", true);
+        QVERIFY(traced.session && traced.waitUntilReady());
+        QVERIFY(lt::act(*traced.session, "stop", "spare"));
+        QVERIFY(traced.runUntil([&] { return traced.isPaused(); }));
+        QVERIFY(lt::act(*traced.session, "start", "spare"));
+        QCOMPARE(traced.session->snapshot().pause.text, std::string("hook is still running."));
+        QVERIFY(lt::act(*traced.session, "stop", "hook"));
+        const auto pause = traced.session->snapshot().pause;
         QCOMPARE(pause.text, std::string("The lab is still paused. Press “Continue”."));
         QCOMPARE(pause.number, std::uint64_t{1});
     }
 
     /// A student who continues too early gets another pause at the next matching event, unless that event follows
     /// immediately.
-    void aPauseComesAgainUntilTheStepHasBegun()
+    void repeatsPauseUntilStudentActs()
     {
-        const lt::LabFolder folder(
-            lt::with(lt::with(withPause(), "on: {kind: node.stopped, at: hook}", "on: {kind: node.stopped, at: spare}"),
-                "node_kind: receiver", "at: hook"));
-        Play play(folder.path(), "simulated", true);
-        QVERIFY(play.session && play.isReady());
-        for (const auto& [later, isPause] : {std::pair{0s, true}, {1s, false}, {7s, true}}) {
-            (void)play.session->world().runUntil([] { return false; }, later);
-            QVERIFY(lt::act(*play.session, "stop", "spare"));
-            QCOMPARE(play.session->world().runUntil([&] { return play.standsStill(); }, 1s), isPause);
-            play.session->run(1, RunUntil::Nothing);
-            QVERIFY(lt::act(*play.session, "start", "spare"));
+        const lt::LabFolder folder(lt::with(
+            lt::with(smallLabWithPause(), "on: {kind: node.stopped, at: hook}", "on: {kind: node.stopped, at: spare}"),
+            "node_kind: receiver", "at: hook"));
+        TracedSession traced(folder.path(), "simulated", true);
+        QVERIFY(traced.session && traced.waitUntilReady());
+        for (const auto& [delay, expectsPause] : {std::pair{0s, true}, {1s, false}, {7s, true}}) {
+            (void)traced.session->world().runUntil([] { return false; }, delay);
+            QVERIFY(lt::act(*traced.session, "stop", "spare"));
+            QCOMPARE(traced.session->world().runUntil([&] { return traced.isPaused(); }, 1s), expectsPause);
+            traced.session->run(1, RunUntil::Nothing);
+            QVERIFY(lt::act(*traced.session, "start", "spare"));
         }
     }
 
-    void aPauseLooksAtTheState_data()
+    void pausesOnlyIfConditionHolds_data()
     {
         QTest::addColumn<bool>("isSpareStopped");
         QTest::newRow("its condition is true") << true;
         QTest::newRow("its condition is false") << false;
     }
 
-    void aPauseLooksAtTheState()
+    void pausesOnlyIfConditionHolds()
     {
         QFETCH(bool, isSpareStopped);
-        const lt::LabFolder folder(lt::with(withPause(), "at: hook}, say: \"{{patience}}",
+        const lt::LabFolder folder(lt::with(smallLabWithPause(), "at: hook}, say: \"{{patience}}",
             "at: hook}, when: {node: {name: spare, state: stopped}}, say: \"{{patience}}"));
-        Play play(folder.path(), "simulated", true);
-        QVERIFY(play.session);
-        QVERIFY(play.isReady());
+        TracedSession traced(folder.path(), "simulated", true);
+        QVERIFY(traced.session);
+        QVERIFY(traced.waitUntilReady());
         if (isSpareStopped)
-            QVERIFY(lt::act(*play.session, "stop", "spare"));
-        (void)play.session->world().runUntil([] { return false; }, 1s);
-        QVERIFY(lt::act(*play.session, "stop", "hook"));
-        QCOMPARE(play.session->world().runUntil([&] { return play.standsStill(); }, 2s), isSpareStopped);
+            QVERIFY(lt::act(*traced.session, "stop", "spare"));
+        (void)traced.session->world().runUntil([] { return false; }, 1s);
+        QVERIFY(lt::act(*traced.session, "stop", "hook"));
+        QCOMPARE(traced.session->world().runUntil([&] { return traced.isPaused(); }, 2s), isSpareStopped);
     }
 
-    void nobodyIsPausedUnasked()
+    void ignoresLabPausesUnlessEnabled()
     {
-        const lt::LabFolder folder(withPause());
-        Play play(folder.path(), "simulated");
-        QVERIFY(play.session);
-        QVERIFY2(lt::playSolved(*play.session, 60s), lt::describe(*play.session).constData());
-        QCOMPARE(play.session->snapshot().pause.number, std::uint64_t{0});
+        const lt::LabFolder folder(smallLabWithPause());
+        TracedSession traced(folder.path(), "simulated");
+        QVERIFY(traced.session);
+        QVERIFY2(lt::playSolved(*traced.session, 60s), lt::describe(*traced.session).constData());
+        QCOMPARE(traced.session->snapshot().pause.number, std::uint64_t{0});
     }
 
-    void mistakesInAPause_data()
+    void rejectsInvalidPause_data()
     {
         QTest::addColumn<QString>("pauses");
         QTest::addColumn<QString>("message");
@@ -312,15 +313,15 @@ private Q_SLOTS:
                                       << "lab/lab.yaml:35:14: there is no node “hok”";
     }
 
-    void mistakesInAPause()
+    void rejectsInvalidPause()
     {
         QFETCH(QString, pauses);
         QFETCH(QString, message);
         const auto lab = lt::load(
             lt::with(lt::smallLab(), "    hints:\n", "    pauses: " + pauses.toStdString() + "\n    hints:\n"));
         QVERIFY(!lab);
-        const auto said = QString::fromStdString(lab.error().toString());
-        QVERIFY2(said.contains(message), qPrintable(said));
+        const auto errorText = QString::fromStdString(lab.error().toString());
+        QVERIFY2(errorText.contains(message), qPrintable(errorText));
     }
 };
 

@@ -11,10 +11,10 @@
 class StoreTest : public QObject {
     Q_OBJECT
 
-    using Store = halab::test::LoneStore;
+    using Store = halab::test::StoreFixture;
     using Samples = std::vector<halab::test::wire::Sample>;
 
-    static std::vector<std::string> flagsOf(const QString& line)
+    static std::vector<std::string> splitFlags(const QString& line)
     {
         std::vector<std::string> out;
         for (const auto& flag : line.split(u' ', Qt::SkipEmptyParts))
@@ -23,23 +23,25 @@ class StoreTest : public QObject {
     }
 
     /// Writes `samples` to the metric "m" as `replica`. Returns the HTTP status code.
-    static int writeAs(Store& store, const char* label, const std::string& replica, const Samples& samples)
+    static int writeAsReplica(
+        Store& store, const char* replicaLabel, const std::string& replica, const Samples& samples)
     {
-        return store.write(halab::test::wire::series({{"__name__", "m"}, {label, replica}, {"cluster", "c"}}, samples));
+        return store.write(
+            halab::test::wire::series({{"__name__", "m"}, {replicaLabel, replica}, {"cluster", "c"}}, samples));
     }
 
     /// Returns the samples of a counter that grows by 10 per second and is scraped every 2 s. `from` and `to` are
     /// seconds after `startMs`. The scraper's clock is `skewSeconds` ahead.
-    static Samples counted(std::int64_t zero, std::int64_t from, std::int64_t to, std::int64_t ahead)
+    static Samples counterSamples(std::int64_t startMs, std::int64_t from, std::int64_t to, std::int64_t skewSeconds)
     {
         Samples out;
         for (auto t = from; t <= to; t += 2)
-            out.push_back({zero + (t + ahead) * 1000, 1000 + 10 * double(t)});
+            out.push_back({startMs + (t + skewSeconds) * 1000, 1000 + 10 * double(t)});
         return out;
     }
 
 private Q_SLOTS:
-    void elections_data()
+    void electsReplicaAndFailsOver_data()
     {
         QTest::addColumn<QString>("flags");
         // Each character is a 5 s slot, in the middle of which the replica sends: '+' is accepted, '-' gets status 202,
@@ -59,31 +61,31 @@ private Q_SLOTS:
         row("shorter times", "--failover-timeout=9s --update-timeout=1s", "++    ", "----++");
         row("no times", "--failover-timeout=0s --update-timeout=0s", "+  ", "-++");
     }
-    void elections()
+    void electsReplicaAndFailsOver()
     {
         QFETCH(QString, flags);
         QFETCH(QString, a);
         QFETCH(QString, b);
         Store store;
-        QVERIFY(store.start(flagsOf(flags)));
+        QVERIFY(store.start(splitFlags(flags)));
         std::vector<halab::Event> elections;
         store.world().trace().subscribe([&](const halab::Event& event) {
             if (event.kind == halab::kind::replicaElected)
                 elections.push_back(event);
         });
-        const auto send = [&](const char* replica, QChar wanted) {
-            if (wanted == u' ')
-                return wanted;
-            const int status = writeAs(store, "__replica__", replica, {{store.now(), 1}});
+        const auto send = [&](const char* replica, QChar expected) {
+            if (expected == u' ')
+                return expected;
+            const int status = writeAsReplica(store, "__replica__", replica, {{store.now(), 1}});
             return status == 204 ? QChar(u'+') : status == 202 ? QChar(u'-') : QChar(u'?');
         };
-        QString ofA, ofB;
-        store.pass(std::chrono::milliseconds{2500});
-        for (qsizetype i = 0; i < a.size(); ++i, store.pass(std::chrono::seconds{5})) {
-            ofA += send("a", a[i]);
-            ofB += send("b", b[i]);
+        QString actualA, actualB;
+        store.runFor(std::chrono::milliseconds{2500});
+        for (qsizetype i = 0; i < a.size(); ++i, store.runFor(std::chrono::seconds{5})) {
+            actualA += send("a", a[i]);
+            actualB += send("b", b[i]);
         }
-        QCOMPARE(ofA + u'|' + ofB, a + u'|' + b);
+        QCOMPARE(actualA + u'|' + actualB, a + u'|' + b);
         QCOMPARE(std::ssize(elections), b.contains(u'+') ? 2 : 1);
         if (b.contains(u'+')) // the event must report how long replica a was really silent
             QCOMPARE(qRound(QString::fromStdString(elections.back().fieldText("silence")).toDouble()),
@@ -91,7 +93,7 @@ private Q_SLOTS:
     }
 
     /// Replica a ends at 20 s with 1200. The clock of b is 15 s ahead: at 26 s it has 1110, and at 40 s 1250.
-    void counters_data()
+    void queriesCountersMergedFromSkewedReplicas_data()
     {
         QTest::addColumn<QString>("flags");
         QTest::addColumn<QString>("expression");
@@ -112,41 +114,44 @@ private Q_SLOTS:
         row("", "last_over_time(m[1m])", "1250");
         row("", "count_over_time(m[1m])", "19");
     }
-    void counters()
+    void queriesCountersMergedFromSkewedReplicas()
     {
         QFETCH(QString, flags);
         QFETCH(QString, expression);
         Store store;
-        QVERIFY(store.start(flagsOf("--replicas=merge " + flags)));
-        const auto zero = store.now() / 1000 * 1000;
-        QCOMPARE(writeAs(store, "replica", "a", counted(zero, 0, 20, 0)), 204);
-        QCOMPARE(writeAs(store, "replica", "b", counted(zero, 1, 25, 15)), 204);
-        const auto result = store.query(expression.toStdString(), zero + 40'000);
+        QVERIFY(store.start(splitFlags("--replicas=merge " + flags)));
+        const auto startMs = store.now() / 1000 * 1000;
+        QCOMPARE(writeAsReplica(store, "replica", "a", counterSamples(startMs, 0, 20, 0)), 204);
+        QCOMPARE(writeAsReplica(store, "replica", "b", counterSamples(startMs, 1, 25, 15)), 204);
+        const auto result = store.query(expression.toStdString(), startMs + 40'000);
         QCOMPARE(result.size(), 1U);
         QTEST(QString::fromStdString(result.at(0)["value"].at(1).text()), "value");
     }
 
-    void aRealResetStays()
+    void mergePreservesRealCounterReset()
     {
         Store store;
         QVERIFY(store.start({"--replicas=merge"}));
-        const auto zero = store.now() / 1000 * 1000;
-        QCOMPARE(writeAs(store, "replica", "a", {{zero, 50}, {zero + 2000, 70}, {zero + 4000, 5}}), 204);
-        QCOMPARE(writeAs(store, "replica", "b", {{zero + 1000, 60}, {zero + 3000, 80}, {zero + 5000, 15}}), 204);
-        QCOMPARE(store.query("resets(m[1m])", zero + 5000).at(0)["value"].at(1).text(), "1");
+        const auto startMs = store.now() / 1000 * 1000;
+        QCOMPARE(
+            writeAsReplica(store, "replica", "a", {{startMs, 50}, {startMs + 2000, 70}, {startMs + 4000, 5}}), 204);
+        QCOMPARE(
+            writeAsReplica(store, "replica", "b", {{startMs + 1000, 60}, {startMs + 3000, 80}, {startMs + 5000, 15}}),
+            204);
+        QCOMPARE(store.query("resets(m[1m])", startMs + 5000).at(0)["value"].at(1).text(), "1");
     }
 
     /// A check with several queries reports the result of the first.
-    void aCheckTellsTheResultOfItsQuery()
+    void checkTextIncludesQueryResult()
     {
         namespace lt = halab::test::lab;
         const auto session = halab::lab::Session::open(
             {.labFolder = lt::sourceFolder() + "/labs/merged-replicas", .runtime = "simulated", .headless = true});
-        QVERIFY(session && lt::goTo(**session, "why"));
+        QVERIFY(session && lt::advanceToStep(**session, "why"));
         QCOMPARE((*session)->runner().judge("gap")->text(), "The merged series has a gap of about 4 seconds.");
     }
 
-    void theRealProgramsDoNotBeginWhatNeedsAWrongClock()
+    void binariesRuntimeRejectsLabWithClockSkew()
     {
         const auto session = halab::lab::Session::open(
             {.labFolder = halab::test::lab::sourceFolder() + "/labs/merged-replicas", .runtime = "binaries"});
@@ -155,23 +160,23 @@ private Q_SLOTS:
     }
 
     /// tests/oracle/victoria_metrics_test.cpp compares the samples themselves.
-    void oneSeriesTakesAnyOrderAndKeepsIt()
+    void dedupModeAcceptsAndRetainsOutOfOrderSamples()
     {
         Store store;
         QVERIFY(store.start({"--replicas=dedup"}));
-        const auto zero = store.now() / 1000 * 1000;
+        const auto startMs = store.now() / 1000 * 1000;
         const auto count = [&] {
-            return store.query("count_over_time(m[1m])", zero + 40'000).at(0)["value"].at(1).text();
+            return store.query("count_over_time(m[1m])", startMs + 40'000).at(0)["value"].at(1).text();
         };
-        QCOMPARE(writeAs(store, "replica", "a", counted(zero, 2, 20, 0)), 204);
-        QCOMPARE(writeAs(store, "replica", "a", counted(zero, 1, 19, 0)), 204);
-        QCOMPARE(writeAs(store, "replica", "a", {{zero + 20'000, 7}}), 204);
+        QCOMPARE(writeAsReplica(store, "replica", "a", counterSamples(startMs, 2, 20, 0)), 204);
+        QCOMPARE(writeAsReplica(store, "replica", "a", counterSamples(startMs, 1, 19, 0)), 204);
+        QCOMPARE(writeAsReplica(store, "replica", "a", {{startMs + 20'000, 7}}), 204);
         QCOMPARE(count(), "20");
         QVERIFY(store.start({"--replicas=dedup", "--dedup.minScrapeInterval=2s"}));
         QCOMPARE(count(), "10");
         QVERIFY(store.start({"--replicas=keep", "--dedup.minScrapeInterval=2s"}));
         QCOMPARE(count(), "20");
-        QCOMPARE(writeAs(store, "replica", "a", {{zero + 500, 7}}), 400);
+        QCOMPARE(writeAsReplica(store, "replica", "a", {{startMs + 500, 7}}), 400);
     }
 };
 

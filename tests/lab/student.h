@@ -17,13 +17,13 @@ namespace halab::test::lab {
 namespace journal = halab::lab::journal;
 
 /// Returns an Alertmanager API request that silences alerts whose name matches `alertNameRegex`.
-inline http::Request silenceOf(const std::string& alert)
+inline http::Request makeSilenceRequest(const std::string& alertNameRegex)
 {
     http::Request request;
     request.method = "POST";
     request.path = "/api/v2/silences";
     request.headers = {{"Content-Type", "application/json"}};
-    request.body = R"({"matchers":[{"name":"alertname","value":")" + alert +
+    request.body = R"({"matchers":[{"name":"alertname","value":")" + alertNameRegex +
         R"(","isRegex":true,"isEqual":true}],"startsAt":"2020-01-01T00:00:00Z","endsAt":"2099-01-01T00:00:00Z",)"
         R"("createdBy":"me","comment":"by mistake"})";
     return request;
@@ -31,7 +31,7 @@ inline http::Request silenceOf(const std::string& alert)
 
 /// Resolves a role ("stopped"), value or variable ("{{victim}}") that an action refers to. Other text, such as
 /// "alertmanager-1", is returned as it is.
-inline std::string meant(const halab::lab::Session& session, std::string text)
+inline std::string resolveReference(const halab::lab::Session& session, std::string text)
 {
     if (text.starts_with("{{") && text.ends_with("}}"))
         text = text.substr(2, text.size() - 4);
@@ -45,185 +45,191 @@ inline std::string meant(const halab::lab::Session& session, std::string text)
 }
 
 /// Solves all steps before the one with the ID `step`. Returns false if it is not reached within an hour of lab time.
-inline bool goTo(halab::lab::Session& session, const std::string& step)
+inline bool advanceToStep(halab::lab::Session& session, const std::string& step)
 {
     const auto& runner = session.runner();
-    int solved = -1;
-    const auto isThere = [&] {
+    int lastSolvedStep = -1;
+    const auto solveUntilReached = [&] {
         if (!runner.isReady() || session.isSolving() || !runner.step())
             return false;
         if (runner.step()->id == step)
             return true;
-        if (runner.currentStep() > solved) {
-            solved = runner.currentStep();
+        if (runner.currentStep() > lastSolvedStep) {
+            lastSolvedStep = runner.currentStep();
             (void)session.solveStep();
         }
         return false;
     };
-    return session.world().runUntil(isThere, std::chrono::hours{1});
+    return session.world().runUntil(solveUntilReached, std::chrono::hours{1});
 }
 
 /// A journaled lab session that is driven through a LessonController, as in the GUI.
-class Run : private halab::lab::Pilot::Listener {
+class StudentRun : private halab::lab::LessonController::Listener {
 public:
-    explicit Run(const halab::lab::SessionOptions& options)
+    explicit StudentRun(const halab::lab::SessionOptions& options)
         : m_speed(options.speed)
-        , m_pilot(*this)
+        , m_controller(*this)
     {
-        m_pilot.open(options);
-        (void)pass([this] { return step() >= 0; }, std::chrono::minutes{10});
+        m_controller.open(options);
+        (void)runUntil([this] { return stepIndex() >= 0; }, std::chrono::minutes{10});
     }
 
-    journal::JournaledSession& operator*() const { return *m_run; }
-    journal::JournaledSession* operator->() const { return m_run; }
-    int step() const { return m_run->runner().currentStep(); }
-    const halab::lab::Step& spec() const { return *m_run->runner().step(); }
-    halab::lab::StepView view(int step) const { return m_run->runner().view().steps.at(std::size_t(step)); }
+    journal::JournaledSession& operator*() const { return *m_session; }
+    journal::JournaledSession* operator->() const { return m_session; }
+    int stepIndex() const { return m_session->runner().currentStep(); }
+    const halab::lab::Step& stepSpec() const { return *m_session->runner().step(); }
+    halab::lab::StepView stepView(int step) const { return m_session->runner().view().steps.at(std::size_t(step)); }
 
-    bool pass(const std::function<bool()>& done, Duration limit) const { return m_run->world().runUntil(done, limit); }
-    void pass(Duration time) const
+    bool runUntil(const std::function<bool()>& done, Duration limit) const
     {
-        (void)pass([] { return false; }, time);
+        return m_session->world().runUntil(done, limit);
+    }
+    void runFor(Duration duration) const
+    {
+        (void)runUntil([] { return false; }, duration);
     }
 
     /// Restarts the current step and waits until it is ready. Returns an error message, or an empty string on success.
-    std::string again(journal::Beginning beginning = journal::Beginning::AsItWas)
+    std::string restartStep(journal::StepRestartMode beginning = journal::StepRestartMode::ExactReplay)
     {
-        m_pilot.beginStepAgain(beginning);
-        m_pilot.attend();
-        const bool isBack =
-            pass([this] { return m_run->runner().isReady() && !m_run->isResuming(); }, std::chrono::minutes{30});
-        return isBack ? std::string() : "the step did not begin again: " + m_run->solveError();
+        m_controller.restartStep(beginning);
+        m_controller.processRequests();
+        const bool hasRestarted = runUntil(
+            [this] { return m_session->runner().isReady() && !m_session->isResuming(); }, std::chrono::minutes{30});
+        return hasRestarted ? std::string() : "the step did not begin again: " + m_session->solveError();
     }
 
     /// Restarts the step as the “Try this step again” button does. Returns an error message, or an empty string.
-    std::string tryAgain() { return again(halab::lab::passableBeginning(*m_run)); }
+    std::string tryAgain() { return restartStep(halab::lab::choosePassableStart(*m_session)); }
 
     /// Runs the step's solution from the current state, without a restart. Returns true if the step passes.
-    bool doItRight() const
+    bool applySolution() const
     {
-        const int asked = step();
+        const int initialStep = stepIndex();
         // the previous step's solution may still be running
-        (void)pass([&] { return !m_run->isSolving(); }, std::chrono::minutes{10});
-        if (step() != asked)
+        (void)runUntil([&] { return !m_session->isSolving(); }, std::chrono::minutes{10});
+        if (stepIndex() != initialStep)
             return true;
-        (void)m_run->solveStep();
+        (void)m_session->solveStep();
         const auto hasFailed = [&] {
-            return !m_run->isSolving() && (!m_run->solveError().empty() || m_run->runner().hasFailed());
+            return !m_session->isSolving() && (!m_session->solveError().empty() || m_session->runner().hasFailed());
         };
-        const bool isShort = spec().rounds.empty() && !spec().challenge;
+        const bool isShort = stepSpec().rounds.empty() && !stepSpec().challenge;
         const auto limit = isShort ? std::chrono::minutes{1} : std::chrono::minutes{5}; // with classroom timing
-        (void)pass([&] { return step() != asked || hasFailed(); }, limit);
-        return step() != asked;
+        (void)runUntil([&] { return stepIndex() != initialStep || hasFailed(); }, limit);
+        return stepIndex() != initialStep;
     }
 
     /// Has the controller solve the current step, restarting it if necessary. Returns an error message, or an empty
     /// string on success.
     std::string solve()
     {
-        const int solved = step();
-        m_repeats = 0;
-        m_declined.clear();
-        m_pilot.solveStep();
-        for (Duration passed{}; passed < std::chrono::hours{2}; passed += std::chrono::seconds{1}) {
-            m_pilot.attend();
-            if (m_pilot.mode() == halab::lab::LabMode::Student && m_run->runner().isReady())
-                return m_declined;
-            const auto isOver = [&] { return m_run->runner().isReady() && !m_run->isResuming() && step() != solved; };
-            (void)pass(isOver, std::chrono::seconds{1});
+        const int initialStep = stepIndex();
+        m_restartCount = 0;
+        m_declineReason.clear();
+        m_controller.solveStep();
+        for (Duration elapsed{}; elapsed < std::chrono::hours{2}; elapsed += std::chrono::seconds{1}) {
+            m_controller.processRequests();
+            if (m_controller.mode() == halab::lab::LabMode::Student && m_session->runner().isReady())
+                return m_declineReason;
+            const auto isStepDone = [&] {
+                return m_session->runner().isReady() && !m_session->isResuming() && stepIndex() != initialStep;
+            };
+            (void)runUntil(isStepDone, std::chrono::seconds{1});
         }
         return "the solution has no end";
     }
     /// Returns how often the last solve() had to restart the step.
-    int repeats() const { return m_repeats; }
+    int restartCount() const { return m_restartCount; }
 
 private:
-    void stepBeginsAgain() override { ++m_repeats; }
-    void runBegins() override
+    void onStepRestarting() override { ++m_restartCount; }
+    void onRunStarted() override
     {
-        m_run = m_pilot.run();
-        m_run->run(m_speed, halab::lab::RunUntil::Nothing);
+        m_session = m_controller.run();
+        m_session->run(m_speed, halab::lab::RunUntil::Nothing);
     }
-    void runFailed(const Error& error) override { qFatal("%s", error.toString().c_str()); }
-    void declined(const std::string& why) override { m_declined = why; }
+    void onRunFailed(const Error& error) override { qFatal("%s", error.toString().c_str()); }
+    void onRequestRejected(const std::string& reason) override { m_declineReason = reason; }
 
     double m_speed;
-    halab::lab::Pilot m_pilot;
-    journal::JournaledSession* m_run = nullptr; ///< Owned by m_controller.
-    std::string m_declined;
-    int m_repeats = 0;
+    halab::lab::LessonController m_controller;
+    journal::JournaledSession* m_session = nullptr; ///< Owned by m_controller.
+    std::string m_declineReason;
+    int m_restartCount = 0;
 };
 
 /// Performs random student actions regardless of what the step asks for, so one may be right by chance. Each action
 /// returns a description for failure messages.
-class Mischief {
+class MistakeGenerator {
 public:
-    explicit Mischief(std::uint64_t seed)
+    explicit MistakeGenerator(std::uint64_t seed)
         : m_random(seed)
     {
     }
 
     /// Performs up to four random actions with waits between them, and returns their description.
-    std::string act(const Run& run)
+    std::string makeMistakes(const StudentRun& run)
     {
-        std::string story;
-        const int step = run.step();
-        for (auto commands = 1 + m_random.below(4); commands > 0 && run.step() == step; --commands) {
-            story += (story.empty() ? "" : "; ") + one(run);
+        std::string actionLog;
+        const int step = run.stepIndex();
+        for (auto commands = 1 + m_random.below(4); commands > 0 && run.stepIndex() == step; --commands) {
+            actionLog += (actionLog.empty() ? "" : "; ") + performRandomAction(run);
             const auto wait = std::chrono::seconds{m_random.below(3) == 0 ? m_random.below(60) : m_random.below(6)};
-            run.pass(wait);
-            story += ", " + std::to_string(wait.count()) + " s";
+            run.runFor(wait);
+            actionLog += ", " + std::to_string(wait.count()) + " s";
         }
-        return story;
+        return actionLog;
     }
 
-    std::uint64_t below(std::uint64_t bound) { return m_random.below(bound); }
+    std::uint64_t randomBelow(std::uint64_t bound) { return m_random.below(bound); }
 
 private:
-    template <class T> const T& any(const std::vector<T>& list) { return list.at(m_random.below(list.size())); }
+    template <class T> const T& pickRandom(const std::vector<T>& list) { return list.at(m_random.below(list.size())); }
 
-    std::string one(const Run& run)
+    std::string performRandomAction(const StudentRun& run)
     {
         switch (m_random.below(8)) {
         case 0:
-            return "play" + told(run->play());
+            return "play" + rejectionSuffix(run->play());
         case 1:
-            return link(run);
+            return cutRandomLink(run);
         case 2:
-            return edit(run);
+            return corruptRandomConfig(run);
         case 3:
-            return silence(run);
+            return silenceAllAlerts(run);
         case 4:
         case 5:
-            if (auto answered = answer(run); !answered.empty())
-                return answered;
+            if (auto description = answerRandomly(run); !description.empty())
+                return description;
             [[fallthrough]];
         default:
-            return node(run);
+            return performRandomNodeCommand(run);
         }
     }
 
-    static std::string told(const Status& status) { return status ? "" : " (refused)"; }
+    static std::string rejectionSuffix(const Status& status) { return status ? "" : " (refused)"; }
 
-    std::string node(const Run& run)
+    std::string performRandomNodeCommand(const StudentRun& run)
     {
         static const std::vector<std::string> commands{"stop", "kill", "pause", "restart", "start", "reload"};
-        const auto& verb = any(commands);
-        const auto& name = any(run->exercise().nodes).name;
-        return verb + " " + name + told(lab::act(*run, verb, name));
+        const auto& verb = pickRandom(commands);
+        const auto& name = pickRandom(run->exercise().nodes).name;
+        return verb + " " + name + rejectionSuffix(lab::act(*run, verb, name));
     }
 
-    std::string link(const Run& run)
+    std::string cutRandomLink(const StudentRun& run)
     {
-        const auto &one = any(run->exercise().nodes).name, &other = any(run->exercise().nodes).name;
-        return "partition " + one + " " + other +
-            told(run->perform({.fault = "partition", .node = one, .other = other}, halab::lab::Actor::Student));
+        const auto &from = pickRandom(run->exercise().nodes).name, &to = pickRandom(run->exercise().nodes).name;
+        return "partition " + from + " " + to +
+            rejectionSuffix(
+                run->perform({.fault = "partition", .node = from, .otherNode = to}, halab::lab::Actor::Student));
     }
 
     /// Writes an unrequested value, invalid YAML or empty content to a random file of a node, then reloads the node.
-    std::string edit(const Run& run)
+    std::string corruptRandomConfig(const StudentRun& run)
     {
-        const auto& node = any(run->exercise().nodes);
+        const auto& node = pickRandom(run->exercise().nodes);
         if (node.files.empty())
             return "nothing";
         auto file = node.files.begin();
@@ -239,12 +245,12 @@ private:
             command.text = m_random.below(2) == 0 ? "" : file->second + "\nnonsense: [\n";
         }
         const auto name = node.name;
-        const auto written = told(run->perform(command, halab::lab::Actor::Student));
+        const auto suffix = rejectionSuffix(run->perform(command, halab::lab::Actor::Student));
         (void)lab::act(*run, "reload", name);
-        return "write " + name + " " + command.file + " " + command.path + written;
+        return "write " + name + " " + command.file + " " + command.path + suffix;
     }
 
-    std::string silence(const Run& run)
+    std::string silenceAllAlerts(const StudentRun& run)
     {
         std::string name;
         for (const auto& node : run->exercise().nodes) {
@@ -253,17 +259,18 @@ private:
         }
         if (name.empty())
             return "nothing";
-        run->request(name, silenceOf(".+"), std::chrono::seconds{5}, [](const auto&) {});
+        run->request(name, makeSilenceRequest(".+"), std::chrono::seconds{5}, [](const auto&) {});
         return "silence all at " + name;
     }
 
-    std::string answer(const Run& run)
+    std::string answerRandomly(const StudentRun& run)
     {
-        for (const auto& check : run.spec().checks) {
+        for (const auto& check : run.stepSpec().checks) {
             const auto* question = check.predicate->question();
             if (!question)
                 continue;
-            const auto value = question->choices.empty() ? std::to_string(m_random.below(100)) : any(question->choices);
+            const auto value =
+                question->choices.empty() ? std::to_string(m_random.below(100)) : pickRandom(question->choices);
             run->answer(question->id, value);
             return "answer “" + value + "”";
         }

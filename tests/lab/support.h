@@ -19,7 +19,7 @@
 namespace QTest {
 
 template <>
-inline char* toString(const halab::lab::Verdict& verdict)
+inline char* toString(const halab::lab::ExerciseVerdict& verdict)
 {
     return qstrdup(std::string(halab::lab::verdictName(verdict)).c_str());
 }
@@ -134,14 +134,14 @@ struct LabFolder {
 /// A fault by its name in lab.yaml, as the student does it to a node.
 inline Status act(halab::lab::Session& session, const std::string& fault, const std::string& node)
 {
-    return session.perform({.fault = fault, .node = node, .other = {}}, halab::lab::Actor::Student);
+    return session.perform({.fault = fault, .node = node, .otherNode = {}}, halab::lab::Actor::Student);
 }
 
 /// What the student does to the link in this direction alone.
 inline Status setLink(
     halab::lab::Session& session, const std::string& from, const std::string& to, LinkFaults faults)
 {
-    return session.perform({.fault = "link", .node = from, .other = to, .link = faults}, halab::lab::Actor::Student);
+    return session.perform({.fault = "link", .node = from, .otherNode = to, .link = faults}, halab::lab::Actor::Student);
 }
 
 /// Solves step after step until the exercise is finished or something failed.

@@ -40,11 +40,11 @@ private Q_SLOTS:
         const auto in = halab::lab::intervalsOf(*workshop);
         QCOMPARE(in.scrape, halab::Duration(30s));
         QCOMPARE(in.evaluation, halab::Duration(1min)); // the file says nothing: the original's default
-        QCOMPARE(in.hold, halab::Duration(1min));
+        QCOMPARE(in.holdDuration, halab::Duration(1min));
         QCOMPARE(in.groupWait, halab::Duration(10s));
         QCOMPARE(in.groupInterval, halab::Duration(1min));
         const auto classroom = lab("seed: 42", "seed: 42", "classroom");
-        QCOMPARE(halab::lab::intervalsOf(*classroom).hold, halab::Duration(4s));
+        QCOMPARE(halab::lab::intervalsOf(*classroom).holdDuration, halab::Duration(4s));
     }
 
     void whatFollowsFromThem_data()

@@ -9,27 +9,27 @@
 
 namespace lt = halab::test::lab;
 
-namespace think_first_detail {
+namespace {
 
 /// Returns true if `title` states how many notifications or alerts there are, or of which kind.
-bool tellsResult(const std::string& title)
+bool revealsResult(const std::string& title)
 {
-    static const QRegularExpression result(
+    static const QRegularExpression resultPattern(
         QStringLiteral(
             "\\b(no|one|two)( further| second)? (notification|alert)s?\\b|only one alertmanager|twice|duplicate|false|"
             "\\bapart\\b|came back|is lost|is firing|stays quiet"),
         QRegularExpression::CaseInsensitiveOption);
-    return QString::fromStdString(title).contains(result);
+    return QString::fromStdString(title).contains(resultPattern);
 }
 
 /// Returns the checks that show the actual outcome of a prediction.
-std::vector<const halab::lab::Check*> resultsOf(const halab::lab::Exercise& exercise)
+std::vector<const halab::lab::Check*> predictionOutcomeChecks(const halab::lab::Exercise& exercise)
 {
     std::vector<const halab::lab::Check*> out;
     for (const auto& step : exercise.steps) {
         for (const auto& check : step.checks) {
             for (const auto* question : check.predicate->questions()) {
-                for (const auto& id : question->truth.checks)
+                for (const auto& id : question->outcome.checks)
                     out.push_back(exercise.check(id));
             }
         }
@@ -37,17 +37,17 @@ std::vector<const halab::lab::Check*> resultsOf(const halab::lab::Exercise& exer
     return out;
 }
 
-} // namespace think_first_detail
+} // namespace
 
-class ThinkFirstTest : public QObject {
+class TitleSpoilerTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aResultIsRecognised_data()
+    void detectsTitleThatRevealsResult_data()
     {
         QTest::addColumn<QString>("title");
         QTest::addColumn<bool>("tells");
-        const auto row = [](const char* title, bool tells) { QTest::newRow(title) << title << tells; };
+        const auto row = [](const char* title, bool reveals) { QTest::newRow(title) << title << reveals; };
         row("Two halves, two notifications", true);
         row("Why only one notification", true);
         row("No further notification", true);
@@ -56,14 +56,14 @@ private Q_SLOTS:
         row("Stop one Alertmanager", false);
     }
 
-    void aResultIsRecognised()
+    void detectsTitleThatRevealsResult()
     {
         QFETCH(QString, title);
         QFETCH(bool, tells);
-        QCOMPARE(think_first_detail::tellsResult(title.toStdString()), tells);
+        QCOMPARE(revealsResult(title.toStdString()), tells);
     }
 
-    void noTitleTellsTheResult_data()
+    void noTitleRevealsResult_data()
     {
         QTest::addColumn<QString>("lab");
         const auto machine = halab::makeMachineHost();
@@ -72,14 +72,14 @@ private Q_SLOTS:
                 QTest::newRow(lab.id.c_str()) << QString::fromStdString(lab.folder);
     }
 
-    void noTitleTellsTheResult()
+    void noTitleRevealsResult()
     {
         QFETCH(QString, lab);
         const auto machine = halab::makeMachineHost();
         const auto exercise = halab::lab::loadExercise(machine->host().disk(), lab.toStdString(), "classroom");
         QVERIFY(exercise);
         std::vector<std::string> titles;
-        for (const auto* check : think_first_detail::resultsOf(*exercise)) {
+        for (const auto* check : predictionOutcomeChecks(*exercise)) {
             QVERIFY2(!check->pass.empty(), check->id.c_str());
             titles.push_back(check->title);
         }
@@ -90,9 +90,9 @@ private Q_SLOTS:
         for (const auto& fork : exercise->forks)
             titles.push_back(fork.say);
         for (const auto& title : titles)
-            QVERIFY2(!think_first_detail::tellsResult(title), title.c_str());
+            QVERIFY2(!revealsResult(title), title.c_str());
     }
 };
 
-HALAB_TEST(ThinkFirstTest, "think_first")
+HALAB_TEST(TitleSpoilerTest, "think_first")
 #include "think_first_test.moc"

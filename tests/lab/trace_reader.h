@@ -17,7 +17,7 @@ namespace halab::test::lab {
 
 class TraceReader {
 public:
-    using Test = std::function<bool(const Event&)>;
+    using EventPredicate = std::function<bool(const Event&)>;
 
     /// Records `event`, unless it is a log line, a successful scrape or a gossip event.
     void add(const Event& event)
@@ -29,100 +29,103 @@ public:
 
     /// Returns the last event of one of `kinds` that satisfies `predicate`, or nullptr. An empty `node` matches any
     /// node.
-    const Event* last(
-        const std::set<std::string_view>& kinds, const std::string& node = {}, const Test& test = {}) const
+    const Event* findLast(const std::set<std::string_view>& kinds, const std::string& node = {},
+        const EventPredicate& predicate = {}) const
     {
         const auto found = std::find_if(m_events.rbegin(), m_events.rend(), [&](const Event& event) {
-            return (node.empty() || event.node == node) && kinds.contains(event.kind) && (!test || test(event));
+            return (node.empty() || event.node == node) && kinds.contains(event.kind) &&
+                (!predicate || predicate(event));
         });
         return found == m_events.rend() ? nullptr : &*found;
     }
-    std::vector<const Event*> all(std::string_view kind, const Test& test) const
+    std::vector<const Event*> findAll(std::string_view kind, const EventPredicate& predicate) const
     {
         std::vector<const Event*> out;
         for (const auto& event : m_events)
-            if (event.kind == kind && test(event))
+            if (event.kind == kind && predicate(event))
                 out.push_back(&event);
         return out;
     }
-    static Test has(const char* field, const std::string& value)
+    static EventPredicate fieldEquals(const char* field, const std::string& value)
     {
         return [=](const Event& event) { return event.fieldText(field) == value; };
     }
 
-    const Event* lifeOf(const std::string& node) const
+    const Event* lastLifecycleEvent(const std::string& node) const
     {
-        return last({kind::nodeStarted, kind::nodeStopping, kind::nodeStopped, kind::nodeKilled, kind::nodePaused,
-                        kind::nodeResumed, kind::nodeFailed},
+        return findLast({kind::nodeStarted, kind::nodeStopping, kind::nodeStopped, kind::nodeKilled, kind::nodePaused,
+                            kind::nodeResumed, kind::nodeFailed},
             node);
     }
     /// Returns "running", "stopping", "stopped", "killed", "paused" or "failed".
     std::string stateOf(const std::string& node) const
     {
-        const auto* event = lifeOf(node);
-        const auto word = event ? event->kind.substr(event->kind.find('.') + 1) : std::string("stopped");
-        return word == "started" || word == "resumed" ? "running" : word;
+        const auto* event = lastLifecycleEvent(node);
+        const auto state = event ? event->kind.substr(event->kind.find('.') + 1) : std::string("stopped");
+        return state == "started" || state == "resumed" ? "running" : state;
     }
     /// Returns the ID of the node's latest start event, or 0 if it never started.
-    EventId startOf(const std::string& node) const
+    EventId lastStartId(const std::string& node) const
     {
-        const auto* start = last({kind::nodeStarted}, node);
+        const auto* start = findLast({kind::nodeStarted}, node);
         return start ? start->id : 0;
     }
-    bool isCut(const std::string& from, const std::string& to, EventId before = ~EventId{}) const
+    bool isLinkCut(const std::string& from, const std::string& to, EventId before = ~EventId{}) const
     {
-        const auto* change = last({kind::linkChanged}, {}, [&](const Event& event) {
+        const auto* change = findLast({kind::linkChanged}, {}, [&](const Event& event) {
             return event.id < before && event.fieldText("from") == from && event.fieldText("to") == to;
         });
         return change && change->fieldText("state") == "cut";
     }
     /// Counts the distinct values of the field `key` that had an `onKind` event since `node` last started, and no
     /// `offKind` event afterwards.
-    int countOn(const std::string& node, const char* key, std::string_view on, std::string_view off) const
+    int countActive(const std::string& node, const char* key, std::string_view onKind, std::string_view offKind) const
     {
         std::set<std::string> out;
-        const auto start = startOf(node);
+        const auto start = lastStartId(node);
         for (const auto& event : m_events) {
-            if (event.node == node && event.id > start && event.kind == on)
+            if (event.node == node && event.id > start && event.kind == onKind)
                 out.insert(event.fieldText(key));
-            else if (event.node == node && event.kind == off)
+            else if (event.node == node && event.kind == offKind)
                 out.erase(event.fieldText(key));
         }
         return int(out.size());
     }
     /// Returns true if the sender of `duplicate` had merged a notification log entry for the group of `first` before it
     /// began to notify.
-    bool hadEntry(const Event& first, const Event& again) const
+    bool hadNflogEntry(const Event& first, const Event& duplicate) const
     {
-        const auto isOfGroup = has("group", first.fieldText("group"));
-        const auto* look = last({kind::notificationSend}, again.fieldText("from"), [&](const Event& event) {
-            return event.id < again.id && isOfGroup(event) && event.fieldInteger("attempt") == 1;
-        });
-        return look && last({kind::nflogMerged}, look->node, [&](const Event& event) {
-            return event.id > first.id && event.id < look->id && isOfGroup(event) &&
+        const auto isOfGroup = fieldEquals("group", first.fieldText("group"));
+        const auto* firstAttempt =
+            findLast({kind::notificationSend}, duplicate.fieldText("from"), [&](const Event& event) {
+                return event.id < duplicate.id && isOfGroup(event) && event.fieldInteger("attempt") == 1;
+            });
+        return firstAttempt && findLast({kind::nflogMerged}, firstAttempt->node, [&](const Event& event) {
+            return event.id > first.id && event.id < firstAttempt->id && isOfGroup(event) &&
                 (event.fieldInteger("firing") > 0) == (first.fieldText("status") == "firing");
         });
     }
 
     /// Returns the notifications received from event `since` on that match `filter`, the `notification:` mapping of a
     /// check. `resolve` expands roles and variables.
-    std::vector<const Event*> notifications(
-        const yaml::Node& wanted, EventId since, const std::function<std::string(const std::string&)>& meant) const
+    std::vector<const Event*> matchingNotifications(
+        const yaml::Node& filter, EventId since, const std::function<std::string(const std::string&)>& resolve) const
     {
-        const auto fits = [&](const char* key, const std::string& value) {
-            const auto* one = wanted.find(key);
-            return !one || meant(one->scalar) == value ||
-                std::ranges::any_of(one->items, [&](const yaml::Node& item) { return item.scalar == value; });
+        const auto matches = [&](const char* key, const std::string& value) {
+            const auto* expected = filter.find(key);
+            return !expected || resolve(expected->scalar) == value ||
+                std::ranges::any_of(expected->items, [&](const yaml::Node& item) { return item.scalar == value; });
         };
-        const auto* labels = wanted.find("match");
-        return all(kind::notificationReceived, [&](const Event& event) {
+        const auto* labels = filter.find("match");
+        return findAll(kind::notificationReceived, [&](const Event& event) {
             const auto alerts = std::to_string(event.fieldInteger("firing") + event.fieldInteger("resolved"));
-            const auto carries = [&](const auto& label) {
-                return hasLabel(event, label.key.scalar, meant(label.value.scalar));
+            const auto matchesLabel = [&](const auto& label) {
+                return hasLabel(event, label.key.scalar, resolve(label.value.scalar));
             };
-            return event.id >= since && fits("receiver", event.node) && fits("status", event.fieldText("status")) &&
-                fits("from", event.fieldText("from")) && fits("alerts", alerts) && fits("reason", reasonOf(event)) &&
-                (!labels || std::ranges::all_of(labels->members, carries));
+            return event.id >= since && matches("receiver", event.node) &&
+                matches("status", event.fieldText("status")) && matches("from", event.fieldText("from")) &&
+                matches("alerts", alerts) && matches("reason", sendReasonOf(event)) &&
+                (!labels || std::ranges::all_of(labels->members, matchesLabel));
         });
     }
 
@@ -134,7 +137,7 @@ private:
         return (name == "instance" ? text.find(value) != std::string::npos : text == value) ||
             (event.fieldText("group") + event.fieldText("labels")).find(pair) != std::string::npos;
     }
-    std::string reasonOf(const Event& arrival) const
+    std::string sendReasonOf(const Event& arrival) const
     {
         const auto sent = std::find_if(&arrival, m_events.data() + m_events.size(), [&](const Event& event) {
             return event.kind == kind::notificationSent && event.node == arrival.fieldText("from") &&

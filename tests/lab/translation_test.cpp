@@ -11,14 +11,14 @@
 
 namespace lt = halab::test::lab;
 using namespace std::chrono_literals;
-using halab::lab::Translation;
+using halab::lab::LabTranslation;
 
 class TranslationTest : public QObject {
     Q_OBJECT
 
     /// A temporary folder that holds a lab.yaml and its translations.
-    struct Folder {
-        explicit Folder(const std::string& lab) { write("lab.yaml", lab); }
+    struct TempLabFolder {
+        explicit TempLabFolder(const std::string& lab) { write("lab.yaml", lab); }
         void write(const char* name, const std::string& text) const
         {
             QFile file(folder.filePath(QString::fromLatin1(name)));
@@ -33,18 +33,22 @@ class TranslationTest : public QObject {
     };
 
     /// Returns a German translation file with the given YAML list of {en, de} entries.
-    static std::string pairs(const std::string& list) { return "language: de\nmade_by: model\ntexts:\n" + list; }
+    static std::string germanTranslationYaml(const std::string& entries)
+    {
+        return "language: de\nmade_by: model\ntexts:\n" + entries;
+    }
 
 private Q_SLOTS:
-    void aReaderSeesTheTranslation()
+    void showsTranslatedText()
     {
-        const Folder folder(lt::smallLab());
+        const TempLabFolder folder(lt::smallLab());
         folder.write("lab.de.yaml",
-            pairs("  - en: A small lab\n    de: Ein kleines Labor\n"
-                  "  - en: Stop the hook   within\n      {{patience}}.\n    de: Halte den Haken an, und zwar in "
-                  "{{patience}}.\n"
-                  "  - en: two seconds\n    de: zwei Sekunden\n"
-                  "  - en: Stop it\n    de: \"\"\n"));
+            germanTranslationYaml(
+                "  - en: A small lab\n    de: Ein kleines Labor\n"
+                "  - en: Stop the hook   within\n      {{patience}}.\n    de: Halte den Haken an, und zwar in "
+                "{{patience}}.\n"
+                "  - en: two seconds\n    de: zwei Sekunden\n"
+                "  - en: Stop it\n    de: \"\"\n"));
         auto exercise = halab::lab::loadExercise(folder.disk, folder.path(), "fast");
         QVERIFY(exercise.has_value());
         halab::lab::translate(folder.disk, "de", *exercise);
@@ -57,37 +61,38 @@ private Q_SLOTS:
     }
 
     /// The application language selects the translation. An answer is stored as the untranslated choice.
-    void aRunIsReadAndAnsweredInIt()
+    void translatesGuideButNotStoredAnswers()
     {
-        const Folder folder(lt::smallLab());
+        const TempLabFolder folder(lt::smallLab());
         folder.write("lab.de.yaml",
-            pairs("  - {en: \"What happened?\", de: \"Was war?\"}\n  - {en: it stopped, de: er hielt an}\n"
-                  "  - {en: Indeed., de: Genau.}\n"));
-        halab::Words::speak("de", nullptr);
-        const auto english = qScopeGuard([] { halab::Words::speak("en", nullptr); });
+            germanTranslationYaml(
+                "  - {en: \"What happened?\", de: \"Was war?\"}\n  - {en: it stopped, de: er hielt an}\n"
+                "  - {en: Indeed., de: Genau.}\n"));
+        halab::I18n::setLanguage("de", nullptr);
+        const auto restoreEnglish = qScopeGuard([] { halab::I18n::setLanguage("en", nullptr); });
         auto session = halab::lab::Session::open(
             {.labFolder = folder.path(), .runtime = "simulated", .headless = true, .records = true});
         QVERIFY(session.has_value());
         QVERIFY(lt::playSolved(**session, 5min));
         const auto guide = (*session)->snapshot().guide;
-        QVERIFY(!guide.translation.empty()); // credits the translator
+        QVERIFY(!guide.translationNote.empty()); // credits the translator
         const auto& check = guide.steps.back().checks.front();
         const auto& question = check.questions.front();
-        QCOMPARE(question.ask, std::string("Was war?"));
+        QCOMPARE(question.prompt, std::string("Was war?"));
         QCOMPARE(question.answer, std::string("it stopped"));
-        QCOMPARE(question.shown(question.answer), std::string("er hielt an"));
-        QCOMPARE(question.shown("it sang"), std::string("it sang"));
+        QCOMPARE(question.displayText(question.answer), std::string("er hielt an"));
+        QCOMPARE(question.displayText("it sang"), std::string("it sang"));
         QCOMPARE(check.text, std::string("Genau."));
-        QCOMPARE(check.verdict, halab::lab::Verdict::Pass);
+        QCOMPARE(check.verdict, halab::lab::ExerciseVerdict::Pass);
         // The recording is translated too.
         const auto recording = halab::lab::readRecording((*session)->recording({}).value_or(""));
         QVERIFY2(recording.has_value(), recording ? "" : recording.error().toString().c_str());
-        const auto account = halab::lab::accountOf(*recording);
-        QVERIFY(account.has_value());
-        QCOMPARE(account->guide.steps.back().checks.front().text, std::string("Genau."));
+        const auto summary = halab::lab::summarizeRecording(*recording);
+        QVERIFY(summary.has_value());
+        QCOMPARE(summary->guide.steps.back().checks.front().text, std::string("Genau."));
     }
 
-    void aMistakeInItLeavesTheOriginal_data()
+    void fallsBackToOriginalIfTranslationIsInvalid_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("complaint");
@@ -97,16 +102,17 @@ private Q_SLOTS:
         row("another language", "language: fr\nmade_by: people\ntexts: []\n", "the file name says “de”");
         row("nobody made it", "language: de\ntexts: []\n", "needs the key “made_by”");
         row("no list", "language: de\nmade_by: people\ntexts: {a: b}\n", "must be a list of {en, de}");
-        row("twice", pairs("  - {en: Stop it, de: Halt}\n  - {en: Stop  it, de: Stopp}\n"), "is translated twice");
-        row("a third language", pairs("  - {en: Stop it, de: Halt, fr: Stop}\n"), "unknown key “fr”");
+        row("twice", germanTranslationYaml("  - {en: Stop it, de: Halt}\n  - {en: Stop  it, de: Stopp}\n"),
+            "is translated twice");
+        row("a third language", germanTranslationYaml("  - {en: Stop it, de: Halt, fr: Stop}\n"), "unknown key “fr”");
         row("no YAML", "language: [", "lab.de.yaml:");
     }
 
-    void aMistakeInItLeavesTheOriginal()
+    void fallsBackToOriginalIfTranslationIsInvalid()
     {
         QFETCH(QString, text);
         QFETCH(QString, complaint);
-        const Folder folder(lt::smallLab());
+        const TempLabFolder folder(lt::smallLab());
         folder.write("lab.de.yaml", text.toStdString());
         auto exercise = halab::lab::loadExercise(folder.disk, folder.path());
         QVERIFY(exercise.has_value());
@@ -120,36 +126,36 @@ private Q_SLOTS:
     void idsOfChoicesAreNotTranslated()
     {
         const auto machine = halab::makeMachineHost();
-        const auto all =
-            halab::lab::translatableOf(machine->host().disk(), lt::sourceFolder() + "/labs/name-the-cause");
-        QVERIFY(all.has_value());
-        const auto isAsked = [&](const char* text) {
-            return std::ranges::any_of(all->texts, [&](const auto& one) { return one.text == text; });
+        const auto translatable =
+            halab::lab::collectTranslatableTexts(machine->host().disk(), lt::sourceFolder() + "/labs/name-the-cause");
+        QVERIFY(translatable.has_value());
+        const auto isTranslatable = [&](const char* text) {
+            return std::ranges::any_of(translatable->texts, [&](const auto& entry) { return entry.text == text; });
         };
-        QVERIFY(!isAsked("same-moment"));
-        QVERIFY(isAsked("Two notifications for the same group at the same moment"));
+        QVERIFY(!isTranslatable("same-moment"));
+        QVERIFY(isTranslatable("Two notifications for the same group at the same moment"));
     }
 
-    void whatIsMissingIsPrintedReadyToFillIn()
+    void printsTemplateForMissingTranslations()
     {
-        const Folder folder(lt::smallLab());
-        const auto all = halab::lab::translatableOf(folder.disk, folder.path());
-        QVERIFY(all.has_value());
-        const auto missing = halab::lab::missingIn(nullptr, *all);
+        const TempLabFolder folder(lt::smallLab());
+        const auto translatable = halab::lab::collectTranslatableTexts(folder.disk, folder.path());
+        QVERIFY(translatable.has_value());
+        const auto missing = halab::lab::findMissingTranslations(nullptr, *translatable);
         std::vector<std::string> texts;
-        for (const auto& one : missing)
-            texts.push_back(one.text);
-        for (const char* wanted : {"A small lab", "ten seconds", "two seconds", "the hook runs", "Stop it"})
-            QVERIFY2(std::ranges::find(texts, wanted) != texts.end(), wanted);
+        for (const auto& entry : missing)
+            texts.push_back(entry.text);
+        for (const char* expected : {"A small lab", "ten seconds", "two seconds", "the hook runs", "Stop it"})
+            QVERIFY2(std::ranges::find(texts, expected) != texts.end(), expected);
         // The printed template is a valid translation file with empty entries.
-        folder.write("lab.de.yaml", halab::lab::asPairs(missing, "de", true));
-        const auto read = halab::lab::loadTranslation(folder.disk, folder.path() + "/lab.yaml", "de");
-        QVERIFY2(read.has_value(), read ? "" : read.error().toString().c_str());
-        QCOMPARE((*read)->pairs().size(), missing.size());
-        QCOMPARE(halab::lab::missingIn(read->get(), *all).size(), missing.size());
+        folder.write("lab.de.yaml", halab::lab::formatTranslationStubs(missing, "de", true));
+        const auto loaded = halab::lab::loadTranslation(folder.disk, folder.path() + "/lab.yaml", "de");
+        QVERIFY2(loaded.has_value(), loaded ? "" : loaded.error().toString().c_str());
+        QCOMPARE((*loaded)->pairs().size(), missing.size());
+        QCOMPARE(halab::lab::findMissingTranslations(loaded->get(), *translatable).size(), missing.size());
     }
 
-    void whatIsOddIsTold_data()
+    void warnsAboutSuspiciousTranslation_data()
     {
         QTest::addColumn<QString>("source");
         QTest::addColumn<QString>("text");
@@ -167,32 +173,33 @@ private Q_SLOTS:
         row("Cut it", "Trenne die beiden voneinander, und zwar sofort", "too-long");
     }
 
-    void whatIsOddIsTold()
+    void warnsAboutSuspiciousTranslation()
     {
         QFETCH(QString, source);
         QFETCH(QString, text);
         QFETCH(QString, rule);
-        Translation translation;
+        LabTranslation translation;
         QVERIFY(translation.add({.source = source.toStdString(), .text = text.toStdString(), .line = 4}));
-        const halab::lab::Translatable all{
-            .texts = {{.text = source.toStdString(), .line = 1}}, .names = {"hook", "spare-1"}};
-        const auto faults = halab::lab::faultsOf(translation, all);
+        const halab::lab::TranslatableTexts translatable{
+            .texts = {{.text = source.toStdString(), .line = 1}}, .nodeNames = {"hook", "spare-1"}};
+        const auto faults = halab::lab::findTranslationIssues(translation, translatable);
         QCOMPARE(faults.size(), rule.isEmpty() ? std::size_t{0} : std::size_t{1});
         if (!faults.empty()) {
             QCOMPARE(QString::fromStdString(std::string(faults.front().rule)), rule);
             QCOMPARE(faults.front().line, 4);
         }
-        const auto later =
-            halab::lab::faultsOf(translation, {.texts = {{.text = "Something else", .line = 1}}, .names = {}});
-        QCOMPARE(QString::fromStdString(std::string(later.front().rule)), QStringLiteral("left-over"));
+        const auto faultsAfterSourceChange = halab::lab::findTranslationIssues(
+            translation, {.texts = {{.text = "Something else", .line = 1}}, .nodeNames = {}});
+        QCOMPARE(
+            QString::fromStdString(std::string(faultsAfterSourceChange.front().rule)), QStringLiteral("left-over"));
     }
 
-    void languagesAreNamesOfFiles()
+    void validatesLanguageCodeAndBuildsFileName()
     {
         for (const char* good : {"de", "fr", "pt_BR", "gsw"})
-            QVERIFY2(halab::lab::isLanguage(good), good);
+            QVERIFY2(halab::lab::isValidLanguageCode(good), good);
         for (const char* bad : {"", "d", "DE", "../x", "de_", "de_ch", "deutsch", "de_CHE"})
-            QVERIFY2(!halab::lab::isLanguage(bad), bad);
+            QVERIFY2(!halab::lab::isValidLanguageCode(bad), bad);
         QCOMPARE(halab::lab::translationFile("labs/ghost/lab.yaml", "de"), std::string("labs/ghost/lab.de.yaml"));
     }
 };

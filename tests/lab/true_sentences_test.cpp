@@ -8,7 +8,7 @@
 
 namespace lt = halab::test::lab;
 
-namespace true_sentences_detail {
+namespace {
 
 using halab::lab::Actor;
 using halab::lab::LabCommand;
@@ -18,15 +18,15 @@ using std::chrono::seconds;
 /// steps are skipped.
 class CarelessStudent {
 public:
-    CarelessStudent(const std::string& folder, int seed, lt::FactCheck::Tally& tally)
+    CarelessStudent(const std::string& folder, int seed, lt::FactCheck::ClaimCounts& tally)
         : m_random(std::uint64_t(seed) * 1000 + qChecksum(QByteArray::fromStdString(folder.substr(folder.rfind('/')))))
         , m_session(std::move(*halab::lab::Session::open({.labFolder = folder,
               .runtime = "simulated",
               .timing = "classroom",
               .seed = std::uint64_t(seed),
               .headless = true,
-              .listener = [this](const halab::Event& event) { hear(event); }})))
-        , m_check(*m_session, m_trace, tally)
+              .listener = [this](const halab::Event& event) { recordStartupEvent(event); }})))
+        , m_factCheck(*m_session, m_trace, tally)
     {
         // The session listener receives redacted events, so subscribe to the trace directly.
         m_subscription =
@@ -41,55 +41,56 @@ public:
     {
         const auto& runner = m_session->runner();
         m_session->world().runUntil([&] { return runner.isReady(); }, std::chrono::minutes{10});
-        while (runner.step() && m_check.objections().empty()) {
+        while (runner.step() && m_factCheck.contradictions().empty()) {
             const int step = runner.currentStep();
-            const auto isOver = [&] { return runner.currentStep() != step; };
-            m_story += "\n" + runner.step()->id + ":";
-            for (auto left = odds > 0 && m_random.below(odds) == 0 ? 1 + m_random.below(2) : 0; left > 0 && !isOver();
-                 --left) {
+            const auto isStepDone = [&] { return runner.currentStep() != step; };
+            m_actionLog += "\n" + runner.step()->id + ":";
+            for (auto remaining = odds > 0 && m_random.below(odds) == 0 ? 1 + m_random.below(2) : 0;
+                 remaining > 0 && !isStepDone(); --remaining) {
                 makeMistake();
-                watch(seconds{1 + m_random.below(8)});
+                runAndVerify(seconds{1 + m_random.below(8)});
             }
-            if (!isOver())
+            if (!isStepDone())
                 doStep();
-            watch(seconds{runner.step() && !runner.step()->rounds.empty() ? 300
-                          : odds > 0                                      ? 45
-                                                                          : 600},
-                [&] { return !m_session->isSolving() && (isOver() || runner.hasFailed()); });
-            if (!isOver() || m_random.below(4) > 0)
-                putRight();
-            if (isOver())
+            runAndVerify(seconds{runner.step() && !runner.step()->rounds.empty() ? 300
+                                 : odds > 0                                      ? 45
+                                                                                 : 600},
+                [&] { return !m_session->isSolving() && (isStepDone() || runner.hasFailed()); });
+            if (!isStepDone() || m_random.below(4) > 0)
+                undoMistakes();
+            if (isStepDone())
                 continue;
-            watch(seconds{12});
-            m_story += " skip";
-            (void)(isOver() ? halab::Status{} : m_session->skipStep());
+            runAndVerify(seconds{12});
+            m_actionLog += " skip";
+            (void)(isStepDone() ? halab::Status{} : m_session->skipStep());
         }
-        m_check.why();
+        m_factCheck.verifyWhyPage();
     }
 
     /// Returns the statements that contradict the trace, followed by the action log. Empty if there are none.
-    std::string objections() const
+    std::string mismatchReport() const
     {
-        return m_check.objections().empty() ? "" : halab::joined(m_check.objections(), "\n") + m_story;
+        return m_factCheck.contradictions().empty() ? ""
+                                                    : halab::joined(m_factCheck.contradictions(), "\n") + m_actionLog;
     }
     halab::lab::GuideView guide() const { return m_session->snapshot().guide; }
 
 private:
-    void hear(const halab::Event& event)
+    void recordStartupEvent(const halab::Event& event)
     {
         if (m_subscription == 0)
             m_trace.add(event);
     }
 
     /// Runs for `duration` or until `done`, and periodically verifies the displayed text against the trace.
-    void watch(
-        seconds time, const std::function<bool()>& done = [] { return false; })
+    void runAndVerify(
+        seconds duration, const std::function<bool()>& done = [] { return false; })
     {
-        constexpr std::chrono::milliseconds every{1900};
-        const auto end = m_session->world().now() + time;
-        while (!m_session->world().runUntil(done, every) && m_session->world().now() < end)
-            m_check.look();
-        m_check.look();
+        constexpr std::chrono::milliseconds verifyInterval{1900};
+        const auto end = m_session->world().now() + duration;
+        while (!m_session->world().runUntil(done, verifyInterval) && m_session->world().now() < end)
+            m_factCheck.verifyCurrentViews();
+        m_factCheck.verifyCurrentViews();
     }
 
     /// Solves the current step. Predictions are answered as the student, because the guide gives feedback only on the
@@ -102,62 +103,62 @@ private:
         for (const auto& check : step.checks) {
             for (const auto* question : check.predicate->questions())
                 m_session->answer(question->id,
-                    question->choices.empty() ? std::to_string(int(question->max)) : question->right.front());
+                    question->choices.empty() ? std::to_string(int(question->max)) : question->correctChoices.front());
         }
         if (m_session->runner().step() == &step)
             (void)m_session->solveStep();
     }
 
-    template <class T> const T& any(const std::vector<T>& list) { return list.at(m_random.below(list.size())); }
+    template <class T> const T& pickRandom(const std::vector<T>& list) { return list.at(m_random.below(list.size())); }
 
-    void act(const LabCommand& command, const std::vector<LabCommand>& cures = {})
+    void perform(const LabCommand& command, const std::vector<LabCommand>& undoCommands = {})
     {
         if (!m_session->perform(command, Actor::Student))
             return;
-        m_story += " " + command.fault + " " + command.node + " " + command.other + command.file + ";";
-        m_cures.insert(m_cures.begin(), cures.begin(), cures.end());
+        m_actionLog += " " + command.fault + " " + command.node + " " + command.otherNode + command.file + ";";
+        m_undoCommands.insert(m_undoCommands.begin(), undoCommands.begin(), undoCommands.end());
     }
 
-    void putRight()
+    void undoMistakes()
     {
-        for (const auto& cure : std::exchange(m_cures, {}))
-            act(cure);
+        for (const auto& undo : std::exchange(m_undoCommands, {}))
+            perform(undo);
     }
 
     void makeMistake()
     {
-        static const std::vector<std::pair<std::string, std::string>> verbs{
+        static const std::vector<std::pair<std::string, std::string>> faultsWithUndo{
             {"stop", "start"}, {"stop", "start"}, {"kill", "start"}, {"pause", "resume"}, {"restart", "start"}};
-        const auto node = any(m_session->exercise().nodes);
-        const auto to = [&](const std::string& fault) {
-            return LabCommand{.fault = fault, .node = node.name, .other = {}};
+        const auto node = pickRandom(m_session->exercise().nodes);
+        const auto makeCommand = [&](const std::string& fault) {
+            return LabCommand{.fault = fault, .node = node.name, .otherNode = {}};
         };
         const bool isAlertmanager = node.kind == halab::lab::NodeKind::Alertmanager;
-        const auto sort = m_random.below(8);
-        if (sort < 2) {
-            const auto link = any(m_session->snapshot().links);
-            act({.fault = "partition", .node = link.from, .other = link.to},
-                {{.fault = "heal", .node = link.from, .other = link.to}});
-        } else if (sort == 2 && !node.files.empty()) {
-            auto broken = to("config.set"), whole = broken;
-            broken.file = whole.file = node.files.begin()->first;
-            whole.text = node.files.begin()->second;
-            broken.text = whole.text + "\nnonsense: [\n";
-            act(broken, {whole, to("reload"), to("start")});
-            act(to(m_random.below(2) == 0 ? "reload" : "restart"));
-        } else if (sort == 3 && isAlertmanager) {
-            m_session->request(node.name, lt::silenceOf(".+"), seconds{5}, [](const auto& /*answer*/) {});
-            m_story += " silence all;";
-        } else if (sort == 4 && isAlertmanager) {
-            auto flag = to("args.set");
+        const auto mistakeKind = m_random.below(8);
+        if (mistakeKind < 2) {
+            const auto link = pickRandom(m_session->snapshot().links);
+            perform({.fault = "partition", .node = link.from, .otherNode = link.to},
+                {{.fault = "heal", .node = link.from, .otherNode = link.to}});
+        } else if (mistakeKind == 2 && !node.files.empty()) {
+            auto broken = makeCommand("config.set"), original = broken;
+            broken.file = original.file = node.files.begin()->first;
+            original.text = node.files.begin()->second;
+            broken.text = original.text + "\nnonsense: [\n";
+            perform(broken, {original, makeCommand("reload"), makeCommand("start")});
+            perform(makeCommand(m_random.below(2) == 0 ? "reload" : "restart"));
+        } else if (mistakeKind == 3 && isAlertmanager) {
+            m_session->request(node.name, lt::makeSilenceRequest(".+"), seconds{5}, [](const auto& /*answer*/) {});
+            m_actionLog += " silence all;";
+        } else if (mistakeKind == 4 && isAlertmanager) {
+            auto flag = makeCommand("args.set");
             flag.flags = {{"data.retention", {"100h"}}};
-            act(flag, {to("restart")});
-            act(to("reload"));
-        } else if (sort == 5 && m_session->play()) {
-            m_story += " play;";
+            perform(flag, {makeCommand("restart")});
+            perform(makeCommand("reload"));
+        } else if (mistakeKind == 5 && m_session->play()) {
+            m_actionLog += " play;";
         } else {
-            const auto& [fault, cure] = any(verbs);
-            act(to(fault), {to(cure)});
+            const auto& [fault, undo] = pickRandom(faultsWithUndo);
+            perform(makeCommand(fault), {makeCommand(undo)});
         }
     }
 
@@ -165,32 +166,32 @@ private:
     lt::TraceReader m_trace;
     int m_subscription = 0;
     std::unique_ptr<halab::lab::Session> m_session;
-    lt::FactCheck m_check;
-    std::vector<LabCommand> m_cures;
-    std::string m_story;
+    lt::FactCheck m_factCheck;
+    std::vector<LabCommand> m_undoCommands;
+    std::string m_actionLog;
 };
 
-} // namespace true_sentences_detail
+} // namespace
 
-class TrueSentencesTest : public QObject {
+class MessageAccuracyTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void afterMistakes_data()
+    static void messagesMatchTraceAfterMistakes_data()
     {
-        lt::any_way::labs([](const std::string& /*id*/) { return true; });
+        lt::any_way::addLabRows([](const std::string& /*id*/) { return true; });
     }
 
-    void afterMistakes()
+    void messagesMatchTraceAfterMistakes()
     {
         QFETCH(const QString, lab);
         QFETCH(const int, seed);
-        true_sentences_detail::CarelessStudent student(lab.toStdString(), seed, m_tally);
+        CarelessStudent student(lab.toStdString(), seed, m_tally);
         student.play(2);
-        QVERIFY2(student.objections().empty(), student.objections().c_str());
+        QVERIFY2(student.mismatchReport().empty(), student.mismatchReport().c_str());
     }
 
-    static void eachPredictionIsAnswered_data()
+    static void explainsOutcomeOfEachPrediction_data()
     {
         QTest::addColumn<QString>("lab");
         const auto machine = halab::makeMachineHost();
@@ -202,43 +203,44 @@ private Q_SLOTS:
     }
 
     /// The step that shows the actual outcome must also give a reason for it.
-    void eachPredictionIsAnswered()
+    void explainsOutcomeOfEachPrediction()
     {
         QFETCH(const QString, lab);
-        true_sentences_detail::CarelessStudent student(lab.toStdString(), 1, m_tally);
+        CarelessStudent student(lab.toStdString(), 1, m_tally);
         student.play(0);
-        QVERIFY2(student.objections().empty(), student.objections().c_str());
-        std::set<std::string> asked, answered;
+        QVERIFY2(student.mismatchReport().empty(), student.mismatchReport().c_str());
+        std::set<std::string> asked, explained;
         for (const auto& step : student.guide().steps) {
             for (const auto& check : step.checks)
                 for (const auto& question : check.questions)
                     if (step.kind == "predict")
                         asked.insert(question.id);
-            for (const auto& one : step.predictions) {
-                qInfo("%s %s. %s", one.ask.c_str(), one.shown(one.truth).c_str(), one.because.c_str());
-                if (!one.because.empty() || !one.sum.empty())
-                    answered.insert(one.id);
+            for (const auto& prediction : step.predictions) {
+                qInfo("%s %s. %s", prediction.prompt.c_str(), prediction.displayText(prediction.actualAnswer).c_str(),
+                    prediction.explanation.c_str());
+                if (!prediction.explanation.empty() || !prediction.latencyParts.empty())
+                    explained.insert(prediction.id);
             }
         }
-        QCOMPARE(halab::joined(answered), halab::joined(asked));
+        QCOMPARE(halab::joined(explained), halab::joined(asked));
     }
 
     /// Verifies that every category of statement was seen, because a pattern that no longer matches checks nothing.
     void cleanupTestCase()
     {
-        for (const auto& [sort, count] : m_tally)
-            qInfo("%6d %s", count, sort.c_str());
+        for (const auto& [category, count] : m_tally)
+            qInfo("%6d %s", count, category.c_str());
         if (QCoreApplication::arguments().size() > 2)
             return; // only selected rows were run
-        for (const auto* sort :
+        for (const auto* category :
             {"card: count", "card: time", "card: cause", "card: wait", "guide: count", "guide: time", "guide: node",
                 "guide: cause", "guide: sum", "prediction", "prediction: cause", "why: cause", "why: time"})
-            QVERIFY2(m_tally[sort] > 0, sort);
+            QVERIFY2(m_tally[category] > 0, category);
     }
 
 private:
-    lt::FactCheck::Tally m_tally;
+    lt::FactCheck::ClaimCounts m_tally;
 };
 
-HALAB_TEST(TrueSentencesTest, "true_sentences")
+HALAB_TEST(MessageAccuracyTest, "true_sentences")
 #include "true_sentences_test.moc"

@@ -12,7 +12,7 @@ namespace lt = halab::test::lab;
 class VariationTest : public QObject {
     Q_OBJECT
 
-    static halab::Result<halab::lab::PlayedVariation> play(const halab::lab::Variation& variation)
+    static halab::Result<halab::lab::VariationResult> runVariation(const halab::lab::Variation& variation)
     {
         const auto run = halab::lab::VariationRun::open(variation);
         HALAB_TRY(run);
@@ -20,27 +20,27 @@ class VariationTest : public QObject {
             isOver = (*run)->advance();
             HALAB_TRY(isOver);
         }
-        return (*run)->take();
+        return (*run)->takeResult();
     }
 
     /// Returns the number of notifications and the whole seconds from the first to the last, such as "2 in 3".
-    static QString arrivals(const halab::lab::PlayedVariation& played)
+    static QString summarizeNotifications(const halab::lab::VariationResult& played)
     {
         std::vector<halab::Time> times;
         for (const auto& event : played.events)
             if (event.kind == halab::kind::notificationReceived && event.at >= played.frames.front()->now)
                 times.push_back(event.at);
-        const auto apart = times.empty() ? 0 : int(halab::seconds(times.back() - times.front()) + 0.25);
-        return QStringLiteral("%1 in %2").arg(times.size()).arg(apart);
+        const auto spreadSeconds = times.empty() ? 0 : int(halab::seconds(times.back() - times.front()) + 0.25);
+        return QStringLiteral("%1 in %2").arg(times.size()).arg(spreadSeconds);
     }
 
-    static std::string withSlider(const std::string& slider)
+    static std::string smallLabWithSlider(const std::string& slider)
     {
         return lt::with(lt::smallLab(), "    hints:\n", "    slider: " + slider + "\n    hints:\n");
     }
 
 private Q_SLOTS:
-    static void eachValueShowsTheLesson_data()
+    static void eachSliderValueGivesExpectedNotifications_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("timing");
@@ -59,7 +59,7 @@ private Q_SLOTS:
         row("ghost", "workshop", "7s", "4 in 12, 4 in 12, 4 in 13, 4 in 16, 2 in 13, 2 in 15, 2 in 20");
     }
 
-    static void eachValueShowsTheLesson()
+    static void eachSliderValueGivesExpectedNotifications()
     {
         QFETCH(const QString, lab);
         QFETCH(const QString, timing);
@@ -67,29 +67,30 @@ private Q_SLOTS:
         const auto exercise =
             halab::lab::loadExercise(halab::makeMachineHost()->host().disk(), folder, timing.toStdString());
         QVERIFY(exercise);
-        const auto step = std::ranges::find_if(exercise->steps, [](const auto& one) { return one.slider.has_value(); });
+        const auto step =
+            std::ranges::find_if(exercise->steps, [](const auto& candidate) { return candidate.slider.has_value(); });
         QVERIFY(step != exercise->steps.end());
         QTEST(QString::fromStdString(step->slider->values.at(step->slider->start)), "start");
         QStringList outcomes;
         for (std::size_t value = 0; value < step->slider->values.size(); ++value) {
-            const auto played = play({.labFolder = folder,
+            const auto played = runVariation({.labFolder = folder,
                 .timing = exercise->timing,
                 .index = std::size_t(step - exercise->steps.begin()),
-                .value = value});
+                .sliderValueIndex = value});
             QVERIFY2(played, played ? "" : played.error().toString().c_str());
-            outcomes << arrivals(*played);
+            outcomes << summarizeNotifications(*played);
             QVERIFY(played->summary.starts_with(outcomes.back().section(u' ', 0, 0).toStdString() + " notification"));
         }
         QTEST(outcomes.join(QStringLiteral(", ")), "outcomes");
     }
 
-    static void eachWhatIfIsPlayedToItsEnd()
+    static void eachWhatIfRunsToCompletion()
     {
         const auto machine = halab::makeMachineHost();
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs")) {
             const auto forks = halab::lab::loadExercise(machine->host().disk(), lab.folder)->forks;
             for (std::size_t fork = 0; fork < forks.size(); ++fork) {
-                const auto played = play({.labFolder = lab.folder, .timing = "classroom", .index = fork});
+                const auto played = runVariation({.labFolder = lab.folder, .timing = "classroom", .index = fork});
                 QVERIFY2(played, played ? "" : (lab.id + ": " + played.error().toString()).c_str());
                 qInfo("%s: %s. %s", forks[fork].title.c_str(), played->summary.c_str(), played->details.c_str());
                 QVERIFY2(!played->details.empty(), forks[fork].title.c_str());
@@ -97,25 +98,25 @@ private Q_SLOTS:
         }
     }
 
-    static void whatCannotBePlayedIsAnError()
+    static void failsOnUnplayableVariation()
     {
         const lt::LabFolder folder(
-            withSlider("{title: A, at: hook, flag: answer.delay, values: [1s, 2s], do: [{resume: hook}]}"));
-        const auto refused = play({.labFolder = folder.path(), .value = 0});
-        QVERIFY(!refused);
-        QVERIFY2(refused.error().message.find("hook") != std::string::npos, refused.error().message.c_str());
-        QVERIFY(!play({.labFolder = folder.path(), .value = 2}));
-        QVERIFY(!play({.labFolder = folder.path(), .index = 1, .value = 0}));
-        QVERIFY(!play({.labFolder = folder.path()}));
+            smallLabWithSlider("{title: A, at: hook, flag: answer.delay, values: [1s, 2s], do: [{resume: hook}]}"));
+        const auto rejected = runVariation({.labFolder = folder.path(), .sliderValueIndex = 0});
+        QVERIFY(!rejected);
+        QVERIFY2(rejected.error().message.find("hook") != std::string::npos, rejected.error().message.c_str());
+        QVERIFY(!runVariation({.labFolder = folder.path(), .sliderValueIndex = 2}));
+        QVERIFY(!runVariation({.labFolder = folder.path(), .index = 1, .sliderValueIndex = 0}));
+        QVERIFY(!runVariation({.labFolder = folder.path()}));
     }
 
-    static void whatAnAuthorGetsWrong_data()
+    static void rejectsInvalidSlider_data()
     {
         QTest::addColumn<QString>("piece");
         QTest::addColumn<QString>("other");
-        QTest::addColumn<QString>("says");
-        const auto row = [](const char* piece, const char* other, const char* says) {
-            QTest::addRow("%s: %s", piece, other) << piece << other << says;
+        QTest::addColumn<QString>("expectedText");
+        const auto row = [](const char* original, const char* replacement, const char* expectedError) {
+            QTest::addRow("%s: %s", original, replacement) << original << replacement << expectedError;
         };
         row("at: hook", "at: nobody", "the node “nobody”, which does not exist");
         row("at: hook", "at: []", "at least one node");
@@ -133,18 +134,19 @@ private Q_SLOTS:
         row("for: 5s", "from: later", "the step “later”, which does not exist");
     }
 
-    static void whatAnAuthorGetsWrong()
+    static void rejectsInvalidSlider()
     {
         QFETCH(const QString, piece);
         QFETCH(const QString, other);
-        QFETCH(const QString, says);
+        QFETCH(const QString, expectedText);
         const std::string slider =
             "{title: A, at: hook, flag: answer.delay, values: [1s, 2s], do: [{stop: spare}], for: 5s}";
-        QVERIFY(lt::load(withSlider(slider)));
-        const auto loaded = lt::load(withSlider(lt::with(slider, piece.toStdString(), other.toStdString())));
+        QVERIFY(lt::load(smallLabWithSlider(slider)));
+        const auto loaded = lt::load(smallLabWithSlider(lt::with(slider, piece.toStdString(), other.toStdString())));
         QVERIFY(!loaded);
         QVERIFY(loaded.error().line > 0);
-        QVERIFY2(loaded.error().message.find(says.toStdString()) != std::string::npos, loaded.error().message.c_str());
+        QVERIFY2(loaded.error().message.find(expectedText.toStdString()) != std::string::npos,
+            loaded.error().message.c_str());
     }
 };
 

@@ -9,16 +9,16 @@
 #include <sstream>
 
 using namespace std::chrono_literals;
+using halab::lab::ExerciseVerdict;
 using halab::lab::Session;
-using halab::lab::Verdict;
 namespace lt = halab::test::lab;
 
-class WrongWaysTest : public QObject {
+class MistakeFeedbackTest : public QObject {
     Q_OBJECT
 
-    std::vector<std::string> m_labs;
+    std::vector<std::string> m_labFolders;
 
-    static std::unique_ptr<Session> open(const std::string& folder)
+    static std::unique_ptr<Session> openSession(const std::string& folder)
     {
         auto session =
             Session::open({.labFolder = folder, .runtime = "simulated", .timing = "classroom", .headless = true});
@@ -28,84 +28,86 @@ class WrongWaysTest : public QObject {
     }
 
     /// Returns true if `choice` is a correct answer, including one that is given as a {{variable}}.
-    static bool isRight(Session& session, const halab::lab::Question& question, const std::string& choice)
+    static bool isCorrectChoice(Session& session, const halab::lab::Question& question, const std::string& choice)
     {
-        return std::ranges::any_of(question.right, [&](const std::string& one) {
-            const bool isVariable = one.starts_with("{{");
+        return std::ranges::any_of(question.correctChoices, [&](const std::string& correct) {
+            const bool isVariable = correct.starts_with("{{");
             return choice ==
-                (isVariable ? session.exercise().variable(one.substr(2, one.size() - 4), session.snapshot().seed)
-                            : one);
+                (isVariable
+                        ? session.exercise().variable(correct.substr(2, correct.size() - 4), session.snapshot().seed)
+                        : correct);
         });
     }
 
     /// Solves all steps before the index `step`. Returns false on timeout.
-    static bool reaches(Session& session, int step)
+    static bool advanceToStepIndex(Session& session, int step)
     {
         const auto& runner = session.runner();
-        int solved = -1;
+        int lastSolvedStep = -1;
         return session.world().runUntil(
             [&] {
-                const int now = runner.currentStep();
-                if (runner.isReady() && now > solved && now < step && !session.isSolving()) {
-                    solved = now;
+                const int current = runner.currentStep();
+                if (runner.isReady() && current > lastSolvedStep && current < step && !session.isSolving()) {
+                    lastSolvedStep = current;
                     (void)session.solveStep();
                 }
-                return runner.isReady() && now >= step && !session.isSolving();
+                return runner.isReady() && current >= step && !session.isSolving();
             },
             60min);
     }
 
     /// Parses the arguments of "set NODE FILE PATH VALUE" into a config.set command. VALUE may contain spaces.
-    static halab::lab::LabCommand writing(std::istringstream& words)
+    static halab::lab::LabCommand parseSetCommand(std::istringstream& words)
     {
-        halab::lab::LabCommand command{.fault = "config.set", .node = {}, .other = {}};
+        halab::lab::LabCommand command{.fault = "config.set", .node = {}, .otherNode = {}};
         words >> command.node >> command.file >> command.path >> std::ws;
         std::getline(words, command.text);
         return command;
     }
     /// Returns an args.set command for `flag`, which has the form NAME=VALUE.
-    static halab::lab::LabCommand flagging(const std::string& node, const std::string& flag)
+    static halab::lab::LabCommand makeFlagCommand(const std::string& node, const std::string& flag)
     {
-        halab::lab::LabCommand command{.fault = "args.set", .node = node, .other = {}};
+        halab::lab::LabCommand command{.fault = "args.set", .node = node, .otherNode = {}};
         command.flags[flag.substr(0, flag.find('='))] = {flag.substr(flag.find('=') + 1)};
         return command;
     }
 
     /// Performs a script such as "stop app-1; wait 10; partition a b; play" as the student. Returns the first error, or
     /// an empty string.
-    static std::string act(Session& session, const std::string& commands)
+    static std::string runScript(Session& session, const std::string& commands)
     {
-        std::istringstream all(commands);
-        for (std::string command; std::getline(all, command, ';');) {
+        std::istringstream script(commands);
+        for (std::string command; std::getline(script, command, ';');) {
             std::istringstream words(command);
-            std::string verb, one, other;
+            std::string verb, firstArg, secondArg;
             words >> verb;
-            auto done = halab::Status{};
+            auto status = halab::Status{};
             if (verb == "set") {
-                done = session.perform(writing(words), halab::lab::Actor::Student);
-                if (!done)
-                    return command + ": " + done.error().toString();
+                status = session.perform(parseSetCommand(words), halab::lab::Actor::Student);
+                if (!status)
+                    return command + ": " + status.error().toString();
                 continue;
             }
-            words >> one >> other;
+            words >> firstArg >> secondArg;
             if (verb == "wait")
-                session.world().runUntil([] { return false; }, std::chrono::seconds{std::stoi(one)});
+                session.world().runUntil([] { return false; }, std::chrono::seconds{std::stoi(firstArg)});
             else if (verb == "play")
-                done = session.play();
+                status = session.play();
             else if (verb == "flag")
-                done = session.perform(flagging(one, other), halab::lab::Actor::Student);
+                status = session.perform(makeFlagCommand(firstArg, secondArg), halab::lab::Actor::Student);
             else
-                done = session.perform({.fault = verb, .node = one, .other = other}, halab::lab::Actor::Student);
-            if (!done)
-                return command + ": " + done.error().toString();
+                status = session.perform(
+                    {.fault = verb, .node = firstArg, .otherNode = secondArg}, halab::lab::Actor::Student);
+            if (!status)
+                return command + ": " + status.error().toString();
         }
         return {};
     }
 
-    void labs() const
+    void addLabRows() const
     {
         QTest::addColumn<QString>("lab");
-        for (const auto& folder : m_labs)
+        for (const auto& folder : m_labFolders)
             QTest::newRow(folder.substr(folder.rfind('/') + 1).c_str()) << QString::fromStdString(folder);
     }
 
@@ -114,17 +116,17 @@ private Q_SLOTS:
     {
         const auto machine = halab::makeMachineHost();
         for (const auto& lab : halab::lab::listExercises(machine->host().disk(), lt::sourceFolder() + "/labs"))
-            m_labs.push_back(lab.folder);
-        QVERIFY(m_labs.size() > 10);
+            m_labFolders.push_back(lab.folder);
+        QVERIFY(m_labFolders.size() > 10);
     }
 
-    void eachWrongAnswerIsTold_data() { labs(); }
+    void givesFeedbackForEachWrongAnswer_data() { addLabRows(); }
     /// Each lab must also have at least three distinct messages for mistakes, counting wrong answers and the feedback
     /// of checks.
-    void eachWrongAnswerIsTold()
+    void givesFeedbackForEachWrongAnswer()
     {
         QFETCH(QString, lab);
-        const auto session = open(lab.toStdString());
+        const auto session = openSession(lab.toStdString());
         QVERIFY(session);
         const auto& steps = session->exercise().steps;
         std::set<std::string> messages;
@@ -138,30 +140,30 @@ private Q_SLOTS:
                         messages.insert(entry.say);
                 }
                 const auto* question = check.predicate->question();
-                if (!question || question->wrong.empty())
+                if (!question || question->wrongChoiceFeedback.empty())
                     continue;
-                QVERIFY2(reaches(*session, i), lt::describe(*session).constData());
-                for (const auto& [choice, say] : question->wrong) {
-                    messages.insert(say);
-                    if (isRight(*session, *question, choice))
+                QVERIFY2(advanceToStepIndex(*session, i), lt::describe(*session).constData());
+                for (const auto& [choice, message] : question->wrongChoiceFeedback) {
+                    messages.insert(message);
+                    if (isCorrectChoice(*session, *question, choice))
                         continue; // correct with this seed
                     session->answer(question->id, choice);
                     const auto* judge = session->runner().judge(check.id);
-                    QVERIFY2(judge->verdict() == Verdict::Fail, (check.id + ": " + choice).c_str());
-                    QVERIFY2(judge->text().starts_with(say.substr(0, say.find("{{"))), judge->text().c_str());
+                    QVERIFY2(judge->verdict() == ExerciseVerdict::Fail, (check.id + ": " + choice).c_str());
+                    QVERIFY2(judge->text().starts_with(message.substr(0, message.find("{{"))), judge->text().c_str());
                 }
             }
         }
         QVERIFY2(messages.size() >= 3, "fewer than three wrong ways have a message of their own");
     }
 
-    void whatNoStepAsksForIsNamed_data()
+    void reportsFaultsThatNoStepAsksFor_data()
     {
         QTest::addColumn<QString>("step"); ///< A step ID of the split-brain lab.
         QTest::addColumn<QString>("commands");
-        QTest::addColumn<QString>("told"); ///< The expected messages, each with its repair in parentheses.
-        const auto row = [](const char* step, const char* commands, const char* told) {
-            QTest::addRow("%s: %s", step, commands) << QString(step) << QString(commands) << QString(told);
+        QTest::addColumn<QString>("expectedText"); ///< The expected messages, each with its repair in parentheses.
+        const auto row = [](const char* step, const char* commands, const char* expected) {
+            QTest::addRow("%s: %s", step, commands) << QString(step) << QString(commands) << QString(expected);
         };
         row("predict", "stop app-2; wait 1", "app-2 is stopped, but this step does not ask for that. (start)");
         row("predict", "pause app-1", "app-1 is paused, but this step does not ask for that. (resume)");
@@ -178,29 +180,29 @@ private Q_SLOTS:
         row("heal", "wait 1", ""); // the apps and the link are as earlier steps have asked
     }
 
-    void whatNoStepAsksForIsNamed()
+    void reportsFaultsThatNoStepAsksFor()
     {
         QFETCH(QString, step);
         QFETCH(QString, commands);
-        QFETCH(QString, told);
-        const auto session = open(lt::sourceFolder() + "/labs/split-brain");
-        QVERIFY(session && lt::goTo(*session, step.toStdString()));
-        QCOMPARE(act(*session, commands.toStdString()), std::string());
-        std::string all;
-        for (const auto& one : session->runner().view().obstacles)
-            all += one.text + " (" + one.cure + ")";
-        QCOMPARE(QString::fromStdString(all), told);
+        QFETCH(QString, expectedText);
+        const auto session = openSession(lt::sourceFolder() + "/labs/split-brain");
+        QVERIFY(session && lt::advanceToStep(*session, step.toStdString()));
+        QCOMPARE(runScript(*session, commands.toStdString()), std::string());
+        std::string actual;
+        for (const auto& obstacle : session->runner().view().obstacles)
+            actual += obstacle.text + " (" + obstacle.repairAction + ")";
+        QCOMPARE(QString::fromStdString(actual), expectedText);
     }
 
-    void eachWrongCommandIsTold_data()
+    void givesFeedbackForEachWrongCommand_data()
     {
         QTest::addColumn<QString>("lab");
         QTest::addColumn<QString>("step");
         QTest::addColumn<QString>("commands");
-        QTest::addColumn<QString>("told");
-        const auto row = [](const char* lab, const char* step, const char* commands, const char* told) {
+        QTest::addColumn<QString>("expectedText");
+        const auto row = [](const char* lab, const char* step, const char* commands, const char* expected) {
             QTest::newRow(qPrintable(QString("%1/%2: %3").arg(lab, step, commands)))
-                << QString(lab) << QString(step) << QString(commands) << QString::fromUtf8(told);
+                << QString(lab) << QString(step) << QString(commands) << QString::fromUtf8(expected);
         };
         row("lose-one-prometheus", "stop", "stop prometheus-1; stop prometheus-2; wait 20",
             "Both Prometheus servers are stopped");
@@ -296,30 +298,30 @@ private Q_SLOTS:
             "still running with the old ones");
     }
 
-    void eachWrongCommandIsTold()
+    void givesFeedbackForEachWrongCommand()
     {
         QFETCH(QString, lab);
         QFETCH(QString, step);
         QFETCH(QString, commands);
-        QFETCH(QString, told);
-        const auto session = open(lt::sourceFolder() + "/labs/" + lab.toStdString());
+        QFETCH(QString, expectedText);
+        const auto session = openSession(lt::sourceFolder() + "/labs/" + lab.toStdString());
         QVERIFY(session);
         const auto& steps = session->exercise().steps;
-        const auto at =
-            std::find_if(steps.begin(), steps.end(), [&](const auto& one) { return one.id == step.toStdString(); });
-        QVERIFY(at != steps.end());
-        QVERIFY2(reaches(*session, int(at - steps.begin())), lt::describe(*session).constData());
-        const auto refused = act(*session, commands.toStdString());
-        QVERIFY2(refused.empty(), refused.c_str());
-        QVERIFY2(session->runner().currentStep() == int(at - steps.begin()), "the wrong way has passed the step");
-        QString all;
+        const auto stepIt = std::find_if(
+            steps.begin(), steps.end(), [&](const auto& candidate) { return candidate.id == step.toStdString(); });
+        QVERIFY(stepIt != steps.end());
+        QVERIFY2(advanceToStepIndex(*session, int(stepIt - steps.begin())), lt::describe(*session).constData());
+        const auto error = runScript(*session, commands.toStdString());
+        QVERIFY2(error.empty(), error.c_str());
+        QVERIFY2(session->runner().currentStep() == int(stepIt - steps.begin()), "the wrong way has passed the step");
+        QString checkTexts;
         const auto guide = session->runner().view();
-        for (const auto& check : guide.steps[std::size_t(at - steps.begin())].checks)
-            all += QString::fromStdString(check.text) + u'\n'; // as the guide shows it
-        QVERIFY2(all.contains(told), qPrintable(all));
+        for (const auto& check : guide.steps[std::size_t(stepIt - steps.begin())].checks)
+            checkTexts += QString::fromStdString(check.text) + u'\n'; // as the guide shows it
+        QVERIFY2(checkTexts.contains(expectedText), qPrintable(checkTexts));
     }
 };
 
-HALAB_TEST(WrongWaysTest, "wrong_ways")
+HALAB_TEST(MistakeFeedbackTest, "wrong_ways")
 
 #include "wrong_ways_test.moc"

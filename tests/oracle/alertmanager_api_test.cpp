@@ -355,11 +355,11 @@ class AlertmanagerApiTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         m_folder = std::make_unique<QTemporaryDir>();
         writeFile(m_folder->filePath("am.yml"), api_oracle::configuration);
-        start(m_real, installed("prometheus-alertmanager"), {}, "real");
+        start(m_real, findInstalledProgram("prometheus-alertmanager"), {}, "real");
         start(m_ours, ourProgram(), {"alertmanager"}, "ours");
         QVERIFY2(m_real.program->isReady(m_real.port), m_real.program->why());
         QVERIFY2(m_ours.program->isReady(m_ours.port), m_ours.program->why());

@@ -14,7 +14,7 @@ class AlertmanagerClusterTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         m_hook = freePort();
         m_receiver = std::make_unique<Program>(
@@ -25,7 +25,7 @@ private Q_SLOTS:
             "receivers:\n- name: hook\n  webhook_configs: [{url: 'http://" +
                 local(m_hook).toUtf8() + "/'}]\n");
         // Names sort by start, so that the real one has position 0.
-        m_real = start(installed("prometheus-alertmanager"), {}, "real", m_realPort, m_realGossip, 0);
+        m_real = start(findInstalledProgram("prometheus-alertmanager"), {}, "real", m_realPort, m_realGossip, 0);
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
         m_ours = start(ourProgram(), {"alertmanager"}, "ours", m_oursPort, m_oursGossip, m_realGossip);
         QVERIFY2(m_ours->isReady(m_oursPort), m_ours->why());
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(post(m_oursPort, "/api/v2/alerts", alert).status, 200);
         QVERIFY2(eventually([&] { return notifications("Once") >= 1; }), m_ours->why());
         // The second one has its turn after peer-timeout, and then finds the entry of the first.
-        QVERIFY2(eventually([&] { return logQueries(m_oursPort) >= 2; }), "ours did not read its log");
+        QVERIFY2(eventually([&] { return nflogQueryCount(m_oursPort) >= 2; }), "ours did not read its log");
         QCOMPARE(notifications("Once"), 1);
         QCOMPARE(metric(m_oursPort, "alertmanager_notifications_total{integration=\"webhook\"}"), 0.0);
     }
@@ -87,11 +87,11 @@ private Q_SLOTS:
         QVERIFY2(eventually([&] { return notifications("Alone") == 1; }), m_ours->why());
         // A new real one takes the log over by push/pull, and is silent about the same alert.
         m_real.reset();
-        m_real = start(installed("prometheus-alertmanager"), {}, "real2", m_realPort, m_realGossip, m_oursGossip);
+        m_real = start(findInstalledProgram("prometheus-alertmanager"), {}, "real2", m_realPort, m_realGossip, m_oursGossip);
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
         QVERIFY(eventually([&] { return peers(m_oursPort) == 2; }));
         QCOMPARE(post(m_realPort, "/api/v2/alerts", alert).status, 200);
-        QVERIFY2(eventually([&] { return logQueries(m_realPort) >= 2; }), m_real->why());
+        QVERIFY2(eventually([&] { return nflogQueryCount(m_realPort) >= 2; }), m_real->why());
         QCOMPARE(notifications("Alone"), 1);
         QCOMPARE(metric(m_realPort, "alertmanager_notifications_total{integration=\"webhook\"}"), 0.0);
     }
@@ -113,7 +113,7 @@ private:
                   << "--storage.path=" + data << "--web.listen-address=" + local(port)
                   << "--cluster.listen-address=" + local(gossip) << "--cluster.peer-timeout=3s"
                   << "--cluster.gossip-interval=100ms"
-                  << "--cluster.pushpull-interval=5s" << patientProbes();
+                  << "--cluster.pushpull-interval=5s" << lenientProbeFlags();
         if (peer)
             arguments << "--cluster.peer=" + local(peer);
         return std::make_unique<Program>(program, arguments, m_folder.path());

@@ -11,7 +11,7 @@ using namespace halab::test;
 
 namespace releases_oracle {
 
-constexpr char configuration[] = R"(
+constexpr char releaseTestConfig[] = R"(
 route:
   receiver: hook
   group_by: [alertname]
@@ -34,7 +34,7 @@ inhibit_rules: [{source_matchers: [sev=crit], target_matchers: [sev=warn], equal
 )";
 
 /// Replaces timestamps with "TIME" and UUIDs with "ID".
-QByteArray normalised(const QByteArray& text)
+QByteArray maskTimesAndUuids(const QByteArray& text)
 {
     static const QRegularExpression time("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d[.\\d]*Z"),
         id("[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");
@@ -43,40 +43,41 @@ QByteArray normalised(const QByteArray& text)
 
 /// Replaces backticks with double quotes. Raw strings are avoided because moc cannot parse those with an odd number of
 /// quotes.
-QByteArray json(QByteArray text) { return text.replace('`', '"'); }
+QByteArray backticksToQuotes(QByteArray text) { return text.replace('`', '"'); }
 
 /// One side of the comparison: an Alertmanager process and the webhook receiver that it notifies.
-struct Side {
+struct AlertmanagerWithReceiver {
     std::unique_ptr<Program> program;
     std::unique_ptr<Program> receiver;
-    int port = 0, hook = 0;
+    int port = 0, receiverPort = 0;
     QTemporaryDir folder;
 
-    void start(const QString& name, const QStringList& first)
+    void start(const QString& executable, const QStringList& leadingArguments)
     {
         port = freePort();
-        hook = freePort();
+        receiverPort = freePort();
         receiver = std::make_unique<Program>(
-            ourProgram(), QStringList{"receiver", "--web.listen-address=" + local(hook)}, folder.path());
-        QVERIFY2(receiver->isReady(hook), receiver->why());
-        writeFile(folder.filePath("am.yml"), QByteArray(configuration).replace("HOOK", QByteArray::number(hook)));
-        program = std::make_unique<Program>(name,
-            first +
+            ourProgram(), QStringList{"receiver", "--web.listen-address=" + local(receiverPort)}, folder.path());
+        QVERIFY2(receiver->isReady(receiverPort), receiver->why());
+        writeFile(
+            folder.filePath("am.yml"), QByteArray(releaseTestConfig).replace("HOOK", QByteArray::number(receiverPort)));
+        program = std::make_unique<Program>(executable,
+            leadingArguments +
                 QStringList{"--config.file=am.yml", "--storage.path=data", "--web.listen-address=" + local(port),
                     "--cluster.listen-address="},
             folder.path());
         QVERIFY2(program->isReady(port), program->why());
     }
     /// Returns the positions of the notifications that mention `alert` among all that the receiver got.
-    QList<int> told(const QString& alert) const
+    QList<int> notificationIndices(const QString& alert) const
     {
-        QList<int> places;
-        for (int place = 0; const auto& one : http(hook, "GET", "/api/notifications").json().array()) {
-            if (QJsonDocument(one.toObject()).toJson().contains(alert.toUtf8()))
-                places << place;
-            ++place;
+        QList<int> indices;
+        for (int index = 0; const auto& notification : http(receiverPort, "GET", "/api/notifications").json().array()) {
+            if (QJsonDocument(notification.toObject()).toJson().contains(alert.toUtf8()))
+                indices << index;
+            ++index;
         }
-        return places;
+        return indices;
     }
 };
 
@@ -85,19 +86,19 @@ struct Side {
 class AlertmanagerReleasesTest : public QObject {
     Q_OBJECT
 
-    using Side = releases_oracle::Side;
-    static QByteArray json(QByteArray text) { return releases_oracle::json(std::move(text)); }
+    using Side = releases_oracle::AlertmanagerWithReceiver;
+    static QByteArray backticksToQuotes(QByteArray text) { return releases_oracle::backticksToQuotes(std::move(text)); }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP(qPrintable("there is no Alertmanager " + comparedAlertmanager() + " to compare with"));
-        m_real.start(installed("prometheus-alertmanager"), {});
+        m_real.start(findInstalledProgram("prometheus-alertmanager"), {});
         m_ours.start(ourProgram(), {"alertmanager"});
     }
 
-    void answers_data()
+    void apiResponsesMatch_data()
     {
         QTest::addColumn<QByteArray>("request");
         QTest::addColumn<QByteArray>("body");
@@ -105,15 +106,16 @@ private Q_SLOTS:
             QTest::addRow("%s %s", request, body.left(60).constData()) << QByteArray(request) << body;
         };
         const auto now = QDateTime::currentDateTimeUtc();
-        const auto silence = [&](const QByteArray& matcher, const QByteArray& more = {}) {
-            return json("{`matchers`:[{" + matcher + "}],`createdBy`:`me`,`comment`:`c`,`startsAt`:`" +
+        const auto silence = [&](const QByteArray& matcher, const QByteArray& extraFields = {}) {
+            return backticksToQuotes("{`matchers`:[{" + matcher + "}],`createdBy`:`me`,`comment`:`c`,`startsAt`:`" +
                 now.toString(Qt::ISODate).toUtf8() + "`,`endsAt`:`" + now.addSecs(3600).toString(Qt::ISODate).toUtf8() +
-                "`" + more + "}");
+                "`" + extraFields + "}");
         };
         row("POST /api/v2/alerts",
-            json("[{`labels`:{`alertname`:`A`,`team`:`night`}},{`labels`:{`alertname`:`B`,`sev`:`crit`}}]"));
-        row("POST /api/v2/alerts", json("[{`labels`:{`a b`:`x`,`alertname`:`U`}}]"));
-        row("POST /api/v2/alerts", json("[{`labels`:{}},{`labels`:{`a`:``}}]"));
+            backticksToQuotes(
+                "[{`labels`:{`alertname`:`A`,`team`:`night`}},{`labels`:{`alertname`:`B`,`sev`:`crit`}}]"));
+        row("POST /api/v2/alerts", backticksToQuotes("[{`labels`:{`a b`:`x`,`alertname`:`U`}}]"));
+        row("POST /api/v2/alerts", backticksToQuotes("[{`labels`:{}},{`labels`:{`a`:``}}]"));
         row("GET /api/v2/alerts?filter=alertname%3D%22B%22");
         row("GET /api/v2/alerts?filter=alertname%3DB");
         row("GET /api/v2/alerts?filter=alertname%3D");
@@ -126,31 +128,33 @@ private Q_SLOTS:
         row("GET /api/v2/silence/11111111-1111-4111-8111-111111111111");
         row("DELETE /api/v2/silence/11111111-1111-4111-8111-111111111111");
         row("POST /api/v2/silences",
-            silence(json("`name`:`a`,`value`:`b`,`isRegex`:false"), json(",`annotations`:{`k`:`v`}")));
+            silence(backticksToQuotes("`name`:`a`,`value`:`b`,`isRegex`:false"),
+                backticksToQuotes(",`annotations`:{`k`:`v`}")));
         row("GET /api/v2/silences");
-        row("POST /api/v2/silences", silence(json("`name`:`a`,`value`:`(`,`isRegex`:true")));
-        row("POST /api/v2/silences", silence(json("`name`:`a`,`value`:``,`isRegex`:false")));
-        row("POST /api/v2/silences", silence(json("`name`:`a b`,`value`:`x`,`isRegex`:false")));
+        row("POST /api/v2/silences", silence(backticksToQuotes("`name`:`a`,`value`:`(`,`isRegex`:true")));
+        row("POST /api/v2/silences", silence(backticksToQuotes("`name`:`a`,`value`:``,`isRegex`:false")));
+        row("POST /api/v2/silences", silence(backticksToQuotes("`name`:`a b`,`value`:`x`,`isRegex`:false")));
         if (comparedAlertmanager() != "0.25") // 0.25 still has API v1, which the alertmanager_web test compares
             row("GET /api/v1/alerts");
         row("GET /api/v1/nope");
         row("POST /-/reload");
     }
-    void answers()
+    void apiResponsesMatch()
     {
         QFETCH(QByteArray, request);
         QFETCH(QByteArray, body);
-        const auto words = request.split(' ');
-        const auto ask = [&](const Side& side) {
-            const auto answer = http(side.port, words[0], words[1], body, {{"Content-Type", "application/json"}});
-            return QByteArray::number(answer.status) + " " + answer.header("Cache-Control") + " " +
-                releases_oracle::normalised(answer.body);
+        const auto methodAndPath = request.split(' ');
+        const auto responseOf = [&](const Side& side) {
+            const auto response =
+                http(side.port, methodAndPath[0], methodAndPath[1], body, {{"Content-Type", "application/json"}});
+            return QByteArray::number(response.status) + " " + response.header("Cache-Control") + " " +
+                releases_oracle::maskTimesAndUuids(response.body);
         };
-        QCOMPARE(ask(m_ours), ask(m_real));
+        QCOMPARE(responseOf(m_ours), responseOf(m_real));
     }
 
     /// Ours must expose every alertmanager_* metric family of the real one, with the same help, type and labels.
-    void metrics()
+    void exposesSameMetricFamilies()
     {
         const auto families = [](const Side& side) {
             QMap<QByteArray, QByteArray> found;
@@ -164,38 +168,41 @@ private Q_SLOTS:
         };
         const auto real = families(m_real), ours = families(m_ours);
         QByteArrayList missing;
-        for (auto one = real.begin(); one != real.end(); ++one)
-            if (!ours.contains(one.key()) || ours[one.key()] != one.value())
-                missing << one.key() + " " + one.value();
+        for (auto it = real.begin(); it != real.end(); ++it)
+            if (!ours.contains(it.key()) || ours[it.key()] != it.value())
+                missing << it.key() + " " + it.value();
         QVERIFY2(missing.isEmpty(), missing.join('\n').constData());
     }
 
     /// Cluster members deduplicate notifications by group key.
-    void groupKeys()
+    void groupKeysMatch()
     {
-        const QByteArray alerts = json("[{`labels`:{`alertname`:`K`,`team`:`all`}}]");
+        const QByteArray alerts = backticksToQuotes("[{`labels`:{`alertname`:`K`,`team`:`all`}}]");
         QStringList keys;
         for (const auto* side : {&m_real, &m_ours})
             QCOMPARE(post(side->port, "/api/v2/alerts", alerts).status, 200);
         for (const auto* side : {&m_real, &m_ours}) {
-            QVERIFY(eventually([&] { return !side->told("\"K\"").isEmpty(); }));
-            for (const auto& one : http(side->hook, "GET", "/api/notifications").json().array())
-                if (const auto body = QJsonDocument(one.toObject()).toJson(); body.contains("\"K\""))
-                    keys << one.toObject()["groupKey"].toString();
+            QVERIFY(eventually([&] { return !side->notificationIndices("\"K\"").isEmpty(); }));
+            for (const auto& notification : http(side->receiverPort, "GET", "/api/notifications").json().array())
+                if (const auto body = QJsonDocument(notification.toObject()).toJson(); body.contains("\"K\""))
+                    keys << notification.toObject()["groupKey"].toString();
         }
         QCOMPARE(keys.value(0), keys.value(1));
     }
 
     /// An alert that fires again after its resolved notification is sent either at the old group's next tick or after
     /// group_wait. To tell which, the "Border" alert is sent at a time between the two.
-    void aNewLifeOfAGroup()
+    void refiringAlertIsNotifiedWithSameTiming()
     {
         const auto send = [this](const QByteArray& alerts) {
             for (const auto* side : {&m_real, &m_ours})
-                QCOMPARE(post(side->port, "/api/v2/alerts", json(alerts)).status, 200);
+                QCOMPARE(post(side->port, "/api/v2/alerts", backticksToQuotes(alerts)).status, 200);
         };
         const auto haveSent = [this](const char* alert, int times) {
-            return eventually([&] { return m_real.told(alert).size() == times && m_ours.told(alert).size() == times; });
+            return eventually([&] {
+                return m_real.notificationIndices(alert).size() == times &&
+                    m_ours.notificationIndices(alert).size() == times;
+            });
         };
         // Empty groups are removed every 30 s, counted from the last reload. Reload so that this does not happen during
         // the test.
@@ -211,7 +218,9 @@ private Q_SLOTS:
         QVERIFY(haveSent("Afterwards", 1));
         send("[{`labels`:{`alertname`:`Again`}},{`labels`:{`alertname`:`Border`,`team`:`between`}}]");
         QVERIFY(haveSent("Again", 3) && haveSent("Border", 1));
-        const auto waitsForTheTick = [](const Side& side) { return side.told("Again")[2] > side.told("Border")[0]; };
+        const auto waitsForTheTick = [](const Side& side) {
+            return side.notificationIndices("Again")[2] > side.notificationIndices("Border")[0];
+        };
         QCOMPARE(waitsForTheTick(m_ours), waitsForTheTick(m_real));
         QCOMPARE(waitsForTheTick(m_real), comparedAlertmanager() != "0.33");
     }

@@ -238,7 +238,7 @@ class AlertmanagerWebTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         writeFile(m_folder.filePath("am.yml"), web_oracle::configuration);
         start({});
@@ -276,7 +276,7 @@ private Q_SLOTS:
     {
         auto real = families(m_real.port), ours = families(m_ours.port);
         QVERIFY(real.size() > 60);
-        if (comparedTraits().countsRequests)
+        if (comparedTraits().hasApiResponseMetrics)
             for (auto* side : {&real, &ours})
                 (*side)["alertmanager_http_request_duration_seconds"].resize(2);
         for (auto family = real.begin(); family != real.end(); ++family)
@@ -381,7 +381,7 @@ private:
             side.program = std::make_unique<Program>(program, arguments + more, m_folder.path());
         };
         m_beforeStart = QDateTime::currentSecsSinceEpoch();
-        begin(m_real, installed("prometheus-alertmanager"), {}, "real");
+        begin(m_real, findInstalledProgram("prometheus-alertmanager"), {}, "real");
         begin(m_ours, ourProgram(), {"alertmanager"}, "ours");
         for (auto* side : {&m_real, &m_ours})
             QVERIFY2(eventually([&] { return halab::test::http(side->port, "GET", "/-/ready").status != 0; }), side->program->why());

@@ -17,13 +17,13 @@ class AmtoolLabTest : public QObject {
     std::unique_ptr<Session> m_session;
     QString m_url;
 
-    struct Ran {
-        int code = -1;
-        QString out, errors;
+    struct AmtoolResult {
+        int exitCode = -1;
+        QString standardOutput, standardError;
     };
 
     /// Runs amtool against the lab while the lab keeps running.
-    Ran amtool(const QStringList& arguments)
+    AmtoolResult runAmtool(const QStringList& arguments)
     {
         QProcess process;
         process.start("amtool", QStringList{"--alertmanager.url=" + m_url} + arguments);
@@ -32,26 +32,28 @@ class AmtoolLabTest : public QObject {
         return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()).trimmed(),
             QString::fromUtf8(process.readAllStandardError())};
     }
-    bool runs(
+    bool runLab(
         halab::Duration limit, const std::function<bool()>& done = [] { return false; })
     {
         return m_session->world().runUntil(done, limit);
     }
-    bool passes(const char* check)
+    bool waitForCheckToPass(const char* checkId)
     {
-        return runs(
-                   2min, [&] { return m_session->runner().judge(check)->verdict() != halab::lab::Verdict::Unknown; }) &&
-            m_session->runner().judge(check)->verdict() == halab::lab::Verdict::Pass;
+        return runLab(2min,
+                   [&] {
+                       return m_session->runner().judge(checkId)->verdict() != halab::lab::ExerciseVerdict::Unknown;
+                   }) &&
+            m_session->runner().judge(checkId)->verdict() == halab::lab::ExerciseVerdict::Pass;
     }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
     }
 
-    void theGuidesCommandsWork_data()
+    void silenceCommandsWorkDespiteClockOffset_data()
     {
         QTest::addColumn<double>("before"); // speed while the clock offset builds up
         QTest::addColumn<double>("then"); // speed while the commands run
@@ -64,7 +66,7 @@ private Q_SLOTS:
         QTest::newRow("after fast") << 50.0 << 1.0 << -120;
     }
 
-    void theGuidesCommandsWork()
+    void silenceCommandsWorkDespiteClockOffset()
     {
         QFETCH(double, before);
         QFETCH(double, then);
@@ -75,28 +77,29 @@ private Q_SLOTS:
                 .headless = true});
         QVERIFY2(session.has_value(), session ? "" : session.error().toString().c_str());
         m_session = std::move(*session);
-        QVERIFY(runs(1min, [&] { return m_session->runner().isReady(); }));
-        const auto atFirst = m_session->world().pace().behind;
+        QVERIFY(runLab(1min, [&] { return m_session->runner().isReady(); }));
+        const auto initialLag = m_session->world().pace().behind;
         m_session->world().setSpeed(before);
-        QVERIFY(eventually(
-            [&] { return behind == 0 || halab::seconds(m_session->world().pace().behind - atFirst) / behind >= 1; }));
+        QVERIFY(eventually([&] {
+            return behind == 0 || halab::seconds(m_session->world().pace().behind - initialLag) / behind >= 1;
+        }));
         m_session->world().setSpeed(then);
         const auto snapshot = m_session->snapshot();
         m_url = "http://" + QString::fromStdString(snapshot.nodes[1].address);
-        const auto off = halab::seconds(snapshot.clockBehind);
+        const auto lagSeconds = halab::seconds(snapshot.clockBehind);
 
         const auto added =
-            amtool({"silence", "add", "alertname=InstanceDown", "--duration=2h", "--comment=planned work"});
-        QVERIFY2(added.code == 0, qPrintable(added.errors));
-        const bool isActive = passes("c1") && passes("c2");
+            runAmtool({"silence", "add", "alertname=InstanceDown", "--duration=2h", "--comment=planned work"});
+        QVERIFY2(added.exitCode == 0, qPrintable(added.standardError));
+        const bool isActive = waitForCheckToPass("c1") && waitForCheckToPass("c2");
         QVERIFY2(isActive,
             qPrintable(QStringLiteral("the lab is %1 s behind; c1 says: %2")
-                           .arg(off)
+                           .arg(lagSeconds)
                            .arg(QString::fromStdString(m_session->runner().judge("c1")->text()))));
-        QCOMPARE(amtool({"silence", "query", "-q"}).out, added.out);
-        QCOMPARE(amtool({"silence", "expire", added.out}).code, 0);
-        QCOMPARE(amtool({"silence", "query", "-q"}).out, QString());
-        QCOMPARE(amtool({"silence", "query", "-q", "--expired"}).out, added.out);
+        QCOMPARE(runAmtool({"silence", "query", "-q"}).standardOutput, added.standardOutput);
+        QCOMPARE(runAmtool({"silence", "expire", added.standardOutput}).exitCode, 0);
+        QCOMPARE(runAmtool({"silence", "query", "-q"}).standardOutput, QString());
+        QCOMPARE(runAmtool({"silence", "query", "-q", "--expired"}).standardOutput, added.standardOutput);
         m_session.reset();
     }
 };

@@ -24,7 +24,7 @@ class AmtoolTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
         writeFile(m_folder.filePath("am.yml"), amtool_config);
         m_port = freePort();
@@ -106,7 +106,7 @@ private Q_SLOTS:
     /// Every command, on a real Alertmanager and on ours, one after the other: the same output to the byte.
     void everyCommandSaysTheSameOfBoth()
     {
-        const auto original = installed("prometheus-alertmanager");
+        const auto original = findInstalledProgram("prometheus-alertmanager");
         if (original.isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         writeFile(m_folder.filePath("silences.json"), importedSilences());
@@ -171,7 +171,7 @@ private:
     /// What amtool prints of a server, without times of today, ids, ports, and the places in its own source.
     static QString said(int port, const QStringList& command)
     {
-        const auto ran = run(installed("amtool"), QStringList{"--alertmanager.url=http://" + local(port)} + command);
+        const auto ran = run(findInstalledProgram("amtool"), QStringList{"--alertmanager.url=http://" + local(port)} + command);
         static const QRegularExpression id("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
         static const QRegularExpression time("20\\d\\d-\\d\\d-\\d\\d[T ][\\d:.]+( ?[A-Z]+)?");
         QString text = "exit code " + QString::number(ran.code) + "\n" + QString::fromUtf8(ran.out) + "\n" +
@@ -181,7 +181,7 @@ private:
 
     Ran amtool(QStringList arguments)
     {
-        return run(installed("amtool"), QStringList{"--alertmanager.url=http://" + local(m_port)} + arguments);
+        return run(findInstalledProgram("amtool"), QStringList{"--alertmanager.url=http://" + local(m_port)} + arguments);
     }
 
     QTemporaryDir m_folder;

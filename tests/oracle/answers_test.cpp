@@ -10,11 +10,11 @@
 
 using namespace halab::test;
 
-class AnswersTest : public QObject {
+class HttpResponsesOracleTest : public QObject {
     Q_OBJECT
 
     /// Returns a scrape configuration with one job per case. The case index is the job's name and metrics path.
-    static QByteArray jobs(qsizetype count, int port)
+    static QByteArray makeScrapeConfig(qsizetype count, int port)
     {
         QByteArray text = "global: {scrape_interval: 5s, scrape_timeout: 5s}\nscrape_configs:\n";
         for (qsizetype i = 0; i < count; ++i)
@@ -25,7 +25,7 @@ class AnswersTest : public QObject {
 
     /// Returns the health and last error of each job. Waits until all were scraped without a timeout, because the
     /// machine may be busy.
-    static QMap<int, QByteArray> targets(int port, qsizetype count)
+    static QMap<int, QByteArray> waitForTargetHealth(int port, qsizetype count)
     {
         QMap<int, QByteArray> found;
         eventually(
@@ -47,26 +47,26 @@ class AnswersTest : public QObject {
     }
 
 private Q_SLOTS:
-    void scrapes()
+    void scrapeResultsMatch()
     {
         if (!PrometheusPair::isInstalled())
             QSKIP("needs prometheus on the PATH, and halab");
         const RawServer server([](const RawRequest& request) {
-            return QByteArray::fromStdString(rawAnswers().at(request.path().mid(1).toUInt()).bytes);
+            return QByteArray::fromStdString(rawResponseCases().at(request.path().mid(1).toUInt()).bytes);
         });
-        const auto count = static_cast<qsizetype>(rawAnswers().size());
+        const auto count = static_cast<qsizetype>(rawResponseCases().size());
         PrometheusPair pair;
-        const auto failed = pair.start(jobs(count, server.port()), {});
-        QVERIFY2(failed.isEmpty(), failed.constData());
-        const auto real = targets(pair.realPort, count), ours = targets(pair.ourPort, count);
+        const auto startError = pair.start(makeScrapeConfig(count, server.port()), {});
+        QVERIFY2(startError.isEmpty(), startError.constData());
+        const auto real = waitForTargetHealth(pair.realPort, count), ours = waitForTargetHealth(pair.ourPort, count);
         QCOMPARE(real.size(), count);
         for (int i = 0; i < count; ++i)
-            pair.compare(rawAnswers()[static_cast<std::size_t>(i)].name, real[i], ours[i]);
+            pair.compare(rawResponseCases()[static_cast<std::size_t>(i)].name, real[i], ours[i]);
         QCOMPARE(pair.different(), 0);
     }
 
     /// Compares the destination and headers of the first request after a redirect.
-    void redirects()
+    void scrapeRedirectsMatch()
     {
         if (!PrometheusPair::isInstalled())
             QSKIP("needs prometheus on the PATH, and halab");
@@ -79,15 +79,15 @@ private Q_SLOTS:
         // Only a redirected request has a Referer header. Paths start with /real or /ours to identify the client.
         QMap<QByteArray, QByteArray> followed;
         const RawServer server([&](const RawRequest& request) -> QByteArray {
-            const auto host = request.field("Host"), from = request.field("Referer");
+            const auto host = request.header("Host"), referer = request.header("Referer");
             const auto number = request.path().split('/').value(2);
-            if (from.isEmpty() && request.path().endsWith("/file")) {
-                auto to = locations.value(number.toInt());
-                to.replace("HOST", host).replace("PORT", host.split(':').value(1));
-                return "HTTP/1.1 302 Found\r\nContent-Length: 0\r\nLocation: " + to + "\r\n\r\n";
+            if (referer.isEmpty() && request.path().endsWith("/file")) {
+                auto location = locations.value(number.toInt());
+                location.replace("HOST", host).replace("PORT", host.split(':').value(1));
+                return "HTTP/1.1 302 Found\r\nContent-Length: 0\r\nLocation: " + location + "\r\n\r\n";
             }
-            if (from.endsWith("/file?old=1"))
-                followed[from.mid(from.indexOf('/', 7))] = request.head;
+            if (referer.endsWith("/file?old=1"))
+                followed[referer.mid(referer.indexOf('/', 7))] = request.head;
             return request.path() == "/again"
                 ? QByteArray("HTTP/1.1 302 Found\r\nContent-Length: 0\r\nLocation: /again\r\n\r\n")
                 : QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\na 1\n");
@@ -99,32 +99,33 @@ private Q_SLOTS:
                 "['127.0.0.1:" +
                 QByteArray::number(server.port()) + "']}]}\n";
         PrometheusPair pair;
-        const auto failed = pair.start(text, {});
-        QVERIFY2(failed.isEmpty(), failed.constData());
-        const auto real = targets(pair.realPort, locations.size()), ours = targets(pair.ourPort, locations.size());
+        const auto startError = pair.start(text, {});
+        QVERIFY2(startError.isEmpty(), startError.constData());
+        const auto real = waitForTargetHealth(pair.realPort, locations.size()),
+                   ours = waitForTargetHealth(pair.ourPort, locations.size());
         QCOMPARE(real.size(), locations.size());
-        const auto story = [&](const QByteArray& who, const QByteArray& target, qsizetype i) {
+        const auto describeOutcome = [&](const QByteArray& side, const QByteArray& health, qsizetype i) {
             auto text =
-                target + "\n" + followed.value("/" + who + "/" + QByteArray::number(i) + "/file?old=1", "nowhere");
+                health + "\n" + followed.value("/" + side + "/" + QByteArray::number(i) + "/file?old=1", "nowhere");
             static const QRegularExpression agent("User-Agent: [^\r]*");
-            return QString::fromLatin1(text.replace("/" + who + "/", "/WHO/"))
+            return QString::fromLatin1(text.replace("/" + side + "/", "/WHO/"))
                 .replace(agent, "User-Agent: A")
                 .toLatin1();
         };
         for (qsizetype i = 0; i < locations.size(); ++i)
-            pair.compare("Location: " + locations[i], story("real", real[static_cast<int>(i)], i),
-                story("ours", ours[static_cast<int>(i)], i));
+            pair.compare("Location: " + locations[i], describeOutcome("real", real[static_cast<int>(i)], i),
+                describeOutcome("ours", ours[static_cast<int>(i)], i));
         QCOMPARE(pair.different(), 0);
     }
 
     /// Compares which responses count as a successful notification, and how each redirect status changes the POST.
-    void webhooks()
+    void webhookOutcomesMatch()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         std::vector<std::pair<QByteArray, QByteArray>> cases;
-        for (const auto& answer : rawAnswers())
-            cases.emplace_back(answer.name, QByteArray::fromStdString(answer.bytes));
+        for (const auto& response : rawResponseCases())
+            cases.emplace_back(response.name, QByteArray::fromStdString(response.bytes));
         // Send "Connection: close": resending a body on a connection that is just closing causes a reset, which neither
         // program retries.
         for (const int status : {300, 301, 302, 303, 304, 305, 307, 308})
@@ -137,13 +138,13 @@ private Q_SLOTS:
             const RawServer server([&](const RawRequest& request) -> QByteArray {
                 if (request.path() == "/to") {
                     auto head = request.head;
-                    head.replace(request.field("User-Agent"), "A");
-                    followed[request.field("Referer").split('/').value(3)] =
+                    head.replace(request.header("User-Agent"), "A");
+                    followed[request.header("Referer").split('/').value(3)] =
                         head + (request.body.isEmpty() ? "" : "with a body");
                     return "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
                 }
                 return QByteArray(cases.at(request.path().mid(1).toUInt()).second)
-                    .replace("PORT", request.field("Host").split(':').value(1));
+                    .replace("PORT", request.header("Host").split(':').value(1));
             });
             QByteArray routes = "route:\n  receiver: r0\n  group_wait: 1ms\n  group_interval: 1h\n  routes:\n",
                        receivers = "receivers:\n";
@@ -161,7 +162,8 @@ private Q_SLOTS:
                 "--cluster.listen-address=", "--log.level=debug", "--web.external-url=http://am.example"};
             if (!isReal)
                 arguments.prepend("alertmanager");
-            Program program(isReal ? installed("prometheus-alertmanager") : ourProgram(), arguments, folder.path());
+            Program program(
+                isReal ? findInstalledProgram("prometheus-alertmanager") : ourProgram(), arguments, folder.path());
             QMap<int, QByteArray> found;
             if (!program.isReady(port))
                 return found;
@@ -184,8 +186,8 @@ private Q_SLOTS:
                 return QMap<int, QByteArray>();
             for (auto& outcome : found)
                 outcome.replace(":" + QByteArray::number(server.port()), ":PORT");
-            for (auto at = followed.begin(); at != followed.end(); ++at)
-                found[at.key().toInt()] += "\n" + at.value().replace(":" + QByteArray::number(server.port()), ":PORT");
+            for (auto it = followed.begin(); it != followed.end(); ++it)
+                found[it.key().toInt()] += "\n" + it.value().replace(":" + QByteArray::number(server.port()), ":PORT");
             return found;
         };
         const auto real = outcomes(true);
@@ -199,5 +201,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_REAL_TIME_TEST(AnswersTest, "answers")
+HALAB_REAL_TIME_TEST(HttpResponsesOracleTest, "answers")
 #include "answers_test.moc"

@@ -226,7 +226,7 @@ private Q_SLOTS:
         m_folder = std::make_unique<QTemporaryDir>();
         writeFile(m_folder->filePath("am.yml"), api_probe::configuration);
         start(m_ours, ourProgram(), {"alertmanager"}, "ours");
-        if (const auto real = installed("prometheus-alertmanager"); !real.isEmpty())
+        if (const auto real = findInstalledProgram("prometheus-alertmanager"); !real.isEmpty())
             start(m_real, real, {}, "real");
         QVERIFY2(m_ours.program->isReady(m_ours.port), m_ours.program->why());
         if (m_real.program)

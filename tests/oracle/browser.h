@@ -15,7 +15,7 @@ namespace halab::test {
 inline QString installedBrowser()
 {
     for (const char* name : {"chromium", "chromium-browser", "google-chrome"})
-        if (const auto path = installed(name); !path.isEmpty())
+        if (const auto path = findInstalledProgram(name); !path.isEmpty())
             return path;
     return {};
 }

@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(m_prom[1]->exitCode(), 0);
         QVERIFY2(eventually([&] { return !notifications().isEmpty(); }), m_prom[0]->why());
         QVERIFY(eventually([&] { return holdsAlert(0) && holdsAlert(1); }));
-        QVERIFY(eachFlushesAgain({m_alertmanager[0], m_alertmanager[1]}));
+        QVERIFY(waitForNextFlush({m_alertmanager[0], m_alertmanager[1]}));
         QCOMPARE(notifications().join(", "), "firing " + local(m_prometheus[1]));
         QCOMPARE(sent(0) + sent(1), 1);
     }
@@ -142,7 +142,7 @@ private:
         QStringList flags{"alertmanager", "--config.file=alertmanager.yml", "--storage.path=am" + QString::number(i),
             "--web.listen-address=" + local(m_alertmanager[i]), "--cluster.listen-address=" + local(m_gossip[i]),
             "--cluster.peer-timeout=2s", "--cluster.pushpull-interval=1h", "--log.level=debug"};
-        flags << patientProbes();
+        flags << lenientProbeFlags();
         if (i > 0)
             flags << "--cluster.peer=" + local(m_gossip[0]);
         return start(flags);
@@ -159,7 +159,7 @@ private:
         auto flushes = m_am[i]->log().split('\n');
         flushes.removeIf([](const QByteArray& line) { return !line.contains("msg=flushing"); });
         return !flushes.isEmpty() && flushes.last().contains("[resolved]") &&
-            logQueries(m_alertmanager[i]) >= flushes.size();
+            nflogQueryCount(m_alertmanager[i]) >= flushes.size();
     }
 
     QJsonObject cluster(int i) const

@@ -50,7 +50,7 @@ inline QStringList realVerdicts(const QStringList& paths)
     QStringList verdicts;
     while (verdicts.size() < paths.size()) {
         const auto some = paths.mid(verdicts.size(), filesPerCall);
-        const auto ran = run(installed("amtool"), QStringList{"check-config"} + some, 4 * hangLimit);
+        const auto ran = run(findInstalledProgram("amtool"), QStringList{"check-config"} + some, 4 * hangLimit);
         if (ran.code < 0)
             qFatal("amtool did not end");
         const auto out = withoutLog(ran.out);
@@ -148,7 +148,7 @@ public:
 private:
     void start()
     {
-        const auto program = installed("prometheus-alertmanager");
+        const auto program = findInstalledProgram("prometheus-alertmanager");
         if (program.isEmpty())
             return;
         m_port = freePort();

@@ -15,12 +15,12 @@ inline const alertmanager::Traits& comparedTraits()
 /// Returns the directory with the default templates of the compared release. Debian's builds of all releases load
 /// templates from the same path, so a test that runs a later release next to an installed 0.25 must list these in its
 /// configuration.
-inline QString originalTemplates()
+inline QString upstreamTemplatesDir()
 {
-    QString place = "/usr/share/prometheus/alertmanager";
+    QString path = "/usr/share/prometheus/alertmanager";
     if (comparedTraits().name == "0.25")
-        return place;
-    return unpackedOriginals() + (comparedTraits().name == "0.28" ? "/trixie" : "/sid") + place;
+        return path;
+    return upstreamReleasesDir() + (comparedTraits().name == "0.28" ? "/trixie" : "/sid") + path;
 }
 
 } // namespace halab::test

@@ -29,7 +29,7 @@ struct Block {
     Block of(const halab::alertmanager::Traits& traits) const
     {
         auto block = *this;
-        std::erase_if(block.keys, [&](const Key& key) { return !traits.knows(key.since); });
+        std::erase_if(block.keys, [&](const Key& key) { return !traits.isAtLeast(key.since); });
         return block;
     }
     QByteArray text(const std::vector<Key>& members) const

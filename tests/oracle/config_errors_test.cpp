@@ -93,7 +93,7 @@ class ConfigErrorsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
     }
 

@@ -14,7 +14,7 @@ class ConfigKeysTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
     }
 
@@ -85,7 +85,7 @@ private:
     {
         QTest::addColumn<int>("block");
         for (std::size_t i = 0; i < blocks().size(); ++i)
-            if (comparedTraits().knows(blocks()[i].since))
+            if (comparedTraits().isAtLeast(blocks()[i].since))
                 QTest::newRow(blocks()[i].name) << static_cast<int>(i);
     }
 

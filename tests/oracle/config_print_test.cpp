@@ -21,7 +21,7 @@ private Q_SLOTS:
     void printsAsTheRealOne()
     {
         using namespace halab::test;
-        const auto program = installed("prometheus-alertmanager");
+        const auto program = findInstalledProgram("prometheus-alertmanager");
         if (program.isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         QFETCH(QByteArray, yaml);

@@ -17,7 +17,7 @@ class ConfigRandomTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
         m_seed = RandomConfig::seed();
         qInfo("seed %u", m_seed);
@@ -36,7 +36,7 @@ private Q_SLOTS:
             for (int i = 0; i < 15; ++i, ++done) {
                 const auto labels = random.labelSet();
                 const auto real =
-                    run(installed("amtool"), QStringList{"config", "routes", "test", "--config.file=" + file} + labels);
+                    run(findInstalledProgram("amtool"), QStringList{"config", "routes", "test", "--config.file=" + file} + labels);
                 QVERIFY2(real.code == 0, context(real.err));
                 QVERIFY2(receivers(*tree, labels) == withoutLog(real.out).trimmed(),
                     context(text + labels.join(" ").toUtf8() + "\n  theirs: " + real.out.trimmed() + "\n  ours:   " +
@@ -58,7 +58,7 @@ private Q_SLOTS:
             for (int i = 0; i < alertsATree; ++i) {
                 const auto labels = random.labelSet();
                 const auto real =
-                    run(installed("amtool"), QStringList{"config", "routes", "test", "--config.file=" + config} + labels);
+                    run(findInstalledProgram("amtool"), QStringList{"config", "routes", "test", "--config.file=" + config} + labels);
                 QVERIFY2(real.code == 0, context(real.err));
                 const auto alert = ", alerts: [{labels: {" + labels.join(", ").replace("=", ": ").toUtf8() +
                     "}, expected_receivers: [" + QString(withoutLog(real.out)).trimmed().toUtf8();

@@ -14,7 +14,7 @@ class ControlPlaneTest : public QObject {
 
     /// The model's decision on scheduling a pod, accepting a budget or evicting a pod.
     struct Expectation {
-        bool answer = false;
+        bool isAllowed = false;
         /// The generated specs, printed on a mismatch.
         std::string input;
     };
@@ -28,9 +28,9 @@ class ControlPlaneTest : public QObject {
     std::string pick(const std::vector<std::string>& choices) { return choices[m_random.bounded(int(choices.size()))]; }
 
     void addManifest(
-        const std::string& file, const std::string& version, const std::string& kind, const std::string& rest)
+        const std::string& file, const std::string& version, const std::string& kind, const std::string& otherFields)
     {
-        m_files[file] += "---\n{apiVersion: " + version + ", kind: " + kind + ", " + rest + "}\n";
+        m_files[file] += "---\n{apiVersion: " + version + ", kind: " + kind + ", " + otherFields + "}\n";
     }
     static std::string toYaml(const halab::k8s::Labels& labels)
     {
@@ -101,8 +101,8 @@ class ControlPlaneTest : public QObject {
             "metadata: {name: " + name + ", namespace: " + pod.nameSpace + ", labels: " + toYaml(pod.labels) +
                 "}, spec: " + spec);
         const auto root = halab::yaml::load(spec, {}).value();
-        std::vector<halab::k8s::Mistake> mistakes;
-        pod.scheduling = halab::k8s::readSchedulingRules(halab::k8s::Field::ofDeployment(&root, mistakes));
+        std::vector<halab::k8s::ManifestError> errors;
+        pod.scheduling = halab::k8s::readSchedulingRules(halab::k8s::ManifestField::forUserDeployment(&root, errors));
         return pod;
     }
 
@@ -147,22 +147,25 @@ class ControlPlaneTest : public QObject {
             evicted[name + "-0"] = pod;
             input += std::to_string(replicas) + " × " + labels + "\n";
         }
-        std::vector<halab::k8s::Budget> budgets;
+        std::vector<halab::k8s::PodDisruptionBudget> budgets;
         for (int i = m_random.bounded(8) == 0 ? 2 : 1; i > 0; --i) {
             const auto amount = pick({"0", "1", "1", "2", "3", "0%", "34%", "50%", "60%", "100%", "101%"});
-            const auto least = "minAvailable: " + amount + ", ", most = "maxUnavailable: " + amount + ", ";
-            auto spec = "{" + pick({least, least, least, least, most, most, most, most, least + most, ""});
+            const auto minAvailable = "minAvailable: " + amount + ", ",
+                       maxUnavailable = "maxUnavailable: " + amount + ", ";
+            auto spec = "{" +
+                pick({minAvailable, minAvailable, minAvailable, minAvailable, maxUnavailable, maxUnavailable,
+                    maxUnavailable, maxUnavailable, minAvailable + maxUnavailable, ""});
             spec += pick({"", "", "", "unhealthyPodEvictionPolicy: AlwaysAllow, "});
             spec += "selector: " + generateSelector(id) + "}";
             const auto name = id + "-" + std::to_string(i);
             addManifest(
                 "budgets.yaml", "policy/v1", "PodDisruptionBudget", "metadata: {name: " + name + "}, spec: " + spec);
             const auto root = halab::yaml::load(spec, {}).value();
-            std::vector<halab::k8s::Mistake> mistakes;
-            if (auto budget = halab::k8s::readBudget(halab::k8s::Field::ofDeployment(&root, mistakes), name);
-                mistakes.empty())
+            std::vector<halab::k8s::ManifestError> errors;
+            if (auto budget = halab::k8s::readBudget(halab::k8s::ManifestField::forUserDeployment(&root, errors), name);
+                errors.empty())
                 budgets.push_back(std::move(budget));
-            m_expected[name] = {mistakes.empty(), spec};
+            m_expected[name] = {errors.empty(), spec};
             input += spec + "\n";
         }
         for (const auto& [name, pod] : evicted) {
@@ -175,7 +178,7 @@ private Q_SLOTS:
     void agreesWithTheModel()
     {
         using namespace halab;
-        const auto programs = test::unpackedOriginals() + "/kubernetes/bin",
+        const auto programs = test::upstreamReleasesDir() + "/kubernetes/bin",
                    tests = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests";
         if (!QFile::exists(programs + "/kube-apiserver"))
             QSKIP("no Kubernetes control plane");
@@ -190,20 +193,21 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         for (const auto& [name, text] : m_files)
             test::writeFile(folder.filePath(name.c_str()), text.c_str());
-        const auto ran = test::run("env",
+        const auto result = test::run("env",
             {"NODES=1", tests + "/support/control_plane.sh", programs, tests + "/oracle/ask_control_plane.sh",
                 folder.path()},
             15 * test::hangLimit);
-        QVERIFY2(ran.code == 0, ran.err.constData());
-        const auto answers = ran.out.split('\n');
+        QVERIFY2(result.code == 0, result.err.constData());
+        const auto answers = result.out.split('\n');
         int differences = 0;
         for (const auto& [name, expected] : m_expected) {
-            if (answers.contains(QByteArray::fromStdString(name + " yes")) == expected.answer)
+            if (answers.contains(QByteArray::fromStdString(name + " yes")) == expected.isAllowed)
                 continue;
-            qWarning("%s: the model says %s\n%s", name.c_str(), expected.answer ? "yes" : "no", expected.input.c_str());
+            qWarning(
+                "%s: the model says %s\n%s", name.c_str(), expected.isAllowed ? "yes" : "no", expected.input.c_str());
             ++differences;
         }
-        qInfo("%zu questions, %d refusals", m_expected.size(), int(ran.out.count(" no\n")));
+        qInfo("%zu questions, %d refusals", m_expected.size(), int(result.out.count(" no\n")));
         QCOMPARE(differences, 0);
     }
 };

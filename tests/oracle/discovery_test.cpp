@@ -9,7 +9,7 @@ using namespace halab::test;
 
 namespace {
 
-QByteArray sourceFile(const char* name)
+QByteArray readDiscoveryFixture(const char* name)
 {
     QFile file(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/oracle/discovery/" + name);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -20,7 +20,7 @@ QByteArray sourceFile(const char* name)
 class DiscoveryOracleTest : public QObject {
     Q_OBJECT
 
-    static void addReleases()
+    static void addReleaseRows()
     {
         QTest::addColumn<QString>("release");
         QTest::newRow("2.42") << "2.42";
@@ -28,18 +28,19 @@ class DiscoveryOracleTest : public QObject {
     }
 
 private Q_SLOTS:
-    void servers_data() { addReleases(); }
-    void servers()
+    void httpAndDockerDiscoveryMatch_data() { addReleaseRows(); }
+    void httpAndDockerDiscoveryMatch()
     {
         QFETCH(QString, release);
-        if (!DiscoveringPair::hasOriginal(release))
+        if (!DiscoveringPair::isReleaseInstalled(release))
             QSKIP("needs this release of Prometheus");
         QByteArray list =
             R"([{"targets": ["127.0.0.1:1"], "labels": {"a": "b", "__meta_x": "y"}}, {"targets": ["127.0.0.1:2"]}])";
         QByteArray status = "200 OK";
-        const RawServer inventory([&](const RawRequest&) { return httpAnswer(list, status); });
+        const RawServer inventory([&](const RawRequest&) { return rawJsonResponse(list, status); });
         const RawServer docker([](const RawRequest& request) {
-            return dockerAnswer(request, sourceFile("containers.json"), sourceFile("networks.json"));
+            return dockerApiResponse(
+                request, readDiscoveryFixture("containers.json"), readDiscoveryFixture("networks.json"));
         });
         DiscoveringPair pair(release,
             QByteArray(R"(
@@ -56,18 +57,18 @@ private Q_SLOTS:
         status = "500 Internal Server Error";
         list = "[]";
         // The targets must not change. Updates are published at every fifth refresh, so wait for six failures.
-        QVERIFY2(pair.bothCount("prometheus_sd_http_failures_total", 6), pair.logs().constData());
+        QVERIFY2(pair.waitForCounter("prometheus_sd_http_failures_total", 6), pair.logs().constData());
         AGREE_ON(pair, 2 + containers);
         status = "200 OK";
         AGREE_ON(pair, containers);
     }
 
     /// Runs only against 3.5, because Debian's 2.42 is built without Kubernetes discovery.
-    void clusters()
+    void kubernetesDiscoveryMatches()
     {
-        if (!DiscoveringPair::hasOriginal("3.5"))
+        if (!DiscoveringPair::isReleaseInstalled("3.5"))
             QSKIP("needs Prometheus 3.5");
-        KubernetesApi api(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/oracle/discovery/cluster.json");
+        FakeKubernetesApi api(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/oracle/discovery/cluster.json");
         QByteArray jobs;
         for (const QByteArray role : {"node", "service", "pod", "endpoints", "endpointslice", "ingress"})
             jobs += "- job_name: " + role +
@@ -80,27 +81,27 @@ private Q_SLOTS:
                 ", attach_metadata: {node: true}, namespaces: {names: [shop]}}]\n";
         DiscoveringPair pair("3.5", jobs.replace("{api}", QByteArray::number(api.port())));
         QVERIFY2(pair.isReady(), pair.logs().constData());
-        AGREE_ON(pair, clusterTargets);
+        AGREE_ON(pair, kubernetesTargetCount);
         api.remove("services", "cart");
-        AGREE_ON(pair, clusterTargets - 2);
+        AGREE_ON(pair, kubernetesTargetCount - 2);
     }
 
-    void names_data() { addReleases(); }
+    void names_data() { addReleaseRows(); }
     /// Compares DNS discovery. Real Prometheus queries port 53 of the system resolver, so the test needs its own
     /// network namespace. rerunInNetworkNamespace() invokes this function by name.
     void names()
     {
         QFETCH(QString, release);
-        if (!DiscoveringPair::hasOriginal(release))
+        if (!DiscoveringPair::isReleaseInstalled(release))
             QSKIP("needs this release of Prometheus");
         if (!qEnvironmentVariableIsSet("HALAB_TEST_OWN_NETWORK"))
-            return goOnInOwnNetwork(release);
-        NameServer server(QHostAddress("127.0.0.53"));
+            return rerunInNetworkNamespace(release);
+        FakeDnsServer server(QHostAddress("127.0.0.53"));
         QVERIFY(server.isBound());
-        using dns::Type;
-        server.records = {{"web.lab", {Type::A, "127.0.0.1"}}, {"web.lab", {Type::A, "127.0.0.2"}},
-            {"web.lab", {Type::AAAA, "::1"}}, {"_http._tcp.web.lab", {Type::SRV, "web.lab", 8080}},
-            {"lab", {Type::MX, "mail.lab"}}, {"lab", {Type::NS, "ns.lab"}}};
+        using dns::DnsRecordType;
+        server.records = {{"web.lab", {DnsRecordType::A, "127.0.0.1"}}, {"web.lab", {DnsRecordType::A, "127.0.0.2"}},
+            {"web.lab", {DnsRecordType::AAAA, "::1"}}, {"_http._tcp.web.lab", {DnsRecordType::SRV, "web.lab", 8080}},
+            {"lab", {DnsRecordType::MX, "mail.lab"}}, {"lab", {DnsRecordType::NS, "ns.lab"}}};
         QByteArray jobs;
         for (const auto& [name, type] : {std::pair<QByteArray, QByteArray>{"web", "A"}, {"web.lab", "AAAA"},
                  {"_http._tcp.web.lab", "SRV"}, {"lab.", "MX"}, {"nobody", "A"}})
@@ -110,30 +111,30 @@ private Q_SLOTS:
             jobs += "- job_name: NS\n  dns_sd_configs: [{names: [lab], type: NS, port: 90, refresh_interval: 1s}]\n";
         DiscoveringPair pair(release, jobs);
         QVERIFY2(pair.isReady(), pair.logs().constData());
-        const int all = release == "2.42" ? 5 : 6;
-        AGREE_ON(pair, all);
+        const int targetCount = release == "2.42" ? 5 : 6;
+        AGREE_ON(pair, targetCount);
         server.records.erase(server.records.begin());
-        AGREE_ON(pair, all - 1);
+        AGREE_ON(pair, targetCount - 1);
     }
 
 private:
-    static constexpr int clusterTargets = 64;
+    static constexpr int kubernetesTargetCount = 64;
 
-    static void goOnInOwnNetwork(const QString& release)
+    static void rerunInNetworkNamespace(const QString& release)
     {
         const QTemporaryDir folder;
         writeFile(folder.filePath("resolv.conf"), "nameserver 127.0.0.53\nsearch lab\n");
-        const QString inside = "ip link set lo up && mount --bind \"$1\" /etc/resolv.conf && "
+        const QString script = "ip link set lo up && mount --bind \"$1\" /etc/resolv.conf && "
                                "HALAB_TEST_OWN_NETWORK=1 exec \"$0\" discovery \"names:$2\"";
         const QStringList arguments{"--user", "--map-root-user", "--mount", "--net", "sh", "-c"};
         if (run("unshare", arguments + QStringList{"ip link set lo up && mount --bind /dev/null /etc/resolv.conf"})
                 .code != 0)
             QSKIP("this machine gives nobody a network of his own");
-        const Ran ran = run("unshare",
+        const Ran result = run("unshare",
             arguments +
-                QStringList{inside, QCoreApplication::applicationFilePath(), folder.filePath("resolv.conf"), release},
+                QStringList{script, QCoreApplication::applicationFilePath(), folder.filePath("resolv.conf"), release},
             120'000);
-        QVERIFY2(ran.code == 0, (ran.out + ran.err).constData());
+        QVERIFY2(result.code == 0, (result.out + result.err).constData());
     }
 };
 

@@ -29,7 +29,7 @@ class EmailOracleTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         if (!Certificates::isAvailable())
             QSKIP("openssl is not installed");
@@ -202,14 +202,14 @@ private:
                     "templates: [%3]\n"
                     "receivers:\n- name: m\n  email_configs:\n  - {smarthost: '%1', %2}\n")
                 .arg(side.place(), settings.replace("CA}", m_authority + "}").replace("CA,", m_authority + ","),
-                    real && comparedTraits().name != "0.25" ? "'" + originalTemplates() + "/*.tmpl'" : QString())
+                    real && comparedTraits().name != "0.25" ? "'" + upstreamTemplatesDir() + "/*.tmpl'" : QString())
                 .toUtf8());
         QStringList arguments{"--config.file=am.yml", "--storage.path=data", "--web.listen-address=" + local(side.port),
             "--cluster.listen-address=", "--web.external-url=http://am.example", "--log.level=debug"};
         if (!real)
             arguments.prepend("alertmanager");
         side.program = std::make_unique<Program>(
-            real ? installed("prometheus-alertmanager") : ourProgram(), arguments, side.folder.path());
+            real ? findInstalledProgram("prometheus-alertmanager") : ourProgram(), arguments, side.folder.path());
     }
 
     static Mailing mailOf(Side& side)

@@ -14,7 +14,7 @@ class ExplainOracleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void aTurnThatWasTooShort_data()
+    static void diagnosesTooShortPeerTimeout_data()
     {
         QTest::addColumn<bool>("isOurs");
         QTest::addColumn<QString>("format");
@@ -24,33 +24,35 @@ private Q_SLOTS:
         }
     }
 
-    static void aTurnThatWasTooShort()
+    static void diagnosesTooShortPeerTimeout()
     {
         QFETCH(const bool, isOurs);
         QFETCH(const QString, format);
-        const auto alertmanager = isOurs ? ourProgram() : installed("prometheus-alertmanager");
+        const auto alertmanager = isOurs ? ourProgram() : findInstalledProgram("prometheus-alertmanager");
         if (alertmanager.isEmpty() || !QFileInfo::exists(ourProgram()))
             QSKIP("needs a real prometheus-alertmanager and our halab");
         const QTemporaryDir folder;
-        const int pager = freePort();
+        const int receiverPort = freePort();
         // The input of this test: a receiver that is slow on purpose.
-        Program slow(ourProgram(), {"receiver", "--web.listen-address=" + local(pager), "--answer.delay=4s"});
-        QVERIFY2(slow.isReady(pager), slow.why());
+        Program slowReceiver(
+            ourProgram(), {"receiver", "--web.listen-address=" + local(receiverPort), "--answer.delay=4s"});
+        QVERIFY2(slowReceiver.isReady(receiverPort), slowReceiver.why());
         writeFile(folder.filePath("am.yml"),
             "route: {receiver: team, group_by: [job], group_wait: 1s, group_interval: 1m, repeat_interval: 1h}\n"
             "receivers: [{name: team, webhook_configs: [{url: 'http://127.0.0.1:" +
-                QByteArray::number(pager) + "/'}]}]\n");
+                QByteArray::number(receiverPort) + "/'}]}]\n");
 
         const std::array web{freePort(), freePort()};
         const std::array gossip{freePort(), freePort()};
         std::array<std::unique_ptr<Program>, 2> members;
         for (const std::size_t i : {0, 1})
             members.at(i) = std::make_unique<Program>(alertmanager,
-                (isOurs ? QStringList{"alertmanager"} : QStringList{}) + patientProbes() +
-                    QStringList{"--config.file=" + folder.filePath("am.yml"), "--storage.path=" + storage(folder, i),
-                        "--web.listen-address=" + local(web.at(i)), "--cluster.listen-address=" + local(gossip.at(i)),
-                        "--cluster.peer=" + local(gossip.at(1 - i)), "--cluster.peer-timeout=1s",
-                        "--cluster.gossip-interval=50ms", "--log.level=debug", "--log.format=" + format});
+                (isOurs ? QStringList{"alertmanager"} : QStringList{}) + lenientProbeFlags() +
+                    QStringList{"--config.file=" + folder.filePath("am.yml"),
+                        "--storage.path=" + storagePath(folder, i), "--web.listen-address=" + local(web.at(i)),
+                        "--cluster.listen-address=" + local(gossip.at(i)), "--cluster.peer=" + local(gossip.at(1 - i)),
+                        "--cluster.peer-timeout=1s", "--cluster.gossip-interval=50ms", "--log.level=debug",
+                        "--log.format=" + format});
         for (const std::size_t i : {0, 1})
             QVERIFY2(members.at(i)->isReady(web.at(i)), members.at(i)->why());
         QVERIFY(eventually([&] { return isSettled(web[0]) && isSettled(web[1]); }));
@@ -71,21 +73,21 @@ private Q_SLOTS:
         QCOMPARE(text.code, 0);
         QVERIFY2(text.out.contains("team (webhook[0]) got 2 messages about {job=\"app\"}"), text.out.constData());
         // A busy machine adds to the receiver's four seconds.
-        static const QRegularExpression took("for its turn, and team took (\\d+)(\\.\\d+)?\\s?s");
-        QVERIFY2(took.match(QString::fromUtf8(text.out)).captured(1).toInt() >= 4, text.out.constData());
+        static const QRegularExpression responseTimePattern("for its turn, and team took (\\d+)(\\.\\d+)?\\s?s");
+        QVERIFY2(responseTimePattern.match(QString::fromUtf8(text.out)).captured(1).toInt() >= 4, text.out.constData());
 
         const auto json = run(ourProgram(), {"explain", "--format=json", folder.path()});
         const auto story = QJsonDocument::fromJson(json.out)[u"stories"][0];
         QCOMPARE(story[u"explanations"][0][u"cause"].toString(), QString("short-turn"));
-        QStringList told;
+        QStringList descriptions;
         for (const auto& moment : story[u"moments"].toArray())
-            told << moment[u"what"].toString();
-        for (const char* what : {"got InstanceDown", "flushed the group", "got the log entry"})
-            QVERIFY(!told.filter(what).empty());
-        QVERIFY(told.size() >= 8);
+            descriptions << moment[u"what"].toString();
+        for (const char* expected : {"got InstanceDown", "flushed the group", "got the log entry"})
+            QVERIFY(!descriptions.filter(expected).empty());
+        QVERIFY(descriptions.size() >= 8);
     }
 
-    static void attemptsThatFailed_data()
+    static void diagnosesFailedAttempts_data()
     {
         QTest::addColumn<bool>("isAnswered");
         QTest::addColumn<QString>("cause");
@@ -95,32 +97,32 @@ private Q_SLOTS:
 
     /// The receiver must have got at least the accepted notifications, and at most those plus the attempts reported as
     /// uncertain.
-    static void attemptsThatFailed()
+    static void diagnosesFailedAttempts()
     {
         QFETCH(const bool, isAnswered);
         QFETCH(const QString, cause);
-        const auto alertmanager = installed("prometheus-alertmanager");
+        const auto alertmanager = findInstalledProgram("prometheus-alertmanager");
         if (alertmanager.isEmpty() || !QFileInfo::exists(ourProgram()))
             QSKIP("needs a real prometheus-alertmanager and our halab");
         const QTemporaryDir folder;
-        const Pager pager([isAnswered](const QByteArray&, int number) {
-            return Pager::Answer{.status = !isAnswered ? 0 : number <= 2 ? 503 : 200};
+        const ScriptedWebhook receiver([isAnswered](const QByteArray&, int number) {
+            return ScriptedWebhook::Response{.status = !isAnswered ? 0 : number <= 2 ? 503 : 200};
         });
         writeFile(folder.filePath("am.yml"),
             "route: {receiver: team, group_by: [job], group_wait: 1s, group_interval: " +
                 QByteArray(isAnswered ? "5m" : "10s") + // a flush gives up after this time
                 ", repeat_interval: 1h}\n"
                 "receivers: [{name: team, webhook_configs: [{url: 'http://127.0.0.1:" +
-                QByteArray::number(pager.port()) + "/'}]}]\n");
+                QByteArray::number(receiver.port()) + "/'}]}]\n");
         const int web = freePort();
         Program member(alertmanager,
-            {"--config.file=" + folder.filePath("am.yml"), "--storage.path=" + storage(folder, 0),
+            {"--config.file=" + folder.filePath("am.yml"), "--storage.path=" + storagePath(folder, 0),
                 "--web.listen-address=" + local(web), "--cluster.listen-address=", "--log.level=debug"});
         QVERIFY2(member.isReady(web), member.why());
         QCOMPARE(post(web, "/api/v2/alerts", R"([{"labels":{"alertname":"InstanceDown","job":"app"}}])").status, 200);
-        const char* end = isAnswered ? "Notify success" : "Notify for alerts failed";
-        QVERIFY2(eventually([&] { return member.log().contains(end); }), member.why());
-        const int received = pager.received();
+        const char* finalLogMessage = isAnswered ? "Notify success" : "Notify for alerts failed";
+        QVERIFY2(eventually([&] { return member.log().contains(finalLogMessage); }), member.why());
+        const int received = receiver.receivedCount();
         QVERIFY(member.stop());
         writeFile(folder.filePath("am-1.log"), member.log());
         const auto json = run(ourProgram(), {"explain", "--format=json", folder.filePath("am-1.log")});
@@ -132,7 +134,7 @@ private Q_SLOTS:
     }
 
 private:
-    static QString storage(const QTemporaryDir& folder, std::size_t member)
+    static QString storagePath(const QTemporaryDir& folder, std::size_t member)
     {
         return folder.filePath(QStringLiteral("am-%1/data").arg(member + 1));
     }

@@ -7,146 +7,156 @@
 
 namespace halab::test {
 
-struct Fault {
+struct DuplicateScenario {
     const char* name;
-    const char* cause;
-    int until; ///< The receiver withholds its first response until this many notifications have arrived.
-    void (*play)(Scene& scene);
+    const char* expectedCause;
+    int holdUntilCount; ///< The receiver withholds its first response until this many notifications have arrived.
+    void (*setUp)(PairScenario& scenario);
 };
 
 namespace faults_detail {
 
-inline QByteArray theAlert() { return "[" + alertOf("app") + "]"; }
+inline QByteArray appAlertJson() { return "[" + jobAlertJson("app") + "]"; }
 
-inline void startAndAlert(Scene& scene)
+inline void startAndAlert(PairScenario& scenario)
 {
-    scene.startCluster([&scene] { scene.pair.alertBoth(theAlert()); });
+    scenario.startCluster([&scenario] { scenario.pair.postAlertsToBoth(appAlertJson()); });
 }
 /// Adds a step that waits for `count` notifications at the receiver and then runs `action`.
-inline void whenCame(Scene& scene, int number, std::function<void()> act = {})
+inline void whenReceived(PairScenario& scenario, int count, std::function<void()> action = {})
 {
-    scene.when(
-        number == 1 ? "a notification has come" : "two notifications have come",
-        [&scene, number] { return scene.pager.received("app") >= number; }, std::move(act));
+    scenario.when(
+        count == 1 ? "a notification has come" : "two notifications have come",
+        [&scenario, count] { return scenario.receiver.receivedCount("app") >= count; }, std::move(action));
 }
-inline void whenBothNotified(Scene& scene)
+inline void whenBothNotified(PairScenario& scenario)
 {
-    scene.when("both have notified",
-        [&scene] { return scene.pair[0].has("Notify success") && scene.pair[1].has("Notify success"); });
+    scenario.when("both have notified", [&scenario] {
+        return scenario.pair[0].logContains("Notify success") && scenario.pair[1].logContains("Notify success");
+    });
 }
-inline void whenNotified(Scene& scene, std::function<const ExplainedPair::Member&()> member)
+inline void whenNotified(PairScenario& scenario, std::function<const RelayedAlertmanagerPair::Member&()> member)
 {
-    scene.when("a notification is accepted", [member = std::move(member)] { return member().has("Notify success"); });
+    scenario.when(
+        "a notification is accepted", [member = std::move(member)] { return member().logContains("Notify success"); });
 }
 
 /// Adds steps in which a standalone Alertmanager notifies, is terminated by `signal`, restarts and notifies again.
-inline void twice(Scene& scene, int signal, bool isDiskLost)
+inline void notifyBeforeAndAfterRestart(PairScenario& scenario, int signal, bool isDiskLost)
 {
-    scene.pair.launch(0, true);
-    const auto alert = [&scene] { ExplainedPair::alert(scene.pair[0], theAlert()); };
-    const auto isUp = [&scene] { return ExplainedPair::isUp(scene.pair[0]); };
-    scene.when("it runs", isUp, alert);
-    scene.when(
-        "it has notified", [&scene] { return scene.pair[0].has("Notify success"); },
-        [&scene, signal] { scene.pair[0].signal(signal); });
-    scene.when(
-        "it has ended", [&scene] { return !scene.pair[0].isRunning(); },
-        [&scene, isDiskLost] {
-            scene.pair[0].end();
+    scenario.pair.launch(0, true);
+    const auto alert = [&scenario] { RelayedAlertmanagerPair::postAlerts(scenario.pair[0], appAlertJson()); };
+    const auto isUp = [&scenario] { return RelayedAlertmanagerPair::isUp(scenario.pair[0]); };
+    scenario.when("it runs", isUp, alert);
+    scenario.when(
+        "it has notified", [&scenario] { return scenario.pair[0].logContains("Notify success"); },
+        [&scenario, signal] { scenario.pair[0].sendSignal(signal); });
+    scenario.when(
+        "it has ended", [&scenario] { return !scenario.pair[0].isRunning(); },
+        [&scenario, isDiskLost] {
+            scenario.pair[0].end();
             if (isDiskLost)
-                scene.pair.wipe(0);
-            scene.pair.launch(0, true);
+                scenario.pair.wipeStorage(0);
+            scenario.pair.launch(0, true);
         });
-    scene.when("it runs again", isUp, alert);
-    scene.when("it has notified again", [&scene] { return scene.pair[0].count({"Notify success"}) == 2; });
+    scenario.when("it runs again", isUp, alert);
+    scenario.when("it has notified again", [&scenario] { return scenario.pair[0].count({"Notify success"}) == 2; });
 }
 
 } // namespace faults_detail
 
-inline std::vector<Fault> faults()
+inline std::vector<DuplicateScenario> duplicateScenarios()
 {
     using namespace faults_detail;
     return {
         {"a cut", "gossip-lost", 0,
-            [](Scene& scene) {
-                scene.startCluster([&scene] {
-                    scene.pair[0].relay->cut();
-                    scene.pair[1].relay->cut();
-                    scene.pair.alertBoth(theAlert());
+            [](PairScenario& scenario) {
+                scenario.startCluster([&scenario] {
+                    scenario.pair[0].relay->blockAll();
+                    scenario.pair[1].relay->blockAll();
+                    scenario.pair.postAlertsToBoth(appAlertJson());
                 });
-                whenBothNotified(scene);
+                whenBothNotified(scenario);
             }},
         {"blocked UDP", "udp-blocked", 0,
-            [](Scene& scene) {
+            [](PairScenario& scenario) {
                 // The TCP fallback probe gets the rest of the interval. A member that misses it cannot refute the
                 // suspicion without UDP.
                 for (const std::size_t i : {0, 1})
-                    scene.pair[i].probes = QStringList{"--cluster.probe-interval=5s"};
-                scene.startCluster([&scene] {
-                    scene.pair[0].relay->blockUdp();
-                    scene.pair[1].relay->blockUdp();
+                    scenario.pair[i].probeFlags = QStringList{"--cluster.probe-interval=5s"};
+                scenario.startCluster([&scenario] {
+                    scenario.pair[0].relay->blockUdp();
+                    scenario.pair[1].relay->blockUdp();
                 });
-                scene.when(
-                    "UDP fails", [&scene] { return scene.pair.count({"probes failed"}) > 0; },
-                    [&scene] { scene.pair.alertBoth(theAlert()); });
-                whenBothNotified(scene);
+                scenario.when(
+                    "UDP fails", [&scenario] { return scenario.pair.count({"probes failed"}) > 0; },
+                    [&scenario] { scenario.pair.postAlertsToBoth(appAlertJson()); });
+                whenBothNotified(scenario);
             }},
         {"killed while the receiver works", "interrupted", 2,
-            [](Scene& scene) {
-                scene.pair.second().probes.clear(); // default probes, so that it detects the first member's failure
-                startAndAlert(scene);
-                whenCame(scene, 1, [&scene] { scene.pair.first().end(); });
-                whenCame(scene, 2);
-                whenNotified(scene, [&scene]() -> auto& { return scene.pair.second(); });
+            [](PairScenario& scenario) {
+                // default probes, so that it detects the first member's failure
+                scenario.pair.second().probeFlags.clear();
+                startAndAlert(scenario);
+                whenReceived(scenario, 1, [&scenario] { scenario.pair.first().end(); });
+                whenReceived(scenario, 2);
+                whenNotified(scenario, [&scenario]() -> auto& { return scenario.pair.second(); });
             }},
         {"stopped while the receiver works", "interrupted", 2,
-            [](Scene& scene) {
-                startAndAlert(scene);
-                whenCame(scene, 1, [&scene] { scene.pair.first().signal(SIGTERM); });
-                whenCame(scene, 2);
-                whenNotified(scene, [&scene]() -> auto& { return scene.pair.second(); });
-                scene.when("the first one has ended", [&scene] { return !scene.pair.first().isRunning(); });
+            [](PairScenario& scenario) {
+                startAndAlert(scenario);
+                whenReceived(scenario, 1, [&scenario] { scenario.pair.first().sendSignal(SIGTERM); });
+                whenReceived(scenario, 2);
+                whenNotified(scenario, [&scenario]() -> auto& { return scenario.pair.second(); });
+                scenario.when("the first one has ended", [&scenario] { return !scenario.pair.first().isRunning(); });
             }},
         {"a reload while the receiver works", "interrupted", 2,
-            [](Scene& scene) {
-                startAndAlert(scene);
-                whenCame(scene, 1, [&scene] { post(scene.pair.first().web, "/-/reload", {}); });
-                whenCame(scene, 2);
-                whenNotified(scene, [&scene]() -> auto& { return scene.pair.first(); });
+            [](PairScenario& scenario) {
+                startAndAlert(scenario);
+                whenReceived(scenario, 1, [&scenario] { post(scenario.pair.first().webPort, "/-/reload", {}); });
+                whenReceived(scenario, 2);
+                whenNotified(scenario, [&scenario]() -> auto& { return scenario.pair.first(); });
             }},
         {"a pause", "slept", 2,
-            [](Scene& scene) {
-                scene.pair.second().probes.clear(); // default probes, so that it detects the first member's failure
-                startAndAlert(scene);
-                whenCame(scene, 1, [&scene] { scene.pair.first().signal(SIGSTOP); });
-                whenCame(scene, 2);
-                scene.when(
+            [](PairScenario& scenario) {
+                // default probes, so that it detects the first member's failure
+                scenario.pair.second().probeFlags.clear();
+                startAndAlert(scenario);
+                whenReceived(scenario, 1, [&scenario] { scenario.pair.first().sendSignal(SIGSTOP); });
+                whenReceived(scenario, 2);
+                scenario.when(
                     "the second one misses the first one",
-                    [&scene] { return scene.pair.second().count({"memberlist: Suspect "}) >= 2; },
-                    [&scene] { scene.pair.first().signal(SIGCONT); });
-                whenBothNotified(scene);
+                    [&scenario] { return scenario.pair.second().count({"memberlist: Suspect "}) >= 2; },
+                    [&scenario] { scenario.pair.first().sendSignal(SIGCONT); });
+                whenBothNotified(scenario);
             }},
         {"two configurations", "two-configurations", 0,
-            [](Scene& scene) {
-                startAndAlert(scene);
-                whenBothNotified(scene);
+            [](PairScenario& scenario) {
+                startAndAlert(scenario);
+                whenBothNotified(scenario);
                 // Up to 0.27 only these lines say which group a notification was about.
-                scene.when("each has the entry of the other one", [&scene] {
-                    return scene.pair[0].has("gossiping new entry") && scene.pair[1].has("gossiping new entry");
+                scenario.when("each has the entry of the other one", [&scenario] {
+                    return scenario.pair[0].logContains("gossiping new entry") &&
+                        scenario.pair[1].logContains("gossiping new entry");
                 });
             }},
         {"no cluster", "not-connected", 0,
-            [](Scene& scene) {
-                scene.pair.launch(0, true);
-                scene.pair.launch(1, true);
-                scene.when(
+            [](PairScenario& scenario) {
+                scenario.pair.launch(0, true);
+                scenario.pair.launch(1, true);
+                scenario.when(
                     "both run",
-                    [&scene] { return ExplainedPair::isUp(scene.pair[0]) && ExplainedPair::isUp(scene.pair[1]); },
-                    [&scene] { scene.pair.alertBoth(theAlert()); });
-                whenBothNotified(scene);
+                    [&scenario] {
+                        return RelayedAlertmanagerPair::isUp(scenario.pair[0]) &&
+                            RelayedAlertmanagerPair::isUp(scenario.pair[1]);
+                    },
+                    [&scenario] { scenario.pair.postAlertsToBoth(appAlertJson()); });
+                whenBothNotified(scenario);
             }},
-        {"a crash", "forgotten", 0, [](Scene& scene) { twice(scene, SIGKILL, false); }},
-        {"a disk that is lost", "forgotten", 0, [](Scene& scene) { twice(scene, SIGTERM, true); }},
+        {"a crash", "forgotten", 0,
+            [](PairScenario& scenario) { notifyBeforeAndAfterRestart(scenario, SIGKILL, false); }},
+        {"a disk that is lost", "forgotten", 0,
+            [](PairScenario& scenario) { notifyBeforeAndAfterRestart(scenario, SIGTERM, true); }},
     };
 }
 

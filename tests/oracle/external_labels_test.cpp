@@ -10,32 +10,32 @@ class ExternalLabelsOracleTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void bothExpandAlike()
+    static void expandsVariablesLikeUpstream()
     {
         if (!PrometheusPair::isInstalled())
             QSKIP("needs a real prometheus and our halab");
         qputenv("HALAB_TEST_REPLICA", "prom-a");
         qputenv("HALAB_TEST_EMPTY", "");
         PrometheusPair pair;
-        const auto why = pair.start("global:\n"
-                                    "  external_labels:\n"
-                                    "    a: ${HALAB_TEST_REPLICA}\n"
-                                    "    b: x$HALAB_TEST_REPLICA-y\n"
-                                    "    c: $$5 and 5$\n"
-                                    "    d: z${HALAB_TEST_EMPTY}$HALAB_TEST_MISSING\n"
-                                    "    e: ${}${HALAB_TEST_REPLICA\n"
-                                    "    f: $1 $* ${?}.\n",
+        const auto startError = pair.start("global:\n"
+                                           "  external_labels:\n"
+                                           "    a: ${HALAB_TEST_REPLICA}\n"
+                                           "    b: x$HALAB_TEST_REPLICA-y\n"
+                                           "    c: $$5 and 5$\n"
+                                           "    d: z${HALAB_TEST_EMPTY}$HALAB_TEST_MISSING\n"
+                                           "    e: ${}${HALAB_TEST_REPLICA\n"
+                                           "    f: $1 $* ${?}.\n",
             {"--enable-feature=expand-external-labels", "--log.level=debug"});
-        QVERIFY2(why.isEmpty(), why.constData());
+        QVERIFY2(startError.isEmpty(), startError.constData());
         pair.get("/api/v1/status/config");
         QCOMPARE(pair.different(), 0);
-        QCOMPARE(told(pair.ours->log()), told(pair.real->log()));
-        QVERIFY(!told(pair.real->log()).isEmpty());
+        QCOMPARE(expansionLogLines(pair.ours->log()), expansionLogLines(pair.real->log()));
+        QVERIFY(!expansionLogLines(pair.real->log()).isEmpty());
     }
 
 private:
     /// Returns the log lines about label expansion, without timestamps and callers.
-    static QByteArray told(const QByteArray& log)
+    static QByteArray expansionLogLines(const QByteArray& log)
     {
         QByteArray out;
         for (const auto& line : log.split('\n'))

@@ -13,13 +13,13 @@ namespace halab::test {
 
 class ForwardedPort {
 public:
-    explicit ForwardedPort(int target)
-        : m_target(target)
+    explicit ForwardedPort(int targetPort)
+        : m_targetPort(targetPort)
     {
         m_server.listen(QHostAddress::LocalHost);
         QObject::connect(&m_server, &QTcpServer::newConnection, [this] {
             while (auto* client = m_server.nextPendingConnection())
-                connectTo(client);
+                forwardConnection(client);
         });
     }
 
@@ -28,7 +28,7 @@ public:
     QByteArrayList requests() const
     {
         QByteArrayList out;
-        for (const QByteArray& bytes : m_asked)
+        for (const QByteArray& bytes : m_requestBytes)
             for (const QByteArray& line : bytes.split('\n'))
                 if (line.trimmed().endsWith(" HTTP/1.1"))
                     out << line.trimmed();
@@ -38,37 +38,38 @@ public:
     int secondsAhead = 0; ///< Added to the Date header of each response.
 
 private:
-    void connectTo(QTcpSocket* client)
+    void forwardConnection(QTcpSocket* client)
     {
         auto* server = new QTcpSocket(client);
-        const auto number = m_asked.size();
-        m_asked << QByteArray();
-        server->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_target));
-        QObject::connect(client, &QTcpSocket::readyRead, server, [this, client, server, number] {
+        const auto connectionIndex = m_requestBytes.size();
+        m_requestBytes << QByteArray();
+        server->connectToHost(QHostAddress::LocalHost, static_cast<quint16>(m_targetPort));
+        QObject::connect(client, &QTcpSocket::readyRead, server, [this, client, server, connectionIndex] {
             const auto bytes = client->readAll();
-            m_asked[number] += bytes;
+            m_requestBytes[connectionIndex] += bytes;
             server->write(bytes);
         });
         QObject::connect(server, &QTcpSocket::readyRead, client,
-            [this, client, server] { client->write(turned(server->readAll())); });
+            [this, client, server] { client->write(withShiftedDate(server->readAll())); });
         QObject::connect(server, &QTcpSocket::disconnected, client, [client] { client->disconnectFromHost(); });
         QObject::connect(client, &QTcpSocket::disconnected, client, &QObject::deleteLater);
     }
 
-    QByteArray turned(QByteArray bytes) const
+    QByteArray withShiftedDate(QByteArray bytes) const
     {
-        const QString form = "ddd, dd MMM yyyy hh:mm:ss 'GMT'";
-        const auto at = bytes.indexOf("\r\nDate: ");
-        if (secondsAhead == 0 || at < 0)
+        const QString format = "ddd, dd MMM yyyy hh:mm:ss 'GMT'";
+        const auto offset = bytes.indexOf("\r\nDate: ");
+        if (secondsAhead == 0 || offset < 0)
             return bytes;
-        constexpr int head = 8, length = 29;
-        auto date = QLocale::c().toDateTime(QString::fromLatin1(bytes.mid(at + head, length)), form);
-        return bytes.replace(at + head, length, QLocale::c().toString(date.addSecs(secondsAhead), form).toLatin1());
+        constexpr int prefixLength = 8, length = 29;
+        auto date = QLocale::c().toDateTime(QString::fromLatin1(bytes.mid(offset + prefixLength, length)), format);
+        return bytes.replace(
+            offset + prefixLength, length, QLocale::c().toString(date.addSecs(secondsAhead), format).toLatin1());
     }
 
-    int m_target;
+    int m_targetPort;
     QTcpServer m_server;
-    QByteArrayList m_asked; ///< One entry per connection.
+    QByteArrayList m_requestBytes; ///< One entry per connection.
 };
 
 } // namespace halab::test

@@ -44,7 +44,7 @@ public:
         for (int i = 0; i < 4; ++i) {
             auto& member = m_members[size_t(i)];
             member.isOurs = i % 2 == 0;
-            member.program = member.isOurs ? ourProgram() : installed("prometheus-alertmanager");
+            member.program = member.isOurs ? ourProgram() : findInstalledProgram("prometheus-alertmanager");
             if (member.isOurs)
                 member.firstArguments << "alertmanager";
             member.name = QString(member.isOurs ? "ours-%1" : "real-%1").arg(i / 2 + 1);
@@ -197,19 +197,19 @@ public:
         int begun = 0;
         for (const auto& member : m_members) {
             if (member.answers()) {
-                queries[member.web] = logQueries(member.web);
-                begun -= notificationsBegun(member.web);
+                queries[member.web] = nflogQueryCount(member.web);
+                begun -= startedNotificationCount(member.web);
             }
         }
         alert(alertname);
         if (!eventually([&] { return notifications(alertname) >= 1; }))
             return "no notification about " + alertname;
         for (const int port : queries.keys()) {
-            if (!eventually([&] { return logQueries(port) > queries[port]; }))
+            if (!eventually([&] { return nflogQueryCount(port) > queries[port]; }))
                 return "no turn of " + local(port).toUtf8() + " for " + alertname;
         }
         for (const int port : queries.keys())
-            begun += notificationsBegun(port);
+            begun += startedNotificationCount(port);
         const auto count = std::max(begun, notifications(alertname));
         return count == 1 ? QByteArray() : QByteArray::number(count) + " notifications about " + alertname;
     }

@@ -113,11 +113,11 @@ class GossipProbeTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         writeFile(m_folder.filePath("am.yml"), "route: {receiver: none}\nreceivers: [{name: none}]\n");
         for (auto* node : {&m_real, &m_hastyReal})
-            node->start(installed("prometheus-alertmanager"), {}, m_folder.path(), node == &m_real ? "1h" : "1s");
+            node->start(findInstalledProgram("prometheus-alertmanager"), {}, m_folder.path(), node == &m_real ? "1h" : "1s");
         for (auto* node : {&m_ours, &m_hastyOurs})
             node->start(ourProgram(), {"alertmanager"}, m_folder.path(), node == &m_ours ? "1h" : "1s");
         for (auto* node : {&m_real, &m_ours, &m_hastyReal, &m_hastyOurs})

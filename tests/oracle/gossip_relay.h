@@ -11,8 +11,8 @@ namespace halab::test {
 
 class GossipRelay {
 public:
-    explicit GossipRelay(int member)
-        : m_member(static_cast<quint16>(member))
+    explicit GossipRelay(int memberPort)
+        : m_memberPort(static_cast<quint16>(memberPort))
         , m_port(freePort())
     {
         const auto port = static_cast<quint16>(m_port);
@@ -23,41 +23,41 @@ public:
         QObject::connect(&m_udp, &QUdpSocket::readyRead, &m_udp, [this] {
             while (m_udp.hasPendingDatagrams()) {
                 const auto packet = m_udp.receiveDatagram().data();
-                if (m_letsUdp)
-                    m_udp.writeDatagram(packet, QHostAddress::LocalHost, m_member);
+                if (m_forwardsUdp)
+                    m_udp.writeDatagram(packet, QHostAddress::LocalHost, m_memberPort);
             }
         });
         QObject::connect(&m_tcp, &QTcpServer::newConnection, &m_tcp, [this] {
             while (auto* socket = m_tcp.nextPendingConnection())
-                pass(socket);
+                forwardConnection(socket);
         });
     }
 
     int port() const { return m_port; }
-    void blockUdp() { m_letsUdp = false; }
-    void cut() { m_letsUdp = m_letsTcp = false; }
+    void blockUdp() { m_forwardsUdp = false; }
+    void blockAll() { m_forwardsUdp = m_forwardsTcp = false; }
 
 private:
-    void pass(QTcpSocket* outer)
+    void forwardConnection(QTcpSocket* client)
     {
-        QObject::connect(outer, &QTcpSocket::disconnected, outer, &QObject::deleteLater);
-        if (!m_letsTcp) {
-            outer->abort();
+        QObject::connect(client, &QTcpSocket::disconnected, client, &QObject::deleteLater);
+        if (!m_forwardsTcp) {
+            client->abort();
             return;
         }
-        auto* inner = new QTcpSocket(outer);
-        const auto join = [](QTcpSocket* from, QTcpSocket* to) {
+        auto* upstream = new QTcpSocket(client);
+        const auto forward = [](QTcpSocket* from, QTcpSocket* to) {
             QObject::connect(from, &QTcpSocket::readyRead, to, [from, to] { to->write(from->readAll()); });
             QObject::connect(from, &QTcpSocket::disconnected, to, &QTcpSocket::disconnectFromHost);
         };
-        join(outer, inner);
-        join(inner, outer);
-        inner->connectToHost(QHostAddress::LocalHost, m_member);
+        forward(client, upstream);
+        forward(upstream, client);
+        upstream->connectToHost(QHostAddress::LocalHost, m_memberPort);
     }
 
-    quint16 m_member;
+    quint16 m_memberPort;
     int m_port;
-    bool m_letsUdp = true, m_letsTcp = true;
+    bool m_forwardsUdp = true, m_forwardsTcp = true;
     QUdpSocket m_udp;
     QTcpServer m_tcp;
 };

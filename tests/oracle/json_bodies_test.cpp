@@ -12,15 +12,15 @@ using namespace halab::test;
 
 namespace json_bodies {
 
-constexpr char past[] = "2021-01-01T00:00:00Z";
-constexpr char future[] = "2031-01-01T00:00:00Z";
+constexpr char pastTimestamp[] = "2021-01-01T00:00:00Z";
+constexpr char futureTimestamp[] = "2031-01-01T00:00:00Z";
 
 /// Returns request body templates. The test replaces NAME with a unique alert name, LABELS with its labels, and PAST
 /// and FUTURE with timestamps.
 const QByteArrayList& alertBodies()
 {
     static const QByteArrayList bodies = [] {
-        QByteArrayList all;
+        QByteArrayList out;
         for (const char* members : {"LABELS", "LABELS,'EndsAt':PAST", "LABELS,'endsat':PAST", "LABELS,'endsAt':''",
                  "LABELS,'startsAt':''", "LABELS,'startsAt':null,'endsAt':null",
                  "LABELS,'endsAt':'0001-01-01T00:00:00Z'", "LABELS,'startsAt':'0001-01-01T00:00:00Z'",
@@ -43,13 +43,13 @@ const QByteArrayList& alertBodies()
                  "LABELS,'annotations':{'a':5}", "LABELS,'annotations':{'a':null}",
                  "LABELS,'annotations':{'a':'\\ud800'}", "LABELS,'status':{'state':'active'},'updatedAt':'x'",
                  "LABELS,'startsAt':FUTURE,'endsAt':PAST"})
-            all << "[{" + QByteArray(members) + "}]";
-        for (const char* whole : {"", "null", "{}", "{LABELS}", "[]", " ", "[{LABELS}] x", "[{LABELS}]]", "[{LABELS}],",
+            out << "[{" + QByteArray(members) + "}]";
+        for (const char* body : {"", "null", "{}", "{LABELS}", "[]", " ", "[{LABELS}] x", "[{LABELS}]]", "[{LABELS}],",
                  "\xef\xbb\xbf[{LABELS}]", "[{LABELS}", "[{LABELS},]", "[5]", "['a']", "[[]]", "{'alerts':[{LABELS}]}",
                  "[{]", "// c\n[{LABELS}]", "alerts=[{LABELS}]", "[{LABELS}]\n\n", "[{'labels':{'alertname':'\x01'}}]",
                  "[-]", "[01]"})
-            all << whole;
-        return all;
+            out << body;
+        return out;
     }();
     return bodies;
 }
@@ -59,39 +59,39 @@ const QByteArrayList& silenceBodies()
     static const QByteArrayList bodies = [] {
         const QList<QPair<QByteArray, QByteArray>> fields{{"comment", "'c'"}, {"createdBy", "'me'"},
             {"startsAt", "PAST"}, {"endsAt", "FUTURE"}, {"matchers", "[{'name':'a','value':'b','isRegex':false}]"}};
-        const auto without = [&](const QByteArray& left) {
+        const auto without = [&](const QByteArray& omitted) {
             QByteArray text;
             for (const auto& [name, value] : fields)
-                text += name == left ? "" : "'" + name + "':" + value + ",";
+                text += name == omitted ? "" : "'" + name + "':" + value + ",";
             return text;
         };
-        QByteArrayList all;
+        QByteArrayList out;
         for (const auto& [name, value] : fields) {
             const auto capital = name.left(1).toUpper() + name.mid(1);
             for (const QByteArray& member :
                 QByteArrayList{"'" + capital + "':" + value, "'" + name.toUpper() + "':" + value, "'x':0",
                     "'" + name + "':null", "'" + name + "':''", "'" + name + "':5", "'" + name + "':[]",
                     "'" + name + "':{}", "'" + name + "':" + value + ",'" + capital + "':null"})
-                all << "{" + without(name) + member + "}";
+                out << "{" + without(name) + member + "}";
         }
         for (const char* matcher : {"{}", "{'Name':'a','Value':'b','IsRegex':false}", "{'name':'a','value':'b'}",
                  "{'name':'a','value':'b','isRegex':null}", "{'name':'a','value':'b','isRegex':'false'}",
                  "{'name':'a','value':5,'isRegex':false}", "{'name':'a','value':'b','isregex':true,'ISEQUAL':false}",
                  "{'name':'a','Name':'c','value':'b','isRegex':false}",
                  "{'name':'a','value':'b','i\xc5\xbfRegex':true}", "['a']", "'a=b'"})
-            all << "{" + without("matchers") + "'matchers':[" + matcher + "]}";
-        all << "{" + without("") + "'Id':'y'}"
+            out << "{" + without("matchers") + "'matchers':[" + matcher + "]}";
+        out << "{" + without("") + "'Id':'y'}"
             << "{" + without("") + "'id':null} x"
             << "[]"
             << "null"
             << "";
-        return all;
+        return out;
     }();
     return bodies;
 }
 
 /// A real Alertmanager (index 0) and ours (index 1) with the same minimal configuration.
-struct Pair {
+struct JsonBodyServers {
     QTemporaryDir folder;
     std::array<int, 2> ports{freePort(), freePort()};
     std::array<std::unique_ptr<Program>, 2> programs;
@@ -105,15 +105,15 @@ struct Pair {
                 "--web.listen-address=" + local(ports[i]), "--cluster.listen-address="};
             if (i == 1)
                 arguments.prepend("alertmanager");
-            programs[i] =
-                std::make_unique<Program>(i == 0 ? installed("prometheus-alertmanager") : ourProgram(), arguments);
+            programs[i] = std::make_unique<Program>(
+                i == 0 ? findInstalledProgram("prometheus-alertmanager") : ourProgram(), arguments);
         }
         return programs[0]->isReady(ports[0]) && programs[1]->isReady(ports[1]);
     }
 };
 
 /// Replaces current timestamps with "NOW" and UUIDs with "ID". pastTimestamp and futureTimestamp are left unchanged.
-QByteArray named(const QByteArray& text)
+QByteArray maskCurrentTimesAndIds(const QByteArray& text)
 {
     QString out = QString::fromUtf8(text);
     static const QRegularExpression now("20(2[4-9]|30)-[0-9]{2}-[0-9]{2}T[0-9:.]+Z");
@@ -131,12 +131,12 @@ class JsonBodiesTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
-        QVERIFY(m_pair.start());
+        QVERIFY(m_servers.start());
     }
 
-    void sameOfWhatScriptsPost_data()
+    void handlesIrregularJsonLikeUpstream_data()
     {
         QTest::addColumn<QByteArray>("target");
         QTest::addColumn<QByteArrayList>("bodies");
@@ -146,20 +146,20 @@ private Q_SLOTS:
         QTest::newRow("silences of v1") << QByteArray("/api/v1/silences") << silenceBodies();
     }
 
-    void sameOfWhatScriptsPost()
+    void handlesIrregularJsonLikeUpstream()
     {
         QFETCH(QByteArray, target);
         QFETCH(QByteArrayList, bodies);
         for (auto body : bodies) {
-            const auto name = "A" + QByteArray::number(++m_names) + "x";
+            const auto name = "A" + QByteArray::number(++m_alertNameCounter) + "x";
             body.replace("LABELS}", "'labels':{'alertname':'NAME'}}")
                 .replace("LABELS,", "'labels':{'alertname':'NAME'},");
             body.replace("NAME", name)
-                .replace("PAST", QByteArray("'") + past + "'")
-                .replace("FUTURE", QByteArray("'") + future + "'");
+                .replace("PAST", QByteArray("'") + pastTimestamp + "'")
+                .replace("FUTURE", QByteArray("'") + futureTimestamp + "'");
             body.replace('\'', '"');
-            const auto real = outcome(m_pair.ports[0], target, body, name),
-                       ours = outcome(m_pair.ports[1], target, body, name);
+            const auto real = postAndReadBack(m_servers.ports[0], target, body, name),
+                       ours = postAndReadBack(m_servers.ports[1], target, body, name);
             QVERIFY2(real == ours, (body + "\n  theirs: " + real + "\n  ours:   " + ours).constData());
         }
     }
@@ -167,36 +167,38 @@ private Q_SLOTS:
 private:
     /// Posts `body`, and returns the response followed by the alert or silences that the server stored. Expires those
     /// silences.
-    static QByteArray outcome(int port, const QByteArray& target, const QByteArray& body, const QByteArray& name)
+    static QByteArray postAndReadBack(
+        int port, const QByteArray& target, const QByteArray& body, const QByteArray& name)
     {
-        const auto answer = post(port, target, body);
-        auto out = QByteArray::number(answer.status) + " " + answer.body.trimmed();
+        const auto response = post(port, target, body);
+        auto out = QByteArray::number(response.status) + " " + response.body.trimmed();
         if (target.endsWith("alerts"))
-            return named(out + withoutTimes(http(port, "GET", "/api/v2/alerts?filter=alertname=" + name).body));
-        for (const auto& one : http(port, "GET", "/api/v2/silences").json().array()) {
-            auto silence = one.toObject();
+            return maskCurrentTimesAndIds(
+                out + withoutUpdatedAt(http(port, "GET", "/api/v2/alerts?filter=alertname=" + name).body));
+        for (const auto& item : http(port, "GET", "/api/v2/silences").json().array()) {
+            auto silence = item.toObject();
             if (silence["status"].toObject()["state"] == "expired")
                 continue;
             const auto id = silence.take("id").toString().toUtf8();
             out += " " + QJsonDocument(silence).toJson(QJsonDocument::Compact);
             http(port, "DELETE", "/api/v2/silence/" + id);
         }
-        return named(out);
+        return maskCurrentTimesAndIds(out);
     }
 
-    static QByteArray withoutTimes(const QByteArray& alerts)
+    static QByteArray withoutUpdatedAt(const QByteArray& alerts)
     {
         QJsonArray out;
-        for (const auto& one : QJsonDocument::fromJson(alerts).array()) {
-            auto alert = one.toObject();
+        for (const auto& item : QJsonDocument::fromJson(alerts).array()) {
+            auto alert = item.toObject();
             alert.remove("updatedAt");
             out << alert;
         }
         return QJsonDocument(out).toJson(QJsonDocument::Compact);
     }
 
-    Pair m_pair;
-    int m_names = 0;
+    JsonBodyServers m_servers;
+    int m_alertNameCounter = 0;
 };
 
 HALAB_TEST(JsonBodiesTest, "json_bodies")

@@ -10,7 +10,7 @@ class ListenTest : public QObject {
     Q_OBJECT
 
     /// Returns the loopback addresses on which `port` accepts connections, separated by spaces.
-    static QByteArray reachedBy(int port)
+    static QByteArray reachableAddresses(int port)
     {
         QByteArrayList reached;
         for (const char* address : {"127.0.0.1", "127.0.0.2", "::1"}) {
@@ -25,7 +25,7 @@ class ListenTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty() || installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty() || findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("needs prometheus and prometheus-alertmanager on the PATH");
         QTcpServer probe;
         if (!probe.listen(QHostAddress::LocalHostIPv6))
@@ -34,13 +34,13 @@ private Q_SLOTS:
         writeFile(m_folder.filePath("am.yml"), "route: {receiver: none}\nreceivers: [{name: none}]\n");
     }
 
-    void addresses_data()
+    void listensOnSameAddresses_data()
     {
         QTest::addColumn<QString>("address");
         for (const char* address : {"", "0.0.0.0", "[::]", "127.0.0.1", "[::1]", "localhost", "127.0.0.2"})
             QTest::addRow("%s:port", address) << QString(address);
     }
-    void addresses()
+    void listensOnSameAddresses()
     {
         QFETCH(QString, address);
         QByteArray reached[2];
@@ -50,15 +50,16 @@ private Q_SLOTS:
                 "--web.listen-address=" + address + ":" + QString::number(port)};
             if (isOurs != 0)
                 arguments.prepend("prometheus");
-            Program program(isOurs != 0 ? ourProgram() : installed("prometheus"), arguments, m_folder.path());
-            QVERIFY2(eventually([&] { return !reachedBy(port).isEmpty(); }), program.why());
-            reached[isOurs] = reachedBy(port);
+            Program program(
+                isOurs != 0 ? ourProgram() : findInstalledProgram("prometheus"), arguments, m_folder.path());
+            QVERIFY2(eventually([&] { return !reachableAddresses(port).isEmpty(); }), program.why());
+            reached[isOurs] = reachableAddresses(port);
             QVERIFY(program.stop());
         }
         QCOMPARE(reached[1], reached[0]);
     }
 
-    void membersMeetByIPv6()
+    void formsClusterOverIPv6()
     {
         const QString gossip = "[::1]:" + QString::number(freePort());
         std::vector<std::unique_ptr<Program>> programs;
@@ -71,22 +72,22 @@ private Q_SLOTS:
             if (!isReal)
                 arguments.prepend("alertmanager");
             programs.push_back(std::make_unique<Program>(
-                isReal ? installed("prometheus-alertmanager") : ourProgram(), arguments, m_folder.path()));
+                isReal ? findInstalledProgram("prometheus-alertmanager") : ourProgram(), arguments, m_folder.path()));
         }
         for (int i = 0; i < 2; ++i) {
-            const auto members = [&] {
+            const auto memberCount = [&] {
                 QTcpSocket socket;
                 socket.connectToHost(QHostAddress::LocalHostIPv6, static_cast<quint16>(ports[i]));
                 if (!socket.waitForConnected(hangLimit))
                     return qsizetype{0};
                 socket.write("GET /api/v2/status HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
                 while (socket.waitForReadyRead(hangLimit)) { }
-                const auto answer = socket.readAll();
-                return QJsonDocument::fromJson(answer.mid(answer.indexOf("\r\n\r\n") + 4))["cluster"]["peers"]
+                const auto response = socket.readAll();
+                return QJsonDocument::fromJson(response.mid(response.indexOf("\r\n\r\n") + 4))["cluster"]["peers"]
                     .toArray()
                     .size();
             };
-            QVERIFY2(eventually([&] { return members() == 2; }), programs[static_cast<std::size_t>(i)]->why());
+            QVERIFY2(eventually([&] { return memberCount() == 2; }), programs[static_cast<std::size_t>(i)]->why());
         }
     }
 

@@ -14,11 +14,11 @@
 class MachineFaultsTest : public QObject {
     Q_OBJECT
 
-    struct Case {
-        const char *name, *script, *received;
+    struct FaultCase {
+        const char *name, *script, *expectedNotifications;
     };
 
-    static std::vector<Case> cases()
+    static std::vector<FaultCase> cases()
     {
         return {{"machine off", "machine.off a; fire X; wait 8s", "X from am-2"},
             {"UDP blocked", "block.udp am-1 am-2; fire X; wait 8s", "X from am-1, X from am-2"},
@@ -31,10 +31,10 @@ class MachineFaultsTest : public QObject {
                 "X from am-1"}};
     }
 
-    static QString folder() { return halab::test::unpackedOriginals() + "/sid/usr/bin"; }
-    static QStringList worlds() { return {"simulated", "loopback", "binaries"}; }
+    static QString binariesDir() { return halab::test::upstreamReleasesDir() + "/sid/usr/bin"; }
+    static QStringList runtimes() { return {"simulated", "loopback", "binaries"}; }
 
-    void write(const QString& name, const QByteArray& text) const
+    void writeLabFile(const QString& name, const QByteArray& text) const
     {
         QFile file(m_folder.filePath(name));
         QVERIFY(file.open(QIODevice::WriteOnly));
@@ -44,23 +44,24 @@ class MachineFaultsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        const auto world = halab::makeProgramWorld({.folders = {folder().toStdString()}});
+        const auto world = halab::makeProgramWorld({.folders = {binariesDir().toStdString()}});
         if (!world)
             QSKIP(world.error().message.c_str());
         if ((*world)->programs()->find({"prometheus-alertmanager"}).empty())
             QSKIP("the real programs are not installed");
-        if (!QDir(folder()).exists())
+        if (!QDir(binariesDir()).exists())
             QSKIP("the later releases of the real programs are not unpacked");
         for (const auto& [path, text] :
-            halab::test::pair::files(halab::test::pair::labText() + "like: {alertmanager: \"0.33\"}\n"))
-            write(QString::fromStdString(path), QByteArray::fromStdString(text));
-        for (const Case& one : cases()) {
-            write(one.name, "wait 6s\n" + QByteArray(one.script).replace(';', '\n')); // the input: the pair settles
-            for (const auto& runtime : worlds()) {
-                auto& process = *m_runs.emplace(runtime + one.name, std::make_unique<QProcess>()).first->second;
+            halab::test::pair::labFiles(halab::test::pair::labYaml() + "like: {alertmanager: \"0.33\"}\n"))
+            writeLabFile(QString::fromStdString(path), QByteArray::fromStdString(text));
+        for (const FaultCase& faultCase : cases()) {
+            writeLabFile(faultCase.name,
+                "wait 6s\n" + QByteArray(faultCase.script).replace(';', '\n')); // the input: the pair settles
+            for (const auto& runtime : runtimes()) {
+                auto& process = *m_runs.emplace(runtime + faultCase.name, std::make_unique<QProcess>()).first->second;
                 process.start(halab::test::ourProgram(),
-                    {"run", m_folder.path(), "--runtime=" + runtime, "--binaries=" + folder(),
-                        "--script=" + m_folder.filePath(one.name)});
+                    {"run", m_folder.path(), "--runtime=" + runtime, "--binaries=" + binariesDir(),
+                        "--script=" + m_folder.filePath(faultCase.name)});
             }
         }
     }
@@ -74,31 +75,33 @@ private Q_SLOTS:
             }
     }
 
-    void sameNotifications_data()
+    void sendsSameNotificationsInEveryRuntime_data()
     {
         QTest::addColumn<QString>("run");
         QTest::addColumn<QString>("received");
-        for (const Case& one : cases())
-            for (const auto& runtime : worlds())
-                QTest::addRow("%s, %s", one.name, qPrintable(runtime)) << runtime + one.name << one.received;
+        for (const FaultCase& faultCase : cases())
+            for (const auto& runtime : runtimes())
+                QTest::addRow("%s, %s", faultCase.name, qPrintable(runtime))
+                    << runtime + faultCase.name << faultCase.expectedNotifications;
     }
 
-    void sameNotifications()
+    void sendsSameNotificationsInEveryRuntime()
     {
         QFETCH(const QString, run);
         QFETCH(const QString, received);
         auto& process = *m_runs.at(run);
-        const bool isOver = process.state() == QProcess::NotRunning || process.waitForFinished(halab::test::hangLimit);
-        const auto said = QString::fromUtf8(process.readAllStandardOutput() + process.readAllStandardError());
-        QVERIFY2(isOver && process.exitCode() == 0, qPrintable(said));
+        const bool hasFinished =
+            process.state() == QProcess::NotRunning || process.waitForFinished(halab::test::hangLimit);
+        const auto output = QString::fromUtf8(process.readAllStandardOutput() + process.readAllStandardError());
+        QVERIFY2(hasFinished && process.exitCode() == 0, qPrintable(output));
         static const QRegularExpression line(QStringLiteral("pager receives a \\w+ notification from (\\S+): (\\w+)"));
-        QStringList all;
-        for (auto found = line.globalMatch(said); found.hasNext();) {
-            const auto one = found.next();
-            all << one.captured(2) + " from " + one.captured(1);
+        QStringList notifications;
+        for (auto found = line.globalMatch(output); found.hasNext();) {
+            const auto match = found.next();
+            notifications << match.captured(2) + " from " + match.captured(1);
         }
-        all.sort();
-        QVERIFY2(all.join(", ") == received, qPrintable(said));
+        notifications.sort();
+        QVERIFY2(notifications.join(", ") == received, qPrintable(output));
     }
 
 private:

@@ -91,7 +91,7 @@ class MixedClusterTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         writeFile(m_folder.filePath("am.yml"), "route: {receiver: none}\nreceivers: [{name: none}]\n");
     }
@@ -172,11 +172,11 @@ private Q_SLOTS:
     void theRealOnesSilenceReachesUs()
     {
         QFETCH(int, commentBytes);
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
         join();
         const std::string comment(size_t(commentBytes), 'r');
-        const auto made = run(installed("amtool"),
+        const auto made = run(findInstalledProgram("amtool"),
             {"--alertmanager.url=http://" + local(m_web), "silence", "add", "--author=tester",
                 "--comment=" + QString::fromStdString(comment), "alertname=Other"});
         QVERIFY2(made.code == 0, made.err.constData());
@@ -260,8 +260,8 @@ private Q_SLOTS:
         m_world->resume("alertmanager-1");
         QVERIFY2(eventually([&] { return seen(kind::memberRefuted); }), m_real->why());
         // A suspect has the time of four probes.
-        const int before = answeredProbes(m_web);
-        QVERIFY2(eventually([&] { return answeredProbes(m_web) >= before + 5; }), m_real->why());
+        const int before = ackedProbeCount(m_web);
+        QVERIFY2(eventually([&] { return ackedProbeCount(m_web) >= before + 5; }), m_real->why());
         QCOMPARE(realPeers(), 2);
     }
 
@@ -274,7 +274,7 @@ private:
         m_options.probeTimeout = timeout;
         m_web = freePort();
         m_gossip = freePort();
-        m_real = std::make_unique<test::Program>(installed("prometheus-alertmanager"),
+        m_real = std::make_unique<test::Program>(findInstalledProgram("prometheus-alertmanager"),
             QStringList{"--config.file=" + m_folder.filePath("am.yml"),
                 "--storage.path=" + m_folder.filePath(QString::number(m_web)), "--web.listen-address=" + local(m_web),
                 "--cluster.listen-address=" + local(m_gossip), "--log.level=debug",

@@ -9,11 +9,11 @@
 
 using namespace halab::test;
 
-class NamesOracleTest : public QObject {
+class HostNamesOracleTest : public QObject {
     Q_OBJECT
 
     /// Starts `program` with the file `hosts` mounted over /etc/hosts.
-    static std::unique_ptr<Program> withHosts(
+    static std::unique_ptr<Program> startWithHostsFile(
         const QString& hosts, const QString& program, const QStringList& arguments, const QString& folder)
     {
         return std::make_unique<Program>("unshare",
@@ -21,15 +21,15 @@ class NamesOracleTest : public QObject {
             folder);
     }
 
-    static QByteArray health(int port)
+    static QByteArray firstTargetHealth(int port)
     {
         return http(port, "GET", "/api/v1/targets").json()["data"]["activeTargets"][0]["health"].toString().toUtf8();
     }
 
-    static int failedScrapes(int port)
+    static int failedScrapeCount(int port)
     {
-        const auto question = QByteArray("count_over_time(up[1h]) - sum_over_time(up[1h])").toPercentEncoding();
-        return http(port, "GET", "/api/v1/query?query=" + question)
+        const auto query = QByteArray("count_over_time(up[1h]) - sum_over_time(up[1h])").toPercentEncoding();
+        return http(port, "GET", "/api/v1/query?query=" + query)
             .json()["data"]["result"][0]["value"][1]
             .toString()
             .toInt();
@@ -38,58 +38,58 @@ class NamesOracleTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty() || installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty() || findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("needs prometheus and prometheus-alertmanager on the PATH");
         if (run("unshare", {"-rm", "mount", "--bind", "/etc/hosts", "/etc/hosts"}).code != 0)
             QSKIP("needs a system that lets its users have mounts of their own");
     }
 
     /// The address changes as it does when a container restarts.
-    void aTargetThatMoved()
+    void followsTargetToNewAddress()
     {
         QTemporaryDir folder;
         const auto hosts = folder.filePath("hosts");
         writeFile(hosts, "127.0.0.11 exporter.test\n");
-        const auto answer = [](const RawRequest&) {
+        const auto respond = [](const RawRequest&) {
             return QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\na 1\n");
         };
-        auto server = std::make_unique<RawServer>(answer, QHostAddress("127.0.0.11"));
-        const int place = server->port();
+        auto server = std::make_unique<RawServer>(respond, QHostAddress("127.0.0.11"));
+        const int targetPort = server->port();
         writeFile(folder.filePath("p.yml"),
             "global: {scrape_interval: 1s}\nscrape_configs: [{job_name: a, static_configs: [{targets: "
             "['exporter.test:" +
-                QByteArray::number(place) + "']}]}]\n");
+                QByteArray::number(targetPort) + "']}]}]\n");
         const std::array ports{freePort(), freePort()};
         std::array<std::unique_ptr<Program>, 2> programs;
         for (std::size_t i = 0; i < 2; ++i)
-            programs[i] = withHosts(hosts, i == 0 ? installed("prometheus") : ourProgram(),
+            programs[i] = startWithHostsFile(hosts, i == 0 ? findInstalledProgram("prometheus") : ourProgram(),
                 QStringList(i == 0 ? QStringList() : QStringList("prometheus")) +
                     QStringList{"--config.file=p.yml", "--storage.tsdb.path=data" + QString::number(i),
                         "--web.listen-address=" + local(ports[i])},
                 folder.path());
         for (std::size_t i = 0; i < 2; ++i)
-            QVERIFY2(eventually([&] { return health(ports[i]) == "up"; }), programs[i]->why());
+            QVERIFY2(eventually([&] { return firstTargetHealth(ports[i]) == "up"; }), programs[i]->why());
         server.reset();
         for (std::size_t i = 0; i < 2; ++i)
-            QVERIFY(eventually([&] { return health(ports[i]) == "down"; }));
+            QVERIFY(eventually([&] { return firstTargetHealth(ports[i]) == "down"; }));
 
         writeFile(hosts, "127.0.0.12 exporter.test\n"); // overwritten in place, as the bind mount requires
-        server = std::make_unique<RawServer>(answer, QHostAddress("127.0.0.12"), place);
-        const std::array before{failedScrapes(ports[0]), failedScrapes(ports[1])};
+        server = std::make_unique<RawServer>(respond, QHostAddress("127.0.0.12"), targetPort);
+        const std::array before{failedScrapeCount(ports[0]), failedScrapeCount(ports[1])};
         for (std::size_t i = 0; i < 2; ++i) {
-            QVERIFY2(eventually([&] { return health(ports[i]) == "up"; }), programs[i]->why());
+            QVERIFY2(eventually([&] { return firstTargetHealth(ports[i]) == "up"; }), programs[i]->why());
             // A program that cached the address for a minute would fail sixty scrapes.
-            QVERIFY(failedScrapes(ports[i]) - before[i] < 30);
+            QVERIFY(failedScrapeCount(ports[i]) - before[i] < 30);
         }
     }
 
-    void aSmarthostWithTwoAddresses_data()
+    void triesEachSmarthostAddress_data()
     {
         QTest::addColumn<QString>("listens");
         QTest::newRow("the first is down") << "127.0.0.22";
         QTest::newRow("the second is down") << "127.0.0.21";
     }
-    void aSmarthostWithTwoAddresses()
+    void triesEachSmarthostAddress()
     {
         QFETCH(QString, listens);
         for (const bool isReal : {true, false}) {
@@ -105,16 +105,18 @@ private Q_SLOTS:
                 "--cluster.listen-address="};
             if (!isReal)
                 arguments.prepend("alertmanager");
-            const auto program = withHosts(folder.filePath("hosts"),
-                isReal ? installed("prometheus-alertmanager") : ourProgram(), arguments, folder.path());
+            const auto program = startWithHostsFile(folder.filePath("hosts"),
+                isReal ? findInstalledProgram("prometheus-alertmanager") : ourProgram(), arguments, folder.path());
             QVERIFY2(program->isReady(port), program->why());
             post(port, "/api/v2/alerts", R"([{"labels":{"alertname":"Down"}}])");
-            const auto came = [&] { return !sink.dialogues().empty() && !sink.dialogues()[0]->messages.isEmpty(); };
-            QVERIFY2(eventually(came), program->why());
+            const auto hasMailArrived = [&] {
+                return !sink.dialogues().empty() && !sink.dialogues()[0]->messages.isEmpty();
+            };
+            QVERIFY2(eventually(hasMailArrived), program->why());
             QVERIFY2(!program->log().contains("Notify attempt failed"), program->why()); // the first attempt succeeded
         }
     }
 };
 
-HALAB_REAL_TIME_TEST(NamesOracleTest, "names")
+HALAB_REAL_TIME_TEST(HostNamesOracleTest, "names")
 #include "names_test.moc"

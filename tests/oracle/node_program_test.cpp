@@ -55,7 +55,7 @@ private Q_SLOTS:
     }
     void flagsAreReadAsByTheOriginal()
     {
-        const auto original = installed("prometheus-alertmanager");
+        const auto original = findInstalledProgram("prometheus-alertmanager");
         if (original.isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         QFETCH(QStringList, flags);
@@ -81,7 +81,7 @@ private Q_SLOTS:
     }
     void startsThatFail()
     {
-        const auto original = installed("prometheus-alertmanager");
+        const auto original = findInstalledProgram("prometheus-alertmanager");
         if (original.isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         QFETCH(QStringList, flags);
@@ -175,7 +175,7 @@ private Q_SLOTS:
     {
         writeFile(m_folder.filePath("am.yml"), "route: {receiver: first}\nreceivers: [{name: first}]\n");
         const int firstPort = freePort(), firstGossip = freePort(), secondPort = freePort();
-        const auto more = patientProbes() << "--cluster.pushpull-interval=1h";
+        const auto more = lenientProbeFlags() << "--cluster.pushpull-interval=1h";
         Program first(ourProgram(), flags(firstPort, firstGossip) + more, m_folder.path());
         QVERIFY2(first.isReady(firstPort), first.why());
         Program second(ourProgram(), flags(secondPort, freePort()) << more << "--cluster.peer" << local(firstGossip),

@@ -12,18 +12,18 @@ class OwnSeriesTest : public QObject {
     PrometheusPair m_pair;
     QTemporaryDir m_files;
 
-    using Series = std::set<QByteArray>;
+    using SeriesSet = std::set<QByteArray>;
 
     /// Returns the series on /metrics without their values. Omits the Go runtime, connection tracking, build info and
     /// HTTP handler metrics.
-    static Series series(int port)
+    static SeriesSet exposedSeries(int port)
     {
-        Series out;
+        SeriesSet out;
         for (const auto& line : http(port, "GET", "/metrics").body.split('\n')) {
             const auto name = line.left(line.lastIndexOf(' '));
-            const auto isOwn = [&](const char* beginning) { return name.startsWith(beginning); };
-            if (!isOwn("#") && !isOwn("go_") && !isOwn("net_conntrack_") && !isOwn("prometheus_build_info") &&
-                !isOwn("prometheus_http_"))
+            const auto hasPrefix = [&](const char* prefix) { return name.startsWith(prefix); };
+            if (!hasPrefix("#") && !hasPrefix("go_") && !hasPrefix("net_conntrack_") &&
+                !hasPrefix("prometheus_build_info") && !hasPrefix("prometheus_http_"))
                 out.insert(name);
         }
         return out;
@@ -31,13 +31,13 @@ class OwnSeriesTest : public QObject {
 
     /// Waits until both servers expose the same series, with `watched` present or absent as expected. Fails the test on
     /// timeout.
-    void comparePages(const QByteArray& watched, bool isThere) const
+    void verifySameSeries(const QByteArray& watched, bool expectsPresent) const
     {
-        Series real, ours;
+        SeriesSet real, ours;
         const auto areEqual = [&] {
-            real = series(m_pair.realPort);
-            ours = series(m_pair.ourPort);
-            return real == ours && real.contains(watched) == isThere;
+            real = exposedSeries(m_pair.realPort);
+            ours = exposedSeries(m_pair.ourPort);
+            return real == ours && real.contains(watched) == expectsPresent;
         };
         if (eventually(areEqual))
             return;
@@ -51,7 +51,7 @@ class OwnSeriesTest : public QObject {
     }
 
 private Q_SLOTS:
-    void whatIsThereAndWhatIsGone()
+    void exposesSameSeriesBeforeAndAfterReload()
     {
         if (!PrometheusPair::isInstalled())
             QSKIP("needs a real prometheus and our halab");
@@ -60,11 +60,11 @@ private Q_SLOTS:
         writeFile(path("rules.yml"), "groups: [{name: g, rules: [{record: a, expr: vector(1)}]}]\n");
         writeFile(path("list.yml"), "[{targets: " + target + "}]\n");
         writeFile(path("alertmanagers.yml"), "[{targets: ['127.0.0.1:1']}]\n");
-        const QByteArray kept = "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
-                                "scrape_configs:\n"
-                                "- {job_name: kept, static_configs: [{targets: " +
+        const QByteArray baseConfig = "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
+                                      "scrape_configs:\n"
+                                      "- {job_name: kept, static_configs: [{targets: " +
             target + "}]}\n";
-        const QByteArray more = "- {job_name: gone, target_limit: 7, static_configs: [{targets: " + target +
+        const QByteArray removedConfig = "- {job_name: gone, target_limit: 7, static_configs: [{targets: " + target +
             "}]}\n"
             "- {job_name: listed, file_sd_configs: [{files: ['" +
             path("list.yml") +
@@ -75,14 +75,14 @@ private Q_SLOTS:
             "']\n"
             "alerting: {alertmanagers: [{file_sd_configs: [{files: ['" +
             path("alertmanagers.yml") + "']}]}]}\n";
-        const auto why = m_pair.start(kept + more, {"--web.enable-lifecycle"});
-        QVERIFY2(why.isEmpty(), why.constData());
+        const auto startError = m_pair.start(baseConfig + removedConfig, {"--web.enable-lifecycle"});
+        QVERIFY2(startError.isEmpty(), startError.constData());
         const QByteArray watched = "prometheus_target_scrape_pool_sync_total{scrape_job=\"listed\"}";
-        comparePages(watched, true);
-        m_pair.configure(kept);
+        verifySameSeries(watched, true);
+        m_pair.configure(baseConfig);
         for (const int port : {m_pair.realPort, m_pair.ourPort})
             QCOMPARE(http(port, "POST", "/-/reload").status, 200);
-        comparePages(watched, false);
+        verifySameSeries(watched, false);
     }
 };
 

@@ -16,71 +16,72 @@
 
 namespace halab::test {
 
-class Pager {
+class ScriptedWebhook {
 public:
-    struct Answer {
+    struct Response {
         int status = 200; ///< HTTP status code; 0 means never respond.
-        int until = 0; ///< The response is held until this many requests have arrived on the same path.
+        int holdUntilCount = 0; ///< The response is held until this many requests have arrived on the same path.
     };
     /// Chooses the response to a request. `path` has no leading slash, and `requestNumber` counts from 1 for each path.
-    using Mood = std::function<Answer(const QByteArray& path, int number)>;
+    using ResponsePolicy = std::function<Response(const QByteArray& path, int requestNumber)>;
 
-    explicit Pager(Mood mood)
-        : m_mood(std::move(mood))
+    explicit ScriptedWebhook(ResponsePolicy policy)
+        : m_policy(std::move(policy))
     {
         m_server.setMaxPendingConnections(100);
         m_server.listen(QHostAddress::LocalHost);
         QObject::connect(&m_server, &QTcpServer::newConnection, &m_server, [this] {
             while (auto* socket = m_server.nextPendingConnection()) {
                 QObject::connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
-                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { read(socket); });
+                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { readRequest(socket); });
             }
         });
     }
 
     int port() const { return m_server.serverPort(); }
-    int received(const QByteArray& path = {}) const { return m_received.value(path); }
+    int receivedCount(const QByteArray& path = {}) const { return m_countByPath.value(path); }
 
 private:
-    void read(QTcpSocket* socket)
+    void readRequest(QTcpSocket* socket)
     {
-        static constexpr char length[] = "Content-Length: ";
+        static constexpr char lengthHeader[] = "Content-Length: ";
         const auto bytes = socket->peek(socket->bytesAvailable());
         const auto end = bytes.indexOf("\r\n\r\n");
-        const auto at = bytes.indexOf(length) + static_cast<qsizetype>(sizeof length) - 1;
-        if (end < 0 || bytes.size() - end - 4 < bytes.mid(at, bytes.indexOf('\r', at) - at).toInt())
+        const auto lengthOffset = bytes.indexOf(lengthHeader) + static_cast<qsizetype>(sizeof lengthHeader) - 1;
+        if (end < 0 ||
+            bytes.size() - end - 4 < bytes.mid(lengthOffset, bytes.indexOf('\r', lengthOffset) - lengthOffset).toInt())
             return; // the request is incomplete
         socket->readAll();
         const auto path = bytes.mid(bytes.indexOf('/') + 1).split(' ')[0];
-        const auto answer = m_mood(path, ++m_received[path]);
-        if (answer.status > 0)
-            m_waiting.append({socket, path, answer});
-        m_waiting.removeIf([this](const Waiting& one) { return answerTo(one); });
+        const auto response = m_policy(path, ++m_countByPath[path]);
+        if (response.status > 0)
+            m_pending.append({socket, path, response});
+        m_pending.removeIf([this](const PendingResponse& pending) { return respondIfDue(pending); });
     }
 
-    struct Waiting {
+    struct PendingResponse {
         QPointer<QTcpSocket> socket; ///< Null once the client has disconnected.
         QByteArray path;
-        Answer answer;
+        Response response;
     };
 
     /// Sends the response and returns true, or returns false if more requests must arrive first.
-    bool answerTo(const Waiting& one) const
+    bool respondIfDue(const PendingResponse& pending) const
     {
-        if (received(one.path) < one.answer.until)
+        if (receivedCount(pending.path) < pending.response.holdUntilCount)
             return false;
-        if (one.socket) {
-            one.socket->write("HTTP/1.1 " + QByteArray::number(one.answer.status) +
+        if (pending.socket) {
+            pending.socket->write("HTTP/1.1 " + QByteArray::number(pending.response.status) +
                 " As Asked\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
-            one.socket->disconnectFromHost();
+            pending.socket->disconnectFromHost();
         }
         return true;
     }
 
-    Mood m_mood;
+    ResponsePolicy m_policy;
     QTcpServer m_server;
-    QHash<QByteArray, int> m_received;
-    QList<Waiting> m_waiting;
+    QHash<QByteArray, int> m_countByPath;
+    QList<PendingResponse> m_pending;
 };
 
 } // namespace halab::test

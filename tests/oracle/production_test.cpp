@@ -16,15 +16,15 @@ using namespace halab::test;
 
 namespace {
 
-constexpr char goodAlertmanager[] = "route: {receiver: hook, group_by: [alertname]}\n"
-                                    "receivers:\n"
-                                    "- name: hook\n"
-                                    "  webhook_configs: [{url: 'http://127.0.0.1:1/'}]\n";
-constexpr char goodRules[] = "groups: [{name: apps, rules: [{alert: AppDown, expr: up == 0}]}]\n";
+constexpr char validAlertmanagerConfig[] = "route: {receiver: hook, group_by: [alertname]}\n"
+                                           "receivers:\n"
+                                           "- name: hook\n"
+                                           "  webhook_configs: [{url: 'http://127.0.0.1:1/'}]\n";
+constexpr char validRulesYaml[] = "groups: [{name: apps, rules: [{alert: AppDown, expr: up == 0}]}]\n";
 constexpr char brokenRules[] = "groups: [\n";
 
 /// Programs that are unavailable in a test, with a pattern of their valid arguments. Their stubs only record each call.
-const QMap<QString, QRegularExpression> standIns{
+const QMap<QString, QRegularExpression> stubbedPrograms{
     {"systemctl",
         QRegularExpression("^(start|stop|restart|reload|edit|disable --now|kill -s (KILL|STOP|CONT)) "
                            "(app|prometheus|prometheus-alertmanager)$")},
@@ -35,7 +35,7 @@ const QMap<QString, QRegularExpression> standIns{
 };
 
 /// Commands that call only stubbed programs, with the reason why they cannot really be run.
-const QMap<QString, QString> notHere{
+const QMap<QString, QString> stubOnlyCommands{
     {"systemctl stop app", "the student's own service"},
     {"systemctl start prometheus", "a service of systemd"},
     {"systemctl stop prometheus", "a service of systemd"},
@@ -63,74 +63,75 @@ class ProductionTest : public QObject {
     Q_OBJECT
 
     // Runs a step's production command and verifies its effect.
-    using Trial = void (ProductionTest::*)(const QString& command);
+    using Verifier = void (ProductionTest::*)(const QString& command);
 
     /// Keyed by "lab-id/step-id".
-    const QMap<QString, Trial> m_trials{
-        {"silence-sync/create", &ProductionTest::addsASilence},
-        {"silence-sync/look", &ProductionTest::listsSilences},
-        {"silence-sync/expire", &ProductionTest::expiresOneSilence},
-        {"silence-sync/verify", &ProductionTest::comparesSilences},
-        {"silence-in-a-split/silence", &ProductionTest::showsTheCluster},
-        {"silence-in-a-split/cut", &ProductionTest::addsASilence},
-        {"silence-in-a-split/expire", &ProductionTest::expiresOneSilence},
-        {"lost-silences/silence", &ProductionTest::addsASilence},
-        {"lost-silences/wipe", &ProductionTest::putsADiskAside},
-        {"lost-silences/save", &ProductionTest::savesSilences},
-        {"lost-silences/restore", &ProductionTest::bringsSilencesBack},
-        {"moving-house/silence", &ProductionTest::addsASilence},
-        {"moving-house/in", &ProductionTest::joinsTheCluster},
-        {"moving-house/servers", &ProductionTest::checksBeforeAReload},
-        {"moving-house/address", &ProductionTest::checksBeforeAReload},
-        {"name-each-other/repair", &ProductionTest::joinsTheCluster},
-        {"four-mistakes/files", &ProductionTest::checksBeforeAReload},
-        {"one-label-too-many/compare", &ProductionTest::showsLabels},
-        {"one-label-too-many/repair", &ProductionTest::checksBeforeAReload},
-        {"one-store-for-two/series", &ProductionTest::asksOneServer},
-        {"one-store-for-two/quarrel", &ProductionTest::countsRefusedSamples},
-        {"one-store-for-two/label", &ProductionTest::checksBeforeAReload},
-        {"tell-every-one/repair", &ProductionTest::checksBeforeAReload},
-        {"watch-the-watchers/write", &ProductionTest::checksBeforeAReload},
-        {"watch-the-watchers/cut", &ProductionTest::cutsGossip},
-        {"watch-the-watchers/differ", &ProductionTest::reloads},
-        {"split-brain/cut", &ProductionTest::cutsGossip},
-        {"split-brain/heal", &ProductionTest::healsGossip},
-        {"half-a-reload/half", &ProductionTest::reloads},
-        {"half-a-reload/repair", &ProductionTest::reloads},
-        {"half-a-reload/broken", &ProductionTest::refusesABrokenFile},
-        {"lose-one-prometheus/one", &ProductionTest::countsNotifications},
-        {"two-histories/ask", &ProductionTest::asksOneServer},
-        {"two-opinions/ask", &ProductionTest::asksBothServers},
-        {"rolling-upgrade/upgrade-2", &ProductionTest::restartsOnlyAPair},
-        {"ghost/play", &ProductionTest::postsAShortAlert},
-        {"build-a-pair/build", &ProductionTest::readsAFolder},
+    const QMap<QString, Verifier> m_verifiers{
+        {"silence-sync/create", &ProductionTest::verifyAddsSilence},
+        {"silence-sync/look", &ProductionTest::verifyListsSilences},
+        {"silence-sync/expire", &ProductionTest::verifyExpiresOnlyMatchingSilence},
+        {"silence-sync/verify", &ProductionTest::verifyComparesSilences},
+        {"silence-in-a-split/silence", &ProductionTest::verifyListsClusterMembers},
+        {"silence-in-a-split/cut", &ProductionTest::verifyAddsSilence},
+        {"silence-in-a-split/expire", &ProductionTest::verifyExpiresOnlyMatchingSilence},
+        {"lost-silences/silence", &ProductionTest::verifyAddsSilence},
+        {"lost-silences/wipe", &ProductionTest::verifyRenamesStorageDirectory},
+        {"lost-silences/save", &ProductionTest::verifyExportsSilences},
+        {"lost-silences/restore", &ProductionTest::verifyImportsSilences},
+        {"moving-house/silence", &ProductionTest::verifyAddsSilence},
+        {"moving-house/in", &ProductionTest::verifyJoinsCluster},
+        {"moving-house/servers", &ProductionTest::verifyValidatesConfigBeforeReload},
+        {"moving-house/address", &ProductionTest::verifyValidatesConfigBeforeReload},
+        {"name-each-other/repair", &ProductionTest::verifyJoinsCluster},
+        {"four-mistakes/files", &ProductionTest::verifyValidatesConfigBeforeReload},
+        {"one-label-too-many/compare", &ProductionTest::verifyPrintsAlertLabels},
+        {"one-label-too-many/repair", &ProductionTest::verifyValidatesConfigBeforeReload},
+        {"one-store-for-two/series", &ProductionTest::verifyQueriesOneServer},
+        {"one-store-for-two/quarrel", &ProductionTest::verifyCountsRejectedSamples},
+        {"one-store-for-two/label", &ProductionTest::verifyValidatesConfigBeforeReload},
+        {"tell-every-one/repair", &ProductionTest::verifyValidatesConfigBeforeReload},
+        {"watch-the-watchers/write", &ProductionTest::verifyValidatesConfigBeforeReload},
+        {"watch-the-watchers/cut", &ProductionTest::verifyBlocksGossip},
+        {"watch-the-watchers/differ", &ProductionTest::verifyReloadsAlertmanager},
+        {"split-brain/cut", &ProductionTest::verifyBlocksGossip},
+        {"split-brain/heal", &ProductionTest::verifyUnblocksGossip},
+        {"half-a-reload/half", &ProductionTest::verifyReloadsAlertmanager},
+        {"half-a-reload/repair", &ProductionTest::verifyReloadsAlertmanager},
+        {"half-a-reload/broken", &ProductionTest::verifyRejectsInvalidConfig},
+        {"lose-one-prometheus/one", &ProductionTest::verifyPrintsNotificationCounts},
+        {"two-histories/ask", &ProductionTest::verifyQueriesOneServer},
+        {"two-opinions/ask", &ProductionTest::verifyQueriesBothServers},
+        {"rolling-upgrade/upgrade-2", &ProductionTest::verifyRestartsOnlyWithPeer},
+        {"ghost/play", &ProductionTest::verifyPostsShortLivedAlert},
+        {"build-a-pair/build", &ProductionTest::verifyChecksConfigFolder},
     };
 
     QTemporaryDir m_folder;
-    std::array<int, 3> m_alertmanagers{}, m_gossip{}, m_prometheus{};
+    std::array<int, 3> m_alertmanagerPorts{}, m_gossipPorts{}, m_prometheusPorts{};
     std::vector<std::unique_ptr<Program>> m_programs;
 
     QString path(const QString& name) const { return m_folder.filePath(name); }
-    void write(const QString& name, const QByteArray& text) const { writeFile(path("etc/" + name), text); }
+    void writeConfig(const QString& name, const QByteArray& text) const { writeFile(path("etc/" + name), text); }
 
     /// Replaces the default ports and directories in `command` with those of this test's processes.
-    QString here(QString command) const
+    QString withTestPortsAndPaths(QString command) const
     {
         for (std::size_t i = 0; i < 3; ++i) {
             command.replace(
-                QStringLiteral("127.0.0.1:%1").arg(9093 + i), "127.0.0.1:\t" + QString::number(m_alertmanagers[i]));
+                QStringLiteral("127.0.0.1:%1").arg(9093 + i), "127.0.0.1:\t" + QString::number(m_alertmanagerPorts[i]));
             command.replace(
-                QStringLiteral("127.0.0.1:%1").arg(9090 + i), "127.0.0.1:\t" + QString::number(m_prometheus[i]));
+                QStringLiteral("127.0.0.1:%1").arg(9090 + i), "127.0.0.1:\t" + QString::number(m_prometheusPorts[i]));
         }
-        command.replace("alertmanager-1:9094", local(m_gossip[0])).replace("alertmanager-3:9094", local(m_gossip[1]));
+        command.replace("alertmanager-1:9094", local(m_gossipPorts[0]))
+            .replace("alertmanager-3:9094", local(m_gossipPorts[1]));
         command.replace("/etc/prometheus", path("etc")).replace("/var/lib/prometheus", path("lib"));
         return command.remove('\t'); // the tab prevented a port from being replaced twice
     }
 
-    struct Typed : Ran {
-        QStringList calls; ///< The command lines with which stubbed programs were called.
+    struct ShellResult : Ran {
+        QStringList stubCalls; ///< The command lines with which stubbed programs were called.
     };
-    Typed type(const QString& command) const
+    ShellResult runInShell(const QString& command) const
     {
         QFile::remove(path("calls"));
         QProcess shell;
@@ -138,255 +139,263 @@ class ProductionTest : public QObject {
         environment.insert("PATH", path("bin") + ":" + environment.value("PATH"));
         shell.setProcessEnvironment(environment);
         shell.setWorkingDirectory(path("etc"));
-        shell.start("bash", {"-c", here(command)});
+        shell.start("bash", {"-c", withTestPortsAndPaths(command)});
         if (!shell.waitForFinished(hangLimit)) {
             shell.kill();
             shell.waitForFinished(1000);
             return {};
         }
-        Typed out;
+        ShellResult out;
         out.code = shell.exitCode();
         out.out = shell.readAllStandardOutput();
         out.err = shell.readAllStandardError();
         if (QFile calls(path("calls")); calls.open(QIODevice::ReadOnly))
-            out.calls = QString::fromUtf8(calls.readAll()).split('\n', Qt::SkipEmptyParts);
+            out.stubCalls = QString::fromUtf8(calls.readAll()).split('\n', Qt::SkipEmptyParts);
         return out;
     }
 
-    QJsonArray of(std::size_t alertmanager, const char* what) const
+    QJsonArray fetchApiList(std::size_t alertmanager, const char* resource) const
     {
-        return http(m_alertmanagers[alertmanager], "GET", QByteArray("/api/v2/") + what).json().array();
+        return http(m_alertmanagerPorts[alertmanager], "GET", QByteArray("/api/v2/") + resource).json().array();
     }
     /// Returns "active" or "expired", or an empty string if that Alertmanager does not know the silence.
-    QString stateOf(const QString& silence, std::size_t alertmanager) const
+    QString silenceState(const QString& silenceId, std::size_t alertmanager) const
     {
-        for (const auto& one : of(alertmanager, "silences")) {
-            if (one.toObject()["id"] == silence)
-                return one.toObject()["status"].toObject()["state"].toString();
+        for (const auto& entry : fetchApiList(alertmanager, "silences")) {
+            if (entry.toObject()["id"] == silenceId)
+                return entry.toObject()["status"].toObject()["state"].toString();
         }
         return {};
     }
     /// Creates a silence on the first Alertmanager and returns its ID.
-    QString silenceFor(const QString& matchers) const
+    QString createSilence(const QString& matchers) const
     {
-        return type("amtool --alertmanager.url=http://127.0.0.1:9093 silence add " + matchers + " --comment=x")
+        return runInShell("amtool --alertmanager.url=http://127.0.0.1:9093 silence add " + matchers + " --comment=x")
             .out.trimmed();
     }
-    bool hasMembers(int port, int count) const
+    bool waitForMemberCount(int port, int count) const
     {
         const auto line = "\nalertmanager_cluster_members " + QByteArray::number(count) + "\n";
         return eventually([&] { return http(port, "GET", "/metrics").body.contains(line); });
     }
 
-    void addsASilence(const QString& command)
+    void verifyAddsSilence(const QString& command)
     {
-        const auto added = type(command);
+        const auto added = runInShell(command);
         QVERIFY2(added.code == 0, added.err.constData());
         const auto id = QString(added.out.trimmed());
-        QVERIFY(eventually([&] { return stateOf(id, 0) == "active" && stateOf(id, 1) == "active"; }));
+        QVERIFY(eventually([&] { return silenceState(id, 0) == "active" && silenceState(id, 1) == "active"; }));
     }
 
-    void listsSilences(const QString& command)
+    void verifyListsSilences(const QString& command)
     {
-        const auto id = silenceFor("alertname=Listed");
-        QVERIFY(type(command).out.contains(id.toUtf8()));
+        const auto id = createSilence("alertname=Listed");
+        QVERIFY(runInShell(command).out.contains(id.toUtf8()));
     }
 
-    void expiresOneSilence(const QString& command)
+    void verifyExpiresOnlyMatchingSilence(const QString& command)
     {
         const auto name = QRegularExpression("alertname=(\\w+)").match(command).captured(1);
-        const auto meant = silenceFor("alertname=" + name), other = silenceFor("alertname=Other");
-        const auto expired = type(command);
+        const auto matching = createSilence("alertname=" + name), other = createSilence("alertname=Other");
+        const auto expired = runInShell(command);
         QVERIFY2(expired.code == 0, expired.err.constData());
-        QVERIFY(eventually([&] { return stateOf(meant, 1) == "expired"; }));
-        QCOMPARE(stateOf(other, 0), QString("active"));
+        QVERIFY(eventually([&] { return silenceState(matching, 1) == "expired"; }));
+        QCOMPARE(silenceState(other, 0), QString("active"));
     }
 
-    void comparesSilences(const QString& command)
+    void verifyComparesSilences(const QString& command)
     {
-        silenceFor("alertname=Compared");
-        QVERIFY(eventually([&] { return type(command).code == 0; }));
+        createSilence("alertname=Compared");
+        QVERIFY(eventually([&] { return runInShell(command).code == 0; }));
         // the standalone Alertmanager lacks the silence
-        QCOMPARE(type(QString(command).replace(":9094", ":9095")).code, 1);
+        QCOMPARE(runInShell(QString(command).replace(":9094", ":9095")).code, 1);
     }
 
-    void savesSilences(const QString& command)
+    void verifyExportsSilences(const QString& command)
     {
-        const auto id = silenceFor("alertname=Saved");
-        QCOMPARE(type(command).code, 0);
+        const auto id = createSilence("alertname=Saved");
+        QCOMPARE(runInShell(command).code, 0);
         QFile saved(path("etc/silences.json"));
         QVERIFY(saved.open(QIODevice::ReadOnly));
         QVERIFY(saved.readAll().contains(id.toUtf8()));
     }
 
     /// Imports into the standalone Alertmanager, which has no silences.
-    void bringsSilencesBack(const QString& command)
+    void verifyImportsSilences(const QString& command)
     {
-        silenceFor("alertname=Saved");
-        QCOMPARE(type("amtool --alertmanager.url=http://127.0.0.1:9093 silence query -o json > silences.json").code, 0);
-        const auto imported = type(QString(command).replace(":9093", ":9095"));
+        createSilence("alertname=Saved");
+        QCOMPARE(
+            runInShell("amtool --alertmanager.url=http://127.0.0.1:9093 silence query -o json > silences.json").code,
+            0);
+        const auto imported = runInShell(QString(command).replace(":9093", ":9095"));
         QVERIFY2(imported.code == 0, imported.err.constData());
-        QCOMPARE(of(2, "silences").size(), QJsonDocument::fromJson(type("cat silences.json").out).array().size());
+        QCOMPARE(fetchApiList(2, "silences").size(),
+            QJsonDocument::fromJson(runInShell("cat silences.json").out).array().size());
     }
 
-    void putsADiskAside(const QString& command)
+    void verifyRenamesStorageDirectory(const QString& command)
     {
         QDir().mkpath(path("lib/alertmanager"));
         writeFile(path("lib/alertmanager/silences"), "all");
-        const auto moved = type(command);
+        const auto moved = runInShell(command);
         QVERIFY2(moved.code == 0, moved.err.constData());
         QVERIFY(!QFileInfo::exists(path("lib/alertmanager")));
         QVERIFY(QFileInfo::exists(path("lib/alertmanager.lost/silences")));
     }
 
-    void showsTheCluster(const QString& command)
+    void verifyListsClusterMembers(const QString& command)
     {
-        const auto shown = type(command).out;
-        QVERIFY2(shown.contains(local(m_gossip[0]).toUtf8()) && shown.contains(local(m_gossip[1]).toUtf8()),
-            shown.constData());
+        const auto output = runInShell(command).out;
+        QVERIFY2(output.contains(local(m_gossipPorts[0]).toUtf8()) && output.contains(local(m_gossipPorts[1]).toUtf8()),
+            output.constData());
     }
 
-    void joinsTheCluster(const QString& command)
+    void verifyJoinsCluster(const QString& command)
     {
         const int port = freePort();
         const auto flags =
             QStringLiteral(" --config.file=%1 --storage.path=%2 --web.listen-address=%3 --cluster.listen-address=%4")
                 .arg(path("etc/alertmanager.yml"), path(QString::number(port)), local(port), local(freePort()));
-        Program third("bash", {"-c", "exec " + path("bin/") + here(command) + flags});
+        Program third("bash", {"-c", "exec " + path("bin/") + withTestPortsAndPaths(command) + flags});
         QVERIFY2(third.isReady(port), third.why());
-        QVERIFY2(hasMembers(port, 3), third.why());
+        QVERIFY2(waitForMemberCount(port, 3), third.why());
         QVERIFY(third.stop());
-        QVERIFY(hasMembers(m_alertmanagers[1], 2));
+        QVERIFY(waitForMemberCount(m_alertmanagerPorts[1], 2));
     }
 
-    void checksBeforeAReload(const QString& command)
+    void verifyValidatesConfigBeforeReload(const QString& command)
     {
-        const auto checked = type(command);
-        QVERIFY2(checked.calls.contains("systemctl reload prometheus"), checked.err.constData());
-        write("rules.yml", brokenRules);
-        const auto refused = type(command);
-        write("rules.yml", goodRules);
-        QVERIFY(refused.code != 0);
-        QCOMPARE(refused.calls, QStringList());
+        const auto checked = runInShell(command);
+        QVERIFY2(checked.stubCalls.contains("systemctl reload prometheus"), checked.err.constData());
+        writeConfig("rules.yml", brokenRules);
+        const auto rejected = runInShell(command);
+        writeConfig("rules.yml", validRulesYaml);
+        QVERIFY(rejected.code != 0);
+        QCOMPARE(rejected.stubCalls, QStringList());
     }
 
-    void reloads(const QString& command)
+    void verifyReloadsAlertmanager(const QString& command)
     {
-        const std::size_t which = command.contains(":9093") ? 0 : 1;
-        const auto loaded = [&] {
-            return http(m_alertmanagers[which], "GET", "/api/v2/status")
+        const std::size_t index = command.contains(":9093") ? 0 : 1;
+        const auto loadedConfig = [&] {
+            return http(m_alertmanagerPorts[index], "GET", "/api/v2/status")
                 .json()["config"]
                 .toObject()["original"]
                 .toString();
         };
-        write("alertmanager.yml", QByteArray(goodAlertmanager) + "- name: another\n");
-        const auto good = type(command);
+        writeConfig("alertmanager.yml", QByteArray(validAlertmanagerConfig) + "- name: another\n");
+        const auto good = runInShell(command);
         QVERIFY2(good.code == 0, good.err.constData());
-        QVERIFY(loaded().contains("another"));
-        write("alertmanager.yml", "route: {receiver: nobody}\n");
-        QVERIFY(type(command).code != 0);
-        QVERIFY(loaded().contains("another"));
-        write("alertmanager.yml", goodAlertmanager);
-        QCOMPARE(type(command).code, 0);
+        QVERIFY(loadedConfig().contains("another"));
+        writeConfig("alertmanager.yml", "route: {receiver: nobody}\n");
+        QVERIFY(runInShell(command).code != 0);
+        QVERIFY(loadedConfig().contains("another"));
+        writeConfig("alertmanager.yml", validAlertmanagerConfig);
+        QCOMPARE(runInShell(command).code, 0);
     }
 
-    void refusesABrokenFile(const QString& command)
+    void verifyRejectsInvalidConfig(const QString& command)
     {
-        QCOMPARE(type(command).code, 0);
-        write("alertmanager.yml", "route: {receiver: nobody}\n");
-        const auto refused = type(command);
-        write("alertmanager.yml", goodAlertmanager);
-        QVERIFY(refused.code != 0);
-        QVERIFY2((refused.out + refused.err).contains("nobody"), refused.err.constData());
+        QCOMPARE(runInShell(command).code, 0);
+        writeConfig("alertmanager.yml", "route: {receiver: nobody}\n");
+        const auto rejected = runInShell(command);
+        writeConfig("alertmanager.yml", validAlertmanagerConfig);
+        QVERIFY(rejected.code != 0);
+        QVERIFY2((rejected.out + rejected.err).contains("nobody"), rejected.err.constData());
     }
 
-    void countsNotifications(const QString& command)
+    void verifyPrintsNotificationCounts(const QString& command)
     {
-        const auto counted = type(command);
+        const auto counted = runInShell(command);
         QVERIFY2(counted.code == 0, counted.err.constData());
-        for (const auto port : {m_alertmanagers[0], m_alertmanagers[1]}) {
-            const QRegularExpression one(local(port) + "\nalertmanager_notifications_total\\{.*webhook.*\\} \\d");
-            QVERIFY2(one.match(counted.out).hasMatch(), counted.out.constData());
+        for (const auto port : {m_alertmanagerPorts[0], m_alertmanagerPorts[1]}) {
+            const QRegularExpression counterPattern(
+                local(port) + "\nalertmanager_notifications_total\\{.*webhook.*\\} \\d");
+            QVERIFY2(counterPattern.match(counted.out).hasMatch(), counted.out.constData());
         }
     }
 
-    void showsLabels(const QString& command)
+    void verifyPrintsAlertLabels(const QString& command)
     {
         for (const char* replica : {"a", "b"})
-            type(QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:9093 alert add Down replica=") + replica);
-        const auto shown = type(command).out;
-        QVERIFY2(shown.contains("replica=\"a\"") && shown.contains("replica=\"b\""), shown.constData());
+            runInShell(
+                QStringLiteral("amtool --alertmanager.url=http://127.0.0.1:9093 alert add Down replica=") + replica);
+        const auto output = runInShell(command).out;
+        QVERIFY2(output.contains("replica=\"a\"") && output.contains("replica=\"b\""), output.constData());
     }
 
-    void postsAShortAlert(const QString& command)
+    void verifyPostsShortLivedAlert(const QString& command)
     {
-        const auto posted = type(command);
+        const auto posted = runInShell(command);
         QVERIFY2(posted.code == 0, posted.err.constData());
-        const auto hasGhost = [this](std::size_t at) {
-            const auto alerts = of(at, "alerts");
+        const auto hasGhost = [this](std::size_t index) {
+            const auto alerts = fetchApiList(index, "alerts");
             return std::any_of(alerts.begin(), alerts.end(),
-                [](const auto& one) { return one.toObject()["labels"].toObject()["alertname"] == "Ghost"; });
+                [](const auto& alert) { return alert.toObject()["labels"].toObject()["alertname"] == "Ghost"; });
         };
         QVERIFY(hasGhost(0) && hasGhost(1) && hasGhost(2));
         QVERIFY(eventually([&] { return !hasGhost(0) && !hasGhost(1) && !hasGhost(2); }));
     }
 
-    void restartsOnlyAPair(const QString& command)
+    void verifyRestartsOnlyWithPeer(const QString& command)
     {
-        QVERIFY(hasMembers(m_alertmanagers[1], 2));
-        Typed ready;
-        QVERIFY2(eventually([&] { return (ready = type(command)).code == 0; }), ready.err.constData());
-        QCOMPARE(ready.calls, QStringList("systemctl restart prometheus-alertmanager"));
+        QVERIFY(waitForMemberCount(m_alertmanagerPorts[1], 2));
+        ShellResult ready;
+        QVERIFY2(eventually([&] { return (ready = runInShell(command)).code == 0; }), ready.err.constData());
+        QCOMPARE(ready.stubCalls, QStringList("systemctl restart prometheus-alertmanager"));
         // that Alertmanager has no peer
-        QCOMPARE(type(QString(command).replace(":9094", ":9095")).calls, QStringList());
+        QCOMPARE(runInShell(QString(command).replace(":9094", ":9095")).stubCalls, QStringList());
     }
 
-    void asksOneServer(const QString& command)
+    void verifyQueriesOneServer(const QString& command)
     {
-        Typed asked;
-        QVERIFY2(eventually([&] { return (asked = type(command)).out.contains("=> 1 @"); }), asked.err.constData());
+        ShellResult result;
+        QVERIFY2(
+            eventually([&] { return (result = runInShell(command)).out.contains("=> 1 @"); }), result.err.constData());
     }
 
-    void asksBothServers(const QString& command)
+    void verifyQueriesBothServers(const QString& command)
     {
-        Typed asked;
-        const auto answers = [&] { return (asked = type(command)).out.count(",\"1\"]}]}}"); };
-        QVERIFY2(eventually([&] { return answers() == 2; }), (asked.out + asked.err).constData());
+        ShellResult result;
+        const auto responseCount = [&] { return (result = runInShell(command)).out.count(",\"1\"]}]}}"); };
+        QVERIFY2(eventually([&] { return responseCount() == 2; }), (result.out + result.err).constData());
     }
 
     /// Both servers send the same series, so the store rejects some samples.
-    void countsRefusedSamples(const QString& command)
+    void verifyCountsRejectedSamples(const QString& command)
     {
-        static const QRegularExpression some("samples_failed_total\\{.*\\} [1-9]");
-        Typed asked;
-        QVERIFY2(eventually([&] { return some.match((asked = type(command)).out).hasMatch(); }), asked.out.constData());
+        static const QRegularExpression nonZeroFailures("samples_failed_total\\{.*\\} [1-9]");
+        ShellResult result;
+        QVERIFY2(eventually([&] { return nonZeroFailures.match((result = runInShell(command)).out).hasMatch(); }),
+            result.out.constData());
     }
 
-    void readsAFolder(const QString& command)
+    void verifyChecksConfigFolder(const QString& command)
     {
-        const auto read = type(command);
-        QVERIFY2(read.code == 0, read.err.constData());
-        QVERIFY2(read.out.contains("rules.yml"), read.out.constData()); // reported because its rule has no `for`
+        const auto result = runInShell(command);
+        QVERIFY2(result.code == 0, result.err.constData());
+        QVERIFY2(result.out.contains("rules.yml"), result.out.constData()); // reported because its rule has no `for`
     }
 
     /// Runs `script` as root of a new user and network namespace. The exit code is 77 if nft does not work there.
-    Typed typeApart(const QByteArray& script) const
+    ShellResult runInNetworkNamespace(const QByteArray& script) const
     {
         writeFile(path("apart.sh"), "ip link set lo up && nft list ruleset || exit 77\n" + script);
-        return type("unshare --map-root-user --net bash " + path("apart.sh"));
+        return runInShell("unshare --map-root-user --net bash " + path("apart.sh"));
     }
 
-    void healsGossip(const QString& command)
+    void verifyUnblocksGossip(const QString& command)
     {
-        const auto healed = typeApart("nft add table inet cut\n" + command.toUtf8() + "\nnft list tables\n");
+        const auto healed =
+            runInNetworkNamespace("nft add table inet cut\n" + command.toUtf8() + "\nnft list tables\n");
         if (healed.code == 77 || healed.code == 1)
             QSKIP("needs nft and user namespaces");
         QCOMPARE(healed.out + healed.err, QByteArray());
     }
 
-    void cutsGossip(const QString& command)
+    void verifyBlocksGossip(const QString& command)
     {
-        const auto cut = typeApart(command.toUtf8() +
+        const auto cut = runInNetworkNamespace(command.toUtf8() +
             "\n(echo x > /dev/udp/127.0.0.1/9094) 2>/dev/null; echo udp $?"
             "\ntimeout 1 bash -c '</dev/tcp/127.0.0.1/9094' 2>/dev/null; echo tcp $?"
             "\ntimeout 1 bash -c '</dev/tcp/127.0.0.1/9093' 2>/dev/null; echo web $?\n");
@@ -400,25 +409,25 @@ private Q_SLOTS:
     void initTestCase()
     {
         for (const auto* name : {"prometheus", "promtool", "prometheus-alertmanager", "amtool", "curl", "bash"}) {
-            if (installed(name).isEmpty())
+            if (findInstalledProgram(name).isEmpty())
                 QSKIP(qPrintable(QString(name) + " is not installed"));
         }
         QDir().mkpath(path("bin"));
         QDir().mkpath(path("etc"));
         for (const auto* name : {"promtool", "prometheus-alertmanager", "amtool"})
-            QFile::link(installed(name), path("bin/") + name);
+            QFile::link(findInstalledProgram(name), path("bin/") + name);
         QFile::link(ourProgram(), path("bin/halab"));
-        for (const auto& name : standIns.keys()) {
+        for (const auto& name : stubbedPrograms.keys()) {
             writeFile(path("bin/" + name),
                 "#!/bin/sh\necho \"" + name.toUtf8() + " $*\" >> " + path("calls").toUtf8() + "\n");
             QFile::setPermissions(path("bin/" + name), QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
         }
-        for (auto* ports : {&m_alertmanagers, &m_gossip, &m_prometheus})
+        for (auto* ports : {&m_alertmanagerPorts, &m_gossipPorts, &m_prometheusPorts})
             std::ranges::generate(*ports, freePort);
-        write("alertmanager.yml", goodAlertmanager);
-        write("rules.yml", goodRules);
-        const auto app = local(m_alertmanagers[0]).toUtf8(), store = local(m_prometheus[2]).toUtf8();
-        write("prometheus.yml",
+        writeConfig("alertmanager.yml", validAlertmanagerConfig);
+        writeConfig("rules.yml", validRulesYaml);
+        const auto app = local(m_alertmanagerPorts[0]).toUtf8(), store = local(m_prometheusPorts[2]).toUtf8();
+        writeConfig("prometheus.yml",
             "global: {scrape_interval: 1s}\nrule_files: [rules.yml]\n"
             "scrape_configs: [{job_name: app, static_configs: [{targets: ['" +
                 app +
@@ -431,21 +440,22 @@ private Q_SLOTS:
             // two.
             QStringList flags{"--config.file=" + path("etc/alertmanager.yml"),
                 "--storage.path=" + path("am" + QString::number(i)),
-                "--web.listen-address=" + local(m_alertmanagers[i]), "--cluster.listen-address=" + local(m_gossip[i]),
-                "--cluster.gossip-interval=50ms", "--cluster.settle-timeout=2s"};
+                "--web.listen-address=" + local(m_alertmanagerPorts[i]),
+                "--cluster.listen-address=" + local(m_gossipPorts[i]), "--cluster.gossip-interval=50ms",
+                "--cluster.settle-timeout=2s"};
             if (i == 1)
-                flags << "--cluster.peer=" + local(m_gossip[0]);
-            m_programs.push_back(std::make_unique<Program>(installed("prometheus-alertmanager"), flags));
-            QVERIFY2(m_programs.back()->isReady(m_alertmanagers[i]), m_programs.back()->why());
+                flags << "--cluster.peer=" + local(m_gossipPorts[0]);
+            m_programs.push_back(std::make_unique<Program>(findInstalledProgram("prometheus-alertmanager"), flags));
+            QVERIFY2(m_programs.back()->isReady(m_alertmanagerPorts[i]), m_programs.back()->why());
         }
         for (std::size_t i = 0; i < 3; ++i) {
-            m_programs.push_back(std::make_unique<Program>(installed("prometheus"),
+            m_programs.push_back(std::make_unique<Program>(findInstalledProgram("prometheus"),
                 QStringList{"--config.file=" + path(i == 2 ? "store.yml" : "etc/prometheus.yml"),
                     "--storage.tsdb.path=" + path("tsdb" + QString::number(i)),
-                    "--web.listen-address=" + local(m_prometheus[i]), "--web.enable-remote-write-receiver"}));
-            QVERIFY2(m_programs.back()->isReady(m_prometheus[i]), m_programs.back()->why());
+                    "--web.listen-address=" + local(m_prometheusPorts[i]), "--web.enable-remote-write-receiver"}));
+            QVERIFY2(m_programs.back()->isReady(m_prometheusPorts[i]), m_programs.back()->why());
         }
-        QVERIFY(hasMembers(m_alertmanagers[1], 2));
+        QVERIFY(waitForMemberCount(m_alertmanagerPorts[1], 2));
     }
 
     void eachCommandDoesWhatItsStepSays_data()
@@ -463,9 +473,9 @@ private Q_SLOTS:
                 auto command = QString::fromStdString(step.production);
                 for (const auto& [name, value] : exercise->values)
                     command.replace(QString::fromStdString("{{" + name + "}}"), QString::fromStdString(value));
-                for (const auto& one : exercise->variables)
-                    command.replace(QString::fromStdString("{{" + one.name + "}}"),
-                        QString::fromStdString(exercise->variable(one.name, exercise->seed)));
+                for (const auto& variable : exercise->variables)
+                    command.replace(QString::fromStdString("{{" + variable.name + "}}"),
+                        QString::fromStdString(exercise->variable(variable.name, exercise->seed)));
                 QTest::newRow((lab.id + "/" + step.id).c_str()) << command;
             }
         }
@@ -474,17 +484,17 @@ private Q_SLOTS:
     void eachCommandDoesWhatItsStepSays()
     {
         QFETCH(QString, command);
-        const auto trial = m_trials.value(QTest::currentDataTag());
-        QVERIFY2(trial || notHere.contains(command), qPrintable("nobody tries: " + command));
-        if (trial)
-            return (this->*trial)(command);
-        const auto typed = type(command);
-        QVERIFY2(typed.code == 0, typed.err.constData());
-        for (const auto& call : typed.calls) {
+        const auto verifier = m_verifiers.value(QTest::currentDataTag());
+        QVERIFY2(verifier || stubOnlyCommands.contains(command), qPrintable("nobody tries: " + command));
+        if (verifier)
+            return (this->*verifier)(command);
+        const auto result = runInShell(command);
+        QVERIFY2(result.code == 0, result.err.constData());
+        for (const auto& call : result.stubCalls) {
             const auto program = call.section(' ', 0, 0);
-            QVERIFY2(standIns[program].match(call.section(' ', 1)).hasMatch(), qPrintable(call));
+            QVERIFY2(stubbedPrograms[program].match(call.section(' ', 1)).hasMatch(), qPrintable(call));
         }
-        QVERIFY(!typed.calls.isEmpty());
+        QVERIFY(!result.stubCalls.isEmpty());
     }
 };
 

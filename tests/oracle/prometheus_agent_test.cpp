@@ -14,36 +14,36 @@ class PrometheusAgentTest : public QObject {
     std::unique_ptr<Program> m_store;
 
     /// Returns the executable for "ours" or "real", or an empty string if the real one is not unpacked.
-    static QString programOf(const QString& who)
+    static QString executableFor(const QString& implementation)
     {
-        const auto real = unpackedOriginals() + "/sid/usr/bin/prometheus";
-        return who == "ours" ? ourProgram() : QFileInfo::exists(real) ? real : QString();
+        const auto real = upstreamReleasesDir() + "/sid/usr/bin/prometheus";
+        return implementation == "ours" ? ourProgram() : QFileInfo::exists(real) ? real : QString();
     }
-    static QStringList commandOf(const QString& who)
+    static QStringList agentArguments(const QString& implementation)
     {
-        return who == "ours" ? QStringList{"prometheus", "--like=3.5", "--agent"} : QStringList{"--agent"};
+        return implementation == "ours" ? QStringList{"prometheus", "--like=3.5", "--agent"} : QStringList{"--agent"};
     }
-    static void addPrograms()
+    static void addImplementationRows()
     {
         QTest::addColumn<QString>("who");
         QTest::newRow("ours") << "ours";
         QTest::newRow("real") << "real";
     }
 
-    std::unique_ptr<Program> agent(const QString& who, int port) const
+    std::unique_ptr<Program> startAgent(const QString& implementation, int port) const
     {
-        return std::make_unique<Program>(programOf(who),
-            commandOf(who) +
+        return std::make_unique<Program>(executableFor(implementation),
+            agentArguments(implementation) +
                 QStringList{"--config.file=agent.yml", "--web.listen-address=" + local(port),
-                    "--storage.agent.path=data-" + who},
+                    "--storage.agent.path=data-" + implementation},
             m_folder.path());
     }
     /// Returns how many `up` samples the store has from this agent in the last ten minutes.
-    double stored(const QString& who) const
+    double storedSampleCount(const QString& implementation) const
     {
-        const auto answer = http(m_storePort, "GET",
-            "/api/v1/query?query=count_over_time(up%7Bagent=%22" + who.toUtf8() + "%22%7D%5B10m%5D)");
-        return answer.json()["data"]["result"][0]["value"][1].toString().toDouble();
+        const auto response = http(m_storePort, "GET",
+            "/api/v1/query?query=count_over_time(up%7Bagent=%22" + implementation.toUtf8() + "%22%7D%5B10m%5D)");
+        return response.json()["data"]["result"][0]["value"][1].toString().toDouble();
     }
 
 private Q_SLOTS:
@@ -58,11 +58,11 @@ private Q_SLOTS:
         QVERIFY2(m_store->isReady(m_storePort), m_store->why());
     }
 
-    void answersAndGoesOnSending_data() { addPrograms(); }
-    void answersAndGoesOnSending()
+    void rejectsQueriesAndResumesWritingAfterRestart_data() { addImplementationRows(); }
+    void rejectsQueriesAndResumesWritingAfterRestart()
     {
         QFETCH(QString, who);
-        if (programOf(who).isEmpty())
+        if (executableFor(who).isEmpty())
             QSKIP("Prometheus 3.5 is not unpacked");
         writeFile(m_folder.filePath("agent.yml"),
             QStringLiteral("global: {scrape_interval: 1s, external_labels: {agent: %1}}\n"
@@ -71,31 +71,31 @@ private Q_SLOTS:
                 .arg(who, local(m_storePort))
                 .toUtf8());
         const int port = freePort();
-        auto running = agent(who, port);
-        QVERIFY2(running->isReady(port), running->why());
+        auto process = startAgent(who, port);
+        QVERIFY2(process->isReady(port), process->why());
 
         const auto get = [port](const char* path) { return http(port, "GET", path); };
         QCOMPARE(get("/-/ready").body, QByteArray("Prometheus Agent is Ready.\n"));
         for (const char* path : {"/api/v1/query?query=up", "/api/v1/query_range?query=up&start=1&end=2&step=1",
                  "/api/v1/labels", "/api/v1/series?match[]=up", "/api/v1/rules", "/api/v1/alerts"}) {
-            const auto answer = get(path);
-            QVERIFY2(answer.status == 422, path);
-            QCOMPARE(answer.json()["error"].toString(), QString("unavailable with Prometheus Agent"));
+            const auto response = get(path);
+            QVERIFY2(response.status == 422, path);
+            QCOMPARE(response.json()["error"].toString(), QString("unavailable with Prometheus Agent"));
         }
         QCOMPARE(get("/federate?match[]=up").status, 500);
         QCOMPARE(get("/api/v1/targets").status, 200);
         QCOMPARE(get("/metrics").status, 200);
-        QVERIFY2(eventually([&] { return stored(who) >= 2; }), running->why());
+        QVERIFY2(eventually([&] { return storedSampleCount(who) >= 2; }), process->why());
 
         // Remote write resumes after a restart with the same data directory.
-        QVERIFY2(running->stop(), running->why());
-        const double before = stored(who);
-        running = agent(who, port);
-        QVERIFY2(running->isReady(port), running->why());
-        QVERIFY2(eventually([&] { return stored(who) >= before + 2; }), running->why());
+        QVERIFY2(process->stop(), process->why());
+        const double before = storedSampleCount(who);
+        process = startAgent(who, port);
+        QVERIFY2(process->isReady(port), process->why());
+        QVERIFY2(eventually([&] { return storedSampleCount(who) >= before + 2; }), process->why());
     }
 
-    void refuses_data()
+    void rejectsServerOnlySettings_data()
     {
         QTest::addColumn<QString>("who");
         QTest::addColumn<QByteArray>("config");
@@ -116,35 +116,35 @@ private Q_SLOTS:
             row("a server's queries", "", "--query.timeout=1m", 3, "agent mode");
         }
     }
-    void refuses()
+    void rejectsServerOnlySettings()
     {
         QFETCH(QString, who);
         QFETCH(QByteArray, config);
         QFETCH(QString, flag);
-        if (programOf(who).isEmpty())
+        if (executableFor(who).isEmpty())
             QSKIP("Prometheus 3.5 is not unpacked");
         writeFile(m_folder.filePath("refused.yml"), config);
-        auto arguments = commandOf(who) +
+        auto arguments = agentArguments(who) +
             QStringList{
                 "--config.file=" + m_folder.filePath("refused.yml"), "--web.listen-address=" + local(freePort())};
         if (!flag.isEmpty())
             arguments << flag;
-        const auto ran = run(programOf(who), arguments);
-        QTEST(ran.code, "code");
+        const auto result = run(executableFor(who), arguments);
+        QTEST(result.code, "code");
         QFETCH(QByteArray, text);
-        QVERIFY2(ran.err.contains(text), ran.err.constData());
+        QVERIFY2(result.err.contains(text), result.err.constData());
     }
 
-    void aServerRefusesItsFlags_data() { addPrograms(); }
-    void aServerRefusesItsFlags()
+    void serverModeRejectsAgentFlags_data() { addImplementationRows(); }
+    void serverModeRejectsAgentFlags()
     {
         QFETCH(QString, who);
-        if (programOf(who).isEmpty())
+        if (executableFor(who).isEmpty())
             QSKIP("Prometheus 3.5 is not unpacked");
-        auto arguments = commandOf(who);
+        auto arguments = agentArguments(who);
         arguments.removeLast();
-        const auto ran = run(programOf(who), arguments + QStringList{"--storage.agent.path=x"});
-        QCOMPARE(ran.code, 3);
+        const auto result = run(executableFor(who), arguments + QStringList{"--storage.agent.path=x"});
+        QCOMPARE(result.code, 3);
     }
 };
 

@@ -73,11 +73,11 @@ private Q_SLOTS:
 
     void oursReachARealAlertmanager()
     {
-        if (installed("prometheus-alertmanager").isEmpty() || installed("amtool").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty() || findInstalledProgram("amtool").isEmpty())
             QSKIP("prometheus-alertmanager or amtool is not installed");
         const int alertmanager = freePort(), prometheus = freePort();
         writeFile(m_folder.filePath("prometheus.yml"), alwaysPrometheus(alertmanager));
-        Program real(installed("prometheus-alertmanager"),
+        Program real(findInstalledProgram("prometheus-alertmanager"),
             {"--config.file=am.yml", "--storage.path=amdata", "--cluster.listen-address=",
                 "--web.listen-address=" + local(alertmanager)},
             m_folder.path());
@@ -95,7 +95,7 @@ private Q_SLOTS:
 
     void aRealPrometheusReachesOurs()
     {
-        if (installed("prometheus").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty())
             QSKIP("prometheus is not installed");
         const int alertmanager = freePort(), prometheus = freePort();
         writeFile(m_folder.filePath("prometheus.yml"), alwaysPrometheus(alertmanager));
@@ -104,7 +104,7 @@ private Q_SLOTS:
                 "--web.listen-address=" + local(alertmanager)},
             m_folder.path());
         QVERIFY2(ours.isReady(alertmanager), ours.log().constData());
-        Program real(installed("prometheus"), prometheusFlags(prometheus), m_folder.path());
+        Program real(findInstalledProgram("prometheus"), prometheusFlags(prometheus), m_folder.path());
         QVERIFY2(real.isReady(prometheus), real.log().constData());
         checkAlert(alertmanager);
     }
@@ -112,17 +112,17 @@ private Q_SLOTS:
     /// Alerts of ours and of a real Prometheus with the same files are one alert.
     void oneAlertFromBoth()
     {
-        if (installed("prometheus").isEmpty() || installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty() || findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus or prometheus-alertmanager is not installed");
         const int alertmanager = freePort(), first = freePort(), second = freePort();
         writeFile(m_folder.filePath("prometheus.yml"), alwaysPrometheus(alertmanager));
-        Program receiver(installed("prometheus-alertmanager"),
+        Program receiver(findInstalledProgram("prometheus-alertmanager"),
             {"--config.file=am.yml", "--storage.path=amdata2", "--cluster.listen-address=",
                 "--web.listen-address=" + local(alertmanager)},
             m_folder.path());
         QVERIFY2(receiver.isReady(alertmanager), receiver.log().constData());
         Program ours(ourProgram(), QStringList{"prometheus"} + prometheusFlags(first), m_folder.path());
-        Program real(installed("prometheus"), prometheusFlags(second), m_folder.path());
+        Program real(findInstalledProgram("prometheus"), prometheusFlags(second), m_folder.path());
         QVERIFY2(ours.isReady(first), ours.log().constData());
         QVERIFY2(real.isReady(second), real.log().constData());
         const auto posts = [&](int port) {

@@ -48,19 +48,19 @@ constexpr std::array jobRows{
 class PrometheusClientTest : public QObject {
     Q_OBJECT
 
-    Certificates m_made;
+    Certificates m_certificates;
     QTemporaryDir m_folder;
 
-    QString file(const QString& name) const { return m_folder.filePath(name); }
-    QStringList flags(int port, const QStringList& more) const
+    QString filePath(const QString& name) const { return m_folder.filePath(name); }
+    QStringList serverFlags(int port, const QStringList& extraFlags) const
     {
         return QStringList{
-                   "--web.listen-address=" + local(port), "--storage.tsdb.path=" + file(QString::number(port))} +
-            more;
+                   "--web.listen-address=" + local(port), "--storage.tsdb.path=" + filePath(QString::number(port))} +
+            extraFlags;
     }
 
     /// Adds each job's health and last error to `found`. Skips targets that were not scraped yet or timed out.
-    static void addErrors(std::map<QString, QString>& found, int port)
+    static void collectTargetHealth(std::map<QString, QString>& found, int port)
     {
         for (const QJsonValue target : http(port, "GET", "/api/v1/targets").json()["data"]["activeTargets"].toArray()) {
             const auto error = target["lastError"].toString();
@@ -72,87 +72,90 @@ class PrometheusClientTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty() || !Certificates::isAvailable())
+        if (findInstalledProgram("prometheus").isEmpty() || !Certificates::isAvailable())
             QSKIP("prometheus or openssl is not installed");
-        QFile::copy(QString::fromStdString(m_made.authority("Lab Authority").certificateFile), file("ca.crt"));
-        const auto own = m_made.issue("own", "Lab Authority", "IP:127.0.0.1,DNS:localhost");
-        QFile::copy(QString::fromStdString(own.certificateFile), file("own.crt"));
-        QFile::copy(QString::fromStdString(own.keyFile), file("own.key"));
-        writeFile(file("secret.txt"), "secret\n");
-        writeFile(file("web.yml"),
+        QFile::copy(
+            QString::fromStdString(m_certificates.authority("Lab Authority").certificateFile), filePath("ca.crt"));
+        const auto serverCertificate = m_certificates.issue("own", "Lab Authority", "IP:127.0.0.1,DNS:localhost");
+        QFile::copy(QString::fromStdString(serverCertificate.certificateFile), filePath("own.crt"));
+        QFile::copy(QString::fromStdString(serverCertificate.keyFile), filePath("own.key"));
+        writeFile(filePath("secret.txt"), "secret\n");
+        writeFile(filePath("web.yml"),
             QByteArray("tls_server_config: {cert_file: own.crt, key_file: own.key}\nbasic_auth_users: {me: ") +
                 secretHash + "}\n");
-        writeFile(file("empty.yml"), "");
+        writeFile(filePath("empty.yml"), "");
     }
 
-    void targets()
+    void scrapeResultsMatchForEachCredential()
     {
-        const int asked = freePort(), real = freePort(), ours = freePort();
+        const int targetPort = freePort(), realPort = freePort(), ourPort = freePort();
         Program target(ourProgram(),
-            QStringList{"prometheus"} + flags(asked, {"--config.file=empty.yml", "--web.config.file=web.yml"}),
+            QStringList{"prometheus"} +
+                serverFlags(targetPort, {"--config.file=empty.yml", "--web.config.file=web.yml"}),
             m_folder.path());
         QVERIFY2(eventually([&] { return target.log().contains("TLS is "); }), target.why());
         QByteArray jobs = "global: {scrape_interval: 1s, scrape_timeout: 1s}\nscrape_configs:\n";
         for (const auto& [name, settings] : jobRows)
             jobs += QByteArray("- {job_name: ") + name + ", " + settings + ", static_configs: [{targets: ['" +
-                local(asked).toUtf8() + "']}]}\n";
-        writeFile(file("jobs.yml"), jobs);
-        Program theirs(installed("prometheus"), flags(real, {"--config.file=jobs.yml"}), m_folder.path());
-        Program mine(
-            ourProgram(), QStringList{"prometheus"} + flags(ours, {"--config.file=jobs.yml"}), m_folder.path());
-        QVERIFY2(mine.isReady(ours), mine.why());
-        QVERIFY2(theirs.isReady(real), theirs.why());
+                local(targetPort).toUtf8() + "']}]}\n";
+        writeFile(filePath("jobs.yml"), jobs);
+        Program realServer(
+            findInstalledProgram("prometheus"), serverFlags(realPort, {"--config.file=jobs.yml"}), m_folder.path());
+        Program ourServer(ourProgram(), QStringList{"prometheus"} + serverFlags(ourPort, {"--config.file=jobs.yml"}),
+            m_folder.path());
+        QVERIFY2(ourServer.isReady(ourPort), ourServer.why());
+        QVERIFY2(realServer.isReady(realPort), realServer.why());
         // Wait until each target has had a scrape that did not time out.
-        std::map<QString, QString> expected, got;
+        std::map<QString, QString> expected, actual;
         QVERIFY(eventually([&] {
-            addErrors(expected, real);
-            addErrors(got, ours);
-            return expected.size() == jobRows.size() && got.size() == jobRows.size();
+            collectTargetHealth(expected, realPort);
+            collectTargetHealth(actual, ourPort);
+            return expected.size() == jobRows.size() && actual.size() == jobRows.size();
         }));
         for (const auto& [job, error] : expected)
-            QCOMPARE(QString(job + ": " + got[job]), QString(job + ": " + error));
+            QCOMPARE(QString(job + ": " + actual[job]), QString(job + ": " + error));
         for (const char* job : {"right", "password_file", "unverified", "its_other_name"})
-            QCOMPARE(got[job], "up ");
+            QCOMPARE(actual[job], "up ");
     }
 
-    void alerts_data()
+    void sendsAlertsOverTlsWithBasicAuth_data()
     {
         QTest::addColumn<bool>("isReal");
         QTest::newRow("to ours") << false;
         QTest::newRow("to the real one") << true;
     }
-    void alerts()
+    void sendsAlertsOverTlsWithBasicAuth()
     {
         QFETCH(bool, isReal);
-        if (isReal && installed("prometheus-alertmanager").isEmpty())
+        if (isReal && findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
-        const int alertmanager = freePort(), prometheus = freePort();
-        writeFile(file("am.yml"), "route: {receiver: none}\nreceivers: [{name: none}]\n");
-        Program told(isReal ? installed("prometheus-alertmanager") : ourProgram(),
+        const int alertmanagerPort = freePort(), prometheusPort = freePort();
+        writeFile(filePath("am.yml"), "route: {receiver: none}\nreceivers: [{name: none}]\n");
+        Program alertmanagerProcess(isReal ? findInstalledProgram("prometheus-alertmanager") : ourProgram(),
             QStringList(isReal ? QStringList{} : QStringList{"alertmanager"}) +
-                QStringList{"--config.file=am.yml", "--storage.path=" + file("am" + QString::number(alertmanager)),
-                    "--cluster.listen-address=", "--web.config.file=web.yml",
-                    "--web.listen-address=" + local(alertmanager)},
+                QStringList{"--config.file=am.yml",
+                    "--storage.path=" + filePath("am" + QString::number(alertmanagerPort)), "--cluster.listen-address=",
+                    "--web.config.file=web.yml", "--web.listen-address=" + local(alertmanagerPort)},
             m_folder.path());
-        QVERIFY2(eventually([&] { return told.log().contains("TLS is "); }), told.why());
-        writeFile(file("alerts.yml"), "groups: [{name: g, rules: [{alert: Always, expr: vector(1)}]}]\n");
-        writeFile(file("alerting.yml"),
+        QVERIFY2(eventually([&] { return alertmanagerProcess.log().contains("TLS is "); }), alertmanagerProcess.why());
+        writeFile(filePath("alerts.yml"), "groups: [{name: g, rules: [{alert: Always, expr: vector(1)}]}]\n");
+        writeFile(filePath("alerting.yml"),
             "global: {evaluation_interval: 1s}\nrule_files: [alerts.yml]\n"
             "alerting: {alertmanagers: [{scheme: https, tls_config: {ca_file: ca.crt}, basic_auth: {username: me, "
             "password: secret}, "
             "static_configs: [{targets: ['" +
-                local(alertmanager).toUtf8() + "']}]}]}\n");
-        Program mine(ourProgram(),
+                local(alertmanagerPort).toUtf8() + "']}]}]}\n");
+        Program ourServer(ourProgram(),
             QStringList{"prometheus"} +
-                flags(prometheus, {"--config.file=alerting.yml", "--rules.alert.resend-delay=1s"}),
+                serverFlags(prometheusPort, {"--config.file=alerting.yml", "--rules.alert.resend-delay=1s"}),
             m_folder.path());
-        QVERIFY2(mine.isReady(prometheus), mine.why());
+        QVERIFY2(ourServer.isReady(prometheusPort), ourServer.why());
         const auto metric = [&](const QByteArray& name) {
-            const QByteArray page = http(prometheus, "GET", "/metrics").body;
-            const auto at = page.indexOf("\n" + name + "{");
-            return at < 0 ? -1 : page.mid(at + 1).split('\n')[0].split(' ').last().toInt();
+            const QByteArray page = http(prometheusPort, "GET", "/metrics").body;
+            const auto offset = page.indexOf("\n" + name + "{");
+            return offset < 0 ? -1 : page.mid(offset + 1).split('\n')[0].split(' ').last().toInt();
         };
-        QVERIFY2(eventually([&] { return metric("prometheus_notifications_sent_total") > 2; }), mine.why());
+        QVERIFY2(eventually([&] { return metric("prometheus_notifications_sent_total") > 2; }), ourServer.why());
         QCOMPARE(metric("prometheus_notifications_errors_total"), 0);
     }
 };

@@ -75,7 +75,7 @@ class PrometheusDifferentialTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty() || installed("promtool").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty() || findInstalledProgram("promtool").isEmpty())
             QSKIP("prometheus or promtool is not installed");
         m_page = freePort();
         m_ourPort = freePort();
@@ -113,7 +113,7 @@ private Q_SLOTS:
             QStringList{"prometheus", "--config.file=prometheus.yml", "--web.listen-address=" + local(m_ourPort),
                 "--storage.tsdb.path=ourdata"},
             m_folder.path());
-        m_real = std::make_unique<Program>(installed("prometheus"),
+        m_real = std::make_unique<Program>(findInstalledProgram("prometheus"),
             QStringList{"--config.file=prometheus.yml", "--web.listen-address=" + local(m_realPort),
                 "--storage.tsdb.path=realdata"},
             m_folder.path());
@@ -183,13 +183,13 @@ private Q_SLOTS:
     {
         const auto yaml = QJsonDocument::fromJson(answer(m_ourPort, "/api/v1/status/config"))["data"]["yaml"].toString();
         writeFile(m_folder.filePath("printed.yml"), yaml.toUtf8());
-        const Ran checked = run(installed("promtool"), {"check", "config", m_folder.filePath("printed.yml")});
+        const Ran checked = run(findInstalledProgram("promtool"), {"check", "config", m_folder.filePath("printed.yml")});
         QVERIFY2(checked.code == 0, checked.err.constData());
     }
 
     void promtoolQueriesOurs()
     {
-        const Ran asked = run(installed("promtool"), {"query", "instant", "http://" + local(m_ourPort), "up{job=\"page\"}"});
+        const Ran asked = run(findInstalledProgram("promtool"), {"query", "instant", "http://" + local(m_ourPort), "up{job=\"page\"}"});
         QVERIFY2(asked.code == 0, asked.err.constData());
         QVERIFY2(asked.out.contains("env=\"lab\"") && asked.out.contains("=> 1 @["), asked.out.constData());
     }

@@ -7,7 +7,7 @@ namespace halab::test::keys {
 
 // clang-format off
 /// Complete prometheus.yml files.
-constexpr const char* files[] = {
+constexpr const char* completeConfigs[] = {
     "remote_write: x",
     "remote_write: [x]",
     "remote_write: [null]",
@@ -127,7 +127,7 @@ constexpr const char* files[] = {
 };
 
 /// Fragments to insert into an entry of scrape_configs.
-constexpr const char* ofJobs[] = {
+constexpr const char* scrapeJobSettings[] = {
     "scrape_protocols: [x]",
     "scrape_protocols: []",
     "fallback_scrape_protocol: x",
@@ -308,7 +308,7 @@ constexpr const char* ofJobs[] = {
 };
 
 /// Fragments to insert into an entry of alerting.alertmanagers.
-constexpr const char* ofAlertmanagers[] = {
+constexpr const char* alertmanagerSettings[] = {
     "alert_relabel_configs: [null]",
     "alert_relabel_configs: [{action: labeldrop, regex: x}]",
     "sigv4: {region: x}",

@@ -14,56 +14,56 @@ using namespace halab::test;
 class PrometheusKeysTest : public QObject {
     Q_OBJECT
 
-    static QStringList texts()
+    static QStringList allConfigs()
     {
         QStringList out;
-        for (const char* file : keys::files)
+        for (const char* file : keys::completeConfigs)
             out << QString::fromUtf8(file);
-        for (const char* key : keys::ofJobs)
+        for (const char* key : keys::scrapeJobSettings)
             out << "scrape_configs: [{job_name: a, " + QString::fromUtf8(key) + "}]";
-        for (const char* key : keys::ofAlertmanagers)
+        for (const char* key : keys::alertmanagerSettings)
             out << "alerting: {alertmanagers: [{" + QString::fromUtf8(key) + "}]}";
         return out;
     }
 
     /// Checks all files in one promtool run, and returns "SUCCESS" or the error message for each. promtool prints
     /// `Checking FILE`, then ` SUCCESS: …` or `  FAILED: MESSAGE`.
-    static QStringList verdicts(const QString& program, const QStringList& paths)
+    static QStringList promtoolVerdicts(const QString& program, const QStringList& paths)
     {
         QProcess promtool;
         promtool.setProcessChannelMode(QProcess::MergedChannels); // stdout names the file, stderr the error
         promtool.start(program, QStringList{"check", "config", "--syntax-only"} + paths);
         promtool.waitForFinished(120'000);
-        const auto said = QString::fromUtf8(promtool.readAllStandardOutput());
+        const auto output = QString::fromUtf8(promtool.readAllStandardOutput());
         QStringList out;
-        qsizetype at = 0;
+        qsizetype offset = 0;
         for (qsizetype i = 0; i < paths.size(); ++i) {
-            const auto begin = said.indexOf("Checking " + paths[i] + "\n", at);
-            const auto next = i + 1 < paths.size() ? said.indexOf("Checking " + paths[i + 1] + "\n", at) : -1;
-            auto verdict = begin < 0 ? QString("nothing") : said.mid(begin, next < 0 ? -1 : next - begin);
+            const auto begin = output.indexOf("Checking " + paths[i] + "\n", offset);
+            const auto next = i + 1 < paths.size() ? output.indexOf("Checking " + paths[i + 1] + "\n", offset) : -1;
+            auto verdict = begin < 0 ? QString("nothing") : output.mid(begin, next < 0 ? -1 : next - begin);
             const auto failed = verdict.indexOf("FAILED: ");
             verdict = failed < 0 ? QString("SUCCESS") : verdict.mid(failed + 8).trimmed();
             out << (begin < 0 ? QString("nothing") : verdict.remove("parsing YAML file " + paths[i] + ": "));
-            at = std::max<qsizetype>(next, 0);
+            offset = std::max<qsizetype>(next, 0);
         }
         return out;
     }
 
     /// Returns true if `verdict` shows Debian's build rejecting a key that the same upstream release accepts.
-    static bool onlyUpstream(const QString& verdict, const prometheus::Traits& traits)
+    static bool isMissingOnlyInDebian(const QString& verdict, const prometheus::Traits& traits)
     {
         static const QRegularExpression discovery(
             "field (azure|consul|kubernetes|kuma|linode|nomad|openstack|stackit)_sd_configs not found in type");
         static const QRegularExpression signer("field (azuread|google_iam) not found in type");
         const auto found = discovery.match(verdict);
         if (found.hasMatch())
-            return found.captured(1) != "stackit" || traits.knows(halab::prometheus::v3_5);
-        const auto ofWrites = signer.match(verdict);
-        return ofWrites.hasMatch() && traits.knows(ofWrites.captured(1) == "azuread" ? 248 : 255);
+            return found.captured(1) != "stackit" || traits.isAtLeast(halab::prometheus::v3_5);
+        const auto signerMatch = signer.match(verdict);
+        return signerMatch.hasMatch() && traits.isAtLeast(signerMatch.captured(1) == "azuread" ? 248 : 255);
     }
 
     /// Returns "SUCCESS" or our parser's error message, without its hint about later releases.
-    static QString ours(const QString& text, const QString& path, const prometheus::Traits& traits)
+    static QString ourVerdict(const QString& text, const QString& path, const prometheus::Traits& traits)
     {
         static const QRegularExpression hint(": it is known since [0-9.]+, start with --like=[0-9.]+");
         const auto config = prometheus::readConfig(text.toStdString(), path.toStdString(), traits);
@@ -71,35 +71,36 @@ class PrometheusKeysTest : public QObject {
     }
 
 private Q_SLOTS:
-    void sameVerdict_data()
+    void verdictsMatchPromtool_data()
     {
         QTest::addColumn<QString>("program");
-        QTest::newRow("2.42") << installed("promtool");
-        QTest::newRow("2.53") << QStandardPaths::findExecutable("promtool", {unpackedOriginals() + "/trixie/usr/bin"});
-        QTest::newRow("3.5") << QStandardPaths::findExecutable("promtool", {unpackedOriginals() + "/sid/usr/bin"});
+        QTest::newRow("2.42") << findInstalledProgram("promtool");
+        QTest::newRow("2.53") << QStandardPaths::findExecutable(
+            "promtool", {upstreamReleasesDir() + "/trixie/usr/bin"});
+        QTest::newRow("3.5") << QStandardPaths::findExecutable("promtool", {upstreamReleasesDir() + "/sid/usr/bin"});
     }
-    void sameVerdict()
+    void verdictsMatchPromtool()
     {
         QFETCH(QString, program);
         if (program.isEmpty())
             QSKIP("promtool is not there");
-        const auto& traits = *prometheus::releaseNamed(QTest::currentDataTag());
+        const auto& traits = *prometheus::findRelease(QTest::currentDataTag());
         const QTemporaryDir folder;
-        const auto configurations = texts();
+        const auto configurations = allConfigs();
         QStringList paths;
         for (const QString& text : configurations) {
             paths << folder.filePath(QStringLiteral("%1.yml").arg(paths.size()));
             writeFile(paths.back(), text.toUtf8());
         }
-        const auto real = verdicts(program, paths);
+        const auto real = promtoolVerdicts(program, paths);
         QStringList differences;
         for (qsizetype i = 0; i < paths.size(); ++i)
             // promtool prints absolute paths, so strip the directory before comparing.
-            if (const auto mine = ours(configurations[i], paths[i], traits); onlyUpstream(real[i], traits)
-                    ? mine.contains("_configs not found") || mine.contains("field azuread") ||
-                        mine.contains("google_iam")
-                    : mine != QString(real[i]).remove(folder.path() + "/"))
-                differences << "--- " + configurations[i] + "\n  theirs: " + real[i] + "\n  ours:   " + mine;
+            if (const auto actual = ourVerdict(configurations[i], paths[i], traits);
+                isMissingOnlyInDebian(real[i], traits) ? actual.contains("_configs not found") ||
+                        actual.contains("field azuread") || actual.contains("google_iam")
+                                                       : actual != QString(real[i]).remove(folder.path() + "/"))
+                differences << "--- " + configurations[i] + "\n  theirs: " + real[i] + "\n  ours:   " + actual;
         QVERIFY2(differences.isEmpty(),
             qPrintable(QStringLiteral("%1 of %2 differ:\n").arg(differences.size()).arg(paths.size()) +
                 differences.join('\n')));

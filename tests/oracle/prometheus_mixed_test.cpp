@@ -35,7 +35,7 @@ class PrometheusMixedTest : public QObject {
 private Q_SLOTS:
     void realServersTellOursAndOneNotificationArrives()
     {
-        if (installed("prometheus").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty())
             QSKIP("prometheus is not installed");
         const int web[] = {freePort(), freePort()}, gossip[] = {freePort(), freePort()};
         const int webhook = freePort(), prometheus[] = {freePort(), freePort()};
@@ -52,7 +52,7 @@ private Q_SLOTS:
             QStringList flags{"alertmanager", "--config.file=am.yml", "--storage.path=am" + QString::number(i),
                 "--web.listen-address=" + local(web[i]), "--cluster.listen-address=" + local(gossip[i]),
                 "--cluster.peer-timeout=2s", "--cluster.gossip-interval=50ms"};
-            flags << patientProbes();
+            flags << lenientProbeFlags();
             if (i > 0)
                 flags << "--cluster.peer=" + local(gossip[0]);
             ours[i] = std::make_unique<Program>(ourProgram(), flags, m_folder.path());
@@ -64,7 +64,7 @@ private Q_SLOTS:
         std::unique_ptr<Program> real[2];
         for (int i : {0, 1})
             // The first alerts come before the Alertmanagers are discovered, and are lost: resend soon.
-            real[i] = std::make_unique<Program>(installed("prometheus"),
+            real[i] = std::make_unique<Program>(findInstalledProgram("prometheus"),
                 QStringList{"--config.file=prometheus.yml", "--web.listen-address=" + local(prometheus[i]),
                     "--storage.tsdb.path=prom" + QString::number(i), "--rules.alert.resend-delay=1s"},
                 m_folder.path());
@@ -76,7 +76,7 @@ private Q_SLOTS:
             QVERIFY2(eventually([&] { return sent(prometheus[i], web[0]) && sent(prometheus[i], web[1]); }),
                 real[i]->why());
         // Both Alertmanagers have it from both servers.
-        QVERIFY(eachFlushesAgain({web[0], web[1]}));
+        QVERIFY(waitForNextFlush({web[0], web[1]}));
         const auto all = arrived(webhook);
         QCOMPARE(all.size(), 1);
         QCOMPARE(all[0]["status"].toString(), QString("firing"));

@@ -26,7 +26,7 @@ struct ApiRequest {
 
 class PrometheusPair {
 public:
-    static bool isInstalled() { return !installed("prometheus").isEmpty() && QFileInfo::exists(ourProgram()); }
+    static bool isInstalled() { return !findInstalledProgram("prometheus").isEmpty() && QFileInfo::exists(ourProgram()); }
 
     /// Empty, or why the two did not start. `{who}` in the configuration is `real` or `ours`.
     QByteArray start(const QByteArray& configuration, const QStringList& flags)
@@ -38,7 +38,7 @@ public:
                       << "--storage.tsdb.path=" + m_folder.filePath(who);
             return std::make_unique<Program>(program, arguments + flags);
         };
-        real = run("real", installed("prometheus"), {});
+        real = run("real", findInstalledProgram("prometheus"), {});
         ours = run("ours", ourProgram(), {"prometheus"});
         if (!real->isReady(realPort))
             return real->log();

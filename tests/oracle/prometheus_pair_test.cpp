@@ -14,15 +14,15 @@ using namespace halab::test;
 
 namespace {
 
-constexpr std::array releases{"2.42", "3.5"};
-constexpr int alertsFired = 600;
+constexpr std::array pairReleases{"2.42", "3.5"};
+constexpr int firingAlertCount = 600;
 
 /// Returns the path of the real Prometheus executable of `release`, or an empty string if it is missing.
 QString realPrometheus(const QString& release)
 {
     if (release == "2.42")
-        return installed("prometheus");
-    const QString program = unpackedOriginals() + (release == "2.53" ? "/trixie" : "/sid") + "/usr/bin/prometheus";
+        return findInstalledProgram("prometheus");
+    const QString program = upstreamReleasesDir() + (release == "2.53" ? "/trixie" : "/sid") + "/usr/bin/prometheus";
     return QFileInfo::exists(program) ? program : QString();
 }
 
@@ -35,7 +35,7 @@ constexpr char histogramPage[] =
     "untyped{le=\"1\"} 1\n"
     "twice 1\ntwice 2\n";
 
-QByteArray pageAnswer(const QByteArray& body)
+QByteArray metricsResponse(const QByteArray& body)
 {
     return "HTTP/1.1 200 OK\r\nContent-Type: text/plain; version=0.0.4\r\nConnection: close\r\nContent-Length: " +
         QByteArray::number(body.size()) + "\r\n\r\n" + body;
@@ -47,119 +47,122 @@ class PrometheusPairTest : public QObject {
     Q_OBJECT
 
     /// A Prometheus process with its own directory and port.
-    struct Half {
+    struct Replica {
         QTemporaryDir folder;
         int port = freePort();
         std::unique_ptr<Program> program;
 
-        QJsonValue ask(const QByteArray& target) const { return http(port, "GET", target).json()["data"]; }
+        QJsonValue fetchApiData(const QByteArray& target) const { return http(port, "GET", target).json()["data"]; }
         QJsonArray query(const QByteArray& expression) const
         {
-            return ask("/api/v1/query?query=" + expression.toPercentEncoding())["result"].toArray();
+            return fetchApiData("/api/v1/query?query=" + expression.toPercentEncoding())["result"].toArray();
         }
     };
 
-    static std::unique_ptr<Half> start(const QString& release, bool isReal, const QByteArray& configuration,
+    static std::unique_ptr<Replica> start(const QString& release, bool isReal, const QByteArray& configuration,
         const QByteArray& rules, QStringList flags = {})
     {
-        auto half = std::make_unique<Half>();
-        writeFile(half->folder.filePath("prometheus.yml"), configuration);
-        writeFile(half->folder.filePath("rules.yml"), rules);
+        auto replica = std::make_unique<Replica>();
+        writeFile(replica->folder.filePath("prometheus.yml"), configuration);
+        writeFile(replica->folder.filePath("rules.yml"), rules);
         flags << "--config.file=prometheus.yml"
-              << "--web.listen-address=" + local(half->port) << "--storage.tsdb.path=data";
-        half->program = isReal ? std::make_unique<Program>(realPrometheus(release), flags, half->folder.path())
-                               : std::make_unique<Program>(ourProgram(),
-                                     QStringList{"prometheus", "--like=" + release} + flags, half->folder.path());
-        return half;
+              << "--web.listen-address=" + local(replica->port) << "--storage.tsdb.path=data";
+        replica->program = isReal ? std::make_unique<Program>(realPrometheus(release), flags, replica->folder.path())
+                                  : std::make_unique<Program>(ourProgram(),
+                                        QStringList{"prometheus", "--like=" + release} + flags, replica->folder.path());
+        return replica;
     }
 
     /// Returns the labels and value of each series of the job "page", sorted.
-    static QByteArrayList series(const Half& half)
+    static QByteArrayList scrapedSeries(const Replica& replica)
     {
         QByteArrayList lines;
-        for (const QJsonValue one : half.query("{job=\"page\",__name__!~\"scrape_.*\"}"))
-            lines << QJsonDocument(one["metric"].toObject()).toJson(QJsonDocument::Compact) + " " +
-                    one["value"][1].toString().toUtf8();
+        for (const QJsonValue sample : replica.query("{job=\"page\",__name__!~\"scrape_.*\"}"))
+            lines << QJsonDocument(sample["metric"].toObject()).toJson(QJsonDocument::Compact) + " " +
+                    sample["value"][1].toString().toUtf8();
         std::ranges::sort(lines);
         return lines;
     }
 
     /// Returns the timestamp of the last sample modulo `interval`, in milliseconds, or -1 if there is none.
-    static qint64 phase(const Half& half, const QByteArray& expression, qint64 interval)
+    static qint64 lastSampleOffset(const Replica& replica, const QByteArray& expression, qint64 interval)
     {
-        const auto values = half.query(expression + "[1m]").at(0)["values"].toArray();
+        const auto values = replica.query(expression + "[1m]").at(0)["values"].toArray();
         return values.isEmpty() ? -1 : std::llround(values.last()[0].toDouble() * 1000) % interval;
     }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        for (const char* release : releases)
+        for (const char* release : pairReleases)
             if (realPrometheus(release).isEmpty())
                 QSKIP("Prometheus 2.42 or 3.5 is not there");
     }
 
     /// Compares the requests, series and timing of four servers with the same configuration.
-    void scrapesAreTheSame()
+    void scrapesAndEvaluatesLikeUpstream()
     {
         std::map<QByteArray, QByteArray> requests; // keyed by the "who" query parameter
         const RawServer page([&](const RawRequest& request) {
-            const auto who = request.head.mid(request.head.indexOf("who=") + 4).split(' ')[0];
-            requests[who] = request.head.mid(request.head.indexOf('\n') + 1);
-            return pageAnswer(histogramPage);
+            const auto serverName = request.head.mid(request.head.indexOf("who=") + 4).split(' ')[0];
+            requests[serverName] = request.head.mid(request.head.indexOf('\n') + 1);
+            return metricsResponse(histogramPage);
         });
         const QByteArray rules = "groups:\n- {name: g, rules: [{record: now, expr: time()}]}\n"
                                  "- {name: another, rules: [{record: then, expr: time()}]}\n";
-        std::map<QString, std::unique_ptr<Half>> halves;
-        for (const QString release : releases)
+        std::map<QString, std::unique_ptr<Replica>> replicas;
+        for (const QString release : pairReleases)
             for (const bool isReal : {true, false}) {
-                const QByteArray who = release.toUtf8() + (isReal ? "real" : "ours");
+                const QByteArray serverName = release.toUtf8() + (isReal ? "real" : "ours");
                 // Query parameters are part of a target's identity and change its scrape offset, so offsets are
                 // compared on the job "self", which has none.
-                halves[who] = start(release, isReal,
+                replicas[serverName] = start(release, isReal,
                     "global: {scrape_interval: 5s, scrape_timeout: 5s, evaluation_interval: 5s, external_labels: "
                     "{replica: a}}\n"
                     "rule_files: [rules.yml]\n"
                     "scrape_configs:\n"
                     "- {job_name: page, params: {who: [" +
-                        who + "]}, static_configs: [{targets: ['" + local(page.port()).toUtf8() +
+                        serverName + "]}, static_configs: [{targets: ['" + local(page.port()).toUtf8() +
                         "']}]}\n"
                         "- {job_name: self, static_configs: [{targets: ['" +
                         local(page.port()).toUtf8() + "']}]}\n",
                     rules);
             }
-        const auto isThere = [&] {
-            return std::ranges::all_of(halves, [](const auto& half) {
-                return series(*half.second).size() > 10 && phase(*half.second, "now", 5000) >= 0 &&
-                    phase(*half.second, "then", 5000) >= 0 && phase(*half.second, "up{job=\"self\"}", 5000) >= 0;
+        const auto allHaveSamples = [&] {
+            return std::ranges::all_of(replicas, [](const auto& replica) {
+                return scrapedSeries(*replica.second).size() > 10 &&
+                    lastSampleOffset(*replica.second, "now", 5000) >= 0 &&
+                    lastSampleOffset(*replica.second, "then", 5000) >= 0 &&
+                    lastSampleOffset(*replica.second, "up{job=\"self\"}", 5000) >= 0;
             });
         };
-        QVERIFY(eventually(isThere));
-        for (const QString release : releases) {
-            const Half &real = *halves[release + "real"], &ours = *halves[release + "ours"];
+        QVERIFY(eventually(allHaveSamples));
+        for (const QString release : pairReleases) {
+            const Replica &real = *replicas[release + "real"], &ours = *replicas[release + "ours"];
             QCOMPARE(requests[release.toUtf8() + "ours"], requests[release.toUtf8() + "real"]);
-            QCOMPARE(series(ours), series(real));
+            QCOMPARE(scrapedSeries(ours), scrapedSeries(real));
             for (const char* rule : {"now", "then"})
-                QCOMPARE(phase(ours, rule, 5000), phase(real, rule, 5000));
+                QCOMPARE(lastSampleOffset(ours, rule, 5000), lastSampleOffset(real, rule, 5000));
             // A sample's timestamp is the start of its scrape, which is sometimes late on a busy machine.
-            qint64 apart = 0;
+            qint64 differenceMs = 0;
             const auto areInStep = [&] {
-                apart = std::abs(phase(ours, "up{job=\"self\"}", 5000) - phase(real, "up{job=\"self\"}", 5000));
-                return std::min(apart, 5000 - apart) < 300;
+                differenceMs = std::abs(lastSampleOffset(ours, "up{job=\"self\"}", 5000) -
+                    lastSampleOffset(real, "up{job=\"self\"}", 5000));
+                return std::min(differenceMs, 5000 - differenceMs) < 300;
             };
-            QVERIFY2(eventually(areInStep), qPrintable(QString::number(apart)));
+            QVERIFY2(eventually(areInStep), qPrintable(QString::number(differenceMs)));
         }
-        QVERIFY(series(*halves["2.42ours"]) != series(*halves["3.5ours"]));
+        QVERIFY(scrapedSeries(*replicas["2.42ours"]) != scrapedSeries(*replicas["3.5ours"]));
     }
 
     /// Both replicas fire the same alert, and Alertmanager notifies once.
-    void oneNotification_data()
+    void mixedPairCausesOneNotification_data()
     {
         QTest::addColumn<bool>("isOldReal");
         QTest::newRow("2.42 is real, 3.5 is ours") << true;
         QTest::newRow("2.42 is ours, 3.5 is real") << false;
     }
-    void oneNotification()
+    void mixedPairCausesOneNotification()
     {
         QFETCH(bool, isOldReal);
         QList<QJsonObject> notifications;
@@ -173,11 +176,11 @@ private Q_SLOTS:
             "route: {receiver: hook, group_wait: 1s, group_interval: 1s, repeat_interval: 1h}\n"
             "receivers: [{name: hook, webhook_configs: [{url: 'http://" +
                 local(receiver.port()).toUtf8() + "/'}]}]\n");
-        const Program told(ourProgram(),
+        const Program alertmanagerProcess(ourProgram(),
             {"alertmanager", "--config.file=am.yml", "--storage.path=am",
                 "--cluster.listen-address=", "--web.listen-address=" + local(alertmanager)},
             folder.path());
-        const auto half = [&](const char* release, bool isReal) {
+        const auto startAlertingReplica = [&](const char* release, bool isReal) {
             return start(release, isReal,
                 QByteArray("global: {evaluation_interval: 1s, external_labels: {replica: '") + release +
                     "'}}\n"
@@ -189,39 +192,40 @@ private Q_SLOTS:
                     "rule_files: [rules.yml]\n",
                 "groups: [{name: g, rules: [{alert: Always, expr: vector(1)}]}]\n", {"--rules.alert.resend-delay=1s"});
         };
-        const auto old = half("2.42", isOldReal), late = half("3.5", !isOldReal);
-        const auto sent = [](const Half& from) {
+        const auto older = startAlertingReplica("2.42", isOldReal), newer = startAlertingReplica("3.5", !isOldReal);
+        const auto sentAlertCount = [](const Replica& from) {
             const QByteArray metrics = http(from.port, "GET", "/metrics").body;
-            const auto at = metrics.indexOf("\nprometheus_notifications_sent_total{");
-            return at < 0 ? 0 : metrics.mid(at + 1).split('\n')[0].split(' ').last().toInt();
+            const auto offset = metrics.indexOf("\nprometheus_notifications_sent_total{");
+            return offset < 0 ? 0 : metrics.mid(offset + 1).split('\n')[0].split(' ').last().toInt();
         };
-        QVERIFY(eventually([&] { return sent(*old) > 5 && sent(*late) > 5 && !notifications.isEmpty(); }));
+        QVERIFY(eventually(
+            [&] { return sentAlertCount(*older) > 5 && sentAlertCount(*newer) > 5 && !notifications.isEmpty(); }));
         QCOMPARE(notifications.size(), 1);
         QCOMPARE(notifications[0]["alerts"].toArray().size(), 1);
         QCOMPARE(notifications[0]["commonLabels"].toObject(), (QJsonObject{{"alertname", "Always"}}));
     }
 
     /// Sends SIGTERM after the first request, while 600 alerts are queued for a slow Alertmanager.
-    void aStopWhileAlertsWait_data()
+    void handlesQueuedAlertsOnShutdownLikeUpstream_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<qsizetype>("arrive");
         QTest::newRow("2.42") << "2.42" << qsizetype(64);
-        QTest::newRow("3.5") << "3.5" << qsizetype(alertsFired);
+        QTest::newRow("3.5") << "3.5" << qsizetype(firingAlertCount);
     }
-    void aStopWhileAlertsWait()
+    void handlesQueuedAlertsOnShutdownLikeUpstream()
     {
         QFETCH(QString, release);
         QFETCH(qsizetype, arrive);
         QByteArray body;
-        for (int i = 0; i < alertsFired; ++i)
+        for (int i = 0; i < firingAlertCount; ++i)
             body += "s{n=\"" + QByteArray::number(i) + "\"} 1\n";
-        const RawServer page([&](const RawRequest&) { return pageAnswer(body); });
+        const RawServer page([&](const RawRequest&) { return metricsResponse(body); });
         QByteArray realHead;
         for (const bool isReal : {true, false}) {
             // The input of this test: an Alertmanager that is slow on purpose. 2.42 must stop without its answer.
             const SlowAlertmanager slow(release == "2.42" ? 10 * hangLimit : 700);
-            const auto half = start(release, isReal,
+            const auto replica = start(release, isReal,
                 "global: {scrape_interval: 1s, evaluation_interval: 1s}\n"
                 "alerting: {alertmanagers: [{static_configs: [{targets: ['" +
                     local(slow.port()).toUtf8() +
@@ -230,12 +234,13 @@ private Q_SLOTS:
                     "scrape_configs: [{job_name: page, static_configs: [{targets: ['" +
                     local(page.port()).toUtf8() + "']}]}]\n",
                 "groups: [{name: g, rules: [{alert: Many, expr: s > 0}]}]\n");
-            QVERIFY2(eventually([&] { return !slow.alerts().isEmpty(); }), half->program->why());
-            half->program->terminate();
-            QVERIFY(eventually([&] { return !half->program->isRunning(); }));
-            QVERIFY2(slow.sum() == arrive, qPrintable(QString("%1 of %2 arrived").arg(slow.sum()).arg(arrive)));
+            QVERIFY2(eventually([&] { return !slow.alertsPerRequest().isEmpty(); }), replica->program->why());
+            replica->program->terminate();
+            QVERIFY(eventually([&] { return !replica->program->isRunning(); }));
+            QVERIFY2(slow.totalAlerts() == arrive,
+                qPrintable(QString("%1 of %2 arrived").arg(slow.totalAlerts()).arg(arrive)));
             const auto head = [&] { // without Host and Content-Length
-                QByteArrayList lines = slow.firstHead().split('\n');
+                QByteArrayList lines = slow.firstRequestHead().split('\n');
                 lines.removeIf([](const QByteArray& line) {
                     return line.startsWith("Host:") || line.startsWith("Content-Length:");
                 });

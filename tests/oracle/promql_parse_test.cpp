@@ -98,11 +98,11 @@ class PromqlParseTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty())
             QSKIP("prometheus is not installed");
         m_port = freePort();
         writeFile(m_folder.filePath("prometheus.yml"), "global: {}\n");
-        m_real = std::make_unique<Program>(installed("prometheus"),
+        m_real = std::make_unique<Program>(findInstalledProgram("prometheus"),
             QStringList{"--config.file=" + m_folder.filePath("prometheus.yml"),
                 "--storage.tsdb.path=" + m_folder.filePath("data"), "--web.listen-address=" + local(m_port)});
         QVERIFY2(m_real->isReady(m_port), m_real->why());

@@ -19,7 +19,7 @@ struct RawRequest {
 
     QByteArray path() const { return head.mid(head.indexOf(' ') + 1).split(' ')[0].split('?')[0]; }
     /// Returns the value of the header `name`, or an empty array if it is absent.
-    QByteArray field(const QByteArray& name) const
+    QByteArray header(const QByteArray& name) const
     {
         for (const auto& line : head.split('\n'))
             if (line.toLower().startsWith(QByteArray(name.toLower() + ":")))
@@ -31,17 +31,17 @@ struct RawRequest {
 class RawServer {
 public:
     /// Returns the raw bytes to send in response to a request.
-    using Answer = std::function<QByteArray(const RawRequest&)>;
+    using Handler = std::function<QByteArray(const RawRequest&)>;
 
-    explicit RawServer(Answer answer, const QHostAddress& address = QHostAddress::LocalHost, int port = 0)
-        : m_answer(std::move(answer))
+    explicit RawServer(Handler handler, const QHostAddress& address = QHostAddress::LocalHost, int port = 0)
+        : m_handler(std::move(handler))
     {
         m_server.setMaxPendingConnections(1000);
         m_server.listen(address, static_cast<quint16>(port));
         QObject::connect(&m_server, &QTcpServer::newConnection, &m_server, [this] {
             while (auto* socket = m_server.nextPendingConnection()) {
                 QObject::connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
-                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { read(socket); });
+                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { readRequest(socket); });
             }
         });
     }
@@ -49,19 +49,19 @@ public:
     int port() const { return m_server.serverPort(); }
 
 private:
-    void read(QTcpSocket* socket)
+    void readRequest(QTcpSocket* socket)
     {
         const auto bytes = socket->peek(socket->bytesAvailable());
         const auto end = bytes.indexOf("\r\n\r\n");
         const RawRequest request{bytes.left(end), bytes.mid(end + 4)};
-        if (end < 0 || request.body.size() < request.field("Content-Length").toInt())
+        if (end < 0 || request.body.size() < request.header("Content-Length").toInt())
             return;
         socket->readAll();
-        socket->write(m_answer(request));
+        socket->write(m_handler(request));
         socket->disconnectFromHost();
     }
 
-    Answer m_answer;
+    Handler m_handler;
     QTcpServer m_server;
 };
 

@@ -16,29 +16,29 @@ class RealProgramsTest : public QObject {
     Q_OBJECT
 
     /// Returns the directory with the releases that the exercises require.
-    static std::string folder() { return (halab::test::unpackedOriginals() + "/sid/usr/bin").toStdString(); }
+    static std::string binariesDir() { return (halab::test::upstreamReleasesDir() + "/sid/usr/bin").toStdString(); }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        const auto world = halab::makeProgramWorld({.folders = {folder()}});
+        const auto world = halab::makeProgramWorld({.folders = {binariesDir()}});
         if (!world)
             QSKIP(world.error().message.c_str());
         if ((*world)->programs()->find({"prometheus-alertmanager"}).empty())
             QSKIP("the real programs are not installed");
-        if (!QDir(QString::fromStdString(folder())).exists())
+        if (!QDir(QString::fromStdString(binariesDir())).exists())
             QSKIP("the later releases of the real programs are not unpacked");
         for (const auto* lab : {"silence-sync", "lose-one-prometheus", "split-brain"}) {
-            auto& process = *m_played.emplace(lab, std::make_unique<QProcess>()).first->second;
+            auto& process = *m_gradeProcesses.emplace(lab, std::make_unique<QProcess>()).first->second;
             process.start(halab::test::ourProgram(),
                 {"grade", QString::fromStdString(lt::sourceFolder()) + "/labs/" + lab, "--runtime=binaries",
-                    "--binaries=" + QString::fromStdString(folder())});
+                    "--binaries=" + QString::fromStdString(binariesDir())});
         }
     }
 
     void cleanupTestCase()
     {
-        for (const auto& [lab, process] : m_played)
+        for (const auto& [lab, process] : m_gradeProcesses)
             if (process->state() != QProcess::NotRunning) {
                 process->terminate(); // on SIGTERM it also stops its child processes
                 process->waitForFinished();
@@ -48,46 +48,47 @@ private Q_SLOTS:
     void solutionsPass_data()
     {
         QTest::addColumn<QString>("lab");
-        for (const auto& [lab, process] : m_played)
+        for (const auto& [lab, process] : m_gradeProcesses)
             QTest::newRow(qPrintable(lab)) << lab;
     }
 
     void solutionsPass()
     {
         QFETCH(const QString, lab);
-        auto& grade = *m_played.at(lab);
-        const bool isOver = grade.state() == QProcess::NotRunning || grade.waitForFinished(240'000);
-        const auto said = grade.readAllStandardOutput() + grade.readAllStandardError();
-        QVERIFY2(isOver && grade.exitCode() == 0, said.constData());
+        auto& grade = *m_gradeProcesses.at(lab);
+        const bool hasFinished = grade.state() == QProcess::NotRunning || grade.waitForFinished(240'000);
+        const auto output = grade.readAllStandardOutput() + grade.readAllStandardError();
+        QVERIFY2(hasFinished && grade.exitCode() == 0, output.constData());
     }
 
     /// An unavailable release is rejected with an explanation before any node starts.
-    void refusals_data()
+    void rejectsUnavailableRelease_data()
     {
         QTest::addColumn<QString>("release");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("another release") << "0.28"
                                          << "spare needs Alertmanager 0.28, and there is only ";
     }
 
-    void refusals()
+    void rejectsUnavailableRelease()
     {
         QFETCH(const QString, release);
-        QFETCH(const QString, says);
-        const auto one = lt::with(lt::smallLab(), "    spare: {kind: receiver}",
+        QFETCH(const QString, expectedText);
+        const auto labYaml = lt::with(lt::smallLab(), "    spare: {kind: receiver}",
             "    spare: {kind: alertmanager, like: \"" + release.toStdString() + "\"}");
-        const lt::LabFolder lab(one);
+        const lt::LabFolder lab(labYaml);
         const auto session = halab::lab::Session::open({.labFolder = lab.path(),
             .runtime = "binaries",
-            .binaries = {folder()},
+            .binaries = {binariesDir()},
             .timing = "fast",
             .headless = true});
         QVERIFY(!session);
-        QVERIFY2(QString::fromStdString(session.error().message).contains(says), session.error().message.c_str());
+        QVERIFY2(
+            QString::fromStdString(session.error().message).contains(expectedText), session.error().message.c_str());
     }
 
 private:
-    std::map<QString, std::unique_ptr<QProcess>> m_played; ///< Keyed by exercise ID.
+    std::map<QString, std::unique_ptr<QProcess>> m_gradeProcesses; ///< Keyed by exercise ID.
 };
 
 HALAB_REAL_TIME_TEST(RealProgramsTest, "real_programs")

@@ -89,7 +89,7 @@ QList<Case> casesOfAnswers()
         for (const auto& [status, answer] : answers) {
             if (integration == "telegram" && status.startsWith("20"))
                 continue; // a success without a chat crashes the original
-            if (integration == "sns" && (status == "429" || status == "503" || (status == "500" && comparedTraits().knows(halab::alertmanager::v0_33))))
+            if (integration == "sns" && (status == "429" || status == "503" || (status == "500" && comparedTraits().isAtLeast(halab::alertmanager::v0_33))))
                 continue; // Amazon's library waits for long before it says so, or tries again by itself
             QList<QPair<QByteArray, ServicesSink::Answer>> given{{"", answer}};
             if (integration == "wechat")
@@ -448,13 +448,13 @@ public:
     explicit Comparison(const Pem& pem)
         : m_cases(casesOfAnswers() + casesOfGoodServices() + casesOfFailures() + casesOfHttpConfig())
     {
-        const bool isLater = comparedTraits().knows(halab::alertmanager::v0_33);
+        const bool isLater = comparedTraits().isAtLeast(halab::alertmanager::v0_33);
         if (isLater)
             m_cases += casesOfLater();
         writeFile(m_folder.filePath("secret.txt"), " sekret \n");
-        const auto templates = isLater ? "'" + originalTemplates() + "/*.tmpl'" : QString();
+        const auto templates = isLater ? "'" + upstreamTemplatesDir() + "/*.tmpl'" : QString();
         m_real = std::make_unique<Side>(
-            installed("prometheus-alertmanager"), QStringList{}, m_folder.path(), "real", m_cases, pem, templates);
+            findInstalledProgram("prometheus-alertmanager"), QStringList{}, m_folder.path(), "real", m_cases, pem, templates);
         m_ours = std::make_unique<Side>(
             ourProgram(), QStringList{"alertmanager"}, m_folder.path(), "ours", m_cases, pem, QString());
     }
@@ -479,7 +479,7 @@ public:
         if (!isOver() && (!senders.contains("webhook") || !post("resolved")))
             return "resolved alerts were refused, or nobody sends them";
         // Those that send nothing have had their chance when each group has read the notification log twice.
-        const auto hasFlushed = [&](const Side& side) { return logQueries(side.port) >= 2 * names.size(); };
+        const auto hasFlushed = [&](const Side& side) { return nflogQueryCount(side.port) >= 2 * names.size(); };
         if (!eventually([&] {
                 return isOver() || (missing(senders, 2).isEmpty() && hasFlushed(*m_real) && hasFlushed(*m_ours));
             }))
@@ -543,7 +543,7 @@ class ReceiversTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         if (!Certificates::isAvailable())
             QSKIP("openssl is not installed");
@@ -590,7 +590,7 @@ private:
     /// What the library of 0.33 for HTTP adds by itself to requests for SNS, and takes off those that were led elsewhere.
     static QByteArray withoutLaterGo(QByteArray request)
     {
-        if (!comparedTraits().knows(halab::alertmanager::v0_33))
+        if (!comparedTraits().isAtLeast(halab::alertmanager::v0_33))
             return request;
         if (request.contains("Amz-Sdk-Request"))
             request.replace("Accept-Encoding: gzip\r\n", "");

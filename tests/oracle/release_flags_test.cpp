@@ -17,41 +17,41 @@ class ReleaseFlagsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyFlagOfTheHelpIsKnown_data()
+    void knowsEveryFlagInHelpOutput_data()
     {
         QTest::addColumn<QString>("program");
         QTest::newRow("Prometheus") << "prometheus";
         QTest::newRow("Alertmanager") << "prometheus-alertmanager";
     }
-    void everyFlagOfTheHelpIsKnown()
+    void knowsEveryFlagInHelpOutput()
     {
         QFETCH(QString, program);
-        const auto original = installed(program);
-        if (original.isEmpty())
+        const auto executable = findInstalledProgram(program);
+        if (executable.isEmpty())
             QSKIP("the original is not installed");
         const bool isPrometheus = program == u"prometheus";
         const int release = isPrometheus ? prometheus::releaseFor(comparedPrometheus().toStdString()).number
                                          : alertmanager::releaseFor(comparedAlertmanager().toStdString()).minor;
-        const auto names = flagsOf(original);
+        const auto names = flagsFromHelp(executable);
         QVERIFY(names.size() > 25);
         for (const auto& name : names) {
             const auto flag = isPrometheus ? prometheus::releaseFlag(name.toStdString())
                                            : alertmanager::releaseFlag(name.toStdString());
-            QVERIFY2(flag && flag->isOf(release), qPrintable(name));
+            QVERIFY2(flag && flag->existsIn(release), qPrintable(name));
         }
     }
 
 private:
-    static QStringList flagsOf(const QString& program)
+    static QStringList flagsFromHelp(const QString& program)
     {
-        QProcess asked;
-        asked.setProcessChannelMode(QProcess::MergedChannels);
-        asked.start(program, {"--help"});
-        asked.waitForFinished();
+        QProcess process;
+        process.setProcessChannelMode(QProcess::MergedChannels);
+        process.start(program, {"--help"});
+        process.waitForFinished();
         static const QRegularExpression line(
             "^ {2,6}--(?:\\[no-\\])?([a-z][a-z0-9.-]+)", QRegularExpression::MultilineOption);
         QStringList out;
-        const auto help = QString::fromUtf8(asked.readAll());
+        const auto help = QString::fromUtf8(process.readAll());
         for (auto found = line.globalMatch(help); found.hasNext();)
             out << found.next().captured(1);
         out.removeAll("version");

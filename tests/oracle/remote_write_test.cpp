@@ -13,50 +13,51 @@ using namespace halab::test;
 namespace remote_write_test {
 
 /// Forwards remote-write requests to a store, and can delay or reject them.
-class Middleman {
+class RemoteWriteProxy {
 public:
     /// Slow delays each request by 300 ms. Overloaded rejects each with status 429 or 503.
-    enum class Mood { Fair, Slow, Full };
+    enum class Mode { Normal, Slow, Overloaded };
 
-    explicit Middleman(int store)
-        : m_store(store)
+    explicit RemoteWriteProxy(int storePort)
+        : m_storePort(storePort)
     {
     }
 
     int port() const { return m_server.port(); }
-    Mood mood = Mood::Fair;
-    int refused = 0, lost = 0, passed = 0; ///< Request counters. A request is undelivered if the store is down.
+    Mode mode = Mode::Normal;
+    /// Request counters. A request is undelivered if the store is down.
+    int rejectedCount = 0, undeliveredCount = 0, forwardedCount = 0;
 
 private:
-    QByteArray answer(const RawRequest& request)
+    QByteArray handleRequest(const RawRequest& request)
     {
-        if (mood == Mood::Full) {
-            ++refused;
-            const QByteArray status = refused % 2 == 0 ? "503 Service Unavailable" : "429 Too Many Requests";
+        if (mode == Mode::Overloaded) {
+            ++rejectedCount;
+            const QByteArray status = rejectedCount % 2 == 0 ? "503 Service Unavailable" : "429 Too Many Requests";
             return "HTTP/1.1 " + status + "\r\nRetry-After: 1\r\nContent-Length: 5\r\nConnection: close\r\n\r\nfull\n";
         }
-        if (mood == Mood::Slow)
+        if (mode == Mode::Slow)
             QThread::msleep(300); // the input: a store that is slow on purpose
         QList<QPair<QByteArray, QByteArray>> headers;
         for (const char* name : {"Content-Type", "Content-Encoding", "X-Prometheus-Remote-Write-Version"})
-            headers.append({name, request.field(name)});
-        const auto given = http(m_store, "POST", "/api/v1/write", request.body, headers);
-        ++(given.status == 0 ? lost : passed);
-        if (given.status == 0)
+            headers.append({name, request.header(name)});
+        const auto response = http(m_storePort, "POST", "/api/v1/write", request.body, headers);
+        ++(response.status == 0 ? undeliveredCount : forwardedCount);
+        if (response.status == 0)
             return {}; // the store is down: close the connection
-        QByteArray head = "HTTP/1.1 " + QByteArray::number(given.status) + " X\r\nConnection: close\r\n";
-        for (const auto& [name, value] : given.headers)
+        QByteArray head = "HTTP/1.1 " + QByteArray::number(response.status) + " X\r\nConnection: close\r\n";
+        for (const auto& [name, value] : response.headers)
             if (name.startsWith("X-Prometheus"))
                 head += name + ": " + value + "\r\n";
-        return head + "Content-Length: " + QByteArray::number(given.body.size()) + "\r\n\r\n" + given.body;
+        return head + "Content-Length: " + QByteArray::number(response.body.size()) + "\r\n\r\n" + response.body;
     }
 
-    int m_store;
-    RawServer m_server{[this](const RawRequest& request) { return answer(request); }};
+    int m_storePort;
+    RawServer m_server{[this](const RawRequest& request) { return handleRequest(request); }};
 };
 
 /// A real Prometheus or ours, with a data directory that survives restarts.
-struct Server {
+struct RemoteWriteServer {
     bool isOurs = false;
     QByteArray configuration;
     QTemporaryDir folder{};
@@ -71,17 +72,17 @@ struct Server {
         if (isOurs)
             arguments = QStringList{"prometheus", "--like=3.5"} + arguments;
         program = std::make_unique<Program>(
-            isOurs ? ourProgram() : unpackedOriginals() + "/sid/usr/bin/prometheus", arguments);
+            isOurs ? ourProgram() : upstreamReleasesDir() + "/sid/usr/bin/prometheus", arguments);
     }
 
     /// Returns the last ten minutes of samples matching `selector` as JSON, keyed by their labels without the external
     /// ones.
     QMap<QString, QString> samples(const QByteArray& selector) const
     {
-        const auto answer = http(port, "GET", "/api/v1/query?query=" + selector.toPercentEncoding() + "[10m]");
+        const auto response = http(port, "GET", "/api/v1/query?query=" + selector.toPercentEncoding() + "[10m]");
         QMap<QString, QString> out;
-        for (const auto& one : answer.json().object()["data"].toObject()["result"].toArray()) {
-            const auto series = one.toObject();
+        for (const auto& item : response.json().object()["data"].toObject()["result"].toArray()) {
+            const auto series = item.toObject();
             auto labels = series["metric"].toObject();
             for (const char* external : {"replica", "cluster"})
                 labels.remove(external);
@@ -100,11 +101,11 @@ class OracleRemoteWriteTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (!QFileInfo::exists(unpackedOriginals() + "/sid/usr/bin/prometheus") || !QFileInfo::exists(ourProgram()))
+        if (!QFileInfo::exists(upstreamReleasesDir() + "/sid/usr/bin/prometheus") || !QFileInfo::exists(ourProgram()))
             QSKIP("needs Prometheus 3.5 in HALAB_ORIGINALS, and halab");
     }
 
-    void nothingIsMissingAndNothingComesTwice_data()
+    void deliversEverySampleExactlyOnce_data()
     {
         QTest::addColumn<bool>("isOursTheSender");
         QTest::addColumn<QByteArray>("message");
@@ -113,16 +114,16 @@ private Q_SLOTS:
                 QTest::addRow("%s, %s", isOurs ? "two of ours to 3.5" : "two of 3.5 to ours", message.constData())
                     << isOurs << message;
     }
-    void nothingIsMissingAndNothingComesTwice()
+    void deliversEverySampleExactlyOnce()
     {
         using namespace remote_write_test;
         QFETCH(bool, isOursTheSender);
         QFETCH(QByteArray, message);
-        Server store{.isOurs = !isOursTheSender, .configuration = "global: {scrape_interval: 1h}\n"};
+        RemoteWriteServer store{.isOurs = !isOursTheSender, .configuration = "global: {scrape_interval: 1h}\n"};
         store.start();
         QVERIFY2(store.program->isReady(store.port), store.program->why());
-        Middleman middleman(store.port);
-        Server senders[2];
+        RemoteWriteProxy proxy(store.port);
+        RemoteWriteServer senders[2];
         for (int i = 0; i < 2; ++i) {
             senders[i].isOurs = isOursTheSender;
             senders[i].configuration =
@@ -131,7 +132,7 @@ private Q_SLOTS:
                 "}}\n"
                 "scrape_configs: [{job_name: self, static_configs: [{targets: ['{self}']}]}]\n"
                 "remote_write:\n- url: http://" +
-                local(middleman.port()).toUtf8() +
+                local(proxy.port()).toUtf8() +
                 "/api/v1/write\n"
                 "  protobuf_message: " +
                 message +
@@ -145,38 +146,38 @@ private Q_SLOTS:
         QVERIFY(eventually([&] { return !store.samples("up").isEmpty(); }));
 
         // Each state lasts for several requests from each sender.
-        const auto grows = [](const int& requests, int by) {
-            const int wanted = requests + by;
-            return eventually([&] { return requests >= wanted; });
+        const auto waitForIncrease = [](const int& requests, int by) {
+            const int expected = requests + by;
+            return eventually([&] { return requests >= expected; });
         };
         QVERIFY2(store.program->stop(), store.program->why());
-        QVERIFY(grows(middleman.lost, 16));
+        QVERIFY(waitForIncrease(proxy.undeliveredCount, 16));
         store.start();
         QVERIFY2(store.program->isReady(store.port), store.program->why());
-        QVERIFY(grows(middleman.passed, 4));
-        middleman.mood = Middleman::Mood::Slow;
-        QVERIFY(grows(middleman.passed, 12));
-        middleman.mood = Middleman::Mood::Full;
-        QVERIFY(grows(middleman.refused, 8));
-        middleman.mood = Middleman::Mood::Fair;
-        QVERIFY(grows(middleman.passed, 8));
+        QVERIFY(waitForIncrease(proxy.forwardedCount, 4));
+        proxy.mode = RemoteWriteProxy::Mode::Slow;
+        QVERIFY(waitForIncrease(proxy.forwardedCount, 12));
+        proxy.mode = RemoteWriteProxy::Mode::Overloaded;
+        QVERIFY(waitForIncrease(proxy.rejectedCount, 8));
+        proxy.mode = RemoteWriteProxy::Mode::Normal;
+        QVERIFY(waitForIncrease(proxy.forwardedCount, 8));
 
         for (int i = 0; i < 2; ++i) {
             // The store must eventually have every sample that the sender has now.
-            const auto wanted = senders[i].samples("{__name__=~\"up|scrape_.*|prometheus_tsdb_head_series\"}");
-            QVERIFY(wanted.size() >= 6);
+            const auto expected = senders[i].samples("{__name__=~\"up|scrape_.*|prometheus_tsdb_head_series\"}");
+            QVERIFY(expected.size() >= 6);
             const auto selector =
                 "{__name__=~\"up|scrape_.*|prometheus_tsdb_head_series\",replica=\"r" + QByteArray::number(i) + "\"}";
-            const auto isThere = [&] {
-                const auto got = store.samples(selector);
-                return std::ranges::all_of(wanted.keys(), [&](const QString& series) {
-                    return got.value(series).startsWith(wanted[series].chopped(1)); // newer samples may follow
+            const auto storeHasAllSamples = [&] {
+                const auto stored = store.samples(selector);
+                return std::ranges::all_of(expected.keys(), [&](const QString& series) {
+                    return stored.value(series).startsWith(expected[series].chopped(1)); // newer samples may follow
                 });
             };
-            const bool isComplete = eventually(isThere);
+            const bool isComplete = eventually(storeHasAllSamples);
             if (!isComplete)
-                for (const auto& series : wanted.keys())
-                    qWarning().noquote() << series << "\n  sent  " << wanted[series] << "\n  stored"
+                for (const auto& series : expected.keys())
+                    qWarning().noquote() << series << "\n  sent  " << expected[series] << "\n  stored"
                                          << store.samples(selector).value(series);
             QVERIFY2(isComplete, senders[i].program->why());
         }

@@ -12,11 +12,11 @@ class RoutingTreesTest : public QObject {
     Q_OBJECT
 
     QRandomGenerator m_random;
-    int m_receivers = 0;
+    int m_receiverCount = 0;
 
     std::string pick(const std::vector<std::string>& choices) { return choices[m_random.bounded(int(choices.size()))]; }
 
-    std::string generateChildren(int depth)
+    std::string generateChildRoutes(int depth)
     {
         std::vector<std::string> routes(depth == 0 ? 0 : m_random.bounded(5));
         for (auto& route : routes) {
@@ -27,9 +27,9 @@ class RoutingTreesTest : public QObject {
                 "matchers: ['{a!~\"x|\", b=12}'], ", "matchers: [], "});
             route += pick({"", "", "continue: true, ", "continue: TRUE, ", "continue: on, ", "continue: Y, ",
                 "continue: No, ", "continue: ~, ", "<<: {continue: yes}, "});
-            const auto own = "receiver: r" + std::to_string(++m_receivers) + ", ";
-            route += pick({"", "receiver: '', ", own, own, own});
-            route += generateChildren(depth - 1) + "}";
+            const auto ownReceiver = "receiver: r" + std::to_string(++m_receiverCount) + ", ";
+            route += pick({"", "receiver: '', ", ownReceiver, ownReceiver, ownReceiver});
+            route += generateChildRoutes(depth - 1) + "}";
         }
         return "routes: [" + halab::joined(routes) + "]";
     }
@@ -38,20 +38,20 @@ private Q_SLOTS:
     void allChooseTheSameReceivers()
     {
         using namespace halab;
-        if (test::installed("amtool").isEmpty())
+        if (test::findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
         m_random.seed(qEnvironmentVariable("HALAB_SEED", "1").toUInt());
         const QTemporaryDir folder;
         const auto configFile = folder.filePath("alertmanager.yml"), testFile = folder.filePath("tests.yml");
-        for (int left = qEnvironmentVariable("HALAB_CASES", "40").toInt(); left > 0; --left) {
-            m_receivers = 0;
-            auto config = "route: {receiver: r0, " + generateChildren(3) + "}\nreceivers:\n";
-            for (int i = 0; i <= m_receivers; ++i)
+        for (int remaining = qEnvironmentVariable("HALAB_CASES", "40").toInt(); remaining > 0; --remaining) {
+            m_receiverCount = 0;
+            auto config = "route: {receiver: r0, " + generateChildRoutes(3) + "}\nreceivers:\n";
+            for (int i = 0; i <= m_receiverCount; ++i)
                 config += "- name: r" + std::to_string(i) + "\n";
             test::writeFile(configFile, config.c_str());
             const auto a = pick({"x", "y", "xy"}), b = pick({"1", "12", "2"}), name = pick({"a", "a", "c"});
 
-            const auto real = test::run(test::installed("amtool"),
+            const auto real = test::run(test::findInstalledProgram("amtool"),
                 {"config", "routes", "test", "--config.file=" + configFile, (name + "=" + a).c_str(),
                     ("b=" + b).c_str()});
             QVERIFY2(real.code == 0, real.err.constData());
@@ -59,8 +59,8 @@ private Q_SLOTS:
             const auto labels = "{" + name + ": '" + a + "', b: '" + b + "'}";
 
             const auto setup = deploy::readAlertmanagerSetup(deploy::makeDocument(config, {}));
-            const auto found = joined(
-                setup.routesOf({{name, a}, {"b", b}}), ",", [](const auto* route) { return route->receiver.value; });
+            const auto found = joined(setup.matchingRoutes({{name, a}, {"b", b}}), ",",
+                [](const auto* route) { return route->receiver.value; });
             QVERIFY2(found == expected, (labels + " goes to " + expected + ", not " + found + "\n" + config).c_str());
 
             test::writeFile(testFile,

@@ -45,7 +45,7 @@ class RuleTestsTest : public QObject {
 
     static void compare(const QStringList& words)
     {
-        const auto real = test(installed("promtool"), words);
+        const auto real = test(findInstalledProgram("promtool"), words);
         const auto ours = test(ourProgram(), QStringList{"--like=" + comparedPrometheus()} + words);
         QCOMPARE(comparable(ours.err), comparable(real.err));
         QCOMPARE(comparable(ours.out), comparable(real.out));
@@ -93,7 +93,7 @@ class RuleTestsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("promtool").isEmpty())
+        if (findInstalledProgram("promtool").isEmpty())
             QSKIP("promtool is not installed");
         QVERIFY(!QDir(folder()).entryList({"*.yml"}).isEmpty());
     }
@@ -142,7 +142,7 @@ private Q_SLOTS:
         const QTemporaryDir temporary;
         if (!isLater(300)) { // this release has no --junit
             const QStringList words{"--junit=" + temporary.filePath("junit.xml"), "good.yml"};
-            for (const auto& ran : {test(installed("promtool"), words),
+            for (const auto& ran : {test(findInstalledProgram("promtool"), words),
                      test(ourProgram(), QStringList{"--like=" + comparedPrometheus()} + words)})
                 QVERIFY2(ran.code != 0 && ran.err.contains("unknown long flag '--junit'"), ran.err.constData());
             return;
@@ -161,7 +161,7 @@ private Q_SLOTS:
                 .replace("&#xA;", "&#10;")
                 .replace("&#x9;", "&#9;");
         };
-        const auto real = report(installed("promtool"), {});
+        const auto real = report(findInstalledProgram("promtool"), {});
         QVERIFY(real.contains("<testcase name=\"unnamed#1\">"));
         QCOMPARE(report(ourProgram(), {"--like=" + comparedPrometheus()}), real);
     }

@@ -8,7 +8,7 @@
 
 namespace halab::test::running_pair {
 
-inline const QByteArray rules = R"(groups:
+inline const QByteArray rulesYml = R"(groups:
 - name: monitoring
   rules:
   - alert: Watchdog
@@ -50,21 +50,21 @@ scrape_configs:
   - targets: ["127.0.0.1:{p1}", "127.0.0.1:{p2}", "127.0.0.1:{am1}", "127.0.0.1:{am2}"]
 )";
 
-inline QByteArray timeText(const QDateTime& time) { return time.toString(Qt::ISODate).toLatin1(); }
+inline QByteArray formatIsoTime(const QDateTime& time) { return time.toString(Qt::ISODate).toLatin1(); }
 
 /// Returns the JSON of a one-hour silence that matches {a="b"}.
-inline QByteArray silence()
+inline QByteArray hourSilenceJson()
 {
     const auto now = QDateTime::currentDateTimeUtc();
     return R"({"matchers":[{"name":"a","value":"b","isRegex":false,"isEqual":true}],"createdBy":"test","comment":"x",)"
            R"("startsAt":")" +
-        timeText(now) + R"(","endsAt":")" + timeText(now.addSecs(3600)) + "\"}";
+        formatIsoTime(now) + R"(","endsAt":")" + formatIsoTime(now.addSecs(3600)) + "\"}";
 }
 
-inline QByteArray alert(const QByteArray& name, int secondsAgo = 0)
+inline QByteArray namedAlertJson(const QByteArray& name, int startedSecondsAgo = 0)
 {
-    const auto start = QDateTime::currentDateTimeUtc().addSecs(-secondsAgo);
-    return R"({"labels":{"alertname":")" + name + R"("},"startsAt":")" + timeText(start) + "\"}";
+    const auto start = QDateTime::currentDateTimeUtc().addSecs(-startedSecondsAgo);
+    return R"({"labels":{"alertname":")" + name + R"("},"startsAt":")" + formatIsoTime(start) + "\"}";
 }
 
 } // namespace halab::test::running_pair

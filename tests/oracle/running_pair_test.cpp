@@ -19,9 +19,9 @@ using namespace halab::test::running_pair;
 namespace running_pair_test {
 
 /// A webhook receiver that stores each request and responds with `status`.
-class Hook {
+class RecordingWebhook {
 public:
-    Hook()
+    RecordingWebhook()
     {
         m_server.listen(QHostAddress::LocalHost);
         QObject::connect(&m_server, &QTcpServer::newConnection, [this] {
@@ -53,30 +53,30 @@ class RunningPairTest : public QObject {
     /// A fault that is injected by replacing `before` with `after` in the files matching `filePattern`, and the finding
     /// expected for it.
     struct Fault {
-        const char *file = "", *before = "", *after = "", *rule, *says;
+        const char *filePattern = "", *before = "", *after = "", *expectedRule, *expectedMessage;
     };
     using Faults = std::vector<Fault>;
 
 private Q_SLOTS:
     void initTestCase()
     {
-        if (!isThere())
+        if (!areProgramsInstalled())
             QSKIP("the real programs are not installed");
-        begin();
+        startPair();
     }
-    void cleanupTestCase() { endAll(); }
+    void cleanupTestCase() { stopAll(); }
 
     /// Also verifies that the check sends only GET requests and changes no state.
-    void aSoundPairHasNoFinding()
+    void healthyPairHasNoFindings()
     {
-        for (const int port : {m_p1, m_p2}) // most rules apply only once alerts were sent
+        for (const int port : {m_prom1Port, m_prom2Port}) // most rules apply only once alerts were sent
             QVERIFY(eventually([&] { return metricSum(port, "prometheus_notifications_sent_total") > 0; }));
-        QVERIFY2(eventually([&] { return found().isEmpty(); }, 120'000), m_said.constData());
-        const auto before = state();
-        QCOMPARE(found().join('\n'), QByteArray());
-        QCOMPARE(state(), before);
+        QVERIFY2(eventually([&] { return runCheck().isEmpty(); }, 120'000), m_checkOutput.constData());
+        const auto before = captureServerState();
+        QCOMPARE(runCheck().join('\n'), QByteArray());
+        QCOMPARE(captureServerState(), before);
         int count = 0;
-        for (const auto& port : m_ports)
+        for (const auto& port : m_proxies)
             for (const auto& request : port->requests()) {
                 ++count;
                 QVERIFY2(request.startsWith("GET "), request.constData());
@@ -85,7 +85,7 @@ private Q_SLOTS:
     }
 
     /// Independent faults are injected together, because each run of the check is slow.
-    void faults_data()
+    void reportsInjectedFaults_data()
     {
         QTest::addColumn<Faults>("faults");
         QTest::newRow("members that differ, and one that is not reached") << Faults{
@@ -110,289 +110,299 @@ private Q_SLOTS:
                           "alerts-dropped", "because no Alertmanager took them"},
                    {"p2.yml", "global:", "globe:", "reload-failed", "The last reload of"}};
     }
-    void faults()
+    void reportsInjectedFaults()
     {
         QFETCH(const Faults, faults);
-        const auto filesNow = m_files;
+        const auto originalFiles = m_files;
         for (const auto& fault : faults)
-            for (auto one = m_files.begin(); one != m_files.end(); ++one)
-                if (QRegularExpression::fromWildcard(QString(fault.file)).match(one.key()).hasMatch()) {
-                    QVERIFY2(one.value().contains(filled(fault.before)), one.value().constData());
-                    one.value().replace(filled(fault.before), filled(fault.after));
+            for (auto it = m_files.begin(); it != m_files.end(); ++it)
+                if (QRegularExpression::fromWildcard(QString(fault.filePattern)).match(it.key()).hasMatch()) {
+                    QVERIFY2(it.value().contains(withPorts(fault.before)), it.value().constData());
+                    it.value().replace(withPorts(fault.before), withPorts(fault.after));
                 }
         reload();
-        expect(faults);
-        m_files = filesNow;
+        waitForFindings(faults);
+        m_files = originalFiles;
         reload();
     }
 
     /// Adds an Alertmanager of another release that has no peers configured.
-    void aMemberApart()
+    void reportsAlertmanagerOutsideCluster()
     {
-        beginApart();
-        const auto usual = m_asked;
-        m_asked = {address(m_ports.at(0)->port()), address(m_ports.at(2)->port()), address(m_apartPort)};
-        expect({{.rule = "cluster-not-connected", .says = "in its cluster, so each of them sends every notification"},
-            {.rule = "silences-differ", .says = "The silence {a=\"b\"} is active on"},
-            {.rule = "alert-on-one-alertmanager", .says = "has the alert {alertname="},
-            {.rule = "releases-differ", .says = "They may decide differently"},
-            {.rule = "notification-logs-differ", .says = "The notification log of"}});
-        m_asked = usual;
+        startIsolatedAlertmanager();
+        const auto originalUrls = m_checkedUrls;
+        m_checkedUrls = {urlOf(m_proxies.at(0)->port()), urlOf(m_proxies.at(2)->port()), urlOf(m_isolatedPort)};
+        waitForFindings({{.expectedRule = "cluster-not-connected",
+                             .expectedMessage = "in its cluster, so each of them sends every notification"},
+            {.expectedRule = "silences-differ", .expectedMessage = "The silence {a=\"b\"} is active on"},
+            {.expectedRule = "alert-on-one-alertmanager", .expectedMessage = "has the alert {alertname="},
+            {.expectedRule = "releases-differ", .expectedMessage = "They may decide differently"},
+            {.expectedRule = "notification-logs-differ", .expectedMessage = "The notification log of"}});
+        m_checkedUrls = originalUrls;
     }
 
-    void notificationsThatFail()
+    void reportsFailingNotifications()
     {
-        m_hook.status = "400 Bad Request";
-        for (const int port : {m_am1, m_am2})
-            QCOMPARE(post(port, "/api/v2/alerts", "[" + alert("Refused") + "]").status, 200);
-        QVERIFY2(
-            eventually([&] { return has("notifications-fail", "could not deliver"); }, 90'000), m_said.constData());
-        m_hook.status = "200 OK";
+        m_webhook.status = "400 Bad Request";
+        for (const int port : {m_am1Port, m_am2Port})
+            QCOMPARE(post(port, "/api/v2/alerts", "[" + namedAlertJson("Refused") + "]").status, 200);
+        QVERIFY2(eventually([&] { return hasFinding("notifications-fail", "could not deliver"); }, 90'000),
+            m_checkOutput.constData());
+        m_webhook.status = "200 OK";
     }
 
-    void aClockThatIsAhead()
+    void reportsClockSkew()
     {
-        m_ports.at(1)->secondsAhead = 90;
-        QVERIFY2(has("clocks-differ", "ahead of the clock of"), m_said.constData());
-        m_ports.at(1)->secondsAhead = 0;
+        m_proxies.at(1)->secondsAhead = 90;
+        QVERIFY2(hasFinding("clocks-differ", "ahead of the clock of"), m_checkOutput.constData());
+        m_proxies.at(1)->secondsAhead = 0;
     }
 
     /// The finding must not reveal the password in the URL.
-    void aServerThatIsDown()
+    void reportsUnreachableServer()
     {
-        const auto usual = m_asked;
-        m_asked.last() = "http://user:hunter2@127.0.0.1:1";
-        QVERIFY2(has("cannot-be-asked", "connection refused"), m_said.constData());
-        QVERIFY(!m_said.contains("hunter2"));
-        m_asked = usual;
+        const auto originalUrls = m_checkedUrls;
+        m_checkedUrls.last() = "http://user:hunter2@127.0.0.1:1";
+        QVERIFY2(hasFinding("cannot-be-asked", "connection refused"), m_checkOutput.constData());
+        QVERIFY(!m_checkOutput.contains("hunter2"));
+        m_checkedUrls = originalUrls;
     }
 
     /// One address is enough if the other servers can be discovered from it.
-    void theOthersAreFound()
+    void discoversOtherServers()
     {
-        const auto first = run(ourProgram(), {"check", "--fail-on=hint", address(m_p1)});
-        QVERIFY2(first.out.contains("http://" + local(m_am2).toLatin1() + ", named by"), first.out.constData());
-        const auto all = run(ourProgram(), {"check", "--fail-on=hint", "--follow", address(m_p1)});
-        QVERIFY2(all.out.contains("1 Prometheus and 2 Alertmanagers") ||
-                all.err.contains("1 Prometheus and 2 Alertmanagers"),
-            (all.out + all.err).constData());
+        const auto withoutFollow = run(ourProgram(), {"check", "--fail-on=hint", urlOf(m_prom1Port)});
+        QVERIFY2(withoutFollow.out.contains("http://" + local(m_am2Port).toLatin1() + ", named by"),
+            withoutFollow.out.constData());
+        const auto withFollow = run(ourProgram(), {"check", "--fail-on=hint", "--follow", urlOf(m_prom1Port)});
+        QVERIFY2(withFollow.out.contains("1 Prometheus and 2 Alertmanagers") ||
+                withFollow.err.contains("1 Prometheus and 2 Alertmanagers"),
+            (withFollow.out + withFollow.err).constData());
     }
 
     /// Stops a Prometheus in both the pair and its lab copy, and expects one notification from each. Must run last,
     /// because that server is not restarted.
-    void theTwinNotifiesAsThePair()
+    void clusterCopyNotifiesLikeRealPair()
     {
         for (const char* file : {"rules-a.yml", "rules-b.yml"})
             m_files[file].replace("ServerDown", "PeerDown").replace("for: 1m", "for: 5s");
         reload();
-        QProcess twin;
-        QByteArray said;
-        connect(&twin, &QProcess::readyRead, this, [&] { said += twin.readAll(); });
-        twin.setProcessChannelMode(QProcess::MergedChannels);
-        twin.start(ourProgram(), {"run", "--speed=4", address(m_p1), address(m_p2), address(m_am1), address(m_am2)});
-        QVERIFY2(eventually([&] { return said.count("has settled") == 2; }), said.constData());
-        twin.write("stop prometheus-1\n");
-        m_third.reset();
-        const auto isOfPair = [](const QByteArray& one) { return one.contains("PeerDown"); };
-        const auto inTwin = [&] {
-            const auto lines = said.split('\n');
-            return std::ranges::count_if(lines, [&](const QByteArray& one) {
-                return one.contains("receives a firing") && one.contains("PeerDown") &&
-                    one.contains(local(m_p1).toLatin1());
+        QProcess clusterCopy;
+        QByteArray output;
+        connect(&clusterCopy, &QProcess::readyRead, this, [&] { output += clusterCopy.readAll(); });
+        clusterCopy.setProcessChannelMode(QProcess::MergedChannels);
+        clusterCopy.start(ourProgram(),
+            {"run", "--speed=4", urlOf(m_prom1Port), urlOf(m_prom2Port), urlOf(m_am1Port), urlOf(m_am2Port)});
+        QVERIFY2(eventually([&] { return output.count("has settled") == 2; }), output.constData());
+        clusterCopy.write("stop prometheus-1\n");
+        m_prometheus1.reset();
+        const auto mentionsPeerDown = [](const QByteArray& body) { return body.contains("PeerDown"); };
+        const auto countInCopy = [&] {
+            const auto lines = output.split('\n');
+            return std::ranges::count_if(lines, [&](const QByteArray& line) {
+                return line.contains("receives a firing") && line.contains("PeerDown") &&
+                    line.contains(local(m_prom1Port).toLatin1());
             });
         };
-        const auto inPair = [&] { return std::ranges::count_if(m_hook.received, isOfPair); };
-        QVERIFY2(eventually([&] { return inTwin() > 0 && inPair() > 0; }), said.constData());
+        const auto countInPair = [&] { return std::ranges::count_if(m_webhook.received, mentionsPeerDown); };
+        QVERIFY2(eventually([&] { return countInCopy() > 0 && countInPair() > 0; }), output.constData());
         // Once an Alertmanager notifies about a later alert that only it received, its peer wait for PeerDown is over.
-        for (const int port : {m_am1, m_am2}) {
-            QVERIFY(eventually([&] { return isOfPair(http(port, "GET", "/api/v2/alerts").body); }));
-            QCOMPARE(post(port, "/api/v2/alerts", "[" + alert("Later" + QByteArray::number(port)) + "]").status, 200);
+        for (const int port : {m_am1Port, m_am2Port}) {
+            QVERIFY(eventually([&] { return mentionsPeerDown(http(port, "GET", "/api/v2/alerts").body); }));
+            QCOMPARE(
+                post(port, "/api/v2/alerts", "[" + namedAlertJson("Later" + QByteArray::number(port)) + "]").status,
+                200);
         }
-        for (const int port : {m_am1, m_am2})
-            QVERIFY(eventually([&] { return m_hook.received.join().contains("Later" + QByteArray::number(port)); }));
+        for (const int port : {m_am1Port, m_am2Port})
+            QVERIFY(eventually([&] { return m_webhook.received.join().contains("Later" + QByteArray::number(port)); }));
         // The cluster copy prints when each peer wait starts, and the decision that follows.
-        const auto hasTwinDecided = [&] {
-            const auto waits = said.count("waits for its turn");
-            return said.lastIndexOf("waits for its turn") >
-                said.indexOf("PeerDown for " + local(m_p1).toLatin1() + " fires") &&
-                said.count("does not send") >= waits;
+        const auto hasCopyDecided = [&] {
+            const auto waits = output.count("waits for its turn");
+            return output.lastIndexOf("waits for its turn") >
+                output.indexOf("PeerDown for " + local(m_prom1Port).toLatin1() + " fires") &&
+                output.count("does not send") >= waits;
         };
-        QVERIFY2(eventually([&] { return inTwin() > 1 || hasTwinDecided(); }), said.constData());
-        QVERIFY2(inTwin() == 1 && inPair() == 1, said.constData());
-        twin.write("quit\n");
-        QVERIFY(eventually([&] { return twin.state() == QProcess::NotRunning; }));
+        QVERIFY2(eventually([&] { return countInCopy() > 1 || hasCopyDecided(); }), output.constData());
+        QVERIFY2(countInCopy() == 1 && countInPair() == 1, output.constData());
+        clusterCopy.write("quit\n");
+        QVERIFY(eventually([&] { return clusterCopy.state() == QProcess::NotRunning; }));
     }
 
 private:
-    static QString address(int port) { return "http://" + local(port); }
+    static QString urlOf(int port) { return "http://" + local(port); }
 
     /// Returns the path of `name` from the Debian release that has the given Alertmanager version. Debian 12 has 0.25
     /// and Prometheus 2.42, Debian 13 has 0.28 and 2.53, and sid has 0.33 and 3.5.
-    static QString program(const QString& name, const QString& alertmanager = comparedAlertmanager())
+    static QString findExecutable(const QString& name, const QString& alertmanagerRelease = comparedAlertmanager())
     {
-        const auto folder = unpackedOriginals() + (alertmanager == "0.28" ? "/trixie/usr/bin" : "/sid/usr/bin");
-        return alertmanager == "0.25" ? QStandardPaths::findExecutable(name)
-                                      : QStandardPaths::findExecutable(name, {folder});
+        const auto folder =
+            upstreamReleasesDir() + (alertmanagerRelease == "0.28" ? "/trixie/usr/bin" : "/sid/usr/bin");
+        return alertmanagerRelease == "0.25" ? QStandardPaths::findExecutable(name)
+                                             : QStandardPaths::findExecutable(name, {folder});
     }
     static QString otherRelease() { return comparedAlertmanager() == "0.33" ? "0.28" : "0.33"; }
-    static bool isThere()
+    static bool areProgramsInstalled()
     {
-        return !program("prometheus").isEmpty() && !program("prometheus-alertmanager").isEmpty() &&
-            !program("prometheus-alertmanager", otherRelease()).isEmpty();
+        return !findExecutable("prometheus").isEmpty() && !findExecutable("prometheus-alertmanager").isEmpty() &&
+            !findExecutable("prometheus-alertmanager", otherRelease()).isEmpty();
     }
 
-    QByteArray filled(QByteArray text) const
+    QByteArray withPorts(QByteArray text) const
     {
-        const QList<QPair<QByteArray, int>> numbers{
-            {"{p1}", m_p1}, {"{p2}", m_p2}, {"{am1}", m_am1}, {"{am2}", m_am2}, {"{hook}", m_hook.port()}};
+        const QList<QPair<QByteArray, int>> numbers{{"{p1}", m_prom1Port}, {"{p2}", m_prom2Port}, {"{am1}", m_am1Port},
+            {"{am2}", m_am2Port}, {"{hook}", m_webhook.port()}};
         for (const auto& [name, number] : numbers)
             text.replace(name, QByteArray::number(number));
         return text;
     }
 
-    void writeAll()
+    void writeConfigFiles()
     {
-        for (auto one = m_files.cbegin(); one != m_files.cend(); ++one)
-            writeFile(m_folder.filePath(one.key()), one.value());
+        for (auto it = m_files.cbegin(); it != m_files.cend(); ++it)
+            writeFile(m_folder.filePath(it.key()), it.value());
     }
 
-    void begin()
+    void startPair()
     {
-        m_files["am1.yml"] = m_files["am2.yml"] = filled(alertmanagerYml);
+        m_files["am1.yml"] = m_files["am2.yml"] = withPorts(alertmanagerYml);
         for (const auto& [file, replica] : {std::pair("p1.yml", "a"), std::pair("p2.yml", "b")}) {
-            m_files[file] = filled(prometheusYml).replace("{replica}", replica);
-            m_files[QString("rules-%1.yml").arg(replica)] = rules;
+            m_files[file] = withPorts(prometheusYml).replace("{replica}", replica);
+            m_files[QString("rules-%1.yml").arg(replica)] = rulesYml;
         }
-        writeAll();
-        m_first = alertmanager("am1.yml", m_am1, m_gossip1, 0);
-        m_second = alertmanager("am2.yml", m_am2, m_gossip2, m_gossip1);
-        QVERIFY2(m_first->isReady(m_am1) && m_second->isReady(m_am2), m_second->why());
-        m_third = prometheus("p1.yml", m_p1);
-        m_fourth = prometheus("p2.yml", m_p2);
-        QVERIFY2(m_third->isReady(m_p1) && m_fourth->isReady(m_p2), m_fourth->why());
-        for (const int port : {m_p1, m_p2, m_am1, m_am2}) {
-            m_ports.push_back(std::make_unique<ForwardedPort>(port));
-            m_asked << address(m_ports.back()->port());
+        writeConfigFiles();
+        m_alertmanager1 = startAlertmanager("am1.yml", m_am1Port, m_gossip1Port, 0);
+        m_alertmanager2 = startAlertmanager("am2.yml", m_am2Port, m_gossip2Port, m_gossip1Port);
+        QVERIFY2(m_alertmanager1->isReady(m_am1Port) && m_alertmanager2->isReady(m_am2Port), m_alertmanager2->why());
+        m_prometheus1 = startPrometheus("p1.yml", m_prom1Port);
+        m_prometheus2 = startPrometheus("p2.yml", m_prom2Port);
+        QVERIFY2(m_prometheus1->isReady(m_prom1Port) && m_prometheus2->isReady(m_prom2Port), m_prometheus2->why());
+        for (const int port : {m_prom1Port, m_prom2Port, m_am1Port, m_am2Port}) {
+            m_proxies.push_back(std::make_unique<ForwardedPort>(port));
+            m_checkedUrls << urlOf(m_proxies.back()->port());
         }
     }
 
-    void endAll()
+    void stopAll()
     {
-        m_apart.reset();
-        m_third.reset();
-        m_fourth.reset();
-        m_first.reset();
-        m_second.reset();
-        m_ports.clear();
+        m_isolatedAlertmanager.reset();
+        m_prometheus1.reset();
+        m_prometheus2.reset();
+        m_alertmanager1.reset();
+        m_alertmanager2.reset();
+        m_proxies.clear();
     }
 
-    std::unique_ptr<Program> alertmanager(
-        const QString& file, int web, int gossip, int peer, const QString& release = comparedAlertmanager())
+    std::unique_ptr<Program> startAlertmanager(
+        const QString& file, int webPort, int gossipPort, int peerPort, const QString& release = comparedAlertmanager())
     {
         QStringList flags{"--config.file=" + file, "--storage.path=" + file + ".data",
-            "--web.listen-address=" + local(web), "--cluster.listen-address=" + local(gossip),
+            "--web.listen-address=" + local(webPort), "--cluster.listen-address=" + local(gossipPort),
             "--cluster.gossip-interval=50ms", "--data.maintenance-interval=2s"};
-        flags << patientProbes();
-        if (peer != 0)
-            flags << "--cluster.peer=" + local(peer);
-        return std::make_unique<Program>(program("prometheus-alertmanager", release), flags, m_folder.path());
+        flags << lenientProbeFlags();
+        if (peerPort != 0)
+            flags << "--cluster.peer=" + local(peerPort);
+        return std::make_unique<Program>(findExecutable("prometheus-alertmanager", release), flags, m_folder.path());
     }
 
-    std::unique_ptr<Program> prometheus(const QString& file, int port)
+    std::unique_ptr<Program> startPrometheus(const QString& file, int port)
     {
-        return std::make_unique<Program>(program("prometheus"),
+        return std::make_unique<Program>(findExecutable("prometheus"),
             QStringList{"--config.file=" + file, "--storage.tsdb.path=" + file + ".data",
                 "--web.listen-address=" + local(port), "--web.enable-lifecycle", "--rules.alert.resend-delay=1s"},
             m_folder.path());
     }
 
-    void beginApart()
+    void startIsolatedAlertmanager()
     {
         m_files["am3.yml"] = m_files["am1.yml"];
-        writeAll();
-        const int gossip = freePort();
-        m_apartPort = freePort();
-        m_apart = alertmanager("am3.yml", m_apartPort, gossip, 0, otherRelease());
-        QVERIFY2(m_apart->isReady(m_apartPort), m_apart->why());
-        QCOMPARE(post(m_am1, "/api/v2/silences", silence()).status, 200);
-        QByteArray alerts = "[" + alert("Lone", 600);
+        writeConfigFiles();
+        const int gossipPort = freePort();
+        m_isolatedPort = freePort();
+        m_isolatedAlertmanager = startAlertmanager("am3.yml", m_isolatedPort, gossipPort, 0, otherRelease());
+        QVERIFY2(m_isolatedAlertmanager->isReady(m_isolatedPort), m_isolatedAlertmanager->why());
+        QCOMPARE(post(m_am1Port, "/api/v2/silences", hourSilenceJson()).status, 200);
+        QByteArray alerts = "[" + namedAlertJson("Lone", 600);
         for (int i = 0; i < 8; ++i) // for a longer notification log
-            alerts += "," + alert("Other" + QByteArray::number(i));
-        QCOMPARE(post(m_am1, "/api/v2/alerts", alerts + "]").status, 200);
-        QCOMPARE(post(m_apartPort, "/api/v2/alerts", "[" + alert("Here") + "]").status, 200);
+            alerts += "," + namedAlertJson("Other" + QByteArray::number(i));
+        QCOMPARE(post(m_am1Port, "/api/v2/alerts", alerts + "]").status, 200);
+        QCOMPARE(post(m_isolatedPort, "/api/v2/alerts", "[" + namedAlertJson("Here") + "]").status, 200);
     }
 
     void reload()
     {
-        writeAll();
-        for (const int port : {m_p1, m_p2, m_am1, m_am2})
+        writeConfigFiles();
+        for (const int port : {m_prom1Port, m_prom2Port, m_am1Port, m_am2Port})
             post(port, "/-/reload", {});
     }
 
     /// Runs `halab check` and returns each finding as "rule: message". Keeps the event loop running, because the
     /// requests pass through proxies in this process.
-    QByteArrayList found()
+    QByteArrayList runCheck()
     {
         QProcess process;
-        process.start(ourProgram(), QStringList{"check", "--format=json"} + m_asked);
+        process.start(ourProgram(), QStringList{"check", "--format=json"} + m_checkedUrls);
         eventually([&] { return process.state() == QProcess::NotRunning; });
         const auto out = process.readAllStandardOutput();
-        m_said = out + process.readAllStandardError();
+        m_checkOutput = out + process.readAllStandardError();
         QByteArrayList findings;
-        const auto all = QJsonDocument::fromJson(out)["findings"].toArray();
-        for (const auto& one : all) {
-            const auto finding = one.toObject();
+        const auto items = QJsonDocument::fromJson(out)["findings"].toArray();
+        for (const auto& item : items) {
+            const auto finding = item.toObject();
             findings << (finding["rule"].toString() + ": " + finding["message"].toString()).toUtf8();
         }
         return out.isEmpty() ? QByteArrayList{"no answer"} : findings;
     }
 
-    bool has(const char* rule, const char* says) { return missingOf({{.rule = rule, .says = says}}).isEmpty(); }
+    bool hasFinding(const char* rule, const char* message)
+    {
+        return missingFindings({{.expectedRule = rule, .expectedMessage = message}}).isEmpty();
+    }
 
     /// Runs the check once and returns the expected findings that it did not report.
-    QByteArrayList missingOf(const Faults& faults)
+    QByteArrayList missingFindings(const Faults& faults)
     {
-        const auto all = found();
+        const auto findings = runCheck();
         QByteArrayList out;
         for (const auto& fault : faults) {
-            const auto isIt = [&](const QByteArray& one) {
-                return one.startsWith(QByteArray(fault.rule) + ": ") && one.contains(fault.says);
+            const auto matchesFault = [&](const QByteArray& finding) {
+                return finding.startsWith(QByteArray(fault.expectedRule) + ": ") &&
+                    finding.contains(fault.expectedMessage);
             };
-            if (std::ranges::none_of(all, isIt))
-                out << QByteArray(fault.rule) + ": " + fault.says;
+            if (std::ranges::none_of(findings, matchesFault))
+                out << QByteArray(fault.expectedRule) + ": " + fault.expectedMessage;
         }
         return out;
     }
 
-    void expect(const Faults& faults)
+    void waitForFindings(const Faults& faults)
     {
         QByteArrayList missing;
-        const bool isFound = eventually([&] { return (missing = missingOf(faults)).isEmpty(); }, 90'000);
-        QVERIFY2(isFound, (missing.join('\n') + "\nis missing in\n" + m_said).constData());
+        const bool isFound = eventually([&] { return (missing = missingFindings(faults)).isEmpty(); }, 90'000);
+        QVERIFY2(isFound, (missing.join('\n') + "\nis missing in\n" + m_checkOutput).constData());
     }
 
     /// Returns the silences, configurations and flags of the servers, to detect modifications.
-    QByteArrayList state() const
+    QByteArrayList captureServerState() const
     {
         QByteArrayList out;
-        for (const int port : {m_am1, m_am2})
+        for (const int port : {m_am1Port, m_am2Port})
             out << http(port, "GET", "/api/v2/silences").body
                 << http(port, "GET", "/api/v2/status").json()["config"]["original"].toString().toUtf8();
-        for (const int port : {m_p1, m_p2})
+        for (const int port : {m_prom1Port, m_prom2Port})
             out << http(port, "GET", "/api/v1/status/config").body << http(port, "GET", "/api/v1/status/flags").body;
         return out;
     }
 
     QTemporaryDir m_folder;
-    running_pair_test::Hook m_hook;
-    int m_p1 = freePort(), m_p2 = freePort(), m_am1 = freePort(), m_am2 = freePort();
-    int m_gossip1 = freePort(), m_gossip2 = freePort(), m_apartPort = 0;
+    running_pair_test::RecordingWebhook m_webhook;
+    int m_prom1Port = freePort(), m_prom2Port = freePort(), m_am1Port = freePort(), m_am2Port = freePort();
+    int m_gossip1Port = freePort(), m_gossip2Port = freePort(), m_isolatedPort = 0;
     QMap<QString, QByteArray> m_files; ///< Configuration file contents, by file name.
-    std::unique_ptr<Program> m_first, m_second, m_third, m_fourth, m_apart;
+    std::unique_ptr<Program> m_alertmanager1, m_alertmanager2, m_prometheus1, m_prometheus2, m_isolatedAlertmanager;
     /// For the two Prometheus servers, then the two Alertmanagers.
-    std::vector<std::unique_ptr<ForwardedPort>> m_ports;
-    QStringList m_asked;
-    QByteArray m_said;
+    std::vector<std::unique_ptr<ForwardedPort>> m_proxies;
+    QStringList m_checkedUrls;
+    QByteArray m_checkOutput;
 };
 
 HALAB_REAL_TIME_TEST(RunningPairTest, "running_pair")

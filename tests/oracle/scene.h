@@ -17,100 +17,104 @@
 
 namespace halab::test {
 
-class Scene {
+class PairScenario {
 public:
-    using Mood = Pager::Mood;
+    using ResponsePolicy = ScriptedWebhook::ResponsePolicy;
     /// Builds an Alertmanager configuration for the receiver's port.
-    using Configuration = std::function<QByteArray(int pager)>;
+    using ConfigFactory = std::function<QByteArray(int receiverPort)>;
 
     /// If `secondConfiguration` is empty, both members use `configuration`.
-    Scene(const char* name, Mood mood, const Configuration& configuration, const Configuration& other = {})
+    PairScenario(const char* name, ResponsePolicy policy, const ConfigFactory& configuration,
+        const ConfigFactory& secondConfiguration = {})
         : name(name)
-        , pager(std::move(mood))
-        , pair(configuration(pager.port()), other ? other(pager.port()) : QByteArray())
+        , receiver(std::move(policy))
+        , pair(
+              configuration(receiver.port()), secondConfiguration ? secondConfiguration(receiver.port()) : QByteArray())
     {
     }
 
     /// Appends a step that waits for `condition` and then runs `action`. `description` completes "waits until …".
-    Scene& when(const char* what, std::function<bool()> holds, std::function<void()> act = {})
+    PairScenario& when(const char* description, std::function<bool()> condition, std::function<void()> action = {})
     {
-        m_steps.push_back({.what = what, .holds = std::move(holds), .act = std::move(act)});
+        m_steps.push_back({.description = description, .condition = std::move(condition), .action = std::move(action)});
         return *this;
     }
     /// Starts the Alertmanagers one after the other, and adds a step that runs `action` once they have formed a
     /// cluster.
-    Scene& startCluster(std::function<void()> act)
+    PairScenario& startCluster(std::function<void()> action)
     {
         pair.launch(0);
         when(
-            "the first one runs", [this] { return ExplainedPair::isUp(pair[0]); }, [this] { pair.launch(1); });
+            "the first one runs", [this] { return RelayedAlertmanagerPair::isUp(pair[0]); },
+            [this] { pair.launch(1); });
         return when(
-            "both are a cluster", [this] { return pair.isCluster(); }, std::move(act));
+            "both are a cluster", [this] { return pair.hasFormedCluster(); }, std::move(action));
     }
-    bool isOver() const { return m_steps.empty(); }
+    bool isFinished() const { return m_steps.empty(); }
     /// Returns the description of the step being waited for, or an empty array if finished. Used in failure messages.
-    QByteArray waitsUntil() const { return m_steps.empty() ? QByteArray() : m_steps.front().what; }
+    QByteArray pendingCondition() const { return m_steps.empty() ? QByteArray() : m_steps.front().description; }
 
-    void goOn()
+    void runReadySteps()
     {
-        while (!m_steps.empty() && m_steps.front().holds()) {
-            const auto act = std::move(m_steps.front().act);
+        while (!m_steps.empty() && m_steps.front().condition()) {
+            const auto action = std::move(m_steps.front().action);
             m_steps.pop_front();
-            if (act)
-                act();
+            if (action)
+                action();
         }
-        if (isOver())
+        if (isFinished())
             pair.end(); // frees resources for the other scenarios
     }
 
     const char* name;
-    Pager pager;
-    ExplainedPair pair;
+    ScriptedWebhook receiver;
+    RelayedAlertmanagerPair pair;
     /// The JSON output of `halab explain`, set by runScenarios().
     QJsonArray stories;
 
 private:
     struct Step {
-        const char* what;
-        std::function<bool()> holds;
-        std::function<void()> act;
+        const char* description;
+        std::function<bool()> condition;
+        std::function<void()> action;
     };
 
     std::deque<Step> m_steps;
 };
 
 /// Runs all scenarios concurrently until they finish or time out, and only then runs `halab explain` on their logs.
-inline void play(const std::vector<std::unique_ptr<Scene>>& scenes, int milliseconds)
+inline void runScenarios(const std::vector<std::unique_ptr<PairScenario>>& scenarios, int timeoutMs)
 {
     eventually(
         [&] {
-            for (const auto& scene : scenes)
-                scene->goOn();
-            return std::all_of(scenes.begin(), scenes.end(), [](const auto& scene) { return scene->isOver(); });
+            for (const auto& scenario : scenarios)
+                scenario->runReadySteps();
+            return std::all_of(
+                scenarios.begin(), scenarios.end(), [](const auto& scenario) { return scenario->isFinished(); });
         },
-        milliseconds);
-    for (const auto& scene : scenes)
-        scene->stories = scene->pair.stories();
+        timeoutMs);
+    for (const auto& scenario : scenarios)
+        scenario->stories = scenario->pair.explainLogs();
 }
 
 /// What `halab explain` reports for one job: the distinct causes, sorted, and how many notifications were accepted or
 /// have an uncertain outcome.
-struct Told {
+struct JobDiagnosis {
     QStringList causes;
-    int accepted = 0, uncertain = 0;
+    int acceptedCount = 0, uncertainCount = 0;
 
-    Told(const QJsonArray& stories, const QString& job)
+    JobDiagnosis(const QJsonArray& stories, const QString& job)
     {
-        QSet<QString> all;
+        QSet<QString> uniqueCauses;
         for (const auto& story : stories) {
             if (!story[u"group"].toString().contains("job=\"" + job + "\""))
                 continue;
             for (const auto& explanation : story[u"explanations"].toArray())
-                all.insert(explanation[u"cause"].toString());
-            accepted += static_cast<int>(story[u"messages"].toArray().size());
-            uncertain += story[u"uncertain"].toInt();
+                uniqueCauses.insert(explanation[u"cause"].toString());
+            acceptedCount += static_cast<int>(story[u"messages"].toArray().size());
+            uncertainCount += story[u"uncertain"].toInt();
         }
-        causes = all.values();
+        causes = uniqueCauses.values();
         causes.sort();
     }
 };

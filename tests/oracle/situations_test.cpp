@@ -11,7 +11,7 @@ using namespace halab::test;
 class SituationsTest : public QObject {
     Q_OBJECT
 
-    const std::vector<Situation> m_all = situations();
+    const std::vector<MonitoringSituation> m_situations = monitoringSituations();
     QTemporaryDir m_folder;
     BodyServer m_server;
     PrometheusPair m_pair;
@@ -21,33 +21,32 @@ class SituationsTest : public QObject {
         std::string out = "global: {scrape_interval: 1s, evaluation_interval: 1s, external_labels: {replica: a}}\n"
                           "rule_files: ['" +
             m_folder.filePath("*.rules.yml").toStdString() + "']\nscrape_configs:\n";
-        for (std::size_t i = 0; i < m_all.size(); ++i) {
-            const auto& one = m_all[i];
-            out += "- job_name: " + one.name + "\n  params: {who: ['{who}']}\n" + one.job;
-            if (one.job.find("metrics_path") == std::string::npos)
+        for (std::size_t i = 0; i < m_situations.size(); ++i) {
+            const auto& situation = m_situations[i];
+            out += "- job_name: " + situation.name + "\n  params: {who: ['{who}']}\n" + situation.jobYaml;
+            if (situation.jobYaml.find("metrics_path") == std::string::npos)
                 out += "  metrics_path: /" + std::to_string(i) + "\n";
-            if (one.job.find("static_configs") == std::string::npos)
+            if (situation.jobYaml.find("static_configs") == std::string::npos)
                 out += "  static_configs: [{targets: ['127.0.0.1:" + std::to_string(m_server.port()) + "']}]\n";
         }
         return QByteArray::fromStdString(out);
     }
 
     /// Returns the series and values of an instant query, sorted, or its error message.
-    static QStringList valuesOf(int port, const std::string& question)
+    static QStringList queryResults(int port, const std::string& query)
     {
-        const auto answer =
-            http(port, "GET", "/api/v1/query?query=" + QUrl::toPercentEncoding(QString::fromStdString(question)))
-                .json();
+        const auto response =
+            http(port, "GET", "/api/v1/query?query=" + QUrl::toPercentEncoding(QString::fromStdString(query))).json();
         QStringList out;
-        if (answer["status"].toString() != "success")
-            return {answer["error"].toString()};
-        for (const QJsonValue series : answer["data"]["result"].toArray())
+        if (response["status"].toString() != "success")
+            return {response["error"].toString()};
+        for (const QJsonValue series : response["data"]["result"].toArray())
             out << QString::fromUtf8(QJsonDocument(series["metric"].toObject()).toJson(QJsonDocument::Compact)) + " " +
                     series["value"][1].toString();
         out.sort();
         return out;
     }
-    static QStringList alertsOf(int port)
+    static QStringList fetchSortedAlerts(int port)
     {
         QStringList out;
         for (const QJsonValue alert : http(port, "GET", "/api/v1/alerts").json()["data"]["alerts"].toArray())
@@ -65,43 +64,47 @@ private Q_SLOTS:
         if (!PrometheusPair::isInstalled())
             QSKIP("needs prometheus on the PATH, and halab");
         std::vector<ExpositionBody> pages;
-        for (const auto& one : m_all) {
-            pages.push_back({"text/plain; version=0.0.4", one.page});
-            if (!one.rules.empty())
-                writeFile(m_folder.filePath(QString::fromStdString(one.name) + ".rules.yml"),
-                    QByteArray::fromStdString("groups:\n- name: " + one.name + "\n  rules:\n" + one.rules));
+        for (const auto& situation : m_situations) {
+            pages.push_back({"text/plain; version=0.0.4", situation.metricsText});
+            if (!situation.rulesYaml.empty())
+                writeFile(m_folder.filePath(QString::fromStdString(situation.name) + ".rules.yml"),
+                    QByteArray::fromStdString(
+                        "groups:\n- name: " + situation.name + "\n  rules:\n" + situation.rulesYaml));
         }
         m_server.serve(std::move(pages));
-        const auto why = m_pair.start(configuration(), {});
-        QVERIFY2(why.isEmpty(), why.constData());
+        const auto startError = m_pair.start(configuration(), {});
+        QVERIFY2(startError.isEmpty(), startError.constData());
         // Targets appear five seconds after startup, and rules need two evaluations to see them.
         QVERIFY2(eventually([&] {
-            return !alertsOf(m_pair.realPort).isEmpty() &&
-                alertsOf(m_pair.realPort).size() == alertsOf(m_pair.ourPort).size() &&
-                valuesOf(m_pair.ourPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1 &&
-                valuesOf(m_pair.realPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1;
+            return !fetchSortedAlerts(m_pair.realPort).isEmpty() &&
+                fetchSortedAlerts(m_pair.realPort).size() == fetchSortedAlerts(m_pair.ourPort).size() &&
+                queryResults(m_pair.ourPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1 &&
+                queryResults(m_pair.realPort, "count_over_time(ALERTS{alertname=\"TooWarm\"}[1m]) > 2").size() == 1;
         }),
             m_pair.ours->why());
     }
 
-    void asTheOriginal_data()
+    void queryResultsMatch_data()
     {
         QTest::addColumn<int>("number");
-        for (std::size_t i = 0; i < m_all.size(); ++i)
-            QTest::newRow(m_all[i].name.c_str()) << static_cast<int>(i);
+        for (std::size_t i = 0; i < m_situations.size(); ++i)
+            QTest::newRow(m_situations[i].name.c_str()) << static_cast<int>(i);
     }
-    void asTheOriginal()
+    void queryResultsMatch()
     {
         QFETCH(int, number);
-        const auto& one = m_all[static_cast<std::size_t>(number)];
-        for (const auto& question : one.questions) {
-            const auto real = valuesOf(m_pair.realPort, question);
-            QVERIFY2(!real.isEmpty(), question.c_str());
-            QCOMPARE(valuesOf(m_pair.ourPort, question), real);
+        const auto& situation = m_situations[static_cast<std::size_t>(number)];
+        for (const auto& query : situation.queries) {
+            const auto real = queryResults(m_pair.realPort, query);
+            QVERIFY2(!real.isEmpty(), query.c_str());
+            QCOMPARE(queryResults(m_pair.ourPort, query), real);
         }
     }
 
-    void alertsAndTheirTexts() { QCOMPARE(alertsOf(m_pair.ourPort), alertsOf(m_pair.realPort)); }
+    void alertsAndAnnotationsMatch()
+    {
+        QCOMPARE(fetchSortedAlerts(m_pair.ourPort), fetchSortedAlerts(m_pair.realPort));
+    }
 };
 
 HALAB_REAL_TIME_TEST(SituationsTest, "situations")

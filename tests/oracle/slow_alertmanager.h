@@ -14,53 +14,53 @@ namespace halab::test {
 
 class SlowAlertmanager {
 public:
-    explicit SlowAlertmanager(int milliseconds)
-        : m_milliseconds(milliseconds)
+    explicit SlowAlertmanager(int delayMs)
+        : m_delayMs(delayMs)
     {
         m_server.listen(QHostAddress::LocalHost);
         QObject::connect(&m_server, &QTcpServer::newConnection, &m_server, [this] {
             while (auto* socket = m_server.nextPendingConnection()) {
                 QObject::connect(socket, &QTcpSocket::disconnected, socket, &QObject::deleteLater);
-                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { read(socket); });
+                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { readRequest(socket); });
             }
         });
     }
 
     int port() const { return m_server.serverPort(); }
-    const QList<qsizetype>& alerts() const { return m_alerts; }
-    qsizetype sum() const
+    const QList<qsizetype>& alertsPerRequest() const { return m_alertsPerRequest; }
+    qsizetype totalAlerts() const
     {
-        qsizetype all = 0;
-        for (const auto count : m_alerts)
-            all += count;
-        return all;
+        qsizetype total = 0;
+        for (const auto count : m_alertsPerRequest)
+            total += count;
+        return total;
     }
     /// Returns the request line and headers of the first request.
-    QByteArray firstHead() const { return m_firstHead; }
+    QByteArray firstRequestHead() const { return m_firstRequestHead; }
 
 private:
-    void read(QTcpSocket* socket)
+    void readRequest(QTcpSocket* socket)
     {
         const auto bytes = socket->peek(socket->bytesAvailable());
         const auto end = bytes.indexOf("\r\n\r\n");
-        const auto length = bytes.indexOf("Content-Length: ");
-        if (end < 0 || length < 0)
+        const auto lengthOffset = bytes.indexOf("Content-Length: ");
+        if (end < 0 || lengthOffset < 0)
             return;
         const auto body = bytes.mid(end + 4);
-        if (body.size() < bytes.mid(length + 16, bytes.indexOf('\r', length) - length - 16).toInt())
+        if (body.size() < bytes.mid(lengthOffset + 16, bytes.indexOf('\r', lengthOffset) - lengthOffset - 16).toInt())
             return;
         socket->readAll();
-        if (m_alerts.isEmpty())
-            m_firstHead = bytes.left(end);
-        m_alerts << QJsonDocument::fromJson(body).array().size();
+        if (m_alertsPerRequest.isEmpty())
+            m_firstRequestHead = bytes.left(end);
+        m_alertsPerRequest << QJsonDocument::fromJson(body).array().size();
         QTimer::singleShot(
-            m_milliseconds, socket, [socket] { socket->write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"); });
+            m_delayMs, socket, [socket] { socket->write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"); });
     }
 
-    int m_milliseconds;
+    int m_delayMs;
     QTcpServer m_server;
-    QList<qsizetype> m_alerts;
-    QByteArray m_firstHead;
+    QList<qsizetype> m_alertsPerRequest;
+    QByteArray m_firstRequestHead;
 };
 
 } // namespace halab::test

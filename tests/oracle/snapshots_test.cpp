@@ -15,7 +15,7 @@ class SnapshotsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty())
             QSKIP("prometheus-alertmanager is not installed");
         m_hook = freePort();
         m_receiver = std::make_unique<Program>(
@@ -47,7 +47,7 @@ private Q_SLOTS:
             createSilences(port);
             QCOMPARE(post(port, "/api/v2/alerts", alert).status, 200);
             // The first flush is in the notification log when the second one reads it.
-            QVERIFY2(eventually([&] { return logQueries(port) >= 2; }), first->why());
+            QVERIFY2(eventually([&] { return nflogQueryCount(port) >= 2; }), first->why());
             QCOMPARE(notifications(name), 1);
             silences = http(port, "GET", "/api/v2/silences").body;
             QVERIFY(first->stop());
@@ -59,7 +59,7 @@ private Q_SLOTS:
         QCOMPARE(http(port, "GET", "/api/v2/silences").body, silences);
         // The log says that this alert has been notified.
         QCOMPARE(post(port, "/api/v2/alerts", alert).status, 200);
-        QVERIFY2(eventually([&] { return logQueries(port) >= 2; }), second->why());
+        QVERIFY2(eventually([&] { return nflogQueryCount(port) >= 2; }), second->why());
         QCOMPARE(notifications(name), 1);
     }
 
@@ -72,7 +72,7 @@ private Q_SLOTS:
             // Since 0.32 another library reads the records. Ours reads these as the earlier releases do.
             static const QByteArrayList ofEarlierReleases{"silences: cut after a length", "silences: cut inside a length",
                 "silences: the year 10000", "silences: no UTF-8", "nflog: index is text"};
-            if (!comparedTraits().knows(halab::alertmanager::v0_32) || !ofEarlierReleases.contains(name))
+            if (!comparedTraits().isAtLeast(halab::alertmanager::v0_32) || !ofEarlierReleases.contains(name))
                 QTest::newRow(name) << store << bytes;
         };
         const auto good = record(silence());
@@ -107,7 +107,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, bytes);
         const auto real = outcomeWith(true, store, bytes), ours = outcomeWith(false, store, bytes);
         QCOMPARE(ours.exitCode, real.exitCode);
-        if (comparedTraits().knows(halab::alertmanager::v0_32))
+        if (comparedTraits().isAtLeast(halab::alertmanager::v0_32))
             return; // that library has other words, and another order of fields
         QCOMPARE(ours.complaint, real.complaint);
         QCOMPARE(ours.fileAfter.toHex(), real.fileAfter.toHex());
@@ -122,7 +122,7 @@ private:
         if (!real)
             arguments.prepend("alertmanager");
         return std::make_unique<Program>(
-            real ? installed("prometheus-alertmanager") : ourProgram(), arguments, m_folder.path());
+            real ? findInstalledProgram("prometheus-alertmanager") : ourProgram(), arguments, m_folder.path());
     }
 
     struct Outcome {

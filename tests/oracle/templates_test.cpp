@@ -128,8 +128,8 @@ class TemplatesTest : public QObject {
     QString theirs(const QString& text, bool html) const
     {
         QProcess process;
-        process.start(halab::test::installed("amtool"),
-            {"template", "render", QString("--template.glob=%1/*.tmpl").arg(halab::test::originalTemplates()),
+        process.start(halab::test::findInstalledProgram("amtool"),
+            {"template", "render", QString("--template.glob=%1/*.tmpl").arg(halab::test::upstreamTemplatesDir()),
                 "--template.type=" + QString(html ? "html" : "text"), "--template.text=" + text,
                 "--template.data=" + m_folder.filePath("data.json")});
         if (!process.waitForFinished(hangLimit))
@@ -165,7 +165,7 @@ class TemplatesTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (halab::test::installed("amtool").isEmpty() || !QFileInfo::exists(halab::test::originalTemplates()))
+        if (halab::test::findInstalledProgram("amtool").isEmpty() || !QFileInfo::exists(halab::test::upstreamTemplatesDir()))
             QSKIP("amtool is not installed");
     }
 
@@ -223,7 +223,7 @@ private Q_SLOTS:
             "mattermost.default.username", "mattermost.default.title", "mattermost.default.titlelink",
             "mattermost.default.fallback", "mattermost.default.text"};
         QString text = "{{ template \"pagerduty.default.instances\" .Alerts.Firing }}|{{ template \"__text_alert_list\" .Alerts }}";
-        for (const auto& name : halab::test::comparedTraits().knows(halab::alertmanager::v0_33) ? names + laterNames : names)
+        for (const auto& name : halab::test::comparedTraits().isAtLeast(halab::alertmanager::v0_33) ? names + laterNames : names)
             text += "\n=== " + name + "\n{{ template \"" + name + "\" . }}|";
         // In other places than the text of a page too.
         const QString places = "<a title=\"{{ template \"__subject\" . }}\" href='{{ template \"__alertmanagerURL\" . }}'>"

@@ -65,7 +65,7 @@ class OracleTlsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty() || !Certificates::isAvailable())
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty() || !Certificates::isAvailable())
             QSKIP("prometheus-alertmanager or openssl is not installed");
         writeFile(file("am.yml"), "route: {receiver: none}\nreceivers: [{name: none}]\n");
         const auto authority = m_made.authority("Lab Authority");
@@ -130,7 +130,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, text);
         writeFile(file("web.yml"), text.toUtf8());
-        const auto theirs = verdict(installed("prometheus-alertmanager"), {}, {"--web.config.file=web.yml"});
+        const auto theirs = verdict(findInstalledProgram("prometheus-alertmanager"), {}, {"--web.config.file=web.yml"});
         const auto ours = verdict(ourProgram(), {"alertmanager"}, {"--web.config.file=web.yml"});
         QCOMPARE(ours, theirs);
     }
@@ -138,7 +138,7 @@ private Q_SLOTS:
     /// The same requests to both, with passwords, extra headers and TLS.
     void requests()
     {
-        if (installed("curl").isEmpty())
+        if (findInstalledProgram("curl").isEmpty())
             QSKIP("curl is not installed");
         writeFile(file("web.yml"),
             QByteArray("tls_server_config:\n  cert_file: own.crt\n  key_file: own.key\n  client_auth_type: VerifyClientCertIfGiven\n"
@@ -146,7 +146,7 @@ private Q_SLOTS:
                        "    X-XSS-Protection: '1'\nbasic_auth_users:\n  alice: ")
                 + hash + "\n");
         const int theirPort = freePort(), ourPort = freePort();
-        Program theirs(installed("prometheus-alertmanager"), alertmanager(theirPort, {"--web.config.file=web.yml"}), m_folder.path());
+        Program theirs(findInstalledProgram("prometheus-alertmanager"), alertmanager(theirPort, {"--web.config.file=web.yml"}), m_folder.path());
         Program ours(ourProgram(), QStringList{"alertmanager"} + alertmanager(ourPort, {"--web.config.file=web.yml"}), m_folder.path());
         QVERIFY(eventually([&] { return theirs.log().contains("TLS is enabled") && ours.log().contains("TLS is enabled"); }));
         const auto compare = [&](const QStringList& arguments, const QString& scheme = "https") {
@@ -173,7 +173,7 @@ private Q_SLOTS:
     /// amtool reads ours through TLS, a password and a client's certificate.
     void amtool()
     {
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
         writeFile(file("web.yml"), QByteArray("tls_server_config:\n  cert_file: own.crt\n  key_file: own.key\nbasic_auth_users:\n  alice: ") + hash + "\n");
         writeFile(file("http.yml"), "basic_auth:\n  username: alice\n  password: secret\ntls_config:\n  ca_file: " + file("ca.crt").toUtf8() + "\n");
@@ -184,7 +184,7 @@ private Q_SLOTS:
         QVERIFY(eventually([&] { return ours.log().contains("TLS is enabled"); }));
         const auto run = [&](const char* configuration) {
             QProcess process;
-            process.start(installed("amtool"), {"--alertmanager.url=https://" + local(port), "--http.config.file=" + file(configuration),
+            process.start(findInstalledProgram("amtool"), {"--alertmanager.url=https://" + local(port), "--http.config.file=" + file(configuration),
                                                    "silence", "add", "--comment=c", "--author=a", "alertname=X"});
             process.waitForFinished(hangLimit);
             return QByteArray(process.readAllStandardOutput() + process.readAllStandardError()).trimmed();

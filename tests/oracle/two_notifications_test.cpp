@@ -14,87 +14,94 @@ private Q_SLOTS:
     /// Runs all scenarios concurrently.
     void initTestCase()
     {
-        if (installed("prometheus-alertmanager").isEmpty() || !QFileInfo::exists(ourProgram()))
+        if (findInstalledProgram("prometheus-alertmanager").isEmpty() || !QFileInfo::exists(ourProgram()))
             QSKIP("needs a real prometheus-alertmanager and our halab");
-        m_scenes.push_back(sceneOfMatters());
-        for (const auto& fault : ::faults()) {
-            const auto mood = [until = fault.until](const QByteArray&, int) { return Pager::Answer{.until = until}; };
-            const bool areTwo = fault.cause == QByteArray("two-configurations");
-            const auto other = [](int pager) { return configuration(pager, "job, alertname"); };
-            m_scenes.push_back(std::make_unique<Scene>(
-                fault.name, mood, [](int pager) { return configuration(pager, "job"); },
-                areTwo ? Scene::Configuration(other) : Scene::Configuration()));
-            fault.play(*m_scenes.back());
+        m_scenarios.push_back(makeManyJobsScenario());
+        for (const auto& fault : ::duplicateScenarios()) {
+            const auto policy = [until = fault.holdUntilCount](const QByteArray&, int) {
+                return ScriptedWebhook::Response{.holdUntilCount = until};
+            };
+            const bool hasTwoConfigs = fault.expectedCause == QByteArray("two-configurations");
+            const auto secondConfig = [](int receiverPort) { return configuration(receiverPort, "job, alertname"); };
+            m_scenarios.push_back(std::make_unique<PairScenario>(
+                fault.name, policy, [](int receiverPort) { return configuration(receiverPort, "job"); },
+                hasTwoConfigs ? PairScenario::ConfigFactory(secondConfig) : PairScenario::ConfigFactory()));
+            fault.setUp(*m_scenarios.back());
         }
-        play(m_scenes, 3 * hangLimit);
+        runScenarios(m_scenarios, 3 * hangLimit);
     }
 
-    void matters_data()
+    void diagnosesEachJob_data()
     {
         QTest::addColumn<int>("number");
-        for (int i = 0; const auto& matter : ::matters())
-            QTest::newRow(matter.job) << i++;
+        for (int i = 0; const auto& expectation : ::jobExpectations())
+            QTest::newRow(expectation.job) << i++;
     }
-    void matters()
+    void diagnosesEachJob()
     {
         QFETCH(int, number);
-        const auto matter = ::matters().at(static_cast<std::size_t>(number));
-        auto& scene = *m_scenes.front();
-        QVERIFY2(scene.isOver(), why(scene, matter.job));
-        const int received = scene.pager.received(matter.job);
-        QVERIFY2(matter.came < 0 || received == matter.came, why(scene, matter.job));
-        const Told told(scene.stories, matter.job);
-        QVERIFY2(told.causes.join(' ') == matter.causes, why(scene, matter.job));
+        const auto expectation = ::jobExpectations().at(static_cast<std::size_t>(number));
+        auto& scenario = *m_scenarios.front();
+        QVERIFY2(scenario.isFinished(), failureDetails(scenario, expectation.job));
+        const int received = scenario.receiver.receivedCount(expectation.job);
+        QVERIFY2(expectation.receivedCount < 0 || received == expectation.receivedCount,
+            failureDetails(scenario, expectation.job));
+        const JobDiagnosis diagnosis(scenario.stories, expectation.job);
+        QVERIFY2(diagnosis.causes.join(' ') == expectation.causes, failureDetails(scenario, expectation.job));
         // Skip jobs whose notifications span two routes or alerts, and jobs that may have notifications in flight when
         // the pair is killed.
-        if (const QByteArrayList others{"twice", "pair", "never", "long"}; !others.contains(matter.job))
-            QVERIFY2(received >= told.accepted && received <= told.accepted + told.uncertain, why(scene, matter.job));
+        if (const QByteArrayList skipped{"twice", "pair", "never", "long"}; !skipped.contains(expectation.job))
+            QVERIFY2(
+                received >= diagnosis.acceptedCount && received <= diagnosis.acceptedCount + diagnosis.uncertainCount,
+                failureDetails(scenario, expectation.job));
     }
 
-    void faults_data()
+    void diagnosesEachDuplicate_data()
     {
         QTest::addColumn<int>("number");
-        for (int i = 0; const auto& fault : ::faults())
+        for (int i = 0; const auto& fault : ::duplicateScenarios())
             QTest::newRow(fault.name) << i++;
     }
-    void faults()
+    void diagnosesEachDuplicate()
     {
         QFETCH(int, number);
-        const auto fault = ::faults().at(static_cast<std::size_t>(number));
-        auto& scene = *m_scenes.at(static_cast<std::size_t>(number) + 1);
-        QVERIFY2(scene.isOver(), why(scene));
-        QVERIFY2(scene.pager.received("app") == 2, why(scene));
-        QVERIFY2(Told(scene.stories, "app").causes == QStringList(fault.cause), why(scene));
+        const auto fault = ::duplicateScenarios().at(static_cast<std::size_t>(number));
+        auto& scenario = *m_scenarios.at(static_cast<std::size_t>(number) + 1);
+        QVERIFY2(scenario.isFinished(), failureDetails(scenario));
+        QVERIFY2(scenario.receiver.receivedCount("app") == 2, failureDetails(scenario));
+        QVERIFY2(
+            JobDiagnosis(scenario.stories, "app").causes == QStringList(fault.expectedCause), failureDetails(scenario));
     }
 
 private:
-    static QByteArray configuration(int pager, const QByteArray& labels)
+    static QByteArray configuration(int receiverPort, const QByteArray& groupBy)
     {
-        return "route: {receiver: app, group_by: [" + labels +
+        return "route: {receiver: app, group_by: [" + groupBy +
             "], group_wait: 1s, group_interval: 1m, repeat_interval: 1h}\n"
             "receivers: [{name: app, webhook_configs: [{url: 'http://" +
-            local(pager).toUtf8() + "/app'}]}]\n";
+            local(receiverPort).toUtf8() + "/app'}]}]\n";
     }
 
     /// Returns diagnostics for a failed check on `job`. The pointer is valid until the next call.
-    const char* why(Scene& scene, const QString& job = "app")
+    const char* failureDetails(PairScenario& scenario, const QString& job = "app")
     {
-        m_why = "it waits until " + scene.waitsUntil() + "\n" + scene.pair[0].log();
-        if (!scene.isOver())
-            return m_why.constData();
+        m_failureDetails = "it waits until " + scenario.pendingCondition() + "\n" + scenario.pair[0].log();
+        if (!scenario.isFinished())
+            return m_failureDetails.constData();
         QByteArrayList lines;
-        for (bool isAbout = false; const auto& line : scene.pair.page().split('\n')) {
+        for (bool isJobSection = false; const auto& line : scenario.pair.textReport().split('\n')) {
             if (!line.isEmpty() && !line.startsWith(' '))
-                isAbout = line.contains("job=\"" + job.toUtf8() + "\"");
-            if (isAbout)
+                isJobSection = line.contains("job=\"" + job.toUtf8() + "\"");
+            if (isJobSection)
                 lines << line;
         }
-        m_why = QByteArray::number(scene.pager.received(job.toUtf8())) + " came\n" + lines.join('\n');
-        return m_why.constData();
+        m_failureDetails =
+            QByteArray::number(scenario.receiver.receivedCount(job.toUtf8())) + " came\n" + lines.join('\n');
+        return m_failureDetails.constData();
     }
 
-    std::vector<std::unique_ptr<Scene>> m_scenes;
-    QByteArray m_why;
+    std::vector<std::unique_ptr<PairScenario>> m_scenarios;
+    QByteArray m_failureDetails;
 };
 
 HALAB_REAL_TIME_TEST(TwoNotificationsTest, "two_notifications")

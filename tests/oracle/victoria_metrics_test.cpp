@@ -11,19 +11,19 @@ class VictoriaMetricsTest : public QObject {
     Q_OBJECT
 
     /// Maps the values of the labels `case` and `replica` to "time:value" samples.
-    using Series = QMap<QString, QStringList>;
+    using SamplesBySeries = QMap<QString, QStringList>;
 
     /// Returns the write requests of two replicas that scrape every 2 s, in order of arrival.
-    static std::vector<std::string> requests(std::int64_t zero)
+    static std::vector<std::string> makeWriteRequests(std::int64_t startMs)
     {
         namespace wire = halab::test::wire;
         QRandomGenerator random(1);
         std::vector<std::string> out;
-        const auto send = [&](const char* name, const char* replica, std::int64_t offset, int jitter, int lost) {
+        const auto send = [&](const char* name, const char* replica, std::int64_t offset, int jitter, int lossPercent) {
             std::vector<wire::Sample> samples;
             for (std::int64_t i = 0; i < 60; ++i)
-                if (random.bounded(100) >= lost)
-                    samples.push_back({zero + offset + i * 2000 + random.bounded(jitter + 1), double(offset + i)});
+                if (random.bounded(100) >= lossPercent)
+                    samples.push_back({startMs + offset + i * 2000 + random.bounded(jitter + 1), double(offset + i)});
             out.push_back(wire::series({{"__name__", "m"}, {"case", name}, {"replica", replica}}, samples));
         };
         send("other labels", "a", 300, 0, 0);
@@ -37,9 +37,9 @@ class VictoriaMetricsTest : public QObject {
         return out;
     }
 
-    static Series ofOurs(const halab::json::Value& result)
+    static SamplesBySeries parseQueryResult(const halab::json::Value& result)
     {
-        Series out;
+        SamplesBySeries out;
         for (std::size_t i = 0; i < result.size(); ++i) {
             const auto& labels = result.at(i)["metric"];
             auto& samples = out[QString::fromStdString(labels["case"].text() + " " + labels["replica"].text())];
@@ -52,9 +52,9 @@ class VictoriaMetricsTest : public QObject {
         return out;
     }
 
-    static Series ofTheirs(const QByteArray& exported)
+    static SamplesBySeries parseVictoriaExport(const QByteArray& exported)
     {
-        Series out;
+        SamplesBySeries out;
         for (const auto& line : exported.trimmed().split('\n')) {
             const auto series = QJsonDocument::fromJson(line).object();
             const auto labels = series["metric"].toObject();
@@ -69,11 +69,11 @@ class VictoriaMetricsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (halab::test::installed("victoria-metrics").isEmpty())
+        if (halab::test::findInstalledProgram("victoria-metrics").isEmpty())
             QSKIP("needs victoria-metrics");
     }
 
-    void bothShowTheSameSamples_data()
+    void deduplicatesLikeVictoriaMetrics_data()
     {
         QTest::addColumn<QString>("interval");
         QTest::addColumn<int>("equal"); ///< Expected sample count of the series that both replicas write.
@@ -82,42 +82,42 @@ private Q_SLOTS:
         QTest::newRow("too short") << "1s" << 120;
         QTest::newRow("too long") << "5s" << 24;
     }
-    void bothShowTheSameSamples()
+    void deduplicatesLikeVictoriaMetrics()
     {
         namespace test = halab::test;
         QFETCH(QString, interval);
         const auto flag = "--dedup.minScrapeInterval=" + interval;
         const QTemporaryDir folder;
         const int port = test::freePort();
-        test::Program real(test::installed("victoria-metrics"),
+        test::Program real(test::findInstalledProgram("victoria-metrics"),
             {flag, "-httpListenAddr=" + test::local(port), "-storageDataPath=" + folder.path(), "-retentionPeriod=100y",
                 "-memory.allowedBytes=64MB"});
         QVERIFY2(
             test::eventually([&] { return !real.isRunning() || test::http(port, "GET", "/health").status == 200; }),
             real.why());
-        test::LoneStore ours;
+        test::StoreFixture ours;
         QVERIFY(ours.start({"--replicas=dedup", flag.toStdString()}));
 
-        const auto zero = ours.now() / 10'000 * 10'000;
-        for (const auto& request : requests(zero)) {
+        const auto startMs = ours.now() / 10'000 * 10'000;
+        for (const auto& request : makeWriteRequests(startMs)) {
             QCOMPARE(ours.write(request), 204);
             const auto body = QByteArray::fromStdString(test::wire::body(request));
             QVERIFY2(test::http(port, "POST", "/api/v1/write", body).status == 204, real.why());
         }
-        const auto shown = ofOurs(ours.query("m[10m]", zero + 300'000));
-        QCOMPARE(shown.size(), 5); // replicas with different labels remain two series
-        QTEST(int(shown["equal labels a"].size()), "equal");
+        const auto ourSamples = parseQueryResult(ours.query("m[10m]", startMs + 300'000));
+        QCOMPARE(ourSamples.size(), 5); // replicas with different labels remain two series
+        QTEST(int(ourSamples["equal labels a"].size()), "equal");
 
-        Series exported;
-        const auto isTheSame = [&] { // VictoriaMetrics exposes accepted samples with a delay
+        SamplesBySeries exported;
+        const auto samplesMatch = [&] { // VictoriaMetrics exposes accepted samples with a delay
             test::http(port, "GET", "/internal/force_flush");
-            exported = ofTheirs(test::http(port, "GET", "/api/v1/export?match[]=m").body);
-            return exported == shown;
+            exported = parseVictoriaExport(test::http(port, "GET", "/api/v1/export?match[]=m").body);
+            return exported == ourSamples;
         };
-        const bool hasCome = test::eventually(isTheSame);
+        const bool hasConverged = test::eventually(samplesMatch);
         for (const auto& name : exported.keys())
-            QCOMPARE(shown[name], exported[name]);
-        QVERIFY(hasCome);
+            QCOMPARE(ourSamples[name], exported[name]);
+        QVERIFY(hasConverged);
     }
 };
 

@@ -34,7 +34,7 @@ class WalOracleTest : public QObject {
         flags += more;
         if (!isReal && !m_later.isEmpty())
             flags << "--like=3.5";
-        const auto real = m_later.isEmpty() ? installed("prometheus") : m_later;
+        const auto real = m_later.isEmpty() ? findInstalledProgram("prometheus") : m_later;
         node.program = std::make_unique<Program>(
             isReal ? real : ourProgram(), isReal ? flags : QStringList{"prometheus"} + flags, m_folder.path());
         if (!node.program->isReady(node.port))
@@ -121,7 +121,7 @@ class WalOracleTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty() || installed("promtool").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty() || findInstalledProgram("promtool").isEmpty())
             QSKIP("prometheus is not installed");
     }
 
@@ -152,7 +152,7 @@ private Q_SLOTS:
     void bothWaysWithZstd()
     {
         QFETCH(bool, firstIsReal);
-        m_later = QStandardPaths::findExecutable("prometheus", {unpackedOriginals() + "/sid/usr/bin"});
+        m_later = QStandardPaths::findExecutable("prometheus", {upstreamReleasesDir() + "/sid/usr/bin"});
         if (m_later.isEmpty())
             QSKIP("Prometheus 3.5 is not there");
         goBothWays(firstIsReal, QString("zstd%1").arg(firstIsReal), {"--storage.tsdb.wal-compression-type=zstd"});
@@ -212,7 +212,7 @@ private Q_SLOTS:
         for (const bool isReal : {false, true}) {
             QStringList flags{"--config.file=empty.yml", "--web.listen-address=" + local(freePort()),
                 "--storage.tsdb.path=locked", "--storage.tsdb.use-lockfile"};
-            Program second(isReal ? installed("prometheus") : ourProgram(),
+            Program second(isReal ? findInstalledProgram("prometheus") : ourProgram(),
                 isReal ? flags : QStringList{"prometheus"} + flags, m_folder.path());
             QVERIFY(second.waitForEnd());
             QCOMPARE(second.exitCode(), 1);

@@ -18,27 +18,27 @@ class RealPrometheus {
 public:
     RealPrometheus()
     {
-        writeFile(path(), "");
-        m_server = std::make_unique<test::Program>(installed("prometheus"),
-            QStringList{"--config.file=" + path(), "--storage.tsdb.path=" + m_folder.filePath("data"),
+        writeFile(configPath(), "");
+        m_server = std::make_unique<test::Program>(findInstalledProgram("prometheus"),
+            QStringList{"--config.file=" + configPath(), "--storage.tsdb.path=" + m_folder.filePath("data"),
                 "--web.enable-lifecycle", "--web.listen-address=" + local(m_port), "--log.level=error"});
         m_isReady = m_server->isReady(m_port);
     }
     bool isReady() const { return m_isReady; }
-    QString path() const { return m_folder.filePath("prometheus.yml"); }
+    QString configPath() const { return m_folder.filePath("prometheus.yml"); }
 
     /// Reloads with `text` and returns the effective configuration or the error message.
-    QString answer(const QByteArray& text)
+    QString loadConfig(const QByteArray& text)
     {
-        writeFile(path(), text);
+        writeFile(configPath(), text);
         const auto reloaded = test::http(m_port, "POST", "/-/reload");
         if (reloaded.status != 200) {
-            const auto said = QString::fromUtf8(reloaded.body).trimmed();
-            const auto head = "parsing YAML file " + path() + ": ";
-            return said.mid(said.indexOf(head) + head.size());
+            const auto message = QString::fromUtf8(reloaded.body).trimmed();
+            const auto prefix = "parsing YAML file " + configPath() + ": ";
+            return message.mid(message.indexOf(prefix) + prefix.size());
         }
-        const auto answer = test::http(m_port, "GET", "/api/v1/status/config").json().object();
-        return answer["data"].toObject()["yaml"].toString();
+        const auto response = test::http(m_port, "GET", "/api/v1/status/config").json().object();
+        return response["data"].toObject()["yaml"].toString();
     }
 
 private:
@@ -49,11 +49,11 @@ private:
 };
 
 /// Parses `text` with our parser and returns the effective configuration or the error message.
-QString ourAnswer(const QByteArray& text, const QString& path)
+QString ourEffectiveConfig(const QByteArray& text, const QString& path)
 {
-    const auto config = prometheus::readConfig(text.toStdString(), path.toStdString(), prometheus::usualRelease());
+    const auto config = prometheus::readConfig(text.toStdString(), path.toStdString(), prometheus::defaultRelease());
     return QString::fromStdString(
-        config ? prometheus::printConfig(*config, prometheus::usualRelease()) : config.error().message)
+        config ? prometheus::printConfig(*config, prometheus::defaultRelease()) : config.error().message)
         .trimmed();
 }
 
@@ -71,53 +71,53 @@ private Q_SLOTS:
         qInfo("seed %u", m_seed);
     }
 
-    void alertmanagersAreConfiguredAlike()
+    void alertmanagerConfigsMatchUpstream()
     {
         RealPrinter real;
-        if (!real.isRunning() || installed("amtool").isEmpty())
+        if (!real.isRunning() || findInstalledProgram("amtool").isEmpty())
             QSKIP("prometheus-alertmanager or amtool is not installed");
-        RandomMerges random(m_seed, alertmanagerMaps());
+        MergeKeyConfigGenerator random(m_seed, alertmanagerMapSchemas());
         std::vector<QByteArray> texts;
         for (int i = 0; i < RandomConfig::cases(400); ++i)
-            texts.push_back(random.text());
+            texts.push_back(random.generate());
         const auto verdicts = verdictDifferences(texts);
-        QVERIFY2(verdicts.isEmpty(), context(verdicts));
+        QVERIFY2(verdicts.isEmpty(), failureMessage(verdicts));
         const auto prints = real.printDifferences(texts);
-        QVERIFY2(prints.isEmpty(), context(prints));
+        QVERIFY2(prints.isEmpty(), failureMessage(prints));
         QVERIFY2(real.compared() > RandomConfig::cases(400) / 10,
-            context("accepted: " + QByteArray::number(real.compared())));
+            failureMessage("accepted: " + QByteArray::number(real.compared())));
     }
 
-    void prometheusesAreConfiguredAlike()
+    void prometheusConfigsMatchUpstream()
     {
-        if (installed("prometheus").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty())
             QSKIP("prometheus is not installed");
         RealPrometheus real;
         QVERIFY(real.isReady());
-        RandomMerges random(m_seed, prometheusMaps());
+        MergeKeyConfigGenerator random(m_seed, prometheusMapSchemas());
         QByteArrayList differences;
         int accepted = 0;
         for (int i = 0; i < RandomConfig::cases(400); ++i) {
-            const auto text = random.text();
-            const auto theirs = real.answer(text).trimmed(), ours = ourAnswer(text, real.path());
+            const auto text = random.generate();
+            const auto theirs = real.loadConfig(text).trimmed(), ours = ourEffectiveConfig(text, real.configPath());
             accepted += theirs.startsWith("global:");
             if (theirs != ours)
                 differences << "--- " + text + "  theirs: " + theirs.toUtf8() + "\n  ours:   " + ours.toUtf8() + "\n";
         }
-        QVERIFY2(differences.isEmpty(), context(summary(differences)));
-        QVERIFY2(accepted > RandomConfig::cases(400) / 10, context("accepted: " + QByteArray::number(accepted)));
+        QVERIFY2(differences.isEmpty(), failureMessage(summary(differences)));
+        QVERIFY2(accepted > RandomConfig::cases(400) / 10, failureMessage("accepted: " + QByteArray::number(accepted)));
     }
 
 private:
     /// Returns `details` prefixed with the seed. The pointer is valid until the next call.
-    const char* context(const QByteArray& what)
+    const char* failureMessage(const QByteArray& details)
     {
-        m_context = "seed " + QByteArray::number(m_seed) + "\n" + what;
-        return m_context.constData();
+        m_failureMessage = "seed " + QByteArray::number(m_seed) + "\n" + details;
+        return m_failureMessage.constData();
     }
 
     std::uint32_t m_seed = 0;
-    QByteArray m_context;
+    QByteArray m_failureMessage;
 };
 
 HALAB_TEST(YamlMergeTest, "yaml_merge")

@@ -16,7 +16,7 @@ namespace halab::test {
 
 /// The keys and candidate values of one kind of YAML map. `$name` in a value expands to a generated map of the kind
 /// `name`.
-struct MapKind {
+struct YamlMapSchema {
     struct Key {
         const char* name;
         QByteArrayList values;
@@ -26,86 +26,90 @@ struct MapKind {
 };
 
 /// Schemas by kind name. The root map has the kind "top".
-using MapKinds = std::map<QByteArray, MapKind>;
+using YamlMapSchemas = std::map<QByteArray, YamlMapSchema>;
 
-class RandomMerges {
+class MergeKeyConfigGenerator {
 public:
-    RandomMerges(std::uint32_t seed, const MapKinds& kinds)
+    MergeKeyConfigGenerator(std::uint32_t seed, const YamlMapSchemas& schemas)
         : m_random(seed)
-        , m_kinds(kinds)
+        , m_schemas(schemas)
     {
     }
 
     /// Generates a map of the kind "top" in flow style. Each member has its own line, so that error locations are
     /// distinguishable.
-    QByteArray text()
+    QByteArray generate()
     {
         m_anchors.clear();
-        m_names = 0;
-        return map("top", 0) + "\n";
+        m_anchorCount = 0;
+        return generateMap("top", 0) + "\n";
     }
 
 private:
-    bool chance(int percent) { return number(100) < percent; }
-    int number(int below) { return static_cast<int>(m_random() % static_cast<unsigned>(below)); }
-    template <class List> const auto& pick(const List& list) { return list[number(static_cast<int>(list.size()))]; }
-
-    QByteArray map(const QByteArray& kind, int depth)
+    bool chance(int percent) { return randomBelow(100) < percent; }
+    int randomBelow(int limit) { return static_cast<int>(m_random() % static_cast<unsigned>(limit)); }
+    template <class List> const auto& pick(const List& list)
     {
-        const auto anchor = chance(40) ? "a" + QByteArray::number(++m_names) : QByteArray();
+        return list[randomBelow(static_cast<int>(list.size()))];
+    }
+
+    QByteArray generateMap(const QByteArray& kind, int depth)
+    {
+        const auto anchor = chance(40) ? "a" + QByteArray::number(++m_anchorCount) : QByteArray();
         QByteArrayList members;
-        for (const auto& [key, values, percent] : m_kinds.at(kind).keys)
+        for (const auto& [key, values, percent] : m_schemas.at(kind).keys)
             if (percent == 100 || chance(depth > 8 ? percent / 4 : percent))
                 members << key + QByteArray(": ") + value(pick(values), depth);
         while (chance(depth == 0 ? 10 : 35))
-            members.insert(number(static_cast<int>(members.size()) + 1), merge(kind, depth));
+            members.insert(randomBelow(static_cast<int>(members.size()) + 1), generateMergeKey(kind, depth));
         if (!members.isEmpty() && chance(1))
             members << QByteArray(pick(members)); // a duplicate key
         if (chance(1))
-            members.insert(number(static_cast<int>(members.size()) + 1), pick(QByteArrayList{"foo: 1", "'<<': {}"}));
+            members.insert(
+                randomBelow(static_cast<int>(members.size()) + 1), pick(QByteArrayList{"foo: 1", "'<<': {}"}));
         if (!anchor.isEmpty())
             m_anchors[kind] << anchor; // added last, because a map cannot refer to itself
         return (anchor.isEmpty() ? "" : "&" + anchor + " ") + "{" + members.join(",\n") + "}";
     }
 
-    QByteArray merge(const QByteArray& kind, int depth)
+    QByteArray generateMergeKey(const QByteArray& kind, int depth)
     {
-        const auto one = [&] {
+        const auto generateSource = [&] {
             const auto& anchors = m_anchors[kind];
-            return anchors.isEmpty() || chance(20) ? map(kind, depth + 2) : "*" + pick(anchors);
+            return anchors.isEmpty() || chance(20) ? generateMap(kind, depth + 2) : "*" + pick(anchors);
         };
         if (chance(70))
-            return "<<: " + one();
-        QByteArrayList several;
-        for (int i = number(4); i > 0; --i)
-            several << one();
-        return "<<: [" + several.join(", ") + "]";
+            return "<<: " + generateSource();
+        QByteArrayList sources;
+        for (int i = randomBelow(4); i > 0; --i)
+            sources << generateSource();
+        return "<<: [" + sources.join(", ") + "]";
     }
 
     /// Returns `text` with each `$name` replaced by a generated map of that kind.
     QByteArray value(QByteArray text, int depth)
     {
-        for (qsizetype at = text.indexOf('$'); at >= 0; at = text.indexOf('$', at)) {
-            auto end = at + 1;
+        for (qsizetype offset = text.indexOf('$'); offset >= 0; offset = text.indexOf('$', offset)) {
+            auto end = offset + 1;
             while (end < text.size() && text[end] >= 'a' && text[end] <= 'z')
                 ++end;
-            const auto name = text.mid(at + 1, end - at - 1);
-            const auto made = name.isEmpty() ? "$" : map(name, depth + 1);
-            text.replace(at, end - at, made);
-            at += made.size();
+            const auto name = text.mid(offset + 1, end - offset - 1);
+            const auto expansion = name.isEmpty() ? "$" : generateMap(name, depth + 1);
+            text.replace(offset, end - offset, expansion);
+            offset += expansion.size();
         }
         return text;
     }
 
     std::mt19937 m_random;
-    const MapKinds& m_kinds;
+    const YamlMapSchemas& m_schemas;
     std::map<QByteArray, QByteArrayList> m_anchors; ///< Anchors defined so far, by map kind.
-    int m_names = 0;
+    int m_anchorCount = 0;
 };
 
-inline const MapKinds& alertmanagerMaps()
+inline const YamlMapSchemas& alertmanagerMapSchemas()
 {
-    static const MapKinds kinds{
+    static const YamlMapSchemas schemas{
         {"top",
             {{{"global", {"$global", "~"}, 50}, {"inhibit_rules", {"[$rule]", "[$rule, $rule]"}, 50},
                 {"route", {"$root"}, 100},
@@ -152,12 +156,12 @@ inline const MapKinds& alertmanagerMaps()
             {{{"weekdays", {"[monday]", "['monday:friday']"}, 50}, {"months", {"['1:3']"}}, {"times", {"[$times]"}}}}},
         {"times", {{{"start_time", {"'01:00'", "'02:00'"}, 95}, {"end_time", {"'03:00'", "'04:00'"}, 95}}}},
     };
-    return kinds;
+    return schemas;
 }
 
-inline const MapKinds& prometheusMaps()
+inline const YamlMapSchemas& prometheusMapSchemas()
 {
-    static const MapKinds kinds{
+    static const YamlMapSchemas schemas{
         {"top",
             {{{"global", {"$global", "~"}, 60}, {"rule_files", {"[/a.yml]", "[/b.yml, '/c*.yml']", "~"}},
                 {"alerting", {"$alerting", "~"}, 50}, {"scrape_configs", {"[$job]", "[$job, $job, $job]"}, 90},
@@ -189,7 +193,7 @@ inline const MapKinds& prometheusMaps()
                 {"metric_relabel_configs", {"[$relabel, $relabel]"}, 15}}}},
         {"params", {{{"a", {"[b]", "[]"}}, {"b", {"[c, d]"}}, {"c", {"[d]"}}}}},
     };
-    return kinds;
+    return schemas;
 }
 
 } // namespace halab::test

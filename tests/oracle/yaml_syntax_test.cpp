@@ -17,83 +17,83 @@ using namespace halab::test;
 
 namespace yaml_syntax {
 
-constexpr char alertmanagerFile[] = "# who is told\n"
-                                    "global: {resolve_timeout: 5m}\n"
-                                    "route:\n"
-                                    "  receiver: r\n"
-                                    "  group_by: [a, 'b']\n"
-                                    "  routes:\n"
-                                    "  - &a\n"
-                                    "    matchers:\n"
-                                    "    - a=b\n"
-                                    "    - \"c=d\"\n"
-                                    "    continue: true # and on\n"
-                                    "  - <<: *a\n"
-                                    "    receiver: é\n"
-                                    "receivers:\n"
-                                    "- name: r\n"
-                                    "- name: é\n"
-                                    "  slack_configs:\n"
-                                    "  - api_url: http://x/y?z\n"
-                                    "    title: |\n"
-                                    "      one\n"
-                                    "\n"
-                                    "      two\n"
-                                    "    text: >-\n"
-                                    "      folded\n"
-                                    "      text\n";
+constexpr char seedAlertmanagerYaml[] = "# who is told\n"
+                                        "global: {resolve_timeout: 5m}\n"
+                                        "route:\n"
+                                        "  receiver: r\n"
+                                        "  group_by: [a, 'b']\n"
+                                        "  routes:\n"
+                                        "  - &a\n"
+                                        "    matchers:\n"
+                                        "    - a=b\n"
+                                        "    - \"c=d\"\n"
+                                        "    continue: true # and on\n"
+                                        "  - <<: *a\n"
+                                        "    receiver: é\n"
+                                        "receivers:\n"
+                                        "- name: r\n"
+                                        "- name: é\n"
+                                        "  slack_configs:\n"
+                                        "  - api_url: http://x/y?z\n"
+                                        "    title: |\n"
+                                        "      one\n"
+                                        "\n"
+                                        "      two\n"
+                                        "    text: >-\n"
+                                        "      folded\n"
+                                        "      text\n";
 
-constexpr char ruleFile[] = "groups:\n"
-                            "- name: g\n"
-                            "  rules:\n"
-                            "  - &r\n"
-                            "    alert: A\n"
-                            "    expr: |\n"
-                            "      up ==\n"
-                            "        0\n"
-                            "    labels: {a: b, 'c': \"d\"}\n"
-                            "  - <<: *r\n"
-                            "    alert: B # second\n";
+constexpr char seedRuleYaml[] = "groups:\n"
+                                "- name: g\n"
+                                "  rules:\n"
+                                "  - &r\n"
+                                "    alert: A\n"
+                                "    expr: |\n"
+                                "      up ==\n"
+                                "        0\n"
+                                "    labels: {a: b, 'c': \"d\"}\n"
+                                "  - <<: *r\n"
+                                "    alert: B # second\n";
 
 /// Corrupts YAML text with random deletions, truncations and insertions.
-class Damage {
+class YamlMutator {
 public:
-    explicit Damage(std::uint32_t seed)
+    explicit YamlMutator(std::uint32_t seed)
         : m_random(seed)
     {
     }
 
-    QByteArray damaged(QByteArray text)
+    QByteArray mutate(QByteArray text)
     {
         static const QByteArrayList pieces{"\t", " ", "  ", "\n", "\r", "\r\n", ":", ": ", "-", "- ", "#", " #", "'",
             "\"", "[", "]", "{", "}", ",", "&a ", "*a", "*b", "!", "!!int ", "!!str ", "|", ">", "%", "%YAML 1.1\n",
             "\n---\n", "\n...\n", "? ", "@", "`", "\\", "\xc2\x85", "\xe2\x80\xa8", "\xef\xbb\xbf", "\x01", "\xff",
             "\xc3", "~", "<<: ", "é", "x"};
-        for (int i = 1 + number(3); i > 0; --i) {
-            const auto at = number(static_cast<int>(text.size()));
-            switch (number(3)) {
+        for (int i = 1 + randomBelow(3); i > 0; --i) {
+            const auto offset = randomBelow(static_cast<int>(text.size()));
+            switch (randomBelow(3)) {
             case 0:
-                text.remove(at, 1 + number(6));
+                text.remove(offset, 1 + randomBelow(6));
                 break;
             case 1:
-                text.truncate(at);
+                text.truncate(offset);
                 break;
             default:
-                text.insert(at, pieces[number(static_cast<int>(pieces.size()))]);
+                text.insert(offset, pieces[randomBelow(static_cast<int>(pieces.size()))]);
             }
         }
-        if (number(10) == 0)
-            text.replace("\n", number(2) == 0 ? "\r\n" : "\r");
+        if (randomBelow(10) == 0)
+            text.replace("\n", randomBelow(2) == 0 ? "\r\n" : "\r");
         return text;
     }
 
 private:
-    int number(int below) { return below <= 0 ? 0 : static_cast<int>(m_random() % static_cast<unsigned>(below)); }
+    int randomBelow(int limit) { return limit <= 0 ? 0 : static_cast<int>(m_random() % static_cast<unsigned>(limit)); }
 
     std::mt19937 m_random;
 };
 
-QByteArray encoded(const QByteArray& text, QStringConverter::Encoding encoding)
+QByteArray encodeWithBom(const QByteArray& text, QStringConverter::Encoding encoding)
 {
     QStringEncoder encoder(encoding, QStringConverter::Flag::WriteBom);
     return encoder(QString::fromUtf8(text));
@@ -101,7 +101,7 @@ QByteArray encoded(const QByteArray& text, QStringConverter::Encoding encoding)
 
 /// Returns a report of the texts that only one of amtool and our parser accepts. Increments `messageMismatches` for
 /// each text on which their messages differ.
-QByteArray verdictsOf(const std::vector<QByteArray>& texts, int& otherWords)
+QByteArray acceptanceDifferences(const std::vector<QByteArray>& texts, int& messageMismatches)
 {
     const QTemporaryDir folder;
     const auto paths = writeConfigs(folder, texts);
@@ -115,7 +115,7 @@ QByteArray verdictsOf(const std::vector<QByteArray>& texts, int& otherWords)
             continue;
         if (theirs == accepted || ours == accepted)
             differences << "--- " + texts[i] + "\n  theirs: " + theirs.toUtf8() + "\n  ours:   " + ours.toUtf8() + "\n";
-        ++otherWords;
+        ++messageMismatches;
     }
     return summary(differences);
 }
@@ -130,72 +130,73 @@ class YamlSyntaxTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("amtool").isEmpty())
+        if (findInstalledProgram("amtool").isEmpty())
             QSKIP("amtool is not installed");
         m_seed = RandomConfig::seed();
         qInfo("seed %u", m_seed);
     }
 
-    void endsAndEncodings()
+    void lineEndingsAndEncodingsMatchUpstream()
     {
-        const QByteArray file = alertmanagerFile;
+        const QByteArray file = seedAlertmanagerYaml;
         std::vector<QByteArray> texts{file.chopped(1), file + "receivers:", file + "templates:", file + "---\n[",
             file + "...\nx: [", file + "# end", file + "  ", file + "\t", file + "\n\n \n", "\xef\xbb\xbf" + file,
             "---\n" + file, "--- \n" + file, "---", "...", "#", " ", "\t", "\n", "\xef\xbb\xbf", "\xff\xfe", "\xff",
             "a", "a:", "-", "?", ":", "[", "{}", "[]", "%YAML 1.1\n---\n" + file, "%YAML 1.2\n---\n" + file,
-            "%TAG ! x\n---\n" + file, encoded(file, QStringConverter::Utf16LE),
-            encoded(file, QStringConverter::Utf16BE), encoded(file, QStringConverter::Utf16LE).chopped(1),
-            encoded(file, QStringConverter::Utf16BE).mid(2), encoded(file, QStringConverter::Utf32LE),
-            encoded(file + "foo: 1\n", QStringConverter::Utf16LE),
-            encoded(file, QStringConverter::Utf16LE) + QByteArray("\x00\xd8", 2),
-            encoded(file, QStringConverter::Utf16LE) + QByteArray("\x00\xdc", 2), QString::fromUtf8(file).toLatin1()};
+            "%TAG ! x\n---\n" + file, encodeWithBom(file, QStringConverter::Utf16LE),
+            encodeWithBom(file, QStringConverter::Utf16BE), encodeWithBom(file, QStringConverter::Utf16LE).chopped(1),
+            encodeWithBom(file, QStringConverter::Utf16BE).mid(2), encodeWithBom(file, QStringConverter::Utf32LE),
+            encodeWithBom(file + "foo: 1\n", QStringConverter::Utf16LE),
+            encodeWithBom(file, QStringConverter::Utf16LE) + QByteArray("\x00\xd8", 2),
+            encodeWithBom(file, QStringConverter::Utf16LE) + QByteArray("\x00\xdc", 2),
+            QString::fromUtf8(file).toLatin1()};
         for (const char* end : {"\r\n", "\r", "\xc2\x85", "\xe2\x80\xa8", "\xe2\x80\xa9"}) {
             auto text = file;
             texts.push_back(text.replace("\n", end));
             texts.push_back(text + "foo: 1");
         }
-        int otherWords = 0;
-        const auto differences = verdictsOf(texts, otherWords);
+        int messageMismatches = 0;
+        const auto differences = acceptanceDifferences(texts, messageMismatches);
         QVERIFY2(differences.isEmpty(), differences.constData());
-        QCOMPARE(otherWords, 0);
+        QCOMPARE(messageMismatches, 0);
     }
 
-    void damagedConfigurationsAreJudgedAlike()
+    void corruptConfigVerdictsMatchUpstream()
     {
-        Damage damage(m_seed);
+        YamlMutator mutator(m_seed);
         std::vector<QByteArray> texts;
         for (int i = 0; i < RandomConfig::cases(1200); ++i) {
-            auto text = damage.damaged(alertmanagerFile);
+            auto text = mutator.mutate(seedAlertmanagerYaml);
             if (!text.contains("!a,")) // a comma ends this tag in libyaml, but not in go-yaml
                 texts.push_back(std::move(text));
         }
-        int otherWords = 0;
-        const auto differences = verdictsOf(texts, otherWords);
+        int messageMismatches = 0;
+        const auto differences = acceptanceDifferences(texts, messageMismatches);
         QVERIFY2(differences.isEmpty(), ("seed " + QByteArray::number(m_seed) + "\n" + differences).constData());
-        const auto most = static_cast<int>(texts.size()) / 50;
-        QVERIFY2(otherWords <= most,
-            ("seed " + QByteArray::number(m_seed) + ": " + QByteArray::number(otherWords)).constData());
+        const auto mismatchesMax = static_cast<int>(texts.size()) / 50;
+        QVERIFY2(messageMismatches <= mismatchesMax,
+            ("seed " + QByteArray::number(m_seed) + ": " + QByteArray::number(messageMismatches)).constData());
     }
 
     /// Upstream parses rule files with go-yaml v3, whose messages differ more, so only acceptance is compared.
-    void damagedRulesAreJudgedAlike()
+    void corruptRuleVerdictsMatchUpstream()
     {
-        if (installed("promtool").isEmpty())
+        if (findInstalledProgram("promtool").isEmpty())
             QSKIP("promtool is not installed");
-        Damage damage(m_seed);
+        YamlMutator mutator(m_seed);
         const auto file = m_folder.filePath("rules.yml");
         for (int i = 0; i < RandomConfig::cases(1200) / 20; ++i) {
-            const auto text = damage.damaged(ruleFile);
+            const auto text = mutator.mutate(seedRuleYaml);
             if (text.contains("expr: !!"))
                 continue; // upstream ignores a tag on an expression
             writeFile(file, text);
-            const auto theirs = run(installed("promtool"), {"check", "rules", file});
+            const auto theirs = run(findInstalledProgram("promtool"), {"check", "rules", file});
             const auto ours = prometheus::readRuleFile(
-                text.toStdString(), file.toStdString(), prometheus::usualRelease(), promql::Semantics::v2_42);
-            const auto said = ours ? QByteArray() : QByteArray::fromStdString(ours.error().message);
+                text.toStdString(), file.toStdString(), prometheus::defaultRelease(), promql::Semantics::v2_42);
+            const auto ourError = ours ? QByteArray() : QByteArray::fromStdString(ours.error().message);
             QVERIFY2((theirs.code == 0) == ours.has_value(),
                 ("seed " + QByteArray::number(m_seed) + "\n" + text + "\n  theirs: " + theirs.err +
-                    "\n  ours:   " + said)
+                    "\n  ours:   " + ourError)
                     .constData());
         }
     }

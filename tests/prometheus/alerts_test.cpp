@@ -59,7 +59,7 @@ class AlertsTest : public QObject {
         bool started = bench.prometheus("prometheus-1", {{"prometheus.yml", alertsConfig}, {"rules.yml", alertsRules}}).has_value();
     };
 
-    static Time nextSlot(Time after) { return evaluationSlot(after, "rules.yml", "core", 5s, usualRelease()) + 5s; }
+    static Time nextSlot(Time after) { return evaluationSlot(after, "rules.yml", "core", 5s, defaultRelease()) + 5s; }
 
 private Q_SLOTS:
     /// A link names what answers: the machine, or the address where a node listens on that alone.
@@ -78,7 +78,7 @@ private Q_SLOTS:
         QFETCH(QString, external);
         QFETCH(QString, link);
         Bench bench;
-        Options options{usualRelease()};
+        Options options{defaultRelease()};
         options.webListenAddresses = {listen.toStdString()};
         options.externalUrl = external.toStdString();
         QVERIFY(bench.prometheus("p",
@@ -264,7 +264,7 @@ groups: [{name: core, rules: [{alert: High, expr: a > 0, keep_firing_for: 20s}]}
     {
         Bench bench;
         const Page& page = bench.page("alertmanager-1", 9093, "");
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.notificationQueueCapacity = 2;
         QVERIFY(bench.prometheus("prometheus-1", {{"prometheus.yml", alertsConfig}, {"rules.yml", R"(
 groups:

@@ -33,7 +33,7 @@ struct Page {
 };
 
 /// Answers as this release.
-inline prometheus::Options like(const char* release) { return prometheus::Options(*prometheus::releaseNamed(release)); }
+inline prometheus::Options like(const char* release) { return prometheus::Options(*prometheus::findRelease(release)); }
 
 class Bench {
 public:
@@ -45,12 +45,12 @@ public:
 
     /// A host with a Prometheus of this configuration, started.
     Status prometheus(const std::string& name, std::map<std::string, std::string> files,
-        prometheus::Options options = prometheus::Options(prometheus::usualRelease()))
+        prometheus::Options options = prometheus::Options(prometheus::defaultRelease()))
     {
         for (auto& [path, text] : files)
             text = text.substr(text.find_first_not_of('\n'));
         world->addHost({.name = name, .publishedPorts = {}, .mountedFiles = std::move(files)});
-        if (options.webListenAddresses == prometheus::Options(prometheus::usualRelease()).webListenAddresses)
+        if (options.webListenAddresses == prometheus::Options(prometheus::defaultRelease()).webListenAddresses)
             options.webListenAddresses = {":9090"}; // of its whole network, as in a lab
         m_options.insert_or_assign(name, options);
         return start(name);

@@ -13,7 +13,7 @@ class ConfigLoadTest : public QObject {
 
 private Q_SLOTS:
     /// Patterns follow Go's path/filepath syntax. Upstream does not start if one is malformed.
-    void patternsOfRuleFiles_data()
+    void expandsRuleFileGlobs_data()
     {
         QTest::addColumn<QString>("pattern");
         QTest::addColumn<int>("groups"); // -1 if the pattern is rejected
@@ -32,7 +32,7 @@ private Q_SLOTS:
         row("*[", -1);
         row("a\\\\", -1);
     }
-    void patternsOfRuleFiles()
+    void expandsRuleFileGlobs()
     {
         QFETCH(QString, pattern);
         QFETCH(int, groups);
@@ -45,10 +45,10 @@ private Q_SLOTS:
                     .mountedFiles = {{"etc/prometheus.conf", "rule_files: [\"" + pattern.toStdString() + "\"]\n"},
                         {"etc/a.yml", rules}, {"etc/b.yml", rules}, {"etc/c.yaml", rules}}})
                 .disk();
-        const auto config = prometheus::loadConfigFile(disk, "etc/prometheus.conf", prometheus::usualRelease());
+        const auto config = prometheus::loadConfigFile(disk, "etc/prometheus.conf", prometheus::defaultRelease());
         QVERIFY2(config.has_value(), config ? "" : config.error().message.c_str());
         const auto loaded =
-            prometheus::loadRuleFiles(disk, *config, prometheus::usualRelease(), promql::Semantics::v2_42);
+            prometheus::loadRuleFiles(disk, *config, prometheus::defaultRelease(), promql::Semantics::v2_42);
         QCOMPARE(loaded ? static_cast<int>(loaded->size()) : -1, groups);
         if (!loaded)
             QCOMPARE(loaded.error().message,
@@ -56,7 +56,7 @@ private Q_SLOTS:
     }
 
     /// Relative paths in a scrape_config_files file are resolved against that file's directory.
-    void jobsOfOtherFiles_data()
+    void loadsScrapeConfigFiles_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("error"); ///< Empty if the file's job loads as the second job.
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QTest::newRow("no such key") << "global: {}\n"
                                      << "field global not found in type config.ScrapeConfigs";
     }
-    void jobsOfOtherFiles()
+    void loadsScrapeConfigFiles()
     {
         QFETCH(QString, file);
         QFETCH(QString, error);
@@ -83,7 +83,7 @@ private Q_SLOTS:
                              "[{job_name: a}]\n"},
                             {"etc/jobs/b.yml", file.toStdString()}}})
                 .disk();
-        const auto& traits = *prometheus::releaseNamed("3.5");
+        const auto& traits = *prometheus::findRelease("3.5");
         const auto config = prometheus::loadConfigFile(disk, "etc/p.yml", traits);
         if (!config) {
             QVERIFY2(!error.isEmpty() && config.error().message.find(error.toStdString()) != std::string::npos,
@@ -99,7 +99,7 @@ private Q_SLOTS:
     }
 
     /// Without the warning, both servers of a pair would silently get the same label.
-    void variablesThatStayAsTheyAreWritten_data()
+    void warnsAboutUnexpandedLabelVariable_data()
     {
         QTest::addColumn<QString>("value");
         QTest::addColumn<bool>("isExpanded"); ///< Expanded by the feature flag, or by default in 3.5.
@@ -108,13 +108,13 @@ private Q_SLOTS:
         QTest::newRow("with the feature") << "${HOSTNAME}" << true << false;
         QTest::newRow("no variable") << "a$$b 5$" << false << false;
     }
-    void variablesThatStayAsTheyAreWritten()
+    void warnsAboutUnexpandedLabelVariable()
     {
         QFETCH(QString, value);
         QFETCH(bool, isExpanded);
         QFETCH(bool, isTold);
         Bench bench;
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.environment["HOSTNAME"] = "p";
         if (isExpanded)
             options.features = {"expand-external-labels"};
@@ -130,8 +130,8 @@ private Q_SLOTS:
                 options));
             QVERIFY(modern.data("p", "/api/v1/status/config")["yaml"].text().find("replica: p") != std::string::npos);
         }
-        const auto* told = bench.find(kind::log, "label", "replica");
-        QCOMPARE(told != nullptr && told->fieldText("level") == "warn", isTold);
+        const auto* logEvent = bench.find(kind::log, "label", "replica");
+        QCOMPARE(logEvent != nullptr && logEvent->fieldText("level") == "warn", isTold);
     }
 };
 

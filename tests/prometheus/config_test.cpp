@@ -61,7 +61,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, yaml);
         QFETCH(QString, error);
-        const auto config = readConfig(yaml.toStdString(), "p.yml", usualRelease());
+        const auto config = readConfig(yaml.toStdString(), "p.yml", defaultRelease());
         QVERIFY(!config);
         QCOMPARE(QString::fromStdString(config.error().toString()), error);
     }
@@ -69,7 +69,7 @@ private Q_SLOTS:
     void fillsDefaults()
     {
         const auto config =
-            readConfig("global:\nscrape_configs:\n- job_name: a\n  scrape_interval: 5s\n", "p.yml", usualRelease());
+            readConfig("global:\nscrape_configs:\n- job_name: a\n  scrape_interval: 5s\n", "p.yml", defaultRelease());
         QVERIFY(config.has_value());
         QCOMPARE(config->global.scrapeInterval, Duration(std::chrono::minutes{1}));
         const ScrapeConfig& job = config->scrapeConfigs.at(0);
@@ -84,10 +84,10 @@ private Q_SLOTS:
         const std::string text = "tracing: {endpoint: 'a:1'}\nremote_write: [{url: 'http://a'}]\n"
                                  "scrape_configs:\n- job_name: a\n  ec2_sd_configs: [{region: x}]\n";
         std::vector<std::string> places;
-        QVERIFY(readConfig(text, "p.yml", *releaseNamed("3.5"), &places));
+        QVERIFY(readConfig(text, "p.yml", *findRelease("3.5"), &places));
         QCOMPARE(places, (std::vector<std::string>{"p.yml:1: tracing", "p.yml:5: ec2_sd_configs"}));
-        QVERIFY(readConfigPassingOver(
-            text + "  kubernetes_sd_configs: [{role: pod}]\notlp: {foo: 1}\n", "p.yml", places, usualRelease()));
+        QVERIFY(readConfigSkippingUnsupported(
+            text + "  kubernetes_sd_configs: [{role: pod}]\notlp: {foo: 1}\n", "p.yml", places, defaultRelease()));
         QCOMPARE(places, (std::vector<std::string>{"p.yml:1: tracing", "p.yml:2: remote_write", "p.yml:5: ec2_sd_configs",
                              "p.yml:6: kubernetes_sd_configs", "p.yml:7: otlp"}));
     }
@@ -109,9 +109,9 @@ scrape_configs:
   params: {a: [b c]}
   static_configs: [{targets: ['x:1', 'y:2'], labels: {env: lab}}]
 )",
-            "p.yml", usualRelease());
+            "p.yml", defaultRelease());
         QVERIFY2(config.has_value(), config ? "" : config.error().message.c_str());
-        QCOMPARE(QString::fromStdString(printConfig(*config, usualRelease())), QString(R"(global:
+        QCOMPARE(QString::fromStdString(printConfig(*config, defaultRelease())), QString(R"(global:
   scrape_interval: 1m
   scrape_timeout: 10s
   evaluation_interval: 1m
@@ -162,9 +162,9 @@ scrape_configs:
         const auto first =
             readConfig("global: {scrape_interval: 30s}\nscrape_configs: [{job_name: a, relabel_configs: "
                        "[{source_labels: [__address__], regex: '.*', action: drop}], sample_limit: 5}]\n",
-                "p.yml", usualRelease());
+                "p.yml", defaultRelease());
         QVERIFY(first.has_value());
-        const auto second = readConfig(printConfig(*first, usualRelease()), "q.yml", usualRelease());
+        const auto second = readConfig(printConfig(*first, defaultRelease()), "q.yml", defaultRelease());
         QVERIFY2(second.has_value(), second ? "" : second.error().message.c_str());
         QVERIFY(*first == *second);
     }

@@ -12,7 +12,7 @@ namespace halab::test {
 
 /// Formats a target as DiscoveryBench::targets() does: the labels "a=1" and "b=2" give `address {PREFIXa="1",
 /// PREFIXb="2"}`.
-inline QString meta(const QString& address, const QString& prefix, const QStringList& labels)
+inline QString formatDiscoveredTarget(const QString& address, const QString& prefix, const QStringList& labels)
 {
     QStringList out;
     for (const QString& label : labels)
@@ -25,14 +25,14 @@ public:
     using Files = std::map<std::string, std::string>;
 
     explicit DiscoveryBench(
-        Files files = {}, prometheus::Options options = prometheus::Options(prometheus::usualRelease()))
+        Files files = {}, prometheus::Options options = prometheus::Options(prometheus::defaultRelease()))
         : m_options(std::move(options))
     {
         bench.world->addHost({.name = "prometheus", .publishedPorts = {}, .mountedFiles = std::move(files)});
         m_client.emplace(host());
         m_services.emplace(prometheus::Services{host(), m_options, m_head, m_engine, metrics, *m_client, m_causes});
-        manager.emplace(
-            *m_services, "scrape", [this](const prometheus::TargetGroups& groups) { handedOn.push_back(groups); });
+        manager.emplace(*m_services, "scrape",
+            [this](const prometheus::TargetGroups& groups) { publishedUpdates.push_back(groups); });
         manager->start(5s);
     }
     ~DiscoveryBench() { manager.reset(); }
@@ -40,7 +40,7 @@ public:
     Host& host() { return *bench.world->host("prometheus"); }
 
     /// Configures a single job, "node", that uses `discoveries`.
-    void want(const prometheus::Discoveries& discoveries)
+    void configureJob(const prometheus::Discoveries& discoveries)
     {
         std::map<std::string, prometheus::WantedTargets> jobs;
         jobs["node"] = {{}, discoveries};
@@ -51,9 +51,9 @@ public:
     QStringList targets(const std::string& job = "node") const
     {
         QStringList out;
-        if (handedOn.empty() || !handedOn.back().contains(job))
+        if (publishedUpdates.empty() || !publishedUpdates.back().contains(job))
             return out;
-        for (const prometheus::TargetGroup& group : handedOn.back().at(job))
+        for (const prometheus::TargetGroup& group : publishedUpdates.back().at(job))
             for (const std::string& address : group.targets)
                 out << QString::fromStdString(address + " " + group.labels.toString());
         out.sort();
@@ -62,7 +62,7 @@ public:
 
     Bench bench;
     exposition::Registry metrics;
-    std::vector<prometheus::TargetGroups> handedOn;
+    std::vector<prometheus::TargetGroups> publishedUpdates;
     std::optional<prometheus::Discovery> manager;
 
 private:

@@ -11,17 +11,17 @@ using namespace halab::test;
 
 namespace {
 
-const char oneNode[] = R"([{"targets": ["node-1:9100"], "labels": {"env": "lab"}}])";
-const char noNode[] = "[]";
+const char oneTargetJson[] = R"([{"targets": ["node-1:9100"], "labels": {"env": "lab"}}])";
+const char noTargetsJson[] = "[]";
 
-Discoveries inFiles(std::vector<std::string> patterns, Duration interval = 5min)
+Discoveries fileSdConfig(std::vector<std::string> patterns, Duration interval = 5min)
 {
     Discoveries out;
     out.files.push_back({std::move(patterns), interval});
     return out;
 }
 
-Discoveries fromServer(const std::string& url, Duration interval = 60s)
+Discoveries httpSdConfig(const std::string& url, Duration interval = 60s)
 {
     Discoveries out;
     out.http.push_back({url, interval, {}});
@@ -34,11 +34,11 @@ class DiscoveryTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void followsFiles()
+    void tracksFileChanges()
     {
-        DiscoveryBench bench(DiscoveryBench::Files{{"targets/a.json", oneNode}});
+        DiscoveryBench bench(DiscoveryBench::Files{{"targets/a.json", oneTargetJson}});
         const QString first = R"(node-1:9100 {__meta_filepath="targets/a.json", env="lab"})";
-        bench.want(inFiles({"targets/*.json", "targets/*.yml"}));
+        bench.configureJob(fileSdConfig({"targets/*.json", "targets/*.yml"}));
         bench.bench.pass(6s);
         QCOMPARE(bench.targets(), QStringList(first));
 
@@ -61,22 +61,22 @@ private Q_SLOTS:
         QVERIFY(bench.metrics.write().find("prometheus_sd_file_read_errors_total 1\n") != std::string::npos);
 
         // Emptying or removing a file removes its targets.
-        QVERIFY(bench.host().disk().replace("targets/a.json", noNode));
+        QVERIFY(bench.host().disk().replace("targets/a.json", noTargetsJson));
         QVERIFY(bench.host().disk().remove("targets/b.yml"));
         bench.bench.pass(5s);
         QCOMPARE(bench.targets(), QStringList());
         QVERIFY(bench.bench.find(kind::targetsGone, "source", "targets/b.yml"));
     }
 
-    void handsOnOnlyWhatChanged()
+    void publishesOnlyOnChange()
     {
-        DiscoveryBench bench(DiscoveryBench::Files{{"targets/a.json", oneNode}});
-        bench.want(inFiles({"targets/*.json"}, 5s));
+        DiscoveryBench bench(DiscoveryBench::Files{{"targets/a.json", oneTargetJson}});
+        bench.configureJob(fileSdConfig({"targets/*.json"}, 5s));
         bench.bench.pass(60s);
-        QCOMPARE(bench.handedOn.size(), std::size_t(1));
+        QCOMPARE(bench.publishedUpdates.size(), std::size_t(1));
     }
 
-    void readsLists_data()
+    void parsesJsonTargetLists_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("error"); ///< Empty if the list is valid.
@@ -101,46 +101,46 @@ private Q_SLOTS:
         QTest::newRow("cut") << QByteArray("[1, ") << "unexpected end of JSON input";
         QTest::newRow("empty") << QByteArray("") << "unexpected end of JSON input";
     }
-    void readsLists()
+    void parsesJsonTargetLists()
     {
         QFETCH(QByteArray, text);
         QFETCH(QString, error);
-        const auto read = readJsonTargets(text.toStdString(), false);
-        QCOMPARE(read ? QString() : QString::fromStdString(read.error().message), error);
+        const auto parsed = readJsonTargets(text.toStdString(), false);
+        QCOMPARE(parsed ? QString() : QString::fromStdString(parsed.error().message), error);
     }
 
-    void readsYamlLists()
+    void parsesYamlTargetLists()
     {
-        const auto read = readYamlTargets("- targets: [a, b]\n  labels: {zone: x}\n", "t.yml", false);
-        QVERIFY(read);
-        QCOMPARE(read->size(), std::size_t(1));
-        QCOMPARE(read->front().targets, (std::vector<std::string>{"a", "b"}));
+        const auto parsed = readYamlTargets("- targets: [a, b]\n  labels: {zone: x}\n", "t.yml", false);
+        QVERIFY(parsed);
+        QCOMPARE(parsed->size(), std::size_t(1));
+        QCOMPARE(parsed->front().targets, (std::vector<std::string>{"a", "b"}));
         QVERIFY(readYamlTargets("", "t.yml", false));
         QVERIFY(!readYamlTargets("- targets: [a]\n  labels: {a-b: c}\n", "t.yml", false));
         // UTF-8 label names, as in 3.0 and later
         QVERIFY(readYamlTargets("- targets: [a]\n  labels: {a-b: c}\n", "t.yml", true));
-        const auto wrong = readYamlTargets("- targets: [x]\n  foo: 1\n", "t.yml", false);
-        QVERIFY(!wrong);
-        QVERIFY(
-            wrong.error().message.starts_with("yaml: unmarshal errors:\n  line 2: field foo not found in type struct"));
+        const auto invalid = readYamlTargets("- targets: [x]\n  foo: 1\n", "t.yml", false);
+        QVERIFY(!invalid);
+        QVERIFY(invalid.error().message.starts_with(
+            "yaml: unmarshal errors:\n  line 2: field foo not found in type struct"));
     }
 
-    void asksServers()
+    void pollsHttpEndpoint()
     {
         DiscoveryBench bench;
-        Page& page = bench.bench.page("inventory", 80, oneNode);
+        Page& page = bench.bench.page("inventory", 80, oneTargetJson);
         page.contentType = "application/json; charset=utf-8";
-        bench.want(fromServer("http://inventory/list?dc=1", 10s));
+        bench.configureJob(httpSdConfig("http://inventory/list?dc=1", 10s));
         bench.bench.pass(6s);
-        const QStringList known{
+        const QStringList expected{
             QString("node-1:9100 {__meta_url=\"%1\", env=\"lab\"}").arg("http://inventory/list?dc=1")};
-        QCOMPARE(bench.targets(), known);
+        QCOMPARE(bench.targets(), expected);
         QCOMPARE(page.requests.size(), std::size_t(1));
         QCOMPARE(page.requests[0].headers.value("X-Prometheus-Refresh-Interval-Seconds"), std::string("10"));
         QCOMPARE(page.requests[0].headers.value("Accept"), std::string("application/json"));
 
         // After any failure, the last valid response stays in effect.
-        page.body = noNode;
+        page.body = noTargetsJson;
         page.status = 500;
         bench.bench.pass(10s);
         QVERIFY(
@@ -149,7 +149,7 @@ private Q_SLOTS:
         page.contentType = "text/html";
         bench.bench.pass(10s);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "unsupported content type \"text/html\""));
-        QCOMPARE(bench.targets(), known);
+        QCOMPARE(bench.targets(), expected);
         QVERIFY(bench.metrics.write().find("prometheus_sd_http_failures_total 2\n") != std::string::npos);
 
         page.contentType = "application/json";
@@ -158,25 +158,25 @@ private Q_SLOTS:
     }
 
     /// Two jobs with the same source send one request, and a reload retains the targets of unchanged sources.
-    void sharesSourcesAndKeepsThem()
+    void sharesSourcesAcrossJobsAndReloads()
     {
         DiscoveryBench bench;
-        Page& page = bench.bench.page("inventory", 80, oneNode);
+        Page& page = bench.bench.page("inventory", 80, oneTargetJson);
         page.contentType = "application/json";
-        const Discoveries same = fromServer("http://inventory/");
-        const std::map<std::string, WantedTargets> both{{"a", {{}, same}}, {"b", {{{{"static:1"}, {}}}, same}}};
-        bench.manager->apply(both);
+        const Discoveries shared = httpSdConfig("http://inventory/");
+        const std::map<std::string, WantedTargets> jobs{{"a", {{}, shared}}, {"b", {{{{"static:1"}, {}}}, shared}}};
+        bench.manager->apply(jobs);
         bench.bench.pass(6s);
         QCOMPARE(page.requests.size(), std::size_t(1));
         QCOMPARE(bench.targets("a").size(), 1);
         QCOMPARE(bench.targets("b").size(), 2);
 
         page.status = 500;
-        bench.want(same);
+        bench.configureJob(shared);
         bench.bench.pass(6s);
         QCOMPARE(page.requests.size(), std::size_t(1));
         QCOMPARE(bench.targets("node").size(), 1);
-        bench.want({});
+        bench.configureJob({});
         bench.bench.pass(6s);
         QCOMPARE(bench.targets("node").size(), 0);
     }

@@ -11,7 +11,7 @@ using namespace halab::test;
 
 namespace {
 
-Discoveries behind(const std::string& name, const std::string& type, long long port = 9100)
+Discoveries dnsSdConfig(const std::string& name, const std::string& type, long long port = 9100)
 {
     Discoveries out;
     out.dns.push_back({{name}, type, port, 10s});
@@ -19,17 +19,17 @@ Discoveries behind(const std::string& name, const std::string& type, long long p
 }
 
 /// A DNS server on its own simulated host. It registers itself in the resolv.conf of the fixture's Prometheus.
-class NameServer {
+class SimulatedDnsServer {
 public:
-    explicit NameServer(DiscoveryBench& bench)
+    explicit SimulatedDnsServer(DiscoveryBench& bench)
     {
         Host& host = bench.bench.world->addHost({.name = "ns", .publishedPorts = {}, .mountedFiles = {}});
         m_socket =
-            std::move(*host.network().bindDatagrams({{}, 53}, [this](SocketAddress from, std::string_view question) {
-                ++asked;
-                if (isSilent)
+            std::move(*host.network().bindDatagrams({{}, 53}, [this](SocketAddress from, std::string_view query) {
+                ++queryCount;
+                if (dropsQueries)
                     return;
-                m_socket->send(from, answerTo(question, records));
+                m_socket->send(from, makeDnsResponse(query, records));
             }));
         const std::string conf = "# made for a test\nnameserver " + host.network().ownAddress().toString() +
             "\nsearch lab.example example\noptions ndots:2\n";
@@ -37,9 +37,9 @@ public:
             qFatal("no resolv.conf");
     }
 
-    std::vector<NamedRecord> records;
-    int asked = 0;
-    bool isSilent = false;
+    std::vector<NamedDnsRecord> records;
+    int queryCount = 0;
+    bool dropsQueries = false;
 
 private:
     std::unique_ptr<DatagramSocket> m_socket;
@@ -50,7 +50,7 @@ private:
 class DnsDiscoveryTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void readsEachType_data()
+    void discoversEachRecordType_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QStringList>("targets");
@@ -71,35 +71,37 @@ private Q_SLOTS:
             << QStringList{
                    R"(web.example:8080 {__meta_dns_name="all.example", __meta_dns_srv_record_port="8080", __meta_dns_srv_record_target="web.example."})"};
     }
-    void readsEachType()
+    void discoversEachRecordType()
     {
         QFETCH(QString, type);
         QFETCH(QStringList, targets);
         DiscoveryBench bench;
-        NameServer server(bench);
-        using dns::Type;
-        for (const dns::Record& record : {dns::Record{Type::A, "10.0.0.1"}, dns::Record{Type::A, "10.0.0.2"},
-                 dns::Record{Type::AAAA, "fd00::1"}, dns::Record{Type::MX, "mail.example"},
-                 dns::Record{Type::NS, "ns.example"}, dns::Record{Type::SRV, "web.example", 8080}})
+        SimulatedDnsServer server(bench);
+        using dns::DnsRecordType;
+        for (const dns::DnsRecord& record : {dns::DnsRecord{DnsRecordType::A, "10.0.0.1"},
+                 dns::DnsRecord{DnsRecordType::A, "10.0.0.2"}, dns::DnsRecord{DnsRecordType::AAAA, "fd00::1"},
+                 dns::DnsRecord{DnsRecordType::MX, "mail.example"}, dns::DnsRecord{DnsRecordType::NS, "ns.example"},
+                 dns::DnsRecord{DnsRecordType::SRV, "web.example", 8080}})
             server.records.push_back({"all.example", record});
-        bench.want(behind("all.example", type.toStdString()));
+        bench.configureJob(dnsSdConfig("all.example", type.toStdString()));
         bench.bench.pass(6s);
         QCOMPARE(bench.targets(), targets);
     }
 
-    void keepsWhatItKnewWhileNobodyAnswers()
+    void retainsTargetsWhileServerIsUnresponsive()
     {
         DiscoveryBench bench;
-        NameServer server(bench);
-        server.records = {{"members.lab.example", {dns::Type::A, "10.0.0.1"}}}; // found by the first search domain
-        bench.want(behind("members", "A", 9093));
+        SimulatedDnsServer server(bench);
+        server.records = {
+            {"members.lab.example", {dns::DnsRecordType::A, "10.0.0.1"}}}; // found by the first search domain
+        bench.configureJob(dnsSdConfig("members", "A", 9093));
         bench.bench.pass(6s);
-        const QStringList known{R"(10.0.0.1:9093 {__meta_dns_name="members"})"};
-        QCOMPARE(bench.targets(), known);
+        const QStringList expected{R"(10.0.0.1:9093 {__meta_dns_name="members"})"};
+        QCOMPARE(bench.targets(), expected);
 
-        server.isSilent = true;
+        server.dropsQueries = true;
         bench.bench.pass(20s);
-        QCOMPARE(bench.targets(), known);
+        QCOMPARE(bench.targets(), expected);
         const Event* failed = bench.bench.find(kind::discoveryFailed, "source", "members");
         QVERIFY(failed);
         QCOMPARE(failed->fieldText("error"),
@@ -107,13 +109,13 @@ private Q_SLOTS:
                 "could not resolve \"members\": all servers responded with errors to at least one search domain"));
 
         // NXDOMAIN is a valid response, so it removes the targets.
-        server.isSilent = false;
+        server.dropsQueries = false;
         server.records.clear();
         bench.bench.pass(20s);
         QCOMPARE(bench.targets(), QStringList());
     }
 
-    void knowsTheLabsHosts()
+    void resolvesLabHostsWithoutNameServer()
     {
         DiscoveryBench bench;
         QStringList addresses, services;
@@ -122,16 +124,16 @@ private Q_SLOTS:
                 {.name = name, .publishedPorts = {}, .mountedFiles = {}, .aliases = {{.name = "alertmanager"}}});
             bench.bench.page(name, 9093, "");
             const QString host = QString::fromStdString(name);
-            addresses << meta(
+            addresses << formatDiscoveredTarget(
                 QString::fromStdString(bench.bench.world->host(name)->network().ownAddress().toString()) + ":9093",
                 "__meta_dns_", {"name=alertmanager"});
-            services << meta(host + ":9093", "__meta_dns_",
+            services << formatDiscoveredTarget(host + ":9093", "__meta_dns_",
                 {"name=_web._tcp.alertmanager", "srv_record_port=9093", "srv_record_target=" + host + "."});
         }
-        bench.want(behind("alertmanager", "A", 9093));
+        bench.configureJob(dnsSdConfig("alertmanager", "A", 9093));
         bench.bench.pass(6s);
         QCOMPARE(bench.targets(), addresses);
-        bench.want(behind("_web._tcp.alertmanager", "SRV"));
+        bench.configureJob(dnsSdConfig("_web._tcp.alertmanager", "SRV"));
         bench.bench.pass(6s);
         QCOMPARE(bench.targets(), services);
     }

@@ -28,34 +28,34 @@ const char containerList[] = R"([
 class DockerDiscoveryTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void readsContainers_data()
+    void buildsTargetsFromContainers_data()
     {
         QTest::addColumn<bool>("isNew"); ///< Selects the behaviour of 3.0 and later.
         QTest::addColumn<QStringList>("addresses");
         QTest::newRow("2.42") << false << QStringList{"172.18.0.2:80", "172.19.0.2:80", "myself"};
         QTest::newRow("3.5") << true << QStringList{"172.19.0.2:80", "172.19.0.2:99", "myself"};
     }
-    void readsContainers()
+    void buildsTargetsFromContainers()
     {
         QFETCH(bool, isNew);
         QFETCH(QStringList, addresses);
-        QStringList read;
+        QStringList actual;
         for (const TargetGroup& group :
             dockerTargets(*json::parse(containerList), *json::parse(networkList), {99, "myself", isNew, isNew}))
-            read << QString::fromStdString(group.targets.front());
-        read.sort();
-        QCOMPARE(read, addresses);
+            actual << QString::fromStdString(group.targets.front());
+        actual.sort();
+        QCOMPARE(actual, addresses);
     }
 
-    void asksTheDaemon()
+    void pollsDaemonAndRetainsTargetsOnError()
     {
         DiscoveryBench bench;
-        std::vector<std::string> asked;
+        std::vector<std::string> requests;
         bool isBroken = false;
         Host& daemon = bench.bench.world->addHost({.name = "docker", .publishedPorts = {}, .mountedFiles = {}});
-        const auto server =
-            http::Server::listen(daemon, {{}, 2375}, [&](const http::Request& request, const http::Responder& to) {
-                asked.push_back(request.method + " " + request.path + (request.query.empty() ? "" : "?") +
+        const auto server = http::Server::listen(
+            daemon, {{}, 2375}, [&](const http::Request& request, const http::Responder& responder) {
+                requests.push_back(request.method + " " + request.path + (request.query.empty() ? "" : "?") +
                     percentDecode(request.query));
                 http::Response response;
                 response.headers.set("Api-Version", "1.43");
@@ -63,25 +63,25 @@ private Q_SLOTS:
                 response.body = isBroken                  ? R"({"message": "out of order"})"
                     : request.path.ends_with("/networks") ? networkList
                                                           : containerList;
-                to.send(std::move(response));
+                responder.send(std::move(response));
             });
         QVERIFY(server);
-        Discoveries wanted;
+        Discoveries discoveries;
         DockerDiscovery docker;
         docker.host = "tcp://docker:2375";
         docker.filters = {{"label", {"b", "a=1"}}, {"status", {"running"}}};
         docker.refreshInterval = 10s;
-        wanted.docker.push_back(docker);
-        bench.want(wanted);
+        discoveries.docker.push_back(docker);
+        bench.configureJob(discoveries);
         bench.bench.pass(6s);
-        QCOMPARE(asked,
+        QCOMPARE(requests,
             (std::vector<std::string>{"HEAD /_ping",
                 R"(GET /v1.43/containers/json?filters={"label":{"a=1":true,"b":true},"status":{"running":true}})",
                 "GET /v1.43/networks"}));
-        const QStringList known = bench.targets();
-        QCOMPARE(known.size(), 3);
-        QCOMPARE(known.front(),
-            meta("172.18.0.2:80", "__meta_docker_",
+        const QStringList targets = bench.targets();
+        QCOMPARE(targets.size(), 3);
+        QCOMPARE(targets.front(),
+            formatDiscoveredTarget("172.18.0.2:80", "__meta_docker_",
                 {"container_id=c1", "container_label_com_docker_compose_service=web", "container_name=/web",
                     "container_network_mode=lab", "network_id=n1", "network_ingress=false", "network_internal=false",
                     "network_ip=172.18.0.2", "network_label_a_b=c", "network_name=lab", "network_scope=local",
@@ -91,16 +91,16 @@ private Q_SLOTS:
         bench.bench.pass(10s);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error",
             "error while listing containers: Error response from daemon: out of order"));
-        QCOMPARE(bench.targets(), known);
+        QCOMPARE(bench.targets(), targets);
     }
 
     /// The Docker socket belongs to the real machine, so a lab must not reach it.
-    void findsNoSocketInALab()
+    void cannotReachUnixSocketFromLab()
     {
         DiscoveryBench bench;
-        Discoveries wanted;
-        wanted.docker.emplace_back().host = "unix:///var/run/docker.sock";
-        bench.want(wanted);
+        Discoveries discoveries;
+        discoveries.docker.emplace_back().host = "unix:///var/run/docker.sock";
+        bench.configureJob(discoveries);
         bench.bench.pass(6s);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error",
             "error while listing containers: Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is "

@@ -11,7 +11,7 @@ class ExternalLabelsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    static void values_data()
+    static void expandsEnvironmentVariables_data()
     {
         QTest::addColumn<std::string>("text");
         QTest::addColumn<std::string>("value");
@@ -37,22 +37,22 @@ private Q_SLOTS:
         row("plain", "plain");
     }
 
-    static void values()
+    static void expandsEnvironmentVariables()
     {
         QFETCH(std::string, text);
         QFETCH(std::string, value);
         QFETCH(std::string, missing);
         const auto world = halab::makeSimulatedWorld();
         auto& host = world->addHost({.name = "prometheus-1", .publishedPorts = {}, .mountedFiles = {}});
-        std::string told;
+        std::string loggedNames;
         world->trace().subscribe([&](const Event& event) {
             if (event.fieldText("msg") == "Empty environment variable")
-                told += event.fieldText("name") + " ";
+                loggedNames += event.fieldText("name") + " ";
         });
         const auto labels = halab::prometheus::expandExternalLabels(
             Labels{{"replica", text}}, {{"REPLICA", "a"}, {"EMPTY", ""}}, host.trace());
         QCOMPARE(std::string(labels.get("replica")), value);
-        QCOMPARE(told, missing);
+        QCOMPARE(loggedNames, missing);
     }
 };
 

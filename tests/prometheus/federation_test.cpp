@@ -127,7 +127,7 @@ scrape_configs:
     {
         Bench bench;
         bench.page("page", 80, "a 1\n");
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.features = {"extra-scrape-metrics"};
         QVERIFY(bench.prometheus("p", {{"prometheus.yml", scraping}}, options));
         QVERIFY(bench.await(kind::scrapeOk, "to", "page", 20s));

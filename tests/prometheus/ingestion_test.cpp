@@ -15,14 +15,14 @@ namespace {
 struct Scraper {
     std::unique_ptr<World> world = makeSimulatedWorld({});
     Host& host = world->addHost({.name = "p", .publishedPorts = {}, .mountedFiles = {}});
-    Options options{usualRelease()};
+    Options options{defaultRelease()};
     tsdb::Head head;
     promql::Engine engine{promql::EngineOptions{.semantics = promql::Semantics::v2_42}};
     exposition::Registry registry;
     http::Client client{host};
     ScrapeCauses causes;
     Services services{host, options, head, engine, registry, client, causes};
-    ScrapeMetrics metrics{registry, usualRelease()};
+    ScrapeMetrics metrics{registry, defaultRelease()};
     ScrapeConfig config;
     std::unique_ptr<Ingestion> ingestion;
     std::int64_t t = unixMilliseconds(host.clock().now());
@@ -33,7 +33,7 @@ struct Scraper {
         config.honorLabels = true; // the target adds nothing that a series does not have already
         config.scrapeInterval = config.scrapeTimeout = 10s;
         change(config);
-        const auto built = buildTarget(config, {}, "i:80", usualRelease());
+        const auto built = buildTarget(config, {}, "i:80", defaultRelease());
         ingestion = std::make_unique<Ingestion>(services, metrics, std::make_shared<ScrapeConfig>(config), built->target,
             std::make_shared<ScrapeCache>());
     }

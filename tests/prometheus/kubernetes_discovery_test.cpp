@@ -14,70 +14,71 @@ using namespace halab::test;
 
 namespace {
 
-const QString podForm = R"({"metadata": {"name": "%1", "namespace": "shop", "resourceVersion": "7"},
+const QString podTemplate = R"({"metadata": {"name": "%1", "namespace": "shop", "resourceVersion": "7"},
  "spec": {"containers": [{"name": "c", "env": [{"name": "SECRET"}], "ports": [{"name": "metrics", "containerPort": 9102, "protocol": "TCP"}]}]},
  "status": {"phase": "Running", "podIP": "%2"}})";
-const QString listForm = R"({"kind": "PodList", "metadata": {"resourceVersion": "7"}, "items": [%1]})";
-const QString lineForm = R"({"type": "%1", "object": %2})";
+const QString podListTemplate = R"({"kind": "PodList", "metadata": {"resourceVersion": "7"}, "items": [%1]})";
+const QString watchEventTemplate = R"({"type": "%1", "object": %2})";
 
-std::string pod(const QString& name, const QString& ip)
+std::string podJson(const QString& name, const QString& ip)
 {
-    return podForm.arg(name, ip).replace('\n', "").toStdString();
+    return podTemplate.arg(name, ip).replace('\n', "").toStdString();
 }
 
 /// Returns one event line of a watch response.
 std::string watchLine(const QString& type, const std::string& object)
 {
-    return lineForm.arg(type, QString::fromStdString(object)).toStdString() + "\n";
+    return watchEventTemplate.arg(type, QString::fromStdString(object)).toStdString() + "\n";
 }
 
 /// A fake API server that lists pods, and holds each watch request open until finishWatch() is called.
-class ClusterApi {
+class FakeApiServer {
 public:
-    explicit ClusterApi(Bench& bench)
+    explicit FakeApiServer(Bench& bench)
     {
         Host& host = bench.world->addHost({.name = "api", .publishedPorts = {}, .mountedFiles = {}});
-        m_server =
-            std::move(*http::Server::listen(host, {{}, 6443}, [this](const http::Request& request, http::Responder to) {
-                asked.push_back(request.path + "?" + percentDecode(request.query));
+        m_server = std::move(
+            *http::Server::listen(host, {{}, 6443}, [this](const http::Request& request, http::Responder responder) {
+                requestedUrls.push_back(request.path + "?" + percentDecode(request.query));
                 if (request.query.find("watch=true") != std::string::npos) {
-                    m_watches.push_back(std::move(to));
+                    m_watches.push_back(std::move(responder));
                     return;
                 }
-                if (!forbidden.empty() && request.path.find("/namespaces/" + forbidden + "/") != std::string::npos)
-                    return answer(to, 403, R"({"message": "pods is forbidden"})");
-                answer(to, status, listForm.arg(QString::fromStdString(pods)).toStdString());
+                if (!forbiddenNamespace.empty() &&
+                    request.path.find("/namespaces/" + forbiddenNamespace + "/") != std::string::npos)
+                    return respond(responder, 403, R"({"message": "pods is forbidden"})");
+                respond(responder, listStatus, podListTemplate.arg(QString::fromStdString(pods)).toStdString());
             }));
     }
 
     /// Completes the most recent watch request with `events` as its body.
-    void tell(const std::string& events, int code = 200)
+    void finishWatch(const std::string& events, int code = 200)
     {
-        answer(m_watches.back(), code, events);
+        respond(m_watches.back(), code, events);
         m_watches.pop_back();
     }
 
     /// The items of the pod list, as comma-separated JSON objects.
     std::string pods;
-    std::string forbidden; ///< List requests for this namespace get status 403.
-    int status = 200;
-    std::vector<std::string> asked;
+    std::string forbiddenNamespace; ///< List requests for this namespace get status 403.
+    int listStatus = 200;
+    std::vector<std::string> requestedUrls;
 
 private:
-    static void answer(const http::Responder& to, int code, std::string body)
+    static void respond(const http::Responder& responder, int code, std::string body)
     {
         http::Response response;
         response.status = code;
         response.headers.set("Content-Type", "application/json");
         response.body = std::move(body);
-        to.send(std::move(response));
+        responder.send(std::move(response));
     }
 
     std::deque<http::Responder> m_watches;
     std::unique_ptr<http::Server> m_server;
 };
 
-Discoveries podsOfCluster()
+Discoveries podSdConfig()
 {
     KubernetesDiscovery config;
     config.role = "pod";
@@ -97,22 +98,23 @@ private Q_SLOTS:
     void listsAndWatches()
     {
         DiscoveryBench bench;
-        ClusterApi api(bench.bench);
-        api.pods = pod("cart-1", "10.0.0.1");
-        bench.want(podsOfCluster());
+        FakeApiServer api(bench.bench);
+        api.pods = podJson("cart-1", "10.0.0.1");
+        bench.configureJob(podSdConfig());
         bench.bench.pass(6s);
         QCOMPARE(bench.targets(),
-            QStringList(meta("10.0.0.1:9102", "__meta_kubernetes_",
+            QStringList(formatDiscoveredTarget("10.0.0.1:9102", "__meta_kubernetes_",
                 {"namespace=shop", "pod_container_init=false", "pod_container_name=c",
                     "pod_container_port_name=metrics", "pod_container_port_number=9102",
                     "pod_container_port_protocol=TCP", "pod_ip=10.0.0.1", "pod_name=cart-1", "pod_phase=Running",
                     "pod_ready=unknown"})));
-        QCOMPARE(api.asked[0],
+        QCOMPARE(api.requestedUrls[0],
             std::string(
                 "/api/v1/namespaces/shop/pods?fieldSelector=status.phase=Running&labelSelector=app=cart&limit=500"));
-        QVERIFY(api.asked[1].find("resourceVersion=7") != std::string::npos);
+        QVERIFY(api.requestedUrls[1].find("resourceVersion=7") != std::string::npos);
 
-        api.tell(watchLine("ADDED", pod("cart-2", "10.0.0.2")) + watchLine("DELETED", pod("cart-1", "10.0.0.1")));
+        api.finishWatch(
+            watchLine("ADDED", podJson("cart-2", "10.0.0.2")) + watchLine("DELETED", podJson("cart-1", "10.0.0.1")));
         bench.bench.pass(6s);
         QCOMPARE(bench.targets().size(), 1);
         QVERIFY(bench.targets().front().startsWith("10.0.0.2:9102"));
@@ -121,7 +123,7 @@ private Q_SLOTS:
 
     /// Status 410 means that the server no longer has the watched resource version, so the objects must be listed
     /// again.
-    void listsAnewWhereTheServerHasForgotten_data()
+    void relistsAfterExpiredOrMalformedWatch_data()
     {
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<int>("status");
@@ -131,60 +133,60 @@ private Q_SLOTS:
         QTest::newRow("at once") << QByteArray(R"({"kind": "Status", "code": 410})") << 410;
         QTest::newRow("nonsense") << QByteArray("nonsense\n") << 200;
     }
-    void listsAnewWhereTheServerHasForgotten()
+    void relistsAfterExpiredOrMalformedWatch()
     {
         QFETCH(QByteArray, answer);
         QFETCH(int, status);
         DiscoveryBench bench;
-        ClusterApi api(bench.bench);
-        api.pods = pod("cart-1", "10.0.0.1");
-        bench.want(podsOfCluster());
+        FakeApiServer api(bench.bench);
+        api.pods = podJson("cart-1", "10.0.0.1");
+        bench.configureJob(podSdConfig());
         bench.bench.pass(6s);
-        api.pods = pod("cart-3", "10.0.0.3");
-        api.tell(answer.toStdString(), status);
+        api.pods = podJson("cart-3", "10.0.0.3");
+        api.finishWatch(answer.toStdString(), status);
         bench.bench.pass(6s);
         QCOMPARE(bench.targets().size(), 1);
         QVERIFY(bench.targets().front().startsWith("10.0.0.3:9102"));
     }
 
-    void keepsWhatItKnewWhileTheServerFails()
+    void retainsTargetsWhileApiFails()
     {
         DiscoveryBench bench;
-        ClusterApi api(bench.bench);
-        api.pods = pod("cart-1", "10.0.0.1");
-        bench.want(podsOfCluster());
+        FakeApiServer api(bench.bench);
+        api.pods = podJson("cart-1", "10.0.0.1");
+        bench.configureJob(podSdConfig());
         bench.bench.pass(6s);
-        api.status = 403;
-        api.tell(R"({"kind": "Status", "message": "pods is forbidden"})", 403);
+        api.listStatus = 403;
+        api.finishWatch(R"({"kind": "Status", "message": "pods is forbidden"})", 403);
         bench.bench.pass(20s);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "pods is forbidden"));
         QCOMPARE(bench.targets().size(), 1);
-        api.status = 200;
+        api.listStatus = 200;
         api.pods.clear();
         bench.bench.pass(40s);
         QCOMPARE(bench.targets().size(), 0);
     }
 
     /// The service account may read only one of the two namespaces.
-    void aForbiddenNamespaceHidesNoOther()
+    void forbiddenNamespaceDoesNotAffectOthers()
     {
         DiscoveryBench bench;
-        ClusterApi api(bench.bench);
-        api.pods = pod("cart-1", "10.0.0.1");
-        api.forbidden = "bank";
-        auto wanted = podsOfCluster();
-        wanted.kubernetes.front().namespaces = {"bank", "shop"};
-        bench.want(wanted);
+        FakeApiServer api(bench.bench);
+        api.pods = podJson("cart-1", "10.0.0.1");
+        api.forbiddenNamespace = "bank";
+        auto discoveries = podSdConfig();
+        discoveries.kubernetes.front().namespaces = {"bank", "shop"};
+        bench.configureJob(discoveries);
         bench.bench.pass(6s);
         QCOMPARE(bench.targets().size(), 1);
         QVERIFY(bench.bench.find(kind::discoveryFailed, "error", "pods is forbidden"));
     }
 
     /// A DNS pod declares its port twice, once for each protocol.
-    void aPortHasTheEndpointsProtocol()
+    void usesEndpointProtocolForContainerPort()
     {
         const auto object = [](const char* text) { return *json::parse(text); };
-        kubernetes::Cluster cluster;
+        kubernetes::WatchedObjects cluster;
         cluster.pods[{"a", "dns"}] =
             object(R"({"metadata": {"name": "dns", "namespace": "a"}, "status": {"podIP": "10.0.0.1"},
             "spec": {"containers": [{"name": "c", "ports": [{"name": "dns", "containerPort": 53, "protocol": "UDP"},
@@ -199,7 +201,7 @@ private Q_SLOTS:
             [{"port": 53, "protocol": "TCP"}], "endpoints": [{"addresses": ["10.0.0.1"], )" +
             endpoint + "]}")
                                                           .c_str());
-        const auto targets = kubernetes::targetsOf(cluster, {.role = "endpoints"});
+        const auto targets = kubernetes::buildTargets(cluster, {.role = "endpoints"});
         QCOMPARE(targets.size(), std::size_t{2});
         for (const auto& group : targets)
             QCOMPARE(
@@ -225,7 +227,7 @@ users:
 )"}}});
         KubernetesDiscovery config;
         config.kubeconfigFile = "conf/kube";
-        const auto access = kubernetes::accessOf(config, host.disk(), {});
+        const auto access = kubernetes::resolveApiAccess(config, host.disk(), {});
         QVERIFY(access);
         QCOMPARE(access->server.toString(), std::string("https://near:6443"));
         QCOMPARE(access->client.tls->ca.file, std::string("conf/ca.crt"));
@@ -234,7 +236,7 @@ users:
         QCOMPARE(access->client.authorization->credentials.value, std::string("abc"));
     }
 
-    void readsThePodsOwnFiles()
+    void readsInClusterServiceAccount()
     {
         const auto world = makeSimulatedWorld();
         const std::string folder = "/var/run/secrets/kubernetes.io/serviceaccount/";
@@ -243,10 +245,10 @@ users:
             .mountedFiles = {{folder + "token", "t"}, {folder + "ca.crt", "c"}, {folder + "namespace", "monitoring"}}});
         KubernetesDiscovery config;
         config.ownNamespace = true;
-        const auto outside = kubernetes::accessOf(config, host.disk(), {});
+        const auto outside = kubernetes::resolveApiAccess(config, host.disk(), {});
         QVERIFY(!outside);
         QVERIFY(outside.error().message.starts_with("unable to load in-cluster configuration"));
-        const auto access = kubernetes::accessOf(
+        const auto access = kubernetes::resolveApiAccess(
             config, host.disk(), {{"KUBERNETES_SERVICE_HOST", "fd00::1"}, {"KUBERNETES_SERVICE_PORT", "443"}});
         QVERIFY(access);
         QCOMPARE(access->server.toString(), std::string("https://[fd00::1]:443"));

@@ -13,12 +13,12 @@ using namespace std::chrono_literals;
 
 namespace {
 
-const model::Labels series{{"__name__", "a"}};
-constexpr std::int64_t minuteLong = 60'000;
+const model::Labels outOfOrderSeries{{"__name__", "a"}};
+constexpr std::int64_t oneMinuteMs = 60'000;
 
 } // namespace
 
-class LateStorageTest : public QObject {
+class OutOfOrderStorageTest : public QObject {
     Q_OBJECT
 
     std::unique_ptr<World> m_world;
@@ -29,29 +29,29 @@ class LateStorageTest : public QObject {
 
     Host& host() const { return *m_world->host("p"); }
 
-    void start(Duration window)
+    void openStorage(Duration outOfOrderWindow)
     {
         m_storage.reset();
         m_head = std::make_unique<tsdb::Head>();
         m_metrics = std::make_unique<exposition::Registry>();
         m_storage = std::make_unique<prometheus::Storage>(host(), m_options, *m_head, *m_metrics);
-        m_storage->declareReleaseMetrics(*m_metrics, *prometheus::releaseNamed("2.42"));
+        m_storage->declareReleaseMetrics(*m_metrics, *prometheus::findRelease("2.42"));
         QVERIFY(m_storage->open([](const Status&) {}));
         QVERIFY(m_world->runUntil([this] { return m_storage->isOpen(); }, 1min));
-        QVERIFY(m_storage->setOutOfOrderWindow(window));
+        QVERIFY(m_storage->setOutOfOrderWindow(outOfOrderWindow));
     }
-    void kill()
+    void simulateCrash()
     {
         m_storage.reset();
         m_world->powerOff("p", true);
     }
-    tsdb::AppendOutcome put(std::int64_t t) const
+    tsdb::AppendOutcome appendSample(std::int64_t t) const
     {
         auto appender = m_head->appender();
-        const auto outcome = appender.append(0, series, t, static_cast<double>(t)).outcome;
+        const auto outcome = appender.append(0, outOfOrderSeries, t, static_cast<double>(t)).outcome;
         return appender.commit() ? outcome : tsdb::AppendOutcome::InvalidLabels;
     }
-    std::size_t count() const
+    std::size_t sampleCount() const
     {
         std::vector<model::Sample> samples;
         const auto selection = m_head->select({}, 0, std::numeric_limits<std::int64_t>::max());
@@ -75,43 +75,43 @@ private Q_SLOTS:
         m_head.reset();
     }
 
-    void comeBackAfterAKill()
+    void restoresSamplesAfterCrash()
     {
         const std::int64_t now = unixMilliseconds(host().clock().now());
-        start(30min);
-        QCOMPARE(put(now), tsdb::AppendOutcome::Accepted);
-        for (const int late : {10, 5, 29})
-            QCOMPARE(put(now - late * minuteLong), tsdb::AppendOutcome::Accepted);
-        QCOMPARE(put(now - 50 * minuteLong), tsdb::AppendOutcome::TooOld);
-        QCOMPARE(count(), std::size_t(4));
+        openStorage(30min);
+        QCOMPARE(appendSample(now), tsdb::AppendOutcome::Accepted);
+        for (const int minutesLate : {10, 5, 29})
+            QCOMPARE(appendSample(now - minutesLate * oneMinuteMs), tsdb::AppendOutcome::Accepted);
+        QCOMPARE(appendSample(now - 50 * oneMinuteMs), tsdb::AppendOutcome::TooOld);
+        QCOMPARE(sampleCount(), std::size_t(4));
         QVERIFY(!host().disk().list("data/wbl").empty());
-        kill();
-        start(0s); // replayed even if out-of-order samples are no longer accepted
-        QCOMPARE(count(), std::size_t(4));
-        QCOMPARE(put(now - 10 * minuteLong - 1), tsdb::AppendOutcome::OutOfOrder);
+        simulateCrash();
+        openStorage(0s); // replayed even if out-of-order samples are no longer accepted
+        QCOMPARE(sampleCount(), std::size_t(4));
+        QCOMPARE(appendSample(now - 10 * oneMinuteMs - 1), tsdb::AppendOutcome::OutOfOrder);
         QVERIFY(m_metrics->write().find("prometheus_tsdb_head_out_of_order_samples_appended_total 3\n") !=
             std::string::npos);
     }
 
-    void makesNoLogWithoutAWindow()
+    void createsNoWblWithoutWindow()
     {
-        start(0s);
+        openStorage(0s);
         QVERIFY(host().disk().list("data/wbl").empty());
     }
 
-    void forgetsWhatIsOld()
+    void retentionTruncatesWbl()
     {
-        start(30min);
+        openStorage(30min);
         for (int i = 0; i < 6 * 60; ++i) {
             const std::int64_t now = unixMilliseconds(host().clock().now());
-            put(now);
-            put(now - 10 * minuteLong - 1);
+            appendSample(now);
+            appendSample(now - 10 * oneMinuteMs - 1);
             m_world->runUntil([] { return false; }, 1min);
         }
         QVERIFY2(host().disk().list("data/wbl").size() < 20, "segments pile up");
-        QVERIFY(count() < 2 * 160);
+        QVERIFY(sampleCount() < 2 * 160);
     }
 };
 
-HALAB_TEST(LateStorageTest, "late_storage")
+HALAB_TEST(OutOfOrderStorageTest, "late_storage")
 #include "late_storage_test.moc"

@@ -8,11 +8,11 @@
 using namespace halab;
 using namespace halab::prometheus;
 
-class LettersTest : public QObject {
+class UnicodeLabelsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void relabelling_data()
+    void relabelingConvertsUnicodeCase_data()
     {
         QTest::addColumn<QString>("value");
         QTest::addColumn<QString>("upper");
@@ -33,7 +33,7 @@ private Q_SLOTS:
                                  << "IİII"
                                  << "iiıi";
     }
-    void relabelling()
+    void relabelingConvertsUnicodeCase()
     {
         QFETCH(QString, value);
         QFETCH(QString, upper);
@@ -51,7 +51,7 @@ private Q_SLOTS:
     }
 
     /// The expected texts are the output of each release's promtool.
-    void templates_data()
+    void expandsTemplatesLikeEachRelease_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("early");
@@ -60,16 +60,16 @@ private Q_SLOTS:
         const auto row = [](const char* text, const QString& early, const QString& later, const QString& newest) {
             QTest::addRow("%s", text) << text << early << later << newest;
         };
-        const auto same = [&row](const char* text, const QString& out) { row(text, out, out, out); };
-        same("{{ \"köln\" | toUpper }} {{ toLower \"ÎLE İΣ\" }}", "KÖLN île iσ");
+        const auto sameForAllReleases = [&row](const char* text, const QString& out) { row(text, out, out, out); };
+        sameForAllReleases("{{ \"köln\" | toUpper }} {{ toLower \"ÎLE İΣ\" }}", "KÖLN île iσ");
         row("{{ title \"élan o'neil ß 3d ǆa x_y\" }}", "Élan O'Neil ß 3d ǅa X_y", "Élan O'Neil ß 3d ǅa X_y",
             "Élan O'neil Ss 3D ǅa X_y");
-        const auto wrong = [](const char* column, const QString& at, const QString& why) {
+        const auto errorText = [](const char* column, const QString& expression, const QString& reason) {
             return QString("<error expanding template: error executing template a: template: a:1:") + column +
-                ": executing \"a\" at <" + at + ">: " + why + ">";
+                ": executing \"a\" at <" + expression + ">: " + reason + ">";
         };
         const auto inStruct = [&](const QString& type) {
-            return wrong("122", ".Values.x",
+            return errorText("122", ".Values.x",
                 "can't evaluate field Values in type struct { Labels map[string]string; ExternalLabels "
                 "map[string]string; ExternalURL string; Value " +
                     type + " }");
@@ -77,24 +77,24 @@ private Q_SLOTS:
         row("{{ .Values.x }}", inStruct("float64"), inStruct("interface {}"), inStruct("interface {}"));
         const QString early = "can't evaluate field y in type float64",
                       later = "can't evaluate field y in type interface {}";
-        row("{{ .Value.y }}", wrong("121", ".Value.y", early), wrong("121", ".Value.y", later),
-            wrong("121", ".Value.y", later));
-        same("{{ $value.y }}", wrong("121", "$value.y", early));
+        row("{{ .Value.y }}", errorText("121", ".Value.y", early), errorText("121", ".Value.y", later),
+            errorText("121", ".Value.y", later));
+        sameForAllReleases("{{ $value.y }}", errorText("121", "$value.y", early));
         const QString compared = "error calling eq: incompatible types for comparison";
-        row("{{ eq $value 1 }}", wrong("115", "eq $value 1", compared), wrong("115", "eq $value 1", compared),
-            wrong("115", "eq $value 1", compared + ": float64 and int"));
+        row("{{ eq $value 1 }}", errorText("115", "eq $value 1", compared), errorText("115", "eq $value 1", compared),
+            errorText("115", "eq $value 1", compared + ": float64 and int"));
         const QString called = "error calling call: non-function of type float64";
         const QString named = "error calling call: non-function $value of type float64";
-        row("{{ call $value }}", wrong("115", "call $value", called), wrong("115", "call $value", named),
-            wrong("115", "call $value", named));
+        row("{{ call $value }}", errorText("115", "call $value", called), errorText("115", "call $value", named),
+            errorText("115", "call $value", named));
     }
-    void templates()
+    void expandsTemplatesLikeEachRelease()
     {
         QFETCH(QString, text);
         TemplateData data;
         data.value = 1;
         const auto expanded = [&](const char* release) {
-            data.release = releaseNamed(release);
+            data.release = findRelease(release);
             return QString::fromStdString(expandOrError("a", text.toStdString(), data));
         };
         QTEST(expanded("2.42"), "early");
@@ -103,5 +103,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(LettersTest, "letters")
+HALAB_TEST(UnicodeLabelsTest, "letters")
 #include "letters_test.moc"

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 namespace halab::test::long_answers {
 
 /// Returns a remote-write body with enough series to make query responses large.
-std::string manySeries(std::int64_t t)
+std::string largeWriteBody(std::int64_t t)
 {
     std::string message;
     for (int i = 0; i < 1200; ++i)
@@ -24,17 +24,17 @@ std::string manySeries(std::int64_t t)
 
 } // namespace halab::test::long_answers
 
-class LongAnswersTest : public QObject {
+class LargeResponsesTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void whoAsksForLittleIsAnsweredFirst_data()
+    void servesSmallRequestBeforeLargeOnes_data()
     {
         QTest::addColumn<QByteArray>("path");
         QTest::newRow("series") << QByteArray("/api/v1/series?match%5B%5D=m");
         QTest::newRow("federation") << QByteArray("/federate?match%5B%5D=m");
     }
-    void whoAsksForLittleIsAnsweredFirst()
+    void servesSmallRequestBeforeLargeOnes()
     {
         QFETCH(QByteArray, path);
         const auto world = makeSimulatedWorld();
@@ -42,34 +42,34 @@ private Q_SLOTS:
         http::Client client(world->addHost({.name = "student"}));
         // separate, so that no query reuses its open connection
         http::Client writer(world->addHost({.name = "writer"}));
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.webListenAddresses = {":9090"};
         options.enableRemoteWriteReceiver = true;
         const auto node = prometheus::makeServer(host, options);
         QVERIFY(node->start());
 
-        std::vector<std::string> order;
+        std::vector<std::string> completionOrder;
         std::vector<Call> calls;
-        const auto ask = [&](const std::string& name, const std::string& target, std::string written = {}) {
+        const auto send = [&](const std::string& name, const std::string& target, std::string body = {}) {
             http::ClientRequest request;
             request.url = *parseUrl("http://p:9090" + target);
-            request.method = written.empty() ? "GET" : "POST";
-            request.body = std::move(written);
+            request.method = body.empty() ? "GET" : "POST";
+            request.body = std::move(body);
             auto& sender = request.body.empty() ? client : writer;
-            calls.push_back(
-                sender.send(std::move(request), [&, name](const Result<http::Response>&) { order.push_back(name); }));
+            calls.push_back(sender.send(
+                std::move(request), [&, name](const Result<http::Response>&) { completionOrder.push_back(name); }));
         };
-        ask("many", "/api/v1/write", halab::test::long_answers::manySeries(unixMilliseconds(world->now())));
-        QVERIFY(world->runUntil([&] { return order.size() == 1; }, 10s));
-        order.clear();
+        send("many", "/api/v1/write", halab::test::long_answers::largeWriteBody(unixMilliseconds(world->now())));
+        QVERIFY(world->runUntil([&] { return completionOrder.size() == 1; }, 10s));
+        completionOrder.clear();
         // Request more responses than can be serialized concurrently.
         for (const char* name : {"1", "2", "3", "4", "5", "6"})
-            ask(name, path.toStdString());
-        ask("little", "/-/healthy");
-        QVERIFY(world->runUntil([&] { return order.size() == 7; }, 10s));
-        QCOMPARE(order.front(), std::string("little"));
+            send(name, path.toStdString());
+        send("little", "/-/healthy");
+        QVERIFY(world->runUntil([&] { return completionOrder.size() == 7; }, 10s));
+        QCOMPARE(completionOrder.front(), std::string("little"));
     }
 };
 
-HALAB_TEST(LongAnswersTest, "long_answers")
+HALAB_TEST(LargeResponsesTest, "long_answers")
 #include "long_answers_test.moc"

@@ -15,41 +15,41 @@ using namespace halab::test;
 class NewestReleaseTest : public QObject {
     Q_OBJECT
 
-    static QString shown(const Result<std::string>& text)
+    static QString textOrError(const Result<std::string>& text)
     {
         return QString::fromStdString(text ? *text : "error: " + text.error().message);
     }
-    static prometheus::Options optionsOf(const QString& release)
+    static prometheus::Options optionsForRelease(const QString& release)
     {
         auto options = like("3.13");
         options.like = release.toStdString();
         return options;
     }
-    static Status rewrite(Bench& bench, const std::string& file, const std::string& text)
+    static Status replaceFileAndReload(Bench& bench, const std::string& file, const std::string& text)
     {
         HALAB_TRY(bench.world->host("p")->disk().replace(file, text));
         return bench.nodes["p"]->reload();
     }
 
 private Q_SLOTS:
-    static void aVersionFindsItsRelease()
+    static void mapsVersionToClosestRelease()
     {
         using namespace prometheus;
         for (const auto& [number, name] : std::map<int, std::string_view>{{230, "2.42"}, {245, "2.53"}, {255, "2.53"},
                  {300, "3.5"}, {305, "3.5"}, {306, "3.13"}, {313, "3.13"}}) {
             QCOMPARE(closestRelease(number).name, name);
-            QCOMPARE(&releaseFor(likeOf(number)), releaseNamed(name));
+            QCOMPARE(&releaseFor(likeFlagValue(number)), findRelease(name));
         }
         for (const int number : {314, 317, 400, 99'900}) {
-            QCOMPARE(&releaseFor(likeOf(number)), &closestRelease(number));
-            QVERIFY(closestRelease(number).isLater && closestRelease(number).name == newestRelease().name);
+            QCOMPARE(&releaseFor(likeFlagValue(number)), &closestRelease(number));
+            QVERIFY(closestRelease(number).isFutureRelease && closestRelease(number).name == newestRelease().name);
         }
-        for (const char* word : {"3.7", "3.13", "3.", "3.017", "3.170", "-3.17", "3.17.0", "latest", ""})
-            QVERIFY2(!namesLaterRelease(word), word);
-        QCOMPARE(newestComparedRelease().name, std::string_view("3.5")); // recordings depend on this
+        for (const char* version : {"3.7", "3.13", "3.", "3.017", "3.170", "-3.17", "3.17.0", "latest", ""})
+            QVERIFY2(!isFutureReleaseName(version), version);
+        QCOMPARE(newestVerifiedRelease().name, std::string_view("3.5")); // recordings depend on this
     }
 
-    static void keys_data()
+    static void parsesNewConfigKeys_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("yaml");
@@ -98,26 +98,26 @@ private Q_SLOTS:
         row("3.13", "global: {mood: calm}", "field mood not found");
         row("3.17", "global: {mood: calm, scrape_interval: 1s, scrape_timeout: 2s}", "timeout greater than");
     }
-    static void keys()
+    static void parsesNewConfigKeys()
     {
         QFETCH(QString, release);
         QFETCH(QString, yaml);
         QFETCH(QString, part);
         const auto& traits = prometheus::releaseFor(release.toStdString());
-        const auto said =
-            shown(prometheus::readConfig(yaml.toStdString(), "p.yml", traits).map([&](const auto& config) {
+        const auto output =
+            textOrError(prometheus::readConfig(yaml.toStdString(), "p.yml", traits).map([&](const auto& config) {
                 return prometheus::printConfig(config, traits);
             }));
-        QVERIFY2(said.contains(part), qPrintable(said));
+        QVERIFY2(output.contains(part), qPrintable(output));
     }
 
-    static void aLaterReleaseNamesWhatItPassesOver()
+    static void laterReleaseLogsIgnoredKeys()
     {
         Bench bench;
-        auto options = optionsOf("3.17");
+        auto options = optionsForRelease("3.17");
         QVERIFY(prometheus::checkRelease(options));
         std::string level;
-        options.onLogLevel = [&level](const std::string& inForce) { level = inForce; };
+        options.onLogLevel = [&level](const std::string& newLevel) { level = newLevel; };
         QVERIFY(bench.prometheus("p",
             {{"prometheus.yml", "rule_files: [r.yml]\nruntime: {log_level: debug}\nglobal: {mood: calm}\n"},
                 {"r.yml", "groups:\n- {name: g, weight: 2, rules: []}\n"}},
@@ -128,18 +128,20 @@ private Q_SLOTS:
         QCOMPARE(level, std::string("debug"));
     }
 
-    static void theFileReplacesBothRetentionFlags()
+    static void configRetentionOverridesBothFlags()
     {
         Bench bench;
         auto options = like("3.13");
         options.storage.retentionTime = 48h;
         options.autoReload = true;
         QVERIFY(bench.prometheus("p", {{"prometheus.yml", "storage: {tsdb: {retention: {size: 512MB}}}"}}, options));
-        const auto inForce = [&] { return bench.data("p", "/api/v1/status/runtimeinfo")["storageRetention"].text(); };
-        QCOMPARE(inForce(), std::string("512MiB"));
+        const auto effectiveRetention = [&] {
+            return bench.data("p", "/api/v1/status/runtimeinfo")["storageRetention"].text();
+        };
+        QCOMPARE(effectiveRetention(), std::string("512MiB"));
         QVERIFY(bench.world->host("p")->disk().replace("prometheus.yml", "{}"));
         bench.pass(31s);
-        QCOMPARE(inForce(), std::string("2d"));
+        QCOMPARE(effectiveRetention(), std::string("2d"));
         QVERIFY(bench.find(kind::log, "duration", "2d"));
         QVERIFY(bench.data("p", "/api/v1/status/config")["yaml"].text().find("      time: 2d\n") != std::string::npos);
         QCOMPARE(bench.data("p", "/api/v1/status/flags")["storage.tsdb.retention.size"].text(), std::string("512MiB"));
@@ -147,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(!prometheus::checkRelease(options));
     }
 
-    static void extraMetricsAreAskedForByJob()
+    static void enablesExtraScrapeMetricsPerJob()
     {
         Bench bench;
         bench.page("page", 80, "m 1\n");
@@ -163,7 +165,7 @@ private Q_SLOTS:
         QCOMPARE(target["discoveredLabels"]["__scrape_native_histograms__"].text(), std::string("false"));
     }
 
-    static void queries_data()
+    static void gatesNewPromqlByReleaseAndFeature_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("feature");
@@ -184,23 +186,23 @@ private Q_SLOTS:
         row("3.14", "", "m[max_of(1m)]", "parse error");
         row("3.14", "", "m[soon()]", "parse error");
     }
-    static void queries()
+    static void gatesNewPromqlByReleaseAndFeature()
     {
         QFETCH(QString, release);
         QFETCH(QString, feature);
         QFETCH(QString, query);
         QFETCH(QString, part);
         Bench bench;
-        auto options = optionsOf(release);
+        auto options = optionsForRelease(release);
         options.features = {feature.toStdString()};
         QVERIFY(bench.prometheus("p", {{"prometheus.yml", "{}"}}, options));
-        const auto said = shown(
+        const auto output = textOrError(
             bench.ask("p", "/api/v1/query_range?start=600&end=900&step=100&query=" + queryEscape(query.toStdString()))
                 .body);
-        QVERIFY2(said.contains(part), qPrintable(said));
+        QVERIFY2(output.contains(part), qPrintable(output));
     }
 
-    static void templates()
+    static void supportsNewTemplateFunctions()
     {
         prometheus::TemplateData data;
         data.release = &prometheus::newestRelease();
@@ -209,12 +211,12 @@ private Q_SLOTS:
         const char* const text =
             "{{ now }} {{ $value | toDuration }} {{ ((toTime 0).Add (toDuration \"90\")).Minute }} "
             "{{ urlQueryEscape \"a b/c\" }} {{ parseDuration \"-1m\" }}";
-        QCOMPARE(shown(prometheus::expandTemplate("t", text, data)), QString("86400.5 1h1m30s 1 a+b%2Fc -60"));
+        QCOMPARE(textOrError(prometheus::expandTemplate("t", text, data)), QString("86400.5 1h1m30s 1 a+b%2Fc -60"));
         QVERIFY(prometheus::checkTemplate("t", text, *data.release));
-        QVERIFY(!prometheus::checkTemplate("t", text, prometheus::newestComparedRelease()));
+        QVERIFY(!prometheus::checkTemplate("t", text, prometheus::newestVerifiedRelease()));
     }
 
-    static void aUnitTestStartsWhenItSays_data()
+    static void ruleTestHonorsStartTimestamp_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("start");
@@ -232,7 +234,7 @@ private Q_SLOTS:
         QTest::newRow("3.5") << "3.5"
                              << "86400" << false;
     }
-    static void aUnitTestStartsWhenItSays()
+    static void ruleTestHonorsStartTimestamp()
     {
         QFETCH(QString, release);
         QFETCH(QString, start);
@@ -246,11 +248,11 @@ private Q_SLOTS:
                         "  - {expr: seen, eval_time: 2m, exp_samples: [{labels: seen, value: 86523}]}\n"}}});
         const auto ignore = [](std::string_view) {};
         const auto suites =
-            prometheus::runRuleTests(host, {"t.yml"}, {.out = ignore, .error = ignore}, optionsOf(release), {});
-        QTEST(suites.value().front().isGood(), "passes");
+            prometheus::runRuleTests(host, {"t.yml"}, {.out = ignore, .error = ignore}, optionsForRelease(release), {});
+        QTEST(suites.value().front().hasPassed(), "passes");
     }
 
-    static void rules_data()
+    static void alertRuleStateDependsOnRelease_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("states"); // before the first evaluation, after a restart, after a longer `for`
@@ -261,33 +263,33 @@ private Q_SLOTS:
         QTest::newRow("3.13") << "3.13"
                               << "unknown firing pending";
     }
-    static void rules()
+    static void alertRuleStateDependsOnRelease()
     {
         QFETCH(QString, release);
-        const auto file = [](const std::string& holds) {
-            return "groups: [{name: g, rules: [{alert: A, expr: vector(1), labels: {l: '{{ 1 }}'}, for: " + holds +
-                "}]}]";
+        const auto file = [](const std::string& forDuration) {
+            return "groups: [{name: g, rules: [{alert: A, expr: vector(1), labels: {l: '{{ 1 }}'}, for: " +
+                forDuration + "}]}]";
         };
         Bench bench;
         QVERIFY(bench.prometheus(
-            "p", {{"prometheus.yml", "rule_files: [r.yml]"}, {"r.yml", file("10m")}}, optionsOf(release)));
+            "p", {{"prometheus.yml", "rule_files: [r.yml]"}, {"r.yml", file("10m")}}, optionsForRelease(release)));
         QStringList states;
-        const auto look = [&](Duration later) {
-            bench.pass(later);
-            states << shown(bench.data("p", "/api/v1/rules")["groups"].at(0)["rules"].at(0)["state"].text());
+        const auto recordStateAfter = [&](Duration delay) {
+            bench.pass(delay);
+            states << textOrError(bench.data("p", "/api/v1/rules")["groups"].at(0)["rules"].at(0)["state"].text());
         };
-        look({});
+        recordStateAfter({});
         bench.pass(15min);
         bench.kill("p");
         QVERIFY(bench.start("p"));
-        look(4min);
+        recordStateAfter(4min);
         bench.pass(10min);
-        QVERIFY(rewrite(bench, "r.yml", file("2h")));
-        look(2min);
+        QVERIFY(replaceFileAndReload(bench, "r.yml", file("2h")));
+        recordStateAfter(2min);
         QTEST(states.join(' '), "states");
     }
 
-    static void aQueueOfRemoteWriteTellsItsNewestSample()
+    static void remoteWriteQueueExposesHighestTimestamp()
     {
         Bench bench;
         bench.page("store", 80, "").status = 503;
@@ -296,7 +298,7 @@ private Q_SLOTS:
                 {"r.yml", "groups: [{name: g, rules: [{record: one, expr: vector(1)}]}]"}},
             like("3.13")));
         bench.pass(90s);
-        const auto page = shown(bench.ask("p", "/metrics").body);
+        const auto page = textOrError(bench.ask("p", "/metrics").body);
         const auto valueOf = [&](const QString& name) {
             return page.section("\nprometheus_remote_storage_" + name, 1)
                 .section('\n', 0, 0)

@@ -10,18 +10,18 @@ using namespace halab::test;
 
 namespace {
 
-constexpr int alertsFired = 600;
+constexpr int firingAlertCount = 600;
 
-std::string manySeries()
+std::string alertingSeriesPage()
 {
     std::string page;
-    for (int i = 0; i < alertsFired; ++i)
+    for (int i = 0; i < firingAlertCount; ++i)
         page += "s{n=\"" + std::to_string(i) + "\"} 1\n";
     return page;
 }
 
 /// Returns configuration files that fire one alert per series. `blocks` holds the entries of alerting.alertmanagers.
-std::map<std::string, std::string> manyAlerts(const std::string& blocks)
+std::map<std::string, std::string> manyAlertsFiles(const std::string& blocks)
 {
     return {{"prometheus.yml",
                 "global: {scrape_interval: 5s, evaluation_interval: 5s}\nrule_files: [rules.yml]\n"
@@ -32,12 +32,12 @@ std::map<std::string, std::string> manyAlerts(const std::string& blocks)
         {"rules.yml", "groups: [{name: g, rules: [{alert: Many, expr: s > 0}]}]\n"}};
 }
 
-std::string alertmanagerAt(const char* target)
+std::string alertmanagerBlock(const char* target)
 {
     return std::string("{static_configs: [{targets: ['") + target + ":9093']}]}";
 }
 
-std::vector<std::size_t> alertsIn(const Page& page)
+std::vector<std::size_t> alertsPerRequest(const Page& page)
 {
     std::vector<std::size_t> counts;
     for (const http::Request& request : page.requests)
@@ -48,10 +48,10 @@ std::vector<std::size_t> alertsIn(const Page& page)
 
 std::size_t sum(const std::vector<std::size_t>& counts)
 {
-    std::size_t all = 0;
+    std::size_t total = 0;
     for (const std::size_t count : counts)
-        all += count;
-    return all;
+        total += count;
+    return total;
 }
 
 } // namespace
@@ -60,11 +60,11 @@ class NotifierReleasesTest : public QObject {
     Q_OBJECT
 
     /// Returns the value of a series on the server's /metrics, or -1 if it is absent.
-    static double metric(Bench& bench, const QString& name)
+    static double metricValue(Bench& bench, const QString& name)
     {
         const QString page = "\n" + QString::fromStdString(bench.ask("p", "/metrics").body);
-        const auto at = page.indexOf("\n" + name + " ");
-        return at < 0 ? -1 : page.mid(at + name.size() + 2).section('\n', 0, 0).toDouble();
+        const auto offset = page.indexOf("\n" + name + " ");
+        return offset < 0 ? -1 : page.mid(offset + name.size() + 2).section('\n', 0, 0).toDouble();
     }
 
     /// Runs until `page` receives its first request. Returns false on timeout.
@@ -75,7 +75,7 @@ class NotifierReleasesTest : public QObject {
     }
 
 private Q_SLOTS:
-    void aStopWhileAlertsWait_data()
+    void drainsOrDropsQueuedAlertsOnShutdown_data()
     {
         QTest::addColumn<QByteArray>("release");
         QTest::addColumn<bool>("drains");
@@ -83,66 +83,66 @@ private Q_SLOTS:
         QTest::addColumn<int>("arrived");
         QTest::newRow("2.42") << QByteArray("2.42") << true << 64 << 64;
         QTest::newRow("2.53") << QByteArray("2.53") << true << 64 << 64;
-        QTest::newRow("3.5") << QByteArray("3.5") << true << 256 << alertsFired;
+        QTest::newRow("3.5") << QByteArray("3.5") << true << 256 << firingAlertCount;
         QTest::newRow("3.5, told not to wait") << QByteArray("3.5") << false << 256 << 256;
     }
-    void aStopWhileAlertsWait()
+    void drainsOrDropsQueuedAlertsOnShutdown()
     {
         QFETCH(QByteArray, release);
         QFETCH(bool, drains);
         QFETCH(int, batch);
         QFETCH(int, arrived);
         Bench bench;
-        bench.page("page", 80, manySeries());
+        bench.page("page", 80, alertingSeriesPage());
         Page& slow = bench.page("alertmanager-1", 9093, "");
         slow.delay = 700ms;
         auto options = like(release.constData());
         options.drainsNotifications = drains;
-        QVERIFY(bench.prometheus("p", manyAlerts(alertmanagerAt("alertmanager-1")), options));
+        QVERIFY(bench.prometheus("p", manyAlertsFiles(alertmanagerBlock("alertmanager-1")), options));
         QVERIFY(awaitAlerts(bench, slow));
         bool isDone = false;
         bench.nodes["p"]->stop([&] { isDone = true; });
         bench.world->runUntil([&] { return isDone; }, 30s);
         QVERIFY(isDone);
-        const auto counts = alertsIn(slow);
+        const auto counts = alertsPerRequest(slow);
         QCOMPARE(counts.front(), static_cast<std::size_t>(batch));
         QCOMPARE(sum(counts), static_cast<std::size_t>(arrived));
         const Event* lost = bench.find(kind::alertLost);
-        QCOMPARE(lost != nullptr, arrived < alertsFired);
+        QCOMPARE(lost != nullptr, arrived < firingAlertCount);
         if (lost)
-            QCOMPARE(lost->fieldNumber("alerts"), double(alertsFired - arrived));
+            QCOMPARE(lost->fieldNumber("alerts"), double(firingAlertCount - arrived));
     }
 
-    void aBatchOfOnesOwnSize()
+    void honorsCustomBatchSize()
     {
         Bench bench;
-        bench.page("page", 80, manySeries());
+        bench.page("page", 80, alertingSeriesPage());
         Page& alertmanager = bench.page("alertmanager-1", 9093, "");
         auto options = like("3.5");
         options.notificationBatchSize = 100;
-        QVERIFY(bench.prometheus("p", manyAlerts(alertmanagerAt("alertmanager-1")), options));
+        QVERIFY(bench.prometheus("p", manyAlertsFiles(alertmanagerBlock("alertmanager-1")), options));
         QVERIFY(awaitAlerts(bench, alertmanager));
         bench.pass(1s);
-        QCOMPARE(alertsIn(alertmanager), std::vector<std::size_t>(6, 100));
+        QCOMPARE(alertsPerRequest(alertmanager), std::vector<std::size_t>(6, 100));
     }
 
     /// An address that forms no valid URL stays in the list, and each request to it counts as an error.
-    void anImpossibleAlertmanager()
+    void countsErrorsForInvalidAlertmanagerUrl()
     {
         Bench bench;
         bench.page("page", 80, "s 1\n");
-        QVERIFY(bench.prometheus("p", manyAlerts(alertmanagerAt("${AM}")), like("3.5")));
+        QVERIFY(bench.prometheus("p", manyAlertsFiles(alertmanagerBlock("${AM}")), like("3.5")));
         bench.pass(150s); // alerts are repeated each minute
         const std::string url = "http://$%7BAM%7D:9093/api/v2/alerts";
         QCOMPARE(bench.data("p", "/api/v1/alertmanagers")["activeAlertmanagers"].at(0)["url"].text(), url);
-        QVERIFY(metric(bench,
+        QVERIFY(metricValue(bench,
                     QString::fromStdString("prometheus_notifications_errors_total{alertmanager=\"" + url + "\"}")) > 0);
         QVERIFY(bench.find(kind::alertPostFailed, "error", "parse \"" + url + "\": invalid URL escape \"%7B\""));
     }
 
     /// One of two Alertmanager sets responds with 500. Until 3.3, alerts did not count as dropped if any set accepted
     /// them.
-    void whatCountsAsDropped_data()
+    void countsDroppedAlertsByRelease_data()
     {
         QTest::addColumn<QByteArray>("release");
         QTest::addColumn<double>("dropped");
@@ -151,62 +151,62 @@ private Q_SLOTS:
         QTest::newRow("2.53") << QByteArray("2.53") << 0.0 << 1.0;
         QTest::newRow("3.5") << QByteArray("3.5") << 3.0 << 3.0;
     }
-    void whatCountsAsDropped()
+    void countsDroppedAlertsByRelease()
     {
         QFETCH(QByteArray, release);
         QFETCH(double, dropped);
         QFETCH(double, errors);
         Bench bench;
         bench.page("page", 80, "s{n=\"1\"} 1\ns{n=\"2\"} 1\ns{n=\"3\"} 1\n");
-        Page& well = bench.page("alertmanager-1", 9093, "");
+        Page& healthy = bench.page("alertmanager-1", 9093, "");
         bench.page("alertmanager-2", 9093, "").status = 500;
         QVERIFY(bench.prometheus("p",
-            manyAlerts(alertmanagerAt("alertmanager-1") + ", " + alertmanagerAt("alertmanager-2")),
+            manyAlertsFiles(alertmanagerBlock("alertmanager-1") + ", " + alertmanagerBlock("alertmanager-2")),
             like(release.constData())));
-        QVERIFY(awaitAlerts(bench, well));
+        QVERIFY(awaitAlerts(bench, healthy));
         bench.pass(1s);
-        QCOMPARE(metric(bench, "prometheus_notifications_dropped_total"), dropped);
+        QCOMPARE(metricValue(bench, "prometheus_notifications_dropped_total"), dropped);
         const QString second = "{alertmanager=\"http://alertmanager-2:9093/api/v2/alerts\"}";
-        QCOMPARE(metric(bench, "prometheus_notifications_errors_total" + second), errors);
-        QCOMPARE(metric(bench, "prometheus_notifications_sent_total" + second), 3.0);
+        QCOMPARE(metricValue(bench, "prometheus_notifications_errors_total" + second), errors);
+        QCOMPARE(metricValue(bench, "prometheus_notifications_sent_total" + second), 3.0);
         QVERIFY(!bench.find(kind::alertLost));
     }
 
-    void nobodyIsKnown_data()
+    void losesAlertsWithoutAlertmanagers_data()
     {
         QTest::addColumn<QByteArray>("release");
         QTest::addColumn<double>("dropped");
         QTest::newRow("2.42") << QByteArray("2.42") << 1.0;
         QTest::newRow("3.5") << QByteArray("3.5") << 0.0;
     }
-    void nobodyIsKnown()
+    void losesAlertsWithoutAlertmanagers()
     {
         QFETCH(QByteArray, release);
         Bench bench;
         bench.page("page", 80, "s 1\n");
-        QVERIFY(bench.prometheus("p", manyAlerts("{static_configs: [{targets: []}]}"), like(release.constData())));
+        QVERIFY(bench.prometheus("p", manyAlertsFiles("{static_configs: [{targets: []}]}"), like(release.constData())));
         const Event* lost = bench.await(kind::alertLost, "alertname", "Many", 60s);
         QVERIFY(lost);
         QVERIFY(lost->fieldText("why").starts_with("no Alertmanager is known yet"));
-        QTEST(metric(bench, "prometheus_notifications_dropped_total"), "dropped");
+        QTEST(metricValue(bench, "prometheus_notifications_dropped_total"), "dropped");
     }
 
     /// After a reload, 2.x has no Alertmanagers until the next discovery update.
-    void aReloadAndTheKnownOnes_data()
+    void reloadRetainsAlertmanagersOnlyIn3x_data()
     {
         QTest::addColumn<QByteArray>("release");
         QTest::addColumn<int>("known");
         QTest::newRow("2.53") << QByteArray("2.53") << 0;
         QTest::newRow("3.5") << QByteArray("3.5") << 1;
     }
-    void aReloadAndTheKnownOnes()
+    void reloadRetainsAlertmanagersOnlyIn3x()
     {
         QFETCH(QByteArray, release);
         QFETCH(int, known);
         Bench bench;
         bench.page("page", 80, "s 1\n");
         bench.page("alertmanager-1", 9093, "");
-        QVERIFY(bench.prometheus("p", manyAlerts(alertmanagerAt("alertmanager-1")), like(release.constData())));
+        QVERIFY(bench.prometheus("p", manyAlertsFiles(alertmanagerBlock("alertmanager-1")), like(release.constData())));
         bench.pass(6s);
         const auto active = [&] { return bench.data("p", "/api/v1/alertmanagers")["activeAlertmanagers"].size(); };
         QCOMPARE(active(), std::size_t(1));

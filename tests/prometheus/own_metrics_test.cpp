@@ -8,7 +8,7 @@ using namespace halab::test;
 
 namespace halab::test::own_metrics {
 
-constexpr char watched[] = R"(
+constexpr char selfScrapeConfig[] = R"(
 global: {scrape_interval: 2s, scrape_timeout: 2s, evaluation_interval: 2s}
 rule_files: [rules.yml]
 scrape_configs:
@@ -18,7 +18,7 @@ scrape_configs:
   static_configs: [{targets: ['page:80']}]
 )";
 
-constexpr char rules[] = R"(
+constexpr char templatedAlertRules[] = R"(
 groups:
 - name: g
   rules:
@@ -37,8 +37,8 @@ private Q_SLOTS:
     {
         m_bench = std::make_unique<Bench>();
         Page& page = m_bench->page("page", 80, {});
-        const Status started =
-            m_bench->prometheus("p", {{"prometheus.yml", own_metrics::watched}, {"rules.yml", own_metrics::rules}});
+        const Status started = m_bench->prometheus(
+            "p", {{"prometheus.yml", own_metrics::selfScrapeConfig}, {"rules.yml", own_metrics::templatedAlertRules}});
         QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
         const auto now = unixMilliseconds(m_bench->world->host("p")->clock().now());
         page.body = "a 1 " + std::to_string(now) + "\na 1 " + std::to_string(now - 1000) + "\n"; // out of order
@@ -46,7 +46,7 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { m_bench.reset(); }
 
-    void familiesThatPeopleAskFor_data()
+    void exposesCommonlyUsedSeries_data()
     {
         QTest::addColumn<QString>("series");
         for (const char* series : {"process_cpu_seconds_total", "process_max_fds", "process_open_fds",
@@ -66,14 +66,14 @@ private Q_SLOTS:
                  "promhttp_metric_handler_requests_total"})
             QTest::newRow(series) << series;
     }
-    void familiesThatPeopleAskFor()
+    void exposesCommonlyUsedSeries()
     {
         QFETCH(QString, series);
         QVERIFY(!m_bench->query("p", series.toStdString() + "{job='itself'}").isEmpty());
     }
 
     /// A family is exposed by the release that introduced it and by all later ones.
-    void familiesOfAPage_data()
+    void exposesFamiliesByRelease_data()
     {
         QTest::addColumn<QString>("family");
         QTest::addColumn<int>("since");
@@ -90,28 +90,28 @@ private Q_SLOTS:
         row("prometheus_tsdb_out_of_order_wbl_segment_current", 0); // requires an out-of-order time window
         row("prometheus_wal_watcher_records_read_total", 0);
     }
-    void familiesOfAPage()
+    void exposesFamiliesByRelease()
     {
         QFETCH(QString, family);
         QFETCH(int, since);
-        const std::string config = std::string(own_metrics::watched) +
+        const std::string config = std::string(own_metrics::selfScrapeConfig) +
             "storage: {tsdb: {out_of_order_time_window: 10m}}\nremote_write: [{url: 'http://page/'}]\n";
         Bench bench;
         bench.page("page", 80, {});
         for (const auto& [release, number] : {std::pair("2.42", 242), std::pair("2.53", 253), std::pair("3.5", 305)}) {
             const Status started = bench.prometheus(
-                release, {{"prometheus.yml", config}, {"rules.yml", own_metrics::rules}}, like(release));
+                release, {{"prometheus.yml", config}, {"rules.yml", own_metrics::templatedAlertRules}}, like(release));
             QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
             bench.pass(10s);
-            const bool isThere =
+            const bool isExposed =
                 bench.ask(release, "/metrics").body.find("\n" + family.toStdString()) != std::string::npos;
-            QCOMPARE(isThere, number >= since);
+            QCOMPARE(isExposed, number >= since);
         }
     }
 
     /// Series of jobs, rules and queues that a reload removed disappear from /metrics, except those that upstream also
     /// retains.
-    void whatIsGoneIsGone_data()
+    void removesObsoleteSeriesAfterReload_data()
     {
         QTest::addColumn<QString>("series");
         QTest::addColumn<int>("staysSince");
@@ -126,35 +126,35 @@ private Q_SLOTS:
         row("prometheus_rule_group_rules{rule_group=\"rules.yml;g\"}");
         row("prometheus_remote_storage_shards{remote_name=\"far\",url=\"http://page/\"}");
     }
-    void whatIsGoneIsGone()
+    void removesObsoleteSeriesAfterReload()
     {
         QFETCH(QString, series);
         QFETCH(int, staysSince);
-        const std::string more = "- {job_name: listed, file_sd_configs: [{files: [list.json]}]}\n"
-                                 "remote_write: [{url: 'http://page/', name: far}]\n";
+        const std::string extraConfig = "- {job_name: listed, file_sd_configs: [{files: [list.json]}]}\n"
+                                        "remote_write: [{url: 'http://page/', name: far}]\n";
         Bench bench;
         bench.page("page", 80, {});
         for (const auto& [release, number] : {std::pair("2.42", 242), std::pair("2.53", 253), std::pair("3.5", 305)}) {
             const Status started = bench.prometheus(release,
-                {{"prometheus.yml", own_metrics::watched + more}, {"rules.yml", own_metrics::rules},
-                    {"list.json", "[{\"targets\": [\"page:80\"]}]"}},
+                {{"prometheus.yml", own_metrics::selfScrapeConfig + extraConfig},
+                    {"rules.yml", own_metrics::templatedAlertRules}, {"list.json", "[{\"targets\": [\"page:80\"]}]"}},
                 like(release));
             QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
-            const auto isThere = [&, node = release] {
+            const auto isExposed = [&, node = release] {
                 return bench.ask(node, "/metrics").body.find("\n" + series.toStdString() + " ") != std::string::npos;
             };
             bench.pass(12s);
-            QVERIFY(isThere());
+            QVERIFY(isExposed());
             Disk& disk = bench.world->host(release)->disk();
-            QVERIFY(disk.replace("prometheus.yml", own_metrics::watched));
+            QVERIFY(disk.replace("prometheus.yml", own_metrics::selfScrapeConfig));
             QVERIFY(disk.replace("rules.yml", "groups: []\n"));
             QVERIFY(bench.nodes[release]->reload());
             bench.pass(2min); // a remote-write queue first flushes its pending samples
-            QCOMPARE(isThere(), number >= staysSince);
+            QCOMPARE(isExposed(), number >= staysSince);
         }
     }
 
-    void theyTellTheTruth_data()
+    void valuesReflectServerState_data()
     {
         QTest::addColumn<QString>("expression"); // passes if the result is not empty
         for (const char* expression : {"prometheus_tsdb_head_series_created_total == prometheus_tsdb_head_series > 100",
@@ -173,7 +173,7 @@ private Q_SLOTS:
                  "promhttp_metric_handler_requests_total{code='200'} > 5"})
             QTest::newRow(expression) << expression;
     }
-    void theyTellTheTruth()
+    void valuesReflectServerState()
     {
         QFETCH(QString, expression);
         QVERIFY(!m_bench->query("p", expression.toStdString()).isEmpty());

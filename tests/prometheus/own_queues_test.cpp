@@ -8,23 +8,23 @@
 using namespace halab;
 using namespace halab::test;
 
-class OwnQueuesTest : public QObject {
+class PerAlertmanagerQueuesTest : public QObject {
     Q_OBJECT
 
-    static std::string configuration(const std::string& targets, const std::string& more = {})
+    static std::string makeConfig(const std::string& targets, const std::string& extraBlocks = {})
     {
         return "global: {evaluation_interval: 1s}\nrule_files: [rules.yml]\n"
                "alerting: {alertmanagers: [{timeout: 20s, static_configs: [{targets: [" +
-            targets + "]}]}" + more + "]}\n";
+            targets + "]}]}" + extraBlocks + "]}\n";
     }
 
     /// A Prometheus with two Alertmanagers, of which `slow` never responds in time. Alert n starts firing at about 10 +
     /// 2n seconds.
-    struct Pair : Bench {
+    struct SlowPairBench : Bench {
         Page& slow = page("slow", 9093, "");
-        Page& sound = page("sound", 9093, "");
+        Page& healthy = page("sound", 9093, "");
 
-        explicit Pair(const prometheus::Options& options, const std::string& more = {})
+        explicit SlowPairBench(const prometheus::Options& options, const std::string& extraBlocks = {})
         {
             slow.delay = 1h;
             std::string rules = "groups:\n- name: g\n  rules:\n";
@@ -32,7 +32,8 @@ class OwnQueuesTest : public QObject {
                 rules += "  - {alert: A" + std::to_string(n) + ", expr: vector(1), for: " + std::to_string(10 + 2 * n) +
                     "s}\n";
             const auto started = prometheus("p",
-                {{"prometheus.yml", configuration("'slow:9093', 'sound:9093'", more)}, {"rules.yml", rules}}, options);
+                {{"prometheus.yml", makeConfig("'slow:9093', 'sound:9093'", extraBlocks)}, {"rules.yml", rules}},
+                options);
             if (!started)
                 qFatal("%s", started.error().toString().c_str());
         }
@@ -43,101 +44,101 @@ class OwnQueuesTest : public QObject {
             const QString series = "\nprometheus_" + name +
                 (host.isEmpty() ? QString(" ") : "{alertmanager=\"http://" + host + ":9093/api/v2/alerts\"} ");
             const auto text = QString::fromStdString(ask("p", "/metrics").body);
-            const auto at = text.indexOf(series);
-            return at < 0 ? -1 : text.mid(at + series.size()).section('\n', 0, 0).toDouble();
+            const auto offset = text.indexOf(series);
+            return offset < 0 ? -1 : text.mid(offset + series.size()).section('\n', 0, 0).toDouble();
         }
     };
 
 private Q_SLOTS:
-    static void whoIsDelayed_data()
+    static void hangingAlertmanagerDelaysOthersOnlyWithSharedQueue_data()
     {
         QTest::addColumn<QByteArray>("release");
         QTest::addColumn<int>("requests");
         QTest::newRow("3.5") << QByteArray("3.5") << 1;
         QTest::newRow("3.13") << QByteArray("3.13") << 6;
     }
-    static void whoIsDelayed()
+    static void hangingAlertmanagerDelaysOthersOnlyWithSharedQueue()
     {
         QFETCH(QByteArray, release);
-        Pair pair(like(release.constData()));
-        pair.pass(25s);
-        QTEST(static_cast<int>(pair.sound.requests.size()), "requests");
-        QCOMPARE(pair.slow.requests.size(), std::size_t{1});
+        SlowPairBench bench(like(release.constData()));
+        bench.pass(25s);
+        QTEST(static_cast<int>(bench.healthy.requests.size()), "requests");
+        QCOMPARE(bench.slow.requests.size(), std::size_t{1});
     }
 
-    static void eachIsCountedByItself()
+    static void reportsMetricsPerAlertmanager()
     {
-        Pair pair(like("3.13"));
-        pair.pass(200ms);
+        SlowPairBench bench(like("3.13"));
+        bench.pass(200ms);
         // discovered well before the 5 s that older releases take
-        QCOMPARE(pair.metric("notifications_dropped_total", "slow"), 0);
-        pair.pass(25s);
-        QCOMPARE(pair.metric("notifications_queue_length", "slow"), 5);
-        QCOMPARE(pair.metric("notifications_queue_length", "sound"), 0);
-        QCOMPARE(pair.metric("notifications_queue_length"), -1);
-        QCOMPARE(pair.metric("notifications_queue_capacity"), 10'000);
-        pair.pass(10s);
+        QCOMPARE(bench.metric("notifications_dropped_total", "slow"), 0);
+        bench.pass(25s);
+        QCOMPARE(bench.metric("notifications_queue_length", "slow"), 5);
+        QCOMPARE(bench.metric("notifications_queue_length", "sound"), 0);
+        QCOMPARE(bench.metric("notifications_queue_length"), -1);
+        QCOMPARE(bench.metric("notifications_queue_capacity"), 10'000);
+        bench.pass(10s);
         for (const char* name : {"notifications_errors_total", "notifications_dropped_total"}) {
-            QCOMPARE(pair.metric(name, "slow"), 1);
-            QCOMPARE(pair.metric(name, "sound"), 0);
+            QCOMPARE(bench.metric(name, "slow"), 1);
+            QCOMPARE(bench.metric(name, "sound"), 0);
         }
-        QCOMPARE(pair.metric("notifications_sent_total", "slow"), 0);
-        QCOMPARE(pair.metric("notifications_sent_total", "sound"), 6);
+        QCOMPARE(bench.metric("notifications_sent_total", "slow"), 0);
+        QCOMPARE(bench.metric("notifications_sent_total", "sound"), 6);
     }
 
-    static void theOldestGiveWay()
+    static void fullQueueDropsOldestAlerts()
     {
         auto options = like("3.13");
         options.notificationQueueCapacity = 2;
-        Pair pair(options);
-        pair.pass(35s);
-        const Event* line = pair.find(kind::log, "msg", "Alert notification queue full, dropping alerts");
+        SlowPairBench bench(options);
+        bench.pass(35s);
+        const Event* line = bench.find(kind::log, "msg", "Alert notification queue full, dropping alerts");
         QVERIFY(line != nullptr && line->fieldText("alertmanager") == "http://slow:9093/api/v2/alerts");
-        QCOMPARE(pair.metric("notifications_dropped_total", "sound"), 0);
-        const auto batch = json::parse(pair.slow.requests.at(1).body).value();
+        QCOMPARE(bench.metric("notifications_dropped_total", "sound"), 0);
+        const auto batch = json::parse(bench.slow.requests.at(1).body).value();
         QCOMPARE(batch.size(), std::size_t{2});
         QCOMPARE(batch.at(0)["labels"]["alertname"].text(), std::string("A4"));
     }
 
-    static void aBlockRelabelsItsOwnCopies()
+    static void relabelsAlertsPerAlertmanagerSet()
     {
-        Pair pair(like("3.13"),
+        SlowPairBench bench(like("3.13"),
             ", {static_configs: [{targets: ['third:9093']}], alert_relabel_configs: [{target_label: site, replacement: "
             "b}]}");
-        const Page& third = pair.page("third", 9093, "");
-        pair.pass(15s);
+        const Page& third = bench.page("third", 9093, "");
+        bench.pass(15s);
         QVERIFY(third.requests.at(0).body.find("site") != std::string::npos);
-        QVERIFY(pair.sound.requests.at(0).body.find("site") == std::string::npos);
+        QVERIFY(bench.healthy.requests.at(0).body.find("site") == std::string::npos);
     }
 
     /// The removed Alertmanager's queue is drained first. Meanwhile the healthy one receives nothing and rule
     /// evaluation is blocked.
-    static void oneThatHangsIsRemoved()
+    static void removingHangingAlertmanagerBlocksNotifier()
     {
-        Pair pair(like("3.13"));
-        QVERIFY(pair.world->runUntil([&] { return pair.sound.requests.size() == 2; }, 30s));
-        QVERIFY(pair.world->host("p")->disk().replace("prometheus.yml", configuration("'sound:9093'")));
-        QVERIFY(pair.nodes["p"]->reload());
-        pair.pass(18s);
-        QCOMPARE(pair.slow.requests.size(), std::size_t{2});
-        QCOMPARE(pair.sound.requests.size(), std::size_t{2});
-        QVERIFY(pair.find(kind::alertFiring, "alertname", "A2") && !pair.find(kind::alertFiring, "alertname", "A3"));
-        pair.pass(4s);
-        QVERIFY(pair.sound.requests.at(2).body.find("A2") != std::string::npos);
-        QVERIFY(pair.find(kind::alertFiring, "alertname", "A5"));
-        QCOMPARE(pair.metric("notifications_dropped_total", "slow"), -1);
+        SlowPairBench bench(like("3.13"));
+        QVERIFY(bench.world->runUntil([&] { return bench.healthy.requests.size() == 2; }, 30s));
+        QVERIFY(bench.world->host("p")->disk().replace("prometheus.yml", makeConfig("'sound:9093'")));
+        QVERIFY(bench.nodes["p"]->reload());
+        bench.pass(18s);
+        QCOMPARE(bench.slow.requests.size(), std::size_t{2});
+        QCOMPARE(bench.healthy.requests.size(), std::size_t{2});
+        QVERIFY(bench.find(kind::alertFiring, "alertname", "A2") && !bench.find(kind::alertFiring, "alertname", "A3"));
+        bench.pass(4s);
+        QVERIFY(bench.healthy.requests.at(2).body.find("A2") != std::string::npos);
+        QVERIFY(bench.find(kind::alertFiring, "alertname", "A5"));
+        QCOMPARE(bench.metric("notifications_dropped_total", "slow"), -1);
     }
 
-    static void anUnchangedBlockKeepsItsQueues()
+    static void reloadRetainsQueuesOfUnchangedSet()
     {
-        Pair pair(like("3.13"));
-        pair.pass(25s);
-        QVERIFY(pair.nodes["p"]->reload());
-        pair.pass(1s);
-        QCOMPARE(pair.metric("notifications_queue_length", "slow"), 5);
+        SlowPairBench bench(like("3.13"));
+        bench.pass(25s);
+        QVERIFY(bench.nodes["p"]->reload());
+        bench.pass(1s);
+        QCOMPARE(bench.metric("notifications_queue_length", "slow"), 5);
     }
 
-    static void aStop_data()
+    static void shutdownDrainsQueuesUnlessDisabled_data()
     {
         QTest::addColumn<bool>("drains");
         QTest::addColumn<int>("requests");
@@ -145,22 +146,22 @@ private Q_SLOTS:
         QTest::newRow("one timeout for what waits") << true << 2 << 20;
         QTest::newRow("told not to wait") << false << 1 << 0;
     }
-    static void aStop()
+    static void shutdownDrainsQueuesUnlessDisabled()
     {
         QFETCH(bool, drains);
         auto options = like("3.13");
         options.drainsNotifications = drains;
-        Pair pair(options);
-        pair.pass(25s);
+        SlowPairBench bench(options);
+        bench.pass(25s);
         bool isDone = false;
-        const auto begin = pair.world->now();
-        pair.nodes["p"]->stop([&] { isDone = true; });
-        QVERIFY(pair.world->runUntil([&] { return isDone; }, 60s));
-        QTEST(static_cast<int>((pair.world->now() - begin) / 1s), "seconds");
-        QTEST(static_cast<int>(pair.slow.requests.size()), "requests");
-        QCOMPARE(pair.find(kind::alertLost) == nullptr, drains);
+        const auto begin = bench.world->now();
+        bench.nodes["p"]->stop([&] { isDone = true; });
+        QVERIFY(bench.world->runUntil([&] { return isDone; }, 60s));
+        QTEST(static_cast<int>((bench.world->now() - begin) / 1s), "seconds");
+        QTEST(static_cast<int>(bench.slow.requests.size()), "requests");
+        QCOMPARE(bench.find(kind::alertLost) == nullptr, drains);
     }
 };
 
-HALAB_TEST(OwnQueuesTest, "own_queues")
+HALAB_TEST(PerAlertmanagerQueuesTest, "own_queues")
 #include "own_queues_test.moc"

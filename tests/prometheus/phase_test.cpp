@@ -15,11 +15,11 @@ class PhaseTest : public QObject {
     Q_OBJECT
 
     /// Adds a data row. `first` and `second` are expected offsets from the start of an interval, in nanoseconds.
-    static void row(const char* release, const char* hash, qint64 first, qint64 second = 0)
+    static void addRow(const char* release, const char* hash, qint64 first, qint64 second = 0)
     {
         QTest::newRow(release) << release << hash << first << second;
     }
-    static void columns()
+    static void addColumns()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QString>("hash");
@@ -28,32 +28,32 @@ class PhaseTest : public QObject {
     }
 
 private Q_SLOTS:
-    void groups_data()
+    void ruleGroupOffsetsMatchUpstream_data()
     {
-        columns();
-        row("2.42", "ed8246c8aab220fd", 1'632'510'205);
-        row("2.53", "ed8246c8aab220fd", 1'632'510'205);
-        row("3.5", "e5c45522a638572e", 17'426'745'134);
+        addColumns();
+        addRow("2.42", "ed8246c8aab220fd", 1'632'510'205);
+        addRow("2.53", "ed8246c8aab220fd", 1'632'510'205);
+        addRow("3.5", "e5c45522a638572e", 17'426'745'134);
     }
-    void groups()
+    void ruleGroupOffsetsMatchUpstream()
     {
         QFETCH(QString, release);
         QFETCH(QString, hash);
         QFETCH(qint64, first);
-        const Traits& traits = *releaseNamed(release.toStdString());
+        const Traits& traits = *findRelease(release.toStdString());
         QCOMPARE(QString::number(phaseHash({{"file", "rules.yml"}, {"name", "g"}}, traits), 16), hash);
         const Time now{Duration{1'700'000'000'123'456'789}};
         QCOMPARE(qint64(unixNanoseconds(evaluationSlot(now, "rules.yml", "g", 1min, traits)) % Duration(1min).count()),
             first);
     }
 
-    void targets_data()
+    void scrapeOffsetsMatchUpstream_data()
     {
-        columns();
-        row("2.42", "fd221068975d7d88", 2'077'065'976, 8'115'757'677);
-        row("3.5", "843732910a6592a9", 1'012'039'343, 10'121'734'202);
+        addColumns();
+        addRow("2.42", "fd221068975d7d88", 2'077'065'976, 8'115'757'677);
+        addRow("3.5", "843732910a6592a9", 1'012'039'343, 10'121'734'202);
     }
-    void targets()
+    void scrapeOffsetsMatchUpstream()
     {
         QFETCH(QString, release);
         QFETCH(QString, hash);
@@ -61,14 +61,14 @@ private Q_SLOTS:
         config.jobName = "node";
         config.scrapeInterval = 15s;
         config.scrapeTimeout = 10s;
-        const Traits& traits = *releaseNamed(release.toStdString());
+        const Traits& traits = *findRelease(release.toStdString());
         const auto built = buildTarget(config, {}, "127.0.0.1:9100", traits);
         QVERIFY(built.has_value());
         QCOMPARE(QString::number(phaseHash(built->target->labels, traits), 16), hash);
         const auto phase = [&](const char* replica) {
-            const Time slotBegins{Duration{15s} * 100'000'000};
+            const Time slotStart{Duration{15s} * 100'000'000};
             return qint64(
-                untilFirstScrape(slotBegins, 15s, built->target->hash, jitterSeed("localhost", {{"replica", replica}}))
+                firstScrapeDelay(slotStart, 15s, built->target->hash, jitterSeed("localhost", {{"replica", replica}}))
                     .count());
         };
         QTEST(phase("a"), "first");
@@ -76,9 +76,9 @@ private Q_SLOTS:
     }
 
     /// Lengths of 255 and above are encoded in four bytes. The data that follows must still affect the hash.
-    void longLabels()
+    void longLabelValuesHashDifferently()
     {
-        const Traits& traits = *releaseNamed("3.5");
+        const Traits& traits = *findRelease("3.5");
         std::set<std::uint64_t> hashes;
         for (const std::size_t size : {254, 255, 256, 65'536})
             hashes.insert(phaseHash({{"a", std::string(size, 'x')}}, traits));

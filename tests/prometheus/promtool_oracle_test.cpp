@@ -145,7 +145,7 @@ class PromtoolOracleTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (halab::test::installed("promtool").isEmpty())
+        if (halab::test::findInstalledProgram("promtool").isEmpty())
             QSKIP("promtool is not installed");
     }
 

@@ -39,7 +39,7 @@ class QueriesTest : public QObject {
     std::unique_ptr<http::Client> m_client;
     std::unique_ptr<Node> m_node;
 
-    void start(prometheus::Options options = prometheus::Options(prometheus::usualRelease()))
+    void start(prometheus::Options options = prometheus::Options(prometheus::defaultRelease()))
     {
         m_world = makeLoopbackWorld({.speed = 2}); // unlike at 1, a stall of the machine uses up no timeout
         m_world->addHost(
@@ -118,7 +118,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, timeout);
         QFETCH(qint64, ofTheServer);
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.queryTimeout = std::chrono::milliseconds{ofTheServer};
         start(options);
         const auto heavy = ask(heavyTarget + timeout.toStdString());
@@ -151,7 +151,7 @@ private Q_SLOTS:
 
     void itWaitsForItsTurn()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.queryMaxConcurrency = 1;
         start(options);
         auto first = ask(heavyTarget);
@@ -175,7 +175,7 @@ private Q_SLOTS:
 
     void aRushOfThemIsSentAway()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.queryMaxConcurrency = 2;
         options.queryTimeout = 500ms;
         start(options);

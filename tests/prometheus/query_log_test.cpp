@@ -8,14 +8,14 @@ using namespace halab::test;
 
 namespace {
 
-constexpr char withLog[] = R"(
+constexpr char configWithQueryLog[] = R"(
 global: {scrape_interval: 1h, evaluation_interval: 10s, query_log_file: query.log}
 rule_files: [rules.yml]
 )";
-constexpr char withoutLog[] = R"(
+constexpr char configWithoutQueryLog[] = R"(
 global: {scrape_interval: 1h, evaluation_interval: 10s}
 )";
-constexpr char rules[] = R"(
+constexpr char queryLogRules[] = R"(
 groups:
 - name: own
   rules: [{record: one, expr: vector(1)}]
@@ -26,7 +26,7 @@ groups:
 class QueryLogTest : public QObject {
     Q_OBJECT
 
-    static QStringList linesOf(Host& host, const std::string& file)
+    static QStringList readLines(Host& host, const std::string& file)
     {
         const auto text = host.disk().read(file);
         return QString::fromStdString(text.value_or("")).split('\n', Qt::SkipEmptyParts);
@@ -47,12 +47,12 @@ private Q_SLOTS:
         QFETCH(QString, like);
         QFETCH(QString, begin);
         Bench bench;
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.like = like.toStdString();
-        QVERIFY(bench.prometheus("p", {{"prometheus.yml", withLog}, {"rules.yml", rules}}, options));
+        QVERIFY(bench.prometheus("p", {{"prometheus.yml", configWithQueryLog}, {"rules.yml", queryLogRules}}, options));
         Host& host = *bench.world->host("p");
         bench.ask("p", "/api/v1/query?query=" + queryEscape("up{a=\"<b>\"}") + "&time=10.25");
-        QStringList lines = linesOf(host, "query.log");
+        QStringList lines = readLines(host, "query.log");
         QCOMPARE(lines.size(), 1);
         QVERIFY2(lines[0].startsWith(begin), qPrintable(lines[0]));
         const auto line = json::parse(lines[0].toStdString());
@@ -63,7 +63,7 @@ private Q_SLOTS:
         QVERIFY((*line)["stats"]["timings"]["evalTotalTime"].number());
 
         bench.pass(20s);
-        lines = linesOf(host, "query.log");
+        lines = readLines(host, "query.log");
         QVERIFY(lines.size() > 1);
         const auto rule = json::parse(lines.last().toStdString());
         QCOMPARE((*rule)["ruleGroup"]["name"].text(), std::string("own"));
@@ -71,21 +71,21 @@ private Q_SLOTS:
     }
 
     /// A reload creates a new file after log rotation, and stops logging if query_log_file was removed.
-    void opensTheFileAnewAtAReload()
+    void reopensLogOnReload()
     {
         Bench bench;
-        QVERIFY(bench.prometheus("p", {{"prometheus.yml", withLog}, {"rules.yml", "\ngroups: []\n"}}));
+        QVERIFY(bench.prometheus("p", {{"prometheus.yml", configWithQueryLog}, {"rules.yml", "\ngroups: []\n"}}));
         Disk& disk = bench.world->host("p")->disk();
         bench.ask("p", "/api/v1/query?query=1");
         QVERIFY(disk.rename("query.log", "old.log"));
         QVERIFY(bench.nodes["p"]->reload());
         bench.ask("p", "/api/v1/query?query=2");
-        QCOMPARE(linesOf(*bench.world->host("p"), "old.log").size(), 1);
-        QCOMPARE(linesOf(*bench.world->host("p"), "query.log").size(), 1);
-        QVERIFY(disk.replace("prometheus.yml", withoutLog));
+        QCOMPARE(readLines(*bench.world->host("p"), "old.log").size(), 1);
+        QCOMPARE(readLines(*bench.world->host("p"), "query.log").size(), 1);
+        QVERIFY(disk.replace("prometheus.yml", configWithoutQueryLog));
         QVERIFY(bench.nodes["p"]->reload());
         bench.ask("p", "/api/v1/query?query=3");
-        QCOMPARE(linesOf(*bench.world->host("p"), "query.log").size(), 1);
+        QCOMPARE(readLines(*bench.world->host("p"), "query.log").size(), 1);
     }
 };
 

@@ -15,27 +15,27 @@ class RemoteReadTest : public QObject {
     Q_OBJECT
 
     /// Formats the labels and sample values in the response to a single query, or the HTTP error.
-    static QString seriesOf(const http::Response& answer)
+    static QString formatReadResponse(const http::Response& response)
     {
-        const auto body = unsnappy(answer.body, 1'000'000);
-        if (answer.status != 200 || !body)
-            return QString::fromStdString(std::to_string(answer.status) + " " + answer.body);
+        const auto body = unsnappy(response.body, 1'000'000);
+        if (response.status != 200 || !body)
+            return QString::fromStdString(std::to_string(response.status) + " " + response.body);
         prometheus::WireReader reader(*body, "ReadResponse");
         std::string_view result;
         if (!reader.next() || !reader.bytes("Results", result))
             return "no result";
         // a QueryResult encodes its series like a WriteRequest
         const auto series = prometheus::readWriteRequest(result);
-        QStringList all;
+        QStringList parts;
         for (const auto& [name, value] : series.value().labels)
-            all << QString::fromStdString(std::string(name) + "=" + std::string(value));
+            parts << QString::fromStdString(std::string(name) + "=" + std::string(value));
         for (const auto& sample : series.value().samples)
-            all << QString::number(sample.v);
-        return all.join(' ');
+            parts << QString::number(sample.v);
+        return parts.join(' ');
     }
 
 private Q_SLOTS:
-    void whoAsksForAnExternalLabel_data()
+    void matchesAndAddsExternalLabels_data()
     {
         QTest::addColumn<QString>("site");
         QTest::addColumn<QString>("series");
@@ -47,12 +47,12 @@ private Q_SLOTS:
                                         << "";
     }
 
-    void whoAsksForAnExternalLabel()
+    void matchesAndAddsExternalLabels()
     {
         QFETCH(QString, site);
         QFETCH(QString, series);
         Bench bench;
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.enableRemoteWriteReceiver = true;
         QVERIFY(bench.prometheus(
             "p", {{"prometheus.yml", "global: {scrape_interval: 1h, external_labels: {site: here}}\n"}}, options));
@@ -65,7 +65,7 @@ private Q_SLOTS:
         auto query = wire::number(1, now - 1000) + wire::number(2, now + 1000) + matcher("__name__", "a");
         if (!site.isEmpty())
             query += matcher("site", site.toStdString());
-        QCOMPARE(seriesOf(bench.ask("p", "/api/v1/read", "POST", wire::body(wire::bytes(1, query)))), series);
+        QCOMPARE(formatReadResponse(bench.ask("p", "/api/v1/read", "POST", wire::body(wire::bytes(1, query)))), series);
     }
 };
 

@@ -14,47 +14,49 @@ namespace wire = halab::test::wire;
 namespace {
 
 /// Builds a remote-write 2.0 message with its symbol table.
-class Message {
+class WriteRequestV2Builder {
 public:
-    Message& series(const wire::Labels& labels, const std::vector<wire::Sample>& samples, const std::string& more = {})
+    WriteRequestV2Builder& addSeries(
+        const wire::Labels& labels, const std::vector<wire::Sample>& samples, const std::string& extraFields = {})
     {
-        std::string out = wire::bytes(1, references(labels));
+        std::string out = wire::bytes(1, encodeLabelRefs(labels));
         for (const auto& sample : samples)
             out += wire::bytes(2, wire::real(1, sample.v) + wire::number(2, sample.t));
-        m_series += wire::bytes(5, out + more);
+        m_encodedSeries += wire::bytes(5, out + extraFields);
         return *this;
     }
-    std::string exemplar(const wire::Labels& labels, wire::Sample sample)
+    std::string encodeExemplar(const wire::Labels& labels, wire::Sample sample)
     {
-        return wire::bytes(4, wire::bytes(1, references(labels)) + wire::real(2, sample.v) + wire::number(3, sample.t));
+        return wire::bytes(
+            4, wire::bytes(1, encodeLabelRefs(labels)) + wire::real(2, sample.v) + wire::number(3, sample.t));
     }
-    std::string bytes() const
+    std::string serialize() const
     {
         std::string out;
-        for (const auto& text : m_texts)
+        for (const auto& text : m_symbols)
             out += wire::bytes(4, text);
-        return out + m_series;
+        return out + m_encodedSeries;
     }
 
 private:
-    std::string references(const wire::Labels& labels)
+    std::string encodeLabelRefs(const wire::Labels& labels)
     {
         std::string out;
         for (const auto& [name, value] : labels)
             for (const auto& text : {name, value}) {
-                const auto found = std::ranges::find(m_texts, text);
-                out += wire::varint(static_cast<std::uint64_t>(found - m_texts.begin()));
-                if (found == m_texts.end())
-                    m_texts.push_back(text);
+                const auto found = std::ranges::find(m_symbols, text);
+                out += wire::varint(static_cast<std::uint64_t>(found - m_symbols.begin()));
+                if (found == m_symbols.end())
+                    m_symbols.push_back(text);
             }
         return out;
     }
 
-    std::vector<std::string> m_texts{""};
-    std::string m_series;
+    std::vector<std::string> m_symbols{""};
+    std::string m_encodedSeries;
 };
 
-constexpr char typeV2[] = "application/x-protobuf;proto=io.prometheus.write.v2.Request";
+constexpr char writeV2ContentType[] = "application/x-protobuf;proto=io.prometheus.write.v2.Request";
 
 } // namespace
 
@@ -65,12 +67,12 @@ class RemoteWrite2Test : public QObject {
     std::int64_t m_now = 0;
 
     /// Returns the labels of the series m{x="<x>"}.
-    static wire::Labels named(const std::string& x) { return {{"__name__", "m"}, {"x", x}}; }
+    static wire::Labels seriesLabels(const std::string& x) { return {{"__name__", "m"}, {"x", x}}; }
 
     void start(const prometheus::ReplicaOptions& replicas = {})
     {
         m_bench = std::make_unique<Bench>();
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.like = "3.5";
         options.enableRemoteWriteReceiver = true;
         options.features = {"exemplar-storage"};
@@ -83,14 +85,14 @@ class RemoteWrite2Test : public QObject {
     /// Posts a 2.0 message. Returns "STATUS SAMPLES/EXEMPLARS BODY", with the counts that were written.
     std::string write(const std::string& message)
     {
-        const auto answer = m_bench->ask("p", "/api/v1/write", "POST", wire::body(message), typeV2);
-        const auto count = [&](const char* what) {
-            return answer.headers.value(std::string("X-Prometheus-Remote-Write-") + what + "-Written");
+        const auto response = m_bench->ask("p", "/api/v1/write", "POST", wire::body(message), writeV2ContentType);
+        const auto count = [&](const char* itemType) {
+            return response.headers.value(std::string("X-Prometheus-Remote-Write-") + itemType + "-Written");
         };
-        return std::to_string(answer.status) + " " + count("Samples") + "/" + count("Exemplars") +
-            (answer.body.empty() ? "" : " " + answer.body.substr(0, answer.body.size() - 1));
+        return std::to_string(response.status) + " " + count("Samples") + "/" + count("Exemplars") +
+            (response.body.empty() ? "" : " " + response.body.substr(0, response.body.size() - 1));
     }
-    std::string values(const std::string& selector)
+    std::string instantQuery(const std::string& selector)
     {
         return m_bench
             ->ask("p", "/api/v1/query?query=" + queryEscape(selector) + "&time=" + std::to_string(m_now / 1000 + 60))
@@ -101,7 +103,7 @@ private Q_SLOTS:
     void init() { start(); }
     void cleanup() { m_bench.reset(); }
 
-    void headers_data()
+    void validatesContentType_data()
     {
         QTest::addColumn<QByteArray>("type");
         QTest::addColumn<int>("status");
@@ -122,60 +124,71 @@ private Q_SLOTS:
             "application/x-protobuf;a "
             "content-type\n");
     }
-    void headers()
+    void validatesContentType()
     {
         QFETCH(QByteArray, type);
         QFETCH(int, status);
         QFETCH(QByteArray, text);
-        const auto answer = m_bench->ask("p", "/api/v1/write", "POST", wire::body(std::string()), type.constData());
-        QCOMPARE(answer.status, status);
-        QCOMPARE(answer.body, text.toStdString());
+        const auto response = m_bench->ask("p", "/api/v1/write", "POST", wire::body(std::string()), type.constData());
+        QCOMPARE(response.status, status);
+        QCOMPARE(response.body, text.toStdString());
     }
 
-    void goodSamplesStay()
+    void storesValidSamplesAndReportsEachError()
     {
         const std::int64_t hour = 3'600'000;
-        QCOMPARE(
-            write(
-                Message().series(named("1"), {{m_now, 1}, {m_now + 1000, 2}}).series(named("2"), {{m_now, 1}}).bytes()),
+        QCOMPARE(write(WriteRequestV2Builder()
+                           .addSeries(seriesLabels("1"), {{m_now, 1}, {m_now + 1000, 2}})
+                           .addSeries(seriesLabels("2"), {{m_now, 1}})
+                           .serialize()),
             "204 3/0");
-        QCOMPARE(write(Message()
-                           .series(named("3"), {{m_now, 1}})
-                           .series(named("1"), {{m_now, 1}})
-                           .series(named("2"), {{m_now, 9}})
-                           .bytes()),
+        QCOMPARE(write(WriteRequestV2Builder()
+                           .addSeries(seriesLabels("3"), {{m_now, 1}})
+                           .addSeries(seriesLabels("1"), {{m_now, 1}})
+                           .addSeries(seriesLabels("2"), {{m_now, 9}})
+                           .serialize()),
             "400 1/0 out of order sample for series {__name__=\"m\", x=\"1\"}\nduplicate sample for timestamp " +
                 std::to_string(m_now) +
                 "; overrides not allowed: existing 1, new value 9 for series {__name__=\"m\", x=\"2\"}");
-        QCOMPARE(write(Message().series(named("4"), {{m_now + hour, 1}}).series(named("5"), {{m_now, 1}}).bytes()),
+        QCOMPARE(write(WriteRequestV2Builder()
+                           .addSeries(seriesLabels("4"), {{m_now + hour, 1}})
+                           .addSeries(seriesLabels("5"), {{m_now, 1}})
+                           .serialize()),
             "400 1/0 out of bounds: timestamp is too far in the future for series {__name__=\"m\", x=\"4\"}");
-        QVERIFY(values("count(m)").find("\"4\"]") != std::string::npos); // 1, 2, 3 and 5
+        QVERIFY(instantQuery("count(m)").find("\"4\"]") != std::string::npos); // 1, 2, 3 and 5
     }
 
-    void labels()
+    void validatesLabels()
     {
-        QCOMPARE(write(Message().series({{"x", "1"}}, {{m_now, 1}}).series(named("1"), {{m_now, 1}}).bytes()),
+        QCOMPARE(write(WriteRequestV2Builder()
+                           .addSeries({{"x", "1"}}, {{m_now, 1}})
+                           .addSeries(seriesLabels("1"), {{m_now, 1}})
+                           .serialize()),
             "400 1/0 invalid metric name or labels, got {x=\"1\"}");
-        QCOMPARE(write(Message().series({{"__name__", "m"}, {"x", "1"}, {"x", "2"}}, {{m_now, 1}}).bytes()),
+        QCOMPARE(write(WriteRequestV2Builder()
+                           .addSeries({{"__name__", "m"}, {"x", "1"}, {"x", "2"}}, {{m_now, 1}})
+                           .serialize()),
             "400 0/0 invalid labels for series, labels {__name__=\"m\", x=\"1\", x=\"2\"}, duplicated label x");
-        QCOMPARE(write(Message().series({{"__name__", "a.b"}, {"c-d", "1"}}, {{m_now, 1}}).bytes()), "204 1/0");
-        QCOMPARE(write(Message().series({{"__name__", "\xff"}}, {{m_now, 1}}).bytes()),
+        QCOMPARE(
+            write(WriteRequestV2Builder().addSeries({{"__name__", "a.b"}, {"c-d", "1"}}, {{m_now, 1}}).serialize()),
+            "204 1/0");
+        QCOMPARE(write(WriteRequestV2Builder().addSeries({{"__name__", "\xff"}}, {{m_now, 1}}).serialize()),
             "400 0/0 invalid metric name or labels, got {__name__=\"\\xff\"}");
     }
 
-    void exemplars()
+    void storesExemplarsUnlessOutOfOrder()
     {
-        Message message;
-        const auto exemplar = message.exemplar({{"id", "1"}}, {m_now, 5});
-        QCOMPARE(write(message.series(named("1"), {{m_now, 1}}, exemplar).bytes()), "204 1/1");
-        Message older;
-        const auto before = older.exemplar({{"id", "2"}}, {m_now - 1000, 5});
-        QCOMPARE(write(older.series(named("1"), {{m_now + 1000, 1}}, before).bytes()),
+        WriteRequestV2Builder message;
+        const auto exemplar = message.encodeExemplar({{"id", "1"}}, {m_now, 5});
+        QCOMPARE(write(message.addSeries(seriesLabels("1"), {{m_now, 1}}, exemplar).serialize()), "204 1/1");
+        WriteRequestV2Builder older;
+        const auto before = older.encodeExemplar({{"id", "2"}}, {m_now - 1000, 5});
+        QCOMPARE(write(older.addSeries(seriesLabels("1"), {{m_now + 1000, 1}}, before).serialize()),
             "400 1/0 out of order exemplar for series {__name__=\"m\", x=\"1\"}");
     }
 
     /// Upstream's handler fails on these messages.
-    void wrongReferences()
+    void rejectsInvalidLabelRefs()
     {
         const auto message = [&](const std::string& references) {
             return wire::bytes(4, "") + wire::bytes(4, "a") +
@@ -187,52 +200,54 @@ private Q_SLOTS:
     }
 
     /// A 1.0 request is written completely or not at all, except that series with invalid labels are skipped.
-    void theFirstProtocol()
+    void v1RequestIsAtomic()
     {
         const auto writeV1 = [&](const std::string& message) {
-            const auto answer =
+            const auto response =
                 m_bench->ask("p", "/api/v1/write", "POST", wire::body(message), "application/x-protobuf");
-            return std::to_string(answer.status) + " " + answer.body;
+            return std::to_string(response.status) + " " + response.body;
         };
-        QCOMPARE(writeV1(wire::series({{"x", "1"}}, {{m_now, 1}}) + wire::series(named("1"), {{m_now, 1}})), "204 ");
-        QCOMPARE(writeV1(wire::series(named("2"), {{m_now, 1}}) + wire::series(named("3"), {{m_now + 3'600'000, 1}})),
+        QCOMPARE(
+            writeV1(wire::series({{"x", "1"}}, {{m_now, 1}}) + wire::series(seriesLabels("1"), {{m_now, 1}})), "204 ");
+        QCOMPARE(writeV1(wire::series(seriesLabels("2"), {{m_now, 1}}) +
+                     wire::series(seriesLabels("3"), {{m_now + 3'600'000, 1}})),
             "400 out of bounds: timestamp is too far in the future\n");
-        QVERIFY(values("count(m)").find("\"1\"]") != std::string::npos);
+        QVERIFY(instantQuery("count(m)").find("\"1\"]") != std::string::npos);
     }
 
-    static wire::Labels of(const std::string& replica)
+    static wire::Labels replicaLabels(const std::string& replica)
     {
         return {{"__name__", "m"}, {"cluster", "c"}, {"__replica__", replica}};
     }
 
     /// As in Mimir, only the elected replica's samples are accepted, until it has been silent for 30 s.
-    void oneReplicaIsElected()
+    void acceptsOnlyElectedReplica()
     {
         start({.mode = prometheus::ReplicaOptions::Mode::Elect, .file = {}});
         const auto send = [&](const std::string& replica) {
             const auto t = unixMilliseconds(m_bench->world->now());
-            return write(Message().series(of(replica), {{t, 1}}).bytes()).substr(0, 3);
+            return write(WriteRequestV2Builder().addSeries(replicaLabels(replica), {{t, 1}}).serialize()).substr(0, 3);
         };
-        const auto pass = [&](Duration time) { m_bench->world->runUntil([] { return false; }, time); };
+        const auto runFor = [&](Duration time) { m_bench->world->runUntil([] { return false; }, time); };
         QCOMPARE(send("a"), "204");
         for (int i = 0; i < 10; ++i) {
-            pass(std::chrono::seconds{5});
+            runFor(std::chrono::seconds{5});
             QCOMPARE(send("a"), "204");
             QCOMPARE(send("b"), "202");
         }
-        pass(std::chrono::seconds{39}); // a stopped at 50 s, and elections take place at 75 s and 90 s
+        runFor(std::chrono::seconds{39}); // a stopped at 50 s, and elections take place at 75 s and 90 s
         QCOMPARE(send("b"), "202");
-        pass(std::chrono::seconds{2});
+        runFor(std::chrono::seconds{2});
         QCOMPARE(send("b"), "204");
         QCOMPARE(send("a"), "202");
-        const auto stored = values("m");
+        const auto stored = instantQuery("m");
         QVERIFY2(stored.find("__replica__") == std::string::npos, stored.c_str());
         QVERIFY(stored.find("\"cluster\":\"c\"") != std::string::npos);
     }
 
     /// With a state file, the elected replica stays elected after a restart for as long as it would have without the
     /// restart.
-    void theElectedOneOutlivesARestart_data()
+    void electionSurvivesRestartWithStateFile_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("answer");
@@ -241,13 +256,14 @@ private Q_SLOTS:
         QTest::newRow("forgotten") << ""
                                    << "204";
     }
-    void theElectedOneOutlivesARestart()
+    void electionSurvivesRestartWithStateFile()
     {
         QFETCH(QString, file);
         start({.mode = prometheus::ReplicaOptions::Mode::Elect, .file = file.toStdString()});
         const auto send = [&](const std::string& replica) {
             const auto t = unixMilliseconds(m_bench->world->now());
-            return QString::fromStdString(write(Message().series(of(replica), {{t, 1}}).bytes()).substr(0, 3));
+            return QString::fromStdString(
+                write(WriteRequestV2Builder().addSeries(replicaLabels(replica), {{t, 1}}).serialize()).substr(0, 3));
         };
         QCOMPARE(send("a"), QString("204"));
         m_bench->kill("p");
@@ -261,7 +277,7 @@ private Q_SLOTS:
     }
 
     /// As in Thanos Querier, both replicas are stored, and queries return them as one series.
-    void replicasAreReadAsOne()
+    void mergesReplicasOnRead()
     {
         start({.mode = prometheus::ReplicaOptions::Mode::Merge,
             .clusterLabel = "cluster",
@@ -270,14 +286,14 @@ private Q_SLOTS:
         for (int i = 0; i < 20; ++i)
             for (const std::string replica : {"a", "b"})
                 if (replica == "b" || i < 5 || i > 12) // a has a gap
-                    QCOMPARE(write(Message()
-                                       .series({{"__name__", "m"}, {"replica", replica}},
+                    QCOMPARE(write(WriteRequestV2Builder()
+                                       .addSeries({{"__name__", "m"}, {"replica", replica}},
                                            {{m_now + i * 1000 + (replica == "b" ? 300 : 0), 1.0 * i}})
-                                       .bytes()),
+                                       .serialize()),
                         "204 1/0");
-        const auto stored = values("count_over_time(m[2m])");
-        const auto asked = values("count(m)");
-        QVERIFY2(asked.find("\"1\"]") != std::string::npos, asked.c_str());
+        const auto stored = instantQuery("count_over_time(m[2m])");
+        const auto seriesCount = instantQuery("count(m)");
+        QVERIFY2(seriesCount.find("\"1\"]") != std::string::npos, seriesCount.c_str());
         QVERIFY2(stored.find("replica") == std::string::npos, stored.c_str());
         QVERIFY2(stored.find("\"19\"]") != std::string::npos, stored.c_str()); // 5 of a, then those of b
         QCOMPARE(

@@ -32,7 +32,7 @@ private Q_SLOTS:
     void init()
     {
         m_bench = std::make_unique<Bench>();
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.enableRemoteWriteReceiver = true;
         const Status started = m_bench->prometheus("p", {{"prometheus.yml", emptyConfig}}, options);
         QVERIFY2(started.has_value(), started ? "" : started.error().message.c_str());
@@ -244,7 +244,7 @@ private Q_SLOTS:
         const auto answer = m_bench->ask("closed", "/api/v1/write", "POST", wire::body(""));
         QCOMPARE(answer.status, 404);
         QVERIFY(answer.body.starts_with("remote write receiver needs to be enabled"));
-        prometheus::Options old{prometheus::usualRelease()};
+        prometheus::Options old{prometheus::defaultRelease()};
         old.features = {"promql-at-modifier,remote-write-receiver"};
         QVERIFY(m_bench->prometheus("old", {{"prometheus.yml", emptyConfig}}, old).has_value());
         QCOMPARE(m_bench->ask("old", "/api/v1/write", "POST", wire::body("")).status, 204);

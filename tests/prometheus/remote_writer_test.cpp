@@ -20,9 +20,9 @@ using namespace std::chrono_literals;
 namespace {
 
 /// A remote-write endpoint that decodes and records requests. It can delay or reject them, or stop listening.
-class Store {
+class FakeRemoteStore {
 public:
-    explicit Store(Host& host)
+    explicit FakeRemoteStore(Host& host)
         : m_host(host)
     {
         open();
@@ -31,65 +31,65 @@ public:
     void open()
     {
         m_server = http::Server::listen(m_host, SocketAddress{{}, 80}, [this](const auto& request, auto responder) {
-            if (pause > Duration::zero())
-                m_slow.push_back(
-                    m_host.clock().after(pause, [this, request, responder] { responder.send(answer(request)); }));
+            if (responseDelay > Duration::zero())
+                m_responseTimers.push_back(m_host.clock().after(
+                    responseDelay, [this, request, responder] { responder.send(handleRequest(request)); }));
             else
-                responder.send(answer(request));
+                responder.send(handleRequest(request));
         }).value();
     }
     void close() { m_server.reset(); }
 
     /// Returns the timestamps received for `series` in order of arrival, without duplicate and out-of-order ones.
-    const std::vector<std::int64_t>& times(const std::string& series) const
+    const std::vector<std::int64_t>& timestampsOf(const std::string& series) const
     {
         static const std::vector<std::int64_t> none;
-        const auto found = m_times.find(series);
-        return found == m_times.end() ? none : found->second;
+        const auto found = m_timestampsBySeries.find(series);
+        return found == m_timestampsBySeries.end() ? none : found->second;
     }
 
-    std::vector<http::Response> refusals; ///< Returned for the next requests, in order.
+    std::vector<http::Response> errorResponses; ///< Returned for the next requests, in order.
     std::vector<http::Request> requests;
-    std::vector<std::string> names; ///< Every series received, formatted as name{labels}.
+    std::vector<std::string> seriesNames; ///< Every series received, formatted as name{labels}.
     /// Number of samples that were not newer than the last one of their series.
-    std::size_t twice = 0;
-    Duration pause{};
+    std::size_t duplicateCount = 0;
+    Duration responseDelay{};
     /// Responds with 204 and stores nothing, like a receiver that does not know the protocol version.
-    bool isBlind = false;
+    bool ignoresPayload = false;
 
 private:
-    http::Response answer(const http::Request& request)
+    http::Response handleRequest(const http::Request& request)
     {
         requests.push_back(request);
-        if (!refusals.empty()) {
-            auto refusal = refusals.front();
-            refusals.erase(refusals.begin());
-            return refusal;
+        if (!errorResponses.empty()) {
+            auto response = errorResponses.front();
+            errorResponses.erase(errorResponses.begin());
+            return response;
         }
         http::Response ok{.status = 204, .headers = {}, .body = {}};
-        if (isBlind)
+        if (ignoresPayload)
             return ok;
-        const bool isSecond = request.headers.value("X-Prometheus-Remote-Write-Version") == "2.0.0";
+        const bool isV2 = request.headers.value("X-Prometheus-Remote-Write-Version") == "2.0.0";
         const auto body = unsnappy(request.body, 100'000'000).value();
-        const auto message = isSecond ? readWriteRequestV2(body).value() : readWriteRequest(body).value();
+        const auto message = isV2 ? readWriteRequestV2(body).value() : readWriteRequest(body).value();
         for (const auto& series : message.series)
-            take(message, series);
-        if (isSecond)
+            recordSeries(message, series);
+        if (isV2)
             ok.headers = {{"X-Prometheus-Remote-Write-Samples-Written", std::to_string(message.samples.size())}};
         return ok;
     }
 
-    void take(const WriteRequest& message, const RemoteSeries& series)
+    void recordSeries(const WriteRequest& message, const RemoteSeries& series)
     {
         const auto* const first = message.labels.data() + series.labels.first;
         const auto labels = model::Labels::fromViews({first, first + series.labels.count});
-        auto& times = m_times[labels.toMetricString()];
+        auto& times = m_timestampsBySeries[labels.toMetricString()];
         if (times.empty())
-            names.push_back(labels.toMetricString());
+            seriesNames.push_back(labels.toMetricString());
         for (std::uint32_t i = 0; i < series.samples.count; ++i) {
             const auto t = message.samples[series.samples.first + i].t;
             if (!times.empty() && t <= times.back())
-                ++twice;
+                ++duplicateCount;
             else
                 times.push_back(t);
         }
@@ -97,15 +97,15 @@ private:
 
     Host& m_host;
     std::unique_ptr<http::Server> m_server;
-    std::map<std::string, std::vector<std::int64_t>> m_times;
-    std::vector<Timer> m_slow;
+    std::map<std::string, std::vector<std::int64_t>> m_timestampsBySeries;
+    std::vector<Timer> m_responseTimers;
 };
 
 /// A RemoteWriter with the Prometheus components that it needs and a fake store, in a simulated world.
-struct Sender {
-    explicit Sender(const std::string& like = "3.5")
+struct RemoteWriterFixture {
+    explicit RemoteWriterFixture(const std::string& release = "3.5")
     {
-        options.like = like;
+        options.like = release;
         options.remoteFlushDeadline = 1min;
         world->trace().subscribe([this](const Event& event) { events.push_back(event); });
         [[maybe_unused]] const auto opened = storage.open([](const Status&) {});
@@ -116,28 +116,28 @@ struct Sender {
         write.metadata.send = false;
         config.remoteWrites = {write};
     }
-    ~Sender() { storage.close(); }
+    ~RemoteWriterFixture() { storage.close(); }
 
-    RemoteWriteConfig& write() { return config.remoteWrites.front(); }
-    void apply() { writer.apply(config); }
+    RemoteWriteConfig& writeConfig() { return config.remoteWrites.front(); }
+    void applyConfig() { writer.apply(config); }
 
     /// Appends one sample per second to each of `seriesCount` series, for `seconds` seconds.
-    void append(int seconds, int series = 3)
+    void append(int seconds, int seriesCount = 3)
     {
         for (int second = 0; second < seconds; ++second) {
-            pass(1s);
+            runFor(1s);
             const auto t = unixMilliseconds(host.clock().now());
             auto appender = head.appender();
-            for (int i = 0; i < series; ++i)
+            for (int i = 0; i < seriesCount; ++i)
                 appender.append(0, {{"__name__", "m"}, {"i", std::to_string(i)}, {"own", "inner"}}, t, i);
             appender.append(0, {{"__name__", "dropped"}}, t, 1);
             QVERIFY(appender.commit());
-            times.push_back(t);
+            expectedTimestamps.push_back(t);
         }
     }
-    void pass(Duration time) const
+    void runFor(Duration duration) const
     {
-        world->runUntil([] { return false; }, time);
+        world->runUntil([] { return false; }, duration);
     }
     /// Returns the number of trace events of `kind`.
     std::size_t count(std::string_view kind) const
@@ -153,18 +153,19 @@ struct Sender {
         return value == std::string::npos ? -1 : std::stod(page.substr(value));
     }
     /// Returns true if the store has received every appended sample exactly once.
-    bool hasAll(int series = 3) const
+    bool storeHasAllSamples(int seriesCount = 3) const
     {
-        for (int i = 0; i < series; ++i)
-            if (store.times("m{i=\"" + std::to_string(i) + "\", own=\"inner\", replica=\"a\"}") != times)
+        for (int i = 0; i < seriesCount; ++i)
+            if (store.timestampsOf("m{i=\"" + std::to_string(i) + "\", own=\"inner\", replica=\"a\"}") !=
+                expectedTimestamps)
                 return false;
-        return store.twice == 0;
+        return store.duplicateCount == 0;
     }
 
     std::unique_ptr<World> world = makeSimulatedWorld({});
     Host& host = world->addHost({.name = "prometheus-1", .publishedPorts = {}, .mountedFiles = {}});
-    Store store{world->addHost({.name = "store", .publishedPorts = {}, .mountedFiles = {}})};
-    Options options{usualRelease()};
+    FakeRemoteStore store{world->addHost({.name = "store", .publishedPorts = {}, .mountedFiles = {}})};
+    Options options{defaultRelease()};
     tsdb::Head head;
     promql::Engine engine{promql::EngineOptions{.semantics = promql::Semantics::v2_42}};
     exposition::Registry registry;
@@ -176,7 +177,7 @@ struct Sender {
     RemoteWriter writer{services, storage, [this] { return metadata; }};
     Config config;
     std::vector<Event> events;
-    std::vector<std::int64_t> times; ///< Timestamps of the appended samples that the store should receive.
+    std::vector<std::int64_t> expectedTimestamps; ///< Timestamps of the appended samples that the store should receive.
 };
 
 } // namespace
@@ -184,24 +185,24 @@ struct Sender {
 class RemoteWriterTest : public QObject {
     Q_OBJECT
 
-    static void bothProtocols()
+    static void addProtocolRows()
     {
         QTest::addColumn<QString>("message");
-        QTest::newRow("1.0") << QString::fromUtf8(messageV1.data());
-        QTest::newRow("2.0") << QString::fromUtf8(messageV2.data());
+        QTest::newRow("1.0") << QString::fromUtf8(messageNameV1.data());
+        QTest::newRow("2.0") << QString::fromUtf8(messageNameV2.data());
     }
 
 private Q_SLOTS:
     /// Signs with SigV4 as real 2.53 does for Amazon Managed Service for Prometheus, and normalizes the path.
     void signsRequests()
     {
-        Sender sender;
-        sender.write().url = "http://store/workspaces//w/./api/v1/remote_write/";
-        sender.write().sigv4 = Sigv4Config{
+        RemoteWriterFixture sender;
+        sender.writeConfig().url = "http://store/workspaces//w/./api/v1/remote_write/";
+        sender.writeConfig().sigv4 = Sigv4Config{
             .region = "eu-west-1", .accessKey = "AKID", .secretKey = "SECRET", .profile = {}, .roleArn = {}};
-        sender.apply();
+        sender.applyConfig();
         sender.append(10);
-        sender.pass(10s);
+        sender.runFor(10s);
         QVERIFY(!sender.store.requests.empty());
         const auto& request = sender.store.requests.front();
         QCOMPARE(request.path, std::string("/workspaces/w/api/v1/remote_write"));
@@ -214,24 +215,24 @@ private Q_SLOTS:
         QVERIFY(request.headers.find("X-Amz-Date"));
     }
 
-    void whatIsAppendedArrives_data() { bothProtocols(); }
-    void whatIsAppendedArrives()
+    void deliversAppendedSamples_data() { addProtocolRows(); }
+    void deliversAppendedSamples()
     {
         QFETCH(QString, message);
-        Sender sender;
-        sender.write().protobufMessage = message.toStdString();
+        RemoteWriterFixture sender;
+        sender.writeConfig().protobufMessage = message.toStdString();
         RelabelConfig drop;
         drop.sourceLabels = {"__name__"};
         drop.regex = *Regex::compileAnchored("dropped");
         drop.action = RelabelAction::Drop;
-        sender.write().writeRelabelConfigs = {drop};
+        sender.writeConfig().writeRelabelConfigs = {drop};
         sender.append(3); // appended before the queue starts, so not sent
-        sender.times.clear();
-        sender.apply();
+        sender.expectedTimestamps.clear();
+        sender.applyConfig();
         sender.append(20);
-        sender.pass(6s);
-        QVERIFY(sender.hasAll());
-        QCOMPARE(sender.store.names.size(), std::size_t{3});
+        sender.runFor(6s);
+        QVERIFY(sender.storeHasAllSamples());
+        QCOMPARE(sender.store.seriesNames.size(), std::size_t{3});
         QCOMPARE(sender.metric("samples_total"), 60.0);
         QCOMPARE(sender.metric("samples_dropped_total"), 20.0);
         QCOMPARE(sender.metric("samples_pending"), 0.0);
@@ -240,31 +241,31 @@ private Q_SLOTS:
     }
 
     /// No sample is lost or duplicated, and the backlog stays in the WAL rather than in memory.
-    void aStoreThatIsAway_data() { bothProtocols(); }
-    void aStoreThatIsAway()
+    void catchesUpAfterStoreOutage_data() { addProtocolRows(); }
+    void catchesUpAfterStoreOutage()
     {
         QFETCH(QString, message);
-        Sender sender;
-        sender.write().protobufMessage = message.toStdString();
-        sender.write().queue.capacity = 100;
-        sender.write().queue.maxSamplesPerSend = 50;
-        sender.apply();
+        RemoteWriterFixture sender;
+        sender.writeConfig().protobufMessage = message.toStdString();
+        sender.writeConfig().queue.capacity = 100;
+        sender.writeConfig().queue.maxSamplesPerSend = 50;
+        sender.applyConfig();
         sender.append(10);
         sender.store.close();
         sender.append(600);
         QVERIFY2(
             sender.metric("samples_pending") <= 150, qPrintable(QString::number(sender.metric("samples_pending"))));
-        QVERIFY(!sender.hasAll());
+        QVERIFY(!sender.storeHasAllSamples());
         QCOMPARE(sender.count(kind::remoteWriteStuck), std::size_t{1});
         sender.store.open();
         sender.append(10);
-        sender.pass(20s);
-        QVERIFY(sender.hasAll());
+        sender.runFor(20s);
+        QVERIFY(sender.storeHasAllSamples());
         QCOMPARE(sender.count(kind::remoteWriteResumed), std::size_t{1});
         QCOMPARE(sender.count(kind::remoteWriteLost), std::size_t{0});
     }
 
-    void answers_data()
+    void retriesOrDropsByStatusCode_data()
     {
         QTest::addColumn<QString>("like");
         QTest::addColumn<int>("status");
@@ -278,112 +279,112 @@ private Q_SLOTS:
         QTest::newRow("429, repeated, 2.42") << "2.42" << 429 << true << false << 7.0;
         QTest::newRow("400") << "3.5" << 400 << true << true << 0.0;
     }
-    void answers()
+    void retriesOrDropsByStatusCode()
     {
         QFETCH(QString, like);
         QFETCH(int, status);
         QFETCH(bool, retriesWhenBusy);
         QFETCH(bool, isLost);
         QFETCH(double, pause);
-        Sender sender(like.toStdString());
-        sender.write().queue.retryOnRateLimit = retriesWhenBusy;
-        sender.store.refusals = {{.status = status, .headers = {{"Retry-After", "7"}}, .body = "no room\nmore"}};
-        sender.apply();
+        RemoteWriterFixture sender(like.toStdString());
+        sender.writeConfig().queue.retryOnRateLimit = retriesWhenBusy;
+        sender.store.errorResponses = {{.status = status, .headers = {{"Retry-After", "7"}}, .body = "no room\nmore"}};
+        sender.applyConfig();
         sender.append(5);
-        sender.pass(20s);
+        sender.runFor(20s);
         const auto kind = isLost ? kind::remoteWriteLost : kind::remoteWriteFailed;
-        const auto told = std::ranges::find(sender.events, std::string_view(kind), &Event::kind);
-        QVERIFY(told != sender.events.end());
-        QCOMPARE(told->fieldNumber("again"), pause);
-        QVERIFY(told->fieldText("error").ends_with(like == "3.5" ? "no room\nmore" : ": no room"));
-        QCOMPARE(sender.hasAll(), !isLost);
+        const auto event = std::ranges::find(sender.events, std::string_view(kind), &Event::kind);
+        QVERIFY(event != sender.events.end());
+        QCOMPARE(event->fieldNumber("again"), pause);
+        QVERIFY(event->fieldText("error").ends_with(like == "3.5" ? "no room\nmore" : ": no room"));
+        QCOMPARE(sender.storeHasAllSamples(), !isLost);
         QCOMPARE(sender.metric("samples_failed_total") > 0, isLost);
         if (!isLost)
             QCOMPARE(sender.store.requests.at(1).headers.value("Retry-Attempt"), std::string(like == "3.5" ? "1" : ""));
     }
 
     /// 2.42 responds to a 2.0 message with 204 and stores nothing. The sender must detect that.
-    void aBlindStore()
+    void detectsStoreThatIgnoresV2()
     {
-        Sender sender;
-        sender.write().protobufMessage = messageV2;
-        sender.store.isBlind = true;
-        sender.apply();
+        RemoteWriterFixture sender;
+        sender.writeConfig().protobufMessage = messageNameV2;
+        sender.store.ignoresPayload = true;
+        sender.applyConfig();
         sender.append(5);
-        sender.pass(6s);
+        sender.runFor(6s);
         QVERIFY(sender.metric("samples_failed_total") > 0);
         QVERIFY(sender.count(kind::remoteWriteLost) > 0);
     }
 
-    void aSlowStoreGetsMoreShards()
+    void scalesShardsWithStoreLatency()
     {
-        Sender sender;
-        sender.write().queue.maxSamplesPerSend = 10;
-        sender.write().queue.capacity = 100;
-        sender.store.pause = 400ms;
-        sender.apply();
+        RemoteWriterFixture sender;
+        sender.writeConfig().queue.maxSamplesPerSend = 10;
+        sender.writeConfig().queue.capacity = 100;
+        sender.store.responseDelay = 400ms;
+        sender.applyConfig();
         sender.append(120, 60);
         QVERIFY2(sender.metric("shards{") > 2, qPrintable(QString::number(sender.metric("shards{"))));
         QVERIFY(sender.count(kind::remoteWriteShards) > 0);
-        sender.store.pause = 1ms;
-        sender.pass(60s);
-        QVERIFY(sender.hasAll(60));
+        sender.store.responseDelay = 1ms;
+        sender.runFor(60s);
+        QVERIFY(sender.storeHasAllSamples(60));
         sender.append(120, 60);
-        sender.pass(10s);
-        QVERIFY(sender.hasAll(60));
+        sender.runFor(10s);
+        QVERIFY(sender.storeHasAllSamples(60));
         QCOMPARE(sender.metric("shards{"), 1.0);
     }
 
-    void whatWaitsIsSentAtTheEnd()
+    void flushesPendingSamplesOnStop()
     {
-        Sender sender;
-        sender.apply();
+        RemoteWriterFixture sender;
+        sender.applyConfig();
         sender.append(8);
-        bool isOver = false;
-        sender.writer.stop([&] { isOver = true; });
-        QVERIFY(sender.world->runUntil([&] { return isOver; }, 1s));
-        QVERIFY(sender.hasAll());
+        bool hasStopped = false;
+        sender.writer.stop([&] { hasStopped = true; });
+        QVERIFY(sender.world->runUntil([&] { return hasStopped; }, 1s));
+        QVERIFY(sender.storeHasAllSamples());
     }
 
-    void aStoreThatIsAwayAtTheEndIsNotWaitedForLong()
+    void stopGivesUpAtFlushDeadline()
     {
-        Sender sender;
-        sender.apply();
+        RemoteWriterFixture sender;
+        sender.applyConfig();
         sender.store.close();
         sender.append(8);
-        bool isOver = false;
-        sender.writer.stop([&] { isOver = true; });
-        sender.pass(59s);
-        QVERIFY(!isOver);
-        sender.pass(2s);
-        QVERIFY(isOver);
+        bool hasStopped = false;
+        sender.writer.stop([&] { hasStopped = true; });
+        sender.runFor(59s);
+        QVERIFY(!hasStopped);
+        sender.runFor(2s);
+        QVERIFY(hasStopped);
     }
 
-    void aReloadKeepsWhatDidNotChange()
+    void reloadLosesNoSamples()
     {
-        Sender sender;
-        sender.apply();
+        RemoteWriterFixture sender;
+        sender.applyConfig();
         sender.append(3);
-        sender.apply();
+        sender.applyConfig();
         sender.append(3);
-        sender.write().queue.batchSendDeadline = 1s; // starts a new queue; the old one flushes and stops
-        sender.apply();
+        sender.writeConfig().queue.batchSendDeadline = 1s; // starts a new queue; the old one flushes and stops
+        sender.applyConfig();
         sender.append(3);
-        sender.pass(6s);
-        QVERIFY(sender.hasAll());
+        sender.runFor(6s);
+        QVERIFY(sender.storeHasAllSamples());
         sender.config.remoteWrites.clear();
-        sender.apply();
-        sender.pass(1s);
+        sender.applyConfig();
+        sender.runFor(1s);
         QCOMPARE(sender.metric("samples_total"), -1.0); // the queue's metrics are removed
     }
 
-    void metadataIsSentInParts()
+    void sendsMetadataInBatches()
     {
-        Sender sender;
-        sender.write().metadata = {.send = true, .sendInterval = 60s, .maxSamplesPerSend = 2};
+        RemoteWriterFixture sender;
+        sender.writeConfig().metadata = {.send = true, .sendInterval = 60s, .maxSamplesPerSend = 2};
         sender.metadata = {{"a", {"counter", "A.", ""}}, {"b", {"gauge", "B.", "seconds"}}, {"c", {"unknown", "", ""}}};
-        sender.apply();
-        sender.pass(61s);
+        sender.applyConfig();
+        sender.runFor(61s);
         QCOMPARE(sender.store.requests.size(), std::size_t{2});
         QCOMPARE(sender.metric("metadata_total"), 3.0);
         QCOMPARE(unsnappy(sender.store.requests[0].body, 1000).value(),

@@ -74,7 +74,7 @@ class RuleFileTest : public QObject {
 private Q_SLOTS:
     void reads()
     {
-        const auto groups = readRuleFile(goodFile, "r.yml", usualRelease(), promql::Semantics::v2_42);
+        const auto groups = readRuleFile(goodFile, "r.yml", defaultRelease(), promql::Semantics::v2_42);
         QVERIFY2(groups.has_value(), groups ? "" : groups.error().message.c_str());
         const RuleGroupConfig& group = groups->at(0);
         QCOMPARE(group.interval, Duration(30s));
@@ -89,9 +89,9 @@ private Q_SLOTS:
 
     void anEmptyFileIsFine()
     {
-        QVERIFY(readRuleFile("", "r.yml", usualRelease(), promql::Semantics::v2_42).has_value());
+        QVERIFY(readRuleFile("", "r.yml", defaultRelease(), promql::Semantics::v2_42).has_value());
         QVERIFY(
-            readRuleFile("groups:\n-\n- name: x\n  rules:\n  -\n", "r.yml", usualRelease(), promql::Semantics::v2_42)
+            readRuleFile("groups:\n-\n- name: x\n  rules:\n  -\n", "r.yml", defaultRelease(), promql::Semantics::v2_42)
                 .has_value());
     }
 
@@ -118,7 +118,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, yaml);
         QFETCH(QString, error);
-        const auto groups = readRuleFile(yaml.toStdString(), "r.yml", usualRelease(), promql::Semantics::v2_42);
+        const auto groups = readRuleFile(yaml.toStdString(), "r.yml", defaultRelease(), promql::Semantics::v2_42);
         QVERIFY(!groups);
         QCOMPARE(QString::fromStdString(groups.error().message).split('\n'), error.split('\n'));
         QVERIFY(groups.error().line > 0);
@@ -129,10 +129,10 @@ private Q_SLOTS:
     {
         // Observed on a real server: group g1 of rules.yml, every 5 s, at …59.151810036.
         const Time now{std::chrono::seconds{1'795'343'700}};
-        const Time slot = evaluationSlot(now, "rules.yml", "g1", 5s, usualRelease());
+        const Time slot = evaluationSlot(now, "rules.yml", "g1", 5s, defaultRelease());
         QCOMPARE(unixNanoseconds(slot) % 5'000'000'000, std::int64_t(4'151'810'036));
         QVERIFY(slot <= now && now - slot < 5s);
-        QVERIFY(evaluationSlot(now, "other.yml", "g1", 5s, usualRelease()) != slot);
+        QVERIFY(evaluationSlot(now, "other.yml", "g1", 5s, defaultRelease()) != slot);
     }
 };
 

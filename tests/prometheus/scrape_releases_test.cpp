@@ -12,36 +12,36 @@ using namespace halab::prometheus;
 
 namespace {
 
-constexpr char onePage[] = "scrape_configs:\n"
-                           "- job_name: page\n"
-                           "  scrape_interval: 10s\n"
-                           "  scrape_timeout: 5s\n"
-                           "  static_configs: [{targets: ['page:80']}]\n";
+constexpr char singleTargetConfig[] = "scrape_configs:\n"
+                                      "- job_name: page\n"
+                                      "  scrape_interval: 10s\n"
+                                      "  scrape_timeout: 5s\n"
+                                      "  static_configs: [{targets: ['page:80']}]\n";
 
 } // namespace
 
 class ScrapeReleasesTest : public QObject {
     Q_OBJECT
 
-    static const Traits& traits(const QString& release) { return *releaseNamed(release.toStdString()); }
+    static const Traits& traits(const QString& release) { return *findRelease(release.toStdString()); }
 
 private Q_SLOTS:
-    void asksFor_data()
+    void buildsAcceptHeader_data()
     {
         QTest::addColumn<QString>("release");
         QTest::addColumn<QStringList>("protocols");
         QTest::addColumn<QString>("escaping");
         QTest::addColumn<QString>("accept");
-        const QStringList usual;
+        const QStringList defaultProtocols;
         QTest::newRow("2.42")
-            << "2.42" << usual << ""
+            << "2.42" << defaultProtocols << ""
             << "application/openmetrics-text;version=1.0.0,application/openmetrics-text;version=0.0.1;"
                "q=0.75,text/plain;version=0.0.4;q=0.5,*/*;q=0.1";
-        QTest::newRow("2.53") << "2.53" << usual << ""
+        QTest::newRow("2.53") << "2.53" << defaultProtocols << ""
                               << "application/openmetrics-text;version=1.0.0;q=0.5,application/"
                                  "openmetrics-text;version=0.0.1;q=0.4,text/plain;version=0.0.4;q=0.3,*/*;q=0.2";
         QTest::newRow("3.5")
-            << "3.5" << usual << ""
+            << "3.5" << defaultProtocols << ""
             << "application/openmetrics-text;version=1.0.0;escaping=allow-utf-8;q=0.6,application/"
                "openmetrics-text;version=0.0.1;q=0.5,text/plain;version=1.0.0;escaping=allow-utf-8;q=0."
                "4,text/plain;version=0.0.4;q=0.3,*/*;q=0.2";
@@ -53,7 +53,7 @@ private Q_SLOTS:
                                       << "text/plain;version=1.0.0;escaping=dots;q=0.6,application/"
                                          "openmetrics-text;version=0.0.1;q=0.5,*/*;q=0.4";
     }
-    void asksFor()
+    void buildsAcceptHeader()
     {
         QFETCH(QString, release);
         QFETCH(QStringList, protocols);
@@ -62,11 +62,11 @@ private Q_SLOTS:
         formats.escapingScheme = escaping.toStdString();
         for (const QString& protocol : protocols)
             formats.protocols.push_back(protocol.toStdString());
-        QTEST(QString::fromStdString(acceptOf(formats, traits(release))), "accept");
+        QTEST(QString::fromStdString(scrapeAcceptHeader(formats, traits(release))), "accept");
     }
 
     /// Before 3.0, any response that is not OpenMetrics is parsed as the text format.
-    void contentTypes_data()
+    void selectsFormatByContentType_data()
     {
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("fallback");
@@ -101,23 +101,23 @@ private Q_SLOTS:
                                                       << "OpenMetricsText1.0.0"
                                                       << "text";
     }
-    void contentTypes()
+    void selectsFormatByContentType()
     {
         QFETCH(QString, type);
         QFETCH(QString, fallback);
         ScrapeFormats formats;
         formats.fallbackProtocol = fallback.toStdString();
-        const auto read = [&](const char* release) {
-            const auto format = formatOfAnswer(type.toStdString(), formats, traits(release));
+        const auto selectedFormat = [&](const char* release) {
+            const auto format = scrapeResponseFormat(type.toStdString(), formats, traits(release));
             if (!format)
                 return QString::fromStdString(format.error().message);
             return QString(*format == exposition::Format::Text ? "text" : "OpenMetrics");
         };
-        QTEST(read("3.5"), "read");
-        QCOMPARE(read("2.53"), QString(type.contains("openmetrics") ? "OpenMetrics" : "text"));
+        QTEST(selectedFormat("3.5"), "read");
+        QCOMPARE(selectedFormat("2.53"), QString(type.contains("openmetrics") ? "OpenMetrics" : "text"));
     }
 
-    void ports_data()
+    void addsOrRemovesDefaultPort_data()
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<QString>("added");
@@ -132,7 +132,7 @@ private Q_SLOTS:
                                  << "page:81"
                                  << "page:81";
     }
-    void ports()
+    void addsOrRemovesDefaultPort()
     {
         QFETCH(QString, address);
         ScrapeConfig config;
@@ -148,7 +148,7 @@ private Q_SLOTS:
     }
 
     /// Covers addresses that form an invalid or unreachable URL. Expected URLs and errors come from real Prometheus.
-    void impossibleAddresses_data()
+    void reportsErrorsForInvalidAddresses_data()
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<QString>("url");
@@ -170,7 +170,7 @@ private Q_SLOTS:
         row("\"a\":80", "http://\"a\":80/metrics", "");
         row("[::1]:80", "http://[::1]:80/metrics", "");
     }
-    void impossibleAddresses()
+    void reportsErrorsForInvalidAddresses()
     {
         QFETCH(QString, address);
         QFETCH(QString, url);
@@ -181,15 +181,15 @@ private Q_SLOTS:
             const auto built = buildTarget(config, {}, address.toStdString(), traits(release));
             QVERIFY2(built, built ? "" : built.error().message.c_str());
             QCOMPARE(QString::fromStdString(built->target->place.text), url);
-            QCOMPARE(QString::fromStdString(built->target->place.fault), fault.replace("%1", url));
+            QCOMPARE(QString::fromStdString(built->target->place.error), fault.replace("%1", url));
         }
     }
 
     /// Such targets remain in the list of active targets.
-    void impossibleTargetsAreDown()
+    void targetsWithInvalidAddressesAreDown()
     {
         Bench bench;
-        std::string page = onePage;
+        std::string page = singleTargetConfig;
         page.replace(page.find("'page:80'"), 9, "'${NODE}:9100', '10.0.0.1:80:90'");
         QVERIFY(bench.prometheus("p", {{"prometheus.yml", page}}, like("3.5")));
         bench.pass(25s);
@@ -202,7 +202,7 @@ private Q_SLOTS:
         QVERIFY2(errors.contains("invalid URL escape \"%7B\""), qPrintable(errors));
     }
 
-    void parametersOfTheTarget()
+    void targetParamsOverrideJobParamsIn3x()
     {
         ScrapeConfig config;
         config.scrapeInterval = config.scrapeTimeout = 10s;
@@ -218,13 +218,13 @@ private Q_SLOTS:
     }
 
     /// The replicas of a pair with different releases store different series for the same histogram.
-    void aHistogramInBothHalves()
+    void normalizesLeLabelIn3x()
     {
         Bench bench;
         bench.page(
             "page", 80, "# TYPE h histogram\nh_bucket{le=\"1\"} 1\nh_bucket{le=\"+Inf\"} 1\nh_sum 1\nh_count 1\n");
         for (const char* release : {"2.42", "2.53", "3.5"})
-            QVERIFY(bench.prometheus(release, {{"prometheus.yml", onePage}}, like(release)));
+            QVERIFY(bench.prometheus(release, {{"prometheus.yml", singleTargetConfig}}, like(release)));
         bench.pass(20s);
         for (const char* release : {"2.42", "2.53"})
             QCOMPARE(
@@ -233,12 +233,12 @@ private Q_SLOTS:
     }
 
     /// The trace event must explain the failure without assuming knowledge of Content-Type.
-    void aPageThatDoesNotSayWhatItIs()
+    void missingContentTypeFailsScrapeIn3x()
     {
         Bench bench;
         bench.page("page", 80, "a 1\n").contentType.clear();
-        QVERIFY(bench.prometheus("old", {{"prometheus.yml", onePage}}, like("2.53")));
-        QVERIFY(bench.prometheus("new", {{"prometheus.yml", onePage}}, like("3.5")));
+        QVERIFY(bench.prometheus("old", {{"prometheus.yml", singleTargetConfig}}, like("2.53")));
+        QVERIFY(bench.prometheus("new", {{"prometheus.yml", singleTargetConfig}}, like("3.5")));
         const Event* down = bench.await(kind::targetDown, "to", "page", 20s);
         QVERIFY(down);
         QCOMPARE(QString::fromStdString(down->node), "new");
@@ -249,15 +249,15 @@ private Q_SLOTS:
         QCOMPARE(bench.query("new", "a").size(), 0);
     }
 
-    void aSeriesThatComesTwice()
+    void countsDuplicateSeries()
     {
         Bench bench;
         Page& page = bench.page("page", 80, "a 1\na 2\n{\"b\"} 1\n{\"b\"} 1\n");
         for (const char* release : {"2.53", "3.5"})
-            QVERIFY(bench.prometheus(release, {{"prometheus.yml", onePage}}, like(release)));
+            QVERIFY(bench.prometheus(release, {{"prometheus.yml", singleTargetConfig}}, like(release)));
         bench.pass(30s);
         QVERIFY(page.requests.size() >= 4);
-        const auto counted = [&](const char* node) {
+        const auto duplicateCount = [&](const char* node) {
             const QString metrics = QString::fromStdString(bench.ask(node, "/metrics").body);
             const QString name = "\nprometheus_target_scrapes_sample_duplicate_timestamp_total ";
             return metrics.mid(metrics.indexOf(name) + name.size()).section('\n', 0, 0).toInt();
@@ -268,16 +268,16 @@ private Q_SLOTS:
         for (const char* release : {"2.53", "3.5"}) {
             QCOMPARE(bench.query(release, "a"), QStringList("a{instance=\"page:80\", job=\"page\"} 1"));
             QVERIFY(scrapes(release) > 1);
-            QCOMPARE(counted(release), 2 * scrapes(release));
+            QCOMPARE(duplicateCount(release), 2 * scrapes(release));
         }
         // A series from a failed scrape does not count as a duplicate in the next scrape.
-        const int before = counted("3.5");
+        const int before = duplicateCount("3.5");
         page.body = "c 1\nbroken\n";
         bench.pass(10s);
         page.body = "c 1\n";
         bench.pass(10s);
         QCOMPARE(bench.query("3.5", "c").size(), 1);
-        QCOMPARE(counted("3.5"), before);
+        QCOMPARE(duplicateCount("3.5"), before);
         // 2.53 does treat it as a duplicate, so it loses a sample of the first valid scrape.
         const auto samples = [&](const char* node) { return bench.query(node, "count_over_time(c[1h])").value(0); };
         QVERIFY(samples("2.53") != samples("3.5"));
@@ -285,7 +285,7 @@ private Q_SLOTS:
 
     /// If a scraped series repeats a target label, 2.53 replaces both occurrences and 3.5 only the first. An empty
     /// label name is always invalid.
-    void labelsThatCannotBe_data()
+    void handlesDuplicateAndEmptyLabelNames_data()
     {
         QTest::addColumn<QString>("line");
         QTest::addColumn<QString>("before"); // the scrape error in 2.53; "now" is that in 3.5
@@ -299,28 +299,28 @@ private Q_SLOTS:
                                << "invalid metric name or label names: {\"\"=\"x\", __name__=\"a\", "
                                   "instance=\"page:80\", job=\"page\"}";
     }
-    void labelsThatCannotBe()
+    void handlesDuplicateAndEmptyLabelNames()
     {
         QFETCH(QString, line);
         Bench bench;
         bench.page("page", 80, line.toStdString() + "\n");
         for (const char* release : {"2.53", "3.5"})
-            QVERIFY(bench.prometheus(release, {{"prometheus.yml", onePage}}, like(release)));
+            QVERIFY(bench.prometheus(release, {{"prometheus.yml", singleTargetConfig}}, like(release)));
         bench.pass(20s);
-        const auto fault = [&](const char* node) {
+        const auto lastError = [&](const char* node) {
             return QString::fromStdString(
                 bench.data(node, "/api/v1/targets")["activeTargets"].at(0)["lastError"].text());
         };
-        QTEST(fault("2.53"), "before");
-        QTEST(fault("3.5"), "now");
+        QTEST(lastError("2.53"), "before");
+        QTEST(lastError("3.5"), "now");
     }
 
-    void ownPagesSayHowTheyShowNames()
+    void declaresEscapingSchemeInContentType()
     {
         Bench bench;
         bench.page("page", 80, "{\"a.b\",\"c.d\"=\"1\"} 1\n");
-        QVERIFY(bench.prometheus("old", {{"prometheus.yml", onePage}}, like("2.42")));
-        QVERIFY(bench.prometheus("new", {{"prometheus.yml", onePage}}, like("3.5")));
+        QVERIFY(bench.prometheus("old", {{"prometheus.yml", singleTargetConfig}}, like("2.42")));
+        QVERIFY(bench.prometheus("new", {{"prometheus.yml", singleTargetConfig}}, like("3.5")));
         bench.pass(20s);
         const auto type = [&](const char* node, const char* target) {
             return QString::fromStdString(bench.ask(node, target).headers.value("Content-Type"));

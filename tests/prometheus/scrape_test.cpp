@@ -39,12 +39,12 @@ private Q_SLOTS:
         config.jobName = "page";
         config.scrapeInterval = 10s;
         config.scrapeTimeout = 5s;
-        const auto built = buildTarget(config, {}, "page:80", usualRelease());
+        const auto built = buildTarget(config, {}, "page:80", defaultRelease());
         QVERIFY(built.has_value());
         // Discovery hands the target over after five seconds; then the loop waits for its phase.
         const Time handover = start + 5s;
         const Time expected = handover
-            + untilFirstScrape(handover, 10s, built->target->hash, jitterSeed("prometheus-1", {}));
+            + firstScrapeDelay(handover, 10s, built->target->hash, jitterSeed("prometheus-1", {}));
         const Event* up = bench.await(kind::targetUp, "to", "page", 20s);
         QVERIFY(up);
         QVERIFY(up->at >= expected && up->at < expected + 10ms);
@@ -207,7 +207,7 @@ scrape_configs:
         for (const char* level : {"info", "debug"}) {
             Bench bench;
             bench.page("page", 80, "a 1\n7&-\n");
-            prometheus::Options options{prometheus::usualRelease()};
+            prometheus::Options options{prometheus::defaultRelease()};
             options.logLevel = level;
             QVERIFY(bench.prometheus("p", {{"prometheus.yml", oneTarget}}, options));
             const Event* down = bench.await(kind::targetDown, "to", "page", 20s);
@@ -245,7 +245,7 @@ scrape_configs:
         ScrapeConfig config;
         config.scrapeInterval = config.scrapeTimeout = 10s;
         config.scheme = scheme.toStdString();
-        const auto built = buildTarget(config, {}, address.toStdString(), usualRelease());
+        const auto built = buildTarget(config, {}, address.toStdString(), defaultRelease());
         QCOMPARE(QString::fromStdString(built ? built->target->place.text : built.error().message), url);
     }
 

@@ -44,7 +44,7 @@ class StorageTest : public QObject {
     Q_OBJECT
 
     struct Story {
-        explicit Story(prometheus::Options options = prometheus::Options(prometheus::usualRelease()))
+        explicit Story(prometheus::Options options = prometheus::Options(prometheus::defaultRelease()))
         {
             started = bench.prometheus("p", {{"prometheus.yml", storageConfig}, {"rules.yml", storageRules}}, options);
         }
@@ -103,7 +103,7 @@ private Q_SLOTS:
     /// keeps its time; one that was under way goes on where it stood, the time down not counted.
     void alertsGoOnWhereTheyStood()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.forGracePeriod = 10s;
         Story story(options);
         QVERIFY(story.started);
@@ -192,7 +192,7 @@ private Q_SLOTS:
 
     void featuresAreNamed()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.features = {"promql-3,promql3", "native-histograms"};
         Story story(options);
         QVERIFY(story.started);
@@ -207,7 +207,7 @@ private Q_SLOTS:
 
     void retentionBoundsTheDisk()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.storage.minBlockDuration = 1min;
         options.storage.retentionTime = 5min;
         options.storage.walCompression = false;
@@ -229,7 +229,7 @@ private Q_SLOTS:
 
     void retentionBySizeBoundsTheDisk()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.storage.minBlockDuration = 1min;
         options.storage.retentionSizeBytes = 40'000;
         options.storage.walCompression = false;
@@ -299,7 +299,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, line);
         QFETCH(QString, retention);
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         Flags flags("prometheus", "");
         bindFlags(flags, options);
         std::vector<std::string> words;
@@ -311,7 +311,7 @@ private Q_SLOTS:
 
     void flagsAreChecked()
     {
-        prometheus::Options options{prometheus::usualRelease()};
+        prometheus::Options options{prometheus::defaultRelease()};
         options.storage.walSegmentSizeBytes = 1 << 20;
         Story story(options);
         QVERIFY(!story.started);

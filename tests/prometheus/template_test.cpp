@@ -68,7 +68,7 @@ private Q_SLOTS:
     void oneExpanderServesManyAlerts()
     {
         QFETCH(QString, text);
-        prometheus::TemplateExpander expander("__alert_Down", prometheus::usualRelease());
+        prometheus::TemplateExpander expander("__alert_Down", prometheus::defaultRelease());
         expander.show({.labels = {{"instance", "other"}}, .externalLabels = {}, .externalUrl = "/", .query = {}});
         expander.expandOrError(text.toStdString(), nullptr);
         expander.show(data());

@@ -45,19 +45,20 @@ private Q_SLOTS:
         writeFile(
             m_folder.filePath("prometheus.yml"), QByteArray(pagesConfig).replace('@', QByteArray::number(m_port)));
         writeFile(m_folder.filePath("rules.yml"), pagesRules);
-        m_node = std::make_unique<halab::test::Program>(ourProgram(),
+        m_prometheus = std::make_unique<halab::test::Program>(ourProgram(),
             QStringList{"prometheus", "--config.file=prometheus.yml", "--web.listen-address=" + local(m_port),
                 "--web.external-url=http://" + local(m_port) + "/prom/"},
             m_folder.path());
-        QVERIFY2(eventually([&] { return get("/prom/-/ready").status == 200; }), m_node->why());
-        QVERIFY2(eventually([&] { return get("/prom/api/v1/alerts").body.contains("firing"); }, 60'000), m_node->why());
+        QVERIFY2(eventually([&] { return get("/prom/-/ready").status == 200; }), m_prometheus->why());
+        QVERIFY2(eventually([&] { return get("/prom/api/v1/alerts").body.contains("firing"); }, 60'000),
+            m_prometheus->why());
         m_browser = std::make_unique<Browser>("http://" + local(m_port) + "/"); // redirects to the expression page
         QVERIFY2(m_browser->isReady(), m_browser->log().constData());
         m_browser->setWindow(1100, 900, false);
     }
     void cleanupTestCase() { m_browser.reset(); }
 
-    void addressesOfBothVersions_data()
+    void servesPathsOfOldAndNewUi_data()
     {
         QTest::addColumn<QByteArray>("path");
         QTest::addColumn<int>("status");
@@ -76,21 +77,21 @@ private Q_SLOTS:
         row("/graph", 404);
         row("/prom/lib/none.js", 404);
     }
-    void addressesOfBothVersions()
+    void servesPathsOfOldAndNewUi()
     {
         QFETCH(QByteArray, path);
         QFETCH(int, status);
         QFETCH(QByteArray, location);
-        const auto answer = get(path);
-        QCOMPARE(answer.status, status);
-        QCOMPARE(answer.header("Location"), location);
+        const auto response = get(path);
+        QCOMPARE(response.status, status);
+        QCOMPARE(response.header("Location"), location);
         if (status != 200)
             return;
-        const auto policy = answer.header("Content-Security-Policy");
+        const auto policy = response.header("Content-Security-Policy");
         QVERIFY2(policy.contains("default-src 'none'") && !policy.contains("unsafe"), policy.constData());
     }
 
-    void anExpressionByKeyboard()
+    void entersAndRunsExpressionByKeyboard()
     {
         QVERIFY(m_browser->becomes("document.activeElement?.tagName === 'TEXTAREA'"));
         QCOMPARE(m_browser->evaluate("location.pathname").toString(), QString("/prom/graph"));
@@ -100,13 +101,14 @@ private Q_SLOTS:
         m_browser->type(") (u");
         QVERIFY(m_browser->becomes("document.querySelector('.offers b')?.textContent === 'unless'"
                                    " || document.querySelector('.offers b')?.textContent === 'up'"));
-        picture("prometheus_offers_light");
+        saveScreenshot("prometheus_offers_light");
         m_browser->press("Escape", 27);
         m_browser->type("p)");
         m_browser->press("Enter", 13);
         QVERIFY(m_browser->becomes("document.querySelectorAll('.answer tbody tr').length === 2"));
-        const auto answer = text(".answer tbody"); // in any order
-        QVERIFY2(answer.contains("{job=\"itself\"}1") && answer.contains("{job=\"missing\"}0"), qPrintable(answer));
+        const auto resultText = elementText(".answer tbody"); // in any order
+        QVERIFY2(resultText.contains("{job=\"itself\"}1") && resultText.contains("{job=\"missing\"}0"),
+            qPrintable(resultText));
         QVERIFY(m_browser->evaluate("location.search")
                     .toString()
                     .startsWith("?g0.expr=sum+by+%28job%29+%28up%29&g0.tab=1"));
@@ -114,12 +116,12 @@ private Q_SLOTS:
 
     /// Switches from the table to the chart, reads a value, changes the range, and returns with the browser's Back
     /// button.
-    void aChartByMouse()
+    void operatesChartByMouse()
     {
         QVERIFY(m_browser->click("[role=tab]:last-child"));
         QVERIFY(m_browser->becomes("document.querySelectorAll('.chart .line').length === 2"));
         QVERIFY(m_browser->click(".chart"));
-        QVERIFY2(text(".reading").contains("{job="), qPrintable(text(".reading")));
+        QVERIFY2(elementText(".reading").contains("{job="), qPrintable(elementText(".reading")));
         QVERIFY(m_browser->click(".legend li:last-child button")); // show only this series
         QVERIFY(m_browser->becomes("document.querySelectorAll('.chart .line').length === 1"));
         QVERIFY(m_browser->click(".legend li:last-child button")); // show all series again
@@ -128,12 +130,12 @@ private Q_SLOTS:
         QVERIFY(m_browser->click("[aria-label='Longer range']"));
         QVERIFY(m_browser->becomes("document.querySelector('[aria-label=Range]').value !== " + Browser::quoted(range)));
         QVERIFY(m_browser->becomes("!document.querySelector('.output').hasAttribute('aria-busy')"));
-        picture("prometheus_chart_light");
+        saveScreenshot("prometheus_chart_light");
         m_browser->evaluate("history.back()");
         QVERIFY(m_browser->becomes("document.querySelector('.answer')"));
     }
 
-    void aChartByKeyboard()
+    void operatesChartByKeyboard()
     {
         m_browser->evaluate("document.querySelector('[role=tab][aria-selected=true]').focus()");
         m_browser->press("ArrowRight", 39);
@@ -145,24 +147,24 @@ private Q_SLOTS:
         QVERIFY(m_browser->becomes("document.querySelector('.reading').textContent.includes('missing')"));
     }
 
-    void aWrongExpression()
+    void showsParseError()
     {
-        open("graph?g0.expr=sum%28&g0.tab=1");
+        openPage("graph?g0.expr=sum%28&g0.tab=1");
         QVERIFY(m_browser->becomes("document.querySelector('.panel .fault:not([hidden])')"));
-        QVERIFY2(text(".panel .fault").contains("parse error"), qPrintable(text(".panel .fault")));
+        QVERIFY2(elementText(".panel .fault").contains("parse error"), qPrintable(elementText(".panel .fault")));
     }
 
-    void theLinkOfAnAlert()
+    void alertLinkOpensExpression()
     {
-        open("alerts");
+        openPage("alerts");
         QVERIFY(m_browser->becomes("document.querySelector('#main .state.firing')"));
         QVERIFY(m_browser->click(".expression a"));
         QVERIFY(m_browser->becomes("document.querySelector('.answer')"));
         QCOMPARE(m_browser->evaluate("document.querySelector('textarea').value").toString(), QString("up < 1"));
-        QVERIFY(text(".answer").contains("<img src=x"));
+        QVERIFY(elementText(".answer").contains("<img src=x"));
     }
 
-    void eachPage_data()
+    void rendersEachPageWithoutInjection_data()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<QString>("shows");
@@ -178,49 +180,49 @@ private Q_SLOTS:
         row("flags", "--web.external-url");
         row("config", "replica: a");
     }
-    void eachPage()
+    void rendersEachPageWithoutInjection()
     {
         QFETCH(QString, path);
         QFETCH(QString, shows);
-        open(path);
+        openPage(path);
         QVERIFY2(
             m_browser->becomes("document.querySelector('#main').textContent.includes(" + Browser::quoted(shows) + ")"),
-            qPrintable(text("#main").left(500)));
-        QCOMPARE(text("#problem"), QString());
-        QVERIFY(text("#node").endsWith("replica=a"));
+            qPrintable(elementText("#main").left(500)));
+        QCOMPARE(elementText("#problem"), QString());
+        QVERIFY(elementText("#node").endsWith("replica=a"));
         QCOMPARE(
             m_browser->evaluate("document.querySelectorAll('#injected, #main img, #main script').length").toInt(), 0);
         QVERIFY(!m_browser->evaluate("'attacked' in window").toBool());
         const auto name = "prometheus_" + path.section('?', 0, 0);
         m_browser->setWindow(1100, 900, true);
-        picture(name + "_dark");
+        saveScreenshot(name + "_dark");
         m_browser->setWindow(360, 740, false);
         QVERIFY(m_browser->becomes("document.documentElement.scrollWidth <= innerWidth"));
-        picture(name + "_small");
+        saveScreenshot(name + "_small");
         m_browser->setWindow(1100, 900, false);
     }
 
-    void nothingWentWrongInThePages()
+    void browserReportsNoUnexpectedErrors()
     {
-        for (const auto& complaint : m_browser->complaints()) // the 400 response to the invalid expression is expected
-            QVERIFY2(complaint.contains("status of 400"), qPrintable(complaint));
+        for (const auto& error : m_browser->complaints()) // the 400 response to the invalid expression is expected
+            QVERIFY2(error.contains("status of 400"), qPrintable(error));
     }
 
 private:
     HttpAnswer get(const QByteArray& path) const { return halab::test::http(m_port, "GET", path); }
-    void open(const QString& page)
+    void openPage(const QString& page)
     {
         // Pages rewrite their URLs, so detect the navigation by a marker that only the old page has.
         m_browser->evaluate(
             "window.isLeft = true, location.href = " + Browser::quoted("http://" + local(m_port) + "/prom/" + page));
         QVERIFY(m_browser->becomes("!('isLeft' in window) && document.readyState === 'complete'"));
     }
-    QString text(const QString& selector)
+    QString elementText(const QString& selector)
     {
         return m_browser->evaluate("document.querySelector(" + Browser::quoted(selector) + ")?.textContent ?? ''")
             .toString();
     }
-    void picture(const QString& name)
+    void saveScreenshot(const QString& name)
     {
         const auto folder = qEnvironmentVariable("HALAB_SCREENSHOTS", m_folder.path());
         QDir().mkpath(folder);
@@ -229,7 +231,7 @@ private:
 
     QTemporaryDir m_folder;
     int m_port = 0;
-    std::unique_ptr<halab::test::Program> m_node;
+    std::unique_ptr<halab::test::Program> m_prometheus;
     std::unique_ptr<Browser> m_browser;
 };
 

@@ -11,14 +11,14 @@ using namespace halab::promql;
 class GrammarTest : public QObject {
     Q_OBJECT
 
-    static QString read(const QString& text, const Semantics& semantics)
+    static QString formatOrError(const QString& text, const Semantics& semantics)
     {
         const auto expr = parseExpr(text.toStdString(), semantics);
         return QString::fromStdString(expr ? prettify(**expr) : expr.error().message);
     }
 
 private Q_SLOTS:
-    void versionsDiffer_data()
+    void parsesLikeEachRelease_data()
     {
         for (const char* column : {"text", "v2_42", "v2_53", "v3_5"})
             QTest::addColumn<QString>(column);
@@ -27,28 +27,28 @@ private Q_SLOTS:
                 << QString::fromStdString(text) << QString::fromStdString(v2_42) << QString::fromStdString(v2_53)
                 << QString::fromStdString(v3_5);
     }
-    void versionsDiffer()
+    void parsesLikeEachRelease()
     {
         QFETCH(QString, text);
-        QTEST(read(text, Semantics::v2_42), "v2_42");
-        QTEST(read(text, Semantics::v2_53), "v2_53");
-        QTEST(read(text, Semantics::v3_5), "v3_5");
+        QTEST(formatOrError(text, Semantics::v2_42), "v2_42");
+        QTEST(formatOrError(text, Semantics::v2_53), "v2_53");
+        QTEST(formatOrError(text, Semantics::v3_5), "v3_5");
     }
 
-    void whatIsSwitchedOn_data()
+    void parsesExperimentalSyntaxWhenEnabled_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
-        for (const auto& [text, expected] : test::switchedOnCases())
+        for (const auto& [text, expected] : test::experimentalGrammarCases())
             QTest::newRow(text.c_str()) << QString::fromStdString(text) << QString::fromStdString(expected);
     }
-    void whatIsSwitchedOn()
+    void parsesExperimentalSyntaxWhenEnabled()
     {
         QFETCH(QString, text);
         auto semantics = Semantics::v3_5;
         semantics.hasExperimentalFunctions = true;
-        semantics.calculatesDurations = true;
-        QTEST(read(text, semantics), "expected");
+        semantics.allowsDurationExpressions = true;
+        QTEST(formatOrError(text, semantics), "expected");
     }
 };
 

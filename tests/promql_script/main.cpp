@@ -35,7 +35,7 @@ std::optional<Semantics> semanticsNamed(std::string_view flag)
             continue;
         auto out = semantics;
         out.hasExperimentalFunctions = true;
-        out.calculatesDurations = out.mixesNumbersAndDurations;
+        out.allowsDurationExpressions = out.mixesNumbersAndDurations;
         return out;
     }
     return {};

@@ -239,7 +239,7 @@ private:
         return value;
     }
 
-    bool givesAnnotations() const { return m_engine.options().semantics.annotates; }
+    bool givesAnnotations() const { return m_engine.options().semantics.hasAnnotations; }
 
     bool annotations(const Evaluation& evaluation, const std::string& what, const std::string& text)
     {

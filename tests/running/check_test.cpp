@@ -11,22 +11,23 @@
 #include <QtTest>
 
 using namespace halab;
-using halab::test::alertmanagerPages;
-using halab::test::Pages;
-using halab::test::peer;
-using halab::test::prometheusPages;
+using halab::test::alertmanagerResponses;
+using halab::test::peerJson;
+using halab::test::prometheusResponses;
+using halab::test::ResponsesByPath;
 using halab::test::RunningCluster;
 
 namespace {
 
-using Servers = std::map<std::string, Pages>;
+using ResponsesByServer = std::map<std::string, ResponsesByPath>;
 
 /// Returns the responses of two healthy Prometheus servers and two healthy Alertmanagers.
-Servers soundCluster()
+ResponsesByServer healthyCluster()
 {
-    const auto peers = peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094");
-    Servers out{{"prometheus-1", prometheusPages()}, {"prometheus-2", prometheusPages()},
-        {"alertmanager-1", alertmanagerPages("one", peers)}, {"alertmanager-2", alertmanagerPages("two", peers)}};
+    const auto peers = peerJson("one", "10.0.0.1:9094") + "," + peerJson("two", "10.0.0.2:9094");
+    ResponsesByServer out{{"prometheus-1", prometheusResponses()}, {"prometheus-2", prometheusResponses()},
+        {"alertmanager-1", alertmanagerResponses("one", peers)},
+        {"alertmanager-2", alertmanagerResponses("two", peers)}};
     for (auto& [name, pages] : out) {
         replaceAll(pages["/metrics"], "errors_total{alertmanager=\"http://alertmanager-1:9093/api/v2/alerts\"} 3",
             "errors_total{alertmanager=\"http://alertmanager-1:9093/api/v2/alerts\"} 0");
@@ -36,7 +37,8 @@ Servers soundCluster()
     return out;
 }
 
-std::vector<deploy::lint::Finding> findingsOf(const Servers& servers, const std::vector<std::string>& more = {})
+std::vector<deploy::lint::CheckFinding> checkCluster(
+    const ResponsesByServer& servers, const std::vector<std::string>& extraAddresses = {})
 {
     RunningCluster cluster;
     std::vector<std::string> addresses;
@@ -45,9 +47,9 @@ std::vector<deploy::lint::Finding> findingsOf(const Servers& servers, const std:
         cluster.serve(name, port, pages);
         addresses.push_back("http://" + name + ":" + std::to_string(port));
     }
-    addresses.insert(addresses.end(), more.begin(), more.end());
-    const auto seen = cluster.look(addresses);
-    return running::check(seen, running::readingOf(seen));
+    addresses.insert(addresses.end(), extraAddresses.begin(), extraAddresses.end());
+    const auto observation = cluster.observe(addresses);
+    return running::checkRunningCluster(observation, running::toDeploymentInput(observation));
 }
 
 } // namespace
@@ -56,10 +58,10 @@ class RunningCheckTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { running::addLiveRules(); }
+    void initTestCase() { running::registerLiveRules(); }
 
     /// Each row replaces `before` with `after` in one response of one server.
-    void faults_data()
+    void reportsEachFault_data()
     {
         QTest::addColumn<QString>("server");
         QTest::addColumn<QString>("page");
@@ -88,43 +90,43 @@ private Q_SLOTS:
             "rule-fails");
         row("prometheus-2", "/api/v1/status/runtimeinfo", "true", "false", "reload-failed");
     }
-    void faults()
+    void reportsEachFault()
     {
         QFETCH(const QString, server);
         QFETCH(const QString, page);
         QFETCH(const QString, before);
         QFETCH(const QString, after);
         QFETCH(const QString, rule);
-        auto servers = soundCluster();
+        auto servers = healthyCluster();
         auto& text = servers.at(server.toStdString()).at(page.toStdString());
         QVERIFY(text.find(before.toStdString()) != std::string::npos);
-        const auto soundFindings = findingsOf(servers);
+        const auto baselineFindings = checkCluster(servers);
         replaceAll(text, before.toStdString(), after.toStdString());
         QStringList found;
-        for (const auto& one : findingsOf(servers)) {
-            const auto isOld = [&](const auto& other) { return other.message == one.message; };
-            if (std::ranges::none_of(soundFindings, isOld))
-                found << QString::fromStdString(one.rule);
-            QVERIFY(one.place.file.starts_with("http://") && one.place.line == 0 && !one.fix.empty());
+        for (const auto& finding : checkCluster(servers)) {
+            const auto hasSameMessage = [&](const auto& other) { return other.message == finding.message; };
+            if (std::ranges::none_of(baselineFindings, hasSameMessage))
+                found << QString::fromStdString(finding.rule);
+            QVERIFY(finding.location.file.starts_with("http://") && finding.location.line == 0 && !finding.fix.empty());
         }
         found.removeDuplicates();
         QCOMPARE(found, QStringList{rule});
     }
 
     /// Covers only live rules, because these minimal configurations trigger some of the static ones.
-    void aSoundClusterHasNoLiveFinding()
+    void healthyClusterHasNoLiveFinding()
     {
-        for (const auto& one : findingsOf(soundCluster())) {
-            const auto* rule = deploy::lint::findRule(one.rule);
-            QVERIFY2(rule != nullptr && rule->look != nullptr, one.message.c_str());
+        for (const auto& finding : checkCluster(healthyCluster())) {
+            const auto* rule = deploy::lint::findRule(finding.rule);
+            QVERIFY2(rule != nullptr && rule->check != nullptr, finding.message.c_str());
         }
     }
 
-    void aServerThatIsDownIsAFinding()
+    void reportsUnreachableServer()
     {
-        const auto found = findingsOf(soundCluster(), {"http://me:hunter2@nobody:9090"});
+        const auto found = checkCluster(healthyCluster(), {"http://me:hunter2@nobody:9090"});
         QCOMPARE(found.front().rule, std::string("cannot-be-asked"));
-        QCOMPARE(found.front().place.file, std::string("http://nobody:9090"));
+        QCOMPARE(found.front().location.file, std::string("http://nobody:9090"));
         QVERIFY(found.front().message.find("hunter2") == std::string::npos);
     }
 
@@ -132,13 +134,15 @@ private Q_SLOTS:
     /// checked.
     void liveRulesCanBeAccepted()
     {
-        const auto entries = deploy::lint::readAccepted(
+        const auto entries = deploy::lint::parseAcceptEntries(
             "accept: [{rule: releases-differ, reason: the upgrade ends on Friday}]", ".halab.yaml");
         QVERIFY(entries.has_value());
-        const deploy::Reading files;
-        const auto judged = deploy::lint::judge(
-            *entries, {}, {.reading = files, .pathOf = [](const std::string& name) { return name; }, .isWhole = true});
-        QVERIFY(judged.complaints.empty());
+        const deploy::DeploymentInput files;
+        const auto judged = deploy::lint::applyAcceptEntries(*entries, {},
+            {.input = files,
+                .relativePathOf = [](const std::string& name) { return name; },
+                .coversWholeFolder = true});
+        QVERIFY(judged.staleEntries.empty());
     }
 };
 

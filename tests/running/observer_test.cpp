@@ -15,16 +15,16 @@
 
 using namespace halab;
 using namespace halab::running;
-using halab::test::alertmanagerPages;
-using halab::test::peer;
-using halab::test::prometheusPages;
+using halab::test::alertmanagerResponses;
+using halab::test::peerJson;
+using halab::test::prometheusResponses;
 using halab::test::RunningCluster;
 
 class ObserverTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void addresses_data()
+    void parsesServerAddresses_data()
     {
         QTest::addColumn<QString>("written");
         QTest::addColumn<QString>("expected");
@@ -40,15 +40,15 @@ private Q_SLOTS:
             "http://prometheus-1:9090/graph: leave out the question mark and what follows. A token belongs into the "
             "file of --http.config.file");
     }
-    void addresses()
+    void parsesServerAddresses()
     {
         QFETCH(const QString, written);
-        const auto address = readAddress(written.toStdString());
-        const auto said = address ? address->text() : address.error().message;
-        QTEST(QString::fromStdString(said), "expected");
+        const auto address = parseServerAddress(written.toStdString());
+        const auto actual = address ? address->text() : address.error().message;
+        QTEST(QString::fromStdString(actual), "expected");
     }
 
-    void passwordsOfUrlsAreHidden_data()
+    void redactsPasswordsInUrls_data()
     {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("expected");
@@ -61,90 +61,90 @@ private Q_SLOTS:
         QTest::newRow("two lines of JSON") << R"(http://c:90\nx@y)"
                                            << R"(http://c:90\nx@y)";
     }
-    void passwordsOfUrlsAreHidden()
+    void redactsPasswordsInUrls()
     {
         QFETCH(const QString, text);
-        QTEST(QString::fromStdString(withoutPasswords(text.toStdString())), "expected");
+        QTEST(QString::fromStdString(redactUrlPasswords(text.toStdString())), "expected");
     }
 
     /// This also holds after the server goes down. Two servers that merely share a start time remain distinct.
-    void aServerThatIsNamedTwiceIsWatchedOnce()
+    void watchesServerWithTwoAddressesOnce()
     {
-        for (const bool isOne : {true, false}) {
+        for (const bool isSameServer : {true, false}) {
             RunningCluster cluster;
-            auto pages = prometheusPages();
-            pages[runtimePath] = "{\"data\":{\"startTime\":\"2025-12-31T00:00:00.123Z\"}}";
+            auto pages = prometheusResponses();
+            pages[runtimeInfoPath] = "{\"data\":{\"startTime\":\"2025-12-31T00:00:00.123Z\"}}";
             cluster.serve("eye", 9090, pages);
-            if (!isOne)
+            if (!isSameServer)
                 pages["/api/v1/status/flags"] = "{\"data\":{\"config.file\":\"other.yml\"}}";
             cluster.serve("proxy", 9090, pages);
             WatchOptions options;
-            options.servers = readAddresses({"http://eye:9090", "http://proxy:9090"}).value();
-            Watch watch(cluster.desk, options);
+            options.servers = parseServerAddresses({"http://eye:9090", "http://proxy:9090"}).value();
+            WatchLoop watch(cluster.clientHost, options);
             std::vector<std::size_t> counts;
             watch.start([&] {
-                counts.push_back(watch.watcher().look().servers.size());
-                cluster.statuses = {{"eye", 502}, {"proxy", 502}};
+                counts.push_back(watch.watcher().lastPoll().servers.size());
+                cluster.statusOverrides = {{"eye", 502}, {"proxy", 502}};
             });
             QVERIFY(cluster.world->runUntil([&] { return counts.size() == 2; }, std::chrono::minutes{1}));
-            QCOMPARE(counts, std::vector<std::size_t>(2, isOne ? 1 : 2));
-            QCOMPARE(watch.seen().servers.front().alsoAt.size(), std::size_t{isOne ? 1U : 0U});
+            QCOMPARE(counts, std::vector<std::size_t>(2, isSameServer ? 1 : 2));
+            QCOMPARE(watch.observation().servers.front().aliasAddresses.size(), std::size_t{isSameServer ? 1U : 0U});
         }
     }
 
     /// Each path is requested once, only with GET, and with a delay between requests.
-    void aServerIsReadWithGetAlone()
+    void sendsOnlyThrottledGetRequests()
     {
         RunningCluster cluster;
-        cluster.serve("prometheus-1", 9090, prometheusPages());
+        cluster.serve("prometheus-1", 9090, prometheusResponses());
         const auto began = cluster.world->now();
-        const auto seen = cluster.look({"http://me:secret@prometheus-1:9090"});
-        QVERIFY(cluster.world->now() - began > std::chrono::milliseconds{200} * (cluster.asked.size() - 1));
-        QVERIFY(std::ranges::all_of(cluster.asked, [](const auto& one) { return one.starts_with("GET "); }));
-        QCOMPARE(std::set(cluster.asked.begin(), cluster.asked.end()).size(), cluster.asked.size());
-        QCOMPARE(cluster.credentials.front(), std::string("Basic bWU6c2VjcmV0"));
-        const auto& server = seen.servers.at(0);
-        QVERIFY(server.answered());
+        const auto observation = cluster.observe({"http://me:secret@prometheus-1:9090"});
+        QVERIFY(cluster.world->now() - began > std::chrono::milliseconds{200} * (cluster.requests.size() - 1));
+        QVERIFY(std::ranges::all_of(cluster.requests, [](const auto& request) { return request.starts_with("GET "); }));
+        QCOMPARE(std::set(cluster.requests.begin(), cluster.requests.end()).size(), cluster.requests.size());
+        QCOMPARE(cluster.authorizationHeaders.front(), std::string("Basic bWU6c2VjcmV0"));
+        const auto& server = observation.servers.at(0);
+        QVERIFY(server.isAvailable());
         QCOMPARE(server.name, std::string("prometheus-1"));
         QCOMPARE(server.release, std::string("2.53.3+ds1"));
-        for (const auto& [path, answer] : server.answers)
-            QVERIFY2(answer.body.find("hunter2") == std::string::npos, path.c_str());
+        for (const auto& [path, response] : server.responses)
+            QVERIFY2(response.body.find("hunter2") == std::string::npos, path.c_str());
     }
 
     /// Referenced files are looked up next to the client configuration, then in its parent directory, as older amtool
     /// and promtool do.
-    void whoWeAreStandsInAFile()
+    void readsCredentialsFromClientConfig()
     {
         RunningCluster cluster;
-        cluster.serve("prometheus-1", 9090, prometheusPages());
-        auto& disk = cluster.desk.disk();
+        cluster.serve("prometheus-1", 9090, prometheusResponses());
+        auto& disk = cluster.clientHost.disk();
         QVERIFY(disk.replace("/etc/password", "secret\n").has_value());
         QVERIFY(disk.replace("/etc/me/http.yml", "basic_auth: {username: me, password_file: password}\n").has_value());
-        const auto client = readClientFile(disk, "/etc/me/http.yml");
+        const auto client = loadHttpConfigFile(disk, "/etc/me/http.yml");
         QVERIFY2(client.has_value(), client ? "" : client.error().toString().c_str());
-        AskerOptions options;
+        ClusterApiClientOptions options;
         options.client = *client;
-        QVERIFY(cluster.look({"http://prometheus-1:9090"}, options).servers.at(0).answered());
-        QCOMPARE(cluster.credentials.front(), std::string("Basic bWU6c2VjcmV0"));
+        QVERIFY(cluster.observe({"http://prometheus-1:9090"}, options).servers.at(0).isAvailable());
+        QCOMPARE(cluster.authorizationHeaders.front(), std::string("Basic bWU6c2VjcmV0"));
 
         QVERIFY(disk.replace("/etc/me/password", "beside\n").has_value());
-        options.client = readClientFile(disk, "/etc/me/http.yml").value();
-        QVERIFY(cluster.look({"http://prometheus-1:9090"}, options).servers.at(0).answered());
-        QCOMPARE(cluster.credentials.back(), std::string("Basic bWU6YmVzaWRl"));
+        options.client = loadHttpConfigFile(disk, "/etc/me/http.yml").value();
+        QVERIFY(cluster.observe({"http://prometheus-1:9090"}, options).servers.at(0).isAvailable());
+        QCOMPARE(cluster.authorizationHeaders.back(), std::string("Basic bWU6YmVzaWRl"));
 
         QVERIFY(disk.replace("/etc/me/http.yml", "basic: {}\n").has_value());
-        QVERIFY(readClientFile(disk, "/etc/me/http.yml").error().message.find("field basic not found") !=
+        QVERIFY(loadHttpConfigFile(disk, "/etc/me/http.yml").error().message.find("field basic not found") !=
             std::string::npos);
     }
 
-    void factsOfAPrometheus()
+    void extractsPrometheusState()
     {
         RunningCluster cluster;
-        cluster.serve("proxy", 80, prometheusPages(), "/prometheus");
-        const auto seen = cluster.look({"http://proxy/prometheus"});
-        const auto facts = factsOf(seen.servers.at(0));
-        QVERIFY(facts.prometheus && facts.clock && facts.isReloaded == true);
-        QVERIFY(facts.clock->least <= Duration{} && facts.clock->most >= Duration{});
+        cluster.serve("proxy", 80, prometheusResponses(), "/prometheus");
+        const auto observation = cluster.observe({"http://proxy/prometheus"});
+        const auto facts = extractFacts(observation.servers.at(0));
+        QVERIFY(facts.prometheus && facts.clockOffset && facts.lastReloadSucceeded == true);
+        QVERIFY(facts.clockOffset->minOffset <= Duration{} && facts.clockOffset->maxOffset >= Duration{});
         const std::map<std::string, std::string> flags{
             {"config.file", "conf/prometheus.yml"}, {"web.enable-lifecycle", "true"}};
         QCOMPARE(facts.prometheus->flags, flags);
@@ -157,58 +157,61 @@ private Q_SLOTS:
                 "      severity: none\n  - record: a:b\n    expr: sum(up)\n"));
     }
 
-    void factsOfAnAlertmanager()
+    void extractsAlertmanagerState()
     {
         RunningCluster cluster;
-        cluster.serve("alertmanager-1", 9093, alertmanagerPages("one", peer("one", "10.0.0.1:9094")));
-        const auto seen = cluster.look({"http://alertmanager-1:9093"});
-        const auto facts = factsOf(seen.servers.at(0));
-        QVERIFY(facts.alertmanager && facts.isReloaded == false);
+        cluster.serve("alertmanager-1", 9093, alertmanagerResponses("one", peerJson("one", "10.0.0.1:9094")));
+        const auto observation = cluster.observe({"http://alertmanager-1:9093"});
+        const auto facts = extractFacts(observation.servers.at(0));
+        QVERIFY(facts.alertmanager && facts.lastReloadSucceeded == false);
         QCOMPARE(facts.alertmanager->peerName, std::string("one"));
         QCOMPARE(facts.alertmanager->notifications.at("slack").failed, 2.0);
         QCOMPARE(facts.alertmanager->silences->at("s1").matchers, std::string(R"({a!="b"})"));
         QCOMPARE(facts.alertmanager->alerts->at("f1").receivers, std::vector<std::string>{"team"});
     }
 
-    void whoIsNamedIsFoundAndNotAsked()
+    void discoversReferencedServersWithoutQueryingThem()
     {
         RunningCluster cluster;
-        cluster.serve("prometheus-1", 9090, prometheusPages());
-        const auto peers = peer("one", "10.0.0.1:9094") + "," + peer("three", "10.0.0.3:9094");
-        cluster.serve("alertmanager-1", 9093, alertmanagerPages("one", peers));
+        cluster.serve("prometheus-1", 9090, prometheusResponses());
+        const auto peers = peerJson("one", "10.0.0.1:9094") + "," + peerJson("three", "10.0.0.3:9094");
+        cluster.serve("alertmanager-1", 9093, alertmanagerResponses("one", peers));
         cluster.serve("alertmanager-2", 9093, {});
-        const auto seen = cluster.look({"http://prometheus-1:9090", "http://alertmanager-1:9093"});
+        const auto observation = cluster.observe({"http://prometheus-1:9090", "http://alertmanager-1:9093"});
         QStringList found;
-        for (const auto& one : furtherServers(seen))
-            found << QString::fromStdString(one.address.text() + " by " + one.namedBy + (one.isGuessed ? "?" : ""));
+        for (const auto& discovered : discoverServers(observation))
+            found << QString::fromStdString(discovered.address.text() + " by " + discovered.discoveredBy +
+                (discovered.isAddressGuessed ? "?" : ""));
         QCOMPARE(found,
             (QStringList{"http://alertmanager-2:9093 by prometheus-1", "http://10.0.0.3:9093 by alertmanager-1?"}));
         QVERIFY(std::ranges::none_of(
-            cluster.asked, [](const auto& one) { return one.find("alertmanager-2") != std::string::npos; }));
+            cluster.requests, [](const auto& request) { return request.find("alertmanager-2") != std::string::npos; }));
     }
 
     /// One server is down and another is neither Prometheus nor Alertmanager. The remaining one is still read.
-    void whoCannotBeAskedIsExplained()
+    void explainsUnreachableServers()
     {
         RunningCluster cluster;
-        cluster.serve("prometheus-1", 9090, prometheusPages());
+        cluster.serve("prometheus-1", 9090, prometheusResponses());
         cluster.serve("page", 80, {{"/", "hello"}});
         cluster.world->addHost({.name = "prometheus-2"});
-        const auto seen = cluster.look({"http://prometheus-1:9090", "http://prometheus-2:9090", "http://page"});
-        QVERIFY(seen.servers.at(0).answered());
-        QVERIFY2(seen.servers.at(1).trouble.ends_with("connection refused"), seen.servers.at(1).trouble.c_str());
-        QVERIFY2(seen.servers.at(2).trouble.starts_with(
+        const auto observation =
+            cluster.observe({"http://prometheus-1:9090", "http://prometheus-2:9090", "http://page"});
+        QVERIFY(observation.servers.at(0).isAvailable());
+        QVERIFY2(
+            observation.servers.at(1).error.ends_with("connection refused"), observation.servers.at(1).error.c_str());
+        QVERIFY2(observation.servers.at(2).error.starts_with(
                      "neither a Prometheus nor an Alertmanager answers below this address (status 404)"),
-            seen.servers.at(2).trouble.c_str());
-        QCOMPARE(asDeployment(seen).servers.size(), std::size_t{1});
+            observation.servers.at(2).error.c_str());
+        QCOMPARE(asDeployment(observation).servers.size(), std::size_t{1});
     }
 
     /// If a proxy or login page responds instead of the server, the error says what to do.
-    void othersThatAnswer_data()
+    void explainsProxyAndLoginResponses_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("body");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("a password") << 401 << QString() << "--http.config.file";
         QTest::newRow("no permission") << 403 << QString() << "--http.config.file";
         QTest::newRow("a login page") << 200 << "<html>Sign in</html>"
@@ -221,11 +224,11 @@ private Q_SLOTS:
                              << "Write https://";
         QTest::newRow("a redirect") << 302 << QString() << "it redirects to https://sso.example.org/login";
     }
-    void othersThatAnswer()
+    void explainsProxyAndLoginResponses()
     {
         QFETCH(const int, status);
         QFETCH(const QString, body);
-        QFETCH(const QString, says);
+        QFETCH(const QString, expectedText);
         RunningCluster cluster;
         auto& host = cluster.world->addHost({.name = "page"});
         const auto server = http::Server::listen(host, SocketAddress{{}, 80}, [&](const auto&, auto responder) {
@@ -234,16 +237,16 @@ private Q_SLOTS:
                 .body = body.toStdString()});
         });
         QVERIFY(server.has_value());
-        const auto seen = cluster.look({"http://page"});
-        const auto& trouble = seen.servers.at(0).trouble;
-        QVERIFY2(trouble.find(says.toStdString()) != std::string::npos, trouble.c_str());
-        QVERIFY(trouble.find("hunter2") == std::string::npos && trouble.find("s3cret") == std::string::npos);
+        const auto observation = cluster.observe({"http://page"});
+        const auto& error = observation.servers.at(0).error;
+        QVERIFY2(error.find(expectedText.toStdString()) != std::string::npos, error.c_str());
+        QVERIFY(error.find("hunter2") == std::string::npos && error.find("s3cret") == std::string::npos);
     }
 
-    void programsWithTheSameApi_data()
+    void identifiesPrometheusCompatiblePrograms_data()
     {
         QTest::addColumn<QString>("build");
-        QTest::addColumn<QString>("says");
+        QTest::addColumn<QString>("expectedText");
         QTest::newRow("VictoriaMetrics") << "\"version\":\"2.24.0\""
                                          << "VictoriaMetrics answers here";
         QTest::newRow("Thanos") << "\"version\":\"0.39.2\",\"goVersion\":\"go1.24\""
@@ -253,80 +256,80 @@ private Q_SLOTS:
         QTest::newRow("another one") << "\"version\":\"3.1.0\""
                                      << "a program with the same API";
     }
-    void programsWithTheSameApi()
+    void identifiesPrometheusCompatiblePrograms()
     {
         QFETCH(const QString, build);
-        QFETCH(const QString, says);
+        QFETCH(const QString, expectedText);
         RunningCluster cluster;
-        cluster.serve("store", 80, {{buildPath, "{\"data\":{" + build.toStdString() + "}}"}});
-        const auto server = cluster.look({"http://store"}).servers.at(0);
-        QVERIFY(!server.answered() && server.absence == Absence::Stranger);
-        QVERIFY2(server.trouble.find(says.toStdString()) != std::string::npos, server.trouble.c_str());
+        cluster.serve("store", 80, {{buildInfoPath, "{\"data\":{" + build.toStdString() + "}}"}});
+        const auto server = cluster.observe({"http://store"}).servers.at(0);
+        QVERIFY(!server.isAvailable() && server.unavailableReason == UnavailableReason::UnknownService);
+        QVERIFY2(server.error.find(expectedText.toStdString()) != std::string::npos, server.error.c_str());
     }
 
-    void mimirsAlertmanagerIsOne()
+    void acceptsMimirAlertmanager()
     {
         RunningCluster cluster;
-        auto pages = alertmanagerPages("", "");
-        pages[buildPath] = "{\"data\":{\"application\":\"Grafana Mimir\",\"version\":\"2.16.0\"}}";
+        auto pages = alertmanagerResponses("", "");
+        pages[buildInfoPath] = "{\"data\":{\"application\":\"Grafana Mimir\",\"version\":\"2.16.0\"}}";
         cluster.serve("mimir", 80, pages, "/alertmanager");
-        const auto deployment = asDeployment(cluster.look({"http://mimir/alertmanager"}));
-        QVERIFY(deployment.servers.at(0).kind == deploy::Kind::Alertmanager);
+        const auto deployment = asDeployment(cluster.observe({"http://mimir/alertmanager"}));
+        QVERIFY(deployment.servers.at(0).kind == deploy::ServerKind::Alertmanager);
         QVERIFY(!deployment.resources.at(0).replicas.has_value());
     }
 
     /// Behind a proxy there is always a response, so availability follows from the status code.
-    void aServerGoesAndComesBack()
+    void tracksAvailabilityBehindProxy()
     {
         RunningCluster cluster;
-        auto pages = prometheusPages();
+        auto pages = prometheusResponses();
         pages[healthPath] = "Prometheus Server is Healthy.";
         cluster.serve("p", 80, pages);
-        Asker asker(cluster.desk);
-        Observer observer(cluster.desk, asker);
-        observer.add(readAddress("http://p").value());
+        ClusterApiClient fetcher(cluster.clientHost);
+        ClusterObserver observer(cluster.clientHost, fetcher);
+        observer.add(parseServerAddress("http://p").value());
         const auto absence = [&](const std::map<std::string, int>& statuses) {
-            cluster.statuses = statuses;
-            std::optional<SeenServer> seen;
-            observer.look([&](Observation all) { seen = std::move(all.servers.at(0)); });
-            cluster.world->runUntil([&] { return seen.has_value(); }, std::chrono::minutes{5});
-            return seen.value().answered() ? std::nullopt : std::optional(seen->absence);
+            cluster.statusOverrides = statuses;
+            std::optional<ObservedServer> server;
+            observer.poll([&](ClusterObservation observation) { server = std::move(observation.servers.at(0)); });
+            cluster.world->runUntil([&] { return server.has_value(); }, std::chrono::minutes{5});
+            return server.value().isAvailable() ? std::nullopt : std::optional(server->unavailableReason);
         };
         QVERIFY(!absence({}));
         QVERIFY(!absence({{"p/api/v1/status/config", 403}}));
-        QVERIFY(absence({{"p", 502}}) == Absence::Down);
-        QVERIFY(absence({{"p/api/v1/status/buildinfo", 503}}) == Absence::Starting);
+        QVERIFY(absence({{"p", 502}}) == UnavailableReason::Down);
+        QVERIFY(absence({{"p/api/v1/status/buildinfo", 503}}) == UnavailableReason::Starting);
         QVERIFY(!absence({}));
-        QVERIFY(absence({{"p", 401}}) == Absence::Refuses);
+        QVERIFY(absence({{"p", 401}}) == UnavailableReason::AccessDenied);
     }
 
-    void tooManyAddressesAreRefused()
+    void rejectsTooManyAddresses()
     {
-        std::vector<std::string> texts(Observer::serversMax, "http://a");
-        QVERIFY(readAddresses(texts).has_value());
+        std::vector<std::string> texts(ClusterObserver::serversMax, "http://a");
+        QVERIFY(parseServerAddresses(texts).has_value());
         texts.emplace_back("http://b");
-        QCOMPARE(readAddresses(texts).error().message,
+        QCOMPARE(parseServerAddresses(texts).error().message,
             std::string("these are 101 addresses, and HA Lab asks at most 100 servers at once"));
     }
 
-    void anAddressWithoutItsScheme()
+    void detectsAddressWithoutScheme()
     {
-        for (const char* word : {"prometheus-1:9090", "10.0.0.5:9093/alertmanager", "[::1]:9090"})
-            QVERIFY2(lacksScheme(word), word);
-        for (const char* word : {"compose.yaml", "conf/a:1", "http://a:9090", "a:b"})
-            QVERIFY2(!lacksScheme(word), word);
+        for (const char* argument : {"prometheus-1:9090", "10.0.0.5:9093/alertmanager", "[::1]:9090"})
+            QVERIFY2(isAddressWithoutScheme(argument), argument);
+        for (const char* argument : {"compose.yaml", "conf/a:1", "http://a:9090", "a:b"})
+            QVERIFY2(!isAddressWithoutScheme(argument), argument);
     }
 
-    void emptyValuesOfRelabellingComeBack()
+    void restoresOmittedEmptyRelabelValues()
     {
         const std::string job = "scrape_configs:\n- job_name: a\n  relabel_configs:\n  - source_labels: [a, b]\n"
                                 "    target_label: c\n    action: replace\n";
         const std::string rest = "  - regex: d\n    action: labeldrop\n";
-        QCOMPARE(withEmptyValues(job + rest), job + "    separator: \"\"\n    replacement: \"\"\n" + rest);
+        QCOMPARE(restoreEmptyRelabelValues(job + rest), job + "    separator: \"\"\n    replacement: \"\"\n" + rest);
     }
 
     /// With port forwarding every server is at 127.0.0.1, so the name must include the port.
-    void names_data()
+    void derivesUniqueServerNames_data()
     {
         QTest::addColumn<QStringList>("addresses");
         QTest::addColumn<QStringList>("names");
@@ -335,29 +338,30 @@ private Q_SLOTS:
         QTest::newRow("two on a host") << QStringList{"http://a:9090", "http://a:9093"}
                                        << QStringList{"a:9090", "a:9093"};
     }
-    void names()
+    void derivesUniqueServerNames()
     {
         QFETCH(const QStringList, addresses);
-        std::vector<SeenServer> servers(std::size_t(addresses.size()));
+        std::vector<ObservedServer> servers(std::size_t(addresses.size()));
         for (std::size_t i = 0; i < servers.size(); ++i)
-            servers[i].address = readAddress(addresses[qsizetype(i)].toStdString()).value();
-        nameServers(servers);
+            servers[i].address = parseServerAddress(addresses[qsizetype(i)].toStdString()).value();
+        assignServerNames(servers);
         QStringList names;
         for (const auto& server : servers)
             names << QString::fromStdString(server.name);
         QTEST(names, "names");
     }
 
-    void theDeploymentOfACluster()
+    void convertsObservationToDeployment()
     {
         RunningCluster cluster;
-        cluster.serve("prometheus-1", 9090, prometheusPages());
-        cluster.serve("alertmanager-1", 9093, alertmanagerPages("one", peer("one", "10.0.0.1:9094")));
-        const auto deployment = asDeployment(cluster.look({"http://prometheus-1:9090", "http://alertmanager-1:9093"}));
+        cluster.serve("prometheus-1", 9090, prometheusResponses());
+        cluster.serve("alertmanager-1", 9093, alertmanagerResponses("one", peerJson("one", "10.0.0.1:9094")));
+        const auto deployment =
+            asDeployment(cluster.observe({"http://prometheus-1:9090", "http://alertmanager-1:9093"}));
         const auto& prometheus = deployment.servers.at(0);
         QVERIFY(prometheus.prometheus && prometheus.areFlagsKnown);
         QCOMPARE(prometheus.prometheus->alerts.size(), std::size_t{1});
-        QCOMPARE(prometheus.prometheus->alerts.at(0).place.file, std::string("http://prometheus-1:9090/rules"));
+        QCOMPARE(prometheus.prometheus->alerts.at(0).location.file, std::string("http://prometheus-1:9090/rules"));
         QCOMPARE(prometheus.flag("config.file")->value, std::string("/srv/prometheus.yml"));
         QVERIFY(prometheus.file("/srv/conf/rules.yml") != nullptr);
         const auto& alertmanager = deployment.servers.at(1);

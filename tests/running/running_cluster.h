@@ -15,9 +15,9 @@
 
 namespace halab::test {
 
-using Pages = std::map<std::string, std::string>; ///< Response bodies, keyed by path and query string.
+using ResponsesByPath = std::map<std::string, std::string>; ///< Response bodies, keyed by path and query string.
 
-inline Pages prometheusPages()
+inline ResponsesByPath prometheusResponses()
 {
     return {{"/api/v1/status/buildinfo", R"j({"status":"success","data":{"version":"2.53.3+ds1"}})j"},
         {"/api/v1/status/config",
@@ -46,7 +46,7 @@ inline Pages prometheusPages()
 }
 
 /// Returns the responses of the cluster member `name`. `peers` is a comma-separated list of peerJson() objects.
-inline Pages alertmanagerPages(const std::string& name, const std::string& peers)
+inline ResponsesByPath alertmanagerResponses(const std::string& name, const std::string& peers)
 {
     return {
         {"/api/v2/status",
@@ -64,7 +64,7 @@ inline Pages alertmanagerPages(const std::string& name, const std::string& peers
             "alertmanager_config_last_reload_successful 0\n"}};
 }
 
-inline std::string peer(const std::string& name, const std::string& address)
+inline std::string peerJson(const std::string& name, const std::string& address)
 {
     return R"j({"name":")j" + name + R"j(","address":")j" + address + R"("})";
 }
@@ -73,49 +73,51 @@ class RunningCluster {
 public:
     RunningCluster()
         : world(makeSimulatedWorld())
-        , desk(world->addHost({.name = "desk"}))
+        , clientHost(world->addHost({.name = "desk"}))
     {
     }
 
     /// Serves `pages` on the host `name` under the path `prefix`. Other paths get status 404.
-    void serve(const std::string& name, std::uint16_t port, const Pages& pages, const std::string& prefix = {})
+    void serve(
+        const std::string& name, std::uint16_t port, const ResponsesByPath& pages, const std::string& prefix = {})
     {
         auto& host = world->host(name) != nullptr ? *world->host(name) : world->addHost({.name = name});
-        const auto answer = [this, name, prefix, pages](const http::Request& request, auto responder) {
+        const auto handler = [this, name, prefix, pages](const http::Request& request, auto responder) {
             const auto path = request.path + (request.query.empty() ? "" : "?" + request.query);
-            asked.push_back(request.method + " " + name + path);
-            credentials.push_back(request.headers.value("Authorization"));
+            requests.push_back(request.method + " " + name + path);
+            authorizationHeaders.push_back(request.headers.value("Authorization"));
             for (const auto& key : {name + path, name})
-                if (statuses.contains(key))
-                    return responder.send({.status = statuses.at(key), .headers = {}, .body = "no"});
+                if (statusOverrides.contains(key))
+                    return responder.send({.status = statusOverrides.at(key), .headers = {}, .body = "no"});
             const auto found = path.starts_with(prefix) ? pages.find(path.substr(prefix.size())) : pages.end();
             responder.send(found == pages.end() ? http::Response{.status = 404, .headers = {}, .body = {}}
                                                 : http::Response{.status = 200, .headers = {}, .body = found->second});
         };
-        m_servers.push_back(http::Server::listen(host, SocketAddress{{}, port}, answer).value());
+        m_servers.push_back(http::Server::listen(host, SocketAddress{{}, port}, handler).value());
     }
 
     /// Polls the servers at `addresses` once and returns the result.
-    running::Observation look(const std::vector<std::string>& addresses, const running::AskerOptions& options = {})
+    running::ClusterObservation observe(
+        const std::vector<std::string>& addresses, const running::ClusterApiClientOptions& options = {})
     {
-        running::Asker asker(desk, options);
-        running::Observer observer(desk, asker);
+        running::ClusterApiClient fetcher(clientHost, options);
+        running::ClusterObserver observer(clientHost, fetcher);
         for (const auto& address : addresses)
-            observer.add(running::readAddress(address).value());
-        std::optional<running::Observation> out;
-        observer.look([&](running::Observation seen) { out = std::move(seen); });
+            observer.add(running::parseServerAddress(address).value());
+        std::optional<running::ClusterObservation> out;
+        observer.poll([&](running::ClusterObservation observation) { out = std::move(observation); });
         world->runUntil([&] { return out.has_value(); }, std::chrono::minutes{5});
-        return out.value_or(running::Observation{});
+        return out.value_or(running::ClusterObservation{});
     }
 
     std::unique_ptr<World> world;
-    Host& desk;
-    std::vector<std::string> asked; ///< One entry per request, such as "GET prometheus-1/metrics".
+    Host& clientHost;
+    std::vector<std::string> requests; ///< One entry per request, such as "GET prometheus-1/metrics".
     /// One entry per request.
-    std::vector<std::string> credentials;
+    std::vector<std::string> authorizationHeaders;
     /// Status codes to return instead of the canned response, for one path ("prometheus-1/metrics") or a whole server
     /// ("prometheus-1").
-    std::map<std::string, int> statuses;
+    std::map<std::string, int> statusOverrides;
 
 private:
     std::vector<std::unique_ptr<http::Server>> m_servers;

@@ -13,24 +13,24 @@
 #include <QtTest>
 
 using namespace halab;
-using halab::test::alertmanagerPages;
+using halab::test::alertmanagerResponses;
 using namespace std::chrono_literals;
 using halab::test::OpenedCluster;
-using halab::test::peer;
-using halab::test::prometheusPages;
+using halab::test::peerJson;
+using halab::test::prometheusResponses;
 using halab::test::RunningCluster;
 
 namespace {
 
-running::Observation lookAtPair()
+running::ClusterObservation observePairWithFiringAlert()
 {
     RunningCluster cluster;
-    const auto peers = peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094");
-    auto prometheus = prometheusPages();
+    const auto peers = peerJson("one", "10.0.0.1:9094") + "," + peerJson("two", "10.0.0.2:9094");
+    auto prometheus = prometheusResponses();
     replaceAll(prometheus["/api/v1/rules"], "\"query\":\"vector(1)\",\"duration\":60",
         "\"query\":\"up == 0\",\"duration\":60");
     for (const char* name : {"alertmanager-1", "alertmanager-2"}) {
-        auto pages = alertmanagerPages(name == std::string("alertmanager-1") ? "one" : "two", peers);
+        auto pages = alertmanagerResponses(name == std::string("alertmanager-1") ? "one" : "two", peers);
         replaceAll(pages["/api/v2/status"], "- name: team\\n",
             "- name: team\\n  slack_configs:\\n  - api_url: <secret>\\n    channel: '#on-call'\\n");
         replaceAll(pages["/api/v2/silences"], "\"id\":\"s1\"",
@@ -41,7 +41,7 @@ running::Observation lookAtPair()
     }
     cluster.serve("prometheus-1", 9090, prometheus);
     cluster.serve("prometheus-2", 9090, prometheus);
-    return cluster.look({"http://prometheus-1:9090", "http://prometheus-2:9090", "http://alertmanager-1:9093",
+    return cluster.observe({"http://prometheus-1:9090", "http://prometheus-2:9090", "http://alertmanager-1:9093",
         "http://alertmanager-2:9093"});
 }
 
@@ -50,14 +50,15 @@ running::Observation lookAtPair()
 namespace twin_test {
 
 /// A text replacement in the canned API responses.
-struct Change {
+struct ResponseEdit {
     std::string server, before, after; ///< An empty `server` applies it to all servers.
 };
 
-constexpr char foundJob[] = "- job_name: found/0\\n  relabel_configs:\\n  - target_label: job\\n    replacement: "
-                            "buoys\\n  kubernetes_sd_configs:\\n  - role: pod\\n";
+constexpr char discoveredJobYaml[] =
+    "- job_name: found/0\\n  relabel_configs:\\n  - target_label: job\\n    replacement: "
+    "buoys\\n  kubernetes_sd_configs:\\n  - role: pod\\n";
 
-test::Pages eyePages()
+test::ResponsesByPath healthyPrometheusResponses()
 {
     const auto data = [](const std::string& text) { return "{\"status\":\"success\",\"data\":" + text + "}"; };
     const auto rule = [](const std::string& name, const std::string& query) {
@@ -65,10 +66,10 @@ test::Pages eyePages()
             "\",\"duration\":10,\"alerts\":[]}";
     };
     std::string metrics;
-    for (const std::string horn : {"horn-1", "horn-2"})
+    for (const std::string host : {"horn-1", "horn-2"})
         for (const std::string line : {"sent_total{@} 40\n", "latency_seconds_count{@} 40\n", "errors_total{@} 0\n"}) {
             metrics += "prometheus_notifications_" + line;
-            replaceAll(metrics, "@", "alertmanager=\"http://" + horn + ":9093/api/v2/alerts\"");
+            replaceAll(metrics, "@", "alertmanager=\"http://" + host + ":9093/api/v2/alerts\"");
         }
     return {{"/api/v1/status/buildinfo", data("{\"version\":\"3.5.3\",\"revision\":\"a\",\"goVersion\":\"go1.24\"}")},
         {"/api/v1/status/config",
@@ -77,7 +78,7 @@ test::Pages eyePages()
                      "alerting:\\n  alertmanagers:\\n  - scheme: http\\n    static_configs:\\n    - targets:\\n"
                      "      - horn-1:9093\\n      - horn-2:9093\\nrule_files:\\n- /etc/rules.yml\\nscrape_configs:\\n"
                      "- job_name: eyes\\n  static_configs:\\n  - targets:\\n    - eye-1:9090\\n    - eye-2:9090\\n") +
-                foundJob + "\"}")},
+                discoveredJobYaml + "\"}")},
         {"/api/v1/status/flags",
             data("{\"config.file\":\"/etc/prometheus.yml\",\"enable-feature\":\"promql-experimental-functions\"}")},
         {"/api/v1/status/runtimeinfo",
@@ -96,9 +97,9 @@ test::Pages eyePages()
         {"/metrics", metrics}};
 }
 
-test::Pages hornPages(const std::string& name)
+test::ResponsesByPath healthyAlertmanagerResponses(const std::string& name)
 {
-    auto pages = alertmanagerPages(name, peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094"));
+    auto pages = alertmanagerResponses(name, peerJson("one", "10.0.0.1:9094") + "," + peerJson("two", "10.0.0.2:9094"));
     replaceAll(pages["/api/v2/status"], "receivers:\\n- name: team\\n",
         "  group_by: [alertname]\\n  group_wait: 2s\\nreceivers:\\n- name: team\\n  webhook_configs:\\n  - url: "
         "<secret>\\n");
@@ -111,95 +112,97 @@ test::Pages hornPages(const std::string& name)
 
 /// Returns the cluster copy of a healthy pair after applying `edits` to its responses. The Prometheus servers are
 /// called eye-N and the Alertmanagers horn-N.
-Result<deploy::ClusterFiles> twinAfter(const std::vector<Change>& changes, const std::string& path = {})
+Result<deploy::ClusterFiles> copyEditedPair(
+    const std::vector<ResponseEdit>& edits, const std::string& alertmanagerPathPrefix = {})
 {
     RunningCluster cluster;
     std::vector<std::string> addresses;
     for (const std::string name : {"eye-1", "eye-2", "horn-1", "horn-2"}) {
-        const bool isEye = name.starts_with("eye");
-        auto pages = isEye ? eyePages() : hornPages(name == "horn-1" ? "one" : "two");
+        const bool isPrometheus = name.starts_with("eye");
+        auto pages = isPrometheus ? healthyPrometheusResponses()
+                                  : healthyAlertmanagerResponses(name == "horn-1" ? "one" : "two");
         for (auto& [page, text] : pages) {
             replaceAll(text, "2025-12-31T00:00:00Z", "2025-12-31T00:00:0" + std::to_string(addresses.size()) + "Z");
-            for (const Change& change : changes)
-                if (change.server.empty() || change.server == name)
-                    replaceAll(text, change.before, change.after);
+            for (const ResponseEdit& edit : edits)
+                if (edit.server.empty() || edit.server == name)
+                    replaceAll(text, edit.before, edit.after);
         }
-        cluster.serve(name, isEye ? 9090 : 9093, pages, isEye ? "" : path);
-        addresses.push_back("http://" + name + (isEye ? ":9090" : ":9093" + path));
+        cluster.serve(name, isPrometheus ? 9090 : 9093, pages, isPrometheus ? "" : alertmanagerPathPrefix);
+        addresses.push_back("http://" + name + (isPrometheus ? ":9090" : ":9093" + alertmanagerPathPrefix));
     }
-    return running::twinOf(cluster.look(addresses), "Twin");
+    return running::copyClusterAsLab(cluster.observe(addresses), "Twin");
 }
 
 } // namespace twin_test
 
-class TwinTest : public QObject {
+class ClusterCopyTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     /// Servers on the same host fail together. Whether two hosts are different machines cannot be observed, which a
     /// note must say.
-    void theHostOfAnAddressIsAMachine()
+    void mapsEachHostToMachine()
     {
         RunningCluster cluster;
-        const auto peers = peer("one", "10.0.0.1:9094") + "," + peer("two", "10.0.0.2:9094");
-        cluster.serve("alertmanager-1", 9093, alertmanagerPages("one", peers));
-        cluster.serve("alertmanager-2", 9093, alertmanagerPages("two", peers));
-        cluster.serve("alertmanager-2", 9090, prometheusPages());
-        OpenedCluster twin(running::twinOf(
-            cluster.look({"http://alertmanager-1:9093", "http://alertmanager-2:9093", "http://alertmanager-2:9090"}),
+        const auto peers = peerJson("one", "10.0.0.1:9094") + "," + peerJson("two", "10.0.0.2:9094");
+        cluster.serve("alertmanager-1", 9093, alertmanagerResponses("one", peers));
+        cluster.serve("alertmanager-2", 9093, alertmanagerResponses("two", peers));
+        cluster.serve("alertmanager-2", 9090, prometheusResponses());
+        OpenedCluster copy(running::copyClusterAsLab(
+            cluster.observe({"http://alertmanager-1:9093", "http://alertmanager-2:9093", "http://alertmanager-2:9090"}),
             "Twin"));
         std::multiset<std::string> machines;
-        for (const auto& node : twin.session().exercise().nodes)
+        for (const auto& node : copy.session().exercise().nodes)
             if (!node.machine.empty())
                 machines.insert(node.machine);
         QCOMPARE(
             joined(machines), std::string("machine-alertmanager-1, machine-alertmanager-2, machine-alertmanager-2"));
-        QVERIFY2(twin.notes("not known whether these are different machines"), twin.said());
-        QVERIFY2(twin.notes("outlast a restart"), twin.said());
+        QVERIFY2(copy.hasNote("not known whether these are different machines"), copy.labYaml());
+        QVERIFY2(copy.hasNote("outlast a restart"), copy.labYaml());
     }
 
-    void aSoundPairPagesOnce()
+    void healthyPairNotifiesOnce()
     {
-        OpenedCluster twin(twin_test::twinAfter({}));
-        twin.pass(40s);
-        QVERIFY2(twin.count(kind::notificationSent) == 0 && twin.count(kind::targetDown) == 0, twin.said());
-        twin.stop("eye-1");
-        twin.pass(60s);
-        QVERIFY2(twin.notified("Down") == 1, twin.said());
+        OpenedCluster copy(twin_test::copyEditedPair({}));
+        copy.runFor(40s);
+        QVERIFY2(copy.count(kind::notificationSent) == 0 && copy.count(kind::targetDown) == 0, copy.labYaml());
+        copy.stop("eye-1");
+        copy.runFor(60s);
+        QVERIFY2(copy.notificationCount("Down") == 1, copy.labYaml());
     }
 
-    void aBrokenLinkStaysBroken()
+    void preservesBrokenAlertmanagerLink()
     {
-        OpenedCluster twin(twin_test::twinAfter({{"eye-2", "} 0\n", "} 40\n"}}));
-        twin.pass(20s);
-        twin.stop("eye-1");
-        twin.pass(60s);
-        QVERIFY2(twin.count(kind::notificationSent) == 0, twin.said());
-        QVERIFY2(twin.count(kind::alertFiring) == 1, "it still scrapes the Alertmanagers");
-        QVERIFY2(twin.notes("eye-2 fails to send alerts to http://horn-1:9093"), twin.said());
+        OpenedCluster copy(twin_test::copyEditedPair({{"eye-2", "} 0\n", "} 40\n"}}));
+        copy.runFor(20s);
+        copy.stop("eye-1");
+        copy.runFor(60s);
+        QVERIFY2(copy.count(kind::notificationSent) == 0, copy.labYaml());
+        QVERIFY2(copy.count(kind::alertFiring) == 1, "it still scrapes the Alertmanagers");
+        QVERIFY2(copy.hasNote("eye-2 fails to send alerts to http://horn-1:9093"), copy.labYaml());
     }
 
-    void membersStayApart()
+    void preservesClusterPartition()
     {
-        OpenedCluster twin(twin_test::twinAfter(
-            {{"horn-1", "," + peer("two", "10.0.0.2:9094"), ""}, {"horn-2", peer("one", "10.0.0.1:9094") + ",", ""}}));
-        twin.pass(20s);
-        twin.stop("eye-1");
-        twin.pass(60s);
-        QVERIFY2(twin.notified("Down") == 2 && twin.notes("horn-1 does not see horn-2"), twin.said());
+        OpenedCluster copy(twin_test::copyEditedPair({{"horn-1", "," + peerJson("two", "10.0.0.2:9094"), ""},
+            {"horn-2", peerJson("one", "10.0.0.1:9094") + ",", ""}}));
+        copy.runFor(20s);
+        copy.stop("eye-1");
+        copy.runFor(60s);
+        QVERIFY2(copy.notificationCount("Down") == 2 && copy.hasNote("horn-1 does not see horn-2"), copy.labYaml());
     }
 
-    void aTargetStaysDown()
+    void preservesDownTarget()
     {
-        OpenedCluster twin(
-            twin_test::twinAfter({{"eye-2", "/metrics\",\"health\":\"up\"", "/metrics\",\"health\":\"down\""}}));
-        twin.pass(20s);
-        QVERIFY2(twin.count(kind::targetDown, {{"node", "eye-2"}, {"instance", "10.0.0.9:80"}}) == 1, twin.said());
-        QVERIFY2(twin.count(kind::targetDown) == 1 && twin.notes("eye-2 cannot scrape"), twin.said());
+        OpenedCluster copy(
+            twin_test::copyEditedPair({{"eye-2", "/metrics\",\"health\":\"up\"", "/metrics\",\"health\":\"down\""}}));
+        copy.runFor(20s);
+        QVERIFY2(copy.count(kind::targetDown, {{"node", "eye-2"}, {"instance", "10.0.0.9:80"}}) == 1, copy.labYaml());
+        QVERIFY2(copy.count(kind::targetDown) == 1 && copy.hasNote("eye-2 cannot scrape"), copy.labYaml());
     }
 
     /// Each of these cases was seen on real servers.
-    void whatTheServersShow_data()
+    void copiesRealWorldConfigurations_data()
     {
         QTest::addColumn<QString>("before");
         QTest::addColumn<QString>("after");
@@ -213,7 +216,7 @@ private Q_SLOTS:
         row("a series of nobody", quiet, "absent(coast:lamps:sum)", "silenced: Quiet");
         row("a server that is young", quiet, "time() - process_start_time_seconds < 3600", "silenced: Quiet");
         row("an experimental function", quiet, "mad_over_time(up[5m]) > 1");
-        row("jobs in other files", twin_test::foundJob, "scrape_config_files:\\n- /etc/jobs/*.yml\\n",
+        row("jobs in other files", twin_test::discoveredJobYaml, "scrape_config_files:\\n- /etc/jobs/*.yml\\n",
             "default settings: found/0");
         row("a later release", "3.5.3", "3.19.0", "You run Prometheus 3.19. Here it runs as 3.13");
         row("a token", hook,
@@ -225,30 +228,30 @@ private Q_SLOTS:
             "  slack_configs:\\n  - api_url: <secret>\\n    channel: deck\\n    update_message: true\\n");
     }
     /// The copy starts, sends no notification while healthy, and notifies once when a server stops.
-    void whatTheServersShow()
+    void copiesRealWorldConfigurations()
     {
         QFETCH(const QString, before);
         QFETCH(const QString, after);
         QFETCH(const QString, note);
-        OpenedCluster twin(twin_test::twinAfter({{"", before.toStdString(), after.toStdString()}}));
-        twin.pass(40s);
-        QVERIFY2(twin.count(kind::notificationSent) == 0 && twin.notes(note.toStdString()), twin.said());
-        twin.stop("eye-1");
-        twin.pass(40s);
-        QVERIFY2(twin.notified("Down") == 1, twin.said());
+        OpenedCluster copy(twin_test::copyEditedPair({{"", before.toStdString(), after.toStdString()}}));
+        copy.runFor(40s);
+        QVERIFY2(copy.count(kind::notificationSent) == 0 && copy.hasNote(note.toStdString()), copy.labYaml());
+        copy.stop("eye-1");
+        copy.runFor(40s);
+        QVERIFY2(copy.notificationCount("Down") == 1, copy.labYaml());
     }
 
-    void aPathIsKept()
+    void preservesPathPrefix()
     {
-        OpenedCluster twin(twin_test::twinAfter(
+        OpenedCluster copy(twin_test::copyEditedPair(
             {{"", ":9093/api", ":9093/horn/api"}, {"", "scheme: http", "path_prefix: /horn"}}, "/horn"));
-        twin.pass(20s);
-        twin.stop("eye-1");
-        twin.pass(40s);
-        QVERIFY2(twin.notified("Down") == 1, twin.said());
+        copy.runFor(20s);
+        copy.stop("eye-1");
+        copy.runFor(40s);
+        QVERIFY2(copy.notificationCount("Down") == 1, copy.labYaml());
     }
 
-    void silencesAreCounted()
+    void limitsCopiedSilences()
     {
         std::string list;
         for (int i = 0; i < 510; ++i)
@@ -256,22 +259,22 @@ private Q_SLOTS:
                 "\",\"status\":{\"state\":\"active\"},\"endsAt\":\"2026-01-02T00:00:00Z\",\"matchers\":[{\"name\":"
                 "\"pier\",\"value\":\"" +
                 std::to_string(i) + "\"}]}";
-        const auto twin = twin_test::twinAfter({{"", "[ ]", "[" + list + "]"}});
-        QVERIFY(twin);
-        const auto text = QByteArray::fromStdString(twin->files.at("lab.yaml"));
+        const auto copy = twin_test::copyEditedPair({{"", "[ ]", "[" + list + "]"}});
+        QVERIFY(copy);
+        const auto text = QByteArray::fromStdString(copy->files.at("lab.yaml"));
         QCOMPARE(text.count("silence.create"), 500);
         QVERIFY(text.contains("500 of the 510 active silences"));
     }
 
-    void theTwinNotifiesOnce()
+    void notifiesOnceForCopiedAlert()
     {
-        const auto twin = running::twinOf(lookAtPair(), "Twin");
-        QVERIFY2(twin.has_value(), twin ? "" : twin.error().toString().c_str());
+        const auto copy = running::copyClusterAsLab(observePairWithFiringAlert(), "Twin");
+        QVERIFY2(copy.has_value(), copy ? "" : copy.error().toString().c_str());
         const QTemporaryDir folder;
         const auto path = folder.path().toStdString();
         const auto machine = makeMachineHost();
-        QVERIFY(deploy::writeCluster(machine->host().disk(), path, *twin).has_value());
-        const auto& text = twin->files.at("lab.yaml");
+        QVERIFY(deploy::writeCluster(machine->host().disk(), path, *copy).has_value());
+        const auto& text = copy->files.at("lab.yaml");
         int firing = 0, resolved = 0, silences = 0;
         const auto session = lab::Session::open(
             {.labFolder = path, .runtime = "simulated", .headless = true, .listener = [&](const Event& event) {
@@ -287,7 +290,7 @@ private Q_SLOTS:
         QCOMPARE(firing, 1);
         // The other Prometheus keeps sending the alert, so there is no new notification.
         QVERIFY((*session)
-                    ->perform({.fault = "stop", .node = "prometheus-1", .other = {}}, lab::Actor::Student)
+                    ->perform({.fault = "stop", .node = "prometheus-1", .otherNode = {}}, lab::Actor::Student)
                     .has_value());
         (*session)->world().runUntil([] { return false; }, std::chrono::minutes{15});
         QCOMPARE(firing, 1);
@@ -295,6 +298,6 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(TwinTest, "twin")
+HALAB_TEST(ClusterCopyTest, "twin")
 
 #include "twin_test.moc"

@@ -15,23 +15,23 @@ using halab::test::CannedCluster;
 class WatchUnknownTest : public QObject {
     Q_OBJECT
 
-    static bool says(const Watcher& watcher, const std::string& words)
+    static bool stateContains(const ClusterWatcher& watcher, const std::string& text)
     {
-        return joined(stateText(watcher), "\n").find(words) != std::string::npos;
+        return joined(formatClusterState(watcher), "\n").find(text) != std::string::npos;
     }
 
     static CannedCluster busyCluster()
     {
         CannedCluster out;
         out.p1.alerts = out.a1.alerts = {{"Down"}};
-        out.p1.health = "down";
-        out.p1.failed = out.a1.failed = 2;
-        out.a1.silence = "active";
+        out.p1.targetHealth = "down";
+        out.p1.sendErrors = out.a1.failedAttempts = 2;
+        out.a1.silenceState = "active";
         return out;
     }
 
 private Q_SLOTS:
-    static void pages_data()
+    static void showsUnreadableEndpointAsUnknown_data()
     {
         QTest::addColumn<QString>("path");
         QTest::addColumn<int>("server"); // index among the servers sorted by name
@@ -48,139 +48,140 @@ private Q_SLOTS:
         row("/api/v1/status/runtimeinfo", 2, "started", "Could not be read");
     }
     /// Neither an endpoint's first response nor a failure between two responses produces events.
-    static void pages()
+    static void showsUnreadableEndpointAsUnknown()
     {
         QFETCH(const QString, path);
         QFETCH(const int, server);
         QFETCH(const QString, field);
         QFETCH(const QString, text);
         auto cluster = busyCluster();
-        Watcher watcher;
-        for (int look = 0; look < 4; ++look) {
-            const bool isRefused = look % 2 == 0;
-            cluster.refused = isRefused ? path.toStdString() : std::string();
-            cluster.look(watcher, 5 * look);
+        ClusterWatcher watcher;
+        for (int poll = 0; poll < 4; ++poll) {
+            const bool isRejected = poll % 2 == 0;
+            cluster.rateLimitedPath = isRejected ? path.toStdString() : std::string();
+            cluster.feedPoll(watcher, 5 * poll);
             QCOMPARE(watcher.takeEvents().size(), std::size_t{0});
-            QCOMPARE(says(watcher, text.toStdString()), isRefused);
-            QCOMPARE(says(watcher, "answers with status 429"), isRefused);
-            const auto state = json::parse(stateJson(watcher)).value();
+            QCOMPARE(stateContains(watcher, text.toStdString()), isRejected);
+            QCOMPARE(stateContains(watcher, "answers with status 429"), isRejected);
+            const auto state = json::parse(formatClusterStateJson(watcher)).value();
             const bool isNull = state["servers"].at(std::size_t(server))[field.toStdString()].isNull();
-            QCOMPARE(isNull, isRefused && (field != "started" || look == 0));
+            QCOMPARE(isNull, isRejected && (field != "started" || poll == 0));
         }
     }
 
-    static void aServerThatIsDownHasNoCounts()
+    static void showsNoCountsForDownServer()
     {
         auto cluster = busyCluster();
-        Watcher watcher;
-        cluster.look(watcher, 0);
-        cluster.a1.trouble = "connection refused";
-        cluster.look(watcher, 5);
-        const auto state = json::parse(stateJson(watcher)).value();
+        ClusterWatcher watcher;
+        cluster.feedPoll(watcher, 0);
+        cluster.a1.error = "connection refused";
+        cluster.feedPoll(watcher, 5);
+        const auto state = json::parse(formatClusterStateJson(watcher)).value();
         for (const char* field : {"alerts_firing", "peers", "silences_active", "notifications"})
             QVERIFY2(state["servers"].at(0)[field].isNull(), field);
-        QCOMPARE(std::ranges::count(watcher.snapshot()->answers, cluster.a1.name, &lab::AnswerView::node), 0);
+        QCOMPARE(std::ranges::count(watcher.snapshot()->responses, cluster.a1.name, &lab::ResponseView::node), 0);
     }
 
-    static void aServerThatStartsIsNotDown()
+    static void distinguishesStartingFromDown()
     {
         CannedCluster cluster;
-        cluster.p1.trouble = "connection refused";
-        Watcher watcher;
-        cluster.look(watcher, 0);
-        cluster.p1.trouble = "it is starting";
-        cluster.absence = Absence::Starting;
-        cluster.look(watcher, 5);
-        QCOMPARE(watcher.takeEvents().at(0).fieldText("error"), cluster.p1.trouble);
+        cluster.p1.error = "connection refused";
+        ClusterWatcher watcher;
+        cluster.feedPoll(watcher, 0);
+        cluster.p1.error = "it is starting";
+        cluster.absence = UnavailableReason::Starting;
+        cluster.feedPoll(watcher, 5);
+        QCOMPARE(watcher.takeEvents().at(0).fieldText("error"), cluster.p1.error);
         QVERIFY(watcher.snapshot()->nodes.at(0).state == lab::NodeState::Starting);
-        QVERIFY(!says(watcher, "does not answer"));
+        QVERIFY(!stateContains(watcher, "does not answer"));
     }
 
     /// Since 3.10 the drops are counted for each Alertmanager.
-    static void alertsAreLostOnlyIfNobodyTookThem()
+    static void reportsLossOnlyIfDroppedForAllAlertmanagers()
     {
-        const auto look = [](int second, int takenByOne, int droppedForOne, int droppedForOther) {
-            SeenServer server{.name = "p", .kind = deploy::Kind::Prometheus, .release = "3.13.2"};
+        const auto makeObservation = [](int second, int sentToFirst, int droppedForFirst, int droppedForSecond) {
+            ObservedServer server{.name = "p", .kind = deploy::ServerKind::Prometheus, .release = "3.13.2"};
             const auto line = [](const std::string& name, const std::string& to, int value) {
                 return "prometheus_notifications_" + name + "_total{alertmanager=\"" + to + "\"} " +
                     std::to_string(value) + "\n";
             };
-            server.answers["/metrics"] = {.status = 200,
-                .body = line("sent", "a", takenByOne) + line("sent", "b", 0) + line("dropped", "a", droppedForOne) +
-                    line("dropped", "b", droppedForOther)};
-            return Observation{.begun = Time(std::chrono::seconds{1000 + second}), .servers = {server}};
+            server.responses["/metrics"] = {.status = 200,
+                .body = line("sent", "a", sentToFirst) + line("sent", "b", 0) + line("dropped", "a", droppedForFirst) +
+                    line("dropped", "b", droppedForSecond)};
+            return ClusterObservation{.startedAt = Time(std::chrono::seconds{1000 + second}), .servers = {server}};
         };
-        Watcher watcher;
-        const auto losses = [&](const Observation& seen) {
-            watcher.take(seen, seen.begun);
+        ClusterWatcher watcher;
+        const auto losses = [&](const ClusterObservation& observation) {
+            watcher.addObservation(observation, observation.startedAt);
             return std::ranges::count(watcher.takeEvents(), kind::alertLost, &Event::kind);
         };
-        QCOMPARE(losses(look(0, 0, 0, 0)), 0);
-        QCOMPARE(losses(look(5, 4, 0, 4)), 0);
-        QCOMPARE(losses(look(10, 4, 3, 7)), 1);
+        QCOMPARE(losses(makeObservation(0, 0, 0, 0)), 0);
+        QCOMPARE(losses(makeObservation(5, 4, 0, 4)), 0);
+        QCOMPARE(losses(makeObservation(10, 4, 3, 7)), 1);
     }
 
-    static void countersOfBeforeARestartAreNoDeliveries()
+    static void resetsDeliveryBaselineOnRestart()
     {
         CannedCluster cluster;
-        Watcher watcher;
-        cluster.look(watcher, 0);
-        cluster.a1.started = "2026-12-18T10:00:03Z";
-        cluster.refused = "/metrics";
-        cluster.look(watcher, 5);
-        cluster.a1.notified = 1;
-        cluster.refused.clear();
-        cluster.look(watcher, 10);
+        ClusterWatcher watcher;
+        cluster.feedPoll(watcher, 0);
+        cluster.a1.startTime = "2026-12-18T10:00:03Z";
+        cluster.rateLimitedPath = "/metrics";
+        cluster.feedPoll(watcher, 5);
+        cluster.a1.successfulAttempts = 1;
+        cluster.rateLimitedPath.clear();
+        cluster.feedPoll(watcher, 10);
         QCOMPARE(std::ranges::count(watcher.takeEvents(), kind::notificationSent, &Event::kind), 1);
     }
 
     /// A suppressed resolved notification increments notifications_total. It must not be reported as sent, and the next
     /// delivery must not be mistaken for it.
-    static void anEndThatIsKeptBack()
+    static void ignoresSuppressedResolvedNotification()
     {
         CannedCluster cluster;
         cluster.a1.sendsResolved = false;
         cluster.a1.alerts = {{"Down"}};
-        Watcher watcher;
-        cluster.look(watcher, 0);
+        ClusterWatcher watcher;
+        cluster.feedPoll(watcher, 0);
         cluster.a1.alerts.clear();
-        ++cluster.a1.unsent;
-        cluster.look(watcher, 5);
+        ++cluster.a1.unsentNotifications;
+        cluster.feedPoll(watcher, 5);
         QCOMPARE(std::ranges::count(watcher.takeEvents(), kind::notificationSent, &Event::kind), 0);
-        QVERIFY(says(watcher, "3 notifications sent") && !says(watcher, "4 notifications"));
-        ++cluster.a1.notified;
-        cluster.look(watcher, 10);
+        QVERIFY(stateContains(watcher, "3 notifications sent") && !stateContains(watcher, "4 notifications"));
+        ++cluster.a1.successfulAttempts;
+        cluster.feedPoll(watcher, 10);
         QCOMPARE(watcher.takeEvents().front().fieldText("status"), std::string());
     }
 
-    static void manyNotificationsAreCounted()
+    static void summarizesNotificationBurst()
     {
         CannedCluster cluster;
-        Watcher watcher;
-        cluster.look(watcher, 0);
-        cluster.a1.notified += 50;
-        cluster.look(watcher, 5);
+        ClusterWatcher watcher;
+        cluster.feedPoll(watcher, 0);
+        cluster.a1.successfulAttempts += 50;
+        cluster.feedPoll(watcher, 5);
         std::vector<std::string> lines;
         for (const Event& event : watcher.takeEvents())
-            if (const auto line = eventText(event, 0))
+            if (const auto line = formatWatchEvent(event, 0))
                 lines.push_back(*line);
         QCOMPARE(lines.size(), std::size_t{20});
         QVERIFY2(
             lines.back().find("accepted the notification, and 30 more") != std::string::npos, lines.back().c_str());
     }
 
-    static void whatMutesAnAlertIsNamed()
+    static void namesSilenceAndInhibitorOfMutedAlert()
     {
         auto cluster = busyCluster();
         cluster.a1.alerts = {{"Down"}, {"RackDown"}};
-        cluster.a1.status = "{\"state\":\"suppressed\",\"silencedBy\":[\"s1\"],\"inhibitedBy\":[\"RackDown\"]}";
-        Watcher watcher;
-        cluster.look(watcher, 0);
-        QVERIFY(says(watcher,
+        cluster.a1.alertStatusJson =
+            "{\"state\":\"suppressed\",\"silencedBy\":[\"s1\"],\"inhibitedBy\":[\"RackDown\"]}";
+        ClusterWatcher watcher;
+        cluster.feedPoll(watcher, 0);
+        QVERIFY(stateContains(watcher,
             "alertmanager-1 muted, prometheus-1 firing\n    silenced by {job=\"app\"} (by me, until "
             "2026-12-18T12:00:00Z)\n"
             "    inhibited by RackDown for app-1:8080\n    routed to team\n"));
-        const auto state = json::parse(stateJson(watcher)).value();
+        const auto state = json::parse(formatClusterStateJson(watcher)).value();
         QCOMPARE(state["alerts"].at(0)["receivers"].at(0).text(), std::string("team"));
     }
 };

@@ -9,7 +9,7 @@ class ScriptsCommitTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void aBuildNamesItsCommit_data()
+    void embedsCommitId_data()
     {
         QTest::addColumn<QString>("made"); // shell commands that create `sources` from `clone`
         QTest::addColumn<QString>("named");
@@ -25,23 +25,23 @@ private Q_SLOTS:
         QTest::newRow("a copy without git") << "cp -a clone sources; rm -rf sources/.git"
                                             << "unknown";
     }
-    void aBuildNamesItsCommit()
+    void embedsCommitId()
     {
         QFETCH(QString, made);
         QFETCH(QString, named);
-        if (installed("git").isEmpty())
+        if (findInstalledProgram("git").isEmpty())
             QSKIP("git is not installed");
-        const auto ran = inBash("export HOME=$PWD XDG_CONFIG_HOME=$PWD\n"
-                                "git config --global user.name a; git config --global user.email a@example.org\n"
-                                "mkdir -p clone/cmake; cp \"$SOURCES/.gitattributes\" clone\n"
-                                "printf '$%s$\\n' Format:%H >clone/cmake/commit.txt\n"
-                                "git -C clone init -q; git -C clone add .; git -C clone commit -qm first\n"
-                                "commit=$(git -C clone rev-parse --short=8 @)\n" +
+        const auto result = runBash("export HOME=$PWD XDG_CONFIG_HOME=$PWD\n"
+                                    "git config --global user.name a; git config --global user.email a@example.org\n"
+                                    "mkdir -p clone/cmake; cp \"$SOURCES/.gitattributes\" clone\n"
+                                    "printf '$%s$\\n' Format:%H >clone/cmake/commit.txt\n"
+                                    "git -C clone init -q; git -C clone add .; git -C clone commit -qm first\n"
+                                    "commit=$(git -C clone rev-parse --short=8 @)\n" +
             made +
             "\ncmake -DSOURCES=$PWD/sources -DHEADER=$PWD/commit.h -P \"$SOURCES/cmake/name_commit.cmake\"\n"
             "cat commit.h; grep -qx \"#define HALAB_COMMIT \\\"" +
             named + "\\\"\" commit.h");
-        QVERIFY2(ran.code == 0, ran.out.constData());
+        QVERIFY2(result.code == 0, result.out.constData());
     }
 };
 

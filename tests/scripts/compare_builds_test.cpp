@@ -40,7 +40,7 @@ private Q_SLOTS:
         QFETCH(const QString, change);
         QFETCH(const QString, arguments);
         QFETCH(const QString, output);
-        const auto result = halab::test::inBash("cat >new <<'END'\n#!/bin/sh\n\"$BIN/halab\" \"$@\"; code=$?\n" +
+        const auto result = halab::test::runBash("cat >new <<'END'\n#!/bin/sh\n\"$BIN/halab\" \"$@\"; code=$?\n" +
             change + "\nexit $code\nEND\nchmod +x new; \"$SOURCES/tests/compare/run.sh\" " +
             QString(arguments).replace("$BIN", "\"$BIN\""));
         QVERIFY2(result.out.contains(output.toUtf8()), result.out.constData());

@@ -10,13 +10,14 @@ class ScriptsNamespacesTest : public QObject {
 
 private Q_SLOTS:
     /// The limit is set only inside a namespace that the test creates.
-    void theLimitIsNamed()
+    void errorNamesSysctlLimit()
     {
         const QString limited = "unshare -Urn sh -c 'echo 0 >/proc/sys/user/max_user_namespaces && \"$@\"' _ ";
-        if (inBash(limited + "true").code != 0)
+        if (runBash(limited + "true").code != 0)
             QSKIP("this system allows no user namespace with limits of its own");
-        const auto ran = inBash("XDG_DATA_HOME=$PWD " + limited + "\"$BIN/halab\" run silence-sync --runtime=binaries");
-        QVERIFY2(ran.code != 0 && ran.out.contains("sysctl user.max_user_namespaces="), ran.out.constData());
+        const auto result =
+            runBash("XDG_DATA_HOME=$PWD " + limited + "\"$BIN/halab\" run silence-sync --runtime=binaries");
+        QVERIFY2(result.code != 0 && result.out.contains("sysctl user.max_user_namespaces="), result.out.constData());
     }
 };
 

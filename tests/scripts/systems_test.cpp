@@ -9,7 +9,7 @@ class ScriptsSystemsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void anotherSystemGetsAClearWord_data()
+    void explainsWhySystemIsUnsupported_data()
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QString>("qt"); // the Qt version that apt offers; empty if there is no apt
@@ -21,12 +21,12 @@ private Q_SLOTS:
                 << script << "6.2.4+dfsg-2ubuntu1" << QByteArray("This system has Qt 6.2.4, which is too old.");
         }
     }
-    void anotherSystemGetsAClearWord()
+    void explainsWhySystemIsUnsupported()
     {
         QFETCH(QString, script);
         QFETCH(QString, qt);
         QFETCH(QByteArray, reason);
-        if (!qt.isEmpty() && installed("dpkg").isEmpty())
+        if (!qt.isEmpty() && findInstalledProgram("dpkg").isEmpty())
             QSKIP("dpkg is not installed");
         const QString tools = "mkdir bin; for tool in bash cat dirname realpath sed; do "
                               "ln -s $(command -v $tool) bin; done\n";
@@ -34,12 +34,12 @@ private Q_SLOTS:
                             "fake id 'echo 0'; fake dpkg-query true; fake apt-get 'echo apt-get $1'\n"
                             "fake apt-cache 'echo \"  Installed: (none)\"; echo \"  Candidate: " +
             qt + "\"'; ln -s $(command -v dpkg) bin\n";
-        const auto ran = inBash(tools + (qt.isEmpty() ? "" : apt) + "PATH=$PWD/bin \"$SOURCES/" + script + "\"");
-        QCOMPARE(ran.code, 1);
-        for (const auto& words : QByteArrayList{reason, "Debian 12 and 13", "archive", "web page", "docs/install.md"})
-            QVERIFY2(ran.out.contains(words), ran.out.constData());
-        for (const char* words : {"not found", "apt-get install"})
-            QVERIFY2(!ran.out.contains(words), ran.out.constData());
+        const auto result = runBash(tools + (qt.isEmpty() ? "" : apt) + "PATH=$PWD/bin \"$SOURCES/" + script + "\"");
+        QCOMPARE(result.code, 1);
+        for (const auto& phrase : QByteArrayList{reason, "Debian 12 and 13", "archive", "web page", "docs/install.md"})
+            QVERIFY2(result.out.contains(phrase), result.out.constData());
+        for (const char* phrase : {"not found", "apt-get install"})
+            QVERIFY2(!result.out.contains(phrase), result.out.constData());
     }
 };
 

@@ -12,12 +12,12 @@ class TiersTest : public QObject {
     /// overwrite the log of the current test run.
     static QStringList selectedBy(const QString& arguments, const QString& filter = "cat")
     {
-        const auto result = halab::test::inBash(QStringLiteral(R"sh(
+        const auto result = halab::test::runBash(QStringLiteral(R"sh(
             echo "subdirs([[$BIN/../tests]])" >CTestTestfile.cmake
             source "$SOURCES/tests/support/select_tests.sh"
             parse_test_arguments %1
             list_tests . "${ctest_arguments[@]}" | %2)sh")
-                                                    .arg(arguments, filter));
+                                                     .arg(arguments, filter));
         return QString::fromUtf8(result.out).split('\n', Qt::SkipEmptyParts);
     }
 

@@ -11,19 +11,19 @@
 
 namespace halab::test {
 
-struct NamedRecord {
+struct NamedDnsRecord {
     std::string name; ///< Without the trailing dot.
-    dns::Record record;
+    dns::DnsRecord record;
 };
 
 namespace dns_detail {
 
-inline std::string number(unsigned value)
+inline std::string encodeUint16(unsigned value)
 {
     return {static_cast<char>(value >> 8U & 0xFFU), static_cast<char>(value & 0xFFU)};
 }
 
-inline std::string nameBytes(std::string_view name)
+inline std::string encodeName(std::string_view name)
 {
     std::string out;
     while (!name.empty()) {
@@ -35,19 +35,19 @@ inline std::string nameBytes(std::string_view name)
     return out + '\0';
 }
 
-inline std::string dataOf(const dns::Record& record)
+inline std::string encodeRecordData(const dns::DnsRecord& record)
 {
     switch (record.type) {
-    case dns::Type::A:
-    case dns::Type::AAAA:
+    case dns::DnsRecordType::A:
+    case dns::DnsRecordType::AAAA:
         return IpAddress::parse(record.target)->bytes();
-    case dns::Type::SRV:
-        return number(10) + number(5) + number(record.port) + nameBytes(record.target);
-    case dns::Type::MX:
-        return number(10) + nameBytes(record.target);
-    case dns::Type::NS:
-    case dns::Type::CNAME:
-        return nameBytes(record.target);
+    case dns::DnsRecordType::SRV:
+        return encodeUint16(10) + encodeUint16(5) + encodeUint16(record.port) + encodeName(record.target);
+    case dns::DnsRecordType::MX:
+        return encodeUint16(10) + encodeName(record.target);
+    case dns::DnsRecordType::NS:
+    case dns::DnsRecordType::CNAME:
+        return encodeName(record.target);
     }
     return {};
 }
@@ -56,34 +56,34 @@ inline std::string dataOf(const dns::Record& record)
 
 /// Returns the response to `query` from `records`, or NXDOMAIN if no name matches. Record names are compression
 /// pointers to the question, as real servers send them.
-inline std::string answerTo(std::string_view question, const std::vector<NamedRecord>& records)
+inline std::string makeDnsResponse(std::string_view query, const std::vector<NamedDnsRecord>& records)
 {
-    using dns_detail::number;
+    using dns_detail::encodeUint16;
     std::string name;
-    std::size_t at = 12;
-    while (at < question.size() && question[at] != '\0') {
-        const auto size = static_cast<std::size_t>(static_cast<unsigned char>(question[at]));
-        name += (name.empty() ? "" : ".") + std::string(question.substr(at + 1, size));
-        at += size + 1;
+    std::size_t offset = 12;
+    while (offset < query.size() && query[offset] != '\0') {
+        const auto size = static_cast<std::size_t>(static_cast<unsigned char>(query[offset]));
+        name += (name.empty() ? "" : ".") + std::string(query.substr(offset + 1, size));
+        offset += size + 1;
     }
-    const auto type = static_cast<unsigned char>(question[at + 2]);
+    const auto type = static_cast<unsigned char>(query[offset + 2]);
     std::string body;
     unsigned count = 0;
     bool isKnown = false;
-    for (const NamedRecord& known : records) {
-        if (known.name != name)
+    for (const NamedDnsRecord& entry : records) {
+        if (entry.name != name)
             continue;
         isKnown = true;
-        const auto kind = static_cast<unsigned>(known.record.type);
-        if (kind != type && known.record.type != dns::Type::CNAME)
+        const auto kind = static_cast<unsigned>(entry.record.type);
+        if (kind != type && entry.record.type != dns::DnsRecordType::CNAME)
             continue;
-        const std::string data = dns_detail::dataOf(known.record);
-        body += "\xC0\x0C" + number(kind) + number(1) + number(0) + number(60) +
-            number(static_cast<unsigned>(data.size())) + data;
+        const std::string data = dns_detail::encodeRecordData(entry.record);
+        body += "\xC0\x0C" + encodeUint16(kind) + encodeUint16(1) + encodeUint16(0) + encodeUint16(60) +
+            encodeUint16(static_cast<unsigned>(data.size())) + data;
         ++count;
     }
-    return std::string(question.substr(0, 2)) + number(isKnown ? 0x8180 : 0x8183) + number(1) + number(count) +
-        number(0) + number(0) + std::string(question.substr(12, at + 5 - 12)) + body;
+    return std::string(query.substr(0, 2)) + encodeUint16(isKnown ? 0x8180 : 0x8183) + encodeUint16(1) +
+        encodeUint16(count) + encodeUint16(0) + encodeUint16(0) + std::string(query.substr(12, offset + 5 - 12)) + body;
 }
 
 } // namespace halab::test

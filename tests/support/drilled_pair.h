@@ -9,7 +9,7 @@
 namespace halab::test {
 
 /// Returns the deployment's file contents, keyed by path.
-inline std::map<std::string, std::string> drilledPair()
+inline std::map<std::string, std::string> flawedPairFiles()
 {
     return {{"alertmanager.yml",
                 "route: {receiver: pager}\n"

@@ -12,13 +12,13 @@
 
 namespace halab::test::examples {
 
-using Texts = std::map<std::string, std::string>;
+using ExampleFiles = std::map<std::string, std::string>;
 
 /// Returns all example files, keyed by relative path, such as "conf/prometheus.yml" or "kubernetes/alertmanager.yaml".
-inline const Texts& all()
+inline const ExampleFiles& allFiles()
 {
-    static const Texts texts = [] {
-        Texts out;
+    static const ExampleFiles texts = [] {
+        ExampleFiles out;
         const QDir folder(qEnvironmentVariable("HALAB_SOURCE_DIR", ".") + "/tests/deploy/examples");
         QDirIterator files(folder.path(), QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext()) {
@@ -36,26 +36,26 @@ inline const Texts& all()
 
 /// Returns the expected files of an export target such as "compose" or "kubernetes", including files shared with other
 /// targets.
-inline Texts ofTarget(const std::string& target)
+inline ExampleFiles filesForTarget(const std::string& target)
 {
-    Texts out;
-    const auto put = [&](const std::string& folder) {
+    ExampleFiles out;
+    const auto addSharedConfigs = [&](const std::string& folder) {
         for (const auto* name : {"prometheus.yml", "rules.yml", "ha.yml", "alertmanager.yml"})
-            out[folder + name] = all().at(std::string("conf/") + name);
+            out[folder + name] = allFiles().at(std::string("conf/") + name);
     };
-    for (const auto& [name, text] : all())
+    for (const auto& [name, text] : allFiles())
         if (name.starts_with(target + "/"))
             out[name.substr(target.size() + 1)] = text;
     if (target == "docker" || target.starts_with("compose") || target == "kubernetes")
-        put("conf/");
+        addSharedConfigs("conf/");
     if (target == "docker" || target == "compose")
-        out["webhook/cgi-bin/index.cgi"] = all().at("webhook/cgi-bin/index.cgi");
+        out["webhook/cgi-bin/index.cgi"] = allFiles().at("webhook/cgi-bin/index.cgi");
     if (target == "debian") {
-        for (const auto& [name, text] : Texts(out))
+        for (const auto& [name, text] : ExampleFiles(out))
             if (name.starts_with("machine-1/etc/systemd/"))
                 out["machine-2" + name.substr(std::string_view("machine-1").size())] = text;
-        put("machine-1/etc/prometheus/");
-        put("machine-2/etc/prometheus/");
+        addSharedConfigs("machine-1/etc/prometheus/");
+        addSharedConfigs("machine-2/etc/prometheus/");
     }
     if (target == "kubernetes") {
         // In Kubernetes, the lab's node names become the DNS names of pods.

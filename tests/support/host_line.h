@@ -12,30 +12,31 @@
 namespace halab::test {
 
 /// Returns a transport that posts from `host` to `server`. It must not outlive `host`.
-inline classroom::Line lineOf(Host& host, const Endpoint& place)
+inline classroom::ClassTransport makeHostTransport(Host& host, const Endpoint& server)
 {
     const auto client = std::make_shared<http::Client>(host);
-    const auto post = [client, place](const char* path, std::string body, classroom::Line::Answered answered) {
+    const auto post = [client, server](
+                          const char* path, std::string body, classroom::ClassTransport::ResponseCallback onResponse) {
         http::ClientRequest request;
         request.method = "POST";
         request.url = {.scheme = "http",
             .userInfo = {},
-            .host = place.host,
-            .port = place.port,
+            .host = server.host,
+            .port = server.port,
             .path = path,
             .query = {},
             .fragment = {}};
         request.headers = {{"Content-Type", "application/json"}};
         request.body = std::move(body);
-        request.timeout = classroom::answerWithin;
+        request.timeout = classroom::responseTimeout;
         request.responseBytesMax = 2 * classroom::bodyBytesMax;
         request.redirectsMax = 0;
         return client->send(
-            std::move(request), [answered = std::move(answered)](const Result<http::Response>& response) {
+            std::move(request), [onResponse = std::move(onResponse)](const Result<http::Response>& response) {
                 if (response)
-                    answered(classroom::Line::Answer{.status = response->status, .body = response->body});
+                    onResponse(classroom::ClassTransport::Response{.status = response->status, .body = response->body});
                 else
-                    answered(tl::unexpected(response.error()));
+                    onResponse(tl::unexpected(response.error()));
             });
     };
     return {.clock = host.clock(), .random = host.random(), .post = post};

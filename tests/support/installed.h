@@ -26,7 +26,7 @@ inline QString comparedPrometheus()
 
 /// Returns the directory in which later upstream releases are unpacked, with a subdirectory per Debian release. This is
 /// HALAB_ORIGINALS, or by default the cache directory that test.sh uses.
-inline QString unpackedOriginals()
+inline QString upstreamReleasesDir()
 {
     const auto cache = qEnvironmentVariable("XDG_CACHE_HOME", QDir::homePath() + "/.cache");
     return qEnvironmentVariable("HALAB_ORIGINALS", cache + "/halab/originals");
@@ -34,32 +34,32 @@ inline QString unpackedOriginals()
 
 /// Returns the path of the executable `name`, or an empty string if it is not installed. Prometheus, Alertmanager and
 /// their tools count as installed only in the compared release.
-inline QString installed(const QString& name)
+inline QString findInstalledProgram(const QString& name)
 {
     static const auto alertmanager = comparedAlertmanager(), prometheus = comparedPrometheus();
     static const QHash<QString, QByteArray> versions{{"prometheus", prometheus.toUtf8() + "."},
         {"promtool", prometheus.toUtf8() + "."}, {"prometheus-alertmanager", alertmanager.toUtf8() + "."},
         {"amtool", alertmanager.toUtf8() + "."}};
-    static QHash<QString, QString> found;
-    if (const auto known = found.constFind(name); known != found.constEnd())
-        return *known;
+    static QHash<QString, QString> cache;
+    if (const auto cached = cache.constFind(name); cached != cache.constEnd())
+        return *cached;
     const bool isUnpacked = (alertmanager != "0.25" && (name == "prometheus-alertmanager" || name == "amtool")) ||
         (prometheus != "2.42" && (name == "prometheus" || name == "promtool"));
     const auto folder =
-        unpackedOriginals() + (alertmanager == "0.28" || prometheus == "2.53" ? "/trixie/usr/bin" : "/sid/usr/bin");
+        upstreamReleasesDir() + (alertmanager == "0.28" || prometheus == "2.53" ? "/trixie/usr/bin" : "/sid/usr/bin");
     auto path = isUnpacked ? QStandardPaths::findExecutable(name, {folder}) : QStandardPaths::findExecutable(name);
     if (const auto version = versions.value(name); !path.isEmpty() && !version.isEmpty()) {
-        QProcess asked;
-        asked.setProcessChannelMode(QProcess::MergedChannels); // older releases print the version to stderr
-        asked.start(path, {"--version"});
-        asked.waitForFinished();
-        if (const auto answer = asked.readAll(); !answer.contains(" version " + version)) {
+        QProcess process;
+        process.setProcessChannelMode(QProcess::MergedChannels); // older releases print the version to stderr
+        process.start(path, {"--version"});
+        process.waitForFinished();
+        if (const auto output = process.readAll(); !output.contains(" version " + version)) {
             qWarning().noquote() << path << "is not of version"
-                                 << version + "x and not used:" << answer.left(answer.indexOf('\n'));
+                                 << version + "x and not used:" << output.left(output.indexOf('\n'));
             path.clear();
         }
     }
-    return *found.insert(name, path);
+    return *cache.insert(name, path);
 }
 
 } // namespace halab::test

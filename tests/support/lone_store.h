@@ -15,9 +15,9 @@
 
 namespace halab::test {
 
-class LoneStore {
+class StoreFixture {
 public:
-    LoneStore()
+    StoreFixture()
     {
         for (const char* name : {"store", "sender"})
             m_world->addHost({.name = name, .publishedPorts = {}, .mountedFiles = {}});
@@ -39,23 +39,23 @@ public:
     World& world() const { return *m_world; }
     /// Returns the simulated time in Unix milliseconds.
     std::int64_t now() const { return unixMilliseconds(m_world->now()); }
-    void pass(Duration time)
+    void runFor(Duration duration)
     {
-        m_world->runUntil([] { return false; }, time);
+        m_world->runUntil([] { return false; }, duration);
     }
 
     /// Posts an encoded WriteRequest and returns the HTTP status code.
-    int write(const std::string& message) { return ask("POST", "/api/v1/write", wire::body(message)).status; }
+    int write(const std::string& message) { return sendRequest("POST", "/api/v1/write", wire::body(message)).status; }
     /// Runs an instant query at `timeMs`, truncated to seconds, and returns its `result` field.
-    json::Value query(const std::string& expression, std::int64_t time)
+    json::Value query(const std::string& expression, std::int64_t timeMs)
     {
-        const auto target = "/api/v1/query?query=" + queryEscape(expression) + "&time=" + std::to_string(time / 1000);
-        const auto answer = json::parse(ask("GET", target, {}).body);
-        return answer ? (*answer)["data"]["result"] : json::Value();
+        const auto target = "/api/v1/query?query=" + queryEscape(expression) + "&time=" + std::to_string(timeMs / 1000);
+        const auto response = json::parse(sendRequest("GET", target, {}).body);
+        return response ? (*response)["data"]["result"] : json::Value();
     }
 
 private:
-    http::Response ask(const char* method, const std::string& target, std::string body)
+    http::Response sendRequest(const char* method, const std::string& target, std::string body)
     {
         http::Client client(*m_world->host("sender"));
         http::ClientRequest request;
@@ -65,8 +65,8 @@ private:
         http::Response out;
         out.status = 0;
         bool isDone = false;
-        const auto call = client.send(std::move(request), [&](const Result<http::Response>& answer) {
-            out = answer.value_or(out);
+        const auto call = client.send(std::move(request), [&](const Result<http::Response>& response) {
+            out = response.value_or(out);
             isDone = true;
         });
         m_world->runUntil([&] { return isDone; }, std::chrono::seconds{2});

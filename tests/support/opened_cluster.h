@@ -26,13 +26,13 @@ public:
             qFatal("%s", cluster.error().toString().c_str());
         for (const std::string& note : cluster->notes)
             m_notes += note + "\n";
-        m_text = cluster->files.at("lab.yaml");
+        m_labYaml = cluster->files.at("lab.yaml");
         const auto machine = makeMachineHost();
         const auto path = m_folder.path().toStdString();
-        static const std::set<std::string> kept{kind::alertReceived, kind::alertFiring, kind::alertPostFailed,
+        static const std::set<std::string> recordedKinds{kind::alertReceived, kind::alertFiring, kind::alertPostFailed,
             kind::notificationSent, kind::targetDown, kind::targetUp, kind::silenceCreated};
         const auto listener = [this](const Event& event) {
-            if (kept.contains(event.kind))
+            if (recordedKinds.contains(event.kind))
                 m_events.push_back(event);
         };
         auto opened = deploy::writeCluster(machine->host().disk(), path, *cluster)
@@ -40,25 +40,25 @@ public:
                   {.labFolder = path, .runtime = "simulated", .headless = true, .listener = listener})
             : fail(ErrorKind::NotFound, "cannot write " + path);
         if (!opened)
-            qFatal("%s\n%s", opened.error().toString().c_str(), m_text.c_str());
+            qFatal("%s\n%s", opened.error().toString().c_str(), m_labYaml.c_str());
         m_session = std::move(*opened);
         m_session->run(1, halab::lab::RunUntil::Nothing);
     }
 
     halab::lab::Session& session() { return *m_session; }
     /// Returns the generated lab.yaml, including its notes, for failure messages.
-    const char* said() const { return m_text.c_str(); }
+    const char* labYaml() const { return m_labYaml.c_str(); }
     /// Returns true if a note about how the cluster was converted contains `text`.
-    bool notes(const std::string& words) const { return m_notes.find(words) != std::string::npos; }
+    bool hasNote(const std::string& text) const { return m_notes.find(text) != std::string::npos; }
 
-    void pass(Duration span)
+    void runFor(Duration duration)
     {
-        m_session->world().runUntil([] { return false; }, span);
+        m_session->world().runUntil([] { return false; }, duration);
     }
     void stop(const std::string& node)
     {
-        if (!m_session->perform({.fault = "stop", .node = node, .other = {}}, halab::lab::Actor::Student))
-            qFatal("%s cannot be stopped\n%s", node.c_str(), said());
+        if (!m_session->perform({.fault = "stop", .node = node, .otherNode = {}}, halab::lab::Actor::Student))
+            qFatal("%s cannot be stopped\n%s", node.c_str(), labYaml());
     }
 
     /// Counts the recorded events of `kind` whose fields contain the given substrings. The field name "node" matches
@@ -66,31 +66,34 @@ public:
     int count(std::string_view kind, const std::vector<std::pair<std::string, std::string>>& fields = {}) const
     {
         return int(std::ranges::count_if(m_events, [&](const Event& event) {
-            return event.kind == kind && std::ranges::all_of(fields, [&](const auto& one) {
-                return (one.first == "node" ? event.node : event.fieldText(one.first)).find(one.second) !=
+            return event.kind == kind && std::ranges::all_of(fields, [&](const auto& field) {
+                return (field.first == "node" ? event.node : event.fieldText(field.first)).find(field.second) !=
                     std::string::npos;
             });
         }));
     }
-    int notified(const std::string& alert) const { return count(kind::notificationSent, {{"firing_names", alert}}); }
+    int notificationCount(const std::string& alertName) const
+    {
+        return count(kind::notificationSent, {{"firing_names", alertName}});
+    }
 
-    json::Value ask(const std::string& node, const std::string& path)
+    json::Value getJson(const std::string& node, const std::string& path)
     {
         http::Request request;
         request.method = "GET";
         request.path = path;
         std::optional<std::string> body;
         m_session->request(node, request, std::chrono::seconds{5},
-            [&](const Result<http::Response>& answer) { body = answer ? answer->body : ""; });
+            [&](const Result<http::Response>& response) { body = response ? response->body : ""; });
         m_session->world().runUntil([&] { return body.has_value(); }, std::chrono::seconds{10});
         return json::parse(body.value_or("")).value_or(json::Value());
     }
     /// Returns how many cluster members the Alertmanager `node` sees, including itself.
-    int members(const std::string& node) { return int(ask(node, "/api/v2/status")["cluster"]["peers"].size()); }
+    int memberCount(const std::string& node) { return int(getJson(node, "/api/v2/status")["cluster"]["peers"].size()); }
 
 private:
     QTemporaryDir m_folder;
-    std::string m_notes, m_text;
+    std::string m_notes, m_labYaml;
     std::vector<Event> m_events;
     std::unique_ptr<halab::lab::Session> m_session;
 };

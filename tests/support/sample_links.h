@@ -14,51 +14,54 @@
 
 namespace halab::test {
 
-inline std::string labsOfLinks() { return qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs"; }
+inline std::string sampleLinkLabsDir() { return qEnvironmentVariable("HALAB_SOURCE_DIR").toStdString() + "/labs"; }
 
 /// Encodes `draft` as a share link. Aborts the test program on failure.
-inline links::MadeLink madeLink(links::Link draft)
+inline links::CreatedLink makeLinkOrAbort(links::ShareLink draft)
 {
-    auto made = finished(links::LinkMaker(std::move(draft), labsOfLinks()));
+    auto made = runToCompletion(links::LinkMaker(std::move(draft), sampleLinkLabsDir()));
     if (!made)
         qFatal("no link: %s", made.error().toString().c_str());
     return std::move(*made);
 }
 
-inline lab::RecordedLab courseLab(const std::string& name)
+inline lab::RecordedLab recordedCourseLab(const std::string& name)
 {
-    return links::labIn(labsOfLinks() + "/" + name, "classroom").value();
+    return links::loadLabFromFolder(sampleLinkLabsDir() + "/" + name, "classroom").value();
 }
 
 /// Solves the exercise `name` and returns a link draft for its final state, with the trace digest at that point.
-inline links::Link solvedDraft(const std::string& name)
+inline links::ShareLink solvedExerciseLinkDraft(const std::string& name)
 {
-    lab::Pilot::Listener nobody;
-    lab::Pilot pilot(nobody);
-    pilot.openSolved(
-        {.labFolder = labsOfLinks() + "/" + name, .runtime = "simulated", .timing = "classroom", .headless = true});
-    if (!pilot.run())
+    lab::LessonController::Listener nullListener;
+    lab::LessonController controller(nullListener);
+    controller.openSolved({.labFolder = sampleLinkLabsDir() + "/" + name,
+        .runtime = "simulated",
+        .timing = "classroom",
+        .headless = true});
+    if (!controller.run())
         qFatal("%s cannot be solved", name.c_str());
-    auto draft = links::momentDraft(courseLab(name), pilot.run()->journal(), pilot.run()->place());
-    draft.digest = pilot.run()->world().trace().digest();
+    auto draft =
+        links::makeMomentDraft(recordedCourseLab(name), controller.run()->journal(), controller.run()->position());
+    draft.traceDigest = controller.run()->world().trace().digest();
     return draft;
 }
 
-inline deploy::Subject pairSubject()
+inline deploy::DrillInput flawedPairDrillInput()
 {
-    deploy::Files files;
-    for (const auto& [path, text] : drilledPair())
+    deploy::InputFiles files;
+    for (const auto& [path, text] : flawedPairFiles())
         files.texts[path] = text;
-    return deploy::subjectOf(deploy::readDeployment(files)).value();
+    return deploy::makeDrillInput(deploy::readDeployment(files)).value();
 }
 
 /// Returns a link draft for the first drill finding in flawedPairFiles().
-inline links::Link pairFindingDraft()
+inline links::ShareLink flawedPairFindingDraft()
 {
-    lab::drill::Drill drill(pairSubject().cluster,
-        {.kinds = {lab::drill::Failure::Kind::Kill}, .names = {"alertmanager-1"}, .isBrief = true});
+    lab::drill::Drill drill(flawedPairDrillInput().cluster,
+        {.kinds = {lab::drill::DrillFailure::Kind::Kill}, .targetNames = {"alertmanager-1"}, .isBrief = true});
     while (!drill.advance()) { }
-    return links::findingDraft(*drill.scenario(), drill.report().findings.at(0));
+    return links::makeFindingDraft(*drill.scenario(), drill.report().findings.at(0));
 }
 
 } // namespace halab::test

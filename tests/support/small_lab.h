@@ -9,7 +9,7 @@ namespace halab::test {
 
 /// Writes a lab to `folder`: stop the webhook for 40 points, and start it again for 60. `extraYaml` is appended to its
 /// lab.yaml. Returns false on failure.
-inline bool writeSmallLab(const QString& folder, const QByteArray& more = {})
+inline bool writeSmallLab(const QString& folder, const QByteArray& extraYaml = {})
 {
     QFile file(folder + QStringLiteral("/lab.yaml"));
     return QDir().mkpath(folder) && file.open(QIODevice::WriteOnly) && file.write(R"(halab: 2
@@ -44,7 +44,7 @@ steps:
       - {id: started, title: It is running, points: 60, node: {name: webhook, state: running}, eventually: {within: 5s}}
 finish: {text: That was all.}
 grading: {pass: 70}
-)" + more) > 0;
+)" + extraYaml) > 0;
 }
 
 } // namespace halab::test

@@ -8,7 +8,7 @@
 
 namespace halab::test {
 
-inline QByteArray teachersLab()
+inline QByteArray teachersLabYaml()
 {
     return "halab: 2\nid: silence-sync\ntitle: Our pager\nminutes: 2\nruntimes: [loopback, simulated]\nseed: 1\n"
            "timings: {classroom: {}}\n"
@@ -31,17 +31,18 @@ inline QByteArray teachersLab()
 }
 
 /// Writes the lab and its files to `folder`. Returns false on failure.
-inline bool writeTeachersLab(const QString& folder, const QByteArray& lab = teachersLab(), const QByteArray& more = {})
+inline bool writeTeachersLab(
+    const QString& folder, const QByteArray& labYaml = teachersLabYaml(), const QByteArray& extraAlertmanagerYaml = {})
 {
     const auto write = [&](const char* name, const QByteArray& text) {
         QFile file(folder + u'/' + QLatin1String(name));
         return file.open(QIODevice::WriteOnly) && file.write(text) == text.size();
     };
-    return QDir().mkpath(folder) && write("lab.yaml", lab) && write("notes.md", "For the teacher alone.\n") &&
+    return QDir().mkpath(folder) && write("lab.yaml", labYaml) && write("notes.md", "For the teacher alone.\n") &&
         write("am.yml",
             "route: {receiver: team}\nreceivers:\n  - name: team\n    webhook_configs: [{url: "
             "'http://webhook:8080/'}]\n" +
-                more);
+                extraAlertmanagerYaml);
 }
 
 } // namespace halab::test

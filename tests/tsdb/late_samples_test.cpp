@@ -11,10 +11,10 @@ using namespace halab;
 using namespace halab::test;
 using tsdb::AppendOutcome;
 
-class LateSamplesTest : public QObject {
+class OutOfOrderSamplesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void takesThemWithinTheWindow_data()
+    void acceptsSamplesWithinWindow_data()
     {
         QTest::addColumn<qint64>("window");
         QTest::addColumn<qint64>("t"); ///< The head's newest sample is at 100 minutes, and this series' newest at 90.
@@ -28,7 +28,7 @@ private Q_SLOTS:
         QTest::newRow("older than half a block") << 99 * minute << 2 * minute << int(AppendOutcome::Accepted);
         QTest::newRow("same time, other value") << 30 * minute << 90 * minute << int(AppendOutcome::DuplicateTimestamp);
     }
-    void takesThemWithinTheWindow()
+    void acceptsSamplesWithinWindow()
     {
         QFETCH(qint64, window);
         QFETCH(qint64, t);
@@ -39,7 +39,7 @@ private Q_SLOTS:
         QTEST(int(put(head, {{"__name__", "a"}}, t, 2).outcome), "outcome");
     }
 
-    void putsThemInOrder()
+    void returnsSamplesInTimeOrder()
     {
         tsdb::Head head;
         head.setOutOfOrderWindow(hour);
@@ -55,29 +55,29 @@ private Q_SLOTS:
     }
 
     /// Appends hours of samples in random order and compares the result with a std::map.
-    void agreesWithAMap()
+    void matchesReferenceModel()
     {
         constexpr int seeds = 20, samples = 3000;
         for (quint32 seed = 1; seed <= seeds; ++seed) {
             QRandomGenerator random(seed);
             tsdb::Head head;
             head.setOutOfOrderWindow(8 * hour);
-            std::map<qint64, double> known;
+            std::map<qint64, double> reference;
             for (int i = 0; i < samples; ++i) {
                 // Most samples follow the newest one, so that chunks are cut as in production.
-                const qint64 newest = known.empty() ? 0 : known.rbegin()->first;
+                const qint64 newest = reference.empty() ? 0 : reference.rbegin()->first;
                 const qint64 t = random.bounded(3) ? newest + random.bounded(60'000)
                                                    : random.bounded(static_cast<quint32>(newest + 1));
                 const auto appended = put(head, {{"__name__", "a"}}, t, i);
                 if (appended.outcome == AppendOutcome::Accepted)
-                    known.emplace(t, i);
+                    reference.emplace(t, i);
             }
             const auto selection = head.select({}, longAgo, forever);
             QCOMPARE(selection.size(), std::size_t(1));
-            const auto read = samplesOf(selection, 0);
-            QVERIFY2(read.size() == known.size(), qPrintable(QString("seed %1").arg(seed)));
-            auto expected = known.begin();
-            for (const auto& [t, v] : read) {
+            const auto actual = samplesOf(selection, 0);
+            QVERIFY2(actual.size() == reference.size(), qPrintable(QString("seed %1").arg(seed)));
+            auto expected = reference.begin();
+            for (const auto& [t, v] : actual) {
                 QVERIFY2(t == expected->first && v == expected->second,
                     qPrintable(QString("seed %1 at %2").arg(seed).arg(t)));
                 ++expected;
@@ -88,5 +88,5 @@ private Q_SLOTS:
     }
 };
 
-HALAB_TEST(LateSamplesTest, "late_samples")
+HALAB_TEST(OutOfOrderSamplesTest, "late_samples")
 #include "late_samples_test.moc"

@@ -15,8 +15,8 @@ using namespace halab::tsdb::wal;
 namespace {
 
 /// An open write-ahead log with small segments, on a simulated disk.
-struct Log {
-    Log()
+struct WalFixture {
+    WalFixture()
     {
         Replay replay(host, "wal", [](const CommitRecords&) {});
         QVERIFY(replay.open());
@@ -26,23 +26,23 @@ struct Log {
     }
 
     /// Writes one commit of `sampleCount` samples with consecutive timestamps.
-    void write(std::size_t samples)
+    void write(std::size_t sampleCount)
     {
-        std::vector<LoggedSample> commit(samples);
+        std::vector<LoggedSample> commit(sampleCount);
         for (auto& sample : commit)
-            sample = {1, ++written, 0.1 * static_cast<double>(written)};
+            sample = {1, ++samplesWritten, 0.1 * static_cast<double>(samplesWritten)};
         CommitRecords records;
         records.samples = commit;
         QVERIFY(log.log(records));
     }
     /// Reads up to `recordsMax` records, verifies that their timestamps continue from `lastTimestamp`, and advances it.
-    void read(LogTail& tail, std::int64_t& seen, int most)
+    void readAndVerify(LogTail& tail, std::int64_t& lastTimestamp, int recordsMax)
     {
         std::string_view record;
-        while (most-- > 0 && tail.next(log.end(), record)) {
+        while (recordsMax-- > 0 && tail.next(log.end(), record)) {
             QVERIFY(decoder.decode(record));
             for (const auto& sample : decoder.records().samples)
-                QCOMPARE(sample.t, ++seen);
+                QCOMPARE(sample.t, ++lastTimestamp);
         }
     }
 
@@ -50,7 +50,7 @@ struct Log {
     Host& host = world->addHost({.name = "p", .publishedPorts = {}, .mountedFiles = {}});
     WriteAheadLog log{host, {.folder = "wal", .compress = true, .segmentBytes = 4 * pageBytes}};
     RecordDecoder decoder;
-    std::int64_t written = 0;
+    std::int64_t samplesWritten = 0;
 };
 
 } // namespace
@@ -59,45 +59,45 @@ class LogTailTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyRecordComesOnce()
+    void readsEveryRecordOnce()
     {
-        Log log;
-        log.write(5); // written before the readers start
-        LogTail near(log.host.disk(), "wal", log.log.end()), far = near;
-        std::int64_t seenNear = log.written, seenFar = log.written;
+        WalFixture fixture;
+        fixture.write(5); // written before the readers start
+        LogTail fastTail(fixture.host.disk(), "wal", fixture.log.end()), slowTail = fastTail;
+        std::int64_t fastTimestamp = fixture.samplesWritten, slowTimestamp = fixture.samplesWritten;
         std::mt19937 random(1);
         for (int i = 0; i < 400; ++i) {
-            log.write(1 + random() % 2000);
-            log.read(near, seenNear, 1000);
-            QCOMPARE(seenNear, log.written);
+            fixture.write(1 + random() % 2000);
+            fixture.readAndVerify(fastTail, fastTimestamp, 1000);
+            QCOMPARE(fastTimestamp, fixture.samplesWritten);
             if (random() % 4 == 0)
-                log.read(far, seenFar, static_cast<int>(random() % 4));
+                fixture.readAndVerify(slowTail, slowTimestamp, static_cast<int>(random() % 4));
         }
-        QVERIFY(log.log.currentSegment() > 5);
-        log.read(far, seenFar, 1'000'000);
-        QCOMPARE(seenFar, log.written);
-        QVERIFY(near.place() == far.place() && near.place() == log.log.end());
-        QCOMPARE(near.lostSegments() + far.lostSegments(), std::uint64_t{0});
+        QVERIFY(fixture.log.currentSegment() > 5);
+        fixture.readAndVerify(slowTail, slowTimestamp, 1'000'000);
+        QCOMPARE(slowTimestamp, fixture.samplesWritten);
+        QVERIFY(fastTail.position() == slowTail.position() && fastTail.position() == fixture.log.end());
+        QCOMPARE(fastTail.lostSegments() + slowTail.lostSegments(), std::uint64_t{0});
     }
 
     /// A reader whose segments were deleted continues with the remaining ones and counts the loss.
-    void whatTheLogHasForgottenIsLost()
+    void skipsDeletedSegments()
     {
-        Log log;
-        LogTail tail(log.host.disk(), "wal", log.log.end());
+        WalFixture fixture;
+        LogTail tail(fixture.host.disk(), "wal", fixture.log.end());
         for (int i = 0; i < 40; ++i)
-            log.write(5000);
-        const auto last = log.log.currentSegment();
+            fixture.write(5000);
+        const auto last = fixture.log.currentSegment();
         QVERIFY(last > 2);
         for (SegmentIndex i = 0; i < last; ++i)
-            QVERIFY(log.host.disk().remove(segmentPath("wal", i)));
+            QVERIFY(fixture.host.disk().remove(segmentPath("wal", i)));
         std::string_view record;
         int records = 0;
-        while (tail.next(log.log.end(), record))
+        while (tail.next(fixture.log.end(), record))
             ++records;
         QVERIFY(records > 0 && records < 40);
         QCOMPARE(tail.lostSegments(), std::uint64_t{last});
-        QVERIFY(tail.place() == log.log.end());
+        QVERIFY(tail.position() == fixture.log.end());
     }
 };
 

@@ -18,74 +18,75 @@ private Q_SLOTS:
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
-        m_server = std::make_unique<PageServer>(builtForBrowsers("page"));
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
+        m_server = std::make_unique<PageServer>(webBuildPath("page"));
     }
 
-    void backForwardAndReloadKeepTheStepAndAnEdit()
+    void navigationPreservesStepAndEdits()
     {
-        OpenPage page(m_server->address() + "below/a/path/?speed=5&lab=lose-one-prometheus&utm_source=mail");
-        QVERIFY2(page.hasStarted(), page.log().constData());
-        const QString inLab = "/below/a/path/?lab=lose-one-prometheus&speed=5";
-        QVERIFY(isAt(page, inLab));
+        WebAppTab page(m_server->address() + "below/a/path/?speed=5&lab=lose-one-prometheus&utm_source=mail");
+        QVERIFY2(page.waitForStart(), page.log().constData());
+        const QString labUrl = "/below/a/path/?lab=lose-one-prometheus&speed=5";
+        QVERIFY(waitForUrl(page, labUrl));
         const auto title = page.evaluate("document.title").toString();
         QVERIFY2(title.endsWith(" — HA Lab"), qPrintable(title));
         const int entries = page.evaluate("history.length").toInt();
-        page.play({"One more", "Answer", "Next step", "alertmanager-1", "Make this pane wider", "Configuration"});
+        page.clickInOrder(
+            {"One more", "Answer", "Next step", "alertmanager-1", "Make this pane wider", "Configuration"});
         // one entry for the start page, and none for steps
         QCOMPARE(page.evaluate("history.length").toInt(), entries + 1);
-        QVERIFY(page.sees("config.yml of alertmanager-1"));
+        QVERIFY(page.waitForWidget("config.yml of alertmanager-1"));
         const auto editor = page.find("config.yml of alertmanager-1");
         page.clickAt(editor["x"].toDouble(), editor["y"].toDouble());
         page.press("#", 51);
-        QVERIFY(page.sees("config.yml, changed"));
+        QVERIFY(page.waitForWidget("config.yml, changed"));
 
         page.evaluate("history.back()");
-        QVERIFY(page.sees("The course") && isAt(page, "/below/a/path/?speed=5"));
+        QVERIFY(page.waitForWidget("The course") && waitForUrl(page, "/below/a/path/?speed=5"));
         QCOMPARE(page.evaluate("document.title").toString(), "HA Lab");
         page.evaluate("history.forward()");
-        QVERIFY(page.sees("You are back at step 2") && isAt(page, inLab));
+        QVERIFY(page.waitForWidget("You are back at step 2") && waitForUrl(page, labUrl));
         QCOMPARE(page.evaluate("document.title").toString(), title);
 
         QVERIFY(page.reload());
-        QVERIFY(page.sees("You are back at step 2"));
+        QVERIFY(page.waitForWidget("You are back at step 2"));
         QVERIFY(page.find("You are back")["name"].toString().contains("Your changes to alertmanager-1 are back"));
-        page.keepPicture("web_address_reloaded");
-        page.play({"All exercises"});
-        QVERIFY(isAt(page, "/below/a/path/?speed=5"));
+        page.saveScreenshot("web_address_reloaded");
+        page.clickInOrder({"All exercises"});
+        QVERIFY(waitForUrl(page, "/below/a/path/?speed=5"));
         QCOMPARE(page.evaluate("history.length").toInt(), entries + 1);
 
         QFile link(qEnvironmentVariable("HALAB_SOURCE_DIR") + "/tests/files/links/cluster-1.halablink");
         QVERIFY(link.open(QIODevice::ReadOnly));
         const auto fragment = QString::fromUtf8(link.readAll()).trimmed();
         page.evaluate("location.hash = " + Browser::quoted(fragment));
-        QVERIFY(page.becomes("document.title !== 'HA Lab'") && isAt(page, "/below/a/path/?speed=5#" + fragment));
+        QVERIFY(page.becomes("document.title !== 'HA Lab'") && waitForUrl(page, "/below/a/path/?speed=5#" + fragment));
         page.evaluate("history.back()");
-        QVERIFY(isAt(page, "/below/a/path/?page=clusters&speed=5") && page.sees("Build a cluster"));
+        QVERIFY(waitForUrl(page, "/below/a/path/?page=clusters&speed=5") && page.waitForWidget("Build a cluster"));
     }
 
     /// Also checks that navigation works if the browser rejects history.pushState().
-    void mistakesAreNamedAndTheRestCounts()
+    void reportsInvalidParametersAndAppliesValidOnes()
     {
-        OpenPage page(m_server->address() + "?language=de-DE&theme=Dark&speed=100&lab=nope&class=junk&fbclid=1");
-        QVERIFY2(page.hasStarted(), page.log().constData());
-        QVERIFY(isAt(page, "/?language=de&theme=dark"));
+        WebAppTab page(m_server->address() + "?language=de-DE&theme=Dark&speed=100&lab=nope&class=junk&fbclid=1");
+        QVERIFY2(page.waitForStart(), page.log().constData());
+        QVERIFY(waitForUrl(page, "/?language=de&theme=dark"));
         QCOMPARE(page.evaluate("document.documentElement.lang").toString(), "de");
         QVERIFY(page.becomes("/lab=nope.*speed=100.*class=junk/.test(halab.places())"));
-        page.keepPicture("web_address_mistakes");
+        page.saveScreenshot("web_address_mistakes");
         page.evaluate("history.pushState = () => { throw new DOMException('refused', 'SecurityError'); }");
         const int entries = page.evaluate("history.length").toInt();
-        page.play({"Cluster bauen"});
-        QVERIFY(isAt(page, "/?page=clusters&language=de&theme=dark"));
+        page.clickInOrder({"Cluster bauen"});
+        QVERIFY(waitForUrl(page, "/?page=clusters&language=de&theme=dark"));
         QCOMPARE(page.evaluate("document.title").toString(), "Dein eigener Cluster — HA Lab");
-        page.play({"Alle Übungen"});
-        QVERIFY(isAt(page, "/?language=de&theme=dark"));
+        page.clickInOrder({"Alle Übungen"});
+        QVERIFY(waitForUrl(page, "/?language=de&theme=dark"));
         QCOMPARE(page.evaluate("history.length").toInt(), entries);
     }
 
 private:
-    static bool isAt(OpenPage& page, const QString& address)
+    static bool waitForUrl(WebAppTab& page, const QString& address)
     {
         return page.becomes("location.pathname + location.search + location.hash === " + Browser::quoted(address));
     }

@@ -10,7 +10,7 @@
 namespace halab::test {
 
 /// Returns the absolute path of `file` in the web build, or an empty string if it does not exist.
-inline QString builtForBrowsers(const QString& file)
+inline QString webBuildPath(const QString& file)
 {
     const auto folder = qEnvironmentVariable("HALAB_WEB", qEnvironmentVariable("HALAB_SOURCE_DIR") + "/build/web");
     const QFileInfo found(folder + "/" + file);
@@ -19,19 +19,19 @@ inline QString builtForBrowsers(const QString& file)
 
 /// Returns why the web build cannot be tested, or nullptr if it can. A build older than the sources is rejected, unless
 /// HALAB_WEB is set, because passing would prove nothing about the current code.
-inline const char* whatThePageLacks()
+inline const char* webBuildSkipReason()
 {
-    const auto page = builtForBrowsers("page/index.html");
+    const auto page = webBuildPath("page/index.html");
     if (page.isEmpty())
         return "there is no page for browsers";
     if (qEnvironmentVariableIsSet("HALAB_WEB"))
         return nullptr;
-    const auto built = QFileInfo(page).lastModified();
+    const auto buildTime = QFileInfo(page).lastModified();
     for (const char* folder : {"/app", "/engine", "/web", "/labs", "/conf", "/resources"}) {
         QDirIterator files(
             qEnvironmentVariable("HALAB_SOURCE_DIR") + folder, QDir::Files, QDirIterator::Subdirectories);
         while (files.hasNext())
-            if (files.nextFileInfo().lastModified() > built)
+            if (files.nextFileInfo().lastModified() > buildTime)
                 return "there is no page for browsers that is as new as the sources";
     }
     return nullptr;

@@ -18,57 +18,57 @@ private Q_SLOTS:
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
-        for (const auto& file : QDir(builtForBrowsers("page")).entryInfoList(QDir::Files))
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
+        for (const auto& file : QDir(webBuildPath("page")).entryInfoList(QDir::Files))
             QVERIFY(QFile::link(file.filePath(), m_folder.filePath(file.fileName())));
         writeFile(m_folder.filePath("blog.html"),
-            FramedPage::html(
+            FramedPage::hostPageHtml(
                 "<input id=before>", "<input id=after><script>before.focus({preventScroll: true})</script>"));
         m_server = std::make_unique<PageServer>(m_folder.path());
     }
     void init() { m_blog = std::make_unique<FramedPage>(m_server->address() + "blog.html"); }
     void cleanup() { m_blog.reset(); }
 
-    void anEmbeddedExerciseIsAGuest()
+    void embeddedExerciseDoesNotDisturbHostPage()
     {
-        QVERIFY(m_blog->show("./?embed&lab=silence-sync"));
+        QVERIFY(m_blog->loadFrame("./?embed&lab=silence-sync"));
         const auto entries = m_blog->evaluate("history.length");
-        QVERIFY(m_blog->sees("STEP 1"));
+        QVERIFY(m_blog->waitForWidget("STEP 1"));
         QVERIFY(m_blog->find("All exercises").isEmpty());
-        m_blog->keepPicture("web_embed");
-        QCOMPARE(focused(), "before");
+        m_blog->saveScreenshot("web_embed");
+        QCOMPARE(focusedElementId(), "before");
 
         QCOMPARE(m_blog->evaluate("scrollY").toInt(-1), 0);
-        turnWheel();
+        scrollWheel();
         QVERIFY(m_blog->becomes("scrollY > 0"));
         m_blog->evaluate("scrollTo(0, 0)");
-        m_blog->play({"alertmanager-2", "Silences", "New silence", "Create"});
-        QCOMPARE(focused(), "frame");
-        m_blog->play({"Picture", "Continue", "Next step"});
-        QVERIFY(m_blog->sees("STEP 2"));
+        m_blog->clickInOrder({"alertmanager-2", "Silences", "New silence", "Create"});
+        QCOMPARE(focusedElementId(), "frame");
+        m_blog->clickInOrder({"Picture", "Continue", "Next step"});
+        QVERIFY(m_blog->waitForWidget("STEP 2"));
         QCOMPARE(m_blog->evaluate("localStorage.length + sessionStorage.length + scrollY").toInt(-1), 0);
         QCOMPARE(m_blog->evaluate("history.length"), entries);
 
         m_blog->evaluate("frames[0].open = (url, target) => window.opened = url.search + ' ' + target");
-        m_blog->play({"Open in HA Lab"});
+        m_blog->clickInOrder({"Open in HA Lab"});
         QVERIFY(m_blog->becomes("window.opened === '?lab=silence-sync _blank'"));
-        tabGoesThrough();
-        itRestsOutOfView();
+        verifyTabTraversesFrame();
+        verifyTimersPauseOutOfView();
     }
 
-    void theWholePageSharesTheKeyboardToo()
+    void fullAppInFrameDoesNotTrapFocus()
     {
-        QVERIFY(m_blog->show("./"));
-        QVERIFY(m_blog->sees("The course"));
-        QCOMPARE(focused(), "before");
-        tabGoesThrough();
+        QVERIFY(m_blog->loadFrame("./"));
+        QVERIFY(m_blog->waitForWidget("The course"));
+        QCOMPARE(focusedElementId(), "before");
+        verifyTabTraversesFrame();
     }
 
 private:
-    QString focused() { return m_blog->evaluate("document.activeElement.id").toString(); }
+    QString focusedElementId() { return m_blog->evaluate("document.activeElement.id").toString(); }
 
-    void turnWheel()
+    void scrollWheel()
     {
         m_blog->call("Input.dispatchMouseEvent",
             {{"type", "mouseWheel"}, {"x", 100}, {"y", 200}, {"deltaX", 0}, {"deltaY", 120}});
@@ -76,7 +76,7 @@ private:
 
     /// Verifies that Tab moves from the field before the frame through the app to the field after it, and Shift+Tab
     /// back.
-    void tabGoesThrough()
+    void verifyTabTraversesFrame()
     {
         constexpr int stopsMax = 100, shift = 8;
         m_blog->evaluate("document.getElementById('before').focus()");
@@ -87,15 +87,15 @@ private:
                     m_blog->call("Input.dispatchKeyEvent",
                         {{"type", type}, {"key", "Tab"}, {"code", "Tab"}, {"windowsVirtualKeyCode", 9},
                             {"modifiers", modifiers}});
-            } while (++presses < stopsMax && focused() == u"frame");
-            QCOMPARE(focused(), modifiers == shift ? "before" : "after");
+            } while (++presses < stopsMax && focusedElementId() == u"frame");
+            QCOMPARE(focusedElementId(), modifiers == shift ? "before" : "after");
             QVERIFY2(presses > 4, "it has passed over the program's stops");
         }
     }
 
     /// Verifies that a timer set in the frame, as the app sets its own, does not fire while the frame is scrolled out
     /// of view.
-    void itRestsOutOfView()
+    void verifyTimersPauseOutOfView()
     {
         m_blog->evaluate("new Promise(done => { scrollTo(0, 3000); new frames[0].IntersectionObserver((changes) => "
                          "changes.at(-1).isIntersecting || done()).observe(frames[0].document.body); })");

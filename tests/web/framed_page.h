@@ -7,12 +7,12 @@
 
 namespace halab::test {
 
-class FramedPage : public OpenPage {
+class FramedPage : public WebAppTab {
 public:
-    using OpenPage::OpenPage;
+    using WebAppTab::WebAppTab;
 
     /// Returns the host page, with the markup `before` and `after` around the iframe.
-    static QByteArray html(const QByteArray& before, const QByteArray& after)
+    static QByteArray hostPageHtml(const QByteArray& before, const QByteArray& after)
     {
         return "<!doctype html><body style='margin: 0; padding-top: 600px; height: 5000px'>" + before +
             "<iframe id=frame style='position: absolute; left: 0; top: 0; width: 900px; height: 560px; border: 0'>"
@@ -21,13 +21,13 @@ public:
     }
 
     /// Loads `address` in the frame and waits for the app to appear. Returns false on timeout.
-    bool show(const QString& address)
+    bool loadFrame(const QString& address)
     {
         if (!isReady() || !becomes("document.readyState === 'complete' && frames.length"))
             return false;
         setWindow(1000, 700, false);
         evaluate("frames[0].isOld = true; frames[0].location.replace(" + quoted(address) + ")");
-        return becomes("!frames[0].isOld && halab && frames[0].document.getElementById('loading').hidden", patience);
+        return becomes("!frames[0].isOld && halab && frames[0].document.getElementById('loading').hidden", timeoutMs);
     }
 };
 

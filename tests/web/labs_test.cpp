@@ -10,7 +10,7 @@ using namespace halab::test;
 
 namespace {
 
-const QString& labsOfTheCourse()
+const QString& courseLabsDir()
 {
     static const QString folder = qEnvironmentVariable("HALAB_SOURCE_DIR") + "/labs/";
     return folder;
@@ -24,27 +24,27 @@ class WebLabsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("node").isEmpty())
+        if (findInstalledProgram("node").isEmpty())
             QSKIP("node.js is not installed");
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
     }
 
-    void aLabEndsAsOnTheDesktop_data()
+    void wasmGradeMatchesDesktop_data()
     {
         QTest::addColumn<QString>("lab");
-        for (const auto& lab : QDir(labsOfTheCourse()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+        for (const auto& lab : QDir(courseLabsDir()).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
             QTest::newRow(qPrintable(lab)) << lab;
     }
-    void aLabEndsAsOnTheDesktop()
+    void wasmGradeMatchesDesktop()
     {
         QFETCH(const QString, lab);
-        const QStringList grade{"--runtime=simulated", labsOfTheCourse() + lab};
-        const auto here = run(ourProgram(), QStringList{"grade"} + grade, 120'000);
-        const auto there = run("node", QStringList{builtForBrowsers("bin/grade.js")} + grade, 120'000);
-        QVERIFY2(here.out.startsWith("pass"), here.out.constData());
-        QCOMPARE(there.out, here.out);
-        QCOMPARE(there.code, here.code);
+        const QStringList arguments{"--runtime=simulated", courseLabsDir() + lab};
+        const auto desktop = run(ourProgram(), QStringList{"grade"} + arguments, 120'000);
+        const auto wasm = run("node", QStringList{webBuildPath("bin/grade.js")} + arguments, 120'000);
+        QVERIFY2(desktop.out.startsWith("pass"), desktop.out.constData());
+        QCOMPARE(wasm.out, desktop.out);
+        QCOMPARE(wasm.code, desktop.code);
     }
 };
 

@@ -18,7 +18,7 @@ class WebLinksTest : public QObject {
 
     /// Returns a JavaScript function that opens each link through the URL fragment and collects the digest texts that
     /// the page shows. It can run in the page or in its parent frame.
-    static QString visit()
+    static QString visitLinksScript()
     {
         return QStringLiteral(
             "async (page, fragments) => {"
@@ -33,81 +33,84 @@ class WebLinksTest : public QObject {
             "  return all;"
             "}");
     }
-    QString fragments() const
+    QString fragmentsJson() const
     {
-        QJsonArray all;
-        for (const auto& one : m_links)
-            all << QString::fromStdString(one.fragment);
-        return QString::fromUtf8(QJsonDocument(all).toJson(QJsonDocument::Compact));
+        QJsonArray array;
+        for (const auto& link : m_links)
+            array << QString::fromStdString(link.fragment);
+        return QString::fromUtf8(QJsonDocument(array).toJson(QJsonDocument::Compact));
     }
-    QString first() const { return u'#' + QString::fromStdString(m_links.front().fragment); }
-    void compare(const QJsonArray& said) const
+    QString firstFragment() const { return u'#' + QString::fromStdString(m_links.front().fragment); }
+    void verifyDigests(const QJsonArray& displayedTexts) const
     {
-        QCOMPARE(std::size_t(said.size()), m_links.size());
+        QCOMPARE(std::size_t(displayedTexts.size()), m_links.size());
         for (std::size_t i = 0; i < m_links.size(); ++i) {
-            const auto text = said[qsizetype(i)].toString();
-            QVERIFY2(text.contains(QString::fromStdString(links::digestText(m_links[i].link.digest))),
+            const auto text = displayedTexts[qsizetype(i)].toString();
+            QVERIFY2(text.contains(QString::fromStdString(links::formatDigest(m_links[i].link.traceDigest))),
                 qPrintable(QString::fromStdString(m_links[i].title) + ": " + text));
         }
     }
 
-    std::vector<links::MadeLink> m_links;
+    std::vector<links::CreatedLink> m_links;
 
 private Q_SLOTS:
     void initTestCase()
     {
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
-        using lab::journal::Perform, lab::journal::Place;
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
+        using lab::journal::CommandInput, lab::journal::JournalPosition;
         using namespace std::chrono_literals;
-        auto cluster = links::clusterDraft("cluster", deploy::buildCluster({}).files, 5);
-        m_links = {madeLink(links::stepDraft(courseLab("silence-sync"), 42, "expire")), madeLink(cluster),
-            madeLink(solvedDraft("one-label-too-many"))};
-        cluster.kind = links::Kind::Moment; // exercises random jitter, loss and duplication
-        cluster.until = Place::endOf(90s);
-        cluster.journal.entries = {{Place::endOf(5s),
-                                       Perform{{.fault = "link",
+        auto cluster = links::makeClusterDraft("cluster", deploy::buildCluster({}).files, 5);
+        m_links = {makeLinkOrAbort(links::makeStepDraft(recordedCourseLab("silence-sync"), 42, "expire")),
+            makeLinkOrAbort(cluster), makeLinkOrAbort(solvedExerciseLinkDraft("one-label-too-many"))};
+        cluster.kind = links::ShareLinkKind::Moment; // exercises random jitter, loss and duplication
+        cluster.until = JournalPosition::endOf(90s);
+        cluster.journal.entries = {{JournalPosition::endOf(5s),
+                                       CommandInput{{.fault = "link",
                                            .node = "alertmanager-1",
-                                           .other = "alertmanager-2",
+                                           .otherNode = "alertmanager-2",
                                            .link = {.delay = 20ms, .jitter = 15ms, .loss = 0.3, .duplication = 0.1}}}},
-            {Place::endOf(20s),
-                lab::journal::Fire{{.nodes = {"alertmanager-1", "alertmanager-2"}, .labels = {{"alertname", "A"}}}}},
-            {Place::endOf(40s), Perform{{.fault = "kill", .node = "prometheus-1", .other = {}}}}};
-        m_links.push_back(madeLink(cluster));
-        m_links.push_back(madeLink(pairFindingDraft()));
+            {JournalPosition::endOf(20s),
+                lab::journal::FireAlertInput{
+                    {.nodes = {"alertmanager-1", "alertmanager-2"}, .labels = {{"alertname", "A"}}}}},
+            {JournalPosition::endOf(40s), CommandInput{{.fault = "kill", .node = "prometheus-1", .otherNode = {}}}}};
+        m_links.push_back(makeLinkOrAbort(cluster));
+        m_links.push_back(makeLinkOrAbort(flawedPairFindingDraft()));
     }
 
     void chromiumHasTheSameTraces()
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        const PageServer server(builtForBrowsers("page"));
-        OpenPage page(server.address() + first());
-        QVERIFY(page.hasStarted());
-        page.evaluate("void (" + visit() + ")(window, " + fragments() + ").then((all) => { window.said = all; })");
-        QVERIFY(page.becomes("window.said", OpenPage::patience));
-        compare(page.evaluate("window.said").toArray());
-        QVERIFY(page.sees("What the link says"));
+        const PageServer server(webBuildPath("page"));
+        WebAppTab page(server.address() + firstFragment());
+        QVERIFY(page.waitForStart());
+        page.evaluate(
+            "void (" + visitLinksScript() + ")(window, " + fragmentsJson() + ").then((all) => { window.said = all; })");
+        QVERIFY(page.becomes("window.said", WebAppTab::timeoutMs));
+        verifyDigests(page.evaluate("window.said").toArray());
+        QVERIFY(page.waitForWidget("What the link says"));
         QCOMPARE(page.evaluate("location.hash.slice(1)").toString().toStdString(), m_links.back().fragment);
-        page.keepPicture("web_link");
+        page.saveScreenshot("web_link");
         page.evaluate("location.hash = location.hash.slice(0, 300)");
-        QVERIFY(page.sees("The link is incomplete"));
+        QVERIFY(page.waitForWidget("The link is incomplete"));
     }
 
     /// A wrapper page collects the digests and posts them to the test. HA Lab runs in German here.
     void firefoxHasTheSameTraces()
     {
-        const auto firefox = installed("firefox-esr").isEmpty() ? installed("firefox") : installed("firefox-esr");
+        const auto firefox = findInstalledProgram("firefox-esr").isEmpty() ? findInstalledProgram("firefox")
+                                                                           : findInstalledProgram("firefox-esr");
         if (firefox.isEmpty())
             QSKIP("firefox is not installed");
         QTcpServer listener;
         QVERIFY(listener.listen(QHostAddress::LocalHost));
         const QTemporaryDir folder, profile;
-        for (const auto& file : QDir(builtForBrowsers("page")).entryInfoList(QDir::Files))
+        for (const auto& file : QDir(webBuildPath("page")).entryInfoList(QDir::Files))
             QVERIFY(QFile::link(file.absoluteFilePath(), folder.filePath(file.fileName())));
         writeFile(folder.filePath("around.html"),
-            QString("<!doctype html><iframe width=1200 height=700 src='index.html?language=de" + first() +
-                "'></iframe><script>" + "onload = () => (" + visit() + ")(frames[0], " + fragments() +
+            QString("<!doctype html><iframe width=1200 height=700 src='index.html?language=de" + firstFragment() +
+                "'></iframe><script>" + "onload = () => (" + visitLinksScript() + ")(frames[0], " + fragmentsJson() +
                 ").then((all) => fetch('http://" + local(listener.serverPort()) +
                 "/', {method: 'POST', mode: 'no-cors', body: JSON.stringify(all) + '\\n'}));</script>")
                 .toUtf8());
@@ -128,8 +131,8 @@ private Q_SLOTS:
                 request += socket ? socket->readAll() : QByteArray();
                 return request.endsWith("]\n");
             },
-            2 * OpenPage::patience));
-        compare(QJsonDocument::fromJson(request.mid(request.indexOf("\r\n\r\n"))).array());
+            2 * WebAppTab::timeoutMs));
+        verifyDigests(QJsonDocument::fromJson(request.mid(request.indexOf("\r\n\r\n"))).array());
     }
 };
 

@@ -13,26 +13,26 @@
 
 namespace halab::test {
 
-class OpenPage : public Browser {
+class WebAppTab : public Browser {
 public:
-    static constexpr int patience = 120'000; ///< Generous, because the machine may be busy.
+    static constexpr int timeoutMs = 120'000; ///< Generous, because the machine may be busy.
 
     using Browser::Browser;
 
     /// Sets the window size and waits for the app's first frame. Returns false on failure.
-    bool hasStarted(int width = 1440, int height = 900)
+    bool waitForStart(int width = 1440, int height = 900)
     {
         if (!isReady())
             return false;
         setWindow(width, height, false);
-        return becomes("window.halab && document.getElementById('loading')?.hidden", patience);
+        return becomes("window.halab && document.getElementById('loading')?.hidden", timeoutMs);
     }
     /// Reloads the page, like F5. Returns true once the app has started again.
     bool reload()
     {
         evaluate("window.isOldPage = true");
         call("Page.reload", {});
-        return becomes("!window.isOldPage && window.halab && document.getElementById('loading')?.hidden", patience);
+        return becomes("!window.isOldPage && window.halab && document.getElementById('loading')?.hidden", timeoutMs);
     }
 
     /// Returns the first visible, enabled widget whose name starts with `name`, or an empty object. A non-empty `roles`
@@ -43,35 +43,35 @@ public:
         const auto text = evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
                                    ".then(() => window.halab ? halab.places() : '[]')")
                               .toString();
-        const auto places = QJsonDocument::fromJson(text.toUtf8()).array();
-        const auto found = std::find_if(places.begin(), places.end(), [&](const QJsonValue& place) {
-            return place["name"].toString().startsWith(name) && !place["disabled"].toBool() &&
-                (roles.isEmpty() || roles.contains(place["role"].toInt()));
+        const auto widgets = QJsonDocument::fromJson(text.toUtf8()).array();
+        const auto found = std::find_if(widgets.begin(), widgets.end(), [&](const QJsonValue& widget) {
+            return widget["name"].toString().startsWith(name) && !widget["disabled"].toBool() &&
+                (roles.isEmpty() || roles.contains(widget["role"].toInt()));
         });
-        return found == places.end() ? QJsonObject() : found->toObject();
+        return found == widgets.end() ? QJsonObject() : found->toObject();
     }
-    bool sees(const QString& name)
+    bool waitForWidget(const QString& name)
     {
-        return eventually([&] { return !find(name).isEmpty(); }, patience);
+        return eventually([&] { return !find(name).isEmpty(); }, timeoutMs);
     }
 
     /// Clicks the named widgets in order, each as soon as it is visible and has stopped moving.
-    void play(const QStringList& names)
+    void clickInOrder(const QStringList& names)
     {
         for (const auto& name : names) {
             const QList<int> roles{QAccessible::Button, QAccessible::RadioButton, QAccessible::ListItem};
-            QJsonObject place;
-            const auto standsStill = [&] {
-                const auto before = std::exchange(place, find(name, roles));
-                return !place.isEmpty() && place["x"] == before["x"] && place["y"] == before["y"];
+            QJsonObject widget;
+            const auto isStationary = [&] {
+                const auto before = std::exchange(widget, find(name, roles));
+                return !widget.isEmpty() && widget["x"] == before["x"] && widget["y"] == before["y"];
             };
-            QVERIFY2(eventually(standsStill, patience), qPrintable("there is no " + name));
-            clickAt(place["x"].toDouble(), place["y"].toDouble());
+            QVERIFY2(eventually(isStationary, timeoutMs), qPrintable("there is no " + name));
+            clickAt(widget["x"].toDouble(), widget["y"].toDouble());
         }
     }
 
     /// Saves <name>.png in the directory HALAB_SCREENSHOTS, if that is set.
-    void keepPicture(const QString& name)
+    void saveScreenshot(const QString& name)
     {
         const auto folder = qEnvironmentVariable("HALAB_SCREENSHOTS");
         if (folder.isEmpty())

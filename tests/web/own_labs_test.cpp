@@ -18,37 +18,37 @@ private Q_SLOTS:
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
     }
 
-    void aDroppedLabIsKeptWithItsPoints()
+    void droppedLabPersistsWithScore()
     {
         const QTemporaryDir folder;
         const auto lab = folder.filePath("first-steps");
         QCOMPARE(QProcess::execute(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab", {"new", lab}), 0);
-        const PageServer server(builtForBrowsers("page"));
-        OpenPage page(server.address() + "?speed=5");
-        QVERIFY2(page.hasStarted(), page.log().constData());
-        QVERIFY(page.sees("The course"));
+        const PageServer server(webBuildPath("page"));
+        WebAppTab page(server.address() + "?speed=5");
+        QVERIFY2(page.waitForStart(), page.log().constData());
+        QVERIFY(page.waitForWidget("The course"));
         page.drop({lab}, 600, 400);
-        QVERIFY(page.sees("Add a copy to my own labs"));
-        const auto box = page.find("Add a copy to my own labs");
-        page.clickAt(box["x"].toDouble(), box["y"].toDouble());
+        QVERIFY(page.waitForWidget("Add a copy to my own labs"));
+        const auto checkBox = page.find("Add a copy to my own labs");
+        page.clickAt(checkBox["x"].toDouble(), checkBox["y"].toDouble());
         QVERIFY(eventually([&] { return page.find("Add a copy to my own labs")["checked"].toBool(); }));
-        page.play({"Open the lab"});
-        QVERIFY(page.sees("STEP 1"));
-        page.play({"app", "Stop app", "Next step", "Why does the other Alertmanager not send a notification? Its",
-            "Show the result"});
-        QVERIFY(page.sees("Passed: 100 of 100 points"));
-        page.play({"All exercises"});
-        QVERIFY(page.sees("1, First steps, done, 100 of 100 points"));
+        page.clickInOrder({"Open the lab"});
+        QVERIFY(page.waitForWidget("STEP 1"));
+        page.clickInOrder({"app", "Stop app", "Next step",
+            "Why does the other Alertmanager not send a notification? Its", "Show the result"});
+        QVERIFY(page.waitForWidget("Passed: 100 of 100 points"));
+        page.clickInOrder({"All exercises"});
+        QVERIFY(page.waitForWidget("1, First steps, done, 100 of 100 points"));
 
         QVERIFY(page.reload());
-        QVERIFY(page.sees("1, First steps, done, 100 of 100 points"));
-        page.keepPicture("web_own_labs");
-        page.play({"1, First steps"});
-        QVERIFY(page.sees("STEP 1"));
+        QVERIFY(page.waitForWidget("1, First steps, done, 100 of 100 points"));
+        page.saveScreenshot("web_own_labs");
+        page.clickInOrder({"1, First steps"});
+        QVERIFY(page.waitForWidget("STEP 1"));
     }
 };
 

@@ -10,9 +10,9 @@ class WebPackedTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theProgramStartsOrSaysWhyNot_data()
+    void loaderStartsOrExplainsFailure_data()
     {
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("expectedText");
         for (const char* server : {"plain", "named as gzip", "compressed once more", "compressed once more, and silent",
                  "unpacked by a proxy", "all is HTML", "index.html", "no final slash", "no final slash, catch-all",
                  "a page without .html"})
@@ -29,15 +29,15 @@ private Q_SLOTS:
         QTest::newRow("sandbox") << "allow-same-origin";
         QTest::newRow("no server") << "needs a web server";
     }
-    void theProgramStartsOrSaysWhyNot()
+    void loaderStartsOrExplainsFailure()
     {
-        QFETCH(const QString, said);
-        if (installed("node").isEmpty())
+        QFETCH(const QString, expectedText);
+        if (findInstalledProgram("node").isEmpty())
             QSKIP("node.js is not installed");
-        const auto ran =
-            inBash("node --no-warnings \"$SOURCES/tests/web/packed_files.js\" \"$SOURCES/web/page/start.js\" '" +
+        const auto result =
+            runBash("node --no-warnings \"$SOURCES/tests/web/packed_files.js\" \"$SOURCES/web/page/start.js\" '" +
                 QString(QTest::currentDataTag()) + "'");
-        QVERIFY2(ran.out.contains(said.toUtf8()), ran.out.constData());
+        QVERIFY2(result.out.contains(expectedText.toUtf8()), result.out.constData());
     }
 };
 

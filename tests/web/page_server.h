@@ -17,7 +17,7 @@ public:
         m_server.listen(QHostAddress::LocalHost);
         QObject::connect(&m_server, &QTcpServer::newConnection, &m_server, [this] {
             while (auto* socket = m_server.nextPendingConnection())
-                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { answer(*socket); });
+                QObject::connect(socket, &QTcpSocket::readyRead, socket, [this, socket] { handleRequest(*socket); });
         });
     }
 
@@ -25,7 +25,7 @@ public:
     qint64 bytesSent() const { return m_bytesSent; }
 
 private:
-    void answer(QTcpSocket& socket)
+    void handleRequest(QTcpSocket& socket)
     {
         if (!socket.canReadLine())
             return;
@@ -33,14 +33,14 @@ private:
         if (name.isEmpty())
             name = QStringLiteral("index.html");
         QFile file(m_folder + u'/' + name);
-        const bool isThere = file.open(QIODevice::ReadOnly);
+        const bool exists = file.open(QIODevice::ReadOnly);
         const QByteArray type = name.endsWith(QStringLiteral(".html")) ? "text/html"
             : name.endsWith(QStringLiteral(".js"))                     ? "text/javascript"
                                                                        : "application/octet-stream";
         const auto body = file.readAll();
         m_bytesSent += body.size();
-        socket.write((isThere ? "HTTP/1.1 200 OK" : "HTTP/1.1 404 Not Found") + QByteArray("\r\nContent-Type: ") +
-            type + "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\nConnection: close\r\n\r\n" + body);
+        socket.write((exists ? "HTTP/1.1 200 OK" : "HTTP/1.1 404 Not Found") + QByteArray("\r\nContent-Type: ") + type +
+            "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\nConnection: close\r\n\r\n" + body);
         socket.disconnectFromHost();
     }
 

@@ -18,51 +18,51 @@ private Q_SLOTS:
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
-        m_server = std::make_unique<PageServer>(builtForBrowsers("page"));
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
+        m_server = std::make_unique<PageServer>(webBuildPath("page"));
     }
     void cleanup() { m_page.reset(); }
 
     /// The total download must stay below 15 MB, to keep the students' wait short.
-    void theProgramComesAndShowsItself()
+    void loadsWithinDownloadBudget()
     {
         // Our server cannot respond while the test attaches to the browser tab. Navigate afterwards, so that those 2 s
         // are not measured.
-        m_page = std::make_unique<OpenPage>("about:blank");
+        m_page = std::make_unique<WebAppTab>("about:blank");
         QVERIFY2(m_page->isReady(), m_page->log().constData());
         m_page->call("Page.navigate", {{"url", m_server->address()}});
-        QVERIFY2(m_page->hasStarted(), m_page->log().constData());
+        QVERIFY2(m_page->waitForStart(), m_page->log().constData());
         constexpr qint64 sentMax = 15'000'000;
         QVERIFY2(m_server->bytesSent() < sentMax, qPrintable(QString::number(m_server->bytesSent())));
         qInfo("%lld bytes; the first picture after %.0f ms", m_server->bytesSent(),
             m_page->evaluate("performance.getEntriesByName('first picture')[0].startTime").toDouble());
-        QVERIFY(m_page->sees("The course"));
-        m_page->keepPicture("web_home");
+        QVERIFY(m_page->waitForWidget("The course"));
+        m_page->saveScreenshot("web_home");
     }
 
     /// This must also work when no element has the focus, as after closing a menu.
     void enterStartsTheFirstExercise()
     {
-        open("");
-        QVERIFY(m_page->sees("The course"));
+        openApp("");
+        QVERIFY(m_page->waitForWidget("The course"));
         m_page->evaluate("document.activeElement.blur(); document.body.focus()");
         m_page->press("Enter", 13);
-        QVERIFY(m_page->sees("STEP 1"));
+        QVERIFY(m_page->waitForWidget("STEP 1"));
     }
 
-    void aDroppedFolderIsOpened()
+    void opensDroppedFolder()
     {
-        open("");
-        QVERIFY(m_page->sees("The course"));
+        openApp("");
+        QVERIFY(m_page->waitForWidget("The course"));
         m_page->drop({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/conf/high_availability"}, 600, 400);
-        QVERIFY(m_page->sees("prometheus"));
+        QVERIFY(m_page->waitForWidget("prometheus"));
     }
 
-    void aFileThatIsOnlyShownTakesNoLetters()
+    void readOnlyFileIgnoresTyping()
     {
-        open("?page=clusters");
-        m_page->play({"Start cluster", "warning, conf/prometheus.yml", "Show the file"});
+        openApp("?page=clusters");
+        m_page->clickInOrder({"Start cluster", "warning, conf/prometheus.yml", "Show the file"});
         const QString file = "document.querySelector('textarea[readonly]')";
         QVERIFY(m_page->becomes(file + "?.selectionStart > 0"));
         const auto text = m_page->evaluate(file + ".value").toString();
@@ -74,10 +74,10 @@ private Q_SLOTS:
         QCOMPARE(m_page->evaluate(file + ".value").toString(), text);
     }
 
-    void aLetterChoosesInAnOpenMenu()
+    void mnemonicSelectsItemInOpenMenu()
     {
-        open("");
-        QVERIFY(m_page->sees("The course"));
+        openApp("");
+        QVERIFY(m_page->waitForWidget("The course"));
         const auto search = m_page->find("Search the exercises");
         m_page->clickAt(search["x"].toDouble(), search["y"].toDouble());
         m_page->press("z", 'Z');
@@ -85,67 +85,67 @@ private Q_SLOTS:
         const auto menu = m_page->find("File", {QAccessible::MenuItem});
         m_page->clickAt(menu["x"].toDouble(), menu["y"].toDouble());
         m_page->press("k", 'K'); // Copy a link
-        QVERIFY(m_page->sees("Open an exercise, a cluster or a recording first"));
+        QVERIFY(m_page->waitForWidget("Open an exercise, a cluster or a recording first"));
     }
 
     /// The drill runs on the page's only thread, which must still handle clicks.
-    void aDrillRunsUntilItIsCancelled()
+    void runningDrillCanBeCancelled()
     {
-        open("");
-        QVERIFY(m_page->sees("The course"));
+        openApp("");
+        QVERIFY(m_page->waitForWidget("The course"));
         m_page->drop({qEnvironmentVariable("HALAB_SOURCE_DIR") + "/conf/high_availability"}, 600, 400);
-        m_page->play({"Drill"});
-        QVERIFY(m_page->sees("Assumed:"));
-        m_page->play({"Cancel"});
-        QVERIFY(m_page->sees("Stopped after"));
-        m_page->keepPicture("web_drill");
+        m_page->clickInOrder({"Drill"});
+        QVERIFY(m_page->waitForWidget("Assumed:"));
+        m_page->clickInOrder({"Cancel"});
+        QVERIFY(m_page->waitForWidget("Stopped after"));
+        m_page->saveScreenshot("web_drill");
     }
 
-    void theFirstExercise()
+    void completesFirstExercise()
     {
-        open("?lab=silence-sync");
-        QVERIFY(m_page->sees("STEP 1"));
-        m_page->play({"alertmanager-2", "Silences", "New silence", "Create", "Continue", "Next step"});
-        m_page->play({"alertmanager-1", "Silences", "How did alertmanager-1 get the silence? alertmanager-2 sent it",
-            "Next step"});
-        m_page->play({"Expire silence", "Next step", "Send a test alert", "Show the result"});
-        QVERIFY(m_page->sees("Passed: 100 of 100 points"));
-        m_page->keepPicture("web_silence_sync");
+        openApp("?lab=silence-sync");
+        QVERIFY(m_page->waitForWidget("STEP 1"));
+        m_page->clickInOrder({"alertmanager-2", "Silences", "New silence", "Create", "Continue", "Next step"});
+        m_page->clickInOrder({"alertmanager-1", "Silences",
+            "How did alertmanager-1 get the silence? alertmanager-2 sent it", "Next step"});
+        m_page->clickInOrder({"Expire silence", "Next step", "Send a test alert", "Show the result"});
+        QVERIFY(m_page->waitForWidget("Passed: 100 of 100 points"));
+        m_page->saveScreenshot("web_silence_sync");
     }
 
-    void theSecondExercise()
+    void completesSecondExercise()
     {
-        open("?lab=lose-one-prometheus");
-        QVERIFY(m_page->sees("STEP 1"));
-        m_page->play({"One more", "Answer", "Next step"}); // predicts one notification; its time is a guess
-        m_page->play({"prometheus-2", "Stop prometheus-2", "Continue", "Next step"});
-        m_page->play({"alertmanager-2", "Decisions", "How did the entry get into its notification log? The sender",
-            "Next step"});
-        m_page->play({"prometheus-2", "Start prometheus-2", "Show the result"});
-        QVERIFY(m_page->sees("Passed: 100 of 100 points"));
-        m_page->keepPicture("web_lose_one_prometheus");
+        openApp("?lab=lose-one-prometheus");
+        QVERIFY(m_page->waitForWidget("STEP 1"));
+        m_page->clickInOrder({"One more", "Answer", "Next step"}); // predicts one notification; its time is a guess
+        m_page->clickInOrder({"prometheus-2", "Stop prometheus-2", "Continue", "Next step"});
+        m_page->clickInOrder({"alertmanager-2", "Decisions",
+            "How did the entry get into its notification log? The sender", "Next step"});
+        m_page->clickInOrder({"prometheus-2", "Start prometheus-2", "Show the result"});
+        QVERIFY(m_page->waitForWidget("Passed: 100 of 100 points"));
+        m_page->saveScreenshot("web_lose_one_prometheus");
     }
 
-    void aBrokenFileIsSaidInTheReadersLanguage()
+    void showsLoadErrorInSelectedLanguage()
     {
         QTemporaryDir empty;
         for (const char* name : {"index.html", "start.js"})
-            QVERIFY(QFile::copy(builtForBrowsers("page/") + "/" + name, empty.filePath(name)));
+            QVERIFY(QFile::copy(webBuildPath("page/") + "/" + name, empty.filePath(name)));
         const PageServer server(empty.path());
-        m_page = std::make_unique<OpenPage>(server.address() + "?language=de");
+        m_page = std::make_unique<WebAppTab>(server.address() + "?language=de");
         QVERIFY(
             m_page->becomes("document.getElementById('says')?.textContent.includes('konnte nicht geladen werden')"));
     }
 
 private:
-    void open(const QString& query)
+    void openApp(const QString& query)
     {
-        m_page = std::make_unique<OpenPage>(m_server->address() + query);
-        QVERIFY2(m_page->hasStarted(), m_page->log().constData());
+        m_page = std::make_unique<WebAppTab>(m_server->address() + query);
+        QVERIFY2(m_page->waitForStart(), m_page->log().constData());
     }
 
     std::unique_ptr<PageServer> m_server;
-    std::unique_ptr<OpenPage> m_page;
+    std::unique_ptr<WebAppTab> m_page;
 };
 
 HALAB_REAL_TIME_TEST(WebPageFilesTest, "page")

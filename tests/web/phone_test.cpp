@@ -13,11 +13,11 @@ using namespace halab::test;
 class WebPhoneTest : public QObject {
     Q_OBJECT
 
-    static constexpr int narrow = 390, high = 844;
+    static constexpr int portraitWidth = 390, portraitHeight = 844;
 
-    void tapAt(const QJsonObject& place)
+    void tapAt(const QJsonObject& widget)
     {
-        const QJsonArray finger{QJsonObject{{"x", place["x"]}, {"y", place["y"]}}};
+        const QJsonArray finger{QJsonObject{{"x", widget["x"]}, {"y", widget["y"]}}};
         m_page->call("Input.dispatchTouchEvent", {{"type", "touchStart"}, {"touchPoints", finger}});
         m_page->call("Input.dispatchTouchEvent", {{"type", "touchEnd"}, {"touchPoints", QJsonArray()}});
     }
@@ -26,22 +26,23 @@ class WebPhoneTest : public QObject {
     void tap(const QStringList& names)
     {
         for (const auto& name : names) {
-            QJsonObject place;
-            const auto standsStill = [&] {
-                const auto before = std::exchange(place,
+            QJsonObject widget;
+            const auto isStationary = [&] {
+                const auto before = std::exchange(widget,
                     m_page->find(name,
                         {QAccessible::Button, QAccessible::CheckBox, QAccessible::RadioButton, QAccessible::PageTab,
                             QAccessible::ListItem}));
-                return !place.isEmpty() && place["x"] == before["x"] && place["y"] == before["y"];
+                return !widget.isEmpty() && widget["x"] == before["x"] && widget["y"] == before["y"];
             };
-            QVERIFY2(eventually(standsStill, OpenPage::patience), qPrintable("there is no " + name));
-            QVERIFY2(place["x"].toInt() < narrow && place["y"].toInt() < high, qPrintable(name + " is out of reach"));
-            tapAt(place);
+            QVERIFY2(eventually(isStationary, WebAppTab::timeoutMs), qPrintable("there is no " + name));
+            QVERIFY2(widget["x"].toInt() < portraitWidth && widget["y"].toInt() < portraitHeight,
+                qPrintable(name + " is out of reach"));
+            tapAt(widget);
         }
     }
 
     /// Waits until the JavaScript `condition` holds. It can use `frame` for the dialog's window element.
-    bool dialogBecomes(const QString& condition)
+    bool waitForDialog(const QString& condition)
     {
         return m_page->becomes("((frame) => Boolean(frame && (" + condition +
             ")))(document.getElementById('qt-shadow-container').shadowRoot.querySelector('.qt-window.has-border'))");
@@ -52,11 +53,11 @@ private Q_SLOTS:
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
-        m_server = std::make_unique<PageServer>(builtForBrowsers("page"));
-        m_page = std::make_unique<OpenPage>(m_server->address() + "?lab=silence-sync");
-        QVERIFY2(m_page->hasStarted(narrow, high), m_page->log().constData());
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
+        m_server = std::make_unique<PageServer>(webBuildPath("page"));
+        m_page = std::make_unique<WebAppTab>(m_server->address() + "?lab=silence-sync");
+        QVERIFY2(m_page->waitForStart(portraitWidth, portraitHeight), m_page->log().constData());
         m_page->call("Emulation.setTouchEmulationEnabled", {{"enabled", true}});
         // Defer pointerdown until the finger is lifted. Otherwise a tap on a busy machine could last long enough to
         // open a context menu.
@@ -65,21 +66,21 @@ private Q_SLOTS:
                          "event.stopImmediatePropagation();"
                          "  event.preventDefault(); }, true);"
                          "addEventListener('pointerup', () => down[0].dispatchEvent(down[1]), true)");
-        QVERIFY(m_page->sees("STEP 1"));
+        QVERIFY(m_page->waitForWidget("STEP 1"));
     }
     void cleanupTestCase() { m_page.reset(); }
 
-    void twoQuickTapsInTwoPlacesAreTwoClicks()
+    void distantTapsAreNotDoubleClick()
     {
-        const auto story = m_page->find("Story"), picture = m_page->find("Picture");
-        tapAt(story);
-        tapAt(picture);
-        QVERIFY(m_page->sees("Picture of the cluster"));
+        const auto storyTab = m_page->find("Story"), topologyTab = m_page->find("Picture");
+        tapAt(storyTab);
+        tapAt(topologyTab);
+        QVERIFY(m_page->waitForWidget("Picture of the cluster"));
     }
 
     /// The browser zooms unless the page prevents the default action. Ctrl+1 is the control case, which the app does
     /// handle.
-    void zoomKeysAreTheBrowsers()
+    void leavesZoomKeysToBrowser()
     {
         tap({"Picture"});
         m_page->evaluate("window.keys = []; window.prevented = Event.prototype.preventDefault;"
@@ -92,36 +93,36 @@ private Q_SLOTS:
             "1");
     }
 
-    void aDialogFitsAndLooksLikeTheWindow()
+    void dialogFitsInBothOrientations()
     {
         tap({"alertmanager-2", "Silences", "New silence"});
         const QString fits = "((box) => box.left >= 0 && box.top >= 0 && box.right <= innerWidth && box.bottom <= "
                              "innerHeight)(frame.getBoundingClientRect())";
-        QVERIFY(dialogBecomes(fits));
-        QVERIFY(dialogBecomes("frame.querySelector('.title-bar').firstChild.offsetWidth === 0"));
+        QVERIFY(waitForDialog(fits));
+        QVERIFY(waitForDialog("frame.querySelector('.title-bar').firstChild.offsetWidth === 0"));
         QVERIFY(m_page->find("New silence on", {QAccessible::StaticText}).isEmpty());
-        m_page->keepPicture("web_phone_dialog");
-        m_page->setWindow(high, narrow, false);
-        QVERIFY(dialogBecomes("innerHeight < innerWidth && " + fits));
-        m_page->setWindow(narrow, high, false);
-        QVERIFY(dialogBecomes("frame.offsetHeight > 400 && " + fits));
+        m_page->saveScreenshot("web_phone_dialog");
+        m_page->setWindow(portraitHeight, portraitWidth, false);
+        QVERIFY(waitForDialog("innerHeight < innerWidth && " + fits));
+        m_page->setWindow(portraitWidth, portraitHeight, false);
+        QVERIFY(waitForDialog("frame.offsetHeight > 400 && " + fits));
     }
 
-    void thePauseIsSaidOnEveryTab()
+    void showsPauseOnEveryTab()
     {
         tap({"Create"});
         for (const char* tab : {"alertmanager-2", "Story", "Picture", "Guide"}) {
             tap({tab});
-            QVERIFY2(m_page->sees("A packet is on its way") && m_page->sees("Continue"), tab);
+            QVERIFY2(m_page->waitForWidget("A packet is on its way") && m_page->waitForWidget("Continue"), tab);
         }
-        m_page->keepPicture("web_phone_paused");
+        m_page->saveScreenshot("web_phone_paused");
         tap({"Continue", "Next step"});
-        QVERIFY(m_page->sees("STEP 2"));
+        QVERIFY(m_page->waitForWidget("STEP 2"));
     }
 
 private:
     std::unique_ptr<PageServer> m_server;
-    std::unique_ptr<OpenPage> m_page;
+    std::unique_ptr<WebAppTab> m_page;
 };
 
 HALAB_REAL_TIME_TEST(WebPhoneTest, "phone")

@@ -10,7 +10,7 @@
 
 using namespace halab::test;
 
-class WebReaderTest : public QObject {
+class WebScreenReaderTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -18,69 +18,69 @@ private Q_SLOTS:
     {
         if (installedBrowser().isEmpty())
             QSKIP("chromium is not installed");
-        if (const auto* lack = whatThePageLacks())
-            QSKIP(lack);
-        m_server = std::make_unique<PageServer>(builtForBrowsers("page"));
+        if (const auto* skipReason = webBuildSkipReason())
+            QSKIP(skipReason);
+        m_server = std::make_unique<PageServer>(webBuildPath("page"));
     }
     void cleanup() { m_page.reset(); }
 
-    void theFirstExercise()
+    void completesFirstExercise()
     {
-        open("");
-        QVERIFY(finds("heading", "Foundations"));
-        QVERIFY(finds("button", "Start", "focused"));
-        verifyNames();
-        press("button", "1, One silence for all Alertmanagers");
-        QVERIFY(hears("Step 1 of 4: Create a silence on alertmanager-2"));
-        QVERIFY(finds("heading", "Create a silence on alertmanager-2"));
+        openApp("");
+        QVERIFY(waitForNode("heading", "Foundations"));
+        QVERIFY(waitForNode("button", "Start", "focused"));
+        verifyControlsHaveNames();
+        activate("button", "1, One silence for all Alertmanagers");
+        QVERIFY(waitForAnnouncement("Step 1 of 4: Create a silence on alertmanager-2"));
+        QVERIFY(waitForNode("heading", "Create a silence on alertmanager-2"));
         QVERIFY(find("radio", "").isEmpty()); // the choices of step 2 are not exposed yet
-        press("button", "alertmanager-2");
-        press("tab", "Silences");
-        press("button", "New silence");
+        activate("button", "alertmanager-2");
+        activate("tab", "Silences");
+        activate("button", "New silence");
 
-        QVERIFY(finds("dialog", "New silence on alertmanager-2"));
+        QVERIFY(waitForNode("dialog", "New silence on alertmanager-2"));
         QVERIFY(find("region", "Guide").isEmpty());
-        QVERIFY(finds("textbox", "Matchers", "focused"));
+        QVERIFY(waitForNode("textbox", "Matchers", "focused"));
         for (int i = 0; i < 3; ++i)
             m_page->press("Tab", 9);
-        QVERIFY(finds("textbox", "Comment", "focused"));
+        QVERIFY(waitForNode("textbox", "Comment", "focused"));
         m_page->type("by earX");
         m_page->press("Backspace", 8);
         m_page->type(" <i>alone</i>");
-        press("button", "Create");
-        QVERIFY(hears("alertmanager-2 gets a new silence"));
-        QVERIFY(hears("The exercise pauses here"));
-        press("button", "Continue");
-        press("button", "Next step");
+        activate("button", "Create");
+        QVERIFY(waitForAnnouncement("alertmanager-2 gets a new silence"));
+        QVERIFY(waitForAnnouncement("The exercise pauses here"));
+        activate("button", "Continue");
+        activate("button", "Next step");
 
-        press("button", "alertmanager-1");
-        press("tab", "Silences");
-        QVERIFY(finds("StaticText", "by ear <i>alone</i>"));
-        QVERIFY(finds("radiogroup", "How did alertmanager-1 get the silence?"));
-        verifyNames();
-        press("radio", "alertmanager-2 sent it");
+        activate("button", "alertmanager-1");
+        activate("tab", "Silences");
+        QVERIFY(waitForNode("StaticText", "by ear <i>alone</i>"));
+        QVERIFY(waitForNode("radiogroup", "How did alertmanager-1 get the silence?"));
+        verifyControlsHaveNames();
+        activate("radio", "alertmanager-2 sent it");
         for (const char* name : {"Next step", "Expire silence", "Next step", "Send a test alert", "Show the result"})
-            press("button", name);
-        QVERIFY(finds("StaticText", "Passed: 100 of 100 points"));
-        QVERIFY(hears("Finished: 100 of 100 points"));
+            activate("button", name);
+        QVERIFY(waitForNode("StaticText", "Passed: 100 of 100 points"));
+        QVERIFY(waitForAnnouncement("Finished: 100 of 100 points"));
     }
 
-    void namesFromAFileStayText()
+    void doesNotInterpretMarkupInNames()
     {
         const QString name = "<img src=x onerror=alert(1)>";
         const QTemporaryDir folder;
         writeFile(folder.filePath("alertmanager.yml"),
             "route: {receiver: '" + name.toUtf8() + "'}\nreceivers: [{name: '" + name.toUtf8() + "'}]\n");
-        open("?language=de");
-        QVERIFY(finds("button", "Starten"));
+        openApp("?language=de");
+        QVERIFY(waitForNode("button", "Starten"));
         QCOMPARE(m_page->evaluate("document.documentElement.lang").toString(), "de");
         // Qt's own accessibility bridge would insert names as markup. Its enable button is unreachable, and must do
         // nothing if clicked anyway.
         m_page->evaluate("window.qt = document.getElementById('qt-shadow-container').shadowRoot;"
                          "qt.querySelector('.qt-window-a11y-container button').click()");
         m_page->drop({folder.filePath("alertmanager.yml")}, 600, 400);
-        QVERIFY(
-            eventually([&] { return QJsonDocument(nodes()).toJson().contains(name.toUtf8()); }, OpenPage::patience));
+        QVERIFY(eventually([&] { return QJsonDocument(fetchAccessibilityTree()).toJson().contains(name.toUtf8()); },
+            WebAppTab::timeoutMs));
         QCOMPARE(m_page
                      ->evaluate("document.querySelectorAll('#reader img').length +"
                                 "qt.querySelectorAll('.qt-window-a11y-container *').length")
@@ -89,83 +89,85 @@ private Q_SLOTS:
     }
 
 private:
-    void open(const QString& query)
+    void openApp(const QString& query)
     {
-        m_page = std::make_unique<OpenPage>(m_server->address() + query);
-        QVERIFY2(m_page->hasStarted(), m_page->log().constData());
+        m_page = std::make_unique<WebAppTab>(m_server->address() + query);
+        QVERIFY2(m_page->waitForStart(), m_page->log().constData());
         m_page->call("Accessibility.enable", {});
-        m_heard.clear();
+        m_announcements.clear();
     }
 
-    static bool has(const QJsonValue& node, const QString& state)
+    static bool hasState(const QJsonValue& node, const QString& state)
     {
         const auto states = node["properties"].toArray();
-        return std::any_of(states.begin(), states.end(),
-            [&](const QJsonValue& one) { return one["name"] == state && one["value"]["value"].toVariant().toBool(); });
+        return std::any_of(states.begin(), states.end(), [&](const QJsonValue& property) {
+            return property["name"] == state && property["value"]["value"].toVariant().toBool();
+        });
     }
     static QString nameOf(const QJsonValue& node) { return node["name"]["value"].toString(); }
 
     /// Returns all nodes of the accessibility tree, and adds the text of live regions to m_announcements.
-    QJsonArray nodes()
+    QJsonArray fetchAccessibilityTree()
     {
-        auto all = m_page->call("Accessibility.getFullAXTree", {})["nodes"].toArray();
+        auto tree = m_page->call("Accessibility.getFullAXTree", {})["nodes"].toArray();
         QSet<QString> live; // a parent comes before its children
-        for (const QJsonValue node : all) {
-            if (has(node, "live") || live.contains(node["parentId"].toString())) {
+        for (const QJsonValue node : tree) {
+            if (hasState(node, "live") || live.contains(node["parentId"].toString())) {
                 live << node["nodeId"].toString();
-                m_heard << nameOf(node);
+                m_announcements << nameOf(node);
             }
         }
-        return all;
+        return tree;
     }
 
     /// Returns the first enabled node with `role` and, if given, `state` whose name starts with `name`, or an empty
     /// object.
     QJsonObject find(const QString& role, const QString& name, const QString& state = {})
     {
-        for (const QJsonValue node : nodes())
+        for (const QJsonValue node : fetchAccessibilityTree())
             if (!node["ignored"].toBool() && node["role"]["value"] == role && nameOf(node).startsWith(name) &&
-                !has(node, "disabled") && (state.isEmpty() || has(node, state)))
+                !hasState(node, "disabled") && (state.isEmpty() || hasState(node, state)))
                 return node.toObject();
         return {};
     }
-    bool finds(const QString& role, const QString& name, const QString& state = {})
+    bool waitForNode(const QString& role, const QString& name, const QString& state = {})
     {
-        return eventually([&] { return !find(role, name, state).isEmpty(); }, OpenPage::patience);
+        return eventually([&] { return !find(role, name, state).isEmpty(); }, WebAppTab::timeoutMs);
     }
-    bool hears(const QString& words)
+    bool waitForAnnouncement(const QString& text)
     {
-        const auto isSaid = [&](const QString& sentence) { return sentence.contains(words); };
+        const auto containsText = [&](const QString& sentence) { return sentence.contains(text); };
         return eventually(
-            [&] { return !nodes().isEmpty() && std::ranges::any_of(m_heard, isSaid); }, OpenPage::patience);
+            [&] { return !fetchAccessibilityTree().isEmpty() && std::ranges::any_of(m_announcements, containsText); },
+            WebAppTab::timeoutMs);
     }
 
     /// Triggers a node's default action. The DevTools protocol has no command for this, so it calls click() on the
     /// element, as Chromium does.
-    void press(const QString& role, const QString& name)
+    void activate(const QString& role, const QString& name)
     {
         QJsonObject node;
-        QVERIFY2(eventually([&] { return !(node = find(role, name)).isEmpty(); }, OpenPage::patience),
+        QVERIFY2(eventually([&] { return !(node = find(role, name)).isEmpty(); }, WebAppTab::timeoutMs),
             qPrintable("there is no " + name));
         const auto element = m_page->call("DOM.resolveNode", {{"backendNodeId", node["backendDOMNodeId"]}});
         m_page->call("Runtime.callFunctionOn",
             {{"objectId", element["object"]["objectId"]}, {"functionDeclaration", "function () { this.click(); }"}});
     }
 
-    void verifyNames()
+    void verifyControlsHaveNames()
     {
         const QStringList controls{"button", "textbox", "radio", "checkbox", "tab", "combobox", "menuitem", "Canvas"};
-        for (const QJsonValue node : nodes())
+        for (const QJsonValue node : fetchAccessibilityTree())
             if (!node["ignored"].toBool() && controls.contains(node["role"]["value"].toString()))
                 QVERIFY2(!nameOf(node).isEmpty() && nameOf(node) != "Enable Screen Reader",
                     QJsonDocument(node.toObject()).toJson().constData());
     }
 
     std::unique_ptr<PageServer> m_server;
-    std::unique_ptr<OpenPage> m_page;
-    QSet<QString> m_heard;
+    std::unique_ptr<WebAppTab> m_page;
+    QSet<QString> m_announcements;
 };
 
-HALAB_REAL_TIME_TEST(WebReaderTest, "reader")
+HALAB_REAL_TIME_TEST(WebScreenReaderTest, "reader")
 
 #include "reader_test.moc"

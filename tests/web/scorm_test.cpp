@@ -14,48 +14,48 @@ class WebScormTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (!QFile::exists(library()))
+        if (!QFile::exists(scormLibraryPath()))
             QSKIP("scorm-again was not fetched");
         QVERIFY(writeSmallLab(m_folder.filePath("own-one")));
     }
 
     /// Covers lesson modes, rejected calls and results that must never be lowered. Runs in Node.js and needs no web
     /// build.
-    void visitsKeepTheRules()
+    void sessionsFollowScormRules()
     {
-        if (installed("node").isEmpty())
+        if (findInstalledProgram("node").isEmpty())
             QSKIP("node.js is not installed");
         const auto sources = qEnvironmentVariable("HALAB_SOURCE_DIR");
-        const auto ran =
-            run("node", {sources + "/tests/web/scorm_visits.js", sources + "/web/page/scorm.js", library()});
-        QVERIFY2(ran.out == "done\n", (ran.out + ran.err).constData());
+        const auto result =
+            run("node", {sources + "/tests/web/scorm_visits.js", sources + "/web/page/scorm.js", scormLibraryPath()});
+        QVERIFY2(result.out == "done\n", (result.out + result.err).constData());
     }
 
-    void aFolderOpensAnOwnLabByItsName()
+    void packedFolderOpensCustomLabByName()
     {
-        if (const auto* lack = whatIsLacking())
-            QSKIP(lack);
+        if (const auto* reason = browserSkipReason())
+            QSKIP(reason);
         QVERIFY(pack({"--output=" + m_folder.filePath("course"), "--title=On call", "ghost"}));
         const PageServer server(m_folder.filePath("course"));
-        OpenPage page(server.address() + "?lab=own-one");
-        QVERIFY(page.hasStarted());
-        QVERIFY(page.sees("Stop the webhook"));
-        page.play({"All exercises"});
-        QVERIFY(page.sees("On call"));
-        page.keepPicture("web_packed");
+        WebAppTab page(server.address() + "?lab=own-one");
+        QVERIFY(page.waitForStart());
+        QVERIFY(page.waitForWidget("Stop the webhook"));
+        page.clickInOrder({"All exercises"});
+        QVERIFY(page.waitForWidget("On call"));
+        page.saveScreenshot("web_packed");
     }
 
-    void progressIsThePlatformsLearners()
+    void storesProgressPerLearnerInLms()
     {
-        if (const auto* lack = whatIsLacking())
-            QSKIP(lack);
+        if (const auto* reason = browserSkipReason())
+            QSKIP(reason);
         const auto zip = m_folder.filePath("course.zip"), site = m_folder.filePath("site");
         QVERIFY(pack({"--scorm", "--output=" + zip}));
         QCOMPARE(run("unzip", {zip, "-d", site}).code, 0);
-        QVERIFY(QFile::link(library(), site + "/scorm12.js"));
+        QVERIFY(QFile::link(scormLibraryPath(), site + "/scorm12.js"));
         // A session ends when the frame navigates away. The next one starts from the committed data.
         writeFile(site + "/platform.html",
-            FramedPage::html("<script src=scorm12.js></script>",
+            FramedPage::hostPageHtml("<script src=scorm12.js></script>",
                 "<script>const kept = {}, finished = []; function admit(learner) {"
                 "  const api = window.API = new Scorm12API({logLevel: 5}), earlier = kept[learner];"
                 "  const {lesson_status, lesson_location, score} = earlier?.core ?? {};"
@@ -66,30 +66,30 @@ private Q_SLOTS:
                 "}</script>"));
         const PageServer server(site);
         FramedPage page(server.address() + "platform.html");
-        const auto admit = [&](const QString& learner) {
-            return page.becomes("window.admit && !admit('" + learner + "')") && page.show("index.html");
+        const auto startSession = [&](const QString& learner) {
+            return page.becomes("window.admit && !admit('" + learner + "')") && page.loadFrame("index.html");
         };
-        const auto has = [&](const QString& learner, const QString& expected) {
+        const auto waitForResult = [&](const QString& learner, const QString& expected) {
             return page.becomes("kept." + learner + "?.core.lesson_status + ' ' + kept." + learner +
                 "?.core.score.raw === '" + expected + "'");
         };
 
-        QVERIFY(admit("ada"));
-        page.play({"Start", "webhook", "Stop webhook"});
-        QVERIFY(has("ada", "incomplete 40"));
-        QVERIFY(page.sees("Next step"));
+        QVERIFY(startSession("ada"));
+        page.clickInOrder({"Start", "webhook", "Stop webhook"});
+        QVERIFY(waitForResult("ada", "incomplete 40"));
+        QVERIFY(page.waitForWidget("Next step"));
         QVERIFY(page.becomes("kept.ada.core.exit === 'suspend' && kept.ada.core.lesson_location === 'packed.own-one'"));
 
-        QVERIFY(admit("bob")); // in the same tab
-        page.play({"Start"});
-        QVERIFY(page.sees("STEP 1"));
-        QVERIFY(has("bob", "incomplete 0"));
+        QVERIFY(startSession("bob")); // in the same tab
+        page.clickInOrder({"Start"});
+        QVERIFY(page.waitForWidget("STEP 1"));
+        QVERIFY(waitForResult("bob", "incomplete 0"));
 
-        QVERIFY(admit("ada"));
-        page.play({"Continue"});
-        QVERIFY(page.sees("STEP 2"));
-        page.play({"webhook", "Start webhook"});
-        QVERIFY(has("ada", "passed 100"));
+        QVERIFY(startSession("ada"));
+        page.clickInOrder({"Continue"});
+        QVERIFY(page.waitForWidget("STEP 2"));
+        page.clickInOrder({"webhook", "Start webhook"});
+        QVERIFY(waitForResult("ada", "passed 100"));
         QCOMPARE(page.evaluate("finished.join()").toString(), "ada,bob");
         QCOMPARE(page.evaluate("frames[0].platform.textContent").toString("none"), "");
         QCOMPARE(page.evaluate("localStorage.length + sessionStorage.length").toInt(-1), 0);
@@ -97,27 +97,27 @@ private Q_SLOTS:
         page.evaluate("API.LMSCommit = () => 'false'");
         page.evaluate("frames[0].packing.report('passed', 100, '', '')");
         QVERIFY(page.becomes("frames[0].platform.textContent.includes('has not saved your progress')"));
-        const int room = page.evaluate("frames[0].platform.offsetTop").toInt();
-        QVERIFY(eventually([&] { return page.find("Show the result")["y"].toInt(room) < room - 15; }));
-        page.keepPicture("web_scorm_refused");
+        const int bannerTop = page.evaluate("frames[0].platform.offsetTop").toInt();
+        QVERIFY(eventually([&] { return page.find("Show the result")["y"].toInt(bannerTop) < bannerTop - 15; }));
+        page.saveScreenshot("web_scorm_refused");
     }
 
 private:
-    static QString library() { return unpackedOriginals() + "/scorm-again-3.4.3/scorm12.js"; }
-    static const char* whatIsLacking()
+    static QString scormLibraryPath() { return upstreamReleasesDir() + "/scorm-again-3.4.3/scorm12.js"; }
+    static const char* browserSkipReason()
     {
-        return installedBrowser().isEmpty() ? "chromium is not installed" : whatThePageLacks();
+        return installedBrowser().isEmpty() ? "chromium is not installed" : webBuildSkipReason();
     }
 
     /// Runs `halab pack` on the test's lab with `arguments`. Returns true on success.
     bool pack(const QStringList& arguments) const
     {
-        const auto ran = run(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab",
-            QStringList{"pack", "--folder=" + builtForBrowsers("page")} + arguments +
+        const auto result = run(qEnvironmentVariable("HALAB_BIN_DIR") + "/halab",
+            QStringList{"pack", "--folder=" + webBuildPath("page")} + arguments +
                 QStringList{m_folder.filePath("own-one")});
-        if (ran.code != 0)
-            qWarning("%s%s", ran.out.constData(), ran.err.constData());
-        return ran.code == 0;
+        if (result.code != 0)
+            qWarning("%s%s", result.out.constData(), result.err.constData());
+        return result.code == 0;
     }
 
     QTemporaryDir m_folder;

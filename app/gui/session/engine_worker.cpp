@@ -13,16 +13,16 @@ namespace {
 
 /// Delays until the next snapshot is published: shortly after an event, and otherwise periodically to advance the
 /// clocks. The longest delay applies if nothing moves except clocks that show seconds.
-constexpr int publishSoonMs = 40, publishForClocksMs = 120, publishForSecondsMs = 200;
+constexpr int publishAfterEventMs = 40, publishIntervalMs = 120, idlePublishIntervalMs = 200;
 /// The cost of a snapshot grows with its links, so snapshots are spaced by one millisecond per link, up to this limit.
-constexpr std::size_t apartMsMax = 400;
+constexpr std::size_t snapshotSpacingMsMax = 400;
 
 /// Returns true for events that occur several times a second in an idle lab and that no view needs to show promptly.
 bool isRoutine(const Event& event)
 {
-    static constexpr std::array<std::string_view, 6> routine{
+    static constexpr std::array<std::string_view, 6> routineKinds{
         kind::gossipSend, kind::gossipReceive, kind::scrapeOk, kind::scrapeFailed, kind::log, kind::labPace};
-    return std::ranges::find(routine, event.kind) != routine.end();
+    return std::ranges::find(routineKinds, event.kind) != routineKinds.end();
 }
 
 /// Returns true if the lab runs at normal speed or slower and no node shows a wait countdown, so that infrequent
@@ -42,29 +42,29 @@ EngineWorker::EngineWorker()
 {
     connect(m_publisher, &QTimer::timeout, this, [this] {
         publish();
-        m_pilot.attend();
+        m_pilot.processRequests();
     });
-    connect(m_time, &VirtualTime::waitedInVain, this, [this] { Q_EMIT waitedInVain(m_generation); });
+    connect(m_time, &VirtualTime::waitTimedOut, this, [this] { Q_EMIT waitedInVain(m_generation); });
 }
 
 EngineWorker::~EngineWorker() { m_pilot.close(); }
 
 void EngineWorker::open(const lab::SessionOptions& options, quint64 generation,
-    const std::function<void(lab::Pilot&, const lab::SessionOptions&)>& opening)
+    const std::function<void(lab::LessonController&, const lab::SessionOptions&)>& opening)
 {
     m_generation = generation;
-    auto heard = options;
-    heard.records = true;
+    auto sessionOptions = options;
+    sessionOptions.records = true;
     // the listener is destroyed with the session, which this worker owns
-    heard.listener = [this](const Event& event) { hear(event); };
-    opening(m_pilot, heard);
+    sessionOptions.listener = [this](const Event& event) { hear(event); };
+    opening(m_pilot, sessionOptions);
 }
 
-void EngineWorker::ask(const std::function<void(lab::Pilot&)>& request)
+void EngineWorker::ask(const std::function<void(lab::LessonController&)>& request)
 {
     m_rehearsed = -1;
     request(m_pilot);
-    m_pilot.attend();
+    m_pilot.processRequests();
     publishIfStopped();
 }
 
@@ -77,9 +77,9 @@ void EngineWorker::run(double speed, lab::RunUntil until)
     publishIfStopped();
 }
 
-bool EngineWorker::goesOn(double done)
+bool EngineWorker::onProgress(double done)
 {
-    if (m_pilot.mode() == lab::LabMode::Repeating) {
+    if (m_pilot.mode() == lab::LabMode::Replaying) {
         auto snapshot = std::make_shared<const lab::Snapshot>(m_pilot.snapshot());
         Q_EMIT pastMade(
             std::make_shared<const std::vector<Event>>(std::exchange(m_events, {})), snapshot, done, m_generation);
@@ -89,24 +89,24 @@ bool EngineWorker::goesOn(double done)
     return m_wanted == m_generation;
 }
 
-void EngineWorker::editsAreAtStake() { Q_EMIT editsAtStake(m_generation); }
+void EngineWorker::onEditsWouldBeLost() { Q_EMIT editsAtStake(m_generation); }
 
-void EngineWorker::stepBeginsAgain() { Q_EMIT startingAgain(m_generation); }
+void EngineWorker::onStepRestarting() { Q_EMIT startingAgain(m_generation); }
 
-void EngineWorker::runEnds()
+void EngineWorker::onRunEnding()
 {
     m_publisher->stop();
     m_time->end();
 }
 
-void EngineWorker::runOpens()
+void EngineWorker::onRunOpening()
 {
     m_requests.clear();
     m_events.clear();
     m_eventsDropped = 0;
 }
 
-void EngineWorker::runBegins()
+void EngineWorker::onRunStarted()
 {
     m_time->begin(*session());
     Q_EMIT opened(m_generation);
@@ -115,14 +115,14 @@ void EngineWorker::runBegins()
     publish();
 }
 
-void EngineWorker::runFailed(const Error& error)
+void EngineWorker::onRunFailed(const Error& error)
 {
     Q_EMIT failed(QString::fromStdString(error.toString()), m_generation);
 }
 
-void EngineWorker::declined(const std::string& why) { Q_EMIT refused(QString::fromStdString(why)); }
+void EngineWorker::onRequestRejected(const std::string& why) { Q_EMIT refused(QString::fromStdString(why)); }
 
-void EngineWorker::noticed(const std::string& text) { Q_EMIT notice(QString::fromStdString(text)); }
+void EngineWorker::onNotice(const std::string& text) { Q_EMIT notice(QString::fromStdString(text)); }
 
 void EngineWorker::hear(const Event& event)
 {
@@ -137,7 +137,7 @@ void EngineWorker::hear(const Event& event)
 void EngineWorker::publishIfStopped()
 {
     if (session() && session()->world().speed() <= 0)
-        m_publisher->start(publishSoonMs);
+        m_publisher->start(publishAfterEventMs);
 }
 
 void EngineWorker::publish()
@@ -147,23 +147,23 @@ void EngineWorker::publish()
     publishEvents();
     auto snapshot = m_pilot.snapshot();
     snapshot.eventsDropped = m_eventsDropped;
-    m_time->setHurrying(snapshot.guide.isCatchingUp());
-    const bool isQuiet = !std::exchange(m_hasNews, false) && showsOnlySeconds(snapshot);
-    m_apartMs = int(std::min(snapshot.links.size(), apartMsMax));
-    m_publisher->start(std::max(m_apartMs, isQuiet ? publishForSecondsMs : publishForClocksMs));
+    m_time->setFastForward(snapshot.guide.isCatchingUp());
+    const bool isIdle = !std::exchange(m_hasNews, false) && showsOnlySeconds(snapshot);
+    m_apartMs = int(std::min(snapshot.links.size(), snapshotSpacingMsMax));
+    m_publisher->start(std::max(m_apartMs, isIdle ? idlePublishIntervalMs : publishIntervalMs));
     Q_EMIT snapshotMade(std::make_shared<const lab::Snapshot>(std::move(snapshot)), m_generation);
 }
 
 void EngineWorker::publishSoonAfter(const Event& event)
 {
-    const bool standsStill = session() && session()->world().speed() <= 0; // possibly because of this event
+    const bool isPaused = session() && session()->world().speed() <= 0; // possibly because of this event
     if (m_events.size() == eventsPerBatchMax / 2 && m_publisher->isActive())
         m_publisher->start(0); // otherwise a large cluster at high speed would overflow the batch
-    if (!session() || (!standsStill && isRoutine(event)))
+    if (!session() || (!isPaused && isRoutine(event)))
         return;
     m_hasNews = true;
-    if (const int soon = std::max(m_apartMs, publishSoonMs); m_publisher->remainingTime() > soon)
-        m_publisher->start(soon);
+    if (const int delayMs = std::max(m_apartMs, publishAfterEventMs); m_publisher->remainingTime() > delayMs)
+        m_publisher->start(delayMs);
 }
 
 void EngineWorker::publishEvents()
@@ -182,7 +182,7 @@ void EngineWorker::perform(const lab::LabCommand& command)
 void EngineWorker::report(const Status& status)
 {
     if (!status)
-        declined(status.error().toString());
+        onRequestRejected(status.error().toString());
 }
 
 void EngineWorker::request(quint64 number, const std::string& node, http::Request request, Duration timeout,
@@ -190,7 +190,7 @@ void EngineWorker::request(quint64 number, const std::string& node, http::Reques
 {
     if (!session())
         return done({.status = 0, .body = "no lab is open"});
-    const auto asked = session()->request(node, std::move(request), timeout,
+    const auto sessionRequestId = session()->request(node, std::move(request), timeout,
         [this, number, done = std::move(done)](const Result<http::Response>& response) {
             m_requests.erase(number);
             publishEvents(); // events that the response reflects must arrive before it
@@ -199,10 +199,10 @@ void EngineWorker::request(quint64 number, const std::string& node, http::Reques
             else
                 done({.status = 0, .body = QByteArray::fromStdString(response.error().message)});
         });
-    if (asked == 0)
+    if (sessionRequestId == 0)
         return;
-    m_requests.emplace(number, asked);
-    m_time->letAnswer([this, number] { return !m_requests.contains(number); });
+    m_requests.emplace(number, sessionRequestId);
+    m_time->advanceUntilResponse([this, number] { return !m_requests.contains(number); });
 }
 
 void EngineWorker::cancelRequest(quint64 number)

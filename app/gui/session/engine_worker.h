@@ -18,7 +18,7 @@
 
 namespace halab::app {
 
-class EngineWorker : public QObject, private lab::Pilot::Listener {
+class EngineWorker : public QObject, private lab::LessonController::Listener {
     Q_OBJECT
 
 public:
@@ -27,12 +27,12 @@ public:
 
     /// The window waits for this run from now on. `opening` asks the Pilot for it, with options that lead its events here.
     void open(const lab::SessionOptions& options, quint64 generation,
-        const std::function<void(lab::Pilot&, const lab::SessionOptions&)>& opening);
+        const std::function<void(lab::LessonController&, const lab::SessionOptions&)>& opening);
     /// On any thread: the lab that the window waits for. Others need not be finished.
     void want(quint64 generation) { m_wanted = generation; }
     void run(double speed, lab::RunUntil until);
     /// Asks something of the Pilot, and lets it do what follows from that.
-    void ask(const std::function<void(lab::Pilot&)>& request);
+    void ask(const std::function<void(lab::LessonController&)>& request);
     void perform(const lab::LabCommand& command);
     /// `number` is the window's, for cancelRequest.
     void request(quint64 number, const std::string& node, http::Request request, Duration timeout,
@@ -60,16 +60,16 @@ Q_SIGNALS:
     void waitedInVain(quint64 generation);
 
 private:
-    // Pilot::Listener
-    bool goesOn(double done) override;
-    void editsAreAtStake() override;
-    void stepBeginsAgain() override;
-    void runEnds() override;
-    void runOpens() override;
-    void runBegins() override;
-    void runFailed(const Error& error) override;
-    void declined(const std::string& why) override;
-    void noticed(const std::string& text) override;
+    // LessonController::Listener
+    bool onProgress(double done) override;
+    void onEditsWouldBeLost() override;
+    void onStepRestarting() override;
+    void onRunEnding() override;
+    void onRunOpening() override;
+    void onRunStarted() override;
+    void onRunFailed(const Error& error) override;
+    void onRequestRejected(const std::string& why) override;
+    void onNotice(const std::string& text) override;
 
     void hear(const Event& event);
     void publish();
@@ -80,7 +80,7 @@ private:
     /// More than this between two publications is dropped and counted.
     static constexpr std::size_t eventsPerBatchMax = 5000;
 
-    lab::Pilot m_pilot;
+    lab::LessonController m_pilot;
     VirtualTime* m_time; ///< of a simulated run
     QTimer* m_publisher;
     std::vector<Event> m_events;

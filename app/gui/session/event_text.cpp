@@ -16,26 +16,28 @@ QString eventSentence(const Event& event)
 {
     if (!event.text.empty())
         return QString::fromStdString(event.text);
-    const auto sentence = QString::fromStdString(lab::eventInWords(event));
+    const auto sentence = QString::fromStdString(lab::formatEventText(event));
     if (sentence.isEmpty())
         return eventFields(event);
-    const auto concluded = explain::concludedWords(event); // only set for events inferred from a watched live cluster
-    return concluded.empty() ? sentence : sentence + QStringLiteral(" (%1)").arg(QString::fromStdString(concluded));
+    // only set for events inferred from a watched live cluster
+    const auto inferenceNote = explain::describeInference(event);
+    return inferenceNote.empty() ? sentence
+                                 : sentence + QStringLiteral(" (%1)").arg(QString::fromStdString(inferenceNote));
 }
 
 QString eventWithNode(const Event& event)
 {
-    const bool isOwnSentence = !event.text.empty(); // supplied by the event's emitter
-    return isOwnSentence ? QStringLiteral("%1: %2").arg(QString::fromStdString(event.node), eventSentence(event))
-                         : QString::fromStdString(lab::withNode(event, eventSentence(event).toStdString()));
+    const bool hasCustomText = !event.text.empty(); // supplied by the event's emitter
+    return hasCustomText ? QStringLiteral("%1: %2").arg(QString::fromStdString(event.node), eventSentence(event))
+                         : QString::fromStdString(lab::prefixWithNode(event, eventSentence(event).toStdString()));
 }
 
 bool isChatter(const Event& event)
 {
-    static constexpr std::array<std::string_view, 9> chatter{kind::gossipSend, kind::gossipReceive, kind::scrapeOk,
+    static constexpr std::array<std::string_view, 9> noisyKinds{kind::gossipSend, kind::gossipReceive, kind::scrapeOk,
         kind::scrapeFailed, kind::log, kind::labPace, kind::alertPost, kind::notificationSend,
         kind::notificationRequest};
-    return std::ranges::find(chatter, event.kind) != chatter.end();
+    return std::ranges::find(noisyKinds, event.kind) != noisyKinds.end();
 }
 
 QString eventFields(const Event& event)

@@ -12,12 +12,12 @@
 namespace halab::app {
 
 /// What the inspector shows: the selected node, or the cluster if no node is selected, either live or at a past moment.
-struct Inspected {
+struct InspectionTarget {
     QString node; ///< Node name; empty for the cluster.
     const lab::NodeView* view; ///< State of the node; nullptr for the cluster.
     lab::SnapshotPtr snapshot; ///< Lab state at the inspected moment.
     PastMomentPtr past; ///< nullptr in the live view.
-    const explain::Deliveries& deliveries; ///< Notification deliveries up to the inspected moment.
+    const explain::DeliveryTracker& deliveries; ///< Notification deliveries up to the inspected moment.
 };
 
 /// One tab of the inspector. The inspector drives it through the virtual functions.
@@ -29,25 +29,25 @@ public:
 
     /// Called when the page is opened or switches to another node, which makes its content stale. show() is called
     /// next.
-    virtual void open(const Inspected&) { }
+    virtual void open(const InspectionTarget&) { }
     /// Updates the content. Called repeatedly while the page is visible: shortly after the node changes, and at least
     /// once a second in the live view.
-    virtual void show(const Inspected& what) = 0;
+    virtual void show(const InspectionTarget& target) = 0;
     /// Called with each live snapshot while the page is visible, up to 25 times a second. Meant for countdowns.
-    virtual void follow(const Inspected&) { }
+    virtual void onSnapshot(const InspectionTarget&) { }
     /// Called with every batch of lab events, even while the page is hidden.
-    virtual void add(const lab::EventBatch&) { }
+    virtual void addEvents(const lab::EventBatch&) { }
     /// Discards the page's state. Called when another lab is opened.
     virtual void clear() { }
     /// Sets whether a page that has both a chart and a table shows only the table.
-    virtual void showTablesAlone(bool) { }
+    virtual void setTablesOnly(bool) { }
 
 Q_SIGNALS:
     void changed(); ///< The page has modified the node and needs a refresh.
-    void emptied(); ///< The button that had the keyboard focus is about to disappear.
-    void momentWanted(Time at, EventId event); ///< Asks all views to jump to this time and event.
+    void focusedButtonRemoved(); ///< The button that had the keyboard focus is about to disappear.
+    void seekRequested(Time at, EventId event); ///< Asks all views to jump to this time and event.
     /// Asks the topology view to show `marks` while this page is visible.
-    void marksWanted(const halab::app::NodeMarks& marks);
+    void nodeMarksRequested(const halab::app::NodeMarks& marks);
 };
 
 } // namespace halab::app

@@ -20,9 +20,10 @@ constexpr int frameIntervalMs = 25; // smooth enough for small glyphs, at about 
 
 /// Returns true if the engine is at a later step than the one shown, which can happen while a message is being
 /// animated. Hints and solutions must not cost points in a step that the student cannot see yet.
-bool isAhead(const lab::Session* run, const lab::SnapshotPtr& shown)
+bool isEngineAtLaterStep(const lab::Session* session, const lab::SnapshotPtr& shown)
 {
-    return run && shown && shown->guide.currentStep >= 0 && run->runner().currentStep() > shown->guide.currentStep;
+    return session && shown && shown->guide.currentStep >= 0 &&
+        session->runner().currentStep() > shown->guide.currentStep;
 }
 
 } // namespace
@@ -34,77 +35,79 @@ LabController::LabController(QObject* parent)
     qRegisterMetaType<lab::EventBatch>("halab::lab::EventBatch");
     m_worker = new EngineWorker;
     // Always queue the signals, so that they behave the same on platforms without threads.
-    const auto hear = [this](auto signal, auto slot) { connect(m_worker, signal, this, slot, Qt::QueuedConnection); };
-    hear(&EngineWorker::snapshotMade, [this](const lab::SnapshotPtr& snapshot, quint64 generation) {
+    const auto connectWorker = [this](auto signal, auto slot) {
+        connect(m_worker, signal, this, slot, Qt::QueuedConnection);
+    };
+    connectWorker(&EngineWorker::snapshotMade, [this](const lab::SnapshotPtr& snapshot, quint64 generation) {
         if (generation != m_generation)
             return;
-        if (snapshot->speed > 0 && m_runsUnderWay == 0) // the engine speeds up by itself when it resumes a run
+        if (snapshot->speed > 0 && m_pendingRunCommands == 0) // the engine speeds up by itself when it resumes a run
             m_presentation.setSpeed(snapshot->speed);
-        noteStandstill(*snapshot);
-        Q_EMIT snapshotMade(snapshot);
+        handleEnginePause(*snapshot);
+        Q_EMIT rawSnapshotReceived(snapshot);
         m_presentation.addSnapshot(snapshot);
-        present();
+        updateViews();
     });
-    hear(&EngineWorker::eventsMade, [this](const lab::EventBatch& events, quint64 generation) {
+    connectWorker(&EngineWorker::eventsMade, [this](const lab::EventBatch& events, quint64 generation) {
         if (generation != m_generation)
             return;
-        Q_EMIT eventsMade(events);
-        m_presentation.addEvents(events, Presentation::Clock::now());
-        present();
+        Q_EMIT rawEventsReceived(events);
+        m_presentation.addEvents(events, PresentationQueue::Clock::now());
+        updateViews();
     });
     // Replayed history is shown without message animations.
-    hear(&EngineWorker::pastMade,
-        [this](const lab::EventBatch& events, const lab::SnapshotPtr& snapshot, double done, quint64 generation) {
+    connectWorker(&EngineWorker::pastMade,
+        [this](const lab::EventBatch& events, const lab::SnapshotPtr& snapshot, double progress, quint64 generation) {
             if (generation != m_generation)
                 return;
             if (!m_snapshot)
                 Q_EMIT snapshotChanged(m_snapshot = snapshot); // provides the lab's start time
-            Q_EMIT eventsMade(events);
-            Q_EMIT snapshotMade(snapshot);
+            Q_EMIT rawEventsReceived(events);
+            Q_EMIT rawSnapshotReceived(snapshot);
             Q_EMIT eventsArrived(events);
-            Q_EMIT repeating(done);
+            Q_EMIT replayProgress(progress);
         });
-    hear(&EngineWorker::waitedInVain, [this](quint64 generation) {
+    connectWorker(&EngineWorker::waitedInVain, [this](quint64 generation) {
         if (generation == m_generation)
-            standStill(tr("No such event occurred in the next 30 minutes of lab time."));
+            enterPausedState(tr("No such event occurred in the next 30 minutes of lab time."));
     });
-    m_frames.setTimerType(Qt::PreciseTimer);
-    m_frames.setInterval(frameIntervalMs);
-    connect(&m_frames, &QTimer::timeout, this, &LabController::present);
-    hear(&EngineWorker::opened, [this](quint64 generation) {
+    m_frameTimer.setTimerType(Qt::PreciseTimer);
+    m_frameTimer.setInterval(frameIntervalMs);
+    connect(&m_frameTimer, &QTimer::timeout, this, &LabController::updateViews);
+    connectWorker(&EngineWorker::opened, [this](quint64 generation) {
         if (generation != m_generation)
             return;
-        if (m_isBack && !m_isPaused) // the user unpaused before the lab existed
+        if (m_isRestoringRun && !m_isPaused) // the user unpaused before the lab existed
             run(m_options.speed, m_until);
         Q_EMIT opened();
     });
-    hear(&EngineWorker::failed, [this](const QString& message, quint64 generation) {
+    connectWorker(&EngineWorker::failed, [this](const QString& message, quint64 generation) {
         if (generation != m_generation)
             return;
         m_open = false;
         Q_EMIT pauseChanged(); // the time controls no longer apply
         Q_EMIT failed(message);
     });
-    hear(&EngineWorker::refused, &LabController::refused);
-    hear(&EngineWorker::notice, &LabController::notice);
-    hear(&EngineWorker::rehearsing, [this](double done, quint64 generation) {
+    connectWorker(&EngineWorker::refused, &LabController::refused);
+    connectWorker(&EngineWorker::notice, &LabController::notice);
+    connectWorker(&EngineWorker::rehearsing, [this](double progress, quint64 generation) {
         if (generation == m_generation)
-            Q_EMIT repeating(done);
+            Q_EMIT replayProgress(progress);
     });
-    hear(&EngineWorker::editsAtStake, [this](quint64 generation) {
+    connectWorker(&EngineWorker::editsAtStake, [this](quint64 generation) {
         if (generation != m_generation)
             return;
         Q_EMIT pauseChanged(); // clears the dry run's progress from the banner
-        Q_EMIT editsAtStake();
+        Q_EMIT retryWouldDiscardEdits();
     });
-    hear(&EngineWorker::startingAgain, [this](quint64 generation) {
+    connectWorker(&EngineWorker::startingAgain, [this](quint64 generation) {
         if (generation != m_generation)
             return;
-        forgetRun();
-        m_isBack = true; // time resumes when the replay is complete
+        resetRunState();
+        m_isRestoringRun = true; // time resumes when the replay is complete
         Q_EMIT restarting();
         Q_EMIT pauseChanged();
-        present();
+        updateViews();
     });
     m_thread = std::make_unique<EngineThread>(m_worker, "engine");
 }
@@ -118,18 +121,18 @@ LabController::~LabController()
 quint64 LabController::beginOpening()
 {
     m_open = true;
-    forgetRun();
+    resetRunState();
     m_worker->want(++m_generation);
     return m_generation;
 }
 
-void LabController::forgetRun()
+void LabController::resetRunState()
 {
     m_snapshot.reset();
     m_presentation.clear();
     m_presentation.setSpeed(m_options.speed);
     m_pause = {};
-    m_isPaused = m_isLanding = m_isBack = false;
+    m_isPaused = m_isAwaitingArrival = m_isRestoringRun = false;
     m_until = lab::RunUntil::Nothing;
 }
 
@@ -140,27 +143,28 @@ void LabController::open(const lab::SessionOptions& options)
         m_options.runtime = "simulated";
     const auto generation = beginOpening();
     Q_EMIT pauseChanged();
-    present();
-    callLater(
-        m_worker, [this, options = m_options, generation] { m_worker->open(options, generation, &lab::Pilot::open); });
+    updateViews();
+    callLater(m_worker,
+        [this, options = m_options, generation] { m_worker->open(options, generation, &lab::LessonController::open); });
 }
 
-void LabController::openAgain(
-    const lab::journal::Journal& journal, const lab::journal::Place& until, const QString& why)
+void LabController::openReplay(
+    const lab::journal::Journal& journal, const lab::journal::JournalPosition& until, const QString& pauseText)
 {
-    openFork(journal, until, -1, until, why);
+    openFork(journal, until, -1, until, pauseText);
 }
 
-void LabController::openFork(const lab::journal::Journal& journal, const lab::journal::Place& from, int fork,
-    const lab::journal::Place& end, const QString& why)
+void LabController::openFork(const lab::journal::Journal& journal, const lab::journal::JournalPosition& from, int fork,
+    const lab::journal::JournalPosition& end, const QString& pauseText)
 {
     const auto generation = beginOpening();
-    standStill(why);
-    m_isBack = true;
+    enterPausedState(pauseText);
+    m_isRestoringRun = true;
     callLater(m_worker, [this, journal, from, fork, end, options = m_options, generation] {
-        m_worker->open(options, generation, [&](lab::Pilot& pilot, const lab::SessionOptions& heard) {
-            pilot.repeat(journal, from, fork, end, heard);
-        });
+        m_worker->open(
+            options, generation, [&](lab::LessonController& pilot, const lab::SessionOptions& sessionOptions) {
+                pilot.replay(journal, from, fork, end, sessionOptions);
+            });
     });
 }
 
@@ -172,29 +176,30 @@ void LabController::openSolved()
     if (m_snapshot)
         options.seed = m_snapshot->seed; // selects the same hidden faults
     const auto generation = beginOpening();
-    standStill({});
-    m_isBack = true;
-    callLater(m_worker, [this, options, generation] { m_worker->open(options, generation, &lab::Pilot::openSolved); });
+    enterPausedState({});
+    m_isRestoringRun = true;
+    callLater(m_worker,
+        [this, options, generation] { m_worker->open(options, generation, &lab::LessonController::openSolved); });
 }
 
-void LabController::standStill(const QString& why)
+void LabController::enterPausedState(const QString& pauseText)
 {
     m_until = lab::RunUntil::Nothing;
     m_isPaused = true;
-    m_pause.text = why.toStdString();
+    m_pause.text = pauseText.toStdString();
     m_pause.byLab = false;
     m_pause.beforeStep = -1;
-    m_presentation.pause(Presentation::Clock::now());
+    m_presentation.pause(PresentationQueue::Clock::now());
     Q_EMIT pauseChanged();
-    present();
+    updateViews();
 }
 
-void LabController::journal(
-    QObject* context, std::function<void(const lab::journal::Journal&, const lab::journal::Place& now)> done)
+void LabController::fetchJournal(
+    QObject* context, std::function<void(const lab::journal::Journal&, const lab::journal::JournalPosition& now)> done)
 {
-    callLater(m_worker, [this, toWindow = toWindow(context), done = std::move(done)] {
+    callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         if (const auto* session = m_worker->session())
-            toWindow([done, journal = session->journal(), now = session->place()] { done(journal, now); });
+            postToGui([done, journal = session->journal(), now = session->position()] { done(journal, now); });
     });
 }
 
@@ -209,37 +214,37 @@ void LabController::close()
     m_open = false;
     m_snapshot.reset();
     m_presentation.clear();
-    m_frames.stop();
+    m_frameTimer.stop();
     m_worker->want(++m_generation);
-    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::close); });
-    m_isPaused = m_isLanding = false;
+    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::close); });
+    m_isPaused = m_isAwaitingArrival = false;
     Q_EMIT pauseChanged();
 }
 
-void LabController::present()
+void LabController::updateViews()
 {
     const auto generation = m_generation;
-    const auto news = m_presentation.take(Presentation::Clock::now());
-    if (news.events) {
-        Q_EMIT eventsArrived(news.events);
-        if (m_isLanding)
-            tellWhatLanded(*news.events);
+    const auto updates = m_presentation.take(PresentationQueue::Clock::now());
+    if (updates.events) {
+        Q_EMIT eventsArrived(updates.events);
+        if (m_isAwaitingArrival)
+            describeArrivalInPauseText(*updates.events);
     }
-    if (news.snapshot && generation == m_generation) { // a slot may have closed the lab
-        m_snapshot = news.snapshot;
+    if (updates.snapshot && generation == m_generation) { // a slot may have closed the lab
+        m_snapshot = updates.snapshot;
         Q_EMIT snapshotChanged(m_snapshot);
     }
-    for (const auto& deliver : news.answers)
+    for (const auto& deliver : updates.responseCallbacks)
         deliver();
-    const auto messages = m_presentation.messages().glyphs();
-    if (!messages.empty() || m_hadMessages)
+    const auto messages = m_presentation.animator().glyphs();
+    if (!messages.empty() || m_lastFrameHadMessages)
         Q_EMIT messagesMoved(messages);
-    m_hadMessages = !messages.empty();
-    const bool isMoving = m_presentation.messages().isMoving();
-    if (isMoving && !m_frames.isActive())
-        m_frames.start();
+    m_lastFrameHadMessages = !messages.empty();
+    const bool isMoving = m_presentation.animator().isMoving();
+    if (isMoving && !m_frameTimer.isActive())
+        m_frameTimer.start();
     else if (!isMoving)
-        m_frames.stop();
+        m_frameTimer.stop();
 }
 
 void LabController::perform(const lab::LabCommand& command)
@@ -247,7 +252,7 @@ void LabController::perform(const lab::LabCommand& command)
     callLater(m_worker, [this, command] { m_worker->perform(command); });
     stopWaitingBeforeStep();
     if (lab::changesConfiguration(command))
-        Q_EMIT changed();
+        Q_EMIT labModified();
 }
 
 void LabController::setSpeed(double factor)
@@ -261,53 +266,53 @@ void LabController::setPaused(bool paused) { run(paused ? 0 : m_options.speed, l
 
 void LabController::run(double speed, lab::RunUntil until, bool isSolving)
 {
-    if (!hasOwnTime()) {
+    if (!canControlTime()) {
         speed = 1;
         until = lab::RunUntil::Nothing;
     }
-    const auto now = Presentation::Clock::now();
+    const auto now = PresentationQueue::Clock::now();
     m_until = until;
     m_isPaused = speed <= 0;
-    m_isLanding = false;
+    m_isAwaitingArrival = false;
     m_pause.beforeStep = -1;
     if (m_isPaused) {
         m_pause.text.clear();
-        m_pause.question.clear();
+        m_pause.questionId.clear();
         m_presentation.pause(now);
     } else {
         m_presentation.setSpeed(speed);
-        m_presentation.goOn(now);
+        m_presentation.resume(now);
     }
-    ++m_runsUnderWay;
+    ++m_pendingRunCommands;
     callLater(m_worker, [this, speed, until, isSolving] {
         m_worker->run(speed, until);
-        callLater(this, [this] { --m_runsUnderWay; });
+        callLater(this, [this] { --m_pendingRunCommands; });
         if (isSolving) // before any time has passed
-            m_worker->ask(&lab::Pilot::solveStep);
+            m_worker->ask(&lab::LessonController::solveStep);
     });
     Q_EMIT pauseChanged();
-    present();
+    updateViews();
 }
 
 void LabController::solveUntil(lab::RunUntil until) { run(m_options.speed, until, true); }
 
 void LabController::runUntil(lab::RunUntil until)
 {
-    if (!m_isPaused || !m_presentation.isBehind() || until != lab::RunUntil::NextEvent)
+    if (!m_isPaused || !m_presentation.hasDelayedUpdates() || until != lab::RunUntil::NextEvent)
         return run(m_options.speed, until);
     m_presentation.landAll();
-    m_isLanding = true;
-    present();
+    m_isAwaitingArrival = true;
+    updateViews();
 }
 
-void LabController::tellWhatLanded(const std::vector<Event>& events)
+void LabController::describeArrivalInPauseText(const std::vector<Event>& events)
 {
-    const auto telling =
-        std::find_if(events.begin(), events.end(), [](const Event& event) { return !lab::sentenceOf(event).empty(); });
-    if (telling == events.end())
+    const auto describedEvent = std::find_if(
+        events.begin(), events.end(), [](const Event& event) { return !lab::formatNotableEvent(event).empty(); });
+    if (describedEvent == events.end())
         return;
-    m_isLanding = false;
-    m_pause.text = lab::withNode(*telling, lab::sentenceOf(*telling));
+    m_isAwaitingArrival = false;
+    m_pause.text = lab::prefixWithNode(*describedEvent, lab::formatNotableEvent(*describedEvent));
     m_pause.byLab = false;
     Q_EMIT pauseChanged();
 }
@@ -315,19 +320,20 @@ void LabController::tellWhatLanded(const std::vector<Event>& events)
 void LabController::setLabPauses(bool on)
 {
     m_options.labPauses = on;
-    callLater(m_worker, [this, on] { m_worker->ask([on](lab::Pilot& pilot) { pilot.setLabPauses(on); }); });
+    callLater(m_worker, [this, on] { m_worker->ask([on](lab::LessonController& pilot) { pilot.setLabPauses(on); }); });
 }
 
 void LabController::setWaitsForReader(bool on)
 {
     m_waitsForReader = on;
-    callLater(m_worker, [this, on] { m_worker->ask([on](lab::Pilot& pilot) { pilot.setWaitsForReader(on); }); });
+    callLater(
+        m_worker, [this, on] { m_worker->ask([on](lab::LessonController& pilot) { pilot.setWaitsForReader(on); }); });
     if (!on)
         stopWaitingBeforeStep();
 }
 
 /// The resume is deferred, because the guide calls this while it handles an update.
-void LabController::noteShown(int step)
+void LabController::onStepShown(int step)
 {
     if (waitsBeforeStep() && step >= m_pause.beforeStep)
         callLater(this, [this] { stopWaitingBeforeStep(); });
@@ -341,10 +347,10 @@ void LabController::stopWaitingBeforeStep()
 
 /// Messages sent at the moment of the pause stay visible in mid-flight. At the end of a step or before a question, the
 /// remaining messages arrive instead, so that the views are up to date.
-void LabController::noteStandstill(const lab::Snapshot& snapshot)
+void LabController::handleEnginePause(const lab::Snapshot& snapshot)
 {
     const auto& pause = snapshot.pause;
-    if (std::exchange(m_isBack, false)) {
+    if (std::exchange(m_isRestoringRun, false)) {
         m_pause.number = pause.number;
         return;
     }
@@ -357,25 +363,25 @@ void LabController::noteStandstill(const lab::Snapshot& snapshot)
     }
     m_pause = pause;
     m_until = lab::RunUntil::Nothing;
-    if (m_runsUnderWay > 0) {
-        m_pause.question.clear();
+    if (m_pendingRunCommands > 0) {
+        m_pause.questionId.clear();
         return m_pause.text.clear();
     }
     m_isPaused = true;
-    constexpr qreal inTheMiddle = 0.5;
-    const bool isQuiet = pause.text.empty();
-    const auto seen = MessageAnimator::travelTime(m_options.speed) * (isQuiet ? m_options.speed : 0);
-    m_presentation.landBefore(pause.event, snapshot.now - std::chrono::duration_cast<Duration>(seen));
-    m_presentation.pause(Presentation::Clock::now(), inTheMiddle);
-    if (isQuiet)
+    constexpr qreal halfway = 0.5;
+    const bool hasNoText = pause.text.empty();
+    const auto visibleDuration = MessageAnimator::travelTime(m_options.speed) * (hasNoText ? m_options.speed : 0);
+    m_presentation.landBefore(pause.event, snapshot.now - std::chrono::duration_cast<Duration>(visibleDuration));
+    m_presentation.pause(PresentationQueue::Clock::now(), halfway);
+    if (hasNoText)
         m_presentation.landAll();
     Q_EMIT pauseChanged();
 }
 
-void LabController::showAgain()
+void LabController::replayLastMessage()
 {
-    m_presentation.showAgain(Presentation::Clock::now());
-    present();
+    m_presentation.replayLastMessage(PresentationQueue::Clock::now());
+    updateViews();
 }
 
 void LabController::noteOpened(const QString& what)
@@ -386,7 +392,7 @@ void LabController::noteOpened(const QString& what)
     });
 }
 
-void LabController::answer(const QString& questionId, const QString& value)
+void LabController::answerQuestion(const QString& questionId, const QString& value)
 {
     callLater(m_worker, [this, id = questionId.toStdString(), text = value.toStdString()] {
         if (auto* session = m_worker->session())
@@ -397,7 +403,7 @@ void LabController::answer(const QString& questionId, const QString& value)
 void LabController::showHint(int index)
 {
     callLater(m_worker, [this, index, shown = m_snapshot] {
-        if (auto* session = m_worker->session(); session && !isAhead(session, shown))
+        if (auto* session = m_worker->session(); session && !isEngineAtLaterStep(session, shown))
             m_worker->report(session->showHint(std::size_t(index)));
     });
 }
@@ -414,12 +420,12 @@ void LabController::play()
 
 void LabController::tryStepAgain()
 {
-    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::tryStepAgain); });
+    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::retryStep); });
 }
 
 void LabController::replayFinishedSteps()
 {
-    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::replayFinishedSteps); });
+    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::replayFinishedSteps); });
 }
 
 void LabController::solveStep()
@@ -428,67 +434,70 @@ void LabController::solveStep()
     if (m_isPaused)
         setPaused(false); // the solution cannot run while time is paused
     callLater(m_worker, [this, shown] {
-        if (!isAhead(m_worker->session(), shown))
-            m_worker->ask(&lab::Pilot::solveStep);
+        if (!isEngineAtLaterStep(m_worker->session(), shown))
+            m_worker->ask(&lab::LessonController::solveStep);
     });
 }
 
 void LabController::skipStep()
 {
-    callLater(m_worker, [this] { m_worker->ask(&lab::Pilot::skipStep); });
+    callLater(m_worker, [this] { m_worker->ask(&lab::LessonController::skipStep); });
 }
 
-quint64 LabController::request(const Request& asked, QObject* context, std::function<void(const Answer&)> done)
+quint64 LabController::request(const Request& nodeRequest, QObject* context, std::function<void(const Answer&)> done)
 {
     http::Request request;
-    request.method = asked.method.toStdString();
-    const auto mark = asked.target.indexOf('?');
-    request.path = asked.target.left(mark < 0 ? asked.target.size() : mark).toStdString();
-    request.query = mark < 0 ? std::string() : asked.target.mid(mark + 1).toStdString();
-    request.body = asked.body.toStdString();
-    if (!asked.body.isEmpty())
-        request.headers.set("Content-Type", asked.contentType.toStdString());
-    if (asked.method != "GET" && !asked.target.startsWith("/api/v1/query")) // long queries use POST but change nothing
+    request.method = nodeRequest.method.toStdString();
+    const auto queryStart = nodeRequest.target.indexOf('?');
+    request.path = nodeRequest.target.left(queryStart < 0 ? nodeRequest.target.size() : queryStart).toStdString();
+    request.query = queryStart < 0 ? std::string() : nodeRequest.target.mid(queryStart + 1).toStdString();
+    request.body = nodeRequest.body.toStdString();
+    if (!nodeRequest.body.isEmpty())
+        request.headers.set("Content-Type", nodeRequest.contentType.toStdString());
+    // long queries use POST but change nothing
+    if (nodeRequest.method != "GET" && !nodeRequest.target.startsWith("/api/v1/query"))
         stopWaitingBeforeStep();
-    const auto number = ++m_lastRequest;
-    const auto question = asked.method == "GET"
-        ? asked.node + u' ' + QString::fromUtf8(asked.target) + u' ' + QString::number(quintptr(context))
+    const auto requestId = ++m_lastRequestId;
+    const auto coalescingKey = nodeRequest.method == "GET"
+        ? nodeRequest.node + u' ' + QString::fromUtf8(nodeRequest.target) + u' ' + QString::number(quintptr(context))
         : QString();
-    auto toWindow = [this, number, node = asked.node.toStdString(), question = question.toStdString(),
-                        context = QPointer<QObject>(context), done = std::move(done),
-                        generation = m_generation](const Answer& answer) {
-        callLater(this, [this, number, node, question, context, done, answer, generation] {
-            if (m_cancelled.remove(number) || generation != m_generation)
+    auto postToGui = [this, requestId, node = nodeRequest.node.toStdString(),
+                         coalescingKey = coalescingKey.toStdString(), context = QPointer<QObject>(context),
+                         done = std::move(done), generation = m_generation](const Answer& response) {
+        callLater(this, [this, requestId, node, coalescingKey, context, done, response, generation] {
+            if (m_cancelledRequests.remove(requestId) || generation != m_generation)
                 return;
-            const auto deliver = [context, done, answer] {
+            const auto deliver = [context, done, response] {
                 if (context)
-                    done(answer);
+                    done(response);
             };
-            m_presentation.addAnswer(
-                {.number = number, .node = node, .question = question, .deliver = deliver}, Presentation::Clock::now());
-            present();
+            m_presentation.addResponse(
+                {.requestId = requestId, .node = node, .coalescingKey = coalescingKey, .deliver = deliver},
+                PresentationQueue::Clock::now());
+            updateViews();
         });
     };
-    callLater(m_worker, [this, number, name = asked.node.toStdString(), request, timeout = asked.timeout, toWindow] {
-        m_worker->request(number, name, request, timeout, toWindow);
-    });
-    return number;
+    callLater(m_worker,
+        [this, requestId, name = nodeRequest.node.toStdString(), request, timeout = nodeRequest.timeout, postToGui] {
+            m_worker->request(requestId, name, request, timeout, postToGui);
+        });
+    return requestId;
 }
 
 void LabController::cancel(quint64 request)
 {
     if (request == 0)
         return;
-    m_cancelled.insert(request);
-    m_presentation.dropAnswer(request);
+    m_cancelledRequests.insert(request);
+    m_presentation.dropResponse(request);
     callLater(m_worker, [this, request] {
         m_worker->cancelRequest(request);
         // Any earlier response was queued before this call and has been dropped by the time it runs.
-        callLater(this, [this, request] { m_cancelled.remove(request); });
+        callLater(this, [this, request] { m_cancelledRequests.remove(request); });
     });
 }
 
-std::function<void(std::function<void()>)> LabController::toWindow(QObject* context)
+std::function<void(std::function<void()>)> LabController::makeGuiDispatcher(QObject* context)
 {
     return [this, context = QPointer<QObject>(context), generation = m_generation](const std::function<void()>& done) {
         callLater(this, [this, context, generation, done] {
@@ -500,45 +509,46 @@ std::function<void(std::function<void()>)> LabController::toWindow(QObject* cont
 
 void LabController::settings(const QString& node, QObject* context, std::function<void(const lab::NodeSettings&)> done)
 {
-    callLater(m_worker, [this, name = node.toStdString(), toWindow = toWindow(context), done = std::move(done)] {
-        auto* session = m_worker->session();
-        const auto settings = session ? session->settings(name) : lab::NodeSettings{};
-        toWindow([done, settings] { done(settings); });
-    });
+    callLater(
+        m_worker, [this, name = node.toStdString(), postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+            auto* session = m_worker->session();
+            const auto settings = session ? session->settings(name) : lab::NodeSettings{};
+            postToGui([done, settings] { done(settings); });
+        });
 }
 
-void LabController::fire(
-    const lab::PostedAlert& alert, QObject* context, std::function<void(const QString& refusal)> done)
+void LabController::fireAlert(
+    const lab::PostedAlert& alert, QObject* context, std::function<void(const QString& error)> done)
 {
-    callLater(m_worker, [this, alert, toWindow = toWindow(context), done = std::move(done)] {
-        const auto tell = [toWindow, done](const Status& status) {
-            toWindow([done, text = status ? QString() : shownText(status.error().toString())] { done(text); });
+    callLater(m_worker, [this, alert, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+        const auto reportResult = [postToGui, done](const Status& status) {
+            postToGui([done, text = status ? QString() : sanitizeText(status.error().toString())] { done(text); });
         };
         if (auto* session = m_worker->session())
-            if (const auto fired = session->fire(alert, tell); !fired)
-                tell(tl::unexpected(fired.error()));
+            if (const auto fired = session->fire(alert, reportResult); !fired)
+                reportResult(tl::unexpected(fired.error()));
     });
 }
 
-void LabController::resolve(quint64 alert)
+void LabController::resolveAlert(quint64 alertId)
 {
-    callLater(m_worker, [this, alert] {
+    callLater(m_worker, [this, alertId] {
         if (auto* session = m_worker->session())
-            m_worker->report(session->resolve(alert));
+            m_worker->report(session->resolve(alertId));
     });
 }
 
 void LabController::addNode(lab::NodeKind kind, QObject* context, std::function<void(const QString& name)> done)
 {
-    callLater(m_worker, [this, kind, toWindow = toWindow(context), done = std::move(done)] {
+    callLater(m_worker, [this, kind, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         auto* session = m_worker->session();
         if (!session)
             return;
         const auto added = session->addNode(kind, lab::Actor::Student);
         if (!added)
             return m_worker->report(tl::unexpected(added.error()));
-        toWindow([this, done, name = QString::fromStdString(*added)] {
-            Q_EMIT changed();
+        postToGui([this, done, name = QString::fromStdString(*added)] {
+            Q_EMIT labModified();
             done(name);
         });
     });
@@ -546,17 +556,18 @@ void LabController::addNode(lab::NodeKind kind, QObject* context, std::function<
 
 void LabController::removeNode(const QString& node, QObject* context, std::function<void()> done)
 {
-    callLater(m_worker, [this, name = node.toStdString(), toWindow = toWindow(context), done = std::move(done)] {
-        auto* session = m_worker->session();
-        if (!session)
-            return;
-        if (const auto removed = session->removeNode(name, lab::Actor::Student); !removed)
-            return m_worker->report(removed);
-        toWindow([this, done] {
-            Q_EMIT changed();
-            done();
+    callLater(
+        m_worker, [this, name = node.toStdString(), postToGui = makeGuiDispatcher(context), done = std::move(done)] {
+            auto* session = m_worker->session();
+            if (!session)
+                return;
+            if (const auto removed = session->removeNode(name, lab::Actor::Student); !removed)
+                return m_worker->report(removed);
+            postToGui([this, done] {
+                Q_EMIT labModified();
+                done();
+            });
         });
-    });
 }
 
 void LabController::restoreNode(const QString& node)
@@ -568,39 +579,39 @@ void LabController::restoreNode(const QString& node)
 }
 
 void LabController::redesign(
-    const lab::Redesign& change, QObject* context, std::function<void(const QString& result)> done)
+    const lab::SiteEdit& change, QObject* context, std::function<void(const QString& result)> done)
 {
-    callLater(m_worker, [this, change, toWindow = toWindow(context), done = std::move(done)] {
+    callLater(m_worker, [this, change, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         auto* session = m_worker->session();
         if (!session)
             return;
         const auto result = session->redesign(change, lab::Actor::Student);
         if (!result)
             return m_worker->report(tl::unexpected(result.error()));
-        toWindow([this, done, name = QString::fromStdString(*result)] {
-            Q_EMIT changed();
+        postToGui([this, done, name = QString::fromStdString(*result)] {
+            Q_EMIT labModified();
             Q_EMIT redesigned();
             done(name);
         });
     });
 }
 
-void LabController::recording(QObject* context, std::function<void(const QByteArray& file)> done)
+void LabController::fetchRecording(QObject* context, std::function<void(const QByteArray& file)> done)
 {
-    callLater(m_worker, [this, toWindow = toWindow(context), done = std::move(done)] {
+    callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         auto* session = m_worker->session();
         const auto file = session ? session->recording({}) : fail(ErrorKind::InvalidInput, "no lab is running");
         if (!file)
             m_worker->report(tl::unexpected(file.error()));
-        toWindow([done, file = file ? QByteArray::fromStdString(*file) : QByteArray()] { done(file); });
+        postToGui([done, file = file ? QByteArray::fromStdString(*file) : QByteArray()] { done(file); });
     });
 }
 
-void LabController::labFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done)
+void LabController::fetchLabFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done)
 {
-    callLater(m_worker, [this, toWindow = toWindow(context), done = std::move(done)] {
+    callLater(m_worker, [this, postToGui = makeGuiDispatcher(context), done = std::move(done)] {
         if (auto* session = m_worker->session())
-            toWindow([done, files = session->asLabFiles()] { done(files); });
+            postToGui([done, files = session->asLabFiles()] { done(files); });
     });
 }
 

@@ -43,17 +43,18 @@ public:
     bool isSimulated() const { return m_options.runtime == "simulated"; }
     /// Returns true if the lab can be paused and its speed changed. Real binaries run on the system clock and allow
     /// neither.
-    bool hasOwnTime() const { return m_options.runtime != "binaries"; }
+    bool canControlTime() const { return m_options.runtime != "binaries"; }
     /// Calls `done` with the journal of the actions in this run and the current position in it.
-    void journal(
-        QObject* context, std::function<void(const lab::journal::Journal&, const lab::journal::Place& now)> done);
+    void fetchJournal(QObject* context,
+        std::function<void(const lab::journal::Journal&, const lab::journal::JournalPosition& now)> done);
     /// Replays `journal` up to `until` and pauses there, showing `pauseText`. The replayed history is delivered without
     /// delay, through the same signals as live updates. Emits opened() on success, or failed().
-    void openAgain(const lab::journal::Journal& journal, const lab::journal::Place& until, const QString& why);
+    void openReplay(
+        const lab::journal::Journal& journal, const lab::journal::JournalPosition& until, const QString& pauseText);
     /// Replays `journal` up to `from` like openReplay(), then plays the exercise's alternative with index `fork` (see
     /// GuideView::forks) up to `end`.
-    void openFork(const lab::journal::Journal& journal, const lab::journal::Place& from, int fork,
-        const lab::journal::Place& end, const QString& why);
+    void openFork(const lab::journal::Journal& journal, const lab::journal::JournalPosition& from, int fork,
+        const lab::journal::JournalPosition& end, const QString& pauseText);
     /// Reopens the lab in the simulated world, plays its reference solution and pauses at the end.
     void openSolved();
 
@@ -81,15 +82,15 @@ public:
     bool waitsForReader() const { return m_waitsForReader; }
     /// Returns true if the lab is paused until the guide shows the next step. See setWaitsForReader().
     bool waitsBeforeStep() const { return m_isPaused && m_pause.beforeStep >= 0; }
-    void noteShown(int step); ///< Called by the guide when it displays `step` (zero-based).
+    void onStepShown(int step); ///< Called by the guide when it displays `step` (zero-based).
     /// Replays the animation of the last significant message in slow motion.
-    void showAgain();
-    bool hasMessage() const { return m_presentation.hasMessage(); }
+    void replayLastMessage();
+    bool hasMessageToReplay() const { return m_presentation.hasMessageToReplay(); }
     /// Returns true if updates are withheld from the views because the message that caused them is still being
     /// animated.
-    bool isBehind() const { return m_presentation.isBehind(); }
+    bool hasDelayedUpdates() const { return m_presentation.hasDelayedUpdates(); }
     void noteOpened(const QString& what) override;
-    void answer(const QString& questionId, const QString& value);
+    void answerQuestion(const QString& questionId, const QString& value);
     void showHint(int index);
     /// Restarts the current step from the state in which it began. The history is delivered as by openReplay(). If that
     /// is impossible, or the step cannot be passed from that state, falls back to replayFinishedSteps() or emits
@@ -104,13 +105,13 @@ public:
     void play(); ///< Runs the actions that the current step offers as a button.
 
     using LabAccess::request;
-    quint64 request(const Request& asked, QObject* context, std::function<void(const Answer&)> done) override;
+    quint64 request(const Request& nodeRequest, QObject* context, std::function<void(const Answer&)> done) override;
     void cancel(quint64 request) override;
 
     /// Fires an alert the way Prometheus does, until it is resolved or ends. `done` receives the error if an
     /// Alertmanager rejected it, or an empty string if all accepted it.
-    void fire(const lab::PostedAlert& alert, QObject* context, std::function<void(const QString& refusal)> done);
-    void resolve(quint64 alert);
+    void fireAlert(const lab::PostedAlert& alert, QObject* context, std::function<void(const QString& error)> done);
+    void resolveAlert(quint64 alertId);
 
     // Editing the cluster of a playground.
     void addNode(lab::NodeKind kind, QObject* context, std::function<void(const QString& name)> done);
@@ -118,13 +119,13 @@ public:
     /// Undoes removeNode().
     void restoreNode(const QString& node);
     /// Applies a change to the machines or zones. Calls `done` with the session's result, but not on an error.
-    void redesign(const lab::Redesign& change, QObject* context, std::function<void(const QString& result)> done);
+    void redesign(const lab::SiteEdit& change, QObject* context, std::function<void(const QString& result)> done);
     /// Exports the current cluster as a lab folder and calls `done` with the file contents by path.
-    void labFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done);
+    void fetchLabFiles(QObject* context, std::function<void(const std::map<std::string, std::string>&)> done);
 
     /// Calls `done` with the run so far as a recording file (lab/recording/recording.h). On failure, reports the error
     /// to the user and passes an empty array.
-    void recording(QObject* context, std::function<void(const QByteArray& file)> done);
+    void fetchRecording(QObject* context, std::function<void(const QByteArray& file)> done);
 
     void settings(const QString& node, QObject* context, std::function<void(const lab::NodeSettings&)> done) override;
 
@@ -132,9 +133,9 @@ Q_SIGNALS:
     void redesigned(); ///< Emitted after machines or zones have changed.
     /// Delivers each snapshot as the engine produced it, without waiting for animations. Meant for recording the
     /// history.
-    void snapshotMade(const halab::lab::SnapshotPtr& snapshot);
+    void rawSnapshotReceived(const halab::lab::SnapshotPtr& snapshot);
     /// Delivers events without waiting for animations, before the snapshot that reflects them.
-    void eventsMade(const halab::lab::EventBatch& events);
+    void rawEventsReceived(const halab::lab::EventBatch& events);
     /// Delivers events once the views may show them, in step with the message animations.
     void eventsArrived(const halab::lab::EventBatch& events);
     /// Emitted for each animation frame while messages are in flight, and once more after the last one has arrived.
@@ -145,53 +146,55 @@ Q_SIGNALS:
     void restarting();
     /// Emitted if tryStepAgain() did nothing because it would overwrite files or flags that the student edited before
     /// the step.
-    void editsAtStake();
+    void retryWouldDiscardEdits();
     void notice(const QString& text); ///< Informs the student that a request was carried out in an unexpected way.
-    void repeating(double done); ///< Reports the progress of openReplay() or of a step restart, from 0 to 1.
+    void replayProgress(double fraction); ///< Reports the progress of openReplay() or of a step restart, from 0 to 1.
     void failed(const QString& message); ///< Emitted if the lab could not be opened.
     /// Emitted when the student changes a file, a flag or the set of nodes.
-    void changed();
+    void labModified();
 
 private:
     /// Emits the updates that m_presentation has released, and the positions of the animated messages.
-    void present();
+    void updateViews();
     /// Runs lab time at `speed` (0 pauses) until the given condition. With `isSolving`, also plays the current step's
     /// solution.
     void run(double speed, lab::RunUntil until, bool isSolving = false);
     /// Resets the state for a new run and returns the run's generation number.
     quint64 beginOpening();
-    void forgetRun();
+    void resetRunState();
     /// Marks the lab as paused and shows `pauseText`. Sends no command to the engine.
-    void standStill(const QString& why);
+    void enterPausedState(const QString& pauseText);
     /// Resumes the lab if waitsBeforeStep() is true.
     void stopWaitingBeforeStep();
     /// Returns a function with which the engine thread posts a callback to the GUI thread. The callback is dropped if
     /// `context` has been destroyed or the lab closed by then.
-    std::function<void(std::function<void()>)> toWindow(QObject* context);
+    std::function<void(std::function<void()>)> makeGuiDispatcher(QObject* context);
     /// Sets the pause text to the first of `events` that has a description. Used after a single step has let animated
     /// messages arrive.
-    void tellWhatLanded(const std::vector<Event>& events);
+    void describeArrivalInPauseText(const std::vector<Event>& events);
     /// Updates the pause state if `snapshot` shows that the engine has paused itself.
-    void noteStandstill(const lab::Snapshot& snapshot);
+    void handleEnginePause(const lab::Snapshot& snapshot);
 
     EngineWorker* m_worker = nullptr; ///< lives on m_thread
     std::unique_ptr<EngineThread> m_thread;
     lab::SessionOptions m_options;
     lab::SnapshotPtr m_snapshot; ///< The snapshot that the views currently show.
-    Presentation m_presentation;
-    QTimer m_frames;
+    PresentationQueue m_presentation;
+    QTimer m_frameTimer;
     /// Calls of run() that the engine has not handled yet. Until it has, the speed and pauses that it reports are
     /// stale.
-    int m_runsUnderWay = 0;
+    int m_pendingRunCommands = 0;
     lab::PauseView m_pause; ///< The most recent pause that the lab initiated.
     lab::RunUntil m_until = lab::RunUntil::Nothing; ///< Condition at which lab time will pause.
     bool m_isPaused = false;
-    bool m_isBack = false; ///< The run is being replayed, so a pause in the next snapshot is old and is ignored.
-    bool m_isLanding = false; ///< The user stepped to the next event, which is the arrival of an animated message.
-    bool m_hadMessages = false;
+    /// The run is being replayed, so a pause in the next snapshot is old and is ignored.
+    bool m_isRestoringRun = false;
+    /// The user stepped to the next event, which is the arrival of an animated message.
+    bool m_isAwaitingArrival = false;
+    bool m_lastFrameHadMessages = false;
     bool m_waitsForReader = false;
-    quint64 m_lastRequest = 0;
-    QSet<quint64> m_cancelled; ///< Responses to these may already be queued and must be dropped.
+    quint64 m_lastRequestId = 0;
+    QSet<quint64> m_cancelledRequests; ///< Responses to these may already be queued and must be dropped.
     /// Incremented on each open and close, so that results from an earlier lab can be dropped.
     quint64 m_generation = 0;
     bool m_open = false;

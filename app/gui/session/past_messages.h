@@ -12,25 +12,25 @@
 namespace halab::app {
 
 /// How long after it was sent, in lab time, a message is drawn as in flight when viewing the past.
-inline constexpr Duration pastMessageTime = std::chrono::milliseconds{700};
+inline constexpr Duration pastMessageTravelTime = std::chrono::milliseconds{700};
 
 /// Returns the messages to draw as in flight at a past `moment`. `events` must be sorted by time.
 template <class Events> std::vector<MovingGlyph> messagesAt(const Events& events, Time moment)
 {
     /// At progress 0, the sender's card would hide the message.
-    constexpr double progressAtFirst = 0.35;
+    constexpr double initialProgress = 0.35;
     std::vector<MovingGlyph> messages;
     for (auto event = std::ranges::upper_bound(events, moment, {}, &Event::at); event != events.begin();) {
         --event;
-        const auto since = moment - event->at;
-        if (since > pastMessageTime || messages.size() >= MessageAnimator::glyphsMax)
+        const auto age = moment - event->at;
+        if (age > pastMessageTravelTime || messages.size() >= MessageAnimator::glyphsMax)
             break;
         auto glyph = MessageAnimator::glyphOf(*event);
-        const auto isLike = [&](const MovingGlyph& other) { // gossip is retransmitted
+        const auto isDuplicate = [&](const MovingGlyph& other) { // gossip is retransmitted
             return other.from == glyph->from && other.to == glyph->to && other.glyph == glyph->glyph;
         };
-        if (glyph && !glyph->to.isEmpty() && glyph->to != glyph->from && std::ranges::none_of(messages, isLike)) {
-            glyph->progress = progressAtFirst + (1 - progressAtFirst) * seconds(since) / seconds(pastMessageTime);
+        if (glyph && !glyph->to.isEmpty() && glyph->to != glyph->from && std::ranges::none_of(messages, isDuplicate)) {
+            glyph->progress = initialProgress + (1 - initialProgress) * seconds(age) / seconds(pastMessageTravelTime);
             messages.push_back(std::move(*glyph));
         }
     }

@@ -13,13 +13,13 @@ PastMoment::PastMoment(const ViewHistory& history, const std::deque<Event>& even
     for (const auto& event : events) {
         if (event.at > at)
             break;
-        m_deliveries.take(event);
+        m_deliveries.onEvent(event);
     }
 }
 
-std::optional<QByteArray> PastMoment::answer(const QString& node, const QByteArray& target) const
+std::optional<QByteArray> PastMoment::response(const QString& node, const QByteArray& target) const
 {
-    return m_history.answer(node.toStdString(), target.split('?').front().toStdString(), at());
+    return m_history.response(node.toStdString(), target.split('?').front().toStdString(), at());
 }
 
 } // namespace halab::app

@@ -24,15 +24,15 @@ public:
 
     Time at() const { return m_snapshot->now; }
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; }
-    const explain::Deliveries& deliveries() const { return m_deliveries; }
+    const explain::DeliveryTracker& deliveries() const { return m_deliveries; }
     /// Returns the node's latest response to GET `target` at this moment, or std::nullopt if none was recorded. Ignores
     /// the query string.
-    std::optional<QByteArray> answer(const QString& node, const QByteArray& target) const;
+    std::optional<QByteArray> response(const QString& node, const QByteArray& target) const;
 
 private:
     const ViewHistory& m_history;
     lab::SnapshotPtr m_snapshot;
-    explain::Deliveries m_deliveries;
+    explain::DeliveryTracker m_deliveries;
 };
 
 using PastMomentPtr = std::shared_ptr<const PastMoment>; ///< nullptr stands for the live view.

@@ -4,14 +4,14 @@
 
 namespace halab::app {
 
-void Playhead::setRun(Time start, Time begin, Time end)
+void Playhead::setRange(Time start, Time begin, Time end)
 {
-    if (start == m_start && begin == m_begin && end == m_end)
+    if (start == m_labStart && begin == m_rangeBegin && end == m_rangeEnd)
         return;
-    m_start = start;
-    m_begin = begin;
-    m_end = end;
-    Q_EMIT runChanged();
+    m_labStart = start;
+    m_rangeBegin = begin;
+    m_rangeEnd = end;
+    Q_EMIT rangeChanged();
     if (m_moment && *m_moment < begin) { // that part of the history has been evicted
         m_moment = begin;
         Q_EMIT moved();
@@ -22,32 +22,32 @@ void Playhead::clear()
 {
     const bool wasLive = isLive();
     m_moment.reset();
-    m_event = 0;
-    setRun(zeroTime, zeroTime, zeroTime);
+    m_selectedEvent = 0;
+    setRange(zeroTime, zeroTime, zeroTime);
     if (!wasLive)
         Q_EMIT moved();
 }
 
 void Playhead::goTo(Time moment, EventId event)
 {
-    if (moment >= m_end && !m_isOver)
+    if (moment >= m_rangeEnd && !m_isFinished)
         return goLive();
-    const auto wanted = std::max(std::min(moment, m_end), m_begin);
-    if (m_moment == wanted && m_event == event)
+    const auto clamped = std::max(std::min(moment, m_rangeEnd), m_rangeBegin);
+    if (m_moment == clamped && m_selectedEvent == event)
         return;
-    m_moment = wanted;
-    m_event = event;
+    m_moment = clamped;
+    m_selectedEvent = event;
     Q_EMIT moved();
 }
 
 void Playhead::goLive()
 {
-    if (m_isOver)
-        return goTo(m_end);
+    if (m_isFinished)
+        return goTo(m_rangeEnd);
     if (isLive())
         return;
     m_moment.reset();
-    m_event = 0;
+    m_selectedEvent = 0;
     Q_EMIT moved();
 }
 

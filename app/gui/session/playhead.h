@@ -19,23 +19,23 @@ public:
 
     /// Sets the viewable range, from `begin` to the growing `end`. `start` is the time at which the lab's clock
     /// started.
-    void setRun(Time start, Time begin, Time end);
+    void setRange(Time start, Time begin, Time end);
     void clear();
     /// Marks the run as finished, as a recording is. A finished run has no live view: even its last moment is in the
     /// past.
-    void setOver(bool over) { m_isOver = over; }
-    bool isOver() const { return m_isOver; }
+    void setFinished(bool finished) { m_isFinished = finished; }
+    bool isFinished() const { return m_isFinished; }
 
-    Time start() const { return m_start; }
+    Time labStart() const { return m_labStart; }
     /// Returns the earliest moment that can be shown.
-    Time begin() const { return m_begin; }
+    Time begin() const { return m_rangeBegin; }
     /// Returns the latest moment that can be shown.
-    Time end() const { return m_end; }
+    Time end() const { return m_rangeEnd; }
     bool isLive() const { return !m_moment; }
-    Time moment() const { return m_moment.value_or(m_end); }
+    Time moment() const { return m_moment.value_or(m_rangeEnd); }
 
     /// Returns the event that the user jumped to, or 0 if only a time was selected.
-    EventId chosenEvent() const { return m_event; }
+    EventId selectedEvent() const { return m_selectedEvent; }
 
     /// Moves to `moment`. At or after the end of an unfinished run, switches to the live view.
     void goTo(Time moment, EventId event = 0);
@@ -43,14 +43,14 @@ public:
 
 Q_SIGNALS:
     void moved();
-    void runChanged(); ///< Emitted when the viewable range changes.
+    void rangeChanged(); ///< Emitted when the viewable range changes.
 
 private:
-    Time m_start = zeroTime, m_begin = zeroTime, m_end = zeroTime;
+    Time m_labStart = zeroTime, m_rangeBegin = zeroTime, m_rangeEnd = zeroTime;
     /// The past moment being shown; std::nullopt in the live view.
     std::optional<Time> m_moment;
-    EventId m_event = 0;
-    bool m_isOver = false;
+    EventId m_selectedEvent = 0;
+    bool m_isFinished = false;
 };
 
 } // namespace halab::app

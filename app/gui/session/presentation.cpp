@@ -13,10 +13,10 @@ namespace halab::app {
 namespace {
 
 /// Longest wait of an event, in message travel times. Two covers a notification and the log entry that follows it.
-constexpr int messagesInARow = 2;
-constexpr std::chrono::milliseconds leeway{300};
+constexpr int chainedMessagesMax = 2;
+constexpr std::chrono::milliseconds waitTimeoutMargin{300};
 /// Events that arrive this soon after a pause began were already in progress, and are not user actions.
-constexpr std::chrono::milliseconds pauseSettles{500};
+constexpr std::chrono::milliseconds pauseSettleTime{500};
 
 /// Returns true for a successful scrape of one server by another. The topology view has no line for those, unless the
 /// step shows samples, in which case this returns false.
@@ -24,7 +24,7 @@ bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
 {
     const auto& steps = snapshot.guide.steps;
     const auto step = std::size_t(snapshot.guide.currentStep);
-    if (event.kind != kind::scrapeOk || (step < steps.size() && steps[step].picture.samples))
+    if (event.kind != kind::scrapeOk || (step < steps.size() && steps[step].topologyOptions.samples))
         return false;
     const auto target = std::ranges::find(snapshot.nodes, event.fieldText("to"), &lab::NodeView::name);
     // An application is represented by a target or a receiver.
@@ -32,149 +32,152 @@ bool isScrapeOfServer(const Event& event, const lab::Snapshot& snapshot)
         target->kind != lab::NodeKind::Receiver;
 }
 
-bool hasWeight(const MovingGlyph& glyph)
+bool isWorthReplaying(const MovingGlyph& glyph)
 {
     return glyph.layer != lab::LinkLayer::Scrape && glyph.glyph != Glyph::Membership;
 }
 
 } // namespace
 
-void Presentation::clear()
+void PresentationQueue::clear()
 {
     const double speed = m_speed;
-    *this = Presentation();
+    *this = PresentationQueue();
     setSpeed(speed);
 }
 
-void Presentation::setSpeed(double speed)
+void PresentationQueue::setSpeed(double speed)
 {
     m_speed = speed;
-    m_messages.setSpeed(speed);
+    m_animator.setSpeed(speed);
 }
 
-void Presentation::noteCauses(const std::vector<Event>& events)
+void PresentationQueue::trackCauses(const std::vector<Event>& events)
 {
     for (const auto& event : events) {
         EventId message = 0;
-        if (const auto sent = m_sent.find(event.cause);
-            sent != m_sent.end() && (sent->second.isPull || sent->second.from != event.node))
+        if (const auto sent = m_sentMessages.find(event.cause);
+            sent != m_sentMessages.end() && (sent->second.isPull || sent->second.from != event.node))
             message = event.cause;
-        else if (const auto known = m_broughtBy.find(event.cause); known != m_broughtBy.end())
+        else if (const auto known = m_causingMessage.find(event.cause); known != m_causingMessage.end())
             message = known->second;
         if (message != 0) {
-            m_broughtBy[event.id] = message;
-            if (auto& sent = m_sent[message]; !sent.isNews && !isChatter(event)) {
-                sent.isNews = true;
-                m_messages.markNews(message);
+            m_causingMessage[event.id] = message;
+            if (auto& sent = m_sentMessages[message]; !sent.hasEffect && !isChatter(event)) {
+                sent.hasEffect = true;
+                m_animator.markNews(message);
             }
         }
         if (const auto glyph = MessageAnimator::glyphOf(event); glyph && !glyph->to.isEmpty())
-            m_sent[event.id] = {.from = event.node, .at = event.at, .isPull = glyph->layer == lab::LinkLayer::Scrape};
+            m_sentMessages[event.id] = {
+                .from = event.node, .at = event.at, .isPull = glyph->layer == lab::LinkLayer::Scrape};
     }
 }
 
-bool Presentation::hasLanded(EventId message) const
+bool PresentationQueue::hasLanded(EventId message) const
 {
-    const auto sent = m_sent.find(message);
-    return message < m_landedBefore && (sent == m_sent.end() || sent->second.at < m_landedUntil);
+    const auto sent = m_sentMessages.find(message);
+    return message < m_landedBefore && (sent == m_sentMessages.end() || sent->second.at < m_landedUntil);
 }
 
-void Presentation::landBefore(EventId event, Time at)
+void PresentationQueue::landBefore(EventId event, Time at)
 {
     m_landedBefore = event;
     m_landedUntil = at;
-    m_messages.land([this](EventId message) { return hasLanded(message); });
+    m_animator.land([this](EventId message) { return hasLanded(message); });
 }
 
-void Presentation::addEvents(const lab::EventBatch& events, Clock::time_point now)
+void PresentationQueue::addEvents(const lab::EventBatch& events, Clock::time_point now)
 {
-    m_messages.advance(now);
-    forget();
-    noteCauses(*events);
+    m_animator.advance(now);
+    pruneLandedMessages();
+    trackCauses(*events);
     for (std::size_t i = 0; i < events->size(); ++i) {
-        m_isLanding = m_isLanding || isSomebodysDoing((*events)[i], now);
-        add({.place = ++m_place, .since = now, .batch = events, .index = i, .answer = {}}, now);
+        m_isDrainingQueue = m_isDrainingQueue || isUserActionDuringPause((*events)[i], now);
+        add({.sequence = ++m_lastSequence, .queuedAt = now, .batch = events, .index = i, .response = {}}, now);
     }
-    if (m_isLanding)
+    if (m_isDrainingQueue)
         landAll();
 }
 
-void Presentation::addAnswer(Answer answer, Clock::time_point now)
+void PresentationQueue::addResponse(PendingResponse response, Clock::time_point now)
 {
-    if (!isWaiting(answer.node)) {
-        m_ready.push_back({.place = ++m_place, .since = now, .batch = {}, .answer = std::move(answer)});
+    if (!hasQueuedEvents(response.node)) {
+        m_ready.push_back(
+            {.sequence = ++m_lastSequence, .queuedAt = now, .batch = {}, .response = std::move(response)});
         return;
     }
     // Keep only the newest and the oldest response. Without the oldest, none would ever be delivered at high speed.
     bool isFirst = true;
-    const auto isOvertaken = [&](const Item& item) {
-        return !item.batch && item.answer.question == answer.question && !std::exchange(isFirst, false);
+    const auto isSuperseded = [&](const Item& item) {
+        return !item.batch && item.response.coalescingKey == response.coalescingKey && !std::exchange(isFirst, false);
     };
-    if (!answer.question.empty())
-        std::erase_if(m_queue, isOvertaken);
-    m_queue.push_back({.place = ++m_place, .since = now, .batch = {}, .answer = std::move(answer)});
+    if (!response.coalescingKey.empty())
+        std::erase_if(m_queue, isSuperseded);
+    m_queue.push_back({.sequence = ++m_lastSequence, .queuedAt = now, .batch = {}, .response = std::move(response)});
 }
 
-void Presentation::dropAnswer(std::uint64_t number)
+void PresentationQueue::dropResponse(std::uint64_t requestId)
 {
-    std::erase_if(m_queue, [number](const Item& item) { return !item.batch && item.answer.number == number; });
+    std::erase_if(
+        m_queue, [requestId](const Item& item) { return !item.batch && item.response.requestId == requestId; });
 }
 
-void Presentation::add(Item item, Clock::time_point now)
+void PresentationQueue::add(Item item, Clock::time_point now)
 {
     if (m_queue.empty() && !mustWait(item, now))
-        return pass(item, now);
-    if (!isWaiting(item.event().node))
-        launch(item, now); // the sender is shown in its current state, so the message leaves now
-    count(item, 1);
+        return release(item, now);
+    if (!hasQueuedEvents(item.event().node))
+        startAnimation(item, now); // the sender is shown in its current state, so the message leaves now
+    adjustQueuedCount(item, 1);
     m_queue.push_back(std::move(item));
 }
 
-void Presentation::count(const Item& item, int by)
+void PresentationQueue::adjustQueuedCount(const Item& item, int delta)
 {
     if (!item.batch || isChatter(item.event()))
         return;
     const auto& node = item.event().node;
-    auto& waiting = m_waiting[node];
-    waiting += by;
+    auto& waiting = m_queuedEventCounts[node];
+    waiting += delta;
     if (waiting <= 0)
-        m_waiting.erase(node);
+        m_queuedEventCounts.erase(node);
 }
 
-bool Presentation::mustWait(const Item& item, Clock::time_point now) const
+bool PresentationQueue::mustWait(const Item& item, Clock::time_point now) const
 {
     if (!item.batch)
         return false;
-    const auto message = m_broughtBy.find(item.event().id);
-    if (message == m_broughtBy.end())
+    const auto message = m_causingMessage.find(item.event().id);
+    if (message == m_causingMessage.end())
         return false;
-    const auto sent = m_sent.find(message->second);
-    if (sent == m_sent.end() || !sent->second.isNews || !m_messages.isUnderWay(message->second))
+    const auto sent = m_sentMessages.find(message->second);
+    if (sent == m_sentMessages.end() || !sent->second.hasEffect || !m_animator.isUnderWay(message->second))
         return false;
-    const auto patience = messagesInARow * MessageAnimator::travelTime(m_speed) + leeway;
-    return m_isPaused || now - item.since < patience;
+    const auto timeout = chainedMessagesMax * MessageAnimator::travelTime(m_speed) + waitTimeoutMargin;
+    return m_isPaused || now - item.queuedAt < timeout;
 }
 
-void Presentation::launch(Item& item, Clock::time_point now)
+void PresentationQueue::startAnimation(Item& item, Clock::time_point now)
 {
     if (std::exchange(item.isLaunched, true))
         return;
     const auto& event = item.event();
-    const auto sent = m_sent.find(event.id);
-    if (sent == m_sent.end())
+    const auto sent = m_sentMessages.find(event.id);
+    if (sent == m_sentMessages.end())
         return;
-    if (!sent->second.isNews && !m_snapshots.empty() && isScrapeOfServer(event, *m_snapshots.back().second))
+    if (!sent->second.hasEffect && !m_snapshots.empty() && isScrapeOfServer(event, *m_snapshots.back().second))
         return;
     if (!hasLanded(event.id))
-        m_messages.add(event, now, sent->second.isNews || sent->second.isPull);
-    if (sent->second.isNews)
-        rememberMessage(event);
+        m_animator.add(event, now, sent->second.hasEffect || sent->second.isPull);
+    if (sent->second.hasEffect)
+        rememberForReplay(event);
 }
 
-void Presentation::rememberMessage(const Event& event)
+void PresentationQueue::rememberForReplay(const Event& event)
 {
     const auto glyph = MessageAnimator::glyphOf(event);
-    if (!glyph || !hasWeight(*glyph))
+    if (!glyph || !isWorthReplaying(*glyph))
         return;
     constexpr std::size_t receiversMax = 20;
     if (!m_lastMessages.empty() &&
@@ -183,75 +186,75 @@ void Presentation::rememberMessage(const Event& event)
     m_lastMessages.push_back(event);
 }
 
-void Presentation::pass(Item& item, Clock::time_point now)
+void PresentationQueue::release(Item& item, Clock::time_point now)
 {
     if (item.batch) {
-        launch(item, now);
+        startAnimation(item, now);
         if (item.event().kind == kind::stepStarted || item.event().kind == kind::labFinished)
-            m_stepSince = item.place;
+            m_stepSequence = item.sequence;
     }
     m_ready.push_back(std::move(item));
 }
 
-void Presentation::passWhatMay(Clock::time_point now)
+void PresentationQueue::releaseUnblocked(Clock::time_point now)
 {
     while (!m_queue.empty() && !mustWait(m_queue.front(), now)) {
         auto item = std::move(m_queue.front());
         m_queue.pop_front();
-        count(item, -1);
-        pass(item, now);
-        m_isStale = true;
+        adjustQueuedCount(item, -1);
+        release(item, now);
+        m_isSnapshotStale = true;
     }
     if (!m_queue.empty())
         return;
-    if (std::exchange(m_isLanding, false) && m_isPaused)
-        m_messages.hold(0);
+    if (std::exchange(m_isDrainingQueue, false) && m_isPaused)
+        m_animator.hold(0);
 }
 
-void Presentation::forget()
+void PresentationQueue::pruneLandedMessages()
 {
     const auto isEvent = [](const Item& item) { return item.batch != nullptr; };
     const auto first = std::find_if(m_queue.begin(), m_queue.end(), isEvent);
-    const auto hasPassed = [&](EventId id) { return first == m_queue.end() || id < first->event().id; };
+    const auto isReleased = [&](EventId id) { return first == m_queue.end() || id < first->event().id; };
     std::erase_if(
-        m_sent, [&](const auto& sent) { return hasPassed(sent.first) && !m_messages.isUnderWay(sent.first); });
-    std::erase_if(m_broughtBy, [this](const auto& brought) { return !m_sent.contains(brought.second); });
+        m_sentMessages, [&](const auto& sent) { return isReleased(sent.first) && !m_animator.isUnderWay(sent.first); });
+    std::erase_if(m_causingMessage, [this](const auto& entry) { return !m_sentMessages.contains(entry.second); });
 }
 
-void Presentation::addSnapshot(const lab::SnapshotPtr& snapshot)
+void PresentationQueue::addSnapshot(const lab::SnapshotPtr& snapshot)
 {
-    if (!m_snapshots.empty() && m_snapshots.back().first == m_place)
+    if (!m_snapshots.empty() && m_snapshots.back().first == m_lastSequence)
         m_snapshots.pop_back(); // nothing has happened in between
-    m_snapshots.emplace_back(m_place, snapshot);
-    m_isStale = true;
+    m_snapshots.emplace_back(m_lastSequence, snapshot);
+    m_isSnapshotStale = true;
 }
 
-Presentation::News Presentation::take(Clock::time_point now)
+PresentationQueue::Updates PresentationQueue::take(Clock::time_point now)
 {
-    m_messages.advance(now);
-    passWhatMay(now);
-    News out;
+    m_animator.advance(now);
+    releaseUnblocked(now);
+    Updates out;
     out.events = takeEvents();
     for (auto& item : m_ready) {
         if (!item.batch)
-            out.answers.push_back(std::move(item.answer.deliver));
+            out.responseCallbacks.push_back(std::move(item.response.deliver));
     }
     m_ready.clear();
-    if (std::exchange(m_isStale, false) && !m_snapshots.empty())
-        out.snapshot = compose();
+    if (std::exchange(m_isSnapshotStale, false) && !m_snapshots.empty())
+        out.snapshot = composeSnapshot();
     return out;
 }
 
-lab::EventBatch Presentation::takeEvents()
+lab::EventBatch PresentationQueue::takeEvents()
 {
     const auto isEvent = [](const Item& item) { return item.batch != nullptr; };
     const auto first = std::find_if(m_ready.begin(), m_ready.end(), isEvent);
     if (first == m_ready.end())
         return nullptr;
-    const auto isOfFirst = [&](const Item& item) { return item.batch == first->batch; };
-    if (std::size_t(std::count_if(m_ready.begin(), m_ready.end(), isOfFirst)) == first->batch->size() &&
+    const auto isInFirstBatch = [&](const Item& item) { return item.batch == first->batch; };
+    if (std::size_t(std::count_if(m_ready.begin(), m_ready.end(), isInFirstBatch)) == first->batch->size() &&
         std::count_if(m_ready.begin(), m_ready.end(), isEvent) ==
-            std::count_if(m_ready.begin(), m_ready.end(), isOfFirst))
+            std::count_if(m_ready.begin(), m_ready.end(), isInFirstBatch))
         return first->batch; // exactly one complete batch, so no copy is needed
     std::vector<Event> events;
     for (const auto& item : m_ready) {
@@ -261,32 +264,33 @@ lab::EventBatch Presentation::takeEvents()
     return std::make_shared<const std::vector<Event>>(std::move(events));
 }
 
-lab::SnapshotPtr Presentation::before(Place place) const
+lab::SnapshotPtr PresentationQueue::snapshotBefore(Sequence sequence) const
 {
     const auto later =
-        std::find_if(m_snapshots.begin(), m_snapshots.end(), [place](const auto& s) { return s.first >= place; });
+        std::find_if(m_snapshots.begin(), m_snapshots.end(), [sequence](const auto& s) { return s.first >= sequence; });
     return later == m_snapshots.begin() ? later->second : std::prev(later)->second;
 }
 
 /// A single snapshot may contain both that step and the effects of in-flight messages. It must be used anyway, because
 /// no other snapshot follows during a pause.
-lab::SnapshotPtr Presentation::guideBefore(Place place) const
+lab::SnapshotPtr PresentationQueue::guideSnapshotBefore(Sequence sequence) const
 {
-    const auto knowing =
-        std::find_if(m_snapshots.begin(), m_snapshots.end(), [this](const auto& s) { return s.first >= m_stepSince; });
-    return knowing == m_snapshots.end() || knowing->first < place ? before(place) : knowing->second;
+    const auto firstWithStep = std::find_if(
+        m_snapshots.begin(), m_snapshots.end(), [this](const auto& s) { return s.first >= m_stepSequence; });
+    return firstWithStep == m_snapshots.end() || firstWithStep->first < sequence ? snapshotBefore(sequence)
+                                                                                 : firstWithStep->second;
 }
 
-lab::SnapshotPtr Presentation::compose()
+lab::SnapshotPtr PresentationQueue::composeSnapshot()
 {
     auto newest = m_snapshots.back().second;
-    std::map<std::string, Place> waiting; // first queued event of each node
-    Place first = 0;
+    std::map<std::string, Sequence> waiting; // first queued event of each node
+    Sequence first = 0;
     for (const auto& item : m_queue) {
         if (!item.batch || isChatter(item.event()))
             continue;
-        waiting.emplace(item.event().node, item.place);
-        first = first == 0 ? item.place : first;
+        waiting.emplace(item.event().node, item.sequence);
+        first = first == 0 ? item.sequence : first;
     }
     if (first == 0) {
         m_snapshots.erase(m_snapshots.begin(), std::prev(m_snapshots.end()));
@@ -295,67 +299,67 @@ lab::SnapshotPtr Presentation::compose()
     while (m_snapshots.size() > 1 && m_snapshots[1].first < first)
         m_snapshots.pop_front();
     auto out = *newest;
-    out.guide = guideBefore(first)->guide;
+    out.guide = guideSnapshotBefore(first)->guide;
     for (auto& node : out.nodes) {
         const auto held = waiting.find(node.name);
         if (held == waiting.end())
             continue;
-        const auto shown = before(held->second);
-        const auto known =
+        const auto shown = snapshotBefore(held->second);
+        const auto earlierNode =
             std::find_if(shown->nodes.begin(), shown->nodes.end(), [&](const auto& n) { return n.name == node.name; });
-        if (known != shown->nodes.end())
-            node = *known;
-        const auto isOfNode = [&](const lab::AnswerView& answer) { return answer.node == held->first; };
-        std::erase_if(out.answers, isOfNode);
-        std::ranges::copy_if(shown->answers, std::back_inserter(out.answers), isOfNode);
+        if (earlierNode != shown->nodes.end())
+            node = *earlierNode;
+        const auto isOfNode = [&](const lab::ResponseView& response) { return response.node == held->first; };
+        std::erase_if(out.responses, isOfNode);
+        std::ranges::copy_if(shown->responses, std::back_inserter(out.responses), isOfNode);
     }
     return std::make_shared<const lab::Snapshot>(std::move(out));
 }
 
-void Presentation::pause(Clock::time_point now, qreal atLeast)
+void PresentationQueue::pause(Clock::time_point now, qreal minProgress)
 {
-    m_messages.advance(now);
+    m_animator.advance(now);
     if (!m_isPaused)
         m_pausedAt = now;
     m_isPaused = true;
-    m_messages.hold(atLeast);
+    m_animator.hold(minProgress);
 }
 
-void Presentation::goOn(Clock::time_point now)
+void PresentationQueue::resume(Clock::time_point now)
 {
-    m_messages.advance(now);
-    m_isPaused = m_isLanding = false;
-    m_messages.goOn();
+    m_animator.advance(now);
+    m_isPaused = m_isDrainingQueue = false;
+    m_animator.goOn();
     for (auto& item : m_queue)
-        item.since = now;
+        item.queuedAt = now;
 }
 
-void Presentation::landAll()
+void PresentationQueue::landAll()
 {
-    m_isLanding = isBehind();
-    if (m_isLanding)
-        m_messages.goOn();
+    m_isDrainingQueue = hasDelayedUpdates();
+    if (m_isDrainingQueue)
+        m_animator.goOn();
 }
 
-bool Presentation::isSomebodysDoing(const Event& event, Clock::time_point now) const
+bool PresentationQueue::isUserActionDuringPause(const Event& event, Clock::time_point now) const
 {
     static constexpr std::array<std::string_view, 4> consequences{
         kind::checkChanged, kind::stepPassed, kind::stepStarted, kind::labFinished};
     const bool isConsequence = std::find(consequences.begin(), consequences.end(), event.kind) != consequences.end();
-    if (!m_isPaused || now - m_pausedAt < pauseSettles || isConsequence || isChatter(event))
+    if (!m_isPaused || now - m_pausedAt < pauseSettleTime || isConsequence || isChatter(event))
         return false;
     if (event.kind != kind::uiOpened)
         return true;
     // e.g. "alertmanager-1/silences"; opening a page asks for its current state
-    const auto what = event.fieldText("what");
-    return isWaiting(what.substr(0, what.find('/')));
+    const auto openedPage = event.fieldText("what");
+    return hasQueuedEvents(openedPage.substr(0, openedPage.find('/')));
 }
 
-bool Presentation::showAgain(Clock::time_point now)
+bool PresentationQueue::replayLastMessage(Clock::time_point now)
 {
     for (const auto& message : m_lastMessages)
-        m_messages.addAgain(message, now);
-    return hasMessage();
+        m_animator.addAgain(message, now);
+    return hasMessageToReplay();
 }
 
 } // namespace halab::app

@@ -27,125 +27,126 @@
 namespace halab::app {
 
 /// Delays events, snapshots and API responses until the animated messages that caused them have arrived.
-class Presentation {
+class PresentationQueue {
 public:
     using Clock = MessageAnimator::Clock;
 
     /// A node's API response, which is held back so that it reveals nothing that the topology view does not show yet.
-    struct Answer {
-        std::uint64_t number = 0;
+    struct PendingResponse {
+        std::uint64_t requestId = 0;
         std::string node;
         /// A newer response replaces a queued one with the same key. If empty, the response is never replaced.
-        std::string question;
+        std::string coalescingKey;
         /// Passes the response to its requester.
         std::function<void()> deliver;
     };
 
     /// The updates that are ready for the views.
-    struct News {
+    struct Updates {
         lab::EventBatch events; ///< nullptr if there are no new events.
         lab::SnapshotPtr snapshot; ///< nullptr if unchanged.
-        std::vector<std::function<void()>> answers;
+        std::vector<std::function<void()>> responseCallbacks;
     };
 
     void clear();
     void addEvents(const lab::EventBatch& events, Clock::time_point now);
     void addSnapshot(const lab::SnapshotPtr& snapshot);
-    void addAnswer(Answer answer, Clock::time_point now);
-    void dropAnswer(std::uint64_t number);
+    void addResponse(PendingResponse response, Clock::time_point now);
+    void dropResponse(std::uint64_t requestId);
     /// Advances the animations to `now` and returns the updates released since the last call.
-    News take(Clock::time_point now);
+    Updates take(Clock::time_point now);
 
     void setSpeed(double speed);
     /// Freezes in-flight messages once they reach `minProgress` (0 to 1). Their effects stay queued until resume(),
     /// landAll() or a user action, because nothing should happen on its own during a pause.
-    void pause(Clock::time_point now, qreal atLeast = 0);
-    void goOn(Clock::time_point now);
+    void pause(Clock::time_point now, qreal minProgress = 0);
+    void resume(Clock::time_point now);
     bool isPaused() const { return m_isPaused; }
     /// Treats messages sent before both `event` and lab time `at` as having arrived. Used after a jump in time.
     void landBefore(EventId event, Time at);
     /// Lets the in-flight messages arrive without ending the pause.
     void landAll();
     /// Returns true if updates are waiting for an in-flight message.
-    bool isBehind() const { return !m_queue.empty(); }
+    bool hasDelayedUpdates() const { return !m_queue.empty(); }
 
     /// Replays the last significant message in slow motion. Returns false if there is none.
-    bool showAgain(Clock::time_point now);
-    bool hasMessage() const { return !m_lastMessages.empty(); }
+    bool replayLastMessage(Clock::time_point now);
+    bool hasMessageToReplay() const { return !m_lastMessages.empty(); }
 
-    const MessageAnimator& messages() const { return m_messages; }
+    const MessageAnimator& animator() const { return m_animator; }
 
 private:
-    using Place = std::uint64_t; ///< Position of an event or response in order of arrival.
+    using Sequence = std::uint64_t; ///< Position of an event or response in order of arrival.
 
     /// A queued event or API response.
     struct Item {
-        Place place = 0;
-        Clock::time_point since;
+        Sequence sequence = 0;
+        Clock::time_point queuedAt;
         lab::EventBatch batch; ///< The batch that holds the event; nullptr if the item is a response.
         /// Index of the event in `batch`.
         std::size_t index = 0;
         /// Whether startAnimation() has handled this item.
         bool isLaunched = false;
-        Answer answer;
+        PendingResponse response;
 
         const Event& event() const { return (*batch)[index]; }
     };
-    struct Sent {
+    struct SentMessage {
         std::string from;
         Time at = zeroTime; ///< Lab time at which it was sent.
         bool isPull = false; ///< The message affects its sender, as a scrape does.
         /// The message caused at least one non-routine event.
-        bool isNews = false;
+        bool hasEffect = false;
     };
 
     /// Records which message caused each event, and which messages had an effect.
-    void noteCauses(const std::vector<Event>& events);
+    void trackCauses(const std::vector<Event>& events);
     /// Releases an event immediately if nothing blocks it, and otherwise queues it.
     void add(Item item, Clock::time_point now);
     /// Returns true if the message that caused `item` is still in flight and the item has not timed out.
     bool mustWait(const Item& item, Clock::time_point now) const;
     /// Returns true if the last landBefore() call covers `message`.
     bool hasLanded(EventId message) const;
-    void launch(Item& item, Clock::time_point now);
-    void rememberMessage(const Event& event);
+    void startAnimation(Item& item, Clock::time_point now);
+    void rememberForReplay(const Event& event);
     /// Moves `item` to m_ready and starts its animation, if it has one.
-    void pass(Item& item, Clock::time_point now);
-    void passWhatMay(Clock::time_point now);
-    bool isWaiting(const std::string& node) const { return m_waiting.contains(node); }
-    bool isSomebodysDoing(const Event& event, Clock::time_point now) const;
-    void count(const Item& item, int by);
+    void release(Item& item, Clock::time_point now);
+    void releaseUnblocked(Clock::time_point now);
+    bool hasQueuedEvents(const std::string& node) const { return m_queuedEventCounts.contains(node); }
+    bool isUserActionDuringPause(const Event& event, Clock::time_point now) const;
+    void adjustQueuedCount(const Item& item, int delta);
     /// Removes the records of messages that have arrived, and of the events that they caused.
-    void forget();
+    void pruneLandedMessages();
     /// Returns the events in m_ready as one batch, or nullptr if there are none.
     lab::EventBatch takeEvents();
     /// Returns the newest snapshot, with the guide and the nodes that have queued events rolled back to their earlier
     /// state.
-    lab::SnapshotPtr compose();
+    lab::SnapshotPtr composeSnapshot();
     /// Returns the newest snapshot taken before item `sequence`, or the oldest snapshot if there is none.
-    lab::SnapshotPtr before(Place place) const;
+    lab::SnapshotPtr snapshotBefore(Sequence sequence) const;
     /// Works like snapshotBefore(), but does not go back beyond the step that the views already know about.
-    lab::SnapshotPtr guideBefore(Place place) const;
+    lab::SnapshotPtr guideSnapshotBefore(Sequence sequence) const;
 
-    MessageAnimator m_messages;
+    MessageAnimator m_animator;
     std::deque<Item> m_queue;
     std::vector<Item> m_ready; ///< Released items that take() has not returned yet.
-    std::map<std::string, int> m_waiting; ///< Number of queued non-routine events by node name.
+    std::map<std::string, int> m_queuedEventCounts; ///< Number of queued non-routine events by node name.
     /// Snapshots, each with the sequence number of the last item that preceded it.
-    std::deque<std::pair<Place, lab::SnapshotPtr>> m_snapshots;
-    std::unordered_map<EventId, Sent> m_sent; ///< Keyed by the ID of the send event.
+    std::deque<std::pair<Sequence, lab::SnapshotPtr>> m_snapshots;
+    std::unordered_map<EventId, SentMessage> m_sentMessages; ///< Keyed by the ID of the send event.
     /// Maps an event to the message that caused it, directly or indirectly.
-    std::unordered_map<EventId, EventId> m_broughtBy;
+    std::unordered_map<EventId, EventId> m_causingMessage;
     std::vector<Event> m_lastMessages; ///< The send events for replayLastMessage(). All have the same cause.
-    Place m_place = 0;
-    Place m_stepSince = 0; ///< Sequence number of the last released event that started a step or finished the lab.
+    Sequence m_lastSequence = 0;
+    /// Sequence number of the last released event that started a step or finished the lab.
+    Sequence m_stepSequence = 0;
     double m_speed = 1;
     /// The event passed to the last landBefore() call.
     EventId m_landedBefore = 0;
     /// The lab time passed to the last landBefore() call.
     Time m_landedUntil = zeroTime;
     Clock::time_point m_pausedAt;
-    bool m_isPaused = false, m_isLanding = false, m_isStale = false;
+    bool m_isPaused = false, m_isDrainingQueue = false, m_isSnapshotStale = false;
 };
 
 } // namespace halab::app

@@ -6,7 +6,7 @@
 
 namespace halab::app {
 
-QString whyReadOnly(const lab::Snapshot& snapshot)
+QString readOnlyReason(const lab::Snapshot& snapshot)
 {
     return snapshot.runtime == running::watchedRuntime
         ? QCoreApplication::translate("ReadOnly", "HA Lab only reads from running servers")

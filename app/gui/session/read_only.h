@@ -10,6 +10,6 @@ namespace halab::app {
 
 /// Returns the user-visible reason why nothing can be changed if `snapshot` shows live servers, which HA Lab only
 /// watches. Returns an empty string for a lab, although a lab's past is read-only too.
-QString whyReadOnly(const lab::Snapshot& snapshot);
+QString readOnlyReason(const lab::Snapshot& snapshot);
 
 } // namespace halab::app

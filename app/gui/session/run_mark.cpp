@@ -14,25 +14,25 @@ namespace {
 
 using MarkKind = RunMark::Kind;
 
-struct MarkLook {
+struct MarkStyle {
     MarkKind kind;
-    RunMark::Picture picture;
-    const char* meaning = "";
+    RunMark::Icon icon;
+    const char* colorName = "";
 };
 
 /// Returns the mark style for each kind of story block. Waits and an Alertmanager's sends have no mark, only their
 /// outcomes do.
-const std::map<lab::StoryBlock::Kind, MarkLook>& markLooks()
+const std::map<lab::StoryBlock::Kind, MarkStyle>& markStyles()
 {
     using enum lab::StoryBlock::Kind;
-    static const std::map<lab::StoryBlock::Kind, MarkLook> all{
+    static const std::map<lab::StoryBlock::Kind, MarkStyle> styles{
         {Stopped, {MarkKind::Fault, Symbol::Stop}},
         {Killed, {MarkKind::Fault, Symbol::Cross, "alert"}},
         {Paused, {MarkKind::Fault, Symbol::Pause}},
-        {Back, {MarkKind::Fault, Symbol::Play, "ok"}},
+        {Started, {MarkKind::Fault, Symbol::Play, "ok"}},
         {Failed, {MarkKind::Fault, Symbol::Cross, "alert"}},
         {Changed, {MarkKind::Fault, Symbol::Reset}},
-        {Skewed, {MarkKind::Fault, Symbol::Clock}},
+        {ClockSkewed, {MarkKind::Fault, Symbol::Clock}},
         {Link, {MarkKind::Fault, Symbol::TornLink, "alert"}},
         {LostPeer, {MarkKind::Fault, Glyph::Membership}},
         {Firing, {MarkKind::Alert, Glyph::AlertFiring}},
@@ -41,19 +41,19 @@ const std::map<lab::StoryBlock::Kind, MarkLook>& markLooks()
         {Received, {MarkKind::Notification, Glyph::NotificationFiring}},
         {NotSent, {MarkKind::Decision, Glyph::LogEntry}},
     };
-    return all;
+    return styles;
 }
 
-RunMark::Picture markPicture(const Event& event, const MarkLook& look)
+RunMark::Icon runMarkIcon(const Event& event, const MarkStyle& style)
 {
-    if (look.kind == MarkKind::Notification && event.fieldText("status") == "resolved")
+    if (style.kind == MarkKind::Notification && event.fieldText("status") == "resolved")
         return Glyph::NotificationResolved;
-    if (look.kind == MarkKind::Decision && event.reason != reason::deduplicated)
+    if (style.kind == MarkKind::Decision && event.reason != reason::deduplicated)
         return Symbol::Cross;
-    return look.picture;
+    return style.icon;
 }
 
-QString identityOf(const Event& event)
+QString comparisonKeyOf(const Event& event)
 {
     auto out = event.node + '\n' + event.kind + '\n' + event.reason;
     for (const char* field : {"group", "receiver", "integration", "id", "state"})
@@ -68,30 +68,30 @@ std::optional<RunMark> runMarkOf(const Event& event)
     if (event.kind == kind::stepStarted)
         return RunMark{.event = event.id,
             .at = event.at,
-            .picture = {},
-            .meaning = {},
-            .text = shownLine(event.fieldText("step"))};
+            .icon = {},
+            .colorName = {},
+            .text = sanitizeLine(event.fieldText("step"))};
     const auto kind = lab::storyKindOf(event);
-    const auto found = kind ? markLooks().find(*kind) : markLooks().end();
-    if (found == markLooks().end())
+    const auto found = kind ? markStyles().find(*kind) : markStyles().end();
+    if (found == markStyles().end())
         return std::nullopt;
     return RunMark{.kind = found->second.kind,
         .event = event.id,
         .at = event.at,
-        .picture = markPicture(event, found->second),
-        .meaning = QString::fromLatin1(found->second.meaning),
-        .text = shownLine(eventWithNode(event)),
-        .identity = identityOf(event),
+        .icon = runMarkIcon(event, found->second),
+        .colorName = QString::fromLatin1(found->second.colorName),
+        .text = sanitizeLine(eventWithNode(event)),
+        .comparisonKey = comparisonKeyOf(event),
         .isResolved = event.fieldText("status") == "resolved"};
 }
 
 void drawRunMark(QPainter& painter, const QPointF& at, qreal size, const RunMark& mark)
 {
-    if (const auto* glyph = std::get_if<Glyph>(&mark.picture))
+    if (const auto* glyph = std::get_if<Glyph>(&mark.icon))
         drawGlyph(painter, at, *glyph == Glyph::Membership ? size * 1.5 : size, *glyph);
-    else if (const auto* symbol = std::get_if<Symbol>(&mark.picture))
+    else if (const auto* symbol = std::get_if<Symbol>(&mark.icon))
         drawSymbol(painter, QRectF(at.x() - size * 0.6, at.y() - size * 0.6, size * 1.2, size * 1.2), *symbol,
-            Theme::instance().meaning(mark.meaning));
+            Theme::instance().meaning(mark.colorName));
 }
 
 } // namespace halab::app

@@ -17,17 +17,17 @@ struct RunMark {
     /// The category of the event, in ascending priority. Of overlapping marks, the one with the highest priority is
     /// drawn.
     enum class Kind { Decision, Silence, Alert, Fault, Notification, Step };
-    using Picture = std::variant<std::monostate, Glyph, Symbol>; ///< std::monostate for a step, which has no icon.
+    using Icon = std::variant<std::monostate, Glyph, Symbol>; ///< std::monostate for a step, which has no icon.
 
     Kind kind = Kind::Step;
     EventId event = 0;
     Time at = zeroTime;
-    Picture picture;
-    QString meaning; ///< Name of the semantic Theme colour in which a Symbol icon is drawn.
+    Icon icon;
+    QString colorName; ///< Name of the semantic Theme colour in which a Symbol icon is drawn.
     QString text; ///< One-line description, or the step's ID for Kind::Step.
     /// Language-independent key for comparing runs, set only if the event carries its own text. That text cannot be
     /// compared, because a recording may use older wording.
-    QString identity{};
+    QString comparisonKey{};
     bool isResolved = false; ///< True for a resolved notification.
 };
 

@@ -26,10 +26,10 @@ public:
     /// Real time between a change and its detection by polling the node. A change is backdated to its node's event
     /// within this period, so that the moment of an event shows its effect. If there is no such event, it is backdated
     /// by the full period.
-    static constexpr std::chrono::milliseconds noticedAfter{150};
+    static constexpr std::chrono::milliseconds detectionDelay{150};
 
     /// Records the times of `events` for backdating. Call it before adding the snapshots that show their effects.
-    void note(const std::vector<Event>& events);
+    void recordEventTimes(const std::vector<Event>& events);
     void add(const lab::Snapshot& snapshot);
     void clear() { *this = {}; }
 
@@ -39,7 +39,7 @@ public:
     /// Returns the nodes, links, machines and clock at `moment`. The guide is not recorded and stays empty.
     lab::SnapshotPtr at(Time moment) const;
     /// Returns the node's latest response to GET `path` at `moment`, or std::nullopt if there is none.
-    std::optional<QByteArray> answer(const std::string& node, const std::string& path, Time moment) const;
+    std::optional<QByteArray> response(const std::string& node, const std::string& path, Time moment) const;
 
     /// Returns the approximate memory usage.
     std::size_t bytes() const { return m_bytes; }
@@ -49,29 +49,29 @@ private:
     template <class Value> using Track = std::deque<std::pair<Time, std::optional<Value>>>;
     /// Source node, destination node and layer.
     using LinkKey = std::tuple<std::string, std::string, lab::LinkLayer>;
-    struct Answers {
-        std::shared_ptr<const std::string> last;
+    struct ResponseHistory {
+        std::shared_ptr<const std::string> latestBody;
         Track<QByteArray> track; ///< Response bodies, compressed with qCompress().
     };
 
     /// Appends `value` to `track` unless it equals the last value.
     template <class Value> void append(Track<Value>& track, Time at, std::optional<Value> value);
-    template <class Value> void forgetBefore(Track<Value>& track, Time moment);
-    void addAnswers(const lab::Snapshot& snapshot, Duration lag);
+    template <class Value> void evictBefore(Track<Value>& track, Time moment);
+    void addResponses(const lab::Snapshot& snapshot, Duration lag);
     /// Estimates when the latest change of the node or link `name` happened. See detectionDelay.
     template <class Value>
-    Time dateOf(const std::string& whose, const Track<Value>& track, Time seen, Duration lag) const;
-    void makeRoom();
+    Time estimateChangeTime(const std::string& name, const Track<Value>& track, Time detectedAt, Duration lag) const;
+    void enforceMemoryLimit();
 
-    lab::Snapshot m_frame; ///< The fields that are constant throughout the run.
+    lab::Snapshot m_baseSnapshot; ///< The fields that are constant throughout the run.
     std::deque<std::pair<std::string, Track<lab::NodeView>>> m_nodes; ///< Node states by name, in the lab's node order.
     std::deque<std::pair<LinkKey, Track<lab::LinkView>>> m_links;
     /// History of the machines and zones.
     Track<lab::SiteView> m_site;
-    std::map<std::pair<std::string, std::string>, Answers> m_answers; ///< Keyed by node name and path.
+    std::map<std::pair<std::string, std::string>, ResponseHistory> m_responses; ///< Keyed by node name and path.
     Time m_begin = zeroTime, m_end = zeroTime;
     /// Times of the recent events that changed each node or link.
-    std::map<std::string, std::deque<Time>, std::less<>> m_told;
+    std::map<std::string, std::deque<Time>, std::less<>> m_eventTimes;
     std::size_t m_bytes = 0;
 };
 

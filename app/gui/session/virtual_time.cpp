@@ -6,22 +6,23 @@ namespace halab::app {
 
 namespace {
 
-constexpr int everyMs = 10;
+constexpr int tickIntervalMs = 10;
 /// Real time beyond this between two ticks is not caught up, so a busy machine slows the lab down.
-constexpr qint64 gapMaxMs = 100;
-constexpr qint64 workMs = 12; ///< Real time spent per tick, limited so that requests are served in between.
-constexpr auto stretch = std::chrono::milliseconds{100}; ///< Lab time simulated between two checks of the real clock.
-constexpr auto waitsMax = std::chrono::minutes{30};
-constexpr auto answerMax = std::chrono::milliseconds{20};
+constexpr qint64 tickGapMaxMs = 100;
+constexpr qint64 fastForwardSliceMs = 12; ///< Real time spent per tick, limited so that requests are served in between.
+/// Lab time simulated between two checks of the real clock.
+constexpr auto fastForwardStep = std::chrono::milliseconds{100};
+constexpr auto eventWaitTimeout = std::chrono::minutes{30};
+constexpr auto responseWaitMax = std::chrono::milliseconds{20};
 
 /// Calls World::runUntil(), but returns after 500 ms of real time. Otherwise nanosecond timers would block the thread
 /// indefinitely.
-void runAWhile(World& world, Duration limit, const std::function<bool()>& isDone = {})
+void runWithRealTimeLimit(World& world, Duration limit, const std::function<bool()>& isDone = {})
 {
-    constexpr qint64 atOnceMaxMs = 500;
-    QElapsedTimer work;
-    work.start();
-    world.runUntil([&] { return (isDone && isDone()) || work.elapsed() > atOnceMaxMs; }, limit);
+    constexpr qint64 realTimeLimitMs = 500;
+    QElapsedTimer stopwatch;
+    stopwatch.start();
+    world.runUntil([&] { return (isDone && isDone()) || stopwatch.elapsed() > realTimeLimitMs; }, limit);
 }
 
 } // namespace
@@ -31,8 +32,8 @@ VirtualTime::VirtualTime(QObject* parent)
     , m_timer(this)
 {
     m_timer.setTimerType(Qt::PreciseTimer);
-    m_timer.setInterval(everyMs);
-    connect(&m_timer, &QTimer::timeout, this, &VirtualTime::pass);
+    m_timer.setInterval(tickIntervalMs);
+    connect(&m_timer, &QTimer::timeout, this, &VirtualTime::tick);
 }
 
 void VirtualTime::begin(lab::Session& session)
@@ -41,7 +42,7 @@ void VirtualTime::begin(lab::Session& session)
     if (session.world().kind() != "simulated")
         return;
     m_session = &session;
-    m_sinceLast.start();
+    m_sinceLastTick.start();
     m_timer.start();
 }
 
@@ -49,53 +50,53 @@ void VirtualTime::end()
 {
     m_timer.stop();
     m_session = nullptr;
-    m_isWaiting = m_isHurrying = false;
+    m_isAwaitingEvent = m_isFastForwarding = false;
 }
 
 void VirtualTime::setUntil(lab::RunUntil until)
 {
-    m_isWaiting = until != lab::RunUntil::Nothing;
+    m_isAwaitingEvent = until != lab::RunUntil::Nothing;
     if (m_session)
-        m_waitsSince = m_session->world().now();
+        m_waitStart = m_session->world().now();
 }
 
-void VirtualTime::setHurrying(bool on) { m_isHurrying = on; }
+void VirtualTime::setFastForward(bool on) { m_isFastForwarding = on; }
 
-void VirtualTime::pass()
+void VirtualTime::tick()
 {
-    const auto gap = std::min(m_sinceLast.restart(), gapMaxMs);
+    const auto gap = std::min(m_sinceLastTick.restart(), tickGapMaxMs);
     auto& world = m_session->world();
     if (world.speed() <= 0)
         return;
-    if (m_isWaiting || m_isHurrying)
-        return hurry();
+    if (m_isAwaitingEvent || m_isFastForwarding)
+        return fastForward();
     const auto passed = std::chrono::duration<double, std::milli>(double(gap) * world.speed());
-    runAWhile(world, std::chrono::duration_cast<Duration>(passed));
+    runWithRealTimeLimit(world, std::chrono::duration_cast<Duration>(passed));
 }
 
-void VirtualTime::hurry()
+void VirtualTime::fastForward()
 {
     auto& world = m_session->world();
-    QElapsedTimer work;
-    work.start();
-    while (work.elapsed() < workMs && world.speed() > 0)
-        runAWhile(world, stretch);
+    QElapsedTimer stopwatch;
+    stopwatch.start();
+    while (stopwatch.elapsed() < fastForwardSliceMs && world.speed() > 0)
+        runWithRealTimeLimit(world, fastForwardStep);
     if (world.speed() <= 0)
-        m_isWaiting = false; // the awaited event has occurred
-    else if (m_isWaiting && world.now() - m_waitsSince > waitsMax) {
-        m_isWaiting = false;
+        m_isAwaitingEvent = false; // the awaited event has occurred
+    else if (m_isAwaitingEvent && world.now() - m_waitStart > eventWaitTimeout) {
+        m_isAwaitingEvent = false;
         m_session->run(0, lab::RunUntil::Nothing);
-        Q_EMIT waitedInVain();
+        Q_EMIT waitTimedOut();
     }
 }
 
-void VirtualTime::letAnswer(const std::function<bool()>& isAnswered)
+void VirtualTime::advanceUntilResponse(const std::function<bool()>& hasResponse)
 {
     if (!m_session || m_session->world().speed() > 0)
         return;
     auto& world = m_session->world();
     world.setSpeed(1);
-    runAWhile(world, answerMax, isAnswered);
+    runWithRealTimeLimit(world, responseWaitMax, hasResponse);
     world.setSpeed(0);
 }
 

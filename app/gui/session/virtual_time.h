@@ -28,23 +28,23 @@ public:
     /// value.
     void setUntil(lab::RunUntil until);
     /// Runs at maximum speed while `on`. Used when the finished steps of a resumed lab are replayed.
-    void setHurrying(bool on);
+    void setFastForward(bool on);
     /// If the lab is paused, advances its time just enough for a pending request to get its response.
-    void letAnswer(const std::function<bool()>& isAnswered);
+    void advanceUntilResponse(const std::function<bool()>& hasResponse);
 
 Q_SIGNALS:
     /// Emitted if the awaited event has not occurred within 30 minutes of lab time. The lab is then paused.
-    void waitedInVain();
+    void waitTimedOut();
 
 private:
-    void pass();
-    void hurry();
+    void tick();
+    void fastForward();
 
     lab::Session* m_session = nullptr;
     QTimer m_timer;
-    QElapsedTimer m_sinceLast;
-    bool m_isWaiting = false, m_isHurrying = false;
-    Time m_waitsSince = zeroTime;
+    QElapsedTimer m_sinceLastTick;
+    bool m_isAwaitingEvent = false, m_isFastForwarding = false;
+    Time m_waitStart = zeroTime;
 };
 
 } // namespace halab::app

@@ -9,16 +9,16 @@ namespace halab::app {
 
 namespace {
 
-const std::array<std::pair<Reach, QString>, 3>& words()
+const std::array<std::pair<Reach, QString>, 3>& reachSettingValues()
 {
-    static const std::array<std::pair<Reach, QString>, 3> all{{{Reach::Lab, QStringLiteral("lab")},
+    static const std::array<std::pair<Reach, QString>, 3> values{{{Reach::Lab, QStringLiteral("lab")},
         {Reach::Loopback, QStringLiteral("loopback")}, {Reach::All, QStringLiteral("all")}}};
-    return all;
+    return values;
 }
 
 } // namespace
 
-Agreement::Agreement(const lab::Exercise& exercise)
+LabConsent::LabConsent(const lab::Exercise& exercise)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
     const auto add = [&](const std::string& text) {
@@ -37,18 +37,18 @@ Agreement::Agreement(const lab::Exercise& exercise)
     m_digest = QString::fromLatin1(hash.result().toHex());
 }
 
-std::optional<Reach> Agreement::remembered() const
+std::optional<Reach> LabConsent::load() const
 {
-    const auto kept = QSettings().value(QStringLiteral("agreed/") + m_digest).toString();
-    for (const auto& [reach, word] : words())
-        if (kept == word)
+    const auto stored = QSettings().value(QStringLiteral("agreed/") + m_digest).toString();
+    for (const auto& [reach, value] : reachSettingValues())
+        if (stored == value)
             return reach;
     return std::nullopt;
 }
 
-void Agreement::remember(Reach reach) const
+void LabConsent::save(Reach reach) const
 {
-    QSettings().setValue(QStringLiteral("agreed/") + m_digest, words().at(std::size_t(reach)).second);
+    QSettings().setValue(QStringLiteral("agreed/") + m_digest, reachSettingValues().at(std::size_t(reach)).second);
 }
 
 } // namespace halab::app

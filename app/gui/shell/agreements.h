@@ -11,15 +11,15 @@ namespace halab::app {
 
 /// Stores the network access that the student granted to an external lab. The consent is tied to a hash of the lab's
 /// content, so it no longer applies once the files change.
-class Agreement {
+class LabConsent {
 public:
-    explicit Agreement(const lab::Exercise& exercise);
+    explicit LabConsent(const lab::Exercise& exercise);
 
     /// Returns the network access granted earlier, or std::nullopt if there is no saved consent.
-    std::optional<Reach> remembered() const;
-    void remember(Reach reach) const;
+    std::optional<Reach> load() const;
+    void save(Reach reach) const;
     /// Returns a short hash of the content, which distinguishes labs with the same name.
-    QString shortName() const { return m_digest.left(8); }
+    QString shortDigest() const { return m_digest.left(8); }
 
 private:
     QString m_digest;

@@ -10,28 +10,28 @@
 namespace halab::app {
 
 /// The valid values of the URL parameters that depend on the installation.
-struct AddressChoices {
+struct UrlParameterChoices {
     QStringList languages; ///< Language codes.
-    QMap<QString, QStringList> labs = {}; ///< Maps each lab ID to the lab's timings.
-    QMap<QString, QString> folders = {}; ///< Maps lower-case folder names to lab IDs.
+    QMap<QString, QStringList> timingsByLab = {}; ///< Maps each lab ID to the lab's timings.
+    QMap<QString, QString> labIdsByFolder = {}; ///< Maps lower-case folder names to lab IDs.
 };
 
 /// The validated parameters of the page's URL. A string is empty if its parameter is absent or invalid.
-struct AskedAddress {
+struct UrlParameters {
     QString lab;
     QString page; ///< "clusters", "cluster" or "own-lab": the pages that have no lab ID.
     QString language, theme, timing, speed;
     /// Join code or address of a class.
-    QString classPlace;
+    QString classAddress;
     bool embed = false;
-    QStringList ignored; ///< One message per ignored parameter, in the current UI language.
+    QStringList warnings; ///< One message per ignored parameter, in the current UI language.
 };
 
-inline constexpr int parametersMax = 40, parameterLettersMax = 300;
+inline constexpr int urlParametersMax = 40, urlParameterLengthMax = 300;
 
 /// Parses `query`, which is percent-encoded and has no leading "?".
-AskedAddress readAddress(const QString& query, const AddressChoices& choices);
+UrlParameters parseUrlParameters(const QString& query, const UrlParameterChoices& choices);
 /// Formats the parameters as a query string. Ignored parameters are left out.
-QString queryOf(const AskedAddress& asked);
+QString formatUrlParameters(const UrlParameters& parameters);
 
 } // namespace halab::app

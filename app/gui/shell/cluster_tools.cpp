@@ -29,53 +29,56 @@ ClusterTools::ClusterTools(LabController& controller, RunPanes& panes, QWidget* 
     , m_controller(controller)
     , m_panes(panes)
     , m_panel(new ClusterPanel(controller, left))
-    , m_fire(new FirePanel(controller, panes.right()))
+    , m_firePanel(new FirePanel(controller, panes.rightStack()))
 {
-    panes.right()->addWidget(m_fire);
-    connect(m_panel, &ClusterPanel::addWanted, this, &ClusterTools::addNode);
-    connect(m_panel, &ClusterPanel::redesignWanted, this, &ClusterTools::redesign);
+    panes.rightStack()->addWidget(m_firePanel);
+    connect(m_panel, &ClusterPanel::addNodeRequested, this, &ClusterTools::addNode);
+    connect(m_panel, &ClusterPanel::redesignRequested, this, &ClusterTools::redesign);
     connect(panes.topology(), &TopologyView::nodeDropped, this, [this](const QString& node, const QString& place) {
-        redesign({.verb = lab::Redesign::move, .name = node.toStdString(), .to = place.toStdString()});
+        redesign({.verb = lab::SiteEdit::move, .name = node.toStdString(), .to = place.toStdString()});
     });
-    connect(m_panel, &ClusterPanel::openWanted, this, &ClusterTools::filesWanted);
-    connect(m_panel, &ClusterPanel::said, this, &ClusterTools::said);
-    connect(m_panel, &ClusterPanel::marksWanted, this,
+    connect(m_panel, &ClusterPanel::openFilesRequested, this, &ClusterTools::openFilesRequested);
+    connect(m_panel, &ClusterPanel::statusMessage, this, &ClusterTools::statusMessage);
+    connect(m_panel, &ClusterPanel::marksRequested, this,
         [this](const NodeMarks& nodes, const std::vector<lab::LinkView>& missing) {
             m_panes.topology()->setMarks(nodes);
-            m_panes.topology()->setMissing(missing);
+            m_panes.topology()->setMissingLinks(missing);
         });
-    connect(&panes, &RunPanes::nodeSelected, this, [this] { showFire(false); });
-    connect(&controller, &LabController::changed, this, [this] {
+    connect(&panes, &RunPanes::nodeSelected, this, [this] { setFirePanelVisible(false); });
+    connect(&controller, &LabController::labModified, this, [this] {
         m_isChanged = m_isUnsaved = true;
-        m_isLetGo = false;
+        m_isDiscardConfirmed = false;
     });
     connect(&controller, &LabController::snapshotChanged, this, [this](const lab::SnapshotPtr& snapshot) {
         m_isFinished = snapshot->guide.finished;
         if (std::exchange(m_step, snapshot->guide.currentStep) != snapshot->guide.currentStep && !m_isCluster)
             m_isUnsaved = false;
     });
-    connect(m_fire, &FirePanel::closeWanted, this, [this] {
-        showFire(false);
+    connect(m_firePanel, &FirePanel::closeRequested, this, [this] {
+        setFirePanelVisible(false);
         // Don't focus the topology view: if the user keeps typing after Esc, a key could stop a node there.
         const auto* tabs = m_panes.inspector()->tabs();
         if (auto* tab = tabs->button(tabs->current()))
             tab->setFocus(Qt::OtherFocusReason);
     });
-    addKeys();
+    addShortcuts();
 }
 
-bool ClusterTools::hasUnsentText() const { return !m_panes.inspector()->configuration()->unsent().empty(); }
-
-bool ClusterTools::hasWork() const
+bool ClusterTools::hasUnappliedEdits() const
 {
-    if (!m_controller.isOpen() || m_isLetGo || (m_isFinished && !m_isCluster))
+    return !m_panes.inspector()->configurationPage()->unsentCommands().empty();
+}
+
+bool ClusterTools::hasUnsavedWork() const
+{
+    if (!m_controller.isOpen() || m_isDiscardConfirmed || (m_isFinished && !m_isCluster))
         return false;
-    return m_isUnsaved || hasUnsentText();
+    return m_isUnsaved || hasUnappliedEdits();
 }
 
-void ClusterTools::addKeys()
+void ClusterTools::addShortcuts()
 {
-    const auto key = [this](const QKeySequence& keys, auto action) {
+    const auto addShortcut = [this](const QKeySequence& keys, auto action) {
         for (QWidget* pane : std::initializer_list<QWidget*>{m_panel, m_panes.canvas()->parentWidget()})
             connect(new QShortcut(keys, pane, nullptr, nullptr, Qt::WidgetWithChildrenShortcut), &QShortcut::activated,
                 this, [this, action] {
@@ -83,63 +86,63 @@ void ClusterTools::addKeys()
                         action();
                 });
     };
-    key(Qt::Key_Insert, [this] {
+    addShortcut(Qt::Key_Insert, [this] {
         m_panes.panes()->showPage(QStringLiteral("guide"));
         m_panel->focusTiles();
     });
-    key(Qt::Key_F8, [this] { m_panel->goToFinding(1); });
-    key(Qt::SHIFT | Qt::Key_F8, [this] { m_panel->goToFinding(-1); });
+    addShortcut(Qt::Key_F8, [this] { m_panel->goToFinding(1); });
+    addShortcut(Qt::SHIFT | Qt::Key_F8, [this] { m_panel->goToFinding(-1); });
 }
 
 void ClusterTools::begin(const ClusterStart& cluster)
 {
     setCluster(true);
-    m_panel->begin(cluster);
-    if (cluster.fires.empty())
+    m_panel->setCluster(cluster);
+    if (cluster.initialAlertLabels.empty())
         return;
-    showFire(true);
-    m_fire->fireWhenReady(cluster.fires);
+    setFirePanelVisible(true);
+    m_firePanel->fireWhenReady(cluster.initialAlertLabels);
 }
 
-void ClusterTools::beginAgain()
+void ClusterTools::restart()
 {
     setCluster(true);
-    m_panel->beginAgain();
+    m_panel->resetToOriginal();
 }
 
-void ClusterTools::leave() { setCluster(false); }
+void ClusterTools::deactivate() { setCluster(false); }
 
 void ClusterTools::setCluster(bool isCluster)
 {
     m_isCluster = isCluster;
-    m_isChanged = m_isUnsaved = m_isFinished = m_isLetGo = false;
+    m_isChanged = m_isUnsaved = m_isFinished = m_isDiscardConfirmed = false;
     m_step = -1;
     m_panes.topology()->setMovable(isCluster);
     Q_EMIT kindChanged(isCluster);
     m_panes.panes()->setGuideTitle(isCluster ? tr("Build") : tr("Guide"));
-    m_fire->clear();
-    showFire(false);
+    m_firePanel->clear();
+    setFirePanelVisible(false);
 }
 
 void ClusterTools::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     m_snapshot = snapshot;
     m_panel->showSnapshot(snapshot);
-    m_fire->showSnapshot(snapshot);
+    m_firePanel->showSnapshot(snapshot);
 }
 
-void ClusterTools::showFire(bool on)
+void ClusterTools::setFirePanelVisible(bool on)
 {
     const bool isShown = on && m_isCluster;
-    Q_EMIT fireShown(isShown);
-    auto* right = m_panes.right();
-    if ((right->currentWidget() == m_fire) == isShown)
+    Q_EMIT firePanelVisibilityChanged(isShown);
+    auto* right = m_panes.rightStack();
+    if ((right->currentWidget() == m_firePanel) == isShown)
         return;
-    right->setCurrentWidget(isShown ? static_cast<QWidget*>(m_fire) : m_panes.inspector());
+    right->setCurrentWidget(isShown ? static_cast<QWidget*>(m_firePanel) : m_panes.inspector());
     if (!isShown)
         return;
     m_panes.panes()->showPage(QStringLiteral("node"));
-    m_fire->begin();
+    m_firePanel->activate();
 }
 
 void ClusterTools::fillMenu(QMenu* menu, const QString& node)
@@ -148,7 +151,7 @@ void ClusterTools::fillMenu(QMenu* menu, const QString& node)
         return;
     menu->addSeparator();
     if (m_snapshot)
-        addMoveMenu(*menu, *m_snapshot, node.toStdString(), [this](const lab::Redesign& change) { redesign(change); });
+        addMoveMenu(*menu, *m_snapshot, node.toStdString(), [this](const lab::SiteEdit& change) { redesign(change); });
     auto* remove = menu->addAction(tr("Remove &from the cluster"));
     remove->setObjectName(QStringLiteral("Remove"));
     remove->setToolTip(tr("Stops this node and removes it from the configuration of the others."));
@@ -158,37 +161,38 @@ void ClusterTools::fillMenu(QMenu* menu, const QString& node)
 void ClusterTools::addNode(lab::NodeKind kind)
 {
     if (!m_panes.rewind()->isLive())
-        return Q_EMIT said(tr("You cannot add a node in the past. Go back to live first."));
+        return Q_EMIT statusMessage(tr("You cannot add a node in the past. Go back to live first."));
     m_controller.addNode(kind, this, [this, kind](const QString& name) {
-        const auto said = kind == lab::NodeKind::Receiver
+        const auto message = kind == lab::NodeKind::Receiver
             ? tr("%1 was added. A new route of the Alertmanagers sends all alerts to it, too.")
             : tr("%1 was added to the cluster and to the configuration of the others.");
-        Q_EMIT undoOffered(said.arg(shownLine(name)), [this, name] { m_controller.removeNode(name, this, [] {}); });
+        Q_EMIT undoOffered(
+            message.arg(sanitizeLine(name)), [this, name] { m_controller.removeNode(name, this, [] {}); });
     });
 }
 
-void ClusterTools::redesign(const lab::Redesign& change)
+void ClusterTools::redesign(const lab::SiteEdit& change)
 {
     if (!m_panes.rewind()->isLive())
-        return Q_EMIT said(tr("You cannot change machines and zones in the past. Go back to live first."));
+        return Q_EMIT statusMessage(tr("You cannot change machines and zones in the past. Go back to live first."));
     m_controller.redesign(change, this, [this, change](const QString& result) {
         Q_EMIT undoOffered(redesignText(change, result),
-            [this] { m_controller.redesign({.verb = lab::Redesign::undo}, this, [](const QString&) {}); });
+            [this] { m_controller.redesign({.verb = lab::SiteEdit::undo}, this, [](const QString&) {}); });
     });
 }
 
 void ClusterTools::removeNode(const QString& node)
 {
-    const bool isReceiver = m_snapshot && std::ranges::any_of(m_snapshot->nodes, [&](const lab::NodeView& one) {
-        return one.name == node.toStdString() && one.kind == lab::NodeKind::Receiver;
+    const bool isReceiver = m_snapshot && std::ranges::any_of(m_snapshot->nodes, [&](const lab::NodeView& nodeView) {
+        return nodeView.name == node.toStdString() && nodeView.kind == lab::NodeKind::Receiver;
     });
     m_controller.removeNode(node, this, [this, node, isReceiver] {
         if (m_panes.inspector()->node() == node)
-            m_panes.select({});
-        const auto said = isReceiver
+            m_panes.selectNode({});
+        const auto message = isReceiver
             ? tr("%1 was removed. Of the routes to it, only one that HA Lab has added is removed.")
             : tr("%1 was removed from the cluster and from the configuration of the others.");
-        Q_EMIT undoOffered(said.arg(shownLine(node)), [this, node] { m_controller.restoreNode(node); });
+        Q_EMIT undoOffered(message.arg(sanitizeLine(node)), [this, node] { m_controller.restoreNode(node); });
     });
 }
 

@@ -32,55 +32,55 @@ public:
     /// Enables the tools for a newly opened cluster.
     void begin(const ClusterStart& cluster);
     /// Resets the tools when the same cluster is restarted.
-    void beginAgain();
+    void restart();
     /// Disables the cluster tools. Called when an exercise is opened.
-    void leave();
+    void deactivate();
     /// Returns true if the open lab is a user's own cluster, not an exercise.
     bool isCluster() const { return m_isCluster; }
     /// Returns true if a file, a flag or a node has changed since the cluster started. Edits that are not applied yet
     /// count too.
-    bool isChanged() const { return m_isChanged || hasUnsentText(); }
+    bool isChanged() const { return m_isChanged || hasUnappliedEdits(); }
     /// Returns true if closing the lab would lose work: unsaved changes to a cluster, or the student's changes in the
     /// current step of an exercise.
-    bool hasWork() const;
-    void noteSaved() { m_isUnsaved = false; }
+    bool hasUnsavedWork() const;
+    void markSaved() { m_isUnsaved = false; }
     /// Records that the user has agreed to discard the unsaved work.
-    void letGo() { m_isLetGo = true; }
+    void confirmDiscard() { m_isDiscardConfirmed = true; }
 
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     /// Shows the "Fire an alert" panel instead of the inspector, or switches back.
-    void showFire(bool on);
+    void setFirePanelVisible(bool on);
     /// Adds the move and remove actions to a node's context menu. Does nothing in an exercise.
     void fillMenu(QMenu* menu, const QString& node);
 
     ClusterPanel* panel() const { return m_panel; }
-    FirePanel* firing() const { return m_fire; }
+    FirePanel* firePanel() const { return m_firePanel; }
 
 Q_SIGNALS:
-    void filesWanted(); ///< The user wants to open the files of another cluster.
-    void said(const QString& message);
+    void openFilesRequested(); ///< The user wants to open the files of another cluster.
+    void statusMessage(const QString& message);
     void undoOffered(const QString& message, const std::function<void()>& undo);
-    void fireShown(bool on);
+    void firePanelVisibilityChanged(bool on);
     void kindChanged(bool isCluster); ///< Emitted whenever a lab is opened or restarted.
 
 private:
     void setCluster(bool isCluster);
-    void addKeys();
-    bool hasUnsentText() const;
+    void addShortcuts();
+    bool hasUnappliedEdits() const;
     void addNode(lab::NodeKind kind);
     void removeNode(const QString& node);
     /// Applies a change to the machines or zones and offers to undo it.
-    void redesign(const lab::Redesign& change);
+    void redesign(const lab::SiteEdit& change);
 
     LabController& m_controller;
     RunPanes& m_panes;
     ClusterPanel* m_panel;
-    FirePanel* m_fire;
+    FirePanel* m_firePanel;
     lab::SnapshotPtr m_snapshot;
     bool m_isCluster = false, m_isChanged = false, m_isUnsaved = false;
     /// Current step of the exercise. Changes in earlier steps are replayed on resume, so they are not unsaved work.
     int m_step = -1;
-    bool m_isFinished = false, m_isLetGo = false;
+    bool m_isFinished = false, m_isDiscardConfirmed = false;
 };
 
 } // namespace halab::app

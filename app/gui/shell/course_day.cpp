@@ -25,9 +25,9 @@ namespace {
 
 /// Builds the certificate from the exercises finished on this machine. In a class, only those finished since the
 /// student joined count, because others may have used the machine before.
-Certificate ownCertificate(const QList<LabInfo>& labs, const KeptSeat& seat)
+Certificate buildOwnCertificate(const QList<LabInfo>& labs, const SavedSeat& seat)
 {
-    const bool isInClass = seat.isFresh(QDateTime::currentDateTime());
+    const bool isInClass = seat.canRejoin(QDateTime::currentDateTime());
     const bool isShared = isInClass && seat.sharesMachine(); // if so, the local progress mixes several students' points
     Certificate certificate{.name = seat.name, .course = seat.course, .from = {}, .to = {}, .exercises = {}};
     for (const auto& lab : labs) {
@@ -38,7 +38,7 @@ Certificate ownCertificate(const QList<LabInfo>& labs, const KeptSeat& seat)
             progress.finished = best.isDone();
             progress.score = best.points;
         }
-        if (!progress.finished || (isInClass && progress.finishedAt < seat.since))
+        if (!progress.finished || (isInClass && progress.finishedAt < seat.joinedAt))
             continue;
         const auto day = progress.finishedAt.date();
         certificate.to = std::max(certificate.to, day);
@@ -55,7 +55,7 @@ Certificate ownCertificate(const QList<LabInfo>& labs, const KeptSeat& seat)
     return certificate;
 }
 
-QString inDocuments(const QString& name)
+QString pathInDocuments(const QString& name)
 {
     return QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + u'/' + name;
 }
@@ -69,25 +69,25 @@ CourseDay::CourseDay(Teaching& teaching, WindowPages& pages)
 {
 }
 
-void CourseDay::plan()
+void CourseDay::editPlan()
 {
-    auto* desk = m_teaching.desk();
+    auto* desk = m_teaching.classHost();
     const bool isOpen = desk && desk->isOpen();
     const auto plan = isOpen ? desk->plan() : DayPlan::load(QDate::currentDate());
-    auto* question = new PlanDialog(m_pages.home()->course(), plan, m_pages.window());
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    connect(question, &QDialog::accepted, this, [this, question] {
-        if (auto* open = m_teaching.desk(); open && open->isOpen())
-            open->setPlan(question->plan());
+    auto* dialog = new PlanDialog(m_pages.home()->course(), plan, m_pages.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        if (auto* currentDesk = m_teaching.classHost(); currentDesk && currentDesk->isOpen())
+            currentDesk->setPlan(dialog->plan());
         else
-            question->plan().save();
+            dialog->plan().save();
     });
-    question->open();
+    dialog->open();
 }
 
-void CourseDay::beginNext()
+void CourseDay::startNextPlanItem()
 {
-    auto* desk = m_teaching.desk();
+    auto* desk = m_teaching.classHost();
     if (!desk || !desk->isOpen() || !desk->plan().hasNext())
         return;
     const auto item = desk->plan().items()[desk->plan().next()];
@@ -96,62 +96,63 @@ void CourseDay::beginNext()
     const auto labs = m_pages.home()->course().labs();
     const auto lab = std::ranges::find(labs, item.lab, &LabInfo::id);
     if (lab == labs.end())
-        return tell(
-            m_pages.window(), tr("There is no exercise “%1”. Remove it from the plan.").arg(shownLine(item.lab)));
+        return showMessageBox(
+            m_pages.window(), tr("There is no exercise “%1”. Remove it from the plan.").arg(sanitizeLine(item.lab)));
     if (!lab->isExercise())
-        return tell(m_pages.window(),
+        return showMessageBox(m_pages.window(),
             (tr("“%1” cannot be played as it is now.").arg(lab->title) + QStringLiteral("\n\n") + lab->error)
                 .trimmed());
     m_teaching.beginExercise(*lab);
 }
 
-void CourseDay::savePapers()
+void CourseDay::saveClassDocuments()
 {
-    auto* desk = m_teaching.desk();
+    auto* desk = m_teaching.classHost();
     if (!desk || !desk->isOpen())
         return;
     const auto save = [this, desk](const QString& folder) {
         if (!desk->isOpen())
             return; // the class was closed while the dialog was open
-        if (const auto saved = desk->savePapers(folder); !saved)
-            return tell(
-                m_pages.window(), tr("Could not save the certificates: %1").arg(shownText(saved.error().toString())));
-        tell(m_pages.window(),
-            tr("The certificates of all students and the report of the class are in %1.").arg(shownLine(folder)));
+        if (const auto saved = desk->saveClassDocuments(folder); !saved)
+            return showMessageBox(m_pages.window(),
+                tr("Could not save the certificates: %1").arg(sanitizeText(saved.error().toString())));
+        showMessageBox(m_pages.window(),
+            tr("The certificates of all students and the report of the class are in %1.").arg(sanitizeLine(folder)));
     };
-    askAboutBoxes(m_pages.window(), wordsOfPapers(desk->roster(), desk->lessons()), [this, save] {
-        chooseFolder(
-            m_pages.window(), {.title = tr("Choose a folder for the certificates"), .place = inDocuments({})}, save);
+    confirmMissingGlyphs(m_pages.window(), certificatesForAllSeats(desk->roster(), desk->lessons()), [this, save] {
+        chooseFolder(m_pages.window(),
+            {.title = tr("Choose a folder for the certificates"), .initialPath = pathInDocuments({})}, save);
     });
 }
 
 void CourseDay::saveCertificate()
 {
-    const auto own = ownCertificate(m_pages.home()->course().labs(), m_teaching.seat()->kept());
-    if (own.passed() == 0)
-        return tell(m_pages.window(),
+    const auto certificate =
+        buildOwnCertificate(m_pages.home()->course().labs(), m_teaching.studentSession()->savedSeat());
+    if (certificate.passedCount() == 0)
+        return showMessageBox(m_pages.window(),
             tr("Your certificate lists the exercises that you have completed with at least %1 points. Complete one "
                "first.")
-                .arg(LabInfo::pointsToPass));
-    auto* question = new CertificateDialog(own, m_pages.window());
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    connect(question, &QDialog::accepted, this, [this, question] {
-        const auto save = [this, pdf = certificatePdf(question->certificate())](const QString& path) {
+                .arg(LabInfo::defaultPassPoints));
+    auto* dialog = new CertificateDialog(certificate, m_pages.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        const auto save = [this, pdf = certificatePdf(dialog->certificate())](const QString& path) {
             const auto machine = makeMachineHost();
             const auto saved =
                 machine->host().disk().replace(path.toStdString(), {pdf.constData(), std::size_t(pdf.size())});
             if (!saved)
-                return tell(m_pages.window(),
-                    tr("Could not save the certificate: %1").arg(shownText(saved.error().toString())));
-            handOver(path);
+                return showMessageBox(m_pages.window(),
+                    tr("Could not save the certificate: %1").arg(sanitizeText(saved.error().toString())));
+            deliverSavedFile(path);
         };
         chooseNewFile(m_pages.window(),
             {.title = tr("Save my certificate"),
-                .kinds = tr("PDF (*.pdf)"),
-                .place = inDocuments(tr("Certificate") + QStringLiteral(".pdf"))},
+                .filters = tr("PDF (*.pdf)"),
+                .initialPath = pathInDocuments(tr("Certificate") + QStringLiteral(".pdf"))},
             save);
     });
-    question->open();
+    dialog->open();
 }
 
 } // namespace halab::app

@@ -16,11 +16,11 @@ public:
     CourseDay(Teaching& teaching, WindowPages& pages);
 
     /// Opens the dialog for editing the day's plan, and saves the result.
-    void plan();
+    void editPlan();
     /// Starts the next item of the plan, an exercise or a break, for the whole class.
-    void beginNext();
+    void startNextPlanItem();
     /// Asks the teacher for a folder and saves every student's certificate and the class report in it.
-    void savePapers();
+    void saveClassDocuments();
     /// Lets the student save their own certificate as a PDF.
     void saveCertificate();
 

@@ -13,21 +13,21 @@ DropNote::DropNote(QWidget* window)
     hide();
 }
 
-void DropNote::show(const QString& what)
+void DropNote::showText(const QString& text)
 {
-    constexpr double wide = 40, high = 9;
-    setVisible(!what.isEmpty());
-    if (what.isEmpty())
+    constexpr double widthInChars = 40, heightInChars = 9;
+    setVisible(!text.isEmpty());
+    if (text.isEmpty())
         return;
     const auto& colors = Theme::instance().colors();
-    setText(what);
+    setText(text);
     setWordWrap(true);
     setFont(Theme::font(1.2, QFont::DemiBold));
     setStyleSheet(QStringLiteral("background:%1; color:%2; border:2px solid %3; border-radius:12px; padding:12px;")
                       .arg(colors.accentSoft.name(), colors.text.name(), colors.accent.name()));
-    const auto room = parentWidget()->size();
-    resize(QSize(qRound(wide * Theme::letter()), qRound(high * Theme::letter())).boundedTo(room));
-    move((room.width() - width()) / 2, (room.height() - height()) / 2);
+    const auto available = parentWidget()->size();
+    resize(QSize(qRound(widthInChars * Theme::letter()), qRound(heightInChars * Theme::letter())).boundedTo(available));
+    move((available.width() - width()) / 2, (available.height() - height()) / 2);
     raise();
 }
 

@@ -11,7 +11,7 @@ class DropNote : public QLabel {
 public:
     explicit DropNote(QWidget* window);
     /// Shows `text`, or hides the overlay if it is empty.
-    void show(const QString& what);
+    void showText(const QString& text);
 };
 
 } // namespace halab::app

@@ -24,27 +24,27 @@ EmbeddedView::EmbeddedView(LabController& controller, WindowPages& pages, QWidge
     : QWidget(parent)
     , m_controller(controller)
     , m_pages(pages)
-    , m_lack(makeLack())
-    , m_bar(new RunHead(this))
+    , m_placeholder(makePlaceholder())
+    , m_controlBar(new RunHeaderBar(this))
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(&pages, 1);
-    column->addWidget(m_lack, 1);
+    column->addWidget(m_placeholder, 1);
     column->addWidget(makeHairline(this));
-    column->addWidget(m_bar);
-    fillBar();
-    connect(&pages, &QStackedWidget::currentChanged, this, &EmbeddedView::showPage);
-    connect(pages.lab(), &LabPage::kindChanged, this, &EmbeddedView::showPage);
-    connect(&controller, &LabController::opened, this, &EmbeddedView::showPage);
-    connect(&controller, &LabController::pauseChanged, this, &EmbeddedView::showPause);
-    connect(pages.lab()->rewind(), &Rewind::moved, this, &EmbeddedView::showPause);
-    connect(&Theme::instance(), &Theme::changed, this, &EmbeddedView::showPause);
-    showPage();
+    column->addWidget(m_controlBar);
+    buildControlBar();
+    connect(&pages, &QStackedWidget::currentChanged, this, &EmbeddedView::updateForCurrentPage);
+    connect(pages.lab(), &LabPage::modeChanged, this, &EmbeddedView::updateForCurrentPage);
+    connect(&controller, &LabController::opened, this, &EmbeddedView::updateForCurrentPage);
+    connect(&controller, &LabController::pauseChanged, this, &EmbeddedView::updatePauseButton);
+    connect(pages.lab()->rewind(), &RewindController::moved, this, &EmbeddedView::updatePauseButton);
+    connect(&Theme::instance(), &Theme::changed, this, &EmbeddedView::updatePauseButton);
+    updateForCurrentPage();
 }
 
-QWidget* EmbeddedView::makeLack()
+QWidget* EmbeddedView::makePlaceholder()
 {
     auto* page = new QWidget(this);
     auto* text = new WrapLabel(page);
@@ -58,63 +58,64 @@ QWidget* EmbeddedView::makeLack()
     return page;
 }
 
-void EmbeddedView::setWaiting(bool on) { m_lack->findChild<WrapLabel*>()->setVisible(!on); }
+void EmbeddedView::setLoading(bool on) { m_placeholder->findChild<WrapLabel*>()->setVisible(!on); }
 
-void EmbeddedView::fillBar()
+void EmbeddedView::buildControlBar()
 {
-    m_pause = makeIconButton(m_bar, "embedPause", tr("Pause or continue"), QStringLiteral("Ctrl+Space"));
-    m_reset = m_bar->addButton("embedReset", Symbol::Reset, tr("Start over"), {});
-    auto* open = new QToolButton(m_bar);
+    m_pauseButton = makeIconButton(m_controlBar, "embedPause", tr("Pause or continue"), QStringLiteral("Ctrl+Space"));
+    m_resetButton = m_controlBar->addButton("embedReset", Symbol::Reset, tr("Start over"), {});
+    auto* open = new QToolButton(m_controlBar);
     open->setObjectName(QStringLiteral("embedOpen"));
     open->setText(tr("Open in HA Lab"));
     open->setToolTip(tr("Open the whole page in a new tab"));
     open->setFocusPolicy(Qt::StrongFocus);
     open->setProperty("kind", "link");
-    m_bar->clock()->hide();
-    m_bar->title()->setFont(Theme::font(1.0, QFont::DemiBold));
-    auto* row = m_bar->row();
-    m_bar->layout()->setContentsMargins(12, 2, 8, 2);
+    m_controlBar->clock()->hide();
+    m_controlBar->title()->setFont(Theme::font(1.0, QFont::DemiBold));
+    auto* row = m_controlBar->row();
+    m_controlBar->layout()->setContentsMargins(12, 2, 8, 2);
     row->setSpacing(4);
-    row->addWidget(m_bar->title(), 1);
-    for (auto* button : {m_pause, m_reset}) {
+    row->addWidget(m_controlBar->title(), 1);
+    for (auto* button : {m_pauseButton, m_resetButton}) {
         button->setProperty("kind", "plain");
         row->addWidget(button);
     }
     row->addWidget(open);
-    connect(m_pause, &QToolButton::clicked, this, [this] {
+    connect(m_pauseButton, &QToolButton::clicked, this, [this] {
         if (auto* rewind = m_pages.lab()->rewind(); !rewind->isLive())
             return rewind->playhead().goLive();
         m_controller.setPaused(!m_controller.isPaused());
     });
-    connect(new QShortcut(Qt::CTRL | Qt::Key_Space, m_pause), &QShortcut::activated, m_pause, &QToolButton::click);
-    connect(m_reset, &QToolButton::clicked, m_pages.lab(), &LabPage::askToStartAgain);
-    connect(open, &QToolButton::clicked, this, openWholePage);
+    connect(new QShortcut(Qt::CTRL | Qt::Key_Space, m_pauseButton), &QShortcut::activated, m_pauseButton,
+        &QToolButton::click);
+    connect(m_resetButton, &QToolButton::clicked, m_pages.lab(), &LabPage::confirmRestart);
+    connect(open, &QToolButton::clicked, this, openFullPage);
 }
 
-void EmbeddedView::showPage()
+void EmbeddedView::updateForCurrentPage()
 {
     auto* page = m_pages.currentWidget();
-    const bool isLacking = page == m_pages.home();
-    m_pages.setVisible(!isLacking);
-    m_lack->setVisible(isLacking);
-    for (auto* button : {m_pause, m_reset})
+    const bool hasNothingToShow = page == m_pages.home();
+    m_pages.setVisible(!hasNothingToShow);
+    m_placeholder->setVisible(hasNothingToShow);
+    for (auto* button : {m_pauseButton, m_resetButton})
         button->setVisible(m_pages.isInLab());
     m_pages.lab()->panes()->setHasGuide(!m_pages.lab()->cluster()->isCluster());
     if (auto* recording = qobject_cast<RecordingPage*>(page)) // Esc would lead to the start page
-        disconnect(recording, &RecordingPage::backWanted, nullptr, nullptr);
-    if (auto* head = page->findChild<RunHead*>(); head && page->findChild<LabPanes*>()) {
+        disconnect(recording, &RecordingPage::backRequested, nullptr, nullptr);
+    if (auto* head = page->findChild<RunHeaderBar*>(); head && page->findChild<LabPanes*>()) {
         head->hide();
-        m_bar->title()->setText(head->title()->text());
+        m_controlBar->title()->setText(head->title()->text());
     }
-    showPause();
+    updatePauseButton();
 }
 
-void EmbeddedView::showPause()
+void EmbeddedView::updatePauseButton()
 {
     const bool isLive = m_pages.lab()->rewind()->isLive();
     const auto symbol = m_controller.isPaused() ? Symbol::Play : Symbol::Pause;
-    m_pause->setIcon(symbolIcon(isLive ? symbol : Symbol::Live, Theme::instance().colors().text));
-    m_pause->setAccessibleName(isLive ? tr("Pause or continue") : tr("Back to live"));
+    m_pauseButton->setIcon(symbolIcon(isLive ? symbol : Symbol::Live, Theme::instance().colors().text));
+    m_pauseButton->setAccessibleName(isLive ? tr("Pause or continue") : tr("Back to live"));
 }
 
 } // namespace halab::app

@@ -10,7 +10,7 @@ class QToolButton;
 namespace halab::app {
 
 class LabController;
-class RunHead;
+class RunHeaderBar;
 class WindowPages;
 
 class EmbeddedView : public QWidget {
@@ -21,21 +21,21 @@ public:
     EmbeddedView(LabController& controller, WindowPages& pages, QWidget* parent);
 
     /// Hides the "nothing to show" message while a link is being opened.
-    void setWaiting(bool on);
+    void setLoading(bool on);
 
 private:
-    QWidget* makeLack();
-    void fillBar();
-    void showPage();
-    void showPause();
+    QWidget* makePlaceholder();
+    void buildControlBar();
+    void updateForCurrentPage();
+    void updatePauseButton();
 
     LabController& m_controller;
     WindowPages& m_pages;
     /// Shown if the URL names nothing to open.
-    QWidget* m_lack;
-    RunHead* m_bar;
-    QToolButton* m_pause = nullptr;
-    QToolButton* m_reset = nullptr;
+    QWidget* m_placeholder;
+    RunHeaderBar* m_controlBar;
+    QToolButton* m_pauseButton = nullptr;
+    QToolButton* m_resetButton = nullptr;
 };
 
 } // namespace halab::app

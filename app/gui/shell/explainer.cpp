@@ -20,24 +20,25 @@ Explainer::Explainer(WindowPages& pages, LabOpener& labs)
     , m_labs(labs)
 {
     for (auto* cards : pages.lab()->inspector()->findChildren<CardPage*>())
-        connect(cards, &CardPage::storyWanted, this, &Explainer::explain);
+        connect(cards, &CardPage::storyRequested, this, &Explainer::explain);
 }
 
 StoryPage* Explainer::page()
 {
     if (m_page)
         return m_page;
-    m_page = m_pages.addFront<StoryPage>();
+    m_page = m_pages.addOverlay<StoryPage>();
     connect(m_page, &StoryPage::filesChosen, this, [this] {
         if (m_pages.currentWidget() != m_page)
             show();
     });
-    connect(m_page, &StoryPage::playWanted, this,
-        [this](const deploy::PlayedMessage& message, const std::map<std::string, std::string>& labels) {
-            const auto turn = QString::fromStdString(formatGoDuration(message.turn));
-            m_labs.openCluster(playedCluster(message, labels, tr("replay with --cluster.peer-timeout=%1").arg(turn)));
+    connect(m_page, &StoryPage::replayRequested, this,
+        [this](const deploy::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels) {
+            const auto peerTimeout = QString::fromStdString(formatGoDuration(message.peerTimeout));
+            m_labs.openCluster(
+                clusterFromDuplicate(message, labels, tr("replay with --cluster.peer-timeout=%1").arg(peerTimeout)));
         });
-    connect(m_page, &StoryPage::eventWanted, this, [this](EventId event) {
+    connect(m_page, &StoryPage::eventRequested, this, [this](EventId event) {
         m_pages.goBack();
         m_pages.lab()->rewind()->goToEvent(event);
     });
@@ -46,7 +47,7 @@ StoryPage* Explainer::page()
 
 void Explainer::show()
 {
-    m_pages.showFront(m_page);
+    m_pages.showOverlay(m_page);
     m_page->focusFirst();
 }
 

@@ -26,31 +26,34 @@ FailurePage::FailurePage(QWidget* parent)
     column->setSpacing(8);
     auto* title = new QLabel(tr("The lab cannot run"), card);
     title->setFont(Theme::font(1.25, QFont::DemiBold));
-    m_text = new WrapLabel(card);
-    m_text->setObjectName(QStringLiteral("failure"));
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_errorLabel = new WrapLabel(card);
+    m_errorLabel->setObjectName(QStringLiteral("failure"));
+    m_errorLabel->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto* buttons = new QHBoxLayout;
-    m_again = new QPushButton(tr("Try again"), card);
-    m_again->setObjectName(QStringLiteral("failureAgain"));
-    m_again->setProperty("kind", "primary");
+    m_retryButton = new QPushButton(tr("Try again"), card);
+    m_retryButton->setObjectName(QStringLiteral("failureAgain"));
+    m_retryButton->setProperty("kind", "primary");
     auto* home = new QPushButton(tr("All exercises"), card);
     home->setObjectName(QStringLiteral("failureHome"));
-    connect(m_again, &QPushButton::clicked, this, &FailurePage::againWanted);
-    connect(home, &QPushButton::clicked, this, &FailurePage::homeWanted);
-    buttons->addWidget(m_again);
+    connect(m_retryButton, &QPushButton::clicked, this, &FailurePage::retryRequested);
+    connect(home, &QPushButton::clicked, this, &FailurePage::homeRequested);
+    buttons->addWidget(m_retryButton);
     buttons->addWidget(home);
     home->setVisible(!isEmbedded());
     buttons->addStretch(1);
     column->addWidget(title);
-    column->addWidget(m_text);
+    column->addWidget(m_errorLabel);
     column->addSpacing(4);
     column->addLayout(buttons);
     outer->addWidget(card);
     outer->addStretch(2);
 }
 
-void FailurePage::tell(const QString& why) { m_text->setText(wordsHere(shownText(why))); }
+void FailurePage::setError(const QString& message)
+{
+    m_errorLabel->setText(adaptTextForPlatform(sanitizeText(message)));
+}
 
-void FailurePage::focusFirst() { m_again->setFocus(Qt::OtherFocusReason); }
+void FailurePage::focusFirst() { m_retryButton->setFocus(Qt::OtherFocusReason); }
 
 } // namespace halab::app

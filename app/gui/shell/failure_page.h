@@ -15,16 +15,16 @@ class FailurePage : public QWidget {
 public:
     explicit FailurePage(QWidget* parent);
 
-    void tell(const QString& why);
+    void setError(const QString& message);
     void focusFirst();
 
 Q_SIGNALS:
-    void againWanted();
-    void homeWanted();
+    void retryRequested();
+    void homeRequested();
 
 private:
-    WrapLabel* m_text;
-    QPushButton* m_again;
+    WrapLabel* m_errorLabel;
+    QPushButton* m_retryButton;
 };
 
 } // namespace halab::app

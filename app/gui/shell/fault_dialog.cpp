@@ -12,46 +12,49 @@
 
 namespace halab::app {
 
-void askForValue(QWidget* parent, const lab::Fault& fault, const lab::LabCommand& command, const Perform& perform)
+void promptForFaultValue(QWidget* parent, const lab::FaultDefinition& fault, const lab::LabCommand& command,
+    const LabCommandHandler& perform)
 {
-    constexpr int lettersWide = 48;
-    const auto verb = shownText(Words::tr(fault.label.data())), what = shownText(Words::tr(fault.value.label.data()));
+    constexpr int widthInChars = 48;
+    const auto verb = sanitizeText(I18n::tr(fault.label.data())),
+               valueLabel = sanitizeText(I18n::tr(fault.parameter.label.data()));
     auto* dialog = new QDialog(parent);
     dialog->setObjectName(QStringLiteral("faultDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    const auto whom = command.other.empty() ? command.node : command.node + ", " + command.other;
-    dialog->setWindowTitle(QStringLiteral("%1 (%2)").arg(verb, shownLine(whom)));
-    dialog->setMinimumWidth(lettersWide * dialog->fontMetrics().averageCharWidth());
+    const auto targets = command.otherNode.empty() ? command.node : command.node + ", " + command.otherNode;
+    dialog->setWindowTitle(QStringLiteral("%1 (%2)").arg(verb, sanitizeLine(targets)));
+    dialog->setMinimumWidth(widthInChars * dialog->fontMetrics().averageCharWidth());
 
-    auto* about = new WrapLabel(dialog);
-    about->setText(shownText(Words::tr(fault.about.data())));
-    auto* field = new QLineEdit(shownText(fault.value.usual), dialog);
+    auto* description = new WrapLabel(dialog);
+    description->setText(sanitizeText(I18n::tr(fault.tooltip.data())));
+    auto* field = new QLineEdit(sanitizeText(fault.parameter.defaultText), dialog);
     field->setObjectName(QStringLiteral("faultValue"));
-    field->setAccessibleName(what);
+    field->setAccessibleName(valueLabel);
     field->selectAll();
     auto* problem = new WrapLabel(dialog);
     problem->setObjectName(QStringLiteral("faultProblem"));
     problem->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
-    buttons->addButton(shownName(verb), QDialogButtonBox::AcceptRole)->setDefault(true);
+    buttons->addButton(sanitizeLabel(verb), QDialogButtonBox::AcceptRole)->setDefault(true);
 
     auto* form = new QFormLayout(dialog);
-    form->addRow(about);
-    form->addRow(what, field);
+    form->addRow(description);
+    form->addRow(valueLabel, field);
     form->addRow(problem);
     form->addRow(buttons);
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
     QObject::connect(buttons, &QDialogButtonBox::accepted, dialog, [dialog, field, problem, &fault, command, perform] {
-        auto whole = command;
-        if (const auto read = lab::readValue(fault, field->text().trimmed().toStdString(), whole); !read) {
-            problem->setText(shownText(read.error().message + "."));
+        auto completeCommand = command;
+        if (const auto parsed = lab::parseFaultParameter(fault, field->text().trimmed().toStdString(), completeCommand);
+            !parsed) {
+            problem->setText(sanitizeText(parsed.error().message + "."));
             problem->show();
             field->setAccessibleDescription(problem->text());
             field->setFocus();
             return;
         }
         dialog->accept();
-        perform(whole);
+        perform(completeCommand);
     });
     field->setFocus();
     dialog->open();

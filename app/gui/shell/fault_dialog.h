@@ -8,6 +8,7 @@ namespace halab::app {
 
 /// Opens a dialog for the fault's parameter, then calls `perform` with the completed command. The dialog rejects
 /// invalid values.
-void askForValue(QWidget* parent, const lab::Fault& fault, const lab::LabCommand& command, const Perform& perform);
+void promptForFaultValue(QWidget* parent, const lab::FaultDefinition& fault, const lab::LabCommand& command,
+    const LabCommandHandler& perform);
 
 } // namespace halab::app

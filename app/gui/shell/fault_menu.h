@@ -15,16 +15,17 @@ class QWidget;
 namespace halab::app {
 
 /// Callback that executes the command chosen in a menu.
-using Perform = std::function<void(const lab::LabCommand&)>;
+using LabCommandHandler = std::function<void(const lab::LabCommand&)>;
 
 /// Creates a node's context menu, which deletes itself when closed. Returns nullptr for an unknown node or a guest.
-QMenu* makeNodeMenu(const lab::Snapshot& snapshot, const QString& node, QWidget* parent, const Perform& perform);
+QMenu* makeNodeMenu(
+    const lab::Snapshot& snapshot, const QString& node, QWidget* parent, const LabCommandHandler& perform);
 /// Creates the context menu for the link between two nodes. It deletes itself when closed.
-QMenu* makeLinkMenu(
-    const lab::Snapshot& snapshot, const QString& one, const QString& other, QWidget* parent, const Perform& perform);
+QMenu* makeLinkMenu(const lab::Snapshot& snapshot, const QString& nodeA, const QString& nodeB, QWidget* parent,
+    const LabCommandHandler& perform);
 /// Adds the currently applicable faults for the machine or zone `name`; `target` says which of the two it is. Adds none
 /// if it does not exist.
-void fillPlaceMenu(QMenu& menu, const lab::Snapshot& snapshot, lab::Fault::Target target, const QString& place,
-    const Perform& perform);
+void fillMachineOrZoneMenu(QMenu& menu, const lab::Snapshot& snapshot, lab::FaultDefinition::Target target,
+    const QString& name, const LabCommandHandler& perform);
 
 } // namespace halab::app

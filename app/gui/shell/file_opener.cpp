@@ -27,7 +27,7 @@ namespace halab::app {
 namespace {
 
 /// Returns the local paths in `data`. Returns an empty list if any URL is not a local file, or if there are too many.
-QStringList pathsIn(const QMimeData& data)
+QStringList localPathsIn(const QMimeData& data)
 {
     constexpr qsizetype pathsMax = 200;
     QStringList paths;
@@ -41,8 +41,11 @@ QStringList pathsIn(const QMimeData& data)
 
 bool isRecording(const QStringList& paths) { return paths.size() == 1 && isRecordingFile(paths.front()); }
 
-bool isProgress(const QStringList& paths) { return paths.size() == 1 && ProgressFile::isOne(paths.front()); }
-bool isLinkFile(const QStringList& paths) { return paths.size() == 1 && linkInFile(paths.front().toStdString()); }
+bool isSingleProgressFile(const QStringList& paths)
+{
+    return paths.size() == 1 && ProgressFile::isProgressFile(paths.front());
+}
+bool isLinkFile(const QStringList& paths) { return paths.size() == 1 && readLinkFile(paths.front().toStdString()); }
 
 /// Returns true if all paths are named like Alertmanager logs or snapshots, which the story page explains.
 bool areLogs(const QStringList& paths)
@@ -52,13 +55,13 @@ bool areLogs(const QStringList& paths)
 }
 
 /// Returns a description of what dropping `paths` will do, or an empty string if they cannot be opened.
-QString offerFor(const QStringList& paths)
+QString dropHintFor(const QStringList& paths)
 {
-    return isRecording(paths) ? FileOpener::tr("Open this recording")
-        : isProgress(paths)   ? FileOpener::tr("Load the progress in this file")
-        : isLinkFile(paths)   ? FileOpener::tr("Open this link")
-        : areLogs(paths)      ? FileOpener::tr("Explain the notifications in these logs")
-                              : openableText(paths);
+    return isRecording(paths)         ? FileOpener::tr("Open this recording")
+        : isSingleProgressFile(paths) ? FileOpener::tr("Load the progress in this file")
+        : isLinkFile(paths)           ? FileOpener::tr("Open this link")
+        : areLogs(paths)              ? FileOpener::tr("Explain the notifications in these logs")
+                                      : dropHintText(paths);
 }
 
 } // namespace
@@ -69,17 +72,17 @@ FileOpener::FileOpener(WindowPages& pages, LabOpener& labs, RunFiles& runs, Expl
     , m_labs(labs)
     , m_runs(runs)
     , m_explainer(explainer)
-    , m_note(new DropNote(pages.window()))
+    , m_dropNote(new DropNote(pages.window()))
     , m_progress(new ProgressFile(pages, labs.list()))
 {
     pages.window()->setAcceptDrops(true);
     pages.window()->installEventFilter(this);
-    takeDropped(pages.window(), [this](const QStringList& paths) { openDropped(paths); });
-    connect(pages.home(), &HomePage::filesWanted, this, &FileOpener::chooseFiles);
-    connect(pages.lab(), &LabPage::filesWanted, this, &FileOpener::chooseFiles);
+    setDropHandler(pages.window(), [this](const QStringList& paths) { openDropped(paths); });
+    connect(pages.home(), &HomePage::openFilesRequested, this, &FileOpener::chooseFiles);
+    connect(pages.lab(), &LabPage::openFilesRequested, this, &FileOpener::chooseFiles);
 }
 
-void FileOpener::showPlace()
+void FileOpener::ensureErrorsAreVisible()
 {
     if (m_pages.currentWidget() != m_pages.cluster() && !m_labs.isLabOpen())
         m_labs.showClusterPage();
@@ -87,13 +90,13 @@ void FileOpener::showPlace()
 
 void FileOpener::chooseFiles()
 {
-    showPlace();
+    ensureErrorsAreVisible();
     m_pages.cluster()->chooseFiles();
 }
 
 void FileOpener::chooseFolder()
 {
-    showPlace();
+    ensureErrorsAreVisible();
     m_pages.cluster()->chooseFolder();
 }
 
@@ -101,12 +104,12 @@ void FileOpener::open(const QStringList& paths)
 {
     if (isRecording(paths))
         return m_runs.open(paths.front());
-    if (isProgress(paths))
+    if (isSingleProgressFile(paths))
         return m_progress->open(paths.front());
     if (areLogs(paths))
         return m_explainer.openLogs(paths);
     if (!isLinkFile(paths))
-        showPlace();
+        ensureErrorsAreVisible();
     m_pages.cluster()->open(paths);
 }
 
@@ -115,19 +118,19 @@ void FileOpener::open(const QStringList& paths)
 void FileOpener::openDropped(const QStringList& paths)
 {
     const auto open = [this, paths] { this->open(paths); };
-    const auto offered = offerFor(paths);
-    const bool closesNothing = isRecording(paths) || isProgress(paths) || areLogs(paths) || offered.isEmpty();
-    if (!m_labs.isLabOpen() || m_labs.asksAboutWork() || closesNothing)
+    const auto hint = dropHintFor(paths);
+    const bool closesNothing = isRecording(paths) || isSingleProgressFile(paths) || areLogs(paths) || hint.isEmpty();
+    if (!m_labs.isLabOpen() || m_labs.wouldPromptForUnsavedWork() || closesNothing)
         return open();
-    askWhich(m_pages.window(), offered + u'?', tr("This closes the lab that is open now."),
+    askToChoose(m_pages.window(), hint + u'?', tr("This closes the lab that is open now."),
         {{QStringLiteral("yes"), tr("Open"), open}}, tr("Stay"));
 }
 
-void FileOpener::offer(const QString& what)
+void FileOpener::showDropHint(const QString& hint)
 {
-    const bool hasField = m_pages.currentWidget() == m_pages.cluster();
-    m_pages.cluster()->offer(hasField ? what : QString());
-    m_note->show(hasField ? QString() : what);
+    const bool hasDropArea = m_pages.currentWidget() == m_pages.cluster();
+    m_pages.cluster()->showDropHint(hasDropArea ? hint : QString());
+    m_dropNote->showText(hasDropArea ? QString() : hint);
 }
 
 bool FileOpener::eventFilter(QObject* watched, QEvent* event)
@@ -135,22 +138,22 @@ bool FileOpener::eventFilter(QObject* watched, QEvent* event)
     switch (event->type()) {
     case QEvent::DragEnter: {
         auto* drag = static_cast<QDropEvent*>(event);
-        const auto what = offerFor(pathsIn(*drag->mimeData()));
-        offer(what);
-        if (what.isEmpty())
+        const auto hint = dropHintFor(localPathsIn(*drag->mimeData()));
+        showDropHint(hint);
+        if (hint.isEmpty())
             drag->ignore(); // reject it before the drop
         else
             drag->acceptProposedAction();
         return true;
     }
     case QEvent::DragLeave:
-        offer({});
+        showDropHint({});
         return true;
     case QEvent::Drop: {
-        offer({});
+        showDropHint({});
         auto* drop = static_cast<QDropEvent*>(event);
         drop->acceptProposedAction();
-        const auto paths = pathsIn(*drop->mimeData());
+        const auto paths = localPathsIn(*drop->mimeData());
         QMetaObject::invokeMethod(
             // queued, because the drag source blocks until we return
             this, [this, paths] { openDropped(paths); }, Qt::QueuedConnection);

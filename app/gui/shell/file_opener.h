@@ -34,14 +34,14 @@ private:
     void openDropped(const QStringList& paths);
     /// Switches to the cluster page unless a lab is open. Errors in the opened files are shown on one of those two
     /// pages.
-    void showPlace();
-    void offer(const QString& what);
+    void ensureErrorsAreVisible();
+    void showDropHint(const QString& hint);
 
     WindowPages& m_pages;
     LabOpener& m_labs;
     RunFiles& m_runs;
     Explainer& m_explainer;
-    DropNote* m_note;
+    DropNote* m_dropNote;
     ProgressFile* m_progress;
 };
 

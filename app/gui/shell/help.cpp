@@ -26,57 +26,58 @@ struct WindowHelp {
 };
 
 /// Returns the F1 help for a page other than a running lab.
-Here hereOutside(const QWidget* page, const QList<LabInfo>& labs)
+ContextHelp contextHelpOutsideLab(const QWidget* page, const QList<LabInfo>& labs)
 {
     if (qobject_cast<const ExportPage*>(page))
-        return {.what = WindowHelp::tr("The configuration files of this lab, adapted to real servers."),
-            .canDo = WindowHelp::tr("Answer the questions on the left, check the files and save them."),
-            .now = WindowHelp::tr("The lab is paused."),
-            .next = WindowHelp::tr("Ctrl+S saves the files. Alt+Left goes back to the lab.")};
+        return {.overview = WindowHelp::tr("The configuration files of this lab, adapted to real servers."),
+            .availableActions = WindowHelp::tr("Answer the questions on the left, check the files and save them."),
+            .currentActivity = WindowHelp::tr("The lab is paused."),
+            .nextSteps = WindowHelp::tr("Ctrl+S saves the files. Alt+Left goes back to the lab.")};
     if (qobject_cast<const DrillPage*>(page))
-        return {.what = WindowHelp::tr("A drill: each failure of the cluster, and the promises that it breaks."),
-            .canDo = WindowHelp::tr("Choose a cell of the table to read what happens, why, and what helps."),
-            .now = WindowHelp::tr("The drill runs on a simulated copy of the cluster."),
-            .next = WindowHelp::tr("F8 goes to the next finding. Alt+Left goes back.")};
+        return {.overview = WindowHelp::tr("A drill: each failure of the cluster, and the promises that it breaks."),
+            .availableActions = WindowHelp::tr("Choose a cell of the table to read what happens, why, and what helps."),
+            .currentActivity = WindowHelp::tr("The drill runs on a simulated copy of the cluster."),
+            .nextSteps = WindowHelp::tr("F8 goes to the next finding. Alt+Left goes back.")};
     if (qobject_cast<const StoryPage*>(page))
-        return {.what = WindowHelp::tr(
+        return {.overview = WindowHelp::tr(
                     "For each group of alerts: why its notification was sent once, twice or not at all."),
-            .canDo = WindowHelp::tr("Choose a group. The table shows what happened to its alerts."),
-            .now = WindowHelp::tr("Nothing. This page explains what has already happened."),
-            .next = WindowHelp::tr("Press Enter on a row to see that moment in the lab. Alt+Left goes back.")};
+            .availableActions = WindowHelp::tr("Choose a group. The table shows what happened to its alerts."),
+            .currentActivity = WindowHelp::tr("Nothing. This page explains what has already happened."),
+            .nextSteps = WindowHelp::tr("Press Enter on a row to see that moment in the lab. Alt+Left goes back.")};
     if (qobject_cast<const ClusterPage*>(page))
-        return {.what = WindowHelp::tr("The start page for your own cluster."),
-            .canDo = WindowHelp::tr("Choose how many servers of each kind you want, or open your configuration files."),
-            .now = WindowHelp::tr("Nothing is running yet."),
-            .next = WindowHelp::tr("Press Start. Alt+Left goes back to the exercises.")};
+        return {.overview = WindowHelp::tr("The start page for your own cluster."),
+            .availableActions =
+                WindowHelp::tr("Choose how many servers of each kind you want, or open your configuration files."),
+            .currentActivity = WindowHelp::tr("Nothing is running yet."),
+            .nextSteps = WindowHelp::tr("Press Start. Alt+Left goes back to the exercises.")};
     int done = 0, exercises = 0, challenges = 0;
     for (const auto& lab : labs) {
-        done += int(lab.isOfCourse() && LabProgress::load(lab.id).finished);
-        exercises += int(lab.isOfCourse() && !lab.isChallenge);
+        done += int(lab.isInCourse() && LabProgress::load(lab.id).finished);
+        exercises += int(lab.isInCourse() && !lab.isChallenge);
         challenges += int(lab.isChallenge);
     }
-    return {.what = WindowHelp::tr("The course has %1 exercises and %2 challenges. You have finished %3 of them.")
-                        .arg(exercises)
-                        .arg(challenges)
-                        .arg(done),
-        .canDo = WindowHelp::tr("Open an exercise or your own cluster. Ctrl+F searches the exercises."),
-        .now = WindowHelp::tr("Nothing is running yet."),
-        .next = WindowHelp::tr("Press the first button on the page to continue the course.")};
+    return {.overview = WindowHelp::tr("The course has %1 exercises and %2 challenges. You have finished %3 of them.")
+                            .arg(exercises)
+                            .arg(challenges)
+                            .arg(done),
+        .availableActions = WindowHelp::tr("Open an exercise or your own cluster. Ctrl+F searches the exercises."),
+        .currentActivity = WindowHelp::tr("Nothing is running yet."),
+        .nextSteps = WindowHelp::tr("Press the first button on the page to continue the course.")};
 }
 
 } // namespace
 
-void showWhere(const WindowPages& pages, const LabOpener& labs)
+void showHelpForCurrentPage(const WindowPages& pages, const LabOpener& labs)
 {
     const auto snapshot = pages.isInLab() ? pages.lab()->snapshot() : nullptr;
     auto* window = pages.window();
-    showHere(window,
-        snapshot ? hereInLab(*snapshot, pages.lab()->inspector()->node())
-                 : hereOutside(pages.currentWidget(), labs.labs()),
-        [window] { showKeys(window); });
+    showContextHelp(window,
+        snapshot ? contextHelpForLab(*snapshot, pages.lab()->inspector()->node())
+                 : contextHelpOutsideLab(pages.currentWidget(), labs.labs()),
+        [window] { showKeyboardShortcuts(window); });
 }
 
-void showKeys(QWidget* window)
+void showKeyboardShortcuts(QWidget* window)
 {
     auto keys = WindowHelp::tr(
         "<table cellspacing=6>"
@@ -121,14 +122,14 @@ void showKeys(QWidget* window)
         "<tr><td><b>Ctrl+Shift+L</b></td><td>explain notifications from the logs of your own "
         "Alertmanagers</td></tr>"
         "</table>");
-    if (!can(Ability::Windows)) // presenting needs multiple windows
+    if (!hasCapability(Capability::Windows)) // presenting needs multiple windows
         keys.remove(QRegularExpression(QStringLiteral("<tr><td><b>F5</b>.*?</tr>")));
-    showOwnPage(window, WindowHelp::tr("Keyboard shortcuts"), keysHere(keys));
+    showTrustedHtmlDialog(window, WindowHelp::tr("Keyboard shortcuts"), platformKeys(keys));
 }
 
 void showAboutQt(QWidget* window)
 {
-    showOwnPage(window, WindowHelp::tr("About Qt"),
+    showTrustedHtmlDialog(window, WindowHelp::tr("About Qt"),
         WindowHelp::tr("<p><b>HA Lab uses Qt %1.</b></p>"
                        "<p>Qt is a cross-platform application framework by The Qt Company and its contributors. It is "
                        "available under the GNU LGPL version 3 and other licences: qt.io/licensing</p>")

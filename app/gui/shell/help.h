@@ -10,8 +10,8 @@ class LabOpener;
 class WindowPages;
 
 /// Shows the F1 help, which describes the current page and what the user can do there.
-void showWhere(const WindowPages& pages, const LabOpener& labs);
-void showKeys(QWidget* window);
+void showHelpForCurrentPage(const WindowPages& pages, const LabOpener& labs);
+void showKeyboardShortcuts(QWidget* window);
 void showAboutQt(QWidget* window);
 
 } // namespace halab::app

@@ -37,61 +37,61 @@ QString timingTitle(const QString& timing)
         return HomePage::tr("Classroom timing: short waits");
     if (timing == u"workshop")
         return HomePage::tr("Workshop timing: longer waits");
-    return shownLine(timing);
+    return sanitizeLine(timing);
 }
 
 } // namespace
 
 QString HomePage::timing() const { return m_timing->currentData().toString(); }
 
-void HomePage::showTiming(const QString& timing)
+void HomePage::selectTiming(const QString& timing)
 {
-    const QSignalBlocker quiet(m_timing);
+    const QSignalBlocker blocker(m_timing);
     m_timing->setCurrentIndex(std::max(0, m_timing->findData(timing)));
 }
 
-QString HomePage::level() const { return m_levels->current() == u"all" ? QString() : m_levels->current(); }
+QString HomePage::level() const { return m_levelTabs->current() == u"all" ? QString() : m_levelTabs->current(); }
 
-QStringList HomePage::way() const { return m_ways->labs(); }
+QStringList HomePage::trackLabIds() const { return m_trackSelector->selectedLabIds(); }
 
 void HomePage::setCourse(const CourseInfo& course)
 {
     m_course = course;
     m_labs = course.labs();
-    const auto mistake = course.mistake.isEmpty()
+    const auto errorText = course.courseFileError.isEmpty()
         ? QString()
         : tr("The exercises are not sorted into chapters, because the course file has an error:\n%1")
-              .arg(course.mistake);
-    m_mistake->setText((mistake + u'\n' + course.trouble).trimmed());
-    m_mistake->parentWidget()->setVisible(!m_mistake->text().isEmpty());
-    m_ways->setCourse(course); // first, because Tab follows the order in which widgets are made
+              .arg(course.courseFileError);
+    m_courseErrorLabel->setText((errorText + u'\n' + course.ownLabsWarning).trimmed());
+    m_courseErrorLabel->parentWidget()->setVisible(!m_courseErrorLabel->text().isEmpty());
+    m_trackSelector->setCourse(course); // first, because Tab follows the order in which widgets are made
     m_list->setChapters(course.chapters);
     fillTimings();
     {
-        const QSignalBlocker quiet(m_levels);
-        m_levels->setCurrent(QSettings().value(QStringLiteral("course/level"), QStringLiteral("all")).toString());
+        const QSignalBlocker blocker(m_levelTabs);
+        m_levelTabs->setCurrent(QSettings().value(QStringLiteral("course/level"), QStringLiteral("all")).toString());
         // unknown level, or a track is selected
-        if (m_levels->button(m_levels->current()) == nullptr || !way().isEmpty())
-            m_levels->setCurrent(QStringLiteral("all"));
+        if (m_levelTabs->button(m_levelTabs->current()) == nullptr || !trackLabIds().isEmpty())
+            m_levelTabs->setCurrent(QStringLiteral("all"));
     }
     refresh();
 }
 
 void HomePage::fillTimings()
 {
-    const auto kept = m_timing->count() > 0
+    const auto selected = m_timing->count() > 0
         ? timing()
         : QSettings().value(QStringLiteral("timing"), QStringLiteral("classroom")).toString();
     QStringList timings;
     for (const auto& lab : m_labs)
-        if (lab.isOfCourse() || lab.timings.size() > 1) // other labs offer no choice of timing
+        if (lab.isInCourse() || lab.timings.size() > 1) // other labs offer no choice of timing
             timings << lab.timings;
     timings.removeDuplicates();
-    const QSignalBlocker quiet(m_timing);
+    const QSignalBlocker blocker(m_timing);
     m_timing->clear();
     for (const auto& timing : timings)
         m_timing->addItem(timingTitle(timing), timing);
-    showTiming(kept);
+    selectTiming(selected);
     m_timing->setVisible(timings.size() > 1);
 }
 
@@ -100,70 +100,72 @@ void HomePage::refresh()
     m_progress.clear();
     for (const auto& lab : m_labs)
         m_progress << LabProgress::load(lab.id);
-    showNext();
-    showProgress();
-    m_ways->refresh();
-    search();
+    updateNextCard();
+    updateProgress();
+    m_trackSelector->refresh();
+    applyFilters();
 }
 
-void HomePage::showNext()
+void HomePage::updateNextCard()
 {
-    m_next = whatNext(m_labs, m_progress, level(), LabProgress::lastOpen(), way());
-    const bool isSomething = m_next.why != WhatNext::Why::Nothing;
-    m_card->setVisible(isSomething);
-    m_firstSteps->setVisible(m_next.why == WhatNext::Why::Begin);
-    if (isSomething)
-        m_card->present(m_next.why, m_labs[m_next.lab], m_progress[m_next.lab], level());
-    m_list->setProgress(m_progress, m_next.lab);
+    m_suggestion = recommendLab(m_labs, m_progress, level(), LabProgress::recentUnfinishedLabId(), trackLabIds());
+    const bool hasSuggestion = m_suggestion.reason != LabRecommendation::Reason::NoExercise;
+    m_nextCard->setVisible(hasSuggestion);
+    m_firstSteps->setVisible(m_suggestion.reason == LabRecommendation::Reason::FirstExercise);
+    if (hasSuggestion)
+        m_nextCard->setRecommendation(
+            m_suggestion.reason, m_labs[m_suggestion.labIndex], m_progress[m_suggestion.labIndex], level());
+    m_list->setProgress(m_progress, m_suggestion.labIndex);
 }
 
-void HomePage::showProgress()
+void HomePage::updateProgress()
 {
     // Challenges are optional and counted separately, so that the exercises alone give the full score.
     int exercises = 0, challenges = 0, done = 0, solved = 0, points = 0;
     for (int i = 0; i < m_labs.size(); ++i) {
-        if (!m_labs[i].isOfCourse())
+        if (!m_labs[i].isInCourse())
             continue;
         ++(m_labs[i].isChallenge ? challenges : exercises);
         (m_labs[i].isChallenge ? solved : done) += int(m_progress[i].finished);
         points += m_labs[i].isChallenge ? 0 : std::max(0, m_progress[i].score);
     }
-    const auto all = exercises * LabInfo::pointsMax;
-    const QLocale locale(QString::fromStdString(Words::language())); // format numbers in the UI language
-    m_done->setText(tr("%1 of %2 done").arg(done).arg(exercises));
-    m_challenges->setText(solved > 0 ? tr("Challenges: %1 of %2").arg(solved).arg(challenges) : QString());
-    m_points->setText(tr("%1 of %2 points").arg(locale.toString(points), locale.toString(all)));
-    m_bar->set(all == 0 ? 0 : double(points) / double(all), QStringLiteral("accent"));
-    for (auto* widget : std::initializer_list<QWidget*>{m_done, m_points, m_bar})
-        widget->setVisible(m_next.why != WhatNext::Why::Begin);
-    m_headBox->setVisible(!m_labs.isEmpty());
-    arrange();
+    const auto totalPoints = exercises * LabInfo::pointsMax;
+    const QLocale locale(QString::fromStdString(I18n::language())); // format numbers in the UI language
+    m_doneCountLabel->setText(tr("%1 of %2 done").arg(done).arg(exercises));
+    m_challengeCountLabel->setText(solved > 0 ? tr("Challenges: %1 of %2").arg(solved).arg(challenges) : QString());
+    m_pointsLabel->setText(tr("%1 of %2 points").arg(locale.toString(points), locale.toString(totalPoints)));
+    m_scoreBar->set(totalPoints == 0 ? 0 : double(points) / double(totalPoints), QStringLiteral("accent"));
+    for (auto* widget : std::initializer_list<QWidget*>{m_doneCountLabel, m_pointsLabel, m_scoreBar})
+        widget->setVisible(m_suggestion.reason != LabRecommendation::Reason::FirstExercise);
+    m_courseHeader->setVisible(!m_labs.isEmpty());
+    updateLayout();
 }
 
-void HomePage::search()
+void HomePage::applyFilters()
 {
     const CourseSearch search(m_labs, m_search->text(), level());
-    const auto ids = m_search->text().trimmed().isEmpty() ? way() : QStringList(); // a search ignores the track
-    const int shown = m_list->showOnly([&](const LabInfo& lab) {
-        return search.finds(lab) && (ids.isEmpty() || ids.contains(lab.id) || !lab.isOfCourse());
+    const auto ids = m_search->text().trimmed().isEmpty() ? trackLabIds() : QStringList(); // a search ignores the track
+    const int shown = m_list->applyFilter([&](const LabInfo& lab) {
+        return search.matches(lab) && (ids.isEmpty() || ids.contains(lab.id) || !lab.isInCourse());
     });
-    m_found->setText(search.remark());
-    m_found->setVisible(shown > 0 && !m_found->text().isEmpty());
-    m_nothingText->setText(m_labs.isEmpty() ? tr("HA Lab found no exercises. Install it again.") : search.nothing());
-    m_nothing->setVisible(shown == 0);
-    m_nothing->findChild<QPushButton*>()->setVisible(!m_labs.isEmpty());
+    m_searchRemark->setText(search.fallbackNote());
+    m_searchRemark->setVisible(shown > 0 && !m_searchRemark->text().isEmpty());
+    m_emptyStateLabel->setText(
+        m_labs.isEmpty() ? tr("HA Lab found no exercises. Install it again.") : search.noResultsText());
+    m_emptyState->setVisible(shown == 0);
+    m_emptyState->findChild<QPushButton*>()->setVisible(!m_labs.isEmpty());
     m_list->setVisible(shown > 0);
 }
 
-void HomePage::showAll()
+void HomePage::clearFilters()
 {
     m_search->clear();
-    m_ways->chooseAll();
-    m_levels->setCurrent(QStringLiteral("all"));
+    m_trackSelector->selectWholeCourse();
+    m_levelTabs->setCurrent(QStringLiteral("all"));
     m_search->setFocus(Qt::OtherFocusReason);
 }
 
-void HomePage::focusFirst() { m_card->button()->setFocus(Qt::OtherFocusReason); }
+void HomePage::focusFirst() { m_nextCard->button()->setFocus(Qt::OtherFocusReason); }
 
 void HomePage::focusSearch()
 {
@@ -184,30 +186,37 @@ void HomePage::keyPressEvent(QKeyEvent* event)
 void HomePage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
-void HomePage::arrange()
+void HomePage::updateLayout()
 {
-    constexpr int threeColumns = 1180, twoColumns = 780, besideFrom = 980;
-    m_top->setDirection(width() >= atTextSize(besideFrom) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_list->setColumns(width() >= atTextSize(threeColumns) ? 3 : width() >= atTextSize(twoColumns) ? 2 : 1);
-    constexpr int phone = 480;
+    constexpr int threeColumnsWidthMin = 1180, twoColumnsWidthMin = 780, sideBySideWidthMin = 980;
+    m_cardsLayout->setDirection(
+        width() >= scaledToFont(sideBySideWidthMin) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_list->setColumns(width() >= scaledToFont(threeColumnsWidthMin) ? 3
+            : width() >= scaledToFont(twoColumnsWidthMin)            ? 2
+                                                                     : 1);
+    constexpr int phoneWidthMax = 480;
     auto margins = m_scroll->widget()->layout()->contentsMargins();
-    margins.setLeft(width() < atTextSize(phone) ? 8 : 32);
+    margins.setLeft(width() < scaledToFont(phoneWidthMax) ? 8 : 32);
     margins.setRight(margins.left());
     m_scroll->widget()->layout()->setContentsMargins(margins);
-    const int room = width() - margins.left() - margins.right() - m_scroll->verticalScrollBar()->sizeHint().width();
+    const int availableWidth =
+        width() - margins.left() - margins.right() - m_scroll->verticalScrollBar()->sizeHint().width();
     for (auto* tabs : findChildren<TabStrip*>())
-        tabs->setRoom(room);
-    m_bar->setVisible(width() >= atTextSize(phone));
-    m_about->setVisible(width() >= atTextSize(twoColumns));
-    m_challenges->setVisible(width() >= atTextSize(twoColumns) && !m_challenges->text().isEmpty());
-    const int tools = m_levels->sizeHint().width() + m_tools->spacing() + m_search->minimumSizeHint().width();
-    const int progress = m_head->itemAt(0)->sizeHint().width();
-    m_head->setDirection(
-        progress + m_head->spacing() + tools <= room ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_tools->setDirection(tools <= room ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+        tabs->setRoom(availableWidth);
+    m_scoreBar->setVisible(width() >= scaledToFont(phoneWidthMax));
+    m_tagline->setVisible(width() >= scaledToFont(twoColumnsWidthMin));
+    m_challengeCountLabel->setVisible(
+        width() >= scaledToFont(twoColumnsWidthMin) && !m_challengeCountLabel->text().isEmpty());
+    const int filtersWidth =
+        m_levelTabs->sizeHint().width() + m_filterLayout->spacing() + m_search->minimumSizeHint().width();
+    const int progressWidth = m_headerLayout->itemAt(0)->sizeHint().width();
+    m_headerLayout->setDirection(progressWidth + m_headerLayout->spacing() + filtersWidth <= availableWidth
+            ? QBoxLayout::LeftToRight
+            : QBoxLayout::TopToBottom);
+    m_filterLayout->setDirection(filtersWidth <= availableWidth ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
 } // namespace halab::app

@@ -17,13 +17,13 @@ class QScrollArea;
 namespace halab::app {
 
 class CourseList;
-class FirstSteps;
-class NextCard;
+class GettingStartedCard;
+class NextExerciseCard;
 class OwnClusterCard;
 class ScoreBar;
 class SearchField;
 class TabStrip;
-class WayChoice;
+class TrackSelector;
 class WrapLabel;
 
 class HomePage : public QWidget {
@@ -41,19 +41,19 @@ public:
     void focusSearch();
     /// Returns the selected timing, which applies to all labs.
     QString timing() const;
-    void showTiming(const QString& timing); ///< Selects `timing` without saving it in the settings.
+    void selectTiming(const QString& timing); ///< Selects `timing` without saving it in the settings.
     /// Returns the selected difficulty level as named in lab files, or an empty string for all levels.
     QString level() const;
     /// Returns the lab IDs of the selected course track, or an empty list for the whole course.
-    QStringList way() const;
+    QStringList trackLabIds() const;
 
 Q_SIGNALS:
-    void openWanted(const QString& labId, const QString& timing);
-    void continueWanted(const QString& labId); ///< Asks to resume the lab at the step where it was left.
-    void themeWanted();
-    void clusterWanted();
-    void filesWanted(); ///< Asks to open a cluster from its configuration files.
-    void runningWanted(); ///< Asks to watch a live cluster.
+    void openRequested(const QString& labId, const QString& timing);
+    void continueRequested(const QString& labId); ///< Asks to resume the lab at the step where it was left.
+    void themeToggleRequested();
+    void buildClusterRequested();
+    void openFilesRequested(); ///< Asks to open a cluster from its configuration files.
+    void watchClusterRequested(); ///< Asks to watch a live cluster.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -62,43 +62,43 @@ protected:
 private:
     QFrame* makeTopBar();
     QFrame* makeStatusBar();
-    QWidget* makeHead(QWidget* parent);
-    QWidget* makeNothing(QWidget* parent);
+    QWidget* makeCourseHeader(QWidget* parent);
+    QWidget* makeEmptyState(QWidget* parent);
     void fillTimings();
-    void showNext();
-    void showProgress();
-    void search();
-    void showAll();
-    void dress();
-    void arrange();
+    void updateNextCard();
+    void updateProgress();
+    void applyFilters();
+    void clearFilters();
+    void applyTheme();
+    void updateLayout();
 
     CourseInfo m_course;
     QList<LabInfo> m_labs; ///< in teaching order
     QList<LabProgress> m_progress; ///< Parallel to m_labs.
-    WhatNext m_next;
+    LabRecommendation m_suggestion;
 
-    QLabel* m_about = nullptr;
+    QLabel* m_tagline = nullptr;
     QComboBox* m_timing = nullptr;
     QScrollArea* m_scroll = nullptr;
-    WrapLabel* m_mistake = nullptr;
-    NextCard* m_card = nullptr;
+    WrapLabel* m_courseErrorLabel = nullptr;
+    NextExerciseCard* m_nextCard = nullptr;
     OwnClusterCard* m_ownCluster = nullptr;
-    QBoxLayout* m_top = nullptr; ///< Holds the two cards, side by side or stacked.
-    FirstSteps* m_firstSteps = nullptr;
-    QWidget* m_headBox = nullptr;
-    QBoxLayout* m_head = nullptr; ///< Holds the progress summary and the filters, side by side or stacked.
-    QBoxLayout* m_tools = nullptr; ///< Holds the level tabs and the search field.
+    QBoxLayout* m_cardsLayout = nullptr; ///< Holds the two cards, side by side or stacked.
+    GettingStartedCard* m_firstSteps = nullptr;
+    QWidget* m_courseHeader = nullptr;
+    QBoxLayout* m_headerLayout = nullptr; ///< Holds the progress summary and the filters, side by side or stacked.
+    QBoxLayout* m_filterLayout = nullptr; ///< Holds the level tabs and the search field.
     QLabel* m_heading = nullptr;
-    QLabel* m_done = nullptr;
-    QLabel* m_challenges = nullptr;
-    ScoreBar* m_bar = nullptr;
-    QLabel* m_points = nullptr;
-    TabStrip* m_levels = nullptr;
+    QLabel* m_doneCountLabel = nullptr;
+    QLabel* m_challengeCountLabel = nullptr;
+    ScoreBar* m_scoreBar = nullptr;
+    QLabel* m_pointsLabel = nullptr;
+    TabStrip* m_levelTabs = nullptr;
     SearchField* m_search = nullptr;
-    WayChoice* m_ways = nullptr; ///< Either a track or a level can be selected, never both.
-    WrapLabel* m_found = nullptr; ///< Says where the search matched, if not in the exercises' texts.
-    QWidget* m_nothing = nullptr; ///< Replaces the chapter list if no exercise matches.
-    WrapLabel* m_nothingText = nullptr;
+    TrackSelector* m_trackSelector = nullptr; ///< Either a track or a level can be selected, never both.
+    WrapLabel* m_searchRemark = nullptr; ///< Says where the search matched, if not in the exercises' texts.
+    QWidget* m_emptyState = nullptr; ///< Replaces the chapter list if no exercise matches.
+    WrapLabel* m_emptyStateLabel = nullptr;
     CourseList* m_list = nullptr;
 };
 

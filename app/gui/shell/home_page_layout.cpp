@@ -45,54 +45,56 @@ HomePage::HomePage(QWidget* parent)
     body->setSpacing(16);
     auto* warning = new QFrame(content);
     warning->setProperty("card", "warning");
-    m_mistake = new WrapLabel(warning);
-    m_mistake->setObjectName(QStringLiteral("courseMistake"));
-    m_mistake->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* warned = new QVBoxLayout(warning);
-    warned->setContentsMargins(22, 14, 22, 14);
-    warned->addWidget(m_mistake);
+    m_courseErrorLabel = new WrapLabel(warning);
+    m_courseErrorLabel->setObjectName(QStringLiteral("courseMistake"));
+    m_courseErrorLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    auto* warningLayout = new QVBoxLayout(warning);
+    warningLayout->setContentsMargins(22, 14, 22, 14);
+    warningLayout->addWidget(m_courseErrorLabel);
     body->addWidget(warning);
-    m_card = new NextCard(content);
-    connect(m_card, &NextCard::openWanted, this, [this] { Q_EMIT openWanted(m_labs[m_next.lab].id, timing()); });
-    connect(m_card, &NextCard::continueWanted, this, [this] { Q_EMIT continueWanted(m_labs[m_next.lab].id); });
+    m_nextCard = new NextExerciseCard(content);
+    connect(m_nextCard, &NextExerciseCard::openRequested, this,
+        [this] { Q_EMIT openRequested(m_labs[m_suggestion.labIndex].id, timing()); });
+    connect(m_nextCard, &NextExerciseCard::resumeRequested, this,
+        [this] { Q_EMIT continueRequested(m_labs[m_suggestion.labIndex].id); });
     m_ownCluster = new OwnClusterCard(content);
-    connect(m_ownCluster, &OwnClusterCard::buildWanted, this, &HomePage::clusterWanted);
-    connect(m_ownCluster, &OwnClusterCard::openWanted, this, &HomePage::filesWanted);
-    connect(m_ownCluster, &OwnClusterCard::runningWanted, this, &HomePage::runningWanted);
-    m_top = new QHBoxLayout;
-    m_top->setSpacing(18);
-    m_top->addWidget(m_card, 13);
-    m_top->addWidget(m_ownCluster, 7);
-    body->addLayout(m_top);
-    m_firstSteps = new FirstSteps(content);
+    connect(m_ownCluster, &OwnClusterCard::buildRequested, this, &HomePage::buildClusterRequested);
+    connect(m_ownCluster, &OwnClusterCard::openRequested, this, &HomePage::openFilesRequested);
+    connect(m_ownCluster, &OwnClusterCard::watchRequested, this, &HomePage::watchClusterRequested);
+    m_cardsLayout = new QHBoxLayout;
+    m_cardsLayout->setSpacing(18);
+    m_cardsLayout->addWidget(m_nextCard, 13);
+    m_cardsLayout->addWidget(m_ownCluster, 7);
+    body->addLayout(m_cardsLayout);
+    m_firstSteps = new GettingStartedCard(content);
     body->addWidget(m_firstSteps);
-    m_headBox = makeHead(content);
-    body->addWidget(m_headBox);
-    m_ways = new WayChoice(content);
-    connect(m_ways, &WayChoice::changed, this, [this] {
-        if (!way().isEmpty())
-            m_levels->setCurrent(QStringLiteral("all"));
-        showNext();
-        search();
+    m_courseHeader = makeCourseHeader(content);
+    body->addWidget(m_courseHeader);
+    m_trackSelector = new TrackSelector(content);
+    connect(m_trackSelector, &TrackSelector::changed, this, [this] {
+        if (!trackLabIds().isEmpty())
+            m_levelTabs->setCurrent(QStringLiteral("all"));
+        updateNextCard();
+        applyFilters();
     });
-    body->addWidget(m_ways);
-    m_found = new WrapLabel(content);
-    m_found->setProperty("role", "muted");
-    body->addWidget(m_found);
-    m_nothing = makeNothing(content);
-    body->addWidget(m_nothing);
+    body->addWidget(m_trackSelector);
+    m_searchRemark = new WrapLabel(content);
+    m_searchRemark->setProperty("role", "muted");
+    body->addWidget(m_searchRemark);
+    m_emptyState = makeEmptyState(content);
+    body->addWidget(m_emptyState);
     m_list = new CourseList(content);
     // Resume the exercise where it was left, as the card's button does. Without a saved run, it starts from the
     // beginning.
-    connect(m_list, &CourseList::chosen, this, &HomePage::continueWanted);
-    connect(m_list, &CourseList::reached, this, [this](QWidget* row) { m_scroll->ensureWidgetVisible(row, 0, 24); });
+    connect(m_list, &CourseList::labActivated, this, &HomePage::continueRequested);
+    connect(m_list, &CourseList::rowFocused, this, [this](QWidget* row) { m_scroll->ensureWidgetVisible(row, 0, 24); });
     body->addWidget(m_list);
     body->addStretch(1);
     m_scroll->setWidget(content);
     column->addWidget(m_scroll, 1);
     column->addWidget(makeStatusBar());
-    connect(&Theme::instance(), &Theme::changed, this, &HomePage::dress);
-    dress();
+    connect(&Theme::instance(), &Theme::changed, this, &HomePage::applyTheme);
+    applyTheme();
 }
 
 QFrame* HomePage::makeTopBar()
@@ -103,8 +105,8 @@ QFrame* HomePage::makeTopBar()
     row->setContentsMargins(16, 10, 16, 10);
     auto* name = new QLabel(tr("HA Lab"), bar);
     name->setFont(Theme::font(1.2, QFont::Bold));
-    m_about = new QLabel(tr("Prometheus and Alertmanager, highly available"), bar);
-    m_about->setProperty("role", "muted");
+    m_tagline = new QLabel(tr("Prometheus and Alertmanager, highly available"), bar);
+    m_tagline->setProperty("role", "muted");
     m_timing = new ComboBox(bar);
     m_timing->setObjectName(QStringLiteral("timing"));
     m_timing->setAccessibleName(tr("Timing of the exercises"));
@@ -114,84 +116,86 @@ QFrame* HomePage::makeTopBar()
     theme->setObjectName(QStringLiteral("theme"));
     theme->setAccessibleName(tr("Light or dark"));
     theme->setToolTip(tr("Light or dark"));
-    connect(theme, &QToolButton::clicked, this, &HomePage::themeWanted);
-    const auto drawTheme = [theme] { theme->setIcon(symbolIcon(Symbol::Theme, Theme::instance().colors().text)); };
-    connect(&Theme::instance(), &Theme::changed, theme, drawTheme);
-    drawTheme();
+    connect(theme, &QToolButton::clicked, this, &HomePage::themeToggleRequested);
+    const auto updateThemeIcon = [theme] {
+        theme->setIcon(symbolIcon(Symbol::Theme, Theme::instance().colors().text));
+    };
+    connect(&Theme::instance(), &Theme::changed, theme, updateThemeIcon);
+    updateThemeIcon();
     row->addWidget(name);
     row->addSpacing(8);
-    row->addWidget(m_about);
+    row->addWidget(m_tagline);
     row->addStretch(1);
     row->addWidget(m_timing);
     row->addWidget(theme);
     return bar;
 }
 
-QWidget* HomePage::makeHead(QWidget* parent)
+QWidget* HomePage::makeCourseHeader(QWidget* parent)
 {
     auto* box = new QWidget(parent);
-    m_head = new QHBoxLayout(box);
-    m_head->setContentsMargins(0, 2, 0, 0);
-    m_head->setSpacing(14);
+    m_headerLayout = new QHBoxLayout(box);
+    m_headerLayout->setContentsMargins(0, 2, 0, 0);
+    m_headerLayout->setSpacing(14);
     auto* progress = new QHBoxLayout;
     progress->setSpacing(14);
     m_heading = new QLabel(tr("The course"), box);
-    m_done = new QLabel(box);
-    m_done->setObjectName(QStringLiteral("done"));
-    m_done->setProperty("role", "muted");
-    m_bar = new ScoreBar(box);
-    m_points = new QLabel(box);
-    m_points->setObjectName(QStringLiteral("points"));
-    m_points->setProperty("role", "muted");
-    m_challenges = new QLabel(box);
-    m_challenges->setObjectName(QStringLiteral("challenges"));
-    m_challenges->setProperty("role", "muted");
+    m_doneCountLabel = new QLabel(box);
+    m_doneCountLabel->setObjectName(QStringLiteral("done"));
+    m_doneCountLabel->setProperty("role", "muted");
+    m_scoreBar = new ScoreBar(box);
+    m_pointsLabel = new QLabel(box);
+    m_pointsLabel->setObjectName(QStringLiteral("points"));
+    m_pointsLabel->setProperty("role", "muted");
+    m_challengeCountLabel = new QLabel(box);
+    m_challengeCountLabel->setObjectName(QStringLiteral("challenges"));
+    m_challengeCountLabel->setProperty("role", "muted");
     progress->addWidget(m_heading);
-    progress->addWidget(m_done);
-    progress->addWidget(m_bar, 1);
-    progress->addWidget(m_points);
-    progress->addWidget(m_challenges);
+    progress->addWidget(m_doneCountLabel);
+    progress->addWidget(m_scoreBar, 1);
+    progress->addWidget(m_pointsLabel);
+    progress->addWidget(m_challengeCountLabel);
     progress->addStretch(1);
-    m_head->addLayout(progress, 1);
+    m_headerLayout->addLayout(progress, 1);
 
-    m_tools = new QHBoxLayout;
-    m_tools->setSpacing(12);
-    m_levels = new TabStrip(box, TabStrip::Look::Segments);
-    m_levels->setObjectName(QStringLiteral("levels"));
-    m_levels->setTabs({{QStringLiteral("all"), tr("All levels")}, {QStringLiteral("beginner"), tr("Beginner")},
+    m_filterLayout = new QHBoxLayout;
+    m_filterLayout->setSpacing(12);
+    m_levelTabs = new TabStrip(box, TabStrip::Look::Segments);
+    m_levelTabs->setObjectName(QStringLiteral("levels"));
+    m_levelTabs->setTabs({{QStringLiteral("all"), tr("All levels")}, {QStringLiteral("beginner"), tr("Beginner")},
         {QStringLiteral("intermediate"), tr("Operator")}, {QStringLiteral("advanced"), tr("Expert")}});
-    connect(m_levels, &TabStrip::currentChanged, this, [this](const QString& level) {
+    connect(m_levelTabs, &TabStrip::currentChanged, this, [this](const QString& level) {
         QSettings().setValue(QStringLiteral("course/level"), level);
         if (level != u"all")
-            m_ways->chooseAll();
-        showNext();
-        search();
+            m_trackSelector->selectWholeCourse();
+        updateNextCard();
+        applyFilters();
     });
     m_search = new SearchField(tr("Search the exercises"), box);
     m_search->setObjectName(QStringLiteral("search"));
-    connect(m_search, &QLineEdit::textChanged, this, &HomePage::search);
-    connect(m_search, &SearchField::resultsWanted, this, [this] { m_list->focusFirst(); });
-    m_tools->addWidget(m_levels);
-    m_tools->addWidget(m_search, 1);
-    m_head->addLayout(m_tools);
+    connect(m_search, &QLineEdit::textChanged, this, &HomePage::applyFilters);
+    connect(m_search, &SearchField::focusResultsRequested, this, [this] { m_list->focusFirst(); });
+    m_filterLayout->addWidget(m_levelTabs);
+    m_filterLayout->addWidget(m_search, 1);
+    m_headerLayout->addLayout(m_filterLayout);
     return box;
 }
 
-QWidget* HomePage::makeNothing(QWidget* parent)
+QWidget* HomePage::makeEmptyState(QWidget* parent)
 {
     auto* box = new QWidget(parent);
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(0, 32, 0, 32);
     column->setSpacing(14);
-    m_nothingText = new WrapLabel(box);
-    m_nothingText->setObjectName(QStringLiteral("nothing"));
-    m_nothingText->setAlignment(Qt::AlignCenter);
-    m_nothingText->setProperty("role", "muted");
-    auto* all = new QPushButton(tr("Show all"), box);
-    all->setObjectName(QStringLiteral("showAll"));
-    connect(all, &QPushButton::clicked, this, &HomePage::showAll);
-    column->addWidget(m_nothingText);
-    column->addWidget(all, 0, Qt::AlignHCenter);
+    m_emptyStateLabel = new WrapLabel(box);
+    m_emptyStateLabel->setObjectName(QStringLiteral("nothing"));
+    m_emptyStateLabel->setAlignment(Qt::AlignCenter);
+    m_emptyStateLabel->setProperty("role", "muted");
+    auto* showAllButton = new QPushButton(tr("Show all"), box);
+    showAllButton->setObjectName(QStringLiteral("showAll"));
+    connect(showAllButton, &QPushButton::clicked, this, &HomePage::clearFilters);
+    column->addWidget(m_emptyStateLabel);
+    column->addWidget(showAllButton, 0, Qt::AlignHCenter);
     return box;
 }
 
@@ -201,27 +205,28 @@ QFrame* HomePage::makeStatusBar()
     status->setObjectName(QStringLiteral("statusBar"));
     auto* row = new QHBoxLayout(status);
     row->setContentsMargins(16, 5, 16, 5);
-    auto* where = new WrapLabel(status);
-    where->setText(can(Ability::Sockets) ? tr("The nodes run inside this window, on 127.0.0.0/8 only")
-                                         : tr("The nodes run inside this page and reach nothing outside it"));
-    where->setProperty("role", "muted");
+    auto* statusLabel = new WrapLabel(status);
+    statusLabel->setText(hasCapability(Capability::Sockets)
+            ? tr("The nodes run inside this window, on 127.0.0.0/8 only")
+            : tr("The nodes run inside this page and reach nothing outside it"));
+    statusLabel->setProperty("role", "muted");
     auto* version = new QLabel(tr("HA Lab %1").arg(QStringLiteral(HALAB_VERSION)), status);
     version->setProperty("role", "muted");
-    row->addWidget(where, 1);
-    if (Words::language() != "en")
-        where->setText(where->text() + QStringLiteral(" · ") + tr("Translated by a language model"));
+    row->addWidget(statusLabel, 1);
+    if (I18n::language() != "en")
+        statusLabel->setText(statusLabel->text() + QStringLiteral(" · ") + tr("Translated by a language model"));
     row->addWidget(version);
     return status;
 }
 
-void HomePage::dress()
+void HomePage::applyTheme()
 {
     constexpr int barWidth = 180;
     m_heading->setFont(Theme::font(1.15, QFont::DemiBold));
-    m_nothingText->setFont(Theme::font(1.15));
-    m_bar->setMaximumWidth(atTextSize(barWidth));
+    m_emptyStateLabel->setFont(Theme::font(1.15));
+    m_scoreBar->setMaximumWidth(scaledToFont(barWidth));
     if (m_list != nullptr)
-        arrange();
+        updateLayout();
 }
 
 } // namespace halab::app

@@ -27,22 +27,22 @@ LabDrill::LabDrill(LabController& controller, WindowPages& pages, RunFiles& runs
     , m_pages(pages)
     , m_runs(runs)
 {
-    connect(pages.lab(), &LabPage::drillWanted, this, &LabDrill::show);
+    connect(pages.lab(), &LabPage::drillRequested, this, &LabDrill::show);
 }
 
 DrillPage* LabDrill::page()
 {
     if (m_page)
         return m_page;
-    m_page = m_pages.addFront<DrillPage>();
-    m_pages.setWaiting(m_page);
-    connect(m_page, &DrillPage::recordingMade, this, &LabDrill::watch);
-    connect(m_page, &DrillPage::linkWanted, this, &LabDrill::linkWanted);
+    m_page = m_pages.addOverlay<DrillPage>();
+    m_pages.setStackable(m_page);
+    connect(m_page, &DrillPage::recordingReady, this, &LabDrill::openFindingRecording);
+    connect(m_page, &DrillPage::copyLinkRequested, this, &LabDrill::linkRequested);
     connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
         if (m_pages.currentWidget() == m_page)
             m_page->focusFirst();
-        else if (!m_pages.isWaiting(m_page))
-            m_page->leave();
+        else if (!m_pages.isCovered(m_page))
+            m_page->cancel();
     });
     return m_page;
 }
@@ -50,78 +50,80 @@ DrillPage* LabDrill::page()
 bool LabDrill::isShown() const
 {
     const auto* recording = m_runs.page();
-    const bool isWatched =
+    const bool showsFindingRecording =
         m_folder && m_pages.currentWidget() == recording && recording->path().startsWith(m_folder->path());
-    return m_page && (m_pages.currentWidget() == m_page || isWatched);
+    return m_page && (m_pages.currentWidget() == m_page || showsFindingRecording);
 }
 
 void LabDrill::show()
 {
-    if (auto* watched = qobject_cast<WatchPage*>(m_pages.currentWidget()))
-        return watched->askForDrill();
+    if (auto* watchPage = qobject_cast<WatchPage*>(m_pages.currentWidget()))
+        return watchPage->requestDrill();
     if (!m_pages.isInLab())
-        return m_pages.currentWidget() == m_page ? void()
-                                                 : tell(m_pages.window(), tr("Open an exercise or a cluster first."));
+        return m_pages.currentWidget() == m_page
+            ? void()
+            : showMessageBox(m_pages.window(), tr("Open an exercise or a cluster first."));
     const auto* tools = m_pages.lab()->cluster();
     const auto& start = tools->panel()->start();
     const bool isCluster = tools->isCluster();
-    const auto title = isCluster ? start.title : m_pages.lab()->head()->title()->text();
+    const auto title = isCluster ? start.title : m_pages.lab()->header()->title()->text();
     // so that findings refer to lines in the user's files
     if (isCluster && start.files && !start.files->isLab() && !tools->isChanged())
-        return open(title, deploy::subjectOf(start.files->reading()), true);
+        return open(title, deploy::makeDrillInput(start.files->input()), true);
     const auto notes = isCluster ? start.lab.notes : std::vector<std::string>();
-    m_controller.labFiles(this, [this, title, isCluster, notes](const std::map<std::string, std::string>& files) {
-        auto subject = deploy::subjectOfLab(files);
-        if (subject)
-            subject->cluster.notes = notes;
+    m_controller.fetchLabFiles(this, [this, title, isCluster, notes](const std::map<std::string, std::string>& files) {
+        auto input = deploy::loadLabDrillInput(files);
+        if (input)
+            input->cluster.notes = notes;
         if (m_pages.isInLab())
-            open(title, std::move(subject), isCluster); // a fix must not solve an exercise for the student
+            open(title, std::move(input), isCluster); // a fix must not solve an exercise for the student
     });
 }
 
-void LabDrill::showCopy(const QString& title, const deploy::Subject& subject) { open(title, subject, false); }
+void LabDrill::showCopy(const QString& title, const deploy::DrillInput& input) { open(title, input, false); }
 
-void LabDrill::open(const QString& title, Result<deploy::Subject> subject, bool isChangeable)
+void LabDrill::open(const QString& title, Result<deploy::DrillInput> input, bool canApplyFixes)
 {
-    if (!subject)
-        return tell(
-            m_pages.window(), tr("This cluster cannot be drilled: %1").arg(shownText(subject.error().toString())));
+    if (!input)
+        return showMessageBox(
+            m_pages.window(), tr("This cluster cannot be drilled: %1").arg(sanitizeText(input.error().toString())));
     if (m_pages.isInLab())
-        subject->cluster.notes.push_back(tr("Each run starts the cluster again, with its current files and flags. The "
-                                            "faults, alerts and silences that you made in the window are left out.")
-                                             .toStdString());
-    const auto inCluster = [this](const auto& before, const auto& after) { return change(before, after); };
-    page()->begin(title, std::move(*subject), isChangeable ? DrillPage::Change(inCluster) : DrillPage::Change());
-    m_pages.showFront(m_page);
+        input->cluster.notes.push_back(tr("Each run starts the cluster again, with its current files and flags. The "
+                                          "faults, alerts and silences that you made in the window are left out.")
+                                           .toStdString());
+    const auto applyToLab = [this](const auto& before, const auto& after) { return applyFix(before, after); };
+    page()->begin(
+        title, std::move(*input), canApplyFixes ? DrillPage::ClusterUpdater(applyToLab) : DrillPage::ClusterUpdater());
+    m_pages.showOverlay(m_page);
 }
 
 /// A running node accepts new file contents and flags, but no additional file, volume or machine.
-bool LabDrill::change(const lab::drill::Cluster& before, const lab::drill::Cluster& after)
+bool LabDrill::applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after)
 {
-    const auto isAlike = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {
+    const auto hasSameStructure = [](const lab::NodeSpec& a, const lab::NodeSpec& b) {
         return a.name == b.name && a.names == b.names && a.machine == b.machine && a.hasVolume == b.hasVolume &&
             a.blocked == b.blocked && a.environment == b.environment &&
             std::ranges::equal(
-                a.files, b.files, [](const auto& one, const auto& other) { return one.first == other.first; });
+                a.files, b.files, [](const auto& fileA, const auto& fileB) { return fileA.first == fileB.first; });
     };
-    if (!m_controller.isOpen() || !std::ranges::equal(before.nodes, after.nodes, isAlike))
+    if (!m_controller.isOpen() || !std::ranges::equal(before.nodes, after.nodes, hasSameStructure))
         return false;
-    for (const auto& one : changesBetween(before.nodes, after.nodes))
-        for (const auto& command : commandsFor(one))
+    for (const auto& nodeChange : changesBetween(before.nodes, after.nodes))
+        for (const auto& command : commandsFor(nodeChange))
             m_controller.perform(command);
     return true;
 }
 
-void LabDrill::watch(const QByteArray& recording, const lab::drill::Finding& finding)
+void LabDrill::openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding)
 {
     if (m_pages.currentWidget() != m_page)
         return;
-    auto folder = TemporaryFolder::make();
+    auto folder = TemporaryLabFolder::make();
     const auto path = folder ? (*folder)->path() + QStringLiteral("/finding.halab") : QString();
     const auto written = folder ? makeMachineHost()->host().disk().replace(path.toStdString(), recording.toStdString())
                                 : Status(tl::unexpected(folder.error()));
     if (!written)
-        return tell(m_pages.window(), shownText(written.error().toString()));
+        return showMessageBox(m_pages.window(), sanitizeText(written.error().toString()));
     m_folder = std::move(*folder);
     m_runs.open(path);
     if (auto* page = m_runs.page(); m_pages.currentWidget() == page)

@@ -12,7 +12,7 @@ namespace halab::app {
 class DrillPage;
 class LabController;
 class RunFiles;
-class TemporaryFolder;
+class TemporaryLabFolder;
 class WindowPages;
 
 /// Opens the drill page for the cluster on screen: an exercise, the user's own cluster or a watched live cluster.
@@ -24,25 +24,25 @@ public:
 
     void show();
     /// Opens the drill for a copy of a live cluster.
-    void showCopy(const QString& title, const deploy::Subject& subject);
+    void showCopy(const QString& title, const deploy::DrillInput& input);
     DrillPage* page(); ///< Returns the drill page, creating it on first use.
     /// Returns true if the drill page, or the recording of one of its findings, is on screen.
     bool isShown() const;
 
 Q_SIGNALS:
-    void linkWanted(); ///< The user wants a link to the selected finding.
+    void linkRequested(); ///< The user wants a link to the selected finding.
 
 private:
-    void open(const QString& title, Result<deploy::Subject> subject, bool isChangeable);
+    void open(const QString& title, Result<deploy::DrillInput> input, bool canApplyFixes);
     /// Applies the difference between the two clusters to the running lab. Returns false if that is not possible.
-    bool change(const lab::drill::Cluster& before, const lab::drill::Cluster& after);
-    void watch(const QByteArray& recording, const lab::drill::Finding& finding);
+    bool applyFix(const lab::drill::DrillCluster& before, const lab::drill::DrillCluster& after);
+    void openFindingRecording(const QByteArray& recording, const lab::drill::DrillFinding& finding);
 
     LabController& m_controller;
     WindowPages& m_pages;
     RunFiles& m_runs;
     DrillPage* m_page = nullptr;
-    std::shared_ptr<TemporaryFolder> m_folder; ///< Holds the recording that is being viewed.
+    std::shared_ptr<TemporaryLabFolder> m_folder; ///< Holds the recording that is being viewed.
 };
 
 } // namespace halab::app

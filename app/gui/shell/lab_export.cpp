@@ -22,19 +22,19 @@ LabExport::LabExport(LabController& controller, WindowPages& pages)
     , m_controller(controller)
     , m_pages(pages)
 {
-    connect(pages.lab(), &LabPage::exportWanted, this, &LabExport::show);
-    connect(pages.lab()->guide(), &GuidePanel::exportWanted, this, &LabExport::show);
+    connect(pages.lab(), &LabPage::exportRequested, this, &LabExport::show);
+    connect(pages.lab()->guide(), &GuidePanel::exportRequested, this, &LabExport::show);
 }
 
 namespace {
 
 /// Copies the container images and versions from the user's own files, because lab nodes have none.
-void takeImages(deploy::Deployment& deployment, const ClusterPanel& panel)
+void copyContainerImages(deploy::Deployment& deployment, const ClusterPanel& panel)
 {
     for (auto& server : deployment.servers)
-        if (const auto* own = panel.ownServer(server.name)) {
-            server.image = own->image;
-            server.version = own->version;
+        if (const auto* original = panel.sourceServer(server.name)) {
+            server.image = original->image;
+            server.version = original->version;
         }
 }
 
@@ -45,22 +45,25 @@ void LabExport::show()
     if (!m_pages.isInLab())
         return;
     const auto& options = m_controller.options();
-    const auto title = m_pages.lab()->cluster()->isCluster() ? tr("Your own cluster")
-                                                             : readLab(QString::fromStdString(options.labFolder)).title;
+    const auto title = m_pages.lab()->cluster()->isCluster()
+        ? tr("Your own cluster")
+        : readLabInfo(QString::fromStdString(options.labFolder)).title;
     // Export the current state, including edits that have not been applied to a node yet.
-    const auto written = m_pages.lab()->inspector()->configuration()->unsent();
-    m_controller.labFiles(this, [this, title, options, written](const std::map<std::string, std::string>& files) {
-        if (!m_page)
-            m_page = m_pages.addFront<ExportPage>();
-        const auto machine = makeMachineHost();
-        auto lab = deploy::readRunningLab(machine->host().disk(), options.labFolder, options.timing, files, written);
-        if (lab && m_pages.lab()->cluster()->isCluster())
-            takeImages(*lab, *m_pages.lab()->cluster()->panel());
-        if (!m_page->begin(title, std::move(lab)))
-            return;
-        m_pages.showFront(m_page);
-        m_page->focusFirst();
-    });
+    const auto unappliedEdits = m_pages.lab()->inspector()->configurationPage()->unsentCommands();
+    m_controller.fetchLabFiles(
+        this, [this, title, options, unappliedEdits](const std::map<std::string, std::string>& files) {
+            if (!m_page)
+                m_page = m_pages.addOverlay<ExportPage>();
+            const auto machine = makeMachineHost();
+            auto lab = deploy::readRunningLab(
+                machine->host().disk(), options.labFolder, options.timing, files, unappliedEdits);
+            if (lab && m_pages.lab()->cluster()->isCluster())
+                copyContainerImages(*lab, *m_pages.lab()->cluster()->panel());
+            if (!m_page->showDeployment(title, std::move(lab)))
+                return;
+            m_pages.showOverlay(m_page);
+            m_page->focusFirst();
+        });
 }
 
 } // namespace halab::app

@@ -40,19 +40,20 @@ LabOpener::LabOpener(LabController& controller, WindowPages& pages, LabList& lis
     , m_list(list)
     , m_clusters(std::make_unique<OwnClusters>())
 {
-    connect(pages.home(), &HomePage::openWanted, this,
+    connect(pages.home(), &HomePage::openRequested, this,
         [this](const QString& id, const QString& timing) { open(id, {.timing = timing}); });
-    connect(pages.home(), &HomePage::continueWanted, this, &LabOpener::resume);
-    connect(pages.home(), &HomePage::clusterWanted, this, &LabOpener::showClusterPage);
-    connect(pages.lab(), &LabPage::backWanted, this, &LabOpener::goHome);
-    connect(pages.lab()->guide(), &GuidePanel::nextWanted, this, &LabOpener::openNext);
-    connect(pages.cluster(), &ClusterPage::backWanted, this, &LabOpener::goHome);
+    connect(pages.home(), &HomePage::continueRequested, this, &LabOpener::resume);
+    connect(pages.home(), &HomePage::buildClusterRequested, this, &LabOpener::showClusterPage);
+    connect(pages.lab(), &LabPage::backRequested, this, &LabOpener::goHome);
+    connect(pages.lab()->guide(), &GuidePanel::nextExerciseRequested, this, &LabOpener::openNext);
+    connect(pages.cluster(), &ClusterPage::backRequested, this, &LabOpener::goHome);
     connect(
-        pages.cluster(), &ClusterPage::startWanted, this, [this](const ClusterStart& start) { openCluster(start); });
-    connect(pages.cluster(), &ClusterPage::labWanted, this, [this](const QString& folder) { openFolder(folder, {}); });
-    connect(pages.cluster(), &ClusterPage::complained, this, [this](const QString& why) {
+        pages.cluster(), &ClusterPage::startRequested, this, [this](const ClusterStart& start) { openCluster(start); });
+    connect(pages.cluster(), &ClusterPage::openLabRequested, this,
+        [this](const QString& folder) { openFolder(folder, {}); });
+    connect(pages.cluster(), &ClusterPage::openFailed, this, [this](const QString& message) {
         if (m_pages.currentWidget() != m_pages.cluster()) // the current page stays open
-            tell(m_pages.window(), why);
+            showMessageBox(m_pages.window(), message);
     });
 }
 
@@ -60,144 +61,145 @@ LabOpener::~LabOpener() = default;
 
 const QList<LabInfo>& LabOpener::labs() const { return m_list.labs(); }
 
-void LabOpener::open(const QString& labId, const How& how)
+void LabOpener::open(const QString& labId, const OpenOptions& overrides)
 {
     if (!m_list.find(labId))
         m_list.refresh();
     if (const auto lab = m_list.find(labId))
-        return openLab(*lab, how);
-    tell(m_pages.window(), tr("There is no lab named %1.").arg(shownLine(labId)));
+        return openLab(*lab, overrides);
+    showMessageBox(m_pages.window(), tr("There is no lab named %1.").arg(sanitizeLine(labId)));
 }
 
-void LabOpener::openFolder(const QString& folder, const How& how)
+void LabOpener::openFolder(const QString& folder, const OpenOptions& overrides)
 {
-    if (!m_list.inFolder(folder))
+    if (!m_list.findByFolder(folder))
         m_list.refresh();
-    const auto listed = m_list.inFolder(folder);
-    openLab(listed ? *listed : readLab(folder), how);
+    const auto listed = m_list.findByFolder(folder);
+    openLab(listed ? *listed : readLabInfo(folder), overrides);
 }
 
-void LabOpener::openLinked(const QString& folder, const lab::journal::Journal& journal, const Location& location)
+void LabOpener::openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location)
 {
-    auto lab = readLab(folder);
+    auto lab = readLabInfo(folder);
     lab.id += QStringLiteral("@link");
-    begin(lab, lab::journal::optionsOf(journal, optionsFor(lab, {})), location);
+    startAndShowLab(lab, lab::journal::replayOptions(journal, optionsFor(lab, {})), location);
 }
 
 void LabOpener::resume(const QString& labId)
 {
     const auto run = SavedRuns::load(labId);
-    open(labId, run ? How{.timing = QString::fromStdString(run->timing), .resume = *run} : How());
+    open(labId, run ? OpenOptions{.timing = QString::fromStdString(run->timing), .resume = *run} : OpenOptions());
 }
 
 lab::SessionOptions LabOpener::optionsFor(const LabInfo& lab, const QString& timing) const
 {
     auto options = m_options;
-    options.labPauses = TimeButtons::hasLabPauses();
-    if (!hasWorld(options.runtime))
+    options.labPauses = TimeButtons::areExercisePausesEnabled();
+    if (!supportsRuntime(options.runtime))
         options.runtime = "simulated";
     options.labFolder = lab.folder.toStdString();
     // the same default however the lab is opened
-    const auto wanted = timing.isEmpty() ? m_pages.home()->timing() : timing;
-    options.timing = (lab.timings.contains(wanted) ? wanted : lab.timings.value(0)).toStdString();
+    const auto preferredTiming = timing.isEmpty() ? m_pages.home()->timing() : timing;
+    options.timing = (lab.timings.contains(preferredTiming) ? preferredTiming : lab.timings.value(0)).toStdString();
     return options;
 }
 
-void LabOpener::openLab(const LabInfo& lab, const How& how)
+void LabOpener::openLab(const LabInfo& lab, const OpenOptions& overrides)
 {
-    auto options = optionsFor(lab, how.timing);
+    auto options = optionsFor(lab, overrides.timing);
     options.hidesByChance = true;
-    if (how.speed > 0)
-        options.speed = how.speed;
-    options.resume = how.resume;
-    if (!how.runtime.empty())
-        options.runtime = how.runtime;
+    if (overrides.speed > 0)
+        options.speed = overrides.speed;
+    options.resume = overrides.resume;
+    if (!overrides.runtime.empty())
+        options.runtime = overrides.runtime;
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), options.labFolder, options.timing);
-    const auto opening = exercise ? lab::openingOf(*exercise) : lab::Opening();
-    Location location{.link = how.link};
+    const auto opening = exercise ? lab::footprintOf(*exercise) : lab::LabFootprint();
+    PageLocation location{.link = overrides.link};
     if (exercise && exercise->isCluster())
-        location.page = Location::cluster;
-    else if (lab.origin == LabInfo::Origin::Elsewhere)
-        location.page = Location::ownLab;
+        location.page = PageLocation::cluster;
+    else if (lab.origin == LabInfo::Origin::Unlisted)
+        location.page = PageLocation::ownLab;
     else
         location.lab = lab.id;
     if (!exercise && isLabOpen())
-        return tell(m_pages.window(),
-            tr("%1 cannot be opened. The current lab keeps running.").arg(shownLine(lab.title)) +
-                QStringLiteral("\n\n") + shownText(exercise.error().toString()));
-    const bool isListed = lab.origin != LabInfo::Origin::Elsewhere;
-    const bool isHarmless = !can(Ability::Sockets) || (opening.outside.empty() && lab.origin != LabInfo::Origin::Class);
-    const bool isOwn = isListed ? isHarmless : isWrittenCluster(options.labFolder);
-    if (!exercise || isOwn)
-        return begin(lab, options, location); // the lab page reports load errors
-    const Agreement agreement(*exercise);
+        return showMessageBox(m_pages.window(),
+            tr("%1 cannot be opened. The current lab keeps running.").arg(sanitizeLine(lab.title)) +
+                QStringLiteral("\n\n") + sanitizeText(exercise.error().toString()));
+    const bool isListed = lab.origin != LabInfo::Origin::Unlisted;
+    const bool isHarmless = !hasCapability(Capability::Sockets) ||
+        (opening.externalAddresses.empty() && lab.origin != LabInfo::Origin::Class);
+    const bool isTrusted = isListed ? isHarmless : isGeneratedCluster(options.labFolder);
+    if (!exercise || isTrusted)
+        return startAndShowLab(lab, options, location); // the lab page reports load errors
+    const LabConsent consent(*exercise);
     auto shown = lab;
     if (!isListed)
-        shown.id += u'@' + agreement.shortName(); // keeps its progress apart from a listed lab of the same name
-    if (const auto reach = agreement.remembered()) {
+        shown.id += u'@' + consent.shortDigest(); // keeps its progress apart from a listed lab of the same name
+    if (const auto reach = consent.load()) {
         options.reach = std::max(options.reach, *reach);
-        return begin(shown, options, location);
+        return startAndShowLab(shown, options, location);
     }
-    auto* question = new OpeningDialog(shown, opening, m_pages.window());
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    connect(question, &QDialog::accepted, this, [=, this]() mutable {
-        agreement.remember(question->reach());
-        options.reach = std::max(options.reach, question->reach());
-        if (question->isKept())
-            Q_EMIT keepWanted(lab.folder, how);
+    auto* dialog = new LabConsentDialog(shown, opening, m_pages.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [=, this]() mutable {
+        consent.save(dialog->reach());
+        options.reach = std::max(options.reach, dialog->reach());
+        if (dialog->shouldImport())
+            Q_EMIT importRequested(lab.folder, overrides);
         else
-            begin(shown, options, location);
+            startAndShowLab(shown, options, location);
     });
-    question->open();
+    dialog->open();
 }
 
-void LabOpener::begin(const LabInfo& lab, const lab::SessionOptions& options, const Location& location)
+void LabOpener::startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location)
 {
     leaveFor(location, [=, this] {
-        run(lab.id, options, location);
-        m_open = location.page == Location::cluster ? QString() : lab.id;
-        if (location.page == Location::cluster) {
+        startSession(lab.id, options, location);
+        m_openLabId = location.page == PageLocation::cluster ? QString() : lab.id;
+        if (location.page == PageLocation::cluster) {
             if (location.link.isEmpty())
                 RecentClusters::rememberFolder(lab.folder);
-            m_pages.lab()->begin(savedCluster(lab.folder, lab.title));
+            m_pages.lab()->begin(clusterFromSavedFolder(lab.folder, lab.title));
         } else {
-            m_pages.lab()->begin(lab, m_list.countBeside(lab));
+            m_pages.lab()->begin(lab, m_list.countInCategory(lab));
         }
         show(m_pages.lab(), tr("%1 — HA Lab").arg(lab.title), location);
-        const auto following = next();
-        m_pages.lab()->guide()->setNext(following && following->id != lab.id ? following->title : QString());
+        const auto nextLab = nextExercise();
+        m_pages.lab()->guide()->setNextExercise(nextLab && nextLab->id != lab.id ? nextLab->title : QString());
     });
 }
 
-void LabOpener::run(const QString& labId, lab::SessionOptions options, const Location& location)
+void LabOpener::startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location)
 {
-    if (m_keeper)
-        m_keeper->begin(labId, location, options);
+    if (m_sessionStore)
+        m_sessionStore->begin(labId, location, options);
     m_controller.open(options);
 }
 
-void LabOpener::show(QWidget* page, const QString& title, const Location& location)
+void LabOpener::show(QWidget* page, const QString& title, const PageLocation& location)
 {
     m_pages.window()->setWindowTitle(title);
     m_pages.showPage(page, location);
 }
 
-std::optional<LabInfo> LabOpener::next() const
+std::optional<LabInfo> LabOpener::nextExercise() const
 {
     QList<LabProgress> progress;
-    int open = -1;
+    int openIndex = -1;
     for (const auto& lab : labs()) {
-        open = m_pages.isInLab() && lab.id == m_open ? int(progress.size()) : open;
+        openIndex = m_pages.isInLab() && lab.id == m_openLabId ? int(progress.size()) : openIndex;
         progress << LabProgress::load(lab.id);
     }
-    const int next = nextAfter(open, labs(), progress, m_pages.home()->level(), m_pages.home()->way());
+    const int next = nextLabAfter(openIndex, labs(), progress, m_pages.home()->level(), m_pages.home()->trackLabIds());
     return next < 0 ? std::nullopt : std::optional(labs()[next]);
 }
 
 void LabOpener::openNext()
 {
-    const auto lab = next();
+    const auto lab = nextExercise();
     if (!lab)
         return goHome(); // the start page shows that all are finished
     if (SavedRuns::load(lab->id))
@@ -207,51 +209,54 @@ void LabOpener::openNext()
 
 bool LabOpener::isLabOpen() const { return m_controller.isOpen(); }
 
-bool LabOpener::hasWork() const { return m_pages.lab()->cluster()->hasWork(); }
+bool LabOpener::hasUnsavedWork() const { return m_pages.lab()->cluster()->hasUnsavedWork(); }
 
-bool LabOpener::asksAboutWork() const { return hasWork() && (!m_keeper || m_pages.lab()->cluster()->isCluster()); }
+bool LabOpener::wouldPromptForUnsavedWork() const
+{
+    return hasUnsavedWork() && (!m_sessionStore || m_pages.lab()->cluster()->isCluster());
+}
 
 void LabOpener::leaveLab(const std::function<void()>& then)
 {
-    if (m_keeper && m_keeper->keep())
+    if (m_sessionStore && m_sessionStore->save())
         return then();
     askToLeave(then);
 }
 
 /// A tab stores only one cluster, so opening another replaces it.
-void LabOpener::leaveFor(const Location& location, const std::function<void()>& then)
+void LabOpener::leaveFor(const PageLocation& location, const std::function<void()>& then)
 {
-    const Location cluster{.page = Location::cluster};
-    if (!m_keeper || location != cluster)
+    const PageLocation cluster{.page = PageLocation::cluster};
+    if (!m_sessionStore || location != cluster)
         return leaveLab(then);
     if (isLabOpen() && m_pages.location() == cluster)
         return askToLeave(then);
-    if (!m_keeper->hasWaitingCluster())
+    if (!m_sessionStore->hasUnsavedClosedCluster())
         return leaveLab(then);
-    askWhich(m_pages.window(), tr("Replace the cluster that you left?"),
+    askToChoose(m_pages.window(), tr("Replace the cluster that you left?"),
         tr("You changed it, and did not save it. This tab keeps only one cluster."),
-        {{QStringLiteral("back"), tr("Open the old one"), [this, cluster] { m_keeper->reopen(cluster); }},
+        {{QStringLiteral("back"), tr("Open the old one"), [this, cluster] { m_sessionStore->reopen(cluster); }},
             {QStringLiteral("yes"), tr("Replace"), [this, then] { leaveLab(then); }}},
         tr("Cancel"));
 }
 
 void LabOpener::askToLeave(const std::function<void()>& then)
 {
-    if (!hasWork())
+    if (!hasUnsavedWork())
         return then();
     const auto leave = [this, then] {
-        m_pages.lab()->cluster()->letGo(); // don't ask again
-        if (m_keeper)
-            m_keeper->forget();
+        m_pages.lab()->cluster()->confirmDiscard(); // don't ask again
+        if (m_sessionStore)
+            m_sessionStore->discard();
         then();
     };
     if (m_pages.lab()->cluster()->isCluster())
-        return askWhich(m_pages.window(), tr("Save this cluster before you leave?"),
+        return askToChoose(m_pages.window(), tr("Save this cluster before you leave?"),
             tr("You changed its files, flags or nodes. If you do not save them, these changes are lost."),
             {{QStringLiteral("save"), tr("Save and leave"), [this, leave] { saveAndThen(leave); }},
                 {QStringLiteral("yes"), tr("Leave without saving"), leave}},
             tr("Stay"));
-    askWhich(m_pages.window(), tr("Leave this exercise?"),
+    askToChoose(m_pages.window(), tr("Leave this exercise?"),
         m_pages.location().link.isEmpty()
             ? tr("You changed files or flags in this step. These changes are lost when you leave. The steps that you "
                  "have finished are kept.")
@@ -263,39 +268,39 @@ void LabOpener::showClusterPage()
 {
     leaveLab([this] {
         m_controller.close();
-        show(m_pages.cluster(), tr("Your own cluster — HA Lab"), {.page = Location::clusters});
-        m_pages.cluster()->begin();
+        show(m_pages.cluster(), tr("Your own cluster — HA Lab"), {.page = PageLocation::clusters});
+        m_pages.cluster()->reset();
     });
 }
 
 void LabOpener::openCluster(const ClusterStart& start, const QString& link)
 {
-    const Location location{.page = Location::cluster, .link = link};
+    const PageLocation location{.page = PageLocation::cluster, .link = link};
     leaveFor(location, [=, this] { beginCluster(start, location); });
 }
 
-void LabOpener::beginCluster(const ClusterStart& start, const Location& location)
+void LabOpener::beginCluster(const ClusterStart& start, const PageLocation& location)
 {
-    const auto folder = m_clusters->layOut(start.lab.files);
+    const auto folder = m_clusters->writeToTemporaryFolder(start.lab.files);
     if (!folder)
-        return tell(m_pages.window(), shownText(folder.error().toString()));
-    auto options = optionsFor(readLab(QString::fromStdString(*folder)), {});
+        return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
+    auto options = optionsFor(readLabInfo(QString::fromStdString(*folder)), {});
     options.reach = Reach::Lab; // whatever addresses the files have
-    m_open.clear();
-    run({}, options, location);
+    m_openLabId.clear();
+    startSession({}, options, location);
     m_pages.lab()->begin(start);
-    show(m_pages.lab(), tr("%1 — HA Lab").arg(shownLine(start.title)), location);
+    show(m_pages.lab(), tr("%1 — HA Lab").arg(sanitizeLine(start.title)), location);
 }
 
 void LabOpener::saveAndThen(const std::function<void()>& then)
 {
     if (!isLabOpen() || !m_pages.lab()->cluster()->isCluster())
         return;
-    const auto wrong = m_pages.lab()->inspector()->configuration()->wrongFlags();
-    if (wrong.isEmpty())
+    const auto invalidFlags = m_pages.lab()->inspector()->configurationPage()->firstFlagsError();
+    if (invalidFlags.isEmpty())
         return writeCluster(then);
-    ask(m_pages.window(), tr("Save the cluster without these flags?"),
-        wrong + QStringLiteral("\n\n") +
+    askConfirmation(m_pages.window(), tr("Save the cluster without these flags?"),
+        invalidFlags + QStringLiteral("\n\n") +
             tr("Its flags are saved as they were before. Everything else is saved as you see it."),
         tr("Save the rest"), [this, then] { writeCluster(then); });
 }
@@ -303,10 +308,10 @@ void LabOpener::saveAndThen(const std::function<void()>& then)
 /// Saves edited files as they are, even if no node has loaded them, as any editor would.
 void LabOpener::writeCluster(const std::function<void()>& then)
 {
-    m_pages.lab()->inspector()->configuration()->send();
-    m_controller.labFiles(this, [this, then](const OwnClusters::Files& files) {
+    m_pages.lab()->inspector()->configurationPage()->sendAllEdits();
+    m_controller.fetchLabFiles(this, [this, then](const OwnClusters::Files& files) {
         const auto saved = [this, then] {
-            m_pages.lab()->cluster()->noteSaved();
+            m_pages.lab()->cluster()->markSaved();
             if (then)
                 then();
         };
@@ -316,7 +321,7 @@ void LabOpener::writeCluster(const std::function<void()>& then)
 
 void LabOpener::goHome()
 {
-    if (m_pages.isFront())
+    if (m_pages.isOverlayShown())
         return m_pages.goBack();
     if (m_pages.isInLab() && m_pages.lab()->cluster()->isCluster())
         return showClusterPage();

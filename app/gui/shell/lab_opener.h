@@ -21,7 +21,7 @@ namespace halab::app {
 class LabController;
 class LabList;
 class OwnClusters;
-class TabKeeper;
+class TabSessionStore;
 class WindowPages;
 struct ClusterStart;
 
@@ -36,10 +36,10 @@ public:
     void setOptions(const lab::SessionOptions& options) { m_options = options; }
     /// Sets the store that preserves the work in a closed lab, which makes a confirmation unnecessary. Only used in a
     /// browser.
-    void setKeeper(TabKeeper* keeper) { m_keeper = keeper; }
+    void setSessionStore(TabSessionStore* store) { m_sessionStore = store; }
 
     /// Settings for one lab that override the base options.
-    struct How {
+    struct OpenOptions {
         QString timing = {}; ///< If empty, the timing selected on the start page is used.
         double speed = 0; ///< If 0, the base speed is used.
         lab::SavedRun resume = {};
@@ -47,22 +47,22 @@ public:
         /// URL fragment of the link that the lab comes from, if any. The tab stores nothing for such a lab.
         QString link = {};
     };
-    void open(const QString& labId, const How& how);
+    void open(const QString& labId, const OpenOptions& overrides);
     /// Opens the lab in `folder`. Asks for the student's consent first if it is an external lab.
-    void openFolder(const QString& folder, const How& how);
+    void openFolder(const QString& folder, const OpenOptions& overrides);
     /// Resumes the lab at its saved step, or starts it from the beginning if there is no saved run.
     void resume(const QString& labId);
     void openCluster(const ClusterStart& start, const QString& link = {});
     /// Opens a lab from a link with the options recorded in `journal`, without asking for consent.
-    void openLinked(const QString& folder, const lab::journal::Journal& journal, const Location& location);
+    void openLinked(const QString& folder, const lab::journal::Journal& journal, const PageLocation& location);
 
     LabList& list() const { return m_list; }
     const QList<LabInfo>& labs() const; ///< Returns the current content of list().
     /// Returns the ID under which the open lab's progress is stored. The ID of an external lab contains "@".
-    const QString& openId() const { return m_open; }
+    const QString& openLabId() const { return m_openLabId; }
     /// Returns the next unfinished exercise after the open one, or else the first unfinished one. Returns std::nullopt
     /// if all are finished.
-    std::optional<LabInfo> next() const;
+    std::optional<LabInfo> nextExercise() const;
     void openNext();
 
     void showStartPage();
@@ -75,26 +75,26 @@ public:
     /// Returns true if a lab is running, even if another page covers it.
     bool isLabOpen() const;
     /// Returns true if closing the running lab would lose work.
-    bool hasWork() const;
+    bool hasUnsavedWork() const;
     /// Returns true if opening other files would show the unsaved-work prompt.
-    bool asksAboutWork() const;
+    bool wouldPromptForUnsavedWork() const;
     /// Calls `then` once the running lab may be closed. Asks for confirmation first if work would be lost.
     void leaveLab(const std::function<void()>& then);
 
 Q_SIGNALS:
     /// Asks to add the lab in `folder` to the student's own labs and open it from there.
-    void keepWanted(const QString& folder, const halab::app::LabOpener::How& how);
+    void importRequested(const QString& folder, const halab::app::LabOpener::OpenOptions& overrides);
 
 private:
-    void openLab(const LabInfo& lab, const How& how);
-    void begin(const LabInfo& lab, const lab::SessionOptions& options, const Location& location);
+    void openLab(const LabInfo& lab, const OpenOptions& overrides);
+    void startAndShowLab(const LabInfo& lab, const lab::SessionOptions& options, const PageLocation& location);
     /// Works like leaveLab(), but also asks before opening `location` replaces the cluster that the tab has stored.
-    void leaveFor(const Location& location, const std::function<void()>& then);
+    void leaveFor(const PageLocation& location, const std::function<void()>& then);
     void askToLeave(const std::function<void()>& then);
-    void run(const QString& labId, lab::SessionOptions options, const Location& location);
-    void beginCluster(const ClusterStart& start, const Location& location);
+    void startSession(const QString& labId, lab::SessionOptions options, const PageLocation& location);
+    void beginCluster(const ClusterStart& start, const PageLocation& location);
     lab::SessionOptions optionsFor(const LabInfo& lab, const QString& timing) const;
-    void show(QWidget* page, const QString& title, const Location& location);
+    void show(QWidget* page, const QString& title, const PageLocation& location);
     /// Saves the cluster and calls `then`. If `then` is empty, shows where the cluster was saved.
     void saveAndThen(const std::function<void()>& then);
     void writeCluster(const std::function<void()>& then);
@@ -102,9 +102,9 @@ private:
     LabController& m_controller;
     WindowPages& m_pages;
     LabList& m_list;
-    QString m_open; ///< Empty for a cluster.
+    QString m_openLabId; ///< Empty for a cluster.
     lab::SessionOptions m_options;
-    TabKeeper* m_keeper = nullptr;
+    TabSessionStore* m_sessionStore = nullptr;
     std::unique_ptr<OwnClusters> m_clusters;
 };
 

@@ -49,68 +49,68 @@ namespace {
 
 const QString detailsKey = QStringLiteral("details");
 
-bool wantsDetails() { return QSettings().value(detailsKey, false).toBool(); }
+bool loadDetailsSetting() { return QSettings().value(detailsKey, false).toBool(); }
 
 } // namespace
 
 LabPage::LabPage(LabController& controller, QWidget* parent)
     : QWidget(parent)
     , m_controller(controller)
-    , m_hasDetails(wantsDetails())
+    , m_hasDetails(loadDetailsSetting())
     , m_left(new QStackedWidget(this))
     , m_guide(new GuidePanel(m_left))
     , m_run(new RunPanes(controller, m_left, this))
-    , m_branching(new Branching(controller, *rewind(), history()))
+    , m_branching(new BranchController(controller, *rewind(), history()))
     , m_variations(new Variations(controller, *m_guide, *panes()))
-    , m_head(new LabHead(controller, *rewind(), this))
+    , m_header(new LabHeader(controller, *rewind(), this))
     , m_cluster(new ClusterTools(controller, *m_run, m_left))
     , m_layers(new LayerBar(*topology(), m_run->canvas()->parentWidget()))
     , m_message(new MessageBar(m_run->canvas()->parentWidget()))
-    , m_story(new StepStory(this))
+    , m_story(new StepStoryPanel(this))
     , m_failure(new FailurePage(m_run->canvas()))
     , m_status(new LabStatus(this))
     , m_announcer(new Announcer(this))
-    , m_keys(std::make_unique<PaneKeys>(*m_run, *m_head, *m_left))
+    , m_keys(std::make_unique<PaneNavigator>(*m_run, *m_header, *m_left))
 {
     m_left->addWidget(m_guide);
     m_left->addWidget(m_cluster->panel());
     history()->addPage(QStringLiteral("runs"), tr("Runs"), m_branching->page(), m_branching->page()->tools());
-    m_head->setLayers(m_layers->chips());
-    m_head->setSteps(m_guide->steps());
-    arrange();
+    m_header->setLayers(m_layers->layerToggles());
+    m_header->setSteps(m_guide->stepBar());
+    buildLayout();
     connectLab();
     connectGuide();
     connectParts();
     connectStory();
     controller.setWaitsForReader(!m_hasDetails);
-    connect(&Theme::instance(), &Theme::changed, this, &LabPage::fit);
-    fit();
+    connect(&Theme::instance(), &Theme::changed, this, &LabPage::updateLayout);
+    updateLayout();
 }
 
 LabPage::~LabPage() = default;
 
-void LabPage::arrange()
+void LabPage::buildLayout()
 {
     auto* canvas = m_run->canvasColumn();
     canvas->insertWidget(0, m_layers);
     canvas->insertWidget(1, m_message);
     auto* banner = new SentenceBanner(m_controller, *m_run->canvas(), *topology());
     m_run->canvas()->addWidget(m_failure);
-    connect(rewind(), &Rewind::moved, banner, [this, banner] { banner->setLive(rewind()->isLive()); });
-    connect(banner, &SentenceBanner::said, m_announcer, &Announcer::say);
+    connect(rewind(), &RewindController::moved, banner, [this, banner] { banner->setLive(rewind()->isLive()); });
+    connect(banner, &SentenceBanner::pauseAnnounced, m_announcer, &Announcer::announce);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_head);
+    column->addWidget(m_header);
     column->addWidget(panes(), 1);
     column->addWidget(new PauseBar(m_controller, *m_run, this));
     column->addWidget(m_status);
     connect(panes(), &LabPanes::arranged, this, [this, canvas, column] { // keep error messages visible on every tab
-        auto* place = panes()->showsPicture() ? canvas : column;
-        if (place->indexOf(m_message) >= 0)
+        auto* targetLayout = panes()->showsTopology() ? canvas : column;
+        if (targetLayout->indexOf(m_message) >= 0)
             return;
         const bool isShown = !m_message->isHidden();
-        place->insertWidget(place == canvas ? 1 : column->indexOf(panes()) + 1, m_message);
+        targetLayout->insertWidget(targetLayout == canvas ? 1 : column->indexOf(panes()) + 1, m_message);
         m_message->setVisible(isShown);
     });
 }
@@ -119,104 +119,105 @@ void LabPage::arrange()
 void LabPage::connectLab()
 {
     connect(&m_controller, &LabController::snapshotChanged, m_announcer, &Announcer::showSnapshot);
-    connect(&m_controller, &LabController::eventsArrived, m_announcer, &Announcer::add);
+    connect(&m_controller, &LabController::eventsArrived, m_announcer, &Announcer::addEvents);
     connect(&m_controller, &LabController::snapshotChanged, this, &LabPage::showSnapshot);
-    connect(&m_controller, &LabController::snapshotMade, rewind(), &Rewind::record);
-    connect(&m_controller, &LabController::eventsMade, rewind(), &Rewind::note);
-    connect(&m_controller, &LabController::eventsArrived, rewind(), &Rewind::add);
-    connect(&m_controller, &LabController::messagesMoved, rewind(), &Rewind::showMessages);
-    connect(&m_controller, &LabController::refused, m_message, &MessageBar::say);
-    connect(&m_controller, &LabController::notice, m_message, &MessageBar::say);
+    connect(&m_controller, &LabController::rawSnapshotReceived, rewind(), &RewindController::recordSnapshot);
+    connect(&m_controller, &LabController::rawEventsReceived, rewind(), &RewindController::recordEvents);
+    connect(&m_controller, &LabController::eventsArrived, rewind(), &RewindController::addEvents);
+    connect(&m_controller, &LabController::messagesMoved, rewind(), &RewindController::showMessages);
+    connect(&m_controller, &LabController::refused, m_message, &MessageBar::showMessage);
+    connect(&m_controller, &LabController::notice, m_message, &MessageBar::showMessage);
     connect(&m_controller, &LabController::failed, this, &LabPage::showFailure);
-    connect(&m_controller, &LabController::repeating, this,
-        [this](double done) { m_status->say(tr("replaying the run: %1 %").arg(qRound(done * 100))); });
+    connect(&m_controller, &LabController::replayProgress, this,
+        [this](double progress) { m_status->showMessage(tr("replaying the run: %1 %").arg(qRound(progress * 100))); });
 }
 
 void LabPage::connectGuide()
 {
-    connect(m_guide, &GuidePanel::eventWanted, rewind(), &Rewind::goToEvent);
-    connect(m_guide, &GuidePanel::forkWanted, this, [this](int index) {
+    connect(m_guide, &GuidePanel::showEventRequested, rewind(), &RewindController::goToEvent);
+    connect(m_guide, &GuidePanel::forkRequested, this, [this](int index) {
         if (!hasDetails())
             m_variations->playFork(index);
         else if (m_snapshot)
             m_branching->tryFork(index, m_snapshot->guide);
     });
-    connect(m_variations, &Variations::said, m_announcer, &Announcer::say);
-    connect(m_variations, &Variations::refused, m_message, &MessageBar::say);
-    connect(m_guide, &GuidePanel::stepShown, &m_controller, &LabController::noteShown);
-    const auto showWait = [this] { // the guide learns of the step only after the last message arrives
-        m_guide->setTimeWaits(m_controller.waitsBeforeStep() && m_snapshot &&
+    connect(m_variations, &Variations::outcomeShown, m_announcer, &Announcer::announce);
+    connect(m_variations, &Variations::failed, m_message, &MessageBar::showMessage);
+    connect(m_guide, &GuidePanel::stepShown, &m_controller, &LabController::onStepShown);
+    const auto updateWaitHint = [this] { // the guide learns of the step only after the last message arrives
+        m_guide->setPausedNoteVisible(m_controller.waitsBeforeStep() && m_snapshot &&
             m_snapshot->guide.currentStep >= m_controller.pauseReason().beforeStep);
     };
-    connect(&m_controller, &LabController::pauseChanged, m_guide, showWait);
-    connect(&m_controller, &LabController::snapshotChanged, m_guide, showWait);
-    connect(m_guide, &GuidePanel::homeWanted, this, &LabPage::backWanted);
-    connect(m_guide, &GuidePanel::pictureWanted, m_run, &RunPanes::focusPicture);
-    connect(m_guide, &GuidePanel::hintWanted, &m_controller, &LabController::showHint);
-    connect(m_guide, &GuidePanel::againWanted, &m_controller, &LabController::tryStepAgain);
-    connect(&m_controller, &LabController::editsAtStake, this, [this] {
-        ask(this, tr("Try this step again?"),
+    connect(&m_controller, &LabController::pauseChanged, m_guide, updateWaitHint);
+    connect(&m_controller, &LabController::snapshotChanged, m_guide, updateWaitHint);
+    connect(m_guide, &GuidePanel::homeRequested, this, &LabPage::backRequested);
+    connect(m_guide, &GuidePanel::topologyFocusRequested, m_run, &RunPanes::focusCanvas);
+    connect(m_guide, &GuidePanel::hintRequested, &m_controller, &LabController::showHint);
+    connect(m_guide, &GuidePanel::retryStepRequested, &m_controller, &LabController::tryStepAgain);
+    connect(&m_controller, &LabController::retryWouldDiscardEdits, this, [this] {
+        askConfirmation(this, tr("Try this step again?"),
             tr("The lab has to replay the finished steps with its own solutions. They replace the files and flags "
                "that you changed. You keep your points."),
             tr("Replay the steps"), [this] { m_controller.replayFinishedSteps(); });
     });
-    connect(m_guide, &GuidePanel::solveWanted, &m_controller, &LabController::solveStep);
-    connect(m_guide, &GuidePanel::playWanted, &m_controller, &LabController::play);
-    connect(m_guide, &GuidePanel::resetWanted, this, &LabPage::askToStartAgain);
-    connect(m_guide, &GuidePanel::answered, &m_controller, &LabController::answer);
-    connect(m_guide, &GuidePanel::chartWanted, this, &LabPage::showChart);
-    connect(m_guide, &GuidePanel::placeWanted, this, &LabPage::showLine);
-    connect(inspector()->configuration(), &ConfigurationPage::drafted, m_guide, &GuidePanel::showDraft);
-    connect(m_guide, &GuidePanel::cureWanted, &m_controller,
-        [this](const lab::LabCommand& command) { inspector()->configuration()->performWithEdits(command); });
+    connect(m_guide, &GuidePanel::solveRequested, &m_controller, &LabController::solveStep);
+    connect(m_guide, &GuidePanel::playRequested, &m_controller, &LabController::play);
+    connect(m_guide, &GuidePanel::resetRequested, this, &LabPage::confirmRestart);
+    connect(m_guide, &GuidePanel::answered, &m_controller, &LabController::answerQuestion);
+    connect(m_guide, &GuidePanel::chartRequested, this, &LabPage::showChart);
+    connect(m_guide, &GuidePanel::configLocationRequested, this, &LabPage::showLine);
+    connect(inspector()->configurationPage(), &ConfigurationPage::draftFindingsChanged, m_guide,
+        &GuidePanel::showDraftFindings);
+    connect(m_guide, &GuidePanel::repairRequested, &m_controller,
+        [this](const lab::LabCommand& command) { inspector()->configurationPage()->performWithEdits(command); });
 }
 
 void LabPage::connectParts()
 {
     auto* commands = new NodeCommands(m_controller, *m_run, this);
-    connect(commands, &NodeCommands::refused, m_message, &MessageBar::say);
-    connect(commands, &NodeCommands::menuFilled, m_cluster, &ClusterTools::fillMenu);
-    connect(m_branching, &Branching::restarting, this, &LabPage::forgetRun);
-    connect(m_branching, &Branching::refused, m_message, &MessageBar::say);
-    connect(m_branching, &Branching::compared, this, [this] { showPage(QStringLiteral("runs")); });
-    connect(m_branching, &Branching::worldWanted, m_head->worlds(), &Worlds::askForChange);
-    connect(m_head->worlds(), &Worlds::changeWanted, this, &LabPage::changeWorld);
-    connect(m_head, &LabHead::backWanted, this, &LabPage::backWanted);
-    connect(m_head, &LabHead::resetWanted, this, &LabPage::askToStartAgain);
-    connect(m_head, &LabHead::tableWanted, m_run, &RunPanes::toggleTable);
-    connect(m_head, &LabHead::detailsWanted, this, &LabPage::setDetails);
-    connect(panes(), &LabPanes::detailsWanted, this, [this] { showDetails(true); });
-    connect(m_head, &LabHead::exportWanted, this, &LabPage::exportWanted);
-    connect(m_head, &LabHead::themeWanted, this, &LabPage::themeWanted);
+    connect(commands, &NodeCommands::rejected, m_message, &MessageBar::showMessage);
+    connect(commands, &NodeCommands::nodeMenuAboutToShow, m_cluster, &ClusterTools::fillMenu);
+    connect(m_branching, &BranchController::restarting, this, &LabPage::resetRunState);
+    connect(m_branching, &BranchController::branchRejected, m_message, &MessageBar::showMessage);
+    connect(m_branching, &BranchController::comparisonReady, this, [this] { showPage(QStringLiteral("runs")); });
+    connect(m_branching, &BranchController::simulatedWorldRequested, m_header->worlds(), &Worlds::confirmToggle);
+    connect(m_header->worlds(), &Worlds::switchRequested, this, &LabPage::changeWorld);
+    connect(m_header, &LabHeader::backRequested, this, &LabPage::backRequested);
+    connect(m_header, &LabHeader::resetRequested, this, &LabPage::confirmRestart);
+    connect(m_header, &LabHeader::tableToggleRequested, m_run, &RunPanes::toggleTable);
+    connect(m_header, &LabHeader::detailsRequested, this, &LabPage::setDetails);
+    connect(panes(), &LabPanes::detailsRequested, this, [this] { showDetails(true); });
+    connect(m_header, &LabHeader::exportRequested, this, &LabPage::exportRequested);
+    connect(m_header, &LabHeader::themeToggleRequested, this, &LabPage::themeToggleRequested);
     connect(m_cluster, &ClusterTools::kindChanged, this, [this](bool isCluster) {
         m_left->setCurrentWidget(isCluster ? static_cast<QWidget*>(m_cluster->panel()) : m_guide);
         m_layers->setCluster(isCluster);
-        fit();
-        Q_EMIT kindChanged();
+        updateLayout();
+        Q_EMIT modeChanged();
     });
-    connect(m_cluster, &ClusterTools::filesWanted, this, &LabPage::filesWanted);
-    connect(m_cluster, &ClusterTools::said, m_message, &MessageBar::say);
+    connect(m_cluster, &ClusterTools::openFilesRequested, this, &LabPage::openFilesRequested);
+    connect(m_cluster, &ClusterTools::statusMessage, m_message, &MessageBar::showMessage);
     connect(m_cluster, &ClusterTools::undoOffered, m_message, &MessageBar::offerUndo);
-    connect(m_cluster, &ClusterTools::fireShown, m_layers->fireButton(), &QToolButton::setChecked);
-    connect(m_layers->fireButton(), &QToolButton::clicked, m_cluster, &ClusterTools::showFire);
-    connect(m_layers->drillButton(), &QToolButton::clicked, this, &LabPage::drillWanted);
+    connect(m_cluster, &ClusterTools::firePanelVisibilityChanged, m_layers->fireButton(), &QToolButton::setChecked);
+    connect(m_layers->fireButton(), &QToolButton::clicked, m_cluster, &ClusterTools::setFirePanelVisible);
+    connect(m_layers->drillButton(), &QToolButton::clicked, this, &LabPage::drillRequested);
     connect(m_layers->tableButton(), &QToolButton::clicked, m_run, &RunPanes::toggleTable);
     connect(m_run, &RunPanes::tableToggled, m_layers->tableButton(), &QToolButton::setChecked);
-    connect(m_message, &MessageBar::said, m_announcer, &Announcer::say);
-    connect(m_message, &MessageBar::undone, m_run, &RunPanes::focusPicture);
-    connect(m_failure, &FailurePage::againWanted, this, &LabPage::startAgain);
-    connect(m_failure, &FailurePage::homeWanted, this, &LabPage::backWanted);
+    connect(m_message, &MessageBar::messageShown, m_announcer, &Announcer::announce);
+    connect(m_message, &MessageBar::undone, m_run, &RunPanes::focusCanvas);
+    connect(m_failure, &FailurePage::retryRequested, this, &LabPage::restart);
+    connect(m_failure, &FailurePage::homeRequested, this, &LabPage::backRequested);
 }
 
 /// Feeds the step story with the same updates as the guide. Clicking in it jumps to that moment and node.
 void LabPage::connectStory()
 {
     panes()->setStory(m_story);
-    connect(&m_controller, &LabController::eventsArrived, m_story, &StepStory::add);
-    connect(m_guide, &GuidePanel::stepRead, m_story, &StepStory::read);
-    connect(m_guide, &GuidePanel::stepRead, rewind(), &Rewind::readStep);
-    connect(m_story, &StepStory::eventWanted, rewind(), &Rewind::goToEvent);
-    connect(m_story, &StepStory::nodeChosen, this, [this](const QString& node) {
+    connect(&m_controller, &LabController::eventsArrived, m_story, &StepStoryPanel::addEvents);
+    connect(m_guide, &GuidePanel::finishedStepShown, m_story, &StepStoryPanel::setReviewedStep);
+    connect(m_guide, &GuidePanel::finishedStepShown, rewind(), &RewindController::setReviewedStep);
+    connect(m_story, &StepStoryPanel::eventRequested, rewind(), &RewindController::goToEvent);
+    connect(m_story, &StepStoryPanel::nodeSelected, this, [this](const QString& node) {
         select(node);
         panes()->showPage(QStringLiteral("node"));
     });
@@ -225,36 +226,36 @@ void LabPage::connectStory()
 void LabPage::begin(const LabInfo& lab, int count)
 {
     m_lab = lab;
-    m_place = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge};
+    m_coursePosition = {.number = lab.number, .count = count, .isChallenge = lab.isChallenge};
     if (lab.origin == LabInfo::Origin::Own || lab.origin == LabInfo::Origin::Class)
-        m_place.chapter = lab.origin == LabInfo::Origin::Own ? tr("Your own lab") : tr("From your class");
+        m_coursePosition.chapter = lab.origin == LabInfo::Origin::Own ? tr("Your own lab") : tr("From your class");
     else if (links::isFromLink(m_controller.options()))
-        m_place.chapter = tr("From a link");
+        m_coursePosition.chapter = tr("From a link");
     m_hasStartedOver = m_isPresented = false;
-    m_cluster->leave();
-    showDetails(wantsDetails()); // opening a detail page may have enabled them temporarily
-    start();
+    m_cluster->deactivate();
+    showDetails(loadDetailsSetting()); // opening a detail page may have enabled them temporarily
+    prepareForNewRun();
 }
 
 void LabPage::begin(const ClusterStart& cluster)
 {
     m_lab = {};
     m_lab.title = tr("Your own cluster");
-    m_place = {.cluster = shownLine(cluster.title)};
-    start();
+    m_coursePosition = {.cluster = sanitizeLine(cluster.title)};
+    prepareForNewRun();
     m_cluster->begin(cluster);
 }
 
-void LabPage::start()
+void LabPage::prepareForNewRun()
 {
-    m_head->begin(m_lab.title, m_place);
-    m_branching->begin();
-    forgetRun();
-    m_run->focusPicture();
+    m_header->begin(m_lab.title, m_coursePosition);
+    m_branching->reset();
+    resetRunState();
+    m_run->focusCanvas();
 }
 
 /// Clears all views for another run of the same lab.
-void LabPage::forgetRun()
+void LabPage::resetRunState()
 {
     m_snapshot.reset();
     m_message->hide();
@@ -264,34 +265,34 @@ void LabPage::forgetRun()
     m_run->clear();
     m_announcer->clear();
     m_status->begin();
-    m_head->forgetRun();
+    m_header->resetRunState();
 }
 
-void LabPage::askToStartAgain()
+void LabPage::confirmRestart()
 {
     const auto startOver = [this] {
         m_hasStartedOver = true;
-        startAgain();
+        restart();
     };
     if (m_cluster->isCluster() && m_cluster->isChanged())
-        return ask(this, tr("Start this cluster over?"),
+        return askConfirmation(this, tr("Start this cluster over?"),
             tr("The cluster returns to its first state. You lose the nodes that you added and all your changes."),
             tr("Start over"), startOver);
     const int score = m_snapshot && !m_snapshot->guide.finished ? m_snapshot->guide.score : 0;
-    if (score <= 0 && !m_cluster->hasWork())
+    if (score <= 0 && !m_cluster->hasUnsavedWork())
         return startOver();
-    ask(this, tr("Start this exercise over?"),
+    askConfirmation(this, tr("Start this exercise over?"),
         tr("You lose the points of this attempt (%1) and the changes that you made in it. Your best score stays.")
             .arg(score),
         tr("Start over"), startOver);
 }
 
-void LabPage::startAgain()
+void LabPage::restart()
 {
     m_isPresented = false;
-    start();
+    prepareForNewRun();
     if (m_cluster->isCluster())
-        m_cluster->beginAgain();
+        m_cluster->restart();
     m_controller.reset();
 }
 
@@ -301,7 +302,7 @@ void LabPage::startAt(int step)
         return;
     auto options = m_controller.options();
     options.resume = preparedRun(stepIdsOf(m_snapshot->guide), step, options.timing);
-    start();
+    prepareForNewRun();
     m_controller.open(options);
 }
 
@@ -311,11 +312,11 @@ void LabPage::changeWorld(const std::string& runtime)
     options.runtime = runtime;
     options.resume = {};
     if (m_snapshot && !m_cluster->isCluster())
-        options.resume = lab::savedRunOf(m_snapshot->guide, m_snapshot->timing, m_snapshot->seed);
+        options.resume = lab::captureSavedRun(m_snapshot->guide, m_snapshot->timing, m_snapshot->seed);
     m_controller.open(options);
-    start();
+    prepareForNewRun();
     if (m_cluster->isCluster())
-        m_cluster->beginAgain();
+        m_cluster->restart();
 }
 
 void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
@@ -323,30 +324,30 @@ void LabPage::showSnapshot(const lab::SnapshotPtr& snapshot)
     if (!m_snapshot)
         events()->setStart(snapshot->startedAt);
     m_snapshot = snapshot;
-    m_branching->show(snapshot);
-    rewind()->show(snapshot);
-    m_head->showSnapshot(*snapshot);
+    m_branching->updateRunEnd(snapshot);
+    rewind()->showSnapshot(snapshot);
+    m_header->showSnapshot(*snapshot);
     if (m_cluster->isCluster()) {
         m_cluster->showSnapshot(snapshot);
     } else {
         m_guide->show(snapshot->guide);
-        m_story->show(snapshot);
-        keepProgress(snapshot->guide);
+        m_story->showSnapshot(snapshot);
+        saveProgress(snapshot->guide);
     }
     m_status->showSnapshot(*snapshot);
-    if (!snapshot->error.empty() && m_run->hasPicture())
+    if (!snapshot->error.empty() && m_run->showsTopologyOrTable())
         showFailure(QString::fromStdString(snapshot->error));
 }
 
-void LabPage::keepProgress(const lab::GuideView& guide)
+void LabPage::saveProgress(const lab::GuideView& guide)
 {
     if (links::isFromLink(m_controller.options()))
         return;
     LabProgress progress{.score = guide.score, .finished = guide.finished, .step = {}};
     const int step = guide.currentStep;
     if (step >= 0 && step < int(guide.steps.size()))
-        progress.step = shownText(guide.steps[std::size_t(step)].title);
-    if (m_isPresented || m_branching->runs().at(m_branching->runs().current()).isTried)
+        progress.step = sanitizeText(guide.steps[std::size_t(step)].title);
+    if (m_isPresented || m_branching->runs().at(m_branching->runs().current()).isPlayback)
         return; // not the student's own work
     const QString key = m_lab.id + progress.step + QString::number(progress.score) + (progress.finished ? u'f' : u'-');
     if (!guide.isCatchingUp() && key != m_savedProgress) {
@@ -359,46 +360,46 @@ void LabPage::keepProgress(const lab::GuideView& guide)
 
 void LabPage::showFailure(const QString& message)
 {
-    m_failure->tell(message);
+    m_failure->setError(message);
     m_run->canvas()->setCurrentWidget(m_failure);
     panes()->showPage(QStringLiteral("picture"));
-    m_guide->showNothing();
+    m_guide->showNotRunning();
     if (!m_snapshot)
-        inspector()->showNothing();
-    m_head->end();
-    m_status->say(tr("no lab is running"));
+        inspector()->showNoLab();
+    m_header->showEnded();
+    m_status->showMessage(tr("no lab is running"));
     m_failure->focusFirst();
 }
 
 void LabPage::showPage(const QString& id)
 {
     if (panes()->showPage(id))
-        m_keys->enter(id == u"picture" ? m_run->canvas()->parentWidget()
-                : id == u"node"        ? static_cast<QWidget*>(m_run->right())
-                                       : history());
+        m_keys->focusPane(id == u"picture" ? m_run->canvas()->parentWidget()
+                : id == u"node"            ? static_cast<QWidget*>(m_run->rightStack())
+                                           : history());
 }
 
 void LabPage::showExpression()
 {
     if (!m_snapshot)
         return;
-    QString wanted;
+    QString prometheus;
     for (const auto& node : m_snapshot->nodes) {
         const auto name = QString::fromStdString(node.name);
-        if (node.kind == lab::NodeKind::Prometheus && (wanted.isEmpty() || name == inspector()->node()))
-            wanted = name;
+        if (node.kind == lab::NodeKind::Prometheus && (prometheus.isEmpty() || name == inspector()->node()))
+            prometheus = name;
     }
-    if (wanted.isEmpty())
+    if (prometheus.isEmpty())
         return;
-    select(wanted);
+    select(prometheus);
     panes()->showPage(QStringLiteral("node"));
     inspector()->tabs()->setCurrent(QStringLiteral("expression"));
-    m_keys->enter(inspector()->expression());
+    m_keys->focusPane(inspector()->queryPage());
 }
 
 void LabPage::showLine(const QString& node, const QString& file, int line)
 {
-    inspector()->configuration()->lookAt({.node = node, .file = file, .line = line});
+    inspector()->configurationPage()->navigateTo({.node = node, .file = file, .line = line});
     select(node);
     panes()->showPage(QStringLiteral("node"));
     inspector()->tabs()->setCurrent(QStringLiteral("config"));
@@ -406,12 +407,13 @@ void LabPage::showLine(const QString& node, const QString& file, int line)
 
 void LabPage::showChart(const QString& node, const QString& expression)
 {
-    const auto text = [](Duration span) { return QString::fromStdString(formatDuration(span)); };
+    const auto text = [](Duration duration) { return QString::fromStdString(formatDuration(duration)); };
     select(node);
     panes()->showPage(QStringLiteral("node"));
     inspector()->tabs()->setCurrent(QStringLiteral("expression"));
-    if (auto* page = inspector()->expression(); page->node() == node) // false while the past is shown
-        page->draw(expression, {.range = text(lab::StepChart::reach), .end = {}, .step = text(lab::StepChart::step)});
+    if (auto* page = inspector()->queryPage(); page->node() == node) // false while the past is shown
+        page->draw(expression,
+            {.range = text(lab::StepChart::queryRange), .end = {}, .step = text(lab::StepChart::queryStep)});
 }
 
 bool LabPage::hasDetails() const { return m_hasDetails || m_cluster->isCluster(); }
@@ -428,43 +430,43 @@ void LabPage::showDetails(bool on)
         return;
     m_variations->close();
     m_controller.setWaitsForReader(!on);
-    fit();
-    Q_EMIT kindChanged();
+    updateLayout();
+    Q_EMIT modeChanged();
     if (const auto* focus = focusWidget(); !focus || !focus->isVisible())
-        m_run->focusPicture();
+        m_run->focusCanvas();
 }
 
-void LabPage::cyclePanes(int by) { m_keys->cycle(by); }
+void LabPage::cyclePanes(int direction) { m_keys->cycle(direction); }
 
-void LabPage::orderStops() { m_keys->order(); }
+void LabPage::updateTabOrder() { m_keys->updateTabOrder(); }
 
 bool LabPage::focusNextPrevChild(bool next)
 {
-    orderStops();
+    updateTabOrder();
     return QWidget::focusNextPrevChild(next);
 }
 
 void LabPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    fit();
+    updateLayout();
 }
 
-void LabPage::fit()
+void LabPage::updateLayout()
 {
-    const bool wasSmall = m_head->isSmall(), isCalm = !hasDetails();
-    m_head->setCalm(isCalm);
-    m_head->setHasDetails(!isCalm, !m_cluster->isCluster());
-    m_head->fit();
-    const bool isSmall = m_head->isSmall();
+    const bool wasSmall = m_header->isSmall(), isCalm = !hasDetails();
+    m_header->setCalm(isCalm);
+    m_header->setHasDetails(!isCalm, !m_cluster->isCluster());
+    m_header->updateLayout();
+    const bool isSmall = m_header->isSmall();
     m_layers->setVisible(!isSmall && !isCalm);
     m_status->setSmall(isSmall && !isCalm);
     m_status->setVisible(!isSmall && !isCalm);
-    m_guide->setSmall(isSmall);
+    m_guide->setCompact(isSmall);
     m_guide->setCalm(isCalm);
     m_run->setCalm(isCalm);
     if (isSmall != wasSmall)
-        Q_EMIT kindChanged();
+        Q_EMIT modeChanged();
 }
 
 } // namespace halab::app

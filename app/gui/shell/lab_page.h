@@ -15,7 +15,7 @@
 namespace halab::app {
 
 class Announcer;
-class Branching;
+class BranchController;
 class ClusterTools;
 class FailurePage;
 class GuidePanel;
@@ -23,8 +23,8 @@ class LabController;
 class LabStatus;
 class LayerBar;
 class MessageBar;
-class PaneKeys;
-class StepStory;
+class PaneNavigator;
+class StepStoryPanel;
 class Variations;
 struct ClusterStart;
 
@@ -39,18 +39,18 @@ public:
     void begin(const LabInfo& lab, int count);
     /// Sets up the page for a user's own cluster, which has no steps and no guide.
     void begin(const ClusterStart& cluster);
-    void startAgain();
+    void restart();
     /// Restarts the lab at `step`, playing the earlier steps automatically.
     void startAt(int step);
     /// Marks this run as a presentation, so that it is not saved as progress.
-    void notePresented() { m_isPresented = true; }
+    void markPresented() { m_isPresented = true; }
     /// Restarts the lab, asking for confirmation first if points or changes would be lost.
-    void askToStartAgain();
+    void confirmRestart();
     /// Reopens the lab at the current step in another world, such as "loopback" or "simulated".
     void changeWorld(const std::string& runtime);
 
     /// Selects a node. An empty name clears the selection, so that the inspector shows the whole cluster.
-    void select(const QString& node) { m_run->select(node); }
+    void select(const QString& node) { m_run->selectNode(node); }
     /// Shows and focuses a pane. `id` is "picture", "node" or the ID of a history page.
     void showPage(const QString& id);
     /// Opens the expression page of the selected Prometheus, or of the first one if none is selected.
@@ -63,9 +63,9 @@ public:
     void setDetails(bool on);
     bool hasDetails() const;
     /// Moves the focus to the next (1) or previous (-1) pane, as F6 does.
-    void cyclePanes(int by);
+    void cyclePanes(int direction);
     /// Updates the tab order to match the current layout.
-    void orderStops();
+    void updateTabOrder();
 
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< Returns nullptr until the lab runs.
     RunPanes* run() const { return m_run; }
@@ -75,46 +75,46 @@ public:
     InspectorPanel* inspector() const { return m_run->inspector(); }
     EventsPanel* events() const { return m_run->events(); }
     HistoryPanel* history() const { return m_run->history(); }
-    Rewind* rewind() const { return m_run->rewind(); }
+    RewindController* rewind() const { return m_run->rewind(); }
     GuidePanel* guide() const { return m_guide; }
     ClusterTools* cluster() const { return m_cluster; }
-    LabHead* head() const { return m_head; }
+    LabHeader* header() const { return m_header; }
     Announcer* announcer() const { return m_announcer; } ///< Returns the object that makes screen reader announcements.
     /// Returns the manager of the runs that branch off from this one.
-    Branching* branching() const { return m_branching; }
+    BranchController* branching() const { return m_branching; }
     /// Returns the player of the variations started by a slider or a “What if”.
     Variations* variations() const { return m_variations; }
 
 Q_SIGNALS:
-    void backWanted();
-    void themeWanted();
-    void exportWanted();
-    void drillWanted();
-    void filesWanted(); ///< The user wants to open the files of another cluster.
+    void backRequested();
+    void themeToggleRequested();
+    void exportRequested();
+    void drillRequested();
+    void openFilesRequested(); ///< The user wants to open the files of another cluster.
     /// Emitted on a switch between cluster and exercise, calm and detailed view, or small and full header.
-    void kindChanged();
+    void modeChanged();
 
 protected:
     bool focusNextPrevChild(bool next) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void arrange();
+    void buildLayout();
     void connectLab();
     void connectGuide();
     void connectParts();
     void connectStory();
-    void start();
-    void forgetRun();
-    void fit();
+    void prepareForNewRun();
+    void resetRunState();
+    void updateLayout();
     void showDetails(bool on);
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     void showFailure(const QString& message);
-    void keepProgress(const lab::GuideView& guide);
+    void saveProgress(const lab::GuideView& guide);
 
     LabController& m_controller;
     LabInfo m_lab;
-    LabHead::Place m_place;
+    LabHeader::CoursePosition m_coursePosition;
     lab::SnapshotPtr m_snapshot;
     /// Identifies the progress that was saved last, to avoid saving it again.
     QString m_savedProgress;
@@ -126,17 +126,17 @@ private:
     QStackedWidget* m_left; ///< Holds the guide and the cluster-building panel.
     GuidePanel* m_guide;
     RunPanes* m_run;
-    Branching* m_branching;
+    BranchController* m_branching;
     Variations* m_variations;
-    LabHead* m_head;
+    LabHeader* m_header;
     ClusterTools* m_cluster;
     LayerBar* m_layers;
     MessageBar* m_message;
-    StepStory* m_story;
+    StepStoryPanel* m_story;
     FailurePage* m_failure;
     LabStatus* m_status;
     Announcer* m_announcer;
-    std::unique_ptr<PaneKeys> m_keys;
+    std::unique_ptr<PaneNavigator> m_keys;
 };
 
 } // namespace halab::app

@@ -19,11 +19,11 @@ public:
     /// Shows "starting…" for a new lab.
     void begin();
     /// Shows `text` instead of the node counts while those are unavailable.
-    void say(const QString& text);
+    void showMessage(const QString& text);
     void setSmall(bool isSmall) { setVisible(!isSmall); }
 
 private:
-    ElidedLabel *m_counts, *m_played;
+    ElidedLabel *m_countsLabel, *m_standInsLabel;
 };
 
 } // namespace halab::app

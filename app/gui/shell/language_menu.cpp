@@ -18,7 +18,7 @@ struct LanguageText {
 
 } // namespace
 
-void addLanguages(QMenu& menu, QWidget* window)
+void addLanguageMenu(QMenu& menu, QWidget* window)
 {
     auto* languages = menu.addMenu(LanguageText::tr("&Language"));
     languages->setObjectName(QStringLiteral("languages"));
@@ -26,17 +26,17 @@ void addLanguages(QMenu& menu, QWidget* window)
     const auto add = [&](const QString& text, const QString& code) {
         auto* action = group->addAction(languages->addAction(text));
         action->setCheckable(true);
-        action->setChecked(code == keptLanguage());
+        action->setChecked(code == savedLanguage());
         action->setData(code);
         QObject::connect(action, &QAction::triggered, window, [window, code] {
-            keepLanguage(code);
-            if (languageFor({}) != QString::fromStdString(Words::language()))
-                tell(window, LanguageText::tr("Restart HA Lab to see the new language."));
+            saveLanguage(code);
+            if (resolveLanguage({}) != QString::fromStdString(I18n::language()))
+                showMessageBox(window, LanguageText::tr("Restart HA Lab to see the new language."));
         });
     };
     add(LanguageText::tr("&System language"), {});
     languages->addSeparator();
-    for (const auto& language : halab::app::languages())
+    for (const auto& language : halab::app::availableLanguages())
         add(language.name, language.code);
     languages->addSeparator();
     languages->addAction(LanguageText::tr("The translations were made by a language model"))->setEnabled(false);

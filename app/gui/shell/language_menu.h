@@ -9,6 +9,6 @@ namespace halab::app {
 
 /// Adds a submenu that lists each language by its native name. A choice takes effect after a restart, and a message
 /// says so.
-void addLanguages(QMenu& menu, QWidget* window);
+void addLanguageMenu(QMenu& menu, QWidget* window);
 
 } // namespace halab::app

@@ -12,7 +12,7 @@
 
 namespace halab::app {
 
-LayerBar::LayerBar(TopologyView& picture, QWidget* parent)
+LayerBar::LayerBar(TopologyView& topology, QWidget* parent)
     : QFrame(parent)
     , m_fire(makeButton("fireAlert", tr("Fire an alert"),
           tr("Send an alert to the Alertmanagers, as Prometheus does (Ctrl+Shift+F)"), "toggle"))
@@ -21,8 +21,8 @@ LayerBar::LayerBar(TopologyView& picture, QWidget* parent)
 {
     m_drill->setCheckable(false);
     setObjectName(QStringLiteral("canvasBar"));
-    makeChips(picture);
-    m_table = makeButton("table", tr("Table"), keysHere(tr("Show the picture as a table (Ctrl+L)")), "chip");
+    makeLayerToggles(topology);
+    m_table = makeButton("table", tr("Table"), platformKeys(tr("Show the picture as a table (Ctrl+L)")), "chip");
     m_table->setAccessibleName(tr("Show as a table"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(12, 8, 12, 6);
@@ -30,27 +30,27 @@ LayerBar::LayerBar(TopologyView& picture, QWidget* parent)
     row->addWidget(m_fire);
     row->addWidget(m_drill);
     row->addStretch(1);
-    for (auto* chip : m_chips)
+    for (auto* chip : m_layerToggles)
         row->addWidget(chip);
     row->addWidget(m_table);
     connect(&Theme::instance(), &Theme::changed, this, &LayerBar::applyTheme);
     applyTheme();
 }
 
-QToolButton* LayerBar::makeButton(const char* name, const QString& text, const QString& about, const char* look)
+QToolButton* LayerBar::makeButton(const char* name, const QString& text, const QString& toolTip, const char* styleKind)
 {
     auto* button = new QToolButton(this);
     button->setObjectName(QString::fromLatin1(name));
     button->setText(text);
-    button->setToolTip(about);
+    button->setToolTip(toolTip);
     button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    button->setProperty("kind", look);
+    button->setProperty("kind", styleKind);
     button->setCheckable(true);
     button->setFocusPolicy(Qt::StrongFocus);
     return button;
 }
 
-void LayerBar::makeChips(TopologyView& picture)
+void LayerBar::makeLayerToggles(TopologyView& topology)
 {
     const std::array<std::tuple<lab::LinkLayer, const char*, QString, Glyph, qreal>, 4> layers{
         {{lab::LinkLayer::Scrape, "scrape", tr("scrapes"), Glyph::Scrape, 18},
@@ -63,42 +63,42 @@ void LayerBar::makeChips(TopologyView& picture)
         chip->setAccessibleName(tr("Show %1").arg(title));
         chip->setProperty("meaning", QString::fromLatin1(name));
         chip->setChecked(true);
-        connect(chip, &QToolButton::toggled, &picture, [&picture, layer = layer](bool on) {
-            picture.setLayerVisible(layer, on);
+        connect(chip, &QToolButton::toggled, &topology, [&topology, layer = layer](bool on) {
+            topology.setLayerVisible(layer, on);
             if (layer == lab::LinkLayer::Scrape) // remote write carries samples too
-                picture.setLayerVisible(lab::LinkLayer::Write, on);
+                topology.setLayerVisible(lab::LinkLayer::Write, on);
         });
         const auto paintIcon = [chip, glyph = glyph, size = size] { chip->setIcon(glyphIcon(glyph, size)); };
         connect(&Theme::instance(), &Theme::changed, chip, paintIcon);
         paintIcon();
-        m_chips << chip;
+        m_layerToggles << chip;
     }
 }
 
 void LayerBar::setCluster(bool isCluster)
 {
     m_fire->setVisible(isCluster);
-    fit();
+    updateLayout();
 }
 
 void LayerBar::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    fit();
+    updateLayout();
 }
 
 /// Shows only the icons if the texts do not fit; the tooltips still name them. Next hides the drill button, which the
 /// menu duplicates.
-void LayerBar::fit()
+void LayerBar::updateLayout()
 {
-    const auto show = [this](Qt::ToolButtonStyle style) {
-        for (auto* chip : m_chips)
+    const auto setToggleStyle = [this](Qt::ToolButtonStyle style) {
+        for (auto* chip : m_layerToggles)
             chip->setToolButtonStyle(style);
     };
     m_drill->setVisible(!m_fire->isHidden());
-    show(Qt::ToolButtonTextBesideIcon);
+    setToggleStyle(Qt::ToolButtonTextBesideIcon);
     if (layout()->minimumSize().width() > width())
-        show(Qt::ToolButtonIconOnly);
+        setToggleStyle(Qt::ToolButtonIconOnly);
     if (layout()->minimumSize().width() > width())
         m_drill->hide();
 }

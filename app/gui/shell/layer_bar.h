@@ -15,27 +15,27 @@ class LayerBar : public QFrame {
     Q_OBJECT
 
 public:
-    LayerBar(TopologyView& picture, QWidget* parent);
+    LayerBar(TopologyView& topology, QWidget* parent);
 
     void setCluster(bool isCluster);
     QToolButton* drillButton() const { return m_drill; }
     QToolButton* fireButton() const { return m_fire; }
     QToolButton* tableButton() const { return m_table; }
     /// Returns the toggle buttons, one per kind of message.
-    const QList<QToolButton*>& chips() const { return m_chips; }
+    const QList<QToolButton*>& layerToggles() const { return m_layerToggles; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QToolButton* makeButton(const char* name, const QString& text, const QString& about, const char* look);
-    void makeChips(TopologyView& picture);
-    void fit();
+    QToolButton* makeButton(const char* name, const QString& text, const QString& toolTip, const char* styleKind);
+    void makeLayerToggles(TopologyView& topology);
+    void updateLayout();
     void applyTheme();
 
     QToolButton* m_fire;
     QToolButton* m_drill;
-    QList<QToolButton*> m_chips;
+    QList<QToolButton*> m_layerToggles;
     QToolButton* m_table = nullptr;
 };
 

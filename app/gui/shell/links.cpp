@@ -22,7 +22,7 @@
 
 namespace halab::app {
 
-Links::Links(
+LinkController::LinkController(
     LabController& controller, WindowPages& pages, LabOpener& labs, RunFiles& runs, LabDrill& drill, QString labsFolder)
     : QObject(&pages)
     , m_controller(controller)
@@ -33,122 +33,125 @@ Links::Links(
     , m_labsFolder(std::move(labsFolder))
     , m_strip(new LinkStrip(pages.window()))
 {
-    connect(&pages, &WindowPages::moved, this, &Links::showStrip);
-    connect(pages.cluster(), &ClusterPage::linkWanted, this, &Links::open);
-    connect(&drill, &LabDrill::linkWanted, this, &Links::copy);
-    connect(&runs, &RunFiles::linkGoesOn, this,
-        [this](Duration at) { showLab(m_finding, lab::journal::Place::endOf(at)); });
+    connect(&pages, &WindowPages::navigated, this, &LinkController::updateStrip);
+    connect(pages.cluster(), &ClusterPage::openLinkRequested, this, &LinkController::open);
+    connect(&drill, &LabDrill::linkRequested, this, &LinkController::copy);
+    connect(&runs, &RunFiles::continueLinkRequested, this,
+        [this](Duration at) { showLab(m_findingLink, lab::journal::JournalPosition::endOf(at)); });
     connect(m_strip, &LinkStrip::canceled, this, [this] { setOpening(false); });
     connect(m_strip, &LinkStrip::dismissed, this, [this] {
-        if (auto* opened = shown())
+        if (auto* opened = visibleLink())
             opened->isDismissed = true;
-        showStrip();
+        updateStrip();
     });
 }
 
-void Links::choose()
+void LinkController::promptForLink()
 {
     askForLink(m_pages.window(), [this](const QString& text) { open(text); });
 }
 
 /// The link is first replayed in the background, with resource limits. The current lab keeps running until that has
 /// succeeded.
-void Links::open(const QString& text)
+void LinkController::open(const QString& text)
 {
     setOpening(false);
-    const auto fragment = links::fragmentIn(text.toStdString());
-    const auto link = fragment.and_then(links::readLink);
+    const auto fragment = links::extractFragment(text.toStdString());
+    const auto link = fragment.and_then(links::decodeLink);
     if (!link)
-        return tell(m_pages.window(), shownLine(link.error().message));
+        return showMessageBox(m_pages.window(), sanitizeLine(link.error().message));
     setOpening(true);
-    m_work.begin(
+    m_work.start(
         links::LinkPlayer(*link, m_labsFolder.toStdString()), [this](int percent) { m_strip->showProgress(percent); },
-        [this, fragment = QString::fromStdString(*fragment), link = *link](const Result<links::Arrival>& arrival) {
-            if (arrival)
-                arrive({.fragment = fragment, .link = link, .arrival = *arrival});
+        [this, fragment = QString::fromStdString(*fragment), link = *link](
+            const Result<links::LinkReplayResult>& replay) {
+            if (replay)
+                onLinkReplayed({.fragment = fragment, .link = link, .replay = *replay});
             else
-                tell(m_pages.window(), shownText(arrival.error().toString()));
+                showMessageBox(m_pages.window(), sanitizeText(replay.error().toString()));
             setOpening(false);
         });
 }
 
-void Links::setOpening(bool isUnderWay)
+void LinkController::setOpening(bool isOpening)
 {
-    m_isOpening = isUnderWay;
-    if (isUnderWay)
+    m_isOpening = isOpening;
+    if (isOpening)
         m_strip->showProgress(0);
     else
-        m_work.drop();
-    showStrip();
-    Q_EMIT opening(isUnderWay);
+        m_work.cancel();
+    updateStrip();
+    Q_EMIT openingChanged(isOpening);
 }
 
-void Links::arrive(Opened opened)
+void LinkController::onLinkReplayed(OpenedLink opened)
 {
-    auto folder = TemporaryFolder::make();
+    auto folder = TemporaryLabFolder::make();
     if (!folder)
-        return tell(m_pages.window(), shownText(folder.error().toString()));
+        return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
     opened.folder = std::move(*folder);
-    if (opened.link.kind == links::Kind::Finding)
+    if (opened.link.kind == links::ShareLinkKind::Finding)
         showFinding(opened);
     else
-        showLab(opened, opened.arrival.place);
+        showLab(opened, opened.replay.position);
 }
 
-void Links::showLab(const Opened& opened, const lab::journal::Place& until)
+void LinkController::showLab(const OpenedLink& opened, const lab::journal::JournalPosition& until)
 {
-    const auto folder = links::layOut(opened.arrival.lab, opened.folder->path().toStdString());
+    const auto folder = links::writeLinkLab(opened.replay.lab, opened.folder->path().toStdString());
     if (!folder)
-        return tell(m_pages.window(), shownText(folder.error().toString()));
+        return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
     m_labs.leaveLab([this, opened, until, folder = QString::fromStdString(*folder)] {
-        const auto& arrival = opened.arrival;
-        const bool runsOn = opened.link.kind == links::Kind::Step || opened.link.kind == links::Kind::Cluster;
-        m_lab = opened;
-        m_labs.openLinked(folder, arrival.journal,
-            {.page = arrival.lab.isCluster ? Location::cluster : Location::ownLab, .link = opened.fragment});
-        m_controller.openAgain(arrival.journal, until,
-            runsOn ? QString() : tr("The link leads to this moment. Look around, or press “Continue”."));
-        if (runsOn)
+        const auto& replay = opened.replay;
+        const bool keepsRunning =
+            opened.link.kind == links::ShareLinkKind::Step || opened.link.kind == links::ShareLinkKind::Cluster;
+        m_labLink = opened;
+        m_labs.openLinked(folder, replay.journal,
+            {.page = replay.lab.isCluster ? PageLocation::cluster : PageLocation::ownLab, .link = opened.fragment});
+        m_controller.openReplay(replay.journal, until,
+            keepsRunning ? QString() : tr("The link leads to this moment. Look around, or press “Continue”."));
+        if (keepsRunning)
             m_controller.setPaused(false);
     });
 }
 
-void Links::showFinding(const Opened& opened)
+void LinkController::showFinding(const OpenedLink& opened)
 {
     const QString path = opened.folder->path() + QStringLiteral("/finding.halab");
-    if (const auto written = writeReportFile(path.toStdString(), opened.arrival.recording); !written)
-        return tell(m_pages.window(), shownText(written.error().toString()));
-    m_finding = opened;
+    if (const auto written = writeReportFile(path.toStdString(), opened.replay.recording); !written)
+        return showMessageBox(m_pages.window(), sanitizeText(written.error().toString()));
+    m_findingLink = opened;
     m_runs.open(path, opened.fragment);
     if (auto* page = m_runs.page(); page->path() == path)
         page->showFinding(opened.link.finding, tr("What the link says"));
 }
 
-Links::Opened* Links::shown()
+LinkController::OpenedLink* LinkController::visibleLink()
 {
     const auto front = m_pages.trail().back().link;
-    if (m_pages.isFront() && !front.isEmpty())
-        return &m_finding;
-    const bool isElse = m_pages.isFront() && !m_drill.isShown(); // a recording or a live cluster
-    return isElse || m_pages.location().link.isEmpty() ? nullptr : &m_lab;
+    if (m_pages.isOverlayShown() && !front.isEmpty())
+        return &m_findingLink;
+    const bool isCoveredByOtherPage = m_pages.isOverlayShown() && !m_drill.isShown(); // a recording or a live cluster
+    return isCoveredByOtherPage || m_pages.location().link.isEmpty() ? nullptr : &m_labLink;
 }
 
-void Links::showStrip()
+void LinkController::updateStrip()
 {
     if (m_isOpening)
         return;
-    const auto* opened = shown();
+    const auto* opened = visibleLink();
     if (!opened)
         return m_strip->hide();
     const auto& link = opened->link;
-    const bool isSame = opened->arrival.digest == link.digest, isClaim = link.kind == links::Kind::Finding;
-    auto details = shownLine(links::verdictOn(link, opened->arrival.digest));
-    if (isClaim)
+    const bool digestMatches = opened->replay.traceDigest == link.traceDigest,
+               isFinding = link.kind == links::ShareLinkKind::Finding;
+    auto details = sanitizeLine(links::describeDigestMatch(link, opened->replay.traceDigest));
+    if (isFinding)
         details += u' ' +
-            tr("HA Lab has not judged its finding again. The link says: “%1”").arg(shownLine(link.finding.headline));
-    if (isEmbedded() && (opened->isDismissed || (isSame && !isClaim)))
+            tr("HA Lab has not judged its finding again. The link says: “%1”").arg(sanitizeLine(link.finding.headline));
+    if (isEmbedded() && (opened->isDismissed || (digestMatches && !isFinding)))
         return m_strip->hide(); // an embedded view has little space and never stores anything
-    m_strip->showOpened(opened->isDismissed ? QString() : details, !isSame);
+    m_strip->showOpened(opened->isDismissed ? QString() : details, !digestMatches);
 }
 
 } // namespace halab::app

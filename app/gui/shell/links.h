@@ -16,22 +16,22 @@ class LabDrill;
 class LabOpener;
 class LinkStrip;
 class RunFiles;
-class TemporaryFolder;
+class TemporaryLabFolder;
 class WindowPages;
 struct LinkOffers;
 
-class Links : public QObject {
+class LinkController : public QObject {
     Q_OBJECT
 
 public:
-    Links(LabController& controller, WindowPages& pages, LabOpener& labs, RunFiles& runs, LabDrill& drill,
+    LinkController(LabController& controller, WindowPages& pages, LabOpener& labs, RunFiles& runs, LabDrill& drill,
         QString labsFolder);
 
     /// Opens a complete link or just its fragment. Validates `text` and reports errors to the user.
     void open(const QString& text);
     void cancel() { setOpening(false); } ///< Cancels a link that is still being opened.
     /// Asks the user for a link and opens it.
-    void choose();
+    void promptForLink();
     /// Opens the dialog for copying a link to the lab, recording or finding on screen.
     void copy();
 
@@ -39,33 +39,33 @@ public:
     LinkStrip* strip() const { return m_strip; }
 
 Q_SIGNALS:
-    void opening(bool isUnderWay);
+    void openingChanged(bool isOpening);
 
 private:
     /// A link that has been replayed and is open in the window.
-    struct Opened {
+    struct OpenedLink {
         QString fragment;
-        links::Link link = {};
+        links::ShareLink link = {};
         /// The result of replaying the link.
-        links::Arrival arrival = {};
-        std::shared_ptr<TemporaryFolder> folder = {};
+        links::LinkReplayResult replay = {};
+        std::shared_ptr<TemporaryLabFolder> folder = {};
         /// The user has dismissed the details in the link status bar.
         bool isDismissed = false;
     };
 
-    void setOpening(bool isUnderWay);
-    void arrive(Opened opened);
-    void showLab(const Opened& opened, const lab::journal::Place& until);
-    void showFinding(const Opened& opened);
+    void setOpening(bool isOpening);
+    void onLinkReplayed(OpenedLink opened);
+    void showLab(const OpenedLink& opened, const lab::journal::JournalPosition& until);
+    void showFinding(const OpenedLink& opened);
     /// Returns the link whose content is on screen, or nullptr.
-    Opened* shown();
-    void showStrip();
+    OpenedLink* visibleLink();
+    void updateStrip();
 
     /// Opens the link dialog with the links that can be made for the running lab.
     void offerLab();
     /// Opens the link dialog with the links that can be made for the open recording.
     void offerRecording();
-    void offer(LinkOffers offers);
+    void showLinkDialog(LinkOffers offers);
 
     LabController& m_controller;
     WindowPages& m_pages;
@@ -75,9 +75,9 @@ private:
     QString m_labsFolder;
     LinkStrip* m_strip;
     /// Replays a link in the background.
-    LinkWork m_work;
+    LinkJobRunner m_work;
     bool m_isOpening = false;
-    Opened m_lab, m_finding; ///< Both can be open at once, with the finding in front of the lab.
+    OpenedLink m_labLink, m_findingLink; ///< Both can be open at once, with the finding in front of the lab.
 };
 
 } // namespace halab::app

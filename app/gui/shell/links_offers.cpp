@@ -22,106 +22,111 @@
 
 namespace halab::app {
 
-namespace links_offers_detail {
+namespace {
 
-using lab::journal::Place;
+using lab::journal::JournalPosition;
 
-QString momentText(const Playhead& playhead)
+QString momentLinkTitle(const Playhead& playhead)
 {
-    return Links::tr("This moment of the run, %1").arg(labTime(playhead.moment(), playhead.start()));
+    return LinkController::tr("This moment of the run, %1").arg(labTime(playhead.moment(), playhead.labStart()));
 }
 
-QString realTimeText() { return Links::tr("This run is not simulated, so a link cannot repeat its moments."); }
+QString notSimulatedNotice()
+{
+    return LinkController::tr("This run is not simulated, so a link cannot repeat its moments.");
+}
 
-void addSteps(LinkOffers& offers, const lab::RecordedLab& lab, std::uint64_t seed, const lab::Exercise& exercise,
+void addStepLinks(LinkOffers& offers, const lab::RecordedLab& lab, std::uint64_t seed, const lab::Exercise& exercise,
     const lab::GuideView* guide)
 {
     for (std::size_t i = 0; i < exercise.steps.size(); ++i) {
         const auto& step = exercise.steps[i];
         const auto& title = guide && i < guide->steps.size() ? guide->steps[i].title : exercise.shown(step.title);
-        offers.drafts.emplace_back(
-            Links::tr("Step %1: %2").arg(i + 1).arg(shownLine(title)), links::stepDraft(lab, seed, step.id));
+        offers.drafts.emplace_back(LinkController::tr("Step %1: %2").arg(i + 1).arg(sanitizeLine(title)),
+            links::makeStepDraft(lab, seed, step.id));
     }
 }
 
-} // namespace links_offers_detail
+} // namespace
 
-void Links::copy()
+void LinkController::copy()
 {
-    const auto finding = [](links::Link draft) {
-        auto title = tr("The finding: %1").arg(shownLine(draft.finding.headline));
+    const auto offersForFinding = [](links::ShareLink draft) {
+        auto title = tr("The finding: %1").arg(sanitizeLine(draft.finding.headline));
         return LinkOffers{.drafts = {{std::move(title), std::move(draft)}}};
     };
-    if (shown() == &m_finding)
-        return offer(finding(m_finding.link));
+    if (visibleLink() == &m_findingLink)
+        return showLinkDialog(offersForFinding(m_findingLink.link));
     if (m_drill.isShown()) {
-        const auto& news = m_drill.page()->news();
-        const auto chosen = m_drill.page()->chosenFinding();
-        if (!chosen || !news.scenario)
-            return tell(m_pages.window(), tr("Choose a finding first."));
-        return offer(finding(links::findingDraft(*news.scenario, news.drilled.report.findings[*chosen])));
+        const auto& drillState = m_drill.page()->lastUpdate();
+        const auto chosen = m_drill.page()->selectedFinding();
+        if (!chosen || !drillState.scenario)
+            return showMessageBox(m_pages.window(), tr("Choose a finding first."));
+        return showLinkDialog(offersForFinding(
+            links::makeFindingDraft(*drillState.scenario, drillState.result.report.findings[*chosen])));
     }
     if (m_pages.currentWidget() == m_runs.page())
         return offerRecording();
     if (!m_pages.isInLab() || !m_controller.isOpen() || !m_controller.snapshot())
-        return tell(m_pages.window(), tr("Open an exercise, a cluster or a recording first."));
+        return showMessageBox(m_pages.window(), tr("Open an exercise, a cluster or a recording first."));
     offerLab();
 }
 
-void Links::offerLab()
+void LinkController::offerLab()
 {
-    using namespace links_offers_detail;
     const auto snapshot = m_controller.snapshot();
-    const auto lab = links::labIn(m_controller.options().labFolder, snapshot->timing);
+    const auto lab = links::loadLabFromFolder(m_controller.options().labFolder, snapshot->timing);
     const auto exercise = lab.and_then(lab::exerciseOf);
     if (!exercise)
-        return tell(m_pages.window(), shownText(exercise.error().toString()));
-    LinkOffers offers{.drafts = {}, .lack = m_controller.isSimulated() ? QString() : realTimeText()};
-    addSteps(offers, *lab, snapshot->seed, *exercise, &snapshot->guide);
-    offers.chosen = snapshot->guide.finished ? int(offers.drafts.size()) - 1 : std::max(0, snapshot->guide.currentStep);
+        return showMessageBox(m_pages.window(), sanitizeText(exercise.error().toString()));
+    LinkOffers offers{.drafts = {}, .unavailableReason = m_controller.isSimulated() ? QString() : notSimulatedNotice()};
+    addStepLinks(offers, *lab, snapshot->seed, *exercise, &snapshot->guide);
+    offers.defaultIndex =
+        snapshot->guide.finished ? int(offers.drafts.size()) - 1 : std::max(0, snapshot->guide.currentStep);
     const auto& playhead = m_pages.lab()->rewind()->playhead();
-    const auto past = playhead.isLive() ? std::nullopt : std::optional(playhead.moment() - playhead.start());
-    m_controller.journal(this, [=, this, moment = momentText(playhead)](const auto& journal, const Place& now) mutable {
-        if (m_controller.isSimulated()) {
-            offers.drafts.emplace(
-                offers.drafts.begin(), moment, links::momentDraft(*lab, journal, past ? Place::endOf(*past) : now));
-            offers.chosen = past ? 0 : offers.chosen + 1;
-        }
-        if (!lab->isCluster)
-            return offer(offers);
-        m_pages.lab()->inspector()->configuration()->send(); // include unapplied edits, as saving a cluster does
-        m_controller.labFiles(this, [=, this](const links::Files& files) mutable {
-            offers.drafts.emplace_back(tr("This cluster with its files and flags, from its start"),
-                links::clusterDraft(lab->id, files, snapshot->seed));
-            offers.chosen = past && offers.drafts.size() > 1 ? 0 : int(offers.drafts.size()) - 1;
-            offer(offers);
+    const auto past = playhead.isLive() ? std::nullopt : std::optional(playhead.moment() - playhead.labStart());
+    m_controller.fetchJournal(
+        this, [=, this, moment = momentLinkTitle(playhead)](const auto& journal, const JournalPosition& now) mutable {
+            if (m_controller.isSimulated()) {
+                offers.drafts.emplace(offers.drafts.begin(), moment,
+                    links::makeMomentDraft(*lab, journal, past ? JournalPosition::endOf(*past) : now));
+                offers.defaultIndex = past ? 0 : offers.defaultIndex + 1;
+            }
+            if (!lab->isCluster)
+                return showLinkDialog(offers);
+            // include unapplied edits, as saving a cluster does
+            m_pages.lab()->inspector()->configurationPage()->sendAllEdits();
+            m_controller.fetchLabFiles(this, [=, this](const links::LinkFiles& files) mutable {
+                offers.drafts.emplace_back(tr("This cluster with its files and flags, from its start"),
+                    links::makeClusterDraft(lab->id, files, snapshot->seed));
+                offers.defaultIndex = past && offers.drafts.size() > 1 ? 0 : int(offers.drafts.size()) - 1;
+                showLinkDialog(offers);
+            });
         });
-    });
 }
 
-void Links::offerRecording()
+void LinkController::offerRecording()
 {
-    using namespace links_offers_detail;
     const auto& recording = *m_runs.page()->recording();
     const auto& lab = recording.lab;
     const auto& playhead = m_runs.page()->panes()->rewind()->playhead();
     LinkOffers offers;
     if (const auto journal = lab::journalOf(recording))
-        offers.drafts.emplace_back(momentText(playhead),
-            links::momentDraft(lab, *journal, Place::endOf(playhead.moment() - playhead.start())));
+        offers.drafts.emplace_back(momentLinkTitle(playhead),
+            links::makeMomentDraft(lab, *journal, JournalPosition::endOf(playhead.moment() - playhead.labStart())));
     else
-        offers.lack = lab.runtime != "simulated"
-            ? realTimeText()
+        offers.unavailableReason = lab.runtime != "simulated"
+            ? notSimulatedNotice()
             : tr("This recording has no actions, so a link cannot repeat its moments.");
     if (const auto exercise = lab::exerciseOf(lab); exercise && !exercise->isCluster())
-        addSteps(offers, lab, lab.seed, *exercise, nullptr);
+        addStepLinks(offers, lab, lab.seed, *exercise, nullptr);
     else
         offers.drafts.emplace_back(
-            tr("The cluster as the recording began"), links::clusterDraft(lab.id, lab.files, lab.seed));
-    offer(offers);
+            tr("The cluster as the recording began"), links::makeClusterDraft(lab.id, lab.files, lab.seed));
+    showLinkDialog(offers);
 }
 
-void Links::offer(LinkOffers offers)
+void LinkController::showLinkDialog(LinkOffers offers)
 {
     auto* dialog = new LinkDialog(std::move(offers), m_labsFolder, m_pages.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);

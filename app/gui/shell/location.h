@@ -6,7 +6,7 @@ namespace halab::app {
 
 /// Identifies what the window shows, in the terms of the page's URL. If `lab` and `page` are empty, it is the start
 /// page.
-struct Location {
+struct PageLocation {
     QString lab = {}; ///< ID of an exercise listed on the start page.
     QString page = {}; ///< One of the constants below, if `lab` is empty.
     QString link = {}; ///< Fragment of the link that opened the page, without the "#".
@@ -16,9 +16,9 @@ struct Location {
     static constexpr QLatin1String cluster{"cluster"};
     static constexpr QLatin1String ownLab{"own-lab"}; ///< An exercise that is not listed on the start page.
     /// A page on top of another, such as a drill or a recording. It has the URL of the page beneath it.
-    static constexpr QLatin1String front{"front"};
+    static constexpr QLatin1String overlay{"front"};
 
-    bool operator==(const Location&) const = default;
+    bool operator==(const PageLocation&) const = default;
 };
 
 } // namespace halab::app

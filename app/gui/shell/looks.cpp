@@ -16,18 +16,19 @@ void toggleTheme()
         QStringLiteral("theme"), Theme::instance().isDark() ? QStringLiteral("dark") : QStringLiteral("light"));
 }
 
-void changeTextSize(int by)
+void changeTextSize(int direction)
 {
     constexpr std::array sizes{80, 90, 100, 110, 125, 150, 175, 200};
-    constexpr int usual = 100;
-    const int now = qRound(Theme::instance().textScale() * usual);
-    int wanted = usual;
-    if (by > 0)
-        wanted = *std::min(std::upper_bound(sizes.begin(), sizes.end(), now), std::prev(sizes.end()));
-    else if (by < 0)
-        wanted = *std::prev(std::max(std::lower_bound(sizes.begin(), sizes.end(), now), std::next(sizes.begin())));
-    Theme::instance().setTextScale(double(wanted) / usual);
-    QSettings().setValue(QStringLiteral("textSize"), wanted);
+    constexpr int defaultPercent = 100;
+    const int currentPercent = qRound(Theme::instance().textScale() * defaultPercent);
+    int newPercent = defaultPercent;
+    if (direction > 0)
+        newPercent = *std::min(std::upper_bound(sizes.begin(), sizes.end(), currentPercent), std::prev(sizes.end()));
+    else if (direction < 0)
+        newPercent = *std::prev(
+            std::max(std::lower_bound(sizes.begin(), sizes.end(), currentPercent), std::next(sizes.begin())));
+    Theme::instance().setTextScale(double(newPercent) / defaultPercent);
+    QSettings().setValue(QStringLiteral("textSize"), newPercent);
 }
 
 } // namespace halab::app

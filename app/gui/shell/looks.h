@@ -8,6 +8,6 @@ namespace halab::app {
 
 void toggleTheme();
 /// Selects the next larger (positive `direction`) or smaller (negative) text size. 0 restores the default.
-void changeTextSize(int by);
+void changeTextSize(int direction);
 
 } // namespace halab::app

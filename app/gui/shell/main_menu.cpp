@@ -49,150 +49,155 @@ MainMenu::MainMenu(MainWindow& window)
     , m_bar(*window.menuBar())
 {
     fillFileMenu(*m_bar.addMenu(tr("&File")));
-    m_lab = m_bar.addMenu(tr("&Exercise"));
-    fillLabMenu(*m_lab);
-    m_bar.addActions({m_pages.lab()->head()->timeMenu()->menuAction()});
+    m_labMenu = m_bar.addMenu(tr("&Exercise"));
+    fillLabMenu(*m_labMenu);
+    m_bar.addActions({m_pages.lab()->header()->timeMenu()->menuAction()});
     fillViewMenu(*m_bar.addMenu(tr("&View")));
     fillClassMenu(*m_bar.addMenu(tr("C&lass")));
     fillHelpMenu(*m_bar.addMenu(tr("&Help")));
-    auto* all = new QMenu(&window); // all menus behind one button, for small windows
-    all->addAction(tr("Copy a link…"), &window.links(), &Links::copy);
-    all->addActions(m_bar.actions());
-    giveMenu(*m_pages.lab()->head()->menuButton(), all);
+    auto* combinedMenu = new QMenu(&window); // all menus behind one button, for small windows
+    combinedMenu->addAction(tr("Copy a link…"), &window.links(), &LinkController::copy);
+    combinedMenu->addActions(m_bar.actions());
+    attachPopupMenu(*m_pages.lab()->header()->menuButton(), combinedMenu);
     for (const auto* menu : m_bar.actions())
         window.addActions(menu->menu()->actions()); // keeps the shortcuts working while the menu bar is hidden
-    connect(&m_pages, &QStackedWidget::currentChanged, this, &MainMenu::fit);
-    connect(m_pages.lab(), &LabPage::kindChanged, this, &MainMenu::fit);
-    fit();
+    connect(&m_pages, &QStackedWidget::currentChanged, this, &MainMenu::updateForCurrentPage);
+    connect(m_pages.lab(), &LabPage::modeChanged, this, &MainMenu::updateForCurrentPage);
+    updateForCurrentPage();
 }
 
-template <class Act> auto MainMenu::inLab(Act act)
+template <class Act> auto MainMenu::onlyInLab(Act action)
 {
-    return [this, act] {
+    return [this, action] {
         if (m_pages.isInLab())
-            act(*m_pages.lab());
+            action(*m_pages.lab());
     };
 }
 
 void MainMenu::fillFileMenu(QMenu& menu)
 {
-    auto& labs = m_window.labs();
-    auto& files = m_window.files();
-    auto& runs = m_window.runs();
-    menu.addAction(tr("&All exercises"), keysHere(Qt::ALT | Qt::Key_Left), &labs, &LabOpener::goHome);
-    menu.addAction(tr("&New cluster…"), keysHere(Qt::CTRL | Qt::Key_N), &labs, &LabOpener::showClusterPage);
-    menu.addAction(tr("&Open files…"), keysHere(Qt::CTRL | Qt::Key_O), &files, &FileOpener::chooseFiles);
+    auto& labs = m_window.labOpener();
+    auto& files = m_window.fileOpener();
+    auto& runs = m_window.runFiles();
+    menu.addAction(tr("&All exercises"), platformKeys(Qt::ALT | Qt::Key_Left), &labs, &LabOpener::goHome);
+    menu.addAction(tr("&New cluster…"), platformKeys(Qt::CTRL | Qt::Key_N), &labs, &LabOpener::showClusterPage);
+    menu.addAction(tr("&Open files…"), platformKeys(Qt::CTRL | Qt::Key_O), &files, &FileOpener::chooseFiles);
     menu.addAction(
-        tr("Open a &folder…"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_O), &files, &FileOpener::chooseFolder);
-    menu.addAction(tr("Open a runnin&g cluster…"), &m_window.running(), &RunningClusters::choose)
-        ->setVisible(can(Ability::Sockets));
+        tr("Open a &folder…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_O), &files, &FileOpener::chooseFolder);
+    menu.addAction(tr("Open a runnin&g cluster…"), &m_window.runningClusters(), &RunningClusters::choose)
+        ->setVisible(hasCapability(Capability::Sockets));
     menu.addActions({(new OwnLabsMenu(m_window.controller(), labs, &m_window))->menuAction()});
     menu.addSeparator();
-    auto* save =
-        menu.addAction(tr("&Save as a lab folder…"), keysHere(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);
-    menu.addAction(tr("&Export for real servers…"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_S), &m_window.exporting(),
-        &LabExport::show);
-    menu.addAction(tr("E&xplain notifications from logs…"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_L),
+    auto* save = menu.addAction(
+        tr("&Save as a lab folder…"), platformKeys(Qt::CTRL | Qt::Key_S), &labs, &LabOpener::saveCluster);
+    menu.addAction(tr("&Export for real servers…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_S),
+        &m_window.labExport(), &LabExport::show);
+    menu.addAction(tr("E&xplain notifications from logs…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_L),
         &m_window.explainer(), &Explainer::chooseLogs);
     menu.addSeparator();
-    menu.addAction(tr("Copy a lin&k…"), &m_window.links(), &Links::copy);
-    menu.addAction(tr("Open a l&ink…"), &m_window.links(), &Links::choose);
+    menu.addAction(tr("Copy a lin&k…"), &m_window.links(), &LinkController::copy);
+    menu.addAction(tr("Open a l&ink…"), &m_window.links(), &LinkController::promptForLink);
     menu.addSeparator();
-    menu.addAction(tr("Open a &recording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_O), &runs, &RunFiles::choose);
-    menu.addAction(tr("Save a re&cording…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save);
-    menu.addAction(tr("Save a repor&t…"), keysHere(Qt::CTRL | Qt::ALT | Qt::Key_R), &runs, &RunFiles::report);
+    menu.addAction(tr("Open a &recording…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_O), &runs, &RunFiles::choose);
+    menu.addAction(tr("Save a re&cording…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_S), &runs, &RunFiles::save);
+    menu.addAction(tr("Save a repor&t…"), platformKeys(Qt::CTRL | Qt::ALT | Qt::Key_R), &runs, &RunFiles::report);
     auto* picture = menu.addMenu(tr("Save the &picture…")); // a browser has no dialog that could ask for the format
     for (const auto& format : {QStringLiteral("SVG"), QStringLiteral("PNG")})
-        picture->addAction(shownName(format), this, [this, format] {
+        picture->addAction(sanitizeLabel(format), this, [this, format] {
             // Works for a lab, a recording or a watched cluster.
             if (const auto* panes = m_pages.currentWidget()->findChild<RunPanes*>())
-                savePicture(*panes->topology(), format);
+                saveTopologyImageAs(*panes->topology(), format);
             else
-                tell(&m_window, tr("Open an exercise, a cluster or a recording first."));
+                showMessageBox(&m_window, tr("Open an exercise, a cluster or a recording first."));
         });
     menu.addSeparator();
     menu.addAction(tr("Sa&ve progress…"), &files.progress(), &ProgressFile::save);
     menu.addAction(tr("Loa&d progress…"), &files.progress(), &ProgressFile::choose);
-    m_ofClusters << save;
-    if (!can(Ability::Quitting))
+    m_clusterActions << save;
+    if (!hasCapability(Capability::Quitting))
         return;
     menu.addSeparator();
-    menu.addAction(tr("&Quit"), keysHere(QKeySequence::Quit), &m_window, &QWidget::close);
+    menu.addAction(tr("&Quit"), platformKeys(QKeySequence::Quit), &m_window, &QWidget::close);
 }
 
 void MainMenu::fillLabMenu(QMenu& menu)
 {
-    menu.addAction(
-        tr("Start &over"), keysHere(Qt::CTRL | Qt::Key_R), this, inLab([](LabPage& lab) { lab.askToStartAgain(); }));
+    menu.addAction(tr("Start &over"), platformKeys(Qt::CTRL | Qt::Key_R), this,
+        onlyInLab([](LabPage& lab) { lab.confirmRestart(); }));
     // Text fields consume Ctrl+E, but F9 works there too.
-    auto* solve = menu.addAction(tr("Solve this s&tep"), this, inLab([](LabPage& lab) {
+    auto* solve = menu.addAction(tr("Solve this s&tep"), this, onlyInLab([](LabPage& lab) {
         lab.panes()->showPage(QStringLiteral("guide")); // the confirmation appears in the guide
         lab.guide()->askToSolve();
     }));
-    solve->setShortcuts({keysHere(Qt::Key_F9), keysHere(Qt::CTRL | Qt::Key_E)});
-    menu.addAction(tr("&Pause or continue"), keysHere(Qt::CTRL | Qt::Key_Space), this, inLab([this](LabPage&) {
+    solve->setShortcuts({platformKeys(Qt::Key_F9), platformKeys(Qt::CTRL | Qt::Key_E)});
+    menu.addAction(tr("&Pause or continue"), platformKeys(Qt::CTRL | Qt::Key_Space), this, onlyInLab([this](LabPage&) {
         auto& controller = m_window.controller();
         controller.setPaused(!controller.isPaused());
     }));
-    menu.addAction(tr("&Drill…"), keysHere(Qt::CTRL | Qt::Key_D), &m_window.drill(), &LabDrill::show);
+    menu.addAction(tr("&Drill…"), platformKeys(Qt::CTRL | Qt::Key_D), &m_window.drill(), &LabDrill::show);
     menu.addSeparator();
-    auto& labs = m_window.labs();
-    auto* next = menu.addAction(tr("&Next exercise"), keysHere(Qt::ALT | Qt::Key_Right), &labs, &LabOpener::openNext);
-    m_ofExercises << solve << next;
-    m_ofClusters << menu.addAction(tr("&Fire an alert…"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
-        inLab([](LabPage& lab) { lab.cluster()->showFire(true); }));
+    auto& labs = m_window.labOpener();
+    auto* next =
+        menu.addAction(tr("&Next exercise"), platformKeys(Qt::ALT | Qt::Key_Right), &labs, &LabOpener::openNext);
+    m_exerciseActions << solve << next;
+    m_clusterActions << menu.addAction(tr("&Fire an alert…"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_F), this,
+        onlyInLab([](LabPage& lab) { lab.cluster()->setFirePanelVisible(true); }));
 }
 
 void MainMenu::fillViewMenu(QMenu& menu)
 {
-    const auto page = [this](const char* id) {
-        return inLab([id](LabPage& lab) { lab.showPage(QString::fromLatin1(id)); });
+    const auto pageOpener = [this](const char* id) {
+        return onlyInLab([id](LabPage& lab) { lab.showPage(QString::fromLatin1(id)); });
     };
-    menu.addAction(tr("&Picture"), keysHere(Qt::CTRL | Qt::Key_1), this, page("picture"));
-    menu.addAction(tr("Selected &node"), keysHere(Qt::CTRL | Qt::Key_2), this, page("node"));
-    menu.addAction(tr("&Sequence"), keysHere(Qt::CTRL | Qt::Key_3), this, page("sequence"));
-    menu.addAction(tr("&Events"), keysHere(Qt::CTRL | Qt::Key_4), this, page("events"));
-    menu.addAction(tr("&Runs of this lab"), keysHere(Qt::CTRL | Qt::Key_5), this, page("runs"));
-    menu.addAction(tr("Prometheus e&xpression"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_E), this,
-        inLab([](LabPage& lab) { lab.showExpression(); }));
-    menu.addAction(tr("&Why notifications were sent"), keysHere(Qt::CTRL | Qt::SHIFT | Qt::Key_W), this,
-        inLab([this](LabPage&) { m_window.explainer().explain(); }));
-    m_ofExercises << menu.addAction(
-        tr("Deta&ils"), keysHere(Qt::Key_F7), this, inLab([](LabPage& lab) { lab.setDetails(!lab.hasDetails()); }));
-    menu.addAction(tr("Picture or &table"), keysHere(Qt::CTRL | Qt::Key_L), this, &MainMenu::toggleTable);
-    menu.addAction(tr("&Find"), keysHere(Qt::CTRL | Qt::Key_F), this, &MainMenu::find);
-    menu.addAction(tr("Next p&ane"), keysHere(Qt::Key_F6), this, inLab([](LabPage& lab) { lab.cyclePanes(1); }));
+    menu.addAction(tr("&Picture"), platformKeys(Qt::CTRL | Qt::Key_1), this, pageOpener("picture"));
+    menu.addAction(tr("Selected &node"), platformKeys(Qt::CTRL | Qt::Key_2), this, pageOpener("node"));
+    menu.addAction(tr("&Sequence"), platformKeys(Qt::CTRL | Qt::Key_3), this, pageOpener("sequence"));
+    menu.addAction(tr("&Events"), platformKeys(Qt::CTRL | Qt::Key_4), this, pageOpener("events"));
+    menu.addAction(tr("&Runs of this lab"), platformKeys(Qt::CTRL | Qt::Key_5), this, pageOpener("runs"));
+    menu.addAction(tr("Prometheus e&xpression"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_E), this,
+        onlyInLab([](LabPage& lab) { lab.showExpression(); }));
+    menu.addAction(tr("&Why notifications were sent"), platformKeys(Qt::CTRL | Qt::SHIFT | Qt::Key_W), this,
+        onlyInLab([this](LabPage&) { m_window.explainer().explain(); }));
+    m_exerciseActions << menu.addAction(tr("Deta&ils"), platformKeys(Qt::Key_F7), this,
+        onlyInLab([](LabPage& lab) { lab.setDetails(!lab.hasDetails()); }));
+    menu.addAction(tr("Picture or &table"), platformKeys(Qt::CTRL | Qt::Key_L), this, &MainMenu::toggleTable);
+    menu.addAction(tr("&Find"), platformKeys(Qt::CTRL | Qt::Key_F), this, &MainMenu::find);
     menu.addAction(
-        tr("Pre&vious pane"), keysHere(Qt::SHIFT | Qt::Key_F6), this, inLab([](LabPage& lab) { lab.cyclePanes(-1); }));
+        tr("Next p&ane"), platformKeys(Qt::Key_F6), this, onlyInLab([](LabPage& lab) { lab.cyclePanes(1); }));
+    menu.addAction(tr("Pre&vious pane"), platformKeys(Qt::SHIFT | Qt::Key_F6), this,
+        onlyInLab([](LabPage& lab) { lab.cyclePanes(-1); }));
     menu.addSeparator();
     auto* larger = menu.addAction(tr("Lar&ger text"), this, [] { changeTextSize(1); });
-    larger->setShortcuts({keysHere(Qt::CTRL | Qt::Key_Plus), keysHere(Qt::CTRL | Qt::Key_Equal)});
-    menu.addAction(tr("S&maller text"), keysHere(Qt::CTRL | Qt::Key_Minus), this, [] { changeTextSize(-1); });
-    menu.addAction(tr("Normal text si&ze"), keysHere(Qt::CTRL | Qt::Key_0), this, [] { changeTextSize(0); });
-    menu.addAction(tr("Light or &dark"), keysHere(Qt::CTRL | Qt::Key_T), this, toggleTheme);
-    addAccessibility(menu, *m_pages.lab()->announcer());
-    addLanguages(menu, &m_window);
+    larger->setShortcuts({platformKeys(Qt::CTRL | Qt::Key_Plus), platformKeys(Qt::CTRL | Qt::Key_Equal)});
+    menu.addAction(tr("S&maller text"), platformKeys(Qt::CTRL | Qt::Key_Minus), this, [] { changeTextSize(-1); });
+    menu.addAction(tr("Normal text si&ze"), platformKeys(Qt::CTRL | Qt::Key_0), this, [] { changeTextSize(0); });
+    menu.addAction(tr("Light or &dark"), platformKeys(Qt::CTRL | Qt::Key_T), this, toggleTheme);
+    addAccessibilityMenu(menu, *m_pages.lab()->announcer());
+    addLanguageMenu(menu, &m_window);
 }
 
 void MainMenu::fillClassMenu(QMenu& menu)
 {
     auto& teaching = m_window.teaching();
-    menu.addAction(tr("&Open a class…"), &teaching, &Teaching::openClass)->setVisible(can(Ability::Sockets));
-    menu.addAction(tr("P&lan the day…"), &teaching.day(), &CourseDay::plan)->setVisible(can(Ability::Sockets));
+    menu.addAction(tr("&Open a class…"), &teaching, &Teaching::openClass)
+        ->setVisible(hasCapability(Capability::Sockets));
+    menu.addAction(tr("P&lan the day…"), &teaching.day(), &CourseDay::editPlan)
+        ->setVisible(hasCapability(Capability::Sockets));
     menu.addAction(tr("&Join a class…"), &teaching, [&teaching] { teaching.joinClass(); });
     menu.addAction(tr("Save my &certificate…"), &teaching.day(), &CourseDay::saveCertificate);
-    if (!can(Ability::Windows))
+    if (!hasCapability(Capability::Windows))
         return;
     menu.addSeparator();
-    menu.addAction(tr("&Present on a projector"), keysHere(Qt::Key_F5), &teaching, &Teaching::present);
+    menu.addAction(tr("&Present on a projector"), platformKeys(Qt::Key_F5), &teaching, &Teaching::present);
 }
 
 void MainMenu::fillHelpMenu(QMenu& menu)
 {
-    menu.addAction(tr("&Where am I?"), keysHere(QKeySequence::HelpContents), this,
-        [this] { showWhere(m_pages, m_window.labs()); });
+    menu.addAction(tr("&Where am I?"), platformKeys(QKeySequence::HelpContents), this,
+        [this] { showHelpForCurrentPage(m_pages, m_window.labOpener()); });
     menu.addAction(tr("&Glossary"), this, [this] { showGlossary(&m_window); });
-    menu.addAction(tr("&Keyboard shortcuts"), keysHere(Qt::SHIFT | Qt::Key_F1), this, [this] { showKeys(&m_window); });
+    menu.addAction(tr("&Keyboard shortcuts"), platformKeys(Qt::SHIFT | Qt::Key_F1), this,
+        [this] { showKeyboardShortcuts(&m_window); });
     menu.addAction(tr("About &Qt"), this, [this] { showAboutQt(&m_window); });
 }
 
@@ -202,10 +207,10 @@ void MainMenu::toggleTable()
         m_pages.lab()->run()->toggleTable();
     else if (auto* recording = qobject_cast<RecordingPage*>(page))
         recording->panes()->toggleTable();
-    else if (auto* watched = qobject_cast<WatchPage*>(page))
-        watched->panes()->toggleTable();
-    else if (auto* lesson = qobject_cast<ClassPage*>(page))
-        lesson->toggleTable();
+    else if (auto* watchPage = qobject_cast<WatchPage*>(page))
+        watchPage->panes()->toggleTable();
+    else if (auto* classPage = qobject_cast<ClassPage*>(page))
+        classPage->toggleTable();
 }
 
 void MainMenu::find()
@@ -218,17 +223,17 @@ void MainMenu::find()
     field->selectAll();
 }
 
-void MainMenu::fit()
+void MainMenu::updateForCurrentPage()
 {
     const bool isInLab = m_pages.isInLab();
     const bool isCluster = isInLab && m_pages.lab()->cluster()->isCluster();
-    m_bar.setVisible(!isInLab || !m_pages.lab()->head()->hasMenus());
-    m_lab->setTitle(isCluster ? tr("&Cluster") : tr("&Exercise"));
-    for (auto* action : m_ofExercises) {
+    m_bar.setVisible(!isInLab || !m_pages.lab()->header()->replacesMenuBar());
+    m_labMenu->setTitle(isCluster ? tr("&Cluster") : tr("&Exercise"));
+    for (auto* action : m_exerciseActions) {
         action->setVisible(!isCluster);
         action->setEnabled(!isCluster);
     }
-    for (auto* action : m_ofClusters) {
+    for (auto* action : m_clusterActions) {
         action->setVisible(isCluster);
         action->setEnabled(isCluster);
     }

@@ -26,17 +26,18 @@ private:
     void fillClassMenu(QMenu& menu);
     void fillHelpMenu(QMenu& menu);
     /// Wraps `action` in a callable that runs it only while a lab is shown.
-    template <class Act> auto inLab(Act act);
+    template <class Action> auto onlyInLab(Action action);
     void toggleTable();
     /// Focuses the search field or event filter of the current page.
     void find();
-    void fit();
+    void updateForCurrentPage();
 
     MainWindow& m_window;
     WindowPages& m_pages;
     QMenuBar& m_bar;
-    QMenu* m_lab = nullptr;
-    QList<QAction*> m_ofExercises, m_ofClusters; ///< Actions that apply only to exercises, and only to clusters.
+    QMenu* m_labMenu = nullptr;
+    /// Actions that apply only to exercises, and only to clusters.
+    QList<QAction*> m_exerciseActions, m_clusterActions;
 };
 
 } // namespace halab::app

@@ -41,13 +41,13 @@ namespace halab::app {
 MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     : QMainWindow(parent)
 {
-    takeTextsAsTheyAre();
+    installPlainTextDefault();
     installButtonAccessible();
-    Touch::install();
+    TouchGestures::install();
     setWindowTitle(tr("HA Lab"));
-    fitMinimum();
-    connect(&Theme::instance(), &Theme::changed, this, &MainWindow::fitMinimum);
-    connect(screen(), &QScreen::availableGeometryChanged, this, &MainWindow::fitMinimum); // e.g. a rotated phone
+    updateMinimumSize();
+    connect(&Theme::instance(), &Theme::changed, this, &MainWindow::updateMinimumSize);
+    connect(screen(), &QScreen::availableGeometryChanged, this, &MainWindow::updateMinimumSize); // e.g. a rotated phone
     m_controller = new LabController(this);
     m_pages = new WindowPages(*m_controller, this);
     auto* list = new LabList(labsFolder, this);
@@ -55,12 +55,12 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     m_runs = new RunFiles(*m_controller, *m_pages, *m_labs);
     m_explainer = new Explainer(*m_pages, *m_labs);
     m_drill = new LabDrill(*m_controller, *m_pages, *m_runs);
-    m_running = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
-    connect(homePage(), &HomePage::runningWanted, m_running, &RunningClusters::choose);
+    m_runningClusters = new RunningClusters(*m_pages, *m_explainer, *m_labs, *m_drill);
+    connect(homePage(), &HomePage::watchClusterRequested, m_runningClusters, &RunningClusters::choose);
     m_export = new LabExport(*m_controller, *m_pages);
     m_files = new FileOpener(*m_pages, *m_labs, *m_runs, *m_explainer);
     m_teaching = new Teaching(*m_controller, *m_pages, *m_labs);
-    m_links = new Links(*m_controller, *m_pages, *m_labs, *m_runs, *m_drill, labsFolder);
+    m_links = new LinkController(*m_controller, *m_pages, *m_labs, *m_runs, *m_drill, labsFolder);
     auto* center = new QWidget(this);
     auto* column = new QVBoxLayout(center);
     column->setContentsMargins(0, 0, 0, 0);
@@ -68,24 +68,25 @@ MainWindow::MainWindow(const QString& labsFolder, QWidget* parent)
     for (auto* strip : m_teaching->makeStrips(center))
         column->addWidget(strip);
     auto* storage = new StorageStrip(center);
-    connect(storage, &StorageStrip::saveWanted, &m_files->progress(), &ProgressFile::save);
+    connect(storage, &StorageStrip::saveProgressRequested, &m_files->progress(), &ProgressFile::save);
     column->addWidget(storage);
     watchOtherTabs([list] { list->refresh(); }); // safe: in a browser the window is never destroyed
     column->addWidget(m_links->strip());
     column->addWidget(
         isEmbedded() ? new EmbeddedView(*m_controller, *m_pages, center) : static_cast<QWidget*>(m_pages), 1);
     if (auto* embedded = center->findChild<EmbeddedView*>())
-        connect(m_links, &Links::opening, embedded, &EmbeddedView::setWaiting);
+        connect(m_links, &LinkController::openingChanged, embedded, &EmbeddedView::setLoading);
     setCentralWidget(center);
     if (!isEmbedded())
         new MainMenu(*this);
-    whenFrameIsEntered([this](bool isForward) { takeKeyboard(isForward); });
+    setFrameEnteredHandler([this](bool isForward) { takeKeyboardFocus(isForward); });
     homePage()->setCourse(list->course());
     connect(list, &LabList::changed, homePage(), [this, list] { homePage()->setCourse(list->course()); });
     homePage()->focusFirst();
     if (labsFolder.isEmpty() || m_labs->labs().isEmpty())
         QMetaObject::invokeMethod(
-            this, [this] { tell(this, tr("HA Lab found no exercises. Install it again.")); }, Qt::QueuedConnection);
+            this, [this] { showMessageBox(this, tr("HA Lab found no exercises. Install it again.")); },
+            Qt::QueuedConnection);
 }
 
 MainWindow::~MainWindow()
@@ -113,43 +114,43 @@ void MainWindow::openFolder(const QString& folder, const QString& timing, double
 bool MainWindow::event(QEvent* event)
 {
     if (event->type() == QEvent::UpdateRequest)
-        settleLayouts();
+        flushLayoutRequests();
     return QMainWindow::event(event);
 }
 
 /// Sets the smallest size that is still readable, or less if the screen is too small for it.
-void MainWindow::fitMinimum()
+void MainWindow::updateMinimumSize()
 {
     constexpr int widthMin = 36, heightMin = 22; // in characters
     constexpr double screenShare = 0.9;
-    const QSize free = screen()->availableSize() * screenShare;
-    setMinimumSize((QSize(widthMin, heightMin) * Theme::letter()).boundedTo(free));
+    const QSize available = screen()->availableSize() * screenShare;
+    setMinimumSize((QSize(widthMin, heightMin) * Theme::letter()).boundedTo(available));
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)
 {
-    if (m_labs->hasWork()) {
+    if (m_labs->hasUnsavedWork()) {
         event->ignore();
         return m_labs->leaveLab([this] { close(); });
     }
-    if (m_teaching->isUnsaved()) {
+    if (m_teaching->hasUnsavedResults()) {
         event->ignore();
         return m_teaching->closeClass([this] { close(); });
     }
     m_teaching->endPresentation();
-    keepPlace(*this);
+    saveWindowGeometry(*this);
     QMainWindow::closeEvent(event);
 }
 
-void MainWindow::takeKeyboard(bool isForward)
+void MainWindow::takeKeyboardFocus(bool isForward)
 {
-    labPage()->orderStops();
-    enterByTab(*this, isForward);
+    labPage()->updateTabOrder();
+    enterTabChain(*this, isForward);
 }
 
 bool MainWindow::focusNextPrevChild(bool next)
 {
-    return (isAtTabEnd(*this, next) && leaveFrame()) || QMainWindow::focusNextPrevChild(next);
+    return (isAtEndOfTabChain(*this, next) && leaveFrame()) || QMainWindow::focusNextPrevChild(next);
 }
 
 /// Makes Enter click the focused button, as Space does.

@@ -12,7 +12,7 @@ class LabDrill;
 class LabExport;
 class LabOpener;
 class LabPage;
-class Links;
+class LinkController;
 class RunFiles;
 class RunningClusters;
 class Teaching;
@@ -29,15 +29,16 @@ public:
 
     LabController& controller() const { return *m_controller; } ///< Returns the controller of the running lab.
     WindowPages& pages() const { return *m_pages; }
-    LabOpener& labs() const { return *m_labs; }
-    RunFiles& runs() const { return *m_runs; } ///< Returns the handler for recordings and reports.
+    LabOpener& labOpener() const { return *m_labs; }
+    RunFiles& runFiles() const { return *m_runs; } ///< Returns the handler for recordings and reports.
     /// Returns the controller of the page that explains notifications.
     Explainer& explainer() const { return *m_explainer; }
-    RunningClusters& running() const { return *m_running; } ///< Returns the controller for watching live clusters.
-    LabExport& exporting() const { return *m_export; }
+    /// Returns the controller for watching live clusters.
+    RunningClusters& runningClusters() const { return *m_runningClusters; }
+    LabExport& labExport() const { return *m_export; }
     LabDrill& drill() const { return *m_drill; }
-    FileOpener& files() const { return *m_files; }
-    Links& links() const { return *m_links; }
+    FileOpener& fileOpener() const { return *m_files; }
+    LinkController& links() const { return *m_links; }
     Teaching& teaching() const { return *m_teaching; }
 
     // Convenience wrappers around the objects above.
@@ -48,7 +49,7 @@ public:
     void openFolder(const QString& folder, const QString& timing, double speed = 1);
     void goHome();
     /// Takes the keyboard focus from the embedding web page. `isForward` is true for Tab and false for Shift+Tab.
-    void takeKeyboard(bool isForward);
+    void takeKeyboardFocus(bool isForward);
 
 protected:
     bool event(QEvent* event) override;
@@ -57,19 +58,19 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    void fitMinimum();
+    void updateMinimumSize();
 
     LabController* m_controller = nullptr;
     WindowPages* m_pages = nullptr;
     LabOpener* m_labs = nullptr;
     RunFiles* m_runs = nullptr;
     Explainer* m_explainer = nullptr;
-    RunningClusters* m_running = nullptr;
+    RunningClusters* m_runningClusters = nullptr;
     LabExport* m_export = nullptr;
     LabDrill* m_drill = nullptr;
     FileOpener* m_files = nullptr;
     Teaching* m_teaching = nullptr;
-    Links* m_links = nullptr;
+    LinkController* m_links = nullptr;
 };
 
 } // namespace halab::app

@@ -38,20 +38,20 @@ MessageBar::MessageBar(QWidget* parent)
     });
 }
 
-void MessageBar::say(const QString& text)
+void MessageBar::showMessage(const QString& text)
 {
     constexpr int messageShownMs = 6000;
-    m_text->setText(shownText(text));
+    m_text->setText(sanitizeText(text));
     m_undo->hide();
     m_undoCommand = {};
     showFor(messageShownMs);
-    Q_EMIT said(m_text->text());
+    Q_EMIT messageShown(m_text->text());
 }
 
 void MessageBar::offerUndo(const QString& text, std::function<void()> undo)
 {
     constexpr int undoShownMs = 20'000; // long enough to reach the button with Tab
-    say(text);
+    showMessage(text);
     m_undoCommand = std::move(undo);
     m_undo->show();
     showFor(undoShownMs);
@@ -61,8 +61,8 @@ void MessageBar::offerUndo(const QString& text, std::function<void()> undo)
 void MessageBar::showFor(int milliseconds)
 {
     show();
-    QTimer::singleShot(milliseconds, this, [this, number = ++m_messages] {
-        if (number == m_messages)
+    QTimer::singleShot(milliseconds, this, [this, number = ++m_messageCount] {
+        if (number == m_messageCount)
             hide();
     });
 }

@@ -17,11 +17,11 @@ class MessageBar : public QFrame {
 public:
     explicit MessageBar(QWidget* parent);
 
-    void say(const QString& text);
+    void showMessage(const QString& text);
     void offerUndo(const QString& text, std::function<void()> undo);
 
 Q_SIGNALS:
-    void said(const QString& text);
+    void messageShown(const QString& text);
     void undone(); ///< Emitted after Undo was clicked. The button disappears, so the focus must move elsewhere.
 
 private:
@@ -30,7 +30,8 @@ private:
     WrapLabel* m_text;
     QPushButton* m_undo;
     std::function<void()> m_undoCommand;
-    int m_messages = 0; ///< Incremented for each message, so that an earlier message's timer does not hide a later one.
+    /// Incremented for each message, so that an earlier message's timer does not hide a later one.
+    int m_messageCount = 0;
 };
 
 } // namespace halab::app

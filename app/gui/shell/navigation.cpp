@@ -21,23 +21,24 @@
 
 namespace halab::app {
 
-namespace navigation_detail {
+namespace {
 
-constexpr qsizetype mistakesShownMax = 8;
+constexpr qsizetype urlWarningsShownMax = 8;
 
-QString noteOf(const QList<Location>& trail)
+QString serializeTrail(const QList<PageLocation>& trail)
 {
-    QJsonArray places;
-    for (const auto& place : trail)
-        places << QJsonArray{place.lab, place.page, place.link};
-    return QString::fromUtf8(QJsonDocument(places).toJson(QJsonDocument::Compact));
+    QJsonArray locations;
+    for (const auto& location : trail)
+        locations << QJsonArray{location.lab, location.page, location.link};
+    return QString::fromUtf8(QJsonDocument(locations).toJson(QJsonDocument::Compact));
 }
 
-QList<Location> trailIn(const QString& note)
+QList<PageLocation> parseTrail(const QString& json)
 {
-    QList<Location> trail;
-    for (const QJsonValue place : QJsonDocument::fromJson(note.toUtf8()).array())
-        trail << Location{.lab = place[0].toString(), .page = place[1].toString(), .link = place[2].toString()};
+    QList<PageLocation> trail;
+    for (const QJsonValue location : QJsonDocument::fromJson(json.toUtf8()).array())
+        trail << PageLocation{
+            .lab = location[0].toString(), .page = location[1].toString(), .link = location[2].toString()};
     return trail;
 }
 
@@ -53,11 +54,11 @@ bool closeDialog()
     return dialog != nullptr;
 }
 
-} // namespace navigation_detail
+} // namespace
 
-AddressChoices languageChoices()
+UrlParameterChoices languageChoices()
 {
-    AddressChoices choices;
+    UrlParameterChoices choices;
     for (const auto& code : languageCodes())
         choices.languages << QString::fromStdString(code);
     return choices;
@@ -68,152 +69,157 @@ Navigation::Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, Link
     , m_window(window)
     , m_bar(std::move(bar))
     , m_openLink(std::move(openLink))
-    , m_keeper(new TabKeeper(window.controller(), window.pages(), window.labs()))
+    , m_sessionStore(new TabSessionStore(window.controller(), window.pages(), window.labOpener()))
     , m_notices(new NoticeBar(window.centralWidget()))
 {
     qobject_cast<QBoxLayout*>(window.centralWidget()->layout())->insertWidget(0, m_notices);
-    window.labs().setKeeper(m_keeper);
-    connect(m_keeper, &TabKeeper::said, m_notices, &NoticeBar::say);
-    connect(m_keeper, &TabKeeper::outdated, m_notices, &NoticeBar::clear);
-    connect(&window.pages(), &WindowPages::moved, this, &Navigation::noteMove);
-    connect(&window.links(), &Links::opening, this, [this](bool isUnderWay) {
-        m_isLinkOpening = isUnderWay;
-        QMetaObject::invokeMethod(this, &Navigation::follow, Qt::QueuedConnection);
+    window.labOpener().setSessionStore(m_sessionStore);
+    connect(m_sessionStore, &TabSessionStore::noticePosted, m_notices, &NoticeBar::addNotice);
+    connect(m_sessionStore, &TabSessionStore::noticeOutdated, m_notices, &NoticeBar::clear);
+    connect(&window.pages(), &WindowPages::navigated, this, &Navigation::onPageChanged);
+    connect(&window.links(), &LinkController::openingChanged, this, [this](bool isOpening) {
+        m_isLinkOpening = isOpening;
+        QMetaObject::invokeMethod(this, &Navigation::syncHistory, Qt::QueuedConnection);
     });
-    m_bar->changed = [this] { arrive(); };
-    m_bar->used = [this] {
-        m_asked.ignored.clear();
-        follow();
+    m_bar->onEntryChanged = [this] { onHistoryEntryChanged(); };
+    m_bar->onFirstInteraction = [this] {
+        m_urlParameters.warnings.clear();
+        syncHistory();
     };
-    begin();
+    openInitialUrl();
 }
 
 /// Inside a frame, such as on a blog or learning platform, finished steps don't block leaving: the tab is not
 /// responsible for storing them there.
-bool Navigation::isAtStake() const { return m_keeper->isAtStake(!m_bar->isFramed()) && !m_asked.embed; }
-
-void Navigation::begin()
+bool Navigation::shouldConfirmLeave() const
 {
-    auto choices = languageChoices();
-    for (const auto& lab : m_window.labs().labs()) {
-        choices.labs.insert(lab.id, lab.timings);
-        choices.folders.insert(QFileInfo(lab.folder).fileName().toLower(), lab.id);
-    }
-    const auto current = m_bar->current();
-    m_asked = readAddress(current.query, choices);
-    const Location asked{.lab = m_asked.lab, .page = m_asked.page, .link = current.fragment};
-    m_trail = navigation_detail::trailIn(current.note); // after a reload
-    if (m_trail.isEmpty())
-        m_trail << asked;
-    if (!m_asked.timing.isEmpty())
-        m_window.homePage()->showTiming(m_asked.timing);
-    noteMove();
-    open(asked);
+    return m_sessionStore->shouldConfirmLeave(!m_bar->isFramed()) && !m_urlParameters.embed;
 }
 
-void Navigation::arrive()
+void Navigation::openInitialUrl()
+{
+    auto choices = languageChoices();
+    for (const auto& lab : m_window.labOpener().labs()) {
+        choices.timingsByLab.insert(lab.id, lab.timings);
+        choices.labIdsByFolder.insert(QFileInfo(lab.folder).fileName().toLower(), lab.id);
+    }
+    const auto current = m_bar->current();
+    m_urlParameters = parseUrlParameters(current.query, choices);
+    const PageLocation requested{.lab = m_urlParameters.lab, .page = m_urlParameters.page, .link = current.fragment};
+    m_trail = parseTrail(current.state); // after a reload
+    if (m_trail.isEmpty())
+        m_trail << requested;
+    if (!m_urlParameters.timing.isEmpty())
+        m_window.homePage()->selectTiming(m_urlParameters.timing);
+    onPageChanged();
+    open(requested);
+}
+
+void Navigation::onHistoryEntryChanged()
 {
     const auto current = m_bar->current();
-    const auto before = std::exchange(m_trail, navigation_detail::trailIn(current.note));
+    const auto before = std::exchange(m_trail, parseTrail(current.state));
     if (m_trail.isEmpty()) { // the user entered a fragment; the same fragment again creates no new entry
         m_trail = before;
         if (current.fragment.isEmpty())
             m_trail << before.back();
         else if (current.fragment != entry().fragment)
-            m_trail << Location{.link = current.fragment};
+            m_trail << PageLocation{.link = current.fragment};
         m_bar->replace(entry());
     }
-    if (std::exchange(m_awaited, 0) == m_trail.size())
-        return follow();
+    if (std::exchange(m_expectedTrailSize, 0) == m_trail.size())
+        return syncHistory();
     m_window.links().cancel();
-    if (!navigation_detail::closeDialog() || current.note.isEmpty())
+    if (!closeDialog() || current.state.isEmpty())
         open(m_trail.back());
     // Go forward again instead of adding an entry: browsers skip entries that a page adds in response to Back.
     if (before.size() > m_trail.size() && m_window.pages().trail() == before)
-        return go(before.size() - m_trail.size());
-    follow();
+        return moveInHistory(before.size() - m_trail.size());
+    syncHistory();
 }
 
-void Navigation::open(const Location& location)
+void Navigation::open(const PageLocation& location)
 {
     auto& pages = m_window.pages();
-    auto& labs = m_window.labs();
-    while (pages.isFront() && pages.trail().size() > m_trail.size())
+    auto& labs = m_window.labOpener();
+    while (pages.isOverlayShown() && pages.trail().size() > m_trail.size())
         pages.goBack();
     if (pages.trail().back() == location)
         return;
     if (!location.link.isEmpty())
         return m_openLink(location.link);
-    if (location.page == Location::front)
-        return m_notices->say(tr("Forward cannot open this page again. Open it as you did before."));
-    if (location == Location())
+    if (location.page == PageLocation::overlay)
+        return m_notices->addNotice(tr("Forward cannot open this page again. Open it as you did before."));
+    if (location == PageLocation())
         return labs.showStartPage();
-    if (location.page == Location::clusters)
+    if (location.page == PageLocation::clusters)
         return labs.showClusterPage();
-    if (m_keeper->reopen(location, m_asked.timing))
+    if (m_sessionStore->reopen(location, m_urlParameters.timing))
         return;
-    if (location.page == Location::cluster)
+    if (location.page == PageLocation::cluster)
         labs.showClusterPage();
-    m_notices->say(tr("This address names a cluster or a lab that this tab does not have. Open its files again."));
+    m_notices->addNotice(
+        tr("This address names a cluster or a lab that this tab does not have. Open its files again."));
 }
 
 /// Clears the previous page's notices. URL warnings stay until the user interacts, because a link may open late.
-void Navigation::noteMove()
+void Navigation::onPageChanged()
 {
     m_notices->clear();
-    for (const auto& sentence : m_asked.ignored.mid(0, navigation_detail::mistakesShownMax))
-        m_notices->say(sentence);
-    if (const auto more = m_asked.ignored.size() - navigation_detail::mistakesShownMax; more > 0)
-        m_notices->say(tr("Further parameters that were ignored: %1").arg(more));
-    if (!m_window.controller().isOpen() && m_keeper->hasWaitingCluster())
-        m_notices->offer(tr("Your cluster is not saved. It ends with this tab."), tr("Open it"),
-            [this] { m_keeper->reopen({.page = Location::cluster}); });
-    QMetaObject::invokeMethod(this, &Navigation::follow, Qt::QueuedConnection); // the window may navigate again at once
+    for (const auto& warning : m_urlParameters.warnings.mid(0, urlWarningsShownMax))
+        m_notices->addNotice(warning);
+    if (const auto more = m_urlParameters.warnings.size() - urlWarningsShownMax; more > 0)
+        m_notices->addNotice(tr("Further parameters that were ignored: %1").arg(more));
+    if (!m_window.controller().isOpen() && m_sessionStore->hasUnsavedClosedCluster())
+        m_notices->addNoticeWithAction(tr("Your cluster is not saved. It ends with this tab."), tr("Open it"),
+            [this] { m_sessionStore->reopen({.page = PageLocation::cluster}); });
+    // the window may navigate again at once
+    QMetaObject::invokeMethod(this, &Navigation::syncHistory, Qt::QueuedConnection);
 }
 
-void Navigation::follow()
+void Navigation::syncHistory()
 {
-    if (m_awaited > 0 || m_isLinkOpening)
+    if (m_expectedTrailSize > 0 || m_isLinkOpening)
         return;
-    const auto wanted = m_window.pages().trail();
-    const auto common = std::ranges::mismatch(m_trail, wanted).in1 - m_trail.begin();
-    const auto staying = std::max<qsizetype>(common, 1);
-    if (m_trail.size() > staying && (common == wanted.size() || m_bar->canAdd()))
-        return go(staying - m_trail.size());
-    if (common == 0 && m_bar->canAdd()) { // the visit began on another page, whose entry becomes the start page
-        m_trail = wanted.mid(0, 1);
+    const auto windowTrail = m_window.pages().trail();
+    const auto commonCount = std::ranges::mismatch(m_trail, windowTrail).in1 - m_trail.begin();
+    const auto retainedCount = std::max<qsizetype>(commonCount, 1);
+    if (m_trail.size() > retainedCount && (commonCount == windowTrail.size() || m_bar->canPush()))
+        return moveInHistory(retainedCount - m_trail.size());
+    if (commonCount == 0 && m_bar->canPush()) { // the visit began on another page, whose entry becomes the start page
+        m_trail = windowTrail.mid(0, 1);
         m_bar->replace(entry());
     }
-    while (m_trail.size() < wanted.size() && m_bar->canAdd()) {
-        m_trail << wanted[m_trail.size()];
-        if (!m_bar->add(entry()))
+    while (m_trail.size() < windowTrail.size() && m_bar->canPush()) {
+        m_trail << windowTrail[m_trail.size()];
+        if (!m_bar->push(entry()))
             m_trail.removeLast();
     }
-    m_trail.back() = wanted.back();
+    m_trail.back() = windowTrail.back();
     m_bar->replace(entry());
 }
 
-void Navigation::go(qsizetype entries)
+void Navigation::moveInHistory(qsizetype entries)
 {
-    m_awaited = m_trail.size() + entries;
+    m_expectedTrailSize = m_trail.size() + entries;
     m_bar->go(int(entries));
 }
 
 AddressBar::Entry Navigation::entry() const
 {
-    auto place = m_trail.back();
-    if (place.page == Location::front && place.link.isEmpty())
-        place = m_window.pages().location();
-    auto asked = m_asked;
-    asked.lab = place.link.isEmpty() ? place.lab : QString();
-    asked.page = place.link.isEmpty() ? place.page : QString();
-    if (!asked.timing.isEmpty())
-        asked.timing = asked.lab.isEmpty() ? m_window.homePage()->timing()
-                                           : QString::fromStdString(m_window.controller().options().timing);
+    auto location = m_trail.back();
+    if (location.page == PageLocation::overlay && location.link.isEmpty())
+        location = m_window.pages().location();
+    auto parameters = m_urlParameters;
+    parameters.lab = location.link.isEmpty() ? location.lab : QString();
+    parameters.page = location.link.isEmpty() ? location.page : QString();
+    if (!parameters.timing.isEmpty())
+        parameters.timing = parameters.lab.isEmpty() ? m_window.homePage()->timing()
+                                                     : QString::fromStdString(m_window.controller().options().timing);
     const bool isShown = m_trail.back() == m_window.pages().trail().back();
-    return {.query = queryOf(asked),
-        .fragment = place.link,
-        .note = navigation_detail::noteOf(m_trail),
+    return {.query = formatUrlParameters(parameters),
+        .fragment = location.link,
+        .state = serializeTrail(m_trail),
         .title = isShown ? m_window.windowTitle() : tr("HA Lab")};
 }
 

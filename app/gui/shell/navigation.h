@@ -19,7 +19,7 @@ namespace halab::app {
 
 class MainWindow;
 class NoticeBar;
-class TabKeeper;
+class TabSessionStore;
 
 class Navigation : public QObject {
     Q_OBJECT
@@ -31,33 +31,34 @@ public:
     Navigation(MainWindow& window, std::unique_ptr<AddressBar> bar, LinkOpener openLink);
 
     /// Returns true if the browser should ask for confirmation before leaving the page.
-    bool isAtStake() const;
+    bool shouldConfirmLeave() const;
     NoticeBar& notices() const { return *m_notices; }
 
 private:
-    void begin();
-    void arrive();
-    void open(const Location& location);
-    void noteMove();
+    void openInitialUrl();
+    void onHistoryEntryChanged();
+    void open(const PageLocation& location);
+    void onPageChanged();
     /// Adjusts the browser history to match the window's current trail of pages.
-    void follow();
+    void syncHistory();
     /// Moves by `entries` in the browser history, backwards if negative. Completes asynchronously.
-    void go(qsizetype entries);
+    void moveInHistory(qsizetype entries);
     /// Returns the history entry for the last location in m_trail.
     AddressBar::Entry entry() const;
 
     MainWindow& m_window;
     std::unique_ptr<AddressBar> m_bar;
     LinkOpener m_openLink;
-    TabKeeper* m_keeper;
+    TabSessionStore* m_sessionStore;
     NoticeBar* m_notices;
-    AskedAddress m_asked;
-    QList<Location> m_trail; ///< The locations in the browser history up to its current entry. Never empty.
-    qsizetype m_awaited = 0; ///< Size of m_trail once the pending moveInHistory() completes; 0 if none is pending.
+    UrlParameters m_urlParameters;
+    QList<PageLocation> m_trail; ///< The locations in the browser history up to its current entry. Never empty.
+    /// Size of m_trail once the pending moveInHistory() completes; 0 if none is pending.
+    qsizetype m_expectedTrailSize = 0;
     bool m_isLinkOpening = false; ///< While true, the URL is left unchanged.
 };
 
 /// Returns the valid URL parameter values with only the languages filled in.
-AddressChoices languageChoices();
+UrlParameterChoices languageChoices();
 
 } // namespace halab::app

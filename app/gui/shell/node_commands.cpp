@@ -20,14 +20,15 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
     , m_panes(panes)
     , m_page(page)
 {
-    const auto stop = [this](
-                          const QString& node) { perform({.fault = "stop", .node = node.toStdString(), .other = {}}); };
-    connect(panes.inspector(), &InspectorPanel::commandWanted, this, &NodeCommands::perform);
-    connect(panes.inspector(), &InspectorPanel::menuWanted, this, &NodeCommands::showMenu);
-    connect(panes.topology(), &TopologyView::menuWanted, this, &NodeCommands::showMenu);
-    connect(panes.topology(), &TopologyView::linkMenuWanted, this, &NodeCommands::showLinkMenu);
-    connect(panes.topology(), &TopologyView::placeMenuWanted, this, &NodeCommands::showPlaceMenu);
-    connect(panes.topology(), &TopologyView::stopWanted, this, stop);
+    const auto stop = [this](const QString& node) {
+        perform({.fault = "stop", .node = node.toStdString(), .otherNode = {}});
+    };
+    connect(panes.inspector(), &InspectorPanel::commandRequested, this, &NodeCommands::perform);
+    connect(panes.inspector(), &InspectorPanel::menuRequested, this, &NodeCommands::showMenu);
+    connect(panes.topology(), &TopologyView::nodeMenuRequested, this, &NodeCommands::showMenu);
+    connect(panes.topology(), &TopologyView::linkMenuRequested, this, &NodeCommands::showLinkMenu);
+    connect(panes.topology(), &TopologyView::frameMenuRequested, this, &NodeCommands::showMachineOrZoneMenu);
+    connect(panes.topology(), &TopologyView::stopRequested, this, stop);
     connect(panes.table(), &NodeTable::menuWanted, this, &NodeCommands::showMenu);
     connect(panes.table(), &NodeTable::stopWanted, this, stop);
 }
@@ -35,37 +36,37 @@ NodeCommands::NodeCommands(LabController& controller, RunPanes& panes, QWidget* 
 void NodeCommands::perform(const lab::LabCommand& command)
 {
     if (m_panes.rewind()->isLive())
-        return m_panes.inspector()->configuration()->performWithEdits(command);
-    Q_EMIT refused(tr("You cannot change %1 in the past. Go back to live first.").arg(shownLine(command.node)));
+        return m_panes.inspector()->configurationPage()->performWithEdits(command);
+    Q_EMIT rejected(tr("You cannot change %1 in the past. Go back to live first.").arg(sanitizeLine(command.node)));
 }
 
 void NodeCommands::showMenu(const QString& node, const QPoint& globalPosition)
 {
-    m_panes.select(node);
+    m_panes.selectNode(node);
     const auto snapshot = m_controller.snapshot();
     auto* menu = snapshot
         ? makeNodeMenu(*snapshot, node, m_page, [this](const lab::LabCommand& command) { perform(command); })
         : nullptr;
     if (!menu)
         return;
-    Q_EMIT menuFilled(menu, node);
-    greyInPast(*menu);
+    Q_EMIT nodeMenuAboutToShow(menu, node);
+    disableIfViewingPast(*menu);
     menu->setActiveAction(menu->actions().value(0));
     menu->popup(globalPosition);
 }
 
-void NodeCommands::showLinkMenu(const QString& one, const QString& other, const QPoint& globalPosition)
+void NodeCommands::showLinkMenu(const QString& nodeA, const QString& nodeB, const QPoint& globalPosition)
 {
     const auto snapshot = m_controller.snapshot();
     if (!snapshot)
         return;
     auto* menu =
-        makeLinkMenu(*snapshot, one, other, m_page, [this](const lab::LabCommand& command) { perform(command); });
-    greyInPast(*menu);
+        makeLinkMenu(*snapshot, nodeA, nodeB, m_page, [this](const lab::LabCommand& command) { perform(command); });
+    disableIfViewingPast(*menu);
     menu->popup(globalPosition);
 }
 
-void NodeCommands::showPlaceMenu(const QString& place, bool isZone, const QPoint& globalPosition)
+void NodeCommands::showMachineOrZoneMenu(const QString& name, bool isZone, const QPoint& globalPosition)
 {
     const auto snapshot = m_controller.snapshot();
     if (!snapshot)
@@ -73,28 +74,29 @@ void NodeCommands::showPlaceMenu(const QString& place, bool isZone, const QPoint
     auto* menu = new QMenu(m_page);
     menu->setObjectName(QStringLiteral("placeMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->setAccessibleName(shownLine(place));
+    menu->setAccessibleName(sanitizeLine(name));
     menu->setToolTipsVisible(true);
-    fillPlaceMenu(*menu, *snapshot, isZone ? lab::Fault::Target::Zone : lab::Fault::Target::Machine, place,
+    fillMachineOrZoneMenu(*menu, *snapshot,
+        isZone ? lab::FaultDefinition::Target::Zone : lab::FaultDefinition::Target::Machine, name,
         [this](const lab::LabCommand& command) { perform(command); });
-    greyInPast(*menu);
+    disableIfViewingPast(*menu);
     menu->popup(globalPosition);
 }
 
-void NodeCommands::greyInPast(QMenu& menu)
+void NodeCommands::disableIfViewingPast(QMenu& menu)
 {
     if (m_panes.rewind()->isLive())
         return;
     menu.setToolTipsVisible(true);
-    const auto verbs = menu.actions();
-    for (auto* verb : verbs) {
-        verb->setEnabled(false);
-        verb->setToolTip(tr("Go back to live first"));
+    const auto actions = menu.actions();
+    for (auto* action : actions) {
+        action->setEnabled(false);
+        action->setToolTip(tr("Go back to live first"));
     }
     auto* live = menu.addAction(tr("&Back to live\tAlt+End"));
     live->setIcon(symbolIcon(Symbol::Live, Theme::instance().colors().text));
     connect(live, &QAction::triggered, &m_panes.rewind()->playhead(), &Playhead::goLive);
-    menu.insertAction(verbs.value(0), live); // move it to the top
+    menu.insertAction(actions.value(0), live); // move it to the top
 }
 
 } // namespace halab::app

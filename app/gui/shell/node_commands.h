@@ -21,14 +21,14 @@ public:
     void showMenu(const QString& node, const QPoint& globalPosition);
 
 Q_SIGNALS:
-    void refused(const QString& why);
+    void rejected(const QString& reason);
     /// Emitted before a node's context menu opens, so that other components can add actions.
-    void menuFilled(QMenu* menu, const QString& node);
+    void nodeMenuAboutToShow(QMenu* menu, const QString& node);
 
 private:
-    void showLinkMenu(const QString& one, const QString& other, const QPoint& globalPosition);
-    void showPlaceMenu(const QString& place, bool isZone, const QPoint& globalPosition);
-    void greyInPast(QMenu& menu);
+    void showLinkMenu(const QString& nodeA, const QString& nodeB, const QPoint& globalPosition);
+    void showMachineOrZoneMenu(const QString& name, bool isZone, const QPoint& globalPosition);
+    void disableIfViewingPast(QMenu& menu);
 
     LabController& m_controller;
     RunPanes& m_panes;

@@ -5,33 +5,34 @@
 namespace halab::app {
 
 NoticeBar::NoticeBar(QWidget* parent)
-    : Strip(QStringLiteral("notice"), parent)
-    , m_offer(addButton(QStringLiteral("noticeOffer")))
+    : NoticeStrip(QStringLiteral("notice"), parent)
+    , m_actionButton(addButton(QStringLiteral("noticeOffer")))
 {
-    connect(m_offer, &QPushButton::clicked, this, [this] { m_then(); });
+    connect(m_actionButton, &QPushButton::clicked, this, [this] { m_onActionClicked(); });
     connect(addButton(QStringLiteral("noticeDismiss"), tr("Dismiss")), &QPushButton::clicked, this, &NoticeBar::clear);
     clear();
 }
 
-void NoticeBar::say(const QString& sentence)
+void NoticeBar::addNotice(const QString& notice)
 {
-    if (!text().contains(sentence))
-        showText((text() + u'\n' + sentence).trimmed());
+    if (!text().contains(notice))
+        showText((text() + u'\n' + notice).trimmed());
     announce();
 }
 
-void NoticeBar::offer(const QString& sentence, const QString& button, const std::function<void()>& then)
+void NoticeBar::addNoticeWithAction(
+    const QString& notice, const QString& buttonText, const std::function<void()>& onClicked)
 {
-    m_then = then;
-    m_offer->setText(button);
-    m_offer->show();
-    say(sentence);
+    m_onActionClicked = onClicked;
+    m_actionButton->setText(buttonText);
+    m_actionButton->show();
+    addNotice(notice);
 }
 
 void NoticeBar::clear()
 {
     showText({});
-    m_offer->hide();
+    m_actionButton->hide();
 }
 
 } // namespace halab::app

@@ -7,21 +7,21 @@
 namespace halab::app {
 
 /// A non-modal bar above all pages, with notices that stay until they are dismissed.
-class NoticeBar : public Strip {
+class NoticeBar : public NoticeStrip {
     Q_OBJECT
 
 public:
     explicit NoticeBar(QWidget* parent);
 
     /// Appends a notice, unless it is already shown.
-    void say(const QString& sentence);
+    void addNotice(const QString& notice);
     /// Appends a notice with a button that calls `onClicked`.
-    void offer(const QString& sentence, const QString& button, const std::function<void()>& then);
+    void addNoticeWithAction(const QString& notice, const QString& buttonText, const std::function<void()>& onClicked);
     void clear();
 
 private:
-    QPushButton* m_offer;
-    std::function<void()> m_then;
+    QPushButton* m_actionButton;
+    std::function<void()> m_onActionClicked;
 };
 
 } // namespace halab::app

@@ -16,10 +16,10 @@ namespace {
 
 constexpr std::size_t namesMax = 8; ///< Names shown per list. The rest are only counted.
 constexpr int nameLengthMax = 64;
-constexpr int textWidth = 440, openingMargin = 20;
+constexpr int textWidth = 440, consentDialogMargin = 20;
 
 /// Creates a plain-text label, so that text from the lab is never interpreted as markup.
-WrapLabel* makeText(const QString& text, const char* role, QWidget* parent)
+WrapLabel* makePlainTextLabel(const QString& text, const char* role, QWidget* parent)
 {
     auto* label = new WrapLabel(parent);
     label->setTextFormat(Qt::PlainText);
@@ -28,66 +28,66 @@ WrapLabel* makeText(const QString& text, const char* role, QWidget* parent)
     return label;
 }
 
-QString listed(const std::vector<std::string>& names)
+QString formatNameList(const std::vector<std::string>& names)
 {
     QStringList shown;
     for (std::size_t i = 0; i < names.size() && i < namesMax; ++i) {
-        const auto name = shownLine(names[i]);
+        const auto name = sanitizeLine(names[i]);
         shown << (name.size() > nameLengthMax ? name.left(nameLengthMax) + u'…' : name);
     }
     if (names.size() > namesMax)
-        shown << OpeningDialog::tr("and %n more", nullptr, int(names.size() - namesMax));
+        shown << LabConsentDialog::tr("and %n more", nullptr, int(names.size() - namesMax));
     return shown.join(u'\n');
 }
 
 } // namespace
 
-OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QWidget* parent)
+LabConsentDialog::LabConsentDialog(const LabInfo& lab, const lab::LabFootprint& opening, QWidget* parent)
     : QDialog(parent)
-    , m_wanted(opening.wanted)
+    , m_requestedReach(opening.requiredReach)
 {
     setObjectName(QStringLiteral("openingDialog"));
     setWindowTitle(tr("Open an external lab?"));
-    setMinimumWidth(textWidth + 2 * openingMargin);
+    setMinimumWidth(textWidth + 2 * consentDialogMargin);
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(openingMargin, 18, openingMargin, 16);
+    column->setContentsMargins(consentDialogMargin, 18, consentDialogMargin, 16);
     column->setSpacing(4);
-    auto* title = makeText(lab.title, "title", this);
+    auto* title = makePlainTextLabel(lab.title, "title", this);
     title->setFont(Theme::font(1.15, QFont::DemiBold));
     column->addWidget(title);
-    column->addWidget(makeText(can(Ability::Folders)
-            ? tr("This lab is not part of HA Lab. Its folder: %1").arg(shownLine(lab.folder))
+    column->addWidget(makePlainTextLabel(hasCapability(Capability::Folders)
+            ? tr("This lab is not part of HA Lab. Its folder: %1").arg(sanitizeLine(lab.folder))
             : tr("This lab is not part of HA Lab. It runs inside this page, and connects to nothing outside."),
         "muted", this));
-    const auto section = [&](const QString& heading, const std::vector<std::string>& names) {
+    const auto addSection = [&](const QString& heading, const std::vector<std::string>& names) {
         if (names.empty())
             return;
         column->addSpacing(10);
-        column->addWidget(makeText(heading, "section", this));
-        column->addWidget(makeText(listed(names), "", this));
+        column->addWidget(makePlainTextLabel(heading, "section", this));
+        column->addWidget(makePlainTextLabel(formatNameList(names), "", this));
     };
-    section(tr("Nodes that it starts"), opening.nodes);
-    const bool hasSockets = can(Ability::Sockets);
+    addSection(tr("Nodes that it starts"), opening.nodes);
+    const bool hasSockets = hasCapability(Capability::Sockets);
     if (hasSockets)
-        section(tr("Ports that it opens on this machine"), opening.ports);
-    section(tr("Files that its nodes read"), opening.files);
-    if (hasSockets && !opening.outside.empty()) {
-        section(tr("Addresses outside the lab"), opening.outside);
-        column->addWidget(makeText(
+        addSection(tr("Ports that it opens on this machine"), opening.ports);
+    addSection(tr("Files that its nodes read"), opening.files);
+    if (hasSockets && !opening.externalAddresses.empty()) {
+        addSection(tr("Addresses outside the lab"), opening.externalAddresses);
+        column->addWidget(makePlainTextLabel(
             tr("The nodes want to connect to these addresses. Unless you allow it, they reach only each other."),
             "muted", this));
-        m_leaves =
-            new CheckBox(m_wanted == Reach::All ? tr("Allow connections to &every address, including the Internet")
-                                                : tr("Allow connections to &all programs on this machine"),
-                this);
-        m_leaves->setObjectName(QStringLiteral("leaves"));
-        column->addWidget(m_leaves);
+        m_allowOutsideCheckBox = new CheckBox(m_requestedReach == Reach::All
+                ? tr("Allow connections to &every address, including the Internet")
+                : tr("Allow connections to &all programs on this machine"),
+            this);
+        m_allowOutsideCheckBox->setObjectName(QStringLiteral("leaves"));
+        column->addWidget(m_allowOutsideCheckBox);
     }
-    if (lab.origin == LabInfo::Origin::Elsewhere && !lab.isCluster) {
-        m_keeps = new CheckBox(tr("Add a copy to &my own labs"), this);
-        m_keeps->setObjectName(QStringLiteral("keeps"));
+    if (lab.origin == LabInfo::Origin::Unlisted && !lab.isClusterOnly) {
+        m_importCheckBox = new CheckBox(tr("Add a copy to &my own labs"), this);
+        m_importCheckBox->setObjectName(QStringLiteral("keeps"));
         column->addSpacing(10);
-        column->addWidget(m_keeps, 0, Qt::AlignLeft);
+        column->addWidget(m_importCheckBox, 0, Qt::AlignLeft);
     }
     column->addSpacing(14);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -96,14 +96,17 @@ OpeningDialog::OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QW
     setLook(open, "kind", QStringLiteral("primary"));
     open->setDefault(true);
     column->addWidget(buttons);
-    if (!m_leaves)
+    if (!m_allowOutsideCheckBox)
         open->setFocus();
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
-bool OpeningDialog::isKept() const { return m_keeps && m_keeps->isChecked(); }
+bool LabConsentDialog::shouldImport() const { return m_importCheckBox && m_importCheckBox->isChecked(); }
 
-Reach OpeningDialog::reach() const { return m_leaves && m_leaves->isChecked() ? m_wanted : Reach::Lab; }
+Reach LabConsentDialog::reach() const
+{
+    return m_allowOutsideCheckBox && m_allowOutsideCheckBox->isChecked() ? m_requestedReach : Reach::Lab;
+}
 
 } // namespace halab::app

@@ -12,21 +12,22 @@ namespace halab::app {
 
 /// Shows what an external lab will start before it runs, and asks whether its nodes may connect to addresses outside
 /// the lab.
-class OpeningDialog : public QDialog {
+class LabConsentDialog : public QDialog {
     Q_OBJECT
 
 public:
-    OpeningDialog(const LabInfo& lab, const lab::Opening& opening, QWidget* parent = nullptr);
+    LabConsentDialog(const LabInfo& lab, const lab::LabFootprint& opening, QWidget* parent = nullptr);
 
     /// Returns the network access that the student has granted.
     Reach reach() const;
     /// Returns true if the student wants a copy added to their own labs.
-    bool isKept() const;
+    bool shouldImport() const;
 
 private:
-    Reach m_wanted;
-    QCheckBox* m_leaves = nullptr; ///< nullptr if the lab uses no outside addresses, or the platform has no sockets.
-    QCheckBox* m_keeps = nullptr; ///< nullptr if the lab is already listed, or is a cluster.
+    Reach m_requestedReach;
+    /// nullptr if the lab uses no outside addresses, or the platform has no sockets.
+    QCheckBox* m_allowOutsideCheckBox = nullptr;
+    QCheckBox* m_importCheckBox = nullptr; ///< nullptr if the lab is already listed, or is a cluster.
 };
 
 } // namespace halab::app

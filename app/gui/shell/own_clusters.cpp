@@ -27,46 +27,47 @@ struct ClustersText {
 };
 
 /// Records consent for a saved cluster. Its author knows what it starts and need not be asked when opening it.
-void agreeTo(const QString& folder, const Disk& disk)
+void recordConsent(const QString& folder, const Disk& disk)
 {
     const auto saved = lab::loadExercise(disk, folder.toStdString());
     for (const auto& timing : saved ? saved->timings : std::vector<std::string>())
         if (const auto exercise = lab::loadExercise(disk, folder.toStdString(), timing))
-            Agreement(*exercise).remember(Reach::Lab);
+            LabConsent(*exercise).save(Reach::Lab);
 }
 
 void writeCluster(const QString& folder, const OwnClusters::Files& files, QWidget* window,
-    const std::function<void()>& saved, bool isLeaving)
+    const std::function<void()>& onSaved, bool isLeaving)
 {
     const auto machine = makeMachineHost();
     const auto written =
         deploy::writeCluster(machine->host().disk(), folder.toStdString(), {.files = files, .notes = {}});
     if (!written)
-        return app::tell(window, ClustersText::tr("Not saved: %1").arg(shownText(written.error().toString())));
-    agreeTo(folder, machine->host().disk());
+        return app::showMessageBox(
+            window, ClustersText::tr("Not saved: %1").arg(sanitizeText(written.error().toString())));
+    recordConsent(folder, machine->host().disk());
     RecentClusters::rememberFolder(folder);
-    handOver(folder);
+    deliverSavedFile(folder);
     syncStorage();
-    saved();
+    onSaved();
     if (isLeaving)
         return;
-    if (!can(Ability::Folders))
-        return app::tell(window,
+    if (!hasCapability(Capability::Folders))
+        return app::showMessageBox(window,
             ClustersText::tr("The cluster is in your downloads, as one .zip, and in the list of recent clusters."));
-    app::tell(window,
+    app::showMessageBox(window,
         ClustersText::tr(
             "The cluster is saved as the lab %1. Open it again from the list of recent clusters, or with: halab %2")
-            .arg(shownLine(QFileInfo(folder).fileName()), shownLine(folder)));
+            .arg(sanitizeLine(QFileInfo(folder).fileName()), sanitizeLine(folder)));
 }
 
 } // namespace
 
-OwnClusters::OwnClusters() { TemporaryFolder::removeLeftovers(); }
+OwnClusters::OwnClusters() { TemporaryLabFolder::removeLeftovers(); }
 OwnClusters::~OwnClusters() = default;
 
-Result<std::string> OwnClusters::layOut(const Files& files)
+Result<std::string> OwnClusters::writeToTemporaryFolder(const Files& files)
 {
-    auto folder = TemporaryFolder::make();
+    auto folder = TemporaryLabFolder::make();
     HALAB_TRY(folder);
     const auto path = (*folder)->path().toStdString();
     const auto machine = makeMachineHost();
@@ -75,28 +76,28 @@ Result<std::string> OwnClusters::layOut(const Files& files)
     return path;
 }
 
-void OwnClusters::save(const Files& files, QWidget* window, const std::function<void()>& saved, bool isLeaving)
+void OwnClusters::save(const Files& files, QWidget* window, const std::function<void()>& onSaved, bool isLeaving)
 {
     chooseNewFolder(window,
         {.title = ClustersText::tr("Choose an empty folder for this cluster"),
-            .place = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
+            .initialPath = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                 QStringLiteral("/halab/saved/cluster")},
-        [=](const QString& folder) { saveTo(folder, files, window, saved, isLeaving); });
+        [=](const QString& folder) { saveTo(folder, files, window, onSaved, isLeaving); });
 }
 
 void OwnClusters::saveTo(
-    const QString& folder, const Files& files, QWidget* window, const std::function<void()>& saved, bool isLeaving)
+    const QString& folder, const Files& files, QWidget* window, const std::function<void()>& onSaved, bool isLeaving)
 {
     const QDir dir(folder);
     if (!dir.exists() || dir.isEmpty(QDir::AllEntries | QDir::Hidden | QDir::System | QDir::NoDotAndDotDot))
-        return writeCluster(folder, files, window, saved, isLeaving);
+        return writeCluster(folder, files, window, onSaved, isLeaving);
     if (labFolderOf(folder).isEmpty())
-        return tell(window,
-            ClustersText::tr("%1 already contains other files. Choose an empty folder.").arg(shownLine(folder)));
-    ask(window, ClustersText::tr("Replace the lab in this folder?"),
+        return showMessageBox(window,
+            ClustersText::tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
+    askConfirmation(window, ClustersText::tr("Replace the lab in this folder?"),
         ClustersText::tr("%1 already contains a lab. Saving replaces its lab.yaml and its configuration files.")
-            .arg(shownLine(folder)),
-        ClustersText::tr("Replace"), [=] { writeCluster(folder, files, window, saved, isLeaving); });
+            .arg(sanitizeLine(folder)),
+        ClustersText::tr("Replace"), [=] { writeCluster(folder, files, window, onSaved, isLeaving); });
 }
 
 } // namespace halab::app

@@ -16,7 +16,7 @@ class QWidget;
 
 namespace halab::app {
 
-class TemporaryFolder;
+class TemporaryLabFolder;
 
 class OwnClusters {
 public:
@@ -29,17 +29,17 @@ public:
 
     /// Writes a cluster that is about to run to a temporary folder and returns its path. The folder is deleted by the
     /// next call, or with this object.
-    Result<std::string> layOut(const Files& files);
+    Result<std::string> writeToTemporaryFolder(const Files& files);
 
     /// Asks for a folder and saves the cluster there, without overwriting unrelated files. Calls `onSaved` on success.
     /// If `isLeaving` is true, the message that says where it was saved is omitted.
-    static void save(const Files& files, QWidget* window, const std::function<void()>& saved, bool isLeaving = false);
+    static void save(const Files& files, QWidget* window, const std::function<void()>& onSaved, bool isLeaving = false);
     static void saveTo(
-        const QString& folder, const Files& files, QWidget* window, const std::function<void()>& saved = [] {},
+        const QString& folder, const Files& files, QWidget* window, const std::function<void()>& onSaved = [] {},
         bool isLeaving = false);
 
 private:
-    std::shared_ptr<TemporaryFolder> m_folder;
+    std::shared_ptr<TemporaryLabFolder> m_folder;
 };
 
 } // namespace halab::app

@@ -24,21 +24,21 @@ namespace halab::app {
 namespace {
 
 /// Copies the saved progress to a lab's new ID, unless that ID already has progress.
-void handProgressOn(const QString& from, const QString& to)
+void copyLabProgress(const QString& from, const QString& to)
 {
     if (LabProgress::load(to).score >= 0)
         return;
-    QSettings before, after;
-    before.beginGroup(QStringLiteral("progress/") + from);
-    after.beginGroup(QStringLiteral("progress/") + to);
-    for (const auto& key : before.childKeys())
-        after.setValue(key, before.value(key));
+    QSettings source, target;
+    source.beginGroup(QStringLiteral("progress/") + from);
+    target.beginGroup(QStringLiteral("progress/") + to);
+    for (const auto& key : source.childKeys())
+        target.setValue(key, source.value(key));
 }
 
 void showOwnLabsFolder()
 {
-    QDir().mkpath(ownLabsFolder());
-    QDesktopServices::openUrl(QUrl::fromLocalFile(ownLabsFolder()));
+    QDir().mkpath(userLabsFolder());
+    QDesktopServices::openUrl(QUrl::fromLocalFile(userLabsFolder()));
 }
 
 } // namespace
@@ -50,119 +50,124 @@ OwnLabsMenu::OwnLabsMenu(LabController& controller, LabOpener& labs, QWidget* wi
     , m_window(window)
 {
     setObjectName(QStringLiteral("ownLabs"));
-    addAction(tr("&New lab…"), this, &OwnLabsMenu::askForName)->setVisible(can(Ability::Folders));
+    addAction(tr("&New lab…"), this, &OwnLabsMenu::askForName)->setVisible(hasCapability(Capability::Folders));
     m_add = addAction(tr("&Add the open lab"), this, &OwnLabsMenu::addOpenLab);
     m_remove = addMenu(tr("&Remove"));
-    addAction(tr("&Show their folder"), this, showOwnLabsFolder)->setVisible(can(Ability::Programs));
+    addAction(tr("&Show their folder"), this, showOwnLabsFolder)->setVisible(hasCapability(Capability::Programs));
     const auto choose = [this] {
-        chooseFolder(m_window, {.title = tr("Choose the folder that holds your labs"), .place = ownLabsFolder()},
+        chooseFolder(m_window, {.title = tr("Choose the folder that holds your labs"), .initialPath = userLabsFolder()},
             [this](const QString& folder) { useFolder(folder); });
     };
-    addAction(tr("&Choose another folder…"), this, choose)->setVisible(can(Ability::Folders));
-    addAction(tr("Use the &default folder"), this, [this] { useFolder({}); })->setVisible(can(Ability::Folders));
-    connect(this, &QMenu::aboutToShow, this, &OwnLabsMenu::fit);
-    connect(&labs, &LabOpener::keepWanted, this, [this](const QString& folder, const LabOpener::How& how) {
-        add(folder, [this, how](const LabInfo& lab) { m_labs.open(lab.id, how); });
-    });
+    addAction(tr("&Choose another folder…"), this, choose)->setVisible(hasCapability(Capability::Folders));
+    addAction(tr("Use the &default folder"), this, [this] {
+        useFolder({});
+    })->setVisible(hasCapability(Capability::Folders));
+    connect(this, &QMenu::aboutToShow, this, &OwnLabsMenu::updateActions);
+    connect(&labs, &LabOpener::importRequested, this,
+        [this](const QString& folder, const LabOpener::OpenOptions& overrides) {
+            add(folder, [this, overrides](const LabInfo& lab) { m_labs.open(lab.id, overrides); });
+        });
 }
 
-void OwnLabsMenu::fit()
+void OwnLabsMenu::updateActions()
 {
-    const auto open = m_labs.list().inFolder(QString::fromStdString(m_controller.options().labFolder));
+    const auto openLab = m_labs.list().findByFolder(QString::fromStdString(m_controller.options().labFolder));
     m_add->setEnabled(
-        m_labs.isLabOpen() && !m_labs.openId().isEmpty() && (!open || open->origin == LabInfo::Origin::Class));
+        m_labs.isLabOpen() && !m_labs.openLabId().isEmpty() && (!openLab || openLab->origin == LabInfo::Origin::Class));
     m_remove->clear();
     // On a desktop, an own lab's folder may be the only copy of someone's work, so deleting it is left to a file
     // manager.
     for (const auto& lab : m_labs.labs())
-        if (lab.origin == LabInfo::Origin::Class || (lab.origin == LabInfo::Origin::Own && !can(Ability::Folders)))
-            m_remove->addAction(shownName(lab.title), this, [this, lab] { askToRemove(lab); })
-                ->setEnabled(!m_labs.isLabOpen() || lab.id != m_labs.openId());
+        if (lab.origin == LabInfo::Origin::Class ||
+            (lab.origin == LabInfo::Origin::Own && !hasCapability(Capability::Folders)))
+            m_remove->addAction(sanitizeLabel(lab.title), this, [this, lab] { askToRemove(lab); })
+                ->setEnabled(!m_labs.isLabOpen() || lab.id != m_labs.openLabId());
     m_remove->menuAction()->setVisible(!m_remove->isEmpty());
 }
 
 void OwnLabsMenu::askForName()
 {
-    auto* question = new QInputDialog(m_window);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setWindowTitle(tr("New lab"));
-    question->setLabelText(tr("Name of the lab, such as first-steps"));
-    question->setOkButtonText(tr("Write the lab"));
-    question->setCancelButtonText(tr("Cancel"));
-    connect(question, &QInputDialog::textValueSelected, this, &OwnLabsMenu::write);
-    question->open();
+    auto* dialog = new QInputDialog(m_window);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("New lab"));
+    dialog->setLabelText(tr("Name of the lab, such as first-steps"));
+    dialog->setOkButtonText(tr("Write the lab"));
+    dialog->setCancelButtonText(tr("Cancel"));
+    connect(dialog, &QInputDialog::textValueSelected, this, &OwnLabsMenu::createLab);
+    dialog->open();
 }
 
-void OwnLabsMenu::write(const QString& name)
+void OwnLabsMenu::createLab(const QString& name)
 {
     const auto folder = folderForNewLab(name.trimmed().toStdString());
     if (const auto written = folder.and_then(writeNewLab); !written)
-        return tell(m_window, tr("The lab was not written: %1").arg(shownText(written.error().toString())));
+        return showMessageBox(
+            m_window, tr("The lab was not written: %1").arg(sanitizeText(written.error().toString())));
     m_labs.list().refresh();
-    tell(m_window,
+    showMessageBox(m_window,
         tr("The new lab is on the start page. To change it, edit this file:\n%1")
-            .arg(shownLine(*folder + "/lab.yaml")));
+            .arg(sanitizeLine(*folder + "/lab.yaml")));
 }
 
 void OwnLabsMenu::addOpenLab()
 {
-    add(QString::fromStdString(m_controller.options().labFolder), [this, id = m_labs.openId()](const LabInfo& lab) {
-        handProgressOn(id, lab.id);
+    add(QString::fromStdString(m_controller.options().labFolder), [this, id = m_labs.openLabId()](const LabInfo& lab) {
+        copyLabProgress(id, lab.id);
         m_labs.resume(lab.id);
     });
 }
 
-void OwnLabsMenu::add(const QString& folder, const Added& then)
+void OwnLabsMenu::add(const QString& folder, const AddedCallback& then)
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
     const auto lab = lab::LabBundle::read(disk, folder.toStdString());
     if (!lab)
-        return tell(m_window, tr("The lab was not added: %1").arg(shownText(lab.error().toString())));
-    const auto pathOf = [](const QString& name) { return ownLabsFolder() + u'/' + name; };
+        return showMessageBox(m_window, tr("The lab was not added: %1").arg(sanitizeText(lab.error().toString())));
+    const auto pathOf = [](const QString& name) { return userLabsFolder() + u'/' + name; };
     const auto name = QString::fromStdString(lab->id());
-    auto unused = name;
-    for (int number = 2; QFileInfo::exists(pathOf(unused)); ++number)
-        unused = name + u'-' + QString::number(number);
-    const auto there = lab::LabBundle::read(disk, pathOf(name).toStdString());
-    if (unused == name || (there && there->digest() == lab->digest()))
+    auto unusedName = name;
+    for (int number = 2; QFileInfo::exists(pathOf(unusedName)); ++number)
+        unusedName = name + u'-' + QString::number(number);
+    const auto existing = lab::LabBundle::read(disk, pathOf(name).toStdString());
+    if (unusedName == name || (existing && existing->digest() == lab->digest()))
         return addAs(name, *lab, then);
-    askWhich(m_window, tr("You already have a lab named “%1”").arg(name),
+    askToChoose(m_window, tr("You already have a lab named “%1”").arg(name),
         tr("Replacing it overwrites its files. Its points and its place in a plan stay."),
-        {{QStringLiteral("both"), tr("Keep both"), [this, unused, lab, then] { addAs(unused, *lab, then); }},
+        {{QStringLiteral("both"), tr("Keep both"), [this, unusedName, lab, then] { addAs(unusedName, *lab, then); }},
             {QStringLiteral("replace"), tr("Replace"), [this, name, lab, then] { addAs(name, *lab, then); }}},
         tr("Cancel"));
 }
 
-void OwnLabsMenu::addAs(const QString& name, const lab::LabBundle& lab, const Added& then)
+void OwnLabsMenu::addAs(const QString& name, const lab::LabBundle& lab, const AddedCallback& then)
 {
-    if (const auto added = m_labs.list().addOwn(name, lab))
+    if (const auto added = m_labs.list().addOwnLab(name, lab))
         then(*added);
     else
-        tell(m_window, tr("The lab was not added: %1").arg(shownText(added.error().toString())));
+        showMessageBox(m_window, tr("The lab was not added: %1").arg(sanitizeText(added.error().toString())));
 }
 
 void OwnLabsMenu::useFolder(const QString& folder)
 {
-    if (!qEnvironmentVariableIsEmpty(ownLabsVariable))
-        return tell(m_window,
+    if (!qEnvironmentVariableIsEmpty(userLabsEnvVariable))
+        return showMessageBox(m_window,
             tr("The variable %1 sets the folder of your labs. Start HA Lab without it to choose another one.")
-                .arg(QLatin1String(ownLabsVariable)));
+                .arg(QLatin1String(userLabsEnvVariable)));
     if (!folder.isEmpty() && QFileInfo::exists(folder + QStringLiteral("/lab.yaml")))
-        return tell(m_window, tr("%1 is one lab. Choose the folder above it.").arg(shownLine(folder)));
-    keepOwnLabsFolder(folder);
+        return showMessageBox(m_window, tr("%1 is one lab. Choose the folder above it.").arg(sanitizeLine(folder)));
+    setUserLabsFolder(folder);
     m_labs.list().refresh();
-    tell(m_window,
+    showMessageBox(m_window,
         tr("Your own labs are now the folders in %1. Labs found there: %2")
-            .arg(shownLine(ownLabsFolder()), QString::number(ownLabFolders().size())));
+            .arg(sanitizeLine(userLabsFolder()), QString::number(listUserLabs().size())));
 }
 
 void OwnLabsMenu::askToRemove(const LabInfo& lab)
 {
-    ask(m_window, tr("Remove “%1”?").arg(lab.title), tr("This deletes the lab's files here. Your points stay."),
-        tr("Remove lab"), [this, lab] {
+    askConfirmation(m_window, tr("Remove “%1”?").arg(lab.title),
+        tr("This deletes the lab's files here. Your points stay."), tr("Remove lab"), [this, lab] {
             if (const auto removed = m_labs.list().remove(lab); !removed)
-                tell(m_window, shownText(removed.error().toString()));
+                showMessageBox(m_window, sanitizeText(removed.error().toString()));
         });
 }
 

@@ -24,15 +24,15 @@ public:
     OwnLabsMenu(LabController& controller, LabOpener& labs, QWidget* window);
 
 private:
-    using Added = std::function<void(const LabInfo&)>;
+    using AddedCallback = std::function<void(const LabInfo&)>;
 
-    void fit();
+    void updateActions();
     void askForName();
-    void write(const QString& name);
+    void createLab(const QString& name);
     void addOpenLab();
     /// Copies the lab in `folder` to the user's own labs. Asks first if a different lab with the same name exists.
-    void add(const QString& folder, const Added& then);
-    void addAs(const QString& name, const lab::LabBundle& lab, const Added& then);
+    void add(const QString& folder, const AddedCallback& then);
+    void addAs(const QString& name, const lab::LabBundle& lab, const AddedCallback& then);
     void useFolder(const QString& folder);
     void askToRemove(const LabInfo& lab);
 

@@ -20,20 +20,20 @@
 
 namespace halab::app {
 
-namespace packed_course_detail {
+namespace {
 
 struct PackText {
     Q_DECLARE_TR_FUNCTIONS(PackedCourse)
 };
 
 /// Shows a message box once the window is visible.
-void tellLater(MainWindow& window, const QString& text)
+void showMessageLater(MainWindow& window, const QString& text)
 {
     QMetaObject::invokeMethod(
-        &window, [&window, text] { tell(&window, text); }, Qt::QueuedConnection);
+        &window, [&window, text] { showMessageBox(&window, text); }, Qt::QueuedConnection);
 }
 
-Status listLabs(MainWindow& window, const CoursePack& pack)
+Status installPackedLabs(MainWindow& window, const CoursePack& pack)
 {
     const auto folder = std::make_shared<QTemporaryDir>();
     QObject::connect(&window, &QObject::destroyed, [folder] { folder->remove(); });
@@ -41,10 +41,10 @@ Status listLabs(MainWindow& window, const CoursePack& pack)
     QStringList names;
     for (const auto& lab : pack.labs) {
         names << QString::fromStdString(lab.name);
-        if (lab.own)
-            HALAB_TRY(lab.own->layOut(machine->host().disk(), folder->filePath(names.last()).toStdString()));
+        if (lab.bundle)
+            HALAB_TRY(lab.bundle->extractTo(machine->host().disk(), folder->filePath(names.last()).toStdString()));
     }
-    const auto missing = window.labs().list().showOnly(names, folder->path(), shownLine(pack.title));
+    const auto missing = window.labOpener().list().restrictTo(names, folder->path(), sanitizeLine(pack.title));
     if (!missing.isEmpty())
         return fail(ErrorKind::NotFound, "this page does not have " + missing.join(u", ").toStdString());
     return {};
@@ -54,38 +54,36 @@ Status listLabs(MainWindow& window, const CoursePack& pack)
 /// already saved.
 void reportProgress(MainWindow& window)
 {
-    using Seen = std::tuple<QString, int, int, bool, bool>;
-    const auto hear = [&window, seen = Seen()](const lab::SnapshotPtr& snapshot) mutable {
+    using ProgressKey = std::tuple<QString, int, int, bool, bool>;
+    const auto onSnapshot = [&window, lastKey = ProgressKey()](const lab::SnapshotPtr& snapshot) mutable {
         const auto& guide = snapshot->guide;
-        const auto id = window.labs().openId();
-        const Seen now{id, guide.currentStep, guide.score, guide.finished, guide.isCatchingUp()};
-        if (std::exchange(seen, now) != now && window.labs().list().find(id))
-            reportLearning(learningRecordOf(window.labs().list().course().chapters.first().labs, id));
+        const auto id = window.labOpener().openLabId();
+        const ProgressKey key{id, guide.currentStep, guide.score, guide.finished, guide.isCatchingUp()};
+        if (std::exchange(lastKey, key) != key && window.labOpener().list().find(id))
+            saveLearningRecord(makeLearningRecord(window.labOpener().list().course().chapters.first().labs, id));
     };
-    QObject::connect(&window.controller(), &LabController::snapshotChanged, &window, hear);
+    QObject::connect(&window.controller(), &LabController::snapshotChanged, &window, onSnapshot);
 }
 
-} // namespace packed_course_detail
+} // namespace
 
 void showPackedCourse(MainWindow& window, const std::string& json)
 {
-    namespace detail = packed_course_detail;
-    using detail::PackText;
     if (json.empty())
         return;
-    const auto pack = coursePackFrom(json);
-    if (const auto listed = pack ? detail::listLabs(window, *pack) : Status(tl::unexpected(pack.error())); !listed)
-        return detail::tellLater(window,
+    const auto pack = parseCoursePack(json);
+    if (const auto listed = pack ? installPackedLabs(window, *pack) : Status(tl::unexpected(pack.error())); !listed)
+        return showMessageLater(window,
             PackText::tr("This course is damaged, and no points are reported. Ask its author to pack it again.") +
-                QStringLiteral("\n\n") + shownText(listed.error().toString()));
+                QStringLiteral("\n\n") + sanitizeText(listed.error().toString()));
     if (!pack->isScorm)
         return;
-    if (!bringLearningRecord(earlierLearning(), window.labs().labs()))
-        detail::tellLater(window,
+    if (!importLearningRecord(loadLearningRecord(), window.labOpener().labs()))
+        showMessageLater(window,
             PackText::tr("HA Lab cannot read the progress that the learning platform has kept. The exercises start "
                          "again. Your score and status on the platform stay."));
     window.homePage()->refresh();
-    detail::reportProgress(window);
+    reportProgress(window);
 }
 
 } // namespace halab::app

@@ -15,23 +15,23 @@
 
 namespace halab::app {
 
-PaneKeys::PaneKeys(RunPanes& run, QWidget& head, QStackedWidget& left)
+PaneNavigator::PaneNavigator(RunPanes& run, QWidget& header, QStackedWidget& left)
     : m_run(run)
-    , m_head(head)
+    , m_header(header)
     , m_left(left)
 {
 }
 
 /// The order is header, guide, topology view, inspector, history.
-void PaneKeys::order() const
+void PaneNavigator::updateTabOrder() const
 {
     QWidget* last = nullptr;
     QWidget* tabs = m_run.panes()->tabs();
     QWidget* guide = &m_left;
-    if (m_run.panes()->fold() == LabPanes::Fold::Everything)
+    if (m_run.panes()->collapseLevel() == LabPanes::CollapseLevel::Everything)
         std::swap(tabs, guide); // when fully collapsed, the guide is one of the tabs
-    for (QWidget* pane : std::initializer_list<QWidget*>{&m_head, guide, tabs, m_run.canvas()->parentWidget(),
-             m_run.panes()->edge(), m_run.right(), m_run.panes()->story(), m_run.history()}) {
+    for (QWidget* pane : std::initializer_list<QWidget*>{&m_header, guide, tabs, m_run.canvas()->parentWidget(),
+             m_run.panes()->edgeTab(), m_run.rightStack(), m_run.panes()->story(), m_run.history()}) {
         for (auto* widget : focusOrder(pane)) {
             if (last)
                 QWidget::setTabOrder(last, widget);
@@ -40,12 +40,12 @@ void PaneKeys::order() const
     }
 }
 
-bool PaneKeys::enter(QWidget* pane) const
+bool PaneNavigator::focusPane(QWidget* pane) const
 {
     if (auto* guide = qobject_cast<GuidePanel*>(m_left.currentWidget());
         pane == &m_left && guide && guide->focusCurrent())
         return true;
-    if (pane == m_run.canvas()->parentWidget() && m_run.hasPicture()) {
+    if (pane == m_run.canvas()->parentWidget() && m_run.showsTopologyOrTable()) {
         m_run.canvas()->currentWidget()->setFocus(Qt::TabFocusReason);
         return true;
     }
@@ -58,17 +58,17 @@ bool PaneKeys::enter(QWidget* pane) const
     return false;
 }
 
-void PaneKeys::cycle(int by) const
+void PaneNavigator::cycle(int direction) const
 {
-    const auto panes = m_run.panes()->stops();
-    const auto* focus = m_head.parentWidget()->focusWidget();
+    const auto panes = m_run.panes()->focusStops();
+    const auto* focus = m_header.parentWidget()->focusWidget();
     int current = 0;
     for (int i = 0; i < int(panes.size()); ++i)
         if (focus && (panes[i] == focus || panes[i]->isAncestorOf(focus)))
             current = i;
     const int count = int(panes.size());
     for (int tried = 1; tried <= count; ++tried)
-        if (enter(panes[((current + by * tried) % count + count) % count]))
+        if (focusPane(panes[((current + direction * tried) % count + count) % count]))
             return;
 }
 

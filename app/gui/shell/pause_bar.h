@@ -19,13 +19,13 @@ public:
     PauseBar(LabController& controller, RunPanes& run, QWidget* page);
 
 private:
-    void tell();
-    void goOn();
+    void refresh();
+    void onContinueClicked();
 
     LabController& m_controller;
     RunPanes& m_run;
-    WrapLabel* m_sentence;
-    QPushButton* m_goOn;
+    WrapLabel* m_reasonLabel;
+    QPushButton* m_continueButton;
 };
 
 } // namespace halab::app

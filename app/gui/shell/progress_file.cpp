@@ -25,89 +25,91 @@ ProgressFile::ProgressFile(WindowPages& pages, const LabList& labs)
 {
 }
 
-bool ProgressFile::isOne(const QString& path)
+bool ProgressFile::isProgressFile(const QString& path)
 {
-    constexpr qint64 beginBytes = 64;
+    constexpr qint64 headerBytes = 64;
     QFile file(path);
     return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) &&
-        looksLikeProgress(file.read(beginBytes).toStdString());
+        looksLikeProgress(file.read(headerBytes).toStdString());
 }
 
 void ProgressFile::save()
 {
-    if (keptProgress().labs.empty())
-        return tell(m_pages.window(), tr("There is no progress to save yet. Start an exercise first."));
+    if (loadCourseProgress().labs.empty())
+        return showMessageBox(m_pages.window(), tr("There is no progress to save yet. Start an exercise first."));
     chooseNewFile(m_pages.window(),
         {.title = tr("Save your progress"),
-            .kinds = tr("Progress (*.json)"),
-            .place = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) +
+            .filters = tr("Progress (*.json)"),
+            .initialPath = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) +
                 QStringLiteral("/halab-progress.json")},
         [this](const QString& path) { saveTo(path); });
 }
 
 void ProgressFile::saveTo(const QString& path)
 {
-    const auto progress = keptProgress();
+    const auto progress = loadCourseProgress();
     if (const auto written = writeReportFile(path.toStdString(), toJson(progress) + '\n'); !written)
-        return tell(m_pages.window(), tr("Could not save the file: %1").arg(shownText(written.error().toString())));
-    handOver(path);
-    const auto holds = Words::tr("%1 has your progress in %n exercise.|%1 has your progress in %n exercises.", nullptr,
-        int(progress.labs.size()));
-    tell(m_pages.window(),
-        shownLine(filled(holds, {QFileInfo(path).fileName().toStdString()})) + u' ' +
+        return showMessageBox(
+            m_pages.window(), tr("Could not save the file: %1").arg(sanitizeText(written.error().toString())));
+    deliverSavedFile(path);
+    const auto messageTemplate = I18n::tr("%1 has your progress in %n exercise.|%1 has your progress in %n exercises.",
+        nullptr, int(progress.labs.size()));
+    showMessageBox(m_pages.window(),
+        sanitizeLine(formatText(messageTemplate, {QFileInfo(path).fileName().toStdString()})) + u' ' +
             tr("Drop this file on HA Lab in another browser or on another machine."));
 }
 
 void ProgressFile::choose()
 {
-    chooseFile(m_pages.window(), {.title = tr("Load your progress"), .kinds = tr("Progress (*.json)")},
+    chooseFile(m_pages.window(), {.title = tr("Load your progress"), .filters = tr("Progress (*.json)")},
         [this](const QString& path) { open(path); });
 }
 
 void ProgressFile::open(const QString& path)
 {
-    const auto progress = readUserFile(path, CourseProgress::bytesMax).and_then(progressFrom);
+    const auto progress = readUserFile(path, CourseProgress::bytesMax).and_then(parseCourseProgress);
     if (!progress)
-        return tell(m_pages.window(),
-            tr("%1 cannot be loaded. Your progress is unchanged.").arg(shownLine(QFileInfo(path).fileName())) +
-                QStringLiteral("\n\n") + shownLine(progress.error().message));
-    auto said = describe(bringProgress(*progress), qsizetype(progress->labs.size()));
+        return showMessageBox(m_pages.window(),
+            tr("%1 cannot be loaded. Your progress is unchanged.").arg(sanitizeLine(QFileInfo(path).fileName())) +
+                QStringLiteral("\n\n") + sanitizeLine(progress.error().message));
+    auto summary = formatImportSummary(importCourseProgress(*progress), qsizetype(progress->labs.size()));
     QSettings settings;
     settings.sync();
     if (settings.status() != QSettings::NoError)
-        said += QStringLiteral("\n\n") +
-            tr("HA Lab cannot write to %1, so this is lost when you close it.").arg(shownLine(settings.fileName()));
+        summary += QStringLiteral("\n\n") +
+            tr("HA Lab cannot write to %1, so this is lost when you close it.").arg(sanitizeLine(settings.fileName()));
     m_pages.home()->refresh();
-    tell(m_pages.window(), said);
+    showMessageBox(m_pages.window(), summary);
 }
 
-QString ProgressFile::describe(const QStringList& changed, qsizetype count) const
+QString ProgressFile::formatImportSummary(const QStringList& changedLabIds, qsizetype labsInFile) const
 {
-    constexpr qsizetype namedMax = 8;
-    if (changed.isEmpty())
+    constexpr qsizetype linesMax = 8;
+    if (changedLabIds.isEmpty())
         return tr("Nothing has changed: this file has no better result than you have here.");
-    QStringList named;
+    QStringList lines;
     for (const auto& lab : m_labs.labs()) {
-        if (!changed.contains(lab.id))
+        if (!changedLabIds.contains(lab.id))
             continue;
         const auto result = LabProgress::load(lab.id);
         const auto line = result.finished ? tr("%1: finished, %2 of 100 points") : tr("%1: begun, %2 of 100 points");
-        named << line.arg(lab.title, QString::number(result.score));
+        lines << line.arg(lab.title, QString::number(result.score));
     }
-    const int brought = int(changed.size()), unlisted = brought - int(named.size()), kept = int(count) - brought;
+    const int imported = int(changedLabIds.size()), unlisted = imported - int(lines.size()),
+              unchanged = int(labsInFile) - imported;
     QStringList parts{
-        shownLine(Words::tr(
+        sanitizeLine(I18n::tr(
             "The file has brought your progress in %n exercise.|The file has brought your progress in %n exercises.",
-            nullptr, brought)),
-        named.mid(0, namedMax).join(u'\n') + (named.size() > namedMax ? QStringLiteral("\n…") : QString())};
+            nullptr, imported)),
+        lines.mid(0, linesMax).join(u'\n') + (lines.size() > linesMax ? QStringLiteral("\n…") : QString())};
     if (unlisted > 0)
-        parts << shownLine(Words::tr("%n exercise is not on the start page here. Its progress is kept for later.|%n "
-                                     "exercises are not on the start page here. Their progress is kept for later.",
+        parts << sanitizeLine(I18n::tr("%n exercise is not on the start page here. Its progress is kept for later.|%n "
+                                       "exercises are not on the start page here. Their progress is kept for later.",
             nullptr, unlisted));
-    if (kept > 0)
-        parts << shownLine(Words::tr("In %n other exercise, your result here is at least as good.|In %n other "
-                                     "exercises, your result here is at least as good.",
-            nullptr, kept));
+    if (unchanged > 0)
+        parts << sanitizeLine(I18n::tr("In %n other exercise, your result here is at least as good.|In %n other "
+                                       "exercises, your result here is at least as good.",
+            nullptr, unchanged));
     parts.removeAll(QString());
     return parts.join(QStringLiteral("\n\n"));
 }

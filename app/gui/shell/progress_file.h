@@ -15,7 +15,7 @@ class ProgressFile : public QObject {
 public:
     ProgressFile(WindowPages& pages, const LabList& labs);
 
-    static bool isOne(const QString& path);
+    static bool isProgressFile(const QString& path);
 
     /// Asks for a file name and saves the progress there.
     void save();
@@ -26,7 +26,7 @@ public:
     void open(const QString& path);
 
 private:
-    QString describe(const QStringList& changed, qsizetype count) const;
+    QString formatImportSummary(const QStringList& changedLabIds, qsizetype labsInFile) const;
 
     WindowPages& m_pages;
     const LabList& m_labs;

@@ -30,28 +30,28 @@ namespace halab::app {
 
 namespace {
 
-QString titleOf(const LabController& controller)
+QString runningLabTitle(const LabController& controller)
 {
     const auto snapshot = controller.snapshot();
-    return snapshot ? shownLine(snapshot->guide.title) : QString();
+    return snapshot ? sanitizeLine(snapshot->guide.title) : QString();
 }
 
 /// Returns true if the listed `lab` still has the same files as the recorded one.
-bool isLabOf(const LabInfo& lab, const lab::RecordedLab& recorded)
+bool matchesRecordedLab(const LabInfo& lab, const lab::RecordedLab& recorded)
 {
-    if (lab.isOfCourse() && lab.id != QString::fromStdString(recorded.id)) // only course labs are listed under that ID
+    if (lab.isInCourse() && lab.id != QString::fromStdString(recorded.id)) // only course labs are listed under that ID
         return false;
     const auto machine = makeMachineHost();
     const auto exercise = lab::loadExercise(machine->host().disk(), lab.folder.toStdString(), recorded.timing);
     return exercise && std::ranges::all_of(lab::recordedLabOf(*exercise).files, [&](const auto& file) {
-        const auto known = recorded.files.find(file.first);
-        return known != recorded.files.end() && known->second == file.second;
+        const auto recordedFile = recorded.files.find(file.first);
+        return recordedFile != recorded.files.end() && recordedFile->second == file.second;
     });
 }
 
 /// Writes the recorded lab to a temporary folder. The folder lives as long as `owner`, because the lab may be
 /// restarted.
-Result<std::string> layOut(const lab::RecordedLab& recorded, const QObject& owner)
+Result<std::string> extractLabToTemporaryFolder(const lab::RecordedLab& recorded, const QObject& owner)
 {
     const auto folder =
         std::make_shared<QTemporaryDir>(QDir::temp().filePath(QStringLiteral("halab-recording-XXXXXX")));
@@ -59,7 +59,7 @@ Result<std::string> layOut(const lab::RecordedLab& recorded, const QObject& owne
         return fail(ErrorKind::Io, folder->errorString().toStdString());
     QObject::connect(&owner, &QObject::destroyed, [folder] { folder->remove(); });
     const auto machine = makeMachineHost();
-    return lab::layOutLab(machine->host().disk(), folder->path().toStdString(), recorded);
+    return lab::extractRecordedLab(machine->host().disk(), folder->path().toStdString(), recorded);
 }
 
 } // namespace
@@ -70,8 +70,8 @@ RunFiles::RunFiles(LabController& controller, WindowPages& pages, LabOpener& lab
     , m_pages(pages)
     , m_labs(labs)
 {
-    connect(pages.lab()->guide(), &GuidePanel::recordingWanted, this, &RunFiles::save);
-    connect(pages.lab()->guide(), &GuidePanel::reportWanted, this, &RunFiles::report);
+    connect(pages.lab()->guide(), &GuidePanel::saveRecordingRequested, this, &RunFiles::save);
+    connect(pages.lab()->guide(), &GuidePanel::reportRequested, this, &RunFiles::report);
 }
 
 bool RunFiles::isShown() const { return m_page && m_pages.currentWidget() == m_page; }
@@ -79,57 +79,59 @@ bool RunFiles::isShown() const { return m_page && m_pages.currentWidget() == m_p
 void RunFiles::open(const QString& path, const QString& link)
 {
     if (!m_page) {
-        m_page = m_pages.addFront<RecordingPage>();
-        connect(m_page, &RecordingPage::reportWanted, this, &RunFiles::report);
-        connect(m_page, &RecordingPage::goOnWanted, this, &RunFiles::goOn);
+        m_page = m_pages.addOverlay<RecordingPage>();
+        connect(m_page, &RecordingPage::reportRequested, this, &RunFiles::report);
+        connect(m_page, &RecordingPage::branchRequested, this, &RunFiles::continueRecordingFrom);
     }
     if (const auto opened = m_page->open(path); !opened)
-        return tell(m_pages.window(), shownText(opened.error().toString()));
-    m_pages.showFront(m_page, link);
-    m_page->panes()->focusPicture();
+        return showMessageBox(m_pages.window(), sanitizeText(opened.error().toString()));
+    m_pages.showOverlay(m_page, link);
+    m_page->panes()->focusCanvas();
 }
 
 /// Opens the recorded lab in the normal way, with any prompts, and then replays the run in it up to `moment`.
-void RunFiles::goOn(Time moment)
+void RunFiles::continueRecordingFrom(Time moment)
 {
     const auto& recording = *m_page->recording();
     if (!m_pages.trail().back().link.isEmpty())
-        return Q_EMIT linkGoesOn(moment - recording.lab.startedAt);
+        return Q_EMIT continueLinkRequested(moment - recording.lab.startedAt);
     const auto& labs = m_labs.labs();
-    const auto own = std::ranges::find_if(labs, [&](const LabInfo& lab) { return isLabOf(lab, recording.lab); });
-    const auto folder =
-        own != labs.end() ? Result<std::string>(own->folder.toStdString()) : layOut(recording.lab, *this);
+    const auto listedLab =
+        std::ranges::find_if(labs, [&](const LabInfo& lab) { return matchesRecordedLab(lab, recording.lab); });
+    const auto folder = listedLab != labs.end() ? Result<std::string>(listedLab->folder.toStdString())
+                                                : extractLabToTemporaryFolder(recording.lab, *this);
     if (!folder)
-        return tell(m_pages.window(), shownText(folder.error().toString()));
+        return showMessageBox(m_pages.window(), sanitizeText(folder.error().toString()));
     connect(
         &m_controller, &LabController::opened, m_page,
         [this, folder = *folder, moment] {
             if (m_controller.options().labFolder == folder)
-                m_pages.lab()->branching()->goOnFrom(*m_page->recording(), moment);
+                m_pages.lab()->branching()->branchFromRecording(*m_page->recording(), moment);
         },
         Qt::SingleShotConnection);
-    const LabOpener::How how{.timing = QString::fromStdString(recording.lab.timing), .runtime = "simulated"};
-    if (own != labs.end())
-        m_labs.open(own->id, how);
+    const LabOpener::OpenOptions overrides{
+        .timing = QString::fromStdString(recording.lab.timing), .runtime = "simulated"};
+    if (listedLab != labs.end())
+        m_labs.open(listedLab->id, overrides);
     else
-        m_labs.openFolder(QString::fromStdString(*folder), how);
+        m_labs.openFolder(QString::fromStdString(*folder), overrides);
 }
 
 void RunFiles::choose()
 {
     chooseFile(m_pages.window(),
         {.title = tr("Open a recording"),
-            .kinds = tr("Recordings (*.halab);;All files (*)"),
-            .place = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation)},
+            .filters = tr("Recordings (*.halab);;All files (*)"),
+            .initialPath = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation)},
         [this](const QString& path) { open(path); });
 }
 
 void RunFiles::save()
 {
     if (m_pages.isInLab())
-        m_controller.recording(this, [this](const QByteArray& file) {
+        m_controller.fetchRecording(this, [this](const QByteArray& file) {
             if (!file.isEmpty())
-                saveRecording(file, titleOf(m_controller), m_pages.window());
+                saveRecording(file, runningLabTitle(m_controller), m_pages.window());
         });
 }
 
@@ -140,11 +142,11 @@ void RunFiles::report()
         if (file.open(QIODevice::ReadOnly))
             saveReport(file.readAll(), QFileInfo(m_page->path()).completeBaseName(), m_pages.window());
         else
-            tell(m_pages.window(), shownText(file.errorString()));
+            showMessageBox(m_pages.window(), sanitizeText(file.errorString()));
     } else if (m_pages.isInLab()) {
-        m_controller.recording(this, [this](const QByteArray& file) {
+        m_controller.fetchRecording(this, [this](const QByteArray& file) {
             if (!file.isEmpty())
-                saveReport(file, titleOf(m_controller), m_pages.window());
+                saveReport(file, runningLabTitle(m_controller), m_pages.window());
         });
     }
 }

@@ -31,10 +31,10 @@ public:
 
 Q_SIGNALS:
     /// Asks to continue a link's run as a live lab, from time `at` after its start.
-    void linkGoesOn(halab::Duration at);
+    void continueLinkRequested(halab::Duration at);
 
 private:
-    void goOn(Time moment);
+    void continueRecordingFrom(Time moment);
     bool isShown() const;
 
     LabController& m_controller;

@@ -44,7 +44,7 @@ int runWindow(const Arguments& arguments)
                     .value(QStringLiteral("theme"), QStringLiteral("system"))
                     .toString()
                     .toStdString();
-    std::string classPlace;
+    std::string classAddress;
     double speed = 1;
     std::string language = "system";
     Flags flags("halab", "HA Lab: learn how Prometheus and Alertmanager stay available.");
@@ -53,15 +53,15 @@ int runWindow(const Arguments& arguments)
     flags.string("timing", timing, "Timing of the lab: workshop or classroom.");
     flags.number("speed", speed, lab::speedMin, lab::speedMax, "Speed of lab time, 0.1 to 50.");
     flags.choice("theme", theme, {"system", "light", "dark", "projector"}, "Colours of the window.");
-    flags.string("class", classPlace, "Join the class at this address or with this code.");
-    OpeningFlags opening;
-    opening.bindTo(flags);
+    flags.string("class", classAddress, "Join the class at this address or with this code.");
+    LabAccessFlags opening;
+    opening.registerFlags(flags);
     flags.arguments("LAB", labs,
         "The lab to open: its name, such as silence-sync, or its folder. You can also give your own files (a "
         "compose.yaml, an "
         "alertmanager.yml, a folder with configurations). Then their cluster starts. Or a link from Copy a link, or "
         "its file.");
-    offerLabs(flags, labs);
+    addLabCompletions(flags, labs);
     if (const auto parsed = flags.parse(arguments); !parsed) {
         terminal::error("halab", parsed.error().toString() + ", try --help");
         return 2;
@@ -70,8 +70,8 @@ int runWindow(const Arguments& arguments)
         terminal::page(flags.help());
         return terminal::finish(0);
     }
-    const auto isThere = [](const std::string& path) { return QFileInfo::exists(QString::fromStdString(path)); };
-    if (labs.size() > 1 && !std::ranges::all_of(labs, isThere)) {
+    const auto pathExists = [](const std::string& path) { return QFileInfo::exists(QString::fromStdString(path)); };
+    if (labs.size() > 1 && !std::ranges::all_of(labs, pathExists)) {
         terminal::error("halab", "only one lab can be opened at a time");
         return 2;
     }
@@ -89,12 +89,14 @@ int runWindow(const Arguments& arguments)
     QApplication::setApplicationVersion(QStringLiteral(HALAB_VERSION));
     QGuiApplication::setDesktopFileName(QStringLiteral("io.github.halab.HALab"));
     auto addressBar = makeAddressBar();
-    const auto asked = addressBar ? readAddress(addressBar->current().query, languageChoices()) : AskedAddress();
-    if (!asked.theme.isEmpty())
-        theme = asked.theme.toStdString();
-    if (classPlace.empty())
-        classPlace = asked.classPlace.toStdString();
-    speak(languageFor(asked.language.isEmpty() ? QString::fromStdString(language) : asked.language));
+    const auto urlParameters =
+        addressBar ? parseUrlParameters(addressBar->current().query, languageChoices()) : UrlParameters();
+    if (!urlParameters.theme.isEmpty())
+        theme = urlParameters.theme.toStdString();
+    if (classAddress.empty())
+        classAddress = urlParameters.classAddress.toStdString();
+    applyLanguage(
+        resolveLanguage(urlParameters.language.isEmpty() ? QString::fromStdString(language) : urlParameters.language));
     QIcon icon;
     for (const int size : {16, 32, 48, 128, 256})
         icon.addFile(QStringLiteral(":/icons/%1.png").arg(size));
@@ -103,30 +105,30 @@ int runWindow(const Arguments& arguments)
             : theme == "light"              ? Theme::Mode::Light
             : theme == "projector"          ? Theme::Mode::Projector
                                             : Theme::Mode::System);
-    applyKeptAccessibility();
+    applySavedAccessibility();
     Theme::instance().setTextScale(QSettings().value(QStringLiteral("textSize"), 100).toDouble() / 100);
     quitOnSignals();
-    auto shown = std::make_unique<MainWindow>(QString::fromStdString(labsFolder()));
-    auto& window = *shown;
+    auto ownedWindow = std::make_unique<MainWindow>(QString::fromStdString(labsFolder()));
+    auto& window = *ownedWindow;
     lab::SessionOptions options;
-    if (!asked.speed.isEmpty())
-        options.speed = asked.speed.toDouble();
+    if (!urlParameters.speed.isEmpty())
+        options.speed = urlParameters.speed.toDouble();
     opening.applyTo(options);
-    window.labs().setOptions(options);
+    window.labOpener().setOptions(options);
     showPackedCourse(window, packedCourse());
-    placeWindow(window);
-    showAtFirst(window);
-    if (const auto link = labs.size() == 1 ? linkNamedBy(labs.front()) : std::nullopt) {
+    restoreWindowGeometry(window);
+    showMainWindow(window);
+    if (const auto link = labs.size() == 1 ? linkFromArgument(labs.front()) : std::nullopt) {
         window.links().open(QString::fromStdString(*link));
     } else if (!labs.empty()) {
         const auto lab = QString::fromStdString(labs.front());
         const auto folder = findLab(labs.front());
-        if (labs.size() > 1 || (!folder && isThere(labs.front()))) {
+        if (labs.size() > 1 || (!folder && pathExists(labs.front()))) {
             QStringList paths;
             for (const auto& path : labs)
                 paths << QFileInfo(QString::fromStdString(path)).absoluteFilePath();
-            window.files().open(paths);
-        } else if (folder && !isProgramsOwn(*folder))
+            window.fileOpener().open(paths);
+        } else if (folder && !isBuiltInLab(*folder))
             window.openFolder(QString::fromStdString(*folder), QString::fromStdString(timing), speed);
         else
             window.openLab(folder ? QFileInfo(QString::fromStdString(*folder)).fileName() : lab,
@@ -135,11 +137,11 @@ int runWindow(const Arguments& arguments)
     if (addressBar) {
         const auto* navigation = new Navigation(
             window, std::move(addressBar), [&window](const QString& link) { window.links().open(link); });
-        askBeforeLeaving([navigation] { return navigation->isAtStake(); });
+        askBeforeLeaving([navigation] { return navigation->shouldConfirmLeave(); });
     }
-    if (!classPlace.empty())
-        window.teaching().joinClass(QString::fromStdString(classPlace));
-    return runWith(std::move(application), std::move(shown));
+    if (!classAddress.empty())
+        window.teaching().joinClass(QString::fromStdString(classAddress));
+    return runApplication(std::move(application), std::move(ownedWindow));
 }
 
 } // namespace halab::app

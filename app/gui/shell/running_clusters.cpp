@@ -23,15 +23,16 @@ WatchPage* RunningClusters::page()
 {
     if (m_page)
         return m_page;
-    m_page = m_pages.addFront<WatchPage>();
-    m_pages.setWaiting(m_page);
-    connect(m_page, &WatchPage::backWanted, m_page, &WatchPage::leave);
-    connect(m_page, &WatchPage::storyWanted, &m_explainer, &Explainer::openLogs);
-    connect(m_page, &WatchPage::twinMade, &m_labs, [this](const QString& folder) { m_labs.openFolder(folder, {}); });
-    connect(m_page, &WatchPage::drillWanted, &m_drill, &LabDrill::showCopy);
+    m_page = m_pages.addOverlay<WatchPage>();
+    m_pages.setStackable(m_page);
+    connect(m_page, &WatchPage::backRequested, m_page, &WatchPage::stopWatching);
+    connect(m_page, &WatchPage::storyRequested, &m_explainer, &Explainer::openLogs);
+    connect(
+        m_page, &WatchPage::clusterCopied, &m_labs, [this](const QString& folder) { m_labs.openFolder(folder, {}); });
+    connect(m_page, &WatchPage::drillRequested, &m_drill, &LabDrill::showCopy);
     connect(&m_pages, &WindowPages::currentChanged, m_page, [this] {
-        if (!m_pages.isFront()) // another lab was opened, so stop watching
-            m_page->leave();
+        if (!m_pages.isOverlayShown()) // another lab was opened, so stop watching
+            m_page->stopWatching();
     });
     return m_page;
 }
@@ -47,8 +48,8 @@ void RunningClusters::choose()
 void RunningClusters::open(const running::WatchOptions& options)
 {
     page()->open(options);
-    m_pages.showFront(m_page);
-    m_page->panes()->focusPicture();
+    m_pages.showOverlay(m_page);
+    m_page->panes()->focusCanvas();
 }
 
 } // namespace halab::app

@@ -6,23 +6,23 @@
 namespace halab::app {
 
 StorageStrip::StorageStrip(QWidget* parent)
-    : Strip(QStringLiteral("storageTrouble"), parent)
+    : NoticeStrip(QStringLiteral("storageTrouble"), parent)
 {
     connect(addButton(QStringLiteral("saveProgress"), tr("Save progress…")), &QPushButton::clicked, this,
-        &StorageStrip::saveWanted);
+        &StorageStrip::saveProgressRequested);
     connect(addButton(QStringLiteral("storageDismiss"), tr("Dismiss")), &QPushButton::clicked, this, &QWidget::hide);
-    watchStorage([strip = QPointer(this)](StorageTrouble trouble) {
+    setStorageErrorHandler([strip = QPointer(this)](BrowserStorageError error) {
         if (strip)
-            strip->tell(trouble);
+            strip->showWarning(error);
     });
 }
 
-void StorageStrip::tell(StorageTrouble trouble)
+void StorageStrip::showWarning(BrowserStorageError error)
 {
-    const auto what = trouble == StorageTrouble::Denied
+    const auto message = error == BrowserStorageError::Denied
         ? tr("This browser blocks HA Lab's storage. Your work can be lost when you close or reload this tab.")
         : tr("This browser could not store your last change. Its storage may be full.");
-    showText(what + u' ' + tr("To keep your points, choose File, Save progress."), QStringLiteral("pending"));
+    showText(message + u' ' + tr("To keep your points, choose File, Save progress."), QStringLiteral("pending"));
     announce();
 }
 

@@ -6,16 +6,16 @@
 namespace halab::app {
 
 /// A warning bar at the top of the window, shown after the browser has failed to store data. It never takes the focus.
-class StorageStrip : public Strip {
+class StorageStrip : public NoticeStrip {
     Q_OBJECT
 
 public:
     explicit StorageStrip(QWidget* parent);
 
-    void tell(StorageTrouble trouble);
+    void showWarning(BrowserStorageError error);
 
 Q_SIGNALS:
-    void saveWanted();
+    void saveProgressRequested();
 };
 
 } // namespace halab::app

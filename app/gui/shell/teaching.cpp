@@ -46,22 +46,22 @@ namespace halab::app {
 namespace {
 
 /// Counts how many students gave each answer to one question of a lab.
-QMap<QString, int> votesOf(const classroom::Roster& roster, const QString& lab, const QString& question)
+QMap<QString, int> countVotes(const classroom::Roster& roster, const QString& lab, const QString& question)
 {
     QMap<QString, int> votes;
     for (const auto& [number, seat] : roster.seats())
-        if (const auto* given = seat.answerTo(lab.toStdString(), question.toStdString()))
-            ++votes[shownLine(given->value)];
+        if (const auto* answer = seat.answerTo(lab.toStdString(), question.toStdString()))
+            ++votes[sanitizeLine(answer->value)];
     return votes;
 }
 
 // Returns the settings key for data needed to resume an interrupted class that is not in its backup: the address, and
 // the folders of unlisted labs.
-QString keptOfClass(const char* what) { return QStringLiteral("teaching/") + QLatin1String(what); }
+QString classSettingsKey(const char* name) { return QStringLiteral("teaching/") + QLatin1String(name); }
 
 LabInfo labInFolder(const LabList& list, const QString& folder)
 {
-    auto lab = list.inFolder(folder).value_or(readLab(folder));
+    auto lab = list.findByFolder(folder).value_or(readLabInfo(folder));
     lab.id = taskNameOf(lab);
     return lab;
 }
@@ -73,57 +73,59 @@ Teaching::Teaching(LabController& controller, WindowPages& pages, LabOpener& lab
     , m_controller(controller)
     , m_pages(pages)
     , m_labs(labs)
-    , m_seat(new ClassSeat(controller, labs.list(), this))
+    , m_studentSession(new StudentSession(controller, labs.list(), this))
     , m_day(new CourseDay(*this, pages))
 {
-    connect(m_seat, &ClassSeat::taskWanted, this, &Teaching::openTask);
-    connect(m_seat, &ClassSeat::ended, this,
-        [this](const QString& why) { tell(m_pages.window(), tr("You are no longer in the class: %1").arg(why)); });
-    connect(m_seat, &ClassSeat::replacing, this, [this] {
-        if (!can(Ability::Sockets))
+    connect(m_studentSession, &StudentSession::openTaskRequested, this, &Teaching::openTask);
+    connect(m_studentSession, &StudentSession::ended, this, [this](const QString& reason) {
+        showMessageBox(m_pages.window(), tr("You are no longer in the class: %1").arg(reason));
+    });
+    connect(m_studentSession, &StudentSession::aboutToReplaceLab, this, [this] {
+        if (!hasCapability(Capability::Sockets))
             return;
-        while (m_pages.isFront()) // otherwise "Start over" would run files that the student has not consented to
+        while (m_pages.isOverlayShown()) // otherwise "Start over" would run files that the student has not consented to
             m_pages.goBack();
-        m_pages.lab()->cluster()->letGo();
+        m_pages.lab()->cluster()->confirmDiscard();
         m_labs.goHome();
     });
-    connect(&labs.list(), &LabList::changed, this, &Teaching::lookAtLabs);
+    connect(&labs.list(), &LabList::changed, this, &Teaching::refreshLabs);
     // the teacher may be returning from an editor
-    connect(qGuiApp, &QGuiApplication::applicationStateChanged, this, &Teaching::lookAtLabs);
+    connect(qGuiApp, &QGuiApplication::applicationStateChanged, this, &Teaching::refreshLabs);
 }
 
 QList<QWidget*> Teaching::makeStrips(QWidget* parent)
 {
-    auto* seat = new ClassStrip(*m_seat, parent);
-    connect(seat, &ClassStrip::nameWanted, this, [this] { joinClass(); });
-    connect(seat, &ClassStrip::seatWanted, this, [this] { askForSeat(m_seat->kept().place, {}); });
-    m_strip = new DeskStrip(parent);
-    connect(m_strip, &DeskStrip::classWanted, this,
-        [this] { m_desk && m_desk->isOpen() ? showClass() : askForAddress(ClassCopy::interrupted()); });
-    connect(m_strip, &DeskStrip::discardWanted, this, [this] {
-        ask(m_pages.window(), tr("Discard the interrupted class?"), tr("This deletes its seats and results."),
-            tr("Discard the class"), [this] {
-                if (ClassCopy::interrupted()) // otherwise another window has resumed it
-                    ClassCopy::remove();
-                showStrip();
+    auto* studentStrip = new ClassStrip(*m_studentSession, parent);
+    connect(studentStrip, &ClassStrip::renameRequested, this, [this] { joinClass(); });
+    connect(studentStrip, &ClassStrip::newSeatRequested, this,
+        [this] { showJoinDialog(m_studentSession->savedSeat().address, {}); });
+    m_teacherStrip = new TeacherStrip(parent);
+    connect(m_teacherStrip, &TeacherStrip::showClassRequested, this,
+        [this] { m_classHost && m_classHost->isOpen() ? showClass() : askForAddress(ClassBackup::loadInterrupted()); });
+    connect(m_teacherStrip, &TeacherStrip::discardRequested, this, [this] {
+        askConfirmation(m_pages.window(), tr("Discard the interrupted class?"),
+            tr("This deletes its seats and results."), tr("Discard the class"), [this] {
+                if (ClassBackup::loadInterrupted()) // otherwise another window has resumed it
+                    ClassBackup::remove();
+                updateTeacherStrip();
             });
     });
-    connect(&m_pages, &WindowPages::currentChanged, m_strip, [this] { showStrip(); });
-    showStrip();
-    return {seat, m_strip};
+    connect(&m_pages, &WindowPages::currentChanged, m_teacherStrip, [this] { updateTeacherStrip(); });
+    updateTeacherStrip();
+    return {studentStrip, m_teacherStrip};
 }
 
-void Teaching::showStrip()
+void Teaching::updateTeacherStrip()
 {
-    const bool isOpen = m_desk && m_desk->isOpen();
-    if (!m_strip)
+    const bool isOpen = m_classHost && m_classHost->isOpen();
+    if (!m_teacherStrip)
         return;
     if (isOpen && m_pages.currentWidget() != m_page)
-        return m_strip->showOpen(m_page->status());
-    const bool isAtHome = m_pages.currentWidget() == m_pages.home() && can(Ability::Sockets);
-    if (const auto before = isAtHome ? ClassCopy::interrupted() : std::nullopt)
-        return m_strip->showInterrupted(*before);
-    m_strip->hide();
+        return m_teacherStrip->showOpen(m_page->status());
+    const bool isAtHome = m_pages.currentWidget() == m_pages.home() && hasCapability(Capability::Sockets);
+    if (const auto interrupted = isAtHome ? ClassBackup::loadInterrupted() : std::nullopt)
+        return m_teacherStrip->showInterrupted(*interrupted);
+    m_teacherStrip->hide();
 }
 
 Teaching::~Teaching() { endPresentation(); }
@@ -135,20 +137,20 @@ void Teaching::present()
     if (m_page && m_pages.currentWidget() == m_page)
         return m_page->toggleWall();
     if (!m_pages.isInLab() || !m_controller.isOpen())
-        return tell(m_pages.window(), tr("First open the exercise that you want to present."));
-    m_stage = new Stage(m_controller, *m_pages.window());
+        return showMessageBox(m_pages.window(), tr("First open the exercise that you want to present."));
+    m_stage = new PresentationWindows(m_controller, *m_pages.window());
     m_stage->projector().setHistory(&m_pages.lab()->rewind()->stateHistory());
-    m_stage->presenter().setVotes([this](const QString& /*id*/, const QString& question) {
-        if (!m_desk || !m_desk->isOpen())
+    m_stage->presenter().setVoteProvider([this](const QString& /*id*/, const QString& question) {
+        if (!m_classHost || !m_classHost->isOpen())
             return QMap<QString, int>();
         const auto lab = labInFolder(m_labs.list(), QString::fromStdString(m_controller.options().labFolder));
-        return votesOf(m_desk->roster(), lab.id, question);
+        return countVotes(m_classHost->roster(), lab.id, question);
     });
-    m_pages.lab()->notePresented();
-    connect(&m_controller, &LabController::snapshotChanged, m_stage, [this] { m_pages.lab()->notePresented(); });
-    connect(m_stage, &Stage::stepWanted, m_pages.lab(), &LabPage::startAt);
-    connect(m_stage, &Stage::themeWanted, this, toggleTheme);
-    connect(m_stage, &Stage::ended, this, [this] {
+    m_pages.lab()->markPresented();
+    connect(&m_controller, &LabController::snapshotChanged, m_stage, [this] { m_pages.lab()->markPresented(); });
+    connect(m_stage, &PresentationWindows::stepRequested, m_pages.lab(), &LabPage::startAt);
+    connect(m_stage, &PresentationWindows::themeToggleRequested, this, toggleTheme);
+    connect(m_stage, &PresentationWindows::ended, this, [this] {
         std::exchange(m_stage, nullptr)->deleteLater();
         m_pages.window()->activateWindow();
     });
@@ -164,16 +166,17 @@ void Teaching::endPresentation()
 
 void Teaching::openClass()
 {
-    if (m_desk && m_desk->isOpen())
+    if (m_classHost && m_classHost->isOpen())
         return showClass();
-    const auto before = ClassCopy::interrupted();
-    if (!before)
+    const auto interrupted = ClassBackup::loadInterrupted();
+    if (!interrupted)
         return askForAddress({});
-    const auto at = QDateTime::fromMSecsSinceEpoch(unixMilliseconds(before->at)).toString(QStringLiteral("HH:mm"));
-    askWhich(m_pages.window(), tr("Continue the class of %1?").arg(at),
+    const auto at =
+        QDateTime::fromMSecsSinceEpoch(unixMilliseconds(interrupted->savedAt)).toString(QStringLiteral("HH:mm"));
+    askToChoose(m_pages.window(), tr("Continue the class of %1?").arg(at),
         tr("HA Lab ended while this class was open. Its seats, points and results are still there. Students: %1")
-            .arg(before->seats.size()),
-        {{QStringLiteral("yes"), tr("Continue the class"), [this, before] { askForAddress(before); }},
+            .arg(interrupted->seats.size()),
+        {{QStringLiteral("yes"), tr("Continue the class"), [this, interrupted] { askForAddress(interrupted); }},
             {QStringLiteral("newClass"), tr("Open a new class"), [this] { askForAddress({}); }}},
         tr("Cancel"));
 }
@@ -186,134 +189,140 @@ LabInfo Teaching::firstExercise() const
     for (const auto& item : plan.items().mid(plan.next()))
         if (const auto lab = std::ranges::find(m_labs.labs(), item.lab, &LabInfo::id); lab != m_labs.labs().end())
             return *lab;
-    return m_labs.next().value_or(m_labs.labs().value(0));
+    return m_labs.nextExercise().value_or(m_labs.labs().value(0));
 }
 
 QList<LabInfo> Teaching::exercises() const
 {
-    auto all = m_labs.labs();
-    auto folders = QSettings().value(keptOfClass("folders")).toStringList();
+    auto labs = m_labs.labs();
+    auto folders = QSettings().value(classSettingsKey("folders")).toStringList();
     if (m_labs.isLabOpen() && !m_pages.lab()->cluster()->isCluster())
         folders.prepend(QString::fromStdString(m_controller.options().labFolder));
     for (const auto& folder : std::as_const(folders))
-        if (const auto lab = labInFolder(m_labs.list(), folder); std::ranges::count(all, lab.id, &LabInfo::id) == 0)
-            all << lab;
-    return all;
+        if (const auto lab = labInFolder(m_labs.list(), folder); std::ranges::count(labs, lab.id, &LabInfo::id) == 0)
+            labs << lab;
+    return labs;
 }
 
 /// Built-in labs are bundled too, for students whose HA Lab lacks them.
-void Teaching::prepare(const LabInfo& lab, const QString& timing, const Ready& then)
+void Teaching::prepareTask(const LabInfo& lab, const QString& timing, const TaskReadyCallback& then)
 {
     if (!lab.error.isEmpty())
-        return tell(m_pages.window(), tr("“%1” cannot be opened.").arg(lab.title) + QStringLiteral("\n\n") + lab.error);
-    const classroom::Task task{.lab = taskNameOf(lab).toStdString(),
+        return showMessageBox(
+            m_pages.window(), tr("“%1” cannot be opened.").arg(lab.title) + QStringLiteral("\n\n") + lab.error);
+    const classroom::ClassTask task{.lab = taskNameOf(lab).toStdString(),
         .timing = (lab.timings.contains(timing) ? timing : lab.timings.value(0)).toStdString(),
-        .isOwn = !lab.isOfCourse()};
-    const auto go = [this, lab, task, then](const std::string& parcel) {
-        auto folders = QSettings().value(keptOfClass("folders")).toStringList();
-        if (lab.origin == LabInfo::Origin::Elsewhere && !folders.contains(lab.folder))
-            QSettings().setValue(keptOfClass("folders"), folders << lab.folder);
-        then(task, parcel);
-        lookAtLabs();
+        .isTeachersOwnLab = !lab.isInCourse()};
+    const auto proceed = [this, lab, task, then](const std::string& bundle) {
+        auto folders = QSettings().value(classSettingsKey("folders")).toStringList();
+        if (lab.origin == LabInfo::Origin::Unlisted && !folders.contains(lab.folder))
+            QSettings().setValue(classSettingsKey("folders"), folders << lab.folder);
+        then(task, bundle);
+        refreshLabs();
     };
-    const auto parcel = parcelOf(lab.folder);
-    if (parcel.objection.isEmpty() || !task.isOwn)
-        return go(parcel.objection.isEmpty() ? parcel.bytes : std::string());
-    QList<Way> ways{{QStringLiteral("withoutSending"), tr("Open without sending"), [go] { go({}); }}};
-    if (!parcel.bytes.empty())
-        ways.append({QStringLiteral("sendAnyway"), tr("Send it anyway"), [go, parcel] { go(parcel.bytes); }});
-    askWhich(m_pages.window(),
-        (parcel.bytes.empty() ? tr("“%1” cannot be sent to the students") : tr("Send “%1” to the students?"))
+    const auto bundle = packLabForClass(lab.folder);
+    if (bundle.problem.isEmpty() || !task.isTeachersOwnLab)
+        return proceed(bundle.problem.isEmpty() ? bundle.bytes : std::string());
+    QList<DialogChoice> choices{
+        {QStringLiteral("withoutSending"), tr("Open without sending"), [proceed] { proceed({}); }}};
+    if (!bundle.bytes.empty())
+        choices.append(
+            {QStringLiteral("sendAnyway"), tr("Send it anyway"), [proceed, bundle] { proceed(bundle.bytes); }});
+    askToChoose(m_pages.window(),
+        (bundle.bytes.empty() ? tr("“%1” cannot be sent to the students") : tr("Send “%1” to the students?"))
             .arg(lab.title),
-        parcel.objection + QStringLiteral("\n\n") +
+        bundle.problem + QStringLiteral("\n\n") +
             tr("If it is not sent, only students who have its folder can open it."),
-        ways, tr("Cancel"));
+        choices, tr("Cancel"));
 }
 
-void Teaching::askForAddress(const std::optional<classroom::KeptClass>& before)
+void Teaching::askForAddress(const std::optional<classroom::SavedClass>& interrupted)
 {
-    if (!ClassCopy::interrupted())
-        QSettings().remove(keptOfClass(""));
+    if (!ClassBackup::loadInterrupted())
+        QSettings().remove(classSettingsKey(""));
     const bool isExercise = m_pages.isInLab() && !m_pages.lab()->cluster()->isCluster();
     auto lab = firstExercise();
     auto timing = isExercise ? QString::fromStdString(m_controller.options().timing) : m_pages.home()->timing();
     const auto labs = exercises();
-    if (const auto known =
-            before ? std::ranges::find(labs, QString::fromStdString(before->task.lab), &LabInfo::id) : labs.end();
+    if (const auto known = interrupted
+            ? std::ranges::find(labs, QString::fromStdString(interrupted->task.lab), &LabInfo::id)
+            : labs.end();
         known != labs.end() && known->isExercise()) {
         lab = *known;
-        timing = QString::fromStdString(before->task.timing);
+        timing = QString::fromStdString(interrupted->task.timing);
     }
-    prepare(lab, timing, [this, lab, before](const classroom::Task& task, const std::string& parcel) {
-        auto* question = new OpenClassDialog(lab.title, addressesForOthers(), m_pages.window());
-        question->setAttribute(Qt::WA_DeleteOnClose);
-        const auto ip = IpAddress::parse(QSettings().value(keptOfClass("address")).toString().toStdString());
-        if (before && ip)
-            question->propose({*ip, static_cast<std::uint16_t>(QSettings().value(keptOfClass("port")).toUInt())});
-        connect(question, &OpenClassDialog::openWanted, this, [=, this] {
-            if (!m_desk)
+    prepareTask(lab, timing, [this, lab, interrupted](const classroom::ClassTask& task, const std::string& bundle) {
+        auto* dialog = new OpenClassDialog(lab.title, externallyReachableAddresses(), m_pages.window());
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        const auto ip = IpAddress::parse(QSettings().value(classSettingsKey("address")).toString().toStdString());
+        if (interrupted && ip)
+            dialog->preselect({*ip, static_cast<std::uint16_t>(QSettings().value(classSettingsKey("port")).toUInt())});
+        connect(dialog, &OpenClassDialog::openRequested, this, [=, this] {
+            if (!m_classHost)
                 makePage();
-            m_desk->setCourse(exercises());
-            if (const auto opened = m_desk->open(question->address(), task, lab.folder.toStdString(), parcel); !opened)
-                return question->showFault(shownText(opened.error().message));
-            QSettings().setValue(keptOfClass("address"), QString::fromStdString(m_desk->address().ip.toString()));
-            QSettings().setValue(keptOfClass("port"), int(m_desk->address().port));
-            if (before)
-                m_desk->goOnWith(*before);
-            question->accept();
+            m_classHost->setCourse(exercises());
+            if (const auto opened = m_classHost->open(dialog->address(), task, lab.folder.toStdString(), bundle);
+                !opened)
+                return dialog->showError(sanitizeText(opened.error().message));
+            QSettings().setValue(
+                classSettingsKey("address"), QString::fromStdString(m_classHost->address().ip.toString()));
+            QSettings().setValue(classSettingsKey("port"), int(m_classHost->address().port));
+            if (interrupted)
+                m_classHost->restore(*interrupted);
+            dialog->accept();
             showClass();
         });
-        question->open();
+        dialog->open();
     });
 }
 
 void Teaching::makePage()
 {
-    m_desk = new ClassDesk(this);
-    m_page = m_pages.addFront<ClassPage>(*m_desk);
-    connect(m_page, &ClassPage::exerciseWanted, this, &Teaching::chooseExercise);
-    connect(m_page, &ClassPage::sendingWanted, this, &Teaching::sendAgain);
-    connect(m_page, &ClassPage::nextWanted, m_day, &CourseDay::beginNext);
-    connect(m_page, &ClassPage::planWanted, m_day, &CourseDay::plan);
-    connect(m_page, &ClassPage::papersWanted, m_day, &CourseDay::savePapers);
-    connect(m_page, &ClassPage::closeWanted, this, [this] { closeClass([this] { m_pages.goBack(); }); });
-    connect(m_desk, &ClassDesk::changed, this, [this] {
+    m_classHost = new ClassHost(this);
+    m_page = m_pages.addOverlay<ClassPage>(*m_classHost);
+    connect(m_page, &ClassPage::changeExerciseRequested, this, &Teaching::chooseExercise);
+    connect(m_page, &ClassPage::resendRequested, this, &Teaching::resendExercise);
+    connect(m_page, &ClassPage::nextPlanItemRequested, m_day, &CourseDay::startNextPlanItem);
+    connect(m_page, &ClassPage::editPlanRequested, m_day, &CourseDay::editPlan);
+    connect(m_page, &ClassPage::saveDocumentsRequested, m_day, &CourseDay::saveClassDocuments);
+    connect(m_page, &ClassPage::closeRequested, this, [this] { closeClass([this] { m_pages.goBack(); }); });
+    connect(m_classHost, &ClassHost::changed, this, [this] {
         if (m_stage)
             m_stage->notes().setStatus(m_page->status());
-        showStrip();
+        updateTeacherStrip();
     });
 }
 
 void Teaching::showClass()
 {
     if (m_pages.currentWidget() != m_page)
-        m_pages.showFront(m_page);
-    lookAtLabs();
+        m_pages.showOverlay(m_page);
+    refreshLabs();
     m_page->focusFirst();
 }
 
-void Teaching::lookAtLabs()
+void Teaching::refreshLabs()
 {
-    if (!m_desk || !m_desk->isOpen())
+    if (!m_classHost || !m_classHost->isOpen())
         return;
-    m_desk->setCourse(exercises());
-    m_desk->lookAtLab();
+    m_classHost->setCourse(exercises());
+    m_classHost->checkLabChanged();
 }
 
 void Teaching::beginExercise(const LabInfo& lab)
 {
-    prepare(lab, QString::fromStdString(m_desk->roster().task().timing),
-        [this, lab](const classroom::Task& task, const std::string& parcel) {
-            if (m_desk->isOpen())
-                m_desk->goOn(task, lab.folder.toStdString(), parcel);
+    prepareTask(lab, QString::fromStdString(m_classHost->roster().task().timing),
+        [this, lab](const classroom::ClassTask& task, const std::string& bundle) {
+            if (m_classHost->isOpen())
+                m_classHost->switchExercise(task, lab.folder.toStdString(), bundle);
         });
 }
 
-void Teaching::sendAgain()
+void Teaching::resendExercise()
 {
     m_labs.list().refresh();
-    const auto lab = labInFolder(m_labs.list(), m_desk->lesson().folder);
-    ask(m_pages.window(), tr("Send “%1” again?").arg(lab.title),
+    const auto lab = labInFolder(m_labs.list(), m_classHost->lesson().folder);
+    askConfirmation(m_pages.window(), tr("Send “%1” again?").arg(lab.title),
         tr("The exercise starts again in every student's window. The results so far are kept."), tr("Send it again"),
         [this, lab] { beginExercise(lab); });
 }
@@ -323,61 +332,62 @@ void Teaching::chooseExercise()
     auto* menu = new QMenu(m_pages.window());
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setObjectName(QStringLiteral("classExercises"));
-    const auto now = QString::fromStdString(m_desk->roster().task().lab);
+    const auto currentLabId = QString::fromStdString(m_classHost->roster().task().lab);
     for (const auto& lab : exercises()) {
         if (!lab.isExercise())
             continue;
-        auto* entry = menu->addAction(shownName(lab.title), this, [this, lab] {
-            ask(m_pages.window(), tr("Open “%1” for the whole class?").arg(lab.title),
+        auto* entry = menu->addAction(sanitizeLabel(lab.title), this, [this, lab] {
+            askConfirmation(m_pages.window(), tr("Open “%1” for the whole class?").arg(lab.title),
                 tr("This exercise replaces the current one in every student's window. The results so far are kept."),
                 tr("Open exercise"), [this, lab] { beginExercise(lab); });
         });
         entry->setCheckable(true);
-        entry->setChecked(lab.id == now);
+        entry->setChecked(lab.id == currentLabId);
     }
     const auto* button = m_page->findChild<QWidget*>(QStringLiteral("nextExercise"));
     menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
 }
 
-bool Teaching::isUnsaved() const { return m_desk && m_desk->isUnsaved(); }
+bool Teaching::hasUnsavedResults() const { return m_classHost && m_classHost->hasUnsavedResults(); }
 
 void Teaching::closeClass(const std::function<void()>& then)
 {
     const auto close = [this, then] {
-        m_desk->close();
+        m_classHost->close();
         then();
     };
-    if (!isUnsaved())
+    if (!hasUnsavedResults())
         return close();
-    ask(m_pages.window(), tr("Close the class?"),
+    askConfirmation(m_pages.window(), tr("Close the class?"),
         tr("This deletes all results that you have not saved. To keep them, click “Save…” first."), tr("Close class"),
         close);
 }
 
-void Teaching::joinClass(const QString& place)
+void Teaching::joinClass(const QString& address)
 {
-    const auto kept = m_seat->kept();
-    const auto where = classroom::placeOf(place.toStdString());
-    const bool isKnown = where && where->toString() == kept.place.toStdString() && !m_seat->isIn();
-    if (isKnown && kept.isOfTab())
-        m_seat->rejoin(true);
-    else if (!isKnown || !kept.isFresh(QDateTime::currentDateTime()))
-        askForSeat(place.isEmpty() ? kept.place : place, kept.name);
+    const auto savedSeat = m_studentSession->savedSeat();
+    const auto endpoint = classroom::parseClassAddress(address.toStdString());
+    const bool isKnown =
+        endpoint && endpoint->toString() == savedSeat.address.toStdString() && !m_studentSession->isInClass();
+    if (isKnown && savedSeat.isBoundToTab())
+        m_studentSession->rejoin(true);
+    else if (!isKnown || !savedSeat.canRejoin(QDateTime::currentDateTime()))
+        showJoinDialog(address.isEmpty() ? savedSeat.address : address, savedSeat.name);
 }
 
-void Teaching::askForSeat(const QString& place, const QString& name)
+void Teaching::showJoinDialog(const QString& address, const QString& name)
 {
-    auto* question = new JoinDialog(place, name, m_pages.window());
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    connect(
-        question, &QDialog::accepted, this, [this, question] { m_seat->join(question->place(), question->name()); });
-    question->open();
+    auto* dialog = new JoinDialog(address, name, m_pages.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this,
+        [this, dialog] { m_studentSession->join(dialog->endpoint(), dialog->name()); });
+    dialog->open();
 }
 
 void Teaching::openTask(const QString& lab, const QString& timing, int step, const lab::SavedRun& run)
 {
-    for (auto* question : m_pages.window()->findChildren<OpeningDialog*>())
-        question->reject(); // it may refer to files that have since been replaced
+    for (auto* dialog : m_pages.window()->findChildren<LabConsentDialog*>())
+        dialog->reject(); // it may refer to files that have since been replaced
     const auto known = m_labs.list().find(lab);
     if (!known || !run.steps.empty())
         return m_labs.open(lab, {.timing = QString::fromStdString(run.timing), .resume = run});
@@ -388,8 +398,8 @@ void Teaching::openTask(const QString& lab, const QString& timing, int step, con
         return m_labs.open(lab, {.timing = timing}); // which reports the error
     std::vector<std::string> steps;
     steps.reserve(exercise->steps.size());
-    for (const auto& one : exercise->steps)
-        steps.push_back(one.id);
+    for (const auto& exerciseStep : exercise->steps)
+        steps.push_back(exerciseStep.id);
     m_labs.open(lab,
         {.timing = QString::fromStdString(exercise->timing), .resume = preparedRun(steps, step, exercise->timing)});
 }

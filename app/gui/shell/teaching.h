@@ -16,14 +16,14 @@
 
 namespace halab::app {
 
-class ClassDesk;
+class ClassHost;
 class ClassPage;
-class ClassSeat;
+class StudentSession;
 class CourseDay;
-class DeskStrip;
+class TeacherStrip;
 class LabController;
 class LabOpener;
-class Stage;
+class PresentationWindows;
 class WindowPages;
 struct LabInfo;
 
@@ -38,19 +38,19 @@ public:
     /// the projector view that the class sees while it works.
     void present();
     void endPresentation();
-    Stage* stage() const { return m_stage; } ///< Returns nullptr unless a presentation is running.
+    PresentationWindows* stage() const { return m_stage; } ///< Returns nullptr unless a presentation is running.
 
     /// Asks for an address and hosts a class there, with the open exercise or the next one.
     void openClass();
     /// Closes the class and calls `then`. Asks for confirmation first if results would be lost.
     void closeClass(const std::function<void()>& then);
-    bool isUnsaved() const;
+    bool hasUnsavedResults() const;
     /// Joins a class as a student. Asks for a name, and for the address if none is given. If this machine already has a
     /// seat in that class, there is no dialog: this tab's own seat is resumed, and any other is offered.
-    void joinClass(const QString& place = {});
-    ClassDesk* desk() const { return m_desk; } ///< Returns nullptr until a class has been opened.
+    void joinClass(const QString& address = {});
+    ClassHost* classHost() const { return m_classHost; } ///< Returns nullptr until a class has been opened.
     ClassPage* page() const { return m_page; }
-    ClassSeat* seat() const { return m_seat; }
+    StudentSession* studentSession() const { return m_studentSession; }
     CourseDay& day() const { return *m_day; }
     /// Starts `lab` for the whole class. Asks for confirmation first if there is a problem with sending it to the
     /// students.
@@ -61,21 +61,21 @@ public:
 private:
     void makePage();
     /// Asks for the address on which to host the class, then opens it. Resumes `interrupted` if given.
-    void askForAddress(const std::optional<classroom::KeptClass>& before);
-    void askForSeat(const QString& place, const QString& name);
+    void askForAddress(const std::optional<classroom::SavedClass>& interrupted);
+    void showJoinDialog(const QString& address, const QString& name);
     /// Returns the exercise for a new class: the open one, else the next in the plan, else the next in the course.
     LabInfo firstExercise() const;
     /// Returns the labs available to the class: the listed ones, the open one, and external ones that the class has
     /// used.
     QList<LabInfo> exercises() const;
-    using Ready = std::function<void(const classroom::Task& task, const std::string& parcel)>;
+    using TaskReadyCallback = std::function<void(const classroom::ClassTask& task, const std::string& bundle)>;
     /// Builds the class's task and the bundle of lab files for the students, and passes both to `then`.
-    void prepare(const LabInfo& lab, const QString& timing, const Ready& then);
+    void prepareTask(const LabInfo& lab, const QString& timing, const TaskReadyCallback& then);
     void showClass();
-    void showStrip();
+    void updateTeacherStrip();
     /// Updates the class's list of exercises and checks whether the current lab's files have changed.
-    void lookAtLabs();
-    void sendAgain();
+    void refreshLabs();
+    void resendExercise();
     void chooseExercise();
     /// Opens the exercise that the teacher has assigned, resuming `run` if it has steps and otherwise starting at
     /// `step`.
@@ -84,11 +84,11 @@ private:
     LabController& m_controller;
     WindowPages& m_pages;
     LabOpener& m_labs;
-    ClassSeat* m_seat;
-    Stage* m_stage = nullptr;
-    ClassDesk* m_desk = nullptr;
+    StudentSession* m_studentSession;
+    PresentationWindows* m_stage = nullptr;
+    ClassHost* m_classHost = nullptr;
     ClassPage* m_page = nullptr;
-    DeskStrip* m_strip = nullptr;
+    TeacherStrip* m_teacherStrip = nullptr;
     CourseDay* m_day;
 };
 

@@ -12,20 +12,20 @@ namespace halab::app {
 
 /// A temporary folder for a running lab, deleted with this object. Folders left by a killed process are removed at the
 /// next start.
-class TemporaryFolder {
+class TemporaryLabFolder {
 public:
-    static Result<std::shared_ptr<TemporaryFolder>> make();
+    static Result<std::shared_ptr<TemporaryLabFolder>> make();
     /// Deletes the folders whose process has ended. Those of other running instances are left alone.
     static void removeLeftovers();
 
     QString path() const { return m_folder.path(); }
 
 private:
-    TemporaryFolder();
+    TemporaryLabFolder();
 
     QTemporaryDir m_folder;
     /// Marks the folder as in use. Declared last, so that it is released before the folder is deleted.
-    QLockFile m_owner;
+    QLockFile m_lock;
 };
 
 } // namespace halab::app

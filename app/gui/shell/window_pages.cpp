@@ -16,52 +16,52 @@ WindowPages::WindowPages(LabController& controller, QWidget* window)
 {
     for (QWidget* page : std::initializer_list<QWidget*>{m_home, m_lab, m_cluster})
         addWidget(page);
-    connect(m_home, &HomePage::themeWanted, this, toggleTheme);
-    connect(m_lab, &LabPage::themeWanted, this, toggleTheme);
-    connect(m_cluster, &ClusterPage::themeWanted, this, toggleTheme);
+    connect(m_home, &HomePage::themeToggleRequested, this, toggleTheme);
+    connect(m_lab, &LabPage::themeToggleRequested, this, toggleTheme);
+    connect(m_cluster, &ClusterPage::themeToggleRequested, this, toggleTheme);
 }
 
 bool WindowPages::isInLab() const { return currentWidget() == m_lab; }
 
-void WindowPages::showPage(QWidget* page, const Location& location)
+void WindowPages::showPage(QWidget* page, const PageLocation& location)
 {
     m_location = location;
     setCurrentWidget(page);
-    Q_EMIT moved();
+    Q_EMIT navigated();
 }
 
-QList<Location> WindowPages::trail() const
+QList<PageLocation> WindowPages::trail() const
 {
-    QList<Location> trail{Location()};
-    if (m_location.page == Location::cluster)
-        trail << Location{.page = Location::clusters};
-    if (m_location != Location())
+    QList<PageLocation> trail{PageLocation()};
+    if (m_location.page == PageLocation::cluster)
+        trail << PageLocation{.page = PageLocation::clusters};
+    if (m_location != PageLocation())
         trail << m_location;
-    const auto inFront = isFront() ? m_behind.mid(1) + QList{currentWidget()} : QList<QWidget*>();
-    for (const auto* page : inFront)
-        trail << Location{.page = Location::front, .link = m_links.value(page)};
+    const auto overlays = isOverlayShown() ? m_backStack.mid(1) + QList{currentWidget()} : QList<QWidget*>();
+    for (const auto* page : overlays)
+        trail << PageLocation{.page = PageLocation::overlay, .link = m_links.value(page)};
     return trail;
 }
 
-void WindowPages::showFront(QWidget* page, const QString& link)
+void WindowPages::showOverlay(QWidget* page, const QString& link)
 {
     m_links.insert(page, link);
     if (isInLab()) {
         m_wasPaused = m_controller.isPaused();
         m_controller.setPaused(true);
     }
-    if (!isFront())
-        m_behind.clear();
-    if (currentWidget() != page && (!isFront() || m_waiting.contains(currentWidget())))
-        m_behind << currentWidget();
+    if (!isOverlayShown())
+        m_backStack.clear();
+    if (currentWidget() != page && (!isOverlayShown() || m_stackable.contains(currentWidget())))
+        m_backStack << currentWidget();
     setCurrentWidget(page);
-    Q_EMIT moved();
+    Q_EMIT navigated();
 }
 
 void WindowPages::goBack()
 {
-    setCurrentWidget(m_behind.isEmpty() ? m_home : m_behind.takeLast());
-    Q_EMIT moved();
+    setCurrentWidget(m_backStack.isEmpty() ? m_home : m_backStack.takeLast());
+    Q_EMIT navigated();
     if (currentWidget() == m_home)
         m_home->focusFirst();
     if (!isInLab())

@@ -127,7 +127,7 @@ const AlertStatus& ApiV2::refreshedStatus(const Alert& alert, std::uint64_t fing
     return m_parts.marker.setSilenced(fingerprint, m_parts.silences.mutes(alert.labels));
 }
 
-api::Answer ApiV2::getAlerts(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV2::getAlerts(const http::Request& request, const std::string&)
 {
     const api::Query query(request.query);
     auto matchers = readFilter(query);
@@ -148,7 +148,7 @@ api::Answer ApiV2::getAlerts(const http::Request& request, const std::string&)
         const auto fingerprint = alert.fingerprint();
         const auto& status = refreshedStatus(alert, fingerprint);
         if (filter.takes(alert, status))
-            writeAlert(writer, alert, fingerprint, status, receivers, m_parts.traits.tellsMutedBy ? &noIntervals : nullptr);
+            writeAlert(writer, alert, fingerprint, status, receivers, m_parts.traits.reportsMutedBy ? &noIntervals : nullptr);
     };
     return api::listAlerts(*this, m_parts.alerts, write, api::jsonAnswer);
 }
@@ -226,7 +226,7 @@ api::Checked<ApiV2::TakesReceiver> ApiV2::readReceivers(const api::Query& query)
     });
 }
 
-api::Answer ApiV2::getGroups(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV2::getGroups(const http::Request& request, const std::string&)
 {
     const api::Query query(request.query);
     auto matchers = readFilter(query);
@@ -236,10 +236,10 @@ api::Answer ApiV2::getGroups(const http::Request& request, const std::string&)
     if (!receiver)
         return receiver.error();
     const auto isShown = [receiver = *receiver](const Route& route) { return receiver(route.options().receiver); };
-    const bool tellsMutedBy = m_parts.traits.tellsMutedBy;
+    const bool tellsMutedBy = m_parts.traits.reportsMutedBy;
     const bool takesMuted = !tellsMutedBy || query.boolean("muted", true);
     const auto begin = [this, isShown, tellsMutedBy, takesMuted, filter = alertFilter(query, std::move(*matchers)),
-                           now = m_parts.host.clock().now()]() -> api::WriteItems {
+                           now = m_parts.host.clock().now()]() -> api::BatchWriter {
         const auto mutedBy = [this, now](const AggregationGroup& group) {
             const auto& options = group.route().options();
             return intervalsThatMute(m_running->config, options.muteTimeIntervals, options.activeTimeIntervals, now);
@@ -263,16 +263,16 @@ api::Answer ApiV2::getGroups(const http::Request& request, const std::string&)
             const auto enters = [&](const AggregationGroup& group) {
                 return isShown(group.route()) && (takesMuted || mutedBy(group).empty());
             };
-            if (m_running->dispatcher.walk(place, api::itemsPerTurn, enters, visit))
+            if (m_running->dispatcher.walk(place, api::itemsPerBatch, enters, visit))
                 return true;
             groups.close(writer);
             return false;
         };
     };
-    return api::listInTurns(*this, begin, api::jsonAnswer);
+    return api::listInBatches(*this, begin, api::jsonAnswer);
 }
 
-api::Answer ApiV2::postAlerts(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV2::postAlerts(const http::Request& request, const std::string&)
 {
     const auto read = [&traits = m_parts.traits](std::string_view body) { return api::readAlerts(body, traits); };
     return insert(request, read, "v2", [](const std::string& errors) {
@@ -290,7 +290,7 @@ struct ApiV2::Posting {
     std::string errors;
 };
 
-api::Answer ApiV2::insert(
+api::DeferredResponse ApiV2::insert(
     const http::Request& request, ReadAlerts read, const std::string& version, FinishInsert finish)
 {
     const auto posting = std::make_shared<Posting>();
@@ -308,7 +308,7 @@ api::Answer ApiV2::insert(
     if (request.body.size() > readAtOnce)
         return {[posting, body = request.body, read = std::move(read)] { posting->alerts = read(body); }, step};
     posting->alerts = read(request.body);
-    return api::Answer(std::move(step));
+    return api::DeferredResponse(std::move(step));
 }
 
 /// False when all are in.
@@ -317,7 +317,7 @@ bool ApiV2::insertSome(Posting& posting)
     auto& metrics = m_parts.metrics;
     const auto resolveTimeout = m_running->config.resolveTimeout();
     auto& alerts = *posting.alerts;
-    const auto end = std::min(alerts.size(), posting.next + api::itemsPerTurn);
+    const auto end = std::min(alerts.size(), posting.next + api::itemsPerBatch);
     for (; posting.next < end; ++posting.next) {
         auto alert = makeAlert(alerts[posting.next], posting.now, resolveTimeout);
         ++(alert.endsAt.instant > posting.now ? posting.firing : posting.resolved);

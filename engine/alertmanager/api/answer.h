@@ -12,46 +12,46 @@
 
 namespace halab::alertmanager::api {
 
-class Answer {
+class DeferredResponse {
 public:
     /// Does a few milliseconds of work at most. Returns the response when finished, otherwise std::nullopt.
     using Step = std::function<std::optional<http::Response>()>;
 
-    Answer(http::Response response) // NOLINT(google-explicit-constructor): most answers are just that
+    DeferredResponse(http::Response response) // NOLINT(google-explicit-constructor): most answers are just that
         : m_step([response = std::move(response)]() mutable { return std::optional(std::move(response)); })
     {
     }
-    explicit Answer(Step step)
+    explicit DeferredResponse(Step step)
         : m_step(std::move(step))
     {
     }
     /// Creates a response whose slow `backgroundWork` runs on a worker thread before the first step.
-    Answer(std::function<void()> beside, Step step)
-        : m_beside(std::move(beside))
+    DeferredResponse(std::function<void()> backgroundWork, Step step)
+        : m_backgroundWork(std::move(backgroundWork))
         , m_step(std::move(step))
     {
     }
 
     /// Moves out the work that must run before the first step. The result is empty if there is none or it was already
     /// taken.
-    std::function<void()> takeBeside() { return std::exchange(m_beside, {}); }
+    std::function<void()> takeBackgroundWork() { return std::exchange(m_backgroundWork, {}); }
 
     /// Runs the next step. Call it repeatedly until it returns the response.
-    std::optional<http::Response> proceed() { return m_step(); }
+    std::optional<http::Response> runStep() { return m_step(); }
 
     /// Returns a deferred response that applies `edit` to this one's result.
-    Answer with(std::function<void(http::Response&)> change) &&
+    DeferredResponse withEdit(std::function<void(http::Response&)> edit) &&
     {
-        return {std::move(m_beside), [step = std::move(m_step), change = std::move(change)] {
+        return {std::move(m_backgroundWork), [step = std::move(m_step), edit = std::move(edit)] {
                     auto response = step();
                     if (response)
-                        change(*response);
+                        edit(*response);
                     return response;
                 }};
     }
 
 private:
-    std::function<void()> m_beside;
+    std::function<void()> m_backgroundWork;
     Step m_step;
 };
 

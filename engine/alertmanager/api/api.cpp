@@ -99,12 +99,12 @@ const std::vector<ApiV2::Operation>& ApiV2::operations()
     return all;
 }
 
-api::Answer ApiV2::handle(const http::Request& request, std::string_view path)
+api::DeferredResponse ApiV2::handle(const http::Request& request, std::string_view path)
 {
     if (api::isPreflight(request))
         return answerPreflight(request, path);
     const bool isShared = request.headers.find("Origin") && api::isSimpleMethod(request.method);
-    return dispatch(request, path).with([isShared, &traits = m_parts.traits](http::Response& response) {
+    return dispatch(request, path).withEdit([isShared, &traits = m_parts.traits](http::Response& response) {
         response.compression = http::Compression::Never;
         if (response.body.starts_with('"')) // a complaint of ours, not the framework's
             response.body = api::htmlAsWritten(response.body);
@@ -118,16 +118,16 @@ api::Answer ApiV2::handle(const http::Request& request, std::string_view path)
 
 http::Response ApiV2::answerPreflight(const http::Request& request, std::string_view path)
 {
-    auto response = api::preflightAnswer(request, m_parts.traits);
+    auto response = api::preflightResponse(request, m_parts.traits);
     std::string parameter;
     const auto asked = std::ranges::find_if(
         operations(), [&](const Operation& operation) { return fits(operation.path, path, parameter); });
-    if (m_parts.traits.countsRequests && asked != operations().end())
+    if (m_parts.traits.hasApiResponseMetrics && asked != operations().end())
         observe(asked->label, request.method, response.status, Duration{});
     return response;
 }
 
-api::Answer ApiV2::dispatch(const http::Request& request, std::string_view path)
+api::DeferredResponse ApiV2::dispatch(const http::Request& request, std::string_view path)
 {
     const Operation* found = nullptr;
     std::string parameter, allowed;
@@ -160,9 +160,9 @@ api::Answer ApiV2::dispatch(const http::Request& request, std::string_view path)
         return api::handlerError(503, "no configuration is loaded");
     const auto began = m_parts.host.clock().elapsed();
     auto answer = (this->*found->handler)(request, parameter);
-    if (!m_parts.traits.countsRequests)
+    if (!m_parts.traits.hasApiResponseMetrics)
         return answer;
-    return std::move(answer).with([this, began, label = found->label, method = request.method](const http::Response& response) {
+    return std::move(answer).withEdit([this, began, label = found->label, method = request.method](const http::Response& response) {
         observe(label, method, response.status, m_parts.host.clock().elapsed() - began);
     });
 }
@@ -189,7 +189,7 @@ exposition::Histogram& api::requestDuration(exposition::Registry& metrics, const
     constexpr const char* name = "alertmanager_http_request_duration_seconds";
     constexpr const char* help = "Histogram of latencies for HTTP requests.";
     method = lowerAscii(std::move(method));
-    return traits.countsRequests
+    return traits.hasApiResponseMetrics
         ? metrics.histogram(name, help, since030, {"handler", "method", "code"}, {handler, method, std::to_string(status)})
         : metrics.histogram(name, help, before, {"handler", "method"}, {handler, method});
 }

@@ -60,20 +60,20 @@ public:
     int updates() const { return m_updates; }
 
     /// Answers a request whose path begins with /api/v2/; `path` is what follows /api/v2.
-    api::Answer handle(const http::Request& request, std::string_view path);
+    api::DeferredResponse handle(const http::Request& request, std::string_view path);
 
     using ReadAlerts = std::function<api::Checked<std::vector<api::PostableAlert>>(std::string_view body)>;
     using FinishInsert = std::function<http::Response(const std::string& errors)>;
     /// Takes in the valid ones of what `read` finds in a request's body, of a client of this `version` ("v1", "v2").
     /// `finish` gets the complaints about the others, joined as the release does.
-    api::Answer insert(
+    api::DeferredResponse insert(
         const http::Request& request, ReadAlerts read, const std::string& version, FinishInsert finish);
 
     /// Where both versions change silences.
-    api::SilenceChanges& silenceChanges() { return m_silenceChanges; }
+    api::SilenceChangeBatcher& silenceChanges() { return m_silenceChanges; }
 
 private:
-    using Method = api::Answer (ApiV2::*)(const http::Request&, const std::string& parameter);
+    using Method = api::DeferredResponse (ApiV2::*)(const http::Request&, const std::string& parameter);
     struct Operation {
         std::string_view method;
         std::string_view path; ///< with {id} at the end for a parameter
@@ -83,19 +83,19 @@ private:
     };
     static const std::vector<Operation>& operations();
 
-    api::Answer dispatch(const http::Request& request, std::string_view path);
+    api::DeferredResponse dispatch(const http::Request& request, std::string_view path);
     void observe(const char* handler, const std::string& method, int status, Duration took);
     http::Response answerPreflight(const http::Request& request, std::string_view path);
 
-    api::Answer getStatus(const http::Request&, const std::string&);
-    api::Answer getReceivers(const http::Request&, const std::string&);
-    api::Answer getAlerts(const http::Request&, const std::string&);
-    api::Answer postAlerts(const http::Request&, const std::string&);
-    api::Answer getGroups(const http::Request&, const std::string&);
-    api::Answer getSilences(const http::Request&, const std::string&);
-    api::Answer postSilence(const http::Request&, const std::string&);
-    api::Answer getSilence(const http::Request&, const std::string& id);
-    api::Answer deleteSilence(const http::Request&, const std::string& id);
+    api::DeferredResponse getStatus(const http::Request&, const std::string&);
+    api::DeferredResponse getReceivers(const http::Request&, const std::string&);
+    api::DeferredResponse getAlerts(const http::Request&, const std::string&);
+    api::DeferredResponse postAlerts(const http::Request&, const std::string&);
+    api::DeferredResponse getGroups(const http::Request&, const std::string&);
+    api::DeferredResponse getSilences(const http::Request&, const std::string&);
+    api::DeferredResponse postSilence(const http::Request&, const std::string&);
+    api::DeferredResponse getSilence(const http::Request&, const std::string& id);
+    api::DeferredResponse deleteSilence(const http::Request&, const std::string& id);
 
     /// `filter`; what both ways of reading it disagree about is logged.
     api::Checked<std::vector<model::Matcher>> readFilter(const api::Query& query) const;
@@ -111,7 +111,7 @@ private:
     Parts m_parts;
     const Running* m_running = nullptr;
     int m_updates = 0;
-    api::SilenceChanges m_silenceChanges;
+    api::SilenceChangeBatcher m_silenceChanges;
     Time m_started;
 };
 

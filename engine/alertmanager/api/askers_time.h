@@ -15,10 +15,10 @@ namespace halab::alertmanager::api {
 
 /// Returns `request` with its timestamps in lab time, and makes `responder` convert those of the response back. The
 /// client's clock is `ahead` of the lab's by this duration.
-http::Request inOurTime(http::Request request, Duration ahead, const http::Responder& responder);
+http::Request convertToLabTime(http::Request request, Duration ahead, const http::Responder& responder);
 
 /// Returns `json` with the startsAt, endsAt and updatedAt of alerts and silences shifted by `shift`. Labels,
 /// annotations and values that are not timestamps stay unchanged.
-std::string moveDates(std::string_view json, Duration shift);
+std::string shiftTimestamps(std::string_view json, Duration shift);
 
 } // namespace halab::alertmanager::api

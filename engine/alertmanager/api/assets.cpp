@@ -13,9 +13,9 @@ namespace halab::alertmanager::api {
 
 namespace {
 
-http::Response indexPage() { return web::embeddedFile("text/html; charset=utf-8", embedded::alertmanager_ui_index_html); }
-http::Response script() { return web::embeddedFile("text/javascript; charset=utf-8", embedded::alertmanager_ui_script_js); }
-http::Response icon() { return web::embeddedFile("image/svg+xml", embedded::alertmanager_ui_favicon_svg); }
+http::Response indexPage() { return web::embeddedFileResponse("text/html; charset=utf-8", embedded::alertmanager_ui_index_html); }
+http::Response script() { return web::embeddedFileResponse("text/javascript; charset=utf-8", embedded::alertmanager_ui_script_js); }
+http::Response icon() { return web::embeddedFileResponse("image/svg+xml", embedded::alertmanager_ui_favicon_svg); }
 
 } // namespace
 
@@ -29,11 +29,11 @@ const std::map<std::string, http::Response (*)()>& assets()
 http::Response libraryAsset(const std::string& path, const Traits& traits)
 {
     if (path == "/style.css")
-        return web::embeddedFile("text/css; charset=utf-8", embedded::alertmanager_ui_style_css);
-    if (auto shared = web::sharedFile(path))
+        return web::embeddedFileResponse("text/css; charset=utf-8", embedded::alertmanager_ui_style_css);
+    if (auto shared = web::sharedAssetResponse(path))
         return std::move(*shared);
     auto missing = plainError(404, "404 page not found");
-    return traits.letsCacheMissing ? missing : web::withoutCache(std::move(missing));
+    return traits.allowsCachingNotFound ? missing : web::withoutCache(std::move(missing));
 }
 
 } // namespace halab::alertmanager::api

@@ -148,7 +148,7 @@ Result<ZonedTime> parseDateTime(std::string_view text, const Traits& traits)
     if (const auto fields = parseWithT(text))
         return toZonedTime(*fields);
     auto other = parseApiDateTime(text);
-    return other || !traits.takesDates ? other : parseGoTime("2006-01-02", text);
+    return other || !traits.acceptsDateOnly ? other : parseGoTime("2006-01-02", text);
 }
 
 } // namespace halab::alertmanager::api

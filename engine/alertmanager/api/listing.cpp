@@ -7,36 +7,37 @@
 
 namespace halab::alertmanager::api {
 
-Answer listInTurns(const ApiV2& api, std::function<WriteItems()> begin, Finish finish)
+DeferredResponse listInBatches(const ApiV2& api, std::function<BatchWriter()> makeWriter, ListResponseBuilder finish)
 {
-    return Answer([&api, begin = std::move(begin), finish = std::move(finish), writer = json::Writer(),
-                      write = WriteItems(), updates = -1]() mutable -> std::optional<http::Response> {
-        if (std::exchange(updates, api.updates()) != api.updates()) {
-            write = begin();
-            writer = {};
-            writer.beginArray();
-        }
-        if (write(writer))
-            return std::nullopt;
-        writer.endArray();
-        return finish(writer.take());
-    });
+    return DeferredResponse(
+        [&api, makeWriter = std::move(makeWriter), finish = std::move(finish), writer = json::Writer(),
+            write = BatchWriter(), updates = -1]() mutable -> std::optional<http::Response> {
+            if (std::exchange(updates, api.updates()) != api.updates()) {
+                write = makeWriter();
+                writer = {};
+                writer.beginArray();
+            }
+            if (write(writer))
+                return std::nullopt;
+            writer.endArray();
+            return finish(writer.take());
+        });
 }
 
-Answer listAlerts(
-    const ApiV2& api, const AlertStore& alerts, std::function<void(json::Writer&, const Alert&)> write, Finish finish)
+DeferredResponse listAlerts(const ApiV2& api, const AlertStore& alerts,
+    std::function<void(json::Writer&, const Alert&)> write, ListResponseBuilder finish)
 {
-    const auto begin = [&alerts, write = std::move(write)]() -> WriteItems {
+    const auto makeWriter = [&alerts, write = std::move(write)]() -> BatchWriter {
         return [&alerts, write, last = std::optional<std::uint64_t>()](json::Writer& writer) mutable {
-            const auto some = alerts.some(last, itemsPerTurn);
-            for (const auto& alert : some)
+            const auto batch = alerts.some(last, itemsPerBatch);
+            for (const auto& alert : batch)
                 write(writer, *alert);
-            if (!some.empty())
-                last = some.back()->fingerprint();
-            return some.size() == itemsPerTurn;
+            if (!batch.empty())
+                last = batch.back()->fingerprint();
+            return batch.size() == itemsPerBatch;
         };
     };
-    return listInTurns(api, begin, std::move(finish));
+    return listInBatches(api, makeWriter, std::move(finish));
 }
 
 } // namespace halab::alertmanager::api

@@ -19,18 +19,18 @@ namespace halab::alertmanager::api {
 class MemberReader {
 public:
     /// `structName` is the object's name in error messages, such as "Alert" or "Silence".
-    MemberReader(const Traits& traits, std::string owner)
+    MemberReader(const Traits& traits, std::string structName)
         : m_traits(traits)
-        , m_owner(std::move(owner))
+        , m_structName(std::move(structName))
     {
     }
 
     /// Returns true if the JSON key `member` matches `field`. If so, errors of the following read() name this field.
-    bool isAt(std::string_view member, const char* field)
+    bool matchField(std::string_view member, const char* field)
     {
-        if (!isField(member, field))
+        if (!matchesGoField(member, field))
             return false;
-        m_field = m_traits.readsJsonV2 ? member : field;
+        m_currentField = m_traits.usesJsonV2 ? member : field;
         return true;
     }
 
@@ -38,26 +38,26 @@ public:
 
     template <class Text> void read(const JsonValue& value, Text& out)
     {
-        if (fits(value, value.isString(), "string"))
+        if (checkType(value, value.isString(), "string"))
             out = value.text();
     }
     void read(const JsonValue& value, bool& out)
     {
-        if (fits(value, value.isBoolean(), "bool"))
+        if (checkType(value, value.isBoolean(), "bool"))
             out = value.boolOr(out);
     }
     void read(const JsonValue& value, ZonedTime& out)
     {
-        if (!fitsOwnType(value))
+        if (!checkCustomType(value))
             return;
         if (const auto parsed = parseDateTime(value.text(), m_traits))
             out = *parsed;
         else
-            complain(parsed.error().message);
+            recordError(parsed.error().message);
     }
     void readUri(const JsonValue& value, std::string& out)
     {
-        if (fitsOwnType(value))
+        if (checkCustomType(value))
             out = value.text();
     }
 
@@ -66,44 +66,45 @@ public:
     {
         if (value.isNull())
             return out.clear();
-        if (!fits(value, value.isObject(), "models.LabelSet"))
+        if (!checkType(value, value.isObject(), "models.LabelSet"))
             return;
-        value.eachMember([&](std::string_view name, const JsonValue& member) {
+        value.forEachMember([&](std::string_view name, const JsonValue& member) {
             if (!member.isNull() && !member.isString())
-                complain(mismatch(member, "string", name));
+                recordError(formatTypeError(member, "string", name));
             out.emplace_back(name, member.text());
         });
     }
 
     /// Stores `message`, unless an earlier error is already stored.
-    void complain(std::string why)
+    void recordError(std::string message)
     {
-        if (m_complaint.empty())
-            m_complaint = std::move(why);
+        if (m_error.empty())
+            m_error = std::move(message);
     }
-    const std::string& complaint() const { return m_complaint; }
+    const std::string& error() const { return m_error; }
 
 private:
     /// Returns `isOfType`. Records a type error if it is false and `value` is not null.
-    bool fits(const JsonValue& value, bool isOfType, const char* type)
+    bool checkType(const JsonValue& value, bool isOfType, const char* type)
     {
         if (!isOfType && !value.isNull())
-            complain(mismatch(value, type));
+            recordError(formatTypeError(value, type));
         return isOfType;
     }
     /// Checks that a timestamp or URI is a string. These Go types have their own unmarshaler, so the error of
     /// encoding/json v2 does not name the field.
-    bool fitsOwnType(const JsonValue& value)
+    bool checkCustomType(const JsonValue& value)
     {
-        if (m_traits.readsJsonV2 && !value.isNull() && !value.isString())
-            complain("json: cannot unmarshal " + goKind(value) + " into Go value of type string");
-        return fits(value, value.isString(), "string");
+        if (m_traits.usesJsonV2 && !value.isNull() && !value.isString())
+            recordError("json: cannot unmarshal " + goKindName(value) + " into Go value of type string");
+        return checkType(value, value.isString(), "string");
     }
-    std::string mismatch(const JsonValue& value, const char* type, std::optional<std::string_view> member = {}) const
+    std::string formatTypeError(
+        const JsonValue& value, const char* type, std::optional<std::string_view> member = {}) const
     {
-        auto text = "json: cannot unmarshal " + goKind(value) + " into Go struct field " + m_owner + ".";
-        text += m_field;
-        if (member && m_traits.readsJsonV2) {
+        auto text = "json: cannot unmarshal " + goKindName(value) + " into Go struct field " + m_structName + ".";
+        text += m_currentField;
+        if (member && m_traits.usesJsonV2) {
             text += '.';
             for (const char c : *member) // Escaped as in a JSON pointer.
                 text += c == '~' ? "~0" : c == '/' ? "~1" : std::string(1, c);
@@ -112,23 +113,23 @@ private:
     }
 
     const Traits& m_traits;
-    std::string m_owner;
-    std::string_view m_field;
-    std::string m_complaint;
+    std::string m_structName;
+    std::string_view m_currentField;
+    std::string m_error;
 };
 
 /// Returns an error response if `body` is empty or invalid JSON, otherwise std::nullopt.
-inline std::optional<http::Response> refusalOf(const JsonBody& body, const char* name)
+inline std::optional<http::Response> validateBody(const JsonBody& body, const char* name)
 {
-    if (!body.complaint().empty())
-        return parseError(name, body.complaint());
+    if (!body.error().empty())
+        return parseError(name, body.error());
     if (body.isEmpty())
         return validationError(requiredMissing, std::string(name) + " in body is required");
     return std::nullopt;
 }
 
 /// Returns the error response for a missing required field.
-inline tl::unexpected<http::Response> missing(const std::string& path)
+inline tl::unexpected<http::Response> missingFieldError(const std::string& path)
 {
     return tl::unexpected(validationError(requiredMissing, path + " in body is required"));
 }

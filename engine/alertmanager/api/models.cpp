@@ -23,16 +23,16 @@ PostableAlert readAlert(const JsonValue& value, const Traits& traits, Pairs& pai
     pairs.annotations.clear();
     MemberReader own(traits, ""); // the outer struct has no name of its own, and is read first
     MemberReader embedded(traits, "Alert");
-    value.eachMember([&](std::string_view name, const JsonValue& member) {
-        if (own.isAt(name, "annotations")) {
+    value.forEachMember([&](std::string_view name, const JsonValue& member) {
+        if (own.matchField(name, "annotations")) {
             own.read(member, pairs.annotations);
-        } else if (own.isAt(name, "endsAt")) {
+        } else if (own.matchField(name, "endsAt")) {
             own.read(member, alert.endsAt);
-        } else if (own.isAt(name, "startsAt")) {
+        } else if (own.matchField(name, "startsAt")) {
             own.read(member, alert.startsAt);
-        } else if (embedded.isAt(name, "generatorURL")) {
+        } else if (embedded.matchField(name, "generatorURL")) {
             embedded.readUri(member, alert.generatorUrl);
-        } else if (embedded.isAt(name, "labels")) {
+        } else if (embedded.matchField(name, "labels")) {
             embedded.read(member, pairs.labels);
             alert.labelsGiven = !member.isNull();
         }
@@ -41,7 +41,7 @@ PostableAlert readAlert(const JsonValue& value, const Traits& traits, Pairs& pai
         alert.annotations.insert_or_assign(alert.annotations.end(), std::string(name), text);
     alert.labels = model::Labels::fromViews(pairs.labels);
     if (complaint.empty())
-        complaint = own.complaint().empty() ? embedded.complaint() : own.complaint();
+        complaint = own.error().empty() ? embedded.error() : own.error();
     return alert;
 }
 
@@ -96,20 +96,20 @@ bool isRequestUri(std::string_view text)
 Checked<std::vector<PostableAlert>> readAlerts(std::string_view text, const Traits& traits)
 {
     const JsonBody body(text, traits);
-    if (auto refusal = refusalOf(body, "alerts"))
+    if (auto refusal = validateBody(body, "alerts"))
         return tl::unexpected(std::move(*refusal));
     const auto& value = body.value();
     std::vector<PostableAlert> alerts;
     if (!value.isNull() && !value.isArray())
         return tl::unexpected(parseError(
-            "alerts", "json: cannot unmarshal " + goKind(value) + " into Go value of type models.PostableAlerts"));
+            "alerts", "json: cannot unmarshal " + goKindName(value) + " into Go value of type models.PostableAlerts"));
 
     // First everything is read, then everything is checked.
     std::string complaint;
     Pairs pairs;
-    value.eachItem([&](const JsonValue& item) {
+    value.forEachItem([&](const JsonValue& item) {
         if (!item.isNull() && !item.isObject() && complaint.empty())
-            complaint = "json: cannot unmarshal " + goKind(item) +
+            complaint = "json: cannot unmarshal " + goKindName(item) +
                 " into Go value of type struct { Annotations models.LabelSet \"json:\\\"annotations,omitempty\\\"\"; "
                 "EndsAt strfmt.DateTime \"json:\\\"endsAt,omitempty\\\"\"; StartsAt strfmt.DateTime "
                 "\"json:\\\"startsAt,omitempty\\\"\" }";
@@ -123,7 +123,7 @@ Checked<std::vector<PostableAlert>> readAlerts(std::string_view text, const Trai
             return tl::unexpected(validationError(invalidFormat,
                 std::to_string(i) + ".generatorURL in body must be of type uri: " + goQuote(alert.generatorUrl)));
         if (!alert.labelsGiven)
-            return missing(std::to_string(i) + ".labels");
+            return missingFieldError(std::to_string(i) + ".labels");
     }
     return alerts;
 }

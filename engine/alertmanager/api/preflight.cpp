@@ -30,15 +30,15 @@ std::vector<std::string> canonicalHeaders(std::string_view list)
                 names.push_back(std::move(name));
             name.clear();
         } else if (c != ' ') {
-            const bool first = name.empty() || name.back() == '-';
-            name += static_cast<char>(first ? std::toupper(c) : std::tolower(c));
+            const bool startsWord = name.empty() || name.back() == '-';
+            name += static_cast<char>(startsWord ? std::toupper(c) : std::tolower(c));
         }
     }
     return names;
 }
 
 /// Builds the preflight response of releases before 0.33, which accept methods and header names in any case.
-http::Response earlyAnswer(const http::Request& request)
+http::Response lenientPreflightResponse(const http::Request& request)
 {
     http::Response response;
     for (const char* field : {"Origin", "Access-Control-Request-Method", "Access-Control-Request-Headers"})
@@ -46,29 +46,29 @@ http::Response earlyAnswer(const http::Request& request)
     const auto method = upperCase(request.headers.value("Access-Control-Request-Method"));
     if (request.headers.value("Origin").empty() || !isSimpleMethod(method))
         return response;
-    const auto asked = canonicalHeaders(request.headers.value("Access-Control-Request-Headers"));
-    std::string listed;
-    for (const auto& name : asked) {
+    const auto requestedHeaders = canonicalHeaders(request.headers.value("Access-Control-Request-Headers"));
+    std::string allowedHeaders;
+    for (const auto& name : requestedHeaders) {
         static const std::set<std::string, std::less<>> allowed{"Accept", "Content-Type", "Origin", "X-Requested-With"};
         if (!allowed.contains(name))
             return response;
-        listed += (listed.empty() ? "" : ", ") + name;
+        allowedHeaders += (allowedHeaders.empty() ? "" : ", ") + name;
     }
     response.headers.add("Access-Control-Allow-Origin", "*");
     response.headers.add("Access-Control-Allow-Methods", method);
-    if (!listed.empty())
-        response.headers.add("Access-Control-Allow-Headers", listed);
+    if (!allowedHeaders.empty())
+        response.headers.add("Access-Control-Allow-Headers", allowedHeaders);
     return response;
 }
 
 /// Returns true if `list` names only allowed headers, written as browsers do: in lower case, sorted and without
 /// duplicates.
-bool areAllowed(std::string_view list)
+bool areHeadersAllowed(std::string_view list)
 {
     constexpr std::array<std::string_view, 3> allowed{"accept", "content-type", "x-requested-with"};
     constexpr int emptyMax = 16;
     const auto* next = allowed.begin();
-    for (int empty = 0; !list.empty();) {
+    for (int emptyCount = 0; !list.empty();) {
         auto name = list.substr(0, list.find(','));
         list.remove_prefix(std::min(list.size(), name.size() + 1));
         if (name.starts_with(' '))
@@ -76,7 +76,7 @@ bool areAllowed(std::string_view list)
         if (name.ends_with(' '))
             name.remove_suffix(1);
         if (name.empty()) {
-            if (++empty > emptyMax)
+            if (++emptyCount > emptyMax)
                 return false;
             continue;
         }
@@ -88,19 +88,19 @@ bool areAllowed(std::string_view list)
 }
 
 /// Builds the preflight response of 0.33 and later, which match methods and header names exactly.
-http::Response literalAnswer(const http::Request& request)
+http::Response strictPreflightResponse(const http::Request& request)
 {
     http::Response response{.status = 204,
         .headers = {{"Vary", "Origin, Access-Control-Request-Method, Access-Control-Request-Headers"}},
         .body = {}};
     const auto method = request.headers.value("Access-Control-Request-Method");
-    const auto asked = request.headers.value("Access-Control-Request-Headers");
-    if (request.headers.value("Origin").empty() || !isSimpleMethod(method) || !areAllowed(asked))
+    const auto requestedHeaders = request.headers.value("Access-Control-Request-Headers");
+    if (request.headers.value("Origin").empty() || !isSimpleMethod(method) || !areHeadersAllowed(requestedHeaders))
         return response;
     response.headers.add("Access-Control-Allow-Origin", "*");
     response.headers.add("Access-Control-Allow-Methods", method);
-    if (!asked.empty())
-        response.headers.add("Access-Control-Allow-Headers", asked);
+    if (!requestedHeaders.empty())
+        response.headers.add("Access-Control-Allow-Headers", requestedHeaders);
     return response;
 }
 
@@ -113,9 +113,9 @@ bool isPreflight(const http::Request& request)
     return request.method == "OPTIONS" && request.headers.find("Access-Control-Request-Method");
 }
 
-http::Response preflightAnswer(const http::Request& request, const Traits& traits)
+http::Response preflightResponse(const http::Request& request, const Traits& traits)
 {
-    return traits.takesPreflightsLiterally ? literalAnswer(request) : earlyAnswer(request);
+    return traits.hasStrictPreflight ? strictPreflightResponse(request) : lenientPreflightResponse(request);
 }
 
 } // namespace halab::alertmanager::api

@@ -14,6 +14,6 @@ bool isSimpleMethod(std::string_view method);
 
 bool isPreflight(const http::Request& request);
 
-http::Response preflightAnswer(const http::Request& request, const Traits& traits);
+http::Response preflightResponse(const http::Request& request, const Traits& traits);
 
 } // namespace halab::alertmanager::api

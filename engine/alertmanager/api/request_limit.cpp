@@ -48,7 +48,7 @@ void RequestLimit::serve(const http::Request& request, const http::Responder& re
     };
     const auto began = m_host.clock().elapsed();
     Work work{make(), responder, free, began, isGet, m_host.trace().currentCause()};
-    if (auto beside = work.answer.takeBeside()) {
+    if (auto beside = work.answer.takeBackgroundWork()) {
         const int number = m_nextBeside++;
         const auto waiting = std::make_shared<Work>(std::move(work));
         m_beside[number] = runAside(m_host.clock(), std::move(beside), [this, number, waiting] {
@@ -73,7 +73,7 @@ bool RequestLimit::proceed(Work& work)
         work.free();
         return false;
     }
-    auto response = work.answer.proceed();
+    auto response = work.answer.runStep();
     const bool isLate = m_timeout > Duration::zero() && m_host.clock().elapsed() - work.began > m_timeout;
     const bool isMade = response.has_value();
     if (!isMade && !isLate)

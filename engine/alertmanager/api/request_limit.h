@@ -27,7 +27,7 @@ public:
     /// `concurrency` ≤ 0: as many as there are processors, at least 8. `timeout` ≤ 0: none.
     RequestLimit(Host& host, exposition::Registry& metrics, long long concurrency, Duration timeout);
 
-    using Make = std::function<Answer()>;
+    using Make = std::function<DeferredResponse()>;
     void serve(const http::Request& request, const http::Responder& responder, const Make& make);
 
 private:
@@ -38,7 +38,7 @@ private:
         void take(long long count);
     };
     struct Work {
-        Answer answer;
+        DeferredResponse answer;
         http::Responder responder;
         std::function<void()> free; ///< the request's place
         Duration began{};

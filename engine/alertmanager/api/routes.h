@@ -14,7 +14,7 @@
 
 namespace halab::alertmanager::api {
 
-using PathHandler = std::function<Answer(const http::Request&, const std::string& parameter)>;
+using PathHandler = std::function<DeferredResponse(const http::Request&, const std::string& parameter)>;
 
 struct Route {
     std::string method;

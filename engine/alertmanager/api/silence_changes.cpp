@@ -4,30 +4,30 @@
 
 namespace halab::alertmanager::api {
 
-Answer SilenceChanges::make(Change change, Refuse refuse)
+DeferredResponse SilenceChangeBatcher::enqueue(Change change, StoreErrorHandler onStoreError)
 {
-    const auto order = std::make_shared<Order>(
-        Order{std::move(change), std::move(refuse), m_host.trace().currentCause(), std::nullopt});
-    m_orders.push_back(order);
-    if (!m_timer.isRunning())
-        m_timer = m_host.clock().after({}, [this] { carryOut(); });
-    return Answer([order] { return order->response; });
+    const auto pending = std::make_shared<PendingChange>(
+        PendingChange{std::move(change), std::move(onStoreError), m_host.trace().currentCause(), std::nullopt});
+    m_pending.push_back(pending);
+    if (!m_applyTimer.isRunning())
+        m_applyTimer = m_host.clock().after({}, [this] { applyPending(); });
+    return DeferredResponse([pending] { return pending->response; });
 }
 
-void SilenceChanges::carryOut()
+void SilenceChangeBatcher::applyPending()
 {
-    const auto orders = std::exchange(m_orders, {});
+    const auto batch = std::exchange(m_pending, {});
     const auto stored = m_silences.together([&] {
-        for (const auto& order : orders) {
-            const auto because = m_host.trace().because(order->cause);
-            order->response = order->change();
+        for (const auto& pending : batch) {
+            const auto causeScope = m_host.trace().because(pending->cause);
+            pending->response = pending->change();
         }
     });
     if (stored)
         return;
-    for (const auto& order : orders)
-        if (order->response->status == 200)
-            order->response = order->refuse(stored.error());
+    for (const auto& pending : batch)
+        if (pending->response->status == 200)
+            pending->response = pending->onStoreError(stored.error());
 }
 
 } // namespace halab::alertmanager::api

@@ -15,14 +15,14 @@ namespace halab::alertmanager::api {
 
 /// Batches the changes that arrive in one event loop iteration, and stores them with a single write before responding.
 /// A synced write takes milliseconds, however small it is.
-class SilenceChanges {
+class SilenceChangeBatcher {
 public:
     /// Applies one change and returns its response.
     using Change = std::function<http::Response()>;
     /// Builds the response for a change that could not be stored.
-    using Refuse = std::function<http::Response(const Error&)>;
+    using StoreErrorHandler = std::function<http::Response(const Error&)>;
 
-    SilenceChanges(Host& host, Silences& silences)
+    SilenceChangeBatcher(Host& host, Silences& silences)
         : m_host(host)
         , m_silences(silences)
     {
@@ -30,22 +30,22 @@ public:
 
     /// Queues `change`. The response is its result, or that of `onStoreError` if the change could not be stored and was
     /// rolled back.
-    Answer make(Change change, Refuse refuse);
+    DeferredResponse enqueue(Change change, StoreErrorHandler onStoreError);
 
 private:
-    struct Order {
+    struct PendingChange {
         Change change;
-        Refuse refuse;
+        StoreErrorHandler onStoreError;
         EventId cause = 0;
         std::optional<http::Response> response;
     };
 
-    void carryOut();
+    void applyPending();
 
     Host& m_host;
     Silences& m_silences;
-    std::vector<std::shared_ptr<Order>> m_orders;
-    Timer m_timer;
+    std::vector<std::shared_ptr<PendingChange>> m_pending;
+    Timer m_applyTimer;
 };
 
 } // namespace halab::alertmanager::api

@@ -13,47 +13,47 @@ namespace {
 /// Parses the matcher at `index` of a silence. Sets `error` and `missingField` unless they are already set. Among
 /// several missing fields, the first in alphabetical order is reported.
 pb::Matcher readMatcher(
-    const JsonValue& value, const Traits& traits, std::size_t index, std::string& complaint, std::string& missing)
+    const JsonValue& value, const Traits& traits, std::size_t index, std::string& error, std::string& missingField)
 {
-    const auto place = "Silence.matchers." + std::to_string(index);
+    const auto jsonPath = "Silence.matchers." + std::to_string(index);
     pb::Matcher matcher;
     if (!value.isNull() && !value.isObject()) {
-        if (complaint.empty())
-            complaint = "json: cannot unmarshal " + goKind(value) + " into " +
-                (traits.readsJsonV2 ? place : "Go struct field Silence.matchers") + " of type models.Matcher";
+        if (error.empty())
+            error = "json: cannot unmarshal " + goKindName(value) + " into " +
+                (traits.usesJsonV2 ? jsonPath : "Go struct field Silence.matchers") + " of type models.Matcher";
         return matcher;
     }
-    MemberReader reader(traits, traits.readsJsonV2 ? place : "Matcher.matchers");
+    MemberReader reader(traits, traits.usesJsonV2 ? jsonPath : "Matcher.matchers");
     bool isEqual = true, isRegex = false;
-    std::map<std::string_view, bool> given{{"isRegex", false}, {"name", false}, {"value", false}};
-    value.eachMember([&](std::string_view name, const JsonValue& member) {
-        if (reader.isAt(name, "isEqual")) {
+    std::map<std::string_view, bool> present{{"isRegex", false}, {"name", false}, {"value", false}};
+    value.forEachMember([&](std::string_view name, const JsonValue& member) {
+        if (reader.matchField(name, "isEqual")) {
             reader.read(member, isEqual);
-        } else if (reader.isAt(name, "isRegex")) {
+        } else if (reader.matchField(name, "isRegex")) {
             reader.read(member, isRegex);
-            given["isRegex"] = !member.isNull();
-        } else if (reader.isAt(name, "name")) {
+            present["isRegex"] = !member.isNull();
+        } else if (reader.matchField(name, "name")) {
             reader.read(member, *matcher.mutable_name());
-            given["name"] = !member.isNull();
-        } else if (reader.isAt(name, "value")) {
+            present["name"] = !member.isNull();
+        } else if (reader.matchField(name, "value")) {
             reader.read(member, *matcher.mutable_pattern());
-            given["value"] = !member.isNull();
+            present["value"] = !member.isNull();
         }
     });
     matcher.set_type(isRegex ? (isEqual ? pb::Matcher::REGEXP : pb::Matcher::NOT_REGEXP)
                              : (isEqual ? pb::Matcher::EQUAL : pb::Matcher::NOT_EQUAL));
-    if (complaint.empty())
-        complaint = reader.complaint();
-    for (const auto& [field, isGiven] : given)
-        if (!isGiven && missing.empty())
-            missing = "matchers." + std::to_string(index) + "." + std::string(field);
+    if (error.empty())
+        error = reader.error();
+    for (const auto& [field, isPresent] : present)
+        if (!isPresent && missingField.empty())
+            missingField = "matchers." + std::to_string(index) + "." + std::string(field);
     return matcher;
 }
 
 /// Parses a posted silence, and records the first error and which fields are present.
-struct SilenceReading {
-    explicit SilenceReading(const Traits& knownTraits)
-        : traits(knownTraits)
+struct SilenceParser {
+    explicit SilenceParser(const Traits& releaseTraits)
+        : traits(releaseTraits)
     {
     }
 
@@ -62,38 +62,38 @@ struct SilenceReading {
 
     const Traits& traits;
     pb::Silence silence;
-    std::string complaint, missingOfMatcher;
-    std::map<std::string_view, bool> given; ///< For each field name, whether it has a non-null value.
-    std::size_t matchers = 0;
+    std::string error, missingMatcherField;
+    std::map<std::string_view, bool> present; ///< For each field name, whether it has a non-null value.
+    std::size_t matcherCount = 0;
 };
 
-void SilenceReading::readMatchers(const JsonValue& value)
+void SilenceParser::readMatchers(const JsonValue& value)
 {
-    if (!value.isNull() && !value.isArray() && complaint.empty())
-        complaint = "json: cannot unmarshal " + goKind(value) +
+    if (!value.isNull() && !value.isArray() && error.empty())
+        error = "json: cannot unmarshal " + goKindName(value) +
             " into Go struct field Silence.matchers of type models.Matchers";
     silence.clear_matchers();
-    missingOfMatcher.clear();
-    matchers = 0;
-    value.eachItem([&](const JsonValue& one) {
-        *silence.add_matchers() = readMatcher(one, traits, matchers++, complaint, missingOfMatcher);
+    missingMatcherField.clear();
+    matcherCount = 0;
+    value.forEachItem([&](const JsonValue& item) {
+        *silence.add_matchers() = readMatcher(item, traits, matcherCount++, error, missingMatcherField);
     });
 }
 
-void SilenceReading::read(const JsonValue& value)
+void SilenceParser::read(const JsonValue& value)
 {
-    MemberReader outer(traits, "");
-    value.eachMember([&](std::string_view name, const JsonValue& member) {
-        if (outer.isAt(name, "id"))
-            outer.read(member, *silence.mutable_id());
+    MemberReader idReader(traits, "");
+    value.forEachMember([&](std::string_view name, const JsonValue& member) {
+        if (idReader.matchField(name, "id"))
+            idReader.read(member, *silence.mutable_id());
     });
-    complaint = outer.complaint();
+    error = idReader.error();
     MemberReader reader(traits, "Silence");
     std::vector<model::Labels::View> annotations;
     ZonedTime startsAt, endsAt;
-    const auto take = [&](const JsonValue& member, const char* field) {
+    const auto readField = [&](const JsonValue& member, const char* field) {
         const std::string_view name = field;
-        given[name] = !member.isNull();
+        present[name] = !member.isNull();
         if (name == "annotations")
             reader.read(member, annotations);
         else if (name == "comment")
@@ -106,18 +106,19 @@ void SilenceReading::read(const JsonValue& value)
             reader.read(member, startsAt);
         else
             readMatchers(member);
-        if (complaint.empty())
-            complaint = reader.complaint();
+        if (error.empty())
+            error = reader.error();
     };
-    value.eachMember([&](std::string_view name, const JsonValue& member) {
+    value.forEachMember([&](std::string_view name, const JsonValue& member) {
         for (const char* field : {"annotations", "comment", "createdBy", "endsAt", "matchers", "startsAt"})
-            if ((traits.hasSilenceAnnotations || field != std::string_view("annotations")) && reader.isAt(name, field))
-                return take(member, field);
+            if ((traits.hasSilenceAnnotations || field != std::string_view("annotations")) &&
+                reader.matchField(name, field))
+                return readField(member, field);
     });
-    std::map<std::string_view, std::string_view> united;
+    std::map<std::string_view, std::string_view> merged;
     for (const auto& [name, text] : annotations)
-        united[name] = text;
-    for (const auto& [name, text] : united) {
+        merged[name] = text;
+    for (const auto& [name, text] : merged) {
         auto* annotation = silence.add_annotations();
         annotation->set_name(std::string(name));
         annotation->set_value(std::string(text));
@@ -131,29 +132,29 @@ void SilenceReading::read(const JsonValue& value)
 Checked<pb::Silence> readSilence(std::string_view text, const Traits& traits, bool* annotationsGiven)
 {
     const JsonBody body(text, traits);
-    if (auto refusal = refusalOf(body, "silence"))
-        return tl::unexpected(std::move(*refusal));
+    if (auto errorResponse = validateBody(body, "silence"))
+        return tl::unexpected(std::move(*errorResponse));
     const auto& value = body.value();
     if (!value.isNull() && !value.isObject())
         return tl::unexpected(parseError("silence",
-            "json: cannot unmarshal " + goKind(value) +
+            "json: cannot unmarshal " + goKindName(value) +
                 R"( into Go value of type struct { ID string "json:\"id,omitempty\"" })"));
-    SilenceReading reading(traits);
-    reading.read(value);
-    if (!reading.complaint.empty())
-        return tl::unexpected(parseError("silence", reading.complaint));
+    SilenceParser parser(traits);
+    parser.read(value);
+    if (!parser.error.empty())
+        return tl::unexpected(parseError("silence", parser.error));
     for (const char* key : {"comment", "createdBy", "endsAt", "matchers"})
-        if (!reading.given[key])
-            return missing(key);
-    if (reading.matchers == 0)
+        if (!parser.present[key])
+            return missingFieldError(key);
+    if (parser.matcherCount == 0)
         return tl::unexpected(validationError(tooFewItems, "matchers in body should have at least 1 items"));
-    if (!reading.missingOfMatcher.empty())
-        return missing(reading.missingOfMatcher);
-    if (!reading.given["startsAt"])
-        return missing("startsAt");
+    if (!parser.missingMatcherField.empty())
+        return missingFieldError(parser.missingMatcherField);
+    if (!parser.present["startsAt"])
+        return missingFieldError("startsAt");
     if (annotationsGiven)
-        *annotationsGiven = reading.given["annotations"];
-    return std::move(reading.silence);
+        *annotationsGiven = parser.present["annotations"];
+    return std::move(parser.silence);
 }
 
 } // namespace halab::alertmanager::api

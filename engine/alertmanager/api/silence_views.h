@@ -22,7 +22,7 @@ using WriteSilence = std::function<void(json::Writer&, const Silence&, const pb:
 
 /// Writes those that `takes` accepts, in turns: active (soonest end first), pending (soonest start first), expired
 /// (latest end first).
-Answer listSilences(
-    const ApiV2& api, const Silences& silences, Time now, TakesSilence takes, WriteSilence write, Finish finish);
+DeferredResponse listSilences(
+    const ApiV2& api, const Silences& silences, Time now, TakesSilence takes, WriteSilence write, ListResponseBuilder finish);
 
 } // namespace halab::alertmanager::api

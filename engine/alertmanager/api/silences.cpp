@@ -74,7 +74,7 @@ private:
     /// False when all are found, and there is time left in the turn.
     bool findSome()
     {
-        constexpr std::size_t foundPerTurn = 10 * itemsPerTurn;
+        constexpr std::size_t foundPerTurn = 10 * itemsPerBatch;
         auto at = m_last.empty() ? m_all.begin() : m_all.upper_bound(m_last);
         for (std::size_t i = 0; i < foundPerTurn && at != m_all.end(); ++i, ++at) {
             m_last = at->first;
@@ -90,7 +90,7 @@ private:
 
     bool writeSome(json::Writer& writer)
     {
-        for (std::size_t i = 0; i < itemsPerTurn && m_written < m_places.size(); ++i, ++m_written)
+        for (std::size_t i = 0; i < itemsPerBatch && m_written < m_places.size(); ++i, ++m_written)
             if (const auto record = m_all.find(m_places[m_written].id); record != m_all.end()) // it may be gone
                 m_write(writer, record->second.silence, record->second.mesh.silence(), m_now);
         return m_written < m_places.size();
@@ -108,13 +108,13 @@ private:
 
 } // namespace
 
-Answer listSilences(
-    const ApiV2& api, const Silences& silences, Time now, TakesSilence takes, WriteSilence write, Finish finish)
+DeferredResponse listSilences(
+    const ApiV2& api, const Silences& silences, Time now, TakesSilence takes, WriteSilence write, ListResponseBuilder finish)
 {
-    const auto begin = [&silences, now, takes = std::move(takes), write = std::move(write)]() -> WriteItems {
+    const auto begin = [&silences, now, takes = std::move(takes), write = std::move(write)]() -> BatchWriter {
         return SilenceList(silences, now, takes, write);
     };
-    return listInTurns(api, begin, std::move(finish));
+    return listInBatches(api, begin, std::move(finish));
 }
 
 } // namespace api
@@ -199,7 +199,7 @@ api::Checked<std::string> checkId(const std::string& id)
 
 } // namespace
 
-api::Answer ApiV2::getSilences(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV2::getSilences(const http::Request& request, const std::string&)
 {
     const api::Query query(request.query);
     const auto filter = readFilter(query);
@@ -207,7 +207,7 @@ api::Answer ApiV2::getSilences(const http::Request& request, const std::string&)
         return filter.error();
     std::vector<SilenceState> leftOut;
     for (const auto state : {SilenceState::Active, SilenceState::Pending, SilenceState::Expired})
-        if (m_parts.traits.knows(v0_34) && !query.boolean(silenceStateName(state), true))
+        if (m_parts.traits.isAtLeast(v0_34) && !query.boolean(silenceStateName(state), true))
             leftOut.push_back(state);
     const Time asked = m_parts.host.clock().now();
     return api::listSilences(
@@ -222,7 +222,7 @@ api::Answer ApiV2::getSilences(const http::Request& request, const std::string&)
         api::jsonAnswer);
 }
 
-api::Answer ApiV2::postSilence(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV2::postSilence(const http::Request& request, const std::string&)
 {
     bool annotationsGiven = false;
     auto silence = api::readSilence(request.body, m_parts.traits, &annotationsGiven);
@@ -250,10 +250,10 @@ api::Answer ApiV2::postSilence(const http::Request& request, const std::string&)
     };
     // The API's description knows no 500 here, and amtool shows the text of no status that it does not know.
     const auto refuse = [](const Error& error) { return api::handlerError(400, api::notStoredText(error)); };
-    return m_silenceChanges.make(create, refuse);
+    return m_silenceChanges.enqueue(create, refuse);
 }
 
-api::Answer ApiV2::getSilence(const http::Request&, const std::string& parameter)
+api::DeferredResponse ApiV2::getSilence(const http::Request&, const std::string& parameter)
 {
     const auto id = checkId(parameter);
     if (!id)
@@ -266,18 +266,18 @@ api::Answer ApiV2::getSilence(const http::Request&, const std::string& parameter
     return api::jsonAnswer(writer.take());
 }
 
-api::Answer ApiV2::deleteSilence(const http::Request&, const std::string& parameter)
+api::DeferredResponse ApiV2::deleteSilence(const http::Request&, const std::string& parameter)
 {
     const auto id = checkId(parameter);
     if (!id)
         return id.error();
     const auto expire = [this, id = *id] {
         const auto expired = m_parts.silences.expire(id);
-        if (!expired && expired.error().kind == ErrorKind::NotFound && m_parts.traits.missesSilencesWith404)
+        if (!expired && expired.error().kind == ErrorKind::NotFound && m_parts.traits.returns404ForUnknownSilence)
             return api::emptyAnswer(404);
         return expired ? api::emptyAnswer() : api::handlerError(500, expired.error().message);
     };
-    return m_silenceChanges.make(expire, notStored);
+    return m_silenceChanges.enqueue(expire, notStored);
 }
 
 } // namespace halab::alertmanager

@@ -8,7 +8,7 @@
 
 namespace halab::alertmanager {
 
-api::Answer ApiV2::getStatus(const http::Request&, const std::string&)
+api::DeferredResponse ApiV2::getStatus(const http::Request&, const std::string&)
 {
     json::Writer writer;
     writer.beginObject().key("cluster").beginObject();
@@ -32,7 +32,7 @@ api::Answer ApiV2::getStatus(const http::Request&, const std::string&)
     return api::jsonAnswer(api::htmlAsWritten(writer.text()));
 }
 
-api::Answer ApiV2::getReceivers(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV2::getReceivers(const http::Request& request, const std::string&)
 {
     const bool hasLabels = m_parts.traits.hasReceiverLabels;
     const auto matchers = api::Query(hasLabels ? request.query : std::string()).receiverMatchers(m_parts.matcherMode);

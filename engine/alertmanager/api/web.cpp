@@ -83,7 +83,7 @@ void Web::addPages()
 
 void Web::addApiV1()
 {
-    using Method = api::Answer (ApiV1::*)(const http::Request&, const std::string&);
+    using Method = api::DeferredResponse (ApiV1::*)(const http::Request&, const std::string&);
     struct Operation {
         const char* method;
         const char* path;
@@ -115,7 +115,7 @@ void Web::addApiV1()
 void Web::handle(const http::Request& request, const http::Responder& responder)
 {
     if (const auto ahead = clockAhead(m_parts.host.network(), request.peer); ahead != Duration{})
-        answer(api::inOurTime(request, ahead, responder), responder);
+        answer(api::convertToLabTime(request, ahead, responder), responder);
     else
         answer(request, responder);
 }
@@ -130,7 +130,7 @@ void Web::answer(const http::Request& request, const http::Responder& responder)
         if (clean != path)
             return responder.send(api::redirectTo(301, request, clean));
     }
-    m_limit.serve(request, responder, [&]() -> api::Answer {
+    m_limit.serve(request, responder, [&]() -> api::DeferredResponse {
         const auto begin = m_prefix + std::string(apiV2);
         if (path.starts_with(begin + "/") && request.path.starts_with(begin))
             return m_parts.api.handle(request, std::string_view(request.path).substr(begin.size()));
@@ -138,14 +138,14 @@ void Web::answer(const http::Request& request, const http::Responder& responder)
     });
 }
 
-api::Answer Web::route(const http::Request& request)
+api::DeferredResponse Web::route(const http::Request& request)
 {
     auto found = m_routes.find(request);
     if (!found.route)
         return std::move(found.answer);
     const auto began = m_parts.host.clock().elapsed();
     return found.route->handler(request, found.parameter)
-        .with([this, began, &label = found.route->label, method = request.method](const http::Response& response) {
+        .withEdit([this, began, &label = found.route->label, method = request.method](const http::Response& response) {
             observe(label, method, response, m_parts.host.clock().elapsed() - began);
         });
 }

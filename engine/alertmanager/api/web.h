@@ -44,7 +44,7 @@ private:
     void addApiV1();
     void add(const char* method, const std::string& path, api::PathHandler handler, const std::string& label = {});
 
-    api::Answer route(const http::Request& request);
+    api::DeferredResponse route(const http::Request& request);
     void observe(const std::string& handler, std::string method, const http::Response& response, Duration took);
 
     http::Response removedApi(const http::Request& request);

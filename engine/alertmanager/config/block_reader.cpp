@@ -16,7 +16,7 @@ void readItems(const yaml::Node& list, std::string_view listType, ConfigErrors& 
 
 void BlockReader::member(std::string_view key, int since, Use use)
 {
-    if (m_errors.traits().knows(since))
+    if (m_errors.traits().isAtLeast(since))
         return member(key, std::move(use));
     member(key, [this, name = std::string(key), since](const yaml::Node& value) {
         const auto at = std::ranges::find(m_node.members, &value, [](const auto& one) { return &one.value; });

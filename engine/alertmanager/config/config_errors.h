@@ -18,7 +18,7 @@ namespace halab::alertmanager {
 class ConfigErrors {
 public:
     ConfigErrors(std::string file, MatcherMode mode, const Traits& traits)
-        : m_shape(std::move(file), traits.isLater)
+        : m_shape(std::move(file), traits.isFutureRelease)
         , m_mode(mode)
         , m_traits(traits)
     {

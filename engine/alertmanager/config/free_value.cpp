@@ -9,9 +9,9 @@
 
 namespace halab::alertmanager {
 
-namespace free_value {
+namespace {
 
-json::Value scalarOf(const yaml::Node& node)
+json::Value parseFreeFormScalar(const yaml::Node& node)
 {
     yaml::Complaints unused{""};
     const auto tag = yaml::tagOf(node);
@@ -25,7 +25,7 @@ json::Value scalarOf(const yaml::Node& node)
     return tag == "!!null" ? json::Value() : json::Value(node.scalar); // Timestamps also remain strings.
 }
 
-std::string numberText(double number)
+std::string formatYamlNumber(double number)
 {
     constexpr double exactMax = 9'007'199'254'740'992; // Integers up to this are printed without an exponent.
     if (std::floor(number) == number && std::fabs(number) <= exactMax)
@@ -33,60 +33,60 @@ std::string numberText(double number)
     return goFormatG(number);
 }
 
-void printMembers(std::string& out, const json::Value::Object& object, int indent)
+void appendYamlMembers(std::string& out, const json::Value::Object& object, int indent)
 {
     for (const auto& [key, value] : object) {
         out += pad(indent) + yaml::quoteScalar(key) + ":";
-        printFreeValue(out, value, indent);
+        appendFreeFormYaml(out, value, indent);
     }
 }
 
-std::string itemText(const json::Value& value, int indent)
+std::string formatYamlListItem(const json::Value& value, int indent)
 {
     std::string out;
     if (const auto* object = value.object(); object && !object->empty()) {
-        printMembers(out, *object, indent + 2);
+        appendYamlMembers(out, *object, indent + 2);
         return asListItem(std::move(out), indent);
     }
     if (const auto* list = value.array(); list && !list->empty()) {
         for (const auto& item : *list)
-            out += itemText(item, indent + 2);
+            out += formatYamlListItem(item, indent + 2);
         return asListItem(std::move(out), indent);
     }
     out = pad(indent) + "-";
-    printFreeValue(out, value, indent);
+    appendFreeFormYaml(out, value, indent);
     return out;
 }
 
-} // namespace free_value
+} // namespace
 
-json::Value freeValueOf(const yaml::Node& node)
+json::Value parseFreeFormValue(const yaml::Node& node)
 {
     if (node.kind == yaml::Node::Kind::Sequence) {
         json::Value::Array list;
         for (const auto& item : node.items)
-            list.push_back(freeValueOf(item));
+            list.push_back(parseFreeFormValue(item));
         return json::Value(std::move(list));
     }
     if (node.kind != yaml::Node::Kind::Map)
-        return free_value::scalarOf(node);
+        return parseFreeFormScalar(node);
     std::map<std::string, json::Value> sorted; // The last of duplicate keys wins.
     for (const auto& [key, value] : node.members)
-        sorted.insert_or_assign(std::string(key.text()), freeValueOf(value));
+        sorted.insert_or_assign(std::string(key.text()), parseFreeFormValue(value));
     return json::Value(json::Value::Object(sorted.begin(), sorted.end()));
 }
 
-void writeFreeValue(json::Writer& writer, const json::Value& value)
+void writeFreeFormJson(json::Writer& writer, const json::Value& value)
 {
     if (const auto* object = value.object()) {
         writer.beginObject();
         for (const auto& [key, member] : *object)
-            writeFreeValue(writer.key(key), member);
+            writeFreeFormJson(writer.key(key), member);
         writer.endObject();
     } else if (const auto* list = value.array()) {
         writer.beginArray();
         for (const auto& item : *list)
-            writeFreeValue(writer, item);
+            writeFreeFormJson(writer, item);
         writer.endArray();
     } else if (const auto* text = value.string()) {
         writer.string(*text);
@@ -99,20 +99,19 @@ void writeFreeValue(json::Writer& writer, const json::Value& value)
     }
 }
 
-void printFreeValue(std::string& out, const json::Value& value, int indent)
+void appendFreeFormYaml(std::string& out, const json::Value& value, int indent)
 {
-    using namespace free_value;
     if (const auto* object = value.object()) {
         out += object->empty() ? " {}\n" : "\n";
-        printMembers(out, *object, indent + 2);
+        appendYamlMembers(out, *object, indent + 2);
     } else if (const auto* list = value.array()) {
         out += list->empty() ? " []\n" : "\n";
         for (const auto& item : *list)
-            out += itemText(item, indent);
+            out += formatYamlListItem(item, indent);
     } else if (const auto* text = value.string()) {
         appendText(out += ' ', *text, indent + 2);
     } else if (const auto* number = value.number()) {
-        out += " " + numberText(*number) + "\n";
+        out += " " + formatYamlNumber(*number) + "\n";
     } else {
         out += value.isNull() ? " null\n" : *value.boolean() ? " true\n" : " false\n";
     }

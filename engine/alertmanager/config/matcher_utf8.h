@@ -24,7 +24,7 @@ enum class MatcherMode {
 /// How a release reads them without further flags.
 inline MatcherMode matcherModeOf(const Traits& traits)
 {
-    return traits.readsUtf8 ? MatcherMode::Fallback : MatcherMode::Classic;
+    return traits.supportsUtf8 ? MatcherMode::Fallback : MatcherMode::Classic;
 }
 
 /// A list of matchers, in braces or not: `foo="bar", "a b" =~ "x.*"`. Quoted texts are Go string literals. Errors name

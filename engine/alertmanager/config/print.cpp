@@ -117,7 +117,7 @@ struct ValuePrinter {
         const auto block = list.empty() ? std::string{} : printSettings(list.front(), indent + 2);
         out += block.empty() ? " {}\n" : "\n" + block;
     }
-    void operator()(const json::Value& value) const { printFreeValue(out, value, indent); }
+    void operator()(const json::Value& value) const { appendFreeFormYaml(out, value, indent); }
 };
 
 std::string printRoute(const RouteConfig& route, int indent)

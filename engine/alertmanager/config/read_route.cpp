@@ -96,7 +96,7 @@ void checkRoute(const yaml::Node& node, const RouteConfig& route, ConfigErrors& 
     }
     if (isGroupByAll && !names.empty())
         return errors.refuse(node,
-            "cannot have wildcard group_by (`...`) and other " + std::string(errors.traits().knows(v0_29) ? "" : "other ") +
+            "cannot have wildcard group_by (`...`) and other " + std::string(errors.traits().isAtLeast(v0_29) ? "" : "other ") +
                 "labels at the same time");
     if (repeated)
         return errors.refuse(node, "duplicated label " + goQuote(*repeated) + " in group_by");

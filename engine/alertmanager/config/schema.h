@@ -63,7 +63,7 @@ struct Field {
     int until = 0; ///< from version 0.`until` on another entry counts; 0 = this one is the last
     bool isGiven = false; ///< a block that is there, with its defaults, where nobody writes it
 
-    bool isOf(const Traits& traits) const { return traits.knows(since) && (until == 0 || !traits.knows(until)); }
+    bool isOf(const Traits& traits) const { return traits.isAtLeast(since) && (until == 0 || !traits.isAtLeast(until)); }
 };
 
 /// The key as version 0.`version` brought it.
@@ -137,9 +137,9 @@ struct IntegrationKind {
     const char* key;
     const char* type;
     const Schema& (*schema)();
-    int since = 0; ///< the version that brought it; 0.25 of ours reads later ones, too (Traits::readsLaterReceivers)
+    int since = 0; ///< the version that brought it; 0.25 of ours reads later ones, too (Traits::acceptsNewerIntegrations)
 
-    bool isOf(const Traits& traits) const { return traits.knows(since) || traits.readsLaterReceivers; }
+    bool isOf(const Traits& traits) const { return traits.isAtLeast(since) || traits.acceptsNewerIntegrations; }
 };
 
 /// In the order of the original's receiver struct, which is that of the canonical print.

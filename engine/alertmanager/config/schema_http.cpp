@@ -13,10 +13,10 @@
 
 namespace halab::alertmanager {
 
-namespace http_schema {
+namespace {
 
 /// A validation error message, or std::nullopt if the settings are valid.
-using Complaint = std::optional<std::string>;
+using HttpConfigError = std::optional<std::string>;
 
 /// Returns true if more than one of the mutually exclusive `keys` is set.
 bool areSeveralSet(const Settings& settings, std::initializer_list<const char*> keys)
@@ -41,13 +41,13 @@ const Schema& authorizationSchema()
     return schema;
 }
 
-Complaint checkProxy(const Settings& settings)
+HttpConfigError checkProxy(const Settings& settings)
 {
     const bool hasUrl = settings.isSet("proxy_url"), fromEnvironment = settings.boolean("proxy_from_environment");
     if (!settings.knows("proxy_from_environment"))
         return settings.isSet("proxy_connect_header") && !hasUrl
-            ? Complaint("if proxy_connect_header is configured proxy_url must also be configured")
-            : Complaint();
+            ? HttpConfigError("if proxy_connect_header is configured proxy_url must also be configured")
+            : HttpConfigError();
     if (settings.isSet("proxy_connect_header") && !fromEnvironment && !hasUrl)
         return "if proxy_connect_header is configured, proxy_url or proxy_from_environment must also be configured";
     if (fromEnvironment && hasUrl)
@@ -78,12 +78,12 @@ const Schema& oauth2Schema()
             {"tls_config", FieldType::ZeroBlock, {}, true, tlsSchema}, since(28, {"proxy_url", FieldType::AnyUrl}),
             since(28, {"no_proxy"}), since(28, {"proxy_from_environment", FieldType::Bool}),
             since(28, {"proxy_connect_header", FieldType::SecretLists})},
-        [](Settings& s, const Traits& traits) { return traits.knows(v0_28) ? checkProxy(s) : Complaint(); }, false,
-        nullptr, 28};
+        [](Settings& s, const Traits& traits) { return traits.isAtLeast(v0_28) ? checkProxy(s) : HttpConfigError(); },
+        false, nullptr, 28};
     return schema;
 }
 
-Complaint checkAuthorization(Settings& http)
+HttpConfigError checkAuthorization(Settings& http)
 {
     auto* authorization = http.find("authorization");
     auto* list = std::get_if<SettingsList>(&authorization->value);
@@ -95,9 +95,9 @@ Complaint checkAuthorization(Settings& http)
     if (areSeveralSet(settings, {"credentials", "credentials_file", "credentials_ref"}))
         return "at most one of authorization credentials & credentials_file must be configured";
     auto type = settings.text("type");
-    const auto isBlank = [](char c) { return std::isspace(static_cast<unsigned char>(c)) != 0; };
-    type.erase(type.begin(), std::ranges::find_if_not(type, isBlank));
-    type.erase(std::find_if_not(type.rbegin(), type.rend(), isBlank).base(), type.end());
+    const auto isSpace = [](char c) { return std::isspace(static_cast<unsigned char>(c)) != 0; };
+    type.erase(type.begin(), std::ranges::find_if_not(type, isSpace));
+    type.erase(std::find_if_not(type.rbegin(), type.rend(), isSpace).base(), type.end());
     if (equalIgnoringCase(type, "basic"))
         return R"(authorization type cannot be set to "basic", use "basic_auth" instead)";
     settings.find("type")->value = type.empty() ? std::string("Bearer") : type;
@@ -107,7 +107,7 @@ Complaint checkAuthorization(Settings& http)
 }
 
 /// Replaces the legacy bearer_token and bearer_token_file with the equivalent authorization block.
-void moveBearerToken(Settings& http, const Traits& traits)
+void convertBearerToken(Settings& http, const Traits& traits)
 {
     auto& token = http.find("bearer_token")->value;
     auto& file = http.find("bearer_token_file")->value;
@@ -118,12 +118,12 @@ void moveBearerToken(Settings& http, const Traits& traits)
     token = file = {};
 }
 
-Complaint checkBasicAuth(const Settings& basic)
+HttpConfigError checkBasicAuth(const Settings& basic)
 {
     if (!basic.knows("password_ref"))
         return areSeveralSet(basic, {"password", "password_file"})
-            ? Complaint("at most one of basic_auth password & password_file must be configured")
-            : Complaint();
+            ? HttpConfigError("at most one of basic_auth password & password_file must be configured")
+            : HttpConfigError();
     if (areSeveralSet(basic, {"username", "username_file", "username_ref"}))
         return "at most one of basic_auth username, username_file & username_ref must be configured";
     if (areSeveralSet(basic, {"password", "password_file", "password_ref"}))
@@ -132,7 +132,7 @@ Complaint checkBasicAuth(const Settings& basic)
 }
 
 /// Validates the credentials for requesting a token: a client secret, or since 0.33 a key that signs a JWT.
-Complaint checkOauth2Secret(const Settings& oauth2)
+HttpConfigError checkOauth2Secret(const Settings& oauth2)
 {
     static constexpr std::string_view signedGrant = "urn:ietf:params:oauth:grant-type:jwt-bearer";
     if (oauth2.text("grant_type") != signedGrant) {
@@ -152,16 +152,16 @@ Complaint checkOauth2Secret(const Settings& oauth2)
     return {};
 }
 
-Complaint checkOauth2(const Settings& oauth2)
+HttpConfigError checkOauth2(const Settings& oauth2)
 {
     if (!oauth2.isSet("client_id"))
         return "oauth2 client_id must be configured";
-    const bool isFirst = !oauth2.knows("client_secret_ref");
-    if (isFirst && !oauth2.isSet("client_secret") && !oauth2.isSet("client_secret_file"))
+    const bool isOldestRelease = !oauth2.knows("client_secret_ref");
+    if (isOldestRelease && !oauth2.isSet("client_secret") && !oauth2.isSet("client_secret_file"))
         return "either oauth2 client_secret or client_secret_file must be configured";
     if (!oauth2.isSet("token_url"))
         return "oauth2 token_url must be configured";
-    if (!isFirst)
+    if (!isOldestRelease)
         return checkOauth2Secret(oauth2);
     if (areSeveralSet(oauth2, {"client_secret", "client_secret_file"}))
         return "at most one of oauth2 client_secret & client_secret_file must be configured";
@@ -169,7 +169,7 @@ Complaint checkOauth2(const Settings& oauth2)
 }
 
 /// Rejects http_headers that the HTTP client sets itself.
-Complaint checkHeaders(const Settings& http)
+HttpConfigError checkReservedHeaders(const Settings& http)
 {
     static constexpr std::array<std::string_view, 18> reserved{"Authorization", "Host", "Content-Encoding",
         "Content-Length", "Content-Type", "User-Agent", "Connection", "Keep-Alive", "Proxy-Authenticate",
@@ -185,7 +185,7 @@ Complaint checkHeaders(const Settings& http)
     return {};
 }
 
-Complaint checkHttp(Settings& http, const Traits& traits)
+HttpConfigError checkHttp(Settings& http, const Traits& traits)
 {
     if (http.isSet("bearer_token") && http.isSet("bearer_token_file"))
         return "at most one of bearer_token & bearer_token_file must be configured";
@@ -194,23 +194,23 @@ Complaint checkHttp(Settings& http, const Traits& traits)
     if ((basic || http.block("oauth2")) && hasBearer)
         return "at most one of basic_auth, oauth2, bearer_token & bearer_token_file must be configured";
     if (basic)
-        if (auto complaint = checkBasicAuth(*basic))
-            return complaint;
-    if (auto complaint = checkAuthorization(http))
-        return complaint;
-    moveBearerToken(http, traits);
+        if (auto error = checkBasicAuth(*basic))
+            return error;
+    if (auto error = checkAuthorization(http))
+        return error;
+    convertBearerToken(http, traits);
     if (const auto* oauth2 = http.block("oauth2")) {
         if (basic)
             return "at most one of basic_auth, oauth2 & authorization must be configured";
-        if (auto complaint = checkOauth2(*oauth2))
-            return complaint;
+        if (auto error = checkOauth2(*oauth2))
+            return error;
     }
-    const auto complaint = checkProxy(http);
-    return complaint ? complaint : checkHeaders(http);
+    const auto error = checkProxy(http);
+    return error ? error : checkReservedHeaders(http);
 }
 
 /// Validates a tls_config. Since 0.28, inline values and files are mutually exclusive, and a certificate needs its key.
-Complaint checkTls(Settings& tls, const Traits&)
+HttpConfigError checkTls(Settings& tls, const Traits&)
 {
     if (!tls.knows("ca"))
         return {};
@@ -229,7 +229,7 @@ Complaint checkTls(Settings& tls, const Traits&)
     return {};
 }
 
-} // namespace http_schema
+} // namespace
 
 const Schema& tlsSchema()
 {
@@ -239,13 +239,13 @@ const Schema& tlsSchema()
             since(28, {"ca_ref"}), since(28, {"cert_ref"}), since(28, {"key_ref"}), {"server_name"},
             {"insecure_skip_verify", FieldType::Bool, false, false}, {"min_version", FieldType::TlsVersion},
             {"max_version", FieldType::TlsVersion}},
-        http_schema::checkTls};
+        checkTls};
     return schema;
 }
 
 Settings bearerAuthorization(SettingValue credentials, std::string file, const Traits& traits)
 {
-    auto authorization = defaultSettings(http_schema::authorizationSchema(), traits);
+    auto authorization = defaultSettings(authorizationSchema(), traits);
     authorization.find("type")->value = std::string("Bearer");
     authorization.find("credentials")->value = std::move(credentials);
     authorization.find("credentials_file")->value = std::move(file);
@@ -261,7 +261,6 @@ const Schema& headersSchema()
 
 const Schema& httpSchema()
 {
-    using namespace http_schema;
     static const Schema schema{"config.plain", "",
         {
             {"basic_auth", FieldType::Block, {}, true, basicAuthSchema},

@@ -22,26 +22,26 @@ const Schema& pagerdutyImage()
 }
 
 /// Adds the default entries that `details` does not define. They list the alerts as text, or since 0.30 as JSON.
-void addDetails(SettingValue& details, const Traits& traits)
+void addDefaultDetails(SettingValue& details, const Traits& traits)
 {
-    using Presets = std::map<std::string, std::string>;
-    static const Presets texts{
+    using DetailMap = std::map<std::string, std::string>;
+    static const DetailMap defaults{
         {"firing", R"({{ template "pagerduty.default.instances" .Alerts.Firing }})"},
         {"num_firing", "{{ .Alerts.Firing | len }}"},
         {"num_resolved", "{{ .Alerts.Resolved | len }}"},
         {"resolved", R"({{ template "pagerduty.default.instances" .Alerts.Resolved }})"},
     };
-    if (!traits.knows(v0_30)) {
-        const auto* given = std::get_if<StringMap>(&details);
-        auto map = given ? Presets(given->begin(), given->end()) : Presets{};
-        map.insert(texts.begin(), texts.end());
+    if (!traits.isAtLeast(v0_30)) {
+        const auto* configured = std::get_if<StringMap>(&details);
+        auto map = configured ? DetailMap(configured->begin(), configured->end()) : DetailMap{};
+        map.insert(defaults.begin(), defaults.end());
         details = StringMap(map.begin(), map.end());
         return;
     }
     std::map<std::string, json::Value> map;
-    if (const auto* given = std::get_if<json::Value>(&details); given && given->object())
-        map.insert(given->object()->begin(), given->object()->end());
-    for (const auto& [name, text] : texts)
+    if (const auto* configured = std::get_if<json::Value>(&details); configured && configured->object())
+        map.insert(configured->object()->begin(), configured->object()->end());
+    for (const auto& [name, text] : defaults)
         map.emplace(name,
             name == "firing"         ? std::string("{{ .Alerts.Firing | toJson }}")
                 : name == "resolved" ? std::string("{{ .Alerts.Resolved | toJson }}")
@@ -54,11 +54,11 @@ Complaint checkPagerduty(Settings& settings, const Traits& traits)
     if (!settings.isSet("routing_key") && !settings.isSet("service_key") && !settings.isSet("routing_key_file") &&
         !settings.isSet("service_key_file"))
         return "missing service or routing key in PagerDuty config";
-    if (auto complaint = atMostOne(settings, "routing_key", "routing_key_file"))
-        return complaint;
-    if (auto complaint = atMostOne(settings, "service_key", "service_key_file"))
-        return complaint;
-    addDetails(settings.find("details")->value, traits);
+    if (auto error = atMostOne(settings, "routing_key", "routing_key_file"))
+        return error;
+    if (auto error = atMostOne(settings, "service_key", "service_key_file"))
+        return error;
+    addDefaultDetails(settings.find("details")->value, traits);
     if (!settings.isSet("source"))
         settings.find("source")->value = settings.text("client");
     return {};

@@ -114,7 +114,7 @@ void FieldReader::read(const yaml::Node& node, Setting& out)
     case FieldType::Tree:
         return readTree(node, out);
     case FieldType::Anything:
-        out.value = freeValueOf(node);
+        out.value = parseFreeFormValue(node);
         return;
     case FieldType::Fraction:
         return readFraction(node, out);
@@ -260,7 +260,7 @@ void FieldReader::readSecretLists(const yaml::Node& node, Setting& out)
     const auto* before = std::get_if<SecretLists>(&out.value);
     auto map = before ? std::map<std::string, SecretList>(before->begin(), before->end())
                       : std::map<std::string, SecretList>{};
-    const auto* type = m_errors.traits().knows(v0_28) ? "config.ProxyHeader" : "config.Header";
+    const auto* type = m_errors.traits().isAtLeast(v0_28) ? "config.ProxyHeader" : "config.Header";
     yaml::readPairs(node, type, m_errors.shape(), [&](const yaml::Node& key, const yaml::Node& value) {
         return map.emplace(key.text(), readSecrets(value)).second;
     });
@@ -331,7 +331,7 @@ void FieldReader::readTree(const yaml::Node& node, Setting& out)
     if (node.kind != yaml::Node::Kind::Map)
         return yaml::complainAboutType(node, "map[string]interface {}", m_errors.shape());
     if (!node.members.empty())
-        out.value = freeValueOf(node);
+        out.value = parseFreeFormValue(node);
 }
 
 void FieldReader::readFraction(const yaml::Node& node, Setting& out)
@@ -374,12 +374,12 @@ SettingValue zeroValue(const Field& field, const Traits& traits)
 
 Result<Duration> parseSpan(std::string_view text, const Traits& traits)
 {
-    return traits.knows(v0_28) ? parseDurationNamingUnits(text) : parseDuration(text);
+    return traits.isAtLeast(v0_28) ? parseDurationWithUnitErrors(text) : parseDuration(text);
 }
 
 std::string typeName(const Schema& schema, const char* name, const Traits& traits)
 {
-    if (schema.plainSince != 0 && traits.knows(schema.plainSince) && name == schema.goType)
+    if (schema.plainSince != 0 && traits.isAtLeast(schema.plainSince) && name == schema.goType)
         return "config.plain";
     std::string text = name;
     if (schema.package && traits.splitsPackages)

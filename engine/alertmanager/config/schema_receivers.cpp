@@ -284,7 +284,7 @@ Complaint checkTelegram(Settings& s, const Traits& traits)
 {
     if (!s.knows("bot_token_file") && !s.isSet("bot_token"))
         return "missing bot_token on telegram_config";
-    if (!traits.knows(v0_31) && s.knows("bot_token_file") && !s.isSet("bot_token") && !s.isSet("bot_token_file"))
+    if (!traits.isAtLeast(v0_31) && s.knows("bot_token_file") && !s.isSet("bot_token") && !s.isSet("bot_token_file"))
         return "missing bot_token or bot_token_file on telegram_config";
     if (auto complaint = atMostOne(s, "bot_token", "bot_token_file"))
         return complaint;

@@ -50,10 +50,10 @@ const Schema& slackField()
 
 Complaint checkSlack(Settings& s, const Traits&)
 {
-    if (auto complaint = atMostOne(s, "api_url", "api_url_file"))
-        return complaint;
-    if (auto complaint = atMostOne(s, "app_token", "app_token_file"))
-        return complaint;
+    if (auto error = atMostOne(s, "api_url", "api_url_file"))
+        return error;
+    if (auto error = atMostOne(s, "app_token", "app_token_file"))
+        return error;
     const bool hasUrl = s.isSet("api_url") || s.isSet("api_url_file");
     if (hasUrl && (s.isSet("app_token") || s.isSet("app_token_file")))
         return "at most one of api_url/api_url_file & app_token/app_token_file must be configured";

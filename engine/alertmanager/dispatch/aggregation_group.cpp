@@ -63,7 +63,7 @@ AggregationGroup::~AggregationGroup() = default;
 void AggregationGroup::insert(const AlertPtr& alert)
 {
     const auto now = m_host.clock().now();
-    const bool mayHurry = m_alerts.empty() || !m_parts.traits.onlyFounderHurries;
+    const bool mayHurry = m_alerts.empty() || !m_parts.traits.onlyFirstAlertSkipsGroupWait;
     auto*& place = m_places[alert->fingerprint()];
     if (!place)
         place = &m_alerts[alert->labels];
@@ -137,7 +137,7 @@ void AggregationGroup::flush(Time now, Duration timeLimit)
         const auto because = m_host.trace().because(m_cause != 0 ? m_cause : m_host.trace().currentCause());
         event = m_host.trace().record(kind::groupFlush, std::move(fields));
     }
-    alertlog::flushing(m_host.trace(), m_parts.traits, m_key, alerts, begun);
+    alertlog::logFlushing(m_host.trace(), m_parts.traits, m_key, alerts, begun);
     m_cause = event; // of the next one, unless something changes
     FlushContext context{.groupKey = m_key,
         .groupLabels = m_labels,
@@ -177,12 +177,12 @@ void AggregationGroup::finished(const Alerts& sent, Time begun, const Pipeline::
     } else {
         Fields fields{
             {"num_alerts", static_cast<std::int64_t>(sent.size())}, {"err", result.status.error().message}};
-        if (m_parts.traits.countsLoggedAlerts)
+        if (m_parts.traits.logsAlertCounts)
             fields.insert(fields.begin(), {"aggrGroup", m_key});
         m_host.trace().log(
             result.canceled ? "debug" : "error", "dispatcher", "Notify for alerts failed", std::move(fields));
     }
-    if (m_alerts.empty() && m_parts.traits.emptyGroupsEnd) {
+    if (m_alerts.empty() && m_parts.traits.deletesEmptyGroupsAtOnce) {
         m_hasEnded = true;
         return m_timer.stop();
     }

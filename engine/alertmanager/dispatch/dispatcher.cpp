@@ -19,7 +19,7 @@ Dispatcher::Dispatcher(Parts parts)
           "Summary of latencies for the processing of alerts.", {}))
 {
     m_groupCount.set(0);
-    if (parts.traits.countsRequests) { // there is no limit and no contention here
+    if (parts.traits.hasApiResponseMetrics) { // there is no limit and no contention here
         const auto declare = [&](const char* name, const char* help) {
             parts.metrics.counter(std::string("alertmanager_dispatcher_aggregation_group_") + name, help);
         };
@@ -40,7 +40,7 @@ void Dispatcher::process(const AlertPtr& alert)
     const auto before = m_parts.host.clock().elapsed();
     // A console without debug lines hears of nothing else either; a lab hears of everything.
     if (m_parts.host.trace().isHeard(m_parts.showsDebugLines ? kind::log : kind::alertReceived))
-        alertlog::received(m_parts.host.trace(), *alert, m_parts.host.clock().now());
+        alertlog::logReceived(m_parts.host.trace(), *alert, m_parts.host.clock().now());
     for (const auto* route : m_route->match(alert->labels)) {
         auto labels = route->groupLabels(alert->labels);
         auto& group = m_groups[{route, labels}];

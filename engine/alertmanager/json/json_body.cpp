@@ -8,38 +8,38 @@ namespace halab::alertmanager::api {
 
 JsonBody::JsonBody(std::string_view body, const Traits& traits)
 {
-    constexpr std::size_t bytesOfValue = 16; // A rough average for alerts.
-    m_values.reserve(body.size() / bytesOfValue + 1);
-    if (const auto read = readJson(body, traits.readsJsonV2, *this); !read)
-        m_complaint = read.error().message;
+    constexpr std::size_t bytesPerValue = 16; // A rough average for alerts.
+    m_values.reserve(body.size() / bytesPerValue + 1);
+    if (const auto parsed = readJson(body, traits.usesJsonV2, *this); !parsed)
+        m_error = parsed.error().message;
 }
 
-std::size_t JsonBody::begin()
+std::size_t JsonBody::beginValue()
 {
     m_values.emplace_back();
     return m_values.size() - 1;
 }
 
-void JsonBody::end(std::size_t value, JsonValue::Kind kind, std::string_view written)
+void JsonBody::endValue(std::size_t index, JsonValue::Kind kind, std::string_view rawText)
 {
-    auto& it = m_values[value];
-    it.m_kind = kind;
-    it.m_size = static_cast<std::uint32_t>(m_values.size() - value);
-    it.m_text = written;
+    auto& entry = m_values[index];
+    entry.m_kind = kind;
+    entry.m_subtreeSize = static_cast<std::uint32_t>(m_values.size() - index);
+    entry.m_text = rawText;
 }
 
-void JsonBody::add(std::string_view written, bool isPlain)
+void JsonBody::addString(std::string_view rawText, bool isPlain)
 {
     auto& value = m_values.emplace_back();
     value.m_kind = JsonValue::Kind::String;
-    value.m_text = written;
+    value.m_text = rawText;
     if (isPlain)
         return;
-    const std::string_view quoted(written.data() - 1, written.size() + 2);
-    value.m_text = m_texts.emplace_back(json::parseAsGo(quoted).value_or(json::Value()).text());
+    const std::string_view quoted(rawText.data() - 1, rawText.size() + 2);
+    value.m_text = m_decodedStrings.emplace_back(json::parseAsGo(quoted).value_or(json::Value()).text());
 }
 
-bool isField(std::string_view member, std::string_view field)
+bool matchesGoField(std::string_view member, std::string_view field)
 {
     if (member == field)
         return true;
@@ -47,22 +47,22 @@ bool isField(std::string_view member, std::string_view field)
         if (member.empty())
             return false;
         std::size_t size = 1;
-        auto letter = lowerAscii(member.front());
+        auto folded = lowerAscii(member.front());
         if (member.starts_with("\xc5\xbf")) {
-            letter = 's';
+            folded = 's';
             size = 2;
         } else if (member.starts_with("\xe2\x84\xaa")) {
-            letter = 'k';
+            folded = 'k';
             size = 3;
         }
-        if (letter != lowerAscii(c))
+        if (folded != lowerAscii(c))
             return false;
         member.remove_prefix(size);
     }
     return member.empty();
 }
 
-std::string goKind(const JsonValue& value)
+std::string goKindName(const JsonValue& value)
 {
     if (value.isString())
         return "string";

@@ -29,30 +29,30 @@ public:
     /// Returns the decoded text of a string, or an empty string for other kinds.
     std::string_view text() const { return isString() ? m_text : std::string_view(); }
     /// Returns the JSON source text of a value that is not a string.
-    std::string_view written() const { return m_text; }
-    bool boolOr(bool otherwise) const { return isBoolean() ? m_text == "true" : otherwise; }
+    std::string_view rawText() const { return m_text; }
+    bool boolOr(bool fallback) const { return isBoolean() ? m_text == "true" : fallback; }
 
     /// Calls `visit` with each element of an array. Does nothing for other kinds.
-    template <class Use> void eachItem(Use use) const
+    template <class Visitor> void forEachItem(Visitor visit) const
     {
         if (isArray())
-            for (const auto* item = this + 1; item != this + m_size; item += item->m_size)
-                use(*item);
+            for (const auto* item = this + 1; item != this + m_subtreeSize; item += item->m_subtreeSize)
+                visit(*item);
     }
     /// Calls `visit` with the name and value of each member of an object, in source order and including duplicate
     /// names.
-    template <class Use> void eachMember(Use use) const
+    template <class Visitor> void forEachMember(Visitor visit) const
     {
         if (isObject())
-            for (const auto* name = this + 1; name != this + m_size; name += 1 + name[1].m_size)
-                use(name->m_text, name[1]);
+            for (const auto* name = this + 1; name != this + m_subtreeSize; name += 1 + name[1].m_subtreeSize)
+                visit(name->m_text, name[1]);
     }
 
 private:
     friend class JsonBody;
 
     Kind m_kind = Kind::Null;
-    std::uint32_t m_size = 1; ///< Number of vector entries that this value and its descendants occupy.
+    std::uint32_t m_subtreeSize = 1; ///< Number of vector entries that this value and its descendants occupy.
     std::string_view m_text;
 };
 
@@ -65,7 +65,7 @@ public:
 
     /// Returns the parse error as the release's decoder words it (`unexpected EOF`, `invalid character 'x' looking for
     /// beginning of value`), or an empty string if there is none.
-    const std::string& complaint() const { return m_complaint; }
+    const std::string& error() const { return m_error; }
     /// Returns true if the body contains only whitespace.
     bool isEmpty() const { return m_values.empty(); }
     const JsonValue& value() const { return m_values.front(); }
@@ -73,22 +73,22 @@ public:
     // The parser calls these in source order.
 
     /// Starts a value and returns its index, which must be passed to endValue().
-    std::size_t begin();
-    void end(std::size_t value, JsonValue::Kind kind, std::string_view written);
+    std::size_t beginValue();
+    void endValue(std::size_t index, JsonValue::Kind kind, std::string_view rawText);
     /// Adds a string. `rawText` is its source text without the quotes; `isPlain` means that it needs no decoding.
-    void add(std::string_view written, bool isPlain);
+    void addString(std::string_view rawText, bool isPlain);
 
 private:
     std::vector<JsonValue> m_values;
-    std::deque<std::string> m_texts; ///< Storage for the strings that differ from their source text.
-    std::string m_complaint;
+    std::deque<std::string> m_decodedStrings; ///< Storage for the strings that differ from their source text.
+    std::string m_error;
 };
 
 /// Returns true if the JSON key `member` matches `field`, ignoring case as Go's decoder does: U+017F counts as s, and
 /// U+212A as k.
-bool isField(std::string_view member, std::string_view field);
+bool matchesGoField(std::string_view member, std::string_view field);
 
 /// Returns the name that Go's errors use for the kind of `value`: "string", "number", "bool", "array" or "object".
-std::string goKind(const JsonValue& value);
+std::string goKindName(const JsonValue& value);
 
 } // namespace halab::alertmanager::api

@@ -37,12 +37,12 @@ public:
             return string();
         }
         const auto begin = m_at;
-        const auto kept = m_out ? m_out->begin() : 0;
+        const auto kept = m_out ? m_out->beginValue() : 0;
         JsonValue::Kind kind{};
         if (!other(depth, kind))
             return false;
         if (m_out)
-            m_out->end(kept, kind, m_text.substr(begin, m_at - begin));
+            m_out->endValue(kept, kind, m_text.substr(begin, m_at - begin));
         return true;
     }
 
@@ -154,13 +154,13 @@ private:
         const auto begin = m_at;
         bool isPlain = true;
         for (; !atEnd(); ++m_at) {
-            m_at += json::plainLength(m_text.substr(m_at));
+            m_at += json::plainPrefixLength(m_text.substr(m_at));
             if (atEnd())
                 break;
             const char c = m_text[m_at];
             if (c == '"') {
                 if (m_out)
-                    m_out->add(m_text.substr(begin, m_at - begin), isPlain);
+                    m_out->addString(m_text.substr(begin, m_at - begin), isPlain);
                 ++m_at;
                 return true;
             }

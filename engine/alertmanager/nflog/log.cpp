@@ -218,7 +218,7 @@ Status NotificationLog::merge(std::string_view bytes, const std::string& from)
         const auto because = m_host.trace().because(event);
         if (bytes.size() <= oversizeBytes && m_host.trace().isHeard(kind::log))
             m_host.trace().log(
-                "debug", "nflog", "gossiping new entry", {{"entry", recordText(record.mesh, m_traits)}});
+                "debug", "nflog", "gossiping new entry", {{"entry", formatGossipRecord(record.mesh, m_traits)}});
         m_upkeep.gossipOn(bytes); // once for each record that was news
     }
     return {};

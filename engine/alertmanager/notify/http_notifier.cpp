@@ -78,8 +78,8 @@ HttpNotifier::HttpNotifier(const NotifierParts& parts, const IntegrationConfig& 
     , m_traits(parts.traits)
     , m_config(config)
     , m_http(parts.host, parts.client, clientConfig(config.settings.block("http_config")),
-          {.proxies = parts.proxies, .isEarly = !parts.traits.knows(v0_28), .trustsRedirects = parts.traits.trustsRedirects})
-    , m_tokenComplaint(tokenReferenceComplaint(config.settings.block("http_config")))
+          {.proxies = parts.proxies, .isEarly = !parts.traits.isAtLeast(v0_28), .trustsRedirects = parts.traits.forwardsCredentialsOnRedirect})
+    , m_tokenComplaint(oauth2SecretRefError(config.settings.block("http_config")))
     , m_secrets(secretsOf(config.settings))
 {
     const auto* http = config.settings.block("http_config");
@@ -100,7 +100,7 @@ std::string HttpNotifier::target() const
 std::string HttpNotifier::abortText(const std::string& contextError) const
 {
     const auto url = parseUrl(m_lastUrl);
-    const auto text = http::requestErrorText(m_lastMethod, http::shownUrl(url ? *url : Url{}), contextError);
+    const auto text = http::requestErrorText(m_lastMethod, http::urlWithoutPassword(url ? *url : Url{}), contextError);
     return transportText(redactsUrls() ? redactUrl(text) : text);
 }
 
@@ -216,7 +216,7 @@ private:
         request.responseBytesMax = http_notifier::answerBytesMax;
         const auto done = [this](Result<http::Response> response) { answered(std::move(response)); };
         if (const auto& complaint = m_notifier.m_tokenComplaint; !complaint.empty()) {
-            const auto text = http::requestErrorText(request.method, http::shownUrl(request.url), complaint);
+            const auto text = http::requestErrorText(request.method, http::urlWithoutPassword(request.url), complaint);
             m_timer =
                 m_notifier.m_host.clock().after({}, [done, text] { done(fail(ErrorKind::Network, text)); });
             return;

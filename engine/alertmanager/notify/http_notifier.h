@@ -90,7 +90,7 @@ private:
     const Traits& m_traits;
     const IntegrationConfig& m_config;
     outbound::Client m_http;
-    std::optional<outbound::SignedClient> m_signed; ///< instead, where a signed statement is asked for a token
+    std::optional<outbound::JwtBearerClient> m_signed; ///< instead, where a signed statement is asked for a token
     std::string m_tokenComplaint; ///< why no token can be asked for, whatever is sent
     std::vector<std::string> m_secrets;
     std::string m_lastMethod = "POST", m_lastUrl; ///< of the latest request

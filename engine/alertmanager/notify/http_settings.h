@@ -15,15 +15,15 @@ namespace halab::alertmanager {
 outbound::ClientConfig clientConfig(const Settings* settings);
 
 /// Returns the JWT bearer grant of an http_config's oauth2 block, or std::nullopt if it does not use that grant type.
-std::optional<outbound::SignedGrant> signedGrant(const Settings* settings);
+std::optional<outbound::JwtBearerGrant> signedGrant(const Settings* settings);
 
 /// Returns the error for an http_config that refers to a secret manager (`password_ref`), or an empty string.
 /// Alertmanager has no secret manager, and reports this when it creates the receiver: `unable to use password: cannot
 /// use secret ref without manager`.
-std::string referenceComplaint(const Settings& settings);
+std::string secretRefError(const Settings& settings);
 /// Returns the same error as secretRefError() for the tls_config of the oauth2 block. That one is only detected when a
 /// notification is sent.
-std::string tokenReferenceComplaint(const Settings* settings);
+std::string oauth2SecretRefError(const Settings* settings);
 
 /// Converts a tls_config block.
 outbound::TlsConfig tlsConfig(const Settings& settings);

@@ -83,7 +83,7 @@ std::string webhookBody(const MessageContext& context, const Alerts& all, const 
     for (std::size_t i = 0; i < std::min(alerts.size(), form.listed); ++i)
         message_data::writeAlert(json, *alerts[i], now);
     json.endArray();
-    if (form.traits.tellsReason)
+    if (form.traits.hasNotificationReason)
         json.field("notification_reason", std::string_view(context.reason));
     message_data::writeMap(json, "groupLabels", context.groupLabels);
     message_data::writeMap(json, "commonLabels", commonLabels(alerts));

@@ -26,12 +26,12 @@ const char* reasonOf(const std::string& integration, const std::string& error, c
         return "contextDeadlineExceeded";
     constexpr std::string_view said = "unexpected status code ";
     const auto at = error.find(said);
-    if (at == std::string::npos || (!traits.namesRefusals && (integration == "discord" || integration == "webex")))
+    if (at == std::string::npos || (!traits.hasAuthAndRateLimitReasons && (integration == "discord" || integration == "webex")))
         return "other";
     const auto status = std::string_view(error).substr(at + said.size());
-    if (traits.namesRefusals && (status.starts_with("401") || status.starts_with("403")))
+    if (traits.hasAuthAndRateLimitReasons && (status.starts_with("401") || status.starts_with("403")))
         return "authError";
-    if (traits.namesRefusals && status.starts_with("429"))
+    if (traits.hasAuthAndRateLimitReasons && status.starts_with("429"))
         return "rateLimited";
     return status.starts_with('4') ? "clientError" : status.starts_with('5') ? "serverError" : "other";
 }
@@ -45,7 +45,7 @@ NotifyMetrics::NotifyMetrics(exposition::Registry& registry, const Traits& trait
 {
     if (!namesReceivers)
         for (const auto& known : notify_metrics::integrations)
-            if (traits.knows(known.since))
+            if (traits.isAtLeast(known.since))
                 declare({known.name, {}});
 }
 
@@ -55,12 +55,12 @@ void NotifyMetrics::declare(const Sender& sender)
     requests(sender);
     requestsFailed(sender);
     latency(sender);
-    if (!m_traits.countsReasons)
+    if (!m_traits.hasReasonMetrics)
         failed(sender, "");
     else
         for (const auto* reason : notify_metrics::failureReasons)
             failed(sender, reason);
-    if (m_traits.namesRefusals)
+    if (m_traits.hasAuthAndRateLimitReasons)
         for (const auto* reason : {"authError", "rateLimited"})
             failed(sender, reason);
 }
@@ -95,7 +95,7 @@ exposition::Scalar& NotifyMetrics::failed(const Sender& sender, const char* reas
 {
     constexpr const char* name = "alertmanager_notifications_failed_total";
     constexpr const char* help = "The total number of failed notifications.";
-    return m_traits.countsReasons ? m_registry.counter(name, help, names("reason"), values(sender, reason))
+    return m_traits.hasReasonMetrics ? m_registry.counter(name, help, names("reason"), values(sender, reason))
                                   : m_registry.counter(name, help, names(), values(sender));
 }
 
@@ -106,7 +106,7 @@ void NotifyMetrics::countFailure(const Sender& sender, const std::string& error)
 
 void NotifyMetrics::suppressed(const char* reason, std::size_t alerts)
 {
-    if (m_traits.countsReasons && alerts > 0)
+    if (m_traits.hasReasonMetrics && alerts > 0)
         m_registry
             .counter("alertmanager_notifications_suppressed_total",
                 "The total number of notifications suppressed for being silenced, inhibited, outside of active time "

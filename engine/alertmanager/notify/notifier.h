@@ -67,7 +67,7 @@ struct NotifierParts {
     const Templates& templates;
     const Settings& global; ///< the configuration's `global`
     const Traits& traits; ///< of the release whose messages are sent
-    outbound::ProcessProxies proxies = {}; ///< for who is told to take those of the environment
+    outbound::ProxyEnvironment proxies = {}; ///< for who is told to take those of the environment
 };
 
 /// The notifier of an integration.

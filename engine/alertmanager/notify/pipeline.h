@@ -57,7 +57,7 @@ struct PipelineParts {
     std::string externalUrl; ///< as webhooks carry it
     std::shared_ptr<const Templates> templates = {}; ///< of the notifications; none = the default ones
     const Traits& traits;
-    outbound::ProcessProxies proxies = {};
+    outbound::ProxyEnvironment proxies = {};
     /// Tests of notifications put a notifier of their own in front of the real one.
     std::function<std::unique_ptr<Notifier>(const NotifierParts&, const IntegrationConfig&)> notifierOf = makeNotifier;
 };

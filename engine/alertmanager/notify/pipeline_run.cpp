@@ -66,7 +66,7 @@ void PipelineRun::endWithoutIntegrations(StageOutcome outcome)
 {
     if (!outcome.end)
         outcome = endSkipped(reason::noIntegrations,
-            filled(Words::tr("The receiver %1 has no integrations, so nobody is notified. The flush still counts as "
+            formatText(I18n::tr("The receiver %1 has no integrations, so nobody is notified. The flush still counts as "
                              "successful."),
                 {goQuote(m_context.receiver)}),
             outcome.alerts);
@@ -99,7 +99,7 @@ void PipelineRun::record(Decision& decision, const Notification& notification, s
     decision.position = notification.position;
     decision.attempts = notification.attempts;
     for (const auto& note : notification.notes)
-        decision.text += " " + filled(Words::tr("Not included: %1."), {note});
+        decision.text += " " + formatText(I18n::tr("Not included: %1."), {note});
     for (const auto* sentence : {&notification.advice, &notification.remark})
         if (!sentence->empty())
             decision.text += " " + *sentence;

@@ -67,7 +67,7 @@ void recordRequest(Host& host, const MessageContext& context, const IntegrationC
     const auto body = request.body.size() > 4 * tracedBodyMax ? bounded(request.body, 4 * tracedBodyMax)
                                                               : std::string(request.body);
     const auto parsed = parseUrl(request.url);
-    const auto url = maskSecrets(parsed ? http::shownUrl(*parsed) : request.url, secrets, true);
+    const auto url = maskSecrets(parsed ? http::urlWithoutPassword(*parsed) : request.url, secrets, true);
     host.trace().record(kind::notificationRequest,
         {{"group", context.groupKey}, {"receiver", context.receiver}, {"integration", config.label()},
             {"method", std::string(request.method)}, {"url", bounded(url, urlMax)},

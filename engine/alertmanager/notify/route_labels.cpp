@@ -11,22 +11,22 @@ Annotations renderRouteLabels(
 {
     constexpr int referenceDepthMax = 20; // Longest chain of labels that refer to each other.
     const auto data = templateData(context, alerts, now, templates.traits());
-    std::map<std::string, Result<std::string>> known;
+    std::map<std::string, Result<std::string>> cache;
     int depth = 0;
     Templates::RouteLabel render;
     render = [&](const std::string& name) -> Result<std::string> {
-        const auto written = context.routeLabels.find(name);
-        if (written == context.routeLabels.end())
+        const auto source = context.routeLabels.find(name);
+        if (source == context.routeLabels.end())
             return std::string();
         if (depth == referenceDepthMax)
             return fail(ErrorKind::Limit,
                 "route labels refer to each other more than " + std::to_string(referenceDepthMax) + " deep");
         // A label that refers back to this one while it is being rendered gets this error.
-        const auto [entry, isNew] = known.try_emplace(
+        const auto [entry, isNew] = cache.try_emplace(
             name, fail(ErrorKind::InvalidInput, "route label " + goQuote(name) + " refers to itself"));
         if (isNew) {
             ++depth;
-            entry->second = templates.routeLabel(written->second, data, render);
+            entry->second = templates.routeLabel(source->second, data, render);
             --depth;
         }
         return entry->second;

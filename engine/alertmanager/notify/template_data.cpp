@@ -152,7 +152,7 @@ Value keyValues(const Pairs& pairs, const Traits& traits)
     ValueMap map;
     for (const auto& [name, value] : pairs)
         map.emplace_hint(map.end(), name, Value(std::string(value)));
-    return Value::map(traits.showsPairs ? shownKvType : kvType, std::move(map));
+    return Value::map(traits.printsLabelsAsPairs ? shownKvType : kvType, std::move(map));
 }
 
 Value time(const ZonedTime& time) { return {gotemplate::types::time, GoTime::from(time)}; }
@@ -182,13 +182,13 @@ gotemplate::Value templateData(const MessageContext& context, const Alerts& aler
         Value(alertsType, std::move(list)), keyValues(context.groupLabels, traits),
         keyValues(commonLabels(alerts), traits), keyValues(commonAnnotations(alerts), traits),
         text(context.externalUrl)};
-    if (traits.tellsReason)
+    if (traits.hasNotificationReason)
         fields.insert(fields.begin() + reasonPlace, text(context.reason));
     if (traits.hasRouteLabels) {
         fields.insert(fields.end() - 1, keyValues(context.routeLabels, traits));
         return Value::structure(routedDataPointer, std::move(fields));
     }
-    return Value::structure(traits.tellsReason ? reasonedDataPointer : dataPointer, std::move(fields));
+    return Value::structure(traits.hasNotificationReason ? reasonedDataPointer : dataPointer, std::move(fields));
 }
 
 } // namespace halab::alertmanager

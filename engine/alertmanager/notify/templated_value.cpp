@@ -9,39 +9,40 @@
 
 namespace halab::alertmanager {
 
-namespace templated_value {
+namespace {
 
 /// Recursion limit: a template can expand to a list of templates that expand to lists. Upstream has no limit.
-constexpr int depthMax = 100;
+constexpr int renderDepthMax = 100;
 /// Maximum number of templates rendered for one value. An alert's text can be a template that contains itself twice.
-constexpr int templatesMax = 500;
+constexpr int templatesPerValueMax = 500;
 
-json::Value rendered(const json::Value& value, Rendering& rendering, int depth, int& left);
+json::Value renderRecursively(const json::Value& value, Rendering& rendering, int depth, int& templatesLeft);
 
-json::Value renderedText(const std::string& source, Rendering& rendering, int depth, int& left)
+json::Value renderAndParse(const std::string& source, Rendering& rendering, int depth, int& templatesLeft)
 {
-    if (source.find("{{") != std::string::npos && left-- <= 0) {
-        left = 0;
+    if (source.find("{{") != std::string::npos && templatesLeft-- <= 0) {
+        templatesLeft = 0;
         return json::Value(source);
     }
     auto text = rendering.text(source);
-    const auto read = yaml::load(text, "", yaml::Dialect::GoV2);
-    if (!read)
+    const auto parsed = yaml::load(text, "", yaml::Dialect::GoV2);
+    if (!parsed)
         return json::Value(std::move(text));
-    const auto value = freeValueOf(*read);
-    return value.string() ? json::Value(std::move(text)) : rendered(value, rendering, depth + 1, left);
+    const auto value = parseFreeFormValue(*parsed);
+    return value.string() ? json::Value(std::move(text))
+                          : renderRecursively(value, rendering, depth + 1, templatesLeft);
 }
 
-json::Value rendered(const json::Value& value, Rendering& rendering, int depth, int& left)
+json::Value renderRecursively(const json::Value& value, Rendering& rendering, int depth, int& templatesLeft)
 {
-    if (rendering.error() || depth > depthMax)
+    if (rendering.error() || depth > renderDepthMax)
         return {};
     if (const auto* text = value.string())
-        return renderedText(*text, rendering, depth, left);
+        return renderAndParse(*text, rendering, depth, templatesLeft);
     if (const auto* list = value.array()) {
         json::Value::Array items;
         for (const auto& item : *list)
-            items.push_back(rendered(item, rendering, depth + 1, left));
+            items.push_back(renderRecursively(item, rendering, depth + 1, templatesLeft));
         return json::Value(std::move(items));
     }
     const auto* object = value.object();
@@ -49,16 +50,16 @@ json::Value rendered(const json::Value& value, Rendering& rendering, int depth, 
         return value;
     std::map<std::string, json::Value> members;
     for (const auto& [name, member] : *object)
-        members.insert_or_assign(rendering.text(name), rendered(member, rendering, depth + 1, left));
+        members.insert_or_assign(rendering.text(name), renderRecursively(member, rendering, depth + 1, templatesLeft));
     return json::Value(json::Value::Object(members.begin(), members.end()));
 }
 
-} // namespace templated_value
+} // namespace
 
 json::Value renderValue(const json::Value& value, Rendering& rendering)
 {
-    int left = templated_value::templatesMax;
-    return templated_value::rendered(value, rendering, 0, left);
+    int templatesLeft = templatesPerValueMax;
+    return renderRecursively(value, rendering, 0, templatesLeft);
 }
 
 } // namespace halab::alertmanager

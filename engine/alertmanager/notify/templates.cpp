@@ -35,7 +35,7 @@ const SetPtr& defaultSet(const Traits& traits)
     // Which scheme the e-mail's vocabulary has is all that ever changed in these texts.
     static const SetPtr first = make(R"({{ define "__email_vocabulary" }}http://schema.org{{ end }})");
     static const SetPtr later = make(R"({{ define "__email_vocabulary" }}https://schema.org{{ end }})");
-    return traits.mailsNameHttps ? later : first;
+    return traits.usesHttpsEmailSchema ? later : first;
 }
 
 /// An error about a function of a later release says which one knows it.
@@ -109,7 +109,7 @@ private:
 
     gotemplate::ExecuteOptions words() const
     {
-        return {.goRelease = m_traits.knows(v0_33) ? 26 : m_traits.knows(v0_28) ? 24 : 19};
+        return {.goRelease = m_traits.isAtLeast(v0_33) ? 26 : m_traits.isAtLeast(v0_28) ? 24 : 19};
     }
 
     Result<SetPtr> parse(std::string_view text) const

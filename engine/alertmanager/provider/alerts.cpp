@@ -55,7 +55,7 @@ AlertStore::AlertStore(
     , m_metrics(metrics)
     , m_limits(limits)
 {
-    if (m_limits.traits.countsRequests) {
+    if (m_limits.traits.hasApiResponseMetrics) {
         metrics.gauge("alertmanager_alerts_per_alert_limit", "Current limit on number of alerts per alert name")
             .set(static_cast<double>(m_limits.perName));
         if (m_limits.perName > 0 && !m_limits.tellsNames)
@@ -94,7 +94,7 @@ void AlertStore::put(Alert alert)
 {
     if (m_limits.perName > 0 && !hasRoomFor(alert))
         return;
-    if (m_limits.traits.countsRequests && m_written.empty()) // there is nothing to see before the first
+    if (m_limits.traits.hasApiResponseMetrics && m_written.empty()) // there is nothing to see before the first
         m_written = {alert_store::written(m_metrics, "dispatcher"), alert_store::written(m_metrics, "inhibitor")};
     for (auto* written : m_written)
         written->add();

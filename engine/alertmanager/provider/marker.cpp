@@ -30,7 +30,7 @@ void updateState(AlertStatus& status)
 
 Marker::Marker(exposition::Registry& metrics, const Traits& traits)
 {
-    if (traits.countsRequests)
+    if (traits.hasApiResponseMetrics)
         return;
     metrics.collect("gauge", "alertmanager_marked_alerts",
         "How many alerts by state are currently marked in the Alertmanager regardless of their expiry.", {"state"},

@@ -62,7 +62,7 @@ Silences::Silences(Host& host, SilencesOptions options, exposition::Registry& me
     , m_applicable(m_table, m_upkeep)
 {
     declareStates(metrics);
-    if (m_traits.countsRequests)
+    if (m_traits.hasApiResponseMetrics)
         declareIndexes(metrics);
 }
 
@@ -250,7 +250,7 @@ Status Silences::check(const pb::Silence& silence) const
 {
     if (auto valid = validateSilence(silence, m_matcherMode, m_traits); !valid)
         return fail(ErrorKind::InvalidInput,
-            (m_traits.saysInvalidSilence ? "invalid silence: " : "silence invalid: ") + valid.error().message);
+            (m_traits.usesInvalidSilencePrefix ? "invalid silence: " : "silence invalid: ") + valid.error().message);
     return {};
 }
 
@@ -434,7 +434,7 @@ Status Silences::merge(std::string_view bytes, const std::string& from)
         const auto news = isCleaned ? std::string_view(cleaned) : bytes;
         if (news.size() <= oversizeBytes && m_host.trace().isHeard(kind::log))
             m_host.trace().log(
-                "debug", "silences", "Gossiping new silence", {{"silence", recordText(record.mesh, m_traits)}});
+                "debug", "silences", "Gossiping new silence", {{"silence", formatGossipRecord(record.mesh, m_traits)}});
         m_upkeep.gossipOn(news); // once for each record that was news
     }
     return {};

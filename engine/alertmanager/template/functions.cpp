@@ -144,7 +144,7 @@ Result<Value> humanizeDuration(const ValueList& arguments)
 
 Result<Value> toJson(const ValueList& arguments)
 {
-    auto json = gotemplate::jsonOf(arguments[0]);
+    auto json = gotemplate::marshalJson(arguments[0]);
     HALAB_TRY(json);
     return Value(std::move(*json));
 }
@@ -251,7 +251,7 @@ gotemplate::FunctionMap notificationFunctions(const Traits& traits, std::functio
         now = [] { return zeroTime; };
     gotemplate::FunctionMap known;
     for (auto& one : template_functions::allFunctions(now))
-        if (traits.knows(one.since))
+        if (traits.isAtLeast(one.since))
             known.emplace(one.name, std::move(one.function));
     return known;
 }
@@ -260,7 +260,7 @@ std::string laterFunctionHint(const std::string& error, const Traits& traits)
 {
     static const auto all = template_functions::allFunctions([] { return zeroTime; });
     for (const auto& one : all)
-        if (!traits.knows(one.since) && error.ends_with("function " + goQuote(one.name) + " not defined"))
+        if (!traits.isAtLeast(one.since) && error.ends_with("function " + goQuote(one.name) + " not defined"))
             return ": " + knownSinceText(one.since);
     return {};
 }

@@ -14,136 +14,142 @@
 
 namespace halab::deploy {
 
-namespace alert_sending_detail {
+namespace {
 
-Duration waitOf(const Event& event)
+Duration peerWaitOf(const Event& event)
 {
     return std::chrono::round<Duration>(std::chrono::duration<double>(event.fieldNumber("wait")));
 }
 
-Cause routesDiffer(std::string why)
+RootCause makeRoutesDifferCause(std::string explanation)
 {
     return {.keyword = "routes-differ",
-        .why = std::move(why),
-        .helps = Words::tr("Use the same file for all Alertmanagers.")};
+        .explanation = std::move(explanation),
+        .advice = I18n::tr("Use the same file for all Alertmanagers.")};
 }
 
-} // namespace alert_sending_detail
+} // namespace
 
-std::optional<Cause> notSent(const FindingContext& context)
+std::optional<RootCause> detectMissingNotification(const FindingContext& context)
 {
-    if (auto out = receiverTimesOut(context))
+    if (auto out = detectReceiverTimeout(context))
         return out;
-    if (const auto failed = context.forReceiver(kind::notificationFailed, context.from); !failed.empty()) {
-        const Event& one = *failed.front();
-        const std::string receiver = one.fieldText("receiver");
-        Cause out = context.trace.isAway(one.fieldText("to"), context.to)
-            ? Cause{.keyword = "receiver-fails-too",
-                  .why = filled(Words::tr("The receiver %1 runs on a machine that fails. %2 tries to notify it, and "
+    if (const auto failed = context.receiverEvents(kind::notificationFailed, context.windowStart); !failed.empty()) {
+        const Event& failure = *failed.front();
+        const std::string receiver = failure.fieldText("receiver");
+        RootCause out = context.trace.isUnavailable(failure.fieldText("to"), context.windowEnd)
+            ? RootCause{.keyword = "receiver-fails-too",
+                  .explanation =
+                      formatText(I18n::tr("The receiver %1 runs on a machine that fails. %2 tries to notify it, and "
                                           "gets no answer."),
-                      {receiver, one.node}),
-                  .helps = Words::tr("Run this service on each machine, and let each Alertmanager use its own. Or run "
+                          {receiver, failure.node}),
+                  .advice = I18n::tr("Run this service on each machine, and let each Alertmanager use its own. Or run "
                                      "it away from the monitoring.")}
-            : Cause{.keyword = "receiver-not-reached",
-                  .why = filled(Words::tr("%1 cannot notify the receiver %2: %3."),
-                      {one.node, receiver, one.fieldText("error")})};
-        if (const Integration* its = context.integration(one))
-            addLocation(context, out, its->url.place.line > 0 ? its->url.place : its->place);
+            : RootCause{.keyword = "receiver-not-reached",
+                  .explanation = formatText(I18n::tr("%1 cannot notify the receiver %2: %3."),
+                      {failure.node, receiver, failure.fieldText("error")})};
+        if (const DeployedIntegration* integration = context.integration(failure))
+            addLocation(
+                context, out, integration->url.location.line > 0 ? integration->url.location : integration->location);
         return out;
     }
-    const auto decisions = context.forReceiver(kind::decision, context.from);
-    for (const Event* one : decisions) {
-        if (one->reason == reason::noIntegrations &&
-            std::ranges::any_of(context.routes(one->node),
-                [&](const Route* route) { return route->receiver.value == one->fieldText("receiver"); }))
-            return toNobody(context, *one);
-        if (one->reason != reason::inhibited && one->reason != reason::timeMuted &&
-            one->reason != reason::outsideActiveTime)
+    const auto decisions = context.receiverEvents(kind::decision, context.windowStart);
+    for (const Event* decision : decisions) {
+        if (decision->reason == reason::noIntegrations &&
+            std::ranges::any_of(context.matchingRoutes(decision->node),
+                [&](const DeployedRoute* route) { return route->receiver.value == decision->fieldText("receiver"); }))
+            return makeEmptyReceiverCause(context, *decision);
+        if (decision->reason != reason::inhibited && decision->reason != reason::timeMuted &&
+            decision->reason != reason::outsideActiveTime)
             continue;
-        Cause out{.keyword = "muted-by-time", .why = filled(Words::tr("%1 decided: %2"), {one->node, one->text})};
-        if (one->reason == reason::inhibited) {
+        RootCause out{.keyword = "muted-by-time",
+            .explanation = formatText(I18n::tr("%1 decided: %2"), {decision->node, decision->text})};
+        if (decision->reason == reason::inhibited) {
             out.keyword = "inhibited";
-            out.helps = Words::tr("Narrow the inhibition, so that it does not match this alert.");
-            addLocation(context, out, context.placeOfKey(one->node, {"inhibit_rules"}));
+            out.advice = I18n::tr("Narrow the inhibition, so that it does not match this alert.");
+            addLocation(context, out, context.locationOfKey(decision->node, {"inhibit_rules"}));
         }
-        for (const Route* route :
-            one->reason == reason::inhibited ? std::vector<const Route*>() : context.routes(one->node))
-            addLocation(context, out, route->place);
+        for (const DeployedRoute* route : decision->reason == reason::inhibited
+                ? std::vector<const DeployedRoute*>()
+                : context.matchingRoutes(decision->node))
+            addLocation(context, out, route->location);
         return out;
     }
-    const NodeNames staying = context.left(Kind::Alertmanager);
-    const auto isLeft = [&](const Event* one) { return std::ranges::find(staying, one->node) != staying.end(); };
-    const auto others = context.trace.all(kind::decision, context.from, context.to);
-    const auto other = std::ranges::find_if(others, isLeft);
-    if (other == others.end() || std::ranges::any_of(decisions, isLeft))
+    const NodeNameList survivors = context.survivors(ServerKind::Alertmanager);
+    const auto isFromSurvivor = [&](const Event* decision) {
+        return std::ranges::find(survivors, decision->node) != survivors.end();
+    };
+    const auto allDecisions = context.trace.scopes(kind::decision, context.windowStart, context.windowEnd);
+    const auto other = std::ranges::find_if(allDecisions, isFromSurvivor);
+    if (other == allDecisions.end() || std::ranges::any_of(decisions, isFromSurvivor))
         return std::nullopt;
-    Cause out =
-        alert_sending_detail::routesDiffer(filled(Words::tr("%1 has the alert, but routes it to %2 and not to %3."),
-            {(*other)->node, (*other)->fieldText("receiver"), context.finding.receiver}));
-    if (addLinted(context, out, {"alertmanager-configs-differ"}) == nullptr)
-        return labelsDiffer(context);
+    RootCause out = makeRoutesDifferCause(formatText(I18n::tr("%1 has the alert, but routes it to %2 and not to %3."),
+        {(*other)->node, (*other)->fieldText("receiver"), context.finding.receiver}));
+    if (addCheckFinding(context, out, {"alertmanager-configs-differ"}) == nullptr)
+        return detectLabelMismatch(context);
     return out;
 }
 
-Cause toNobody(const FindingContext& context, const Event& decision)
+RootCause makeEmptyReceiverCause(const FindingContext& context, const Event& decision)
 {
-    const Event& alert = *context.trace.all(kind::alertReceived).front();
+    const Event& alert = *context.trace.scopes(kind::alertReceived).front();
     const std::string name = alert.fieldText("alertname");
-    Cause out{.keyword = "routed-to-nobody",
-        .why = filled(Words::tr("%1 fires, but its route leads to the receiver %2, which notifies nobody."),
+    RootCause out{.keyword = "routed-to-nobody",
+        .explanation = formatText(I18n::tr("%1 fires, but its route leads to the receiver %2, which notifies nobody."),
             {name, decision.fieldText("receiver")}),
-        .helps =
-            Words::tr("Route the alert to a receiver that notifies somebody, or give it the labels of such a route.")};
-    for (const Route* route : context.routes(decision.node))
-        addLocation(context, out, route->place);
-    if (context.finding.promise == lab::drill::Promise::Noticed)
+        .advice =
+            I18n::tr("Route the alert to a receiver that notifies somebody, or give it the labels of such a route.")};
+    for (const DeployedRoute* route : context.matchingRoutes(decision.node))
+        addLocation(context, out, route->location);
+    if (context.finding.promise == lab::drill::DrillPromise::Noticed)
         raiseSeverity(context, out, name);
     return out;
 }
 
-std::optional<Cause> sentLate(const FindingContext& context)
+std::optional<RootCause> detectLateNotification(const FindingContext& context)
 {
-    using namespace alert_sending_detail;
     const auto* alert = context.testAlert();
-    const auto sent = context.forReceiver(kind::notificationSent, alert == nullptr ? context.from : alert->begins);
-    const auto late = std::ranges::find_if(sent, [&](const Event* one) {
-        const auto names = splitAt(one->fieldText("firing_names"), ',');
+    const auto sent =
+        context.receiverEvents(kind::notificationSent, alert == nullptr ? context.windowStart : alert->startsAt);
+    const auto late = std::ranges::find_if(sent, [&](const Event* event) {
+        const auto names = splitAt(event->fieldText("firing_names"), ',');
         return alert != nullptr && std::ranges::find(names, alert->name) != names.end();
     });
     if (late == sent.end())
         return std::nullopt;
     const std::string& node = (*late)->node;
-    for (const Event* wait : context.forReceiver(kind::notifyWait)) {
-        if (wait->node != node || wait->at > (*late)->at || waitOf(*wait) <= 2 * alertmanager::defaultPeerTimeout ||
-            wait->at + waitOf(*wait) + alertmanager::defaultPeerTimeout < (*late)->at)
+    for (const Event* wait : context.receiverEvents(kind::notifyWait)) {
+        if (wait->node != node || wait->at > (*late)->at || peerWaitOf(*wait) <= 2 * alertmanager::defaultPeerTimeout ||
+            wait->at + peerWaitOf(*wait) + alertmanager::defaultPeerTimeout < (*late)->at)
             continue;
-        Cause out{.keyword = "peer-timeout-long",
-            .why = filled(Words::tr("%1 waits %2 for the peers before it to notify first."),
-                {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(waitOf(*wait)))}),
-            .helps = Words::tr("Use a shorter --cluster.peer-timeout. The default is 15s.")};
-        setFlag(context, out, Kind::Alertmanager, "cluster.peer-timeout", "15s");
+        RootCause out{.keyword = "peer-timeout-long",
+            .explanation = formatText(I18n::tr("%1 waits %2 for the peers before it to notify first."),
+                {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(peerWaitOf(*wait)))}),
+            .advice = I18n::tr("Use a shorter --cluster.peer-timeout. The default is 15s.")};
+        setFlag(context, out, ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
         return out;
     }
-    for (const Route* route : context.routes(node)) {
+    for (const DeployedRoute* route : context.matchingRoutes(node)) {
         if (route->receiver.value != context.finding.receiver)
             continue;
         if ((*late)->reason == reason::newAlerts) {
-            Cause out{.keyword = "shared-group",
-                .why = filled(
-                    Words::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."),
+            RootCause out{.keyword = "shared-group",
+                .explanation = formatText(
+                    I18n::tr("%1 joins a group that has just notified, so it waits for group_interval (%2)."),
                     {alert->name, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupInterval))}),
-                .helps = Words::tr("Add alertname to group_by, or use a shorter group_interval.")};
-            addLocation(context, out, route->groupIntervalPlace);
+                .advice = I18n::tr("Add alertname to group_by, or use a shorter group_interval.")};
+            addLocation(context, out, route->groupIntervalLocation);
             return out;
         }
-        for (const std::string& other : context.nodes(Kind::Alertmanager))
-            for (const Route* its : context.routes(other))
-                if (its->receiver.value == context.finding.receiver && its->groupWait < route->groupWait) {
-                    Cause out =
-                        routesDiffer(filled(Words::tr("%1 notifies after its group_wait of %2. That of %3 is %4."),
-                            {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupWait)),
-                                other, formatHumanDuration(std::chrono::round<std::chrono::seconds>(its->groupWait))}));
-                    addLocation(context, out, route->groupWaitPlace);
+        for (const std::string& other : context.nodes(ServerKind::Alertmanager))
+            for (const DeployedRoute* otherRoute : context.matchingRoutes(other))
+                if (otherRoute->receiver.value == context.finding.receiver &&
+                    otherRoute->groupWait < route->groupWait) {
+                    RootCause out = makeRoutesDifferCause(formatText(
+                        I18n::tr("%1 notifies after its group_wait of %2. That of %3 is %4."),
+                        {node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(route->groupWait)), other,
+                            formatHumanDuration(std::chrono::round<std::chrono::seconds>(otherRoute->groupWait))}));
+                    addLocation(context, out, route->groupWaitLocation);
                     return out;
                 }
     }
@@ -151,157 +157,163 @@ std::optional<Cause> sentLate(const FindingContext& context)
 }
 
 /// Uses the same diagnosis of a duplicate as *Why?*, and adds the user's lines and a repair if they are known.
-std::optional<Cause> sentAgain(const FindingContext& context)
+std::optional<RootCause> detectDuplicateNotification(const FindingContext& context)
 {
     const auto& diagnosis = context.trace.duplicateCause();
     const explain::CauseInfo* info = diagnosis ? explain::findCause(diagnosis->name) : nullptr;
     if (info == nullptr || info->name == "unknown")
         return std::nullopt;
     const std::string& sender = context.finding.sender;
-    Cause out{.keyword = std::string(info->drillAlias.empty() ? info->name : info->drillAlias),
-        .why = diagnosis->answer,
-        .helps = diagnosis->advice};
+    RootCause out{.keyword = std::string(info->drillAlias.empty() ? info->name : info->drillAlias),
+        .explanation = diagnosis->summary,
+        .advice = diagnosis->advice};
     if (info->name == "unconfirmed")
-        return receiverTimesOut(context).value_or(out);
+        return detectReceiverTimeout(context).value_or(out);
     if (info->name == "replica-label-in-alerts")
-        return labelsDiffer(context).value_or(out);
+        return detectLabelMismatch(context).value_or(out);
     if (info->name == "forgetful")
-        return dataLost(context, Kind::Alertmanager).value_or(out);
+        return detectDataLoss(context, ServerKind::Alertmanager).value_or(out);
     if (info->name == "cluster-not-connected" || info->name == "gossip-lost")
-        return gossipCause(context, sender, info->name == "cluster-not-connected");
+        return makeGossipCause(context, sender, info->name == "cluster-not-connected");
     if (info->name == "alertmanager-configs-differ") {
-        out = alert_sending_detail::routesDiffer(
-            filled(Words::tr("%1 and %2 put the alert into different groups, so each notifies."),
+        out = makeRoutesDifferCause(
+            formatText(I18n::tr("%1 and %2 put the alert into different groups, so each notifies."),
                 {diagnosis->previousSender, sender}));
-        addLinted(context, out, {"alertmanager-configs-differ"});
+        addCheckFinding(context, out, {"alertmanager-configs-differ"});
     }
     const auto timeout =
-        lint::spanOfFlag(context.server(sender), "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
+        lint::durationOfFlag(context.server(sender), "cluster.peer-timeout", alertmanager::defaultPeerTimeout);
     if (info->name == "peer-timeout-too-short" && timeout && *timeout < alertmanager::defaultPeerTimeout) {
-        out.why = filled(Words::tr("%1 waits only %2. By then it has not heard that %3 has notified."),
+        out.explanation = formatText(I18n::tr("%1 waits only %2. By then it has not heard that %3 has notified."),
             {sender, formatHumanDuration(std::chrono::round<std::chrono::seconds>(*timeout)),
                 diagnosis->previousSender});
-        out.helps = Words::tr("Use a longer --cluster.peer-timeout. The default is 15s.");
-        setFlag(context, out, Kind::Alertmanager, "cluster.peer-timeout", "15s");
+        out.advice = I18n::tr("Use a longer --cluster.peer-timeout. The default is 15s.");
+        setFlag(context, out, ServerKind::Alertmanager, "cluster.peer-timeout", "15s");
     }
     return out;
 }
 
-std::optional<Cause> receiverTimesOut(const FindingContext& context)
+std::optional<RootCause> detectReceiverTimeout(const FindingContext& context)
 {
-    const auto isSlow = [](const lab::drill::Failure& one) {
-        return one.kind == lab::drill::Failure::Kind::SlowReceiver;
+    const auto isSlow = [](const lab::drill::DrillFailure& failure) {
+        return failure.kind == lab::drill::DrillFailure::Kind::SlowReceiver;
     };
     if (std::ranges::none_of(context.finding.run.failures, isSlow))
         return std::nullopt;
-    for (const Event* failed : context.forReceiver(kind::notificationFailed, context.finding.run.at)) {
-        const Integration* its = context.integration(*failed);
+    for (const Event* failed : context.receiverEvents(kind::notificationFailed, context.finding.run.failureStart)) {
+        const DeployedIntegration* integration = context.integration(*failed);
         Duration waited = Duration::max();
-        for (const Event* send : context.forReceiver(kind::notificationSend))
+        for (const Event* send : context.receiverEvents(kind::notificationSend))
             waited = send->node == failed->node && send->id < failed->id ? failed->at - send->at : waited;
-        if (its == nullptr || waited == Duration::max() || waited == Duration{})
+        if (integration == nullptr || waited == Duration::max() || waited == Duration{})
             continue;
-        Cause out{.keyword = "receiver-timeout",
-            .why = filled(Words::tr("%1 gives up on the receiver %2 after %3, and sends the notification again. The "
+        RootCause out{.keyword = "receiver-timeout",
+            .explanation =
+                formatText(I18n::tr("%1 gives up on the receiver %2 after %3, and sends the notification again. The "
                                     "receiver gets each attempt."),
-                {failed->node, failed->fieldText("receiver"),
-                    formatHumanDuration(std::chrono::round<std::chrono::seconds>(waited))}),
-            .helps = its->timeout ? Words::tr("Give the receiver more time with a longer timeout.")
-                                  : Words::tr("Give the receiver more time with a longer group_interval.")};
+                    {failed->node, failed->fieldText("receiver"),
+                        formatHumanDuration(std::chrono::round<std::chrono::seconds>(waited))}),
+            .advice = integration->timeout ? I18n::tr("Give the receiver more time with a longer timeout.")
+                                           : I18n::tr("Give the receiver more time with a longer group_interval.")};
         raiseReceiverTimeout(context, out, *failed);
-        for (const Route* route : its->timeout ? std::vector<const Route*>() : context.routes(failed->node))
-            addLocation(context, out, route->groupIntervalPlace);
+        for (const DeployedRoute* route :
+            integration->timeout ? std::vector<const DeployedRoute*>() : context.matchingRoutes(failed->node))
+            addLocation(context, out, route->groupIntervalLocation);
         return out;
     }
     return std::nullopt;
 }
 
-std::optional<Cause> labelsDiffer(const FindingContext& context)
+std::optional<RootCause> detectLabelMismatch(const FindingContext& context)
 {
-    const auto received = context.testAlert() == nullptr ? SeenEvents() : context.trace.all(kind::alertReceived);
-    const auto other = std::ranges::find_if(received, [&](const Event* one) {
-        return one->fieldText("from") != received.front()->fieldText("from") &&
-            one->fieldText("labels") != received.front()->fieldText("labels");
+    const auto received =
+        context.testAlert() == nullptr ? TraceEventPointers() : context.trace.scopes(kind::alertReceived);
+    const auto other = std::ranges::find_if(received, [&](const Event* event) {
+        return event->fieldText("from") != received.front()->fieldText("from") &&
+            event->fieldText("labels") != received.front()->fieldText("labels");
     });
     if (other == received.end())
         return std::nullopt;
-    const auto its = Witness::labelsIn(received.front()->fieldText("labels"));
-    const auto others = Witness::labelsIn((*other)->fieldText("labels"));
+    const auto firstLabels = TraceQuery::parseLabels(received.front()->fieldText("labels"));
+    const auto otherLabels = TraceQuery::parseLabels((*other)->fieldText("labels"));
     std::set<std::string> names;
-    for (const model::Labels& labels : {its, others})
+    for (const model::Labels& labels : {firstLabels, otherLabels})
         for (const auto& label : labels)
-            if (its.get(label.first) != others.get(label.first))
+            if (firstLabels.get(label.first) != otherLabels.get(label.first))
                 names.emplace(label.first);
     const std::string node = (*other)->fieldText("from");
-    Cause out{.keyword = "labels-differ",
-        .why = filled(Words::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
+    RootCause out{.keyword = "labels-differ",
+        .explanation =
+            formatText(I18n::tr("%1 and %2 send the alert with different values of %3. For Alertmanager these are two "
                                 "alerts, which begin and end separately."),
-            {received.front()->fieldText("from"), node, joined(names)}),
-        .helps = Words::tr("Let all replicas send the same labels.")};
-    addLinted(context, out, {"replica-label-in-alerts"});
+                {received.front()->fieldText("from"), node, joined(names)}),
+        .advice = I18n::tr("Let all replicas send the same labels.")};
+    addCheckFinding(context, out, {"replica-label-in-alerts"});
     dropAlertLabels(context, out, names);
-    if (const AlertRule* written = context.rule(node, context.testAlert()->name);
-        written != nullptr && out.places.empty())
-        addLocation(context, out, written->place);
+    if (const AlertRule* alertRule = context.rule(node, context.testAlert()->name);
+        alertRule != nullptr && out.locations.empty())
+        addLocation(context, out, alertRule->location);
     return out;
 }
 
-std::optional<Cause> notShared(const FindingContext& context, const std::string& node)
+std::optional<RootCause> detectUnreplicatedSilence(const FindingContext& context, const std::string& node)
 {
-    const Event* position = context.trace.last(node, {kind::clusterPosition}, context.finding.harmAt);
+    const Event* position = context.trace.lastEvent(node, {kind::clusterPosition}, context.finding.violationAt);
     const auto members = position == nullptr ? 1 : position->fieldInteger("members");
-    const Event* heard = context.trace.last(node, {kind::silenceMerged, kind::silenceCreated}, context.finding.harmAt);
-    const bool isApart = members < std::ssize(context.left(Kind::Alertmanager));
-    if (node.empty() || (!isApart && heard != nullptr))
-        return labelsDiffer(context);
-    return gossipCause(context, node, isApart);
+    const Event* silenceEvent =
+        context.trace.lastEvent(node, {kind::silenceMerged, kind::silenceCreated}, context.finding.violationAt);
+    const bool isPartitioned = members < std::ssize(context.survivors(ServerKind::Alertmanager));
+    if (node.empty() || (!isPartitioned && silenceEvent != nullptr))
+        return detectLabelMismatch(context);
+    return makeGossipCause(context, node, isPartitioned);
 }
 
-Cause gossipCause(const FindingContext& context, const std::string& node, bool isApart)
+RootCause makeGossipCause(const FindingContext& context, const std::string& node, bool isPartitioned)
 {
-    Cause out{.keyword = isApart ? "no-cluster" : "gossip-lost",
-        .why = filled(isApart ? Words::tr("%1 does not see all the other Alertmanagers, so it misses their "
-                                          "notification log and their silences.")
-                              : Words::tr("%1 sees its peers, but their gossip has not reached it in time."),
-            {node}),
-        .helps = Words::tr(
+    RootCause out{.keyword = isPartitioned ? "no-cluster" : "gossip-lost",
+        .explanation =
+            formatText(isPartitioned ? I18n::tr("%1 does not see all the other Alertmanagers, so it misses their "
+                                                "notification log and their silences.")
+                                     : I18n::tr("%1 sees its peers, but their gossip has not reached it in time."),
+                {node}),
+        .advice = I18n::tr(
             "Give each Alertmanager its peers with --cluster.peer, and open the gossip port for TCP and UDP.")};
-    const auto* linted = addLinted(context, out,
+    const auto* checkFinding = addCheckFinding(context, out,
         {"cluster-switched-off", "gossip-half-open", "advertise-address-missing", "advertised-address-unreachable",
             "peer-not-resolvable", "cluster-labels-differ", "peer-names-equal", "cluster-peer-once",
             "cluster-not-connected"});
-    if (linted != nullptr)
-        out.why += " " + linted->message;
-    if (linted != nullptr && linted->rule == "gossip-half-open" && !out.repair)
+    if (checkFinding != nullptr)
+        out.explanation += " " + checkFinding->message;
+    if (checkFinding != nullptr && checkFinding->rule == "gossip-half-open" && !out.repair)
         publishUdpPorts(context, out);
     if (!out.repair)
         addPeers(context, out);
-    if (out.places.empty())
-        addLocation(context, out, context.server(node).place);
+    if (out.locations.empty())
+        addLocation(context, out, context.server(node).location);
     return out;
 }
 
-std::optional<Cause> dataLost(const FindingContext& context, Kind kind)
+std::optional<RootCause> detectDataLoss(const FindingContext& context, ServerKind kind)
 {
-    NodeNames lost = context.nodes(kind);
+    NodeNameList lost = context.nodes(kind);
     std::erase_if(lost, [&](const std::string& node) {
-        return context.trace.last(node, {kind::nodeWiped}, context.finding.harmAt) == nullptr;
+        return context.trace.lastEvent(node, {kind::nodeWiped}, context.finding.violationAt) == nullptr;
     });
-    const auto couldGiveBack = [&](const std::string& peer) {
-        const Event* wiped = context.trace.last(lost.front(), {kind::nodeWiped}, context.finding.harmAt);
+    const auto canRestoreData = [&](const std::string& peer) {
+        const Event* wiped = context.trace.lastEvent(lost.front(), {kind::nodeWiped}, context.finding.violationAt);
         return std::ranges::find(lost, peer) == lost.end() &&
-            !context.trace.isAway(peer, Witness::timeOf(*wiped) + std::chrono::seconds{1});
+            !context.trace.isUnavailable(peer, TraceQuery::timeOf(*wiped) + std::chrono::seconds{1});
     };
-    if (lost.empty() || (kind == Kind::Alertmanager && std::ranges::any_of(context.nodes(kind), couldGiveBack)))
+    if (lost.empty() || (kind == ServerKind::Alertmanager && std::ranges::any_of(context.nodes(kind), canRestoreData)))
         return std::nullopt;
-    Cause out{.keyword = "no-volume",
-        .why = filled(kind == Kind::Alertmanager
-                ? Words::tr("Without a volume, the silences and the notification log of %1 are gone after the restart. "
-                            "No peer still has them.")
-                : Words::tr("Without a volume, the samples of %1 are gone after the restart, and its alerts start "
-                            "from the beginning."),
-            {lint::spokenList(lost)}),
-        .helps = Words::tr(
+    RootCause out{.keyword = "no-volume",
+        .explanation = formatText(kind == ServerKind::Alertmanager
+                ? I18n::tr("Without a volume, the silences and the notification log of %1 are gone after the restart. "
+                           "No peer still has them.")
+                : I18n::tr("Without a volume, the samples of %1 are gone after the restart, and its alerts start "
+                           "from the beginning."),
+            {lint::joinWithAnd(lost)}),
+        .advice = I18n::tr(
             "Keep the data on a volume that outlives the container. In Kubernetes, use volumeClaimTemplates.")};
     addVolumes(context, out, lost);
     return out;

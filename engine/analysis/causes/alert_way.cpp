@@ -14,288 +14,313 @@
 
 namespace halab::deploy {
 
-std::optional<Cause> onTheWay(const FindingContext& context)
+std::optional<RootCause> detectAlertPathCause(const FindingContext& context)
 {
-    using enum lab::drill::Promise;
+    using enum lab::drill::DrillPromise;
     const auto promise = context.finding.promise;
-    for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager})
-        if (context.left(kind).empty())
-            return noneLeft(context, kind);
-    if (auto out = sendingWaits(context))
+    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager})
+        if (context.survivors(kind).empty())
+            return detectNoSurvivor(context, kind);
+    if (auto out = detectBlockedSending(context))
         return out;
-    NodeNames firing = context.left(Kind::Prometheus);
+    NodeNameList firing = context.survivors(ServerKind::Prometheus);
     std::erase_if(firing, [&](const std::string& node) {
-        const Event* state =
-            context.trace.last(node, {kind::alertFiring, kind::alertResolved, kind::nodeStarted}, context.to);
+        const Event* state = context.trace.lastEvent(
+            node, {kind::alertFiring, kind::alertResolved, kind::nodeStarted}, context.windowEnd);
         return state == nullptr || state->kind != kind::alertFiring;
     });
-    const auto managers = promise == Truthful ? NodeNames{context.finding.sender} : context.left(Kind::Alertmanager);
-    const bool isReceived = std::ranges::any_of(context.trace.all(kind::alertReceived, context.from, context.to),
-        [&](const Event* one) { return containsValue(managers, one->node) && one->fieldText("status") == "firing"; });
+    const auto alertmanagers =
+        promise == Truthful ? NodeNameList{context.finding.sender} : context.survivors(ServerKind::Alertmanager);
+    const bool isReceived = std::ranges::any_of(
+        context.trace.scopes(kind::alertReceived, context.windowStart, context.windowEnd), [&](const Event* event) {
+            return containsValue(alertmanagers, event->node) && event->fieldText("status") == "firing";
+        });
     if (!isReceived)
-        return firing.empty() ? notFiring(context) : notHandedOver(context, firing, managers);
+        return firing.empty() ? detectNotFiring(context) : detectUndeliveredAlert(context, firing, alertmanagers);
     if (promise == Truthful) { // The alert has arrived again since it was wrongly resolved.
-        const auto twice = labelsDiffer(context);
-        return twice ? twice : notFiring(context);
+        const auto labelCause = detectLabelMismatch(context);
+        return labelCause ? labelCause : detectNotFiring(context);
     }
     if (promise != InTime)
-        return notSent(context);
-    for (const auto look : {sentLate, startsAgain, firesLater, notSent})
-        if (auto out = look(context))
+        return detectMissingNotification(context);
+    for (const auto detector :
+        {detectLateNotification, detectPrometheusRestart, detectSlowReplica, detectMissingNotification})
+        if (auto out = detector(context))
             return out;
-    const Event* start = context.trace.last(managers.front(), {kind::nodeStarted}, context.finding.harmAt);
-    if (context.nodes(Kind::Alertmanager).size() == 1 && start != nullptr &&
-        Witness::timeOf(*start) >= context.finding.run.at)
-        return noneLeft(context, Kind::Alertmanager);
-    NodeNames unfed = managers; // These could have notified in time, had they received the alert.
-    for (const Event* one : context.trace.all(kind::alertReceived, context.from, context.finding.harmAt))
-        std::erase(unfed, one->node);
-    return unfed.empty() || firing.empty() ? std::nullopt : notHandedOver(context, firing, unfed);
+    const Event* start =
+        context.trace.lastEvent(alertmanagers.front(), {kind::nodeStarted}, context.finding.violationAt);
+    if (context.nodes(ServerKind::Alertmanager).size() == 1 && start != nullptr &&
+        TraceQuery::timeOf(*start) >= context.finding.run.failureStart)
+        return detectNoSurvivor(context, ServerKind::Alertmanager);
+    NodeNameList withoutAlert = alertmanagers; // These could have notified in time, had they received the alert.
+    for (const Event* event :
+        context.trace.scopes(kind::alertReceived, context.windowStart, context.finding.violationAt))
+        std::erase(withoutAlert, event->node);
+    return withoutAlert.empty() || firing.empty() ? std::nullopt
+                                                  : detectUndeliveredAlert(context, firing, withoutAlert);
 }
 
-std::optional<Cause> noneLeft(const FindingContext& context, Kind kind)
+std::optional<RootCause> detectNoSurvivor(const FindingContext& context, ServerKind kind)
 {
-    const NodeNames all = context.nodes(kind);
-    if (all.empty())
+    const NodeNameList nodes = context.nodes(kind);
+    if (nodes.empty())
         return std::nullopt;
     const std::string program = lint::kindName(kind, 1);
-    Cause out = all.size() == 1
-        ? Cause{.keyword = "single",
-              .why = filled(Words::tr("%1 is the only %2, so none is left without it."), {all.front(), program}),
-              .helps = filled(Words::tr("Run a second %1 on another machine."), {program})}
-        : Cause{.keyword = "fail-together",
-              .why = filled(Words::tr("%1 fail together, so no %2 is left."), {lint::spokenList(all), program}),
-              .helps = Words::tr("Run them on different machines, and in different zones if you have some.")};
-    for (const std::string& node : all)
-        addLocation(context, out, context.server(node).place);
-    for (const lint::Finding& one : context.linted)
-        if (all.size() > 1 && one.rule == "same-node" && !one.servers.empty() &&
-            one.servers.front() == context.server(all.front()).name)
-            out.helps = one.fix;
+    RootCause out = nodes.size() == 1
+        ? RootCause{.keyword = "single",
+              .explanation =
+                  formatText(I18n::tr("%1 is the only %2, so none is left without it."), {nodes.front(), program}),
+              .advice = formatText(I18n::tr("Run a second %1 on another machine."), {program})}
+        : RootCause{.keyword = "fail-together",
+              .explanation =
+                  formatText(I18n::tr("%1 fail together, so no %2 is left."), {lint::joinWithAnd(nodes), program}),
+              .advice = I18n::tr("Run them on different machines, and in different zones if you have some.")};
+    for (const std::string& node : nodes)
+        addLocation(context, out, context.server(node).location);
+    for (const lint::CheckFinding& finding : context.checkFindings)
+        if (nodes.size() > 1 && finding.rule == "same-node" && !finding.servers.empty() &&
+            finding.servers.front() == context.server(nodes.front()).name)
+            out.advice = finding.fix;
     return out;
 }
 
-std::optional<Cause> notFiring(const FindingContext& context)
+std::optional<RootCause> detectNotFiring(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
-    const NodeNames staying = context.left(Kind::Prometheus);
+    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
     if (alert == nullptr || alert->servers.empty())
         return std::nullopt;
-    if (std::ranges::none_of(staying, [&](const std::string& node) { return containsValue(alert->servers, node); }))
-        return lacks(context, staying.front(), *alert);
-    const auto restarted = startsAgain(context);
-    return restarted ? restarted : firesLater(context);
+    if (std::ranges::none_of(survivors, [&](const std::string& node) { return containsValue(alert->servers, node); }))
+        return detectMissingRuleOrTarget(context, survivors.front(), *alert);
+    const auto restarted = detectPrometheusRestart(context);
+    return restarted ? restarted : detectSlowReplica(context);
 }
 
-std::optional<Cause> startsAgain(const FindingContext& context)
+std::optional<RootCause> detectPrometheusRestart(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
     const auto isRestarted = [&](const std::string& node) {
-        const Event* start =
-            context.trace.last(node, {kind::nodeStarted}, std::min(context.to, context.finding.harmAt));
-        return context.trace.isAway(node, context.to) ||
-            (start != nullptr && Witness::timeOf(*start) >= context.finding.run.at);
+        const Event* start = context.trace.lastEvent(
+            node, {kind::nodeStarted}, std::min(context.windowEnd, context.finding.violationAt));
+        return context.trace.isUnavailable(node, context.windowEnd) ||
+            (start != nullptr && TraceQuery::timeOf(*start) >= context.finding.run.failureStart);
     };
     if (alert == nullptr || alert->servers.empty() || !std::ranges::all_of(alert->servers, isRestarted))
         return std::nullopt;
-    const NodeNames staying = context.left(Kind::Prometheus);
-    for (const std::string& node : staying)
+    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
+    for (const std::string& node : survivors)
         if (!containsValue(alert->servers, node))
-            return lacks(context, node, *alert);
-    if (context.nodes(Kind::Prometheus).size() == 1)
-        return noneLeft(context, Kind::Prometheus);
-    if (auto lost = dataLost(context, Kind::Prometheus))
+            return detectMissingRuleOrTarget(context, node, *alert);
+    if (context.nodes(ServerKind::Prometheus).size() == 1)
+        return detectNoSurvivor(context, ServerKind::Prometheus);
+    if (auto lost = detectDataLoss(context, ServerKind::Prometheus))
         return lost;
-    Cause out{.keyword = "starts-again",
-        .why = filled(Words::tr("After its restart, %1 does not fire %2 again in time. No other Prometheus sends "
+    RootCause out{.keyword = "starts-again",
+        .explanation =
+            formatText(I18n::tr("After its restart, %1 does not fire %2 again in time. No other Prometheus sends "
                                 "the alert meanwhile."),
-            {staying.front(), alert->name}),
-        .helps = Words::tr("Keep a second Prometheus running until the restarted one fires its alerts again.")};
-    const AlertRule* its = context.rule(staying.front(), alert->name);
-    addLocation(context, out, its == nullptr ? Place{} : its->holds ? its->holdsPlace : its->place);
+                {survivors.front(), alert->name}),
+        .advice = I18n::tr("Keep a second Prometheus running until the restarted one fires its alerts again.")};
+    const AlertRule* rule = context.rule(survivors.front(), alert->name);
+    addLocation(context, out,
+        rule == nullptr         ? SourceLocation{}
+            : rule->forDuration ? rule->forLocation
+                                : rule->location);
     return out;
 }
 
-std::optional<Cause> lacks(const FindingContext& context, const std::string& node, const lab::drill::TestAlert& alert)
+std::optional<RootCause> detectMissingRuleOrTarget(
+    const FindingContext& context, const std::string& node, const lab::drill::DrillTestAlert& alert)
 {
-    const Server& its = context.server(node);
-    const AlertRule* others = context.rule(alert.servers.front(), alert.name);
-    if (!its.prometheus || others == nullptr)
+    const DeployedServer& server = context.server(node);
+    const AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
+    if (!server.prometheus || referenceRule == nullptr)
         return std::nullopt;
-    const PrometheusSetup& setup = *its.prometheus;
-    const std::string owners = lint::spokenList(alert.servers);
-    const auto isSame = [&](const AlertRule& one) {
-        return one.name.value == alert.name && one.labels == others->labels;
+    const PrometheusSetup& setup = *server.prometheus;
+    const std::string owners = lint::joinWithAnd(alert.servers);
+    const auto isSameRule = [&](const AlertRule& rule) {
+        return rule.name.value == alert.name && rule.labels == referenceRule->labels;
     };
-    if (std::ranges::any_of(setup.alerts, isSame)) {
-        Cause out{.keyword = "target-on-one-server",
-            .why = filled(Words::tr("%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert."),
-                {node, alert.name, alert.instance, owners}),
-            .helps = Words::tr("Give all replicas the same jobs and targets.")};
+    if (std::ranges::any_of(setup.alerts, isSameRule)) {
+        RootCause out{.keyword = "target-on-one-server",
+            .explanation =
+                formatText(I18n::tr("%1 has the rule %2, but does not scrape %3. Only %4 can fire the alert."),
+                    {node, alert.name, alert.instance, owners}),
+            .advice = I18n::tr("Give all replicas the same jobs and targets.")};
         copyScrapeTarget(context, out, node, alert);
         return out;
     }
-    Cause out{.keyword = "rule-on-one-server",
-        .why =
-            filled(Words::tr("%1 does not have the rule %2. Only %3 can fire the alert."), {node, alert.name, owners}),
-        .helps = Words::tr("Give all replicas the same rules.")};
+    RootCause out{.keyword = "rule-on-one-server",
+        .explanation = formatText(
+            I18n::tr("%1 does not have the rule %2. Only %3 can fire the alert."), {node, alert.name, owners}),
+        .advice = I18n::tr("Give all replicas the same rules.")};
     copyRule(context, out, node, alert);
     return out;
 }
 
-std::optional<Cause> firesLater(const FindingContext& context)
+std::optional<RootCause> detectSlowReplica(const FindingContext& context)
 {
     const auto* alert = context.testAlert();
-    const NodeNames staying = context.left(Kind::Prometheus);
+    const NodeNameList survivors = context.survivors(ServerKind::Prometheus);
     if (alert == nullptr)
         return std::nullopt;
     struct Setting {
-        Place map;
+        SourceLocation map;
         std::string_view key;
-        Duration span;
+        Duration duration;
     };
     const auto settingsOfNode = [&](const std::string& node) {
-        const AlertRule* its = context.rule(node, alert->name);
-        if (its == nullptr)
+        const AlertRule* rule = context.rule(node, alert->name);
+        if (rule == nullptr)
             return std::vector<Setting>();
         const PrometheusSetup& setup = *context.server(node).prometheus;
-        const ScrapeJob* job = jobOf(context.server(node), alert->job);
-        const Place global = context.placeOfKey(node, {"global"});
-        return std::vector<Setting>{{its->place, "for", its->holds.value_or(Duration{})},
+        const ScrapeJob* job = findScrapeJob(context.server(node), alert->job);
+        const SourceLocation global = context.locationOfKey(node, {"global"});
+        return std::vector<Setting>{{rule->location, "for", rule->forDuration.value_or(Duration{})},
             {global, "evaluation_interval", setup.evaluationInterval},
-            job != nullptr && job->interval ? Setting{job->place, "scrape_interval", *job->interval}
+            job != nullptr && job->interval ? Setting{job->location, "scrape_interval", *job->interval}
                                             : Setting{global, "scrape_interval", setup.scrapeInterval}};
     };
-    const auto fired = context.trace.all(kind::alertFiring, alert->begins, context.to);
-    const std::string slow = fired.empty() ? staying.front() : fired.front()->node;
-    const Duration took = (fired.empty() ? context.to : Witness::timeOf(*fired.front())) - alert->begins;
-    const auto its = settingsOfNode(slow);
+    const auto fired = context.trace.scopes(kind::alertFiring, alert->startsAt, context.windowEnd);
+    const std::string slowNode = fired.empty() ? survivors.front() : fired.front()->node;
+    const Duration timeToFire =
+        (fired.empty() ? context.windowEnd : TraceQuery::timeOf(*fired.front())) - alert->startsAt;
+    const auto slowSettings = settingsOfNode(slowNode);
     for (const std::string& node : alert->servers) {
-        const auto others = settingsOfNode(node);
-        if (its.empty() || others.empty() || took <= others[0].span + others[1].span + others[2].span)
+        const auto otherSettings = settingsOfNode(node);
+        if (slowSettings.empty() || otherSettings.empty() ||
+            timeToFire <= otherSettings[0].duration + otherSettings[1].duration + otherSettings[2].duration)
             continue;
-        Cause out{.keyword = "replica-slower",
-            .why = filled(Words::tr("%1 needs at least %2 to fire %3. Its intervals are longer than those of %4."),
-                {slow, formatHumanDuration(std::chrono::round<std::chrono::seconds>(took)), alert->name, node}),
-            .helps = Words::tr("Give all replicas the same intervals, and their rules the same “for”.")};
-        for (std::size_t i = 0; i < its.size(); ++i)
-            if (its[i].span > others[i].span)
-                setDuration(context, out, slow, its[i].map, its[i].key, others[i].span);
-        if (!out.places.empty())
+        RootCause out{.keyword = "replica-slower",
+            .explanation =
+                formatText(I18n::tr("%1 needs at least %2 to fire %3. Its intervals are longer than those of %4."),
+                    {slowNode, formatHumanDuration(std::chrono::round<std::chrono::seconds>(timeToFire)), alert->name,
+                        node}),
+            .advice = I18n::tr("Give all replicas the same intervals, and their rules the same “for”.")};
+        for (std::size_t i = 0; i < slowSettings.size(); ++i)
+            if (slowSettings[i].duration > otherSettings[i].duration)
+                setDuration(
+                    context, out, slowNode, slowSettings[i].map, slowSettings[i].key, otherSettings[i].duration);
+        if (!out.locations.empty())
             return out;
     }
     return std::nullopt;
 }
 
-std::optional<Cause> sendingWaits(const FindingContext& context)
+std::optional<RootCause> detectBlockedSending(const FindingContext& context)
 {
     constexpr Duration waitMin = std::chrono::seconds{20}; // Twice the default timeout.
-    const auto posts = context.trace.all(kind::alertPost, context.finding.run.at, context.to);
-    std::map<EventId, Duration> answered;
-    for (const char* end : {kind::alertPostOk, kind::alertPostFailed})
-        for (const Event* one : context.trace.all(end, context.finding.run.at))
-            answered[one->cause] = Witness::timeOf(*one);
+    const auto posts = context.trace.scopes(kind::alertPost, context.finding.run.failureStart, context.windowEnd);
+    std::map<EventId, Duration> completedAt;
+    for (const char* endKind : {kind::alertPostOk, kind::alertPostFailed})
+        for (const Event* event : context.trace.scopes(endKind, context.finding.run.failureStart))
+            completedAt[event->cause] = TraceQuery::timeOf(*event);
     for (const Event* post : posts) {
-        const Duration begin = Witness::timeOf(*post),
-                       end = answered.contains(post->id) ? answered[post->id] : context.to;
-        const auto isBeside = [&](const Event* one) {
-            return one->node == post->node && one->fieldText("to") != post->fieldText("to");
+        const Duration begin = TraceQuery::timeOf(*post),
+                       end = completedAt.contains(post->id) ? completedAt[post->id] : context.windowEnd;
+        const auto isToOtherAlertmanager = [&](const Event* event) {
+            return event->node == post->node && event->fieldText("to") != post->fieldText("to");
         };
-        const auto isMeanwhile = [&](const Event* one) {
-            return isBeside(one) && one->at > post->at && Witness::timeOf(*one) < end;
+        const auto isMeanwhile = [&](const Event* event) {
+            return isToOtherAlertmanager(event) && event->at > post->at && TraceQuery::timeOf(*event) < end;
         };
-        if (end - begin < waitMin || context.trace.isAway(post->node, end) || std::ranges::none_of(posts, isBeside) ||
-            std::ranges::any_of(posts, isMeanwhile))
+        if (end - begin < waitMin || context.trace.isUnavailable(post->node, end) ||
+            std::ranges::none_of(posts, isToOtherAlertmanager) || std::ranges::any_of(posts, isMeanwhile))
             continue;
-        Cause out{.keyword = "send-timeout",
-            .why = filled(Words::tr("%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other "
+        RootCause out{.keyword = "send-timeout",
+            .explanation =
+                formatText(I18n::tr("%1 waits %2 for an answer from %3. Meanwhile it sends no alerts to the other "
                                     "Alertmanagers."),
-                {post->node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(end - begin)),
-                    post->fieldText("to")}),
-            .helps = Words::tr("Keep the timeout below alertmanagers at 10s.")};
+                    {post->node, formatHumanDuration(std::chrono::round<std::chrono::seconds>(end - begin)),
+                        post->fieldText("to")}),
+            .advice = I18n::tr("Keep the timeout below alertmanagers at 10s.")};
         resetSendTimeouts(context, out);
         return out;
     }
     return std::nullopt;
 }
 
-std::optional<Cause> notHandedOver(const FindingContext& context, const NodeNames& firing, const NodeNames& managers)
+std::optional<RootCause> detectUndeliveredAlert(
+    const FindingContext& context, const NodeNameList& firing, const NodeNameList& alertmanagers)
 {
-    const auto first = [&](std::string_view kind, const NodeNames& to) -> const Event* {
-        for (const Event* one : context.trace.all(kind, context.from, context.to))
-            if (containsValue(firing, one->node) && containsValue(to, one->fieldText("to")))
-                return one;
+    const auto firstPost = [&](std::string_view kind, const NodeNameList& to) -> const Event* {
+        for (const Event* event : context.trace.scopes(kind, context.windowStart, context.windowEnd))
+            if (containsValue(firing, event->node) && containsValue(to, event->fieldText("to")))
+                return event;
         return nullptr;
     };
-    const std::string &node = firing.front(), unreached = lint::spokenList(managers);
-    const auto isOf = [&](const Event* one) { return one->fieldText("from") == node; };
-    const bool wasReceived = std::ranges::any_of(context.trace.all(kind::alertReceived), isOf);
-    NodeNames balancers;
-    for (const lab::NodeSpec& one : context.subject.cluster.nodes)
-        if (one.kind == lab::NodeKind::Balancer)
-            balancers.push_back(one.name);
-    const Event* refused = first(kind::alertPostFailed, managers);
-    const Event* taken = first(kind::alertPostOk, managers);
-    if (refused == nullptr && (taken != nullptr || !wasReceived))
-        if (auto drop = dropped(context, taken == nullptr ? node : taken->node); drop || taken != nullptr)
+    const std::string &node = firing.front(), unreached = lint::joinWithAnd(alertmanagers);
+    const auto isFromNode = [&](const Event* event) { return event->fieldText("from") == node; };
+    const bool wasReceived = std::ranges::any_of(context.trace.scopes(kind::alertReceived), isFromNode);
+    NodeNameList balancers;
+    for (const lab::NodeSpec& spec : context.input.cluster.nodes)
+        if (spec.kind == lab::NodeKind::Balancer)
+            balancers.push_back(spec.name);
+    const Event* failedPost = firstPost(kind::alertPostFailed, alertmanagers);
+    const Event* acceptedPost = firstPost(kind::alertPostOk, alertmanagers);
+    if (failedPost == nullptr && (acceptedPost != nullptr || !wasReceived))
+        if (auto drop = detectRelabelDrop(context, acceptedPost == nullptr ? node : acceptedPost->node);
+            drop || acceptedPost != nullptr)
             return drop;
-    const bool isToOne =
-        std::ranges::any_of(context.linted, [](const auto& one) { return one.rule == "alerts-through-load-balancer"; });
-    Cause out;
-    if (first(kind::alertPost, balancers) != nullptr || (isToOne && first(kind::alertPost, managers) == nullptr)) {
+    const bool usesLoadBalancer = std::ranges::any_of(
+        context.checkFindings, [](const auto& finding) { return finding.rule == "alerts-through-load-balancer"; });
+    RootCause out;
+    if (firstPost(kind::alertPost, balancers) != nullptr ||
+        (usesLoadBalancer && firstPost(kind::alertPost, alertmanagers) == nullptr)) {
         out = {.keyword = "load-balancer",
-            .why = filled(Words::tr("%1 sends its alerts to one address for all Alertmanagers. The alert does not "
+            .explanation =
+                formatText(I18n::tr("%1 sends its alerts to one address for all Alertmanagers. The alert does not "
                                     "reach %2."),
-                {node, unreached}),
-            .helps = Words::tr("List each Alertmanager in prometheus.yml.")};
-        addLinted(context, out, {"alerts-through-load-balancer"});
-    } else if (refused != nullptr) {
+                    {node, unreached}),
+            .advice = I18n::tr("List each Alertmanager in prometheus.yml.")};
+        addCheckFinding(context, out, {"alerts-through-load-balancer"});
+    } else if (failedPost != nullptr) {
         out = {.keyword = "alerts-not-taken",
-            .why = filled(Words::tr("%1 cannot deliver alerts to %2: %3."),
-                {refused->node, refused->fieldText("to"), refused->fieldText("error")}),
-            .helps = Words::tr("Let each Prometheus reach at least two Alertmanagers.")};
-        addLinted(context, out,
+            .explanation = formatText(I18n::tr("%1 cannot deliver alerts to %2: %3."),
+                {failedPost->node, failedPost->fieldText("to"), failedPost->fieldText("error")}),
+            .advice = I18n::tr("Let each Prometheus reach at least two Alertmanagers.")};
+        addCheckFinding(context, out,
             {"gossip-port-as-target", "path-prefix-missing", "alert-api-refused", "alertmanager-unknown",
                 "alertmanager-not-told"});
     } else {
         out = {.keyword = "alertmanager-not-told",
-            .why = filled(Words::tr("%1 fires the alert, but sends no alerts to %2."), {node, unreached}),
-            .helps = Words::tr("List each Alertmanager in prometheus.yml.")};
-        addLinted(context, out, {"alertmanager-not-told", "gossip-port-as-target", "alertmanager-unknown"});
+            .explanation = formatText(I18n::tr("%1 fires the alert, but sends no alerts to %2."), {node, unreached}),
+            .advice = I18n::tr("List each Alertmanager in prometheus.yml.")};
+        addCheckFinding(context, out, {"alertmanager-not-told", "gossip-port-as-target", "alertmanager-unknown"});
     }
-    if (out.places.empty())
-        addLocation(context, out, context.placeOfKey(node, {"alerting", "alertmanagers"}));
+    if (out.locations.empty())
+        addLocation(context, out, context.locationOfKey(node, {"alerting", "alertmanagers"}));
     return out;
 }
 
-std::optional<Cause> dropped(const FindingContext& context, const std::string& node)
+std::optional<RootCause> detectRelabelDrop(const FindingContext& context, const std::string& node)
 {
-    const Server& its = context.server(node);
-    const Event* fired = context.trace.last(node, {kind::alertFiring}, context.to);
-    if (fired == nullptr || !its.prometheus)
+    const DeployedServer& server = context.server(node);
+    const Event* fired = context.trace.lastEvent(node, {kind::alertFiring}, context.windowEnd);
+    if (fired == nullptr || !server.prometheus)
         return std::nullopt;
-    model::Labels labels = Witness::labelsIn(fired->fieldText("labels"));
-    for (const auto& [name, value] : lint::externalLabelsOf(its).value_or(std::map<std::string, std::string>()))
+    model::Labels labels = TraceQuery::parseLabels(fired->fieldText("labels"));
+    for (const auto& [name, value] : lint::externalLabelsOf(server).value_or(std::map<std::string, std::string>()))
         if (!labels.has(name))
             labels.set(name, value);
-    std::vector<Place> maps{context.placeOfKey(node, {"alerting"})};
-    for (const AlertmanagerTargets& entry : its.prometheus->alertmanagers)
-        maps.push_back(entry.place);
-    for (const Place& map : maps) {
-        const auto* list = valueAt(its, map, "alert_relabel_configs");
+    std::vector<SourceLocation> maps{context.locationOfKey(node, {"alerting"})};
+    for (const AlertmanagerTargets& entry : server.prometheus->alertmanagers)
+        maps.push_back(entry.location);
+    for (const SourceLocation& map : maps) {
+        const auto* list = valueAt(server, map, "alert_relabel_configs");
         const auto rules = readRelabelling(list).value_or(prometheus::RelabelConfigs{});
-        model::Labels now = labels;
+        model::Labels relabelled = labels;
         for (std::size_t i = 0; i < rules.size(); ++i) {
-            if (prometheus::relabel(now, {rules[i]}))
+            if (prometheus::relabel(relabelled, {rules[i]}))
                 continue;
-            Cause out{.keyword = "alert-dropped",
-                .why = filled(Words::tr("%1 fires %2, but its alert relabelling drops the alert."),
+            RootCause out{.keyword = "alert-dropped",
+                .explanation = formatText(I18n::tr("%1 fires %2, but its alert relabelling drops the alert."),
                     {node, fired->fieldText("alertname")}),
-                .helps = Words::tr("Let every replica send all its alerts. Alertmanager merges equal ones.")};
-            removeListItem(context, out, placeOf(list->items[i], map.file));
+                .advice = I18n::tr("Let every replica send all its alerts. Alertmanager merges equal ones.")};
+            removeListItem(context, out, locationOf(list->items[i], map.file));
             return out;
         }
-        labels = &map == &maps.front() ? now : labels;
+        labels = &map == &maps.front() ? relabelled : labels;
     }
     return std::nullopt;
 }

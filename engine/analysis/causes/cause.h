@@ -13,31 +13,32 @@
 namespace halab::deploy {
 
 /// A suggested edit of the user's files, and the result of repeating the drill with it.
-struct Repair {
+struct DrillRepair {
     std::vector<edit::TextEdit> edits;
-    std::vector<edit::ChangedLines> lines; ///< The same edits as changed lines, for display.
-    bool works = false; ///< With the edits, the failures of the findings no longer break their promises.
-    std::string tried = {}; ///< For example: "Tried with this change (prometheus-1 is killed): this no longer happens."
+    std::vector<edit::ChangedLines> changedLines; ///< The same edits as changed lines, for display.
+    bool isEffective = false; ///< With the edits, the failures of the findings no longer break their promises.
+    /// For example: "Tried with this change (prometheus-1 is killed): this no longer happens."
+    std::string resultText = {};
 };
 
 /// A location in the user's files, with the text of its line.
-struct ShownPlace {
-    Place place;
+struct QuotedLocation {
+    SourceLocation location;
     /// In the form that edit::ChangedLines uses. Empty if the location is a whole file or an address.
-    std::string line;
+    std::string lineText;
 };
 
 /// Explains one or more findings of a drill.
-struct Cause {
+struct RootCause {
     /// An identifier such as "rule-on-one-server". It is "unknown" if the trace shows no known cause; `explanation`
     /// then describes what the trace does show.
     std::string keyword;
-    std::string why;
-    std::string helps = {}; ///< How to fix it; empty if not known.
-    std::vector<ShownPlace> places = {}; ///< The responsible lines. The one to change comes first.
-    std::optional<Repair> repair = {};
+    std::string explanation;
+    std::string advice = {}; ///< How to fix it; empty if not known.
+    std::vector<QuotedLocation> locations = {}; ///< The responsible lines. The one to change comes first.
+    std::optional<DrillRepair> repair = {};
     /// Indices into DrillReport::findingIndices. The texts describe the first one.
-    std::vector<std::size_t> findings = {};
+    std::vector<std::size_t> findingIndices = {};
 };
 
 } // namespace halab::deploy

@@ -18,19 +18,19 @@
 
 namespace halab::deploy {
 
-struct Drilled {
-    lab::drill::Report report;
+struct DeploymentDrillResult {
+    lab::drill::DrillReport report;
     /// Causes of the avoidable findings, in their order. Several findings can share one. Empty until all runs are done.
-    std::vector<Cause> causes;
+    std::vector<RootCause> causes;
 
     /// Returns the cause of a finding, or nullptr if it is unavoidable or has not been analyzed yet.
-    const Cause* causeOf(std::size_t finding) const;
+    const RootCause* causeOf(std::size_t findingIndex) const;
 };
 
 class DeploymentDrill {
 public:
     /// Prepares the drill. If `options` has a time budget, a fifth of it is reserved for finding the causes.
-    DeploymentDrill(Subject subject, lab::drill::Options options);
+    DeploymentDrill(DrillInput input, lab::drill::DrillOptions options);
     ~DeploymentDrill();
     DeploymentDrill(const DeploymentDrill&) = delete;
     DeploymentDrill& operator=(const DeploymentDrill&) = delete;
@@ -39,14 +39,14 @@ public:
     /// complete run.
     bool advance();
     /// Runs all remaining steps. Calls `progress` between them, and stops early if `isCancelled` returns true.
-    void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCalledOff = {});
+    void finish(const std::function<void()>& progress = {}, const std::function<bool()>& isCancelled = {});
 
-    std::size_t runs() const;
-    std::size_t runsDone() const;
-    bool isExplaining() const; ///< Returns true if the runs are finished and the causes are being analyzed.
-    Drilled result() const;
+    std::size_t runCount() const;
+    std::size_t completedRunCount() const;
+    bool isAnalyzing() const; ///< Returns true if the runs are finished and the causes are being analyzed.
+    DeploymentDrillResult result() const;
     std::shared_ptr<const lab::drill::Scenario> scenario() const;
-    const Subject& subject() const;
+    const DrillInput& input() const;
 
 private:
     class State;

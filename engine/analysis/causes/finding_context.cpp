@@ -10,36 +10,36 @@ namespace halab::deploy {
 
 namespace {
 
-const yaml::Node* mapIn(const yaml::Node& node, const Place& place)
+const yaml::Node* findMapAt(const yaml::Node& node, const SourceLocation& location)
 {
-    if (node.kind == yaml::Node::Kind::Map && node.line == place.line && node.column == place.column)
+    if (node.kind == yaml::Node::Kind::Map && node.line == location.line && node.column == location.column)
         return &node;
     const yaml::Node* out = nullptr;
     for (std::size_t i = 0; i < node.items.size() && out == nullptr; ++i)
-        out = mapIn(node.items[i], place);
+        out = findMapAt(node.items[i], location);
     for (std::size_t i = 0; i < node.members.size() && out == nullptr; ++i)
-        out = mapIn(node.members[i].value, place);
+        out = findMapAt(node.members[i].value, location);
     return out;
 }
 
 } // namespace
 
-const yaml::Node* mapAt(const Server& server, const Place& place)
+const yaml::Node* mapAt(const DeployedServer& server, const SourceLocation& location)
 {
-    std::vector<const Document*> documents;
+    std::vector<const SourceDocument*> documents;
     documents.reserve(server.files.size());
-    for (const File& file : server.files)
+    for (const ServerFile& file : server.files)
         documents.push_back(&file.document);
     for (std::size_t i = 0; server.prometheus && i < server.prometheus->ruleResources.size(); ++i)
         documents.push_back(&server.prometheus->ruleResources[i]);
-    for (const Document* document : documents)
-        if (document->root && document->place.file == place.file)
-            if (const auto* found = mapIn(*document->root, place))
+    for (const SourceDocument* document : documents)
+        if (document->root && document->location.file == location.file)
+            if (const auto* found = findMapAt(*document->root, location))
                 return found;
     return nullptr;
 }
 
-const ScrapeJob* jobOf(const Server& server, const std::string& name)
+const ScrapeJob* findScrapeJob(const DeployedServer& server, const std::string& name)
 {
     for (std::size_t i = 0; server.prometheus && i < server.prometheus->jobs.size(); ++i)
         if (server.prometheus->jobs[i].name.value == name)
@@ -47,63 +47,64 @@ const ScrapeJob* jobOf(const Server& server, const std::string& name)
     return nullptr;
 }
 
-const yaml::Node* valueAt(const Server& server, const Place& map, std::string_view key)
+const yaml::Node* valueAt(const DeployedServer& server, const SourceLocation& map, std::string_view key)
 {
     return memberOf(mapAt(server, map), key);
 }
 
-FindingContext::FindingContext(const Subject& drilled, const std::vector<lint::Finding>& checkFindings,
-    const lab::drill::Scenario& drillScenario, const lab::drill::Finding& drillFinding, const Witness& runTrace)
-    : subject(drilled)
-    , linted(checkFindings)
+FindingContext::FindingContext(const DrillInput& drillInput, const std::vector<lint::CheckFinding>& findingsOfCheck,
+    const lab::drill::Scenario& drillScenario, const lab::drill::DrillFinding& drillFinding, const TraceQuery& runTrace)
+    : input(drillInput)
+    , checkFindings(findingsOfCheck)
     , scenario(drillScenario)
     , finding(drillFinding)
     , trace(runTrace)
-    , view(subject.reading)
-    , from(finding.run.failures.empty() ? Duration{} : finding.run.at + std::chrono::seconds{1})
-    , to(std::max(from, finding.run.until - std::chrono::seconds{1}))
+    , view(input.source)
+    , windowStart(finding.run.failures.empty() ? Duration{} : finding.run.failureStart + std::chrono::seconds{1})
+    , windowEnd(std::max(windowStart, finding.run.failureEnd - std::chrono::seconds{1}))
 {
-    if (finding.promise != lab::drill::Promise::Truthful)
+    if (finding.promise != lab::drill::DrillPromise::Truthful)
         return;
-    to = std::max(from, finding.isAfterwards ? finding.harmAt : std::min(to, finding.harmAt));
-    from += (to - from) / 2; // By then the alerts that were sent early on have expired.
+    windowEnd =
+        std::max(windowStart, finding.isAfterRecovery ? finding.violationAt : std::min(windowEnd, finding.violationAt));
+    windowStart += (windowEnd - windowStart) / 2; // By then the alerts that were sent early on have expired.
 }
 
-NodeNames FindingContext::nodes(Kind kind) const
+NodeNameList FindingContext::nodes(ServerKind kind) const
 {
-    const auto wanted = kind == Kind::Prometheus ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
-    NodeNames out;
-    for (const lab::NodeSpec& node : subject.cluster.nodes)
-        if (node.kind == wanted && node.start)
+    const auto nodeKind = kind == ServerKind::Prometheus ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
+    NodeNameList out;
+    for (const lab::NodeSpec& node : input.cluster.nodes)
+        if (node.kind == nodeKind && node.start)
             out.push_back(node.name);
     return out;
 }
 
-NodeNames FindingContext::left(Kind kind) const
+NodeNameList FindingContext::survivors(ServerKind kind) const
 {
-    NodeNames out = nodes(kind);
-    std::erase_if(out, [&](const std::string& node) { return trace.isAway(node, to); });
+    NodeNameList out = nodes(kind);
+    std::erase_if(out, [&](const std::string& node) { return trace.isUnavailable(node, windowEnd); });
     return out;
 }
 
-const Server& FindingContext::server(const std::string& node) const
+const DeployedServer& FindingContext::server(const std::string& node) const
 {
-    static const Server none;
-    const auto name = subject.servers.find(node);
-    const Server* out = name == subject.servers.end() ? nullptr : view.deployment().server(name->second);
-    return out == nullptr ? none : *out;
+    static const DeployedServer emptyServer;
+    const auto name = input.serverNameByNode.find(node);
+    const DeployedServer* out = name == input.serverNameByNode.end() ? nullptr : view.deployment().server(name->second);
+    return out == nullptr ? emptyServer : *out;
 }
 
-const lab::drill::TestAlert* FindingContext::testAlert() const
+const lab::drill::DrillTestAlert* FindingContext::testAlert() const
 {
-    return finding.alert ? &scenario.alerts.at(*finding.alert) : nullptr;
+    return finding.alertIndex ? &scenario.alerts.at(*finding.alertIndex) : nullptr;
 }
 
-SeenEvents FindingContext::forReceiver(std::string_view kind, Duration since) const
+TraceEventPointers FindingContext::receiverEvents(std::string_view kind, Duration since) const
 {
-    SeenEvents out = trace.all(kind, since);
+    TraceEventPointers out = trace.scopes(kind, since);
     if (!finding.receiver.empty())
-        std::erase_if(out, [&](const Event* one) { return one->fieldText("receiver") != finding.receiver; });
+        std::erase_if(out, [&](const Event* event) { return event->fieldText("receiver") != finding.receiver; });
     return out;
 }
 
@@ -113,49 +114,52 @@ const AlertRule* FindingContext::rule(const std::string& node, const std::string
     const auto* test = testAlert();
     const AlertRule* out = nullptr;
     for (std::size_t i = 0; setup && i < setup->alerts.size(); ++i) { // Several rules can have the same name.
-        const AlertRule& one = setup->alerts[i];
-        const auto fits = [&](const auto& label) { return test->labels.get(label.first) == label.second; };
-        if (one.name.value == name && (out == nullptr || (test != nullptr && std::ranges::all_of(one.labels, fits))))
-            out = &one;
+        const AlertRule& candidate = setup->alerts[i];
+        const auto matchesTestAlert = [&](const auto& label) { return test->labels.get(label.first) == label.second; };
+        if (candidate.name.value == name &&
+            (out == nullptr || (test != nullptr && std::ranges::all_of(candidate.labels, matchesTestAlert))))
+            out = &candidate;
     }
     return out;
 }
 
 /// Events name an integration by type and index, such as "webhook[1]".
-const Integration* FindingContext::integration(const Event& event) const
+const DeployedIntegration* FindingContext::integration(const Event& event) const
 {
     const auto& setup = server(event.node).alertmanager;
-    const Receiver* receiver = setup ? setup->receiver(event.fieldText("receiver")) : nullptr;
+    const DeployedReceiver* receiver = setup ? setup->receiver(event.fieldText("receiver")) : nullptr;
     std::map<std::string, int> counts;
     for (std::size_t i = 0; receiver != nullptr && i < receiver->integrations.size(); ++i) {
-        const Integration& one = receiver->integrations[i];
-        if (one.type + "[" + std::to_string(counts[one.type]++) + "]" == event.fieldText("integration"))
-            return &one;
+        const DeployedIntegration& candidate = receiver->integrations[i];
+        if (candidate.type + "[" + std::to_string(counts[candidate.type]++) + "]" == event.fieldText("integration"))
+            return &candidate;
     }
     return nullptr;
 }
 
-std::vector<const Route*> FindingContext::routes(const std::string& node) const
+std::vector<const DeployedRoute*> FindingContext::matchingRoutes(const std::string& node) const
 {
-    for (const Event* one : trace.all(kind::alertReceived))
-        if (const auto& setup = server(node).alertmanager; setup && one->node == node) {
+    for (const Event* event : trace.scopes(kind::alertReceived))
+        if (const auto& setup = server(node).alertmanager; setup && event->node == node) {
             std::map<std::string, std::string> labels;
-            for (const auto& [name, value] : Witness::labelsIn(one->fieldText("labels")))
+            for (const auto& [name, value] : TraceQuery::parseLabels(event->fieldText("labels")))
                 labels.emplace(name, value);
-            return setup->routesOf(labels);
+            return setup->matchingRoutes(labels);
         }
     return {};
 }
 
-Place FindingContext::placeOfKey(const std::string& node, std::initializer_list<std::string_view> path) const
+SourceLocation FindingContext::locationOfKey(
+    const std::string& node, std::initializer_list<std::string_view> path) const
 {
-    const File* file = mainFile(server(node));
+    const ServerFile* file = mainConfigFile(server(node));
     if (file == nullptr)
-        return server(node).place;
+        return server(node).location;
     const yaml::Node* value = file->document.root.get();
     for (const std::string_view key : path)
         value = memberOf(value, key);
-    return value == nullptr ? Place{.file = file->document.place.file} : placeOf(*value, file->document.place.file);
+    return value == nullptr ? SourceLocation{.file = file->document.location.file}
+                            : locationOf(*value, file->document.location.file);
 }
 
 } // namespace halab::deploy

@@ -15,17 +15,17 @@ namespace halab::deploy {
 namespace {
 
 /// Returns the location of the first rule in alert_relabel_configs, or an empty location.
-Place firstRelabelling(const Server& server)
+SourceLocation firstAlertRelabelLocation(const DeployedServer& server)
 {
-    const File* file = mainFile(server);
+    const ServerFile* file = mainConfigFile(server);
     const auto* alerting = file == nullptr ? nullptr : memberOf(file->document.root.get(), "alerting");
     const auto& rules = itemsOf(memberOf(alerting, "alert_relabel_configs"));
-    return rules.empty() ? Place{} : placeOf(rules.front(), file->document.place.file);
+    return rules.empty() ? SourceLocation{} : locationOf(rules.front(), file->document.location.file);
 }
 
 /// Given the lines of a Compose `ports` item for TCP, returns the same item for UDP. Returns an empty list for other
 /// items.
-std::vector<std::string> forUdp(const std::vector<std::string>& lines)
+std::vector<std::string> toUdpPortItem(const std::vector<std::string>& lines)
 {
     static const Regex port = *Regex::compile(R"(^(\S*\d:\d+)(?:/tcp)?(["']?)$)");
     return lines.size() == 1 && port.matches(lines.front())
@@ -33,223 +33,240 @@ std::vector<std::string> forUdp(const std::vector<std::string>& lines)
         : std::vector<std::string>();
 }
 
-void addEdit(Cause& cause, std::optional<edit::TextEdit> edit)
+void addEdit(RootCause& cause, std::optional<edit::TextEdit> edit)
 {
     if (edit && !cause.repair)
-        cause.repair = Repair{};
+        cause.repair = DrillRepair{};
     if (edit)
         cause.repair->edits.push_back(std::move(*edit));
 }
 
 } // namespace
 
-void addLocation(const FindingContext& context, Cause& cause, const Place& place)
+void addLocation(const FindingContext& context, RootCause& cause, const SourceLocation& location)
 {
-    constexpr std::size_t placesMax = 4, lineBytesMax = 300;
-    const auto isIt = [&](const ShownPlace& one) {
-        return one.place.file == place.file && one.place.line == place.line;
+    constexpr std::size_t locationsMax = 4, lineBytesMax = 300;
+    const auto isSameLine = [&](const QuotedLocation& quoted) {
+        return quoted.location.file == location.file && quoted.location.line == location.line;
     };
-    if (place.file.empty() || cause.places.size() >= placesMax || std::ranges::any_of(cause.places, isIt))
+    if (location.file.empty() || cause.locations.size() >= locationsMax ||
+        std::ranges::any_of(cause.locations, isSameLine))
         return;
-    const auto line = trimmed(context.view.files().lineAt(place));
-    cause.places.push_back({.place = place, .line = line.size() > lineBytesMax ? "" : std::string(line)});
+    const auto line = trimmed(context.view.files().lineAt(location));
+    cause.locations.push_back({.location = location, .lineText = line.size() > lineBytesMax ? "" : std::string(line)});
 }
 
 /// Handles both a command-line flag and a key of lab.yaml.
-void setFlag(const FindingContext& context, Cause& cause, Kind kind, std::string_view flag, const std::string& value)
+void setFlag(
+    const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value)
 {
     for (const std::string& node : context.nodes(kind))
-        if (const Text* given = context.server(node).flag(flag)) {
-            addLocation(context, cause, given->place);
+        if (const SourceValue* flagValue = context.server(node).flag(flag)) {
+            addLocation(context, cause, flagValue->location);
             for (const std::string& name : {std::string(flag) + "=", std::string(flag) + ": "})
-                addEdit(cause, context.view.files().replace(given->place, name + given->value, name + value));
+                addEdit(
+                    cause, context.view.files().replace(flagValue->location, name + flagValue->value, name + value));
         }
 }
 
-const lint::Finding* addLinted(
-    const FindingContext& context, Cause& cause, std::initializer_list<std::string_view> rules)
+const lint::CheckFinding* addCheckFinding(
+    const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules)
 {
     for (const std::string_view id : rules) {
-        const auto first = std::ranges::find(context.linted, id, &lint::Finding::rule);
-        if (first == context.linted.end())
+        const auto first = std::ranges::find(context.checkFindings, id, &lint::CheckFinding::rule);
+        if (first == context.checkFindings.end())
             continue;
-        cause.helps = first->fix;
-        for (const lint::Finding& one : context.linted)
-            if (one.rule == id) {
-                addLocation(context, cause, one.place);
-                addEdit(cause, one.repair);
+        cause.advice = first->fix;
+        for (const lint::CheckFinding& finding : context.checkFindings)
+            if (finding.rule == id) {
+                addLocation(context, cause, finding.location);
+                addEdit(cause, finding.repair);
             }
         return &*first;
     }
     return nullptr;
 }
 
-void addPeers(const FindingContext& context, Cause& cause)
+void addPeers(const FindingContext& context, RootCause& cause)
 {
     std::set<std::string> peers;
-    for (const std::string& node : context.nodes(Kind::Prometheus))
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
         for (const auto& entry : context.server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)
-            for (const Text& target : entry.targets.fixed)
-                if (const auto told = context.view.reach(context.server(node), target, Kind::Alertmanager).servers;
-                    told.size() == 1)
-                    peers.insert(
-                        lint::hostAndPort(target.value).host + ":" + std::to_string(lint::gossipPortOf(*told.front())));
-    const NodeNames all = context.nodes(Kind::Alertmanager);
-    const auto hasSome = [&](const std::string& node) {
+            for (const SourceValue& target : entry.targets.staticTargets)
+                if (const auto reached =
+                        context.view.resolveAddress(context.server(node), target, ServerKind::Alertmanager).servers;
+                    reached.size() == 1)
+                    peers.insert(lint::parseHostAndPort(target.value).host + ":" +
+                        std::to_string(lint::gossipPortOf(*reached.front())));
+    const NodeNameList alertmanagers = context.nodes(ServerKind::Alertmanager);
+    const auto hasPeersOrNoFlags = [&](const std::string& node) {
         return context.server(node).flags.empty() || context.server(node).flag("cluster.peer") != nullptr;
     };
-    if (peers.size() < 2 || std::ranges::any_of(all, hasSome))
+    if (peers.size() < 2 || std::ranges::any_of(alertmanagers, hasPeersOrNoFlags))
         return;
-    for (const std::string& node : all) {
+    for (const std::string& node : alertmanagers) {
         const auto& flags = context.server(node).flags;
-        const Flag& last = *std::ranges::max_element(flags, {}, [&](const Flag& one) {
+        const ServerFlag& anchorFlag = *std::ranges::max_element(flags, {}, [&](const ServerFlag& flag) {
             return std::pair(
                 // Prefer the node's own flags to those of a timing.
-                one.value.place.line >= context.server(node).place.line, -one.value.place.line);
+                flag.value.location.line >= context.server(node).location.line, -flag.value.location.line);
         });
-        if (context.subject.lab)
+        if (context.input.lab)
             addEdit(cause,
-                context.view.files().replace(last.value.place, last.name + ":",
+                context.view.files().replace(anchorFlag.value.location, anchorFlag.name + ":",
                     "cluster.peer: [" + joined(peers, ", ", yaml::quoteScalar) + "]" +
-                        (context.view.files().lineAt(last.value.place).find('{') == std::string_view::npos ? "\n" +
-                                    std::string(static_cast<std::size_t>(std::max(last.value.place.column, 1) - 1), ' ')
-                                                                                                           : ", ") +
-                        last.name + ":"));
-        for (const std::string& peer : context.subject.lab ? std::set<std::string>() : peers)
-            addEdit(
-                cause, context.view.files().addElement(last.value.place, "--" + last.name, "--cluster.peer=" + peer));
+                        (context.view.files().lineAt(anchorFlag.value.location).find('{') == std::string_view::npos
+                                ? "\n" +
+                                    std::string(
+                                        static_cast<std::size_t>(std::max(anchorFlag.value.location.column, 1) - 1),
+                                        ' ')
+                                : ", ") +
+                        anchorFlag.name + ":"));
+        for (const std::string& peer : context.input.lab ? std::set<std::string>() : peers)
+            addEdit(cause,
+                context.view.files().addElement(
+                    anchorFlag.value.location, "--" + anchorFlag.name, "--cluster.peer=" + peer));
     }
 }
 
-void raiseSeverity(const FindingContext& context, Cause& cause, const std::string& name)
+void raiseSeverity(const FindingContext& context, RootCause& cause, const std::string& name)
 {
-    const std::string urgent = severityIn(context.view.deployment());
-    for (const std::string& node : context.nodes(Kind::Prometheus)) {
-        const AlertRule* its = context.rule(node, name);
-        const auto* labels = its == nullptr ? nullptr : memberOf(mapAt(context.server(node), its->place), "labels");
+    const std::string urgent = findPagingSeverity(context.view.deployment());
+    for (const std::string& node : context.nodes(ServerKind::Prometheus)) {
+        const AlertRule* rule = context.rule(node, name);
+        const auto* labels =
+            rule == nullptr ? nullptr : memberOf(mapAt(context.server(node), rule->location), "labels");
         if (const auto* severity = memberOf(labels, "severity"); severity != nullptr && severity->scalar != urgent) {
-            addLocation(context, cause, placeOf(*severity, its->place.file));
-            addEdit(cause, edit::newValue(*severity, its->place.file, urgent));
+            addLocation(context, cause, locationOf(*severity, rule->location.file));
+            addEdit(cause, edit::newValue(*severity, rule->location.file, urgent));
         }
     }
 }
 
-void raiseReceiverTimeout(const FindingContext& context, Cause& cause, const Event& failure)
+void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure)
 {
-    for (const std::string& node : context.nodes(Kind::Alertmanager)) {
-        Event there = failure;
-        there.node = node;
-        const Integration* one = context.integration(there);
-        if (const auto* value =
-                one == nullptr ? nullptr : memberOf(mapAt(context.server(node), one->place), "timeout")) {
-            addLocation(context, cause, placeOf(*value, one->place.file));
-            addEdit(cause, edit::newValue(*value, one->place.file, "15s"));
+    for (const std::string& node : context.nodes(ServerKind::Alertmanager)) {
+        Event failureAtNode = failure;
+        failureAtNode.node = node;
+        const DeployedIntegration* integration = context.integration(failureAtNode);
+        if (const auto* value = integration == nullptr
+                ? nullptr
+                : memberOf(mapAt(context.server(node), integration->location), "timeout")) {
+            addLocation(context, cause, locationOf(*value, integration->location.file));
+            addEdit(cause, edit::newValue(*value, integration->location.file, "15s"));
         }
     }
 }
 
-void dropAlertLabels(const FindingContext& context, Cause& cause, const std::set<std::string>& names)
+void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names)
 {
     cause.repair.reset(); // The repair from `halab check` covers only one server.
-    for (const std::string& one : context.nodes(Kind::Prometheus))
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
         for (const std::string& name : names)
-            if (const auto& setup = context.server(one).prometheus; setup && setup->externalLabels.contains(name)) {
+            if (const auto& setup = context.server(node).prometheus; setup && setup->externalLabels.contains(name)) {
                 const std::string drop = "{regex: " + joined(names, "|") + ", action: labeldrop}";
-                addLocation(context, cause, setup->externalLabels.at(name).place);
+                addLocation(context, cause, setup->externalLabels.at(name).location);
                 addEdit(cause,
-                    setup->alerting.line > 0
-                        ? context.view.files().addMember(setup->alerting, "alert_relabel_configs: [" + drop + "]")
-                        : context.view.files().insertItem(firstRelabelling(context.server(one)), {drop}));
+                    setup->alertingLocation.line > 0
+                        ? context.view.files().addMember(
+                              setup->alertingLocation, "alert_relabel_configs: [" + drop + "]")
+                        : context.view.files().insertItem(firstAlertRelabelLocation(context.server(node)), {drop}));
             }
 }
 
-void publishUdpPorts(const FindingContext& context, Cause& cause)
+void publishUdpPorts(const FindingContext& context, RootCause& cause)
 {
-    for (const ShownPlace& port : std::vector(cause.places))
-        addEdit(
-            cause, context.view.files().insertItem(port.place, forUdp(context.view.files().linesOfItem(port.place))));
+    for (const QuotedLocation& port : std::vector(cause.locations))
+        addEdit(cause,
+            context.view.files().insertItem(
+                port.location, toUdpPortItem(context.view.files().linesOfItem(port.location))));
 }
 
-void addVolumes(const FindingContext& context, Cause& cause, const NodeNames& lost)
+void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameList& lost)
 {
     for (const std::string& node : lost) {
-        const Place& place = context.server(node).data.place;
-        addLocation(context, cause, place.line > 0 ? place : context.server(node).place);
-        if (context.subject.lab)
-            addEdit(cause, context.view.files().replace(place, "volume: false", "volume: true"));
+        const SourceLocation& location = context.server(node).storage.location;
+        addLocation(context, cause, location.line > 0 ? location : context.server(node).location);
+        if (context.input.lab)
+            addEdit(cause, context.view.files().replace(location, "volume: false", "volume: true"));
     }
 }
 
 void copyScrapeTarget(
-    const FindingContext& context, Cause& cause, const std::string& node, const lab::drill::TestAlert& alert)
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert)
 {
-    const Server &its = context.server(node), &other = context.server(alert.servers.front());
-    const PrometheusSetup& setup = *its.prometheus;
-    const ScrapeJob *job = jobOf(its, alert.job), *model = jobOf(other, alert.job);
-    addLocation(context, cause, job != nullptr ? job->place : context.placeOfKey(node, {"scrape_configs"}));
-    addLocation(context, cause, model != nullptr ? model->place : Place{});
-    if (job != nullptr && !job->targets.fixed.empty())
+    const DeployedServer &server = context.server(node), &referenceServer = context.server(alert.servers.front());
+    const PrometheusSetup& setup = *server.prometheus;
+    const ScrapeJob *job = findScrapeJob(server, alert.job), *referenceJob = findScrapeJob(referenceServer, alert.job);
+    addLocation(context, cause, job != nullptr ? job->location : context.locationOfKey(node, {"scrape_configs"}));
+    addLocation(context, cause, referenceJob != nullptr ? referenceJob->location : SourceLocation{});
+    if (job != nullptr && !job->targets.staticTargets.empty())
         addEdit(cause,
             context.view.files().addElement(
-                job->targets.fixed.back().place, job->targets.fixed.back().value, alert.instance));
-    else if (job == nullptr && model != nullptr && !setup.jobs.empty())
+                job->targets.staticTargets.back().location, job->targets.staticTargets.back().value, alert.instance));
+    else if (job == nullptr && referenceJob != nullptr && !setup.jobs.empty())
         addEdit(cause,
-            context.view.files().insertItem(setup.jobs.front().place, context.view.files().linesOfItem(model->place)));
+            context.view.files().insertItem(
+                setup.jobs.front().location, context.view.files().linesOfItem(referenceJob->location)));
 }
 
-void copyRule(const FindingContext& context, Cause& cause, const std::string& node, const lab::drill::TestAlert& alert)
+void copyRule(
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert)
 {
-    const Server &its = context.server(node), &other = context.server(alert.servers.front());
-    const PrometheusSetup& setup = *its.prometheus;
-    const AlertRule* others = context.rule(alert.servers.front(), alert.name);
-    addLocation(context, cause, setup.ruleFiles.empty() ? setup.place : setup.ruleFiles.back().place);
-    addLocation(context, cause, others->place);
-    const auto file = fileNameOf(others->place.file);
-    const bool hasFile = std::ranges::any_of(its.files, [&](const File& one) { return fileNameOf(one.path) == file; });
-    const auto names = [&](const Text& one) { return fileNameOf(one.value) == file; };
-    const auto named = std::ranges::find_if(other.prometheus->ruleFiles, names);
-    if (hasFile && named != other.prometheus->ruleFiles.end() && !setup.ruleFiles.empty() &&
-        std::ranges::none_of(setup.ruleFiles, names))
+    const DeployedServer &server = context.server(node), &referenceServer = context.server(alert.servers.front());
+    const PrometheusSetup& setup = *server.prometheus;
+    const AlertRule* referenceRule = context.rule(alert.servers.front(), alert.name);
+    addLocation(context, cause, setup.ruleFiles.empty() ? setup.location : setup.ruleFiles.back().location);
+    addLocation(context, cause, referenceRule->location);
+    const auto file = fileNameOf(referenceRule->location.file);
+    const bool hasFile =
+        std::ranges::any_of(server.files, [&](const ServerFile& entry) { return fileNameOf(entry.path) == file; });
+    const auto namesRuleFile = [&](const SourceValue& entry) { return fileNameOf(entry.value) == file; };
+    const auto referenceEntry = std::ranges::find_if(referenceServer.prometheus->ruleFiles, namesRuleFile);
+    if (hasFile && referenceEntry != referenceServer.prometheus->ruleFiles.end() && !setup.ruleFiles.empty() &&
+        std::ranges::none_of(setup.ruleFiles, namesRuleFile))
         addEdit(cause,
-            context.view.files().addElement(setup.ruleFiles.back().place, setup.ruleFiles.back().value, named->value));
+            context.view.files().addElement(
+                setup.ruleFiles.back().location, setup.ruleFiles.back().value, referenceEntry->value));
     else if (!setup.alerts.empty())
         addEdit(cause,
             context.view.files().insertItem(
-                setup.alerts.front().place, context.view.files().linesOfItem(others->place)));
+                setup.alerts.front().location, context.view.files().linesOfItem(referenceRule->location)));
 }
 
-void resetSendTimeouts(const FindingContext& context, Cause& cause)
+void resetSendTimeouts(const FindingContext& context, RootCause& cause)
 {
-    for (const std::string& node : context.nodes(Kind::Prometheus))
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
         for (const auto& entry : context.server(node).prometheus.value_or(PrometheusSetup{}).alertmanagers)
-            if (const auto* value = valueAt(context.server(node), entry.place, "timeout")) {
-                addLocation(context, cause, placeOf(*value, entry.place.file));
-                addEdit(cause, edit::newValue(*value, entry.place.file, "10s"));
+            if (const auto* value = valueAt(context.server(node), entry.location, "timeout")) {
+                addLocation(context, cause, locationOf(*value, entry.location.file));
+                addEdit(cause, edit::newValue(*value, entry.location.file, "10s"));
             }
 }
 
-void addAlertRule(const FindingContext& context, Cause& cause, const std::string& name, const std::string& expression)
+void addAlertRule(
+    const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression)
 {
     const std::vector<std::string> lines{"alert: " + name, "expr: " + yaml::quoteScalar(expression), "for: 1m",
-        "labels: {severity: " + yaml::quoteScalar(severityIn(context.view.deployment())) + "}"};
-    for (const std::string& node : context.nodes(Kind::Prometheus))
+        "labels: {severity: " + yaml::quoteScalar(findPagingSeverity(context.view.deployment())) + "}"};
+    for (const std::string& node : context.nodes(ServerKind::Prometheus))
         if (const auto& setup = context.server(node).prometheus; setup && !setup->alerts.empty()) {
-            addLocation(context, cause, {.file = setup->alerts.front().place.file});
-            addEdit(cause, context.view.files().insertItem(setup->alerts.front().place, lines));
+            addLocation(context, cause, {.file = setup->alerts.front().location.file});
+            addEdit(cause, context.view.files().insertItem(setup->alerts.front().location, lines));
         }
 }
 
-void removeListItem(const FindingContext& context, Cause& cause, const Place& item)
+void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item)
 {
     addLocation(context, cause, item);
     addEdit(cause, context.view.files().removeItem(item));
 }
 
-void setDuration(const FindingContext& context, Cause& cause, const std::string& node, const Place& map,
+void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration)
 {
     const auto* value = valueAt(context.server(node), map, key);
-    addLocation(context, cause, value == nullptr ? map : placeOf(*value, map.file));
+    addLocation(context, cause, value == nullptr ? map : locationOf(*value, map.file));
     if (value != nullptr)
         addEdit(cause, edit::newValue(*value, map.file, formatDuration(duration)));
 }

@@ -11,39 +11,42 @@
 namespace halab::deploy {
 
 /// Adds a location with the text of its line. Ignores duplicates, and all after the first four.
-void addLocation(const FindingContext& context, Cause& cause, const Place& place);
+void addLocation(const FindingContext& context, RootCause& cause, const SourceLocation& location);
 /// Adds the locations, edits and advice of the first of `rules` that `halab check` reports. Returns that finding, or
 /// nullptr.
-const lint::Finding* addLinted(
-    const FindingContext& context, Cause& cause, std::initializer_list<std::string_view> rules);
+const lint::CheckFinding* addCheckFinding(
+    const FindingContext& context, RootCause& cause, std::initializer_list<std::string_view> rules);
 
 /// Changes the value of a flag on all servers of one kind that set it.
-void setFlag(const FindingContext& context, Cause& cause, Kind kind, std::string_view flag, const std::string& value);
+void setFlag(
+    const FindingContext& context, RootCause& cause, ServerKind kind, std::string_view flag, const std::string& value);
 /// Changes the duration under `key` in the mapping that begins at `map`.
-void setDuration(const FindingContext& context, Cause& cause, const std::string& node, const Place& map,
+void setDuration(const FindingContext& context, RootCause& cause, const std::string& node, const SourceLocation& map,
     std::string_view key, Duration duration);
 /// Removes the list item that begins at `item`.
-void removeListItem(const FindingContext& context, Cause& cause, const Place& item);
+void removeListItem(const FindingContext& context, RootCause& cause, const SourceLocation& item);
 /// If no Alertmanager has --cluster.peer, lists all of them on each one, under the names that Prometheus uses.
-void addPeers(const FindingContext& context, Cause& cause);
+void addPeers(const FindingContext& context, RootCause& cause);
 /// Gives the rule `name` the most urgent severity that the deployment uses.
-void raiseSeverity(const FindingContext& context, Cause& cause, const std::string& name);
+void raiseSeverity(const FindingContext& context, RootCause& cause, const std::string& name);
 /// Raises the timeout of the integration that `failure` names, on every Alertmanager.
-void raiseReceiverTimeout(const FindingContext& context, Cause& cause, const Event& failure);
+void raiseReceiverTimeout(const FindingContext& context, RootCause& cause, const Event& failure);
 /// Makes every Prometheus drop these external labels from its alerts.
-void dropAlertLabels(const FindingContext& context, Cause& cause, const std::set<std::string>& names);
+void dropAlertLabels(const FindingContext& context, RootCause& cause, const std::set<std::string>& names);
 /// Publishes the Compose ports at the locations of `cause` for UDP, too.
-void publishUdpPorts(const FindingContext& context, Cause& cause);
+void publishUdpPorts(const FindingContext& context, RootCause& cause);
 /// Points at the storage of these nodes. In a lab, also gives them a volume.
-void addVolumes(const FindingContext& context, Cause& cause, const NodeNames& lost);
+void addVolumes(const FindingContext& context, RootCause& cause, const NodeNameList& lost);
 /// Gives the Prometheus `node` the target or job that `alert` needs.
 void copyScrapeTarget(
-    const FindingContext& context, Cause& cause, const std::string& node, const lab::drill::TestAlert& alert);
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
 /// Gives the Prometheus `node` the rule of `alert`, which another server must have.
-void copyRule(const FindingContext& context, Cause& cause, const std::string& node, const lab::drill::TestAlert& alert);
+void copyRule(
+    const FindingContext& context, RootCause& cause, const std::string& node, const lab::drill::DrillTestAlert& alert);
 /// Restores the default timeout for sending alerts.
-void resetSendTimeouts(const FindingContext& context, Cause& cause);
+void resetSendTimeouts(const FindingContext& context, RootCause& cause);
 /// Adds an alerting rule to every Prometheus.
-void addAlertRule(const FindingContext& context, Cause& cause, const std::string& name, const std::string& expression);
+void addAlertRule(
+    const FindingContext& context, RootCause& cause, const std::string& name, const std::string& expression);
 
 } // namespace halab::deploy

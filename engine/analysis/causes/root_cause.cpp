@@ -11,45 +11,48 @@ namespace halab::deploy {
 namespace {
 
 /// Builds the fallback cause, which reports how far the alert got according to the trace.
-Cause unknownCause(const FindingContext& context)
+RootCause unknownCause(const FindingContext& context)
 {
-    const auto decisions = context.forReceiver(kind::decision);
-    const auto isLater = [&](const Event* one) { return Witness::timeOf(*one) >= context.finding.harmAt; };
-    const auto next = std::ranges::find_if(decisions, isLater);
-    std::string seen;
+    const auto decisions = context.receiverEvents(kind::decision);
+    const auto isAfterViolation = [&](const Event* event) {
+        return TraceQuery::timeOf(*event) >= context.finding.violationAt;
+    };
+    const auto next = std::ranges::find_if(decisions, isAfterViolation);
+    std::string observation;
     if (!decisions.empty()) {
-        const Event& one = next == decisions.end() ? *decisions.back() : **next;
-        seen = filled(Words::tr("%1 decided: %2"), {one.node, one.text});
-    } else if (!context.trace.all(kind::alertReceived).empty()) {
-        seen = Words::tr("An Alertmanager received the alert, and decided nothing about it.");
+        const Event& decision = next == decisions.end() ? *decisions.back() : **next;
+        observation = formatText(I18n::tr("%1 decided: %2"), {decision.node, decision.text});
+    } else if (!context.trace.scopes(kind::alertReceived).empty()) {
+        observation = I18n::tr("An Alertmanager received the alert, and decided nothing about it.");
     } else {
-        seen = context.trace.all(kind::alertFiring).empty()
-            ? Words::tr("No Prometheus fired the alert.")
-            : Words::tr("The alert fired, and no Alertmanager received it.");
+        observation = context.trace.scopes(kind::alertFiring).empty()
+            ? I18n::tr("No Prometheus fired the alert.")
+            : I18n::tr("The alert fired, and no Alertmanager received it.");
     }
-    return {.keyword = "unknown", .why = Words::tr("The cause is not known.") + " " + seen};
+    return {.keyword = "unknown", .explanation = I18n::tr("The cause is not known.") + " " + observation};
 }
 
 } // namespace
 
-Cause findRootCause(const FindingContext& context)
+RootCause findRootCause(const FindingContext& context)
 {
-    using enum lab::drill::Promise;
-    std::optional<Cause> out;
+    using enum lab::drill::DrillPromise;
+    std::optional<RootCause> out;
     if (context.finding.promise == Noticed)
-        out = context.finding.alerts.empty() ? nothingFires(context) : onTheWay(context);
+        out = context.finding.alerts.empty() ? detectUnnoticedFailure(context) : detectAlertPathCause(context);
     else if (context.finding.promise == Once)
-        out = sentAgain(context);
+        out = detectDuplicateNotification(context);
     else if (context.finding.promise != Silenced)
-        out = onTheWay(context);
-    else if (out = dataLost(context, Kind::Alertmanager); !out)
-        out = notShared(context, context.finding.sender);
+        out = detectAlertPathCause(context);
+    else if (out = detectDataLoss(context, ServerKind::Alertmanager); !out)
+        out = detectUnreplicatedSilence(context, context.finding.sender);
     if (!out && context.finding.promise == Noticed)
-        out = firesTooLate(context);
+        out = detectLateFailureAlert(context);
     if (!out)
         return unknownCause(context);
-    if (context.finding.promise == Noticed && context.trace.lastHeartbeat() > (context.from + context.to) / 2)
-        out->why += " " + Words::tr("The heartbeat goes on meanwhile, so it hides the failure.");
+    if (context.finding.promise == Noticed &&
+        context.trace.lastHeartbeat() > (context.windowStart + context.windowEnd) / 2)
+        out->explanation += " " + I18n::tr("The heartbeat goes on meanwhile, so it hides the failure.");
     return *out;
 }
 

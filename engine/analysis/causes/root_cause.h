@@ -9,6 +9,6 @@ namespace halab::deploy {
 
 /// Finds the cause of a drill finding. The cause is based on the events of the run; the files only supply the
 /// responsible lines and a repair. The repair has its edits, but has not been tested yet.
-Cause findRootCause(const FindingContext& context);
+RootCause findRootCause(const FindingContext& context);
 
 } // namespace halab::deploy

@@ -14,36 +14,37 @@
 
 namespace halab::deploy {
 
-struct Subject {
-    struct Lab {
+struct DrillInput {
+    struct LabOrigin {
         std::string folder, timing;
     };
 
     /// Its `files` are the user's files, keyed by the names that source locations use. Running servers have no files.
-    Reading reading;
-    lab::drill::Cluster cluster;
-    std::map<std::string, std::string> servers; ///< Maps each node's name to the name of its server in the deployment.
+    DeploymentInput source;
+    lab::drill::DrillCluster cluster;
+    /// Maps each node's name to the name of its server in the deployment.
+    std::map<std::string, std::string> serverNameByNode;
     /// Sentences about what was not read or simulated, for the report's list of untested cases.
-    std::vector<std::string> notRead = {};
+    std::vector<std::string> untestedNotes = {};
     /// Set if the input is a lab folder.
-    std::optional<Lab> lab = {};
+    std::optional<LabOrigin> lab = {};
 };
 
 /// Builds the drill input from a user's files. Returns the errors of makeClusterFiles(). Also fails if a server's
 /// configuration was not read, because the findings would then not be about these files.
-Result<Subject> subjectOf(const Reading& reading);
+Result<DrillInput> makeDrillInput(const DeploymentInput& source);
 /// Builds the drill input from a deployment without files and its existing nodes. Fails if a server's configuration was
 /// not read.
-Result<Subject> subjectOf(Deployment deployment, ClusterNodes cluster);
+Result<DrillInput> makeDrillInput(Deployment deployment, ClusterNodes cluster);
 
 /// Loads the lab in `folder`, which contains lab.yaml. An empty `timing` selects the first one. Returns the lab
 /// loader's errors.
-Result<Subject> subjectOfLab(const Disk& disk, const std::string& folder, const std::string& timing = {});
+Result<DrillInput> loadLabDrillInput(const Disk& disk, const std::string& folder, const std::string& timing = {});
 /// Loads an in-memory lab folder (ClusterFiles::files). The result's `source.files` holds only the files that the lab
 /// uses.
-Result<Subject> subjectOfLab(const std::map<std::string, std::string>& files, const std::string& timing = {});
+Result<DrillInput> loadLabDrillInput(const std::map<std::string, std::string>& files, const std::string& timing = {});
 
 /// Applies a repair's `edits` to a copy of the input's files and reads them again. Nothing is written to disk.
-Result<Subject> repaired(const Subject& subject, const std::vector<edit::TextEdit>& edits);
+Result<DrillInput> withRepairApplied(const DrillInput& input, const std::vector<edit::TextEdit>& edits);
 
 } // namespace halab::deploy

@@ -16,22 +16,22 @@
 
 namespace halab::deploy {
 
-using SeenEvents = std::vector<const Event*>;
+using TraceEventPointers = std::vector<const Event*>;
 
-class Witness {
+class TraceQuery {
 public:
     /// Repeats the finding's run and records its trace. Alert and group events are retained only for the finding's test
     /// alert, or for all test alerts if it names none. For the promise `noticed`, they are retained for the alerts that
     /// the failure made fire or pend.
-    static Result<Witness> of(const lab::drill::Scenario& scenario, const lab::drill::Finding& finding);
+    static Result<TraceQuery> replay(const lab::drill::Scenario& scenario, const lab::drill::DrillFinding& finding);
 
     /// Returns the events of this kind from `from` to `to` inclusive, oldest first. Times count from the start of the
     /// cluster.
-    SeenEvents all(std::string_view kind, Duration from = {}, Duration to = Duration::max()) const;
+    TraceEventPointers scopes(std::string_view kind, Duration from = {}, Duration to = Duration::max()) const;
     /// Returns the last event of one of these kinds on `node` up to `to`, or nullptr.
-    const Event* last(const std::string& node, std::initializer_list<std::string_view> kinds, Duration to) const;
+    const Event* lastEvent(const std::string& node, std::initializer_list<std::string_view> kinds, Duration to) const;
     /// Returns true if `node` is stopped, killed or paused at that time.
-    bool isAway(const std::string& node, Duration at) const;
+    bool isUnavailable(const std::string& node, Duration at) const;
     /// Returns when a receiver last accepted a heartbeat, or zero if none did.
     Duration lastHeartbeat() const { return m_lastHeartbeat; }
     /// For a finding about a duplicate, returns the cause that *Why?* gives for it.
@@ -40,7 +40,7 @@ public:
     /// Returns the event's time since the start of the cluster.
     static Duration timeOf(const Event& event);
     /// Parses the labels in an event's `labels` field or in a group key.
-    static model::Labels labelsIn(std::string_view text);
+    static model::Labels parseLabels(std::string_view text);
 
 private:
     std::vector<Event> m_events;

@@ -12,23 +12,23 @@
 
 namespace halab::deploy {
 
-namespace build_detail {
+namespace {
 
 using lab::NodeKind, lab::NodeSpec;
 
 /// Adds `count` nodes one at a time, so that the existing nodes are configured to know each new one.
-void add(std::vector<NodeSpec>& nodes, NodeKind kind, int count)
+void addWorkshopNodes(std::vector<NodeSpec>& nodes, NodeKind kind, int count)
 {
     for (int i = 0; i < std::clamp(count, 1, clusterCountMax); ++i)
-        if (auto more = lab::grown(nodes, lab::furtherNode(nodes, kind, {})))
-            nodes = std::move(*more);
+        if (auto extended = lab::withNodeAdded(nodes, lab::makeAdditionalNode(nodes, kind, {})))
+            nodes = std::move(*extended);
 }
 
 /// The order of nodes in lab.yaml, as in the labs of the workshop's chapter.
-constexpr std::array order{NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
+constexpr std::array nodeKindOrder{NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
 
 /// Gives every Alertmanager the same peer list, including itself, as is common practice.
-void nameAllPeers(std::vector<NodeSpec>& nodes)
+void setFullPeerLists(std::vector<NodeSpec>& nodes)
 {
     std::vector<std::string> peers;
     for (const NodeSpec& node : nodes)
@@ -40,14 +40,14 @@ void nameAllPeers(std::vector<NodeSpec>& nodes)
 }
 
 /// Creates the machines and zones, and places replicas as far apart as they allow.
-lab::Site spread(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
+lab::Site spreadOverMachines(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
 {
     lab::Site site;
     const int machines = std::clamp(counts.machines, 0, clusterMachinesMax), zones = std::min(counts.zones, machines);
     for (int i = 0; zones > 1 && i < std::min(zones, clusterCountMax); ++i)
-        (void)lab::redesign(site, nodes, {.verb = lab::Redesign::addZone});
+        (void)lab::applySiteEdit(site, nodes, {.verb = lab::SiteEdit::addZone});
     for (int i = 0; i < machines; ++i)
-        (void)lab::redesign(site, nodes, {.verb = lab::Redesign::addMachine});
+        (void)lab::applySiteEdit(site, nodes, {.verb = lab::SiteEdit::addMachine});
     for (const NodeKind kind : {NodeKind::Prometheus, NodeKind::Alertmanager}) {
         std::vector<std::string> chosen;
         for (NodeSpec& node : nodes)
@@ -66,15 +66,15 @@ lab::Site spread(std::vector<NodeSpec>& nodes, const ClusterCounts& counts)
 
 /// Returns the `formatTimingsYaml` section of lab.yaml: the workshop's timing, and a faster one for the classroom.
 /// group_interval must be longer than the last member's peer wait.
-std::string timings(int members)
+std::string formatTimingsYaml(int members)
 {
-    const int turns = std::clamp(members, 1, clusterCountMax) - 1;
-    const auto interval = [turns](int least, int turn) {
-        return std::to_string(std::max(least, (turns + 1) * turn)) + "s";
+    const int lastPosition = std::clamp(members, 1, clusterCountMax) - 1;
+    const auto interval = [lastPosition](int secondsMin, int peerTimeoutSeconds) {
+        return std::to_string(std::max(secondsMin, (lastPosition + 1) * peerTimeoutSeconds)) + "s";
     };
     const std::string path = "      /etc/alertmanager/alertmanager.yml: ";
     const std::string workshop =
-        turns < 4 ? " {}\n" : "\n    files:\n" + path + "{route.group_interval: " + interval(60, 15) + "}\n";
+        lastPosition < 4 ? " {}\n" : "\n    files:\n" + path + "{route.group_interval: " + interval(60, 15) + "}\n";
     return "timings: # the first one is the default\n  workshop:" + workshop +
         R"(  classroom: # the same, with less waiting
     files:
@@ -87,20 +87,21 @@ std::string timings(int members)
 )";
 }
 
-} // namespace build_detail
+} // namespace
 
 ClusterFiles buildCluster(const ClusterCounts& counts)
 {
-    using namespace build_detail;
     std::vector<NodeSpec> nodes{lab::workshopNode(NodeKind::Receiver, {})};
-    add(nodes, NodeKind::Target, counts.targets);
-    add(nodes, NodeKind::Alertmanager, counts.alertmanagers);
-    add(nodes, NodeKind::Prometheus, counts.prometheus);
-    nameAllPeers(nodes);
-    std::ranges::stable_sort(nodes, {}, [](const NodeSpec& node) { return std::ranges::find(order, node.kind); });
-    const lab::ClusterHead head{
-        .title = lab::workshopTitle, .timings = timings(counts.alertmanagers), .site = spread(nodes, counts)};
-    return {.files = lab::labFiles(head, nodes), .notes = {}};
+    addWorkshopNodes(nodes, NodeKind::Target, counts.targets);
+    addWorkshopNodes(nodes, NodeKind::Alertmanager, counts.alertmanagers);
+    addWorkshopNodes(nodes, NodeKind::Prometheus, counts.prometheus);
+    setFullPeerLists(nodes);
+    std::ranges::stable_sort(
+        nodes, {}, [](const NodeSpec& node) { return std::ranges::find(nodeKindOrder, node.kind); });
+    const lab::ClusterMetadata head{.title = lab::workshopTitle,
+        .timingsYaml = formatTimingsYaml(counts.alertmanagers),
+        .site = spreadOverMachines(nodes, counts)};
+    return {.files = lab::generateLabFiles(head, nodes), .notes = {}};
 }
 
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files)

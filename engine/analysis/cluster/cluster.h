@@ -37,18 +37,19 @@ ClusterFiles buildCluster(const ClusterCounts& counts);
 
 /// Settings of a small cluster that replays the notification of one alert group, to show why it was sent twice, or
 /// once.
-struct PlayedMessage {
-    std::size_t members = 2;
-    Duration turn{}, answer{}; ///< The value of --cluster.peer-timeout, and how long the receiver takes to respond.
+struct NotificationReplaySpec {
+    std::size_t alertmanagerCount = 2;
+    /// The value of --cluster.peer-timeout, and how long the receiver takes to respond.
+    Duration peerTimeout{}, receiverDelay{};
     std::string receiver; ///< The receiver's name, such as "team".
-    std::vector<std::string> groupedBy; ///< The label names for group_by.
+    std::vector<std::string> groupBy; ///< The label names for group_by.
 };
-ClusterFiles playedCluster(const PlayedMessage& message);
+ClusterFiles buildReplayCluster(const NotificationReplaySpec& spec);
 
 /// Converts a deployment into a lab folder. Its servers run with their own files, and the addresses in these resolve to
 /// lab nodes. What is unreachable in the deployment is unreachable in the lab. Stand-ins replace receivers and targets.
 /// Errors come from our Prometheus and Alertmanager, with the user's file and line.
-Result<ClusterFiles> clusterOf(const Deployment& deployment, const std::string& title);
+Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title);
 
 /// Writes `files` below `folder`, creating it if necessary. Other files in it are left alone.
 Status writeCluster(Disk& disk, const std::string& folder, const ClusterFiles& files);

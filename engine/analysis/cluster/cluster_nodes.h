@@ -15,13 +15,13 @@
 namespace halab::deploy {
 
 /// Host names with this suffix are unreachable.
-inline constexpr std::string_view unreachableEnding = ".unreachable.invalid";
+inline constexpr std::string_view unreachableHostSuffix = ".unreachable.invalid";
 
 /// A silence that is created when the cluster starts.
 struct ClusterSilence {
-    std::string at; ///< The Alertmanager on which it is created.
+    std::string node; ///< The Alertmanager on which it is created.
     std::string matchers; ///< For example {alertname="Down"}.
-    Duration lasts{};
+    Duration duration{};
     std::string comment;
 };
 
@@ -29,11 +29,11 @@ struct ClusterNodes {
     std::vector<lab::NodeSpec> nodes;
     lab::Site site;
     /// Maps the name of a server in the deployment to that of its first node.
-    std::map<std::string, std::string> nodeNames;
+    std::map<std::string, std::string> nodeNameByServer;
     /// Maps a node's name to its server's. Several nodes can represent one server.
-    std::map<std::string, std::string> serverNames;
-    std::set<std::string> closedTargets; ///< Addresses that the deployment scrapes but cannot reach.
-    Duration settling{}; ///< Time after which all targets have been scraped and the rules evaluated on the result.
+    std::map<std::string, std::string> serverNameByNode;
+    std::set<std::string> unreachableTargets; ///< Addresses that the deployment scrapes but cannot reach.
+    Duration settlingTime{}; ///< Time after which all targets have been scraped and the rules evaluated on the result.
     std::vector<ClusterSilence> silences;
     std::vector<std::string> notes; ///< See ClusterFiles::notes.
 
@@ -42,14 +42,14 @@ struct ClusterNodes {
 };
 
 /// Converts `deployment` to lab nodes. Returns the same errors as makeClusterFiles().
-Result<ClusterNodes> nodesOf(const Deployment& deployment);
+Result<ClusterNodes> makeClusterNodes(const Deployment& deployment);
 
 /// Returns true if an alert fires only because the lab lacks the real targets.
-using IsInvented = std::function<bool(const std::string& alert, const std::string& labels)>;
+using SpuriousAlertPredicate = std::function<bool(const std::string& alert, const std::string& labels)>;
 /// Runs the cluster in the simulated world until it has settled. Adds a silence and a note for the active alerts that
 /// `isSpurious` selects.
-void silenceInvented(ClusterNodes& cluster, const IsInvented& isInvented);
+void silenceSpuriousAlerts(ClusterNodes& cluster, const SpuriousAlertPredicate& isSpurious);
 
-ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title);
+ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title);
 
 } // namespace halab::deploy

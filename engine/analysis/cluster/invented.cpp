@@ -15,17 +15,18 @@
 
 namespace halab::deploy {
 
-namespace invented_detail {
+namespace {
 
-constexpr std::size_t seriesMax = 200; ///< Maximum number of series added to a stand-in.
-constexpr std::size_t silencesOfAlertMax = 5; ///< An alert with more spurious series gets a single silence on its name.
-constexpr Duration silenceSpan = std::chrono::hours{24 * 30};
+constexpr std::size_t standInSeriesMax = 200; ///< Maximum number of series added to a stand-in.
+/// An alert with more spurious series gets a single silence on its name.
+constexpr std::size_t silencesPerAlertMax = 5;
+constexpr Duration spuriousSilenceDuration = std::chrono::hours{24 * 30};
 
 /// Calls `visit` with each alerting rule and each of its selectors whose absence can make it fire.
-template <class Use> void eachMissed(const Deployment& deployment, const Use& use)
+template <class Visitor> void forEachAbsenceSelector(const Deployment& deployment, const Visitor& visit)
 {
     std::set<std::string> seen; // Replicas have the same rules.
-    for (const Server& server : deployment.servers) {
+    for (const DeployedServer& server : deployment.servers) {
         if (!server.prometheus)
             continue;
         for (const AlertRule& alert : server.prometheus->alerts) {
@@ -35,114 +36,118 @@ template <class Use> void eachMissed(const Deployment& deployment, const Use& us
                 continue;
             const auto has = [&](std::string_view word) { return text.find(word) != std::string::npos; };
             const bool mayMissAny = has("absent_over_time") || has("unless") || has("vector(");
-            for (const auto* selector : mayMissAny ? lint::allSelectors(*parsed) : lint::missedSeries(*parsed))
-                use(alert, *selector);
+            for (const auto* selector : mayMissAny ? lint::allSelectors(*parsed) : lint::findAbsenceSelectors(*parsed))
+                visit(alert, *selector);
         }
     }
 }
 
 /// Returns true if a target could expose `metric`. Excludes series that Prometheus generates, recorded series, and the
 /// servers' own metrics.
-bool isOfTarget(const std::string& metric)
+bool isTargetMetric(const std::string& metric)
 {
-    constexpr auto own =
+    constexpr auto builtInPrefixes =
         std::to_array<std::string_view>({"scrape_", "ALERTS", "prometheus_", "alertmanager_", "process_start_time"});
-    const auto isPlain = [](char c) {
+    const auto isNameCharacter = [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
     };
-    return !metric.empty() && metric != "up" && std::ranges::all_of(metric, isPlain) &&
-        std::ranges::none_of(own, [&](std::string_view begin) { return metric.starts_with(begin); });
+    return !metric.empty() && metric != "up" && std::ranges::all_of(metric, isNameCharacter) &&
+        std::ranges::none_of(builtInPrefixes, [&](std::string_view prefix) { return metric.starts_with(prefix); });
 }
 
 /// Formats a series with the labels that `selector` requires. Omits job and instance, which Prometheus adds.
-std::string seriesFor(const promql::VectorSelector& selector)
+std::string formatMatchingSeries(const promql::VectorSelector& selector)
 {
     std::map<std::string, std::string> labels;
-    for (const model::Matcher& one : selector.matchers)
-        if (one.type() == model::Matcher::Type::Equal && isOfTarget(one.name()) && !one.name().starts_with("__") &&
-            one.name() != "job" && one.name() != "instance")
-            labels[one.name()] = one.toString();
-    const auto text = joined(labels, ",", [](const auto& one) { return one.second; });
+    for (const model::Matcher& matcher : selector.matchers)
+        if (matcher.type() == model::Matcher::Type::Equal && isTargetMetric(matcher.name()) &&
+            !matcher.name().starts_with("__") && matcher.name() != "job" && matcher.name() != "instance")
+            labels[matcher.name()] = matcher.toString();
+    const auto text = joined(labels, ",", [](const auto& label) { return label.second; });
     return selector.name + (text.empty() ? "" : "{" + text + "}");
 }
 
 /// The formatted label sets of alerts, keyed by alert name.
-using Series = std::map<std::string, std::set<std::string>>;
+using LabelSetsByAlert = std::map<std::string, std::set<std::string>>;
 
 /// The alerts that became active during dryRunCluster().
-struct Fired {
-    Series lasting; ///< Pending or firing at the end.
-    Series passing; ///< Fired before the first scrape, and then resolved.
+struct DryRunAlerts {
+    LabelSetsByAlert persistent; ///< Pending or firing at the end.
+    LabelSetsByAlert transient; ///< Fired before the first scrape, and then resolved.
 };
 
-Fired rehearse(const ClusterNodes& cluster)
+DryRunAlerts dryRunCluster(const ClusterNodes& cluster)
 {
-    Fired out;
-    lab::Stage stage(cluster.nodes);
-    std::map<std::string, Series> active; // Keyed by node name.
-    const auto of = [&](const Event& event) -> auto& { return active[event.node][event.fieldText("alertname")]; };
-    for (const char* begins : {kind::alertPending, kind::alertFiring})
-        stage.listen(begins, [&](const Event& event) { of(event).insert(event.fieldText("labels")); });
-    stage.listen(kind::alertDropped, [&](const Event& event) { of(event).erase(event.fieldText("labels")); });
-    stage.listen(kind::alertResolved, [&](const Event& event) {
-        of(event).erase(event.fieldText("labels"));
-        out.passing[event.fieldText("alertname")].insert(event.fieldText("labels"));
+    DryRunAlerts out;
+    lab::HeadlessCluster stage(cluster.nodes);
+    std::map<std::string, LabelSetsByAlert> active; // Keyed by node name.
+    const auto activeSeries = [&](const Event& event) -> auto& {
+        return active[event.node][event.fieldText("alertname")];
+    };
+    for (const char* activationKind : {kind::alertPending, kind::alertFiring})
+        stage.subscribe(
+            activationKind, [&](const Event& event) { activeSeries(event).insert(event.fieldText("labels")); });
+    stage.subscribe(
+        kind::alertDropped, [&](const Event& event) { activeSeries(event).erase(event.fieldText("labels")); });
+    stage.subscribe(kind::alertResolved, [&](const Event& event) {
+        activeSeries(event).erase(event.fieldText("labels"));
+        out.transient[event.fieldText("alertname")].insert(event.fieldText("labels"));
     });
     if (stage.start()) // A failure to start is reported when the cluster is opened.
-        stage.pass(cluster.settling);
+        stage.advanceTime(cluster.settlingTime);
     for (const auto& [node, alerts] : active)
         for (const auto& [name, series] : alerts)
             if (!series.empty())
-                out.lasting[name].insert(series.begin(), series.end());
+                out.persistent[name].insert(series.begin(), series.end());
     return out;
 }
 
 /// Adds silences for the spurious alerts in `fired`, on every Alertmanager because gossip may be broken. Returns the
 /// names of the silenced alerts.
-std::set<std::string> addSilences(
-    ClusterNodes& cluster, const Series& fired, const IsInvented& isInvented, Duration span)
+std::set<std::string> addSpuriousAlertSilences(
+    ClusterNodes& cluster, const LabelSetsByAlert& fired, const SpuriousAlertPredicate& isSpurious, Duration duration)
 {
     std::set<std::string> out;
     std::vector<ClusterSilence> silences;
     for (const auto& entry : fired) {
         const std::string& alert = entry.first;
         auto series = entry.second;
-        const auto real = std::erase_if(series, [&](const std::string& labels) { return !isInvented(alert, labels); });
+        const auto genuineCount =
+            std::erase_if(series, [&](const std::string& labels) { return !isSpurious(alert, labels); });
         if (const auto name = model::Matcher::make(model::Matcher::Type::Equal, "alertname", alert);
-            name && real == 0 && series.size() > silencesOfAlertMax)
+            name && genuineCount == 0 && series.size() > silencesPerAlertMax)
             series = {"{" + name->toString() + "}"};
         for (const std::string& labels : series) {
             out.insert(alert);
             for (const lab::NodeSpec& node : cluster.nodes)
                 if (node.kind == lab::NodeKind::Alertmanager)
-                    silences.push_back({.at = node.name,
+                    silences.push_back({.node = node.name,
                         .matchers = labels,
-                        .lasts = span,
-                        .comment = Words::tr("Fires here for lack of the real metrics.")});
+                        .duration = duration,
+                        .comment = I18n::tr("Fires here for lack of the real metrics.")});
         }
     }
     cluster.silences.insert(cluster.silences.begin(), silences.begin(), silences.end());
     return out;
 }
 
-} // namespace invented_detail
+} // namespace
 
-std::set<std::string> alertsOfAbsence(const Deployment& deployment)
+std::set<std::string> findAbsenceAlerts(const Deployment& deployment)
 {
     std::set<std::string> out;
-    invented_detail::eachMissed(deployment,
+    forEachAbsenceSelector(deployment,
         [&](const AlertRule& alert, const promql::VectorSelector& /*selector*/) { out.insert(alert.name.value); });
     return out;
 }
 
-void addMissedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes)
+void addExpectedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes)
 {
-    using namespace invented_detail;
     std::set<std::string> series, alerts;
-    eachMissed(deployment, [&](const AlertRule& alert, const promql::VectorSelector& selector) {
-        const bool asksIfAbsent = alert.expression.value.find("absent") != std::string::npos;
-        if (asksIfAbsent && isOfTarget(selector.name) && series.size() < seriesMax) {
-            series.insert(seriesFor(selector));
+    forEachAbsenceSelector(deployment, [&](const AlertRule& alert, const promql::VectorSelector& selector) {
+        const bool usesAbsent = alert.expression.value.find("absent") != std::string::npos;
+        if (usesAbsent && isTargetMetric(selector.name) && series.size() < standInSeriesMax) {
+            series.insert(formatMatchingSeries(selector));
             alerts.insert(alert.name.value);
         }
     });
@@ -151,26 +156,25 @@ void addMissedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& n
     for (lab::NodeSpec& node : nodes)
         if (node.kind == lab::NodeKind::Target)
             setFlag(node, "series", {series.begin(), series.end()});
-    notes.push_back(filled(
-        Words::tr("Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1."),
-        {someOf(alerts)}));
+    notes.push_back(formatText(
+        I18n::tr("Each stand-in for a target has the series whose absence these alerts report, with the value 1: %1."),
+        {joinAbbreviated(alerts)}));
 }
 
-void silenceInvented(ClusterNodes& cluster, const IsInvented& isInvented)
+void silenceSpuriousAlerts(ClusterNodes& cluster, const SpuriousAlertPredicate& isSpurious)
 {
-    using namespace invented_detail;
-    const Fired fired = rehearse(cluster);
-    const auto lasting = addSilences(cluster, fired.lasting, isInvented, silenceSpan);
-    const auto passing = addSilences(cluster, fired.passing, isInvented, cluster.settling);
-    if (!lasting.empty())
-        cluster.notes.push_back(filled(
-            Words::tr("These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still "
-                      "delay other alerts of their group."),
-            {someOf(lasting)}));
-    if (!passing.empty())
-        cluster.notes.push_back(
-            filled(Words::tr("These alerts may fire here before the first scrape, so they are silenced at first: %1."),
-                {someOf(passing)}));
+    const DryRunAlerts fired = dryRunCluster(cluster);
+    const auto persistent = addSpuriousAlertSilences(cluster, fired.persistent, isSpurious, spuriousSilenceDuration);
+    const auto transient = addSpuriousAlertSilences(cluster, fired.transient, isSpurious, cluster.settlingTime);
+    if (!persistent.empty())
+        cluster.notes.push_back(formatText(
+            I18n::tr("These alerts fire here for lack of the real metrics, so they are silenced: %1. They can still "
+                     "delay other alerts of their group."),
+            {joinAbbreviated(persistent)}));
+    if (!transient.empty())
+        cluster.notes.push_back(formatText(
+            I18n::tr("These alerts may fire here before the first scrape, so they are silenced at first: %1."),
+            {joinAbbreviated(transient)}));
 }
 
 } // namespace halab::deploy

@@ -13,9 +13,10 @@
 namespace halab::deploy {
 
 /// Returns the names of the alerts that can fire when a series is missing.
-std::set<std::string> alertsOfAbsence(const Deployment& deployment);
+std::set<std::string> findAbsenceAlerts(const Deployment& deployment);
 
 /// Makes the stand-ins for targets expose the series whose absence an alert reports, and adds a note about it.
-void addMissedSeries(const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes);
+void addExpectedSeries(
+    const Deployment& deployment, std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes);
 
 } // namespace halab::deploy

@@ -12,24 +12,24 @@
 
 namespace halab::deploy {
 
-namespace job_targets_detail {
+namespace {
 
 /// Returns the scrape config of `job` from the main configuration or a file that it refers to, or nullptr.
-const yaml::Node* nodeOf(const Server& server, const File& main, const std::string& job)
+const yaml::Node* findScrapeConfigNode(const DeployedServer& server, const ServerFile& main, const std::string& job)
 {
-    std::vector<const File*> files{&main};
+    std::vector<const ServerFile*> files{&main};
     if (memberOf(main.document.root.get(), "scrape_config_files") != nullptr)
-        std::ranges::copy(filesNamedBy(server, main), std::back_inserter(files));
-    for (const File* file : files)
-        for (const yaml::Node& one : itemsOf(memberOf(file->document.root.get(), "scrape_configs")))
-            if (const auto* name = memberOf(&one, "job_name"); name != nullptr && name->scalar == job)
-                return &one;
+        std::ranges::copy(filesReferencedBy(server, main), std::back_inserter(files));
+    for (const ServerFile* file : files)
+        for (const yaml::Node& config : itemsOf(memberOf(file->document.root.get(), "scrape_configs")))
+            if (const auto* name = memberOf(&config, "job_name"); name != nullptr && name->scalar == job)
+                return &config;
     return nullptr;
 }
 
 /// Returns the fixed address that the job's relabelling writes to __address__, or std::nullopt. Such a job queries an
 /// exporter about its targets.
-std::optional<std::string> askedInstead(const yaml::Node* job)
+std::optional<std::string> relabelledExporterAddress(const yaml::Node* job)
 {
     for (const yaml::Node& rule : itemsOf(memberOf(job, "relabel_configs"))) {
         const auto* label = memberOf(&rule, "target_label");
@@ -40,55 +40,56 @@ std::optional<std::string> askedInstead(const yaml::Node* job)
     return std::nullopt;
 }
 
-void addFromFile(const File& file, std::vector<Text>& out)
+void appendFileTargets(const ServerFile& file, std::vector<SourceValue>& out)
 {
     for (const yaml::Node& group : itemsOf(file.document.root.get()))
         for (const yaml::Node& target : itemsOf(memberOf(&group, "targets")))
-            if (out.size() < listedTargetsMax)
-                out.push_back({.value = target.scalar, .place = file.document.place});
+            if (out.size() < fileTargetsMax)
+                out.push_back({.value = target.scalar, .location = file.document.location});
 }
 
-void addFromFiles(const Server& server, const File& main, const yaml::Node* job, std::vector<Text>& out)
+void appendFileSdTargets(
+    const DeployedServer& server, const ServerFile& main, const yaml::Node* job, std::vector<SourceValue>& out)
 {
     for (const yaml::Node& source : itemsOf(memberOf(job, "file_sd_configs")))
         for (const yaml::Node& name : itemsOf(memberOf(&source, "files")))
-            for (const File& file : server.files)
+            for (const ServerFile& file : server.files)
                 if (isTargetFile(file) &&
-                    ::fnmatch(pathFrom(folderOf(main.path), name.scalar).c_str(), file.path.c_str(), FNM_PATHNAME) == 0)
-                    addFromFile(file, out);
+                    ::fnmatch(resolvePath(folderOf(main.path), name.scalar).c_str(), file.path.c_str(), FNM_PATHNAME) ==
+                        0)
+                    appendFileTargets(file, out);
 }
 
-} // namespace job_targets_detail
+} // namespace
 
-bool isTargetFile(const File& file)
+bool isTargetFile(const ServerFile& file)
 {
     const auto& groups = itemsOf(file.document.root.get());
     return !groups.empty() &&
         std::ranges::all_of(groups, [](const yaml::Node& group) { return memberOf(&group, "targets") != nullptr; });
 }
 
-std::vector<Text> targetsOfJob(const Server& server, const ScrapeJob& job)
+std::vector<SourceValue> targetsOfJob(const DeployedServer& server, const ScrapeJob& job)
 {
-    using namespace job_targets_detail;
-    auto out = job.targets.fixed;
-    out.insert(out.end(), job.targets.lookedUp.begin(), job.targets.lookedUp.end());
-    const File* main = mainFile(server);
-    const yaml::Node* node = main == nullptr ? nullptr : nodeOf(server, *main, job.name.value);
+    auto out = job.targets.staticTargets;
+    out.insert(out.end(), job.targets.dnsTargets.begin(), job.targets.dnsTargets.end());
+    const ServerFile* main = mainConfigFile(server);
+    const yaml::Node* node = main == nullptr ? nullptr : findScrapeConfigNode(server, *main, job.name.value);
     if (node == nullptr)
         return out;
-    addFromFiles(server, *main, node, out);
-    if (const auto instead = askedInstead(node); instead && !out.empty())
-        out = {{.value = *instead, .place = job.place}};
+    appendFileSdTargets(server, *main, node, out);
+    if (const auto exporter = relabelledExporterAddress(node); exporter && !out.empty())
+        out = {{.value = *exporter, .location = job.location}};
     return out;
 }
 
-std::vector<std::string> storesOf(const Server& server)
+std::vector<std::string> remoteWriteHosts(const DeployedServer& server)
 {
     std::vector<std::string> out;
-    const File* main = mainFile(server);
-    for (const yaml::Node& one :
+    const ServerFile* main = mainConfigFile(server);
+    for (const yaml::Node& config :
         itemsOf(main == nullptr ? nullptr : memberOf(main->document.root.get(), "remote_write")))
-        if (const auto* address = memberOf(&one, "url"); address != nullptr)
+        if (const auto* address = memberOf(&config, "url"); address != nullptr)
             if (const auto url = parseUrl(address->scalar))
                 out.push_back(url->host);
     return out;

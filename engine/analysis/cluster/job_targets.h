@@ -10,16 +10,16 @@
 namespace halab::deploy {
 
 /// Targets from files are added, and get a stand-in, only until a job has this many.
-inline constexpr std::size_t listedTargetsMax = 200;
+inline constexpr std::size_t fileTargetsMax = 200;
 
 /// Returns true if `file` is a list of targets in the format of `file_sd_configs`.
-bool isTargetFile(const File& file);
+bool isTargetFile(const ServerFile& file);
 
 /// Returns the job's target addresses as written. If relabelling redirects the job to one exporter, returns only that
 /// address.
-std::vector<Text> targetsOfJob(const Server& server, const ScrapeJob& job);
+std::vector<SourceValue> targetsOfJob(const DeployedServer& server, const ScrapeJob& job);
 
 /// Returns the hosts to which the server sends samples with remote_write.
-std::vector<std::string> storesOf(const Server& server);
+std::vector<std::string> remoteWriteHosts(const DeployedServer& server);
 
 } // namespace halab::deploy

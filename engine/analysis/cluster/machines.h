@@ -13,29 +13,30 @@
 
 namespace halab::deploy {
 
-class Machines {
+class MachineMapping {
 public:
     /// Names the machines and zones, avoiding all server names, and adds these names to `takenNames`. `deployment` must
     /// outlive this object.
-    Machines(const Deployment& deployment, std::set<std::string>& taken);
+    MachineMapping(const Deployment& deployment, std::set<std::string>& takenNames);
 
     /// Sets the node's machine, placement flags and volume from `server`.
-    void place(const Server& server, lab::NodeSpec& node) const;
+    void assignPlacement(const DeployedServer& server, lab::NodeSpec& node) const;
     /// Returns the machine that `from` reaches under the name or address `host`, or an empty string if it is unknown or
     /// ambiguous.
-    std::string at(const Server& from, const std::string& host) const;
+    std::string resolveMachine(const DeployedServer& from, const std::string& host) const;
     /// Returns the site with only the machines on which one of `nodes` runs.
     lab::Site siteOf(const std::vector<lab::NodeSpec>& nodes) const;
     /// Appends notes on what is unknown about the nodes' placement and storage, and what the lab assumes.
-    void tell(const std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes) const;
+    void addAssumptionNotes(const std::vector<lab::NodeSpec>& nodes, std::vector<std::string>& notes) const;
 
 private:
-    std::string machineOf(const Server& server) const;
+    std::string machineOf(const DeployedServer& server) const;
 
     const Deployment& m_deployment;
     /// The lab's machine names, keyed by site and machine name in the deployment.
-    std::map<std::string, std::string> m_names;
-    std::map<std::string, std::set<std::string>> m_addresses; ///< The machines that have each host name or address.
+    std::map<std::string, std::string> m_machineNames;
+    /// The machines that have each host name or address.
+    std::map<std::string, std::set<std::string>> m_machinesByAddress;
     lab::Site m_site;
 };
 

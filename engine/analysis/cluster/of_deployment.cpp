@@ -24,11 +24,11 @@ namespace translation {
 namespace {
 
 /// Returns the time needed for startup, two scrapes and two evaluations. Intervals count as two minutes at most.
-Duration settlingOf(const Deployment& deployment)
+Duration settlingTimeOf(const Deployment& deployment)
 {
     constexpr Duration start = std::chrono::seconds{15}, intervalMax = std::chrono::minutes{2};
     Duration longest{};
-    for (const Server& server : deployment.servers) {
+    for (const DeployedServer& server : deployment.servers) {
         if (!server.prometheus)
             continue;
         longest = std::max({longest, server.prometheus->scrapeInterval, server.prometheus->evaluationInterval});
@@ -39,65 +39,67 @@ Duration settlingOf(const Deployment& deployment)
 }
 
 /// Adds notes about the findings that the lab does not reproduce: one per rule, with all its locations.
-void addHealed(const std::vector<lint::Finding>& findings, std::vector<std::string>& notes)
+void addUnreproducedFaultNotes(const std::vector<lint::CheckFinding>& findings, std::vector<std::string>& notes)
 {
     std::map<std::string, std::pair<std::set<std::string>, std::string>> byRule;
-    for (const lint::Finding& finding : findings)
-        if (isHealedInLab(finding))
+    for (const lint::CheckFinding& finding : findings)
+        if (isMaskedByLab(finding))
             byRule.try_emplace(finding.rule, std::set<std::string>(), finding.message)
-                .first->second.first.insert(placeText(finding.place));
-    for (const auto& [rule, one] : byRule)
-        notes.push_back(filled(Words::tr("%1: The lab does not show this fault: %2"), {someOf(one.first), one.second}));
+                .first->second.first.insert(formatFileAndLine(finding.location));
+    for (const auto& [rule, locationsAndMessage] : byRule)
+        notes.push_back(formatText(I18n::tr("%1: The lab does not show this fault: %2"),
+            {joinAbbreviated(locationsAndMessage.first), locationsAndMessage.second}));
 }
 
 /// Adds notes about the unread parts of the deployment that matter to a lab.
-void addGaps(Deployment deployment, std::vector<std::string>& notes)
+void addGapNotes(Deployment deployment, std::vector<std::string>& notes)
 {
-    for (Server& server : deployment.servers)
-        std::erase_if(server.flags, [](const Flag& flag) { return isFlagOfLab(flag.name); });
-    for (const ListedGap& listed : gapsOf(deployment))
-        if (const Aspect aspect = listed.gap.aspect; aspect != Aspect::Storage && aspect != Aspect::Release)
-            notes.push_back(asLine(listed));
+    for (DeployedServer& server : deployment.servers)
+        std::erase_if(server.flags, [](const ServerFlag& flag) { return isLabManagedFlag(flag.name); });
+    for (const GapWithServers& listed : gapsOf(deployment))
+        if (const ServerAspect aspect = listed.gap.aspect;
+            aspect != ServerAspect::Storage && aspect != ServerAspect::Release)
+            notes.push_back(formatGapLine(listed));
 }
 
 } // namespace
 
-Result<ClusterNodes> Translation::run(const std::vector<std::string>& known)
+Result<ClusterNodes> DeploymentTranslator::run(const std::vector<std::string>& earlierNotes)
 {
     HALAB_TRY(addServers());
     if (m_nodes.empty())
         return fail(ErrorKind::NotFound, "it contains neither a Prometheus nor an Alertmanager");
     ClusterNodes out;
-    for (const Server& server : m_reading.deployment.servers) {
+    for (const DeployedServer& server : m_input.deployment.servers) {
         if (server.prometheus) {
             connectAlerts(server);
             connectScrapes(server);
-        } else if (server.kind == Kind::Alertmanager) {
+        } else if (server.kind == ServerKind::Alertmanager) {
             connectAlertmanager(server);
         }
-        if (server.kind != Kind::Other)
-            out.nodeNames[server.name] = nodesOf(server).front()->name;
+        if (server.kind != ServerKind::Other)
+            out.nodeNameByServer[server.name] = nodesOf(server).front()->name;
         for (const NodeSpec* node : nodesOf(server))
-            out.serverNames[node->name] = server.name;
+            out.serverNameByNode[node->name] = server.name;
     }
-    addMissing();
-    addMissedSeries(m_reading.deployment, m_nodes, m_notes);
-    addPublished();
-    tidyNames();
-    for (const Closed& closed : m_closed) {
-        keepClosed(closed);
-        if (closed.errand == Errand::Scrape)
-            out.closedTargets.insert(closed.address.value);
+    addMissingNodes();
+    addExpectedSeries(m_input.deployment, m_nodes, m_notes);
+    publishWebPorts();
+    simplifyAliases();
+    for (const UnreachableAddress& unreachable : m_unreachable) {
+        keepUnreachable(unreachable);
+        if (unreachable.purpose == AddressPurpose::Scrape)
+            out.unreachableTargets.insert(unreachable.address.value);
     }
     static constexpr std::array order{
         NodeKind::Alertmanager, NodeKind::Prometheus, NodeKind::Receiver, NodeKind::Target};
     std::ranges::stable_sort(m_nodes, {}, [](const NodeSpec& node) { return std::ranges::find(order, node.kind); });
     out.site = m_machines.siteOf(m_nodes);
-    m_machines.tell(m_nodes, m_faults);
+    m_machines.addAssumptionNotes(m_nodes, m_faultNotes);
     out.nodes = std::move(m_nodes);
-    out.settling = settlingOf(m_reading.deployment);
-    out.notes = std::move(m_faults);
-    out.notes.insert(out.notes.end(), known.begin(), known.end());
+    out.settlingTime = settlingTimeOf(m_input.deployment);
+    out.notes = std::move(m_faultNotes);
+    out.notes.insert(out.notes.end(), earlierNotes.begin(), earlierNotes.end());
     out.notes.insert(out.notes.end(), m_notes.begin(), m_notes.end());
     return out;
 }
@@ -106,21 +108,21 @@ Result<ClusterNodes> Translation::run(const std::vector<std::string>& known)
 
 lab::NodeSpec* ClusterNodes::nodeFor(const std::string& server)
 {
-    const auto name = nodeNames.find(server);
+    const auto name = nodeNameByServer.find(server);
     const auto node =
-        name == nodeNames.end() ? nodes.end() : std::ranges::find(nodes, name->second, &lab::NodeSpec::name);
+        name == nodeNameByServer.end() ? nodes.end() : std::ranges::find(nodes, name->second, &lab::NodeSpec::name);
     return node == nodes.end() ? nullptr : &*node;
 }
 
-Result<ClusterNodes> nodesOf(const Deployment& deployment)
+Result<ClusterNodes> makeClusterNodes(const Deployment& deployment)
 {
-    auto findings =
-        deployment.isRunning ? std::vector<lint::Finding>() : lint::check(translation::readingOf(deployment));
+    auto findings = deployment.isRunning ? std::vector<lint::CheckFinding>()
+                                         : lint::checkDeployment(translation::toDeploymentInput(deployment));
     std::vector<std::string> notes;
-    translation::addHealed(findings, notes);
-    translation::addGaps(deployment, notes);
-    auto withFiles = withOperatorsFiles(deployment, notes);
-    auto cluster = translation::Translation(std::move(withFiles), std::move(findings)).run(notes);
+    translation::addUnreproducedFaultNotes(findings, notes);
+    translation::addGapNotes(deployment, notes);
+    auto withFiles = withOperatorFiles(deployment, notes);
+    auto cluster = translation::DeploymentTranslator(std::move(withFiles), std::move(findings)).run(notes);
     const auto secrets = findSecrets(deployment);
     if (!cluster) {
         cluster.error().message = redact::redactMessage(cluster.error().message, secrets);
@@ -131,34 +133,35 @@ Result<ClusterNodes> nodesOf(const Deployment& deployment)
     return cluster;
 }
 
-ClusterFiles labFolderOf(const ClusterNodes& cluster, const std::string& title)
+ClusterFiles toLabFolder(const ClusterNodes& cluster, const std::string& title)
 {
     std::vector<std::string> notes;
-    std::set<std::string> said; // Several nodes can produce the same note.
+    std::set<std::string> seenNotes; // Several nodes can produce the same note.
     for (const std::string& note : cluster.notes)
-        if (said.insert(note).second)
-            notes.push_back(visibleLine(note));
+        if (seenNotes.insert(note).second)
+            notes.push_back(escapeLineForDisplay(note));
     std::string setup;
     for (const ClusterSilence& silence : cluster.silences)
-        setup += "- silence.create:\n    at: " + silence.at + "\n    matchers: " + yaml::quoteScalar(silence.matchers) +
-            "\n    for: " + formatGoDuration(silence.lasts) + "\n    comment: " + yaml::quoteScalar(silence.comment) +
-            "\n";
-    const lab::ClusterHead head{.title = title,
-        .timings = {},
+        setup += "- silence.create:\n    at: " + silence.node +
+            "\n    matchers: " + yaml::quoteScalar(silence.matchers) +
+            "\n    for: " + formatGoDuration(silence.duration) +
+            "\n    comment: " + yaml::quoteScalar(silence.comment) + "\n";
+    const lab::ClusterMetadata head{.title = title,
+        .timingsYaml = {},
         .notes = notes,
-        .setup = setup.empty() ? setup : "setup:\n" + setup,
+        .setupYaml = setup.empty() ? setup : "setup:\n" + setup,
         .site = cluster.site};
-    return {.files = lab::labFiles(head, cluster.nodes), .notes = notes};
+    return {.files = lab::generateLabFiles(head, cluster.nodes), .notes = notes};
 }
 
-Result<ClusterFiles> clusterOf(const Deployment& deployment, const std::string& title)
+Result<ClusterFiles> makeClusterFiles(const Deployment& deployment, const std::string& title)
 {
-    auto cluster = nodesOf(deployment);
+    auto cluster = makeClusterNodes(deployment);
     HALAB_TRY(cluster);
-    if (const auto alerts = alertsOfAbsence(deployment); !alerts.empty())
-        silenceInvented(
+    if (const auto alerts = findAbsenceAlerts(deployment); !alerts.empty())
+        silenceSpuriousAlerts(
             *cluster, [&](const std::string& alert, const std::string& /*labels*/) { return alerts.contains(alert); });
-    return labFolderOf(*cluster, title);
+    return toLabFolder(*cluster, title);
 }
 
 } // namespace halab::deploy

@@ -17,18 +17,18 @@
 
 namespace halab::deploy {
 
-namespace operated_nodes {
+namespace {
 
-constexpr char folder[] = "/etc/prometheus/config_out/";
+constexpr char operatorConfigFolder[] = "/etc/prometheus/config_out/";
 
-std::string scalar(const std::string& text) { return yaml::quoteScalar(text); }
+std::string quoteYaml(const std::string& text) { return yaml::quoteScalar(text); }
 
-std::string addressOf(const Server& server)
+std::string webHostAndPort(const DeployedServer& server)
 {
     return (server.names.empty() ? server.name : server.names.front()) + ":" + std::to_string(lint::webPortOf(server));
 }
 
-std::string globalPart(const PrometheusSetup& setup)
+std::string formatGlobalSection(const PrometheusSetup& setup)
 {
     std::string out = "global:\n";
     if (setup.scrapeInterval > Duration{})
@@ -37,96 +37,100 @@ std::string globalPart(const PrometheusSetup& setup)
         out += "  evaluation_interval: " + formatDuration(setup.evaluationInterval) + "\n";
     std::string labels;
     for (const auto& [name, value] : setup.externalLabels)
-        labels += "    " + scalar(name) + ": " + scalar(value.value) + "\n";
+        labels += "    " + quoteYaml(name) + ": " + quoteYaml(value.value) + "\n";
     return out + (labels.empty() ? "" : "  external_labels:\n" + labels);
 }
 
-std::string relabelItem(const prometheus::RelabelConfig& rule)
+std::string formatRelabelItem(const prometheus::RelabelConfig& rule)
 {
-    const prometheus::RelabelConfig usual;
+    const prometheus::RelabelConfig defaults;
     std::string out = "  - action: " + std::string(prometheus::relabelActionName(rule.action)) + "\n";
-    const auto add = [&](const std::string& key, const std::string& value, const std::string& otherwise) {
-        if (value != otherwise)
-            out += "    " + key + ": " + scalar(value) + "\n";
+    const auto add = [&](const std::string& key, const std::string& value, const std::string& defaultValue) {
+        if (value != defaultValue)
+            out += "    " + key + ": " + quoteYaml(value) + "\n";
     };
     if (!rule.sourceLabels.empty())
-        out += "    source_labels:\n    - " + joined(rule.sourceLabels, "\n    - ", scalar) + "\n";
+        out += "    source_labels:\n    - " + joined(rule.sourceLabels, "\n    - ", quoteYaml) + "\n";
     if (rule.modulus != 0)
         out += "    modulus: " + std::to_string(rule.modulus) + "\n";
-    add("separator", rule.separator, usual.separator);
-    add("regex", rule.pattern(), usual.pattern());
+    add("separator", rule.separator, defaults.separator);
+    add("regex", rule.pattern(), defaults.pattern());
     add("target_label", rule.targetLabel, {});
-    add("replacement", rule.replacement, usual.replacement);
+    add("replacement", rule.replacement, defaults.replacement);
     return out;
 }
 
-std::string guessedTargets(const AlertmanagerTargets& entry, const std::vector<std::string>& targets)
+std::string guessedTargetsNote(const AlertmanagerTargets& entry, const std::vector<std::string>& targets)
 {
     return targets.empty()
-        ? filled(Words::tr("%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts."),
-              {placeText(entry.place)})
-        : filled(Words::tr("%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2."),
-              {placeText(entry.place), joined(targets)});
+        ? formatText(I18n::tr("%1: HA Lab cannot tell which Alertmanagers this entry finds. Here it sends no alerts."),
+              {formatFileAndLine(entry.location)})
+        : formatText(
+              I18n::tr("%1: HA Lab cannot tell exactly where this entry sends which alerts. Here they go to: %2."),
+              {formatFileAndLine(entry.location), joined(targets)});
 }
 
 /// Gives a Prometheus that finds its Alertmanagers only through a platform's service discovery a static list of those
 /// in its site. A lab has no platform to query.
-void listAlertmanagers(const Deployment& deployment, Server& server, std::vector<std::string>& notes)
+void replaceAlertmanagerDiscovery(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes)
 {
     const auto& entries = server.prometheus->alertmanagers;
-    const auto isAsked = [](const Text& one) {
-        return one.value != "file_sd_configs" && one.value != "dns_sd_configs";
+    const auto isPlatformDiscovery = [](const SourceValue& discovery) {
+        return discovery.value != "file_sd_configs" && discovery.value != "dns_sd_configs";
     };
-    const auto asksOnly = [&](const AlertmanagerTargets& entry) {
-        return entry.targets.fixed.empty() && !entry.targets.discovered.empty() &&
-            std::ranges::all_of(entry.targets.discovered, isAsked);
+    const auto usesOnlyPlatform = [&](const AlertmanagerTargets& entry) {
+        return entry.targets.staticTargets.empty() && !entry.targets.discoveryKeys.empty() &&
+            std::ranges::all_of(entry.targets.discoveryKeys, isPlatformDiscovery);
     };
     std::vector<std::string> targets;
-    for (const Server* one : deployment.ofKind(Kind::Alertmanager))
-        if (one->site == server.site)
-            targets.push_back(addressOf(*one));
-    if (targets.empty() || entries.size() != 1 || !asksOnly(entries.front()))
+    for (const DeployedServer* alertmanager : deployment.serversOfKind(ServerKind::Alertmanager))
+        if (alertmanager->site == server.site)
+            targets.push_back(webHostAndPort(*alertmanager));
+    if (targets.empty() || entries.size() != 1 || !usesOnlyPlatform(entries.front()))
         return;
-    Document& document = server.files[static_cast<std::size_t>(mainFile(server) - server.files.data())].document;
-    auto file = EditedYaml::open(document.text, document.place.file);
+    SourceDocument& document =
+        server.files[static_cast<std::size_t>(mainConfigFile(server) - server.files.data())].document;
+    auto file = YamlEditor::open(document.text, document.location.file);
     if (!file)
         return;
     const YamlPath path{"alerting", "alertmanagers", "0"};
     yaml::Node entry = *file->at(path);
-    std::erase_if(entry.members, [](const yaml::Member& one) { // The other keys configure discovery and authentication.
-        return one.key.text() != "path_prefix" && one.key.text() != "timeout" &&
-            one.key.text() != "alert_relabel_configs";
+    // The other keys configure discovery and authentication.
+    std::erase_if(entry.members, [](const yaml::Member& member) {
+        return member.key.text() != "path_prefix" && member.key.text() != "timeout" &&
+            member.key.text() != "alert_relabel_configs";
     });
-    const std::string kept = entry.members.empty() ? "" : writtenYaml(entry);
-    if (!file->set(path, "{static_configs: [{targets: [" + joined(targets, ", ", scalar) + "]}]}", {}) ||
-        (!kept.empty() && !file->addMembers(path, kept, {})))
+    const std::string retainedYaml = entry.members.empty() ? "" : toBlockYaml(entry);
+    if (!file->set(path, "{static_configs: [{targets: [" + joined(targets, ", ", quoteYaml) + "]}]}", {}) ||
+        (!retainedYaml.empty() && !file->addMembers(path, retainedYaml, {})))
         return;
-    notes.push_back(guessedTargets(entries.front(), targets));
-    document = makeDocument(edit::textOf(file->lines()), document.place);
+    notes.push_back(guessedTargetsNote(entries.front(), targets));
+    document = makeDocument(edit::textOf(file->lines()), document.location);
     server.prometheus.reset();
 }
 
-std::string alertingPart(const Deployment& deployment, const Server& server, std::vector<std::string>& notes)
+std::string formatAlertingSection(
+    const Deployment& deployment, const DeployedServer& server, std::vector<std::string>& notes)
 {
     const PrometheusSetup& setup = *server.prometheus;
-    const bool isAnyWritten =
-        std::ranges::any_of(setup.alertmanagers, [](const auto& one) { return !one.targets.fixed.empty(); });
+    const bool hasStaticTargets = std::ranges::any_of(
+        setup.alertmanagers, [](const auto& entry) { return !entry.targets.staticTargets.empty(); });
     std::string items;
     for (const AlertmanagerTargets& entry : setup.alertmanagers) {
         std::vector<std::string> targets;
-        targets.reserve(entry.targets.fixed.size());
-        for (const Text& target : entry.targets.fixed)
+        targets.reserve(entry.targets.staticTargets.size());
+        for (const SourceValue& target : entry.targets.staticTargets)
             targets.push_back(target.value);
-        if (!isAnyWritten && items.empty())
-            for (const Server* one : deployment.ofKind(Kind::Alertmanager))
-                targets.push_back(addressOf(*one));
-        if (!entry.targets.discovered.empty() || entry.relabels || !entry.isAlertRelabellingKnown)
-            notes.push_back(guessedTargets(entry, targets));
+        if (!hasStaticTargets && items.empty())
+            for (const DeployedServer* alertmanager : deployment.serversOfKind(ServerKind::Alertmanager))
+                targets.push_back(webHostAndPort(*alertmanager));
+        if (!entry.targets.discoveryKeys.empty() || entry.relabelsTargets || !entry.isAlertRelabellingKnown)
+            notes.push_back(guessedTargetsNote(entry, targets));
         if (!targets.empty())
-            items += "  - path_prefix: " + scalar(entry.pathPrefix.empty() ? "/" : entry.pathPrefix) +
-                "\n    static_configs:\n    - targets:\n      - " + joined(targets, "\n      - ", scalar) + "\n";
+            items += "  - path_prefix: " + quoteYaml(entry.pathPrefix.empty() ? "/" : entry.pathPrefix) +
+                "\n    static_configs:\n    - targets:\n      - " + joined(targets, "\n      - ", quoteYaml) + "\n";
     }
-    const std::string rules = joined(setup.alertRelabelling, "", relabelItem);
+    const std::string rules = joined(setup.alertRelabelling, "", formatRelabelItem);
     return "alerting:\n" + (rules.empty() ? "" : "  alert_relabel_configs:\n" + rules) +
         (items.empty() ? "" : "  alertmanagers:\n" + items);
 }
@@ -134,138 +138,146 @@ std::string alertingPart(const Deployment& deployment, const Server& server, std
 /// Returns the scrape configs for a monitor with which kube-prometheus-stack scrapes its own servers, or an empty
 /// string for another job. Such a monitor is named after the servers' resource, and scrapes two ports of each pod under
 /// one job.
-std::string chartsJobs(const Deployment& deployment, const ScrapeJob& job)
+std::string formatChartMonitorJobs(const Deployment& deployment, const ScrapeJob& job)
 {
     std::string servers, reloaders, path;
-    for (const Server& one : deployment.servers) {
+    for (const DeployedServer& server : deployment.servers) {
         // With cleanPrometheusOperatorObjectNames, only the monitor's name ends with the program's name.
-        const bool isIts = one.resource.ends_with("/" + job.name.value) ||
-            (one.resource + "-" + one.resource.substr(0, one.resource.find('/'))).ends_with("/" + job.name.value);
-        if (!one.isOperated || !isIts || !job.targets.fixed.empty())
+        const bool isMonitoredByJob = server.resource.ends_with("/" + job.name.value) ||
+            (server.resource + "-" + server.resource.substr(0, server.resource.find('/')))
+                .ends_with("/" + job.name.value);
+        if (!server.isOperatorManaged || !isMonitoredByJob || !job.targets.staticTargets.empty())
             continue;
-        const auto item = [&](const std::string& more) {
-            return "  - targets: [" + scalar(addressOf(one)) + "]\n    labels: {job: " + scalar(job.name.value) +
-                ", pod: " + scalar(one.name) + ", " + more + "}\n";
+        const auto item = [&](const std::string& extraLabels) {
+            return "  - targets: [" + quoteYaml(webHostAndPort(server)) +
+                "]\n    labels: {job: " + quoteYaml(job.name.value) + ", pod: " + quoteYaml(server.name) + ", " +
+                extraLabels + "}\n";
         };
         servers += item("endpoint: http-web");
-        reloaders += item("endpoint: reloader-web, instance: '" + one.name + ":8080'");
-        path = "\n  metrics_path: " + scalar(lint::webPathOf(one) + "/metrics") + "\n";
+        reloaders += item("endpoint: reloader-web, instance: '" + server.name + ":8080'");
+        path = "\n  metrics_path: " + quoteYaml(lint::webPathOf(server) + "/metrics") + "\n";
     }
     if (servers.empty())
         return {};
-    return "- job_name: " + scalar(job.name.value) + path + "  static_configs:\n" + servers +
-        "- job_name: " + scalar(job.name.value + "-reloader") + path +
+    return "- job_name: " + quoteYaml(job.name.value) + path + "  static_configs:\n" + servers +
+        "- job_name: " + quoteYaml(job.name.value + "-reloader") + path +
         "  metric_relabel_configs: [{action: drop}]\n  static_configs:\n" + reloaders;
 }
 
-std::string jobsPart(const Deployment& deployment, const Server& server, std::vector<std::string>& notes)
+std::string formatScrapeConfigs(
+    const Deployment& deployment, const DeployedServer& server, std::vector<std::string>& notes)
 {
     std::string out;
-    std::set<std::string> lost;
+    std::set<std::string> omittedJobs;
     for (const ScrapeJob& job : server.prometheus->jobs) {
-        const std::string text = chartsJobs(deployment, job);
+        const std::string text = formatChartMonitorJobs(deployment, job);
         out += text;
         if (text.empty())
-            lost.insert(job.name.value);
+            omittedJobs.insert(job.name.value);
     }
     if (!out.empty())
-        notes.push_back(Words::tr("Kubernetes removes a deleted pod from the targets. A stopped node stays a target "
-                                  "here, with up equal to 0."));
-    const auto made = std::ranges::find(server.made, folder + std::string("prometheus.yml"), &File::path);
-    const yaml::Node* root = made == server.made.end() ? nullptr : made->document.root.get();
+        notes.push_back(I18n::tr("Kubernetes removes a deleted pod from the targets. A stopped node stays a target "
+                                 "here, with up equal to 0."));
+    const auto generatedConfig = std::ranges::find(
+        server.operatorGeneratedFiles, operatorConfigFolder + std::string("prometheus.yml"), &ServerFile::path);
+    const yaml::Node* root =
+        generatedConfig == server.operatorGeneratedFiles.end() ? nullptr : generatedConfig->document.root.get();
     yaml::Node jobs;
     for (const yaml::Node& job : itemsOf(memberOf(root, "scrape_configs"))) {
-        const std::string name = textOf(memberOf(&job, "job_name"), {}).value;
-        lost.erase(name);
+        const std::string name = scalarOf(memberOf(&job, "job_name"), {}).value;
+        omittedJobs.erase(name);
         if (out.empty() || name != "monitoring") // That job would scrape the servers a second time.
             jobs.items.push_back(job);
     }
-    if (!lost.empty())
+    if (!omittedJobs.empty())
         notes.push_back(
-            filled(Words::tr("These jobs and monitors find their targets in Kubernetes, so they are left out: %1."),
-                {someOf(lost)}));
-    std::string written = "\n" + writtenYaml(jobs);
-    replaceAll(written, "\n-\n  ", "\n- ");
-    out += written.substr(1);
+            formatText(I18n::tr("These jobs and monitors find their targets in Kubernetes, so they are left out: %1."),
+                {joinAbbreviated(omittedJobs)}));
+    std::string jobsYaml = "\n" + toBlockYaml(jobs);
+    replaceAll(jobsYaml, "\n-\n  ", "\n- ");
+    out += jobsYaml.substr(1);
     return out.empty() ? "scrape_configs: []\n" : "scrape_configs:\n" + out;
 }
 
 /// Returns a rule file with the alerts of `setup` that `loaded` lacks: a chart's own, or those of a rejected file.
 /// Returns an empty string if there are none.
-std::string furtherRules(const PrometheusSetup& setup, const PrometheusSetup& written)
+std::string formatRemainingRules(const PrometheusSetup& setup, const PrometheusSetup& loaded)
 {
     std::string rules;
     for (const AlertRule& alert : setup.alerts) {
-        const auto isIt = [&](const AlertRule& one) { return one.name.value == alert.name.value; };
-        if (!alert.name.known || !alert.expression.known || std::ranges::any_of(written.alerts, isIt))
+        const auto hasSameName = [&](const AlertRule& rule) { return rule.name.value == alert.name.value; };
+        if (!alert.name.known || !alert.expression.known || std::ranges::any_of(loaded.alerts, hasSameName))
             continue;
-        rules += "  - alert: " + scalar(alert.name.value) + "\n    expr: " + scalar(alert.expression.value) + "\n";
-        if (alert.holds && *alert.holds > Duration{})
-            rules += "    for: " + formatDuration(*alert.holds) + "\n";
+        rules +=
+            "  - alert: " + quoteYaml(alert.name.value) + "\n    expr: " + quoteYaml(alert.expression.value) + "\n";
+        if (alert.forDuration && *alert.forDuration > Duration{})
+            rules += "    for: " + formatDuration(*alert.forDuration) + "\n";
         if (!alert.labels.empty())
             rules += "    labels:\n";
         for (const auto& [name, value] : alert.labels)
-            rules += "      " + scalar(name) + ": " + scalar(value) + "\n";
+            rules += "      " + quoteYaml(name) + ": " + quoteYaml(value) + "\n";
     }
     return rules.empty() ? rules : "groups:\n- name: alerts\n  rules:\n" + rules;
 }
 
 /// Generates prometheus.yml and the rule files for a Prometheus without a configuration file, and points --config.file
 /// at it.
-void giveFiles(const Deployment& deployment, Server& server, std::vector<std::string>& notes)
+void generatePrometheusFiles(const Deployment& deployment, DeployedServer& server, std::vector<std::string>& notes)
 {
     const auto add = [&](const std::string& name, const std::string& text) {
-        server.files.push_back(
-            {.path = folder + name, .document = makeDocument(text, {.file = name, .line = 1}), .mount = server.place});
+        server.files.push_back({.path = operatorConfigFolder + name,
+            .document = makeDocument(text, {.file = name, .line = 1}),
+            .mountLocation = server.location});
     };
-    Server asNode = server; // A lab node has a specific release, and only the features that are explicitly enabled.
-    asNode.isOperated = false;
+    // A lab node has a specific release, and only the features that are explicitly enabled.
+    DeployedServer asNode = server;
+    asNode.isOperatorManaged = false;
     asNode.image.clear();
     asNode.version = server.version.value_or(Version{.major = 3, .minor = prometheus::newestRelease().number % 100});
-    const std::string none;
-    const lint::Loader loader(asNode, none);
-    PrometheusSetup written;
-    for (const File& file : server.made) {
+    const std::string emptyText;
+    const lint::ServerFileValidator loader(asNode, emptyText);
+    PrometheusSetup loaded;
+    for (const ServerFile& file : server.operatorGeneratedFiles) {
         const bool isRules = memberOf(file.document.root.get(), "groups") != nullptr;
-        if (isRules && !loader.complaintsAbout(file.document.text, lint::Loads::Rules).empty()) {
-            notes.push_back(Words::tr("The rules cannot be loaded as they are written. Here the alerts have no "
-                                      "annotations, and recording rules and rules with placeholders are left out."));
+        if (isRules && !loader.validate(file.document.text, lint::ValidatedFileKind::Rules).empty()) {
+            notes.push_back(I18n::tr("The rules cannot be loaded as they are written. Here the alerts have no "
+                                     "annotations, and recording rules and rules with placeholders are left out."));
         } else if (!file.path.ends_with("/prometheus.yml")) {
             server.files.push_back(file);
             if (isRules)
-                addRules(*file.document.root, file.path, written);
+                addRules(*file.document.root, file.path, loaded);
         }
     }
-    if (const std::string rules = furtherRules(*server.prometheus, written); !rules.empty())
+    if (const std::string rules = formatRemainingRules(*server.prometheus, loaded); !rules.empty())
         add("further-rules.yml", rules);
     std::string names;
-    for (const File& file : server.files)
-        if (file.path.starts_with(folder))
+    for (const ServerFile& file : server.files)
+        if (file.path.starts_with(operatorConfigFolder))
             names += "- " + std::string(fileNameOf(file.path)) + "\n";
     add("prometheus.yml",
-        "# Generated from the resources of prometheus-operator.\n" + globalPart(*server.prometheus) + "\n" +
-            alertingPart(deployment, server, notes) + (names.empty() ? "" : "\nrule_files:\n" + names) + "\n" +
-            jobsPart(deployment, server, notes));
-    if (!server.prometheus->sendsTo.empty())
-        notes.push_back(Words::tr("Remote write and the Thanos sidecar are left out."));
-    std::erase_if(server.flags, [](const Flag& flag) { return flag.name == "config.file"; });
+        "# Generated from the resources of prometheus-operator.\n" + formatGlobalSection(*server.prometheus) + "\n" +
+            formatAlertingSection(deployment, server, notes) + (names.empty() ? "" : "\nrule_files:\n" + names) + "\n" +
+            formatScrapeConfigs(deployment, server, notes));
+    if (!server.prometheus->remoteWriteLocations.empty())
+        notes.push_back(I18n::tr("Remote write and the Thanos sidecar are left out."));
+    std::erase_if(server.flags, [](const ServerFlag& flag) { return flag.name == "config.file"; });
     server.flags.push_back(
-        {.name = "config.file", .value = {.value = server.files.back().path, .place = server.place}});
+        {.name = "config.file", .value = {.value = server.files.back().path, .location = server.location}});
     server.prometheus.reset();
 }
 
-} // namespace operated_nodes
+} // namespace
 
-Deployment withOperatorsFiles(const Deployment& deployment, std::vector<std::string>& notes)
+Deployment withOperatorFiles(const Deployment& deployment, std::vector<std::string>& notes)
 {
     Deployment out = deployment;
-    for (Server& server : out.servers) {
-        if (server.prometheus && mainFile(server) == nullptr)
-            operated_nodes::giveFiles(deployment, server, notes);
-        else if (!server.made.empty())
-            server.files = server.made;
+    for (DeployedServer& server : out.servers) {
+        if (server.prometheus && mainConfigFile(server) == nullptr)
+            generatePrometheusFiles(deployment, server, notes);
+        else if (!server.operatorGeneratedFiles.empty())
+            server.files = server.operatorGeneratedFiles;
         else if (server.prometheus && !deployment.isRunning)
-            operated_nodes::listAlertmanagers(deployment, server, notes);
+            replaceAlertmanagerDiscovery(deployment, server, notes);
     }
     readSetups(out);
     return out;

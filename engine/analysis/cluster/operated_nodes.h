@@ -12,6 +12,6 @@ namespace halab::deploy {
 
 /// Returns `deployment` with the files that the operator would generate, and the targets that it would discover among
 /// the servers. Appends the differences to `notes`.
-Deployment withOperatorsFiles(const Deployment& deployment, std::vector<std::string>& notes);
+Deployment withOperatorFiles(const Deployment& deployment, std::vector<std::string>& notes);
 
 } // namespace halab::deploy

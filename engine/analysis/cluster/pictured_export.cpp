@@ -11,53 +11,56 @@
 
 namespace halab::deploy {
 
-namespace pictured_detail {
+namespace {
 
-Result<std::string> pictureOf(const Export& what)
+Result<std::string> renderExportDiagram(const ExportResult& exported)
 {
     std::map<std::string, std::string> texts;
-    for (const WrittenFile& file : what.files)
+    for (const ExportedFile& file : exported.files)
         texts[file.path] = textOf(file.lines);
-    auto cluster = nodesOf(readDeployment(std::move(texts)).deployment);
+    auto cluster = makeClusterNodes(readDeployment(std::move(texts)).deployment);
     HALAB_TRY(cluster);
     // Remove the nodes that a lab only adds to have some activity.
     std::erase_if(cluster->nodes, [&](const lab::NodeSpec& node) {
-        return node.plays.empty() &&
-            std::ranges::none_of(cluster->nodeNames, [&](const auto& one) { return one.second == node.name; });
+        return node.plays.empty() && std::ranges::none_of(cluster->nodeNameByServer, [&](const auto& entry) {
+            return entry.second == node.name;
+        });
     });
     lab::Exercise exercise;
     exercise.nodes = std::move(cluster->nodes);
     exercise.site = std::move(cluster->site);
-    return lab::pictureSvg(exercise);
+    return lab::renderTopologySvg(exercise);
 }
 
-Lines plainLines(const std::string& text)
+AnnotatedLines unannotatedLines(const std::string& text)
 {
-    Lines out = linesOf(text);
-    for (Line& line : out)
+    AnnotatedLines out = linesOf(text);
+    for (AnnotatedLine& line : out)
         line = {.text = line.text};
     return out;
 }
 
-} // namespace pictured_detail
+} // namespace
 
-Result<Export> picturedExport(const Deployment& deployment, const Target& target, const Answers& answers)
+Result<ExportResult> exportWithDiagram(
+    const Deployment& deployment, const ExportTarget& target, const ExportOptions& answers)
 {
     auto out = exportDeployment(deployment, target, answers);
     HALAB_TRY(out);
-    const auto picture = pictured_detail::pictureOf(*out);
-    const auto said = pictured_detail::plainLines(picture
-            ? "\n![The servers, their machines and their links](" + std::string(exportPicture) +
+    const auto diagram = renderExportDiagram(*out);
+    const auto readmeSection = unannotatedLines(diagram
+            ? "\n![The servers, their machines and their links](" + std::string(exportDiagramFileName) +
                 ")\n\nHA Lab drew this from the exported files. Stand-ins show your targets and receivers." +
-                (mannerOf(target).isCluster ? " The scheduler may choose other machines.\n" : "\n")
+                (platformTraitsOf(target).isKubernetes ? " The scheduler may choose other machines.\n" : "\n")
             : "\nThere is no picture, because HA Lab cannot run these files yet: " +
-                visibleLine(picture.error().toString()) + "\n");
-    Lines& readme = std::ranges::find(out->files, "README.md", &WrittenFile::path)->lines;
-    const auto title = std::ranges::find_if(readme, [](const Line& line) { return line.text.starts_with("# "); });
-    readme.insert(title + 1, said.begin(), said.end());
-    if (picture)
-        out->files.push_back({.path = exportPicture, .lines = pictured_detail::plainLines(*picture)});
-    std::ranges::sort(out->files, {}, &WrittenFile::path);
+                escapeLineForDisplay(diagram.error().toString()) + "\n");
+    AnnotatedLines& readme = std::ranges::find(out->files, "README.md", &ExportedFile::path)->lines;
+    const auto title =
+        std::ranges::find_if(readme, [](const AnnotatedLine& line) { return line.text.starts_with("# "); });
+    readme.insert(title + 1, readmeSection.begin(), readmeSection.end());
+    if (diagram)
+        out->files.push_back({.path = exportDiagramFileName, .lines = unannotatedLines(*diagram)});
+    std::ranges::sort(out->files, {}, &ExportedFile::path);
     return out;
 }
 

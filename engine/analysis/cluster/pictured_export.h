@@ -6,10 +6,11 @@
 
 namespace halab::deploy {
 
-inline constexpr char exportPicture[] = "cluster.svg";
+inline constexpr char exportDiagramFileName[] = "cluster.svg";
 
 /// Calls exportDeployment() and adds the diagram next to README.md. If none can be drawn from the files, the README
 /// says why.
-Result<Export> picturedExport(const Deployment& deployment, const Target& target, const Answers& answers);
+Result<ExportResult> exportWithDiagram(
+    const Deployment& deployment, const ExportTarget& target, const ExportOptions& answers);
 
 } // namespace halab::deploy

@@ -11,15 +11,15 @@
 
 namespace halab::deploy {
 
-namespace cluster_secrets_detail {
+namespace {
 
 /// The URL that replaces the content of a *url_file within one section of the configuration.
-struct Usual {
+struct StandInUrl {
     std::string_view section, integration, url;
 };
 
 /// One entry for each kind of receiver whose URL can be read from a file.
-constexpr std::array<Usual, 8> usual{{
+constexpr std::array<StandInUrl, 8> standInUrls{{
     {"slack_configs", "slack", "https://hooks.slack.com/services/stand-in"},
     {"discord_configs", "discord", "https://discord.com/api/webhooks/stand-in"},
     {"msteams_configs", "msteams", "https://outlook.office.com/webhook/stand-in"},
@@ -31,35 +31,35 @@ constexpr std::array<Usual, 8> usual{{
 }};
 
 /// Walks a configuration and gives the node a stand-in for each secret file that it names.
-class Walk {
+class SecretFileVisitor {
 public:
-    Walk(lab::NodeSpec& node, std::string folder)
+    SecretFileVisitor(lab::NodeSpec& node, std::string folder)
         : m_node(node)
         , m_folder(std::move(folder))
     {
     }
 
-    void go(const yaml::Node& node, const Usual* section)
+    void visit(const yaml::Node& node, const StandInUrl* section)
     {
         for (const yaml::Node& item : node.items)
-            go(item, section);
+            visit(item, section);
         for (const yaml::Member& member : node.members) {
-            const auto found = std::ranges::find(usual, member.key.scalar, &Usual::section);
+            const auto found = std::ranges::find(standInUrls, member.key.scalar, &StandInUrl::section);
             if (member.key.scalar.ends_with("_file") && !member.key.scalar.ends_with("log_file") &&
                 !member.value.scalar.empty())
-                give(pathFrom(m_folder, member.value.scalar), textFor(member.key.scalar, section));
+                addFile(resolvePath(m_folder, member.value.scalar), standInContent(member.key.scalar, section));
             else if (member.key.scalar == "token_url")
-                addPlace("login", member.value.scalar);
+                addService("login", member.value.scalar);
             else
-                go(member.value, found == usual.end() ? section : &*found);
+                visit(member.value, found == standInUrls.end() ? section : &*found);
         }
     }
 
     /// The services that the stand-in URLs and the token_url settings point to.
-    std::vector<lab::ServicePlace> places;
+    std::vector<lab::NotificationEndpoint> services;
 
 private:
-    std::string textFor(std::string_view key, const Usual* section)
+    std::string standInContent(std::string_view key, const StandInUrl* section)
     {
         if (key == "ca_file" || key == "cert_file")
             return redact::standInCertificate;
@@ -67,18 +67,18 @@ private:
             return redact::standInKey;
         if (!key.ends_with("url_file") || section == nullptr)
             return "stand-in\n";
-        addPlace(section->integration, section->url);
+        addService(section->integration, section->url);
         return std::string(section->url);
     }
 
-    void addPlace(std::string_view integration, std::string_view address)
+    void addService(std::string_view integration, std::string_view address)
     {
         if (const auto url = parseUrl(address); url && !url->host.empty())
-            places.push_back(
-                {.integration = std::string(integration), .place = {.host = url->host, .port = url->portOrDefault()}});
+            services.push_back({.integration = std::string(integration),
+                .endpoint = {.host = url->host, .port = url->portOrDefault()}});
     }
 
-    void give(const std::string& path, std::string text)
+    void addFile(const std::string& path, std::string text)
     {
         m_node.sources[path] = "conf/stand-ins/" + std::string(fileNameOf(path));
         m_node.originalFiles[path] = m_node.files[path] = std::move(text);
@@ -88,19 +88,19 @@ private:
     std::string m_folder;
 };
 
-} // namespace cluster_secrets_detail
+} // namespace
 
-std::vector<lab::ServicePlace> addSecrets(lab::NodeSpec& node)
+std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node)
 {
     const auto path = flagValues(node, "config.file");
     const auto file = path.empty() ? node.files.end() : node.files.find(path.back());
     if (file == node.files.end())
         return {};
     const auto root = yaml::load(file->second, path.back(), yaml::Dialect::GoV2);
-    cluster_secrets_detail::Walk walk(node, folderOf(path.back()));
+    SecretFileVisitor visitor(node, folderOf(path.back()));
     if (root)
-        walk.go(*root, nullptr);
-    return std::move(walk.places);
+        visitor.visit(*root, nullptr);
+    return std::move(visitor.services);
 }
 
 } // namespace halab::deploy

@@ -14,23 +14,24 @@ namespace halab::deploy {
 
 /// Returns a valid, unused node name derived from `preferred`, and adds it to `taken`. "monitoring/prometheus:0"
 /// becomes "monitoring-prometheus-0".
-std::string nodeName(std::string_view wanted, std::set<std::string>& taken);
+std::string claimNodeName(std::string_view preferred, std::set<std::string>& taken);
 
 /// Returns true if the lab controls this flag itself: the configuration path, the addresses and TLS.
-bool isFlagOfLab(std::string_view name);
+bool isLabManagedFlag(std::string_view name);
 
 /// Builds the node for `server`. The caller sets its aliases and peers. Errors come from our Prometheus and
 /// Alertmanager, with the location in the user's file. Appends what was left out to `notes`.
-Result<lab::NodeSpec> nodeOf(const Server& server, std::set<std::string>& taken, std::vector<std::string>& notes);
+Result<lab::NodeSpec> makeServerNode(
+    const DeployedServer& server, std::set<std::string>& taken, std::vector<std::string>& notes);
 
 /// Gives the node a harmless stand-in for each secret file that its configuration names (password_file, ca_file …).
 /// Returns the services that the stand-in URLs and the OAuth token URLs point to.
-std::vector<lab::ServicePlace> addSecrets(lab::NodeSpec& node);
+std::vector<lab::NotificationEndpoint> addStandInSecrets(lab::NodeSpec& node);
 
 /// Joins up to 20 names for a note, and counts the rest: "a, b and 12 more".
-std::string someOf(const std::set<std::string>& names);
+std::string joinAbbreviated(const std::set<std::string>& names);
 /// Formats a location for a note: "compose.yaml:12".
-std::string placeText(const Place& place);
+std::string formatFileAndLine(const SourceLocation& location);
 
 /// Replaces all values of the node's flag `name`.
 void setFlag(lab::NodeSpec& node, const std::string& name, std::vector<std::string> values);

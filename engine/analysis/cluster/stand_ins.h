@@ -14,16 +14,16 @@ namespace halab::deploy {
 
 /// Formats the shortest entry of NodeSpec::names that routes `endpoint` to the node's `nodePort`, such as
 /// "192.0.2.11:9095:9093".
-std::string nameWithPort(const lab::NodeSpec& node, const Endpoint& place, std::uint16_t inside);
+std::string formatNodeAlias(const lab::NodeSpec& node, const Endpoint& endpoint, std::uint16_t nodePort);
 /// Adds `name` to NodeSpec::names unless it is already there.
-void addName(lab::NodeSpec& node, const std::string& name);
+void addNodeAlias(lab::NodeSpec& node, const std::string& name);
 
 /// Creates a receiver node for each host in `services`. If there are too many hosts, the remaining ones share one node.
-std::vector<lab::NodeSpec> receiversFor(
-    const std::vector<lab::ServicePlace>& services, std::set<std::string>& taken, std::vector<std::string>& notes);
+std::vector<lab::NodeSpec> makeReceiverStandIns(const std::vector<lab::NotificationEndpoint>& services,
+    std::set<std::string>& taken, std::vector<std::string>& notes);
 
 /// Creates a target node for each job. If there are too many jobs, the remaining ones share one node.
-std::vector<lab::NodeSpec> targetsFor(const std::map<std::string, std::vector<Endpoint>>& jobs,
+std::vector<lab::NodeSpec> makeTargetStandIns(const std::map<std::string, std::vector<Endpoint>>& jobs,
     std::set<std::string>& taken, std::vector<std::string>& notes);
 
 } // namespace halab::deploy

@@ -24,123 +24,128 @@ inline constexpr std::uint16_t gossipPort = 9094;
 
 inline Endpoint endpointOf(const std::string& address)
 {
-    const auto parts = lint::hostAndPort(address);
+    const auto parts = lint::parseHostAndPort(address);
     return {.host = parts.host, .port = parts.port};
 }
 
 /// What a server uses an address for.
-enum class Errand { Gossip, Alerts, Scrape };
+enum class AddressPurpose { Gossip, Alerts, Scrape };
 
 /// The result of resolving an address within the deployment, ordered from worst to best.
-enum class Met {
-    Closed, ///< A server has the host name but does not listen on the port.
-    Nobody, ///< No server has the host name.
+enum class AddressResolution {
+    PortClosed, ///< A server has the host name but does not listen on the port.
+    NoSuchHost, ///< No server has the host name.
     Unknown, ///< The address may belong to a server that was not read.
     Found,
 };
 
-inline Reading readingOf(Deployment deployment)
+inline DeploymentInput toDeploymentInput(Deployment deployment)
 {
-    Reading out;
+    DeploymentInput out;
     out.deployment = std::move(deployment);
     return out;
 }
 
 /// Holds the state of one translation from a deployment to ClusterNodes.
-class Translation {
+class DeploymentTranslator {
 public:
-    Translation(Deployment deployment, std::vector<lint::Finding> findings)
-        : m_reading(readingOf(std::move(deployment)))
-        , m_view(m_reading)
+    DeploymentTranslator(Deployment deployment, std::vector<lint::CheckFinding> findings)
+        : m_input(toDeploymentInput(std::move(deployment)))
+        , m_view(m_input)
         , m_findings(std::move(findings))
     {
     }
 
     /// Runs all steps. The result's notes list the faults first, then `earlierNotes`, then the differences that the
     /// translation introduced.
-    Result<ClusterNodes> run(const std::vector<std::string>& known);
+    Result<ClusterNodes> run(const std::vector<std::string>& earlierNotes);
 
 private:
     /// An address that a Prometheus uses but at which nothing listens.
-    struct Closed {
-        const Server* from;
-        Text address;
-        Errand errand;
+    struct UnreachableAddress {
+        const DeployedServer* from;
+        SourceValue address;
+        AddressPurpose purpose;
     };
 
     Status addServers();
     /// Returns the addresses by which the Prometheus configurations refer to a server that is known only by its
     /// configuration file.
-    std::vector<std::string> addressesOf(const Server& plain) const;
+    std::vector<std::string> addressesOf(const DeployedServer& configOnlyServer) const;
     /// Adds a copy of `node` for each instance that `server` represents.
-    void addInstances(const Server& server, const NodeSpec& node);
-    void connectAlerts(const Server& server);
-    void connectScrapes(const Server& server);
-    void connectAlertmanager(const Server& server);
+    void addInstances(const DeployedServer& server, const NodeSpec& node);
+    void connectAlerts(const DeployedServer& server);
+    void connectScrapes(const DeployedServer& server);
+    void connectAlertmanager(const DeployedServer& server);
     /// Makes all members of the server's group peers of `node`, if its real peers are unknown.
-    void assumePeers(const Server& server, NodeSpec& node);
+    void assumePeers(const DeployedServer& server, NodeSpec& node);
     /// Blocks the gossip traffic to `server` that is also blocked in the deployment.
-    void blockGossip(const Server& server);
+    void blockGossip(const DeployedServer& server);
     /// Adds a load balancer node if `address` is a single address in front of several Alertmanagers. Returns true if it
     /// added one.
-    bool addBalancer(const Server& from, const Text& address);
+    bool addBalancer(const DeployedServer& from, const SourceValue& address);
     /// Returns the servers of kind `serverKind` that an address refers to, or may refer to.
-    std::vector<const Server*> serversAt(const lint::Reach& reach, const std::string& host, Kind wanted) const;
+    std::vector<const DeployedServer*> serversAt(
+        const lint::ResolvedAddress& reach, const std::string& host, ServerKind serverKind) const;
     /// Resolves an address that `from` uses. If a server of the deployment listens there, its nodes get the address as
     /// an alias.
-    Met meet(const Server& from, const Text& address, Kind wanted, Errand errand);
+    AddressResolution resolveAddress(
+        const DeployedServer& from, const SourceValue& address, ServerKind serverKind, AddressPurpose purpose);
     /// Makes `endpoint`, as seen by `from`, lead to `nodePort` of `node`.
-    void name(NodeSpec& node, const Server& from, const Endpoint& place, std::uint16_t inside);
+    void routeToNode(NodeSpec& node, const DeployedServer& from, const Endpoint& endpoint, std::uint16_t nodePort);
     /// Records the notification services of `from` that need a stand-in.
-    void addServices(const Server& from, std::vector<lab::ServicePlace> services);
+    void addServices(const DeployedServer& from, std::vector<lab::NotificationEndpoint> services);
     void addStandIns();
     /// Gives a Prometheus the workshop's configuration, adapted to the existing nodes.
-    void giveWorkshopFiles(NodeSpec& prometheus) const;
+    void assignWorkshopFiles(NodeSpec& prometheus) const;
     /// Adds nodes for everything that is referenced but was not read, and those needed to make an alert fire.
-    void addMissing();
+    void addMissingNodes();
     /// Publishes each server's web UI on its default port, or on the next free one.
-    void addPublished();
+    void publishWebPorts();
     /// Replaces aliases that only repeat a node's own ports by the bare host name, and drops invalid ones.
-    void tidyNames();
+    void simplifyAliases();
     /// Keeps an unreachable address unreachable in the lab if possible, and notes the fault.
-    void keepClosed(const Closed& closed);
+    void keepUnreachable(const UnreachableAddress& unreachable);
 
     /// Returns the machine that `host` means for `from`, or an empty string. If `from` has several nodes, localhost is
     /// a different machine for each.
-    std::string machineAt(const Server& from, const std::string& host)
+    std::string machineAt(const DeployedServer& from, const std::string& host)
     {
-        const bool isOfSeveral = lint::isLoopback(host) && nodesOf(from).size() > 1;
-        return isOfSeveral ? std::string() : m_machines.at(from, host);
+        const bool isAmbiguous = lint::isLoopback(host) && nodesOf(from).size() > 1;
+        return isAmbiguous ? std::string() : m_machines.resolveMachine(from, host);
     }
 
-    std::vector<NodeSpec*> nodesOf(const Server& server)
+    std::vector<NodeSpec*> nodesOf(const DeployedServer& server)
     {
         std::vector<NodeSpec*> out;
-        for (const std::size_t index : m_indexes[&server])
+        for (const std::size_t index : m_nodeIndices[&server])
             out.push_back(&m_nodes[index]);
         return out;
     }
 
-    Reading m_reading;
-    lint::View m_view;
-    std::vector<lint::Finding> m_findings;
+    DeploymentInput m_input;
+    lint::DeploymentView m_view;
+    std::vector<lint::CheckFinding> m_findings;
     std::vector<NodeSpec> m_nodes;
     /// Indices into m_nodes. A server whose replica count is unknown can have several.
-    std::map<const Server*, std::vector<std::size_t>> m_indexes;
+    std::map<const DeployedServer*, std::vector<std::size_t>> m_nodeIndices;
     /// The node names in use, and the addresses that already lead to a configuration-only server or a load balancer.
-    std::set<std::string> m_taken, m_answered;
-    Machines m_machines{m_reading.deployment, m_taken};
+    std::set<std::string> m_takenNames, m_servedAddresses;
+    MachineMapping m_machines{m_input.deployment, m_takenNames};
     /// The services and targets on one machine that need a stand-in.
-    struct Missing {
-        std::vector<lab::ServicePlace> services;
+    struct MissingEndpoints {
+        std::vector<lab::NotificationEndpoint> services;
         std::map<std::string, std::vector<Endpoint>> targets; ///< Keyed by job name.
     };
-    std::map<std::string, Missing> m_missing; ///< Keyed by machine name, which is empty if the machine is unknown.
-    std::vector<std::string> m_managers; ///< Addresses of Alertmanagers that are referenced but were not read.
-    std::vector<Closed> m_closed;
-    std::set<std::pair<const Server*, std::string>> m_told; ///< Pairs of a Prometheus and a node that its alerts reach.
+    /// Keyed by machine name, which is empty if the machine is unknown.
+    std::map<std::string, MissingEndpoints> m_missing;
+    /// Addresses of Alertmanagers that are referenced but were not read.
+    std::vector<std::string> m_missingAlertmanagers;
+    std::vector<UnreachableAddress> m_unreachable;
+    /// Pairs of a Prometheus and a node that its alerts reach.
+    std::set<std::pair<const DeployedServer*, std::string>> m_alertLinks;
     /// Notes on the deployment's faults, and on how the lab differs from it.
-    std::vector<std::string> m_faults, m_notes;
+    std::vector<std::string> m_faultNotes, m_notes;
 };
 
 } // namespace halab::deploy::translation

@@ -13,27 +13,27 @@
 
 namespace halab::deploy::translation {
 
-void Translation::giveWorkshopFiles(NodeSpec& prometheus) const
+void DeploymentTranslator::assignWorkshopFiles(NodeSpec& prometheus) const
 {
     auto nodes = m_nodes;
     const auto first = std::ranges::find(nodes, NodeKind::Prometheus, &NodeSpec::kind);
-    const std::string usual(lab::kindOf(NodeKind::Prometheus).firstName), own = first->name;
+    const std::string defaultName(lab::kindOf(NodeKind::Prometheus).firstNodeName), actualName = first->name;
     // Otherwise the workshop's configuration would add a server of that name.
-    if (std::ranges::find(nodes, usual, &NodeSpec::name) == nodes.end())
-        first->name = usual;
+    if (std::ranges::find(nodes, defaultName, &NodeSpec::name) == nodes.end())
+        first->name = defaultName;
     prometheus.files = lab::workshopNode(NodeKind::Prometheus, nodes).files;
     for (auto& [path, text] : prometheus.files)
-        replaceAll(text, "- " + first->name + ":", "- " + own + ":");
+        replaceAll(text, "- " + first->name + ":", "- " + actualName + ":");
     prometheus.originalFiles = prometheus.files;
 }
 
 /// A stand-in at a machine's address is placed on that machine, so that it fails with it.
-void Translation::addStandIns()
+void DeploymentTranslator::addStandIns()
 {
     for (auto& [machine, missing] : m_missing) {
         std::erase_if(missing.targets, [](const auto& job) { return job.second.empty(); });
-        auto nodes = receiversFor(missing.services, m_taken, m_notes);
-        std::ranges::move(targetsFor(missing.targets, m_taken, m_notes), std::back_inserter(nodes));
+        auto nodes = makeReceiverStandIns(missing.services, m_takenNames, m_notes);
+        std::ranges::move(makeTargetStandIns(missing.targets, m_takenNames, m_notes), std::back_inserter(nodes));
         for (NodeSpec& node : nodes) {
             node.machine = machine;
             m_nodes.push_back(std::move(node));
@@ -41,38 +41,41 @@ void Translation::addStandIns()
     }
 }
 
-void Translation::addMissing()
+void DeploymentTranslator::addMissingNodes()
 {
     addStandIns();
-    const auto add = [&](NodeKind kind) -> NodeSpec& {
+    const auto addNode = [&](NodeKind kind) -> NodeSpec& {
         auto node = lab::workshopNode(kind, m_nodes);
-        node.name = nodeName(node.name, m_taken);
+        node.name = claimNodeName(node.name, m_takenNames);
         return m_nodes.emplace_back(std::move(node));
     };
-    const auto has = [&](NodeKind kind) { return std::ranges::find(m_nodes, kind, &NodeSpec::kind) != m_nodes.end(); };
-    if (!m_managers.empty() && !has(NodeKind::Receiver))
-        add(NodeKind::Receiver);
+    const auto hasKind = [&](NodeKind kind) {
+        return std::ranges::find(m_nodes, kind, &NodeSpec::kind) != m_nodes.end();
+    };
+    if (!m_missingAlertmanagers.empty() && !hasKind(NodeKind::Receiver))
+        addNode(NodeKind::Receiver);
     std::vector<std::string> peers;
-    for (const std::string& address : m_managers) {
-        NodeSpec& node = add(NodeKind::Alertmanager);
-        addName(node, nameWithPort(node, endpointOf(address), node.webPort));
+    for (const std::string& address : m_missingAlertmanagers) {
+        NodeSpec& node = addNode(NodeKind::Alertmanager);
+        addNodeAlias(node, formatNodeAlias(node, endpointOf(address), node.webPort));
         peers.push_back(node.name + ":" + std::to_string(gossipPort));
-        m_notes.push_back(filled(Words::tr("The Alertmanager at “%1” was not read. %2 takes its place here, with the "
-                                           "workshop's configuration."),
-            {address, node.name}));
+        m_notes.push_back(
+            formatText(I18n::tr("The Alertmanager at “%1” was not read. %2 takes its place here, with the "
+                                "workshop's configuration."),
+                {address, node.name}));
     }
     for (NodeSpec& node : m_nodes)
         if (peers.size() > 1 && std::ranges::find(peers, node.name + ":" + std::to_string(gossipPort)) != peers.end())
             setFlag(node, "cluster.peer", peers);
-    for (const Server* server : m_reading.deployment.ofKind(Kind::Prometheus))
-        if (mainFile(*server) == nullptr)
-            giveWorkshopFiles(*nodesOf(*server).front());
-    if (has(NodeKind::Prometheus))
+    for (const DeployedServer* server : m_input.deployment.serversOfKind(ServerKind::Prometheus))
+        if (mainConfigFile(*server) == nullptr)
+            assignWorkshopFiles(*nodesOf(*server).front());
+    if (hasKind(NodeKind::Prometheus))
         return;
-    const std::string app = add(NodeKind::Target).name;
-    m_notes.push_back(filled(
-        Words::tr("No Prometheus was read, so %1 runs with the workshop's rules. Stop %2 to make an alert fire."),
-        {add(NodeKind::Prometheus).name, app}));
+    const std::string app = addNode(NodeKind::Target).name;
+    m_notes.push_back(formatText(
+        I18n::tr("No Prometheus was read, so %1 runs with the workshop's rules. Stop %2 to make an alert fire."),
+        {addNode(NodeKind::Prometheus).name, app}));
 }
 
 } // namespace halab::deploy::translation

@@ -12,7 +12,7 @@
 namespace halab::deploy {
 
 /// What listens on a port of a server.
-enum class Port {
+enum class ServerPortRole {
     Web,
     Gossip,
     Closed, ///< Nothing listens there.
@@ -20,15 +20,16 @@ enum class Port {
 };
 
 /// Returns what listens on the port of `reach`, for an address with this `host` that leads to `server`.
-Port portAt(const lint::View& view, const Server& server, const lint::Reach& reach, const std::string& host);
+ServerPortRole portRoleAt(const lint::DeploymentView& view, const DeployedServer& server,
+    const lint::ResolvedAddress& reach, const std::string& host);
 
 /// Returns which traffic `from` cannot send to the gossip port of `to`, or std::nullopt if none is blocked. `findings`
 /// are those of the deployment.
-std::optional<lab::Blocked> blockedGossip(
-    const lint::View& view, const std::vector<lint::Finding>& findings, const Server& from, const Server& to);
+std::optional<lab::Blocked> blockedGossip(const lint::DeploymentView& view,
+    const std::vector<lint::CheckFinding>& findings, const DeployedServer& from, const DeployedServer& to);
 
 /// Returns true if a lab does not reproduce the finding, because it replaces what causes it: machines, disks or a
 /// failing start.
-bool isHealedInLab(const lint::Finding& finding);
+bool isMaskedByLab(const lint::CheckFinding& finding);
 
 } // namespace halab::deploy

@@ -20,33 +20,40 @@
 
 namespace halab::deploy {
 
-namespace trial_detail {
+namespace {
 
 namespace drill = lab::drill;
 using std::chrono::minutes;
-using std::chrono::seconds;
-using Verdict = Outcome::Verdict;
+using Verdict = PromiseOutcome::Verdict;
 
-constexpr Duration step = seconds{5}; ///< Reported waiting times are multiples of this.
-constexpr Duration clusterMax = minutes{3};
-constexpr Duration stopLasts = minutes{4}; ///< The last test alert begins after three minutes.
-constexpr Duration resolvingMax = minutes{40};
-constexpr char testAlert[] = "TryIt";
+constexpr Duration trialTimeStep = std::chrono::seconds{5}; ///< Reported waiting times are multiples of this.
+constexpr Duration clusterFormationTimeout = minutes{3};
+constexpr Duration stopDurationMin = minutes{4}; ///< The last test alert begins after three minutes.
+constexpr Duration resolvedNotificationTimeout = minutes{40};
+constexpr char trialAlertName[] = "TryIt";
 
-Outcome failed(std::string why) { return {.verdict = Verdict::Failed, .detail = std::move(why)}; }
-Outcome notTried(std::string why) { return {.verdict = Verdict::NotTried, .detail = std::move(why)}; }
-Duration rounded(Duration span) { return (span + step - Duration{1}) / step * step; }
-
-bool tells(const drill::Notification& one, const std::string& alert)
+PromiseOutcome failedOutcome(std::string reason) { return {.verdict = Verdict::Failed, .detail = std::move(reason)}; }
+PromiseOutcome notTriedOutcome(std::string reason)
 {
-    return !one.node.empty() && std::ranges::find(one.names, alert) != one.names.end();
+    return {.verdict = Verdict::NotTried, .detail = std::move(reason)};
+}
+Duration roundUpToTimeStep(Duration duration)
+{
+    return (duration + trialTimeStep - Duration{1}) / trialTimeStep * trialTimeStep;
+}
+
+bool notifiesAbout(const drill::DrillNotification& notification, const std::string& alert)
+{
+    return !notification.receiverNode.empty() &&
+        std::ranges::find(notification.firingNames, alert) != notification.firingNames.end();
 }
 
 /// Builds the trial's scenario. Its test alerts match the README's command instead of being copies of the user's rules,
 /// which run unchanged.
-Result<drill::Scenario> scenarioFor(drill::Cluster cluster, const TrialPlan& plan)
+Result<drill::Scenario> makeTrialScenario(drill::DrillCluster cluster, const TrialPlan& plan)
 {
-    const std::string rule = "groups:\n- name: trial\n  interval: 5s\n  rules:\n  - {alert: " + std::string(testAlert) +
+    const std::string rule =
+        "groups:\n- name: trial\n  interval: 5s\n  rules:\n  - {alert: " + std::string(trialAlertName) +
         ", expr: try_it, labels: {severity: " + yaml::quoteScalar(plan.severity) + "}}\n";
     const auto hasRules = [](const std::string& text) {
         const auto root = yaml::load(text, {}, yaml::Dialect::GoV3);
@@ -57,7 +64,7 @@ Result<drill::Scenario> scenarioFor(drill::Cluster cluster, const TrialPlan& pla
         for (auto& [path, text] : cluster.nodes[i].files)
             if (cluster.nodes[i].kind == lab::NodeKind::Prometheus && hasRules(text))
                 rules[i].emplace(path, std::exchange(text, rules[i].empty() ? rule : "groups: []\n"));
-    auto out = drill::scenarioOf(std::move(cluster), 1);
+    auto out = drill::buildScenario(std::move(cluster), 1);
     HALAB_TRY(out);
     for (std::size_t i = 0; i < rules.size(); ++i)
         for (const auto& [path, text] : rules[i])
@@ -71,53 +78,54 @@ class Trial {
 public:
     Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress);
     /// Tests the next promise and returns std::nullopt. Returns all outcomes once no promise is left.
-    std::optional<std::vector<Outcome>> tryNext();
+    std::optional<std::vector<PromiseOutcome>> testNextPromise();
 
 private:
-    Outcome tryOne(Promise promise);
-    Outcome formCluster();
-    Outcome scrape();
-    Outcome notify();
-    Outcome stopPrometheus();
-    Outcome startPrometheus();
-    Outcome stopAlertmanager();
-    Outcome beat();
+    PromiseOutcome testPromise(ExportPromise promise);
+    PromiseOutcome testClusterFormation();
+    PromiseOutcome testScraping();
+    PromiseOutcome testNotification();
+    PromiseOutcome testPrometheusStop();
+    PromiseOutcome testPrometheusRestart();
+    PromiseOutcome testAlertmanagerStop();
+    PromiseOutcome testHeartbeat();
 
     /// Starts a run and simulates it for as long as its failure lasts.
-    void play(drill::Run run);
+    void simulate(drill::DrillRun run);
     /// Evaluates `promises` on the latest run. Returns the first violation, or else testAlertDelivery().
-    Outcome judged(std::initializer_list<drill::Promise> promises);
+    PromiseOutcome evaluateRun(std::initializer_list<drill::DrillPromise> promises);
     /// Returns the outcome for `finding`, with its root cause if that can be found.
-    Outcome explained(const drill::Finding& finding) const;
+    PromiseOutcome explainFinding(const drill::DrillFinding& finding) const;
     /// Returns a successful outcome with the delay and the receivers of the last test alert in the latest run.
-    Outcome arrival();
+    PromiseOutcome testAlertDelivery();
     /// Calls the progress callback. Returns false if the trial has been cancelled.
-    bool goesOn();
+    bool shouldContinue();
 
     TrialPlan m_plan;
     TrialProgress m_progress;
     ClusterNodes m_cluster;
-    Subject m_subject;
+    DrillInput m_drillInput;
     std::vector<std::string> m_prometheus, m_alertmanagers; ///< The names of the servers' nodes.
-    Promise m_now = Promise::Start;
-    std::vector<Outcome> m_outcomes;
-    Status m_started;
-    bool m_isEnded = false;
+    ExportPromise m_currentPromise = ExportPromise::ServersStart;
+    std::vector<PromiseOutcome> m_outcomes;
+    Status m_startStatus;
+    bool m_isCancelled = false;
 
-    std::optional<Outcome> m_undisturbed; ///< Outcome of the run without a failure, once it has been simulated.
+    /// Outcome of the run without a failure, once it has been simulated.
+    std::optional<PromiseOutcome> m_baselineOutcome;
     std::optional<drill::Scenario> m_scenario;
-    std::optional<drill::Judges> m_judges;
-    std::optional<drill::Player> m_player; ///< Simulates the latest run.
-    drill::Run m_run;
-    std::vector<drill::Seen> m_earlier;
+    std::optional<drill::PromiseEvaluator> m_judges;
+    std::optional<drill::RunSimulator> m_player; ///< Simulates the latest run.
+    drill::DrillRun m_run;
+    std::vector<drill::RunResult> m_previousResults;
     /// The first notification about the stopped Prometheus.
-    std::optional<drill::Notification> m_stopTold;
+    std::optional<drill::DrillNotification> m_stopNotification;
 
     /// Target health as the first Prometheus sees it, keyed by node and instance.
-    std::map<std::pair<std::string, std::string>, bool> m_isUp;
-    Time m_scraped{}; ///< When the first Prometheus last saw a target go up or down.
-    lab::Stage m_stage; ///< Runs the startup checks. Declared after the members that its listeners write to.
-    Time m_begin;
+    std::map<std::pair<std::string, std::string>, bool> m_isTargetUp;
+    Time m_lastTargetChange{}; ///< When the first Prometheus last saw a target go up or down.
+    lab::HeadlessCluster m_stage; ///< Runs the startup checks. Declared after the members that its listeners write to.
+    Time m_startTime;
 };
 
 Trial::Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan, TrialProgress progress)
@@ -125,296 +133,312 @@ Trial::Trial(const Deployment& deployment, ClusterNodes cluster, TrialPlan plan,
     , m_progress(std::move(progress))
     , m_cluster(std::move(cluster))
     , m_stage(m_cluster.nodes)
-    , m_begin(m_stage.now())
+    , m_startTime(m_stage.now())
 {
-    m_subject.reading.deployment = deployment;
-    m_subject.cluster = {.nodes = m_cluster.nodes, .site = m_cluster.site};
-    m_subject.servers = m_cluster.serverNames;
-    for (const Server& server : deployment.servers)
-        if (server.kind != Kind::Other)
-            (server.kind == Kind::Prometheus ? m_prometheus : m_alertmanagers)
-                .push_back(m_cluster.nodeNames[server.name]);
+    m_drillInput.source.deployment = deployment;
+    m_drillInput.cluster = {.nodes = m_cluster.nodes, .site = m_cluster.site};
+    m_drillInput.serverNameByNode = m_cluster.serverNameByNode;
+    for (const DeployedServer& server : deployment.servers)
+        if (server.kind != ServerKind::Other)
+            (server.kind == ServerKind::Prometheus ? m_prometheus : m_alertmanagers)
+                .push_back(m_cluster.nodeNameByServer[server.name]);
     for (const char* change : {kind::targetUp, kind::targetDown})
-        m_stage.listen(change, [this](const Event& event) {
+        m_stage.subscribe(change, [this](const Event& event) {
             if (m_prometheus.empty() || event.node != m_prometheus.front())
                 return;
-            m_isUp[{event.fieldText("to"), event.fieldText("instance")}] = event.kind == kind::targetUp;
-            m_scraped = event.at;
+            m_isTargetUp[{event.fieldText("to"), event.fieldText("instance")}] = event.kind == kind::targetUp;
+            m_lastTargetChange = event.at;
         });
-    m_started = m_stage.start();
+    m_startStatus = m_stage.start();
 }
 
-bool Trial::goesOn()
+bool Trial::shouldContinue()
 {
-    m_isEnded = m_isEnded || (m_progress && !m_progress(m_now, m_outcomes.size(), m_plan.promises.size()));
-    return !m_isEnded;
+    m_isCancelled =
+        m_isCancelled || (m_progress && !m_progress(m_currentPromise, m_outcomes.size(), m_plan.promises.size()));
+    return !m_isCancelled;
 }
 
-Outcome Trial::formCluster()
+PromiseOutcome Trial::testClusterFormation()
 {
-    const auto isApart = [&](const std::string& node) {
-        const auto status = json::parse(m_stage.ask(node, "/api/v2/status").value_or("{}")).value_or(json::Value());
+    const auto isUnsettled = [&](const std::string& node) {
+        const auto status = json::parse(m_stage.fetch(node, "/api/v2/status").value_or("{}")).value_or(json::Value());
         return status["cluster"]["status"].text() != "ready" ||
             status["cluster"]["peers"].size() < m_alertmanagers.size();
     };
-    for (;; m_stage.pass(step)) {
-        const auto lonely = std::ranges::find_if(m_alertmanagers, isApart);
-        if (lonely == m_alertmanagers.end())
-            return {.verdict = Verdict::Held, .waited = m_stage.now() - m_begin};
-        if (!goesOn() || m_stage.now() >= m_begin + clusterMax)
-            return failed(filled(Words::tr("%1 does not see all the others."), {*lonely}));
+    for (;; m_stage.advanceTime(trialTimeStep)) {
+        const auto unsettled = std::ranges::find_if(m_alertmanagers, isUnsettled);
+        if (unsettled == m_alertmanagers.end())
+            return {.verdict = Verdict::Held, .elapsed = m_stage.now() - m_startTime};
+        if (!shouldContinue() || m_stage.now() >= m_startTime + clusterFormationTimeout)
+            return failedOutcome(formatText(I18n::tr("%1 does not see all the others."), {*unsettled}));
     }
 }
 
-Outcome Trial::scrape()
+PromiseOutcome Trial::testScraping()
 {
-    while (m_stage.now() < m_begin + m_cluster.settling && goesOn())
-        m_stage.pass(step);
-    std::set<std::string> down = m_cluster.closedTargets, missed;
-    for (const auto& [server, node] : m_cluster.nodeNames)
-        missed.insert(node);
-    const auto servers = missed;
-    for (const auto& [target, isUp] : m_isUp) {
-        missed.erase(target.first);
+    while (m_stage.now() < m_startTime + m_cluster.settlingTime && shouldContinue())
+        m_stage.advanceTime(trialTimeStep);
+    std::set<std::string> down = m_cluster.unreachableTargets, unscraped;
+    for (const auto& [server, node] : m_cluster.nodeNameByServer)
+        unscraped.insert(node);
+    const auto servers = unscraped;
+    for (const auto& [target, isUp] : m_isTargetUp) {
+        unscraped.erase(target.first);
         if (!isUp && servers.contains(target.first))
             down.insert(target.second);
     }
     if (!down.empty())
-        return failed(filled(Words::tr("These targets are down: %1."), {someOf(down)}));
-    if (!missed.empty())
-        return failed(filled(Words::tr("%1 does not scrape %2."), {m_prometheus.front(), someOf(missed)}));
-    return {.verdict = Verdict::Held, .waited = m_scraped - m_begin};
+        return failedOutcome(formatText(I18n::tr("These targets are down: %1."), {joinAbbreviated(down)}));
+    if (!unscraped.empty())
+        return failedOutcome(
+            formatText(I18n::tr("%1 does not scrape %2."), {m_prometheus.front(), joinAbbreviated(unscraped)}));
+    return {.verdict = Verdict::Held, .elapsed = m_lastTargetChange - m_startTime};
 }
 
-void Trial::play(drill::Run run)
+void Trial::simulate(drill::DrillRun run)
 {
     if (m_player)
-        m_earlier.push_back(m_player->seen());
+        m_previousResults.push_back(m_player->result());
     m_player.emplace(*m_scenario);
     m_run = std::move(run);
-    const auto isOpen = [this](const drill::Run& so, const drill::Seen& seen) {
+    const auto isUndecided = [this](const drill::DrillRun& currentRun, const drill::RunResult& result) {
         return m_judges &&
-            (m_judges->isOpen(drill::Promise::Notified, so, seen) ||
-                (m_now == Promise::PrometheusStops && m_judges->isOpen(drill::Promise::Noticed, so, seen)));
+            (m_judges->isUndecided(drill::DrillPromise::Notified, currentRun, result) ||
+                (m_currentPromise == ExportPromise::PrometheusStops &&
+                    m_judges->isUndecided(drill::DrillPromise::Noticed, currentRun, result)));
     };
-    while (!m_player->advance(m_run, isOpen) && goesOn()) { }
+    while (!m_player->advance(m_run, isUndecided) && shouldContinue()) { }
 }
 
-Outcome Trial::explained(const drill::Finding& finding) const
+PromiseOutcome Trial::explainFinding(const drill::DrillFinding& finding) const
 {
-    const auto seen = m_isEnded ? fail(ErrorKind::NotFound, {}) : Witness::of(*m_scenario, finding);
-    if (!seen)
-        return failed(finding.headline);
-    const Cause cause = findRootCause({m_subject, lint::check(m_subject.reading), *m_scenario, finding, *seen});
+    const auto trace = m_isCancelled ? fail(ErrorKind::NotFound, {}) : TraceQuery::replay(*m_scenario, finding);
+    if (!trace)
+        return failedOutcome(finding.headline);
+    const RootCause cause =
+        findRootCause({m_drillInput, lint::checkDeployment(m_drillInput.source), *m_scenario, finding, *trace});
     if (cause.keyword == "receiver-not-reached") // A stand-in cannot emulate every service.
-        return notTried(cause.why);
-    return failed(finding.headline + " " + cause.why + (cause.helps.empty() ? "" : " " + cause.helps));
+        return notTriedOutcome(cause.explanation);
+    return failedOutcome(finding.headline + " " + cause.explanation + (cause.advice.empty() ? "" : " " + cause.advice));
 }
 
-Outcome Trial::judged(std::initializer_list<drill::Promise> promises)
+PromiseOutcome Trial::evaluateRun(std::initializer_list<drill::DrillPromise> promises)
 {
-    const auto judgements = m_judges->judge(m_run, m_player->seen());
-    for (const drill::Promise promise : promises) {
-        const drill::Judgement& its = judgements.at(drill::indexOf(promise));
-        if (const auto harm = std::ranges::find(its.harms, drill::Excuse::None, &drill::Harm::excuse);
-            harm != its.harms.end())
-            return explained(drill::findingOf(*m_scenario, promise, m_run, its, *harm));
+    const auto judgements = m_judges->evaluate(m_run, m_player->result());
+    for (const drill::DrillPromise promise : promises) {
+        const drill::PromiseResult& judgement = judgements.at(drill::indexOf(promise));
+        if (const auto violation =
+                std::ranges::find(judgement.violations, drill::Exemption::None, &drill::PromiseViolation::exemption);
+            violation != judgement.violations.end())
+            return explainFinding(drill::makeFinding(*m_scenario, promise, m_run, judgement, *violation));
     }
-    return arrival();
+    return testAlertDelivery();
 }
 
-Outcome Trial::arrival()
+PromiseOutcome Trial::testAlertDelivery()
 {
     const auto& alerts = m_scenario->alerts;
-    const auto last = std::ranges::max_element(alerts, {}, [](const drill::TestAlert& one) {
-        return one.part == drill::TestAlert::Part::Plain ? one.begins : Duration{};
+    const auto last = std::ranges::max_element(alerts, {}, [](const drill::DrillTestAlert& alert) {
+        return alert.role == drill::DrillTestAlert::Role::Plain ? alert.startsAt : Duration{};
     });
-    Outcome out{.verdict = Verdict::Held};
+    PromiseOutcome out{.verdict = Verdict::Held};
     std::set<std::string> receivers;
-    for (const drill::Notification& one : m_player->seen().notifications)
-        if (one.alert == static_cast<std::size_t>(last - alerts.begin()) && !one.node.empty()) {
-            out.waited = receivers.empty() ? one.at - last->begins : out.waited;
-            receivers.insert(one.receiver);
+    for (const drill::DrillNotification& notification : m_player->result().notifications)
+        if (notification.alertIndex == static_cast<std::size_t>(last - alerts.begin()) &&
+            !notification.receiverNode.empty()) {
+            out.elapsed = receivers.empty() ? notification.at - last->startsAt : out.elapsed;
+            receivers.insert(notification.receiver);
         }
-    out.detail = filled(Words::tr("%1 goes to the receiver %2."), {testAlert, joined(receivers)});
+    out.detail = formatText(I18n::tr("%1 goes to the receiver %2."), {trialAlertName, joined(receivers)});
     return out;
 }
 
 /// Simulates the run without a failure, which is the baseline for the others. The outcome is cached.
-Outcome Trial::notify()
+PromiseOutcome Trial::testNotification()
 {
-    if (m_undisturbed)
-        return *m_undisturbed;
-    auto scenario = scenarioFor(m_subject.cluster, m_plan);
+    if (m_baselineOutcome)
+        return *m_baselineOutcome;
+    auto scenario = makeTrialScenario(m_drillInput.cluster, m_plan);
     if (!scenario)
-        return *(m_undisturbed = notTried(scenario.error().message));
+        return *(m_baselineOutcome = notTriedOutcome(scenario.error().message));
     const Duration at = m_scenario.emplace(std::move(*scenario)).failuresAt;
     const Duration end = 2 * at + minutes{2}; // No test alert takes longer than the wait before the failures.
-    play({.failures = {}, .at = at, .until = end, .end = end});
-    m_judges.emplace(*m_scenario, m_player->seen(), drill::patience);
-    m_undisturbed =
-        m_judges->due().empty() ? explained(drill::nobodyNotified(*m_scenario, m_run)) : judged({drill::Promise::Once});
-    if (m_undisturbed->verdict == Verdict::Held && m_alertmanagers.size() > 1)
-        if (const Outcome cluster = formCluster(); cluster.verdict != Verdict::Held)
-            m_undisturbed = notTried(cluster.detail); // Only one Alertmanager received the alert.
-    return *m_undisturbed;
+    simulate({.failures = {}, .failureStart = at, .failureEnd = end, .end = end});
+    m_judges.emplace(*m_scenario, m_player->result(), drill::deliveryDeadline);
+    m_baselineOutcome = m_judges->expectedNotifications().empty()
+        ? explainFinding(drill::makeNobodyNotifiedFinding(*m_scenario, m_run))
+        : evaluateRun({drill::DrillPromise::Once});
+    if (m_baselineOutcome->verdict == Verdict::Held && m_alertmanagers.size() > 1)
+        if (const PromiseOutcome cluster = testClusterFormation(); cluster.verdict != Verdict::Held)
+            m_baselineOutcome = notTriedOutcome(cluster.detail); // Only one Alertmanager received the alert.
+    return *m_baselineOutcome;
 }
 
-Outcome Trial::stopPrometheus()
+PromiseOutcome Trial::testPrometheusStop()
 {
     const Duration at = m_scenario->failuresAt;
-    play({.failures = {{.kind = drill::Failure::Kind::Stop, .names = {m_prometheus.back()}}},
-        .at = at,
-        .until = at + stopLasts,
-        .end = at + stopLasts});
-    const auto& all = m_player->seen().notifications;
-    const auto told =
-        std::ranges::find_if(all, [&](const auto& one) { return one.at > at && tells(one, m_plan.stopAlert); });
-    if (told != all.end())
-        m_stopTold = *told;
-    Outcome out =
-        judged({drill::Promise::Noticed, drill::Promise::Notified, drill::Promise::Once, drill::Promise::Truthful});
+    simulate({.failures = {{.kind = drill::DrillFailure::Kind::Stop, .names = {m_prometheus.back()}}},
+        .failureStart = at,
+        .failureEnd = at + stopDurationMin,
+        .end = at + stopDurationMin});
+    const auto& notifications = m_player->result().notifications;
+    const auto found = std::ranges::find_if(notifications, [&](const auto& notification) {
+        return notification.at > at && notifiesAbout(notification, m_plan.prometheusDownAlert);
+    });
+    if (found != notifications.end())
+        m_stopNotification = *found;
+    PromiseOutcome out = evaluateRun({drill::DrillPromise::Noticed, drill::DrillPromise::Notified,
+        drill::DrillPromise::Once, drill::DrillPromise::Truthful});
     if (out.verdict != Verdict::Held)
         return out;
-    if (!m_stopTold)
-        return failed(filled(Words::tr("No notification for %1 comes within %2."),
-            {m_plan.stopAlert, formatHumanDuration(m_run.until - at)}));
+    if (!m_stopNotification)
+        return failedOutcome(formatText(I18n::tr("No notification for %1 comes within %2."),
+            {m_plan.prometheusDownAlert, formatHumanDuration(m_run.failureEnd - at)}));
     return {.verdict = Verdict::Held,
-        .waited = m_stopTold->at - at,
-        .detail = filled(Words::tr("%1 goes to the receiver %2."), {m_plan.stopAlert, m_stopTold->receiver})};
+        .elapsed = m_stopNotification->at - at,
+        .detail = formatText(
+            I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver})};
 }
 
 /// Continues the run of testPrometheusStop() until the alert is notified as resolved.
-Outcome Trial::startPrometheus()
+PromiseOutcome Trial::testPrometheusRestart()
 {
-    if (!m_stopTold)
-        return notTried(Words::tr("No notification came before."));
-    const auto isEnd = [&](const drill::Notification& one) {
-        return one.group == m_stopTold->group && one.receiver == m_stopTold->receiver && !one.node.empty() &&
-            one.at > m_run.until && one.resolved > 0;
+    if (!m_stopNotification)
+        return notTriedOutcome(I18n::tr("No notification came before."));
+    const auto isResolution = [&](const drill::DrillNotification& notification) {
+        return notification.groupKey == m_stopNotification->groupKey &&
+            notification.receiver == m_stopNotification->receiver && !notification.receiverNode.empty() &&
+            notification.at > m_run.failureEnd && notification.resolved > 0;
     };
-    const auto& all = m_player->seen().notifications;
-    m_run.end = m_run.until + resolvingMax;
-    while (std::ranges::none_of(all, isEnd) && goesOn() && !m_player->advance(m_run, {})) { }
-    const auto end = std::ranges::find_if(all, isEnd);
-    if (end == all.end())
-        return failed(filled(Words::tr("No notification for %1 comes within %2."),
-                          {m_plan.stopAlert, formatHumanDuration(resolvingMax)}) +
-            " " + filled(Words::tr("Look at send_resolved of the receiver %1."), {m_stopTold->receiver}));
-    const Duration waited = end->at - m_run.until;
+    const auto& notifications = m_player->result().notifications;
+    m_run.end = m_run.failureEnd + resolvedNotificationTimeout;
+    while (std::ranges::none_of(notifications, isResolution) && shouldContinue() && !m_player->advance(m_run, {})) { }
+    const auto end = std::ranges::find_if(notifications, isResolution);
+    if (end == notifications.end())
+        return failedOutcome(formatText(I18n::tr("No notification for %1 comes within %2."),
+                                 {m_plan.prometheusDownAlert, formatHumanDuration(resolvedNotificationTimeout)}) +
+            " " + formatText(I18n::tr("Look at send_resolved of the receiver %1."), {m_stopNotification->receiver}));
+    const Duration waited = end->at - m_run.failureEnd;
     m_player->advance(m_run, {}); // Let the peer wait of the other Alertmanagers pass.
-    Outcome out = judged({drill::Promise::Once, drill::Promise::Truthful});
+    PromiseOutcome out = evaluateRun({drill::DrillPromise::Once, drill::DrillPromise::Truthful});
     if (out.verdict == Verdict::Held)
         out = {.verdict = Verdict::Held,
-            .waited = waited,
-            .detail = filled(Words::tr("%1 goes to the receiver %2."), {m_plan.stopAlert, m_stopTold->receiver})};
+            .elapsed = waited,
+            .detail = formatText(
+                I18n::tr("%1 goes to the receiver %2."), {m_plan.prometheusDownAlert, m_stopNotification->receiver})};
     return out;
 }
 
 /// Stops the Alertmanager that notifies first.
-Outcome Trial::stopAlertmanager()
+PromiseOutcome Trial::testAlertmanagerStop()
 {
-    const Duration at = m_scenario->failuresAt + step, end = m_judges->usual().end;
-    play({.failures = {{.kind = drill::Failure::Kind::Stop, .names = {m_judges->due().front().sender}}},
-        .at = at,
-        .until = end,
+    const Duration at = m_scenario->failuresAt + trialTimeStep, end = m_judges->baseline().end;
+    simulate({.failures = {{.kind = drill::DrillFailure::Kind::Stop,
+                  .names = {m_judges->expectedNotifications().front().sender}}},
+        .failureStart = at,
+        .failureEnd = end,
         .end = end});
-    return judged({drill::Promise::Notified, drill::Promise::Once});
+    return evaluateRun({drill::DrillPromise::Notified, drill::DrillPromise::Once});
 }
 
 /// Evaluates the heartbeat notifications of all runs, including those with a stopped server.
-Outcome Trial::beat()
+PromiseOutcome Trial::testHeartbeat()
 {
-    m_earlier.push_back(m_player->seen());
-    std::optional<drill::Notification> first;
-    Duration longest{}, watched{};
-    for (const drill::Seen& seen : m_earlier) {
-        std::optional<Duration> before;
-        for (const drill::Notification& one : seen.notifications)
-            if (tells(one, m_plan.heartbeatAlert)) {
-                first = first.value_or(one);
-                longest = std::max(longest, one.at - std::exchange(before, one.at).value_or(one.at));
-                watched = std::max(watched, seen.until - one.at);
+    m_previousResults.push_back(m_player->result());
+    std::optional<drill::DrillNotification> first;
+    Duration longestGap{}, observedFor{};
+    for (const drill::RunResult& result : m_previousResults) {
+        std::optional<Duration> previous;
+        for (const drill::DrillNotification& notification : result.notifications)
+            if (notifiesAbout(notification, m_plan.heartbeatAlert)) {
+                first = first.value_or(notification);
+                longestGap = std::max(
+                    longestGap, notification.at - std::exchange(previous, notification.at).value_or(notification.at));
+                observedFor = std::max(observedFor, result.failureEnd - notification.at);
             }
     }
     if (!first)
-        return explained({.promise = drill::Promise::Noticed,
-            .run = {.failures = {}, .until = m_judges->usual().end, .end = m_judges->usual().end},
-            .headline = filled(Words::tr("No notification for %1 comes within %2."),
-                {m_plan.heartbeatAlert, formatHumanDuration(m_judges->usual().end)}),
+        return explainFinding({.promise = drill::DrillPromise::Noticed,
+            .run = {.failures = {}, .failureEnd = m_judges->baseline().end, .end = m_judges->baseline().end},
+            .headline = formatText(I18n::tr("No notification for %1 comes within %2."),
+                {m_plan.heartbeatAlert, formatHumanDuration(m_judges->baseline().end)}),
             .alerts = {m_plan.heartbeatAlert}});
-    const auto text = [](Duration span) { return formatHumanDuration(std::chrono::round<seconds>(span)); };
+    const auto text = [](Duration duration) {
+        return formatHumanDuration(std::chrono::round<std::chrono::seconds>(duration));
+    };
     return {.verdict = Verdict::Held,
-        .waited = first->at,
-        .detail = longest > Duration{}
-            ? filled(
-                  Words::tr("It goes to the receiver %1, with pauses of up to %2."), {first->receiver, text(longest)})
-            : filled(Words::tr("It goes to the receiver %1. The next one does not come within %2."),
-                  {first->receiver, text(watched)})};
+        .elapsed = first->at,
+        .detail = longestGap > Duration{}
+            ? formatText(
+                  I18n::tr("It goes to the receiver %1, with pauses of up to %2."), {first->receiver, text(longestGap)})
+            : formatText(I18n::tr("It goes to the receiver %1. The next one does not come within %2."),
+                  {first->receiver, text(observedFor)})};
 }
 
-Outcome Trial::tryOne(Promise promise)
+PromiseOutcome Trial::testPromise(ExportPromise promise)
 {
     /// The test of one promise. The table is indexed by the promise.
-    struct Row {
+    struct PromiseTest {
         std::size_t prometheus, alertmanagers; ///< The minimum numbers of servers that the test needs.
-        Outcome (Trial::*run)();
+        PromiseOutcome (Trial::*run)();
     };
-    static constexpr auto rows = std::to_array<Row>({{0, 0, nullptr}, {0, 1, &Trial::formCluster},
-        {1, 0, &Trial::scrape}, {0, 1, &Trial::notify}, {2, 1, &Trial::stopPrometheus}, {2, 1, &Trial::startPrometheus},
-        {0, 2, &Trial::stopAlertmanager}, {1, 1, &Trial::beat}});
-    const Row& row = rows.at(static_cast<std::size_t>(promise));
-    if (m_prometheus.size() < row.prometheus || m_alertmanagers.size() < row.alertmanagers)
-        return notTried(Words::tr("These files do not contain all the servers that it needs."));
-    if (promise > Promise::TestAlert) {
-        Outcome first = notify();
-        if (!m_judges || (promise == Promise::AlertmanagerStops && m_judges->due().empty()))
-            return first;
+    static constexpr auto tests = std::to_array<PromiseTest>({{0, 0, nullptr}, {0, 1, &Trial::testClusterFormation},
+        {1, 0, &Trial::testScraping}, {0, 1, &Trial::testNotification}, {2, 1, &Trial::testPrometheusStop},
+        {2, 1, &Trial::testPrometheusRestart}, {0, 2, &Trial::testAlertmanagerStop}, {1, 1, &Trial::testHeartbeat}});
+    const PromiseTest& test = tests.at(static_cast<std::size_t>(promise));
+    if (m_prometheus.size() < test.prometheus || m_alertmanagers.size() < test.alertmanagers)
+        return notTriedOutcome(I18n::tr("These files do not contain all the servers that it needs."));
+    if (promise > ExportPromise::TestAlert) {
+        PromiseOutcome baseline = testNotification();
+        if (!m_judges || (promise == ExportPromise::AlertmanagerStops && m_judges->expectedNotifications().empty()))
+            return baseline;
     }
-    return row.run == nullptr ? Outcome{.verdict = Verdict::Held} : (this->*row.run)();
+    return test.run == nullptr ? PromiseOutcome{.verdict = Verdict::Held} : (this->*test.run)();
 }
 
-std::optional<std::vector<Outcome>> Trial::tryNext()
+std::optional<std::vector<PromiseOutcome>> Trial::testNextPromise()
 {
     const auto next = [this] { return *std::next(m_plan.promises.begin(), std::ssize(m_outcomes)); };
     if (m_outcomes.size() == m_plan.promises.size())
         return m_outcomes;
-    m_now = next();
-    Outcome outcome = m_isEnded   ? Outcome{}
-        : m_started               ? tryOne(m_now)
-        : m_now == Promise::Start ? failed(m_started.error().message)
-                                  : notTried(Words::tr("A server does not start."));
-    if (m_isEnded)
-        outcome = notTried(Words::tr("The trial was ended."));
-    outcome.promise = m_now;
-    outcome.waited = rounded(outcome.waited);
+    m_currentPromise = next();
+    PromiseOutcome outcome = m_isCancelled                ? PromiseOutcome{}
+        : m_startStatus                                   ? testPromise(m_currentPromise)
+        : m_currentPromise == ExportPromise::ServersStart ? failedOutcome(m_startStatus.error().message)
+                                                          : notTriedOutcome(I18n::tr("A server does not start."));
+    if (m_isCancelled)
+        outcome = notTriedOutcome(I18n::tr("The trial was ended."));
+    outcome.promise = m_currentPromise;
+    outcome.elapsed = roundUpToTimeStep(outcome.elapsed);
     m_outcomes.push_back(std::move(outcome));
     // Report the next promise before the pause between two steps.
     if (m_progress && m_outcomes.size() < m_plan.promises.size())
-        m_isEnded = m_isEnded || !m_progress(next(), m_outcomes.size(), m_plan.promises.size());
+        m_isCancelled = m_isCancelled || !m_progress(next(), m_outcomes.size(), m_plan.promises.size());
     return std::nullopt;
 }
 
-} // namespace trial_detail
+} // namespace
 
-std::vector<Outcome> notTriedAtAll(const TrialPlan& plan, const std::string& why)
+std::vector<PromiseOutcome> skippedTrialOutcomes(const TrialPlan& plan, const std::string& reason)
 {
-    std::vector<Outcome> out;
+    std::vector<PromiseOutcome> out;
     out.reserve(plan.promises.size());
-    for (const Promise promise : plan.promises)
-        out.push_back({.promise = promise, .detail = out.empty() ? why : std::string()});
+    for (const ExportPromise promise : plan.promises)
+        out.push_back({.promise = promise, .detail = out.empty() ? reason : std::string()});
     return out;
 }
 
 TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress)
 {
-    auto cluster = nodesOf(deployment);
+    auto cluster = makeClusterNodes(deployment);
     if (!cluster) {
-        const auto why = filled(Words::tr("The servers of HA Lab refuse a file: %1"), {cluster.error().toString()});
-        return [plan, why] { return notTriedAtAll(plan, why); };
+        const auto reason =
+            formatText(I18n::tr("The servers of HA Lab refuse a file: %1"), {cluster.error().toString()});
+        return [plan, reason] { return skippedTrialOutcomes(plan, reason); };
     }
-    const auto trial = std::make_shared<trial_detail::Trial>(deployment, std::move(*cluster), plan, progress);
-    return [trial] { return trial->tryNext(); };
+    const auto trial = std::make_shared<Trial>(deployment, std::move(*cluster), plan, progress);
+    return [trial] { return trial->testNextPromise(); };
 }
 
 } // namespace halab::deploy

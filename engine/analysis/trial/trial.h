@@ -16,14 +16,14 @@ namespace halab::deploy {
 
 /// Progress callback, called repeatedly with the promise being tested and the number completed. Return false to cancel
 /// the trial.
-using TrialProgress = std::function<bool(Promise now, std::size_t done, std::size_t all)>;
+using TrialProgress = std::function<bool(ExportPromise current, std::size_t done, std::size_t total)>;
 
 /// Runs a trial step by step, on any thread. Each call tests one promise, which can take a second, and returns
 /// std::nullopt. The final call returns the outcomes in the order of the plan.
-using TrialSteps = std::function<std::optional<std::vector<Outcome>>()>;
+using TrialSteps = std::function<std::optional<std::vector<PromiseOutcome>>()>;
 TrialSteps beginTrial(const Deployment& deployment, const TrialPlan& plan, const TrialProgress& progress);
 
 /// Returns the outcomes of a trial that cannot start. The first one carries `reason`.
-std::vector<Outcome> notTriedAtAll(const TrialPlan& plan, const std::string& why);
+std::vector<PromiseOutcome> skippedTrialOutcomes(const TrialPlan& plan, const std::string& reason);
 
 } // namespace halab::deploy

@@ -8,9 +8,9 @@
 namespace halab::deploy {
 
 /// Runs the trial and returns the export with the outcomes added to its README and proofs.
-Export tried(Export what, const TrialProgress& progress = {});
+ExportResult runExportTrial(ExportResult exported, const TrialProgress& progress = {});
 /// Returns a function that does runExportTrial() step by step, for callers that must repaint in between. Its last call
 /// returns the export.
-std::function<std::optional<Export>()> triedInSteps(Export what, TrialProgress progress);
+std::function<std::optional<ExportResult>()> beginExportTrial(ExportResult exported, TrialProgress progress);
 
 } // namespace halab::deploy

@@ -7,10 +7,10 @@
 
 namespace halab::edit {
 
-std::string textOf(const Lines& lines)
+std::string textOf(const AnnotatedLines& lines)
 {
     std::string out;
-    for (const Line& line : lines)
+    for (const AnnotatedLine& line : lines)
         out.append(line.text).append("\n");
     return out;
 }
@@ -26,11 +26,11 @@ std::vector<std::string> splitLines(std::string_view text)
     return out;
 }
 
-Lines linesOf(std::string_view text, Line::Origin origin, const Reason& reason)
+AnnotatedLines linesOf(std::string_view text, AnnotatedLine::Origin origin, const EditReason& reason)
 {
-    Lines out;
+    AnnotatedLines out;
     for (std::string& line : splitLines(text))
-        out.push_back({.text = std::move(line), .origin = origin, .reason = reason, .before = {}});
+        out.push_back({.text = std::move(line), .origin = origin, .reason = reason, .originalText = {}});
     return out;
 }
 
@@ -52,11 +52,11 @@ bool isComment(std::string_view line)
 
 bool isListItem(std::string_view text) { return text == "-" || text.starts_with("- "); }
 
-Lines indented(Lines lines, std::size_t blanks)
+AnnotatedLines indented(AnnotatedLines lines, std::size_t spaces)
 {
-    for (Line& line : lines)
+    for (AnnotatedLine& line : lines)
         if (!line.text.empty())
-            line.text.insert(0, blanks, ' ');
+            line.text.insert(0, spaces, ' ');
     return lines;
 }
 

@@ -10,28 +10,29 @@
 namespace halab::edit {
 
 /// Why a line was added or changed.
-struct Reason {
-    std::string_view says; ///< For example: "Without it, an alert may fire half a minute late."
+struct EditReason {
+    std::string_view text; ///< For example: "Without it, an alert may fire half a minute late."
     /// True if it was measured with the real programs; false if it comes from documentation or source code.
     bool isMeasured = false;
 };
 
-struct Line {
-    enum class Origin { Kept, Added, Changed };
+struct AnnotatedLine {
+    enum class Origin { Unchanged, Added, Changed };
 
     std::string text;
-    Origin origin = Origin::Kept;
-    Reason reason = {};
-    std::string before = {}; ///< The original text of a changed line.
+    Origin origin = Origin::Unchanged;
+    EditReason reason = {};
+    std::string originalText = {}; ///< The original text of a changed line.
 };
 
-using Lines = std::vector<Line>;
+using AnnotatedLines = std::vector<AnnotatedLine>;
 
 /// Joins the lines into one text, with a newline after each.
-std::string textOf(const Lines& lines);
+std::string textOf(const AnnotatedLines& lines);
 /// Splits `text` at newlines. A final newline does not produce an empty line.
 std::vector<std::string> splitLines(std::string_view text);
-Lines linesOf(std::string_view text, Line::Origin origin = Line::Origin::Kept, const Reason& reason = {});
+AnnotatedLines linesOf(std::string_view text, AnnotatedLine::Origin origin = AnnotatedLine::Origin::Unchanged,
+    const EditReason& reason = {});
 /// Returns the number of leading spaces.
 std::size_t indentOf(std::string_view line);
 /// Converts a 1-based column, counted in characters, to a byte offset. The result is at most the size of `line`.
@@ -40,6 +41,6 @@ bool isComment(std::string_view line);
 /// Returns true if `text` starts with the dash of a YAML list item.
 bool isListItem(std::string_view text);
 /// Returns `lines` with each non-empty line indented by `spaces`.
-Lines indented(Lines lines, std::size_t blanks);
+AnnotatedLines indented(AnnotatedLines lines, std::size_t spaces);
 
 } // namespace halab::edit

@@ -15,19 +15,19 @@ namespace {
 /// Sorts the edits from last to first, so that applying one does not move the others, and removes duplicates.
 void sortLastFirst(std::vector<TextEdit>& edits)
 {
-    const auto key = [](const TextEdit& one) { return std::tie(one.place, one.before, one.after); };
+    const auto key = [](const TextEdit& edit) { return std::tie(edit.location, edit.before, edit.after); };
     std::ranges::sort(edits, std::greater{}, key);
-    const auto twice = std::ranges::unique(edits, {}, key);
-    edits.erase(twice.begin(), twice.end());
+    const auto duplicates = std::ranges::unique(edits, {}, key);
+    edits.erase(duplicates.begin(), duplicates.end());
 }
 
-std::size_t offsetOf(const std::string& text, const SourceLocation& place)
+std::size_t offsetOf(const std::string& text, const SourceLocation& location)
 {
     std::size_t at = 0;
-    for (int line = 1; line < place.line && at < text.size(); ++line)
+    for (int line = 1; line < location.line && at < text.size(); ++line)
         at = std::min(text.find('\n', at), text.size()) + 1;
     at = std::min(at, text.size());
-    return at + byteOffsetOfColumn(std::string_view(text).substr(at), place.column);
+    return at + byteOffsetOfColumn(std::string_view(text).substr(at), location.column);
 }
 
 /// Returns true if `text` consists only of spaces and list dashes.
@@ -46,11 +46,11 @@ std::string_view scalarToken(std::string_view text)
 Result<FileTexts> withEdits(FileTexts texts, std::vector<TextEdit> edits)
 {
     sortLastFirst(edits);
-    for (const auto& [place, before, after] : edits) {
-        const auto file = texts.find(place.file);
-        const auto at = file == texts.end() ? 0 : offsetOf(file->second, place);
-        if (file == texts.end() || place.line <= 0 || file->second.compare(at, before.size(), before) != 0)
-            return fail(ErrorKind::InvalidInput, filled(Words::tr("The repair does not fit %1."), {place.file}));
+    for (const auto& [location, before, after] : edits) {
+        const auto file = texts.find(location.file);
+        const auto at = file == texts.end() ? 0 : offsetOf(file->second, location);
+        if (file == texts.end() || location.line <= 0 || file->second.compare(at, before.size(), before) != 0)
+            return fail(ErrorKind::InvalidInput, formatText(I18n::tr("The repair does not fit %1."), {location.file}));
         file->second.replace(at, before.size(), after);
     }
     return texts;
@@ -61,40 +61,40 @@ std::vector<ChangedLines> changedLines(const FileTexts& texts, std::vector<TextE
     sortLastFirst(edits);
     std::ranges::reverse(edits);
     std::vector<ChangedLines> out;
-    for (const auto& [place, before, after] : edits) {
-        const std::string& text = texts.at(place.file);
-        const auto at = offsetOf(text, place), behind = at + before.size();
-        const auto first = offsetOf(text, {.file = {}, .line = place.line});
+    for (const auto& [location, before, after] : edits) {
+        const std::string& text = texts.at(location.file);
+        const auto at = offsetOf(text, location), editEnd = at + before.size();
+        const auto first = offsetOf(text, {.file = {}, .line = location.line});
         const std::string head = text.substr(first, at - first);
-        const std::string tail = text.substr(behind, text.find('\n', behind) - behind);
-        ChangedLines one{.place = {.file = place.file, .line = place.line},
+        const std::string tail = text.substr(editEnd, text.find('\n', editEnd) - editEnd);
+        ChangedLines change{.location = {.file = location.file, .line = location.line},
             .before = splitLines(head + before + tail + "\n"),
             .after = splitLines(head + after + tail + "\n")};
-        const auto has = [&] { return !one.before.empty() && !one.after.empty(); };
-        for (; has() && one.before.back() == one.after.back(); one.after.pop_back())
-            one.before.pop_back();
-        for (; has() && one.before.front() == one.after.front(); ++one.place.line) {
-            one.before.erase(one.before.begin());
-            one.after.erase(one.after.begin());
+        const auto hasBothSides = [&] { return !change.before.empty() && !change.after.empty(); };
+        for (; hasBothSides() && change.before.back() == change.after.back(); change.after.pop_back())
+            change.before.pop_back();
+        for (; hasBothSides() && change.before.front() == change.after.front(); ++change.location.line) {
+            change.before.erase(change.before.begin());
+            change.after.erase(change.after.begin());
         }
-        out.push_back(std::move(one));
+        out.push_back(std::move(change));
     }
     return out;
 }
 
 TextEdit newValue(const yaml::Node& scalar, const std::string& file, const std::string& value)
 {
-    return {.place = {.file = file, .line = scalar.line, .column = scalar.column + (scalar.quoted ? 1 : 0)},
+    return {.location = {.file = file, .line = scalar.line, .column = scalar.column + (scalar.quoted ? 1 : 0)},
         .before = scalar.scalar,
         .after = value};
 }
 
 std::vector<std::string> SourceFiles::linesOfItem(const SourceLocation& item) const
 {
-    const std::size_t indent = dashOf(item).size();
+    const std::size_t indent = listItemPrefix(item).size();
     std::vector<std::string> out;
-    for (SourceLocation place = item; indent > 0; ++place.line) {
-        const auto line = lineAt(place);
+    for (SourceLocation location = item; indent > 0; ++location.line) {
+        const auto line = lineAt(location);
         if (!out.empty() && (line.size() <= indent || indentOf(line) < indent))
             break;
         out.emplace_back(line.substr(indent));
@@ -112,46 +112,46 @@ std::optional<TextEdit> SourceFiles::removeItem(const SourceLocation& item) cons
 
 std::optional<TextEdit> SourceFiles::insertItem(const SourceLocation& item, const std::vector<std::string>& lines) const
 {
-    const std::string dash = dashOf(item);
+    const std::string dash = listItemPrefix(item);
     if (dash.empty() || lines.empty())
         return std::nullopt;
-    return TextEdit{.place = {.file = item.file, .line = item.line, .column = 1},
+    return TextEdit{.location = {.file = item.file, .line = item.line, .column = 1},
         .before = {},
         .after = dash + joined(lines, "\n" + std::string(dash.size(), ' ')) + "\n"};
 }
 
-std::string_view SourceFiles::lineAt(const SourceLocation& place) const
+std::string_view SourceFiles::lineAt(const SourceLocation& location) const
 {
-    const auto file = m_texts.find(place.file);
-    if (file == m_texts.end() || place.line <= 0)
+    const auto file = m_texts.find(location.file);
+    if (file == m_texts.end() || location.line <= 0)
         return {};
     const auto [lines, isNew] = m_lines.try_emplace(file->first);
     for (std::string_view rest = file->second; isNew && !rest.empty();) {
         lines->second.push_back(rest.substr(0, rest.find('\n')));
         rest.remove_prefix(std::min(lines->second.back().size() + 1, rest.size()));
     }
-    const auto index = static_cast<std::size_t>(place.line - 1);
+    const auto index = static_cast<std::size_t>(location.line - 1);
     return index < lines->second.size() ? lines->second[index] : std::string_view();
 }
 
-std::string_view SourceFiles::textBefore(const SourceLocation& place) const
+std::string_view SourceFiles::textBefore(const SourceLocation& location) const
 {
-    const auto line = lineAt(place);
-    return line.substr(0, byteOffsetOfColumn(line, place.column));
+    const auto line = lineAt(location);
+    return line.substr(0, byteOffsetOfColumn(line, location.column));
 }
 
 /// Returns the indentation and dash before a list item, or an empty string if any other text precedes it.
-std::string SourceFiles::dashOf(const SourceLocation& item) const
+std::string SourceFiles::listItemPrefix(const SourceLocation& item) const
 {
     const auto before = textBefore(item);
     return trimmed(before) == "-" ? std::string(before) : std::string();
 }
 
 std::optional<TextEdit> SourceFiles::addElement(
-    const SourceLocation& place, const std::string& last, const std::string& element) const
+    const SourceLocation& location, const std::string& last, const std::string& element) const
 {
-    const auto line = lineAt(place);
-    const auto start = textBefore(place);
+    const auto line = lineAt(location);
+    const auto start = textBefore(location);
     const std::string token(scalarToken(line.substr(start.size())));
     const bool isQuoted = token.starts_with('"') || token.starts_with('\'');
     if (token.substr(isQuoted ? 1 : 0, last.size()) != last)
@@ -159,12 +159,12 @@ std::optional<TextEdit> SourceFiles::addElement(
     const std::string added = isQuoted ? token.front() + element + token.front() : element;
     const auto dash = start.rfind('-');
     if (isBlockStart(start) && dash != std::string_view::npos)
-        return TextEdit{.place = place,
+        return TextEdit{.location = location,
             .before = token,
             .after = token + "\n" + std::string(dash, ' ') + std::string(start.substr(dash)) + added};
     if (start.find('[') == std::string_view::npos)
         return std::nullopt;
-    return TextEdit{.place = place, .before = token, .after = token + ", " + added};
+    return TextEdit{.location = location, .before = token, .after = token + ", " + added};
 }
 
 std::optional<TextEdit> SourceFiles::addMember(const SourceLocation& map, const std::string& member) const
@@ -173,30 +173,30 @@ std::optional<TextEdit> SourceFiles::addMember(const SourceLocation& map, const 
     const auto start = textBefore(map);
     if (start.size() == line.size())
         return std::nullopt;
-    SourceLocation place = map;
+    SourceLocation location = map;
     if (line[start.size()] == '{') {
-        ++place.column;
-        return TextEdit{.place = place, .before = {}, .after = member + ", "};
+        ++location.column;
+        return TextEdit{.location = location, .before = {}, .after = member + ", "};
     }
     if (!isBlockStart(start))
         return std::nullopt;
-    return TextEdit{.place = place, .before = {}, .after = member + "\n" + std::string(start.size(), ' ')};
+    return TextEdit{.location = location, .before = {}, .after = member + "\n" + std::string(start.size(), ' ')};
 }
 
 std::optional<TextEdit> SourceFiles::replace(
-    const SourceLocation& place, const std::string& before, const std::string& after) const
+    const SourceLocation& location, const std::string& before, const std::string& after) const
 {
-    const auto line = lineAt(place);
-    const auto start = textBefore(place);
+    const auto line = lineAt(location);
+    const auto start = textBefore(location);
     if (before.empty())
         return std::nullopt;
     const auto at = line.find(before, start.size());
     if (at == std::string_view::npos || line.find(before, at + 1) != std::string_view::npos)
         return std::nullopt;
-    SourceLocation exact = place;
+    SourceLocation exact = location;
     const auto beginsCharacter = [](unsigned char byte) { return (byte & 0xC0U) != 0x80U; };
     exact.column = static_cast<int>(std::ranges::count_if(line.substr(0, at), beginsCharacter)) + 1;
-    return TextEdit{.place = exact, .before = before, .after = after};
+    return TextEdit{.location = exact, .before = before, .after = after};
 }
 
 } // namespace halab::edit

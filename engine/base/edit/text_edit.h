@@ -22,13 +22,13 @@ using FileTexts = std::map<std::string, std::string>; ///< File contents by path
 
 /// Replaces the text `before` at `location` with `after`. If `before` is empty, the edit is an insertion.
 struct TextEdit {
-    SourceLocation place;
+    SourceLocation location;
     std::string before, after;
 };
 
 /// The whole lines that a TextEdit removes and adds, for display.
 struct ChangedLines {
-    SourceLocation place; ///< The first affected line of the unedited file.
+    SourceLocation location; ///< The first affected line of the unedited file.
     std::vector<std::string> before, after;
 };
 
@@ -51,25 +51,25 @@ public:
     }
 
     /// Returns the line of `location`, or an empty string if it does not exist.
-    std::string_view lineAt(const SourceLocation& place) const;
+    std::string_view lineAt(const SourceLocation& location) const;
     /// Returns the unindented lines of the block list item whose content begins at `item`.
     std::vector<std::string> linesOfItem(const SourceLocation& item) const;
 
     /// Adds `element` to a list, after the scalar at `location`, which must begin with `last`.
     std::optional<TextEdit> addElement(
-        const SourceLocation& place, const std::string& last, const std::string& element) const;
+        const SourceLocation& location, const std::string& last, const std::string& element) const;
     /// Adds `member` at the start of the mapping that begins at `map`.
     std::optional<TextEdit> addMember(const SourceLocation& map, const std::string& member) const;
     /// Replaces `before`, which must occur exactly once between `location` and the end of its line.
     std::optional<TextEdit> replace(
-        const SourceLocation& place, const std::string& before, const std::string& after) const;
+        const SourceLocation& location, const std::string& before, const std::string& after) const;
     /// Inserts a new block list item before the one whose content begins at `item`.
     std::optional<TextEdit> insertItem(const SourceLocation& item, const std::vector<std::string>& lines) const;
     std::optional<TextEdit> removeItem(const SourceLocation& item) const;
 
 private:
-    std::string_view textBefore(const SourceLocation& place) const;
-    std::string dashOf(const SourceLocation& item) const;
+    std::string_view textBefore(const SourceLocation& location) const;
+    std::string listItemPrefix(const SourceLocation& item) const;
 
     const FileTexts& m_texts;
     mutable std::map<std::string_view, std::vector<std::string_view>> m_lines; ///< A cache, by path.

@@ -9,7 +9,7 @@
 
 namespace halab::lab {
 
-namespace design_detail {
+namespace {
 
 using Nodes = std::vector<NodeSpec>;
 
@@ -18,23 +18,23 @@ bool isZone(const Site& site, const std::string& name)
     return std::ranges::find(site.zones, name) != site.zones.end();
 }
 
-bool isEmpty(const Nodes& nodes, const std::string& machine)
+bool isMachineEmpty(const Nodes& nodes, const std::string& machine)
 {
     return std::ranges::find(nodes, machine, &NodeSpec::machine) == nodes.end();
 }
 
-bool isTaken(const Site& site, const Nodes& nodes, const std::string& name)
+bool isNameTaken(const Site& site, const Nodes& nodes, const std::string& name)
 {
     return isZone(site, name) || site.machine(name) != nullptr ||
         std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
 }
 
-tl::unexpected<Error> missing(const std::string& what, const std::string& name)
+tl::unexpected<Error> notFoundError(const std::string& what, const std::string& name)
 {
     return fail(ErrorKind::NotFound, "there is no " + what + " “" + name + "” in this cluster");
 }
 
-tl::unexpected<Error> tooMany(std::size_t count, const std::string& what)
+tl::unexpected<Error> limitError(std::size_t count, const std::string& what)
 {
     return fail(
         ErrorKind::Limit, "the cluster already has " + std::to_string(count) + " " + what + ", which is the limit");
@@ -43,14 +43,15 @@ tl::unexpected<Error> tooMany(std::size_t count, const std::string& what)
 Result<std::string> addMachine(Site& site, const Nodes& nodes, std::string zone)
 {
     if (!zone.empty() && !isZone(site, zone))
-        return missing("zone", zone);
+        return notFoundError("zone", zone);
     if (site.machines.size() >= designedMachinesMax)
-        return tooMany(site.machines.size(), "machines");
+        return limitError(site.machines.size(), "machines");
     if (zone.empty() && !site.zones.empty())
-        zone = *std::ranges::min_element(site.zones, {},
-            [&](const std::string& one) { return std::ranges::count(site.machines, one, &MachineSpec::zone); });
+        zone = *std::ranges::min_element(site.zones, {}, [&](const std::string& candidate) {
+            return std::ranges::count(site.machines, candidate, &MachineSpec::zone);
+        });
     std::string name;
-    for (int number = 1; name.empty() || isTaken(site, nodes, name); ++number)
+    for (int number = 1; name.empty() || isNameTaken(site, nodes, name); ++number)
         name = "machine-" + std::to_string(number);
     site.machines.push_back({.name = name, .zone = zone});
     return name;
@@ -59,17 +60,17 @@ Result<std::string> addMachine(Site& site, const Nodes& nodes, std::string zone)
 Result<std::string> addZone(Site& site, const Nodes& nodes)
 {
     if (site.zones.size() >= designedZonesMax)
-        return tooMany(site.zones.size(), "zones");
+        return limitError(site.zones.size(), "zones");
     constexpr int letters = 26;
     std::string name;
-    for (int n = 0; name.empty() || isTaken(site, nodes, name); ++n)
+    for (int n = 0; name.empty() || isNameTaken(site, nodes, name); ++n)
         name = "zone-" + (n < letters ? std::string(1, char('a' + n)) : std::to_string(n + 1));
     site.zones.push_back(name);
     return name;
 }
 
 /// Returns the (from, to) pairs of nodes that configuration files and --cluster.peer flags connect.
-std::set<std::pair<std::string, std::string>> linksOf(const Nodes& nodes)
+std::set<std::pair<std::string, std::string>> configuredLinks(const Nodes& nodes)
 {
     constexpr std::string_view peer = "--cluster.peer=";
     Exercise exercise;
@@ -78,35 +79,36 @@ std::set<std::pair<std::string, std::string>> linksOf(const Nodes& nodes)
     for (const LinkView& link : wiringOf(exercise))
         if (link.layer != LinkLayer::Gossip)
             out.emplace(link.from, link.to);
-    const NodeNames names(nodes);
+    const NodeNameResolver names(nodes);
     for (const NodeSpec& node : nodes)
         for (const std::string& argument : node.arguments)
             if (argument.starts_with(peer))
-                for (const std::string& other : names.at(node, argument.substr(peer.size())))
+                for (const std::string& other : names.resolve(node, argument.substr(peer.size())))
                     out.emplace(node.name, other);
     return out;
 }
 
-Result<std::string> machineIn(Site& site, const Nodes& nodes, const std::string& zone)
+Result<std::string> findOrAddEmptyMachine(Site& site, const Nodes& nodes, const std::string& zone)
 {
-    const auto free = std::ranges::find_if(
-        site.machines, [&](const MachineSpec& one) { return one.zone == zone && isEmpty(nodes, one.name); });
+    const auto free = std::ranges::find_if(site.machines,
+        [&](const MachineSpec& candidate) { return candidate.zone == zone && isMachineEmpty(nodes, candidate.name); });
     return free == site.machines.end() ? addMachine(site, nodes, zone) : Result<std::string>(free->name);
 }
 
 Result<std::string> moveNode(Site& site, Nodes& nodes, NodeSpec& node, const std::string& to)
 {
     if (!to.empty() && site.machine(to) == nullptr && !isZone(site, to))
-        return missing("machine or zone", to);
-    const MachineSpec* own = site.machine(node.machine);
-    if (to == node.machine || (own != nullptr && !to.empty() && own->zone == to))
+        return notFoundError("machine or zone", to);
+    const MachineSpec* currentMachine = site.machine(node.machine);
+    if (to == node.machine || (currentMachine != nullptr && !to.empty() && currentMachine->zone == to))
         return fail(ErrorKind::InvalidInput, node.name + " is there already");
-    auto machine = to.empty() || site.machine(to) != nullptr ? Result<std::string>(to) : machineIn(site, nodes, to);
+    auto machine =
+        to.empty() || site.machine(to) != nullptr ? Result<std::string>(to) : findOrAddEmptyMachine(site, nodes, to);
     HALAB_TRY(machine);
-    const auto before = linksOf(nodes);
+    const auto before = configuredLinks(nodes);
     node.machine = *machine;
     node.mayShareMachine = false; // its placement is now explicit
-    const auto after = linksOf(nodes);
+    const auto after = configuredLinks(nodes);
     for (const auto& link : before)
         if (!after.contains(link))
             return fail(ErrorKind::InvalidInput,
@@ -115,64 +117,63 @@ Result<std::string> moveNode(Site& site, Nodes& nodes, NodeSpec& node, const std
     return machine;
 }
 
-Result<std::string> moveAny(Site& site, Nodes& nodes, const Redesign& change)
+Result<std::string> moveNodeOrMachine(Site& site, Nodes& nodes, const SiteEdit& change)
 {
     if (const auto node = std::ranges::find(nodes, change.name, &NodeSpec::name); node != nodes.end())
         return moveNode(site, nodes, *node, change.to);
     const auto machine = std::ranges::find(site.machines, change.name, &MachineSpec::name);
     if (machine == site.machines.end())
-        return missing("node or machine", change.name);
+        return notFoundError("node or machine", change.name);
     if (!change.to.empty() && !isZone(site, change.to))
-        return missing("zone", change.to);
+        return notFoundError("zone", change.to);
     machine->zone = change.to;
     return change.to;
 }
 
-Result<std::string> removePlace(Site& site, const Nodes& nodes, const std::string& name)
+Result<std::string> removeMachineOrZone(Site& site, const Nodes& nodes, const std::string& name)
 {
     if (site.machine(name) != nullptr) {
-        if (!isEmpty(nodes, name))
+        if (!isMachineEmpty(nodes, name))
             return fail(ErrorKind::InvalidInput, "nodes run on " + name + ". Move or remove them first");
-        std::erase_if(site.machines, [&](const MachineSpec& one) { return one.name == name; });
+        std::erase_if(site.machines, [&](const MachineSpec& candidate) { return candidate.name == name; });
         return name;
     }
     if (std::erase(site.zones, name) == 0)
-        return missing("machine or zone", name);
-    for (MachineSpec& one : site.machines)
-        if (one.zone == name)
-            one.zone.clear();
+        return notFoundError("machine or zone", name);
+    for (MachineSpec& candidate : site.machines)
+        if (candidate.zone == name)
+            candidate.zone.clear();
     return name;
 }
 
-} // namespace design_detail
+} // namespace
 
-Result<std::string> redesign(Site& site, std::vector<NodeSpec>& nodes, const Redesign& change)
+Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const SiteEdit& change)
 {
-    namespace detail = design_detail;
-    if (change.verb == Redesign::move)
-        return detail::moveAny(site, nodes, change);
-    if (change.verb == Redesign::addMachine)
-        return detail::addMachine(site, nodes, change.to);
-    if (change.verb == Redesign::addZone)
-        return detail::addZone(site, nodes);
-    if (change.verb == Redesign::remove)
-        return detail::removePlace(site, nodes, change.name);
+    if (change.verb == SiteEdit::move)
+        return moveNodeOrMachine(site, nodes, change);
+    if (change.verb == SiteEdit::addMachine)
+        return addMachine(site, nodes, change.to);
+    if (change.verb == SiteEdit::addZone)
+        return addZone(site, nodes);
+    if (change.verb == SiteEdit::remove)
+        return removeMachineOrZone(site, nodes, change.name);
     return fail(ErrorKind::InvalidInput, "“" + change.verb + "” is no change of a design");
 }
 
 std::string safestMachine(const Site& site, const std::vector<NodeSpec>& nodes, NodeKind kind)
 {
-    const auto crowd = [&](const MachineSpec& machine) {
-        int siblings = 0, inZone = 0, all = 0;
+    const auto occupancy = [&](const MachineSpec& machine) {
+        int siblings = 0, inZone = 0, total = 0;
         for (const NodeSpec& node : nodes) {
-            const MachineSpec* its = site.machine(node.machine);
-            all += its == &machine ? 1 : 0;
-            siblings += its == &machine && node.kind == kind ? 1 : 0;
-            inZone += its != nullptr && its->zone == machine.zone && node.kind == kind ? 1 : 0;
+            const MachineSpec* nodeMachine = site.machine(node.machine);
+            total += nodeMachine == &machine ? 1 : 0;
+            siblings += nodeMachine == &machine && node.kind == kind ? 1 : 0;
+            inZone += nodeMachine != nullptr && nodeMachine->zone == machine.zone && node.kind == kind ? 1 : 0;
         }
-        return std::tuple(siblings, inZone, all);
+        return std::tuple(siblings, inZone, total);
     };
-    return site.machines.empty() ? std::string() : std::ranges::min_element(site.machines, {}, crowd)->name;
+    return site.machines.empty() ? std::string() : std::ranges::min_element(site.machines, {}, occupancy)->name;
 }
 
 } // namespace halab::lab

@@ -16,7 +16,7 @@ inline constexpr std::size_t designedMachinesMax = 60, designedZonesMax = 9; ///
 /// Applies any change except undo. Returns the machine or zone that was added, removed or moved to. A node that moves
 /// to a zone gets an empty or new machine there. After an error, `site` and `nodes` may be partly modified and must be
 /// discarded.
-Result<std::string> redesign(Site& site, std::vector<NodeSpec>& nodes, const Redesign& change);
+Result<std::string> applySiteEdit(Site& site, std::vector<NodeSpec>& nodes, const SiteEdit& change);
 
 /// Returns the best machine for a new node of this kind: the one with the fewest nodes of that kind, then the fewest in
 /// its zone, then the fewest nodes overall. Returns an empty string if there are no machines.

@@ -13,13 +13,13 @@
 
 namespace halab::lab {
 
-namespace growth_detail {
+namespace {
 
 using namespace edit;
 
 constexpr std::string_view peerFlag = "cluster.peer";
 
-std::vector<const NodeSpec*> ofKind(const std::vector<NodeSpec>& nodes, NodeKind kind)
+std::vector<const NodeSpec*> nodesOfKind(const std::vector<NodeSpec>& nodes, NodeKind kind)
 {
     std::vector<const NodeSpec*> out;
     for (const NodeSpec& node : nodes)
@@ -29,7 +29,7 @@ std::vector<const NodeSpec*> ofKind(const std::vector<NodeSpec>& nodes, NodeKind
 }
 
 /// Splits "alertmanager-2" into "alertmanager-" and 2. A name without a number gets a trailing dash and 0.
-std::pair<std::string, int> withoutNumber(const std::string& name)
+std::pair<std::string, int> splitNumberSuffix(const std::string& name)
 {
     const auto end = name.find_last_not_of("0123456789") + 1;
     if (end == name.size() || end == 0 || name.size() - end > 6)
@@ -38,85 +38,87 @@ std::pair<std::string, int> withoutNumber(const std::string& name)
 }
 
 /// Returns the next unused name or label value in a sequence: "b" after "a", "prometheus-3" after "prometheus-2".
-std::string nextOf(const std::string& last, const std::function<bool(const std::string&)>& isTaken)
+std::string nextFreeName(const std::string& last, const std::function<bool(const std::string&)>& isTaken)
 {
     if (last.size() == 1 && last.front() >= 'a' && last.front() < 'z') {
         for (std::string next{static_cast<char>(last.front() + 1)}; next.front() <= 'z'; ++next.front())
             if (!isTaken(next))
                 return next;
     }
-    const auto [stem, number] = withoutNumber(last);
+    const auto [stem, number] = splitNumberSuffix(last);
     for (int next = number == 0 ? 2 : number + 1;; ++next)
         if (auto name = stem + std::to_string(next); !isTaken(name))
             return name;
 }
 
-std::vector<std::string> valuesOf(const NodeSpec& node, std::string_view flag)
+std::vector<std::string> flagValuesOf(const NodeSpec& node, std::string_view flag)
 {
-    const std::string begin = "--" + std::string(flag) + "=";
+    const std::string prefix = "--" + std::string(flag) + "=";
     std::vector<std::string> out;
     for (const std::string& argument : node.arguments)
-        if (argument.starts_with(begin))
-            out.push_back(argument.substr(begin.size()));
+        if (argument.starts_with(prefix))
+            out.push_back(argument.substr(prefix.size()));
     return out;
 }
 
-void setValues(NodeSpec& node, std::string_view flag, std::vector<std::string> values)
+void setFlagValues(NodeSpec& node, std::string_view flag, std::vector<std::string> values)
 {
     node.arguments = withFlags(std::move(node.arguments), {{std::string(flag), std::move(values)}});
 }
 
 /// Maps each published port of `sibling` to the next host port that no node uses.
-std::map<std::uint16_t, std::uint16_t> freePorts(const std::vector<NodeSpec>& nodes, const NodeSpec& sibling)
+std::map<std::uint16_t, std::uint16_t> allocatePublishedPorts(
+    const std::vector<NodeSpec>& nodes, const NodeSpec& sibling)
 {
     std::set<std::uint16_t> taken;
     for (const NodeSpec& node : nodes)
-        for (const auto& [inside, outside] : node.publish)
-            taken.insert(outside);
+        for (const auto& [nodePort, hostPort] : node.publish)
+            taken.insert(hostPort);
     std::map<std::uint16_t, std::uint16_t> out;
-    for (const auto& [inside, outside] : sibling.publish) {
-        auto port = outside;
+    for (const auto& [nodePort, hostPort] : sibling.publish) {
+        auto port = hostPort;
         while (port != 0 && taken.contains(port))
             ++port;
         if (port != 0)
-            taken.insert(out[inside] = port);
+            taken.insert(out[nodePort] = port);
     }
     return out;
 }
 
-bool isConfiguration(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
+bool isPrometheusConfig(const yaml::Node& root) { return root.find("scrape_configs") || root.find("alerting"); }
 
 /// Returns the labels or variables whose value is unique to the last sibling. If there is only one sibling, returns
 /// those whose value is its name or whose name suggests a replica.
-std::set<std::string> namesOfReplicas(
-    const std::vector<std::map<std::string, std::string>>& all, const std::string& sibling)
+std::set<std::string> findReplicaKeys(
+    const std::vector<std::map<std::string, std::string>>& siblingValues, const std::string& sibling)
 {
     std::set<std::string> out;
-    for (const auto& [name, value] : all.back()) {
-        const auto has = [&, &name = name, &value = value](const auto& one) {
-            const auto found = one.find(name);
-            return found != one.end() && found->second == value;
+    for (const auto& [name, value] : siblingValues.back()) {
+        const auto has = [&, &name = name, &value = value](const auto& other) {
+            const auto found = other.find(name);
+            return found != other.end() && found->second == value;
         };
-        const bool isAlone = all.size() == 1;
+        const bool isAlone = siblingValues.size() == 1;
         const bool isOwn = value == sibling || name.find("replica") != std::string::npos || name == "REPLICA";
-        if (value.find('$') == std::string::npos && (isAlone ? isOwn : std::ranges::count_if(all, has) == 1))
+        if (value.find('$') == std::string::npos && (isAlone ? isOwn : std::ranges::count_if(siblingValues, has) == 1))
             out.insert(name);
     }
     return out;
 }
 
-std::string ownValue(const std::vector<std::map<std::string, std::string>>& all, const std::string& name,
-    const std::string& sibling, const std::string& node)
+std::string nextReplicaValue(const std::vector<std::map<std::string, std::string>>& siblingValues,
+    const std::string& name, const std::string& sibling, const std::string& node)
 {
-    const std::string& last = all.back().at(name);
+    const std::string& last = siblingValues.back().at(name);
     if (last == sibling)
         return node;
-    return nextOf(last, [&](const std::string& value) {
-        return std::ranges::any_of(all, [&](const auto& one) { return one.contains(name) && one.at(name) == value; });
+    return nextFreeName(last, [&](const std::string& value) {
+        return std::ranges::any_of(
+            siblingValues, [&](const auto& other) { return other.contains(name) && other.at(name) == value; });
     });
 }
 
-std::map<std::string, std::string> externalLabels(const std::string& text)
+std::map<std::string, std::string> parseExternalLabels(const std::string& text)
 {
     std::map<std::string, std::string> out;
     const auto root = yaml::load(text, {}, yaml::Dialect::GoV2);
@@ -129,80 +131,82 @@ std::map<std::string, std::string> externalLabels(const std::string& text)
 
 /// Gives the node its own values for replica labels and variables, so that its samples differ from those of its
 /// siblings.
-void takeOwnLabels(const std::vector<const NodeSpec*>& siblings, NodeSpec& node)
+void assignReplicaLabels(const std::vector<const NodeSpec*>& siblings, NodeSpec& node)
 {
     const std::string& last = siblings.back()->name;
     std::vector<std::map<std::string, std::string>> environments;
     environments.reserve(siblings.size());
-    for (const NodeSpec* one : siblings)
-        environments.push_back(one->environment);
-    for (const auto& name : namesOfReplicas(environments, last))
-        node.environment[name] = ownValue(environments, name, last, node.name);
+    for (const NodeSpec* other : siblings)
+        environments.push_back(other->environment);
+    for (const auto& name : findReplicaKeys(environments, last))
+        node.environment[name] = nextReplicaValue(environments, name, last, node.name);
     for (auto& [path, text] : node.files) {
         std::vector<std::map<std::string, std::string>> labels;
-        for (const NodeSpec* one : siblings)
-            if (const auto file = one->files.find(path); file != one->files.end())
-                labels.push_back(externalLabels(file->second));
-        auto file = EditedYaml::open(text, path);
+        for (const NodeSpec* other : siblings)
+            if (const auto file = other->files.find(path); file != other->files.end())
+                labels.push_back(parseExternalLabels(file->second));
+        auto file = YamlEditor::open(text, path);
         if (!file || labels.empty() || labels.back().empty())
             continue;
-        for (const auto& name : namesOfReplicas(labels, last))
-            (void)file->replace({"global", "external_labels", name}, ownValue(labels, name, last, node.name), {});
+        for (const auto& name : findReplicaKeys(labels, last))
+            (void)file->replace(
+                {"global", "external_labels", name}, nextReplicaValue(labels, name, last, node.name), {});
         text = edit::textOf(file->lines());
     }
 }
 
 /// Calls `visit` with each static target list of a prometheus.yml, and with the job or Alertmanager entry that owns it.
-void eachList(const EditedYaml& file, const std::function<void(const YamlPath& owner, const YamlPath& list)>& use)
+void forEachTargetList(
+    const YamlEditor& file, const std::function<void(const YamlPath& owner, const YamlPath& list)>& visit)
 {
     for (const YamlPath& section : {YamlPath{"alerting", "alertmanagers"}, YamlPath{"scrape_configs"}}) {
         const auto* owners = file.at(section);
         for (std::size_t i = 0; owners && i < owners->items.size(); ++i) {
             const YamlPath groups = section / i / "static_configs";
-            const auto* all = file.at(groups);
-            for (std::size_t k = 0; all && k < all->items.size(); ++k)
+            const auto* staticConfigs = file.at(groups);
+            for (std::size_t k = 0; staticConfigs && k < staticConfigs->items.size(); ++k)
                 if (file.at(groups / k / "targets"))
-                    use(section / i, groups / k / "targets");
+                    visit(section / i, groups / k / "targets");
         }
     }
 }
 
 /// A target to add, and the list to add it to.
-struct Place {
+struct TargetInsertion {
     YamlPath list;
     std::string target;
 };
 
 /// Returns one insertion for each job and Alertmanager entry that lists a sibling of `node` but not `node` itself.
-std::vector<Place> placesBesideSiblings(
-    const EditedYaml& file, const NodeSpec& reader, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
+std::vector<TargetInsertion> findTargetInsertions(
+    const YamlEditor& file, const NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
 {
-    const NodeNames names(nodes);
-    std::map<YamlPath, Place> out;
-    std::set<YamlPath> known;
-    eachList(file, [&](const YamlPath& owner, const YamlPath& list) {
+    const NodeNameResolver names(nodes);
+    std::map<YamlPath, TargetInsertion> out;
+    std::set<YamlPath> alreadyListed;
+    forEachTargetList(file, [&](const YamlPath& owner, const YamlPath& list) {
         for (const yaml::Node& target : file.at(list)->items) {
-            if (kernel::Aliases::isLocalhost(target.scalar.substr(0, target.scalar.rfind(':'))))
+            if (kernel::HostAliasTable::isLocalhost(target.scalar.substr(0, target.scalar.rfind(':'))))
                 continue; // each server scrapes itself at localhost
-            for (const std::string& name : names.at(reader, target.scalar)) {
+            for (const std::string& name : names.resolve(server, target.scalar)) {
                 const auto sibling = std::ranges::find(nodes, name, &NodeSpec::name);
                 if (name == node.name)
-                    known.insert(owner);
+                    alreadyListed.insert(owner);
                 else if (sibling != nodes.end() && sibling->kind == node.kind)
                     out[owner] = {.list = list, .target = node.name + ":" + std::to_string(node.webPort)};
             }
         }
     });
-    std::vector<Place> places;
-    for (const auto& [owner, place] : out)
-        if (!known.contains(owner))
-            places.push_back(place);
-    return places;
+    std::vector<TargetInsertion> insertions;
+    for (const auto& [owner, insertion] : out)
+        if (!alreadyListed.contains(owner))
+            insertions.push_back(insertion);
+    return insertions;
 }
 
 /// Adds a node that has no sibling in the file. An Alertmanager is added under `alerting`, and a target joins the first
 /// job. Other kinds are not added.
-Status addFirst(EditedYaml& file, const NodeSpec& node)
+Status addFirstTargetOfKind(YamlEditor& file, const NodeSpec& node)
 {
     const std::string item = "- " + node.name + ":" + std::to_string(node.webPort) + "\n";
     const std::string list = "- static_configs:\n  - targets:\n    " + item;
@@ -219,39 +223,39 @@ Status addFirst(EditedYaml& file, const NodeSpec& node)
     return file.at(jobs) ? file.addItem(jobs, job, {}) : file.addMembers({}, "scrape_configs:\n" + job, {});
 }
 
-Status write(NodeSpec& reader, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
+Status addToTargetLists(NodeSpec& server, const std::vector<NodeSpec>& nodes, const NodeSpec& node)
 {
-    for (auto& [path, text] : reader.files) {
-        auto file = EditedYaml::open(text, path);
-        if (!file || !isConfiguration(file->root()))
+    for (auto& [path, text] : server.files) {
+        auto file = YamlEditor::open(text, path);
+        if (!file || !isPrometheusConfig(file->root()))
             continue;
-        const auto places = placesBesideSiblings(*file, reader, nodes, node);
-        for (const Place& place : places)
-            HALAB_TRY(file->addItem(place.list, "- " + place.target + "\n", {}));
-        bool isNamed = !places.empty();
-        eachList(*file, [&](const YamlPath&, const YamlPath& list) {
+        const auto insertions = findTargetInsertions(*file, server, nodes, node);
+        for (const TargetInsertion& insertion : insertions)
+            HALAB_TRY(file->addItem(insertion.list, "- " + insertion.target + "\n", {}));
+        bool isNamed = !insertions.empty();
+        forEachTargetList(*file, [&](const YamlPath&, const YamlPath& list) {
             for (const yaml::Node& target : file->at(list)->items)
                 isNamed = isNamed || target.scalar.starts_with(node.name + ":");
         });
         if (!isNamed)
-            HALAB_TRY(addFirst(*file, node));
+            HALAB_TRY(addFirstTargetOfKind(*file, node));
         text = edit::textOf(file->lines());
     }
     return {};
 }
 
-Status strike(NodeSpec& reader, const NodeNames& names, const std::string& node)
+Status removeFromTargetLists(NodeSpec& server, const NodeNameResolver& names, const std::string& node)
 {
-    for (auto& [path, text] : reader.files) {
-        auto file = EditedYaml::open(text, path);
-        if (!file || !isConfiguration(file->root()))
+    for (auto& [path, text] : server.files) {
+        auto file = YamlEditor::open(text, path);
+        if (!file || !isPrometheusConfig(file->root()))
             continue;
         const auto next = [&] {
             std::optional<YamlPath> found;
-            eachList(*file, [&](const YamlPath&, const YamlPath& list) {
+            forEachTargetList(*file, [&](const YamlPath&, const YamlPath& list) {
                 const auto& items = file->at(list)->items;
                 for (std::size_t i = 0; !found && i < items.size(); ++i)
-                    if (names.at(reader, items[i].scalar) == std::vector{node})
+                    if (names.resolve(server, items[i].scalar) == std::vector{node})
                         found = list / i;
             });
             return found;
@@ -269,68 +273,70 @@ Status strike(NodeSpec& reader, const NodeNames& names, const std::string& node)
 
 /// Returns the flag with which the node lists Alertmanagers, as peers or as load balancer backends. Empty if it has
 /// none.
-std::string_view flagNaming(const NodeSpec& node)
+std::string_view alertmanagerListFlag(const NodeSpec& node)
 {
     return node.kind == NodeKind::Alertmanager ? peerFlag : kindOf(node.kind).targetFlag;
 }
 
 /// Returns true if --cluster.listen-address is empty. Such a member gets no peers.
-bool isAlone(const NodeSpec& member)
+bool hasGossipDisabled(const NodeSpec& member)
 {
-    const auto listen = valuesOf(member, "cluster.listen-address");
+    const auto listen = flagValuesOf(member, "cluster.listen-address");
     return !listen.empty() && listen.back().empty();
 }
 
 /// Adds a new Alertmanager to the peer lists of the cluster and to the backends of its load balancers.
-void introduce(std::vector<NodeSpec>& nodes, const NodeSpec& added)
+void addToPeerLists(std::vector<NodeSpec>& nodes, const NodeSpec& added)
 {
-    const NodeNames names(nodes);
-    const auto hasNamed = [&](const NodeSpec& one, const std::vector<std::string>& values, const std::string& name) {
+    const NodeNameResolver names(nodes);
+    const auto listsNode = [&](const NodeSpec& other, const std::vector<std::string>& values, const std::string& name) {
         return std::ranges::any_of(
-            values, [&](const std::string& value) { return names.at(one, value) == std::vector{name}; });
+            values, [&](const std::string& value) { return names.resolve(other, value) == std::vector{name}; });
     };
-    const bool areItselves = std::ranges::any_of(nodes, [&](const NodeSpec& one) { // all members share one peer list
-        return one.kind == added.kind && one.name != added.name && hasNamed(one, valuesOf(one, peerFlag), one.name);
+    // all members share one peer list
+    const bool peersListThemselves = std::ranges::any_of(nodes, [&](const NodeSpec& other) {
+        return other.kind == added.kind && other.name != added.name &&
+            listsNode(other, flagValuesOf(other, peerFlag), other.name);
     });
-    for (NodeSpec& one : nodes) {
-        const auto flag = flagNaming(one);
-        auto values = flag.empty() ? std::vector<std::string>{} : valuesOf(one, flag);
-        const bool isMember = one.kind == added.kind;
-        if (flag.empty() || (isMember ? isAlone(one) : values.empty()))
+    for (NodeSpec& other : nodes) {
+        const auto flag = alertmanagerListFlag(other);
+        auto values = flag.empty() ? std::vector<std::string>{} : flagValuesOf(other, flag);
+        const bool isMember = other.kind == added.kind;
+        if (flag.empty() || (isMember ? hasGossipDisabled(other) : values.empty()))
             continue;
-        const std::string port = std::to_string(isMember ? kindOf(added.kind).otherPort : added.webPort);
-        for (const NodeSpec* member : ofKind(nodes, added.kind)) {
-            const bool isWanted =
-                member->name == one.name ? areItselves : one.name == added.name || member->name == added.name;
-            if (isWanted && !isAlone(*member) && !hasNamed(one, values, member->name))
+        const std::string port = std::to_string(isMember ? kindOf(added.kind).secondaryPort : added.webPort);
+        for (const NodeSpec* member : nodesOfKind(nodes, added.kind)) {
+            const bool isWanted = member->name == other.name ? peersListThemselves
+                                                             : other.name == added.name || member->name == added.name;
+            if (isWanted && !hasGossipDisabled(*member) && !listsNode(other, values, member->name))
                 values.push_back(member->name + ":" + port);
         }
-        setValues(one, flag, values);
+        setFlagValues(other, flag, values);
     }
 }
 
-} // namespace growth_detail
+} // namespace
 
-NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& taken)
+NodeSpec makeAdditionalNode(
+    const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames)
 {
-    namespace detail = growth_detail;
-    auto siblings = detail::ofKind(nodes, kind);
+    auto siblings = nodesOfKind(nodes, kind);
     if (kind == NodeKind::Receiver) // a new receiver is not a stand-in
-        std::erase_if(siblings, [](const NodeSpec* one) { return !one->plays.empty(); });
+        std::erase_if(siblings, [](const NodeSpec* other) { return !other->plays.empty(); });
     const auto isTaken = [&](const std::string& name) {
-        return taken.contains(name) || std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
+        return reservedNames.contains(name) || std::ranges::find(nodes, name, &NodeSpec::name) != nodes.end();
     };
     if (siblings.empty()) {
         auto node = workshopNode(kind, nodes);
         if (isTaken(node.name))
-            node.name = detail::nextOf(node.name, isTaken);
-        node.publish = detail::freePorts(nodes, node);
+            node.name = nextFreeName(node.name, isTaken);
+        node.publish = allocatePublishedPorts(nodes, node);
         return node;
     }
     const NodeSpec& sibling = *siblings.back();
     NodeSpec node = sibling;
-    node.name = detail::nextOf(sibling.name, isTaken);
-    node.publish = detail::freePorts(nodes, sibling);
+    node.name = nextFreeName(sibling.name, isTaken);
+    node.publish = allocatePublishedPorts(nodes, sibling);
     node.names.clear();
     node.start = true;
     node.plays.clear();
@@ -338,41 +344,39 @@ NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const st
     node.machine.clear(); // the caller chooses the machine
     node.mayShareMachine = false;
     if (kind == NodeKind::Prometheus)
-        detail::takeOwnLabels(siblings, node);
+        assignReplicaLabels(siblings, node);
     return node;
 }
 
-Result<std::vector<NodeSpec>> grown(std::vector<NodeSpec> nodes, NodeSpec node)
+Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpec node)
 {
-    namespace detail = growth_detail;
     nodes.push_back(std::move(node));
     const NodeSpec added = nodes.back();
-    for (NodeSpec& one : nodes) {
-        if (one.kind == NodeKind::Prometheus)
-            HALAB_TRY(detail::write(one, nodes, added));
-        if (one.kind == NodeKind::Alertmanager && added.kind == NodeKind::Receiver && added.plays.empty())
-            HALAB_TRY(addRoute(one, added));
+    for (NodeSpec& other : nodes) {
+        if (other.kind == NodeKind::Prometheus)
+            HALAB_TRY(addToTargetLists(other, nodes, added));
+        if (other.kind == NodeKind::Alertmanager && added.kind == NodeKind::Receiver && added.plays.empty())
+            HALAB_TRY(addReceiverRoute(other, added));
     }
     if (added.kind == NodeKind::Alertmanager)
-        detail::introduce(nodes, added);
+        addToPeerLists(nodes, added);
     return nodes;
 }
 
-Result<std::vector<NodeSpec>> parted(std::vector<NodeSpec> nodes, const std::string& name)
+Result<std::vector<NodeSpec>> withNodeRemoved(std::vector<NodeSpec> nodes, const std::string& name)
 {
-    namespace detail = growth_detail;
-    const NodeNames names(nodes);
+    const NodeNameResolver names(nodes);
     std::erase_if(nodes, [&](const NodeSpec& node) { return node.name == name; });
-    for (NodeSpec& one : nodes) {
-        if (one.kind == NodeKind::Prometheus)
-            HALAB_TRY(detail::strike(one, names, name));
-        if (one.kind == NodeKind::Alertmanager)
-            HALAB_TRY(removeRoute(one, name));
-        const auto flag = detail::flagNaming(one);
-        auto values = flag.empty() ? std::vector<std::string>{} : detail::valuesOf(one, flag);
-        if (std::erase_if(values, [&](const std::string& value) { return names.at(one, value) == std::vector{name}; }) >
-            0)
-            detail::setValues(one, flag, values);
+    for (NodeSpec& other : nodes) {
+        if (other.kind == NodeKind::Prometheus)
+            HALAB_TRY(removeFromTargetLists(other, names, name));
+        if (other.kind == NodeKind::Alertmanager)
+            HALAB_TRY(removeReceiverRoute(other, name));
+        const auto flag = alertmanagerListFlag(other);
+        auto values = flag.empty() ? std::vector<std::string>{} : flagValuesOf(other, flag);
+        if (std::erase_if(
+                values, [&](const std::string& value) { return names.resolve(other, value) == std::vector{name}; }) > 0)
+            setFlagValues(other, flag, values);
     }
     return nodes;
 }

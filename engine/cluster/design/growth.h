@@ -14,13 +14,14 @@ namespace halab::lab {
 
 /// Returns a new node that is configured like the existing ones of its kind, or like the workshop's if there are none.
 /// Its name differs from those of `nodes` and from `reservedNames`.
-NodeSpec furtherNode(const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& taken);
+NodeSpec makeAdditionalNode(
+    const std::vector<NodeSpec>& nodes, NodeKind kind, const std::set<std::string>& reservedNames);
 
 /// Returns `nodes` with `node` added. Nodes that scrape, send alerts to or peer with its siblings are configured for it
 /// too, and a receiver gets a route. Returns an error with the line if a file cannot be edited.
-Result<std::vector<NodeSpec>> grown(std::vector<NodeSpec> nodes, NodeSpec node);
+Result<std::vector<NodeSpec>> withNodeAdded(std::vector<NodeSpec> nodes, NodeSpec node);
 
 /// Returns `nodes` without the named node, which is also removed from all scrape, Alertmanager and peer lists.
-Result<std::vector<NodeSpec>> parted(std::vector<NodeSpec> nodes, const std::string& name);
+Result<std::vector<NodeSpec>> withNodeRemoved(std::vector<NodeSpec> nodes, const std::string& name);
 
 } // namespace halab::lab

@@ -11,24 +11,24 @@
 
 namespace halab::lab {
 
-namespace lab_text_detail {
+namespace {
 
-using Values = std::map<std::string, std::string>; ///< maps each key to its already serialized value
+using YamlEntries = std::map<std::string, std::string>; ///< maps each key to its already serialized value
 
-constexpr std::size_t columns = 110;
+constexpr std::size_t lineWidthMax = 110;
 
 /// Formats `text` as a YAML scalar that is also valid in flow style, quoting it if necessary.
-std::string word(const std::string& text)
+std::string yamlScalar(const std::string& text)
 {
-    static constexpr std::array<std::string_view, 8> others{"", "~", "null", "true", "false", "yes", "no", "on"};
+    static constexpr std::array<std::string_view, 8> reservedWords{"", "~", "null", "true", "false", "yes", "no", "on"};
     const auto isPlain = [](unsigned char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '/' || c == '.' ||
             c == '_' || c == '-' || c == ':' || c == '+' || c == '=' || c == '@';
     };
-    const bool begins = !text.empty() && text.front() != '-' && text.front() != ':' && text.front() != '=' &&
+    const bool hasPlainStart = !text.empty() && text.front() != '-' && text.front() != ':' && text.front() != '=' &&
         text.front() != '@' && text.front() != '.';
-    if (begins && !text.ends_with(':') && std::ranges::all_of(text, isPlain) &&
-        std::ranges::find(others, text) == others.end())
+    if (hasPlainStart && !text.ends_with(':') && std::ranges::all_of(text, isPlain) &&
+        std::ranges::find(reservedWords, text) == reservedWords.end())
         return text;
     std::string out = "\"";
     for (const char c : text)
@@ -36,25 +36,25 @@ std::string word(const std::string& text)
     return out + "\"";
 }
 
-std::string list(const std::vector<std::string>& items) { return "[" + joined(items, ", ", word) + "]"; }
+std::string yamlFlowList(const std::vector<std::string>& items) { return "[" + joined(items, ", ", yamlScalar) + "]"; }
 
 /// Formats "key: {a: 1, b: 2}", or a block mapping if that is too long. Returns an empty string if there are no values.
-std::string section(const std::string& key, const Values& values, std::size_t indent)
+std::string yamlMapping(const std::string& key, const YamlEntries& values, std::size_t indent)
 {
     if (values.empty())
         return {};
-    const std::string blanks(indent, ' ');
+    const std::string padding(indent, ' ');
     std::string line, lines;
     for (const auto& [name, value] : values) {
         line += (line.empty() ? "" : ", ") + name + ": " + value;
-        lines += blanks + "  " + name + ": " + value + "\n";
+        lines += padding + "  " + name + ": " + value + "\n";
     }
-    return indent + key.size() + line.size() + 4 <= columns ? blanks + key + ": {" + line + "}\n"
-                                                            : blanks + key + ":\n" + lines;
+    return indent + key.size() + line.size() + 4 <= lineWidthMax ? padding + key + ": {" + line + "}\n"
+                                                                 : padding + key + ":\n" + lines;
 }
 
 /// Converts a node's command-line arguments to the entries of its `args` mapping.
-Values argumentsOf(const NodeSpec& node)
+YamlEntries argsEntriesOf(const NodeSpec& node)
 {
     std::map<std::string, std::vector<std::string>> flags;
     for (const std::string& argument : node.arguments) {
@@ -67,16 +67,16 @@ Values argumentsOf(const NodeSpec& node)
         else
             flags[name] = {"true"};
     }
-    Values out;
+    YamlEntries out;
     for (const auto& [name, values] : flags) {
         const bool isSwitch = values.size() == 1 && (values.front() == "true" || values.front() == "false");
-        out[name] = values.size() > 1 ? list(values) : isSwitch ? values.front() : word(values.front());
+        out[name] = values.size() > 1 ? yamlFlowList(values) : isSwitch ? values.front() : yamlScalar(values.front());
     }
     return out;
 }
 
 /// Formats a note as "# - …". Control characters are replaced, because the note may quote a user's file.
-std::string comment(const std::string& note)
+std::string noteAsComment(const std::string& note)
 {
     std::string out = "# - ";
     for (const char c : note)
@@ -85,72 +85,72 @@ std::string comment(const std::string& note)
 }
 
 /// The sections of a node in lab.yaml that can be moved to the defaults of its kind.
-struct Part {
-    Values files, arguments, environment;
+struct NodeYamlSections {
+    YamlEntries files, arguments, environment;
 
-    std::string text(std::size_t indent) const
+    std::string toYaml(std::size_t indent) const
     {
-        return section("files", files, indent) + section("args", arguments, indent) +
-            section("environment", environment, indent);
+        return yamlMapping("files", files, indent) + yamlMapping("args", arguments, indent) +
+            yamlMapping("environment", environment, indent);
     }
 };
 
-void keepCommon(Values& all, const Values& one)
+void retainCommonEntries(YamlEntries& common, const YamlEntries& entries)
 {
-    std::erase_if(all, [&](const auto& entry) {
-        const auto found = one.find(entry.first);
-        return found == one.end() || found->second != entry.second;
+    std::erase_if(common, [&](const auto& entry) {
+        const auto found = entries.find(entry.first);
+        return found == entries.end() || found->second != entry.second;
     });
 }
 
-void takeOut(Values& values, const Values& common)
+void removeCommonEntries(YamlEntries& values, const YamlEntries& common)
 {
     std::erase_if(values, [&](const auto& entry) { return common.contains(entry.first); });
 }
 
 /// Adds `text` to `files` and returns its path, such as "conf/rules.yml". If a different file has that path, uses
 /// "conf/prometheus-2/rules.yml".
-std::string place(
+std::string storeFile(
     const std::string& wanted, const NodeSpec& node, const std::string& text, std::map<std::string, std::string>& files)
 {
-    const bool isBelow = !wanted.empty() && wanted.front() != '/' && !wanted.starts_with("../") &&
+    const bool isInsideFolder = !wanted.empty() && wanted.front() != '/' && !wanted.starts_with("../") &&
         wanted.find("/../") == std::string::npos && wanted != "lab.yaml";
-    const std::string last = wanted.substr(wanted.rfind('/') + 1);
-    std::string path = isBelow ? wanted : "conf/" + last;
+    const std::string fileName = wanted.substr(wanted.rfind('/') + 1);
+    std::string path = isInsideFolder ? wanted : "conf/" + fileName;
     for (int n = 1; !files.emplace(path, text).second && files.at(path) != text; ++n)
-        path = "conf/" + node.name + (n == 1 ? "" : "-" + std::to_string(n)) + "/" + last;
+        path = "conf/" + node.name + (n == 1 ? "" : "-" + std::to_string(n)) + "/" + fileName;
     return path;
 }
 
-Part partOf(const NodeSpec& node, std::map<std::string, std::string>& files)
+NodeYamlSections collectNodeSettings(const NodeSpec& node, std::map<std::string, std::string>& files)
 {
-    Part out;
+    NodeYamlSections out;
     for (const auto& [path, text] : node.files) {
         const auto source = node.sources.find(path);
         const auto wanted = source == node.sources.end() ? path.substr(path.rfind('/') + 1) : source->second;
-        out.files[word(path)] = word(place(wanted, node, text, files));
+        out.files[yamlScalar(path)] = yamlScalar(storeFile(wanted, node, text, files));
     }
-    out.arguments = argumentsOf(node);
+    out.arguments = argsEntriesOf(node);
     for (const auto& [name, value] : node.environment)
-        out.environment[name] = word(value);
+        out.environment[name] = yamlScalar(value);
     return out;
 }
 
-std::string nodeText(const NodeSpec& node, const Part& own, const std::vector<NodeSpec>& all)
+std::string formatNodeYaml(const NodeSpec& node, const NodeYamlSections& settings, const std::vector<NodeSpec>& nodes)
 {
-    Values ports, blocked;
+    YamlEntries ports, blocked;
     for (const auto& [other, what] : node.blocked)
-        if (std::ranges::find(all, other, &NodeSpec::name) != all.end())
+        if (std::ranges::find(nodes, other, &NodeSpec::name) != nodes.end())
             blocked[other] = what == Blocked::All ? "all" : "udp";
-    for (const auto& [inside, outside] : node.publish)
-        ports[std::to_string(inside)] = std::to_string(outside);
-    std::string out = "    " + node.name + ":\n      kind: " + std::string(kindOf(node.kind).word) + "\n";
+    for (const auto& [nodePort, hostPort] : node.publish)
+        ports[std::to_string(nodePort)] = std::to_string(hostPort);
+    std::string out = "    " + node.name + ":\n      kind: " + std::string(kindOf(node.kind).keyword) + "\n";
     if (!node.plays.empty())
-        out += "      plays: " + word(node.plays) + "\n";
+        out += "      plays: " + yamlScalar(node.plays) + "\n";
     if (!node.names.empty())
-        out += "      names: " + list(node.names) + "\n";
+        out += "      names: " + yamlFlowList(node.names) + "\n";
     if (!node.machine.empty())
-        out += "      machine: " + word(node.machine) + "\n";
+        out += "      machine: " + yamlScalar(node.machine) + "\n";
     if (node.hasOwnLocalhost)
         out += "      localhost: own\n";
     if (node.mayShareMachine)
@@ -161,32 +161,33 @@ std::string nodeText(const NodeSpec& node, const Part& own, const std::vector<No
         out += "      replay: " + formatDuration(node.replay) + "\n";
     if (!node.start)
         out += "      start: false\n";
-    return out + section("blocked", blocked, 6) + section("publish", ports, 6) + own.text(6);
+    return out + yamlMapping("blocked", blocked, 6) + yamlMapping("publish", ports, 6) + settings.toYaml(6);
 }
 
 /// Formats the zones and machines. Returns an empty string if they can all be inferred from the nodes.
-std::string siteText(const Site& given, const std::vector<NodeSpec>& nodes)
+std::string formatSiteYaml(const Site& given, const std::vector<NodeSpec>& nodes)
 {
     const Site site = given.completedBy(nodes);
     if (site == Site{}.completedBy(nodes))
         return {};
-    std::string out = site.zones.empty() ? "" : "  zones: " + list(site.zones) + "\n";
+    std::string out = site.zones.empty() ? "" : "  zones: " + yamlFlowList(site.zones) + "\n";
     out += site.machines.empty() ? "" : "  machines:\n";
-    for (const MachineSpec& one : site.machines)
-        out += "    " + word(one.name) + ": {" + (one.zone.empty() ? "" : "zone: " + word(one.zone)) + "}\n";
+    for (const MachineSpec& machine : site.machines)
+        out += "    " + yamlScalar(machine.name) + ": {" +
+            (machine.zone.empty() ? "" : "zone: " + yamlScalar(machine.zone)) + "}\n";
     return out;
 }
 
-} // namespace lab_text_detail
+} // namespace
 
-std::string idFor(const std::string& title)
+std::string labIdFromTitle(const std::string& title)
 {
     static constexpr std::size_t lengthMax = 60;
     std::string out;
     for (const char c : title) {
-        const char small = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-        if ((small >= 'a' && small <= 'z') || (small >= '0' && small <= '9'))
-            out += small;
+        const char lower = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+        if ((lower >= 'a' && lower <= 'z') || (lower >= '0' && lower <= '9'))
+            out += lower;
         else if (!out.empty() && out.back() != '-')
             out += '-';
     }
@@ -196,55 +197,55 @@ std::string idFor(const std::string& title)
     return out.empty() ? "cluster" : out;
 }
 
-std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::vector<NodeSpec>& nodes)
+std::map<std::string, std::string> generateLabFiles(const ClusterMetadata& metadata, const std::vector<NodeSpec>& nodes)
 {
-    using namespace lab_text_detail;
     std::map<std::string, std::string> files;
-    std::vector<Part> parts;
-    parts.reserve(nodes.size());
+    std::vector<NodeYamlSections> settings;
+    settings.reserve(nodes.size());
     for (const NodeSpec& node : nodes)
-        parts.push_back(partOf(node, files));
+        settings.push_back(collectNodeSettings(node, files));
 
     std::string defaults;
-    for (const KindInfo& kind : kinds()) {
-        std::optional<Part> common;
+    for (const NodeKindInfo& kind : kinds()) {
+        std::optional<NodeYamlSections> common;
         std::size_t count = 0;
         for (std::size_t i = 0; i < nodes.size(); ++i) {
             if (nodes[i].kind != kind.kind)
                 continue;
             ++count;
             if (!common)
-                common = parts[i];
-            keepCommon(common->files, parts[i].files);
-            keepCommon(common->arguments, parts[i].arguments);
-            keepCommon(common->environment, parts[i].environment);
+                common = settings[i];
+            retainCommonEntries(common->files, settings[i].files);
+            retainCommonEntries(common->arguments, settings[i].arguments);
+            retainCommonEntries(common->environment, settings[i].environment);
         }
-        const auto text = count > 1 ? common->text(6) : std::string();
+        const auto text = count > 1 ? common->toYaml(6) : std::string();
         if (text.empty())
             continue;
-        defaults += "    " + std::string(kind.word) + ":\n" + text;
+        defaults += "    " + std::string(kind.keyword) + ":\n" + text;
         for (std::size_t i = 0; i < nodes.size(); ++i) {
             if (nodes[i].kind != kind.kind)
                 continue;
-            takeOut(parts[i].files, common->files);
-            takeOut(parts[i].arguments, common->arguments);
-            takeOut(parts[i].environment, common->environment);
+            removeCommonEntries(settings[i].files, common->files);
+            removeCommonEntries(settings[i].arguments, common->arguments);
+            removeCommonEntries(settings[i].environment, common->environment);
         }
     }
     const bool hasNames =
         std::ranges::any_of(nodes, [](const NodeSpec& node) { return !node.names.empty() || !node.plays.empty(); });
     std::string notes;
-    for (const std::string& note : head.notes)
-        notes += comment(note);
-    std::string title = head.title;
+    for (const std::string& note : metadata.notes)
+        notes += noteAsComment(note);
+    std::string title = metadata.title;
     for (auto at = title.find("{{"); at != std::string::npos; at = title.find("{{"))
         title.erase(at, 1); // "{{" would be read as a template
     std::string text = "# A cluster of your own. `halab FOLDER` opens it in the window, and `halab run FOLDER` runs it "
                        "in a terminal.\n"
                        "# `halab check` and `halab export` accept the folder, too.\n" +
-        notes + "halab: 2\nid: " + idFor(head.title) + "\ntitle: " + word(title) + "\n" +
-        (head.timings.empty() ? "" : "\n" + head.timings) + (head.setup.empty() ? "" : "\n" + head.setup) +
-        "\ntopology:\n" + siteText(head.site, nodes);
+        notes + "halab: 2\nid: " + labIdFromTitle(metadata.title) + "\ntitle: " + yamlScalar(title) + "\n" +
+        (metadata.timingsYaml.empty() ? "" : "\n" + metadata.timingsYaml) +
+        (metadata.setupYaml.empty() ? "" : "\n" + metadata.setupYaml) + "\ntopology:\n" +
+        formatSiteYaml(metadata.site, nodes);
     if (!defaults.empty())
         text += "  defaults: # settings for all nodes of a kind\n" + defaults;
     if (hasNames)
@@ -253,12 +254,12 @@ std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::
             "your real servers.\n";
     text += "  nodes:\n";
     for (std::size_t i = 0; i < nodes.size(); ++i)
-        text += nodeText(nodes[i], parts[i], nodes);
+        text += formatNodeYaml(nodes[i], settings[i], nodes);
     files["lab.yaml"] = text;
     return files;
 }
 
-std::vector<std::string> notesOf(std::string_view lab)
+std::vector<std::string> parseHeaderNotes(std::string_view lab)
 {
     constexpr std::string_view mark = "# - ";
     std::vector<std::string> out;

@@ -12,23 +12,24 @@
 namespace halab::lab {
 
 /// The parts of a cluster's lab.yaml other than its nodes.
-struct ClusterHead {
+struct ClusterMetadata {
     std::string title;
-    std::string timings; ///< the `timingsYaml` section, verbatim; may be empty
+    std::string timingsYaml; ///< the `timingsYaml` section, verbatim; may be empty
     std::vector<std::string> notes = {}; ///< comments for the top of the file, one sentence each
-    std::string setup = {}; ///< the `setupYaml` section, verbatim; may be empty
+    std::string setupYaml = {}; ///< the `setupYaml` section, verbatim; may be empty
     /// The zones, and the machines that have a zone or no node. Other machines are inferred from the nodes.
     Site site = {};
 };
 
 /// Returns the file contents by their paths in the folder. The nodes' `sources` are the preferred paths. Nodes share a
 /// file if its preferred path and content are the same.
-std::map<std::string, std::string> labFiles(const ClusterHead& head, const std::vector<NodeSpec>& nodes);
+std::map<std::string, std::string> generateLabFiles(
+    const ClusterMetadata& metadata, const std::vector<NodeSpec>& nodes);
 
 /// Returns the notes at the top of a lab.yaml that generateLabFiles() has written.
-std::vector<std::string> notesOf(std::string_view lab);
+std::vector<std::string> parseHeaderNotes(std::string_view lab);
 
 /// Converts a title such as "My cluster!" to "my-cluster".
-std::string idFor(const std::string& title);
+std::string labIdFromTitle(const std::string& title);
 
 } // namespace halab::lab

@@ -12,8 +12,8 @@ namespace halab::lab {
 
 /// Adds the receiver and its route, unless the file already refers to it. Returns an error if the file cannot be
 /// edited.
-Status addRoute(NodeSpec& alertmanager, const NodeSpec& receiver);
+Status addReceiverRoute(NodeSpec& alertmanager, const NodeSpec& receiver);
 /// Removes the route and receiver that addReceiverRoute() added. Routes that the user wrote are preserved.
-Status removeRoute(NodeSpec& alertmanager, const std::string& receiver);
+Status removeReceiverRoute(NodeSpec& alertmanager, const std::string& receiver);
 
 } // namespace halab::lab

@@ -11,14 +11,14 @@
 
 namespace halab::lab {
 
-namespace workshop_detail {
+namespace {
 
 using namespace edit;
 
-constexpr char prometheusYml[] = "/etc/prometheus/prometheus.yml", rulesYml[] = "/etc/prometheus/rules.yml",
-               alertmanagerYml[] = "/etc/alertmanager/alertmanager.yml";
+constexpr char prometheusConfigPath[] = "/etc/prometheus/prometheus.yml", rulesPath[] = "/etc/prometheus/rules.yml",
+               alertmanagerConfigPath[] = "/etc/alertmanager/alertmanager.yml";
 
-std::vector<std::string> addressesOf(const std::vector<NodeSpec>& nodes, std::initializer_list<NodeKind> kinds)
+std::vector<std::string> webAddressesOf(const std::vector<NodeSpec>& nodes, std::initializer_list<NodeKind> kinds)
 {
     std::vector<std::string> out;
     for (const NodeKind kind : kinds)
@@ -29,7 +29,7 @@ std::vector<std::string> addressesOf(const std::vector<NodeSpec>& nodes, std::in
 }
 
 /// Replaces the workshop's own targets in `list` with `targets`.
-void setTargets(EditedYaml& file, const YamlPath& list, const std::vector<std::string>& targets)
+void setTargets(YamlEditor& file, const YamlPath& list, const std::vector<std::string>& targets)
 {
     const auto has = [](const std::vector<yaml::Node>& items, const std::string& target) {
         return std::ranges::any_of(items, [&](const yaml::Node& item) { return item.scalar == target; });
@@ -45,16 +45,16 @@ void setTargets(EditedYaml& file, const YamlPath& list, const std::vector<std::s
     }
 }
 
-std::string prometheusFor(const std::vector<NodeSpec>& nodes)
+std::string prometheusConfigFor(const std::vector<NodeSpec>& nodes)
 {
-    auto file = EditedYaml::open(embedded::conf_high_availability_prometheus_yml, "prometheus.yml");
+    auto file = YamlEditor::open(embedded::conf_high_availability_prometheus_yml, "prometheus.yml");
     if (!file)
         return std::string(embedded::conf_high_availability_prometheus_yml);
     const YamlPath managers{"alerting", "alertmanagers", "0", "static_configs", "0", "targets"};
     const YamlPath scraped{"scrape_configs", "0", "static_configs", "0", "targets"};
-    const auto targets = addressesOf(nodes, {NodeKind::Target});
-    setTargets(*file, managers, addressesOf(nodes, {NodeKind::Alertmanager}));
-    setTargets(*file, scraped, addressesOf(nodes, {NodeKind::Prometheus, NodeKind::Alertmanager}));
+    const auto targets = webAddressesOf(nodes, {NodeKind::Target});
+    setTargets(*file, managers, webAddressesOf(nodes, {NodeKind::Alertmanager}));
+    setTargets(*file, scraped, webAddressesOf(nodes, {NodeKind::Prometheus, NodeKind::Alertmanager}));
     std::string job = "\n- job_name: app\n  static_configs:\n  - targets:\n";
     for (const std::string& target : targets)
         job += "    - " + target + "\n";
@@ -63,11 +63,11 @@ std::string prometheusFor(const std::vector<NodeSpec>& nodes)
     return edit::textOf(file->lines());
 }
 
-std::string alertmanagerFor(const std::vector<NodeSpec>& nodes)
+std::string alertmanagerConfigFor(const std::vector<NodeSpec>& nodes)
 {
     std::string text(embedded::conf_high_availability_alertmanager_yml);
     const auto receiver = std::ranges::find(nodes, NodeKind::Receiver, &NodeSpec::kind);
-    auto file = EditedYaml::open(text, "alertmanager.yml");
+    auto file = YamlEditor::open(text, "alertmanager.yml");
     if (!file || receiver == nodes.end())
         return text;
     (void)file->replace({"receivers", "0", "webhook_configs", "0", "url"},
@@ -75,42 +75,41 @@ std::string alertmanagerFor(const std::vector<NodeSpec>& nodes)
     return edit::textOf(file->lines());
 }
 
-void give(NodeSpec& node, const std::string& path, std::string text)
+void addNodeFile(NodeSpec& node, const std::string& path, std::string text)
 {
     node.sources[path] = "conf/" + path.substr(path.rfind('/') + 1);
     node.originalFiles[path] = node.files[path] = std::move(text);
 }
 
-} // namespace workshop_detail
+} // namespace
 
 NodeSpec workshopNode(NodeKind kind, const std::vector<NodeSpec>& others)
 {
-    namespace detail = workshop_detail;
     const auto& info = kindOf(kind);
     NodeSpec node;
     node.kind = kind;
-    node.name = info.firstName;
+    node.name = info.firstNodeName;
     node.webPort = info.webPort;
     if (kind == NodeKind::Prometheus) {
         node.publish = {{9090, 9090}};
-        node.arguments = {
-            "--config.file=/etc/prometheus/prometheus.yml", workshopLike(kind), "--storage.tsdb.path=/prometheus"};
-        auto all = others;
-        if (std::ranges::find(all, node.name, &NodeSpec::name) == all.end())
-            all.insert(all.begin(), node);
-        detail::give(node, detail::prometheusYml, detail::prometheusFor(all));
-        detail::give(node, detail::rulesYml, std::string(embedded::conf_high_availability_rules_yml));
+        node.arguments = {"--config.file=/etc/prometheus/prometheus.yml", workshopReleaseFlag(kind),
+            "--storage.tsdb.path=/prometheus"};
+        auto clusterNodes = others;
+        if (std::ranges::find(clusterNodes, node.name, &NodeSpec::name) == clusterNodes.end())
+            clusterNodes.insert(clusterNodes.begin(), node);
+        addNodeFile(node, prometheusConfigPath, prometheusConfigFor(clusterNodes));
+        addNodeFile(node, rulesPath, std::string(embedded::conf_high_availability_rules_yml));
     } else if (kind == NodeKind::Alertmanager) {
         node.publish = {{9093, 9093}};
-        node.arguments = {
-            "--config.file=/etc/alertmanager/alertmanager.yml", workshopLike(kind), "--storage.path=/alertmanager"};
-        detail::give(node, detail::alertmanagerYml, detail::alertmanagerFor(others));
+        node.arguments = {"--config.file=/etc/alertmanager/alertmanager.yml", workshopReleaseFlag(kind),
+            "--storage.path=/alertmanager"};
+        addNodeFile(node, alertmanagerConfigPath, alertmanagerConfigFor(others));
     } else if (kind == NodeKind::Receiver) {
         node.publish = {{8080, 8080}};
     }
     if (!info.targetFlag.empty())
-        for (const auto& address : detail::addressesOf(others, {NodeKind::Alertmanager}))
-            node.arguments.push_back(asArgument(std::string(info.targetFlag), address));
+        for (const auto& address : webAddressesOf(others, {NodeKind::Alertmanager}))
+            node.arguments.push_back(formatFlagArgument(std::string(info.targetFlag), address));
     return node;
 }
 

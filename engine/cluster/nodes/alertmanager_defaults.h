@@ -9,7 +9,7 @@ namespace halab::lab {
 
 inline alertmanager::Options alertmanagerDefaults()
 {
-    alertmanager::Options options(alertmanager::usualRelease());
+    alertmanager::Options options(alertmanager::defaultRelease());
     options.snapshotsOnly = true;
     options.cluster.thoroughGossip = false;
     options.cluster.listenAddress = ":9094"; // the standalone command listens only on 127.0.0.1

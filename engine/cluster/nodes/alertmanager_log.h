@@ -15,34 +15,35 @@
 
 namespace halab::lab {
 
-class AlertmanagerLog {
+class AlertmanagerLogTranslator {
 public:
-    AlertmanagerLog(const NodeSpec& spec, Host& host, Trace& trace);
-    ~AlertmanagerLog();
-    AlertmanagerLog(const AlertmanagerLog&) = delete;
-    AlertmanagerLog& operator=(const AlertmanagerLog&) = delete;
+    AlertmanagerLogTranslator(const NodeSpec& spec, Host& host, Trace& trace);
+    ~AlertmanagerLogTranslator();
+    AlertmanagerLogTranslator(const AlertmanagerLogTranslator&) = delete;
+    AlertmanagerLogTranslator& operator=(const AlertmanagerLogTranslator&) = delete;
 
-    void take(const json::Value& value);
+    void processLine(const json::Value& value);
 
 private:
-    void takeFact(const explain::LogLine& line, explain::Fact fact);
-    void noteFlush(const std::string& group);
-    void begin(const explain::LogLine& line);
+    void processHistoryEvent(const explain::LogLine& line, explain::HistoryEvent historyEvent);
+    void startFlushDeadline(const std::string& group);
+    void recordSendAttempt(const explain::LogLine& line);
     /// Records that the group's open flush, if there is one, sent no notification.
-    void conclude(const std::string& group);
-    void stopTurn(const std::string& group);
+    void concludeFlush(const std::string& group);
+    void cancelFlushDeadline(const std::string& group);
     void record(Event event);
-    std::string nameOf(const std::string& peer) const;
-    Duration longestTurn() const;
+    std::string nodeNameOfPeer(const std::string& peer) const;
+    Duration longestPeerWait() const;
 
     const NodeSpec& m_spec;
     Host& m_host;
     Trace& m_trace;
     int m_subscription;
-    explain::LogEvents m_events;
-    std::map<std::string, Timer> m_turns; ///< by group key; a timer runs while the group's flush has no outcome
-    std::map<std::string, explain::LogEvents::Delivery> m_deliveries; ///< the latest delivery, by group key
-    std::map<std::string, std::string> m_peers; ///< by peer name, including this member
+    explain::LogEventConverter m_eventConverter;
+    /// by group key; a timer runs while the group's flush has no outcome
+    std::map<std::string, Timer> m_flushDeadlines;
+    std::map<std::string, explain::LogEventConverter::Delivery> m_deliveries; ///< the latest delivery, by group key
+    std::map<std::string, std::string> m_peerAddresses; ///< by peer name, including this member
 };
 
 } // namespace halab::lab

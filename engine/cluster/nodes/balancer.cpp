@@ -11,22 +11,22 @@
 
 namespace halab::lab {
 
-namespace balancer_detail {
+namespace {
 
-constexpr std::size_t requestsMax = 256; ///< further requests get status 503
-constexpr std::size_t bodyBytesMax = 8 * 1024 * 1024;
+constexpr std::size_t inFlightRequestsMax = 256; ///< further requests get status 503
+constexpr std::size_t forwardedBodyBytesMax = 8 * 1024 * 1024;
 
-http::Response answer(int status, std::string text)
+http::Response plainTextResponse(int status, std::string text)
 {
     return {.status = status, .headers = {{"Content-Type", "text/plain; charset=utf-8"}}, .body = std::move(text)};
 }
 
 /// Returns true for a header that describes one connection and must not be forwarded.
-bool isOfConnection(const std::string& name)
+bool isHopByHopHeader(const std::string& name)
 {
-    static const http::Headers own{{"Host", ""}, {"Connection", ""}, {"Keep-Alive", ""}, {"Content-Length", ""},
+    static const http::Headers hopByHop{{"Host", ""}, {"Connection", ""}, {"Keep-Alive", ""}, {"Content-Length", ""},
         {"Transfer-Encoding", ""}, {"Upgrade", ""}};
-    return own.find(name) != nullptr;
+    return hopByHop.find(name) != nullptr;
 }
 
 class BalancerNode final : public Node {
@@ -43,8 +43,9 @@ public:
         const auto address = http::parseListenAddress(m_host, m_options.listenAddress);
         HALAB_TRY(address);
         auto server = http::Server::listen(m_host, *address,
-            [this](const http::Request& request, const http::Responder& responder) { take(request, responder); },
-            {.bodyBytesMax = bodyBytesMax});
+            [this](
+                const http::Request& request, const http::Responder& responder) { handleRequest(request, responder); },
+            {.bodyBytesMax = forwardedBodyBytesMax});
         HALAB_TRY(server);
         m_server = std::move(*server);
         m_host.trace().record(kind::nodeReady, {{"node_kind", std::string("balancer")}});
@@ -61,51 +62,53 @@ public:
     Status reload() override { return {}; } // the targets are flags, so there is nothing to reload
 
 private:
-    void take(const http::Request& request, const http::Responder& responder)
+    void handleRequest(const http::Request& request, const http::Responder& responder)
     {
         if (request.path == "/-/healthy")
-            return responder.send(answer(200, "OK"));
-        if (m_options.targets.empty() || m_calls.size() >= requestsMax)
-            return responder.send(answer(503, "no server is available to handle this request\n"));
-        forward(request, responder, m_turn++, m_options.targets.size());
+            return responder.send(plainTextResponse(200, "OK"));
+        if (m_options.targets.empty() || m_inFlightRequests.size() >= inFlightRequestsMax)
+            return responder.send(plainTextResponse(503, "no server is available to handle this request\n"));
+        forward(request, responder, m_nextTargetIndex++, m_options.targets.size());
     }
 
     /// Forwards the request to one target, and retries with the next one on a transport error.
-    void forward(const http::Request& request, const http::Responder& responder, std::size_t turn, std::size_t left)
+    void forward(const http::Request& request, const http::Responder& responder, std::size_t targetIndex,
+        std::size_t attemptsLeft)
     {
-        const auto& target = m_options.targets[turn % m_options.targets.size()];
+        const auto& target = m_options.targets[targetIndex % m_options.targets.size()];
         const auto url = parseUrl("http://" + target);
         if (!url)
-            return responder.send(answer(502, target + ": " + url.error().message + "\n"));
+            return responder.send(plainTextResponse(502, target + ": " + url.error().message + "\n"));
         http::ClientRequest out;
         out.method = request.method;
         out.url = *url;
         out.url.path = request.path;
         out.url.query = request.query;
         for (const auto& [name, value] : request.headers.all()) {
-            if (!isOfConnection(name))
+            if (!isHopByHopHeader(name))
                 out.headers.add(name, value);
         }
         out.body = request.body;
-        const auto id = m_nextCall++;
-        m_calls[id] =
-            m_client.send(std::move(out), [this, id, request, responder, turn, left, to = url->host](auto given) {
-                const auto call = std::move(m_calls[id]); // keeps the call alive until this callback returns
-                m_calls.erase(id);
-                if (!given && left > 1)
-                    return forward(request, responder, turn + 1, left - 1);
+        const auto id = m_nextRequestId++;
+        m_inFlightRequests[id] = m_client.send(
+            std::move(out), [this, id, request, responder, targetIndex, attemptsLeft, to = url->host](auto response) {
+                const auto call = std::move(m_inFlightRequests[id]); // keeps the call alive until this callback returns
+                m_inFlightRequests.erase(id);
+                if (!response && attemptsLeft > 1)
+                    return forward(request, responder, targetIndex + 1, attemptsLeft - 1);
                 m_host.trace().record(kind::requestForwarded,
                     {{"from", m_host.network().nameOf(request.peer)}, {"to", to}, {"path", request.path},
-                        {"status", std::int64_t{given ? given->status : 502}}});
-                responder.send(given ? passedOn(std::move(*given)) : answer(502, given.error().message + "\n"));
+                        {"status", std::int64_t{response ? response->status : 502}}});
+                responder.send(response ? withoutHopByHopHeaders(std::move(*response))
+                                        : plainTextResponse(502, response.error().message + "\n"));
             });
     }
 
-    static http::Response passedOn(http::Response response)
+    static http::Response withoutHopByHopHeaders(http::Response response)
     {
         http::Headers headers;
         for (const auto& [name, value] : response.headers.all()) {
-            if (!isOfConnection(name))
+            if (!isHopByHopHeader(name))
                 headers.add(name, value);
         }
         response.headers = std::move(headers);
@@ -116,13 +119,13 @@ private:
     BalancerOptions m_options;
     http::Client m_client;
     std::unique_ptr<http::Server> m_server;
-    std::map<std::uint64_t, Call> m_calls;
-    std::uint64_t m_nextCall = 1;
-    std::size_t m_turn = 0;
+    std::map<std::uint64_t, Call> m_inFlightRequests;
+    std::uint64_t m_nextRequestId = 1;
+    std::size_t m_nextTargetIndex = 0;
     Timer m_stopTimer;
 };
 
-} // namespace balancer_detail
+} // namespace
 
 void bindFlags(Flags& flags, BalancerOptions& options)
 {
@@ -131,7 +134,7 @@ void bindFlags(Flags& flags, BalancerOptions& options)
 
 std::unique_ptr<Node> makeBalancer(Host& host, BalancerOptions options)
 {
-    return std::make_unique<balancer_detail::BalancerNode>(host, std::move(options));
+    return std::make_unique<BalancerNode>(host, std::move(options));
 }
 
 } // namespace halab::lab

@@ -13,14 +13,14 @@
 
 namespace halab::lab {
 
-namespace binaries_detail {
+namespace {
 
 /// Flags that the real programs do not have. They always behave as with data.snapshots-only.
-constexpr std::array<std::string_view, 4> ownFlags{
+constexpr std::array<std::string_view, 4> halabOnlyFlags{
     "like", "data.snapshots-only", "cluster.forget-left-nodes", "cluster.thorough-gossip"};
 
 /// Parses "3.5.3" as {3, 5}.
-std::pair<int, int> asNumbers(std::string_view release)
+std::pair<int, int> parseMajorMinor(std::string_view release)
 {
     std::pair<int, int> out;
     const auto* end = release.data() + release.size();
@@ -31,17 +31,18 @@ std::pair<int, int> asNumbers(std::string_view release)
 }
 
 /// Returns the newest emulated release that is not newer than `release`, or an empty string.
-std::string likeOf(const std::string& release, const std::vector<std::string>& known)
+std::string closestEmulatedRelease(const std::string& release, const std::vector<std::string>& emulated)
 {
     std::string out;
-    for (const auto& one : known)
-        if (asNumbers(one) <= asNumbers(release) && (out.empty() || asNumbers(one) > asNumbers(out)))
-            out = one;
+    for (const auto& candidate : emulated)
+        if (parseMajorMinor(candidate) <= parseMajorMinor(release) &&
+            (out.empty() || parseMajorMinor(candidate) > parseMajorMinor(out)))
+            out = candidate;
     return out;
 }
 
 /// Returns the value of the node's --like flag, or an empty string if any release will do.
-std::string wantedRelease(const NodeSpec& node)
+std::string requestedRelease(const NodeSpec& node)
 {
     constexpr std::string_view flag = "--like=";
     std::string out;
@@ -51,15 +52,15 @@ std::string wantedRelease(const NodeSpec& node)
     return out;
 }
 
-bool isOwnFlag(const std::string& argument)
+bool isHalabOnlyFlag(const std::string& argument)
 {
-    return std::ranges::any_of(ownFlags, [&](std::string_view flag) {
+    return std::ranges::any_of(halabOnlyFlags, [&](std::string_view flag) {
         const auto name = std::string("--").append(flag);
         return argument == name || argument.starts_with(name + "=") || argument == std::string("--no-").append(flag);
     });
 }
 
-std::string listOf(const std::vector<FoundProgram>& programs)
+std::string describeBinaries(const std::vector<InstalledProgram>& programs)
 {
     std::vector<std::string> out;
     out.reserve(programs.size());
@@ -68,47 +69,48 @@ std::string listOf(const std::vector<FoundProgram>& programs)
     return joined(out, ", ");
 }
 
-} // namespace binaries_detail
+} // namespace
 
-bool isProgram(NodeKind kind) { return !kindOf(kind).binaries.empty(); }
+bool hasRealBinary(NodeKind kind) { return !kindOf(kind).binaryNames.empty(); }
 
-Result<FoundProgram> programFor(const NodeSpec& node, Programs& programs)
+Result<InstalledProgram> findBinaryFor(const NodeSpec& node, ProgramLauncher& programs)
 {
-    using namespace binaries_detail;
     const auto& kind = kindOf(node.kind);
-    const auto found = programs.find({kind.binaries.begin(), kind.binaries.end()});
-    const auto known = node.kind == NodeKind::Prometheus ? prometheus::releaseNames() : alertmanager::releaseNames();
-    const auto wanted = wantedRelease(node);
-    const auto isLike = [&](const std::string& release) {
-        return std::ranges::find_if(
-            found, [&](const FoundProgram& one) { return likeOf(one.release, known) == release; });
+    const auto found = programs.find({kind.binaryNames.begin(), kind.binaryNames.end()});
+    const auto emulated = node.kind == NodeKind::Prometheus ? prometheus::releaseNames() : alertmanager::releaseNames();
+    const auto wanted = requestedRelease(node);
+    const auto findRelease = [&](const std::string& release) {
+        return std::ranges::find_if(found, [&](const InstalledProgram& candidate) {
+            return closestEmulatedRelease(candidate.release, emulated) == release;
+        });
     };
     // A lab without --like was written for the default release, but also works with others.
-    auto fits = isLike(wanted.empty() ? known.front() : wanted);
-    if (fits == found.end() && wanted.empty())
-        fits = std::ranges::find_if(found, [](const FoundProgram& one) { return !one.release.empty(); });
-    if (fits != found.end())
-        return FoundProgram{.path = fits->path, .release = likeOf(fits->release, known)};
-    const auto program = std::string(kind.program) + (wanted.empty() ? "" : " " + wanted);
+    auto match = findRelease(wanted.empty() ? emulated.front() : wanted);
+    if (match == found.end() && wanted.empty())
+        match =
+            std::ranges::find_if(found, [](const InstalledProgram& candidate) { return !candidate.release.empty(); });
+    if (match != found.end())
+        return InstalledProgram{.path = match->path, .release = closestEmulatedRelease(match->release, emulated)};
+    const auto program = std::string(kind.displayName) + (wanted.empty() ? "" : " " + wanted);
     return fail(ErrorKind::NotFound,
         node.name + " needs " + program + ", and there is " +
-            (found.empty() ? "none on the PATH" : "only " + listOf(found)) +
+            (found.empty() ? "none on the PATH" : "only " + describeBinaries(found)) +
             ". Install it, or name the folder that holds it: --binaries=FOLDER");
 }
 
 std::vector<std::string> programArguments(const NodeSpec& node, const std::string& release)
 {
     auto out = node.arguments;
-    std::erase_if(out, binaries_detail::isOwnFlag);
-    const auto sets = [&](std::string_view flag) {
+    std::erase_if(out, isHalabOnlyFlag);
+    const auto hasFlag = [&](std::string_view flag) {
         return std::ranges::any_of(out, [&](const std::string& argument) { return argument.starts_with(flag); });
     };
-    if (!sets("--web.listen-address="))
+    if (!hasFlag("--web.listen-address="))
         out.push_back("--web.listen-address=:" + std::to_string(node.webPort));
     out = withFlags(std::move(out), {{"log.level", {"debug"}}, {"log.format", {"json"}}});
-    const bool tellsSilences = node.kind == NodeKind::Alertmanager && !sets("--log.silences") &&
-        kindOf(node.kind).check({"--like=" + release, "--log.silences"}).has_value();
-    if (tellsSilences)
+    const bool canLogSilences = node.kind == NodeKind::Alertmanager && !hasFlag("--log.silences") &&
+        kindOf(node.kind).validateArguments({"--like=" + release, "--log.silences"}).has_value();
+    if (canLogSilences)
         out.emplace_back("--log.silences");
     return out;
 }

@@ -13,11 +13,11 @@
 namespace halab::lab {
 
 /// Returns true if a real program can run as a node of this kind. HA Lab always implements the other kinds itself.
-bool isProgram(NodeKind kind);
+bool hasRealBinary(NodeKind kind);
 
 /// Returns the first installed binary of the release that the node requests. Its `release` is set to the closest
 /// release that HA Lab emulates. The error explains what is missing and how to provide it.
-Result<FoundProgram> programFor(const NodeSpec& node, Programs& programs);
+Result<InstalledProgram> findBinaryFor(const NodeSpec& node, ProgramLauncher& programs);
 
 /// Returns the arguments for the real binary, with the most detailed logging that `release` supports.
 std::vector<std::string> programArguments(const NodeSpec& node, const std::string& release);

@@ -4,29 +4,29 @@
 
 namespace halab::lab {
 
-CommonDisk::CommonDisk(Disk& own, Disk& common, const std::vector<std::string>& mounted)
-    : m_own(own)
-    , m_common(common)
+SharedDataDisk::SharedDataDisk(Disk& own, Disk& shared, const std::vector<std::string>& mountedFiles)
+    : m_ownDisk(own)
+    , m_sharedDisk(shared)
 {
-    m_ownFolders.reserve(mounted.size());
-    for (const auto& file : mounted) {
+    m_ownFolders.reserve(mountedFiles.size());
+    for (const auto& file : mountedFiles) {
         const auto folder = file.substr(0, file.rfind('/') + 1);
         m_ownFolders.push_back(folder.size() > 1 ? folder : file + "/");
     }
 }
 
-Disk& CommonDisk::at(const std::string& path) const
+Disk& SharedDataDisk::diskFor(const std::string& path) const
 {
     const bool isOwn =
         std::ranges::any_of(m_ownFolders, [&](const std::string& folder) { return (path + "/").starts_with(folder); });
-    return isOwn ? m_own : m_common;
+    return isOwn ? m_ownDisk : m_sharedDisk;
 }
 
-Status CommonDisk::rename(const std::string& from, const std::string& to)
+Status SharedDataDisk::rename(const std::string& from, const std::string& to)
 {
-    if (&at(from) != &at(to))
+    if (&diskFor(from) != &diskFor(to))
         return fail(ErrorKind::Io, "rename " + from + " " + to + ": invalid cross-device link");
-    return at(from).rename(from, to);
+    return diskFor(from).rename(from, to);
 }
 
 } // namespace halab::lab

@@ -10,38 +10,47 @@
 
 namespace halab::lab {
 
-class CommonDisk final : public Disk {
+class SharedDataDisk final : public Disk {
 public:
     /// The directories of `mountedFiles`, the node's configuration, stay on `own`. All other paths go to `shared`.
-    CommonDisk(Disk& own, Disk& common, const std::vector<std::string>& mounted);
+    SharedDataDisk(Disk& own, Disk& shared, const std::vector<std::string>& mountedFiles);
 
-    Result<std::string> read(const std::string& path) const override { return at(path).read(path); }
-    bool exists(const std::string& path) const override { return at(path).exists(path); }
-    Status replace(const std::string& path, std::string_view bytes) override { return at(path).replace(path, bytes); }
-    Status append(const std::string& path, std::string_view bytes) override { return at(path).append(path, bytes); }
-    Status sync(const std::string& path) override { return at(path).sync(path); }
+    Result<std::string> read(const std::string& path) const override { return diskFor(path).read(path); }
+    bool exists(const std::string& path) const override { return diskFor(path).exists(path); }
+    Status replace(const std::string& path, std::string_view bytes) override
+    {
+        return diskFor(path).replace(path, bytes);
+    }
+    Status append(const std::string& path, std::string_view bytes) override
+    {
+        return diskFor(path).append(path, bytes);
+    }
+    Status sync(const std::string& path) override { return diskFor(path).sync(path); }
     Result<std::unique_ptr<AppendFile>> openAppend(const std::string& path) override
     {
-        return at(path).openAppend(path);
+        return diskFor(path).openAppend(path);
     }
     Result<std::string> readRange(const std::string& path, std::uint64_t offset, std::size_t length) const override
     {
-        return at(path).readRange(path, offset, length);
+        return diskFor(path).readRange(path, offset, length);
     }
-    Result<std::uint64_t> size(const std::string& path) const override { return at(path).size(path); }
-    Result<RealFile> follow(const std::string& path) const override { return at(path).follow(path); }
-    Status truncate(const std::string& path, std::uint64_t bytes) override { return at(path).truncate(path, bytes); }
+    Result<std::uint64_t> size(const std::string& path) const override { return diskFor(path).size(path); }
+    Result<RealFile> follow(const std::string& path) const override { return diskFor(path).follow(path); }
+    Status truncate(const std::string& path, std::uint64_t bytes) override
+    {
+        return diskFor(path).truncate(path, bytes);
+    }
     Status rename(const std::string& from, const std::string& to) override;
-    Status remove(const std::string& path) override { return at(path).remove(path); }
-    Status removeAll(const std::string& folder) override { return at(folder).removeAll(folder); }
-    Result<std::unique_ptr<FileLock>> lock(const std::string& path) override { return at(path).lock(path); }
-    std::vector<std::string> list(const std::string& folder) const override { return at(folder).list(folder); }
+    Status remove(const std::string& path) override { return diskFor(path).remove(path); }
+    Status removeAll(const std::string& folder) override { return diskFor(folder).removeAll(folder); }
+    Result<std::unique_ptr<FileLock>> lock(const std::string& path) override { return diskFor(path).lock(path); }
+    std::vector<std::string> list(const std::string& folder) const override { return diskFor(folder).list(folder); }
 
 private:
-    Disk& at(const std::string& path) const;
+    Disk& diskFor(const std::string& path) const;
 
-    Disk& m_own;
-    Disk& m_common;
+    Disk& m_ownDisk;
+    Disk& m_sharedDisk;
     std::vector<std::string> m_ownFolders; ///< path prefixes that stay on m_ownDisk, such as "/etc/prometheus/"
 };
 

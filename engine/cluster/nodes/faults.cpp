@@ -17,600 +17,614 @@ namespace halab::lab {
 
 namespace faults_detail {
 
-using Target = Fault::Target;
-using Look = Fault::Look;
+using Target = FaultDefinition::Target;
+using Icon = FaultDefinition::Icon;
 
 bool isDown(NodeState state)
 {
     return state == NodeState::Stopped || state == NodeState::Killed || state == NodeState::Failed;
 }
 bool isPaused(NodeState state) { return state == NodeState::Paused; }
-bool runs(NodeState state) { return !isDown(state) && !isPaused(state); }
-bool isAwake(NodeState state) { return !isPaused(state); }
-bool isThere(NodeState state) { return !isDown(state); }
-bool always(NodeState /*state*/) { return true; }
+bool isActive(NodeState state) { return !isDown(state) && !isPaused(state); }
+bool isNotPaused(NodeState state) { return !isPaused(state); }
+bool hasProcess(NodeState state) { return !isDown(state); }
+bool inAnyState(NodeState /*state*/) { return true; }
 
 /// Adapts a Fleet method that takes only a node name to FaultDefinition::apply.
-template <Status (Fleet::*verb)(const std::string&, Actor)>
-Status toNode(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+template <Status (Fleet::*operation)(const std::string&, Actor)>
+Status applyToNode(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
-    return (fleet.*verb)(command.node, by);
+    return (fleet.*operation)(command.node, by);
 }
 
-Status skew(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+Status applySkew(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.skew(command.node, command.by, by);
+    return fleet.skew(command.node, command.duration, by);
 }
 
-Status configure(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+Status applyConfigChange(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
     return fleet.configure(command.node, command.file, command.path, command.text, by);
 }
 
-Status setFlags(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+Status applyFlagChange(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
     return fleet.setFlags(command.node, command.flags, by);
 }
 
-Status partition(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
+Status applyPartition(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
 {
-    return wires.setBoth(command.node, command.other, {.cut = true}, by);
+    return linkController.setBothDirections(command.node, command.otherNode, {.cut = true}, by);
 }
 
-Status heal(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
+Status applyHeal(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
 {
-    return wires.setBoth(command.node, command.other, {}, by);
+    return linkController.setBothDirections(command.node, command.otherNode, {}, by);
 }
 
-Status link(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
+Status applyLinkFaults(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
 {
-    return wires.set(command.node, command.other, command.link, by);
+    return linkController.set(command.node, command.otherNode, command.link, by);
 }
 
-Status blockUdp(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
+Status blockUdp(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
 {
-    return wires.block(command.node, command.other, std::nullopt, by);
+    return linkController.block(command.node, command.otherNode, std::nullopt, by);
 }
 
-Status blockPort(Fleet& /*fleet*/, Wires& wires, const LabCommand& command, Actor by)
+Status blockPort(Fleet& /*fleet*/, LinkFaultController& linkController, const LabCommand& command, Actor by)
 {
-    return wires.block(command.node, command.other, static_cast<std::uint16_t>(command.number), by);
+    return linkController.block(command.node, command.otherNode, static_cast<std::uint16_t>(command.number), by);
 }
 
-Status restartSlowly(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+Status restartSlowly(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.restartSlowly(command.node, command.by, by);
+    return fleet.restartSlowly(command.node, command.duration, by);
 }
 
-Status answerSlowly(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+Status delayResponses(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.setAnswers(command.node, command.by, std::nullopt, by);
+    return fleet.setReceiverResponse(command.node, command.duration, std::nullopt, by);
 }
 
-Status answerWith(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+Status failResponses(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.setAnswers(command.node, std::nullopt, command.number, by);
+    return fleet.setReceiverResponse(command.node, std::nullopt, command.number, by);
 }
 
-Status answerWell(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+Status restoreResponses(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.setAnswers(command.node, Duration::zero(), 0, by);
+    return fleet.setReceiverResponse(command.node, Duration::zero(), 0, by);
 }
 
-template <Target target, bool isOn> Status power(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor by)
+template <Target target, bool isOn>
+Status applyPower(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor by)
 {
-    return fleet.setPower(target == Target::Zone, command.place, isOn, by);
+    return fleet.setPower(target == Target::Zone, command.machineOrZone, isOn, by);
 }
 
 template <Target target, bool isCut>
-Status cutOff(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor /*by*/)
+Status applyCutOff(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor /*by*/)
 {
-    return fleet.setCutOff(target == Target::Zone, command.place, isCut);
+    return fleet.setCutOff(target == Target::Zone, command.machineOrZone, isCut);
 }
 
 /// Returns true if the machine, or a machine of the zone, is not yet in the requested power state.
 template <Target target, bool isOn> bool changesPower(const Snapshot& lab, const LabCommand& command)
 {
-    return std::ranges::any_of(lab.site.machines, [&](const MachineView& one) {
-        return (target == Target::Zone ? one.zone : one.name) == command.place && one.isOff == isOn;
+    return std::ranges::any_of(lab.site.machines, [&](const MachineView& candidate) {
+        return (target == Target::Zone ? candidate.zone : candidate.name) == command.machineOrZone &&
+            candidate.isOff == isOn;
     });
 }
 
-template <Target target, bool isCut> bool changesCut(const Snapshot& lab, const LabCommand& command)
+template <Target target, bool isCut> bool changesCutOff(const Snapshot& lab, const LabCommand& command)
 {
-    const auto isIt = [&](const auto& one) { return one.name == command.place && one.isCutOff != isCut; };
-    return target == Target::Zone ? std::ranges::any_of(lab.site.zones, isIt)
-                                  : std::ranges::any_of(lab.site.machines, isIt);
+    const auto wouldChange = [&](const auto& candidate) {
+        return candidate.name == command.machineOrZone && candidate.isCutOff != isCut;
+    };
+    return target == Target::Zone ? std::ranges::any_of(lab.site.zones, wouldChange)
+                                  : std::ranges::any_of(lab.site.machines, wouldChange);
 }
 
-enum class Upkeep { Drain, Uncordon, Upgrade };
+enum class MaintenanceAction { Drain, Uncordon, Upgrade };
 
-template <Upkeep upkeep> Status keepUp(Fleet& fleet, Wires& /*wires*/, const LabCommand& command, Actor /*by*/)
+template <MaintenanceAction action>
+Status applyMaintenance(Fleet& fleet, LinkFaultController& /*wires*/, const LabCommand& command, Actor /*by*/)
 {
     auto* controller = fleet.controller();
     if (controller == nullptr)
         return fail(ErrorKind::Unsupported, "Kubernetes is not played here");
-    return upkeep == Upkeep::Uncordon ? controller->uncordon(command.place)
-                                      : controller->drain(command.place, upkeep == Upkeep::Upgrade);
+    return action == MaintenanceAction::Uncordon
+        ? controller->uncordon(command.machineOrZone)
+        : controller->drain(command.machineOrZone, action == MaintenanceAction::Upgrade);
 }
 
 /// Returns true if the lab models Kubernetes and the command's machine has the given cordon state.
-template <bool isCordoned> bool isWorker(const Snapshot& lab, const LabCommand& command)
+template <bool isCordoned> bool hasCordonState(const Snapshot& lab, const LabCommand& command)
 {
-    const auto machine = std::ranges::find(lab.site.machines, command.place, &MachineView::name);
+    const auto machine = std::ranges::find(lab.site.machines, command.machineOrZone, &MachineView::name);
     return machine != lab.site.machines.end() && machine->isCordoned == isCordoned &&
         std::ranges::count(lab.nodes, NodeKind::Kubernetes, &NodeView::kind) > 0;
 }
 
 /// Returns true if the receiver is visibly slow or failing, or if the lab has hidden faults.
-bool isTroubled(const Snapshot& lab, const LabCommand& command)
+bool mayHaveReceiverFault(const Snapshot& lab, const LabCommand& command)
 {
     const auto node = std::ranges::find(lab.nodes, command.node, &NodeView::name);
-    return lab.hasSecrets || (node != lab.nodes.end() && !node->trouble.empty());
+    return lab.hasHiddenFaults || (node != lab.nodes.end() && !node->receiverFault.empty());
 }
 
-constexpr int hour = 3600, yearsMax = 50 * 365 * 24 * hour;
+constexpr int secondsPerHour = 3600, skewSecondsMax = 50 * 365 * 24 * secondsPerHour;
 
-constexpr auto table = std::to_array<Fault>({
-    {.word = "start",
+constexpr auto faultTable = std::to_array<FaultDefinition>({
+    {.keyword = "start",
         .target = Target::Node,
-        .look = Look::Start,
-        .label = Words::marked("Start"),
-        .like = "",
-        .about = Words::marked("Starts the node with the data on its disk."),
-        .possible = isDown,
-        .apply = toNode<&Fleet::start>,
-        .events = {kind::nodeStarted}},
-    {.word = "stop",
+        .icon = Icon::Start,
+        .label = I18n::trNoop("Start"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Starts the node with the data on its disk."),
+        .isPossibleIn = isDown,
+        .apply = applyToNode<&Fleet::start>,
+        .eventKinds = {kind::nodeStarted}},
+    {.keyword = "stop",
         .target = Target::Node,
-        .look = Look::Stop,
-        .label = Words::marked("Stop"),
-        .like = "SIGTERM",
-        .about = Words::marked("Shuts the node down: it leaves its cluster and saves its data."),
-        .possible = runs,
-        .apply = toNode<&Fleet::stop>,
-        .events = {kind::nodeStopped},
-        .undo = "start"},
-    {.word = "resume",
+        .icon = Icon::Stop,
+        .label = I18n::trNoop("Stop"),
+        .realWorldEquivalent = "SIGTERM",
+        .tooltip = I18n::trNoop("Shuts the node down: it leaves its cluster and saves its data."),
+        .isPossibleIn = isActive,
+        .apply = applyToNode<&Fleet::stop>,
+        .eventKinds = {kind::nodeStopped},
+        .undoKeyword = "start"},
+    {.keyword = "resume",
         .target = Target::Node,
-        .look = Look::Start,
-        .label = Words::marked("Resume"),
-        .like = "SIGCONT",
-        .about = Words::marked("Lets the node continue where it was paused."),
-        .possible = isPaused,
-        .apply = toNode<&Fleet::resume>,
-        .events = {kind::nodeResumed}},
-    {.word = "pause",
+        .icon = Icon::Start,
+        .label = I18n::trNoop("Resume"),
+        .realWorldEquivalent = "SIGCONT",
+        .tooltip = I18n::trNoop("Lets the node continue where it was paused."),
+        .isPossibleIn = isPaused,
+        .apply = applyToNode<&Fleet::resume>,
+        .eventKinds = {kind::nodeResumed}},
+    {.keyword = "pause",
         .target = Target::Node,
-        .look = Look::Pause,
-        .label = Words::marked("Pause"),
-        .like = "SIGSTOP",
-        .about = Words::marked("Freezes the node. Its connections stay open."),
-        .possible = runs,
-        .apply = toNode<&Fleet::pause>,
-        .events = {kind::nodePaused},
-        .undo = "resume"},
-    {.word = "kill",
+        .icon = Icon::Pause,
+        .label = I18n::trNoop("Pause"),
+        .realWorldEquivalent = "SIGSTOP",
+        .tooltip = I18n::trNoop("Freezes the node. Its connections stay open."),
+        .isPossibleIn = isActive,
+        .apply = applyToNode<&Fleet::pause>,
+        .eventKinds = {kind::nodePaused},
+        .undoKeyword = "resume"},
+    {.keyword = "kill",
         .target = Target::Node,
-        .look = Look::Kill,
-        .label = Words::marked("Kill"),
-        .like = "SIGKILL",
-        .about = Words::marked("Ends the node at once, like a crash. It loses what it has not saved."),
-        .possible = isThere,
-        .apply = toNode<&Fleet::kill>,
-        .events = {kind::nodeKilled},
-        .undo = "start"},
-    {.word = "restart",
+        .icon = Icon::Kill,
+        .label = I18n::trNoop("Kill"),
+        .realWorldEquivalent = "SIGKILL",
+        .tooltip = I18n::trNoop("Ends the node at once, like a crash. It loses what it has not saved."),
+        .isPossibleIn = hasProcess,
+        .apply = applyToNode<&Fleet::kill>,
+        .eventKinds = {kind::nodeKilled},
+        .undoKeyword = "start"},
+    {.keyword = "restart",
         .target = Target::Node,
-        .look = Look::Restart,
-        .label = Words::marked("Restart"),
-        .like = "systemctl restart",
-        .about = Words::marked("Stops the node and starts it again."),
-        .possible = runs,
-        .apply = toNode<&Fleet::restart>,
-        .events = {kind::nodeStopped, kind::nodeStarted}},
-    {.word = "reload",
+        .icon = Icon::Restart,
+        .label = I18n::trNoop("Restart"),
+        .realWorldEquivalent = "systemctl restart",
+        .tooltip = I18n::trNoop("Stops the node and starts it again."),
+        .isPossibleIn = isActive,
+        .apply = applyToNode<&Fleet::restart>,
+        .eventKinds = {kind::nodeStopped, kind::nodeStarted}},
+    {.keyword = "reload",
         .target = Target::Node,
-        .look = Look::Reload,
-        .label = Words::marked("Reload"),
-        .like = "SIGHUP",
-        .about = Words::marked("Loads the configuration again. If it has errors, the node keeps the old one."),
-        .possible = runs,
-        .apply = toNode<&Fleet::reload>},
-    {.word = "wipe",
+        .icon = Icon::Reload,
+        .label = I18n::trNoop("Reload"),
+        .realWorldEquivalent = "SIGHUP",
+        .tooltip = I18n::trNoop("Loads the configuration again. If it has errors, the node keeps the old one."),
+        .isPossibleIn = isActive,
+        .apply = applyToNode<&Fleet::reload>},
+    {.keyword = "wipe",
         .target = Target::Node,
-        .look = Look::Wipe,
-        .label = Words::marked("Wipe disk"),
-        .like = "rm -r",
-        .about = Words::marked("Deletes everything that the node has stored."),
-        .possible = isDown,
-        .apply = toNode<&Fleet::wipe>,
-        .events = {kind::nodeWiped}},
-    {.word = "restart.address",
+        .icon = Icon::Wipe,
+        .label = I18n::trNoop("Wipe disk"),
+        .realWorldEquivalent = "rm -r",
+        .tooltip = I18n::trNoop("Deletes everything that the node has stored."),
+        .isPossibleIn = isDown,
+        .apply = applyToNode<&Fleet::wipe>,
+        .eventKinds = {kind::nodeWiped}},
+    {.keyword = "restart.address",
         .target = Target::Node,
-        .look = Look::Restart,
-        .label = Words::marked("Restart with a new address"),
-        .like = "kubectl delete pod",
-        .about = Words::marked(
+        .icon = Icon::Restart,
+        .label = I18n::trNoop("Restart with a new address"),
+        .realWorldEquivalent = "kubectl delete pod",
+        .tooltip = I18n::trNoop(
             "Restarts the node at another address. Its names follow, but addresses in files and flags do not."),
-        .possible = isAwake,
-        .apply = toNode<&Fleet::restartElsewhere>,
-        .events = {kind::nodeStopped, kind::nodeStarted},
-        .done = Words::marked("restarted {target} with a new address")},
-    {.word = "restart.slow",
+        .isPossibleIn = isNotPaused,
+        .apply = applyToNode<&Fleet::restartWithNewAddress>,
+        .eventKinds = {kind::nodeStopped, kind::nodeStarted},
+        .pastTenseText = I18n::trNoop("restarted {target} with a new address")},
+    {.keyword = "restart.slow",
         .target = Target::Node,
-        .look = Look::Slow,
-        .label = Words::marked("Restart slowly"),
-        .like = "",
-        .about = Words::marked("Restarts the node. It refuses all connections until its start is over."),
-        .possible = isAwake,
+        .icon = Icon::Slow,
+        .label = I18n::trNoop("Restart slowly"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Restarts the node. It refuses all connections until its start is over."),
+        .isPossibleIn = isNotPaused,
         .apply = restartSlowly,
-        .events = {kind::nodeStopped, kind::nodeStarted},
-        .done = Words::marked("restarted {target} with a start that takes {value}"),
-        .value = {.key = "takes",
-            .label = Words::marked("The start takes"),
-            .usual = "1m",
-            .isSpan = true,
+        .eventKinds = {kind::nodeStopped, kind::nodeStarted},
+        .pastTenseText = I18n::trNoop("restarted {target} with a start that takes {value}"),
+        .parameter = {.key = "takes",
+            .label = I18n::trNoop("The start takes"),
+            .defaultText = "1m",
+            .isDuration = true,
             .min = 0,
-            .max = 24 * hour}},
-    {.word = "receiver.slow",
+            .max = 24 * secondsPerHour}},
+    {.keyword = "receiver.slow",
         .target = Target::Node,
-        .look = Look::Slow,
-        .label = Words::marked("Answer slowly"),
-        .like = "",
-        .about = Words::marked("The receiver takes each notification at once, but answers late."),
-        .possible = always,
-        .apply = answerSlowly,
-        .done = Words::marked("made {target} answer after {value}"),
-        .undo = "receiver.heal",
-        .value = {.key = "by",
-            .label = Words::marked("It answers after"),
-            .usual = "20s",
-            .isSpan = true,
+        .icon = Icon::Slow,
+        .label = I18n::trNoop("Answer slowly"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("The receiver takes each notification at once, but answers late."),
+        .isPossibleIn = inAnyState,
+        .apply = delayResponses,
+        .pastTenseText = I18n::trNoop("made {target} answer after {value}"),
+        .undoKeyword = "receiver.heal",
+        .parameter = {.key = "by",
+            .label = I18n::trNoop("It answers after"),
+            .defaultText = "20s",
+            .isDuration = true,
             .min = 0,
-            .max = hour},
-        .only = NodeKind::Receiver},
-    {.word = "receiver.fail",
+            .max = secondsPerHour},
+        .requiredNodeKind = NodeKind::Receiver},
+    {.keyword = "receiver.fail",
         .target = Target::Node,
-        .look = Look::Kill,
-        .label = Words::marked("Refuse notifications"),
-        .like = "",
-        .about = Words::marked("The receiver answers each notification with an error."),
-        .possible = always,
-        .apply = answerWith,
-        .done = Words::marked("made {target} answer with the status {value}"),
-        .undo = "receiver.heal",
-        .value = {.key = "status",
-            .label = Words::marked("HTTP status"),
-            .usual = "503",
-            .isSpan = false,
+        .icon = Icon::Kill,
+        .label = I18n::trNoop("Refuse notifications"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("The receiver answers each notification with an error."),
+        .isPossibleIn = inAnyState,
+        .apply = failResponses,
+        .pastTenseText = I18n::trNoop("made {target} answer with the status {value}"),
+        .undoKeyword = "receiver.heal",
+        .parameter = {.key = "status",
+            .label = I18n::trNoop("HTTP status"),
+            .defaultText = "503",
+            .isDuration = false,
             .min = 400,
             .max = 599},
-        .only = NodeKind::Receiver},
-    {.word = "receiver.heal",
+        .requiredNodeKind = NodeKind::Receiver},
+    {.keyword = "receiver.heal",
         .target = Target::Node,
-        .look = Look::Mend,
-        .label = Words::marked("Answer normally"),
-        .like = "",
-        .about = Words::marked("The receiver accepts notifications and answers at once."),
-        .possible = always,
-        .apply = answerWell,
-        .done = Words::marked("made {target} answer normally"),
-        .only = NodeKind::Receiver,
-        .isNews = isTroubled},
-    {.word = "skew",
+        .icon = Icon::Repair,
+        .label = I18n::trNoop("Answer normally"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("The receiver accepts notifications and answers at once."),
+        .isPossibleIn = inAnyState,
+        .apply = restoreResponses,
+        .pastTenseText = I18n::trNoop("made {target} answer normally"),
+        .requiredNodeKind = NodeKind::Receiver,
+        .wouldHaveEffect = mayHaveReceiverFault},
+    {.keyword = "skew",
         .target = Target::Clock,
-        .look = Look::Clock,
-        .label = Words::marked("Set clock"),
-        .like = "date -s",
-        .about = Words::marked("Sets the node's clock forward or back."),
-        .possible = always,
-        .apply = skew,
-        .events = {kind::nodeSkewed},
-        .value = {.key = "by",
-            .label = Words::marked("The clock is ahead by"),
-            .usual = "30s",
-            .isSpan = true,
-            .min = -yearsMax,
-            .max = yearsMax}},
-    {.word = "config.set",
+        .icon = Icon::Clock,
+        .label = I18n::trNoop("Set clock"),
+        .realWorldEquivalent = "date -s",
+        .tooltip = I18n::trNoop("Sets the node's clock forward or back."),
+        .isPossibleIn = inAnyState,
+        .apply = applySkew,
+        .eventKinds = {kind::nodeSkewed},
+        .parameter = {.key = "by",
+            .label = I18n::trNoop("The clock is ahead by"),
+            .defaultText = "30s",
+            .isDuration = true,
+            .min = -skewSecondsMax,
+            .max = skewSecondsMax}},
+    {.keyword = "config.set",
         .target = Target::File,
-        .look = Look::Reload,
-        .label = Words::marked("Change file"),
-        .like = "vi",
-        .about = Words::marked("Changes a file of the node. A reload or a restart loads it."),
-        .possible = always,
-        .apply = configure,
-        .events = {kind::configChanged}},
-    {.word = "args.set",
+        .icon = Icon::Reload,
+        .label = I18n::trNoop("Change file"),
+        .realWorldEquivalent = "vi",
+        .tooltip = I18n::trNoop("Changes a file of the node. A reload or a restart loads it."),
+        .isPossibleIn = inAnyState,
+        .apply = applyConfigChange,
+        .eventKinds = {kind::configChanged}},
+    {.keyword = "args.set",
         .target = Target::Flags,
-        .look = Look::Reload,
-        .label = Words::marked("Change flags"),
-        .like = "systemctl edit",
-        .about = Words::marked("Changes the flags of the node. They apply after a restart."),
-        .possible = always,
-        .apply = setFlags,
-        .events = {kind::flagsChanged}},
-    {.word = "partition",
+        .icon = Icon::Reload,
+        .label = I18n::trNoop("Change flags"),
+        .realWorldEquivalent = "systemctl edit",
+        .tooltip = I18n::trNoop("Changes the flags of the node. They apply after a restart."),
+        .isPossibleIn = inAnyState,
+        .apply = applyFlagChange,
+        .eventKinds = {kind::flagsChanged}},
+    {.keyword = "partition",
         .target = Target::Pair,
-        .look = Look::Cut,
-        .label = Words::marked("Cut"),
-        .like = "iptables -j DROP",
-        .about = Words::marked("Blocks all traffic between two nodes."),
-        .possible = always,
-        .apply = partition,
-        .events = {kind::linkChanged},
-        .undo = "heal"},
-    {.word = "heal",
+        .icon = Icon::Cut,
+        .label = I18n::trNoop("Cut"),
+        .realWorldEquivalent = "iptables -j DROP",
+        .tooltip = I18n::trNoop("Blocks all traffic between two nodes."),
+        .isPossibleIn = inAnyState,
+        .apply = applyPartition,
+        .eventKinds = {kind::linkChanged},
+        .undoKeyword = "heal"},
+    {.keyword = "heal",
         .target = Target::Pair,
-        .look = Look::Mend,
-        .label = Words::marked("Restore"),
-        .like = "",
-        .about = Words::marked("Restores the link between two nodes."),
-        .possible = always,
-        .apply = heal,
-        .events = {kind::linkChanged}},
-    {.word = "block.udp",
+        .icon = Icon::Repair,
+        .label = I18n::trNoop("Restore"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Restores the link between two nodes."),
+        .isPossibleIn = inAnyState,
+        .apply = applyHeal,
+        .eventKinds = {kind::linkChanged}},
+    {.keyword = "block.udp",
         .target = Target::Pair,
-        .look = Look::Cut,
-        .label = Words::marked("Block UDP"),
-        .like = "iptables -p udp -j DROP",
-        .about = Words::marked("Drops all UDP packets between two nodes. TCP still passes."),
-        .possible = always,
+        .icon = Icon::Cut,
+        .label = I18n::trNoop("Block UDP"),
+        .realWorldEquivalent = "iptables -p udp -j DROP",
+        .tooltip = I18n::trNoop("Drops all UDP packets between two nodes. TCP still passes."),
+        .isPossibleIn = inAnyState,
         .apply = blockUdp,
-        .events = {kind::linkChanged},
-        .undo = "heal"},
-    {.word = "block.port",
+        .eventKinds = {kind::linkChanged},
+        .undoKeyword = "heal"},
+    {.keyword = "block.port",
         .target = Target::Pair,
-        .look = Look::Cut,
-        .label = Words::marked("Block a port"),
-        .like = "iptables --dport",
-        .about = Words::marked("Drops TCP and UDP to one port of both nodes. Other ports stay open."),
-        .possible = always,
+        .icon = Icon::Cut,
+        .label = I18n::trNoop("Block a port"),
+        .realWorldEquivalent = "iptables --dport",
+        .tooltip = I18n::trNoop("Drops TCP and UDP to one port of both nodes. Other ports stay open."),
+        .isPossibleIn = inAnyState,
         .apply = blockPort,
-        .events = {kind::linkChanged},
-        .undo = "heal",
-        .value =
-            {.key = "port", .label = Words::marked("Port"), .usual = "9094", .isSpan = false, .min = 1, .max = 65535}},
-    {.word = "link",
+        .eventKinds = {kind::linkChanged},
+        .undoKeyword = "heal",
+        .parameter = {.key = "port",
+            .label = I18n::trNoop("Port"),
+            .defaultText = "9094",
+            .isDuration = false,
+            .min = 1,
+            .max = 65535}},
+    {.keyword = "link",
         .target = Target::Link,
-        .look = Look::Slow,
-        .label = Words::marked("Degrade"),
-        .like = "tc netem",
-        .about = Words::marked("Cuts the link in one direction, or delays, loses or duplicates its packets."),
-        .possible = always,
-        .apply = link,
-        .events = {kind::linkChanged},
-        .undo = "heal"},
-    {.word = "machine.off",
+        .icon = Icon::Slow,
+        .label = I18n::trNoop("Degrade"),
+        .realWorldEquivalent = "tc netem",
+        .tooltip = I18n::trNoop("Cuts the link in one direction, or delays, loses or duplicates its packets."),
+        .isPossibleIn = inAnyState,
+        .apply = applyLinkFaults,
+        .eventKinds = {kind::linkChanged},
+        .undoKeyword = "heal"},
+    {.keyword = "machine.off",
         .target = Target::Machine,
-        .look = Look::Kill,
-        .label = Words::marked("Switch off"),
-        .like = "",
-        .about = Words::marked("Kills all its nodes at once, like a power failure. Their addresses answer nothing."),
-        .possible = always,
-        .apply = power<Target::Machine, false>,
-        .events = {kind::nodeKilled},
-        .done = Words::marked("switched off the machine {place}"),
-        .undo = "machine.on",
-        .isNews = changesPower<Target::Machine, false>},
-    {.word = "machine.on",
+        .icon = Icon::Kill,
+        .label = I18n::trNoop("Switch off"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Kills all its nodes at once, like a power failure. Their addresses answer nothing."),
+        .isPossibleIn = inAnyState,
+        .apply = applyPower<Target::Machine, false>,
+        .eventKinds = {kind::nodeKilled},
+        .pastTenseText = I18n::trNoop("switched off the machine {place}"),
+        .undoKeyword = "machine.on",
+        .wouldHaveEffect = changesPower<Target::Machine, false>},
+    {.keyword = "machine.on",
         .target = Target::Machine,
-        .look = Look::Start,
-        .label = Words::marked("Switch on"),
-        .like = "",
-        .about = Words::marked("Starts the nodes that were running when it was switched off."),
-        .possible = always,
-        .apply = power<Target::Machine, true>,
-        .events = {kind::nodeStarted},
-        .done = Words::marked("switched on the machine {place}"),
-        .isNews = changesPower<Target::Machine, true>},
-    {.word = "machine.cut",
+        .icon = Icon::Start,
+        .label = I18n::trNoop("Switch on"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Starts the nodes that were running when it was switched off."),
+        .isPossibleIn = inAnyState,
+        .apply = applyPower<Target::Machine, true>,
+        .eventKinds = {kind::nodeStarted},
+        .pastTenseText = I18n::trNoop("switched on the machine {place}"),
+        .wouldHaveEffect = changesPower<Target::Machine, true>},
+    {.keyword = "machine.cut",
         .target = Target::Machine,
-        .look = Look::Cut,
-        .label = Words::marked("Cut off"),
-        .like = "",
-        .about = Words::marked("Its nodes keep running, but reach only each other."),
-        .possible = always,
-        .apply = cutOff<Target::Machine, true>,
-        .done = Words::marked("cut off the machine {place}"),
-        .undo = "machine.join",
-        .isNews = changesCut<Target::Machine, true>},
-    {.word = "machine.join",
+        .icon = Icon::Cut,
+        .label = I18n::trNoop("Cut off"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Its nodes keep running, but reach only each other."),
+        .isPossibleIn = inAnyState,
+        .apply = applyCutOff<Target::Machine, true>,
+        .pastTenseText = I18n::trNoop("cut off the machine {place}"),
+        .undoKeyword = "machine.join",
+        .wouldHaveEffect = changesCutOff<Target::Machine, true>},
+    {.keyword = "machine.join",
         .target = Target::Machine,
-        .look = Look::Mend,
-        .label = Words::marked("Reconnect"),
-        .like = "",
-        .about = Words::marked("Connects it to the rest of the network again."),
-        .possible = always,
-        .apply = cutOff<Target::Machine, false>,
-        .done = Words::marked("reconnected the machine {place}"),
-        .isNews = changesCut<Target::Machine, false>},
-    {.word = "machine.drain",
+        .icon = Icon::Repair,
+        .label = I18n::trNoop("Reconnect"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Connects it to the rest of the network again."),
+        .isPossibleIn = inAnyState,
+        .apply = applyCutOff<Target::Machine, false>,
+        .pastTenseText = I18n::trNoop("reconnected the machine {place}"),
+        .wouldHaveEffect = changesCutOff<Target::Machine, false>},
+    {.keyword = "machine.drain",
         .target = Target::Machine,
-        .look = Look::Stop,
-        .label = Words::marked("Drain"),
-        .like = "kubectl drain",
-        .about = Words::marked("Kubernetes places no more pods on it, and evicts those that it has."),
-        .possible = always,
-        .apply = keepUp<Upkeep::Drain>,
-        .done = Words::marked("began to drain the machine {place}"),
-        .isNews = isWorker<false>},
-    {.word = "machine.uncordon",
+        .icon = Icon::Stop,
+        .label = I18n::trNoop("Drain"),
+        .realWorldEquivalent = "kubectl drain",
+        .tooltip = I18n::trNoop("Kubernetes places no more pods on it, and evicts those that it has."),
+        .isPossibleIn = inAnyState,
+        .apply = applyMaintenance<MaintenanceAction::Drain>,
+        .pastTenseText = I18n::trNoop("began to drain the machine {place}"),
+        .wouldHaveEffect = hasCordonState<false>},
+    {.keyword = "machine.uncordon",
         .target = Target::Machine,
-        .look = Look::Start,
-        .label = Words::marked("Uncordon"),
-        .like = "kubectl uncordon",
-        .about = Words::marked("Kubernetes may place pods on it again."),
-        .possible = always,
-        .apply = keepUp<Upkeep::Uncordon>,
-        .done = Words::marked("uncordoned the machine {place}"),
-        .isNews = isWorker<true>},
-    {.word = "machine.upgrade",
+        .icon = Icon::Start,
+        .label = I18n::trNoop("Uncordon"),
+        .realWorldEquivalent = "kubectl uncordon",
+        .tooltip = I18n::trNoop("Kubernetes may place pods on it again."),
+        .isPossibleIn = inAnyState,
+        .apply = applyMaintenance<MaintenanceAction::Uncordon>,
+        .pastTenseText = I18n::trNoop("uncordoned the machine {place}"),
+        .wouldHaveEffect = hasCordonState<true>},
+    {.keyword = "machine.upgrade",
         .target = Target::Machine,
-        .look = Look::Restart,
-        .label = Words::marked("Upgrade"),
-        .like = "",
-        .about =
-            Words::marked("Drains it, and uncordons it 5 seconds after its last pod has gone. One machine at a time."),
-        .possible = always,
-        .apply = keepUp<Upkeep::Upgrade>,
-        .done = Words::marked("ordered an upgrade of the machine {place}"),
-        .isNews = isWorker<false>},
-    {.word = "zone.off",
+        .icon = Icon::Restart,
+        .label = I18n::trNoop("Upgrade"),
+        .realWorldEquivalent = "",
+        .tooltip =
+            I18n::trNoop("Drains it, and uncordons it 5 seconds after its last pod has gone. One machine at a time."),
+        .isPossibleIn = inAnyState,
+        .apply = applyMaintenance<MaintenanceAction::Upgrade>,
+        .pastTenseText = I18n::trNoop("ordered an upgrade of the machine {place}"),
+        .wouldHaveEffect = hasCordonState<false>},
+    {.keyword = "zone.off",
         .target = Target::Zone,
-        .look = Look::Kill,
-        .label = Words::marked("Switch off"),
-        .like = "",
-        .about = Words::marked("Kills all its nodes at once, like a power failure. Their addresses answer nothing."),
-        .possible = always,
-        .apply = power<Target::Zone, false>,
-        .events = {kind::nodeKilled},
-        .done = Words::marked("switched off the zone {place}"),
-        .undo = "zone.on",
-        .isNews = changesPower<Target::Zone, false>},
-    {.word = "zone.on",
+        .icon = Icon::Kill,
+        .label = I18n::trNoop("Switch off"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Kills all its nodes at once, like a power failure. Their addresses answer nothing."),
+        .isPossibleIn = inAnyState,
+        .apply = applyPower<Target::Zone, false>,
+        .eventKinds = {kind::nodeKilled},
+        .pastTenseText = I18n::trNoop("switched off the zone {place}"),
+        .undoKeyword = "zone.on",
+        .wouldHaveEffect = changesPower<Target::Zone, false>},
+    {.keyword = "zone.on",
         .target = Target::Zone,
-        .look = Look::Start,
-        .label = Words::marked("Switch on"),
-        .like = "",
-        .about = Words::marked("Starts the nodes that were running when it was switched off."),
-        .possible = always,
-        .apply = power<Target::Zone, true>,
-        .events = {kind::nodeStarted},
-        .done = Words::marked("switched on the zone {place}"),
-        .isNews = changesPower<Target::Zone, true>},
-    {.word = "zone.cut",
+        .icon = Icon::Start,
+        .label = I18n::trNoop("Switch on"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Starts the nodes that were running when it was switched off."),
+        .isPossibleIn = inAnyState,
+        .apply = applyPower<Target::Zone, true>,
+        .eventKinds = {kind::nodeStarted},
+        .pastTenseText = I18n::trNoop("switched on the zone {place}"),
+        .wouldHaveEffect = changesPower<Target::Zone, true>},
+    {.keyword = "zone.cut",
         .target = Target::Zone,
-        .look = Look::Cut,
-        .label = Words::marked("Cut off"),
-        .like = "",
-        .about = Words::marked("Its nodes keep running, but reach only each other."),
-        .possible = always,
-        .apply = cutOff<Target::Zone, true>,
-        .done = Words::marked("cut off the zone {place}"),
-        .undo = "zone.join",
-        .isNews = changesCut<Target::Zone, true>},
-    {.word = "zone.join",
+        .icon = Icon::Cut,
+        .label = I18n::trNoop("Cut off"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Its nodes keep running, but reach only each other."),
+        .isPossibleIn = inAnyState,
+        .apply = applyCutOff<Target::Zone, true>,
+        .pastTenseText = I18n::trNoop("cut off the zone {place}"),
+        .undoKeyword = "zone.join",
+        .wouldHaveEffect = changesCutOff<Target::Zone, true>},
+    {.keyword = "zone.join",
         .target = Target::Zone,
-        .look = Look::Mend,
-        .label = Words::marked("Reconnect"),
-        .like = "",
-        .about = Words::marked("Connects it to the rest of the network again."),
-        .possible = always,
-        .apply = cutOff<Target::Zone, false>,
-        .done = Words::marked("reconnected the zone {place}"),
-        .isNews = changesCut<Target::Zone, false>},
+        .icon = Icon::Repair,
+        .label = I18n::trNoop("Reconnect"),
+        .realWorldEquivalent = "",
+        .tooltip = I18n::trNoop("Connects it to the rest of the network again."),
+        .isPossibleIn = inAnyState,
+        .apply = applyCutOff<Target::Zone, false>,
+        .pastTenseText = I18n::trNoop("reconnected the zone {place}"),
+        .wouldHaveEffect = changesCutOff<Target::Zone, false>},
 });
 
-bool startsNodes(const Fault& fault)
+bool startsNodes(const FaultDefinition& fault)
 {
-    return std::ranges::find(fault.events, std::string_view(kind::nodeStarted)) != fault.events.end();
+    return std::ranges::find(fault.eventKinds, std::string_view(kind::nodeStarted)) != fault.eventKinds.end();
 }
 
-Error wrongValue(const Fault& fault)
+Error invalidParameterError(const FaultDefinition& fault)
 {
-    const auto& value = fault.value;
-    auto text = value.isSpan ? filled(Words::tr("The value must be a duration such as %1, of at most %2"),
-                                   {value.usual, formatDuration(std::chrono::seconds{value.max})})
-                             : filled(Words::tr("The value must be a number such as %1, from %2 to %3"),
-                                   {value.usual, std::to_string(value.min), std::to_string(value.max)});
+    const auto& value = fault.parameter;
+    auto text = value.isDuration ? formatText(I18n::tr("The value must be a duration such as %1, of at most %2"),
+                                       {value.defaultText, formatDuration(std::chrono::seconds{value.max})})
+                                 : formatText(I18n::tr("The value must be a number such as %1, from %2 to %3"),
+                                       {value.defaultText, std::to_string(value.min), std::to_string(value.max)});
     return {.kind = ErrorKind::InvalidInput, .message = std::move(text), .file = {}};
 }
 
 } // namespace faults_detail
 
-std::span<const Fault> faults() { return faults_detail::table; }
+std::span<const FaultDefinition> faults() { return faults_detail::faultTable; }
 
-const Fault* faultNamed(std::string_view word)
+const FaultDefinition* faultNamed(std::string_view keyword)
 {
-    const auto all = faults();
-    const auto found = std::find_if(all.begin(), all.end(), [&](const Fault& fault) { return fault.word == word; });
-    return found == all.end() ? nullptr : &*found;
+    const auto definitions = faults();
+    const auto found = std::find_if(
+        definitions.begin(), definitions.end(), [&](const FaultDefinition& fault) { return fault.keyword == keyword; });
+    return found == definitions.end() ? nullptr : &*found;
 }
 
 bool changesConfiguration(const LabCommand& command)
 {
     const auto* fault = faultNamed(command.fault);
-    return fault && (fault->target == Fault::Target::File || fault->target == Fault::Target::Flags);
+    return fault && (fault->target == FaultDefinition::Target::File || fault->target == FaultDefinition::Target::Flags);
 }
 
-bool isOffered(const Fault& fault, const Snapshot& lab, const LabCommand& command)
+bool isOffered(const FaultDefinition& fault, const Snapshot& lab, const LabCommand& command)
 {
-    if (fault.target == Fault::Target::Node || fault.target == Fault::Target::Clock) {
+    if (fault.target == FaultDefinition::Target::Node || fault.target == FaultDefinition::Target::Clock) {
         const auto node = std::ranges::find(lab.nodes, command.node, &NodeView::name);
-        if (node == lab.nodes.end() || !fault.possible(node->state) || (fault.only && fault.only != node->kind))
+        if (node == lab.nodes.end() || !fault.isPossibleIn(node->state) ||
+            (fault.requiredNodeKind && fault.requiredNodeKind != node->kind))
             return false;
         const auto machine = std::ranges::find(lab.site.machines, node->machine, &MachineView::name);
         if (machine != lab.site.machines.end() && machine->isOff && faults_detail::startsNodes(fault))
             return false;
     }
-    return fault.isNews == nullptr || fault.isNews(lab, command);
+    return fault.wouldHaveEffect == nullptr || fault.wouldHaveEffect(lab, command);
 }
 
-Status checkKind(const Fault& fault, const NodeSpec& node)
+Status validateNodeKind(const FaultDefinition& fault, const NodeSpec& node)
 {
-    if (!fault.only || fault.only == node.kind)
+    if (!fault.requiredNodeKind || fault.requiredNodeKind == node.kind)
         return {};
     return fail(ErrorKind::InvalidInput,
-        std::string(fault.word) + " needs a node of the kind " + std::string(kindOf(*fault.only).word) + ", but " +
-            node.name + " is of the kind " + std::string(kindOf(node.kind).word));
+        std::string(fault.keyword) + " needs a node of the kind " +
+            std::string(kindOf(*fault.requiredNodeKind).keyword) + ", but " + node.name + " is of the kind " +
+            std::string(kindOf(node.kind).keyword));
 }
 
-Status checkValue(const Fault& fault, const LabCommand& command)
+Status validateFaultParameter(const FaultDefinition& fault, const LabCommand& command)
 {
-    const double given = fault.value.isSpan ? seconds(command.by) : command.number;
-    if (fault.value.key.empty() || (given >= fault.value.min && given <= fault.value.max))
+    const double value = fault.parameter.isDuration ? seconds(command.duration) : command.number;
+    if (fault.parameter.key.empty() || (value >= fault.parameter.min && value <= fault.parameter.max))
         return {};
-    return tl::unexpected(faults_detail::wrongValue(fault));
+    return tl::unexpected(faults_detail::invalidParameterError(fault));
 }
 
-Status readValue(const Fault& fault, std::string_view text, LabCommand& command)
+Status parseFaultParameter(const FaultDefinition& fault, std::string_view text, LabCommand& command)
 {
-    if (fault.value.isSpan) {
-        const auto span = parseGoDuration(text);
-        if (!span)
-            return tl::unexpected(faults_detail::wrongValue(fault));
-        command.by = *span;
+    if (fault.parameter.isDuration) {
+        const auto duration = parseGoDuration(text);
+        if (!duration)
+            return tl::unexpected(faults_detail::invalidParameterError(fault));
+        command.duration = *duration;
     } else {
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), command.number);
         if (error != std::errc{} || end != text.data() + text.size())
-            return tl::unexpected(faults_detail::wrongValue(fault));
+            return tl::unexpected(faults_detail::invalidParameterError(fault));
     }
-    return checkValue(fault, command);
+    return validateFaultParameter(fault, command);
 }
 
-Fields fieldsOf(const LabCommand& command, Actor by)
+Fields faultEventFields(const LabCommand& command, Actor by)
 {
-    const Fault& fault = *faultNamed(command.fault);
+    const FaultDefinition& fault = *faultNamed(command.fault);
     Fields out{{"fault", command.fault}, {"by", std::string(actorName(by))}};
-    if (fault.isOfPlace())
-        out.emplace_back("place", command.place);
+    if (fault.targetsMachineOrZone())
+        out.emplace_back("place", command.machineOrZone);
     else
         out.emplace_back("target", command.node);
-    if (fault.target == Fault::Target::Pair || fault.target == Fault::Target::Link)
-        out.emplace_back("other", command.other);
-    if (!fault.value.key.empty())
-        out.emplace_back("value", fault.value.isSpan ? formatDuration(command.by) : std::to_string(command.number));
+    if (fault.target == FaultDefinition::Target::Pair || fault.target == FaultDefinition::Target::Link)
+        out.emplace_back("other", command.otherNode);
+    if (!fault.parameter.key.empty())
+        out.emplace_back(
+            "value", fault.parameter.isDuration ? formatDuration(command.duration) : std::to_string(command.number));
     return out;
 }
 
-LabCommand commandIn(const Event& event)
+LabCommand commandFromFaultEvent(const Event& event)
 {
     return {.fault = event.fieldText("fault"),
         .node = event.fieldText("target"),
-        .other = event.fieldText("other"),
-        .place = event.fieldText("place")};
+        .otherNode = event.fieldText("other"),
+        .machineOrZone = event.fieldText("place")};
 }
 
 bool undoes(const Event& event, const Event& earlier)
 {
     if (event.kind != kind::fault || earlier.kind != kind::fault)
         return false;
-    const auto now = commandIn(event), before = commandIn(earlier);
+    const auto current = commandFromFaultEvent(event), before = commandFromFaultEvent(earlier);
     const auto* fault = faultNamed(before.fault);
-    return fault && fault->undo == now.fault && now.place == before.place &&
-        std::minmax(now.node, now.other) == std::minmax(before.node, before.other);
+    return fault && fault->undoKeyword == current.fault && current.machineOrZone == before.machineOrZone &&
+        std::minmax(current.node, current.otherNode) == std::minmax(before.node, before.otherNode);
 }
 
 } // namespace halab::lab

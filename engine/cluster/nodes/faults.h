@@ -17,12 +17,12 @@
 namespace halab::lab {
 
 class Fleet;
-class Wires;
+class LinkFaultController;
 struct NodeSpec;
 struct Snapshot;
 
 /// Describes one kind of fault or repair, and how to apply it.
-struct Fault {
+struct FaultDefinition {
     enum class Target {
         Node, ///< one node
         Pair, ///< the link between two nodes, in both directions
@@ -34,64 +34,64 @@ struct Fault {
         Zone, ///< the zone that the command names
     };
     /// The fault's icon in a menu.
-    enum class Look { Start, Stop, Pause, Kill, Restart, Reload, Wipe, Clock, Cut, Mend, Slow };
+    enum class Icon { Start, Stop, Pause, Kill, Restart, Reload, Wipe, Clock, Cut, Repair, Slow };
 
     /// Describes the fault's single parameter, which a LabCommand carries as a duration or as a number.
-    struct Value {
+    struct Parameter {
         std::string_view key = {}; ///< its key in lab.yaml, such as "port"; empty if the fault has no parameter
         std::string_view label = {}; ///< the label of its input field, marked for translation
-        std::string_view usual = {}; ///< the initial text of its input field
-        bool isSpan = false;
+        std::string_view defaultText = {}; ///< the initial text of its input field
+        bool isDuration = false;
         int min = 0, max = 0; ///< inclusive limits; in seconds for a duration
     };
 
-    std::string_view word; ///< identifies the fault in lab.yaml, on the console and in a LabCommand
+    std::string_view keyword; ///< identifies the fault in lab.yaml, on the console and in a LabCommand
     Target target;
-    Look look;
+    Icon icon;
     /// The button text, such as "Stop". It is marked for translation, as are `tooltip` and `pastTenseText`.
     std::string_view label;
-    std::string_view like; ///< such as "SIGTERM"; may be empty
-    std::string_view about;
+    std::string_view realWorldEquivalent; ///< such as "SIGTERM"; may be empty
+    std::string_view tooltip;
     /// Returns true if the fault can be applied to a node in this state. Link faults allow any state.
-    bool (*possible)(NodeState state);
-    Status (*apply)(Fleet& fleet, Wires& wires, const LabCommand& command, Actor by);
-    std::array<std::string_view, 2> events = {}; ///< the specific event kinds that applying the fault records
+    bool (*isPossibleIn)(NodeState state);
+    Status (*apply)(Fleet& fleet, LinkFaultController& linkController, const LabCommand& command, Actor by);
+    std::array<std::string_view, 2> eventKinds = {}; ///< the specific event kinds that applying the fault records
     /// The message of the generic `fault` event, which follows "You": "switched off the machine {place}". Empty if
     /// `eventKinds` describe the fault completely.
-    std::string_view done = {};
-    std::string_view undo = {}; ///< the keyword of the fault that reverts this one; empty if there is none
-    Value value = {};
-    std::optional<NodeKind> only = {}; ///< if set, the fault applies only to nodes of this kind
+    std::string_view pastTenseText = {};
+    std::string_view undoKeyword = {}; ///< the keyword of the fault that reverts this one; empty if there is none
+    Parameter parameter = {};
+    std::optional<NodeKind> requiredNodeKind = {}; ///< if set, the fault applies only to nodes of this kind
     /// Returns true if the command would change the lab's current state. Checked in addition to `isPossibleIn`. nullptr
     /// means always.
-    bool (*isNews)(const Snapshot& lab, const LabCommand& command) = nullptr;
+    bool (*wouldHaveEffect)(const Snapshot& lab, const LabCommand& command) = nullptr;
 
     /// Returns true for the basic faults, which need no generic `fault` event.
-    bool isPlain() const { return done.empty(); }
-    bool isOfPlace() const { return target == Target::Machine || target == Target::Zone; }
+    bool hasDedicatedEvent() const { return pastTenseText.empty(); }
+    bool targetsMachineOrZone() const { return target == Target::Machine || target == Target::Zone; }
 };
 
 /// Returns all faults in menu order.
-std::span<const Fault> faults();
+std::span<const FaultDefinition> faults();
 /// Returns the fault with this keyword, or nullptr.
-const Fault* faultNamed(std::string_view word);
+const FaultDefinition* faultNamed(std::string_view keyword);
 /// Returns true if the command changes a node's files or flags.
 bool changesConfiguration(const LabCommand& command);
 
 /// Returns true if menus should offer the fault in the lab's current state.
-bool isOffered(const Fault& fault, const Snapshot& lab, const LabCommand& command);
+bool isOffered(const FaultDefinition& fault, const Snapshot& lab, const LabCommand& command);
 
 /// Returns a user-facing error if the fault does not apply to this kind of node.
-Status checkKind(const Fault& fault, const NodeSpec& node);
+Status validateNodeKind(const FaultDefinition& fault, const NodeSpec& node);
 /// Returns a user-facing error with the limits if the command's parameter is out of range.
-Status checkValue(const Fault& fault, const LabCommand& command);
+Status validateFaultParameter(const FaultDefinition& fault, const LabCommand& command);
 /// Sets the command's parameter from user input such as "30s" or "9094". Fails like validateFaultParameter().
-Status readValue(const Fault& fault, std::string_view text, LabCommand& command);
+Status parseFaultParameter(const FaultDefinition& fault, std::string_view text, LabCommand& command);
 
 /// Returns the fields of the `fault` event that records the command.
-Fields fieldsOf(const LabCommand& command, Actor by);
+Fields faultEventFields(const LabCommand& command, Actor by);
 /// Reconstructs the command of a `fault` event, without its parameter.
-LabCommand commandIn(const Event& event);
+LabCommand commandFromFaultEvent(const Event& event);
 /// Returns true if `event` reverts the `fault` event `earlier`, by applying its undo fault to the same target.
 bool undoes(const Event& event, const Event& earlier);
 

@@ -48,17 +48,17 @@ std::string_view actorName(Actor actor)
     return {};
 }
 
-Fleet::Fleet(World& world, Host& student, Exercise& exercise, std::function<void(const std::string&)> gone)
-    : m_world(world), m_exercise(exercise), m_student(student), m_gone(std::move(gone)), m_isCluster(exercise.isCluster())
+Fleet::Fleet(World& world, Host& student, Exercise& exercise, std::function<void(const std::string&)> onNodeDestroyed)
+    : m_world(world), m_exercise(exercise), m_studentHost(student), m_onNodeDestroyed(std::move(onNodeDestroyed)), m_isCluster(exercise.isCluster())
 {
     for (auto& spec : exercise.nodes)
         m_slots.push_back(makeSlot(spec));
 }
 
-Fleet::Slot Fleet::makeSlot(NodeSpec& spec)
+Fleet::NodeSlot Fleet::makeSlot(NodeSpec& spec)
 {
     const auto hasCertificate = [](const std::string& argument) { return argument.starts_with("--web.config.file="); };
-    Slot slot;
+    NodeSlot slot;
     slot.spec = &spec;
     slot.host = &m_world.addHost({.name = spec.name,
         .publishedPorts = spec.publish,
@@ -66,43 +66,43 @@ Fleet::Slot Fleet::makeSlot(NodeSpec& spec)
         .aliases = aliasesOf(spec),
         .machine = localhostOf(spec),
         .speaksPlainly = m_isCluster && std::ranges::none_of(spec.arguments, hasCertificate)});
-    slot.since = m_world.now();
+    slot.stateSince = m_world.now();
     for (const auto& [other, what] : spec.blocked)
         m_world.links().set(spec.name, other, what == Blocked::All ? LinkFaults{.cut = true} : LinkFaults{.blocksUdp = true});
     if (!spec.sharesDisk)
         return slot;
-    if (m_commonHost.empty()) {
-        m_commonHost = spec.name;
+    if (m_sharedDiskHostName.empty()) {
+        m_sharedDiskHostName = spec.name;
         return slot;
     }
     std::vector<std::string> mounted;
     mounted.reserve(spec.files.size());
     for (const auto& [path, text] : spec.files)
         mounted.push_back(path);
-    auto disk = std::make_unique<CommonDisk>(slot.host->disk(), m_world.host(m_commonHost)->disk(), mounted);
-    slot.onCommonDisk = std::make_unique<HostWithDisk>(*slot.host, std::move(disk));
-    slot.host = slot.onCommonDisk.get();
+    auto disk = std::make_unique<SharedDataDisk>(slot.host->disk(), m_world.host(m_sharedDiskHostName)->disk(), mounted);
+    slot.sharedDiskHost = std::make_unique<HostWithDisk>(*slot.host, std::move(disk));
+    slot.host = slot.sharedDiskHost.get();
     return slot;
 }
 
-const Fleet::Slot* Fleet::neighbour(const Slot& slot) const
+const Fleet::NodeSlot* Fleet::findRunningDiskSharer(const NodeSlot& slot) const
 {
     const auto found = std::ranges::find_if(m_slots,
-        [&](const Slot& one) { return slot.spec->sharesDisk && one.spec->sharesDisk && one.node && &one != &slot; });
+        [&](const NodeSlot& one) { return slot.spec->sharesDisk && one.spec->sharesDisk && one.node && &one != &slot; });
     return found == m_slots.end() ? nullptr : &*found;
 }
 
 Fleet::~Fleet() = default;
 
-const Fleet::Slot* Fleet::find(const std::string& node) const
+const Fleet::NodeSlot* Fleet::find(const std::string& node) const
 {
-    const auto found = std::find_if(m_slots.begin(), m_slots.end(), [&](const Slot& s) { return s.spec->name == node; });
+    const auto found = std::find_if(m_slots.begin(), m_slots.end(), [&](const NodeSlot& s) { return s.spec->name == node; });
     return found == m_slots.end() ? nullptr : &*found;
 }
 
-Result<Fleet::Slot*> Fleet::slot(const std::string& node)
+Result<Fleet::NodeSlot*> Fleet::slot(const std::string& node)
 {
-    for (auto* slots : {&m_slots, &m_aside}) // who is stopping may have been taken out
+    for (auto* slots : {&m_slots, &m_removedSlots}) // who is stopping may have been taken out
         for (auto& slot : *slots)
             if (slot.spec->name == node)
                 return &slot;
@@ -115,22 +115,22 @@ bool Fleet::isUp(const std::string& node) const
     return found && found->node && found->state != NodeState::Stopping && found->state != NodeState::Paused;
 }
 
-bool Fleet::isFormer(const std::string& address) const
+bool Fleet::isFormerAddress(const std::string& address) const
 {
     return m_formerAddresses.contains(address.substr(0, address.rfind(':')));
 }
 
-void Fleet::enter(Slot& slot, NodeState state, Actor by)
+void Fleet::setState(NodeSlot& slot, NodeState state, Actor by)
 {
     slot.state = state;
-    slot.since = m_world.now();
-    slot.by = actorName(by);
+    slot.stateSince = m_world.now();
+    slot.changedBy = actorName(by);
 }
 
-EventId Fleet::record(Slot& slot, std::string_view kind, Actor by, Fields more)
+EventId Fleet::record(NodeSlot& slot, std::string_view kind, Actor by, Fields extraFields)
 {
-    Fields fields{{"node_kind", std::string(kindOf(slot.spec->kind).word)}, {"by", std::string(actorName(by))}};
-    fields.insert(fields.end(), more.begin(), more.end());
+    Fields fields{{"node_kind", std::string(kindOf(slot.spec->kind).keyword)}, {"by", std::string(actorName(by))}};
+    fields.insert(fields.end(), extraFields.begin(), extraFields.end());
     return slot.host->trace().record(kind, std::move(fields));
 }
 
@@ -144,99 +144,99 @@ Status Fleet::start(const std::string& node, Actor by)
     return restartWith(node, {.starts = true}, by);
 }
 
-Status Fleet::restartWith(const std::string& node, const Then& then, Actor by)
+Status Fleet::restartWith(const std::string& node, const AfterStopActions& afterStop, Actor by)
 {
     auto found = slot(node);
     HALAB_TRY(found);
     auto& slot = **found;
-    HALAB_TRY(checkPower(slot));
+    HALAB_TRY(checkMachineAvailable(slot));
     if (!slot.node) {
-        if (then.moves && slot.state != NodeState::Stopped)
-            loseData(slot);
-        return carryOut(slot, then, by);
+        if (afterStop.changesAddress && slot.state != NodeState::Stopped)
+            wipeIfNoVolume(slot);
+        return runAfterStopActions(slot, afterStop, by);
     }
     if (slot.state != NodeState::Stopping)
         HALAB_TRY(stop(node, by));
-    slot.then = {.wipes = slot.then.wipes,
-        .moves = slot.then.moves || then.moves,
+    slot.afterStop = {.wipesDisk = slot.afterStop.wipesDisk,
+        .changesAddress = slot.afterStop.changesAddress || afterStop.changesAddress,
         .starts = true,
-        .startTakes = std::max(slot.then.startTakes, then.startTakes)};
+        .startupTime = std::max(slot.afterStop.startupTime, afterStop.startupTime)};
     return {};
 }
 
-Status Fleet::carryOut(Slot& slot, const Then& then, Actor by)
+Status Fleet::runAfterStopActions(NodeSlot& slot, const AfterStopActions& afterStop, Actor by)
 {
-    if (then.wipes)
+    if (afterStop.wipesDisk)
         HALAB_TRY(wipe(slot.spec->name, by));
-    if (then.moves) {
+    if (afterStop.changesAddress) {
         auto old = slot.host->network().ownAddress().toString();
         HALAB_TRY(m_world.renumber(slot.spec->name));
         m_formerAddresses.insert(std::move(old));
     }
-    return then.starts ? begin(slot, then.startTakes, by) : Status{};
+    return afterStop.starts ? beginStart(slot, afterStop.startupTime, by) : Status{};
 }
 
-Status Fleet::begin(Slot& slot, Duration takes, Actor by)
+Status Fleet::beginStart(NodeSlot& slot, Duration startupTime, Actor by)
 {
     Fields more;
     if (std::exchange(slot.startsWithMachine, false))
         more.emplace_back("place", slot.spec->machine);
-    enter(slot, NodeState::Starting, by);
+    setState(slot, NodeState::Starting, by);
     slot.error.clear();
     slot.startedEvent = record(slot, kind::nodeStarted, by, std::move(more));
-    slot.replays = slot.hasData && slot.spec->replay > Duration::zero();
-    if (takes == Duration::zero() && !slot.replays)
+    slot.isReplayingWal = slot.hasData && slot.spec->replay > Duration::zero();
+    if (startupTime == Duration::zero() && !slot.isReplayingWal)
         return launch(slot, by);
-    slot.replays = takes == Duration::zero();
-    slot.node = slot.replays ? makeReplay(*slot.host, *slot.spec) : std::make_unique<fleet_detail::NotYet>();
+    slot.isReplayingWal = startupTime == Duration::zero();
+    slot.node = slot.isReplayingWal ? makeWalReplayNode(*slot.host, *slot.spec) : std::make_unique<fleet_detail::NotYet>();
     (void)slot.node->start(); // where it cannot listen, the program will say so
-    slot.launch = slot.host->clock().after(slot.replays ? slot.spec->replay : takes, [this, node = slot.spec->name, by] {
+    slot.launchTimer = slot.host->clock().after(slot.isReplayingWal ? slot.spec->replay : startupTime, [this, node = slot.spec->name, by] {
         (void)launch(**this->slot(node), by); // a failure is an event and the node's state
     });
     return {};
 }
 
-Status Fleet::launch(Slot& slot, Actor by)
+Status Fleet::launch(NodeSlot& slot, Actor by)
 {
     const auto node = slot.spec->name;
     const auto because = slot.host->trace().because(slot.startedEvent);
     slot.hasData = true;
-    slot.replays = false;
-    auto made = make(slot);
+    slot.isReplayingWal = false;
+    auto made = createNode(slot);
     auto status = made ? Status{} : Status{tl::unexpected(made.error())};
     if (made) {
         slot.node = std::move(*made);
-        slot.node->onQuit([this, node, by](const Status& why) { quit(node, why, by); });
-        receiver::setAnswers(*slot.node, slot.answerDelay, slot.answerStatus);
+        slot.node->onQuit([this, node, by](const Status& why) { onNodeQuit(node, why, by); });
+        receiver::setAnswers(*slot.node, slot.responseDelay, slot.responseStatus);
         status = slot.node->start();
     }
     if (status)
         return {};
     slot.node.reset();
     m_world.powerOff(node, false);
-    enter(slot, NodeState::Failed, by);
+    setState(slot, NodeState::Failed, by);
     slot.error = redact::redactMessage(status.error().toString(), redact::findSecretsInFiles(slot.spec->files));
     record(slot, kind::nodeFailed, by, {{"error", slot.error}});
     return tl::unexpected(Error{.kind = status.error().kind, .message = node + " did not start: " + slot.error, .file = {}});
 }
 
-Result<std::unique_ptr<Node>> Fleet::make(const Slot& slot)
+Result<std::unique_ptr<Node>> Fleet::createNode(const NodeSlot& slot)
 {
-    if (m_world.programs() == nullptr || !isProgram(slot.spec->kind))
-        return kindOf(slot.spec->kind).make(*slot.spec, *slot.host);
-    return makeProgramNode(*slot.spec, *slot.host, m_world, slot.onCommonDisk ? m_commonHost : std::string());
+    if (m_world.programs() == nullptr || !hasRealBinary(slot.spec->kind))
+        return kindOf(slot.spec->kind).createNode(*slot.spec, *slot.host);
+    return makeProgramNode(*slot.spec, *slot.host, m_world, slot.sharedDiskHost ? m_sharedDiskHostName : std::string());
 }
 
 /// It ends by itself: as if somebody had stopped it, or because it cannot go on. A program learns that only now.
-void Fleet::quit(const std::string& node, const Status& why, Actor by)
+void Fleet::onNodeQuit(const std::string& node, const Status& exitStatus, Actor by)
 {
     auto& slot = **this->slot(node);
-    if (why || m_world.programs() == nullptr)
+    if (exitStatus || m_world.programs() == nullptr)
         return (void)stop(node, by);
-    slot.burial = m_student.clock().after(Duration::zero(), [this, node, by, error = why.error().toString()] {
+    slot.destroyTimer = m_studentHost.clock().after(Duration::zero(), [this, node, by, error = exitStatus.error().toString()] {
         auto& slot = **this->slot(node);
-        bury(slot, false);
-        enter(slot, NodeState::Failed, by);
+        destroyNode(slot, false);
+        setState(slot, NodeState::Failed, by);
         slot.error = error;
         record(slot, kind::nodeFailed, by, {{"error", error}});
     });
@@ -249,22 +249,22 @@ Status Fleet::stop(const std::string& node, Actor by)
     auto& slot = **found;
     if (!slot.node || slot.state == NodeState::Stopping || slot.state == NodeState::Paused)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "stopped"));
-    slot.launch.stop();
-    enter(slot, NodeState::Stopping, by);
+    slot.launchTimer.stop();
+    setState(slot, NodeState::Stopping, by);
     const auto because = slot.host->trace().because(record(slot, kind::nodeStopping, by));
     slot.node->stop([this, node, by] {
         auto found = this->slot(node);
         if (!found || !(*found)->node)
             return;
-        (*found)->burial = m_student.clock().after(Duration::zero(), [this, node, by] {
+        (*found)->destroyTimer = m_studentHost.clock().after(Duration::zero(), [this, node, by] {
             auto& slot = **this->slot(node);
             if (!slot.node)
                 return;
-            bury(slot, false);
-            enter(slot, NodeState::Stopped, by);
+            destroyNode(slot, false);
+            setState(slot, NodeState::Stopped, by);
             record(slot, kind::nodeStopped, by);
-            loseData(slot);
-            (void)carryOut(slot, std::exchange(slot.then, {}), by); // a failed start is an event and the node's state
+            wipeIfNoVolume(slot);
+            (void)runAfterStopActions(slot, std::exchange(slot.afterStop, {}), by); // a failed start is an event and the node's state
         });
     });
     return {};
@@ -273,34 +273,34 @@ Status Fleet::stop(const std::string& node, Actor by)
 Status Fleet::restart(const std::string& node, Actor by)
 {
     HALAB_TRY(stop(node, by));
-    (*slot(node))->then.starts = true;
+    (*slot(node))->afterStop.starts = true;
     return {};
 }
 
-Status Fleet::restartElsewhere(const std::string& node, Actor by)
+Status Fleet::restartWithNewAddress(const std::string& node, Actor by)
 {
-    return restartWith(node, {.moves = true, .starts = true}, by);
+    return restartWith(node, {.changesAddress = true, .starts = true}, by);
 }
 
-Status Fleet::restartSlowly(const std::string& node, Duration takes, Actor by)
+Status Fleet::restartSlowly(const std::string& node, Duration startupTime, Actor by)
 {
-    return restartWith(node, {.starts = true, .startTakes = takes}, by);
+    return restartWith(node, {.starts = true, .startupTime = startupTime}, by);
 }
 
-Status Fleet::setAnswers(const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by)
+Status Fleet::setReceiverResponse(const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by)
 {
     auto found = slot(node);
     HALAB_TRY(found);
     auto& slot = **found;
-    slot.answerDelay = delay ? delay : slot.answerDelay;
-    slot.answerStatus = status ? status : slot.answerStatus;
-    slot.areAnswersSecret = by == Actor::Setup;
+    slot.responseDelay = delay ? delay : slot.responseDelay;
+    slot.responseStatus = status ? status : slot.responseStatus;
+    slot.isResponseFaultHidden = by == Actor::Setup;
     if (slot.node)
         receiver::setAnswers(*slot.node, delay, status);
     return {};
 }
 
-void Fleet::loseData(Slot& slot)
+void Fleet::wipeIfNoVolume(NodeSlot& slot)
 {
     if (slot.spec->hasVolume)
         return;
@@ -313,7 +313,7 @@ Status Fleet::skew(const std::string& node, Duration offset, Actor by)
 {
     auto found = slot(node);
     HALAB_TRY(found);
-    if (m_world.programs() != nullptr && isProgram((*found)->spec->kind))
+    if (m_world.programs() != nullptr && hasRealBinary((*found)->spec->kind))
         return fail(ErrorKind::Unsupported, node + " is a real program and has the clock of this machine");
     m_world.setSkew(node, offset);
     record(**found, kind::nodeSkewed, by, {{"by_seconds", seconds(offset)}});
@@ -331,23 +331,23 @@ Status Fleet::kill(const std::string& node, Actor by)
     return {};
 }
 
-void Fleet::crash(Slot& slot, Actor by, Fields more)
+void Fleet::crash(NodeSlot& slot, Actor by, Fields extraFields)
 {
-    slot.burial.stop();
-    slot.launch.stop();
-    slot.then = {};
-    bury(slot, true);
-    enter(slot, NodeState::Killed, by);
-    record(slot, kind::nodeKilled, by, std::move(more));
+    slot.destroyTimer.stop();
+    slot.launchTimer.stop();
+    slot.afterStop = {};
+    destroyNode(slot, true);
+    setState(slot, NodeState::Killed, by);
+    record(slot, kind::nodeKilled, by, std::move(extraFields));
 }
 
-void Fleet::bury(Slot& slot, bool killed)
+void Fleet::destroyNode(NodeSlot& slot, bool killed)
 {
     slot.node.reset();
     m_world.powerOff(slot.spec->name, killed);
     if (m_world.isPaused(slot.spec->name))
         m_world.resume(slot.spec->name);
-    m_gone(slot.spec->name);
+    m_onNodeDestroyed(slot.spec->name);
 }
 
 Status Fleet::pause(const std::string& node, Actor by)
@@ -357,9 +357,9 @@ Status Fleet::pause(const std::string& node, Actor by)
     auto& slot = **found;
     if (!slot.node || slot.state == NodeState::Paused)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "paused"));
-    slot.beforePause = slot.state;
+    slot.stateBeforePause = slot.state;
     m_world.pause(node);
-    enter(slot, NodeState::Paused, by);
+    setState(slot, NodeState::Paused, by);
     record(slot, kind::nodePaused, by);
     return {};
 }
@@ -371,7 +371,7 @@ Status Fleet::resume(const std::string& node, Actor by)
     auto& slot = **found;
     if (slot.state != NodeState::Paused)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "resumed"));
-    enter(slot, slot.beforePause, by);
+    setState(slot, slot.stateBeforePause, by);
     record(slot, kind::nodeResumed, by);
     m_world.resume(node);
     return {};
@@ -384,15 +384,15 @@ Status Fleet::wipe(const std::string& node, Actor by)
     auto& slot = **found;
     if (slot.node && slot.state != NodeState::Stopping)
         return tl::unexpected(fleet_detail::refusal(node, slot.state, "wiped; stop it first"));
-    if (const auto* other = neighbour(slot))
+    if (const auto* other = findRunningDiskSharer(slot))
         return fail(ErrorKind::InvalidInput,
             node + " shares its disk with " + other->spec->name + ", which is running; stop it first");
     if (slot.node) {
-        slot.then.wipes = true;
+        slot.afterStop.wipesDisk = true;
         return {};
     }
     slot.hasData = false;
-    m_world.wipeDisk(slot.spec->sharesDisk ? m_commonHost : node);
+    m_world.wipeDisk(slot.spec->sharesDisk ? m_sharedDiskHostName : node);
     record(slot, kind::nodeWiped, by);
     return {};
 }
@@ -431,7 +431,7 @@ Status Fleet::setFlags(const std::string& node, const FlagValues& flags, Actor b
     HALAB_TRY(found);
     auto& slot = **found;
     const auto arguments = withFlags(slot.spec->arguments, flags);
-    HALAB_TRY(kindOf(slot.spec->kind).check(arguments));
+    HALAB_TRY(kindOf(slot.spec->kind).validateArguments(arguments));
     slot.spec->arguments = arguments;
     record(slot, kind::flagsChanged, by, {{"flags", joined(arguments, " ")}});
     return {};
@@ -443,7 +443,7 @@ void Fleet::markReady(const std::string& node)
     if (!found || (*found)->state != NodeState::Starting)
         return;
     (*found)->state = NodeState::Running;
-    (*found)->since = m_world.now();
+    (*found)->stateSince = m_world.now();
 }
 
 } // namespace halab::lab

@@ -19,7 +19,7 @@
 namespace halab::lab {
 
 namespace kubernetes {
-class Controller;
+class ClusterController;
 }
 
 std::string_view actorName(Actor actor); ///< the name used in events, such as "student"
@@ -28,7 +28,7 @@ class Fleet {
 public:
     /// Creates a host for each node. `onNodeDestroyed` is called when a node has lost its in-memory state. Changes to a
     /// node's files and flags are written to `exercise`.
-    Fleet(World& world, Host& student, Exercise& exercise, std::function<void(const std::string&)> gone);
+    Fleet(World& world, Host& student, Exercise& exercise, std::function<void(const std::string&)> onNodeDestroyed);
     ~Fleet();
     Fleet(const Fleet&) = delete;
     Fleet& operator=(const Fleet&) = delete;
@@ -55,130 +55,131 @@ public:
 
     /// Restarts the node, or starts it if it is down. Its names resolve to the new address, and the old address stops
     /// working.
-    Status restartElsewhere(const std::string& node, Actor by);
+    Status restartWithNewAddress(const std::string& node, Actor by);
     /// Restarts or starts the node. Nothing listens on its host for `startupTime`.
-    Status restartSlowly(const std::string& node, Duration takes, Actor by);
+    Status restartSlowly(const std::string& node, Duration startupTime, Actor by);
     /// Sets a receiver's response delay and HTTP status, which persist across restarts. std::nullopt leaves a setting
     /// unchanged, and zero restores normal behaviour.
-    Status setAnswers(const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by);
+    Status setReceiverResponse(
+        const std::string& node, std::optional<Duration> delay, std::optional<int> status, Actor by);
 
     // Machines and zones (fleet_machines.cpp). `isZone` selects what `machineOrZone` names.
 
     /// Switching off kills the nodes, and their addresses drop all traffic without refusing it. Switching on starts the
     /// nodes that were running.
-    Status setPower(bool isZone, const std::string& place, bool isOn, Actor by);
+    Status setPower(bool isZone, const std::string& machineOrZone, bool isOn, Actor by);
     /// Isolates or reconnects a machine or zone. Isolated nodes reach only each other, but the student and external
     /// programs still reach them.
-    Status setCutOff(bool isZone, const std::string& place, bool isCutOff);
+    Status setCutOff(bool isZone, const std::string& machineOrZone, bool isCutOff);
     SiteView site() const;
-    bool isOff(const std::string& machine) const { return m_off.contains(machine); }
+    bool isOff(const std::string& machine) const { return m_poweredOffMachines.contains(machine); }
     /// Returns the isolated machine or zone that separates two nodes, or an empty string.
-    std::string cutOffBetween(const std::string& one, const std::string& other) const;
+    std::string cutOffBetween(const std::string& first, const std::string& second) const;
     /// Updates the simulated network after Exercise::site or a node's machine has changed. syncNodes() and applySpec()
     /// call it.
-    void followSite();
+    void syncSite();
 
     // Changes to a running cluster (fleet_changes.cpp).
 
     /// Matches the slots to the exercise's current nodes. A new node gets a host. A removed node's slot is retained in
     /// case it is restored, and its spec must be in `removedSpecs`.
-    void follow(Exercise& exercise, std::map<std::string, NodeSpec>& away);
+    void syncNodes(Exercise& exercise, std::map<std::string, NodeSpec>& removedSpecs);
     /// Applies the files, flags, machine and placement settings of `newSpec` to the node of that name, without a
     /// restart. A running node reloads changed files. A move fails while either machine is off.
-    Status rearrange(const NodeSpec& wanted, Actor by);
+    Status applySpec(const NodeSpec& newSpec, Actor by);
     /// Starts the node now or, if its machine is off, when that is switched on.
-    Status startSoon(const std::string& node, Actor by);
-    void tell(const std::string& node, std::string_view kind, Actor by);
+    Status startWhenPowered(const std::string& node, Actor by);
+    void recordNodeEvent(const std::string& node, std::string_view kind, Actor by);
 
     // Kubernetes pods.
 
     /// Sets the controller that manages the pods, or nullptr. It must stay alive while the fleet is used.
-    void setController(kubernetes::Controller* controller) { m_controller = controller; }
-    kubernetes::Controller* controller() const { return m_controller; }
+    void setController(kubernetes::ClusterController* controller) { m_controller = controller; }
+    kubernetes::ClusterController* controller() const { return m_controller; }
     /// Moves a stopped node to another machine, or to none if `machine` is empty.
-    void place(const std::string& node, const std::string& machine);
+    void assignMachine(const std::string& node, const std::string& machine);
 
     /// Changes the node's state from starting to running. Called when its HTTP API has responded.
     void markReady(const std::string& node);
 
     /// The actions to perform once a node has stopped, in declaration order.
-    struct Then {
-        bool wipes = false, moves = false, starts = false;
-        Duration startTakes{};
+    struct AfterStopActions {
+        bool wipesDisk = false, changesAddress = false, starts = false;
+        Duration startupTime{};
     };
 
     /// The runtime state of one node. It persists across restarts, while `node` exists only as long as the program
     /// runs.
-    struct Slot {
+    struct NodeSlot {
         NodeSpec* spec = nullptr;
         Host* host = nullptr;
-        std::unique_ptr<Host> onCommonDisk; ///< wraps `host` if the node stores its data on another host's disk
+        std::unique_ptr<Host> sharedDiskHost; ///< wraps `host` if the node stores its data on another host's disk
         std::unique_ptr<Node> node;
         NodeState state = NodeState::Stopped;
-        NodeState beforePause = NodeState::Running;
-        Time since = zeroTime;
+        NodeState stateBeforePause = NodeState::Running;
+        Time stateSince = zeroTime;
         EventId startedEvent = 0;
-        std::string by; ///< the name of the actor that caused the current state
+        std::string changedBy; ///< the name of the actor that caused the current state
         std::string error; ///< the reason for the state Failed
-        Then then;
+        AfterStopActions afterStop;
         bool startsWithMachine = false; ///< the machine is off, and the node starts when it is switched on
-        std::optional<Duration> answerDelay; ///< overrides a receiver's flag
-        std::optional<int> answerStatus; ///< overrides a receiver's flag
+        std::optional<Duration> responseDelay; ///< overrides a receiver's flag
+        std::optional<int> responseStatus; ///< overrides a receiver's flag
         /// True if the lab's setup caused the receiver's fault, so that the student must not see it.
-        bool areAnswersSecret = false;
+        bool isResponseFaultHidden = false;
         bool hasData = false; ///< its program has run since its disk was last wiped
-        bool replays = false; ///< true while the node is starting and simulates NodeSpec::replay
-        Timer launch; ///< ends a slow start
-        Timer burial; ///< defers destroying a stopped node until its own callback has returned
+        bool isReplayingWal = false; ///< true while the node is starting and simulates NodeSpec::replay
+        Timer launchTimer; ///< ends a slow start
+        Timer destroyTimer; ///< defers destroying a stopped node until its own callback has returned
     };
 
-    const Slot* find(const std::string& node) const;
+    const NodeSlot* find(const std::string& node) const;
     /// Returns true if the node is starting, settling, running or stopping.
     bool isUp(const std::string& node) const;
     /// Returns true if "address:port" belonged to a node before it got a new address.
-    bool isFormer(const std::string& address) const;
+    bool isFormerAddress(const std::string& address) const;
     /// Returns the slots in the order of the exercise's nodes.
-    const std::vector<Slot>& slots() const { return m_slots; }
+    const std::vector<NodeSlot>& slots() const { return m_slots; }
 
 private:
-    Result<Slot*> slot(const std::string& node);
-    Slot makeSlot(NodeSpec& spec);
+    Result<NodeSlot*> slot(const std::string& node);
+    NodeSlot makeSlot(NodeSpec& spec);
     /// Creates HA Lab's own implementation of the node, or a wrapper for the real program.
-    Result<std::unique_ptr<Node>> make(const Slot& slot);
-    void quit(const std::string& node, const Status& why, Actor by);
+    Result<std::unique_ptr<Node>> createNode(const NodeSlot& slot);
+    void onNodeQuit(const std::string& node, const Status& exitStatus, Actor by);
     /// Returns another running node that shares this node's disk, or nullptr.
-    const Slot* neighbour(const Slot& slot) const;
-    void enter(Slot& slot, NodeState state, Actor by);
-    EventId record(Slot& slot, std::string_view kind, Actor by, Fields more = {});
-    void bury(Slot& slot, bool killed);
-    void crash(Slot& slot, Actor by, Fields more);
+    const NodeSlot* findRunningDiskSharer(const NodeSlot& slot) const;
+    void setState(NodeSlot& slot, NodeState state, Actor by);
+    EventId record(NodeSlot& slot, std::string_view kind, Actor by, Fields extraFields = {});
+    void destroyNode(NodeSlot& slot, bool killed);
+    void crash(NodeSlot& slot, Actor by, Fields extraFields);
     /// Simulates replacing the container, which loses the data of a node without a volume.
-    void loseData(Slot& slot);
+    void wipeIfNoVolume(NodeSlot& slot);
     /// Performs the actions at once if the node is down, and otherwise stops it first.
-    Status restartWith(const std::string& node, const Then& then, Actor by);
-    Status carryOut(Slot& slot, const Then& then, Actor by);
+    Status restartWith(const std::string& node, const AfterStopActions& afterStop, Actor by);
+    Status runAfterStopActions(NodeSlot& slot, const AfterStopActions& afterStop, Actor by);
     /// Enters the state Starting, and calls launch() after `startupTime` or a WAL replay.
-    Status begin(Slot& slot, Duration takes, Actor by);
+    Status beginStart(NodeSlot& slot, Duration startupTime, Actor by);
     /// Creates and starts the node's program.
-    Status launch(Slot& slot, Actor by);
-    Status checkPower(const Slot& slot) const;
-    Result<std::vector<std::string>> machinesOf(bool isZone, const std::string& place) const;
+    Status launch(NodeSlot& slot, Actor by);
+    Status checkMachineAvailable(const NodeSlot& slot) const;
+    Result<std::vector<std::string>> machinesOf(bool isZone, const std::string& machineOrZone) const;
     std::string zoneOf(const std::string& machine) const;
-    void tellCutLinks();
+    void recordCutLinkChanges();
 
     World& m_world;
     const Exercise& m_exercise;
-    std::set<std::string> m_off, m_cutMachines, m_cutZones;
+    std::set<std::string> m_poweredOffMachines, m_cutMachines, m_cutZones;
     /// maps each (from, to) link to the isolated machine or zone that cuts it
-    std::map<std::pair<std::string, std::string>, std::string> m_toldCut;
-    Host& m_student;
-    std::function<void(const std::string&)> m_gone;
-    std::vector<Slot> m_slots, m_aside; ///< removed nodes keep their slots in case they are restored
+    std::map<std::pair<std::string, std::string>, std::string> m_reportedCutLinks;
+    Host& m_studentHost;
+    std::function<void(const std::string&)> m_onNodeDestroyed;
+    std::vector<NodeSlot> m_slots, m_removedSlots; ///< removed nodes keep their slots in case they are restored
     std::set<std::string> m_formerAddresses;
-    std::string m_commonHost; ///< the host whose disk is shared; empty if there is none
+    std::string m_sharedDiskHostName; ///< the host whose disk is shared; empty if there is none
     /// True for a user's own cluster, false for an exercise.
     bool m_isCluster = false;
-    kubernetes::Controller* m_controller = nullptr;
+    kubernetes::ClusterController* m_controller = nullptr;
 };
 
 } // namespace halab::lab

@@ -8,58 +8,59 @@
 
 namespace halab::lab {
 
-void Fleet::follow(Exercise& exercise, std::map<std::string, NodeSpec>& away)
+void Fleet::syncNodes(Exercise& exercise, std::map<std::string, NodeSpec>& removedSpecs)
 {
     // The spec pointers may be dangling by now, so identify slots by host name.
-    auto known = std::exchange(m_slots, {});
-    std::ranges::move(std::exchange(m_aside, {}), std::back_inserter(known));
+    auto oldSlots = std::exchange(m_slots, {});
+    std::ranges::move(std::exchange(m_removedSlots, {}), std::back_inserter(oldSlots));
     for (NodeSpec& spec : exercise.nodes) {
-        const auto found = std::ranges::find_if(known, [&](const Slot& one) { return one.host->name() == spec.name; });
-        m_slots.push_back(found == known.end() ? makeSlot(spec) : std::move(*found));
+        const auto found = std::ranges::find_if(
+            oldSlots, [&](const NodeSlot& candidate) { return candidate.host->name() == spec.name; });
+        m_slots.push_back(found == oldSlots.end() ? makeSlot(spec) : std::move(*found));
         m_slots.back().spec = &spec;
-        if (found != known.end())
-            known.erase(found);
+        if (found != oldSlots.end())
+            oldSlots.erase(found);
     }
-    for (Slot& slot : known) {
-        slot.spec = &away.at(slot.host->name());
-        m_aside.push_back(std::move(slot));
+    for (NodeSlot& slot : oldSlots) {
+        slot.spec = &removedSpecs.at(slot.host->name());
+        m_removedSlots.push_back(std::move(slot));
     }
-    followSite();
+    syncSite();
 }
 
-Status Fleet::rearrange(const NodeSpec& wanted, Actor by)
+Status Fleet::applySpec(const NodeSpec& newSpec, Actor by)
 {
-    auto found = slot(wanted.name);
+    auto found = slot(newSpec.name);
     HALAB_TRY(found);
     auto& slot = **found;
-    if (wanted.machine != slot.spec->machine) {
-        for (const auto& machine : {slot.spec->machine, wanted.machine})
+    if (newSpec.machine != slot.spec->machine) {
+        for (const auto& machine : {slot.spec->machine, newSpec.machine})
             if (isOff(machine))
                 return fail(ErrorKind::InvalidInput, "the machine " + machine + " is off; switch it on first");
     }
-    const bool moves = wanted.machine != slot.spec->machine || wanted.hasOwnLocalhost != slot.spec->hasOwnLocalhost;
-    slot.spec->machine = wanted.machine;
-    slot.spec->hasOwnLocalhost = wanted.hasOwnLocalhost;
-    slot.spec->mayShareMachine = wanted.mayShareMachine;
-    slot.spec->hasVolume = wanted.hasVolume;
+    const bool moves = newSpec.machine != slot.spec->machine || newSpec.hasOwnLocalhost != slot.spec->hasOwnLocalhost;
+    slot.spec->machine = newSpec.machine;
+    slot.spec->hasOwnLocalhost = newSpec.hasOwnLocalhost;
+    slot.spec->mayShareMachine = newSpec.mayShareMachine;
+    slot.spec->hasVolume = newSpec.hasVolume;
     if (moves)
-        followSite();
-    bool isNews = false;
-    for (const auto& [path, text] : wanted.files) {
-        const auto now = slot.spec->files.find(path);
-        if (now == slot.spec->files.end() || now->second == text)
+        syncSite();
+    bool haveFilesChanged = false;
+    for (const auto& [path, text] : newSpec.files) {
+        const auto current = slot.spec->files.find(path);
+        if (current == slot.spec->files.end() || current->second == text)
             continue;
-        HALAB_TRY(configure(wanted.name, path, {}, text, by));
-        isNews = true;
+        HALAB_TRY(configure(newSpec.name, path, {}, text, by));
+        haveFilesChanged = true;
     }
     // peer flags for the next start; running members learn of changes by gossip
-    slot.spec->arguments = wanted.arguments;
-    if (isNews && isUp(wanted.name))
-        return reload(wanted.name, by);
+    slot.spec->arguments = newSpec.arguments;
+    if (haveFilesChanged && isUp(newSpec.name))
+        return reload(newSpec.name, by);
     return {};
 }
 
-Status Fleet::startSoon(const std::string& node, Actor by)
+Status Fleet::startWhenPowered(const std::string& node, Actor by)
 {
     auto found = slot(node);
     HALAB_TRY(found);
@@ -69,7 +70,7 @@ Status Fleet::startSoon(const std::string& node, Actor by)
     return {};
 }
 
-void Fleet::tell(const std::string& node, std::string_view kind, Actor by)
+void Fleet::recordNodeEvent(const std::string& node, std::string_view kind, Actor by)
 {
     if (const auto found = slot(node))
         record(**found, kind, by);

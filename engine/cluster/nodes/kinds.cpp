@@ -17,7 +17,7 @@
 
 namespace halab::lab {
 
-namespace kinds_detail {
+namespace {
 
 /// Limits memory use: at 50x speed, one hour produces two days of samples that nobody queries.
 constexpr Duration retentionDefault = std::chrono::hours{6};
@@ -27,55 +27,56 @@ constexpr std::uint16_t mailPort = 2525;
 std::string listenAddress(const NodeSpec& spec) { return ":" + std::to_string(spec.webPort); }
 
 /// Returns the options before any flag is parsed, for the default release.
-template <typename Options> Options begun() { return {}; }
-template <> prometheus::Options begun() { return prometheus::Options(prometheus::usualRelease()); }
-template <> alertmanager::Options begun() { return alertmanagerDefaults(); }
+template <typename Options> Options defaultOptions() { return {}; }
+template <> prometheus::Options defaultOptions() { return prometheus::Options(prometheus::defaultRelease()); }
+template <> alertmanager::Options defaultOptions() { return alertmanagerDefaults(); }
 
 /// Reads a program's flags into its options.
 template <typename Options, void (*bind)(Flags&, Options&)>
-Status read(const std::vector<std::string>& arguments, Options& options)
+Status parseArguments(const std::vector<std::string>& arguments, Options& options)
 {
     Flags flags("", "");
     bind(flags, options);
     return flags.parse(arguments);
 }
 
-template <typename Options, void (*bind)(Flags&, Options&)> Status check(const std::vector<std::string>& arguments)
+template <typename Options, void (*bind)(Flags&, Options&)>
+Status validateFlags(const std::vector<std::string>& arguments)
 {
     Options options;
-    return read<Options, bind>(arguments, options);
+    return parseArguments<Options, bind>(arguments, options);
 }
 
 /// Also rejects flags that only a later release has.
-Status checkAlertmanager(const std::vector<std::string>& arguments)
+Status validateAlertmanagerFlags(const std::vector<std::string>& arguments)
 {
-    auto options = begun<alertmanager::Options>();
-    HALAB_TRY((read<alertmanager::Options, alertmanager::bindFlags>(arguments, options)));
+    auto options = defaultOptions<alertmanager::Options>();
+    HALAB_TRY((parseArguments<alertmanager::Options, alertmanager::bindFlags>(arguments, options)));
     return alertmanager::checkRelease(options);
 }
 
-Status checkPrometheus(const std::vector<std::string>& arguments)
+Status validatePrometheusFlags(const std::vector<std::string>& arguments)
 {
-    auto options = begun<prometheus::Options>();
-    HALAB_TRY((read<prometheus::Options, prometheus::bindFlags>(arguments, options)));
+    auto options = defaultOptions<prometheus::Options>();
+    HALAB_TRY((parseArguments<prometheus::Options, prometheus::bindFlags>(arguments, options)));
     return prometheus::checkRelease(options);
 }
 
 /// Lists a program's flags, with the descriptions from its shell completion.
-template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo> flagsOf()
+template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo> describeFlags()
 {
-    auto options = begun<Options>();
+    auto options = defaultOptions<Options>();
     Flags flags("", "");
     bind(flags, options);
     std::vector<FlagInfo> out;
     for (const auto& [name, value] : flags.values())
-        out.push_back({.name = name, .value = value, .about = {}});
+        out.push_back({.name = name, .defaultValue = value, .description = {}});
     (void)flags.parse({"--complete", "--"});
-    const auto offered = "\n" + flags.help();
+    const auto completions = "\n" + flags.help();
     for (auto& flag : out) {
         const auto line = "\n--" + flag.name + "\t";
-        if (const auto at = offered.find(line); at != std::string::npos)
-            flag.about = offered.substr(at + line.size(), offered.find('\n', at + 1) - at - line.size());
+        if (const auto at = completions.find(line); at != std::string::npos)
+            flag.description = completions.substr(at + line.size(), completions.find('\n', at + 1) - at - line.size());
     }
     return out;
 }
@@ -83,9 +84,9 @@ template <typename Options, void (*bind)(Flags&, Options&)> std::vector<FlagInfo
 /// As in a container, the program listens on its host's address unless a flag overrides that.
 Result<std::unique_ptr<Node>> makeAlertmanager(const NodeSpec& spec, Host& host)
 {
-    auto options = begun<alertmanager::Options>();
+    auto options = defaultOptions<alertmanager::Options>();
     options.environment = spec.environment;
-    HALAB_TRY((read<alertmanager::Options, alertmanager::bindFlags>(spec.arguments, options)));
+    HALAB_TRY((parseArguments<alertmanager::Options, alertmanager::bindFlags>(spec.arguments, options)));
     if (options.webListenAddresses.empty())
         options.webListenAddresses = {listenAddress(spec)};
     return alertmanager::makeServer(host, std::move(options));
@@ -93,12 +94,12 @@ Result<std::unique_ptr<Node>> makeAlertmanager(const NodeSpec& spec, Host& host)
 
 Result<std::unique_ptr<Node>> makePrometheus(const NodeSpec& spec, Host& host)
 {
-    auto options = begun<prometheus::Options>();
+    auto options = defaultOptions<prometheus::Options>();
     options.webListenAddresses = {listenAddress(spec)};
     options.fqdn = spec.name;
     options.environment = spec.environment;
     options.environment.emplace("HOSTNAME", spec.name); // as in a container
-    HALAB_TRY((read<prometheus::Options, prometheus::bindFlags>(spec.arguments, options)));
+    HALAB_TRY((parseArguments<prometheus::Options, prometheus::bindFlags>(spec.arguments, options)));
     auto& storage = options.storage;
     if (storage.retentionTime == Duration::zero() && storage.retentionOld == Duration::zero() &&
         storage.retentionSizeBytes == 0)
@@ -109,7 +110,7 @@ Result<std::unique_ptr<Node>> makePrometheus(const NodeSpec& spec, Host& host)
 Result<std::unique_ptr<Node>> makeReceiver(const NodeSpec& spec, Host& host)
 {
     receiver::Options options;
-    HALAB_TRY((read<receiver::Options, receiver::bindFlags>(spec.arguments, options)));
+    HALAB_TRY((parseArguments<receiver::Options, receiver::bindFlags>(spec.arguments, options)));
     options.webListenAddress = listenAddress(spec);
     const auto isForMail = [](const HostAlias& alias) { return alias.inside == mailPort; };
     if (std::ranges::any_of(aliasesOf(spec), isForMail))
@@ -120,7 +121,7 @@ Result<std::unique_ptr<Node>> makeReceiver(const NodeSpec& spec, Host& host)
 Result<std::unique_ptr<Node>> makeBalancerNode(const NodeSpec& spec, Host& host)
 {
     BalancerOptions options;
-    HALAB_TRY((read<BalancerOptions, bindFlags>(spec.arguments, options)));
+    HALAB_TRY((parseArguments<BalancerOptions, bindFlags>(spec.arguments, options)));
     options.listenAddress = listenAddress(spec);
     return makeBalancer(host, std::move(options));
 }
@@ -128,7 +129,7 @@ Result<std::unique_ptr<Node>> makeBalancerNode(const NodeSpec& spec, Host& host)
 Result<std::unique_ptr<Node>> makeTargetNode(const NodeSpec& spec, Host& host)
 {
     TargetOptions options;
-    HALAB_TRY((read<TargetOptions, bindFlags>(spec.arguments, options)));
+    HALAB_TRY((parseArguments<TargetOptions, bindFlags>(spec.arguments, options)));
     options.listenAddress = listenAddress(spec);
     return makeTarget(host, std::move(options));
 }
@@ -136,7 +137,7 @@ Result<std::unique_ptr<Node>> makeTargetNode(const NodeSpec& spec, Host& host)
 Result<std::unique_ptr<Node>> makeStoreNode(const NodeSpec& spec, Host& host)
 {
     StoreOptions options;
-    HALAB_TRY((read<StoreOptions, bindFlags>(spec.arguments, options)));
+    HALAB_TRY((parseArguments<StoreOptions, bindFlags>(spec.arguments, options)));
     options.listenAddress = listenAddress(spec);
     return makeStore(host, options);
 }
@@ -144,132 +145,134 @@ Result<std::unique_ptr<Node>> makeStoreNode(const NodeSpec& spec, Host& host)
 Result<std::unique_ptr<Node>> makeKubernetesNode(const NodeSpec& spec, Host& host)
 {
     kubernetes::ApiOptions options;
-    HALAB_TRY((read<kubernetes::ApiOptions, kubernetes::bindFlags>(spec.arguments, options)));
+    HALAB_TRY((parseArguments<kubernetes::ApiOptions, kubernetes::bindFlags>(spec.arguments, options)));
     return kubernetes::makeApiNode(host, spec, options);
 }
 
-constexpr std::array prometheusAnswers{"/api/v1/targets", "/api/v1/rules", "/api/v1/alerts"};
-constexpr std::array alertmanagerAnswers{"/api/v2/status", "/api/v2/alerts", "/api/v2/silences"};
+constexpr std::array prometheusPolledPaths{"/api/v1/targets", "/api/v1/rules", "/api/v1/alerts"};
+constexpr std::array alertmanagerPolledPaths{"/api/v2/status", "/api/v2/alerts", "/api/v2/silences"};
 constexpr std::array prometheusBinaries{"prometheus"};
 constexpr std::array alertmanagerBinaries{"alertmanager", "prometheus-alertmanager"}; ///< the second is Debian's name
-constexpr std::array receiverAnswers{"/api/notifications"};
+constexpr std::array receiverPolledPaths{"/api/notifications"};
 
-constexpr auto table = std::to_array<KindInfo>({
+constexpr auto nodeKindTable = std::to_array<NodeKindInfo>({
     {.kind = NodeKind::Prometheus,
-        .word = "prometheus",
-        .program = "Prometheus",
-        .firstName = "prometheus-1",
+        .keyword = "prometheus",
+        .displayName = "Prometheus",
+        .firstNodeName = "prometheus-1",
         .webPort = 9090,
         .readyPath = "/-/ready",
-        .shown = prometheusAnswers,
+        .polledPaths = prometheusPolledPaths,
         .answersQueries = true,
-        .binaries = prometheusBinaries,
-        .check = checkPrometheus,
-        .flags = flagsOf<prometheus::Options, prometheus::bindFlags>,
-        .make = makePrometheus},
+        .binaryNames = prometheusBinaries,
+        .validateArguments = validatePrometheusFlags,
+        .flags = describeFlags<prometheus::Options, prometheus::bindFlags>,
+        .createNode = makePrometheus},
     {.kind = NodeKind::Alertmanager,
-        .word = "alertmanager",
-        .program = "Alertmanager",
-        .firstName = "alertmanager-1",
+        .keyword = "alertmanager",
+        .displayName = "Alertmanager",
+        .firstNodeName = "alertmanager-1",
         .webPort = 9093,
-        .otherPort = 9094,
+        .secondaryPort = 9094,
         .readyPath = "/-/healthy",
-        .shown = alertmanagerAnswers,
-        .binaries = alertmanagerBinaries,
-        .check = checkAlertmanager,
-        .flags = flagsOf<alertmanager::Options, alertmanager::bindFlags>,
-        .make = makeAlertmanager},
+        .polledPaths = alertmanagerPolledPaths,
+        .binaryNames = alertmanagerBinaries,
+        .validateArguments = validateAlertmanagerFlags,
+        .flags = describeFlags<alertmanager::Options, alertmanager::bindFlags>,
+        .createNode = makeAlertmanager},
     {.kind = NodeKind::Receiver,
-        .word = "receiver",
-        .program = "webhook receiver",
-        .firstName = "webhook",
+        .keyword = "receiver",
+        .displayName = "webhook receiver",
+        .firstNodeName = "webhook",
         .webPort = 8080,
-        .otherPort = mailPort,
+        .secondaryPort = mailPort,
         .readyPath = "/-/healthy",
-        .shown = receiverAnswers,
-        .check = check<receiver::Options, receiver::bindFlags>,
-        .flags = flagsOf<receiver::Options, receiver::bindFlags>,
-        .make = makeReceiver},
+        .polledPaths = receiverPolledPaths,
+        .validateArguments = validateFlags<receiver::Options, receiver::bindFlags>,
+        .flags = describeFlags<receiver::Options, receiver::bindFlags>,
+        .createNode = makeReceiver},
     {.kind = NodeKind::Balancer,
-        .word = "balancer",
-        .program = "load balancer",
-        .firstName = "balancer",
+        .keyword = "balancer",
+        .displayName = "load balancer",
+        .firstNodeName = "balancer",
         .webPort = 9093,
         .readyPath = "/-/healthy",
         .targetFlag = "target",
-        .check = check<BalancerOptions, bindFlags>,
-        .flags = flagsOf<BalancerOptions, bindFlags>,
-        .make = makeBalancerNode},
+        .validateArguments = validateFlags<BalancerOptions, bindFlags>,
+        .flags = describeFlags<BalancerOptions, bindFlags>,
+        .createNode = makeBalancerNode},
     {.kind = NodeKind::Target,
-        .word = "target",
-        .program = "target",
-        .firstName = "app",
+        .keyword = "target",
+        .displayName = "target",
+        .firstNodeName = "app",
         .webPort = 8080,
         .readyPath = "/-/healthy",
-        .check = check<TargetOptions, bindFlags>,
-        .flags = flagsOf<TargetOptions, bindFlags>,
-        .make = makeTargetNode},
+        .validateArguments = validateFlags<TargetOptions, bindFlags>,
+        .flags = describeFlags<TargetOptions, bindFlags>,
+        .createNode = makeTargetNode},
     {.kind = NodeKind::Store,
-        .word = "store",
-        .program = "store",
-        .firstName = "store",
+        .keyword = "store",
+        .displayName = "store",
+        .firstNodeName = "store",
         .webPort = 9090,
         .readyPath = "/-/ready",
         .answersQueries = true,
-        .check = check<StoreOptions, bindFlags>,
-        .flags = flagsOf<StoreOptions, bindFlags>,
-        .make = makeStoreNode},
+        .validateArguments = validateFlags<StoreOptions, bindFlags>,
+        .flags = describeFlags<StoreOptions, bindFlags>,
+        .createNode = makeStoreNode},
     {.kind = NodeKind::Kubernetes,
-        .word = "kubernetes",
-        .program = "model of Kubernetes",
-        .firstName = "kubernetes",
+        .keyword = "kubernetes",
+        .displayName = "model of Kubernetes",
+        .firstNodeName = "kubernetes",
         .webPort = 6443,
         .readyPath = "/readyz",
-        .check = check<kubernetes::ApiOptions, kubernetes::bindFlags>,
-        .flags = flagsOf<kubernetes::ApiOptions, kubernetes::bindFlags>,
-        .make = makeKubernetesNode},
+        .validateArguments = validateFlags<kubernetes::ApiOptions, kubernetes::bindFlags>,
+        .flags = describeFlags<kubernetes::ApiOptions, kubernetes::bindFlags>,
+        .createNode = makeKubernetesNode},
 });
 
-std::vector<NodeKind> kindsThat(bool (*fits)(const KindInfo&))
+std::vector<NodeKind> kindsMatching(bool (*predicate)(const NodeKindInfo&))
 {
     std::vector<NodeKind> out;
-    for (const auto& info : table)
-        if (fits(info))
+    for (const auto& info : nodeKindTable)
+        if (predicate(info))
             out.push_back(info.kind);
     return out;
 }
 
-bool isOf(const std::string& argument, const std::string& flag)
+bool setsFlag(const std::string& argument, const std::string& flag)
 {
     return argument == "--" + flag || argument == "--no-" + flag || argument.starts_with("--" + flag + "=");
 }
 
-} // namespace kinds_detail
+} // namespace
 
-std::span<const KindInfo> kinds() { return kinds_detail::table; }
+std::span<const NodeKindInfo> kinds() { return nodeKindTable; }
 
-const KindInfo& kindOf(NodeKind kind)
+const NodeKindInfo& kindOf(NodeKind kind)
 {
-    const auto all = kinds();
-    const auto found = std::find_if(all.begin(), all.end(), [&](const KindInfo& info) { return info.kind == kind; });
-    return found == all.end() ? all.front() : *found;
+    const auto infos = kinds();
+    const auto found =
+        std::find_if(infos.begin(), infos.end(), [&](const NodeKindInfo& info) { return info.kind == kind; });
+    return found == infos.end() ? infos.front() : *found;
 }
 
-const KindInfo* kindNamed(std::string_view word)
+const NodeKindInfo* kindNamed(std::string_view keyword)
 {
-    const auto all = kinds();
-    const auto found = std::find_if(all.begin(), all.end(), [&](const KindInfo& info) { return info.word == word; });
-    return found == all.end() ? nullptr : &*found;
+    const auto infos = kinds();
+    const auto found =
+        std::find_if(infos.begin(), infos.end(), [&](const NodeKindInfo& info) { return info.keyword == keyword; });
+    return found == infos.end() ? nullptr : &*found;
 }
 
-std::vector<NodeKind> everyKind()
+std::vector<NodeKind> allNodeKinds()
 {
-    return kinds_detail::kindsThat([](const KindInfo& /*info*/) { return true; });
+    return kindsMatching([](const NodeKindInfo& /*info*/) { return true; });
 }
 
-std::vector<NodeKind> queriedKinds()
+std::vector<NodeKind> queryableKinds()
 {
-    return kinds_detail::kindsThat([](const KindInfo& info) { return info.answersQueries; });
+    return kindsMatching([](const NodeKindInfo& info) { return info.answersQueries; });
 }
 
 std::string webPathOf(const NodeSpec& node)
@@ -289,7 +292,7 @@ std::string webPathOf(const NodeSpec& node)
     return path.empty() || path.starts_with('/') ? path : "/" + path;
 }
 
-std::string asArgument(const std::string& flag, const std::string& value)
+std::string formatFlagArgument(const std::string& flag, const std::string& value)
 {
     if (value == "true")
         return "--" + flag;
@@ -299,13 +302,14 @@ std::string asArgument(const std::string& flag, const std::string& value)
 std::vector<std::string> withFlags(std::vector<std::string> arguments, const FlagValues& flags)
 {
     for (const auto& [flag, values] : flags) {
-        const auto isIt = [&flag = flag](const std::string& argument) { return kinds_detail::isOf(argument, flag); };
-        const auto place = std::find_if(arguments.begin(), arguments.end(), isIt) - arguments.begin();
-        std::erase_if(arguments, isIt);
-        std::vector<std::string> now;
+        const auto matchesFlag = [&flag = flag](const std::string& argument) { return setsFlag(argument, flag); };
+        const auto position = std::find_if(arguments.begin(), arguments.end(), matchesFlag) - arguments.begin();
+        std::erase_if(arguments, matchesFlag);
+        std::vector<std::string> replacements;
         for (const auto& value : values)
-            now.push_back(asArgument(flag, value));
-        arguments.insert(arguments.begin() + std::min(place, std::ssize(arguments)), now.begin(), now.end());
+            replacements.push_back(formatFlagArgument(flag, value));
+        arguments.insert(
+            arguments.begin() + std::min(position, std::ssize(arguments)), replacements.begin(), replacements.end());
     }
     return arguments;
 }

@@ -18,44 +18,44 @@ namespace halab::lab {
 
 /// Describes a command-line flag of a node's program.
 struct FlagInfo {
-    std::string name, value; ///< the name has no leading dashes
-    std::string about;
+    std::string name, defaultValue; ///< the name has no leading dashes
+    std::string description;
 };
 
 /// The static properties and factory functions of one node kind.
-struct KindInfo {
+struct NodeKindInfo {
     NodeKind kind;
-    std::string_view word; ///< identifies the kind in lab.yaml, traces, recordings, journals and class previews
-    std::string_view program; ///< such as "load balancer"
-    std::string_view firstName; ///< the name of the first node of this kind in a cluster
+    std::string_view keyword; ///< identifies the kind in lab.yaml, traces, recordings, journals and class previews
+    std::string_view displayName; ///< such as "load balancer"
+    std::string_view firstNodeName; ///< the name of the first node of this kind in a cluster
     std::uint16_t webPort; ///< the port of the HTTP API inside the lab
-    std::uint16_t otherPort = 0; ///< the gossip or SMTP port; 0 if there is none
+    std::uint16_t secondaryPort = 0; ///< the gossip or SMTP port; 0 if there is none
     const char* readyPath; ///< the HTTP path of the readiness check
-    std::span<const char* const> shown = {}; ///< API paths that the lab polls for display
+    std::span<const char* const> polledPaths = {}; ///< API paths that the lab polls for display
     std::string_view targetFlag = {}; ///< the flag that lists the Alertmanagers it forwards alerts to; may be empty
     bool answersQueries = false; ///< true if it serves PromQL queries
     /// possible file names of the real program; empty if only HA Lab implements it
-    std::span<const char* const> binaries = {};
+    std::span<const char* const> binaryNames = {};
     /// Returns the program's own error message for invalid flags.
-    Status (*check)(const std::vector<std::string>& arguments);
+    Status (*validateArguments)(const std::vector<std::string>& arguments);
     std::vector<FlagInfo> (*flags)();
-    Result<std::unique_ptr<Node>> (*make)(const NodeSpec& spec, Host& host);
+    Result<std::unique_ptr<Node>> (*createNode)(const NodeSpec& spec, Host& host);
 };
 
-std::span<const KindInfo> kinds();
-const KindInfo& kindOf(NodeKind kind);
+std::span<const NodeKindInfo> kinds();
+const NodeKindInfo& kindOf(NodeKind kind);
 /// Returns the kind with this keyword, or nullptr.
-const KindInfo* kindNamed(std::string_view word);
+const NodeKindInfo* kindNamed(std::string_view keyword);
 
-std::vector<NodeKind> everyKind();
+std::vector<NodeKind> allNodeKinds();
 /// Returns the kinds that serve PromQL queries.
-std::vector<NodeKind> queriedKinds();
+std::vector<NodeKind> queryableKinds();
 
 /// Returns the route prefix that the node's flags set, such as "/alertmanager", or an empty string for the root.
 std::string webPathOf(const NodeSpec& node);
 
 /// Returns "--name=value", or "--name" and "--no-name" for the values "true" and "false".
-std::string asArgument(const std::string& flag, const std::string& value);
+std::string formatFlagArgument(const std::string& flag, const std::string& value);
 /// Returns `arguments` with the values of `flags` replaced in place. New flags are appended.
 std::vector<std::string> withFlags(std::vector<std::string> arguments, const FlagValues& flags);
 

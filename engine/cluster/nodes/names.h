@@ -16,21 +16,21 @@ namespace halab::lab {
 
 /// Parses "hooks.slack.com", "mail.example.com:587" or "192.0.2.11:9095:9093". In the last form, the final number is
 /// the node's own port, as in `docker run --publish`. Errors are user-facing.
-Result<HostAlias> readAlias(const std::string& name);
+Result<HostAlias> parseHostAlias(const std::string& name);
 
 /// Finds the nodes that an address in a node's configuration refers to.
-class NodeNames {
+class NodeNameResolver {
 public:
-    explicit NodeNames(const std::vector<NodeSpec>& nodes);
+    explicit NodeNameResolver(const std::vector<NodeSpec>& nodes);
 
     /// Returns the names of the nodes that `from` reaches at `address`, in lab order. Empty if it is not a lab node.
-    std::vector<std::string> at(const NodeSpec& asking, const Endpoint& place) const;
+    std::vector<std::string> resolve(const NodeSpec& from, const Endpoint& address) const;
     /// Resolves an address of the form "host:port".
-    std::vector<std::string> at(const NodeSpec& asking, const std::string& place) const;
+    std::vector<std::string> resolve(const NodeSpec& from, const std::string& address) const;
 
 private:
-    std::set<std::string> m_nodes;
-    kernel::Aliases m_aliases;
+    std::set<std::string> m_nodeNames;
+    kernel::HostAliasTable m_aliases;
 };
 
 /// Returns all aliases of a node with their ports. A port that the node does not listen on maps to its web port.

@@ -21,14 +21,14 @@ Poller::Poller(Host& student, std::function<Web(const std::string&)> webOf, std:
 {
 }
 
-const Sample* Poller::get(const std::string& node, const std::string& path)
+const ApiResponse* Poller::get(const std::string& node, const std::string& path)
 {
     auto& resource = m_resources[{node, path}];
     resource.wantedAt = m_student.clock().now();
     return resource.answered ? &resource.sample : nullptr;
 }
 
-const Sample* Poller::known(const std::string& node, const std::string& path) const
+const ApiResponse* Poller::known(const std::string& node, const std::string& path) const
 {
     const auto found = m_resources.find({node, path});
     return found != m_resources.end() && found->second.answered ? &found->second.sample : nullptr;
@@ -41,9 +41,9 @@ void Poller::keep(const std::string& node, const std::string& path, Duration eve
     resource.keptEvery = every;
 }
 
-std::vector<AnswerView> Poller::answers() const
+std::vector<ResponseView> Poller::answers() const
 {
-    std::vector<AnswerView> out;
+    std::vector<ResponseView> out;
     for (const auto& [asked, resource] : m_resources)
         if (resource.kept)
             out.push_back({.node = asked.first, .path = asked.second, .body = resource.kept});
@@ -131,11 +131,11 @@ void Poller::ask(const std::string& node, const std::string& path, Resource& res
 
 void Poller::take(const std::string& path, Time askedAt, http::Response answer, Resource& resource)
 {
-    Sample& sample = resource.sample;
-    sample.askedAt = askedAt;
+    ApiResponse& sample = resource.sample;
+    sample.requestedAt = askedAt;
     if (std::exchange(resource.answered, true) && sample.status == answer.status && sample.text == answer.body)
         return;
-    sample = {.askedAt = askedAt, .status = answer.status, .json = {}, .text = std::move(answer.body), .version = ++m_versions};
+    sample = {.requestedAt = askedAt, .status = answer.status, .json = {}, .text = std::move(answer.body), .version = ++m_versions};
     if (answer.headers.value("Content-Type").starts_with("application/json"))
         sample.json = json::parse(sample.text).value_or(json::Value{});
     const bool isPlain = path.starts_with("/api/") && path.find('?') == std::string::npos;

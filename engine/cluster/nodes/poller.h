@@ -22,14 +22,14 @@ public:
     Poller(Host& student, std::function<Web(const std::string&)> webOf, std::function<double()> pace);
 
     /// The newest answer; nullptr before the first. Keeps asking for 5 s after the last call.
-    const Sample* get(const std::string& node, const std::string& path);
+    const ApiResponse* get(const std::string& node, const std::string& path);
     /// The same without asking for more.
-    const Sample* known(const std::string& node, const std::string& path) const;
+    const ApiResponse* known(const std::string& node, const std::string& path) const;
     /// For who may want to see it at any time: asks when something has happened there, and else as rarely as `every`.
     /// In real time, a large answer is asked for more rarely.
     void keep(const std::string& node, const std::string& path, Duration every);
     /// What the nodes' APIs said last, but for questions with parameters: for who keeps the past.
-    std::vector<AnswerView> answers() const;
+    std::vector<ResponseView> answers() const;
     /// Something happened there: what it said before may be old.
     void touch(const std::string& node);
     /// It is gone: forget what it said and what was asked.
@@ -42,7 +42,7 @@ public:
 
 private:
     struct Resource {
-        Sample sample;
+        ApiResponse sample;
         std::shared_ptr<const std::string> kept; ///< the sample's text, for answers()
         bool answered = false, changed = true;
         Time askedAt = zeroTime;

@@ -12,23 +12,24 @@
 
 namespace halab::lab {
 
-namespace program_log_detail {
+namespace {
 
 /// Returns the level in lower case. Newer releases log "INFO", older ones "info".
-std::string levelOf(const json::Value& line) { return lowerAscii(line["level"].text("info")); }
+std::string logLevelOf(const json::Value& line) { return lowerAscii(line["level"].text("info")); }
 
-bool isShownApart(std::string_view key)
+bool isStandardLogKey(std::string_view key)
 {
-    static constexpr std::array<std::string_view, 7> own{"time", "ts", "level", "source", "caller", "component", "msg"};
-    return std::ranges::find(own, key) != own.end();
+    static constexpr std::array<std::string_view, 7> standardKeys{
+        "time", "ts", "level", "source", "caller", "component", "msg"};
+    return std::ranges::find(standardKeys, key) != standardKeys.end();
 }
 
-Fields fieldsOf(const json::Value& line)
+Fields extraLogFields(const json::Value& line)
 {
     Fields out;
     if (const auto* members = line.object()) {
         for (const auto& [key, value] : *members) {
-            if (isShownApart(key))
+            if (isStandardLogKey(key))
                 continue;
             if (value.string())
                 out.emplace_back(key, *value.string());
@@ -41,37 +42,37 @@ Fields fieldsOf(const json::Value& line)
     return out;
 }
 
-class AnyLog final : public ProgramLog {
+class JsonProgramLog final : public ProgramLog {
 public:
-    AnyLog(const NodeSpec& spec, Host& host, Trace& trace)
+    JsonProgramLog(const NodeSpec& spec, Host& host, Trace& trace)
         : m_host(host)
     {
         if (spec.kind == NodeKind::Alertmanager)
-            m_alertmanager = std::make_unique<AlertmanagerLog>(spec, host, trace);
+            m_alertmanagerTranslator = std::make_unique<AlertmanagerLogTranslator>(spec, host, trace);
     }
 
-    void take(std::string_view text) override
+    void processLine(std::string_view text) override
     {
         const auto line = json::parse(text);
         if (!line || !line->object())
-            return takePlain(text);
-        const auto level = levelOf(*line);
+            return processPlainLine(text);
+        const auto level = logLevelOf(*line);
         const auto message = (*line)["msg"].text();
         const auto error = (*line)["err"].text();
         if (level == "error")
             m_lastError = error.empty() ? message : message + ": " + error;
         if (level != "debug")
-            m_host.trace().log(level, (*line)["component"].text(), message, fieldsOf(*line));
-        takeReload(message, error);
-        if (m_alertmanager)
-            m_alertmanager->take(*line);
+            m_host.trace().log(level, (*line)["component"].text(), message, extraLogFields(*line));
+        detectReload(message, error);
+        if (m_alertmanagerTranslator)
+            m_alertmanagerTranslator->processLine(*line);
     }
 
     const std::string& lastError() const override { return m_lastError; }
 
 private:
     /// Treats a non-JSON line as an error. It comes from the flag parser or the system, before logging is set up.
-    void takePlain(std::string_view text)
+    void processPlainLine(std::string_view text)
     {
         m_lastError = text;
         m_host.trace().log("error", "", text);
@@ -79,33 +80,33 @@ private:
 
     /// Records config.reloaded for every load after the initial one. Newer Alertmanagers do not log the initial load,
     /// but all of them listen only after it.
-    void takeReload(const std::string& message, const std::string& error)
+    void detectReload(const std::string& message, const std::string& error)
     {
-        if (m_alertmanager && message.starts_with("Listening on"))
+        if (m_alertmanagerTranslator && message.starts_with("Listening on"))
             m_hasStarted = true;
         const bool isOk = message.starts_with("Completed loading of configuration file");
-        const bool isRefused = message == "Loading configuration file failed" || message == "Error reloading config";
-        if (!isOk && !isRefused)
+        const bool isRejected = message == "Loading configuration file failed" || message == "Error reloading config";
+        if (!isOk && !isRejected)
             return;
         if (!std::exchange(m_hasStarted, true))
             return;
         Fields fields{{"ok", isOk}};
-        if (isRefused)
+        if (isRejected)
             fields.emplace_back("error", error);
         m_host.trace().record(kind::configReloaded, std::move(fields));
     }
 
     Host& m_host;
-    std::unique_ptr<AlertmanagerLog> m_alertmanager;
+    std::unique_ptr<AlertmanagerLogTranslator> m_alertmanagerTranslator;
     std::string m_lastError;
     bool m_hasStarted = false;
 };
 
-} // namespace program_log_detail
+} // namespace
 
 std::unique_ptr<ProgramLog> makeProgramLog(const NodeSpec& spec, Host& host, Trace& trace)
 {
-    return std::make_unique<program_log_detail::AnyLog>(spec, host, trace);
+    return std::make_unique<JsonProgramLog>(spec, host, trace);
 }
 
 } // namespace halab::lab

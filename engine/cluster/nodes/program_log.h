@@ -16,7 +16,7 @@ class ProgramLog {
 public:
     virtual ~ProgramLog() = default;
 
-    virtual void take(std::string_view line) = 0;
+    virtual void processLine(std::string_view line) = 0;
     /// Returns the last error logged so far, which serves as the exit reason. Empty if there was none.
     virtual const std::string& lastError() const = 0;
 };

@@ -9,10 +9,10 @@
 
 namespace halab::lab {
 
-namespace program_node_detail {
+namespace {
 
 /// Returns the directories of the node's files, such as "/etc/prometheus".
-std::vector<std::string> foldersOf(const NodeSpec& spec)
+std::vector<std::string> configFoldersOf(const NodeSpec& spec)
 {
     std::set<std::string> out;
     for (const auto& [path, text] : spec.files)
@@ -23,27 +23,27 @@ std::vector<std::string> foldersOf(const NodeSpec& spec)
 
 class ProgramNode final : public Node {
 public:
-    ProgramNode(const NodeSpec& spec, Host& host, World& world, std::string disk)
+    ProgramNode(const NodeSpec& spec, Host& host, World& world, std::string diskHost)
         : m_spec(spec)
         , m_host(host)
         , m_programs(*world.programs())
-        , m_disk(std::move(disk))
+        , m_diskHost(std::move(diskHost))
         , m_log(makeProgramLog(spec, host, world.trace()))
     {
     }
 
     Status start() override
     {
-        const auto found = programFor(m_spec, m_programs);
+        const auto found = findBinaryFor(m_spec, m_programs);
         HALAB_TRY(found);
         ProgramSpec program{.path = found->path,
             .arguments = programArguments(m_spec, found->release),
             .environment = m_spec.environment,
-            .disk = m_disk,
-            .ownFolders = m_disk.empty() ? std::vector<std::string>() : foldersOf(m_spec),
-            .ports = {m_spec.webPort},
-            .logged = [this](std::string_view line) { m_log->take(line); },
-            .ended = [this] { hasEnded(); }};
+            .diskHost = m_diskHost,
+            .ownFolders = m_diskHost.empty() ? std::vector<std::string>() : configFoldersOf(m_spec),
+            .publishedPorts = {m_spec.webPort},
+            .onOutputLine = [this](std::string_view line) { m_log->processLine(line); },
+            .onExited = [this] { onProgramExited(); }};
         auto started = m_programs.run(m_spec.name, std::move(program));
         HALAB_TRY(started);
         m_program = std::move(*started);
@@ -52,48 +52,48 @@ public:
 
     void stop(std::function<void()> done) override
     {
-        m_done = std::move(done);
-        if (m_isOver)
-            hasEnded();
+        m_onStopped = std::move(done);
+        if (m_hasExited)
+            onProgramExited();
         else
-            m_program->send(Program::Signal::Terminate);
+            m_program->sendSignal(ProgramHandle::Signal::Terminate);
     }
 
     Status reload() override
     {
-        m_program->send(Program::Signal::Reload);
+        m_program->sendSignal(ProgramHandle::Signal::Reload);
         return {};
     }
 
 private:
-    void hasEnded()
+    void onProgramExited()
     {
-        m_isOver = true;
+        m_hasExited = true;
         // Deferred, because the callback could otherwise destroy this object while it is still in use.
-        m_end = m_host.clock().after({}, [this] {
-            if (m_done)
-                return std::exchange(m_done, nullptr)();
-            const auto& why = m_log->lastError();
-            quit(fail(ErrorKind::Io, why.empty() ? "the program has ended" : why));
+        m_exitTimer = m_host.clock().after({}, [this] {
+            if (m_onStopped)
+                return std::exchange(m_onStopped, nullptr)();
+            const auto& error = m_log->lastError();
+            quit(fail(ErrorKind::Io, error.empty() ? "the program has ended" : error));
         });
     }
 
     const NodeSpec& m_spec;
     Host& m_host;
-    Programs& m_programs;
-    std::string m_disk; ///< the host whose disk holds the data; empty for the node's own
+    ProgramLauncher& m_programs;
+    std::string m_diskHost; ///< the host whose disk holds the data; empty for the node's own
     std::unique_ptr<ProgramLog> m_log;
-    std::unique_ptr<Program> m_program;
-    std::function<void()> m_done;
-    Timer m_end;
-    bool m_isOver = false;
+    std::unique_ptr<ProgramHandle> m_program;
+    std::function<void()> m_onStopped;
+    Timer m_exitTimer;
+    bool m_hasExited = false;
 };
 
-} // namespace program_node_detail
+} // namespace
 
-std::unique_ptr<Node> makeProgramNode(const NodeSpec& spec, Host& host, World& world, std::string disk)
+std::unique_ptr<Node> makeProgramNode(const NodeSpec& spec, Host& host, World& world, std::string diskHost)
 {
-    return std::make_unique<program_node_detail::ProgramNode>(spec, host, world, std::move(disk));
+    return std::make_unique<ProgramNode>(spec, host, world, std::move(diskHost));
 }
 
 } // namespace halab::lab

@@ -10,19 +10,19 @@
 
 namespace halab::lab {
 
-namespace prometheus_watch_detail {
+namespace {
 
 /// Limits how long a change goes unnoticed.
-constexpr Duration askEvery = std::chrono::milliseconds{300};
+constexpr Duration refreshInterval = std::chrono::milliseconds{300};
 
 /// "http://alertmanager-1:9093/api/v2/alerts" → "alertmanager-1".
-std::string hostIn(const std::string& url)
+std::string hostOfUrl(const std::string& url)
 {
     const auto parsed = parseUrl(url);
     return parsed ? parsed->host : url;
 }
 
-model::Labels labelsIn(const json::Value& map)
+model::Labels labelsFromJson(const json::Value& map)
 {
     std::vector<model::Labels::Pair> pairs;
     if (const auto* members = map.object())
@@ -31,7 +31,7 @@ model::Labels labelsIn(const json::Value& map)
     return model::Labels::from(std::move(pairs));
 }
 
-void tellAlert(Host& host, std::string_view kind, const model::Labels& labels)
+void recordAlertEvent(Host& host, std::string_view kind, const model::Labels& labels)
 {
     host.trace().record(kind,
         {{"alertname", std::string(labels.get(model::alertNameLabel))}, {"labels", labels.toString()},
@@ -39,62 +39,63 @@ void tellAlert(Host& host, std::string_view kind, const model::Labels& labels)
             {"fingerprint", model::fingerprintText(labels.fingerprint())}});
 }
 
-} // namespace prometheus_watch_detail
+} // namespace
 
-void PrometheusWatch::look()
+void PrometheusWatch::poll()
 {
     const auto now = m_clock.now();
-    const bool isTime = isZero(m_hurriedAt) || now - m_hurriedAt >= prometheus_watch_detail::askEvery;
-    if (isTime)
-        m_hurriedAt = now;
+    const bool isRefreshDue = isZero(m_lastRefreshAt) || now - m_lastRefreshAt >= refreshInterval;
+    if (isRefreshDue)
+        m_lastRefreshAt = now;
     for (const auto& slot : m_fleet.slots()) {
         if (slot.spec->kind != NodeKind::Prometheus || !m_fleet.isUp(slot.spec->name))
             continue;
-        if (isTime)
+        if (isRefreshDue)
             m_poller.touch(slot.spec->name);
-        lookAt(slot);
+        pollServer(slot);
     }
 }
 
-void PrometheusWatch::lookAt(const Fleet::Slot& slot)
+void PrometheusWatch::pollServer(const Fleet::NodeSlot& slot)
 {
-    auto& known = m_known[slot.spec->name];
-    if (known.started != slot.startedEvent)
-        known = {.started = slot.startedEvent, .seen = {}, .targets = {}, .alerts = {}, .sent = {}};
-    if (const auto* targets = news(slot, "/api/v1/targets", known))
-        noteTargets(*slot.host, targets->json["data"]["activeTargets"], known);
-    if (const auto* alerts = news(slot, "/api/v1/alerts", known))
-        noteAlerts(*slot.host, alerts->json["data"]["alerts"], known);
-    if (const auto* metrics = news(slot, "/metrics", known))
-        noteSent(*slot.host, metrics->text, known);
+    auto& previous = m_serverStates[slot.spec->name];
+    if (previous.startedEvent != slot.startedEvent)
+        previous = {.startedEvent = slot.startedEvent, .lastRequestTimes = {}, .targets = {}, .alerts = {}, .sent = {}};
+    if (const auto* targets = takeNewResponse(slot, "/api/v1/targets", previous))
+        recordTargetChanges(*slot.host, targets->json["data"]["activeTargets"], previous);
+    if (const auto* alerts = takeNewResponse(slot, "/api/v1/alerts", previous))
+        recordAlertChanges(*slot.host, alerts->json["data"]["alerts"], previous);
+    if (const auto* metrics = takeNewResponse(slot, "/metrics", previous))
+        recordSentAlerts(*slot.host, metrics->text, previous);
 }
 
-const Sample* PrometheusWatch::news(const Fleet::Slot& slot, const std::string& path, Known& known)
+const ApiResponse* PrometheusWatch::takeNewResponse(
+    const Fleet::NodeSlot& slot, const std::string& path, ServerState& previous)
 {
-    const auto* sample = m_poller.get(slot.spec->name, path);
-    if (!sample || sample->status != 200 || std::exchange(known.seen[path], sample->askedAt) == sample->askedAt)
+    const auto* response = m_poller.get(slot.spec->name, path);
+    if (!response || response->status != 200 ||
+        std::exchange(previous.lastRequestTimes[path], response->requestedAt) == response->requestedAt)
         return nullptr;
-    return sample;
+    return response;
 }
 
-void PrometheusWatch::noteTargets(Host& host, const json::Value& targets, Known& known)
+void PrometheusWatch::recordTargetChanges(Host& host, const json::Value& targets, ServerState& previous)
 {
     for (std::size_t i = 0; i < targets.size(); ++i) {
-        const auto& one = targets.at(i);
-        const auto job = one["labels"]["job"].text(), instance = one["labels"]["instance"].text();
-        auto& before = known.targets[job + "\n" + instance];
-        const auto health = one["health"].text(), scrapedAt = one["lastScrape"].text();
+        const auto& target = targets.at(i);
+        const auto job = target["labels"]["job"].text(), instance = target["labels"]["instance"].text();
+        auto& before = previous.targets[job + "\n" + instance];
+        const auto health = target["health"].text(), scrapedAt = target["lastScrape"].text();
         if (health == "unknown" || before.scrapedAt == scrapedAt)
             continue;
         const bool isUp = health == "up";
-        const auto error = one["lastError"].text();
-        Fields fields{
-            {"to", prometheus_watch_detail::hostIn(one["scrapeUrl"].text())}, {"job", job}, {"instance", instance}};
+        const auto error = target["lastError"].text();
+        Fields fields{{"to", hostOfUrl(target["scrapeUrl"].text())}, {"job", job}, {"instance", instance}};
         if (!isUp)
             fields.emplace_back("error", error);
-        if (const auto words = prometheus::plainWords(error); !isUp && !words.empty())
-            fields.emplace_back("why", std::string(words));
-        const auto because =
+        if (const auto explanation = prometheus::explainRequestError(error); !isUp && !explanation.empty())
+            fields.emplace_back("why", std::string(explanation));
+        const auto causeScope =
             host.trace().because(host.trace().record(isUp ? kind::scrapeOk : kind::scrapeFailed, fields));
         if (before.health != health)
             host.trace().record(isUp ? kind::targetUp : kind::targetDown, std::move(fields));
@@ -102,30 +103,29 @@ void PrometheusWatch::noteTargets(Host& host, const json::Value& targets, Known&
     }
 }
 
-void PrometheusWatch::noteAlerts(Host& host, const json::Value& alerts, Known& known)
+void PrometheusWatch::recordAlertChanges(Host& host, const json::Value& alerts, ServerState& previous)
 {
-    using namespace prometheus_watch_detail;
-    std::map<std::string, Alert> now;
+    std::map<std::string, AlertState> current;
     for (std::size_t i = 0; i < alerts.size(); ++i) {
-        auto labels = labelsIn(alerts.at(i)["labels"]);
+        auto labels = labelsFromJson(alerts.at(i)["labels"]);
         const auto name = labels.toString();
         const auto state = alerts.at(i)["state"].text();
-        const auto before = known.alerts.find(name);
-        if (before == known.alerts.end())
-            tellAlert(host, kind::alertPending, labels); // every firing alert was pending first, if only briefly
-        if (state == "firing" && (before == known.alerts.end() || before->second.state != state))
-            tellAlert(host, kind::alertFiring, labels);
-        known.alerts.erase(name);
-        now[name] = {.state = state, .labels = std::move(labels)};
+        const auto before = previous.alerts.find(name);
+        if (before == previous.alerts.end())
+            recordAlertEvent(host, kind::alertPending, labels); // every firing alert was pending first, if only briefly
+        if (state == "firing" && (before == previous.alerts.end() || before->second.state != state))
+            recordAlertEvent(host, kind::alertFiring, labels);
+        previous.alerts.erase(name);
+        current[name] = {.state = state, .labels = std::move(labels)};
     }
-    for (const auto& [name, gone] : std::exchange(known.alerts, std::move(now)))
-        tellAlert(host, gone.state == "firing" ? kind::alertResolved : kind::alertDropped, gone.labels);
+    for (const auto& [name, gone] : std::exchange(previous.alerts, std::move(current)))
+        recordAlertEvent(host, gone.state == "firing" ? kind::alertResolved : kind::alertDropped, gone.labels);
 }
 
 /// prometheus_notifications_sent_total includes failed sends.
-void PrometheusWatch::noteSent(Host& host, const std::string& metrics, Known& known)
+void PrometheusWatch::recordSentAlerts(Host& host, const std::string& metrics, ServerState& previous)
 {
-    std::map<std::string, Sent> now;
+    std::map<std::string, SendCounters> current;
     exposition::TextParser parser(metrics);
     for (auto entry = parser.next(); entry && *entry != exposition::EntryKind::End; entry = parser.next()) {
         if (*entry != exposition::EntryKind::Series || !parser.series().starts_with("prometheus_notifications_"))
@@ -135,21 +135,21 @@ void PrometheusWatch::noteSent(Host& host, const std::string& metrics, Known& kn
         if (url.empty())
             continue;
         if (parser.series().starts_with("prometheus_notifications_sent_total"))
-            now[url].all = parser.value();
+            current[url].total = parser.value();
         else if (parser.series().starts_with("prometheus_notifications_errors_total"))
-            now[url].failed = parser.value();
+            current[url].failed = parser.value();
     }
-    for (const auto& [url, sent] : now) {
-        const auto before = known.sent[url];
-        const auto count = static_cast<std::int64_t>(sent.all - before.all);
+    for (const auto& [url, sent] : current) {
+        const auto before = previous.sent[url];
+        const auto count = static_cast<std::int64_t>(sent.total - before.total);
         const bool hasFailed = sent.failed > before.failed;
         if (count <= 0 && !hasFailed)
             continue;
-        const Fields fields{{"to", prometheus_watch_detail::hostIn(url)}, {"alerts", count}};
-        const auto because = host.trace().because(host.trace().record(kind::alertPost, fields));
+        const Fields fields{{"to", hostOfUrl(url)}, {"alerts", count}};
+        const auto causeScope = host.trace().because(host.trace().record(kind::alertPost, fields));
         host.trace().record(hasFailed ? kind::alertPostFailed : kind::alertPostOk, fields);
     }
-    known.sent = std::move(now);
+    previous.sent = std::move(current);
 }
 
 } // namespace halab::lab

@@ -22,41 +22,41 @@ public:
     }
 
     /// Records the changes since the last call. Call it continuously.
-    void look();
+    void poll();
 
 private:
-    struct Target {
+    struct TargetState {
         std::string health, scrapedAt;
     };
-    struct Alert {
+    struct AlertState {
         std::string state;
         model::Labels labels;
     };
     /// The numbers of alerts that a Prometheus has sent to one Alertmanager.
-    struct Sent {
-        double all = 0, failed = 0;
+    struct SendCounters {
+        double total = 0, failed = 0;
     };
     /// The last observed state of one Prometheus.
-    struct Known {
-        EventId started = 0; ///< a different start resets the state
-        std::map<std::string, Time> seen; ///< identifies the last processed response, by path
-        std::map<std::string, Target> targets; ///< by job and instance
-        std::map<std::string, Alert> alerts; ///< by their labels as text
-        std::map<std::string, Sent> sent; ///< by Alertmanager URL
+    struct ServerState {
+        EventId startedEvent = 0; ///< a different start resets the state
+        std::map<std::string, Time> lastRequestTimes; ///< identifies the last processed response, by path
+        std::map<std::string, TargetState> targets; ///< by job and instance
+        std::map<std::string, AlertState> alerts; ///< by their labels as text
+        std::map<std::string, SendCounters> sent; ///< by Alertmanager URL
     };
 
-    void lookAt(const Fleet::Slot& slot);
+    void pollServer(const Fleet::NodeSlot& slot);
     /// Returns the successful response for `path` if it has not been processed yet, otherwise nullptr.
-    const Sample* news(const Fleet::Slot& slot, const std::string& path, Known& known);
-    static void noteTargets(Host& host, const json::Value& targets, Known& known);
-    static void noteAlerts(Host& host, const json::Value& alerts, Known& known);
-    static void noteSent(Host& host, const std::string& metrics, Known& known);
+    const ApiResponse* takeNewResponse(const Fleet::NodeSlot& slot, const std::string& path, ServerState& previous);
+    static void recordTargetChanges(Host& host, const json::Value& targets, ServerState& previous);
+    static void recordAlertChanges(Host& host, const json::Value& alerts, ServerState& previous);
+    static void recordSentAlerts(Host& host, const std::string& metrics, ServerState& previous);
 
     const Fleet& m_fleet;
     Poller& m_poller;
     Clock& m_clock;
-    std::map<std::string, Known> m_known; ///< by node
-    Time m_hurriedAt = zeroTime;
+    std::map<std::string, ServerState> m_serverStates; ///< by node
+    Time m_lastRefreshAt = zeroTime;
 };
 
 } // namespace halab::lab

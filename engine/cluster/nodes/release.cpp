@@ -4,37 +4,37 @@
 
 namespace halab::lab {
 
-namespace release_detail {
+namespace {
 
-constexpr std::string_view flag = "--like=";
+constexpr std::string_view likeFlagPrefix = "--like=";
 
 /// Returns the value of the last --like flag, which wins as it does in the programs.
-std::string_view likeOf(const NodeSpec& node)
+std::string_view likeFlagValue(const NodeSpec& node)
 {
     std::string_view like;
     for (const std::string& argument : node.arguments)
-        if (argument.starts_with(flag))
-            like = std::string_view(argument).substr(flag.size());
+        if (argument.starts_with(likeFlagPrefix))
+            like = std::string_view(argument).substr(likeFlagPrefix.size());
     return like;
 }
 
-} // namespace release_detail
+} // namespace
 
 const prometheus::Traits& prometheusReleaseOf(const NodeSpec& node)
 {
-    return prometheus::releaseFor(release_detail::likeOf(node));
+    return prometheus::releaseFor(likeFlagValue(node));
 }
 
 const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node)
 {
-    return alertmanager::releaseFor(release_detail::likeOf(node));
+    return alertmanager::releaseFor(likeFlagValue(node));
 }
 
-std::string workshopLike(NodeKind kind)
+std::string workshopReleaseFlag(NodeKind kind)
 {
-    const auto name = kind == NodeKind::Alertmanager ? alertmanager::newestComparedRelease().name
-                                                     : prometheus::newestComparedRelease().name;
-    return std::string(release_detail::flag).append(name);
+    const auto name = kind == NodeKind::Alertmanager ? alertmanager::newestVerifiedRelease().name
+                                                     : prometheus::newestVerifiedRelease().name;
+    return std::string(likeFlagPrefix).append(name);
 }
 
 } // namespace halab::lab

@@ -16,6 +16,6 @@ const alertmanager::Traits& alertmanagerReleaseOf(const NodeSpec& node);
 
 /// Returns the flag for a Prometheus or Alertmanager of a user's own cluster, such as "--like=3.5". It selects the
 /// newest release that was compared with the real program.
-std::string workshopLike(NodeKind kind);
+std::string workshopReleaseFlag(NodeKind kind);
 
 } // namespace halab::lab

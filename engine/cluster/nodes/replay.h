@@ -11,6 +11,6 @@
 
 namespace halab::lab {
 
-std::unique_ptr<Node> makeReplay(Host& host, const NodeSpec& spec);
+std::unique_ptr<Node> makeWalReplayNode(Host& host, const NodeSpec& spec);
 
 } // namespace halab::lab

@@ -9,9 +9,9 @@
 
 namespace halab::lab {
 
-namespace services_detail {
+namespace {
 
-Endpoint placeOf(const alertmanager::IntegrationConfig& integration)
+Endpoint integrationEndpoint(const alertmanager::IntegrationConfig& integration)
 {
     const auto& settings = integration.settings;
     if (integration.type == "pushover")
@@ -31,20 +31,21 @@ Endpoint placeOf(const alertmanager::IntegrationConfig& integration)
     return {};
 }
 
-} // namespace services_detail
+} // namespace
 
-std::vector<ServicePlace> servicesOf(const std::string& alertmanagerYml)
+std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& alertmanagerYml)
 {
-    std::vector<ServicePlace> out;
+    std::vector<NotificationEndpoint> out;
     const auto config = alertmanager::loadConfig(
         alertmanagerYml, "alertmanager.yml", alertmanager::newestRelease()); // supports the most integrations
     if (!config)
         return out;
     for (const auto& receiver : config->receivers) {
         for (const auto& integration : receiver.integrations) {
-            const auto place = services_detail::placeOf(integration);
-            if (!place.host.empty() && std::ranges::find(out, place, &ServicePlace::place) == out.end())
-                out.push_back({.integration = integration.type, .place = place});
+            const auto endpoint = integrationEndpoint(integration);
+            if (!endpoint.host.empty() &&
+                std::ranges::find(out, endpoint, &NotificationEndpoint::endpoint) == out.end())
+                out.push_back({.integration = integration.type, .endpoint = endpoint});
         }
     }
     return out;

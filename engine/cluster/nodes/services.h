@@ -9,13 +9,13 @@
 
 namespace halab::lab {
 
-struct ServicePlace {
+struct NotificationEndpoint {
     std::string integration; ///< "slack"
-    Endpoint place; ///< "hooks.slack.com", 443
+    Endpoint endpoint; ///< "hooks.slack.com", 443
 };
 
 /// Returns the distinct endpoints in receiver order, or an empty list if the configuration is invalid. Omits addresses
 /// that are stored in separate files.
-std::vector<ServicePlace> servicesOf(const std::string& alertmanagerYml);
+std::vector<NotificationEndpoint> notificationEndpointsOf(const std::string& alertmanagerYml);
 
 } // namespace halab::lab

@@ -8,11 +8,11 @@
 
 namespace halab::lab {
 
-namespace stage_detail {
+namespace {
 
-constexpr Duration startDistance = std::chrono::milliseconds{2}; ///< cluster positions follow the order of start times
+constexpr Duration startInterval = std::chrono::milliseconds{2}; ///< cluster positions follow the order of start times
 
-Exercise exerciseOf(std::vector<NodeSpec> nodes, Site site)
+Exercise makeBareExercise(std::vector<NodeSpec> nodes, Site site)
 {
     Exercise out;
     out.nodes = std::move(nodes);
@@ -20,56 +20,56 @@ Exercise exerciseOf(std::vector<NodeSpec> nodes, Site site)
     return out;
 }
 
-} // namespace stage_detail
+} // namespace
 
-Stage::Stage(std::vector<NodeSpec> nodes, Site site, std::uint64_t seed)
-    : m_exercise(stage_detail::exerciseOf(std::move(nodes), std::move(site)))
+HeadlessCluster::HeadlessCluster(std::vector<NodeSpec> nodes, Site site, std::uint64_t seed)
+    : m_exercise(makeBareExercise(std::move(nodes), std::move(site)))
     , m_world(makeSimulatedWorld({.seed = seed}))
-    , m_desk(m_world->addHost({.name = "student"}))
-    , m_client(m_desk)
-    , m_fleet(*m_world, m_desk, m_exercise, [](const std::string& /*node*/) {})
-    , m_wires(*m_world, m_desk)
+    , m_clientHost(m_world->addHost({.name = "student"}))
+    , m_client(m_clientHost)
+    , m_fleet(*m_world, m_clientHost, m_exercise, [](const std::string& /*node*/) {})
+    , m_linkController(*m_world, m_clientHost)
 {
     m_world->trace().keepNoDigest();
 }
 
-Stage::~Stage()
+HeadlessCluster::~HeadlessCluster()
 {
     for (const int handle : m_subscriptions)
         m_world->trace().unsubscribe(handle);
 }
 
-void Stage::listen(std::string_view kind, Trace::Subscriber listener)
+void HeadlessCluster::subscribe(std::string_view kind, Trace::Subscriber listener)
 {
     m_subscriptions.push_back(m_world->trace().subscribe(std::move(listener), kind));
 }
 
-Status Stage::start()
+Status HeadlessCluster::start()
 {
     for (const NodeSpec& node : m_exercise.nodes) {
         if (!node.start)
             continue;
         HALAB_TRY(m_fleet.start(node.name, Actor::Lab));
-        pass(stage_detail::startDistance);
+        advanceTime(startInterval);
     }
     return {};
 }
 
-void Stage::pass(Duration span)
+void HeadlessCluster::advanceTime(Duration duration)
 {
-    m_world->runUntil([] { return false; }, span);
+    m_world->runUntil([] { return false; }, duration);
 }
 
-Status Stage::perform(const LabCommand& command)
+Status HeadlessCluster::applyFault(const LabCommand& command)
 {
-    const Fault* fault = faultNamed(command.fault);
+    const FaultDefinition* fault = faultNamed(command.fault);
     if (fault == nullptr)
         return fail(ErrorKind::InvalidInput, "unknown action “" + command.fault + "”");
-    return fault->apply(m_fleet, m_wires, command, Actor::Lab);
+    return fault->apply(m_fleet, m_linkController, command, Actor::Lab);
 }
 
-Result<http::ClientRequest> Stage::requestTo(
-    const std::string& node, const std::string& path, const std::string& posted)
+Result<http::ClientRequest> HeadlessCluster::buildRequest(
+    const std::string& node, const std::string& path, const std::string& body)
 {
     const NodeSpec* spec = m_exercise.node(node);
     if (spec == nullptr)
@@ -77,32 +77,33 @@ Result<http::ClientRequest> Stage::requestTo(
     const auto url = parseUrl("http://" + node + ":" + std::to_string(spec->webPort) + webPathOf(*spec) + path);
     HALAB_TRY(url);
     http::ClientRequest request;
-    request.method = posted.empty() ? "GET" : "POST";
+    request.method = body.empty() ? "GET" : "POST";
     request.url = *url;
     request.headers.add("Content-Type", "application/json");
-    request.body = posted;
+    request.body = body;
     return request;
 }
 
-void Stage::post(const std::string& node, const std::string& path, const std::string& posted)
+void HeadlessCluster::post(const std::string& node, const std::string& path, const std::string& body)
 {
-    if (auto request = requestTo(node, path, posted))
-        m_posts.push_back(m_client.send(std::move(*request), [](const Result<http::Response>& /*answer*/) {}));
+    if (auto request = buildRequest(node, path, body))
+        m_postRequests.push_back(m_client.send(std::move(*request), [](const Result<http::Response>& /*answer*/) {}));
 }
 
-Result<std::string> Stage::ask(const std::string& node, const std::string& path, const std::string& posted)
+Result<std::string> HeadlessCluster::fetch(const std::string& node, const std::string& path, const std::string& body)
 {
-    auto request = requestTo(node, path, posted);
+    auto request = buildRequest(node, path, body);
     HALAB_TRY(request);
-    const Duration patience = 2 * request->timeout;
-    std::optional<Result<http::Response>> answer;
-    const Call call = m_client.send(std::move(*request), [&](Result<http::Response> got) { answer = std::move(got); });
-    if (!m_world->runUntil([&] { return answer.has_value(); }, patience))
+    const Duration waitLimit = 2 * request->timeout;
+    std::optional<Result<http::Response>> response;
+    const Call call =
+        m_client.send(std::move(*request), [&](Result<http::Response> result) { response = std::move(result); });
+    if (!m_world->runUntil([&] { return response.has_value(); }, waitLimit))
         return fail(ErrorKind::Network, node + " does not answer");
-    HALAB_TRY(*answer);
-    if ((*answer)->status != 200)
-        return fail(ErrorKind::Network, node + " answers with status " + std::to_string((*answer)->status));
-    return std::move((*answer)->body);
+    HALAB_TRY(*response);
+    if ((*response)->status != 200)
+        return fail(ErrorKind::Network, node + " answers with status " + std::to_string((*response)->status));
+    return std::move((*response)->body);
 }
 
 } // namespace halab::lab

@@ -17,40 +17,40 @@
 
 namespace halab::lab {
 
-class Stage {
+class HeadlessCluster {
 public:
-    explicit Stage(std::vector<NodeSpec> nodes, Site site = {}, std::uint64_t seed = 1);
-    ~Stage();
-    Stage(const Stage&) = delete;
-    Stage& operator=(const Stage&) = delete;
+    explicit HeadlessCluster(std::vector<NodeSpec> nodes, Site site = {}, std::uint64_t seed = 1);
+    ~HeadlessCluster();
+    HeadlessCluster(const HeadlessCluster&) = delete;
+    HeadlessCluster& operator=(const HeadlessCluster&) = delete;
 
     /// Subscribes to events of one kind for the lifetime of this object.
-    void listen(std::string_view kind, Trace::Subscriber listener);
+    void subscribe(std::string_view kind, Trace::Subscriber listener);
     /// Starts all nodes that are configured to start. Returns the first error.
     Status start();
     Fleet& fleet() { return m_fleet; }
     World& world() { return *m_world; }
     /// Applies a fault from faults.h.
-    Status perform(const LabCommand& command);
+    Status applyFault(const LabCommand& command);
 
     Time now() const { return m_world->now(); }
-    void pass(Duration span);
+    void advanceTime(Duration duration);
     /// Sends GET, or POST if `body` is not empty, and advances time until the response arrives. Returns its body, or an
     /// error unless the status is 200.
-    Result<std::string> ask(const std::string& node, const std::string& path, const std::string& posted = {});
+    Result<std::string> fetch(const std::string& node, const std::string& path, const std::string& body = {});
     /// Sends a request without advancing time, and ignores the response.
-    void post(const std::string& node, const std::string& path, const std::string& posted);
+    void post(const std::string& node, const std::string& path, const std::string& body);
 
 private:
-    Result<http::ClientRequest> requestTo(const std::string& node, const std::string& path, const std::string& posted);
+    Result<http::ClientRequest> buildRequest(const std::string& node, const std::string& path, const std::string& body);
 
     Exercise m_exercise;
     std::unique_ptr<World> m_world;
-    Host& m_desk;
+    Host& m_clientHost;
     http::Client m_client;
     Fleet m_fleet;
-    Wires m_wires;
-    std::vector<Call> m_posts;
+    LinkFaultController m_linkController;
+    std::vector<Call> m_postRequests;
     std::vector<int> m_subscriptions;
 };
 

@@ -16,11 +16,11 @@ namespace halab::lab {
 
 struct StoreOptions {
     std::string listenAddress = ":9090";
-    std::string replicas = "elect"; ///< "elect", "merge", "dedup" or "keep"
+    std::string replicaMode = "elect"; ///< "elect", "merge", "dedup" or "keep"
     /// "corrected" hides a counter's drop when merging switches replicas; "raw" does not
-    std::string counters = "corrected";
+    std::string counterMode = "corrected";
     std::string replicaLabel; ///< if empty, "__replica__" in elect mode and "replica" otherwise
-    prometheus::ReplicaOptions ofMode; ///< mode-specific settings that flags set directly
+    prometheus::ReplicaOptions modeOptions; ///< mode-specific settings that flags set directly
     Duration retention = std::chrono::hours{6};
 };
 

@@ -15,9 +15,9 @@ namespace halab::lab {
 
 struct TargetOptions {
     std::string listenAddress = ":8080";
-    Duration answerDelay{}; ///< simulates a slow target
-    long long answerStatus = 200; ///< an error status simulates a failing target
-    std::vector<std::string> series; ///< each is exposed with the value 1, such as app_ok{zone="a"}
+    Duration responseDelay{}; ///< simulates a slow target
+    long long responseStatus = 200; ///< an error status simulates a failing target
+    std::vector<std::string> extraSeries; ///< each is exposed with the value 1, such as app_ok{zone="a"}
     long long requestsPerSecond = 0; ///< the rate of app_requests_total; 0 omits the counter
 };
 

@@ -5,14 +5,17 @@
 
 namespace halab::lab {
 
-namespace wires_detail {
+namespace {
 
 /// Returns the value of the event's `state` field, which exercises match on.
-std::string stateOf(const LinkFaults& faults) { return faults.cut ? "cut" : faults.isHealthy() ? "healthy" : "bad"; }
+std::string linkStateKeyword(const LinkFaults& faults)
+{
+    return faults.cut ? "cut" : faults.isHealthy() ? "healthy" : "bad";
+}
 
-} // namespace wires_detail
+} // namespace
 
-Status Wires::set(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by)
+Status LinkFaultController::set(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by)
 {
     for (const auto& name : {from, to}) {
         if (!m_world.host(name))
@@ -23,23 +26,25 @@ Status Wires::set(const std::string& from, const std::string& to, const LinkFaul
     m_world.links().set(from, to, faults);
     m_world.linksChanged();
     if (by == Actor::Setup)
-        m_secret.emplace(from, to);
+        m_linksWithHiddenFaults.emplace(from, to);
     else
-        m_secret.erase({from, to});
-    m_student.trace().record(kind::linkChanged, linkFields(from, to, faults, by));
+        m_linksWithHiddenFaults.erase({from, to});
+    m_studentHost.trace().record(kind::linkChanged, linkChangedFields(from, to, faults, by));
     return {};
 }
 
-Status Wires::setBoth(const std::string& one, const std::string& other, const LinkFaults& faults, Actor by)
+Status LinkFaultController::setBothDirections(
+    const std::string& first, const std::string& second, const LinkFaults& faults, Actor by)
 {
-    HALAB_TRY(set(one, other, faults, by));
-    return set(other, one, faults, by);
+    HALAB_TRY(set(first, second, faults, by));
+    return set(second, first, faults, by);
 }
 
-Status Wires::block(const std::string& one, const std::string& other, std::optional<std::uint16_t> port, Actor by)
+Status LinkFaultController::block(
+    const std::string& first, const std::string& second, std::optional<std::uint16_t> port, Actor by)
 {
     constexpr std::size_t portsMax = 100;
-    for (const auto& [from, to] : {std::pair{one, other}, std::pair{other, one}}) {
+    for (const auto& [from, to] : {std::pair{first, second}, std::pair{second, first}}) {
         auto faults = m_world.links().asSet(from, to);
         if (port)
             faults.blockedPorts.insert(*port);
@@ -52,12 +57,12 @@ Status Wires::block(const std::string& one, const std::string& other, std::optio
     return {};
 }
 
-LinkFaults Wires::shown(const std::string& from, const std::string& to) const
+LinkFaults LinkFaultController::visibleFaults(const std::string& from, const std::string& to) const
 {
-    return m_secret.contains({from, to}) ? LinkFaults{} : m_world.links().asSet(from, to);
+    return m_linksWithHiddenFaults.contains({from, to}) ? LinkFaults{} : m_world.links().asSet(from, to);
 }
 
-std::string blockedIn(const LinkFaults& faults)
+std::string describeBlockedTraffic(const LinkFaults& faults)
 {
     std::string out = faults.blocksUdp ? "UDP" : "";
     for (const auto port : faults.blockedPorts)
@@ -67,12 +72,12 @@ std::string blockedIn(const LinkFaults& faults)
     return out;
 }
 
-Fields linkFields(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by)
+Fields linkChangedFields(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by)
 {
-    Fields out{{"from", from}, {"to", to}, {"state", wires_detail::stateOf(faults)}, {"cut", faults.cut},
+    Fields out{{"from", from}, {"to", to}, {"state", linkStateKeyword(faults)}, {"cut", faults.cut},
         {"delay", seconds(faults.delay)}, {"jitter", seconds(faults.jitter)}, {"loss", faults.loss},
         {"duplication", faults.duplication}, {"by", std::string(actorName(by))}};
-    if (auto blocked = blockedIn(faults); !blocked.empty())
+    if (auto blocked = describeBlockedTraffic(faults); !blocked.empty())
         out.emplace_back("blocked", std::move(blocked));
     return out;
 }

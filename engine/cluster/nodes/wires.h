@@ -12,35 +12,35 @@
 
 namespace halab::lab {
 
-class Wires {
+class LinkFaultController {
 public:
-    Wires(World& world, Host& student)
+    LinkFaultController(World& world, Host& student)
         : m_world(world)
-        , m_student(student)
+        , m_studentHost(student)
     {
     }
 
     /// Sets the faults of one direction of a link. Fails with NotFound for an unknown node, and with InvalidInput if
     /// both are the same.
     Status set(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
-    Status setBoth(const std::string& one, const std::string& other, const LinkFaults& faults, Actor by);
+    Status setBothDirections(const std::string& first, const std::string& second, const LinkFaults& faults, Actor by);
     /// Blocks `port`, or all UDP if it is std::nullopt, in both directions. Keeps the link's other faults.
-    Status block(const std::string& one, const std::string& other, std::optional<std::uint16_t> port, Actor by);
+    Status block(const std::string& first, const std::string& second, std::optional<std::uint16_t> port, Actor by);
 
     /// Returns the faults that the student may see. A link that the lab's setup broke appears healthy until another
     /// actor changes it.
-    LinkFaults shown(const std::string& from, const std::string& to) const;
-    void reveal() { m_secret.clear(); }
+    LinkFaults visibleFaults(const std::string& from, const std::string& to) const;
+    void revealHiddenFaults() { m_linksWithHiddenFaults.clear(); }
 
 private:
     World& m_world;
-    Host& m_student;
-    std::set<std::pair<std::string, std::string>> m_secret;
+    Host& m_studentHost;
+    std::set<std::pair<std::string, std::string>> m_linksWithHiddenFaults;
 };
 
 /// Returns a text such as "UDP, port 9094", or an empty string if nothing is blocked.
-std::string blockedIn(const LinkFaults& faults);
+std::string describeBlockedTraffic(const LinkFaults& faults);
 /// Returns the fields of a link.changed event.
-Fields linkFields(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
+Fields linkChangedFields(const std::string& from, const std::string& to, const LinkFaults& faults, Actor by);
 
 } // namespace halab::lab

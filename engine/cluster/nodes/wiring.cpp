@@ -66,55 +66,55 @@ void addLinks(const std::string& from, const Names& to, LinkLayer layer, std::ve
     }
 }
 
-void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::string& folder, const NodeNames& names,
+void prometheusLinks(const NodeSpec& node, const yaml::Node& config, const std::string& folder, const NodeNameResolver& names,
     ScrapedNodes& all, std::vector<LinkView>& out)
 {
     Names scraped, told;
     for (const auto& job : itemsOf(&config, "scrape_configs")) {
         const auto* jobName = job.find("job_name");
         for (const auto& address : addressesOf(job, node, folder)) {
-            const auto found = names.at(node, address);
+            const auto found = names.resolve(node, address);
             add(found, scraped);
             for (const auto& name : found) {
                 all[name].jobs.insert(jobName ? jobName->scalar : std::string());
-                if (!kernel::Aliases::isLocalhost(address.substr(0, address.rfind(':')))) // others have its real one
+                if (!kernel::HostAliasTable::isLocalhost(address.substr(0, address.rfind(':')))) // others have its real one
                     all[name].addresses.insert(address);
             }
         }
     }
     for (const auto& managers : itemsOf(config.find("alerting"), "alertmanagers"))
         for (const auto& address : addressesOf(managers, node, folder))
-            add(names.at(node, address), told);
+            add(names.resolve(node, address), told);
     Names stores;
     for (const auto& write : itemsOf(&config, "remote_write"))
         if (const auto* address = write.find("url"))
             if (const auto url = parseUrl(address->scalar))
-                add(names.at(node, Endpoint{url->host, url->portOrDefault()}), stores);
+                add(names.resolve(node, Endpoint{url->host, url->portOrDefault()}), stores);
     addLinks(node.name, stores, LinkLayer::Write, out);
     addLinks(node.name, scraped, LinkLayer::Scrape, out);
     addLinks(node.name, told, LinkLayer::Alert, out);
 }
 
-void alertmanagerLinks(const NodeSpec& node, const std::string& config, const NodeNames& names, std::vector<LinkView>& out)
+void alertmanagerLinks(const NodeSpec& node, const std::string& config, const NodeNameResolver& names, std::vector<LinkView>& out)
 {
     Names receivers;
-    for (const auto& service : servicesOf(config))
-        add(names.at(node, service.place), receivers);
+    for (const auto& service : notificationEndpointsOf(config))
+        add(names.resolve(node, service.endpoint), receivers);
     for (const auto& [path, text] : node.files) // url_file and its like
         if (text.starts_with("http") && config.find(path.substr(path.rfind('/') + 1)) != std::string::npos)
             if (const auto url = parseUrl(text.substr(0, text.find('\n'))))
-                add(names.at(node, Endpoint{url->host, url->portOrDefault()}), receivers);
+                add(names.resolve(node, Endpoint{url->host, url->portOrDefault()}), receivers);
     addLinks(node.name, receivers, LinkLayer::Notification, out);
 }
 
 /// Of a node that passes alerts on.
-void targetLinks(const NodeSpec& node, std::string_view targetFlag, const NodeNames& names, std::vector<LinkView>& out)
+void targetLinks(const NodeSpec& node, std::string_view targetFlag, const NodeNameResolver& names, std::vector<LinkView>& out)
 {
     const auto flag = "--" + std::string(targetFlag) + "=";
     Names told;
     for (const auto& argument : node.arguments) {
         if (argument.starts_with(flag))
-            add(names.at(node, argument.substr(flag.size())), told);
+            add(names.resolve(node, argument.substr(flag.size())), told);
     }
     addLinks(node.name, told, LinkLayer::Alert, out);
 }
@@ -124,7 +124,7 @@ void targetLinks(const NodeSpec& node, std::string_view targetFlag, const NodeNa
 std::vector<LinkView> wiringOf(const Exercise& exercise)
 {
     std::vector<LinkView> out;
-    const NodeNames names(exercise.nodes);
+    const NodeNameResolver names(exercise.nodes);
     wiring_detail::ScrapedNodes scraped;
     for (const auto& node : exercise.nodes) {
         for (const auto& [path, text] : node.files) {
@@ -150,7 +150,7 @@ std::vector<LinkView> wiringOf(const Exercise& exercise)
             continue;
         const auto& [jobs, addresses] = scraped.at(link.to);
         link.job = jobs.size() == 1 ? *jobs.begin() : std::string();
-        link.addresses = std::clamp(static_cast<int>(addresses.size()), 1, LinkView::addressesMax);
+        link.addressCount = std::clamp(static_cast<int>(addresses.size()), 1, LinkView::addressesMax);
     }
     return out;
 }

@@ -33,6 +33,6 @@ constexpr std::size_t columnOf(NodeKind kind)
 
 /// Returns true for a receiver that is scraped but never notified. It acts as an application and is drawn with the
 /// targets.
-bool isApp(const Snapshot& snapshot, const NodeView& node);
+bool actsAsScrapeTarget(const Snapshot& snapshot, const NodeView& node);
 
 } // namespace halab::lab

@@ -11,7 +11,7 @@
 namespace halab::lab::picture {
 
 /// A semantic colour, which the theme maps to an actual one.
-enum class Tone {
+enum class DiagramColor {
     None,
     Canvas,
     Panel,
@@ -35,66 +35,67 @@ struct Figure {
     Kind kind = Kind::Box;
     Box box = {}; ///< the bounding box; a text is left-aligned and vertically centred in it
     /// `color` is that of the stroke or the text.
-    Tone ink = Tone::None, fill = Tone::None;
+    DiagramColor color = DiagramColor::None, fill = DiagramColor::None;
     double opacity = 1;
     double width = 1; ///< the stroke width, or the font size of a text
     Stroke stroke = Stroke::Solid;
     double radius = 0; ///< the corner radius of a box
-    Way way = {};
+    Polyline points = {};
     std::string text = {};
     bool isBold = false;
 };
 using Figures = std::vector<Figure>;
 
 /// Measures the width of a text. The font size and the result are in pixels.
-using TextWidth = std::function<double(const std::string& text, double letters, bool isBold)>;
+using TextWidthFunction = std::function<double(const std::string& text, double fontSize, bool isBold)>;
 
 /// The content of a diagram together with its layout.
-struct Scene {
-    Plan plan;
-    Layout layout;
+struct DiagramScene {
+    DiagramPlan plan;
+    DiagramLayout layout;
     /// The base font size in pixels.
     double em = 13;
 };
 
 /// The hover, selection and filter state that affects drawing. All names are card names.
-struct Focus {
-    std::string pointed = {}, selected = {};
-    std::optional<LinkView> link = {};
-    const Frame* frame = nullptr; ///< the plan's frame that is selected or that a node is dragged over
-    std::set<LinkLayer> hidden = {};
-    std::set<std::string> counting = {}; ///< cards that show how often they are scraped
-    double quiet = 0.34; ///< the opacity of a link without traffic
+struct DiagramFocus {
+    std::string hovered = {}, selected = {};
+    std::optional<LinkView> selectedLink = {};
+    /// the plan's frame that is selected or that a node is dragged over
+    const DiagramFrame* highlightedFrame = nullptr;
+    std::set<LinkLayer> hiddenLayers = {};
+    std::set<std::string> cardsWithScrapeCount = {}; ///< cards that show how often they are scraped
+    double idleOpacity = 0.34; ///< the opacity of a link without traffic
 };
 
-Figure textFigure(const Box& box, std::string text, double letters, Tone ink, bool isBold = false);
-Figure lineFigure(LinkLayer layer, Way way, bool isBusy);
+Figure textFigure(const Box& box, std::string text, double fontSize, DiagramColor color, bool isBold = false);
+Figure lineFigure(LinkLayer layer, Polyline points, bool isBusy);
 
 /// Returns the frame's title with its state, such as "machine a · cut off".
-std::string titleOf(const Frame& frame);
+std::string titleOf(const DiagramFrame& frame);
 /// Returns a width that fits the title in any state of the frame, plus an icon after it.
-double titleWidth(const Frame& frame, double em, const TextWidth& width);
-Figure titleFigure(const Scene& scene, std::size_t frame);
-void addFrames(const Scene& scene, const Focus& focus, Figures& out);
+double titleWidth(const DiagramFrame& frame, double em, const TextWidthFunction& textWidth);
+Figure titleFigure(const DiagramScene& scene, std::size_t frame);
+void addFrames(const DiagramScene& scene, const DiagramFocus& focus, Figures& out);
 
 /// Returns the node's special properties, such as "stand-in · no volume". May be empty.
-std::string marksOf(const NodeView& node);
+std::string nodeTagsText(const NodeView& node);
 
-Size jobSize(const Job& job, double em, const TextWidth& width);
+Size jobCardSize(const JobCard& job, double em, const TextWidthFunction& textWidth);
 /// Returns the cell of one target's dot on a job card.
-Box dotBox(const Scene& scene, const std::string& card, std::size_t dot);
+Box dotBox(const DiagramScene& scene, const std::string& card, std::size_t dot);
 /// Adds the title, count and dots of a job card. The dot of `selected` gets a ring if the job has several nodes.
-void addJob(const Scene& scene, const NodeView& card, const std::string& selected, Figures& out);
+void addJobCardContent(const DiagramScene& scene, const NodeView& card, const std::string& selected, Figures& out);
 
-enum class Shown { Not, Alone, InBundle };
+enum class LinkVisibility { Hidden, Separate, InBundle };
 /// Decides how to draw a link. Scrapes between servers would clutter the diagram, so they appear only if they are
 /// faulty or in focus. A bundled link is drawn separately if it is in focus or has a fault that no frame shows.
-Shown howShown(const Plan& plan, const LinkView& link, const Focus& focus);
-Way wayOf(const Scene& scene, const LinkView& link, const Focus& focus);
+LinkVisibility linkVisibility(const DiagramPlan& plan, const LinkView& link, const DiagramFocus& focus);
+Polyline linkPath(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus);
 /// Returns true if the link carries traffic, or would if its destination were up.
-bool isBusy(const Plan& plan, const LinkView& link);
-void addLine(const Scene& scene, const LinkView& link, const Focus& focus, Figures& out);
+bool isLinkActive(const DiagramPlan& plan, const LinkView& link);
+void addLine(const DiagramScene& scene, const LinkView& link, const DiagramFocus& focus, Figures& out);
 /// Adds all bundles, and all links that are drawn separately.
-void addLines(const Scene& scene, const Focus& focus, Figures& out);
+void addLines(const DiagramScene& scene, const DiagramFocus& focus, Figures& out);
 
 } // namespace halab::lab::picture

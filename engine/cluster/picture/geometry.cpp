@@ -10,57 +10,57 @@ namespace {
 
 double distance(const Point& a, const Point& b) { return std::hypot(b.x - a.x, b.y - a.y); }
 
-Point between(const Point& a, const Point& b, double share)
+Point interpolate(const Point& a, const Point& b, double fraction)
 {
-    return {a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share};
+    return {a.x + (b.x - a.x) * fraction, a.y + (b.y - a.y) * fraction};
 }
 
 } // namespace
 
-Point pointOn(const Way& way, double share)
+Point pointAlong(const Polyline& path, double fraction)
 {
-    double left = 0;
-    for (std::size_t i = 1; i < way.size(); ++i)
-        left += distance(way[i - 1], way[i]) * share;
-    for (std::size_t i = 1; i < way.size(); ++i) {
-        const double piece = distance(way[i - 1], way[i]);
-        if (left < piece)
-            return between(way[i - 1], way[i], left / piece);
-        left -= piece;
+    double remaining = 0;
+    for (std::size_t i = 1; i < path.size(); ++i)
+        remaining += distance(path[i - 1], path[i]) * fraction;
+    for (std::size_t i = 1; i < path.size(); ++i) {
+        const double segmentLength = distance(path[i - 1], path[i]);
+        if (remaining < segmentLength)
+            return interpolate(path[i - 1], path[i], remaining / segmentLength);
+        remaining -= segmentLength;
     }
-    return way.back();
+    return path.back();
 }
 
-double distanceTo(const Way& way, const Point& point)
+double distanceTo(const Polyline& path, const Point& point)
 {
-    double least = std::numeric_limits<double>::infinity();
-    for (std::size_t i = 1; i < way.size(); ++i) {
-        const Point a = way[i - 1], b = way[i];
+    double nearest = std::numeric_limits<double>::infinity();
+    for (std::size_t i = 1; i < path.size(); ++i) {
+        const Point a = path[i - 1], b = path[i];
         const double along = (point.x - a.x) * (b.x - a.x) + (point.y - a.y) * (b.y - a.y), length = distance(a, b);
-        const double share = length > 0 ? std::clamp(along / length / length, 0.0, 1.0) : 0;
-        least = std::min(least, distance(between(a, b, share), point));
+        const double fraction = length > 0 ? std::clamp(along / length / length, 0.0, 1.0) : 0;
+        nearest = std::min(nearest, distance(interpolate(a, b, fraction), point));
     }
-    return least;
+    return nearest;
 }
 
-Box boundsOf(const Way& way)
+Box boundsOf(const Polyline& path)
 {
-    if (way.empty())
+    if (path.empty())
         return {};
-    const auto [left, right] = std::ranges::minmax(way, {}, &Point::x);
-    const auto [top, bottom] = std::ranges::minmax(way, {}, &Point::y);
+    const auto [left, right] = std::ranges::minmax(path, {}, &Point::x);
+    const auto [top, bottom] = std::ranges::minmax(path, {}, &Point::y);
     return {left.x, top.y, right.x - left.x, bottom.y - top.y};
 }
 
-void curveTo(Way& way, const Point& first, const Point& second, const Point& end)
+void curveTo(Polyline& path, const Point& control1, const Point& control2, const Point& end)
 {
-    constexpr int pieces = 24;
-    const Point start = way.back();
-    for (int i = 1; i <= pieces; ++i) {
-        const double t = double(i) / pieces;
-        const Point middle = between(first, second, t);
-        way.push_back(
-            between(between(between(start, first, t), middle, t), between(middle, between(second, end, t), t), t));
+    constexpr int segments = 24;
+    const Point start = path.back();
+    for (int i = 1; i <= segments; ++i) {
+        const double t = double(i) / segments;
+        const Point middle = interpolate(control1, control2, t);
+        path.push_back(interpolate(interpolate(interpolate(start, control1, t), middle, t),
+            interpolate(middle, interpolate(control2, end, t), t), t));
     }
 }
 

@@ -19,22 +19,22 @@ struct Box {
 
     double right() const { return x + width; }
     double bottom() const { return y + height; }
-    Point middle() const { return {x + width / 2, y + height / 2}; }
-    Box grown(double by) const { return {x - by, y - by, width + 2 * by, height + 2 * by}; }
-    bool meets(const Box& other) const
+    Point center() const { return {x + width / 2, y + height / 2}; }
+    Box expanded(double margin) const { return {x - margin, y - margin, width + 2 * margin, height + 2 * margin}; }
+    bool intersects(const Box& other) const
     {
         return x < other.right() && other.x < right() && y < other.bottom() && other.y < bottom();
     }
 };
 
 /// Points joined by straight segments. A curve is approximated by many short ones.
-using Way = std::vector<Point>;
+using Polyline = std::vector<Point>;
 
 /// Returns the point at `fraction` of the path's length. The path must not be empty.
-Point pointOn(const Way& way, double share);
-double distanceTo(const Way& way, const Point& point);
-Box boundsOf(const Way& way);
+Point pointAlong(const Polyline& path, double fraction);
+double distanceTo(const Polyline& path, const Point& point);
+Box boundsOf(const Polyline& path);
 /// Extends the path from its last point with a cubic Bézier curve.
-void curveTo(Way& way, const Point& first, const Point& second, const Point& end);
+void curveTo(Polyline& path, const Point& control1, const Point& control2, const Point& end);
 
 } // namespace halab::lab::picture

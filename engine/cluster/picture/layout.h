@@ -12,56 +12,57 @@
 namespace halab::lab::picture {
 
 /// The sizes that the layout needs. The caller supplies them, because it knows the fonts.
-struct Measures {
+struct DiagramMetrics {
     struct Card {
         Size size; ///< the minimum size; the card is widened to its column
         /// The side length of a shape at the top of the card to which links attach. If 0, they attach to the card's
         /// edge.
-        double rim = 0;
+        double anchorSize = 0;
     };
 
     double em = 13; ///< the base font size in pixels
     std::map<std::string, Card> cards = {};
-    std::vector<double> titles = {}; ///< one for each frame of the plan
-    double gap = 0, rowGap = 0, gossipGap = 0; ///< minimum distances between columns, cards and Alertmanager cards
+    std::vector<double> titleWidths = {}; ///< one for each frame of the plan
+    /// minimum distances between columns, cards and Alertmanager cards
+    double columnGap = 0, rowGap = 0, alertmanagerGap = 0;
 };
 
-struct Place {
+struct CardGeometry {
     /// The card's bounds, and the box to which its links attach.
-    Box card, rim;
+    Box card, anchor;
     std::size_t column = 0;
 };
 
-struct FramePlace {
+struct FrameGeometry {
     Box box, title;
     std::size_t column = 0; ///< the column that contains the title
 };
 
-struct Column {
+struct ColumnGeometry {
     double left = 0, right = 0; ///< equal if the column is empty
     double gapAfter = 0;
 };
 
 /// The lines of a link bundle: a shared trunk with a stub to each card.
-struct Bus {
+struct BundleGeometry {
     /// by card name, from the card to the trunk; gossip has only source stubs
-    std::map<std::string, Way> sources, ends;
-    std::vector<Way> trunk;
-    Way middle; ///< the part of the trunk that crosses other columns, from sources to targets; may be empty
+    std::map<std::string, Polyline> sourceStubs, targetStubs;
+    std::vector<Polyline> trunk;
+    Polyline crossing; ///< the part of the trunk that crosses other columns, from sources to targets; may be empty
 };
 
-struct Layout {
+struct DiagramLayout {
     Size size; ///< at least the available size
-    Size least;
-    double inset = 0; ///< how far frames extend beyond a column
-    std::array<Column, columnCount> columns = {};
-    std::map<std::string, Place> places = {}; ///< by card name
-    std::vector<FramePlace> frames = {}; ///< parallel to DiagramPlan::frames
-    std::vector<Bus> buses = {}; ///< parallel to DiagramPlan::bundles
+    Size minimumSize;
+    double frameOverhang = 0; ///< how far frames extend beyond a column
+    std::array<ColumnGeometry, columnCount> columns = {};
+    std::map<std::string, CardGeometry> cards = {}; ///< by card name
+    std::vector<FrameGeometry> frames = {}; ///< parallel to DiagramPlan::frames
+    std::vector<BundleGeometry> bundles = {}; ///< parallel to DiagramPlan::bundles
 };
 
-Layout layOut(const Plan& plan, const Measures& measures, const Size& room);
+DiagramLayout layOut(const DiagramPlan& plan, const DiagramMetrics& metrics, const Size& available);
 /// Computes only DiagramLayout::minimumSize.
-Size leastSize(const Plan& plan, const Measures& measures);
+Size minimumDiagramSize(const DiagramPlan& plan, const DiagramMetrics& metrics);
 
 } // namespace halab::lab::picture

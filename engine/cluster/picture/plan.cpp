@@ -14,13 +14,14 @@
 
 namespace halab::lab {
 
-bool isApp(const Snapshot& snapshot, const NodeView& node)
+bool actsAsScrapeTarget(const Snapshot& snapshot, const NodeView& node)
 {
-    const auto leadsHere = [&](LinkLayer layer) {
+    const auto hasIncomingLink = [&](LinkLayer layer) {
         return std::ranges::any_of(
             snapshot.links, [&](const auto& link) { return link.layer == layer && link.to == node.name; });
     };
-    return node.kind == NodeKind::Receiver && leadsHere(LinkLayer::Scrape) && !leadsHere(LinkLayer::Notification);
+    return node.kind == NodeKind::Receiver && hasIncomingLink(LinkLayer::Scrape) &&
+        !hasIncomingLink(LinkLayer::Notification);
 }
 
 /// Returns a group number for each node. Alertmanagers that their peer flags connect, directly or transitively, get the
@@ -32,24 +33,24 @@ static std::map<std::string, std::size_t> peerGroupsOf(const Exercise& exercise)
             std::ranges::count(node.arguments, "--cluster.listen-address=") == 0;
     };
     constexpr std::string_view flag = "--cluster.peer=";
-    const NodeNames names(exercise.nodes);
+    const NodeNameResolver names(exercise.nodes);
     std::map<std::string, std::size_t> groups;
     for (const auto& node : exercise.nodes)
         groups.emplace(node.name, groups.size());
-    const auto join = [&](std::size_t one, std::size_t other) {
+    const auto join = [&](std::size_t kept, std::size_t merged) {
         for (auto& [name, group] : groups)
-            group = group == other ? one : group;
+            group = group == merged ? kept : group;
     };
     for (const auto& node : exercise.nodes)
         for (const auto& argument : node.arguments)
             if (gossips(node) && argument.starts_with(flag))
-                for (const auto& peer : names.at(node, argument.substr(flag.size())))
+                for (const auto& peer : names.resolve(node, argument.substr(flag.size())))
                     if (const auto* other = exercise.node(peer); other && gossips(*other))
                         join(groups.at(node.name), groups.at(peer));
     return groups;
 }
 
-Snapshot stillSnapshot(const Exercise& exercise)
+Snapshot staticSnapshotOf(const Exercise& exercise)
 {
     Snapshot out;
     const auto groups = peerGroupsOf(exercise);
@@ -58,10 +59,10 @@ Snapshot stillSnapshot(const Exercise& exercise)
         node.name = spec.name;
         node.kind = spec.kind;
         node.state = NodeState::Running;
-        node.stateText = spec.plays.empty() ? std::string(kindOf(spec.kind).program) : spec.plays;
+        node.stateText = spec.plays.empty() ? std::string(kindOf(spec.kind).displayName) : spec.plays;
         if (spec.kind == NodeKind::Alertmanager)
             node.members =
-                int(std::ranges::count(groups, groups.at(spec.name), [](const auto& one) { return one.second; }));
+                int(std::ranges::count(groups, groups.at(spec.name), [](const auto& entry) { return entry.second; }));
         node.machine = spec.machine;
         node.hasVolume = spec.hasVolume;
         node.mayShareMachine = spec.mayShareMachine;
@@ -73,7 +74,7 @@ Snapshot stillSnapshot(const Exercise& exercise)
         out.site.zones.push_back({.name = zone});
     out.links = wiringOf(exercise);
     for (auto& link : out.links)
-        link.areStrangers = link.layer == LinkLayer::Gossip && groups.at(link.from) != groups.at(link.to);
+        link.areNotPeers = link.layer == LinkLayer::Gossip && groups.at(link.from) != groups.at(link.to);
     out.guide.isCluster = exercise.isCluster();
     return out;
 }
@@ -83,64 +84,67 @@ namespace picture {
 namespace {
 
 /// Up to this many targets get their own cards, because the steps of an exercise refer to them by name.
-constexpr std::size_t targetsApartMax = 5;
+constexpr std::size_t separateTargetsMax = 5;
 /// If more machines than this run only targets, those machines get no frames.
 constexpr std::size_t targetMachinesMax = 6;
 /// Links between two columns are bundled if they exceed one of these limits: links, cards on one side, or gossip peers.
-constexpr std::size_t linksApartMax = 8, endsApartMax = 4, peersApartMax = 3;
+constexpr std::size_t unbundledLinksMax = 8, unbundledCardsMax = 4, unbundledPeersMax = 3;
 
 /// Adds the frames of zones and machines, and returns the machines that have one.
-std::set<std::string> addFrames(const Snapshot& snapshot, const std::vector<NodeView>& nodes, Plan& plan)
+std::set<std::string> planFrames(const Snapshot& snapshot, const std::vector<NodeView>& nodes, DiagramPlan& plan)
 {
-    std::set<std::string> ofTargets, framed;
+    std::set<std::string> targetOnlyMachines, framed;
     for (const auto& node : nodes)
         if (node.kind == NodeKind::Target)
-            ofTargets.insert(node.machine);
-    ofTargets.erase("");
+            targetOnlyMachines.insert(node.machine);
+    targetOnlyMachines.erase("");
     for (const auto& node : nodes)
         if (node.kind != NodeKind::Target)
-            ofTargets.erase(node.machine);
+            targetOnlyMachines.erase(node.machine);
     for (const auto& zone : snapshot.site.zones)
         plan.frames.push_back({.name = zone.name, .isZone = true, .isOff = zone.isOff, .isCutOff = zone.isCutOff});
-    for (const auto& one : snapshot.site.machines)
-        if ((ofTargets.size() <= targetMachinesMax || !ofTargets.contains(one.name)) && framed.insert(one.name).second)
-            plan.frames.push_back({.name = one.name,
-                .zone = one.zone,
-                .isOff = one.isOff,
-                .isCutOff = one.isCutOff,
-                .isCordoned = one.isCordoned});
+    for (const auto& machine : snapshot.site.machines)
+        if ((targetOnlyMachines.size() <= targetMachinesMax || !targetOnlyMachines.contains(machine.name)) &&
+            framed.insert(machine.name).second)
+            plan.frames.push_back({.name = machine.name,
+                .zone = machine.zone,
+                .isOff = machine.isOff,
+                .isCutOff = machine.isCutOff,
+                .isCordoned = machine.isCordoned});
     return framed;
 }
 
 /// Turns the first member's card into a job card for all `members`, which share a job, machine and zone.
-void addJob(const std::string& name, Job job, const std::vector<const NodeView*>& members, bool areMany, Plan& plan)
+void planJobCard(const std::string& name, JobCard job, const std::vector<const NodeView*>& members, bool hasManyTargets,
+    DiagramPlan& plan)
 {
-    auto& card = plan.nodes[plan.places.at(members.front()->name)];
-    if (job.dots.size() == 1 && !areMany && job.zone.empty())
+    auto& card = plan.nodes[plan.cardIndexByName.at(members.front()->name)];
+    if (job.dots.size() == 1 && !hasManyTargets && job.zone.empty())
         return;
     if (job.dots.size() > 1 && !name.empty())
-        job.title = filled(Words::tr("job %1"), {name});
+        job.title = formatText(I18n::tr("job %1"), {name});
     else
-        job.title = members.size() == 1 ? card.name : Words::tr("targets");
-    const auto running = std::ranges::count(job.dots, true, &Job::Dot::isRunning);
+        job.title = members.size() == 1 ? card.name : I18n::tr("targets");
+    const auto running = std::ranges::count(job.dots, true, &JobCard::Dot::isRunning);
     if (job.dots.size() > 1)
         card.stateText =
-            filled(Words::tr("%1 of %2 running"), {std::to_string(running), std::to_string(job.dots.size())});
+            formatText(I18n::tr("%1 of %2 running"), {std::to_string(running), std::to_string(job.dots.size())});
     if (members.size() > 1) {
         card.name.insert(0, "*");
         card.state = running > 0 ? NodeState::Running : card.state;
-        plan.places.emplace(card.name, plan.places.at(members.front()->name));
+        plan.cardIndexByName.emplace(card.name, plan.cardIndexByName.at(members.front()->name));
     }
     plan.jobs.emplace(card.name, std::move(job));
 }
 
-void addCards(const Snapshot& snapshot, Plan& plan)
+void planCards(const Snapshot& snapshot, DiagramPlan& plan)
 {
     auto nodes = snapshot.nodes;
     for (auto& node : nodes)
-        node.kind = isApp(snapshot, node) ? NodeKind::Target : node.kind;
-    const auto framed = addFrames(snapshot, nodes, plan);
-    const bool areMany = std::size_t(std::ranges::count(nodes, NodeKind::Target, &NodeView::kind)) > targetsApartMax;
+        node.kind = actsAsScrapeTarget(snapshot, node) ? NodeKind::Target : node.kind;
+    const auto framed = planFrames(snapshot, nodes, plan);
+    const bool hasManyTargets =
+        std::size_t(std::ranges::count(nodes, NodeKind::Target, &NodeView::kind)) > separateTargetsMax;
     std::map<std::string_view, const LinkView*> scrapes;
     for (const auto& link : snapshot.links)
         if (link.layer == LinkLayer::Scrape)
@@ -149,114 +153,115 @@ void addCards(const Snapshot& snapshot, Plan& plan)
     for (const auto& machine : snapshot.site.machines)
         zones[machine.name] = machine.zone;
     // By job, machine and zone.
-    std::map<std::tuple<std::string, std::string, std::string>, std::pair<Job, std::vector<const NodeView*>>> groups;
+    std::map<std::tuple<std::string, std::string, std::string>, std::pair<JobCard, std::vector<const NodeView*>>>
+        groups;
     for (auto& node : nodes) {
         const auto zone = framed.contains(node.machine) ? std::string() : zones[std::string_view(node.machine)];
         const auto machine = framed.contains(node.machine) ? node.machine : std::string();
-        if (node.kind == NodeKind::Target && (areMany || snapshot.guide.steps.empty())) {
+        if (node.kind == NodeKind::Target && (hasManyTargets || snapshot.guide.steps.empty())) {
             const auto* scrape = scrapes[node.name];
             auto& [job, members] = groups[{scrape ? scrape->job : std::string(), machine, zone}];
             job.zone = zone;
-            job.dots.insert(job.dots.end(), scrape ? std::size_t(scrape->addresses) : 1,
+            job.dots.insert(job.dots.end(), scrape ? std::size_t(scrape->addressCount) : 1,
                 {.node = node.name, .isRunning = node.state == NodeState::Running});
             members.push_back(&node);
             if (members.size() > 1) {
-                plan.places.emplace(node.name, plan.places.at(members.front()->name));
+                plan.cardIndexByName.emplace(node.name, plan.cardIndexByName.at(members.front()->name));
                 continue;
             }
         }
-        if (plan.places.emplace(node.name, plan.nodes.size()).second)
+        if (plan.cardIndexByName.emplace(node.name, plan.nodes.size()).second)
             plan.nodes.emplace_back(node).machine = machine;
     }
     for (auto& [key, group] : groups)
-        addJob(std::get<0>(key), std::move(group.first), group.second, areMany, plan);
+        planJobCard(std::get<0>(key), std::move(group.first), group.second, hasManyTargets, plan);
 }
 
-void addLinks(const Snapshot& snapshot, Plan& plan)
+void planLinks(const Snapshot& snapshot, DiagramPlan& plan)
 {
-    std::map<std::tuple<const NodeView*, const NodeView*, LinkLayer>, std::size_t> known;
+    std::map<std::tuple<const NodeView*, const NodeView*, LinkLayer>, std::size_t> linkIndices;
     for (const auto& link : snapshot.links) {
         const auto *from = plan.cardOf(link.from), *to = plan.cardOf(link.to);
         if (!from || !to || from == to)
             continue;
-        const auto [place, isNew] = known.try_emplace({from, to, link.layer}, plan.links.size());
+        const auto [entry, isNew] = linkIndices.try_emplace({from, to, link.layer}, plan.links.size());
         if (isNew) {
             plan.links.push_back(link);
             plan.links.back().from = from->name;
             plan.links.back().to = to->name;
             continue;
         }
-        auto& same = plan.links[place->second];
-        same.degraded = same.degraded || link.degraded || same.cut != link.cut;
-        same.cut = same.cut && link.cut;
-        same.perSecond += link.perSecond;
-        if (same.fault.empty())
-            same.fault = link.fault;
+        auto& merged = plan.links[entry->second];
+        merged.degraded = merged.degraded || link.degraded || merged.cut != link.cut;
+        merged.cut = merged.cut && link.cut;
+        merged.messagesPerSecond += link.messagesPerSecond;
+        if (merged.fault.empty())
+            merged.fault = link.fault;
     }
 }
 
 /// Maps each card to the cards that link to it.
-using Sources = std::map<std::string, std::set<std::string>>;
+using SourcesByCard = std::map<std::string, std::set<std::string>>;
 
 /// Splits the links into components that have no source in common.
-std::vector<Bundle> connectedParts(LinkLayer layer, const Sources& sources)
+std::vector<LinkBundle> connectedComponents(LinkLayer layer, const SourcesByCard& sources)
 {
-    std::vector<Bundle> parts;
+    std::vector<LinkBundle> parts;
     for (const auto& [to, from] : sources) {
-        Bundle joined{.layer = layer, .from = from, .to = {to}};
+        LinkBundle joined{.layer = layer, .from = from, .to = {to}};
         for (auto& part : parts) {
             if (std::ranges::find_first_of(part.from, from) == part.from.end())
                 continue;
             joined.from.merge(part.from);
             joined.to.merge(part.to);
         }
-        std::erase_if(parts, [](const Bundle& part) { return part.to.empty(); });
+        std::erase_if(parts, [](const LinkBundle& part) { return part.to.empty(); });
         parts.push_back(std::move(joined));
     }
     return parts;
 }
 
-bool isCrowded(const Bundle& bundle)
+bool needsBundling(const LinkBundle& bundle)
 {
     const auto from = bundle.from.size(), to = bundle.to.size();
-    return bundle.layer == LinkLayer::Gossip ? to > peersApartMax
-                                             : from * to > linksApartMax || std::max(from, to) > endsApartMax;
+    return bundle.layer == LinkLayer::Gossip ? to > unbundledPeersMax
+                                             : from * to > unbundledLinksMax || std::max(from, to) > unbundledCardsMax;
 }
 
 /// Bundles a component. If most of its possible links exist, the rest are shown as missing. Scrapes are exempt, because
 /// servers may divide the jobs among them.
-void addBundles(const Bundle& part, const Sources& sources, Plan& plan)
+void addBundles(const LinkBundle& part, const SourcesByCard& sources, DiagramPlan& plan)
 {
-    if (!isCrowded(part))
+    if (!needsBundling(part))
         return;
     std::vector<LinkView> lacking;
     for (const auto& to : part.to)
         for (const auto& from : part.from)
             if (part.layer != LinkLayer::Gossip && !sources.at(to).contains(from))
                 lacking.push_back({.from = from, .to = to, .layer = part.layer, .cut = true});
-    const bool isNearlyWhole =
+    const bool isNearlyComplete =
         part.layer != LinkLayer::Scrape && 4 * lacking.size() <= part.from.size() * part.to.size();
-    if (lacking.empty() || isNearlyWhole) {
+    if (lacking.empty() || isNearlyComplete) {
         plan.bundles.push_back(part);
         for (auto& link : lacking)
-            plan.missing.emplace_back(std::move(link)).fault = Words::tr("no link");
+            plan.missingLinks.emplace_back(std::move(link)).fault = I18n::tr("no link");
         return;
     }
     std::map<std::set<std::string>, std::set<std::string>> ends; // by their sources
     for (const auto& to : part.to)
         ends[sources.at(to)].insert(to);
     for (const auto& [from, to] : ends)
-        if (Bundle whole{.layer = part.layer, .from = from, .to = to}; isCrowded(whole))
-            plan.bundles.push_back(std::move(whole));
+        if (LinkBundle bundle{.layer = part.layer, .from = from, .to = to}; needsBundling(bundle))
+            plan.bundles.push_back(std::move(bundle));
 }
 
-void bundleLinks(Plan& plan)
+void bundleLinks(DiagramPlan& plan)
 {
-    std::map<std::tuple<LinkLayer, std::size_t, std::size_t>, Sources> groups;
+    std::map<std::tuple<LinkLayer, std::size_t, std::size_t>, SourcesByCard> groups;
     for (const auto& link : plan.links) {
         const auto from = columnOf(plan.cardOf(link.from)->kind), to = columnOf(plan.cardOf(link.to)->kind);
         if (link.layer == LinkLayer::Gossip) {
-            if (from == to && (link.cut || !link.areStrangers))
+            if (from == to && (link.cut || !link.areNotPeers))
                 for (const auto* end : {&link.from, &link.to})
                     groups[{link.layer, from, to}][*end].insert({link.from, link.to});
         } else if (from != to && (link.layer != LinkLayer::Scrape || to == columnOf(NodeKind::Target))) {
@@ -264,38 +269,38 @@ void bundleLinks(Plan& plan)
         }
     }
     for (const auto& [key, sources] : groups)
-        for (const auto& part : connectedParts(std::get<0>(key), sources))
+        for (const auto& part : connectedComponents(std::get<0>(key), sources))
             addBundles(part, sources, plan);
 }
 
 } // namespace
 
-const NodeView* Plan::cardOf(const std::string& node) const
+const NodeView* DiagramPlan::cardOf(const std::string& node) const
 {
-    const auto found = places.find(node);
-    return found == places.end() ? nullptr : &nodes[found->second];
+    const auto found = cardIndexByName.find(node);
+    return found == cardIndexByName.end() ? nullptr : &nodes[found->second];
 }
 
-const Job* Plan::jobOf(const std::string& card) const
+const JobCard* DiagramPlan::jobOf(const std::string& card) const
 {
     const auto found = jobs.find(card);
     return found == jobs.end() ? nullptr : &found->second;
 }
 
-const Bundle* Plan::bundleOf(const LinkView& link) const
+const LinkBundle* DiagramPlan::bundleOf(const LinkView& link) const
 {
-    const auto found = std::ranges::find_if(bundles, [&](const Bundle& one) {
-        return one.layer == link.layer && one.from.contains(link.from) && one.to.contains(link.to);
+    const auto found = std::ranges::find_if(bundles, [&](const LinkBundle& bundle) {
+        return bundle.layer == link.layer && bundle.from.contains(link.from) && bundle.to.contains(link.to);
     });
     return found == bundles.end() ? nullptr : &*found;
 }
 
-const Frame* Plan::islandOf(const std::string& card) const
+const DiagramFrame* DiagramPlan::cutOffFrameOf(const std::string& card) const
 {
     const auto* job = jobOf(card);
     const auto& machine = cardOf(card)->machine;
     auto zone = job ? job->zone : std::string();
-    for (const Frame& frame : std::views::reverse(frames)) { // machines first
+    for (const DiagramFrame& frame : std::views::reverse(frames)) { // machines first
         if (frame.name != (frame.isZone ? zone : machine))
             continue;
         if (frame.isCutOff)
@@ -305,25 +310,26 @@ const Frame* Plan::islandOf(const std::string& card) const
     return nullptr;
 }
 
-bool Plan::hasShapeOf(const Plan& other) const
+bool DiagramPlan::hasSameLayoutAs(const DiagramPlan& other) const
 {
-    const auto card = [](const NodeView& one) {
-        return std::tie(one.name, one.kind, one.machine, one.plays, one.hasVolume, one.mayShareMachine);
+    const auto card = [](const NodeView& entry) {
+        return std::tie(
+            entry.name, entry.kind, entry.machine, entry.standsInFor, entry.hasVolume, entry.mayShareMachine);
     };
-    const auto job = [](const auto& one) {
-        return std::make_tuple(one.first, one.second.title, one.second.zone, one.second.dots.size());
+    const auto job = [](const auto& entry) {
+        return std::make_tuple(entry.first, entry.second.title, entry.second.zone, entry.second.dots.size());
     };
-    const auto frame = [](const Frame& one) { return std::tie(one.name, one.isZone, one.zone); };
+    const auto frame = [](const DiagramFrame& entry) { return std::tie(entry.name, entry.isZone, entry.zone); };
     return bundles == other.bundles && std::ranges::equal(nodes, other.nodes, {}, card, card) &&
         std::ranges::equal(jobs, other.jobs, {}, job, job) &&
         std::ranges::equal(frames, other.frames, {}, frame, frame);
 }
 
-Plan planOf(const Snapshot& snapshot)
+DiagramPlan planDiagram(const Snapshot& snapshot)
 {
-    Plan plan;
-    addCards(snapshot, plan);
-    addLinks(snapshot, plan);
+    DiagramPlan plan;
+    planCards(snapshot, plan);
+    planLinks(snapshot, plan);
     bundleLinks(plan);
     return plan;
 }

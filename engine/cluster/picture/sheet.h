@@ -8,12 +8,12 @@
 
 namespace halab::lab::picture {
 
-struct Sheet {
+struct DiagramSheet {
     std::string title; ///< may be empty
     Size size;
     Figures figures;
 };
 
-Sheet sheetOf(const Snapshot& snapshot, const std::string& title);
+DiagramSheet buildDiagramSheet(const Snapshot& snapshot, const std::string& title);
 
 } // namespace halab::lab::picture

@@ -7,11 +7,11 @@
 namespace halab::lab {
 
 /// Renders the nodes as the lab's files describe them, in light colours and without a title.
-std::string pictureSvg(const Exercise& exercise);
+std::string renderTopologySvg(const Exercise& exercise);
 
 namespace picture {
 
-std::string svgOf(const Sheet& sheet, bool isDark);
+std::string renderSvg(const DiagramSheet& sheet, bool isDark);
 
 } // namespace picture
 

@@ -8,18 +8,18 @@ namespace halab::lab::picture {
 
 namespace {
 
-constexpr double air = 6; ///< the distance between a link and a card that it passes
-constexpr double apart = 8; ///< separates links of different layers between the same nodes
-constexpr double laneStep = 10;
-constexpr double besideLanes = 18;
+constexpr double linkClearance = 6; ///< the distance between a link and a card that it passes
+constexpr double layerOffset = 8; ///< separates links of different layers between the same nodes
+constexpr double trunkSpacing = 10;
+constexpr double trunkMargin = 18;
 
 /// Returns the cards and frame titles that a link through the column must avoid.
-std::vector<Box> boxesIn(const Layout& layout, std::size_t column)
+std::vector<Box> obstaclesIn(const DiagramLayout& layout, std::size_t column)
 {
     std::vector<Box> boxes;
-    for (const auto& [name, place] : layout.places)
-        if (place.column == column)
-            boxes.push_back(place.card);
+    for (const auto& [name, cardGeometry] : layout.cards)
+        if (cardGeometry.column == column)
+            boxes.push_back(cardGeometry.card);
     for (const auto& frame : layout.frames)
         if (frame.column == column)
             boxes.push_back(frame.title);
@@ -27,112 +27,120 @@ std::vector<Box> boxesIn(const Layout& layout, std::size_t column)
 }
 
 /// Returns the y nearest to `preferredY` at which a link can cross the column. There is always one above all cards.
-double freeLane(const Layout& layout, std::size_t column, double wanted)
+double nearestFreeY(const DiagramLayout& layout, std::size_t column, double preferredY)
 {
-    const auto boxes = boxesIn(layout, column);
+    const auto boxes = obstaclesIn(layout, column);
     double best = std::numeric_limits<double>::infinity();
     const auto consider = [&](double y) {
-        const auto covers = [y](const Box& box) { return y > box.y - air && y < box.bottom() + air; };
-        if (std::abs(y - wanted) < std::abs(best - wanted) && std::ranges::none_of(boxes, covers))
+        const auto covers = [y](const Box& box) {
+            return y > box.y - linkClearance && y < box.bottom() + linkClearance;
+        };
+        if (std::abs(y - preferredY) < std::abs(best - preferredY) && std::ranges::none_of(boxes, covers))
             best = y;
     };
-    consider(wanted);
+    consider(preferredY);
     for (const auto& box : boxes) {
-        consider(box.y - air);
-        consider(box.bottom() + air);
+        consider(box.y - linkClearance);
+        consider(box.bottom() + linkClearance);
     }
     return best;
 }
 
 /// Extends the path to `end` with a curve that is horizontal at both ends.
-void bendTo(Way& way, const Point& end)
+void bendTo(Polyline& path, const Point& end)
 {
-    const Point start = way.back();
+    const Point start = path.back();
     const double middle = (start.x + end.x) / 2;
-    curveTo(way, {middle, start.y}, {middle, end.y}, end);
+    curveTo(path, {middle, start.y}, {middle, end.y}, end);
 }
 
 /// Returns the horizontal segment from the card's anchor to its edge. A link that bent earlier would cross the name
 /// below the shape.
-Way leaving(const Place& place, bool isRight, double side)
+Polyline exitStub(const CardGeometry& cardGeometry, bool isRight, double offset)
 {
-    const double most = std::max(0.0, place.rim.height / 2 - 2);
-    const double y = place.rim.middle().y + std::clamp(side, -most, most);
-    return {{isRight ? place.rim.right() : place.rim.x, y}, {isRight ? place.card.right() : place.card.x, y}};
+    const double offsetMax = std::max(0.0, cardGeometry.anchor.height / 2 - 2);
+    const double y = cardGeometry.anchor.center().y + std::clamp(offset, -offsetMax, offsetMax);
+    return {{isRight ? cardGeometry.anchor.right() : cardGeometry.anchor.x, y},
+        {isRight ? cardGeometry.card.right() : cardGeometry.card.x, y}};
 }
 
 /// Returns the path through the columns between `from` and `to`, which is empty if there are none. It stays closer to
 /// the height of `start`, so that two crossing links pass a card on different sides.
-Way through(const Layout& layout, std::size_t from, std::size_t to, const Point& start, const Point& end)
+Polyline crossInnerColumns(
+    const DiagramLayout& layout, std::size_t from, std::size_t to, const Point& start, const Point& end)
 {
-    Way way;
+    Polyline path;
     for (auto i = std::min(from, to) + 1; i < std::max(from, to); ++i) {
         const auto& column = layout.columns[i];
         if (column.left == column.right)
             continue;
-        const double share = ((column.left + column.right) / 2 - start.x) / (end.x - start.x);
-        const Point entry{column.left, freeLane(layout, i, start.y + (end.y - start.y) * share / 2)};
-        if (way.empty())
-            way.push_back(entry);
+        const double fraction = ((column.left + column.right) / 2 - start.x) / (end.x - start.x);
+        const Point entry{column.left, nearestFreeY(layout, i, start.y + (end.y - start.y) * fraction / 2)};
+        if (path.empty())
+            path.push_back(entry);
         else
-            bendTo(way, entry);
-        way.push_back({column.right, entry.y});
+            bendTo(path, entry);
+        path.push_back({column.right, entry.y});
     }
     if (to < from)
-        std::ranges::reverse(way);
-    return way;
+        std::ranges::reverse(path);
+    return path;
 }
 
-Way acrossColumns(const Layout& layout, const Place& from, const Place& to, double side)
+Polyline routeAcrossColumns(
+    const DiagramLayout& layout, const CardGeometry& from, const CardGeometry& to, double offset)
 {
     const bool isRight = to.column > from.column;
-    auto way = leaving(from, isRight, side);
-    const auto end = leaving(to, !isRight, side);
-    if (const auto middle = through(layout, from.column, to.column, way.back(), end.back()); !middle.empty()) {
-        bendTo(way, middle.front());
-        way.insert(way.end(), middle.begin() + 1, middle.end());
+    auto path = exitStub(from, isRight, offset);
+    const auto end = exitStub(to, !isRight, offset);
+    if (const auto middle = crossInnerColumns(layout, from.column, to.column, path.back(), end.back());
+        !middle.empty()) {
+        bendTo(path, middle.front());
+        path.insert(path.end(), middle.begin() + 1, middle.end());
     }
-    bendTo(way, end.back());
-    way.push_back(end.front());
-    return way;
+    bendTo(path, end.back());
+    path.push_back(end.front());
+    return path;
 }
 
 /// Returns a straight line if nothing lies between the cards. Otherwise returns an arc on the right that widens with
 /// their distance.
-Way withinColumn(const Layout& layout, const Place& from, const Place& to, double side)
+Polyline routeWithinColumn(const DiagramLayout& layout, const CardGeometry& from, const CardGeometry& to, double offset)
 {
     const bool isDown = to.card.y > from.card.y;
     const auto &upper = isDown ? from : to, &lower = isDown ? to : from;
-    const auto boxes = boxesIn(layout, from.column);
-    const double top = upper.card.bottom(), high = lower.card.y - top;
-    for (const double x : {lower.rim.middle().x + 2 * side, lower.rim.right() - 2 * apart + side / 2}) {
-        const Box strip{x - air / 2, top + 1, air, high - 2};
-        if (std::ranges::none_of(boxes, [&](const Box& box) { return box.meets(strip); }))
-            return isDown ? Way{{x, top}, {x, lower.rim.y}} : Way{{x, lower.rim.y}, {x, top}};
+    const auto boxes = obstaclesIn(layout, from.column);
+    const double top = upper.card.bottom(), gapHeight = lower.card.y - top;
+    for (const double x : {lower.anchor.center().x + 2 * offset, lower.anchor.right() - 2 * layerOffset + offset / 2}) {
+        const Box strip{x - linkClearance / 2, top + 1, linkClearance, gapHeight - 2};
+        if (std::ranges::none_of(boxes, [&](const Box& box) { return box.intersects(strip); }))
+            return isDown ? Polyline{{x, top}, {x, lower.anchor.y}} : Polyline{{x, lower.anchor.y}, {x, top}};
     }
-    constexpr double leastOut = 10, outPerPixel = 0.06, curveReaches = 0.75;
+    constexpr double bulgeMin = 10, bulgePerPixel = 0.06, curveExtent = 0.75;
     const auto& column = layout.columns[from.column];
-    const double pastTrunk = layout.buses.empty() ? 0 : 2 * laneStep;
-    const double out = std::min(layout.inset + leastOut + pastTrunk + high * outPerPixel, column.gapAfter - air);
-    auto way = leaving(from, true, side);
-    const auto end = leaving(to, true, side);
-    const double turn = column.right + out / curveReaches;
-    curveTo(way, {turn, way.back().y}, {turn, end.back().y}, end.back());
-    way.push_back(end.front());
-    return way;
+    const double pastTrunk = layout.bundles.empty() ? 0 : 2 * trunkSpacing;
+    const double bulge = std::min(
+        layout.frameOverhang + bulgeMin + pastTrunk + gapHeight * bulgePerPixel, column.gapAfter - linkClearance);
+    auto path = exitStub(from, true, offset);
+    const auto end = exitStub(to, true, offset);
+    const double controlX = column.right + bulge / curveExtent;
+    curveTo(path, {controlX, path.back().y}, {controlX, end.back().y}, end.back());
+    path.push_back(end.front());
+    return path;
 }
 
-std::size_t columnOf(const Plan& plan, const std::set<std::string>& cards)
+std::size_t columnOfCards(const DiagramPlan& plan, const std::set<std::string>& cards)
 {
     return lab::columnOf(plan.cardOf(*cards.begin())->kind);
 }
 
 /// Returns the bundles that have a trunk in the gap between two adjacent non-empty columns.
-std::vector<const Bundle*> trunksBetween(const Plan& plan, std::size_t column, std::size_t next, bool isGossip)
+std::vector<const LinkBundle*> trunksBetween(
+    const DiagramPlan& plan, std::size_t column, std::size_t next, bool isGossip)
 {
-    std::vector<const Bundle*> out;
+    std::vector<const LinkBundle*> out;
     for (const auto& bundle : plan.bundles) {
-        const auto a = columnOf(plan, bundle.from), b = columnOf(plan, bundle.to);
+        const auto a = columnOfCards(plan, bundle.from), b = columnOfCards(plan, bundle.to);
         const bool crosses = a != b && column != next && (std::min(a, b) == column || std::max(a, b) == next);
         if (isGossip ? a == b && a == column : crosses)
             out.push_back(&bundle);
@@ -141,54 +149,55 @@ std::vector<const Bundle*> trunksBetween(const Plan& plan, std::size_t column, s
 }
 
 /// Reserves width for every possible gossip bundle, so that cards do not move when peers connect.
-double roomForGossip(const Plan& plan, std::size_t column)
+double gossipTrunkWidth(const DiagramPlan& plan, std::size_t column)
 {
-    constexpr std::ptrdiff_t bundleFrom = 4;
+    constexpr std::ptrdiff_t peersPerBundleMin = 4;
     const auto peers = std::ranges::count(plan.nodes, NodeKind::Alertmanager, &NodeView::kind);
-    const auto lanes = column == lab::columnOf(NodeKind::Alertmanager) ? peers / bundleFrom : 0;
-    return double(lanes) * laneStep;
+    const auto lanes = column == lab::columnOf(NodeKind::Alertmanager) ? peers / peersPerBundleMin : 0;
+    return double(lanes) * trunkSpacing;
 }
 
-class BusMaker {
+class BundleRouter {
 public:
-    BusMaker(const Plan& plan, const Layout& layout)
+    BundleRouter(const DiagramPlan& plan, const DiagramLayout& layout)
         : m_plan(plan)
         , m_layout(layout)
     {
     }
 
-    Bus make(const Bundle& bundle)
+    BundleGeometry route(const LinkBundle& bundle)
     {
-        const auto from = columnOf(m_plan, bundle.from), to = columnOf(m_plan, bundle.to);
+        const auto from = columnOfCards(m_plan, bundle.from), to = columnOfCards(m_plan, bundle.to);
         const bool isRight = to >= from;
-        Bus bus;
-        const double near = laneOf(bundle, from, isRight), far = from == to ? near : laneOf(bundle, to, !isRight);
-        auto first = addStubs(bundle, bundle.from, near, bus.sources);
-        auto second = from == to ? first : addStubs(bundle, bundle.to, far, bus.ends);
-        bus.middle = through(m_layout, from, to, boundsOf(first).middle(), boundsOf(second).middle());
-        if (bus.middle.empty()) {
+        BundleGeometry geometry;
+        const double sourceX = trunkX(bundle, from, isRight),
+                     targetX = from == to ? sourceX : trunkX(bundle, to, !isRight);
+        auto first = addStubs(bundle, bundle.from, sourceX, geometry.sourceStubs);
+        auto second = from == to ? first : addStubs(bundle, bundle.to, targetX, geometry.targetStubs);
+        geometry.crossing = crossInnerColumns(m_layout, from, to, boundsOf(first).center(), boundsOf(second).center());
+        if (geometry.crossing.empty()) {
             first.insert(first.end(), second.begin(), second.end());
-            bus.trunk = {upright(first)};
-            return bus;
+            geometry.trunk = {verticalSpan(first)};
+            return geometry;
         }
-        first.push_back({near, bus.middle.front().y});
-        second.push_back({far, bus.middle.back().y});
-        bus.middle.insert(bus.middle.begin(), first.back());
-        bus.middle.push_back(second.back());
-        bus.trunk = {upright(first), bus.middle, upright(second)};
-        return bus;
+        first.push_back({sourceX, geometry.crossing.front().y});
+        second.push_back({targetX, geometry.crossing.back().y});
+        geometry.crossing.insert(geometry.crossing.begin(), first.back());
+        geometry.crossing.push_back(second.back());
+        geometry.trunk = {verticalSpan(first), geometry.crossing, verticalSpan(second)};
+        return geometry;
     }
 
 private:
     /// Returns the vertical line that covers all the points.
-    static Way upright(const Way& points)
+    static Polyline verticalSpan(const Polyline& points)
     {
         const auto box = boundsOf(points);
         return {{box.x, box.y}, {box.x, box.bottom()}};
     }
 
     /// Returns the nearest column with cards on the given side, or `column` if there is none.
-    std::size_t beside(std::size_t column, bool isRight) const
+    std::size_t adjacentColumn(std::size_t column, bool isRight) const
     {
         for (auto i = column; isRight ? i + 1 < columnCount : i > 0;) {
             i = isRight ? i + 1 : i - 1;
@@ -199,86 +208,89 @@ private:
     }
 
     /// Returns the x position of the bundle's trunk beside a column. Gossip trunks stay close to their cards.
-    double laneOf(const Bundle& bundle, std::size_t column, bool isRight) const
+    double trunkX(const LinkBundle& bundle, std::size_t column, bool isRight) const
     {
-        const auto left = isRight ? column : beside(column, false), next = beside(left, true);
+        const auto left = isRight ? column : adjacentColumn(column, false), next = adjacentColumn(left, true);
         const bool isGossip = bundle.layer == LinkLayer::Gossip;
         const auto trunks = trunksBetween(m_plan, left, next, isGossip);
-        const auto place = double(std::ranges::find(trunks, &bundle) - trunks.begin() + 1);
-        const double begin = m_layout.columns[left].right + m_layout.inset;
+        const auto lane = double(std::ranges::find(trunks, &bundle) - trunks.begin() + 1);
+        const double begin = m_layout.columns[left].right + m_layout.frameOverhang;
         if (isGossip)
-            return begin + 2 + place * laneStep;
-        const double from = begin + roomForGossip(m_plan, left), to = m_layout.columns[next].left - m_layout.inset;
-        return from + (to - from) * place / double(trunks.size() + 1);
+            return begin + 2 + lane * trunkSpacing;
+        const double from = begin + gossipTrunkWidth(m_plan, left),
+                     to = m_layout.columns[next].left - m_layout.frameOverhang;
+        return from + (to - from) * lane / double(trunks.size() + 1);
     }
 
     /// Adds a stub from each card to the trunk at `x`, avoiding the stubs of other bundles. Returns the points where
     /// they meet the trunk.
-    Way addStubs(const Bundle& bundle, const std::set<std::string>& cards, double x, std::map<std::string, Way>& stubs)
+    Polyline addStubs(
+        const LinkBundle& bundle, const std::set<std::string>& cards, double x, std::map<std::string, Polyline>& stubs)
     {
-        Way joints;
+        Polyline joints;
         for (const auto& card : cards) {
-            const auto& place = m_layout.places.at(card);
+            const auto& cardGeometry = m_layout.cards.at(card);
             auto& stub = stubs[card];
-            for (const double side : {0.0, 10.0, -10.0, 5.0, -5.0, 15.0, -15.0}) {
-                stub = leaving(place, x > place.card.x, bundle.layer == LinkLayer::Gossip ? side + 10 : side);
+            for (const double offset : {0.0, 10.0, -10.0, 5.0, -5.0, 15.0, -15.0}) {
+                stub = exitStub(
+                    cardGeometry, x > cardGeometry.card.x, bundle.layer == LinkLayer::Gossip ? offset + 10 : offset);
                 stub.back().x = x;
-                const auto box = boundsOf(stub).grown(2);
+                const auto box = boundsOf(stub).expanded(2);
                 const auto covers = [&](const auto& other) {
-                    return other.first != &bundle && other.second.meets(box);
+                    return other.first != &bundle && other.second.intersects(box);
                 };
-                if (std::ranges::none_of(m_taken, covers))
+                if (std::ranges::none_of(m_stubBounds, covers))
                     break;
             }
-            m_taken.emplace_back(&bundle, boundsOf(stub).grown(2));
+            m_stubBounds.emplace_back(&bundle, boundsOf(stub).expanded(2));
             joints.push_back(stub.back());
         }
         return joints;
     }
 
-    const Plan& m_plan;
-    const Layout& m_layout;
-    std::vector<std::pair<const Bundle*, Box>> m_taken;
+    const DiagramPlan& m_plan;
+    const DiagramLayout& m_layout;
+    std::vector<std::pair<const LinkBundle*, Box>> m_stubBounds;
 };
 
 } // namespace
 
-Way ownWay(const Layout& layout, const LinkView& link)
+Polyline routeLink(const DiagramLayout& layout, const LinkView& link)
 {
-    const auto from = layout.places.find(link.from), to = layout.places.find(link.to);
-    if (from == layout.places.end() || to == layout.places.end() || from == to)
+    const auto from = layout.cards.find(link.from), to = layout.cards.find(link.to);
+    if (from == layout.cards.end() || to == layout.cards.end() || from == to)
         return {};
-    double side = link.layer == LinkLayer::Scrape ? apart : -apart;
+    double offset = link.layer == LinkLayer::Scrape ? layerOffset : -layerOffset;
     if (link.layer == LinkLayer::Gossip) // both directions share one line
-        side = 0;
-    return from->second.column == to->second.column ? withinColumn(layout, from->second, to->second, side)
-                                                    : acrossColumns(layout, from->second, to->second, side);
+        offset = 0;
+    return from->second.column == to->second.column ? routeWithinColumn(layout, from->second, to->second, offset)
+                                                    : routeAcrossColumns(layout, from->second, to->second, offset);
 }
 
-Way wayAlong(const Bus& bus, const LinkView& link)
+Polyline pathAlongBundle(const BundleGeometry& geometry, const LinkView& link)
 {
-    auto way = bus.sources.at(link.from);
-    const auto& end = (bus.ends.empty() ? bus.sources : bus.ends).at(link.to);
-    way.insert(way.end(), bus.middle.begin(), bus.middle.end());
-    way.insert(way.end(), end.rbegin(), end.rend());
-    return way;
+    auto path = geometry.sourceStubs.at(link.from);
+    const auto& end = (geometry.targetStubs.empty() ? geometry.sourceStubs : geometry.targetStubs).at(link.to);
+    path.insert(path.end(), geometry.crossing.begin(), geometry.crossing.end());
+    path.insert(path.end(), end.rbegin(), end.rend());
+    return path;
 }
 
-double roomForLines(const Plan& plan, std::size_t column, std::size_t next)
+double gapWidthForLinks(const DiagramPlan& plan, std::size_t column, std::size_t next)
 {
     const double lanes =
-        roomForGossip(plan, column) + double(trunksBetween(plan, column, next, false).size()) * laneStep;
-    return lanes > 0 ? lanes + besideLanes : 0;
+        gossipTrunkWidth(plan, column) + double(trunksBetween(plan, column, next, false).size()) * trunkSpacing;
+    return lanes > 0 ? lanes + trunkMargin : 0;
 }
 
-std::vector<Bus> busesOf(const Plan& plan, const Layout& layout)
+std::vector<BundleGeometry> routeBundles(const DiagramPlan& plan, const DiagramLayout& layout)
 {
-    BusMaker maker(plan, layout);
-    std::vector<Bus> buses;
-    buses.reserve(plan.bundles.size());
+    BundleRouter router(plan, layout);
+    std::vector<BundleGeometry> geometries;
+    geometries.reserve(plan.bundles.size());
     for (const auto& bundle : plan.bundles)
-        buses.push_back(maker.make(bundle));
-    return buses;
+        geometries.push_back(router.route(bundle));
+    return geometries;
 }
 
 } // namespace halab::lab::picture

@@ -8,16 +8,16 @@
 namespace halab::lab::picture {
 
 /// Returns the path of a link that is drawn separately. Empty if one of its ends has no card.
-Way ownWay(const Layout& layout, const LinkView& link);
+Polyline routeLink(const DiagramLayout& layout, const LinkView& link);
 /// Returns the path that one link takes through its bundle.
-Way wayAlong(const Bus& bus, const LinkView& link);
+Polyline pathAlongBundle(const BundleGeometry& geometry, const LinkView& link);
 
 // For layOut().
 
 /// Returns the width that links need between `column` and `next`, the next column with cards. For the last column,
 /// `next` equals `column`.
-double roomForLines(const Plan& plan, std::size_t column, std::size_t next);
+double gapWidthForLinks(const DiagramPlan& plan, std::size_t column, std::size_t next);
 /// Routes all bundles. The cards and frames of `layout` must already be positioned.
-std::vector<Bus> busesOf(const Plan& plan, const Layout& layout);
+std::vector<BundleGeometry> routeBundles(const DiagramPlan& plan, const DiagramLayout& layout);
 
 } // namespace halab::lab::picture

@@ -14,13 +14,14 @@
 namespace halab::deploy {
 
 /// Returns the script commands whose program name starts with `program`, with prefixes such as "sudo" removed.
-std::vector<shell::Command> commandsOf(const Reading& reading, std::string_view program);
+std::vector<shell::ShellCommand> findScriptCommands(const DeploymentInput& input, std::string_view program);
 
 /// Returns all values of the option spelled as any of `names`, in order. Accepts both "-f a" and "--values=b".
-std::vector<Text> optionsOf(const shell::Command& command, std::initializer_list<std::string_view> names);
+std::vector<SourceValue> optionValues(
+    const shell::ShellCommand& command, std::initializer_list<std::string_view> names);
 
 /// Resolves `path` against `folder` and then against each parent, such as the repository root. Returns the first match
 /// among the input files, or an empty string.
-std::string fileNear(const Reading& reading, std::string folder, const std::string& path);
+std::string findFileUpwards(const DeploymentInput& input, std::string folder, const std::string& path);
 
 } // namespace halab::deploy

@@ -19,15 +19,16 @@ namespace halab::deploy {
 
 namespace {
 
-using compose::Service;
+using compose::ComposeService;
 
 constexpr int replicasMax = 10; ///< Replicas modelled per service; more would reveal nothing new.
 
 /// Adds the servers of one compose project on one machine to the deployment.
 class ProjectReader {
 public:
-    ProjectReader(Reading& reading, const compose::Project& project, const compose::Machine& machine)
-        : m_reading(reading)
+    ProjectReader(
+        DeploymentInput& input, const compose::ComposeProject& project, const compose::ComposeMachine& machine)
+        : m_input(input)
         , m_project(project)
         , m_machine(machine)
     {
@@ -35,113 +36,118 @@ public:
 
     void read()
     {
-        m_services = compose::readServices(m_reading, m_project, m_machine.variables, m_shared, nullptr);
-        findSwarm();
-        auto& gaps = m_reading.deployment.gaps;
-        gaps.insert(gaps.end(), m_shared.gaps.begin(), m_shared.gaps.end());
-        for (const Service& service : m_services)
-            add(service);
+        m_services = compose::readServices(m_input, m_project, m_machine.variables, m_topLevel, nullptr);
+        detectSwarmMode();
+        auto& gaps = m_input.deployment.gaps;
+        gaps.insert(gaps.end(), m_topLevel.gaps.begin(), m_topLevel.gaps.end());
+        for (const ComposeService& service : m_services)
+            addService(service);
     }
 
     /// Returns the (host name, address) pairs from `extra_hosts` and `links` of all services.
-    const std::vector<std::pair<std::string, std::string>>& hosts() const { return m_hosts; }
+    const std::vector<std::pair<std::string, std::string>>& extraHosts() const { return m_extraHosts; }
     /// Returns true if a service uses an external or host network, so it may reach containers outside the project.
-    bool hasOtherContainers() const { return m_hasOtherContainers; }
+    bool usesExternalNetwork() const { return m_usesExternalNetwork; }
 
 private:
     /// Detects Swarm mode from a deploy script if there is one, otherwise from Swarm-only settings. A `deploy` key is
     /// weak evidence, because it is often left over from a copied file.
-    void findSwarm()
+    void detectSwarmMode()
     {
-        const auto asksForTasks = [](const Text& word) { return word.value.find("tasks.") != std::string::npos; };
-        bool isSure = m_project.isInSwarm == Answer::Yes, isLikely = false;
-        bool hasWordsOfCompose = false;
-        for (const auto& [name, network] : m_shared.networks)
-            isSure = isSure || textOf(memberOf(network.node, "driver"), network.file).value == "overlay";
-        for (const Service& service : m_services) {
-            isSure = isSure || (service.command && std::ranges::any_of(*service.command, asksForTasks));
-            const auto file = fileNameOf(service.place.file);
-            const bool isCalledSo =
+        const auto usesTasksName = [](const SourceValue& word) {
+            return word.value.find("tasks.") != std::string::npos;
+        };
+        bool isCertain = m_project.isInSwarm == Tristate::Yes, isLikely = false;
+        bool hasComposeOnlyKeys = false;
+        for (const auto& [name, network] : m_topLevel.networks)
+            isCertain = isCertain || scalarOf(memberOf(network.node, "driver"), network.file).value == "overlay";
+        for (const ComposeService& service : m_services) {
+            isCertain = isCertain || (service.command && std::ranges::any_of(*service.command, usesTasksName));
+            const auto file = fileNameOf(service.location.file);
+            const bool hasSwarmFileName =
                 file.find("stack") != std::string_view::npos || file.find("swarm") != std::string_view::npos;
-            isLikely = isLikely || service.isInSwarm == Answer::Yes || (service.isOnEachNode && isCalledSo);
-            hasWordsOfCompose = hasWordsOfCompose || !service.containerName.empty() || !service.dockerfile.empty();
+            isLikely = isLikely || service.isInSwarm == Tristate::Yes || (service.isGlobal && hasSwarmFileName);
+            hasComposeOnlyKeys = hasComposeOnlyKeys || !service.containerName.empty() || !service.dockerfile.empty();
         }
-        m_isInSwarm = m_project.isInSwarm != Answer::No && (isSure || isLikely);
-        m_isSwarmGuessed = m_isInSwarm && !isSure && hasWordsOfCompose;
+        m_isInSwarm = m_project.isInSwarm != Tristate::No && (isCertain || isLikely);
+        m_isSwarmGuessed = m_isInSwarm && !isCertain && hasComposeOnlyKeys;
     }
 
-    std::vector<Gap> gapsOfService(const Service& service) const
+    std::vector<Gap> gapsOfService(const ComposeService& service) const
     {
         std::vector<Gap> out = service.gaps;
         out.insert(out.end(), m_machine.gaps.begin(), m_machine.gaps.end());
-        const auto assume = [&](Aspect aspect, const Place& place, std::string text) {
-            out.push_back({.why = Gap::Why::Assumed, .aspect = aspect, .place = place, .text = std::move(text)});
+        const auto assume = [&](ServerAspect aspect, const SourceLocation& location, std::string text) {
+            out.push_back(
+                {.reason = Gap::Reason::Assumed, .aspect = aspect, .location = location, .text = std::move(text)});
         };
-        const std::string& main = m_project.files.front();
+        const std::string& mainFile = m_project.files.front();
         if (m_isSwarmGuessed)
-            assume(Aspect::Network, {.file = main},
-                Words::tr("No file says how this is started. By `deploy` HA Lab assumes a Swarm."));
-        const auto isElsewhere = [&](const Service& one) {
-            return one.place.file != service.place.file && speaksOfServers(one.image.value);
+            assume(ServerAspect::Network, {.file = mainFile},
+                I18n::tr("No file says how this is started. By `deploy` HA Lab assumes a Swarm."));
+        const auto isServerInOtherFile = [&](const ComposeService& other) {
+            return other.location.file != service.location.file && mentionsServers(other.image.value);
         };
-        if (std::ranges::find(m_project.guessed, service.place.file) != m_project.guessed.end() &&
-            std::ranges::any_of(m_services, isElsewhere))
-            assume(Aspect::Network, {.file = service.place.file},
-                filled(Words::tr("HA Lab assumes that this file is started together with %1, on the same machine."),
-                    {main}));
-        const auto isOn = [](const Service& one, const std::string& network) {
-            return one.networks.empty() ? network == "default" : one.networks.contains(network);
+        if (std::ranges::find(m_project.assumedFiles, service.location.file) != m_project.assumedFiles.end() &&
+            std::ranges::any_of(m_services, isServerInOtherFile))
+            assume(ServerAspect::Network, {.file = service.location.file},
+                formatText(I18n::tr("HA Lab assumes that this file is started together with %1, on the same machine."),
+                    {mainFile}));
+        const auto isOnNetwork = [](const ComposeService& other, const std::string& network) {
+            return other.networks.empty() ? network == "default" : other.networks.contains(network);
         };
-        const auto isApart = [&](const Service& one) {
-            return kindOf(one.image.value, {}) != Kind::Other && !(isOn(one, "default") && isOn(service, "default")) &&
-                std::ranges::none_of(service.networks, [&](const auto& its) { return isOn(one, its.first); });
+        const auto sharesNoNetwork = [&](const ComposeService& other) {
+            return detectServerKind(other.image.value, {}) != ServerKind::Other &&
+                !(isOnNetwork(other, "default") && isOnNetwork(service, "default")) &&
+                std::ranges::none_of(
+                    service.networks, [&](const auto& entry) { return isOnNetwork(other, entry.first); });
         };
-        if (std::ranges::any_of(m_services, isApart))
-            out.push_back({.why = Gap::Why::PassedOver,
-                .place = {.file = main},
+        if (std::ranges::any_of(m_services, sharesNoNetwork))
+            out.push_back({.reason = Gap::Reason::Skipped,
+                .location = {.file = mainFile},
                 .text =
-                    Words::tr("Some servers share no network. HA Lab does not judge whether they reach each other.")});
-        if (service.isOnEachNode && !m_isInSwarm && m_project.isInSwarm == Answer::Unknown)
-            assume(Aspect::Replicas, service.place,
-                Words::tr("Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container."));
-        else if (service.isOnEachNode && countOf(service) > 1)
-            assume(Aspect::Replicas, service.place,
-                Words::tr("It runs on each node of the Swarm. HA Lab assumes 2 nodes."));
-        else if (!service.replicas && service.replicasPlace.line > 0)
-            assume(Aspect::Replicas, service.replicasPlace,
-                filled(Words::tr("The files do not give this number. HA Lab assumes %1."), {"1"}));
+                    I18n::tr("Some servers share no network. HA Lab does not judge whether they reach each other.")});
+        if (service.isGlobal && !m_isInSwarm && m_project.isInSwarm == Tristate::Unknown)
+            assume(ServerAspect::Replicas, service.location,
+                I18n::tr("Only a Swarm follows `mode: global`, and nothing shows one. HA Lab assumes one container."));
+        else if (service.isGlobal && replicaCount(service) > 1)
+            assume(ServerAspect::Replicas, service.location,
+                I18n::tr("It runs on each node of the Swarm. HA Lab assumes 2 nodes."));
+        else if (!service.replicas && service.replicasLocation.line > 0)
+            assume(ServerAspect::Replicas, service.replicasLocation,
+                formatText(I18n::tr("The files do not give this number. HA Lab assumes %1."), {"1"}));
         else if (service.replicas > replicasMax)
-            out.push_back({.why = Gap::Why::CutOff,
-                .place = service.replicasPlace,
-                .text = filled(Words::tr("Of these %1 replicas HA Lab looks at %2."),
+            out.push_back({.reason = Gap::Reason::Truncated,
+                .location = service.replicasLocation,
+                .text = formatText(I18n::tr("Of these %1 replicas HA Lab looks at %2."),
                     {std::to_string(*service.replicas), std::to_string(replicasMax)})});
         return out;
     }
 
-    bool isOnEachNode(const Service& service) const { return service.isOnEachNode && m_isInSwarm; }
+    bool isGlobalSwarmService(const ComposeService& service) const { return service.isGlobal && m_isInSwarm; }
 
     /// Returns the number of containers to model. A global Swarm service is assumed to run on two nodes, unless it is
     /// pinned to one.
-    int countOf(const Service& service) const
+    int replicaCount(const ComposeService& service) const
     {
-        if (!isOnEachNode(service))
+        if (!isGlobalSwarmService(service))
             return std::min(service.replicas.value_or(1), replicasMax);
-        return service.nodes.find("node.hostname==") != std::string::npos ? 1 : 2;
+        return service.nodeConstraints.find("node.hostname==") != std::string::npos ? 1 : 2;
     }
 
     /// Returns the networks of `service`, with nullptr for each external one.
-    std::vector<const DockerNetwork*> networksOf(const Service& service)
+    std::vector<const DockerNetwork*> networksOf(const ComposeService& service)
     {
         std::vector<const DockerNetwork*> out;
         auto names = service.networks;
         if (names.empty())
             names["default"];
         for (const auto& [name, aliases] : names) {
-            const auto found = m_shared.networks.find(name);
-            const auto* node = found == m_shared.networks.end() ? nullptr : found->second.node;
+            const auto found = m_topLevel.networks.find(name);
+            const auto* node = found == m_topLevel.networks.end() ? nullptr : found->second.node;
             const auto* external = memberOf(node, "external");
             if (external != nullptr && external->scalar != "false") {
-                m_hasOtherContainers = true;
+                m_usesExternalNetwork = true;
                 out.push_back(nullptr);
                 continue;
             }
@@ -149,7 +155,7 @@ private:
             const auto* isInternal = memberOf(node, "internal");
             network.isInternal = isInternal != nullptr && isInternal->scalar != "false";
             const auto* driver = memberOf(node, "driver");
-            network.endsAtMachine = driver == nullptr || driver->scalar == "bridge";
+            network.isHostLocal = driver == nullptr || driver->scalar == "bridge";
             for (const auto& range : itemsOf(memberOf(memberOf(node, "ipam"), "config")))
                 if (const auto* subnet = memberOf(&range, "subnet"))
                     network.subnet = subnet->scalar;
@@ -158,21 +164,21 @@ private:
         return out;
     }
 
-    Container containerOf(const Service& service)
+    DockerContainer makeContainer(const ComposeService& service)
     {
-        Container out;
+        DockerContainer out;
         out.name = service.name;
         out.site = m_project.site;
-        const bool isPlaced = m_isInSwarm ||
-            (m_project.isInSwarm == Answer::Unknown && service.isInSwarm == Answer::Unknown &&
+        const bool isScheduled = m_isInSwarm ||
+            (m_project.isInSwarm == Tristate::Unknown && service.isInSwarm == Tristate::Unknown &&
                 service.replicas.value_or(1) > 1);
-        if (!isPlaced)
+        if (!isScheduled)
             out.machine =
                 // variants do not share a machine
                 m_machine.name.empty() ? "Docker of " + m_project.site : m_machine.name;
-        out.nodes = isPlaced ? service.nodes : "";
-        out.carriesVolumesOver = !isPlaced;
-        out.place = service.place;
+        out.nodeConstraints = isScheduled ? service.nodeConstraints : "";
+        out.reusesAnonymousVolumes = !isScheduled;
+        out.location = service.location;
         out.gaps = gapsOfService(service);
         out.image = service.image;
         out.entrypoint = service.entrypoint;
@@ -180,50 +186,52 @@ private:
         out.environment = service.environment;
         out.isEnvironmentKnown = service.isEnvironmentKnown;
         out.volumes = service.volumes;
-        out.published = service.published;
+        out.publishedPorts = service.publishedPorts;
         setNetwork(service, out);
         if (!service.dockerfile.empty())
-            addBuilt(m_reading, service.dockerfile, service.buildContext, out);
+            applyDockerfile(m_input, service.dockerfile, service.buildContext, out);
         return out;
     }
 
     /// Returns true if `service` is an Alertmanager on several networks and all other Alertmanagers are on the same
     /// ones.
-    bool sharesItsNetworks(const Service& service) const
+    bool sharesAllNetworksWithPeers(const ComposeService& service) const
     {
-        const auto isAlertmanager = [](const Service& one) {
-            return one.image.value.find("alertmanager") != std::string::npos;
+        const auto isAlertmanager = [](const ComposeService& other) {
+            return other.image.value.find("alertmanager") != std::string::npos;
         };
-        const auto isBeside = [&](const Service& one) {
-            return !isAlertmanager(one) || std::ranges::equal(one.networks, service.networks, {}, firstOf, firstOf);
+        const auto hasSameNetworks = [&](const ComposeService& other) {
+            return !isAlertmanager(other) ||
+                std::ranges::equal(other.networks, service.networks, {}, networkName, networkName);
         };
-        return isAlertmanager(service) && service.networks.size() > 1 && std::ranges::all_of(m_services, isBeside);
+        return isAlertmanager(service) && service.networks.size() > 1 &&
+            std::ranges::all_of(m_services, hasSameNetworks);
     }
-    static const std::string& firstOf(const std::pair<const std::string, std::vector<std::string>>& one)
+    static const std::string& networkName(const std::pair<const std::string, std::vector<std::string>>& entry)
     {
-        return one.first;
+        return entry.first;
     }
 
     /// Returns true for "network_mode: host", and for the external network "host" that a Swarm uses instead.
-    bool sharesNetworkOfMachine(const Service& service) const
+    bool usesHostNetwork(const ComposeService& service) const
     {
-        const auto isHost = [&](const auto& one) {
-            const auto found = m_shared.networks.find(one.first);
-            const auto* node = found == m_shared.networks.end() ? nullptr : found->second.node;
+        const auto isHost = [&](const auto& entry) {
+            const auto found = m_topLevel.networks.find(entry.first);
+            const auto* node = found == m_topLevel.networks.end() ? nullptr : found->second.node;
             const auto* external = memberOf(node, "external");
             const auto* name = memberOf(memberOf(node, "name") != nullptr ? node : external, "name");
             return external != nullptr && external->scalar != "false" &&
-                (name == nullptr ? one.first : name->scalar) == "host";
+                (name == nullptr ? entry.first : name->scalar) == "host";
         };
         return service.networkMode == "host" || std::ranges::any_of(service.networks, isHost);
     }
 
-    void setNetwork(const Service& service, Container& out)
+    void setNetwork(const ComposeService& service, DockerContainer& out)
     {
-        if (sharesNetworkOfMachine(service)) {
+        if (usesHostNetwork(service)) {
             out.names = {"localhost", "127.0.0.1"};
-            out.knowsItsAddress = Answer::Yes; // the host's address
-            m_hasOtherContainers = true;
+            out.detectsOwnAddress = Tristate::Yes; // the host's address
+            m_usesExternalNetwork = true;
             return;
         }
         out.names = {service.name};
@@ -232,25 +240,25 @@ private:
                 out.names.push_back(other);
         for (const auto& [network, aliases] : service.networks)
             out.names.insert(out.names.end(), aliases.begin(), aliases.end());
-        const bool isAlone = service.networkMode.empty() || service.networkMode == "bridge";
-        out.knowsItsAddress = m_isInSwarm ? Answer::No // it is on both the service network and Docker's own
-            : sharesItsNetworks(service)  ? Answer::Unknown // any of its addresses will do
-            : isAlone                     ? knowsItsAddress(networksOf(service))
-                                          : Answer::Unknown;
-        out.isBehindPorts = !m_isInSwarm && isAlone && isBehindPorts(networksOf(service));
+        const bool hasOwnNetworkStack = service.networkMode.empty() || service.networkMode == "bridge";
+        out.detectsOwnAddress = m_isInSwarm       ? Tristate::No // it is on both the service network and Docker's own
+            : sharesAllNetworksWithPeers(service) ? Tristate::Unknown // any of its addresses will do
+            : hasOwnNetworkStack                  ? detectsOwnAddress(networksOf(service))
+                                                  : Tristate::Unknown;
+        out.needsPublishedPorts = !m_isInSwarm && hasOwnNetworkStack && needsPublishedPorts(networksOf(service));
     }
 
-    void add(const Service& service)
+    void addService(const ComposeService& service)
     {
-        for (const auto& host : service.hosts)
-            m_hosts.push_back(host);
-        if (service.replicas == 0 || service.isLeftOut)
+        for (const auto& host : service.extraHosts)
+            m_extraHosts.push_back(host);
+        if (service.replicas == 0 || service.isDisabledByProfile)
             return;
-        const Container container = containerOf(service);
-        auto& servers = m_reading.deployment.servers;
-        const bool isOne = !isOnEachNode(service) && service.replicas.value_or(1) == 1;
-        if (isOne && service.replicasPlace.line == 0) {
-            servers.push_back(serverOf(service, container, 1));
+        const DockerContainer container = makeContainer(service);
+        auto& servers = m_input.deployment.servers;
+        const bool isSingleReplica = !isGlobalSwarmService(service) && service.replicas.value_or(1) == 1;
+        if (isSingleReplica && service.replicasLocation.line == 0) {
+            servers.push_back(makeReplicaServer(service, container, 1));
             return;
         }
         addReplicas(service, container);
@@ -258,148 +266,152 @@ private:
 
     /// Builds the server for the 1-based `replica` and sets its placement. A Swarm may put all containers with the same
     /// constraints on one node.
-    Server serverOf(const Service& service, const Container& container, int replica)
+    DeployedServer makeReplicaServer(const ComposeService& service, const DockerContainer& container, int replica)
     {
         constexpr std::string_view pinned = "|node.hostname==";
-        Server server = makeServer(m_reading, container);
+        DeployedServer server = makeServer(m_input, container);
         if (!container.machine.empty())
             return server;
-        const bool isApart = service.isOncePerNode || isOnEachNode(service);
-        if (const auto at = service.nodes.find(pinned); at != std::string::npos) {
-            const std::string rest = service.nodes.substr(at + pinned.size());
+        const bool isOnePerNode = service.isOncePerNode || isGlobalSwarmService(service);
+        if (const auto at = service.nodeConstraints.find(pinned); at != std::string::npos) {
+            const std::string rest = service.nodeConstraints.substr(at + pinned.size());
             server.placement.machine = rest.substr(0, rest.find('|'));
         } else {
-            server.placement = {.machine = "node-" + std::to_string(isApart ? replica : 1) + service.nodes,
-                .by = Placement::By::Scheduler,
-                .mayShare = !isApart};
+            server.placement = {
+                .machine = "node-" + std::to_string(isOnePerNode ? replica : 1) + service.nodeConstraints,
+                .source = ServerPlacement::Source::Scheduler,
+                .mayShareMachine = !isOnePerNode};
         }
         return server;
     }
 
     /// Adds the servers, the resource and the DNS names of a replicated service.
-    void addReplicas(const Service& service, const Container& container)
+    void addReplicas(const ComposeService& service, const DockerContainer& container)
     {
-        Deployment& deployment = m_reading.deployment;
-        const int count = countOf(service);
-        Front front;
-        front.names = container.names;
-        front.site = container.site;
-        front.place = service.place;
-        front.leads = m_isInSwarm ? Front::Leads::ToAnyOne : Front::Leads::ToEach;
-        front.keepsToOne = Answer::No;
-        Resource resource;
+        Deployment& deployment = m_input.deployment;
+        const int count = replicaCount(service);
+        ServiceFrontend frontend;
+        frontend.names = container.names;
+        frontend.site = container.site;
+        frontend.location = service.location;
+        frontend.routing =
+            m_isInSwarm ? ServiceFrontend::Routing::LoadBalanced : ServiceFrontend::Routing::AddressPerServer;
+        frontend.hasSessionAffinity = Tristate::No;
+        WorkloadResource resource;
         resource.name = service.name;
         resource.site = container.site;
-        resource.place = service.place;
-        resource.replicas = isOnEachNode(service) ? std::nullopt : service.replicas;
+        resource.location = service.location;
+        resource.replicas = isGlobalSwarmService(service) ? std::nullopt : service.replicas;
         for (int n = 1; n <= count; ++n) {
-            Container one = container;
+            DockerContainer replica = container;
             if (count > 1)
-                one.name += "-" + std::to_string(n);
-            one.names = {one.name};
-            if (service.isOncePerNode || isOnEachNode(service))
-                one.nodes += "|" + one.name;
-            Server server = serverOf(service, one, n);
+                replica.name += "-" + std::to_string(n);
+            replica.names = {replica.name};
+            if (service.isOncePerNode || isGlobalSwarmService(service))
+                replica.nodeConstraints += "|" + replica.name;
+            DeployedServer server = makeReplicaServer(service, replica, n);
             server.resource = resource.name;
             resource.kind = server.kind;
-            front.servers.push_back(server.name);
+            frontend.servers.push_back(server.name);
             deployment.servers.push_back(std::move(server));
         }
-        if (isOnEachNode(service))
-            resource.areKeptApart = Resource::Apart::Required;
+        if (isGlobalSwarmService(service))
+            resource.antiAffinity = WorkloadResource::AntiAffinity::Required;
         deployment.resources.push_back(resource);
-        deployment.fronts.push_back(front);
+        deployment.frontends.push_back(frontend);
         if (!m_isInSwarm)
             return;
-        front.names = {"tasks." + service.name};
-        front.leads = Front::Leads::ToEach;
-        deployment.fronts.push_back(std::move(front));
+        frontend.names = {"tasks." + service.name};
+        frontend.routing = ServiceFrontend::Routing::AddressPerServer;
+        deployment.frontends.push_back(std::move(frontend));
     }
 
-    Reading& m_reading;
-    const compose::Project& m_project;
-    const compose::Machine& m_machine;
-    compose::Shared m_shared;
-    std::vector<Service> m_services;
+    DeploymentInput& m_input;
+    const compose::ComposeProject& m_project;
+    const compose::ComposeMachine& m_machine;
+    compose::TopLevelElements m_topLevel;
+    std::vector<ComposeService> m_services;
     std::map<std::string, DockerNetwork> m_networks;
     /// (host name, address) pairs from `extra_hosts`.
-    std::vector<std::pair<std::string, std::string>> m_hosts;
+    std::vector<std::pair<std::string, std::string>> m_extraHosts;
     bool m_isInSwarm = false, m_isSwarmGuessed = false;
-    bool m_hasOtherContainers = false;
+    bool m_usesExternalNetwork = false;
 };
 
 /// Names the servers of a multi-machine project and sets how they are reached: by the addresses of their machine's
 /// published ports, and by the names that `extraHosts` gives these. Returns false if `extraHosts` also points to other
 /// machines.
-bool joinMachines(std::span<Server> servers, const std::vector<std::pair<std::string, std::string>>& hosts)
+bool connectMachines(
+    std::span<DeployedServer> servers, const std::vector<std::pair<std::string, std::string>>& extraHosts)
 {
     std::map<std::string, std::set<std::string>> names;
-    for (const Server& server : servers)
-        for (const Published& port : server.published)
+    for (const DeployedServer& server : servers)
+        for (const PublishedPort& port : server.publishedPorts)
             if (!port.address.empty() && !port.address.starts_with("127."))
                 names[server.machine].insert(port.address);
-    const bool areAllOurs = std::ranges::all_of(hosts, [&](const auto& host) {
+    const bool areAllHostsInProject = std::ranges::all_of(extraHosts, [&](const auto& host) {
         return std::ranges::any_of(names, [&](const auto& machine) { return machine.second.contains(host.second); });
     });
     for (auto& [machine, addresses] : names) {
         const auto known = addresses;
-        for (const auto& [name, address] : hosts)
+        for (const auto& [name, address] : extraHosts)
             if (known.contains(address))
                 addresses.insert(name);
     }
-    for (Server& server : servers) {
-        const auto& others = names[server.machine];
+    for (DeployedServer& server : servers) {
+        const auto& machineNames = names[server.machine];
         // If the machine has a name such as "alertmanager-1", use it for the machine's "alertmanager" service.
-        const auto called = std::ranges::find_if(
-            others, [&](const std::string& name) { return name.starts_with(server.name) && name != server.name; });
-        const std::string own = called == others.end() ? server.name + " on " + server.machine : *called;
-        server.names.insert(server.names.end(), others.begin(), others.end());
-        server.name = own;
-        const bool hasNetworkOfMachine = std::ranges::find(server.names, "localhost") != server.names.end();
-        if (server.kind == Kind::Alertmanager && !hasNetworkOfMachine) {
-            server.gossipWays = gossipWays(server);
-            server.knowsItsAddress = Answer::No; // other machines cannot reach the container address
+        const auto alias = std::ranges::find_if(machineNames,
+            [&](const std::string& name) { return name.starts_with(server.name) && name != server.name; });
+        const std::string serverName = alias == machineNames.end() ? server.name + " on " + server.machine : *alias;
+        server.names.insert(server.names.end(), machineNames.begin(), machineNames.end());
+        server.name = serverName;
+        const bool usesHostNetwork = std::ranges::find(server.names, "localhost") != server.names.end();
+        if (server.kind == ServerKind::Alertmanager && !usesHostNetwork) {
+            server.gossipIngressPorts = findGossipPorts(server);
+            server.detectsOwnAddress = Tristate::No; // other machines cannot reach the container address
         }
     }
-    return areAllOurs;
+    return areAllHostsInProject;
 }
 
-void readProject(Reading& reading, const compose::Project& project)
+void readProject(DeploymentInput& input, const compose::ComposeProject& project)
 {
-    std::set<std::string> asked;
-    compose::Shared shared;
-    compose::readServices(reading, project, {}, shared, &asked);
-    const auto machines = compose::findMachines(reading, project, asked);
-    const auto first = reading.deployment.servers.size();
-    std::vector<std::pair<std::string, std::string>> hosts;
-    bool hasOtherContainers = false;
-    for (const compose::Machine& machine : machines) {
-        ProjectReader reader(reading, project, machine);
+    std::set<std::string> referencedVariables;
+    compose::TopLevelElements topLevel;
+    compose::readServices(input, project, {}, topLevel, &referencedVariables);
+    const auto machines = compose::findMachines(input, project, referencedVariables);
+    const auto first = input.deployment.servers.size();
+    std::vector<std::pair<std::string, std::string>> extraHosts;
+    bool usesExternalNetwork = false;
+    for (const compose::ComposeMachine& machine : machines) {
+        ProjectReader reader(input, project, machine);
         reader.read();
-        hosts.insert(hosts.end(), reader.hosts().begin(), reader.hosts().end());
-        hasOtherContainers = hasOtherContainers || reader.hasOtherContainers();
+        extraHosts.insert(extraHosts.end(), reader.extraHosts().begin(), reader.extraHosts().end());
+        usesExternalNetwork = usesExternalNetwork || reader.usesExternalNetwork();
     }
-    Deployment& deployment = reading.deployment;
-    const bool areHostsOurs =
-        machines.size() > 1 ? joinMachines(std::span(deployment.servers).subspan(first), hosts) : hosts.empty();
+    Deployment& deployment = input.deployment;
+    const bool areAllHostsInProject = machines.size() > 1
+        ? connectMachines(std::span(deployment.servers).subspan(first), extraHosts)
+        : extraHosts.empty();
     // Names with a dot may come from any DNS server; names without one only from Docker.
-    deployment.sitesWithOtherNames.push_back(project.site);
-    if (!hasOtherContainers && areHostsOurs)
-        deployment.domains.push_back({.name = {}, .site = project.site});
-    addProxies(deployment, first);
+    deployment.sitesWithExternalNames.push_back(project.site);
+    if (!usesExternalNetwork && areAllHostsInProject)
+        deployment.knownDomains.push_back({.name = {}, .site = project.site});
+    addProxyFrontends(deployment, first);
     // Numbered files ("compose-1.yaml", "compose-2.yaml") are for different machines, so they are not variants.
     const auto file = fileNameOf(project.files.back());
     if (file.find_first_of("0123456789") == std::string_view::npos)
-        reading.variants[project.site] = {.family = "compose " + project.folder,
-            .file = project.files.at(project.guessed.empty() ? project.files.size() - 1 : 0)};
+        input.variants[project.site] = {.family = "compose " + project.folder,
+            .file = project.files.at(project.assumedFiles.empty() ? project.files.size() - 1 : 0)};
 }
 
 } // namespace
 
-void readCompose(Reading& reading)
+void readCompose(DeploymentInput& input)
 {
-    for (const compose::Project& project : compose::findProjects(reading))
-        readProject(reading, project);
+    for (const compose::ComposeProject& project : compose::findProjects(input))
+        readProject(input, project);
 }
 
 } // namespace halab::deploy

@@ -15,288 +15,299 @@ namespace halab::deploy {
 namespace {
 
 /// Default settings of an official Prometheus or Alertmanager image.
-struct Usual {
-    Kind kind;
-    std::string_view home; ///< The image also declares an anonymous volume here.
-    std::string_view configuration;
+struct ImageDefaults {
+    ServerKind kind;
+    std::string_view workingDirectory; ///< The image also declares an anonymous volume here.
+    std::string_view configPath;
     /// Name of the flag that sets the data directory.
     std::string_view dataFlag;
 };
 
-constexpr std::array usuals{
-    Usual{Kind::Prometheus, "/prometheus", "/etc/prometheus/prometheus.yml", "storage.tsdb.path"},
-    Usual{Kind::Alertmanager, "/alertmanager", "/etc/alertmanager/alertmanager.yml", "storage.path"}};
+constexpr std::array imageDefaults{
+    ImageDefaults{ServerKind::Prometheus, "/prometheus", "/etc/prometheus/prometheus.yml", "storage.tsdb.path"},
+    ImageDefaults{ServerKind::Alertmanager, "/alertmanager", "/etc/alertmanager/alertmanager.yml", "storage.path"}};
 
-const Usual* usualOf(Kind kind)
+const ImageDefaults* findImageDefaults(ServerKind kind)
 {
-    const auto* const found = std::ranges::find(usuals, kind, &Usual::kind);
-    return found == usuals.end() ? nullptr : found;
+    const auto* const found = std::ranges::find(imageDefaults, kind, &ImageDefaults::kind);
+    return found == imageDefaults.end() ? nullptr : found;
 }
 
 /// Adds the input file `name` to `server` at `path` and marks it as used.
-void addFile(
-    Reading& reading, Server& server, const std::string& name, std::string path, const Volume& volume, bool isAlone)
+void addMountedFile(DeploymentInput& input, DeployedServer& server, const std::string& name, std::string path,
+    const ContainerVolume& volume, bool isSingleFileMount)
 {
-    reading.used.insert(name);
+    input.usedFiles.insert(name);
     server.files.push_back({.path = std::move(path),
-        .document = documentOf(reading, name),
-        .isMountedAlone = isAlone,
-        .mount = volume.place});
+        .document = documentOf(input, name),
+        .isMountedAlone = isSingleFileMount,
+        .mountLocation = volume.location});
 }
 
 /// Adds a mounted path whose content is not available.
-void addUnknown(Server& server, const Volume& volume, std::string path)
+void addUnknownMount(DeployedServer& server, const ContainerVolume& volume, std::string path)
 {
-    Document unknown;
-    unknown.place = volume.place;
+    SourceDocument unknown;
+    unknown.location = volume.location;
     unknown.known = false;
-    server.files.push_back(
-        {.path = std::move(path), .document = std::move(unknown), .isMountedAlone = false, .mount = volume.place});
+    server.files.push_back({.path = std::move(path),
+        .document = std::move(unknown),
+        .isMountedAlone = false,
+        .mountLocation = volume.location});
 }
 
 /// Adds the input files under the volume's source folder to `server`. Returns false if there are none.
-bool addFolder(Reading& reading, Server& server, const Volume& volume)
+bool addMountedFolder(DeploymentInput& input, DeployedServer& server, const ContainerVolume& volume)
 {
     const std::string folder = volume.source.value.empty() ? "" : volume.source.value + "/";
     const auto pathOf = [&](const std::string& name) {
-        return pathFrom(volume.target, std::string_view(name).substr(folder.size()));
+        return resolvePath(volume.target, std::string_view(name).substr(folder.size()));
     };
     /// Configurations are small, but users may mount a whole project.
     constexpr std::size_t bytesMax = 8 * 1024 * 1024;
     std::size_t bytes = 0;
     bool isFound = false;
-    for (auto it = reading.files.lower_bound(folder); it != reading.files.end(); ++it) {
+    for (auto it = input.files.lower_bound(folder); it != input.files.end(); ++it) {
         if (!it->first.starts_with(folder))
             break;
         isFound = true;
-        bytes += it->second.size() + sizeof(File);
+        bytes += it->second.size() + sizeof(ServerFile);
         if (bytes > bytesMax) {
-            addUnknown(server, volume, volume.target);
-            server.gaps.push_back({.why = Gap::Why::CutOff,
-                .place = volume.place,
-                .text = filled(Words::tr("HA Lab reads only 8 MiB of this folder, and stopped at %1."), {it->first})});
+            addUnknownMount(server, volume, volume.target);
+            server.gaps.push_back({.reason = Gap::Reason::Truncated,
+                .location = volume.location,
+                .text =
+                    formatText(I18n::tr("HA Lab reads only 8 MiB of this folder, and stopped at %1."), {it->first})});
             break;
         }
-        addFile(reading, server, it->first, pathOf(it->first), volume, false);
+        addMountedFile(input, server, it->first, pathOf(it->first), volume, false);
     }
-    for (auto it = reading.unread.lower_bound(folder); it != reading.unread.end(); ++it) {
+    for (auto it = input.unread.lower_bound(folder); it != input.unread.end(); ++it) {
         if (!it->starts_with(folder))
             break;
-        addUnknown(server, volume, pathOf(*it));
+        addUnknownMount(server, volume, pathOf(*it));
     }
     return isFound;
 }
 
 /// Returns true if `path` is the mount point `target` or lies inside it.
-bool covers(const std::string& target, const std::string& path)
+bool mountCovers(const std::string& target, const std::string& path)
 {
-    const std::string folder = tidyPath(target);
-    return folder == path || !below(folder, path).empty();
+    const std::string folder = normalizePath(target);
+    return folder == path || !relativeToFolder(folder, path).empty();
 }
 
 /// Returns the input path that is probably copied to the volume's source, or an empty string. Files mounted from
 /// elsewhere on the host ("~/monitoring/prometheus", "${HOME}/alertmanager.yml") are often stored next to the file that
 /// mounts them.
-std::string copyOf(const Reading& reading, const Container& container, const Volume& volume, const Server& server)
+std::string findLocalCopy(const DeploymentInput& input, const DockerContainer& container, const ContainerVolume& volume,
+    const DeployedServer& server)
 {
     std::string_view source = volume.source.value;
-    const std::string folder = folderOf(container.place.file);
+    const std::string folder = folderOf(container.location.file);
     const bool isElsewhere = source.starts_with('/') || source.starts_with('~') || !volume.source.known;
-    if (!isElsewhere || (!folder.empty() && !below(folder, source).empty()) ||
-        covers(volume.target, server.data.path)) // the data directory starts empty
+    if (!isElsewhere || (!folder.empty() && !relativeToFolder(folder, source).empty()) ||
+        mountCovers(volume.target, server.storage.path)) // the data directory starts empty
         return {};
-    const Text* given = server.flag("config.file");
-    const std::string configuration(
-        given == nullptr ? std::string_view() : below(tidyPath(volume.target), given->value));
+    const SourceValue* configFlag = server.flag("config.file");
+    const std::string configPath(
+        configFlag == nullptr ? std::string_view() : relativeToFolder(normalizePath(volume.target), configFlag->value));
     for (auto slash = source.find('/'); slash != std::string_view::npos; slash = source.find('/')) {
         source.remove_prefix(slash + 1);
-        std::string name = pathFrom(folder, source);
-        const bool hasConfiguration = configuration.empty() || reading.files.contains(pathFrom(name, configuration));
-        if (!source.empty() && source.find("${") == std::string_view::npos && isAtHand(reading, name) &&
+        std::string name = resolvePath(folder, source);
+        const bool hasConfiguration = configPath.empty() || input.files.contains(resolvePath(name, configPath));
+        if (!source.empty() && source.find("${") == std::string_view::npos && hasInputPath(input, name) &&
             hasConfiguration)
             return name;
     }
     return {};
 }
 
-void addMounts(Reading& reading, const Container& container, Server& server)
+void addMounts(DeploymentInput& input, const DockerContainer& container, DeployedServer& server)
 {
-    for (Volume volume : container.volumes) {
+    for (ContainerVolume volume : container.volumes) {
         if (volume.document) {
-            server.files.push_back(
-                {.path = volume.target, .document = *volume.document, .isMountedAlone = false, .mount = volume.place});
+            server.files.push_back({.path = volume.target,
+                .document = *volume.document,
+                .isMountedAlone = false,
+                .mountLocation = volume.location});
             continue;
         }
-        if (volume.type == Volume::Type::Folder && !isAtHand(reading, volume.source.value))
-            if (auto copy = copyOf(reading, container, volume, server); !copy.empty()) {
-                server.gaps.push_back(assumedCopy(volume.source.value, copy, volume.place));
-                volume.source = {.value = std::move(copy), .place = volume.source.place};
+        if (volume.type == ContainerVolume::Type::Bind && !hasInputPath(input, volume.source.value))
+            if (auto copy = findLocalCopy(input, container, volume, server); !copy.empty()) {
+                server.gaps.push_back(assumedCopyGap(volume.source.value, copy, volume.location));
+                volume.source = {.value = std::move(copy), .location = volume.source.location};
             }
-        const bool isOfTheMachine = volume.type == Volume::Type::Folder && volume.source.known;
-        if (isOfTheMachine && reading.files.contains(volume.source.value))
-            addFile(reading, server, volume.source.value, volume.target, volume, !volume.isCopied);
-        else if (!(isOfTheMachine && addFolder(reading, server, volume)) &&
-            (volume.type == Volume::Type::Folder || !covers(volume.target, server.data.path)))
-            addUnknown(server, volume, volume.target);
+        const bool isKnownBindMount = volume.type == ContainerVolume::Type::Bind && volume.source.known;
+        if (isKnownBindMount && input.files.contains(volume.source.value))
+            addMountedFile(input, server, volume.source.value, volume.target, volume, !volume.isCopied);
+        else if (!(isKnownBindMount && addMountedFolder(input, server, volume)) &&
+            (volume.type == ContainerVolume::Type::Bind || !mountCovers(volume.target, server.storage.path)))
+            addUnknownMount(server, volume, volume.target);
     }
 }
 
 /// Returns the storage that backs the data directory `path`. `imageVolume` is the path of the image's anonymous volume,
 /// or empty if unknown.
-Storage storageOf(const Container& container, std::string path, std::string_view imagesVolume)
+ServerStorage storageOf(const DockerContainer& container, std::string path, std::string_view imageVolume)
 {
-    const Volume* holder = nullptr;
-    for (const Volume& volume : container.volumes)
-        if (!volume.isCopied && covers(volume.target, path) &&
-            (holder == nullptr || volume.target.size() > holder->target.size()))
-            holder = &volume;
-    Storage out;
-    out.place = holder == nullptr ? container.place : holder->place;
-    const std::string itsOwn = container.machine + "|" + container.site + "|" + container.name;
-    if (holder == nullptr || holder->type == Volume::Type::Anonymous || holder->type == Volume::Type::Memory) {
-        out.identity = itsOwn;
-        out.outlivesServer = Answer::No;
-        const bool isInVolume = holder != nullptr ? holder->type == Volume::Type::Anonymous
-                                                  : !imagesVolume.empty() && covers(std::string(imagesVolume), path);
-        out.isCarriedOver = container.carriesVolumesOver && isInVolume;
-        out.isNetworkFileSystem = Answer::No;
+    const ContainerVolume* dataVolume = nullptr;
+    for (const ContainerVolume& volume : container.volumes)
+        if (!volume.isCopied && mountCovers(volume.target, path) &&
+            (dataVolume == nullptr || volume.target.size() > dataVolume->target.size()))
+            dataVolume = &volume;
+    ServerStorage out;
+    out.location = dataVolume == nullptr ? container.location : dataVolume->location;
+    const std::string containerIdentity = container.machine + "|" + container.site + "|" + container.name;
+    if (dataVolume == nullptr || dataVolume->type == ContainerVolume::Type::Anonymous ||
+        dataVolume->type == ContainerVolume::Type::Tmpfs) {
+        out.identity = containerIdentity;
+        out.outlivesServer = Tristate::No;
+        const bool isInVolume = dataVolume != nullptr
+            ? dataVolume->type == ContainerVolume::Type::Anonymous
+            : !imageVolume.empty() && mountCovers(std::string(imageVolume), path);
+        out.isAnonymousVolume = container.reusesAnonymousVolumes && isInVolume;
+        out.isNetworkFileSystem = Tristate::No;
     } else {
-        const std::string rest(below(holder->target, path));
-        const bool isEverywhere = holder->isNetworkFileSystem == Answer::Yes;
-        if (holder->source.known)
-            out.identity = (isEverywhere ? "" : container.machine + container.nodes) +
-                (holder->type == Volume::Type::Named ? "|volume " : "|folder ") + holder->source.value +
-                (rest.empty() ? "" : "/" + rest);
-        out.outlivesServer = Answer::Yes;
-        out.isNetworkFileSystem = holder->isNetworkFileSystem;
+        const std::string rest(relativeToFolder(dataVolume->target, path));
+        const bool isSharedAcrossMachines = dataVolume->isNetworkFileSystem == Tristate::Yes;
+        if (dataVolume->source.known)
+            out.identity = (isSharedAcrossMachines ? "" : container.machine + container.nodeConstraints) +
+                (dataVolume->type == ContainerVolume::Type::Named ? "|volume " : "|folder ") +
+                dataVolume->source.value + (rest.empty() ? "" : "/" + rest);
+        out.outlivesServer = Tristate::Yes;
+        out.isNetworkFileSystem = dataVolume->isNetworkFileSystem;
     }
     out.path = std::move(path);
     return out;
 }
 
 /// Adds the flags of the image's default command.
-void addUsualFlags(const Usual& usual, Server& server)
+void addDefaultFlags(const ImageDefaults& defaults, DeployedServer& server)
 {
     const auto add = [&](std::string_view name, std::string_view value) {
         server.flags.push_back({.name = std::string(name),
-            .value = {.value = std::string(value), .place = server.place, .from = Origin::Default}});
+            .value = {
+                .value = std::string(value), .location = server.location, .originIfKnown = ValueOrigin::Default}});
     };
-    add("config.file", usual.configuration);
-    add(usual.dataFlag, usual.home);
+    add("config.file", defaults.configPath);
+    add(defaults.dataFlag, defaults.workingDirectory);
 }
 
 } // namespace
 
-bool isAtHand(const Reading& reading, const std::string& name)
+bool hasInputPath(const DeploymentInput& input, const std::string& name)
 {
-    const auto first = reading.files.lower_bound(name);
-    return !name.empty() && first != reading.files.end() &&
-        (first->first == name || !below(name, first->first).empty());
+    const auto first = input.files.lower_bound(name);
+    return !name.empty() && first != input.files.end() &&
+        (first->first == name || !relativeToFolder(name, first->first).empty());
 }
 
-std::vector<Published> gossipWays(const Server& server)
+std::vector<PublishedPort> findGossipPorts(const DeployedServer& server)
 {
-    const Text* listens = server.flag("cluster.listen-address");
-    const std::string address = listens == nullptr ? ":9094" : listens->value;
+    const SourceValue* listenFlag = server.flag("cluster.listen-address");
+    const std::string address = listenFlag == nullptr ? ":9094" : listenFlag->value;
     const std::string port = address.substr(address.rfind(':') + 1);
-    std::vector<Published> out;
-    for (const Published& one : server.published)
-        if ((one.port == 0 || std::to_string(one.port) == port) && !one.address.starts_with("127."))
-            out.push_back(one);
+    std::vector<PublishedPort> out;
+    for (const PublishedPort& mapping : server.publishedPorts)
+        if ((mapping.port == 0 || std::to_string(mapping.port) == port) && !mapping.address.starts_with("127."))
+            out.push_back(mapping);
     if (out.empty()) // the gossip port is unreachable
-        out.push_back({.port = 9094, .address = {}, .tcp = false, .place = server.place});
+        out.push_back({.port = 9094, .address = {}, .tcp = false, .location = server.location});
     return out;
 }
 
-Gap assumedCopy(const std::string& path, const std::string& name, const Place& place)
+Gap assumedCopyGap(const std::string& hostPath, const std::string& inputPath, const SourceLocation& location)
 {
-    return {.why = Gap::Why::Assumed,
-        .aspect = Aspect::Configuration,
-        .place = place,
-        .text = filled(Words::tr("%1 is not among the files. HA Lab assumes that it is a copy of %2."), {path, name})};
+    return {.reason = Gap::Reason::Assumed,
+        .aspect = ServerAspect::Configuration,
+        .location = location,
+        .text = formatText(
+            I18n::tr("%1 is not among the files. HA Lab assumes that it is a copy of %2."), {hostPath, inputPath})};
 }
 
-Gap missingVariables(const Text& file)
+Gap missingEnvFileGap(const SourceValue& file)
 {
-    return {.why = Gap::Why::Unknown,
-        .aspect = Aspect::Environment,
-        .place = file.place,
-        .text = filled(Words::tr("The variables in %1 are not among the files."), {file.value})};
+    return {.reason = Gap::Reason::Unknown,
+        .aspect = ServerAspect::Environment,
+        .location = file.location,
+        .text = formatText(I18n::tr("The variables in %1 are not among the files."), {file.value})};
 }
 
-void addUncounted(Deployment& deployment, Server& server)
+void markReplicaCountUnknown(Deployment& deployment, DeployedServer& server)
 {
-    Resource resource;
+    WorkloadResource resource;
     resource.name = server.name;
     resource.site = server.site;
     resource.kind = server.kind;
-    resource.place = server.place;
+    resource.location = server.location;
     server.resource = resource.name;
     deployment.resources.push_back(std::move(resource));
 }
 
-Server makeServer(Reading& reading, const Container& container)
+DeployedServer makeServer(DeploymentInput& input, const DockerContainer& container)
 {
-    std::vector<Text> command = container.entrypoint.value_or(std::vector<Text>{});
+    std::vector<SourceValue> command = container.entrypoint.value_or(std::vector<SourceValue>{});
     if (container.arguments)
         command.insert(command.end(), container.arguments->begin(), container.arguments->end());
-    command = shell::startedBy(std::move(command));
+    command = shell::unwrapShellCommand(std::move(command));
 
-    Server server;
-    server.kind = kindOf(container.image.value, command);
+    DeployedServer server;
+    server.kind = detectServerKind(container.image.value, command);
     server.name = container.name;
-    server.place = container.place;
+    server.location = container.location;
     server.image = container.image.value;
     if (container.image.known)
         server.version = versionOfImage(container.image.value);
     server.environment = container.environment;
     server.isEnvironmentKnown = container.isEnvironmentKnown;
-    server.published = container.published;
-    server.knowsItsAddress = container.knowsItsAddress;
-    server.isBehindPorts = container.isBehindPorts;
+    server.publishedPorts = container.publishedPorts;
+    server.detectsOwnAddress = container.detectsOwnAddress;
+    server.needsPublishedPorts = container.needsPublishedPorts;
     server.machine = container.machine;
-    server.placeAsWritten();
+    server.setPlacementFromFiles();
     server.site = container.site;
     server.names = container.names;
     server.gaps = container.gaps;
-    for (const Published& port : server.published)
+    for (const PublishedPort& port : server.publishedPorts)
         if (port.port == 0)
-            server.gaps.push_back({.why = Gap::Why::Assumed,
-                .aspect = Aspect::Network,
-                .place = port.place,
-                .text = Words::tr(
+            server.gaps.push_back({.reason = Gap::Reason::Assumed,
+                .aspect = ServerAspect::Network,
+                .location = port.location,
+                .text = I18n::tr(
                     "This port has no value here, or is a range of more than 100. HA Lab assumes that it is open.")});
 
     server.flags = readFlags(command);
-    server.getsFlags = startsProgram(command);
+    server.receivesFlagsDirectly = startsServerDirectly(command);
     // The entrypoint of a custom image may add flags.
-    const bool isProgramAlone = server.getsFlags && (container.entrypoint || startsPlainly(server.image));
-    server.areFlagsKnown = isProgramAlone && areAllKnown(command);
-    noteStart(server, container.entrypoint.has_value());
-    server.areFilesKnown = isOfficial(server.image);
-    if (const Usual* usual = usualOf(server.kind)) {
+    const bool runsProgramDirectly =
+        server.receivesFlagsDirectly && (container.entrypoint || hasDirectEntrypoint(server.image));
+    server.areFlagsKnown = runsProgramDirectly && areAllFlagsKnown(command);
+    addStartupGaps(server, container.entrypoint.has_value());
+    server.areFilesKnown = isOfficialImage(server.image);
+    if (const ImageDefaults* defaults = findImageDefaults(server.kind)) {
         if (command.empty() && server.areFilesKnown)
-            addUsualFlags(*usual, server);
+            addDefaultFlags(*defaults, server);
         else if (!container.arguments && !container.entrypoint)
             server.areFlagsKnown = false;
         if (server.areFlagsKnown && server.flag("config.file") == nullptr)
-            server.gaps.push_back({.why = Gap::Why::Assumed,
-                .aspect = Aspect::Configuration,
-                .place = server.place,
-                .text = filled(Words::tr("The command has no --config.file, so the program looks in its working "
-                                         "folder, and may not start. HA Lab assumes that it finds %1."),
-                    {fileNameOf(usual->configuration)})});
-        const Text* folder = server.flag(usual->dataFlag);
+            server.gaps.push_back({.reason = Gap::Reason::Assumed,
+                .aspect = ServerAspect::Configuration,
+                .location = server.location,
+                .text = formatText(I18n::tr("The command has no --config.file, so the program looks in its working "
+                                            "folder, and may not start. HA Lab assumes that it finds %1."),
+                    {fileNameOf(defaults->configPath)})});
+        const SourceValue* folder = server.flag(defaults->dataFlag);
         const std::string path = folder == nullptr ? "data" : folder->value;
         if ((folder != nullptr && folder->known && path.starts_with('/')) || server.areFilesKnown)
-            server.data = storageOf(
-                container, pathFrom(usual->home, path), isOfficial(server.image) ? usual->home : std::string_view());
+            server.storage = storageOf(container, resolvePath(defaults->workingDirectory, path),
+                isOfficialImage(server.image) ? defaults->workingDirectory : std::string_view());
         if (folder != nullptr && !folder->known)
-            server.data = {.path = {}, .identity = {}, .place = folder->place};
+            server.storage = {.path = {}, .identity = {}, .location = folder->location};
     }
     // Skip the mounts of other programs: they are irrelevant and may cover the user's whole folder.
-    if (server.kind != Kind::Other || isProxy(server.image))
-        addMounts(reading, container, server);
+    if (server.kind != ServerKind::Other || isProxyImage(server.image))
+        addMounts(input, container, server);
     return server;
 }
 

@@ -21,16 +21,16 @@ namespace halab::deploy {
 
 namespace {
 
-using systemd::Package;
+using systemd::DebianPackage;
 using systemd::UnitFiles;
 using systemd::UnitKey;
 
 /// The entries of a hosts file: each address with its host names.
-using Hosts = std::vector<std::pair<std::string, std::vector<std::string>>>;
+using HostsEntries = std::vector<std::pair<std::string, std::vector<std::string>>>;
 
-Hosts readHosts(std::string_view text)
+HostsEntries readHosts(std::string_view text)
 {
-    Hosts out;
+    HostsEntries out;
     while (!text.empty()) {
         auto line = text.substr(0, text.find('\n'));
         text.remove_prefix(std::min(line.size() + 1, text.size()));
@@ -53,171 +53,177 @@ Hosts readHosts(std::string_view text)
 /// Adds the server that one systemd unit starts to the deployment.
 class UnitReader {
 public:
-    UnitReader(Reading& reading, const UnitKey& key, const UnitFiles& files)
-        : m_reading(reading)
+    UnitReader(DeploymentInput& input, const UnitKey& key, const UnitFiles& files)
+        : m_input(input)
         , m_key(key)
         , m_files(files)
     {
-        const bool isRoot = key.etc == "/etc" || key.etc == "-" || key.etc.empty();
-        m_machine = isRoot ? namedFolder(key.folder) : folderOf(key.etc);
+        const bool isRoot = key.etcFolder == "/etc" || key.etcFolder == "-" || key.etcFolder.empty();
+        m_machineFolder = isRoot ? stripGenericFolders(key.folder) : folderOf(key.etcFolder);
     }
 
     void read()
     {
-        systemd::Unit unit;
-        takeUnit(m_files.unit, unit);
+        systemd::ServiceUnit unit;
+        loadUnitFile(m_files.unitFile, unit);
         for (const auto& file : m_files.dropIns)
-            takeUnit(file, unit);
-        const Package* package = systemd::packageOf(m_key.name);
-        const bool isPackages = package != nullptr && m_files.unit.empty();
-        if (isPackages) {
+            loadUnitFile(file, unit);
+        const DebianPackage* package = systemd::packageOf(m_key.name);
+        const bool usesPackagedUnit = package != nullptr && m_files.unitFile.empty();
+        if (usesPackagedUnit) {
             unit.environmentFiles.insert(
-                unit.environmentFiles.begin(), Text{.value = "/etc/default/" + m_key.name, .place = {}});
+                unit.environmentFiles.begin(), SourceValue{.value = "/etc/default/" + m_key.name, .location = {}});
             if (unit.command.value.empty())
-                unit.command = {.value = std::string(package->program) + " $ARGS", .place = firstPlace()};
+                unit.command = {.value = std::string(package->program) + " $ARGS", .location = primaryLocation()};
         }
         const bool runsPackage = package != nullptr && unit.command.value.starts_with(package->program);
-        takeEnvironment(unit);
-        auto words = systemd::readCommand(unit.command, m_environment, m_isEnvironmentKnown);
-        for (Text& word : words) // systemd expands the instance and host name
+        loadEnvironment(unit);
+        auto words = systemd::expandExecLine(unit.command, m_environment, m_isEnvironmentKnown);
+        for (SourceValue& word : words) // systemd expands the instance and host name
             for (const auto* specifier : {"%i", "%I", "%H"})
                 word.known = word.known && word.value.find(specifier) == std::string::npos;
-        if (m_key.etc == "-" || m_key.name.ends_with('@'))
-            m_gaps.push_back({.why = Gap::Why::Assumed,
-                .aspect = Aspect::Replicas,
-                .place = firstPlace(),
-                .text = Words::tr("The files do not say how often this unit runs. HA Lab assumes once.")});
-        if (auto run = readDockerRun(m_reading, words, folderOf(m_files.unit)))
+        if (m_key.etcFolder == "-" || m_key.name.ends_with('@'))
+            m_gaps.push_back({.reason = Gap::Reason::Assumed,
+                .aspect = ServerAspect::Replicas,
+                .location = primaryLocation(),
+                .text = I18n::tr("The files do not say how often this unit runs. HA Lab assumes once.")});
+        if (auto run = readDockerRun(m_input, words, folderOf(m_files.unitFile)))
             addContainer(std::move(*run));
-        else if (const Kind kind = kindOf({}, words); kind != Kind::Other)
-            addServer(kind, words, isPackages || runsPackage ? package : nullptr);
+        else if (const ServerKind kind = detectServerKind({}, words); kind != ServerKind::Other)
+            addServer(kind, words, usesPackagedUnit || runsPackage ? package : nullptr);
     }
 
 private:
     /// Returns the file to report for this unit: its /etc/default file, else the unit file, else the first drop-in.
-    Place firstPlace() const
+    SourceLocation primaryLocation() const
     {
-        const bool hasVariables = !m_files.variables.empty();
-        return {.file = hasVariables   ? m_files.variables
-                : m_files.unit.empty() ? m_files.dropIns.front()
-                                       : m_files.unit};
+        const bool hasVariables = !m_files.defaultsFile.empty();
+        return {.file = hasVariables       ? m_files.defaultsFile
+                : m_files.unitFile.empty() ? m_files.dropIns.front()
+                                           : m_files.unitFile};
     }
 
-    void takeUnit(const std::string& file, systemd::Unit& unit)
+    void loadUnitFile(const std::string& file, systemd::ServiceUnit& unit)
     {
         if (file.empty())
             return;
-        m_reading.used.insert(file);
-        systemd::readUnit(m_reading.files.at(file), file, unit);
+        m_input.usedFiles.insert(file);
+        systemd::readUnit(m_input.files.at(file), file, unit);
     }
 
     /// Maps a path on the machine to an input path: "/etc/default/prometheus" to "machine-1/etc/default/prometheus".
     /// Returns an empty string if there is no mapping.
-    std::string here(std::string_view path) const
+    std::string toInputPath(std::string_view path) const
     {
-        if (m_key.etc == "-")
+        if (m_key.etcFolder == "-")
             return {};
-        if (const auto inEtc = below("/etc", path); !inEtc.empty())
-            return pathFrom(m_key.etc, inEtc);
-        const bool hasRoot = m_key.etc == "etc" || m_key.etc.ends_with("/etc");
-        return hasRoot ? pathFrom(folderOf(m_key.etc), path.substr(1)) : std::string();
+        if (const auto inEtc = relativeToFolder("/etc", path); !inEtc.empty())
+            return resolvePath(m_key.etcFolder, inEtc);
+        const bool hasRoot = m_key.etcFolder == "etc" || m_key.etcFolder.ends_with("/etc");
+        return hasRoot ? resolvePath(folderOf(m_key.etcFolder), path.substr(1)) : std::string();
     }
 
-    void takeEnvironment(const systemd::Unit& unit)
+    void loadEnvironment(const systemd::ServiceUnit& unit)
     {
-        for (const Text& line : unit.environment)
-            for (const Text& word : shell::splitWords(line))
-                for (auto& [name, value] : systemd::readEnvironment(word.value, word.place.file)) {
-                    value.text.place = word.place;
+        for (const SourceValue& line : unit.environment)
+            for (const SourceValue& word : shell::splitWords(line))
+                for (auto& [name, value] : systemd::readEnvironment(word.value, word.location.file)) {
+                    value.text.location = word.location;
                     m_environment[name] = value;
                 }
-        for (const Text& written : unit.environmentFiles) {
-            const bool mayBeMissing = written.value.starts_with('-');
-            const auto name = here(std::string_view(written.value).substr(mayBeMissing ? 1 : 0));
-            const auto found = m_reading.files.find(name);
-            if (found == m_reading.files.end()) {
+        for (const SourceValue& entry : unit.environmentFiles) {
+            const bool mayBeMissing = entry.value.starts_with('-');
+            const auto name = toInputPath(std::string_view(entry.value).substr(mayBeMissing ? 1 : 0));
+            const auto found = m_input.files.find(name);
+            if (found == m_input.files.end()) {
                 m_isEnvironmentKnown = false;
-                m_gaps.push_back(missingVariables({.value = written.value.substr(mayBeMissing ? 1 : 0),
-                    .place = written.place.file.empty() ? firstPlace() : written.place}));
+                m_gaps.push_back(missingEnvFileGap({.value = entry.value.substr(mayBeMissing ? 1 : 0),
+                    .location = entry.location.file.empty() ? primaryLocation() : entry.location}));
                 continue;
             }
-            m_reading.used.insert(name);
+            m_input.usedFiles.insert(name);
             for (auto& [variable, value] : systemd::readEnvironment(found->second, name))
                 m_environment[variable] = std::move(value);
         }
     }
 
     /// Rewrites the sources of bind mounts to input paths if the input contains them.
-    void findMounts(std::vector<Volume>& volumes) const
+    void resolveMounts(std::vector<ContainerVolume>& volumes) const
     {
-        for (Volume& volume : volumes) {
-            if (volume.type != Volume::Type::Folder || !volume.source.value.starts_with('/'))
+        for (ContainerVolume& volume : volumes) {
+            if (volume.type != ContainerVolume::Type::Bind || !volume.source.value.starts_with('/'))
                 continue;
-            if (const auto name = here(volume.source.value); isAtHand(m_reading, name))
+            if (const auto name = toInputPath(volume.source.value); hasInputPath(m_input, name))
                 volume.source.value = name;
         }
     }
 
-    std::string machineName() const { return m_machine.empty() ? "this machine" : std::string(fileNameOf(m_machine)); }
-    std::string site() const { return "machines of " + (m_machine.empty() ? "." : folderOf(m_machine)); }
+    std::string machineName() const
+    {
+        return m_machineFolder.empty() ? "this machine" : std::string(fileNameOf(m_machineFolder));
+    }
+    std::string site() const { return "machines of " + (m_machineFolder.empty() ? "." : folderOf(m_machineFolder)); }
 
     void addContainer(DockerRun run)
     {
-        Container& container = run.container;
+        DockerContainer& container = run.container;
         container.machine = machineName();
         container.site = site();
         if (container.name.empty())
             container.name = m_key.name;
-        container.place = firstPlace();
+        container.location = primaryLocation();
         container.gaps.insert(container.gaps.end(), m_gaps.begin(), m_gaps.end());
-        findMounts(container.volumes);
-        const bool isBehindPorts = run.networks.empty() || run.networks.front() == "bridge";
-        container.knowsItsAddress = isBehindPorts ? Answer::No : Answer::Unknown; // peers need the host's address
-        Server server = makeServer(m_reading, container);
-        if (isBehindPorts && server.kind == Kind::Alertmanager)
-            server.gossipWays = gossipWays(server);
-        nameIt(server);
-        m_reading.deployment.servers.push_back(std::move(server));
+        resolveMounts(container.volumes);
+        const bool needsPublishedPorts = run.networks.empty() || run.networks.front() == "bridge";
+        // peers need the host's address
+        container.detectsOwnAddress = needsPublishedPorts ? Tristate::No : Tristate::Unknown;
+        DeployedServer server = makeServer(m_input, container);
+        if (needsPublishedPorts && server.kind == ServerKind::Alertmanager)
+            server.gossipIngressPorts = findGossipPorts(server);
+        assignNames(server);
+        m_input.deployment.servers.push_back(std::move(server));
     }
 
-    void addServer(Kind kind, const std::vector<Text>& words, const Package* package)
+    void addServer(ServerKind kind, const std::vector<SourceValue>& words, const DebianPackage* package)
     {
-        Server server;
+        DeployedServer server;
         server.kind = kind;
         server.name = m_key.name;
-        server.place = firstPlace();
+        server.location = primaryLocation();
         server.gaps = m_gaps;
         server.flags = readFlags(words);
-        server.areFlagsKnown = areAllKnown(words);
+        server.areFlagsKnown = areAllFlagsKnown(words);
         for (const auto& [name, value] : m_environment)
             server.environment[name] = value.text;
         server.isEnvironmentKnown = m_isEnvironmentKnown;
         server.machine = machineName();
-        server.placeAsWritten();
+        server.setPlacementFromFiles();
         server.site = site();
         server.areFilesKnown = false;
         addFiles(server);
-        const Package* usual = systemd::packageOf(kind == Kind::Prometheus ? "prometheus" : "prometheus-alertmanager");
-        const Text* data = server.flag(usual->dataFlag);
+        const DebianPackage* defaults =
+            systemd::packageOf(kind == ServerKind::Prometheus ? "prometheus" : "prometheus-alertmanager");
+        const SourceValue* data = server.flag(defaults->dataFlag);
         if (data != nullptr || package != nullptr) {
-            server.data.path = data == nullptr ? std::string(usual->data) : data->value;
-            server.data.place = data == nullptr ? server.place : data->place;
+            server.storage.path = data == nullptr ? std::string(defaults->dataPath) : data->value;
+            server.storage.location = data == nullptr ? server.location : data->location;
             if (data == nullptr || data->known)
-                server.data.identity = server.site + "|" + server.machine + "|folder " + tidyPath(server.data.path);
+                server.storage.identity =
+                    server.site + "|" + server.machine + "|folder " + normalizePath(server.storage.path);
         }
-        server.data.outlivesServer = Answer::Yes;
-        nameIt(server);
-        m_reading.deployment.servers.push_back(std::move(server));
+        server.storage.outlivesServer = Tristate::Yes;
+        assignNames(server);
+        m_input.deployment.servers.push_back(std::move(server));
     }
 
     /// Returns the input file that probably ends up at `path` on the machine, or an empty string. Used for standalone
     /// units, whose files are often in the same or a sibling folder: "prometheus/prometheus.yml" for
     /// "systemd/prometheus.service".
-    std::string keptNearby(std::string_view path) const
+    std::string findNearbyCopy(std::string_view path) const
     {
         for (std::string folder = m_key.folder;; folder = folderOf(folder)) {
             for (auto rest = path; !rest.empty(); rest.remove_prefix(std::min(rest.find('/'), rest.size() - 1) + 1))
-                if (auto name = pathFrom(folder, rest); m_reading.files.contains(name))
+                if (auto name = resolvePath(folder, rest); m_input.files.contains(name))
                     return name;
             if (folder.empty() || folder == "/")
                 return {};
@@ -225,42 +231,44 @@ private:
     }
 
     /// Adds the configuration file and everything else in its folder to `server`.
-    void addFiles(Server& server)
+    void addFiles(DeployedServer& server)
     {
-        const Text* given = server.flag("config.file");
-        const bool isPrometheus = server.kind == Kind::Prometheus;
-        const std::string usual = isPrometheus ? "/etc/prometheus/prometheus.yml" : "/etc/prometheus/alertmanager.yml";
-        const std::string path = given == nullptr ? usual : given->value;
-        const std::string file = m_key.etc == "-" ? keptNearby(path) : here(path);
-        if (!m_reading.files.contains(file))
+        const SourceValue* configFlag = server.flag("config.file");
+        const bool isPrometheus = server.kind == ServerKind::Prometheus;
+        const std::string defaultPath =
+            isPrometheus ? "/etc/prometheus/prometheus.yml" : "/etc/prometheus/alertmanager.yml";
+        const std::string path = configFlag == nullptr ? defaultPath : configFlag->value;
+        const std::string file = m_key.etcFolder == "-" ? findNearbyCopy(path) : toInputPath(path);
+        if (!m_input.files.contains(file))
             return;
         const std::string folder = folderOf(file);
-        if (m_key.etc == "-")
-            server.gaps.push_back(assumedCopy(path, file, given == nullptr ? server.place : given->place));
-        if (given == nullptr)
-            server.flags.push_back(
-                {.name = "config.file", .value = {.value = path, .place = server.place, .from = Origin::Default}});
-        for (auto it = m_reading.files.lower_bound(folder); it != m_reading.files.end(); ++it) {
+        if (m_key.etcFolder == "-")
+            server.gaps.push_back(
+                assumedCopyGap(path, file, configFlag == nullptr ? server.location : configFlag->location));
+        if (configFlag == nullptr)
+            server.flags.push_back({.name = "config.file",
+                .value = {.value = path, .location = server.location, .originIfKnown = ValueOrigin::Default}});
+        for (auto it = m_input.files.lower_bound(folder); it != m_input.files.end(); ++it) {
             if (!it->first.starts_with(folder))
                 break;
-            if (const auto name = below(folder, it->first); !name.empty()) {
-                m_reading.used.insert(it->first);
-                server.files.push_back({.path = pathFrom(folderOf(path), name),
-                    .document = documentOf(m_reading, it->first),
+            if (const auto name = relativeToFolder(folder, it->first); !name.empty()) {
+                m_input.usedFiles.insert(it->first);
+                server.files.push_back({.path = resolvePath(folderOf(path), name),
+                    .document = documentOf(m_input, it->first),
                     .isMountedAlone = false,
-                    .mount = {}});
+                    .mountLocation = {}});
             }
         }
     }
 
     /// Sets the server's name and host names from its listen and advertise addresses, and from hosts files in the
     /// enclosing folders.
-    void nameIt(Server& server)
+    void assignNames(DeployedServer& server)
     {
         std::vector<std::string> addresses;
         for (const std::string_view flag :
             {"web.listen-address", "cluster.listen-address", "cluster.advertise-address"})
-            for (const Text* value : server.flagsNamed(flag)) {
+            for (const SourceValue* value : server.flagsNamed(flag)) {
                 const auto address = value->value.substr(0, value->value.rfind(':'));
                 if (!address.empty() && address != "0.0.0.0" && address != "[::]" && value->known)
                     addresses.push_back(address);
@@ -269,9 +277,9 @@ private:
         addresses.erase(std::ranges::unique(addresses).begin(), addresses.end());
         server.names = addresses;
         server.areNamesKnown = false;
-        for (std::string folder = m_key.etc == "-" ? m_key.folder : m_key.etc;; folder = folderOf(folder)) {
-            const auto found = m_reading.files.find(pathFrom(folder, "hosts"));
-            if (found != m_reading.files.end())
+        for (std::string folder = m_key.etcFolder == "-" ? m_key.folder : m_key.etcFolder;; folder = folderOf(folder)) {
+            const auto found = m_input.files.find(resolvePath(folder, "hosts"));
+            if (found != m_input.files.end())
                 for (const auto& [address, names] : readHosts(found->second))
                     if (std::ranges::find(addresses, address) != addresses.end()) {
                         server.names.insert(server.names.end(), names.begin(), names.end());
@@ -281,45 +289,46 @@ private:
                 break;
         }
         if (!server.areNamesKnown)
-            server.gaps.push_back({.why = Gap::Why::Unknown,
-                .place = server.place,
-                .text = Words::tr("No hosts file says by which names others reach it.")});
-        const std::string_view kind = server.kind == Kind::Prometheus ? "prometheus" : "alertmanager";
-        const auto own =
+            server.gaps.push_back({.reason = Gap::Reason::Unknown,
+                .location = server.location,
+                .text = I18n::tr("No hosts file says by which names others reach it.")});
+        const std::string_view kind = server.kind == ServerKind::Prometheus ? "prometheus" : "alertmanager";
+        const auto preferredName =
             std::ranges::find_if(server.names, [&](const std::string& name) { return name.starts_with(kind); });
-        server.name = own == server.names.end() ? std::string(kind) + " on " + server.machine : *own;
+        server.name =
+            preferredName == server.names.end() ? std::string(kind) + " on " + server.machine : *preferredName;
     }
 
-    Reading& m_reading;
+    DeploymentInput& m_input;
     const UnitKey& m_key;
     const UnitFiles& m_files;
-    std::string m_machine; ///< The input folder that represents the machine.
-    systemd::Environment m_environment;
+    std::string m_machineFolder; ///< The input folder that represents the machine.
+    systemd::UnitEnvironment m_environment;
     bool m_isEnvironmentKnown = true;
     std::vector<Gap> m_gaps;
 };
 
 /// Gives each server the addresses and host names of all other servers on its machine.
-void shareNames(std::span<Server> servers)
+void shareMachineNames(std::span<DeployedServer> servers)
 {
     std::map<std::pair<std::string, std::string>, std::set<std::string>> names; // by site and machine
-    for (const Server& one : servers)
-        names[{one.site, one.machine}].insert(one.names.begin(), one.names.end());
-    for (Server& one : servers)
-        for (const std::string& name : names[{one.site, one.machine}])
-            if (std::ranges::find(one.names, name) == one.names.end())
-                one.names.push_back(name);
+    for (const DeployedServer& server : servers)
+        names[{server.site, server.machine}].insert(server.names.begin(), server.names.end());
+    for (DeployedServer& server : servers)
+        for (const std::string& name : names[{server.site, server.machine}])
+            if (std::ranges::find(server.names, name) == server.names.end())
+                server.names.push_back(name);
 }
 
 } // namespace
 
-void readDebian(Reading& reading)
+void readDebian(DeploymentInput& input)
 {
-    auto& servers = reading.deployment.servers;
-    const auto before = servers.size();
-    for (const auto& [key, files] : systemd::findUnits(reading))
-        UnitReader(reading, key, files).read();
-    shareNames(std::span(servers).subspan(before));
+    auto& servers = input.deployment.servers;
+    const auto firstNew = servers.size();
+    for (const auto& [key, files] : systemd::findUnits(input))
+        UnitReader(input, key, files).read();
+    shareMachineNames(std::span(servers).subspan(firstNew));
 }
 
 } // namespace halab::deploy

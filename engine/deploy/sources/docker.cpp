@@ -18,12 +18,12 @@ namespace halab::deploy {
 
 namespace {
 
-bool isScript(const std::string& name, const std::string& text)
+bool isDockerScript(const std::string& name, const std::string& text)
 {
     const auto file = fileNameOf(name);
     const bool isShell = file.ends_with(".sh") || file.ends_with(".bash") || text.starts_with("#!");
-    const auto runs = text.find("docker") != std::string::npos || text.find("podman") != std::string::npos;
-    return isShell && runs && text.find(" run") != std::string::npos;
+    const auto mentionsRuntime = text.find("docker") != std::string::npos || text.find("podman") != std::string::npos;
+    return isShell && mentionsRuntime && text.find(" run") != std::string::npos;
 }
 
 /// Removes all digits, so that "vm1.sh" and "vm2.sh" both become "vm.sh".
@@ -35,52 +35,56 @@ std::string withoutDigits(std::string_view name)
 }
 
 /// Returns the known values of `flag` in the container's arguments.
-std::vector<std::string> valuesOf(const Container& container, std::string_view flag)
+std::vector<std::string> knownFlagValues(const DockerContainer& container, std::string_view flag)
 {
     std::vector<std::string> out;
-    for (const Flag& one : readFlags(container.arguments.value_or(std::vector<Text>{})))
-        if (one.name == flag && one.value.known)
-            out.push_back(one.value.value);
+    for (const ServerFlag& parsed : readFlags(container.arguments.value_or(std::vector<SourceValue>{})))
+        if (parsed.name == flag && parsed.value.known)
+            out.push_back(parsed.value.value);
     return out;
 }
 
 /// Returns true if the settings of two same-named containers from one folder show that they run on different machines.
 /// Otherwise they are two ways to start one container. `areScriptsNumbered` means that the script names differ only in
 /// digits.
-bool areOnTwoMachines(const Container& a, const Container& b, bool areNumbered)
+bool areOnTwoMachines(const DockerContainer& a, const DockerContainer& b, bool areScriptsNumbered)
 {
-    const auto its = valuesOf(a, "cluster.advertise-address"), others = valuesOf(b, "cluster.advertise-address");
-    if (!its.empty() && !others.empty() && its != others)
+    const auto addressesA = knownFlagValues(a, "cluster.advertise-address"),
+               addressesB = knownFlagValues(b, "cluster.advertise-address");
+    if (!addressesA.empty() && !addressesB.empty() && addressesA != addressesB)
         return true;
-    const auto textOf = [](const Container& one, const std::string& name) {
-        const auto found = one.environment.find(name);
-        return found == one.environment.end() ? std::string() : found->second.value;
+    const auto variableValue = [](const DockerContainer& container, const std::string& name) {
+        const auto found = container.environment.find(name);
+        return found == container.environment.end() ? std::string() : found->second.value;
     };
-    const auto differs = [&](const auto& one) { return textOf(a, one.first) != textOf(b, one.first); };
-    const bool haveOtherVariables =
+    const auto differs = [&](const auto& variable) {
+        return variableValue(a, variable.first) != variableValue(b, variable.first);
+    };
+    const bool environmentsDiffer =
         std::ranges::any_of(a.environment, differs) || std::ranges::any_of(b.environment, differs);
-    return areNumbered && (haveOtherVariables || valuesOf(a, "cluster.peer") != valuesOf(b, "cluster.peer"));
+    return areScriptsNumbered &&
+        (environmentsDiffer || knownFlagValues(a, "cluster.peer") != knownFlagValues(b, "cluster.peer"));
 }
 
 /// The default networks of Docker and Podman.
-constexpr std::array<std::string_view, 6> usualNetworks{
+constexpr std::array<std::string_view, 6> defaultNetworks{
     "bridge", "default", "podman", "private", "pasta", "slirp4netns"};
 
 /// Adds the containers of all scripts and Quadlet units to the deployment.
 class DockerReader {
 public:
-    explicit DockerReader(Reading& reading)
-        : m_reading(reading)
+    explicit DockerReader(DeploymentInput& input)
+        : m_input(input)
     {
     }
 
-    void read(const std::string& name)
+    void readScript(const std::string& name)
     {
         std::vector<DockerRun> runs;
-        const auto gaps = shell::readScript(m_reading.files, name, [&](const shell::Command& command) {
+        const auto gaps = shell::readScript(m_input.files, name, [&](const shell::ShellCommand& command) {
             if (auto network = readNetworkCreate(command.words))
                 m_networks[network->first] = network->second;
-            else if (auto run = readDockerRun(m_reading, command.words, command.folder))
+            else if (auto run = readDockerRun(m_input, command.words, command.folder))
                 runs.push_back(std::move(*run));
         });
         for (DockerRun& run : runs) {
@@ -88,21 +92,21 @@ public:
                 run.container.name = nameOfImage(run.container.image.value);
             run.container.gaps.insert(run.container.gaps.end(), gaps.begin(), gaps.end());
         }
-        if (!gaps.empty() && runs.empty() && speaksOfServers(m_reading.files.at(name)))
-            m_reading.deployment.gaps.push_back(
-                {.why = Gap::Why::CutOff, .place = gaps.back().place, .text = gaps.back().text});
+        if (!gaps.empty() && runs.empty() && mentionsServers(m_input.files.at(name)))
+            m_input.deployment.gaps.push_back(
+                {.reason = Gap::Reason::Truncated, .location = gaps.back().location, .text = gaps.back().text});
         const std::string machine = machineOf(name, runs);
         for (DockerRun& run : runs) {
-            m_started.emplace_back(name, run.container);
-            add(std::move(run), machine);
+            m_scriptContainers.emplace_back(name, run.container);
+            addContainer(std::move(run), machine);
         }
     }
 
-    void read(systemd::Quadlets quadlets)
+    void addQuadlets(systemd::Quadlets quadlets)
     {
         m_networks.merge(quadlets.networks);
         for (DockerRun& run : quadlets.runs)
-            add(std::move(run), quadlets.machine);
+            addContainer(std::move(run), quadlets.machine);
     }
 
 private:
@@ -111,67 +115,70 @@ private:
     std::string machineOf(const std::string& script, const std::vector<DockerRun>& runs) const
     {
         const std::string folder = folderOf(script);
-        std::string usual = "Docker of " + (folder.empty() ? "." : folder);
-        for (const auto& [other, container] : m_started)
+        std::string defaultMachine = "Docker of " + (folder.empty() ? "." : folder);
+        for (const auto& [other, container] : m_scriptContainers)
             for (const DockerRun& run : runs)
                 if (folderOf(other) == folder && container.name == run.container.name &&
-                    kindOf(container.image.value, {}) != Kind::Other &&
+                    detectServerKind(container.image.value, {}) != ServerKind::Other &&
                     areOnTwoMachines(container, run.container, withoutDigits(other) == withoutDigits(script)))
-                    return usual + ", " + std::string(fileNameOf(script));
-        return usual;
+                    return defaultMachine + ", " + std::string(fileNameOf(script));
+        return defaultMachine;
     }
 
-    void add(DockerRun run, const std::string& machine)
+    void addContainer(DockerRun run, const std::string& machine)
     {
-        Container& container = run.container;
+        DockerContainer& container = run.container;
         container.machine = machine;
         container.site = machine;
         const std::string network = run.networks.empty() ? "bridge" : run.networks.front();
         if (network == "host") {
             container.names = {"localhost", "127.0.0.1"};
-            container.knowsItsAddress = Answer::Yes; // the host's address
-        } else if (std::ranges::find(usualNetworks, network) != usualNetworks.end()) {
-            container.knowsItsAddress = Answer::Yes; // but it has no DNS name
-            container.isBehindPorts = true;
+            container.detectsOwnAddress = Tristate::Yes; // the host's address
+        } else if (std::ranges::find(defaultNetworks, network) != defaultNetworks.end()) {
+            container.detectsOwnAddress = Tristate::Yes; // but it has no DNS name
+            container.needsPublishedPorts = true;
         } else if (network == "none" || network.starts_with("container:")) {
-            container.knowsItsAddress = Answer::Unknown;
+            container.detectsOwnAddress = Tristate::Unknown;
         } else {
             container.site += ", network " + network;
-            container.names = std::move(run.otherNames);
+            container.names = std::move(run.networkAliases);
             container.names.insert(container.names.begin(), container.name);
-            container.knowsItsAddress = knowsItsAddress(networksOf(run));
-            container.isBehindPorts = isBehindPorts(networksOf(run));
+            container.detectsOwnAddress = detectsOwnAddress(networksOf(run));
+            container.needsPublishedPorts = needsPublishedPorts(networksOf(run));
         }
-        auto& deployment = m_reading.deployment;
-        if (std::ranges::find(deployment.sitesWithOtherNames, container.site) == deployment.sitesWithOtherNames.end()) {
+        auto& deployment = m_input.deployment;
+        if (std::ranges::find(deployment.sitesWithExternalNames, container.site) ==
+            deployment.sitesWithExternalNames.end()) {
             // Names with a dot may come from any DNS server; names without one only from Docker.
-            deployment.sitesWithOtherNames.push_back(container.site);
-            if (m_networks.contains(network) && run.hosts.empty())
-                deployment.domains.push_back({.name = {}, .site = container.site});
+            deployment.sitesWithExternalNames.push_back(container.site);
+            if (m_networks.contains(network) && run.extraHosts.empty())
+                deployment.knownDomains.push_back({.name = {}, .site = container.site});
         }
         // A branch of the script may start the same container in another way.
-        const auto same = std::ranges::find_if(deployment.servers,
-            [&](const Server& server) { return server.name == container.name && server.machine == container.machine; });
-        if (same != deployment.servers.end()) {
-            if (same->place != container.place)
-                same->gaps.push_back({.why = Gap::Why::PassedOver,
-                    .place = container.place,
-                    .text = Words::tr("A container of this name is started here, too. HA Lab reads only the first.")});
+        const auto duplicate = std::ranges::find_if(deployment.servers, [&](const DeployedServer& server) {
+            return server.name == container.name && server.machine == container.machine;
+        });
+        if (duplicate != deployment.servers.end()) {
+            if (duplicate->location != container.location)
+                duplicate->gaps.push_back({.reason = Gap::Reason::Skipped,
+                    .location = container.location,
+                    .text = I18n::tr("A container of this name is started here, too. HA Lab reads only the first.")});
             return;
         }
-        const auto other = std::ranges::find_if(deployment.servers, [&](const Server& server) {
-            return server.kind != Kind::Other && server.machine == machine && server.place.file != container.place.file;
+        const auto other = std::ranges::find_if(deployment.servers, [&](const DeployedServer& server) {
+            return server.kind != ServerKind::Other && server.machine == machine &&
+                server.location.file != container.location.file;
         });
         if (other != deployment.servers.end())
-            container.gaps.push_back({.why = Gap::Why::Assumed,
-                .aspect = Aspect::Placement,
-                .place = container.place,
-                .text = filled(Words::tr("HA Lab assumes that it runs on the same machine as what %1 starts."),
-                    {other->place.file})});
-        deployment.servers.push_back(makeServer(m_reading, container));
+            container.gaps.push_back({.reason = Gap::Reason::Assumed,
+                .aspect = ServerAspect::Placement,
+                .location = container.location,
+                .text = formatText(I18n::tr("HA Lab assumes that it runs on the same machine as what %1 starts."),
+                    {other->location.file})});
+        deployment.servers.push_back(makeServer(m_input, container));
         // An unresolved variable in the name means that any number of these containers may run.
         if (container.name.find("${") != std::string::npos)
-            addUncounted(deployment, deployment.servers.back());
+            markReplicaCountUnknown(deployment, deployment.servers.back());
     }
 
     /// Returns the image name without registry, path, tag and digest.
@@ -192,24 +199,24 @@ private:
         return out;
     }
 
-    Reading& m_reading;
+    DeploymentInput& m_input;
     std::map<std::string, DockerNetwork> m_networks;
     /// The containers read so far, each with the path of its script.
-    std::vector<std::pair<std::string, Container>> m_started;
+    std::vector<std::pair<std::string, DockerContainer>> m_scriptContainers;
 };
 
 } // namespace
 
-void readDocker(Reading& reading)
+void readDocker(DeploymentInput& input)
 {
-    DockerReader reader(reading);
-    const auto before = reading.deployment.servers.size();
-    for (const auto& [name, text] : reading.files)
-        if (isScript(name, text))
-            reader.read(name);
-    for (systemd::Quadlets& quadlets : systemd::readQuadlets(reading))
-        reader.read(std::move(quadlets));
-    addProxies(reading.deployment, before);
+    DockerReader reader(input);
+    const auto firstNew = input.deployment.servers.size();
+    for (const auto& [name, text] : input.files)
+        if (isDockerScript(name, text))
+            reader.readScript(name);
+    for (systemd::Quadlets& quadlets : systemd::readQuadlets(input))
+        reader.addQuadlets(std::move(quadlets));
+    addProxyFrontends(input.deployment, firstNew);
 }
 
 } // namespace halab::deploy

@@ -7,36 +7,36 @@ namespace halab::deploy {
 
 namespace {
 
-bool isPrivate(std::string_view subnet)
+bool isPrivateSubnet(std::string_view subnet)
 {
-    for (const std::string_view begin : {"10.", "192.168."})
-        if (subnet.starts_with(begin))
+    for (const std::string_view prefix : {"10.", "192.168."})
+        if (subnet.starts_with(prefix))
             return true;
     if (!subnet.starts_with("172."))
         return false;
-    const auto second = subnet.substr(4, subnet.find('.', 4) - 4);
-    return second.size() == 2 && second >= "16" && second <= "31";
+    const auto secondOctet = subnet.substr(4, subnet.find('.', 4) - 4);
+    return secondOctet.size() == 2 && secondOctet >= "16" && secondOctet <= "31";
 }
 
 } // namespace
 
-Answer knowsItsAddress(const std::vector<const DockerNetwork*>& networks)
+Tristate detectsOwnAddress(const std::vector<const DockerNetwork*>& networks)
 {
     if (networks.size() > 1)
-        return Answer::No;
+        return Tristate::No;
     for (const DockerNetwork* network : networks) {
         if (network == nullptr)
-            return Answer::Unknown;
-        if (network->isInternal || (!network->subnet.empty() && !isPrivate(network->subnet)))
-            return Answer::No;
+            return Tristate::Unknown;
+        if (network->isInternal || (!network->subnet.empty() && !isPrivateSubnet(network->subnet)))
+            return Tristate::No;
     }
-    return Answer::Yes;
+    return Tristate::Yes;
 }
 
-bool isBehindPorts(const std::vector<const DockerNetwork*>& networks)
+bool needsPublishedPorts(const std::vector<const DockerNetwork*>& networks)
 {
     return std::ranges::all_of(
-        networks, [](const DockerNetwork* network) { return network != nullptr && network->endsAtMachine; });
+        networks, [](const DockerNetwork* network) { return network != nullptr && network->isHostLocal; });
 }
 
 } // namespace halab::deploy

@@ -14,15 +14,15 @@ struct DockerNetwork {
     /// True for --internal, which blocks traffic to the outside.
     bool isInternal = false;
     std::string subnet; ///< Empty if Docker chooses it.
-    bool endsAtMachine = true; ///< True for a bridge. False for macvlan, ipvlan and overlay, which span machines.
+    bool isHostLocal = true; ///< True for a bridge. False for macvlan, ipvlan and overlay, which span machines.
 };
 
 /// Returns whether a container on `networks` can detect an address at which its peers reach it. That requires a single,
 /// non-internal network with RFC 1918 addresses. nullptr stands for an unknown network.
-Answer knowsItsAddress(const std::vector<const DockerNetwork*>& networks);
+Tristate detectsOwnAddress(const std::vector<const DockerNetwork*>& networks);
 
 /// Returns true if other machines reach a container on `networks` only through published ports. Returns false if a
 /// network is unknown (nullptr).
-bool isBehindPorts(const std::vector<const DockerNetwork*>& networks);
+bool needsPublishedPorts(const std::vector<const DockerNetwork*>& networks);
 
 } // namespace halab::deploy

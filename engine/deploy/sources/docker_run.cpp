@@ -23,7 +23,7 @@ constexpr std::array<std::string_view, 20> runSwitches{"detach", "disable-conten
 constexpr std::string_view shortSwitches = "ditPq";
 
 /// Returns the long form of a short option, or "?" for options that are ignored.
-std::string_view longName(char option)
+std::string_view longOptionName(char option)
 {
     switch (option) {
     case 'e':
@@ -42,28 +42,29 @@ std::string_view longName(char option)
 }
 
 /// Iterates over command-line options as Docker parses them, stopping at the first positional argument.
-class Options {
+class DockerOptionParser {
 public:
-    explicit Options(const std::vector<Text>& words, std::size_t from)
+    explicit DockerOptionParser(const std::vector<SourceValue>& words, std::size_t from)
         : m_words(words)
-        , m_next(from)
+        , m_nextIndex(from)
     {
     }
 
     /// Reads the next option into `name` and `value`. Returns false if the next word is not an option.
     bool next()
     {
-        if (m_next >= m_words.size() || !m_words[m_next].value.starts_with('-') || m_words[m_next].value == "-")
+        if (m_nextIndex >= m_words.size() || !m_words[m_nextIndex].value.starts_with('-') ||
+            m_words[m_nextIndex].value == "-")
             return false;
-        const Text& word = m_words[m_next++];
-        value = {.value = {}, .place = word.place, .known = word.known};
+        const SourceValue& word = m_words[m_nextIndex++];
+        value = {.value = {}, .location = word.location, .known = word.known};
         if (word.value.starts_with("--")) {
             const auto equals = word.value.find('=');
             name = word.value.substr(2, equals == std::string::npos ? equals : equals - 2);
             if (equals != std::string::npos)
                 value.value = word.value.substr(equals + 1);
             else if (std::ranges::find(runSwitches, name) == runSwitches.end())
-                takeValue();
+                consumeValue();
             return true;
         }
         const auto option = word.value.find_first_not_of(shortSwitches, 1);
@@ -71,48 +72,50 @@ public:
             name = "?";
             return true;
         }
-        name = longName(word.value[option]);
+        name = longOptionName(word.value[option]);
         value.value = word.value.substr(option + 1);
         if (value.value.starts_with('='))
             value.value.erase(0, 1);
         if (option + 1 == word.value.size())
-            takeValue();
+            consumeValue();
         return true;
     }
 
     /// Skips an unresolved variable such as "$OPTIONS" if a Prometheus or Alertmanager image follows later, because it
     /// must then hold options. Returns true if it skipped one.
-    bool skipUnknown()
+    bool skipUnresolvedVariable()
     {
-        if (m_next >= m_words.size() || m_words[m_next].known || !m_words[m_next].value.starts_with("${"))
+        if (m_nextIndex >= m_words.size() || m_words[m_nextIndex].known ||
+            !m_words[m_nextIndex].value.starts_with("${"))
             return false;
-        const bool isBeforeImage = std::any_of(m_words.begin() + static_cast<std::ptrdiff_t>(m_next) + 1, m_words.end(),
-            [](const Text& word) { return kindOf(word.value, {}) != Kind::Other; });
-        m_next += isBeforeImage ? 1 : 0;
-        hasSkipped = hasSkipped || isBeforeImage;
+        const bool isBeforeImage =
+            std::any_of(m_words.begin() + static_cast<std::ptrdiff_t>(m_nextIndex) + 1, m_words.end(),
+                [](const SourceValue& word) { return detectServerKind(word.value, {}) != ServerKind::Other; });
+        m_nextIndex += isBeforeImage ? 1 : 0;
+        hasSkippedVariable = hasSkippedVariable || isBeforeImage;
         return isBeforeImage;
     }
 
-    std::size_t at() const { return m_next; }
+    std::size_t nextIndex() const { return m_nextIndex; }
 
     std::string name;
-    Text value;
-    bool hasSkipped = false;
+    SourceValue value;
+    bool hasSkippedVariable = false;
 
 private:
-    void takeValue()
+    void consumeValue()
     {
-        if (m_next < m_words.size())
-            value = m_words[m_next++];
+        if (m_nextIndex < m_words.size())
+            value = m_words[m_nextIndex++];
     }
 
-    const std::vector<Text>& m_words;
-    std::size_t m_next;
+    const std::vector<SourceValue>& m_words;
+    std::size_t m_nextIndex;
 };
 
 /// Returns the index of the word after a subcommand such as "docker run" or "sudo podman container run", or 0 if the
 /// command does not match `group` and `verb`.
-std::size_t behind(const std::vector<Text>& words, std::string_view group, std::string_view verb)
+std::size_t indexAfterSubcommand(const std::vector<SourceValue>& words, std::string_view group, std::string_view verb)
 {
     std::size_t i = 0;
     while (i < words.size() && (words[i].value == "sudo" || words[i].value == "exec" || words[i].value == "nohup"))
@@ -122,9 +125,9 @@ std::size_t behind(const std::vector<Text>& words, std::string_view group, std::
     const auto program = fileNameOf(words[i].value);
     if (program != "docker" && program != "podman" && program != "nerdctl")
         return 0;
-    Options options(words, i + 1);
+    DockerOptionParser options(words, i + 1);
     while (options.next()) { } // skip Docker's global options
-    i = options.at();
+    i = options.nextIndex();
     if (i < words.size() && words[i].value == group)
         ++i;
     else if (group == "network")
@@ -133,9 +136,9 @@ std::size_t behind(const std::vector<Text>& words, std::string_view group, std::
 }
 
 /// Parses the value of --mount into `volume`.
-void addMount(const Text& written, Volume& volume)
+void parseMountOption(const SourceValue& spec, ContainerVolume& volume)
 {
-    std::string_view rest = written.value;
+    std::string_view rest = spec.value;
     while (!rest.empty()) {
         const auto part = rest.substr(0, rest.find(','));
         rest.remove_prefix(std::min(part.size() + 1, rest.size()));
@@ -143,118 +146,127 @@ void addMount(const Text& written, Volume& volume)
         const auto key = part.substr(0, equals);
         const std::string value(part.substr(std::min(equals + 1, part.size())));
         if (key == "type")
-            volume.type = value == "bind" ? Volume::Type::Folder
-                : value == "tmpfs"        ? Volume::Type::Memory
-                                          : Volume::Type::Named;
+            volume.type = value == "bind" ? ContainerVolume::Type::Bind
+                : value == "tmpfs"        ? ContainerVolume::Type::Tmpfs
+                                          : ContainerVolume::Type::Named;
         else if (key == "source" || key == "src")
-            volume.source = {.value = value, .place = written.place, .known = value.find("${") == std::string::npos};
+            volume.source = {.value = value, .location = spec.location, .known = value.find("${") == std::string::npos};
         else if (key == "target" || key == "dst" || key == "destination")
             volume.target = value;
     }
 }
 
 /// Converts a host path in a command that runs in `folder` to an input path.
-std::string hostPath(const std::string& folder, const std::string& path)
+std::string resolveHostPath(const std::string& folder, const std::string& path)
 {
-    return path.starts_with(shell::here) ? shell::withoutHere(path) : pathFrom(folder, path);
+    return path.starts_with(shell::workingDirectoryMarker) ? shell::stripDirectoryMarker(path)
+                                                           : resolvePath(folder, path);
 }
 
-void addVolume(std::vector<Volume>& volumes, Volume volume, const std::string& folder)
+void addVolume(std::vector<ContainerVolume>& volumes, ContainerVolume volume, const std::string& folder)
 {
     auto& source = volume.source;
-    if (source.value.empty() && volume.type == Volume::Type::Named)
-        volume.type = Volume::Type::Anonymous;
+    if (source.value.empty() && volume.type == ContainerVolume::Type::Named)
+        volume.type = ContainerVolume::Type::Anonymous;
     if (source.value.starts_with('~'))
         source.known = false;
-    else if (volume.type == Volume::Type::Folder && source.known)
-        source.value = hostPath(folder, source.value);
-    if (volume.type == Volume::Type::Named)
-        volume.isNetworkFileSystem = Answer::Unknown;
+    else if (volume.type == ContainerVolume::Type::Bind && source.known)
+        source.value = resolveHostPath(folder, source.value);
+    if (volume.type == ContainerVolume::Type::Named)
+        volume.isNetworkFileSystem = Tristate::Unknown;
     volumes.push_back(std::move(volume));
 }
 
-void addVariable(Container& container, const Text& written)
+void applyEnvOption(DockerContainer& container, const SourceValue& spec)
 {
-    const auto equals = written.value.find('=');
-    const std::string name = written.value.substr(0, equals);
-    const bool isWritten = equals != std::string::npos; // otherwise it is inherited from the shell
-    container.environment[name] = {.value = isWritten ? written.value.substr(equals + 1) : "",
-        .place = written.place,
-        .known = written.known && isWritten};
+    const auto equals = spec.value.find('=');
+    const std::string name = spec.value.substr(0, equals);
+    const bool hasValue = equals != std::string::npos; // otherwise it is inherited from the shell
+    container.environment[name] = {.value = hasValue ? spec.value.substr(equals + 1) : "",
+        .location = spec.location,
+        .known = spec.known && hasValue};
 }
 
-void addVariables(Reading& reading, Container& container, const Text& written, const std::string& folder)
+void applyEnvFileOption(
+    DeploymentInput& input, DockerContainer& container, const SourceValue& spec, const std::string& folder)
 {
-    const std::string file = hostPath(folder, written.value);
-    const auto found = reading.files.find(file);
-    if (found == reading.files.end()) {
+    const std::string file = resolveHostPath(folder, spec.value);
+    const auto found = input.files.find(file);
+    if (found == input.files.end()) {
         container.isEnvironmentKnown = false;
-        container.gaps.push_back(missingVariables({.value = file, .place = written.place}));
+        container.gaps.push_back(missingEnvFileGap({.value = file, .location = spec.location}));
         return;
     }
-    reading.used.insert(file);
+    input.usedFiles.insert(file);
     for (auto& [name, value] : readEnvironmentFile(found->second, file, {}, &container.gaps))
         container.environment.try_emplace(name, value);
 }
 
 /// Adds the network and aliases of a --network value: "NAME", Docker's "name=NAME,alias=OTHER" or Podman's
 /// "NAME:alias=OTHER".
-void addNetwork(DockerRun& run, const std::string& written)
+void addNetwork(DockerRun& run, const std::string& spec)
 {
-    const bool isOfOther = written.starts_with("container:") || written.starts_with("ns:");
-    const auto colon = isOfOther ? std::string::npos : written.find(':');
-    const bool isDockers = colon == std::string::npos && written.find('=') != std::string::npos;
-    std::string name = isDockers ? "" : written.substr(0, colon);
-    std::string_view rest = isDockers ? std::string_view(written)
-        : colon == std::string::npos  ? std::string_view()
-                                      : std::string_view(written).substr(colon + 1);
+    const bool joinsOtherNamespace = spec.starts_with("container:") || spec.starts_with("ns:");
+    const auto colon = joinsOtherNamespace ? std::string::npos : spec.find(':');
+    const bool isDockerSyntax = colon == std::string::npos && spec.find('=') != std::string::npos;
+    std::string name = isDockerSyntax ? "" : spec.substr(0, colon);
+    std::string_view rest = isDockerSyntax ? std::string_view(spec)
+        : colon == std::string::npos       ? std::string_view()
+                                           : std::string_view(spec).substr(colon + 1);
     while (!rest.empty()) {
         const auto part = rest.substr(0, rest.find(','));
         rest.remove_prefix(std::min(part.size() + 1, rest.size()));
         if (part.starts_with("name="))
             name = part.substr(5);
         else if (part.starts_with("alias="))
-            run.otherNames.emplace_back(part.substr(6));
+            run.networkAliases.emplace_back(part.substr(6));
     }
     run.networks.push_back(std::move(name));
 }
 
-void take(Reading& reading, const Options& option, const std::string& folder, DockerRun& run)
+void applyRunOption(DeploymentInput& input, const DockerOptionParser& option, const std::string& folder, DockerRun& run)
 {
-    Container& container = run.container;
+    DockerContainer& container = run.container;
     const std::string& name = option.name;
-    const Text& value = option.value;
+    const SourceValue& value = option.value;
     if (name == "name") {
         container.name = value.value;
     } else if (name == "env") {
-        addVariable(container, value);
+        applyEnvOption(container, value);
     } else if (name == "env-file") {
-        addVariables(reading, container, value, folder);
+        applyEnvFileOption(input, container, value, folder);
     } else if (name == "publish") {
-        addPublished(container.published, value);
+        addPublishedPort(container.publishedPorts, value);
     } else if (name == "volume") {
-        addVolume(container.volumes, readVolume(value), folder);
+        addVolume(container.volumes, parseVolume(value), folder);
     } else if (name == "mount") {
-        Volume volume{.type = Volume::Type::Named, .source = {}, .target = {}, .document = {}, .place = value.place};
-        addMount(value, volume);
+        ContainerVolume volume{.type = ContainerVolume::Type::Named,
+            .source = {},
+            .target = {},
+            .document = {},
+            .location = value.location};
+        parseMountOption(value, volume);
         addVolume(container.volumes, std::move(volume), folder);
     } else if (name == "tmpfs") {
         const auto target = value.value.substr(0, value.value.find(':'));
-        container.volumes.push_back(
-            {.type = Volume::Type::Memory, .source = {}, .target = target, .document = {}, .place = value.place});
+        container.volumes.push_back({.type = ContainerVolume::Type::Tmpfs,
+            .source = {},
+            .target = target,
+            .document = {},
+            .location = value.location});
     } else if (name == "network" || name == "net") {
         addNetwork(run, value.value);
     } else if (name == "network-alias" || name == "net-alias") {
-        run.otherNames.push_back(value.value);
+        run.networkAliases.push_back(value.value);
     } else if (name == "add-host") {
         const auto end = value.value.find_first_of(":=");
         if (end != std::string::npos)
-            run.hosts.emplace_back(value.value.substr(0, end), value.value.substr(end + 1));
+            run.extraHosts.emplace_back(value.value.substr(0, end), value.value.substr(end + 1));
     } else if (name == "volumes-from") {
-        container.gaps.push_back({.why = Gap::Why::PassedOver,
-            .aspect = Aspect::Storage,
-            .place = value.place,
-            .text = Words::tr("HA Lab does not follow --volumes-from.")});
+        container.gaps.push_back({.reason = Gap::Reason::Skipped,
+            .aspect = ServerAspect::Storage,
+            .location = value.location,
+            .text = I18n::tr("HA Lab does not follow --volumes-from.")});
     } else if (name == "entrypoint") {
         container.entrypoint = shell::splitWords(value);
     }
@@ -262,57 +274,59 @@ void take(Reading& reading, const Options& option, const std::string& folder, Do
 
 } // namespace
 
-std::optional<DockerRun> readDockerRun(Reading& reading, const std::vector<Text>& words, const std::string& folder)
+std::optional<DockerRun> readDockerRun(
+    DeploymentInput& input, const std::vector<SourceValue>& words, const std::string& folder)
 {
-    auto first = behind(words, "container", "run");
+    auto first = indexAfterSubcommand(words, "container", "run");
     if (first == 0)
-        first = behind(words, "container", "create");
+        first = indexAfterSubcommand(words, "container", "create");
     if (first == 0)
         return std::nullopt;
     DockerRun run;
-    Options option(words, first);
+    DockerOptionParser option(words, first);
     do {
         while (option.next())
-            take(reading, option, folder, run);
-    } while (option.skipUnknown());
-    run.container.isEnvironmentKnown = run.container.isEnvironmentKnown && !option.hasSkipped;
-    if (option.hasSkipped)
-        run.container.gaps.push_back({.why = Gap::Why::Unknown,
-            .aspect = Aspect::All,
-            .place = words.front().place,
-            .text = Words::tr("A variable without a value gives this container more options.")});
-    if (option.at() >= words.size())
+            applyRunOption(input, option, folder, run);
+    } while (option.skipUnresolvedVariable());
+    run.container.isEnvironmentKnown = run.container.isEnvironmentKnown && !option.hasSkippedVariable;
+    if (option.hasSkippedVariable)
+        run.container.gaps.push_back({.reason = Gap::Reason::Unknown,
+            .aspect = ServerAspect::All,
+            .location = words.front().location,
+            .text = I18n::tr("A variable without a value gives this container more options.")});
+    if (option.nextIndex() >= words.size())
         return std::nullopt;
-    run.container.place = words.front().place;
-    run.container.image = words[option.at()];
-    if (option.at() + 1 < words.size())
-        run.container.arguments.emplace(words.begin() + static_cast<std::ptrdiff_t>(option.at()) + 1, words.end());
+    run.container.location = words.front().location;
+    run.container.image = words[option.nextIndex()];
+    if (option.nextIndex() + 1 < words.size())
+        run.container.arguments.emplace(
+            words.begin() + static_cast<std::ptrdiff_t>(option.nextIndex()) + 1, words.end());
     return run;
 }
 
-std::optional<std::pair<std::string, DockerNetwork>> readNetworkCreate(const std::vector<Text>& words)
+std::optional<std::pair<std::string, DockerNetwork>> readNetworkCreate(const std::vector<SourceValue>& words)
 {
-    const auto first = behind(words, "network", "create");
+    const auto first = indexAfterSubcommand(words, "network", "create");
     if (first == 0)
         return std::nullopt;
     DockerNetwork network;
     for (std::size_t i = first; i < words.size(); ++i) {
-        const std::string &word = words[i].value, &before = words[i - 1].value;
+        const std::string &word = words[i].value, &previous = words[i - 1].value;
         const std::string driver = word.starts_with("--driver=") ? word.substr(word.find('=') + 1)
-            : before == "-d" || before == "--driver"             ? word
+            : previous == "-d" || previous == "--driver"         ? word
                                                                  : std::string();
         if (driver == "macvlan" || driver == "ipvlan" || driver == "overlay")
-            network.endsAtMachine = false;
+            network.isHostLocal = false;
     }
     std::string name;
     for (std::size_t at = first; at < words.size(); ++at) { // options may follow the name
-        Options option(words, at);
+        DockerOptionParser option(words, at);
         while (option.next()) {
             network.isInternal = network.isInternal || (option.name == "internal" && option.value.value != "false");
             if (option.name == "subnet")
                 network.subnet = option.value.value;
         }
-        at = option.at();
+        at = option.nextIndex();
         if (at < words.size())
             name = words[at].value;
     }

@@ -14,16 +14,17 @@ namespace halab::deploy {
 
 /// A parsed `docker run` command.
 struct DockerRun {
-    Container container;
-    std::vector<std::string> networks, otherNames;
-    std::vector<std::pair<std::string, std::string>> hosts; ///< (host name, address) pairs from --add-host.
+    DockerContainer container;
+    std::vector<std::string> networks, networkAliases;
+    std::vector<std::pair<std::string, std::string>> extraHosts; ///< (host name, address) pairs from --add-host.
 };
 
 /// Parses a `run` or `create` command whose working directory is `folder`. Returns std::nullopt for other commands, or
 /// if the image is missing.
-std::optional<DockerRun> readDockerRun(Reading& reading, const std::vector<Text>& words, const std::string& folder);
+std::optional<DockerRun> readDockerRun(
+    DeploymentInput& input, const std::vector<SourceValue>& words, const std::string& folder);
 
 /// Parses `docker network create` into the network's name and settings. Returns std::nullopt for other commands.
-std::optional<std::pair<std::string, DockerNetwork>> readNetworkCreate(const std::vector<Text>& words);
+std::optional<std::pair<std::string, DockerNetwork>> readNetworkCreate(const std::vector<SourceValue>& words);
 
 } // namespace halab::deploy

@@ -15,180 +15,186 @@ namespace halab::deploy {
 
 namespace {
 
-struct Instruction {
+struct DockerfileInstruction {
     std::string name; ///< In upper case, such as "COPY".
-    Text rest;
+    SourceValue arguments;
 };
 
-std::vector<Instruction> readInstructions(std::string_view text, const std::string& file)
+std::vector<DockerfileInstruction> readInstructions(std::string_view text, const std::string& file)
 {
-    std::vector<Instruction> out;
-    bool goesOn = false;
+    std::vector<DockerfileInstruction> out;
+    bool isContinued = false;
     for (int line = 1; !text.empty(); ++line) {
         auto part = text.substr(0, text.find('\n'));
         text.remove_prefix(std::min(part.size() + 1, text.size()));
         part.remove_prefix(std::min(part.find_first_not_of(" \t"), part.size()));
         if (part.empty() || part.front() == '#')
             continue;
-        const bool isFirst = !std::exchange(goesOn, part.ends_with('\\'));
-        if (goesOn)
+        const bool isFirst = !std::exchange(isContinued, part.ends_with('\\'));
+        if (isContinued)
             part.remove_suffix(1);
         if (isFirst) {
             const auto end = std::min(part.find_first_of(" \t"), part.size());
             out.push_back({.name = upperAscii(std::string(part.substr(0, end))),
-                .rest = {.value = {}, .place = {.file = file, .line = line, .column = 1}}});
+                .arguments = {.value = {}, .location = {.file = file, .line = line, .column = 1}}});
             part.remove_prefix(end);
         }
-        out.back().rest.value += part;
+        out.back().arguments.value += part;
     }
     return out;
 }
 
 /// Splits a CMD or ENTRYPOINT value in exec form (["a", "b"]) or shell form into words.
-std::vector<Text> readCommand(const Text& written)
+std::vector<SourceValue> parseDockerfileCommand(const SourceValue& command)
 {
-    const auto list = yaml::load(written.value, written.place.file, yaml::Dialect::GoV3);
+    const auto list = yaml::load(command.value, command.location.file, yaml::Dialect::GoV3);
     if (!list || list->kind != yaml::Node::Kind::Sequence)
-        return shell::splitWords(written);
-    std::vector<Text> out;
+        return shell::splitWords(command);
+    std::vector<SourceValue> out;
     for (const auto& item : list->items)
-        out.push_back({.value = item.scalar, .place = written.place});
+        out.push_back({.value = item.scalar, .location = command.location});
     return out;
 }
 
 /// Interprets Dockerfile instructions in order. Afterwards `currentStage` holds the settings of the last stage.
 class StageReader {
 public:
-    StageReader(const Reading& reading, const std::string& context)
-        : m_reading(reading)
-        , m_context(context)
+    StageReader(const DeploymentInput& input, const std::string& context)
+        : m_input(input)
+        , m_buildContext(context)
     {
     }
 
-    void read(const Instruction& instruction)
+    void read(const DockerfileInstruction& instruction)
     {
-        const Text rest = withVariables(instruction.rest.value, instruction.rest.place, m_variables);
-        const auto words = shell::splitWords(rest);
+        const SourceValue arguments =
+            interpolateVariables(instruction.arguments.value, instruction.arguments.location, m_variables);
+        const auto words = shell::splitWords(arguments);
         if (instruction.name == "FROM") {
-            from(words);
+            handleFrom(words);
         } else if (instruction.name == "ARG" || instruction.name == "ENV") {
-            for (const Text& word : words)
+            for (const SourceValue& word : words)
                 if (const auto equals = word.value.find('='); equals != std::string::npos)
-                    set(instruction.name, word.value.substr(0, equals),
-                        {.value = word.value.substr(equals + 1), .place = word.place, .known = word.known});
+                    setVariable(instruction.name, word.value.substr(0, equals),
+                        {.value = word.value.substr(equals + 1), .location = word.location, .known = word.known});
         } else if (instruction.name == "COPY" || instruction.name == "ADD") {
-            copy(words);
-        } else if (instruction.name == "RUN" && speaksOfServers(rest.value) &&
-            rest.value.find(".y") != std::string::npos) {
-            passOver(rest.place, Words::tr("This command may change the configuration, and HA Lab does not run it."));
+            handleCopy(words);
+        } else if (instruction.name == "RUN" && mentionsServers(arguments.value) &&
+            arguments.value.find(".y") != std::string::npos) {
+            addSkippedGap(
+                arguments.location, I18n::tr("This command may change the configuration, and HA Lab does not run it."));
         } else if (instruction.name == "CMD") {
-            built.arguments = readCommand(rest);
+            currentStage.arguments = parseDockerfileCommand(arguments);
         } else if (instruction.name == "ENTRYPOINT") {
-            built.entrypoint = readCommand(rest);
-            built.arguments.reset();
+            currentStage.entrypoint = parseDockerfileCommand(arguments);
+            currentStage.arguments.reset();
         }
     }
 
-    Container built;
+    DockerContainer currentStage;
 
 private:
-    void passOver(const Place& place, const std::string& text)
+    void addSkippedGap(const SourceLocation& location, const std::string& text)
     {
-        built.gaps.push_back(
-            {.why = Gap::Why::PassedOver, .aspect = Aspect::Configuration, .place = place, .text = text});
+        currentStage.gaps.push_back({.reason = Gap::Reason::Skipped,
+            .aspect = ServerAspect::Configuration,
+            .location = location,
+            .text = text});
     }
 
-    void from(const std::vector<Text>& words)
+    void handleFrom(const std::vector<SourceValue>& words)
     {
         const auto image =
-            std::ranges::find_if_not(words, [](const Text& word) { return word.value.starts_with("--"); });
+            std::ranges::find_if_not(words, [](const SourceValue& word) { return word.value.starts_with("--"); });
         if (image == words.end())
             return;
-        if (!m_name.empty())
-            m_stages[m_name] = std::move(built);
+        if (!m_stageName.empty())
+            m_stages[m_stageName] = std::move(currentStage);
         const auto stage = m_stages.find(image->value);
-        built = stage == m_stages.end() ? Container{} : stage->second;
+        currentStage = stage == m_stages.end() ? DockerContainer{} : stage->second;
         if (stage == m_stages.end())
-            built.image = *image;
-        m_name = words.end() - image > 2 ? (image + 2)->value : "";
+            currentStage.image = *image;
+        m_stageName = words.end() - image > 2 ? (image + 2)->value : "";
     }
 
     /// Handles an ARG or ENV assignment.
-    void set(std::string_view instruction, const std::string& name, const Text& value)
+    void setVariable(std::string_view instruction, const std::string& name, const SourceValue& value)
     {
         m_variables[name] = value;
         if (instruction == "ENV")
-            built.environment[name] = value;
+            currentStage.environment[name] = value;
     }
 
-    void copy(const std::vector<Text>& words)
+    void handleCopy(const std::vector<SourceValue>& words)
     {
-        std::vector<Text> paths;
-        for (const Text& word : words) {
+        std::vector<SourceValue> paths;
+        for (const SourceValue& word : words) {
             if (!word.value.starts_with("--"))
                 paths.push_back(word);
         }
         if (paths.size() < 2)
             return;
-        const bool isOfStage =
-            std::ranges::any_of(words, [](const Text& word) { return word.value.starts_with("--from="); });
-        if (isOfStage || !paths.back().value.starts_with('/')) {
+        const bool copiesFromStage =
+            std::ranges::any_of(words, [](const SourceValue& word) { return word.value.starts_with("--from="); });
+        if (copiesFromStage || !paths.back().value.starts_with('/')) {
             if (paths.front().value.find(".y") != std::string::npos || paths.back().value.starts_with("/etc/"))
-                passOver(paths.front().place,
-                    Words::tr("HA Lab does not follow copies from other stages, or to relative paths."));
+                addSkippedGap(paths.front().location,
+                    I18n::tr("HA Lab does not follow copies from other stages, or to relative paths."));
             return;
         }
         const std::string target = paths.back().value;
-        const bool isInto = target.ends_with('/') || paths.size() > 2;
+        const bool isTargetFolder = target.ends_with('/') || paths.size() > 2;
         paths.pop_back();
-        for (const Text& path : paths) {
-            Volume volume;
+        for (const SourceValue& path : paths) {
+            ContainerVolume volume;
             volume.isCopied = true;
-            volume.place = path.place;
-            volume.source = {.value = pathFrom(m_context, "./" + path.value), .place = path.place};
+            volume.location = path.location;
+            volume.source = {.value = resolvePath(m_buildContext, "./" + path.value), .location = path.location};
             volume.source.known = path.known && path.value.find_first_of("*?[") == std::string::npos;
             // A file is copied into the target folder; for a folder, only its content is.
-            const bool isFile = m_reading.files.contains(volume.source.value);
-            volume.target = tidyPath(isFile && isInto ? target + "/" + std::string(fileNameOf(path.value)) : target);
-            built.volumes.push_back(std::move(volume));
+            const bool isFile = m_input.files.contains(volume.source.value);
+            volume.target =
+                normalizePath(isFile && isTargetFolder ? target + "/" + std::string(fileNameOf(path.value)) : target);
+            currentStage.volumes.push_back(std::move(volume));
         }
     }
 
-    const Reading& m_reading;
-    const std::string& m_context;
-    std::string m_name;
-    Variables m_variables;
-    std::map<std::string, Container> m_stages;
+    const DeploymentInput& m_input;
+    const std::string& m_buildContext;
+    std::string m_stageName;
+    VariableMap m_variables;
+    std::map<std::string, DockerContainer> m_stages;
 };
 
 } // namespace
 
-void addBuilt(Reading& reading, const std::string& dockerfile, const std::string& context, Container& container)
+void applyDockerfile(
+    DeploymentInput& input, const std::string& dockerfile, const std::string& context, DockerContainer& container)
 {
-    const auto file = reading.files.find(dockerfile);
-    if (file == reading.files.end()) {
-        container.gaps.push_back({.why = Gap::Why::Unknown,
-            .place = container.place,
-            .text = filled(Words::tr("Its image is built from %1, which is not among the files."), {dockerfile})});
+    const auto file = input.files.find(dockerfile);
+    if (file == input.files.end()) {
+        container.gaps.push_back({.reason = Gap::Reason::Unknown,
+            .location = container.location,
+            .text = formatText(I18n::tr("Its image is built from %1, which is not among the files."), {dockerfile})});
         return;
     }
-    reading.used.insert(dockerfile);
-    StageReader stage(reading, context);
-    for (const Instruction& instruction : readInstructions(file->second, dockerfile))
+    input.usedFiles.insert(dockerfile);
+    StageReader stage(input, context);
+    for (const DockerfileInstruction& instruction : readInstructions(file->second, dockerfile))
         stage.read(instruction);
-    Container& built = stage.built;
-    container.image = built.image;
-    container.gaps.insert(container.gaps.end(), built.gaps.begin(), built.gaps.end());
-    if (!container.entrypoint && built.entrypoint)
-        container.entrypoint = built.entrypoint;
+    DockerContainer& lastStage = stage.currentStage;
+    container.image = lastStage.image;
+    container.gaps.insert(container.gaps.end(), lastStage.gaps.begin(), lastStage.gaps.end());
+    if (!container.entrypoint && lastStage.entrypoint)
+        container.entrypoint = lastStage.entrypoint;
     else if (container.entrypoint)
-        built.arguments.reset();
+        lastStage.arguments.reset();
     if (!container.arguments)
-        container.arguments = built.arguments;
-    container.environment.merge(built.environment);
+        container.arguments = lastStage.arguments;
+    container.environment.merge(lastStage.environment);
     // Mounts hide what was copied to the same path.
-    for (Volume& volume : built.volumes)
-        if (std::ranges::find(container.volumes, volume.target, &Volume::target) == container.volumes.end())
+    for (ContainerVolume& volume : lastStage.volumes)
+        if (std::ranges::find(container.volumes, volume.target, &ContainerVolume::target) == container.volumes.end())
             container.volumes.push_back(std::move(volume));
 }
 

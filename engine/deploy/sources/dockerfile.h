@@ -10,6 +10,7 @@ namespace halab::deploy {
 
 /// Applies the last stage of a Dockerfile as defaults to `container` and sets its image to that stage's base image.
 /// `context` is the build context folder. Records a gap if the Dockerfile is not among the input files.
-void addBuilt(Reading& reading, const std::string& dockerfile, const std::string& context, Container& container);
+void applyDockerfile(
+    DeploymentInput& input, const std::string& dockerfile, const std::string& context, DockerContainer& container);
 
 } // namespace halab::deploy

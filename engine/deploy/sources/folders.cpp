@@ -8,12 +8,12 @@
 
 namespace halab::deploy {
 
-std::string namedFolder(std::string folder)
+std::string stripGenericFolders(std::string folder)
 {
-    constexpr std::array<std::string_view, 25> usual{"..", "alertmanager", "conf", "config", "configs", "containers",
-        "data", "deploy", "docker", "etc", "files", "lib", "local", "monitoring", "opt", "prometheus", "service",
-        "services", "src", "srv", "system", "systemd", "units", "usr", "var"};
-    while (!folder.empty() && folder != "/" && std::ranges::binary_search(usual, fileNameOf(folder)))
+    constexpr std::array<std::string_view, 25> genericNames{"..", "alertmanager", "conf", "config", "configs",
+        "containers", "data", "deploy", "docker", "etc", "files", "lib", "local", "monitoring", "opt", "prometheus",
+        "service", "services", "src", "srv", "system", "systemd", "units", "usr", "var"};
+    while (!folder.empty() && folder != "/" && std::ranges::binary_search(genericNames, fileNameOf(folder)))
         folder = folderOf(folder);
     return folder == "/" ? std::string() : folder;
 }

@@ -8,6 +8,6 @@ namespace halab::deploy {
 
 /// Strips generic trailing components such as "etc" or "config": "site/mon1/etc/prometheus" becomes "site/mon1".
 /// Returns an empty string if all components are generic.
-std::string namedFolder(std::string folder);
+std::string stripGenericFolders(std::string folder);
 
 } // namespace halab::deploy

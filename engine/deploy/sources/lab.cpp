@@ -11,17 +11,17 @@
 
 namespace halab::deploy {
 
-namespace lab_source_detail {
+namespace {
 
-Kind kindFor(lab::NodeKind kind)
+ServerKind toServerKind(lab::NodeKind kind)
 {
     if (kind == lab::NodeKind::Prometheus)
-        return Kind::Prometheus;
-    return kind == lab::NodeKind::Alertmanager ? Kind::Alertmanager : Kind::Other;
+        return ServerKind::Prometheus;
+    return kind == lab::NodeKind::Alertmanager ? ServerKind::Alertmanager : ServerKind::Other;
 }
 
 /// Returns the Prometheus or Alertmanager release that the node emulates, or std::nullopt for other nodes.
-std::optional<Version> versionOf(const lab::NodeSpec& node)
+std::optional<Version> emulatedVersion(const lab::NodeSpec& node)
 {
     if (node.kind == lab::NodeKind::Prometheus)
         return versionOfImage(":" + std::string(lab::prometheusReleaseOf(node).name));
@@ -31,60 +31,62 @@ std::optional<Version> versionOf(const lab::NodeSpec& node)
 }
 
 /// Parses an argument such as "--cluster.peer=alertmanager-1:9094" or "--web.enable-lifecycle".
-Flag flagOf(const std::string& argument, const Place& place)
+ServerFlag parseNodeFlag(const std::string& argument, const SourceLocation& location)
 {
     const auto equals = argument.find('=');
     const auto name = argument.substr(2, equals == std::string::npos ? equals : equals - 2);
     return {.name = name,
-        .value = {.value = equals == std::string::npos ? "" : argument.substr(equals + 1), .place = place}};
+        .value = {.value = equals == std::string::npos ? "" : argument.substr(equals + 1), .location = location}};
 }
 
-Server serverOf(const lab::NodeSpec& node, const std::string& folder, const lab::Site& site)
+DeployedServer makeLabServer(const lab::NodeSpec& node, const std::string& folder, const lab::Site& site)
 {
-    const Place place{.file = folder + "/lab.yaml"};
-    Server server;
-    server.kind = kindFor(node.kind);
+    const SourceLocation location{.file = folder + "/lab.yaml"};
+    DeployedServer server;
+    server.kind = toServerKind(node.kind);
     server.name = node.name;
-    server.place = place;
-    server.version = versionOf(node);
+    server.location = location;
+    server.version = emulatedVersion(node);
     for (const std::string& argument : node.arguments)
-        server.flags.push_back(flagOf(argument, place));
+        server.flags.push_back(parseNodeFlag(argument, location));
     for (const auto& [name, value] : node.environment)
-        server.environment[name] = {.value = value, .place = place};
-    server.environment.try_emplace("HOSTNAME", Text{.value = node.name, .place = place}); // as in a container
+        server.environment[name] = {.value = value, .location = location};
+    server.environment.try_emplace(
+        "HOSTNAME", SourceValue{.value = node.name, .location = location}); // as in a container
     for (const auto& [path, text] : node.originalFiles)
         server.files.push_back({.path = path,
-            .document = makeDocument(text, {.file = pathFrom(folder, node.sources.at(path)), .line = 1}),
-            .mount = place});
-    for (const auto& [inside, outside] : node.publish)
-        server.published.push_back({.port = inside, .address = "127.0.0.1", .outside = outside, .place = place});
-    const Text* data = server.flag(server.kind == Kind::Prometheus ? "storage.tsdb.path" : "storage.path");
+            .document = makeDocument(text, {.file = resolvePath(folder, node.sources.at(path)), .line = 1}),
+            .mountLocation = location});
+    for (const auto& [nodePort, hostPort] : node.publish)
+        server.publishedPorts.push_back(
+            {.port = nodePort, .address = "127.0.0.1", .hostPort = hostPort, .location = location});
+    const SourceValue* data = server.flag(server.kind == ServerKind::Prometheus ? "storage.tsdb.path" : "storage.path");
     const std::string path = data != nullptr ? data->value : "data";
-    server.data = {.path = path,
-        .identity = (node.sharesDisk ? "the disk that is shared" : node.name) + "/" + tidyPath(path),
-        .outlivesServer = node.hasVolume ? Answer::Yes : Answer::No,
-        .place = place};
-    server.knowsItsAddress = Answer::Yes;
+    server.storage = {.path = path,
+        .identity = (node.sharesDisk ? "the disk that is shared" : node.name) + "/" + normalizePath(path),
+        .outlivesServer = node.hasVolume ? Tristate::Yes : Tristate::No,
+        .location = location};
+    server.detectsOwnAddress = Tristate::Yes;
     server.machine = node.name; // each node is a separate host
     const auto* machine = site.machine(node.machine);
     server.placement = {.machine = node.machine,
         .zone = machine != nullptr ? machine->zone : "",
-        .by = Placement::By::Design,
-        .mayShare = node.mayShareMachine};
+        .source = ServerPlacement::Source::Design,
+        .mayShareMachine = node.mayShareMachine};
     server.site = folder;
     server.names = {node.name};
-    server.isWatched = node.isWatched;
+    server.expectsDownAlert = node.isWatched;
     return server;
 }
 
-} // namespace lab_source_detail
+} // namespace
 
-Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site)
+Deployment makeLabDeployment(const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site)
 {
     Deployment out;
     out.isLab = true;
     for (const lab::NodeSpec& node : nodes)
-        out.servers.push_back(lab_source_detail::serverOf(node, folder, site));
+        out.servers.push_back(makeLabServer(node, folder, site));
     readSetups(out);
     return out;
 }

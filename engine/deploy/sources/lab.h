@@ -11,6 +11,7 @@
 namespace halab::deploy {
 
 /// Returns the deployment that `nodes` describe. Their source files are relative to `folder`.
-Deployment deploymentOf(const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site = {});
+Deployment makeLabDeployment(
+    const std::vector<lab::NodeSpec>& nodes, const std::string& folder, const lab::Site& site = {});
 
 } // namespace halab::deploy

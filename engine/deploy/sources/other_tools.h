@@ -11,13 +11,13 @@
 namespace halab::deploy {
 
 /// Returns true if `text` contains "prometheus" or "alertmanager", ignoring case.
-bool speaksOfServers(std::string_view text);
+bool mentionsServers(std::string_view text);
 
 /// Adds a gap for each unsupported tool, located at its most relevant file, and one for each other unread file that
 /// starts a server. Call it after all sources have run.
-void noteOtherTools(Reading& reading);
+void reportUnsupportedTools(DeploymentInput& input);
 
 /// Returns a message that explains why the input yielded no server.
-std::string whyNothingIsThere(const Reading& reading);
+std::string explainNoServers(const DeploymentInput& input);
 
 } // namespace halab::deploy

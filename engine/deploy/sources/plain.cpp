@@ -14,13 +14,13 @@ namespace halab::deploy {
 
 namespace {
 
-Kind kindOfConfiguration(const yaml::Node* root)
+ServerKind kindOfConfiguration(const yaml::Node* root)
 {
     if (memberOf(root, "route") != nullptr && memberOf(root, "receivers") != nullptr)
-        return Kind::Alertmanager;
+        return ServerKind::Alertmanager;
     const bool isPrometheus = memberOf(root, "scrape_configs") != nullptr || memberOf(root, "rule_files") != nullptr ||
         memberOf(memberOf(root, "alerting"), "alertmanagers") != nullptr;
-    return isPrometheus && memberOf(root, "apiVersion") == nullptr ? Kind::Prometheus : Kind::Other;
+    return isPrometheus && memberOf(root, "apiVersion") == nullptr ? ServerKind::Prometheus : ServerKind::Other;
 }
 
 bool mayBeConfiguration(const std::string& name, const std::string& text)
@@ -31,41 +31,42 @@ bool mayBeConfiguration(const std::string& name, const std::string& text)
         text.find("alertmanagers") != std::string::npos || text.find("receivers") != std::string::npos;
 }
 
-std::string_view programOf(Kind kind) { return kind == Kind::Prometheus ? "prometheus" : "alertmanager"; }
+std::string_view programName(ServerKind kind) { return kind == ServerKind::Prometheus ? "prometheus" : "alertmanager"; }
 
 /// Derives a server name from its configuration path: "prometheus-1" for "prometheus-1.yml" or
 /// "prometheus-1/prometheus.yml", "prometheus on mon1" for "mon1/etc/prometheus/prometheus.yml". The folder is only
 /// used if there are several servers of that kind.
-std::string nameOf(const std::string& file, std::string_view program, bool isOnly)
+std::string serverNameFromPath(const std::string& file, std::string_view program, bool isOnlyOfKind)
 {
-    const auto last = fileNameOf(file);
-    std::string stem(last.substr(0, last.rfind('.')));
+    const auto fileName = fileNameOf(file);
+    std::string stem(fileName.substr(0, fileName.rfind('.')));
     if (stem != program && stem != "config")
         return stem;
-    const std::string folder = isOnly ? std::string() : namedFolder(folderOf(file));
+    const std::string folder = isOnlyOfKind ? std::string() : stripGenericFolders(folderOf(file));
     if (folder.empty())
         return std::string(program);
-    const std::string own(fileNameOf(folder));
-    return folder == folderOf(file) ? own : std::string(program) + " on " + own;
+    const std::string folderName(fileNameOf(folder));
+    return folder == folderOf(file) ? folderName : std::string(program) + " on " + folderName;
 }
 
 /// Uses `file` as the content of same-named, unresolved mounts of servers defined in its folder. Returns true if there
 /// was one. Compose files often mount the host's "/etc/prometheus/prometheus.yml", and the file to copy there is stored
 /// next to them.
-bool isMountedElsewhere(Reading& reading, const std::string& file, Kind kind)
+bool attachToUnresolvedMounts(DeploymentInput& input, const std::string& file, ServerKind kind)
 {
     const std::string* site = nullptr;
-    for (Server& server : reading.deployment.servers) {
-        if (server.kind != kind || folderOf(server.place.file) != folderOf(file) ||
+    for (DeployedServer& server : input.deployment.servers) {
+        if (server.kind != kind || folderOf(server.location.file) != folderOf(file) ||
             (site != nullptr && *site != server.site))
             continue;
-        const auto mounted = std::ranges::find_if(server.files,
-            [&](const File& one) { return !one.document.known && fileNameOf(one.path) == fileNameOf(file); });
+        const auto mounted = std::ranges::find_if(server.files, [&](const ServerFile& serverFile) {
+            return !serverFile.document.known && fileNameOf(serverFile.path) == fileNameOf(file);
+        });
         if (mounted == server.files.end())
             continue;
         site = &server.site;
-        server.gaps.push_back(assumedCopy(mounted->path, file, mounted->mount));
-        mounted->document = documentOf(reading, file);
+        server.gaps.push_back(assumedCopyGap(mounted->path, file, mounted->mountLocation));
+        mounted->document = documentOf(input, file);
         mounted->isMountedAlone = true;
     }
     return site != nullptr;
@@ -73,111 +74,118 @@ bool isMountedElsewhere(Reading& reading, const std::string& file, Kind kind)
 
 /// Marks rule files as unknown rather than missing if a file of that name exists elsewhere in the input. An image build
 /// or an installer may put them in place.
-void addRulesElsewhere(const std::set<std::string_view>& lastNames, const yaml::Node* configuration,
-    const std::string& home, Server& server)
+void addRelocatedRuleFiles(const std::set<std::string_view>& inputFileNames, const yaml::Node* configuration,
+    const std::string& configFolder, DeployedServer& server)
 {
     for (const auto& rule : itemsOf(memberOf(configuration, "rule_files"))) {
-        const std::string path = pathFrom(home, rule.scalar);
-        if (server.file(path) != nullptr || !lastNames.contains(fileNameOf(rule.scalar)))
+        const std::string path = resolvePath(configFolder, rule.scalar);
+        if (server.file(path) != nullptr || !inputFileNames.contains(fileNameOf(rule.scalar)))
             continue;
-        Document unknown;
+        SourceDocument unknown;
         unknown.known = false;
-        server.files.push_back({.path = path, .document = std::move(unknown), .isMountedAlone = false, .mount = {}});
+        server.files.push_back(
+            {.path = path, .document = std::move(unknown), .isMountedAlone = false, .mountLocation = {}});
     }
 }
 
 /// Adds a server for the configuration `file`. `remainingBytes` is the file size budget shared by all such servers,
 /// because a folder may hold many configurations.
-void addServer(Reading& reading, const std::string& file, Kind kind, bool isOnly,
-    const std::set<std::string_view>& lastNames, std::size_t& left)
+void addStandaloneServer(DeploymentInput& input, const std::string& file, ServerKind kind, bool isOnlyOfKind,
+    const std::set<std::string_view>& inputFileNames, std::size_t& remainingBytes)
 {
     const std::string folder = folderOf(file);
-    const std::string_view program = programOf(kind);
-    const std::string home = "/etc/" + std::string(program);
-    Server server;
+    const std::string_view program = programName(kind);
+    const std::string configFolder = "/etc/" + std::string(program);
+    DeployedServer server;
     server.kind = kind;
-    server.name = nameOf(file, program, isOnly);
-    if (reading.deployment.server(server.name) != nullptr && !folder.empty())
+    server.name = serverNameFromPath(file, program, isOnlyOfKind);
+    if (input.deployment.server(server.name) != nullptr && !folder.empty())
         server.name = std::string(program) + " on " + std::string(fileNameOf(folder));
-    if (reading.deployment.server(server.name) != nullptr)
+    if (input.deployment.server(server.name) != nullptr)
         server.name = file;
-    server.place = {.file = file};
-    server.flags.push_back(
-        {.name = "config.file", .value = {.value = pathFrom(home, fileNameOf(file)), .place = server.place}});
-    server.gaps.push_back({.why = Gap::Why::Unknown,
-        .aspect = Aspect::Flags,
-        .place = server.place,
-        .text = Words::tr("Only the configuration was read. Nothing that was read says how it is started, or by which "
-                          "names others reach it.")});
+    server.location = {.file = file};
+    server.flags.push_back({.name = "config.file",
+        .value = {.value = resolvePath(configFolder, fileNameOf(file)), .location = server.location}});
+    server.gaps.push_back({.reason = Gap::Reason::Unknown,
+        .aspect = ServerAspect::Flags,
+        .location = server.location,
+        .text = I18n::tr("Only the configuration was read. Nothing that was read says how it is started, or by which "
+                         "names others reach it.")});
     server.areFlagsKnown = false;
     server.isEnvironmentKnown = false;
     server.areFilesKnown = false;
     server.areNamesKnown = false;
     server.site = "configurations";
-    Document unknown;
+    SourceDocument unknown;
     unknown.known = false;
-    bool areAllThere = !reading.alone.contains(file);
-    for (auto it = reading.files.lower_bound(folder); it != reading.files.end(); ++it) {
+    bool isFolderComplete = !input.individualFiles.contains(file);
+    for (auto it = input.files.lower_bound(folder); it != input.files.end(); ++it) {
         if (!it->first.starts_with(folder))
             break;
-        const std::size_t bytes = it->second.size() + sizeof(File);
-        const bool isItself = it->first == file;
-        areAllThere = areAllThere && (bytes <= left || isItself);
-        if (bytes > left && !isItself)
+        const std::size_t bytes = it->second.size() + sizeof(ServerFile);
+        const bool isConfigFile = it->first == file;
+        isFolderComplete = isFolderComplete && (bytes <= remainingBytes || isConfigFile);
+        if (bytes > remainingBytes && !isConfigFile)
             continue;
-        left -= std::min(bytes, left);
-        if (const auto name = below(folder, it->first); !name.empty())
-            server.files.push_back({.path = pathFrom(home, name),
-                .document = documentOf(reading, it->first),
+        remainingBytes -= std::min(bytes, remainingBytes);
+        if (const auto name = relativeToFolder(folder, it->first); !name.empty())
+            server.files.push_back({.path = resolvePath(configFolder, name),
+                .document = documentOf(input, it->first),
                 .isMountedAlone = false,
-                .mount = {}});
+                .mountLocation = {}});
     }
-    for (const std::string& name : reading.unread)
-        if (const auto path = below(folder, name); !path.empty())
-            server.files.push_back(
-                {.path = pathFrom(home, path), .document = unknown, .isMountedAlone = false, .mount = {}});
-    if (!areAllThere && !reading.alone.contains(file))
-        server.gaps.push_back({.why = Gap::Why::CutOff,
-            .place = server.place,
-            .text = Words::tr(
+    for (const std::string& name : input.unread)
+        if (const auto path = relativeToFolder(folder, name); !path.empty())
+            server.files.push_back({.path = resolvePath(configFolder, path),
+                .document = unknown,
+                .isMountedAlone = false,
+                .mountLocation = {}});
+    if (!isFolderComplete && !input.individualFiles.contains(file))
+        server.gaps.push_back({.reason = Gap::Reason::Truncated,
+            .location = server.location,
+            .text = I18n::tr(
                 "Not all files beside it were read. HA Lab reads 64 MiB for all such configurations together.")});
-    if (!areAllThere)
-        server.files.push_back({.path = home, .document = unknown, .isMountedAlone = false, .mount = {}});
-    addRulesElsewhere(lastNames, documentsOf(reading, file).front().root.get(), home, server);
-    addUncounted(reading.deployment, server);
-    reading.deployment.servers.push_back(std::move(server));
+    if (!isFolderComplete)
+        server.files.push_back(
+            {.path = configFolder, .document = unknown, .isMountedAlone = false, .mountLocation = {}});
+    addRelocatedRuleFiles(inputFileNames, documentsOf(input, file).front().root.get(), configFolder, server);
+    markReplicaCountUnknown(input.deployment, server);
+    input.deployment.servers.push_back(std::move(server));
 }
 
 } // namespace
 
-void readPlain(Reading& reading)
+void readStandaloneConfigs(DeploymentInput& input)
 {
-    std::vector<std::pair<std::string, Kind>> found;
-    for (const auto& [name, text] : reading.files) {
-        if (reading.used.contains(name) || !mayBeConfiguration(name, text))
+    std::vector<std::pair<std::string, ServerKind>> found;
+    for (const auto& [name, text] : input.files) {
+        if (input.usedFiles.contains(name) || !mayBeConfiguration(name, text))
             continue;
-        const auto& all = documentsOf(reading, name);
-        const Kind kind = all.empty() ? Kind::Other : kindOfConfiguration(all.front().root.get());
-        if (kind != Kind::Other && !isMountedElsewhere(reading, name, kind))
+        const auto& documents = documentsOf(input, name);
+        const ServerKind kind =
+            documents.empty() ? ServerKind::Other : kindOfConfiguration(documents.front().root.get());
+        if (kind != ServerKind::Other && !attachToUnresolvedMounts(input, name, kind))
             found.emplace_back(name, kind);
-        else if (kind != Kind::Other)
-            reading.used.insert(name);
+        else if (kind != ServerKind::Other)
+            input.usedFiles.insert(name);
     }
-    std::set<std::string_view> lastNames;
-    for (const auto& [name, text] : reading.files)
+    std::set<std::string_view> inputFileNames;
+    for (const auto& [name, text] : input.files)
         if (!found.empty())
-            lastNames.insert(fileNameOf(name));
-    std::size_t left = 64 * 1024 * 1024;
-    const auto countOf = [&](Kind kind) {
-        return std::ranges::count(found, kind, &std::pair<std::string, Kind>::second);
+            inputFileNames.insert(fileNameOf(name));
+    std::size_t remainingBytes = 64 * 1024 * 1024;
+    const auto countOf = [&](ServerKind kind) {
+        return std::ranges::count(found, kind, &std::pair<std::string, ServerKind>::second);
     };
-    const bool isOnePrometheus = countOf(Kind::Prometheus) == 1, isOneAlertmanager = countOf(Kind::Alertmanager) == 1;
+    const bool isOnePrometheus = countOf(ServerKind::Prometheus) == 1,
+               isOneAlertmanager = countOf(ServerKind::Alertmanager) == 1;
     for (const auto& [name, kind] : found) {
-        reading.used.insert(name);
-        addServer(reading, name, kind, kind == Kind::Prometheus ? isOnePrometheus : isOneAlertmanager, lastNames, left);
+        input.usedFiles.insert(name);
+        addStandaloneServer(input, name, kind, kind == ServerKind::Prometheus ? isOnePrometheus : isOneAlertmanager,
+            inputFileNames, remainingBytes);
     }
     if (!found.empty())
-        reading.deployment.sitesWithOtherNames.emplace_back("configurations");
+        input.deployment.sitesWithExternalNames.emplace_back("configurations");
 }
 
 } // namespace halab::deploy

@@ -12,7 +12,7 @@ namespace halab::deploy {
 
 /// Detects the server kind from the image name ("quay.io/prometheus/prometheus:v3.5.0"), the command's program, or
 /// flags that only Prometheus or only Alertmanager has.
-Kind kindOf(std::string_view image, const std::vector<Text>& arguments);
+ServerKind detectServerKind(std::string_view image, const std::vector<SourceValue>& arguments);
 
 /// Parses the version from an image tag such as "v3.5.0", "2.53" or "v0.28.1-distroless". Returns std::nullopt for tags
 /// such as "latest" and "v3".
@@ -20,29 +20,29 @@ std::optional<Version> versionOfImage(std::string_view image);
 
 /// Parses "--a=b", "--a b", "-a=b" and "--switch" (with an empty value) as the servers do. Skips flags whose name is
 /// unresolved; the caller records that in `DeployedServer::areFlagsKnown`, see areAllFlagsKnown().
-std::vector<Flag> readFlags(const std::vector<Text>& arguments);
+std::vector<ServerFlag> readFlags(const std::vector<SourceValue>& arguments);
 
 /// Returns true if the command's flags go straight to the server. A command of only flags goes to the image's
 /// entrypoint. A wrapper ("/start.sh --x") may add or drop flags.
-bool startsProgram(const std::vector<Text>& command);
+bool startsServerDirectly(const std::vector<SourceValue>& command);
 
 /// Returns true for images published by the Prometheus project. The content of other images with the same name is
 /// unknown.
-bool isOfficial(std::string_view image);
+bool isOfficialImage(std::string_view image);
 
 /// Returns true if the image starts the server without a wrapper, as the official images, their mirrors and some
 /// vendors' images do.
-bool startsPlainly(std::string_view image);
+bool hasDirectEntrypoint(std::string_view image);
 
 /// Records as gaps why the server's actual flags may differ from those that were read. `hasEntrypoint` is true if the
 /// container specifies the program to start.
-void noteStart(Server& server, bool hasProgram);
+void addStartupGaps(DeployedServer& server, bool hasEntrypoint);
 
 /// Records a gap if the server's release is unknown or assumed. Clears the version if the tag of a custom image cannot
 /// be a release.
-void noteRelease(Server& server);
+void validateRelease(DeployedServer& server);
 
 /// Returns false if an entire argument is unresolved, such as "$EXTRA_ARGS", and may therefore hold any flags.
-bool areAllKnown(const std::vector<Text>& arguments);
+bool areAllFlagsKnown(const std::vector<SourceValue>& arguments);
 
 } // namespace halab::deploy

@@ -15,44 +15,45 @@ namespace halab::deploy {
 namespace {
 
 /// Describes how a proxy's configuration delimits a group of interchangeable backends.
-struct Proxy {
+struct ProxySyntax {
     /// Substring of the image name that identifies the proxy.
     std::string_view image;
-    std::string_view group; ///< Starts a group at the beginning of a line. If empty, the whole file is one group.
-    char end; ///< Ends a group: a line feed for one-line groups, or 0 if the next unindented line ends it.
+    /// Starts a group at the beginning of a line. If empty, the whole file is one group.
+    std::string_view groupKeyword;
+    char groupTerminator; ///< Ends a group: a line feed for one-line groups, or 0 if the next unindented line ends it.
 };
 
-constexpr std::array proxies{Proxy{"nginx", "upstream ", '}'}, Proxy{"openresty", "upstream ", '}'},
-    Proxy{"haproxy", "backend ", '\0'}, Proxy{"haproxy", "listen ", '\0'}, Proxy{"caddy", "reverse_proxy ", '\n'},
-    Proxy{"traefik", "", '\0'}, Proxy{"envoy", "", '\0'}};
+constexpr std::array proxySyntaxes{ProxySyntax{"nginx", "upstream ", '}'}, ProxySyntax{"openresty", "upstream ", '}'},
+    ProxySyntax{"haproxy", "backend ", '\0'}, ProxySyntax{"haproxy", "listen ", '\0'},
+    ProxySyntax{"caddy", "reverse_proxy ", '\n'}, ProxySyntax{"traefik", "", '\0'}, ProxySyntax{"envoy", "", '\0'}};
 
 /// Directives that pin a client to one backend or make the other backends standbys.
-constexpr std::array<std::string_view, 8> steady{"ip_hash", "hash $remote_addr", "hash $binary_remote_addr",
+constexpr std::array<std::string_view, 8> stickyDirectives{"ip_hash", "hash $remote_addr", "hash $binary_remote_addr",
     "balance source", "stick on", "backup", "sticky", "cookie"};
 
-bool has(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+bool containsText(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
-bool isNamePart(char c)
+bool isHostNameCharacter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
         c == '.';
 }
 
 /// Returns true if `name` occurs in `text` as a complete host name.
-bool names(std::string_view text, std::string_view name)
+bool mentionsHost(std::string_view text, std::string_view name)
 {
     for (auto at = text.find(name); at != std::string_view::npos; at = text.find(name, at + 1)) {
         const auto end = at + name.size();
-        if ((at == 0 || !isNamePart(text[at - 1])) && (end == text.size() || !isNamePart(text[end])))
+        if ((at == 0 || !isHostNameCharacter(text[at - 1])) && (end == text.size() || !isHostNameCharacter(text[end])))
             return !name.empty();
     }
     return false;
 }
 
 /// Returns the text of each backend group in a proxy configuration.
-std::vector<std::string_view> groupsOf(std::string_view text, const Proxy& proxy)
+std::vector<std::string_view> findBackendGroups(std::string_view text, const ProxySyntax& proxy)
 {
-    if (proxy.group.empty())
+    if (proxy.groupKeyword.empty())
         return {text};
     std::vector<std::string_view> out;
     std::size_t begin = std::string_view::npos;
@@ -65,12 +66,13 @@ std::vector<std::string_view> groupsOf(std::string_view text, const Proxy& proxy
         const auto lineEnd = std::min(text.find('\n', at), text.size());
         const auto line = text.substr(at, lineEnd - at);
         const auto first = std::min(line.find_first_not_of(" \t"), line.size());
-        const bool isSection = proxy.end == '\0' && first == 0 && !line.empty();
+        const bool isSection = proxy.groupTerminator == '\0' && first == 0 && !line.empty();
         if (isSection)
             close(at);
-        if (line.substr(first).starts_with(proxy.group))
+        if (line.substr(first).starts_with(proxy.groupKeyword))
             begin = at;
-        if (proxy.end == '\n' || (proxy.end != '\0' && has(line, std::string_view(&proxy.end, 1))))
+        if (proxy.groupTerminator == '\n' ||
+            (proxy.groupTerminator != '\0' && containsText(line, std::string_view(&proxy.groupTerminator, 1))))
             close(lineEnd);
         at = lineEnd + 1;
     }
@@ -78,53 +80,58 @@ std::vector<std::string_view> groupsOf(std::string_view text, const Proxy& proxy
     return out;
 }
 
-void addFront(Deployment& deployment, const Server& proxy, std::span<const std::string> behind, const File& file,
-    std::string_view group)
+void addProxyFrontend(Deployment& deployment, const DeployedServer& proxy, std::span<const std::string> backends,
+    const ServerFile& file, std::string_view group)
 {
-    Front front;
-    front.names = proxy.names;
-    front.site = proxy.site;
-    const bool isSteady = std::ranges::any_of(steady, [&](std::string_view word) { return has(group, word); });
-    front.keepsToOne = isSteady ? Answer::Yes : Answer::No;
-    front.servers.assign(behind.begin(), behind.end());
-    front.place = file.document.place;
-    deployment.fronts.push_back(std::move(front));
+    ServiceFrontend frontend;
+    frontend.names = proxy.names;
+    frontend.site = proxy.site;
+    const bool isSticky =
+        std::ranges::any_of(stickyDirectives, [&](std::string_view word) { return containsText(group, word); });
+    frontend.hasSessionAffinity = isSticky ? Tristate::Yes : Tristate::No;
+    frontend.servers.assign(backends.begin(), backends.end());
+    frontend.location = file.document.location;
+    deployment.frontends.push_back(std::move(frontend));
 }
 
 } // namespace
 
-bool isProxy(std::string_view image)
+bool isProxyImage(std::string_view image)
 {
-    return std::ranges::any_of(proxies, [&](const Proxy& proxy) { return has(image, proxy.image); });
+    return std::ranges::any_of(
+        proxySyntaxes, [&](const ProxySyntax& proxy) { return containsText(image, proxy.image); });
 }
 
-void addProxies(Deployment& deployment, std::size_t first)
+void addProxyFrontends(Deployment& deployment, std::size_t firstServer)
 {
-    const std::span servers = std::span(deployment.servers).subspan(std::min(first, deployment.servers.size()));
-    for (const Server& server : servers)
-        for (const Proxy& proxy : proxies) {
-            if (server.kind != Kind::Other || !has(server.image, proxy.image))
+    const std::span servers = std::span(deployment.servers).subspan(std::min(firstServer, deployment.servers.size()));
+    for (const DeployedServer& server : servers)
+        for (const ProxySyntax& proxy : proxySyntaxes) {
+            if (server.kind != ServerKind::Other || !containsText(server.image, proxy.image))
                 continue;
-            const auto unread = std::ranges::find_if(server.files, [](const File& one) {
-                return !one.document.known &&
-                    (has(one.path, ".conf") || has(one.path, ".cfg") || has(one.path, "Caddyfile"));
+            const auto unread = std::ranges::find_if(server.files, [](const ServerFile& file) {
+                return !file.document.known &&
+                    (containsText(file.path, ".conf") || containsText(file.path, ".cfg") ||
+                        containsText(file.path, "Caddyfile"));
             });
             if (unread != server.files.end())
-                deployment.gaps.push_back({.why = Gap::Why::Unknown,
-                    .place = unread->mount,
-                    .text = filled(Words::tr("The configuration of %1 is not among the files, so HA Lab does not know "
-                                             "what stands behind it."),
-                        {server.name})});
-            for (const File& file : server.files)
-                for (const auto group : groupsOf(file.document.text, proxy))
-                    for (const Kind kind : {Kind::Prometheus, Kind::Alertmanager}) {
-                        std::vector<std::string> behind;
-                        for (const Server& one : servers)
-                            if (one.kind == kind && one.site == server.site &&
-                                std::ranges::any_of(one.names, [&](const auto& name) { return names(group, name); }))
-                                behind.push_back(one.name);
-                        if (!behind.empty())
-                            addFront(deployment, server, behind, file, group);
+                deployment.gaps.push_back({.reason = Gap::Reason::Unknown,
+                    .location = unread->mountLocation,
+                    .text =
+                        formatText(I18n::tr("The configuration of %1 is not among the files, so HA Lab does not know "
+                                            "what stands behind it."),
+                            {server.name})});
+            for (const ServerFile& file : server.files)
+                for (const auto group : findBackendGroups(file.document.text, proxy))
+                    for (const ServerKind kind : {ServerKind::Prometheus, ServerKind::Alertmanager}) {
+                        std::vector<std::string> backends;
+                        for (const DeployedServer& backend : servers)
+                            if (backend.kind == kind && backend.site == server.site &&
+                                std::ranges::any_of(
+                                    backend.names, [&](const auto& name) { return mentionsHost(group, name); }))
+                                backends.push_back(backend.name);
+                        if (!backends.empty())
+                            addProxyFrontend(deployment, server, backends, file, group);
                     }
         }
 }

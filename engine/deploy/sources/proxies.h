@@ -10,10 +10,10 @@
 namespace halab::deploy {
 
 /// Returns true if the image name contains that of a supported proxy.
-bool isProxy(std::string_view image);
+bool isProxyImage(std::string_view image);
 
 /// Finds the proxies among the servers from index `firstServer` on, and adds a frontend for each group of backends in
 /// their configurations.
-void addProxies(Deployment& deployment, std::size_t first);
+void addProxyFrontends(Deployment& deployment, std::size_t firstServer);
 
 } // namespace halab::deploy

@@ -11,14 +11,14 @@ namespace halab::deploy {
 
 namespace {
 
-constexpr int rangeMax = 100; ///< A range with more ports than this is treated as "any port".
+constexpr int portRangeSizeMax = 100; ///< A range with more ports than this is treated as "any port".
 
-struct Range {
+struct PublishedRange {
     int first = 0, last = 0; ///< Inclusive; 0 if unknown.
 };
 
 /// Returns the port number, or 0 if `text` is not a valid port.
-int portOf(std::string_view text)
+int parsePortNumber(std::string_view text)
 {
     int port = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
@@ -27,16 +27,16 @@ int portOf(std::string_view text)
     return isPort ? port : 0;
 }
 
-Range rangeOf(std::string_view text)
+PublishedRange parsePortRange(std::string_view text)
 {
     const auto dash = text.find('-');
-    const int first = portOf(text.substr(0, dash));
-    const int last = dash == std::string_view::npos ? first : portOf(text.substr(dash + 1));
-    return last < first ? Range{} : Range{.first = first, .last = last};
+    const int first = parsePortNumber(text.substr(0, dash));
+    const int last = dash == std::string_view::npos ? first : parsePortNumber(text.substr(dash + 1));
+    return last < first ? PublishedRange{} : PublishedRange{.first = first, .last = last};
 }
 
 /// Removes the last colon-separated field from `text` and returns it. Ignores colons in a bracketed IPv6 address.
-std::string_view takeLast(std::string_view& text)
+std::string_view takeLastField(std::string_view& text)
 {
     const auto colon = text.rfind(':');
     const auto bracket = text.rfind(']');
@@ -48,77 +48,78 @@ std::string_view takeLast(std::string_view& text)
 }
 
 /// Strips IPv6 brackets. Returns an empty string for a wildcard address.
-std::string withoutBrackets(std::string_view address)
+std::string normalizeBindAddress(std::string_view address)
 {
     if (address.starts_with('[') && address.ends_with(']'))
         address = address.substr(1, address.size() - 2);
-    const bool isEvery = address == "0.0.0.0" || address == "::";
-    return std::string(isEvery ? std::string_view{} : address);
+    const bool isWildcard = address == "0.0.0.0" || address == "::";
+    return std::string(isWildcard ? std::string_view{} : address);
 }
 
 } // namespace
 
-void addPublished(std::vector<Published>& ports, const Published& port)
+void addPublishedPort(std::vector<PublishedPort>& ports, const PublishedPort& port)
 {
-    const auto same = std::ranges::find_if(ports, [&](const Published& one) {
-        return one.port == port.port && one.address == port.address && one.outside == port.outside;
+    const auto existing = std::ranges::find_if(ports, [&](const PublishedPort& other) {
+        return other.port == port.port && other.address == port.address && other.hostPort == port.hostPort;
     });
-    if (same == ports.end()) {
+    if (existing == ports.end()) {
         ports.push_back(port);
         return;
     }
-    same->tcp = same->tcp || port.tcp;
-    same->udp = same->udp || port.udp;
+    existing->tcp = existing->tcp || port.tcp;
+    existing->udp = existing->udp || port.udp;
 }
 
-void addPublished(std::vector<Published>& ports, const Text& written)
+void addPublishedPort(std::vector<PublishedPort>& ports, const SourceValue& spec)
 {
-    std::string_view rest = written.value;
+    std::string_view rest = spec.value;
     const auto slash = rest.rfind('/');
     const auto protocol = slash == std::string_view::npos ? "tcp" : rest.substr(slash + 1);
     rest = rest.substr(0, slash);
-    const Range inside = rangeOf(takeLast(rest));
-    const Range outside = rangeOf(takeLast(rest));
-    if ((inside.first == 0 && !written.known) || inside.last - inside.first >= rangeMax) { // any port
-        ports.push_back({.port = 0, .address = {}, .tcp = true, .udp = true, .place = written.place});
+    const PublishedRange containerPorts = parsePortRange(takeLastField(rest));
+    const PublishedRange hostPorts = parsePortRange(takeLastField(rest));
+    if ((containerPorts.first == 0 && !spec.known) ||
+        containerPorts.last - containerPorts.first >= portRangeSizeMax) { // any port
+        ports.push_back({.port = 0, .address = {}, .tcp = true, .udp = true, .location = spec.location});
         return;
     }
-    if (inside.first == 0)
+    if (containerPorts.first == 0)
         return;
-    for (int port = inside.first; port <= inside.last; ++port) {
-        const int itsOutside = outside.first == 0 ? 0 : outside.first + port - inside.first;
-        addPublished(ports,
-            Published{.port = static_cast<std::uint16_t>(port),
-                .address = withoutBrackets(rest),
-                .outside = static_cast<std::uint16_t>(itsOutside),
+    for (int port = containerPorts.first; port <= containerPorts.last; ++port) {
+        const int hostPort = hostPorts.first == 0 ? 0 : hostPorts.first + port - containerPorts.first;
+        addPublishedPort(ports,
+            PublishedPort{.port = static_cast<std::uint16_t>(port),
+                .address = normalizeBindAddress(rest),
+                .hostPort = static_cast<std::uint16_t>(hostPort),
                 .tcp = protocol == "tcp",
                 .udp = protocol == "udp",
-                .place = written.place});
+                .location = spec.location});
     }
 }
 
-Volume readVolume(const Text& written)
+ContainerVolume parseVolume(const SourceValue& spec)
 {
-    const std::string& text = written.value;
-    Volume out;
-    out.place = written.place;
+    const std::string& text = spec.value;
+    ContainerVolume out;
+    out.location = spec.location;
     // "C:/conf:/etc/prometheus" starts with a Windows drive, but "d:/prometheus:ro" is a volume named "d".
-    const auto second = text.find(':', 2);
-    const bool hasDrive =
-        text.size() > 2 && text[1] == ':' && second != std::string::npos && text.substr(second + 1).starts_with('/');
+    const auto secondColon = text.find(':', 2);
+    const bool hasDrive = text.size() > 2 && text[1] == ':' && secondColon != std::string::npos &&
+        text.substr(secondColon + 1).starts_with('/');
     const auto colon = text.find(':', hasDrive ? 2 : 0);
     if (colon == std::string::npos) {
-        out.type = Volume::Type::Anonymous;
+        out.type = ContainerVolume::Type::Anonymous;
         out.target = text;
         return out;
     }
     const auto end = text.find(':', colon + 1);
-    out.source = {.value = text.substr(0, colon), .place = written.place};
+    out.source = {.value = text.substr(0, colon), .location = spec.location};
     out.source.known = !hasDrive && out.source.value.find("${") == std::string::npos &&
         out.source.value.find("$(") == std::string::npos;
     out.target = text.substr(colon + 1, end == std::string::npos ? end : end - colon - 1);
     const bool isPath = out.source.value.find_first_of("./~") == 0 || !out.source.known;
-    out.type = isPath ? Volume::Type::Folder : Volume::Type::Named;
+    out.type = isPath ? ContainerVolume::Type::Bind : ContainerVolume::Type::Named;
     return out;
 }
 

@@ -22,146 +22,150 @@ namespace {
 bool isYaml(std::string_view name) { return name.ends_with(".yml") || name.ends_with(".yaml"); }
 
 /// Returns true if the file name or the top-level keys suggest a format that one of the sources reads.
-bool isMeantForReader(std::string_view name, std::string_view text)
+bool looksLikeDeploymentFile(std::string_view name, std::string_view text)
 {
-    const auto has = [&](const std::string& key) {
+    const auto hasTopLevelKey = [&](const std::string& key) {
         return text.starts_with(key) || text.find("\n" + key) != std::string_view::npos;
     };
-    const auto holds = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
-    const auto last = fileNameOf(name);
-    const bool isValues = holds("prometheusSpec") || holds("alertmanagerSpec") || has("serverFiles:") ||
-        (last.find("values") != std::string_view::npos &&
-            (has("alertmanager:") || (has("config:") && holds("receivers:"))));
-    return isValues || last.find("compose") != std::string_view::npos || last.starts_with("kustomization.") ||
-        has("scrape_configs:") || has("rule_files:") || (has("route:") && has("receivers:")) ||
-        ((has("services:") || (has("apiVersion:") && !kubernetes::holdsOnlyDefinitions(text))) &&
-            speaksOfServers(text));
+    const auto contains = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
+    const auto fileName = fileNameOf(name);
+    const bool isValues = contains("prometheusSpec") || contains("alertmanagerSpec") ||
+        hasTopLevelKey("serverFiles:") ||
+        (fileName.find("values") != std::string_view::npos &&
+            (hasTopLevelKey("alertmanager:") || (hasTopLevelKey("config:") && contains("receivers:"))));
+    return isValues || fileName.find("compose") != std::string_view::npos || fileName.starts_with("kustomization.") ||
+        hasTopLevelKey("scrape_configs:") || hasTopLevelKey("rule_files:") ||
+        (hasTopLevelKey("route:") && hasTopLevelKey("receivers:")) ||
+        ((hasTopLevelKey("services:") || (hasTopLevelKey("apiVersion:") && !kubernetes::containsOnlyCrds(text))) &&
+            mentionsServers(text));
 }
 
 /// Reports invalid YAML in files that a source or server would read. A template need not be valid YAML, so it yields a
 /// gap instead of an error.
-void reportUnreadable(Reading& reading)
+void reportInvalidYaml(DeploymentInput& input)
 {
     std::set<std::pair<std::string, int>> reported;
-    for (const Error& error : reading.errors)
+    for (const Error& error : input.errors)
         reported.emplace(error.file, error.line);
-    const auto report = [&](const Document& document, bool isMounted) {
-        auto fault = document.known && document.root == nullptr ? faultIn(document) : std::nullopt;
-        if (!fault || !reported.emplace(fault->file, fault->line).second)
+    const auto report = [&](const SourceDocument& document, bool isMounted) {
+        auto syntaxError = document.known && document.root == nullptr ? findYamlError(document) : std::nullopt;
+        if (!syntaxError || !reported.emplace(syntaxError->file, syntaxError->line).second)
             return;
         if (document.text.find("{{") == std::string::npos && document.text.find("{%") == std::string::npos)
-            reading.errors.push_back(std::move(*fault));
+            input.errors.push_back(std::move(*syntaxError));
         else if (!isMounted)
-            reading.deployment.gaps.push_back({.why = Gap::Why::Unreadable,
-                .place = {.file = fault->file, .line = fault->line},
-                .text = Words::tr(
+            input.deployment.gaps.push_back({.reason = Gap::Reason::Unreadable,
+                .location = {.file = syntaxError->file, .line = syntaxError->line},
+                .text = I18n::tr(
                     "This is not valid YAML, so it was not read. If it is a template, check what is made of it.")});
     };
-    for (const auto& [name, text] : reading.files)
-        if (isYaml(name) && !reading.used.contains(name) && isMeantForReader(name, text))
-            for (const Document& document : documentsOf(reading, name))
+    for (const auto& [name, text] : input.files)
+        if (isYaml(name) && !input.usedFiles.contains(name) && looksLikeDeploymentFile(name, text))
+            for (const SourceDocument& document : documentsOf(input, name))
                 report(document, false);
-    for (const Server& server : reading.deployment.servers)
-        for (const File& file : server.files)
-            if (server.kind != Kind::Other && isYaml(file.path))
+    for (const DeployedServer& server : input.deployment.servers)
+        for (const ServerFile& file : server.files)
+            if (server.kind != ServerKind::Other && isYaml(file.path))
                 report(file.document, true);
 }
 
 /// Returns true if an unrecognized container has a name such as "prometheus" or "alertmanager-2".
-bool mayBeServer(const Server& other)
+bool isNamedLikeServer(const DeployedServer& server)
 {
-    std::string name = other.name.substr(0, other.name.find("-pod-"));
+    std::string name = server.name.substr(0, server.name.find("-pod-"));
     std::erase_if(name, [](char c) { return c < 'a' || c > 'z'; });
     return name == "prometheus" || name == "alertmanager";
 }
 
 /// Adds the gaps that apply to all sources: unrecognized containers, and unknown releases and environments.
-void noteOpenFacts(Deployment& deployment)
+void addCommonGaps(Deployment& deployment)
 {
-    for (Server& server : deployment.servers) {
-        if (server.kind == Kind::Other) {
-            if (mayBeServer(server))
-                deployment.gaps.push_back({.why = Gap::Why::PassedOver,
-                    .place = server.place,
-                    .text = filled(Words::tr("%1 was not judged. Neither its image nor its command shows that it is a "
-                                             "Prometheus or an Alertmanager."),
-                        {server.name})});
+    for (DeployedServer& server : deployment.servers) {
+        if (server.kind == ServerKind::Other) {
+            if (isNamedLikeServer(server))
+                deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
+                    .location = server.location,
+                    .text =
+                        formatText(I18n::tr("%1 was not judged. Neither its image nor its command shows that it is a "
+                                            "Prometheus or an Alertmanager."),
+                            {server.name})});
             continue;
         }
-        noteRelease(server);
+        validateRelease(server);
         if (!server.isEnvironmentKnown && server.areNamesKnown &&
-            std::ranges::find(server.gaps, Aspect::Environment, &Gap::aspect) == server.gaps.end())
-            server.gaps.push_back({.why = Gap::Why::Unknown,
-                .aspect = Aspect::Environment,
-                .place = server.place,
-                .text = Words::tr("Some of its variables come from what is not among the files.")});
+            std::ranges::find(server.gaps, ServerAspect::Environment, &Gap::aspect) == server.gaps.end())
+            server.gaps.push_back({.reason = Gap::Reason::Unknown,
+                .aspect = ServerAspect::Environment,
+                .location = server.location,
+                .text = I18n::tr("Some of its variables come from what is not among the files.")});
     }
 }
 
 /// Returns a label for the server's machine, taken from the folder ("mon1" for "mon1/compose.yaml") or the file
 /// ("vm1.sh") that defines it.
-std::string machineWord(const Server& server, bool isByFile)
+std::string machineLabel(const DeployedServer& server, bool usesFileName)
 {
-    const std::string folder = isByFile ? std::string() : namedFolder(folderOf(server.place.file));
-    return std::string(fileNameOf(folder.empty() ? server.place.file : folder));
+    const std::string folder = usesFileName ? std::string() : stripGenericFolders(folderOf(server.location.file));
+    return std::string(fileNameOf(folder.empty() ? server.location.file : folder));
 }
 
 /// Appends " on <qualifier>" to duplicate server names. Each machine or variant may have its own "prometheus", and
 /// findings and exports must identify which one they mean.
-void tellApart(Reading& reading)
+void disambiguateServerNames(DeploymentInput& input)
 {
-    std::map<std::string, std::vector<Server*>> byName;
-    for (Server& server : reading.deployment.servers)
-        if (server.kind != Kind::Other)
+    std::map<std::string, std::vector<DeployedServer*>> byName;
+    for (DeployedServer& server : input.deployment.servers)
+        if (server.kind != ServerKind::Other)
             byName[server.name].push_back(&server);
-    const std::array<std::function<std::string(const Server&)>, 4> wordsFor{
-        [](const Server& one) { return machineWord(one, false); },
-        [](const Server& one) { return machineWord(one, true); },
-        [&](const Server& one) {
-            return reading.variants.contains(one.site) ? reading.variants.at(one.site).file : one.place.file;
+    const std::array<std::function<std::string(const DeployedServer&)>, 4> qualifiers{
+        [](const DeployedServer& server) { return machineLabel(server, false); },
+        [](const DeployedServer& server) { return machineLabel(server, true); },
+        [&](const DeployedServer& server) {
+            return input.variants.contains(server.site) ? input.variants.at(server.site).file : server.location.file;
         },
-        [](const Server& one) { return one.site; }};
-    for (const auto& named : byName) {
-        const auto& servers = named.second;
-        const auto wordFor = std::ranges::find_if(wordsFor, [&](const auto& word) {
-            std::set<std::string> words;
-            return std::ranges::all_of(servers, [&](const Server* one) { return words.insert(word(*one)).second; });
+        [](const DeployedServer& server) { return server.site; }};
+    for (const auto& entry : byName) {
+        const auto& servers = entry.second;
+        const auto qualifier = std::ranges::find_if(qualifiers, [&](const auto& candidate) {
+            std::set<std::string> seen;
+            return std::ranges::all_of(
+                servers, [&](const DeployedServer* server) { return seen.insert(candidate(*server)).second; });
         });
-        if (servers.size() < 2 || wordFor == wordsFor.end())
+        if (servers.size() < 2 || qualifier == qualifiers.end())
             continue;
-        for (Server* server : servers) {
-            const std::string full = named.first + " on " + (*wordFor)(*server);
-            for (Front& front : reading.deployment.fronts)
-                if (front.site == server->site)
-                    std::ranges::replace(front.servers, named.first, full);
-            server->name = full;
+        for (DeployedServer* server : servers) {
+            const std::string qualifiedName = entry.first + " on " + (*qualifier)(*server);
+            for (ServiceFrontend& frontend : input.deployment.frontends)
+                if (frontend.site == server->site)
+                    std::ranges::replace(frontend.servers, entry.first, qualifiedName);
+            server->name = qualifiedName;
         }
     }
 }
 
 } // namespace
 
-Reading readDeployment(Files files)
+DeploymentInput readDeployment(InputFiles files)
 {
-    Reading reading;
-    reading.files = std::move(files.texts);
-    reading.unread = std::move(files.unread);
-    reading.alone = std::move(files.alone);
-    reading.deployment.gaps = std::move(files.gaps);
-    for (const Source& source : sources())
-        source.read(reading);
-    tellApart(reading);
-    noteOpenFacts(reading.deployment);
-    readSetups(reading.deployment);
-    reportUnreadable(reading);
-    noteOtherTools(reading);
-    noteUnread(reading);
-    return reading;
+    DeploymentInput input;
+    input.files = std::move(files.texts);
+    input.unread = std::move(files.unread);
+    input.individualFiles = std::move(files.individualFiles);
+    input.deployment.gaps = std::move(files.gaps);
+    for (const DeploymentSource& source : deploymentSources())
+        source.read(input);
+    disambiguateServerNames(input);
+    addCommonGaps(input.deployment);
+    readSetups(input.deployment);
+    reportInvalidYaml(input);
+    reportUnsupportedTools(input);
+    addUnreadFileGaps(input);
+    return input;
 }
 
-Reading readDeployment(std::map<std::string, std::string> texts)
+DeploymentInput readDeployment(std::map<std::string, std::string> texts)
 {
-    return readDeployment(Files{.texts = std::move(texts), .unread = {}, .alone = {}});
+    return readDeployment(InputFiles{.texts = std::move(texts), .unread = {}, .individualFiles = {}});
 }
 
 } // namespace halab::deploy

@@ -5,13 +5,13 @@
 
 namespace halab::deploy {
 
-struct Reading;
+struct DeploymentInput;
 
 /// Reads manifests, kustomizations, prometheus-operator resources and Helm values.
-void readKubernetes(Reading& reading);
-void readCompose(Reading& reading);
-void readDocker(Reading& reading); ///< Reads scripts that call `docker run`, and Podman .container files.
-void readDebian(Reading& reading); ///< Reads /etc/default files and systemd units.
-void readPlain(Reading& reading); ///< Reads configuration files that no other source has used.
+void readKubernetes(DeploymentInput& input);
+void readCompose(DeploymentInput& input);
+void readDocker(DeploymentInput& input); ///< Reads scripts that call `docker run`, and Podman .container files.
+void readDebian(DeploymentInput& input); ///< Reads /etc/default files and systemd units.
+void readStandaloneConfigs(DeploymentInput& input); ///< Reads configuration files that no other source has used.
 
 } // namespace halab::deploy

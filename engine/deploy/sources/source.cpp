@@ -6,16 +6,16 @@
 
 namespace halab::deploy {
 
-std::span<const Source> sources()
+std::span<const DeploymentSource> deploymentSources()
 {
-    static constexpr std::array all{
-        Source{.name = "kubernetes", .read = readKubernetes},
-        Source{.name = "compose", .read = readCompose},
-        Source{.name = "docker", .read = readDocker},
-        Source{.name = "debian", .read = readDebian},
-        Source{.name = "plain", .read = readPlain},
+    static constexpr std::array table{
+        DeploymentSource{.name = "kubernetes", .read = readKubernetes},
+        DeploymentSource{.name = "compose", .read = readCompose},
+        DeploymentSource{.name = "docker", .read = readDocker},
+        DeploymentSource{.name = "debian", .read = readDebian},
+        DeploymentSource{.name = "plain", .read = readStandaloneConfigs},
     };
-    return all;
+    return table;
 }
 
 } // namespace halab::deploy

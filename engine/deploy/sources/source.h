@@ -19,84 +19,85 @@ namespace halab::deploy {
 
 /// The user's files, as UTF-8 with LF line endings. Paths start from the user's working directory ("lab/conf/rules.yml"
 /// for the folder "lab", "conf/rules.yml" for "."), so a terminal or editor can open them.
-struct Files {
+struct InputFiles {
     /// File contents by path.
     std::map<std::string, std::string> texts;
     /// Files that exist but are too large, binary, or behind a link that leaves the folder.
     std::set<std::string> unread;
     /// Files given individually rather than by folder, so their sibling files are unknown.
-    std::set<std::string> alone;
+    std::set<std::string> individualFiles;
     std::vector<Gap> gaps = {}; ///< Limits that stopped the search for more files.
 };
 
 /// Describes a site that may be an alternative way to deploy the servers of another site, such as a second compose
 /// file.
-struct Variant {
+struct DeploymentVariant {
     /// Equal for sites that may be alternatives: the compose files of one folder, or all Kubernetes sites.
     std::string family;
     std::string file; ///< The file that identifies the variant in messages.
 };
 
 /// The state that all sources share: the input files and the deployment read from them so far.
-struct Reading {
+struct DeploymentInput {
     std::map<std::string, std::string> files; ///< File contents by path; see InputFiles.
     /// See InputFiles. A rule file that is unread, or may be next to an individually given file, is not reported as
     /// missing.
-    std::set<std::string> unread, alone;
+    std::set<std::string> unread, individualFiles;
     /// The user's environment variables, which override .env files. Empty by default.
     std::map<std::string, std::string> variables;
-    std::set<std::string> used; ///< Files that a source has already consumed, such as a mounted prometheus.yml.
+    std::set<std::string> usedFiles; ///< Files that a source has already consumed, such as a mounted prometheus.yml.
     Deployment deployment;
     std::vector<Error> errors; ///< Errors in files that appear to have a supported format.
-    std::map<std::string, std::vector<Document>> documents; ///< Parse cache shared by all sources; use documentsOf().
-    std::map<std::string, Variant> variants; ///< Keyed by site name.
+    /// Parse cache shared by all sources; use documentsOf().
+    std::map<std::string, std::vector<SourceDocument>> documents;
+    std::map<std::string, DeploymentVariant> variants; ///< Keyed by site name.
 };
 
 /// The reader for one deployment format.
-struct Source {
+struct DeploymentSource {
     std::string_view name; ///< For example "compose".
-    void (*read)(Reading& reading);
+    void (*read)(DeploymentInput& input);
 };
 
 /// Returns the sources in the order in which they run. Standalone configurations come last, because the others may
 /// mount them.
-std::span<const Source> sources();
+std::span<const DeploymentSource> deploymentSources();
 
 /// Loads the files under `paths` that may describe a deployment, up to limits on number and size. Skips hidden folders
 /// and links that lead out of a folder.
-Result<Files> collectFiles(const Disk& disk, const std::vector<std::string>& paths);
+Result<InputFiles> collectFiles(const Disk& disk, const std::vector<std::string>& paths);
 
 /// Loads the files that individually given files refer to (rules, templates, compose mounts), and the bases of all
 /// kustomizations. If `folder` is set, only paths inside it are loaded; otherwise relative paths such as "../conf" are
 /// followed. Returns the number of files added.
-std::size_t addNamedFiles(const Disk& disk, const std::optional<std::string>& folder, Files& files);
+std::size_t addReferencedFiles(const Disk& disk, const std::optional<std::string>& folder, InputFiles& files);
 
 /// Runs every source on `files`, then parses the configurations of the servers found.
-Reading readDeployment(Files files);
-Reading readDeployment(std::map<std::string, std::string> texts);
+DeploymentInput readDeployment(InputFiles files);
+DeploymentInput readDeployment(std::map<std::string, std::string> texts);
 
 /// Fills in `Server::prometheus` and `Server::alertmanager` for servers whose configuration is available.
 void readSetups(Deployment& deployment);
 
 /// Adds gaps for files that are unread or invalid, or have placeholders. They apply to the servers defined next to
 /// these files.
-void noteUnread(Reading& reading);
+void addUnreadFileGaps(DeploymentInput& input);
 
 /// Returns the document's YAML syntax error with its line, or std::nullopt if it is valid.
-std::optional<Error> faultIn(const Document& document);
+std::optional<Error> findYamlError(const SourceDocument& document);
 
 /// Parses `text`, which starts at `location` in a file and is indented there by `indent` columns. Node positions refer
 /// to that file.
-Document makeDocument(std::string text, Place place, int indent = 0);
+SourceDocument makeDocument(std::string text, SourceLocation location, int indent = 0);
 
 /// Parses a string value of `outer` as its own document, as in a ConfigMap. Lines of a literal block (|) retain their
 /// positions; all nodes of a quoted or folded string get the position of `value`.
-Document embeddedDocument(const Document& outer, const yaml::Node& value);
+SourceDocument embeddedDocument(const SourceDocument& outer, const yaml::Node& value);
 
 /// Returns an entire input file as one document, as a server reads it. `known` is false if the file is not available.
-Document documentOf(Reading& reading, const std::string& name);
+SourceDocument documentOf(DeploymentInput& input, const std::string& name);
 
 /// Returns the non-empty YAML documents of an input file, which "---" separates. The result is cached.
-const std::vector<Document>& documentsOf(Reading& reading, const std::string& name);
+const std::vector<SourceDocument>& documentsOf(DeploymentInput& input, const std::string& name);
 
 } // namespace halab::deploy

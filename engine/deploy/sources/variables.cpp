@@ -11,27 +11,28 @@ namespace halab::deploy {
 namespace {
 
 constexpr int nestingMax = 20; ///< Maximum depth of nested expansions: ${A:-${B:-…}}.
-constexpr std::size_t growthMax = 16 * 1024; ///< A text that grows by more than this during expansion becomes unknown.
+/// A text that grows by more than this during expansion becomes unknown.
+constexpr std::size_t growthBytesMax = 16 * 1024;
 constexpr std::size_t variablesMax = 10'000; ///< Maximum number of variables read from one file.
 
-bool isNameLetter(char c)
+bool isVariableNameCharacter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
 /// Implements interpolateVariables() and tracks whether all variables could be resolved.
-class Expander {
+class VariableExpander {
 public:
-    Expander(const Variables& variables, std::set<std::string>* used)
+    VariableExpander(const VariableMap& variables, std::set<std::string>* referenced)
         : m_variables(variables)
-        , m_used(used)
+        , m_referencedNames(referenced)
     {
     }
 
     std::string expand(std::string_view text, int depth = 0)
     {
         std::string out;
-        const std::size_t sizeMax = text.size() + growthMax;
+        const std::size_t sizeMax = text.size() + growthBytesMax;
         while (!text.empty()) {
             if (out.size() > sizeMax) {
                 m_isKnown = false;
@@ -49,12 +50,12 @@ public:
                 out += '$';
                 text.remove_prefix(1);
             } else if (text.front() == '{') {
-                const auto end = closing(text);
-                out += braced(text.substr(1, end - 1), depth);
+                const auto end = findClosingBrace(text);
+                out += expandBraced(text.substr(1, end - 1), depth);
                 text.remove_prefix(std::min(end + 1, text.size()));
             } else {
                 const auto name = takeName(text);
-                out += name.empty() ? "$" : value(name);
+                out += name.empty() ? "$" : expandName(name);
             }
         }
         return out;
@@ -65,14 +66,14 @@ public:
 private:
     static std::string_view takeName(std::string_view& text)
     {
-        const auto* const end = std::ranges::find_if_not(text, isNameLetter);
+        const auto* const end = std::ranges::find_if_not(text, isVariableNameCharacter);
         const auto name = text.substr(0, static_cast<std::size_t>(end - text.begin()));
         text.remove_prefix(name.size());
         return name;
     }
 
     /// Returns the index of the brace that closes the leading one, or the size of `text` if there is none.
-    static std::size_t closing(std::string_view text)
+    static std::size_t findClosingBrace(std::string_view text)
     {
         int open = 0;
         for (std::size_t i = 0; i < text.size(); ++i) {
@@ -85,46 +86,46 @@ private:
     }
 
     /// Records `name` as referenced and returns its value, or nullptr if it is not set.
-    const Text* find(std::string_view name)
+    const SourceValue* lookUp(std::string_view name)
     {
-        if (m_used != nullptr)
-            m_used->emplace(name);
+        if (m_referencedNames != nullptr)
+            m_referencedNames->emplace(name);
         const auto found = m_variables.find(name);
         return found == m_variables.end() ? nullptr : &found->second;
     }
 
     /// Marks the result as unknown and returns "${name}".
-    std::string unknown(std::string_view name)
+    std::string markUnresolved(std::string_view name)
     {
         m_isKnown = false;
         return "${" + std::string(name) + "}";
     }
 
-    std::string value(std::string_view name)
+    std::string expandName(std::string_view name)
     {
-        const Text* given = find(name);
-        return given == nullptr || !given->known ? unknown(name) : given->value;
+        const SourceValue* variable = lookUp(name);
+        return variable == nullptr || !variable->known ? markUnresolved(name) : variable->value;
     }
 
-    std::string braced(std::string_view inside, int depth)
+    std::string expandBraced(std::string_view inside, int depth)
     {
         const auto name = takeName(inside);
-        const bool countsEmpty = inside.starts_with(':');
-        if (countsEmpty)
+        const bool treatsEmptyAsUnset = inside.starts_with(':');
+        if (treatsEmptyAsUnset)
             inside.remove_prefix(1);
         if (name.empty() || inside.empty() || depth >= nestingMax)
-            return value(name);
-        const char what = inside.front();
+            return expandName(name);
+        const char modifier = inside.front();
         inside.remove_prefix(1);
-        const Text* given = find(name);
-        const bool isSet = given != nullptr && !(countsEmpty && given->known && given->value.empty());
-        if (what == '+')
+        const SourceValue* variable = lookUp(name);
+        const bool isSet = variable != nullptr && !(treatsEmptyAsUnset && variable->known && variable->value.empty());
+        if (modifier == '+')
             return isSet ? expand(inside, depth + 1) : "";
-        return isSet || what != '-' ? value(name) : expand(inside, depth + 1);
+        return isSet || modifier != '-' ? expandName(name) : expand(inside, depth + 1);
     }
 
-    const Variables& m_variables;
-    std::set<std::string>* m_used;
+    const VariableMap& m_variables;
+    std::set<std::string>* m_referencedNames;
     bool m_isKnown = true;
 };
 
@@ -143,19 +144,20 @@ std::string quotedValue(std::string_view text)
 
 } // namespace
 
-Text withVariables(std::string_view text, Place place, const Variables& variables, std::set<std::string>* used)
+SourceValue interpolateVariables(
+    std::string_view text, SourceLocation location, const VariableMap& variables, std::set<std::string>* referenced)
 {
-    Expander expander(variables, used);
-    Text out{.value = expander.expand(text), .place = std::move(place)};
+    VariableExpander expander(variables, referenced);
+    SourceValue out{.value = expander.expand(text), .location = std::move(location)};
     out.known = expander.isKnown() && out.value.find("{{") == std::string::npos; // an unrendered template
     return out;
 }
 
-Variables readEnvironmentFile(
-    std::string_view text, const std::string& file, const Variables& above, std::vector<Gap>* gaps)
+VariableMap readEnvironmentFile(
+    std::string_view text, const std::string& file, const VariableMap& inherited, std::vector<Gap>* gaps)
 {
-    Variables out;
-    Variables all = above;
+    VariableMap out;
+    VariableMap scope = inherited;
     for (int line = 1; !text.empty() && out.size() < variablesMax; ++line) {
         auto rest = trimmed(text.substr(0, text.find('\n')), lineSpace);
         text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
@@ -166,23 +168,23 @@ Variables readEnvironmentFile(
             continue;
         const std::string name(trimmed(rest.substr(0, equals), lineSpace));
         const auto value = trimmed(rest.substr(equals + 1), lineSpace);
-        const Place place{.file = file, .line = line, .column = 1};
-        Text read{.value = {}, .place = place};
+        const SourceLocation location{.file = file, .line = line, .column = 1};
+        SourceValue parsed{.value = {}, .location = location};
         if (value.starts_with('\''))
-            read.value = quotedValue(value);
+            parsed.value = quotedValue(value);
         else if (value.starts_with('"'))
-            read = withVariables(quotedValue(value), place, all);
+            parsed = interpolateVariables(quotedValue(value), location, scope);
         else
-            read = withVariables(trimmed(value.substr(0, value.find(" #")), lineSpace), place, all);
-        all[name] = read;
-        out[name] = std::move(read);
+            parsed = interpolateVariables(trimmed(value.substr(0, value.find(" #")), lineSpace), location, scope);
+        scope[name] = parsed;
+        out[name] = std::move(parsed);
     }
     if (!text.empty() && gaps != nullptr)
-        gaps->push_back({.why = Gap::Why::CutOff,
-            .aspect = Aspect::All,
-            .place = {.file = file},
-            .text = filled(
-                Words::tr("HA Lab reads only the first %1 variables of this file."), {std::to_string(variablesMax)})});
+        gaps->push_back({.reason = Gap::Reason::Truncated,
+            .aspect = ServerAspect::All,
+            .location = {.file = file},
+            .text = formatText(
+                I18n::tr("HA Lab reads only the first %1 variables of this file."), {std::to_string(variablesMax)})});
     return out;
 }
 

@@ -11,17 +11,17 @@
 
 namespace halab::deploy {
 
-using Variables = std::map<std::string, Text, std::less<>>;
+using VariableMap = std::map<std::string, SourceValue, std::less<>>;
 
 /// Expands $NAME, ${NAME}, ${NAME:-default}, ${NAME:?error}, ${NAME:+alternative} and $$ as Compose does. A variable
 /// without a value remains as ${NAME} and makes the result unknown. Adds the names of all referenced variables to
 /// `referenced`, if given.
-Text withVariables(
-    std::string_view text, Place place, const Variables& variables, std::set<std::string>* used = nullptr);
+SourceValue interpolateVariables(std::string_view text, SourceLocation location, const VariableMap& variables,
+    std::set<std::string>* referenced = nullptr);
 
 /// Parses a .env file: NAME=VALUE lines with comments, quotes and "export". Values may refer to earlier lines and to
 /// `inherited`. Adds a gap to `gaps`, if given, when the file has too many variables.
-Variables readEnvironmentFile(
-    std::string_view text, const std::string& file, const Variables& above = {}, std::vector<Gap>* gaps = nullptr);
+VariableMap readEnvironmentFile(std::string_view text, const std::string& file, const VariableMap& inherited = {},
+    std::vector<Gap>* gaps = nullptr);
 
 } // namespace halab::deploy

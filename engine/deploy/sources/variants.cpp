@@ -8,105 +8,109 @@
 
 namespace halab::deploy {
 
-namespace variants_detail {
+namespace {
 
 /// A site that may be a variant, with its Prometheus and Alertmanager servers.
-struct Stack {
+struct VariantStack {
     std::string site;
-    Variant variant;
-    std::vector<const Server*> servers;
+    DeploymentVariant variant;
+    std::vector<const DeployedServer*> servers;
 };
 
 /// Returns true if an Alertmanager has a peer outside `stack`. The stack is then part of a larger deployment, not a
 /// variant.
-bool hasPeerElsewhere(const Deployment& deployment, const Stack& stack)
+bool hasExternalPeer(const Deployment& deployment, const VariantStack& stack)
 {
     std::set<std::string_view> names;
-    for (const Server* server : stack.servers)
+    for (const DeployedServer* server : stack.servers)
         names.insert(server->names.begin(), server->names.end());
-    for (const Front& front : deployment.fronts)
-        if (front.site == stack.site)
-            names.insert(front.names.begin(), front.names.end());
-    const auto isElsewhere = [&](const Text* peer) {
+    for (const ServiceFrontend& frontend : deployment.frontends)
+        if (frontend.site == stack.site)
+            names.insert(frontend.names.begin(), frontend.names.end());
+    const auto isExternal = [&](const SourceValue* peer) {
         const auto host = std::string_view(peer->value).substr(0, peer->value.rfind(':'));
         return host.find('.') != std::string_view::npos && !names.contains(host);
     };
-    return std::ranges::any_of(stack.servers,
-        [&](const Server* server) { return std::ranges::any_of(server->flagsNamed("cluster.peer"), isElsewhere); });
+    return std::ranges::any_of(stack.servers, [&](const DeployedServer* server) {
+        return std::ranges::any_of(server->flagsNamed("cluster.peer"), isExternal);
+    });
 }
 
 /// Returns true if both have the same kind, and either the same source location or the same pod or service name,
 /// ignoring the namespace.
-bool isSameServer(const Server& a, const Server& b)
+bool isSameServer(const DeployedServer& a, const DeployedServer& b)
 {
-    const auto nameOf = [](const Server& server) {
+    const auto nameOf = [](const DeployedServer& server) {
         return server.names.empty() ? std::string() : server.names.front().substr(0, server.names.front().find('.'));
     };
-    return a.kind == b.kind && (a.place == b.place || (!nameOf(a).empty() && nameOf(a) == nameOf(b)));
+    return a.kind == b.kind && (a.location == b.location || (!nameOf(a).empty() && nameOf(a) == nameOf(b)));
 }
 
-bool areVariants(const Stack& a, const Stack& b)
+bool areVariants(const VariantStack& a, const VariantStack& b)
 {
-    const auto isInOther = [&](const Server* one) {
-        return std::ranges::any_of(b.servers, [&](const Server* other) { return isSameServer(*one, *other); });
+    const auto isInOther = [&](const DeployedServer* server) {
+        return std::ranges::any_of(
+            b.servers, [&](const DeployedServer* other) { return isSameServer(*server, *other); });
     };
     return a.variant.family == b.variant.family && std::ranges::any_of(a.servers, isInOther);
 }
 
 /// Returns the stacks that may be variants, sorted by descending number of servers.
-std::vector<Stack> stacksOf(const Reading& reading)
+std::vector<VariantStack> findVariantStacks(const DeploymentInput& input)
 {
-    std::map<std::string, Stack> bySite;
-    for (const Server& server : reading.deployment.servers)
-        if (server.kind != Kind::Other && reading.variants.contains(server.site))
+    std::map<std::string, VariantStack> bySite;
+    for (const DeployedServer& server : input.deployment.servers)
+        if (server.kind != ServerKind::Other && input.variants.contains(server.site))
             bySite[server.site].servers.push_back(&server);
-    std::vector<Stack> out;
+    std::vector<VariantStack> out;
     for (auto& [site, stack] : bySite) {
         stack.site = site;
-        stack.variant = reading.variants.at(site);
-        if (!hasPeerElsewhere(reading.deployment, stack))
+        stack.variant = input.variants.at(site);
+        if (!hasExternalPeer(input.deployment, stack))
             out.push_back(std::move(stack));
     }
-    std::ranges::stable_sort(out, [](const Stack& a, const Stack& b) { return a.servers.size() > b.servers.size(); });
+    std::ranges::stable_sort(
+        out, [](const VariantStack& a, const VariantStack& b) { return a.servers.size() > b.servers.size(); });
     return out;
 }
 
 /// Removes `stack` from the deployment and records as a gap that `selected` was used instead.
-void leaveOut(Deployment& deployment, const Stack& stack, const Stack& taken)
+void removeVariant(Deployment& deployment, const VariantStack& stack, const VariantStack& selected)
 {
-    const auto isIts = [&](const auto& one) { return one.site == stack.site; };
-    std::erase_if(deployment.servers, isIts);
-    std::erase_if(deployment.resources, isIts);
-    std::erase_if(deployment.fronts, isIts);
-    std::erase_if(deployment.domains, isIts);
-    if (stack.variant.file != taken.variant.file)
-        std::erase_if(deployment.gaps, [&](const Gap& gap) { return gap.place.file == stack.variant.file; });
-    deployment.gaps.push_back({.why = Gap::Why::PassedOver,
-        .place = {.file = stack.variant.file},
-        .text = filled(
-            Words::tr(
+    const auto belongsToStack = [&](const auto& item) { return item.site == stack.site; };
+    std::erase_if(deployment.servers, belongsToStack);
+    std::erase_if(deployment.resources, belongsToStack);
+    std::erase_if(deployment.frontends, belongsToStack);
+    std::erase_if(deployment.knownDomains, belongsToStack);
+    if (stack.variant.file != selected.variant.file)
+        std::erase_if(deployment.gaps, [&](const Gap& gap) { return gap.location.file == stack.variant.file; });
+    deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
+        .location = {.file = stack.variant.file},
+        .text = formatText(
+            I18n::tr(
                 "This is another variant of the servers in %1, so it is left out. To choose it, name only its files."),
-            {taken.variant.file})});
+            {selected.variant.file})});
 }
 
-} // namespace variants_detail
+} // namespace
 
-Result<Deployment> oneDeploymentOf(const Reading& reading)
+Result<Deployment> selectDeploymentVariant(const DeploymentInput& input)
 {
-    using namespace variants_detail;
-    if (std::ranges::all_of(reading.deployment.servers, [](const Server& one) { return one.kind == Kind::Other; })) {
-        if (!reading.errors.empty())
-            return tl::unexpected(reading.errors.front());
-        return fail(ErrorKind::NotFound, whyNothingIsThere(reading));
+    if (std::ranges::all_of(
+            input.deployment.servers, [](const DeployedServer& server) { return server.kind == ServerKind::Other; })) {
+        if (!input.errors.empty())
+            return tl::unexpected(input.errors.front());
+        return fail(ErrorKind::NotFound, explainNoServers(input));
     }
-    Deployment out = reading.deployment;
-    std::vector<Stack> kept;
-    for (const Stack& stack : stacksOf(reading)) {
-        const auto taken = std::ranges::find_if(kept, [&](const Stack& one) { return areVariants(one, stack); });
-        if (taken == kept.end())
-            kept.push_back(stack);
+    Deployment out = input.deployment;
+    std::vector<VariantStack> selectedStacks;
+    for (const VariantStack& stack : findVariantStacks(input)) {
+        const auto selected =
+            std::ranges::find_if(selectedStacks, [&](const VariantStack& other) { return areVariants(other, stack); });
+        if (selected == selectedStacks.end())
+            selectedStacks.push_back(stack);
         else
-            leaveOut(out, stack, *taken);
+            removeVariant(out, stack, *selected);
     }
     return out;
 }

@@ -9,6 +9,6 @@ namespace halab::deploy {
 
 /// Returns the deployment with only the variant of each stack that has the most servers; the others are listed as gaps.
 /// Returns an error that explains why if there is no Prometheus or Alertmanager.
-Result<Deployment> oneDeploymentOf(const Reading& reading);
+Result<Deployment> selectDeploymentVariant(const DeploymentInput& input);
 
 } // namespace halab::deploy

@@ -127,7 +127,7 @@ std::string jsValue(const Value& value)
     auto shown = value;
     if (type != nullptr && type->text != nullptr && value.kind() != Kind::Time)
         shown = Value(type->text(value)); // String(), unless it has JSON of its own
-    const auto json = jsonOf(shown);
+    const auto json = marshalJson(shown);
     if (!json)
         return " /* " + json.error().message + " */null ";
     const auto& text = *json;

@@ -13,16 +13,16 @@ namespace halab {
 
 Call runAside(Clock& clock, std::function<void()> work, std::function<void()> done)
 {
-    struct Done final : Pending {
+    struct PendingCompletion final : Pending {
         Timer timer;
     };
     work();
-    auto call = std::make_unique<Done>();
+    auto call = std::make_unique<PendingCompletion>();
     call->timer = clock.after(Duration::zero(), std::move(done));
     return call;
 }
 
-void shareOut(std::size_t parts, const std::function<void(std::size_t)>& work)
+void parallelFor(std::size_t parts, const std::function<void(std::size_t)>& work)
 {
     for (std::size_t part = 0; part < parts; ++part)
         work(part);

@@ -4,10 +4,10 @@
 
 namespace halab {
 
-void branchOut(const Branches& branches)
+void runBranches(const BranchRunSpec& branches)
 {
-    for (std::size_t branch = 0; branch < branches.count && !branches.isCalledOff(); ++branch)
-        branches.done(branch, playBranch(branches, branch));
+    for (std::size_t branch = 0; branch < branches.count && !branches.isCancelled(); ++branch)
+        branches.onBranchDone(branch, runSingleBranch(branches, branch));
 }
 
 } // namespace halab

@@ -23,29 +23,29 @@ namespace browser {
 
 namespace {
 
-constexpr char pageName[] = "localhost";
+constexpr char browserHostName[] = "localhost";
 constexpr Duration latency = std::chrono::microseconds{200};
 
-std::uint64_t seedOfChance()
+std::uint64_t randomSeed()
 {
     std::random_device device;
     return std::uint64_t{device()} << 32U | device();
 }
 
-class PageHost final : public Host {
+class BrowserHost final : public Host {
 public:
-    PageHost(PageTimeline& timeline, Trace& trace, std::uint64_t seed, std::shared_ptr<simulated::Fabric> fabric)
+    BrowserHost(BrowserTimeline& timeline, Trace& trace, std::uint64_t seed, std::shared_ptr<simulated::Fabric> fabric)
         : m_gate(timeline)
-        , m_place{.name = pageName, .address = IpAddress::v4(127, 0, 0, 1), .gate = &m_gate}
+        , m_networkNode{.name = browserHostName, .address = IpAddress::v4(127, 0, 0, 1), .gate = &m_gate}
         , m_clock(timeline, m_gate, trace)
         , m_random(seed)
-        , m_tracer(trace, pageName)
-        , m_network(fabric, m_place)
+        , m_tracer(trace, browserHostName)
+        , m_network(fabric, m_networkNode)
     {
-        fabric->add(m_place);
+        fabric->add(m_networkNode);
     }
 
-    const std::string& name() const override { return m_place.name; }
+    const std::string& name() const override { return m_networkNode.name; }
     Clock& clock() override { return m_clock; }
     Network& network() override { return m_network; }
     Disk& disk() override { return m_disk; }
@@ -54,7 +54,7 @@ public:
 
 private:
     kernel::Gate m_gate;
-    simulated::Place m_place;
+    simulated::Place m_networkNode;
     kernel::HostClock m_clock;
     loopback::FileDisk m_disk{"", {}};
     Random m_random;
@@ -62,26 +62,26 @@ private:
     simulated::SimulatedNetwork m_network;
 };
 
-class Page final : public MachineHost {
+class BrowserMachine final : public MachineHost {
 public:
-    explicit Page(MachineClocks clocks)
+    explicit BrowserMachine(MachineClocks clocks)
         : m_timeline(std::move(clocks))
     {
         m_trace.keepNoDigest();
     }
-    ~Page() override { m_timeline.clear(); }
+    ~BrowserMachine() override { m_timeline.clear(); }
 
     Host& host() override { return m_host; }
     Trace& trace() override { return m_trace; }
 
 private:
-    PageTimeline m_timeline;
+    BrowserTimeline m_timeline;
     Trace m_trace{[this] { return m_timeline.wall(); }};
     LinkTable m_links;
-    Random m_random{seedOfChance()};
+    Random m_random{randomSeed()};
     std::shared_ptr<simulated::Fabric> m_fabric =
         std::make_shared<simulated::Fabric>(m_timeline, m_trace, m_links, m_random, latency);
-    PageHost m_host{m_timeline, m_trace, m_random(), m_fabric};
+    BrowserHost m_host{m_timeline, m_trace, m_random(), m_fabric};
 };
 
 } // namespace
@@ -90,7 +90,7 @@ private:
 
 std::unique_ptr<MachineHost> makeMachineHost(MachineClocks clocks)
 {
-    return std::make_unique<browser::Page>(std::move(clocks));
+    return std::make_unique<browser::BrowserMachine>(std::move(clocks));
 }
 
 std::unique_ptr<World> makeLoopbackWorld(LoopbackOptions /*options*/) { return nullptr; }
@@ -106,7 +106,7 @@ Time machineDate() { return std::chrono::time_point_cast<Duration>(std::chrono::
 
 Duration clockAhead(const Network& /*network*/, const SocketAddress& /*of*/) { return {}; }
 
-std::string machineFullName() { return browser::pageName; }
+std::string machineFqdn() { return browser::browserHostName; }
 
 Result<std::vector<IpAddress>> loopback::lookUp(const std::string& name)
 {

@@ -7,43 +7,43 @@
 
 namespace halab::browser {
 
-PageTimeline::PageTimeline(MachineClocks clocks)
+BrowserTimeline::BrowserTimeline(MachineClocks clocks)
     : m_clocks(std::move(clocks))
     , m_start(m_clocks.steady())
 {
 }
 
-PageTimeline::~PageTimeline()
+BrowserTimeline::~BrowserTimeline()
 {
     clear();
-    disarm();
+    cancelTimer();
 }
 
-void PageTimeline::disarm()
+void BrowserTimeline::cancelTimer()
 {
-    if (const int running = std::exchange(m_timer, 0); running != 0)
-        emscripten_clear_timeout(running);
+    if (const int timerId = std::exchange(m_timerId, 0); timerId != 0)
+        emscripten_clear_timeout(timerId);
 }
 
-void PageTimeline::arm()
+void BrowserTimeline::armTimer()
 {
-    disarm();
+    cancelTimer();
     const auto next = nextAt();
     if (!next)
         return;
-    constexpr Duration longest = std::chrono::hours{1}; // the browser counts milliseconds in 32 bits
-    const auto wait = std::clamp(*next - elapsed(), Duration::zero(), longest);
-    const auto wake = [](void* self) { static_cast<PageTimeline*>(self)->turn(); };
-    m_timer = emscripten_set_timeout(wake, std::chrono::duration<double, std::milli>(wait).count(), this);
+    constexpr Duration maxWait = std::chrono::hours{1}; // the browser counts milliseconds in 32 bits
+    const auto wait = std::clamp(*next - elapsed(), Duration::zero(), maxWait);
+    const auto wake = [](void* self) { static_cast<BrowserTimeline*>(self)->runDueCallbacks(); };
+    m_timerId = emscripten_set_timeout(wake, std::chrono::duration<double, std::milli>(wait).count(), this);
 }
 
-void PageTimeline::turn()
+void BrowserTimeline::runDueCallbacks()
 {
-    m_timer = 0;
+    m_timerId = 0;
     const auto now = elapsed(); // callbacks that become due later wait for the next timer, to keep the page responsive
     while (const auto callback = take(now))
         callback();
-    arm();
+    armTimer();
 }
 
 } // namespace halab::browser

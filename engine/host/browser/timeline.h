@@ -7,27 +7,27 @@
 
 namespace halab::browser {
 
-class PageTimeline final : public kernel::Timeline {
+class BrowserTimeline final : public kernel::Timeline {
 public:
-    explicit PageTimeline(MachineClocks clocks);
-    ~PageTimeline() override;
-    PageTimeline(const PageTimeline&) = delete;
-    PageTimeline& operator=(const PageTimeline&) = delete;
+    explicit BrowserTimeline(MachineClocks clocks);
+    ~BrowserTimeline() override;
+    BrowserTimeline(const BrowserTimeline&) = delete;
+    BrowserTimeline& operator=(const BrowserTimeline&) = delete;
 
     Duration elapsed() const override { return m_clocks.steady() - m_start; }
     Time wall() const override { return m_clocks.wall(); }
 
 protected:
-    void nextChanged() override { arm(); }
+    void nextChanged() override { armTimer(); }
 
 private:
-    void arm();
-    void disarm();
-    void turn();
+    void armTimer();
+    void cancelTimer();
+    void runDueCallbacks();
 
     MachineClocks m_clocks;
     Duration m_start;
-    int m_timer = 0; ///< 0 if no timer is pending.
+    int m_timerId = 0; ///< 0 if no timer is pending.
 };
 
 } // namespace halab::browser

@@ -16,18 +16,18 @@ class ServerContext { };
 
 namespace {
 
-tl::unexpected<Error> refusal()
+tl::unexpected<Error> tlsUnsupportedError()
 {
     return fail(ErrorKind::Unsupported, "tls: a browser's page cannot speak TLS by itself");
 }
 
-Call refuse(Clock& clock, HandshakeCallback done)
+Call failHandshake(Clock& clock, HandshakeCallback done)
 {
-    struct Refused final : Pending {
+    struct PendingFailure final : Pending {
         Timer timer;
     };
-    auto call = std::make_unique<Refused>();
-    call->timer = clock.after(Duration::zero(), [done = std::move(done)] { done(refusal()); });
+    auto call = std::make_unique<PendingFailure>();
+    call->timer = clock.after(Duration::zero(), [done = std::move(done)] { done(tlsUnsupportedError()); });
     return call;
 }
 
@@ -39,23 +39,26 @@ Result<std::shared_ptr<const ClientContext>> makeClientContext(ClientOptions /*o
     return std::make_shared<const ClientContext>();
 }
 
-Result<std::shared_ptr<const ServerContext>> makeServerContext(ServerOptions /*options*/) { return refusal(); }
+Result<std::shared_ptr<const ServerContext>> makeServerContext(ServerOptions /*options*/)
+{
+    return tlsUnsupportedError();
+}
 
 Call connect(Clock& clock, std::unique_ptr<Stream> /*plain*/, std::shared_ptr<const ClientContext> /*context*/,
     const std::string& /*host*/, Duration /*timeout*/, HandshakeCallback done)
 {
-    return refuse(clock, std::move(done));
+    return failHandshake(clock, std::move(done));
 }
 
 Call accept(Clock& clock, std::unique_ptr<Stream> /*plain*/, std::shared_ptr<const ServerContext> /*context*/,
     Duration /*timeout*/, HandshakeCallback done)
 {
-    return refuse(clock, std::move(done));
+    return failHandshake(clock, std::move(done));
 }
 
 Result<std::string> signRsa(std::string_view /*pem*/, const char* /*digest*/, std::string_view /*text*/)
 {
-    return refusal();
+    return tlsUnsupportedError();
 }
 
 } // namespace halab::tls

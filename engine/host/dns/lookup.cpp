@@ -12,59 +12,59 @@ namespace halab::dns {
 namespace {
 
 constexpr char resolvConfPath[] = "/etc/resolv.conf";
-constexpr Duration serverTime = std::chrono::seconds{2};
+constexpr Duration nameServerTimeout = std::chrono::seconds{2};
 
 /// Sends one query to one name server over UDP, and retries over TCP if the response is truncated.
-class ServerQuestion {
+class NameServerQuery {
 public:
-    using Done = std::function<void(const Result<Answer>&)>;
+    using ResponseCallback = std::function<void(const Result<DnsResponse>&)>;
 
-    ServerQuestion(Host& host, SocketAddress server, std::string question, Done done)
+    NameServerQuery(Host& host, SocketAddress server, std::string query, ResponseCallback done)
         : m_host(host)
         , m_server(server)
-        , m_question(std::move(question))
+        , m_query(std::move(query))
         , m_done(std::move(done))
     {
-        m_timeout = host.clock().after(serverTime, [this] { failWith("i/o timeout"); });
+        m_timeout = host.clock().after(nameServerTimeout, [this] { failWith("i/o timeout"); });
         auto socket = host.network().bindDatagrams({server.ip.isV4() ? IpAddress{} : anyV6(), 0},
-            [this](SocketAddress from, std::string_view bytes) { heard(from, bytes); });
+            [this](SocketAddress from, std::string_view bytes) { onDatagram(from, bytes); });
         if (socket)
             m_socket = std::move(*socket);
-        if (!m_socket || !m_socket->send(server, m_question))
+        if (!m_socket || !m_socket->send(server, m_query))
             m_timeout = host.clock().after(Duration::zero(), [this] { failWith("network is unreachable"); });
     }
 
 private:
     static IpAddress anyV6() { return *IpAddress::fromBytes(std::string(16, '\0')); }
 
-    void heard(SocketAddress from, std::string_view bytes)
+    void onDatagram(SocketAddress from, std::string_view bytes)
     {
         if (from != m_server || !m_done)
             return;
-        const auto answer = readAnswer(bytes, m_question);
-        if (!answer) // late or unrelated response; keep waiting
+        const auto response = parseResponse(bytes, m_query);
+        if (!response) // late or unrelated response; keep waiting
             return;
-        if (answer->isCut)
-            return askByStream();
-        finish(answer);
+        if (response->isTruncated)
+            return retryOverTcp();
+        finish(response);
     }
 
-    void askByStream()
+    void retryOverTcp()
     {
         m_socket.reset();
-        m_timeout = m_host.clock().after(serverTime, [this] { failWith("i/o timeout"); });
-        m_call = m_host.network().dial(m_server, serverTime, [this](Result<std::unique_ptr<Stream>> stream) {
+        m_timeout = m_host.clock().after(nameServerTimeout, [this] { failWith("i/o timeout"); });
+        m_dial = m_host.network().dial(m_server, nameServerTimeout, [this](Result<std::unique_ptr<Stream>> stream) {
             if (!stream)
                 return finish(tl::unexpected(stream.error()));
             m_stream = std::move(*stream);
-            m_stream->listen({.data = [this](std::string_view bytes) { heardPart(bytes); },
+            m_stream->listen({.data = [this](std::string_view bytes) { onStreamData(bytes); },
                 .closed = [this](const std::optional<Error>&) { failWith("unexpected EOF"); }});
-            const auto size = m_question.size();
-            m_stream->write(std::string{static_cast<char>(size >> 8U), static_cast<char>(size & 0xFFU)} + m_question);
+            const auto size = m_query.size();
+            m_stream->write(std::string{static_cast<char>(size >> 8U), static_cast<char>(size & 0xFFU)} + m_query);
         });
     }
 
-    void heardPart(std::string_view bytes)
+    void onStreamData(std::string_view bytes)
     {
         if (!m_done) // already finished
             return;
@@ -74,91 +74,94 @@ private:
         const std::size_t size =
             static_cast<unsigned char>(m_buffer[0]) << 8U | static_cast<unsigned char>(m_buffer[1]);
         if (m_buffer.size() >= size + 2)
-            finish(readAnswer(std::string_view(m_buffer).substr(2, size), m_question));
+            finish(parseResponse(std::string_view(m_buffer).substr(2, size), m_query));
     }
 
-    void failWith(const char* why) { finish(fail(ErrorKind::Network, "read udp " + m_server.toString() + ": " + why)); }
+    void failWith(const char* reason)
+    {
+        finish(fail(ErrorKind::Network, "read udp " + m_server.toString() + ": " + reason));
+    }
 
-    void finish(const Result<Answer>& result)
+    void finish(const Result<DnsResponse>& result)
     {
         m_timeout.stop();
         const auto done = std::exchange(m_done, nullptr); // the callback may destroy this object
         // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the result may be this one's
-        const Result<Answer> answer = result;
+        const Result<DnsResponse> response = result;
         if (done)
-            done(answer);
+            done(response);
     }
 
     Host& m_host;
     SocketAddress m_server;
-    std::string m_question, m_buffer;
-    Done m_done;
+    std::string m_query, m_buffer;
+    ResponseCallback m_done;
     Timer m_timeout;
     std::unique_ptr<DatagramSocket> m_socket;
-    Call m_call;
+    Call m_dial;
     std::unique_ptr<Stream> m_stream;
 };
 
 /// Tries each name of the search list, querying one server after another until one gives a definite response.
-class ServerLookup final : public Pending {
+class NameServerLookup final : public Pending {
 public:
-    ServerLookup(Host& host, const std::string& name, Type type, ResolvConf conf, LookupCallback done)
+    NameServerLookup(Host& host, const std::string& name, DnsRecordType type, ResolvConf conf, LookupCallback done)
         : m_host(host)
         , m_name(name)
         , m_type(type)
         , m_conf(std::move(conf))
-        , m_names(m_conf.namesFor(name))
+        , m_candidateNames(m_conf.candidateNames(name))
         , m_done(std::move(done))
     {
-        m_next = host.clock().after(Duration::zero(), [this] { askNext(); });
+        m_nextQueryTimer = host.clock().after(Duration::zero(), [this] { sendNextQuery(); });
     }
 
 private:
-    void askNext()
+    void sendNextQuery()
     {
-        if (m_atName == m_names.size())
+        if (m_nameIndex == m_candidateNames.size())
             return m_allAnswered ? finish({})
                                  : finish(fail(ErrorKind::Network,
                                        "could not resolve " + goQuote(m_name) +
                                            ": all servers responded with errors to at least one search domain"));
-        if (m_atServer == m_conf.servers.size()) {
+        if (m_serverIndex == m_conf.servers.size()) {
             m_allAnswered = false;
-            return askNextName();
+            return advanceToNextName();
         }
         const auto id = static_cast<std::uint16_t>(m_host.random()());
-        auto question = questionFor(id, m_names[m_atName], m_type);
-        if (!question) {
+        auto query = encodeQuery(id, m_candidateNames[m_nameIndex], m_type);
+        if (!query) {
             m_allAnswered = false;
-            return askNextName();
+            return advanceToNextName();
         }
-        m_question = std::make_unique<ServerQuestion>(m_host, m_conf.servers[m_atServer], std::move(*question),
-            [this](const Result<Answer>& answer) { heard(answer); });
+        m_query = std::make_unique<NameServerQuery>(m_host, m_conf.servers[m_serverIndex], std::move(*query),
+            [this](const Result<DnsResponse>& response) { onResponse(response); });
     }
 
-    void heard(const Result<Answer>& answer)
+    void onResponse(const Result<DnsResponse>& response)
     {
-        if (answer && answer->code == 0)
-            return finish(answer->records);
-        if (answer && answer->code == noSuchName)
-            return askNextName();
-        ++m_atServer;
-        soon();
+        if (response && response->responseCode == 0)
+            return finish(response->records);
+        if (response && response->responseCode == rcodeNxDomain)
+            return advanceToNextName();
+        ++m_serverIndex;
+        scheduleNextQuery();
     }
 
-    void askNextName()
+    void advanceToNextName()
     {
-        ++m_atName;
-        m_atServer = 0;
-        soon();
+        ++m_nameIndex;
+        m_serverIndex = 0;
+        scheduleNextQuery();
     }
 
     /// Defers the next query, so that the current one is not destroyed inside its own callback.
-    void soon()
+    void scheduleNextQuery()
     {
-        m_next = m_host.clock().after(Duration::zero(), [this] { askNext(); });
+        m_nextQueryTimer = m_host.clock().after(Duration::zero(), [this] { sendNextQuery(); });
     }
 
-    void finish(const Result<std::vector<Record>>& result)
+    void finish(const Result<std::vector<DnsRecord>>& result)
     {
         const auto done = std::exchange(m_done, nullptr); // the callback may destroy this object
         done(result);
@@ -166,19 +169,19 @@ private:
 
     Host& m_host;
     std::string m_name;
-    Type m_type;
+    DnsRecordType m_type;
     ResolvConf m_conf;
-    std::vector<std::string> m_names;
-    std::size_t m_atName = 0, m_atServer = 0;
+    std::vector<std::string> m_candidateNames;
+    std::size_t m_nameIndex = 0, m_serverIndex = 0;
     /// Every name tried so far got a definite response.
     bool m_allAnswered = true;
     LookupCallback m_done;
-    Timer m_next;
-    std::unique_ptr<ServerQuestion> m_question;
+    Timer m_nextQueryTimer;
+    std::unique_ptr<NameServerQuery> m_query;
 };
 
 /// Removes a prefix such as "_web._tcp." and the trailing dot.
-std::string withoutService(std::string name)
+std::string stripServicePrefix(std::string name)
 {
     while (name.starts_with('_') && name.find('.') != std::string::npos)
         name.erase(0, name.find('.') + 1);
@@ -188,19 +191,19 @@ std::string withoutService(std::string name)
 }
 
 /// Returns SRV records for the lab hosts with this name.
-std::vector<Record> servicesOf(Host& host, const std::string& name)
+std::vector<DnsRecord> labSrvRecords(Host& host, const std::string& name)
 {
-    std::vector<Record> out;
-    if (const auto* names = dynamic_cast<const PlaceNames*>(&host.network()))
-        for (const Endpoint& place : names->servicesAt(withoutService(name)))
-            out.push_back({.type = Type::SRV, .target = place.host + ".", .port = place.port});
+    std::vector<DnsRecord> out;
+    if (const auto* directory = dynamic_cast<const EndpointDirectory*>(&host.network()))
+        for (const Endpoint& endpoint : directory->servicesAt(stripServicePrefix(name)))
+            out.push_back({.type = DnsRecordType::SRV, .target = endpoint.host + ".", .port = endpoint.port});
     return out;
 }
 
 /// Delivers records that are already known through the event loop.
-class KnownAnswer final : public Pending {
+class DeferredLookupResult final : public Pending {
 public:
-    KnownAnswer(Host& host, std::vector<Record> records, LookupCallback done)
+    DeferredLookupResult(Host& host, std::vector<DnsRecord> records, LookupCallback done)
         : m_timer(host.clock().after(
               Duration::zero(), [records = std::move(records), done = std::move(done)] { done(records); }))
     {
@@ -212,24 +215,25 @@ private:
 
 } // namespace
 
-Call lookUp(Host& host, const Endpoint& place, Type type, LookupCallback done)
+Call lookUpRecords(Host& host, const Endpoint& endpoint, DnsRecordType type, LookupCallback done)
 {
-    const bool isAddress = type == Type::A || type == Type::AAAA;
-    if (const auto text = host.disk().read(resolvConfPath); text && place.host != "localhost")
-        return std::make_unique<ServerLookup>(host, place.host, type, readResolvConf(*text), std::move(done));
+    const bool isAddress = type == DnsRecordType::A || type == DnsRecordType::AAAA;
+    if (const auto text = host.disk().read(resolvConfPath); text && endpoint.host != "localhost")
+        return std::make_unique<NameServerLookup>(host, endpoint.host, type, parseResolvConf(*text), std::move(done));
     if (!isAddress)
-        return std::make_unique<KnownAnswer>(
-            host, type == Type::SRV ? servicesOf(host, place.host) : std::vector<Record>{}, std::move(done));
+        return std::make_unique<DeferredLookupResult>(host,
+            type == DnsRecordType::SRV ? labSrvRecords(host, endpoint.host) : std::vector<DnsRecord>{},
+            std::move(done));
     return host.network().resolve(
-        place, [type, done = std::move(done)](const Result<std::vector<SocketAddress>>& found) {
+        endpoint, [type, done = std::move(done)](const Result<std::vector<SocketAddress>>& found) {
             if (!found)
                 return done(tl::unexpected(found.error()));
-            std::vector<Record> records;
+            std::vector<DnsRecord> records;
             for (const SocketAddress& address : *found)
-                if (address.ip.isV4() == (type == Type::A))
+                if (address.ip.isV4() == (type == DnsRecordType::A))
                     records.push_back({.type = type, .target = address.ip.toString()});
-            const auto last = done; // copied, because the call may destroy this lambda
-            last(records);
+            const auto callback = done; // copied, because the call may destroy this lambda
+            callback(records);
         });
 }
 

@@ -12,11 +12,11 @@
 
 namespace halab::dns {
 
-using LookupCallback = std::function<void(const Result<std::vector<Record>>&)>;
+using LookupCallback = std::function<void(const Result<std::vector<DnsRecord>>&)>;
 
 /// Looks up all records of `type` for `endpoint.host`, including the CNAMEs that lead to them. The result is empty if
 /// there are none, or if the name does not exist in any search domain. It is an error if the servers give no definite
 /// response. `endpoint.port` is the port for which the addresses will be used.
-[[nodiscard]] Call lookUp(Host& host, const Endpoint& place, Type type, LookupCallback done);
+[[nodiscard]] Call lookUpRecords(Host& host, const Endpoint& endpoint, DnsRecordType type, LookupCallback done);
 
 } // namespace halab::dns

@@ -11,29 +11,29 @@
 
 namespace halab::dns {
 
-enum class Type : std::uint16_t { A = 1, NS = 2, CNAME = 5, MX = 15, AAAA = 28, SRV = 33 };
+enum class DnsRecordType : std::uint16_t { A = 1, NS = 2, CNAME = 5, MX = 15, AAAA = 28, SRV = 33 };
 
 /// Parses "A", "AAAA", "MX", "NS" or "SRV", ignoring case. Returns SRV for anything else.
-Type typeNamed(std::string_view name);
+DnsRecordType parseRecordType(std::string_view name);
 
-struct Record {
-    Type type = Type::A;
+struct DnsRecord {
+    DnsRecordType type = DnsRecordType::A;
     std::string target; ///< An IP address, or a domain name with a trailing dot.
     std::uint16_t port = 0; ///< Only for SRV records.
 };
 
-struct Answer {
-    int code = 0; ///< RCODE: 0 for success, 3 if the name does not exist.
-    bool isCut = false; ///< The response did not fit into a datagram, so the query must be repeated over TCP.
-    std::vector<Record> records;
+struct DnsResponse {
+    int responseCode = 0; ///< RCODE: 0 for success, 3 if the name does not exist.
+    bool isTruncated = false; ///< The response did not fit into a datagram, so the query must be repeated over TCP.
+    std::vector<DnsRecord> records;
 };
 
-inline constexpr int noSuchName = 3;
+inline constexpr int rcodeNxDomain = 3;
 
 /// Returns the query in wire format. Fails if `name` is too long, or has an empty or overlong label.
-Result<std::string> questionFor(std::uint16_t id, std::string_view name, Type type);
+Result<std::string> encodeQuery(std::uint16_t id, std::string_view name, DnsRecordType type);
 /// Parses the response to the encoded `query`. Fails if it is malformed or belongs to another query. Skips records of
 /// unknown types.
-Result<Answer> readAnswer(std::string_view bytes, std::string_view question);
+Result<DnsResponse> parseResponse(std::string_view bytes, std::string_view query);
 
 } // namespace halab::dns

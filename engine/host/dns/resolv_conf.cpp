@@ -7,10 +7,10 @@ namespace halab::dns {
 
 namespace {
 
-constexpr std::size_t serversMax = 16, searchMax = 32;
-constexpr std::uint16_t namePort = 53;
+constexpr std::size_t serversMax = 16, searchDomainsMax = 32;
+constexpr std::uint16_t dnsPort = 53;
 
-std::vector<std::string> wordsIn(std::string_view line)
+std::vector<std::string> splitFields(std::string_view line)
 {
     std::vector<std::string> out;
     while (true) {
@@ -23,7 +23,7 @@ std::vector<std::string> wordsIn(std::string_view line)
     }
 }
 
-std::string withDot(std::string name)
+std::string withTrailingDot(std::string name)
 {
     if (!name.ends_with('.'))
         name += '.';
@@ -32,48 +32,48 @@ std::string withDot(std::string name)
 
 void readOptions(const std::vector<std::string>& words, ResolvConf& out)
 {
-    constexpr std::string_view dots = "ndots:";
+    constexpr std::string_view ndotsPrefix = "ndots:";
     for (const std::string& word : words) {
-        if (!word.starts_with(dots))
+        if (!word.starts_with(ndotsPrefix))
             continue;
         int value = 1;
-        (void)std::from_chars(word.data() + dots.size(), word.data() + word.size(), value);
-        out.dots = std::clamp(value, 0, 15);
+        (void)std::from_chars(word.data() + ndotsPrefix.size(), word.data() + word.size(), value);
+        out.ndots = std::clamp(value, 0, 15);
     }
 }
 
 } // namespace
 
-std::vector<std::string> ResolvConf::namesFor(const std::string& name) const
+std::vector<std::string> ResolvConf::candidateNames(const std::string& name) const
 {
     if (name.ends_with('.'))
         return {name};
     std::vector<std::string> out;
-    const bool isFull = std::ranges::count(name, '.') >= dots;
-    if (isFull)
+    const bool hasEnoughDots = std::ranges::count(name, '.') >= ndots;
+    if (hasEnoughDots)
         out.push_back(name + ".");
-    for (const std::string& domain : search)
-        out.push_back(withDot(domain == "." ? name : name + "." + domain));
-    if (!isFull)
+    for (const std::string& domain : searchDomains)
+        out.push_back(withTrailingDot(domain == "." ? name : name + "." + domain));
+    if (!hasEnoughDots)
         out.push_back(name + ".");
     return out;
 }
 
-ResolvConf readResolvConf(std::string_view text)
+ResolvConf parseResolvConf(std::string_view text)
 {
     ResolvConf out;
     while (!text.empty()) {
         const auto end = std::min(text.find('\n'), text.size());
-        const auto words = wordsIn(text.substr(0, end));
+        const auto words = splitFields(text.substr(0, end));
         text.remove_prefix(std::min(end + 1, text.size()));
         if (words.size() < 2 || words[0].starts_with('#') || words[0].starts_with(';'))
             continue;
         if (words[0] == "nameserver" && out.servers.size() < serversMax) {
             if (const auto address = IpAddress::parse(words[1]))
-                out.servers.push_back({*address, namePort});
+                out.servers.push_back({*address, dnsPort});
         } else if (words[0] == "domain" || words[0] == "search") {
-            const auto last = words[0] == "domain" ? 2 : std::min(words.size(), searchMax + 1);
-            out.search.assign(words.begin() + 1, words.begin() + static_cast<std::ptrdiff_t>(last));
+            const auto last = words[0] == "domain" ? 2 : std::min(words.size(), searchDomainsMax + 1);
+            out.searchDomains.assign(words.begin() + 1, words.begin() + static_cast<std::ptrdiff_t>(last));
         } else if (words[0] == "options") {
             readOptions(words, out);
         }

@@ -12,13 +12,13 @@ namespace halab::dns {
 
 struct ResolvConf {
     std::vector<SocketAddress> servers;
-    std::vector<std::string> search;
-    int dots = 1; ///< A name with at least this many dots is first tried without a search domain.
+    std::vector<std::string> searchDomains;
+    int ndots = 1; ///< A name with at least this many dots is first tried without a search domain.
 
     /// Returns the fully qualified names to query for `name`, in order. Each ends with a dot.
-    std::vector<std::string> namesFor(const std::string& name) const;
+    std::vector<std::string> candidateNames(const std::string& name) const;
 };
 
-ResolvConf readResolvConf(std::string_view text);
+ResolvConf parseResolvConf(std::string_view text);
 
 } // namespace halab::dns

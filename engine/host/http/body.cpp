@@ -24,121 +24,121 @@ int hexValue(char c)
 
 } // namespace
 
-Parsed BodyReader::feed(std::string& buffer)
+ParseProgress BodyReader::feed(std::string& buffer)
 {
     std::string_view rest = buffer;
-    auto parsed = Parsed::Incomplete;
-    if (m_kind == Kind::Chunked) {
+    auto parsed = ParseProgress::Incomplete;
+    if (m_framing == Framing::Chunked) {
         parsed = feedChunks(rest);
     } else {
-        if (m_kind == Kind::UntilEnd)
-            m_left = rest.size();
-        if (!takeData(rest))
+        if (m_framing == Framing::UntilClose)
+            m_remainingBytes = rest.size();
+        if (!readData(rest))
             parsed = failWith({});
-        else if (m_kind == Kind::Counted && m_left == 0)
-            parsed = Parsed::Complete;
+        else if (m_framing == Framing::FixedLength && m_remainingBytes == 0)
+            parsed = ParseProgress::Complete;
     }
     buffer.erase(0, buffer.size() - rest.size());
     return parsed;
 }
 
-Parsed BodyReader::finish(const std::string& buffer)
+ParseProgress BodyReader::finish(const std::string& buffer)
 {
-    if (m_kind == Kind::UntilEnd)
-        return Parsed::Complete;
-    if (m_kind == Kind::Chunked && m_part == Part::Trailers)
+    if (m_framing == Framing::UntilClose)
+        return ParseProgress::Complete;
+    if (m_framing == Framing::Chunked && m_chunkState == ChunkState::Trailers)
         return failWith(buffer.size() < 2 ? "http: unexpected EOF reading trailer"
                                           : "http: suspiciously long trailer after chunked body");
     return failWith("unexpected EOF");
 }
 
-bool BodyReader::takeData(std::string_view& rest)
+bool BodyReader::readData(std::string_view& rest)
 {
     // Reject an oversized body before its bytes arrive.
-    if (m_left > m_bytesMax - m_body.size())
+    if (m_remainingBytes > m_bytesMax - m_body.size())
         return false;
-    const auto size = std::min<std::uint64_t>(m_left, rest.size());
+    const auto size = std::min<std::uint64_t>(m_remainingBytes, rest.size());
     m_body += rest.substr(0, size);
     rest.remove_prefix(size);
-    m_left -= size;
+    m_remainingBytes -= size;
     return true;
 }
 
-Parsed BodyReader::feedChunks(std::string_view& rest)
+ParseProgress BodyReader::feedChunks(std::string_view& rest)
 {
     while (true) {
-        switch (m_part) {
-        case Part::Size:
-            if (const auto parsed = takeSize(rest); parsed != Parsed::Complete)
+        switch (m_chunkState) {
+        case ChunkState::Size:
+            if (const auto parsed = readChunkSize(rest); parsed != ParseProgress::Complete)
                 return parsed;
-            m_part = m_left == 0 ? Part::Trailers : Part::Data;
+            m_chunkState = m_remainingBytes == 0 ? ChunkState::Trailers : ChunkState::Data;
             break;
-        case Part::Data:
-            if (!takeData(rest))
+        case ChunkState::Data:
+            if (!readData(rest))
                 return failWith({});
-            if (m_left > 0)
-                return Parsed::Incomplete;
-            m_part = Part::DataEnd;
+            if (m_remainingBytes > 0)
+                return ParseProgress::Incomplete;
+            m_chunkState = ChunkState::DataEnd;
             break;
-        case Part::DataEnd:
+        case ChunkState::DataEnd:
             if (rest.size() < 2)
-                return Parsed::Incomplete;
+                return ParseProgress::Incomplete;
             if (!rest.starts_with("\r\n"))
                 return failWith("malformed chunked encoding");
             rest.remove_prefix(2);
-            m_part = Part::Size;
+            m_chunkState = ChunkState::Size;
             break;
-        case Part::Trailers:
-            return takeTrailers(rest);
+        case ChunkState::Trailers:
+            return readTrailers(rest);
         }
     }
 }
 
-Parsed BodyReader::takeSize(std::string_view& rest)
+ParseProgress BodyReader::readChunkSize(std::string_view& rest)
 {
     const auto end = rest.find('\n');
     if (std::min(end, rest.size()) >= sizeLineBytesMax)
         return failWith("header line too long");
     if (end == std::string_view::npos)
-        return Parsed::Incomplete;
+        return ParseProgress::Incomplete;
     auto line = rest.substr(0, end);
     rest.remove_prefix(end + 1);
     while (!line.empty() && isSpace(line.back()))
         line.remove_suffix(1);
     line = line.substr(0, line.find(';')); // ignore chunk extensions
-    m_left = 0;
+    m_remainingBytes = 0;
     for (std::size_t i = 0; i < line.size(); ++i) {
         const int value = hexValue(line[i]);
         if (value < 0)
             return failWith("invalid byte in chunk length");
         if (i == sizeDigitsMax)
             return failWith("http chunk length too large");
-        m_left = m_left << 4U | static_cast<unsigned>(value);
+        m_remainingBytes = m_remainingBytes << 4U | static_cast<unsigned>(value);
     }
-    return Parsed::Complete;
+    return ParseProgress::Complete;
 }
 
 /// Validates the trailers and discards them.
-Parsed BodyReader::takeTrailers(std::string_view& rest)
+ParseProgress BodyReader::readTrailers(std::string_view& rest)
 {
     if (rest.starts_with("\r\n")) {
         rest.remove_prefix(2);
-        return Parsed::Complete;
+        return ParseProgress::Complete;
     }
     const auto end = rest.substr(0, trailerBytesMax).find("\r\n\r\n");
     if (end == std::string_view::npos)
-        return rest.size() < trailerBytesMax ? Parsed::Incomplete
+        return rest.size() < trailerBytesMax ? ParseProgress::Incomplete
                                              : failWith("http: suspiciously long trailer after chunked body");
     std::string trailers(rest.substr(0, end + 4));
     rest.remove_prefix(end + 4);
     HeadReader reader(trailerBytesMax, true);
-    return reader.feed(trailers) == Parsed::Complete ? Parsed::Complete : failWith(reader.failure());
+    return reader.feed(trailers) == ParseProgress::Complete ? ParseProgress::Complete : failWith(reader.failure());
 }
 
-Parsed BodyReader::failWith(std::string text)
+ParseProgress BodyReader::failWith(std::string text)
 {
     m_failure = std::move(text);
-    return Parsed::Failed;
+    return ParseProgress::Failed;
 }
 
 } // namespace halab::http

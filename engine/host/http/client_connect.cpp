@@ -67,7 +67,7 @@ void Connecting::begin()
         return;
     }
     const auto first = m_proxy ? endpointOfProxy(*m_proxy) : endpointOf(m_target);
-    m_call = dialPlace(m_host, first, std::min(m_limit, dialTimeout),
+    m_call = dialEndpoint(m_host, first, std::min(m_limit, dialTimeout),
         [weak = weak_from_this()](auto stream) {
             if (const auto self = weak.lock())
                 self->dialled(std::move(stream));
@@ -96,7 +96,7 @@ void Connecting::dialled(Result<std::unique_ptr<Stream>> stream)
 
 void Connecting::askSocksProxy(std::unique_ptr<Stream> stream)
 {
-    m_socks = std::make_shared<SocksRequest>(std::move(stream), *m_proxy, endpointOf(m_target),
+    m_socks = std::make_shared<SocksHandshake>(std::move(stream), *m_proxy, endpointOf(m_target),
         [weak = weak_from_this()](Result<std::unique_ptr<Stream>> way) {
             const auto self = weak.lock();
             if (!self)
@@ -107,7 +107,7 @@ void Connecting::askSocksProxy(std::unique_ptr<Stream> stream)
                 return self->shakeHands(std::move(*way), self->m_target.host, false);
             self->m_done(std::move(*way));
         });
-    m_socks->begin();
+    m_socks->start();
 }
 
 void Connecting::askProxy(std::unique_ptr<Stream> stream)
@@ -145,10 +145,10 @@ void Connecting::proxyAnswered(std::string_view bytes)
         return;
     m_buffer += bytes;
     const auto parsed = m_parser->feed(m_buffer);
-    if (parsed == Parsed::Incomplete)
+    if (parsed == ParseProgress::Incomplete)
         return;
     const auto parser = std::exchange(m_parser, nullptr);
-    if (parsed == Parsed::Failed)
+    if (parsed == ParseProgress::Failed)
         return failWith(networkError(parser->failureText()), false);
     const auto response = parser->take();
     if (response.status != 200) {

@@ -49,7 +49,7 @@ private:
     Call m_call;
     std::unique_ptr<Stream> m_stream; ///< to the proxy, while it is asked
     std::unique_ptr<ResponseParser> m_parser;
-    std::shared_ptr<SocksRequest> m_socks;
+    std::shared_ptr<SocksHandshake> m_socks;
     std::string m_buffer;
 };
 

@@ -75,7 +75,7 @@ void Exchange::prepare()
     auto& url = m_request.url;
     url.path = wirePath(url.path);
     if (m_redirects > 0 || m_request.shownUrl.empty())
-        m_request.shownUrl = shownUrl(url);
+        m_request.shownUrl = urlWithoutPassword(url);
     url.host = asciiHost(url.host);
     const bool isPlain = speaksPlainly(m_pool->host().network(), {url.host, url.portOrDefault()});
     if (isPlain)
@@ -171,7 +171,7 @@ void Exchange::received(std::string_view bytes)
         return;
     m_buffer += bytes;
     switch (m_parser->feed(m_buffer)) {
-    case Parsed::Incomplete:
+    case ParseProgress::Incomplete:
         // What else such a server has to say is not waited for.
         if (m_parser->headIsDone() && leadsElsewhere(m_parser->status(), m_parser->fields()))
             return complete(Error{.kind = ErrorKind::Network, .message = "unexpected EOF", .file = {}});
@@ -180,9 +180,9 @@ void Exchange::received(std::string_view bytes)
                 m_request.received(std::move(part));
         }
         return;
-    case Parsed::Failed:
+    case ParseProgress::Failed:
         return brokenOff();
-    case Parsed::Complete:
+    case ParseProgress::Complete:
         return complete({});
     }
 }
@@ -195,7 +195,7 @@ void Exchange::ended(const std::optional<Error>& error)
         return;
     if (error)
         return failWith(error->kind, error->message);
-    if (m_parser->finish(m_buffer) == Parsed::Failed)
+    if (m_parser->finish(m_buffer) == ParseProgress::Failed)
         return brokenOff();
     m_stream.reset();
     complete({});

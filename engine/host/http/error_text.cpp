@@ -5,7 +5,7 @@
 
 namespace halab::http {
 
-std::string shownUrl(Url url)
+std::string urlWithoutPassword(Url url)
 {
     if (const auto colon = url.userInfo.find(':'); colon != std::string::npos)
         url.userInfo = url.userInfo.substr(0, colon) + ":***";

@@ -11,7 +11,7 @@ namespace halab::http {
 
 namespace {
 
-bool isBlank(char c) { return c == ' ' || c == '\t'; }
+bool isSpaceOrTab(char c) { return c == ' ' || c == '\t'; }
 
 bool isTokenByte(char c)
 {
@@ -23,7 +23,7 @@ bool isTokenByte(char c)
 
 bool isToken(std::string_view text) { return !text.empty() && std::ranges::all_of(text, isTokenByte); }
 
-bool listHas(const Headers& headers, std::string_view name, std::string_view token)
+bool headerHasToken(const Headers& headers, std::string_view name, std::string_view token)
 {
     for (const auto& [field, value] : headers.all()) {
         if (!equalIgnoringCase(field, name))
@@ -38,67 +38,68 @@ bool listHas(const Headers& headers, std::string_view name, std::string_view tok
     return false;
 }
 
-Parsed HeadReader::feed(std::string& buffer)
+ParseProgress HeadReader::feed(std::string& buffer)
 {
-    std::size_t taken = 0;
-    auto parsed = Parsed::Incomplete;
-    for (std::size_t from = m_searched; parsed == Parsed::Incomplete; from = taken) {
+    std::size_t consumed = 0;
+    auto parsed = ParseProgress::Incomplete;
+    for (std::size_t from = m_scannedBytes; parsed == ParseProgress::Incomplete; from = consumed) {
         const auto end = buffer.find('\n', from);
         if (end == std::string::npos)
             break;
-        auto line = std::string_view(buffer).substr(taken, end - taken);
+        auto line = std::string_view(buffer).substr(consumed, end - consumed);
         if (line.ends_with('\r'))
             line.remove_suffix(1);
-        taken = end + 1;
-        parsed = takeLine(line);
+        consumed = end + 1;
+        parsed = parseLine(line);
     }
-    buffer.erase(0, taken);
-    m_bytes += taken;
-    m_searched = buffer.size();
-    if (parsed == Parsed::Failed)
+    buffer.erase(0, consumed);
+    m_consumedBytes += consumed;
+    m_scannedBytes = buffer.size();
+    if (parsed == ParseProgress::Failed)
         return parsed;
-    return m_bytes + (parsed == Parsed::Incomplete ? buffer.size() : 0) > m_bytesMax ? failWith({}) : parsed;
+    return m_consumedBytes + (parsed == ParseProgress::Incomplete ? buffer.size() : 0) > m_bytesMax ? failWith({})
+                                                                                                    : parsed;
 }
 
 void HeadReader::finish(const std::string& buffer)
 {
-    if (buffer.empty() || takeLine(buffer) != Parsed::Failed)
+    if (buffer.empty() || parseLine(buffer) != ParseProgress::Failed)
         failWith("unexpected EOF");
 }
 
-Parsed HeadReader::takeLine(std::string_view line)
+ParseProgress HeadReader::parseLine(std::string_view line)
 {
     if (!m_firstLine && !m_isTrailer) {
         m_firstLine = line;
-        return Parsed::Incomplete;
+        return ParseProgress::Incomplete;
     }
-    if (!line.empty() && isBlank(line.front())) {
-        if (!m_field)
+    if (!line.empty() && isSpaceOrTab(line.front())) {
+        if (!m_pendingField)
             return failWith("malformed MIME header initial line: " + std::string(line));
-        (*m_field += ' ') += trimmed(line);
-        return Parsed::Incomplete;
+        (*m_pendingField += ' ') += trimmed(line);
+        return ParseProgress::Incomplete;
     }
-    addField();
+    flushPendingField();
     if (line.empty())
-        return Parsed::Complete;
+        return ParseProgress::Complete;
     if (line.find(':') == std::string_view::npos)
         return failWith("malformed MIME header: missing colon: " + goQuote(line));
-    m_field = trimmed(line);
-    return Parsed::Incomplete;
+    m_pendingField = trimmed(line);
+    return ParseProgress::Incomplete;
 }
 
-void HeadReader::addField()
+void HeadReader::flushPendingField()
 {
-    const auto field = std::exchange(m_field, std::nullopt);
+    const auto field = std::exchange(m_pendingField, std::nullopt);
     const auto colon = field ? field->find(':') : 0;
     if (colon != 0) // skip fields without a name
         m_fields.add(field->substr(0, colon), std::string(trimmed(std::string_view(*field).substr(colon + 1))));
 }
 
-Parsed HeadReader::failWith(std::string text)
+ParseProgress HeadReader::failWith(std::string text)
 {
     m_failure = std::move(text);
-    return Parsed::Failed;
+    return ParseProgress::Failed;
 }
 
 } // namespace halab::http

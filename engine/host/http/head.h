@@ -13,7 +13,7 @@
 
 namespace halab::http {
 
-enum class Parsed : std::uint8_t {
+enum class ParseProgress : std::uint8_t {
     Incomplete, ///< needs more bytes
     Complete,
     Failed,
@@ -29,7 +29,7 @@ public:
     }
 
     /// Consumes lines from the front of `buffer`, up to and including the empty line.
-    Parsed feed(std::string& buffer);
+    ParseProgress feed(std::string& buffer);
     /// Called when the connection closes early. Parses any unterminated last line, and always records a failure.
     void finish(const std::string& buffer);
 
@@ -42,16 +42,16 @@ public:
     const std::string& failure() const { return m_failure; }
 
 private:
-    Parsed takeLine(std::string_view line);
-    Parsed failWith(std::string text);
-    void addField();
+    ParseProgress parseLine(std::string_view line);
+    ParseProgress failWith(std::string text);
+    void flushPendingField();
 
     std::size_t m_bytesMax;
     bool m_isTrailer;
-    std::size_t m_bytes = 0;
-    std::size_t m_searched = 0; ///< Length of the buffer prefix that is known to contain no line feed.
+    std::size_t m_consumedBytes = 0;
+    std::size_t m_scannedBytes = 0; ///< Length of the buffer prefix that is known to contain no line feed.
     std::optional<std::string> m_firstLine;
-    std::optional<std::string> m_field; ///< The last header line, which the next line may continue.
+    std::optional<std::string> m_pendingField; ///< The last header line, which the next line may continue.
     Headers m_fields;
     std::string m_failure;
 };
@@ -59,6 +59,6 @@ private:
 /// Returns whether `text` is an RFC 9110 token, as methods and field names must be.
 bool isToken(std::string_view text);
 /// Returns whether a comma-separated header contains `token`, ignoring case: `Connection: foo, Close`.
-bool listHas(const Headers& headers, std::string_view name, std::string_view token);
+bool headerHasToken(const Headers& headers, std::string_view name, std::string_view token);
 
 } // namespace halab::http

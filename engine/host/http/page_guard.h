@@ -11,34 +11,34 @@
 
 namespace halab::http {
 
-class PageGuard {
+class CrossSiteGuard {
 public:
     /// `network` is the server's network, which knows the trusted host names.
-    explicit PageGuard(const Network& network)
+    explicit CrossSiteGuard(const Network& network)
         : m_network(network)
-        , m_isOpen(network.answersPagesOf({}))
+        , m_allowsAllOrigins(network.answersPagesOf({}))
     {
     }
 
     /// Returns a 403 response for a cross-site request, or std::nullopt to allow the request. Rejects a foreign Origin,
     /// a foreign Host name (DNS rebinding), and images, scripts, frames and forms of foreign pages. Following a link is
     /// allowed.
-    std::optional<Response> refusalOf(const Request& request) const;
+    std::optional<Response> rejectIfCrossSite(const Request& request) const;
 
     /// Returns the only origin that may read the response, or an empty string if all origins may.
-    std::string readerOf(const Request& request) const;
+    std::string allowedOrigin(const Request& request) const;
     /// Replaces `Access-Control-Allow-Origin: *` with `origin`, unless that is empty.
-    static void limitTo(const std::string& reader, Response& response);
+    static void restrictCors(const std::string& origin, Response& response);
 
 private:
-    bool isOfThisLab(const SocketAddress& peer) const;
+    bool isLabNode(const SocketAddress& peer) const;
     /// Returns whether a Host header is an untrusted name.
     bool isForeignHost(const std::string& authority) const;
     /// Returns whether `url` belongs neither to the requested `authority` nor to a trusted host.
-    bool isForeignPage(const std::string& url, const std::string& authority) const;
+    bool isForeignOrigin(const std::string& url, const std::string& authority) const;
 
     const Network& m_network;
-    bool m_isOpen;
+    bool m_allowsAllOrigins;
 };
 
 } // namespace halab::http

@@ -33,9 +33,9 @@ std::optional<Version> parseVersion(std::string_view text)
 
 bool keepsConnection(const Headers& headers, Version version)
 {
-    if (listHas(headers, "Connection", "close"))
+    if (headerHasToken(headers, "Connection", "close"))
         return false;
-    return !version.isBefore11() || (version.major == 1 && listHas(headers, "Connection", "keep-alive"));
+    return !version.isBefore11() || (version.major == 1 && headerHasToken(headers, "Connection", "keep-alive"));
 }
 
 std::vector<std::string> valuesOf(const Headers& headers, std::string_view name)
@@ -93,7 +93,7 @@ Framing framingOf(const Headers& headers, Version version)
     if (!equalIgnoringCase(codings.front(), "chunked"))
         return {.failure = "unsupported transfer encoding: " + goQuote(codings.front()), .isUnknownCoding = true};
     for (const std::string name : {"Transfer-Encoding", "Trailer", "Content-Length"})
-        if (listHas(headers, "Trailer", name))
+        if (headerHasToken(headers, "Trailer", name))
             return {.failure = "bad trailer key " + goQuote(name)};
     return {.isChunked = true};
 }
@@ -118,14 +118,14 @@ RequestParser::RequestParser(ParseLimits limits)
 }
 
 /// Without a body of its own a refusal says its status again.
-Parsed RequestParser::failWith(std::string status, std::string body)
+ParseProgress RequestParser::failWith(std::string status, std::string body)
 {
     m_failureBody = body.empty() ? status : std::move(body);
     m_failureStatus = std::move(status);
-    return Parsed::Failed;
+    return ParseProgress::Failed;
 }
 
-Parsed RequestParser::feed(std::string& buffer)
+ParseProgress RequestParser::feed(std::string& buffer)
 {
     if (!m_body) {
         // RFC 9112, 2.2: empty lines before a request are to be ignored.
@@ -136,20 +136,20 @@ Parsed RequestParser::feed(std::string& buffer)
             buffer.erase(0, skipped);
         }
         if (buffer.empty() || (!m_begun && buffer == "\r"))
-            return Parsed::Incomplete;
+            return ParseProgress::Incomplete;
         m_begun = true;
         const auto parsed = m_head.feed(buffer);
         if (m_head.firstLine() && m_method.empty() && !readLine(*m_head.firstLine()))
-            return Parsed::Failed;
-        if (parsed == Parsed::Failed)
+            return ParseProgress::Failed;
+        if (parsed == ParseProgress::Failed)
             return failWith(m_head.failure().empty() ? "431 Request Header Fields Too Large" : "400 Bad Request");
-        if (parsed == Parsed::Incomplete)
+        if (parsed == ParseProgress::Incomplete)
             return parsed;
         if (!checkFields() || !beginBody())
-            return Parsed::Failed;
+            return ParseProgress::Failed;
     }
     const auto parsed = m_body->feed(buffer);
-    if (parsed == Parsed::Failed)
+    if (parsed == ParseProgress::Failed)
         return failWith(m_body->failure().empty() ? "413 Request Entity Too Large" : "400 Bad Request");
     return parsed;
 }
@@ -159,7 +159,7 @@ bool RequestParser::readLine(const std::string& line)
 {
     const auto first = line.find(' ');
     const auto second = first == std::string::npos ? first : line.find(' ', first + 1);
-    const auto refuse = [this](const char* status) { return failWith(status) != Parsed::Failed; };
+    const auto refuse = [this](const char* status) { return failWith(status) != ParseProgress::Failed; };
     if (second == std::string::npos || !isToken(std::string_view(line).substr(0, first)))
         return refuse("400 Bad Request");
     const auto version = parseVersion(std::string_view(line).substr(second + 1));
@@ -182,7 +182,7 @@ bool RequestParser::checkFields()
 {
     const auto& fields = m_head.fields();
     const auto refuse = [this](const char* status, const char* body = "") {
-        return failWith(status, body) != Parsed::Failed;
+        return failWith(status, body) != ParseProgress::Failed;
     };
     const auto hosts = valuesOf(fields, "Host");
     if (hosts.empty() && !m_isHttp10)
@@ -207,14 +207,14 @@ bool RequestParser::beginBody()
     const Version version{1, m_isHttp10 ? 0 : 1};
     const auto framing = framingOf(m_head.fields(), version);
     if (framing.isUnknownCoding)
-        return failWith("501 Not Implemented", "Unsupported transfer encoding") != Parsed::Failed;
+        return failWith("501 Not Implemented", "Unsupported transfer encoding") != ParseProgress::Failed;
     if (!framing.failure.empty())
-        return failWith("400 Bad Request") != Parsed::Failed;
+        return failWith("400 Bad Request") != ParseProgress::Failed;
     // Where a length stands beside the chunks, somebody on the way may have counted by it: nothing more is taken from
     // such a connection (RFC 9112, 6.1).
     m_keepsAlive =
         keepsConnection(m_head.fields(), version) && !(framing.isChunked && m_head.fields().find("Content-Length"));
-    m_body.emplace(framing.isChunked ? BodyReader::Kind::Chunked : BodyReader::Kind::Counted,
+    m_body.emplace(framing.isChunked ? BodyReader::Framing::Chunked : BodyReader::Framing::FixedLength,
         framing.length.value_or(0), m_limits.bodyBytesMax);
     return true;
 }
@@ -241,7 +241,7 @@ Request RequestParser::take()
     if (question != std::string::npos)
         request.query = target.substr(question + 1);
     request.headers = m_head.takeFields();
-    request.body = m_body->take();
+    request.body = m_body->takeBody();
     return request;
 }
 
@@ -252,15 +252,15 @@ ResponseParser::ResponseParser(ParseLimits limits, bool toHead)
 {
 }
 
-Parsed ResponseParser::feed(std::string& buffer)
+ParseProgress ResponseParser::feed(std::string& buffer)
 {
     m_begun = m_begun || !buffer.empty();
     while (!m_body) {
-        if (const auto parsed = feedHead(buffer); parsed != Parsed::Complete)
+        if (const auto parsed = feedHead(buffer); parsed != ParseProgress::Complete)
             return parsed;
         if (m_status / 100 != 1 || m_status == 101) {
             if (!beginBody())
-                return Parsed::Failed;
+                return ParseProgress::Failed;
             break;
         }
         // 100 Continue and its like precede the real answer.
@@ -272,12 +272,12 @@ Parsed ResponseParser::feed(std::string& buffer)
     return judgeBody(m_body->feed(buffer));
 }
 
-Parsed ResponseParser::feedHead(std::string& buffer)
+ParseProgress ResponseParser::feedHead(std::string& buffer)
 {
     const auto parsed = m_head.feed(buffer);
     if (m_head.firstLine() && m_statusLine.empty() && !readLine(*m_head.firstLine()))
-        return Parsed::Failed;
-    if (parsed == Parsed::Failed)
+        return ParseProgress::Failed;
+    if (parsed == ParseProgress::Failed)
         return failWith(m_head.failure().empty() ? "net/http: server response headers exceeded " +
                     std::to_string(m_limits.headerBytesMax) + " bytes; aborted"
                                                  : m_head.failure());
@@ -288,7 +288,7 @@ Parsed ResponseParser::feedHead(std::string& buffer)
 bool ResponseParser::readLine(const std::string& line)
 {
     const auto refuse = [this](const char* what, std::string_view value) {
-        return failWith(std::string(what) + " " + goQuote(value)) != Parsed::Failed;
+        return failWith(std::string(what) + " " + goQuote(value)) != ParseProgress::Failed;
     };
     const auto blank = line.find(' ');
     if (blank == std::string::npos)
@@ -311,40 +311,40 @@ bool ResponseParser::beginBody()
     const Version version{1, m_isOld ? 0 : 1};
     const auto framing = framingOf(m_head.fields(), version);
     if (!framing.failure.empty())
-        return failWith(framing.failure) != Parsed::Failed;
+        return failWith(framing.failure) != ParseProgress::Failed;
     const bool hasNone = m_toHead || m_status / 100 == 1 || m_status == 204 || m_status == 304;
     const bool isUntilEnd = !hasNone && !framing.isChunked && !framing.length;
     m_keepsAlive = !isUntilEnd && m_status != 101 && keepsConnection(m_head.fields(), version);
-    m_body.emplace(isUntilEnd               ? BodyReader::Kind::UntilEnd
-            : framing.isChunked && !hasNone ? BodyReader::Kind::Chunked
-                                            : BodyReader::Kind::Counted,
+    m_body.emplace(isUntilEnd               ? BodyReader::Framing::UntilClose
+            : framing.isChunked && !hasNone ? BodyReader::Framing::Chunked
+                                            : BodyReader::Framing::FixedLength,
         hasNone ? 0 : framing.length.value_or(0), m_limits.bodyBytesMax);
     return true;
 }
 
-Parsed ResponseParser::finish(const std::string& buffer)
+ParseProgress ResponseParser::finish(const std::string& buffer)
 {
     if (m_body)
         return judgeBody(m_body->finish(buffer));
     if (!m_begun) {
         m_failureText = "EOF";
-        return Parsed::Failed;
+        return ParseProgress::Failed;
     }
     m_head.finish(buffer);
     if (m_head.firstLine() && m_statusLine.empty() && !readLine(*m_head.firstLine()))
-        return Parsed::Failed;
+        return ParseProgress::Failed;
     return failWith(m_head.failure());
 }
 
-Parsed ResponseParser::failWith(const std::string& text)
+ParseProgress ResponseParser::failWith(const std::string& text)
 {
     m_failureText = std::string(brokenPrefix) + text;
-    return Parsed::Failed;
+    return ParseProgress::Failed;
 }
 
-Parsed ResponseParser::judgeBody(Parsed parsed)
+ParseProgress ResponseParser::judgeBody(ParseProgress parsed)
 {
-    if (parsed != Parsed::Failed)
+    if (parsed != ParseProgress::Failed)
         return parsed;
     m_isTooLong = m_body->failure().empty();
     m_failureText =
@@ -358,7 +358,7 @@ Response ResponseParser::take()
     response.status = m_status;
     response.statusLine = std::move(m_statusLine);
     response.headers = m_head.takeFields();
-    response.body = m_body->take();
+    response.body = m_body->takeBody();
     return response;
 }
 

@@ -24,7 +24,7 @@ public:
     explicit RequestParser(ParseLimits limits);
 
     /// Takes what belongs to this request from the front of `buffer`.
-    Parsed feed(std::string& buffer);
+    ParseProgress feed(std::string& buffer);
 
     /// The connection ended within a request: that is a failure.
     void finish() { failWith("400 Bad Request"); }
@@ -41,7 +41,7 @@ public:
     const std::string& failureBody() const { return m_failureBody; }
 
 private:
-    Parsed failWith(std::string status, std::string body = {});
+    ParseProgress failWith(std::string status, std::string body = {});
     bool readLine(const std::string& line);
     bool checkFields();
     bool beginBody();
@@ -59,9 +59,9 @@ class ResponseParser {
 public:
     ResponseParser(ParseLimits limits, bool toHead);
 
-    Parsed feed(std::string& buffer);
+    ParseProgress feed(std::string& buffer);
     /// The connection ended with this left of it: completes a body that lasts until then.
-    Parsed finish(const std::string& buffer);
+    ParseProgress finish(const std::string& buffer);
     bool hasBegun() const { return m_begun; }
     /// There is an answer; a failure after this is one of its body, which take() then has as far as it came.
     bool headIsDone() const { return m_body.has_value(); }
@@ -70,18 +70,18 @@ public:
     bool keepsAlive() const { return m_keepsAlive; }
     Response take();
     /// After the head: what has come of the body since the last time; take() then has the rest.
-    std::string takePart() { return m_body->take(); }
+    std::string takePart() { return m_body->takeBody(); }
     /// After Failed: in Go's words.
     const std::string& failureText() const { return m_failureText; }
     /// After Failed: the body was longer than allowed.
     bool isTooLong() const { return m_isTooLong; }
 
 private:
-    Parsed feedHead(std::string& buffer);
+    ParseProgress feedHead(std::string& buffer);
     bool readLine(const std::string& line);
     bool beginBody();
-    Parsed failWith(const std::string& text);
-    Parsed judgeBody(Parsed parsed);
+    ParseProgress failWith(const std::string& text);
+    ParseProgress judgeBody(ParseProgress parsed);
 
     ParseLimits m_limits;
     bool m_toHead;

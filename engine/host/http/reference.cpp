@@ -17,23 +17,23 @@ std::string resolvePath(std::string_view base, std::string_view reference)
         full.insert(0, base.substr(0, base.rfind('/') + 1));
     if (full.empty())
         return full;
-    std::vector<std::string_view> kept;
+    std::vector<std::string_view> segments;
     bool endsInFolder = false;
-    const auto whole = std::string_view(full).substr(full.starts_with('/') ? 1 : 0);
-    for (std::size_t from = 0; from <= whole.size();) {
-        const auto slash = std::min(whole.find('/', from), whole.size());
-        const auto segment = whole.substr(from, slash - from);
+    const auto path = std::string_view(full).substr(full.starts_with('/') ? 1 : 0);
+    for (std::size_t from = 0; from <= path.size();) {
+        const auto slash = std::min(path.find('/', from), path.size());
+        const auto segment = path.substr(from, slash - from);
         endsInFolder = segment == "." || segment == "..";
         if (!endsInFolder)
-            kept.push_back(segment);
-        else if (segment == ".." && !kept.empty())
-            kept.pop_back();
+            segments.push_back(segment);
+        else if (segment == ".." && !segments.empty())
+            segments.pop_back();
         from = slash + 1;
     }
     if (endsInFolder)
-        kept.emplace_back();
+        segments.emplace_back();
     std::string out;
-    for (const auto segment : kept)
+    for (const auto segment : segments)
         (out += '/') += segment;
     return out;
 }
@@ -42,12 +42,12 @@ std::string resolvePath(std::string_view base, std::string_view reference)
 
 std::string wirePath(const std::string& path)
 {
-    static constexpr std::string_view kept = "-_.~!$&'()*+,/:;=@%[]";
-    const bool isFit = std::ranges::all_of(path, [](char c) {
+    static constexpr std::string_view allowedPunctuation = "-_.~!$&'()*+,/:;=@%[]";
+    const bool isValid = std::ranges::all_of(path, [](char c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-            kept.find(c) != std::string_view::npos;
+            allowedPunctuation.find(c) != std::string_view::npos;
     });
-    return isFit ? path : escapePath(percentDecode(path));
+    return isValid ? path : escapePath(percentDecode(path));
 }
 
 Result<Url> resolveReference(const Url& base, std::string_view reference)

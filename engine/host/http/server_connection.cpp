@@ -153,12 +153,12 @@ bool ServerConnection::processOne()
         m_parser = std::make_unique<RequestParser>(limits);
     }
     const auto parsed = m_parser->feed(m_buffer);
-    if (parsed == Parsed::Incomplete) {
+    if (parsed == ParseProgress::Incomplete) {
         if (m_parser->expectsContinue() && !std::exchange(m_continueDue, true))
             sendContinue();
         return false;
     }
-    if (parsed == Parsed::Failed) {
+    if (parsed == ParseProgress::Failed) {
         refuse();
         return false;
     }
@@ -203,14 +203,14 @@ void ServerConnection::dispatch(Request request, Slot slot)
 {
     slot.number = m_nextNumber++;
     slot.method = request.method;
-    slot.reader = m_shared->pages.readerOf(request);
+    slot.reader = m_shared->pages.allowedOrigin(request);
     m_lastRequest = slot.close;
     if (m_lastRequest)
         m_buffer.clear();
     m_timer.stop();
     m_slots.push_back(std::move(slot));
     const Responder responder(std::make_shared<Responder::State>(weak_from_this(), m_nextNumber - 1));
-    if (auto refusal = m_shared->pages.refusalOf(request))
+    if (auto refusal = m_shared->pages.rejectIfCrossSite(request))
         return responder.send(std::move(*refusal));
     if (request.path == "*") // OPTIONS of the server as a whole, which Go's answers by itself
         return responder.send({});
@@ -228,7 +228,7 @@ void ServerConnection::answer(std::uint64_t number, Response response, std::func
             taken();
         return;
     }
-    PageGuard::limitTo(slot->reader, response);
+    CrossSiteGuard::restrictCors(slot->reader, response);
     slot->response = std::move(response);
     slot->taken = std::move(taken);
     slot->cause = m_shared->host.trace().currentCause();
@@ -245,7 +245,7 @@ void ServerConnection::begin(std::uint64_t number, Response head)
     slot->inPieces = slot->goesOn = true;
     if (slot->http10) // nothing but the connection's end tells where the body ends
         slot->close = m_lastRequest = true;
-    PageGuard::limitTo(slot->reader, head);
+    CrossSiteGuard::restrictCors(slot->reader, head);
     head.compression = Compression::Never;
     auto form = formOf(*slot, slot->close);
     form.inPieces = true;

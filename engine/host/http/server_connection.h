@@ -37,7 +37,7 @@ struct ServerShared : std::enable_shared_from_this<ServerShared> {
     Handler handler;
     Limits limits;
     TlsSource tls; ///< empty = plain HTTP
-    PageGuard pages;
+    CrossSiteGuard pages;
     bool finishing = false;
     bool closed = false;
     std::uint64_t nextId = 1;
@@ -91,7 +91,7 @@ private:
         bool takesGzip = false;
         bool prefersPlain = false;
         EventId cause = 0; ///< of the answer
-        std::string reader; ///< the page that may read the answer (PageGuard)
+        std::string reader; ///< the page that may read the answer (CrossSiteGuard)
         std::optional<Response> response;
         std::string refusal; ///< goes out in place of the response
         std::function<void()> taken;

@@ -8,34 +8,35 @@
 
 namespace halab::http {
 
-namespace socks {
+namespace {
 
-constexpr char version = 5, loginVersion = 1, connectCommand = 1;
-constexpr char withoutLogin = 0, withLogin = 2;
-constexpr unsigned char noMethod = 0xff;
-constexpr char v4Address = 1, nameAddress = 3, v6Address = 4;
-constexpr std::size_t textMax = 255, replyHead = 4, portBytes = 2;
+constexpr char socksVersion = 5, loginVersion = 1, connectCommand = 1;
+constexpr char methodNoAuth = 0, methodPassword = 2;
+constexpr unsigned char noAcceptableMethod = 0xff;
+constexpr char addressTypeIpv4 = 1, addressTypeDomain = 3, addressTypeIpv6 = 4;
+constexpr std::size_t fieldBytesMax = 255, replyHeaderBytes = 4, portBytes = 2;
 
-constexpr std::array<std::string_view, 9> replies{"succeeded", "general SOCKS server failure",
+constexpr std::array<std::string_view, 9> replyMessages{"succeeded", "general SOCKS server failure",
     "connection not allowed by ruleset", "network unreachable", "host unreachable", "connection refused", "TTL expired",
     "command not supported", "address type not supported"};
 
 unsigned byteAt(std::string_view bytes, std::size_t i) { return static_cast<unsigned char>(bytes[i]); }
 
-std::string withLength(const std::string& text) { return static_cast<char>(text.size()) + text; }
+std::string withLengthPrefix(const std::string& text) { return static_cast<char>(text.size()) + text; }
 
-std::string addressOf(const std::string& host)
+std::string encodeSocksAddress(const std::string& host)
 {
     const auto ip = IpAddress::parse(host);
-    return ip ? (ip->isV4() ? v4Address : v6Address) + ip->bytes() : nameAddress + withLength(host);
+    return ip ? (ip->isV4() ? addressTypeIpv4 : addressTypeIpv6) + ip->bytes()
+              : addressTypeDomain + withLengthPrefix(host);
 }
 
-} // namespace socks
+} // namespace
 
-SocksRequest::SocksRequest(std::unique_ptr<Stream> stream, const Url& proxy, Endpoint place, Callback done)
+SocksHandshake::SocksHandshake(std::unique_ptr<Stream> stream, const Url& proxy, Endpoint destination, Callback done)
     : m_stream(std::move(stream))
     , m_hasUser(!proxy.userInfo.empty())
-    , m_place(std::move(place))
+    , m_destination(std::move(destination))
     , m_done(std::move(done))
 {
     const auto colon = std::min(proxy.userInfo.find(':'), proxy.userInfo.size());
@@ -43,110 +44,112 @@ SocksRequest::SocksRequest(std::unique_ptr<Stream> stream, const Url& proxy, End
     m_password = percentDecode(proxy.userInfo.substr(std::min(colon + 1, proxy.userInfo.size())));
 }
 
-void SocksRequest::begin()
+void SocksHandshake::start()
 {
-    m_stream->listen(eventsOf(weak_from_this(), &SocksRequest::received, &SocksRequest::ended));
-    const std::string methods =
-        m_hasUser ? std::string{socks::withoutLogin, socks::withLogin} : std::string(1, socks::withoutLogin);
-    m_stream->write(socks::version + socks::withLength(methods));
+    m_stream->listen(eventsOf(weak_from_this(), &SocksHandshake::onData, &SocksHandshake::onClosed));
+    const std::string methods = m_hasUser ? std::string{methodNoAuth, methodPassword} : std::string(1, methodNoAuth);
+    m_stream->write(socksVersion + withLengthPrefix(methods));
 }
 
-void SocksRequest::received(std::string_view bytes)
+void SocksHandshake::onData(std::string_view bytes)
 {
     const auto self = shared_from_this(); // the callback may release this object
     m_buffer += bytes;
-    while (m_done && (m_step == Step::Method ? readMethod() : m_step == Step::Login ? readLogin() : readReply())) { }
+    while (m_done &&
+        (m_step == Step::MethodSelection      ? readMethod()
+                : m_step == Step::LoginResult ? readLogin()
+                                              : readReply())) { }
 }
 
-void SocksRequest::ended(const std::optional<Error>& error) { end(error ? error->message : "EOF"); }
+void SocksHandshake::onClosed(const std::optional<Error>& error) { finish(error ? error->message : "EOF"); }
 
-bool SocksRequest::readMethod()
+bool SocksHandshake::readMethod()
 {
     if (m_buffer.size() < 2)
         return false;
-    const unsigned version = socks::byteAt(m_buffer, 0), method = socks::byteAt(m_buffer, 1);
+    const unsigned version = byteAt(m_buffer, 0), method = byteAt(m_buffer, 1);
     m_buffer.erase(0, 2);
-    if (version != socks::version)
-        end("unexpected protocol version " + std::to_string(version));
-    else if (method == socks::noMethod)
-        end("no acceptable authentication methods");
-    else if (method == socks::withoutLogin)
-        ask();
-    else if (m_hasUser && method == socks::withLogin)
-        logIn();
+    if (version != socksVersion)
+        finish("unexpected protocol version " + std::to_string(version));
+    else if (method == noAcceptableMethod)
+        finish("no acceptable authentication methods");
+    else if (method == methodNoAuth)
+        sendConnectRequest();
+    else if (m_hasUser && method == methodPassword)
+        sendCredentials();
     else
-        end("unsupported authentication method " + std::to_string(method));
+        finish("unsupported authentication method " + std::to_string(method));
     return true;
 }
 
-void SocksRequest::logIn()
+void SocksHandshake::sendCredentials()
 {
-    if (m_user.empty() || m_user.size() > socks::textMax || m_password.size() > socks::textMax)
-        return end("invalid username/password");
-    m_step = Step::Login;
-    m_stream->write(socks::loginVersion + socks::withLength(m_user) + socks::withLength(m_password));
+    if (m_user.empty() || m_user.size() > fieldBytesMax || m_password.size() > fieldBytesMax)
+        return finish("invalid username/password");
+    m_step = Step::LoginResult;
+    m_stream->write(loginVersion + withLengthPrefix(m_user) + withLengthPrefix(m_password));
 }
 
-bool SocksRequest::readLogin()
+bool SocksHandshake::readLogin()
 {
     if (m_buffer.size() < 2)
         return false;
-    const bool isKnown = socks::byteAt(m_buffer, 0) == socks::loginVersion;
-    const bool isTaken = socks::byteAt(m_buffer, 1) == 0;
+    const bool hasExpectedVersion = byteAt(m_buffer, 0) == loginVersion;
+    const bool isAccepted = byteAt(m_buffer, 1) == 0;
     m_buffer.erase(0, 2);
-    if (!isKnown)
-        end("invalid username/password version");
-    else if (!isTaken)
-        end("username/password authentication failed");
+    if (!hasExpectedVersion)
+        finish("invalid username/password version");
+    else if (!isAccepted)
+        finish("username/password authentication failed");
     else
-        ask();
+        sendConnectRequest();
     return true;
 }
 
-void SocksRequest::ask()
+void SocksHandshake::sendConnectRequest()
 {
-    if (m_place.host.size() > socks::textMax)
-        return end("FQDN too long");
-    m_step = Step::Reply;
-    const std::string head{socks::version, socks::connectCommand, 0};
-    const std::string port{static_cast<char>(m_place.port >> 8), static_cast<char>(m_place.port & 0xff)};
-    m_stream->write(head + socks::addressOf(m_place.host) + port);
+    if (m_destination.host.size() > fieldBytesMax)
+        return finish("FQDN too long");
+    m_step = Step::ConnectReply;
+    const std::string head{socksVersion, connectCommand, 0};
+    const std::string port{static_cast<char>(m_destination.port >> 8), static_cast<char>(m_destination.port & 0xff)};
+    m_stream->write(head + encodeSocksAddress(m_destination.host) + port);
 }
 
-bool SocksRequest::readReply()
+bool SocksHandshake::readReply()
 {
-    if (m_buffer.size() <= socks::replyHead)
+    if (m_buffer.size() <= replyHeaderBytes)
         return false;
-    const unsigned version = socks::byteAt(m_buffer, 0), reply = socks::byteAt(m_buffer, 1);
+    const unsigned version = byteAt(m_buffer, 0), reply = byteAt(m_buffer, 1);
     const char type = m_buffer[3];
-    const std::size_t address = type == socks::v4Address ? 4
-        : type == socks::v6Address                       ? 16
-        : type == socks::nameAddress                     ? 1 + socks::byteAt(m_buffer, socks::replyHead)
-                                                         : 0;
-    if (version != socks::version)
-        end("unexpected protocol version " + std::to_string(version));
+    const std::size_t addressBytes = type == addressTypeIpv4 ? 4
+        : type == addressTypeIpv6                            ? 16
+        : type == addressTypeDomain                          ? 1 + byteAt(m_buffer, replyHeaderBytes)
+                                                             : 0;
+    if (version != socksVersion)
+        finish("unexpected protocol version " + std::to_string(version));
     else if (reply != 0)
-        end("unknown error " +
-            (reply < socks::replies.size() ? std::string(socks::replies[reply])
-                                           : "unknown code: " + std::to_string(reply)));
-    else if (address == 0)
-        end("unknown address type " + std::to_string(static_cast<unsigned char>(type)));
-    else if (m_buffer.size() < socks::replyHead + address + socks::portBytes)
+        finish("unknown error " +
+            (reply < replyMessages.size() ? std::string(replyMessages[reply])
+                                          : "unknown code: " + std::to_string(reply)));
+    else if (addressBytes == 0)
+        finish("unknown address type " + std::to_string(static_cast<unsigned char>(type)));
+    else if (m_buffer.size() < replyHeaderBytes + addressBytes + portBytes)
         return false;
     else
-        end({});
+        finish({});
     return true;
 }
 
-void SocksRequest::end(const std::string& fault)
+void SocksHandshake::finish(const std::string& errorMessage)
 {
     const auto done = std::exchange(m_done, nullptr);
     if (!done)
         return;
-    if (fault.empty())
+    if (errorMessage.empty())
         return done(std::move(m_stream));
-    const auto way = m_stream->peer().toString() + "->" + m_place.toString();
-    done(fail(ErrorKind::Network, "socks connect tcp " + way + ": " + fault));
+    const auto route = m_stream->peer().toString() + "->" + m_destination.toString();
+    done(fail(ErrorKind::Network, "socks connect tcp " + route + ": " + errorMessage));
 }
 
 } // namespace halab::http

@@ -14,36 +14,36 @@
 namespace halab::http {
 
 /// Performs the SOCKS5 handshake on a stream that is connected to the proxy. The proxy resolves the destination's name.
-class SocksRequest : public std::enable_shared_from_this<SocksRequest> {
+class SocksHandshake : public std::enable_shared_from_this<SocksHandshake> {
 public:
     /// Receives the stream, now connected to the destination, or an error such as `socks connect tcp
     /// PROXY->DESTINATION: unknown error connection refused`.
     using Callback = std::function<void(Result<std::unique_ptr<Stream>>)>;
 
-    SocksRequest(std::unique_ptr<Stream> stream, const Url& proxy, Endpoint place, Callback done);
-    void begin();
+    SocksHandshake(std::unique_ptr<Stream> stream, const Url& proxy, Endpoint destination, Callback done);
+    void start();
 
 private:
     /// The response that is expected next from the proxy.
-    enum class Step { Method, Login, Reply };
+    enum class Step { MethodSelection, LoginResult, ConnectReply };
 
-    void received(std::string_view bytes);
-    void ended(const std::optional<Error>& error);
+    void onData(std::string_view bytes);
+    void onClosed(const std::optional<Error>& error);
     /// These consume one response from the buffer. They return false if it is still incomplete.
     bool readMethod();
     bool readLogin();
     bool readReply();
-    void logIn();
-    void ask();
+    void sendCredentials();
+    void sendConnectRequest();
     /// Calls the callback with the error, or with the stream if `errorMessage` is empty.
-    void end(const std::string& fault);
+    void finish(const std::string& errorMessage);
 
     std::unique_ptr<Stream> m_stream;
     std::string m_user, m_password;
     bool m_hasUser;
-    Endpoint m_place;
+    Endpoint m_destination;
     Callback m_done;
-    Step m_step = Step::Method;
+    Step m_step = Step::MethodSelection;
     std::string m_buffer;
 };
 

@@ -11,9 +11,9 @@ namespace {
 constexpr std::string_view localhost = "localhost";
 
 /// Converts to lower case, removes a trailing dot, and maps loopback addresses to "localhost".
-std::string plainName(std::string_view name)
+std::string normalizeHostName(std::string_view name)
 {
-    if (Aliases::isLocalhost(name))
+    if (HostAliasTable::isLocalhost(name))
         return std::string(localhost);
     auto out = lowerCase(name);
     if (out.size() > 1 && out.ends_with('.'))
@@ -23,89 +23,93 @@ std::string plainName(std::string_view name)
 
 } // namespace
 
-bool Aliases::isLocalhost(std::string_view name) { return name == localhost || name == "127.0.0.1" || name == "::1"; }
-
-void Aliases::add(const HostSpec& host)
+bool HostAliasTable::isLocalhost(std::string_view name)
 {
-    for (const HostAlias& alias : host.aliases)
-        m_entries.emplace(plainName(alias.name),
-            Entry{.host = host.name, .machine = host.machine, .port = alias.port, .inside = alias.inside});
-    if (host.speaksPlainly)
-        m_plain.insert(host.name);
+    return name == localhost || name == "127.0.0.1" || name == "::1";
 }
 
-void Aliases::setMachine(std::string_view host, const std::string& machine)
+void HostAliasTable::add(const HostSpec& host)
+{
+    for (const HostAlias& alias : host.aliases)
+        m_entries.emplace(normalizeHostName(alias.name),
+            Entry{.host = host.name, .machine = host.machine, .port = alias.port, .targetPort = alias.inside});
+    if (host.speaksPlainly)
+        m_plainTextHosts.insert(host.name);
+}
+
+void HostAliasTable::setMachine(std::string_view host, const std::string& machine)
 {
     for (auto& [name, entry] : m_entries)
         if (entry.host == host)
             entry.machine = machine;
 }
 
-void Aliases::leave(std::string_view host, const IpAddress& address)
+void HostAliasTable::releaseAddress(std::string_view host, const IpAddress& address)
 {
     for (auto& [name, entry] : m_entries)
         if (entry.host == host && IpAddress::parse(name))
             entry.host = address.toString();
-    if (m_plain.contains(host))
-        m_plain.insert(address.toString());
+    if (m_plainTextHosts.contains(host))
+        m_plainTextHosts.insert(address.toString());
 }
 
-Aliases::Places Aliases::find(std::string_view machine, const Endpoint& place) const
+HostAliasTable::Endpoints HostAliasTable::resolve(std::string_view machine, const Endpoint& endpoint) const
 {
-    const auto placeOf = [](std::string_view whole) { return whole.substr(0, whole.find('\n')); };
+    const auto baseMachineName = [](std::string_view fullName) { return fullName.substr(0, fullName.find('\n')); };
     const auto collect = [&](const std::string& name, std::uint16_t port) {
         const auto [first, last] = m_entries.equal_range(name);
-        Places out;
+        Endpoints out;
         for (auto it = first; it != last; ++it) {
             const Entry& entry = it->second;
-            const Endpoint there{.host = entry.host, .port = entry.inside != 0 ? entry.inside : place.port};
-            const bool isMeant = entry.port == port &&
+            const Endpoint target{.host = entry.host, .port = entry.targetPort != 0 ? entry.targetPort : endpoint.port};
+            const bool matches = entry.port == port &&
                 (name != localhost || entry.machine == machine || entry.machine.empty()) &&
-                (!name.ends_with(onMachine) || placeOf(entry.machine) == placeOf(machine));
-            if (isMeant && std::ranges::find(out, there) == out.end())
-                out.push_back(there);
+                (!name.ends_with(machineScopeSuffix) || baseMachineName(entry.machine) == baseMachineName(machine));
+            if (matches && std::ranges::find(out, target) == out.end())
+                out.push_back(target);
         }
         return out;
     };
-    const auto name = plainName(place.host);
-    for (const std::string& one : {name + std::string(onMachine), name})
-        for (const std::uint16_t port : {place.port, std::uint16_t{0}})
-            if (auto out = collect(one, port); !out.empty())
+    const auto name = normalizeHostName(endpoint.host);
+    for (const std::string& candidate : {name + std::string(machineScopeSuffix), name})
+        for (const std::uint16_t port : {endpoint.port, std::uint16_t{0}})
+            if (auto out = collect(candidate, port); !out.empty())
                 return out;
     return {};
 }
 
-std::string Aliases::nameOf(std::string_view machine, const Endpoint& place) const
+std::string HostAliasTable::uniqueHostName(std::string_view machine, const Endpoint& endpoint) const
 {
     std::set<std::string> hosts;
-    for (const Endpoint& one : find(machine, place))
-        hosts.insert(one.host);
-    const auto [first, last] = m_entries.equal_range(plainName(place.host));
-    for (auto it = first; place.port == 0 && it != last; ++it)
+    for (const Endpoint& target : resolve(machine, endpoint))
+        hosts.insert(target.host);
+    const auto [first, last] = m_entries.equal_range(normalizeHostName(endpoint.host));
+    for (auto it = first; endpoint.port == 0 && it != last; ++it)
         hosts.insert(it->second.host);
     return hosts.size() == 1 ? *hosts.begin() : std::string();
 }
 
-bool Aliases::isItself(std::string_view host, std::string_view machine, const Endpoint& place) const
+bool HostAliasTable::refersToSelf(std::string_view host, std::string_view machine, const Endpoint& endpoint) const
 {
-    if (!isLocalhost(place.host))
+    if (!isLocalhost(endpoint.host))
         return false;
     const auto [first, last] = m_entries.equal_range(localhost);
-    const bool isElsewhere = std::any_of(first, last, [&](const auto& one) {
-        const Entry& entry = one.second;
-        return entry.host == host && entry.inside == place.port && entry.port != 0 && entry.port != place.port;
+    const bool isPortRemapped = std::any_of(first, last, [&](const auto& item) {
+        const Entry& entry = item.second;
+        return entry.host == host && entry.targetPort == endpoint.port && entry.port != 0 &&
+            entry.port != endpoint.port;
     });
-    const auto others = find(machine, place);
-    return !isElsewhere || std::ranges::all_of(others, [&](const Endpoint& one) { return one.host == host; });
+    const auto others = resolve(machine, endpoint);
+    return !isPortRemapped || std::ranges::all_of(others, [&](const Endpoint& target) { return target.host == host; });
 }
 
-bool Aliases::speaksPlainly(std::string_view machine, const Endpoint& place) const
+bool HostAliasTable::expectsPlainText(std::string_view machine, const Endpoint& endpoint) const
 {
-    if (m_plain.contains(place.host))
+    if (m_plainTextHosts.contains(endpoint.host))
         return true;
-    const auto found = find(machine, place);
+    const auto found = resolve(machine, endpoint);
     return !found.empty() &&
-        std::ranges::all_of(found, [&](const Endpoint& one) { return m_plain.contains(one.host); });
+        std::ranges::all_of(found, [&](const Endpoint& target) { return m_plainTextHosts.contains(target.host); });
 }
 
 } // namespace halab::kernel

@@ -13,43 +13,43 @@
 
 namespace halab::kernel {
 
-class Aliases {
+class HostAliasTable {
 public:
     /// Suffix of an alias that resolves only on its host's machine, like a container name. Machine names are then
     /// compared up to their first newline; the rest only gives a host a separate localhost.
-    static constexpr std::string_view onMachine = "@machine";
+    static constexpr std::string_view machineScopeSuffix = "@machine";
 
     /// Each has a host's name, or an address that the host has released, and the host's own port.
-    using Places = std::vector<Endpoint>;
+    using Endpoints = std::vector<Endpoint>;
 
     void add(const HostSpec& host);
     void setMachine(std::string_view host, const std::string& machine);
     /// Called when `host` moves away from `address`. Its aliases that are IP addresses keep pointing to the old
     /// address.
-    void leave(std::string_view host, const IpAddress& address);
+    void releaseAddress(std::string_view host, const IpAddress& address);
     /// Returns the hosts that `endpoint` refers to when used on `machine`, in insertion order. Empty if there are none.
-    Places find(std::string_view machine, const Endpoint& place) const;
+    Endpoints resolve(std::string_view machine, const Endpoint& endpoint) const;
     /// Returns the host that `endpoint` refers to, or an empty string if there is none or more than one. Port 0 matches
     /// any port.
-    std::string nameOf(std::string_view machine, const Endpoint& place) const;
+    std::string uniqueHostName(std::string_view machine, const Endpoint& endpoint) const;
     /// Returns whether `endpoint` refers only to hosts that have no TLS certificate.
-    bool speaksPlainly(std::string_view machine, const Endpoint& place) const;
+    bool expectsPlainText(std::string_view machine, const Endpoint& endpoint) const;
 
     static bool isLocalhost(std::string_view name);
     /// Returns whether `endpoint` is a localhost address by which `host` reaches itself. It is not if the host shares
     /// its machine's network under a different port, and another host has this port there.
-    bool isItself(std::string_view host, std::string_view machine, const Endpoint& place) const;
+    bool refersToSelf(std::string_view host, std::string_view machine, const Endpoint& endpoint) const;
 
 private:
     struct Entry {
         std::string host, machine;
         /// The alias's port (0 for any), and the host's port that it maps to (0 for the same).
-        std::uint16_t port = 0, inside = 0;
+        std::uint16_t port = 0, targetPort = 0;
     };
 
     /// By normalized alias name.
     std::multimap<std::string, Entry, std::less<>> m_entries;
-    std::set<std::string, std::less<>> m_plain; ///< Hosts without a TLS certificate.
+    std::set<std::string, std::less<>> m_plainTextHosts; ///< Hosts without a TLS certificate.
 };
 
 } // namespace halab::kernel

@@ -15,10 +15,10 @@ namespace halab::loopback {
 
 namespace {
 
-constexpr qint64 authorityBytesMax = 16LL * 1024 * 1024;
+constexpr qint64 caFileBytesMax = 16LL * 1024 * 1024;
 
 // The locations that Linux distributions use, in the order of crypto/x509.
-const QStringList& systemFiles()
+const QStringList& systemCaFiles()
 {
     static const QStringList files{"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt",
         "/etc/ssl/ca-bundle.pem", "/etc/pki/tls/cacert.pem", "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
@@ -26,68 +26,68 @@ const QStringList& systemFiles()
     return files;
 }
 
-const QStringList& systemFolders()
+const QStringList& systemCaFolders()
 {
     static const QStringList folders{"/etc/ssl/certs", "/etc/pki/tls/certs"};
     return folders;
 }
 
-std::optional<QList<QSslCertificate>> readFile(const QString& path)
+std::optional<QList<QSslCertificate>> readCertificateFile(const QString& path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return std::nullopt;
-    const auto pem = file.read(authorityBytesMax);
+    const auto pem = file.read(caFileBytesMax);
     return tls::parseAuthorities({pem.constData(), static_cast<std::size_t>(pem.size())});
 }
 
 /// Detects the hash-named links that certificate folders have for each certificate.
-bool isLinkToNeighbour(const QFileInfo& entry)
+bool isSameFolderSymlink(const QFileInfo& entry)
 {
     return entry.isSymLink() && QFileInfo(entry.symLinkTarget()).absolutePath() == entry.absolutePath();
 }
 
 } // namespace
 
-QList<QSslCertificate> readAuthorities(const QStringList& files, const QStringList& folders)
+QList<QSslCertificate> readCaCertificates(const QStringList& files, const QStringList& folders)
 {
     QList<QSslCertificate> found;
-    QSet<QByteArray> known;
+    QSet<QByteArray> seenDigests;
     const auto add = [&](const QList<QSslCertificate>& certificates) {
         for (const auto& certificate : certificates) {
             const auto digest = certificate.digest(QCryptographicHash::Sha256);
-            if (!known.contains(digest))
+            if (!seenDigests.contains(digest))
                 found.append(certificate);
-            known.insert(digest);
+            seenDigests.insert(digest);
         }
     };
     for (const auto& path : files) {
-        if (const auto certificates = readFile(path)) {
+        if (const auto certificates = readCertificateFile(path)) {
             add(*certificates);
             break;
         }
     }
     for (const auto& folder : folders)
         for (const auto& entry : QDir(folder).entryInfoList(QDir::Files | QDir::Hidden))
-            if (!isLinkToNeighbour(entry))
-                add(readFile(entry.filePath()).value_or(QList<QSslCertificate>()));
+            if (!isSameFolderSymlink(entry))
+                add(readCertificateFile(entry.filePath()).value_or(QList<QSslCertificate>()));
     return found;
 }
 
-std::optional<QList<QSslCertificate>> chosenAuthorities()
+std::optional<QList<QSslCertificate>> caCertificatesFromEnvironment()
 {
     static std::mutex mutex;
-    static std::pair<QString, QString> readFor;
+    static std::pair<QString, QString> cacheKey;
     static QList<QSslCertificate> authorities;
-    const std::pair chosen{qEnvironmentVariable("SSL_CERT_FILE"), qEnvironmentVariable("SSL_CERT_DIR")};
-    const auto& [file, folders] = chosen;
+    const std::pair variables{qEnvironmentVariable("SSL_CERT_FILE"), qEnvironmentVariable("SSL_CERT_DIR")};
+    const auto& [file, folders] = variables;
     if (file.isEmpty() && folders.isEmpty())
         return std::nullopt;
     const std::scoped_lock lock(mutex);
-    if (chosen != readFor) {
-        authorities = readAuthorities(file.isEmpty() ? systemFiles() : QStringList{file},
-            folders.isEmpty() ? systemFolders() : folders.split(':'));
-        readFor = chosen;
+    if (variables != cacheKey) {
+        authorities = readCaCertificates(file.isEmpty() ? systemCaFiles() : QStringList{file},
+            folders.isEmpty() ? systemCaFolders() : folders.split(':'));
+        cacheKey = variables;
     }
     return authorities;
 }

@@ -13,11 +13,11 @@ namespace halab::loopback {
 
 /// Returns the certificates of the first readable file in `files`, and of all files in `folders`. Skips files without
 /// certificates.
-QList<QSslCertificate> readAuthorities(const QStringList& files, const QStringList& folders);
+QList<QSslCertificate> readCaCertificates(const QStringList& files, const QStringList& folders);
 
 /// Returns the CA certificates, or std::nullopt if neither variable is set. SSL_CERT_FILE replaces the system's bundle,
 /// and the colon-separated SSL_CERT_DIR its folders; an unset variable keeps the system default. The result is cached
 /// until the variables change.
-std::optional<QList<QSslCertificate>> chosenAuthorities();
+std::optional<QList<QSslCertificate>> caCertificatesFromEnvironment();
 
 } // namespace halab::loopback

@@ -11,7 +11,7 @@ namespace halab::loopback {
 namespace {
 
 /// Maps all addresses of this machine to loopback, because a program that listens on all of them may send from any.
-SocketAddress guestAt(const SocketAddress& address)
+SocketAddress canonicalPeerAddress(const SocketAddress& address)
 {
     if (!isThisMachine(address.ip))
         return address;
@@ -21,25 +21,26 @@ SocketAddress guestAt(const SocketAddress& address)
 
 } // namespace
 
-bool Border::lets(const SocketAddress& to) const
+bool EgressPolicy::allows(const SocketAddress& to) const
 {
     if (m_reach == Reach::All || (m_reach == Reach::Loopback && to.ip.isLoopback()))
         return true;
-    return !m_guests.empty() && m_guests.contains(guestAt(to));
+    return !m_allowedPeers.empty() && m_allowedPeers.contains(canonicalPeerAddress(to));
 }
 
-void Border::welcome(const SocketAddress& from)
+void EgressPolicy::allowRepliesTo(const SocketAddress& from)
 {
-    if (m_reach != Reach::All && m_guests.size() < guestsMax)
-        m_guests.insert(guestAt(from));
+    if (m_reach != Reach::All && m_allowedPeers.size() < allowedPeersMax)
+        m_allowedPeers.insert(canonicalPeerAddress(from));
 }
 
 bool isThisMachine(const IpAddress& address)
 {
     if (address.isLoopback())
         return true;
-    const auto own = machineInterfaces();
-    return std::any_of(own.begin(), own.end(), [&](const InterfaceAddress& card) { return card.address == address; });
+    const auto interfaces = machineInterfaces();
+    return std::any_of(
+        interfaces.begin(), interfaces.end(), [&](const InterfaceAddress& entry) { return entry.address == address; });
 }
 
 bool isThisMachine(std::string_view name)
@@ -49,8 +50,8 @@ bool isThisMachine(std::string_view name)
     char text[256] = {};
     if (::gethostname(text, sizeof text - 1) != 0 || text[0] == '\0')
         return false;
-    const auto own = lowerCase(text);
-    return name == own || name == own.substr(0, own.find('.'));
+    const auto hostName = lowerCase(text);
+    return name == hostName || name == hostName.substr(0, hostName.find('.'));
 }
 
 } // namespace halab::loopback

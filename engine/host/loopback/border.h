@@ -11,27 +11,27 @@ namespace halab::loopback {
 
 /// Decides whether traffic to an address outside the lab is allowed. Each world has one. It checks resolved addresses,
 /// so their spelling in a configuration does not matter.
-class Border {
+class EgressPolicy {
 public:
-    explicit Border(Reach reach)
+    explicit EgressPolicy(Reach reach)
         : m_reach(reach)
     {
     }
 
     /// Returns the range of outside addresses that is always allowed.
     Reach reach() const { return m_reach; }
-    bool lets(const SocketAddress& to) const;
+    bool allows(const SocketAddress& to) const;
 
     /// Called when a datagram arrives from outside. Allows datagrams and connections to the sender from now on, because
     /// gossip uses one port for both.
-    void welcome(const SocketAddress& from);
+    void allowRepliesTo(const SocketAddress& from);
 
 private:
-    static constexpr std::size_t guestsMax = 1024; ///< Further senders get no replies.
+    static constexpr std::size_t allowedPeersMax = 1024; ///< Further senders get no replies.
 
     Reach m_reach;
     /// Outside addresses that have sent a datagram to the lab.
-    std::set<SocketAddress> m_guests;
+    std::set<SocketAddress> m_allowedPeers;
 };
 
 /// Returns whether `address` is a loopback address or belongs to one of this machine's interfaces.

@@ -26,9 +26,9 @@
 
 namespace halab {
 
-namespace branches_detail {
+namespace {
 
-constexpr std::chrono::milliseconds askEvery{50};
+constexpr std::chrono::milliseconds cancelPollInterval{50};
 
 std::size_t usableCores()
 {
@@ -44,13 +44,13 @@ bool isOnlyThread()
 
 /// Entry point of a forked child. Writes the branch's result to the pipe, followed by its length. Ends with _exit(),
 /// because the file buffers and exit handlers belong to the parent.
-[[noreturn]] void liveAsCopy(pid_t parent, Trunk& trunk, std::size_t branch, int pipe) noexcept
+[[noreturn]] void runBranchInChild(pid_t parent, SimulationTrunk& trunk, std::size_t branch, int pipe) noexcept
 {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (::getppid() != parent)
         ::_exit(1);
     std::signal(SIGINT, SIG_IGN); // Ctrl+C reaches the entire process group; the parent handles it
-    const std::string result = trunk.finish(branch);
+    const std::string result = trunk.finishBranch(branch);
     const std::size_t length = result.size();
     ::_exit(loopback::writeAll(pipe, result) &&
                 loopback::writeAll(pipe, {reinterpret_cast<const char*>(&length), sizeof length})
@@ -59,32 +59,32 @@ bool isOnlyThread()
 }
 
 /// Runs one branch in a forked process. The destructor kills the process if it is still running.
-class Copy {
+class BranchProcess {
 public:
-    Copy(Trunk& trunk, std::size_t branch)
+    BranchProcess(SimulationTrunk& trunk, std::size_t branch)
         : m_branch(branch)
     {
         std::array<int, 2> ends{};
         if (::pipe2(ends.data(), O_CLOEXEC) != 0)
             return;
         m_pipe.reset(ends[0]);
-        const loopback::Descriptor writing(ends[1]);
+        const loopback::Descriptor writeEnd(ends[1]);
         const pid_t parent = ::getpid();
-        m_process = ::fork();
-        if (m_process == 0)
-            liveAsCopy(parent, trunk, branch, writing.get());
+        m_pid = ::fork();
+        if (m_pid == 0)
+            runBranchInChild(parent, trunk, branch, writeEnd.get());
     }
-    ~Copy()
+    ~BranchProcess()
     {
         if (isRunning()) {
-            ::kill(m_process, SIGKILL);
+            ::kill(m_pid, SIGKILL);
             reap();
         }
     }
-    Copy(const Copy&) = delete;
-    Copy& operator=(const Copy&) = delete;
+    BranchProcess(const BranchProcess&) = delete;
+    BranchProcess& operator=(const BranchProcess&) = delete;
 
-    bool isRunning() const { return m_process > 0; }
+    bool isRunning() const { return m_pid > 0; }
     std::size_t branch() const { return m_branch; }
     int pipe() const { return m_pipe.get(); }
 
@@ -94,7 +94,7 @@ public:
         std::array<char, 16384> buffer{};
         const auto count = ::read(m_pipe.get(), buffer.data(), buffer.size());
         if (count > 0)
-            m_bytes.append(buffer.data(), static_cast<std::size_t>(count));
+            m_output.append(buffer.data(), static_cast<std::size_t>(count));
         return count > 0 || (count < 0 && errno == EINTR);
     }
 
@@ -102,12 +102,12 @@ public:
     Result<std::string> result()
     {
         const int status = reap();
-        if (std::size_t length = 0; m_bytes.size() >= sizeof length) {
-            const std::size_t end = m_bytes.size() - sizeof length;
-            std::memcpy(&length, m_bytes.data() + end, sizeof length);
-            m_bytes.resize(end);
+        if (std::size_t length = 0; m_output.size() >= sizeof length) {
+            const std::size_t end = m_output.size() - sizeof length;
+            std::memcpy(&length, m_output.data() + end, sizeof length);
+            m_output.resize(end);
             if (length == end)
-                return std::move(m_bytes);
+                return std::move(m_output);
         }
         return fail(ErrorKind::Internal,
             WIFSIGNALED(status) ? "the run's process was ended by signal " + std::to_string(WTERMSIG(status))
@@ -118,97 +118,96 @@ private:
     int reap()
     {
         int status = 0;
-        while (::waitpid(m_process, &status, 0) < 0 && errno == EINTR) { }
-        m_process = -1;
+        while (::waitpid(m_pid, &status, 0) < 0 && errno == EINTR) { }
+        m_pid = -1;
         return status;
     }
 
     std::size_t m_branch;
-    pid_t m_process = -1;
+    pid_t m_pid = -1;
     loopback::Descriptor m_pipe;
-    std::string m_bytes;
+    std::string m_output;
 };
 
 /// Waits briefly for output, and reports and removes the first process that has finished.
-void hearOf(std::list<Copy>& copies, const Branches& branches)
+void pollBranchProcesses(std::list<BranchProcess>& processes, const BranchRunSpec& branches)
 {
     std::vector<pollfd> pipes;
-    pipes.reserve(copies.size());
-    for (const Copy& copy : copies)
-        pipes.push_back({.fd = copy.pipe(), .events = POLLIN, .revents = 0});
-    if (::poll(pipes.data(), pipes.size(), askEvery.count()) <= 0)
+    pipes.reserve(processes.size());
+    for (const BranchProcess& process : processes)
+        pipes.push_back({.fd = process.pipe(), .events = POLLIN, .revents = 0});
+    if (::poll(pipes.data(), pipes.size(), cancelPollInterval.count()) <= 0)
         return;
     auto pipe = pipes.begin();
-    for (auto copy = copies.begin(); copy != copies.end(); ++copy, ++pipe) {
-        if (pipe->revents != 0 && !copy->read()) {
-            branches.done(copy->branch(), copy->result());
-            copies.erase(copy);
+    for (auto process = processes.begin(); process != processes.end(); ++process, ++pipe) {
+        if (pipe->revents != 0 && !process->read()) {
+            branches.onBranchDone(process->branch(), process->result());
+            processes.erase(process);
             return;
         }
     }
 }
 
-void playInCopies(const Branches& branches, std::size_t atOnce)
+void runBranchesInForks(const BranchRunSpec& branches, std::size_t concurrency)
 {
-    std::unique_ptr<Trunk> trunk;
-    std::list<Copy> copies;
-    for (std::size_t next = 0; (next < branches.count || !copies.empty()) && !branches.isCalledOff();) {
-        if (next == branches.count || copies.size() == atOnce) {
-            hearOf(copies, branches);
+    std::unique_ptr<SimulationTrunk> trunk;
+    std::list<BranchProcess> processes;
+    for (std::size_t next = 0; (next < branches.count || !processes.empty()) && !branches.isCancelled();) {
+        if (next == branches.count || processes.size() == concurrency) {
+            pollBranchProcesses(processes, branches);
             continue;
         }
         if (!trunk)
-            trunk = branches.begin();
-        trunk->reach(next);
-        if (!copies.emplace_back(*trunk, next).isRunning()) { // could not fork, so run the branch here
-            copies.pop_back();
-            branches.done(next, std::exchange(trunk, nullptr)->finish(next));
+            trunk = branches.makeTrunk();
+        trunk->advanceToBranch(next);
+        if (!processes.emplace_back(*trunk, next).isRunning()) { // could not fork, so run the branch here
+            processes.pop_back();
+            branches.onBranchDone(next, std::exchange(trunk, nullptr)->finishBranch(next));
         }
         ++next;
     }
 }
 
-void playOnThreads(const Branches& branches, std::size_t atOnce)
+void runBranchesOnThreads(const BranchRunSpec& branches, std::size_t concurrency)
 {
     std::atomic<std::size_t> next = 0;
     std::mutex mutex;
-    std::condition_variable hasNews;
-    std::deque<std::pair<std::size_t, std::string>> news;
-    std::vector<std::jthread> players; // declared last, so that the threads are joined before their data is destroyed
-    players.reserve(atOnce);
-    while (players.size() < atOnce)
-        players.emplace_back([&] {
+    std::condition_variable resultReady;
+    std::deque<std::pair<std::size_t, std::string>> results;
+    std::vector<std::jthread> workers; // declared last, so that the threads are joined before their data is destroyed
+    workers.reserve(concurrency);
+    while (workers.size() < concurrency)
+        workers.emplace_back([&] {
             for (auto branch = next++; branch < branches.count; branch = next++) {
-                std::string result = playBranch(branches, branch);
+                std::string result = runSingleBranch(branches, branch);
                 const std::scoped_lock lock(mutex);
-                news.emplace_back(branch, std::move(result));
-                hasNews.notify_one();
+                results.emplace_back(branch, std::move(result));
+                resultReady.notify_one();
             }
         });
-    for (std::size_t told = 0; told < branches.count && !branches.isCalledOff();) {
+    for (std::size_t reported = 0; reported < branches.count && !branches.isCancelled();) {
         std::unique_lock lock(mutex);
-        if (!hasNews.wait_for(lock, askEvery, [&] { return !news.empty(); }))
+        if (!resultReady.wait_for(lock, cancelPollInterval, [&] { return !results.empty(); }))
             continue;
-        auto one = std::move(news.front());
-        news.pop_front();
+        auto finished = std::move(results.front());
+        results.pop_front();
         lock.unlock();
-        branches.done(one.first, std::move(one.second));
-        ++told;
+        branches.onBranchDone(finished.first, std::move(finished.second));
+        ++reported;
     }
     next = branches.count; // on cancellation, each worker finishes only its current branch
 }
 
-} // namespace branches_detail
+} // namespace
 
-void branchOut(const Branches& branches)
+void runBranches(const BranchRunSpec& branches)
 {
-    using namespace branches_detail;
-    const auto atOnce =
-        std::min({branches.cores > 0 ? branches.cores : usableCores(), branches.count, branchesAtOnceMax});
+    const auto concurrency =
+        std::min({branches.cores > 0 ? branches.cores : usableCores(), branches.count, maxConcurrentBranches});
     if (isOnlyThread())
-        playInCopies(branches, atOnce);
+        runBranchesInForks(branches, concurrency);
     else
-        playOnThreads(branches, atOnce);
+        runBranchesOnThreads(branches, concurrency);
 }
 
 } // namespace halab

@@ -84,7 +84,7 @@ protected:
             const std::string_view bytes(buffer.get(), static_cast<std::size_t>(got));
             const auto sender = from.value();
             if (!m_place.isMachine && !m_fabric.isOurs(sender))
-                m_fabric.border.welcome(sender);
+                m_fabric.border.allowRepliesTo(sender);
             auto& trace = m_fabric.trace();
             const Trace::Because because(trace, m_fabric.causes().datagramReceived(sender, m_address, bytes));
             (*callback)(sender, bytes);

@@ -71,7 +71,7 @@ void Fabric::add(Place& place)
 
 void Fabric::renumbered(Place& place, const IpAddress& old)
 {
-    aliases.leave(place.name, old);
+    aliases.releaseAddress(place.name, old);
     m_byAddress.erase(old);
     m_left.insert(old);
     add(place);
@@ -175,7 +175,7 @@ bool Fabric::isListening(const SocketAddress& address) const
 
 Status Fabric::mayReach(const Place& from, const SocketAddress& to, bool datagram) const
 {
-    if (from.isMachine || from.isApart() || (datagram ? datagramsAt.contains(to) : isListening(to)) || border.lets(to))
+    if (from.isMachine || from.isApart() || (datagram ? datagramsAt.contains(to) : isListening(to)) || border.allows(to))
         return {};
     if (m_byAddress.contains(to.ip))
         return fail(ErrorKind::Network, errnoText(ECONNREFUSED));
@@ -184,9 +184,9 @@ Status Fabric::mayReach(const Place& from, const SocketAddress& to, bool datagra
 
 Result<std::vector<SocketAddress>> Fabric::lookup(const Place& own, const Endpoint& place) const
 {
-    if (!own.isMachine && m_ports.contains({own.name, place.port}) && aliases.isItself(own.name, own.machine, place))
+    if (!own.isMachine && m_ports.contains({own.name, place.port}) && aliases.refersToSelf(own.name, own.machine, place))
         return std::vector{actual({own.own, place.port}, false)};
-    if (const auto known = own.isMachine ? kernel::Aliases::Places{} : aliases.find(own.machine, place);
+    if (const auto known = own.isMachine ? kernel::HostAliasTable::Endpoints{} : aliases.resolve(own.machine, place);
         !known.empty()) {
         std::vector<SocketAddress> out;
         for (const Endpoint& one : known) {
@@ -207,7 +207,7 @@ Result<std::vector<SocketAddress>> Fabric::lookup(const Place& own, const Endpoi
 
 std::vector<Endpoint> Fabric::servicesAt(const Place& own, const std::string& name) const
 {
-    auto hosts = aliases.find(own.machine, {.host = name});
+    auto hosts = aliases.resolve(own.machine, {.host = name});
     if (hosts.empty())
         hosts.push_back({.host = name});
     std::vector<Endpoint> out;

@@ -22,7 +22,7 @@
 
 namespace halab::loopback {
 
-class NameService;
+class AsyncResolver;
 class SocketConnection;
 class SocketWatcher;
 class Fabric;
@@ -36,7 +36,7 @@ struct Place {
     /// machine's loopback addresses.
     SocketMaker makeSocket{};
     IpAddress outside{};
-    NameService* names = nullptr; ///< of the machine, where they count
+    AsyncResolver* names = nullptr; ///< of the machine, where they count
     std::string machine{};        ///< that it shares with others, in the lab
     kernel::Gate* gate = nullptr;
     std::map<std::uint16_t, std::uint16_t> published{}; ///< wanted, on 127.0.0.1
@@ -110,7 +110,7 @@ public:
     /// Without the machine's own resolver.
     Result<std::vector<SocketAddress>> lookup(const Place& own, const Endpoint& place) const;
     std::vector<Endpoint> servicesAt(const Place& own, const std::string& name) const;
-    bool speaksPlainly(const Place& own, const Endpoint& place) const { return aliases.speaksPlainly(own.machine, place); }
+    bool speaksPlainly(const Place& own, const Endpoint& place) const { return aliases.expectsPlainText(own.machine, place); }
 
     std::shared_ptr<SocketConnection> connect(Place& place, Descriptor fd, std::shared_ptr<CauseLane> in,
         std::shared_ptr<CauseLane> out);
@@ -126,8 +126,8 @@ public:
     Random& random() { return m_random; }
     CauseTable& causes() { return m_causes; }
 
-    Border border{Reach::All};             ///< as the world wants it
-    kernel::Aliases aliases{};             ///< further names of the hosts
+    EgressPolicy border{Reach::All};             ///< as the world wants it
+    kernel::HostAliasTable aliases{};             ///< further names of the hosts
     bool isOpenToPages = false;            ///< servers answer the web pages of every site
     std::set<SocketAddress> datagramsAt{}; ///< where the hosts listen for datagrams
     std::map<std::uint64_t, std::function<void()>> dialsThatWait; ///< for a cut link to heal, in order

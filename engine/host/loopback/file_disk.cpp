@@ -76,7 +76,7 @@ Status FileDisk::replace(const std::string& path, std::string_view bytes) { retu
 Status FileDisk::apply(const FileChanges& changes)
 {
     if (const auto error = applyFileChanges(changes, [this](const std::string& path) { return realPath(path); }))
-        return fileError(error->operation, error->path, error->number);
+        return fileError(error->operation, error->path, error->errorNumber);
     for (const auto& [path, change] : changes.files)
         m_synced.erase(realPath(path));
     return {};

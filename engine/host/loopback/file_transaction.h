@@ -15,7 +15,7 @@ namespace halab::loopback {
 struct FileError {
     std::string_view operation; ///< "open", "write", "rename" or "remove"
     std::string path; ///< As in the FileChanges.
-    int number = 0; ///< The errno.
+    int errorNumber = 0; ///< The errno.
 };
 
 /// Applies all changes or none. `resolve` maps each path to one of the real file system.

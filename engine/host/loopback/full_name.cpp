@@ -18,10 +18,10 @@ namespace loopback {
 
 namespace {
 
-constexpr std::chrono::seconds patience{2};
+constexpr std::chrono::seconds fqdnLookupTimeout{2};
 
 /// Returns the name of `ip`, or an empty string if it has none.
-std::string nameOfAddress(const IpAddress& ip)
+std::string reverseLookUp(const IpAddress& ip)
 {
     SystemAddress address(SocketAddress{ip, 0});
     std::array<char, NI_MAXHOST> name{};
@@ -33,11 +33,11 @@ std::string nameOfAddress(const IpAddress& ip)
     return text;
 }
 
-std::string fullNameOf(const std::string& host)
+std::string lookUpFqdn(const std::string& host)
 {
     if (const auto addresses = lookUp(host))
         for (const IpAddress& ip : *addresses)
-            if (auto name = nameOfAddress(ip); !name.empty())
+            if (auto name = reverseLookUp(ip); !name.empty())
                 return name;
     return host;
 }
@@ -46,21 +46,21 @@ std::string fullNameOf(const std::string& host)
 
 } // namespace loopback
 
-std::string machineFullName()
+std::string machineFqdn()
 {
     std::array<char, 256> text{};
     std::string host = "localhost";
     if (::gethostname(text.data(), text.size() - 1) == 0 && text.front() != '\0')
         host = text.data();
     // An unresponsive name server must not block startup.
-    const auto found = std::make_shared<std::promise<std::string>>();
-    auto name = found->get_future();
+    const auto promise = std::make_shared<std::promise<std::string>>();
+    auto name = promise->get_future();
     try {
-        std::thread([found, host] { found->set_value(loopback::fullNameOf(host)); }).detach();
+        std::thread([promise, host] { promise->set_value(loopback::lookUpFqdn(host)); }).detach();
     } catch (const std::system_error&) {
         return host;
     }
-    return name.wait_for(loopback::patience) == std::future_status::ready ? name.get() : host;
+    return name.wait_for(loopback::fqdnLookupTimeout) == std::future_status::ready ? name.get() : host;
 }
 
 } // namespace halab

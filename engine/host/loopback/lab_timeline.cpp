@@ -8,15 +8,15 @@ namespace halab::loopback {
 namespace {
 
 /// The lab catches up at most this much lost real time. Longer delays slow it down.
-constexpr Duration makeUpMax = std::chrono::milliseconds{20};
+constexpr Duration catchUpMax = std::chrono::milliseconds{20};
 /// Maximum advance between two readings while the lab is busy. A longer gap counts as a stall.
-constexpr Duration stepMax = std::chrono::milliseconds{20};
-constexpr Duration measureOver = std::chrono::milliseconds{500};
+constexpr Duration busyStepMax = std::chrono::milliseconds{20};
+constexpr Duration speedMeasurementWindow = std::chrono::milliseconds{500};
 /// Smaller differences between the real wall clock and the lab's are treated as zero.
-constexpr Duration unnoticed = std::chrono::milliseconds{100};
-constexpr Duration leeway = std::chrono::milliseconds{5};
+constexpr Duration negligibleClockOffset = std::chrono::milliseconds{100};
+constexpr Duration clockOffsetMargin = std::chrono::milliseconds{5};
 
-Duration times(Duration time, double factor)
+Duration scaleDuration(Duration time, double factor)
 {
     return Duration(static_cast<std::int64_t>(static_cast<double>(time.count()) * factor));
 }
@@ -27,10 +27,10 @@ LabTimeline::LabTimeline(double factor, MachineClocks clocks)
     : WallTimeline(std::move(clocks))
     , m_start(this->clocks().wall())
     , m_factor(std::clamp(factor, 0.0, factorMax))
-    , m_last{.machine = this->clocks().steady(), .lab = {}}
-    , m_pace(m_last)
-    , m_measured(m_last)
-    , m_reached(m_factor)
+    , m_lastReading{.machine = this->clocks().steady(), .lab = {}}
+    , m_paceOrigin(m_lastReading)
+    , m_measurementStart(m_lastReading)
+    , m_achievedFactor(m_factor)
 {
 }
 
@@ -38,79 +38,80 @@ LabTimeline::~LabTimeline() { clear(); }
 
 /// Returns the current time without skipping idle time. At factor 1, time is shared with external programs and must
 /// continue through a stall. At any other factor, it omits stalls and stops at the next timer.
-LabTimeline::Moment LabTimeline::now() const
+LabTimeline::ClockReading LabTimeline::now() const
 {
     const auto machine = clocks().steady();
-    const auto passed = times(machine - m_last.machine, std::min(m_factor, 1.0));
+    const auto passed = scaleDuration(machine - m_lastReading.machine, std::min(m_factor, 1.0));
     if (m_factor == 1)
-        return {.machine = machine, .lab = m_last.lab + passed};
-    const auto lab = std::min(m_last.lab + std::min(passed, stepMax), nextAt().value_or(Duration::max()));
-    return {.machine = machine, .lab = std::max(m_last.lab, lab)};
+        return {.machine = machine, .lab = m_lastReading.lab + passed};
+    const auto lab = std::min(m_lastReading.lab + std::min(passed, busyStepMax), nextAt().value_or(Duration::max()));
+    return {.machine = machine, .lab = std::max(m_lastReading.lab, lab)};
 }
 
-LabTimeline::Moment LabTimeline::wanted(Duration machine) const
+LabTimeline::ClockReading LabTimeline::targetReading(Duration machine) const
 {
-    return {.machine = machine, .lab = m_pace.lab + times(machine - m_pace.machine, m_factor)};
+    return {.machine = machine, .lab = m_paceOrigin.lab + scaleDuration(machine - m_paceOrigin.machine, m_factor)};
 }
 
 Duration LabTimeline::elapsed() const
 {
     // Between event loop iterations, the thread slept or did other work, and ready events have not been handled yet.
     if (!isInTurn() && !isAwaited())
-        goOn();
-    m_last = now();
-    return m_last.lab;
+        skipIdleTime();
+    m_lastReading = now();
+    return m_lastReading.lab;
 }
 
-void LabTimeline::quiet() { goOn(); }
+void LabTimeline::quiet() { skipIdleTime(); }
 
-void LabTimeline::goOn() const
+void LabTimeline::skipIdleTime() const
 {
-    const auto here = now();
-    const auto there = wanted(here.machine);
+    const auto current = now();
+    const auto target = targetReading(current.machine);
     const auto next = nextAt();
-    m_last = {.machine = here.machine, .lab = std::max(here.lab, next ? std::min(there.lab, *next) : there.lab)};
-    const auto lost = there.lab - m_last.lab - times(makeUpMax, m_factor);
+    m_lastReading = {
+        .machine = current.machine, .lab = std::max(current.lab, next ? std::min(target.lab, *next) : target.lab)};
+    const auto lost = target.lab - m_lastReading.lab - scaleDuration(catchUpMax, m_factor);
     if (lost > Duration::zero())
-        m_pace = {.machine = here.machine, .lab = there.lab - lost};
-    measure(m_last);
+        m_paceOrigin = {.machine = current.machine, .lab = target.lab - lost};
+    updateAchievedFactor(m_lastReading);
 }
 
-void LabTimeline::measure(const Moment& now) const
+void LabTimeline::updateAchievedFactor(const ClockReading& now) const
 {
-    const auto machine = now.machine - m_measured.machine;
-    if (machine < measureOver)
+    const auto machine = now.machine - m_measurementStart.machine;
+    if (machine < speedMeasurementWindow)
         return;
-    m_reached = seconds(now.lab - m_measured.lab) / seconds(machine);
-    m_measured = now;
+    m_achievedFactor = seconds(now.lab - m_measurementStart.lab) / seconds(machine);
+    m_measurementStart = now;
 }
 
-double LabTimeline::reached() const { return std::min(m_reached, m_factor); }
+double LabTimeline::achievedFactor() const { return std::min(m_achievedFactor, m_factor); }
 
 /// Rounds the offset up, so that an external "now" never lies in the lab's future, where it would not be in effect yet.
 /// Keeps the offset stable, so that repeated requests see the same timestamps despite clock jitter.
 Duration LabTimeline::outsideAhead() const
 {
-    const auto exact = behind();
-    if (std::chrono::abs(exact) < unnoticed)
+    const auto exact = lagBehindRealTime();
+    if (std::chrono::abs(exact) < negligibleClockOffset)
         return {};
-    if (m_outsideAhead < exact || m_outsideAhead > exact + 2 * leeway)
-        m_outsideAhead = std::chrono::ceil<std::chrono::milliseconds>(exact + leeway);
+    if (m_outsideAhead < exact || m_outsideAhead > exact + 2 * clockOffsetMargin)
+        m_outsideAhead = std::chrono::ceil<std::chrono::milliseconds>(exact + clockOffsetMargin);
     return m_outsideAhead;
 }
 
 void LabTimeline::setFactor(double factor)
 {
     (void)elapsed();
-    m_last = m_pace = m_measured = now();
-    m_reached = m_factor = std::clamp(factor, 0.0, factorMax);
+    m_lastReading = m_paceOrigin = m_measurementStart = now();
+    m_achievedFactor = m_factor = std::clamp(factor, 0.0, factorMax);
     arm();
 }
 
 std::optional<Duration> LabTimeline::wallUntil(Duration when) const
 {
     const auto machine = clocks().steady();
-    const auto lab = std::max(when - std::max(wanted(machine).lab, now().lab), Duration::zero());
+    const auto lab = std::max(when - std::max(targetReading(machine).lab, now().lab), Duration::zero());
     if (lab == Duration::zero())
         return lab; // already due, even if the lab is paused
     if (m_factor <= 0)

@@ -24,9 +24,9 @@ public:
     void setFactor(double factor);
     double factor() const { return m_factor; }
     /// Returns the speed factor that was actually achieved recently.
-    double reached() const;
+    double achievedFactor() const;
     /// Returns how far the machine's wall clock is ahead of the lab's.
-    Duration behind() const { return clocks().wall() - wall(); }
+    Duration lagBehindRealTime() const { return clocks().wall() - wall(); }
     Duration outsideAhead() const override;
 
 protected:
@@ -35,24 +35,24 @@ protected:
 
 private:
     /// One instant, on the machine's steady clock and in lab time.
-    struct Moment {
+    struct ClockReading {
         Duration machine{}, lab{};
     };
 
-    Moment now() const;
+    ClockReading now() const;
     /// Returns the lab time that the speed factor calls for at this machine time.
-    Moment wanted(Duration machine) const;
+    ClockReading targetReading(Duration machine) const;
     /// Advances lab time towards targetReading(), but not past the next timer.
-    void goOn() const;
-    void measure(const Moment& now) const;
+    void skipIdleTime() const;
+    void updateAchievedFactor(const ClockReading& now) const;
 
     Time m_start;
     double m_factor;
     // Mutable because time advances lazily, whenever the clock is read.
-    mutable Moment m_last;
-    mutable Moment m_pace; ///< The instant from which targetReading() extrapolates.
-    mutable Moment m_measured; ///< Start of the current speed measurement.
-    mutable double m_reached;
+    mutable ClockReading m_lastReading;
+    mutable ClockReading m_paceOrigin; ///< The instant from which targetReading() extrapolates.
+    mutable ClockReading m_measurementStart; ///< Start of the current speed measurement.
+    mutable double m_achievedFactor;
     /// The last non-zero result of outsideAhead(), reused to keep it stable.
     mutable Duration m_outsideAhead{};
 };

@@ -112,7 +112,7 @@ std::unique_ptr<Acceptor> publishPort(Fabric& fabric, Place& place, std::uint16_
     const auto shown = SocketAddress{machine, wanted->second}.toString();
     if (!fd) {
         info.note += (info.note.empty() ? "" : "; ")
-            + filled(Words::tr("%1 is taken by another program; not published"), {shown});
+            + formatText(I18n::tr("%1 is taken by another program; not published"), {shown});
         return nullptr;
     }
     auto acceptor = std::make_unique<Acceptor>(fabric, place, std::move(fd), accepted);
@@ -120,7 +120,7 @@ std::unique_ptr<Acceptor> publishPort(Fabric& fabric, Place& place, std::uint16_
     if (taken) {
         place.publishedAt[port] = info.published;
         info.note += (info.note.empty() ? "" : "; ")
-            + filled(Words::tr("%1 is taken by another program; published on %2 instead"),
+            + formatText(I18n::tr("%1 is taken by another program; published on %2 instead"),
                 {shown, acceptor->address().toString()});
     }
     return acceptor;
@@ -168,8 +168,8 @@ Result<std::unique_ptr<Listener>> SocketNetwork::listen(SocketAddress wanted, St
         if (fd) {
             const auto port = localAddress(fd.get()).port;
             m_place.movedTcp[wanted.port] = port;
-            info.note = filled(
-                Words::tr("port %1 is taken by another program on every address of this machine; %2 listens on %3 instead"),
+            info.note = formatText(
+                I18n::tr("port %1 is taken by another program on every address of this machine; %2 listens on %3 instead"),
                 {std::to_string(wanted.port), m_place.name, std::to_string(port)});
         }
     } else if (fd) {

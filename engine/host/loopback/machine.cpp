@@ -47,7 +47,7 @@ private:
     LinkTable m_links;
     Random m_random;
     std::shared_ptr<Fabric> m_fabric;
-    NameService m_names{m_timeline.reactor(), m_trace};
+    AsyncResolver m_names{m_timeline.reactor(), m_trace};
     SocketHost m_host;
 };
 

@@ -18,9 +18,9 @@ namespace halab::loopback {
 
 namespace {
 
-tl::unexpected<Error> lookupError(const std::string& name, const std::string& why)
+tl::unexpected<Error> lookupError(const std::string& name, const std::string& reason)
 {
-    return fail(ErrorKind::NotFound, "lookup " + name + ": " + why);
+    return fail(ErrorKind::NotFound, "lookup " + name + ": " + reason);
 }
 
 } // namespace
@@ -28,7 +28,7 @@ tl::unexpected<Error> lookupError(const std::string& name, const std::string& wh
 Result<std::vector<IpAddress>> lookUp(const std::string& name)
 {
     // The C library treats "127.1" and "0x7f000001" as addresses, but Go treats them as names.
-    if (in_addr odd{}; name.empty() || ::inet_aton(name.c_str(), &odd) != 0)
+    if (in_addr legacyAddress{}; name.empty() || ::inet_aton(name.c_str(), &legacyAddress) != 0)
         return lookupError(name, "no such host");
     addrinfo hints{};
     hints.ai_family = AF_UNSPEC;
@@ -50,105 +50,105 @@ Result<std::vector<IpAddress>> lookUp(const std::string& name)
     return found;
 }
 
-struct NameService::Question {
-    Endpoint place;
+struct AsyncResolver::LookupRequest {
+    Endpoint endpoint;
     Network::ResolveCallback done; ///< Empty if the lookup was cancelled.
     EventId cause;
 };
 
-struct NameService::Answers {
-    using Answer = std::pair<std::uint64_t, Result<std::vector<IpAddress>>>;
+struct AsyncResolver::ResultQueue {
+    using CompletedLookup = std::pair<std::uint64_t, Result<std::vector<IpAddress>>>;
 
-    void add(std::uint64_t id, Result<std::vector<IpAddress>> answer)
+    void add(std::uint64_t id, Result<std::vector<IpAddress>> result)
     {
         const std::scoped_lock lock(m_mutex);
-        m_come.emplace_back(id, std::move(answer));
-        ::eventfd_write(wake.get(), 1);
+        m_completed.emplace_back(id, std::move(result));
+        ::eventfd_write(wakeupFd.get(), 1);
     }
 
-    std::vector<Answer> takeAll()
+    std::vector<CompletedLookup> takeAll()
     {
         eventfd_t ignored = 0;
         const std::scoped_lock lock(m_mutex);
-        ::eventfd_read(wake.get(), &ignored);
-        return std::exchange(m_come, {});
+        ::eventfd_read(wakeupFd.get(), &ignored);
+        return std::exchange(m_completed, {});
     }
 
-    Descriptor wake{::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)};
+    Descriptor wakeupFd{::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)};
 
 private:
     std::mutex m_mutex;
-    std::vector<Answer> m_come;
+    std::vector<CompletedLookup> m_completed;
 };
 
-NameService::NameService(Reactor& reactor, Trace& trace, LookUp lookUp)
+AsyncResolver::AsyncResolver(Reactor& reactor, Trace& trace, LookupFunction lookUp)
     : m_reactor(reactor)
     , m_trace(trace)
     , m_lookUp(std::move(lookUp))
-    , m_answers(std::make_shared<Answers>())
+    , m_results(std::make_shared<ResultQueue>())
 {
-    m_watch = m_reactor.watch(m_answers->wake.get(), EPOLLIN, [this](std::uint32_t) { takeAnswers(); });
+    m_watchId = m_reactor.watch(m_results->wakeupFd.get(), EPOLLIN, [this](std::uint32_t) { deliverResults(); });
 }
 
-NameService::~NameService() { m_reactor.unwatch(m_watch); }
+AsyncResolver::~AsyncResolver() { m_reactor.unwatch(m_watchId); }
 
-Call NameService::resolve(Endpoint place, Network::ResolveCallback done)
+Call AsyncResolver::resolve(Endpoint endpoint, Network::ResolveCallback done)
 {
-    class Asked final : public Pending {
+    class LookupHandle final : public Pending {
     public:
-        explicit Asked(std::shared_ptr<Question> question)
-            : m_question(std::move(question))
+        explicit LookupHandle(std::shared_ptr<LookupRequest> request)
+            : m_request(std::move(request))
         {
         }
-        ~Asked() override { m_question->done = nullptr; }
+        ~LookupHandle() override { m_request->done = nullptr; }
 
     private:
-        std::shared_ptr<Question> m_question;
+        std::shared_ptr<LookupRequest> m_request;
     };
 
-    auto question = std::make_shared<Question>(std::move(place), std::move(done), m_trace.currentCause());
-    m_waiting.push_back(question);
-    askNext();
-    return std::make_unique<Asked>(std::move(question));
+    auto request = std::make_shared<LookupRequest>(std::move(endpoint), std::move(done), m_trace.currentCause());
+    m_waiting.push_back(request);
+    startWaitingLookups();
+    return std::make_unique<LookupHandle>(std::move(request));
 }
 
-void NameService::askNext()
+void AsyncResolver::startWaitingLookups()
 {
-    while (!m_waiting.empty() && m_asked.size() < questionsMax) {
-        auto question = std::move(m_waiting.front());
+    while (!m_waiting.empty() && m_running.size() < concurrentLookupsMax) {
+        auto request = std::move(m_waiting.front());
         m_waiting.pop_front();
-        if (!question->done)
+        if (!request->done)
             continue;
         const auto id = m_nextId++;
-        const auto name = question->place.host;
-        m_asked[id] = std::move(question);
+        const auto name = request->endpoint.host;
+        m_running[id] = std::move(request);
         try {
-            std::thread([id, name, answers = m_answers, lookUp = m_lookUp] {
-                answers->add(id, lookUp(name));
+            std::thread([id, name, results = m_results, lookUp = m_lookUp] {
+                results->add(id, lookUp(name));
             }).detach();
         } catch (const std::system_error& error) { // could not create a thread
-            m_answers->add(id, lookupError(name, error.code().message()));
+            m_results->add(id, lookupError(name, error.code().message()));
         }
     }
 }
 
-void NameService::takeAnswers()
+void AsyncResolver::deliverResults()
 {
     const std::weak_ptr<char> alive = m_alive;
-    for (auto& [id, answer] : m_answers->takeAll()) {
-        const auto question = std::move(m_asked.extract(id).mapped());
-        askNext();
-        const auto done = std::exchange(question->done, nullptr);
+    for (auto& [id, result] : m_results->takeAll()) {
+        const auto request = std::move(m_running.extract(id).mapped());
+        startWaitingLookups();
+        const auto done = std::exchange(request->done, nullptr);
         if (!done)
             continue;
-        const Trace::Because because(m_trace, question->cause);
-        if (!answer) {
-            done(tl::unexpected(answer.error()));
+        const Trace::Because because(m_trace, request->cause);
+        if (!result) {
+            done(tl::unexpected(result.error()));
         } else {
-            std::vector<SocketAddress> places;
-            for (const auto& ip : *answer)
-                places.push_back({ip, question->place.port});
-            done(std::move(places));
+            std::vector<SocketAddress> addresses;
+            for (const auto& ip : *result)
+                addresses.push_back({ip, request->endpoint.port});
+            done(std::move(addresses));
         }
         if (alive.expired()) // the callback destroyed the host
             return;

@@ -22,36 +22,36 @@ Result<std::vector<IpAddress>> lookUp(const std::string& name);
 
 /// Resolves names on worker threads. At most `concurrentLookupsMax` lookups run at once. The others wait in order, and
 /// are skipped if they are cancelled meanwhile.
-class NameService {
+class AsyncResolver {
 public:
     /// Called on worker threads.
-    using LookUp = std::function<Result<std::vector<IpAddress>>(const std::string& name)>;
-    static constexpr std::size_t questionsMax = 64;
+    using LookupFunction = std::function<Result<std::vector<IpAddress>>(const std::string& name)>;
+    static constexpr std::size_t concurrentLookupsMax = 64;
 
-    NameService(Reactor& reactor, Trace& trace, LookUp lookUp = loopback::lookUp);
-    ~NameService();
-    NameService(const NameService&) = delete;
-    NameService& operator=(const NameService&) = delete;
+    AsyncResolver(Reactor& reactor, Trace& trace, LookupFunction lookUp = loopback::lookUp);
+    ~AsyncResolver();
+    AsyncResolver(const AsyncResolver&) = delete;
+    AsyncResolver& operator=(const AsyncResolver&) = delete;
 
     /// Starts a lookup. `done` is called from the reactor, with the trace cause of this call. Destroying the handle
     /// cancels the lookup.
-    [[nodiscard]] Call resolve(Endpoint place, Network::ResolveCallback done);
+    [[nodiscard]] Call resolve(Endpoint endpoint, Network::ResolveCallback done);
 
 private:
-    struct Question;
-    struct Answers; ///< Shared with the worker threads, which may outlive this object.
+    struct LookupRequest;
+    struct ResultQueue; ///< Shared with the worker threads, which may outlive this object.
 
-    void askNext();
-    void takeAnswers();
+    void startWaitingLookups();
+    void deliverResults();
 
     Reactor& m_reactor;
     Trace& m_trace;
-    LookUp m_lookUp;
-    std::shared_ptr<Answers> m_answers;
-    std::deque<std::shared_ptr<Question>> m_waiting;
-    std::map<std::uint64_t, std::shared_ptr<Question>> m_asked;
+    LookupFunction m_lookUp;
+    std::shared_ptr<ResultQueue> m_results;
+    std::deque<std::shared_ptr<LookupRequest>> m_waiting;
+    std::map<std::uint64_t, std::shared_ptr<LookupRequest>> m_running;
     std::uint64_t m_nextId = 1;
-    std::uint64_t m_watch = 0;
+    std::uint64_t m_watchId = 0;
     /// Lifetime token that detects whether a callback has destroyed this object.
     std::shared_ptr<char> m_alive = std::make_shared<char>();
 };

@@ -126,11 +126,11 @@ bool SocketNetwork::answersPagesOf(std::string_view place) const
 
 namespace halab {
 
-Duration clockAhead(const Network& network, const SocketAddress& of)
+Duration clockAhead(const Network& network, const SocketAddress& peer)
 {
     // A simulated world has no outside.
     const auto* sockets = dynamic_cast<const loopback::SocketNetwork*>(&network);
-    return sockets ? sockets->clockAhead(of) : Duration{};
+    return sockets ? sockets->clockAhead(peer) : Duration{};
 }
 
 } // namespace halab

@@ -7,7 +7,7 @@
 namespace halab::loopback {
 
 /// A host's network card, on the machine's loopback interface or, for a program of its own, on all.
-class SocketNetwork final : public Network, public PlaceNames {
+class SocketNetwork final : public Network, public EndpointDirectory {
 public:
     SocketNetwork(std::shared_ptr<Fabric> fabric, Place& place) : m_fabric(std::move(fabric)), m_place(place) {}
 
@@ -25,7 +25,7 @@ public:
         return m_place.isMachine ? machineInterfaces() : Network::interfaces();
     }
     std::string nameOf(const SocketAddress& address) const override { return m_fabric->nameOf(address); }
-    std::string hostAt(const Endpoint& place) const override { return m_fabric->aliases.nameOf(m_place.machine, place); }
+    std::string hostAt(const Endpoint& place) const override { return m_fabric->aliases.uniqueHostName(m_place.machine, place); }
     bool speaksPlainly(const Endpoint& place) const override { return m_fabric->speaksPlainly(m_place, place); }
     std::vector<Endpoint> servicesAt(const std::string& name) const override
     {

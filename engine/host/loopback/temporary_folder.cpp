@@ -11,17 +11,17 @@
 
 namespace halab::loopback {
 
-namespace temporary_folder {
+namespace {
 
 /// Must differ from the prefix of releases without locking, whose folders may be in use.
-constexpr std::string_view prefix = "halab-lab-";
+constexpr std::string_view labFolderPrefix = "halab-lab-";
 
 /// Returns a descriptor that holds the folder's lock, or -1 if it is already locked or is not a folder of this user.
-int lock(const std::string& path)
+int tryLockFolder(const std::string& path)
 {
     const int folder = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    struct stat about { };
-    if (folder >= 0 && ::fstat(folder, &about) == 0 && about.st_uid == ::geteuid() &&
+    struct stat status { };
+    if (folder >= 0 && ::fstat(folder, &status) == 0 && status.st_uid == ::geteuid() &&
         ::flock(folder, LOCK_EX | LOCK_NB) == 0)
         return folder;
     if (folder >= 0)
@@ -29,11 +29,11 @@ int lock(const std::string& path)
     return -1;
 }
 
-void remove(const std::string& path, int lock)
+void removeLockedFolder(const std::string& path, int lockFd)
 {
     std::error_code ignored;
     std::filesystem::remove_all(path, ignored);
-    ::close(lock); // unlock last, so that no other process starts removing it too
+    ::close(lockFd); // unlock last, so that no other process starts removing it too
 }
 
 void removeOrphans(const std::filesystem::path& parent)
@@ -41,14 +41,14 @@ void removeOrphans(const std::filesystem::path& parent)
     std::error_code error;
     std::vector<std::string> found;
     for (std::filesystem::directory_iterator entry(parent, error), end; !error && entry != end; entry.increment(error))
-        if (entry->path().filename().string().starts_with(prefix))
+        if (entry->path().filename().string().starts_with(labFolderPrefix))
             found.push_back(entry->path().string());
     for (const auto& path : found)
-        if (const int folder = lock(path); folder >= 0)
-            remove(path, folder);
+        if (const int folder = tryLockFolder(path); folder >= 0)
+            removeLockedFolder(path, folder);
 }
 
-} // namespace temporary_folder
+} // namespace
 
 TemporaryFolder::TemporaryFolder()
 {
@@ -56,25 +56,25 @@ TemporaryFolder::TemporaryFolder()
     auto parent = std::filesystem::temp_directory_path(ignored);
     if (parent.empty())
         parent = "/tmp"; // TMPDIR is not a folder
-    temporary_folder::removeOrphans(parent);
+    removeOrphans(parent);
     // Another process may remove the new folder as an orphan before it is locked. If so, retry.
     while (m_path.empty()) {
-        auto pattern = (parent / (std::string(temporary_folder::prefix) + "XXXXXX")).string();
+        auto pattern = (parent / (std::string(labFolderPrefix) + "XXXXXX")).string();
         if (::mkdtemp(pattern.data()) == nullptr)
             return;
-        m_lock = ::open(pattern.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-        (void)::flock(m_lock, LOCK_EX); // waits for a concurrent removal; not all file systems support locks
+        m_lockFd = ::open(pattern.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+        (void)::flock(m_lockFd, LOCK_EX); // waits for a concurrent removal; not all file systems support locks
         if (std::filesystem::exists(pattern, ignored))
             m_path = pattern;
         else
-            ::close(m_lock);
+            ::close(m_lockFd);
     }
 }
 
 TemporaryFolder::~TemporaryFolder()
 {
     if (!m_path.empty())
-        temporary_folder::remove(m_path, m_lock);
+        removeLockedFolder(m_path, m_lockFd);
 }
 
 } // namespace halab::loopback

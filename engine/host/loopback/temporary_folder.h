@@ -20,7 +20,7 @@ public:
 
 private:
     std::string m_path;
-    int m_lock = -1; ///< Descriptor of the folder, which holds the flock().
+    int m_lockFd = -1; ///< Descriptor of the folder, which holds the flock().
 };
 
 } // namespace halab::loopback

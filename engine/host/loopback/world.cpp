@@ -62,7 +62,7 @@ public:
             m_folder = m_temporary.emplace().path();
         if (m_folder.empty())
             m_folder = "/dev/null"; // there is no place: each write fails and says so
-        m_fabric->border = Border(options.reach);
+        m_fabric->border = EgressPolicy(options.reach);
         m_fabric->isOpenToPages = options.openToPages;
         if (options.reach == Reach::All)
             m_names.emplace(m_timeline.reactor(), m_trace);
@@ -71,7 +71,7 @@ public:
     }
 
     /// What the system does not allow is an error.
-    Status beginPrograms() { return m_programs->begin(); }
+    Status beginPrograms() { return m_programs->start(); }
 
     ~LoopbackWorld() override
     {
@@ -92,7 +92,7 @@ public:
         place.names = m_names ? &*m_names : nullptr;
         place.machine = spec.machine;
         if (m_programs)
-            m_programs->join(place, spec.aliases);
+            m_programs->addHost(place, spec.aliases);
         m_fabric->aliases.add(spec);
         m_hosts.push_back(std::make_unique<SocketHost>(std::move(place), m_folder + "/" + folderName(spec.name), spec.mountedFiles,
             m_random(), m_timeline, m_trace, m_fabric));
@@ -122,7 +122,7 @@ public:
     double speed() const override { return m_timeline.factor(); }
     Pace pace() const override
     {
-        return {.reached = m_timeline.reached(), .late = m_timeline.late(), .behind = m_timeline.behind()};
+        return {.reached = m_timeline.achievedFactor(), .late = m_timeline.late(), .behind = m_timeline.lagBehindRealTime()};
     }
 
     void pause(const std::string& name) override
@@ -132,7 +132,7 @@ public:
             return;
         host->gate.pause();
         if (m_programs)
-            m_programs->pause(name, true);
+            m_programs->setPaused(name, true);
         m_fabric->hostChanged(host->place);
     }
 
@@ -142,7 +142,7 @@ public:
         if (!host)
             return;
         if (m_programs)
-            m_programs->pause(name, false);
+            m_programs->setPaused(name, false);
         host->gate.resume();
         m_fabric->hostChanged(host->place);
     }
@@ -187,7 +187,7 @@ public:
         if (address.isUnspecified())
             return fail(ErrorKind::Limit, "this machine has no free loopback address left");
         if (m_programs)
-            HALAB_TRY(m_programs->renumber(host->place, address));
+            HALAB_TRY(m_programs->changeAddress(host->place, address));
         else
             host->place.own = address;
         m_fabric->renumbered(host->place, old);
@@ -210,7 +210,7 @@ public:
     }
 
     std::string kind() const override { return m_programs ? "binaries" : "loopback"; }
-    Programs* programs() override { return m_programs ? &*m_programs : nullptr; }
+    ProgramLauncher* programs() override { return m_programs ? &*m_programs : nullptr; }
 
     bool runUntil(const std::function<bool()>& done, Duration limit) override
     {
@@ -248,7 +248,7 @@ private:
     std::shared_ptr<Fabric> m_fabric;
     Subnets m_subnets;
     std::string m_folder;
-    std::optional<NameService> m_names; ///< of the machine, where a lab may reach all
+    std::optional<AsyncResolver> m_names; ///< of the machine, where a lab may reach all
     std::optional<TemporaryFolder> m_temporary; ///< where nobody named a folder
     LinkTable m_healthyLinks; ///< of sockets whose packets meet the real links elsewhere
     std::optional<ProgramHosts> m_programs;

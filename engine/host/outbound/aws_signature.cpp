@@ -11,10 +11,10 @@
 
 namespace halab::outbound {
 
-namespace aws_signature {
+namespace {
 
 /// Returns a timestamp such as 20261220T083707Z.
-std::string stampOf(Time now)
+std::string formatAmzDate(Time now)
 {
     auto text = formatRfc3339Milli(now).substr(0, std::string_view("2026-12-20T08:37:07").size());
     std::erase_if(text, [](char c) { return c == '-' || c == ':'; });
@@ -22,7 +22,7 @@ std::string stampOf(Time now)
 }
 
 /// Percent-encodes the already encoded path a second time, as Signature Version 4 requires.
-std::string signedPath(const std::string& path)
+std::string canonicalUri(const std::string& path)
 {
     std::string out;
     for (std::size_t begin = 0; begin < path.size();) {
@@ -33,7 +33,7 @@ std::string signedPath(const std::string& path)
     return out.empty() ? "/" : out;
 }
 
-} // namespace aws_signature
+} // namespace
 
 std::string cleanPath(const std::string& path)
 {
@@ -56,27 +56,27 @@ std::string cleanPath(const std::string& path)
 http::Headers signForAws(const AwsKeys& keys, const std::string& method, const Url& url, const http::Headers& headers,
     const std::string& body, Time now)
 {
-    using namespace aws_signature;
-    const auto stamp = stampOf(now), day = stamp.substr(0, stamp.find('T'));
+    const auto stamp = formatAmzDate(now), day = stamp.substr(0, stamp.find('T'));
     std::map<std::string, std::string> fields{
         {"host", url.authority()}, {"content-length", std::to_string(body.size())}, {"x-amz-date", stamp}};
     for (const auto& [name, value] : headers.all())
         fields[lowerAscii(name)] = value;
-    std::string lines, names;
+    std::string canonicalHeaders, signedHeaders;
     for (const auto& [name, value] : fields) {
-        lines += name + ":" + value + "\n";
-        names += (names.empty() ? "" : ";") + name;
+        canonicalHeaders += name + ":" + value + "\n";
+        signedHeaders += (signedHeaders.empty() ? "" : ";") + name;
     }
-    const auto request = method + "\n" + signedPath(url.path) + "\n\n" + lines + "\n" + names + "\n" + sha256Hex(body);
+    const auto canonicalRequest = method + "\n" + canonicalUri(url.path) + "\n\n" + canonicalHeaders + "\n" +
+        signedHeaders + "\n" + sha256Hex(body);
     const auto scope = day + "/" + keys.region + "/" + keys.service + "/aws4_request";
-    const auto text = "AWS4-HMAC-SHA256\n" + stamp + "\n" + scope + "\n" + sha256Hex(request);
-    auto key = "AWS4" + keys.secret;
+    const auto stringToSign = "AWS4-HMAC-SHA256\n" + stamp + "\n" + scope + "\n" + sha256Hex(canonicalRequest);
+    auto key = "AWS4" + keys.secretKey;
     for (const auto& part : {day, keys.region, keys.service, std::string("aws4_request")})
         key = hmacSha256(key, part);
     return {{"X-Amz-Date", stamp},
         {"Authorization",
-            "AWS4-HMAC-SHA256 Credential=" + keys.access + "/" + scope + ", SignedHeaders=" + names +
-                ", Signature=" + toHex(hmacSha256(key, text))}};
+            "AWS4-HMAC-SHA256 Credential=" + keys.accessKey + "/" + scope + ", SignedHeaders=" + signedHeaders +
+                ", Signature=" + toHex(hmacSha256(key, stringToSign))}};
 }
 
 } // namespace halab::outbound

@@ -80,7 +80,7 @@ Client::Client(Host& host, http::Client& client, ClientConfig config, ProgramHab
 
 Client::~Client() = default;
 
-Result<std::string> Client::secretText(const Text& text, const std::string& what) const
+Result<std::string> Client::secretText(const ValueOrFile& text, const std::string& what) const
 {
     auto read = readText(m_host.disk(), text);
     if (!read)
@@ -211,7 +211,7 @@ private:
 
     std::string errorText(const std::string& text) const
     {
-        return http::requestErrorText(m_request.method, http::shownUrl(m_request.url), text);
+        return http::requestErrorText(m_request.method, http::urlWithoutPassword(m_request.url), text);
     }
 
     void failSoon(const std::string& text)

@@ -19,7 +19,7 @@ namespace halab::outbound {
 
 /// What the program brings, whatever its configuration says.
 struct ProgramHabits {
-    ProcessProxies proxies{}; ///< of its environment, see proxiesOf()
+    ProxyEnvironment proxies{}; ///< of its environment, see readProxyEnvironment()
     /// As until 2023 (Prometheus 2.42, Alertmanager 0.25): another text where a secret's file cannot be read, and
     /// blanks around a password do not count.
     bool isEarly = false;
@@ -51,7 +51,7 @@ private:
     };
     enum class AuthStyle { Unknown, InHeader, InParams };
 
-    Result<std::string> secretText(const Text& text, const std::string& what) const;
+    Result<std::string> secretText(const ValueOrFile& text, const std::string& what) const;
     /// Of basic_auth or authorization; empty for neither.
     Result<std::string> authorization() const;
     /// Those of http_headers.

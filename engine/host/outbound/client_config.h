@@ -11,16 +11,16 @@
 namespace halab::outbound {
 
 /// A setting that is given inline or as the path of a file. File content is trimmed.
-struct Text {
+struct ValueOrFile {
     std::string value;
     std::string file;
 
     bool isSet() const { return !value.empty() || !file.empty(); }
-    bool operator==(const Text&) const = default;
+    bool operator==(const ValueOrFile&) const = default;
 };
 
 struct TlsConfig {
-    Text ca, cert, key;
+    ValueOrFile ca, cert, key;
     std::string serverName;
     bool insecureSkipVerify = false;
     std::string minVersion, maxVersion; ///< For example "TLS12". Empty means the default.
@@ -38,14 +38,14 @@ struct ProxyConfig {
 };
 
 struct BasicAuth {
-    Text username, password;
+    ValueOrFile username, password;
 
     bool operator==(const BasicAuth&) const = default;
 };
 
 struct Authorization {
     std::string type = "Bearer";
-    Text credentials;
+    ValueOrFile credentials;
 
     bool operator==(const Authorization&) const = default;
 };
@@ -53,7 +53,7 @@ struct Authorization {
 /// Settings for the OAuth 2.0 client credentials flow.
 struct OAuth2 {
     std::string clientId;
-    Text clientSecret;
+    ValueOrFile clientSecret;
     std::string clientSecretRef{}; ///< Name of a secret in a secret manager. HA Lab does not resolve it.
     std::vector<std::string> scopes;
     std::string tokenUrl;
@@ -73,7 +73,7 @@ struct HeaderValues {
 
 /// Credentials and scope for signing requests to AWS.
 struct AwsKeys {
-    std::string access, secret;
+    std::string accessKey, secretKey;
     std::string region, service; ///< "eu-west-1", "sns"
 
     bool operator==(const AwsKeys&) const = default;

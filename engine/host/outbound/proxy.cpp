@@ -21,17 +21,17 @@ bool isInNetwork(const IpAddress& ip, std::string_view entry)
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), bits);
     if (!network || digits.empty() || error != std::errc{} || end != digits.data() + digits.size())
         return false;
-    const auto mine = ip.bytes(), theirs = network->bytes();
-    if (mine.size() != theirs.size() || bits > mine.size() * 8)
+    const auto ipBytes = ip.bytes(), networkBytes = network->bytes();
+    if (ipBytes.size() != networkBytes.size() || bits > ipBytes.size() * 8)
         return false;
     for (std::size_t i = 0; i < bits; ++i)
-        if (((mine[i / 8] ^ theirs[i / 8]) >> (7 - i % 8)) & 1)
+        if (((ipBytes[i / 8] ^ networkBytes[i / 8]) >> (7 - i % 8)) & 1)
             return false;
     return true;
 }
 
 /// Returns whether `host` is `domain` or a subdomain. A domain with a leading dot matches only subdomains.
-bool isOfDomain(std::string_view host, std::string_view domain)
+bool matchesDomain(std::string_view host, std::string_view domain)
 {
     if (domain.starts_with("*."))
         domain.remove_prefix(1);
@@ -40,7 +40,8 @@ bool isOfDomain(std::string_view host, std::string_view domain)
     return host.ends_with(domain);
 }
 
-bool isMeant(const std::string& host, const std::optional<IpAddress>& ip, std::uint16_t port, const std::string& entry)
+bool matchesNoProxyEntry(
+    const std::string& host, const std::optional<IpAddress>& ip, std::uint16_t port, const std::string& entry)
 {
     if (entry.empty() || entry == "*")
         return !entry.empty();
@@ -52,22 +53,22 @@ bool isMeant(const std::string& host, const std::optional<IpAddress>& ip, std::u
         return false;
     if (const auto address = IpAddress::parse(name))
         return ip == *address;
-    return isOfDomain(host, name);
+    return matchesDomain(host, name);
 }
 
-bool isOwnMachine(const std::string& host, const std::optional<IpAddress>& ip)
+bool isLoopbackHost(const std::string& host, const std::optional<IpAddress>& ip)
 {
     return host == "localhost" || (ip && ip->isLoopback());
 }
 
-std::optional<IpAddress> addressOf(const std::string& host)
+std::optional<IpAddress> tryParseIp(const std::string& host)
 {
     const auto parsed = IpAddress::parse(host);
     return parsed ? std::optional(*parsed) : std::nullopt;
 }
 
 /// Returns std::nullopt unless `text` is a URL with a host.
-std::optional<Url> proxyAt(const std::string& text)
+std::optional<Url> parseProxyUrl(const std::string& text)
 {
     auto url = parseUrl(text);
     return url && !url->host.empty() ? std::optional(std::move(*url)) : std::nullopt;
@@ -75,7 +76,7 @@ std::optional<Url> proxyAt(const std::string& text)
 
 } // namespace
 
-ProcessProxies proxiesOf(const std::map<std::string, std::string>& environment)
+ProxyEnvironment readProxyEnvironment(const std::map<std::string, std::string>& environment)
 {
     const auto value = [&](const std::string& upper, const std::string& lower) {
         for (const auto& name : {upper, lower})
@@ -86,29 +87,30 @@ ProcessProxies proxiesOf(const std::map<std::string, std::string>& environment)
     return {value("HTTP_PROXY", "http_proxy"), value("HTTPS_PROXY", "https_proxy"), value("NO_PROXY", "no_proxy")};
 }
 
-std::optional<Url> proxyFor(const ProxyConfig& config, const ProcessProxies& process, const Url& url)
+std::optional<Url> proxyFor(const ProxyConfig& config, const ProxyEnvironment& environment, const Url& url)
 {
     if (!config.fromEnvironment)
-        return goesPastProxy(url, config.noProxy) ? std::nullopt : proxyAt(config.url);
+        return bypassesProxy(url, config.noProxy) ? std::nullopt : parseProxyUrl(config.url);
     const auto host = lowerCase(url.host);
-    if (isOwnMachine(host, addressOf(host)) || goesPastProxy(url, process.none))
+    if (isLoopbackHost(host, tryParseIp(host)) || bypassesProxy(url, environment.noProxy))
         return std::nullopt;
-    const auto& text = url.scheme == "https" ? process.https : process.http;
-    const auto proxy = proxyAt(text);
-    return proxy || text.empty() ? proxy : proxyAt("http://" + text); // allow "proxy:3128" without a scheme
+    const auto& text = url.scheme == "https" ? environment.https : environment.http;
+    const auto proxy = parseProxyUrl(text);
+    return proxy || text.empty() ? proxy : parseProxyUrl("http://" + text); // allow "proxy:3128" without a scheme
 }
 
-bool goesPastProxy(const Url& url, std::string_view list)
+bool bypassesProxy(const Url& url, std::string_view list)
 {
     if (list.empty())
         return false;
     const auto host = lowerCase(url.host);
-    const auto ip = addressOf(host);
-    if (isOwnMachine(host, ip))
+    const auto ip = tryParseIp(host);
+    if (isLoopbackHost(host, ip))
         return true;
     while (!list.empty()) {
         const auto comma = std::min(list.find(','), list.size());
-        if (isMeant(host, ip, url.portOrDefault(), lowerCase(trimSpace(std::string(list.substr(0, comma))))))
+        if (matchesNoProxyEntry(
+                host, ip, url.portOrDefault(), lowerCase(trimSpace(std::string(list.substr(0, comma))))))
             return true;
         list.remove_prefix(std::min(comma + 1, list.size()));
     }

@@ -13,18 +13,18 @@
 namespace halab::outbound {
 
 /// The proxy variables of a process's environment.
-struct ProcessProxies {
+struct ProxyEnvironment {
     std::string http, https; ///< HTTP_PROXY and HTTPS_PROXY, or their names in lower case
-    std::string none; ///< NO_PROXY
+    std::string noProxy; ///< NO_PROXY
 };
 
-ProcessProxies proxiesOf(const std::map<std::string, std::string>& environment);
+ProxyEnvironment readProxyEnvironment(const std::map<std::string, std::string>& environment);
 
 /// Returns the proxy for `url`, or std::nullopt for a direct connection.
-std::optional<Url> proxyFor(const ProxyConfig& config, const ProcessProxies& process, const Url& url);
+std::optional<Url> proxyFor(const ProxyConfig& config, const ProxyEnvironment& environment, const Url& url);
 
 /// Returns whether a `no_proxy` list exempts `url`. Entries are hosts, domains (including subdomains), addresses or
 /// networks, optionally with a port; `*` matches everything. A non-empty list always exempts localhost.
-bool goesPastProxy(const Url& url, std::string_view list);
+bool bypassesProxy(const Url& url, std::string_view list);
 
 } // namespace halab::outbound

@@ -12,9 +12,9 @@
 
 namespace halab::outbound {
 
-namespace signed_client {
+namespace {
 
-constexpr std::chrono::seconds statementLife{600};
+constexpr std::chrono::seconds assertionLifetime{600};
 
 ClientConfig withoutCredentials(ClientConfig config)
 {
@@ -24,11 +24,11 @@ ClientConfig withoutCredentials(ClientConfig config)
     return config;
 }
 
-ClientConfig ofTokens(const OAuth2& server)
+ClientConfig tokenClientConfig(const OAuth2& oauth2)
 {
     ClientConfig config;
-    config.tls = server.tls;
-    config.proxy = server.proxy;
+    config.tls = oauth2.tls;
+    config.proxy = oauth2.proxy;
     return config;
 }
 
@@ -42,7 +42,7 @@ std::string urlBase64(std::string_view bytes)
     return text;
 }
 
-std::string objectOf(const std::map<std::string, std::string>& members)
+std::string toJsonObject(const std::map<std::string, std::string>& members)
 {
     json::Writer writer;
     writer.beginObject();
@@ -51,113 +51,114 @@ std::string objectOf(const std::map<std::string, std::string>& members)
     return writer.endObject().take();
 }
 
-http::ClientRequest tokenRequestOf(const OAuth2& server, const std::string& statement)
+http::ClientRequest makeJwtTokenRequest(const OAuth2& oauth2, const std::string& assertion)
 {
-    auto form = tokenForm(server, "urn:ietf:params:oauth:grant-type:jwt-bearer");
-    form["assertion"] = statement; // also identifies the client
-    return tokenRequest(server, form);
+    auto form = tokenForm(oauth2, "urn:ietf:params:oauth:grant-type:jwt-bearer");
+    form["assertion"] = assertion; // also identifies the client
+    return tokenRequest(oauth2, form);
 }
 
-} // namespace signed_client
+} // namespace
 
-Result<std::string> signedStatement(const SignedGrant& grant, const std::string& key, Time now, const std::string& id)
+Result<std::string> signJwtAssertion(
+    const JwtBearerGrant& grant, const std::string& key, Time now, const std::string& id)
 {
-    using namespace signed_client;
     const auto algorithm = grant.algorithm.empty() ? std::string("RS256") : grant.algorithm;
     std::map<std::string, std::string> header{{"alg", json::quote(algorithm)}, {"typ", json::quote("JWT")}};
     if (!grant.keyId.empty())
         header["kid"] = json::quote(grant.keyId);
-    const auto& server = grant.server;
+    const auto& oauth2 = grant.oauth2;
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch());
     std::map<std::string, std::string> claims{
-        {"aud", json::quote(grant.audience.empty() ? server.tokenUrl : grant.audience)},
-        {"exp", std::to_string((seconds + statementLife).count())}, {"iat", std::to_string(seconds.count())},
-        {"iss", json::quote(grant.issuer.empty() ? server.clientId : grant.issuer)}, {"jti", json::quote(id)},
-        {"sub", json::quote(server.clientId)}};
-    if (const auto scopes = scopeText(server); !scopes.empty())
+        {"aud", json::quote(grant.audience.empty() ? oauth2.tokenUrl : grant.audience)},
+        {"exp", std::to_string((seconds + assertionLifetime).count())}, {"iat", std::to_string(seconds.count())},
+        {"iss", json::quote(grant.issuer.empty() ? oauth2.clientId : grant.issuer)}, {"jti", json::quote(id)},
+        {"sub", json::quote(oauth2.clientId)}};
+    if (const auto scopes = scopeText(oauth2); !scopes.empty())
         claims["scope"] = json::quote(scopes);
     for (const auto& [name, value] : grant.claims)
         claims.insert_or_assign(name, value);
-    auto statement = urlBase64(objectOf(header)) + "." + urlBase64(objectOf(claims));
-    const auto signature = tls::signRsa(key, ("SHA" + algorithm.substr(2)).c_str(), statement);
+    auto assertion = urlBase64(toJsonObject(header)) + "." + urlBase64(toJsonObject(claims));
+    const auto signature = tls::signRsa(key, ("SHA" + algorithm.substr(2)).c_str(), assertion);
     HALAB_TRY(signature);
-    return statement + "." + urlBase64(*signature);
+    return assertion + "." + urlBase64(*signature);
 }
 
-SignedClient::SignedClient(
-    Host& host, http::Client& client, ClientConfig config, SignedGrant grant, const ProgramHabits& habits)
+JwtBearerClient::JwtBearerClient(
+    Host& host, http::Client& client, ClientConfig config, JwtBearerGrant grant, const ProgramHabits& habits)
     : m_host(host)
     , m_grant(std::move(grant))
-    , m_requests(host, client, signed_client::withoutCredentials(std::move(config)), habits)
-    , m_tokenRequests(host, client, signed_client::ofTokens(m_grant.server), habits)
+    , m_requestClient(host, client, withoutCredentials(std::move(config)), habits)
+    , m_tokenClient(host, client, tokenClientConfig(m_grant.oauth2), habits)
 {
 }
 
-bool SignedClient::hasValidToken(const std::string& key) const
+bool JwtBearerClient::hasValidToken(const std::string& key) const
 {
-    constexpr Duration early = std::chrono::seconds{10}; // oauth2's expiryDelta
-    return !m_token.empty() && key == m_tokenKey && (!m_expiry || *m_expiry - early >= m_host.clock().now());
+    constexpr Duration expiryMargin = std::chrono::seconds{10}; // oauth2's expiryDelta
+    return !m_token.empty() && key == m_tokenKey && (!m_expiry || *m_expiry - expiryMargin >= m_host.clock().now());
 }
 
 /// One request in progress, preceded by a token request if needed.
-class SignedClient::Exchange : public Pending {
+class JwtBearerClient::Exchange : public Pending {
 public:
-    Exchange(SignedClient& client, http::ClientRequest request, Client::Callback done)
+    Exchange(JwtBearerClient& client, http::ClientRequest request, Client::Callback done)
         : m_client(client)
         , m_request(std::move(request))
         , m_done(std::move(done))
     {
     }
 
-    void begin()
+    void start()
     {
         if (m_request.headers.find("Authorization") || !m_request.url.userInfo.empty())
             return send();
         auto& host = m_client.m_host;
-        const auto& wanted = m_client.m_grant.key;
-        auto key = readText(host.disk(), wanted);
+        const auto& keySource = m_client.m_grant.key;
+        auto key = readText(host.disk(), keySource);
         if (!key)
-            return failSoon(
-                "unable to read oauth2 client secret: unable to read file " + wanted.file + ": " + key.error().message);
+            return failAsync("unable to read oauth2 client secret: unable to read file " + keySource.file + ": " +
+                key.error().message);
         m_key = trimSpace(std::move(*key));
         if (m_client.hasValidToken(m_key))
             return sendWithToken();
-        const auto statement =
-            signedStatement(m_client.m_grant, m_key, host.clock().now(), makeUuid(host.random().bytes<16>()));
-        if (!statement)
-            return failSoon(statement.error().message);
-        auto request = signed_client::tokenRequestOf(m_client.m_grant.server, *statement);
+        const auto assertion =
+            signJwtAssertion(m_client.m_grant, m_key, host.clock().now(), makeUuid(host.random().bytes<16>()));
+        if (!assertion)
+            return failAsync(assertion.error().message);
+        auto request = makeJwtTokenRequest(m_client.m_grant.oauth2, *assertion);
         request.timeout = m_request.timeout;
         if (const auto* agent = m_request.headers.find("User-Agent"))
             request.headers.add("User-Agent", *agent);
-        m_call = m_client.m_tokenRequests.send(
-            std::move(request), [this](Result<http::Response> answer) { fetched(std::move(answer)); });
+        m_call = m_client.m_tokenClient.send(
+            std::move(request), [this](Result<http::Response> response) { onTokenResponse(std::move(response)); });
     }
 
 private:
-    void send() { m_call = m_client.m_requests.send(std::move(m_request), std::move(m_done)); }
+    void send() { m_call = m_client.m_requestClient.send(std::move(m_request), std::move(m_done)); }
 
-    Error errorOf(const std::string& text) const
+    Error requestError(const std::string& text) const
     {
-        return {ErrorKind::Network, http::requestErrorText(m_request.method, http::shownUrl(m_request.url), text), {}};
+        return {ErrorKind::Network,
+            http::requestErrorText(m_request.method, http::urlWithoutPassword(m_request.url), text), {}};
     }
 
-    void failSoon(const std::string& text)
+    void failAsync(const std::string& text)
     {
-        m_timer = m_client.m_host.clock().after({}, [done = std::move(m_done), error = errorOf(text)] {
-            const auto last = done; // copied, because the call may destroy this lambda
-            last(tl::unexpected(error));
+        m_timer = m_client.m_host.clock().after({}, [done = std::move(m_done), error = requestError(text)] {
+            const auto callback = done; // copied, because the call may destroy this lambda
+            callback(tl::unexpected(error));
         });
     }
 
-    void fetched(Result<http::Response> answer)
+    void onTokenResponse(Result<http::Response> response)
     {
-        if (!answer)
-            answer.error().message = "oauth2: cannot fetch token: " + answer.error().message;
-        const auto token = readToken(std::move(answer));
+        if (!response)
+            response.error().message = "oauth2: cannot fetch token: " + response.error().message;
+        const auto token = readToken(std::move(response));
         if (!token) {
             const auto done = std::move(m_done);
-            return done(tl::unexpected(errorOf(token.error().message)));
+            return done(tl::unexpected(requestError(token.error().message)));
         }
         m_client.m_tokenKey = m_key;
         m_client.m_token = token->type + " " + token->access;
@@ -173,7 +174,7 @@ private:
         send();
     }
 
-    SignedClient& m_client;
+    JwtBearerClient& m_client;
     http::ClientRequest m_request;
     Client::Callback m_done;
     std::string m_key;
@@ -181,10 +182,10 @@ private:
     Call m_call;
 };
 
-Call SignedClient::send(http::ClientRequest request, Client::Callback done)
+Call JwtBearerClient::send(http::ClientRequest request, Client::Callback done)
 {
     auto exchange = std::make_unique<Exchange>(*this, std::move(request), std::move(done));
-    exchange->begin();
+    exchange->start();
     return exchange;
 }
 

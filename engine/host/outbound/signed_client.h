@@ -12,9 +12,9 @@
 namespace halab::outbound {
 
 /// Settings of the JWT bearer grant. The client secret in `oauth2` is ignored.
-struct SignedGrant {
-    OAuth2 server;
-    Text key; ///< RSA private key in PEM format.
+struct JwtBearerGrant {
+    OAuth2 oauth2;
+    ValueOrFile key; ///< RSA private key in PEM format.
     std::string keyId;
     std::string algorithm; ///< RS256, RS384 or RS512. Empty means RS256.
     std::string issuer; ///< Defaults to the client ID.
@@ -25,11 +25,11 @@ struct SignedGrant {
 
 /// Works like Client, but fetches its token with the JWT bearer grant. The token is cached until ten seconds before it
 /// expires, or until the key file changes.
-class SignedClient {
+class JwtBearerClient {
 public:
     /// `config` applies to the actual requests, not to token requests. Its credentials are ignored.
-    SignedClient(
-        Host& host, http::Client& client, ClientConfig config, SignedGrant grant, const ProgramHabits& habits = {});
+    JwtBearerClient(
+        Host& host, http::Client& client, ClientConfig config, JwtBearerGrant grant, const ProgramHabits& habits = {});
 
     [[nodiscard]] Call send(http::ClientRequest request, Client::Callback done);
 
@@ -39,8 +39,8 @@ private:
     bool hasValidToken(const std::string& key) const;
 
     Host& m_host;
-    SignedGrant m_grant;
-    Client m_requests, m_tokenRequests;
+    JwtBearerGrant m_grant;
+    Client m_requestClient, m_tokenClient;
     std::string m_tokenKey; ///< The private key with which the cached token was fetched.
     std::string m_token; ///< Cached value of the Authorization header.
     std::optional<Time> m_expiry;
@@ -48,6 +48,7 @@ private:
 
 /// Returns the JWT to present to the token endpoint: header, claims and signature, base64url-encoded and joined by
 /// dots. `id` is the `jti` claim.
-Result<std::string> signedStatement(const SignedGrant& grant, const std::string& key, Time now, const std::string& id);
+Result<std::string> signJwtAssertion(
+    const JwtBearerGrant& grant, const std::string& key, Time now, const std::string& id);
 
 } // namespace halab::outbound

@@ -24,7 +24,7 @@ bool isAboutPair(const Error& error)
 
 } // namespace
 
-Result<std::string> readText(const Disk& disk, const Text& text)
+Result<std::string> readText(const Disk& disk, const ValueOrFile& text)
 {
     return text.value.empty() && !text.file.empty() ? disk.read(text.file) : text.value;
 }

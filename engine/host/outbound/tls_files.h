@@ -11,7 +11,7 @@
 namespace halab::outbound {
 
 /// The text itself, or the file's as it is; empty where neither is set.
-Result<std::string> readText(const Disk& disk, const Text& text);
+Result<std::string> readText(const Disk& disk, const ValueOrFile& text);
 
 /// A tls_config's files as a context of TLS. They are read each time it is asked for, so that new certificates count
 /// without a reload; the context is made anew only when they changed.

@@ -28,7 +28,7 @@ void Fabric::add(Place& place)
 
 void Fabric::renumber(Place& place, const IpAddress& address)
 {
-    m_aliases.leave(place.name, place.address);
+    m_aliases.releaseAddress(place.name, place.address);
     m_byAddress.erase(place.address);
     place.address = address;
     add(place);
@@ -54,7 +54,7 @@ std::string Fabric::nameOf(const SocketAddress& address) const
 
 std::vector<Endpoint> Fabric::servicesAt(const Place& own, const std::string& name) const
 {
-    auto hosts = m_aliases.find(own.machine, {.host = name});
+    auto hosts = m_aliases.resolve(own.machine, {.host = name});
     if (hosts.empty())
         hosts.push_back({.host = name});
     std::vector<Endpoint> out;

@@ -78,7 +78,7 @@ public:
     LinkTable& links() { return m_links; }
     Random& random() { return m_random; }
     Duration latency() const { return m_latency; }
-    kernel::Aliases& aliases() { return m_aliases; } ///< further names of the hosts
+    kernel::HostAliasTable& aliases() { return m_aliases; } ///< further names of the hosts
     bool isListening(const SocketAddress& address) const { return m_listeners.contains(address); }
     /// Called by a connection that is over, from inside its own code.
     void forget(std::uint64_t connection);
@@ -97,7 +97,7 @@ private:
     LinkTable& m_links;
     Random& m_random;
     Duration m_latency;
-    kernel::Aliases m_aliases;
+    kernel::HostAliasTable m_aliases;
     std::map<std::string, Place*> m_byName;
     std::map<IpAddress, Place*> m_byAddress;
     std::map<SocketAddress, std::shared_ptr<ListenerState>> m_listeners;
@@ -108,7 +108,7 @@ private:
 };
 
 /// A host's network card.
-class SimulatedNetwork final : public Network, public PlaceNames {
+class SimulatedNetwork final : public Network, public EndpointDirectory {
 public:
     SimulatedNetwork(std::shared_ptr<Fabric> fabric, Place& place) : m_fabric(std::move(fabric)), m_place(place) {}
 
@@ -117,10 +117,10 @@ public:
     Call dial(SocketAddress to, Duration timeout, DialCallback done) override;
     Call resolve(Endpoint place, ResolveCallback done) override;
     IpAddress ownAddress() const override { return m_place.address; }
-    std::string hostAt(const Endpoint& place) const override { return m_fabric->aliases().nameOf(m_place.machine, place); }
+    std::string hostAt(const Endpoint& place) const override { return m_fabric->aliases().uniqueHostName(m_place.machine, place); }
     bool speaksPlainly(const Endpoint& place) const override
     {
-        return m_fabric->aliases().speaksPlainly(m_place.machine, place);
+        return m_fabric->aliases().expectsPlainText(m_place.machine, place);
     }
     std::vector<Endpoint> servicesAt(const std::string& name) const override
     {

@@ -75,8 +75,8 @@ private:
 Result<std::vector<SocketAddress>> lookup(Fabric& fabric, const Place& own, const Endpoint& place)
 {
     const bool isOwn =
-        fabric.isListening({own.address, place.port}) && fabric.aliases().isItself(own.name, own.machine, place);
-    if (const auto known = isOwn ? kernel::Aliases::Places{} : fabric.aliases().find(own.machine, place);
+        fabric.isListening({own.address, place.port}) && fabric.aliases().refersToSelf(own.name, own.machine, place);
+    if (const auto known = isOwn ? kernel::HostAliasTable::Endpoints{} : fabric.aliases().resolve(own.machine, place);
         !known.empty()) {
         std::vector<SocketAddress> out;
         for (const Endpoint& one : known) {

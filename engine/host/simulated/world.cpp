@@ -73,7 +73,7 @@ private:
     SimulatedNetwork m_network;
 };
 
-class SimulatedWorld final : public World, public StepCount {
+class SimulatedWorld final : public World, public StepCounter {
 public:
     explicit SimulatedWorld(SimulatedOptions options)
         : m_seed(options.seed),
@@ -243,9 +243,9 @@ std::unique_ptr<World> makeSimulatedWorld(SimulatedOptions options)
     return std::make_unique<simulated::SimulatedWorld>(options);
 }
 
-std::uint64_t stepsOf(const World& world)
+std::uint64_t executedSteps(const World& world)
 {
-    const auto* count = dynamic_cast<const StepCount*>(&world);
+    const auto* count = dynamic_cast<const StepCounter*>(&world);
     return count ? count->steps() : 0;
 }
 

@@ -99,7 +99,7 @@ Result<std::shared_ptr<const ClientContext>> makeClientContext(ClientOptions opt
     configuration.setProtocol(*protocol);
     if (!options.authorities.empty())
         HALAB_TRY(addAuthorities(configuration, options.authorities));
-    else if (const auto chosen = loopback::chosenAuthorities())
+    else if (const auto chosen = loopback::caCertificatesFromEnvironment())
         configuration.setCaCertificates(*chosen);
     if (!options.certificates.empty() || !options.privateKey.empty())
         HALAB_TRY(addKeyPair(configuration, options.certificates, options.privateKey));
@@ -133,7 +133,7 @@ Result<std::shared_ptr<const ServerContext>> makeServerContext(ServerOptions opt
     HALAB_TRY(addKeyPair(configuration, options.certificates, options.privateKey));
     if (!options.clientAuthorities.empty())
         configuration.setCaCertificates(parseAuthorities(options.clientAuthorities));
-    else if (const auto chosen = loopback::chosenAuthorities())
+    else if (const auto chosen = loopback::caCertificatesFromEnvironment())
         configuration.setCaCertificates(*chosen);
     const bool asks = options.clientAuth != ClientAuth::NoClientCert;
     configuration.setPeerVerifyMode(asks ? QSslSocket::VerifyPeer : QSslSocket::VerifyNone);

@@ -80,11 +80,11 @@ Result<QList<QSslCertificate>> parseChain(std::string_view pem)
 QSslKey parseEd25519(std::string_view pem)
 {
     const auto& openSsl = OpenSsl::get();
-    if (!openSsl.isComplete())
+    if (!openSsl.isAvailable())
         return {};
     auto key = openSsl.readPrivateKey(pem);
     openSsl.clearErrors();
-    return key && openSsl.isKeyOf(key.get(), "ED25519") == 1 ? QSslKey(key.release(), QSsl::PrivateKey) : QSslKey();
+    return key && openSsl.keyHasType(key.get(), "ED25519") == 1 ? QSslKey(key.release(), QSsl::PrivateKey) : QSslKey();
 }
 
 Result<QSslKey> parsePrivateKey(std::string_view pem)

@@ -160,7 +160,7 @@ std::string handshakeErrorText(const QString& text, bool isServer)
                         : "tls: server selected unsupported protocol version";
     if (has("no shared cipher"))
         return "tls: no cipher suite supported by both client and server";
-    // "Error during SSL handshake: error:0A000418:SSL routines::bad extension"
+    // "Error during SSL handshake: error:0A000418:SSL routines::problems extension"
     const auto colons = whole.rfind("::");
     return "tls: " + (colons == std::string::npos ? whole : whole.substr(colons + 2));
 }

@@ -22,19 +22,19 @@ http::Response withoutCache(http::Response response)
     return response;
 }
 
-http::Response embeddedFile(const char* type, std::string_view bytes)
+http::Response embeddedFileResponse(const char* contentType, std::string_view bytes)
 {
-    return withoutCache({.headers = {{"Content-Type", type}, {"X-Content-Type-Options", "nosniff"},
+    return withoutCache({.headers = {{"Content-Type", contentType}, {"X-Content-Type-Options", "nosniff"},
                              {"Content-Security-Policy", contentPolicy}, {"Referrer-Policy", "no-referrer"}},
         .body = std::string(bytes)});
 }
 
-std::optional<http::Response> sharedFile(std::string_view path)
+std::optional<http::Response> sharedAssetResponse(std::string_view path)
 {
     if (path == "/page.css")
-        return embeddedFile("text/css; charset=utf-8", embedded::host_web_page_css);
+        return embeddedFileResponse("text/css; charset=utf-8", embedded::host_web_page_css);
     if (path == "/page.js")
-        return embeddedFile("text/javascript; charset=utf-8", embedded::host_web_page_js);
+        return embeddedFileResponse("text/javascript; charset=utf-8", embedded::host_web_page_js);
     return std::nullopt;
 }
 

@@ -14,9 +14,9 @@ namespace halab::web {
 http::Response withoutCache(http::Response response);
 
 /// Returns an uncacheable response with an embedded page, script, style sheet or image.
-http::Response embeddedFile(const char* type, std::string_view bytes);
+http::Response embeddedFileResponse(const char* contentType, std::string_view bytes);
 
 /// Returns the response for "/page.css" or "/page.js", or std::nullopt for any other path.
-std::optional<http::Response> sharedFile(std::string_view path);
+std::optional<http::Response> sharedAssetResponse(std::string_view path);
 
 } // namespace halab::web

@@ -19,40 +19,40 @@ class StaticFiles {
 public:
     /// Files of at least `largeFileBytes` are queued while `inFlightBytesMax` of such files are being sent. This limits
     /// memory use when an entire class opens the page at once.
-    static constexpr std::size_t largeBytes = 256 * 1024, underWayMax = 48 * 1024 * 1024;
+    static constexpr std::size_t largeFileBytes = 256 * 1024, inFlightBytesMax = 48 * 1024 * 1024;
 
     /// The folder's content may change while it is served. `disk` must outlive this object.
     StaticFiles(const Disk& disk, std::string folder);
 
     /// Serves GET and HEAD requests, and rejects all other methods.
-    void answer(const http::Request& request, const http::Responder& responder) const;
+    void serve(const http::Request& request, const http::Responder& responder) const;
 
 private:
     /// A file or one of its precompressed variants.
-    struct File {
-        std::string path, coding;
-        RealFile real;
+    struct FileVariant {
+        std::string path, encoding;
+        RealFile metadata;
     };
     /// A response whose body has yet to be read from `path`.
-    struct Answer {
+    struct PendingResponse {
         http::Responder responder;
         http::Response response;
         std::string path;
     };
-    class Turns;
+    class SendQueue;
 
     /// Returns the best variant of the file that the client accepts, or std::nullopt.
-    std::optional<File> find(const std::string& name, const std::string& codings) const;
+    std::optional<FileVariant> findVariant(const std::string& name, const std::string& acceptEncoding) const;
 
     const Disk& m_disk;
     std::string m_folder;
-    std::shared_ptr<Turns> m_turns;
+    std::shared_ptr<SendQueue> m_sendQueue;
 };
 
 /// Returns the Content-Type for a file name's extension.
-std::string_view typeOfFile(std::string_view name);
+std::string_view contentTypeOfFile(std::string_view name);
 
 /// Returns whether an Accept-Encoding header allows `encoding`.
-bool takesCoding(std::string_view acceptEncoding, std::string_view coding);
+bool acceptsEncoding(std::string_view acceptEncoding, std::string_view encoding);
 
 } // namespace halab::web

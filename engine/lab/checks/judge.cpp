@@ -35,15 +35,15 @@ int lowerSpeed(double speed)
 /// "prometheus-1 is stopped, but this check needs it."; empty where none of them is away.
 std::string whoIsMissed(const std::vector<std::string>& names, const Evidence& evidence)
 {
-    const auto away = awayOf(names, evidence);
+    const auto away = unavailableNodes(names, evidence);
     if (away.empty())
         return {};
-    return filled(Words::tr("%1, but this check needs it.", "prometheus-1 is stopped"),
-        {absenceInWords(away.front(), evidence)});
+    return formatText(I18n::tr("%1, but this check needs it.", "prometheus-1 is stopped"),
+        {describeUnavailableNode(away.front(), evidence)});
 }
 
 /// The anchor itself counts only where the window has room for it.
-Scope scopeOf(const Temporal& time, const Judge::Anchor& anchor)
+EvidenceScope scopeOf(const Temporal& time, const Judge::Anchor& anchor)
 {
     using T = Temporal::Kind;
     const bool strictlyAfter = time.kind == T::Never || (time.kind == T::Count && time.from > time.tolerance);
@@ -54,7 +54,7 @@ Scope scopeOf(const Temporal& time, const Judge::Anchor& anchor)
 
 std::string spokenSpeed(double speed)
 {
-    return "×" + Words::number(speed, speed < 10 && speed != std::floor(speed) ? 1 : 0);
+    return "×" + I18n::formatNumber(speed, speed < 10 && speed != std::floor(speed) ? 1 : 0);
 }
 
 std::string fillText(const std::string& source, const std::map<std::string, std::string>& facts, const Evidence& evidence)
@@ -88,18 +88,18 @@ void Judge::reset()
 
 void Judge::accept()
 {
-    if (m_verdict != Verdict::Pass) {
+    if (m_verdict != ExerciseVerdict::Pass) {
         m_elapsed = {}; // of this run there is no time to tell
         m_text.clear();
     }
-    m_verdict = Verdict::Pass;
+    m_verdict = ExerciseVerdict::Pass;
     m_settled = true;
     m_running = false;
 }
 
 void Judge::refuse(const std::string& why)
 {
-    decide(Verdict::Fail, {}, true);
+    decide(ExerciseVerdict::Fail, {}, true);
     m_running = false;
     m_text = why;
 }
@@ -108,16 +108,16 @@ int Judge::points() const { return std::max(m_best, pointsNow()); }
 
 int Judge::pointsNow() const
 {
-    if (m_verdict != Verdict::Pass)
+    if (m_verdict != ExerciseVerdict::Pass)
         return 0;
     const auto* question = m_check->predicate->question();
-    if (!question || !question->wantsAll)
+    if (!question || !question->requiresAllCorrect)
         return m_check->points >> std::min(m_wrong, 8);
-    const int halves = 2 * static_cast<int>(question->right.size());
+    const int halves = 2 * static_cast<int>(question->correctChoices.size());
     return m_check->points * std::max(0, halves - m_wrong) / halves;
 }
 
-void Judge::decide(Verdict verdict, Duration elapsed, bool settled)
+void Judge::decide(ExerciseVerdict verdict, Duration elapsed, bool settled)
 {
     m_verdict = verdict;
     m_isRightSoFar = false;
@@ -130,14 +130,14 @@ void Judge::decide(Verdict verdict, Duration elapsed, bool settled)
 void Judge::failUnless(const Now& now, Duration excuse, Duration elapsed)
 {
     if (now.late == Duration::zero() || now.late < excuse)
-        return decide(Verdict::Fail, elapsed, true);
-    decide(Verdict::Unknown, elapsed, true);
+        return decide(ExerciseVerdict::Fail, elapsed, true);
+    decide(ExerciseVerdict::Unknown, elapsed, true);
     const auto speed = now.evidence.speed();
     const auto late = formatHumanDuration(now.late);
     m_ownWords = speed > 1
-        ? filled(Words::tr("Not judged: this machine was too slow for %1 and fell %2 behind. Try again at %3."),
+        ? formatText(I18n::tr("Not judged: this machine was too slow for %1 and fell %2 behind. Try again at %3."),
               {spokenSpeed(speed), late, spokenSpeed(judge_detail::lowerSpeed(speed))})
-        : filled(Words::tr("Not judged: this machine was too slow and fell %1 behind. Try again when it is less busy."),
+        : formatText(I18n::tr("Not judged: this machine was too slow and fell %1 behind. Try again when it is less busy."),
               {late});
 }
 
@@ -146,9 +146,9 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
     using T = Temporal::Kind;
     // A challenge is tried again and again. So it explains one try, once that is over, and keeps to what it said.
     const bool isTry = evidence.exercise().isChallenge() && m_check->temporal.kind != T::Once;
-    const Scope before{.since = isTry ? anchor.event : seenSince, .notBefore = zeroTime};
+    const EvidenceScope before{.since = isTry ? anchor.event : seenSince, .notBefore = zeroTime};
     if (m_settled) {
-        if (m_verdict == Verdict::Fail && !isTry) {
+        if (m_verdict == ExerciseVerdict::Fail && !isTry) {
             noteLater(evidence);
             say(before, evidence); // what explained it may have been put right meanwhile
         }
@@ -156,12 +156,12 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
     }
     m_running = anchor.set;
     m_anchor = anchor;
-    if (anchor.set && !m_check->predicate->canBeTold(evidence))
+    if (anchor.set && !m_check->predicate->isObservable(evidence))
         return leaveUntold();
     if (anchor.set) {
         const Now now{anchor, judge_detail::scopeOf(m_check->temporal, anchor), evidence, evidence.now() - anchor.at,
             evidence.late(anchor.at)};
-        if (m_verdict == Verdict::Unknown)
+        if (m_verdict == ExerciseVerdict::Unknown)
             m_elapsed = std::max(Duration::zero(), now.since);
         switch (m_check->temporal.kind) {
         case T::Once: once(now); break;
@@ -179,33 +179,33 @@ void Judge::update(const Anchor& anchor, EventId seenSince, Evidence& evidence)
 
 void Judge::leaveUntold()
 {
-    decide(Verdict::Unknown, Duration::zero(), true);
+    decide(ExerciseVerdict::Unknown, Duration::zero(), true);
     m_isUntold = true;
     m_running = false;
-    m_text = m_ownWords = Words::tr("Cannot tell: the real programs do not say this.");
+    m_text = m_ownWords = I18n::tr("Cannot tell: the real programs do not say this.");
 }
 
 void Judge::once(const Now& now)
 {
     const auto* question = m_check->predicate->question();
-    const auto found = m_check->predicate->judge(now.scope, now.evidence);
+    const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
     if (found.truth == Truth::True) {
-        decide(Verdict::Pass, found.at - now.anchor.at, true);
+        decide(ExerciseVerdict::Pass, found.at - now.anchor.at, true);
     } else if (question && found.truth == Truth::False) {
         // A wrong answer fails until a better one comes.
         if (found.at > m_lastAnswerAt)
             ++m_wrong;
         m_lastAnswerAt = found.at;
-        m_lastAnswer = found.facts.contains("answer") ? found.facts.at("answer") : "";
-        decide(Verdict::Fail, found.at - now.anchor.at, false);
+        m_lastAnswer = found.templateValues.contains("answer") ? found.templateValues.at("answer") : "";
+        decide(ExerciseVerdict::Fail, found.at - now.anchor.at, false);
     } else if (found.isFinal) {
-        decide(Verdict::Fail, now.since, true);
+        decide(ExerciseVerdict::Fail, now.since, true);
     }
     m_progress = found.progress;
-    if (!found.words.empty())
-        m_ownWords = found.words;
-    m_facts.insert(found.facts.begin(), found.facts.end());
-    if (question && question->wantsAll)
+    if (!found.message.empty())
+        m_ownWords = found.message;
+    m_facts.insert(found.templateValues.begin(), found.templateValues.end());
+    if (question && question->requiresAllCorrect)
         countAnswers(*question, now);
 }
 
@@ -213,43 +213,43 @@ void Judge::countAnswers(const Question& question, const Now& now)
 {
     const auto given = givenAnswers(question, now.evidence);
     m_wrong = static_cast<int>(given.wrong.size());
-    if (m_verdict == Verdict::Pass || !given.isLastRight)
+    if (m_verdict == ExerciseVerdict::Pass || !given.isLastRight)
         return;
-    decide(Verdict::Unknown, now.since, false);
-    m_ownWords = filled(
-        Words::tr("%1 of %2 found."), {std::to_string(given.right.size()), std::to_string(question.right.size())});
+    decide(ExerciseVerdict::Unknown, now.since, false);
+    m_ownWords = formatText(
+        I18n::tr("%1 of %2 found."), {std::to_string(given.right.size()), std::to_string(question.correctChoices.size())});
 }
 
 void Judge::eventually(const Now& now)
 {
     const auto latest = m_check->temporal.to + m_check->temporal.tolerance;
-    const auto found = m_check->predicate->judge(now.scope, now.evidence);
-    m_facts.insert(found.facts.begin(), found.facts.end());
+    const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
+    m_facts.insert(found.templateValues.begin(), found.templateValues.end());
     if (found.truth == Truth::True) { // otherwise found.at is zeroTime, and the subtraction would overflow
         const auto when = found.at - now.anchor.at;
         if (when <= latest)
-            decide(Verdict::Pass, when, true);
+            decide(ExerciseVerdict::Pass, when, true);
         else
             failUnless(now, when - latest, now.since);
     } else if (now.since > latest + now.late + now.evidence.delay()) {
-        decide(Verdict::Fail, now.since, true);
+        decide(ExerciseVerdict::Fail, now.since, true);
     }
 }
 
 void Judge::always(const Now& now)
 {
-    const auto found = m_check->predicate->judge(now.scope, now.evidence);
+    const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
     if (found.truth == Truth::False)
         failUnless(now, judge_detail::excuseForCommands, now.since);
     else if (found.truth == Truth::True && now.since >= m_check->temporal.to)
-        decide(Verdict::Pass, now.since, true);
+        decide(ExerciseVerdict::Pass, now.since, true);
 }
 
 /// Nothing came. That counts only where something could have come.
 void Judge::decideSilence(const Now& now, Duration elapsed)
 {
-    const auto missed = judge_detail::whoIsMissed(m_check->predicate->silentWithout(), now.evidence);
-    decide(missed.empty() ? Verdict::Pass : Verdict::Fail, elapsed, true);
+    const auto missed = judge_detail::whoIsMissed(m_check->predicate->evidenceSourceNodes(), now.evidence);
+    decide(missed.empty() ? ExerciseVerdict::Pass : ExerciseVerdict::Fail, elapsed, true);
     m_ownWords = missed;
     if (!missed.empty())
         m_facts[judge_detail::missedFact] = missed;
@@ -258,8 +258,8 @@ void Judge::decideSilence(const Now& now, Duration elapsed)
 void Judge::never(const Now& now)
 {
     const auto until = m_check->temporal.to + m_check->temporal.tolerance;
-    const auto found = m_check->predicate->judge(now.scope, now.evidence);
-    m_facts.insert(found.facts.begin(), found.facts.end());
+    const auto found = m_check->predicate->evaluate(now.scope, now.evidence);
+    m_facts.insert(found.templateValues.begin(), found.templateValues.end());
     if (found.truth == Truth::True && found.at - now.anchor.at <= until)
         failUnless(now, judge_detail::excuseForCommands, found.at - now.anchor.at);
     else if (now.since > until)
@@ -274,7 +274,7 @@ void Judge::count(const Now& now)
     int inside = 0, early = 0;
     Time first = zeroTime, last = zeroTime;
     std::optional<Duration> missed; ///< the window, by the one that missed it: how far from the anchor it came
-    for (const auto* event : m_check->predicate->occurrence()->all(now.scope, now.evidence)) {
+    for (const auto* event : m_check->predicate->asOccurrence()->matchingEvents(now.scope, now.evidence)) {
         const auto when = event->at - now.anchor.at;
         if (when < from || when > to)
             missed = missed.value_or(when);
@@ -295,12 +295,12 @@ void Judge::count(const Now& now)
         return failUnless(now, judge_detail::excuseForCommands, now.since);
     if (early > 0 || (missed && inside < time.min)) {
         failUnless(now, *missed < from ? from - *missed : *missed - to, now.since);
-        if (m_verdict == Verdict::Fail && inside + 1 >= time.min && inside + 1 <= time.max)
+        if (m_verdict == ExerciseVerdict::Fail && inside + 1 >= time.min && inside + 1 <= time.max)
             m_ownWords =
-                filled(*missed < from ? Words::tr("It came too early, after %1. It was expected between %2 and %3.")
+                formatText(*missed < from ? I18n::tr("It came too early, after %1. It was expected between %2 and %3.")
                         : from > Duration::zero()
-                        ? Words::tr("It came too late, after %1. It was expected between %2 and %3.")
-                        : Words::tr("It came too late, after %1. It was expected within %3."),
+                        ? I18n::tr("It came too late, after %1. It was expected between %2 and %3.")
+                        : I18n::tr("It came too late, after %1. It was expected within %3."),
                     {formatHumanDuration(*missed), formatHumanDuration(from), formatHumanDuration(to)});
         return;
     }
@@ -310,7 +310,7 @@ void Judge::count(const Now& now)
     if (over && inside == 0 && time.min == 0)
         decideSilence(now, found);
     else if (over)
-        decide(inside < time.min ? Verdict::Fail : Verdict::Pass, inside < time.min ? now.since : found, true);
+        decide(inside < time.min ? ExerciseVerdict::Fail : ExerciseVerdict::Pass, inside < time.min ? now.since : found, true);
     else if (inside >= time.min && inside > 0)
         waitForTheRest(found);
 }
@@ -320,13 +320,13 @@ void Judge::noteLater(const Evidence& evidence)
     using T = Temporal::Kind;
     const auto& time = m_check->temporal;
     if (m_facts.contains(judge_detail::missedFact)) {
-        const auto missed = judge_detail::whoIsMissed(m_check->predicate->silentWithout(), evidence);
-        m_ownWords = missed.empty() ? Words::tr("The cause is gone. Press “Try this step again”.") : missed;
+        const auto missed = judge_detail::whoIsMissed(m_check->predicate->evidenceSourceNodes(), evidence);
+        m_ownWords = missed.empty() ? I18n::tr("The cause is gone. Press “Try this step again”.") : missed;
     }
-    const auto* occurrence = m_check->predicate->occurrence();
+    const auto* occurrence = m_check->predicate->asOccurrence();
     if (!occurrence || (time.kind != T::Count && time.kind != T::Eventually))
         return;
-    auto all = occurrence->all(judge_detail::scopeOf(time, m_anchor), evidence);
+    auto all = occurrence->matchingEvents(judge_detail::scopeOf(time, m_anchor), evidence);
     const auto isAny = [](const Event& /*event*/) { return true; };
     if (const auto* next = evidence.events().first(kind::roundStarted, m_anchor.event, isAny))
         std::erase_if(all, [&](const Event* event) { return event->id > next->id; }); // they are of another round
@@ -336,7 +336,7 @@ void Judge::noteLater(const Evidence& evidence)
     m_facts["apart"] = formatHumanDuration(all.back()->at - all.front()->at);
     const auto latest = time.to + time.tolerance, came = all.at(static_cast<std::size_t>(m_counted))->at - m_anchor.at;
     if (m_counted < time.min && came > latest)
-        m_ownWords = filled(Words::tr("It came too late, after %1. It was expected within %3."),
+        m_ownWords = formatText(I18n::tr("It came too late, after %1. It was expected within %3."),
             {formatHumanDuration(came), std::string(), formatHumanDuration(latest)});
 }
 
@@ -346,8 +346,8 @@ void Judge::waitForTheRest(Duration first)
     m_isRightSoFar = true;
     m_elapsed = first;
     m_ownWords = m_counted < m_check->temporal.max
-        ? filled(Words::tr("%1 so far."), {std::to_string(m_counted)})
-        : filled(Words::tr("%1 so far, which is right. Another one would be too many."), {std::to_string(m_counted)});
+        ? formatText(I18n::tr("%1 so far."), {std::to_string(m_counted)})
+        : formatText(I18n::tr("%1 so far, which is right. Another one would be too many."), {std::to_string(m_counted)});
 }
 
 /// Whether as much lies between them as there should; else it has failed.
@@ -357,23 +357,23 @@ bool Judge::isApart(const Now& now, Duration distance)
     if (distance >= time.apartMin && distance <= time.apartMax)
         return true;
     failUnless(now, distance < time.apartMin ? time.apartMin - distance : distance - time.apartMax, now.since);
-    if (m_verdict == Verdict::Fail)
-        m_ownWords = filled(time.apartMin > Duration::zero() ? Words::tr("They came %1 apart. Expected: %2 to %3.")
-                                                             : Words::tr("They came %1 apart. Expected: at most %3."),
+    if (m_verdict == ExerciseVerdict::Fail)
+        m_ownWords = formatText(time.apartMin > Duration::zero() ? I18n::tr("They came %1 apart. Expected: %2 to %3.")
+                                                             : I18n::tr("They came %1 apart. Expected: at most %3."),
             {formatHumanDuration(distance), formatHumanDuration(time.apartMin), formatHumanDuration(time.apartMax)});
     return false;
 }
 
-void Judge::say(const Scope& scope, Evidence& evidence)
+void Judge::say(const EvidenceScope& scope, Evidence& evidence)
 {
     m_facts["elapsed"] = formatHumanDuration(m_elapsed);
     m_text.clear();
-    if (m_verdict == Verdict::Pass) {
+    if (m_verdict == ExerciseVerdict::Pass) {
         m_text = fillText(m_check->pass, m_facts, evidence);
         return;
     }
-    if (m_check->predicate->question() && m_verdict == Verdict::Fail) {
-        const auto& wrong = m_check->predicate->question()->wrong;
+    if (m_check->predicate->question() && m_verdict == ExerciseVerdict::Fail) {
+        const auto& wrong = m_check->predicate->question()->wrongChoiceFeedback;
         if (const auto found = wrong.find(m_lastAnswer); found != wrong.end()) {
             m_text = fillText(found->second, m_facts, evidence);
             return;
@@ -389,16 +389,16 @@ void Judge::say(const Scope& scope, Evidence& evidence)
         if (!entry.when && sayGeneralCause(evidence))
             return;
         if (!entry.when && m_wasExplained) {
-            m_text = Words::tr("The cause is gone. Press “Try this step again”.");
+            m_text = I18n::tr("The cause is gone. Press “Try this step again”.");
             return;
         }
         if (!entry.when && sayWhoIsAway(evidence))
             return;
-        const bool applies = entry.when ? entry.when->judge(scope, evidence).truth == Truth::True : m_verdict == Verdict::Fail;
+        const bool applies = entry.when ? entry.when->evaluate(scope, evidence).truth == Truth::True : m_verdict == ExerciseVerdict::Fail;
         if (applies && isKept(scope, evidence))
             return; // nothing has gone wrong that it could explain
         if (applies) {
-            m_wasExplained = entry.when && isLasting() && m_verdict == Verdict::Fail;
+            m_wasExplained = entry.when && isLasting() && m_verdict == ExerciseVerdict::Fail;
             m_text = fillText(entry.say, m_facts, evidence);
             return;
         }
@@ -412,27 +412,27 @@ std::string Judge::textNow(Evidence& evidence) const
     using T = Temporal::Kind;
     const auto kind = m_check->temporal.kind;
     const auto& feedback = m_check->feedback;
-    if (m_verdict != Verdict::Fail || (kind != T::Eventually && kind != T::Always) || feedback.empty() ||
+    if (m_verdict != ExerciseVerdict::Fail || (kind != T::Eventually && kind != T::Always) || feedback.empty() ||
         feedback.back().when || m_text != fillText(feedback.back().say, m_facts, evidence))
         return m_text;
     if (evidence.exercise().isChallenge() ||
-        m_check->predicate->judge(judge_detail::scopeOf(m_check->temporal, m_anchor), evidence).truth != Truth::True)
+        m_check->predicate->evaluate(judge_detail::scopeOf(m_check->temporal, m_anchor), evidence).truth != Truth::True)
         return m_text;
-    return kind == T::Always ? Words::tr("This is true again, but it was not true all the time. Press “Try this step again”.")
-                             : Words::tr("This is true now, but it came too late. Press “Try this step again”.");
+    return kind == T::Always ? I18n::tr("This is true again, but it was not true all the time. Press “Try this step again”.")
+                             : I18n::tr("This is true now, but it came too late. Press “Try this step again”.");
 }
 
 bool Judge::sayGeneralCause(const Evidence& evidence)
 {
     const auto& predicate = *m_check->predicate;
-    if (m_verdict != Verdict::Fail || !m_ownWords.empty() || m_check->guard || predicate.question() ||
-        !awayOf(predicate.needs(), evidence).empty())
+    if (m_verdict != ExerciseVerdict::Fail || !m_ownWords.empty() || m_check->guard || predicate.question() ||
+        !unavailableNodes(predicate.requiredNodes(), evidence).empty())
         return false;
-    auto causes = unusedChanges(evidence);
+    auto causes = findUnappliedChanges(evidence);
     const auto& time = m_check->temporal;
     const bool isMissing = time.kind == Temporal::Kind::Eventually || (time.kind == Temporal::Kind::Count && m_counted < time.min);
     if (causes.empty() && isMissing)
-        causes = unwantedSilences(evidence);
+        causes = findUnintendedSilences(evidence);
     if (causes.empty())
         return false;
     m_text = causes.front().text;
@@ -440,10 +440,10 @@ bool Judge::sayGeneralCause(const Evidence& evidence)
     return true;
 }
 
-bool Judge::isKept(const Scope& scope, Evidence& evidence) const
+bool Judge::isKept(const EvidenceScope& scope, Evidence& evidence) const
 {
-    return m_check->temporal.kind == Temporal::Kind::Always && m_verdict == Verdict::Unknown &&
-        m_check->predicate->judge(scope, evidence).truth == Truth::True;
+    return m_check->temporal.kind == Temporal::Kind::Always && m_verdict == ExerciseVerdict::Unknown &&
+        m_check->predicate->evaluate(scope, evidence).truth == Truth::True;
 }
 
 bool Judge::isLasting() const
@@ -453,11 +453,11 @@ bool Judge::isLasting() const
 
 bool Judge::sayWhoIsAway(Evidence& evidence)
 {
-    if (m_isRightSoFar || (m_verdict != Verdict::Fail && !m_running))
+    if (m_isRightSoFar || (m_verdict != ExerciseVerdict::Fail && !m_running))
         return false;
     if (m_check->temporal.kind == Temporal::Kind::Never)
         return false;
-    m_text = judge_detail::whoIsMissed(m_check->predicate->needs(), evidence);
+    m_text = judge_detail::whoIsMissed(m_check->predicate->requiredNodes(), evidence);
     return !m_text.empty();
 }
 

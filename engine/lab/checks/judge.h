@@ -38,7 +38,7 @@ public:
     void accept();
 
     const Check& check() const { return *m_check; }
-    Verdict verdict() const { return m_verdict; }
+    ExerciseVerdict verdict() const { return m_verdict; }
     const std::string& text() const { return m_text; }
     /// The same for somebody who looks now: the lab's last explanation does not outlive what it describes.
     std::string textNow(Evidence& evidence) const;
@@ -47,7 +47,7 @@ public:
     /// Nothing that comes can change the verdict any more.
     bool isSettled() const { return m_settled; }
     /// It cannot be known, because this machine was too slow: settled without a verdict.
-    bool isDoubtful() const { return m_settled && m_verdict == Verdict::Unknown && !m_isUntold; }
+    bool isDoubtful() const { return m_settled && m_verdict == ExerciseVerdict::Unknown && !m_isUntold; }
     /// It cannot be known, because no node of this run tells: it counts neither for nor against anybody.
     bool isUntold() const { return m_isUntold; }
     /// Its window is open.
@@ -60,7 +60,7 @@ public:
     /// What it counts has come, and a further one would be too many: only time decides now.
     bool isRightSoFar() const { return m_isRightSoFar; }
     /// How often what it asks for has happened, as far as it had to look.
-    int counted() const { return m_check->temporal.kind == Temporal::Kind::Count ? m_counted : m_verdict == Verdict::Pass; }
+    int counted() const { return m_check->temporal.kind == Temporal::Kind::Count ? m_counted : m_verdict == ExerciseVerdict::Pass; }
     /// What lies between the first and the last that it has counted.
     Duration apart() const { return m_apart; }
     /// Where what it asks for has to be on `exactly` one node: that one, once it was found.
@@ -75,7 +75,7 @@ public:
 private:
     struct Now {
         const Anchor& anchor;
-        Scope scope;
+        EvidenceScope scope;
         Evidence& evidence;
         Duration since; ///< the anchor
         Duration late;  ///< what the machine has kept waiting since then
@@ -94,16 +94,16 @@ private:
     void noteLater(const Evidence& evidence);
     void waitForTheRest(Duration first);
     void leaveUntold();
-    void decide(Verdict verdict, Duration elapsed, bool settled);
+    void decide(ExerciseVerdict verdict, Duration elapsed, bool settled);
     int pointsNow() const;
     /// Fails, unless a machine that was late by `excuse` may have caused it.
     void failUnless(const Now& now, Duration excuse, Duration elapsed);
-    void say(const Scope& scope, Evidence& evidence);
+    void say(const EvidenceScope& scope, Evidence& evidence);
     /// Where a node that it asks is away, that is the cause.
     bool sayWhoIsAway(Evidence& evidence);
     /// In the place of the lab's guess: what spoils a step of any lab (general_causes.h).
     bool sayGeneralCause(const Evidence& evidence);
-    bool isKept(const Scope& scope, Evidence& evidence) const; ///< what has to hold all the time does, so far
+    bool isKept(const EvidenceScope& scope, Evidence& evidence) const; ///< what has to hold all the time does, so far
     bool isLasting() const; ///< one moment is enough to fail it
 
     const Check* m_check;
@@ -111,7 +111,7 @@ private:
     int m_counted = 0;
     double m_progress = 0;
     Duration m_apart{};
-    Verdict m_verdict = Verdict::Unknown;
+    ExerciseVerdict m_verdict = ExerciseVerdict::Unknown;
     std::string m_text;
     Duration m_elapsed{};
     std::map<std::string, std::string> m_facts;

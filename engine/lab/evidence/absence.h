@@ -9,13 +9,13 @@
 namespace halab::lab {
 
 /// Returns whether a node in this state stays unresponsive until somebody starts or resumes it.
-bool isAway(NodeState state);
+bool isNodeUnavailable(NodeState state);
 
 /// Resolves node names and roles, such as those of Predicate::needs(), and returns the nodes that are unavailable.
-std::vector<std::string> awayOf(const std::vector<std::string>& names, const Evidence& evidence);
+std::vector<std::string> unavailableNodes(const std::vector<std::string>& names, const Evidence& evidence);
 
 /// Returns a text such as "webhook is stopped". It is neutral, because a step may have asked the student to stop the
 /// node.
-std::string absenceInWords(const std::string& node, const Evidence& evidence);
+std::string describeUnavailableNode(const std::string& node, const Evidence& evidence);
 
 } // namespace halab::lab

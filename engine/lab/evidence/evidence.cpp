@@ -95,7 +95,7 @@ bool fits(const Event& event, const EventPattern& pattern, const Evidence& evide
 {
     if (event.kind != pattern.kind || (!pattern.reason.empty() && event.reason != pattern.reason))
         return false;
-    if (!pattern.at.empty() && !wasNamed(event.node, pattern.at, event, evidence))
+    if (!pattern.node.empty() && !wasNamed(event.node, pattern.node, event, evidence))
         return false;
     for (const auto& [name, wanted] : pattern.fields) {
         if (wanted == "any" && evidence.exercise().node(event.fieldText(name)))

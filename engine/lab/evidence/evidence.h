@@ -27,7 +27,7 @@ public:
     virtual const EventLog& events() const = 0;
     virtual NodeState state(const std::string& node) const = 0;
     /// The newest answer to GET `path` (with its query), or nullptr; asking for it keeps it coming.
-    virtual const Sample* sample(const std::string& node, const std::string& path) = 0;
+    virtual const ApiResponse* sample(const std::string& node, const std::string& path) = 0;
     /// The longest it may take until an answer shows what the trace knows already.
     virtual Duration delay() const = 0;
     /// For how long since then, all in all, what was due had to wait for this machine.

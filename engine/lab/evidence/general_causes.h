@@ -12,9 +12,9 @@ namespace halab::lab {
 
 /// Returns an obstacle for each node on which the student's file or flag change has not taken effect, despite a reload
 /// or start.
-std::vector<Obstacle> unusedChanges(const Evidence& evidence);
+std::vector<Obstacle> findUnappliedChanges(const Evidence& evidence);
 
 /// Returns an obstacle for each silence that suppressed a notification which the exercise never silences.
-std::vector<Obstacle> unwantedSilences(const Evidence& evidence);
+std::vector<Obstacle> findUnintendedSilences(const Evidence& evidence);
 
 } // namespace halab::lab

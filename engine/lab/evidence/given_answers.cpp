@@ -13,8 +13,8 @@ bool isRightAnswer(const Question& question, const std::string& value, const Evi
         double number = 0;
         return goParseFloat(value, number) && number >= question.min && number <= question.max;
     }
-    return std::ranges::any_of(question.right, [&](const std::string& one) {
-        return question.texts.contains(one) ? one == value : resolveValue(one, evidence) == value;
+    return std::ranges::any_of(question.correctChoices, [&](const std::string& choice) {
+        return question.choiceTexts.contains(choice) ? choice == value : resolveValue(choice, evidence) == value;
     });
 }
 
@@ -27,10 +27,10 @@ GivenAnswers givenAnswers(const Question& question, const Evidence& evidence)
         const auto value = event.fieldText("value");
         out.last = value;
         out.isLastRight = isRightAnswer(question, value, evidence);
-        out.at = event.at;
-        auto& known = out.isLastRight ? out.right : out.wrong;
-        if (std::ranges::find(known, value) == known.end())
-            known.push_back(value);
+        out.lastAnsweredAt = event.at;
+        auto& answers = out.isLastRight ? out.right : out.wrong;
+        if (std::ranges::find(answers, value) == answers.end())
+            answers.push_back(value);
     }
     return out;
 }

@@ -15,9 +15,9 @@ struct GivenAnswers {
     std::vector<std::string> right, wrong; ///< Distinct answers, in the order of submission.
     std::string last;
     bool isLastRight = false;
-    Time at = zeroTime; ///< zeroTime if there is no answer yet.
+    Time lastAnsweredAt = zeroTime; ///< zeroTime if there is no answer yet.
 
-    bool areAll(const Question& question) const { return right.size() == question.right.size(); }
+    bool hasAllRightAnswers(const Question& question) const { return right.size() == question.correctChoices.size(); }
 };
 GivenAnswers givenAnswers(const Question& question, const Evidence& evidence);
 

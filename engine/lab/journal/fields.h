@@ -16,23 +16,23 @@ template <class Io> void fields(Io& io, LinkFaults& link)
     io("duplication", link.duplication);
 }
 
-template <class Io> void fields(Io& io, Perform& input)
+template <class Io> void fields(Io& io, CommandInput& input)
 {
     io("fault", input.command.fault);
     io("node", input.command.node);
-    io("other", input.command.other);
+    io("other", input.command.otherNode);
     io("link", input.command.link);
-    io("skew", input.command.by);
+    io("skew", input.command.duration);
     io("file", input.command.file);
     io("path", input.command.path);
     io("text", input.command.text);
     io("flags", input.command.flags);
-    io("place", input.command.place);
+    io("place", input.command.machineOrZone);
     io("number", input.command.number);
     io("by", input.by);
 }
 
-template <class Io> void fields(Io& io, Ask& input)
+template <class Io> void fields(Io& io, HttpRequestInput& input)
 {
     io("node", input.node);
     io("method", input.request.method);
@@ -43,50 +43,50 @@ template <class Io> void fields(Io& io, Ask& input)
     io("timeout", input.timeout);
 }
 
-template <class Io> void fields(Io& io, Cancel& input) { io("request", input.request); }
+template <class Io> void fields(Io& io, CancelRequestInput& input) { io("request", input.requestId); }
 
-template <class Io> void fields(Io& io, Fire& input)
+template <class Io> void fields(Io& io, FireAlertInput& input)
 {
     io("nodes", input.alert.nodes);
     io("labels", input.alert.labels);
-    io("since", input.alert.since);
-    io("lasts", input.alert.lasts);
-    io("every", input.alert.every);
+    io("since", input.alert.age);
+    io("lasts", input.alert.duration);
+    io("every", input.alert.resendInterval);
 }
 
-template <class Io> void fields(Io& io, Resolve& input) { io("alert", input.alert); }
+template <class Io> void fields(Io& io, ResolveAlertInput& input) { io("alert", input.alertId); }
 
-template <class Io> void fields(Io& io, Opened& input) { io("what", input.what); }
+template <class Io> void fields(Io& io, PageOpenedInput& input) { io("what", input.page); }
 
-template <class Io> void fields(Io& io, Answer& input)
+template <class Io> void fields(Io& io, AnswerInput& input)
 {
     io("question", input.question);
     io("value", input.value);
 }
 
-template <class Io> void fields(Io& io, ShowHint& input) { io("index", input.index); }
+template <class Io> void fields(Io& io, ShowHintInput& input) { io("index", input.index); }
 
-template <class Io> void fields(Io& /*io*/, SolveStep& /*input*/) { }
+template <class Io> void fields(Io& /*io*/, SolveStepInput& /*input*/) { }
 
-template <class Io> void fields(Io& /*io*/, Play& /*input*/) { }
+template <class Io> void fields(Io& /*io*/, PlayInput& /*input*/) { }
 
-template <class Io> void fields(Io& /*io*/, SkipStep& /*input*/) { }
+template <class Io> void fields(Io& /*io*/, SkipStepInput& /*input*/) { }
 
-template <class Io> void fields(Io& io, TryFork& input) { io("index", input.index); }
+template <class Io> void fields(Io& io, TryForkInput& input) { io("index", input.index); }
 
-template <class Io> void fields(Io& io, AddNode& input)
+template <class Io> void fields(Io& io, AddNodeInput& input)
 {
     io("kind", input.kind);
     io("by", input.by);
 }
 
-template <class Io> void fields(Io& io, RemoveNode& input)
+template <class Io> void fields(Io& io, RemoveNodeInput& input)
 {
     io("node", input.node);
     io("by", input.by);
 }
 
-template <class Io> void fields(Io& io, Design& input)
+template <class Io> void fields(Io& io, RedesignInput& input)
 {
     io("verb", input.change.verb);
     io("name", input.change.name);
@@ -94,7 +94,7 @@ template <class Io> void fields(Io& io, Design& input)
     io("by", input.by);
 }
 
-template <class Io> void fields(Io& io, RestoreNode& input)
+template <class Io> void fields(Io& io, RestoreNodeInput& input)
 {
     io("node", input.node);
     io("by", input.by);
@@ -115,10 +115,10 @@ template <class Io> void fields(Io& io, SavedRun& run)
     io("seed", run.seed);
     io("steps", run.steps);
     io("hint_cost", run.hintCost);
-    io("hints", run.hints);
+    io("hints", run.shownHints);
 }
 
-template <class Io> void fields(Io& io, Place& place)
+template <class Io> void fields(Io& io, JournalPosition& place)
 {
     io("at", place.at);
     io("step", place.step);
@@ -132,7 +132,7 @@ template <class Io> void fields(Io& io, Journal& journal)
     io("timing", journal.timing);
     io("seed", journal.seed);
     io("headless", journal.headless);
-    io("solve_counts", journal.solveCounts);
+    io("solve_counts", journal.solvedStepsKeepPoints);
     io("resume", journal.resume);
     io("entries", journal.entries);
 }

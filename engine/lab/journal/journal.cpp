@@ -14,51 +14,52 @@
 
 namespace halab::lab::journal {
 
-namespace journal_detail {
+namespace {
 
-constexpr int version = 1;
-constexpr double wholeMax = 9'007'199'254'740'992.0; ///< JSON numbers are exact up to 2^53.
+constexpr int journalFormatVersion = 1;
+constexpr double jsonExactIntegerMax = 9'007'199'254'740'992.0; ///< JSON numbers are exact up to 2^53.
 
 /// The values of the "do" key, in the order of JournalInput's alternatives.
-constexpr std::array<std::string_view, std::variant_size_v<Input>> words{"perform", "ask", "cancel", "fire", "resolve",
-    "opened", "answer", "hint", "solve", "play", "skip", "fork", "add", "remove", "restore", "design"};
+constexpr std::array<std::string_view, std::variant_size_v<JournalInput>> inputTypeNames{"perform", "ask", "cancel",
+    "fire", "resolve", "opened", "answer", "hint", "solve", "play", "skip", "fork", "add", "remove", "restore",
+    "design"};
 
-constexpr std::array actors{Actor::Student, Actor::Solve, Actor::Lab, Actor::Setup};
+constexpr std::array allActors{Actor::Student, Actor::Solve, Actor::Lab, Actor::Setup};
 
 /// Returns a default-constructed input of the alternative with this index.
-template <std::size_t index = 0> Input inputNamed(std::size_t wanted)
+template <std::size_t index = 0> JournalInput makeInputByIndex(std::size_t typeIndex)
 {
-    if constexpr (index + 1 < std::variant_size_v<Input>) {
-        if (wanted != index)
-            return inputNamed<index + 1>(wanted);
+    if constexpr (index + 1 < std::variant_size_v<JournalInput>) {
+        if (typeIndex != index)
+            return makeInputByIndex<index + 1>(typeIndex);
     }
-    return Input(std::in_place_index<index>);
+    return JournalInput(std::in_place_index<index>);
 }
 
 /// Returns whether `value` is empty or default, and is therefore omitted from the JSON.
-template <class T> bool saysNothing(const T& value)
+template <class T> bool isDefaultValue(const T& value)
 {
     if constexpr (requires { value.empty(); })
         return value.empty();
     else if constexpr (std::is_same_v<T, http::Headers>)
         return value.all().empty();
     else if constexpr (std::is_same_v<T, SavedRun>)
-        return value.steps.empty() && value.hints.empty();
+        return value.steps.empty() && value.shownHints.empty();
     else
         return value == T{};
 }
 
 /// Visitor for fields() that writes each member as JSON.
-class Writing {
+class JournalFieldWriter {
 public:
-    explicit Writing(json::Writer& out)
+    explicit JournalFieldWriter(json::Writer& out)
         : m_out(out)
     {
     }
 
     template <class T> void operator()(std::string_view name, T& value)
     {
-        if (saysNothing(value))
+        if (isDefaultValue(value))
             return;
         m_out.key(name);
         put(value);
@@ -71,10 +72,10 @@ private:
     void put(int value) { m_out.integer(value); }
     void put(Duration value) { m_out.integer(value.count()); }
     void put(Actor value) { m_out.string(actorName(value)); }
-    void put(NodeKind value) { m_out.string(kindOf(value).word); }
+    void put(NodeKind value) { m_out.string(kindOf(value).keyword); }
     void put(std::uint64_t value)
     {
-        if (static_cast<double>(value) < wholeMax)
+        if (static_cast<double>(value) < jsonExactIntegerMax)
             m_out.unsignedInteger(value);
         else
             m_out.string(std::to_string(value));
@@ -98,27 +99,27 @@ private:
     template <class T> void put(std::vector<T>& list)
     {
         m_out.beginArray();
-        for (auto& one : list)
-            put(one);
+        for (auto& item : list)
+            put(item);
         m_out.endArray();
     }
     void put(const std::vector<std::string>& list)
     {
         m_out.beginArray();
-        for (const auto& one : list)
-            m_out.string(one);
+        for (const auto& item : list)
+            m_out.string(item);
         m_out.endArray();
     }
-    void put(Entry& entry)
+    void put(JournalEntry& entry)
     {
         m_out.beginObject();
-        fields(*this, entry.place);
-        m_out.field("do", words.at(entry.input.index()));
+        fields(*this, entry.position);
+        m_out.field("do", inputTypeNames.at(entry.input.index()));
         std::visit([this](auto& input) { fields(*this, input); }, entry.input);
         m_out.endObject();
     }
     template <class T>
-        requires requires(Writing& io, T& value) { fields(io, value); }
+        requires requires(JournalFieldWriter& io, T& value) { fields(io, value); }
     void put(T& value)
     {
         m_out.beginObject();
@@ -130,62 +131,66 @@ private:
 };
 
 /// Stores the first parse error with its location, and ignores later ones.
-struct Complaint {
+struct FirstParseError {
     std::string text;
-    void add(const std::string& where, const std::string& what)
+    void add(const std::string& location, const std::string& message)
     {
         if (text.empty())
-            text = where.empty() ? what : where + ": " + what;
+            text = location.empty() ? message : location + ": " + message;
     }
 };
 
 /// Visitor for fields() that reads each member from a JSON object.
-class Reading {
+class JournalFieldReader {
 public:
-    Reading(const json::Value& object, std::string where, Complaint& complaint)
+    JournalFieldReader(const json::Value& object, std::string location, FirstParseError& error)
         : m_object(object)
-        , m_where(std::move(where))
-        , m_complaint(complaint)
+        , m_location(std::move(location))
+        , m_error(error)
     {
         if (!object.object())
-            complain("this is not an object");
+            reportError("this is not an object");
     }
 
     template <class T> void operator()(std::string_view name, T& value)
     {
-        m_known.push_back(name);
-        m_name = name;
+        m_knownKeys.push_back(name);
+        m_currentKey = name;
         value = T{};
         if (const auto& member = m_object[name]; !member.isNull())
             get(member, value);
     }
-    void allow(std::string_view name) { m_known.push_back(name); }
+    void allowKey(std::string_view name) { m_knownKeys.push_back(name); }
 
     /// Reports keys that were neither read nor allowed.
-    void finish()
+    void rejectUnknownKeys()
     {
         const auto* members = m_object.object();
         for (std::size_t i = 0; members && i < members->size(); ++i) {
             const auto& name = (*members)[i].first;
-            if (std::ranges::find(m_known, name) == m_known.end())
-                complain("unknown key “" + name + "”");
+            if (std::ranges::find(m_knownKeys, name) == m_knownKeys.end())
+                reportError("unknown key “" + name + "”");
         }
     }
 
 private:
-    void complain(const std::string& what) { m_complaint.add(m_where, what); }
-    void wants(const char* what) { complain("“" + std::string(m_name) + "” must be " + what); }
-    std::string below(std::size_t index) const
+    void reportError(const std::string& message) { m_error.add(m_location, message); }
+    void reportExpected(const char* expected)
     {
-        return (m_where.empty() ? "" : m_where + ", ") + std::string(m_name) + " " + std::to_string(index + 1);
+        reportError("“" + std::string(m_currentKey) + "” must be " + expected);
+    }
+    std::string itemLocation(std::size_t index) const
+    {
+        return (m_location.empty() ? "" : m_location + ", ") + std::string(m_currentKey) + " " +
+            std::to_string(index + 1);
     }
 
-    std::optional<double> whole(const json::Value& from, double min)
+    std::optional<double> readInteger(const json::Value& from, double min)
     {
         const auto* number = from.number();
-        if (number && *number == std::floor(*number) && *number >= min && *number <= wholeMax)
+        if (number && *number == std::floor(*number) && *number >= min && *number <= jsonExactIntegerMax)
             return *number;
-        wants("a whole number");
+        reportExpected("a whole number");
         return std::nullopt;
     }
 
@@ -194,33 +199,33 @@ private:
         if (const auto* text = from.string())
             out = *text;
         else
-            wants("a text");
+            reportExpected("a text");
     }
     void get(const json::Value& from, bool& out)
     {
         if (const auto* value = from.boolean())
             out = *value;
         else
-            wants("true or false");
+            reportExpected("true or false");
     }
     void get(const json::Value& from, double& out)
     {
         if (const auto* value = from.number())
             out = *value;
         else
-            wants("a number");
+            reportExpected("a number");
     }
     void get(const json::Value& from, int& out)
     {
         constexpr double intMax = 1'000'000;
-        if (const auto value = whole(from, -intMax); value && *value <= intMax)
+        if (const auto value = readInteger(from, -intMax); value && *value <= intMax)
             out = static_cast<int>(*value);
         else
-            wants("a small whole number");
+            reportExpected("a small whole number");
     }
     void get(const json::Value& from, Duration& out)
     {
-        if (const auto value = whole(from, -wholeMax))
+        if (const auto value = readInteger(from, -jsonExactIntegerMax))
             out = Duration{static_cast<Duration::rep>(*value)};
     }
     void get(const json::Value& from, std::uint64_t& out)
@@ -230,21 +235,21 @@ private:
         if (text && !text->empty() && text->size() <= digitsMax &&
             text->find_first_not_of("0123456789") == std::string::npos)
             out = std::stoull(*text);
-        else if (const auto value = whole(from, 0))
+        else if (const auto value = readInteger(from, 0))
             out = static_cast<std::uint64_t>(*value);
     }
     void get(const json::Value& from, Actor& out)
     {
-        const auto found = std::ranges::find(actors, from.text(), actorName);
-        if (found == actors.end())
-            return wants("the name of an actor");
+        const auto found = std::ranges::find(allActors, from.text(), actorName);
+        if (found == allActors.end())
+            return reportExpected("the name of an actor");
         out = *found;
     }
     void get(const json::Value& from, NodeKind& out)
     {
         const auto* found = kindNamed(from.text());
         if (!found)
-            return wants("a kind of node");
+            return reportExpected("a kind of node");
         out = found->kind;
     }
     void get(const json::Value& from, http::Headers& out)
@@ -252,7 +257,7 @@ private:
         for (std::size_t i = 0; i < from.size(); ++i) {
             const auto& field = from.at(i);
             if (field.size() != 2 || !field.at(0).string() || !field.at(1).string())
-                return wants("a list of names and values");
+                return reportExpected("a list of names and values");
             out.add(field.at(0).text(), field.at(1).text());
         }
     }
@@ -260,7 +265,7 @@ private:
     {
         const auto* members = from.object();
         if (!members)
-            return wants("an object");
+            return reportExpected("an object");
         for (const auto& [name, value] : *members)
             get(value, out[name]);
     }
@@ -268,89 +273,90 @@ private:
     {
         const auto* list = from.array();
         if (!list)
-            return wants("a list");
-        if (list->size() > entriesMax)
-            return complain("there are more than " + std::to_string(entriesMax) + " " + std::string(m_name));
+            return reportExpected("a list");
+        if (list->size() > journalEntriesMax)
+            return reportError(
+                "there are more than " + std::to_string(journalEntriesMax) + " " + std::string(m_currentKey));
         out.reserve(list->size());
         for (std::size_t i = 0; i < list->size(); ++i) {
             out.emplace_back();
             if constexpr (std::is_same_v<T, std::string> || std::is_same_v<T, int>)
                 get((*list)[i], out.back());
             else
-                getObject((*list)[i], below(i), out.back());
+                getObject((*list)[i], itemLocation(i), out.back());
         }
     }
     template <class T>
-        requires requires(Reading& io, T& value) { fields(io, value); }
+        requires requires(JournalFieldReader& io, T& value) { fields(io, value); }
     void get(const json::Value& from, T& out)
     {
-        getObject(from, (m_where.empty() ? "" : m_where + ", ") + std::string(m_name), out);
+        getObject(from, (m_location.empty() ? "" : m_location + ", ") + std::string(m_currentKey), out);
     }
 
-    template <class T> void getObject(const json::Value& from, std::string where, T& out)
+    template <class T> void getObject(const json::Value& from, std::string location, T& out)
     {
-        Reading inner(from, std::move(where), m_complaint);
+        JournalFieldReader inner(from, std::move(location), m_error);
         inner.members(out);
-        inner.finish();
+        inner.rejectUnknownKeys();
     }
     template <class T> void members(T& out) { fields(*this, out); }
-    void members(Entry& entry)
+    void members(JournalEntry& entry)
     {
-        fields(*this, entry.place);
-        std::string word;
-        (*this)("do", word);
-        const auto found = std::ranges::find(words, word);
-        if (found == words.end())
-            return complain("unknown action “" + word + "”");
-        entry.input = inputNamed(static_cast<std::size_t>(found - words.begin()));
+        fields(*this, entry.position);
+        std::string typeName;
+        (*this)("do", typeName);
+        const auto found = std::ranges::find(inputTypeNames, typeName);
+        if (found == inputTypeNames.end())
+            return reportError("unknown action “" + typeName + "”");
+        entry.input = makeInputByIndex(static_cast<std::size_t>(found - inputTypeNames.begin()));
         std::visit([this](auto& input) { fields(*this, input); }, entry.input);
     }
 
     const json::Value& m_object;
-    std::string m_where;
-    Complaint& m_complaint;
-    std::vector<std::string_view> m_known;
-    std::string_view m_name;
+    std::string m_location;
+    FirstParseError& m_error;
+    std::vector<std::string_view> m_knownKeys;
+    std::string_view m_currentKey;
 };
 
-bool isAfter(const Place& place, const Place& before)
+bool isAtOrAfter(const JournalPosition& position, const JournalPosition& previous)
 {
-    return place.at >= before.at && place.step >= before.step && place.event >= before.event;
+    return position.at >= previous.at && position.step >= previous.step && position.event >= previous.event;
 }
 
-} // namespace journal_detail
+} // namespace
 
 std::string toJson(const Journal& journal)
 {
     auto copy = journal; // fields() takes non-const references, because it also serves the reader
     json::Writer out;
-    out.beginObject().field("halab_journal", journal_detail::version);
-    journal_detail::Writing writing(out);
-    fields(writing, copy);
+    out.beginObject().field("halab_journal", journalFormatVersion);
+    JournalFieldWriter writer(out);
+    fields(writer, copy);
     out.endObject();
     return out.take();
 }
 
-Result<Journal> journalFrom(std::string_view json)
+Result<Journal> parseJournal(std::string_view json)
 {
-    if (json.size() > bytesMax)
+    if (json.size() > journalBytesMax)
         return fail(ErrorKind::Limit, "the journal is too long: " + std::to_string(json.size()) + " bytes");
     const auto value = json::parse(json);
     HALAB_TRY(value);
-    if ((*value)["halab_journal"].numberOr(0) != journal_detail::version)
+    if ((*value)["halab_journal"].numberOr(0) != journalFormatVersion)
         return fail(ErrorKind::Unsupported, "this is not the journal of a lab, or this version cannot read it");
     Journal out;
-    journal_detail::Complaint complaint;
-    journal_detail::Reading reading(*value, {}, complaint);
-    reading.allow("halab_journal");
-    fields(reading, out);
-    reading.finish();
+    FirstParseError error;
+    JournalFieldReader reader(*value, {}, error);
+    reader.allowKey("halab_journal");
+    fields(reader, out);
+    reader.rejectUnknownKeys();
     for (std::size_t i = 1; i < out.entries.size(); ++i) {
-        if (!journal_detail::isAfter(out.entries[i].place, out.entries[i - 1].place))
-            complaint.add("entries " + std::to_string(i + 1), "this entry is earlier than the one before it");
+        if (!isAtOrAfter(out.entries[i].position, out.entries[i - 1].position))
+            error.add("entries " + std::to_string(i + 1), "this entry is earlier than the one before it");
     }
-    if (!complaint.text.empty())
-        return fail(ErrorKind::InvalidInput, complaint.text);
+    if (!error.text.empty())
+        return fail(ErrorKind::InvalidInput, error.text);
     return out;
 }
 

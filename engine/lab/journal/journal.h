@@ -25,81 +25,82 @@
 namespace halab::lab::journal {
 
 /// A position in a run. Within one run, none of the fields ever decreases.
-struct Place {
+struct JournalPosition {
     Duration at{}; ///< Time since the lab started.
     /// Number of simulation steps executed (host/steps.h). Distinguishes positions with the same time.
     std::uint64_t step = 0;
     EventId event = 0; ///< The newest event in the trace.
 
     /// Returns the position after everything that happens up to and including the time `at`.
-    static Place endOf(Duration at)
+    static JournalPosition endOf(Duration at)
     {
         return {.at = at, .step = std::numeric_limits<std::uint64_t>::max(), .event = 0};
     }
-    bool operator==(const Place&) const = default;
+    bool operator==(const JournalPosition&) const = default;
 };
 
 // The inputs. Each holds the arguments of one call to lab::Session.
 
-struct Perform {
+struct CommandInput {
     LabCommand command;
     Actor by = Actor::Student;
 };
-struct Ask {
+struct HttpRequestInput {
     std::string node;
     http::Request request;
     Duration timeout{};
 };
-struct Cancel {
-    std::uint64_t request = 0;
+struct CancelRequestInput {
+    std::uint64_t requestId = 0;
 };
-struct Fire {
+struct FireAlertInput {
     PostedAlert alert;
 };
-struct Resolve {
-    std::uint64_t alert = 0;
+struct ResolveAlertInput {
+    std::uint64_t alertId = 0;
 };
-struct Opened {
-    std::string what;
+struct PageOpenedInput {
+    std::string page;
 };
-struct Answer {
+struct AnswerInput {
     std::string question, value;
 };
-struct ShowHint {
+struct ShowHintInput {
     std::uint64_t index = 0;
 };
-struct SolveStep { };
+struct SolveStepInput { };
 /// Runs the actions that the current step offers as a button.
-struct Play { };
-struct SkipStep { };
+struct PlayInput { };
+struct SkipStepInput { };
 /// Runs one of the exercise's what-if alternatives (Exercise::forks).
-struct TryFork {
+struct TryForkInput {
     std::uint64_t index = 0;
 };
-struct AddNode {
+struct AddNodeInput {
     NodeKind kind = NodeKind::Alertmanager;
     Actor by = Actor::Student;
 };
-struct RemoveNode {
+struct RemoveNodeInput {
     std::string node;
     Actor by = Actor::Student;
 };
-struct RestoreNode {
+struct RestoreNodeInput {
     std::string node;
     Actor by = Actor::Student;
 };
 /// Changes the machines or zones of the cluster.
-struct Design {
-    Redesign change;
+struct RedesignInput {
+    SiteEdit change;
     Actor by = Actor::Student;
 };
 
-using Input = std::variant<Perform, Ask, Cancel, Fire, Resolve, Opened, Answer, ShowHint, SolveStep, Play, SkipStep,
-    TryFork, AddNode, RemoveNode, RestoreNode, Design>;
+using JournalInput = std::variant<CommandInput, HttpRequestInput, CancelRequestInput, FireAlertInput, ResolveAlertInput,
+    PageOpenedInput, AnswerInput, ShowHintInput, SolveStepInput, PlayInput, SkipStepInput, TryForkInput, AddNodeInput,
+    RemoveNodeInput, RestoreNodeInput, RedesignInput>;
 
-struct Entry {
-    Place place;
-    Input input;
+struct JournalEntry {
+    JournalPosition position;
+    JournalInput input;
 };
 
 /// The session options and external inputs of one run.
@@ -107,19 +108,19 @@ struct Journal {
     std::string lab{}; ///< Name of the lab's folder.
     std::string runtime{}, timing{};
     std::uint64_t seed = 0;
-    bool headless = false, solveCounts = false;
+    bool headless = false, solvedStepsKeepPoints = false;
     /// The saved progress from which the run started, if any.
     SavedRun resume{};
-    std::vector<Entry> entries{}; ///< In chronological order.
+    std::vector<JournalEntry> entries{}; ///< In chronological order.
 };
 
 /// A session records no further entries, and JournaledSession::isComplete() then returns false.
-inline constexpr std::size_t entriesMax = 100'000;
-inline constexpr std::size_t bytesMax = 32 * 1024 * 1024; ///< Limit for the JSON form.
+inline constexpr std::size_t journalEntriesMax = 100'000;
+inline constexpr std::size_t journalBytesMax = 32 * 1024 * 1024; ///< Limit for the JSON form.
 
 std::string toJson(const Journal& journal);
 /// Parses a journal. Errors name the problem and its entry. Unknown keys are errors, because they could have affected
 /// the run.
-Result<Journal> journalFrom(std::string_view json);
+Result<Journal> parseJournal(std::string_view json);
 
 } // namespace halab::lab::journal

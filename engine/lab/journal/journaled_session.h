@@ -14,9 +14,9 @@ namespace halab::lab::journal {
 
 /// The position at which a step of the exercise started.
 struct StepStart {
-    std::string step; ///< Empty if no step has started.
-    Place place;
-    std::size_t entries = 0; ///< Number of journal entries before the step.
+    std::string stepId; ///< Empty if no step has started.
+    JournalPosition position;
+    std::size_t entryCount = 0; ///< Number of journal entries before the step.
 };
 
 class JournaledSession final : public Session {
@@ -28,7 +28,7 @@ public:
     const Journal& journal() const { return m_journal; }
     /// Returns false if the journal overflowed. The run then cannot be replayed beyond its last entry.
     bool isComplete() const { return m_isComplete; }
-    Place place() const; ///< Returns the run's current position.
+    JournalPosition position() const; ///< Returns the run's current position.
     const StepStart& stepStart() const { return m_stepStart; } ///< Returns where the most recent step started.
 
     World& world() override { return m_session->world(); }
@@ -58,7 +58,7 @@ public:
     Result<std::string> addNode(NodeKind kind, Actor by) override;
     Status removeNode(const std::string& node, Actor by) override;
     Status restoreNode(const std::string& node, Actor by) override;
-    Result<std::string> redesign(const Redesign& change, Actor by) override;
+    Result<std::string> redesign(const SiteEdit& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override { return m_session->asLabFiles(); }
     /// Returns a recording that embeds this session's journal; `other` is ignored. Passwords in edited files are
     /// removed.
@@ -73,31 +73,31 @@ public:
 
 private:
     /// Marks an input as being executed for the lifetime of this object.
-    class Doing {
+    class InputScope {
     public:
-        explicit Doing(JournaledSession& run)
+        explicit InputScope(JournaledSession& run)
             : m_run(run)
         {
-            ++m_run.m_doing;
+            ++m_run.m_activeInputs;
         }
-        ~Doing() { --m_run.m_doing; }
-        Doing(const Doing&) = delete;
-        Doing& operator=(const Doing&) = delete;
+        ~InputScope() { --m_run.m_activeInputs; }
+        InputScope(const InputScope&) = delete;
+        InputScope& operator=(const InputScope&) = delete;
 
     private:
         JournaledSession& m_run;
     };
 
     /// Appends `input` to the journal. Keep the result alive while executing the input.
-    [[nodiscard]] Doing write(Input input);
-    void noteStep(const Event& event);
+    [[nodiscard]] InputScope recordInput(JournalInput input);
+    void onStepStarted(const Event& event);
 
     std::unique_ptr<Session> m_session;
     Journal m_journal;
     StepStart m_stepStart;
     int m_subscription = 0;
     /// Number of inputs being executed. If positive, events stem from an input and not from a simulation step.
-    int m_doing = 0;
+    int m_activeInputs = 0;
     bool m_isComplete = true;
 };
 

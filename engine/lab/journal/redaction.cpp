@@ -9,7 +9,7 @@ namespace halab::lab::journal {
 
 namespace {
 
-void redactInput(Perform& input, redact::Redactor& redactor)
+void redactInput(CommandInput& input, redact::Redactor& redactor)
 {
     auto& command = input.command;
     const auto name = command.node + ":" + command.file;
@@ -20,30 +20,30 @@ void redactInput(Perform& input, redact::Redactor& redactor)
             value = redactor.redactValue(command.node, flag, value);
 }
 
-void redactInput(Ask& input, redact::Redactor& redactor)
+void redactInput(HttpRequestInput& input, redact::Redactor& redactor)
 {
     auto& request = input.request;
     const auto name = input.node + request.path;
-    http::Headers kept;
+    http::Headers safeHeaders;
     for (const auto& [header, value] : request.headers.all()) {
         if (equalIgnoringCase(header, "Content-Type"))
-            kept.add(header, value);
+            safeHeaders.add(header, value);
         else
             redactor.addRemoval(name, header);
     }
-    request.headers = std::move(kept);
+    request.headers = std::move(safeHeaders);
     request.query = redactor.redactValue(name, {}, request.query);
     const bool isJson = request.body.starts_with('{') || request.body.starts_with('[');
     request.body = isJson ? redactor.redactFile(name, request.body) : redactor.redactValue(name, {}, request.body);
 }
 
-void redactInput(Fire& input, redact::Redactor& redactor)
+void redactInput(FireAlertInput& input, redact::Redactor& redactor)
 {
     for (auto& [label, value] : input.alert.labels)
-        value = redactor.redactValue(Words::tr("an alert"), label, value);
+        value = redactor.redactValue(I18n::tr("an alert"), label, value);
 }
 
-void redactInput(Answer& input, redact::Redactor& redactor)
+void redactInput(AnswerInput& input, redact::Redactor& redactor)
 {
     input.value = redactor.redactValue(input.question, {}, input.value);
 }

@@ -8,131 +8,136 @@
 
 namespace halab::lab::journal {
 
-namespace repeat_detail {
+namespace {
 
-constexpr auto slice = std::chrono::seconds{1}; ///< Lab time between two checks for cancellation.
+constexpr auto replaySlice = std::chrono::seconds{1}; ///< Lab time between two checks for cancellation.
 
 /// Advances a simulated world to journal positions, and reports the progress.
-class Way {
+class ReplayCursor {
 public:
-    Way(JournaledSession& run, const Place& until, const GoOn& goOn)
+    ReplayCursor(JournaledSession& run, const JournalPosition& until, const ReplayProgressCallback& onProgress)
         : m_run(run)
         , m_world(run.world())
-        , m_goOn(goOn)
-        , m_from(run.place().at)
-        , m_all(until.at - m_from)
+        , m_onProgress(onProgress)
+        , m_startTime(run.position().at)
+        , m_totalDuration(until.at - m_startTime)
     {
     }
 
-    Status to(const Place& place)
+    Status advanceTo(const JournalPosition& position)
     {
-        const auto end = m_run.startedAt() + place.at;
-        const auto isReached = [&] { return stepsOf(m_world) >= place.step; };
+        const auto end = m_run.startedAt() + position.at;
+        const auto isReached = [&] { return executedSteps(m_world) >= position.step; };
         const auto never = [] { return false; };
-        m_isEven = false;
-        while (m_world.now() < end || !(m_isEven || isReached())) {
-            if (m_goOn && !m_goOn(done()))
+        m_isCaughtUp = false;
+        while (m_world.now() < end || !(m_isCaughtUp || isReached())) {
+            if (m_onProgress && !m_onProgress(progress()))
                 return fail(ErrorKind::Canceled, "the run was not restored, because you canceled it");
             m_world.setSpeed(1);
-            const auto limit = std::min<Duration>(slice, end - m_world.now());
+            const auto limit = std::min<Duration>(replaySlice, end - m_world.now());
             // Once the step count is reached, nothing else is due before the target time, so only time advances.
-            m_isEven = !(isReached() ? m_world.runUntil(never, limit) : m_world.runUntil(isReached, limit)) &&
+            m_isCaughtUp = !(isReached() ? m_world.runUntil(never, limit) : m_world.runUntil(isReached, limit)) &&
                 m_world.speed() > 0; // otherwise an event paused the world, and more may be due at this time
         }
         return {};
     }
 
 private:
-    double done() const
+    double progress() const
     {
-        return m_all > Duration::zero() ? std::clamp(seconds(m_run.place().at - m_from) / seconds(m_all), 0.0, 1.0) : 1;
+        return m_totalDuration > Duration::zero()
+            ? std::clamp(seconds(m_run.position().at - m_startTime) / seconds(m_totalDuration), 0.0, 1.0)
+            : 1;
     }
 
     JournaledSession& m_run;
     World& m_world;
-    const GoOn& m_goOn;
-    Duration m_from, m_all;
-    bool m_isEven = false; ///< All events that are due by now have run.
+    const ReplayProgressCallback& m_onProgress;
+    Duration m_startTime, m_totalDuration;
+    bool m_isCaughtUp = false; ///< All events that are due by now have run.
 };
 
 /// Applies journal inputs to a session, and discards the results.
-class Doing {
+class InputApplier {
 public:
-    explicit Doing(Session& session)
+    explicit InputApplier(Session& session)
         : m_session(session)
     {
     }
 
-    void operator()(const Perform& input) const { (void)m_session.perform(input.command, input.by); }
-    void operator()(const Ask& input) const
+    void operator()(const CommandInput& input) const { (void)m_session.perform(input.command, input.by); }
+    void operator()(const HttpRequestInput& input) const
     {
         m_session.request(input.node, input.request, input.timeout, [](const auto& /*answer*/) {});
     }
-    void operator()(const Cancel& input) const { m_session.cancelRequest(input.request); }
-    void operator()(const Fire& input) const
+    void operator()(const CancelRequestInput& input) const { m_session.cancelRequest(input.requestId); }
+    void operator()(const FireAlertInput& input) const
     {
         (void)m_session.fire(input.alert, [](const Status& /*status*/) {});
     }
-    void operator()(const Resolve& input) const { (void)m_session.resolve(input.alert); }
-    void operator()(const Opened& input) const { m_session.opened(input.what); }
-    void operator()(const Answer& input) const { m_session.answer(input.question, input.value); }
-    void operator()(const ShowHint& input) const { (void)m_session.showHint(input.index); }
-    void operator()(const SolveStep& /*input*/) const { (void)m_session.solveStep(); }
-    void operator()(const Play& /*input*/) const { (void)m_session.play(); }
-    void operator()(const SkipStep& /*input*/) const { (void)m_session.skipStep(); }
-    void operator()(const TryFork& input) const { (void)m_session.tryFork(input.index); }
-    void operator()(const AddNode& input) const { (void)m_session.addNode(input.kind, input.by); }
-    void operator()(const RemoveNode& input) const { (void)m_session.removeNode(input.node, input.by); }
-    void operator()(const Design& input) const { (void)m_session.redesign(input.change, input.by); }
-    void operator()(const RestoreNode& input) const { (void)m_session.restoreNode(input.node, input.by); }
+    void operator()(const ResolveAlertInput& input) const { (void)m_session.resolve(input.alertId); }
+    void operator()(const PageOpenedInput& input) const { m_session.opened(input.page); }
+    void operator()(const AnswerInput& input) const { m_session.answer(input.question, input.value); }
+    void operator()(const ShowHintInput& input) const { (void)m_session.showHint(input.index); }
+    void operator()(const SolveStepInput& /*input*/) const { (void)m_session.solveStep(); }
+    void operator()(const PlayInput& /*input*/) const { (void)m_session.play(); }
+    void operator()(const SkipStepInput& /*input*/) const { (void)m_session.skipStep(); }
+    void operator()(const TryForkInput& input) const { (void)m_session.tryFork(input.index); }
+    void operator()(const AddNodeInput& input) const { (void)m_session.addNode(input.kind, input.by); }
+    void operator()(const RemoveNodeInput& input) const { (void)m_session.removeNode(input.node, input.by); }
+    void operator()(const RedesignInput& input) const { (void)m_session.redesign(input.change, input.by); }
+    void operator()(const RestoreNodeInput& input) const { (void)m_session.restoreNode(input.node, input.by); }
 
 private:
     Session& m_session;
 };
 
-bool isUntil(const Place& entry, const Place& until) { return entry.at <= until.at && entry.step <= until.step; }
-
-} // namespace repeat_detail
-
-SessionOptions optionsOf(const Journal& journal, const SessionOptions& options)
+bool isAtOrBefore(const JournalPosition& entry, const JournalPosition& until)
 {
-    auto same = options;
-    same.runtime = journal.runtime;
-    same.timing = journal.timing;
-    same.seed = journal.seed;
-    same.headless = journal.headless;
-    same.solveCounts = journal.solveCounts;
-    same.resume = journal.resume;
-    return same;
+    return entry.at <= until.at && entry.step <= until.step;
 }
 
-Status follow(JournaledSession& run, const Journal& journal, const Place& until, const GoOn& goOn)
+} // namespace
+
+SessionOptions replayOptions(const Journal& journal, const SessionOptions& options)
 {
-    namespace detail = repeat_detail;
+    auto merged = options;
+    merged.runtime = journal.runtime;
+    merged.timing = journal.timing;
+    merged.seed = journal.seed;
+    merged.headless = journal.headless;
+    merged.solveCounts = journal.solvedStepsKeepPoints;
+    merged.resume = journal.resume;
+    return merged;
+}
+
+Status continueReplay(JournaledSession& run, const Journal& journal, const JournalPosition& until,
+    const ReplayProgressCallback& onProgress)
+{
     if (journal.runtime != "simulated")
         return fail(ErrorKind::Unsupported, "only simulated runs can be repeated, and this one ran in real time");
-    detail::Way way(run, until, goOn);
-    const detail::Doing doing(run);
+    ReplayCursor cursor(run, until, onProgress);
+    const InputApplier applier(run);
     for (auto i = run.journal().entries.size(); i < journal.entries.size(); ++i) {
         const auto& entry = journal.entries[i];
-        if (!detail::isUntil(entry.place, until))
+        if (!isAtOrBefore(entry.position, until))
             break;
-        HALAB_TRY(way.to(entry.place));
-        if (run.place() != entry.place)
+        HALAB_TRY(cursor.advanceTo(entry.position));
+        if (run.position() != entry.position)
             return fail(ErrorKind::InvalidInput,
-                "the repeated run differs before " + formatHumanDuration(entry.place.at) +
+                "the repeated run differs before " + formatHumanDuration(entry.position.at) +
                     ", because it was made with another version of the lab or of HA Lab");
-        std::visit(doing, entry.input);
+        std::visit(applier, entry.input);
     }
-    return way.to(until);
+    return cursor.advanceTo(until);
 }
 
-Result<std::unique_ptr<JournaledSession>> repeat(
-    const Journal& journal, const Place& until, const SessionOptions& options, const GoOn& goOn)
+Result<std::unique_ptr<JournaledSession>> replay(const Journal& journal, const JournalPosition& until,
+    const SessionOptions& options, const ReplayProgressCallback& onProgress)
 {
-    auto run = open(optionsOf(journal, options));
+    auto run = open(replayOptions(journal, options));
     HALAB_TRY(run);
-    HALAB_TRY(follow(**run, journal, until, goOn));
+    HALAB_TRY(continueReplay(**run, journal, until, onProgress));
     (*run)->run(1, RunUntil::Nothing);
     return run;
 }

@@ -11,18 +11,19 @@ namespace halab::lab::journal {
 
 /// Called periodically on the replaying thread with the progress from 0 to 1. Return false to cancel
 /// (ErrorKind::Canceled).
-using GoOn = std::function<bool(double done)>;
+using ReplayProgressCallback = std::function<bool(double done)>;
 
 /// Returns `options` with the settings that determine a run taken from `journal`. The lab folder and listeners are
 /// unchanged.
-SessionOptions optionsOf(const Journal& journal, const SessionOptions& options);
+SessionOptions replayOptions(const Journal& journal, const SessionOptions& options);
 
 /// Opens a new session and replays `journal` up to `until`. The session then runs at speed 1 and continues recording.
-Result<std::unique_ptr<JournaledSession>> repeat(
-    const Journal& journal, const Place& until, const SessionOptions& options, const GoOn& goOn = {});
+Result<std::unique_ptr<JournaledSession>> replay(const Journal& journal, const JournalPosition& until,
+    const SessionOptions& options, const ReplayProgressCallback& onProgress = {});
 
 /// Replays the remaining entries up to `until` in a run that has followed the same journal so far. Returns an error if
 /// the run diverges, which means that another version of HA Lab or of the lab wrote the journal.
-Status follow(JournaledSession& run, const Journal& journal, const Place& until, const GoOn& goOn = {});
+Status continueReplay(JournaledSession& run, const Journal& journal, const JournalPosition& until,
+    const ReplayProgressCallback& onProgress = {});
 
 } // namespace halab::lab::journal

@@ -10,75 +10,77 @@
 
 namespace halab::lab {
 
-namespace session_cluster_detail {
+namespace {
 
 constexpr std::size_t nodesMax = 60; ///< Limit for a cluster that runs on one computer.
 
-auto named(std::vector<NodeSpec>& nodes, const std::string& name)
+auto findNodeByName(std::vector<NodeSpec>& nodes, const std::string& name)
 {
     return std::ranges::find(nodes, name, &NodeSpec::name);
 }
 
 /// Returns true if both lists have the same nodes, with equal files, arguments and machines. The order is ignored.
-bool areAsLeft(const std::vector<NodeSpec>& now, const std::vector<NodeSpec>& left)
+bool areNodesUnchanged(const std::vector<NodeSpec>& current, const std::vector<NodeSpec>& previous)
 {
-    return now.size() == left.size() && std::ranges::all_of(now, [&](const NodeSpec& one) {
-        const auto was = std::ranges::find(left, one.name, &NodeSpec::name);
-        return was != left.end() && was->files == one.files && was->arguments == one.arguments &&
-            was->machine == one.machine;
+    return current.size() == previous.size() && std::ranges::all_of(current, [&](const NodeSpec& node) {
+        const auto previousNode = std::ranges::find(previous, node.name, &NodeSpec::name);
+        return previousNode != previous.end() && previousNode->files == node.files &&
+            previousNode->arguments == node.arguments && previousNode->machine == node.machine;
     });
 }
 
 /// Picks the safest running machine for a new Prometheus or Alertmanager. Returns an empty string for other node kinds,
 /// or if the cluster has no machines.
-std::string machineFor(NodeKind kind, const Exercise& exercise, const Fleet& fleet)
+std::string chooseMachineForNewNode(NodeKind kind, const Exercise& exercise, const Fleet& fleet)
 {
     const bool isServer = kind == NodeKind::Prometheus || kind == NodeKind::Alertmanager;
     Site site = isServer ? exercise.site : Site{};
-    std::erase_if(site.machines, [&](const MachineSpec& one) { return fleet.isOff(one.name); });
+    std::erase_if(site.machines, [&](const MachineSpec& machine) { return fleet.isOff(machine.name); });
     return safestMachine(site, exercise.nodes, kind);
 }
 
-constexpr std::size_t undoneMax = 100;
+constexpr std::size_t undoDepthMax = 100;
 
 /// Rejects a new layout (`site` and `nodes`) that removes a switched-off or cut-off machine or zone, or changes what it
 /// contains.
-Status checkUntouched(const SiteView& now, const Exercise& before, const Site& site, const std::vector<NodeSpec>& nodes)
+Status checkFaultySitePartsUnchanged(
+    const SiteView& currentSite, const Exercise& before, const Site& site, const std::vector<NodeSpec>& nodes)
 {
-    const auto refusal = [](const std::string& name) {
+    const auto reject = [](const std::string& name) {
         return fail(ErrorKind::InvalidInput, name + " is switched off or cut off. Switch it on or reconnect it first");
     };
-    for (const MachineView& machine : now.machines) {
-        const auto isSame = [&](const NodeSpec& a, const NodeSpec& b) {
+    for (const MachineView& machine : currentSite.machines) {
+        const auto hasSamePlacement = [&](const NodeSpec& a, const NodeSpec& b) {
             return (a.machine == machine.name) == (b.machine == machine.name);
         };
         if ((machine.isOff || machine.isCutOff) &&
-            (site.machine(machine.name) == nullptr || !std::ranges::equal(before.nodes, nodes, isSame)))
-            return refusal(machine.name);
+            (site.machine(machine.name) == nullptr || !std::ranges::equal(before.nodes, nodes, hasSamePlacement)))
+            return reject(machine.name);
     }
-    for (const ZoneView& zone : now.zones) {
-        const auto count = [&](const Site& one) {
-            return std::ranges::count(one.machines, zone.name, &MachineSpec::zone);
+    for (const ZoneView& zone : currentSite.zones) {
+        const auto countMachinesInZone = [&](const Site& layout) {
+            return std::ranges::count(layout.machines, zone.name, &MachineSpec::zone);
         };
         if ((zone.isOff || zone.isCutOff) &&
-            (std::ranges::find(site.zones, zone.name) == site.zones.end() || count(site) != count(before.site)))
-            return refusal(zone.name);
+            (std::ranges::find(site.zones, zone.name) == site.zones.end() ||
+                countMachinesInZone(site) != countMachinesInZone(before.site)))
+            return reject(zone.name);
     }
     return {};
 }
 
-} // namespace session_cluster_detail
+} // namespace
 
 ClusterEditor::ClusterEditor(World& world, Exercise& exercise, Fleet& fleet, SessionView& view)
     : m_world(world)
     , m_exercise(exercise)
     , m_fleet(fleet)
     , m_view(view)
-    , m_given(exercise.nodes)
+    , m_baseline(exercise.nodes)
 {
 }
 
-Status ClusterEditor::checkCluster() const
+Status ClusterEditor::requireEditableCluster() const
 {
     if (m_exercise.isCluster())
         return {};
@@ -88,196 +90,197 @@ Status ClusterEditor::checkCluster() const
 
 /// Applies the new specs to the existing nodes. Files and flags that the user has not edited are updated in the
 /// baseline too, so they do not show as modified.
-Status ClusterEditor::rearrange(const std::vector<NodeSpec>& wanted, Actor by)
+Status ClusterEditor::applyNodeSpecs(const std::vector<NodeSpec>& specs, Actor by)
 {
-    for (const NodeSpec& one : wanted) {
-        const auto* now = m_exercise.node(one.name);
-        const auto given = session_cluster_detail::named(m_given, one.name);
-        if (!now || given == m_given.end())
+    for (const NodeSpec& spec : specs) {
+        const auto* current = m_exercise.node(spec.name);
+        const auto baseline = findNodeByName(m_baseline, spec.name);
+        if (!current || baseline == m_baseline.end())
             continue;
-        for (const auto& [path, text] : one.files) {
-            if (now->files.at(path) == given->files.at(path))
-                given->files[path] = text;
+        for (const auto& [path, text] : spec.files) {
+            if (current->files.at(path) == baseline->files.at(path))
+                baseline->files[path] = text;
         }
-        if (now->arguments == given->arguments)
-            given->arguments = one.arguments;
-        HALAB_TRY(m_fleet.rearrange(one, by));
+        if (current->arguments == baseline->arguments)
+            baseline->arguments = spec.arguments;
+        HALAB_TRY(m_fleet.applySpec(spec, by));
     }
-    m_view.rewireAll();
+    m_view.rebuildLinks();
     return {};
 }
 
 Result<std::string> ClusterEditor::addNode(NodeKind kind, Actor by)
 {
-    HALAB_TRY(checkCluster());
-    if (m_exercise.nodes.size() >= session_cluster_detail::nodesMax)
+    HALAB_TRY(requireEditableCluster());
+    if (m_exercise.nodes.size() >= nodesMax)
         return fail(ErrorKind::Limit,
             "the cluster already has " + std::to_string(m_exercise.nodes.size()) +
                 " nodes, which is the limit for one machine");
-    std::set<std::string> taken;
+    std::set<std::string> takenNames;
     for (const auto& name : m_world.hostNames())
-        taken.insert(name);
-    taken.insert(m_exercise.site.zones.begin(), m_exercise.site.zones.end());
+        takenNames.insert(name);
+    takenNames.insert(m_exercise.site.zones.begin(), m_exercise.site.zones.end());
     for (const MachineSpec& machine : m_exercise.site.machines)
-        taken.insert(machine.name);
-    std::vector<NodeSpec> all; // includes removed nodes, whose ports stay reserved
-    all.reserve(m_away.size() + m_exercise.nodes.size());
-    for (const auto& [name, away] : m_away)
-        all.push_back(away);
-    all.insert(all.end(), m_exercise.nodes.begin(), m_exercise.nodes.end());
-    auto node = furtherNode(all, kind, taken);
-    node.machine = session_cluster_detail::machineFor(kind, m_exercise, m_fleet);
+        takenNames.insert(machine.name);
+    std::vector<NodeSpec> knownNodes; // includes removed nodes, whose ports stay reserved
+    knownNodes.reserve(m_removedSpecs.size() + m_exercise.nodes.size());
+    for (const auto& [name, removedNode] : m_removedSpecs)
+        knownNodes.push_back(removedNode);
+    knownNodes.insert(knownNodes.end(), m_exercise.nodes.begin(), m_exercise.nodes.end());
+    auto node = makeAdditionalNode(knownNodes, kind, takenNames);
+    node.machine = chooseMachineForNewNode(kind, m_exercise, m_fleet);
     const auto name = node.name;
-    auto wanted = grown(m_exercise.nodes, std::move(node));
+    auto wanted = withNodeAdded(m_exercise.nodes, std::move(node));
     HALAB_TRY(wanted);
     if (kind == NodeKind::Receiver)
-        m_added[name] = {.before = m_exercise.nodes, .after = *wanted};
+        m_receiverAdditions[name] = {.before = m_exercise.nodes, .after = *wanted};
     m_exercise.nodes.push_back(wanted->back());
-    m_given.push_back(wanted->back());
-    m_fleet.follow(m_exercise, m_away);
-    m_fleet.tell(name, kind::nodeAdded, by);
+    m_baseline.push_back(wanted->back());
+    m_fleet.syncNodes(m_exercise, m_removedSpecs);
+    m_fleet.recordNodeEvent(name, kind::nodeAdded, by);
     if (const auto started = m_fleet.start(name, by); !started) {
         (void)removeNode(name, by);
         return tl::unexpected(started.error());
     }
-    HALAB_TRY(rearrange(*wanted, by));
+    HALAB_TRY(applyNodeSpecs(*wanted, by));
     return name;
 }
 
 Status ClusterEditor::removeNode(const std::string& node, Actor by)
 {
-    HALAB_TRY(checkCluster());
-    const auto spec = session_cluster_detail::named(m_exercise.nodes, node);
+    HALAB_TRY(requireEditableCluster());
+    const auto spec = findNodeByName(m_exercise.nodes, node);
     if (spec == m_exercise.nodes.end())
         return fail(ErrorKind::NotFound, "there is no node “" + node + "” in this cluster");
-    const auto added = m_added.find(node);
+    const auto added = m_receiverAdditions.find(node);
     const bool isJustAdded =
-        added != m_added.end() && session_cluster_detail::areAsLeft(m_exercise.nodes, added->second.after);
+        added != m_receiverAdditions.end() && areNodesUnchanged(m_exercise.nodes, added->second.after);
     const auto wanted =
-        isJustAdded ? Result<std::vector<NodeSpec>>(added->second.before) : parted(m_exercise.nodes, node);
+        isJustAdded ? Result<std::vector<NodeSpec>>(added->second.before) : withNodeRemoved(m_exercise.nodes, node);
     HALAB_TRY(wanted);
-    Removed removed{.place = static_cast<std::size_t>(spec - m_exercise.nodes.begin()),
+    MembershipChange removed{.nodeIndex = static_cast<std::size_t>(spec - m_exercise.nodes.begin()),
         .wasUp = m_fleet.find(node)->node != nullptr,
         .before = m_exercise.nodes,
         .after = *wanted};
-    m_fleet.tell(node, kind::nodeRemoved, by);
+    m_fleet.recordNodeEvent(node, kind::nodeRemoved, by);
     if (m_fleet.isUp(node))
         HALAB_TRY(m_fleet.stop(node, by));
     else if (m_fleet.find(node)->state == NodeState::Paused)
         HALAB_TRY(m_fleet.kill(node, by));
-    m_away[node] = *spec;
-    m_removed[node] = std::move(removed);
+    m_removedSpecs[node] = *spec;
+    m_removals[node] = std::move(removed);
     m_exercise.nodes.erase(spec);
-    std::erase_if(m_given, [&](const NodeSpec& one) { return one.name == node; });
-    m_fleet.follow(m_exercise, m_away);
-    return rearrange(*wanted, by);
+    std::erase_if(m_baseline, [&](const NodeSpec& baseline) { return baseline.name == node; });
+    m_fleet.syncNodes(m_exercise, m_removedSpecs);
+    return applyNodeSpecs(*wanted, by);
 }
 
 /// Returns the spec of a removed node, updated for the nodes that were added or removed in its absence.
-Result<NodeSpec> ClusterEditor::whatItMissed(const std::string& node, std::vector<NodeSpec> past) const
+Result<NodeSpec> ClusterEditor::specForRestoredNode(const std::string& node, std::vector<NodeSpec> nodesAtRemoval) const
 {
-    const auto before = past;
-    for (const NodeSpec& one : m_exercise.nodes) {
-        if (session_cluster_detail::named(past, one.name) != past.end())
+    const auto before = nodesAtRemoval;
+    for (const NodeSpec& other : m_exercise.nodes) {
+        if (findNodeByName(nodesAtRemoval, other.name) != nodesAtRemoval.end())
             continue;
-        auto more = grown(past, one);
+        auto more = withNodeAdded(nodesAtRemoval, other);
         HALAB_TRY(more);
-        past = std::move(*more);
+        nodesAtRemoval = std::move(*more);
     }
-    for (const NodeSpec& one : before) {
-        if (one.name == node || m_exercise.node(one.name))
+    for (const NodeSpec& other : before) {
+        if (other.name == node || m_exercise.node(other.name))
             continue;
-        auto fewer = parted(past, one.name);
+        auto fewer = withNodeRemoved(nodesAtRemoval, other.name);
         HALAB_TRY(fewer);
-        past = std::move(*fewer);
+        nodesAtRemoval = std::move(*fewer);
     }
-    return *session_cluster_detail::named(past, node);
+    return *findNodeByName(nodesAtRemoval, node);
 }
 
 Status ClusterEditor::restoreNode(const std::string& node, Actor by)
 {
-    HALAB_TRY(checkCluster());
-    const auto found = m_removed.find(node);
-    if (found == m_removed.end())
+    HALAB_TRY(requireEditableCluster());
+    const auto found = m_removals.find(node);
+    if (found == m_removals.end())
         return fail(ErrorKind::NotFound, "“" + node + "” was not removed from this cluster");
     const auto removed = found->second;
     // If the other nodes are unchanged since the removal, restore their previous configuration exactly.
-    const bool isUntouched = session_cluster_detail::areAsLeft(m_exercise.nodes, removed.after);
-    const auto itself = whatItMissed(node, removed.before);
-    HALAB_TRY(itself);
-    auto wanted = isUntouched ? Result<std::vector<NodeSpec>>(removed.before) : grown(m_exercise.nodes, *itself);
+    const bool isUntouched = areNodesUnchanged(m_exercise.nodes, removed.after);
+    const auto updatedSpec = specForRestoredNode(node, removed.before);
+    HALAB_TRY(updatedSpec);
+    auto wanted =
+        isUntouched ? Result<std::vector<NodeSpec>>(removed.before) : withNodeAdded(m_exercise.nodes, *updatedSpec);
     HALAB_TRY(wanted);
-    auto spec = *session_cluster_detail::named(*wanted, node);
-    spec.files = m_away.at(node).files; // the files on its disk; the updated ones are written below
-    const auto place = std::min(removed.place, m_exercise.nodes.size());
-    m_exercise.nodes.insert(m_exercise.nodes.begin() + static_cast<std::ptrdiff_t>(place), spec);
-    m_given.push_back(spec);
+    auto spec = *findNodeByName(*wanted, node);
+    spec.files = m_removedSpecs.at(node).files; // the files on its disk; the updated ones are written below
+    const auto index = std::min(removed.nodeIndex, m_exercise.nodes.size());
+    m_exercise.nodes.insert(m_exercise.nodes.begin() + static_cast<std::ptrdiff_t>(index), spec);
+    m_baseline.push_back(spec);
     m_exercise.site = m_exercise.site.completedBy(m_exercise.nodes); // its machine may have been removed
-    m_fleet.follow(m_exercise, m_away);
-    m_removed.erase(found);
-    m_away.erase(node);
-    m_fleet.tell(node, kind::nodeRestored, by);
-    HALAB_TRY(rearrange(*wanted, by));
-    return removed.wasUp ? m_fleet.startSoon(node, by) : Status{};
+    m_fleet.syncNodes(m_exercise, m_removedSpecs);
+    m_removals.erase(found);
+    m_removedSpecs.erase(node);
+    m_fleet.recordNodeEvent(node, kind::nodeRestored, by);
+    HALAB_TRY(applyNodeSpecs(*wanted, by));
+    return removed.wasUp ? m_fleet.startWhenPowered(node, by) : Status{};
 }
 
-Result<std::string> ClusterEditor::redesign(const Redesign& change, Actor by)
+Result<std::string> ClusterEditor::redesign(const SiteEdit& change, Actor by)
 {
-    HALAB_TRY(checkCluster());
-    const bool isUndo = change.verb == Redesign::undo;
-    if (isUndo && m_designs.empty())
+    HALAB_TRY(requireEditableCluster());
+    const bool isUndo = change.verb == SiteEdit::undo;
+    if (isUndo && m_layoutUndoStack.empty())
         return fail(ErrorKind::InvalidInput, "there is no change of machines or zones to undo");
-    Design before{.site = m_exercise.site};
+    LayoutSnapshot before{.site = m_exercise.site};
     auto nodes = m_exercise.nodes;
     for (NodeSpec& node : nodes) {
-        before.seats[node.name] = {node.machine, node.mayShareMachine};
-        if (isUndo && m_designs.back().seats.contains(node.name))
-            std::tie(node.machine, node.mayShareMachine) = m_designs.back().seats.at(node.name);
+        before.placements[node.name] = {node.machine, node.mayShareMachine};
+        if (isUndo && m_layoutUndoStack.back().placements.contains(node.name))
+            std::tie(node.machine, node.mayShareMachine) = m_layoutUndoStack.back().placements.at(node.name);
     }
-    Site site = isUndo ? m_designs.back().site.completedBy(nodes) : m_exercise.site;
-    auto name = isUndo ? Result<std::string>(std::string()) : lab::redesign(site, nodes, change);
+    Site site = isUndo ? m_layoutUndoStack.back().site.completedBy(nodes) : m_exercise.site;
+    auto name = isUndo ? Result<std::string>(std::string()) : lab::applySiteEdit(site, nodes, change);
     HALAB_TRY(name);
-    HALAB_TRY(session_cluster_detail::checkUntouched(m_fleet.site(), m_exercise, site, nodes));
+    HALAB_TRY(checkFaultySitePartsUnchanged(m_fleet.site(), m_exercise, site, nodes));
     if (isUndo)
-        m_designs.pop_back();
+        m_layoutUndoStack.pop_back();
     else
-        m_designs.push_back(before);
-    if (m_designs.size() > session_cluster_detail::undoneMax)
-        m_designs.erase(m_designs.begin());
+        m_layoutUndoStack.push_back(before);
+    if (m_layoutUndoStack.size() > undoDepthMax)
+        m_layoutUndoStack.erase(m_layoutUndoStack.begin());
     m_exercise.site = std::move(site);
     for (const NodeSpec& node : nodes)
-        if (node.machine != before.seats.at(node.name).first)
-            m_fleet.tell(node.name, kind::nodeMoved, by);
-    HALAB_TRY(rearrange(nodes, by));
-    m_fleet.followSite();
+        if (node.machine != before.placements.at(node.name).first)
+            m_fleet.recordNodeEvent(node.name, kind::nodeMoved, by);
+    HALAB_TRY(applyNodeSpecs(nodes, by));
+    m_fleet.syncSite();
     return name;
 }
 
 NodeSettings ClusterEditor::settings(const std::string& node) const
 {
     NodeSettings out;
-    const auto* now = m_exercise.node(node);
-    const auto given = std::ranges::find(m_given, node, &NodeSpec::name);
-    if (!now || given == m_given.end())
+    const auto* current = m_exercise.node(node);
+    const auto baseline = std::ranges::find(m_baseline, node, &NodeSpec::name);
+    if (!current || baseline == m_baseline.end())
         return out;
-    for (const auto& [path, text] : now->files)
-        out.files.push_back({.path = path, .text = text, .given = given->files.at(path)});
-    out.flags = now->arguments;
-    out.givenFlags = given->arguments;
+    for (const auto& [path, text] : current->files)
+        out.files.push_back({.path = path, .text = text, .given = baseline->files.at(path)});
+    out.flags = current->arguments;
+    out.givenFlags = baseline->arguments;
     return out;
 }
 
 void ClusterEditor::addToBaseline(const LabCommand& command)
 {
-    const auto isIt = [&](const NodeSpec& node) { return node.name == command.node; };
-    const auto given = std::ranges::find_if(m_given, isIt);
-    const auto* now = m_exercise.node(command.node);
-    if (!now || given == m_given.end())
+    const auto isTargetNode = [&](const NodeSpec& node) { return node.name == command.node; };
+    const auto baseline = std::ranges::find_if(m_baseline, isTargetNode);
+    const auto* current = m_exercise.node(command.node);
+    if (!current || baseline == m_baseline.end())
         return;
     if (!command.file.empty())
-        given->files[command.file] = now->files.at(command.file);
+        baseline->files[command.file] = current->files.at(command.file);
     if (!command.flags.empty())
-        given->arguments = now->arguments;
+        baseline->arguments = current->arguments;
 }
 
 } // namespace halab::lab

@@ -25,8 +25,8 @@ public:
     /// Undoes removeNode().
     Status restoreNode(const std::string& node, Actor by);
     /// Applies or undoes a change to the machines and zones.
-    Result<std::string> redesign(const Redesign& change, Actor by);
-    bool isRemoved(const std::string& node) const { return m_away.contains(node); }
+    Result<std::string> redesign(const SiteEdit& change, Actor by);
+    bool isRemoved(const std::string& node) const { return m_removedSpecs.contains(node); }
 
     /// Returns a node's current and baseline files and flags.
     NodeSettings settings(const std::string& node) const;
@@ -35,37 +35,37 @@ public:
 
 private:
     /// Undo data for adding or removing a node: all node specs before and after the change.
-    struct Removed {
+    struct MembershipChange {
         /// The removed node's former index in Exercise::nodes.
-        std::size_t place = 0;
+        std::size_t nodeIndex = 0;
         bool wasUp = false;
         std::vector<NodeSpec> before, after;
     };
 
     /// The machines and zones before a change.
-    struct Design {
+    struct LayoutSnapshot {
         Site site;
         /// By node name: its machine, and whether it may share that machine.
-        std::map<std::string, std::pair<std::string, bool>> seats = {};
+        std::map<std::string, std::pair<std::string, bool>> placements = {};
     };
 
     /// Returns an error unless this is the user's own cluster. The nodes of an exercise are fixed.
-    Status checkCluster() const;
+    Status requireEditableCluster() const;
     /// Reconfigures the existing nodes to match `specs`, and updates the baseline of unedited files and flags.
-    Status rearrange(const std::vector<NodeSpec>& wanted, Actor by);
+    Status applyNodeSpecs(const std::vector<NodeSpec>& specs, Actor by);
     /// Returns a removed node's spec, updated for the nodes that were added or removed since.
-    Result<NodeSpec> whatItMissed(const std::string& node, std::vector<NodeSpec> past) const;
+    Result<NodeSpec> specForRestoredNode(const std::string& node, std::vector<NodeSpec> nodesAtRemoval) const;
 
     World& m_world;
     Exercise& m_exercise;
     Fleet& m_fleet;
     SessionView& m_view;
-    std::vector<NodeSpec> m_given; ///< The node specs without the student's edits.
-    std::map<std::string, Removed> m_removed;
+    std::vector<NodeSpec> m_baseline; ///< The node specs without the student's edits.
+    std::map<std::string, MembershipChange> m_removals;
     /// Lets removing a newly added receiver restore the other nodes' files exactly.
-    std::map<std::string, Removed> m_added;
-    std::vector<Design> m_designs; ///< Newest last.
-    std::map<std::string, NodeSpec> m_away; ///< By node name. The fleet still refers to these specs.
+    std::map<std::string, MembershipChange> m_receiverAdditions;
+    std::vector<LayoutSnapshot> m_layoutUndoStack; ///< Newest last.
+    std::map<std::string, NodeSpec> m_removedSpecs; ///< By node name. The fleet still refers to these specs.
 };
 
 } // namespace halab::lab

@@ -10,44 +10,45 @@
 
 namespace halab::lab::drill {
 
-namespace drill_recording_detail {
+namespace {
 
-constexpr Duration slice = std::chrono::seconds{5};
+constexpr Duration simulatedTimePerStep = std::chrono::seconds{5};
 
 /// Runs a drill scenario as a recorded lab session and performs the scheduled actions of one run in it.
-class Replay {
+class DrillReplay {
 public:
-    Replay(const Scenario& scenario, const Run& run, const std::string& title)
-        : m_cues(cuesOf(scenario, run))
-        , m_end(run.end)
+    DrillReplay(const Scenario& scenario, const DrillRun& run, const std::string& title)
+        : m_actions(scheduleActions(scenario, run))
+        , m_runDuration(run.end)
     {
-        m_lab.id = idFor(title);
+        m_lab.id = labIdFromTitle(title);
         m_lab.seed = scenario.seed;
-        m_lab.files =
-            labFiles({.title = title, .timings = {}, .notes = scenario.assumed, .site = scenario.cluster.site},
-                scenario.cluster.nodes);
+        m_lab.files = generateLabFiles(
+            {.title = title, .timingsYaml = {}, .notes = scenario.assumptions, .site = scenario.cluster.site},
+            scenario.cluster.nodes);
     }
 
     /// Runs one step. Returns the recording or an error at the end, and std::nullopt until then.
     std::optional<Result<std::string>> advance()
     {
         if (!m_session) {
-            if (const Status opened = open(); !opened)
+            if (const Status opened = openSession(); !opened)
                 return tl::unexpected(opened.error());
             return std::nullopt;
         }
         const Duration now = m_session->world().now() - m_session->startedAt();
-        if (now >= m_end)
+        if (now >= m_runDuration)
             return m_session->recording({});
-        for (; m_next < m_cues.size() && m_cues[m_next].at <= now; ++m_next)
-            perform(m_cues[m_next]);
-        const Duration until = m_next < m_cues.size() ? std::min(m_cues[m_next].at, m_end) : m_end;
-        m_session->world().runUntil([] { return false; }, std::min(until - now, slice));
+        for (; m_nextAction < m_actions.size() && m_actions[m_nextAction].at <= now; ++m_nextAction)
+            perform(m_actions[m_nextAction]);
+        const Duration until =
+            m_nextAction < m_actions.size() ? std::min(m_actions[m_nextAction].at, m_runDuration) : m_runDuration;
+        m_session->world().runUntil([] { return false; }, std::min(until - now, simulatedTimePerStep));
         return std::nullopt;
     }
 
 private:
-    Status open()
+    Status openSession()
     {
         auto exercise = exerciseOf(m_lab);
         HALAB_TRY(exercise);
@@ -58,35 +59,34 @@ private:
         return {};
     }
 
-    void perform(const Cue& cue)
+    void perform(const ScheduledAction& action)
     {
-        if (cue.silence.empty())
-            return (void)m_session->perform(cue.command, Actor::Lab); // errors are ignored, as in the drill
+        if (action.silenceJson.empty())
+            return (void)m_session->perform(action.command, Actor::Lab); // errors are ignored, as in the drill
         http::Request request;
         request.method = "POST";
         request.path = silencesPath;
         request.headers.add("Content-Type", "application/json");
-        request.body = cue.silence;
-        m_session->request(
-            cue.command.node, std::move(request), slice, [](const Result<http::Response>& /*answer*/) {});
+        request.body = action.silenceJson;
+        m_session->request(action.command.node, std::move(request), simulatedTimePerStep,
+            [](const Result<http::Response>& /*answer*/) {});
     }
 
-    std::vector<Cue> m_cues;
-    std::size_t m_next = 0;
-    Duration m_end;
+    std::vector<ScheduledAction> m_actions;
+    std::size_t m_nextAction = 0;
+    Duration m_runDuration;
     RecordedLab m_lab;
     std::unique_ptr<Session> m_session;
 };
 
-} // namespace drill_recording_detail
+} // namespace
 
-RecordingSteps beginRecording(const Scenario& scenario, const Run& run, const std::string& title)
+RecordingSteps beginRecording(const Scenario& scenario, const DrillRun& run, const std::string& title)
 {
-    return
-        [replay = std::make_shared<drill_recording_detail::Replay>(scenario, run, title)] { return replay->advance(); };
+    return [replay = std::make_shared<DrillReplay>(scenario, run, title)] { return replay->advance(); };
 }
 
-Result<std::string> record(const Scenario& scenario, const Run& run, const std::string& title)
+Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, const std::string& title)
 {
     const RecordingSteps step = beginRecording(scenario, run, title);
     for (;;)

@@ -16,9 +16,9 @@ namespace halab::lab::drill {
 /// last call returns the file content or an error.
 using RecordingSteps = std::function<std::optional<Result<std::string>>()>;
 /// Returns a function that replays and records `run` step by step.
-RecordingSteps beginRecording(const Scenario& scenario, const Run& run, const std::string& title);
+RecordingSteps beginRecording(const Scenario& scenario, const DrillRun& run, const std::string& title);
 
 /// Replays and records `run` in one blocking call. Returns the content of the recording file.
-Result<std::string> record(const Scenario& scenario, const Run& run, const std::string& title);
+Result<std::string> recordRun(const Scenario& scenario, const DrillRun& run, const std::string& title);
 
 } // namespace halab::lab::drill

@@ -44,7 +44,7 @@ bool setsClockOfProgram(const Exercise& exercise)
 {
     const auto doesIt = [&](const Action& action) {
         const auto* node = exercise.node(action.command.node);
-        return action.command.fault == "skew" && node != nullptr && isProgram(node->kind);
+        return action.command.fault == "skew" && node != nullptr && hasRealBinary(node->kind);
     };
     return std::ranges::any_of(exercise.steps, [&](const Step& step) { return std::ranges::any_of(step.solve, doesIt); });
 }
@@ -82,9 +82,9 @@ Result<std::unique_ptr<Session>> Session::open(SessionOptions options, Exercise 
         return fail(ErrorKind::InvalidInput, "this lab does not support the runtime “" + options.runtime + "”");
     if (options.runtime == "binaries" && session_detail::setsClockOfProgram(exercise))
         return fail(ErrorKind::InvalidInput,
-            Words::tr("This exercise sets the clock of a server. The real programs use the clock of this machine."));
+            I18n::tr("This exercise sets the clock of a server. The real programs use the clock of this machine."));
     options.timing = exercise.timing;
-    translate(machine->host().disk(), Words::language(), exercise);
+    translate(machine->host().disk(), I18n::language(), exercise);
     if (options.seed == 0)
         options.seed = options.resume.seed;
     if (options.seed == 0 && options.hidesByChance && exercise.hidesBySeed())
@@ -108,7 +108,7 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     m_subscription = m_world->trace().subscribe([this](const Event& event) {
         noteEvent(event);
         if (m_recorder)
-            m_recorder->note(event, isSecret(event));
+            m_recorder->record(event, isSecret(event));
     });
     if (m_options.listener)
         m_world->trace().subscribe([this](const Event& event) {
@@ -123,8 +123,8 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     };
     m_poller = std::make_unique<Poller>(*m_student, web, pace);
     m_fleet = std::make_unique<Fleet>(*m_world, *m_student, m_exercise, [this](const std::string& node) { m_poller->drop(node); });
-    m_wires = std::make_unique<Wires>(*m_world, *m_student);
-    m_controller = std::make_unique<kubernetes::Controller>(*m_world, *m_student, m_exercise, *m_fleet, *m_wires);
+    m_wires = std::make_unique<LinkFaultController>(*m_world, *m_student);
+    m_controller = std::make_unique<kubernetes::ClusterController>(*m_world, *m_student, m_exercise, *m_fleet, *m_wires);
     m_fleet->setController(m_controller.get());
     m_view = std::make_unique<SessionView>(
         *m_world, m_startedAt, static_cast<Evidence&>(*this), *m_fleet, *m_wires, *m_poller);
@@ -134,11 +134,11 @@ LabSession::LabSession(SessionOptions options, Exercise exercise, std::unique_pt
     const RunnerOptions runner{.runtime = m_options.runtime,
         .headless = m_options.headless,
         .solveCounts = m_options.solveCounts,
-        .prepare = [this] { return m_autopilot->setup().isDone(); },
+        .prepare = [this] { return m_autopilot->setup().pollDone(); },
         .heard =
-            [this](const Order& order) {
+            [this](const RunnerCommand& order) {
                 if (m_recorder)
-                    m_recorder->note(order);
+                    m_recorder->record(order);
             }};
     m_runner = std::make_unique<Runner>(m_exercise, runner, m_recorder ? *m_recorder : static_cast<Evidence&>(*this),
         [this](std::string_view kind, Fields fields) { return m_student->trace().record(kind, std::move(fields)); });
@@ -172,7 +172,7 @@ LabSession::~LabSession()
 
 Status LabSession::begin()
 {
-    HALAB_TRY(m_autopilot->setup().layOut());
+    HALAB_TRY(m_autopilot->setup().applyInitialConfiguration());
     int stepsLeft = session_detail::startStepsMax;
     const auto isEndless = [&] { return isVirtual() && --stepsLeft < 0; };
     for (const auto& node : m_exercise.nodes) {
@@ -186,7 +186,7 @@ Status LabSession::begin()
         if (node.kind == NodeKind::Alertmanager && m_world->runUntil(isEndless, distance))
             return fail(ErrorKind::Limit, "the nodes never rest; check their flags for an interval of less than 1 ms");
     }
-    m_controller->wake();
+    m_controller->startIfNeeded();
     armTick();
     return {};
 }
@@ -196,12 +196,12 @@ void LabSession::noteEvent(const Event& event)
     m_events.add(event);
     if (!m_stops)
         return;
-    m_view->note(event);
+    m_view->onEvent(event);
     if (isSecret(event))
         return m_runner->noteSecret(event);
     m_runner->noteNarration(event);
-    m_stops->note(event);
-    if (canStop() && m_stops->isAt(event))
+    m_stops->onEvent(event);
+    if (canStop() && m_stops->shouldPauseAt(event))
         m_world->setSpeed(0);
     // A target that has just begun to fail has an event of its own. In virtual time each look is a part of the run.
     if (session_detail::isNoise(event.kind) || (event.kind == kind::scrapeFailed && !isVirtual()))
@@ -218,7 +218,7 @@ bool LabSession::isSecret(const Event& event) const
     const auto by = event.fieldText("by");
     // A silence does not say whose it is.
     return by == actorName(Actor::Setup) || (m_autopilot->setup().isBusy() && by != actorName(Actor::Student) &&
-            (commandOf(event) || event.kind == kind::silenceMerged || event.kind == kind::configReloaded));
+            (formatEventAsCommand(event) || event.kind == kind::silenceMerged || event.kind == kind::configReloaded));
 }
 
 void LabSession::lookSoon()
@@ -240,17 +240,17 @@ void LabSession::armTick()
 
 void LabSession::tick()
 {
-    m_controller->wake();
+    m_controller->startIfNeeded();
     watchStarting();
     watchPace();
     if (m_prometheusWatch)
-        m_prometheusWatch->look();
+        m_prometheusWatch->poll();
     if (isVirtual())
-        m_view->keepAsking();
+        m_view->keepPolling();
     judge();
     m_autopilot->tick();
     if (m_runner->isFinished())
-        m_wires->reveal();
+        m_wires->revealHiddenFaults();
     m_poller->tick([this](const std::string& node) { return m_fleet->isUp(node); });
     recordPicture();
 }
@@ -260,16 +260,16 @@ void LabSession::judge()
 {
     const int step = m_runner->currentStep();
     if (m_recorder)
-        m_recorder->look([this] { m_runner->update(); });
+        m_recorder->recordEvaluation([this] { m_runner->update(); });
     else
         m_runner->update();
-    if (m_runner->currentStep() != step && canStop() && m_stops->isBeforeStep())
+    if (m_runner->currentStep() != step && canStop() && m_stops->shouldPauseBeforeStep())
         m_world->setSpeed(0);
 }
 
 void LabSession::run(double speed, RunUntil until)
 {
-    m_stops->setUntil(speed > 0 ? until : RunUntil::Nothing);
+    m_stops->setRunUntil(speed > 0 ? until : RunUntil::Nothing);
     m_world->setSpeed(m_autopilot->resumer().speedFor(speed));
     stopBeforeAnswer();
 }
@@ -282,15 +282,15 @@ bool LabSession::canStop() const
 /// Also where time stood still already when the lab came to the question.
 void LabSession::stopBeforeAnswer()
 {
-    if (!canStop() || m_nextQuestion.empty() || !m_stops->isBefore(m_nextQuestion))
+    if (!canStop() || m_nextQuestion.empty() || !m_stops->shouldPauseBeforeQuestion(m_nextQuestion))
         return;
     m_nextQuestion.clear();
     m_world->setSpeed(0);
 }
 
-const Sample* LabSession::said(const std::string& node, const std::string& path) const
+const ApiResponse* LabSession::said(const std::string& node, const std::string& path) const
 {
-    return m_isShown ? m_view->said(node, path) : m_poller->get(node, path);
+    return m_isShown ? m_view->latestResponse(node, path) : m_poller->get(node, path);
 }
 
 Snapshot LabSession::snapshot()
@@ -299,17 +299,17 @@ Snapshot LabSession::snapshot()
         lookWhileItStands();
     auto out = m_view->snapshot();
     out.runtime = m_options.runtime;
-    out.speedReached = m_pace.speed();
-    out.fired = m_fired->view();
+    out.actualSpeed = m_pace.effectiveSpeed();
+    out.manualAlerts = m_fired->view();
     out.error = m_error;
     m_isShown = true;
     out.guide = m_runner->view();
-    out.pause = m_stops->last();
+    out.pause = m_stops->lastPause();
     m_isShown = false;
-    m_autopilot->describe(out.guide);
+    m_autopilot->fillGuideView(out.guide);
     for (auto& step : out.guide.steps)
-        step.production = m_view->asPublished(std::move(step.production));
-    out.hasSecrets = !m_exercise.setup.empty() && !out.guide.finished;
+        step.productionCommand = m_view->withPublishedAddresses(std::move(step.productionCommand));
+    out.hasHiddenFaults = !m_exercise.setup.empty() && !out.guide.finished;
     return out;
 }
 
@@ -323,9 +323,9 @@ void LabSession::lookWhileItStands()
 
 void LabSession::watchPace()
 {
-    if (m_pace.look())
+    if (m_pace.poll())
         m_student->trace().record(
-            kind::labPace, {{"asked", m_world->speed()}, {"reached", std::round(m_pace.speed() * 10) / 10}});
+            kind::labPace, {{"asked", m_world->speed()}, {"reached", std::round(m_pace.effectiveSpeed() * 10) / 10}});
 }
 
 void LabSession::watchStarting()
@@ -339,7 +339,7 @@ void LabSession::watchStarting()
         const auto& name = slot.spec->name;
         const bool itSaidSo = m_events.first(kind::nodeReady, slot.startedEvent, [&](const Event& e) { return e.node == name; });
         if (!itSaidSo)
-            slot.host->trace().record(kind::nodeReady, {{"node_kind", std::string(kindOf(slot.spec->kind).word)}});
+            slot.host->trace().record(kind::nodeReady, {{"node_kind", std::string(kindOf(slot.spec->kind).keyword)}});
         m_fleet->markReady(name);
     }
 }
@@ -354,7 +354,7 @@ bool LabSession::isGuest(const std::string& address) const
 {
     const auto names = m_world->hostNames();
     const auto ip = IpAddress::parse(std::string_view(address).substr(0, address.rfind(':')));
-    return !address.empty() && !m_fleet->isFormer(address) && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
+    return !address.empty() && !m_fleet->isFormerAddress(address) && std::none_of(names.begin(), names.end(), [&](const std::string& name) {
         return ip && *ip == m_world->host(name)->network().ownAddress();
     });
 }
@@ -387,26 +387,26 @@ Status LabSession::perform(const LabCommand& command, Actor by)
         return fail(ErrorKind::InvalidInput, "unknown action “" + command.fault + "”");
     if (by == Actor::Student && isResuming()) // it would spoil a step that was done already
         return fail(ErrorKind::InvalidInput, "The lab is still repeating your finished steps. Try again in a moment.");
-    for (const auto& node : {command.node, command.other}) {
+    for (const auto& node : {command.node, command.otherNode}) {
         if (m_editor->isRemoved(node))
             return fail(ErrorKind::InvalidInput, node + " was removed from the cluster; restore it first");
     }
-    HALAB_TRY(checkValue(*fault, command));
+    HALAB_TRY(validateFaultParameter(*fault, command));
     if (const auto* node = m_exercise.node(command.node))
-        HALAB_TRY(checkKind(*fault, *node));
-    const bool isInSight = (fault->target == Fault::Target::Node && !fault->only) || fault->isOfPlace();
+        HALAB_TRY(validateNodeKind(*fault, *node));
+    const bool isInSight = (fault->target == FaultDefinition::Target::Node && !fault->requiredNodeKind) || fault->targetsMachineOrZone();
     if (by == Actor::Setup && m_runner->isReady() && isInSight)
         by = Actor::Solve; // a step's button has stopped or started a node, which the picture shows anyway
     const auto stateBefore = state(command.node);
     auto done = fault->apply(*m_fleet, *m_wires, command, by);
-    if (done && !fault->isPlain()) {
-        auto* host = fault->target == Fault::Target::Node ? m_world->host(command.node) : m_student;
-        host->trace().record(kind::fault, fieldsOf(command, by));
+    if (done && !fault->hasDedicatedEvent()) {
+        auto* host = fault->target == FaultDefinition::Target::Node ? m_world->host(command.node) : m_student;
+        host->trace().record(kind::fault, faultEventFields(command, by));
     }
     // A start that has failed was a move all the same.
     const bool isMove = m_exercise.isChallenge() && (by == Actor::Student || by == Actor::Solve);
     if (isMove && (done || state(command.node) != stateBefore))
-        m_student->trace().record(kind::move, fieldsOf(command, by));
+        m_student->trace().record(kind::move, faultEventFields(command, by));
     if (done && by == Actor::Setup)
         m_editor->addToBaseline(command);
     if (done && by == Actor::Student && isVirtual())
@@ -452,22 +452,22 @@ Result<std::uint64_t> LabSession::fire(const PostedAlert& alert, std::function<v
     constexpr auto resendEvery = std::chrono::minutes{1}; // --rules.alert.resend-delay
     if (alert.nodes.empty())
         return fail(ErrorKind::InvalidInput, "choose at least one Alertmanager for the alert");
-    if (m_fired->running().size() >= firedMax)
+    if (m_fired->repeating().size() >= firedMax)
         return fail(ErrorKind::Limit, "too many alerts are firing; resolve some first");
     auto repeated = alert;
-    repeated.every = resendEvery;
+    repeated.resendInterval = resendEvery;
     return m_fired->post(std::move(repeated), std::move(done));
 }
 
 Status LabSession::resolve(std::uint64_t alert)
 {
-    return m_fired->end(alert);
+    return m_fired->resolve(alert);
 }
 
 void LabSession::opened(const std::string& what)
 {
     m_student->trace().record(kind::uiOpened, {{"what", what}});
-    if (what.ends_with(silencesSaved))
+    if (what.ends_with(silencesSavedSuffix))
         m_autopilot->noteSavedSilences(what.substr(0, what.find('/')));
     judge();
 }
@@ -476,9 +476,9 @@ void LabSession::answer(const std::string& questionId, const std::string& value)
 {
     m_nextQuestion.clear();
     const auto* question = m_exercise.question(questionId);
-    Fields fields{{"id", questionId}, {"value", question ? question->choiceFor(value) : value}};
-    if (question && question->texts.contains(question->choiceFor(value)))
-        fields.emplace_back("says", question->textOf(question->choiceFor(value)));
+    Fields fields{{"id", questionId}, {"value", question ? question->resolveChoice(value) : value}};
+    if (question && question->choiceTexts.contains(question->resolveChoice(value)))
+        fields.emplace_back("says", question->choiceText(question->resolveChoice(value)));
     m_student->trace().record(kind::answerGiven, std::move(fields));
     judge();
 }
@@ -494,7 +494,7 @@ Status LabSession::skipStep()
     return m_runner->skipStep();
 }
 
-Result<std::string> LabSession::redesign(const Redesign& change, Actor by)
+Result<std::string> LabSession::redesign(const SiteEdit& change, Actor by)
 {
     auto name = m_editor->redesign(change, by);
     m_isIdle = m_isIdle && !name;
@@ -503,7 +503,7 @@ Result<std::string> LabSession::redesign(const Redesign& change, Actor by)
 
 std::map<std::string, std::string> LabSession::asLabFiles() const
 {
-    return labFiles({.title = m_exercise.title, .timings = {}, .site = m_exercise.site}, m_exercise.nodes);
+    return generateLabFiles({.title = m_exercise.title, .timingsYaml = {}, .site = m_exercise.site}, m_exercise.nodes);
 }
 
 std::vector<std::pair<std::string, std::string>> LabSession::configuration(const std::string& node) const

@@ -50,7 +50,7 @@ public:
     Status tryFork(std::size_t index) override { return m_autopilot->tryFork(index); }
     void beginRound(const std::string& name, const std::string& title) override;
     bool isSolving() const override { return m_autopilot->isSolving(); }
-    bool isResuming() const override { return !m_autopilot->resumer().isOver(); }
+    bool isResuming() const override { return !m_autopilot->resumer().isFinished(); }
     std::string solveError() const override { return m_autopilot->solveError(); }
     Status skipStep() override;
     NodeSettings settings(const std::string& node) const override { return m_editor->settings(node); }
@@ -58,7 +58,7 @@ public:
     Result<std::string> addNode(NodeKind kind, Actor by) override { return m_editor->addNode(kind, by); }
     Status removeNode(const std::string& node, Actor by) override { return m_editor->removeNode(node, by); }
     Status restoreNode(const std::string& node, Actor by) override { return m_editor->restoreNode(node, by); }
-    Result<std::string> redesign(const Redesign& change, Actor by) override;
+    Result<std::string> redesign(const SiteEdit& change, Actor by) override;
     std::map<std::string, std::string> asLabFiles() const override;
     Result<std::string> recording(const std::string& journal) override;
     const Exercise& exercise() const override { return m_exercise; }
@@ -70,13 +70,13 @@ private:
     std::uint64_t seed() const override { return m_options.seed; }
     const EventLog& events() const override { return m_events; }
     NodeState state(const std::string& node) const override;
-    const Sample* sample(const std::string& node, const std::string& path) override { return said(node, path); }
+    const ApiResponse* sample(const std::string& node, const std::string& path) override { return said(node, path); }
     Duration delay() const override { return m_poller->delay(); }
-    Duration late(Time since) const override { return m_pace.late(since); }
+    Duration late(Time since) const override { return m_pace.lagSince(since); }
     double speed() const override { return m_world->speed(); }
     bool tells(std::string_view kind) const override { return m_world->programs() == nullptr || isToldByPrograms(kind); }
     bool isGuest(const std::string& address) const override;
-    const std::vector<LintFinding>* linted() override { return m_linted.look(m_exercise.nodes); }
+    const std::vector<LintFinding>* linted() override { return m_linted.findingsFor(m_exercise.nodes); }
     std::optional<std::string> role(const std::string& name) const override;
 
     std::optional<std::string> memberAt(std::size_t position) const;
@@ -92,7 +92,7 @@ private:
     RecordedLab recordedLab() const;
     bool isVirtual() const { return m_student->clock().isVirtual(); }
     /// The newest answer of a node's API, and more of them as long as somebody wants to know.
-    const Sample* said(const std::string& node, const std::string& path) const;
+    const ApiResponse* said(const std::string& node, const std::string& path) const;
     void watchStarting();
     void watchPace();
     void armTick();
@@ -103,15 +103,15 @@ private:
     PaceLog m_pace{*m_world};
     Host* m_student = nullptr;
     EventLog m_events;
-    LintedNodes m_linted;
+    NodeLintCache m_linted;
     int m_subscription = 0;
     Time m_startedAt = zeroTime;
     std::string m_error;
 
     std::unique_ptr<Poller> m_poller;
     std::unique_ptr<Fleet> m_fleet;
-    std::unique_ptr<Wires> m_wires;
-    std::unique_ptr<kubernetes::Controller> m_controller;
+    std::unique_ptr<LinkFaultController> m_wires;
+    std::unique_ptr<kubernetes::ClusterController> m_controller;
     std::unique_ptr<SessionView> m_view;
     std::unique_ptr<ClusterEditor> m_editor;
     std::unique_ptr<PrometheusWatch> m_prometheusWatch; ///< where the real programs run

@@ -6,27 +6,27 @@
 
 namespace halab::lab {
 
-void NewestAlert::note(const Event& event)
+void NewestAlert::onEvent(const Event& event)
 {
     if (event.kind != kind::alertReceived)
         return;
-    const auto alert = event.fieldText("fingerprint"), status = event.fieldText("status");
-    if (m_states.size() >= alertsMax)
+    const auto fingerprint = event.fieldText("fingerprint"), status = event.fieldText("status");
+    if (m_states.size() >= trackedAlertsMax)
         m_states.clear();
     // Prometheus resends its alerts, so only a change of status counts.
-    const bool isNews = std::exchange(m_states[alert], status) != status;
-    if (isNews && status == "firing") {
-        m_newest = alert;
+    const bool hasChanged = std::exchange(m_states[fingerprint], status) != status;
+    if (hasChanged && status == "firing") {
+        m_fingerprint = fingerprint;
         m_alertname = event.fieldText("alertname");
         m_instance = event.fieldText("instance");
-        m_knownTo.clear();
-        m_firing = event.id;
-        m_resolved = 0;
-    } else if (isNews && alert == m_newest) {
-        m_resolved = event.id;
+        m_receivedBy.clear();
+        m_firingEvent = event.id;
+        m_resolvedEvent = 0;
+    } else if (hasChanged && fingerprint == m_fingerprint) {
+        m_resolvedEvent = event.id;
     }
-    if (alert == m_newest && status == "firing")
-        m_knownTo.insert(event.node);
+    if (fingerprint == m_fingerprint && status == "firing")
+        m_receivedBy.insert(event.node);
 }
 
 } // namespace halab::lab

@@ -13,24 +13,24 @@ namespace halab::lab {
 
 class NewestAlert {
 public:
-    void note(const Event& event);
+    void onEvent(const Event& event);
 
     /// Returns the event in which the alert was first received as firing, or 0 if no alert has fired yet.
-    EventId firing() const { return m_firing; }
+    EventId firingEvent() const { return m_firingEvent; }
     const std::string& alertname() const { return m_alertname; }
     const std::string& instance() const { return m_instance; }
     /// Returns the event in which the alert was first received as resolved, or 0 if it is still firing.
-    EventId resolved() const { return m_resolved; }
+    EventId resolvedEvent() const { return m_resolvedEvent; }
     /// Returns true if the Alertmanager `node` has received the alert since it started firing.
-    bool isKnownTo(const std::string& node) const { return m_knownTo.contains(node); }
+    bool wasReceivedBy(const std::string& node) const { return m_receivedBy.contains(node); }
 
 private:
-    static constexpr std::size_t alertsMax = 5000;
+    static constexpr std::size_t trackedAlertsMax = 5000;
 
     std::map<std::string, std::string> m_states; ///< "firing" or "resolved", by fingerprint
-    std::string m_newest, m_alertname, m_instance;
-    std::set<std::string> m_knownTo;
-    EventId m_firing = 0, m_resolved = 0;
+    std::string m_fingerprint, m_alertname, m_instance;
+    std::set<std::string> m_receivedBy;
+    EventId m_firingEvent = 0, m_resolvedEvent = 0;
 };
 
 } // namespace halab::lab

@@ -4,35 +4,34 @@
 
 namespace halab::lab {
 
-namespace pace_log_detail {
+namespace {
 
-constexpr std::size_t entriesMax = 1000;
+constexpr std::size_t lagSamplesMax = 1000;
 // Fractions of the requested speed. The hysteresis keeps a borderline lab from being reported repeatedly.
-constexpr double slowBelow = 0.8;
-constexpr double fineFrom = 0.95;
+constexpr double slowThreshold = 0.8;
+constexpr double recoveredThreshold = 0.95;
 
-} // namespace pace_log_detail
+} // namespace
 
-bool PaceLog::look()
+bool PaceLog::poll()
 {
-    namespace detail = pace_log_detail;
     const auto pace = m_world.pace();
-    if (pace.late != (m_late.empty() ? Duration::zero() : m_late.back().second))
-        m_late.emplace_back(m_world.now(), pace.late);
-    if (m_late.size() > detail::entriesMax)
-        m_late.pop_front();
-    const auto asked = m_world.speed();
-    const bool isSlow = pace.reached < asked * (m_isSlow ? detail::fineFrom : detail::slowBelow);
+    if (pace.late != (m_lagHistory.empty() ? Duration::zero() : m_lagHistory.back().second))
+        m_lagHistory.emplace_back(m_world.now(), pace.late);
+    if (m_lagHistory.size() > lagSamplesMax)
+        m_lagHistory.pop_front();
+    const auto requestedSpeed = m_world.speed();
+    const bool isSlow = pace.reached < requestedSpeed * (m_isSlow ? recoveredThreshold : slowThreshold);
     return std::exchange(m_isSlow, isSlow) != isSlow;
 }
 
-double PaceLog::speed() const { return m_isSlow ? m_world.pace().reached : m_world.speed(); }
+double PaceLog::effectiveSpeed() const { return m_isSlow ? m_world.pace().reached : m_world.speed(); }
 
-Duration PaceLog::late(Time since) const
+Duration PaceLog::lagSince(Time since) const
 {
     const auto after = std::upper_bound(
-        m_late.begin(), m_late.end(), since, [](Time t, const auto& entry) { return t < entry.first; });
-    const auto before = after == m_late.begin() ? Duration::zero() : std::prev(after)->second;
+        m_lagHistory.begin(), m_lagHistory.end(), since, [](Time t, const auto& entry) { return t < entry.first; });
+    const auto before = after == m_lagHistory.begin() ? Duration::zero() : std::prev(after)->second;
     return m_world.pace().late - before;
 }
 

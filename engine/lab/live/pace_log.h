@@ -18,16 +18,16 @@ public:
 
     /// Samples the world's pace; call it regularly. Returns true if the lab has just fallen below the requested speed
     /// or has just recovered.
-    bool look();
+    bool poll();
 
     /// Returns the speed to display: the requested speed, or the reached speed while the lab is running slow.
-    double speed() const;
+    double effectiveSpeed() const;
     /// Returns how long due timers have been delayed by this computer since `since`. May overestimate.
-    Duration late(Time since) const;
+    Duration lagSince(Time since) const;
 
 private:
     const World& m_world;
-    std::deque<std::pair<Time, Duration>> m_late; ///< The cumulative lag, sampled each time it grew.
+    std::deque<std::pair<Time, Duration>> m_lagHistory; ///< The cumulative lag, sampled each time it grew.
     bool m_isSlow = false;
 };
 

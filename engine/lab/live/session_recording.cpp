@@ -21,38 +21,38 @@ void LabSession::recordPicture()
 {
     // Intervals between recorded snapshots. In a real-time world they are wall-clock times, as the GUI shows them. The
     // simulated interval keeps the recording of a long lab cheap.
-    constexpr auto apart = std::chrono::milliseconds{80}, apartIdle = std::chrono::milliseconds{180},
-                   apartVirtual = std::chrono::milliseconds{150};
+    constexpr auto activeInterval = std::chrono::milliseconds{80}, idleInterval = std::chrono::milliseconds{180},
+                   simulatedInterval = std::chrono::milliseconds{150};
     const bool isReal = m_world->kind() != "simulated";
     const auto pace = isReal ? std::max(1.0, m_world->speed()) : 1.0;
     // The cost of a snapshot grows with the number of links.
-    constexpr Duration apartPerLink = std::chrono::milliseconds{2}, apartMax = std::chrono::milliseconds{500};
-    const auto gap = std::clamp<Duration>(apartPerLink * static_cast<Duration::rep>(m_view->linkCount()),
-        !isReal        ? apartVirtual
-            : m_isIdle ? apartIdle
-                       : apart,
-        apartMax);
+    constexpr Duration intervalPerLink = std::chrono::milliseconds{2}, intervalMax = std::chrono::milliseconds{500};
+    const auto interval = std::clamp<Duration>(intervalPerLink * static_cast<Duration::rep>(m_view->linkCount()),
+        !isReal        ? simulatedInterval
+            : m_isIdle ? idleInterval
+                       : activeInterval,
+        intervalMax);
     if (!m_recorder ||
-        !m_recorder->wantsPicture(Duration{static_cast<Duration::rep>(static_cast<double>(gap.count()) * pace)}))
+        !m_recorder->isSnapshotDue(Duration{static_cast<Duration::rep>(static_cast<double>(interval.count()) * pace)}))
         return;
-    const auto picture = snapshot();
-    m_isIdle = std::ranges::none_of(picture.nodes, [](const NodeView& node) { return node.waitFraction >= 0; });
-    m_recorder->note(picture);
+    const auto current = snapshot();
+    m_isIdle = std::ranges::none_of(current.nodes, [](const NodeView& node) { return node.waitFraction >= 0; });
+    m_recorder->record(current);
 }
 
 Result<std::string> LabSession::recording(const std::string& journal)
 {
     if (!m_recorder)
         return fail(ErrorKind::InvalidInput, "this run is not recorded");
-    const auto now = snapshot();
-    m_recorder->note(now);
-    const RecordedResult result{.at = now.now,
-        .score = now.guide.score,
-        .scoreMax = now.guide.scoreMax,
-        .isFinished = now.guide.finished,
-        .verdict = now.guide.verdict,
+    const auto current = snapshot();
+    m_recorder->record(current);
+    const RecordedResult result{.at = current.now,
+        .score = current.guide.score,
+        .scoreMax = current.guide.scoreMax,
+        .isFinished = current.guide.finished,
+        .verdict = current.guide.verdict,
         .journal = journal};
-    return m_recorder->whole(result);
+    return m_recorder->serialize(result);
 }
 
 } // namespace halab::lab

@@ -22,57 +22,57 @@ namespace halab::lab {
 class SessionView {
 public:
     /// All referenced objects must outlive the view.
-    SessionView(
-        World& world, Time startedAt, const Evidence& evidence, const Fleet& fleet, const Wires& wires, Poller& poller);
+    SessionView(World& world, Time startedAt, const Evidence& evidence, const Fleet& fleet,
+        const LinkFaultController& wires, Poller& poller);
 
     /// Must be called for each trace event, in order.
-    void note(const Event& event);
+    void onEvent(const Event& event);
     /// Recomputes all links. Call it after nodes were added or removed.
-    void rewireAll() { m_wiring = wiringOf(m_exercise); }
+    void rebuildLinks() { m_links = wiringOf(m_exercise); }
     /// Keeps polling the displayed API paths, whether or not anyone takes snapshots. Call it regularly in a simulated
     /// world.
-    void keepAsking();
+    void keepPolling();
 
-    std::size_t linkCount() const { return m_wiring.size(); }
+    std::size_t linkCount() const { return m_links.size(); }
 
     /// Returns the nodes, links, API responses and times. The session adds the guide and its own state.
     Snapshot snapshot();
     /// Returns the latest polled response of `node` for `path`, or nullptr. In a real-time world it also keeps the path
     /// polled.
-    const Sample* said(const std::string& node, const std::string& path) const;
+    const ApiResponse* latestResponse(const std::string& node, const std::string& path) const;
     /// Returns `command` with each default port that another program occupies replaced by the node's actual address.
-    std::string asPublished(std::string command) const;
+    std::string withPublishedAddresses(std::string command) const;
 
 private:
-    bool isVirtual() const { return m_world.kind() == "simulated"; }
+    bool isSimulated() const { return m_world.kind() == "simulated"; }
     /// Returns true if `address` belongs to a gossip peer that is not a node of the lab.
     bool isGuest(const std::string& address) const { return m_evidence.isGuest(address); }
-    void rewire(const std::string& node);
-    void viewFaults(LinkView& link) const;
-    void markStrangers(Snapshot& out) const;
+    void rebuildLinksFrom(const std::string& node);
+    void fillLinkFaults(LinkView& link) const;
+    void markUnpeeredLinks(Snapshot& out) const;
     void addGuests(Snapshot& out) const;
 
-    NodeView nodeView(const Fleet::Slot& slot);
-    void viewAlertmanager(const Fleet::Slot& slot, NodeView& out);
-    void viewPrometheus(const Fleet::Slot& slot, NodeView& out);
-    void viewReceiver(const Fleet::Slot& slot, NodeView& out);
+    NodeView nodeView(const Fleet::NodeSlot& slot);
+    void fillAlertmanagerView(const Fleet::NodeSlot& slot, NodeView& out);
+    void fillPrometheusView(const Fleet::NodeSlot& slot, NodeView& out);
+    void fillReceiverView(const Fleet::NodeSlot& slot, NodeView& out);
     /// Returns the status text of a node that is not running, e.g. "not started".
-    std::string lifeText(const Fleet::Slot& slot) const;
-    void viewAddress(const Fleet::Slot& slot, NodeView& out) const;
+    std::string lifecycleText(const Fleet::NodeSlot& slot) const;
+    void fillAddress(const Fleet::NodeSlot& slot, NodeView& out) const;
     /// Shows the remaining peer wait on an Alertmanager's badge, or calls fillOutcomeBadge() if it is not waiting.
-    void viewWait(const Fleet::Slot& slot, NodeView& out) const;
-    void viewCommand(const Fleet::Slot& slot, NodeView& out) const;
+    void fillPeerWaitBadge(const Fleet::NodeSlot& slot, NodeView& out) const;
+    void fillOutcomeBadge(const Fleet::NodeSlot& slot, NodeView& out) const;
 
     World& m_world;
     const Evidence& m_evidence;
     const Exercise& m_exercise;
     const EventLog& m_events;
     const Fleet& m_fleet;
-    const Wires& m_wires;
+    const LinkFaultController& m_wires;
     Poller& m_poller;
     Time m_startedAt;
-    std::uint64_t m_serial = 0;
-    std::vector<LinkView> m_wiring; ///< Derived from the configuration that each node loaded last.
+    std::uint64_t m_snapshotSerial = 0;
+    std::vector<LinkView> m_links; ///< Derived from the configuration that each node loaded last.
     /// The cached number of healthy targets of one Prometheus.
     struct TargetsUp {
         std::uint64_t version = 0; ///< Version of the API response that was counted.
@@ -80,10 +80,10 @@ private:
     };
     std::map<std::string, TargetsUp> m_targetsUp; ///< Keyed by Prometheus node name.
     Traffic m_traffic;
-    NewestAlert m_newest;
-    explain::NotificationJudge m_judge;
-    explain::Deliveries m_deliveries;
-    std::size_t m_groups = 0; ///< Alert groups created since m_deliveries was last cleared.
+    NewestAlert m_newestAlert;
+    explain::NotificationClassifier m_judge;
+    explain::DeliveryTracker m_deliveries;
+    std::size_t m_groupCount = 0; ///< Alert groups created since m_deliveries was last cleared.
 };
 
 } // namespace halab::lab

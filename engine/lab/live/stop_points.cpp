@@ -10,27 +10,27 @@
 
 namespace halab::lab {
 
-namespace stop_points_detail {
+namespace {
 
 /// Returns true if `event` gossips a silence or a notification log entry, as opposed to membership.
-bool isToldByGossip(const Event& event)
+bool isStateGossip(const Event& event)
 {
     const auto message = event.kind == kind::gossipSend ? event.fieldText("message") : std::string();
     return message == "silence" || message == "nflog";
 }
 
-} // namespace stop_points_detail
+} // namespace
 
 /// Returns true if `event` is the first time that the originator gossips an update to a peer. Retransmissions and
 /// forwarding by other members do not count.
-bool StopPoints::isFirstTelling(const Event& event)
+bool StopPoints::isFirstGossipSend(const Event& event)
 {
-    if (!stop_points_detail::isToldByGossip(event))
+    if (!isStateGossip(event))
         return false;
     constexpr std::size_t rememberedMax = 1000;
-    if (m_told.size() >= rememberedMax)
-        m_told.erase(m_told.begin());
-    if (!m_told.emplace(event.cause, event.fieldText("to")).second)
+    if (m_seenGossip.size() >= rememberedMax)
+        m_seenGossip.erase(m_seenGossip.begin());
+    if (!m_seenGossip.emplace(event.cause, event.fieldText("to")).second)
         return false;
     const auto isCause = [&](const Event& e) { return e.id == event.cause; };
     return !m_evidence.events().last(kind::silenceMerged, isCause) &&
@@ -39,40 +39,43 @@ bool StopPoints::isFirstTelling(const Event& event)
 
 /// Returns true if `event` is narrated, starts or passes a step, finishes the lab, or fails a check of the current
 /// step.
-bool StopPoints::isMoment(const Event& event) const
+bool StopPoints::isKeyMoment(const Event& event) const
 {
-    static constexpr std::array<std::string_view, 3> steps{kind::stepStarted, kind::stepPassed, kind::labFinished};
-    if (m_runner.narrationAt(event.id) != nullptr || std::ranges::find(steps, event.kind) != steps.end())
+    static constexpr std::array<std::string_view, 3> stepEventKinds{
+        kind::stepStarted, kind::stepPassed, kind::labFinished};
+    if (m_runner.narrationAt(event.id) != nullptr ||
+        std::ranges::find(stepEventKinds, event.kind) != stepEventKinds.end())
         return true;
     const auto* step = m_runner.step();
-    return event.kind == kind::checkChanged && event.fieldText("verdict") == verdictName(Verdict::Fail) && step &&
-        step->id == event.fieldText("step");
+    return event.kind == kind::checkChanged && event.fieldText("verdict") == verdictName(ExerciseVerdict::Fail) &&
+        step && step->id == event.fieldText("step");
 }
 
-bool StopPoints::isBefore(const std::string& question)
+bool StopPoints::shouldPauseBeforeQuestion(const std::string& question)
 {
-    if (m_until != RunUntil::Moment || !m_asked.insert(question).second)
+    if (m_runUntil != RunUntil::Moment || !m_pausedQuestions.insert(question).second)
         return false;
-    m_until = RunUntil::Nothing;
-    m_when = nullptr;
-    m_last = {.number = m_last.number + 1, .event = m_newest, .text = {}, .question = question};
+    m_runUntil = RunUntil::Nothing;
+    m_lastPauseCondition = nullptr;
+    m_lastPause = {.number = m_lastPause.number + 1, .event = m_latestEvent, .text = {}, .questionId = question};
     return true;
 }
 
-bool StopPoints::isBeforeStep()
+bool StopPoints::shouldPauseBeforeStep()
 {
-    if (!m_hasLabPauses || !m_waitsForReader || m_runner.currentStep() <= 0 || !m_runner.dependsOnTime())
+    if (!m_labPausesEnabled || !m_waitsForReader || m_runner.currentStep() <= 0 || !m_runner.dependsOnTime())
         return false;
-    m_until = RunUntil::Nothing;
-    m_when = nullptr;
-    m_last = {.number = m_last.number + 1, .event = m_newest, .text = {}, .beforeStep = m_runner.currentStep()};
+    m_runUntil = RunUntil::Nothing;
+    m_lastPauseCondition = nullptr;
+    m_lastPause = {
+        .number = m_lastPause.number + 1, .event = m_latestEvent, .text = {}, .beforeStep = m_runner.currentStep()};
     return true;
 }
 
-bool StopPoints::isAsked(const Event& event)
+bool StopPoints::matchesRunUntil(const Event& event)
 {
-    const bool isTold = isFirstTelling(event); // also marks it as seen
-    switch (m_until) {
+    const bool isNewGossip = isFirstGossipSend(event); // also marks it as seen
+    switch (m_runUntil) {
     case RunUntil::Nothing:
         return false;
     case RunUntil::Notification:
@@ -80,47 +83,47 @@ bool StopPoints::isAsked(const Event& event)
     case RunUntil::Decision:
         return event.kind == kind::decision;
     case RunUntil::Moment:
-        return isMoment(event);
+        return isKeyMoment(event);
     case RunUntil::Check:
-        return event.kind == kind::checkChanged && event.fieldText("verdict") != verdictName(Verdict::Unknown);
+        return event.kind == kind::checkChanged && event.fieldText("verdict") != verdictName(ExerciseVerdict::Unknown);
     case RunUntil::NextEvent:
         break;
     }
-    return isTold || event.kind == kind::alertPost || event.kind == kind::notificationSend ||
-        (event.kind != kind::labPace && !sentenceOf(event).empty());
+    return isNewGossip || event.kind == kind::alertPost || event.kind == kind::notificationSend ||
+        (event.kind != kind::labPace && !formatNotableEvent(event).empty());
 }
 
 /// Returns true if `event` triggers pause `index` of `step`. A pause triggers again if the student continued without
 /// doing what the step asks. Events in quick succession do not retrigger it: some occur constantly, and two servers
 /// often report the same thing at once.
-bool StopPoints::isPause(const Step& step, std::size_t index, const Event& event)
+bool StopPoints::triggersLabPause(const Step& step, std::size_t index, const Event& event)
 {
-    constexpr Duration momentsApart = std::chrono::seconds{5};
+    constexpr Duration retriggerGapMin = std::chrono::seconds{5};
     const auto& pause = step.pauses[index];
     if (!fits(event, pause.on, m_evidence))
         return false;
-    const std::pair place{step.id, index};
-    if (const auto before = m_paused.find(place); before != m_paused.end()) {
+    const std::pair key{step.id, index};
+    if (const auto before = m_pauseTriggerTimes.find(key); before != m_pauseTriggerTimes.end()) {
         const auto last = std::exchange(before->second, event.at);
-        if (event.at - last < momentsApart || !m_runner.awaitsAnchor())
+        if (event.at - last < retriggerGapMin || !m_runner.awaitsAnchor())
             return false;
     }
-    if (pause.when && pause.when->judge({}, m_evidence).truth != Truth::True)
+    if (pause.when && pause.when->evaluate({}, m_evidence).truth != Truth::True)
         return false;
-    m_paused[place] = event.at;
+    m_pauseTriggerTimes[key] = event.at;
     return true;
 }
 
-bool StopPoints::isAt(const Event& event)
+bool StopPoints::shouldPauseAt(const Event& event)
 {
-    m_newest = event.id;
+    m_latestEvent = event.id;
     std::string text, asWritten;
     PredicatePtr when;
     bool byLab = false;
-    const auto* step = m_hasLabPauses ? m_runner.step() : nullptr;
+    const auto* step = m_labPausesEnabled ? m_runner.step() : nullptr;
     for (std::size_t i = 0; step && i < step->pauses.size() && !byLab; ++i) {
         const auto& pause = step->pauses[i];
-        if (!isPause(*step, i, event))
+        if (!triggersLabPause(*step, i, event))
             continue;
         text = fillText(
             pause.say, {{"from", event.fieldText("from").empty() ? event.node : event.fieldText("from")}}, m_evidence);
@@ -128,58 +131,60 @@ bool StopPoints::isAt(const Event& event)
         when = pause.when;
         byLab = true;
     }
-    const bool isWanted = isAsked(event);
-    if (!isWanted && !byLab)
+    const bool isRequested = matchesRunUntil(event);
+    if (!isRequested && !byLab)
         return false;
-    const bool isMoment = m_until == RunUntil::Moment && !byLab; // at the end of a step, the guide shows the result
-    if (const auto* said = m_runner.narrationAt(event.id); said && isMoment) {
+    const bool isMoment = m_runUntil == RunUntil::Moment && !byLab; // at the end of a step, the guide shows the result
+    if (const auto* narration = m_runner.narrationAt(event.id); narration && isMoment) {
         text = m_runner.narration();
-        asWritten = said->say;
+        asWritten = narration->say;
     }
-    m_until = RunUntil::Nothing;
-    m_when = when;
-    m_last = {.number = m_last.number + 1,
+    m_runUntil = RunUntil::Nothing;
+    m_lastPauseCondition = when;
+    m_lastPause = {.number = m_lastPause.number + 1,
         .event = event.id,
-        .text = text.empty() && !isMoment ? inWords(event) : text,
-        .asWritten = asWritten,
+        .text = text.empty() && !isMoment ? describeEvent(event) : text,
+        .textTemplate = asWritten,
         .byLab = byLab};
     return true;
 }
 
-void StopPoints::note(const Event& event)
+void StopPoints::onEvent(const Event& event)
 {
-    if (const auto by = m_when ? event.fieldText("by") : std::string(); by == "student" || by == "api")
-        m_actedAt = event.id;
+    if (const auto by = m_lastPauseCondition ? event.fieldText("by") : std::string(); by == "student" || by == "api")
+        m_lastUserAction = event.id;
 }
 
-PauseView StopPoints::last() const
+PauseView StopPoints::lastPause() const
 {
-    auto out = m_last;
-    if (m_when && m_actedAt > m_last.event && m_when->judge({}, m_evidence).truth == Truth::False) {
-        out.text = Words::tr("The lab is still paused. Press “Continue”.");
-        out.asWritten.clear();
+    auto out = m_lastPause;
+    if (m_lastPauseCondition && m_lastUserAction > m_lastPause.event &&
+        m_lastPauseCondition->evaluate({}, m_evidence).truth == Truth::False) {
+        out.text = I18n::tr("The lab is still paused. Press “Continue”.");
+        out.textTemplate.clear();
     }
     return out;
 }
 
-std::string StopPoints::inWords(const Event& event) const
+std::string StopPoints::describeEvent(const Event& event) const
 {
     const auto to = event.fieldText("to");
     if (event.kind == kind::gossipSend)
-        return filled(event.fieldText("message") == "silence" ? Words::tr("%1 sends a silence to %2")
-                                                              : Words::tr("%1 sends its notification log to %2"),
+        return formatText(event.fieldText("message") == "silence" ? I18n::tr("%1 sends a silence to %2")
+                                                                  : I18n::tr("%1 sends its notification log to %2"),
             {event.node, to});
     if (event.kind == kind::alertPost)
-        return filled(Words::tr("%1 sends %2 to %3"), {event.node, event.fieldText("alertname"), to});
+        return formatText(I18n::tr("%1 sends %2 to %3"), {event.node, event.fieldText("alertname"), to});
     if (event.kind == kind::notificationSend)
-        return filled(Words::tr("%1 notifies %2"), {event.node, to});
+        return formatText(I18n::tr("%1 notifies %2"), {event.node, to});
     if (event.kind == kind::checkChanged) {
         const auto* check = m_exercise.check(event.fieldText("check"));
-        return filled(event.fieldText("verdict") == verdictName(Verdict::Pass) ? Words::tr("%1: yes", "a check")
-                                                                               : Words::tr("%1: no", "a check"),
+        return formatText(event.fieldText("verdict") == verdictName(ExerciseVerdict::Pass)
+                ? I18n::tr("%1: yes", "a check")
+                : I18n::tr("%1: no", "a check"),
             {check ? fillText(check->title, {}, m_evidence) : event.fieldText("check")});
     }
-    return withNode(event, sentenceOf(event));
+    return prefixWithNode(event, formatNotableEvent(event));
 }
 
 } // namespace halab::lab

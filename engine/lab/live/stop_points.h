@@ -24,48 +24,49 @@ public:
     {
     }
 
-    void setUntil(RunUntil until) { m_until = until; }
+    void setRunUntil(RunUntil until) { m_runUntil = until; }
     /// Enables or disables the pauses that the exercise defines.
-    void setLabPauses(bool on) { m_hasLabPauses = on; }
+    void setLabPauses(bool on) { m_labPausesEnabled = on; }
     /// Sets whether the lab pauses before a time-dependent step until that step is displayed.
     void setWaitsForReader(bool on) { m_waitsForReader = on; }
     /// Returns true, and records the pause, if the lab must pause until the step that just became current is displayed.
-    bool isBeforeStep();
+    bool shouldPauseBeforeStep();
 
     /// Returns true, and records the pause, if the lab must pause at `event`. Call it for each event, in order, while
     /// the lab runs.
-    bool isAt(const Event& event);
+    bool shouldPauseAt(const Event& event);
     /// Returns true, and records the pause, if the lab must pause before the solution answers `question`, so that a
     /// teacher can ask the class first.
-    bool isBefore(const std::string& question);
+    bool shouldPauseBeforeQuestion(const std::string& question);
     /// Tracks the user's actions. Call it for each event, also while the lab is paused.
-    void note(const Event& event);
+    void onEvent(const Event& event);
     /// Returns the latest pause. An exercise's pause gets a generic text once the student has made its `when` condition
     /// false.
-    PauseView last() const;
+    PauseView lastPause() const;
 
 private:
-    bool isAsked(const Event& event);
-    bool isFirstTelling(const Event& event);
-    bool isMoment(const Event& event) const;
-    bool isPause(const Step& step, std::size_t index, const Event& event);
-    std::string inWords(const Event& event) const;
+    bool matchesRunUntil(const Event& event);
+    bool isFirstGossipSend(const Event& event);
+    bool isKeyMoment(const Event& event) const;
+    bool triggersLabPause(const Step& step, std::size_t index, const Event& event);
+    std::string describeEvent(const Event& event) const;
 
     const Exercise& m_exercise;
     const Runner& m_runner;
     Evidence& m_evidence;
-    RunUntil m_until = RunUntil::Nothing;
-    bool m_hasLabPauses = false;
+    RunUntil m_runUntil = RunUntil::Nothing;
+    bool m_labPausesEnabled = false;
     /// Whether to pause before a time-dependent step until it is displayed.
     bool m_waitsForReader = false;
     /// For each exercise pause that has triggered, by step id and index: when its event last occurred.
-    std::map<std::pair<std::string, std::size_t>, Time> m_paused;
-    std::set<std::pair<EventId, std::string>> m_told; ///< (causing event, recipient) of gossip messages already sent.
-    std::set<std::string> m_asked; ///< Questions before which the lab has already paused.
-    EventId m_newest = 0;
-    PauseView m_last;
-    PredicatePtr m_when; ///< The `when` of m_lastPause; nullptr if it has none.
-    EventId m_actedAt = 0; ///< The latest event caused by the student or through the API.
+    std::map<std::pair<std::string, std::size_t>, Time> m_pauseTriggerTimes;
+    /// (causing event, recipient) of gossip messages already sent.
+    std::set<std::pair<EventId, std::string>> m_seenGossip;
+    std::set<std::string> m_pausedQuestions; ///< Questions before which the lab has already paused.
+    EventId m_latestEvent = 0;
+    PauseView m_lastPause;
+    PredicatePtr m_lastPauseCondition; ///< The `when` of m_lastPause; nullptr if it has none.
+    EventId m_lastUserAction = 0; ///< The latest event caused by the student or through the API.
 };
 
 } // namespace halab::lab

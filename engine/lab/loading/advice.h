@@ -13,16 +13,16 @@
 namespace halab::lab {
 
 /// One warning about a lab.yaml.
-struct Advice {
+struct LabAdvice {
     std::string_view rule; ///< Rule id, e.g. "short-group-interval".
     std::string message;
     int line = 1, column = 1; ///< Position in lab.yaml.
 };
 
 /// Returns the warnings for the timing with which `exercise` was loaded, except for suppressed rules.
-std::vector<Advice> adviceFor(const Exercise& exercise);
+std::vector<LabAdvice> adviceFor(const Exercise& exercise);
 /// Returns warnings about texts that are hard to read (readable.h), except for suppressed rules. It checks the English
 /// texts, which are the same in every timing.
-std::vector<Advice> readingAdviceFor(const Exercise& exercise);
+std::vector<LabAdvice> readabilityAdviceFor(const Exercise& exercise);
 
 } // namespace halab::lab

@@ -9,15 +9,16 @@
 
 namespace halab::lab {
 
-namespace course_detail {
+namespace {
 
 constexpr std::size_t chaptersMax = 100, exercisesMax = 1000; ///< Sanity limits, far above any real course.
-constexpr std::size_t waysMax = 10, daysMax = 10;
-constexpr int pauseMinutesMax = 240; ///< Limit for a break or a discussion.
+constexpr std::size_t tracksMax = 10, trackDaysMax = 10;
+constexpr int breakMinutesMax = 240; ///< Limit for a break or a discussion.
 
 /// Returns the elements of the list `key`. Reports an error and returns an empty list if it is missing, empty or longer
 /// than `max`.
-const std::vector<yaml::Node>& listOf(MapReader& fields, std::string_view key, std::size_t max, Reading& reading)
+const std::vector<yaml::Node>& readRequiredList(
+    MapReader& fields, std::string_view key, std::size_t max, Reading& reading)
 {
     static const std::vector<yaml::Node> none;
     const auto* node = fields.required(key);
@@ -42,66 +43,67 @@ bool isFolderName(const std::string& name)
 
 /// Parses a folder name and adds it to `seenFolders`. Reports an error and returns an empty string if it is invalid or
 /// a duplicate.
-std::string readFolder(const yaml::Node& node, std::string_view what, std::set<std::string>& named, Reading& reading)
+std::string readFolderName(
+    const yaml::Node& node, std::string_view what, std::set<std::string>& seenFolders, Reading& reading)
 {
     std::string name;
     if (!readString(node, what, reading, name))
         return {};
     if (!isFolderName(name))
         reading.complain(node, "“" + name + "” is not the name of a folder next to this file");
-    else if (!named.insert(name).second)
+    else if (!seenFolders.insert(name).second)
         reading.complain(node, "the exercise “" + name + "” is listed twice");
     else
         return name;
     return {};
 }
 
-ChapterPlan readChapter(const yaml::Node& node, std::set<std::string>& named, Reading& reading)
+ChapterPlan readChapter(const yaml::Node& node, std::set<std::string>& seenFolders, Reading& reading)
 {
     ChapterPlan chapter;
     MapReader fields(node, "a chapter", reading);
     fields.required("title");
     fields.text("title", chapter.title);
-    fields.text("needs", chapter.needs);
-    for (const auto& item : listOf(fields, "exercises", exercisesMax, reading))
-        chapter.exercises.push_back(readFolder(item, "an exercise of a chapter", named, reading));
+    fields.text("needs", chapter.prerequisites);
+    for (const auto& item : readRequiredList(fields, "exercises", exercisesMax, reading))
+        chapter.exercises.push_back(readFolderName(item, "an exercise of a chapter", seenFolders, reading));
     if (const auto* challenge = fields.optional("challenge"))
-        chapter.challenge = readFolder(*challenge, "the challenge of a chapter", named, reading);
+        chapter.challenge = readFolderName(*challenge, "the challenge of a chapter", seenFolders, reading);
     fields.finish();
     return chapter;
 }
 
-CourseWay readWay(const yaml::Node& node, const std::set<std::string>& inChapters, Reading& reading)
+CourseTrack readTrack(const yaml::Node& node, const std::set<std::string>& inChapters, Reading& reading)
 {
-    CourseWay way;
+    CourseTrack track;
     MapReader fields(node, "a way", reading);
     fields.required("id");
-    fields.string("id", way.id);
+    fields.string("id", track.id);
     fields.required("title");
-    fields.text("title", way.title);
-    fields.text("about", way.about);
-    fields.integer("discussion", way.discussion, 0, pauseMinutesMax);
-    std::set<std::string> named;
-    for (const auto& day : listOf(fields, "days", daysMax, reading)) {
+    fields.text("title", track.title);
+    fields.text("about", track.description);
+    fields.integer("discussion", track.discussionMinutes, 0, breakMinutesMax);
+    std::set<std::string> seenFolders;
+    for (const auto& day : readRequiredList(fields, "days", trackDaysMax, reading)) {
         if (day.items.empty())
             reading.complain(day, "a day must be a list of labs and breaks");
-        way.days.emplace_back();
+        track.days.emplace_back();
         for (const auto& entry : day.items) {
-            auto& item = way.days.back().emplace_back();
+            auto& item = track.days.back().emplace_back();
             if (entry.kind == yaml::Node::Kind::Map) {
-                MapReader pause(entry, "a break", reading);
-                pause.required("break");
-                pause.integer("break", item.minutes, 1, pauseMinutesMax);
-                pause.finish();
+                MapReader breakFields(entry, "a break", reading);
+                breakFields.required("break");
+                breakFields.integer("break", item.minutes, 1, breakMinutesMax);
+                breakFields.finish();
                 continue;
             }
-            item.lab = readFolder(entry, "a lab of a way", named, reading);
+            item.lab = readFolderName(entry, "a lab of a way", seenFolders, reading);
             if (!item.lab.empty() && !inChapters.contains(item.lab))
                 reading.complain(entry, "no chapter has the lab “" + item.lab + "”");
         }
     }
     fields.finish();
-    return way;
+    return track;
 }
 
 std::string folderName(const ExerciseSummary& exercise)
@@ -110,29 +112,29 @@ std::string folderName(const ExerciseSummary& exercise)
 }
 
 /// Fills in the minutes of the track's labs, and drops missing or unreadable labs. Returns false if no lab remains.
-bool fitTo(const std::vector<ExerciseSummary>& exercises, CourseWay& way)
+bool resolveTrackLabs(const std::vector<ExerciseSummary>& exercises, CourseTrack& track)
 {
-    for (auto& day : way.days) {
+    for (auto& day : track.days) {
         for (auto& item : day)
             if (const auto found = std::ranges::find(exercises, item.lab, folderName);
                 found != exercises.end() && found->error.empty())
-                item.minutes = found->minutes + way.discussion;
-        std::erase_if(day, [](const CourseWay::Item& item) { return item.minutes == 0; });
+                item.minutes = found->minutes + track.discussionMinutes;
+        std::erase_if(day, [](const CourseTrack::Item& item) { return item.minutes == 0; });
     }
-    std::erase_if(way.days, [](const auto& day) {
-        return std::ranges::all_of(day, [](const CourseWay::Item& item) { return item.lab.empty(); });
+    std::erase_if(track.days, [](const auto& day) {
+        return std::ranges::all_of(day, [](const CourseTrack::Item& item) { return item.lab.empty(); });
     });
-    return !way.days.empty();
+    return !track.days.empty();
 }
 
-} // namespace course_detail
+} // namespace
 
 Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolder)
 {
     const auto file = labsFolder + "/course.yaml";
     if (!disk.exists(file))
         return {};
-    const auto text = LabFiles::readPlain(disk, file);
+    const auto text = LabFiles::readRegularFile(disk, file);
     HALAB_TRY(text);
     const auto root = yaml::load(*text, file);
     if (!root)
@@ -144,15 +146,15 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
         reading.complain(*fields.optional("halab"),
             "format version " + std::to_string(version) + " is not supported; use version 1");
     CoursePlan plan;
-    std::set<std::string> named;
-    for (const auto& node : course_detail::listOf(fields, "chapters", course_detail::chaptersMax, reading))
-        plan.chapters.push_back(course_detail::readChapter(node, named, reading));
+    std::set<std::string> seenFolders;
+    for (const auto& node : readRequiredList(fields, "chapters", chaptersMax, reading))
+        plan.chapters.push_back(readChapter(node, seenFolders, reading));
     if (fields.optional("ways") != nullptr) {
-        for (const auto& node : course_detail::listOf(fields, "ways", course_detail::waysMax, reading)) {
-            auto way = course_detail::readWay(node, named, reading);
-            if (std::ranges::count(plan.ways, way.id, &CourseWay::id) > 0)
-                reading.complain(node, "the way “" + way.id + "” is listed twice");
-            plan.ways.push_back(std::move(way));
+        for (const auto& node : readRequiredList(fields, "ways", tracksMax, reading)) {
+            auto track = readTrack(node, seenFolders, reading);
+            if (std::ranges::count(plan.tracks, track.id, &CourseTrack::id) > 0)
+                reading.complain(node, "the way “" + track.id + "” is listed twice");
+            plan.tracks.push_back(std::move(track));
         }
     }
     fields.finish();
@@ -161,32 +163,33 @@ Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolde
     return plan;
 }
 
-Course findCourse(const Disk& disk, const std::string& labsFolder)
+Course loadCourse(const Disk& disk, const std::string& labsFolder)
 {
     Course course;
     auto exercises = listExercises(disk, labsFolder);
     CoursePlan plan;
-    const auto translation = loadTranslation(disk, labsFolder + "/course.yaml", Words::language()).value_or(nullptr);
-    const auto shown = [&](const std::string& text) { return translation ? translation->of(text) : text; };
+    const auto translation = loadTranslation(disk, labsFolder + "/course.yaml", I18n::language()).value_or(nullptr);
+    const auto translate = [&](const std::string& text) { return translation ? translation->translate(text) : text; };
     if (auto loaded = loadCoursePlan(disk, labsFolder))
         plan = std::move(*loaded);
     else
-        course.mistake = loaded.error();
-    for (auto& way : plan.ways) {
-        way.title = shown(way.title);
-        way.about = shown(way.about);
-        if (course_detail::fitTo(exercises, way))
-            course.ways.push_back(std::move(way));
+        course.error = loaded.error();
+    for (auto& track : plan.tracks) {
+        track.title = translate(track.title);
+        track.description = translate(track.description);
+        if (resolveTrackLabs(exercises, track))
+            course.tracks.push_back(std::move(track));
     }
     for (auto& planned : plan.chapters) {
         if (!planned.challenge.empty())
             planned.exercises.push_back(planned.challenge);
-        Chapter chapter{.title = shown(planned.title), .needs = shown(planned.needs), .exercises = {}};
+        CourseChapter chapter{
+            .title = translate(planned.title), .prerequisites = translate(planned.prerequisites), .exercises = {}};
         for (const auto& name : planned.exercises) {
             const auto found = std::find_if(exercises.begin(), exercises.end(),
-                [&](const ExerciseSummary& one) { return course_detail::folderName(one) == name; });
+                [&](const ExerciseSummary& exercise) { return folderName(exercise) == name; });
             if (found == exercises.end()) {
-                course.awaited.push_back(name);
+                course.missingExercises.push_back(name);
                 continue;
             }
             chapter.exercises.push_back(std::move(*found));
@@ -199,7 +202,7 @@ Course findCourse(const Disk& disk, const std::string& labsFolder)
     if (!exercises.empty()) {
         std::stable_sort(exercises.begin(), exercises.end(),
             [](const ExerciseSummary& a, const ExerciseSummary& b) { return a.title < b.title; });
-        course.chapters.push_back({.title = {}, .needs = {}, .exercises = std::move(exercises)});
+        course.chapters.push_back({.title = {}, .prerequisites = {}, .exercises = std::move(exercises)});
     }
     return course;
 }

@@ -14,49 +14,49 @@ namespace halab::lab {
 /// A chapter as declared in course.yaml.
 struct ChapterPlan {
     std::string title;
-    std::string needs; ///< What students should know beforehand.
+    std::string prerequisites; ///< What students should know beforehand.
     std::vector<std::string> exercises; ///< Folder names.
     std::string challenge = {}; ///< Folder of the chapter's final challenge; may be empty.
 };
 
 /// A schedule of selected labs that fits a given amount of teaching time.
-struct CourseWay {
+struct CourseTrack {
     /// A lab or a break in the schedule.
     struct Item {
         std::string lab; ///< Folder of the lab; empty for a break.
         int minutes = 0; ///< For a lab, loadCourse() fills this in, including the discussion.
     };
 
-    std::string id, title, about;
-    int discussion = 0; ///< Discussion time after each lab.
+    std::string id, title, description;
+    int discussionMinutes = 0; ///< Discussion time after each lab.
     std::vector<std::vector<Item>> days;
 };
 
 /// The parsed content of course.yaml.
 struct CoursePlan {
     std::vector<ChapterPlan> chapters;
-    std::vector<CourseWay> ways;
+    std::vector<CourseTrack> tracks;
 };
 
 /// Parses `labsFolder`/course.yaml strictly. Returns an empty plan if the file does not exist.
 Result<CoursePlan> loadCoursePlan(const Disk& disk, const std::string& labsFolder);
 
 /// A chapter with the exercises that were found on disk.
-struct Chapter {
+struct CourseChapter {
     std::string title; ///< Empty for the extra chapter of exercises that course.yaml does not list.
-    std::string needs;
+    std::string prerequisites;
     std::vector<ExerciseSummary> exercises;
     bool endsWithChallenge = false; ///< The last of `exercises` is a challenge.
 };
 
 struct Course {
-    std::vector<Chapter> chapters; ///< Only chapters with at least one exercise.
-    std::vector<CourseWay> ways; ///< Without missing or unreadable labs.
-    std::vector<std::string> awaited; ///< Listed in course.yaml, but not found on disk.
-    std::optional<Error> mistake; ///< Error in course.yaml. If set, all exercises are in one chapter.
+    std::vector<CourseChapter> chapters; ///< Only chapters with at least one exercise.
+    std::vector<CourseTrack> tracks; ///< Without missing or unreadable labs.
+    std::vector<std::string> missingExercises; ///< Listed in course.yaml, but not found on disk.
+    std::optional<Error> error; ///< Error in course.yaml. If set, all exercises are in one chapter.
 };
 
 /// Returns all exercises in `labsFolder`, each once, arranged according to course.yaml.
-Course findCourse(const Disk& disk, const std::string& labsFolder);
+Course loadCourse(const Disk& disk, const std::string& labsFolder);
 
 } // namespace halab::lab

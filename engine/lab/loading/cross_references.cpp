@@ -1,12 +1,11 @@
-#include "lab/loading/loading.h"
-
 #include "base/durations.h"
 #include "base/text.h"
-#include "exercise/question.h"
-#include "lab/loading/theory.h"
+#include "check/lab_linter.h"
 #include "cluster/nodes/faults.h"
 #include "cluster/nodes/kinds.h"
-#include "check/lab_linter.h"
+#include "exercise/question.h"
+#include "lab/loading/loading.h"
+#include "lab/loading/theory.h"
 
 #include <algorithm>
 #include <array>
@@ -29,15 +28,15 @@ void reference(const std::string& name, const yaml::Node& where, const Exercise&
             return;
         }
     }
-    reading.complain(where,
-        "there is no node “" + name + "”; the nodes are: " + joined(exercise.nodes, ", ", &NodeSpec::name));
+    reading.complain(
+        where, "there is no node “" + name + "”; the nodes are: " + joined(exercise.nodes, ", ", &NodeSpec::name));
 }
 
 void predicate(const PredicatePtr& predicate, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     if (!predicate) // it was complained about
         return;
-    for (const auto& name : predicate->names())
+    for (const auto& name : predicate->referencedNodes())
         if (!name.empty())
             reference(name, where, exercise, reading);
 }
@@ -52,13 +51,15 @@ void window(const Step& step, const Check& check, const yaml::Node& where, const
     const auto latest = check.temporal.to + check.temporal.tolerance;
     const auto earliest = check.temporal.from - check.temporal.tolerance;
     if (latest < span->to)
-        reading.complain(where, "the window of the check “" + check.id + "” ends after " + formatGoDuration(check.temporal.to)
-                                    + ", but with these configurations (timing " + exercise.timing + ") it can take "
-                                    + formatGoDuration(span->to));
+        reading.complain(where,
+            "the window of the check “" + check.id + "” ends after " + formatGoDuration(check.temporal.to) +
+                ", but with these configurations (timing " + exercise.timing + ") it can take " +
+                formatGoDuration(span->to));
     if (check.temporal.kind == T::Count && earliest > span->from)
-        reading.complain(where, "the window of the check “" + check.id + "” begins after " + formatGoDuration(check.temporal.from)
-                                    + ", but with these configurations (timing " + exercise.timing + ") it can happen after "
-                                    + formatGoDuration(span->from));
+        reading.complain(where,
+            "the window of the check “" + check.id + "” begins after " + formatGoDuration(check.temporal.from) +
+                ", but with these configurations (timing " + exercise.timing + ") it can happen after " +
+                formatGoDuration(span->from));
 }
 
 /// {when: {VARIABLE: VALUE}}: of the first that can never be.
@@ -77,11 +78,12 @@ void condition(const Action& action, const yaml::Node& where, Reading& reading)
 void faultTarget(const LabCommand& command, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* fault = faultNamed(command.fault);
-    if (fault && fault->isOfPlace() && !command.place.empty())
-        if (const auto known = exercise.site.has(fault->target == Fault::Target::Zone, command.place); !known)
+    if (fault && fault->targetsMachineOrZone() && !command.machineOrZone.empty())
+        if (const auto known = exercise.site.has(fault->target == FaultDefinition::Target::Zone, command.machineOrZone);
+            !known)
             reading.complain(where, known.error().message);
     if (const auto* node = exercise.node(command.node); fault && node)
-        if (const auto fits = checkKind(*fault, *node); !fits)
+        if (const auto fits = validateNodeKind(*fault, *node); !fits)
             reading.complain(where, fits.error().message);
 }
 
@@ -91,7 +93,7 @@ void action(const Action& action, const yaml::Node& where, const Exercise& exerc
     faultTarget(action.command, where, exercise, reading);
     for (const auto& name : action.nodes)
         reference(name, where, exercise, reading);
-    for (const auto* name : {&action.node, &action.command.node, &action.command.other}) {
+    for (const auto* name : {&action.node, &action.command.node, &action.command.otherNode}) {
         if (!name->empty())
             reference(*name, where, exercise, reading);
     }
@@ -116,17 +118,20 @@ void truth(const Check& check, std::size_t step, const yaml::Node& where, const 
 {
     if (!check.predicate->question())
         return;
-    const auto& truth = check.predicate->question()->truth;
+    const auto& truth = check.predicate->question()->outcome;
     const auto* answer = where.find("answer");
     const auto& place = answer && answer->find("truth") ? *answer->find("truth") : where;
     for (const auto& id : truth.checks) {
-        const auto later = std::find_if(exercise.steps.begin() + static_cast<std::ptrdiff_t>(step) + 1, exercise.steps.end(),
-            [&](const Step& s) { return std::any_of(s.checks.begin(), s.checks.end(), [&](const Check& c) { return c.id == id; }); });
+        const auto later = std::find_if(
+            exercise.steps.begin() + static_cast<std::ptrdiff_t>(step) + 1, exercise.steps.end(), [&](const Step& s) {
+                return std::any_of(s.checks.begin(), s.checks.end(), [&](const Check& c) { return c.id == id; });
+            });
         if (later == exercise.steps.end()) {
             reading.complain(place, "“truth” needs the check “" + id + "” in a later step");
             continue;
         }
-        if ((truth.kind == LaterTruth::Kind::Count || truth.kind == LaterTruth::Kind::Apart) && !exercise.check(id)->predicate->occurrence())
+        if ((truth.kind == PredictionOutcome::Kind::Count || truth.kind == PredictionOutcome::Kind::Interval) &&
+            !exercise.check(id)->predicate->asOccurrence())
             reading.complain(place,
                 "the check “" + id + "” counts nothing, because it has no “notification”, “decision” or “event”");
     }
@@ -136,10 +141,11 @@ void truth(const Check& check, std::size_t step, const yaml::Node& where, const 
 void places(const Check& check, const yaml::Node& where, const Exercise& exercise, Reading& reading)
 {
     const auto* question = check.predicate->question();
-    for (const auto& [choice, place] : question ? question->places : std::map<std::string, ChoicePlace>{}) {
+    for (const auto& [choice, place] : question ? question->choiceLocations : std::map<std::string, ChoiceLocation>{}) {
         if (exercise.node(place.node) && !place.file.empty() && lineOf(place, exercise) == 0)
-            reading.complain(where, "“" + choice + "” points to “" + place.path + "” in " + place.file + " of " +
-                    place.node + ", but nothing is there");
+            reading.complain(where,
+                "“" + choice + "” points to “" + place.path + "” in " + place.file + " of " + place.node +
+                    ", but nothing is there");
     }
 }
 
@@ -222,14 +228,14 @@ void namesInSteps(const yaml::Node& list, const Exercise& exercise, Reading& rea
         const auto& where = list.items[i];
         if (!stepIds.insert(step.id).second)
             reading.complain(where, "two steps are called “" + step.id + "”");
-        if (step.anchor && !step.anchor->at.empty())
-            reference(step.anchor->at, where, exercise, reading);
-        if (step.roundAnchor && !step.roundAnchor->at.empty())
-            reference(step.roundAnchor->at, where, exercise, reading);
+        if (step.anchor && !step.anchor->node.empty())
+            reference(step.anchor->node, where, exercise, reading);
+        if (step.roundAnchor && !step.roundAnchor->node.empty())
+            reference(step.roundAnchor->node, where, exercise, reading);
         for (std::size_t k = 0; k < step.pauses.size(); ++k) {
             const auto& place = where.find("pauses")->items[k];
-            if (!step.pauses[k].on.at.empty())
-                reference(step.pauses[k].on.at, place, exercise, reading);
+            if (!step.pauses[k].on.node.empty())
+                reference(step.pauses[k].on.node, place, exercise, reading);
             if (step.pauses[k].when)
                 predicate(step.pauses[k].when, place, exercise, reading);
         }
@@ -278,8 +284,8 @@ void steps(const yaml::Node& list, const Exercise& exercise, Reading& reading)
     }
 }
 
-/// What a lab may have wrong on purpose, under the names that `halab check` has for it. These flaws break any lesson, so
-/// that the lab has to name them before it opens; of the others `halab lint` speaks.
+/// What a lab may have wrong on purpose, under the names that `halab check` has for it. These flaws break any lesson,
+/// so that the lab has to name them before it opens; of the others `halab lint` speaks.
 void flaws(const yaml::Node& root, const yaml::Node& nodes, const Exercise& exercise, Reading& reading)
 {
     static constexpr std::array breaking{"gossip-port-as-target", "alertmanager-unknown", "shared-data-folder"};

@@ -15,32 +15,32 @@
 
 namespace halab::lab {
 
-namespace lab_bundle_detail {
+namespace {
 
 /// First line of a serialized bundle. For each file there follow "SIZE PATH", a newline, and the content.
-constexpr std::string_view firstLine = "halab-lab 1\n";
+constexpr std::string_view bundleHeader = "halab-lab 1\n";
 constexpr char exerciseFile[] = "lab.yaml", notesFile[] = "notes.md";
 
-bool isPlainPath(const std::string& path)
+bool isSafeBundlePath(const std::string& path)
 {
-    const auto isOdd = [](unsigned char c) { return c < ' ' || c == 0x7f || c == '\\'; };
+    const auto isForbidden = [](unsigned char c) { return c < ' ' || c == 0x7f || c == '\\'; };
     const auto isHidden = [](const std::string& part) { return part.empty() || part.front() == '.'; };
-    return path.size() <= LabBundle::pathBytesMax && std::ranges::none_of(path, isOdd) &&
+    return path.size() <= LabBundle::pathBytesMax && std::ranges::none_of(path, isForbidden) &&
         std::ranges::none_of(splitAt(path, '/'), isHidden);
 }
 
-Status checkFiles(const LabBundle::Files& files)
+Status validateBundleFiles(const LabBundle::Files& files)
 {
     if (files.size() > LabBundle::filesMax)
         return fail(ErrorKind::Limit, "the lab has more than " + std::to_string(LabBundle::filesMax) + " files");
     std::size_t bytes = 0;
     for (const auto& [path, text] : files) {
-        if (!isPlainPath(path))
+        if (!isSafeBundlePath(path))
             return fail(ErrorKind::InvalidInput,
                 "the file “" + path.substr(0, LabBundle::pathBytesMax) +
                     "” cannot be passed on: it is hidden, outside the lab, or has an unusual name");
-        if (const auto below = files.lower_bound(path + "/");
-            below != files.end() && below->first.starts_with(path + "/"))
+        if (const auto child = files.lower_bound(path + "/");
+            child != files.end() && child->first.starts_with(path + "/"))
             return fail(ErrorKind::InvalidInput, "“" + path + "” is both a file and a folder");
         bytes += text.size();
     }
@@ -51,7 +51,7 @@ Status checkFiles(const LabBundle::Files& files)
 }
 
 /// Loads the lab in each timing. Returns it in the first timing, with the referenced files of all timings.
-Result<Exercise> inAllTimings(const Disk& disk, const std::string& folder)
+Result<Exercise> loadInAllTimings(const Disk& disk, const std::string& folder)
 {
     auto first = loadExercise(disk, folder);
     HALAB_TRY(first);
@@ -65,15 +65,15 @@ Result<Exercise> inAllTimings(const Disk& disk, const std::string& folder)
     return first;
 }
 
-bool isTranslation(const std::string& name)
+bool isTranslationFileName(const std::string& name)
 {
     const auto parts = splitAt(name, '.');
-    return parts.size() == 3 && isLanguage(parts[1]) && name == translationFile(exerciseFile, parts[1]);
+    return parts.size() == 3 && isValidLanguageCode(parts[1]) && name == translationFile(exerciseFile, parts[1]);
 }
 
 /// Adds the files that lab.yaml references to `files`. Files reached through ".." move into the lab folder, and their
 /// paths in lab.yaml are rewritten.
-void takeMaterial(const LabBundle::Files& material, LabBundle::Files& files)
+void addReferencedFiles(const LabBundle::Files& material, LabBundle::Files& files)
 {
     std::vector<std::string> outside;
     for (const auto& [source, text] : material) {
@@ -92,37 +92,36 @@ void takeMaterial(const LabBundle::Files& material, LabBundle::Files& files)
     }
 }
 
-} // namespace lab_bundle_detail
+} // namespace
 
 Result<LabBundle> LabBundle::read(const Disk& disk, const std::string& folder)
 {
-    namespace detail = lab_bundle_detail;
-    const auto exercise = detail::inAllTimings(disk, folder);
+    const auto exercise = loadInAllTimings(disk, folder);
     HALAB_TRY(exercise);
     Files files;
     LabFiles inFolder(disk, folder); // does not follow symlinks out of the folder
     for (const auto& name : disk.list(folder)) {
-        if (name != detail::exerciseFile && name != detail::notesFile && !detail::isTranslation(name))
+        if (name != exerciseFile && name != notesFile && !isTranslationFileName(name))
             continue;
         auto text = inFolder.read(name);
         if (!text)
             return fail(text.error().kind, folder + "/" + name + " " + text.error().message);
         files[name] = std::move(*text);
     }
-    detail::takeMaterial(exercise->material, files);
-    return of(std::move(files));
+    addReferencedFiles(exercise->material, files);
+    return fromFiles(std::move(files));
 }
 
-Result<LabBundle> LabBundle::of(Files files)
+Result<LabBundle> LabBundle::fromFiles(Files files)
 {
-    HALAB_TRY(lab_bundle_detail::checkFiles(files));
+    HALAB_TRY(validateBundleFiles(files));
     const std::string folder = "lab";
     Files mounted;
     for (const auto& [path, text] : files)
         mounted[folder + "/" + path] = text;
     const auto world = makeSimulatedWorld();
     auto& host = world->addHost({.name = "bundle", .publishedPorts = {}, .mountedFiles = std::move(mounted)});
-    const auto exercise = lab_bundle_detail::inAllTimings(host.disk(), folder);
+    const auto exercise = loadInAllTimings(host.disk(), folder);
     HALAB_TRY(exercise);
     for (const auto& [source, text] : exercise->material) // the folder's name and siblings differ elsewhere
         if (std::ranges::count(splitAt(source, '/'), "..") > 0)
@@ -140,55 +139,55 @@ Result<LabBundle> LabBundle::fromBytes(std::string_view bytes)
     if (!plain)
         return plain.error().kind == ErrorKind::Limit ? fail(ErrorKind::Limit, "the lab is too large") : damaged();
     std::string_view rest = *plain;
-    if (!rest.starts_with(lab_bundle_detail::firstLine))
+    if (!rest.starts_with(bundleHeader))
         return fail(ErrorKind::Unsupported, "this is not a lab, or it needs a later version of HA Lab");
-    rest.remove_prefix(lab_bundle_detail::firstLine.size());
+    rest.remove_prefix(bundleHeader.size());
     Files files;
     while (!rest.empty() && files.size() <= filesMax) {
-        const auto blank = rest.find(' '), end = rest.find('\n');
+        const auto space = rest.find(' '), end = rest.find('\n');
         std::size_t size = 0;
-        if (end == std::string_view::npos || blank > end)
+        if (end == std::string_view::npos || space > end)
             return damaged();
-        const auto number = std::from_chars(rest.data(), rest.data() + blank, size);
-        if (number.ec != std::errc{} || number.ptr != rest.data() + blank || size > rest.size() - end - 1 ||
-            !files.emplace(rest.substr(blank + 1, end - blank - 1), rest.substr(end + 1, size)).second)
+        const auto number = std::from_chars(rest.data(), rest.data() + space, size);
+        if (number.ec != std::errc{} || number.ptr != rest.data() + space || size > rest.size() - end - 1 ||
+            !files.emplace(rest.substr(space + 1, end - space - 1), rest.substr(end + 1, size)).second)
             return damaged();
         rest.remove_prefix(end + 1 + size);
     }
-    return of(std::move(files));
+    return fromFiles(std::move(files));
 }
 
-std::string LabBundle::plainBytes() const
+std::string LabBundle::uncompressedBytes() const
 {
-    std::string out(lab_bundle_detail::firstLine);
+    std::string out(bundleHeader);
     for (const auto& [path, text] : m_files)
         out += std::to_string(text.size()) + " " + path + "\n" + text;
     return out;
 }
 
-std::string LabBundle::bytes() const
+std::string LabBundle::toBytes() const
 {
-    constexpr int smallest = 9;
-    return gzip(plainBytes(), smallest);
+    constexpr int bestCompression = 9;
+    return gzip(uncompressedBytes(), bestCompression);
 }
 
-std::string LabBundle::digest() const { return sha256Hex(plainBytes()); }
+std::string LabBundle::digest() const { return sha256Hex(uncompressedBytes()); }
 
 LabBundle LabBundle::withoutNotes() const
 {
     auto out = *this;
-    out.m_files.erase(lab_bundle_detail::notesFile);
+    out.m_files.erase(notesFile);
     return out;
 }
 
-Status LabBundle::layOut(Disk& disk, const std::string& folder) const
+Status LabBundle::extractTo(Disk& disk, const std::string& folder) const
 {
     if (!disk.list(folder).empty())
         return fail(ErrorKind::InvalidInput, folder + " already contains files");
-    return writeOver(disk, folder);
+    return extractOver(disk, folder);
 }
 
-Status LabBundle::writeOver(Disk& disk, const std::string& folder) const
+Status LabBundle::extractOver(Disk& disk, const std::string& folder) const
 {
     return disk.apply(FileChanges::inFolder(folder, m_files));
 }

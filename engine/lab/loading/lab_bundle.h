@@ -28,12 +28,12 @@ public:
     /// Files from "../../conf" move to "conf", and lab.yaml is rewritten to match. An error names the offending file.
     static Result<LabBundle> read(const Disk& disk, const std::string& folder);
     /// Validates untrusted files and bundles them.
-    static Result<LabBundle> of(Files files);
+    static Result<LabBundle> fromFiles(Files files);
     /// Parses and validates untrusted output of toBytes().
     static Result<LabBundle> fromBytes(std::string_view bytes);
 
     /// Serializes and compresses the bundle. The same files always produce the same bytes.
-    std::string bytes() const;
+    std::string toBytes() const;
     /// Returns the SHA-256 of the files and their paths as 64 hexadecimal digits.
     std::string digest() const;
     const Files& files() const { return m_files; }
@@ -42,13 +42,13 @@ public:
     LabBundle withoutNotes() const;
 
     /// Writes the files so that `folder` holds lab.yaml. Returns an error if the folder is not empty.
-    Status layOut(Disk& disk, const std::string& folder) const;
+    Status extractTo(Disk& disk, const std::string& folder) const;
     /// Writes the files over an earlier version in `folder`. Other files there are retained.
-    Status writeOver(Disk& disk, const std::string& folder) const;
+    Status extractOver(Disk& disk, const std::string& folder) const;
 
 private:
     LabBundle() = default;
-    std::string plainBytes() const;
+    std::string uncompressedBytes() const;
 
     Files m_files;
     std::string m_id;

@@ -7,12 +7,12 @@
 
 namespace halab::lab::loading {
 
-namespace actions_detail {
+namespace {
 
-using Kind = Action::Kind;
+using ActionKind = Action::Kind;
 
 /// Parses `config.set`, which sets one value in a file or replaces the file with another.
-void newText(MapReader& fields, LabCommand& out, Reading& reading)
+void readConfigSet(MapReader& fields, LabCommand& out, Reading& reading)
 {
     fields.required("file");
     fields.string("file", out.file);
@@ -29,7 +29,7 @@ void newText(MapReader& fields, LabCommand& out, Reading& reading)
 }
 
 /// Parses the `args` of `args.set`. Each flag has a value, a list of values, or null to remove the flag.
-void newFlags(const yaml::Node& args, FlagValues& out, Reading& reading)
+void readFlagChanges(const yaml::Node& args, FlagValues& out, Reading& reading)
 {
     if (args.kind != yaml::Node::Kind::Map)
         return reading.complain(args, "“args” must be a map of flags and values: {cluster.peer-timeout: 15s}");
@@ -45,63 +45,64 @@ void newFlags(const yaml::Node& args, FlagValues& out, Reading& reading)
 }
 
 /// Returns the YAML key that names a fault's target, or the first end of a pair or link.
-const char* firstKeyOf(Fault::Target target)
+const char* targetKeyOf(FaultDefinition::Target target)
 {
     switch (target) {
-    case Fault::Target::Pair:
+    case FaultDefinition::Target::Pair:
         return "a";
-    case Fault::Target::Link:
+    case FaultDefinition::Target::Link:
         return "from";
-    case Fault::Target::Machine:
+    case FaultDefinition::Target::Machine:
         return "machine";
-    case Fault::Target::Zone:
+    case FaultDefinition::Target::Zone:
         return "zone";
     default:
         return "node";
     }
 }
 
-void faultValue(MapReader& fields, const Fault& fault, LabCommand& out, Reading& reading)
+void readFaultValue(MapReader& fields, const FaultDefinition& fault, LabCommand& out, Reading& reading)
 {
-    const auto& value = fault.value;
+    const auto& value = fault.parameter;
     const auto* node = fields.required(value.key);
-    if (!value.isSpan)
+    if (!value.isDuration)
         fields.integer(value.key, out.number, value.min, value.max);
-    else if (fields.duration(value.key, out.by))
-        if (const auto fits = checkValue(fault, out); !fits)
-            reading.complain(*node, fits.error().message);
+    else if (fields.duration(value.key, out.duration))
+        if (const auto valid = validateFaultParameter(fault, out); !valid)
+            reading.complain(*node, valid.error().message);
 }
 
 /// Parses a fault action: its target (`{node: x}`, a bare name, or both ends of a link) and any further parameters that
 /// the fault takes.
-void faultAction(const yaml::Node& n, const Fault& fault, Action& out, Reading& reading)
+void readFaultAction(const yaml::Node& node, const FaultDefinition& fault, Action& out, Reading& reading)
 {
-    using Target = Fault::Target;
-    out.kind = Kind::Fault;
-    out.command.fault = fault.word;
-    auto& name = fault.isOfPlace() ? out.command.place : out.command.node;
-    const bool takesNameAlone = (fault.target == Target::Node || fault.isOfPlace()) && fault.value.key.empty();
-    if (takesNameAlone && n.kind == yaml::Node::Kind::Scalar) {
-        name = n.scalar;
+    using Target = FaultDefinition::Target;
+    out.kind = ActionKind::Fault;
+    out.command.fault = fault.keyword;
+    auto& name = fault.targetsMachineOrZone() ? out.command.machineOrZone : out.command.node;
+    const bool takesNameAlone =
+        (fault.target == Target::Node || fault.targetsMachineOrZone()) && fault.parameter.key.empty();
+    if (takesNameAlone && node.kind == yaml::Node::Kind::Scalar) {
+        name = node.scalar;
         return;
     }
-    MapReader fields(n, "“" + std::string(fault.word) + "”", reading);
+    MapReader fields(node, "“" + std::string(fault.keyword) + "”", reading);
     const bool isPair = fault.target == Target::Pair, isLink = fault.target == Target::Link;
-    const char* const one = firstKeyOf(fault.target);
-    const char* const other = isPair ? "b" : "to";
-    fields.required(one);
-    fields.string(one, name);
+    const char* const firstKey = targetKeyOf(fault.target);
+    const char* const secondKey = isPair ? "b" : "to";
+    fields.required(firstKey);
+    fields.string(firstKey, name);
     if (isPair || isLink) {
-        fields.required(other);
-        fields.string(other, out.command.other);
+        fields.required(secondKey);
+        fields.string(secondKey, out.command.otherNode);
     }
-    if (!fault.value.key.empty())
-        faultValue(fields, fault, out.command, reading);
+    if (!fault.parameter.key.empty())
+        readFaultValue(fields, fault, out.command, reading);
     if (fault.target == Target::File)
-        newText(fields, out.command, reading);
+        readConfigSet(fields, out.command, reading);
     if (fault.target == Target::Flags) {
         if (const auto* args = fields.required("args"))
-            newFlags(*args, out.command.flags, reading);
+            readFlagChanges(*args, out.command.flags, reading);
     }
     if (isLink) {
         auto& link = out.command.link;
@@ -110,15 +111,15 @@ void faultAction(const yaml::Node& n, const Fault& fault, Action& out, Reading& 
         fields.duration("jitter", link.jitter);
         for (auto [key, chance] : {std::pair{"loss", &link.loss}, std::pair{"duplication", &link.duplication}}) {
             if (fields.number(key, *chance) && !(*chance >= 0 && *chance <= 1))
-                reading.complain(n, "“" + std::string(key) + "” must be a probability from 0 to 1");
+                reading.complain(node, "“" + std::string(key) + "” must be a probability from 0 to 1");
         }
     }
     fields.finish();
 }
 
-void silenceCreate(const yaml::Node& n, Action& out, Reading& reading)
+void readSilenceCreate(const yaml::Node& node, Action& out, Reading& reading)
 {
-    MapReader fields(n, "“silence.create”", reading);
+    MapReader fields(node, "“silence.create”", reading);
     fields.required("at");
     fields.string("at", out.node);
     if (!fields.string("matchers", out.value))
@@ -130,9 +131,9 @@ void silenceCreate(const yaml::Node& n, Action& out, Reading& reading)
     fields.finish();
 }
 
-void silenceExpire(const yaml::Node& n, Action& out, Reading& reading)
+void readSilenceExpire(const yaml::Node& node, Action& out, Reading& reading)
 {
-    MapReader fields(n, "“silence.expire”", reading);
+    MapReader fields(node, "“silence.expire”", reading);
     fields.required("at");
     fields.string("at", out.node);
     fields.required("match");
@@ -141,41 +142,41 @@ void silenceExpire(const yaml::Node& n, Action& out, Reading& reading)
 }
 
 /// Parses `silences.save` and `silences.import`, which only name a node.
-void silenceFile(const yaml::Node& n, Action& out, Reading& reading)
+void readSilenceFileAction(const yaml::Node& node, Action& out, Reading& reading)
 {
-    MapReader fields(n, "the action", reading);
+    MapReader fields(node, "the action", reading);
     fields.required("at");
     fields.string("at", out.node);
     fields.finish();
 }
 
-void alertPost(const yaml::Node& n, Action& out, Reading& reading)
+void readAlertPost(const yaml::Node& node, Action& out, Reading& reading)
 {
-    MapReader fields(n, "“alert.post”", reading);
+    MapReader fields(node, "“alert.post”", reading);
     fields.required("at");
     fields.strings("at", out.nodes);
     fields.required("labels");
     fields.stringMap("labels", out.labels);
     fields.duration("since", out.since);
     fields.duration("lasts", out.duration);
-    constexpr Duration everyLeast = std::chrono::milliseconds{100};
-    if (fields.duration("every", out.every) && out.every < everyLeast)
-        reading.complain(n, "“every” must be at least 100ms");
+    constexpr Duration intervalMin = std::chrono::milliseconds{100};
+    if (fields.duration("every", out.every) && out.every < intervalMin)
+        reading.complain(node, "“every” must be at least 100ms");
     fields.finish();
 }
 
-void runUntil(const yaml::Node& n, Action& out, Reading& reading)
+void readRunUntil(const yaml::Node& node, Action& out, Reading& reading)
 {
-    MapReader fields(n, "“run_until”", reading);
+    MapReader fields(node, "“run_until”", reading);
     fields.required("check");
     fields.string("check", out.id);
     fields.notYet({"event"});
     fields.finish();
 }
 
-void answer(const yaml::Node& n, Action& out, Reading& reading)
+void readAnswerAction(const yaml::Node& node, Action& out, Reading& reading)
 {
-    MapReader fields(n, "the action “answer”", reading);
+    MapReader fields(node, "the action “answer”", reading);
     fields.required("id");
     fields.string("id", out.id);
     fields.required("value");
@@ -183,38 +184,44 @@ void answer(const yaml::Node& n, Action& out, Reading& reading)
     fields.finish();
 }
 
-void wait(const yaml::Node& n, Action& out, Reading& reading) { readDuration(n, "“wait”", reading, out.duration); }
-
-void uiOpen(const yaml::Node& n, Action& out, Reading& reading) { readString(n, "“ui.open”", reading, out.id); }
-
-void play(const yaml::Node& n, Action& /*out*/, Reading& reading)
+void readWaitAction(const yaml::Node& node, Action& out, Reading& reading)
 {
-    MapReader(n, "the action “play”", reading).finish();
+    readDuration(node, "“wait”", reading, out.duration);
+}
+
+void readUiOpen(const yaml::Node& node, Action& out, Reading& reading)
+{
+    readString(node, "“ui.open”", reading, out.id);
+}
+
+void readPlayAction(const yaml::Node& node, Action& /*out*/, Reading& reading)
+{
+    MapReader(node, "the action “play”", reading).finish();
 }
 
 /// Maps the YAML key of an action to its kind and its parser.
-struct Entry {
+struct ActionParser {
     const char* key;
-    Kind kind;
+    ActionKind kind;
     void (*read)(const yaml::Node&, Action&, Reading&);
 };
 
-constexpr std::array<Entry, 11> actionTable{{
-    {"silence.create", Kind::SilenceCreate, silenceCreate},
-    {"silence.expire", Kind::SilenceExpire, silenceExpire},
-    {"silences.save", Kind::SilencesSave, silenceFile},
-    {"silences.import", Kind::SilencesImport, silenceFile},
-    {"alert.post", Kind::AlertPost, alertPost},
-    {"wait", Kind::Wait, wait},
-    {"run_until", Kind::RunUntil, runUntil},
-    {"ui.open", Kind::UiOpen, uiOpen},
-    {"answer", Kind::Answer, answer},
-    {"play", Kind::Play, play},
-    {"drill", Kind::Drill, drillAction},
+constexpr std::array<ActionParser, 11> actionTable{{
+    {"silence.create", ActionKind::SilenceCreate, readSilenceCreate},
+    {"silence.expire", ActionKind::SilenceExpire, readSilenceExpire},
+    {"silences.save", ActionKind::SilencesSave, readSilenceFileAction},
+    {"silences.import", ActionKind::SilencesImport, readSilenceFileAction},
+    {"alert.post", ActionKind::AlertPost, readAlertPost},
+    {"wait", ActionKind::Wait, readWaitAction},
+    {"run_until", ActionKind::RunUntil, readRunUntil},
+    {"ui.open", ActionKind::UiOpen, readUiOpen},
+    {"answer", ActionKind::Answer, readAnswerAction},
+    {"play", ActionKind::Play, readPlayAction},
+    {"drill", ActionKind::Drill, drillAction},
 }};
 
 /// Parses actions that apply only for certain variable values: {when: {cause: a cut link}, do: [ACTIONS]}.
-void whenChosen(MapReader& fields, const yaml::Node& when, std::vector<Action>& out, Reading& reading)
+void readConditionalActions(MapReader& fields, const yaml::Node& when, std::vector<Action>& out, Reading& reading)
 {
     std::map<std::string, std::string> values;
     fields.stringMap("when", values);
@@ -227,43 +234,43 @@ void whenChosen(MapReader& fields, const yaml::Node& when, std::vector<Action>& 
         out[i].when.insert(values.begin(), values.end());
 }
 
-void action(const yaml::Node& node, std::vector<Action>& out, Reading& reading)
+void readAction(const yaml::Node& node, std::vector<Action>& out, Reading& reading)
 {
     MapReader fields(node, "an action", reading);
     if (const auto* when = node.find("when")) {
-        whenChosen(fields, *when, out, reading);
+        readConditionalActions(fields, *when, out, reading);
         return fields.finish();
     }
     fields.optional("when");
-    int found = 0;
+    int actionCount = 0;
     /// Returns the value of `key`, or nullptr if it is absent or the entry already has an action.
-    const auto next = [&](std::string_view key) {
+    const auto actionValue = [&](std::string_view key) {
         const auto* value = fields.optional(key);
-        if (value && ++found > 1)
+        if (value && ++actionCount > 1)
             reading.complain(*value, "an entry can have only one action; move this one to its own entry");
-        return found > 1 ? nullptr : value;
+        return actionCount > 1 ? nullptr : value;
     };
     for (const auto& fault : faults()) {
-        if (const auto* value = next(fault.word))
-            faultAction(*value, fault, out.emplace_back(), reading);
+        if (const auto* value = actionValue(fault.keyword))
+            readFaultAction(*value, fault, out.emplace_back(), reading);
     }
     for (const auto& entry : actionTable) {
-        if (const auto* value = next(entry.key)) {
+        if (const auto* value = actionValue(entry.key)) {
             out.emplace_back().kind = entry.kind;
             entry.read(*value, out.back(), reading);
         }
     }
-    if (found == 0 && node.kind == yaml::Node::Kind::Map && node.members.empty())
+    if (actionCount == 0 && node.kind == yaml::Node::Kind::Map && node.members.empty())
         reading.complain(node, "an empty action");
     fields.finish();
 }
 
-} // namespace actions_detail
+} // namespace
 
 void actions(const yaml::Node& list, std::vector<Action>& out, Reading& reading)
 {
     for (const auto& item : list.items)
-        actions_detail::action(item, out, reading);
+        readAction(item, out, reading);
 }
 
 } // namespace halab::lab::loading

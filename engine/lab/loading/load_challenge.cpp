@@ -8,11 +8,11 @@
 
 namespace halab::lab::loading {
 
-namespace challenge_detail {
+namespace {
 
 constexpr int movesMax = 1000;
 
-void moves(const yaml::Node& node, Challenge& out, Reading& reading)
+void readMoveRules(const yaml::Node& node, Challenge& out, Reading& reading)
 {
     MapReader fields(node, "“moves”", reading);
     std::string counted;
@@ -25,16 +25,16 @@ void moves(const yaml::Node& node, Challenge& out, Reading& reading)
     fields.strings("only", out.only);
     fields.strings("spare", out.spared);
     fields.finish();
-    for (const auto& word : out.only) {
-        if (!faultNamed(word) && word != Challenge::silence)
+    for (const auto& moveName : out.only) {
+        if (!faultNamed(moveName) && moveName != Challenge::silence)
             reading.complain(*node.find("only"),
-                "“only” names “" + word + "”, which is no move; the moves are: " +
-                    joined(faults(), ", ", [](const Fault& fault) { return std::string(fault.word); }) + ", " +
-                    Challenge::silence);
+                "“only” names “" + moveName + "”, which is no move; the moves are: " +
+                    joined(faults(), ", ", [](const FaultDefinition& fault) { return std::string(fault.keyword); }) +
+                    ", " + Challenge::silence);
     }
 }
 
-void lost(const yaml::Node& list, Challenge& out, Reading& reading)
+void readLossConditions(const yaml::Node& list, Challenge& out, Reading& reading)
 {
     if (list.kind != yaml::Node::Kind::Sequence || list.items.empty())
         reading.complain(list, "“lost” must be a list of {when, say}");
@@ -49,7 +49,7 @@ void lost(const yaml::Node& list, Challenge& out, Reading& reading)
     }
 }
 
-} // namespace challenge_detail
+} // namespace
 
 void challenge(MapReader& fields, Step& out, Reading& reading)
 {
@@ -61,9 +61,9 @@ void challenge(MapReader& fields, Step& out, Reading& reading)
     }
     auto& rules = out.challenge.emplace();
     if (const auto* node = fields.required("moves"))
-        challenge_detail::moves(*node, rules, reading);
+        readMoveRules(*node, rules, reading);
     if (const auto* list = fields.optional("lost"))
-        challenge_detail::lost(*list, rules, reading);
+        readLossConditions(*list, rules, reading);
 }
 
 } // namespace halab::lab::loading

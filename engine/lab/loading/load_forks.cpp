@@ -11,11 +11,11 @@
 
 namespace halab::lab::loading {
 
-namespace forks_detail {
+namespace {
 
-constexpr Duration lastsMax = std::chrono::minutes{30};
+constexpr Duration forkDurationMax = std::chrono::minutes{30};
 
-Fork fork(MapReader& fields, Reading& reading)
+Fork readFork(MapReader& fields, Reading& reading)
 {
     Fork out;
     fields.required("title");
@@ -24,40 +24,40 @@ Fork fork(MapReader& fields, Reading& reading)
     fields.string("from", out.from);
     if (const auto* list = fields.required("do"))
         actions(*list, out.actions, reading);
-    if (fields.duration("for", out.lasts) && (out.lasts == Duration::zero() || out.lasts > lastsMax))
+    if (fields.duration("for", out.lasts) && (out.lasts == Duration::zero() || out.lasts > forkDurationMax))
         reading.complain(*fields.optional("for"), "“for” must be longer than 0s, and at most 30m");
     return out;
 }
 
-std::vector<std::string> listOfValues(const yaml::Node& list, Reading& reading)
+std::vector<std::string> readSliderValueList(const yaml::Node& list, Reading& reading)
 {
     std::vector<std::string> out;
     if (list.items.size() < 2 || list.items.size() > Slider::valuesMax)
         reading.complain(
             list, "“values” must be a list of 2 to " + std::to_string(Slider::valuesMax) + " durations: [1s, 5s, 15s]");
-    Duration before{-1};
+    Duration previous{-1};
     for (const auto& item : list.items) {
         Duration value{};
         if (!readString(item, "a value of the slider", reading, out.emplace_back()) ||
             !readDuration(item, "a value of the slider", reading, value))
             continue;
-        if (value <= before)
+        if (value <= previous)
             reading.complain(item, "each value of the slider must be longer than the one before it");
-        before = value;
+        previous = value;
     }
     return out;
 }
 
 /// Parses the slider's `readSliderValues`: a single list, or a map with one list for each timing.
-std::vector<std::string> values(const yaml::Node& node, Reading& reading)
+std::vector<std::string> readSliderValues(const yaml::Node& node, Reading& reading)
 {
     if (node.kind != yaml::Node::Kind::Map)
-        return listOfValues(node, reading);
+        return readSliderValueList(node, reading);
     std::vector<std::string> out;
     MapReader fields(node, "“values”", reading);
     for (const auto& timing : reading.timings) {
         const auto* list = fields.required(timing);
-        auto read = list ? listOfValues(*list, reading) : std::vector<std::string>();
+        auto read = list ? readSliderValueList(*list, reading) : std::vector<std::string>();
         if (timing == reading.timing)
             out = std::move(read);
     }
@@ -67,30 +67,30 @@ std::vector<std::string> values(const yaml::Node& node, Reading& reading)
 
 /// Returns the node's own value for the setting that `slider` controls, or std::nullopt if its file does not set one.
 /// An unset flag yields its default.
-std::optional<Duration> givenTo(const NodeSpec& node, const Slider& slider)
+std::optional<Duration> configuredSliderValue(const NodeSpec& node, const Slider& slider)
 {
     const auto durationOf = [](const std::string& text) {
         const auto parsed = parseGoDuration(text);
         return parsed ? std::optional(*parsed) : std::nullopt;
     };
     if (!slider.flag.empty()) {
-        const auto known = kindOf(node.kind).flags();
-        const auto usual = std::ranges::find(known, slider.flag, &FlagInfo::name);
+        const auto knownFlags = kindOf(node.kind).flags();
+        const auto flagInfo = std::ranges::find(knownFlags, slider.flag, &FlagInfo::name);
         const auto given = flagOf(node, slider.flag);
-        return given || usual == known.end() ? given : durationOf(usual->value);
+        return given || flagInfo == knownFlags.end() ? given : durationOf(flagInfo->defaultValue);
     }
     const auto root = yaml::load(node.files.at(slider.file), slider.file);
     const auto* value = root ? valueAt(*root, slider.path) : nullptr;
     return value ? durationOf(value->scalar) : std::nullopt;
 }
 
-} // namespace forks_detail
+} // namespace
 
 void forks(const yaml::Node& list, Exercise& out, Reading& reading)
 {
     for (const auto& item : list.items) {
         MapReader fields(item, "a fork", reading);
-        auto& fork = out.forks.emplace_back(forks_detail::fork(fields, reading));
+        auto& fork = out.forks.emplace_back(readFork(fields, reading));
         if (fork.from.empty() && !out.steps.empty())
             fork.from = out.steps.front().id;
         fields.finish();
@@ -101,7 +101,7 @@ Slider slider(const yaml::Node& node, Reading& reading)
 {
     MapReader fields(node, "the slider", reading);
     Slider out;
-    out.fork = forks_detail::fork(fields, reading);
+    out.fork = readFork(fields, reading);
     if (fields.required("at") && fields.strings("at", out.nodes) && out.nodes.empty())
         reading.complain(*fields.optional("at"), "“at” of the slider must name at least one node");
     fields.string("flag", out.flag);
@@ -111,7 +111,7 @@ Slider slider(const yaml::Node& node, Reading& reading)
     if (node.kind == yaml::Node::Kind::Map && (out.file.empty() != isFlag || out.path.empty() != isFlag))
         reading.complain(node, "the slider needs either “flag”, or “file” and “path”");
     if (const auto* list = fields.required("values"))
-        out.values = forks_detail::values(*list, reading);
+        out.values = readSliderValues(*list, reading);
     fields.finish();
     return out;
 }
@@ -121,11 +121,11 @@ void settleSlider(const yaml::Node& where, Slider& slider, const Exercise& exerc
     if (slider.fork.from.empty())
         slider.fork.from = exercise.steps.front().id;
     auto nodes = exercise.nodes;
-    if (const auto set = setValue(slider, slider.values.front(), nodes); !set)
+    if (const auto set = applySliderValue(slider, slider.values.front(), nodes); !set)
         return reading.complain(where, set.error().message);
-    const auto given = forks_detail::givenTo(*exercise.node(slider.nodes.front()), slider);
-    const auto isGiven = [&](const std::string& value) { return given == *parseGoDuration(value); };
-    if (const auto found = std::ranges::find_if(slider.values, isGiven); found != slider.values.end())
+    const auto configured = configuredSliderValue(*exercise.node(slider.nodes.front()), slider);
+    const auto isConfigured = [&](const std::string& value) { return configured == *parseGoDuration(value); };
+    if (const auto found = std::ranges::find_if(slider.values, isConfigured); found != slider.values.end())
         slider.start = static_cast<std::size_t>(found - slider.values.begin());
 }
 

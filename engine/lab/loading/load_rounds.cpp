@@ -8,29 +8,30 @@
 
 namespace halab::lab::loading {
 
-namespace rounds_detail {
+namespace {
 
-constexpr std::string_view place = "{{round}}";
+constexpr std::string_view roundPlaceholder = "{{round}}";
 
 /// Returns `node` with each placeholder replaced by the name of the round, recursively.
-yaml::Node writtenFor(yaml::Node node, const std::string& round)
+yaml::Node substituteRound(yaml::Node node, const std::string& round)
 {
-    for (auto at = node.scalar.find(place); at != std::string::npos; at = node.scalar.find(place, at + round.size()))
-        node.scalar.replace(at, place.size(), round);
+    for (auto at = node.scalar.find(roundPlaceholder); at != std::string::npos;
+         at = node.scalar.find(roundPlaceholder, at + round.size()))
+        node.scalar.replace(at, roundPlaceholder.size(), round);
     for (auto& item : node.items)
-        item = writtenFor(std::move(item), round);
+        item = substituteRound(std::move(item), round);
     for (auto& [key, value] : node.members)
-        value = writtenFor(std::move(value), round);
+        value = substituteRound(std::move(value), round);
     return node;
 }
 
 /// A round with the actions that start and end it.
-struct Written {
+struct RoundDefinition {
     Round round;
-    std::vector<Action> begin, end;
+    std::vector<Action> beginActions, endActions;
 };
 
-Action begins(const Round& round)
+Action makeRoundStartAction(const Round& round)
 {
     Action out;
     out.kind = Action::Kind::Round;
@@ -39,7 +40,7 @@ Action begins(const Round& round)
     return out;
 }
 
-Action waits(Duration time)
+Action makeWaitAction(Duration time)
 {
     Action out;
     out.duration = time;
@@ -47,7 +48,7 @@ Action waits(Duration time)
 }
 
 /// Returns the round that a bare node name stands for: the node is stopped during the round.
-Written ofNode(const std::string& node)
+RoundDefinition makeStoppedNodeRound(const std::string& node)
 {
     const auto command = [&](const char* fault) {
         Action out;
@@ -56,17 +57,19 @@ Written ofNode(const std::string& node)
         out.command.node = node;
         return out;
     };
-    return {.round = {.name = node, .title = node + " stopped"}, .begin = {command("stop")}, .end = {command("start")}};
+    return {.round = {.name = node, .title = node + " stopped"},
+        .beginActions = {command("stop")},
+        .endActions = {command("start")}};
 }
 
-std::vector<Written> each(const yaml::Node& list, Reading& reading)
+std::vector<RoundDefinition> readRoundDefinitions(const yaml::Node& list, Reading& reading)
 {
-    std::vector<Written> out;
+    std::vector<RoundDefinition> out;
     if (list.kind != yaml::Node::Kind::Sequence || list.items.empty())
         reading.complain(list, "“each” must be a list of nodes, or of {name, title, begin, end}");
     for (const auto& item : list.items) {
         if (item.kind == yaml::Node::Kind::Scalar) {
-            out.push_back(ofNode(item.scalar));
+            out.push_back(makeStoppedNodeRound(item.scalar));
         } else {
             MapReader fields(item, "a round", reading);
             auto& [round, begin, end] = out.emplace_back();
@@ -80,18 +83,20 @@ std::vector<Written> each(const yaml::Node& list, Reading& reading)
                 actions(*actionList, end, reading);
             fields.finish();
         }
-        const auto isSame = [&](const Written& one) { return one.round.name == out.back().round.name; };
-        if (std::ranges::count_if(out, isSame) > 1)
+        const auto hasSameName = [&](const RoundDefinition& other) {
+            return other.round.name == out.back().round.name;
+        };
+        if (std::ranges::count_if(out, hasSameName) > 1)
             reading.complain(item, "two rounds are called “" + out.back().round.name + "”");
     }
     return out;
 }
 
 /// Adds the checks of `list` that apply to `round` to the step, with `number` appended to their ids.
-void checksOf(const yaml::Node& list, const Round& round, std::size_t number, Step& out, Reading& reading)
+void addRoundChecks(const yaml::Node& list, const Round& round, std::size_t number, Step& out, Reading& reading)
 {
-    yaml::Node own = list;
-    own.items.clear();
+    yaml::Node roundChecks = list;
+    roundChecks.items.clear();
     for (const auto& item : list.items) {
         const auto* in = item.find("in");
         std::vector<std::string> names{round.name};
@@ -101,17 +106,17 @@ void checksOf(const yaml::Node& list, const Round& round, std::size_t number, St
         }
         if (std::ranges::find(names, round.name) == names.end())
             continue;
-        auto& check = own.items.emplace_back(writtenFor(item, round.name));
-        std::erase_if(check.members, [](const yaml::Member& one) { return one.key.scalar == "in"; });
+        auto& check = roundChecks.items.emplace_back(substituteRound(item, round.name));
+        std::erase_if(check.members, [](const yaml::Member& member) { return member.key.scalar == "in"; });
         for (auto& [key, value] : check.members) {
             if (key.scalar == "id")
                 value.scalar += "-" + std::to_string(number);
         }
     }
     const auto first = out.checks.size();
-    if (own.items.empty())
+    if (roundChecks.items.empty())
         return reading.complain(list, "the round “" + round.name + "” has no check");
-    checks(own, "a check", out.checks, reading);
+    checks(roundChecks, "a check", out.checks, reading);
     for (auto i = first; i < out.checks.size(); ++i) {
         out.checks[i].round = round.name;
         out.checks[i].title = round.title + ": " + out.checks[i].title;
@@ -119,7 +124,7 @@ void checksOf(const yaml::Node& list, const Round& round, std::size_t number, St
 }
 
 /// Reports each name in a check's `in` that is not one of `rounds`.
-void namesOfRounds(const yaml::Node& checkList, const std::vector<Round>& rounds, Reading& reading)
+void validateRoundReferences(const yaml::Node& checkList, const std::vector<Round>& rounds, Reading& reading)
 {
     for (const auto& item : checkList.items) {
         std::vector<std::string> names;
@@ -134,7 +139,7 @@ void namesOfRounds(const yaml::Node& checkList, const std::vector<Round>& rounds
     }
 }
 
-} // namespace rounds_detail
+} // namespace
 
 void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Reading& reading)
 {
@@ -151,19 +156,19 @@ void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Read
     fields.duration("rest", rest);
     fields.finish();
     for (const auto& [round, begin, end] :
-        list ? rounds_detail::each(*list, reading) : std::vector<rounds_detail::Written>()) {
+        list ? readRoundDefinitions(*list, reading) : std::vector<RoundDefinition>()) {
         out.rounds.push_back(round);
-        out.play.push_back(rounds_detail::begins(round));
+        out.play.push_back(makeRoundStartAction(round));
         out.play.insert(out.play.end(), begin.begin(), begin.end());
         if (commands)
-            actions(rounds_detail::writtenFor(*commands, round.name), out.play, reading);
+            actions(substituteRound(*commands, round.name), out.play, reading);
         out.play.insert(out.play.end(), end.begin(), end.end());
-        out.play.push_back(rounds_detail::waits(rest));
+        out.play.push_back(makeWaitAction(rest));
         if (checkList)
-            rounds_detail::checksOf(*checkList, round, out.rounds.size(), out, reading);
+            addRoundChecks(*checkList, round, out.rounds.size(), out, reading);
     }
     if (checkList)
-        rounds_detail::namesOfRounds(*checkList, out.rounds, reading);
+        validateRoundReferences(*checkList, out.rounds, reading);
     if (out.solve.empty())
         out.solve = out.play;
 }

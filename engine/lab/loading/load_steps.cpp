@@ -71,7 +71,7 @@ void temporal(MapReader& fields, Check& out, Reading& reading)
         if (time.min > time.max)
             reading.complain(*node,
                 "“min” of “count” is " + std::to_string(time.min) + ", but “max” is " + std::to_string(time.max));
-        if (out.predicate && !out.predicate->occurrence())
+        if (out.predicate && !out.predicate->asOccurrence())
             reading.complain(*node, "“count” counts events, so the check needs “notification”, “decision” or “event”");
     }
     fields.duration("tolerance", time.tolerance);
@@ -245,14 +245,14 @@ void steps(const yaml::Node& list, std::vector<Step>& out, Reading& reading)
         steps_detail::step(node, out.emplace_back(), reading);
 }
 
-std::optional<PictureParts> picture(MapReader& fields, Reading& reading)
+std::optional<TopologyDisplayOptions> picture(MapReader& fields, Reading& reading)
 {
     std::vector<std::string> names;
     if (!fields.strings("picture", names))
         return std::nullopt;
     const auto take = [&](const char* name) { return std::erase(names, name) > 0; };
-    PictureParts out{.samples = take("samples"),
-        .log = take("log"),
+    TopologyDisplayOptions out{.samples = take("samples"),
+        .notificationLog = take("log"),
         .silences = take("silences"),
         .phone = take("phone"),
         .heartbeat = take("heartbeat")};

@@ -74,7 +74,7 @@ std::vector<std::string> kindWords()
 {
     std::vector<std::string> out;
     for (const auto& info : kinds())
-        out.emplace_back(info.word);
+        out.emplace_back(info.keyword);
     return out;
 }
 
@@ -86,7 +86,7 @@ void like(const yaml::Node& node, NodeKind kind, Arguments& out, Reading& readin
         return reading.complain(
             node, "only Prometheus and Alertmanager nodes can have “like”");
     const auto names = isAlertmanager ? alertmanager::releaseNames() : prometheus::releaseNames();
-    const auto isLater = isAlertmanager ? alertmanager::namesLaterRelease : prometheus::namesLaterRelease;
+    const auto isLater = isAlertmanager ? alertmanager::isFutureReleaseName : prometheus::isFutureReleaseName;
     if (std::ranges::find(names, node.scalar) != names.end() || isLater(node.scalar)) {
         out["like"] = {node.scalar};
         return;
@@ -133,7 +133,7 @@ void names(MapReader& fields, NodeSpec& out, Reading& reading)
 {
     fields.strings("names", out.names);
     for (const auto& name : out.names) {
-        if (const auto alias = readAlias(name); !alias)
+        if (const auto alias = parseHostAlias(name); !alias)
             reading.complain(*fields.optional("names"), alias.error().message);
     }
 }
@@ -265,10 +265,10 @@ void mount(const Section& section, const yaml::Node& where, LabFiles& files, Nod
     }
     for (const auto& [flag, values] : section.arguments) {
         for (const auto& value : values) {
-            out.arguments.push_back(asArgument(flag, value));
+            out.arguments.push_back(formatFlagArgument(flag, value));
         }
     }
-    if (auto status = kindOf(out.kind).check(out.arguments); !status)
+    if (auto status = kindOf(out.kind).validateArguments(out.arguments); !status)
         reading.complain(where, out.name + ": " + status.error().message);
 }
 
@@ -383,7 +383,7 @@ void topology(const yaml::Node& root, LabFiles& files, Exercise& out, Reading& r
             topology_detail::blocked(*list, *nodes, out.nodes.back(), reading);
     }
     out.site = out.site.completedBy(out.nodes);
-    if (const auto pods = kubernetes::checkNodes(out.nodes); !pods)
+    if (const auto pods = kubernetes::validateKubernetesNodes(out.nodes); !pods)
         reading.complain(*nodes, pods.error().toString());
     reading.fileFor = [&files, timing, &reading](const std::string& source, const std::string& path, const yaml::Node& where) {
         auto text = files.read(source);

@@ -40,7 +40,7 @@ void keepDefault(const std::string& flag, const std::string& value, Exercise& ou
     for (auto& node : out.nodes) {
         const bool isGiven = withFlags(node.arguments, {{flag, {}}}) != node.arguments;
         if (node.kind == NodeKind::Alertmanager && !isGiven)
-            node.arguments.push_back(asArgument(flag, value));
+            node.arguments.push_back(formatFlagArgument(flag, value));
     }
     const auto replaceRemovals = [&](std::vector<Action>& actions) {
         for (auto& action : actions) {
@@ -164,7 +164,7 @@ void body(const yaml::Node& root, MapReader& fields, LabFiles& files, Exercise& 
         loading::narration(*narration, out.narration, reading);
     if (const auto* steps = fields.optional("steps"))
         loading::steps(*steps, out.steps, reading);
-    out.picture = loading::picture(fields, reading).value_or(PictureParts{});
+    out.picture = loading::picture(fields, reading).value_or(TopologyDisplayOptions{});
     ending(fields, out, reading);
     const auto isSilence = [](const Action& one) { return one.kind == Action::Kind::SilenceCreate; };
     if (!isExercise && !std::all_of(out.setup.begin(), out.setup.end(), isSilence))
@@ -287,7 +287,7 @@ Result<Exercise> loadExercise(const Disk& disk, const std::string& folder, const
         loader_detail::keepDefault("cluster.thorough-gossip", "true", out);
         loader_detail::keepDefault("data.snapshots-only", "false", out);
     }
-    out.material = files.taken();
+    out.material = files.filesRead();
     return out;
 }
 
@@ -339,10 +339,10 @@ ExerciseSummary summarizeExercise(const Disk& disk, const std::string& folder)
         summary.error = exercise.error().toString();
         return summary;
     }
-    translate(disk, Words::language(), *exercise);
+    translate(disk, I18n::language(), *exercise);
     summary.id = exercise->id;
     summary.title = exercise->shown(exercise->title);
-    summary.isByModel = exercise->translation && exercise->translation->isByModel;
+    summary.isByModel = exercise->translation && exercise->translation->isMachineTranslated;
     summary.level = exercise->level;
     summary.minutes = exercise->minutes;
     summary.isChallenge = exercise->isChallenge();

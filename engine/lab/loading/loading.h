@@ -40,7 +40,7 @@ void rounds(const yaml::Node& node, const yaml::Node* checkList, Step& out, Read
 /// load_challenge.cpp: the keys that only a step of the kind “challenge” has.
 void challenge(MapReader& fields, Step& out, Reading& reading);
 /// The key “picture” of a step or of the exercise; none if it is not there.
-std::optional<PictureParts> picture(MapReader& fields, Reading& reading);
+std::optional<TopologyDisplayOptions> picture(MapReader& fields, Reading& reading);
 void narration(const yaml::Node& list, std::vector<Narration>& out, Reading& reading);
 
 // cross_references.cpp: what only shows when all has been read. After other complaints it looks at names and points

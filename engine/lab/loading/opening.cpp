@@ -14,48 +14,48 @@
 
 namespace halab::lab {
 
-namespace opening_detail {
+namespace {
 
-template <std::size_t N> bool isOneOf(std::string_view word, const std::array<std::string_view, N>& all)
+template <std::size_t N> bool isOneOf(std::string_view word, const std::array<std::string_view, N>& candidates)
 {
-    return std::find(all.begin(), all.end(), word) != all.end();
+    return std::find(candidates.begin(), candidates.end(), word) != candidates.end();
 }
 
 /// Collects the addresses outside the lab that nodes would connect to.
-class Places {
+class ExternalAddressCollector {
 public:
-    explicit Places(const Exercise& exercise)
+    explicit ExternalAddressCollector(const Exercise& exercise)
         : m_exercise(exercise)
         , m_names(exercise.nodes)
     {
     }
 
     /// Adds `text` if it is a URL, or if it is "host:port" and `allowHostPort` is set.
-    void add(const std::string& text, bool isPlace)
+    void add(const std::string& text, bool allowHostPort)
     {
         if (const auto url = text.find("://") != std::string::npos ? parseUrl(text) : fail(ErrorKind::NotFound, "");
             url)
             return add(Endpoint{url->host, url->portOrDefault()});
-        const auto parts = isPlace ? splitHostPort(text) : fail(ErrorKind::NotFound, "");
-        Endpoint place;
+        const auto parts = allowHostPort ? splitHostPort(text) : fail(ErrorKind::NotFound, "");
+        Endpoint endpoint;
         if (parts &&
-            std::from_chars(parts->second.data(), parts->second.data() + parts->second.size(), place.port).ec ==
+            std::from_chars(parts->second.data(), parts->second.data() + parts->second.size(), endpoint.port).ec ==
                 std::errc{}) {
-            place.host = parts->first;
-            add(place);
+            endpoint.host = parts->first;
+            add(endpoint);
         }
     }
 
     /// Adds the addresses in a YAML tree. Skips keys such as annotations, whose links are only for people to read.
     void walk(const yaml::Node& node, std::string_view key)
     {
-        static constexpr std::array<std::string_view, 7> texts{
+        static constexpr std::array<std::string_view, 7> textKeys{
             "annotations", "labels", "external_labels", "expr", "description", "summary", "text"};
-        static constexpr std::array<std::string_view, 4> places{"targets", "smarthost", "server", "host"};
-        if (isOneOf(key, texts))
+        static constexpr std::array<std::string_view, 4> addressKeys{"targets", "smarthost", "server", "host"};
+        if (isOneOf(key, textKeys))
             return;
         if (node.kind == yaml::Node::Kind::Scalar)
-            add(node.scalar, isOneOf(key, places));
+            add(node.scalar, isOneOf(key, addressKeys));
         for (const auto& item : node.items)
             walk(item, key);
         for (const auto& member : node.members)
@@ -63,62 +63,63 @@ public:
     }
 
     /// Sets the node whose configuration is being scanned; "localhost" refers to it.
-    void readsOf(const NodeSpec& node) { m_own = &node; }
+    void setCurrentNode(const NodeSpec& node) { m_currentNode = &node; }
 
-    std::set<std::string> outside;
-    Reach wanted = Reach::Lab;
+    std::set<std::string> externalAddresses;
+    Reach requiredReach = Reach::Lab;
 
 private:
-    void add(const Endpoint& place)
+    void add(const Endpoint& endpoint)
     {
-        const auto address = IpAddress::parse(place.host);
-        const bool isLocalhost = lowerCase(place.host) == "localhost";
-        const bool isMachine = address ? address->isLoopback() : isLocalhost;
+        const auto address = IpAddress::parse(endpoint.host);
+        const bool isLocalhost = lowerCase(endpoint.host) == "localhost";
+        const bool isLoopback = address ? address->isLoopback() : isLocalhost;
         const auto isPublished = [&](const NodeSpec& node) {
-            return std::any_of(
-                node.publish.begin(), node.publish.end(), [&](const auto& port) { return port.second == place.port; });
+            return std::any_of(node.publish.begin(), node.publish.end(),
+                [&](const auto& port) { return port.second == endpoint.port; });
         };
-        const bool isLab = m_exercise.node(place.host) || (m_own && !m_names.at(*m_own, place).empty()) ||
-            (isLocalhost && m_own && m_own->webPort == place.port) ||
-            (isMachine && std::any_of(m_exercise.nodes.begin(), m_exercise.nodes.end(), isPublished));
-        if (isLab || place.host.empty() || place.host.ends_with(".invalid")) // reserved by RFC 2606
+        const bool isLab = m_exercise.node(endpoint.host) ||
+            (m_currentNode && !m_names.resolve(*m_currentNode, endpoint).empty()) ||
+            (isLocalhost && m_currentNode && m_currentNode->webPort == endpoint.port) ||
+            (isLoopback && std::any_of(m_exercise.nodes.begin(), m_exercise.nodes.end(), isPublished));
+        if (isLab || endpoint.host.empty() || endpoint.host.ends_with(".invalid")) // reserved by RFC 2606
             return;
-        outside.insert(place.toString());
-        wanted = std::max(wanted, isMachine ? Reach::Loopback : Reach::All);
+        externalAddresses.insert(endpoint.toString());
+        requiredReach = std::max(requiredReach, isLoopback ? Reach::Loopback : Reach::All);
     }
 
     const Exercise& m_exercise;
-    NodeNames m_names;
-    const NodeSpec* m_own = nullptr;
+    NodeNameResolver m_names;
+    const NodeSpec* m_currentNode = nullptr;
 };
 
-} // namespace opening_detail
+} // namespace
 
-Opening openingOf(const Exercise& exercise)
+LabFootprint footprintOf(const Exercise& exercise)
 {
-    Opening out;
-    opening_detail::Places places(exercise);
+    LabFootprint out;
+    ExternalAddressCollector collector(exercise);
     std::set<std::string> files;
     for (const auto& node : exercise.nodes) {
-        out.nodes.push_back(node.name + " (" + std::string(kindOf(node.kind).program) + ")");
-        places.readsOf(node);
+        out.nodes.push_back(node.name + " (" + std::string(kindOf(node.kind).displayName) + ")");
+        collector.setCurrentNode(node);
         for (const auto& [inside, outside] : node.publish)
             out.ports.push_back("127.0.0.1:" + std::to_string(outside) + " (" + node.name + ")");
         for (const auto& [path, source] : node.sources)
             files.insert(source);
         for (const auto& [path, text] : node.files) {
             if (const auto document = yaml::load(text, path, yaml::Dialect::GoV2))
-                places.walk(*document, {});
+                collector.walk(*document, {});
         }
         for (const auto& argument : node.arguments) {
             const auto value = argument.find('=');
             if (value != std::string::npos && argument.find("external-url") == std::string::npos)
-                places.add(argument.substr(value + 1), argument.starts_with("--cluster.peer="));
+                collector.add(argument.substr(value + 1), argument.starts_with("--cluster.peer="));
         }
     }
     out.files.assign(files.begin(), files.end());
-    out.outside.assign(places.outside.begin(), places.outside.end());
-    out.wanted = places.wanted;
+    out.externalAddresses.assign(collector.externalAddresses.begin(), collector.externalAddresses.end());
+    out.requiredReach = collector.requiredReach;
     return out;
 }
 

@@ -8,18 +8,18 @@
 
 namespace halab::lab {
 
-namespace readable_detail {
+namespace {
 
-constexpr std::size_t wordsMax = 25;
+constexpr std::size_t sentenceWordsMax = 25;
 
-constexpr std::string_view blanks = " \t\r\n";
+constexpr std::string_view whitespaceCharacters = " \t\r\n";
 
 /// A term that HA Lab avoids, and the term to use instead.
-struct Better {
-    std::string_view words, say;
+struct TermReplacement {
+    std::string_view discouraged, preferred;
 };
 
-constexpr std::array<Better, 17> betterWords{{
+constexpr std::array<TermReplacement, 17> termReplacements{{
     {"nobody is told", "nobody is notified"},
     {"nobody was told", "nobody was notified"},
     {"told of", "notified about"},
@@ -41,21 +41,21 @@ constexpr std::array<Better, 17> betterWords{{
 
 struct Sentence {
     std::string words = " "; ///< Lowercase, each followed by a space. Code and placeholders become "-".
-    std::vector<std::size_t> places; ///< Byte offset of each word in the original text.
+    std::vector<std::size_t> wordOffsets; ///< Byte offset of each word in the original text.
     bool isStatement = false; ///< True if the sentence ends with a full stop.
     bool hasColon = false;
 };
 
-bool isWordLetter(char c)
+bool isWordCharacter(char c)
 {
-    const char small = lowerAscii(c);
-    return (small >= 'a' && small <= 'z') || (c >= '0' && c <= '9');
+    const char lower = lowerAscii(c);
+    return (lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9');
 }
 
 /// Returns the offset of the next whitespace from `at`, skipping over code spans and placeholders.
-std::size_t pieceEnd(std::string_view text, std::size_t at)
+std::size_t findTokenEnd(std::string_view text, std::size_t at)
 {
-    while (at < text.size() && blanks.find(text[at]) == std::string_view::npos) {
+    while (at < text.size() && whitespaceCharacters.find(text[at]) == std::string_view::npos) {
         const std::string_view close = text[at] == '`' ? "`" : text.substr(at).starts_with("{{") ? "}}" : "";
         const auto end = close.empty() ? std::string_view::npos : text.find(close, at + close.size());
         at = end == std::string_view::npos ? at + 1 : end + close.size();
@@ -64,52 +64,53 @@ std::size_t pieceEnd(std::string_view text, std::size_t at)
 }
 
 /// Returns true for a Markdown list marker such as "-", "*" or "2.".
-bool isListMark(std::string_view piece)
+bool isListMarker(std::string_view token)
 {
-    return piece == "-" || piece == "*" || piece == "+" ||
-        (piece.size() > 1 && piece.ends_with('.') && piece.find_first_not_of("0123456789") == piece.size() - 1);
+    return token == "-" || token == "*" || token == "+" ||
+        (token.size() > 1 && token.ends_with('.') && token.find_first_not_of("0123456789") == token.size() - 1);
 }
 
 /// Returns the character of ".?!:" that ends `token`, ignoring trailing quotes, brackets and asterisks, or 0 if there
 /// is none.
-char lastMark(std::string_view piece)
+char trailingPunctuation(std::string_view token)
 {
     const auto isEnd = [](char c) {
-        return isWordLetter(c) || std::string_view(".?!:").find(c) != std::string_view::npos;
+        return isWordCharacter(c) || std::string_view(".?!:").find(c) != std::string_view::npos;
     };
-    const auto found = std::find_if(piece.rbegin(), piece.rend(), isEnd);
-    return found == piece.rend() || isWordLetter(*found) ? '\0' : *found;
+    const auto found = std::find_if(token.rbegin(), token.rend(), isEnd);
+    return found == token.rend() || isWordCharacter(*found) ? '\0' : *found;
 }
 
 /// Lowercases a token and trims its punctuation: "“Beats”," → "beats". Code and placeholders become "-".
-std::string plainWord(std::string_view piece)
+std::string normalizeWord(std::string_view token)
 {
-    if (piece.find('`') != std::string_view::npos || piece.find("{{") != std::string_view::npos)
+    if (token.find('`') != std::string_view::npos || token.find("{{") != std::string_view::npos)
         return "-";
-    const auto first = std::ranges::find_if(piece, isWordLetter);
-    const auto last = std::find_if(piece.rbegin(), piece.rend(), isWordLetter).base();
-    return first == piece.end() ? std::string() : lowerAscii(std::string(first, last));
+    const auto first = std::ranges::find_if(token, isWordCharacter);
+    const auto last = std::find_if(token.rbegin(), token.rend(), isWordCharacter).base();
+    return first == token.end() ? std::string() : lowerAscii(std::string(first, last));
 }
 
-bool isShortened(std::string_view word) { return word == "e.g" || word == "i.e" || word == "vs"; }
+bool isAbbreviation(std::string_view word) { return word == "e.g" || word == "i.e" || word == "vs"; }
 
-std::vector<Sentence> sentencesOf(std::string_view text)
+std::vector<Sentence> splitSentences(std::string_view text)
 {
     std::vector<Sentence> out(1);
-    for (std::size_t at = 0, end = 0; (at = text.find_first_not_of(blanks, end)) != std::string_view::npos;) {
+    for (std::size_t at = 0, end = 0;
+         (at = text.find_first_not_of(whitespaceCharacters, end)) != std::string_view::npos;) {
         const auto lines = end == 0 ? 1 : std::ranges::count(text.substr(end, at - end), '\n');
-        end = pieceEnd(text, at);
-        const auto piece = text.substr(at, end - at);
-        const bool isMark = lines > 0 && isListMark(piece);
+        end = findTokenEnd(text, at);
+        const auto token = text.substr(at, end - at);
+        const bool isMark = lines > 0 && isListMarker(token);
         if (isMark || lines > 1)
             out.emplace_back();
-        const auto word = plainWord(piece);
+        const auto word = normalizeWord(token);
         if (isMark || word.empty())
             continue;
         auto& sentence = out.back();
         sentence.words += word + ' ';
-        sentence.places.push_back(at);
-        const char mark = isShortened(word) ? '\0' : lastMark(piece);
+        sentence.wordOffsets.push_back(at);
+        const char mark = isAbbreviation(word) ? '\0' : trailingPunctuation(token);
         sentence.hasColon = sentence.hasColon || mark == ':';
         sentence.isStatement = mark == '.';
         if (mark != '\0' && mark != ':')
@@ -119,27 +120,27 @@ std::vector<Sentence> sentencesOf(std::string_view text)
 }
 
 /// Returns the word at `index`, or an empty string if the sentence is shorter.
-std::string_view wordAt(const Sentence& sentence, std::size_t number)
+std::string_view wordAt(const Sentence& sentence, std::size_t index)
 {
     std::size_t at = 1;
-    for (; number > 0 && at < sentence.words.size(); --number)
+    for (; index > 0 && at < sentence.words.size(); --index)
         at = sentence.words.find(' ', at) + 1;
     return at < sentence.words.size() ? std::string_view(sentence.words).substr(at, sentence.words.find(' ', at) - at)
                                       : std::string_view();
 }
 
-void longSentence(const Sentence& sentence, std::vector<HardPlace>& out)
+void checkSentenceLength(const Sentence& sentence, std::vector<ReadabilityIssue>& out)
 {
-    if (const auto count = sentence.places.size(); count > wordsMax)
+    if (const auto count = sentence.wordOffsets.size(); count > sentenceWordsMax)
         out.push_back({.rule = "long-sentence",
-            .message = "this sentence has " + std::to_string(count) + " words; split it, " + std::to_string(wordsMax) +
-                " are the limit",
-            .at = sentence.places.front()});
+            .message = "this sentence has " + std::to_string(count) + " words; split it, " +
+                std::to_string(sentenceWordsMax) + " are the limit",
+            .offset = sentence.wordOffsets.front()});
 }
 
 /// Reports sentences such as "What was lost ends here." Accepts questions, titles ("What you can do") and emphasis
 /// ("What matters is the order.").
-void missingNoun(const Sentence& sentence, std::vector<HardPlace>& out)
+void checkMissingNoun(const Sentence& sentence, std::vector<ReadabilityIssue>& out)
 {
     const auto isOneOf = [](std::string_view words, std::string_view word) {
         return words.find(" " + std::string(word) + " ") != std::string_view::npos;
@@ -148,38 +149,37 @@ void missingNoun(const Sentence& sentence, std::vector<HardPlace>& out)
     if (!sentence.isStatement || sentence.hasColon || (first != "who" && first != "what") ||
         isOneOf(" to if a an about else ", second))
         return;
-    constexpr std::string_view being = " is are was were ", having = " is are was were has have had ";
+    constexpr std::string_view formsOfBe = " is are was were ", auxiliaries = " is are was were has have had ";
     const auto third = wordAt(sentence, 2);
-    const bool isEmphasis = first == "what" && !isOneOf(having, second) &&
-        (isOneOf(being, third) || (!isOneOf(having, third) && isOneOf(being, wordAt(sentence, 3))));
+    const bool isEmphasis = first == "what" && !isOneOf(auxiliaries, second) &&
+        (isOneOf(formsOfBe, third) || (!isOneOf(auxiliaries, third) && isOneOf(formsOfBe, wordAt(sentence, 3))));
     if (!isEmphasis)
         out.push_back({.rule = "missing-noun",
             .message = (first == "who" ? "“Who " : "“What ") + std::string(second) + " …” has no noun: write " +
                 (first == "who" ? "“A student who …”" : "“The file that …”") + ", or whatever it is",
-            .at = sentence.places.front()});
+            .offset = sentence.wordOffsets.front()});
 }
 
-void betterWord(const Sentence& sentence, std::vector<HardPlace>& out)
+void checkDiscouragedTerms(const Sentence& sentence, std::vector<ReadabilityIssue>& out)
 {
-    for (const auto& [words, say] : betterWords) {
-        const auto at = sentence.words.find(" " + std::string(words) + " ");
+    for (const auto& [discouraged, preferred] : termReplacements) {
+        const auto at = sentence.words.find(" " + std::string(discouraged) + " ");
         if (at == std::string::npos)
             continue;
         const auto before = std::ranges::count(std::string_view(sentence.words).substr(0, at), ' ');
         out.push_back({.rule = "better-word",
-            .message = "say “" + std::string(say) + "” instead of “" + std::string(words) + "”",
-            .at = sentence.places[static_cast<std::size_t>(before)]});
+            .message = "say “" + std::string(preferred) + "” instead of “" + std::string(discouraged) + "”",
+            .offset = sentence.wordOffsets[static_cast<std::size_t>(before)]});
     }
 }
 
-} // namespace readable_detail
+} // namespace
 
-std::vector<HardPlace> hardPlacesIn(std::string_view text)
+std::vector<ReadabilityIssue> findReadabilityIssues(std::string_view text)
 {
-    std::vector<HardPlace> out;
-    for (const auto& sentence : readable_detail::sentencesOf(withoutCodeBlocks(text)))
-        for (const auto rule :
-            {readable_detail::longSentence, readable_detail::missingNoun, readable_detail::betterWord})
+    std::vector<ReadabilityIssue> out;
+    for (const auto& sentence : splitSentences(withoutCodeBlocks(text)))
+        for (const auto rule : {checkSentenceLength, checkMissingNoun, checkDiscouragedTerms})
             rule(sentence, out);
     return out;
 }

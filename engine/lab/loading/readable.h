@@ -10,14 +10,14 @@
 
 namespace halab::lab {
 
-struct HardPlace {
+struct ReadabilityIssue {
     std::string_view rule; ///< Rule id, e.g. "long-sentence".
     std::string message; ///< what is wrong, and what to write instead
-    std::size_t at = 0; ///< Byte offset in the text.
+    std::size_t offset = 0; ///< Byte offset in the text.
 };
 
 /// Returns the issues in an English Markdown text, sentence by sentence. A code span or placeholder counts as one word,
 /// and each list item as a sentence.
-std::vector<HardPlace> hardPlacesIn(std::string_view text);
+std::vector<ReadabilityIssue> findReadabilityIssues(std::string_view text);
 
 } // namespace halab::lab

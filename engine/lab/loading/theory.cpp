@@ -20,7 +20,7 @@ void duration(const yaml::Node* map, std::string_view key, Duration& out)
         out = *parsed;
 }
 
-void firstAlert(const yaml::Node& rules, Intervals& out)
+void firstAlert(const yaml::Node& rules, AlertingIntervals& out)
 {
     const auto* groups = rules.find("groups");
     for (const auto& group : groups ? groups->items : std::vector<yaml::Node>{}) {
@@ -28,7 +28,7 @@ void firstAlert(const yaml::Node& rules, Intervals& out)
         for (const auto& rule : list ? list->items : std::vector<yaml::Node>{}) {
             if (!rule.find("alert"))
                 continue;
-            duration(&rule, "for", out.hold);
+            duration(&rule, "for", out.holdDuration);
             return;
         }
     }
@@ -36,9 +36,9 @@ void firstAlert(const yaml::Node& rules, Intervals& out)
 
 } // namespace theory_detail
 
-Intervals intervalsOf(const Exercise& exercise)
+AlertingIntervals intervalsOf(const Exercise& exercise)
 {
-    Intervals out;
+    AlertingIntervals out;
     for (const auto& node : exercise.nodes) {
         out.peerTimeout = flagOf(node, "cluster.peer-timeout").value_or(out.peerTimeout);
         for (const auto& [path, text] : node.files) {
@@ -72,7 +72,7 @@ std::optional<Duration> flagOf(const NodeSpec& node, std::string_view name)
     return std::nullopt;
 }
 
-std::optional<Span> expectedSpan(const Intervals& intervals, const Step& step, const Predicate& predicate)
+std::optional<ExpectedWindow> expectedSpan(const AlertingIntervals& intervals, const Step& step, const Predicate& predicate)
 {
     if (!step.anchor)
         return std::nullopt;
@@ -80,9 +80,9 @@ std::optional<Span> expectedSpan(const Intervals& intervals, const Step& step, c
     if (nodeKind == step.anchor->fields.end() || nodeKind->second != "prometheus")
         return std::nullopt;
     if (step.anchor->kind == kind::nodeStopped || step.anchor->kind == kind::nodeKilled)
-        return predicate.expected(Moment::TargetEnds, intervals);
+        return predicate.expectedWindow(AnchorKind::TargetStops, intervals);
     if (step.anchor->kind == kind::nodeStarted)
-        return predicate.expected(Moment::TargetStarts, intervals);
+        return predicate.expectedWindow(AnchorKind::TargetStarts, intervals);
     return std::nullopt;
 }
 

@@ -11,7 +11,7 @@
 
 namespace halab::lab {
 
-Intervals intervalsOf(const Exercise& exercise);
+AlertingIntervals intervalsOf(const Exercise& exercise);
 
 /// Whether the nodes' first configurations say nothing more about times after these.
 bool changeTheory(const std::vector<Action>& actions);
@@ -21,6 +21,6 @@ std::optional<Duration> flagOf(const NodeSpec& node, std::string_view name);
 
 /// When what the check asks for comes true after its step's anchor (the stop or the start of a
 /// Prometheus); nothing where the theory does not know.
-std::optional<Span> expectedSpan(const Intervals& intervals, const Step& step, const Predicate& predicate);
+std::optional<ExpectedWindow> expectedSpan(const AlertingIntervals& intervals, const Step& step, const Predicate& predicate);
 
 } // namespace halab::lab

@@ -12,30 +12,31 @@
 namespace halab::lab {
 
 /// The source texts to translate, and the node names that must stay untranslated in them.
-struct Translatable {
+struct TranslatableTexts {
     std::vector<SourceText> texts; ///< Without duplicates, in file order.
-    std::vector<std::string> names;
+    std::vector<std::string> nodeNames;
 };
 
 /// Returns all user-visible texts of the lab in `folder`, for any timing. Bare names, numbers and durations are left
 /// out.
-Result<Translatable> translatableOf(const Disk& disk, const std::string& folder);
+Result<TranslatableTexts> collectTranslatableTexts(const Disk& disk, const std::string& folder);
 /// Returns the user-visible texts of the course's chapters and tracks.
-Translatable translatableOf(const CoursePlan& course);
+TranslatableTexts collectTranslatableTexts(const CoursePlan& course);
 
 /// Returns the source texts that `translation` lacks, or all of them if it is nullptr.
-std::vector<SourceText> missingIn(const Translation* translation, const Translatable& all);
+std::vector<SourceText> findMissingTranslations(const LabTranslation* translation, const TranslatableTexts& sources);
 
-struct TranslationFault {
+struct TranslationIssue {
     int line = 0;
     std::string message;
     std::string_view rule;
 };
 /// Reports obsolete entries, texts that are too long, and texts whose placeholders, code, node names or buttons differ
 /// from the original.
-std::vector<TranslationFault> faultsOf(const Translation& translation, const Translatable& all);
+std::vector<TranslationIssue> findTranslationIssues(
+    const LabTranslation& translation, const TranslatableTexts& sources);
 
 /// Formats `texts` as entries of a translation file, each with an empty translation. Set `withHeader` for a new file.
-std::string asPairs(const std::vector<SourceText>& texts, const std::string& language, bool withHead);
+std::string formatTranslationStubs(const std::vector<SourceText>& texts, const std::string& language, bool withHeader);
 
 } // namespace halab::lab

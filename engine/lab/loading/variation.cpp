@@ -8,7 +8,7 @@
 
 namespace halab::lab {
 
-Status setValue(const Slider& slider, const std::string& value, std::vector<NodeSpec>& nodes)
+Status applySliderValue(const Slider& slider, const std::string& value, std::vector<NodeSpec>& nodes)
 {
     for (const auto& name : slider.nodes) {
         const auto node = std::ranges::find(nodes, name, &NodeSpec::name);
@@ -16,8 +16,8 @@ Status setValue(const Slider& slider, const std::string& value, std::vector<Node
             return fail(ErrorKind::NotFound, "the slider names the node “" + name + "”, which does not exist");
         if (!slider.flag.empty()) {
             node->arguments = withFlags(node->arguments, {{slider.flag, {value}}});
-            if (const auto taken = kindOf(node->kind).check(node->arguments); !taken)
-                return fail(ErrorKind::InvalidInput, name + " refuses the slider's flag: " + taken.error().message);
+            if (const auto accepted = kindOf(node->kind).validateArguments(node->arguments); !accepted)
+                return fail(ErrorKind::InvalidInput, name + " refuses the slider's flag: " + accepted.error().message);
             continue;
         }
         const auto file = node->files.find(slider.file);
@@ -40,14 +40,15 @@ Result<Exercise> loadVariation(const Disk& disk, const Variation& variation)
     auto& steps = out->steps;
     const auto index = variation.index;
     const auto* slider = index < steps.size() && steps[index].slider ? &*steps[index].slider : nullptr;
-    if (variation.value ? !slider || *variation.value >= slider->values.size() : index >= out->forks.size())
+    if (variation.sliderValueIndex ? !slider || *variation.sliderValueIndex >= slider->values.size()
+                                   : index >= out->forks.size())
         return fail(ErrorKind::NotFound, "the exercise has no such variation to try");
-    const auto fork = variation.value ? slider->fork : out->forks[index];
-    if (variation.value)
-        HALAB_TRY(setValue(*slider, slider->values[*variation.value], out->nodes));
+    const auto fork = variation.sliderValueIndex ? slider->fork : out->forks[index];
+    if (variation.sliderValueIndex)
+        HALAB_TRY(applySliderValue(*slider, slider->values[*variation.sliderValueIndex], out->nodes));
     const auto from = std::ranges::find(steps, fork.from, &Step::id);
     from->solve = fork.actions;
-    out->picture = (variation.value ? steps[index] : *from).picture.value_or(out->picture);
+    out->picture = (variation.sliderValueIndex ? steps[index] : *from).picture.value_or(out->picture);
     out->picture.phone = true;
     out->forks = {fork};
     return out;

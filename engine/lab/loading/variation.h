@@ -12,7 +12,7 @@ struct Variation {
     std::string labFolder = {}, timing = {};
     std::uint64_t seed = 0;
     std::size_t index = 0; ///< Index of the fork, or of the step that has the slider.
-    std::optional<std::size_t> value = {}; ///< Index into the slider's values; std::nullopt for a fork.
+    std::optional<std::size_t> sliderValueIndex = {}; ///< Index into the slider's values; std::nullopt for a fork.
 };
 
 /// Loads the exercise with the slider value applied to its nodes and only the selected fork left. The fork's actions
@@ -20,6 +20,6 @@ struct Variation {
 Result<Exercise> loadVariation(const Disk& disk, const Variation& variation);
 
 /// Applies `value` to those `nodes` that the slider controls. Returns an error if one is missing or rejects the value.
-Status setValue(const Slider& slider, const std::string& value, std::vector<NodeSpec>& nodes);
+Status applySliderValue(const Slider& slider, const std::string& value, std::vector<NodeSpec>& nodes);
 
 } // namespace halab::lab

@@ -10,15 +10,15 @@ Autopilot::Autopilot(
     Session& session, Runner& runner, Clock& clock, const Solver::Resolve& resolve, const SavedRun& resume)
     : m_exercise(session.exercise())
     , m_runner(runner)
-    , m_preparer(session, runner, clock, resolve, Actor::Setup)
+    , m_setupSolver(session, runner, clock, resolve, Actor::Setup)
     // If the setup hides something to find out, the button acts as the setup so that it does not reveal it. In a
     // challenge it acts as the lab, so that its actions do not count as moves.
-    , m_player(session, runner, clock, resolve,
+    , m_playSolver(session, runner, clock, resolve,
           m_exercise.isChallenge()       ? Actor::Lab
               : m_exercise.setup.empty() ? Actor::Solve
                                          : Actor::Setup)
     , m_solver(session, runner, clock, resolve, Actor::Solve)
-    , m_setup(m_exercise, m_preparer)
+    , m_setup(m_exercise, m_setupSolver)
     , m_resumer(resume, m_exercise, runner, m_solver, session.world())
 {
 }
@@ -33,28 +33,28 @@ LabMode Autopilot::mode() const
 void Autopilot::tick()
 {
     m_solver.tick();
-    m_player.tick();
+    m_playSolver.tick();
     if (!m_solver.isBusy()) {
         m_runner.endSolving();
-        if (const auto next = std::exchange(m_solvedNext, -1); next >= 0 && next == m_runner.currentStep())
+        if (const auto next = std::exchange(m_queuedStep, -1); next >= 0 && next == m_runner.currentStep())
             beginSolving();
     }
     m_resumer.tick();
 }
 
-void Autopilot::describe(GuideView& guide) const
+void Autopilot::fillGuideView(GuideView& guide) const
 {
     guide.mode = mode();
-    guide.stepsToResume = m_resumer.left();
-    guide.playing = m_player.isBusy();
+    guide.stepsToResume = m_resumer.remainingSteps();
+    guide.playing = m_playSolver.isBusy();
     guide.solveError = solveError();
-    if (!m_preparer.error().empty())
-        guide.warnings.push_back(filled(Words::tr("The lab cannot start: %1"), {m_preparer.error()}));
+    if (!m_setupSolver.error().empty())
+        guide.warnings.push_back(formatText(I18n::tr("The lab cannot start: %1"), {m_setupSolver.error()}));
 }
 
-void Autopilot::setBeforeAnswer(std::function<void(const std::string& question)> tell)
+void Autopilot::setBeforeAnswer(std::function<void(const std::string& question)> callback)
 {
-    m_solver.setBeforeAnswer(std::move(tell));
+    m_solver.setBeforeAnswer(std::move(callback));
 }
 
 void Autopilot::noteSavedSilences(const std::string& node)
@@ -70,10 +70,10 @@ Status Autopilot::solveStep()
     if (!m_runner.step())
         return fail(ErrorKind::InvalidInput,
             m_runner.isFinished() ? "the exercise is finished" : "the exercise is not ready yet");
-    if (m_resumer.isBusy() || (m_solver.isBusy() && m_solved == m_runner.currentStep()))
+    if (m_resumer.isBusy() || (m_solver.isBusy() && m_lastStartedStep == m_runner.currentStep()))
         return fail(ErrorKind::InvalidInput, "the step is already being solved");
     if (m_solver.isBusy())
-        m_solvedNext = m_runner.currentStep(); // the solver is still finishing the previous step
+        m_queuedStep = m_runner.currentStep(); // the solver is still finishing the previous step
     else
         beginSolving();
     return {};
@@ -82,7 +82,7 @@ Status Autopilot::solveStep()
 /// Starts the solution of the current step.
 void Autopilot::beginSolving()
 {
-    m_solved = m_runner.currentStep();
+    m_lastStartedStep = m_runner.currentStep();
     m_runner.markSolved();
     m_solver.begin(m_runner.step()->solve);
 }
@@ -92,10 +92,10 @@ Status Autopilot::play()
     const auto* step = m_runner.step();
     if (!step || step->play.empty())
         return fail(ErrorKind::InvalidInput, "this step has nothing to play");
-    if (m_player.isBusy())
+    if (m_playSolver.isBusy())
         return fail(ErrorKind::InvalidInput, "this is already being played");
     m_runner.beginPlay();
-    m_player.begin(step->play);
+    m_playSolver.begin(step->play);
     return {};
 }
 
@@ -103,12 +103,15 @@ Status Autopilot::tryFork(std::size_t index)
 {
     if (index >= m_exercise.forks.size())
         return fail(ErrorKind::InvalidInput, "the exercise has no such variation to try");
-    if (m_player.isBusy())
+    if (m_playSolver.isBusy())
         return fail(ErrorKind::InvalidInput, "something else is still being played");
-    m_player.begin(m_exercise.forks[index].actions);
+    m_playSolver.begin(m_exercise.forks[index].actions);
     return {};
 }
 
-std::string Autopilot::solveError() const { return m_preparer.error().empty() ? m_solver.error() : m_preparer.error(); }
+std::string Autopilot::solveError() const
+{
+    return m_setupSolver.error().empty() ? m_solver.error() : m_setupSolver.error();
+}
 
 } // namespace halab::lab

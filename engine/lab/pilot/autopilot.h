@@ -26,12 +26,12 @@ public:
     /// Advances the running actions. Call it after each evaluation of the checks.
     void tick();
     /// Adds the autopilot's mode, progress and errors to the Runner's guide view.
-    void describe(GuideView& guide) const;
+    void fillGuideView(GuideView& guide) const;
 
-    Setup& setup() { return m_setup; }
+    ExerciseSetup& setup() { return m_setup; }
     Resumer& resumer() { return m_resumer; }
     /// Sets a callback that receives the id of each question before a solution answers it.
-    void setBeforeAnswer(std::function<void(const std::string& question)> tell);
+    void setBeforeAnswer(std::function<void(const std::string& question)> callback);
     /// Called when the student saves this node's silences to a file. Stores a copy, which a solution may need to import
     /// later.
     void noteSavedSilences(const std::string& node);
@@ -40,7 +40,7 @@ public:
     Status solveStep();
     Status play();
     Status tryFork(std::size_t index);
-    bool isSolving() const { return m_solver.isBusy() || m_solvedNext >= 0; }
+    bool isSolving() const { return m_solver.isBusy() || m_queuedStep >= 0; }
     std::string solveError() const;
 
 private:
@@ -48,11 +48,11 @@ private:
 
     const Exercise& m_exercise;
     Runner& m_runner;
-    Solver m_preparer, m_player, m_solver; ///< Separate solvers, so that one can act while another waits.
-    Setup m_setup;
+    Solver m_setupSolver, m_playSolver, m_solver; ///< Separate solvers, so that one can act while another waits.
+    ExerciseSetup m_setup;
     Resumer m_resumer;
-    int m_solved = -1; ///< Index of the step that m_solver started last, or -1.
-    int m_solvedNext = -1; ///< Index of the step to solve once m_solver is idle, or -1.
+    int m_lastStartedStep = -1; ///< Index of the step that m_solver started last, or -1.
+    int m_queuedStep = -1; ///< Index of the step to solve once m_solver is idle, or -1.
 };
 
 } // namespace halab::lab

@@ -9,236 +9,238 @@
 
 namespace halab::lab {
 
-namespace pilot_detail {
+namespace {
 
 /// The speed reported in snapshots during a replay. The replay is delivered in slices of one second, and observers
 /// derive the lab time between two snapshots from the speed.
-constexpr double repeatedSpeed = 7;
-constexpr auto solvedSlice = std::chrono::seconds{1};
-constexpr auto solvedMax = std::chrono::hours{1};
+constexpr double reportedReplaySpeed = 7;
+constexpr auto solveTimeSlice = std::chrono::seconds{1};
+constexpr auto solveAllTimeout = std::chrono::hours{1};
 
-Status solveAll(journal::JournaledSession& run, const journal::GoOn& goOn)
+Status solveAllSteps(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
 {
     const auto& runner = run.runner();
-    int solved = -1;
+    int lastStartedStep = -1;
     while (!runner.isFinished()) {
-        if (runner.isReady() && runner.currentStep() > solved && !run.isSolving()) {
-            solved = runner.currentStep();
+        if (runner.isReady() && runner.currentStep() > lastStartedStep && !run.isSolving()) {
+            lastStartedStep = runner.currentStep();
             HALAB_TRY(run.solveStep());
         }
         run.run(1, RunUntil::Nothing);
-        run.world().runUntil([&] { return runner.isFinished(); }, solvedSlice);
+        run.world().runUntil([&] { return runner.isFinished(); }, solveTimeSlice);
         if (!run.solveError().empty())
             return fail(ErrorKind::Internal, run.solveError());
-        const auto done = double(std::max(0, runner.currentStep())) / double(run.exercise().steps.size());
-        if (!goOn(done) || run.world().now() - run.startedAt() > solvedMax)
+        const auto progress = double(std::max(0, runner.currentStep())) / double(run.exercise().steps.size());
+        if (!onProgress(progress) || run.world().now() - run.startedAt() > solveAllTimeout)
             return fail(ErrorKind::Canceled, "the lab's own solution did not finish");
     }
     return {};
 }
 
-} // namespace pilot_detail
+} // namespace
 
-LabMode Pilot::mode() const
+LabMode LessonController::mode() const
 {
-    if (m_unseen)
-        return *m_unseen;
+    if (m_modeOverride)
+        return *m_modeOverride;
     if (m_run && m_run->isResuming())
         return LabMode::Resuming;
-    return m_solving.isBusy() ? LabMode::Solving : LabMode::Student;
+    return m_solutionSupervisor.isBusy() ? LabMode::Solving : LabMode::Student;
 }
 
-Snapshot Pilot::snapshot() const
+Snapshot LessonController::snapshot() const
 {
     auto out = m_run->snapshot();
-    if (m_unseen == LabMode::Repeating) {
-        out.guide.mode = LabMode::Repeating;
-        out.speed = pilot_detail::repeatedSpeed;
+    if (m_modeOverride == LabMode::Replaying) {
+        out.guide.mode = LabMode::Replaying;
+        out.speed = reportedReplaySpeed;
     }
     return out;
 }
 
-void Pilot::open(const SessionOptions& options)
+void LessonController::open(const SessionOptions& options)
 {
     close();
-    start(options);
+    startRun(options);
 }
 
-void Pilot::adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options)
+void LessonController::adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options)
 {
     close();
     m_options = options;
     m_run = std::move(run);
 }
 
-void Pilot::repeat(const journal::Journal& journal, const journal::Place& until, int fork, const journal::Place& end,
-    const SessionOptions& options)
+void LessonController::replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
+    const journal::JournalPosition& end, const SessionOptions& options)
 {
     close();
-    start(
-        journal::optionsOf(journal, options), [&](journal::JournaledSession& run, const journal::GoOn& goOn) -> Status {
-            HALAB_TRY(journal::follow(run, journal, until, goOn));
+    startRun(journal::replayOptions(journal, options),
+        [&](journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress) -> Status {
+            HALAB_TRY(journal::continueReplay(run, journal, until, onProgress));
             if (fork < 0)
                 return {};
             HALAB_TRY(run.tryFork(std::size_t(fork)));
-            return journal::follow(run, journal::Journal(run.journal()), end, goOn);
+            return journal::continueReplay(run, journal::Journal(run.journal()), end, onProgress);
         });
 }
 
-void Pilot::openSolved(const SessionOptions& options)
+void LessonController::openSolved(const SessionOptions& options)
 {
     close();
-    start(options, pilot_detail::solveAll);
+    startRun(options, solveAllSteps);
 }
 
-void Pilot::close()
+void LessonController::close()
 {
-    m_solving = {};
-    m_restart.reset();
+    m_solutionSupervisor = {};
+    m_pendingRestart.reset();
     endRun();
 }
 
-void Pilot::endRun()
+void LessonController::endRun()
 {
     if (m_run)
-        m_listener.runEnds();
+        m_listener.onRunEnding();
     m_run.reset();
-    ++m_runsEnded;
+    ++m_endedRunCount;
 }
 
 /// Opens a new run. If `play` is set, it advances the run to where the student takes over.
-void Pilot::start(const SessionOptions& options, const Play& play)
+void LessonController::startRun(const SessionOptions& options, const FastForward& play)
 {
     m_options = options;
-    m_listener.runOpens();
-    const auto ended = m_runsEnded;
+    m_listener.onRunOpening();
+    const auto endedBefore = m_endedRunCount;
     auto run = journal::open(options);
-    if (m_runsEnded != ended)
+    if (m_endedRunCount != endedBefore)
         return; // opening processes events, and one of them closed or replaced this lab
     if (!run)
-        return m_listener.runFailed(run.error());
+        return m_listener.onRunFailed(run.error());
     m_run = std::move(*run);
     if (play) {
-        if (const auto played = playUnseen(play); !played) {
+        if (const auto played = fastForward(play); !played) {
             close();
-            return m_listener.runFailed(played.error());
+            return m_listener.onRunFailed(played.error());
         }
         m_run->run(0, RunUntil::Nothing);
     } else if (options.runtime == "simulated") {
         m_run->run(options.speed, RunUntil::Nothing); // other runtimes are opened with their speed
     }
     m_run->setWaitsForReader(m_waitsForReader);
-    m_listener.runBegins();
+    m_listener.onRunStarted();
 }
 
-Status Pilot::playUnseen(const Play& play)
+Status LessonController::fastForward(const FastForward& play)
 {
-    m_unseen = LabMode::Repeating;
-    auto played = play(*m_run, [this](double done) { return m_listener.goesOn(done); });
-    if (!m_listener.goesOn(1) && played)
+    m_modeOverride = LabMode::Replaying;
+    auto played = play(*m_run, [this](double progress) { return m_listener.onProgress(progress); });
+    if (!m_listener.onProgress(1) && played)
         played = fail(ErrorKind::Canceled, "the run was not restored, because you canceled it");
-    m_unseen.reset();
+    m_modeOverride.reset();
     return played;
 }
 
-void Pilot::solveStep()
+void LessonController::solveStep()
 {
     (void)needsNewRun(); // the previous step may have just ended
-    m_solving.begin();
+    m_solutionSupervisor.begin();
 }
 
-void Pilot::tryStepAgain()
+void LessonController::retryStep()
 {
     if (!m_run)
         return;
-    m_solving = {};
-    m_unseen = LabMode::Rehearsing;
-    bool isWanted = true;
-    const auto beginning = passableBeginning(*m_run, [&](double done) {
-        isWanted = m_listener.goesOn(done);
-        return isWanted;
+    m_solutionSupervisor = {};
+    m_modeOverride = LabMode::Rehearsing;
+    bool shouldContinue = true;
+    const auto beginning = choosePassableStart(*m_run, [&](double progress) {
+        shouldContinue = m_listener.onProgress(progress);
+        return shouldContinue;
     });
-    m_unseen.reset();
-    if (!isWanted)
+    m_modeOverride.reset();
+    if (!shouldContinue)
         return;
-    if (beginning == journal::Beginning::AsItWas)
-        beginStepAgain(beginning);
+    if (beginning == journal::StepRestartMode::ExactReplay)
+        restartStep(beginning);
     else if (m_run->runner().currentStep() >= 0 && hasEarlierEdits(*m_run))
-        m_listener.editsAreAtStake();
+        m_listener.onEditsWouldBeLost();
     else
         replayFinishedSteps();
 }
 
-void Pilot::replayFinishedSteps()
+void LessonController::replayFinishedSteps()
 {
-    const bool isNews = m_run && m_options.runtime == "simulated" && m_run->runner().currentStep() > 0 &&
+    const bool needsNotice = m_run && m_options.runtime == "simulated" && m_run->runner().currentStep() > 0 &&
         !m_run->isResuming(); // in real time, steps always restart like this
-    m_solving = {};
-    m_restart = Restart{.beginning = journal::Beginning::AsSolved, .notice = isNews ? whyNotAsItWas() : std::string()};
+    m_solutionSupervisor = {};
+    m_pendingRestart = PendingRestart{.beginning = journal::StepRestartMode::FromSolutions,
+        .notice = needsNotice ? stepsReplayedNotice() : std::string()};
 }
 
-void Pilot::beginStepAgain(journal::Beginning beginning)
+void LessonController::restartStep(journal::StepRestartMode beginning)
 {
-    m_solving = {}; // the student takes over
-    m_restart = Restart{.beginning = beginning};
+    m_solutionSupervisor = {}; // the student takes over
+    m_pendingRestart = PendingRestart{.beginning = beginning};
 }
 
-void Pilot::skipStep()
+void LessonController::skipStep()
 {
-    m_solving = {};
+    m_solutionSupervisor = {};
     if (const auto skipped = m_run ? m_run->skipStep() : Status{}; !skipped)
-        m_listener.declined(skipped.error().toString());
+        m_listener.onRequestRejected(skipped.error().toString());
 }
 
-void Pilot::setLabPauses(bool on)
+void LessonController::setLabPauses(bool on)
 {
     m_options.labPauses = on;
     if (m_run)
         m_run->setLabPauses(on);
 }
 
-void Pilot::setWaitsForReader(bool on)
+void LessonController::setWaitsForReader(bool on)
 {
     m_waitsForReader = on;
     if (m_run)
         m_run->setWaitsForReader(on);
 }
 
-bool Pilot::needsNewRun()
+bool LessonController::needsNewRun()
 {
     if (!m_run) {
-        m_restart.reset();
-    } else if (!m_restart) {
-        if (const auto beginning = m_solving.look(*m_run))
-            m_restart = Restart{.beginning = *beginning, .error = m_solving.takeError()};
+        m_pendingRestart.reset();
+    } else if (!m_pendingRestart) {
+        if (const auto beginning = m_solutionSupervisor.poll(*m_run))
+            m_pendingRestart = PendingRestart{.beginning = *beginning, .error = m_solutionSupervisor.takeError()};
     }
-    return m_restart.has_value();
+    return m_pendingRestart.has_value();
 }
 
-void Pilot::attend()
+void LessonController::processRequests()
 {
     while (needsNewRun()) {
-        const auto due = *std::exchange(m_restart, std::nullopt);
-        restart(due.beginning);
-        if (!due.notice.empty())
-            m_listener.noticed(due.notice);
-        if (!due.error.empty())
-            m_listener.declined(due.error);
+        const auto pending = *std::exchange(m_pendingRestart, std::nullopt);
+        restartRun(pending.beginning);
+        if (!pending.notice.empty())
+            m_listener.onNotice(pending.notice);
+        if (!pending.error.empty())
+            m_listener.onRequestRejected(pending.error);
     }
 }
 
-void Pilot::restart(journal::Beginning beginning)
+void LessonController::restartRun(journal::StepRestartMode beginning)
 {
-    const auto way = journal::wayBack(*m_run, beginning);
-    if (!way)
-        return m_listener.declined(way.error().toString());
-    const auto options = journal::optionsOf(way->journal, m_options);
-    m_listener.stepBeginsAgain();
+    const auto restartPlan = journal::planStepRestart(*m_run, beginning);
+    if (!restartPlan)
+        return m_listener.onRequestRejected(restartPlan.error().toString());
+    const auto options = journal::replayOptions(restartPlan->journal, m_options);
+    m_listener.onStepRestarting();
     endRun(); // both runs would bind the same addresses
     if (options.runtime != "simulated")
-        return start(options); // the finished steps are replayed visibly
-    start(options,
-        [&](journal::JournaledSession& run, const journal::GoOn& goOn) { return journal::goBack(run, *way, goOn); });
+        return startRun(options); // the finished steps are replayed visibly
+    startRun(options, [&](journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress) {
+        return journal::applyStepRestart(run, *restartPlan, onProgress);
+    });
 }
 
 } // namespace halab::lab

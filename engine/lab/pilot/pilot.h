@@ -16,7 +16,7 @@
 
 namespace halab::lab {
 
-class Pilot {
+class LessonController {
 public:
     /// Receives the controller's notifications. They are declared in the order in which they occur when a step
     /// restarts.
@@ -25,33 +25,33 @@ public:
         virtual ~Listener() = default;
 
         /// Reports the progress of a rehearsal or replay, from 0 to 1. Return false to cancel.
-        virtual bool goesOn(double /*done*/) { return true; }
+        virtual bool onProgress(double /*done*/) { return true; }
         /// Called instead of restarting if retrying the step would overwrite the student's own files or flags.
-        virtual void editsAreAtStake() { }
-        virtual void stepBeginsAgain() { }
+        virtual void onEditsWouldBeLost() { }
+        virtual void onStepRestarting() { }
         /// Called just before the current run is destroyed.
-        virtual void runEnds() { }
+        virtual void onRunEnding() { }
         /// Called before the next run opens. All later events belong to that run.
-        virtual void runOpens() { }
+        virtual void onRunOpening() { }
         /// Called when the new run is ready. It is paused if it was replayed to this point.
-        virtual void runBegins() { }
+        virtual void onRunStarted() { }
         /// Called if the run could not be opened or replayed. There is no run afterwards.
-        virtual void runFailed(const Error& /*error*/) { }
+        virtual void onRunFailed(const Error& /*error*/) { }
         /// Called if a request could not be carried out.
-        virtual void declined(const std::string& /*why*/) { }
+        virtual void onRequestRejected(const std::string& /*why*/) { }
         /// Called if a request was carried out differently than the student would expect.
-        virtual void noticed(const std::string& /*text*/) { }
+        virtual void onNotice(const std::string& /*text*/) { }
     };
 
     /// `listener` must outlive the controller.
-    explicit Pilot(Listener& listener)
+    explicit LessonController(Listener& listener)
         : m_listener(listener)
     {
     }
 
     LabMode mode() const;
     /// Returns the current run. Returns nullptr if there is none, or during a replay, when callers must not act on it.
-    journal::JournaledSession* run() const { return m_unseen == LabMode::Repeating ? nullptr : m_run.get(); }
+    journal::JournaledSession* run() const { return m_modeOverride == LabMode::Replaying ? nullptr : m_run.get(); }
     /// Returns a snapshot of the run, which must exist. Also works during a replay.
     Snapshot snapshot() const;
 
@@ -61,8 +61,8 @@ public:
     /// Takes over a run that the caller has opened with `options`.
     void adopt(std::unique_ptr<journal::JournaledSession> run, const SessionOptions& options);
     /// Replays `journal` up to `until` in a new run. If `fork` ≥ 0, plays that fork there and continues to `end`.
-    void repeat(const journal::Journal& journal, const journal::Place& until, int fork, const journal::Place& end,
-        const SessionOptions& options);
+    void replay(const journal::Journal& journal, const journal::JournalPosition& until, int fork,
+        const journal::JournalPosition& end, const SessionOptions& options);
     /// Opens a simulated lab and runs its solution from the first step to the last.
     void openSolved(const SessionOptions& options);
     void close();
@@ -72,10 +72,10 @@ public:
     /// Runs the solution until the current step passes, restarting the step if necessary.
     void solveStep();
     /// Restarts the current step from a state in which it can be passed, as determined by a rehearsal.
-    void tryStepAgain();
+    void retryStep();
     /// Restarts the current step after replaying the finished steps with the lab's own solutions.
     void replayFinishedSteps();
-    void beginStepAgain(journal::Beginning beginning);
+    void restartStep(journal::StepRestartMode beginning);
     void skipStep();
     void setLabPauses(bool on);
     /// Sets whether the lab pauses before a time-dependent step until it is displayed, in this and later runs.
@@ -85,30 +85,30 @@ public:
     /// processRequests().
     bool needsNewRun();
     /// Carries out pending restarts. Call it after each request, and a few times per second.
-    void attend();
+    void processRequests();
 
 private:
     /// Advances a new run to the point where the student takes over.
-    using Play = std::function<Status(journal::JournaledSession&, const journal::GoOn&)>;
+    using FastForward = std::function<Status(journal::JournaledSession&, const journal::ReplayProgressCallback&)>;
 
     /// A pending restart of the step, with the messages to show to the student afterwards.
-    struct Restart {
-        journal::Beginning beginning = journal::Beginning::AsItWas;
+    struct PendingRestart {
+        journal::StepRestartMode beginning = journal::StepRestartMode::ExactReplay;
         std::string notice = {}, error = {};
     };
 
     void endRun();
-    void start(const SessionOptions& options, const Play& play = {});
-    Status playUnseen(const Play& play);
-    void restart(journal::Beginning beginning);
+    void startRun(const SessionOptions& options, const FastForward& play = {});
+    Status fastForward(const FastForward& play);
+    void restartRun(journal::StepRestartMode beginning);
 
     Listener& m_listener;
     std::unique_ptr<journal::JournaledSession> m_run;
     SessionOptions m_options; ///< The options of m_run.
-    std::optional<LabMode> m_unseen; ///< Set while a rehearsal or replay is in progress; overrides mode().
-    Solving m_solving;
-    std::optional<Restart> m_restart;
-    std::uint64_t m_runsEnded = 0;
+    std::optional<LabMode> m_modeOverride; ///< Set while a rehearsal or replay is in progress; overrides mode().
+    SolutionSupervisor m_solutionSupervisor;
+    std::optional<PendingRestart> m_pendingRestart;
+    std::uint64_t m_endedRunCount = 0;
     bool m_waitsForReader = false;
 };
 

@@ -10,57 +10,59 @@
 
 namespace halab::lab {
 
-namespace rehearsal_detail {
+namespace {
 
-constexpr auto slice = std::chrono::seconds{1}; ///< Lab time between two polls of the solution.
-constexpr double usualSeconds = 30; ///< Used to estimate progress, which a solution does not report.
+constexpr auto rehearsalPollInterval = std::chrono::seconds{1}; ///< Lab time between two polls of the solution.
+constexpr double typicalSolutionSeconds = 30; ///< Used to estimate progress, which a solution does not report.
 
 /// Runs the current step's solution. Returns true if the step passes, and false if it needs a restart or is cancelled.
-bool solves(journal::JournaledSession& run, const journal::GoOn& goOn)
+bool solutionPasses(journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
 {
-    Solving solving;
-    solving.begin();
-    const auto begun = run.world().now();
-    while (!solving.look(run)) {
-        if (!solving.isBusy())
+    SolutionSupervisor supervisor;
+    supervisor.begin();
+    const auto startTime = run.world().now();
+    while (!supervisor.poll(run)) {
+        if (!supervisor.isBusy())
             return true;
-        const double took = seconds(run.world().now() - begun);
-        if (goOn && !goOn(0.5 + 0.5 * took / (took + usualSeconds)))
+        const double elapsed = seconds(run.world().now() - startTime);
+        if (onProgress && !onProgress(0.5 + 0.5 * elapsed / (elapsed + typicalSolutionSeconds)))
             return false;
         run.run(1, RunUntil::Nothing);
-        run.world().runUntil([] { return false; }, slice);
+        run.world().runUntil([] { return false; }, rehearsalPollInterval);
     }
     return false;
 }
 
-} // namespace rehearsal_detail
+} // namespace
 
-journal::Beginning passableBeginning(journal::JournaledSession& run, const journal::GoOn& goOn)
+journal::StepRestartMode choosePassableStart(
+    journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress)
 {
-    const auto way = journal::wayBack(run);
-    if (!way || !way->until)
-        return journal::Beginning::AsSolved;
+    const auto restartPlan = journal::planStepRestart(run);
+    if (!restartPlan || !restartPlan->until)
+        return journal::StepRestartMode::FromSolutions;
     if (run.runner().currentStep() == 0) // no earlier step can interfere
-        return journal::Beginning::AsItWas;
-    const auto firstHalf = [&](double done) { return !goOn || goOn(done / 2); };
-    const auto unseen = journal::repeat(way->journal, *way->until, {.labFolder = run.exercise().folder}, firstHalf);
-    return unseen && rehearsal_detail::solves(**unseen, goOn) ? journal::Beginning::AsItWas
-                                                              : journal::Beginning::AsSolved;
+        return journal::StepRestartMode::ExactReplay;
+    const auto firstHalf = [&](double progress) { return !onProgress || onProgress(progress / 2); };
+    const auto hiddenRun =
+        journal::replay(restartPlan->journal, *restartPlan->until, {.labFolder = run.exercise().folder}, firstHalf);
+    return hiddenRun && solutionPasses(**hiddenRun, onProgress) ? journal::StepRestartMode::ExactReplay
+                                                                : journal::StepRestartMode::FromSolutions;
 }
 
-std::string whyNotAsItWas()
+std::string stepsReplayedNotice()
 {
-    return Words::tr("Something from an earlier step was in the way, so the lab has replayed the finished steps. "
-                     "You keep your points.");
+    return I18n::tr("Something from an earlier step was in the way, so the lab has replayed the finished steps. "
+                    "You keep your points.");
 }
 
 bool hasEarlierEdits(const journal::JournaledSession& run)
 {
     const std::span entries(run.journal().entries);
     return std::ranges::any_of(
-        entries.first(std::min(run.stepStart().entries, entries.size())), [](const journal::Entry& entry) {
-            const auto* done = std::get_if<journal::Perform>(&entry.input);
-            return done && changesConfiguration(done->command);
+        entries.first(std::min(run.stepStart().entryCount, entries.size())), [](const journal::JournalEntry& entry) {
+            const auto* performed = std::get_if<journal::CommandInput>(&entry.input);
+            return performed && changesConfiguration(performed->command);
         });
 }
 

@@ -10,10 +10,11 @@ namespace halab::lab {
 
 /// Chooses the step's original start if it can be restored and the solution passes from there, and otherwise the state
 /// after the lab's own solutions. Does not change `run`.
-journal::Beginning passableBeginning(journal::JournaledSession& run, const journal::GoOn& goOn = {});
+journal::StepRestartMode choosePassableStart(
+    journal::JournaledSession& run, const journal::ReplayProgressCallback& onProgress = {});
 
 /// Returns the message for a student whose simulated step could not restart from its original state.
-std::string whyNotAsItWas();
+std::string stepsReplayedNotice();
 
 /// Returns true if the student changed files or flags in the finished steps. Replaying the lab's solutions would
 /// discard these edits.

@@ -14,37 +14,37 @@ class Solver;
 
 class Resumer {
 public:
-    static constexpr double speed = 10;
+    static constexpr double replaySpeed = 10;
 
     /// Replays the saved steps up to the first one that no longer matches the exercise.
     Resumer(const SavedRun& run, const Exercise& exercise, Runner& runner, Solver& solver, World& world);
 
     void tick();
     /// Returns the number of steps still to replay.
-    int left() const { return static_cast<int>(m_steps.size() - m_next); }
-    bool isBusy() const { return left() > 0; }
+    int remainingSteps() const { return static_cast<int>(m_steps.size() - m_nextStep); }
+    bool isBusy() const { return remainingSteps() > 0; }
     /// Returns true once the student is back at the saved step and its hints are shown again.
-    bool isOver() const { return m_isOver; }
+    bool isFinished() const { return m_isFinished; }
     /// Returns the speed to use if the user requests `requested`. During the replay that is at least replaySpeed,
     /// unless it is a pause; the request applies afterwards.
-    double speedFor(double wanted);
+    double speedFor(double requested);
 
 private:
-    void begin(const SavedStep& saved);
+    void replayStep(const SavedStep& saved);
     void showHints();
-    void end();
+    void finish();
 
     const Exercise& m_exercise;
     Runner& m_runner;
     Solver& m_solver;
     World& m_world;
     std::vector<SavedStep> m_steps;
-    std::size_t m_next = 0;
+    std::size_t m_nextStep = 0;
     std::vector<int> m_hints; ///< Indices of the hints to show again after the replay.
     int m_hintCost = 0;
-    double m_speedBefore = 1;
-    bool m_hasBegun = false; ///< True once the replay of m_nextStep has started.
-    bool m_isOver = false;
+    double m_speedToRestore = 1;
+    bool m_isStepStarted = false; ///< True once the replay of m_nextStep has started.
+    bool m_isFinished = false;
 };
 
 } // namespace halab::lab

@@ -6,7 +6,7 @@
 
 namespace halab::lab {
 
-Status Setup::layOut()
+Status ExerciseSetup::applyInitialConfiguration()
 {
     const auto rest = std::ranges::find_if_not(m_actions, changesConfiguration, &Action::command);
     for (auto action = m_actions.begin(); action != rest; ++action)
@@ -15,11 +15,11 @@ Status Setup::layOut()
     return {};
 }
 
-bool Setup::isDone()
+bool ExerciseSetup::pollDone()
 {
-    if (!m_hasBegun && !m_actions.empty())
+    if (!m_hasStarted && !m_actions.empty())
         m_solver.begin(m_actions);
-    m_hasBegun = true;
+    m_hasStarted = true;
     m_isBusy = m_solver.isBusy();
     return !m_isBusy && m_solver.error().empty();
 }

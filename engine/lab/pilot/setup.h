@@ -8,27 +8,27 @@
 
 namespace halab::lab {
 
-class Setup {
+class ExerciseSetup {
 public:
     /// `solver` acts as Actor::ExerciseSetup.
-    Setup(const Exercise& exercise, Solver& solver)
+    ExerciseSetup(const Exercise& exercise, Solver& solver)
         : m_actions(exercise.setup)
         , m_solver(solver)
     {
     }
 
     /// Applies the leading file and flag changes of the list, so that the nodes have them at their first start.
-    Status layOut();
+    Status applyInitialConfiguration();
     /// Starts the remaining actions on the first call, which must come once the lab is ready. Returns true when they
     /// have all succeeded.
-    bool isDone();
+    bool pollDone();
     /// Returns true while the setup actions run, so that events can be attributed to them.
     bool isBusy() const { return m_isBusy; }
 
 private:
     std::vector<Action> m_actions; ///< The setup actions, without those that applyInitialConfiguration() has performed.
     Solver& m_solver;
-    bool m_hasBegun = false, m_isBusy = false;
+    bool m_hasStarted = false, m_isBusy = false;
 };
 
 } // namespace halab::lab

@@ -10,13 +10,13 @@
 
 namespace halab::lab {
 
-namespace solving_detail {
+namespace {
 
 /// The states to restart from, in order, after the solution failed. The second also undoes mistakes from earlier steps.
-constexpr std::array tries{journal::Beginning::AsItWas, journal::Beginning::AsSolved};
+constexpr std::array restartSequence{journal::StepRestartMode::ExactReplay, journal::StepRestartMode::FromSolutions};
 
 /// Returns the title of a check of the current step as the guide shows it, with this run's variables filled in.
-std::string titleOf(const journal::JournaledSession& run, const std::string& check)
+std::string checkTitle(const journal::JournaledSession& run, const std::string& check)
 {
     const auto guide = run.runner().view();
     const auto& checks = guide.steps.at(static_cast<std::size_t>(guide.currentStep)).checks;
@@ -25,7 +25,7 @@ std::string titleOf(const journal::JournaledSession& run, const std::string& che
 }
 
 /// Returns a generous limit for the duration of the step's solution and its checks.
-Duration longest(const Step& step)
+Duration solutionTimeout(const Step& step)
 {
     Duration out = std::chrono::minutes{2};
     for (const auto& action : step.solve)
@@ -35,70 +35,70 @@ Duration longest(const Step& step)
     return out;
 }
 
-} // namespace solving_detail
+} // namespace
 
-void Solving::begin()
+void SolutionSupervisor::begin()
 {
     if (m_state == State::Idle)
-        m_state = State::Asked;
+        m_state = State::Requested;
 }
 
-std::optional<journal::Beginning> Solving::look(journal::JournaledSession& run)
+std::optional<journal::StepRestartMode> SolutionSupervisor::poll(journal::JournaledSession& run)
 {
     const auto& runner = run.runner();
     if (m_state == State::Idle || !runner.isReady() || run.isResuming())
         return std::nullopt;
-    if (m_state == State::Asked) {
+    if (m_state == State::Requested) {
         m_step = runner.currentStep();
-        m_tries = 0;
-        m_state = State::Waiting;
-        if (m_step >= 0 && journal::isTouched(run))
-            return goBack({});
+        m_restartCount = 0;
+        m_state = State::WaitingToStart;
+        if (m_step >= 0 && journal::isCurrentStepDirty(run))
+            return requestRestart({});
     }
     if (m_step < 0 || runner.currentStep() != m_step) { // the step has passed
         m_state = State::Idle;
         return std::nullopt;
     }
-    if (m_state == State::Waiting)
+    if (m_state == State::WaitingToStart)
         start(run);
-    const auto why = failure(run);
-    return why.empty() ? std::nullopt : goBack(why);
+    const auto reason = failureReason(run);
+    return reason.empty() ? std::nullopt : requestRestart(reason);
 }
 
-void Solving::start(journal::JournaledSession& run)
+void SolutionSupervisor::start(journal::JournaledSession& run)
 {
     m_state = State::Running;
-    m_until = run.world().now() + solving_detail::longest(*run.runner().step());
+    m_deadline = run.world().now() + solutionTimeout(*run.runner().step());
     (void)run.solveStep(); // fails only if the step is already being solved
 }
 
-std::optional<journal::Beginning> Solving::goBack(const std::string& why)
+std::optional<journal::StepRestartMode> SolutionSupervisor::requestRestart(const std::string& reason)
 {
-    m_state = State::Waiting;
-    if (m_tries < solving_detail::tries.size())
-        return solving_detail::tries.at(m_tries++);
+    m_state = State::WaitingToStart;
+    if (m_restartCount < restartSequence.size())
+        return restartSequence.at(m_restartCount++);
     m_state = State::Idle;
-    m_error = filled(Words::tr("The lab could not solve this step. The step starts again. %1"), {why});
-    return journal::Beginning::AsItWas;
+    m_error = formatText(I18n::tr("The lab could not solve this step. The step starts again. %1"), {reason});
+    return journal::StepRestartMode::ExactReplay;
 }
 
 /// Returns why the solution failed, or an empty string if it has not.
-std::string Solving::failure(journal::JournaledSession& run) const
+std::string SolutionSupervisor::failureReason(journal::JournaledSession& run) const
 {
-    if (run.world().now() > m_until)
-        return Words::tr("The solution took too long.");
+    if (run.world().now() > m_deadline)
+        return I18n::tr("The solution took too long.");
     if (run.isSolving())
         return {};
     if (!run.solveError().empty())
         return run.solveError() + ".";
     for (const auto& check : run.runner().step()->checks) {
         const auto* judge = run.runner().judge(check.id);
-        if (judge && (judge->verdict() == Verdict::Fail || judge->isDoubtful()))
-            return solving_detail::titleOf(run, check.id) + ": " + judge->text();
+        if (judge && (judge->verdict() == ExerciseVerdict::Fail || judge->isDoubtful()))
+            return checkTitle(run, check.id) + ": " + judge->text();
     }
     return {};
 }
 
-std::string Solving::takeError() { return std::exchange(m_error, {}); }
+std::string SolutionSupervisor::takeError() { return std::exchange(m_error, {}); }
 
 } // namespace halab::lab

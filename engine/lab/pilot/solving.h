@@ -10,7 +10,7 @@
 
 namespace halab::lab {
 
-class Solving {
+class SolutionSupervisor {
 public:
     /// Requests the solution of the current step. Has no effect while a step is being solved.
     void begin();
@@ -18,22 +18,22 @@ public:
 
     /// Advances the solution. Returns the state from which the step must restart, or std::nullopt if no restart is
     /// needed. Call it between events: after begin(), for each new run, and periodically.
-    std::optional<journal::Beginning> look(journal::JournaledSession& run);
+    std::optional<journal::StepRestartMode> poll(journal::JournaledSession& run);
     /// Returns and clears the reason for giving up, or an empty string. The step is restarted in that case too.
     std::string takeError();
 
 private:
-    enum class State { Idle, Asked, Waiting, Running };
+    enum class State { Idle, Requested, WaitingToStart, Running };
 
     void start(journal::JournaledSession& run);
     /// Returns the next starting state to try. If all have been tried, gives up and stores an error with `reason`.
-    std::optional<journal::Beginning> goBack(const std::string& why);
-    std::string failure(journal::JournaledSession& run) const;
+    std::optional<journal::StepRestartMode> requestRestart(const std::string& reason);
+    std::string failureReason(journal::JournaledSession& run) const;
 
     State m_state = State::Idle;
     int m_step = -1;
-    std::size_t m_tries = 0; ///< Restarts of m_step so far.
-    Time m_until = zeroTime; ///< The solution counts as failed after this time.
+    std::size_t m_restartCount = 0; ///< Restarts of m_step so far.
+    Time m_deadline = zeroTime; ///< The solution counts as failed after this time.
     std::string m_error;
 };
 

@@ -11,44 +11,45 @@
 
 namespace halab::lab {
 
-namespace variation_run_detail {
+namespace {
 
-constexpr Duration slice = std::chrono::seconds{2};
-constexpr Duration timeMax = std::chrono::hours{2}; ///< Limit for the lab time of the entire run.
-constexpr int framesWanted = 40;
-constexpr std::size_t toldMax = 6;
+constexpr Duration variationTimeSlice = std::chrono::seconds{2};
+constexpr Duration variationTimeMax = std::chrono::hours{2}; ///< Limit for the lab time of the entire run.
+constexpr int targetFrameCount = 40;
+constexpr std::size_t listedNotificationsMax = 6;
 
 /// Estimates how long the effects of an action take: one alert passing through to the last Alertmanager, plus a second
 /// alert caused by it.
-Duration effectsIn(const Exercise& exercise)
+Duration settleTimeOf(const Exercise& exercise)
 {
-    const auto times = intervalsOf(exercise);
-    return 2 * (times.seen() + times.hold + times.groupWait + times.peerTimeout) + times.groupInterval;
+    const auto intervals = intervalsOf(exercise);
+    return 2 * (intervals.detectionDelayMax() + intervals.holdDuration + intervals.groupWait + intervals.peerTimeout) +
+        intervals.groupInterval;
 }
 
 /// Fills in `summary` and `details` from the notifications received since the first frame.
-void tell(PlayedVariation& played)
+void summarizeNotifications(VariationResult& result)
 {
-    const auto from = played.frames.front()->now;
+    const auto from = result.frames.front()->now;
     std::vector<Time> times;
-    for (const auto& event : played.events) {
+    for (const auto& event : result.events) {
         if (event.kind != kind::notificationReceived || event.at < from)
             continue;
         times.push_back(event.at);
-        const auto text = event.fieldText("status") == "resolved" ? Words::tr("“resolved” after %1 from %2")
-                                                                  : Words::tr("“firing” after %1 from %2");
-        if (times.size() <= toldMax)
-            played.details += (times.size() > 1 ? " · " : "") +
-                filled(text, {formatHumanDuration(event.at - from), event.fieldText("from")});
+        const auto text = event.fieldText("status") == "resolved" ? I18n::tr("“resolved” after %1 from %2")
+                                                                  : I18n::tr("“firing” after %1 from %2");
+        if (times.size() <= listedNotificationsMax)
+            result.details += (times.size() > 1 ? " · " : "") +
+                formatText(text, {formatHumanDuration(event.at - from), event.fieldText("from")});
     }
-    played.details += times.size() > toldMax ? " · …" : "";
-    played.summary = times.size() == 2
-        ? filled(Words::tr("2 notifications, %1 apart"), {formatHumanDuration(times.back() - times.front())})
-        : filled(Words::tr("%n notification in %1|%n notifications in %1", nullptr, static_cast<int>(times.size())),
-              {formatHumanDuration(played.frames.back()->now - from)});
+    result.details += times.size() > listedNotificationsMax ? " · …" : "";
+    result.summary = times.size() == 2
+        ? formatText(I18n::tr("2 notifications, %1 apart"), {formatHumanDuration(times.back() - times.front())})
+        : formatText(I18n::tr("%n notification in %1|%n notifications in %1", nullptr, static_cast<int>(times.size())),
+              {formatHumanDuration(result.frames.back()->now - from)});
 }
 
-} // namespace variation_run_detail
+} // namespace
 
 Result<std::unique_ptr<VariationRun>> VariationRun::open(const Variation& variation)
 {
@@ -56,70 +57,69 @@ Result<std::unique_ptr<VariationRun>> VariationRun::open(const Variation& variat
     auto exercise = loadVariation(machine->host().disk(), variation);
     HALAB_TRY(exercise);
     std::unique_ptr<VariationRun> run(new VariationRun);
-    run->m_played.picture = exercise->picture;
-    run->m_effects = variation_run_detail::effectsIn(*exercise);
-    const auto hear = [&events = run->m_played.events](const Event& event) {
+    run->m_result.diagram = exercise->picture;
+    run->m_settleTime = settleTimeOf(*exercise);
+    const auto onEvent = [&events = run->m_result.events](const Event& event) {
         if (event.kind != kind::log)
             events.push_back(event);
     };
     auto session = Session::open(
-        {.runtime = "simulated", .seed = variation.seed, .headless = true, .listener = hear}, std::move(*exercise));
+        {.runtime = "simulated", .seed = variation.seed, .headless = true, .listener = onEvent}, std::move(*exercise));
     HALAB_TRY(session);
     run->m_session = std::move(*session);
     return run;
 }
 
 /// Does one slice of work towards the fork: solves the preceding steps, then starts the fork's actions.
-Status VariationRun::approach()
+Status VariationRun::advanceToFork()
 {
     const auto& runner = m_session->runner();
     const auto& fork = m_session->exercise().forks.front();
     const auto& steps = m_session->exercise().steps;
-    const auto from = std::ranges::find(steps, fork.from, &Step::id) - steps.begin();
-    const auto isNext = [&] { return runner.currentStep() > m_solved && !m_session->isSolving(); };
-    if (!m_session->world().runUntil([&] { return isNext() || runner.isFinished(); }, variation_run_detail::slice))
+    const auto forkStep = std::ranges::find(steps, fork.from, &Step::id) - steps.begin();
+    const auto canStartNextStep = [&] { return runner.currentStep() > m_lastStartedStep && !m_session->isSolving(); };
+    if (!m_session->world().runUntil([&] { return canStartNextStep() || runner.isFinished(); }, variationTimeSlice))
         // Skip a step that fails because of the changed slider value.
         return runner.hasFailed() && !m_session->isSolving() ? m_session->skipStep() : Status{};
-    m_solved = runner.currentStep();
-    if (m_solved < 0 || m_solved > from)
+    m_lastStartedStep = runner.currentStep();
+    if (m_lastStartedStep < 0 || m_lastStartedStep > forkStep)
         return fail(ErrorKind::InvalidInput, "the step “" + fork.from + "” was over before it began");
-    if (m_solved == from) {
-        m_end = m_session->world().now() + (fork.lasts > Duration::zero() ? fork.lasts : m_effects);
-        takeFrame();
+    if (m_lastStartedStep == forkStep) {
+        m_end = m_session->world().now() + (fork.lasts > Duration::zero() ? fork.lasts : m_settleTime);
+        captureFrame();
     }
     return m_session->solveStep();
 }
 
 Result<bool> VariationRun::advance()
 {
-    namespace detail = variation_run_detail;
     auto& world = m_session->world();
     if (!m_session->solveError().empty())
         return fail(ErrorKind::InvalidInput, m_session->solveError());
-    if (world.now() - m_session->startedAt() > detail::timeMax || m_played.events.size() > eventsMax)
+    if (world.now() - m_session->startedAt() > variationTimeMax || m_result.events.size() > eventsMax)
         return fail(ErrorKind::Limit, "the simulation takes too long");
     if (isZero(m_end)) {
-        HALAB_TRY(approach());
+        HALAB_TRY(advanceToFork());
         return false;
     }
     if (world.now() >= m_end)
         return true;
-    const auto lasts = m_session->exercise().forks.front().lasts;
-    const auto frameAt =
-        m_played.frames.back()->now + (lasts > Duration::zero() ? lasts : m_effects) / detail::framesWanted;
-    const auto next = m_played.frames.size() < framesMax ? std::min(frameAt, m_end) : m_end;
-    world.runUntil([] { return false; }, std::min<Duration>(next - world.now(), detail::slice));
-    if (lasts == Duration::zero() && m_session->isSolving())
-        m_end = world.now() + m_effects;
+    const auto forkDuration = m_session->exercise().forks.front().lasts;
+    const auto frameAt = m_result.frames.back()->now +
+        (forkDuration > Duration::zero() ? forkDuration : m_settleTime) / targetFrameCount;
+    const auto next = m_result.frames.size() < framesMax ? std::min(frameAt, m_end) : m_end;
+    world.runUntil([] { return false; }, std::min<Duration>(next - world.now(), variationTimeSlice));
+    if (forkDuration == Duration::zero() && m_session->isSolving())
+        m_end = world.now() + m_settleTime;
     if (world.now() >= next)
-        takeFrame();
+        captureFrame();
     return false;
 }
 
-PlayedVariation VariationRun::take()
+VariationResult VariationRun::takeResult()
 {
-    auto out = std::exchange(m_played, {});
-    variation_run_detail::tell(out);
+    auto out = std::exchange(m_result, {});
+    summarizeNotifications(out);
     return out;
 }
 

@@ -11,10 +11,10 @@
 
 namespace halab::lab {
 
-struct PlayedVariation {
+struct VariationResult {
     std::vector<Event> events; ///< All events of the run, including the preceding steps.
     std::vector<SnapshotPtr> frames; ///< Snapshots from the fork's first action to the end.
-    PictureParts picture;
+    TopologyDisplayOptions diagram;
     std::string summary; ///< "2 notifications in 20.0 s"
     std::string details; ///< When each notification arrived; empty if there were none.
 };
@@ -29,19 +29,19 @@ public:
     /// finished.
     Result<bool> advance();
     /// Moves the result out. Call it once, after advance() has returned true.
-    PlayedVariation take();
+    VariationResult takeResult();
 
 private:
     VariationRun() = default;
 
-    Status approach();
-    void takeFrame() { m_played.frames.push_back(std::make_shared<const Snapshot>(m_session->snapshot())); }
+    Status advanceToFork();
+    void captureFrame() { m_result.frames.push_back(std::make_shared<const Snapshot>(m_session->snapshot())); }
 
-    PlayedVariation m_played;
+    VariationResult m_result;
     std::unique_ptr<Session> m_session; ///< Writes its events into m_result.
-    Duration m_effects{}; ///< how long the effects of an action may take
+    Duration m_settleTime{}; ///< how long the effects of an action may take
     Time m_end = zeroTime; ///< When the run ends; zeroTime until the fork starts.
-    int m_solved = -1; ///< Index of the last step whose solution was started, or -1.
+    int m_lastStartedStep = -1; ///< Index of the last step whose solution was started, or -1.
 };
 
 } // namespace halab::lab

@@ -8,14 +8,14 @@
 
 namespace halab::lab {
 
-namespace am_alert_detail {
+namespace {
 
 constexpr char alertsPath[] = "/api/v2/alerts";
 
-class AmAlert final : public OfNodes {
+class AmAlertPredicate final : public PerNodePredicate {
 public:
-    AmAlert(const yaml::Node& node, Reading& reading)
-        : OfNodes({NodeKind::Alertmanager})
+    AmAlertPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate({NodeKind::Alertmanager})
     {
         MapReader fields(node, "an “am.alert” predicate", reading);
         readNodes(fields);
@@ -23,66 +23,68 @@ public:
         fields.choice("state", m_state, {"active", "suppressed", "unprocessed"});
         fields.strings("equal_on", m_equalOn);
         m_count.read(fields, reading);
-        readExactly(fields);
+        readExactNodeCount(fields);
         fields.finish();
     }
 
-    std::vector<std::string> names() const override
+    std::vector<std::string> referencedNodes() const override
     {
-        auto out = OfNodes::names();
+        auto out = PerNodePredicate::referencedNodes();
         out.insert(out.end(), m_equalOn.begin(), m_equalOn.end());
         return out;
     }
 
-    std::optional<Span> expected(Moment moment, const Intervals& in) const override
+    std::optional<ExpectedWindow> expectedWindow(AnchorKind moment, const AlertingIntervals& intervals) const override
     {
-        if (moment != Moment::TargetEnds)
+        if (moment != AnchorKind::TargetStops)
             return std::nullopt;
-        return Span{in.hold, in.seen() + in.hold};
+        return ExpectedWindow{intervals.holdDuration, intervals.detectionDelayMax() + intervals.holdDuration};
     }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
-        const auto* sample = freshAnswer(node, alertsPath, scope, evidence);
-        if (!sample)
-            return Finding::unknown();
+        const auto* response = freshResponse(node, alertsPath, scope, evidence);
+        if (!response)
+            return PredicateResult::unknown();
         int count = 0;
-        for (std::size_t i = 0; i < sample->json.size(); ++i) {
-            const auto& one = sample->json.at(i);
-            const auto matches = hasLabels(one["labels"], m_match, evidence);
+        for (std::size_t i = 0; i < response->json.size(); ++i) {
+            const auto& alert = response->json.at(i);
+            const auto matches = hasLabels(alert["labels"], m_match, evidence);
             if (!matches)
-                return Finding::unknown();
-            if (!*matches || (!m_state.empty() && one["status"]["state"].text() != m_state))
+                return PredicateResult::unknown();
+            if (!*matches || (!m_state.empty() && alert["status"]["state"].text() != m_state))
                 continue;
-            const auto fingerprint = one["fingerprint"].text();
-            const auto equal = isOnOthers(fingerprint, scope, evidence);
+            const auto fingerprint = alert["fingerprint"].text();
+            const auto equal = existsOnOtherNodes(fingerprint, scope, evidence);
             if (!equal)
-                return Finding::unknown();
-            if (*equal && !m_count.isAsked())
-                return Finding::yes(since(fingerprint, node, scope, evidence));
+                return PredicateResult::unknown();
+            if (*equal && !m_count.isSet())
+                return PredicateResult::yes(receivedAt(fingerprint, node, scope, evidence));
             count += *equal ? 1 : 0;
         }
-        return m_count.isAsked() ? m_count.judge(count, *sample) : Finding::no();
+        return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();
     }
 
     /// Returns whether all `equal_on` nodes have the alert, or std::nullopt until each of them has responded.
-    std::optional<bool> isOnOthers(const std::string& fingerprint, const Scope& scope, Evidence& evidence) const
+    std::optional<bool> existsOnOtherNodes(
+        const std::string& fingerprint, const EvidenceScope& scope, Evidence& evidence) const
     {
         bool equal = true;
         for (const auto& other : m_equalOn) {
             if (other == "any")
                 continue; // this node already satisfies "any"
-            const auto* theirs = freshAnswer(resolveName(other, evidence).value_or(other), alertsPath, scope, evidence);
-            if (!theirs)
+            const auto* otherResponse =
+                freshResponse(resolveName(other, evidence).value_or(other), alertsPath, scope, evidence);
+            if (!otherResponse)
                 return std::nullopt;
-            equal = equal && elementWith(theirs->json, "fingerprint", fingerprint);
+            equal = equal && findElementWith(otherResponse->json, "fingerprint", fingerprint);
         }
         return equal;
     }
 
-    static Time since(
-        const std::string& fingerprint, const std::string& node, const Scope& scope, const Evidence& evidence)
+    static Time receivedAt(
+        const std::string& fingerprint, const std::string& node, const EvidenceScope& scope, const Evidence& evidence)
     {
         const auto* received = evidence.events().first(kind::alertReceived, scope.since,
             [&](const Event& e) { return e.node == node && e.fieldText("fingerprint") == fingerprint; });
@@ -93,11 +95,11 @@ private:
     std::string m_state;
     /// Nodes that must have the same alert.
     std::vector<std::string> m_equalOn;
-    HeldCount m_count;
+    CountCondition m_count;
 };
 
-} // namespace am_alert_detail
+} // namespace
 
-const PredicateKind amAlertPredicate{"am.alert", readPredicate<am_alert_detail::AmAlert>};
+const PredicateKind amAlertPredicate{"am.alert", readPredicate<AmAlertPredicate>};
 
 } // namespace halab::lab

@@ -6,12 +6,12 @@
 
 namespace halab::lab {
 
-namespace am_cluster_detail {
+namespace {
 
-class AmCluster final : public OfNodes {
+class AmClusterPredicate final : public PerNodePredicate {
 public:
-    AmCluster(const yaml::Node& node, Reading& reading)
-        : OfNodes({NodeKind::Alertmanager})
+    AmClusterPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate({NodeKind::Alertmanager})
     {
         MapReader fields(node, "an “am.cluster” predicate", reading);
         readNodes(fields);
@@ -22,23 +22,23 @@ public:
     }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
-        const auto* sample = freshAnswer(node, "/api/v2/status", scope, evidence);
-        if (!sample)
-            return Finding::unknown();
-        const auto& state = sample->json["cluster"];
-        const auto& peers = state["peers"];
+        const auto* response = freshResponse(node, "/api/v2/status", scope, evidence);
+        if (!response)
+            return PredicateResult::unknown();
+        const auto& cluster = response->json["cluster"];
+        const auto& peers = cluster["peers"];
         int members = 0; // peers outside the lab are not counted
         for (std::size_t i = 0; i < peers.size(); ++i)
             members += evidence.isGuest(std::string(peers.at(i)["address"].text())) ? 0 : 1;
         if (m_members >= 0 && members != m_members)
-            return Finding::no();
-        if (!m_status.empty() && state["status"].text() != m_status)
-            return Finding::no();
-        if (m_position >= 0 && peers.at(static_cast<std::size_t>(m_position))["name"].text() != state["name"].text())
-            return Finding::no();
-        return Finding::yes(sample->askedAt);
+            return PredicateResult::no();
+        if (!m_status.empty() && cluster["status"].text() != m_status)
+            return PredicateResult::no();
+        if (m_position >= 0 && peers.at(static_cast<std::size_t>(m_position))["name"].text() != cluster["name"].text())
+            return PredicateResult::no();
+        return PredicateResult::yes(response->requestedAt);
     }
 
     /// The expected member count and peer position; -1 if not checked.
@@ -46,8 +46,8 @@ private:
     std::string m_status;
 };
 
-} // namespace am_cluster_detail
+} // namespace
 
-const PredicateKind amClusterPredicate{"am.cluster", readPredicate<am_cluster_detail::AmCluster>};
+const PredicateKind amClusterPredicate{"am.cluster", readPredicate<AmClusterPredicate>};
 
 } // namespace halab::lab

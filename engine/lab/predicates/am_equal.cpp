@@ -6,11 +6,11 @@
 
 namespace halab::lab {
 
-namespace am_equal_detail {
+namespace {
 
-class AmEqual final : public Predicate {
+class AmEqualPredicate final : public Predicate {
 public:
-    AmEqual(const yaml::Node& node, Reading& reading)
+    AmEqualPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "an “am.equal” predicate", reading);
         fields.required("nodes");
@@ -21,35 +21,35 @@ public:
         fields.finish();
     }
 
-    std::vector<std::string> names() const override { return m_nodes; }
-    std::vector<std::string> needs() const override { return m_nodes; }
+    std::vector<std::string> referencedNodes() const override { return m_nodes; }
+    std::vector<std::string> requiredNodes() const override { return m_nodes; }
 
-    Finding judge(const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
     {
         bool any = false;
-        const auto names = namesOf(m_nodes, {NodeKind::Alertmanager}, evidence, any);
+        const auto names = resolveNodeNames(m_nodes, {NodeKind::Alertmanager}, evidence, any);
         if (names.size() < 2)
-            return Finding::unknown();
-        const auto* first = freshAnswer(names.front(), silencesPath, scope, evidence);
+            return PredicateResult::unknown();
+        const auto* first = freshResponse(names.front(), silencesPath, scope, evidence);
         if (!first)
-            return Finding::unknown();
+            return PredicateResult::unknown();
         for (std::size_t n = 1; n < names.size(); ++n) {
-            const auto* other = freshAnswer(names[n], silencesPath, scope, evidence);
+            const auto* other = freshResponse(names[n], silencesPath, scope, evidence);
             if (!other)
-                return Finding::unknown();
-            if (!areSame(first->json, other->json))
-                return Finding::no();
+                return PredicateResult::unknown();
+            if (!areSameSilences(first->json, other->json))
+                return PredicateResult::no();
         }
-        return Finding::yes(evidence.now());
+        return PredicateResult::yes(evidence.now());
     }
 
 private:
-    static bool areSame(const json::Value& silences, const json::Value& theirs)
+    static bool areSameSilences(const json::Value& silences, const json::Value& otherSilences)
     {
-        if (silences.size() != theirs.size())
+        if (silences.size() != otherSilences.size())
             return false;
         for (std::size_t i = 0; i < silences.size(); ++i) {
-            const auto* copy = elementWith(theirs, "id", silences.at(i)["id"].text());
+            const auto* copy = findElementWith(otherSilences, "id", silences.at(i)["id"].text());
             if (!copy || !isSameSilence(silences.at(i), *copy))
                 return false;
         }
@@ -59,8 +59,8 @@ private:
     std::vector<std::string> m_nodes;
 };
 
-} // namespace am_equal_detail
+} // namespace
 
-const PredicateKind amEqualPredicate{"am.equal", readPredicate<am_equal_detail::AmEqual>};
+const PredicateKind amEqualPredicate{"am.equal", readPredicate<AmEqualPredicate>};
 
 } // namespace halab::lab

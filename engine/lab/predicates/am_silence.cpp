@@ -9,7 +9,7 @@
 
 namespace halab::lab {
 
-namespace am_silence_detail {
+namespace {
 
 /// Returns true if `matchers` has a positive matcher for each name and value in `wanted`.
 bool hasMatchers(
@@ -29,20 +29,21 @@ bool hasMatchers(
     return true;
 }
 
-Result<model::Matcher> matcherOf(const json::Value& written)
+Result<model::Matcher> matcherFromJson(const json::Value& object)
 {
     using Type = model::Matcher::Type;
-    const bool isRegex = written["isRegex"].boolOr(false);
+    const bool isRegex = object["isRegex"].boolOr(false);
     const auto positive = isRegex ? Type::Regex : Type::Equal, negative = isRegex ? Type::NotRegex : Type::NotEqual;
     return model::Matcher::make(
-        written["isEqual"].boolOr(true) ? positive : negative, written["name"].text(), written["value"].text());
+        object["isEqual"].boolOr(true) ? positive : negative, object["name"].text(), object["value"].text());
 }
 
 /// Returns true if `matchers` would silence an alert with exactly these labels, however they are written.
-bool covers(const json::Value& matchers, const std::map<std::string, std::string>& labels, const Evidence& evidence)
+bool matchersCoverLabels(
+    const json::Value& matchers, const std::map<std::string, std::string>& labels, const Evidence& evidence)
 {
     for (std::size_t i = 0; i < matchers.size(); ++i) {
-        const auto matcher = matcherOf(matchers.at(i));
+        const auto matcher = matcherFromJson(matchers.at(i));
         if (!matcher)
             return false;
         const auto label = labels.find(matcher->name());
@@ -55,111 +56,114 @@ bool covers(const json::Value& matchers, const std::map<std::string, std::string
 
 /// Returns when the silence reached `state` on `node` according to the trace, or the current time if the trace does not
 /// show it.
-Time since(const std::string& id, const std::string& state, const std::string& node, const Evidence& evidence)
+Time silenceStateSince(
+    const std::string& id, const std::string& state, const std::string& node, const Evidence& evidence)
 {
-    const auto isIt = [&](const Event& e) { return e.node == node && e.fieldText("id") == id; };
+    const auto isAboutSilence = [&](const Event& e) { return e.node == node && e.fieldText("id") == id; };
     Time at = zeroTime;
     const bool expired = state == "expired";
     for (const auto* kind : {kind::silenceCreated, kind::silenceMerged, kind::silenceExpired, kind::silenceUpdated}) {
         if (kind == kind::silenceExpired && !expired)
             continue;
-        const auto* event = expired ? evidence.events().last(kind, isIt) : evidence.events().first(kind, 0, isIt);
+        const auto* event =
+            expired ? evidence.events().last(kind, isAboutSilence) : evidence.events().first(kind, 0, isAboutSilence);
         if (event && (at == zeroTime || (expired ? event->at > at : event->at < at)))
             at = event->at;
     }
     return at == zeroTime ? evidence.now() : at;
 }
 
-class AmSilence final : public OfNodes {
+class AmSilencePredicate final : public PerNodePredicate {
 public:
-    AmSilence(const yaml::Node& node, Reading& reading)
-        : OfNodes({NodeKind::Alertmanager})
+    AmSilencePredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate({NodeKind::Alertmanager})
     {
         MapReader fields(node, "an “am.silence” predicate", reading);
         readNodes(fields);
         fields.stringMap("match", m_match);
-        fields.stringMap("covers", m_covers);
+        fields.stringMap("covers", m_coveredLabels);
         fields.choice("state", m_state, {"active", "pending", "expired"});
-        fields.string("origin", m_origin);
+        fields.string("origin", m_originNode);
         fields.strings("equal_on", m_equalOn);
         m_count.read(fields, reading);
-        readExactly(fields);
+        readExactNodeCount(fields);
         fields.finish();
     }
 
-    std::vector<std::string> names() const override
+    std::vector<std::string> referencedNodes() const override
     {
-        auto out = OfNodes::names();
+        auto out = PerNodePredicate::referencedNodes();
         out.insert(out.end(), m_equalOn.begin(), m_equalOn.end());
-        if (!m_origin.empty())
-            out.push_back(m_origin);
+        if (!m_originNode.empty())
+            out.push_back(m_originNode);
         return out;
     }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
-        const auto* sample = freshAnswer(node, silencesPath, scope, evidence);
-        if (!sample)
-            return Finding::unknown();
+        const auto* response = freshResponse(node, silencesPath, scope, evidence);
+        if (!response)
+            return PredicateResult::unknown();
         int count = 0;
-        for (std::size_t i = 0; i < sample->json.size(); ++i) {
-            const auto& one = sample->json.at(i);
-            if (!isWanted(one, evidence))
+        for (std::size_t i = 0; i < response->json.size(); ++i) {
+            const auto& silence = response->json.at(i);
+            if (!matchesSilence(silence, evidence))
                 continue;
-            const auto equal = isEqualOnOthers(one, scope, evidence);
+            const auto equal = isEqualOnOtherNodes(silence, scope, evidence);
             if (!equal)
-                return Finding::unknown();
-            if (*equal && !m_count.isAsked())
-                return Finding::yes(since(one["id"].text(), m_state, node, evidence));
+                return PredicateResult::unknown();
+            if (*equal && !m_count.isSet())
+                return PredicateResult::yes(silenceStateSince(silence["id"].text(), m_state, node, evidence));
             count += *equal ? 1 : 0;
         }
-        return m_count.isAsked() ? m_count.judge(count, *sample) : Finding::no();
+        return m_count.isSet() ? m_count.evaluate(count, *response) : PredicateResult::no();
     }
 
-    bool isWanted(const json::Value& silence, const Evidence& evidence) const
+    bool matchesSilence(const json::Value& silence, const Evidence& evidence) const
     {
         if (!hasMatchers(silence["matchers"], m_match, evidence))
             return false;
-        if (!m_covers.empty() && !covers(silence["matchers"], m_covers, evidence))
+        if (!m_coveredLabels.empty() && !matchersCoverLabels(silence["matchers"], m_coveredLabels, evidence))
             return false;
         if (!m_state.empty() && silence["status"]["state"].text() != m_state)
             return false;
-        if (m_origin.empty())
+        if (m_originNode.empty())
             return true;
         const auto id = silence["id"].text();
         const auto* created =
             evidence.events().first(kind::silenceCreated, 0, [&](const Event& e) { return e.fieldText("id") == id; });
-        return created && isNamed(created->node, m_origin, evidence);
+        return created && isNamed(created->node, m_originNode, evidence);
     }
 
     /// Returns whether all `equal_on` nodes have an identical silence, or std::nullopt until each of them has
     /// responded.
-    std::optional<bool> isEqualOnOthers(const json::Value& silence, const Scope& scope, Evidence& evidence) const
+    std::optional<bool> isEqualOnOtherNodes(
+        const json::Value& silence, const EvidenceScope& scope, Evidence& evidence) const
     {
         bool equal = true;
         for (const auto& other : m_equalOn) {
             if (other == "any")
                 continue; // this node already satisfies "any"
-            const auto* theirs =
-                freshAnswer(resolveName(other, evidence).value_or(other), silencesPath, scope, evidence);
-            if (!theirs)
+            const auto* otherResponse =
+                freshResponse(resolveName(other, evidence).value_or(other), silencesPath, scope, evidence);
+            if (!otherResponse)
                 return std::nullopt;
-            const auto* copy = elementWith(theirs->json, "id", silence["id"].text());
+            const auto* copy = findElementWith(otherResponse->json, "id", silence["id"].text());
             equal = equal && copy && isSameSilence(silence, *copy);
         }
         return equal;
     }
 
-    std::map<std::string, std::string> m_match, m_covers;
-    std::string m_state, m_origin;
+    std::map<std::string, std::string> m_match, m_coveredLabels;
+    std::string m_state, m_originNode;
     /// Nodes that must have an identical silence.
     std::vector<std::string> m_equalOn;
-    HeldCount m_count;
+    CountCondition m_count;
 };
 
-} // namespace am_silence_detail
+} // namespace
 
-const PredicateKind amSilencePredicate{"am.silence", readPredicate<am_silence_detail::AmSilence>};
+const PredicateKind amSilencePredicate{"am.silence", readPredicate<AmSilencePredicate>};
 
 } // namespace halab::lab

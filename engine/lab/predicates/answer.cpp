@@ -11,9 +11,9 @@
 
 namespace halab::lab {
 
-namespace answer_detail {
+namespace {
 
-void range(MapReader& fields, Question& question, Reading& reading)
+void readAnswerRange(MapReader& fields, Question& question, Reading& reading)
 {
     const auto* range = fields.optional("range");
     if (!range)
@@ -27,15 +27,15 @@ void range(MapReader& fields, Question& question, Reading& reading)
 }
 
 /// Parses `readPredictionTruth`, which defines the observed outcome that a prediction is later compared with.
-void truth(const yaml::Node& n, LaterTruth& out, Reading& reading)
+void readPredictionTruth(const yaml::Node& node, PredictionOutcome& out, Reading& reading)
 {
-    using K = LaterTruth::Kind;
-    MapReader fields(n, "“truth”", reading);
+    using K = PredictionOutcome::Kind;
+    MapReader fields(node, "“truth”", reading);
     std::string check;
     if (fields.string("time", check))
         out = {.kind = K::Time, .checks = {check}, .choice = {}};
     if (fields.string("apart", check))
-        out = {.kind = K::Apart, .checks = {check}, .choice = {}};
+        out = {.kind = K::Interval, .checks = {check}, .choice = {}};
     if (fields.strings("count", out.checks))
         out.kind = K::Count;
     if (fields.string("choice", out.choice)) {
@@ -47,21 +47,21 @@ void truth(const yaml::Node& n, LaterTruth& out, Reading& reading)
     fields.finish();
     int kinds = 0;
     for (const auto* const key : {"time", "apart", "count", "choice"})
-        kinds += n.find(key) ? 1 : 0;
-    if (n.kind == yaml::Node::Kind::Map && (kinds != 1 || (n.find("check") && out.kind != K::Choice)))
-        reading.complain(n,
+        kinds += node.find(key) ? 1 : 0;
+    if (node.kind == yaml::Node::Kind::Map && (kinds != 1 || (node.find("check") && out.kind != K::Choice)))
+        reading.complain(node,
             "“truth” must have one of these: “time” or “apart” with a check, “count” with checks, or “choice” with the "
             "“check” that proves it");
 }
 
 /// Parses `places: {CHOICE: {at, file, path}}`. `{at}` alone refers to a node's flags.
-void places(const yaml::Node& map, Question& question, Reading& reading)
+void readChoiceLocations(const yaml::Node& map, Question& question, Reading& reading)
 {
     if (map.kind != yaml::Node::Kind::Map)
         return reading.complain(map, "“places” must be a map of choices and their places: {at, file, path}");
-    for (const auto& [choice, place] : map.members) {
-        MapReader fields(place, "the place of “" + choice.scalar + "”", reading);
-        auto& out = question.places[choice.scalar];
+    for (const auto& [choice, location] : map.members) {
+        MapReader fields(location, "the place of “" + choice.scalar + "”", reading);
+        auto& out = question.choiceLocations[choice.scalar];
         fields.required("at");
         fields.string("at", out.node);
         if (fields.string("file", out.file))
@@ -74,7 +74,7 @@ void places(const yaml::Node& map, Question& question, Reading& reading)
 }
 
 /// Returns the pool of a variable reference such as "{{cause}}", or just `text` if it is not one.
-std::vector<std::string> valuesOf(const std::string& text, const Reading& reading)
+std::vector<std::string> possibleValuesOf(const std::string& text, const Reading& reading)
 {
     const bool isVariable = text.starts_with("{{") && text.ends_with("}}");
     const auto pool = isVariable ? reading.pools.find(text.substr(2, text.size() - 4)) : reading.pools.end();
@@ -82,7 +82,7 @@ std::vector<std::string> valuesOf(const std::string& text, const Reading& readin
 }
 
 /// Parses `choices`: a list of texts, or a map from ids to texts.
-void choices(MapReader& fields, Question& question, Reading& reading)
+void readChoices(MapReader& fields, Question& question, Reading& reading)
 {
     const auto* list = fields.optional("choices");
     if (!list || list->kind != yaml::Node::Kind::Map) {
@@ -91,68 +91,68 @@ void choices(MapReader& fields, Question& question, Reading& reading)
         return;
     }
     for (const auto& [id, text] : list->members) {
-        if (question.texts.contains(id.scalar))
+        if (question.choiceTexts.contains(id.scalar))
             reading.complain(id, "the choice “" + id.scalar + "” appears twice");
         question.choices.push_back(id.scalar);
-        readText(text, "the choice “" + id.scalar + "”", reading, question.texts[id.scalar]);
+        readText(text, "the choice “" + id.scalar + "”", reading, question.choiceTexts[id.scalar]);
     }
 }
 
 /// Parses `was: {TEXT: ID}`, which maps answers that were saved as text to the ids of their choices.
-void earlierTexts(const yaml::Node& map, Question& question, Reading& reading)
+void readLegacyChoiceTexts(const yaml::Node& map, Question& question, Reading& reading)
 {
     if (map.kind != yaml::Node::Kind::Map)
         return reading.complain(map, "“was” must be a map of earlier texts and the ids of their choices");
     for (const auto& [text, id] : map.members) {
-        question.was[text.scalar] = id.scalar;
-        if (!question.texts.contains(id.scalar))
+        question.legacyChoiceIds[text.scalar] = id.scalar;
+        if (!question.choiceTexts.contains(id.scalar))
             reading.complain(id, "“" + id.scalar + "” is not the id of a choice");
     }
 }
 
 /// Checks that each wrong choice has feedback, and that the right answers, the true answer and all feedback refer to
 /// existing choices.
-void checkChoices(const yaml::Node& n, const Question& question, Reading& reading)
+void validateChoices(const yaml::Node& node, const Question& question, Reading& reading)
 {
     const auto isChoice = [&](const std::string& text) {
         return std::ranges::find(question.choices, text) != question.choices.end();
     };
-    for (const auto& right : question.right) {
-        for (const auto& value : valuesOf(right, reading)) {
+    for (const auto& right : question.correctChoices) {
+        for (const auto& value : possibleValuesOf(right, reading)) {
             if (!isChoice(value))
-                reading.complain(n, "the right answer “" + value + "” is not one of the choices");
+                reading.complain(node, "the right answer “" + value + "” is not one of the choices");
         }
     }
-    if (!question.choices.empty() && question.right.empty())
-        reading.complain(n, "an “answer” predicate with choices needs “is”, “one_of” or “all_of”");
+    if (!question.choices.empty() && question.correctChoices.empty())
+        reading.complain(node, "an “answer” predicate with choices needs “is”, “one_of” or “all_of”");
     for (const auto& choice : question.choices) {
-        const bool right = std::ranges::any_of(question.right, [&](const std::string& one) {
-            return valuesOf(one, reading) == std::vector{choice}; // right for every seed
+        const bool right = std::ranges::any_of(question.correctChoices, [&](const std::string& candidate) {
+            return possibleValuesOf(candidate, reading) == std::vector{choice}; // right for every seed
         });
-        if (!right && !question.right.empty() && !question.wrong.contains(choice))
-            reading.complain(n, "the wrong choice “" + choice + "” has no feedback (key “wrong”)");
+        if (!right && !question.correctChoices.empty() && !question.wrongChoiceFeedback.contains(choice))
+            reading.complain(node, "the wrong choice “" + choice + "” has no feedback (key “wrong”)");
     }
-    for (const auto& said : valuesOf(question.truth.choice, reading)) {
-        if (!said.empty() && !isChoice(said))
-            reading.complain(*n.find("truth"), "the true answer “" + said + "” is not one of the choices");
+    for (const auto& trueChoice : possibleValuesOf(question.outcome.choice, reading)) {
+        if (!trueChoice.empty() && !isChoice(trueChoice))
+            reading.complain(*node.find("truth"), "the true answer “" + trueChoice + "” is not one of the choices");
     }
-    for (const auto& [choice, say] : question.wrong) {
+    for (const auto& [choice, feedback] : question.wrongChoiceFeedback) {
         if (!isChoice(choice))
-            reading.complain(n, "there is feedback for “" + choice + "”, which is not one of the choices");
+            reading.complain(node, "there is feedback for “" + choice + "”, which is not one of the choices");
     }
 }
 
 /// A choice that becomes the right answer while `when` holds.
-struct OtherAnswer {
+struct ConditionalAnswer {
     std::string choice;
     PredicatePtr when;
 };
 
 /// Parses `instead: {CHOICE: CONDITION}`.
-std::vector<OtherAnswer> otherAnswers(const yaml::Node& map, const Question& question, Reading& reading)
+std::vector<ConditionalAnswer> readConditionalAnswers(const yaml::Node& map, const Question& question, Reading& reading)
 {
-    std::vector<OtherAnswer> out;
-    if (map.kind != yaml::Node::Kind::Map || question.wantsAll)
+    std::vector<ConditionalAnswer> out;
+    if (map.kind != yaml::Node::Kind::Map || question.requiresAllCorrect)
         reading.complain(map, "“instead” must be a map of choices and their conditions, beside “is” or “one_of”");
     for (const auto& [choice, condition] : map.members) {
         if (std::ranges::find(question.choices, choice.scalar) == question.choices.end())
@@ -160,111 +160,115 @@ std::vector<OtherAnswer> otherAnswers(const yaml::Node& map, const Question& que
         if (auto when = loading::predicateAlone(condition, reading))
             out.push_back({.choice = choice.scalar, .when = std::move(when)});
     }
-    for (const auto& usual : question.right) {
-        if (std::ranges::find(question.choices, usual) != question.choices.end() && !question.wrong.contains(usual))
-            reading.complain(map, "with “instead”, the choice “" + usual + "” can be wrong and needs feedback, too");
+    for (const auto& defaultChoice : question.correctChoices) {
+        if (std::ranges::find(question.choices, defaultChoice) != question.choices.end() &&
+            !question.wrongChoiceFeedback.contains(defaultChoice))
+            reading.complain(
+                map, "with “instead”, the choice “" + defaultChoice + "” can be wrong and needs feedback, too");
     }
     return out;
 }
 
-class Answer final : public Predicate {
+class AnswerPredicate final : public Predicate {
 public:
-    Answer(const yaml::Node& node, Reading& reading)
+    AnswerPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "an “answer” predicate", reading);
         fields.required("id");
         fields.string("id", m_question.id);
         fields.required("ask");
-        fields.text("ask", m_question.ask);
-        choices(fields, m_question, reading);
+        fields.text("ask", m_question.prompt);
+        readChoices(fields, m_question, reading);
         if (const auto* earlier = fields.optional("was"))
-            earlierTexts(*earlier, m_question, reading);
-        fields.strings("is", m_question.right);
-        fields.strings("one_of", m_question.right);
-        m_question.wantsAll = fields.strings("all_of", m_question.right);
-        if (m_question.wantsAll && (node.find("is") || node.find("one_of") || node.find("truth")))
+            readLegacyChoiceTexts(*earlier, m_question, reading);
+        fields.strings("is", m_question.correctChoices);
+        fields.strings("one_of", m_question.correctChoices);
+        m_question.requiresAllCorrect = fields.strings("all_of", m_question.correctChoices);
+        if (m_question.requiresAllCorrect && (node.find("is") || node.find("one_of") || node.find("truth")))
             reading.complain(*node.find("all_of"), "“all_of” cannot be combined with “is”, “one_of” or “truth”");
-        range(fields, m_question, reading);
+        readAnswerRange(fields, m_question, reading);
         if (const auto* wrong = fields.optional("wrong"); wrong && wrong->kind == yaml::Node::Kind::Map) {
-            for (const auto& [choice, say] : wrong->members)
-                readText(say, "the feedback to “" + choice.scalar + "”", reading, m_question.wrong[choice.scalar]);
+            for (const auto& [choice, feedback] : wrong->members)
+                readText(feedback, "the feedback to “" + choice.scalar + "”", reading,
+                    m_question.wrongChoiceFeedback[choice.scalar]);
         }
         if (const auto* instead = fields.optional("instead"))
-            m_others = otherAnswers(*instead, m_question, reading);
-        if (const auto* where = fields.optional("places"))
-            places(*where, m_question, reading);
-        if (const auto* later = fields.optional("truth"))
-            truth(*later, m_question.truth, reading);
+            m_conditionalAnswers = readConditionalAnswers(*instead, m_question, reading);
+        if (const auto* placesNode = fields.optional("places"))
+            readChoiceLocations(*placesNode, m_question, reading);
+        if (const auto* truthNode = fields.optional("truth"))
+            readPredictionTruth(*truthNode, m_question.outcome, reading);
         fields.finish();
 
         const bool isNumber = m_question.max > m_question.min;
         if (isNumber == !m_question.choices.empty())
             reading.complain(node, "an “answer” predicate needs either “choices” or a “range”");
-        const auto kind = m_question.truth.kind;
-        if (kind != LaterTruth::Kind::None && (kind == LaterTruth::Kind::Choice) == isNumber)
+        const auto kind = m_question.outcome.kind;
+        if (kind != PredictionOutcome::Kind::None && (kind == PredictionOutcome::Kind::Choice) == isNumber)
             reading.complain(*node.find("truth"),
                 isNumber ? "the “truth” about a number must be “time”, “apart” or “count”"
                          : "the “truth” about a choice must be “choice”");
-        checkChoices(node, m_question, reading);
+        validateChoices(node, m_question, reading);
     }
 
     const Question* question() const override { return &m_question; }
 
-    std::vector<std::string> names() const override
+    std::vector<std::string> referencedNodes() const override
     {
         std::vector<std::string> out;
-        out.reserve(m_question.places.size());
-        for (const auto& [choice, place] : m_question.places)
-            out.push_back(place.node);
-        for (const auto& other : m_others)
-            std::ranges::copy(other.when->names(), std::back_inserter(out));
+        out.reserve(m_question.choiceLocations.size());
+        for (const auto& [choice, location] : m_question.choiceLocations)
+            out.push_back(location.node);
+        for (const auto& conditional : m_conditionalAnswers)
+            std::ranges::copy(conditional.when->referencedNodes(), std::back_inserter(out));
         return out;
     }
 
     /// Evaluates the student's latest answer. The result is unknown until there is one.
-    Finding judge(const Scope& /*scope*/, Evidence& evidence) const override
+    PredicateResult evaluate(const EvidenceScope& /*scope*/, Evidence& evidence) const override
     {
-        if (m_question.wantsAll)
-            return judgeAll(evidence);
+        if (m_question.requiresAllCorrect)
+            return evaluateAllOf(evidence);
         // Evaluate the conditions even before there is an answer, so that the nodes have been polled by then.
-        const auto other = std::ranges::find_if(
-            m_others, [&](const OtherAnswer& one) { return one.when->judge({}, evidence).truth == Truth::True; });
+        const auto conditional = std::ranges::find_if(m_conditionalAnswers, [&](const ConditionalAnswer& candidate) {
+            return candidate.when->evaluate({}, evidence).truth == Truth::True;
+        });
         const auto* event = evidence.events().last(
             kind::answerGiven, [&](const Event& e) { return e.fieldText("id") == m_question.id; });
         if (!event)
-            return Finding::unknown();
+            return PredicateResult::unknown();
         const auto value = event->fieldText("value");
-        const bool isRight =
-            other == m_others.end() ? isRightAnswer(m_question, value, evidence) : value == other->choice;
-        Finding out = isRight ? Finding::yes(event->at) : Finding::no();
+        const bool isRight = conditional == m_conditionalAnswers.end() ? isRightAnswer(m_question, value, evidence)
+                                                                       : value == conditional->choice;
+        PredicateResult out = isRight ? PredicateResult::yes(event->at) : PredicateResult::no();
         out.at = event->at;
-        out.facts["answer"] = value;
+        out.templateValues["answer"] = value;
         return out;
     }
 
 private:
     /// Evaluates an `all_of` question: true once all right choices are given, and false if the latest answer is wrong.
-    Finding judgeAll(const Evidence& evidence) const
+    PredicateResult evaluateAllOf(const Evidence& evidence) const
     {
         const auto given = givenAnswers(m_question, evidence);
-        if (given.at == zeroTime)
-            return Finding::unknown();
-        Finding out;
+        if (given.lastAnsweredAt == zeroTime)
+            return PredicateResult::unknown();
+        PredicateResult out;
         if (!given.isLastRight)
-            out = Finding::no();
-        else if (given.areAll(m_question))
-            out = Finding::yes(given.at);
-        out.at = given.at;
-        out.facts["answer"] = given.last;
+            out = PredicateResult::no();
+        else if (given.hasAllRightAnswers(m_question))
+            out = PredicateResult::yes(given.lastAnsweredAt);
+        out.at = given.lastAnsweredAt;
+        out.templateValues["answer"] = given.last;
         return out;
     }
 
     Question m_question;
-    std::vector<OtherAnswer> m_others;
+    std::vector<ConditionalAnswer> m_conditionalAnswers;
 };
 
-} // namespace answer_detail
+} // namespace
 
-const PredicateKind answerPredicate{"answer", readPredicate<answer_detail::Answer>};
+const PredicateKind answerPredicate{"answer", readPredicate<AnswerPredicate>};
 
 } // namespace halab::lab

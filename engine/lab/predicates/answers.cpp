@@ -4,10 +4,11 @@
 
 namespace halab::lab {
 
-const Sample* freshAnswer(const std::string& node, const std::string& path, const Scope& scope, Evidence& evidence)
+const ApiResponse* freshResponse(
+    const std::string& node, const std::string& path, const EvidenceScope& scope, Evidence& evidence)
 {
-    const auto* sample = evidence.sample(node, path);
-    return sample && sample->status == 200 && sample->askedAt >= scope.notBefore ? sample : nullptr;
+    const auto* response = evidence.sample(node, path);
+    return response && response->status == 200 && response->requestedAt >= scope.notBefore ? response : nullptr;
 }
 
 std::optional<bool> hasLabels(
@@ -23,7 +24,7 @@ std::optional<bool> hasLabels(
     return true;
 }
 
-const json::Value* elementWith(const json::Value& list, const char* key, const std::string& value)
+const json::Value* findElementWith(const json::Value& list, const char* key, const std::string& value)
 {
     for (std::size_t i = 0; i < list.size(); ++i) {
         if (list.at(i)[key].text() == value)
@@ -32,19 +33,19 @@ const json::Value* elementWith(const json::Value& list, const char* key, const s
     return nullptr;
 }
 
-bool isSameSilence(const json::Value& one, const json::Value& other)
+bool isSameSilence(const json::Value& silence, const json::Value& other)
 {
     for (const auto* key : {"id", "startsAt", "endsAt", "updatedAt", "createdBy", "comment"}) {
-        if (one[key].text() != other[key].text())
+        if (silence[key].text() != other[key].text())
             return false;
     }
-    const auto& matchers = one["matchers"];
-    const auto& theirs = other["matchers"];
-    if (one["status"]["state"].text() != other["status"]["state"].text() || matchers.size() != theirs.size())
+    const auto& matchers = silence["matchers"];
+    const auto& otherMatchers = other["matchers"];
+    if (silence["status"]["state"].text() != other["status"]["state"].text() || matchers.size() != otherMatchers.size())
         return false;
     for (std::size_t i = 0; i < matchers.size(); ++i) {
         const auto& x = matchers.at(i);
-        const auto& y = theirs.at(i);
+        const auto& y = otherMatchers.at(i);
         if (x["name"].text() != y["name"].text() || x["value"].text() != y["value"].text() ||
             x["isRegex"].boolOr(false) != y["isRegex"].boolOr(false) ||
             x["isEqual"].boolOr(true) != y["isEqual"].boolOr(true))
@@ -53,14 +54,14 @@ bool isSameSilence(const json::Value& one, const json::Value& other)
     return true;
 }
 
-void Comparison::read(MapReader& fields)
+void NumericComparison::read(MapReader& fields)
 {
     fields.choice("op", m_op, {"==", "!=", "<", "<=", ">", ">="});
     fields.required("value");
     fields.number("value", m_value);
 }
 
-bool Comparison::holds(double number) const
+bool NumericComparison::holds(double number) const
 {
     if (m_op == "==")
         return number == m_value;
@@ -75,20 +76,20 @@ bool Comparison::holds(double number) const
     return number >= m_value;
 }
 
-void HeldCount::read(MapReader& fields, Reading& reading)
+void CountCondition::read(MapReader& fields, Reading& reading)
 {
     const auto* count = fields.optional("count");
     if (!count)
         return;
     MapReader inner(*count, "“count”", reading);
-    m_wanted.emplace().read(inner);
+    m_comparison.emplace().read(inner);
     inner.finish();
 }
 
-Finding HeldCount::judge(int count, const Sample& sample) const
+PredicateResult CountCondition::evaluate(int count, const ApiResponse& response) const
 {
-    auto out = m_wanted->holds(count) ? Finding::yes(sample.askedAt) : Finding::no();
-    out.facts["count"] = std::to_string(count);
+    auto out = m_comparison->holds(count) ? PredicateResult::yes(response.requestedAt) : PredicateResult::no();
+    out.templateValues["count"] = std::to_string(count);
     return out;
 }
 

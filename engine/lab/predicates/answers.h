@@ -17,7 +17,8 @@ struct Reading;
 
 /// Returns the latest response for `path` if it has status 200 and was not requested before the scope allows; otherwise
 /// nullptr.
-const Sample* freshAnswer(const std::string& node, const std::string& path, const Scope& scope, Evidence& evidence);
+const ApiResponse* freshResponse(
+    const std::string& node, const std::string& path, const EvidenceScope& scope, Evidence& evidence);
 
 /// Returns whether the JSON map `labels` contains all of `wanted`, or std::nullopt if a value refers to a role that is
 /// not resolved yet.
@@ -25,14 +26,14 @@ std::optional<bool> hasLabels(
     const json::Value& labels, const std::map<std::string, std::string>& wanted, const Evidence& evidence);
 
 /// Returns the first element of the JSON array `list` whose `key` equals `value`, or nullptr.
-const json::Value* elementWith(const json::Value& list, const char* key, const std::string& value);
+const json::Value* findElementWith(const json::Value& list, const char* key, const std::string& value);
 
 inline constexpr char silencesPath[] = "/api/v2/silences";
 
-bool isSameSilence(const json::Value& one, const json::Value& other);
+bool isSameSilence(const json::Value& silence, const json::Value& other);
 
 /// A comparison with a constant, written as {op: ">=", value: 3}.
-class Comparison {
+class NumericComparison {
 public:
     void read(MapReader& fields);
     bool holds(double number) const;
@@ -43,14 +44,14 @@ private:
 };
 
 /// The optional `count: {op, value}` of a predicate: how many matching alerts or silences a node must have.
-class HeldCount {
+class CountCondition {
 public:
     void read(MapReader& fields, Reading& reading);
-    bool isAsked() const { return m_wanted.has_value(); }
-    Finding judge(int count, const Sample& sample) const;
+    bool isSet() const { return m_comparison.has_value(); }
+    PredicateResult evaluate(int count, const ApiResponse& response) const;
 
 private:
-    std::optional<Comparison> m_wanted;
+    std::optional<NumericComparison> m_comparison;
 };
 
 } // namespace halab::lab

@@ -9,22 +9,22 @@
 
 namespace halab::lab {
 
-namespace combined_detail {
+namespace {
 
-class Several : public Predicate {
+class CompositePredicate : public Predicate {
 public:
-    std::vector<std::string> names() const final { return collect(&Predicate::names); }
+    std::vector<std::string> referencedNodes() const final { return collect(&Predicate::referencedNodes); }
 
     std::vector<const Question*> questions() const final { return collect(&Predicate::questions); }
 
-    bool canBeTold(const Evidence& evidence) const final
+    bool isObservable(const Evidence& evidence) const final
     {
-        return std::ranges::all_of(m_parts, [&](const PredicatePtr& part) { return part->canBeTold(evidence); });
+        return std::ranges::all_of(m_parts, [&](const PredicatePtr& part) { return part->isObservable(evidence); });
     }
 
 protected:
-    Several() = default;
-    Several(const yaml::Node& list, Reading& reading)
+    CompositePredicate() = default;
+    CompositePredicate(const yaml::Node& list, Reading& reading)
     {
         if (list.kind != yaml::Node::Kind::Sequence || list.items.empty())
             reading.complain(list, "“all” and “any” need a list of predicates");
@@ -39,30 +39,30 @@ protected:
     }
 
     /// Calls `getter` on each part and concatenates the results.
-    template <class T> std::vector<T> collect(std::vector<T> (Predicate::*of)() const) const
+    template <class T> std::vector<T> collect(std::vector<T> (Predicate::*getter)() const) const
     {
         std::vector<T> out;
         for (const auto& part : m_parts) {
-            auto own = (part.get()->*of)();
-            out.insert(out.end(), own.begin(), own.end());
+            auto values = (part.get()->*getter)();
+            out.insert(out.end(), values.begin(), values.end());
         }
         return out;
     }
 
-    std::vector<Finding> findings(const Scope& scope, Evidence& evidence) const
+    std::vector<PredicateResult> evaluateParts(const EvidenceScope& scope, Evidence& evidence) const
     {
-        std::vector<Finding> out;
+        std::vector<PredicateResult> out;
         out.reserve(m_parts.size());
         for (const auto& part : m_parts)
-            out.push_back(part->judge(scope, evidence));
+            out.push_back(part->evaluate(scope, evidence));
         return out;
     }
 
-    const LintWish* firstWish() const
+    const LintFilter* firstLintFilter() const
     {
         for (const auto& part : m_parts)
-            if (const auto* wish = part->lintWish())
-                return wish;
+            if (const auto* filter = part->lintFilter())
+                return filter;
         return nullptr;
     }
 
@@ -70,45 +70,54 @@ private:
     std::vector<PredicatePtr> m_parts;
 };
 
-class All final : public Several {
+class AllPredicate final : public CompositePredicate {
 public:
-    All(const yaml::Node& list, Reading& reading)
-        : Several(list, reading)
+    AllPredicate(const yaml::Node& list, Reading& reading)
+        : CompositePredicate(list, reading)
     {
     }
-    std::vector<std::string> needs() const override { return collect(&Predicate::needs); }
-    std::vector<std::string> wantsUp() const override { return collect(&Predicate::wantsUp); }
-    const LintWish* lintWish() const override { return firstWish(); }
-    Finding judge(const Scope& scope, Evidence& evidence) const override { return allOf(findings(scope, evidence)); }
-};
-
-class Any final : public Several {
-public:
-    Any(const yaml::Node& list, Reading& reading)
-        : Several(list, reading)
+    std::vector<std::string> requiredNodes() const override { return collect(&Predicate::requiredNodes); }
+    std::vector<std::string> nodesRequiredByInvariant() const override
     {
+        return collect(&Predicate::nodesRequiredByInvariant);
     }
-    std::vector<std::string> silentWithout() const override { return collect(&Predicate::silentWithout); }
-    Finding judge(const Scope& scope, Evidence& evidence) const override { return anyOf(findings(scope, evidence)); }
-};
-
-class Not final : public Several {
-public:
-    Not(const yaml::Node& node, Reading& reading) { add(loading::predicateAlone(node, reading)); }
-
-    Finding judge(const Scope& scope, Evidence& evidence) const override
+    const LintFilter* lintFilter() const override { return firstLintFilter(); }
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
     {
-        auto found = allOf(findings(scope, evidence));
-        if (found.truth != Truth::Unknown)
-            found = found.truth == Truth::True ? Finding::no() : Finding::yes(evidence.now());
-        return found;
+        return allOf(evaluateParts(scope, evidence));
     }
 };
 
-} // namespace combined_detail
+class AnyPredicate final : public CompositePredicate {
+public:
+    AnyPredicate(const yaml::Node& list, Reading& reading)
+        : CompositePredicate(list, reading)
+    {
+    }
+    std::vector<std::string> evidenceSourceNodes() const override { return collect(&Predicate::evidenceSourceNodes); }
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
+    {
+        return anyOf(evaluateParts(scope, evidence));
+    }
+};
 
-const PredicateKind allPredicate{"all", readPredicate<combined_detail::All>};
-const PredicateKind anyPredicate{"any", readPredicate<combined_detail::Any>};
-const PredicateKind notPredicate{"not", readPredicate<combined_detail::Not>};
+class NotPredicate final : public CompositePredicate {
+public:
+    NotPredicate(const yaml::Node& node, Reading& reading) { add(loading::predicateAlone(node, reading)); }
+
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
+    {
+        auto result = allOf(evaluateParts(scope, evidence));
+        if (result.truth != Truth::Unknown)
+            result = result.truth == Truth::True ? PredicateResult::no() : PredicateResult::yes(evidence.now());
+        return result;
+    }
+};
+
+} // namespace
+
+const PredicateKind allPredicate{"all", readPredicate<AllPredicate>};
+const PredicateKind anyPredicate{"any", readPredicate<AnyPredicate>};
+const PredicateKind notPredicate{"not", readPredicate<NotPredicate>};
 
 } // namespace halab::lab

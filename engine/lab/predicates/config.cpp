@@ -16,25 +16,26 @@
 
 namespace halab::lab {
 
-namespace config_predicate_detail {
+namespace {
 
 /// Returns true if any key or scalar in the tree contains `text`.
-bool mentions(const yaml::Node& node, const std::string& text)
+bool yamlContainsText(const yaml::Node& node, const std::string& text)
 {
     if (node.kind == yaml::Node::Kind::Scalar && node.scalar.find(text) != std::string::npos)
         return true;
-    return std::any_of(node.items.begin(), node.items.end(), [&](const auto& item) { return mentions(item, text); }) ||
+    return std::any_of(
+               node.items.begin(), node.items.end(), [&](const auto& item) { return yamlContainsText(item, text); }) ||
         std::any_of(node.members.begin(), node.members.end(), [&](const auto& member) {
-            return member.key.scalar.find(text) != std::string::npos || mentions(member.value, text);
+            return member.key.scalar.find(text) != std::string::npos || yamlContainsText(member.value, text);
         });
 }
 
 /// Returns true if any scalar value in the tree equals `text`.
-bool holdsValue(const yaml::Node& node, const std::string& text)
+bool yamlHasScalar(const yaml::Node& node, const std::string& text)
 {
     return (node.kind == yaml::Node::Kind::Scalar && node.scalar == text) ||
-        std::ranges::any_of(node.items, [&](const auto& item) { return holdsValue(item, text); }) ||
-        std::ranges::any_of(node.members, [&](const auto& member) { return holdsValue(member.value, text); });
+        std::ranges::any_of(node.items, [&](const auto& item) { return yamlHasScalar(item, text); }) ||
+        std::ranges::any_of(node.members, [&](const auto& member) { return yamlHasScalar(member.value, text); });
 }
 
 /// Serializes a YAML tree for comparison, independently of the order of its keys.
@@ -51,61 +52,63 @@ std::string comparableText(const yaml::Node& node)
     return out;
 }
 
-bool isLongEnough(const std::string& value, Duration least)
+bool isDurationAtLeast(const std::string& value, Duration minimum)
 {
-    if (least == Duration::zero())
+    if (minimum == Duration::zero())
         return true;
     const auto time = parseDuration(value);
     const auto goTime = time ? time : parseGoDuration(value); // Alertmanager's flags use Go syntax, e.g. 1.5s
-    return goTime && *goTime >= least;
+    return goTime && *goTime >= minimum;
 }
 
-class Config final : public OfNodes {
+class ConfigPredicate final : public PerNodePredicate {
 public:
-    Config(const yaml::Node& node, Reading& reading)
-        : OfNodes(everyKind())
+    ConfigPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate(allNodeKinds())
     {
         MapReader fields(node, "a “config” predicate", reading);
         readNodes(fields);
         fields.string("file", m_file);
         fields.string("path", m_path);
         fields.string("flag", m_flag);
-        fields.string("has", m_has);
-        fields.string("equals", m_equals);
-        fields.duration("at_least", m_least);
-        fields.boolean("in_use", m_inUse);
-        fields.boolean("differs", m_differs);
+        fields.string("has", m_substring);
+        fields.string("equals", m_exactValue);
+        fields.duration("at_least", m_minDuration);
+        fields.boolean("in_use", m_mustBeLoaded);
+        fields.boolean("differs", m_mustBeUnique);
         fields.finish();
         if (m_file.empty() == m_flag.empty())
             reading.complain(node, "a “config” predicate needs either a “file” or a “flag”");
     }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& /*scope*/, Evidence& evidence) const override
+    PredicateResult evaluateNode(
+        const std::string& node, const EvidenceScope& /*scope*/, Evidence& evidence) const override
     {
         const auto* spec = evidence.exercise().node(node);
-        const auto text = resolveName(m_has, evidence); // may be a {{value}} of the timing
-        if (!spec || !text || (!m_inUse && !m_path.empty() && isUnreadable(*spec)))
-            return Finding::unknown();
-        const bool has = m_flag.empty() ? isInFile(*spec, *text) : isInFlags(*spec, *text);
-        const bool holds = has && (!m_inUse || isInUse(node, evidence)) && (!m_differs || isAlone(*spec, evidence));
-        return holds ? Finding::yes(evidence.now()) : Finding::no();
+        const auto text = resolveName(m_substring, evidence); // may be a {{value}} of the timing
+        if (!spec || !text || (!m_mustBeLoaded && !m_path.empty() && hasInvalidYaml(*spec)))
+            return PredicateResult::unknown();
+        const bool has = m_flag.empty() ? fileMatches(*spec, *text) : flagMatches(*spec, *text);
+        const bool holds =
+            has && (!m_mustBeLoaded || isInUse(node, evidence)) && (!m_mustBeUnique || hasUniqueValue(*spec, evidence));
+        return holds ? PredicateResult::yes(evidence.now()) : PredicateResult::no();
     }
 
-    bool isUnreadable(const NodeSpec& spec) const
+    bool hasInvalidYaml(const NodeSpec& spec) const
     {
         const auto file = spec.files.find(m_file);
-        return file != spec.files.end() && !documentOf(file->second);
+        return file != spec.files.end() && !parseYamlCached(file->second);
     }
 
     /// Returns true if no other node in `at` has the same value for the setting.
-    bool isAlone(const NodeSpec& spec, const Evidence& evidence) const
+    bool hasUniqueValue(const NodeSpec& spec, const Evidence& evidence) const
     {
-        const auto own = valueOf(spec);
-        const auto others = names();
+        const auto value = valueOf(spec);
+        const auto others = referencedNodes();
         return std::ranges::none_of(others, [&](const std::string& name) {
             const auto* other = evidence.exercise().node(name);
-            return other && other->name != spec.name && valueOf(*other) == own;
+            return other && other->name != spec.name && valueOf(*other) == value;
         });
     }
 
@@ -119,7 +122,7 @@ private:
                 out = argument.substr(flag.size());
         }
         if (const auto file = spec.files.find(m_file); file != spec.files.end()) {
-            const auto* document = documentOf(file->second);
+            const auto* document = parseYamlCached(file->second);
             const auto* value = document ? valueAt(*document, m_path) : nullptr;
             out = value ? comparableText(*value) : std::string();
         }
@@ -132,33 +135,34 @@ private:
         return m_flag.empty() ? hasReadFile(node, m_file, evidence) : hasReadFlags(node, evidence);
     }
 
-    bool isInFile(const NodeSpec& spec, const std::string& text) const
+    bool fileMatches(const NodeSpec& spec, const std::string& text) const
     {
         const auto file = spec.files.find(m_file);
-        const auto* document = documentOf(file == spec.files.end() ? std::string() : file->second);
+        const auto* document = parseYamlCached(file == spec.files.end() ? std::string() : file->second);
         const auto* value = document ? valueAt(*document, m_path) : nullptr;
-        return value && mentions(*value, text) && (m_equals.empty() || holdsValue(*value, m_equals)) &&
-            isLongEnough(value->scalar, m_least);
+        return value && yamlContainsText(*value, text) &&
+            (m_exactValue.empty() || yamlHasScalar(*value, m_exactValue)) &&
+            isDurationAtLeast(value->scalar, m_minDuration);
     }
 
-    bool isInFlags(const NodeSpec& spec, const std::string& text) const
+    bool flagMatches(const NodeSpec& spec, const std::string& text) const
     {
         const auto name = "--" + m_flag;
         return std::ranges::any_of(spec.arguments, [&](const std::string& argument) {
             const auto value = argument.substr(std::min(argument.size(), name.size() + 1));
             return (argument == name || argument.starts_with(name + "=")) &&
-                argument.find(text, name.size()) != std::string::npos && (m_equals.empty() || value == m_equals) &&
-                isLongEnough(value, m_least);
+                argument.find(text, name.size()) != std::string::npos &&
+                (m_exactValue.empty() || value == m_exactValue) && isDurationAtLeast(value, m_minDuration);
         });
     }
 
-    std::string m_file, m_path, m_flag, m_has, m_equals;
-    Duration m_least{};
-    bool m_inUse = false, m_differs = false;
+    std::string m_file, m_path, m_flag, m_substring, m_exactValue;
+    Duration m_minDuration{};
+    bool m_mustBeLoaded = false, m_mustBeUnique = false;
 };
 
-} // namespace config_predicate_detail
+} // namespace
 
-const PredicateKind configPredicate{"config", readPredicate<config_predicate_detail::Config>};
+const PredicateKind configPredicate{"config", readPredicate<ConfigPredicate>};
 
 } // namespace halab::lab

@@ -10,42 +10,42 @@
 
 namespace halab::lab {
 
-namespace decision_detail {
+namespace {
 
-class Decision final : public Occurrence {
+class DecisionPredicate final : public OccurrencePredicate {
 public:
-    Decision(const yaml::Node& node, Reading& reading)
+    DecisionPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "a “decision” predicate", reading);
         fields.required("at");
-        fields.strings("at", m_at);
+        fields.strings("at", m_nodes);
         fields.string("group", m_group);
         fields.choice("outcome", m_outcome, {"sent", "skipped", "failed"});
         fields.string("reason", m_reason);
         fields.finish();
     }
 
-    std::vector<std::string> names() const override { return m_at; }
+    std::vector<std::string> referencedNodes() const override { return m_nodes; }
 
 private:
     std::string eventKind() const override { return kind::decision; }
 
-    bool isOne(const Event& event, const Evidence& evidence) const override
+    bool matches(const Event& event, const Evidence& evidence) const override
     {
         bool any = false;
-        const auto nodes = namesOf(m_at, {NodeKind::Alertmanager}, evidence, any);
+        const auto nodes = resolveNodeNames(m_nodes, {NodeKind::Alertmanager}, evidence, any);
         return std::ranges::find(nodes, event.node) != nodes.end() &&
             (m_outcome.empty() || event.fieldText("outcome") == m_outcome) &&
             (m_reason.empty() || event.reason == m_reason) &&
             (m_group.empty() || event.fieldText("group").find(m_group) != std::string::npos);
     }
 
-    std::vector<std::string> m_at;
+    std::vector<std::string> m_nodes;
     std::string m_group, m_outcome, m_reason;
 };
 
-} // namespace decision_detail
+} // namespace
 
-const PredicateKind decisionPredicate{"decision", readPredicate<decision_detail::Decision>};
+const PredicateKind decisionPredicate{"decision", readPredicate<DecisionPredicate>};
 
 } // namespace halab::lab

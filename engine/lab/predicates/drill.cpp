@@ -14,56 +14,57 @@
 
 namespace halab::lab {
 
-namespace drill_predicate_detail {
+namespace {
 
-class Drilled final : public Predicate {
+class DrillPredicate final : public Predicate {
 public:
-    Drilled(const yaml::Node& node, Reading& reading)
+    DrillPredicate(const yaml::Node& node, Reading& reading)
     {
         if (node.scalar != "passed")
             reading.complain(node, "write “drill: passed”; the action “drill” says what is tried");
     }
 
-    Finding judge(const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
     {
         const auto& events = evidence.events();
-        const auto newest = [&](const char* name, EventId since) {
-            const auto& all = events.of(name);
-            return all.empty() || all.back().id < since ? nullptr : &all.back();
+        const auto latestEvent = [&](const char* name, EventId since) {
+            const auto& ofKind = events.of(name);
+            return ofKind.empty() || ofKind.back().id < since ? nullptr : &ofKind.back();
         };
-        const auto* begun = newest(kind::drillStarted, scope.since);
-        if (!begun)
-            return Finding::unknown();
-        if (newest(kind::configChanged, begun->id) || newest(kind::flagsChanged, begun->id))
-            return Finding::never(Words::tr("You changed a file or a flag during the drill. Run it again."));
-        if (const auto* ended = newest(kind::drillEnded, begun->id))
-            return ended->field("findings") ? Finding::never(ended->fieldText("findings")) : Finding::yes(ended->at);
-        auto out = Finding::unknown();
-        out.words = Words::tr("The drill is trying the failures on a copy of your cluster.");
-        if (const auto* news = newest(kind::drillProgress, begun->id))
-            out.progress = news->fieldNumber("done") / std::max(1.0, news->fieldNumber("all"));
+        const auto* started = latestEvent(kind::drillStarted, scope.since);
+        if (!started)
+            return PredicateResult::unknown();
+        if (latestEvent(kind::configChanged, started->id) || latestEvent(kind::flagsChanged, started->id))
+            return PredicateResult::never(I18n::tr("You changed a file or a flag during the drill. Run it again."));
+        if (const auto* ended = latestEvent(kind::drillEnded, started->id))
+            return ended->field("findings") ? PredicateResult::never(ended->fieldText("findings"))
+                                            : PredicateResult::yes(ended->at);
+        auto out = PredicateResult::unknown();
+        out.message = I18n::tr("The drill is trying the failures on a copy of your cluster.");
+        if (const auto* progress = latestEvent(kind::drillProgress, started->id))
+            out.progress = progress->fieldNumber("done") / std::max(1.0, progress->fieldNumber("all"));
         return out;
     }
 };
 
-} // namespace drill_predicate_detail
+} // namespace
 
 void loading::drillAction(const yaml::Node& node, Action& out, Reading& reading)
 {
     MapReader fields(node, "“drill”", reading);
-    const auto read = [&](const char* key, std::vector<std::string>& words, auto named, const char* examples) {
+    const auto read = [&](const char* key, std::vector<std::string>& names, auto lookUp, const char* examples) {
         const auto* list = fields.required(key);
-        fields.strings(key, words);
-        for (const auto& word : words)
-            if (!named(word))
+        fields.strings(key, names);
+        for (const auto& name : names)
+            if (!lookUp(name))
                 reading.complain(
-                    *list, "the drill does not know “" + word + "”; it has " + key + " such as " + examples);
+                    *list, "the drill does not know “" + name + "”; it has " + key + " such as " + examples);
     };
-    read("failures", out.drill.failures, drill::failureKindNamed, "kill, stop and machine-off");
-    read("promises", out.drill.promises, drill::promiseNamed, "notified, in-time and once");
+    read("failures", out.drill.failures, drill::parseFailureKind, "kill, stop and machine-off");
+    read("promises", out.drill.promises, drill::parsePromise, "notified, in-time and once");
     fields.finish();
 }
 
-const PredicateKind drillPredicate{"drill", readPredicate<drill_predicate_detail::Drilled>};
+const PredicateKind drillPredicate{"drill", readPredicate<DrillPredicate>};
 
 } // namespace halab::lab

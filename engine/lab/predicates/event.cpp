@@ -6,25 +6,28 @@
 
 namespace halab::lab {
 
-namespace event_predicate_detail {
+namespace {
 
-class Happened final : public Occurrence {
+class EventPredicate final : public OccurrencePredicate {
 public:
-    Happened(const yaml::Node& node, Reading& reading) { loading::eventPattern(node, m_pattern, reading); }
+    EventPredicate(const yaml::Node& node, Reading& reading) { loading::eventPattern(node, m_pattern, reading); }
 
-    std::vector<std::string> names() const override
+    std::vector<std::string> referencedNodes() const override
     {
-        return m_pattern.at.empty() ? std::vector<std::string>{} : std::vector{m_pattern.at};
+        return m_pattern.node.empty() ? std::vector<std::string>{} : std::vector{m_pattern.node};
     }
 
 private:
     std::string eventKind() const override { return m_pattern.kind; }
-    bool isOne(const Event& event, const Evidence& evidence) const override { return fits(event, m_pattern, evidence); }
+    bool matches(const Event& event, const Evidence& evidence) const override
+    {
+        return fits(event, m_pattern, evidence);
+    }
 
     EventPattern m_pattern;
 };
 
-} // namespace event_predicate_detail
+} // namespace
 
 namespace loading {
 
@@ -36,7 +39,7 @@ bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading)
     MapReader fields(inner ? *inner : outer, "an event pattern", reading);
     fields.required("kind");
     fields.string("kind", out.kind);
-    fields.string("at", out.at);
+    fields.string("at", out.node);
     fields.string("reason", out.reason);
     for (const auto* name : {"from", "to", "by", "node_kind", "status", "receiver", "outcome"}) {
         std::string value;
@@ -51,6 +54,6 @@ bool eventPattern(const yaml::Node& outer, EventPattern& out, Reading& reading)
 
 } // namespace loading
 
-const PredicateKind eventPredicate{"event", readPredicate<event_predicate_detail::Happened>};
+const PredicateKind eventPredicate{"event", readPredicate<EventPredicate>};
 
 } // namespace halab::lab

@@ -14,6 +14,6 @@ bool hasReadFlags(const std::string& node, const Evidence& evidence);
 /// for all its files.
 bool hasReadFile(const std::string& node, const std::string& file, const Evidence& evidence);
 /// Returns true if the last start or reload of `node` failed, and its files and flags have not changed since.
-bool hasRefused(const std::string& node, const Evidence& evidence);
+bool hasRejectedConfig(const std::string& node, const Evidence& evidence);
 
 } // namespace halab::lab

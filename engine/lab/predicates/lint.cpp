@@ -13,9 +13,9 @@
 
 namespace halab::lab {
 
-namespace lint_predicate_detail {
+namespace {
 
-void complainOfUnknown(const std::vector<std::string>& rules, const yaml::Node& where, Reading& reading)
+void reportUnknownLintRules(const std::vector<std::string>& rules, const yaml::Node& where, Reading& reading)
 {
     for (const auto& rule : rules) {
         if (!isLintRule(rule))
@@ -23,59 +23,61 @@ void complainOfUnknown(const std::vector<std::string>& rules, const yaml::Node& 
     }
 }
 
-class Lint final : public Predicate {
+class LintPredicate final : public Predicate {
 public:
-    Lint(const yaml::Node& node, Reading& reading)
+    LintPredicate(const yaml::Node& node, Reading& reading)
     {
-        using Weight = LintFinding::Weight;
+        using Weight = LintFinding::Severity;
         MapReader fields(node, "a “lint” predicate", reading);
-        fields.strings("rules", m_wish.rules);
-        fields.strings("except", m_wish.except);
+        fields.strings("rules", m_filter.rules);
+        fields.strings("except", m_filter.excludedRules);
         std::string level = "warning";
         fields.choice("level", level, {"error", "warning", "hint"});
-        fields.boolean("in_use", m_inUse);
+        fields.boolean("in_use", m_mustBeLoaded);
         fields.finish();
-        m_wish.atLeast = level == "error" ? Weight::Error : level == "warning" ? Weight::Warning : Weight::Hint;
-        for (const auto* rules : {&m_wish.rules, &m_wish.except})
-            complainOfUnknown(*rules, node, reading);
+        m_filter.minSeverity = level == "error" ? Weight::Error : level == "warning" ? Weight::Warning : Weight::Hint;
+        for (const auto* rules : {&m_filter.rules, &m_filter.excludedRules})
+            reportUnknownLintRules(*rules, node, reading);
     }
 
-    const LintWish* lintWish() const override { return &m_wish; }
+    const LintFilter* lintFilter() const override { return &m_filter; }
 
-    Finding judge(const Scope& /*scope*/, Evidence& evidence) const override
+    PredicateResult evaluate(const EvidenceScope& /*scope*/, Evidence& evidence) const override
     {
         const auto* findings = evidence.linted();
         if (!findings)
-            return Finding::unknown();
+            return PredicateResult::unknown();
         const bool isFaulty =
-            std::ranges::any_of(*findings, [this](const LintFinding& one) { return m_wish.wants(one); });
+            std::ranges::any_of(*findings, [this](const LintFinding& finding) { return m_filter.matches(finding); });
         if (isFaulty)
-            return Finding::no();
-        const auto isRefusing = [&](const NodeSpec& node) { return hasRefused(node.name, evidence); };
+            return PredicateResult::no();
+        const auto hasRejected = [&](const NodeSpec& node) { return hasRejectedConfig(node.name, evidence); };
         // An invalid file hides the findings in it from the moment it is saved, before the node rejects it.
-        const bool hasInvalidFile =
-            std::ranges::any_of(*findings, [](const LintFinding& one) { return one.rule == LintFinding::unreadable; });
-        if (std::ranges::any_of(evidence.exercise().nodes, isRefusing) || (hasInvalidFile && !areRead(evidence)))
-            return m_inUse ? Finding::no() : Finding::unknown();
-        return m_inUse && !areRead(evidence) ? Finding::no() : Finding::yes(evidence.now());
+        const bool hasInvalidFile = std::ranges::any_of(
+            *findings, [](const LintFinding& finding) { return finding.rule == LintFinding::unreadableRule; });
+        if (std::ranges::any_of(evidence.exercise().nodes, hasRejected) ||
+            (hasInvalidFile && !areConfigsLoaded(evidence)))
+            return m_mustBeLoaded ? PredicateResult::no() : PredicateResult::unknown();
+        return m_mustBeLoaded && !areConfigsLoaded(evidence) ? PredicateResult::no()
+                                                             : PredicateResult::yes(evidence.now());
     }
 
 private:
     /// Returns true if all running nodes have loaded their files and flags. The others will load them when they start.
-    static bool areRead(const Evidence& evidence)
+    static bool areConfigsLoaded(const Evidence& evidence)
     {
         return std::ranges::all_of(evidence.exercise().nodes, [&](const NodeSpec& node) {
-            return isAway(evidence.state(node.name)) ||
+            return isNodeUnavailable(evidence.state(node.name)) ||
                 (hasReadFlags(node.name, evidence) && hasReadFile(node.name, {}, evidence));
         });
     }
 
-    LintWish m_wish;
-    bool m_inUse = false;
+    LintFilter m_filter;
+    bool m_mustBeLoaded = false;
 };
 
-} // namespace lint_predicate_detail
+} // namespace
 
-const PredicateKind lintPredicate{"lint", readPredicate<lint_predicate_detail::Lint>};
+const PredicateKind lintPredicate{"lint", readPredicate<LintPredicate>};
 
 } // namespace halab::lab

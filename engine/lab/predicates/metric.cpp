@@ -10,67 +10,67 @@
 
 namespace halab::lab {
 
-namespace metric_predicate_detail {
+namespace {
 
-class Metric final : public OfNodes {
+class MetricPredicate final : public PerNodePredicate {
 public:
-    Metric(const yaml::Node& node, Reading& reading)
-        : OfNodes(everyKind())
+    MetricPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate(allNodeKinds())
     {
         MapReader fields(node, "a “metric” predicate", reading);
         readNodes(fields);
         fields.required("name");
-        fields.string("name", m_series);
-        m_wanted.read(fields);
+        fields.string("name", m_selector);
+        m_comparison.read(fields);
         fields.finish();
     }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
-        const auto* sample = freshAnswer(node, "/metrics", scope, evidence);
-        const auto sum = sample ? cachedSum(*sample) : std::nullopt;
+        const auto* response = freshResponse(node, "/metrics", scope, evidence);
+        const auto sum = response ? cachedSum(*response) : std::nullopt;
         if (!sum)
-            return Finding::unknown();
-        return m_wanted.holds(*sum) ? Finding::yes(sample->askedAt) : Finding::no();
+            return PredicateResult::unknown();
+        return m_comparison.holds(*sum) ? PredicateResult::yes(response->requestedAt) : PredicateResult::no();
     }
 
-    std::optional<double> cachedSum(const Sample& sample) const
+    std::optional<double> cachedSum(const ApiResponse& response) const
     {
-        const auto [entry, isNew] = sample.metricSums.try_emplace(m_series);
+        const auto [entry, isNew] = response.metricSums.try_emplace(m_selector);
         if (isNew)
-            entry->second = sumOn(sample.text);
+            entry->second = sumMatchingSeries(response.text);
         return entry->second;
     }
 
-    std::optional<double> sumOn(const std::string& page) const
+    std::optional<double> sumMatchingSeries(const std::string& page) const
     {
         // The selector uses the exposition format, so the same parser reads it and the page.
-        const auto line = m_series + " 0\n";
-        exposition::TextParser wanted(line);
-        if (const auto entry = wanted.next(); !entry || *entry != exposition::EntryKind::Series)
+        const auto line = m_selector + " 0\n";
+        exposition::TextParser selectorParser(line);
+        if (const auto entry = selectorParser.next(); !entry || *entry != exposition::EntryKind::Series)
             return std::nullopt;
-        const auto labels = wanted.labels();
+        const auto labels = selectorParser.labels();
         std::optional<double> sum;
         exposition::TextParser parser(page);
         for (auto entry = parser.next(); entry && *entry != exposition::EntryKind::End; entry = parser.next()) {
             if (*entry != exposition::EntryKind::Series ||
                 !parser.series().starts_with(labels.get(model::metricNameLabel)))
                 continue;
-            const auto own = parser.labels();
-            const auto isWanted = [&](const auto& pair) { return own.get(pair.first) == pair.second; };
-            if (std::all_of(labels.begin(), labels.end(), isWanted))
+            const auto seriesLabels = parser.labels();
+            const auto hasLabel = [&](const auto& pair) { return seriesLabels.get(pair.first) == pair.second; };
+            if (std::all_of(labels.begin(), labels.end(), hasLabel))
                 sum = sum.value_or(0) + parser.value();
         }
         return sum;
     }
 
-    std::string m_series;
-    Comparison m_wanted;
+    std::string m_selector;
+    NumericComparison m_comparison;
 };
 
-} // namespace metric_predicate_detail
+} // namespace
 
-const PredicateKind metricPredicate{"metric", readPredicate<metric_predicate_detail::Metric>};
+const PredicateKind metricPredicate{"metric", readPredicate<MetricPredicate>};
 
 } // namespace halab::lab

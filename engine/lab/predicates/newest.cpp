@@ -7,44 +7,45 @@
 
 namespace halab::lab {
 
-namespace newest_predicate_detail {
+namespace {
 
-class Newest final : public Predicate {
+class NewestEventPredicate final : public Predicate {
 public:
-    Newest(const yaml::Node& node, Reading& reading)
+    NewestEventPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "a “newest” predicate", reading);
         fields.required("kind");
-        fields.string("kind", m_which.kind);
-        fields.string("at", m_which.at);
-        fields.stringMap("match", m_which.fields);
-        m_wanted.kind = m_which.kind;
-        fields.stringMap("is", m_wanted.fields);
-        fields.string("not_followed_by", m_ending);
+        fields.string("kind", m_selectorPattern.kind);
+        fields.string("at", m_selectorPattern.node);
+        fields.stringMap("match", m_selectorPattern.fields);
+        m_expectedPattern.kind = m_selectorPattern.kind;
+        fields.stringMap("is", m_expectedPattern.fields);
+        fields.string("not_followed_by", m_supersedingKind);
         fields.finish();
     }
 
-    std::vector<std::string> names() const override
+    std::vector<std::string> referencedNodes() const override
     {
-        return m_which.at.empty() ? std::vector<std::string>{} : std::vector{m_which.at};
+        return m_selectorPattern.node.empty() ? std::vector<std::string>{} : std::vector{m_selectorPattern.node};
     }
 
-    Finding judge(const Scope& /*scope*/, Evidence& evidence) const override
+    PredicateResult evaluate(const EvidenceScope& /*scope*/, Evidence& evidence) const override
     {
-        const auto* event =
-            evidence.events().last(m_which.kind, [&](const Event& one) { return fits(one, m_which, evidence); });
-        const auto& endings = evidence.events().of(m_ending);
-        const bool stands = event != nullptr && (endings.empty() || endings.back().id < event->id);
-        return stands && fits(*event, m_wanted, evidence) ? Finding::yes(evidence.now()) : Finding::no();
+        const auto* event = evidence.events().last(m_selectorPattern.kind,
+            [&](const Event& candidate) { return fits(candidate, m_selectorPattern, evidence); });
+        const auto& superseding = evidence.events().of(m_supersedingKind);
+        const bool isCurrent = event != nullptr && (superseding.empty() || superseding.back().id < event->id);
+        return isCurrent && fits(*event, m_expectedPattern, evidence) ? PredicateResult::yes(evidence.now())
+                                                                      : PredicateResult::no();
     }
 
 private:
-    EventPattern m_which, m_wanted;
-    std::string m_ending;
+    EventPattern m_selectorPattern, m_expectedPattern;
+    std::string m_supersedingKind;
 };
 
-} // namespace newest_predicate_detail
+} // namespace
 
-const PredicateKind newestPredicate{"newest", readPredicate<newest_predicate_detail::Newest>};
+const PredicateKind newestPredicate{"newest", readPredicate<NewestEventPredicate>};
 
 } // namespace halab::lab

@@ -8,62 +8,63 @@
 
 namespace halab::lab {
 
-namespace node_predicate_detail {
+namespace {
 
-class NodeIs final : public OfNodes {
+class NodeStatePredicate final : public PerNodePredicate {
 public:
-    NodeIs(const yaml::Node& node, Reading& reading)
-        : OfNodes(everyKind())
+    NodeStatePredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate(allNodeKinds())
     {
         MapReader fields(node, "a “node” predicate", reading);
         readNodes(fields, "name");
         fields.required("state");
         fields.choice("state", m_state,
-            {"starting", "settling", "running", "stopping", "stopped", "killed", "paused", "failed", away});
-        readExactly(fields);
+            {"starting", "settling", "running", "stopping", "stopped", "killed", "paused", "failed", awayState});
+        readExactNodeCount(fields);
         fields.finish();
     }
 
     /// Requires no running node, because the state is also known while a node is down.
-    std::vector<std::string> needs() const override { return {}; }
-    std::vector<std::string> wantsUp() const override
+    std::vector<std::string> requiredNodes() const override { return {}; }
+    std::vector<std::string> nodesRequiredByInvariant() const override
     {
-        return m_state == nodeStateName(NodeState::Running) ? names() : std::vector<std::string>();
+        return m_state == nodeStateName(NodeState::Running) ? referencedNodes() : std::vector<std::string>();
     }
 
 private:
-    static constexpr const char* away = "away"; ///< Matches a stopped, killed, paused, failed or stopping node.
+    static constexpr const char* awayState = "away"; ///< Matches a stopped, killed, paused, failed or stopping node.
 
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
         if (m_state == nodeStateName(NodeState::Settling))
-            return isSettling(node, scope, evidence);
-        const auto now = evidence.state(node);
-        if (m_state == away)
-            return isAway(now) || now == NodeState::Stopping ? Finding::yes(evidence.now()) : Finding::no();
-        const auto state = nodeStateName(now);
+            return evaluateSettling(node, scope, evidence);
+        const auto current = evidence.state(node);
+        if (m_state == awayState)
+            return isNodeUnavailable(current) || current == NodeState::Stopping ? PredicateResult::yes(evidence.now())
+                                                                                : PredicateResult::no();
+        const auto state = nodeStateName(current);
         const bool down = m_state == "stopped" && state == "killed"; // killed also counts as stopped
-        return state == m_state || down ? Finding::yes(evidence.now()) : Finding::no();
+        return state == m_state || down ? PredicateResult::yes(evidence.now()) : PredicateResult::no();
     }
 
     /// Checks whether an Alertmanager runs but does not notify yet. Only its status API reveals that.
-    static Finding isSettling(const std::string& node, const Scope& scope, Evidence& evidence)
+    static PredicateResult evaluateSettling(const std::string& node, const EvidenceScope& scope, Evidence& evidence)
     {
         const auto* spec = evidence.exercise().node(node);
         if (!spec || spec->kind != NodeKind::Alertmanager || evidence.state(node) != NodeState::Running)
-            return Finding::no();
-        const auto* sample = freshAnswer(node, "/api/v2/status", scope, evidence);
-        if (!sample)
-            return Finding::unknown();
-        const bool settles = sample->json["cluster"]["status"].text() == nodeStateName(NodeState::Settling);
-        return settles ? Finding::yes(sample->askedAt) : Finding::no();
+            return PredicateResult::no();
+        const auto* response = freshResponse(node, "/api/v2/status", scope, evidence);
+        if (!response)
+            return PredicateResult::unknown();
+        const bool settles = response->json["cluster"]["status"].text() == nodeStateName(NodeState::Settling);
+        return settles ? PredicateResult::yes(response->requestedAt) : PredicateResult::no();
     }
 
     std::string m_state;
 };
 
-} // namespace node_predicate_detail
+} // namespace
 
-const PredicateKind nodePredicate{"node", readPredicate<node_predicate_detail::NodeIs>};
+const PredicateKind nodePredicate{"node", readPredicate<NodeStatePredicate>};
 
 } // namespace halab::lab

@@ -9,7 +9,7 @@
 
 namespace halab::lab {
 
-Notification::Notification(const yaml::Node& node, Reading& reading)
+NotificationPredicate::NotificationPredicate(const yaml::Node& node, Reading& reading)
 {
     MapReader fields(node, "a “notification” predicate", reading);
     fields.required("receiver");
@@ -18,11 +18,11 @@ Notification::Notification(const yaml::Node& node, Reading& reading)
     fields.stringMap("match", m_match);
     fields.string("from", m_from);
     fields.string("reason", m_reason);
-    fields.integer("alerts", m_alerts, 1, 1'000'000);
+    fields.integer("alerts", m_alertCount, 1, 1'000'000);
     fields.finish();
 }
 
-std::vector<std::string> Notification::names() const
+std::vector<std::string> NotificationPredicate::referencedNodes() const
 {
     auto out = m_receivers;
     if (!m_from.empty())
@@ -30,33 +30,34 @@ std::vector<std::string> Notification::names() const
     return out;
 }
 
-std::optional<Span> Notification::expected(Moment moment, const Intervals& in) const
+std::optional<ExpectedWindow> NotificationPredicate::expectedWindow(
+    AnchorKind moment, const AlertingIntervals& in) const
 {
     const bool fires = m_status == "firing";
-    if (moment == Moment::TargetEnds && fires)
-        return Span{in.hold + in.groupWait, in.seen() + in.hold + in.groupWait};
-    if (moment == Moment::TargetStarts && m_status == "resolved")
-        return Span{Duration::zero(), in.seen() + in.groupInterval};
-    if (moment == Moment::MemberStops && fires)
-        return Span{Duration::zero(), in.groupWait};
-    if (moment == Moment::MemberDies && fires)
-        return Span{in.peerTimeout, in.groupWait + in.peerTimeout};
+    if (moment == AnchorKind::TargetStops && fires)
+        return ExpectedWindow{in.holdDuration + in.groupWait, in.detectionDelayMax() + in.holdDuration + in.groupWait};
+    if (moment == AnchorKind::TargetStarts && m_status == "resolved")
+        return ExpectedWindow{Duration::zero(), in.detectionDelayMax() + in.groupInterval};
+    if (moment == AnchorKind::MemberStops && fires)
+        return ExpectedWindow{Duration::zero(), in.groupWait};
+    if (moment == AnchorKind::MemberDies && fires)
+        return ExpectedWindow{in.peerTimeout, in.groupWait + in.peerTimeout};
     return std::nullopt;
 }
 
-std::string Notification::eventKind() const { return kind::notificationReceived; }
+std::string NotificationPredicate::eventKind() const { return kind::notificationReceived; }
 
-bool Notification::isOne(const Event& event, const Evidence& evidence) const
+bool NotificationPredicate::matches(const Event& event, const Evidence& evidence) const
 {
     bool any = false;
-    const auto receivers = namesOf(m_receivers, {NodeKind::Receiver}, evidence, any);
+    const auto receivers = resolveNodeNames(m_receivers, {NodeKind::Receiver}, evidence, any);
     if (std::ranges::find(receivers, event.node) == receivers.end())
         return false;
     if (!m_status.empty() && event.fieldText("status") != m_status)
         return false;
     if (!m_from.empty() && !isNamed(event.fieldText("from"), m_from, evidence))
         return false;
-    if (m_alerts >= 0 && event.fieldInteger("firing") + event.fieldInteger("resolved") != m_alerts)
+    if (m_alertCount >= 0 && event.fieldInteger("firing") + event.fieldInteger("resolved") != m_alertCount)
         return false;
     for (const auto& [name, wanted] : m_match) {
         const auto value = resolveValue(wanted, evidence);
@@ -71,6 +72,6 @@ bool Notification::isOne(const Event& event, const Evidence& evidence) const
     return sent && sent->reason == m_reason;
 }
 
-const PredicateKind notificationPredicate{"notification", readPredicate<Notification>};
+const PredicateKind notificationPredicate{"notification", readPredicate<NotificationPredicate>};
 
 } // namespace halab::lab

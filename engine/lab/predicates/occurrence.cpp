@@ -6,25 +6,26 @@
 
 namespace halab::lab {
 
-std::vector<const Event*> Occurrence::all(const Scope& scope, const Evidence& evidence) const
+std::vector<const Event*> OccurrencePredicate::matchingEvents(
+    const EvidenceScope& scope, const Evidence& evidence) const
 {
     std::vector<const Event*> out;
     const auto& events = evidence.events().of(eventKind());
-    for (auto at = std::ranges::lower_bound(events, scope.since, {}, &Event::id); at != events.end(); ++at) {
-        if (isOne(*at, evidence))
-            out.push_back(&*at);
+    for (auto it = std::ranges::lower_bound(events, scope.since, {}, &Event::id); it != events.end(); ++it) {
+        if (matches(*it, evidence))
+            out.push_back(&*it);
     }
     return out;
 }
 
-Finding Occurrence::judge(const Scope& scope, Evidence& evidence) const
+PredicateResult OccurrencePredicate::evaluate(const EvidenceScope& scope, Evidence& evidence) const
 {
-    const auto events = all(scope, evidence);
+    const auto events = matchingEvents(scope, evidence);
     if (events.empty())
-        return Finding::no();
+        return PredicateResult::no();
     const auto& first = *events.front();
-    auto out = Finding::yes(first.at);
-    out.facts["from"] = first.kind == kind::decision ? first.node : first.fieldText("from");
+    auto out = PredicateResult::yes(first.at);
+    out.templateValues["from"] = first.kind == kind::decision ? first.node : first.fieldText("from");
     return out;
 }
 

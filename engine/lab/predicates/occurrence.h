@@ -7,18 +7,18 @@
 
 namespace halab::lab {
 
-class Occurrence : public Predicate {
+class OccurrencePredicate : public Predicate {
 public:
-    Finding judge(const Scope& scope, Evidence& evidence) const final;
-    const Occurrence* occurrence() const final { return this; }
-    bool canBeTold(const Evidence& evidence) const final { return evidence.tells(eventKind()); }
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const final;
+    const OccurrencePredicate* asOccurrence() const final { return this; }
+    bool isObservable(const Evidence& evidence) const final { return evidence.tells(eventKind()); }
 
     /// Returns all matching events in `scope`, in chronological order.
-    std::vector<const Event*> all(const Scope& scope, const Evidence& evidence) const;
+    std::vector<const Event*> matchingEvents(const EvidenceScope& scope, const Evidence& evidence) const;
 
 protected:
     virtual std::string eventKind() const = 0; ///< Returns the kind of event to match, from host/vocabulary.h.
-    virtual bool isOne(const Event& event, const Evidence& evidence) const = 0;
+    virtual bool matches(const Event& event, const Evidence& evidence) const = 0;
 };
 
 } // namespace halab::lab

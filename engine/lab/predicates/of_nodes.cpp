@@ -6,31 +6,31 @@
 
 namespace halab::lab {
 
-namespace of_nodes_detail {
+namespace {
 
 /// Returns a true result if exactly `wanted` of the results are true. `holder` names a node for which the predicate
 /// holds.
-Finding exactly(int wanted, const std::vector<Finding>& findings, const std::string& holder)
+PredicateResult exactlyNOf(int wanted, const std::vector<PredicateResult>& findings, const std::string& holder)
 {
-    int held = 0;
-    Finding out = Finding::yes(zeroTime);
-    for (const auto& one : findings) {
-        if (one.truth == Truth::Unknown)
-            return Finding::unknown();
-        if (one.truth == Truth::False)
+    int trueCount = 0;
+    PredicateResult out = PredicateResult::yes(zeroTime);
+    for (const auto& result : findings) {
+        if (result.truth == Truth::Unknown)
+            return PredicateResult::unknown();
+        if (result.truth == Truth::False)
             continue;
-        ++held;
-        out.at = std::max(out.at, one.at);
+        ++trueCount;
+        out.at = std::max(out.at, result.at);
     }
-    if (held != wanted || findings.empty())
-        return Finding::no();
-    out.facts["holder"] = holder;
+    if (trueCount != wanted || findings.empty())
+        return PredicateResult::no();
+    out.templateValues["holder"] = holder;
     return out;
 }
 
-} // namespace of_nodes_detail
+} // namespace
 
-std::vector<std::string> namesOf(
+std::vector<std::string> resolveNodeNames(
     const std::vector<std::string>& at, const NodeKinds& kinds, const Evidence& evidence, bool& anyIsEnough)
 {
     std::vector<std::string> out;
@@ -51,51 +51,51 @@ std::vector<std::string> namesOf(
     return out;
 }
 
-Finding allOf(const std::vector<Finding>& findings)
+PredicateResult allOf(const std::vector<PredicateResult>& findings)
 {
-    Finding out = Finding::yes(zeroTime);
-    for (const auto& one : findings) {
-        if (one.truth == Truth::False)
-            return one;
-        if (one.truth == Truth::Unknown)
+    PredicateResult out = PredicateResult::yes(zeroTime);
+    for (const auto& result : findings) {
+        if (result.truth == Truth::False)
+            return result;
+        if (result.truth == Truth::Unknown)
             out.truth = Truth::Unknown;
-        out.at = std::max(out.at, one.at);
-        out.facts.insert(one.facts.begin(), one.facts.end());
+        out.at = std::max(out.at, result.at);
+        out.templateValues.insert(result.templateValues.begin(), result.templateValues.end());
     }
-    return findings.empty() ? Finding::unknown() : out;
+    return findings.empty() ? PredicateResult::unknown() : out;
 }
 
-Finding anyOf(const std::vector<Finding>& findings)
+PredicateResult anyOf(const std::vector<PredicateResult>& findings)
 {
-    Finding out = Finding::no();
-    for (const auto& one : findings) {
-        const bool isEarlier = one.truth == Truth::True && (out.truth != Truth::True || one.at < out.at);
-        if (isEarlier || (one.truth == Truth::Unknown && out.truth == Truth::False))
-            out = one;
+    PredicateResult out = PredicateResult::no();
+    for (const auto& result : findings) {
+        const bool isEarlier = result.truth == Truth::True && (out.truth != Truth::True || result.at < out.at);
+        if (isEarlier || (result.truth == Truth::Unknown && out.truth == Truth::False))
+            out = result;
     }
-    return findings.empty() ? Finding::unknown() : out;
+    return findings.empty() ? PredicateResult::unknown() : out;
 }
 
-void OfNodes::readNodes(MapReader& fields, std::string_view key)
+void PerNodePredicate::readNodes(MapReader& fields, std::string_view key)
 {
     fields.required(key);
-    fields.strings(key, m_at);
+    fields.strings(key, m_nodeReferences);
 }
 
-void OfNodes::readExactly(MapReader& fields) { fields.integer("exactly", m_exactly, 0, 1000); }
+void PerNodePredicate::readExactNodeCount(MapReader& fields) { fields.integer("exactly", m_exactNodeCount, 0, 1000); }
 
-Finding OfNodes::judge(const Scope& scope, Evidence& evidence) const
+PredicateResult PerNodePredicate::evaluate(const EvidenceScope& scope, Evidence& evidence) const
 {
     bool anyIsEnough = false;
-    std::vector<Finding> findings;
+    std::vector<PredicateResult> findings;
     std::string holder;
-    for (const auto& name : namesOf(m_at, m_kinds, evidence, anyIsEnough)) {
-        findings.push_back(ofNode(name, scope, evidence));
+    for (const auto& name : resolveNodeNames(m_nodeReferences, m_kinds, evidence, anyIsEnough)) {
+        findings.push_back(evaluateNode(name, scope, evidence));
         if (findings.back().truth == Truth::True)
             holder = name;
     }
-    if (m_exactly >= 0)
-        return of_nodes_detail::exactly(m_exactly, findings, holder);
+    if (m_exactNodeCount >= 0)
+        return exactlyNOf(m_exactNodeCount, findings, holder);
     return anyIsEnough ? anyOf(findings) : allOf(findings);
 }
 

@@ -18,35 +18,36 @@ using NodeKinds = std::vector<NodeKind>;
 
 /// Resolves the roles and "any" in `at` to node names. Returns an empty list if a role is not resolved yet. Sets
 /// `anyIsEnough` if `at` has "any".
-std::vector<std::string> namesOf(
+std::vector<std::string> resolveNodeNames(
     const std::vector<std::string>& at, const NodeKinds& kinds, const Evidence& evidence, bool& anyIsEnough);
 
 /// Combines results with a three-valued AND. A true result has the latest of their times. An empty list is unknown.
-Finding allOf(const std::vector<Finding>& findings);
+PredicateResult allOf(const std::vector<PredicateResult>& findings);
 /// Combines results with a three-valued OR. A true result is the earliest true one. An empty list is unknown.
-Finding anyOf(const std::vector<Finding>& findings);
+PredicateResult anyOf(const std::vector<PredicateResult>& findings);
 
-class OfNodes : public Predicate {
+class PerNodePredicate : public Predicate {
 public:
-    Finding judge(const Scope& scope, Evidence& evidence) const final;
-    std::vector<std::string> names() const override { return m_at; }
-    std::vector<std::string> needs() const override { return m_at; }
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const final;
+    std::vector<std::string> referencedNodes() const override { return m_nodeReferences; }
+    std::vector<std::string> requiredNodes() const override { return m_nodeReferences; }
 
 protected:
-    explicit OfNodes(NodeKinds kinds)
+    explicit PerNodePredicate(NodeKinds kinds)
         : m_kinds(std::move(kinds))
     {
     }
 
     void readNodes(MapReader& fields, std::string_view key = "at");
-    void readExactly(MapReader& fields);
+    void readExactNodeCount(MapReader& fields);
 
-    virtual Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const = 0;
+    virtual PredicateResult evaluateNode(
+        const std::string& node, const EvidenceScope& scope, Evidence& evidence) const = 0;
 
 private:
     NodeKinds m_kinds;
-    std::vector<std::string> m_at;
-    int m_exactly = -1; ///< Number of nodes for which the predicate must hold; -1 if `exactly` is not set.
+    std::vector<std::string> m_nodeReferences;
+    int m_exactNodeCount = -1; ///< Number of nodes for which the predicate must hold; -1 if `exactly` is not set.
 };
 
 } // namespace halab::lab

@@ -10,12 +10,12 @@
 
 namespace halab::lab {
 
-namespace prom_alert_detail {
+namespace {
 
-class PromAlert final : public OfNodes {
+class PromAlertPredicate final : public PerNodePredicate {
 public:
-    PromAlert(const yaml::Node& node, Reading& reading)
-        : OfNodes({NodeKind::Prometheus})
+    PromAlertPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate({NodeKind::Prometheus})
     {
         MapReader fields(node, "a “prom.alert” predicate", reading);
         readNodes(fields);
@@ -27,34 +27,36 @@ public:
 
     bool needsScrape() const override { return true; }
 
-    std::optional<Span> expected(Moment moment, const Intervals& in) const override
+    std::optional<ExpectedWindow> expectedWindow(AnchorKind moment, const AlertingIntervals& intervals) const override
     {
-        if (moment != Moment::TargetEnds)
+        if (moment != AnchorKind::TargetStops)
             return std::nullopt;
-        return m_state == "pending" ? Span{Duration::zero(), in.seen()} : Span{in.hold, in.seen() + in.hold};
+        return m_state == "pending"
+            ? ExpectedWindow{Duration::zero(), intervals.detectionDelayMax()}
+            : ExpectedWindow{intervals.holdDuration, intervals.detectionDelayMax() + intervals.holdDuration};
     }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
         // Check the trace first, so that "pending" also matches an alert that has started firing since.
-        if (const auto* event = scope.since > 0 ? happened(node, scope, evidence) : nullptr)
-            return Finding::yes(event->at);
-        const auto* sample = freshAnswer(node, "/api/v1/alerts", scope, evidence);
-        if (!sample)
-            return Finding::unknown();
-        const auto& alerts = sample->json["data"]["alerts"];
+        if (const auto* event = scope.since > 0 ? findStateEvent(node, scope, evidence) : nullptr)
+            return PredicateResult::yes(event->at);
+        const auto* response = freshResponse(node, "/api/v1/alerts", scope, evidence);
+        if (!response)
+            return PredicateResult::unknown();
+        const auto& alerts = response->json["data"]["alerts"];
         for (std::size_t i = 0; i < alerts.size(); ++i) {
             const auto matches = hasLabels(alerts.at(i)["labels"], m_match, evidence);
             if (!matches)
-                return Finding::unknown();
+                return PredicateResult::unknown();
             if (*matches && alerts.at(i)["state"].text() == m_state)
-                return Finding::yes(sample->askedAt);
+                return PredicateResult::yes(response->requestedAt);
         }
-        return Finding::no();
+        return PredicateResult::no();
     }
 
-    const Event* happened(const std::string& node, const Scope& scope, const Evidence& evidence) const
+    const Event* findStateEvent(const std::string& node, const EvidenceScope& scope, const Evidence& evidence) const
     {
         return evidence.events().first(
             m_state == "pending" ? kind::alertPending : kind::alertFiring, scope.since, [&](const Event& e) {
@@ -69,8 +71,8 @@ private:
     std::string m_state;
 };
 
-} // namespace prom_alert_detail
+} // namespace
 
-const PredicateKind promAlertPredicate{"prom.alert", readPredicate<prom_alert_detail::PromAlert>};
+const PredicateKind promAlertPredicate{"prom.alert", readPredicate<PromAlertPredicate>};
 
 } // namespace halab::lab

@@ -12,33 +12,33 @@
 
 namespace halab::lab {
 
-namespace prom_query_detail {
+namespace {
 
-class PromQuery final : public OfNodes {
+class PromQueryPredicate final : public PerNodePredicate {
 public:
-    PromQuery(const yaml::Node& node, Reading& reading)
-        : OfNodes(queriedKinds())
+    PromQueryPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate(queryableKinds())
     {
         MapReader fields(node, "a “prom.query” predicate", reading);
         readNodes(fields);
         fields.required("expr");
         fields.string("expr", m_expression);
-        m_wanted.read(fields);
+        m_comparison.read(fields);
         fields.finish();
     }
 
     bool needsScrape() const override { return true; }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
         const auto expression = resolveName(m_expression, evidence);
         if (!expression)
-            return Finding::unknown();
-        const auto* sample = freshAnswer(node, "/api/v1/query?query=" + queryEscape(*expression), scope, evidence);
-        if (!sample)
-            return Finding::unknown();
-        const auto& data = sample->json["data"];
+            return PredicateResult::unknown();
+        const auto* response = freshResponse(node, "/api/v1/query?query=" + queryEscape(*expression), scope, evidence);
+        if (!response)
+            return PredicateResult::unknown();
+        const auto& data = response->json["data"];
         const auto& result = data["result"];
         const bool isScalar = data["resultType"].text() == "scalar";
         // Every element must satisfy the comparison, and an empty result does not.
@@ -46,22 +46,22 @@ private:
         double value = 0;
         for (std::size_t i = 0; i < count; ++i) {
             const auto& pair = isScalar ? result : result.at(i)["value"];
-            if (!goParseFloat(pair.at(1).text(), value) || !m_wanted.holds(value))
-                return Finding::no();
+            if (!goParseFloat(pair.at(1).text(), value) || !m_comparison.holds(value))
+                return PredicateResult::no();
         }
         if (count == 0)
-            return Finding::no();
-        auto out = Finding::yes(sample->askedAt);
-        out.facts["result"] = goFormatG(std::round(value * 10) / 10);
+            return PredicateResult::no();
+        auto out = PredicateResult::yes(response->requestedAt);
+        out.templateValues["result"] = goFormatG(std::round(value * 10) / 10);
         return out;
     }
 
     std::string m_expression;
-    Comparison m_wanted;
+    NumericComparison m_comparison;
 };
 
-} // namespace prom_query_detail
+} // namespace
 
-const PredicateKind promQueryPredicate{"prom.query", readPredicate<prom_query_detail::PromQuery>};
+const PredicateKind promQueryPredicate{"prom.query", readPredicate<PromQueryPredicate>};
 
 } // namespace halab::lab

@@ -13,7 +13,7 @@
 
 namespace halab::lab {
 
-namespace prom_rules_detail {
+namespace {
 
 void collectSelectors(const promql::Expr& expr, std::set<std::string>& out)
 {
@@ -32,8 +32,8 @@ void collectSelectors(const promql::Expr& expr, std::set<std::string>& out)
 /// anyway.
 void collectSelectors(const yaml::Node& node, std::set<std::string>& out)
 {
-    const auto* written = node.kind == yaml::Node::Kind::Map ? node.find("expr") : nullptr;
-    if (const auto expr = written ? promql::parseOfAnyRelease(written->scalar) : nullptr)
+    const auto* exprNode = node.kind == yaml::Node::Kind::Map ? node.find("expr") : nullptr;
+    if (const auto expr = exprNode ? promql::parseOfAnyRelease(exprNode->scalar) : nullptr)
         collectSelectors(*expr, out);
     for (const auto& item : node.items)
         collectSelectors(item, out);
@@ -41,10 +41,10 @@ void collectSelectors(const yaml::Node& node, std::set<std::string>& out)
         collectSelectors(member.value, out);
 }
 
-class PromRules final : public OfNodes {
+class PromRulesPredicate final : public PerNodePredicate {
 public:
-    PromRules(const yaml::Node& node, Reading& reading)
-        : OfNodes({NodeKind::Prometheus})
+    PromRulesPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate({NodeKind::Prometheus})
     {
         MapReader fields(node, "a “prom.rules” predicate", reading);
         readNodes(fields);
@@ -56,24 +56,24 @@ public:
     bool needsScrape() const override { return true; }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
         const auto* spec = evidence.exercise().node(node);
         if (!spec || !spec->files.contains(m_file))
-            return Finding::no();
-        const auto* document = documentOf(spec->files.at(m_file));
+            return PredicateResult::no();
+        const auto* document = parseYamlCached(spec->files.at(m_file));
         if (!document)
-            return Finding::unknown();
+            return PredicateResult::unknown();
         std::set<std::string> selectors;
         collectSelectors(*document, selectors);
-        std::vector<Finding> findings{Finding::yes(evidence.now())};
+        std::vector<PredicateResult> findings{PredicateResult::yes(evidence.now())};
         for (const auto& selector : selectors) {
             const auto path = "/api/v1/query?query=" + queryEscape("count(" + selector + ")");
-            const auto* sample = freshAnswer(node, path, scope, evidence);
-            if (!sample)
-                findings.push_back(Finding::unknown());
-            else if (sample->json["data"]["result"].size() == 0)
-                findings.push_back(Finding::no());
+            const auto* response = freshResponse(node, path, scope, evidence);
+            if (!response)
+                findings.push_back(PredicateResult::unknown());
+            else if (response->json["data"]["result"].size() == 0)
+                findings.push_back(PredicateResult::no());
         }
         return allOf(findings);
     }
@@ -81,8 +81,8 @@ private:
     std::string m_file;
 };
 
-} // namespace prom_rules_detail
+} // namespace
 
-const PredicateKind promRulesPredicate{"prom.rules", readPredicate<prom_rules_detail::PromRules>};
+const PredicateKind promRulesPredicate{"prom.rules", readPredicate<PromRulesPredicate>};
 
 } // namespace halab::lab

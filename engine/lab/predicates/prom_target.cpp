@@ -10,12 +10,12 @@
 
 namespace halab::lab {
 
-namespace prom_target_detail {
+namespace {
 
-class PromTarget final : public OfNodes {
+class PromTargetPredicate final : public PerNodePredicate {
 public:
-    PromTarget(const yaml::Node& node, Reading& reading)
-        : OfNodes({NodeKind::Prometheus})
+    PromTargetPredicate(const yaml::Node& node, Reading& reading)
+        : PerNodePredicate({NodeKind::Prometheus})
     {
         MapReader fields(node, "a “prom.target” predicate", reading);
         readNodes(fields);
@@ -28,41 +28,41 @@ public:
 
     bool needsScrape() const override { return true; }
 
-    std::optional<Span> expected(Moment moment, const Intervals& in) const override
+    std::optional<ExpectedWindow> expectedWindow(AnchorKind moment, const AlertingIntervals& intervals) const override
     {
-        if (moment != Moment::TargetEnds || m_health != "down")
+        if (moment != AnchorKind::TargetStops || m_health != "down")
             return std::nullopt;
-        return Span{Duration::zero(), in.scrape};
+        return ExpectedWindow{Duration::zero(), intervals.scrape};
     }
 
 private:
-    Finding ofNode(const std::string& node, const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluateNode(const std::string& node, const EvidenceScope& scope, Evidence& evidence) const override
     {
         const auto instance = resolveName(m_instance, evidence);
         if (!instance)
-            return Finding::unknown();
-        const auto* happened = m_health == "down" ? kind::targetDown : kind::targetUp;
-        const auto* event = evidence.events().first(happened, std::max<EventId>(scope.since, 1),
+            return PredicateResult::unknown();
+        const auto* eventKind = m_health == "down" ? kind::targetDown : kind::targetUp;
+        const auto* event = evidence.events().first(eventKind, std::max<EventId>(scope.since, 1),
             [&](const Event& e) { return e.node == node && e.fieldText("instance") == *instance; });
         if (event && scope.since > 0)
-            return Finding::yes(event->at);
-        const auto* sample = freshAnswer(node, "/api/v1/targets", scope, evidence);
-        if (!sample)
-            return Finding::unknown();
-        const auto& targets = sample->json["data"]["activeTargets"];
+            return PredicateResult::yes(event->at);
+        const auto* response = freshResponse(node, "/api/v1/targets", scope, evidence);
+        if (!response)
+            return PredicateResult::unknown();
+        const auto& targets = response->json["data"]["activeTargets"];
         for (std::size_t i = 0; i < targets.size(); ++i) {
-            const auto& one = targets.at(i);
-            if (one["labels"]["instance"].text() == *instance && one["health"].text() == m_health)
-                return Finding::yes(event ? event->at : sample->askedAt);
+            const auto& target = targets.at(i);
+            if (target["labels"]["instance"].text() == *instance && target["health"].text() == m_health)
+                return PredicateResult::yes(event ? event->at : response->requestedAt);
         }
-        return Finding::no();
+        return PredicateResult::no();
     }
 
     std::string m_instance, m_health;
 };
 
-} // namespace prom_target_detail
+} // namespace
 
-const PredicateKind promTargetPredicate{"prom.target", readPredicate<prom_target_detail::PromTarget>};
+const PredicateKind promTargetPredicate{"prom.target", readPredicate<PromTargetPredicate>};
 
 } // namespace halab::lab

@@ -23,7 +23,7 @@ PredicatePtr predicate(MapReader& fields, Reading& reading)
     PredicatePtr out;
     int found = 0;
     for (const auto* const kind : predicateKinds()) {
-        const auto* node = fields.optional(kind->word);
+        const auto* node = fields.optional(kind->key);
         if (!node)
             continue;
         if (++found > 1)

@@ -13,7 +13,7 @@ namespace halab::lab {
 
 /// The YAML key and the parser of one kind of predicate.
 struct PredicateKind {
-    std::string_view word; ///< The predicate's key in lab.yaml.
+    std::string_view key; ///< The predicate's key in lab.yaml.
     PredicatePtr (*read)(const yaml::Node& node, Reading& reading);
 };
 

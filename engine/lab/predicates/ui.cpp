@@ -6,32 +6,32 @@
 
 namespace halab::lab {
 
-namespace ui_predicate_detail {
+namespace {
 
-class Opened final : public Predicate {
+class UiOpenedPredicate final : public Predicate {
 public:
-    Opened(const yaml::Node& node, Reading& reading)
+    UiOpenedPredicate(const yaml::Node& node, Reading& reading)
     {
         MapReader fields(node, "a “ui” predicate", reading);
         fields.required("opened");
-        fields.string("opened", m_what);
+        fields.string("opened", m_viewName);
         fields.finish();
     }
 
-    Finding judge(const Scope& scope, Evidence& evidence) const override
+    PredicateResult evaluate(const EvidenceScope& scope, Evidence& evidence) const override
     {
-        const auto what = resolveName(m_what, evidence);
-        const auto isIt = [&](const Event& e) { return e.fieldText("what") == *what; };
-        const auto* event = what ? evidence.events().first(kind::uiOpened, scope.since, isIt) : nullptr;
-        return event ? Finding::yes(event->at) : Finding::no();
+        const auto viewName = resolveName(m_viewName, evidence);
+        const auto opensView = [&](const Event& e) { return e.fieldText("what") == *viewName; };
+        const auto* event = viewName ? evidence.events().first(kind::uiOpened, scope.since, opensView) : nullptr;
+        return event ? PredicateResult::yes(event->at) : PredicateResult::no();
     }
 
 private:
-    std::string m_what;
+    std::string m_viewName;
 };
 
-} // namespace ui_predicate_detail
+} // namespace
 
-const PredicateKind uiPredicate{"ui", readPredicate<ui_predicate_detail::Opened>};
+const PredicateKind uiPredicate{"ui", readPredicate<UiOpenedPredicate>};
 
 } // namespace halab::lab

@@ -9,14 +9,14 @@
 
 namespace halab::lab {
 
-namespace account_detail {
+namespace {
 
-constexpr std::size_t momentsMax = 30; ///< Further moments are only counted.
+constexpr std::size_t momentsPerStepMax = 30; ///< Further moments are only counted.
 
 /// Diagrams that are closer together than this would show the same state.
-constexpr auto apartMin = std::chrono::seconds{1};
+constexpr auto decisiveMomentGapMin = std::chrono::seconds{1};
 
-std::string capital(std::string text)
+std::string capitalizeFirst(std::string text)
 {
     if (!text.empty() && text.front() >= 'a' && text.front() <= 'z')
         text.front() = static_cast<char>(text.front() - 'a' + 'A');
@@ -24,152 +24,155 @@ std::string capital(std::string text)
 }
 
 /// The last event in which a check of a step reached a verdict, and that check's title.
-struct Decision {
+struct LastVerdict {
     Time at = zeroTime;
     EventId event = 0;
     std::string title;
 };
 
 /// The event with which a step started.
-struct Begun {
+struct StepStartEvent {
     EventId event = 0;
     std::size_t step = 0;
 };
 
 /// Distributes the events of a recording over the steps of a RecordingSummary.
-class Teller {
+class RecordingSummarizer {
 public:
-    explicit Teller(Account& account)
-        : m_account(account)
-        , m_decisions(account.steps.size())
+    explicit RecordingSummarizer(RecordingSummary& summary)
+        : m_summary(summary)
+        , m_lastVerdicts(summary.steps.size())
     {
-        if (account.guide.isCluster)
-            m_begun.push_back({.event = 0, .step = 0});
+        if (summary.guide.isCluster)
+            m_stepStarts.push_back({.event = 0, .step = 0});
     }
 
-    void hear(const Event& event)
+    void onEvent(const Event& event)
     {
-        m_story.take(event);
+        m_story.onEvent(event);
         if (event.kind == kind::stepStarted)
-            return begin(event);
-        if (event.kind != kind::checkChanged || event.fieldText("verdict") == verdictName(Verdict::Unknown))
+            return onStepStarted(event);
+        if (event.kind != kind::checkChanged || event.fieldText("verdict") == verdictName(ExerciseVerdict::Unknown))
             return;
         const auto step = indexOf(event.fieldText("step"));
-        if (step < m_decisions.size())
-            m_decisions[step] = {.at = event.at, .event = event.id, .title = event.fieldText("title")};
+        if (step < m_lastVerdicts.size())
+            m_lastVerdicts[step] = {.at = event.at, .event = event.id, .title = event.fieldText("title")};
     }
 
     void finish(Time end)
     {
         for (const auto& block : m_story.blocks())
-            tell(block, end);
-        for (std::size_t i = 0; i < m_account.steps.size(); ++i) {
-            auto& step = m_account.steps[i];
+            addMoment(block, end);
+        for (std::size_t i = 0; i < m_summary.steps.size(); ++i) {
+            auto& step = m_summary.steps[i];
             if (!isZero(step.from) && isZero(step.to))
                 step.to = end;
-            choosePictures(step, m_decisions[i]);
+            chooseDecisiveMoments(step, m_lastVerdicts[i]);
         }
     }
 
 private:
     /// Adds `block` as a moment to the step in which it began.
-    void tell(const StoryBlock& block, Time end)
+    void addMoment(const StoryBlock& block, Time end)
     {
-        const auto next = std::ranges::upper_bound(m_begun, block.event, {}, &Begun::event);
-        if (next == m_begun.begin())
+        const auto next = std::ranges::upper_bound(m_stepStarts, block.event, {}, &StepStartEvent::event);
+        if (next == m_stepStarts.begin())
             return;
-        auto& step = m_account.steps[(next - 1)->step];
+        auto& step = m_summary.steps[(next - 1)->step];
         const auto text = storyLine(block, end);
-        const bool isKnown =
-            block.isReminder && std::ranges::find(step.moments, text, &ToldMoment::text) != step.moments.end();
-        if ((step.moments.size() < momentsMax && !isKnown) || block.isCommand)
+        const bool isRepeatedReminder =
+            block.isReminder && std::ranges::find(step.moments, text, &NarratedMoment::text) != step.moments.end();
+        if ((step.moments.size() < momentsPerStepMax && !isRepeatedReminder) || block.isCommand)
             step.moments.push_back(
                 {.at = block.from, .event = block.event, .text = text, .isCommand = block.isCommand});
         else
-            ++step.omitted;
+            ++step.omittedMoments;
     }
 
     std::size_t indexOf(const std::string& id) const
     {
-        const auto found = std::ranges::find(m_account.steps, id, [](const StepAccount& one) { return one.step.id; });
-        return static_cast<std::size_t>(found - m_account.steps.begin());
+        const auto found =
+            std::ranges::find(m_summary.steps, id, [](const RecordedStepSummary& summary) { return summary.step.id; });
+        return static_cast<std::size_t>(found - m_summary.steps.begin());
     }
 
-    void begin(const Event& event)
+    void onStepStarted(const Event& event)
     {
         const auto next = indexOf(event.fieldText("step"));
-        if (next >= m_account.steps.size())
+        if (next >= m_summary.steps.size())
             return;
-        if (m_now < m_account.steps.size())
-            m_account.steps[m_now].to = event.at;
-        m_now = next;
-        m_begun.push_back({.event = event.id, .step = next});
-        m_account.steps[next].from = event.at;
+        if (m_currentStep < m_summary.steps.size())
+            m_summary.steps[m_currentStep].to = event.at;
+        m_currentStep = next;
+        m_stepStarts.push_back({.event = event.id, .step = next});
+        m_summary.steps[next].from = event.at;
     }
 
     /// Selects the step's decisive moments: the last command before the verdict, and the verdict itself.
-    static void choosePictures(StepAccount& step, const Decision& decision)
+    static void chooseDecisiveMoments(RecordedStepSummary& step, const LastVerdict& verdict)
     {
-        const ToldMoment* command = nullptr; // earlier commands may have been mistakes
+        const NarratedMoment* command = nullptr; // earlier commands may have been mistakes
         for (const auto& moment : step.moments) {
-            if (moment.isCommand && (isZero(decision.at) || moment.at <= decision.at))
+            if (moment.isCommand && (isZero(verdict.at) || moment.at <= verdict.at))
                 command = &moment;
         }
         if (command)
-            step.decisive.push_back(*command);
-        const bool isOfTime = step.step.kind != "predict" && step.step.kind != "quiz" && !isZero(decision.at);
-        if (isOfTime && (step.decisive.empty() || decision.at - step.decisive.back().at >= apartMin))
-            step.decisive.push_back({.at = decision.at, .event = decision.event, .text = capital(decision.title)});
+            step.decisiveMoments.push_back(*command);
+        const bool hasTimedVerdict = step.step.kind != "predict" && step.step.kind != "quiz" && !isZero(verdict.at);
+        if (hasTimedVerdict &&
+            (step.decisiveMoments.empty() || verdict.at - step.decisiveMoments.back().at >= decisiveMomentGapMin))
+            step.decisiveMoments.push_back(
+                {.at = verdict.at, .event = verdict.event, .text = capitalizeFirst(verdict.title)});
     }
 
-    Account& m_account;
-    std::vector<Decision> m_decisions;
-    std::size_t m_now = static_cast<std::size_t>(-1); ///< Index of the current step; SIZE_MAX before the first.
-    std::vector<Begun> m_begun; ///< Sorted by event id.
-    StoryReader m_story;
+    RecordingSummary& m_summary;
+    std::vector<LastVerdict> m_lastVerdicts;
+    std::size_t m_currentStep = static_cast<std::size_t>(-1); ///< Index of the current step; SIZE_MAX before the first.
+    std::vector<StepStartEvent> m_stepStarts; ///< Sorted by event id.
+    StoryBuilder m_story;
 };
 
-} // namespace account_detail
+} // namespace
 
-Result<Account> accountOf(const Recording& recording)
+Result<RecordingSummary> summarizeRecording(const Recording& recording)
 {
-    Account out{.lab = recording.lab, .length = recording.length(), .guide = {}, .steps = {}};
+    RecordingSummary out{.lab = recording.lab, .length = recording.length(), .guide = {}, .steps = {}};
     if (recording.lab.isCluster) {
         out.guide.title = recording.lab.title;
         out.guide.isCluster = true;
         out.steps.emplace_back().from = recording.lab.startedAt;
     } else {
-        auto grade = Regrade::begin(recording);
+        auto grade = Regrader::create(recording);
         HALAB_TRY(grade);
         (*grade)->finish();
         out.guide = (*grade)->guide();
-        const auto& then = recording.result;
-        out.isSame =
-            out.guide.score == then.score && out.guide.finished == then.isFinished && out.guide.verdict == then.verdict;
+        const auto& recordedResult = recording.result;
+        out.matchesRecordedResult = out.guide.score == recordedResult.score &&
+            out.guide.finished == recordedResult.isFinished && out.guide.verdict == recordedResult.verdict;
         for (const auto& step : out.guide.steps)
-            out.steps.push_back({.step = step, .moments = {}, .decisive = {}});
+            out.steps.push_back({.step = step, .moments = {}, .decisiveMoments = {}});
     }
-    account_detail::Teller teller(out);
+    RecordingSummarizer summarizer(out);
     for (const auto& entry : recording.entries) {
-        const auto* heard = std::get_if<HeardEvent>(&entry);
-        if (heard && !heard->isSecret)
-            teller.hear(heard->event);
+        const auto* recorded = std::get_if<RecordedEvent>(&entry);
+        if (recorded && !recorded->isSecret)
+            summarizer.onEvent(recorded->event);
     }
-    teller.finish(recording.result.at);
+    summarizer.finish(recording.result.at);
     return out;
 }
 
-Snapshot pictureAt(const Recording& recording, Time moment)
+Snapshot snapshotAt(const Recording& recording, Time moment)
 {
-    RecordedPicture picture(recording.lab);
+    RecordedSnapshotBuilder builder(recording.lab);
     for (const auto& entry : recording.entries) {
         const auto* change = std::get_if<ViewChange>(&entry);
-        if (change && change->at > moment && !picture.now().nodes.empty())
+        if (change && change->at > moment && !builder.snapshot().nodes.empty())
             break;
         if (change)
-            picture.take(*change);
+            builder.apply(*change);
     }
-    auto out = picture.now();
+    auto out = builder.snapshot();
     out.now = moment;
     return out;
 }
@@ -178,11 +181,11 @@ std::vector<Event> eventsUntil(const Recording& recording, Time moment)
 {
     std::vector<Event> out;
     for (const auto& entry : recording.entries) {
-        const auto* heard = std::get_if<HeardEvent>(&entry);
-        if (heard && heard->event.at > moment)
+        const auto* recorded = std::get_if<RecordedEvent>(&entry);
+        if (recorded && recorded->event.at > moment)
             break;
-        if (heard && !heard->isSecret)
-            out.push_back(heard->event);
+        if (recorded && !recorded->isSecret)
+            out.push_back(recorded->event);
     }
     return out;
 }

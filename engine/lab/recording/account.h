@@ -13,34 +13,34 @@
 namespace halab::lab {
 
 /// One event of the run, described in a sentence.
-struct ToldMoment {
+struct NarratedMoment {
     Time at = zeroTime;
     EventId event = 0;
     std::string text;
     bool isCommand = false; ///< True for a deliberate action, as opposed to its effects.
 };
 
-struct StepAccount {
+struct RecordedStepSummary {
     StepView step; ///< The step's state at the end of the run.
     Time from = zeroTime, to = zeroTime; ///< When the step was the current one; zeroTime if it never was.
-    std::vector<ToldMoment> moments; ///< In chronological order.
-    std::size_t omitted = 0; ///< Number of moments left out of `moments`.
-    std::vector<ToldMoment> decisive; ///< The moments to illustrate with a diagram.
+    std::vector<NarratedMoment> moments; ///< In chronological order.
+    std::size_t omittedMoments = 0; ///< Number of moments left out of `moments`.
+    std::vector<NarratedMoment> decisiveMoments; ///< The moments to illustrate with a diagram.
 };
 
-struct Account {
+struct RecordingSummary {
     RecordedLab lab;
     Duration length{};
     GuideView guide; ///< The result of evaluating the recording again.
-    bool isSame = true; ///< True if the recording stores the same points and verdict.
-    std::vector<StepAccount> steps; ///< A user's cluster has a single untitled step.
+    bool matchesRecordedResult = true; ///< True if the recording stores the same points and verdict.
+    std::vector<RecordedStepSummary> steps; ///< A user's cluster has a single untitled step.
 };
 
 /// Evaluates the recording's checks again and builds its summary.
-Result<Account> accountOf(const Recording& recording);
+Result<RecordingSummary> summarizeRecording(const Recording& recording);
 
 /// Returns the nodes and links at `moment`. The snapshot's guide is empty.
-Snapshot pictureAt(const Recording& recording, Time moment);
+Snapshot snapshotAt(const Recording& recording, Time moment);
 /// Returns the events that were visible to the student, up to `moment`.
 std::vector<Event> eventsUntil(const Recording& recording, Time moment);
 

@@ -4,52 +4,51 @@
 
 namespace halab::lab {
 
-namespace comparison_detail {
+namespace {
 
 ComparedCheck::Side sideOf(const CheckView& check)
 {
-    return {.verdict = check.verdict, .earned = check.earned, .elapsed = check.elapsed};
+    return {.verdict = check.verdict, .earnedPoints = check.earned, .elapsed = check.elapsed};
 }
 
 /// Returns the moments of all steps in chronological order.
-std::vector<ToldMoment> momentsOf(const Account& account)
+std::vector<NarratedMoment> momentsOf(const RecordingSummary& summary)
 {
-    std::vector<ToldMoment> out;
-    for (const auto& step : account.steps)
+    std::vector<NarratedMoment> out;
+    for (const auto& step : summary.steps)
         out.insert(out.end(), step.moments.begin(), step.moments.end());
-    std::ranges::sort(out, {}, &ToldMoment::event);
+    std::ranges::sort(out, {}, &NarratedMoment::event);
     return out;
 }
 
-} // namespace comparison_detail
+} // namespace
 
-Result<RunComparison> compare(const Account& one, const Account& other)
+Result<RunComparison> compareRuns(const RecordingSummary& left, const RecordingSummary& right)
 {
-    namespace detail = comparison_detail;
-    if (one.lab.id != other.lab.id)
+    if (left.lab.id != right.lab.id)
         return fail(ErrorKind::InvalidInput,
-            "these are runs of different labs: “" + one.lab.title + "” and “" + other.lab.title + "”");
+            "these are runs of different labs: “" + left.lab.title + "” and “" + right.lab.title + "”");
     RunComparison out;
-    for (const auto& step : one.guide.steps) {
-        const auto twin = std::ranges::find(other.guide.steps, step.id, &StepView::id);
-        if (twin == other.guide.steps.end())
+    for (const auto& step : left.guide.steps) {
+        const auto rightStep = std::ranges::find(right.guide.steps, step.id, &StepView::id);
+        if (rightStep == right.guide.steps.end())
             continue; // the lab was edited between the runs
         for (const auto& check : step.checks) {
-            const auto same = std::ranges::find(twin->checks, check.id, &CheckView::id);
-            if (same != twin->checks.end())
+            const auto rightCheck = std::ranges::find(rightStep->checks, check.id, &CheckView::id);
+            if (rightCheck != rightStep->checks.end())
                 out.checks.push_back({.step = step.title,
                     .title = check.title,
                     .points = check.points,
-                    .one = detail::sideOf(check),
-                    .other = detail::sideOf(*same)});
+                    .left = sideOf(check),
+                    .right = sideOf(*rightCheck)});
         }
     }
-    const auto ours = detail::momentsOf(one), theirs = detail::momentsOf(other);
-    const auto isSame = [](const ToldMoment& a, const ToldMoment& b) { return a.text == b.text; };
-    const auto [a, b] = std::ranges::mismatch(ours, theirs, isSame);
-    if (a != ours.end() || b != theirs.end())
-        out.first =
-            FirstDifference{.one = a == ours.end() ? ToldMoment() : *a, .other = b == theirs.end() ? ToldMoment() : *b};
+    const auto leftMoments = momentsOf(left), rightMoments = momentsOf(right);
+    const auto isSame = [](const NarratedMoment& a, const NarratedMoment& b) { return a.text == b.text; };
+    const auto [a, b] = std::ranges::mismatch(leftMoments, rightMoments, isSame);
+    if (a != leftMoments.end() || b != rightMoments.end())
+        out.firstDifference = FirstDifference{.left = a == leftMoments.end() ? NarratedMoment() : *a,
+            .right = b == rightMoments.end() ? NarratedMoment() : *b};
     return out;
 }
 

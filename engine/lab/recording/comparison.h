@@ -13,27 +13,27 @@ namespace halab::lab {
 struct ComparedCheck {
     /// The result of the check in one of the runs.
     struct Side {
-        Verdict verdict = Verdict::Unknown;
-        int earned = 0;
+        ExerciseVerdict verdict = ExerciseVerdict::Unknown;
+        int earnedPoints = 0;
         Duration elapsed{};
     };
 
     std::string step, title;
     int points = 0;
-    Side one, other;
+    Side left, right;
 };
 
 /// The first pair of moments that differ between two runs. An empty text means that the run had no further moments.
 struct FirstDifference {
-    ToldMoment one, other;
+    NarratedMoment left, right;
 };
 
 struct RunComparison {
     std::vector<ComparedCheck> checks;
-    std::optional<FirstDifference> first; ///< std::nullopt if both runs have the same moments.
+    std::optional<FirstDifference> firstDifference; ///< std::nullopt if both runs have the same moments.
 };
 
 /// Compares two runs. Returns an error if they are of different labs.
-Result<RunComparison> compare(const Account& one, const Account& other);
+Result<RunComparison> compareRuns(const RecordingSummary& left, const RecordingSummary& right);
 
 } // namespace halab::lab

@@ -14,19 +14,19 @@
 namespace halab::lab::recording_lines {
 
 /// Integers up to this magnitude are exact as JSON numbers.
-inline constexpr double wholeMax = 9e15;
+inline constexpr double exactIntegerMax = 9e15;
 
 /// Reads typed members of a JSON object. A missing member yields its default; a malformed one makes isValid() false.
 class FieldReader {
 public:
     explicit FieldReader(const json::Value& object)
         : m_object(object)
-        , m_isSound(object.object() != nullptr)
+        , m_isValid(object.object() != nullptr)
     {
     }
 
-    bool isSound() const { return m_isSound; }
-    void spoil() { m_isSound = false; }
+    bool isValid() const { return m_isValid; }
+    void invalidate() { m_isValid = false; }
 
     bool has(std::string_view key) const { return !m_object[key].isNull(); }
     const json::Value& value(std::string_view key) const { return m_object[key]; }
@@ -34,47 +34,47 @@ public:
     std::string text(std::string_view key)
     {
         const auto& value = m_object[key];
-        m_isSound = m_isSound && (value.isNull() || value.string());
+        m_isValid = m_isValid && (value.isNull() || value.string());
         return value.text();
     }
     bool flag(std::string_view key)
     {
         const auto& value = m_object[key];
-        m_isSound = m_isSound && (value.isNull() || value.boolean());
+        m_isValid = m_isValid && (value.isNull() || value.boolean());
         return value.boolOr(false);
     }
-    double number(std::string_view key, double otherwise = 0)
+    double number(std::string_view key, double defaultValue = 0)
     {
         const auto& value = m_object[key];
-        m_isSound = m_isSound && (value.isNull() || value.number());
-        return value.numberOr(otherwise);
+        m_isValid = m_isValid && (value.isNull() || value.number());
+        return value.numberOr(defaultValue);
     }
-    std::int64_t whole(std::string_view key, std::int64_t otherwise = 0)
+    std::int64_t integer(std::string_view key, std::int64_t defaultValue = 0)
     {
-        const double found = number(key, static_cast<double>(otherwise));
-        m_isSound = m_isSound && std::abs(found) <= wholeMax && std::trunc(found) == found;
-        return m_isSound ? static_cast<std::int64_t>(found) : otherwise;
+        const double found = number(key, static_cast<double>(defaultValue));
+        m_isValid = m_isValid && std::abs(found) <= exactIntegerMax && std::trunc(found) == found;
+        return m_isValid ? static_cast<std::int64_t>(found) : defaultValue;
     }
     /// Reads a non-negative integer.
     std::size_t count(std::string_view key)
     {
-        const auto found = whole(key);
-        m_isSound = m_isSound && found >= 0;
-        return m_isSound ? static_cast<std::size_t>(found) : 0;
+        const auto found = integer(key);
+        m_isValid = m_isValid && found >= 0;
+        return m_isValid ? static_cast<std::size_t>(found) : 0;
     }
     /// Reads an integer within ±1,000,000,000.
-    int small(std::string_view key, int otherwise = 0)
+    int smallInteger(std::string_view key, int defaultValue = 0)
     {
-        const auto found = whole(key, otherwise);
-        m_isSound = m_isSound && found >= -1'000'000'000 && found <= 1'000'000'000;
-        return m_isSound ? static_cast<int>(found) : otherwise;
+        const auto found = integer(key, defaultValue);
+        m_isValid = m_isValid && found >= -1'000'000'000 && found <= 1'000'000'000;
+        return m_isValid ? static_cast<int>(found) : defaultValue;
     }
     /// Reads a time stored as an offset from `start`. Returns zeroTime if the member is missing.
-    Time time(std::string_view key, Time start) { return has(key) ? start + Duration{whole(key)} : zeroTime; }
+    Time time(std::string_view key, Time start) { return has(key) ? start + Duration{integer(key)} : zeroTime; }
 
 private:
     const json::Value& m_object;
-    bool m_isSound;
+    bool m_isValid;
 };
 
 /// Writes members of a JSON object, omitting default values. Times are written as offsets from `start`.
@@ -96,14 +96,14 @@ public:
         if (value)
             m_out.field(key, value);
     }
-    void number(std::string_view key, double value, double usual = 0)
+    void number(std::string_view key, double value, double defaultValue = 0)
     {
-        if (value != usual)
+        if (value != defaultValue)
             m_out.field(key, value);
     }
-    void whole(std::string_view key, std::int64_t value, std::int64_t usual = 0)
+    void integer(std::string_view key, std::int64_t value, std::int64_t defaultValue = 0)
     {
-        if (value != usual)
+        if (value != defaultValue)
             m_out.field(key, value);
     }
     void time(std::string_view key, Time value)

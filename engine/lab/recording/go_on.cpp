@@ -2,7 +2,7 @@
 
 namespace halab::lab {
 
-Result<std::string> layOutLab(Disk& disk, const std::string& folder, const RecordedLab& lab)
+Result<std::string> extractRecordedLab(Disk& disk, const std::string& folder, const RecordedLab& lab)
 {
     HALAB_TRY(disk.apply(FileChanges::inFolder(folder, layoutOf(lab))));
     return folder + "/" + labFolder(lab);
@@ -17,15 +17,15 @@ Result<journal::Journal> journalOf(const Recording& recording)
     if (recording.result.journal.empty())
         return fail(ErrorKind::Unsupported,
             "this recording does not contain the actions of the run, so the run cannot continue");
-    return journal::journalFrom(recording.result.journal);
+    return journal::parseJournal(recording.result.journal);
 }
 
-Result<std::unique_ptr<journal::JournaledSession>> goOnFrom(
+Result<std::unique_ptr<journal::JournaledSession>> resumeRecordingAt(
     const Recording& recording, Time moment, const SessionOptions& options)
 {
     const auto journal = journalOf(recording);
     HALAB_TRY(journal);
-    return journal::repeat(*journal, journal::Place::endOf(moment - recording.lab.startedAt), options);
+    return journal::replay(*journal, journal::JournalPosition::endOf(moment - recording.lab.startedAt), options);
 }
 
 } // namespace halab::lab

@@ -4,47 +4,49 @@
 
 namespace halab::lab {
 
-namespace recorded_picture_detail {
+namespace {
 
-template <class Item, class IsIt> void put(std::vector<Item>& list, const Item& item, const IsIt& isIt)
+template <class Item, class Matcher>
+void replaceOrAppend(std::vector<Item>& list, const Item& item, const Matcher& matches)
 {
-    const auto known = std::ranges::find_if(list, isIt);
+    const auto known = std::ranges::find_if(list, matches);
     if (known == list.end())
         list.push_back(item);
     else
         *known = item;
 }
 
-} // namespace recorded_picture_detail
+} // namespace
 
-RecordedPicture::RecordedPicture(const RecordedLab& lab)
+RecordedSnapshotBuilder::RecordedSnapshotBuilder(const RecordedLab& lab)
 {
-    m_now.runtime = lab.runtime;
-    m_now.timing = lab.timing;
-    m_now.seed = lab.seed;
-    m_now.startedAt = m_now.now = lab.startedAt;
+    m_snapshot.runtime = lab.runtime;
+    m_snapshot.timing = lab.timing;
+    m_snapshot.seed = lab.seed;
+    m_snapshot.startedAt = m_snapshot.now = lab.startedAt;
 }
 
-void RecordedPicture::take(const ViewChange& change)
+void RecordedSnapshotBuilder::apply(const ViewChange& change)
 {
-    using recorded_picture_detail::put;
-    m_now.now = change.at;
-    m_now.speed = change.speed;
+    m_snapshot.now = change.at;
+    m_snapshot.speed = change.speed;
     for (const auto& node : change.nodes)
-        put(m_now.nodes, node, [&](const NodeView& one) { return one.name == node.name; });
-    std::erase_if(m_now.nodes,
-        [&](const NodeView& node) { return std::ranges::find(change.gone, node.name) != change.gone.end(); });
+        replaceOrAppend(m_snapshot.nodes, node, [&](const NodeView& existing) { return existing.name == node.name; });
+    std::erase_if(m_snapshot.nodes, [&](const NodeView& node) {
+        return std::ranges::find(change.removedNodes, node.name) != change.removedNodes.end();
+    });
     if (!change.links.empty())
-        m_now.links = change.links;
+        m_snapshot.links = change.links;
     if (change.site)
-        m_now.site = *change.site;
-    auto& machines = m_now.site.machines;
+        m_snapshot.site = *change.site;
+    auto& machines = m_snapshot.site.machines;
     for (const auto& node : change.nodes) // older recordings name machines only in their nodes
         if (!node.machine.empty() && std::ranges::find(machines, node.machine, &MachineView::name) == machines.end())
             machines.push_back({.name = node.machine});
-    for (const auto& answer : change.answers)
-        put(m_now.answers, answer,
-            [&](const AnswerView& one) { return one.node == answer.node && one.path == answer.path; });
+    for (const auto& response : change.responses)
+        replaceOrAppend(m_snapshot.responses, response, [&](const ResponseView& existing) {
+            return existing.node == response.node && existing.path == response.path;
+        });
 }
 
 } // namespace halab::lab

@@ -7,16 +7,16 @@
 
 namespace halab::lab {
 
-class RecordedPicture {
+class RecordedSnapshotBuilder {
 public:
-    explicit RecordedPicture(const RecordedLab& lab);
+    explicit RecordedSnapshotBuilder(const RecordedLab& lab);
 
-    void take(const ViewChange& change);
+    void apply(const ViewChange& change);
     /// Returns the state after the changes applied so far. Its guide is empty.
-    const Snapshot& now() const { return m_now; }
+    const Snapshot& snapshot() const { return m_snapshot; }
 
 private:
-    Snapshot m_now;
+    Snapshot m_snapshot;
 };
 
 } // namespace halab::lab

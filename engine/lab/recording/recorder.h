@@ -20,23 +20,23 @@ public:
     Recorder(Evidence& run, const RecordedLab& lab);
 
     /// Calls `update` to evaluate the checks, and records that evaluation. now() is frozen during the call.
-    void look(const std::function<void()>& update);
-    void note(const Event& event, bool isSecret);
-    void note(const Order& order) { m_tape->add(order); }
+    void recordEvaluation(const std::function<void()>& update);
+    void record(const Event& event, bool isSecret);
+    void record(const RunnerCommand& command) { m_writer->add(command); }
     /// Returns true if the last snapshot is at least `interval` old and the recording has space for another.
-    bool wantsPicture(Duration apart) const;
-    void note(const Snapshot& picture);
+    bool isSnapshotDue(Duration interval) const;
+    void record(const Snapshot& snapshot);
 
     /// Returns the content of the recording file for the run so far, ending with `result`.
-    Result<std::string> whole(const RecordedResult& result) const { return m_tape->whole(result); }
+    Result<std::string> serialize(const RecordedResult& result) const { return m_writer->serialize(result); }
 
     // Evidence
-    Time now() const override { return isZero(m_lookedAt) ? m_run.now() : m_lookedAt; }
+    Time now() const override { return isZero(m_evaluationTime) ? m_run.now() : m_evaluationTime; }
     const Exercise& exercise() const override { return m_run.exercise(); }
     std::uint64_t seed() const override { return m_run.seed(); }
     const EventLog& events() const override { return m_run.events(); }
     NodeState state(const std::string& node) const override;
-    const Sample* sample(const std::string& node, const std::string& path) override;
+    const ApiResponse* sample(const std::string& node, const std::string& path) override;
     Duration delay() const override;
     Duration late(Time since) const override;
     bool isGuest(const std::string& address) const override;
@@ -47,19 +47,19 @@ public:
     std::optional<std::string> role(const std::string& name) const override;
 
 private:
-    struct Heard {
+    struct PendingEvent {
         Event event;
         bool isSecret;
     };
 
-    void noteSettings();
+    void recordChangedConfigs();
 
     Evidence& m_run;
-    std::unique_ptr<Tape> m_tape;
-    Time m_lookedAt = zeroTime; ///< Time of the evaluation in progress; zeroTime if there is none.
-    Time m_pictureAt = zeroTime;
-    std::vector<Heard> m_heard; ///< Events of the evaluation in progress, to be written after it.
-    std::set<std::string> m_changed; ///< Nodes whose files or flags may have changed since they were recorded.
+    std::unique_ptr<RecordingWriter> m_writer;
+    Time m_evaluationTime = zeroTime; ///< Time of the evaluation in progress; zeroTime if there is none.
+    Time m_lastSnapshotTime = zeroTime;
+    std::vector<PendingEvent> m_pendingEvents; ///< Events of the evaluation in progress, to be written after it.
+    std::set<std::string> m_changedNodes; ///< Nodes whose files or flags may have changed since they were recorded.
 };
 
 /// Returns the metadata and files of `exercise` for a new recording.

@@ -12,19 +12,19 @@
 
 namespace halab::lab {
 
-namespace recording_detail {
+namespace {
 
-constexpr std::size_t entriesMax = 20'000'000, filesMax = 500, bodiesMax = 2'000'000;
+constexpr std::size_t recordingEntriesMax = 20'000'000, recordingFilesMax = 500, bodiesMax = 2'000'000;
 /// Limit for the estimated memory of the entries. A small file can decompress to a lot of repeated data.
-constexpr std::size_t memoryMax = 2048UL * 1024 * 1024;
+constexpr std::size_t recordingMemoryMax = 2048UL * 1024 * 1024;
 
-tl::unexpected<Error> damaged(const std::string& what)
+tl::unexpected<Error> damagedRecordingError(const std::string& what)
 {
     return fail(ErrorKind::InvalidInput, "this recording is damaged: " + what);
 }
 
 /// Resolves "." and "..": "labs/x/../../conf/a.yml" → "conf/a.yml". Returns std::nullopt if the path escapes its root.
-std::optional<std::string> plainPath(const std::string& path)
+std::optional<std::string> normalizeRelativePath(const std::string& path)
 {
     std::vector<std::string> parts;
     std::istringstream in(path);
@@ -43,74 +43,77 @@ std::optional<std::string> plainPath(const std::string& path)
 }
 
 /// Builds a Recording from its lines, one at a time.
-class Reader {
+class RecordingParser {
 public:
-    Status take(std::string_view line)
+    Status parseLine(std::string_view line)
     {
-        ++m_line;
+        ++m_lineNumber;
         const auto value = json::parse(line);
         if (!value || !value->object())
-            return m_line == 1 ? fail(ErrorKind::InvalidInput, "this is not a recording of HA Lab") : damaged(place());
-        if (m_line == 1) {
-            auto lab = recording_lines::readHead(*value);
+            return m_lineNumber == 1 ? fail(ErrorKind::InvalidInput, "this is not a recording of HA Lab")
+                                     : damagedRecordingError(location());
+        if (m_lineNumber == 1) {
+            auto lab = recording_lines::readHeader(*value);
             HALAB_TRY(lab);
-            m_out.lab = std::move(*lab);
+            m_recording.lab = std::move(*lab);
             return {};
         }
         if (m_hasEnded)
-            return damaged("there is more text after its end");
-        m_memory += line.size() + sizeof(RecordedEntry);
-        if (m_out.entries.size() >= entriesMax || m_memory > memoryMax)
+            return damagedRecordingError("there is more text after its end");
+        m_estimatedMemory += line.size() + sizeof(RecordedEntry);
+        if (m_recording.entries.size() >= recordingEntriesMax || m_estimatedMemory > recordingMemoryMax)
             return fail(ErrorKind::Limit, "this recording is too long to open");
-        const auto& start = m_out.lab.startedAt;
+        const auto& start = m_recording.lab.startedAt;
         if ((*value)["file"].string())
-            return takeFile(*value);
+            return parseFileLine(*value);
         if ((*value)["body"].number() && (*value)["api"].isNull())
-            return takeBody(*value);
+            return parseBodyLine(*value);
         if (!(*value)["end"].isNull()) {
             const auto end = recording_lines::readEnd(*value, start);
             if (!end)
-                return damaged(place());
-            m_out.result = *end;
+                return damagedRecordingError(location());
+            m_recording.result = *end;
             m_hasEnded = true;
             return {};
         }
         auto entry = recording_lines::readEntry(*value, start, [this](std::size_t number) { return bodyOf(number); });
         if (!entry || !isInOrder(*entry))
-            return damaged(place());
-        m_out.entries.push_back(std::move(*entry));
+            return damagedRecordingError(location());
+        m_recording.entries.push_back(std::move(*entry));
         return {};
     }
 
-    Result<Recording> done()
+    Result<Recording> finish()
     {
         if (!m_hasEnded)
-            return damaged("its end is missing");
-        if (!m_out.lab.files.contains("lab.yaml"))
-            return damaged("its lab is missing");
-        return std::move(m_out);
+            return damagedRecordingError("its end is missing");
+        if (!m_recording.lab.files.contains("lab.yaml"))
+            return damagedRecordingError("its lab is missing");
+        return std::move(m_recording);
     }
 
 private:
-    std::string place() const { return "line " + std::to_string(m_line); }
+    std::string location() const { return "line " + std::to_string(m_lineNumber); }
 
-    Status takeFile(const json::Value& line)
+    Status parseFileLine(const json::Value& line)
     {
         const auto path = line["file"].text();
-        const auto whole = plainPath(labFolder(m_out.lab) + "/" + path);
-        const bool isInside = whole && (whole->starts_with(labFolder(m_out.lab) + "/") || whole->starts_with("conf/"));
-        if (!isInside || !line["text"].string() || path.starts_with('/') || m_out.lab.files.size() >= filesMax)
-            return damaged(place());
-        m_out.lab.files[path] = line["text"].text();
+        const auto fullPath = normalizeRelativePath(labFolder(m_recording.lab) + "/" + path);
+        const bool isInside =
+            fullPath && (fullPath->starts_with(labFolder(m_recording.lab) + "/") || fullPath->starts_with("conf/"));
+        if (!isInside || !line["text"].string() || path.starts_with('/') ||
+            m_recording.lab.files.size() >= recordingFilesMax)
+            return damagedRecordingError(location());
+        m_recording.lab.files[path] = line["text"].text();
         return {};
     }
 
-    Status takeBody(const json::Value& line)
+    Status parseBodyLine(const json::Value& line)
     {
         auto body = recording_lines::readBody(line, [this](std::size_t number) { return bodyOf(number); });
         if (*line["body"].number() != static_cast<double>(m_bodies.size() + 1) || m_bodies.size() >= bodiesMax || !body)
-            return damaged(place());
-        m_memory += body->size();
+            return damagedRecordingError(location());
+        m_estimatedMemory += body->size();
         m_bodies.push_back(std::move(body));
         return {};
     }
@@ -123,63 +126,62 @@ private:
     /// Returns false for an event whose id is not greater than the previous one. Event lookups rely on that order.
     bool isInOrder(const RecordedEntry& entry)
     {
-        const auto* heard = std::get_if<HeardEvent>(&entry);
-        return !heard || std::exchange(m_lastEvent, heard->event.id) < heard->event.id;
+        const auto* recorded = std::get_if<RecordedEvent>(&entry);
+        return !recorded || std::exchange(m_lastEvent, recorded->event.id) < recorded->event.id;
     }
 
-    Recording m_out;
+    Recording m_recording;
     std::vector<SharedText> m_bodies;
     EventId m_lastEvent = 0;
-    std::size_t m_line = 0, m_memory = 0;
+    std::size_t m_lineNumber = 0, m_estimatedMemory = 0;
     bool m_hasEnded = false;
 };
 
-} // namespace recording_detail
+} // namespace
 
-bool looksLikeRecording(std::string_view begin)
+bool looksLikeRecording(std::string_view prefix)
 {
-    constexpr std::string_view first = "{\"halab_recording\":";
+    constexpr std::string_view signature = "{\"halab_recording\":";
     std::string text;
     // The prefix of a longer file decompresses to some text before it fails as truncated, so ignore the error.
-    (void)eachPieceOf(begin, [&](std::string_view piece) -> Status {
-        text += piece.substr(0, first.size());
-        return text.size() < first.size() ? Status{} : fail(ErrorKind::Canceled, "that is enough");
+    (void)forEachGzipChunk(prefix, [&](std::string_view piece) -> Status {
+        text += piece.substr(0, signature.size());
+        return text.size() < signature.size() ? Status{} : fail(ErrorKind::Canceled, "that is enough");
     });
-    return text.starts_with(first);
+    return text.starts_with(signature);
 }
 
 Result<Recording> readRecording(std::string_view bytes)
 {
-    namespace detail = recording_detail;
-    if (!looksLikeRecording(bytes.substr(0, beginBytes)))
+    if (!looksLikeRecording(bytes.substr(0, recordingPrefixBytes)))
         return fail(ErrorKind::InvalidInput, "this is not a recording of HA Lab");
-    detail::Reader reader;
-    Status taken;
-    const auto unpacked =
-        eachLineOf(bytes, recording_lines::bounds, [&](std::string_view line) { return taken = reader.take(line); });
-    HALAB_TRY(taken);
+    RecordingParser reader;
+    Status lineStatus;
+    const auto unpacked = forEachGzipLine(
+        bytes, recording_lines::lineLimits, [&](std::string_view line) { return lineStatus = reader.parseLine(line); });
+    HALAB_TRY(lineStatus);
     if (!unpacked)
-        return detail::damaged(unpacked.error().message);
-    return reader.done();
+        return damagedRecordingError(unpacked.error().message);
+    return reader.finish();
 }
 
 Result<Recording> readRecordingFile(const Disk& disk, const std::string& path)
 {
-    const auto named = [&](Error error) {
+    const auto withPath = [&](Error error) {
         error.file = path;
         return tl::unexpected(std::move(error));
     };
     const auto size = disk.size(path);
     HALAB_TRY(size);
     if (*size > Recording::fileBytesMax)
-        return named({.kind = ErrorKind::Limit,
+        return withPath({.kind = ErrorKind::Limit,
             .message = "this is not a recording of HA Lab: the file is too large",
             .file = {}});
     const auto bytes = disk.read(path);
     HALAB_TRY(bytes);
     auto recording = readRecording(*bytes);
     if (!recording)
-        return named(recording.error());
+        return withPath(recording.error());
     return recording;
 }
 
@@ -189,7 +191,7 @@ std::map<std::string, std::string> layoutOf(const RecordedLab& lab)
 {
     std::map<std::string, std::string> out;
     for (const auto& [path, text] : lab.files)
-        out[recording_detail::plainPath(labFolder(lab) + "/" + path).value_or(path)] = text;
+        out[normalizeRelativePath(labFolder(lab) + "/" + path).value_or(path)] = text;
     return out;
 }
 
@@ -199,7 +201,7 @@ Result<Exercise> exerciseOf(const RecordedLab& lab)
     auto& host = world->addHost({.name = "recording", .publishedPorts = {}, .mountedFiles = layoutOf(lab)});
     auto exercise = loadExercise(host.disk(), labFolder(lab), lab.timing);
     if (exercise)
-        translate(host.disk(), Words::language(), *exercise);
+        translate(host.disk(), I18n::language(), *exercise);
     return exercise;
 }
 

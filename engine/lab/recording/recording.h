@@ -38,42 +38,42 @@ struct RecordedLab {
 };
 
 /// A trace event in a recording. A secret event was hidden because the student had to find it out.
-struct HeardEvent {
+struct RecordedEvent {
     Event event;
     bool isSecret = false;
 };
 
 /// The result of one Evidence query, valid from this entry on.
-struct Fact {
+struct EvidenceFact {
     /// What was queried: a node's state, a role, whether a peer is external, the polling delay, the timer lag, or the
     /// speed.
-    enum class Of { State, Role, Guest, Delay, Late, Speed };
+    enum class Kind { State, Role, Guest, Delay, Late, Speed };
 
-    Of of = Of::State;
-    std::string about; ///< The query's argument: a node, role, address or time.
-    std::optional<std::string> is;
+    Kind kind = Kind::State;
+    std::string argument; ///< The query's argument: a node, role, address or time.
+    std::optional<std::string> value;
 };
 
 /// An API response that a check read. A null `body` means that there was no response yet.
-struct FactOfApi {
+struct RecordedApiResponse {
     std::string node, path;
-    Time askedAt = zeroTime;
+    Time requestedAt = zeroTime;
     int status = 0;
     bool isJson = false;
     SharedText body;
 };
 
 /// A node's files and flags from this entry on.
-struct FactOfNode {
+struct RecordedNodeConfig {
     std::string node;
     std::map<std::string, std::string> files;
     std::vector<std::string> flags;
 };
 
 /// Marks one evaluation of all checks. It caused the next `eventCount` events.
-struct Look {
+struct RecordedEvaluation {
     Time at = zeroTime;
-    std::size_t events = 0;
+    std::size_t eventCount = 0;
 };
 
 /// The difference between a snapshot and the previous one.
@@ -82,21 +82,22 @@ struct ViewChange {
     double speed = 1; ///< Speed of the lab's clock.
     /// Nodes that are new or changed.
     std::vector<NodeView> nodes;
-    std::vector<std::string> gone;
+    std::vector<std::string> removedNodes;
     std::vector<LinkView> links; ///< The complete list; empty if unchanged.
-    std::vector<AnswerView> answers;
+    std::vector<ResponseView> responses;
     std::optional<SiteView> site = {}; ///< std::nullopt if unchanged.
 };
 
-using RecordedEntry = std::variant<HeardEvent, Fact, FactOfApi, FactOfNode, Look, Order, ViewChange>;
+using RecordedEntry = std::variant<RecordedEvent, EvidenceFact, RecordedApiResponse, RecordedNodeConfig,
+    RecordedEvaluation, RunnerCommand, ViewChange>;
 
 /// The result of the run at the time it was saved.
 struct RecordedResult {
     Time at = zeroTime;
     int score = 0, scoreMax = 0;
     bool isFinished = false;
-    Verdict verdict = Verdict::Unknown;
-    bool isCut = false; ///< True if the run continued after the recording reached its size limit.
+    ExerciseVerdict verdict = ExerciseVerdict::Unknown;
+    bool isTruncated = false; ///< True if the run continued after the recording reached its size limit.
     std::string journal = {}; ///< The run's inputs as JSON (journal/journal.h); empty if it had no journal.
 };
 
@@ -112,8 +113,8 @@ struct Recording {
 };
 
 /// The number of leading bytes that looksLikeRecording() needs.
-inline constexpr std::size_t beginBytes = 4096;
-bool looksLikeRecording(std::string_view begin);
+inline constexpr std::size_t recordingPrefixBytes = 4096;
+bool looksLikeRecording(std::string_view prefix);
 
 /// Parses a recording file. The user-facing error says whether it is not a recording, damaged, or from a newer version.
 Result<Recording> readRecording(std::string_view bytes);

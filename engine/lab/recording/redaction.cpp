@@ -21,16 +21,16 @@ public:
     {
         const auto parse = [&] { return json::parse(line).value_or(json::Value()); };
         if (!m_redactor) {
-            m_lab = recording_lines::readHead(parse()).value_or(RecordedLab());
+            m_lab = recording_lines::readHeader(parse()).value_or(RecordedLab());
             // The texts of an exercise must keep their meaning, and its students know them anyway.
-            m_redactor.emplace(m_lab.isCluster
-                    ? redact::Policy{}
-                    : redact::Policy{.scope = redact::Scope::Recognized, .comments = redact::Comments::Redact});
+            m_redactor.emplace(m_lab.isCluster ? redact::RedactionPolicy{}
+                                               : redact::RedactionPolicy{.scope = redact::RedactionScope::Recognized,
+                                                     .comments = redact::CommentHandling::Redact});
         } else if (line.starts_with(R"({"file":)")) {
             return redactFile(parse());
         } else if (line.starts_with(R"({"given":)")) {
             auto entry = recording_lines::readEntry(parse(), m_lab.startedAt, [](std::size_t) { return SharedText(); });
-            if (auto* node = entry ? std::get_if<FactOfNode>(&*entry) : nullptr)
+            if (auto* node = entry ? std::get_if<RecordedNodeConfig>(&*entry) : nullptr)
                 return redactNode(*node);
         } else if (line.starts_with(R"({"end":)")) {
             if (auto result = recording_lines::readEnd(parse(), m_lab.startedAt))
@@ -45,30 +45,30 @@ private:
     std::string redactFile(const json::Value& line)
     {
         const auto path = line["file"].text();
-        return recording_lines::file(path, m_redactor->redactFile(path, line["text"].text()));
+        return recording_lines::formatFile(path, m_redactor->redactFile(path, line["text"].text()));
     }
 
-    std::string redactNode(FactOfNode& node)
+    std::string redactNode(RecordedNodeConfig& node)
     {
         for (auto& [path, text] : node.files)
             text = m_redactor->redactFile(path, text);
         for (auto& flag : node.flags)
             flag = m_redactor->redactArgument(node.node, flag);
-        return recording_lines::factOfNode(node);
+        return recording_lines::formatNodeConfig(node);
     }
 
     std::string redactResult(RecordedResult& result)
     {
         // An oversized journal can be neither redacted nor continued, so it is left out.
-        if (result.journal.size() > journal::bytesMax)
+        if (result.journal.size() > journal::journalBytesMax)
             result.journal.clear();
-        if (auto actions = journal::journalFrom(result.journal)) {
+        if (auto actions = journal::parseJournal(result.journal)) {
             redactJournal(*actions, *m_redactor);
             result.journal = toJson(*actions);
         } else {
             result.journal = m_redactor->redactFile("journal.json", result.journal);
         }
-        return recording_lines::end(result, m_lab.startedAt);
+        return recording_lines::formatEnd(result, m_lab.startedAt);
     }
 
     RecordedLab m_lab;
@@ -76,14 +76,14 @@ private:
 };
 
 /// Returns the score and verdict of a recording, or std::nullopt if it does not open. A cluster has no score.
-std::optional<std::pair<int, Verdict>> gradeRecording(const std::string& bytes)
+std::optional<std::pair<int, ExerciseVerdict>> gradeRecording(const std::string& bytes)
 {
     const auto recording = readRecording(bytes);
     if (!recording || !exerciseOf(recording->lab))
         return std::nullopt;
-    const auto regrade = Regrade::begin(*recording);
+    const auto regrade = Regrader::create(*recording);
     if (!regrade)
-        return std::pair(0, Verdict::Unknown);
+        return std::pair(0, ExerciseVerdict::Unknown);
     (*regrade)->finish();
     const auto guide = (*regrade)->guide();
     return std::pair(guide.score, guide.verdict);
@@ -96,7 +96,7 @@ Result<std::string> redactRecording(const std::string& bytes)
     // An event may repeat a secret that only a later line identifies, so the first pass just collects them.
     InputLineRedactor inputs;
     bool needsRewrite = false;
-    HALAB_TRY(eachLineOf(bytes, recording_lines::bounds, [&](std::string_view text) {
+    HALAB_TRY(forEachGzipLine(bytes, recording_lines::lineLimits, [&](std::string_view text) {
         const auto line = std::string(text) + "\n";
         needsRewrite = inputs.redactLine(line) != line || needsRewrite;
         return Status();
@@ -105,18 +105,18 @@ Result<std::string> redactRecording(const std::string& bytes)
         return bytes;
 
     const auto secrets = inputs.secrets();
-    const auto outputName = Words::tr("the recording");
+    const auto outputName = I18n::tr("the recording");
     GzipWriter out;
-    HALAB_TRY(eachLineOf(bytes, recording_lines::bounds, [&](std::string_view text) {
+    HALAB_TRY(forEachGzipLine(bytes, recording_lines::lineLimits, [&](std::string_view text) {
         const auto line = secrets.replaceInJson(inputs.redactLine(std::string(text) + "\n"));
         out.append(line);
         return secrets.verifyAbsent(line, outputName);
     }));
-    auto redacted = out.whole({});
+    auto redacted = out.snapshot({});
     if (!secrets.empty() && gradeRecording(redacted) != gradeRecording(bytes))
         return fail(ErrorKind::InvalidInput,
-            Words::tr("Nothing was written, because the lab depends on a secret. Without it, the recording would not "
-                      "open or would get another grade."));
+            I18n::tr("Nothing was written, because the lab depends on a secret. Without it, the recording would not "
+                     "open or would get another grade."));
     return redacted;
 }
 

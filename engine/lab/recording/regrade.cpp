@@ -9,9 +9,9 @@
 
 namespace halab::lab {
 
-namespace regrade_detail {
+namespace {
 
-Duration spanOf(const std::string* text)
+Duration parseDurationFact(const std::string* text)
 {
     std::int64_t out = 0;
     if (text)
@@ -21,7 +21,7 @@ Duration spanOf(const std::string* text)
 
 /// Returns true if `event` has this kind and the same step, check and verdict. Titles are ignored because they can
 /// differ between versions.
-bool tellTheSame(const Event& event, std::string_view kind, const Fields& fields)
+bool isSameRunnerEvent(const Event& event, std::string_view kind, const Fields& fields)
 {
     if (event.kind != kind)
         return false;
@@ -32,18 +32,18 @@ bool tellTheSame(const Event& event, std::string_view kind, const Fields& fields
     });
 }
 
-} // namespace regrade_detail
+} // namespace
 
-Result<std::unique_ptr<Regrade>> Regrade::begin(const Recording& recording)
+Result<std::unique_ptr<Regrader>> Regrader::create(const Recording& recording)
 {
     auto exercise = exerciseOf(recording.lab);
     HALAB_TRY(exercise);
     if (exercise->isCluster())
         return fail(ErrorKind::InvalidInput, "this lab is a cluster without steps, so there is nothing to grade");
-    return std::unique_ptr<Regrade>(new Regrade(recording, std::move(*exercise)));
+    return std::unique_ptr<Regrader>(new Regrader(recording, std::move(*exercise)));
 }
 
-Regrade::Regrade(const Recording& recording, Exercise exercise)
+Regrader::Regrader(const Recording& recording, Exercise exercise)
     : m_recording(recording)
     , m_exercise(std::move(exercise))
     , m_now(recording.lab.startedAt)
@@ -51,63 +51,63 @@ Regrade::Regrade(const Recording& recording, Exercise exercise)
     const auto& lab = recording.lab;
     const RunnerOptions options{
         .runtime = lab.runtime, .headless = lab.headless, .solveCounts = lab.solveCounts, .prepare = [this] {
-            return prepare();
+            return replaySetup();
         }};
     m_runner = std::make_unique<Runner>(m_exercise, options, static_cast<Evidence&>(*this),
-        [this](std::string_view kind, const Fields& fields) { return record(kind, fields); });
+        [this](std::string_view kind, const Fields& fields) { return onRunnerEvent(kind, fields); });
 }
 
-Regrade::~Regrade() = default;
+Regrader::~Regrader() = default;
 
-bool Regrade::step()
+bool Regrader::step()
 {
-    if (m_next >= m_recording.entries.size()) {
+    if (m_nextEntry >= m_recording.entries.size()) {
         m_now = std::max(m_now, m_recording.result.at);
         return false;
     }
-    const auto& entry = m_recording.entries[m_next++];
-    std::visit([this](const auto& one) { take(one); }, entry);
+    const auto& entry = m_recording.entries[m_nextEntry++];
+    std::visit([this](const auto& alternative) { apply(alternative); }, entry);
     return true;
 }
 
-void Regrade::finish()
+void Regrader::finish()
 {
     while (step()) { }
 }
 
-void Regrade::take(const HeardEvent& heard)
+void Regrader::apply(const RecordedEvent& recorded)
 {
-    const auto& event = heard.event;
-    if (!m_isActing)
+    const auto& event = recorded.event;
+    if (!m_isTimeFrozen)
         m_now = std::max(m_now, event.at);
-    m_newest = event.id;
+    m_latestEvent = event.id;
     m_events.add(event);
-    static constexpr std::array<std::string_view, 6> changing{
+    static constexpr std::array<std::string_view, 6> guideEventKinds{
         kind::checkChanged, kind::stepStarted, kind::labReady, kind::labFinished, kind::answerGiven, kind::stepPassed};
-    m_changes += std::ranges::find(changing, event.kind) != changing.end();
-    if (heard.isSecret)
+    m_guideRevision += std::ranges::find(guideEventKinds, event.kind) != guideEventKinds.end();
+    if (recorded.isSecret)
         m_runner->noteSecret(event);
     else
         m_runner->noteNarration(event);
 }
 
-void Regrade::take(const FactOfApi& fact)
+void Regrader::apply(const RecordedApiResponse& fact)
 {
-    const std::pair asked{fact.node, fact.path};
+    const std::pair key{fact.node, fact.path};
     if (!fact.body) {
-        m_samples.erase(asked);
+        m_responses.erase(key);
         return;
     }
-    auto& sample = m_samples[asked];
-    if (sample.text != *fact.body || sample.askedAt == zeroTime) {
+    auto& sample = m_responses[key];
+    if (sample.text != *fact.body || sample.requestedAt == zeroTime) {
         sample = {
             .json = fact.isJson ? json::parse(*fact.body).value_or(json::Value{}) : json::Value{}, .text = *fact.body};
     }
-    sample.askedAt = fact.askedAt;
+    sample.requestedAt = fact.requestedAt;
     sample.status = fact.status;
 }
 
-void Regrade::take(const FactOfNode& fact)
+void Regrader::apply(const RecordedNodeConfig& fact)
 {
     const auto node = std::ranges::find(m_exercise.nodes, fact.node, &NodeSpec::name);
     if (node == m_exercise.nodes.end())
@@ -118,17 +118,17 @@ void Regrade::take(const FactOfNode& fact)
 
 /// Queues up to `eventCount` following events as pending and applies the facts and responses between them. Stops at any
 /// other entry.
-void Regrade::gather(std::size_t events)
+void Regrader::readAhead(std::size_t eventCount)
 {
-    for (const auto& entries = m_recording.entries; events > 0 && m_next < entries.size(); ++m_next) {
-        const auto& entry = entries[m_next];
-        if (const auto* heard = std::get_if<HeardEvent>(&entry)) {
-            m_own.push_back(heard);
-            --events;
-        } else if (const auto* fact = std::get_if<Fact>(&entry)) {
-            take(*fact);
-        } else if (const auto* api = std::get_if<FactOfApi>(&entry)) {
-            take(*api);
+    for (const auto& entries = m_recording.entries; eventCount > 0 && m_nextEntry < entries.size(); ++m_nextEntry) {
+        const auto& entry = entries[m_nextEntry];
+        if (const auto* recorded = std::get_if<RecordedEvent>(&entry)) {
+            m_pendingEvents.push_back(recorded);
+            --eventCount;
+        } else if (const auto* fact = std::get_if<EvidenceFact>(&entry)) {
+            apply(*fact);
+        } else if (const auto* api = std::get_if<RecordedApiResponse>(&entry)) {
+            apply(*api);
         } else {
             return;
         }
@@ -136,111 +136,111 @@ void Regrade::gather(std::size_t events)
 }
 
 /// Applies the pending events that this version's Runner did not emit itself, and unfreezes the time.
-void Regrade::hearRest()
+void Regrader::flushPendingEvents()
 {
-    while (!m_own.empty()) {
-        const auto* heard = m_own.front();
-        m_own.pop_front();
-        take(*heard);
+    while (!m_pendingEvents.empty()) {
+        const auto* recorded = m_pendingEvents.front();
+        m_pendingEvents.pop_front();
+        apply(*recorded);
     }
-    m_isActing = false;
+    m_isTimeFrozen = false;
 }
 
-void Regrade::take(const Look& look)
+void Regrader::apply(const RecordedEvaluation& evaluation)
 {
-    m_now = look.at;
-    m_isActing = true;
-    gather(look.events);
+    m_now = evaluation.at;
+    m_isTimeFrozen = true;
+    readAhead(evaluation.eventCount);
     m_runner->update();
-    hearRest();
+    flushPendingEvents();
 }
 
-void Regrade::take(const Order& order)
+void Regrader::apply(const RunnerCommand& command)
 {
     constexpr std::size_t eventsMax = 8; // Enough for the Runner's own events. Reading later events early is harmless.
-    ++m_changes;
-    m_isActing = true;
-    gather(eventsMax);
-    m_runner->obey(order);
-    hearRest();
+    ++m_guideRevision;
+    m_isTimeFrozen = true;
+    readAhead(eventsMax);
+    m_runner->obey(command);
+    flushPendingEvents();
 }
 
 /// Matches an event that the Runner emits with its recorded counterpart and returns the recorded id. Returns the latest
 /// id if there is no match.
-EventId Regrade::record(std::string_view kind, const Fields& fields)
+EventId Regrader::onRunnerEvent(std::string_view kind, const Fields& fields)
 {
-    const auto found = std::ranges::find_if(
-        m_own, [&](const HeardEvent* heard) { return regrade_detail::tellTheSame(heard->event, kind, fields); });
-    if (found == m_own.end()) {
-        ++m_changes;
-        return m_newest;
+    const auto found = std::ranges::find_if(m_pendingEvents,
+        [&](const RecordedEvent* recorded) { return isSameRunnerEvent(recorded->event, kind, fields); });
+    if (found == m_pendingEvents.end()) {
+        ++m_guideRevision;
+        return m_latestEvent;
     }
-    const auto* heard = *found;
-    m_own.erase(found);
-    take(*heard);
-    return heard->event.id;
+    const auto* recorded = *found;
+    m_pendingEvents.erase(found);
+    apply(*recorded);
+    return recorded->event.id;
 }
 
 /// Applies the pending events of the lab's setup. Returns true if the recording shows that the lab became ready in this
 /// evaluation.
-bool Regrade::prepare()
+bool Regrader::replaySetup()
 {
-    while (!m_own.empty() && m_own.front()->event.kind != kind::labReady) {
-        const auto* heard = m_own.front();
-        m_own.pop_front();
-        take(*heard);
+    while (!m_pendingEvents.empty() && m_pendingEvents.front()->event.kind != kind::labReady) {
+        const auto* recorded = m_pendingEvents.front();
+        m_pendingEvents.pop_front();
+        apply(*recorded);
     }
-    return !m_own.empty();
+    return !m_pendingEvents.empty();
 }
 
-const std::string* Regrade::fact(Fact::Of of, const std::string& about) const
+const std::string* Regrader::findFact(EvidenceFact::Kind kind, const std::string& argument) const
 {
-    const auto found = m_facts.find({of, about});
+    const auto found = m_facts.find({kind, argument});
     return found == m_facts.end() || !found->second ? nullptr : &*found->second;
 }
 
-NodeState Regrade::state(const std::string& node) const
+NodeState Regrader::state(const std::string& node) const
 {
-    const auto* word = fact(Fact::Of::State, node);
+    const auto* stateName = findFact(EvidenceFact::Kind::State, node);
     for (const auto state : {NodeState::Starting, NodeState::Settling, NodeState::Running, NodeState::Stopping,
              NodeState::Stopped, NodeState::Killed, NodeState::Paused, NodeState::Failed}) {
-        if (word && nodeStateName(state) == *word)
+        if (stateName && nodeStateName(state) == *stateName)
             return state;
     }
     return NodeState::Stopped;
 }
 
-const Sample* Regrade::sample(const std::string& node, const std::string& path)
+const ApiResponse* Regrader::sample(const std::string& node, const std::string& path)
 {
-    const auto found = m_samples.find({node, path});
-    return found == m_samples.end() ? nullptr : &found->second;
+    const auto found = m_responses.find({node, path});
+    return found == m_responses.end() ? nullptr : &found->second;
 }
 
-Duration Regrade::delay() const { return regrade_detail::spanOf(fact(Fact::Of::Delay)); }
+Duration Regrader::delay() const { return parseDurationFact(findFact(EvidenceFact::Kind::Delay)); }
 
-Duration Regrade::late(Time since) const
+Duration Regrader::late(Time since) const
 {
-    return regrade_detail::spanOf(fact(Fact::Of::Late, std::to_string(unixNanoseconds(since))));
+    return parseDurationFact(findFact(EvidenceFact::Kind::Late, std::to_string(unixNanoseconds(since))));
 }
 
-bool Regrade::isGuest(const std::string& address) const
+bool Regrader::isGuest(const std::string& address) const
 {
-    const auto* is = fact(Fact::Of::Guest, address);
-    return is && *is == "yes";
+    const auto* value = findFact(EvidenceFact::Kind::Guest, address);
+    return value && *value == "yes";
 }
 
-double Regrade::speed() const
+double Regrader::speed() const
 {
     double out = 1;
-    const auto* is = fact(Fact::Of::Speed);
-    return is && goParseFloat(*is, out) ? out : 1;
+    const auto* value = findFact(EvidenceFact::Kind::Speed);
+    return value && goParseFloat(*value, out) ? out : 1;
 }
 
-std::optional<std::string> Regrade::role(const std::string& name) const
+std::optional<std::string> Regrader::role(const std::string& name) const
 {
     if (name != "first" && name != "second")
         return m_runner ? m_runner->role(name) : std::nullopt;
-    const auto* node = fact(Fact::Of::Role, name);
+    const auto* node = findFact(EvidenceFact::Kind::Role, name);
     return node ? std::optional(*node) : std::nullopt;
 }
 

@@ -16,11 +16,11 @@
 
 namespace halab::lab {
 
-class Regrade final : private Evidence {
+class Regrader final : private Evidence {
 public:
     /// Returns an error if the recorded lab cannot be loaded or has no steps. `recording` must outlive the result.
-    static Result<std::unique_ptr<Regrade>> begin(const Recording& recording);
-    ~Regrade() override;
+    static Result<std::unique_ptr<Regrader>> create(const Recording& recording);
+    ~Regrader() override;
 
     /// Processes the next entry. Returns false at the end.
     bool step();
@@ -30,13 +30,13 @@ public:
     /// Returns the guide as of the current position in the recording.
     GuideView guide() const { return m_runner->view(); }
     /// Returns a counter that grows whenever a check, a step or the student changes the guide.
-    std::size_t changes() const { return m_changes; }
-    Time at() const { return m_now; }
-    Verdict worst() const { return m_runner->worst(); }
+    std::size_t guideRevision() const { return m_guideRevision; }
+    Time currentTime() const { return m_now; }
+    ExerciseVerdict worstVerdict() const { return m_runner->worst(); }
     const Runner& runner() const { return *m_runner; }
 
 private:
-    Regrade(const Recording& recording, Exercise exercise);
+    Regrader(const Recording& recording, Exercise exercise);
 
     // Evidence
     Time now() const override { return m_now; }
@@ -44,11 +44,11 @@ private:
     std::uint64_t seed() const override { return m_recording.lab.seed; }
     const EventLog& events() const override { return m_events; }
     NodeState state(const std::string& node) const override;
-    const Sample* sample(const std::string& node, const std::string& path) override;
+    const ApiResponse* sample(const std::string& node, const std::string& path) override;
     Duration delay() const override;
     Duration late(Time since) const override;
     bool isGuest(const std::string& address) const override;
-    const std::vector<LintFinding>* linted() override { return m_linted.look(m_exercise.nodes); }
+    const std::vector<LintFinding>* linted() override { return m_linted.findingsFor(m_exercise.nodes); }
     double speed() const override;
     bool tells(std::string_view kind) const override
     {
@@ -56,32 +56,32 @@ private:
     }
     std::optional<std::string> role(const std::string& name) const override;
 
-    const std::string* fact(Fact::Of of, const std::string& about = {}) const;
-    void take(const HeardEvent& heard);
-    void take(const Fact& fact) { m_facts[{fact.of, fact.about}] = fact.is; }
-    void take(const FactOfApi& fact);
-    void take(const FactOfNode& fact);
-    void take(const Look& look);
-    void take(const Order& order);
-    void take(const ViewChange& change) { m_now = change.at; }
+    const std::string* findFact(EvidenceFact::Kind kind, const std::string& argument = {}) const;
+    void apply(const RecordedEvent& recorded);
+    void apply(const EvidenceFact& fact) { m_facts[{fact.kind, fact.argument}] = fact.value; }
+    void apply(const RecordedApiResponse& fact);
+    void apply(const RecordedNodeConfig& fact);
+    void apply(const RecordedEvaluation& evaluation);
+    void apply(const RunnerCommand& command);
+    void apply(const ViewChange& change) { m_now = change.at; }
 
-    void gather(std::size_t events);
-    void hearRest();
-    EventId record(std::string_view kind, const Fields& fields);
-    bool prepare();
+    void readAhead(std::size_t eventCount);
+    void flushPendingEvents();
+    EventId onRunnerEvent(std::string_view kind, const Fields& fields);
+    bool replaySetup();
 
     const Recording& m_recording;
     Exercise m_exercise; ///< Has the nodes' files and flags as of the current position.
-    LintedNodes m_linted;
-    std::size_t m_next = 0;
+    NodeLintCache m_linted;
+    std::size_t m_nextEntry = 0;
     Time m_now;
     EventLog m_events;
-    EventId m_newest = 0;
-    std::size_t m_changes = 0;
-    std::deque<const HeardEvent*> m_own; ///< Unprocessed events of the evaluation or command in progress.
-    bool m_isActing = false; ///< True during an evaluation or command.
-    std::map<std::pair<Fact::Of, std::string>, std::optional<std::string>> m_facts;
-    std::map<std::pair<std::string, std::string>, Sample> m_samples;
+    EventId m_latestEvent = 0;
+    std::size_t m_guideRevision = 0;
+    std::deque<const RecordedEvent*> m_pendingEvents; ///< Unprocessed events of the evaluation or command in progress.
+    bool m_isTimeFrozen = false; ///< True during an evaluation or command.
+    std::map<std::pair<EvidenceFact::Kind, std::string>, std::optional<std::string>> m_facts;
+    std::map<std::pair<std::string, std::string>, ApiResponse> m_responses;
     std::unique_ptr<Runner> m_runner;
 };
 

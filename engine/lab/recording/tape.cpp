@@ -9,7 +9,7 @@
 
 namespace halab::lab {
 
-namespace tape_detail {
+namespace {
 
 /// Rounding steps per unit, matching what the GUI can show: message rates to 0.5 per second, and peer wait progress to
 /// 0.01.
@@ -17,141 +17,146 @@ constexpr double rateSteps = 2, waitSteps = 100;
 
 /// Texts of at least this size are stored as a diff against their previous version. Shorter ones compress just as well
 /// in full.
-constexpr std::size_t longFrom = 4096;
+constexpr std::size_t diffBytesMin = 4096;
 
-double rounded(double value, double steps) { return std::round(value * steps) / steps; }
+double quantize(double value, double steps) { return std::round(value * steps) / steps; }
 
-} // namespace tape_detail
+} // namespace
 
-Tape::Tape(const RecordedLab& lab)
+RecordingWriter::RecordingWriter(const RecordedLab& lab)
     : m_start(lab.startedAt)
     , m_isCluster(lab.isCluster)
 {
-    m_out.append(recording_lines::head(lab));
+    m_out.append(recording_lines::formatHeader(lab));
     for (const auto& [path, text] : lab.files)
-        m_out.append(recording_lines::file(path, text));
+        m_out.append(recording_lines::formatFile(path, text));
 }
 
-void Tape::write(const std::string& lines)
+void RecordingWriter::write(const std::string& lines)
 {
     if (m_isFull)
         return;
     m_out.append(lines);
-    m_memory += lines.size() + sizeof(RecordedEntry);
-    m_isFull = m_out.bytes() > bytesMax || m_memory > memoryMax;
+    m_estimatedMemory += lines.size() + sizeof(RecordedEntry);
+    m_isFull = m_out.compressedSize() > bytesMax || m_estimatedMemory > memoryMax;
 }
 
-std::size_t Tape::numberOf(const Asked& asked, const std::string& text)
+std::size_t RecordingWriter::internBody(const RequestKey& key, const std::string& text)
 {
-    auto& last = m_lastBodies[asked];
+    auto& last = m_lastBodies[key];
     if (last.number == 0 || last.text != text) {
-        const bool isLong = std::min(text.size(), last.text.size()) >= tape_detail::longFrom;
-        const auto number = ++m_bodies;
-        m_memory += text.size();
-        write(isLong ? recording_lines::body(number, last.number, changeOf(last.text, text))
-                     : recording_lines::body(number, text));
+        const bool isLong = std::min(text.size(), last.text.size()) >= diffBytesMin;
+        const auto number = ++m_bodyCount;
+        m_estimatedMemory += text.size();
+        write(isLong ? recording_lines::formatBody(number, last.number, computeTextDelta(last.text, text))
+                     : recording_lines::formatBody(number, text));
         last = {.text = text, .number = number};
     }
     return last.number;
 }
 
-void Tape::add(const Event& event, bool isSecret)
+void RecordingWriter::add(const Event& event, bool isSecret)
 {
     if (!m_isFull)
-        m_fullAt = event.at;
-    write(recording_lines::event(event, m_start, isSecret));
+        m_lastEventTime = event.at;
+    write(recording_lines::formatEvent(event, m_start, isSecret));
 }
 
-void Tape::add(const Fact& fact)
+void RecordingWriter::add(const EvidenceFact& fact)
 {
-    const auto [known, isNew] = m_facts.try_emplace({fact.of, fact.about});
-    if (!isNew && known->second == fact.is)
+    const auto [known, isNew] = m_lastFacts.try_emplace({fact.kind, fact.argument});
+    if (!isNew && known->second == fact.value)
         return;
-    known->second = fact.is;
-    write(recording_lines::fact(fact));
+    known->second = fact.value;
+    write(recording_lines::formatFact(fact));
 }
 
-void Tape::add(const std::string& node, const std::string& path, const Sample* sample)
+void RecordingWriter::add(const std::string& node, const std::string& path, const ApiResponse* sample)
 {
-    const std::pair now{sample ? sample->askedAt : zeroTime, sample ? sample->status : 0};
-    const auto [known, isNew] = m_samples.try_emplace({node, path}, now);
-    if (isNew ? !sample : known->second == now)
+    const std::pair current{sample ? sample->requestedAt : zeroTime, sample ? sample->status : 0};
+    const auto [known, isNew] = m_lastResponses.try_emplace({node, path}, current);
+    if (isNew ? !sample : known->second == current)
         return;
-    known->second = now;
-    FactOfApi fact{.node = node, .path = path, .askedAt = now.first, .status = now.second, .body = {}};
+    known->second = current;
+    RecordedApiResponse fact{
+        .node = node, .path = path, .requestedAt = current.first, .status = current.second, .body = {}};
     std::size_t number = 0;
     if (sample) {
-        number = numberOf(known->first, sample->text);
+        number = internBody(known->first, sample->text);
         fact.isJson = !sample->json.isNull();
         fact.body = std::make_shared<const std::string>();
     }
-    write(recording_lines::factOfApi(fact, m_start, number));
+    write(recording_lines::formatApiResponse(fact, m_start, number));
 }
 
-void Tape::add(const NodeSpec& node)
+void RecordingWriter::add(const NodeSpec& node)
 {
-    std::pair now{node.files, node.arguments};
-    auto& known = m_given[node.name];
-    if (known == now)
+    std::pair current{node.files, node.arguments};
+    auto& known = m_lastNodeConfigs[node.name];
+    if (known == current)
         return;
-    known = std::move(now);
-    write(recording_lines::factOfNode({.node = node.name, .files = node.files, .flags = node.arguments}));
+    known = std::move(current);
+    write(recording_lines::formatNodeConfig({.node = node.name, .files = node.files, .flags = node.arguments}));
 }
 
-void Tape::add(const Look& look) { write(recording_lines::look(look, m_start)); }
-
-void Tape::add(const Order& order) { write(recording_lines::order(order)); }
-
-void Tape::add(const Snapshot& picture)
+void RecordingWriter::add(const RecordedEvaluation& evaluation)
 {
-    namespace detail = tape_detail;
-    ViewChange change{.at = picture.now, .speed = picture.speed, .nodes = {}, .gone = {}, .links = {}, .answers = {}};
+    write(recording_lines::formatEvaluation(evaluation, m_start));
+}
+
+void RecordingWriter::add(const RunnerCommand& command) { write(recording_lines::formatCommand(command)); }
+
+void RecordingWriter::add(const Snapshot& snapshot)
+{
+    ViewChange change{
+        .at = snapshot.now, .speed = snapshot.speed, .nodes = {}, .removedNodes = {}, .links = {}, .responses = {}};
     std::set<std::string> names;
-    for (auto node : picture.nodes) {
+    for (auto node : snapshot.nodes) {
         names.insert(node.name);
-        node.waitFraction = detail::rounded(node.waitFraction, detail::waitSteps);
-        const auto [known, isNew] = m_nodes.try_emplace(node.name, node);
+        node.waitFraction = quantize(node.waitFraction, waitSteps);
+        const auto [known, isNew] = m_lastNodes.try_emplace(node.name, node);
         if (!isNew && known->second == node)
             continue;
         known->second = node;
         change.nodes.push_back(std::move(node));
     }
-    std::erase_if(m_nodes, [&](const auto& known) {
+    std::erase_if(m_lastNodes, [&](const auto& known) {
         const bool isGone = !names.contains(known.first);
         if (isGone)
-            change.gone.push_back(known.first);
+            change.removedNodes.push_back(known.first);
         return isGone;
     });
-    auto links = picture.links;
+    auto links = snapshot.links;
     for (auto& link : links)
-        link.perSecond = detail::rounded(link.perSecond, detail::rateSteps);
-    if (links != m_links)
-        change.links = m_links = std::move(links);
-    if (picture.site != m_site)
-        change.site = m_site = picture.site;
-    for (const auto& answer : picture.answers) {
-        if (m_isCluster && answer.path == "/api/notifications")
+        link.messagesPerSecond = quantize(link.messagesPerSecond, rateSteps);
+    if (links != m_lastLinks)
+        change.links = m_lastLinks = std::move(links);
+    if (snapshot.site != m_lastSite)
+        change.site = m_lastSite = snapshot.site;
+    for (const auto& response : snapshot.responses) {
+        if (m_isCluster && response.path == "/api/notifications")
             continue; // notification URLs and bodies contain the receivers' secrets
-        const Asked asked{answer.node, answer.path};
-        const auto number = numberOf(asked, *answer.body);
-        if (std::exchange(m_answers[asked], number) != number)
-            change.answers.push_back(answer);
+        const RequestKey key{response.node, response.path};
+        const auto number = internBody(key, *response.body);
+        if (std::exchange(m_snapshotBodyNumbers[key], number) != number)
+            change.responses.push_back(response);
     }
-    if (change.nodes.empty() && change.gone.empty() && change.links.empty() && change.answers.empty() && !change.site)
+    if (change.nodes.empty() && change.removedNodes.empty() && change.links.empty() && change.responses.empty() &&
+        !change.site)
         return;
     std::size_t next = 0;
-    write(recording_lines::view(change, m_start, [&](const SharedText&) {
-        const auto& answer = change.answers[next++];
-        return m_answers.at({answer.node, answer.path});
+    write(recording_lines::formatViewChange(change, m_start, [&](const SharedText&) {
+        const auto& response = change.responses[next++];
+        return m_snapshotBodyNumbers.at({response.node, response.path});
     }));
 }
 
-Result<std::string> Tape::whole(RecordedResult result) const
+Result<std::string> RecordingWriter::serialize(RecordedResult result) const
 {
-    result.isCut = m_isFull;
+    result.isTruncated = m_isFull;
     if (m_isFull)
-        result.at = m_fullAt;
-    return redactRecording(m_out.whole(recording_lines::end(result, m_start)));
+        result.at = m_lastEventTime;
+    return redactRecording(m_out.snapshot(recording_lines::formatEnd(result, m_start)));
 }
 
 } // namespace halab::lab

@@ -11,11 +11,11 @@
 namespace halab::lab {
 
 /// Either a range of lines to copy from the previous text (first line, count), or new lines.
-using TextPart = std::variant<std::pair<std::size_t, std::size_t>, std::string>;
-using TextChange = std::vector<TextPart>;
+using TextDeltaPart = std::variant<std::pair<std::size_t, std::size_t>, std::string>;
+using TextDelta = std::vector<TextDeltaPart>;
 
-TextChange changeOf(const std::string& before, const std::string& now);
+TextDelta computeTextDelta(const std::string& before, const std::string& after);
 /// Writes `before` with `change` applied to `out`. Returns false if a line range is invalid or the result is too large.
-bool applyChange(const std::string& before, const TextChange& change, std::string& out);
+bool applyTextDelta(const std::string& before, const TextDelta& change, std::string& out);
 
 } // namespace halab::lab

@@ -8,17 +8,17 @@
 
 namespace halab::lab::recording_lines {
 
-namespace view_lines_detail {
+namespace {
 
-constexpr std::array states{NodeState::Starting, NodeState::Settling, NodeState::Running, NodeState::Stopping,
+constexpr std::array allNodeStates{NodeState::Starting, NodeState::Settling, NodeState::Running, NodeState::Stopping,
     NodeState::Stopped, NodeState::Killed, NodeState::Paused, NodeState::Failed};
-constexpr std::array<std::pair<LinkLayer, std::string_view>, 5> layers{
+constexpr std::array<std::pair<LinkLayer, std::string_view>, 5> linkLayerNames{
     {{LinkLayer::Scrape, "scrape"}, {LinkLayer::Alert, "alert"}, {LinkLayer::Gossip, "gossip"},
         {LinkLayer::Notification, "notification"}, {LinkLayer::Write, "write"}}};
 
 void write(json::Writer& out, Time start, const NodeView& node)
 {
-    out.beginObject().field("name", node.name).field("kind", kindOf(node.kind).word);
+    out.beginObject().field("name", node.name).field("kind", kindOf(node.kind).keyword);
     out.field("state", nodeStateName(node.state));
     FieldWriter fields(out, start);
     fields.flag("guest", node.isGuest);
@@ -27,28 +27,28 @@ void write(json::Writer& out, Time start, const NodeView& node)
     fields.text("address", node.address);
     fields.text("own_address", node.ownAddress);
     fields.text("address_note", node.addressNote);
-    fields.whole("position", node.position, -1);
-    fields.whole("members", node.members);
-    fields.whole("members_expected", node.membersExpected);
+    fields.integer("position", node.position, -1);
+    fields.integer("members", node.members);
+    fields.integer("members_expected", node.membersExpected);
     fields.flag("cluster_ready", node.clusterReady);
-    fields.number("turn", node.turn, -1);
-    fields.whole("targets_up", node.targetsUp);
-    fields.whole("targets", node.targetsTotal);
-    fields.whole("pending", node.alertsPending);
-    fields.whole("firing", node.alertsFiring);
-    fields.whole("silences", node.silencesActive);
-    fields.whole("silences_expired", node.silencesExpired);
-    fields.whole("notifications", node.notificationsSent);
-    fields.whole("notifications_firing", node.notificationsFiring);
+    fields.number("turn", node.peerWaitSeconds, -1);
+    fields.integer("targets_up", node.targetsUp);
+    fields.integer("targets", node.targetsTotal);
+    fields.integer("pending", node.alertsPending);
+    fields.integer("firing", node.alertsFiring);
+    fields.integer("silences", node.silencesActive);
+    fields.integer("silences_expired", node.silencesExpired);
+    fields.integer("notifications", node.notificationsSent);
+    fields.integer("notifications_firing", node.notificationsFiring);
     fields.text("badge", node.badge);
     fields.text("badge_kind", node.badgeKind);
     fields.number("wait", node.waitFraction, -1);
-    fields.whole("skew", node.skew.count());
-    fields.text("plays", node.plays);
+    fields.integer("skew", node.clockSkew.count());
+    fields.text("plays", node.standsInFor);
     fields.text("machine", node.machine);
     fields.flag("no_volume", !node.hasVolume);
     fields.flag("may_share_machine", node.mayShareMachine);
-    fields.text("trouble", node.trouble);
+    fields.text("trouble", node.receiverFault);
     out.endObject();
 }
 
@@ -58,9 +58,9 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     NodeView out;
     out.name = in.text("name");
     const auto* kind = kindNamed(in.text("kind"));
-    const auto state = std::ranges::find(states, in.text("state"), nodeStateName);
-    if (out.name.empty() || !kind || state == states.end()) {
-        line.spoil();
+    const auto state = std::ranges::find(allNodeStates, in.text("state"), nodeStateName);
+    if (out.name.empty() || !kind || state == allNodeStates.end()) {
+        line.invalidate();
         return out;
     }
     out.kind = kind->kind;
@@ -71,175 +71,176 @@ NodeView readNode(const json::Value& value, Time start, FieldReader& line)
     out.address = in.text("address");
     out.ownAddress = in.text("own_address");
     out.addressNote = in.text("address_note");
-    out.position = in.small("position", -1);
-    out.members = in.small("members");
-    out.membersExpected = in.small("members_expected");
+    out.position = in.smallInteger("position", -1);
+    out.members = in.smallInteger("members");
+    out.membersExpected = in.smallInteger("members_expected");
     out.clusterReady = in.flag("cluster_ready");
-    out.turn = in.number("turn", -1);
-    out.targetsUp = in.small("targets_up");
-    out.targetsTotal = in.small("targets");
-    out.alertsPending = in.small("pending");
-    out.alertsFiring = in.small("firing");
-    out.silencesActive = in.small("silences");
-    out.silencesExpired = in.small("silences_expired");
-    out.notificationsSent = in.small("notifications");
-    out.notificationsFiring = in.small("notifications_firing");
+    out.peerWaitSeconds = in.number("turn", -1);
+    out.targetsUp = in.smallInteger("targets_up");
+    out.targetsTotal = in.smallInteger("targets");
+    out.alertsPending = in.smallInteger("pending");
+    out.alertsFiring = in.smallInteger("firing");
+    out.silencesActive = in.smallInteger("silences");
+    out.silencesExpired = in.smallInteger("silences_expired");
+    out.notificationsSent = in.smallInteger("notifications");
+    out.notificationsFiring = in.smallInteger("notifications_firing");
     out.badge = in.text("badge");
     out.badgeKind = in.text("badge_kind");
     out.waitFraction = std::clamp(in.number("wait", -1), -1.0, 1.0);
-    out.skew = Duration{in.whole("skew")};
-    out.plays = in.text("plays");
+    out.clockSkew = Duration{in.integer("skew")};
+    out.standsInFor = in.text("plays");
     out.machine = in.text("machine");
     out.hasVolume = !in.flag("no_volume");
     out.mayShareMachine = in.flag("may_share_machine");
-    out.trouble = in.text("trouble");
-    if (!in.isSound())
-        line.spoil();
+    out.receiverFault = in.text("trouble");
+    if (!in.isValid())
+        line.invalidate();
     return out;
 }
 
 void write(json::Writer& out, Time start, const LinkView& link)
 {
-    const auto layer = std::ranges::find(layers, link.layer, [](const auto& one) { return one.first; });
+    const auto layer = std::ranges::find(linkLayerNames, link.layer, [](const auto& entry) { return entry.first; });
     out.beginObject().field("from", link.from).field("to", link.to).field("layer", layer->second);
     FieldWriter fields(out, start);
     fields.flag("cut", link.cut);
     fields.flag("bad", link.degraded);
-    fields.number("rate", link.perSecond);
+    fields.number("rate", link.messagesPerSecond);
     fields.text("fault", link.fault);
-    fields.flag("strangers", link.areStrangers);
+    fields.flag("strangers", link.areNotPeers);
     fields.text("job", link.job);
-    fields.whole("addresses", link.addresses, 1);
-    fields.text("blocked", link.blocked);
+    fields.integer("addresses", link.addressCount, 1);
+    fields.text("blocked", link.blockedTraffic);
     out.endObject();
 }
 
 LinkView readLink(const json::Value& value, FieldReader& line)
 {
     FieldReader in(value);
-    const auto layer = std::ranges::find(layers, in.text("layer"), [](const auto& one) { return one.second; });
+    const auto layer =
+        std::ranges::find(linkLayerNames, in.text("layer"), [](const auto& entry) { return entry.second; });
     LinkView out{.from = in.text("from"),
         .to = in.text("to"),
-        .layer = layer == layers.end() ? LinkLayer::Scrape : layer->first,
+        .layer = layer == linkLayerNames.end() ? LinkLayer::Scrape : layer->first,
         .cut = in.flag("cut"),
         .degraded = in.flag("bad"),
-        .perSecond = std::clamp(in.number("rate"), 0.0, 1e6),
+        .messagesPerSecond = std::clamp(in.number("rate"), 0.0, 1e6),
         .fault = in.text("fault"),
-        .areStrangers = in.flag("strangers")};
+        .areNotPeers = in.flag("strangers")};
     out.job = in.text("job");
-    out.addresses = std::clamp(in.small("addresses", 1), 1, LinkView::addressesMax);
-    out.blocked = in.text("blocked");
-    if (!in.isSound() || layer == layers.end())
-        line.spoil();
+    out.addressCount = std::clamp(in.smallInteger("addresses", 1), 1, LinkView::addressesMax);
+    out.blockedTraffic = in.text("blocked");
+    if (!in.isValid() || layer == linkLayerNames.end())
+        line.invalidate();
     return out;
 }
 
 /// Writes a list of machines or zones.
-template <class Place> void writePlaces(json::Writer& out, std::string_view key, const std::vector<Place>& places)
+template <class SitePart>
+void writeSiteParts(json::Writer& out, std::string_view key, const std::vector<SitePart>& parts)
 {
     out.key(key).beginArray();
-    for (const Place& place : places) {
-        out.beginObject().field("name", place.name);
+    for (const SitePart& part : parts) {
+        out.beginObject().field("name", part.name);
         FieldWriter fields(out, zeroTime);
-        if constexpr (std::is_same_v<Place, MachineView>) {
-            fields.text("zone", place.zone);
-            fields.flag("cordoned", place.isCordoned);
+        if constexpr (std::is_same_v<SitePart, MachineView>) {
+            fields.text("zone", part.zone);
+            fields.flag("cordoned", part.isCordoned);
         }
-        fields.flag("off", place.isOff);
-        fields.flag("cut_off", place.isCutOff);
+        fields.flag("off", part.isOff);
+        fields.flag("cut_off", part.isCutOff);
         out.endObject();
     }
     out.endArray();
 }
 
 /// Parses a list of machines or zones. Invalidates `line` if it is malformed.
-template <class Place> std::vector<Place> readPlaces(const json::Value& list, FieldReader& line)
+template <class SitePart> std::vector<SitePart> readSiteParts(const json::Value& list, FieldReader& line)
 {
-    std::vector<Place> out(list.size());
+    std::vector<SitePart> out(list.size());
     for (std::size_t i = 0; i < out.size(); ++i) {
         FieldReader in(list.at(i));
         out[i].name = in.text("name");
-        if constexpr (std::is_same_v<Place, MachineView>) {
+        if constexpr (std::is_same_v<SitePart, MachineView>) {
             out[i].zone = in.text("zone");
             out[i].isCordoned = in.flag("cordoned");
         }
         out[i].isOff = in.flag("off");
         out[i].isCutOff = in.flag("cut_off");
-        if (!in.isSound() || out[i].name.empty())
-            line.spoil();
+        if (!in.isValid() || out[i].name.empty())
+            line.invalidate();
     }
     return out;
 }
 
-} // namespace view_lines_detail
+} // namespace
 
-namespace views = view_lines_detail;
-
-std::string view(const ViewChange& change, Time start, const BodyNumber& numberOf)
+std::string formatViewChange(const ViewChange& change, Time start, const BodyNumberLookup& numberOf)
 {
     json::Writer out;
     out.beginObject().field("view", static_cast<std::int64_t>((change.at - start).count()));
     FieldWriter(out, start).number("speed", change.speed, 1);
-    const auto list = [&](std::string_view key, const auto& items) {
+    const auto writeList = [&](std::string_view key, const auto& items) {
         if (items.empty())
             return;
         out.key(key).beginArray();
         for (const auto& item : items)
-            views::write(out, start, item);
+            write(out, start, item);
         out.endArray();
     };
-    list("nodes", change.nodes);
-    list("links", change.links);
+    writeList("nodes", change.nodes);
+    writeList("links", change.links);
     if (change.site) {
-        views::writePlaces(out, "machines", change.site->machines);
-        views::writePlaces(out, "zones", change.site->zones);
+        writeSiteParts(out, "machines", change.site->machines);
+        writeSiteParts(out, "zones", change.site->zones);
     }
-    if (!change.gone.empty()) {
+    if (!change.removedNodes.empty()) {
         out.key("gone").beginArray();
-        for (const auto& name : change.gone)
+        for (const auto& name : change.removedNodes)
             out.string(name);
         out.endArray();
     }
-    if (!change.answers.empty()) {
+    if (!change.responses.empty()) {
         out.key("answers").beginArray();
-        for (const auto& answer : change.answers)
+        for (const auto& response : change.responses)
             out.beginArray()
-                .string(answer.node)
-                .string(answer.path)
-                .integer(static_cast<std::int64_t>(numberOf(answer.body)))
+                .string(response.node)
+                .string(response.path)
+                .integer(static_cast<std::int64_t>(numberOf(response.body)))
                 .endArray();
         out.endArray();
     }
     return out.endObject().take() + "\n";
 }
 
-std::optional<RecordedEntry> readView(FieldReader& line, Time start, const BodyOf& bodyOf)
+std::optional<RecordedEntry> readViewChange(FieldReader& line, Time start, const BodyLookup& bodyOf)
 {
     ViewChange out;
     out.at = line.time("view", start);
     out.speed = std::clamp(line.number("speed", 1), 0.0, 100.0);
     const auto& nodes = line.value("nodes");
     for (std::size_t i = 0; i < nodes.size(); ++i)
-        out.nodes.push_back(views::readNode(nodes.at(i), start, line));
+        out.nodes.push_back(readNode(nodes.at(i), start, line));
     const auto& links = line.value("links");
     for (std::size_t i = 0; i < links.size(); ++i)
-        out.links.push_back(views::readLink(links.at(i), line));
+        out.links.push_back(readLink(links.at(i), line));
     if (line.has("machines"))
-        out.site = SiteView{.machines = views::readPlaces<MachineView>(line.value("machines"), line),
-            .zones = views::readPlaces<ZoneView>(line.value("zones"), line)};
+        out.site = SiteView{.machines = readSiteParts<MachineView>(line.value("machines"), line),
+            .zones = readSiteParts<ZoneView>(line.value("zones"), line)};
     const auto& gone = line.value("gone");
     for (std::size_t i = 0; i < gone.size(); ++i)
-        out.gone.push_back(gone.at(i).text());
-    const auto& answers = line.value("answers");
-    for (std::size_t i = 0; i < answers.size(); ++i) {
-        const auto& one = answers.at(i);
-        const double number = one.at(2).numberOr(-1);
-        const auto body = number >= 0 && number <= wholeMax ? bodyOf(static_cast<std::size_t>(number)) : SharedText();
+        out.removedNodes.push_back(gone.at(i).text());
+    const auto& responses = line.value("answers");
+    for (std::size_t i = 0; i < responses.size(); ++i) {
+        const auto& response = responses.at(i);
+        const double number = response.at(2).numberOr(-1);
+        const auto body =
+            number >= 0 && number <= exactIntegerMax ? bodyOf(static_cast<std::size_t>(number)) : SharedText();
         if (!body)
             return std::nullopt;
-        out.answers.push_back({.node = one.at(0).text(), .path = one.at(1).text(), .body = body});
+        out.responses.push_back({.node = response.at(0).text(), .path = response.at(1).text(), .body = body});
     }
-    return line.isSound() ? std::optional<RecordedEntry>(std::move(out)) : std::nullopt;
+    return line.isValid() ? std::optional<RecordedEntry>(std::move(out)) : std::nullopt;
 }
 
 } // namespace halab::lab::recording_lines

@@ -7,6 +7,6 @@
 
 namespace halab::lab::recording_lines {
 
-std::optional<RecordedEntry> readView(FieldReader& line, Time start, const BodyOf& bodyOf);
+std::optional<RecordedEntry> readViewChange(FieldReader& line, Time start, const BodyLookup& bodyOf);
 
 } // namespace halab::lab::recording_lines

@@ -8,13 +8,13 @@ namespace halab::lab {
 
 /// Returns true if the step's solution includes the command that the event `command` reports. Returns false if that
 /// event is no longer in the log.
-bool asksFor(const Step& step, EventId command, const Evidence& evidence);
+bool isInSolution(const Step& step, EventId command, const Evidence& evidence);
 
 /// Like isInSolution(), but also accepts the actions of the step's button, the event that starts its clock, and a kill
 /// in place of a stop.
-bool accepts(const Step& step, const Event& command, const Evidence& evidence);
+bool isAcceptedByStep(const Step& step, const Event& command, const Evidence& evidence);
 
 /// Returns true if `event` undoes `earlier`: the node runs again, the link is restored, or the silence has expired.
-bool takesBack(const Event& event, const Event& earlier);
+bool undoesCommand(const Event& event, const Event& earlier);
 
 } // namespace halab::lab

@@ -9,10 +9,10 @@
 
 namespace halab::lab {
 
-namespace diary_detail {
+namespace {
 
 /// Capitalizes `command` and adds a full stop. A leading node name is not capitalized.
-std::string sentence(std::string command, const std::string& node)
+std::string commandAsSentence(std::string command, const std::string& node)
 {
     if (!command.empty() && command.front() >= 'a' && command.front() <= 'z' &&
         (node.empty() || !command.starts_with(node)))
@@ -20,76 +20,78 @@ std::string sentence(std::string command, const std::string& node)
     return command + ".";
 }
 
-} // namespace diary_detail
+} // namespace
 
-std::optional<std::string> Diary::reloadOf(const Event& event)
+std::optional<std::string> StepLog::describeReload(const Event& event)
 {
     if (event.kind == kind::nodeStarted)
-        m_starting.insert(event.node);
+        m_startingNodes.insert(event.node);
     else if (event.kind == kind::nodeReady)
-        m_starting.erase(event.node);
-    if (event.kind != kind::configReloaded || !event.fieldBool("ok") || m_starting.contains(event.node))
+        m_startingNodes.erase(event.node);
+    if (event.kind != kind::configReloaded || !event.fieldBool("ok") || m_startingNodes.contains(event.node))
         return std::nullopt;
-    return filled(Words::tr("reloaded %1"), {event.node});
+    return formatText(I18n::tr("reloaded %1"), {event.node});
 }
 
-void Diary::note(const Event& event, int solved, bool isSolving)
+void StepLog::onEvent(const Event& event, int solvedStep, bool isSolving)
 {
     m_hasReloaded = m_hasReloaded || event.kind == kind::configReloaded;
-    const auto reload = reloadOf(event);
-    const auto command = reload && solved >= 0 && isSolving ? reload : commandOf(event);
+    const auto reload = describeReload(event);
+    const auto command = reload && solvedStep >= 0 && isSolving ? reload : formatEventAsCommand(event);
     if (!command)
         return;
     // Silence and answer events do not name their actor.
     const auto by = event.fieldText("by");
-    const bool isByLab = solved >= 0 && (by == "solve" || (isSolving && by != "student"));
+    const bool isByLab = solvedStep >= 0 && (by == "solve" || (isSolving && by != "student"));
     if (!isByLab) {
         const bool isAnswer = event.kind == kind::answerGiven;
-        m_lastAnswer = isAnswer ? filled(Words::tr("You %1.", "started prometheus-1"), {*command}) : std::string();
+        m_lastAnswer = isAnswer ? formatText(I18n::tr("You %1.", "started prometheus-1"), {*command}) : std::string();
         m_lastCommandEvent = event.id;
-        m_isRepair = !m_complaining.empty();
+        m_isRepairing = !m_openComplaints.empty();
         return;
     }
-    auto& commands = m_pages[static_cast<std::size_t>(solved)].commands;
+    auto& commands = m_steps[static_cast<std::size_t>(solvedStep)].solutionCommands;
     if (commands.size() < entriesMax)
-        commands.push_back(diary_detail::sentence(*command, event.node));
+        commands.push_back(commandAsSentence(*command, event.node));
 }
 
-void Diary::noteSecret(const Event& event)
+void StepLog::onSecretEvent(const Event& event)
 {
-    const auto command = commandOf(event);
-    if (command && m_secrets.size() < entriesMax && std::ranges::find(m_secrets, *command) == m_secrets.end())
-        m_secrets.push_back(*command);
+    const auto command = formatEventAsCommand(event);
+    if (command && m_secretCommands.size() < entriesMax &&
+        std::ranges::find(m_secretCommands, *command) == m_secretCommands.end())
+        m_secretCommands.push_back(*command);
 }
 
-std::string Diary::secrets() const
+std::string StepLog::secretsText() const
 {
     std::string out;
-    for (const auto& command : m_secrets)
-        out = out.empty()                   ? command
-            : &command == &m_secrets.back() ? filled(Words::tr("%1 and %2"), {out, command})
-                                            : out + ", " + command;
-    return out.empty() ? out : filled(Words::tr("What you had to find out: the lab had %1."), {out});
+    for (const auto& command : m_secretCommands)
+        out = out.empty()                          ? command
+            : &command == &m_secretCommands.back() ? formatText(I18n::tr("%1 and %2"), {out, command})
+                                                   : out + ", " + command;
+    return out.empty() ? out : formatText(I18n::tr("What you had to find out: the lab had %1."), {out});
 }
 
-void Diary::hear(std::size_t step, const std::string& who, const std::string& said, Remark remark)
+void StepLog::onFeedback(
+    std::size_t step, const std::string& checkId, const std::string& message, FeedbackKind feedbackKind)
 {
-    auto& page = m_pages[step];
-    if (said.empty())
-        m_complaining.erase(who);
-    if (std::exchange(page.heard[who], said) == said || said.empty())
+    auto& entries = m_steps[step];
+    if (message.empty())
+        m_openComplaints.erase(checkId);
+    if (std::exchange(entries.lastMessages[checkId], message) == message || message.empty())
         return;
     // Advice indicates a mistake only after the student has acted, and not while the student is following earlier
     // advice.
-    if (remark == Remark::Advice && (m_lastCommandEvent == 0 || m_isRepair))
+    if (feedbackKind == FeedbackKind::Advice && (m_lastCommandEvent == 0 || m_isRepairing))
         return;
-    m_complaining.insert(who);
+    m_openComplaints.insert(checkId);
     // Only for a wrong answer is the cause of the mistake certain.
-    const auto answer = remark == Remark::WrongAnswer ? m_lastAnswer : std::string();
-    const auto isKnown = std::ranges::any_of(
-        page.wrongWays, [&](const WrongWay& way) { return way.said == said && way.answer == answer; });
-    if (!isKnown && page.wrongWays.size() < entriesMax)
-        page.wrongWays.push_back({.answer = answer, .said = said});
+    const auto answer = feedbackKind == FeedbackKind::WrongAnswer ? m_lastAnswer : std::string();
+    const auto isKnown = std::ranges::any_of(entries.mistakes,
+        [&](const MistakeFeedback& mistake) { return mistake.message == message && mistake.answer == answer; });
+    if (!isKnown && entries.mistakes.size() < entriesMax)
+        entries.mistakes.push_back({.answer = answer, .message = message});
 }
 
 } // namespace halab::lab

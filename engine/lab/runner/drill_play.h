@@ -11,19 +11,19 @@
 
 namespace halab::lab {
 
-class DrillPlay {
+class DrillActionRunner {
 public:
     /// Starts the drill, using the clock and the trace of `host`. Calls `done` when it has ended.
-    DrillPlay(const Exercise& exercise, const DrillWish& wish, Host& host, std::function<void()> done);
+    DrillActionRunner(const Exercise& exercise, const DrillWish& request, Host& host, std::function<void()> done);
 
 private:
-    void advanceSoon();
+    void scheduleAdvance();
     void advance();
 
     drill::Drill m_drill;
     Host& m_host;
-    std::function<void()> m_done;
-    std::size_t m_told = 0; ///< Completed runs as of the last progress event.
+    std::function<void()> m_onDone;
+    std::size_t m_reportedRuns = 0; ///< Completed runs as of the last progress event.
     Timer m_timer;
 };
 

@@ -12,13 +12,13 @@
 namespace halab::lab {
 
 /// Returns true if the exercise asked for the command that the event reports.
-using IsWanted = std::function<bool(const Event& command)>;
+using IsExpectedCommand = std::function<bool(const Event& command)>;
 
 /// Returns the student's unrequested faults that are still active, each with the command that repairs it. Nodes come
 /// first.
-std::vector<Obstacle> leftovers(const Evidence& evidence, const IsWanted& isWanted);
+std::vector<Obstacle> findLeftoverFaults(const Evidence& evidence, const IsExpectedCommand& isExpected);
 
 /// Returns an obstacle for a node that is down, with the command that brings it back.
-Obstacle absenceOf(const std::string& node, const Evidence& evidence);
+Obstacle nodeDownObstacle(const std::string& node, const Evidence& evidence);
 
 } // namespace halab::lab

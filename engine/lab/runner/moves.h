@@ -13,41 +13,41 @@ namespace halab::lab {
 
 /// Returns the minimum number of lines to add, remove or replace. Comments, empty lines and trailing whitespace are
 /// ignored.
-int changedLines(const std::string& before, const std::string& after);
+int countChangedLines(const std::string& before, const std::string& after);
 
-class Moves {
+class ChallengeTracker {
 public:
     /// `exercise` must be a challenge and must outlive the tracker.
-    explicit Moves(const Exercise& exercise);
+    explicit ChallengeTracker(const Exercise& exercise);
 
-    void note(const Event& event);
+    void onEvent(const Event& event);
     /// Checks the move limit and the loss conditions. `since` is the first event of the step, or 0 if it has not
     /// started.
-    void look(EventId since, Evidence& evidence);
+    void evaluate(EventId since, Evidence& evidence);
 
     /// Returns why the challenge can no longer be passed, or an empty string if it can.
-    const std::string& lost() const { return m_lost; }
+    const std::string& lossReason() const { return m_lossReason; }
     MovesView view() const;
     /// Returns true if no further move is allowed.
-    bool areUsedUp() const { return !m_rules->countsLines && m_rules->most > 0 && count() >= m_rules->most; }
+    bool isOutOfMoves() const { return !m_rules->countsLines && m_rules->most > 0 && moveCount() >= m_rules->most; }
 
 private:
-    int count() const { return m_rules->countsLines ? m_lines : m_actions; }
+    int moveCount() const { return m_rules->countsLines ? m_changedLineCount : m_actionCount; }
     void noteCommand(const LabCommand& command);
     void noteSilence(const Event& event);
     /// Registers a move, and counts it if `counts` is set. A forbidden kind of move or a protected node loses the
     /// challenge.
-    void add(const std::string& word, const std::string& name, bool counts, bool isSpared);
-    void lose(std::string why);
+    void addMove(const std::string& moveKind, const std::string& name, bool counts, bool hitsProtectedNode);
+    void lose(std::string reason);
 
     const Exercise* m_exercise;
     const Challenge* m_rules;
-    std::vector<NodeSpec> m_given; ///< The nodes at the start of the challenge.
-    std::vector<std::string> m_names; ///< Display names of the latest moves.
-    LabCommand m_last;
-    int m_actions = 0, m_lines = 0;
+    std::vector<NodeSpec> m_initialNodes; ///< The nodes at the start of the challenge.
+    std::vector<std::string> m_recentMoves; ///< Display names of the latest moves.
+    LabCommand m_lastCommand;
+    int m_actionCount = 0, m_changedLineCount = 0;
     bool m_isEdited = false; ///< True if files or flags changed since the lines were counted.
-    std::string m_lost;
+    std::string m_lossReason;
 };
 
 } // namespace halab::lab

@@ -9,19 +9,19 @@
 
 namespace halab::lab {
 
-struct Order {
+struct RunnerCommand {
     enum class Kind {
-        Hint, ///< `number` is the index of the hint in the current step.
+        ShowHint, ///< `number` is the index of the hint in the current step.
         Skip,
         Solve, ///< The lab starts to solve the current step.
         Replay, ///< The lab replays the current step to resume a saved run.
-        SolvingEnds,
-        GiveBack, ///< `number` is the step, and `saved` holds what it had earned.
-        HintCost, ///< `number` is the points spent on hints in the saved run.
+        EndSolving,
+        RestorePoints, ///< `number` is the step, and `saved` holds what it had earned.
+        RestoreHintCost, ///< `number` is the points spent on hints in the saved run.
         Play, ///< The actions of the current step's button start.
     };
 
-    Kind kind = Kind::Hint;
+    Kind kind = Kind::ShowHint;
     /// The command's argument; see Kind.
     std::size_t number = 0;
     SavedStep saved = {};

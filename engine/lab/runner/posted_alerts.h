@@ -19,9 +19,9 @@ namespace halab::lab {
 struct PostedAlert {
     std::vector<std::string> nodes; ///< The Alertmanagers to post to.
     std::map<std::string, std::string> labels;
-    Duration since{}; ///< How long the alert has been firing when it is first posted.
-    Duration lasts{}; ///< Time from the first post to the resolution; 0 for no end.
-    Duration every{}; ///< 0 to post only once.
+    Duration age{}; ///< How long the alert has been firing when it is first posted.
+    Duration duration{}; ///< Time from the first post to the resolution; 0 for no end.
+    Duration resendInterval{}; ///< 0 to post only once.
 };
 
 class PostedAlerts {
@@ -36,24 +36,24 @@ public:
     /// ignored, since the next one may arrive. Returns an id for resolve(), or 0 if the alert is posted only once.
     std::uint64_t post(PostedAlert alert, std::function<void(Status)> done);
     /// Resolves a repeating alert on all its nodes. Returns NotFound if it is already resolved.
-    Status end(std::uint64_t id);
+    Status resolve(std::uint64_t id);
 
-    struct Running {
+    struct RepeatingAlert {
         std::uint64_t id = 0;
         PostedAlert alert;
-        Time begin = zeroTime;
-        Timer next;
+        Time firstPostedAt = zeroTime;
+        Timer resendTimer;
     };
-    const std::list<Running>& running() const { return m_running; }
+    const std::list<RepeatingAlert>& repeating() const { return m_repeating; }
     std::vector<FiredAlert> view() const;
 
 private:
-    void round(Running& running, std::function<void(Status)> done);
+    void sendAndReschedule(RepeatingAlert& repeating, std::function<void(Status)> done);
     void send(const PostedAlert& alert, const std::string& body, std::function<void(Status)> done);
 
     Session& m_session;
     Clock& m_clock;
-    std::list<Running> m_running;
+    std::list<RepeatingAlert> m_repeating;
     std::uint64_t m_lastId = 0;
 };
 

@@ -12,6 +12,7 @@ namespace halab::lab {
 
 /// Explains the outcome that `judges` measured for a prediction. Uses the trace if they counted notifications and the
 /// trace accounts for each one; otherwise joins the messages of the checks that passed.
-std::string reasonFor(LaterTruth::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence);
+std::string explainPredictionOutcome(
+    PredictionOutcome::Kind truth, const std::vector<const Judge*>& judges, Evidence& evidence);
 
 } // namespace halab::lab

@@ -12,16 +12,16 @@
 
 namespace halab::lab {
 
-class Rounds {
+class RoundTracker {
 public:
-    Rounds() = default; ///< For a step without rounds.
-    explicit Rounds(const Step& step)
+    RoundTracker() = default; ///< For a step without rounds.
+    explicit RoundTracker(const Step& step)
         : m_step(&step)
     {
     }
 
     /// Updates the anchors of the rounds that started at or after `since`. Returns true if a new trial has started.
-    bool look(EventId since, const Evidence& evidence);
+    bool update(EventId since, const Evidence& evidence);
     const Judge::Anchor& anchor(const std::string& round) const;
 
     /// Returns the display state of each round. `checks` and `judges` are parallel lists.
@@ -30,8 +30,8 @@ public:
 
 private:
     const Step* m_step = nullptr;
-    EventId m_trial = 0; ///< First event of the latest trial, or 0.
-    std::string m_current; ///< Name of the round that started last.
+    EventId m_trialStart = 0; ///< First event of the latest trial, or 0.
+    std::string m_currentRound; ///< Name of the round that started last.
     std::map<std::string, Judge::Anchor> m_anchors;
 };
 

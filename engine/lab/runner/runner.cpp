@@ -23,11 +23,11 @@ Runner::Runner(const Exercise& exercise, RunnerOptions options, Evidence& eviden
     for (const auto& step : exercise.steps) {
         auto& progress = m_steps.emplace_back();
         progress.step = &step;
-        progress.rounds = Rounds(step);
+        progress.rounds = RoundTracker(step);
         progress.hintsShown.resize(step.hints.size(), false);
         for (const auto& check : step.checks) {
             if (applies(check))
-                progress.attempt.add(check);
+                progress.attempt.addCheck(check);
         }
     }
     if (exercise.isChallenge())
@@ -66,16 +66,16 @@ void Runner::noteNarration(const Event& event)
     m_newest = event.id;
     m_said = nullptr;
     if (m_ready)
-        m_diary.note(event, m_solved, m_isSolving);
+        m_diary.onEvent(event, m_solved, m_isSolving);
     if (m_moves && !m_finished)
-        m_moves->note(event);
-    if (takesBack(event, m_narratedEvent))
+        m_moves->onEvent(event);
+    if (undoesCommand(event, m_narratedEvent))
         withdrawNarration();
     for (std::size_t i = 0; i < m_narrated.size(); ++i) {
         const auto& narration = m_exercise.narration[i];
         if (!m_ready || (m_narrated[i] && narration.once) || !fits(event, narration.on, m_evidence))
             continue;
-        if (narration.when && narration.when->judge({}, m_evidence).truth != Truth::True)
+        if (narration.when && narration.when->evaluate({}, m_evidence).truth != Truth::True)
             continue;
         m_narrated[i] = true;
         m_said = &narration;
@@ -90,7 +90,7 @@ void Runner::noteSecret(const Event& event)
     m_newest = event.id;
     m_said = nullptr;
     if (!m_ready) // what a step plays later is hidden as well, but nobody has to find it out
-        m_diary.noteSecret(event);
+        m_diary.onSecretEvent(event);
 }
 
 void Runner::update()
@@ -104,7 +104,7 @@ void Runner::update()
             begin(0);
     }
     if (m_moves && !m_finished)
-        m_moves->look(m_steps.front().seenSince, m_evidence);
+        m_moves->evaluate(m_steps.front().seenSince, m_evidence);
     if (!m_ready || m_finished)
         return;
     if (m_exercise.isCluster())
@@ -144,9 +144,9 @@ void Runner::updateReady()
     for (auto& judge : m_readyJudges) {
         judge.reset();
         judge.update({.set = true, .event = 0, .at = m_begin}, 0, m_evidence);
-        const auto found = judge.check().predicate->judge({}, m_evidence);
+        const auto found = judge.check().predicate->evaluate({}, m_evidence);
         all = all && found.truth == Truth::True;
-        m_readyLate = m_readyLate || (found.truth != Truth::True && judge.verdict() == Verdict::Fail);
+        m_readyLate = m_readyLate || (found.truth != Truth::True && judge.verdict() == ExerciseVerdict::Fail);
     }
     m_isSettled = all;
 }
@@ -161,7 +161,7 @@ void Runner::begin(std::size_t index)
     progress.seenSince = m_record(
         kind::stepStarted, {{"step", progress.step->id}, {"title", fillText(progress.step->title, {}, m_evidence)}});
     if (!progress.step->anchor)
-        progress.attempt.restart(StepAttempt::Cause::Untouched, progress.seenSince, progress.currentSince);
+        progress.attempt.restart(StepAttempt::RestartCause::Untouched, progress.seenSince, progress.currentSince);
     else
         forgetEarlyFailure(progress);
 }
@@ -170,13 +170,13 @@ void Runner::updateInvariants()
 {
     for (std::size_t i = 0; i < m_invariants.size(); ++i) {
         const auto& check = m_invariants[i].check();
-        const bool broken = check.predicate->judge({}, m_evidence).truth == Truth::False;
+        const bool broken = check.predicate->evaluate({}, m_evidence).truth == Truth::False;
         if (!broken)
             m_brokenSince[i] = zeroTime;
         else if (m_brokenSince[i] == zeroTime)
             m_brokenSince[i] = m_evidence.now();
         if (m_current >= 0)
-            m_diary.hear(static_cast<std::size_t>(m_current), "invariant " + check.id, isLasting(i) ? fillText(check.say, {}, m_evidence) : std::string(), Diary::Remark::Failure);
+            m_diary.onFeedback(static_cast<std::size_t>(m_current), "invariant " + check.id, isLasting(i) ? fillText(check.say, {}, m_evidence) : std::string(), StepLog::FeedbackKind::Failure);
     }
 }
 
@@ -187,15 +187,15 @@ bool Runner::isLasting(std::size_t invariant) const
 
 void Runner::hear(std::size_t step, const Judge& judge)
 {
-    const bool hasFailed = judge.verdict() == Verdict::Fail;
+    const bool hasFailed = judge.verdict() == ExerciseVerdict::Fail;
     // While its clock runs, and after something that the step asks for, a text tells how far things are.
     const auto isWrongWay = [&] {
-        return !judge.isRunning() && !asksFor(*m_steps[step].step, m_diary.lastCommand(), m_evidence);
+        return !judge.isRunning() && !isInSolution(*m_steps[step].step, m_diary.lastCommand(), m_evidence);
     };
-    const bool isNews = judge.verdict() != Verdict::Pass && !judge.isDoubtful() && !m_isSolving
+    const bool isNews = judge.verdict() != ExerciseVerdict::Pass && !judge.isDoubtful() && !m_isSolving
         && (hasFailed || (!judge.text().empty() && isWrongWay()));
-    const auto failure = judge.check().predicate->question() ? Diary::Remark::WrongAnswer : Diary::Remark::Failure;
-    m_diary.hear(step, judge.check().id, isNews ? judge.text() : std::string(), hasFailed ? failure : Diary::Remark::Advice);
+    const auto failure = judge.check().predicate->question() ? StepLog::FeedbackKind::WrongAnswer : StepLog::FeedbackKind::Failure;
+    m_diary.onFeedback(step, judge.check().id, isNews ? judge.text() : std::string(), hasFailed ? failure : StepLog::FeedbackKind::Advice);
 }
 
 void Runner::updateTruths()
@@ -203,14 +203,14 @@ void Runner::updateTruths()
     for (const auto& progress : m_steps) {
         for (const auto& judge : progress.attempt.judges()) {
             if (const auto* question = judge.check().predicate->question())
-                m_truths.look(*question, [this](const std::string& id) { return this->judge(id); }, m_evidence);
+                m_truths.update(*question, [this](const std::string& id) { return this->judge(id); }, m_evidence);
         }
     }
 }
 
 bool Runner::stepPassed(const Progress& progress) const
 {
-    return std::all_of(progress.attempt.judges().begin(), progress.attempt.judges().end(), [](const Judge& j) { return j.verdict() == Verdict::Pass || j.isUntold(); });
+    return std::all_of(progress.attempt.judges().begin(), progress.attempt.judges().end(), [](const Judge& j) { return j.verdict() == ExerciseVerdict::Pass || j.isUntold(); });
 }
 
 void Runner::advance()
@@ -221,12 +221,12 @@ void Runner::advance()
             if (!stepPassed(progress))
                 return;
             progress.state = StepState::Passed;
-            progress.attempt.note(StepAttempt::Outcome::Passed, newest());
+            progress.attempt.applyOutcome(StepAttempt::Outcome::Passed, newest());
             progress.title = fillText(progress.step->title, {}, m_evidence);
             progress.text = fillText(progress.step->text, {}, m_evidence);
             m_record(kind::stepPassed, {{"step", progress.step->id}, {"title", progress.title}});
         }
-        progress.attempt.forgetPlay();
+        progress.attempt.clearButtonPressed();
         const auto next = static_cast<std::size_t>(m_current) + 1;
         if (next == m_steps.size()) {
             m_current = -1;
@@ -244,37 +244,37 @@ void Runner::finishIfDone()
         return;
     m_finished = true;
     const auto isEnough = [this](int points) { return points * 100 >= m_exercise.passPoints * scoreMax(); };
-    m_verdict = isEnough(score()) ? Verdict::Pass : isEnough(score() + doubtfulPoints()) ? Verdict::Unknown : Verdict::Fail;
+    m_verdict = isEnough(score()) ? ExerciseVerdict::Pass : isEnough(score() + doubtfulPoints()) ? ExerciseVerdict::Unknown : ExerciseVerdict::Fail;
     m_record(kind::labFinished, {{"verdict", std::string(verdictName(m_verdict))}, {"score", std::int64_t{score()}}});
 }
 
-void Runner::tell(const Order& order) const
+void Runner::tell(const RunnerCommand& order) const
 {
     if (m_options.heard)
         m_options.heard(order);
 }
 
-void Runner::obey(const Order& order)
+void Runner::obey(const RunnerCommand& order)
 {
-    using K = Order::Kind;
+    using K = RunnerCommand::Kind;
     switch (order.kind) {
-    case K::Hint: (void)showHint(order.number); return;
+    case K::ShowHint: (void)showHint(order.number); return;
     case K::Skip: (void)skipStep(); return;
     case K::Solve: return markSolved();
     case K::Replay: return beginReplay();
-    case K::SolvingEnds: return endSolving();
-    case K::GiveBack:
+    case K::EndSolving: return endSolving();
+    case K::RestorePoints:
         if (order.number < m_steps.size())
             giveBack(order.number, order.saved);
         return;
-    case K::HintCost: return payForHints(static_cast<int>(order.number));
+    case K::RestoreHintCost: return payForHints(static_cast<int>(order.number));
     case K::Play: return beginPlay();
     }
 }
 
 Status Runner::showHint(std::size_t index)
 {
-    tell({.kind = Order::Kind::Hint, .number = index});
+    tell({.kind = RunnerCommand::Kind::ShowHint, .number = index});
     if (m_current < 0)
         return fail(ErrorKind::InvalidInput, "no step is under way");
     auto& progress = m_steps[static_cast<std::size_t>(m_current)];
@@ -288,7 +288,7 @@ Status Runner::showHint(std::size_t index)
 
 Status Runner::skipStep()
 {
-    tell({.kind = Order::Kind::Skip});
+    tell({.kind = RunnerCommand::Kind::Skip});
     if (m_current < 0)
         return fail(ErrorKind::InvalidInput, "no step is under way");
     m_steps[static_cast<std::size_t>(m_current)].state = StepState::Skipped;
@@ -299,7 +299,7 @@ Status Runner::skipStep()
 
 void Runner::markSolved()
 {
-    tell({.kind = Order::Kind::Solve});
+    tell({.kind = RunnerCommand::Kind::Solve});
     beginSolving();
     if (m_isSolving)
         m_steps[static_cast<std::size_t>(m_current)].solved = true;
@@ -307,7 +307,7 @@ void Runner::markSolved()
 
 void Runner::beginReplay()
 {
-    tell({.kind = Order::Kind::Replay});
+    tell({.kind = RunnerCommand::Kind::Replay});
     beginSolving();
 }
 
@@ -321,20 +321,20 @@ void Runner::endSolving()
 {
     if (!std::exchange(m_isSolving, false))
         return;
-    tell({.kind = Order::Kind::SolvingEnds});
+    tell({.kind = RunnerCommand::Kind::EndSolving});
     if (hasFailed()) // it costs nothing where it did not work
         m_steps[static_cast<std::size_t>(m_current)].solved = false;
 }
 
 void Runner::payForHints(int cost)
 {
-    tell({.kind = Order::Kind::HintCost, .number = static_cast<std::size_t>(std::max(0, cost))});
+    tell({.kind = RunnerCommand::Kind::RestoreHintCost, .number = static_cast<std::size_t>(std::max(0, cost))});
     m_hintCost = cost;
 }
 
 void Runner::giveBack(std::size_t step, const SavedStep& saved)
 {
-    tell({.kind = Order::Kind::GiveBack, .number = step, .saved = saved});
+    tell({.kind = RunnerCommand::Kind::RestorePoints, .number = step, .saved = saved});
     auto& progress = m_steps[step];
     progress.solved = saved.solved;
     progress.givenBack = saved.points;

@@ -28,7 +28,7 @@ struct RunnerOptions {
     bool headless = false;    ///< checks about the window are left out
     bool solveCounts = false; ///< solved steps keep their points (grading a lab, not a student)
     std::function<bool()> prepare = {}; ///< asked once all is ready, until it says that the first step may begin
-    std::function<void(const Order&)> heard = {}; ///< hears each order, for who takes the run down
+    std::function<void(const RunnerCommand&)> heard = {}; ///< hears each order, for who takes the run down
 };
 
 class Runner {
@@ -61,7 +61,7 @@ public:
     void giveBack(std::size_t step, const SavedStep& saved);
     void payForHints(int cost);
     /// One of those above, as `heard` was told of it.
-    void obey(const Order& order);
+    void obey(const RunnerCommand& order);
 
     /// stopped, survivor, sender, not-sender, holder (see exercise.h).
     std::optional<std::string> role(const std::string& name) const;
@@ -69,7 +69,7 @@ public:
     bool isReady() const { return m_ready; }
     bool isSolving() const { return m_isSolving; } ///< from markSolved() or beginReplay() to endSolving()
     bool isFinished() const { return m_finished; }
-    Verdict verdict() const { return m_verdict; }
+    ExerciseVerdict verdict() const { return m_verdict; }
     int currentStep() const { return m_current; }
     const Step* step() const; ///< the current one
     /// The event with which its clock begins has not come yet.
@@ -79,7 +79,7 @@ public:
     /// Every check that is judged here passed (regardless of points).
     bool allPassed() const;
     /// The worst that a check says: fail before unknown before pass.
-    Verdict worst() const;
+    ExerciseVerdict worst() const;
     /// A check of the current step failed.
     bool hasFailed() const;
     /// One of them cannot be judged, because this machine was too slow.
@@ -97,14 +97,14 @@ private:
         StepAttempt attempt;
         EventId seenSince = 0; ///< when it became current
         Time currentSince = zeroTime;
-        Rounds rounds;
+        RoundTracker rounds;
         std::vector<bool> hintsShown;
         std::string title, text; ///< of a step that is done, as it read then
         std::optional<std::map<std::string, int>> givenBack; ///< points by check, of another time
     };
 
     bool applies(const Check& check) const;
-    void tell(const Order& order) const;
+    void tell(const RunnerCommand& order) const;
     void beginSolving();
     void updateTruths();
     void withdrawNarration();
@@ -118,8 +118,8 @@ private:
     void updateAnchors();
     void setAnchor(std::size_t index, const Event& event);
     /// Of this step, and of the later ones that build on it.
-    void restart(std::size_t index, StepAttempt::Cause cause, const Event& event);
-    void restartNow(Progress& progress, StepAttempt::Cause cause) const;
+    void restart(std::size_t index, StepAttempt::RestartCause cause, const Event& event);
+    void restartNow(Progress& progress, StepAttempt::RestartCause cause) const;
     void forgetStopTakenBack(std::size_t index);
     void forgetEarlyFailure(Progress& progress) const;
     void updateAttempt(Progress& progress);
@@ -127,7 +127,7 @@ private:
     bool updateJudge(Progress& progress, Judge& judge, bool mayFail);
     /// The student has not begun with what the step asks for.
     bool isUntouched(const Progress& progress) const;
-    bool isLost() const { return m_moves && !m_moves->lost().empty(); } ///< a challenge
+    bool isLost() const { return m_moves && !m_moves->lossReason().empty(); } ///< a challenge
     bool wantsRetry(const Progress& progress) const;
     /// It would pass because nothing more came, but a guard of its step has failed.
     static bool provesNothing(const Progress& progress, const Judge& judge);
@@ -164,10 +164,10 @@ private:
     int m_current = -1, m_hintCost = 0;
     int m_solved = -1; ///< the step that the lab did last
     bool m_isSolving = false;
-    Verdict m_verdict = Verdict::Unknown;
-    Diary m_diary;
-    Truths m_truths;
-    std::optional<Moves> m_moves; ///< of a challenge
+    ExerciseVerdict m_verdict = ExerciseVerdict::Unknown;
+    StepLog m_diary;
+    PredictionOutcomes m_truths;
+    std::optional<ChallengeTracker> m_moves; ///< of a challenge
     std::string m_stopped;      ///< role
     EventId m_stoppedEvent = 0;
 };

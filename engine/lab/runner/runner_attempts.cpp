@@ -9,7 +9,7 @@
 
 namespace halab::lab {
 
-namespace runner_attempts_detail {
+namespace {
 
 /// Returns true if the node of the event `start` has been stopped or killed since it last started.
 bool isDownAgain(const Event& start, const EventLog& events)
@@ -23,7 +23,9 @@ bool isDownAgain(const Event& start, const EventLog& events)
 
 StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
 {
-    const auto hasFailed = [](const Judge& judge) { return judge.verdict() == Verdict::Fail && judge.isSettled(); };
+    const auto hasFailed = [](const Judge& judge) {
+        return judge.verdict() == ExerciseVerdict::Fail && judge.isSettled();
+    };
     if (std::ranges::any_of(judges, hasFailed))
         return StepAttempt::Outcome::Failed;
     return std::ranges::any_of(judges, &Judge::isDoubtful) ? StepAttempt::Outcome::Doubtful
@@ -32,15 +34,15 @@ StepAttempt::Outcome outcomeOf(const std::vector<Judge>& judges)
 
 /// Returns true if the step is retried automatically, because no anchor or trial can start a new attempt. Challenges
 /// are never retried.
-bool retriesByItself(const Step& step) { return !step.anchor && step.rounds.empty() && !step.challenge; }
+bool retriesAutomatically(const Step& step) { return !step.anchor && step.rounds.empty() && !step.challenge; }
 
-} // namespace runner_attempts_detail
+} // namespace
 
 void Runner::beginPlay()
 {
-    tell({.kind = Order::Kind::Play});
+    tell({.kind = RunnerCommand::Kind::Play});
     if (m_current >= 0)
-        m_steps[static_cast<std::size_t>(m_current)].attempt.notePlay(newest());
+        m_steps[static_cast<std::size_t>(m_current)].attempt.markButtonPressed(newest());
 }
 
 void Runner::updateAnchors()
@@ -51,7 +53,7 @@ void Runner::updateAnchors()
         const auto& attempt = m_steps[i].attempt;
         if (!pattern) // its clock starts when the guide reaches the step
             continue;
-        const auto from = attempt.wantsAnchorFrom(earliest);
+        const auto from = attempt.anchorSearchStart(earliest);
         if (const auto* event = from ? firstFit(*pattern, *from, m_evidence) : nullptr)
             setAnchor(i, *event);
         forgetStopTakenBack(i);
@@ -63,23 +65,23 @@ void Runner::updateAnchors()
 
 void Runner::setAnchor(std::size_t index, const Event& event)
 {
-    restart(index, StepAttempt::Cause::Anchor, event);
+    restart(index, StepAttempt::RestartCause::Anchor, event);
     if (event.kind == kind::nodeStopped || event.kind == kind::nodeKilled) {
         m_stopped = event.node;
         m_stoppedEvent = event.id;
     }
 }
 
-void Runner::restart(std::size_t index, StepAttempt::Cause cause, const Event& event)
+void Runner::restart(std::size_t index, StepAttempt::RestartCause cause, const Event& event)
 {
     m_steps[index].attempt.restart(cause, event.id, event.at, event.node);
     for (auto i = index + 1; i < m_steps.size(); ++i) {
         if (m_steps[i].step->anchor)
-            m_steps[i].attempt.restart(StepAttempt::Cause::EarlierStep);
+            m_steps[i].attempt.restart(StepAttempt::RestartCause::EarlierStep);
     }
 }
 
-void Runner::restartNow(Progress& progress, StepAttempt::Cause cause) const
+void Runner::restartNow(Progress& progress, StepAttempt::RestartCause cause) const
 {
     progress.attempt.restart(cause, newest(), m_evidence.now());
 }
@@ -94,9 +96,9 @@ void Runner::forgetEarlyFailure(Progress& progress) const
     const auto isAnchor = [&](const Event& event) { return event.id == attempt.anchor().event; };
     const auto* start = events.last(kind::nodeStarted, isAnchor);
     const bool isRepeatable = start || events.last(kind::configReloaded, isAnchor);
-    const bool isUndone = start && runner_attempts_detail::isDownAgain(*start, events);
+    const bool isUndone = start && isDownAgain(*start, events);
     if (attempt.anchor().set && !stepPassed(progress) && (isUndone || (isRepeatable && attempt.isLost())))
-        attempt.restart(StepAttempt::Cause::EarlyFailure, progress.seenSince);
+        attempt.restart(StepAttempt::RestartCause::EarlyFailure, progress.seenSince);
 }
 
 /// Discards a stop as the step's anchor if the node started again before the stop had any effect, as in a restart. The
@@ -113,29 +115,29 @@ void Runner::forgetStopTakenBack(std::size_t index)
         return event.node == attempt.anchorNode() && event.fieldText("by") != "kubernetes";
     });
     const auto hasResult = [](const Judge& judge) {
-        return !judge.check().guard && (judge.verdict() == Verdict::Pass || judge.isRightSoFar());
+        return !judge.check().guard && (judge.verdict() == ExerciseVerdict::Pass || judge.isRightSoFar());
     };
-    if (start && !asksFor(*progress.step, start->id, m_evidence) && std::ranges::none_of(attempt.judges(), hasResult))
-        restart(index, StepAttempt::Cause::StopTakenBack, *start);
+    if (start && !isInSolution(*progress.step, start->id, m_evidence) &&
+        std::ranges::none_of(attempt.judges(), hasResult))
+        restart(index, StepAttempt::RestartCause::StopUndone, *start);
 }
 
 void Runner::updateAttempt(Progress& progress)
 {
-    namespace detail = runner_attempts_detail;
     auto& attempt = progress.attempt;
     // Checks that passed in an earlier trial did so with a different configuration.
-    if (progress.state == StepState::Current && progress.rounds.look(progress.seenSince, m_evidence))
-        attempt.restart(StepAttempt::Cause::NewTrial);
+    if (progress.state == StepState::Current && progress.rounds.update(progress.seenSince, m_evidence))
+        attempt.restart(StepAttempt::RestartCause::NewTrial);
     // A check's window must not expire before the student has acted.
-    const bool mayFail = !detail::retriesByItself(*progress.step) || !isUntouched(progress);
+    const bool mayFail = !retriesAutomatically(*progress.step) || !isUntouched(progress);
     bool isInTime = true;
     for (auto& judge : attempt.judges())
         isInTime = updateJudge(progress, judge, mayFail) && isInTime;
     if (!isInTime)
-        restartNow(progress, StepAttempt::Cause::Untouched);
-    attempt.note(detail::outcomeOf(attempt.judges()), newest());
+        restartNow(progress, StepAttempt::RestartCause::Untouched);
+    attempt.applyOutcome(outcomeOf(attempt.judges()), newest());
     if (wantsRetry(progress))
-        restartNow(progress, StepAttempt::Cause::Retry);
+        restartNow(progress, StepAttempt::RestartCause::Retry);
 }
 
 bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
@@ -148,17 +150,17 @@ bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
         anchor = {};
     }
     if (isLost())
-        judge.refuse(&judge == &progress.attempt.judges().front() ? m_moves->lost() : std::string());
+        judge.refuse(&judge == &progress.attempt.judges().front() ? m_moves->lossReason() : std::string());
     else
         judge.update(anchor, progress.seenSince != 0 ? progress.seenSince : newest() + 1, m_evidence);
-    const bool isInTime = mayFail || judge.verdict() != Verdict::Fail;
+    const bool isInTime = mayFail || judge.verdict() != ExerciseVerdict::Fail;
     if (!isInTime)
         judge.reset();
-    auto& sums = progress.attempt.sums();
-    if ((judge.verdict() == Verdict::Pass || judge.isRightSoFar()) && !sums.contains(check.id))
-        sums[check.id] = timeSum(judge, m_evidence);
-    const bool isPutRight = before == Verdict::Fail && judge.isSettled();
-    if (progress.state == StepState::Current && !isPutRight)
+    auto& sums = progress.attempt.timeBreakdowns();
+    if ((judge.verdict() == ExerciseVerdict::Pass || judge.isRightSoFar()) && !sums.contains(check.id))
+        sums[check.id] = timeBreakdown(judge, m_evidence);
+    const bool wasAlreadyFailed = before == ExerciseVerdict::Fail && judge.isSettled();
+    if (progress.state == StepState::Current && !wasAlreadyFailed)
         hear(static_cast<std::size_t>(&progress - m_steps.data()), judge);
     if (judge.verdict() != before) {
         m_record(kind::checkChanged,
@@ -170,11 +172,13 @@ bool Runner::updateJudge(Progress& progress, Judge& judge, bool mayFail)
 
 bool Runner::provesNothing(const Progress& progress, const Judge& judge)
 {
-    const auto isBroken = [](const Judge& other) { return other.check().guard && other.verdict() == Verdict::Fail; };
+    const auto isBroken = [](const Judge& other) {
+        return other.check().guard && other.verdict() == ExerciseVerdict::Fail;
+    };
     const auto& check = judge.check();
-    const bool waitsForNoMore =
+    const bool expectsAbsence =
         check.temporal.kind == Temporal::Kind::Never || check.temporal.kind == Temporal::Kind::Count;
-    return waitsForNoMore && !judge.isSettled() && !check.guard && check.round.empty() &&
+    return expectsAbsence && !judge.isSettled() && !check.guard && check.round.empty() &&
         std::ranges::any_of(progress.attempt.judges(), isBroken);
 }
 
@@ -191,7 +195,7 @@ bool Runner::isUntouched(const Progress& progress) const
 bool Runner::wantsRetry(const Progress& progress) const
 {
     const auto& attempt = progress.attempt;
-    if (progress.state != StepState::Current || !runner_attempts_detail::retriesByItself(*progress.step))
+    if (progress.state != StepState::Current || !retriesAutomatically(*progress.step))
         return false;
     return attempt.phase() == StepAttempt::Phase::Doubtful ||
         (!m_isSolving && attempt.isRetried(m_diary.lastCommand()));

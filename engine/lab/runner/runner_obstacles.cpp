@@ -16,32 +16,32 @@ namespace halab::lab {
 /// Returns the nodes that are down although the lab, an invariant or a check needs them.
 std::vector<Obstacle> Runner::missedNodes() const
 {
-    std::vector<std::string> away;
+    std::vector<std::string> downNodes;
     const auto add = [&](const std::vector<std::string>& names) {
-        std::ranges::copy(awayOf(names, m_evidence), std::back_inserter(away));
+        std::ranges::copy(unavailableNodes(names, m_evidence), std::back_inserter(downNodes));
     };
     if (!m_isSettled && !m_exercise.isCluster()) {
         for (const auto& node : m_exercise.nodes) {
-            if (node.start && isAway(m_evidence.state(node.name)))
-                away.push_back(node.name);
+            if (node.start && isNodeUnavailable(m_evidence.state(node.name)))
+                downNodes.push_back(node.name);
         }
     }
     for (std::size_t i = 0; i < m_invariants.size(); ++i) {
         if (isLasting(i))
-            add(m_invariants[i].check().predicate->wantsUp());
+            add(m_invariants[i].check().predicate->nodesRequiredByInvariant());
     }
     if (m_current >= 0) {
         for (const auto& judge : m_steps[static_cast<std::size_t>(m_current)].attempt.judges()) {
-            const bool isWaiting = judge.verdict() != Verdict::Pass && (judge.isRunning() || judge.isSettled());
+            const bool isWaiting = judge.verdict() != ExerciseVerdict::Pass && (judge.isRunning() || judge.isSettled());
             if (isWaiting && judge.check().temporal.kind != Temporal::Kind::Never)
-                add(judge.check().predicate->needs());
+                add(judge.check().predicate->requiredNodes());
         }
     }
     std::vector<Obstacle> out;
-    for (const auto& node : away) {
-        if (std::ranges::any_of(out, [&](const Obstacle& one) { return one.node == node; }))
+    for (const auto& node : downNodes) {
+        if (std::ranges::any_of(out, [&](const Obstacle& obstacle) { return obstacle.node == node; }))
             continue;
-        out.push_back(absenceOf(node, m_evidence));
+        out.push_back(nodeDownObstacle(node, m_evidence));
     }
     return out;
 }
@@ -55,7 +55,7 @@ bool Runner::isWanted(const Event& command) const
     while (first > 0 && m_steps[first].seenSince > command.id)
         --first;
     for (auto i = first; i <= current + 1 && i < m_steps.size(); ++i) {
-        if (accepts(*m_steps[i].step, command, m_evidence))
+        if (isAcceptedByStep(*m_steps[i].step, command, m_evidence))
             return true;
     }
     return false;
@@ -65,24 +65,24 @@ std::vector<Obstacle> Runner::obstacles() const
 {
     if (m_current < 0)
         return missedNodes();
-    auto out = unusedChanges(m_evidence);
+    auto out = findUnappliedChanges(m_evidence);
     const auto add = [&](std::vector<Obstacle> more) { // retains only the first obstacle of each node
-        for (auto& one : more) {
-            if (!one.other.empty() || one.node.empty() ||
-                std::ranges::find(out, one.node, &Obstacle::node) == out.end())
-                out.push_back(std::move(one));
+        for (auto& obstacle : more) {
+            if (!obstacle.otherNode.empty() || obstacle.node.empty() ||
+                std::ranges::find(out, obstacle.node, &Obstacle::node) == out.end())
+                out.push_back(std::move(obstacle));
         }
     };
     if (m_moves) // a challenge prescribes only its goal
         return out;
     add(missedNodes());
-    add(leftovers(m_evidence, [this](const Event& command) { return isWanted(command); }));
-    std::ranges::move(unwantedSilences(m_evidence), std::back_inserter(out));
+    add(findLeftoverFaults(m_evidence, [this](const Event& command) { return isWanted(command); }));
+    std::ranges::move(findUnintendedSilences(m_evidence), std::back_inserter(out));
     const auto& progress = m_steps[static_cast<std::size_t>(m_current)];
     const auto& stopped = progress.attempt.anchorNode();
-    if (progress.attempt.isTakenBackAfter(progress.seenSince) && !isAway(m_evidence.state(stopped))) {
-        const auto text = Words::tr("%1 is running again, so the stop does not count. Stop it and leave it stopped.");
-        out.push_back({.text = filled(text, {stopped}), .node = stopped, .cure = {}});
+    if (progress.attempt.wasStopUndoneSince(progress.seenSince) && !isNodeUnavailable(m_evidence.state(stopped))) {
+        const auto text = I18n::tr("%1 is running again, so the stop does not count. Stop it and leave it stopped.");
+        out.push_back({.text = formatText(text, {stopped}), .node = stopped, .repairAction = {}});
     }
     return out;
 }

@@ -16,7 +16,8 @@ bool Runner::hasFailed() const
     if (m_current < 0)
         return false;
     const auto& judges = m_steps[static_cast<std::size_t>(m_current)].attempt.judges();
-    return std::any_of(judges.begin(), judges.end(), [](const Judge& j) { return j.verdict() == Verdict::Fail; });
+    return std::any_of(
+        judges.begin(), judges.end(), [](const Judge& j) { return j.verdict() == ExerciseVerdict::Fail; });
 }
 
 bool Runner::isDoubtful() const
@@ -27,15 +28,15 @@ bool Runner::isDoubtful() const
     return std::any_of(judges.begin(), judges.end(), [](const Judge& j) { return j.isDoubtful(); });
 }
 
-Verdict Runner::worst() const
+ExerciseVerdict Runner::worst() const
 {
-    auto out = Verdict::Pass;
+    auto out = ExerciseVerdict::Pass;
     for (const auto& progress : m_steps) {
         for (const auto& judge : progress.attempt.judges()) {
-            if (judge.verdict() == Verdict::Fail)
-                return Verdict::Fail;
-            if (judge.verdict() == Verdict::Unknown && !judge.isUntold())
-                out = Verdict::Unknown;
+            if (judge.verdict() == ExerciseVerdict::Fail)
+                return ExerciseVerdict::Fail;
+            if (judge.verdict() == ExerciseVerdict::Unknown && !judge.isUntold())
+                out = ExerciseVerdict::Unknown;
         }
     }
     return out;

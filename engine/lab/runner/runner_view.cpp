@@ -25,41 +25,41 @@ std::vector<std::string> shuffled(std::vector<std::string> choices, const std::s
     return choices;
 }
 
-QuestionView questionView(const Question& question, const std::string& name, const Evidence& evidence)
+GuideQuestionView questionView(const Question& question, const std::string& name, const Evidence& evidence)
 {
     const auto* given = evidence.events().last("answer", [&](const Event& e) { return e.fieldText("id") == question.id; });
-    QuestionView out{.id = question.id,
-        .ask = fillText(question.ask, {}, evidence),
-        .choices = question.places.empty() ? shuffled(question.choices, question.id, evidence.seed()) : question.choices,
+    GuideQuestionView out{.id = question.id,
+        .prompt = fillText(question.prompt, {}, evidence),
+        .choices = question.choiceLocations.empty() ? shuffled(question.choices, question.id, evidence.seed()) : question.choices,
         .min = question.min,
         .max = question.max,
         .answer = given ? given->fieldText("value") : std::string(),
         .name = name,
-        .isTime = question.truth.kind == LaterTruth::Kind::Time || question.truth.kind == LaterTruth::Kind::Apart};
+        .isTime = question.outcome.kind == PredictionOutcome::Kind::Time || question.outcome.kind == PredictionOutcome::Kind::Interval};
     for (const auto& choice : question.choices) {
-        if (const auto& shown = evidence.exercise().shown(question.textOf(choice)); shown != choice)
-            out.shownTexts[choice] = shown;
+        if (const auto& shown = evidence.exercise().shown(question.choiceText(choice)); shown != choice)
+            out.displayTexts[choice] = shown;
     }
-    for (const auto& [choice, place] : question.places)
-        out.places[choice] = {.node = place.node, .file = place.file, .line = lineOf(place, evidence.exercise())};
-    if (question.wantsAll) {
+    for (const auto& [choice, place] : question.choiceLocations)
+        out.choiceLocations[choice] = {.node = place.node, .file = place.file, .line = lineOf(place, evidence.exercise())};
+    if (question.requiresAllCorrect) {
         auto answers = givenAnswers(question, evidence);
-        out.wantsAll = true;
-        out.found = std::move(answers.right);
-        out.missed = std::move(answers.wrong);
+        out.requiresAllCorrect = true;
+        out.correctChoices = std::move(answers.right);
+        out.wrongChoices = std::move(answers.wrong);
     }
-    if (const auto wrong = question.wrong.find(out.answer); wrong != question.wrong.end())
-        out.told = fillText(wrong->second, {}, evidence);
+    if (const auto wrong = question.wrongChoiceFeedback.find(out.answer); wrong != question.wrongChoiceFeedback.end())
+        out.feedback = fillText(wrong->second, {}, evidence);
     return out;
 }
 
 std::string translationText(const Exercise& exercise)
 {
     if (!exercise.translationFault.empty())
-        return filled(Words::tr("The translation of this lab has a mistake, so you see the English text: %1"),
+        return formatText(I18n::tr("The translation of this lab has a mistake, so you see the English text: %1"),
             {exercise.translationFault});
-    return exercise.translation && exercise.translation->isByModel
-        ? Words::tr("A language model has translated this lab.")
+    return exercise.translation && exercise.translation->isMachineTranslated
+        ? I18n::tr("A language model has translated this lab.")
         : std::string();
 }
 
@@ -69,23 +69,23 @@ std::vector<std::string> untracedCommands(const Step& step)
     const auto does = [&](Action::Kind kind) { return std::ranges::count(step.solve, kind, &Action::kind) > 0; };
     std::vector<std::string> out;
     if (does(Action::Kind::AlertPost))
-        out.push_back(Words::tr("Sent a test alert."));
+        out.push_back(I18n::tr("Sent a test alert."));
     if (does(Action::Kind::SilencesSave))
-        out.push_back(Words::tr("Saved a copy of the silences."));
+        out.push_back(I18n::tr("Saved a copy of the silences."));
     return out;
 }
 
 /// Those that keep a check from passing.
-std::vector<LintFinding> findingsFor(const LintWish& wish, const Judge& judge, Evidence& evidence)
+std::vector<LintFinding> findingsFor(const LintFilter& wish, const Judge& judge, Evidence& evidence)
 {
     std::vector<LintFinding> out;
-    const auto* all = judge.verdict() == Verdict::Pass ? nullptr : evidence.linted();
+    const auto* all = judge.verdict() == ExerciseVerdict::Pass ? nullptr : evidence.linted();
     if (all)
-        std::ranges::copy_if(*all, std::back_inserter(out), [&](const LintFinding& one) { return wish.wants(one); });
+        std::ranges::copy_if(*all, std::back_inserter(out), [&](const LintFinding& one) { return wish.matches(one); });
     return out;
 }
 
-CheckView checkView(const Judge& judge, const Truths& truths, Evidence& evidence)
+CheckView checkView(const Judge& judge, const PredictionOutcomes& truths, Evidence& evidence)
 {
     const auto& check = judge.check();
     CheckView out;
@@ -105,13 +105,13 @@ CheckView checkView(const Judge& judge, const Truths& truths, Evidence& evidence
     else
         out.progress = judge.progress();
     out.round = check.round;
-    if (const auto* wish = check.predicate->lintWish()) {
-        out.lintWish = *wish;
+    if (const auto* wish = check.predicate->lintFilter()) {
+        out.lintFilter = *wish;
         out.findings = findingsFor(*wish, judge, evidence);
     }
     out.wrongAnswers = judge.wrongAnswers();
-    out.isLasting = check.temporal.kind == Temporal::Kind::Always || check.temporal.kind == Temporal::Kind::Never;
-    out.left = judge.left(evidence.now());
+    out.mustHoldThroughout = check.temporal.kind == Temporal::Kind::Always || check.temporal.kind == Temporal::Kind::Never;
+    out.remaining = judge.left(evidence.now());
     for (const auto* const question : check.predicate->questions()) {
         out.questions.push_back(questionView(*question, out.title, evidence));
         truths.fill(out.questions.back());
@@ -120,9 +120,9 @@ CheckView checkView(const Judge& judge, const Truths& truths, Evidence& evidence
 }
 
 /// Each prediction of the student goes to the step that has measured the last part of its truth.
-void answerPredictions(std::vector<StepView>& steps, const Truths& truths)
+void answerPredictions(std::vector<StepView>& steps, const PredictionOutcomes& truths)
 {
-    const auto place = [&](const QuestionView& question, std::size_t askedIn) {
+    const auto place = [&](const GuideQuestionView& question, std::size_t askedIn) {
         const auto* checks = truths.measuredBy(question.id);
         const auto measures = [&](const CheckView& check) { return std::ranges::find(*checks, check.id) != checks->end(); };
         for (auto i = steps.size() - 1; checks && !question.answer.empty() && i > askedIn; --i) {
@@ -151,15 +151,15 @@ StepView Runner::stepView(std::size_t index) const
     out.title = isDone ? progress.title : fillText(progress.step->title, {}, m_evidence);
     out.text = isDone ? progress.text : fillText(progress.step->text, {}, m_evidence);
     out.kind = progress.step->kind;
-    out.picture = progress.step->picture.value_or(m_exercise.picture);
-    out.play = m_exercise.shown(progress.step->playTitle);
-    out.production = fillText(progress.step->production, {}, m_evidence);
+    out.topologyOptions = progress.step->picture.value_or(m_exercise.picture);
+    out.playButtonText = m_exercise.shown(progress.step->playTitle);
+    out.productionCommand = fillText(progress.step->production, {}, m_evidence);
     if (const auto& slider = progress.step->slider; slider && runsOn(m_exercise.runtimes, "simulated"))
         out.slider = {.title = fillText(slider->fork.title, {}, m_evidence),
-            .say = fillText(slider->fork.say, {}, m_evidence),
+            .description = fillText(slider->fork.say, {}, m_evidence),
             .setting = slider->setting(),
             .values = slider->values,
-            .start = static_cast<int>(slider->start)};
+            .initialIndex = static_cast<int>(slider->start)};
     out.charts = progress.step->charts;
     for (auto& chart : out.charts)
         chart.title = fillText(chart.title, {}, m_evidence);
@@ -167,35 +167,35 @@ StepView Runner::stepView(std::size_t index) const
     out.solved = progress.solved;
     out.isReplayed = progress.givenBack.has_value();
     out.earned = earned(progress);
-    out.wrongWays = m_diary.wrongWays(index);
-    out.commands = m_diary.commands(index);
+    out.mistakes = m_diary.mistakes(index);
+    out.commands = m_diary.solutionCommands(index);
     if (progress.solved)
         std::ranges::move(runner_view_detail::untracedCommands(*progress.step), std::back_inserter(out.commands));
     for (const auto& judge : progress.attempt.judges()) {
         out.checks.push_back(runner_view_detail::checkView(judge, m_truths, m_evidence));
         out.points += judge.check().points;
         out.checks.back().earned = earned(progress, judge);
-        if (const auto sum = progress.attempt.sums().find(judge.check().id); sum != progress.attempt.sums().end())
-            out.checks.back().sum = sum->second;
+        if (const auto sum = progress.attempt.timeBreakdowns().find(judge.check().id); sum != progress.attempt.timeBreakdowns().end())
+            out.checks.back().latencyParts = sum->second;
         const bool isPlayed = !progress.step->play.empty() && judge.anchor().event > progress.seenSince;
         const bool isTried = isPlayed || m_diary.hasReloaded() || !isUntouched(progress);
-        if (judge.verdict() != Verdict::Pass && !judge.isDoubtful() && !isTried)
+        if (judge.verdict() != ExerciseVerdict::Pass && !judge.isDoubtful() && !isTried)
             out.checks.back().text.clear(); // it would explain what nobody has tried
     }
     out.rounds = progress.rounds.view(out.checks, progress.attempt.judges(), m_evidence);
     if (progress.state == StepState::Current && progress.attempt.phase() == StepAttempt::Phase::Failed && !out.rounds.empty())
-        out.again = filled(Words::tr("To try again, fix the mistake and press “%1”. All rounds start over."), {out.play});
+        out.retryInstructions = formatText(I18n::tr("To try again, fix the mistake and press “%1”. All rounds start over."), {out.playButtonText});
     if (m_moves) {
         out.moves = m_moves->view();
         const auto& made = m_evidence.events().of(kind::move);
         const bool isTested = hasFailed() && !progress.attempt.isRetried(made.empty() ? 0 : made.back().id);
-        if (progress.state == StepState::Current && (isLost() || (isTested && m_moves->areUsedUp())))
-            out.again = Words::tr("Press “Try this step again” to begin with a fresh cluster.");
+        if (progress.state == StepState::Current && (isLost() || (isTested && m_moves->isOutOfMoves())))
+            out.retryInstructions = I18n::tr("Press “Try this step again” to begin with a fresh cluster.");
     }
     for (std::size_t i = 0; i < progress.hintsShown.size(); ++i) {
         const auto& hint = progress.step->hints[i];
         const bool timeHasCome = hint.afterAttempts > 0
-            ? progress.attempt.failures() >= hint.afterAttempts
+            ? progress.attempt.failureCount() >= hint.afterAttempts
             : progress.currentSince != zeroTime && m_evidence.now() - progress.currentSince >= hint.after;
         out.hints.push_back({.text = fillText(hint.say, {}, m_evidence),
             .cost = hint.cost,
@@ -211,7 +211,7 @@ GuideView Runner::view() const
     GuideView out;
     out.labId = m_exercise.id;
     out.title = m_exercise.shown(m_exercise.title);
-    out.translation = runner_view_detail::translationText(m_exercise);
+    out.translationNote = runner_view_detail::translationText(m_exercise);
     out.isCluster = m_exercise.isCluster();
     for (std::size_t i = 0; i < m_steps.size(); ++i)
         out.steps.push_back(stepView(i));
@@ -220,7 +220,7 @@ GuideView Runner::view() const
     out.mode = m_isSolving ? LabMode::Solving : LabMode::Student;
     out.obstacles = obstacles();
     out.currentStep = m_current;
-    out.forms = formsFor(out.currentStep, m_evidence);
+    out.formDefaults = formSuggestionsFor(out.currentStep, m_evidence);
     out.score = score();
     out.scoreMax = scoreMax();
     out.passPoints = m_exercise.passPoints;
@@ -232,20 +232,20 @@ GuideView Runner::view() const
     if (m_finished) {
         out.finishText = finishText();
         for (const auto& fork : m_exercise.forks)
-            out.forks.push_back({.title = fillText(fork.title, {}, m_evidence), .say = fillText(fork.say, {}, m_evidence), .from = fork.from});
+            out.forks.push_back({.title = fillText(fork.title, {}, m_evidence), .description = fillText(fork.say, {}, m_evidence), .stepId = fork.from});
     }
     if (m_isSettled && !m_ready)
-        out.waitingFor = Words::tr("the first step begins", "waits until");
+        out.waitingFor = I18n::tr("the first step begins", "waits until");
     if (!m_isSettled) {
         if (const auto node = m_exercise.isCluster() ? whoStarts() : std::string(); !node.empty())
-            out.waitingFor = filled(Words::tr("%1 answers", "waits until"), {node});
+            out.waitingFor = formatText(I18n::tr("%1 answers", "waits until"), {node});
         for (const auto& judge : m_readyJudges) {
-            const auto found = judge.check().predicate->judge({}, m_evidence);
+            const auto found = judge.check().predicate->evaluate({}, m_evidence);
             if (found.truth == Truth::True)
                 continue;
             out.waitingFor = fillText(judge.check().title, {}, m_evidence);
-            if (judge.verdict() == Verdict::Fail)
-                out.waitingFor = filled(Words::tr("%1 (this takes longer than expected)", "waits until"), {out.waitingFor});
+            if (judge.verdict() == ExerciseVerdict::Fail)
+                out.waitingFor = formatText(I18n::tr("%1 (this takes longer than expected)", "waits until"), {out.waitingFor});
             break;
         }
     }
@@ -260,7 +260,7 @@ GuideView Runner::view() const
 std::string Runner::finishText() const
 {
     const auto moves = m_moves && allPassed() ? "**" + m_moves->view().text + "**\n\n" : std::string();
-    const auto text = moves + fillText(m_exercise.finishText, {}, m_evidence), secrets = m_diary.secrets();
+    const auto text = moves + fillText(m_exercise.finishText, {}, m_evidence), secrets = m_diary.secretsText();
     return text + (text.empty() || secrets.empty() ? "" : "\n\n") + secrets;
 }
 

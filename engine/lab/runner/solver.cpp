@@ -26,7 +26,7 @@ Duration longestWay(const Exercise& exercise)
 {
     constexpr Duration margin = std::chrono::seconds{10};
     const auto times = intervalsOf(exercise);
-    return margin + 2 * (times.seen() + times.hold + times.groupWait + times.groupInterval + times.peerTimeout);
+    return margin + 2 * (times.detectionDelayMax() + times.holdDuration + times.groupWait + times.groupInterval + times.peerTimeout);
 }
 
 /// As the guide calls it.
@@ -117,9 +117,9 @@ void Solver::tick()
         return;
     const auto* judge = m_runner.judge(m_check);
     // Not waited for is a check that this runtime does not judge, or that nobody can any more.
-    if (judge && judge->verdict() == Verdict::Unknown && !judge->isSettled()) {
+    if (judge && judge->verdict() == ExerciseVerdict::Unknown && !judge->isSettled()) {
         if (!judge->isRunning() && m_clock.now() > m_beginsBy) // each window ends, but this one has not even begun
-            giveUp(filled(Words::tr("“%1” was never checked, because the event that starts it did not happen"),
+            giveUp(formatText(I18n::tr("“%1” was never checked, because the event that starts it did not happen"),
                 {solver_detail::titleOf(m_runner, m_check)}));
         return;
     }
@@ -146,7 +146,7 @@ Status Solver::perform(const Action& action)
     if (!applies(action))
         return {};
     auto command = action.command;
-    for (auto* name : {&command.node, &command.other}) {
+    for (auto* name : {&command.node, &command.otherNode}) {
         auto resolved = nodeOf(*name);
         HALAB_TRY(resolved);
         *name = std::move(*resolved);
@@ -178,7 +178,7 @@ void Solver::run(const Action& action)
     case K::SilencesSave:
         return keepSilences(node, [this, node](const Status& status) {
             if (status)
-                m_session.opened(node + silencesSaved);
+                m_session.opened(node + silencesSavedSuffix);
             done(status);
         });
     case K::SilencesImport: return importSilences(node);
@@ -190,7 +190,7 @@ void Solver::run(const Action& action)
     case K::Round: m_session.beginRound(action.id, action.value); return next();
     case K::Play: return done(m_session.play());
     case K::Drill:
-        m_drill = std::make_shared<DrillPlay>(
+        m_drill = std::make_shared<DrillActionRunner>(
             m_session.exercise(), action.drill, *m_session.world().host("student"), [this] { next(); });
         return;
     }
@@ -206,7 +206,7 @@ std::string Solver::valueOf(const std::string& text) const
 std::string Solver::answerOf(const Action& action) const
 {
     const auto* question = m_session.exercise().question(action.id);
-    return question && question->texts.contains(action.value) ? action.value : valueOf(action.value);
+    return question && question->choiceTexts.contains(action.value) ? action.value : valueOf(action.value);
 }
 
 void Solver::createSilence(const Action& action, const std::string& node)
@@ -242,7 +242,7 @@ void Solver::keepSilences(const std::string& node, std::function<void(Status)> d
     const auto heard = [this, node, done = std::move(done)](const Result<http::Response>& answer) {
         if (!answer)
             return done(fail(answer.error().kind, node + ": " + answer.error().message));
-        auto file = silenceFile(answer->body);
+        auto file = exportSilences(answer->body);
         if (!file)
             return done(fail(file.error().kind, node + ": " + file.error().message));
         m_silences = std::move(*file);
@@ -255,14 +255,14 @@ void Solver::importSilences(const std::string& node)
 {
     if (m_silences.empty())
         return giveUp("no silences have been saved yet");
-    const AskAlertmanager ask = [this, node](http::Request request, Session::Answer answer) {
+    const AlertmanagerRequestSender ask = [this, node](http::Request request, Session::Answer answer) {
         m_session.request(node, std::move(request), solver_detail::answerWithin, std::move(answer));
     };
-    lab::importSilences(ask, m_silences, [this, node](const Result<ImportedSilences>& imported) {
+    lab::importSilences(ask, m_silences, [this, node](const Result<SilenceImportResult>& imported) {
         if (!imported)
             return giveUp(node + ": " + imported.error().message);
-        if (!imported->refused.empty())
-            return giveUp(node + " refused a silence: " + imported->refused.front());
+        if (!imported->rejections.empty())
+            return giveUp(node + " refused a silence: " + imported->rejections.front());
         next();
     });
 }
@@ -270,7 +270,7 @@ void Solver::importSilences(const std::string& node)
 void Solver::postAlert(const Action& action)
 {
     PostedAlert alert{
-        .nodes = {}, .labels = {}, .since = action.since, .lasts = action.duration, .every = action.every};
+        .nodes = {}, .labels = {}, .age = action.since, .duration = action.duration, .resendInterval = action.every};
     for (const auto& name : action.nodes) {
         auto node = nodeOf(name);
         if (!node)

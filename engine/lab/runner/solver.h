@@ -15,7 +15,7 @@
 
 namespace halab::lab {
 
-class DrillPlay;
+class DrillActionRunner;
 class Runner;
 
 class Solver {
@@ -68,7 +68,7 @@ private:
     std::string m_check; ///< that it waits for
     Time m_beginsBy = zeroTime; ///< later its clock does not begin any more
     Timer m_timer;
-    std::shared_ptr<DrillPlay> m_drill; ///< the newest
+    std::shared_ptr<DrillActionRunner> m_drill; ///< the newest
     bool m_busy = false;
     std::string m_error;
     std::string m_silences; ///< as a file (silence_file.h); empty = none were saved yet

@@ -5,113 +5,111 @@
 
 namespace halab::lab {
 
-namespace step_attempt_detail {
+namespace {
 
-using Phase = StepAttempt::Phase;
-using Cause = StepAttempt::Cause;
+using AttemptPhase = StepAttempt::Phase;
+using AttemptRestartCause = StepAttempt::RestartCause;
 
 /// The phase transitions: a row for each Phase, and a column for each Outcome in declaration order.
-constexpr std::array<std::array<Phase, 4>, 5> nextPhase{{
-    {Phase::Waiting, Phase::Doubtful, Phase::Failed, Phase::Passed},
-    {Phase::Running, Phase::Doubtful, Phase::Failed, Phase::Passed},
-    {Phase::Doubtful, Phase::Doubtful, Phase::Failed, Phase::Passed},
-    {Phase::Failed, Phase::Failed, Phase::Failed, Phase::Passed},
-    {Phase::Passed, Phase::Passed, Phase::Passed, Phase::Passed},
+constexpr std::array<std::array<AttemptPhase, 4>, 5> nextPhase{{
+    {AttemptPhase::Waiting, AttemptPhase::Doubtful, AttemptPhase::Failed, AttemptPhase::Passed},
+    {AttemptPhase::Running, AttemptPhase::Doubtful, AttemptPhase::Failed, AttemptPhase::Passed},
+    {AttemptPhase::Doubtful, AttemptPhase::Doubtful, AttemptPhase::Failed, AttemptPhase::Passed},
+    {AttemptPhase::Failed, AttemptPhase::Failed, AttemptPhase::Failed, AttemptPhase::Passed},
+    {AttemptPhase::Passed, AttemptPhase::Passed, AttemptPhase::Passed, AttemptPhase::Passed},
 }};
 
 /// What a restart does to the attempt's clock.
-enum class Timing {
-    Stays,
-    Starts, ///< Start it at the event of the restart.
-    Waits, ///< Stop it until an anchor occurs after that event.
+enum class ClockAction {
+    Keep,
+    Start, ///< Start it at the event of the restart.
+    WaitForAnchor, ///< Stop it until an anchor occurs after that event.
 };
 
 /// The checks whose verdicts a restart resets.
-enum class Verdicts { None, Lost, AllButAnswers, All };
+enum class ResetScope { None, Unsuccessful, AllButAnswers, All };
 
-struct Restart {
-    Cause cause;
-    Timing clock;
-    Verdicts verdicts;
-    bool forgetsSums;
-    bool forgetsFailures;
+struct RestartRule {
+    AttemptRestartCause cause;
+    ClockAction clock;
+    ResetScope resetScope;
+    bool clearsTimeBreakdowns;
+    bool clearsFailureCount;
 };
 
-constexpr std::array<Restart, 7> restarts{{
-    {Cause::Untouched, Timing::Starts, Verdicts::None, false, false},
-    {Cause::Retry, Timing::Starts, Verdicts::Lost, false, false},
-    {Cause::Anchor, Timing::Starts, Verdicts::AllButAnswers, true, false},
-    {Cause::NewTrial, Timing::Stays, Verdicts::All, true, false},
-    {Cause::EarlierStep, Timing::Waits, Verdicts::AllButAnswers, true, false},
-    {Cause::EarlyFailure, Timing::Waits, Verdicts::AllButAnswers, true, true},
-    {Cause::StopTakenBack, Timing::Waits, Verdicts::AllButAnswers, true, false},
+constexpr std::array<RestartRule, 7> restartRules{{
+    {AttemptRestartCause::Untouched, ClockAction::Start, ResetScope::None, false, false},
+    {AttemptRestartCause::Retry, ClockAction::Start, ResetScope::Unsuccessful, false, false},
+    {AttemptRestartCause::Anchor, ClockAction::Start, ResetScope::AllButAnswers, true, false},
+    {AttemptRestartCause::NewTrial, ClockAction::Keep, ResetScope::All, true, false},
+    {AttemptRestartCause::EarlierStep, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, false},
+    {AttemptRestartCause::EarlyFailure, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, true},
+    {AttemptRestartCause::StopUndone, ClockAction::WaitForAnchor, ResetScope::AllButAnswers, true, false},
 }};
 
-bool isAmong(const Judge& judge, Verdicts verdicts)
+bool isInResetScope(const Judge& judge, ResetScope resetScope)
 {
-    switch (verdicts) {
-    case Verdicts::None:
+    switch (resetScope) {
+    case ResetScope::None:
         return false;
-    case Verdicts::Lost:
-        return judge.isSettled() && judge.verdict() != Verdict::Pass;
-    case Verdicts::AllButAnswers:
+    case ResetScope::Unsuccessful:
+        return judge.isSettled() && judge.verdict() != ExerciseVerdict::Pass;
+    case ResetScope::AllButAnswers:
         return judge.check().predicate->question() == nullptr;
-    case Verdicts::All:
+    case ResetScope::All:
         break;
     }
     return true;
 }
 
-} // namespace step_attempt_detail
+} // namespace
 
-void StepAttempt::note(Outcome outcome, EventId newest)
+void StepAttempt::applyOutcome(Outcome outcome, EventId newest)
 {
-    const auto next =
-        step_attempt_detail::nextPhase.at(static_cast<std::size_t>(m_phase)).at(static_cast<std::size_t>(outcome));
+    const auto next = nextPhase.at(static_cast<std::size_t>(m_phase)).at(static_cast<std::size_t>(outcome));
     if (!isLost())
         m_lostAt = std::max(newest, m_anchor.event);
     if (next == Phase::Failed && m_phase != Phase::Failed)
-        ++m_failures;
+        ++m_failureCount;
     m_phase = next;
 }
 
-void StepAttempt::restart(Cause cause, EventId event, Time at, const std::string& node)
+void StepAttempt::restart(RestartCause cause, EventId event, Time at, const std::string& node)
 {
-    namespace detail = step_attempt_detail;
-    const auto& rule = *std::ranges::find(detail::restarts, cause, &detail::Restart::cause);
+    const auto& rule = *std::ranges::find(restartRules, cause, &RestartRule::cause);
     m_cause = cause;
-    if (rule.clock == detail::Timing::Starts) {
+    if (rule.clock == ClockAction::Start) {
         m_anchor = {.set = true, .event = event, .at = at};
         m_anchorNode = node;
-    } else if (rule.clock == detail::Timing::Waits) {
+    } else if (rule.clock == ClockAction::WaitForAnchor) {
         m_anchor = {};
     }
-    m_notBefore = rule.clock == detail::Timing::Waits ? event + 1 : 0;
+    m_earliestAnchor = rule.clock == ClockAction::WaitForAnchor ? event + 1 : 0;
     for (auto& judge : m_judges) {
-        if (detail::isAmong(judge, rule.verdicts))
+        if (isInResetScope(judge, rule.resetScope))
             judge.reset();
     }
-    if (rule.forgetsSums)
-        m_sums.clear();
-    if (rule.forgetsFailures)
-        m_failures = 0;
+    if (rule.clearsTimeBreakdowns)
+        m_timeBreakdowns.clear();
+    if (rule.clearsFailureCount)
+        m_failureCount = 0;
     if (m_phase != Phase::Passed)
         m_phase = m_anchor.set ? Phase::Running : Phase::Waiting;
 }
 
 bool StepAttempt::isRetried(EventId lastAction) const
 {
-    return isLost() && std::max(lastAction, m_playedFrom) > m_lostAt;
+    return isLost() && std::max(lastAction, m_buttonPressEvent) > m_lostAt;
 }
 
-std::optional<EventId> StepAttempt::wantsAnchorFrom(EventId earliest) const
+std::optional<EventId> StepAttempt::anchorSearchStart(EventId earliest) const
 {
-    if (m_playedFrom > m_anchor.event)
-        return std::max(m_playedFrom, m_notBefore);
+    if (m_buttonPressEvent > m_anchor.event)
+        return std::max(m_buttonPressEvent, m_earliestAnchor);
     if (isLost())
         return m_lostAt + 1;
     if (!m_anchor.set)
-        return std::max(earliest, m_notBefore);
+        return std::max(earliest, m_earliestAnchor);
     return std::nullopt;
 }
 

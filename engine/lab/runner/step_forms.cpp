@@ -10,17 +10,17 @@
 
 namespace halab::lab {
 
-namespace step_forms_detail {
+namespace {
 
-struct Line {
+struct NumberedLine {
     std::string text;
     int number = 0; ///< 1-based
 };
 
 /// Returns the trimmed lines of `file`, without comments and empty lines.
-std::vector<Line> linesOf(const std::string& file)
+std::vector<NumberedLine> numberedContentLines(const std::string& file)
 {
-    std::vector<Line> lines;
+    std::vector<NumberedLine> lines;
     int number = 0;
     for (const auto& line : splitAt(file, '\n')) {
         ++number;
@@ -35,16 +35,17 @@ std::vector<Line> linesOf(const std::string& file)
 /// none.
 int firstChangedLine(const std::string& file, const std::string& solution)
 {
-    const auto now = linesOf(file), wanted = linesOf(solution);
-    const auto [line, other] = std::ranges::mismatch(now, wanted, {}, &Line::text, &Line::text);
-    if (now.empty() || (line == now.end() && other == wanted.end()))
+    const auto current = numberedContentLines(file), wanted = numberedContentLines(solution);
+    const auto [line, other] = std::ranges::mismatch(current, wanted, {}, &NumberedLine::text, &NumberedLine::text);
+    if (current.empty() || (line == current.end() && other == wanted.end()))
         return 0;
-    const bool isAdded = line == now.end() ||
-        (wanted.size() > now.size() && std::ranges::find(other, wanted.end(), line->text, &Line::text) != wanted.end());
-    return isAdded && line != now.begin() ? std::prev(line)->number : line->number;
+    const bool isAdded = line == current.end() ||
+        (wanted.size() > current.size() &&
+            std::ranges::find(other, wanted.end(), line->text, &NumberedLine::text) != wanted.end());
+    return isAdded && line != current.begin() ? std::prev(line)->number : line->number;
 }
 
-std::vector<SettingView> settingsOf(const Step& step, const Evidence& evidence)
+std::vector<SettingView> settingsChangedBy(const Step& step, const Evidence& evidence)
 {
     std::vector<SettingView> settings;
     for (const auto& action : step.solve) {
@@ -66,15 +67,16 @@ std::vector<SettingView> settingsOf(const Step& step, const Evidence& evidence)
 }
 
 /// Returns the matchers of the first silence that the step's solution creates, or an empty string.
-std::string matchersOf(const Step& step, const Evidence& evidence)
+std::string silenceMatchersOf(const Step& step, const Evidence& evidence)
 {
-    const auto action = std::ranges::find_if(
-        step.solve, [](const Action& one) { return one.kind == Action::Kind::SilenceCreate && one.when.empty(); });
+    const auto action = std::ranges::find_if(step.solve, [](const Action& candidate) {
+        return candidate.kind == Action::Kind::SilenceCreate && candidate.when.empty();
+    });
     if (action == step.solve.end())
         return {};
     std::vector<std::string> matchers;
-    for (const auto& [name, written] : action->labels) {
-        auto value = resolveValue(written, evidence).value_or(written);
+    for (const auto& [name, rawValue] : action->labels) {
+        auto value = resolveValue(rawValue, evidence).value_or(rawValue);
         replaceAll(value, "\\", "\\\\");
         replaceAll(value, "\"", "\\\"");
         matchers.push_back(name + "=\"" + value + '"');
@@ -84,22 +86,22 @@ std::string matchersOf(const Step& step, const Evidence& evidence)
     return joined(matchers);
 }
 
-} // namespace step_forms_detail
+} // namespace
 
-FormsView formsFor(int step, const Evidence& evidence)
+FormDefaultsView formSuggestionsFor(int step, const Evidence& evidence)
 {
     const auto& steps = evidence.exercise().steps;
-    FormsView forms;
+    FormDefaultsView forms;
     if (evidence.exercise().isChallenge())
         return forms;
     for (int i = 0; i < std::ssize(steps); ++i) {
-        const auto& one = steps[static_cast<std::size_t>(i)];
-        if (i == step && one.kind != "diagnose")
-            forms.settings = step_forms_detail::settingsOf(one, evidence);
-        if (i > step && !forms.silence.empty())
+        const auto& candidate = steps[static_cast<std::size_t>(i)];
+        if (i == step && candidate.kind != "diagnose")
+            forms.settings = settingsChangedBy(candidate, evidence);
+        if (i > step && !forms.silenceMatchers.empty())
             break;
-        if (auto matchers = step_forms_detail::matchersOf(one, evidence); !matchers.empty())
-            forms.silence = std::move(matchers);
+        if (auto matchers = silenceMatchersOf(candidate, evidence); !matchers.empty())
+            forms.silenceMatchers = std::move(matchers);
     }
     return forms;
 }

@@ -10,6 +10,6 @@ class Evidence;
 
 /// Returns the suggestions for the step with index `step`, or for no current step if it is -1. Omits what the student
 /// has to find out: the settings of a "diagnose" step, and all actions that depend on a variable.
-FormsView formsFor(int step, const Evidence& evidence);
+FormDefaultsView formSuggestionsFor(int step, const Evidence& evidence);
 
 } // namespace halab::lab

@@ -11,9 +11,9 @@ namespace halab::lab {
 
 /// Splits the time from the step's anchor to the notification that `judge` found into stages (scrape, pending, group
 /// wait …), using the trace. Returns an empty list if fewer than two stages are known.
-std::vector<SumPart> timeSum(const Judge& judge, Evidence& evidence);
+std::vector<LatencyPart> timeBreakdown(const Judge& judge, Evidence& evidence);
 
 /// Rounds `time` to tenths of a second, as the breakdown shows it.
-Duration tenths(Duration time);
+Duration roundToTenths(Duration time);
 
 } // namespace halab::lab

@@ -16,103 +16,105 @@
 
 namespace halab::lab {
 
-namespace event_words_detail {
+namespace {
 
-constexpr std::size_t identifierLength = 36, identifierShown = 8;
+constexpr std::size_t uuidLength = 36, uuidPrefixLength = 8;
 
 /// Returns the display name of the actor `by`, or an empty string for the lab's internal actions.
-std::string who(std::string_view by)
+std::string actorText(std::string_view by)
 {
     if (by == "student")
-        return Words::tr("you", "by whom");
+        return I18n::tr("you", "by whom");
     if (by == "kubernetes")
         return "Kubernetes";
-    return by == "solve" ? Words::tr("the lab", "by whom") : std::string();
+    return by == "solve" ? I18n::tr("the lab", "by whom") : std::string();
 }
 
 /// Names the positions for which an Alertmanager at `position` waits: "position 0", "positions 0 to 2".
-std::string positionsBefore(std::int64_t own)
+std::string earlierPositionsText(std::int64_t position)
 {
-    return own <= 1 ? Words::tr("position 0") : filled(Words::tr("positions 0 to %1"), {std::to_string(own - 1)});
+    return position <= 1 ? I18n::tr("position 0")
+                         : formatText(I18n::tr("positions 0 to %1"), {std::to_string(position - 1)});
 }
 
-std::string outcome(std::string_view name)
+std::string outcomeVerb(std::string_view name)
 {
     if (name == "sent")
-        return Words::tr("sends", "an Alertmanager");
-    return name == "failed" ? Words::tr("could not send", "an Alertmanager")
-                            : Words::tr("does not send", "an Alertmanager");
+        return I18n::tr("sends", "an Alertmanager");
+    return name == "failed" ? I18n::tr("could not send", "an Alertmanager")
+                            : I18n::tr("does not send", "an Alertmanager");
 }
 
 /// Translates a link state or a check's verdict. Returns unknown names unchanged.
-std::string state(const std::string& name)
+std::string stateOrVerdictText(const std::string& name)
 {
-    static const std::map<std::string_view, const char*> words{{"cut", Words::marked("cut")},
-        {"healthy", Words::marked("restored")}, {"bad", Words::marked("degraded")}, {"pass", Words::marked("passed")},
-        {"fail", Words::marked("failed")}, {"unknown", Words::marked("not decided yet")}};
-    const auto found = words.find(name);
-    return found == words.end() ? name : Words::tr(found->second);
+    static const std::map<std::string_view, const char*> texts{{"cut", I18n::trNoop("cut")},
+        {"healthy", I18n::trNoop("restored")}, {"bad", I18n::trNoop("degraded")}, {"pass", I18n::trNoop("passed")},
+        {"fail", I18n::trNoop("failed")}, {"unknown", I18n::trNoop("not decided yet")}};
+    const auto found = texts.find(name);
+    return found == texts.end() ? name : I18n::tr(found->second);
 }
 
 /// Returns a decision's full explanation if nothing was sent. Otherwise returns only its remark, because the receiver's
 /// event shows what was sent.
-std::string more(const Event& event)
+std::string decisionDetail(const Event& event)
 {
     return event.fieldText("outcome") == "sent" ? event.fieldText("remark") : event.text;
 }
 
-std::string pace(const Event& event)
+std::string paceText(const Event& event)
 {
-    const auto asked = event.fieldNumber("asked"), reached = event.fieldNumber("reached");
-    return reached < asked
-        ? filled(Words::tr("%1: this machine is too slow for %2"), {spokenSpeed(reached), spokenSpeed(asked)})
-        : filled(Words::tr("%1 again", "a speed"), {spokenSpeed(reached)});
+    const auto requested = event.fieldNumber("asked"), reached = event.fieldNumber("reached");
+    return reached < requested
+        ? formatText(I18n::tr("%1: this machine is too slow for %2"), {spokenSpeed(reached), spokenSpeed(requested)})
+        : formatText(I18n::tr("%1 again", "a speed"), {spokenSpeed(reached)});
 }
 
 /// Returns the singular noun for a count field, e.g. "alert" for "alerts", or an empty string for other fields.
-std::string nounOf(std::string_view name)
+std::string countedNounOf(std::string_view name)
 {
     return name == "alerts" ? "alert" : name == "samples" ? "sample" : name == "members" ? "Alertmanager" : "";
 }
 
-struct Filled {
+struct ExpandedTemplate {
     std::string text;
-    bool isWhole = true; ///< False if any placeholder had an empty value.
+    bool hasAllFields = true; ///< False if any placeholder had an empty value.
 };
 
-Filled fill(const Event& event, std::string_view text);
+ExpandedTemplate expandFields(const Event& event, std::string_view text);
 
 /// Formats a `fault` event with a template from the fault table. Falls back to the fault's name, since a newer
 /// recording may have unknown faults.
-std::string faultWords(const Event& event, std::string_view Fault::*which)
+std::string faultTemplateText(const Event& event, std::string_view FaultDefinition::*member)
 {
     const auto* fault = faultNamed(event.fieldText("fault"));
-    const bool hasWords = fault && !(fault->*which).empty();
-    return hasWords ? fill(event, Words::tr((fault->*which).data())).text : event.fieldText("fault");
+    const bool hasText = fault && !(fault->*member).empty();
+    return hasText ? expandFields(event, I18n::tr((fault->*member).data())).text : event.fieldText("fault");
 }
 
 /// Returns the text for the placeholder `name`: an event field, or a value derived from several.
-std::string valueOf(const Event& event, std::string_view name)
+std::string placeholderValue(const Event& event, std::string_view name)
 {
     if (name == "text")
         return event.text;
     if (name == "reason")
-        return reasonInWords(event.reason);
+        return reasonSentence(event.reason);
     if (name == "more")
-        return more(event);
+        return decisionDetail(event);
     if (name == "node")
         return event.node;
     if (name == "fault_done" || name == "fault_label")
-        return faultWords(event, name == "fault_done" ? &Fault::done : &Fault::label);
+        return faultTemplateText(
+            event, name == "fault_done" ? &FaultDefinition::pastTenseText : &FaultDefinition::label);
     if (name == "fault_sentence")
-        return filled(event.fieldText("by") == "student" ? Words::tr("You %1") : Words::tr("The lab %1"),
-            {faultWords(event, &Fault::done)});
+        return formatText(event.fieldText("by") == "student" ? I18n::tr("You %1") : I18n::tr("The lab %1"),
+            {faultTemplateText(event, &FaultDefinition::pastTenseText)});
     if (name == "no_volume")
-        return event.fieldBool(name) ? Words::tr("it has no volume") : std::string();
+        return event.fieldBool(name) ? I18n::tr("it has no volume") : std::string();
     if (name == "state" && event.fieldText(name) == "bad" && event.field("blocked"))
-        return filled(Words::tr("closed for %1", "a link, for UDP"), {event.fieldText("blocked")});
+        return formatText(I18n::tr("closed for %1", "a link, for UDP"), {event.fieldText("blocked")});
     if (name == "pace")
-        return pace(event);
+        return paceText(event);
     if (name == "value" && !event.fieldText("says").empty())
         return event.fieldText("says");
     if (name == "group_span")
@@ -121,365 +123,366 @@ std::string valueOf(const Event& event, std::string_view name)
     if (name == "host")
         return hostOf(event.fieldText("instance"));
     if (name == "reload_result")
-        return event.fieldBool("ok") ? Words::tr("configuration reloaded") : Words::tr("reload refused");
+        return event.fieldBool("ok") ? I18n::tr("configuration reloaded") : I18n::tr("reload refused");
     if (name == "silence_now")
-        return event.fieldText("state") == "expired" ? Words::tr("learns that the silence has expired")
-                                                     : Words::tr("receives the silence");
+        return event.fieldText("state") == "expired" ? I18n::tr("learns that the silence has expired")
+                                                     : I18n::tr("receives the silence");
     if (name == "turns_before")
-        return positionsBefore(event.fieldInteger("position"));
+        return earlierPositionsText(event.fieldInteger("position"));
     if (name == "decided")
-        return outcomeInShort(event.fieldText("outcome"));
+        return formatOutcomeBrief(event.fieldText("outcome"));
     if (name == "reason_in_short")
-        return reasonInShort(event.reason);
-    if (const auto noun = nounOf(name); !noun.empty() && event.field(name))
-        return explain::countWords(static_cast<std::size_t>(std::max<std::int64_t>(event.fieldInteger(name), 0)), noun);
+        return reasonLabel(event.reason);
+    if (const auto noun = countedNounOf(name); !noun.empty() && event.field(name))
+        return explain::formatCount(
+            static_cast<std::size_t>(std::max<std::int64_t>(event.fieldInteger(name), 0)), noun);
     const auto value = event.fieldText(name);
     if (name == "by")
-        return who(value);
+        return actorText(value);
     if (name == "outcome")
-        return outcome(value);
+        return outcomeVerb(value);
     if (name == "state" || name == "verdict")
-        return state(value);
+        return stateOrVerdictText(value);
     if (name == "group")
-        return groupInWords(value);
-    return name == "id" && value.size() == identifierLength ? value.substr(0, identifierShown) + "…" : value;
+        return formatGroupLabels(value);
+    return name == "id" && value.size() == uuidLength ? value.substr(0, uuidPrefixLength) + "…" : value;
 }
 
-Filled fill(const Event& event, std::string_view text)
+ExpandedTemplate expandFields(const Event& event, std::string_view text)
 {
-    Filled filled;
+    ExpandedTemplate expanded;
     for (auto open = text.find('{'); open != std::string_view::npos; open = text.find('{')) {
         const auto close = text.find('}', open);
-        const auto value = valueOf(event, text.substr(open + 1, close - open - 1));
-        filled.isWhole = filled.isWhole && !value.empty();
-        filled.text += text.substr(0, open);
-        filled.text += value;
+        const auto value = placeholderValue(event, text.substr(open + 1, close - open - 1));
+        expanded.hasAllFields = expanded.hasAllFields && !value.empty();
+        expanded.text += text.substr(0, open);
+        expanded.text += value;
         text.remove_prefix(close + 1);
     }
-    filled.text += text;
-    return filled;
+    expanded.text += text;
+    return expanded;
 }
 
 /// Returns the command template for a link change, which depends on the link's new state.
-const char* commandOnLink(const Event& event)
+const char* linkCommandTemplate(const Event& event)
 {
     const auto state = event.fieldText("state");
     if (state == "bad" && event.field("blocked"))
-        return Words::marked("blocked {blocked} on the link from {from} to {to}");
-    return state == "cut"    ? Words::marked("cut the link from {from} to {to}")
-        : state == "healthy" ? Words::marked("restored the link from {from} to {to}")
-                             : Words::marked("degraded the link from {from} to {to}");
+        return I18n::trNoop("blocked {blocked} on the link from {from} to {to}");
+    return state == "cut"    ? I18n::trNoop("cut the link from {from} to {to}")
+        : state == "healthy" ? I18n::trNoop("restored the link from {from} to {to}")
+                             : I18n::trNoop("degraded the link from {from} to {to}");
 }
 
-} // namespace event_words_detail
+} // namespace
 
-const std::map<std::string_view, EventWords>& eventWords()
+const std::map<std::string_view, EventTemplates>& eventTemplates()
 {
-    constexpr bool told = true, quiet = false;
-    using enum Subject;
-    static const std::map<std::string_view, EventWords> words{
+    constexpr bool notable = true, routine = false;
+    using enum EventSubject;
+    static const std::map<std::string_view, EventTemplates> templates{
         {kind::nodeStarted,
-            {Words::marked("is started[ by {by}]"), told, Node, Words::marked("started {node}"),
-                Words::marked("started[ by {by}]")}},
-        {kind::nodeReady, {Words::marked("is ready"), told}},
-        {kind::nodeStopping, {Words::marked("is being stopped[ by {by}]"), told}},
+            {I18n::trNoop("is started[ by {by}]"), notable, Node, I18n::trNoop("started {node}"),
+                I18n::trNoop("started[ by {by}]")}},
+        {kind::nodeReady, {I18n::trNoop("is ready"), notable}},
+        {kind::nodeStopping, {I18n::trNoop("is being stopped[ by {by}]"), notable}},
         {kind::nodeStopped,
-            {Words::marked("has stopped"), told, Node, Words::marked("stopped {node}"),
-                Words::marked("stopped[ by {by}]")}},
+            {I18n::trNoop("has stopped"), notable, Node, I18n::trNoop("stopped {node}"),
+                I18n::trNoop("stopped[ by {by}]")}},
         {kind::nodeKilled,
-            {Words::marked("is killed[ by {by}]"), told, Node, Words::marked("killed {node}"),
-                Words::marked("killed[ by {by}]")}},
+            {I18n::trNoop("is killed[ by {by}]"), notable, Node, I18n::trNoop("killed {node}"),
+                I18n::trNoop("killed[ by {by}]")}},
         {kind::nodePaused,
-            {Words::marked("is paused[ by {by}]"), told, Node, Words::marked("paused {node}"),
-                Words::marked("paused[ by {by}]")}},
+            {I18n::trNoop("is paused[ by {by}]"), notable, Node, I18n::trNoop("paused {node}"),
+                I18n::trNoop("paused[ by {by}]")}},
         {kind::nodeResumed,
-            {Words::marked("is resumed[ by {by}]"), told, Node, Words::marked("resumed {node}"),
-                Words::marked("resumed[ by {by}]")}},
+            {I18n::trNoop("is resumed[ by {by}]"), notable, Node, I18n::trNoop("resumed {node}"),
+                I18n::trNoop("resumed[ by {by}]")}},
         {kind::nodeWiped,
-            {Words::marked("has its disk wiped[ by {by}][, because {no_volume}]"), told, Node,
-                Words::marked("wiped the disk of {node}"), Words::marked("disk wiped[ by {by}]")}},
+            {I18n::trNoop("has its disk wiped[ by {by}][, because {no_volume}]"), notable, Node,
+                I18n::trNoop("wiped the disk of {node}"), I18n::trNoop("disk wiped[ by {by}]")}},
         {kind::nodeSkewed,
-            {Words::marked("has a clock that is {by_seconds} s off[, set by {by}]"), told, Node,
-                Words::marked("set the clock of {node}"), Words::marked("clock {by_seconds} s off[ by {by}]")}},
-        {kind::nodeFailed, {Words::marked("did not start: {error}"), told, Node, {}, Words::marked("did not start")}},
+            {I18n::trNoop("has a clock that is {by_seconds} s off[, set by {by}]"), notable, Node,
+                I18n::trNoop("set the clock of {node}"), I18n::trNoop("clock {by_seconds} s off[ by {by}]")}},
+        {kind::nodeFailed, {I18n::trNoop("did not start: {error}"), notable, Node, {}, I18n::trNoop("did not start")}},
         {kind::nodeSilent,
-            {Words::marked("does not answer[: {error}]"), told, Node, {}, Words::marked("does not answer")}},
-        {kind::nodeAnswers, {Words::marked("answers again"), told, Node, {}, Words::marked("answers again")}},
+            {I18n::trNoop("does not answer[: {error}]"), notable, Node, {}, I18n::trNoop("does not answer")}},
+        {kind::nodeAnswers, {I18n::trNoop("answers again"), notable, Node, {}, I18n::trNoop("answers again")}},
         {kind::linkChanged,
-            {Words::marked("the link from {from} to {to} is {state}[ by {by}]"), told, Lab, {},
-                Words::marked("{state}[ by {by}]")}},
-        {kind::fault, {"{fault_sentence}", told, Lab, "{fault_done}", "{fault_label}"}},
-        {kind::log, {Words::marked("{level}: [{component}: ]{msg}[: {err}]"), quiet, Other}},
+            {I18n::trNoop("the link from {from} to {to} is {state}[ by {by}]"), notable, Lab, {},
+                I18n::trNoop("{state}[ by {by}]")}},
+        {kind::fault, {"{fault_sentence}", notable, Lab, "{fault_done}", "{fault_label}"}},
+        {kind::log, {I18n::trNoop("{level}: [{component}: ]{msg}[: {err}]"), routine, Other}},
         {kind::configReloaded,
-            {Words::marked("reloads its configuration[: {error}]"), quiet, Node, {}, Words::marked("{reload_result}")}},
+            {I18n::trNoop("reloads its configuration[: {error}]"), routine, Node, {}, I18n::trNoop("{reload_result}")}},
         {kind::nodeAdded,
-            {Words::marked("joins the cluster[, added by {by}]"), told, Node, Words::marked("added {node}"),
-                Words::marked("added[ by {by}]")}},
+            {I18n::trNoop("joins the cluster[, added by {by}]"), notable, Node, I18n::trNoop("added {node}"),
+                I18n::trNoop("added[ by {by}]")}},
         {kind::nodeRemoved,
-            {Words::marked("is removed from the cluster[ by {by}]"), told, Node, Words::marked("removed {node}"),
-                Words::marked("removed[ by {by}]")}},
+            {I18n::trNoop("is removed from the cluster[ by {by}]"), notable, Node, I18n::trNoop("removed {node}"),
+                I18n::trNoop("removed[ by {by}]")}},
         {kind::nodeMoved,
-            {Words::marked("is moved to another machine[ by {by}]"), told, Node, Words::marked("moved {node}"),
-                Words::marked("moved[ by {by}]")}},
+            {I18n::trNoop("is moved to another machine[ by {by}]"), notable, Node, I18n::trNoop("moved {node}"),
+                I18n::trNoop("moved[ by {by}]")}},
         {kind::nodeRestored,
-            {Words::marked("is back in the cluster[, restored by {by}]"), told, Node, Words::marked("restored {node}"),
-                Words::marked("restored[ by {by}]")}},
+            {I18n::trNoop("is back in the cluster[, restored by {by}]"), notable, Node, I18n::trNoop("restored {node}"),
+                I18n::trNoop("restored[ by {by}]")}},
         {kind::configChanged,
-            {Words::marked("has a new {file}[ from {by}], not loaded yet"), told, Node,
-                Words::marked("changed {file} of {node}"), Words::marked("new {file}[ by {by}]")}},
+            {I18n::trNoop("has a new {file}[ from {by}], not loaded yet"), notable, Node,
+                I18n::trNoop("changed {file} of {node}"), I18n::trNoop("new {file}[ by {by}]")}},
         {kind::flagsChanged,
-            {Words::marked("has new flags[ from {by}] for its next start"), told, Node,
-                Words::marked("changed the flags of {node}"), Words::marked("new flags[ by {by}]")}},
-        {kind::requestForwarded, {Words::marked("forwards a request from {from} to {to}")}},
+            {I18n::trNoop("has new flags[ from {by}] for its next start"), notable, Node,
+                I18n::trNoop("changed the flags of {node}"), I18n::trNoop("new flags[ by {by}]")}},
+        {kind::requestForwarded, {I18n::trNoop("forwards a request from {from} to {to}")}},
 
-        {kind::probeFailed, {Words::marked("fails its {probe}: {error}"), quiet, Node}},
+        {kind::probeFailed, {I18n::trNoop("fails its {probe}: {error}"), routine, Node}},
         {kind::containerKilling,
-            {Words::marked("has failed its {probe} {failures}× in a row, so Kubernetes stops it"), told, Node, {},
-                Words::marked("{probe} failed {failures}×")}},
+            {I18n::trNoop("has failed its {probe} {failures}× in a row, so Kubernetes stops it"), notable, Node, {},
+                I18n::trNoop("{probe} failed {failures}×")}},
         {kind::containerBackOff,
-            {Words::marked("has ended again, so Kubernetes waits {wait} s before the next start"), told, Node, {},
-                Words::marked("back-off {wait} s")}},
-        {kind::podReady, {Words::marked("counts as ready in Kubernetes"), told, Node, {}, Words::marked("ready")}},
-        {kind::podUnready, {Words::marked("no longer counts as ready in Kubernetes"), quiet, Node}},
+            {I18n::trNoop("has ended again, so Kubernetes waits {wait} s before the next start"), notable, Node, {},
+                I18n::trNoop("back-off {wait} s")}},
+        {kind::podReady, {I18n::trNoop("counts as ready in Kubernetes"), notable, Node, {}, I18n::trNoop("ready")}},
+        {kind::podUnready, {I18n::trNoop("no longer counts as ready in Kubernetes"), routine, Node}},
         {kind::podReplaced,
-            {Words::marked("is replaced, because its StatefulSet has changed"), told, Node, {},
-                Words::marked("rolling update")}},
-        {kind::podEvicted, {Words::marked("is evicted from {machine}"), told, Node, {}, Words::marked("evicted")}},
+            {I18n::trNoop("is replaced, because its StatefulSet has changed"), notable, Node, {},
+                I18n::trNoop("rolling update")}},
+        {kind::podEvicted, {I18n::trNoop("is evicted from {machine}"), notable, Node, {}, I18n::trNoop("evicted")}},
         {kind::evictionRefused,
-            {Words::marked("is not evicted, because of the budget {budget}[: {ready} ready, and {needed} must stay]"),
-                told, Node, {}, Words::marked("eviction refused")}},
+            {I18n::trNoop("is not evicted, because of the budget {budget}[: {ready} ready, and {needed} must stay]"),
+                notable, Node, {}, I18n::trNoop("eviction refused")}},
         {kind::podPending,
-            {Words::marked("has no machine[. Cordoned or off: {closed}][. Too close to other pods: {taken}]"), told,
-                Node, {}, Words::marked("Pending")}},
+            {I18n::trNoop("has no machine[. Cordoned or off: {closed}][. Too close to other pods: {taken}]"), notable,
+                Node, {}, I18n::trNoop("Pending")}},
         {kind::podScheduled,
-            {Words::marked("is placed on {machine}[, beside {beside}]"), told, Node, {},
-                Words::marked("placed on {machine}")}},
-        {kind::podIngress, {Words::marked("accepts from {from}: {open}"), quiet, Node}},
+            {I18n::trNoop("is placed on {machine}[, beside {beside}]"), notable, Node, {},
+                I18n::trNoop("placed on {machine}")}},
+        {kind::podIngress, {I18n::trNoop("accepts from {from}: {open}"), routine, Node}},
         {kind::machineCordoned,
-            {Words::marked("cordons {machine}"), told, Node, {}, Words::marked("cordons {machine}")}},
+            {I18n::trNoop("cordons {machine}"), notable, Node, {}, I18n::trNoop("cordons {machine}")}},
         {kind::machineDrained,
-            {Words::marked("has drained {machine}"), told, Node, {}, Words::marked("{machine} is empty")}},
+            {I18n::trNoop("has drained {machine}"), notable, Node, {}, I18n::trNoop("{machine} is empty")}},
         {kind::machineUncordoned,
-            {Words::marked("uncordons {machine}"), told, Node, {}, Words::marked("uncordons {machine}")}},
+            {I18n::trNoop("uncordons {machine}"), notable, Node, {}, I18n::trNoop("uncordons {machine}")}},
         {kind::statefulSetStatus,
-            {Words::marked("StatefulSet {statefulset}: {ready} of {replicas} ready, {updated} up to date"), quiet,
+            {I18n::trNoop("StatefulSet {statefulset}: {ready} of {replicas} ready, {updated} up to date"), routine,
                 Other}},
 
-        {kind::walReplayed, {Words::marked("has restored {series} series from its write-ahead log")}},
+        {kind::walReplayed, {I18n::trNoop("has restored {series} series from its write-ahead log")}},
         {kind::walRepaired,
-            {Words::marked("found damage in its write-ahead log and removed everything after it[: {error}]")}},
-        {kind::targetsFound, {Words::marked("discovers {targets} through {source}, for the job {job}"), told}},
-        {kind::targetsGone, {Words::marked("{source} no longer lists {targets}, for the job {job}"), told, Other}},
+            {I18n::trNoop("found damage in its write-ahead log and removed everything after it[: {error}]")}},
+        {kind::targetsFound, {I18n::trNoop("discovers {targets} through {source}, for the job {job}"), notable}},
+        {kind::targetsGone, {I18n::trNoop("{source} no longer lists {targets}, for the job {job}"), notable, Other}},
         {kind::discoveryFailed,
-            {Words::marked("could not get targets from {source}, and keeps the known ones[: {error}]")}},
-        {kind::scrapeOk, {Words::marked("scraped {to}[: {samples}]")}},
-        {kind::scrapeFailed, {Words::marked("could not scrape {to}[: {why}][: {error}]")}},
-        {kind::targetUp, {Words::marked("finds {to} up"), quiet, Node, {}, Words::marked("{host} is up")}},
+            {I18n::trNoop("could not get targets from {source}, and keeps the known ones[: {error}]")}},
+        {kind::scrapeOk, {I18n::trNoop("scraped {to}[: {samples}]")}},
+        {kind::scrapeFailed, {I18n::trNoop("could not scrape {to}[: {why}][: {error}]")}},
+        {kind::targetUp, {I18n::trNoop("finds {to} up"), routine, Node, {}, I18n::trNoop("{host} is up")}},
         {kind::targetDown,
-            {Words::marked("finds {instance} down: {error}"), told, Node, {}, Words::marked("{host} is down")}},
+            {I18n::trNoop("finds {instance} down: {error}"), notable, Node, {}, I18n::trNoop("{host} is down")}},
         {kind::alertPending,
-            {Words::marked("{alertname}[ for {instance}] is pending"), told, Other, {}, Words::marked("pending")}},
+            {I18n::trNoop("{alertname}[ for {instance}] is pending"), notable, Other, {}, I18n::trNoop("pending")}},
         {kind::alertFiring,
-            {Words::marked("{alertname}[ for {instance}] fires"), told, Other, {}, Words::marked("firing")}},
+            {I18n::trNoop("{alertname}[ for {instance}] fires"), notable, Other, {}, I18n::trNoop("firing")}},
         {kind::alertResolved,
-            {Words::marked("{alertname}[ for {instance}] is resolved"), told, Other, {}, Words::marked("resolved")}},
+            {I18n::trNoop("{alertname}[ for {instance}] is resolved"), notable, Other, {}, I18n::trNoop("resolved")}},
         {kind::alertDropped,
-            {Words::marked("{alertname}[ for {instance}] was pending and never fired"), quiet, Other, {},
-                Words::marked("never fired")}},
-        {kind::ruleFailed, {Words::marked("rule {rule} failed: {error}"), quiet, Other}},
-        {kind::alertPost, {Words::marked("sends {alerts} to {to}[: {alertname}]")}},
-        {kind::alertPostOk, {Words::marked("{to} accepted {alerts}"), quiet, Other}},
-        {kind::alertPostFailed, {Words::marked("{to} did not accept {alerts}[: {why}][: {error}]"), quiet, Other}},
+            {I18n::trNoop("{alertname}[ for {instance}] was pending and never fired"), routine, Other, {},
+                I18n::trNoop("never fired")}},
+        {kind::ruleFailed, {I18n::trNoop("rule {rule} failed: {error}"), routine, Other}},
+        {kind::alertPost, {I18n::trNoop("sends {alerts} to {to}[: {alertname}]")}},
+        {kind::alertPostOk, {I18n::trNoop("{to} accepted {alerts}"), routine, Other}},
+        {kind::alertPostFailed, {I18n::trNoop("{to} did not accept {alerts}[: {why}][: {error}]"), routine, Other}},
         {kind::alertLost,
-            {Words::marked("no Alertmanager received {alerts}[ ({alertname})][: {why}]"), quiet, Other, {},
-                Words::marked("no Alertmanager accepts its alerts")}},
+            {I18n::trNoop("no Alertmanager received {alerts}[ ({alertname})][: {why}]"), routine, Other, {},
+                I18n::trNoop("no Alertmanager accepts its alerts")}},
 
-        {kind::remoteWrite, {Words::marked("sends {samples} to {to}[, attempt {attempt}]")}},
-        {kind::remoteWriteOk, {Words::marked("{to} accepted {samples}"), quiet, Other}},
+        {kind::remoteWrite, {I18n::trNoop("sends {samples} to {to}[, attempt {attempt}]")}},
+        {kind::remoteWriteOk, {I18n::trNoop("{to} accepted {samples}"), routine, Other}},
         {kind::remoteWriteFailed,
-            {Words::marked("{to} did not accept {samples}: {error}. Next attempt in {again} s"), quiet, Other}},
+            {I18n::trNoop("{to} did not accept {samples}: {error}. Next attempt in {again} s"), routine, Other}},
         {kind::remoteWriteLost,
-            {Words::marked("loses {samples}, because {to} refuses them for good: {error}"), told, Node, {},
-                Words::marked("loses samples")}},
+            {I18n::trNoop("loses {samples}, because {to} refuses them for good: {error}"), notable, Node, {},
+                I18n::trNoop("loses samples")}},
         {kind::remoteWriteStuck,
-            {Words::marked("cannot send to {to}: {error}. New samples wait in the write-ahead log"), told, Node, {},
-                Words::marked("cannot send to {to}")}},
+            {I18n::trNoop("cannot send to {to}: {error}. New samples wait in the write-ahead log"), notable, Node, {},
+                I18n::trNoop("cannot send to {to}")}},
         {kind::remoteWriteResumed,
-            {Words::marked("sends to {to} again[, {behind} s behind]"), told, Node, {},
-                Words::marked("sends to {to} again")}},
-        {kind::remoteWriteShards, {Words::marked("changes its parallel requests to {to} from {before} to {shards}")}},
-        {kind::remoteWriteReceived, {Words::marked("stores {samples} from {from}")}},
+            {I18n::trNoop("sends to {to} again[, {behind} s behind]"), notable, Node, {},
+                I18n::trNoop("sends to {to} again")}},
+        {kind::remoteWriteShards, {I18n::trNoop("changes its parallel requests to {to} from {before} to {shards}")}},
+        {kind::remoteWriteReceived, {I18n::trNoop("stores {samples} from {from}")}},
         {kind::remoteWriteRefused,
-            {Words::marked("refuses samples from {from}: {error}"), told, Node, {},
-                Words::marked("refuses samples from {from}")}},
-        {kind::remoteWriteSkipped, {Words::marked("ignores {samples} from {replica}, because {elected} is elected")}},
+            {I18n::trNoop("refuses samples from {from}: {error}"), notable, Node, {},
+                I18n::trNoop("refuses samples from {from}")}},
+        {kind::remoteWriteSkipped, {I18n::trNoop("ignores {samples} from {replica}, because {elected} is elected")}},
         {kind::replicaElected,
-            {Words::marked("now accepts samples from {replica}[, after {silence} s without {before}]"), told, Node, {},
-                Words::marked("accepts samples from {replica}")}},
+            {I18n::trNoop("now accepts samples from {replica}[, after {silence} s without {before}]"), notable, Node,
+                {}, I18n::trNoop("accepts samples from {replica}")}},
 
-        {kind::alertReceived, {Words::marked("received {alertname}[ for {instance}][ from {from}]: {status}")}},
-        {kind::alertMerged, {Words::marked("updated {alertname}[ for {instance}], which it already had")}},
+        {kind::alertReceived, {I18n::trNoop("received {alertname}[ for {instance}][ from {from}]: {status}")}},
+        {kind::alertMerged, {I18n::trNoop("updated {alertname}[ for {instance}], which it already had")}},
         {kind::groupCreated,
-            {Words::marked("new group {group}[, waits {group_wait} s for more alerts]"), quiet, Other, {},
-                Words::marked("group waits {group_span}")}},
-        {kind::groupFlush, {Words::marked("flushes group {group}[: {firing} firing][, {resolved} resolved]")}},
+            {I18n::trNoop("new group {group}[, waits {group_wait} s for more alerts]"), routine, Other, {},
+                I18n::trNoop("group waits {group_span}")}},
+        {kind::groupFlush, {I18n::trNoop("flushes group {group}[: {firing} firing][, {resolved} resolved]")}},
         {kind::notifyWait,
-            {Words::marked("waits for its turn[: {text}]"), told, Node, {}, Words::marked("waits for {turns_before}")}},
+            {I18n::trNoop("waits for its turn[: {text}]"), notable, Node, {},
+                I18n::trNoop("waits for {turns_before}")}},
         {kind::decision,
-            {Words::marked("{outcome}[: {reason}][. {more}]"), told, Node, {},
-                Words::marked("{decided}: {reason_in_short}")}},
+            {I18n::trNoop("{outcome}[: {reason}][. {more}]"), notable, Node, {},
+                I18n::trNoop("{decided}: {reason_in_short}")}},
         {kind::notificationSend,
-            {Words::marked("notifies {to}[: {status}][, attempt {attempt}]"), quiet, Node, {},
-                Words::marked("notifies {to}")}},
+            {I18n::trNoop("notifies {to}[: {status}][, attempt {attempt}]"), routine, Node, {},
+                I18n::trNoop("notifies {to}")}},
         {kind::notificationRequest,
-            {Words::marked("{integration} of {receiver} sends {bytes} bytes[: {method} {url}]"), quiet, Other}},
+            {I18n::trNoop("{integration} of {receiver} sends {bytes} bytes[: {method} {url}]"), routine, Other}},
         {kind::notificationSent,
-            {Words::marked("{to} accepted the notification[: {status}][, {reason}]"), quiet, Other}},
+            {I18n::trNoop("{to} accepted the notification[: {status}][, {reason}]"), routine, Other}},
         {kind::notificationFailed,
-            {Words::marked("could not send: {error}"), told, Node, {}, Words::marked("could not notify {to}")}},
+            {I18n::trNoop("could not send: {error}"), notable, Node, {}, I18n::trNoop("could not notify {to}")}},
         {kind::notificationReceived,
-            {Words::marked("receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]"),
-                told, Node, {}, Words::marked("notified by {from}")}},
+            {I18n::trNoop("receives a[ {status}] notification from {from}[: {alertname}][ ({instances})][: {title}]"),
+                notable, Node, {}, I18n::trNoop("notified by {from}")}},
         {kind::notificationRefused,
-            {Words::marked("refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]"),
-                told}},
+            {I18n::trNoop("refuses a[ {status}] notification from {from} with the status {answer}[: {alertname}]"),
+                notable}},
 
         {kind::silenceCreated,
-            {Words::marked("gets a new silence {matchers}"), told, Node, Words::marked("created a silence on {node}"),
-                Words::marked("new silence")}},
+            {I18n::trNoop("gets a new silence {matchers}"), notable, Node, I18n::trNoop("created a silence on {node}"),
+                I18n::trNoop("new silence")}},
         {kind::silenceUpdated,
-            {Words::marked("changes the silence {id}[: {matchers}]"), quiet, Node, {},
-                Words::marked("silence changed")}},
+            {I18n::trNoop("changes the silence {id}[: {matchers}]"), routine, Node, {},
+                I18n::trNoop("silence changed")}},
         {kind::silenceExpired,
-            {Words::marked("expires the silence {matchers}"), told, Node, Words::marked("expired a silence on {node}"),
-                Words::marked("silence expired")}},
+            {I18n::trNoop("expires the silence {matchers}"), notable, Node, I18n::trNoop("expired a silence on {node}"),
+                I18n::trNoop("silence expired")}},
         {kind::silenceMerged,
-            {Words::marked("receives a silence by gossip, now {state}"), told, Node, {},
-                Words::marked("{silence_now}")}},
-        {kind::nflogLogged, {Words::marked("logs that {receiver} was notified[ about {group}]")}},
+            {I18n::trNoop("receives a silence by gossip, now {state}"), notable, Node, {},
+                I18n::trNoop("{silence_now}")}},
+        {kind::nflogLogged, {I18n::trNoop("logs that {receiver} was notified[ about {group}]")}},
         {kind::nflogMerged,
-            {Words::marked("learns by gossip from {from} that {receiver} was notified[ about {group}]")}},
+            {I18n::trNoop("learns by gossip from {from} that {receiver} was notified[ about {group}]")}},
         {kind::gossipSend,
-            {Words::marked("sends {message} by gossip to {to}[ about {about}][, {bytes} bytes][ by {transport}]")}},
+            {I18n::trNoop("sends {message} by gossip to {to}[ about {about}][, {bytes} bytes][ by {transport}]")}},
         {kind::gossipReceive,
-            {Words::marked(
+            {I18n::trNoop(
                 "receives {message} by gossip from {from}[ about {about}][, {bytes} bytes][ by {transport}]")}},
         {kind::gossipOversized,
-            {Words::marked("{message} is too large for UDP[ ({bytes} bytes)], so it is sent by TCP[ to {members}]"),
-                quiet, Other}},
-        {kind::gossipDropped, {Words::marked("{message} is not sent by gossip[: {reason}]"), quiet, Other}},
+            {I18n::trNoop("{message} is too large for UDP[ ({bytes} bytes)], so it is sent by TCP[ to {members}]"),
+                routine, Other}},
+        {kind::gossipDropped, {I18n::trNoop("{message} is not sent by gossip[: {reason}]"), routine, Other}},
         {kind::memberJoined,
-            {Words::marked("sees {member} in the cluster"), quiet, Node, {}, Words::marked("{member} answers again")}},
-        {kind::memberLeft, {Words::marked("{member} has left the cluster"), quiet, Other}},
-        {kind::memberSuspected, {Words::marked("{member} does not answer, so it is suspected"), quiet, Other}},
-        {kind::memberConfirmed, {Words::marked("{from} suspects {member}, too"), quiet, Other}},
+            {I18n::trNoop("sees {member} in the cluster"), routine, Node, {}, I18n::trNoop("{member} answers again")}},
+        {kind::memberLeft, {I18n::trNoop("{member} has left the cluster"), routine, Other}},
+        {kind::memberSuspected, {I18n::trNoop("{member} does not answer, so it is suspected"), routine, Other}},
+        {kind::memberConfirmed, {I18n::trNoop("{from} suspects {member}, too"), routine, Other}},
         {kind::memberFailed,
-            {Words::marked("declares {member} dead"), told, Node, {}, Words::marked("{member} does not answer")}},
-        {kind::memberRefuted, {Words::marked("{member} says that it is alive"), quiet, Other}},
-        {kind::memberConflict, {Words::marked("{theirs} uses the name of {member}, so it is ignored"), quiet, Other}},
-        {kind::clusterSettled, {Words::marked("has settled, with {members} in the cluster"), told}},
-        {kind::clusterPosition, {Words::marked("is at position {position}[ in a cluster with {members}]")}},
+            {I18n::trNoop("declares {member} dead"), notable, Node, {}, I18n::trNoop("{member} does not answer")}},
+        {kind::memberRefuted, {I18n::trNoop("{member} says that it is alive"), routine, Other}},
+        {kind::memberConflict, {I18n::trNoop("{theirs} uses the name of {member}, so it is ignored"), routine, Other}},
+        {kind::clusterSettled, {I18n::trNoop("has settled, with {members} in the cluster"), notable}},
+        {kind::clusterPosition, {I18n::trNoop("is at position {position}[ in a cluster with {members}]")}},
 
-        {kind::uiOpened, {Words::marked("opened {what}")}},
+        {kind::uiOpened, {I18n::trNoop("opened {what}")}},
         {kind::answerGiven,
-            {Words::marked("answered {id}: {value}"), quiet, Node, Words::marked("answered “{value}”")}},
-        {kind::stepStarted, {Words::marked("step “{title}” begins"), quiet, Lab}},
-        {kind::roundStarted, {Words::marked("round “{title}” begins"), quiet, Lab}},
-        {kind::move, {Words::marked("a move in the challenge: {fault_label}"), quiet, Lab}},
-        {kind::drillStarted, {Words::marked("the drill begins"), told, Lab}},
-        {kind::drillProgress, {Words::marked("the drill has done {done} of {all} runs"), quiet, Lab}},
-        {kind::drillEnded, {Words::marked("the drill is over"), told, Lab}},
-        {kind::stepPassed, {Words::marked("step “{title}” is done"), quiet, Lab}},
-        {kind::checkChanged, {Words::marked("check “{title}”: {verdict}"), quiet, Lab}},
-        {kind::labReady, {Words::marked("the cluster is ready"), quiet, Lab}},
-        {kind::labPace, {Words::marked("the lab runs at {pace}"), told, Lab}},
-        {kind::labFinished, {Words::marked("finished: {verdict}[, {score} points]"), quiet, Lab}},
+            {I18n::trNoop("answered {id}: {value}"), routine, Node, I18n::trNoop("answered “{value}”")}},
+        {kind::stepStarted, {I18n::trNoop("step “{title}” begins"), routine, Lab}},
+        {kind::roundStarted, {I18n::trNoop("round “{title}” begins"), routine, Lab}},
+        {kind::move, {I18n::trNoop("a move in the challenge: {fault_label}"), routine, Lab}},
+        {kind::drillStarted, {I18n::trNoop("the drill begins"), notable, Lab}},
+        {kind::drillProgress, {I18n::trNoop("the drill has done {done} of {all} runs"), routine, Lab}},
+        {kind::drillEnded, {I18n::trNoop("the drill is over"), notable, Lab}},
+        {kind::stepPassed, {I18n::trNoop("step “{title}” is done"), routine, Lab}},
+        {kind::checkChanged, {I18n::trNoop("check “{title}”: {verdict}"), routine, Lab}},
+        {kind::labReady, {I18n::trNoop("the cluster is ready"), routine, Lab}},
+        {kind::labPace, {I18n::trNoop("the lab runs at {pace}"), notable, Lab}},
+        {kind::labFinished, {I18n::trNoop("finished: {verdict}[, {score} points]"), routine, Lab}},
     };
-    return words;
+    return templates;
 }
 
-namespace event_words_detail {
+namespace {
 
 /// Translates the template `member` for the event's kind, and expands its placeholders and optional parts.
-std::string told(const Event& event, std::string_view EventWords::*which)
+std::string expandEventTemplate(const Event& event, std::string_view EventTemplates::*member)
 {
-    const auto found = eventWords().find(event.kind);
-    if (found == eventWords().end() || (found->second.*which).empty())
+    const auto found = eventTemplates().find(event.kind);
+    if (found == eventTemplates().end() || (found->second.*member).empty())
         return {};
     std::string sentence;
-    const auto words = Words::tr((found->second.*which).data());
-    std::string_view text = words;
+    const auto translated = I18n::tr((found->second.*member).data());
+    std::string_view text = translated;
     while (!text.empty()) {
         const auto open = std::min(text.find('['), text.size());
-        sentence += fill(event, text.substr(0, open)).text;
+        sentence += expandFields(event, text.substr(0, open)).text;
         text.remove_prefix(open);
         if (text.empty())
             break;
         const auto close = text.find(']');
-        if (const auto part = fill(event, text.substr(1, close - 1)); part.isWhole)
+        if (const auto part = expandFields(event, text.substr(1, close - 1)); part.hasAllFields)
             sentence += part.text;
         text.remove_prefix(close + 1);
     }
     return sentence;
 }
 
-} // namespace event_words_detail
+} // namespace
 
-std::string eventInWords(const Event& event) { return event_words_detail::told(event, &EventWords::text); }
+std::string formatEventText(const Event& event) { return expandEventTemplate(event, &EventTemplates::text); }
 
-std::string eventInBrief(const Event& event) { return event_words_detail::told(event, &EventWords::brief); }
+std::string formatEventBrief(const Event& event) { return expandEventTemplate(event, &EventTemplates::brief); }
 
-std::string sentenceOf(const Event& event)
+std::string formatNotableEvent(const Event& event)
 {
-    const auto found = eventWords().find(event.kind);
-    const bool isTold = found != eventWords().end() && found->second.isTold;
+    const auto found = eventTemplates().find(event.kind);
+    const bool isNotable = found != eventTemplates().end() && found->second.isNotable;
     const bool isNoWait = event.kind == kind::notifyWait && event.fieldNumber("wait") <= 0; // position 0
     // one of many links of a machine or zone
-    const bool isOfPlace = event.kind == kind::linkChanged && event.field("place");
-    return isTold && !isNoWait && !isOfPlace ? eventInWords(event) : std::string();
+    const bool isPartOfSiteFault = event.kind == kind::linkChanged && event.field("place");
+    return isNotable && !isNoWait && !isPartOfSiteFault ? formatEventText(event) : std::string();
 }
 
-std::optional<std::string> commandOf(const Event& event)
+std::optional<std::string> formatEventAsCommand(const Event& event)
 {
-    static constexpr std::array<std::string_view, 4> people{"student", "solve", "setup", "api"};
-    const bool isOnPurpose = event.kind == kind::answerGiven || event.kind == kind::silenceCreated ||
-        std::ranges::find(people, event.fieldText("by")) != people.end();
-    const auto found = eventWords().find(event.kind);
+    static constexpr std::array<std::string_view, 4> deliberateActors{"student", "solve", "setup", "api"};
+    const bool isDeliberate = event.kind == kind::answerGiven || event.kind == kind::silenceCreated ||
+        std::ranges::find(deliberateActors, event.fieldText("by")) != deliberateActors.end();
+    const auto found = eventTemplates().find(event.kind);
     // the machine or zone fault is the command
-    const bool cameWithPlace = event.kind != kind::fault && event.field("place");
-    if (!isOnPurpose || cameWithPlace || found == eventWords().end())
+    const bool isPartOfSiteFault = event.kind != kind::fault && event.field("place");
+    if (!isDeliberate || isPartOfSiteFault || found == eventTemplates().end())
         return std::nullopt;
-    const auto command =
-        event.kind == kind::linkChanged ? event_words_detail::commandOnLink(event) : found->second.command;
+    const auto command = event.kind == kind::linkChanged ? linkCommandTemplate(event) : found->second.command;
     if (command.empty())
         return std::nullopt;
-    return event_words_detail::fill(event, Words::tr(command.data())).text;
+    return expandFields(event, I18n::tr(command.data())).text;
 }
 
-std::string outcomeInShort(std::string_view outcome)
+std::string formatOutcomeBrief(std::string_view outcome)
 {
     if (outcome == "sent")
-        return Words::tr("sent", "a notification");
-    return outcome == "failed" ? Words::tr("failed", "a notification") : Words::tr("not sent", "a notification");
+        return I18n::tr("sent", "a notification");
+    return outcome == "failed" ? I18n::tr("failed", "a notification") : I18n::tr("not sent", "a notification");
 }
 
-std::string withNode(const Event& event, const std::string& words)
+std::string prefixWithNode(const Event& event, const std::string& text)
 {
-    const auto found = eventWords().find(event.kind);
-    switch (found == eventWords().end() ? Subject::Node : found->second.subject) {
-    case Subject::Lab:
-        return words;
-    case Subject::Other:
-        return filled(Words::tr("%1: %2", "a node, and what it tells"), {event.node, words});
-    case Subject::Node:
+    const auto found = eventTemplates().find(event.kind);
+    switch (found == eventTemplates().end() ? EventSubject::Node : found->second.subject) {
+    case EventSubject::Lab:
+        return text;
+    case EventSubject::Other:
+        return formatText(I18n::tr("%1: %2", "a node, and what it tells"), {event.node, text});
+    case EventSubject::Node:
         break;
     }
-    return event.node + " " + words;
+    return event.node + " " + text;
 }
 
 std::string hostOf(std::string_view instance) { return std::string(instance.substr(0, instance.rfind(':'))); }
 
-std::string groupInWords(std::string_view groupKey)
+std::string formatGroupLabels(std::string_view groupKey)
 {
     const auto at = groupKey.rfind(":{");
     return std::string(at == std::string_view::npos ? groupKey : groupKey.substr(at + 1));

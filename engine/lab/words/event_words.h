@@ -14,42 +14,43 @@
 namespace halab::lab {
 
 /// The grammatical subject of an event's text. It determines how the node's name is prefixed.
-enum class Subject {
+enum class EventSubject {
     Node, ///< The event's node: "prometheus-1 has stopped".
     Other, ///< Something that the node reports on: "prometheus-1: InstanceDown fires".
     Lab, ///< No particular node: "the link from a to b is cut".
 };
 
 /// The untranslated text templates for one kind of event.
-struct EventWords {
+struct EventTemplates {
     std::string_view text;
-    bool isTold = false; ///< True if the event is shown live while a lab runs; others appear only in the event table.
-    Subject subject = Subject::Node;
+    /// True if the event is shown live while a lab runs; others appear only in the event table.
+    bool isNotable = false;
+    EventSubject subject = EventSubject::Node;
     /// Follows "You", e.g. "stopped {node}". Empty if the event is never a deliberate action.
     std::string_view command = {};
     std::string_view brief = {}; ///< Short form for the node's row in the story, e.g. "stopped by you".
 };
 
-const std::map<std::string_view, EventWords>& eventWords();
+const std::map<std::string_view, EventTemplates>& eventTemplates();
 
 /// Formats `event` without its node, e.g. "finds webhook down: connection refused". Returns an empty string for a kind
 /// without an entry.
-std::string eventInWords(const Event& event);
+std::string formatEventText(const Event& event);
 /// Returns the short form for the node's row, or an empty string if the story (step_story.h) omits this kind of event.
-std::string eventInBrief(const Event& event);
+std::string formatEventBrief(const Event& event);
 /// Like formatEventText(), but returns an empty string for routine events that are not shown live. Decisions always
 /// have a text, including their reason.
-std::string sentenceOf(const Event& event);
+std::string formatNotableEvent(const Event& event);
 /// Describes a deliberate action, e.g. "stopped prometheus-2". Returns std::nullopt for any other event.
-std::optional<std::string> commandOf(const Event& event);
+std::optional<std::string> formatEventAsCommand(const Event& event);
 /// Formats the outcome of a decision as "sent", "not sent" or "failed".
-std::string outcomeInShort(std::string_view outcome);
+std::string formatOutcomeBrief(std::string_view outcome);
 /// Prefixes the text of `event` with its node's name, according to its EventSubject.
-std::string withNode(const Event& event, const std::string& words);
+std::string prefixWithNode(const Event& event, const std::string& text);
 
 /// Strips the port: `app-1:8080` → `app-1`. In a lab, that is the node's name.
 std::string hostOf(std::string_view instance);
 /// Strips the route from a group key: `{}:{job="x"}` → `{job="x"}`.
-std::string groupInWords(std::string_view groupKey);
+std::string formatGroupLabels(std::string_view groupKey);
 
 } // namespace halab::lab

@@ -12,202 +12,203 @@
 
 namespace halab::lab {
 
-std::string StoryReader::keyOf(const Event& event, const std::string& about) { return event.node + "\n" + about; }
+std::string StoryBuilder::nodeKey(const Event& event, const std::string& about) { return event.node + "\n" + about; }
 
-const std::map<std::string_view, StoryReader::Handler>& StoryReader::handlers()
+const std::map<std::string_view, StoryBuilder::Handler>& StoryBuilder::handlers()
 {
-    using S = StoryReader;
-    static const std::map<std::string_view, Handler> all{
-        {kind::stepStarted, &S::beginStep},
-        {kind::stepPassed, &S::passStep},
-        {kind::roundStarted, &S::beginRound},
-        {kind::nodeStopped, &S::goAway},
-        {kind::nodeKilled, &S::goAway},
-        {kind::nodePaused, &S::goAway},
-        {kind::nodeStarted, &S::comeBack},
-        {kind::nodeResumed, &S::comeBack},
-        {kind::nodeReady, &S::noteReady},
-        {kind::nodeFailed, &S::tell},
-        {kind::nodeWiped, &S::tell},
-        {kind::nodeSkewed, &S::tell},
-        {kind::nodeAdded, &S::tell},
-        {kind::nodeRemoved, &S::tell},
-        {kind::nodeMoved, &S::tell},
-        {kind::nodeRestored, &S::tell},
-        {kind::configChanged, &S::tell},
-        {kind::flagsChanged, &S::tell},
-        {kind::configReloaded, &S::noteReload},
-        {kind::linkChanged, &S::noteLink},
-        {kind::fault, &S::tell},
-        {kind::containerKilling, &S::tellOfPod},
-        {kind::containerBackOff, &S::tellOfPod},
-        {kind::podReady, &S::tell},
-        {kind::podReplaced, &S::tellOfPod},
-        {kind::podEvicted, &S::tellOfPod},
-        {kind::evictionRefused, &S::tellOfPod},
-        {kind::podPending, &S::tellOfPod},
-        {kind::podScheduled, &S::tellOfPod},
-        {kind::machineCordoned, &S::tellOfPod},
-        {kind::machineDrained, &S::tellOfPod},
-        {kind::machineUncordoned, &S::tellOfPod},
-        {kind::memberFailed, &S::losePeer},
-        {kind::memberJoined, &S::findPeer},
-        {kind::targetDown, &S::noteTarget},
-        {kind::targetUp, &S::noteTarget},
-        {kind::scrapeOk, &S::noteScrape},
-        {kind::scrapeFailed, &S::noteScrape},
-        {kind::alertPending, &S::noteAlert},
-        {kind::alertFiring, &S::noteAlert},
-        {kind::alertResolved, &S::noteAlert},
-        {kind::alertDropped, &S::noteAlert},
-        {kind::alertLost, &S::tellOnce},
-        {kind::alertPost, &S::notePost},
-        {kind::requestForwarded, &S::notePost},
-        {kind::alertReceived, &S::receiveAlert},
-        {kind::groupCreated, &S::beginGroup},
-        {kind::groupFlush, &S::beginFlush},
-        {kind::notifyWait, &S::beginTurn},
-        {kind::notificationSend, &S::notify},
-        {kind::notificationSent, &S::noteAnswer},
-        {kind::notificationFailed, &S::noteAnswer},
-        {kind::notificationReceived, &S::noteArrival},
-        {kind::decision, &S::decide},
-        {kind::nflogLogged, &S::logEntry},
-        {kind::gossipSend, &S::sendEntry},
-        {kind::nflogMerged, &S::mergeEntry},
-        {kind::silenceCreated, &S::tell},
-        {kind::silenceUpdated, &S::tell},
-        {kind::silenceExpired, &S::tell},
-        {kind::silenceMerged, &S::tell},
-        {kind::remoteWriteStuck, &S::tellOnce},
-        {kind::remoteWriteResumed, &S::tell},
-        {kind::remoteWriteLost, &S::tellOnce},
-        {kind::remoteWriteRefused, &S::tellOnce},
-        {kind::replicaElected, &S::tell},
+    using S = StoryBuilder;
+    static const std::map<std::string_view, Handler> table{
+        {kind::stepStarted, &S::onStepStarted},
+        {kind::stepPassed, &S::onStepPassed},
+        {kind::roundStarted, &S::onRoundStarted},
+        {kind::nodeStopped, &S::onNodeDown},
+        {kind::nodeKilled, &S::onNodeDown},
+        {kind::nodePaused, &S::onNodeDown},
+        {kind::nodeStarted, &S::onNodeUp},
+        {kind::nodeResumed, &S::onNodeUp},
+        {kind::nodeReady, &S::onNodeReady},
+        {kind::nodeFailed, &S::appendEvent},
+        {kind::nodeWiped, &S::appendEvent},
+        {kind::nodeSkewed, &S::appendEvent},
+        {kind::nodeAdded, &S::appendEvent},
+        {kind::nodeRemoved, &S::appendEvent},
+        {kind::nodeMoved, &S::appendEvent},
+        {kind::nodeRestored, &S::appendEvent},
+        {kind::configChanged, &S::appendEvent},
+        {kind::flagsChanged, &S::appendEvent},
+        {kind::configReloaded, &S::onConfigReloaded},
+        {kind::linkChanged, &S::onLinkChanged},
+        {kind::fault, &S::appendEvent},
+        {kind::containerKilling, &S::onKubernetesEvent},
+        {kind::containerBackOff, &S::onKubernetesEvent},
+        {kind::podReady, &S::appendEvent},
+        {kind::podReplaced, &S::onKubernetesEvent},
+        {kind::podEvicted, &S::onKubernetesEvent},
+        {kind::evictionRefused, &S::onKubernetesEvent},
+        {kind::podPending, &S::onKubernetesEvent},
+        {kind::podScheduled, &S::onKubernetesEvent},
+        {kind::machineCordoned, &S::onKubernetesEvent},
+        {kind::machineDrained, &S::onKubernetesEvent},
+        {kind::machineUncordoned, &S::onKubernetesEvent},
+        {kind::memberFailed, &S::onPeerFailed},
+        {kind::memberJoined, &S::onPeerJoined},
+        {kind::targetDown, &S::onTargetHealthChanged},
+        {kind::targetUp, &S::onTargetHealthChanged},
+        {kind::scrapeOk, &S::onScrape},
+        {kind::scrapeFailed, &S::onScrape},
+        {kind::alertPending, &S::onAlertStateChanged},
+        {kind::alertFiring, &S::onAlertStateChanged},
+        {kind::alertResolved, &S::onAlertStateChanged},
+        {kind::alertDropped, &S::onAlertStateChanged},
+        {kind::alertLost, &S::appendEventOnce},
+        {kind::alertPost, &S::onAlertPosted},
+        {kind::requestForwarded, &S::onAlertPosted},
+        {kind::alertReceived, &S::onAlertReceived},
+        {kind::groupCreated, &S::onGroupCreated},
+        {kind::groupFlush, &S::onGroupFlush},
+        {kind::notifyWait, &S::onPeerWait},
+        {kind::notificationSend, &S::onNotificationAttempt},
+        {kind::notificationSent, &S::onNotificationResult},
+        {kind::notificationFailed, &S::onNotificationResult},
+        {kind::notificationReceived, &S::onNotificationReceived},
+        {kind::decision, &S::onDecision},
+        {kind::nflogLogged, &S::onNflogLogged},
+        {kind::gossipSend, &S::onGossipSent},
+        {kind::nflogMerged, &S::onNflogMerged},
+        {kind::silenceCreated, &S::appendEvent},
+        {kind::silenceUpdated, &S::appendEvent},
+        {kind::silenceExpired, &S::appendEvent},
+        {kind::silenceMerged, &S::appendEvent},
+        {kind::remoteWriteStuck, &S::appendEventOnce},
+        {kind::remoteWriteResumed, &S::appendEvent},
+        {kind::remoteWriteLost, &S::appendEventOnce},
+        {kind::remoteWriteRefused, &S::appendEventOnce},
+        {kind::replicaElected, &S::appendEvent},
     };
-    return all;
+    return table;
 }
 
-void StoryReader::take(const Event& event)
+void StoryBuilder::onEvent(const Event& event)
 {
-    if (event.id != 0 && event.id <= m_first)
+    if (event.id != 0 && event.id <= m_firstEvent)
         clear(); // a new run has started
-    if (m_first == 0)
-        m_first = event.id;
-    m_place = m_deliveries.take(event);
+    if (m_firstEvent == 0)
+        m_firstEvent = event.id;
+    m_eventContext = m_deliveries.onEvent(event);
     if (const auto found = handlers().find(event.kind); found != handlers().end())
         (this->*found->second)(event);
-    if (const auto judged = m_judge.take(event); judged && judged->kind != explain::NotificationKind::Failed)
-        nameArrival(*judged);
+    if (const auto judged = m_judge.onEvent(event); judged && judged->kind != explain::NotificationKind::Failed)
+        labelReceivedNotification(*judged);
 }
 
-void StoryReader::clear()
+void StoryBuilder::clear()
 {
-    m_first = 0;
+    m_firstEvent = 0;
     m_blocks.clear();
-    m_open.clear();
+    m_openBlocks.clear();
     m_ticks.clear();
     m_scrapes.clear();
     m_steps.clear();
     m_deliveries.clear();
-    m_place = {};
-    m_firing.clear();
-    m_posts.clear();
+    m_eventContext = {};
+    m_firingAlerts.clear();
+    m_recentPosts.clear();
     m_judge = {};
-    for (auto* known : {&m_ready, &m_down, &m_up, &m_lostPeers, &m_routine, &m_held, &m_logged})
-        known->clear();
-    m_faults.clear();
+    for (auto* keys : {&m_readyNodes, &m_downTargets, &m_upTargets, &m_lostPeers, &m_routineFlushes, &m_receivedAlerts,
+             &m_pendingGossip})
+        keys->clear();
+    m_linkFaults.clear();
     ++m_revision;
 }
 
-StoryBlock StoryReader::blockOf(const Event& event, StoryBlock::Kind kind)
+StoryBlock StoryBuilder::makeBlock(const Event& event, StoryBlock::Kind kind)
 {
     return {.kind = kind,
         .event = event.id,
         .from = event.at,
         .to = event.at,
         .node = event.node,
-        .text = eventInBrief(event),
+        .text = formatEventBrief(event),
         .sentence = storySentence(event),
-        .isCommand = commandOf(event).has_value()};
+        .isCommand = formatEventAsCommand(event).has_value()};
 }
 
-StoryBlock& StoryReader::tick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind)
+StoryBlock& StoryBuilder::appendTick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind)
 {
     if (ticks.size() >= blocksMax)
         ticks.pop_front();
-    return ticks.emplace_back(blockOf(event, kind));
+    return ticks.emplace_back(makeBlock(event, kind));
 }
 
-StoryBlock& StoryReader::append(const Event& event, StoryBlock::Kind kind)
+StoryBlock& StoryBuilder::appendBlock(const Event& event, StoryBlock::Kind kind)
 {
     if (m_blocks.size() >= blocksMax) {
-        std::erase(m_open, &m_blocks.front());
+        std::erase(m_openBlocks, &m_blocks.front());
         m_blocks.pop_front();
     }
     ++m_revision;
-    return m_blocks.emplace_back(blockOf(event, kind));
+    return m_blocks.emplace_back(makeBlock(event, kind));
 }
 
-StoryBlock& StoryReader::open(const Event& event, StoryBlock::Kind kind)
+StoryBlock& StoryBuilder::openBlock(const Event& event, StoryBlock::Kind kind)
 {
-    auto& block = append(event, kind);
+    auto& block = appendBlock(event, kind);
     block.to = zeroTime;
-    m_open.push_back(&block);
+    m_openBlocks.push_back(&block);
     return block;
 }
 
-void StoryReader::end(StoryBlock* block, Time at)
+void StoryBuilder::closeBlock(StoryBlock* block, Time at)
 {
-    if (!block || std::erase(m_open, block) == 0)
+    if (!block || std::erase(m_openBlocks, block) == 0)
         return;
     block->to = at;
     ++m_revision;
 }
 
-StoryBlock* StoryReader::find(EventId event)
+StoryBlock* StoryBuilder::findBlock(EventId event)
 {
     const auto found = std::ranges::find(m_blocks | std::views::reverse, event, &StoryBlock::event);
     return found == m_blocks.rend() ? nullptr : &*found;
 }
 
-StoryBlock* StoryReader::begunBy(const std::optional<Event>& event) const
+StoryBlock* StoryBuilder::findOpenBlockStartedBy(const std::optional<Event>& event) const
 {
     const auto found =
-        std::ranges::find_if(m_open, [&](const auto* block) { return event && block->event == event->id; });
-    return found == m_open.end() ? nullptr : *found;
+        std::ranges::find_if(m_openBlocks, [&](const auto* block) { return event && block->event == event->id; });
+    return found == m_openBlocks.end() ? nullptr : *found;
 }
 
-StoryBlock* StoryReader::openOf(StoryBlock::Kind kind, const std::string& node, const std::string& about) const
+StoryBlock* StoryBuilder::findOpenBlock(StoryBlock::Kind kind, const std::string& node, const std::string& about) const
 {
-    const auto found = std::ranges::find_if(
-        m_open, [&](const auto* block) { return block->kind == kind && block->node == node && block->about == about; });
-    return found == m_open.end() ? nullptr : *found;
+    const auto found = std::ranges::find_if(m_openBlocks,
+        [&](const auto* block) { return block->kind == kind && block->node == node && block->subjectKey == about; });
+    return found == m_openBlocks.end() ? nullptr : *found;
 }
 
-bool StoryReader::interrupt(const Event& event)
+bool StoryBuilder::closeNodeBlocks(const Event& event)
 {
     bool wasWaiting = false;
-    for (auto* block : std::vector(m_open)) {
-        const bool isOutside = isAbsence(block->kind) || block->kind == StoryBlock::Kind::Link;
-        if (block->node != event.node || isOutside)
+    for (auto* block : std::vector(m_openBlocks)) {
+        const bool survivesInterruption = isDowntime(block->kind) || block->kind == StoryBlock::Kind::Link;
+        if (block->node != event.node || survivesInterruption)
             continue;
-        end(block, event.at);
+        closeBlock(block, event.at);
         if (block->kind != StoryBlock::Kind::GroupWait)
             continue;
-        block->text = Words::tr("group waited", "and how long");
-        block->isCounted = wasWaiting = true;
+        block->text = I18n::tr("group waited", "and how long");
+        block->showsDuration = wasWaiting = true;
     }
     return wasWaiting;
 }
 
-void StoryReader::beginStep(const Event& event)
+void StoryBuilder::onStepStarted(const Event& event)
 {
     m_steps.push_back({.id = event.fieldText("step"), .title = event.fieldText("title"), .from = event.at});
     ++m_revision;
 }
 
-void StoryReader::passStep(const Event& event)
+void StoryBuilder::onStepPassed(const Event& event)
 {
     if (!m_steps.empty())
         m_steps.back().passedAt = event.at;
@@ -215,161 +216,162 @@ void StoryReader::passStep(const Event& event)
 }
 
 /// Adds a hidden block that marks where the time axis starts.
-void StoryReader::beginRound(const Event& event)
+void StoryBuilder::onRoundStarted(const Event& event)
 {
-    auto& block = append(event, StoryBlock::Kind::Changed);
-    block.about = event.kind;
+    auto& block = appendBlock(event, StoryBlock::Kind::Changed);
+    block.subjectKey = event.kind;
     block.isShown = false;
 }
 
-bool StoryReader::isOfThisStep(const StoryBlock& block) const
+bool StoryBuilder::isInCurrentStep(const StoryBlock& block) const
 {
     return m_steps.empty() || block.from >= m_steps.back().from;
 }
 
-void StoryReader::tell(const Event& event)
+void StoryBuilder::appendEvent(const Event& event)
 {
-    const auto told = storyKindOf(event);
-    if (told && (event.kind != kind::fault || event.fieldText("target") == event.node)) // a machine has no row
-        append(event, *told);
-    if (told == StoryBlock::Kind::Silence && event.kind != kind::silenceMerged)
-        m_logged.insert(keyOf(event, "silence"));
+    const auto blockKind = storyKindOf(event);
+    if (blockKind && (event.kind != kind::fault || event.fieldText("target") == event.node)) // a machine has no row
+        appendBlock(event, *blockKind);
+    if (blockKind == StoryBlock::Kind::Silence && event.kind != kind::silenceMerged)
+        m_pendingGossip.insert(nodeKey(event, "silence"));
 }
 
-StoryBlock* StoryReader::decisionBefore(const Event& event)
+StoryBlock* StoryBuilder::recentKubernetesBlock(const Event& event)
 {
     const auto last = std::ranges::find(m_blocks | std::views::reverse, event.node, &StoryBlock::node);
-    const bool isOne =
-        last != m_blocks.rend() && last->about == "kubernetes" && event.at - last->from < std::chrono::seconds{1};
-    return isOne ? &*last : nullptr;
+    const bool isRecentDecision =
+        last != m_blocks.rend() && last->subjectKey == "kubernetes" && event.at - last->from < std::chrono::seconds{1};
+    return isRecentDecision ? &*last : nullptr;
 }
 
 /// Merges simultaneous Kubernetes decisions into one block, because separate blocks would have no space for their
 /// labels.
-void StoryReader::tellOfPod(const Event& event)
+void StoryBuilder::onKubernetesEvent(const Event& event)
 {
-    auto* block = decisionBefore(event);
+    auto* block = recentKubernetesBlock(event);
     if (!block) {
-        append(event, *storyKindOf(event)).about = "kubernetes";
+        appendBlock(event, *storyKindOf(event)).subjectKey = "kubernetes";
         return;
     }
     block->brief = block->text;
-    block->text += ", " + eventInBrief(event);
+    block->text += ", " + formatEventBrief(event);
     block->sentence += ". " + storySentence(event);
     ++m_revision;
 }
 
-void StoryReader::tellOnce(const Event& event)
+void StoryBuilder::appendEventOnce(const Event& event)
 {
     if (event.fieldText("why") == why::noneKnownYet)
         return; // normal just after each start and reload
-    const auto text = eventInBrief(event);
+    const auto text = formatEventBrief(event);
     const auto isOfNode = [&](const StoryBlock& block) { return block.node == event.node; };
     const auto last = std::ranges::find_if(m_blocks | std::views::reverse, isOfNode);
-    if (last == m_blocks.rend() || last->text != text || !isOfThisStep(*last))
-        tell(event);
+    if (last == m_blocks.rend() || last->text != text || !isInCurrentStep(*last))
+        appendEvent(event);
 }
 
-void StoryReader::endAbsence(const Event& event)
+void StoryBuilder::closeDowntimeBlock(const Event& event)
 {
     const auto found = std::ranges::find_if(
-        m_open, [&](const auto* block) { return block->node == event.node && isAbsence(block->kind); });
-    if (found != m_open.end())
-        end(*found, event.at);
+        m_openBlocks, [&](const auto* block) { return block->node == event.node && isDowntime(block->kind); });
+    if (found != m_openBlocks.end())
+        closeBlock(*found, event.at);
 }
 
-void StoryReader::goAway(const Event& event)
+void StoryBuilder::onNodeDown(const Event& event)
 {
-    endAbsence(event);
-    const bool losesAlerts = event.kind != kind::nodePaused && interrupt(event); // a paused node keeps its timers
+    closeDowntimeBlock(event);
+    const bool losesAlerts = event.kind != kind::nodePaused && closeNodeBlocks(event); // a paused node keeps its timers
     if (event.kind != kind::nodePaused)
-        std::erase_if(m_firing, [&](const auto& one) { return one.first.starts_with(keyOf(event, {})); });
-    if (auto* decision = event.fieldText("by") == "kubernetes" ? decisionBefore(event) : nullptr) {
+        std::erase_if(m_firingAlerts, [&](const auto& entry) { return entry.first.starts_with(nodeKey(event, {})); });
+    if (auto* decision = event.fieldText("by") == "kubernetes" ? recentKubernetesBlock(event) : nullptr) {
         decision->kind = *storyKindOf(event); // the downtime is labelled with its reason
         decision->to = zeroTime;
-        m_open.push_back(decision);
+        m_openBlocks.push_back(decision);
         ++m_revision;
         return;
     }
-    auto& block = open(event, *storyKindOf(event));
+    auto& block = openBlock(event, *storyKindOf(event));
     if (!losesAlerts)
         return;
     block.brief = block.text;
-    block.text = filled(Words::tr("%1: it loses the alerts that were waiting", "killed by you"), {block.text});
+    block.text = formatText(I18n::tr("%1: it loses the alerts that were waiting", "killed by you"), {block.text});
 }
 
-void StoryReader::comeBack(const Event& event)
+void StoryBuilder::onNodeUp(const Event& event)
 {
-    endAbsence(event);
+    closeDowntimeBlock(event);
     if (event.kind == kind::nodeStarted) {
-        m_ready.erase(event.node);
-        const auto isOfNode = [&](const std::string& key) { return key.starts_with(keyOf(event, {})); };
-        std::erase_if(m_down, isOfNode);
-        std::erase_if(m_held, isOfNode);
+        m_readyNodes.erase(event.node);
+        const auto isOfNode = [&](const std::string& key) { return key.starts_with(nodeKey(event, {})); };
+        std::erase_if(m_downTargets, isOfNode);
+        std::erase_if(m_receivedAlerts, isOfNode);
     }
-    if (event.fieldText("by") != "kubernetes" || !decisionBefore(event))
-        tell(event);
+    if (event.fieldText("by") != "kubernetes" || !recentKubernetesBlock(event))
+        appendEvent(event);
 }
 
-void StoryReader::noteReady(const Event& event) { m_ready.insert(event.node); }
+void StoryBuilder::onNodeReady(const Event& event) { m_readyNodes.insert(event.node); }
 
 /// Ignores the initial load during startup.
-void StoryReader::noteReload(const Event& event)
+void StoryBuilder::onConfigReloaded(const Event& event)
 {
-    const bool isDone = event.fieldBool("ok");
-    if (isDone && !m_ready.contains(event.node))
+    const bool succeeded = event.fieldBool("ok");
+    if (succeeded && !m_readyNodes.contains(event.node))
         return;
-    if (isDone) // groups restart, and a rule may vanish silently (see confirmFiring)
-        interrupt(event);
-    tell(event);
+    if (succeeded) // groups restart, and a rule may vanish silently (see confirmFiring)
+        closeNodeBlocks(event);
+    appendEvent(event);
 }
 
 /// Combines the events of both directions into one block for the link.
-void StoryReader::noteLink(const Event& event)
+void StoryBuilder::onLinkChanged(const Event& event)
 {
     const auto from = event.fieldText("from"), to = event.fieldText("to");
     const auto link = std::min(from, to) + "\n" + std::max(from, to);
-    auto& faults = m_faults[link];
-    const bool isWhole = event.fieldText("state") == "healthy";
-    if (isWhole && faults.erase(from) == 0)
+    auto& faults = m_linkFaults[link];
+    const bool isHealthy = event.fieldText("state") == "healthy";
+    if (isHealthy && faults.erase(from) == 0)
         return;
-    if (!isWhole)
+    if (!isHealthy)
         faults[from] = event;
-    showLink(event, link);
+    updateLinkBlock(event, link);
 }
 
-void StoryReader::showLink(const Event& event, const std::string& link)
+void StoryBuilder::updateLinkBlock(const Event& event, const std::string& link)
 {
-    const auto& faults = m_faults[link];
-    const auto one = link.substr(0, link.find('\n')), other = link.substr(one.size() + 1);
-    auto* block = openOf(StoryBlock::Kind::Link, one, link);
-    constexpr std::chrono::milliseconds moment{100}; // one command cuts both directions
-    const bool isSameMoment = block && event.at - block->from <= moment;
-    end(block, event.at);
+    const auto& faults = m_linkFaults[link];
+    const auto firstNode = link.substr(0, link.find('\n')), secondNode = link.substr(firstNode.size() + 1);
+    auto* block = findOpenBlock(StoryBlock::Kind::Link, firstNode, link);
+    constexpr std::chrono::milliseconds sameCommandWindow{100}; // one command cuts both directions
+    const bool isSameMoment = block && event.at - block->from <= sameCommandWindow;
+    closeBlock(block, event.at);
     if (isSameMoment)
         block->isShown = false;
-    auto& now = faults.empty() ? append(event, StoryBlock::Kind::Link) : open(event, StoryBlock::Kind::Link);
-    now.node = one;
-    now.peer = other;
-    now.about = link;
+    auto& current =
+        faults.empty() ? appendBlock(event, StoryBlock::Kind::Link) : openBlock(event, StoryBlock::Kind::Link);
+    current.node = firstNode;
+    current.peer = secondNode;
+    current.subjectKey = link;
     if (faults.empty())
         return;
-    now.text = eventInBrief(faults.begin()->second);
+    current.text = formatEventBrief(faults.begin()->second);
     if (faults.size() == 1)
-        now.text = filled(
-            Words::tr("%1 towards %2", "cut, alertmanager-2"), {now.text, faults.begin()->second.fieldText("to")});
+        current.text = formatText(
+            I18n::tr("%1 towards %2", "cut, alertmanager-2"), {current.text, faults.begin()->second.fieldText("to")});
 }
 
-void StoryReader::losePeer(const Event& event)
+void StoryBuilder::onPeerFailed(const Event& event)
 {
-    m_lostPeers.insert(keyOf(event, event.fieldText("member")));
-    tell(event);
+    m_lostPeers.insert(nodeKey(event, event.fieldText("member")));
+    appendEvent(event);
 }
 
-void StoryReader::findPeer(const Event& event)
+void StoryBuilder::onPeerJoined(const Event& event)
 {
-    if (m_lostPeers.erase(keyOf(event, event.fieldText("member"))) > 0)
-        append(event, StoryBlock::Kind::LostPeer);
+    if (m_lostPeers.erase(nodeKey(event, event.fieldText("member"))) > 0)
+        appendBlock(event, StoryBlock::Kind::LostPeer);
 }
 
 } // namespace halab::lab

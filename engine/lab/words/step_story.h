@@ -31,7 +31,7 @@ struct StoryPeriod {
     Time from = zeroTime, to = zeroTime;
 };
 
-class StoryReader {
+class StoryBuilder {
 public:
     /// Applies separately to blocks, flush ticks and scrapes; the oldest are dropped.
     static constexpr std::size_t blocksMax = 5000;
@@ -42,12 +42,12 @@ public:
         Time passedAt = zeroTime;
     };
 
-    StoryReader() = default;
-    StoryReader(const StoryReader&) = delete;
-    StoryReader& operator=(const StoryReader&) = delete;
+    StoryBuilder() = default;
+    StoryBuilder(const StoryBuilder&) = delete;
+    StoryBuilder& operator=(const StoryBuilder&) = delete;
 
     /// Processes the next trace event. Clears the story first if the event's id shows that a new run has started.
-    void take(const Event& event);
+    void onEvent(const Event& event);
     void clear();
 
     const std::vector<Step>& steps() const { return m_steps; }
@@ -64,95 +64,96 @@ public:
     std::uint64_t revision() const { return m_revision; }
 
 private:
-    using Handler = void (StoryReader::*)(const Event&);
+    using Handler = void (StoryBuilder::*)(const Event&);
     static const std::map<std::string_view, Handler>& handlers();
 
-    static StoryBlock blockOf(const Event& event, StoryBlock::Kind kind);
-    static StoryBlock& tick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind);
-    StoryBlock& append(const Event& event, StoryBlock::Kind kind);
-    StoryBlock& open(const Event& event, StoryBlock::Kind kind);
-    void end(StoryBlock* block, Time at);
-    StoryBlock* find(EventId event);
+    static StoryBlock makeBlock(const Event& event, StoryBlock::Kind kind);
+    static StoryBlock& appendTick(std::deque<StoryBlock>& ticks, const Event& event, StoryBlock::Kind kind);
+    StoryBlock& appendBlock(const Event& event, StoryBlock::Kind kind);
+    StoryBlock& openBlock(const Event& event, StoryBlock::Kind kind);
+    void closeBlock(StoryBlock* block, Time at);
+    StoryBlock* findBlock(EventId event);
     /// Returns the open block that started with `event`, or nullptr.
-    StoryBlock* begunBy(const std::optional<Event>& event) const;
-    StoryBlock* openOf(StoryBlock::Kind kind, const std::string& node, const std::string& about) const;
+    StoryBlock* findOpenBlockStartedBy(const std::optional<Event>& event) const;
+    StoryBlock* findOpenBlock(StoryBlock::Kind kind, const std::string& node, const std::string& about) const;
     /// Closes the open blocks of a node that went down or reloaded. Returns true if a group was still waiting for its
     /// first flush.
-    bool interrupt(const Event& event);
+    bool closeNodeBlocks(const Event& event);
 
-    void beginStep(const Event& event);
-    void passStep(const Event& event);
-    void beginRound(const Event& event);
-    void tell(const Event& event); ///< Appends the default block for `event`.
-    void tellOnce(const Event& event); ///< Skips a repetition of the node's last block in this step.
-    void tellOfPod(const Event& event);
+    void onStepStarted(const Event& event);
+    void onStepPassed(const Event& event);
+    void onRoundStarted(const Event& event);
+    void appendEvent(const Event& event); ///< Appends the default block for `event`.
+    void appendEventOnce(const Event& event); ///< Skips a repetition of the node's last block in this step.
+    void onKubernetesEvent(const Event& event);
     /// Returns the node's last block if it is a Kubernetes decision from within the last second; otherwise nullptr.
-    StoryBlock* decisionBefore(const Event& event);
-    void goAway(const Event& event);
-    void comeBack(const Event& event);
-    void noteReady(const Event& event);
-    void noteReload(const Event& event);
-    void noteLink(const Event& event);
-    void losePeer(const Event& event);
-    void findPeer(const Event& event);
-    void noteTarget(const Event& event);
-    void noteScrape(const Event& event);
-    void noteAlert(const Event& event);
-    void notePost(const Event& event);
-    void receiveAlert(const Event& event);
-    void beginGroup(const Event& event);
-    void beginFlush(const Event& event);
-    void beginTurn(const Event& event);
-    void notify(const Event& event);
-    void noteAnswer(const Event& event);
-    void noteArrival(const Event& event);
-    void decide(const Event& event);
-    void logEntry(const Event& event);
-    void sendEntry(const Event& event);
-    void mergeEntry(const Event& event);
+    StoryBlock* recentKubernetesBlock(const Event& event);
+    void onNodeDown(const Event& event);
+    void onNodeUp(const Event& event);
+    void onNodeReady(const Event& event);
+    void onConfigReloaded(const Event& event);
+    void onLinkChanged(const Event& event);
+    void onPeerFailed(const Event& event);
+    void onPeerJoined(const Event& event);
+    void onTargetHealthChanged(const Event& event);
+    void onScrape(const Event& event);
+    void onAlertStateChanged(const Event& event);
+    void onAlertPosted(const Event& event);
+    void onAlertReceived(const Event& event);
+    void onGroupCreated(const Event& event);
+    void onGroupFlush(const Event& event);
+    void onPeerWait(const Event& event);
+    void onNotificationAttempt(const Event& event);
+    void onNotificationResult(const Event& event);
+    void onNotificationReceived(const Event& event);
+    void onDecision(const Event& event);
+    void onNflogLogged(const Event& event);
+    void onGossipSent(const Event& event);
+    void onNflogMerged(const Event& event);
 
     /// Returns a lookup key made of the event's node and `about`.
-    static std::string keyOf(const Event& event, const std::string& about);
-    static std::string groupOf(const Event& event);
-    bool isOfThisStep(const StoryBlock& block) const;
-    void endAbsence(const Event& event);
-    void showLink(const Event& event, const std::string& link);
+    static std::string nodeKey(const Event& event, const std::string& about);
+    static std::string groupReceiverKey(const Event& event);
+    bool isInCurrentStep(const StoryBlock& block) const;
+    void closeDowntimeBlock(const Event& event);
+    void updateLinkBlock(const Event& event, const std::string& link);
     /// Hides the last up or down block of the alert's target, because the alert's block conveys the same.
     void hideTarget(const Event& alert);
     /// Returns a short label for the alert, e.g. "app-1 is down" or "HighLoad for app-1".
-    std::string subjectOf(const Event& alert) const;
+    std::string alertLabel(const Event& alert) const;
     /// Returns the target's host (`app`), with its port (`app:9100`) if another port of that host is up.
-    std::string placeOf(const Event& event) const;
+    std::string targetLabel(const Event& event) const;
     /// Records that `alert` still fires on `prometheus`, reopening its block if a reload closed it. Returns the block,
     /// or nullptr if none is known.
     StoryBlock* confirmFiring(const std::string& prometheus, const Event& alert);
     /// Returns the alert.post event that caused `event`, possibly through a load balancer, or nullptr.
-    const Event* postOf(const Event& event) const;
+    const Event* findCausingPost(const Event& event) const;
     /// Labels the block of a received notification with its classification, e.g. "duplicate".
-    void nameArrival(const explain::JudgedNotification& judged);
+    void labelReceivedNotification(const explain::ClassifiedNotification& judged);
 
-    EventId m_first = 0; ///< The first event of the run; used to detect a new run.
+    EventId m_firstEvent = 0; ///< The first event of the run; used to detect a new run.
     std::list<StoryBlock> m_blocks;
-    std::vector<StoryBlock*> m_open;
+    std::vector<StoryBlock*> m_openBlocks;
     std::deque<StoryBlock> m_ticks, m_scrapes;
     std::vector<Step> m_steps;
-    explain::Deliveries m_deliveries;
-    explain::Deliveries::Place m_place; ///< Where the current event belongs in m_deliveries.
-    std::set<std::string> m_ready; ///< Nodes that have finished starting.
-    std::set<std::string> m_down; ///< Keyed by nodeKey() of Prometheus and instance.
-    std::set<std::string> m_up; ///< Keyed like m_downTargets.
+    explain::DeliveryTracker m_deliveries;
+    explain::DeliveryTracker::EventContext m_eventContext; ///< Where the current event belongs in m_deliveries.
+    std::set<std::string> m_readyNodes; ///< Nodes that have finished starting.
+    std::set<std::string> m_downTargets; ///< Keyed by nodeKey() of Prometheus and instance.
+    std::set<std::string> m_upTargets; ///< Keyed like m_downTargets.
     std::set<std::string> m_lostPeers; ///< Keyed by nodeKey() of an Alertmanager and the peer that it declared dead.
     /// The event of each active fault, by link and source node.
-    std::map<std::string, std::map<std::string, Event>> m_faults;
-    std::set<std::string> m_routine; ///< Groups whose current flush repeats the previous one.
+    std::map<std::string, std::map<std::string, Event>> m_linkFaults;
+    std::set<std::string> m_routineFlushes; ///< Groups whose current flush repeats the previous one.
     /// The event with which each alert began to fire, by Prometheus, alert name and instance.
-    std::map<std::string, EventId> m_firing;
-    std::deque<Event> m_posts; ///< The latest alert posts of Prometheus servers and load balancers.
-    std::set<std::string> m_held; ///< Alerts received as firing, keyed by nodeKey() of Alertmanager and fingerprint.
+    std::map<std::string, EventId> m_firingAlerts;
+    std::deque<Event> m_recentPosts; ///< The latest alert posts of Prometheus servers and load balancers.
+    /// Alerts received as firing, keyed by nodeKey() of Alertmanager and fingerprint.
+    std::set<std::string> m_receivedAlerts;
     /// Local updates whose loss at a cut link has not been shown, keyed by nodeKey() of Alertmanager and "nflog" or
     /// "silence".
-    std::set<std::string> m_logged;
-    explain::NotificationJudge m_judge;
+    std::set<std::string> m_pendingGossip;
+    explain::NotificationClassifier m_judge;
     std::uint64_t m_revision = 0;
 };
 

@@ -11,11 +11,11 @@
 
 namespace halab::lab {
 
-namespace story_alerts_detail {
+namespace {
 
-constexpr std::size_t postsKept = 100;
+constexpr std::size_t recentPostsMax = 100;
 /// A post that comes later than this after the alert started firing counts as a resend.
-constexpr auto firstPostWithin = std::chrono::milliseconds{900};
+constexpr auto firstPostWindow = std::chrono::milliseconds{900};
 
 /// Identifies an alert without its fingerprint, which differs between Prometheus and Alertmanager because their labels
 /// do.
@@ -24,134 +24,134 @@ std::string alertKey(const std::string& prometheus, const Event& alert)
     return prometheus + "\n" + alert.fieldText("alertname") + "\n" + alert.fieldText("instance");
 }
 
-} // namespace story_alerts_detail
+} // namespace
 
-void StoryReader::noteTarget(const Event& event)
+void StoryBuilder::onTargetHealthChanged(const Event& event)
 {
-    const auto instance = event.fieldText("instance"), key = keyOf(event, instance);
+    const auto instance = event.fieldText("instance"), key = nodeKey(event, instance);
     const bool isDown = event.kind == kind::targetDown;
-    const bool isNews = isDown ? m_down.insert(key).second : m_down.erase(key) > 0;
+    const bool hasChanged = isDown ? m_downTargets.insert(key).second : m_downTargets.erase(key) > 0;
     if (isDown)
-        m_up.erase(key);
+        m_upTargets.erase(key);
     else
-        m_up.insert(key);
-    if (!isNews)
+        m_upTargets.insert(key);
+    if (!hasChanged)
         return;
-    auto& block = append(event, *storyKindOf(event));
-    block.about = instance;
+    auto& block = appendBlock(event, *storyKindOf(event));
+    block.subjectKey = instance;
     if (isDown)
-        block.text = filled(Words::tr("%1 is down"), {placeOf(event)});
+        block.text = formatText(I18n::tr("%1 is down"), {targetLabel(event)});
 }
 
-void StoryReader::noteScrape(const Event& event)
+void StoryBuilder::onScrape(const Event& event)
 {
-    auto& block = tick(m_scrapes, event, StoryBlock::Kind::Scrape);
+    auto& block = appendTick(m_scrapes, event, StoryBlock::Kind::Scrape);
     block.isFailed = event.kind == kind::scrapeFailed;
-    block.text = block.isFailed ? Words::tr("failed scrape") : Words::tr("scrape", "a noun");
+    block.text = block.isFailed ? I18n::tr("failed scrape") : I18n::tr("scrape", "a noun");
 }
 
-std::string StoryReader::placeOf(const Event& event) const
+std::string StoryBuilder::targetLabel(const Event& event) const
 {
     const auto instance = event.fieldText("instance"), host = hostOf(instance);
-    const auto ofHost = keyOf(event, host + ":"), own = keyOf(event, instance);
-    auto other = m_up.lower_bound(ofHost);
-    if (other != m_up.end() && *other == own)
+    const auto hostPrefix = nodeKey(event, host + ":"), instanceKey = nodeKey(event, instance);
+    auto other = m_upTargets.lower_bound(hostPrefix);
+    if (other != m_upTargets.end() && *other == instanceKey)
         ++other;
-    return other != m_up.end() && other->starts_with(ofHost) ? instance : host;
+    return other != m_upTargets.end() && other->starts_with(hostPrefix) ? instance : host;
 }
 
-void StoryReader::hideTarget(const Event& alert)
+void StoryBuilder::hideTarget(const Event& alert)
 {
     const auto instance = alert.fieldText("instance");
-    const auto isIt = [&](const StoryBlock& block) {
-        const bool isTarget = block.kind == StoryBlock::Kind::Target || block.kind == StoryBlock::Kind::TargetBack;
-        return isTarget && block.node == alert.node && block.about == instance;
+    const auto isTargetBlock = [&](const StoryBlock& block) {
+        const bool isTarget = block.kind == StoryBlock::Kind::TargetDown || block.kind == StoryBlock::Kind::TargetUp;
+        return isTarget && block.node == alert.node && block.subjectKey == instance;
     };
-    const auto found = std::ranges::find_if(m_blocks | std::views::reverse, isIt);
+    const auto found = std::ranges::find_if(m_blocks | std::views::reverse, isTargetBlock);
     if (found != m_blocks.rend())
         found->isShown = false;
 }
 
-std::string StoryReader::subjectOf(const Event& alert) const
+std::string StoryBuilder::alertLabel(const Event& alert) const
 {
     auto name = alert.fieldText("alertname");
     const auto instance = alert.fieldText("instance"), host = hostOf(instance);
     if (host.empty())
         return name;
     if (!name.ends_with("Down"))
-        return filled(Words::tr("%1 for %2", "an alert, and where"), {name, host});
-    const auto place = placeOf(alert);
-    return m_down.contains(keyOf(alert, instance)) ? filled(Words::tr("%1 is down"), {place}) : place;
+        return formatText(I18n::tr("%1 for %2", "an alert, and where"), {name, host});
+    const auto target = targetLabel(alert);
+    return m_downTargets.contains(nodeKey(alert, instance)) ? formatText(I18n::tr("%1 is down"), {target}) : target;
 }
 
-StoryBlock* StoryReader::confirmFiring(const std::string& prometheus, const Event& alert)
+StoryBlock* StoryBuilder::confirmFiring(const std::string& prometheus, const Event& alert)
 {
-    const auto known = m_firing.find(story_alerts_detail::alertKey(prometheus, alert));
-    auto* block = known == m_firing.end() ? nullptr : find(known->second);
+    const auto known = m_firingAlerts.find(alertKey(prometheus, alert));
+    auto* block = known == m_firingAlerts.end() ? nullptr : findBlock(known->second);
     if (block && !block->isOpen()) { // its rule survived a reload
         block->to = zeroTime;
-        m_open.push_back(block);
+        m_openBlocks.push_back(block);
         ++m_revision;
     }
     return block;
 }
 
-void StoryReader::noteAlert(const Event& event)
+void StoryBuilder::onAlertStateChanged(const Event& event)
 {
     using enum StoryBlock::Kind;
-    const auto fingerprint = event.fieldText("fingerprint"), key = story_alerts_detail::alertKey(event.node, event);
+    const auto fingerprint = event.fieldText("fingerprint"), key = alertKey(event.node, event);
     const auto kind = *storyKindOf(event);
     if (kind == Resolved) {
         confirmFiring(event.node, event);
-        m_firing.erase(key);
+        m_firingAlerts.erase(key);
     }
     for (const auto before : {Pending, Firing})
-        end(openOf(before, event.node, fingerprint), event.at);
+        closeBlock(findOpenBlock(before, event.node, fingerprint), event.at);
     if (kind == Firing)
-        m_firing[key] = event.id;
+        m_firingAlerts[key] = event.id;
     hideTarget(event);
-    auto& block = isLasting(kind) ? open(event, kind) : append(event, kind);
-    block.about = fingerprint;
-    block.isCounted = kind == Pending;
+    auto& block = hasDuration(kind) ? openBlock(event, kind) : appendBlock(event, kind);
+    block.subjectKey = fingerprint;
+    block.showsDuration = kind == Pending;
     block.brief = block.text;
-    block.text = filled(Words::tr("%1: %2", "app-1 is down: pending"), {subjectOf(event), block.brief});
+    block.text = formatText(I18n::tr("%1: %2", "app-1 is down: pending"), {alertLabel(event), block.brief});
 }
 
-void StoryReader::notePost(const Event& event)
+void StoryBuilder::onAlertPosted(const Event& event)
 {
-    m_posts.push_back(event);
-    if (m_posts.size() > story_alerts_detail::postsKept)
-        m_posts.pop_front();
+    m_recentPosts.push_back(event);
+    if (m_recentPosts.size() > recentPostsMax)
+        m_recentPosts.pop_front();
 }
 
-const Event* StoryReader::postOf(const Event& event) const
+const Event* StoryBuilder::findCausingPost(const Event& event) const
 {
-    const auto found = std::ranges::find(m_posts, event.cause, &Event::id);
-    if (found == m_posts.end())
+    const auto found = std::ranges::find(m_recentPosts, event.cause, &Event::id);
+    if (found == m_recentPosts.end())
         return nullptr;
-    return found->kind == kind::alertPost ? &*found : postOf(*found);
+    return found->kind == kind::alertPost ? &*found : findCausingPost(*found);
 }
 
-void StoryReader::receiveAlert(const Event& event)
+void StoryBuilder::onAlertReceived(const Event& event)
 {
-    const auto held = keyOf(event, event.fieldText("fingerprint"));
+    const auto key = nodeKey(event, event.fieldText("fingerprint"));
     if (event.fieldText("status") != "firing") {
-        m_held.erase(held);
+        m_receivedAlerts.erase(key);
         return;
     }
-    const auto* post = postOf(event);
+    const auto* post = findCausingPost(event);
     const auto* firing = post ? confirmFiring(post->node, event) : nullptr;
-    if (!m_held.insert(held).second)
+    if (!m_receivedAlerts.insert(key).second)
         return;
-    if (firing && post->at - firing->from > story_alerts_detail::firstPostWithin && !find(post->id)) {
-        auto& again = append(*post, StoryBlock::Kind::Resent);
-        again.about = firing->about;
-        again.text = filled(Words::tr("sends the alert again: %1 gets it"), {event.node});
-        again.brief = Words::tr("sent again", "an alert");
+    if (firing && post->at - firing->from > firstPostWindow && !findBlock(post->id)) {
+        auto& resend = appendBlock(*post, StoryBlock::Kind::Resent);
+        resend.subjectKey = firing->subjectKey;
+        resend.text = formatText(I18n::tr("sends the alert again: %1 gets it"), {event.node});
+        resend.brief = I18n::tr("sent again", "an alert");
     }
-    auto& block = append(event, StoryBlock::Kind::Arrival);
-    block.text = filled(Words::tr("new alert: %1"), {subjectOf(event)});
-    block.brief = Words::tr("new alert");
+    auto& block = appendBlock(event, StoryBlock::Kind::AlertArrival);
+    block.text = formatText(I18n::tr("new alert: %1"), {alertLabel(event)});
+    block.brief = I18n::tr("new alert");
 }
 
 } // namespace halab::lab

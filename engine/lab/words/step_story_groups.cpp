@@ -12,219 +12,221 @@
 
 namespace halab::lab {
 
-namespace story_groups_detail {
+namespace {
 
 /// Shorter group waits are not shown.
-constexpr auto waitMin = std::chrono::milliseconds{50};
+constexpr auto shownGroupWaitMin = std::chrono::milliseconds{50};
 
 /// Returns the decision of the group's previous flush for `integration`, or nullptr.
-const Event* lastDecision(const explain::GroupState& group, const std::string& integration)
+const Event* previousDecision(const explain::GroupDeliveryState& group, const std::string& integration)
 {
-    if (!group.before)
+    if (!group.previous)
         return nullptr;
-    const auto found = group.before->deliveries.find(integration);
-    return found == group.before->deliveries.end() || !found->second.decision ? nullptr : &*found->second.decision;
+    const auto found = group.previous->deliveries.find(integration);
+    return found == group.previous->deliveries.end() || !found->second.decision ? nullptr : &*found->second.decision;
 }
 
 /// Returns true if `flush` has nothing new compared with the group's previous flush.
-bool isRoutine(const explain::GroupState& group, const Event& flush)
+bool isRoutineFlush(const explain::GroupDeliveryState& group, const Event& flush)
 {
-    if (!group.before || !group.before->flush)
+    if (!group.previous || !group.previous->flush)
         return false;
-    const auto& before = *group.before->flush;
-    const auto isAsBefore = [&](const char* count) { return flush.fieldInteger(count) == before.fieldInteger(count); };
+    const auto& before = *group.previous->flush;
+    const auto isUnchanged = [&](const char* count) { return flush.fieldInteger(count) == before.fieldInteger(count); };
     // Prometheus resends resolved alerts for 15 minutes, and each resend creates a new group.
     if (flush.fieldInteger("firing") == 0 && before.fieldInteger("firing") == 0)
         return true;
     const bool isNewGroup = group.created && group.created->at > before.at;
-    return !isNewGroup && isAsBefore("firing") && isAsBefore("resolved");
+    return !isNewGroup && isUnchanged("firing") && isUnchanged("resolved");
 }
 
-} // namespace story_groups_detail
+} // namespace
 
 /// Removes backslashes, because a notification has its receiver's name regex-escaped: web\.hook for web.hook.
-std::string StoryReader::groupOf(const Event& event)
+std::string StoryBuilder::groupReceiverKey(const Event& event)
 {
     auto receiver = event.fieldText("receiver");
     std::erase(receiver, '\\');
     return event.fieldText("group") + "\n" + receiver;
 }
 
-void StoryReader::beginGroup(const Event& event)
+void StoryBuilder::onGroupCreated(const Event& event)
 {
-    if (!m_blocks.empty() && m_blocks.back().kind == StoryBlock::Kind::Arrival && m_blocks.back().event == event.cause)
+    if (!m_blocks.empty() && m_blocks.back().kind == StoryBlock::Kind::AlertArrival &&
+        m_blocks.back().event == event.cause)
         m_blocks.pop_back(); // the group wait implies the arrival
-    auto& block = open(event, StoryBlock::Kind::GroupWait);
-    block.about = groupOf(event);
-    block.brief = Words::tr("waits", "and how long");
+    auto& block = openBlock(event, StoryBlock::Kind::GroupWait);
+    block.subjectKey = groupReceiverKey(event);
+    block.brief = I18n::tr("waits", "and how long");
 }
 
-void StoryReader::beginFlush(const Event& event)
+void StoryBuilder::onGroupFlush(const Event& event)
 {
-    const auto& group = *m_place.group;
-    const auto about = groupOf(event);
-    if (auto* wait = begunBy(group.created)) {
-        end(wait, event.at);
-        wait->text = Words::tr("group waits", "and how long");
-        wait->isCounted = true;
-        wait->isShown = wait->to - wait->from >= story_groups_detail::waitMin;
+    const auto& group = *m_eventContext.group;
+    const auto about = groupReceiverKey(event);
+    if (auto* wait = findOpenBlockStartedBy(group.created)) {
+        closeBlock(wait, event.at);
+        wait->text = I18n::tr("group waits", "and how long");
+        wait->showsDuration = true;
+        wait->isShown = wait->to - wait->from >= shownGroupWaitMin;
     }
-    if (story_groups_detail::isRoutine(group, event))
-        m_routine.insert(keyOf(event, about));
+    if (isRoutineFlush(group, event))
+        m_routineFlushes.insert(nodeKey(event, about));
     else
-        m_routine.erase(keyOf(event, about));
-    auto& flush = tick(m_ticks, event, StoryBlock::Kind::Flush);
-    flush.about = about;
-    flush.text = Words::tr("flush", "a noun");
+        m_routineFlushes.erase(nodeKey(event, about));
+    auto& flush = appendTick(m_ticks, event, StoryBlock::Kind::Flush);
+    flush.subjectKey = about;
+    flush.text = I18n::tr("flush", "a noun");
     ++m_revision;
 }
 
-void StoryReader::beginTurn(const Event& event)
+void StoryBuilder::onPeerWait(const Event& event)
 {
     if (event.fieldNumber("wait") <= 0)
         return;
-    auto& block = open(event, StoryBlock::Kind::TurnWait);
-    block.about = groupOf(event);
-    block.brief = Words::tr("waits", "and how long");
-    block.isCounted = true;
-    block.isShown = !m_routine.contains(keyOf(event, block.about));
+    auto& block = openBlock(event, StoryBlock::Kind::PeerWait);
+    block.subjectKey = groupReceiverKey(event);
+    block.brief = I18n::tr("waits", "and how long");
+    block.showsDuration = true;
+    block.isShown = !m_routineFlushes.contains(nodeKey(event, block.subjectKey));
 }
 
-void StoryReader::notify(const Event& event)
+void StoryBuilder::onNotificationAttempt(const Event& event)
 {
-    const auto about = groupOf(event);
-    const auto& attempts = m_place.delivery->attempts;
-    auto* wait = begunBy(m_place.delivery->wait);
+    const auto about = groupReceiverKey(event);
+    const auto& attempts = m_eventContext.delivery->attempts;
+    auto* wait = findOpenBlockStartedBy(m_eventContext.delivery->wait);
     if (wait) {
         wait->isShown = true;
-        end(wait, event.at);
+        closeBlock(wait, event.at);
     }
     const auto* before = attempts.size() > 1 ? attempts[attempts.size() - 2].get() : nullptr;
-    if (before && before->isFailed() && !openOf(StoryBlock::Kind::Retry, event.node, about)) {
-        auto& retry = open(*before->answer, StoryBlock::Kind::Retry);
-        retry.about = about;
-        retry.brief = Words::tr("tries again");
-        retry.text = filled(Words::tr("%1, tries again", "could not notify webhook"), {retry.text});
+    if (before && before->isFailed() && !findOpenBlock(StoryBlock::Kind::Retry, event.node, about)) {
+        auto& retry = openBlock(*before->outcome, StoryBlock::Kind::Retry);
+        retry.subjectKey = about;
+        retry.brief = I18n::tr("tries again");
+        retry.text = formatText(I18n::tr("%1, tries again", "could not notify webhook"), {retry.text});
     }
-    auto& block = open(event, StoryBlock::Kind::Notification);
-    block.about = about;
+    auto& block = openBlock(event, StoryBlock::Kind::Notification);
+    block.subjectKey = about;
     block.isResolved = event.fieldText("status") == "resolved";
-    block.brief = Words::tr("notifies");
-    const auto& log = m_deliveries.member(event.node)->log;
+    block.brief = I18n::tr("notifies");
+    const auto& log = m_deliveries.member(event.node)->notificationLog;
     if (block.isResolved) {
-        block.text = filled(Words::tr("%1: resolved", "notifies webhook"), {block.text});
-    } else if (wait && !log.contains(m_place.group->group + "\n" + m_place.group->receiver)) {
-        block.brief = Words::tr("no log entry");
-        block.text = filled(Words::tr("%1: no entry in its log", "notifies webhook"), {block.text});
+        block.text = formatText(I18n::tr("%1: resolved", "notifies webhook"), {block.text});
+    } else if (wait && !log.contains(m_eventContext.group->group + "\n" + m_eventContext.group->receiver)) {
+        block.brief = I18n::tr("no log entry");
+        block.text = formatText(I18n::tr("%1: no entry in its log", "notifies webhook"), {block.text});
     }
     if (before)
-        block.text = filled(Words::tr("%1, attempt %2"), {block.text, event.fieldText("attempt")});
+        block.text = formatText(I18n::tr("%1, attempt %2"), {block.text, event.fieldText("attempt")});
 }
 
-void StoryReader::noteAnswer(const Event& event)
+void StoryBuilder::onNotificationResult(const Event& event)
 {
-    auto* block = m_place.attempt ? find(m_place.attempt->begin.id) : nullptr;
+    auto* block = m_eventContext.attempt ? findBlock(m_eventContext.attempt->begin.id) : nullptr;
     if (!block)
         return;
-    end(block, event.at);
+    closeBlock(block, event.at);
     ++m_revision;
-    auto* retry = openOf(StoryBlock::Kind::Retry, event.node, block->about);
+    auto* retry = findOpenBlock(StoryBlock::Kind::Retry, event.node, block->subjectKey);
     if (event.kind == kind::notificationSent) {
-        end(retry, block->from);
-        const auto* arrival = m_place.attempt->arrival ? find(m_place.attempt->arrival->id) : nullptr;
-        const bool isHeartbeat = arrival && arrival->judged == explain::NotificationKind::Heartbeat;
+        closeBlock(retry, block->from);
+        const auto* arrival =
+            m_eventContext.attempt->arrival ? findBlock(m_eventContext.attempt->arrival->id) : nullptr;
+        const bool isHeartbeat = arrival && arrival->notificationKind == explain::NotificationKind::Heartbeat;
         block->isReminder = isHeartbeat || event.reason == reason::repeatInterval;
         if (block->isReminder)
-            block->text = filled(isHeartbeat ? Words::tr("%1: heartbeat", "notifies webhook")
-                                             : Words::tr("%1: reminder", "notifies webhook"),
-                {eventInBrief(m_place.attempt->begin)});
+            block->text = formatText(isHeartbeat ? I18n::tr("%1: heartbeat", "notifies webhook")
+                                                 : I18n::tr("%1: reminder", "notifies webhook"),
+                {formatEventBrief(m_eventContext.attempt->begin)});
         return;
     }
     block->isFailed = true;
-    block->text = eventInBrief(event);
-    block->brief = outcomeInShort("failed");
+    block->text = formatEventBrief(event);
+    block->brief = formatOutcomeBrief("failed");
     block->sentence = storySentence(event);
     block->isShown = !retry;
     if (retry)
-        tick(m_ticks, event, StoryBlock::Kind::FailedRetry).about = block->about;
+        appendTick(m_ticks, event, StoryBlock::Kind::FailedRetry).subjectKey = block->subjectKey;
 }
 
-void StoryReader::noteArrival(const Event& event)
+void StoryBuilder::onNotificationReceived(const Event& event)
 {
-    auto& block = append(event, StoryBlock::Kind::Received);
-    block.about = groupOf(event);
+    auto& block = appendBlock(event, StoryBlock::Kind::Received);
+    block.subjectKey = groupReceiverKey(event);
     if (const auto status = event.fieldText("status"); status == "firing" || status == "resolved")
         block.brief = status; // some integrations have no status; their blocks retain the event's text
 }
 
-void StoryReader::nameArrival(const explain::JudgedNotification& judged)
+void StoryBuilder::labelReceivedNotification(const explain::ClassifiedNotification& judged)
 {
     using enum explain::NotificationKind;
-    auto* block = find(judged.event);
+    auto* block = findBlock(judged.event);
     if (!block || block->brief.empty())
         return;
-    block->judged = judged.kind;
-    block->original = judged.original;
+    block->notificationKind = judged.kind;
+    block->originalAt = judged.originalAt;
     block->isResolved = judged.saysResolved;
     block->isReminder = judged.kind == Reminder || judged.kind == Heartbeat;
-    block->brief = explain::wordOf(judged.kind);
-    block->text = filled(Words::tr("%1 from %2", "duplicate, alertmanager-2"), {block->brief, judged.sender});
+    block->brief = explain::notificationKindText(judged.kind);
+    block->text = formatText(I18n::tr("%1 from %2", "duplicate, alertmanager-2"), {block->brief, judged.sender});
     ++m_revision;
 }
 
-void StoryReader::decide(const Event& event)
+void StoryBuilder::onDecision(const Event& event)
 {
-    const auto about = groupOf(event);
-    end(begunBy(m_place.delivery->wait), event.at);
+    const auto about = groupReceiverKey(event);
+    closeBlock(findOpenBlockStartedBy(m_eventContext.delivery->wait), event.at);
     if (event.fieldText("outcome") == "sent")
         return; // the notification has its own block
-    if (!m_place.delivery->attempts.empty()) {
-        end(find(m_place.delivery->attempts.back()->begin.id), event.at);
-        return end(openOf(StoryBlock::Kind::Retry, event.node, about), event.at);
+    if (!m_eventContext.delivery->attempts.empty()) {
+        closeBlock(findBlock(m_eventContext.delivery->attempts.back()->begin.id), event.at);
+        return closeBlock(findOpenBlock(StoryBlock::Kind::Retry, event.node, about), event.at);
     }
-    const bool isRoutine = m_routine.contains(keyOf(event, about));
-    const auto* last = story_groups_detail::lastDecision(*m_place.group, event.fieldText("integration"));
+    const bool isRoutine = m_routineFlushes.contains(nodeKey(event, about));
+    const auto* last = previousDecision(*m_eventContext.group, event.fieldText("integration"));
     const bool isSame = last && last->reason == event.reason;
-    if (isRoutine && (isSame || isUsual(event.reason)))
+    if (isRoutine && (isSame || isRoutineSkipReason(event.reason)))
         return;
-    auto& block = append(event, StoryBlock::Kind::NotSent);
-    block.about = about;
-    block.brief = reasonInShort(event.reason);
+    auto& block = appendBlock(event, StoryBlock::Kind::NotSent);
+    block.subjectKey = about;
+    block.brief = reasonLabel(event.reason);
 }
 
-void StoryReader::logEntry(const Event& event) { m_logged.insert(keyOf(event, "nflog")); }
+void StoryBuilder::onNflogLogged(const Event& event) { m_pendingGossip.insert(nodeKey(event, "nflog")); }
 
 /// Shows that a log entry or silence is lost at a cut link. Gossip retransmits it, but the loss is shown only once.
-void StoryReader::sendEntry(const Event& event)
+void StoryBuilder::onGossipSent(const Event& event)
 {
     const auto message = event.fieldText("message");
-    if (!m_logged.contains(keyOf(event, message)))
+    if (!m_pendingGossip.contains(nodeKey(event, message)))
         return;
     const auto to = event.fieldText("to");
-    const auto link = m_faults.find(std::min(event.node, to) + "\n" + std::max(event.node, to));
-    if (link == m_faults.end() || !link->second.contains(event.node) ||
+    const auto link = m_linkFaults.find(std::min(event.node, to) + "\n" + std::max(event.node, to));
+    if (link == m_linkFaults.end() || !link->second.contains(event.node) ||
         link->second.at(event.node).fieldText("state") != "cut")
         return;
-    m_logged.erase(keyOf(event, message));
+    m_pendingGossip.erase(nodeKey(event, message));
     const bool isSilence = message == "silence";
-    auto& block = append(event, isSilence ? StoryBlock::Kind::Silence : StoryBlock::Kind::LogEntry);
+    auto& block = appendBlock(event, isSilence ? StoryBlock::Kind::Silence : StoryBlock::Kind::LogEntry);
     block.isFailed = true;
-    block.text = filled(
-        isSilence ? Words::tr("silence for %1 is lost at the cut") : Words::tr("log entry for %1 is lost at the cut"),
+    block.text = formatText(
+        isSilence ? I18n::tr("silence for %1 is lost at the cut") : I18n::tr("log entry for %1 is lost at the cut"),
         {to});
-    block.brief = isSilence ? Words::tr("silence lost") : Words::tr("log entry lost");
+    block.brief = isSilence ? I18n::tr("silence lost") : I18n::tr("log entry lost");
 }
 
 /// Shows a received log entry only if the node is in a visible peer wait for that group.
-void StoryReader::mergeEntry(const Event& event)
+void StoryBuilder::onNflogMerged(const Event& event)
 {
-    const auto about = groupOf(event);
-    const auto* wait = openOf(StoryBlock::Kind::TurnWait, event.node, about);
+    const auto about = groupReceiverKey(event);
+    const auto* wait = findOpenBlock(StoryBlock::Kind::PeerWait, event.node, about);
     if (!wait || !wait->isShown)
         return;
-    auto& block = append(event, StoryBlock::Kind::LogEntry);
-    block.about = about;
-    block.text = Words::tr("receives the log entry");
+    auto& block = appendBlock(event, StoryBlock::Kind::LogEntry);
+    block.subjectKey = about;
+    block.text = I18n::tr("receives the log entry");
 }
 
 } // namespace halab::lab

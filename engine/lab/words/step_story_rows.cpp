@@ -13,35 +13,35 @@
 
 namespace halab::lab {
 
-namespace story_rows_detail {
+namespace {
 
 using namespace std::chrono_literals;
-using Kind = StoryBlock::Kind;
+using BlockKind = StoryBlock::Kind;
 
 /// A command after this much idle time starts a new episode; only the last one is shown.
-constexpr auto rest = 10s;
+constexpr auto episodeGap = 10s;
 /// How far the axis reaches back for a wait in progress, and for the original of a duplicate.
-constexpr auto waitBack = 30s, originalBack = 120s;
+constexpr auto waitLookback = 30s, originalLookback = 120s;
 /// Idle time to show after the last block, because the absence of events is informative too.
-constexpr auto idleShown = 20s;
-constexpr auto ticksShown = 60s; ///< The period shown if there are only ticks.
-constexpr std::size_t notificationsShown = 16; ///< Leaves space for the marker of each.
+constexpr auto trailingIdleTime = 20s;
+constexpr auto ticksOnlyPeriod = 60s; ///< The period shown if there are only ticks.
+constexpr std::size_t shownNotificationsMax = 16; ///< Leaves space for the marker of each.
 
 /// Strips the port (`app-1:8080` → `app-1`), unless `instances` has another port of the same host.
-std::string shortInstance(const std::string& instance, const std::set<std::string>& all)
+std::string shortInstance(const std::string& instance, const std::set<std::string>& instances)
 {
     const auto host = hostOf(instance);
-    const auto isOfHost = [&](const std::string& one) { return hostOf(one) == host; };
-    return std::ranges::count_if(all, isOfHost) > 1 ? instance : host;
+    const auto isOfHost = [&](const std::string& other) { return hostOf(other) == host; };
+    return std::ranges::count_if(instances, isOfHost) > 1 ? instance : host;
 }
 
 /// Names each group by the label values that distinguish it from the others, e.g. "app-2", or else by its receiver.
 std::map<std::string, std::string> groupNames(const std::set<std::string>& groups)
 {
     std::map<std::string, std::set<std::string>> values; // by label
-    std::map<std::string, explain::GroupKey> keys;
+    std::map<std::string, explain::ParsedGroupKey> keys;
     for (const auto& group : groups) {
-        keys[group] = explain::readGroupKey(group.substr(0, group.find('\n')));
+        keys[group] = explain::parseGroupKey(group.substr(0, group.find('\n')));
         for (const auto& [label, value] : keys[group].values)
             values[label].insert(value);
     }
@@ -58,52 +58,52 @@ std::map<std::string, std::string> groupNames(const std::set<std::string>& group
     return names;
 }
 
-void nameGroups(std::vector<StoryBlock>& blocks)
+void assignGroupNames(std::vector<StoryBlock>& blocks)
 {
     std::set<std::string> groups;
     for (const auto& block : blocks)
-        if (isOfGroup(block.kind))
-            groups.insert(block.about);
+        if (isGroupBlock(block.kind))
+            groups.insert(block.subjectKey);
     if (groups.size() < 2)
         return;
     auto names = groupNames(groups);
-    if (std::ranges::all_of(names, [&](const auto& one) { return one.second == names.begin()->second; }))
+    if (std::ranges::all_of(names, [&](const auto& entry) { return entry.second == names.begin()->second; }))
         return; // e.g. two routes to one receiver: the names would all be equal
     for (auto& block : blocks)
-        if (isOfGroup(block.kind))
-            block.group = names[block.about];
+        if (isGroupBlock(block.kind))
+            block.group = names[block.subjectKey];
 }
 
 /// Replaces the blocks of all alerts that have been firing since before `since` with one summary block.
-void joinOldAlerts(StoryRow& row, Time since)
+void collapseOldAlerts(StoryRow& row, Time since)
 {
     const auto isOld = [&](const StoryBlock& block) {
-        return block.kind == Kind::Firing && block.from < since && block.isOpen();
+        return block.kind == BlockKind::Firing && block.from < since && block.isOpen();
     };
     const auto count = std::ranges::count_if(row.blocks, isOld);
     if (count < 2)
         return;
-    auto all = *std::ranges::find_if(row.blocks, isOld);
-    all.text = all.sentence = filled(Words::tr("%1 earlier alerts are firing"), {std::to_string(count)});
+    auto summary = *std::ranges::find_if(row.blocks, isOld);
+    summary.text = summary.sentence = formatText(I18n::tr("%1 earlier alerts are firing"), {std::to_string(count)});
     std::erase_if(row.blocks, isOld);
-    row.blocks.insert(row.blocks.begin(), std::move(all));
+    row.blocks.insert(row.blocks.begin(), std::move(summary));
 }
 
 /// Returns the row for `block`, inserting it if needed. A link's row goes below that of its first node.
-StoryRow& rowOf(std::vector<StoryRow>& rows, const StoryBlock& block)
+StoryRow& findOrInsertRow(std::vector<StoryRow>& rows, const StoryBlock& block)
 {
-    const auto own = std::ranges::find_if(
+    const auto existing = std::ranges::find_if(
         rows, [&](const StoryRow& row) { return row.node == block.node && row.peer == block.peer; });
-    if (own != rows.end())
-        return *own;
-    auto place = std::ranges::find(rows, block.node, &StoryRow::node);
-    while (place != rows.end() && place->node == block.node && place->peer < block.peer)
-        ++place;
-    return *rows.insert(place, {.node = block.node, .peer = block.peer, .blocks = {}});
+    if (existing != rows.end())
+        return *existing;
+    auto position = std::ranges::find(rows, block.node, &StoryRow::node);
+    while (position != rows.end() && position->node == block.node && position->peer < block.peer)
+        ++position;
+    return *rows.insert(position, {.node = block.node, .peer = block.peer, .blocks = {}});
 }
 
 /// Returns the block's last activity: the end of a wait (`until` if it is still open), or the start of any other block.
-Time lastMomentOf(const StoryBlock& block, Time until)
+Time lastActivityOf(const StoryBlock& block, Time until)
 {
     if (!isWait(block.kind))
         return block.from;
@@ -111,32 +111,32 @@ Time lastMomentOf(const StoryBlock& block, Time until)
 }
 
 /// Returns the time of the last command or new group that followed an idle gap, or `since` if there is none.
-Time lastStart(const std::vector<StoryBlock>& blocks, Time since, Time until)
+Time lastEpisodeStart(const std::vector<StoryBlock>& blocks, Time since, Time until)
 {
     Time start = since, busyUntil = zeroTime;
     for (const auto& block : blocks) {
         if (block.isReminder || block.from < since)
             continue;
-        const bool isStart = block.isCommand || block.kind == Kind::GroupWait; // covers manually posted alerts
-        if (isStart && (isZero(busyUntil) || block.from - busyUntil > rest))
+        const bool isStart = block.isCommand || block.kind == BlockKind::GroupWait; // covers manually posted alerts
+        if (isStart && (isZero(busyUntil) || block.from - busyUntil > episodeGap))
             start = block.from;
-        busyUntil = std::max(busyUntil, lastMomentOf(block, until));
+        busyUntil = std::max(busyUntil, lastActivityOf(block, until));
     }
     return start;
 }
 
 /// Returns the earliest time that must be shown to explain the blocks from `start` on.
-Time firstCause(const std::vector<StoryBlock>& blocks, Time since, Time start)
+Time earliestCauseTime(const std::vector<StoryBlock>& blocks, Time since, Time start)
 {
     Time first = start;
     for (const auto& block : blocks) {
         const bool isEnded = !block.isOpen() && block.to >= start;
         const bool isCause = isWait(block.kind) ? isEnded || block.isOpen() : isEnded && block.from >= since;
-        if (isCause && start - block.from <= waitBack)
+        if (isCause && start - block.from <= waitLookback)
             first = std::min(first, block.from);
-        if (explain::isUnwanted(block.judged) && !isZero(block.original) && block.from >= start &&
-            start - block.original <= originalBack)
-            first = std::min(first, block.original);
+        if (explain::isUnwanted(block.notificationKind) && !isZero(block.originalAt) && block.from >= start &&
+            start - block.originalAt <= originalLookback)
+            first = std::min(first, block.originalAt);
     }
     return first;
 }
@@ -151,9 +151,9 @@ Duration axisLength(Duration needed)
     return fits == lengths.end() ? Duration(std::chrono::ceil<std::chrono::minutes>(wanted)) : Duration(*fits);
 }
 
-} // namespace story_rows_detail
+} // namespace
 
-std::vector<StoryBlock> StoryReader::blocks(Time since, Time until) const
+std::vector<StoryBlock> StoryBuilder::blocks(Time since, Time until) const
 {
     std::vector<StoryBlock> out;
     for (const auto& block : m_blocks) {
@@ -167,61 +167,60 @@ std::vector<StoryBlock> StoryReader::blocks(Time since, Time until) const
     return out;
 }
 
-std::vector<StoryRow> StoryReader::rows(
+std::vector<StoryRow> StoryBuilder::rows(
     const std::vector<std::string>& nodes, const StoryPeriod& period, Time until) const
 {
-    namespace detail = story_rows_detail;
-    auto told = blocks(period.from, until);
-    std::erase_if(told, [&](const StoryBlock& one) { return one.from > period.to; });
-    const auto isWithin = [&](const StoryBlock& one) {
-        return one.from >= period.from && one.from <= std::min(period.to, until);
+    auto shown = blocks(period.from, until);
+    std::erase_if(shown, [&](const StoryBlock& block) { return block.from > period.to; });
+    const auto isWithin = [&](const StoryBlock& block) {
+        return block.from >= period.from && block.from <= std::min(period.to, until);
     };
-    std::ranges::copy_if(m_ticks, std::back_inserter(told), isWithin);
-    if (std::ranges::none_of(told, [](const StoryBlock& one) { return isOfAlert(one.kind) || isOfGroup(one.kind); })) {
-        std::erase_if(told, [](const StoryBlock& one) { // the scrape ticks show the same
-            return one.kind == detail::Kind::Target || one.kind == detail::Kind::TargetBack;
+    std::ranges::copy_if(m_ticks, std::back_inserter(shown), isWithin);
+    if (std::ranges::none_of(
+            shown, [](const StoryBlock& block) { return isAlertBlock(block.kind) || isGroupBlock(block.kind); })) {
+        std::erase_if(shown, [](const StoryBlock& block) { // the scrape ticks show the same
+            return block.kind == BlockKind::TargetDown || block.kind == BlockKind::TargetUp;
         });
-        std::ranges::copy_if(m_scrapes, std::back_inserter(told), isWithin);
+        std::ranges::copy_if(m_scrapes, std::back_inserter(shown), isWithin);
     }
-    detail::nameGroups(told);
-    std::ranges::stable_sort(told, {}, [](const StoryBlock& one) { return std::pair(one.from, one.event); });
+    assignGroupNames(shown);
+    std::ranges::stable_sort(shown, {}, [](const StoryBlock& block) { return std::pair(block.from, block.event); });
     std::vector<StoryRow> out;
     out.reserve(nodes.size());
     for (const auto& node : nodes)
         out.push_back({.node = node, .peer = {}, .blocks = {}});
-    for (auto& block : told) {
-        auto& row = detail::rowOf(out, block);
+    for (auto& block : shown) {
+        auto& row = findOrInsertRow(out, block);
         row.blocks.push_back(std::move(block));
     }
     for (auto& row : out)
-        detail::joinOldAlerts(row, period.from);
+        collapseOldAlerts(row, period.from);
     return out;
 }
 
-StoryPeriod StoryReader::period(Time since, Time passedAt, Time until) const
+StoryPeriod StoryBuilder::period(Time since, Time passedAt, Time until) const
 {
-    namespace detail = story_rows_detail;
     for (const auto& block : m_blocks)
-        if (block.about == kind::roundStarted && block.from <= until)
+        if (block.subjectKey == kind::roundStarted && block.from <= until)
             since = std::max(since, block.from);
-    const auto told = blocks(since, until);
+    const auto shown = blocks(since, until);
     Time last = zeroTime;
     std::vector<Time> notifications;
-    for (const auto& block : told) {
-        if (const auto moment = detail::lastMomentOf(block, until); moment >= since)
+    for (const auto& block : shown) {
+        if (const auto moment = lastActivityOf(block, until); moment >= since)
             last = std::max(last, moment);
-        if (block.kind == detail::Kind::Received)
+        if (block.kind == BlockKind::Received)
             notifications.push_back(block.from);
     }
-    auto from = detail::firstCause(told, since, detail::lastStart(told, since, until));
-    if (notifications.size() > detail::notificationsShown)
-        from = std::max(from, notifications[notifications.size() - detail::notificationsShown]);
+    auto from = earliestCauseTime(shown, since, lastEpisodeStart(shown, since, until));
+    if (notifications.size() > shownNotificationsMax)
+        from = std::max(from, notifications[notifications.size() - shownNotificationsMax]);
     auto to = isZero(passedAt) ? until : std::max(last, std::min(passedAt, until));
     if (isZero(last))
-        from = std::max<Time>(from, to - detail::ticksShown);
+        from = std::max<Time>(from, to - ticksOnlyPeriod);
     else
-        to = std::min(to, last + std::max<Duration>(detail::idleShown, last - from));
-    const auto length = detail::axisLength(to - from);
+        to = std::min(to, last + std::max<Duration>(trailingIdleTime, last - from));
+    const auto length = axisLength(to - from);
     from -= length / 30; // margin between the row names and the first marker
     return {.from = from, .to = from + length};
 }

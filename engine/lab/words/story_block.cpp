@@ -15,118 +15,122 @@
 
 namespace halab::lab {
 
-namespace story_block_detail {
+namespace {
 
-using Kind = StoryBlock::Kind;
+using StoryKind = StoryBlock::Kind;
 
-const std::map<std::string_view, Kind>& kinds()
+const std::map<std::string_view, StoryKind>& blockKindsByEvent()
 {
-    static const std::map<std::string_view, Kind> all{
-        {kind::nodeStopped, Kind::Stopped},
-        {kind::nodeKilled, Kind::Killed},
-        {kind::nodePaused, Kind::Paused},
-        {kind::nodeSilent, Kind::Stopped},
-        {kind::nodeAnswers, Kind::Back},
-        {kind::nodeStarted, Kind::Back},
-        {kind::nodeResumed, Kind::Back},
-        {kind::nodeFailed, Kind::Failed},
-        {kind::nodeWiped, Kind::Changed},
-        {kind::nodeSkewed, Kind::Skewed},
-        {kind::nodeAdded, Kind::Changed},
-        {kind::nodeRemoved, Kind::Changed},
-        {kind::nodeMoved, Kind::Changed},
-        {kind::nodeRestored, Kind::Changed},
-        {kind::configChanged, Kind::Changed},
-        {kind::flagsChanged, Kind::Changed},
-        {kind::configReloaded, Kind::Changed},
-        {kind::linkChanged, Kind::Link},
-        {kind::fault, Kind::Changed},
-        {kind::containerKilling, Kind::Failed},
-        {kind::containerBackOff, Kind::Changed},
-        {kind::podReady, Kind::Back},
-        {kind::podReplaced, Kind::Changed},
-        {kind::podEvicted, Kind::Changed},
-        {kind::evictionRefused, Kind::Changed},
-        {kind::podPending, Kind::Failed},
-        {kind::podScheduled, Kind::Changed},
-        {kind::machineCordoned, Kind::Changed},
-        {kind::machineDrained, Kind::Changed},
-        {kind::machineUncordoned, Kind::Changed},
-        {kind::memberFailed, Kind::LostPeer},
-        {kind::targetDown, Kind::Target},
-        {kind::targetUp, Kind::TargetBack},
-        {kind::alertPending, Kind::Pending},
-        {kind::alertFiring, Kind::Firing},
-        {kind::alertResolved, Kind::Resolved},
-        {kind::alertDropped, Kind::Dropped},
-        {kind::alertLost, Kind::Undelivered},
-        {kind::groupCreated, Kind::GroupWait},
-        {kind::notifyWait, Kind::TurnWait},
-        {kind::notificationSend, Kind::Notification},
-        {kind::notificationReceived, Kind::Received},
-        {kind::decision, Kind::NotSent},
-        {kind::silenceCreated, Kind::Silence},
-        {kind::silenceUpdated, Kind::Silence},
-        {kind::silenceExpired, Kind::Silence},
-        {kind::silenceMerged, Kind::Silence},
-        {kind::remoteWriteStuck, Kind::Samples},
-        {kind::remoteWriteResumed, Kind::Samples},
-        {kind::remoteWriteLost, Kind::Samples},
-        {kind::remoteWriteRefused, Kind::Samples},
-        {kind::replicaElected, Kind::Samples},
+    static const std::map<std::string_view, StoryKind> table{
+        {kind::nodeStopped, StoryKind::Stopped},
+        {kind::nodeKilled, StoryKind::Killed},
+        {kind::nodePaused, StoryKind::Paused},
+        {kind::nodeSilent, StoryKind::Stopped},
+        {kind::nodeAnswers, StoryKind::Started},
+        {kind::nodeStarted, StoryKind::Started},
+        {kind::nodeResumed, StoryKind::Started},
+        {kind::nodeFailed, StoryKind::Failed},
+        {kind::nodeWiped, StoryKind::Changed},
+        {kind::nodeSkewed, StoryKind::ClockSkewed},
+        {kind::nodeAdded, StoryKind::Changed},
+        {kind::nodeRemoved, StoryKind::Changed},
+        {kind::nodeMoved, StoryKind::Changed},
+        {kind::nodeRestored, StoryKind::Changed},
+        {kind::configChanged, StoryKind::Changed},
+        {kind::flagsChanged, StoryKind::Changed},
+        {kind::configReloaded, StoryKind::Changed},
+        {kind::linkChanged, StoryKind::Link},
+        {kind::fault, StoryKind::Changed},
+        {kind::containerKilling, StoryKind::Failed},
+        {kind::containerBackOff, StoryKind::Changed},
+        {kind::podReady, StoryKind::Started},
+        {kind::podReplaced, StoryKind::Changed},
+        {kind::podEvicted, StoryKind::Changed},
+        {kind::evictionRefused, StoryKind::Changed},
+        {kind::podPending, StoryKind::Failed},
+        {kind::podScheduled, StoryKind::Changed},
+        {kind::machineCordoned, StoryKind::Changed},
+        {kind::machineDrained, StoryKind::Changed},
+        {kind::machineUncordoned, StoryKind::Changed},
+        {kind::memberFailed, StoryKind::LostPeer},
+        {kind::targetDown, StoryKind::TargetDown},
+        {kind::targetUp, StoryKind::TargetUp},
+        {kind::alertPending, StoryKind::Pending},
+        {kind::alertFiring, StoryKind::Firing},
+        {kind::alertResolved, StoryKind::Resolved},
+        {kind::alertDropped, StoryKind::Dropped},
+        {kind::alertLost, StoryKind::Undelivered},
+        {kind::groupCreated, StoryKind::GroupWait},
+        {kind::notifyWait, StoryKind::PeerWait},
+        {kind::notificationSend, StoryKind::Notification},
+        {kind::notificationReceived, StoryKind::Received},
+        {kind::decision, StoryKind::NotSent},
+        {kind::silenceCreated, StoryKind::Silence},
+        {kind::silenceUpdated, StoryKind::Silence},
+        {kind::silenceExpired, StoryKind::Silence},
+        {kind::silenceMerged, StoryKind::Silence},
+        {kind::remoteWriteStuck, StoryKind::RemoteWrite},
+        {kind::remoteWriteResumed, StoryKind::RemoteWrite},
+        {kind::remoteWriteLost, StoryKind::RemoteWrite},
+        {kind::remoteWriteRefused, StoryKind::RemoteWrite},
+        {kind::replicaElected, StoryKind::RemoteWrite},
     };
-    return all;
+    return table;
 }
 
 /// Returns the formatted duration of `block`, or an empty string if it is zero or not shown.
-std::string spanOf(const StoryBlock& block, Time now)
+std::string blockDurationText(const StoryBlock& block, Time now)
 {
     using std::chrono::floor, std::chrono::seconds;
-    const auto took = block.isOpen() ? floor<seconds>(std::max(now, block.from) - block.from) : block.to - block.from;
-    return block.isCounted && took > Duration::zero() ? formatHumanDuration(took) : std::string();
+    const auto elapsed =
+        block.isOpen() ? floor<seconds>(std::max(now, block.from) - block.from) : block.to - block.from;
+    return block.showsDuration && elapsed > Duration::zero() ? formatHumanDuration(elapsed) : std::string();
 }
 
-} // namespace story_block_detail
+} // namespace
 
-bool isUsual(std::string_view why) { return why == reason::alreadyNotified || why == reason::nothingToSend; }
+bool isRoutineSkipReason(std::string_view skipReason)
+{
+    return skipReason == reason::alreadyNotified || skipReason == reason::nothingToSend;
+}
 
 std::optional<StoryBlock::Kind> storyKindOf(const Event& event)
 {
-    const auto found = story_block_detail::kinds().find(event.kind);
-    if (found == story_block_detail::kinds().end())
+    const auto found = blockKindsByEvent().find(event.kind);
+    if (found == blockKindsByEvent().end())
         return std::nullopt;
     const auto by = event.fieldText("by");
     if (event.kind == kind::nodeStarted && by != "student" && by != "solve" && by != "kubernetes")
         return std::nullopt; // the lab's initial start is not shown
-    if (event.kind == kind::decision && (event.fieldText("outcome") == "sent" || isUsual(event.reason)))
+    if (event.kind == kind::decision && (event.fieldText("outcome") == "sent" || isRoutineSkipReason(event.reason)))
         return std::nullopt; // the notification or the previous flush already shows it
     return found->second;
 }
 
-std::string storyWords(const StoryBlock& block, Time now)
+std::string storyText(const StoryBlock& block, Time now)
 {
-    const auto span = story_block_detail::spanOf(block, now);
-    if (span.empty())
+    const auto duration = blockDurationText(block, now);
+    if (duration.empty())
         return block.text;
-    return block.kind == StoryBlock::Kind::TurnWait // its text ends with a number
-        ? filled(Words::tr("%1: %2", "waits for position 0: 3 s"), {block.text, span})
-        : block.text + " " + span;
+    return block.kind == StoryBlock::Kind::PeerWait // its text ends with a number
+        ? formatText(I18n::tr("%1: %2", "waits for position 0: 3 s"), {block.text, duration})
+        : block.text + " " + duration;
 }
 
 std::vector<std::string> storyLabels(const StoryBlock& block, Time now)
 {
-    const auto span = story_block_detail::spanOf(block, now);
+    const auto duration = blockDurationText(block, now);
     std::vector<std::string> out;
-    const auto add = [&](const std::string& words) {
+    const auto add = [&](const std::string& text) {
         if (!block.group.empty())
-            out.push_back(filled(Words::tr("%1: %2", "a group, and what happens to it"), {block.group, words}));
-        out.push_back(words);
+            out.push_back(formatText(I18n::tr("%1: %2", "a group, and what happens to it"), {block.group, text}));
+        out.push_back(text);
     };
-    add(storyWords(block, now));
+    add(storyText(block, now));
     if (!block.brief.empty())
-        add(span.empty() ? block.brief : block.brief + " " + span);
-    if (!span.empty())
-        out.push_back(span);
+        add(duration.empty() ? block.brief : block.brief + " " + duration);
+    if (!duration.empty())
+        out.push_back(duration);
     return out;
 }
 
@@ -134,32 +138,32 @@ std::string storyLine(const StoryBlock& block, Time now)
 {
     return block.isCommand
         ? block.sentence
-        : filled(Words::tr("%1: %2", "a node, and what it tells"), {block.node, storyWords(block, now)});
+        : formatText(I18n::tr("%1: %2", "a node, and what it tells"), {block.node, storyText(block, now)});
 }
 
 std::string storySentence(const Event& event)
 {
-    const auto command = commandOf(event);
+    const auto command = formatEventAsCommand(event);
     if (!command)
-        return withNode(event, eventInWords(event));
+        return prefixWithNode(event, formatEventText(event));
     const bool isByLab = event.fieldText("by") == "solve" || event.fieldText("created_by") == "lab";
-    return filled(isByLab ? Words::tr("The lab %1") : Words::tr("You %1"), {*command});
+    return formatText(isByLab ? I18n::tr("The lab %1") : I18n::tr("You %1"), {*command});
 }
 
-bool isAbsence(StoryBlock::Kind kind)
+bool isDowntime(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
     return kind == Stopped || kind == Killed || kind == Paused;
 }
 
-bool isOfGroup(StoryBlock::Kind kind)
+bool isGroupBlock(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return kind == GroupWait || kind == Flush || kind == TurnWait || kind == Notification || kind == Retry ||
+    return kind == GroupWait || kind == Flush || kind == PeerWait || kind == Notification || kind == Retry ||
         kind == Received || kind == NotSent;
 }
 
-bool isOfAlert(StoryBlock::Kind kind)
+bool isAlertBlock(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
     return kind == Pending || kind == Firing || kind == Resolved || kind == Dropped;
@@ -168,13 +172,13 @@ bool isOfAlert(StoryBlock::Kind kind)
 bool isWait(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return kind == Pending || kind == GroupWait || kind == TurnWait || kind == Retry;
+    return kind == Pending || kind == GroupWait || kind == PeerWait || kind == Retry;
 }
 
-bool isLasting(StoryBlock::Kind kind)
+bool hasDuration(StoryBlock::Kind kind)
 {
     using enum StoryBlock::Kind;
-    return isAbsence(kind) || isWait(kind) || kind == Link || kind == Firing || kind == Notification;
+    return isDowntime(kind) || isWait(kind) || kind == Link || kind == Firing || kind == Notification;
 }
 
 bool isTick(StoryBlock::Kind kind)

@@ -18,25 +18,25 @@ struct StoryBlock {
         Stopped,
         Killed,
         Paused,
-        Back, ///< A node was started or resumed.
+        Started, ///< A node was started or resumed.
         Failed, ///< A node failed to start, or its pod is failing or unschedulable.
         Changed, ///< Any other change of a node, e.g. a new configuration or a wiped disk.
-        Skewed,
+        ClockSkewed,
         /// A link was cut, degraded or restored.
         Link,
         LostPeer,
-        Target, ///< A Prometheus found a scrape target down.
-        TargetBack,
+        TargetDown, ///< A Prometheus found a scrape target down.
+        TargetUp,
         Pending,
         Firing,
         Resolved,
         Dropped, ///< A pending alert ended without firing.
         Undelivered, ///< No Alertmanager accepted the alerts.
         Resent, ///< A Prometheus resent an alert to an Alertmanager that did not have it.
-        Arrival, ///< A new alert arrived in an existing group.
+        AlertArrival, ///< A new alert arrived in an existing group.
         GroupWait,
         Flush,
-        TurnWait, ///< An Alertmanager waits for the peers at earlier positions.
+        PeerWait, ///< An Alertmanager waits for the peers at earlier positions.
         Notification, ///< An Alertmanager sends a notification.
         Retry, ///< The time from a failed notification attempt to the last attempt.
         FailedRetry, ///< One failed attempt within a Retry.
@@ -44,7 +44,7 @@ struct StoryBlock {
         LogEntry, ///< A notification log entry arrived from a peer, or was lost in transit.
         NotSent,
         Silence,
-        Samples, ///< Remote write stalled, resumed or lost samples, or a replica was elected.
+        RemoteWrite, ///< Remote write stalled, resumed or lost samples, or a replica was elected.
         Scrape,
     };
 
@@ -53,14 +53,15 @@ struct StoryBlock {
     Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while the block is open.
     std::string node; ///< The node in whose row the block is shown.
     std::string peer = {}; ///< the other end of a link
-    std::string about = {}; ///< What the block concerns, e.g. an alert's fingerprint, or a group and its receiver.
+    std::string subjectKey = {}; ///< What the block concerns, e.g. an alert's fingerprint, or a group and its receiver.
     std::string text = {}; ///< "not sent: already notified"
     std::string brief = {}; ///< Short form of `text`, e.g. "already notified".
     std::string group = {}; ///< The alert group's display name if the story has several groups, e.g. "app-2".
     std::string sentence = {}; ///< The full description, e.g. "alertmanager-2 does not send: …".
-    explain::NotificationKind judged = explain::NotificationKind::Firing; ///< Classification of a Received block.
-    Time original = zeroTime; ///< For a Received block: when the notification arrived that it repeats or contradicts.
-    bool isCounted = false; ///< True if the block's duration is appended to its text.
+    /// Classification of a Received block.
+    explain::NotificationKind notificationKind = explain::NotificationKind::Firing;
+    Time originalAt = zeroTime; ///< For a Received block: when the notification arrived that it repeats or contradicts.
+    bool showsDuration = false; ///< True if the block's duration is appended to its text.
     bool isFailed = false; ///< True for a failed notification or scrape, or for lost gossip.
     bool isResolved = false; ///< True for a resolved notification.
     bool isReminder = false; ///< True for a notification caused by repeat_interval, or a heartbeat.
@@ -76,7 +77,7 @@ std::optional<StoryBlock::Kind> storyKindOf(const Event& event);
 
 /// Returns the block's text with its duration, e.g. "app-1 is down: pending 4 s". An open block is measured up to
 /// `now`.
-std::string storyWords(const StoryBlock& block, Time now);
+std::string storyText(const StoryBlock& block, Time now);
 
 /// Returns alternative labels for `block`, from the most detailed to the shortest, so that the caller can pick one that
 /// fits.
@@ -86,19 +87,19 @@ std::vector<std::string> storyLabels(const StoryBlock& block, Time now);
 std::string storyLine(const StoryBlock& block, Time now);
 
 /// Returns true for the reasons for not sending that recur at every flush: already notified, or nothing to send.
-bool isUsual(std::string_view why);
+bool isRoutineSkipReason(std::string_view skipReason);
 
 /// Returns the full sentence for `event`: e.g. "You stopped app-1" for a command, and otherwise its text with its node.
 std::string storySentence(const Event& event);
 
-bool isAbsence(StoryBlock::Kind kind);
+bool isDowntime(StoryBlock::Kind kind);
 /// Returns true for the stages of an alert group, from the group wait to the receiver.
-bool isOfGroup(StoryBlock::Kind kind);
-bool isOfAlert(StoryBlock::Kind kind);
+bool isGroupBlock(StoryBlock::Kind kind);
+bool isAlertBlock(StoryBlock::Kind kind);
 /// Returns true for blocks that wait for something: a pending alert, a group wait, a peer wait or a retry.
 bool isWait(StoryBlock::Kind kind);
 /// Returns true for blocks that have a start and an end.
-bool isLasting(StoryBlock::Kind kind);
+bool hasDuration(StoryBlock::Kind kind);
 /// Returns true for routine, timer-driven blocks: flushes, failed retries and scrapes.
 bool isTick(StoryBlock::Kind kind);
 

@@ -52,7 +52,7 @@ struct ApiSources {
 /// A query whose parameters are fine.
 struct QueryPlan {
     QueryRunner::Prepare prepare;
-    AskedQuery query; ///< without who asks
+    LoggedQuery query; ///< without who asks
     Duration limit{}; ///< of `timeout`
 };
 
@@ -64,7 +64,7 @@ public:
     /// Cancels queries; `done` comes once they have answered, or soon in any case.
     void stop(std::function<void()> done) { m_queries->stop(std::move(done)); }
     /// None before 3.0.
-    Notifications* notifications() const { return m_notifications.get(); }
+    WebNotifications* notifications() const { return m_notifications.get(); }
 
 private:
     using Method = ApiResult (Api::*)(const ApiParameters&, const http::PathParameters&) const;
@@ -72,7 +72,7 @@ private:
     using Page = std::function<http::Response(const http::Request&)>;
     struct JsonMaterial {
         std::function<std::string()> write;
-        bool isShort = false; ///< see LongAnswers
+        bool isShort = false; ///< see AsyncResponseQueue
     };
     /// A long answer to parameters that are fine: reads on the node's thread what then becomes JSON beside it.
     using Reading = std::function<JsonMaterial()>;
@@ -130,7 +130,7 @@ private:
     ApiResult metadata(const ApiParameters&, const http::PathParameters&) const;
     ApiResult targetMetadata(const ApiParameters&, const http::PathParameters&) const;
     // federate.cpp
-    void federatePage(const http::Request&, const LongAnswers::Done& done, LongAnswers::IsWanted isWanted) const;
+    void federatePage(const http::Request&, const AsyncResponseQueue::DoneCallback& done, AsyncResponseQueue::IsClientWaiting isWanted) const;
     // state.cpp
     ApiResult targets(const ApiParameters&, const http::PathParameters&) const;
     ApiResult scrapePools(const ApiParameters&, const http::PathParameters&) const;
@@ -151,8 +151,8 @@ private:
     WriteReceiver m_writes;
     std::unique_ptr<ReadHandler> m_reads;
     std::unique_ptr<QueryRunner> m_queries;
-    std::unique_ptr<LongAnswers> m_longAnswers;
-    std::unique_ptr<Notifications> m_notifications;
+    std::unique_ptr<AsyncResponseQueue> m_longAnswers;
+    std::unique_ptr<WebNotifications> m_notifications;
     http::Router m_router;
 };
 

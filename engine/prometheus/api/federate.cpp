@@ -65,7 +65,7 @@ void write(exposition::PageWriter& page, std::string_view name, const FederatedS
     std::vector<std::string> escaped; // where a name changes; reserved, so that none moves
     escaped.reserve(labels.size());
     for (auto& label : labels)
-        if (options.escaping != exposition::Escaping::AllowUtf8 && !model::isValidMetricName(label.first))
+        if (options.escaping != exposition::EscapingScheme::AllowUtf8 && !model::isValidMetricName(label.first))
             label.first = escaped.emplace_back(exposition::escapeName(label.first, options.escaping));
     page.sample(name, labels, series.sample.v, series.sample.t);
 }
@@ -92,9 +92,9 @@ std::string writePage(const std::vector<tsdb::Selection>& selections, const Fede
 OwnPage ownPage(const http::Request& request, const Traits& traits)
 {
     if (!traits.readsQuotedNames)
-        return {.contentType = exposition::textContentType, .escaping = exposition::Escaping::AllowUtf8};
+        return {.contentType = exposition::textContentType, .escaping = exposition::EscapingScheme::AllowUtf8};
     const auto escaping = exposition::negotiateEscaping(request.headers.value("Accept"));
-    return {.contentType = std::string(exposition::textContentType) + "; escaping=" + std::string(escapingWord(escaping)),
+    return {.contentType = std::string(exposition::textContentType) + "; escaping=" + std::string(escapingSchemeName(escaping)),
         .escaping = escaping};
 }
 
@@ -120,7 +120,7 @@ Result<ReadFederation> federate(const std::vector<std::string>& selectors, const
     });
 }
 
-void Api::federatePage(const http::Request& request, const LongAnswers::Done& done, LongAnswers::IsWanted isWanted) const
+void Api::federatePage(const http::Request& request, const AsyncResponseQueue::DoneCallback& done, AsyncResponseQueue::IsClientWaiting isWanted) const
 {
     const Services& services = m_sources.services;
     const auto compressed = [coding = acceptedCoding(request.headers.value("Accept-Encoding"))](
@@ -139,7 +139,7 @@ void Api::federatePage(const http::Request& request, const LongAnswers::Done& do
     if (!federation)
         return done(compressed(plainError(400, federation.error().message)));
     const auto read = [&head = services.head, federation = std::move(*federation), compressed,
-                          type = page.contentType]() -> LongAnswers::Material {
+                          type = page.contentType]() -> AsyncResponseQueue::PreparedResponse {
         const auto page = federation(head);
         const auto respond = [write = page.write, compressed, type] {
             http::Response response;
@@ -147,9 +147,9 @@ void Api::federatePage(const http::Request& request, const LongAnswers::Done& do
             response.body = write();
             return compressed(std::move(response));
         };
-        return {.write = respond, .isShort = page.series <= LongAnswers::shortMax};
+        return {.build = respond, .isSmall = page.series <= AsyncResponseQueue::smallResponseSeriesMax};
     };
-    m_longAnswers->make(read, done, std::move(isWanted));
+    m_longAnswers->enqueue(read, done, std::move(isWanted));
 }
 
 } // namespace halab::prometheus

@@ -17,7 +17,7 @@ namespace halab::prometheus {
 /// How /metrics and /federate answer a client. Since 2.53 the type says how names are shown.
 struct OwnPage {
     std::string contentType;
-    exposition::Escaping escaping;
+    exposition::EscapingScheme escaping;
 };
 OwnPage ownPage(const http::Request& request, const Traits& traits);
 
@@ -25,7 +25,7 @@ struct FederationOptions {
     std::int64_t now = 0; ///< milliseconds
     Duration lookback{};  ///< older samples are not shown
     model::Labels externalLabels;
-    exposition::Escaping escaping = exposition::Escaping::AllowUtf8;
+    exposition::EscapingScheme escaping = exposition::EscapingScheme::AllowUtf8;
     promql::Semantics semantics; ///< in whose PromQL the selectors are
     bool quotesNames = true; ///< 2.42 writes any name as it is
 };

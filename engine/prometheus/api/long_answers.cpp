@@ -7,39 +7,39 @@ namespace halab::prometheus {
 
 namespace {
 
-constexpr std::size_t writtenAtOnce = 4;
+constexpr std::size_t concurrentResponsesMax = 4;
 
 } // namespace
 
-void LongAnswers::make(Read read, Done done, IsWanted isWanted)
+void AsyncResponseQueue::enqueue(ReadData read, DoneCallback done, IsClientWaiting isClientWaiting)
 {
-    if (m_writing.size() < writtenAtOnce)
+    if (m_runningJobs.size() < concurrentResponsesMax)
         return start(read, std::move(done));
-    m_waiting.push_back({std::move(read), std::move(done), std::move(isWanted)});
+    m_queue.push_back({std::move(read), std::move(done), std::move(isClientWaiting)});
 }
 
-void LongAnswers::start(const Read& read, Done done)
+void AsyncResponseQueue::start(const ReadData& read, DoneCallback done)
 {
-    const auto material = read();
-    if (material.isShort)
-        return done(material.write());
-    const auto answer = std::make_shared<http::Response>();
-    const auto number = m_next++;
-    m_writing[number] = runAside(
-        m_host.clock(), [answer, write = material.write] { *answer = write(); },
-        [this, number, answer, done = std::move(done)] {
-            const auto finished = m_writing.extract(number); // keeps this callback alive until it returns
+    const auto prepared = read();
+    if (prepared.isSmall)
+        return done(prepared.build());
+    const auto response = std::make_shared<http::Response>();
+    const auto jobId = m_nextJobId++;
+    m_runningJobs[jobId] = runAside(
+        m_host.clock(), [response, build = prepared.build] { *response = build(); },
+        [this, jobId, response, done = std::move(done)] {
+            const auto finished = m_runningJobs.extract(jobId); // keeps this callback alive until it returns
             startNext();
-            done(std::move(*answer));
+            done(std::move(*response));
         });
 }
 
-void LongAnswers::startNext()
+void AsyncResponseQueue::startNext()
 {
-    while (!m_waiting.empty() && m_writing.size() < writtenAtOnce) {
-        auto next = std::move(m_waiting.front());
-        m_waiting.pop_front();
-        if (next.isWanted())
+    while (!m_queue.empty() && m_runningJobs.size() < concurrentResponsesMax) {
+        auto next = std::move(m_queue.front());
+        m_queue.pop_front();
+        if (next.isClientWaiting())
             start(next.read, std::move(next.done));
     }
 }

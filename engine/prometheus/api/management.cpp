@@ -10,7 +10,7 @@ namespace halab::prometheus {
 
 namespace {
 
-http::Response text(int status, std::string body)
+http::Response managementTextResponse(int status, std::string body)
 {
     http::Response response;
     response.status = status;
@@ -25,7 +25,7 @@ http::Response text(int status, std::string body)
 http::Response Api::notReady() const
 {
     http::Response response = plainError(503, "Service Unavailable");
-    if (m_sources.services.options.traits().knows(v3_13))
+    if (m_sources.services.options.traits().isAtLeast(v3_13))
         response.headers.set("X-Prometheus-Stopping", m_sources.state.isStopping ? "true" : "false");
     return response;
 }
@@ -34,10 +34,11 @@ void Api::installPages()
 {
     page("POST", "/api/v1/write", [this](const http::Request& request) { return writePage(request); });
     page("GET", "/api/v1/status/walreplay", [this](const http::Request& request) { return walReplay(request); });
-    page("GET", "/-/healthy", [](const http::Request&) { return text(200, "Prometheus Server is Healthy.\n"); });
+    page("GET", "/-/healthy",
+        [](const http::Request&) { return managementTextResponse(200, "Prometheus Server is Healthy.\n"); });
     page("HEAD", "/-/healthy", [](const http::Request&) { return http::Response(); });
     page("GET", "/-/ready", [this](const http::Request&) {
-        return m_sources.state.isReady ? text(200, "Prometheus Server is Ready.\n") : notReady();
+        return m_sources.state.isReady ? managementTextResponse(200, "Prometheus Server is Ready.\n") : notReady();
     });
     page("HEAD", "/-/ready",
         [this](const http::Request&) { return m_sources.state.isReady ? http::Response() : notReady(); });
@@ -46,15 +47,17 @@ void Api::installPages()
         page(method, "/-/quit", [this](const http::Request& request) { return quitPage(request); });
     }
     for (const char* path : {"/-/reload", "/-/quit"})
-        page("GET", path, [](const http::Request&) { return text(405, "Only POST or PUT requests allowed"); });
-    page("GET", "/version",
-        [this](const http::Request&) { return text(200, buildInfoJson(m_sources.services.options.traits()) + "\n"); });
-    auto* const scrapes = &exposition::declareScrapeCounter(m_sources.services.metrics);
-    page("GET", "/metrics", [this, scrapes](const http::Request& request) {
+        page("GET", path,
+            [](const http::Request&) { return managementTextResponse(405, "Only POST or PUT requests allowed"); });
+    page("GET", "/version", [this](const http::Request&) {
+        return managementTextResponse(200, buildInfoJson(m_sources.services.options.traits()) + "\n");
+    });
+    auto* const scrapeCounter = &exposition::declareScrapeCounter(m_sources.services.metrics);
+    page("GET", "/metrics", [this, scrapeCounter](const http::Request& request) {
         http::Response response;
         response.headers.set("Content-Type", ownPage(request, m_sources.services.options.traits()).contentType);
         response.body = m_sources.services.metrics.write();
-        scrapes->add();
+        scrapeCounter->add();
         response.compression = http::Compression::Always;
         return response;
     });
@@ -63,8 +66,8 @@ void Api::installPages()
     page("GET", "/favicon.ico", [](const http::Request&) { return webIcon(); });
     m_router.on("GET", m_sources.state.routePrefix + "/lib/:file",
         [this](const http::Request&, const http::PathParameters& path, const http::Responder& responder) {
-            const Duration asked = m_sources.services.host.clock().elapsed();
-            send("/lib/*filepath", asked, responder, webLibrary("/" + path.find("file")->second));
+            const Duration requestedAt = m_sources.services.host.clock().elapsed();
+            send("/lib/*filepath", requestedAt, responder, webAsset("/" + path.find("file")->second));
         });
     page("GET", "/", [this](const http::Request& request) {
         auto path = parseUrl(m_sources.state.externalUrl).value_or(Url{}).path;
@@ -77,18 +80,18 @@ void Api::installPages()
 http::Response Api::reloadPage(const http::Request&) const
 {
     if (!m_sources.services.options.enableLifecycle)
-        return text(403, "Lifecycle API is not enabled.");
+        return managementTextResponse(403, "Lifecycle API is not enabled.");
     if (const Status reloaded = m_sources.reload(); !reloaded)
         return plainError(500, "failed to reload config: " + reloaded.error().message);
-    return text(200, "");
+    return managementTextResponse(200, "");
 }
 
 http::Response Api::quitPage(const http::Request&) const
 {
     if (!m_sources.services.options.enableLifecycle)
-        return text(403, "Lifecycle API is not enabled.");
+        return managementTextResponse(403, "Lifecycle API is not enabled.");
     m_sources.quit();
-    return text(200, "Requesting termination... Goodbye!");
+    return managementTextResponse(200, "Requesting termination... Goodbye!");
 }
 
 /// This endpoint is also available while the WAL is being replayed.
@@ -110,7 +113,7 @@ http::Response Api::writePage(const http::Request& request)
         return notReady();
     if (!options.takesRemoteWrite())
         return plainError(404,
-            options.traits().knows(v3_0)
+            options.traits().isAtLeast(v3_0)
                 ? "remote write receiver needs to be enabled with --web.enable-remote-write-receiver"
                 : "remote write receiver needs to be enabled with --enable-feature=remote-write-receiver");
     return m_writes.handle(request);

@@ -51,7 +51,7 @@ ApiResult Api::metadata(const ApiParameters& parameters, const http::PathParamet
         return tl::unexpected(limit.error());
     const Traits& traits = m_sources.services.options.traits();
     const auto perMetric =
-        traits.knows(v2_46) ? readLimit(parameters, "limit_per_metric") : tl::expected<long long, ApiError>(-1);
+        traits.isAtLeast(v2_46) ? readLimit(parameters, "limit_per_metric") : tl::expected<long long, ApiError>(-1);
     HALAB_TRY(perMetric);
     const auto isBefore = [](const MetricMetadata& a, const MetricMetadata& b) {
         return std::tie(a.type, a.help, a.unit) < std::tie(b.type, b.help, b.unit);
@@ -75,7 +75,7 @@ ApiResult Api::metadata(const ApiParameters& parameters, const http::PathParamet
             if (perMetric && *perMetric > 0 && ++writtenOfMetric > *perMetric)
                 break;
             out.beginObject();
-            if (traits.knows(v2_50))
+            if (traits.isAtLeast(v2_50))
                 out.field("type", metadata.type).field("unit", metadata.unit).field("help", metadata.help);
             else
                 writeMetadata(out, metadata);

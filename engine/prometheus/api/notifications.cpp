@@ -18,91 +18,93 @@ void writeNotice(json::Writer& out, std::string_view text, Time since, bool isAc
 
 } // namespace
 
-Notifications::Notifications(Services& services)
+WebNotifications::WebNotifications(Services& services)
     : m_host(services.host)
-    , m_sent(services.metrics.counter(
+    , m_sentCounter(services.metrics.counter(
           "prometheus_api_notification_updates_sent_total", "Total number of notification updates sent."))
 {
-    const auto& given = services.options.idleValues;
-    if (const auto most = given.find("web.max-notifications-subscribers"); most != given.end())
-        std::from_chars(most->second.data(), most->second.data() + most->second.size(), m_listenersMax);
+    const auto& flagValues = services.options.idleValues;
+    if (const auto limitFlag = flagValues.find("web.max-notifications-subscribers"); limitFlag != flagValues.end())
+        std::from_chars(
+            limitFlag->second.data(), limitFlag->second.data() + limitFlag->second.size(), m_subscribersMax);
     // This counter stays 0: a subscriber that does not read is disconnected instead.
     services.metrics.counter(
         "prometheus_api_notification_updates_dropped_total", "Total number of notification updates dropped.");
     services.metrics.collect("gauge", "prometheus_api_notification_active_subscribers",
         "The current number of active notification subscribers.", {}, [this] {
             return std::vector<std::pair<exposition::LabelValues, double>>{
-                {{}, static_cast<double>(m_listeners.size())}};
+                {{}, static_cast<double>(m_subscribers.size())}};
         });
 }
 
-void Notifications::show(std::string_view text)
+void WebNotifications::show(std::string_view text)
 {
-    auto known = std::ranges::find(m_notices, text, &Notice::text);
-    if (known == m_notices.end())
-        known = m_notices.insert(known, {text, zeroTime});
-    known->since = m_host.clock().now();
-    tellAll(*known, true);
+    auto notice = std::ranges::find(m_notices, text, &Notice::text);
+    if (notice == m_notices.end())
+        notice = m_notices.insert(notice, {text, zeroTime});
+    notice->activeSince = m_host.clock().now();
+    broadcast(*notice, true);
 }
 
-void Notifications::withdraw(std::string_view text)
+void WebNotifications::withdraw(std::string_view text)
 {
-    const auto known = std::ranges::find(m_notices, text, &Notice::text);
-    if (known == m_notices.end())
+    const auto notice = std::ranges::find(m_notices, text, &Notice::text);
+    if (notice == m_notices.end())
         return;
-    const Notice gone = *known;
-    m_notices.erase(known);
-    tellAll(gone, false);
+    const Notice withdrawn = *notice;
+    m_notices.erase(notice);
+    broadcast(withdrawn, false);
 }
 
-std::string Notifications::json() const
+std::string WebNotifications::toJson() const
 {
     json::Writer out;
     out.beginArray();
     for (const auto& notice : m_notices)
-        writeNotice(out, notice.text, notice.since, true);
+        writeNotice(out, notice.text, notice.activeSince, true);
     return out.endArray().take();
 }
 
-void Notifications::listen(const http::Responder& responder, http::Response head, std::function<void()> done)
+void WebNotifications::subscribe(
+    const http::Responder& responder, http::Response head, std::function<void()> onDisconnected)
 {
-    const auto number = m_next++;
-    const Listener listener{responder, std::move(done)};
-    m_listeners.emplace(number, listener);
-    responder.onLeft([this, number] { leave(number); });
+    const auto subscriberId = m_nextSubscriberId++;
+    const Subscriber subscriber{responder, std::move(onDisconnected)};
+    m_subscribers.emplace(subscriberId, subscriber);
+    responder.onLeft([this, subscriberId] { unsubscribe(subscriberId); });
     responder.begin(std::move(head));
     for (const auto& notice : m_notices)
-        tell(listener, notice, true);
+        sendEvent(subscriber, notice, true);
 }
 
-void Notifications::tell(const Listener& listener, const Notice& notice, bool isActive) const
+void WebNotifications::sendEvent(const Subscriber& subscriber, const Notice& notice, bool isActive) const
 {
     json::Writer out;
-    writeNotice(out, notice.text, notice.since, isActive);
-    m_sent.add();
-    listener.responder.add("data: " + out.take() + "\n\n");
+    writeNotice(out, notice.text, notice.activeSince, isActive);
+    m_sentCounter.add();
+    subscriber.responder.add("data: " + out.take() + "\n\n");
 }
 
-void Notifications::tellAll(const Notice& notice, bool isActive) const
+void WebNotifications::broadcast(const Notice& notice, bool isActive) const
 {
-    const auto listeners = m_listeners; // a copy: sending may disconnect a slow subscriber
-    for (const auto& [number, listener] : listeners)
-        tell(listener, notice, isActive);
+    const auto subscribers = m_subscribers; // a copy: sending may disconnect a slow subscriber
+    for (const auto& [subscriberId, subscriber] : subscribers)
+        sendEvent(subscriber, notice, isActive);
 }
 
-void Notifications::leave(std::uint64_t number)
+void WebNotifications::unsubscribe(std::uint64_t subscriberId)
 {
-    const auto left = m_listeners.extract(number);
-    if (!left)
+    const auto removed = m_subscribers.extract(subscriberId);
+    if (!removed)
         return;
-    left.mapped().responder.end();
-    left.mapped().done();
+    removed.mapped().responder.end();
+    removed.mapped().onDisconnected();
 }
 
-void Notifications::end()
+void WebNotifications::disconnectAll()
 {
-    while (!m_listeners.empty())
-        leave(m_listeners.begin()->first);
+    while (!m_subscribers.empty())
+        unsubscribe(m_subscribers.begin()->first);
 }
 
 } // namespace halab::prometheus

@@ -16,48 +16,49 @@
 
 namespace halab::prometheus {
 
-inline constexpr std::string_view startingUp = "Prometheus is starting and replaying the write-ahead log (WAL).";
-inline constexpr std::string_view reloadFailed = "Configuration reload has failed.";
-inline constexpr std::string_view shuttingDown = "Prometheus is shutting down and gracefully stopping all operations.";
+inline constexpr std::string_view startingUpNotice = "Prometheus is starting and replaying the write-ahead log (WAL).";
+inline constexpr std::string_view reloadFailedNotice = "Configuration reload has failed.";
+inline constexpr std::string_view shuttingDownNotice =
+    "Prometheus is shutting down and gracefully stopping all operations.";
 
-class Notifications {
+class WebNotifications {
 public:
-    explicit Notifications(Services& services);
+    explicit WebNotifications(Services& services);
 
     /// Activates a notification until withdraw() is called with the same text.
     void show(std::string_view text);
     void withdraw(std::string_view text);
     /// Returns the active notifications as a JSON array.
-    std::string json() const;
+    std::string toJson() const;
 
     /// Returns false if --web.max-notifications-subscribers has been reached.
-    bool hasPlace() const { return m_listeners.size() < m_listenersMax; }
+    bool canAddSubscriber() const { return m_subscribers.size() < m_subscribersMax; }
     /// Sends the active notifications, and then every change, as server-sent events. Calls `onDisconnected` when the
     /// stream ends.
-    void listen(const http::Responder& responder, http::Response head, std::function<void()> done);
+    void subscribe(const http::Responder& responder, http::Response head, std::function<void()> onDisconnected);
     /// Ends the streams of all subscribers.
-    void end();
+    void disconnectAll();
 
 private:
     struct Notice {
         std::string_view text;
-        Time since;
+        Time activeSince;
     };
-    struct Listener {
+    struct Subscriber {
         http::Responder responder;
-        std::function<void()> done;
+        std::function<void()> onDisconnected;
     };
 
-    void tell(const Listener& listener, const Notice& notice, bool isActive) const;
-    void tellAll(const Notice& notice, bool isActive) const;
-    void leave(std::uint64_t number);
+    void sendEvent(const Subscriber& subscriber, const Notice& notice, bool isActive) const;
+    void broadcast(const Notice& notice, bool isActive) const;
+    void unsubscribe(std::uint64_t subscriberId);
 
     Host& m_host;
-    std::size_t m_listenersMax = 16;
-    exposition::Scalar& m_sent;
+    std::size_t m_subscribersMax = 16;
+    exposition::Scalar& m_sentCounter;
     std::vector<Notice> m_notices;
-    std::map<std::uint64_t, Listener> m_listeners;
-    std::uint64_t m_next = 0;
+    std::map<std::uint64_t, Subscriber> m_subscribers;
+    std::uint64_t m_nextSubscriberId = 0;
 };
 
 } // namespace halab::prometheus

@@ -170,12 +170,12 @@ std::vector<std::string> ApiParameters::all(std::string_view name) const
 tl::expected<std::size_t, ApiError> ApiParameters::limit(int since) const
 {
     const std::string text = get("limit");
-    if (text.empty() || !m_traits->knows(since))
+    if (text.empty() || !m_traits->isAtLeast(since))
         return 0;
     const auto limit = goInteger(text);
     if (!limit)
         return invalidParameter("limit", "strconv.Atoi: parsing " + goQuote(text) + ": invalid syntax");
-    if (!m_traits->knows(v3_0) && *limit <= 0)
+    if (!m_traits->isAtLeast(v3_0) && *limit <= 0)
         return invalidParameter("limit", "limit must be positive");
     if (*limit < 0)
         return invalidParameter("limit", "limit must be non-negative");
@@ -190,7 +190,7 @@ tl::expected<ApiTime, ApiError> ApiParameters::time(std::string_view name, ApiTi
     const auto parsed = parseApiTime(text);
     if (!parsed)
         return invalidParameter(name,
-            (m_traits->knows(v3_0) ? "invalid" : "Invalid") + (" time value for '" + std::string(name)) + "': " +
+            (m_traits->isAtLeast(v3_0) ? "invalid" : "Invalid") + (" time value for '" + std::string(name)) + "': " +
                 parsed.error().message);
     return *parsed;
 }

@@ -11,10 +11,10 @@ namespace halab::prometheus {
 
 namespace {
 
-class TreeWriter {
+class AstJsonWriter {
 public:
     /// Writes `expr` as a JSON object. The members are sorted by name, as when Go writes a map.
-    void expression(const promql::Expr& expr)
+    void writeExpression(const promql::Expr& expr)
     {
         m_out.beginObject();
         std::visit([this](const auto& node) { members(node); }, expr.node);
@@ -23,22 +23,22 @@ public:
     std::string take() { return m_out.take(); }
 
 private:
-    void member(const char* name, const promql::ExprPtr& expr)
+    void writeChild(const char* name, const promql::ExprPtr& expr)
     {
         m_out.key(name);
         if (expr)
-            expression(*expr);
+            writeExpression(*expr);
         else
             m_out.null();
     }
-    void names(const char* name, const std::vector<std::string>& texts)
+    void writeStringArray(const char* name, const std::vector<std::string>& texts)
     {
         m_out.key(name).beginArray();
         for (const std::string& text : texts)
             m_out.string(text);
         m_out.endArray();
     }
-    void matchers(const promql::VectorSelector& selector)
+    void writeMatchersAndName(const promql::VectorSelector& selector)
     {
         m_out.key("matchers").beginArray();
         for (const model::Matcher& matcher : selector.matchers)
@@ -49,7 +49,7 @@ private:
                 .endObject();
         m_out.endArray().field("name", selector.name);
     }
-    void preprocessor(const promql::TimeModifier& time)
+    void writeStartOrEnd(const promql::TimeModifier& time)
     {
         m_out.key("startOrEnd");
         if (time.at == promql::TimeModifier::At::Start || time.at == promql::TimeModifier::At::End)
@@ -57,7 +57,7 @@ private:
         else
             m_out.null();
     }
-    void timestamp(const promql::TimeModifier& time)
+    void writeTimestamp(const promql::TimeModifier& time)
     {
         m_out.key("timestamp");
         if (time.at == promql::TimeModifier::At::Timestamp)
@@ -74,62 +74,62 @@ private:
     void members(const promql::StringLiteral& text) { m_out.field("type", "stringLiteral").field("val", text.value); }
     void members(const promql::VectorSelector& selector)
     {
-        matchers(selector);
+        writeMatchersAndName(selector);
         m_out.field("offset", selector.time.offset);
-        preprocessor(selector.time);
-        timestamp(selector.time);
+        writeStartOrEnd(selector.time);
+        writeTimestamp(selector.time);
         m_out.field("type", "vectorSelector");
     }
     void members(const promql::MatrixSelector& range)
     {
         const auto& selector = *range.selector->as<promql::VectorSelector>();
-        matchers(selector);
+        writeMatchersAndName(selector);
         m_out.field("offset", selector.time.offset).field("range", range.range);
-        preprocessor(selector.time);
-        timestamp(selector.time);
+        writeStartOrEnd(selector.time);
+        writeTimestamp(selector.time);
         m_out.field("type", "matrixSelector");
     }
     void members(const promql::Subquery& subquery)
     {
-        member("expr", subquery.expr);
+        writeChild("expr", subquery.expr);
         m_out.field("offset", subquery.time.offset).field("range", subquery.range);
-        preprocessor(subquery.time);
+        writeStartOrEnd(subquery.time);
         m_out.field("step", subquery.step);
-        timestamp(subquery.time);
+        writeTimestamp(subquery.time);
         m_out.field("type", "subquery");
     }
     void members(const promql::Unary& unary)
     {
-        member("expr", unary.expr);
+        writeChild("expr", unary.expr);
         m_out.field("op", promql::spelling(unary.op)).field("type", "unaryExpr");
     }
     void members(const promql::Paren& paren)
     {
-        member("expr", paren.expr);
+        writeChild("expr", paren.expr);
         m_out.field("type", "parenExpr");
     }
     void members(const promql::Binary& binary)
     {
         m_out.field("bool", binary.returnBool);
-        member("lhs", binary.left);
+        writeChild("lhs", binary.left);
         m_out.key("matching");
         if (binary.matching) {
             m_out.beginObject().field("card", cardinality(binary.matching->cardinality));
-            names("include", binary.matching->include);
-            names("labels", binary.matching->labels);
+            writeStringArray("include", binary.matching->include);
+            writeStringArray("labels", binary.matching->labels);
             m_out.field("on", binary.matching->on).endObject();
         } else {
             m_out.null();
         }
         m_out.field("op", promql::spelling(binary.op));
-        member("rhs", binary.right);
+        writeChild("rhs", binary.right);
         m_out.field("type", "binaryExpr");
     }
     void members(const promql::Call& call)
     {
         m_out.key("args").beginArray();
         for (const promql::ExprPtr& argument : call.arguments)
-            expression(*argument);
+            writeExpression(*argument);
         m_out.endArray().key("func").beginObject().key("argTypes").beginArray();
         for (const promql::ValueType type : call.function->argumentTypes)
             m_out.string(promql::typeName(type));
@@ -140,10 +140,10 @@ private:
     }
     void members(const promql::Aggregate& aggregate)
     {
-        member("expr", aggregate.expr);
-        names("grouping", aggregate.grouping);
+        writeChild("expr", aggregate.expr);
+        writeStringArray("grouping", aggregate.grouping);
         m_out.field("op", promql::spelling(aggregate.op));
-        member("param", aggregate.parameter);
+        writeChild("param", aggregate.parameter);
         m_out.field("type", "aggregation").field("without", aggregate.without);
     }
 
@@ -172,8 +172,8 @@ ApiResult Api::parseQuery(const ApiParameters& parameters, const http::PathParam
     const auto expr = promql::parseExpr(parameters.get("query"), m_sources.services.semantics());
     if (!expr)
         return invalidParameter("query", expr.error().message);
-    TreeWriter tree;
-    tree.expression(**expr);
+    AstJsonWriter tree;
+    tree.writeExpression(**expr);
     return tree.take();
 }
 

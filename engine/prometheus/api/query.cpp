@@ -47,7 +47,7 @@ tl::expected<Duration, ApiError> timeoutOf(const ApiParameters& parameters)
 tl::expected<Duration, ApiError> lookbackOf(const ApiParameters& parameters, const Traits& traits)
 {
     const std::string text = parameters.get("lookback_delta");
-    if (text.empty() || !traits.knows(v2_43))
+    if (text.empty() || !traits.isAtLeast(v2_43))
         return Duration{};
     const auto lookback = parseApiDuration(text);
     if (!lookback)
@@ -165,7 +165,7 @@ tl::expected<QueryPlan, ApiError> Api::planRange(const ApiParameters& parameters
     semantics.queryRange = seconds(end->since(*start));
     const auto expr = promql::parseExpr(parameters.get("query"), semantics);
     const auto wrong = [this](std::string message) {
-        const bool namesParameter = m_sources.services.options.traits().blamesRangeQueries;
+        const bool namesParameter = m_sources.services.options.traits().namesInvalidRangeParameter;
         return namesParameter ? invalidParameter("query", message) : badData(std::move(message));
     };
     if (!expr)
@@ -192,7 +192,7 @@ QueryRunner::Render Api::renderer(const http::Request& request, const ApiParamet
 {
     return [coding = acceptedCoding(request.headers.value("Accept-Encoding")), text = parameters.get("query"),
                withStatistics = !parameters.get("stats").empty(), limit = parameters.limit(302).value_or(0),
-               tellsWhoLeft = parameters.traits().knows(v2_43)](
+               tellsWhoLeft = parameters.traits().isAtLeast(v2_43)](
                const Result<promql::QueryValue>& value, const promql::Query* query) {
         const auto cut = value ? cutTo(limit, *value) : std::nullopt;
         const auto annotations = [&] {
@@ -201,7 +201,7 @@ QueryRunner::Render Api::renderer(const http::Request& request, const ApiParamet
         };
         http::Response response = value
             ? apiResponse(
-                  queryData(cut ? *cut : *value, withStatistics ? &query->statistics() : nullptr), annotations())
+                  queryResultJson(cut ? *cut : *value, withStatistics ? &query->statistics() : nullptr), annotations())
             : apiResponse(tl::unexpected(queryError(value.error(), tellsWhoLeft)));
         compress(response, coding);
         return response;

@@ -26,7 +26,7 @@ ErrorKind interruptionKind(promql::StopFlag::Reason reason)
 
 struct QueryRunner::Job {
     Prepare prepare;
-    AskedQuery query;
+    LoggedQuery query;
     Render render;
     Done done;
     Duration asked{}; ///< when, in elapsed time
@@ -45,7 +45,7 @@ struct QueryRunner::Metrics {
         , queue(slice(registry, "queue_time"))
         , sort(slice(registry, "result_sort"))
     {
-        if (traits.knows(v2_53))
+        if (traits.isAtLeast(v2_53))
             samples = &registry.counter(
                 "prometheus_engine_query_samples_total", "The total number of samples loaded by all queries.");
     }
@@ -76,7 +76,7 @@ QueryRunner::~QueryRunner()
 }
 
 void QueryRunner::run(
-    const Prepare& prepare, AskedQuery asked, Duration limit, const http::Responder& client, Render render, Done done)
+    const Prepare& prepare, LoggedQuery asked, Duration limit, const http::Responder& client, Render render, Done done)
 {
     const auto job = std::make_shared<Job>();
     job->render = std::move(render);
@@ -222,7 +222,7 @@ void QueryRunner::finish(const std::shared_ptr<Job>& job, http::Response respons
 }
 
 void QueryRunner::observe(
-    const AskedQuery& asked, const promql::QueryStatistics& statistics, const std::string& error)
+    const LoggedQuery& asked, const promql::QueryStatistics& statistics, const std::string& error)
 {
     if (m_services.queryLog)
         m_services.queryLog->write(asked, statistics, error);

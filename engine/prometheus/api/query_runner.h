@@ -29,7 +29,7 @@ public:
 
     /// `done` is called once, on the node's thread, perhaps within this call; not at all when the runner is destroyed.
     /// A limit of zero or less is over at once.
-    void run(const Prepare& prepare, AskedQuery asked, Duration limit, const http::Responder& client, Render render,
+    void run(const Prepare& prepare, LoggedQuery asked, Duration limit, const http::Responder& client, Render render,
         Done done);
 
     /// Cancels everything; `done` follows when all have answered, but not later than some hundred milliseconds.
@@ -48,7 +48,7 @@ private:
     /// Its time is over, or nobody waits for it.
     void interrupt(const std::shared_ptr<Job>& job, promql::StopFlag::Reason reason);
     void finish(const std::shared_ptr<Job>& job, http::Response response);
-    void observe(const AskedQuery& asked, const promql::QueryStatistics& statistics, const std::string& error);
+    void observe(const LoggedQuery& asked, const promql::QueryStatistics& statistics, const std::string& error);
     void startWaiting();
     void reportStopped();
 

@@ -38,7 +38,7 @@ http::Response encoded(const Result<std::string>& message)
 
 ReadHandler::ReadHandler(Services& services) : m_services(services)
 {
-    const bool isRenamed = services.options.traits().knows(v3_5);
+    const bool isRenamed = services.options.traits().isAtLeast(v3_5);
     services.metrics.collect("gauge",
         isRenamed ? "prometheus_remote_read_handler_queries" : "prometheus_api_remote_read_queries",
         isRenamed ? "The current number of remote read queries that are either in execution or queued on the handler."

@@ -47,7 +47,7 @@ Api::Api(ApiSources sources, AllowedOrigins origins)
     , m_writes(m_sources.services)
     , m_reads(std::make_unique<ReadHandler>(m_sources.services))
     , m_queries(std::make_unique<QueryRunner>(m_sources.services))
-    , m_longAnswers(std::make_unique<LongAnswers>(m_sources.services.host))
+    , m_longAnswers(std::make_unique<AsyncResponseQueue>(m_sources.services.host))
 {
     installApi();
     installRead();
@@ -79,7 +79,7 @@ exposition::Scalar& Api::requests(const std::string& handler, int status) const
 
 void Api::declare(const std::string& handler) const
 {
-    if (m_sources.services.options.traits().knows(v2_53))
+    if (m_sources.services.options.traits().isAtLeast(v2_53))
         requests(handler, 200);
 }
 
@@ -144,7 +144,7 @@ void Api::queries(const char* method, const char* path, Plan plan)
                 compress(refused, acceptedCoding(request.headers.value("Accept-Encoding")));
                 return done(std::move(refused));
             }
-            planned->query.origin = QueryOrigin::ofClient(request.peer.ip.toString(), request.method, request.path);
+            planned->query.origin = QueryOrigin::forClient(request.peer.ip.toString(), request.method, request.path);
             m_queries->run(planned->prepare, std::move(planned->query), planned->limit, responder,
                 renderer(request, parameters), done);
         });
@@ -176,12 +176,12 @@ void Api::longs(const char* method, const char* path, Long handler)
             auto reading = (this->*handler)(parametersOf(request));
             if (!reading)
                 return done(respond(tl::unexpected(reading.error())));
-            const auto read = [reading = std::move(*reading), respond]() -> LongAnswers::Material {
+            const auto read = [reading = std::move(*reading), respond]() -> AsyncResponseQueue::PreparedResponse {
                 auto material = reading();
-                return {.write = [write = std::move(material.write), respond] { return respond(write()); },
-                    .isShort = material.isShort};
+                return {.build = [write = std::move(material.write), respond] { return respond(write()); },
+                    .isSmall = material.isShort};
             };
-            m_longAnswers->make(read, done, [responder] { return responder.isOpen(); });
+            m_longAnswers->enqueue(read, done, [responder] { return responder.isOpen(); });
         });
 }
 
@@ -225,9 +225,9 @@ void Api::installRead()
 /// Answered also while the log is being replayed, which is what they tell.
 void Api::installNotifications()
 {
-    m_notifications = std::make_unique<Notifications>(m_sources.services);
+    m_notifications = std::make_unique<WebNotifications>(m_sources.services);
     page("GET", "/api/v1/notifications", [this](const http::Request& request) {
-        http::Response response = apiResponse(m_notifications->json());
+        http::Response response = apiResponse(m_notifications->toJson());
         response.compression = http::Compression::Never;
         m_origins.allow(request, response);
         return response;
@@ -240,8 +240,8 @@ void Api::installNotifications()
             http::Response head;
             head.headers = {{"Cache-Control", "no-cache"}, {"Content-Type", "text/event-stream"}};
             m_origins.allow(request, head);
-            if (m_notifications->hasPlace())
-                return m_notifications->listen(
+            if (m_notifications->canAddSubscriber())
+                return m_notifications->subscribe(
                     responder, std::move(head), [this, route, asked] { count(route, asked, 200, 0); });
             head.status = 204;
             send(route, asked, responder, std::move(head));
@@ -288,7 +288,7 @@ void Api::installApi()
     api("GET", "/status/buildinfo", &Api::statusBuildInfo);
     api("GET", "/status/runtimeinfo", &Api::statusRuntimeInfo);
     api("GET", "/status/tsdb", &Api::statusTsdb);
-    if (!m_sources.services.options.traits().knows(v3_0))
+    if (!m_sources.services.options.traits().isAtLeast(v3_0))
         return;
     api("GET", "/parse_query", &Api::parseQuery);
     api("POST", "/parse_query", &Api::parseQuery);
@@ -345,7 +345,7 @@ void Api::handle(const http::Request& request, http::Responder responder) const
         return;
     const auto& state = m_sources.state;
     if (m_sources.services.options.agent.isOn && state.isReady && request.path.starts_with(state.routePrefix))
-        if (auto answer = agentAnswer(std::string_view(request.path).substr(state.routePrefix.size())))
+        if (auto answer = agentModeResponse(std::string_view(request.path).substr(state.routePrefix.size())))
             return responder.send(std::move(*answer));
     if (request.method == "OPTIONS" && isApiPath(request.path, m_sources.state.routePrefix))
         return answerOptions(request, responder);

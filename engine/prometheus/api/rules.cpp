@@ -15,7 +15,7 @@ namespace halab::prometheus {
 
 namespace {
 
-void writeTexts(json::Writer& out, const Texts& texts)
+void writeStringMap(json::Writer& out, const Texts& texts)
 {
     out.beginObject();
     for (const auto& [name, text] : texts)
@@ -31,7 +31,7 @@ void writeAlerts(json::Writer& out, const AlertingRule& rule)
         out.beginObject().key("labels");
         writeLabels(out, alert.labels);
         out.key("annotations");
-        writeTexts(out, alert.annotations);
+        writeStringMap(out, alert.annotations);
         out.field("state", alertStateName(alert.state));
         out.field("activeAt", formatRfc3339Nano(alert.activeAt));
         if (!isZero(alert.keepFiringSince))
@@ -53,7 +53,7 @@ void writeHealth(json::Writer& out, const Rule& rule)
 void writeAlertingRule(json::Writer& out, const AlertingRule& rule, bool withAlerts, const Traits& traits)
 {
     out.beginObject();
-    const bool isUnknown = traits.knows(v3_8) && isZero(rule.lastEvaluation);
+    const bool isUnknown = traits.isAtLeast(v3_8) && isZero(rule.lastEvaluation);
     out.field("state", isUnknown ? "unknown" : alertStateName(rule.state()));
     out.field("name", rule.config().alert);
     out.field("query", rule.query());
@@ -62,7 +62,7 @@ void writeAlertingRule(json::Writer& out, const AlertingRule& rule, bool withAle
     out.key("labels");
     writeLabels(out, rule.config().labels);
     out.key("annotations");
-    writeTexts(out, rule.config().annotations);
+    writeStringMap(out, rule.config().annotations);
     out.key("alerts");
     if (withAlerts) {
         out.beginArray();
@@ -90,60 +90,63 @@ void writeRecordingRule(json::Writer& out, const Rule& rule)
 
 /// The filter parameters of a rules request. Releases before 2.44 filter only by type.
 struct RuleFilter {
-    bool alerting = true, recording = true, withAlerts = true, keepsEmptyGroups = false;
+    bool includesAlerting = true, includesRecording = true, withAlerts = true, keepsEmptyGroups = false;
     /// The requested rule names, group names and files. An empty list matches everything.
     std::vector<std::string> names, groups, files;
     std::vector<std::vector<model::Matcher>> matchers;
 
-    bool takes(const RuleGroupConfig& group) const { return isIn(groups, group.name) && isIn(files, group.file); }
-    bool takes(const Rule& rule) const
+    bool accepts(const RuleGroupConfig& group) const
+    {
+        return isEmptyOrContains(groups, group.name) && isEmptyOrContains(files, group.file);
+    }
+    bool accepts(const Rule& rule) const
     {
         const bool isAlert = dynamic_cast<const AlertingRule*>(&rule) != nullptr;
         const auto matches = [&rule](const auto& set) { return model::matchesAll(set, rule.config().labels); };
-        return (isAlert ? alerting : recording) && isIn(names, rule.config().name()) &&
+        return (isAlert ? includesAlerting : includesRecording) && isEmptyOrContains(names, rule.config().name()) &&
             (matchers.empty() || std::ranges::any_of(matchers, matches));
     }
 
 private:
-    static bool isIn(const std::vector<std::string>& wanted, const std::string& name)
+    static bool isEmptyOrContains(const std::vector<std::string>& wanted, const std::string& name)
     {
         return wanted.empty() || std::ranges::find(wanted, name) != wanted.end();
     }
 };
 
 /// Parses `text` like Go's strconv.ParseBool. Returns std::nullopt if it is invalid.
-std::optional<bool> goBool(std::string_view text)
+std::optional<bool> parseGoBoolean(std::string_view text)
 {
-    static constexpr std::array<std::string_view, 6> yes{"1", "t", "T", "TRUE", "true", "True"};
-    static constexpr std::array<std::string_view, 6> no{"0", "f", "F", "FALSE", "false", "False"};
-    if (std::ranges::find(yes, text) != yes.end())
+    static constexpr std::array<std::string_view, 6> trueSpellings{"1", "t", "T", "TRUE", "true", "True"};
+    static constexpr std::array<std::string_view, 6> falseSpellings{"0", "f", "F", "FALSE", "false", "False"};
+    if (std::ranges::find(trueSpellings, text) != trueSpellings.end())
         return true;
-    return std::ranges::find(no, text) != no.end() ? std::optional(false) : std::nullopt;
+    return std::ranges::find(falseSpellings, text) != falseSpellings.end() ? std::optional(false) : std::nullopt;
 }
 
-tl::expected<RuleFilter, ApiError> filterOf(
+tl::expected<RuleFilter, ApiError> parseRuleFilter(
     const ApiParameters& parameters, const Traits& traits, const promql::Semantics& semantics)
 {
     RuleFilter filter;
     const std::string type = lowerAscii(parameters.get("type"));
     if (!type.empty() && type != "alert" && type != "record")
         return invalidParameter("type", "not supported value " + goQuote(type));
-    filter.alerting = type != "record";
-    filter.recording = type != "alert";
-    filter.keepsEmptyGroups = !traits.knows(v2_44);
-    if (!traits.knows(v2_44))
+    filter.includesAlerting = type != "record";
+    filter.includesRecording = type != "alert";
+    filter.keepsEmptyGroups = !traits.isAtLeast(v2_44);
+    if (!traits.isAtLeast(v2_44))
         return filter;
     filter.names = parameters.all("rule_name[]");
     filter.groups = parameters.all("rule_group[]");
     filter.files = parameters.all("file[]");
-    if (const std::string text = parameters.get("exclude_alerts"); !text.empty() && traits.knows(v2_49)) {
-        const auto excluded = goBool(text);
+    if (const std::string text = parameters.get("exclude_alerts"); !text.empty() && traits.isAtLeast(v2_49)) {
+        const auto excluded = parseGoBoolean(text);
         if (!excluded)
             return invalidParameter("exclude_alerts",
                 "error converting exclude_alerts: strconv.ParseBool: parsing " + goQuote(text) + ": invalid syntax");
         filter.withAlerts = !*excluded;
     }
-    for (const std::string& text : traits.knows(v2_54) ? parameters.all("match[]") : std::vector<std::string>()) {
+    for (const std::string& text : traits.isAtLeast(v2_54) ? parameters.all("match[]") : std::vector<std::string>()) {
         auto set = promql::parseMetricSelector(text, semantics);
         if (!set)
             return badData(set.error().message);
@@ -153,19 +156,19 @@ tl::expected<RuleFilter, ApiError> filterOf(
 }
 
 /// The pagination parameters of a rules request.
-struct GroupPage {
+struct GroupPagination {
     long long limit = -1; ///< maximum number of groups; -1 = unlimited
-    std::string token;
+    std::string startToken;
 };
 
-tl::expected<GroupPage, ApiError> pageOf(const ApiParameters& parameters, const Traits& traits)
+tl::expected<GroupPagination, ApiError> parseGroupPagination(const ApiParameters& parameters, const Traits& traits)
 {
-    GroupPage page;
-    if (!traits.knows(v3_0))
+    GroupPagination page;
+    if (!traits.isAtLeast(v3_0))
         return page;
     const std::string limit = parameters.get("group_limit");
-    page.token = parameters.get("group_next_token");
-    if (!page.token.empty() && limit.empty())
+    page.startToken = parameters.get("group_next_token");
+    if (!page.startToken.empty() && limit.empty())
         return invalidParameter(
             "group_next_token", "group_limit needs to be present in order to paginate over the groups");
     if (limit.empty())
@@ -181,7 +184,7 @@ tl::expected<GroupPage, ApiError> pageOf(const ApiParameters& parameters, const 
 }
 
 /// Returns the token that requests a page starting at `group`.
-std::string tokenOf(const RuleGroupConfig& group) { return sha1Hex(group.file + ";" + group.name); }
+std::string paginationToken(const RuleGroupConfig& group) { return sha1Hex(group.file + ";" + group.name); }
 
 void writeGroup(json::Writer& out, const RuleGroup& group, const RuleFilter& filter, const Traits& traits)
 {
@@ -190,7 +193,7 @@ void writeGroup(json::Writer& out, const RuleGroup& group, const RuleFilter& fil
     out.field("file", group.config().file);
     out.key("rules").beginArray();
     for (const auto& rule : group.rules()) {
-        if (!filter.takes(*rule))
+        if (!filter.accepts(*rule))
             continue;
         if (const auto* alert = dynamic_cast<const AlertingRule*>(rule.get()))
             writeAlertingRule(out, *alert, filter.withAlerts, traits);
@@ -210,35 +213,35 @@ void writeGroup(json::Writer& out, const RuleGroup& group, const RuleFilter& fil
 ApiResult Api::rules(const ApiParameters& parameters, const http::PathParameters&) const
 {
     const Traits& traits = m_sources.services.options.traits();
-    const auto filter = filterOf(parameters, traits, m_sources.services.semantics());
+    const auto filter = parseRuleFilter(parameters, traits, m_sources.services.semantics());
     HALAB_TRY(filter);
-    const auto page = pageOf(parameters, traits);
+    const auto page = parseGroupPagination(parameters, traits);
     HALAB_TRY(page);
     json::Writer out;
     out.beginObject().key("groups").beginArray();
-    bool isBegun = page->token.empty();
-    std::string next;
+    bool hasReachedStart = page->startToken.empty();
+    std::string nextToken;
     long long written = 0;
     for (const RuleGroup* group : m_sources.rules.groups()) {
-        isBegun = isBegun || tokenOf(group->config()) == page->token;
-        const auto takes = [&filter](const auto& rule) { return filter->takes(*rule); };
-        const bool isShown = isBegun && filter->takes(group->config()) &&
-            (filter->keepsEmptyGroups || std::ranges::any_of(group->rules(), takes));
+        hasReachedStart = hasReachedStart || paginationToken(group->config()) == page->startToken;
+        const auto accepts = [&filter](const auto& rule) { return filter->accepts(*rule); };
+        const bool isShown = hasReachedStart && filter->accepts(group->config()) &&
+            (filter->keepsEmptyGroups || std::ranges::any_of(group->rules(), accepts));
         if (!isShown)
             continue;
         if (written == page->limit) {
-            next = tokenOf(group->config());
+            nextToken = paginationToken(group->config());
             break;
         }
         writeGroup(out, *group, *filter, m_sources.services.options.traits());
         ++written;
     }
-    if (!isBegun)
+    if (!hasReachedStart)
         return invalidParameter(
-            "group_next_token", "invalid group_next_token '" + page->token + "'. were rule groups changed?");
+            "group_next_token", "invalid group_next_token '" + page->startToken + "'. were rule groups changed?");
     out.endArray();
-    if (!next.empty())
-        out.field("groupNextToken", next);
+    if (!nextToken.empty())
+        out.field("groupNextToken", nextToken);
     return out.endObject().take();
 }
 

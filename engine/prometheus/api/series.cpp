@@ -175,7 +175,7 @@ tl::expected<Api::Reading, ApiError> Api::series(const ApiParameters& parameters
             series += selections->back().size();
         }
         return JsonMaterial{.write = [selections, limit] { return jsonSeries(*selections, limit); },
-            .isShort = series <= LongAnswers::shortMax};
+            .isShort = series <= AsyncResponseQueue::smallResponseSeriesMax};
     });
 }
 
@@ -198,7 +198,7 @@ ApiResult Api::labelValues(const ApiParameters& parameters, const http::PathPara
 {
     const auto named = path.find("name");
     std::string name = named == path.end() ? "" : named->second;
-    const bool isModern = m_sources.services.options.traits().readsUtf8;
+    const bool isModern = m_sources.services.options.traits().allowsUtf8Names;
     if (isModern)
         name = unescapedName(name);
     if (isModern ? name.empty() || !isValidUtf8(name) : !model::isValidLabelName(name))

@@ -15,7 +15,7 @@ namespace {
 Result<std::pair<std::string, std::string>> partsOf(std::string address, const Traits& traits)
 {
     auto parts = splitHostPort(address);
-    if (parts || !traits.knows(v3_0) || !parts.error().message.ends_with("missing port in address"))
+    if (parts || !traits.isAtLeast(v3_0) || !parts.error().message.ends_with("missing port in address"))
         return parts;
     if (address.starts_with('[') && address.ends_with(']'))
         address = address.substr(1, address.size() - 2);
@@ -90,13 +90,13 @@ ApiResult Api::targets(const ApiParameters& parameters, const http::PathParamete
         for (const model::Labels& labels : pool->droppedTargets()) {
             out.beginObject().key("discoveredLabels");
             writeLabels(out, labels);
-            if (traits.knows(v3_3))
+            if (traits.isAtLeast(v3_3))
                 out.field("scrapePool", name);
             out.endObject();
         }
     }
     out.endArray();
-    if (traits.knows(v2_47)) {
+    if (traits.isAtLeast(v2_47)) {
         out.key("droppedTargetCounts");
         if (showDropped) {
             out.beginObject();

@@ -56,7 +56,7 @@ ApiResult Api::statusRuntimeInfo(const ApiParameters&, const http::PathParameter
     out.field("startTime", formatRfc3339Nano(state.startedAt));
     const auto folder = m_sources.services.host.disk().follow(".");
     out.field("CWD", std::string_view(folder ? folder->path : ""));
-    if (traits.knows(v3_2)) {
+    if (traits.isAtLeast(v3_2)) {
         out.field("hostname", m_sources.services.host.name());
         out.field("serverTime", formatRfc3339Nano(m_sources.services.host.clock().now()));
     }
@@ -68,9 +68,9 @@ ApiResult Api::statusRuntimeInfo(const ApiParameters&, const http::PathParameter
     // One node, one thread.
     out.field("goroutineCount", 1);
     out.field("GOMAXPROCS", 1);
-    if (traits.knows(v2_53))
+    if (traits.isAtLeast(v2_53))
         out.field("GOMEMLIMIT", std::numeric_limits<std::int64_t>::max()); // none
-    out.field("GOGC", traits.knows(v2_53) ? "75" : "");
+    out.field("GOGC", traits.isAtLeast(v2_53) ? "75" : "");
     out.field("GODEBUG", "");
     out.field("storageRetention", retentionOf(m_sources.services.options.storage).toString());
     out.endObject();

@@ -8,7 +8,7 @@ ApiResult Api::statusTsdb(const ApiParameters& parameters, const http::PathParam
 {
     long long longest = 10;
     const std::string limit = parameters.get("limit");
-    if (m_sources.services.options.traits().knows(v2_45) && !limit.empty())
+    if (m_sources.services.options.traits().isAtLeast(v2_45) && !limit.empty())
         if (const auto number = goInteger(limit); !number || (longest = *number) < 1)
             return badData("limit must be a positive number");
     const tsdb::HeadStatistics statistics = m_sources.services.head.statistics(static_cast<std::size_t>(longest));

@@ -24,7 +24,7 @@ namespace halab::prometheus {
 
 namespace {
 
-constexpr std::pair<std::string_view, std::string_view> scripts[] = {
+constexpr std::pair<std::string_view, std::string_view> scriptsByPath[] = {
     {"/alerting.js", embedded::prometheus_ui_alerting_js},
     {"/api.js", embedded::prometheus_ui_api_js},
     {"/axes.js", embedded::prometheus_ui_axes_js},
@@ -41,28 +41,29 @@ constexpr std::pair<std::string_view, std::string_view> scripts[] = {
 
 http::Response webPage(std::string_view title)
 {
-    http::Response page = web::embeddedFile("text/html; charset=utf-8", embedded::prometheus_ui_index_html);
-    constexpr std::string_view begin = "<title>", end = "</title>";
-    const auto from = page.body.find(begin), to = page.body.find(end);
+    http::Response page = web::embeddedFileResponse("text/html; charset=utf-8", embedded::prometheus_ui_index_html);
+    constexpr std::string_view openTag = "<title>", closeTag = "</title>";
+    const auto from = page.body.find(openTag), to = page.body.find(closeTag);
     if (title.empty() || from == std::string::npos || to == std::string::npos)
         return page;
-    std::string text;
+    std::string escapedTitle;
     for (const char c : title)
-        text += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
-    page.body.replace(from + begin.size(), to - from - begin.size(), text);
+        escapedTitle += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
+    page.body.replace(from + openTag.size(), to - from - openTag.size(), escapedTitle);
     return page;
 }
 
-http::Response webIcon() { return web::embeddedFile("image/svg+xml", embedded::prometheus_ui_favicon_svg); }
+http::Response webIcon() { return web::embeddedFileResponse("image/svg+xml", embedded::prometheus_ui_favicon_svg); }
 
-http::Response webLibrary(const std::string& path)
+http::Response webAsset(const std::string& path)
 {
     if (path == "/style.css")
-        return web::embeddedFile("text/css; charset=utf-8", embedded::prometheus_ui_style_css);
-    if (const auto* script = std::ranges::find(scripts, path, &std::pair<std::string_view, std::string_view>::first);
-        script != std::end(scripts))
-        return web::embeddedFile("text/javascript; charset=utf-8", script->second);
-    if (auto shared = web::sharedFile(path))
+        return web::embeddedFileResponse("text/css; charset=utf-8", embedded::prometheus_ui_style_css);
+    if (const auto* script =
+            std::ranges::find(scriptsByPath, path, &std::pair<std::string_view, std::string_view>::first);
+        script != std::end(scriptsByPath))
+        return web::embeddedFileResponse("text/javascript; charset=utf-8", script->second);
+    if (auto shared = web::sharedAssetResponse(path))
         return std::move(*shared);
     return web::withoutCache(plainError(404, "404 page not found"));
 }

@@ -18,6 +18,6 @@ inline constexpr std::array webPagePaths{"/graph", "/query", "/alerts", "/rules"
 http::Response webPage(std::string_view title = {});
 http::Response webIcon();
 /// Returns a file that the page loads from /lib, or a 404 response. `path` is, for example, "/script.js".
-http::Response webLibrary(const std::string& path);
+http::Response webAsset(const std::string& path);
 
 } // namespace halab::prometheus

@@ -19,34 +19,34 @@ bool areSeveralSet(std::initializer_list<const std::string*> texts)
 }
 
 /// Visits a *_ref key, which names a secret in a secret manager. No release can resolve it, so it has no effect.
-void secretReference(Keys& keys, const char* name, std::string& reference)
+void visitSecretReference(ConfigVisitor& keys, const char* name, std::string& reference)
 {
-    keys.text(Key(name).from(253).idle(), reference);
+    keys.text(ConfigKey(name).addedIn(253).ignored(), reference);
 }
 
-void proxyKeys(Keys& keys, outbound::ProxyConfig& proxy)
+void visitProxyKeys(ConfigVisitor& keys, outbound::ProxyConfig& proxy)
 {
     keys.url("proxy_url", proxy.url);
-    keys.text(Key("no_proxy").from(243), proxy.noProxy);
-    keys.boolean(Key("proxy_from_environment").from(243), proxy.fromEnvironment);
-    keys.secretsByName("proxy_connect_header", proxy.connectHeader);
+    keys.text(ConfigKey("no_proxy").addedIn(243), proxy.noProxy);
+    keys.boolean(ConfigKey("proxy_from_environment").addedIn(243), proxy.fromEnvironment);
+    keys.secretListMap("proxy_connect_header", proxy.connectHeader);
 }
 
 /// Visits tls_config. A block that has only default values is treated as absent.
-void tlsKeys(Keys& keys, std::optional<outbound::TlsConfig>& tls)
+void visitTlsConfigKey(ConfigVisitor& keys, std::optional<outbound::TlsConfig>& tls)
 {
     keys.block("tls_config", "config.plain", tls);
-    keys.check([&tls] {
+    keys.addValidator([&tls] {
         if (tls == outbound::TlsConfig())
             tls.reset();
-        return Complaint();
+        return BlockError();
     });
 }
 
 /// Returns an error message, or an empty string if the proxy settings are valid.
-std::string proxyComplaint(const outbound::ProxyConfig& proxy, const Traits& traits)
+std::string validateProxy(const outbound::ProxyConfig& proxy, const Traits& traits)
 {
-    if (!traits.knows(v2_43))
+    if (!traits.isAtLeast(v2_43))
         return proxy.connectHeader.empty() || !proxy.url.empty()
             ? ""
             : "if proxy_connect_header is configured proxy_url must also be configured";
@@ -62,7 +62,7 @@ std::string proxyComplaint(const outbound::ProxyConfig& proxy, const Traits& tra
 }
 
 /// Returns an error message if one of the headers is reserved for the client itself, otherwise an empty string.
-std::string headersComplaint(const std::map<std::string, outbound::HeaderValues>& headers)
+std::string validateClientHeaders(const std::map<std::string, outbound::HeaderValues>& headers)
 {
     static constexpr std::array<std::string_view, 18> reserved{"Authorization", "Host", "Content-Encoding",
         "Content-Length", "Content-Type", "User-Agent", "Connection", "Keep-Alive", "Proxy-Authenticate",
@@ -77,7 +77,7 @@ std::string headersComplaint(const std::map<std::string, outbound::HeaderValues>
 }
 
 /// Normalizes the type, which defaults to "Bearer". Returns an error message, or an empty string if the block is valid.
-std::string authorizationComplaint(outbound::Authorization& authorization)
+std::string validateAuthorization(outbound::Authorization& authorization)
 {
     if (areSeveralSet({&authorization.credentials.value, &authorization.credentials.file}))
         return "at most one of authorization credentials & credentials_file must be configured";
@@ -89,26 +89,26 @@ std::string authorizationComplaint(outbound::Authorization& authorization)
     return {};
 }
 
-std::string oauth2Complaint(const outbound::OAuth2& oauth2, const Traits& traits)
+std::string validateOauth2(const outbound::OAuth2& oauth2, const Traits& traits)
 {
     if (oauth2.clientId.empty())
         return "oauth2 client_id must be configured";
-    if (!oauth2.clientSecret.isSet() && !traits.knows(v2_53))
+    if (!oauth2.clientSecret.isSet() && !traits.isAtLeast(v2_53))
         return "either oauth2 client_secret or client_secret_file must be configured";
     if (oauth2.tokenUrl.empty())
         return "oauth2 token_url must be configured";
     if (!areSeveralSet({&oauth2.clientSecret.value, &oauth2.clientSecret.file, &oauth2.clientSecretRef}))
         return {};
-    if (!traits.knows(v2_53))
+    if (!traits.isAtLeast(v2_53))
         return "at most one of oauth2 client_secret & client_secret_file must be configured";
     return std::string(
                "at most one of oauth2 client_secret, client_secret_file & client_secret_ref must be configured") +
-        (traits.knows(v3_5) ? " using grant-type=client_credentials" : "");
+        (traits.isAtLeast(v3_5) ? " using grant-type=client_credentials" : "");
 }
 
 /// Returns the first error in the order of HTTPClientConfig.Validate, or an empty string. Also converts a bearer token
 /// into `client.authorization`.
-std::string clientComplaint(outbound::ClientConfig& client, const outbound::Text& bearer, const Traits& traits)
+std::string validateClient(outbound::ClientConfig& client, const outbound::ValueOrFile& bearer, const Traits& traits)
 {
     if (areSeveralSet({&bearer.value, &bearer.file}))
         return "at most one of bearer_token & bearer_token_file must be configured";
@@ -117,14 +117,14 @@ std::string clientComplaint(outbound::ClientConfig& client, const outbound::Text
     if (client.basicAuth && areSeveralSet({&client.basicAuth->username.value, &client.basicAuth->username.file}))
         return "at most one of basic_auth username, username_file & username_ref must be configured";
     if (client.basicAuth && areSeveralSet({&client.basicAuth->password.value, &client.basicAuth->password.file}))
-        return traits.knows(v2_53)
+        return traits.isAtLeast(v2_53)
             ? "at most one of basic_auth password, password_file & password_ref must be configured"
             : "at most one of basic_auth password & password_file must be configured";
     if (client.authorization) {
         if (bearer.isSet())
             return "authorization is not compatible with bearer_token & bearer_token_file";
-        if (std::string complaint = authorizationComplaint(*client.authorization); !complaint.empty())
-            return complaint;
+        if (std::string error = validateAuthorization(*client.authorization); !error.empty())
+            return error;
         if (client.basicAuth || client.oauth2)
             return "at most one of basic_auth, oauth2 & authorization must be configured";
     } else if (bearer.isSet()) {
@@ -133,15 +133,15 @@ std::string clientComplaint(outbound::ClientConfig& client, const outbound::Text
     if (client.oauth2 && client.basicAuth)
         return "at most one of basic_auth, oauth2 & authorization must be configured";
     if (client.oauth2)
-        if (std::string complaint = oauth2Complaint(*client.oauth2, traits); !complaint.empty())
-            return complaint;
-    const std::string complaint = proxyComplaint(client.proxy, traits);
-    return complaint.empty() ? headersComplaint(client.headers) : complaint;
+        if (std::string error = validateOauth2(*client.oauth2, traits); !error.empty())
+            return error;
+    const std::string error = validateProxy(client.proxy, traits);
+    return error.empty() ? validateClientHeaders(client.headers) : error;
 }
 
-std::string tlsComplaint(const outbound::TlsConfig& tls, const Traits& traits)
+std::string validateTls(const outbound::TlsConfig& tls, const Traits& traits)
 {
-    if (!traits.knows(v2_53)) {
+    if (!traits.isAtLeast(v2_53)) {
         if (!tls.cert.file.empty() && tls.key.file.empty())
             return "client cert file " + goQuote(tls.cert.file) + " specified without client key file";
         if (!tls.key.file.empty() && tls.cert.file.empty())
@@ -163,106 +163,106 @@ std::string tlsComplaint(const outbound::TlsConfig& tls, const Traits& traits)
 
 } // namespace
 
-void keysOf(Keys& keys, outbound::TlsConfig& tls)
+void keysOf(ConfigVisitor& keys, outbound::TlsConfig& tls)
 {
-    keys.text(Key("ca").from(253), tls.ca.value);
-    keys.text(Key("cert").from(253), tls.cert.value);
-    keys.secret(Key("key").from(253), tls.key.value);
+    keys.text(ConfigKey("ca").addedIn(253), tls.ca.value);
+    keys.text(ConfigKey("cert").addedIn(253), tls.cert.value);
+    keys.secret(ConfigKey("key").addedIn(253), tls.key.value);
     keys.path("ca_file", tls.ca.file);
     keys.path("cert_file", tls.cert.file);
     keys.path("key_file", tls.key.file);
     for (const char* name : {"ca_ref", "cert_ref", "key_ref"})
-        secretReference(keys, name, keys.note());
+        visitSecretReference(keys, name, keys.scratchValue());
     keys.text("server_name", tls.serverName);
-    keys.boolean(Key("insecure_skip_verify").always(), tls.insecureSkipVerify);
+    keys.boolean(ConfigKey("insecure_skip_verify").alwaysPrinted(), tls.insecureSkipVerify);
     keys.tlsVersion("min_version", tls.minVersion);
     keys.tlsVersion("max_version", tls.maxVersion);
-    keys.check([&tls, &keys] { return Complaint(tlsComplaint(tls, keys.traits())); });
+    keys.addValidator([&tls, &keys] { return BlockError(validateTls(tls, keys.traits())); });
 }
 
-void keysOf(Keys& keys, outbound::BasicAuth& basic)
+void keysOf(ConfigVisitor& keys, outbound::BasicAuth& basic)
 {
-    keys.text(Key("username").alwaysUntilVersion(305), basic.username.value);
-    keys.path(Key("username_file").from(253), basic.username.file);
-    secretReference(keys, "username_ref", keys.note());
+    keys.text(ConfigKey("username").alwaysPrintedBefore(305), basic.username.value);
+    keys.path(ConfigKey("username_file").addedIn(253), basic.username.file);
+    visitSecretReference(keys, "username_ref", keys.scratchValue());
     keys.secret("password", basic.password.value);
     keys.path("password_file", basic.password.file);
-    std::string& reference = keys.note();
-    secretReference(keys, "password_ref", reference);
-    keys.check([&basic, &reference] {
+    std::string& reference = keys.scratchValue();
+    visitSecretReference(keys, "password_ref", reference);
+    keys.addValidator([&basic, &reference] {
         return !reference.empty() && basic.password.isSet()
-            ? Complaint("at most one of basic_auth password, password_file & password_ref must be configured")
-            : Complaint();
+            ? BlockError("at most one of basic_auth password, password_file & password_ref must be configured")
+            : BlockError();
     });
 }
 
-void keysOf(Keys& keys, outbound::Authorization& authorization)
+void keysOf(ConfigVisitor& keys, outbound::Authorization& authorization)
 {
-    if (keys.isNew())
+    if (keys.isNewBlock())
         authorization.type.clear(); // validateAuthorization() sets the default
     keys.text("type", authorization.type);
     keys.secret("credentials", authorization.credentials.value);
     keys.path("credentials_file", authorization.credentials.file);
-    std::string& reference = keys.note();
-    secretReference(keys, "credentials_ref", reference);
-    keys.check([&authorization, &reference] {
+    std::string& reference = keys.scratchValue();
+    visitSecretReference(keys, "credentials_ref", reference);
+    keys.addValidator([&authorization, &reference] {
         return !reference.empty() && authorization.credentials.isSet()
-            ? Complaint("at most one of authorization credentials & credentials_file must be configured")
-            : Complaint();
+            ? BlockError("at most one of authorization credentials & credentials_file must be configured")
+            : BlockError();
     });
 }
 
-void keysOf(Keys& keys, outbound::OAuth2& oauth2)
+void keysOf(ConfigVisitor& keys, outbound::OAuth2& oauth2)
 {
-    keys.text(Key("client_id").alwaysUntilVersion(305), oauth2.clientId);
-    keys.secret(Key("client_secret").alwaysUntilVersion(305), oauth2.clientSecret.value);
-    keys.path(Key("client_secret_file").alwaysUntilVersion(305), oauth2.clientSecret.file);
-    keys.text(Key("client_secret_ref").from(253).alwaysUntilVersion(305).idle(), oauth2.clientSecretRef);
+    keys.text(ConfigKey("client_id").alwaysPrintedBefore(305), oauth2.clientId);
+    keys.secret(ConfigKey("client_secret").alwaysPrintedBefore(305), oauth2.clientSecret.value);
+    keys.path(ConfigKey("client_secret_file").alwaysPrintedBefore(305), oauth2.clientSecret.file);
+    keys.text(ConfigKey("client_secret_ref").addedIn(253).alwaysPrintedBefore(305).ignored(), oauth2.clientSecretRef);
     // Keys for requesting tokens with a signature instead of a client secret.
     for (const char* name : {"client_certificate_key_id", "client_certificate_key", "client_certificate_key_file",
              "client_certificate_key_ref", "grant_type", "signature_algorithm", "iss", "audience"})
-        keys.secret(Key(name).from(305).idle(), keys.note());
-    keys.opaque(Key("claims").from(305).idle());
-    keys.texts("scopes", oauth2.scopes);
-    keys.text(Key("token_url").alwaysUntilVersion(305), oauth2.tokenUrl);
-    keys.textsByName("endpoint_params", oauth2.endpointParams);
-    if (!keys.traits().knows(v2_43))
+        keys.secret(ConfigKey(name).addedIn(305).ignored(), keys.scratchValue());
+    keys.opaque(ConfigKey("claims").addedIn(305).ignored());
+    keys.stringList("scopes", oauth2.scopes);
+    keys.text(ConfigKey("token_url").alwaysPrintedBefore(305), oauth2.tokenUrl);
+    keys.stringMap("endpoint_params", oauth2.endpointParams);
+    if (!keys.traits().isAtLeast(v2_43))
         keys.url("proxy_url", oauth2.proxy.url);
-    tlsKeys(keys, oauth2.tls);
-    if (keys.traits().knows(v2_43)) {
-        proxyKeys(keys, oauth2.proxy);
-        keys.check([&oauth2, &keys] { return Complaint(proxyComplaint(oauth2.proxy, keys.traits())); });
+    visitTlsConfigKey(keys, oauth2.tls);
+    if (keys.traits().isAtLeast(v2_43)) {
+        visitProxyKeys(keys, oauth2.proxy);
+        keys.addValidator([&oauth2, &keys] { return BlockError(validateProxy(oauth2.proxy, keys.traits())); });
     }
 }
 
-void keysOf(Keys& keys, outbound::HeaderValues& header)
+void keysOf(ConfigVisitor& keys, outbound::HeaderValues& header)
 {
-    keys.texts("values", header.values);
+    keys.stringList("values", header.values);
     keys.secrets("secrets", header.secrets);
     keys.paths("files", header.files);
 }
 
-void clientKeys(Keys& keys, outbound::ClientConfig& client, bool isChecked)
+void visitClientKeys(ConfigVisitor& keys, outbound::ClientConfig& client, bool validates)
 {
-    std::string& token = keys.note();
-    std::string& tokenFile = keys.note();
-    const bool isOld = !keys.traits().knows(v2_43);
+    std::string& token = keys.scratchValue();
+    std::string& tokenFile = keys.scratchValue();
+    const bool isBefore243 = !keys.traits().isAtLeast(v2_43);
     keys.block("basic_auth", "config.plain", client.basicAuth);
     keys.block("authorization", "config.Authorization", client.authorization);
-    keys.block("oauth2", keys.traits().knows(v2_53) ? "config.plain" : "config.OAuth2", client.oauth2);
+    keys.block("oauth2", keys.traits().isAtLeast(v2_53) ? "config.plain" : "config.OAuth2", client.oauth2);
     keys.secret("bearer_token", token);
     keys.path("bearer_token_file", tokenFile);
-    if (isOld)
-        proxyKeys(keys, client.proxy);
-    tlsKeys(keys, client.tls);
-    keys.boolean(Key("follow_redirects").always(), client.followRedirects);
-    keys.boolean(Key("enable_http2").always(), client.enableHttp2);
-    if (!isOld)
-        proxyKeys(keys, client.proxy);
-    keys.headers(Key("http_headers").from(253), client.headers);
-    keys.check([&client, &keys, &token, &tokenFile, isChecked] {
-        std::string complaint = clientComplaint(client, {.value = token, .file = tokenFile}, keys.traits());
-        return isChecked ? Complaint(std::move(complaint)) : Complaint();
+    if (isBefore243)
+        visitProxyKeys(keys, client.proxy);
+    visitTlsConfigKey(keys, client.tls);
+    keys.boolean(ConfigKey("follow_redirects").alwaysPrinted(), client.followRedirects);
+    keys.boolean(ConfigKey("enable_http2").alwaysPrinted(), client.enableHttp2);
+    if (!isBefore243)
+        visitProxyKeys(keys, client.proxy);
+    keys.headers(ConfigKey("http_headers").addedIn(253), client.headers);
+    keys.addValidator([&client, &keys, &token, &tokenFile, validates] {
+        std::string error = validateClient(client, {.value = token, .file = tokenFile}, keys.traits());
+        return validates ? BlockError(std::move(error)) : BlockError();
     });
 }
 

@@ -9,13 +9,13 @@
 namespace halab::prometheus {
 
 /// Visits the HTTP client keys. Validation errors are ignored if `validates` is false, as 2.42 does for http_sd.
-void clientKeys(Keys& keys, outbound::ClientConfig& client, bool isChecked = true);
+void visitClientKeys(ConfigVisitor& keys, outbound::ClientConfig& client, bool validates = true);
 
 /// Each keysOf() overload visits the configuration keys of one block.
-void keysOf(Keys& keys, outbound::TlsConfig& tls);
-void keysOf(Keys& keys, outbound::BasicAuth& basic);
-void keysOf(Keys& keys, outbound::Authorization& authorization);
-void keysOf(Keys& keys, outbound::OAuth2& oauth2);
-void keysOf(Keys& keys, outbound::HeaderValues& header);
+void keysOf(ConfigVisitor& keys, outbound::TlsConfig& tls);
+void keysOf(ConfigVisitor& keys, outbound::BasicAuth& basic);
+void keysOf(ConfigVisitor& keys, outbound::Authorization& authorization);
+void keysOf(ConfigVisitor& keys, outbound::OAuth2& oauth2);
+void keysOf(ConfigVisitor& keys, outbound::HeaderValues& header);
 
 } // namespace halab::prometheus

@@ -28,7 +28,7 @@ void completeJobs(
     for (std::size_t i = 0; i < jobs.size(); ++i) {
         ScrapeConfig& job = jobs[i];
         const yaml::Node& node = list && i < list->items.size() ? list->items[i] : root;
-        if (const auto complaint = completeJob(job, global, reading.traits()); !complaint.text.empty())
+        if (const auto complaint = finalizeScrapeConfig(job, global, reading.traits()); !complaint.text.empty())
             reading.refuse(memberOr(node, complaint.key), complaint.text);
         if (!names.insert(job.jobName).second)
             reading.refuse(
@@ -71,7 +71,7 @@ Result<std::vector<ScrapeConfig>> readScrapeConfigs(std::string_view text, std::
     HALAB_TRY(root);
     std::vector<ScrapeConfig> jobs;
     KeyReader reader(*root, "config.ScrapeConfigs", reading);
-    scrapeConfigsKey(reader, jobs);
+    visitScrapeConfigsKey(reader, jobs);
     reader.finish();
     if (reading.isClean())
         completeJobs(*root, reading, global, jobs);
@@ -81,12 +81,12 @@ Result<std::vector<ScrapeConfig>> readScrapeConfigs(std::string_view text, std::
     return jobs;
 }
 
-Result<Config> readConfigPassingOver(
-    std::string_view text, std::string_view file, std::vector<std::string>& passedOver, const Traits& traits)
+Result<Config> readConfigSkippingUnsupported(
+    std::string_view text, std::string_view file, std::vector<std::string>& skippedKeys, const Traits& traits)
 {
     Reading reading(file, traits, true);
     auto config = readWith(reading, text, file);
-    passedOver = reading.withoutEffect();
+    skippedKeys = reading.withoutEffect();
     return config;
 }
 

@@ -12,63 +12,63 @@ namespace halab::prometheus {
 
 namespace {
 
-class KeyPrinter final : public Keys {
+class KeyPrinter final : public ConfigVisitor {
 public:
-    explicit KeyPrinter(const Traits& traits) : Keys(traits) {}
+    explicit KeyPrinter(const Traits& traits) : ConfigVisitor(traits) {}
 
     const std::string& all() const { return m_text; }
 
-    void text(const Key& key, std::string& value) override
+    void text(const ConfigKey& key, std::string& value) override
     {
         if (isShown(key, !value.empty()))
             pair(key, value);
     }
-    void secret(const Key& key, std::string& value) override
+    void secret(const ConfigKey& key, std::string& value) override
     {
         if (isShown(key, !value.empty()))
             line(key.name + std::string(value.empty() ? ": null" : ": <secret>"));
     }
-    void url(const Key& key, std::string& value) override
+    void url(const ConfigKey& key, std::string& value) override
     {
         if (isShown(key, !value.empty()))
             pair(key, withoutPassword(value));
     }
-    void tlsVersion(const Key& key, std::string& value) override
+    void tlsVersion(const ConfigKey& key, std::string& value) override
     {
         if (!isShown(key, !value.empty()))
             return;
-        const bool isNamed = traits().knows(v2_43); // before, it was the protocol's number
+        const bool isNamed = traits().isAtLeast(v2_43); // before, it was the protocol's number
         line(key.name + (": " + (isNamed ? value : std::to_string(0x0301 + (value.back() - '0')))));
     }
-    void path(const Key& key, std::string& value) override { text(key, value); }
-    void paths(const Key& key, std::vector<std::string>& values) override { texts(key, values, ""); }
-    void boolean(const Key& key, bool& value) override { plain(key, value, value ? "true" : "false"); }
-    void choice(const Key& key, std::optional<bool>& value) override
+    void path(const ConfigKey& key, std::string& value) override { text(key, value); }
+    void paths(const ConfigKey& key, std::vector<std::string>& values) override { stringList(key, values, ""); }
+    void boolean(const ConfigKey& key, bool& value) override { plain(key, value, value ? "true" : "false"); }
+    void optionalBoolean(const ConfigKey& key, std::optional<bool>& value) override
     {
         if (isShown(key, value.has_value()))
             line(key.name + std::string(value.value_or(false) ? ": true" : ": false"));
     }
-    void duration(const Key& key, Duration& value) override
+    void duration(const ConfigKey& key, Duration& value) override
     {
         plain(key, value != Duration::zero(), formatDuration(value));
     }
-    void count(const Key& key, std::uint64_t& value) override { plain(key, value != 0, std::to_string(value)); }
-    void integer(const Key& key, long long& value) override { plain(key, value != 0, std::to_string(value)); }
-    void number(const Key& key, double& value) override { plain(key, value != 0, goFormatG(value)); }
-    void byteSize(const Key& key, std::uint64_t& value) override { plain(key, value != 0, formatByteSize(value)); }
-    void texts(const Key& key, std::vector<std::string>& values, const char*) override
+    void unsignedInteger(const ConfigKey& key, std::uint64_t& value) override { plain(key, value != 0, std::to_string(value)); }
+    void integer(const ConfigKey& key, long long& value) override { plain(key, value != 0, std::to_string(value)); }
+    void number(const ConfigKey& key, double& value) override { plain(key, value != 0, goFormatG(value)); }
+    void byteSize(const ConfigKey& key, std::uint64_t& value) override { plain(key, value != 0, formatByteSize(value)); }
+    void stringList(const ConfigKey& key, std::vector<std::string>& values, const char*) override
     {
         if (isShown(key, !values.empty()))
             list(yaml::quoteScalar(key.name), values);
     }
-    void secrets(const Key& key, std::vector<std::string>& values) override
+    void secrets(const ConfigKey& key, std::vector<std::string>& values) override
     {
         std::vector<std::string> hidden(values.size(), "<secret>");
-        texts(key, hidden, "");
+        stringList(key, hidden, "");
     }
-    void textsByName(const Key& key, std::map<std::string, std::string>& values) override { named(key, values); }
-    void labels(const Key& key, model::Labels& labels, const char*) override { named(key, labels); }
-    void listsByName(const Key& key, std::map<std::string, std::vector<std::string>>& values) override
+    void stringMap(const ConfigKey& key, std::map<std::string, std::string>& values) override { named(key, values); }
+    void labels(const ConfigKey& key, model::Labels& labels, const char*) override { named(key, labels); }
+    void stringListMap(const ConfigKey& key, std::map<std::string, std::vector<std::string>>& values) override
     {
         if (!isShown(key, !values.empty()))
             return;
@@ -76,14 +76,14 @@ public:
         for (const auto& [name, texts] : values)
             list(yaml::quoteScalar(name), texts);
     }
-    void secretsByName(const Key& key, std::map<std::string, std::vector<std::string>>& values) override
+    void secretListMap(const ConfigKey& key, std::map<std::string, std::vector<std::string>>& values) override
     {
         auto hidden = values;
         for (auto& [name, texts] : hidden)
             texts.assign(texts.size(), "<secret>");
-        listsByName(key, hidden);
+        stringListMap(key, hidden);
     }
-    void headers(const Key& key, std::map<std::string, outbound::HeaderValues>& headers) override
+    void headers(const ConfigKey& key, std::map<std::string, outbound::HeaderValues>& headers) override
     {
         if (!isShown(key, !headers.empty()))
             return;
@@ -94,7 +94,7 @@ public:
             keysOf(*this, values);
         }
     }
-    void relabels(const Key& key, RelabelConfigs& configs, const char*) override
+    void relabelConfigs(const ConfigKey& key, RelabelConfigs& configs, const char*) override
     {
         if (!isShown(key, !configs.empty()))
             return;
@@ -104,14 +104,14 @@ public:
             relabel(config);
         }
     }
-    void visitBlock(const Key& key, const Block& block) override
+    void visitBlock(const ConfigKey& key, const Block& block) override
     {
-        if (!isShown(key, block.isThere))
+        if (!isShown(key, block.isPresent))
             return;
         const Depth depth(*this, key);
-        block.describe(*this);
+        block.visitKeys(*this);
     }
-    void visitList(const Key& key, const List& list) override
+    void visitList(const ConfigKey& key, const List& list) override
     {
         if (!isShown(key, list.size > 0))
             return;
@@ -120,7 +120,7 @@ public:
         const Depth depth(*this, key);
         for (std::size_t i = 0; i < list.size; ++i) {
             m_dash = true;
-            list.describe(*this, i);
+            list.visitKeys(*this, i);
             if (std::exchange(m_dash, false))
                 m_text.append(static_cast<std::size_t>(2 * m_depth - 2), ' ').append("- {}\n");
         }
@@ -130,7 +130,7 @@ private:
     /// What stands below a key; nothing is written as {}.
     class Depth {
     public:
-        Depth(KeyPrinter& printer, const Key& key) : m_printer(printer)
+        Depth(KeyPrinter& printer, const ConfigKey& key) : m_printer(printer)
         {
             printer.line(std::string(key.name) + ":");
             ++printer.m_depth;
@@ -150,22 +150,22 @@ private:
         std::size_t m_begin = 0;
     };
 
-    bool isShown(const Key& key, bool saysAnything) const
+    bool isShown(const ConfigKey& key, bool saysAnything) const
     {
-        return key.isOf(traits()) && (saysAnything || key.isAlwaysPrinted(traits()));
+        return key.existsIn(traits()) && (saysAnything || key.isAlwaysPrinted(traits()));
     }
-    void plain(const Key& key, bool saysAnything, const std::string& value)
+    void plain(const ConfigKey& key, bool saysAnything, const std::string& value)
     {
         if (isShown(key, saysAnything))
             line(key.name + (": " + value));
     }
-    void pair(const Key& key, std::string_view value)
+    void pair(const ConfigKey& key, std::string_view value)
     {
         const std::string head = std::string(key.name) + ": ";
         const auto indent = static_cast<std::size_t>(2 * m_depth);
         line(head + yaml::blockScalar(value, indent + 2, indent + head.size()));
     }
-    template <class Texts> void named(const Key& key, const Texts& texts)
+    template <class Texts> void named(const ConfigKey& key, const Texts& texts)
     {
         if (!isShown(key, !texts.empty()))
             return;
@@ -200,17 +200,17 @@ void KeyPrinter::relabel(const RelabelConfig& config)
     const std::string regex = config.pattern();
     if (!config.sourceLabels.empty())
         line("source_labels: [" + joined(config.sourceLabels, ", ", yaml::quoteScalar) + "]");
-    if (!config.separator.empty() || traits().knows(v3_14))
+    if (!config.separator.empty() || traits().isAtLeast(v3_14))
         pair("separator", config.separator);
     if (regex.empty())
         line("regex: null"); // as Go's reader of expressions writes none
-    else if (regex != defaultRelabelRegex || !traits().knows(v2_54))
+    else if (regex != defaultRelabelRegex || !traits().isAtLeast(v2_54))
         pair("regex", regex);
     if (config.modulus != 0)
         line("modulus: " + std::to_string(config.modulus));
     if (!config.targetLabel.empty())
         pair("target_label", config.targetLabel);
-    if (!config.replacement.empty() || traits().knows(v3_14))
+    if (!config.replacement.empty() || traits().isAtLeast(v3_14))
         pair("replacement", config.replacement);
     pair("action", relabelActionName(config.action));
 }

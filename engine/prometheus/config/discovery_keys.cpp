@@ -15,13 +15,13 @@ namespace halab::prometheus {
 namespace {
 
 /// A discovery mechanism whose key is accepted, but which is not implemented and finds no targets.
-struct AbsentDiscovery {
+struct UnsupportedDiscovery {
     const char* key;
-    int since = 0;
+    int sinceVersion = 0;
 };
 
 // The upstream list. Debian's builds omit azure, consul, kuma, linode, nomad, openstack and stackit.
-constexpr std::array<AbsentDiscovery, 27> absentDiscoveries{{{"aws_sd_configs", 308}, {"azure_sd_configs"},
+constexpr std::array<UnsupportedDiscovery, 27> unsupportedDiscoveries{{{"aws_sd_configs", 308}, {"azure_sd_configs"},
     {"consul_sd_configs"}, {"digitalocean_sd_configs"}, {"dockerswarm_sd_configs"}, {"ec2_sd_configs"},
     {"eureka_sd_configs"}, {"gce_sd_configs"}, {"hetzner_sd_configs"}, {"ionos_sd_configs"}, {"kuma_sd_configs"},
     {"lightsail_sd_configs"}, {"linode_sd_configs"}, {"marathon_sd_configs"}, {"nerve_sd_configs"},
@@ -29,23 +29,23 @@ constexpr std::array<AbsentDiscovery, 27> absentDiscoveries{{{"aws_sd_configs", 
     {"ovhcloud_sd_configs"}, {"puppetdb_sd_configs"}, {"scaleway_sd_configs"}, {"serverset_sd_configs"},
     {"stackit_sd_configs", 305}, {"triton_sd_configs"}, {"uyuni_sd_configs"}, {"vultr_sd_configs"}}};
 
-constexpr char ofNull[] = "empty or null section in ";
+constexpr char nullSectionErrorPrefix[] = "empty or null section in ";
 
 /// Returns true if `path` ends in .json, .yml or .yaml and has no `*` in its directory part.
-bool isDiscoveryFile(std::string_view path)
+bool isValidFileSdPattern(std::string_view path)
 {
     return folderOf(path).find('*') == std::string::npos &&
         (path.ends_with(".json") || path.ends_with(".yml") || path.ends_with(".yaml") || path.ends_with(".JSON") ||
             path.ends_with(".YML") || path.ends_with(".YAML"));
 }
 
-Complaint checkDns(const DnsDiscovery& discovery, const Traits& traits)
+BlockError checkDns(const DnsDiscovery& discovery, const Traits& traits)
 {
     if (discovery.names.empty())
         return {"DNS-SD config must contain at least one SRV record name"};
     const std::string type = upperAscii(discovery.type);
     const bool isKnown =
-        type == "SRV" || type == "A" || type == "AAAA" || type == "MX" || (type == "NS" && traits.knows(v2_49));
+        type == "SRV" || type == "A" || type == "AAAA" || type == "MX" || (type == "NS" && traits.isAtLeast(v2_49));
     if (!isKnown)
         return {"invalid DNS-SD records type " + discovery.type};
     if (type != "SRV" && discovery.port == 0)
@@ -53,7 +53,7 @@ Complaint checkDns(const DnsDiscovery& discovery, const Traits& traits)
     return {};
 }
 
-Complaint checkHttp(const HttpDiscovery& discovery)
+BlockError checkHttp(const HttpDiscovery& discovery)
 {
     if (discovery.url.empty())
         return {"URL is missing"};
@@ -65,16 +65,16 @@ Complaint checkHttp(const HttpDiscovery& discovery)
     return {};
 }
 
-Complaint checkDocker(const DockerDiscovery& discovery)
+BlockError checkDocker(const DockerDiscovery& discovery)
 {
     if (discovery.host.empty())
         return {"host missing"};
     const auto host = parseUrl(discovery.host);
-    return host ? Complaint() : Complaint(host.error().message);
+    return host ? BlockError() : BlockError(host.error().message);
 }
 
 /// Returns the roles that the selectors of a discovery with this role may have.
-std::vector<std::string_view> selectorRoles(std::string_view role)
+std::vector<std::string_view> allowedSelectorRoles(std::string_view role)
 {
     if (role == "endpoints")
         return {"pod", "service", "endpoints"};
@@ -86,20 +86,20 @@ std::vector<std::string_view> selectorRoles(std::string_view role)
 constexpr std::array<std::string_view, 6> kubernetesRoles{
     "pod", "service", "endpoints", "endpointslice", "node", "ingress"};
 
-Complaint checkKubernetesRole(const std::string& role)
+BlockError checkKubernetesRole(const std::string& role)
 {
     return std::ranges::find(kubernetesRoles, role) != kubernetesRoles.end()
-        ? Complaint()
-        : Complaint("unknown Kubernetes SD role " + goQuote(role));
+        ? BlockError()
+        : BlockError("unknown Kubernetes SD role " + goQuote(role));
 }
 
-Complaint checkKubernetesSelectors(const KubernetesDiscovery& discovery)
+BlockError checkKubernetesSelectors(const KubernetesDiscovery& discovery)
 {
-    const auto allowed = selectorRoles(discovery.role);
+    const auto allowed = allowedSelectorRoles(discovery.role);
     std::set<std::string> seen;
     for (const auto& selector : discovery.selectors) {
-        if (auto complaint = checkKubernetesRole(selector.role); !selector.role.empty() && !complaint.text.empty())
-            return complaint;
+        if (auto error = checkKubernetesRole(selector.role); !selector.role.empty() && !error.text.empty())
+            return error;
         if (!seen.insert(selector.role).second)
             return {"duplicated selector role: " + selector.role};
         if (std::ranges::find(allowed, selector.role) != allowed.end())
@@ -109,54 +109,55 @@ Complaint checkKubernetesSelectors(const KubernetesDiscovery& discovery)
     return {};
 }
 
-Complaint checkKubernetes(const KubernetesDiscovery& discovery)
+BlockError checkKubernetes(const KubernetesDiscovery& discovery)
 {
     if (discovery.role.empty())
         return {"role missing (one of: pod, service, endpoints, endpointslice, node, ingress)"};
-    if (auto complaint = checkKubernetesRole(discovery.role); !complaint.text.empty())
-        return complaint;
-    const bool hasOwnClient = discovery.client != outbound::ClientConfig();
+    if (auto error = checkKubernetesRole(discovery.role); !error.text.empty())
+        return error;
+    const bool hasCustomClient = discovery.client != outbound::ClientConfig();
     if (!discovery.kubeconfigFile.empty() && !discovery.apiServer.empty())
         return {"cannot use 'kubeconfig_file' and 'api_server' simultaneously"};
-    if (!discovery.kubeconfigFile.empty() && hasOwnClient)
+    if (!discovery.kubeconfigFile.empty() && hasCustomClient)
         return {"cannot use a custom HTTP client configuration together with 'kubeconfig_file'"};
-    if (discovery.apiServer.empty() && hasOwnClient)
+    if (discovery.apiServer.empty() && hasCustomClient)
         return {"to use custom HTTP client configuration please provide the 'api_server' URL explicitly"};
     return checkKubernetesSelectors(discovery);
 }
 
 /// These wrappers select the keysOf() overload for a YAML block whose values are stored directly in
 /// KubernetesDiscovery.
-struct Namespaces {
+struct NamespacesBlock {
     KubernetesDiscovery& discovery;
 };
-struct AttachedMetadata {
+struct AttachMetadataBlock {
     KubernetesDiscovery& discovery;
 };
 
-void keysOf(Keys& keys, Namespaces& namespaces)
+void keysOf(ConfigVisitor& keys, NamespacesBlock& namespaces)
 {
-    keys.boolean(Key("own_namespace").always(), namespaces.discovery.ownNamespace);
-    keys.texts(Key("names").always(), namespaces.discovery.namespaces);
+    keys.boolean(ConfigKey("own_namespace").alwaysPrinted(), namespaces.discovery.ownNamespace);
+    keys.stringList(ConfigKey("names").alwaysPrinted(), namespaces.discovery.namespaces);
 }
 
-void keysOf(Keys& keys, AttachedMetadata& attached)
+void keysOf(ConfigVisitor& keys, AttachMetadataBlock& attached)
 {
-    keys.boolean(Key("node").always(), attached.discovery.attachNode);
-    keys.boolean(Key("namespace").from(306).always(), attached.discovery.attachNamespace);
+    keys.boolean(ConfigKey("node").alwaysPrinted(), attached.discovery.attachNode);
+    keys.boolean(ConfigKey("namespace").addedIn(306).alwaysPrinted(), attached.discovery.attachNamespace);
     for (const char* name : {"deployment", "job", "cronjob"})
-        keys.idleSwitch(Key(name).from(311));
+        keys.ignoredBoolean(ConfigKey(name).addedIn(311));
 }
 
 /// Describes a YAML block whose values are stored directly in `discovery`. `Part` is the block's wrapper type.
-template <class Part> Keys::Block partOf(KubernetesDiscovery& discovery, const char* type, bool isThere)
+template <class Part>
+ConfigVisitor::Block flattenedKubernetesBlock(KubernetesDiscovery& discovery, const char* type, bool isPresent)
 {
-    return {.type = type,
-        .isThere = isThere,
+    return {.goType = type,
+        .isPresent = isPresent,
         .clear = [] {},
-        .make = [](bool) { return false; },
-        .describe =
-            [&discovery](Keys& keys) {
+        .create = [](bool) { return false; },
+        .visitKeys =
+            [&discovery](ConfigVisitor& keys) {
                 Part part{discovery};
                 keysOf(keys, part);
             }};
@@ -164,86 +165,87 @@ template <class Part> Keys::Block partOf(KubernetesDiscovery& discovery, const c
 
 } // namespace
 
-void keysOf(Keys& keys, TargetGroup& group)
+void keysOf(ConfigVisitor& keys, TargetGroup& group)
 {
-    keys.texts(Key("targets").always(), group.targets);
+    keys.stringList(ConfigKey("targets").alwaysPrinted(), group.targets);
     keys.labels("labels", group.labels, "model.LabelSet");
 }
 
-void keysOf(Keys& keys, FileDiscovery& discovery)
+void keysOf(ConfigVisitor& keys, FileDiscovery& discovery)
 {
-    keys.paths(Key("files").always(), discovery.files);
+    keys.paths(ConfigKey("files").alwaysPrinted(), discovery.files);
     keys.duration("refresh_interval", discovery.refreshInterval);
-    keys.check([&discovery]() -> Complaint {
+    keys.addValidator([&discovery]() -> BlockError {
         if (discovery.files.empty())
             return {"file service discovery config must contain at least one path name"};
         for (const std::string& file : discovery.files)
-            if (!isDiscoveryFile(file))
+            if (!isValidFileSdPattern(file))
                 return {"path name " + goQuote(file) + " is not valid for file discovery", "files"};
         return {};
     });
 }
 
-void keysOf(Keys& keys, DnsDiscovery& discovery)
+void keysOf(ConfigVisitor& keys, DnsDiscovery& discovery)
 {
-    keys.texts(Key("names").always(), discovery.names);
+    keys.stringList(ConfigKey("names").alwaysPrinted(), discovery.names);
     keys.duration("refresh_interval", discovery.refreshInterval);
-    keys.text(Key("type").always(), discovery.type);
-    keys.integer(Key("port").always(), discovery.port);
-    keys.check([&discovery, &keys] { return checkDns(discovery, keys.traits()); });
+    keys.text(ConfigKey("type").alwaysPrinted(), discovery.type);
+    keys.integer(ConfigKey("port").alwaysPrinted(), discovery.port);
+    keys.addValidator([&discovery, &keys] { return checkDns(discovery, keys.traits()); });
 }
 
-void keysOf(Keys& keys, HttpDiscovery& discovery)
+void keysOf(ConfigVisitor& keys, HttpDiscovery& discovery)
 {
-    clientKeys(keys, discovery.client, keys.traits().knows(v2_53));
+    visitClientKeys(keys, discovery.client, keys.traits().isAtLeast(v2_53));
     keys.duration("refresh_interval", discovery.refreshInterval);
-    keys.text(Key("url").always(), discovery.url);
-    keys.check([&discovery] { return checkHttp(discovery); });
+    keys.text(ConfigKey("url").alwaysPrinted(), discovery.url);
+    keys.addValidator([&discovery] { return checkHttp(discovery); });
 }
 
-void keysOf(Keys& keys, DockerDiscovery::Filter& filter)
+void keysOf(ConfigVisitor& keys, DockerDiscovery::Filter& filter)
 {
-    keys.text(Key("name").always(), filter.name);
-    keys.texts("values", filter.values);
+    keys.text(ConfigKey("name").alwaysPrinted(), filter.name);
+    keys.stringList("values", filter.values);
 }
 
-void keysOf(Keys& keys, DockerDiscovery& discovery)
+void keysOf(ConfigVisitor& keys, DockerDiscovery& discovery)
 {
-    clientKeys(keys, discovery.client);
-    keys.text(Key("host").always(), discovery.host);
-    keys.integer(Key("port").always(), discovery.port);
-    keys.list(Key("filters").always(), {"[]moby.Filter", "moby.Filter", ""}, discovery.filters);
-    keys.text(Key("host_networking_host").always(), discovery.hostNetworkingHost);
-    keys.duration(Key("refresh_interval").always(), discovery.refreshInterval);
-    keys.boolean(Key("match_first_network").from(254).always(), discovery.matchFirstNetwork);
-    if (keys.isNew())
-        discovery.matchFirstNetwork = keys.traits().knows(v2_54);
-    keys.check([&discovery] { return checkDocker(discovery); });
+    visitClientKeys(keys, discovery.client);
+    keys.text(ConfigKey("host").alwaysPrinted(), discovery.host);
+    keys.integer(ConfigKey("port").alwaysPrinted(), discovery.port);
+    keys.list(ConfigKey("filters").alwaysPrinted(), {"[]moby.Filter", "moby.Filter", ""}, discovery.filters);
+    keys.text(ConfigKey("host_networking_host").alwaysPrinted(), discovery.hostNetworkingHost);
+    keys.duration(ConfigKey("refresh_interval").alwaysPrinted(), discovery.refreshInterval);
+    keys.boolean(ConfigKey("match_first_network").addedIn(254).alwaysPrinted(), discovery.matchFirstNetwork);
+    if (keys.isNewBlock())
+        discovery.matchFirstNetwork = keys.traits().isAtLeast(v2_54);
+    keys.addValidator([&discovery] { return checkDocker(discovery); });
 }
 
-void keysOf(Keys& keys, KubernetesDiscovery::Selector& selector)
+void keysOf(ConfigVisitor& keys, KubernetesDiscovery::Selector& selector)
 {
-    keys.text(Key("role").always(), selector.role);
+    keys.text(ConfigKey("role").alwaysPrinted(), selector.role);
     keys.text("label", selector.label);
     keys.text("field", selector.field);
 }
 
-void keysOf(Keys& keys, KubernetesDiscovery& discovery)
+void keysOf(ConfigVisitor& keys, KubernetesDiscovery& discovery)
 {
     keys.url("api_server", discovery.apiServer);
-    keys.text(Key("role").always(), discovery.role);
-    keys.path(Key("kubeconfig_file").always(), discovery.kubeconfigFile);
-    clientKeys(keys, discovery.client);
+    keys.text(ConfigKey("role").alwaysPrinted(), discovery.role);
+    keys.path(ConfigKey("kubeconfig_file").alwaysPrinted(), discovery.kubeconfigFile);
+    visitClientKeys(keys, discovery.client);
     keys.visitBlock("namespaces",
-        partOf<Namespaces>(discovery, "kubernetes.plain", discovery.ownNamespace || !discovery.namespaces.empty()));
+        flattenedKubernetesBlock<NamespacesBlock>(
+            discovery, "kubernetes.plain", discovery.ownNamespace || !discovery.namespaces.empty()));
     keys.list("selectors", {"[]kubernetes.SelectorConfig", "kubernetes.SelectorConfig", ""}, discovery.selectors);
     keys.visitBlock("attach_metadata",
-        partOf<AttachedMetadata>(
+        flattenedKubernetesBlock<AttachMetadataBlock>(
             discovery, "kubernetes.AttachMetadataConfig", discovery.attachNode || discovery.attachNamespace));
-    keys.check([&discovery] { return checkKubernetes(discovery); });
+    keys.addValidator([&discovery] { return checkKubernetes(discovery); });
 }
 
-Complaint checkStaticTargets(const std::vector<TargetGroup>& groups)
+BlockError checkStaticTargets(const std::vector<TargetGroup>& groups)
 {
     for (const TargetGroup& group : groups)
         for (const std::string& target : group.targets)
@@ -252,18 +254,21 @@ Complaint checkStaticTargets(const std::vector<TargetGroup>& groups)
     return {};
 }
 
-void discoveryKeys(Keys& keys, Discoveries& discoveries, std::vector<TargetGroup>& groups)
+void visitDiscoveryKeys(ConfigVisitor& keys, Discoveries& discoveries, std::vector<TargetGroup>& groups)
 {
-    for (const auto& [name, since] : absentDiscoveries)
-        keys.opaque(Key(name).from(since).idle());
-    keys.list("dns_sd_configs", {"[]*dns.SDConfig", "dns.plain", ofNull}, discoveries.dns);
-    keys.list("docker_sd_configs", {"[]*moby.DockerSDConfig", "moby.plain", ofNull}, discoveries.docker);
-    keys.list("file_sd_configs", {"[]*file.SDConfig", "file.plain", ofNull}, discoveries.files);
-    keys.list("http_sd_configs", {"[]*http.SDConfig", "http.plain", ofNull}, discoveries.http);
-    keys.list("kubernetes_sd_configs", {"[]*kubernetes.SDConfig", "kubernetes.plain", ofNull}, discoveries.kubernetes);
+    for (const auto& [name, sinceVersion] : unsupportedDiscoveries)
+        keys.opaque(ConfigKey(name).addedIn(sinceVersion).ignored());
+    keys.list("dns_sd_configs", {"[]*dns.SDConfig", "dns.plain", nullSectionErrorPrefix}, discoveries.dns);
+    keys.list(
+        "docker_sd_configs", {"[]*moby.DockerSDConfig", "moby.plain", nullSectionErrorPrefix}, discoveries.docker);
+    keys.list("file_sd_configs", {"[]*file.SDConfig", "file.plain", nullSectionErrorPrefix}, discoveries.files);
+    keys.list("http_sd_configs", {"[]*http.SDConfig", "http.plain", nullSectionErrorPrefix}, discoveries.http);
+    keys.list("kubernetes_sd_configs", {"[]*kubernetes.SDConfig", "kubernetes.plain", nullSectionErrorPrefix},
+        discoveries.kubernetes);
     keys.list("static_configs",
         {"[]*targetgroup.Group",
-            R"(struct { Targets []string "yaml:\"targets\""; Labels model.LabelSet "yaml:\"labels\"" })", ofNull},
+            R"(struct { Targets []string "yaml:\"targets\""; Labels model.LabelSet "yaml:\"labels\"" })",
+            nullSectionErrorPrefix},
         groups);
 }
 

@@ -8,20 +8,20 @@
 namespace halab::prometheus {
 
 /// Visits static_configs, stored in `groups`, and all *_sd_configs of a scrape job or an Alertmanager block.
-void discoveryKeys(Keys& keys, Discoveries& discoveries, std::vector<TargetGroup>& groups);
+void visitDiscoveryKeys(ConfigVisitor& keys, Discoveries& discoveries, std::vector<TargetGroup>& groups);
 
 /// Each keysOf() overload visits the configuration keys of one block.
-void keysOf(Keys& keys, TargetGroup& group);
-void keysOf(Keys& keys, FileDiscovery& discovery);
-void keysOf(Keys& keys, DnsDiscovery& discovery);
-void keysOf(Keys& keys, HttpDiscovery& discovery);
-void keysOf(Keys& keys, DockerDiscovery& discovery);
-void keysOf(Keys& keys, DockerDiscovery::Filter& filter);
-void keysOf(Keys& keys, KubernetesDiscovery& discovery);
-void keysOf(Keys& keys, KubernetesDiscovery::Selector& selector);
+void keysOf(ConfigVisitor& keys, TargetGroup& group);
+void keysOf(ConfigVisitor& keys, FileDiscovery& discovery);
+void keysOf(ConfigVisitor& keys, DnsDiscovery& discovery);
+void keysOf(ConfigVisitor& keys, HttpDiscovery& discovery);
+void keysOf(ConfigVisitor& keys, DockerDiscovery& discovery);
+void keysOf(ConfigVisitor& keys, DockerDiscovery::Filter& filter);
+void keysOf(ConfigVisitor& keys, KubernetesDiscovery& discovery);
+void keysOf(ConfigVisitor& keys, KubernetesDiscovery::Selector& selector);
 
 /// Rejects a static target whose address contains a slash. Use it only if no relabelling could still correct the
 /// address.
-Complaint checkStaticTargets(const std::vector<TargetGroup>& groups);
+BlockError checkStaticTargets(const std::vector<TargetGroup>& groups);
 
 } // namespace halab::prometheus

@@ -13,14 +13,14 @@ struct ShellName {
     std::size_t length = 0;
 };
 
-bool isSpecial(char c) { return std::string_view("*#$@!?-0123456789").find(c) != std::string_view::npos; }
+bool isShellSpecialVariable(char c) { return std::string_view("*#$@!?-0123456789").find(c) != std::string_view::npos; }
 
 bool isNameCharacter(char c)
 {
     return c == '_' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-ShellName shellName(std::string_view text)
+ShellName parseShellName(std::string_view text)
 {
     if (text.front() == '{') {
         const auto end = text.find('}');
@@ -28,7 +28,7 @@ ShellName shellName(std::string_view text)
             return {.name = {}, .length = 1}; // the brace is dropped, the rest stays
         return {.name = std::string(text.substr(1, end - 1)), .length = end + 1};
     }
-    if (isSpecial(text.front()))
+    if (isShellSpecialVariable(text.front()))
         return {.name = std::string(text.substr(0, 1)), .length = 1};
     const auto end = std::find_if_not(text.begin(), text.end(), isNameCharacter);
     return {.name = std::string(text.begin(), end), .length = static_cast<std::size_t>(end - text.begin())};
@@ -44,7 +44,7 @@ std::string expandVariables(std::string_view text, const std::function<std::stri
         if (dollar == std::string_view::npos || dollar + 1 == text.size())
             return out += text;
         out += text.substr(0, dollar);
-        const auto [name, length] = shellName(text.substr(dollar + 1));
+        const auto [name, length] = parseShellName(text.substr(dollar + 1));
         if (!name.empty())
             out += valueOf(name);
         else if (length == 0)
@@ -74,7 +74,7 @@ model::Labels expandExternalLabels(
     return model::Labels::from(std::move(out));
 }
 
-void tellOfVariables(const model::Labels& labels, Tracer& trace)
+void warnAboutUnexpandedVariables(const model::Labels& labels, Tracer& trace)
 {
     for (const auto& [name, value] : labels) {
         bool hasVariable = false;

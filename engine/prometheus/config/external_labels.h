@@ -23,6 +23,6 @@ model::Labels expandExternalLabels(
 
 /// Logs a warning for each label that contains a variable. Called when expansion is off, because both servers of a pair
 /// then have the same label. Prometheus itself does not warn about this.
-void tellOfVariables(const model::Labels& labels, Tracer& trace);
+void warnAboutUnexpandedVariables(const model::Labels& labels, Tracer& trace);
 
 } // namespace halab::prometheus

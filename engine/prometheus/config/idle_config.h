@@ -26,7 +26,7 @@ struct OtlpConfig {
     std::vector<std::string> promoteResourceAttributes, ignoreResourceAttributes;
     std::string translationStrategy = "UnderscoreEscapingWithSuffixes";
     bool keepIdentifyingResourceAttributes = false, convertHistogramsToNhcb = false;
-    bool promoteScopeMetadata = false, sanitizesUnderscores = true, keepsUnderscores = true;
+    bool promoteScopeMetadata = false, sanitizesUnderscores = true, preservesMultipleUnderscores = true;
 
     bool operator==(const OtlpConfig&) const = default;
 };

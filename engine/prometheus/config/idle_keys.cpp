@@ -13,12 +13,13 @@ namespace halab::prometheus {
 
 namespace {
 
-Complaint checkOtlp(const OtlpConfig& otlp, const Traits& traits)
+BlockError checkOtlp(const OtlpConfig& otlp, const Traits& traits)
 {
     static constexpr std::array<std::string_view, 4> strategies{
         "", "UnderscoreEscapingWithSuffixes", "NoUTF8EscapingWithSuffixes", "NoTranslation"};
-    const bool isLater = otlp.translationStrategy == "UnderscoreEscapingWithoutSuffixes" && traits.knows(v3_6);
-    if (!isLater && std::ranges::find(strategies, otlp.translationStrategy) == strategies.end())
+    const bool isNewerStrategy =
+        otlp.translationStrategy == "UnderscoreEscapingWithoutSuffixes" && traits.isAtLeast(v3_6);
+    if (!isNewerStrategy && std::ranges::find(strategies, otlp.translationStrategy) == strategies.end())
         return {"unsupported OTLP translation strategy " + goQuote(otlp.translationStrategy)};
     if (otlp.promoteAllResourceAttributes && !otlp.promoteResourceAttributes.empty())
         return {"'promote_all_resource_attributes' and 'promote_resource_attributes' cannot be configured "
@@ -27,16 +28,16 @@ Complaint checkOtlp(const OtlpConfig& otlp, const Traits& traits)
         return {"'ignore_resource_attributes' cannot be configured unless 'promote_all_resource_attributes' is true"};
     std::set<std::string> seen;
     for (const std::string& attribute : otlp.promoteResourceAttributes) {
-        static constexpr char head[] = "invalid 'promote_resource_attributes': ";
+        static constexpr char errorPrefix[] = "invalid 'promote_resource_attributes': ";
         if (attribute.empty())
-            return {std::string(head) + "empty promoted OTel resource attribute"};
+            return {std::string(errorPrefix) + "empty promoted OTel resource attribute"};
         if (!seen.insert(attribute).second)
-            return {std::string(head) + "duplicated promoted OTel resource attribute " + goQuote(attribute)};
+            return {std::string(errorPrefix) + "duplicated promoted OTel resource attribute " + goQuote(attribute)};
     }
     return {};
 }
 
-Complaint checkTracing(const TracingConfig& tracing)
+BlockError checkTracing(const TracingConfig& tracing)
 {
     if (tracing.clientType != "http" && tracing.clientType != "grpc")
         return {"expected tracing client type to be to be http or grpc, but got " + tracing.clientType};
@@ -51,71 +52,71 @@ Complaint checkTracing(const TracingConfig& tracing)
 
 } // namespace
 
-void keysOf(Keys& keys, RuntimeConfig& runtime)
+void keysOf(ConfigVisitor& keys, RuntimeConfig& runtime)
 {
     // Before 3.15 the entire block is already marked as ignored.
-    keys.integer(keys.traits().knows(v3_15) ? Key("gogc").idle() : Key("gogc"), runtime.gogc);
-    keys.text(Key("log_level").from(315), runtime.logLevel);
-    keys.check([&level = runtime.logLevel] {
+    keys.integer(keys.traits().isAtLeast(v3_15) ? ConfigKey("gogc").ignored() : ConfigKey("gogc"), runtime.gogc);
+    keys.text(ConfigKey("log_level").addedIn(315), runtime.logLevel);
+    keys.addValidator([&level = runtime.logLevel] {
         static constexpr std::array<std::string_view, 5> levels{"", "debug", "info", "warn", "error"};
         level = lowerAscii(level);
         return std::ranges::find(levels, level) != levels.end()
-            ? Complaint()
-            : Complaint("unrecognized log level " + goQuote(level), "log_level");
+            ? BlockError()
+            : BlockError("unrecognized log level " + goQuote(level), "log_level");
     });
 }
 
-void keysOf(Keys& keys, OtlpConfig& otlp)
+void keysOf(ConfigVisitor& keys, OtlpConfig& otlp)
 {
     keys.boolean("promote_all_resource_attributes", otlp.promoteAllResourceAttributes);
-    keys.texts("promote_resource_attributes", otlp.promoteResourceAttributes);
-    keys.texts("ignore_resource_attributes", otlp.ignoreResourceAttributes);
+    keys.stringList("promote_resource_attributes", otlp.promoteResourceAttributes);
+    keys.stringList("ignore_resource_attributes", otlp.ignoreResourceAttributes);
     keys.text("translation_strategy", otlp.translationStrategy);
     keys.boolean("keep_identifying_resource_attributes", otlp.keepIdentifyingResourceAttributes);
     keys.boolean("convert_histograms_to_nhcb", otlp.convertHistogramsToNhcb);
-    keys.boolean(Key("promote_scope_metadata").from(306), otlp.promoteScopeMetadata);
-    keys.boolean(Key("label_name_underscore_sanitization").from(308), otlp.sanitizesUnderscores);
-    keys.boolean(Key("label_name_preserve_multiple_underscores").from(308), otlp.keepsUnderscores);
-    keys.check([&otlp, &keys] { return checkOtlp(otlp, keys.traits()); });
+    keys.boolean(ConfigKey("promote_scope_metadata").addedIn(306), otlp.promoteScopeMetadata);
+    keys.boolean(ConfigKey("label_name_underscore_sanitization").addedIn(308), otlp.sanitizesUnderscores);
+    keys.boolean(ConfigKey("label_name_preserve_multiple_underscores").addedIn(308), otlp.preservesMultipleUnderscores);
+    keys.addValidator([&otlp, &keys] { return checkOtlp(otlp, keys.traits()); });
 }
 
-void keysOf(Keys& keys, TracingConfig& tracing)
+void keysOf(ConfigVisitor& keys, TracingConfig& tracing)
 {
     keys.text("client_type", tracing.clientType);
     keys.text("endpoint", tracing.endpoint);
     keys.number("sampling_fraction", tracing.samplingFraction);
     keys.boolean("insecure", tracing.insecure);
     keys.block("tls_config", "config.plain", tracing.tls);
-    keys.textsByName("headers", tracing.headers);
+    keys.stringMap("headers", tracing.headers);
     keys.text("compression", tracing.compression);
     keys.duration("timeout", tracing.timeout);
-    keys.check([&tracing] { return checkTracing(tracing); });
+    keys.addValidator([&tracing] { return checkTracing(tracing); });
 }
 
-void keysOf(Keys& keys, Sigv4Config& sigv4)
+void keysOf(ConfigVisitor& keys, Sigv4Config& sigv4)
 {
     keys.text("region", sigv4.region);
     keys.text("access_key", sigv4.accessKey);
     keys.secret("secret_key", sigv4.secretKey);
     keys.text("profile", sigv4.profile);
     keys.text("role_arn", sigv4.roleArn);
-    keys.text(Key("external_id").from(313).idle(), keys.note());
-    keys.idleSwitch(Key("use_fips_sts_endpoint").from(313));
+    keys.text(ConfigKey("external_id").addedIn(313).ignored(), keys.scratchValue());
+    keys.ignoredBoolean(ConfigKey("use_fips_sts_endpoint").addedIn(313));
 }
 
-void keysOf(Keys& keys, RemoteReadConfig& config)
+void keysOf(ConfigVisitor& keys, RemoteReadConfig& config)
 {
-    keys.url(Key("url").always(), config.url);
+    keys.url(ConfigKey("url").alwaysPrinted(), config.url);
     keys.duration("remote_timeout", config.remoteTimeout);
-    keys.count(Key("chunked_read_limit").from(255), config.chunkedReadLimit);
-    keys.textsByName("headers", config.headers);
+    keys.unsignedInteger(ConfigKey("chunked_read_limit").addedIn(255), config.chunkedReadLimit);
+    keys.stringMap("headers", config.headers);
     keys.boolean("read_recent", config.readRecent);
     keys.text("name", config.name);
-    clientKeys(keys, config.client);
+    visitClientKeys(keys, config.client);
     keys.labels("required_matchers", config.requiredMatchers, "model.LabelSet");
     keys.boolean("filter_external_labels", config.filterExternalLabels);
-    keys.check([&config] {
-        return config.url.empty() ? Complaint("url for remote_read is empty") : checkRemoteHeaders(config.headers);
+    keys.addValidator([&config] {
+        return config.url.empty() ? BlockError("url for remote_read is empty") : checkRemoteHeaders(config.headers);
     });
 }
 

@@ -8,10 +8,10 @@
 namespace halab::prometheus {
 
 /// Each keysOf() overload visits the configuration keys of one block.
-void keysOf(Keys& keys, RuntimeConfig& runtime);
-void keysOf(Keys& keys, OtlpConfig& otlp);
-void keysOf(Keys& keys, TracingConfig& tracing);
-void keysOf(Keys& keys, Sigv4Config& sigv4);
-void keysOf(Keys& keys, RemoteReadConfig& config);
+void keysOf(ConfigVisitor& keys, RuntimeConfig& runtime);
+void keysOf(ConfigVisitor& keys, OtlpConfig& otlp);
+void keysOf(ConfigVisitor& keys, TracingConfig& tracing);
+void keysOf(ConfigVisitor& keys, Sigv4Config& sigv4);
+void keysOf(ConfigVisitor& keys, RemoteReadConfig& config);
 
 } // namespace halab::prometheus

@@ -12,60 +12,63 @@
 
 namespace halab::prometheus {
 
-class KeyReader final : public Keys {
+class KeyReader final : public ConfigVisitor {
 public:
     /// `type` is the block's Go type name, for error messages.
-    KeyReader(const yaml::Node& node, std::string type, Reading& reading, bool isNew = true);
+    KeyReader(const yaml::Node& node, std::string type, Reading& context, bool isNew = true);
 
     /// Parses the visited keys and, if that succeeds, runs the block's validators.
     void finish();
 
-    bool isNew() const override { return m_isNew; }
-    void text(const Key& key, std::string& out) override;
-    void secret(const Key& key, std::string& out) override { text(key, out); }
-    void url(const Key& key, std::string& out) override;
-    void tlsVersion(const Key& key, std::string& out) override;
-    void path(const Key& key, std::string& out) override { text(key, out); }
-    void paths(const Key& key, std::vector<std::string>& out) override { texts(key, out, "[]string"); }
-    void boolean(const Key& key, bool& out) override;
-    void choice(const Key& key, std::optional<bool>& out) override;
-    void duration(const Key& key, Duration& out) override;
-    void count(const Key& key, std::uint64_t& out) override;
-    void integer(const Key& key, long long& out) override;
-    void number(const Key& key, double& out) override;
-    void byteSize(const Key& key, std::uint64_t& out) override;
-    void texts(const Key& key, std::vector<std::string>& out, const char* type) override;
-    void secrets(const Key& key, std::vector<std::string>& out) override { texts(key, out, "[]config.Secret"); }
-    void textsByName(const Key& key, std::map<std::string, std::string>& out) override;
-    void listsByName(const Key& key, std::map<std::string, std::vector<std::string>>& out) override;
-    void secretsByName(const Key& key, std::map<std::string, std::vector<std::string>>& out) override;
-    void labels(const Key& key, model::Labels& out, const char* type) override;
-    void relabels(const Key& key, RelabelConfigs& out, const char* complaintOfNull) override;
-    void opaque(const Key& key) override;
-    void headers(const Key& key, std::map<std::string, outbound::HeaderValues>& out) override;
-    void check(const std::function<Complaint()>& check) override { m_checks.push_back(check); }
-    void visitBlock(const Key& key, const Block& block) override;
-    void visitList(const Key& key, const List& list) override;
+    bool isNewBlock() const override { return m_isNewBlock; }
+    void text(const ConfigKey& key, std::string& out) override;
+    void secret(const ConfigKey& key, std::string& out) override { text(key, out); }
+    void url(const ConfigKey& key, std::string& out) override;
+    void tlsVersion(const ConfigKey& key, std::string& out) override;
+    void path(const ConfigKey& key, std::string& out) override { text(key, out); }
+    void paths(const ConfigKey& key, std::vector<std::string>& out) override { stringList(key, out, "[]string"); }
+    void boolean(const ConfigKey& key, bool& out) override;
+    void optionalBoolean(const ConfigKey& key, std::optional<bool>& out) override;
+    void duration(const ConfigKey& key, Duration& out) override;
+    void unsignedInteger(const ConfigKey& key, std::uint64_t& out) override;
+    void integer(const ConfigKey& key, long long& out) override;
+    void number(const ConfigKey& key, double& out) override;
+    void byteSize(const ConfigKey& key, std::uint64_t& out) override;
+    void stringList(const ConfigKey& key, std::vector<std::string>& out, const char* type) override;
+    void secrets(const ConfigKey& key, std::vector<std::string>& out) override
+    {
+        stringList(key, out, "[]config.Secret");
+    }
+    void stringMap(const ConfigKey& key, std::map<std::string, std::string>& out) override;
+    void stringListMap(const ConfigKey& key, std::map<std::string, std::vector<std::string>>& out) override;
+    void secretListMap(const ConfigKey& key, std::map<std::string, std::vector<std::string>>& out) override;
+    void labels(const ConfigKey& key, model::Labels& out, const char* type) override;
+    void relabelConfigs(const ConfigKey& key, RelabelConfigs& out, const char* nullItemError) override;
+    void opaque(const ConfigKey& key) override;
+    void headers(const ConfigKey& key, std::map<std::string, outbound::HeaderValues>& out) override;
+    void addValidator(const std::function<BlockError()>& check) override { m_validators.push_back(check); }
+    void visitBlock(const ConfigKey& key, const Block& block) override;
+    void visitList(const ConfigKey& key, const List& list) override;
 
 private:
     /// Registers `use` as the parser of the key's value, if the emulated release has that key.
-    void read(const Key& key, yaml::Map::Use use);
-    void readLists(
-        const Key& key, const char* type, const char* listType, std::map<std::string, std::vector<std::string>>& out);
+    void registerKey(const ConfigKey& key, yaml::Map::Use use);
+    void registerListMap(const ConfigKey& key, const char* type, const char* listType,
+        std::map<std::string, std::vector<std::string>>& out);
     /// Handles a key that only other releases have. It is an error, unless unsupported keys are being skipped.
-    void refuseLater(const Key& key);
+    void rejectOrSkipKey(const ConfigKey& key);
 
     const yaml::Node& m_node;
-    std::string m_type;
-    Reading& m_reading;
-    bool m_isNew;
+    std::string m_goType;
+    Reading& m_context;
+    bool m_isNewBlock;
     yaml::Map m_map;
-    std::set<std::string_view> m_known;
-    std::vector<Key> m_later;
-    std::vector<std::function<Complaint()>> m_checks;
+    std::set<std::string_view> m_supportedKeys;
+    std::vector<ConfigKey> m_otherReleaseKeys;
+    std::vector<std::function<BlockError()>> m_validators;
 };
 
 /// Returns true if `node` is null, an empty list or an empty map.
-bool saysNothing(const yaml::Node& node);
+bool isNullOrEmptyCollection(const yaml::Node& node);
 
 } // namespace halab::prometheus

@@ -14,29 +14,29 @@ namespace halab::prometheus {
 
 namespace {
 
-tl::unexpected<Error> behind(const std::string& what, Error error)
+tl::unexpected<Error> withErrorPrefix(const std::string& prefix, Error error)
 {
-    error.message.insert(0, what);
+    error.message.insert(0, prefix);
     return tl::unexpected(std::move(error));
 }
 
 /// Resolves the paths in a configuration file relative to the file's directory.
-class PathCompleter final : public Keys {
+class PathResolver final : public ConfigVisitor {
 public:
-    PathCompleter(const std::string& file, const Traits& traits)
-        : Keys(traits)
+    PathResolver(const std::string& file, const Traits& traits)
+        : ConfigVisitor(traits)
         , m_folder(folderOf(file))
     {
     }
 
-    void path(const Key&, std::string& path) override { path = joinPath(m_folder, path); }
-    void paths(const Key&, std::vector<std::string>& paths) override
+    void path(const ConfigKey&, std::string& path) override { path = joinPath(m_folder, path); }
+    void paths(const ConfigKey&, std::vector<std::string>& paths) override
     {
         for (std::string& path : paths)
             path = joinPath(m_folder, path);
     }
 
-    void headers(const Key&, std::map<std::string, outbound::HeaderValues>& headers) override
+    void headers(const ConfigKey&, std::map<std::string, outbound::HeaderValues>& headers) override
     {
         for (auto& [name, values] : headers)
             keysOf(*this, values);
@@ -47,30 +47,31 @@ private:
 };
 
 /// Appends the jobs from scrape_config_files to those of the main file.
-Status addScrapeConfigFiles(
-    const Disk& disk, Config& config, const Traits& traits, std::vector<std::string>* withoutEffect, bool passesOver)
+Status addScrapeConfigFiles(const Disk& disk, Config& config, const Traits& traits,
+    std::vector<std::string>* ignoredKeys, bool skipsUnsupported)
 {
-    std::map<std::string, std::string> places;
+    std::map<std::string, std::string> fileByJobName;
     for (const ScrapeConfig& job : config.scrapeConfigs)
-        places.emplace(job.jobName, "main config file");
+        fileByJobName.emplace(job.jobName, "main config file");
     for (const std::string& pattern : config.scrapeConfigFiles) {
         if (const auto checked = checkGlobPattern(pattern); !checked)
-            return behind("error retrieving scrape config files for " + goQuote(pattern) + ": ", checked.error());
+            return withErrorPrefix(
+                "error retrieving scrape config files for " + goQuote(pattern) + ": ", checked.error());
         for (const std::string& file : glob(disk, pattern)) {
             const std::string quoted = goQuote(file);
             const auto text = disk.read(file);
-            auto jobs = text ? readScrapeConfigs(*text, file, config.global, traits, withoutEffect, passesOver)
+            auto jobs = text ? readScrapeConfigs(*text, file, config.global, traits, ignoredKeys, skipsUnsupported)
                              : tl::unexpected(text.error());
             if (!jobs)
-                return behind(quoted + ": ", std::move(jobs).error());
-            PathCompleter completer(file, traits);
-            scrapeConfigsKey(completer, *jobs);
+                return withErrorPrefix(quoted + ": ", std::move(jobs).error());
+            PathResolver resolver(file, traits);
+            visitScrapeConfigsKey(resolver, *jobs);
             for (ScrapeConfig& job : *jobs) {
-                const auto [place, isNew] = places.emplace(job.jobName, quoted);
+                const auto [entry, isNew] = fileByJobName.emplace(job.jobName, quoted);
                 if (!isNew)
                     return fail(ErrorKind::InvalidInput,
                         quoted + ": found multiple scrape configs with job name " + goQuote(job.jobName) +
-                            ", first found in " + place->second);
+                            ", first found in " + entry->second);
                 job.file = file;
                 config.scrapeConfigs.push_back(std::move(job));
             }
@@ -81,21 +82,21 @@ Status addScrapeConfigFiles(
 
 } // namespace
 
-Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const Traits& traits, bool passesOver,
-    std::vector<std::string>* withoutEffect)
+Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const Traits& traits, bool skipsUnsupported,
+    std::vector<std::string>* ignoredKeys)
 {
     const auto text = disk.read(file);
     HALAB_TRY(text);
-    std::vector<std::string> places;
-    auto config =
-        passesOver ? readConfigPassingOver(*text, file, places, traits) : readConfig(*text, file, traits, &places);
-    if (withoutEffect)
-        *withoutEffect = std::move(places);
+    std::vector<std::string> locations;
+    auto config = skipsUnsupported ? readConfigSkippingUnsupported(*text, file, locations, traits)
+                                   : readConfig(*text, file, traits, &locations);
+    if (ignoredKeys)
+        *ignoredKeys = std::move(locations);
     if (!config)
-        return behind("parsing YAML file " + file + ": ", std::move(config).error());
-    PathCompleter completer(file, traits);
-    keysOf(completer, *config);
-    if (const auto added = addScrapeConfigFiles(disk, *config, traits, withoutEffect, passesOver); !added)
+        return withErrorPrefix("parsing YAML file " + file + ": ", std::move(config).error());
+    PathResolver resolver(file, traits);
+    keysOf(resolver, *config);
+    if (const auto added = addScrapeConfigFiles(disk, *config, traits, ignoredKeys, skipsUnsupported); !added)
         return tl::unexpected(added.error());
     return config;
 }
@@ -106,13 +107,13 @@ Result<std::vector<RuleGroupConfig>> loadRuleFiles(const Disk& disk, const Confi
     std::vector<RuleGroupConfig> out;
     for (const std::string& pattern : config.ruleFiles) {
         if (const auto checked = checkGlobPattern(pattern); !checked)
-            return behind("error retrieving rule files for " + pattern + ": ", checked.error());
+            return withErrorPrefix("error retrieving rule files for " + pattern + ": ", checked.error());
         for (const std::string& file : glob(disk, pattern)) {
             const auto text = disk.read(file);
             auto groups =
                 text ? readRuleFile(*text, file, traits, semantics, false, unknownKeys) : tl::unexpected(text.error());
             if (!groups)
-                return behind("error loading rules, previous rule set restored: ", std::move(groups).error());
+                return withErrorPrefix("error loading rules, previous rule set restored: ", std::move(groups).error());
             out.insert(out.end(), groups->begin(), groups->end());
         }
     }

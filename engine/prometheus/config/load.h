@@ -17,8 +17,8 @@ namespace halab::prometheus {
 /// If `skipsUnsupported` is true, unsupported keys are skipped instead of rejected (skip_unsupported.h). `ignoredKeys`
 /// receives the locations of keys that have no effect.
 /// Errors: `open FILE: …`, `parsing YAML file FILE: …`.
-Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const Traits& traits, bool passesOver = false,
-    std::vector<std::string>* withoutEffect = nullptr);
+Result<Config> loadConfigFile(const Disk& disk, const std::string& file, const Traits& traits,
+    bool skipsUnsupported = false, std::vector<std::string>* ignoredKeys = nullptr);
 
 /// Loads the rule files in the order of the rule_files patterns, and by file name within each pattern.
 /// Errors: `error retrieving rule files for PATTERN: …`, `error loading rules, previous rule set restored: …`.

@@ -11,12 +11,12 @@
 namespace halab::prometheus {
 
 /// The --enable-feature value that turns on lenient parsing.
-inline constexpr char passOverFeature[] = "pass-over-unsupported";
+inline constexpr char skipUnsupportedFeature[] = "pass-over-unsupported";
 
 /// Parses a configuration like readConfig(), but skips keys that only other releases have or that this program does not
 /// support. `skippedKeys` receives entries such as "prometheus.yml:12: consul_sd_configs". When emulating 2.42, it also
 /// skips discovery, remote write and credentials.
-Result<Config> readConfigPassingOver(
-    std::string_view text, std::string_view file, std::vector<std::string>& passedOver, const Traits& traits);
+Result<Config> readConfigSkippingUnsupported(
+    std::string_view text, std::string_view file, std::vector<std::string>& skippedKeys, const Traits& traits);
 
 } // namespace halab::prometheus

@@ -38,7 +38,7 @@ void Reading::duration(const yaml::Node& node, Duration& out)
     const auto text = yaml::toString(node, m_complaints);
     if (!text)
         return;
-    if (auto parsed = m_traits.namesWrongUnits ? parseDurationNamingUnits(*text) : parseDuration(*text))
+    if (auto parsed = m_traits.reportsUnknownDurationUnit ? parseDurationWithUnitErrors(*text) : parseDuration(*text))
         out = *parsed;
     else
         refuse(node, parsed.error().message);
@@ -55,7 +55,7 @@ void Reading::unsignedInteger(const yaml::Node& node, std::string_view goType, s
 
 bool Reading::isLabelName(std::string_view name) const
 {
-    return m_traits.readsUtf8 ? !name.empty() && isValidUtf8(name) : model::isValidLabelName(name);
+    return m_traits.allowsUtf8Names ? !name.empty() && isValidUtf8(name) : model::isValidLabelName(name);
 }
 
 void Reading::labels(const yaml::Node& node, std::string_view goType, std::map<std::string, std::string>& out)
@@ -101,7 +101,7 @@ std::vector<std::string> Reading::withoutEffect() const
 RelabelConfig Reading::relabelConfig(const yaml::Node& node)
 {
     RelabelConfig config;
-    if (m_traits.readsUtf8) {
+    if (m_traits.allowsUtf8Names) {
         config.isModern = true;
         (void)config.setRegex(defaultRelabelRegex);
     }

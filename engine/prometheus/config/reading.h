@@ -22,7 +22,7 @@ public:
     /// `passesOver`: what the release does not know, and others do, is left out and told.
     explicit Reading(std::string_view file, const Traits& traits, bool passesOver = false)
         : m_traits(traits)
-        , m_complaints(std::string(file), traits.isLater)
+        , m_complaints(std::string(file), traits.isFutureRelease)
         , m_passesOver(passesOver)
     {
     }

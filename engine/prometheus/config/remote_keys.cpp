@@ -11,15 +11,15 @@ namespace halab::prometheus {
 
 namespace {
 
-Complaint checkRemoteWrite(const RemoteWriteConfig& config, const Traits& traits)
+BlockError checkRemoteWrite(const RemoteWriteConfig& config, const Traits& traits)
 {
     if (config.url.empty())
         return {"url for remote_write is empty"};
-    if (auto complaint = checkRemoteHeaders(config.headers); !complaint.text.empty())
-        return complaint;
+    if (auto error = checkRemoteHeaders(config.headers); !error.text.empty())
+        return error;
     static constexpr std::array<std::string_view, 2> messages{
         "prometheus.WriteRequest", "io.prometheus.write.v2.Request"};
-    if (traits.knows(v2_54) && std::ranges::find(messages, config.protobufMessage) == messages.end())
+    if (traits.isAtLeast(v2_54) && std::ranges::find(messages, config.protobufMessage) == messages.end())
         return {"invalid protobuf_message value: unknown remote write protobuf message " + config.protobufMessage +
                 ", supported: prometheus.WriteRequest, io.prometheus.write.v2.Request",
             "protobuf_message"};
@@ -27,41 +27,42 @@ Complaint checkRemoteWrite(const RemoteWriteConfig& config, const Traits& traits
 }
 
 /// Rejects sigv4 in combination with another authentication method.
-Complaint checkSigner(const RemoteWriteConfig& config, const Traits& traits)
+BlockError checkSigv4IsExclusive(const RemoteWriteConfig& config, const Traits& traits)
 {
     const auto& client = config.client;
-    const char* other = client.basicAuth ? "basic_auth"
-        : client.authorization           ? "authorization"
-        : client.oauth2                  ? "oauth2"
-                                         : nullptr;
-    if (!config.sigv4 || !other)
+    const char* otherAuth = client.basicAuth ? "basic_auth"
+        : client.authorization               ? "authorization"
+        : client.oauth2                      ? "oauth2"
+                                             : nullptr;
+    if (!config.sigv4 || !otherAuth)
         return {};
-    return traits.knows(v3_0)
-        ? Complaint("at most one of basic_auth, authorization, oauth2, or sigv4 must be configured. "
-                    "Currently configured: [" +
-              std::string(other) + " sigv4]")
-        : Complaint("at most one of basic_auth, authorization, oauth2, & sigv4 must be configured");
+    return traits.isAtLeast(v3_0)
+        ? BlockError("at most one of basic_auth, authorization, oauth2, or sigv4 must be configured. "
+                     "Currently configured: [" +
+              std::string(otherAuth) + " sigv4]")
+        : BlockError("at most one of basic_auth, authorization, oauth2, & sigv4 must be configured");
 }
 
-Complaint checkQueue(const QueueConfig& queue)
+BlockError checkQueue(const QueueConfig& queue)
 {
-    const auto wrong = [](const char* key, const char* must) {
-        return Complaint(std::string("remote write queue ") + key + " must " + must, key);
+    const auto makeError = [](const char* key, const char* requirement) {
+        return BlockError(std::string("remote write queue ") + key + " must " + requirement, key);
     };
     for (const auto& [key, value] : {std::pair{"max_shards", queue.maxShards}, {"min_shards", queue.minShards},
              {"max_samples_per_send", queue.maxSamplesPerSend}, {"capacity", queue.capacity}})
         if (value <= 0)
-            return wrong(key, "be positive");
+            return makeError(key, "be positive");
     if (queue.minShards > queue.maxShards)
-        return wrong("min_shards", "not be greater than max_shards");
-    return queue.maxBackoff < queue.minBackoff ? wrong("max_backoff", "not be less than min_backoff") : Complaint();
+        return makeError("min_shards", "not be greater than max_shards");
+    return queue.maxBackoff < queue.minBackoff ? makeError("max_backoff", "not be less than min_backoff")
+                                               : BlockError();
 }
 
-void setDefaults(RemoteWriteConfig& config, const Traits& traits)
+void setReleaseDefaults(RemoteWriteConfig& config, const Traits& traits)
 {
-    config.client.enableHttp2 = !traits.knows(v3_0);
-    config.metadata.maxSamplesPerSend = traits.knows(v2_44) ? 2000 : 500;
-    if (traits.knows(v2_44))
+    config.client.enableHttp2 = !traits.isAtLeast(v3_0);
+    config.metadata.maxSamplesPerSend = traits.isAtLeast(v2_44) ? 2000 : 500;
+    if (traits.isAtLeast(v2_44))
         return;
     config.queue.capacity = 2500;
     config.queue.maxShards = 200;
@@ -70,7 +71,7 @@ void setDefaults(RemoteWriteConfig& config, const Traits& traits)
 
 } // namespace
 
-Complaint checkRemoteHeaders(const std::map<std::string, std::string>& headers)
+BlockError checkRemoteHeaders(const std::map<std::string, std::string>& headers)
 {
     static constexpr std::array<std::string_view, 13> reserved{"host", "content-encoding", "content-length",
         "content-type", "user-agent", "connection", "keep-alive", "proxy-authenticate", "proxy-authorization",
@@ -87,7 +88,7 @@ Complaint checkRemoteHeaders(const std::map<std::string, std::string>& headers)
     return {};
 }
 
-void keysOf(Keys& keys, QueueConfig& queue)
+void keysOf(ConfigVisitor& keys, QueueConfig& queue)
 {
     keys.integer("capacity", queue.capacity);
     keys.integer("max_shards", queue.maxShards);
@@ -97,41 +98,41 @@ void keysOf(Keys& keys, QueueConfig& queue)
     keys.duration("min_backoff", queue.minBackoff);
     keys.duration("max_backoff", queue.maxBackoff);
     keys.boolean("retry_on_http_429", queue.retryOnRateLimit);
-    keys.duration(Key("sample_age_limit").from(250), queue.sampleAgeLimit);
-    if (keys.traits().knows(v3_12))
-        keys.check([&queue] { return checkQueue(queue); });
+    keys.duration(ConfigKey("sample_age_limit").addedIn(250), queue.sampleAgeLimit);
+    if (keys.traits().isAtLeast(v3_12))
+        keys.addValidator([&queue] { return checkQueue(queue); });
 }
 
-void keysOf(Keys& keys, MetadataConfig& metadata)
+void keysOf(ConfigVisitor& keys, MetadataConfig& metadata)
 {
-    keys.boolean(Key("send").always(), metadata.send);
-    keys.duration(Key("send_interval").always(), metadata.sendInterval);
+    keys.boolean(ConfigKey("send").alwaysPrinted(), metadata.send);
+    keys.duration(ConfigKey("send_interval").alwaysPrinted(), metadata.sendInterval);
     keys.integer("max_samples_per_send", metadata.maxSamplesPerSend);
 }
 
-void keysOf(Keys& keys, RemoteWriteConfig& config)
+void keysOf(ConfigVisitor& keys, RemoteWriteConfig& config)
 {
-    if (keys.isNew())
-        setDefaults(config, keys.traits());
-    keys.url(Key("url").always(), config.url);
+    if (keys.isNewBlock())
+        setReleaseDefaults(config, keys.traits());
+    keys.url(ConfigKey("url").alwaysPrinted(), config.url);
     keys.duration("remote_timeout", config.remoteTimeout);
-    keys.textsByName("headers", config.headers);
-    keys.relabels(
+    keys.stringMap("headers", config.headers);
+    keys.relabelConfigs(
         "write_relabel_configs", config.writeRelabelConfigs, "empty or null relabeling rule in remote write config");
     keys.text("name", config.name);
     keys.boolean("send_exemplars", config.sendExemplars);
     keys.boolean("send_native_histograms", config.sendNativeHistograms);
-    keys.boolean(Key("round_robin_dns").from(301), config.roundRobinDns);
-    keys.text(Key("protobuf_message").from(254), config.protobufMessage);
-    keys.idleSwitch(Key("failed_request_logging").from(315));
-    keys.check([&config, &keys] { return checkRemoteWrite(config, keys.traits()); });
-    clientKeys(keys, config.client);
+    keys.boolean(ConfigKey("round_robin_dns").addedIn(301), config.roundRobinDns);
+    keys.text(ConfigKey("protobuf_message").addedIn(254), config.protobufMessage);
+    keys.ignoredBoolean(ConfigKey("failed_request_logging").addedIn(315));
+    keys.addValidator([&config, &keys] { return checkRemoteWrite(config, keys.traits()); });
+    visitClientKeys(keys, config.client);
     keys.block("queue_config", "config.QueueConfig", config.queue);
     keys.block("metadata_config", "config.MetadataConfig", config.metadata);
-    keys.block(Key("sigv4"), "sigv4.plain", config.sigv4);
-    keys.opaque(Key("azuread").from(248).idle());
-    keys.opaque(Key("google_iam").from(255).idle());
-    keys.check([&config, &keys] { return checkSigner(config, keys.traits()); });
+    keys.block(ConfigKey("sigv4"), "sigv4.plain", config.sigv4);
+    keys.opaque(ConfigKey("azuread").addedIn(248).ignored());
+    keys.opaque(ConfigKey("google_iam").addedIn(255).ignored());
+    keys.addValidator([&config, &keys] { return checkSigv4IsExclusive(config, keys.traits()); });
 }
 
 } // namespace halab::prometheus

@@ -8,11 +8,11 @@
 namespace halab::prometheus {
 
 /// Each keysOf() overload visits the configuration keys of one block.
-void keysOf(Keys& keys, QueueConfig& queue);
-void keysOf(Keys& keys, MetadataConfig& metadata);
-void keysOf(Keys& keys, RemoteWriteConfig& config);
+void keysOf(ConfigVisitor& keys, QueueConfig& queue);
+void keysOf(ConfigVisitor& keys, MetadataConfig& metadata);
+void keysOf(ConfigVisitor& keys, RemoteWriteConfig& config);
 
 /// Rejects custom headers of remote_write or remote_read that are reserved for the protocol.
-Complaint checkRemoteHeaders(const std::map<std::string, std::string>& headers);
+BlockError checkRemoteHeaders(const std::map<std::string, std::string>& headers);
 
 } // namespace halab::prometheus

@@ -12,10 +12,11 @@
 
 namespace halab::prometheus {
 
-class RuleChecks {
+class RuleValidator {
 public:
     /// Errors are appended to `errors`. It, `traits` and `semantics` must outlive the validator.
-    RuleChecks(std::string file, const Traits& traits, const promql::Semantics& semantics, std::vector<Error>& errors)
+    RuleValidator(
+        std::string file, const Traits& traits, const promql::Semantics& semantics, std::vector<Error>& errors)
         : m_file(std::move(file))
         , m_traits(traits)
         , m_semantics(semantics)
@@ -24,24 +25,24 @@ public:
     }
 
     /// Validates the name and labels of a group. `node` is the group's YAML node.
-    void checkGroup(const yaml::Node& node, const RuleGroupConfig& group, const Texts& labels, bool isRepeated);
+    void checkGroup(const yaml::Node& node, const RuleGroupConfig& group, const Texts& labels, bool isDuplicateName);
     /// Validates the rule at `index` in the group. `node` is the rule's YAML node.
-    void check(const yaml::Node& node, const RuleGroupConfig& group, std::size_t index);
+    void checkRule(const yaml::Node& node, const RuleGroupConfig& group, std::size_t index);
 
 private:
-    void add(const yaml::Node* where, const std::string& message);
-    void checkHead(const yaml::Node& node, const RuleConfig& rule);
-    void checkRecord(const yaml::Node* record, const RuleConfig& rule);
-    void checkNames(const yaml::Node& node, const RuleConfig& rule);
+    void addError(const yaml::Node* location, const std::string& message);
+    void checkKindAndExpression(const yaml::Node& node, const RuleConfig& rule);
+    void checkRecordingRule(const yaml::Node* record, const RuleConfig& rule);
+    void checkLabelsAndAnnotations(const yaml::Node& node, const RuleConfig& rule);
     void checkLabels(const yaml::Node* labels, const Texts& texts);
     void checkTemplates(const yaml::Node& node, const RuleConfig& rule);
-    bool isLabelName(std::string_view name) const;
+    bool isAllowedLabelName(std::string_view name) const;
 
     std::string m_file;
     const Traits& m_traits;
     const promql::Semantics& m_semantics;
     std::vector<Error>& m_errors;
-    std::string m_where; ///< `group "g", rule 1, "name": `, empty for a group
+    std::string m_errorPrefix; ///< `group "g", rule 1, "name": `, empty for a group
 };
 
 } // namespace halab::prometheus

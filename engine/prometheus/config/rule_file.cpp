@@ -59,7 +59,7 @@ public:
         , m_traits(traits)
         , m_isForPlaces(pass == Pass::Places)
         , m_takesAnyKey(m_isForPlaces || ignoresUnknownFields)
-        , m_isDeep(pass == Pass::Values || traits.knows(v3_0))
+        , m_isDeep(pass == Pass::Values || traits.isAtLeast(v3_0))
     {
     }
 
@@ -104,7 +104,7 @@ public:
 
 private:
     std::string groupType() const { return m_isForPlaces ? "rulefmt.RuleGroupNode" : "rulefmt.RuleGroup"; }
-    std::string ruleType() const { return m_isForPlaces || !m_traits.knows(v3_0) ? "rulefmt.RuleNode" : "rulefmt.Rule"; }
+    std::string ruleType() const { return m_isForPlaces || !m_traits.isAtLeast(v3_0) ? "rulefmt.RuleNode" : "rulefmt.Rule"; }
 
     ReadGroup group(const yaml::Node& node)
     {
@@ -154,7 +154,7 @@ private:
     /// known.
     template <class Read> void later(yaml::Map& map, std::string_view key, int since, Read read)
     {
-        if (m_traits.knows(since))
+        if (m_traits.isAtLeast(since))
             return read();
         map.read(key, [this, key, since](const yaml::Node& value) {
             m_reading.complaints().add(value,
@@ -209,14 +209,14 @@ Result<std::vector<RuleGroupConfig>> readRuleFile(std::string_view text, std::st
     if (unknownKeys != nullptr)
         unknownKeys->insert(unknownKeys->end(), values.unknownKeys().begin(), values.unknownKeys().end());
 
-    RuleChecks checks{std::string(file), traits, semantics, errors};
+    RuleValidator checks{std::string(file), traits, semantics, errors};
     std::set<std::string> names;
     std::vector<RuleGroupConfig> groups;
     groups.reserve(read.size());
     for (auto& [group, labels, node, ruleNodes] : read) {
         checks.checkGroup(*node, group, labels, !names.insert(group.name).second);
         for (std::size_t i = 0; i < group.rules.size(); ++i) {
-            checks.check(*ruleNodes[i], group, i);
+            checks.checkRule(*ruleNodes[i], group, i);
             addLabels(group.rules[i], labels);
         }
         groups.push_back(std::move(group));

@@ -9,14 +9,14 @@ namespace halab::prometheus {
 
 namespace {
 
-constexpr std::size_t targetsToldMax = 10; ///< the most targets that one trace event lists by address
+constexpr std::size_t listedTargetsMax = 10; ///< the most targets that one trace event lists by address
 
 template <class Config> void addSources(const std::vector<Config>& configs, std::vector<SourceConfig>& out)
 {
     out.insert(out.end(), configs.begin(), configs.end());
 }
 
-std::vector<SourceConfig> sourcesOf(const Discoveries& discoveries)
+std::vector<SourceConfig> allSourceConfigs(const Discoveries& discoveries)
 {
     std::vector<SourceConfig> out;
     addSources(discoveries.files, out);
@@ -27,7 +27,7 @@ std::vector<SourceConfig> sourcesOf(const Discoveries& discoveries)
     return out;
 }
 
-std::set<std::string> addressesIn(const std::vector<TargetGroup>& groups)
+std::set<std::string> uniqueAddresses(const std::vector<TargetGroup>& groups)
 {
     std::set<std::string> out;
     for (const TargetGroup& group : groups)
@@ -36,10 +36,11 @@ std::set<std::string> addressesIn(const std::vector<TargetGroup>& groups)
 }
 
 /// Returns the addresses that are not in `excluded`.
-std::vector<std::string> without(const std::set<std::string>& these, const std::set<std::string>& those)
+std::vector<std::string> addressDifference(
+    const std::set<std::string>& addresses, const std::set<std::string>& excluded)
 {
     std::vector<std::string> out;
-    std::ranges::set_difference(these, those, std::back_inserter(out));
+    std::ranges::set_difference(addresses, excluded, std::back_inserter(out));
     return out;
 }
 
@@ -52,13 +53,13 @@ std::size_t countTargets(const std::vector<TargetGroup>& groups)
 }
 
 /// Formats the targets as "a:80, b:80 and 12 more".
-std::string shortList(const std::vector<std::string>& targets)
+std::string formatTargetList(const std::vector<std::string>& targets)
 {
     std::string out;
-    for (std::size_t i = 0; i < std::min(targets.size(), targetsToldMax); ++i)
+    for (std::size_t i = 0; i < std::min(targets.size(), listedTargetsMax); ++i)
         out += (i == 0 ? "" : ", ") + targets[i];
-    if (targets.size() > targetsToldMax)
-        out += " and " + std::to_string(targets.size() - targetsToldMax) + " more";
+    if (targets.size() > listedTargetsMax)
+        out += " and " + std::to_string(targets.size() - listedTargetsMax) + " more";
     return out;
 }
 
@@ -78,7 +79,7 @@ void Discovery::start(Duration interval)
     m_interval = interval;
     m_ticker.start(interval, [this] {
         for (const auto& provider : m_providers)
-            provider->source->lookAgain();
+            provider->source->poll();
         if (!m_soon.isRunning())
             forward();
     });
@@ -88,12 +89,12 @@ void Discovery::start(Duration interval)
 /// The delay grows by 50% while changes keep arriving, and is reset after an interval without changes.
 void Discovery::forwardSoon()
 {
-    const bool isSooner = m_name == "notify" && m_services.options.traits().discoversAtOnce;
-    if (!isSooner || !m_changed || m_interval == Duration{} || m_soon.isRunning())
+    const bool forwardsEarly = m_name == "notify" && m_services.options.traits().forwardsDiscoveryEarly;
+    if (!forwardsEarly || !m_changed || m_interval == Duration{} || m_soon.isRunning())
         return;
-    constexpr Duration shortest = std::chrono::milliseconds{100};
+    constexpr Duration delayMin = std::chrono::milliseconds{100};
     const bool wasQuiet = m_services.host.clock().elapsed() - m_forwardedAt > m_interval;
-    m_pause = wasQuiet ? shortest : std::clamp(m_pause * 3 / 2, shortest, m_interval);
+    m_pause = wasQuiet ? delayMin : std::clamp(m_pause * 3 / 2, delayMin, m_interval);
     m_soon = afterWithoutCause(m_services.host, m_pause, [this] {
         m_forwardedAt = m_services.host.clock().elapsed();
         forward();
@@ -106,9 +107,9 @@ void Discovery::forward()
         return;
     const TargetGroups groups = all();
     for (const auto& [job, found] : groups)
-        m_metrics.discovered(job, countTargets(found));
+        m_metrics.setDiscoveredTargets(job, countTargets(found));
     if (!groups.empty())
-        m_metrics.sent();
+        m_metrics.countSentUpdate();
     m_forward(groups);
 }
 
@@ -116,16 +117,16 @@ void Discovery::forward()
 TargetGroups Discovery::all() const
 {
     TargetGroups out = m_lists;
-    const bool tellsOfSilent = m_services.options.traits().knows(v3_0);
+    const bool includesPendingJobs = m_services.options.traits().isAtLeast(v3_0);
     for (const auto& provider : m_providers)
         for (const std::string& job : provider->jobs)
-            if (const auto known = out.find(job); !tellsOfSilent && known != out.end() && known->second.empty())
-                out.erase(known);
+            if (const auto entry = out.find(job); !includesPendingJobs && entry != out.end() && entry->second.empty())
+                out.erase(entry);
     for (const auto& provider : m_providers)
         for (const std::string& job : provider->jobs) {
             if (provider->hasSpoken)
                 out.try_emplace(job);
-            for (const auto& [place, groups] : provider->places)
+            for (const auto& [origin, groups] : provider->places)
                 out[job].insert(out[job].end(), groups.begin(), groups.end());
         }
     return out;
@@ -135,18 +136,18 @@ void Discovery::apply(const std::map<std::string, WantedTargets>& jobs)
 {
     for (const auto& [job, groups] : all())
         if (!jobs.contains(job))
-            m_metrics.forget(job);
-    auto before = std::exchange(m_providers, {});
-    for (const auto& provider : before)
+            m_metrics.removeConfig(job);
+    auto oldProviders = std::exchange(m_providers, {});
+    for (const auto& provider : oldProviders)
         provider->jobs.clear();
     m_lists.clear();
     for (const auto& [job, wanted] : jobs) {
-        m_metrics.discovered(job, 0);
-        for (const SourceConfig& config : sourcesOf(wanted.discoveries))
-            want(config, job, before);
+        m_metrics.setDiscoveredTargets(job, 0);
+        for (const SourceConfig& config : allSourceConfigs(wanted.discoveries))
+            want(config, job, oldProviders);
         m_lists[job] = wanted.lists;
     }
-    m_metrics.received(m_lists.size());
+    m_metrics.countStaticUpdates(m_lists.size());
     m_changed = true;
     for (const auto& provider : m_providers)
         if (!provider->source)
@@ -156,51 +157,51 @@ void Discovery::apply(const std::map<std::string, WantedTargets>& jobs)
 
 void Discovery::want(const SourceConfig& config, const std::string& job, std::vector<std::unique_ptr<Provider>>& before)
 {
-    const auto same = [&config](const auto& provider) { return provider && provider->config == config; };
-    auto known = std::ranges::find_if(m_providers, same);
-    if (known == m_providers.end()) {
-        const auto old = std::ranges::find_if(before, same);
+    const auto hasSameConfig = [&config](const auto& provider) { return provider && provider->config == config; };
+    auto match = std::ranges::find_if(m_providers, hasSameConfig);
+    if (match == m_providers.end()) {
+        const auto old = std::ranges::find_if(before, hasSameConfig);
         m_providers.push_back(old != before.end()
                 ? std::move(*old)
                 : std::make_unique<Provider>(
                       Provider{.config = config, .jobs = {}, .source = {}, .places = {}, .hasSpoken = false}));
-        known = std::prev(m_providers.end());
+        match = std::prev(m_providers.end());
     }
-    (*known)->jobs.insert(job);
+    (*match)->jobs.insert(job);
 }
 
 void Discovery::begin(Provider& provider)
 {
     provider.source = makeSource(provider.config,
         {.services = m_services,
-            .manager = m_name,
-            .config = *provider.jobs.begin(),
-            .found = [this, &provider](const std::string& place,
-                         std::vector<TargetGroup> groups) { found(provider, place, std::move(groups)); },
-            .failed = [this, &provider](
-                          const std::string& place, const std::string& error) { failed(provider, place, error); }});
+            .managerName = m_name,
+            .jobName = *provider.jobs.begin(),
+            .onTargets = [this, &provider](const std::string& origin,
+                             std::vector<TargetGroup> groups) { found(provider, origin, std::move(groups)); },
+            .onError = [this, &provider](
+                           const std::string& origin, const std::string& error) { failed(provider, origin, error); }});
     provider.source->start();
 }
 
 void Discovery::found(Provider& provider, const std::string& place, std::vector<TargetGroup> groups)
 {
-    m_metrics.received();
+    m_metrics.countReceivedUpdate();
     m_changed |= !std::exchange(provider.hasSpoken, true);
-    auto& known = provider.places[place];
-    if (known == groups)
+    auto& storedGroups = provider.places[place];
+    if (storedGroups == groups)
         return forwardSoon();
-    const auto before = addressesIn(known), now = addressesIn(groups);
-    const auto tell = [&](const char* kind, const std::vector<std::string>& targets) {
+    const auto oldAddresses = uniqueAddresses(storedGroups), newAddresses = uniqueAddresses(groups);
+    const auto recordChange = [&](const char* kind, const std::vector<std::string>& targets) {
         if (!targets.empty())
             record(kind, provider, place,
-                {{"targets", shortList(targets)}, {"count", static_cast<std::int64_t>(targets.size())}});
+                {{"targets", formatTargetList(targets)}, {"count", static_cast<std::int64_t>(targets.size())}});
     };
-    tell(kind::targetsFound, without(now, before));
-    tell(kind::targetsGone, without(before, now));
+    recordChange(kind::targetsFound, addressDifference(newAddresses, oldAddresses));
+    recordChange(kind::targetsGone, addressDifference(oldAddresses, newAddresses));
     if (groups.empty())
         provider.places.erase(place);
     else
-        known = std::move(groups);
+        storedGroups = std::move(groups);
     m_changed = true;
     forwardSoon();
 }
@@ -212,7 +213,7 @@ void Discovery::failed(const Provider& provider, const std::string& place, const
 
 void Discovery::record(const char* kind, const Provider& provider, const std::string& place, Fields more) const
 {
-    Fields fields{{"mechanism", std::string(keyOf(provider.config))}, {"source", place},
+    Fields fields{{"mechanism", std::string(configKeyName(provider.config))}, {"source", place},
         {"job", m_name == "notify" ? "alerting" : joined(provider.jobs)}};
     fields.insert(fields.end(), more.begin(), more.end());
     m_services.host.trace().record(kind, std::move(fields));

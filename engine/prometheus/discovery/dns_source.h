@@ -10,20 +10,20 @@
 
 namespace halab::prometheus {
 
-class DnsSource final : public AskedSource {
+class DnsSource final : public RefreshingSource {
 public:
-    DnsSource(DnsDiscovery config, SourceSetting setting);
+    DnsSource(DnsDiscovery config, TargetSourceContext context);
 
 protected:
-    void ask() override;
+    void refresh() override;
 
 private:
-    void heard(const std::string& name, const Result<std::vector<dns::Record>>& records);
+    void onLookupFinished(const std::string& name, const Result<std::vector<dns::DnsRecord>>& records);
 
     DnsDiscovery m_config;
-    dns::Type m_type;
-    std::vector<Call> m_calls;
-    std::size_t m_waiting = 0;
+    dns::DnsRecordType m_recordType;
+    std::vector<Call> m_lookups;
+    std::size_t m_pendingLookupCount = 0;
 };
 
 } // namespace halab::prometheus

@@ -10,30 +10,31 @@
 
 namespace halab::prometheus {
 
-class DockerSource final : public AskedSource {
+class DockerSource final : public RefreshingSource {
 public:
-    DockerSource(DockerDiscovery config, SourceSetting setting);
+    DockerSource(DockerDiscovery config, TargetSourceContext context);
 
 protected:
-    void ask() override;
+    void refresh() override;
 
 private:
-    using Then = std::function<void(const Result<http::Response>&)>;
+    using ResponseCallback = std::function<void(const Result<http::Response>&)>;
 
-    Status readPlace();
-    void request(const std::string& method, const std::string& path, Then then);
+    Status parseDaemonAddress();
+    void request(const std::string& method, const std::string& path, ResponseCallback callback);
     /// Requests a JSON list and passes it to `callback`. On an error, it fails the refresh with a message that starts
     /// with `errorPrefix`.
-    void requestList(const std::string& path, const std::string& what, std::function<void(json::Value)> then);
+    void requestList(
+        const std::string& path, const std::string& errorPrefix, std::function<void(json::Value)> callback);
     void requestContainers();
-    std::string filters() const;
+    std::string filtersJson() const;
 
     DockerDiscovery m_config;
     std::unique_ptr<outbound::Client> m_client;
-    Url m_place;
+    Url m_daemonUrl;
     std::string m_socketPath; ///< the daemon's Unix socket; empty for TCP
-    std::string m_version; ///< such as "/v1.43"; empty until the daemon has reported it
-    Call m_call;
+    std::string m_apiVersionPrefix; ///< such as "/v1.43"; empty until the daemon has reported it
+    Call m_pendingRequest;
 };
 
 } // namespace halab::prometheus

@@ -9,16 +9,16 @@
 
 namespace halab::prometheus {
 
-struct DockerRules {
+struct DockerTargetOptions {
     long long port = 80; ///< used for containers without a TCP port
     std::string hostNetworkingHost;
-    bool takesFirstNetwork = false; ///< use only a container's first network, by name
+    bool matchFirstNetwork = false; ///< use only a container's first network, by name
     /// Since 3.0: a container that shares another container's network gets that container's address.
     bool followsSharedNetworks = false;
 };
 
 /// Returns one target per container, network and TCP port. `containers` and `networks` are responses of the Docker API.
 std::vector<TargetGroup> dockerTargets(
-    const json::Value& containers, const json::Value& networks, const DockerRules& rules);
+    const json::Value& containers, const json::Value& networks, const DockerTargetOptions& options);
 
 } // namespace halab::prometheus

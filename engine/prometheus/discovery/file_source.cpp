@@ -9,101 +9,102 @@ namespace halab::prometheus {
 namespace {
 
 constexpr std::size_t targetFilesMax = 10'000;
-constexpr char fileReadErrors[] = "prometheus_sd_file_read_errors_total";
-constexpr char fileTimes[] = "prometheus_sd_file_mtime_seconds";
+constexpr char fileReadErrorsMetric[] = "prometheus_sd_file_read_errors_total";
+constexpr char fileMtimeMetric[] = "prometheus_sd_file_mtime_seconds";
 
 } // namespace
 
-FileSource::FileSource(FileDiscovery config, SourceSetting setting)
-    : TargetSource(std::move(setting), "file")
+FileSource::FileSource(FileDiscovery config, TargetSourceContext context)
+    : TargetSource(std::move(context), "file")
     , m_config(std::move(config))
 {
 }
 
 FileSource::~FileSource()
 {
-    for (const auto& [file, what] : m_seen)
-        metrics().remove(fileTimes, {file});
+    for (const auto& [file, state] : m_fileStates)
+        metrics().remove(fileMtimeMetric, {file});
 }
 
-void FileSource::lookAgain() { look(host().clock().elapsed() - m_readAt >= m_config.refreshInterval); }
+void FileSource::poll() { scanFiles(host().clock().elapsed() - m_lastFullScanAt >= m_config.refreshInterval); }
 
-void FileSource::look(bool readsAll)
+void FileSource::scanFiles(bool force)
 {
-    const Duration began = host().clock().elapsed();
-    if (readsAll)
-        m_readAt = began;
-    std::map<std::string, Seen> seen;
+    const Duration startedAt = host().clock().elapsed();
+    if (force)
+        m_lastFullScanAt = startedAt;
+    std::map<std::string, FileState> states;
     for (const std::string& pattern : m_config.files)
         for (const std::string& file : glob(host().disk(), pattern))
-            if (!seen.contains(file) && seen.size() < targetFilesMax)
-                read(file, readsAll, seen);
-    for (const auto& [file, what] : std::exchange(m_seen, std::move(seen)))
-        if (!m_seen.contains(file))
-            forget(file);
-    tellTimes();
-    if (readsAll)
+            if (!states.contains(file) && states.size() < targetFilesMax)
+                readFile(file, force, states);
+    for (const auto& [file, state] : std::exchange(m_fileStates, std::move(states)))
+        if (!m_fileStates.contains(file))
+            dropFileTargets(file);
+    updateMtimeMetrics();
+    if (force)
         metrics()
             .summary("prometheus_sd_file_scan_duration_seconds", "The duration of the File-SD scan in seconds.",
                 {0.5, 0.9, 0.99})
-            .observe(seconds(host().clock().elapsed() - began));
+            .observe(seconds(host().clock().elapsed() - startedAt));
 }
 
-void FileSource::read(const std::string& file, bool readsAll, std::map<std::string, Seen>& seen)
+void FileSource::readFile(const std::string& file, bool force, std::map<std::string, FileState>& states)
 {
-    const auto before = m_seen.find(file);
-    Seen& now = seen[file];
-    if (before != m_seen.end())
-        now = before->second;
-    const auto real = host().disk().follow(file);
-    const bool isSame = real && !isZero(real->modifiedAt) && real->path == now.real.path &&
-        real->bytes == now.real.bytes && real->modifiedAt == now.real.modifiedAt;
-    if (isSame && !readsAll)
+    const auto previous = m_fileStates.find(file);
+    FileState& current = states[file];
+    if (previous != m_fileStates.end())
+        current = previous->second;
+    const auto fileInfo = host().disk().follow(file);
+    const bool isUnchanged = fileInfo && !isZero(fileInfo->modifiedAt) && fileInfo->path == current.fileInfo.path &&
+        fileInfo->bytes == current.fileInfo.bytes && fileInfo->modifiedAt == current.fileInfo.modifiedAt;
+    if (isUnchanged && !force)
         return;
-    auto text = real && real->bytes > targetListBytesMax ? fail(ErrorKind::Limit, "read " + file + ": file too large")
-                                                         : host().disk().read(file);
+    auto text = fileInfo && fileInfo->bytes > targetListBytesMax
+        ? fail(ErrorKind::Limit, "read " + file + ": file too large")
+        : host().disk().read(file);
     const std::uint64_t hash = text ? xxh64(*text) : 0;
-    if (text && before != m_seen.end() && hash == now.hash && !readsAll)
+    if (text && previous != m_fileStates.end() && hash == current.contentHash && !force)
         return;
-    now = {.real = real.value_or(RealFile{}), .hash = hash, .changedAt = now.changedAt};
-    auto groups = text ? targetsIn(file, *text) : tl::unexpected(text.error());
+    current = {.fileInfo = fileInfo.value_or(RealFile{}), .contentHash = hash, .mtimeSeconds = current.mtimeSeconds};
+    auto groups = text ? parseTargets(file, *text) : tl::unexpected(text.error());
     if (!groups) {
-        metrics().counter(fileReadErrors, "The number of File-SD read errors.").add();
+        metrics().counter(fileReadErrorsMetric, "The number of File-SD read errors.").add();
         log("error", "Error reading file", {{"path", file}, {"err", groups.error().message}});
-        return failed(file, groups.error().message);
+        return reportError(file, groups.error().message);
     }
-    if (!isZero(now.real.modifiedAt)) {
-        const auto wholeSeconds = unixMilliseconds(now.real.modifiedAt) / 1000;
-        now.changedAt = static_cast<double>(wholeSeconds);
+    if (!isZero(current.fileInfo.modifiedAt)) {
+        const auto wholeSeconds = unixMilliseconds(current.fileInfo.modifiedAt) / 1000;
+        current.mtimeSeconds = static_cast<double>(wholeSeconds);
     }
-    addLabel(*groups, "__meta_filepath", file);
-    found(file, std::move(*groups));
+    setLabelOnGroups(*groups, "__meta_filepath", file);
+    reportTargets(file, std::move(*groups));
 }
 
-Result<std::vector<TargetGroup>> FileSource::targetsIn(const std::string& file, std::string_view text) const
+Result<std::vector<TargetGroup>> FileSource::parseTargets(const std::string& file, std::string_view text) const
 {
-    const bool takesUtf8 = services().options.traits().readsUtf8;
+    const bool allowsUtf8 = services().options.traits().allowsUtf8Names;
     const auto dot = file.rfind('.');
     if (dot != std::string::npos && equalIgnoringCase(std::string_view(file).substr(dot), ".json"))
-        return readJsonTargets(text, takesUtf8);
-    return readYamlTargets(text, file, takesUtf8);
+        return readJsonTargets(text, allowsUtf8);
+    return readYamlTargets(text, file, allowsUtf8);
 }
 
 /// Runs after every scan, because another source that read the same file removes the series when it is destroyed.
-void FileSource::tellTimes() const
+void FileSource::updateMtimeMetrics() const
 {
-    for (const auto& [file, what] : m_seen)
-        if (what.changedAt > 0)
+    for (const auto& [file, state] : m_fileStates)
+        if (state.mtimeSeconds > 0)
             metrics()
-                .gauge(fileTimes, "Timestamp (mtime) of files read by FileSD. Timestamp is set at read time.",
+                .gauge(fileMtimeMetric, "Timestamp (mtime) of files read by FileSD. Timestamp is set at read time.",
                     {"filename"}, {file})
-                .set(what.changedAt);
+                .set(state.mtimeSeconds);
 }
 
-void FileSource::forget(const std::string& file) const
+void FileSource::dropFileTargets(const std::string& file) const
 {
-    metrics().remove(fileTimes, {file});
-    found(file, {});
+    metrics().remove(fileMtimeMetric, {file});
+    reportTargets(file, {});
 }
 
 } // namespace halab::prometheus

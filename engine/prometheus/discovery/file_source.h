@@ -14,34 +14,34 @@ namespace halab::prometheus {
 
 class FileSource final : public TargetSource {
 public:
-    FileSource(FileDiscovery config, SourceSetting setting);
+    FileSource(FileDiscovery config, TargetSourceContext context);
     ~FileSource() override;
     FileSource(const FileSource&) = delete;
     FileSource& operator=(const FileSource&) = delete;
 
-    void start() override { look(true); }
-    void lookAgain() override;
+    void start() override { scanFiles(true); }
+    void poll() override;
 
 private:
     /// The state of a file when it was last read.
-    struct Seen {
-        RealFile real;
-        std::uint64_t hash = 0;
+    struct FileState {
+        RealFile fileInfo;
+        std::uint64_t contentHash = 0;
         /// The Unix modification time of the last version that was parsed successfully, or 0 if there is none.
-        double changedAt = 0;
+        double mtimeSeconds = 0;
     };
 
     /// Reads the matching files that have changed, or all of them if `force` is true.
-    void look(bool readsAll);
+    void scanFiles(bool force);
     /// Reads `file` if it has changed or `force` is true, and records its state in `states`.
-    void read(const std::string& file, bool readsAll, std::map<std::string, Seen>& seen);
-    Result<std::vector<TargetGroup>> targetsIn(const std::string& file, std::string_view text) const;
-    void tellTimes() const;
-    void forget(const std::string& file) const;
+    void readFile(const std::string& file, bool force, std::map<std::string, FileState>& states);
+    Result<std::vector<TargetGroup>> parseTargets(const std::string& file, std::string_view text) const;
+    void updateMtimeMetrics() const;
+    void dropFileTargets(const std::string& file) const;
 
     FileDiscovery m_config;
-    std::map<std::string, Seen> m_seen;
-    Duration m_readAt{}; ///< in elapsed time
+    std::map<std::string, FileState> m_fileStates;
+    Duration m_lastFullScanAt{}; ///< in elapsed time
 };
 
 } // namespace halab::prometheus

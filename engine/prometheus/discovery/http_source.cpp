@@ -11,13 +11,13 @@ namespace halab::prometheus {
 namespace {
 
 /// Returns true for application/json without a charset or with charset=utf-8.
-bool isJsonType(std::string_view type)
+bool isJsonContentType(std::string_view type)
 {
-    const std::string plain = lowerCase(type);
+    const std::string lowered = lowerCase(type);
     constexpr std::string_view media = "application/json";
-    if (!plain.starts_with(media))
+    if (!lowered.starts_with(media))
         return false;
-    std::string_view rest = std::string_view(plain).substr(media.size());
+    std::string_view rest = std::string_view(lowered).substr(media.size());
     if (rest.empty())
         return true;
     if (!rest.starts_with(';'))
@@ -28,51 +28,52 @@ bool isJsonType(std::string_view type)
 
 } // namespace
 
-HttpSource::HttpSource(HttpDiscovery config, SourceSetting setting)
-    : AskedSource(std::move(setting), "http", config.refreshInterval)
+HttpSource::HttpSource(HttpDiscovery config, TargetSourceContext context)
+    : RefreshingSource(std::move(context), "http", config.refreshInterval)
     , m_config(std::move(config))
     , m_client(makeClient(services(), m_config.client))
 {
 }
 
-void HttpSource::ask()
+void HttpSource::refresh()
 {
     auto url = parseUrl(m_config.url);
     if (!url)
-        return heard(tl::unexpected(url.error()));
+        return onResponse(tl::unexpected(url.error()));
     http::ClientRequest request;
     request.url = std::move(*url);
     request.headers = {{"User-Agent", services().options.traits().userAgent()}, {"Accept", "application/json"},
         {"X-Prometheus-Refresh-Interval-Seconds", goFormatF(seconds(interval()))}};
     request.timeout = interval();
     request.responseBytesMax = targetListBytesMax;
-    m_call = m_client->send(std::move(request), [this](const Result<http::Response>& answer) { heard(answer); });
+    m_pendingRequest =
+        m_client->send(std::move(request), [this](const Result<http::Response>& response) { onResponse(response); });
 }
 
-void HttpSource::heard(const Result<http::Response>& answer)
+void HttpSource::onResponse(const Result<http::Response>& response)
 {
-    auto groups = targetsIn(answer);
+    auto groups = parseTargets(response);
     if (!groups) {
         metrics()
             .counter("prometheus_sd_http_failures_total", "Number of HTTP service discovery refresh failures.")
             .add();
-        return answeredWith(m_config.url, groups.error().message);
+        return failRefresh(m_config.url, groups.error().message);
     }
-    answered();
-    addLabel(*groups, "__meta_url", m_config.url);
-    found(m_config.url, std::move(*groups));
+    finishRefresh();
+    setLabelOnGroups(*groups, "__meta_url", m_config.url);
+    reportTargets(m_config.url, std::move(*groups));
 }
 
-Result<std::vector<TargetGroup>> HttpSource::targetsIn(const Result<http::Response>& answer) const
+Result<std::vector<TargetGroup>> HttpSource::parseTargets(const Result<http::Response>& response) const
 {
-    HALAB_TRY(answer);
-    if (answer->status != 200)
-        return fail(ErrorKind::Network, "server returned HTTP status " + answer->statusLine);
-    if (const auto type = answer->headers.value("Content-Type"); !isJsonType(type))
+    HALAB_TRY(response);
+    if (response->status != 200)
+        return fail(ErrorKind::Network, "server returned HTTP status " + response->statusLine);
+    if (const auto type = response->headers.value("Content-Type"); !isJsonContentType(type))
         return fail(ErrorKind::Unsupported, "unsupported content type " + goQuote(type));
-    if (answer->bodyError)
-        return tl::unexpected(*answer->bodyError);
-    return readJsonTargets(answer->body, services().options.traits().readsUtf8);
+    if (response->bodyError)
+        return tl::unexpected(*response->bodyError);
+    return readJsonTargets(response->body, services().options.traits().allowsUtf8Names);
 }
 
 } // namespace halab::prometheus

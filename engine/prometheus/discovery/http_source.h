@@ -6,20 +6,20 @@
 
 namespace halab::prometheus {
 
-class HttpSource final : public AskedSource {
+class HttpSource final : public RefreshingSource {
 public:
-    HttpSource(HttpDiscovery config, SourceSetting setting);
+    HttpSource(HttpDiscovery config, TargetSourceContext context);
 
 protected:
-    void ask() override;
+    void refresh() override;
 
 private:
-    void heard(const Result<http::Response>& answer);
-    Result<std::vector<TargetGroup>> targetsIn(const Result<http::Response>& answer) const;
+    void onResponse(const Result<http::Response>& response);
+    Result<std::vector<TargetGroup>> parseTargets(const Result<http::Response>& response) const;
 
     HttpDiscovery m_config;
     std::unique_ptr<outbound::Client> m_client;
-    Call m_call;
+    Call m_pendingRequest;
 };
 
 } // namespace halab::prometheus

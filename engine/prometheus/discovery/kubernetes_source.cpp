@@ -15,124 +15,124 @@ namespace {
 constexpr int initContainersSince = 300;
 
 /// A resource type of the Kubernetes API, and the role whose selectors apply to it.
-struct Kind {
+struct ResourceKind {
     std::string_view role, group, plural;
-    bool isInNamespace = true;
+    bool isNamespaced = true;
 };
 
-constexpr std::array<Kind, 7> kinds{{{"node", "/api/v1", "nodes", false}, {"namespace", "/api/v1", "namespaces", false},
-    {"service", "/api/v1", "services"}, {"pod", "/api/v1", "pods"}, {"endpoints", "/api/v1", "endpoints"},
-    {"endpointslice", "/apis/discovery.k8s.io/v1", "endpointslices"},
+constexpr std::array<ResourceKind, 7> resourceKinds{{{"node", "/api/v1", "nodes", false},
+    {"namespace", "/api/v1", "namespaces", false}, {"service", "/api/v1", "services"}, {"pod", "/api/v1", "pods"},
+    {"endpoints", "/api/v1", "endpoints"}, {"endpointslice", "/apis/discovery.k8s.io/v1", "endpointslices"},
     {"ingress", "/apis/networking.k8s.io/v1", "ingresses"}}};
 
 } // namespace
 
-KubernetesSource::KubernetesSource(KubernetesDiscovery config, SourceSetting setting)
-    : TargetSource(std::move(setting), "kubernetes")
+KubernetesSource::KubernetesSource(KubernetesDiscovery config, TargetSourceContext context)
+    : TargetSource(std::move(context), "kubernetes")
     , m_config(std::move(config))
-    , m_queue(metrics(), m_config.role)
+    , m_queueMetrics(metrics(), m_config.role)
 {
 }
 
-std::string KubernetesSource::place() const { return m_config.role + " of " + m_server.authority(); }
+std::string KubernetesSource::originName() const { return m_config.role + " of " + m_apiServer.authority(); }
 
 void KubernetesSource::start()
 {
-    auto access = kubernetes::accessOf(m_config, host().disk(), services().options.environment);
+    auto access = kubernetes::resolveApiAccess(m_config, host().disk(), services().options.environment);
     if (!access) {
         log("error", "Cannot create service discovery", {{"err", access.error().message}});
-        return failed("Kubernetes", access.error().message);
+        return reportError("Kubernetes", access.error().message);
     }
-    m_server = std::move(access->server);
+    m_apiServer = std::move(access->server);
     m_ownNamespace = std::move(access->ownNamespace);
     m_client = makeClient(services(), std::move(access->client));
     const std::string& role = m_config.role;
     const bool hasEndpoints = role == "endpoints" || role == "endpointslice";
     if (role == "endpoints")
-        watch("endpoints", m_cluster.endpoints);
+        addWatches("endpoints", m_cluster.endpoints);
     if (role == "endpointslice")
-        watch("endpointslice", m_cluster.endpointSlices);
+        addWatches("endpointslice", m_cluster.endpointSlices);
     if (role == "ingress")
-        watch("ingress", m_cluster.ingresses);
+        addWatches("ingress", m_cluster.ingresses);
     if (role == "service" || hasEndpoints)
-        watch("service", m_cluster.services);
+        addWatches("service", m_cluster.services);
     if (role == "pod" || hasEndpoints)
-        watch("pod", m_cluster.pods);
+        addWatches("pod", m_cluster.pods);
     if (role == "node" || (m_config.attachNode && (role == "pod" || hasEndpoints)))
-        watch("node", m_cluster.nodes);
+        addWatches("node", m_cluster.nodes);
     if (m_config.attachNamespace && role != "node")
-        watch("namespace", m_cluster.namespaces);
-    for (const auto& one : m_watches)
-        one->begin();
+        addWatches("namespace", m_cluster.namespaces);
+    for (const auto& resourceWatch : m_watches)
+        resourceWatch->start();
 }
 
-void KubernetesSource::watch(const char* name, kubernetes::Objects& into)
+void KubernetesSource::addWatches(const char* roleName, kubernetes::ObjectCache& cache)
 {
-    const Kind& kind = *std::ranges::find(kinds, name, &Kind::role);
+    const ResourceKind& kind = *std::ranges::find(resourceKinds, roleName, &ResourceKind::role);
     std::vector<std::string> namespaces = m_config.namespaces;
     if (!m_ownNamespace.empty())
         namespaces.push_back(m_ownNamespace);
-    if (namespaces.empty() || !kind.isInNamespace)
+    if (namespaces.empty() || !kind.isNamespaced)
         namespaces = {""};
-    const auto selector = std::ranges::find(m_config.selectors, name, &KubernetesDiscovery::Selector::role);
-    const bool isSelected = selector != m_config.selectors.end();
+    const auto selector = std::ranges::find(m_config.selectors, roleName, &KubernetesDiscovery::Selector::role);
+    const bool hasSelector = selector != m_config.selectors.end();
     for (const std::string& nameSpace : namespaces)
-        m_watches.push_back(std::make_unique<kubernetes::Watch>(services(), *m_client, m_server,
-            kubernetes::Resource{.group = std::string(kind.group),
+        m_watches.push_back(std::make_unique<kubernetes::ResourceWatch>(services(), *m_client, m_apiServer,
+            kubernetes::WatchedResource{.apiPath = std::string(kind.group),
                 .plural = std::string(kind.plural),
                 .nameSpace = nameSpace,
-                .labelSelector = isSelected ? selector->label : "",
-                .fieldSelector = isSelected ? selector->field : ""},
-            into,
-            kubernetes::Watch::Listener{.changed =
-                                            [this, role = std::string(kind.role)](const char* what) {
-                                                if (!std::exchange(m_hasChanged, true))
-                                                    m_changedAt = host().clock().elapsed();
-                                                m_queue.items.add();
-                                                m_queue.depth.add();
-                                                if (std::string_view(what) != "list" && role != "namespace")
-                                                    kubernetesEvents(metrics(), role, what).add();
-                                            },
-                .failed =
+                .labelSelector = hasSelector ? selector->label : "",
+                .fieldSelector = hasSelector ? selector->field : ""},
+            cache,
+            kubernetes::ResourceWatch::Listener{.onChange =
+                                                    [this, role = std::string(kind.role)](const char* event) {
+                                                        if (!std::exchange(m_hasChanged, true))
+                                                            m_firstChangeAt = host().clock().elapsed();
+                                                        m_queueMetrics.itemsAdded.add();
+                                                        m_queueMetrics.depth.add();
+                                                        if (std::string_view(event) != "list" && role != "namespace")
+                                                            kubernetesEventCounter(metrics(), role, event).add();
+                                                    },
+                .onError =
                     [this](const std::string& error) {
                         metrics()
                             .counter(
                                 "prometheus_sd_kubernetes_failures_total", "The number of failed WATCH/LIST requests.")
                             .add();
                         log("error", "Failed to watch", {{"err", error}});
-                        failed(place(), error);
+                        reportError(originName(), error);
                     }}));
 }
 
-std::set<std::string> KubernetesSource::waitingNamespaces() const
+std::set<std::string> KubernetesSource::unsyncedNamespaces() const
 {
-    std::set<std::string> waiting;
+    std::set<std::string> unsynced;
     for (const auto& watch : m_watches)
-        if (!watch->isComplete())
-            waiting.insert(watch->nameSpace());
-    return waiting;
+        if (!watch->hasSynced())
+            unsynced.insert(watch->nameSpace());
+    return unsynced;
 }
 
 /// Reports the targets of each namespace once its lists have arrived, without waiting for the other namespaces.
-void KubernetesSource::lookAgain()
+void KubernetesSource::poll()
 {
-    const auto waiting = waitingNamespaces();
-    const bool hasAny = std::ranges::any_of(m_watches,
-        [&](const auto& watch) { return !watch->nameSpace().empty() && !waiting.contains(watch->nameSpace()); });
-    const bool isReady = waiting.empty() || (hasAny && !waiting.contains(""));
+    const auto unsynced = unsyncedNamespaces();
+    const bool hasSyncedNamespace = std::ranges::any_of(m_watches,
+        [&](const auto& watch) { return !watch->nameSpace().empty() && !unsynced.contains(watch->nameSpace()); });
+    const bool isReady = unsynced.empty() || (hasSyncedNamespace && !unsynced.contains(""));
     if (!isReady || !std::exchange(m_hasChanged, false))
         return;
-    const Duration began = host().clock().elapsed();
-    m_queue.latency.observe(seconds(began - m_changedAt));
-    m_queue.depth.set(0);
-    found(place(),
-        kubernetes::targetsOf(m_cluster,
+    const Duration startedAt = host().clock().elapsed();
+    m_queueMetrics.latency.observe(seconds(startedAt - m_firstChangeAt));
+    m_queueMetrics.depth.set(0);
+    reportTargets(originName(),
+        kubernetes::buildTargets(m_cluster,
             {.role = m_config.role,
                 .attachesNode = m_config.attachNode,
                 .attachesNamespace = m_config.attachNamespace,
-                .knowsInitContainers = services().options.traits().knows(initContainersSince),
-                .waitingNamespaces = waiting}));
-    m_queue.work.observe(seconds(host().clock().elapsed() - began));
+                .includesInitContainers = services().options.traits().isAtLeast(initContainersSince),
+                .unsyncedNamespaces = unsynced}));
+    m_queueMetrics.workDuration.observe(seconds(host().clock().elapsed() - startedAt));
 }
 
 } // namespace halab::prometheus

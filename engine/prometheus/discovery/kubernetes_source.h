@@ -17,28 +17,28 @@ namespace halab::prometheus {
 
 class KubernetesSource final : public TargetSource {
 public:
-    KubernetesSource(KubernetesDiscovery config, SourceSetting setting);
+    KubernetesSource(KubernetesDiscovery config, TargetSourceContext context);
 
     void start() override;
-    void lookAgain() override;
+    void poll() override;
 
 private:
     /// Creates the watches, one per namespace, that keep `cache` up to date with the objects of a role.
-    void watch(const char* name, kubernetes::Objects& into);
+    void addWatches(const char* roleName, kubernetes::ObjectCache& cache);
     /// Returns the name under which this source reports its targets: "ROLE of HOST:PORT".
-    std::string place() const;
+    std::string originName() const;
     /// Returns the namespaces for which an initial list is still missing, for example because access is denied. ""
     /// stands for all namespaces.
-    std::set<std::string> waitingNamespaces() const;
+    std::set<std::string> unsyncedNamespaces() const;
 
     KubernetesDiscovery m_config;
-    Url m_server;
+    Url m_apiServer;
     std::string m_ownNamespace;
     std::unique_ptr<outbound::Client> m_client;
-    kubernetes::Cluster m_cluster;
-    std::vector<std::unique_ptr<kubernetes::Watch>> m_watches;
-    KubernetesQueue m_queue;
-    Duration m_changedAt{}; ///< when the oldest unprocessed change arrived
+    kubernetes::WatchedObjects m_cluster;
+    std::vector<std::unique_ptr<kubernetes::ResourceWatch>> m_watches;
+    KubernetesQueueMetrics m_queueMetrics;
+    Duration m_firstChangeAt{}; ///< when the oldest unprocessed change arrived
     bool m_hasChanged = false;
 };
 

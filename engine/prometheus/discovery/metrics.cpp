@@ -7,11 +7,11 @@ namespace {
 struct SourceCounter {
     const char* name;
     const char* help;
-    int since = 0;
-    int until = 10'000;
+    int sinceVersion = 0;
+    int removedInVersion = 10'000;
 };
 
-constexpr char discoveredTargets[] = "prometheus_sd_discovered_targets";
+constexpr char discoveredTargetsMetric[] = "prometheus_sd_discovered_targets";
 
 /// Counters that exist from startup, whichever discovery mechanisms are configured.
 constexpr SourceCounter sourceCounters[] = {
@@ -28,20 +28,20 @@ constexpr SourceCounter sourceCounters[] = {
 
 } // namespace
 
-exposition::Scalar& kubernetesEvents(exposition::Registry& registry, const std::string& role, const char* event)
+exposition::Scalar& kubernetesEventCounter(exposition::Registry& registry, const std::string& role, const char* event)
 {
     return registry.counter("prometheus_sd_kubernetes_events_total", "The number of Kubernetes events handled.",
         {"event", "role"}, {event, role});
 }
 
-KubernetesQueue::KubernetesQueue(exposition::Registry& registry, const std::string& role)
-    : items(registry.counter("prometheus_sd_kubernetes_workqueue_items_total",
+KubernetesQueueMetrics::KubernetesQueueMetrics(exposition::Registry& registry, const std::string& role)
+    : itemsAdded(registry.counter("prometheus_sd_kubernetes_workqueue_items_total",
           "Total number of items added to the work queue.", {"queue_name"}, {role}))
     , depth(registry.gauge(
           "prometheus_sd_kubernetes_workqueue_depth", "Current depth of the work queue.", {"queue_name"}, {role}))
     , latency(registry.summary("prometheus_sd_kubernetes_workqueue_latency_seconds",
           "How long an item stays in the work queue.", {}, {"queue_name"}, {role}))
-    , work(registry.summary("prometheus_sd_kubernetes_workqueue_work_duration_seconds",
+    , workDuration(registry.summary("prometheus_sd_kubernetes_workqueue_work_duration_seconds",
           "How long processing an item from the work queue takes.", {}, {"queue_name"}, {role}))
 {
     // These gauges stay 0, because no work is in progress while /metrics is written.
@@ -54,58 +54,60 @@ KubernetesQueue::KubernetesQueue(exposition::Registry& registry, const std::stri
 // The names and help texts are from /metrics of Prometheus 2.42, 2.53 and 3.5.
 DiscoveryMetrics::DiscoveryMetrics(exposition::Registry& registry, const std::string& name, const Traits& traits)
     : m_registry(registry)
-    , m_name(name)
-    , m_keepsGone(traits.knows(v2_53))
+    , m_managerName(name)
+    , m_keepsRemovedConfigs(traits.isAtLeast(v2_53))
 {
     registry.gauge("prometheus_sd_failed_configs",
         "Current number of service discovery configurations that failed to load.", {"name"}, {name});
     for (const auto& family : sourceCounters)
-        if (traits.knows(family.since) && !traits.knows(family.until))
+        if (traits.isAtLeast(family.sinceVersion) && !traits.isAtLeast(family.removedInVersion))
             registry.counter(family.name, family.help);
     registry.gauge("prometheus_treecache_watcher_goroutines", "The current number of watcher goroutines.");
-    if (traits.knows(v2_53)) {
+    if (traits.isAtLeast(v2_53)) {
         registry.counter("prometheus_sd_updates_delayed_total",
             "Total number of update events that couldn't be sent immediately.", {"name"}, {name});
         for (const char* const role : {"endpoints", "endpointslice", "ingress", "node", "pod", "service"})
             for (const char* const event : {"add", "delete", "update"})
-                kubernetesEvents(registry, role, event);
+                kubernetesEventCounter(registry, role, event);
     }
     registry.summary(
         "prometheus_sd_file_scan_duration_seconds", "The duration of the File-SD scan in seconds.", {0.5, 0.9, 0.99});
 }
 
-void DiscoveryMetrics::received(std::size_t lists)
+void DiscoveryMetrics::countStaticUpdates(std::size_t listCount)
 {
-    if (lists > 0)
-        updates().add(2 * static_cast<double>(lists));
+    if (listCount > 0)
+        receivedUpdatesCounter().add(2 * static_cast<double>(listCount));
 }
 
-void DiscoveryMetrics::received() { updates().add(); }
+void DiscoveryMetrics::countReceivedUpdate() { receivedUpdatesCounter().add(); }
 
-void DiscoveryMetrics::discovered(const std::string& config, std::size_t targets)
+void DiscoveryMetrics::setDiscoveredTargets(const std::string& config, std::size_t targets)
 {
-    m_registry.gauge(discoveredTargets, "Current number of discovered targets.", {"config", "name"}, {config, m_name})
+    m_registry
+        .gauge(discoveredTargetsMetric, "Current number of discovered targets.", {"config", "name"},
+            {config, m_managerName})
         .set(static_cast<double>(targets));
 }
 
 /// Since 2.53, Prometheus tries to remove the series but fails to, so it keeps its last value.
-void DiscoveryMetrics::forget(const std::string& config)
+void DiscoveryMetrics::removeConfig(const std::string& config)
 {
-    if (!m_keepsGone)
-        m_registry.remove(discoveredTargets, {config, m_name});
+    if (!m_keepsRemovedConfigs)
+        m_registry.remove(discoveredTargetsMetric, {config, m_managerName});
 }
 
-exposition::Scalar& DiscoveryMetrics::updates()
+exposition::Scalar& DiscoveryMetrics::receivedUpdatesCounter()
 {
     return m_registry.counter("prometheus_sd_received_updates_total",
-        "Total number of update events received from the SD providers.", {"name"}, {m_name});
+        "Total number of update events received from the SD providers.", {"name"}, {m_managerName});
 }
 
-void DiscoveryMetrics::sent()
+void DiscoveryMetrics::countSentUpdate()
 {
     m_registry
         .counter("prometheus_sd_updates_total", "Total number of update events sent to the SD consumers.", {"name"},
-            {m_name})
+            {m_managerName})
         .add();
 }
 

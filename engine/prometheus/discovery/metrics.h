@@ -10,17 +10,17 @@
 namespace halab::prometheus {
 
 /// Returns the counter of Kubernetes events ("add", "update" or "delete") for a role.
-exposition::Scalar& kubernetesEvents(exposition::Registry& registry, const std::string& role, const char* event);
+exposition::Scalar& kubernetesEventCounter(exposition::Registry& registry, const std::string& role, const char* event);
 
 /// Metrics about a role's changes that wait to be converted into targets. They mirror the work queue metrics of
 /// Kubernetes' client-go.
-struct KubernetesQueue {
-    KubernetesQueue(exposition::Registry& registry, const std::string& role);
+struct KubernetesQueueMetrics {
+    KubernetesQueueMetrics(exposition::Registry& registry, const std::string& role);
 
-    exposition::Scalar& items;
+    exposition::Scalar& itemsAdded;
     exposition::Scalar& depth;
     exposition::Summary& latency;
-    exposition::Summary& work;
+    exposition::Summary& workDuration;
 };
 
 /// Updates the metrics of one discovery manager in the server's registry.
@@ -29,22 +29,22 @@ struct DiscoveryMetrics {
     DiscoveryMetrics(exposition::Registry& registry, const std::string& name, const Traits& traits);
 
     /// Counts two received updates per static target list: one for its targets and one for its end.
-    void received(std::size_t lists);
+    void countStaticUpdates(std::size_t listCount);
     /// Counts an update received from a source.
-    void received();
+    void countReceivedUpdate();
     /// Counts an update forwarded to the consumer.
-    void sent();
+    void countSentUpdate();
     /// Sets the number of discovered targets of a job or an Alertmanager block.
-    void discovered(const std::string& config, std::size_t targets);
+    void setDiscoveredTargets(const std::string& config, std::size_t targets);
     /// Removes the series of a job or block that is no longer configured, if the emulated release does so.
-    void forget(const std::string& config);
+    void removeConfig(const std::string& config);
 
 private:
-    exposition::Scalar& updates();
+    exposition::Scalar& receivedUpdatesCounter();
 
     exposition::Registry& m_registry;
-    std::string m_name;
-    bool m_keepsGone;
+    std::string m_managerName;
+    bool m_keepsRemovedConfigs;
 };
 
 } // namespace halab::prometheus

@@ -13,10 +13,10 @@ namespace halab::prometheus {
 namespace {
 
 /// A visitor of SourceConfig that creates the matching source.
-class SourceMaker {
+class SourceFactory {
 public:
-    explicit SourceMaker(SourceSetting setting)
-        : m_setting(std::move(setting))
+    explicit SourceFactory(TargetSourceContext context)
+        : m_context(std::move(context))
     {
     }
 
@@ -32,23 +32,23 @@ public:
 private:
     template <class Source, class Config> std::unique_ptr<TargetSource> make(const Config& config)
     {
-        return std::make_unique<Source>(config, std::move(m_setting));
+        return std::make_unique<Source>(config, std::move(m_context));
     }
 
-    SourceSetting m_setting;
+    TargetSourceContext m_context;
 };
 
 } // namespace
 
 void TargetSource::log(std::string_view level, std::string_view message, Fields fields) const
 {
-    Fields all{{"discovery", m_mechanism}, {"config", m_setting.config}};
-    all.insert(all.end(), fields.begin(), fields.end());
-    host().trace().log(level, "discovery manager " + m_setting.manager, message, std::move(all));
+    Fields allFields{{"discovery", m_mechanism}, {"config", m_context.jobName}};
+    allFields.insert(allFields.end(), fields.begin(), fields.end());
+    host().trace().log(level, "discovery manager " + m_context.managerName, message, std::move(allFields));
 }
 
-AskedSource::AskedSource(SourceSetting setting, std::string mechanism, Duration interval)
-    : TargetSource(std::move(setting), std::move(mechanism))
+RefreshingSource::RefreshingSource(TargetSourceContext context, std::string mechanism, Duration interval)
+    : TargetSource(std::move(context), std::move(mechanism))
     , m_interval(interval)
     , m_ticker(host())
 {
@@ -56,47 +56,47 @@ AskedSource::AskedSource(SourceSetting setting, std::string mechanism, Duration 
         {"mechanism"}, {this->mechanism()});
 }
 
-void AskedSource::start()
+void RefreshingSource::start()
 {
-    askUnlessAsked();
-    m_ticker.start(m_interval, [this] { askUnlessAsked(); });
+    refreshIfIdle();
+    m_ticker.start(m_interval, [this] { refreshIfIdle(); });
 }
 
-void AskedSource::askUnlessAsked()
+void RefreshingSource::refreshIfIdle()
 {
-    if (std::exchange(m_isAsked, true))
+    if (std::exchange(m_isRefreshing, true))
         return;
-    m_askedAt = host().clock().elapsed();
-    ask();
+    m_refreshStartedAt = host().clock().elapsed();
+    refresh();
 }
 
-void AskedSource::answered()
+void RefreshingSource::finishRefresh()
 {
-    m_isAsked = false;
+    m_isRefreshing = false;
     metrics()
         .summary("prometheus_sd_refresh_duration_seconds",
             "The duration of a refresh in seconds for the given SD mechanism.", {0.5, 0.9, 0.99}, {"mechanism"},
             {mechanism()})
-        .observe(seconds(host().clock().elapsed() - m_askedAt));
+        .observe(seconds(host().clock().elapsed() - m_refreshStartedAt));
 }
 
-void AskedSource::answeredWith(const std::string& place, const std::string& error)
+void RefreshingSource::failRefresh(const std::string& origin, const std::string& error)
 {
-    answered();
+    finishRefresh();
     metrics()
         .counter("prometheus_sd_refresh_failures_total", "Number of refresh failures for the given SD mechanism.",
             {"mechanism"}, {mechanism()})
         .add();
     log("error", "Unable to refresh target groups", {{"err", error}});
-    failed(place, error);
+    reportError(origin, error);
 }
 
-std::unique_ptr<TargetSource> makeSource(const SourceConfig& config, SourceSetting setting)
+std::unique_ptr<TargetSource> makeSource(const SourceConfig& config, TargetSourceContext context)
 {
-    return std::visit(SourceMaker{std::move(setting)}, config);
+    return std::visit(SourceFactory{std::move(context)}, config);
 }
 
-std::string_view keyOf(const SourceConfig& config)
+std::string_view configKeyName(const SourceConfig& config)
 {
     static constexpr std::array<std::string_view, std::variant_size_v<SourceConfig>> keys{
         "file_sd_configs", "dns_sd_configs", "http_sd_configs", "docker_sd_configs", "kubernetes_sd_configs"};

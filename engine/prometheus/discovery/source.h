@@ -21,23 +21,23 @@ namespace halab::prometheus {
 using SourceConfig = std::variant<FileDiscovery, DnsDiscovery, HttpDiscovery, DockerDiscovery, KubernetesDiscovery>;
 
 /// The services and callbacks that the discovery manager gives to a target source.
-struct SourceSetting {
+struct TargetSourceContext {
     Services& services;
-    std::string manager; ///< "scrape" or "notify"
-    std::string config; ///< the first job that uses this source
+    std::string managerName; ///< "scrape" or "notify"
+    std::string jobName; ///< the first job that uses this source
     /// Receives all current targets of one origin, such as a file, a DNS name or a URL. An empty list removes its
     /// previous targets.
-    std::function<void(const std::string& place, std::vector<TargetGroup> groups)> found;
+    std::function<void(const std::string& origin, std::vector<TargetGroup> groups)> onTargets;
     /// Called when an origin could not be read. Its previous targets are retained.
-    std::function<void(const std::string& place, const std::string& error)> failed;
+    std::function<void(const std::string& origin, const std::string& error)> onError;
 };
 
 /// The base class of the discovery mechanisms. It reports targets through the callbacks of its context.
 class TargetSource {
 public:
     /// `mechanism` is the name used in logs and metrics, such as "file".
-    TargetSource(SourceSetting setting, std::string mechanism)
-        : m_setting(std::move(setting))
+    TargetSource(TargetSourceContext context, std::string mechanism)
+        : m_context(std::move(context))
         , m_mechanism(std::move(mechanism))
     {
     }
@@ -47,51 +47,51 @@ public:
 
     virtual void start() = 0;
     /// Called just before the targets are forwarded, so that the source can check for changes and report them.
-    virtual void lookAgain() { }
+    virtual void poll() { }
 
 protected:
-    Services& services() const { return m_setting.services; }
-    Host& host() const { return m_setting.services.host; }
-    exposition::Registry& metrics() const { return m_setting.services.metrics; }
+    Services& services() const { return m_context.services; }
+    Host& host() const { return m_context.services.host; }
+    exposition::Registry& metrics() const { return m_context.services.metrics; }
     const std::string& mechanism() const { return m_mechanism; }
-    void found(const std::string& place, std::vector<TargetGroup> groups) const
+    void reportTargets(const std::string& origin, std::vector<TargetGroup> groups) const
     {
-        m_setting.found(place, std::move(groups));
+        m_context.onTargets(origin, std::move(groups));
     }
-    void failed(const std::string& place, const std::string& error) const { m_setting.failed(place, error); }
+    void reportError(const std::string& origin, const std::string& error) const { m_context.onError(origin, error); }
     void log(std::string_view level, std::string_view message, Fields fields) const;
 
 private:
-    SourceSetting m_setting;
+    TargetSourceContext m_context;
     std::string m_mechanism;
 };
 
 /// A source that refreshes its targets at startup and then once per interval (Prometheus' discovery/refresh).
-class AskedSource : public TargetSource {
+class RefreshingSource : public TargetSource {
 public:
-    AskedSource(SourceSetting setting, std::string mechanism, Duration interval);
+    RefreshingSource(TargetSourceContext context, std::string mechanism, Duration interval);
 
     void start() override;
 
 protected:
     /// Starts a refresh. The implementation must end it with finishRefresh() or failRefresh().
-    virtual void ask() = 0;
-    void answered();
+    virtual void refresh() = 0;
+    void finishRefresh();
     /// Ends the refresh as failed, and reports the error for `origin`.
-    void answeredWith(const std::string& place, const std::string& error);
+    void failRefresh(const std::string& origin, const std::string& error);
     Duration interval() const { return m_interval; }
 
 private:
-    void askUnlessAsked();
+    void refreshIfIdle();
 
     Duration m_interval;
-    Duration m_askedAt{}; ///< in elapsed time
-    bool m_isAsked = false;
+    Duration m_refreshStartedAt{}; ///< in elapsed time
+    bool m_isRefreshing = false;
     Ticker m_ticker;
 };
 
-std::unique_ptr<TargetSource> makeSource(const SourceConfig& config, SourceSetting setting);
+std::unique_ptr<TargetSource> makeSource(const SourceConfig& config, TargetSourceContext context);
 /// Returns the source's key in prometheus.yml, such as "file_sd_configs".
-std::string_view keyOf(const SourceConfig& config);
+std::string_view configKeyName(const SourceConfig& config);
 
 } // namespace halab::prometheus

@@ -14,11 +14,11 @@ namespace {
 
 using LabelTexts = std::map<std::string, std::string>;
 
-tl::unexpected<Error> listError(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
+tl::unexpected<Error> targetListError(std::string message) { return fail(ErrorKind::InvalidInput, std::move(message)); }
 
-bool isListLabel(const std::string& name, bool takesUtf8)
+bool isValidTargetLabelName(const std::string& name, bool allowsUtf8)
 {
-    return takesUtf8 ? !name.empty() && isValidUtf8(name) : model::isValidLabelName(name);
+    return allowsUtf8 ? !name.empty() && isValidUtf8(name) : model::isValidLabelName(name);
 }
 
 /// Returns the name that Go's encoding/json uses for the type of `value`.
@@ -31,88 +31,89 @@ std::string_view jsonKind(const json::Value& value)
                           : "bool";
 }
 
-tl::unexpected<Error> wrongJson(const json::Value& value, const std::string& where)
+tl::unexpected<Error> jsonTypeError(const json::Value& value, const std::string& destination)
 {
-    return listError("json: cannot unmarshal " + std::string(jsonKind(value)) + " into Go " + where);
+    return targetListError("json: cannot unmarshal " + std::string(jsonKind(value)) + " into Go " + destination);
 }
 
-Result<std::vector<std::string>> jsonAddresses(const json::Value& value)
+Result<std::vector<std::string>> parseJsonAddresses(const json::Value& value)
 {
     std::vector<std::string> out;
     if (value.isNull())
         return out;
     if (!value.array())
-        return wrongJson(value, "struct field .targets of type []string");
+        return jsonTypeError(value, "struct field .targets of type []string");
     out.reserve(value.size());
     for (const json::Value& target : *value.array()) {
         if (!target.string() && !target.isNull())
-            return wrongJson(target, "struct field .targets of type string");
+            return jsonTypeError(target, "struct field .targets of type string");
         out.push_back(target.text());
     }
     return out;
 }
 
-Result<LabelTexts> jsonLabels(const json::Value& value, bool takesUtf8)
+Result<LabelTexts> parseJsonLabels(const json::Value& value, bool allowsUtf8)
 {
     LabelTexts out;
     if (value.isNull())
         return out;
     if (!value.object())
-        return wrongJson(value, "struct field .labels of type map[model.LabelName]model.LabelValue");
+        return jsonTypeError(value, "struct field .labels of type map[model.LabelName]model.LabelValue");
     for (const auto& [name, text] : *value.object()) {
         if (!text.string() && !text.isNull())
-            return wrongJson(text, "struct field .labels of type model.LabelValue");
+            return jsonTypeError(text, "struct field .labels of type model.LabelValue");
         out[name] = text.text();
     }
     for (const auto& [name, text] : out)
-        if (!isListLabel(name, takesUtf8))
-            return listError(goQuote(name) + " is not a valid label name");
+        if (!isValidTargetLabelName(name, allowsUtf8))
+            return targetListError(goQuote(name) + " is not a valid label name");
     return out;
 }
 
-Result<TargetGroup> jsonGroup(const json::Value& value, bool takesUtf8)
+Result<TargetGroup> parseJsonGroup(const json::Value& value, bool allowsUtf8)
 {
     if (value.isNull())
-        return listError("nil target group item found");
+        return targetListError("nil target group item found");
     if (!value.object())
-        return wrongJson(value,
+        return jsonTypeError(value,
             R"(value of type struct { Targets []string "json:\"targets\""; Labels model.LabelSet "json:\"labels\"" })");
     TargetGroup group;
     for (const auto& [key, member] : *value.object()) {
         if (equalIgnoringCase(key, "targets")) {
-            auto addresses = jsonAddresses(member);
+            auto addresses = parseJsonAddresses(member);
             HALAB_TRY(addresses);
             group.targets = std::move(*addresses);
         } else if (equalIgnoringCase(key, "labels")) {
-            const auto labels = jsonLabels(member, takesUtf8);
+            const auto labels = parseJsonLabels(member, allowsUtf8);
             HALAB_TRY(labels);
             group.labels = model::Labels::from({labels->begin(), labels->end()});
         } else {
-            return listError("json: unknown field " + goQuote(key));
+            return targetListError("json: unknown field " + goQuote(key));
         }
     }
     return group;
 }
 
-TargetGroup yamlGroup(const yaml::Node& node, bool takesUtf8, yaml::Complaints& complaints, std::string& refusal)
+TargetGroup parseYamlGroup(
+    const yaml::Node& node, bool allowsUtf8, yaml::Complaints& errors, std::string& validationError)
 {
     TargetGroup group;
     yaml::Map map(
-        node, R"(struct { Targets []string "yaml:\"targets\""; Labels model.LabelSet "yaml:\"labels\"" })", complaints);
+        node, R"(struct { Targets []string "yaml:\"targets\""; Labels model.LabelSet "yaml:\"labels\"" })", errors);
     map.strings("targets", group.targets);
     map.read("labels", [&](const yaml::Node& texts) {
         LabelTexts labels;
-        yaml::readTexts(texts, "model.LabelSet", complaints, labels, "model.LabelValue");
+        yaml::readTexts(texts, "model.LabelSet", errors, labels, "model.LabelValue");
         for (const auto& [name, text] : labels)
-            if (refusal.empty() && !isListLabel(name, takesUtf8))
-                refusal = goQuote(name) + " is not a valid label name";
+            if (validationError.empty() && !isValidTargetLabelName(name, allowsUtf8))
+                validationError = goQuote(name) + " is not a valid label name";
         group.labels = model::Labels::from({labels.begin(), labels.end()});
     });
     map.finish();
     return group;
 }
 
-Status checkCount(const std::vector<TargetGroup>& groups)
+Status checkTargetLimit(const std::vector<TargetGroup>& groups)
 {
     std::size_t count = 0;
     for (const TargetGroup& group : groups)
@@ -125,49 +126,49 @@ Status checkCount(const std::vector<TargetGroup>& groups)
 
 } // namespace
 
-Result<std::vector<TargetGroup>> readJsonTargets(std::string_view text, bool takesUtf8)
+Result<std::vector<TargetGroup>> readJsonTargets(std::string_view text, bool allowsUtf8)
 {
     const auto list = json::parseAsGo(text);
     if (!list)
-        return listError(
+        return targetListError(
             list.error().message == "unexpected EOF" ? "unexpected end of JSON input" : list.error().message);
     std::vector<TargetGroup> groups;
     if (!list->isNull() && !list->array())
-        return wrongJson(*list, "value of type []*targetgroup.Group");
+        return jsonTypeError(*list, "value of type []*targetgroup.Group");
     groups.reserve(list->size());
     for (std::size_t i = 0; i < list->size(); ++i) {
-        auto group = jsonGroup(list->at(i), takesUtf8);
+        auto group = parseJsonGroup(list->at(i), allowsUtf8);
         HALAB_TRY(group);
         groups.push_back(std::move(*group));
     }
-    HALAB_TRY(checkCount(groups));
+    HALAB_TRY(checkTargetLimit(groups));
     return groups;
 }
 
-Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const std::string& file, bool takesUtf8)
+Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const std::string& file, bool allowsUtf8)
 {
     const auto root = yaml::load(text, file, yaml::Dialect::GoV2);
     HALAB_TRY(root);
-    yaml::Complaints complaints(file);
+    yaml::Complaints errors(file);
     std::vector<TargetGroup> groups;
-    std::string refusal;
+    std::string validationError;
     if (root->kind != yaml::Node::Kind::Sequence && !root->isNull())
-        yaml::complainAboutType(*root, "[]*targetgroup.Group", complaints);
+        yaml::complainAboutType(*root, "[]*targetgroup.Group", errors);
     groups.reserve(root->items.size());
     for (const yaml::Node& item : root->items) {
-        if (item.isNull() && refusal.empty())
-            refusal = "nil target group item found";
-        groups.push_back(yamlGroup(item, takesUtf8, complaints, refusal));
+        if (item.isNull() && validationError.empty())
+            validationError = "nil target group item found";
+        groups.push_back(parseYamlGroup(item, allowsUtf8, errors, validationError));
     }
-    if (!refusal.empty())
-        return listError(refusal);
-    if (!complaints.empty())
-        return tl::unexpected(complaints.asError());
-    HALAB_TRY(checkCount(groups));
+    if (!validationError.empty())
+        return targetListError(validationError);
+    if (!errors.empty())
+        return tl::unexpected(errors.asError());
+    HALAB_TRY(checkTargetLimit(groups));
     return groups;
 }
 
-void addLabel(std::vector<TargetGroup>& groups, std::string_view name, std::string_view value)
+void setLabelOnGroups(std::vector<TargetGroup>& groups, std::string_view name, std::string_view value)
 {
     for (TargetGroup& group : groups)
         group.labels.set(name, value);

@@ -16,10 +16,10 @@ inline constexpr std::size_t sourceTargetsMax = 100'000; ///< per file or URL
 
 /// Both functions parse a target list and return Go's error messages. If `allowsUtf8` is true, label names may be any
 /// UTF-8, as in 3.0 and later.
-Result<std::vector<TargetGroup>> readJsonTargets(std::string_view text, bool takesUtf8);
-Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const std::string& file, bool takesUtf8);
+Result<std::vector<TargetGroup>> readJsonTargets(std::string_view text, bool allowsUtf8);
+Result<std::vector<TargetGroup>> readYamlTargets(std::string_view text, const std::string& file, bool allowsUtf8);
 
 /// Sets a label on every group, replacing any existing value.
-void addLabel(std::vector<TargetGroup>& groups, std::string_view name, std::string_view value);
+void setLabelOnGroups(std::vector<TargetGroup>& groups, std::string_view name, std::string_view value);
 
 } // namespace halab::prometheus

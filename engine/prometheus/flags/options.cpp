@@ -117,7 +117,7 @@ std::vector<std::string> Options::featureNames() const
 bool Options::hasFeature(std::string_view name) const
 {
     const auto names = featureNames();
-    return std::ranges::find(names, name) != names.end() && kindOf(name, traits()) == FeatureKind::Works;
+    return std::ranges::find(names, name) != names.end() && featureSupport(name, traits()) == FeatureSupport::Implemented;
 }
 
 void bindFlags(Flags& flags, Options& options)
@@ -127,9 +127,9 @@ void bindFlags(Flags& flags, Options& options)
         "API. " +
             std::string(newestRelease().name) + " is the closest to the servers that people run today, but was made " +
             "from the source and not compared with the real program. " +
-            std::string(usualRelease().name) + " suits programs that expect an old release. A later release, such as " +
+            std::string(defaultRelease().name) + " suits programs that expect an old release. A later release, such as " +
             "3.17, runs as the newest one and ignores keys that it does not know.",
-        namesLaterRelease);
+        isFutureReleaseName);
     flags.string("config.file", options.configFile, "Prometheus configuration file path.");
     flags.boolean("config.auto-reload", options.autoReload,
         "Reload the configuration when one of its files has changed. Since 3.12.");
@@ -141,7 +141,7 @@ void bindFlags(Flags& flags, Options& options)
     bindRemoteFlags(flags, options);
     bindRuleFlags(flags, options);
     bindQueryFlags(flags, options);
-    bindIdleFlags(flags, options);
+    bindIgnoredFlags(flags, options);
     bindFeatures(flags, options);
     flags.prometheusDuration("scrape.discovery-reload-interval", options.discoveryReloadInterval,
         "Interval used by scrape manager to throttle target groups updates; at least 5s.");

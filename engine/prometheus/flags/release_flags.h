@@ -17,7 +17,7 @@ namespace halab::prometheus {
 
 /// Registers the flags that have no effect in this program, with their defaults, so that a Prometheus command line
 /// works unchanged.
-void bindIdleFlags(Flags& flags, Options& options);
+void bindIgnoredFlags(Flags& flags, Options& options);
 
 /// Rejects flags that the release selected by --like does not have, if their value differs from the default. Uses
 /// kingpin's error messages.
@@ -32,14 +32,14 @@ std::optional<ReleaseFlag> releaseFlag(std::string_view name);
 const ReleaseFlag* releaseFeature(std::string_view name);
 
 /// How a node supports an --enable-feature value when it emulates a given release.
-enum class FeatureKind {
-    Works,
-    Absent, ///< Prometheus has the feature, but this program does not
-    Usual,
+enum class FeatureSupport {
+    Implemented,
+    NotImplemented, ///< Prometheus has the feature, but this program does not
+    AlwaysOn,
     /// The release does not have the feature.
     Unknown,
 };
-FeatureKind kindOf(std::string_view feature, const Traits& traits);
+FeatureSupport featureSupport(std::string_view feature, const Traits& traits);
 /// Returns the release's warning about a feature that was replaced by a configuration key or a flag, or nullptr if
 /// there is none.
 const char* replacedFeatureWarning(std::string_view feature, const Traits& traits);

@@ -10,8 +10,8 @@ namespace halab::prometheus {
 
 AlertRequest::AlertRequest(const std::vector<OutgoingAlert>& alerts, const AlertmanagerConfig& config)
     : count(std::ssize(alerts))
-    , resolved(std::ranges::count(alerts, true, &OutgoingAlert::isResolved))
-    , alertName(alerts.front().labels.get(model::alertNameLabel))
+    , resolvedCount(std::ranges::count(alerts, true, &OutgoingAlert::isResolved))
+    , firstAlertName(alerts.front().labels.get(model::alertNameLabel))
     , payload(config.apiVersion == "v1" ? payloadV1(alerts) : payloadV2(alerts))
     , timeout(config.timeout)
     , cause(std::ranges::max_element(alerts, {}, &OutgoingAlert::cause)->cause)
@@ -25,32 +25,33 @@ Call postAlerts(Services& services, outbound::Client& client, const Alertmanager
     http::ClientRequest request;
     request.method = "POST";
     request.url = target.url;
-    request.shownUrl = target.shown;
-    request.fault = target.fault;
+    request.shownUrl = target.textInErrors;
+    request.fault = target.error;
     request.headers = {{"User-Agent", traits.userAgent()}, {"Content-Type", "application/json"}};
     request.body = alerts.payload;
     request.timeout = alerts.timeout;
 
     Tracer& trace = services.host.trace();
-    const std::string to = placeName(services.host.network(), target.url.host, target.url.portOrDefault());
-    const auto becauseOfChange = trace.because(alerts.cause);
+    const std::string destination = placeName(services.host.network(), target.url.host, target.url.portOrDefault());
+    const auto changeCauseScope = trace.because(alerts.cause);
     const EventId event = trace.record(kind::alertPost,
-        {{"to", to}, {"alerts", alerts.count}, {"firing", alerts.count - alerts.resolved},
-            {"resolved", alerts.resolved}, {"alertname", alerts.alertName}});
-    const auto because = trace.because(event);
+        {{"to", destination}, {"alerts", alerts.count}, {"firing", alerts.count - alerts.resolvedCount},
+            {"resolved", alerts.resolvedCount}, {"alertname", alerts.firstAlertName}});
+    const auto postCauseScope = trace.because(event);
     return client.send(std::move(request),
-        [&trace, &traits, to, url = target.text, count = alerts.count, event, done = std::move(done)](
-            const Result<http::Response>& answer) {
-            const auto becauseOfPost = trace.because(event);
-            Fields fields{{"to", to}, {"alerts", count}};
-            if (answer && answer->status / 100 == 2) {
+        [&trace, &traits, destination, url = target.text, count = alerts.count, event, done = std::move(done)](
+            const Result<http::Response>& response) {
+            const auto responseCauseScope = trace.because(event);
+            Fields fields{{"to", destination}, {"alerts", count}};
+            if (response && response->status / 100 == 2) {
                 trace.record(kind::alertPostOk, std::move(fields));
                 return done(true);
             }
-            const std::string error = answer ? "bad response status " + answer->statusLine : answer.error().message;
+            const std::string error =
+                response ? "bad response status " + response->statusLine : response.error().message;
             fields.emplace_back("error", error);
-            if (const auto words = plainWords(error); !words.empty())
-                fields.emplace_back("why", std::string(words));
+            if (const auto explanation = explainRequestError(error); !explanation.empty())
+                fields.emplace_back("why", std::string(explanation));
             trace.record(kind::alertPostFailed, std::move(fields));
             trace.log("error", "notifier", traits.countsFailedAlerts ? "Error sending alerts" : "Error sending alert",
                 {{"alertmanager", url}, {"count", count}, {"err", error}});
@@ -59,7 +60,7 @@ Call postAlerts(Services& services, outbound::Client& client, const Alertmanager
 }
 
 // Works on copies, so that one block's relabelling does not affect the others. (In upstream 2.51 to 3.6 it does.)
-std::vector<OutgoingAlert> relabelledFor(const AlertmanagerConfig& config, std::vector<OutgoingAlert> alerts)
+std::vector<OutgoingAlert> relabelAlertsForBlock(const AlertmanagerConfig& config, std::vector<OutgoingAlert> alerts)
 {
     std::erase_if(alerts, [&](OutgoingAlert& alert) { return !relabel(alert.labels, config.alertRelabelConfigs); });
     return alerts;
@@ -67,24 +68,25 @@ std::vector<OutgoingAlert> relabelledFor(const AlertmanagerConfig& config, std::
 
 std::vector<OutgoingAlert> takeBatch(std::deque<OutgoingAlert>& queue, const Options& options)
 {
-    const auto wanted = options.notificationBatchSize;
-    const auto size = wanted > 0 ? static_cast<std::size_t>(wanted) : options.traits().alertsInRequest;
+    const auto configuredSize = options.notificationBatchSize;
+    const auto size =
+        configuredSize > 0 ? static_cast<std::size_t>(configuredSize) : options.traits().alertsPerRequestMax;
     const auto end = queue.begin() + static_cast<std::ptrdiff_t>(std::min(size, queue.size()));
     std::vector<OutgoingAlert> batch(std::make_move_iterator(queue.begin()), std::make_move_iterator(end));
     queue.erase(queue.begin(), end);
     return batch;
 }
 
-std::size_t enqueue(
+std::size_t enqueueAlerts(
     Services& services, std::deque<OutgoingAlert>& queue, std::vector<OutgoingAlert> alerts, const std::string& url)
 {
     const auto capacity = static_cast<std::size_t>(std::max(0LL, services.options.notificationQueueCapacity));
     std::size_t dropped = 0;
-    const auto drop = [&](auto& from, std::size_t count, const char* message, const char* why) {
+    const auto drop = [&](auto& from, std::size_t count, const char* message, const char* reason) {
         const auto number = static_cast<std::int64_t>(count);
         services.host.trace().log("warn", "notifier", message,
             url.empty() ? Fields{{"num_dropped", number}} : Fields{{"alertmanager", url}, {"count", number}});
-        tellLost(services, count, from.front(), why);
+        recordLostAlerts(services, count, from.front(), reason);
         from.erase(from.begin(), from.begin() + number);
         dropped += count;
     };
@@ -98,11 +100,11 @@ std::size_t enqueue(
     return dropped;
 }
 
-void tellLost(Services& services, std::size_t count, const OutgoingAlert& first, std::string_view why)
+void recordLostAlerts(Services& services, std::size_t count, const OutgoingAlert& first, std::string_view reason)
 {
     services.host.trace().record(kind::alertLost,
         {{"alerts", static_cast<std::int64_t>(count)},
-            {"alertname", std::string(first.labels.get(model::alertNameLabel))}, {"why", std::string(why)}});
+            {"alertname", std::string(first.labels.get(model::alertNameLabel))}, {"why", std::string(reason)}});
 }
 
 } // namespace halab::prometheus

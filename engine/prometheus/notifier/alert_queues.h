@@ -44,16 +44,16 @@ public:
 std::unique_ptr<AlertQueues> makeSharedQueue(Services& services, const AlertmanagerBlocks& blocks);
 /// Creates the queues of 3.10 and later, one per Alertmanager. `onResume` is called when callers to which add()
 /// returned false may continue.
-std::unique_ptr<AlertQueues> makeOwnQueues(
-    Services& services, const AlertmanagerBlocks& blocks, std::function<void()> goOn);
+std::unique_ptr<AlertQueues> makePerAlertmanagerQueues(
+    Services& services, const AlertmanagerBlocks& blocks, std::function<void()> onResume);
 
 /// A batch of alerts, encoded for one request to an Alertmanager.
 struct AlertRequest {
     /// `alerts` must not be empty.
     AlertRequest(const std::vector<OutgoingAlert>& alerts, const AlertmanagerConfig& config);
 
-    std::int64_t count = 0, resolved = 0;
-    std::string alertName;
+    std::int64_t count = 0, resolvedCount = 0;
+    std::string firstAlertName;
     std::string payload;
     Duration timeout;
     EventId cause = 0; ///< the trace event of the latest alert change in the batch
@@ -62,20 +62,20 @@ struct AlertRequest {
 /// Posts a batch to one Alertmanager, without retries. Traces the outcome and logs a failure. `done` receives whether
 /// the alerts were accepted.
 Call postAlerts(Services& services, outbound::Client& client, const AlertmanagerTarget& target,
-    const AlertRequest& alerts, std::function<void(bool isTaken)> done);
+    const AlertRequest& alerts, std::function<void(bool isAccepted)> done);
 
 /// Returns the alerts after applying the block's own alert_relabel_configs, which may drop some.
-std::vector<OutgoingAlert> relabelledFor(const AlertmanagerConfig& config, std::vector<OutgoingAlert> alerts);
+std::vector<OutgoingAlert> relabelAlertsForBlock(const AlertmanagerConfig& config, std::vector<OutgoingAlert> alerts);
 
 /// Removes and returns the oldest alerts of the queue, up to the batch size.
 std::vector<OutgoingAlert> takeBatch(std::deque<OutgoingAlert>& queue, const Options& options);
 
 /// Appends alerts to the queue, dropping the oldest if it overflows. Returns the number dropped. `url` identifies the
 /// queue's Alertmanager, and is empty for the shared queue.
-std::size_t enqueue(
+std::size_t enqueueAlerts(
     Services& services, std::deque<OutgoingAlert>& queue, std::vector<OutgoingAlert> alerts, const std::string& url);
 
 /// Records in the trace that `count` alerts, starting with `first`, will not be delivered.
-void tellLost(Services& services, std::size_t count, const OutgoingAlert& first, std::string_view why);
+void recordLostAlerts(Services& services, std::size_t count, const OutgoingAlert& first, std::string_view reason);
 
 } // namespace halab::prometheus

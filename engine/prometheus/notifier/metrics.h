@@ -12,25 +12,25 @@
 namespace halab::prometheus {
 
 struct NotifierMetrics {
-    NotifierMetrics(exposition::Registry& all, const Traits& release)
-        : registry(all)
+    NotifierMetrics(exposition::Registry& metricRegistry, const Traits& release)
+        : registry(metricRegistry)
         , traits(release)
     {
     }
 
-    exposition::Scalar& sent(const std::string& url) const;
-    exposition::Scalar& errors(const std::string& url) const;
+    exposition::Scalar& sentCounter(const std::string& url) const;
+    exposition::Scalar& errorCounter(const std::string& url) const;
     /// Records how long a request took.
-    void took(const std::string& url, Duration time) const;
+    void observeLatency(const std::string& url, Duration latency) const;
     // The functions without a URL are for the shared queue. The others are for the queue of one Alertmanager.
-    exposition::Scalar& dropped() const;
-    exposition::Scalar& dropped(const std::string& url) const;
-    void queueLengthBy(std::function<std::size_t()> length) const;
-    exposition::Scalar& queueLength(const std::string& url) const;
+    exposition::Scalar& droppedCounter() const;
+    exposition::Scalar& droppedCounter(const std::string& url) const;
+    void collectQueueLength(std::function<std::size_t()> length) const;
+    exposition::Scalar& queueLengthGauge(const std::string& url) const;
 
     /// Creates the counters for an Alertmanager. Its latency series appear with the first request.
-    void declare(const std::string& url) const;
-    void forget(const std::string& url) const;
+    void addAlertmanager(const std::string& url) const;
+    void removeAlertmanager(const std::string& url) const;
 
     exposition::Registry& registry;
     const Traits& traits;

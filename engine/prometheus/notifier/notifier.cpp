@@ -8,7 +8,7 @@ namespace halab::prometheus {
 Notifier::Notifier(Services& services, std::function<void()> goOn)
     : m_services(services)
     , m_metrics(services.metrics, services.options.traits())
-    , m_queues(services.options.traits().queuesByAlertmanager ? makeOwnQueues(services, m_blocks, std::move(goOn))
+    , m_queues(services.options.traits().queuesByAlertmanager ? makePerAlertmanagerQueues(services, m_blocks, std::move(goOn))
                                                               : makeSharedQueue(services, m_blocks))
 {
     services.metrics
@@ -46,16 +46,16 @@ void Notifier::sync(const TargetGroups& groups)
         AlertmanagerBlock& block = m_blocks[i];
         const auto named = groups.find(blockName(i));
         auto found = findAlertmanagers(block.config, named == groups.end() ? std::vector<TargetGroup>{} : named->second);
-        for (const Error& fault : found.faults)
+        for (const Error& fault : found.errors)
             m_services.host.trace().log(
                 "error", "notifier", "Creating discovered Alertmanager targets failed", {{"err", fault.message}});
         m_dropped.insert(m_dropped.end(), found.dropped.begin(), found.dropped.end());
         const auto before = std::exchange(block.targets, std::move(found.targets));
         for (const AlertmanagerTarget& target : block.targets)
-            m_metrics.declare(target.text);
+            m_metrics.addAlertmanager(target.text);
         // A queue of its own keeps its series until it is drained.
         if (const Traits& traits = m_services.options.traits();
-            traits.forgetsGoneAlertmanagers && !traits.queuesByAlertmanager)
+            traits.removesStaleNotifierMetrics && !traits.queuesByAlertmanager)
             forgetGone(before);
     }
     m_queues->update();
@@ -66,7 +66,7 @@ void Notifier::forgetGone(const std::vector<AlertmanagerTarget>& before) const
     const auto known = activeUrls();
     for (const AlertmanagerTarget& target : before)
         if (std::ranges::find(known, target.text) == known.end())
-            m_metrics.forget(target.text);
+            m_metrics.removeAlertmanager(target.text);
 }
 
 std::vector<std::string> Notifier::activeUrls() const
@@ -92,7 +92,7 @@ bool Notifier::send(std::vector<OutgoingAlert> alerts)
         return true;
     });
     if (gone > 0)
-        tellLost(m_services, gone, lastGone, "alert_relabel_configs drops them");
+        recordLostAlerts(m_services, gone, lastGone, "alert_relabel_configs drops them");
     return m_queues->add(std::move(alerts));
 }
 

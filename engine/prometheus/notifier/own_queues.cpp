@@ -28,67 +28,68 @@ public:
     const AlertmanagerConfig& config() const { return m_config; }
     const std::string& url() const { return m_target.text; }
     bool hasAlerts() const { return !m_queue.empty(); }
-    bool isSending() const { return m_loop.isOpen; }
+    bool isSending() const { return m_regularRequest.isInFlight; }
 
     void add(std::vector<OutgoingAlert> alerts)
     {
-        m_metrics.dropped(url()).add(static_cast<double>(enqueue(m_services, m_queue, std::move(alerts), url())));
-        m_metrics.queueLength(url()).set(static_cast<double>(m_queue.size()));
-        if (!m_loop.isOpen && !m_wake.isRunning())
-            wake();
+        m_metrics.droppedCounter(url()).add(
+            static_cast<double>(enqueueAlerts(m_services, m_queue, std::move(alerts), url())));
+        m_metrics.queueLengthGauge(url()).set(static_cast<double>(m_queue.size()));
+        if (!m_regularRequest.isInFlight && !m_sendTimer.isRunning())
+            scheduleSend();
     }
 
     /// Stops sending from the queue. A request in flight continues, but is not counted in the metrics.
     void stop()
     {
         m_isStopped = true;
-        m_wake.stop();
+        m_sendTimer.stop();
     }
     /// Sends the next batch after stop(), in parallel with any request still in flight.
-    void drainOne(std::function<void()> done) { send(m_drain, std::move(done)); }
-    void discard()
+    void drainOneBatch(std::function<void()> done) { send(m_drainRequest, std::move(done)); }
+    void discardQueuedAlerts()
     {
         m_services.host.trace().log("warn", "notifier",
             "Alert notification queue not drained on shutdown, dropping alerts",
             {{"alertmanager", url()}, {"count", static_cast<std::int64_t>(m_queue.size())}});
         if (hasAlerts())
-            tellLost(m_services, m_queue.size(), m_queue.front(), "Prometheus stops without waiting for them");
+            recordLostAlerts(m_services, m_queue.size(), m_queue.front(), "Prometheus stops without waiting for them");
         m_queue.clear();
     }
 
 private:
-    struct Request {
+    struct RequestSlot {
         Call call;
-        bool isOpen = false;
+        bool isInFlight = false;
     };
 
     // Sending is deferred to the event loop, because the rule has not stored its samples yet or the previous request's
     // callback is still running.
-    void wake()
+    void scheduleSend()
     {
-        m_wake = afterWithoutCause(m_services.host, Duration{}, [this] {
+        m_sendTimer = afterWithoutCause(m_services.host, Duration{}, [this] {
             if (hasAlerts())
-                send(m_loop, [this] { wake(); });
+                send(m_regularRequest, [this] { scheduleSend(); });
         });
     }
 
-    void send(Request& request, std::function<void()> done)
+    void send(RequestSlot& request, std::function<void()> done)
     {
         const AlertRequest batch(takeBatch(m_queue, m_services.options), m_config);
-        m_metrics.queueLength(url()).set(static_cast<double>(m_queue.size()));
-        request.isOpen = true;
+        m_metrics.queueLengthGauge(url()).set(static_cast<double>(m_queue.size()));
+        request.isInFlight = true;
         request.call = postAlerts(m_services, *m_client, m_target, batch,
             [this, &request, done = std::move(done), count = static_cast<double>(batch.count),
-                begin = m_services.host.clock().elapsed()](bool isTaken) {
-                request.isOpen = false;
-                if (m_isStopped && &request == &m_loop)
+                startedAt = m_services.host.clock().elapsed()](bool isAccepted) {
+                request.isInFlight = false;
+                if (m_isStopped && &request == &m_regularRequest)
                     return;
-                if (isTaken) {
-                    m_metrics.sent(url()).add(count);
-                    m_metrics.took(url(), m_services.host.clock().elapsed() - begin);
+                if (isAccepted) {
+                    m_metrics.sentCounter(url()).add(count);
+                    m_metrics.observeLatency(url(), m_services.host.clock().elapsed() - startedAt);
                 } else {
-                    m_metrics.errors(url()).add(count);
-                    m_metrics.dropped(url()).add(count);
+                    m_metrics.errorCounter(url()).add(count);
+                    m_metrics.droppedCounter(url()).add(count);
                 }
                 done();
             });
@@ -100,20 +101,20 @@ private:
     AlertmanagerTarget m_target;
     NotifierMetrics m_metrics;
     std::deque<OutgoingAlert> m_queue;
-    Request m_loop, m_drain;
-    Timer m_wake;
+    RequestSlot m_regularRequest, m_drainRequest;
+    Timer m_sendTimer;
     bool m_isStopped = false;
 };
 
 /// Manages one SendLoop per Alertmanager. When an Alertmanager is removed, its queue is first drained to its old
 /// address. Prometheus does that under the lock that all sending needs, so meanwhile the other Alertmanagers get no new
 /// alerts and the rules that have alerts wait.
-class OwnQueues final : public AlertQueues {
+class PerAlertmanagerQueues final : public AlertQueues {
 public:
-    OwnQueues(Services& services, const AlertmanagerBlocks& blocks, std::function<void()> goOn)
+    PerAlertmanagerQueues(Services& services, const AlertmanagerBlocks& blocks, std::function<void()> onResume)
         : m_services(services)
         , m_blocks(blocks)
-        , m_goOn(std::move(goOn))
+        , m_onResume(std::move(onResume))
         , m_metrics(services.metrics, services.options.traits())
     {
     }
@@ -126,127 +127,128 @@ private:
     using Loops = std::vector<std::unique_ptr<SendLoop>>;
 
     /// Stops the loops and queues them for draining.
-    void letGo(Loops loops);
+    void retireLoops(Loops loops);
     /// Sends the next batch of a retired loop. When none is left, resumes normal sending or completes stop().
     void drain();
-    void drainLater();
-    bool isUsed(const std::string& url) const;
+    void scheduleDrain();
+    bool hasActiveLoop(const std::string& url) const;
 
     Services& m_services;
     const AlertmanagerBlocks& m_blocks;
-    std::function<void()> m_goOn;
+    std::function<void()> m_onResume;
     NotifierMetrics m_metrics;
     std::vector<Loops> m_loops; ///< indexed like m_blocks
-    std::deque<std::unique_ptr<SendLoop>> m_leaving; ///< the first one is being drained
-    Loops m_gone; ///< kept alive until their last request has ended
+    std::deque<std::unique_ptr<SendLoop>> m_loopsToDrain; ///< the first one is being drained
+    Loops m_drainedLoops; ///< kept alive until their last request has ended
     /// Alerts added during a drain. Each rule group contributes at most one evaluation, because it then waits.
-    std::vector<OutgoingAlert> m_held;
+    std::vector<OutgoingAlert> m_heldAlerts;
     bool m_isDraining = false;
-    Timer m_next;
-    std::function<void()> m_stopped; ///< set while stopping
+    Timer m_drainTimer;
+    std::function<void()> m_onStopped; ///< set while stopping
 };
 
-void OwnQueues::update()
+void PerAlertmanagerQueues::update()
 {
-    Loops before;
+    Loops oldLoops;
     for (Loops& loops : m_loops)
-        std::ranges::move(loops, std::back_inserter(before));
+        std::ranges::move(loops, std::back_inserter(oldLoops));
     m_loops.clear();
     for (const AlertmanagerBlock& block : m_blocks) {
         Loops& loops = m_loops.emplace_back();
         for (const AlertmanagerTarget& target : block.targets) {
-            const auto known = std::ranges::find_if(before,
+            const auto existing = std::ranges::find_if(oldLoops,
                 [&](const auto& loop) { return loop && loop->url() == target.text && loop->config() == block.config; });
-            loops.push_back(
-                known != before.end() ? std::move(*known) : std::make_unique<SendLoop>(m_services, block, target));
+            loops.push_back(existing != oldLoops.end() ? std::move(*existing)
+                                                       : std::make_unique<SendLoop>(m_services, block, target));
         }
     }
-    std::erase(before, nullptr);
-    letGo(std::move(before));
-    if (!m_isDraining && !m_leaving.empty())
+    std::erase(oldLoops, nullptr);
+    retireLoops(std::move(oldLoops));
+    if (!m_isDraining && !m_loopsToDrain.empty())
         drain();
 }
 
-void OwnQueues::letGo(Loops loops)
+void PerAlertmanagerQueues::retireLoops(Loops loops)
 {
-    std::erase_if(m_gone, [](const auto& loop) { return !loop->isSending(); });
+    std::erase_if(m_drainedLoops, [](const auto& loop) { return !loop->isSending(); });
     for (auto& loop : loops) {
         loop->stop();
         if (!m_services.options.drainsNotifications)
-            loop->discard();
-        m_leaving.push_back(std::move(loop));
+            loop->discardQueuedAlerts();
+        m_loopsToDrain.push_back(std::move(loop));
     }
 }
 
-bool OwnQueues::isUsed(const std::string& url) const
+bool PerAlertmanagerQueues::hasActiveLoop(const std::string& url) const
 {
     return std::ranges::any_of(m_loops, [&](const Loops& loops) {
         return std::ranges::any_of(loops, [&](const auto& loop) { return loop->url() == url; });
     });
 }
 
-void OwnQueues::drainLater()
+void PerAlertmanagerQueues::scheduleDrain()
 {
     m_isDraining = true;
-    m_next = afterWithoutCause(m_services.host, Duration{}, [this] { drain(); });
+    m_drainTimer = afterWithoutCause(m_services.host, Duration{}, [this] { drain(); });
 }
 
-void OwnQueues::drain()
+void PerAlertmanagerQueues::drain()
 {
-    for (; !m_leaving.empty(); m_leaving.pop_front()) {
-        auto& loop = m_leaving.front();
+    for (; !m_loopsToDrain.empty(); m_loopsToDrain.pop_front()) {
+        auto& loop = m_loopsToDrain.front();
         if (loop->hasAlerts()) {
             m_isDraining = true;
-            return loop->drainOne([this] { drainLater(); });
+            return loop->drainOneBatch([this] { scheduleDrain(); });
         }
-        if (!isUsed(loop->url()))
-            m_metrics.forget(loop->url());
-        m_gone.push_back(std::move(loop));
+        if (!hasActiveLoop(loop->url()))
+            m_metrics.removeAlertmanager(loop->url());
+        m_drainedLoops.push_back(std::move(loop));
     }
-    const bool hasWaited = std::exchange(m_isDraining, false);
-    if (const auto stopped = std::exchange(m_stopped, {})) {
-        m_gone.clear(); // cancels any request in flight
-        return stopped();
+    const bool wasDraining = std::exchange(m_isDraining, false);
+    if (const auto onStopped = std::exchange(m_onStopped, {})) {
+        m_drainedLoops.clear(); // cancels any request in flight
+        return onStopped();
     }
-    if (!hasWaited)
+    if (!wasDraining)
         return;
-    add(std::exchange(m_held, {}));
-    m_goOn();
+    add(std::exchange(m_heldAlerts, {}));
+    m_onResume();
 }
 
-bool OwnQueues::add(std::vector<OutgoingAlert> alerts)
+bool PerAlertmanagerQueues::add(std::vector<OutgoingAlert> alerts)
 {
     if (m_isDraining) {
-        std::ranges::move(alerts, std::back_inserter(m_held));
+        std::ranges::move(alerts, std::back_inserter(m_heldAlerts));
         return false;
     }
     if (!alerts.empty() && !m_blocks.empty() &&
         std::ranges::all_of(m_loops, [](const Loops& loops) { return loops.empty(); }))
-        tellLost(m_services, alerts.size(), alerts.front(), why::noneKnownYet);
+        recordLostAlerts(m_services, alerts.size(), alerts.front(), why::noneKnownYet);
     for (std::size_t i = 0; i < m_loops.size(); ++i)
-        if (const auto own = relabelledFor(m_blocks[i].config, alerts); !own.empty())
+        if (const auto relabelled = relabelAlertsForBlock(m_blocks[i].config, alerts); !relabelled.empty())
             for (const auto& loop : m_loops[i])
-                loop->add(own);
+                loop->add(relabelled);
     return true;
 }
 
-void OwnQueues::stop(std::function<void()> done)
+void PerAlertmanagerQueues::stop(std::function<void()> done)
 {
-    m_stopped = std::move(done);
-    if (!m_held.empty())
-        tellLost(m_services, m_held.size(), m_held.front(), "Prometheus stops without waiting for them");
+    m_onStopped = std::move(done);
+    if (!m_heldAlerts.empty())
+        recordLostAlerts(
+            m_services, m_heldAlerts.size(), m_heldAlerts.front(), "Prometheus stops without waiting for them");
     for (Loops& loops : std::exchange(m_loops, {}))
-        letGo(std::move(loops));
+        retireLoops(std::move(loops));
     if (!m_isDraining)
-        drainLater();
+        scheduleDrain();
 }
 
 } // namespace
 
-std::unique_ptr<AlertQueues> makeOwnQueues(
-    Services& services, const AlertmanagerBlocks& blocks, std::function<void()> goOn)
+std::unique_ptr<AlertQueues> makePerAlertmanagerQueues(
+    Services& services, const AlertmanagerBlocks& blocks, std::function<void()> onResume)
 {
-    return std::make_unique<OwnQueues>(services, blocks, std::move(goOn));
+    return std::make_unique<PerAlertmanagerQueues>(services, blocks, std::move(onResume));
 }
 
 } // namespace halab::prometheus

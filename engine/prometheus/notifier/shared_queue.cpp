@@ -21,8 +21,8 @@ public:
         , m_blocks(blocks)
         , m_metrics(services.metrics, m_traits)
     {
-        m_metrics.dropped();
-        m_metrics.queueLengthBy([this] { return m_queue.size(); });
+        m_metrics.droppedCounter();
+        m_metrics.collectQueueLength([this] { return m_queue.size(); });
     }
 
     void update() override { }
@@ -33,20 +33,20 @@ private:
     /// The batch of alerts that is being sent to all Alertmanagers.
     struct Batch {
         std::vector<OutgoingAlert> alerts;
-        Duration begin{};
+        Duration startedAt{};
         std::vector<std::shared_ptr<outbound::Client>> clients;
         std::vector<Call> calls;
-        std::size_t waiting = 0;
+        std::size_t pendingRequests = 0;
         /// For each block that the batch was sent to, whether one of its Alertmanagers accepted it.
-        std::vector<bool> hasHeard;
+        std::vector<bool> acceptedByBlock;
     };
 
-    void wake();
+    void scheduleSend();
     void sendNext();
     void sendTo(const AlertmanagerBlock& block);
-    void answered(std::size_t block, const std::string& url, double count, bool isTaken);
+    void onPostFinished(std::size_t blockIndex, const std::string& url, double count, bool isAccepted);
     void finishBatch();
-    void endIfDrained();
+    void finishIfStopping();
 
     Services& m_services;
     const Traits& m_traits;
@@ -54,22 +54,22 @@ private:
     NotifierMetrics m_metrics;
     std::deque<OutgoingAlert> m_queue;
     std::optional<Batch> m_batch;
-    Timer m_wake;
-    std::function<void()> m_drained; ///< set while stopping
+    Timer m_sendTimer;
+    std::function<void()> m_onStopped; ///< set while stopping
 };
 
 bool SharedQueue::add(std::vector<OutgoingAlert> alerts)
 {
-    m_metrics.dropped().add(static_cast<double>(enqueue(m_services, m_queue, std::move(alerts), {})));
+    m_metrics.droppedCounter().add(static_cast<double>(enqueueAlerts(m_services, m_queue, std::move(alerts), {})));
     // Defer sending: the calling rule has not stored its samples yet.
-    if (!m_queue.empty() && !m_batch && !m_wake.isRunning())
-        wake();
+    if (!m_queue.empty() && !m_batch && !m_sendTimer.isRunning())
+        scheduleSend();
     return true;
 }
 
-void SharedQueue::wake()
+void SharedQueue::scheduleSend()
 {
-    m_wake = afterWithoutCause(m_services.host, Duration{}, [this] {
+    m_sendTimer = afterWithoutCause(m_services.host, Duration{}, [this] {
         m_batch.reset();
         sendNext();
     });
@@ -77,83 +77,84 @@ void SharedQueue::wake()
 
 void SharedQueue::stop(std::function<void()> done)
 {
-    m_drained = std::move(done);
+    m_onStopped = std::move(done);
     Tracer& trace = m_services.host.trace();
     if (m_traits.drainsAlerts && m_services.options.drainsNotifications) {
         trace.log("info", "notifier", "Draining any remaining notifications...");
         if (!m_batch)
-            wake();
+            scheduleSend();
         return;
     }
     if (!m_queue.empty()) {
-        tellLost(m_services, m_queue.size(), m_queue.front(), "Prometheus stops without waiting for them");
+        recordLostAlerts(m_services, m_queue.size(), m_queue.front(), "Prometheus stops without waiting for them");
         if (m_traits.drainsAlerts) {
             trace.log("warn", "notifier",
                 "Draining remaining notifications on shutdown is disabled, and some notifications have been dropped",
                 {{"count", static_cast<std::int64_t>(m_queue.size())}});
-            m_metrics.dropped().add(static_cast<double>(m_queue.size()));
+            m_metrics.droppedCounter().add(static_cast<double>(m_queue.size()));
         }
     }
     m_queue.clear();
     m_batch.reset();
-    m_wake = afterWithoutCause(m_services.host, Duration{}, [this] { endIfDrained(); });
+    m_sendTimer = afterWithoutCause(m_services.host, Duration{}, [this] { finishIfStopping(); });
 }
 
-void SharedQueue::endIfDrained()
+void SharedQueue::finishIfStopping()
 {
-    if (const auto done = std::exchange(m_drained, {}))
+    if (const auto done = std::exchange(m_onStopped, {}))
         done();
 }
 
 void SharedQueue::sendNext()
 {
     if (m_queue.empty()) {
-        if (m_drained && m_traits.drainsAlerts)
+        if (m_onStopped && m_traits.drainsAlerts)
             m_services.host.trace().log("info", "notifier", "Remaining notifications drained");
-        return endIfDrained();
+        return finishIfStopping();
     }
     m_batch = Batch{.alerts = takeBatch(m_queue, m_services.options),
-        .begin = m_services.host.clock().elapsed(),
+        .startedAt = m_services.host.clock().elapsed(),
         .clients = {},
         .calls = {},
-        .waiting = 0,
-        .hasHeard = {}};
+        .pendingRequests = 0,
+        .acceptedByBlock = {}};
     for (const AlertmanagerBlock& block : m_blocks)
         if (!block.targets.empty())
             sendTo(block);
-    if (m_batch->waiting == 0)
+    if (m_batch->pendingRequests == 0)
         finishBatch();
 }
 
 void SharedQueue::sendTo(const AlertmanagerBlock& block)
 {
     const bool relabels = !block.config.alertRelabelConfigs.empty();
-    const auto own = relabels ? relabelledFor(block.config, m_batch->alerts) : std::vector<OutgoingAlert>();
-    if (relabels && own.empty())
+    const auto relabelled =
+        relabels ? relabelAlertsForBlock(block.config, m_batch->alerts) : std::vector<OutgoingAlert>();
+    if (relabels && relabelled.empty())
         return;
-    AlertRequest request(relabels ? own : m_batch->alerts, block.config);
+    AlertRequest request(relabels ? relabelled : m_batch->alerts, block.config);
     request.cause = std::ranges::max_element(m_batch->alerts, {}, &OutgoingAlert::cause)->cause;
-    const std::size_t place = m_batch->hasHeard.size();
-    m_batch->hasHeard.push_back(false);
+    const std::size_t blockIndex = m_batch->acceptedByBlock.size();
+    m_batch->acceptedByBlock.push_back(false);
     m_batch->clients.push_back(block.client);
     for (const AlertmanagerTarget& target : block.targets) {
-        ++m_batch->waiting;
+        ++m_batch->pendingRequests;
         m_batch->calls.push_back(postAlerts(m_services, *block.client, target, request,
-            [this, place, url = target.text, count = static_cast<double>(request.count)](
-                bool isTaken) { answered(place, url, count, isTaken); }));
+            [this, blockIndex, url = target.text, count = static_cast<double>(request.count)](
+                bool isAccepted) { onPostFinished(blockIndex, url, count, isAccepted); }));
     }
 }
 
-void SharedQueue::answered(std::size_t block, const std::string& url, double count, bool isTaken)
+void SharedQueue::onPostFinished(std::size_t blockIndex, const std::string& url, double count, bool isAccepted)
 {
-    if (isTaken)
-        m_batch->hasHeard[block] = true;
+    if (isAccepted)
+        m_batch->acceptedByBlock[blockIndex] = true;
     else
-        m_metrics.errors(url).add(m_traits.countsFailedAlerts ? count : 1);
+        m_metrics.errorCounter(url).add(m_traits.countsFailedAlerts ? count : 1);
     // Alerts count as sent even if the request failed.
-    m_metrics.sent(url).add(count);
-    m_metrics.took(url, m_services.host.clock().elapsed() - m_batch->begin);
-    if (--m_batch->waiting == 0)
+    m_metrics.sentCounter(url).add(count);
+    m_metrics.observeLatency(url, m_services.host.clock().elapsed() - m_batch->startedAt);
+    if (--m_batch->pendingRequests == 0)
         finishBatch();
 }
 
@@ -161,16 +162,16 @@ void SharedQueue::answered(std::size_t block, const std::string& url, double cou
 /// failed to accept it, but not if it had no recipients.
 void SharedQueue::finishBatch()
 {
-    const std::vector<bool>& heard = m_batch->hasHeard;
-    const bool isLostToAll = std::ranges::find(heard, true) == heard.end();
-    const bool isLostToSome = std::ranges::find(heard, false) != heard.end();
+    const std::vector<bool>& accepted = m_batch->acceptedByBlock;
+    const bool isLostToAll = std::ranges::find(accepted, true) == accepted.end();
+    const bool isLostToSome = std::ranges::find(accepted, false) != accepted.end();
     if (m_traits.countsDropsByBlock ? isLostToSome : isLostToAll)
-        m_metrics.dropped().add(static_cast<double>(m_batch->alerts.size()));
+        m_metrics.droppedCounter().add(static_cast<double>(m_batch->alerts.size()));
     if (isLostToAll && !m_blocks.empty())
-        tellLost(m_services, m_batch->alerts.size(), m_batch->alerts.front(),
-            heard.empty() ? why::noneKnownYet : "no Alertmanager accepted them; active alerts are sent again");
+        recordLostAlerts(m_services, m_batch->alerts.size(), m_batch->alerts.front(),
+            accepted.empty() ? why::noneKnownYet : "no Alertmanager accepted them; active alerts are sent again");
     // The batch owns the request whose callback is running, so it is released later.
-    wake();
+    scheduleSend();
 }
 
 } // namespace

@@ -21,7 +21,7 @@ std::string alertsPath(const AlertmanagerConfig& config)
 
 /// Builds the target for one address. If relabelling drops it, returns std::nullopt and sets `droppedUrl`.
 Result<std::optional<AlertmanagerTarget>> makeTarget(
-    const AlertmanagerConfig& config, const TargetGroup& group, const std::string& address, std::string& dropped)
+    const AlertmanagerConfig& config, const TargetGroup& group, const std::string& address, std::string& droppedUrl)
 {
     model::Labels labels = group.labels;
     labels.set("__address__", address);
@@ -31,33 +31,34 @@ Result<std::optional<AlertmanagerTarget>> makeTarget(
         return std::string(from.get("__scheme__")) + "://" + std::string(from.get("__address__")) +
             std::string(from.get("__alerts_path__"));
     };
-    const std::string before = urlOf(labels);
+    const std::string originalUrl = urlOf(labels);
     if (!relabel(labels, config.relabelConfigs)) {
-        dropped = before;
+        droppedUrl = originalUrl;
         return std::optional<AlertmanagerTarget>{};
     }
-    const std::string_view place = labels.get("__address__");
-    if (place.empty())
+    const std::string_view finalAddress = labels.get("__address__");
+    if (finalAddress.empty())
         return fail(ErrorKind::InvalidInput, "no address");
-    if (place.find('/') != std::string_view::npos)
-        return fail(ErrorKind::InvalidInput, goQuote(place) + " is not a valid hostname");
-    return placeUrl("POST", labels.get("__scheme__"), place, std::string(labels.get("__alerts_path__")), {});
+    if (finalAddress.find('/') != std::string_view::npos)
+        return fail(ErrorKind::InvalidInput, goQuote(finalAddress) + " is not a valid hostname");
+    return makeTargetUrl(
+        "POST", labels.get("__scheme__"), finalAddress, std::string(labels.get("__alerts_path__")), {});
 }
 
 } // namespace
 
-FoundAlertmanagers findAlertmanagers(const AlertmanagerConfig& config, const std::vector<TargetGroup>& groups)
+DiscoveredAlertmanagers findAlertmanagers(const AlertmanagerConfig& config, const std::vector<TargetGroup>& groups)
 {
-    FoundAlertmanagers found;
+    DiscoveredAlertmanagers found;
     std::set<std::string> seen;
     for (const TargetGroup& group : groups) {
         for (const std::string& address : group.targets) {
-            std::string dropped;
-            auto target = makeTarget(config, group, address, dropped);
+            std::string droppedUrl;
+            auto target = makeTarget(config, group, address, droppedUrl);
             if (!target)
-                found.faults.push_back(target.error());
+                found.errors.push_back(target.error());
             else if (!*target)
-                found.dropped.push_back(dropped);
+                found.dropped.push_back(droppedUrl);
             else if (seen.insert((*target)->text).second)
                 found.targets.push_back(**target);
         }

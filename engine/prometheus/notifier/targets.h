@@ -13,14 +13,14 @@
 namespace halab::prometheus {
 
 /// The alerts endpoint of an Alertmanager.
-using AlertmanagerTarget = PlaceUrl;
+using AlertmanagerTarget = TargetUrl;
 
-struct FoundAlertmanagers {
+struct DiscoveredAlertmanagers {
     std::vector<AlertmanagerTarget> targets; ///< without duplicates
     std::vector<std::string> dropped; ///< the URLs dropped by relabelling
-    std::vector<Error> faults; ///< one for each invalid target
+    std::vector<Error> errors; ///< one for each invalid target
 };
 
-FoundAlertmanagers findAlertmanagers(const AlertmanagerConfig& config, const std::vector<TargetGroup>& groups);
+DiscoveredAlertmanagers findAlertmanagers(const AlertmanagerConfig& config, const std::vector<TargetGroup>& groups);
 
 } // namespace halab::prometheus

@@ -5,10 +5,10 @@
 
 namespace halab::prometheus {
 
-MetadataSender::MetadataSender(const WriteRoute& route, WriteMetrics& metrics, const Known& known)
+MetadataSender::MetadataSender(const WriteRoute& route, WriteMetrics& metrics, const MetadataProvider& provider)
     : m_route(route)
     , m_metrics(metrics)
-    , m_known(known)
+    , m_provider(provider)
     , m_ticker(route.services.host)
 {
 }
@@ -21,7 +21,7 @@ void MetadataSender::start()
 void MetadataSender::stop()
 {
     m_ticker.stop();
-    m_next.stop();
+    m_nextBatchTimer.stop();
     m_delivery.reset();
 }
 
@@ -29,42 +29,42 @@ void MetadataSender::beginRound()
 {
     if (m_delivery) // the previous round has not finished
         return;
-    m_left = m_known();
-    sendPart();
+    m_unsent = m_provider();
+    sendNextBatch();
 }
 
-void MetadataSender::sendPart()
+void MetadataSender::sendNextBatch()
 {
     m_delivery.reset();
-    if (m_left.empty())
+    if (m_unsent.empty())
         return;
-    const auto most = static_cast<std::size_t>(std::max(1LL, m_route.config.metadata.maxSamplesPerSend));
-    const auto count = std::min(most, m_left.size());
+    const auto batchSizeMax = static_cast<std::size_t>(std::max(1LL, m_route.config.metadata.maxSamplesPerSend));
+    const auto count = std::min(batchSizeMax, m_unsent.size());
     m_delivery = std::make_unique<WriteDelivery>(m_route,
-        WriteDelivery::Hooks{.message =
+        WriteDelivery::Hooks{.makeMessage =
                                  [this, count](int) {
                                      m_metrics.metadataTotal.add(static_cast<double>(count));
-                                     return writeMetadataMessage(std::span(m_left).first(count));
+                                     return encodeMetadataMessage(std::span(m_unsent).first(count));
                                  },
-            .answered = [this, count](const auto& answer) { answered(answer, count); },
-            .nothingLeft = [] {}});
-    m_delivery->begin();
+            .onAttemptFinished = [this, count](const auto& result) { onAttemptFinished(result, count); },
+            .onNothingToSend = [] {}});
+    m_delivery->start();
 }
 
-void MetadataSender::answered(const WriteDelivery::Answer& answer, std::size_t count)
+void MetadataSender::onAttemptFinished(const WriteDelivery::AttemptResult& result, std::size_t count)
 {
     const auto number = static_cast<double>(count);
-    if (!answer.isFinal)
+    if (!result.isFinal)
         return m_metrics.metadataRetried.add(number);
-    m_metrics.metadataBytes.add(static_cast<double>(m_delivery->bytes()));
-    if (!answer.error.empty()) {
+    m_metrics.metadataBytes.add(static_cast<double>(m_delivery->sentBytes()));
+    if (!result.error.empty()) {
         m_metrics.metadataFailed.add(number);
         m_route.log("error", "non-recoverable error while sending metadata",
-            {{"count", static_cast<std::int64_t>(count)}, {"err", answer.error}});
+            {{"count", static_cast<std::int64_t>(count)}, {"err", result.error}});
     }
-    m_left.erase(m_left.begin(), m_left.begin() + static_cast<std::ptrdiff_t>(count));
+    m_unsent.erase(m_unsent.begin(), m_unsent.begin() + static_cast<std::ptrdiff_t>(count));
     // Deferred, because sendNextBatch() destroys the delivery that is calling us.
-    m_next = afterWithoutCause(m_route.services.host, Duration::zero(), [this] { sendPart(); });
+    m_nextBatchTimer = afterWithoutCause(m_route.services.host, Duration::zero(), [this] { sendNextBatch(); });
 }
 
 } // namespace halab::prometheus

@@ -16,10 +16,10 @@ namespace halab::prometheus {
 class MetadataSender {
 public:
     /// Returns the current metadata, sorted and without duplicates.
-    using Known = std::function<std::vector<OutgoingMetadata>()>;
+    using MetadataProvider = std::function<std::vector<OutgoingMetadata>()>;
 
     /// All arguments must outlive the sender.
-    MetadataSender(const WriteRoute& route, WriteMetrics& metrics, const Known& known);
+    MetadataSender(const WriteRoute& route, WriteMetrics& metrics, const MetadataProvider& provider);
 
     void start();
     void stop();
@@ -27,16 +27,16 @@ public:
 private:
     /// Starts sending all current metadata, unless the previous round is still in progress.
     void beginRound();
-    void sendPart();
-    void answered(const WriteDelivery::Answer& answer, std::size_t count);
+    void sendNextBatch();
+    void onAttemptFinished(const WriteDelivery::AttemptResult& result, std::size_t count);
 
     const WriteRoute& m_route;
     WriteMetrics& m_metrics;
-    const Known& m_known;
-    std::vector<OutgoingMetadata> m_left; ///< the rest of the current round
+    const MetadataProvider& m_provider;
+    std::vector<OutgoingMetadata> m_unsent; ///< the rest of the current round
     std::unique_ptr<WriteDelivery> m_delivery;
     Ticker m_ticker;
-    Timer m_next;
+    Timer m_nextBatchTimer;
 };
 
 } // namespace halab::prometheus

@@ -20,132 +20,132 @@ void writeLabelPairs(WireWriter& out, const model::Labels& labels, std::string& 
     for (const auto& [name, value] : labels) {
         scratch.clear();
         WireWriter label(scratch);
-        label.text(1, name);
-        label.text(2, value);
-        out.bytes(1, scratch);
+        label.writeString(1, name);
+        label.writeString(2, value);
+        out.writeBytes(1, scratch);
     }
 }
 
-class MessageV1 {
+class RequestEncoderV1 {
 public:
-    std::string write(std::span<const OutgoingSample> samples)
+    std::string encode(std::span<const OutgoingSample> samples)
     {
         std::string out;
         WireWriter request(out);
         for (const auto& sample : samples) {
-            m_series.clear();
-            WireWriter series(m_series);
+            m_seriesBuffer.clear();
+            WireWriter series(m_seriesBuffer);
             writeLabelPairs(series, sample.series, m_scratch);
-            series.bytes(sample.isExemplar ? 3 : 2, valueOf(sample));
-            request.bytes(1, m_series);
+            series.writeBytes(sample.isExemplar ? 3 : 2, encodeSample(sample));
+            request.writeBytes(1, m_seriesBuffer);
         }
         return out;
     }
 
 private:
-    const std::string& valueOf(const OutgoingSample& sample)
+    const std::string& encodeSample(const OutgoingSample& sample)
     {
-        m_value.clear();
-        WireWriter value(m_value);
+        m_sampleBuffer.clear();
+        WireWriter value(m_sampleBuffer);
         if (sample.isExemplar)
-            writeLabelPairs(value, sample.exemplar, m_scratch);
-        value.real(sample.isExemplar ? 2 : 1, sample.v);
-        value.number(sample.isExemplar ? 3 : 2, static_cast<std::uint64_t>(sample.t));
-        return m_value;
+            writeLabelPairs(value, sample.exemplarLabels, m_scratch);
+        value.writeDouble(sample.isExemplar ? 2 : 1, sample.v);
+        value.writeUint64(sample.isExemplar ? 3 : 2, static_cast<std::uint64_t>(sample.t));
+        return m_sampleBuffer;
     }
 
-    std::string m_series, m_value, m_scratch;
+    std::string m_seriesBuffer, m_sampleBuffer, m_scratch;
 };
 
 /// Encodes a protocol 2.0 request, in which each string is sent once in a symbol table and referenced by its index.
-class MessageV2 {
+class RequestEncoderV2 {
 public:
-    std::string write(std::span<const OutgoingSample> samples)
+    std::string encode(std::span<const OutgoingSample> samples)
     {
-        std::string all;
-        WireWriter request(all);
+        std::string encodedSeries;
+        WireWriter request(encodedSeries);
         for (const auto& sample : samples)
-            request.bytes(5, seriesOf(sample));
+            request.writeBytes(5, encodeSeries(sample));
         std::string out;
         WireWriter symbols(out);
         for (const auto text : m_symbols)
-            symbols.bytes(4, text);
-        return out + all;
+            symbols.writeBytes(4, text);
+        return out + encodedSeries;
     }
 
 private:
-    std::uint64_t numberOf(std::string_view text)
+    std::uint64_t internSymbol(std::string_view text)
     {
-        const auto [found, isNew] = m_numbers.try_emplace(text, m_symbols.size());
+        const auto [found, isNew] = m_symbolIndexes.try_emplace(text, m_symbols.size());
         if (isNew)
             m_symbols.push_back(text);
         return found->second;
     }
 
-    const std::string& referencesOf(const model::Labels& labels)
+    const std::string& encodeLabelRefs(const model::Labels& labels)
     {
-        m_references.clear();
-        WireWriter references(m_references);
+        m_labelRefsBuffer.clear();
+        WireWriter references(m_labelRefsBuffer);
         for (const auto& [name, value] : labels) {
-            references.varint(numberOf(name));
-            references.varint(numberOf(value));
+            references.writeVarint(internSymbol(name));
+            references.writeVarint(internSymbol(value));
         }
-        return m_references;
+        return m_labelRefsBuffer;
     }
 
-    const std::string& seriesOf(const OutgoingSample& sample)
+    const std::string& encodeSeries(const OutgoingSample& sample)
     {
-        m_series.clear();
-        m_value.clear();
-        WireWriter series(m_series), value(m_value);
-        series.text(1, referencesOf(sample.series));
+        m_seriesBuffer.clear();
+        m_sampleBuffer.clear();
+        WireWriter series(m_seriesBuffer), value(m_sampleBuffer);
+        series.writeString(1, encodeLabelRefs(sample.series));
         if (sample.isExemplar)
-            value.text(1, referencesOf(sample.exemplar));
-        value.real(sample.isExemplar ? 2 : 1, sample.v);
-        value.number(sample.isExemplar ? 3 : 2, static_cast<std::uint64_t>(sample.t));
-        series.bytes(sample.isExemplar ? 4 : 2, m_value);
-        series.bytes(5, {}); // no metadata
-        return m_series;
+            value.writeString(1, encodeLabelRefs(sample.exemplarLabels));
+        value.writeDouble(sample.isExemplar ? 2 : 1, sample.v);
+        value.writeUint64(sample.isExemplar ? 3 : 2, static_cast<std::uint64_t>(sample.t));
+        series.writeBytes(sample.isExemplar ? 4 : 2, m_sampleBuffer);
+        series.writeBytes(5, {}); // no metadata
+        return m_seriesBuffer;
     }
 
     std::vector<std::string_view> m_symbols{""}; ///< views into the labels of the samples
-    std::unordered_map<std::string_view, std::uint64_t> m_numbers{{"", 0}};
-    std::string m_series, m_value, m_references;
+    std::unordered_map<std::string_view, std::uint64_t> m_symbolIndexes{{"", 0}};
+    std::string m_seriesBuffer, m_sampleBuffer, m_labelRefsBuffer;
 };
 
 } // namespace
 
 bool OutgoingMetadata::operator<(const OutgoingMetadata& other) const
 {
-    const auto key = [](const OutgoingMetadata& one) {
-        return std::tie(one.family, one.metadata.type, one.metadata.help, one.metadata.unit);
+    const auto key = [](const OutgoingMetadata& entry) {
+        return std::tie(entry.family, entry.metadata.type, entry.metadata.help, entry.metadata.unit);
     };
     return key(*this) < key(other);
 }
 
-std::string writeMessage(std::span<const OutgoingSample> samples, WriteProtocol protocol)
+std::string encodeSampleMessage(std::span<const OutgoingSample> samples, WriteProtocol protocol)
 {
-    return protocol == WriteProtocol::V1 ? MessageV1().write(samples) : MessageV2().write(samples);
+    return protocol == WriteProtocol::V1 ? RequestEncoderV1().encode(samples) : RequestEncoderV2().encode(samples);
 }
 
-std::string writeMetadataMessage(std::span<const OutgoingMetadata> metadata)
+std::string encodeMetadataMessage(std::span<const OutgoingMetadata> metadata)
 {
     std::string out, entry;
     WireWriter request(out);
-    for (const auto& [family, said] : metadata) {
+    for (const auto& [family, details] : metadata) {
         entry.clear();
         WireWriter fields(entry);
-        const auto* const type = std::ranges::find(metricTypes, said.type);
-        fields.number(1, type == metricTypes.end() ? 0 : static_cast<std::uint64_t>(type - metricTypes.begin()));
-        fields.text(2, family);
-        fields.text(4, said.help);
-        fields.text(5, said.unit);
-        request.bytes(3, entry);
+        const auto* const type = std::ranges::find(metricTypes, details.type);
+        fields.writeUint64(1, type == metricTypes.end() ? 0 : static_cast<std::uint64_t>(type - metricTypes.begin()));
+        fields.writeString(2, family);
+        fields.writeString(4, details.help);
+        fields.writeString(5, details.unit);
+        request.writeBytes(3, entry);
     }
     return out;
 }
 
-OutgoingCount countOf(std::span<const OutgoingSample> samples)
+OutgoingCount countOutgoing(std::span<const OutgoingSample> samples)
 {
     const auto exemplars = std::ranges::count_if(samples, &OutgoingSample::isExemplar);
     return {std::ssize(samples) - exemplars, exemplars};

@@ -20,7 +20,7 @@ struct OutgoingSample {
     std::int64_t t = 0; ///< milliseconds since 1970
     double v = 0;
     bool isExemplar = false;
-    model::Labels exemplar;
+    model::Labels exemplarLabels;
 };
 
 struct OutgoingMetadata {
@@ -33,18 +33,18 @@ struct OutgoingMetadata {
 enum class WriteProtocol { V1, V2 };
 
 /// The message names, as used in protobuf_message.
-inline constexpr std::string_view messageV1 = "prometheus.WriteRequest";
-inline constexpr std::string_view messageV2 = "io.prometheus.write.v2.Request";
+inline constexpr std::string_view messageNameV1 = "prometheus.WriteRequest";
+inline constexpr std::string_view messageNameV2 = "io.prometheus.write.v2.Request";
 
-std::string writeMessage(std::span<const OutgoingSample> samples, WriteProtocol protocol);
+std::string encodeSampleMessage(std::span<const OutgoingSample> samples, WriteProtocol protocol);
 /// Encodes metadata as a protocol 1.0 message. In 2.0 each series carries its own metadata, which Prometheus sends only
 /// with the metadata-wal-records feature.
-std::string writeMetadataMessage(std::span<const OutgoingMetadata> metadata);
+std::string encodeMetadataMessage(std::span<const OutgoingMetadata> metadata);
 
 /// Separate counts of samples and of exemplars.
 struct OutgoingCount {
     std::int64_t samples = 0, exemplars = 0;
 };
-OutgoingCount countOf(std::span<const OutgoingSample> samples);
+OutgoingCount countOutgoing(std::span<const OutgoingSample> samples);
 
 } // namespace halab::prometheus

@@ -9,57 +9,58 @@
 
 namespace halab::prometheus {
 
-std::string nameOfQueue(const RemoteWriteConfig& config, const Traits& traits)
+std::string writeQueueName(const RemoteWriteConfig& config, const Traits& traits)
 {
     if (!config.name.empty())
         return config.name;
     // Print a configuration with only this element, and strip the list indentation from it.
-    Config alone;
-    alone.remoteWrites = {config};
-    const auto printed = printConfig(alone, traits);
+    Config singleConfig;
+    singleConfig.remoteWrites = {config};
+    const auto printed = printConfig(singleConfig, traits);
     constexpr std::string_view key = "\nremote_write:\n";
     constexpr std::size_t indent = 2, digits = 6;
     std::string text;
     const auto found = printed.find(key);
-    for (auto at = found == std::string::npos ? printed.size() : found + key.size(); at < printed.size();) {
-        const auto end = std::min(printed.find('\n', at), printed.size());
-        const auto line = std::string_view(printed).substr(at, end - at);
+    for (auto lineStart = found == std::string::npos ? printed.size() : found + key.size();
+         lineStart < printed.size();) {
+        const auto end = std::min(printed.find('\n', lineStart), printed.size());
+        const auto line = std::string_view(printed).substr(lineStart, end - lineStart);
         if (!line.starts_with("- ") && !line.starts_with("  "))
             break;
         text.append(line.substr(indent)).append("\n");
-        at = end + 1;
+        lineStart = end + 1;
     }
     std::string hex;
     for (const char c : md5(text.empty() ? config.url : text))
-        for (const int half : {(c >> 4) & 15, c & 15})
-            hex += "0123456789abcdef"[half];
+        for (const int nibble : {(c >> 4) & 15, c & 15})
+            hex += "0123456789abcdef"[nibble];
     return hex.substr(0, digits);
 }
 
-RemoteWriter::RemoteWriter(Services& services, Storage& storage, MetadataSender::Known metadata)
+RemoteWriter::RemoteWriter(Services& services, Storage& storage, MetadataSender::MetadataProvider metadata)
     : m_services(services)
     , m_storage(storage)
-    , m_source{.folder = {},
-          .end = [&storage] { return storage.logEnd(); },
+    , m_source{.walDirectory = {},
+          .walEnd = [&storage] { return storage.logEnd(); },
           .metadata = std::move(metadata),
           .samplesIn = {}}
-    , m_samplesIn(services.metrics.counter("prometheus_remote_storage_samples_in_total",
+    , m_samplesInCounter(services.metrics.counter("prometheus_remote_storage_samples_in_total",
           "Samples in to remote storage, compare to samples out for queue managers."))
-    , m_newestIn(services.metrics.gauge("prometheus_remote_storage_highest_timestamp_in_seconds",
+    , m_highestTimestampGauge(services.metrics.gauge("prometheus_remote_storage_highest_timestamp_in_seconds",
           std::string("Highest timestamp that has come into the remote storage via the Appender interface, in seconds "
                       "since epoch.") +
-              (services.options.traits().quotesRefusals ? " Initialized to 0 when no data has been received yet."
-                                                        : "")))
+              (services.options.traits().reportsFullErrorBody ? " Initialized to 0 when no data has been received yet."
+                                                              : "")))
     , m_ticker(services.host)
 {
-    declareMetrics();
-    storage.onLogged([this](const tsdb::CommitRecords& records) { logged(records); });
+    declarePlaceholderMetrics();
+    storage.onLogged([this](const tsdb::CommitRecords& records) { onWalWrite(records); });
 }
 
 RemoteWriter::~RemoteWriter() { m_storage.onLogged({}); }
 
 /// These metrics are for features that we lack. They stay 0, but dashboards query them.
-void RemoteWriter::declareMetrics()
+void RemoteWriter::declarePlaceholderMetrics()
 {
     m_services.metrics.counter("prometheus_remote_storage_histograms_in_total",
         "HistogramSamples in to remote storage, compare to histograms out for queue managers.");
@@ -67,20 +68,20 @@ void RemoteWriter::declareMetrics()
         "The number of times release has been called for strings that are not interned.");
 }
 
-void RemoteWriter::logged(const tsdb::CommitRecords& records)
+void RemoteWriter::onWalWrite(const tsdb::CommitRecords& records)
 {
     if (!records.samples.empty()) {
         const auto newest = std::ranges::max_element(records.samples, {}, &tsdb::LoggedSample::t)->t / 1000;
-        m_source.newestIn = std::max(m_source.newestIn, static_cast<double>(newest));
-        m_newestIn.set(m_source.newestIn);
-        m_samplesIn.add(static_cast<double>(records.samples.size()));
+        m_source.highestTimestamp = std::max(m_source.highestTimestamp, static_cast<double>(newest));
+        m_highestTimestampGauge.set(m_source.highestTimestamp);
+        m_samplesInCounter.add(static_cast<double>(records.samples.size()));
         m_source.samplesIn.add(static_cast<double>(records.samples.size()));
     }
     for (const auto& queue : m_queues)
-        queue->wake();
+        queue->scheduleRead();
 }
 
-void RemoteWriter::tick()
+void RemoteWriter::updateShardCounts()
 {
     m_source.samplesIn.tick();
     for (const auto& queue : m_queues)
@@ -89,47 +90,49 @@ void RemoteWriter::tick()
 
 void RemoteWriter::apply(const Config& config)
 {
-    m_source.folder = m_storage.logFolder(); // agent mode uses a different directory
+    m_source.walDirectory = m_storage.logFolder(); // agent mode uses a different directory
     if (m_source.startedAt == 0)
         m_source.startedAt = unixMilliseconds(m_services.host.clock().now());
     const bool sameLabels = config.global.externalLabels == m_externalLabels;
     m_externalLabels = config.global.externalLabels;
-    auto before = std::exchange(m_queues, {});
-    std::vector<std::unique_ptr<WriteQueue>> kept;
-    kept.reserve(config.remoteWrites.size());
-    for (const auto& wanted : config.remoteWrites) {
-        const auto isIt = [&](const auto& queue) { return queue && sameLabels && queue->config() == wanted; };
-        const auto found = std::ranges::find_if(before, isIt);
-        kept.push_back(found == before.end() ? nullptr : std::move(*found));
+    auto oldQueues = std::exchange(m_queues, {});
+    std::vector<std::unique_ptr<WriteQueue>> reused;
+    reused.reserve(config.remoteWrites.size());
+    for (const auto& queueConfig : config.remoteWrites) {
+        const auto isReusable = [&](const auto& queue) {
+            return queue && sameLabels && queue->config() == queueConfig;
+        };
+        const auto found = std::ranges::find_if(oldQueues, isReusable);
+        reused.push_back(found == oldQueues.end() ? nullptr : std::move(*found));
     }
-    for (auto& queue : before)
+    for (auto& queue : oldQueues)
         if (queue)
             retire(std::move(queue));
-    for (std::size_t i = 0; i < kept.size(); ++i)
-        m_queues.push_back(kept[i] ? std::move(kept[i]) : begin(config.remoteWrites[i]));
+    for (std::size_t i = 0; i < reused.size(); ++i)
+        m_queues.push_back(reused[i] ? std::move(reused[i]) : createQueue(config.remoteWrites[i]));
     if (m_queues.empty())
         m_ticker.stop();
     else
-        m_ticker.start(shardUpdateInterval, [this] { tick(); });
+        m_ticker.start(shardUpdateInterval, [this] { updateShardCounts(); });
 }
 
-std::unique_ptr<WriteQueue> RemoteWriter::begin(const RemoteWriteConfig& config)
+std::unique_ptr<WriteQueue> RemoteWriter::createQueue(const RemoteWriteConfig& config)
 {
-    const auto name = nameOfQueue(config, m_services.options.traits());
+    const auto name = writeQueueName(config, m_services.options.traits());
     const auto parsed = parseUrl(config.url);
-    const auto url = parsed ? http::shownUrl(*parsed) : config.url;
-    auto& known = m_metrics[{name, url}];
-    auto metrics = known.lock();
+    const auto url = parsed ? http::urlWithoutPassword(*parsed) : config.url;
+    auto& cached = m_metrics[{name, url}];
+    auto metrics = cached.lock();
     if (!metrics)
-        known = metrics = std::make_shared<WriteMetrics>(m_services.metrics, m_services.options.traits(), name, url);
+        cached = metrics = std::make_shared<WriteMetrics>(m_services.metrics, m_services.options.traits(), name, url);
     return std::make_unique<WriteQueue>(m_services, m_source, config, m_externalLabels, name, std::move(metrics));
 }
 
-std::int64_t RemoteWriter::sentBefore() const
+std::int64_t RemoteWriter::lowestSentTimestamp() const
 {
     auto lowest = m_queues.empty() ? 0 : std::numeric_limits<std::int64_t>::max();
     for (const auto& queue : m_queues)
-        lowest = std::min(lowest, queue->sentBefore());
+        lowest = std::min(lowest, queue->highestSentTimestamp());
     return lowest;
 }
 
@@ -137,27 +140,28 @@ void RemoteWriter::retire(std::unique_ptr<WriteQueue> queue)
 {
     m_retired.push_back(std::move(queue));
     // Defer the cleanup, because it destroys the queue that makes this callback.
-    m_retired.back()->stop(m_services.options.remoteFlushDeadline,
-        [this] { m_unwind = m_services.host.clock().after(Duration::zero(), [this] { forgetFinished(); }); });
+    m_retired.back()->stop(m_services.options.remoteFlushDeadline, [this] {
+        m_cleanupTimer = m_services.host.clock().after(Duration::zero(), [this] { removeFinishedQueues(); });
+    });
 }
 
-void RemoteWriter::forgetFinished()
+void RemoteWriter::removeFinishedQueues()
 {
-    std::erase_if(m_retired, [](const auto& queue) { return queue->isOver(); });
-    if (!m_retired.empty() || !m_stopped)
+    std::erase_if(m_retired, [](const auto& queue) { return queue->isFinished(); });
+    if (!m_retired.empty() || !m_onStopped)
         return;
-    const auto done = std::exchange(m_stopped, nullptr);
+    const auto done = std::exchange(m_onStopped, nullptr);
     done();
 }
 
 void RemoteWriter::stop(std::function<void()> done)
 {
     m_ticker.stop();
-    m_stopped = std::move(done);
+    m_onStopped = std::move(done);
     for (auto& queue : std::exchange(m_queues, {}))
         retire(std::move(queue));
     if (m_retired.empty())
-        m_unwind = m_services.host.clock().after(Duration::zero(), [this] { forgetFinished(); });
+        m_cleanupTimer = m_services.host.clock().after(Duration::zero(), [this] { removeFinishedQueues(); });
 }
 
 } // namespace halab::prometheus

@@ -20,7 +20,7 @@ namespace halab::prometheus {
 class RemoteWriter {
 public:
     /// Subscribes to the storage's WAL writes. `metadata` provides the metadata of the scraped metrics.
-    RemoteWriter(Services& services, Storage& storage, MetadataSender::Known metadata);
+    RemoteWriter(Services& services, Storage& storage, MetadataSender::MetadataProvider metadata);
     ~RemoteWriter();
 
     /// Applies a configuration. The storage must be open. Unchanged queues keep running, the other old ones are flushed
@@ -28,35 +28,35 @@ public:
     void apply(const Config& config);
     /// Returns the time up to which every queue has sent samples, in Unix milliseconds. Returns 0 if there is no queue
     /// or one has not sent anything yet.
-    std::int64_t sentBefore() const;
+    std::int64_t lowestSentTimestamp() const;
     /// Flushes the queues for at most --storage.remote.flush-deadline, then calls `done`.
     void stop(std::function<void()> done);
 
 private:
-    void declareMetrics();
-    void logged(const tsdb::CommitRecords& records);
-    void tick();
+    void declarePlaceholderMetrics();
+    void onWalWrite(const tsdb::CommitRecords& records);
+    void updateShardCounts();
     /// Stops a queue and keeps it alive until it is flushed.
     void retire(std::unique_ptr<WriteQueue> queue);
-    void forgetFinished();
-    std::unique_ptr<WriteQueue> begin(const RemoteWriteConfig& config);
+    void removeFinishedQueues();
+    std::unique_ptr<WriteQueue> createQueue(const RemoteWriteConfig& config);
 
     Services& m_services;
     Storage& m_storage;
     WriteSource m_source;
-    exposition::Scalar& m_samplesIn;
-    exposition::Scalar& m_newestIn;
+    exposition::Scalar& m_samplesInCounter;
+    exposition::Scalar& m_highestTimestampGauge;
     model::Labels m_externalLabels;
     std::map<std::pair<std::string, std::string>, std::weak_ptr<WriteMetrics>> m_metrics; ///< by name and URL
     std::vector<std::unique_ptr<WriteQueue>> m_queues;
     std::vector<std::unique_ptr<WriteQueue>> m_retired; ///< stopped queues that are still flushing
-    std::function<void()> m_stopped;
+    std::function<void()> m_onStopped;
     Ticker m_ticker;
-    Timer m_unwind;
+    Timer m_cleanupTimer;
 };
 
 /// Returns the queue's configured name or, if it has none, the first six hex digits of the MD5 of its printed
 /// configuration.
-std::string nameOfQueue(const RemoteWriteConfig& config, const Traits& traits);
+std::string writeQueueName(const RemoteWriteConfig& config, const Traits& traits);
 
 } // namespace halab::prometheus

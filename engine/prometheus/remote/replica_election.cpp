@@ -20,15 +20,15 @@ ReplicaElection::ReplicaElection(const ReplicaOptions& options, Disk& disk)
     , m_disk(disk)
 {
     if (!m_options.file.empty())
-        recall();
+        loadState();
 }
 
 /// Unreadable state is ignored. The first replica that sends is then elected.
-void ReplicaElection::recall()
+void ReplicaElection::loadState()
 {
     const auto text = m_disk.read(m_options.file);
-    const auto known = text ? json::parse(*text) : tl::unexpected(text.error());
-    const auto* const clusters = known ? known->object() : nullptr;
+    const auto state = text ? json::parse(*text) : tl::unexpected(text.error());
+    const auto* const clusters = state ? state->object() : nullptr;
     if (clusters == nullptr)
         return;
     for (const auto& [cluster, elected] : *clusters)
@@ -38,7 +38,7 @@ void ReplicaElection::recall()
 }
 
 /// A write error is ignored, because it only means that the elections do not survive a restart.
-void ReplicaElection::remember() const
+void ReplicaElection::saveState() const
 {
     if (m_options.file.empty())
         return;
@@ -46,46 +46,46 @@ void ReplicaElection::remember() const
     out.beginObject();
     for (const auto& [cluster, elected] : m_elected) {
         out.key(cluster).beginObject().field("replica", std::string_view(elected.replica));
-        out.field("noted", unixMilliseconds(elected.seenAt)).endObject();
+        out.field("noted", unixMilliseconds(elected.lastSeenAt)).endObject();
     }
     out.endObject();
     static_cast<void>(m_disk.replace(m_options.file, out.text()));
 }
 
-Time ReplicaElection::nextDecision(Time after) const
+Time ReplicaElection::nextDecisionTime(Time after) const
 {
-    const auto every = std::max<std::int64_t>(1, m_options.updateTimeout / std::chrono::milliseconds{1});
-    return fromUnixMilliseconds((unixMilliseconds(after) / every + 1) * every);
+    const auto periodMs = std::max<std::int64_t>(1, m_options.updateTimeout / std::chrono::milliseconds{1});
+    return fromUnixMilliseconds((unixMilliseconds(after) / periodMs + 1) * periodMs);
 }
 
-ReplicaElection::Verdict ReplicaElection::judge(const std::string& cluster, const std::string& replica, Time now)
+ReplicaElection::Verdict ReplicaElection::checkReplica(const std::string& cluster, const std::string& replica, Time now)
 {
     const auto found = m_elected.find(cluster);
     if (found == m_elected.end()) {
-        const bool hasRoom = m_elected.size() < clustersMax;
-        if (hasRoom) {
+        const bool hasSpace = m_elected.size() < clustersMax;
+        if (hasSpace) {
             m_elected[cluster] = {replica, now};
-            remember();
+            saveState();
         }
-        return {.isTaken = true, .elected = replica, .isNew = hasRoom};
+        return {.isAccepted = true, .electedReplica = replica, .isNewlyElected = hasSpace};
     }
-    Elected& elected = found->second;
+    ElectedReplica& elected = found->second;
     if (elected.replica == replica) {
-        if (nextDecision(std::exchange(elected.seenAt, now)) <= now)
-            remember();
-        return {.isTaken = true, .elected = replica};
+        if (nextDecisionTime(std::exchange(elected.lastSeenAt, now)) <= now)
+            saveState();
+        return {.isAccepted = true, .electedReplica = replica};
     }
     // A decision considers only the other replicas that have sent since the previous decision.
-    const Time decision = nextDecision(std::exchange(elected.rivalAt, now).value_or(now));
-    if (decision > now || decision - elected.seenAt < std::max(m_options.failoverTimeout, m_options.updateTimeout))
-        return {.isTaken = false, .elected = elected.replica};
+    const Time decision = nextDecisionTime(std::exchange(elected.otherReplicaSeenAt, now).value_or(now));
+    if (decision > now || decision - elected.lastSeenAt < std::max(m_options.failoverTimeout, m_options.updateTimeout))
+        return {.isAccepted = false, .electedReplica = elected.replica};
     auto old = std::exchange(elected, {replica, now});
-    remember();
-    return {.isTaken = true,
-        .elected = replica,
-        .isNew = true,
-        .before = std::move(old.replica),
-        .silence = now - old.seenAt};
+    saveState();
+    return {.isAccepted = true,
+        .electedReplica = replica,
+        .isNewlyElected = true,
+        .previousReplica = std::move(old.replica),
+        .previousIdleTime = now - old.lastSeenAt};
 }
 
 } // namespace halab::prometheus

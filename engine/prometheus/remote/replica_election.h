@@ -19,33 +19,33 @@ class ReplicaElection {
 public:
     /// Whether the samples of one request are accepted, and which replica is elected after it.
     struct Verdict {
-        bool isTaken = true;
-        std::string elected;
-        bool isNew = false; ///< this request caused an election
-        std::string before = {}; ///< the replaced replica; empty unless this is a failover
-        Duration silence{}; ///< how long the replaced replica had sent nothing
+        bool isAccepted = true;
+        std::string electedReplica;
+        bool isNewlyElected = false; ///< this request caused an election
+        std::string previousReplica = {}; ///< the replaced replica; empty unless this is a failover
+        Duration previousIdleTime{}; ///< how long the replaced replica had sent nothing
     };
 
     /// Restores the elected replicas from the state file, if the options specify one.
     ReplicaElection(const ReplicaOptions& options, Disk& disk);
 
     /// Called when samples from `replica` arrive. Updates the election and returns whether to accept them.
-    Verdict judge(const std::string& cluster, const std::string& replica, Time now);
+    Verdict checkReplica(const std::string& cluster, const std::string& replica, Time now);
 
 private:
-    struct Elected {
+    struct ElectedReplica {
         std::string replica;
-        Time seenAt = zeroTime; ///< saved to the state file once per update timeout
-        std::optional<Time> rivalAt = {}; ///< the time of the last request from any other replica
+        Time lastSeenAt = zeroTime; ///< saved to the state file once per update timeout
+        std::optional<Time> otherReplicaSeenAt = {}; ///< the time of the last request from any other replica
     };
 
-    Time nextDecision(Time after) const;
-    void recall();
-    void remember() const;
+    Time nextDecisionTime(Time after) const;
+    void loadState();
+    void saveState() const;
 
     const ReplicaOptions& m_options;
     Disk& m_disk;
-    std::map<std::string, Elected> m_elected; ///< by cluster; at most clustersMax
+    std::map<std::string, ElectedReplica> m_elected; ///< by cluster; at most clustersMax
 };
 
 } // namespace halab::prometheus

@@ -4,14 +4,14 @@
 
 namespace halab::prometheus {
 
-std::vector<OutgoingMetadata> metadataOf(const ScrapeManager& scrapes)
+std::vector<OutgoingMetadata> collectScrapedMetadata(const ScrapeManager& scrapes)
 {
-    std::set<OutgoingMetadata> all;
+    std::set<OutgoingMetadata> entries;
     for (const auto& [job, pool] : scrapes.pools())
         for (const auto* loop : pool->activeLoops())
             for (const auto& [family, metadata] : loop->cache()->metadata())
-                all.insert({family, metadata});
-    return {all.begin(), all.end()};
+                entries.insert({family, metadata});
+    return {entries.begin(), entries.end()};
 }
 
 } // namespace halab::prometheus

@@ -10,6 +10,6 @@
 namespace halab::prometheus {
 
 /// Returns the metric metadata of all active scrape targets, sorted and without duplicates.
-std::vector<OutgoingMetadata> metadataOf(const ScrapeManager& scrapes);
+std::vector<OutgoingMetadata> collectScrapedMetadata(const ScrapeManager& scrapes);
 
 } // namespace halab::prometheus

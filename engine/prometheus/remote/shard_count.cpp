@@ -8,44 +8,46 @@ namespace halab::prometheus {
 
 namespace {
 
-constexpr double newestWeight = 0.2;
+constexpr double ewmaWeight = 0.2;
 /// A relative change of the shard count up to this size is not worth resharding.
-constexpr double tolerance = 0.3;
+constexpr double reshardTolerance = 0.3;
 /// The fraction of the backlog to send per second.
-constexpr double catchUp = 0.05;
+constexpr double backlogCatchUpFraction = 0.05;
 /// A queue that lags further behind than this does not reduce its shards.
-constexpr double delayMax = 10;
+constexpr double scaleDownDelaySecondsMax = 10;
 
 } // namespace
 
-void AveragedRate::tick()
+void EwmaRate::tick()
 {
-    const double now = std::exchange(m_new, 0.0) / seconds(shardUpdateInterval);
-    if (m_isKnown)
-        m_rate += newestWeight * (now - m_rate);
-    else if (now > 0) {
-        m_isKnown = true;
-        m_rate = now;
+    const double instantRate = std::exchange(m_eventsSinceTick, 0.0) / seconds(shardUpdateInterval);
+    if (m_isInitialized)
+        m_rate += ewmaWeight * (instantRate - m_rate);
+    else if (instantRate > 0) {
+        m_isInitialized = true;
+        m_rate = instantRate;
     }
 }
 
-ShardCount::Wanted ShardCount::reckon(double in, double delay, long long now, long long least, long long most)
+ShardCalculator::DesiredShards ShardCalculator::calculate(
+    double incomingRate, double delaySeconds, long long currentShards, long long minShards, long long maxShards)
 {
-    for (AveragedRate* rate : {&m_out, &m_dropped, &m_seconds})
+    for (EwmaRate* rate : {&m_sentRate, &m_droppedRate, &m_sendTimeRate})
         rate->tick();
-    const double out = m_out.value();
-    if (out <= 0)
-        return {std::nullopt, now};
-    const double kept = in * out / (m_dropped.value() + out);
-    const double exact = m_seconds.value() / out * (kept + catchUp * delay * kept);
-    const double wanted = std::ceil(exact), current = static_cast<double>(now);
-    if (wanted >= current * (1 - tolerance) && wanted <= current * (1 + tolerance))
-        return {exact, now};
-    if (wanted < current && delay > delayMax)
-        return {exact, now};
+    const double sentRate = m_sentRate.value();
+    if (sentRate <= 0)
+        return {std::nullopt, currentShards};
+    const double retainedRate = incomingRate * sentRate / (m_droppedRate.value() + sentRate);
+    const double exact =
+        m_sendTimeRate.value() / sentRate * (retainedRate + backlogCatchUpFraction * delaySeconds * retainedRate);
+    const double desired = std::ceil(exact), current = static_cast<double>(currentShards);
+    if (desired >= current * (1 - reshardTolerance) && desired <= current * (1 + reshardTolerance))
+        return {exact, currentShards};
+    if (desired < current && delaySeconds > scaleDownDelaySecondsMax)
+        return {exact, currentShards};
     return {exact,
         static_cast<long long>(
-            std::clamp(wanted, static_cast<double>(least), static_cast<double>(std::max(least, most))))};
+            std::clamp(desired, static_cast<double>(minShards), static_cast<double>(std::max(minShards, maxShards))))};
 }
 
 } // namespace halab::prometheus

@@ -15,37 +15,38 @@ namespace halab::prometheus {
 inline constexpr Duration shardUpdateInterval = std::chrono::seconds{10};
 
 /// A per-second rate, as an exponentially weighted moving average. Call tick() once per shardUpdateInterval.
-class AveragedRate {
+class EwmaRate {
 public:
-    void add(double events) { m_new += events; }
+    void add(double events) { m_eventsSinceTick += events; }
     void tick();
     double value() const { return m_rate; }
 
 private:
-    double m_new = 0, m_rate = 0;
-    bool m_isKnown = false;
+    double m_eventsSinceTick = 0, m_rate = 0;
+    bool m_isInitialized = false;
 };
 
-class ShardCount {
+class ShardCalculator {
 public:
     /// Records a batch that was accepted or permanently rejected, and the total time that sending it took.
-    void sent(std::int64_t samples, Duration took)
+    void recordSent(std::int64_t samples, Duration duration)
     {
-        m_out.add(static_cast<double>(samples));
-        m_seconds.add(seconds(took));
+        m_sentRate.add(static_cast<double>(samples));
+        m_sendTimeRate.add(seconds(duration));
     }
-    void dropped() { m_dropped.add(1); }
+    void recordDropped() { m_droppedRate.add(1); }
 
-    struct Wanted {
+    struct DesiredShards {
         std::optional<double> exact; ///< the unrounded estimate; std::nullopt until something was sent
         long long shards = 1;
     };
     /// Returns the number of shards to use. Call it once per shardUpdateInterval. `incomingRate` is in samples per
     /// second. `delaySeconds` is how far the newest sent sample lags behind the newest appended one.
-    Wanted reckon(double in, double delay, long long now, long long least, long long most);
+    DesiredShards calculate(
+        double incomingRate, double delaySeconds, long long currentShards, long long minShards, long long maxShards);
 
 private:
-    AveragedRate m_out, m_dropped, m_seconds;
+    EwmaRate m_sentRate, m_droppedRate, m_sendTimeRate;
 };
 
 } // namespace halab::prometheus

@@ -18,35 +18,35 @@ public:
     {
     }
 
-    void number(int field, std::uint64_t value)
+    void writeUint64(int field, std::uint64_t value)
     {
         if (value != 0) {
-            tag(field, 0);
-            varint(value);
+            writeTag(field, 0);
+            writeVarint(value);
         }
     }
-    void real(int field, double value)
+    void writeDouble(int field, double value)
     {
         const auto bits = std::bit_cast<std::uint64_t>(value);
         if (bits == 0)
             return;
-        tag(field, 1);
+        writeTag(field, 1);
         for (int shift = 0; shift < 64; shift += 8)
             m_out += static_cast<char>(bits >> shift);
     }
-    void text(int field, std::string_view value)
+    void writeString(int field, std::string_view value)
     {
         if (!value.empty())
-            bytes(field, value);
+            writeBytes(field, value);
     }
     /// Writes a length-delimited field even if it is empty, as needed for repeated fields and nested messages.
-    void bytes(int field, std::string_view value)
+    void writeBytes(int field, std::string_view value)
     {
-        tag(field, 2);
-        varint(value.size());
+        writeTag(field, 2);
+        writeVarint(value.size());
         m_out += value;
     }
-    void varint(std::uint64_t value)
+    void writeVarint(std::uint64_t value)
     {
         for (; value >= 0x80; value >>= 7)
             m_out += static_cast<char>(value | 0x80);
@@ -54,7 +54,7 @@ public:
     }
 
 private:
-    void tag(int field, unsigned type) { varint(static_cast<std::uint64_t>(field) << 3 | type); }
+    void writeTag(int field, unsigned wireType) { writeVarint(static_cast<std::uint64_t>(field) << 3 | wireType); }
 
     std::string& m_out;
 };

@@ -10,12 +10,12 @@ namespace halab::prometheus {
 
 namespace {
 
-constexpr std::size_t refusalBytesMax = 1024;
-constexpr std::size_t answerBytesMax = 1024 * 1024;
+constexpr std::size_t errorBodyBytesMax = 1024;
+constexpr std::size_t writeResponseBytesMax = 1024 * 1024;
 /// A longer Retry-After is capped to this.
-constexpr long long pauseSecondsMax = 24LL * 3600;
+constexpr long long retryAfterSecondsMax = 24LL * 3600;
 
-std::optional<long long> readNumber(const std::string& text)
+std::optional<long long> parseHeaderInteger(const std::string& text)
 {
     long long number = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
@@ -23,7 +23,7 @@ std::optional<long long> readNumber(const std::string& text)
 }
 
 /// Parses a date such as "Sun, 06 Nov 1994 08:49:37 GMT" into Unix seconds. Returns std::nullopt if it is invalid.
-std::optional<std::int64_t> readHttpDate(const std::string& text)
+std::optional<std::int64_t> parseHttpDate(const std::string& text)
 {
     constexpr std::string_view months = "JanFebMarAprMayJunJulAugSepOctNovDec";
     constexpr std::size_t dateAt = 5, dateLength = 20, monthAt = 3, length = 29;
@@ -35,47 +35,47 @@ std::optional<std::int64_t> readHttpDate(const std::string& text)
         return std::nullopt;
     const auto number = std::to_string(month / 3 + 1);
     date.replace(monthAt, 3, (number.size() == 1 ? "0" : "") + number);
-    const auto at = parseGoInstant("02 01 2006 15:04:05", date);
-    return at ? std::optional(at->seconds) : std::nullopt;
+    const auto instant = parseGoInstant("02 01 2006 15:04:05", date);
+    return instant ? std::optional(instant->seconds) : std::nullopt;
 }
 
 /// Returns the delay that Retry-After requests, as seconds or as a date. Returns 0 if the header is missing, invalid or
 /// in the past.
-Duration askedPause(const http::Response& response, Time now)
+Duration retryAfterDelay(const http::Response& response, Time now)
 {
     const auto text = response.headers.value("Retry-After");
-    auto wait = readNumber(text).value_or(0);
-    if (const auto date = readHttpDate(text))
+    auto wait = parseHeaderInteger(text).value_or(0);
+    if (const auto date = parseHttpDate(text))
         wait = *date - unixMilliseconds(now) / 1000;
-    return std::chrono::seconds{std::clamp(wait, 0LL, pauseSecondsMax)};
+    return std::chrono::seconds{std::clamp(wait, 0LL, retryAfterSecondsMax)};
 }
 
 /// Returns the first line of the response body, or all lines as in 3.0 and later, up to errorBodyBytesMax.
-std::string explanation(const http::Response& response, bool isWhole)
+std::string errorBodyExcerpt(const http::Response& response, bool allLines)
 {
     const auto& body = response.body;
-    if (isWhole)
-        return body.substr(0, std::min(body.size(), refusalBytesMax));
-    auto line = body.substr(0, std::min(body.find('\n'), refusalBytesMax));
+    if (allLines)
+        return body.substr(0, std::min(body.size(), errorBodyBytesMax));
+    auto line = body.substr(0, std::min(body.find('\n'), errorBodyBytesMax));
     if (line.ends_with('\r'))
         line.pop_back();
     return line;
 }
 
 /// Returns the count in the X-Prometheus-Remote-Write-KIND-Written header, or 0 if it is missing.
-std::int64_t written(const http::Response& response, const char* what)
+std::int64_t writtenCountHeader(const http::Response& response, const char* itemKind)
 {
-    const auto text = response.headers.value(std::string("X-Prometheus-Remote-Write-") + what + "-Written");
-    return readNumber(text).value_or(0);
+    const auto text = response.headers.value(std::string("X-Prometheus-Remote-Write-") + itemKind + "-Written");
+    return parseHeaderInteger(text).value_or(0);
 }
 
 } // namespace
 
 void WriteRoute::log(std::string_view level, std::string_view message, Fields fields) const
 {
-    Fields all{{"remote_name", name}, {"url", shownUrl}};
-    all.insert(all.end(), std::make_move_iterator(fields.begin()), std::make_move_iterator(fields.end()));
-    services.host.trace().log(level, "remote", message, std::move(all));
+    Fields allFields{{"remote_name", name}, {"url", redactedUrl}};
+    allFields.insert(allFields.end(), std::make_move_iterator(fields.begin()), std::make_move_iterator(fields.end()));
+    services.host.trace().log(level, "remote", message, std::move(allFields));
 }
 
 WriteDelivery::WriteDelivery(const WriteRoute& route, Hooks hooks)
@@ -85,85 +85,87 @@ WriteDelivery::WriteDelivery(const WriteRoute& route, Hooks hooks)
 {
 }
 
-void WriteDelivery::attempt()
+void WriteDelivery::sendAttempt()
 {
-    const auto message = m_hooks.message(m_attempt);
+    const auto message = m_hooks.makeMessage(m_attempt);
     if (message.empty()) {
-        const auto last = m_hooks.nothingLeft;
-        return last();
+        const auto callback = m_hooks.onNothingToSend;
+        return callback();
     }
     const auto& traits = m_route.services.options.traits();
     http::ClientRequest request;
     request.method = "POST";
     request.url = m_route.url;
-    const bool isFirst = m_route.protocol == WriteProtocol::V1;
+    const bool isV1 = m_route.protocol == WriteProtocol::V1;
     request.headers = {{"User-Agent", traits.userAgent()}, {"Content-Encoding", "snappy"},
-        {"Content-Type", isFirst ? "application/x-protobuf" : "application/x-protobuf;proto=" + std::string(messageV2)},
-        {"X-Prometheus-Remote-Write-Version", isFirst ? "0.1.0" : "2.0.0"}};
+        {"Content-Type",
+            isV1 ? "application/x-protobuf" : "application/x-protobuf;proto=" + std::string(messageNameV2)},
+        {"X-Prometheus-Remote-Write-Version", isV1 ? "0.1.0" : "2.0.0"}};
     for (const auto& [name, value] : m_route.config.headers)
         request.headers.set(outbound::canonicalHeader(name), value);
-    if (m_attempt > 0 && traits.retriesAsAsked)
+    if (m_attempt > 0 && traits.alwaysHonorsRetryAfter)
         request.headers.add("Retry-Attempt", std::to_string(m_attempt));
     request.body = snappy(message);
     request.timeout = m_route.config.remoteTimeout;
-    request.responseBytesMax = answerBytesMax;
-    m_bytes = request.body.size();
-    m_began = m_route.services.host.clock().elapsed();
-    m_call =
-        m_route.client.send(std::move(request), [this](const Result<http::Response>& response) { answered(response); });
+    request.responseBytesMax = writeResponseBytesMax;
+    m_sentBytes = request.body.size();
+    m_attemptStartedAt = m_route.services.host.clock().elapsed();
+    m_pendingRequest = m_route.client.send(
+        std::move(request), [this](const Result<http::Response>& response) { onResponse(response); });
 }
 
-WriteDelivery::Answer WriteDelivery::judge(const Result<http::Response>& response) const
+WriteDelivery::AttemptResult WriteDelivery::classifyResponse(const Result<http::Response>& response) const
 {
     if (!response)
         return {.error = response.error().message, .isFinal = false, .written = {}};
     if (response->status / 100 != 2)
-        return judgeStatus(*response);
+        return classifyErrorStatus(*response);
     if (m_route.protocol == WriteProtocol::V1)
         return {.error = {}, .isFinal = true, .written = {}};
     return {.error = {},
         .isFinal = true,
-        .written = OutgoingCount{written(*response, "Samples"), written(*response, "Exemplars")}};
+        .written = OutgoingCount{writtenCountHeader(*response, "Samples"), writtenCountHeader(*response, "Exemplars")}};
 }
 
-WriteDelivery::Answer WriteDelivery::judgeStatus(const http::Response& response) const
+WriteDelivery::AttemptResult WriteDelivery::classifyErrorStatus(const http::Response& response) const
 {
     const auto& traits = m_route.services.options.traits();
-    const bool isBusy = response.status == 429;
-    Answer answer{.error = "server returned HTTP status " + response.statusLine + ": " +
-            explanation(response, traits.quotesRefusals),
-        .isFinal = response.status / 100 != 5 && !(isBusy && m_route.config.queue.retryOnRateLimit),
+    const bool isRateLimited = response.status == 429;
+    AttemptResult result{.error = "server returned HTTP status " + response.statusLine + ": " +
+            errorBodyExcerpt(response, traits.reportsFullErrorBody),
+        .isFinal = response.status / 100 != 5 && !(isRateLimited && m_route.config.queue.retryOnRateLimit),
         .written = {}};
-    if (answer.isFinal && m_route.protocol == WriteProtocol::V2)
-        answer.written = OutgoingCount{written(response, "Samples"), written(response, "Exemplars")};
-    if (!answer.isFinal && (isBusy || traits.retriesAsAsked))
-        answer.pause = askedPause(response, m_route.services.host.clock().now());
-    return answer;
+    if (result.isFinal && m_route.protocol == WriteProtocol::V2)
+        result.written =
+            OutgoingCount{writtenCountHeader(response, "Samples"), writtenCountHeader(response, "Exemplars")};
+    if (!result.isFinal && (isRateLimited || traits.alwaysHonorsRetryAfter))
+        result.retryDelay = retryAfterDelay(response, m_route.services.host.clock().now());
+    return result;
 }
 
 /// Returns `retryAfter` if it is positive, otherwise the current backoff. The next backoff is twice that, up to
 /// max_backoff.
-Duration WriteDelivery::pauseAfter(Duration asked)
+Duration WriteDelivery::nextRetryDelay(Duration retryAfter)
 {
-    const auto pause = asked > Duration::zero() ? asked : m_backoff;
-    if (asked > Duration::zero())
+    const auto delay = retryAfter > Duration::zero() ? retryAfter : m_backoff;
+    if (retryAfter > Duration::zero())
         m_route.log("info", "Retrying after duration specified by Retry-After header",
-            {{"duration", std::to_string(asked / std::chrono::seconds{1}) + "s"}});
-    m_backoff = std::min(pause * 2, m_route.config.queue.maxBackoff);
-    return pause;
+            {{"duration", std::to_string(retryAfter / std::chrono::seconds{1}) + "s"}});
+    m_backoff = std::min(delay * 2, m_route.config.queue.maxBackoff);
+    return delay;
 }
 
-void WriteDelivery::answered(const Result<http::Response>& response)
+void WriteDelivery::onResponse(const Result<http::Response>& response)
 {
-    auto answer = judge(response);
-    answer.took = m_route.services.host.clock().elapsed() - m_began;
-    if (!answer.isFinal) {
-        answer.pause = pauseAfter(answer.pause);
+    auto result = classifyResponse(response);
+    result.duration = m_route.services.host.clock().elapsed() - m_attemptStartedAt;
+    if (!result.isFinal) {
+        result.retryDelay = nextRetryDelay(result.retryDelay);
         ++m_attempt;
-        m_again = m_route.services.host.clock().after(answer.pause, [this] { attempt(); });
+        m_retryTimer = m_route.services.host.clock().after(result.retryDelay, [this] { sendAttempt(); });
     }
-    const auto tell = m_hooks.answered; // a copy, because the callback may destroy this object
-    tell(answer);
+    const auto callback = m_hooks.onAttemptFinished; // a copy, because the callback may destroy this object
+    callback(result);
 }
 
 } // namespace halab::prometheus

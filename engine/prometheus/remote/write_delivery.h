@@ -22,8 +22,8 @@ struct WriteRoute {
     const RemoteWriteConfig& config;
     std::string name; ///< the queue's name in logs and metrics
     Url url;
-    std::string shownUrl; ///< the URL without its password
-    std::string to; ///< the store's name, for the trace
+    std::string redactedUrl; ///< the URL without its password
+    std::string storeName; ///< the store's name, for the trace
     WriteProtocol protocol = WriteProtocol::V1;
     outbound::Client& client;
 
@@ -33,40 +33,40 @@ struct WriteRoute {
 class WriteDelivery {
 public:
     /// The outcome of one attempt to send the message.
-    struct Answer {
+    struct AttemptResult {
         std::string error; ///< empty if the message was accepted
         bool isFinal = false; ///< true if accepted or permanently rejected; false if a retry follows
-        Duration pause{};
-        Duration took{};
+        Duration retryDelay{};
+        Duration duration{};
         std::optional<OutgoingCount> written; ///< the counts that a protocol 2.0 store reports as written
     };
     struct Hooks {
         /// Returns the message for an attempt, numbered from 0. An empty message ends the delivery with
         /// onNothingToSend().
-        std::function<std::string(int attempt)> message;
+        std::function<std::string(int attempt)> makeMessage;
         /// Called after each attempt. After the final one it may destroy the delivery.
-        std::function<void(const Answer&)> answered;
-        std::function<void()> nothingLeft;
+        std::function<void(const AttemptResult&)> onAttemptFinished;
+        std::function<void()> onNothingToSend;
     };
 
     WriteDelivery(const WriteRoute& route, Hooks hooks);
-    void begin() { attempt(); }
-    std::size_t bytes() const { return m_bytes; } ///< the compressed size of the last attempt
+    void start() { sendAttempt(); }
+    std::size_t sentBytes() const { return m_sentBytes; } ///< the compressed size of the last attempt
 
 private:
-    void attempt();
-    void answered(const Result<http::Response>& response);
-    Answer judge(const Result<http::Response>& response) const;
-    Answer judgeStatus(const http::Response& response) const;
-    Duration pauseAfter(Duration asked);
+    void sendAttempt();
+    void onResponse(const Result<http::Response>& response);
+    AttemptResult classifyResponse(const Result<http::Response>& response) const;
+    AttemptResult classifyErrorStatus(const http::Response& response) const;
+    Duration nextRetryDelay(Duration retryAfter);
 
     const WriteRoute& m_route;
     Hooks m_hooks;
     int m_attempt = 0;
-    std::size_t m_bytes = 0;
-    Duration m_backoff, m_began{};
-    Timer m_again;
-    Call m_call;
+    std::size_t m_sentBytes = 0;
+    Duration m_backoff, m_attemptStartedAt{};
+    Timer m_retryTimer;
+    Call m_pendingRequest;
 };
 
 } // namespace halab::prometheus

@@ -11,6 +11,6 @@
 namespace halab::prometheus {
 
 /// Returns the protocol version of the request body. An error holds the message for an HTTP 415 response.
-Result<WriteProtocol> protocolOf(const http::Request& request, const Options& options);
+Result<WriteProtocol> detectWriteProtocol(const http::Request& request, const Options& options);
 
 } // namespace halab::prometheus

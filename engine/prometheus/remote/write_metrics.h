@@ -16,7 +16,7 @@
 namespace halab::prometheus {
 
 /// A pair of corresponding metrics, one for samples and one for exemplars.
-struct CountedBoth {
+struct SampleExemplarMetrics {
     exposition::Scalar& samples;
     exposition::Scalar& exemplars;
 
@@ -28,7 +28,7 @@ struct CountedBoth {
 };
 
 /// Why a sample or exemplar that was read from the WAL is not sent.
-enum class WriteDrop { ByRelabelling, TooOld, UnknownSeries };
+enum class WriteDropReason { ByRelabelling, TooOld, UnknownSeries };
 
 class WriteMetrics {
 public:
@@ -37,33 +37,34 @@ public:
     WriteMetrics(const WriteMetrics&) = delete;
     WriteMetrics& operator=(const WriteMetrics&) = delete;
 
-    void dropped(WriteDrop why, const OutgoingCount& count);
+    void countDropped(WriteDropReason reason, const OutgoingCount& count);
     /// Returns the timestamp of the newest sent sample in Unix seconds, or 0 if there is none. Before 3.5, its gauge
     /// appears only after the first send.
     double highestSent() const { return m_highestSent == nullptr ? 0 : m_highestSent->value(); }
-    void sent(double newest);
+    void updateHighestSent(double timestampSeconds);
     /// Records that a sample with this timestamp was added to a shard. The gauge exists since 3.7.
-    void queued(std::int64_t milliseconds);
+    void updateHighestQueued(std::int64_t milliseconds);
     /// Counts a record that was read from the WAL, and updates the current segment.
-    void read(tsdb::wal::RecordType type, tsdb::wal::SegmentIndex segment);
-    void failedToRead();
+    void countWalRecord(tsdb::wal::RecordType type, tsdb::wal::SegmentIndex segment);
+    void countDecodeFailure();
 
 private:
-    void declareSent();
-    exposition::Scalar& ofReader(bool isCounter, std::string_view name, std::string_view help);
-    exposition::Scalar& scalar(bool isCounter, std::string_view name, std::string_view help);
-    CountedBoth both(bool isCounter, std::string_view name, std::string_view before, std::string_view behind);
-    exposition::Histogram& duration();
-    void declareHistograms();
+    void declareHighestSent();
+    exposition::Scalar& walWatcherMetric(bool isCounter, std::string_view name, std::string_view help);
+    exposition::Scalar& declareScalar(bool isCounter, std::string_view name, std::string_view help);
+    SampleExemplarMetrics declarePair(
+        bool isCounter, std::string_view name, std::string_view helpPrefix, std::string_view helpSuffix);
+    exposition::Histogram& declareBatchDuration();
+    void declareNativeHistogramMetrics();
 
     exposition::Registry& m_registry;
     const Traits& m_traits;
     exposition::LabelValues m_labels; ///< remote_name, url
     exposition::Scalar *m_highestSent = nullptr, *m_highestQueued = nullptr;
-    std::vector<std::pair<std::string, exposition::LabelValues>> m_series; ///< removed by the destructor
+    std::vector<std::pair<std::string, exposition::LabelValues>> m_registeredSeries; ///< removed by the destructor
 
 public:
-    CountedBoth total, failed, retried, pending;
+    SampleExemplarMetrics total, failed, retried, pending;
     exposition::Scalar &metadataTotal, &metadataFailed, &metadataRetried;
     exposition::Scalar &bytes, &metadataBytes, &enqueueRetries;
     exposition::Scalar &shards, &shardsDesired, &shardsMax, &shardsMin, &shardCapacity, &samplesPerSendMax;

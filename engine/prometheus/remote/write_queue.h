@@ -20,11 +20,11 @@ namespace halab::prometheus {
 
 /// The input that all remote write queues share.
 struct WriteSource {
-    std::string folder;
-    std::function<tsdb::wal::LogPlace()> end; ///< returns the current end of the WAL
-    MetadataSender::Known metadata; ///< provides the metadata of the scraped metrics
-    AveragedRate samplesIn; ///< the rate of appended samples; ticked every shardUpdateInterval
-    double newestIn = 0; ///< of the newest appended sample, in Unix seconds
+    std::string walDirectory;
+    std::function<tsdb::wal::WalPosition()> walEnd; ///< returns the current end of the WAL
+    MetadataSender::MetadataProvider metadata; ///< provides the metadata of the scraped metrics
+    EwmaRate samplesIn; ///< the rate of appended samples; ticked every shardUpdateInterval
+    double highestTimestamp = 0; ///< of the newest appended sample, in Unix seconds
     std::int64_t startedAt = 0; ///< The server's start time in Unix milliseconds. Older samples are not sent.
 };
 
@@ -37,17 +37,17 @@ public:
 
     const RemoteWriteConfig& config() const { return m_config; }
     /// Schedules reading of the WAL. Called when it has new records.
-    void wake();
+    void scheduleRead();
     /// Reshards if needed and evicts dead series. Called every shardUpdateInterval, after the source's rate has been
     /// updated.
     void tick();
     /// Returns the timestamp of the newest sent sample in Unix milliseconds, rounded down to a second, or 0 if there is
     /// none.
-    std::int64_t sentBefore() const { return static_cast<std::int64_t>(m_metrics.highestSent()) * 1000; }
+    std::int64_t highestSentTimestamp() const { return static_cast<std::int64_t>(m_metrics.highestSent()) * 1000; }
     /// Sends everything up to the current end of the WAL, then calls `done`, which must not destroy the queue. Samples
     /// that are still unsent after `timeout` are lost.
-    void stop(Duration limit, std::function<void()> done);
-    bool isOver() const { return m_isOver; }
+    void stop(Duration timeout, std::function<void()> done);
+    bool isFinished() const { return m_isFinished; }
 
 private:
     struct Series {
@@ -55,23 +55,23 @@ private:
         bool isDropped = false;
     };
 
-    void learn(tsdb::SeriesRef ref, const model::Labels& labels);
-    void learnAll();
-    void forgetDead();
-    void read();
-    bool takeRecords();
+    void cacheSeries(tsdb::SeriesRef ref, const model::Labels& labels);
+    void cacheHeadSeries();
+    void evictDeadSeries();
+    void readWal();
+    bool enqueueCurrentRecord();
     /// Adds a sample to its shard, or drops it if its series is unknown or dropped. Returns false if the shard is full.
-    bool take(tsdb::SeriesRef ref, OutgoingSample sample);
-    void shardChanged();
-    void hurryShards();
+    bool enqueueSample(tsdb::SeriesRef ref, OutgoingSample sample);
+    void onShardProgress();
+    void flushShards();
     void startShards(long long count);
     void reshard(long long count);
-    void answered(const WriteDelivery::Answer& answer);
-    void finish();
-    bool isThrough() const;
-    std::size_t waiting() const;
+    void onAttemptFinished(const WriteDelivery::AttemptResult& result);
+    void finishStopping();
+    bool isDrained() const;
+    std::size_t pendingSampleCount() const;
     /// Returns the WAL position up to which the queue reads.
-    tsdb::wal::LogPlace end() const { return m_until ? *m_until : m_source.end(); }
+    tsdb::wal::WalPosition end() const { return m_stopPosition ? *m_stopPosition : m_source.walEnd(); }
 
     Services& m_services;
     WriteSource& m_source;
@@ -82,23 +82,23 @@ private:
     /// May be shared with a queue of the same name that is still flushing.
     const std::shared_ptr<WriteMetrics> m_sharedMetrics;
     WriteMetrics& m_metrics;
-    ShardCount m_rates;
-    ShardNews m_news;
+    ShardCalculator m_shardCalculator;
+    WriteShardCallbacks m_shardCallbacks;
 
     tsdb::wal::LogTail m_tail;
     tsdb::wal::RecordDecoder m_decoder;
     std::size_t m_nextSample = 0, m_nextExemplar = 0; ///< indexes into the last decoded record
     std::unordered_map<tsdb::SeriesRef, Series> m_series;
     std::vector<std::unique_ptr<WriteShard>> m_shards;
-    long long m_wantedShards = 0; ///< the new shard count while the old shards are flushed; otherwise 0
+    long long m_pendingShardCount = 0; ///< the new shard count while the old shards are flushed; otherwise 0
     bool m_isStalled = false; ///< reading is paused because a shard is full
-    bool m_isStuck = false; ///< the last attempt failed
-    bool m_isOver = false;
-    std::optional<tsdb::wal::LogPlace> m_until; ///< the end of the WAL when stop() was called
-    Duration m_lastAnswer;
-    std::function<void()> m_stopped;
-    MetadataSender m_metadata;
-    Timer m_wake, m_limit;
+    bool m_isRetrying = false; ///< the last attempt failed
+    bool m_isFinished = false;
+    std::optional<tsdb::wal::WalPosition> m_stopPosition; ///< the end of the WAL when stop() was called
+    Duration m_lastBatchFinishedAt;
+    std::function<void()> m_onStopped;
+    MetadataSender m_metadataSender;
+    Timer m_readTimer, m_flushDeadlineTimer;
 };
 
 } // namespace halab::prometheus

@@ -95,12 +95,12 @@ WriteReceiver::WriteReceiver(Services& services)
 void WriteReceiver::declareMetrics()
 {
     const Traits& traits = m_services.options.traits();
-    if (traits.knows(v2_53))
+    if (traits.isAtLeast(v2_53))
         m_invalid = &m_services.metrics.counter("prometheus_api_remote_write_invalid_labels_samples_total",
-            traits.knows(v3_5) ? "The total number of received remote write samples and histogram samples which were "
+            traits.isAtLeast(v3_5) ? "The total number of received remote write samples and histogram samples which were "
                                 "rejected due to invalid labels."
                               : "The total number of remote write samples which contains invalid labels.");
-    if (traits.knows(v3_5)) // what comes with a sample is kept with it
+    if (traits.isAtLeast(v3_5)) // what comes with a sample is kept with it
         m_services.metrics.counter("prometheus_api_remote_write_without_metadata_appended_samples_total",
             "The total number of received remote write samples (and histogram samples) which were ingested without "
             "corresponding metadata.");
@@ -119,7 +119,7 @@ http::Response WriteReceiver::handle(const http::Request& request)
         trace.log("error", "web", "Error decoding remote write request", {{"err", error.message}});
         return writeAnswer(status, error.message);
     };
-    const auto protocol = protocolOf(request, m_services.options);
+    const auto protocol = detectWriteProtocol(request, m_services.options);
     if (!protocol)
         return undecodable(415, protocol.error());
     const auto body = unsnappy(request.body, writeBytesMax);
@@ -160,17 +160,17 @@ std::optional<WriteReceiver::Outcome> WriteReceiver::elect(const http::Request& 
     if (cluster.empty() || replica.empty())
         return std::nullopt;
     auto& host = m_services.host;
-    const auto verdict = m_election.judge(cluster, replica, host.clock().now());
-    if (verdict.isNew) {
+    const auto verdict = m_election.checkReplica(cluster, replica, host.clock().now());
+    if (verdict.isNewlyElected) {
         Fields fields{{"cluster", cluster}, {"replica", replica}};
-        const double silence = std::round(seconds(verdict.silence) * 10) / 10;
-        if (!verdict.before.empty())
-            fields.insert(fields.end(), {{"before", verdict.before}, {"silence", silence}});
+        const double silence = std::round(seconds(verdict.previousIdleTime) * 10) / 10;
+        if (!verdict.previousReplica.empty())
+            fields.insert(fields.end(), {{"before", verdict.previousReplica}, {"silence", silence}});
         host.trace().log("info", "ha-tracker", "Elected a replica", fields);
         fields.emplace_back("from", host.network().nameOf(request.peer));
         host.trace().record(kind::replicaElected, std::move(fields));
     }
-    if (verdict.isTaken) {
+    if (verdict.isAccepted) {
         for (auto& [name, value] : message.labels)
             if (name == options.replicaLabel)
                 value = {};
@@ -179,9 +179,9 @@ std::optional<WriteReceiver::Outcome> WriteReceiver::elect(const http::Request& 
     const auto samples = static_cast<std::int64_t>(message.samples.size());
     host.trace().record(kind::remoteWriteSkipped,
         {{"from", host.network().nameOf(request.peer)}, {"samples", samples}, {"cluster", cluster}, {"replica", replica},
-            {"elected", verdict.elected}});
+            {"elected", verdict.electedReplica}});
     return Outcome{202,
-        "replicas did not match, rejecting sample: replica=" + replica + ", elected=" + verdict.elected,
+        "replicas did not match, rejecting sample: replica=" + replica + ", elected=" + verdict.electedReplica,
         {samples, static_cast<std::int64_t>(message.exemplars.size())}};
 }
 
@@ -232,7 +232,7 @@ void WriteReceiver::logBadSample(const std::string& text, const model::Labels& l
 std::string WriteReceiver::duplicateText(const model::Labels& labels, const RemoteSample& sample) const
 {
     std::string text = "duplicate sample for timestamp";
-    if (!m_services.options.traits().explainsDuplicates)
+    if (!m_services.options.traits().reportsDuplicateValues)
         return text;
     std::vector<model::Matcher> matchers;
     matchers.reserve(labels.size());
@@ -253,7 +253,7 @@ std::string WriteReceiver::appendSample(
     tsdb::Appender& appender, tsdb::SeriesRef& ref, const model::Labels& labels, const RemoteSample& sample) const
 {
     const auto latest = unixMilliseconds(m_services.host.clock().now() + aheadMax);
-    if (m_services.options.traits().forbidsBlindRemoteWrite && sample.t > latest)
+    if (m_services.options.traits().validatesRemoteWriteHeaders && sample.t > latest)
         return std::string(outOfBoundsText) + ": timestamp is too far in the future";
     const auto appended = appender.append(ref, labels, sample.t, sample.v);
     ref = appended.ref;
@@ -292,7 +292,7 @@ WriteReceiver::Outcome WriteReceiver::appendSeries(
 {
     const auto sent = readLabels(sliceOf(request.labels, series.labels));
     // Since 2.54 a series that cannot be is passed over.
-    if (m_services.options.traits().forbidsBlindRemoteWrite && (!sent.areValid() || sent.isDuplicated)) {
+    if (m_services.options.traits().validatesRemoteWriteHeaders && (!sent.areValid() || sent.isDuplicated)) {
         countInvalid();
         m_services.host.trace().log("warn", "web",
             sent.areValid() ? "Invalid labels for series." : "Invalid metric names or labels", {{"got", sent.text()}});
@@ -315,7 +315,7 @@ WriteReceiver::Outcome WriteReceiver::appendSeries(
             return {500, why + ": " + fault, {}};
         }
         // 2.42 takes it for a fault of its own, so that the sender tries for ever.
-        if (fault == tooOldText && !m_services.options.traits().knows(v2_53))
+        if (fault == tooOldText && !m_services.options.traits().isAtLeast(v2_53))
             return {500, fault, {}};
         logBadSample(fault, labels, sample.t);
         return {400, fault, {}};

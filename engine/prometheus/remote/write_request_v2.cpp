@@ -73,10 +73,10 @@ bool RequestReaderV2::checkMetadata(WireReader& outer, std::string_view bytes) c
     WireReader reader(bytes, "Metadata");
     while (reader.next()) {
         std::uint64_t number = 0;
-        const bool isText = reader.field() == 3 || reader.field() == 4;
-        if (!(isText || reader.field() == 1))
+        const bool isSymbolRef = reader.field() == 3 || reader.field() == 4;
+        if (!(isSymbolRef || reader.field() == 1))
             reader.skip();
-        else if (reader.varint(reader.field() == 1 ? "Type" : "HelpRef", number) && isText &&
+        else if (reader.varint(reader.field() == 1 ? "Type" : "HelpRef", number) && isSymbolRef &&
             number >= m_symbols.size())
             reader.fail("metadata reference " + std::to_string(number) + " outside of symbols table (size " +
                 std::to_string(m_symbols.size()) + ")");
@@ -89,7 +89,7 @@ bool RequestReaderV2::readSeries(WireReader& outer, std::string_view bytes)
     RemoteSeries series;
     series.samples.first = sizeOf(m_out.samples);
     series.exemplars.first = sizeOf(m_out.exemplars);
-    std::string_view within;
+    std::string_view fieldBytes;
     WireReader reader(bytes, "TimeSeries");
     while (reader.next()) {
         switch (reader.field()) {
@@ -97,17 +97,17 @@ bool RequestReaderV2::readSeries(WireReader& outer, std::string_view bytes)
             readLabels(reader, series.labels);
             break;
         case 2:
-            reader.bytes("Samples", within) && readRemoteSample(reader, within, m_out.samples.emplace_back());
+            reader.bytes("Samples", fieldBytes) && readRemoteSample(reader, fieldBytes, m_out.samples.emplace_back());
             break;
         case 3:
-            if (reader.bytes("Histograms", within))
+            if (reader.bytes("Histograms", fieldBytes))
                 ++series.histograms;
             break;
         case 4:
-            reader.bytes("Exemplars", within) && readExemplar(reader, within);
+            reader.bytes("Exemplars", fieldBytes) && readExemplar(reader, fieldBytes);
             break;
         case 5:
-            reader.bytes("Metadata", within) && checkMetadata(reader, within);
+            reader.bytes("Metadata", fieldBytes) && checkMetadata(reader, fieldBytes);
             break;
         default:
             reader.skip();
@@ -127,13 +127,13 @@ Result<WriteRequest> readWriteRequestV2(std::string_view body)
 {
     WriteRequest request;
     std::vector<std::string_view> symbols, series;
-    std::string_view within;
+    std::string_view fieldBytes;
     WireReader reader(body, "Request");
     while (reader.next())
-        if (reader.field() == 4 && reader.bytes("Symbols", within))
-            symbols.push_back(within);
-        else if (reader.field() == 5 && reader.bytes("Timeseries", within))
-            series.push_back(within);
+        if (reader.field() == 4 && reader.bytes("Symbols", fieldBytes))
+            symbols.push_back(fieldBytes);
+        else if (reader.field() == 5 && reader.bytes("Timeseries", fieldBytes))
+            series.push_back(fieldBytes);
         else if (reader.field() != 4 && reader.field() != 5)
             reader.skip();
     RequestReaderV2 seriesReader(request, symbols);

@@ -15,48 +15,49 @@
 namespace halab::prometheus {
 
 /// The callbacks through which shards notify their queue.
-struct ShardNews {
-    std::function<void(const WriteDelivery::Answer&)> answered;
-    std::function<void()> changed; ///< a batch has ended, so the shard may have space or be empty
+struct WriteShardCallbacks {
+    std::function<void(const WriteDelivery::AttemptResult&)> onAttemptFinished;
+    std::function<void()> onProgress; ///< a batch has ended, so the shard may have space or be empty
 };
 
 class WriteShard {
 public:
     /// All arguments must outlive the shard.
-    WriteShard(const WriteRoute& route, WriteMetrics& metrics, ShardCount& rates, const ShardNews& news);
+    WriteShard(const WriteRoute& route, WriteMetrics& metrics, ShardCalculator& calculator,
+        const WriteShardCallbacks& callbacks);
 
-    bool hasRoom() const { return m_waiting.size() < m_room; }
+    bool hasSpace() const { return m_buffer.size() < m_capacity; }
     /// Buffers a sample. `cause` is the trace event that produced it.
     void add(OutgoingSample sample, EventId cause);
     /// From now on, sends the buffered samples without waiting for a full batch.
-    void hurry();
-    bool isEmpty() const { return m_waiting.empty() && !m_isBusy; }
-    std::size_t size() const { return m_waiting.size() + m_batch.size(); }
+    void flush();
+    bool isEmpty() const { return m_buffer.empty() && !m_isSending; }
+    std::size_t size() const { return m_buffer.size() + m_batch.size(); }
 
 private:
-    void waitForMore();
-    void begin();
-    std::string message(int attempt);
-    void dropOld();
-    void answered(const WriteDelivery::Answer& reply);
-    void tell(const WriteDelivery::Answer& answer, const OutgoingCount& count) const;
+    void startDeadlineTimer();
+    void startBatch();
+    std::string prepareMessage(int attempt);
+    void dropExpiredSamples();
+    void onAttemptFinished(const WriteDelivery::AttemptResult& attemptResult);
+    void traceAttempt(const WriteDelivery::AttemptResult& result, const OutgoingCount& count) const;
     void endBatch();
 
     const WriteRoute& m_route;
     WriteMetrics& m_metrics;
-    ShardCount& m_rates;
-    const ShardNews& m_news;
-    std::size_t m_sendMax, m_room;
-    std::deque<OutgoingSample> m_waiting;
+    ShardCalculator& m_shardCalculator;
+    const WriteShardCallbacks& m_callbacks;
+    std::size_t m_batchSizeMax, m_capacity;
+    std::deque<OutgoingSample> m_buffer;
     std::vector<OutgoingSample> m_batch;
     std::string m_message; ///< the encoded batch, cached for retries
     std::unique_ptr<WriteDelivery> m_delivery;
-    EventId m_cause = 0, m_sent = 0;
-    bool m_isHurried = false, m_isBusy = false;
+    EventId m_lastSampleCause = 0, m_lastSendEvent = 0;
+    bool m_isFlushing = false, m_isSending = false;
     /// The time from which batch_send_deadline repeats: the shard's creation, and then the end of the last batch.
-    Duration m_ticksSince;
-    Duration m_batchBegan{};
-    Timer m_deadline, m_next;
+    Duration m_deadlineOrigin;
+    Duration m_batchStartedAt{};
+    Timer m_deadlineTimer, m_nextBatchTimer;
 };
 
 } // namespace halab::prometheus

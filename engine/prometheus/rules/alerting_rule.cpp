@@ -160,7 +160,7 @@ void AlertingRule::update(const EvaluationContext& context, std::map<std::uint64
             alert.firedAt = context.at;
             tell(context, kind::alertFiring, alert, alert.lastEvent);
         } else if (alert.state == AlertState::Firing && context.at - alert.activeAt < config().holdDuration &&
-            context.services.options.traits().holdsAgain) {
+            context.services.options.traits().revertsFiringToPending) {
             // No resolution is sent: it times out in the Alertmanagers.
             alert.state = AlertState::Pending;
             alert.firedAt = alert.lastSentAt = alert.keepFiringSince = zeroTime;

@@ -80,7 +80,7 @@ void RuleGroup::iterate()
     m_metrics.lastDuration.set(seconds(m_evaluationDuration));
     m_metrics.groupDuration.observe(seconds(m_evaluationDuration));
     const Traits& traits = m_services.options.traits();
-    if (traits.knows(v3_5)) {
+    if (traits.isAtLeast(v3_5)) {
         Duration rules{};
         for (const auto& rule : m_rules)
             rules += rule->evaluationDuration;
@@ -95,7 +95,7 @@ void RuleGroup::iterate()
         for (const auto& rule : m_rules)
             if (auto* alerting = dynamic_cast<AlertingRule*>(rule.get()))
                 alerting->restore(m_services, m_services.host.clock().now());
-        if (traits.knows(v2_53))
+        if (traits.isAtLeast(v2_53))
             RuleMetrics::restored(m_services.metrics, key(), m_services.host.clock().elapsed() - restoring);
     }
 }
@@ -106,7 +106,7 @@ void RuleGroup::evaluate(std::size_t index, std::size_t& samples)
     const Duration steady = m_services.host.clock().elapsed();
     m_metrics.evaluations.add();
     const EvaluationContext context{m_services, m_settings, m_slot, m_interval, m_config.limit, queryOffset(),
-        QueryOrigin::ofRules(m_config.file, m_config.name)};
+        QueryOrigin::forRuleGroup(m_config.file, m_config.name)};
     const auto vector = rule.evaluate(context);
     rule.lastEvaluation = m_services.host.clock().now();
     rule.evaluationDuration = m_services.host.clock().elapsed() - steady;

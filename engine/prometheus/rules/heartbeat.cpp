@@ -30,9 +30,9 @@ bool isConstant(const promql::Expr& expr)
     if (expr.as<promql::VectorSelector>() != nullptr || expr.as<promql::MatrixSelector>() != nullptr)
         return false;
     if (const auto* call = expr.as<promql::Call>()) {
-        constexpr std::array<std::string_view, 8> calendar{
+        constexpr std::array<std::string_view, 8> calendarFunctions{
             "hour", "minute", "month", "year", "day_of_month", "day_of_week", "day_of_year", "days_in_month"};
-        if (std::ranges::find(calendar, call->function->name) != calendar.end())
+        if (std::ranges::find(calendarFunctions, call->function->name) != calendarFunctions.end())
             return false;
     }
     return std::ranges::all_of(

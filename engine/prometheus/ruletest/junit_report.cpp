@@ -7,46 +7,46 @@
 
 namespace halab::prometheus {
 
-namespace junit_report {
+namespace {
 
-std::string attribute(const char* name, const std::string& value)
+std::string xmlAttribute(const char* name, const std::string& value)
 {
     return std::string(" ") + name + "=\"" + escapeXml(value) + "\"";
 }
 
-std::string element(const char* name, const std::string& text)
+std::string xmlElement(const char* name, const std::string& text)
 {
-    return std::string("<") + name + ">" + escapeXml(withoutColours(text)) + "</" + name + ">";
+    return std::string("<") + name + ">" + escapeXml(stripAnsiColours(text)) + "</" + name + ">";
 }
 
-std::string caseText(const RuleTestCase& test)
+std::string testCaseXml(const RuleTestCase& test)
 {
-    std::string out = "<testcase" + attribute("name", test.name) + ">";
+    std::string out = "<testcase" + xmlAttribute("name", test.name) + ">";
     for (const std::string& failure : test.failures)
-        out += element("failure", failure);
+        out += xmlElement("failure", failure);
     return out + "</testcase>";
 }
 
-std::string suiteText(const RuleTestSuite& suite)
+std::string testSuiteXml(const RuleTestSuite& suite)
 {
     std::size_t failures = 0;
     std::string cases;
     for (const RuleTestCase& test : suite.cases) {
         failures += test.failures.size();
-        cases += caseText(test);
+        cases += testCaseXml(test);
     }
     const bool isAborted = !suite.error.empty();
     if (isAborted)
-        cases = "<testcase name=\"unknown\">" + element("error", suite.error) + "</testcase>";
-    return "<testsuite" + attribute("name", suite.file) +
-        attribute("tests", std::to_string(isAborted ? 1 : suite.cases.size())) +
-        attribute("failures", std::to_string(failures)) + attribute("errors", isAborted ? "1" : "0") +
-        attribute("skipped", "0") + attribute("timestamp", suite.time) + ">" + cases + "</testsuite>";
+        cases = "<testcase name=\"unknown\">" + xmlElement("error", suite.error) + "</testcase>";
+    return "<testsuite" + xmlAttribute("name", suite.file) +
+        xmlAttribute("tests", std::to_string(isAborted ? 1 : suite.cases.size())) +
+        xmlAttribute("failures", std::to_string(failures)) + xmlAttribute("errors", isAborted ? "1" : "0") +
+        xmlAttribute("skipped", "0") + xmlAttribute("timestamp", suite.startTime) + ">" + cases + "</testsuite>";
 }
 
-} // namespace junit_report
+} // namespace
 
-bool RuleTestSuite::isGood() const
+bool RuleTestSuite::hasPassed() const
 {
     return error.empty() && std::ranges::all_of(cases, [](const RuleTestCase& test) { return test.failures.empty(); });
 }
@@ -55,7 +55,7 @@ std::string junitReport(const std::vector<RuleTestSuite>& suites)
 {
     std::string out = "<testsuites>";
     for (const RuleTestSuite& suite : suites)
-        out += junit_report::suiteText(suite);
+        out += testSuiteXml(suite);
     return out + "</testsuites>";
 }
 

@@ -15,11 +15,11 @@ struct RuleTestCase {
 /// The results of one test file.
 struct RuleTestSuite {
     std::string file;
-    std::string time; ///< formatted as 2006-01-02T15:04:05; empty if the file could not be read
+    std::string startTime; ///< formatted as 2006-01-02T15:04:05; empty if the file could not be read
     std::vector<RuleTestCase> cases;
     std::string error; ///< why the tests could not run; empty if they did
 
-    bool isGood() const;
+    bool hasPassed() const;
 };
 
 std::string junitReport(const std::vector<RuleTestSuite>& suites);

@@ -67,7 +67,7 @@ Result<LazyInput> LazyInput::read(const RuleTestGroup& group, const promql::Sema
             if (parsed->values[i])
                 series.samples.push_back({start + static_cast<std::int64_t>(i) * gap, *parsed->values[i]});
         if (semantics.histograms != nullptr)
-            promql::native::settleHints(*semantics.histograms, series.samples);
+            promql::native::applyStorageHints(*semantics.histograms, series.samples);
         // Of a metric that is there twice the later line counts.
         const auto [place, isNew] = places.emplace(series.labels.toString(), out.m_series.size());
         if (isNew)
@@ -91,8 +91,8 @@ Status LazyInput::appendTill(tsdb::Head& head, std::int64_t t)
                 return fail(ErrorKind::InvalidInput,
                     "label name " + goQuote(*series.duplicate) + " is not unique: invalid sample");
             const auto& sample = series.samples[next];
-            if (m_histograms != nullptr && promql::native::isBox(sample.v))
-                if (auto fault = promql::native::faultIn(m_histograms->at(sample.v)); !fault.empty())
+            if (m_histograms != nullptr && promql::native::isBoxedHistogram(sample.v))
+                if (auto fault = promql::native::validationError(m_histograms->at(sample.v)); !fault.empty())
                     return fail(ErrorKind::InvalidInput, std::move(fault));
             // Samples of one time (an interval of 0) are only told apart when they are committed, and the first stays.
             if (next > series.next && series.samples[next - 1].t == sample.t)

@@ -33,7 +33,7 @@ private:
         std::size_t next = 0;
     };
     std::vector<Pending> m_series;
-    const promql::native::Store* m_histograms = nullptr; ///< of samples that stand for one
+    const promql::native::HistogramStore* m_histograms = nullptr; ///< of samples that stand for one
 };
 
 } // namespace halab::prometheus

@@ -62,14 +62,14 @@ std::string samplesText(const std::vector<SampleTexts>& samples, const Traits& t
         return "nil";
     std::string out;
     for (const auto& sample : samples)
-        out += (out.empty() ? "" : ", ") + pairsText(sample.labels, traits) + " " +
+        out += (out.empty() ? "" : ", ") + formatLabelPairs(sample.labels, traits) + " " +
             (sample.histogram.empty() ? exponentText(sample.value) : sample.histogram);
     return out;
 }
 
 const auto& debugOutput(const RuleTestContext& context)
 {
-    return context.traits.knows(v3_9) ? context.output.error : context.output.out;
+    return context.traits.isAtLeast(v3_9) ? context.output.error : context.output.out;
 }
 
 class GroupTest {
@@ -85,7 +85,7 @@ public:
 
     std::vector<std::string> run()
     {
-        auto input = LazyInput::read(m_group, m_semantics, m_context.traits.knows(v2_53));
+        auto input = LazyInput::read(m_group, m_semantics, m_context.traits.isAtLeast(v2_53));
         if (!input)
             return {input.error().message};
         m_input = std::move(*input);
@@ -128,10 +128,10 @@ public:
 
 private:
     /// Native histograms are evaluated as 3.5 does it.
-    static promql::Semantics semanticsOf(const RuleTestContext& context, promql::native::Store& histograms)
+    static promql::Semantics semanticsOf(const RuleTestContext& context, promql::native::HistogramStore& histograms)
     {
         auto semantics = context.semantics;
-        semantics.histograms = context.traits.knows(v3_5) ? &histograms : nullptr;
+        semantics.histograms = context.traits.isAtLeast(v3_5) ? &histograms : nullptr;
         return semantics;
     }
 
@@ -231,7 +231,7 @@ private:
             else if (!evaluateGroups(now))
                 return false;
             if (m_histograms.isFull())
-                return m_errors.push_back("more than " + std::to_string(promql::native::Store::histogramsMax) +
+                return m_errors.push_back("more than " + std::to_string(promql::native::HistogramStore::histogramsMax) +
                            " native histograms in one test group"),
                        false;
             for (; next != times.end() && now <= *next && *next < now + m_context.evaluationInterval; ++next)
@@ -261,9 +261,9 @@ private:
         return m_errors.size() == before;
     }
 
-    std::vector<AlertTexts> firing(const std::string& name) const
+    std::vector<RuleTestAlert> firing(const std::string& name) const
     {
-        std::vector<AlertTexts> out;
+        std::vector<RuleTestAlert> out;
         for (const auto& group : m_groups)
             for (const auto& rule : group->rules()) {
                 const auto* alerting = dynamic_cast<const AlertingRule*>(rule.get());
@@ -279,7 +279,7 @@ private:
     void checkAlerts(const AlertTest& test)
     {
         auto got = firing(test.alertName);
-        std::vector<AlertTexts> expected;
+        std::vector<RuleTestAlert> expected;
         for (const auto& alert : test.alerts) {
             // Who writes a test gives the rule's labels; the name is added by the rule.
             auto labels = alert.labels;
@@ -292,18 +292,18 @@ private:
         std::sort(expected.begin(), expected.end());
         if (got == expected)
             return;
-        m_errors.push_back((m_group.name.empty() ? "" : "    name: " + visibleLine(m_group.name) + ",\n") +
-            "    alertname: " + visibleLine(test.alertName) + ", time: " + formatDuration(test.evalTime) + ", \n" +
+        m_errors.push_back((m_group.name.empty() ? "" : "    name: " + escapeLineForDisplay(m_group.name) + ",\n") +
+            "    alertname: " + escapeLineForDisplay(test.alertName) + ", time: " + formatDuration(test.evalTime) + ", \n" +
             comparison(expected, got));
     }
 
-    std::string comparison(const std::vector<AlertTexts>& expected, const std::vector<AlertTexts>& got) const
+    std::string comparison(const std::vector<RuleTestAlert>& expected, const std::vector<RuleTestAlert>& got) const
     {
         const std::string by(12, ' ');
         if (m_context.choices.showsDifference)
-            return "        diff: " + indented(alertsDifference(expected, got), by);
-        return "        exp:" + indented(alertsText(expected, m_context.traits), by) +
-            ", \n        got:" + indented(alertsText(got, m_context.traits), by);
+            return "        diff: " + indentAfterNewlines(formatAlertDiff(expected, got), by);
+        return "        exp:" + indentAfterNewlines(formatAlertList(expected, m_context.traits), by) +
+            ", \n        got:" + indentAfterNewlines(formatAlertList(got, m_context.traits), by);
     }
 
     Result<std::vector<SampleTexts>> query(const ExprTest& test)
@@ -318,8 +318,8 @@ private:
             out.push_back({{}, scalar->v, {}});
         else if (const auto* vector = std::get_if<promql::Vector>(&*value))
             for (const auto& [metric, point] : *vector)
-                out.push_back(promql::native::isBox(point.v)
-                        ? SampleTexts{pairsOf(metric), 0, descriptionOf(m_histograms.at(point.v))}
+                out.push_back(promql::native::isBoxedHistogram(point.v)
+                        ? SampleTexts{pairsOf(metric), 0, formatDescription(m_histograms.at(point.v))}
                         : SampleTexts{pairsOf(metric), point.v, {}});
         else
             return fail(ErrorKind::InvalidInput, "rule result is not a vector or scalar");
@@ -338,10 +338,10 @@ private:
         if (read->values.size() != 1)
             return fail(ErrorKind::InvalidInput, "expected 1 value, got " + std::to_string(read->values.size()));
         const auto value = read->values.front();
-        if (!value || !promql::native::isBox(*value))
+        if (!value || !promql::native::isBoxedHistogram(*value))
             return fail(ErrorKind::InvalidInput,
                 "expected histogram, got " + (value ? std::to_string(*value) : std::string("_")));
-        return descriptionOf(m_histograms.at(*value));
+        return formatDescription(m_histograms.at(*value));
     }
 
     void checkExpr(const ExprTest& test)
@@ -392,9 +392,9 @@ private:
         auto matrix = std::get<promql::Matrix>(*value);
         std::ranges::sort(matrix, {}, &promql::Series::metric);
         for (const auto& series : matrix) {
-            dump += "\n" + pairsText(pairsOf(series.metric), m_context.traits) + " =>";
+            dump += "\n" + formatLabelPairs(pairsOf(series.metric), m_context.traits) + " =>";
             for (const auto& point : series.points)
-                dump += "\n" + promql::native::textOf(m_semantics, point.v) + " @[" + std::to_string(point.t) + "]";
+                dump += "\n" + promql::native::formatAsLabelValue(m_semantics, point.v) + " @[" + std::to_string(point.t) + "]";
         }
         print(dump + (matrix.empty() ? "\n\n" : "\n"));
     }
@@ -403,7 +403,7 @@ private:
     const RuleTestGroup& m_group;
     Options m_options;
     tsdb::Head m_head;
-    promql::native::Store m_histograms;
+    promql::native::HistogramStore m_histograms;
     promql::Semantics m_semantics;
     promql::Engine m_engine;
     exposition::Registry m_metrics;
@@ -424,9 +424,9 @@ std::vector<std::string> runRuleTestGroup(
     if (!context.choices.isDebugging)
         return GroupTest(context, group).run();
     const auto start = context.host.clock().elapsed();
-    debugOutput(context)("DEBUG: Starting test " + visibleLine(name) + "\n");
+    debugOutput(context)("DEBUG: Starting test " + escapeLineForDisplay(name) + "\n");
     auto errors = GroupTest(context, group).run();
-    debugOutput(context)("DEBUG: Test " + visibleLine(name) + " finished, took " +
+    debugOutput(context)("DEBUG: Test " + escapeLineForDisplay(name) + " finished, took " +
         formatGoDuration(context.host.clock().elapsed() - start) + "\n");
     return errors;
 }

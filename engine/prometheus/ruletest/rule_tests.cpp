@@ -67,9 +67,9 @@ public:
 
     RuleTestSuite test(const std::string& file)
     {
-        if (!m_options.traits().knows(v3_0)) // later it says so only where something is to be found out
-            m_output.out("Unit Testing:  " + visibleLine(file) + "\n");
-        RuleTestSuite suite{.file = file, .time = {}, .cases = {}, .error = {}};
+        if (!m_options.traits().isAtLeast(v3_0)) // later it says so only where something is to be found out
+            m_output.out("Unit Testing:  " + escapeLineForDisplay(file) + "\n");
+        RuleTestSuite suite{.file = file, .startTime = {}, .cases = {}, .error = {}};
         if (const auto tested = test(suite); !tested)
             suite.error = tested.error().message;
         return suite;
@@ -84,7 +84,7 @@ private:
         HALAB_TRY(tests);
         auto ruleFiles = findRuleFiles(m_host, suite.file, *tests, m_output);
         HALAB_TRY(ruleFiles);
-        suite.time = startTimeText(m_host.clock().now());
+        suite.startTime = startTimeText(m_host.clock().now());
         RuleTestContext context{m_host, tests->evaluationInterval, {}, std::move(*ruleFiles), m_options.traits(),
             semanticsOf(m_options), m_choices, m_output, tests->comparesFuzzily};
         if (context.evaluationInterval == Duration{})
@@ -103,7 +103,7 @@ private:
             RuleTestGroup& group = groups[i];
             if (m_names && !m_names->matches(group.name))
                 continue;
-            if (group.interval == Duration{} && context.traits.knows(v2_53))
+            if (group.interval == Duration{} && context.traits.isAtLeast(v2_53))
                 group.interval = context.evaluationInterval;
             auto name = group.name.empty() ? "unnamed#" + std::to_string(i) : group.name;
             auto failures = runRuleTestGroup(context, group, name);
@@ -126,7 +126,7 @@ void printSuite(const RuleTestSuite& suite, const RuleTestOutput& output)
         output.error(error + "\n");
         output.out("\n");
     };
-    if (suite.isGood()) {
+    if (suite.hasPassed()) {
         output.out("  SUCCESS\n");
     } else {
         output.error("  FAILED:\n");

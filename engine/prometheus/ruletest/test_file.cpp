@@ -23,7 +23,7 @@ public:
         map.strings("rule_files", out.ruleFiles);
         m_reading.duration(map, "evaluation_interval", out.evaluationInterval);
         map.strings("group_eval_order", out.groupEvalOrder);
-        if (m_reading.traits().knows(v3_5))
+        if (m_reading.traits().isAtLeast(v3_5))
             map.boolean("fuzzy_compare", out.comparesFuzzily);
         else
             map.read("fuzzy_compare", [this](const yaml::Node& value) {
@@ -69,7 +69,7 @@ private:
     void readStart(const yaml::Node& node, Duration& out)
     {
         constexpr double secondsMax = 8e9; // and the test's own times still fit
-        if (!m_reading.traits().knows(v3_9))
+        if (!m_reading.traits().isAtLeast(v3_9))
             return m_reading.complaints().add(
                 node, "field start_timestamp not found in type main.testGroup: " + knownSinceText(309));
         const auto text = yaml::toString(node, m_reading.complaints());
@@ -128,7 +128,7 @@ private:
             auto sampleMap = mapOf(item, "main.sample");
             sampleMap.string("labels", sample.labels);
             sampleMap.number("value", sample.value);
-            if (m_reading.traits().knows(v3_5))
+            if (m_reading.traits().isAtLeast(v3_5))
                 sampleMap.string("histogram", sample.histogram);
             sampleMap.finish();
             out.samples.push_back(std::move(sample));

@@ -5,7 +5,7 @@
 
 namespace halab::prometheus {
 
-FailureLog::FailureLog(Host& host, const std::string& path, std::string job)
+ScrapeFailureLog::ScrapeFailureLog(Host& host, const std::string& path, std::string job)
     : m_host(host)
     , m_job(std::move(job))
 {
@@ -17,7 +17,7 @@ FailureLog::FailureLog(Host& host, const std::string& path, std::string job)
             {{"scrape_pool", m_job}, {"file", path}, {"err", file.error().message}});
 }
 
-void FailureLog::write(const std::string& target, const std::string& error)
+void ScrapeFailureLog::write(const std::string& target, const std::string& error)
 {
     if (!m_file)
         return;

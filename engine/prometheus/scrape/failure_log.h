@@ -9,10 +9,10 @@
 
 namespace halab::prometheus {
 
-class FailureLog {
+class ScrapeFailureLog {
 public:
     /// Opens the file for appending. If that fails, the error goes to the node's log and write() does nothing.
-    FailureLog(Host& host, const std::string& path, std::string job);
+    ScrapeFailureLog(Host& host, const std::string& path, std::string job);
 
     void write(const std::string& target, const std::string& error);
 

@@ -10,7 +10,7 @@ namespace halab::prometheus {
 
 namespace {
 
-struct Protocol {
+struct ScrapeProtocol {
     std::string_view name;
     std::string_view mediaType;
     exposition::Format format;
@@ -18,38 +18,38 @@ struct Protocol {
 };
 
 using exposition::Format;
-constexpr std::array<Protocol, 4> protocols{{
+constexpr std::array<ScrapeProtocol, 4> scrapeProtocols{{
     {"OpenMetricsText1.0.0", "application/openmetrics-text;version=1.0.0", Format::OpenMetrics, true},
     {"OpenMetricsText0.0.1", "application/openmetrics-text;version=0.0.1", Format::OpenMetrics, false},
     {"PrometheusText1.0.0", "text/plain;version=1.0.0", Format::Text, true},
     {"PrometheusText0.0.4", "text/plain;version=0.0.4", Format::Text, false},
 }};
 
-constexpr char earlyAccept[] =
+constexpr char legacyAcceptHeader[] =
     "application/openmetrics-text;version=1.0.0,application/openmetrics-text;version=0.0.1;q=0.75,"
     "text/plain;version=0.0.4;q=0.5,*/*;q=0.1";
 
-const Protocol* protocolNamed(std::string_view name)
+const ScrapeProtocol* findScrapeProtocol(std::string_view name)
 {
-    const auto* found = std::ranges::find(protocols, name, &Protocol::name);
-    return found == protocols.end() ? nullptr : found;
+    const auto* found = std::ranges::find(scrapeProtocols, name, &ScrapeProtocol::name);
+    return found == scrapeProtocols.end() ? nullptr : found;
 }
 
-std::vector<const Protocol*> wantedProtocols(const ScrapeFormats& formats, const Traits& traits)
+std::vector<const ScrapeProtocol*> requestedProtocols(const ScrapeFormats& formats, const Traits& traits)
 {
-    std::vector<const Protocol*> wanted;
+    std::vector<const ScrapeProtocol*> requested;
     for (const std::string& name : formats.protocols)
-        if (const auto* protocol = protocolNamed(name))
-            wanted.push_back(protocol);
+        if (const auto* protocol = findScrapeProtocol(name))
+            requested.push_back(protocol);
     if (formats.protocols.empty())
-        for (const Protocol& protocol : protocols)
-            if (traits.readsUtf8 || protocol.name != "PrometheusText1.0.0")
-                wanted.push_back(&protocol);
-    return wanted;
+        for (const ScrapeProtocol& protocol : scrapeProtocols)
+            if (traits.allowsUtf8Names || protocol.name != "PrometheusText1.0.0")
+                requested.push_back(&protocol);
+    return requested;
 }
 
 /// Returns std::nullopt unless `type` is one of the two text media types.
-std::optional<Format> knownFormat(std::string_view type)
+std::optional<Format> formatForMediaType(std::string_view type)
 {
     if (type == "application/openmetrics-text")
         return Format::OpenMetrics;
@@ -58,47 +58,47 @@ std::optional<Format> knownFormat(std::string_view type)
 
 constexpr std::string_view protobufType = "application/vnd.google.protobuf";
 
-tl::unexpected<Error> isProtobuf()
+tl::unexpected<Error> unexpectedProtobufError()
 {
     return fail(ErrorKind::Unsupported, "the target answers in protobuf, which was not requested");
 }
 
 } // namespace
 
-std::string acceptOf(const ScrapeFormats& formats, const Traits& traits)
+std::string scrapeAcceptHeader(const ScrapeFormats& formats, const Traits& traits)
 {
     if (formats.protocols.empty() && !traits.readsQuotedNames)
-        return earlyAccept;
-    const std::string_view usualEscaping = readsAnyName(formats, traits) ? "allow-utf-8" : "underscores";
-    const std::string escaping(formats.escapingScheme.empty() ? usualEscaping : formats.escapingScheme);
+        return legacyAcceptHeader;
+    const std::string_view defaultEscaping = acceptsUtf8Names(formats, traits) ? "allow-utf-8" : "underscores";
+    const std::string escaping(formats.escapingScheme.empty() ? defaultEscaping : formats.escapingScheme);
     // The first q value, in tenths, is the number of protocols that the release has (including PrometheusProto) plus
     // one.
-    int weight = traits.readsUtf8 ? 6 : 5;
+    int weight = traits.allowsUtf8Names ? 6 : 5;
     std::string accept;
-    for (const Protocol* protocol : wantedProtocols(formats, traits)) {
+    for (const ScrapeProtocol* protocol : requestedProtocols(formats, traits)) {
         accept += protocol->mediaType;
-        if (protocol->hasEscaping && traits.readsUtf8)
+        if (protocol->hasEscaping && traits.allowsUtf8Names)
             accept += ";escaping=" + escaping;
         accept += ";q=0." + std::to_string(weight--) + ",";
     }
     return accept + "*/*;q=0." + std::to_string(weight);
 }
 
-Result<exposition::Format> formatOfAnswer(
+Result<exposition::Format> scrapeResponseFormat(
     const std::string& contentType, const ScrapeFormats& formats, const Traits& traits)
 {
-    if (!traits.asksContentType) {
+    if (!traits.requiresContentType) {
         const auto format = exposition::formatOf(contentType);
-        return format ? Result<Format>(*format) : isProtobuf();
+        return format ? Result<Format>(*format) : unexpectedProtobufError();
     }
     const MediaType media = parseMediaType(contentType);
     if (media.fault.empty()) {
-        if (const auto format = knownFormat(media.type))
+        if (const auto format = formatForMediaType(media.type))
             return *format;
         if (media.type == protobufType)
-            return isProtobuf();
+            return unexpectedProtobufError();
     }
-    if (const auto* fallback = protocolNamed(formats.fallbackProtocol))
+    if (const auto* fallback = findScrapeProtocol(formats.fallbackProtocol))
         return fallback->format;
     if (contentType.empty())
         return fail(ErrorKind::InvalidInput,
@@ -113,11 +113,11 @@ Result<exposition::Format> formatOfAnswer(
             " and no fallback_scrape_protocol specified for target");
 }
 
-exposition::Rules pageRules(const Traits& traits)
+exposition::ParserVersion scrapeParserRules(const Traits& traits)
 {
     if (traits.writesFloatBounds)
-        return exposition::Rules::V3;
-    return traits.readsQuotedNames ? exposition::Rules::V2_53 : exposition::Rules::V2_42;
+        return exposition::ParserVersion::V3;
+    return traits.readsQuotedNames ? exposition::ParserVersion::V2_53 : exposition::ParserVersion::V2_42;
 }
 
 } // namespace halab::prometheus

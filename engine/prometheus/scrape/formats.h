@@ -13,20 +13,20 @@
 namespace halab::prometheus {
 
 /// Returns the Accept header of a scrape. It omits PrometheusProto, which this program cannot parse.
-std::string acceptOf(const ScrapeFormats& formats, const Traits& traits);
+std::string scrapeAcceptHeader(const ScrapeFormats& formats, const Traits& traits);
 
 /// Returns the format for a response's Content-Type. Protobuf is an error. In 3.x an unknown type is also an error,
 /// unless the job has a fallback protocol.
-Result<exposition::Format> formatOfAnswer(
+Result<exposition::Format> scrapeResponseFormat(
     const std::string& contentType, const ScrapeFormats& formats, const Traits& traits);
 
 /// Returns the release's rules for parsing a scrape response.
-exposition::Rules pageRules(const Traits& traits);
+exposition::ParserVersion scrapeParserRules(const Traits& traits);
 
 /// Returns true if the job accepts any UTF-8 in metric and label names.
-inline bool readsAnyName(const ScrapeFormats& formats, const Traits& traits)
+inline bool acceptsUtf8Names(const ScrapeFormats& formats, const Traits& traits)
 {
-    return traits.readsUtf8 && !formats.readsLegacyNames();
+    return traits.allowsUtf8Names && !formats.readsLegacyNames();
 }
 
 } // namespace halab::prometheus

@@ -75,9 +75,9 @@ Ingestion::Ingestion(Services& services, ScrapeMetrics& metrics, std::shared_ptr
     : m_services(services), m_metrics(metrics), m_config(std::move(config)), m_target(std::move(target))
     , m_cache(std::move(cache))
     , m_reports(m_config->extraScrapeMetrics.value_or(false) ? reportNames.size() : plainReports)
-    , m_rules(pageRules(services.options.traits()))
-    , m_readsAnyName(readsAnyName(m_config->formats, services.options.traits()))
-    , m_countsRepeated(services.options.traits().countsRepeatedSeries)
+    , m_rules(scrapeParserRules(services.options.traits()))
+    , m_readsAnyName(acceptsUtf8Names(m_config->formats, services.options.traits()))
+    , m_countsRepeated(services.options.traits().countsDuplicateSeries)
 {
 }
 
@@ -109,7 +109,7 @@ Result<Ingestion::NewSeries> Ingestion::enter(exposition::Parser& parser) const
     const auto& exposed = parser.labelPairs();
     const Traits& traits = m_services.options.traits();
     JoinedLabels joined =
-        joinLabels(exposed, m_target->publicLabels, m_config->honorLabels, traits.replacesOneLabel);
+        joinLabels(exposed, m_target->publicLabels, m_config->honorLabels, traits.replacesFirstDuplicateLabel);
     NewSeries series{std::move(joined.labels), exposedHash(exposed)};
     if (!relabel(series.labels, m_config->metricRelabelConfigs) || series.labels.empty())
         return NewSeries{};
@@ -118,11 +118,11 @@ Result<Ingestion::NewSeries> Ingestion::enter(exposition::Parser& parser) const
     // Relabelling may have replaced or removed what stood there twice.
     std::erase_if(joined.repeated, [&](const auto& label) {
         const auto now = series.labels.get(label.first);
-        return traits.replacesOneLabel ? now.empty() : now != firstOf(exposed, label.first);
+        return traits.replacesFirstDuplicateLabel ? now.empty() : now != firstOf(exposed, label.first);
     });
     if (!hasValidNames(series.labels, m_readsAnyName) || !hasValidNames(joined.repeated, m_readsAnyName))
         return fail(ErrorKind::InvalidInput,
-            "invalid metric name or label names: " + textOf(series.labels, joined.repeated, traits.readsUtf8));
+            "invalid metric name or label names: " + textOf(series.labels, joined.repeated, traits.allowsUtf8Names));
     if (const Status limits = checkLimits(series.labels, joined.repeated.size()); !limits) {
         m_metrics.labelLimits.add();
         return tl::unexpected(limits.error());
@@ -305,7 +305,7 @@ Status Ingestion::append(
     });
     if (!areMarked)
         return fail(ErrorKind::InvalidInput, "a label name is not unique: invalid sample");
-    if (m_cache->endIteration(!body.empty(), m_services.options.traits().countsFailedPages))
+    if (m_cache->endIteration(!body.empty(), m_services.options.traits().resetsDuplicatesAfterFailure))
         m_metrics.cacheFlushForced.add();
     return {};
 }

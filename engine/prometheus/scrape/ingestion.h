@@ -90,7 +90,7 @@ private:
     std::size_t m_reports; ///< how many of them are written
     std::array<model::Labels, 8> m_reportLabels;
 
-    exposition::Rules m_rules;
+    exposition::ParserVersion m_rules;
     bool m_readsAnyName;
     bool m_countsRepeated;
 

@@ -28,7 +28,7 @@ ScrapeLoop::ScrapeLoop(Services& services, ScrapeMetrics& metrics, std::shared_p
 void ScrapeLoop::start()
 {
     const Duration wait
-        = untilFirstScrape(m_services.host.clock().now(), m_target->interval, m_target->hash, m_seed);
+        = firstScrapeDelay(m_services.host.clock().now(), m_target->interval, m_target->hash, m_seed);
     m_firstScrape = afterWithoutCause(m_services.host, wait, [this] { begin(); });
 }
 
@@ -96,13 +96,13 @@ http::ClientRequest ScrapeLoop::request() const
     const Traits& traits = m_services.options.traits();
     http::ClientRequest request;
     request.url = m_target->place.url;
-    request.shownUrl = m_target->place.shown;
-    request.fault = m_target->place.fault;
+    request.shownUrl = m_target->place.textInErrors;
+    request.fault = m_target->place.error;
     // Packing and unpacking would be a fifth of a simulated run. It shows only where a limit or TLS counts the bytes.
     const bool prefersPlain =
         m_services.host.clock().isVirtual() && m_config->bodySizeLimit == 0 && request.url.scheme == "http";
     const char* const compressed = prefersPlain ? "identity, gzip" : "gzip";
-    request.headers = {{"User-Agent", traits.userAgent()}, {"Accept", acceptOf(m_config->formats, traits)},
+    request.headers = {{"User-Agent", traits.userAgent()}, {"Accept", scrapeAcceptHeader(m_config->formats, traits)},
         {"Accept-Encoding", m_config->enableCompression ? compressed : "identity"},
         {"X-Prometheus-Scrape-Timeout-Seconds", goFormatF(seconds(m_target->timeout))}};
     request.timeout = m_target->timeout;
@@ -160,10 +160,10 @@ Result<http::Response> ScrapeLoop::judge(Result<http::Response> answer)
 Result<ScrapeBody> ScrapeLoop::read(http::Response answer) const
 {
     const Traits& traits = m_services.options.traits();
-    if (answer.body.empty() && traits.asksContentType) // there is nothing to ask about
+    if (answer.body.empty() && traits.requiresContentType) // there is nothing to ask about
         return ScrapeBody{};
     const std::string type = answer.headers.value("Content-Type");
-    const auto format = formatOfAnswer(type, m_config->formats, traits);
+    const auto format = scrapeResponseFormat(type, m_config->formats, traits);
     if (!format && format.error().kind == ErrorKind::InvalidInput)
         m_services.host.trace().log("error", "scrape manager", "Failed to determine correct type of scrape target.",
             {{"scrape_pool", m_config->jobName}, {"target", m_target->place.text}, {"content_type", type},
@@ -224,7 +224,7 @@ void ScrapeLoop::tell(const Status& outcome, const IngestCounts& counts)
         scraped.emplace_back("bytes", static_cast<std::int64_t>(m_bodyBytes));
     } else {
         fields.emplace_back("error", outcome.error().message);
-        if (const auto words = plainWords(outcome.error().message); !words.empty())
+        if (const auto words = explainRequestError(outcome.error().message); !words.empty())
             fields.emplace_back("why", std::string(words));
         scraped = fields;
     }

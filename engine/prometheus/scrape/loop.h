@@ -16,7 +16,7 @@ namespace halab::prometheus {
 /// What the loops of a job share.
 struct PoolParts {
     std::shared_ptr<outbound::Client> client;
-    std::shared_ptr<FailureLog> failures; ///< null: there is none
+    std::shared_ptr<ScrapeFailureLog> failures; ///< null: there is none
 };
 
 class ScrapeLoop {

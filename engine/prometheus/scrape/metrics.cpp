@@ -29,7 +29,7 @@ ScrapeMetrics::ScrapeMetrics(exposition::Registry& r, const Traits& traits)
     // What fails there is a client's configuration, which is checked before here.
     r.counter("prometheus_target_scrape_pools_failed_total", "Total number of scrape pool creations that failed.");
     r.counter("prometheus_target_scrape_pool_reloads_failed_total", "Total number of failed scrape pool reloads.");
-    if (traits.knows(v2_53))
+    if (traits.isAtLeast(v2_53))
         r.counter("prometheus_target_scrapes_exceeded_native_histogram_bucket_limit_total",
             "Total number of scrapes that hit the native histogram bucket limit and were rejected.");
 }
@@ -48,12 +48,12 @@ exposition::Scalar& ScrapeMetrics::poolTargets(const std::string& job)
 
 void ScrapeMetrics::poolLimit(const std::string& job, std::size_t targets, const Traits& traits) const
 {
-    if (traits.knows(v2_53))
+    if (traits.isAtLeast(v2_53))
         registry
             .gauge("prometheus_target_scrape_pool_target_limit",
                 "Maximum number of targets allowed in this scrape pool.", {"scrape_job"}, {job})
             .set(static_cast<double>(targets));
-    if (traits.knows(v3_5)) // labels have no such table here
+    if (traits.isAtLeast(v3_5)) // labels have no such table here
         registry.gauge("prometheus_target_scrape_pool_symboltable_items",
             "Current number of symbols in table for this scrape pool.", {"scrape_job"}, {job});
 }

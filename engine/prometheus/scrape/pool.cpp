@@ -21,7 +21,7 @@ bool canShareCache(ScrapeConfig a, ScrapeConfig b)
 
 UsualPorts usualPorts(const Options& options)
 {
-    if (!options.traits().addsPorts)
+    if (!options.traits().addsDefaultPort)
         return UsualPorts::AsGiven;
     return options.hasFeature("no-default-scrape-port") ? UsualPorts::Removed : UsualPorts::Added;
 }
@@ -47,7 +47,7 @@ void ScrapePool::makeParts()
     m_metrics.poolLimit(m_config->jobName, m_config->targetLimit, m_services.options.traits());
     m_parts = {.client = makeClient(m_services, m_config->client), .failures = nullptr};
     if (const std::string& path = m_config->scrapeFailureLogFile; !path.empty())
-        m_parts.failures = std::make_shared<FailureLog>(m_services.host, path, m_config->jobName);
+        m_parts.failures = std::make_shared<ScrapeFailureLog>(m_services.host, path, m_config->jobName);
 }
 
 std::vector<TargetPtr> ScrapePool::activeTargets() const

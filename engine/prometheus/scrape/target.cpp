@@ -36,7 +36,7 @@ model::Labels discover(
     setIfMissing(timeoutLabel, formatDuration(config.scrapeTimeout));
     setIfMissing(pathLabel, config.metricsPath);
     setIfMissing(schemeLabel, config.scheme);
-    if (const auto& histograms = config.nativeHistograms; traits.knows(v3_13))
+    if (const auto& histograms = config.nativeHistograms; traits.isAtLeast(v3_13))
         for (const auto& [name, isOn] : {std::pair{"__scrape_native_histograms__", histograms.scrapeNative},
                  {"__always_scrape_classic_histograms__", histograms.alwaysScrapeClassic},
                  {"__convert_classic_histograms_to_nhcb__", histograms.convertClassic}})
@@ -181,7 +181,7 @@ Result<BuiltTarget> buildTarget(const ScrapeConfig& config, const TargetGroup& g
             return fail(ErrorKind::InvalidInput, "invalid label value for " + goQuote(name) + ": " + goQuote(value));
 
     const std::string_view scheme = labels.get(schemeLabel);
-    target->place = placeUrl("GET", scheme.empty() ? "http" : scheme, labels.get(addressLabel),
+    target->place = makeTargetUrl("GET", scheme.empty() ? "http" : scheme, labels.get(addressLabel),
         escapePath(labels.get(pathLabel)), encodeParams(config, labels));
     target->hash = targetHash(labels, target->place.text, traits);
     target->discoveredLabels = built.discoveredLabels;

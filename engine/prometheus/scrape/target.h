@@ -23,7 +23,7 @@ struct Target {
     model::Labels discoveredLabels; ///< before relabelling
     model::Labels labels;           ///< after it, with those that begin with __
     model::Labels publicLabels;     ///< what its series get
-    PlaceUrl place;
+    TargetUrl place;
     std::uint64_t hash = 0; ///< identity: labels and URL
     Duration interval{}, timeout{};
 

@@ -11,7 +11,8 @@ AppendMetrics::AppendMetrics(exposition::Registry& r)
     , m_outOfBounds(r.counter("prometheus_tsdb_out_of_bound_samples_total",
           "Total number of out of bound samples ingestion failed attempts with out of order support disabled.",
           {"type"}, {"float"}))
-    , m_exemplars(r.counter("prometheus_tsdb_exemplar_exemplars_appended_total", "Total number of appended exemplars."))
+    , m_exemplarsAppended(
+          r.counter("prometheus_tsdb_exemplar_exemplars_appended_total", "Total number of appended exemplars."))
     , m_exemplarsIn(r.counter("prometheus_remote_storage_exemplars_in_total",
           "Exemplars in to remote storage, compare to exemplars out for queue managers."))
     , m_exemplarsOutOfOrder(r.counter("prometheus_tsdb_exemplar_out_of_order_exemplars_total",
@@ -39,7 +40,7 @@ void AppendMetrics::count(tsdb::AppendOutcome outcome) const
 void AppendMetrics::count(tsdb::ExemplarOutcome outcome) const
 {
     if (outcome == tsdb::ExemplarOutcome::Accepted) {
-        m_exemplars.add();
+        m_exemplarsAppended.add();
         m_exemplarsIn.add();
     } else if (outcome == tsdb::ExemplarOutcome::OutOfOrder) {
         m_exemplarsOutOfOrder.add();

@@ -18,7 +18,7 @@ private:
     exposition::Registry& m_registry;
     exposition::Scalar& m_outOfOrder;
     exposition::Scalar& m_outOfBounds;
-    exposition::Scalar& m_exemplars;
+    exposition::Scalar& m_exemplarsAppended;
     exposition::Scalar& m_exemplarsIn; ///< the same count under its remote storage name
     exposition::Scalar& m_exemplarsOutOfOrder;
 };

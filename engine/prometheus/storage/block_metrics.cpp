@@ -6,14 +6,14 @@ namespace halab::prometheus {
 
 namespace {
 
-struct BlockFamily {
+struct PlaceholderMetric {
     const char* type;
     const char* name;
     const char* help;
 };
 
 // The names, help texts and buckets are from /metrics of Prometheus 2.42.
-constexpr BlockFamily blockFamilies[] = {
+constexpr PlaceholderMetric placeholderMetrics[] = {
     {"counter", "prometheus_remote_storage_histograms_in_total",
         "HistogramSamples in to remote storage, compare to histograms out for queue managers."},
     {"counter", "prometheus_remote_storage_string_interner_zero_reference_releases_total",
@@ -60,7 +60,7 @@ std::vector<double> exponentialBounds(double start, double factor, int count)
 
 void declareBlockMetrics(exposition::Registry& metrics)
 {
-    for (const BlockFamily& family : blockFamilies)
+    for (const PlaceholderMetric& family : placeholderMetrics)
         (family.type == std::string_view("counter") ? metrics.counter(family.name, family.help)
                                                     : metrics.gauge(family.name, family.help))
             .set(0);

@@ -35,7 +35,7 @@ public:
 
     /// Of the write-ahead log: its folder, how far it is written, and who hears what is written (nobody: empty).
     std::string logFolder() const { return within("wal"); }
-    tsdb::wal::LogPlace logEnd() const { return m_log ? m_log->end() : tsdb::wal::LogPlace{}; }
+    tsdb::wal::WalPosition logEnd() const { return m_log ? m_log->end() : tsdb::wal::WalPosition{}; }
     /// Who says itself what may go: the oldest time that stays, or nothingToDrop. Asked once a minute.
     void keepBy(std::function<std::int64_t()> limit) { m_ownLimit = std::move(limit); }
     void onLogged(std::function<void(const tsdb::CommitRecords&)> hear) { m_logged = std::move(hear); }

@@ -28,7 +28,7 @@ const gotemplate::Type& alertDataType(const Traits& release)
         type.anyField = "Value";
         return type;
     }();
-    return release.knows(v2_53) ? anything : number;
+    return release.isAtLeast(v2_53) ? anything : number;
 }
 
 gotemplate::Value labelMap(const model::Labels& labels)
@@ -91,7 +91,7 @@ void TemplateExpander::show(TemplateData data)
 Result<std::string> TemplateExpander::expand(std::string_view text)
 {
     const auto& release = *m_data.release;
-    const gotemplate::ExecuteOptions options{.goRelease = release.knows(v3_0) ? 26 : release.knows(v2_53) ? 24 : 19};
+    const gotemplate::ExecuteOptions options{.goRelease = release.isAtLeast(v3_0) ? 26 : release.isAtLeast(v2_53) ? 24 : 19};
     if (text.find("{{") == std::string_view::npos && text.size() < options.outputMax)
         return std::string(text);
     auto parsed = m_parsed.find(text);

@@ -29,7 +29,7 @@ struct TemplateData {
     double value = 0;             ///< $value
     TemplateQuery query;          ///< may be empty: then `query` fails
     std::int64_t time = 0;        ///< milliseconds; when `query` is evaluated
-    const Traits* release = &usualRelease(); ///< whose functions and errors
+    const Traits* release = &defaultRelease(); ///< whose functions and errors
 };
 
 /// The templates of one rule, which are expanded for each alert at each evaluation. Each text is parsed once.
@@ -64,7 +64,7 @@ std::string expandOrError(const std::string& name, std::string_view text, const 
     Error* failure = nullptr);
 
 /// Only the parsing, as a configuration check makes it. Error: `template: NAME:1: …`.
-Status checkTemplate(const std::string& name, std::string_view text, const Traits& release = usualRelease());
+Status checkTemplate(const std::string& name, std::string_view text, const Traits& release = defaultRelease());
 
 /// An engine's instant result as `query` needs it: a vector, or a scalar as a vector of one.
 Result<promql::Vector> asVector(promql::QueryValue value);

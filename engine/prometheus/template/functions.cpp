@@ -161,7 +161,7 @@ gotemplate::FunctionMap templateFunctions(const TemplateData& data)
     table["args"] = {args, {"interface {}"}, true};
     add("reReplaceAll", gotemplate::regexpReplaceAll, {"string", "string", "string"});
     add("match", gotemplate::regexpMatch, {"string", "string"});
-    add("title", data.release->knows(v3_0) ? change<titleCase> : change<capitalised>, {"string"});
+    add("title", data.release->isAtLeast(v3_0) ? change<titleCase> : change<capitalised>, {"string"});
     add("toUpper", change<upperCase>, {"string"});
     add("toLower", change<lowerCase>, {"string"});
     add("stripPort", stripPort, {"string"});
@@ -178,9 +178,9 @@ gotemplate::FunctionMap templateFunctions(const TemplateData& data)
             return Value(url ? url->path : std::string());
         },
         {});
-    if (data.release->knows(v3_6))
+    if (data.release->isAtLeast(v3_6))
         add("now", [&data](const Values&) -> Result<Value> { return Value(static_cast<double>(data.time) / 1000); }, {});
-    if (data.release->knows(v3_8))
+    if (data.release->isAtLeast(v3_8))
         add("urlQueryEscape",
             [](const Values& arguments) -> Result<Value> { return Value(queryEscape(text(arguments, 0))); }, {"string"});
     return table;

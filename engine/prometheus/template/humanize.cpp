@@ -49,7 +49,7 @@ std::string humanize(double v)
 {
     if (v == 0 || !std::isfinite(v))
         return fourDigits(v);
-    return std::fabs(v) >= 1 ? reduced(v, 1000, large) : gotemplate::withSmallPrefix(v, "");
+    return std::fabs(v) >= 1 ? reduced(v, 1000, large) : gotemplate::formatWithSmallSiPrefix(v, "");
 }
 
 std::string humanize1024(double v)
@@ -135,9 +135,9 @@ gotemplate::FunctionMap humanizeFunctions(const Traits& release)
         {"humanizePercentage", {ofNumber<humanizePercentage>, anything}},
         {"humanizeTimestamp", {humanizeTimestamp, anything}},
         {"toTime", {toTime, anything}},
-        {"parseDuration", {release.knows(v3_6) ? signedDurationSeconds : durationSeconds, {"string"}}},
+        {"parseDuration", {release.isAtLeast(v3_6) ? signedDurationSeconds : durationSeconds, {"string"}}},
     };
-    if (release.knows(v3_6))
+    if (release.isAtLeast(v3_6))
         table["toDuration"] = {toDuration, anything};
     return table;
 }

@@ -130,7 +130,7 @@ void addToVariance(Moments& moments, double v, bool isFirst)
 
 Block sums(const Groups& groups, const Block& block, const Semantics& semantics)
 {
-    if (semantics.compensatesSums)
+    if (semantics.usesKahanSummation)
         return accumulated<KahanSum>(
             groups, block, [](KahanSum& sum, double v, bool) { sum.add(v); },
             [](const KahanSum& sum) { return sum.guarded(); });
@@ -140,7 +140,7 @@ Block sums(const Groups& groups, const Block& block, const Semantics& semantics)
 
 Block means(const Groups& groups, const Block& block, const Semantics& semantics)
 {
-    if (semantics.compensatesSums)
+    if (semantics.usesKahanSummation)
         return accumulated<CompensatedMean>(
             groups, block, [](CompensatedMean& mean, double v, bool) { mean.add(v); },
             [](const CompensatedMean& mean) { return mean.mean(); });
@@ -197,7 +197,7 @@ Result<Block> countValues(const AggregationContext& context, Block block)
             if (isAbsent(v))
                 continue;
             auto labels = row.metric;
-            labels.set(label, native::textOf(context.semantics, v));
+            labels.set(label, native::formatAsLabelValue(context.semantics, v));
             const auto group = index.insert(labels);
             if (group == out.rows.size()) {
                 out.rows.push_back(
@@ -230,7 +230,7 @@ Result<Block> aggregate(const AggregationContext& context, Block block)
         return countValues(context, std::move(block));
     const Groups groups(context, block);
     const auto itself = [](double v) { return v; };
-    const auto addSquare = context.semantics.spreadsInfinities ? addToVariance<true> : addToVariance<false>;
+    const auto addSquare = context.semantics.deviationOfNonFiniteIsNan ? addToVariance<true> : addToVariance<false>;
     switch (op) {
     case Token::Sum:
         return sums(groups, block, context.semantics);

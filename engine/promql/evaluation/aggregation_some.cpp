@@ -12,10 +12,10 @@
 
 namespace halab::promql {
 
-namespace some_aggregations {
+namespace {
 
 /// Hashes the labels to a value between 0 and 1. Each string is prefixed with its length, as Prometheus stores labels.
-double lotOf(const model::Labels& labels)
+double labelHashFraction(const model::Labels& labels)
 {
     constexpr std::size_t longLength = 255;
     std::string bytes;
@@ -34,7 +34,7 @@ double lotOf(const model::Labels& labels)
 }
 
 /// Clamps `ratio` to [-1, 1] and adds an annotation if that changes it. Returns an error for NaN.
-Result<double> ratioOf(const AggregationContext& context, double ratio)
+Result<double> clampRatio(const AggregationContext& context, double ratio)
 {
     if (std::isnan(ratio))
         return fail(ErrorKind::InvalidInput, "Ratio value NaN is NaN");
@@ -45,10 +45,10 @@ Result<double> ratioOf(const AggregationContext& context, double ratio)
 }
 
 /// Keeps the first `k` elements of each group at `step`, and removes the others.
-void keepFirst(
-    Block& block, const std::vector<std::uint32_t>& groupOf, std::size_t groups, std::size_t step, std::size_t k)
+void keepFirstPerGroup(
+    Block& block, const std::vector<std::uint32_t>& groupOf, std::size_t groupCount, std::size_t step, std::size_t k)
 {
-    std::vector<std::size_t> taken(groups);
+    std::vector<std::size_t> taken(groupCount);
     for (std::size_t i = 0; i < block.rows.size(); ++i)
         if (const auto& row = block.rows[i]; !isAbsent(block.at(row, step)) && ++taken[groupOf[i]] > k)
             block.cells(row)[step - row.first] = absentCell();
@@ -56,39 +56,38 @@ void keepFirst(
 
 /// Keeps the elements at `step` whose hash fraction is below `ratio`. A negative ratio selects from the other end, so
 /// that limit_ratio(0.1, x) and limit_ratio(-0.9, x) together give x.
-void keepDrawn(Block& block, const std::vector<double>& lots, std::size_t step, double ratio)
+void keepByRatio(Block& block, const std::vector<double>& hashFractions, std::size_t step, double ratio)
 {
     for (std::size_t i = 0; i < block.rows.size(); ++i) {
-        const bool isDrawn = ratio >= 0 ? lots[i] < ratio : lots[i] >= 1 + ratio;
-        if (const auto& row = block.rows[i]; !isDrawn && !isAbsent(block.at(row, step)))
+        const bool isSelected = ratio >= 0 ? hashFractions[i] < ratio : hashFractions[i] >= 1 + ratio;
+        if (const auto& row = block.rows[i]; !isSelected && !isAbsent(block.at(row, step)))
             block.cells(row)[step - row.first] = absentCell();
     }
 }
 
-} // namespace some_aggregations
+} // namespace
 
 Result<Block> aggregateSome(const AggregationContext& context, Block block)
 {
-    using namespace some_aggregations;
     PartIndex index(LabelPart(context.node.grouping, !context.node.without, block.nameDropped));
     const auto groupOf = index.insert(block);
-    const bool counts = context.node.op == Token::Limitk;
-    std::vector<double> lots;
-    if (!counts)
-        std::ranges::transform(
-            block.rows, std::back_inserter(lots), [&](const Row& row) { return lotOf(block.metric(row)); });
+    const bool isLimitk = context.node.op == Token::Limitk;
+    std::vector<double> hashFractions;
+    if (!isLimitk)
+        std::ranges::transform(block.rows, std::back_inserter(hashFractions),
+            [&](const Row& row) { return labelHashFraction(block.metric(row)); });
     for (std::size_t step = 0; step < context.steps && !context.stop.isStopped(); ++step) {
         if (!block.hasElements(step))
             continue;
-        const double number = context.parameter.numbers[step];
-        if (counts) {
-            const auto k = elementsWanted(number);
+        const double parameter = context.parameter.numbers[step];
+        if (isLimitk) {
+            const auto k = elementsWanted(parameter);
             HALAB_TRY(k);
-            keepFirst(block, groupOf, index.size(), step, *k);
+            keepFirstPerGroup(block, groupOf, index.size(), step, *k);
         } else {
-            const auto ratio = ratioOf(context, number);
+            const auto ratio = clampRatio(context, parameter);
             HALAB_TRY(ratio);
-            keepDrawn(block, lots, step, *ratio);
+            keepByRatio(block, hashFractions, step, *ratio);
         }
     }
     block.tidy();

@@ -133,16 +133,16 @@ Result<Block> aggregateTop(const AggregationContext& context, Block block)
     const bool highest = context.node.op == Token::Topk;
     Block out;
     const auto isNothing = [](double k) { return k < 1; }; // also of minus infinity, which is no number of elements
-    if (context.semantics.asksLimitsLate && std::ranges::all_of(context.parameter.numbers, isNothing))
+    if (context.semantics.validatesTopkLazily && std::ranges::all_of(context.parameter.numbers, isNothing))
         return out;
     for (std::size_t step = 0; step < context.steps; ++step) {
-        if (context.semantics.asksLimitsLate && !block.hasElements(step))
+        if (context.semantics.validatesTopkLazily && !block.hasElements(step))
             continue;
         const auto k = elementsWanted(context.parameter.numbers[step]);
         HALAB_TRY(k);
         if (context.stop.isStopped())
             return out; // the evaluator sees it too
-        std::vector<TopHeap> heaps(*k == 0 ? 0 : index.size(), TopHeap(*k, highest, context.semantics.replacesWorst));
+        std::vector<TopHeap> heaps(*k == 0 ? 0 : index.size(), TopHeap(*k, highest, context.semantics.topkReplacesInPlace));
         if (*k > 0)
             fill(block, groupOf, step, heaps);
         if (context.steps == 1) {

@@ -43,8 +43,8 @@ Outcome applyOperator(Token op, double left, double right)
 
 Outcome applyOperator(const Semantics& semantics, Token op, double left, double right)
 {
-    if (semantics.histograms != nullptr && (native::isBox(left) || native::isBox(right)))
-        return native::operate(*semantics.histograms, op, left, right);
+    if (semantics.histograms != nullptr && (native::isBoxedHistogram(left) || native::isBoxedHistogram(right)))
+        return native::applyBinaryOperator(*semantics.histograms, op, left, right);
     return applyOperator(op, left, right);
 }
 

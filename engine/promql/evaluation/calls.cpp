@@ -18,7 +18,7 @@ namespace halab::promql {
 struct Evaluator::RangeSource {
     const tsdb::Selection* selection = nullptr;
     const SubqueryResult* subquery = nullptr;
-    native::Store* histograms = nullptr; ///< where there may be any
+    native::HistogramStore* histograms = nullptr; ///< where there may be any
     bool isCountedAlone = false;
 
     std::size_t size() const { return selection != nullptr ? selection->size() : subquery->block.rows.size(); }
@@ -33,13 +33,13 @@ struct Evaluator::RangeSource {
         if (selection == nullptr) {
             pointsOf(subquery->block, subquery->block.rows[i], subquery->grid, out);
             if (histograms != nullptr)
-                native::forgetHints(*histograms, out);
+                native::clearResetHints(*histograms, out);
             return;
         }
         selection->read(i, out);
         std::erase_if(out, [](const auto& sample) { return model::isStaleNaN(sample.v); });
         if (isCountedAlone)
-            native::keepCounts(*histograms, out);
+            native::stripBuckets(*histograms, out);
     }
 };
 
@@ -109,7 +109,7 @@ Result<Block> Evaluator::callWithBlocks(const Call& call, const Grid& grid)
     BlockCall blockCall{call, arguments, grid, m_options.semantics, m_stop, annotations()};
     Block ofHistograms;
     if (m_options.semantics.histograms != nullptr)
-        ofHistograms = native::takeHistograms(blockCall);
+        ofHistograms = native::consumeHistogramArguments(blockCall);
     auto result = call.function->body.block(blockCall);
     if (result && !ofHistograms.rows.empty()) {
         result->settleNames();
@@ -117,7 +117,7 @@ Result<Block> Evaluator::callWithBlocks(const Call& call, const Grid& grid)
         appendAll(*result, std::move(ofHistograms));
         result->distinct = false;
     }
-    if (!result || !m_options.semantics.repeatsJoined || call.function->name != "label_join")
+    if (!result || !m_options.semantics.labelJoinAllowsDuplicates || call.function->name != "label_join")
         return combined(operands, std::move(result));
     result->distinct = true; // equal ones are a fault only of what is made of them
     auto joined = combined(operands, std::move(result));
@@ -144,7 +144,7 @@ Result<Block> Evaluator::callWithWindows(const Call& call, std::size_t argument,
         source.subquery = &inner;
         const auto at = m_plan.at(subquery->time);
         windows.end = wrappingSubtract(at.value_or(grid.start), subquery->time.offset);
-        windows.isHeld = m_options.semantics.holdsWindows && at;
+        windows.isHeld = m_options.semantics.pinsRangeAtTimestamp && at;
         windows.range = subquery->range;
     } else {
         const auto& matrix = *expr.as<MatrixSelector>();
@@ -152,7 +152,7 @@ Result<Block> Evaluator::callWithWindows(const Call& call, std::size_t argument,
         source.selection = &m_plan.selection(selector);
         source.isCountedAlone = m_plan.isCountedAlone(selector);
         windows.end = reference(selector.time, grid);
-        windows.isHeld = m_options.semantics.holdsWindows && m_plan.at(selector.time);
+        windows.isHeld = m_options.semantics.pinsRangeAtTimestamp && m_plan.at(selector.time);
         windows.range = matrix.range;
     }
     HALAB_TRY(evaluateOthers(windows, call, argument, grid));
@@ -197,7 +197,7 @@ Result<Block> Evaluator::walkWindows(WindowCall& call, const RangeSource& source
         Result<Block> block;
     };
     std::vector<Part> parts(count, Part{Evaluator(m_plan, m_options, m_stop), call, Block()});
-    shareOut(count, [&](std::size_t i) {
+    parallelFor(count, [&](std::size_t i) {
         auto& part = parts[i];
         part.block = part.evaluator.walkPart(part.call, source, i * size, std::min(source.size(), (i + 1) * size));
     });
@@ -231,7 +231,7 @@ Result<Block> Evaluator::walkPart(WindowCall& call, const RangeSource& source, s
         source.read(i, m_samples);
         const auto walked = m_samples.empty() ? Walked{} : walkSeries(call);
         HALAB_TRY(walked.error);
-        const bool isNamed = walked.results > 0 || (walked.hadSamples && m_options.semantics.annotatesEarly);
+        const bool isNamed = walked.results > 0 || (walked.hadSamples && m_options.semantics.annotatesWithoutResult);
         if (isNamed && annotations() != nullptr)
             call.names.insert(source.labels(i).get(model::metricNameLabel));
         if (walked.results == 0)
@@ -291,7 +291,7 @@ Evaluator::Walked Evaluator::walkSeries(WindowCall& call)
         window.t = call.grid.time(step);
         m_given.add(step, walked.lastWindow);
         const bool hasHistogram = m_options.semantics.histograms != nullptr && native::hasHistogram(window.points);
-        const bool hasResult = hasHistogram ? native::callWindow(call.function, window, m_cells[step])
+        const bool hasResult = hasHistogram ? native::callRangeFunction(call.function, window, m_cells[step])
                                             : body.window(window, m_cells[step]);
         walked.results += hasResult ? 1 : 0;
     }
@@ -305,7 +305,7 @@ void Evaluator::annotateWindows(const Call& call, std::size_t argument, const Wi
     if ((name == "rate" || name == "increase") && !block.nameDropped) {
         const auto& source = *call.arguments[argument];
         // At first the original did not know where a subquery stands.
-        const bool isPlaced = m_options.semantics.annotatesAnew || unwrapParens(source).as<Subquery>() == nullptr;
+        const bool isPlaced = m_options.semantics.hasRevisedAnnotations || unwrapParens(source).as<Subquery>() == nullptr;
         for (const auto& metric : windows.names)
             m_annotations.checkCounterName(metric, isPlaced ? placeOf(source) : 0);
     } else if (name == "quantile_over_time") {

@@ -35,7 +35,7 @@ Result<Block> Evaluator::evaluate(const Expr& expr, const Grid& grid)
     HALAB_TRY(goOn());
     if (grid.steps != 1 && m_plan.isWrapped(expr) && expr.as<NumberLiteral>() == nullptr)
         return evaluateOnce(expr, grid);
-    if (const auto* call = expr.as<Call>(); call != nullptr && grid.steps > 1 && m_options.semantics.annotatesAnew)
+    if (const auto* call = expr.as<Call>(); call != nullptr && grid.steps > 1 && m_options.semantics.hasRevisedAnnotations)
         if (call->function->name.starts_with("sort"))
             m_annotations.uselessSort(expr);
     return std::visit([&](const auto& inner) { return node(inner, grid); }, expr.node);
@@ -101,9 +101,9 @@ Result<Block> Evaluator::node(const Unary& node, const Grid& grid)
     if (!block || node.op == Token::Add)
         return block;
     block->dropNames();
-    native::Store* histograms = m_options.semantics.histograms;
+    native::HistogramStore* histograms = m_options.semantics.histograms;
     mapCells(*block, m_stop, [&](double v, std::size_t) {
-        return histograms != nullptr && native::isBox(v) ? native::operate(*histograms, Token::Mul, v, -1).value : -v;
+        return histograms != nullptr && native::isBoxedHistogram(v) ? native::applyBinaryOperator(*histograms, Token::Mul, v, -1).value : -v;
     });
     HALAB_TRY(requireDistinct(*block));
     return block;
@@ -144,7 +144,7 @@ Result<Block> Evaluator::node(const Aggregate& node, const Grid& grid)
             auto value = evaluate(*node.parameter, grid);
             HALAB_TRY(value);
             number = std::move(*value);
-            if (m_options.semantics.keepsFirstParameter && !number.values.empty())
+            if (m_options.semantics.reusesFirstStepParameter && !number.values.empty())
                 std::fill(number.values.begin(), number.values.end(), number.values.front());
             parameter.numbers = number.values;
         }

@@ -111,9 +111,9 @@ private:
     Status goOn() const;
     /// Error: more cells than can be held.
     Status checkCells(std::uint64_t cells) const;
-    bool isOpenOnTheLeft() const { return m_options.semantics.opensWindows; }
+    bool isOpenOnTheLeft() const { return m_options.semantics.hasLeftOpenRanges; }
     /// Null where the version has none.
-    Annotations* annotations() { return m_options.semantics.annotates ? &m_annotations : nullptr; }
+    Annotations* annotations() { return m_options.semantics.hasAnnotations ? &m_annotations : nullptr; }
     /// What is to be said of a call with a range vector that gave `block`.
     void annotateWindows(const Call& call, std::size_t argument, const WindowCall& windows, const Block& block);
 

@@ -9,37 +9,37 @@
 
 namespace halab::promql {
 
-namespace info_labels {
+namespace {
 
 constexpr const char* instanceLabel = "instance";
 constexpr const char* jobLabel = "job";
 
-bool isIdentified(const model::Labels& labels)
+bool hasInstanceOrJob(const model::Labels& labels)
 {
     return !labels.get(instanceLabel).empty() || !labels.get(jobLabel).empty();
 }
 
-std::string identityOf(const model::Labels& labels)
+std::string instanceJobKey(const model::Labels& labels)
 {
     return std::string(labels.get(instanceLabel)) + '\xff' + std::string(labels.get(jobLabel));
 }
 
-class Enrichment {
+class InfoLabelJoiner {
 public:
     /// The values in `info` are the timestamps of its samples.
-    Enrichment(const std::vector<model::Matcher>& matchers, const Block& info)
+    InfoLabelJoiner(const std::vector<model::Matcher>& matchers, const Block& info)
         : m_matchers(matchers)
         , m_info(info)
     {
         for (const auto& row : info.rows)
-            m_rows[identityOf(row.metric)].push_back(&row);
-        m_takesAll =
+            m_rows[instanceJobKey(row.metric)].push_back(&row);
+        m_copiesAllLabels =
             std::ranges::all_of(matchers, [](const auto& matcher) { return matcher.name() == model::metricNameLabel; });
     }
 
     /// Returns `base` plus its info labels at `step`, or std::nullopt if the matchers require info labels and there are
     /// none.
-    Result<std::optional<model::Labels>> labelsOf(const model::Labels& base, std::size_t step) const
+    Result<std::optional<model::Labels>> enrichedLabels(const model::Labels& base, std::size_t step) const
     {
         const bool isInfo = std::ranges::all_of(m_matchers,
             [&](const auto& matcher) { return matcher.name() != model::metricNameLabel || matcher.matches(base); });
@@ -47,53 +47,53 @@ public:
             return base;
         auto labels = base;
         bool isEnriched = false;
-        if (const auto found = m_rows.find(identityOf(base)); found != m_rows.end() && isIdentified(base)) {
+        if (const auto found = m_rows.find(instanceJobKey(base)); found != m_rows.end() && hasInstanceOrJob(base)) {
             auto newest = newestByName(found->second, step);
             HALAB_TRY(newest);
             for (const auto& [name, row] : *newest) {
                 for (const auto& [label, value] : row->metric) {
-                    if (!isWanted(label) || !base.get(label).empty())
+                    if (!shouldCopyLabel(label) || !base.get(label).empty())
                         continue;
-                    if (const auto known = labels.get(label); !known.empty() && known != value)
+                    if (const auto existing = labels.get(label); !existing.empty() && existing != value)
                         return fail(ErrorKind::InvalidInput, "conflicting label: " + std::string(label));
                     labels.set(label, value);
                     isEnriched = true;
                 }
             }
         }
-        const bool mayBeBare = std::ranges::all_of(m_matchers,
+        const bool isInfoOptional = std::ranges::all_of(m_matchers,
             [](const auto& matcher) { return matcher.name() == model::metricNameLabel || matcher.matchesEmpty(); });
-        if (!isEnriched && !mayBeBare)
+        if (!isEnriched && !isInfoOptional)
             return std::nullopt;
         return labels;
     }
 
 private:
-    using Newest = std::map<std::string_view, const Row*>;
+    using RowsByMetricName = std::map<std::string_view, const Row*>;
 
-    bool isWanted(std::string_view label) const
+    bool shouldCopyLabel(std::string_view label) const
     {
         return label != model::metricNameLabel &&
-            (m_takesAll ||
+            (m_copiesAllLabels ||
                 std::ranges::any_of(m_matchers, [&](const auto& matcher) { return matcher.name() == label; }));
     }
 
     /// Returns, for each info metric, the series with the newest sample at `step`. A tie is an error.
-    Result<Newest> newestByName(const std::vector<const Row*>& rows, std::size_t step) const
+    Result<RowsByMetricName> newestByName(const std::vector<const Row*>& rows, std::size_t step) const
     {
-        Newest newest;
+        RowsByMetricName newest;
         for (const auto* row : rows) {
             const double t = m_info.at(*row, step);
             if (isAbsent(t))
                 continue;
-            auto& known = newest[row->metric.get(model::metricNameLabel)];
-            if (known != nullptr && m_info.at(*known, step) == t)
+            auto& existing = newest[row->metric.get(model::metricNameLabel)];
+            if (existing != nullptr && m_info.at(*existing, step) == t)
                 return fail(ErrorKind::InvalidInput,
-                    "found duplicate series for info metric: existing " + known->metric.toString() + " @ " +
+                    "found duplicate series for info metric: existing " + existing->metric.toString() + " @ " +
                         std::to_string(static_cast<std::int64_t>(t * 1000)) + ", new " + row->metric.toString() +
                         " @ " + std::to_string(static_cast<std::int64_t>(t * 1000)));
-            if (known == nullptr || m_info.at(*known, step) < t)
-                known = row;
+            if (existing == nullptr || m_info.at(*existing, step) < t)
+                existing = row;
         }
         return newest;
     }
@@ -101,10 +101,10 @@ private:
     const std::vector<model::Matcher>& m_matchers;
     const Block& m_info;
     std::unordered_map<std::string, std::vector<const Row*>> m_rows; ///< by instance and job
-    bool m_takesAll = false;
+    bool m_copiesAllLabels = false;
 };
 
-} // namespace info_labels
+} // namespace
 
 Result<Block> Evaluator::withInfo(const Call& call, const Grid& grid)
 {
@@ -118,7 +118,7 @@ Result<Block> Evaluator::withInfo(const Call& call, const Grid& grid)
     HALAB_TRY(info);
     operands.add(*base);
     base->settleNames();
-    const info_labels::Enrichment enrichment(selector.matchers, *info);
+    const InfoLabelJoiner joiner(selector.matchers, *info);
     Block out;
     std::unordered_map<std::string, std::size_t> rowOf;
     for (const auto& row : base->rows) {
@@ -127,16 +127,16 @@ Result<Block> Evaluator::withInfo(const Call& call, const Grid& grid)
             const double value = base->at(row, step);
             if (isAbsent(value))
                 continue;
-            auto labels = enrichment.labelsOf(row.metric, step);
+            auto labels = joiner.enrichedLabels(row.metric, step);
             HALAB_TRY(labels);
             if (!*labels)
                 continue;
-            const auto [known, isNew] = rowOf.try_emplace((*labels)->toString(), out.rows.size());
+            const auto [existing, isNew] = rowOf.try_emplace((*labels)->toString(), out.rows.size());
             if (isNew) {
                 out.rows.push_back({std::move(**labels), 0, static_cast<std::uint32_t>(grid.steps), out.values.size()});
                 out.values.resize(out.values.size() + grid.steps, absentCell());
             }
-            auto& cell = out.values[out.rows[known->second].at + step];
+            auto& cell = out.values[out.rows[existing->second].at + step];
             if (!isAbsent(cell))
                 return sameLabelset();
             cell = value;

@@ -145,7 +145,7 @@ private:
                     continue;
                 const double value = result(many, m_one.at(m_one.rows[one], step));
                 // What a comparison leaves out is no second match.
-                if (isAbsent(value) && !m_context.semantics.countsLostMatches)
+                if (isAbsent(value) && !m_context.semantics.rejectsFilteredDuplicates)
                     continue;
                 const auto row = outputRow(i, one);
                 HALAB_TRY(checkUnique(i, row));

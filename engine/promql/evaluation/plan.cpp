@@ -24,7 +24,7 @@ Plan::Plan(const tsdb::Head& head, const Expr& expr, const EngineOptions& option
     if (expr.stepInvariant)
         m_wrapped.insert(&expr);
     if (options.semantics.histograms != nullptr)
-        m_countedAlone = native::countedAlone(expr);
+        m_countedAlone = native::findStatsOnlySelector(expr);
 }
 
 std::optional<std::int64_t> Plan::at(const TimeModifier& time) const
@@ -103,7 +103,7 @@ void Plan::visitAggregate(const Aggregate& aggregate, const Surroundings& around
     if (!aggregate.parameter)
         return;
     // 2.42 does not look for start(), end() and what is step-invariant in a parameter.
-    inside.resolved = around.resolved && m_options.semantics.settlesParameters;
+    inside.resolved = around.resolved && m_options.semantics.preprocessesParameters;
     visit(*aggregate.parameter, inside);
     wrap(*aggregate.parameter, inside);
 }
@@ -183,13 +183,13 @@ void Plan::select(const VectorSelector& node, std::int64_t range, const Surround
     const bool single = start == end && !around.inSubquery && (around.resolved || m_start == m_end) &&
         !(around.timestamp && (node.time.offset != 0 || m_start != m_end));
     start = wrappingSubtract(start, range == 0 ? millisecondsOf(m_options.lookback) : range);
-    if (m_options.semantics.opensWindows) // often a whole chunk less
+    if (m_options.semantics.hasLeftOpenRanges) // often a whole chunk less
         start = wrappingAdd(start, 1);
     start = wrappingSubtract(start, node.time.offset);
     end = wrappingSubtract(end, node.time.offset);
     const auto samples = around.counter ? tsdb::Want::Counter : tsdb::Want::Samples;
     const auto want = range == 0 && single ? tsdb::Want::Newest : samples;
-    const bool dots = m_options.semantics.matchesLineBreaks;
+    const bool dots = m_options.semantics.dotMatchesNewline;
     const auto matchers = dots ? plan_matchers::withDotsForAll(node.matchers) : node.matchers;
     const auto& selection =
         m_selections.emplace(&node, m_head.select(matchers, start, end, want, m_options.seriesOrder)).first->second;

@@ -29,7 +29,7 @@ Result<Block> Evaluator::newest(const VectorSelector& node, const Grid& grid, co
     auto block = grid.steps == 1 ? newestOnce(node, lookup) : newestByStep(node, grid, lookup);
     HALAB_TRY(block);
     if (m_plan.isCountedAlone(node))
-        native::keepCounts(*m_options.semantics.histograms, block->values);
+        native::stripBuckets(*m_options.semantics.histograms, block->values);
     block->distinct = true;
     const auto samples = static_cast<std::int64_t>(block->samples());
     if (m_given.perStep == nullptr || samples == 0) {

@@ -37,7 +37,7 @@ double factorOf(const Window& window, double firstValue, double change)
     const auto extrapolation = [&](double toEndOfWindow) {
         return toEndOfWindow < threshold ? toEndOfWindow : average / 2;
     };
-    if (window.semantics.extrapolatesFirst)
+    if (window.semantics.limitsExtrapolationFirst)
         toStart = extrapolation(toStart);
     // 3. A counter cannot have been below zero: do not extrapolate further back than to where it was zero.
     if (isCounter && change > 0 && firstValue >= 0) {

@@ -74,7 +74,7 @@ double bucketQuantile(double q, std::vector<Bucket> buckets, const Semantics& se
     if (buckets.back().upperBound != infinity)
         return nan;
     buckets = merged(buckets);
-    mended = makeMonotonic(buckets, semantics.forgivesRounding) || mended;
+    mended = makeMonotonic(buckets, semantics.toleratesBucketRounding) || mended;
     if (buckets.size() < 2)
         return nan;
     const double observations = buckets.back().count;
@@ -155,7 +155,7 @@ std::string_view nameOf(const Block& block, const Row& row)
 /// How an annotation says which histogram it is about. Only the newest versions keep quiet where it has no name.
 std::string whoseText(const Semantics& semantics, std::string_view name)
 {
-    return name.empty() && semantics.annotatesAnew ? "" : " for metric name " + goQuote(name);
+    return name.empty() && semantics.hasRevisedAnnotations ? "" : " for metric name " + goQuote(name);
 }
 
 std::vector<Histogram> histograms(const BlockCall& call, std::size_t argument)
@@ -210,7 +210,7 @@ void annotateMended(const BlockCall& call, const Histogram& histogram)
 {
     if (call.annotations == nullptr)
         return;
-    const auto name = call.semantics.namesMendedHistograms ? histogram.name : std::string();
+    const auto name = call.semantics.namesRepairedHistograms ? histogram.name : std::string();
     call.annotations->notMonotonic(*call.call.arguments[1], whoseText(call.semantics, name));
 }
 
@@ -233,7 +233,7 @@ Result<Block> histogramQuantile(BlockCall& call)
 
 Result<Block> histogramFraction(BlockCall& call)
 {
-    if (!call.semantics.takesFractionsOfBuckets)
+    if (!call.semantics.hasClassicHistogramFraction)
         return Block{};
     return mapHistograms(call, 2, [&](const Histogram&, std::size_t step, const std::vector<Bucket>& buckets) {
         return bucketFraction(call.number(0, step), call.number(1, step), buckets);

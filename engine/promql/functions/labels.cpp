@@ -13,8 +13,8 @@ Result<Block> labelReplace(BlockCall& call)
     const auto& destination = call.text(1);
     const auto& replacement = call.text(2);
     const auto& source = call.text(3);
-    const bool dotIsAll = call.semantics.matchesLineBreaks;
-    const auto pattern = call.semantics.quotesNames ? withLongGroups(call.text(4)) : call.text(4);
+    const bool dotIsAll = call.semantics.dotMatchesNewline;
+    const auto pattern = call.semantics.allowsQuotedNames ? normalizeNamedGroups(call.text(4)) : call.text(4);
     const auto regex = Regex::compileAnchored(dotIsAll ? "(?s:" + pattern + ")" : pattern);
     if (!regex)
         return fail(ErrorKind::InvalidInput, "invalid regular expression in label_replace(): " + call.text(4));

@@ -37,7 +37,7 @@ double incrementalMean(Points points)
 
 bool average(const Window& window, double& result)
 {
-    if (!window.semantics.compensatesSums) {
+    if (!window.semantics.usesKahanSummation) {
         result = incrementalMean(window.points);
         return true;
     }
@@ -96,13 +96,13 @@ double variance(Points points, bool holdsInfinities)
 
 bool varianceOverTime(const Window& window, double& result)
 {
-    result = variance(window.points, window.semantics.holdsInfinities);
+    result = variance(window.points, window.semantics.preservesInfiniteSums);
     return true;
 }
 
 bool deviationOverTime(const Window& window, double& result)
 {
-    result = std::sqrt(variance(window.points, window.semantics.holdsInfinities));
+    result = std::sqrt(variance(window.points, window.semantics.preservesInfiniteSums));
     return true;
 }
 

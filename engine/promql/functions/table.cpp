@@ -41,7 +41,7 @@ const std::string& BlockCall::text(std::size_t i) const
 
 bool isLabelName(std::string_view name, const Semantics& semantics)
 {
-    return semantics.takesAnyLabelName ? !name.empty() && isValidUtf8(name) : model::isValidLabelName(name);
+    return semantics.allowsUtf8LabelNames ? !name.empty() && isValidUtf8(name) : model::isValidLabelName(name);
 }
 
 double quantile(double q, std::vector<double>& values)

@@ -12,12 +12,12 @@
 
 namespace halab::promql::native {
 
-namespace descriptions {
+namespace {
 
 /// indexed by CounterResetHint
-constexpr std::array<std::string_view, 4> hints{"unknown", "reset", "not_reset", "gauge"};
+constexpr std::array<std::string_view, 4> hintNames{"unknown", "reset", "not_reset", "gauge"};
 
-std::string listText(const std::vector<double>& values)
+std::string formatFloatList(const std::vector<double>& values)
 {
     std::string out = "[";
     for (const double value : values)
@@ -27,14 +27,14 @@ std::string listText(const std::vector<double>& values)
 
 /// Appends the offset and the counts from the first to the last non-empty bucket. As in Prometheus, all omitted buckets
 /// are printed in the first gap.
-void addBuckets(std::vector<std::string>& parts, const Counts& counts, const std::string& prefix)
+void appendBucketFields(std::vector<std::string>& parts, const BucketCounts& counts, const std::string& prefix)
 {
-    const auto isFull = [](const auto& bucket) { return bucket.second != 0; };
-    const auto first = std::ranges::find_if(counts, isFull);
+    const auto isNonEmpty = [](const auto& bucket) { return bucket.second != 0; };
+    const auto first = std::ranges::find_if(counts, isNonEmpty);
     if (first == counts.end())
         return;
     auto last = std::prev(counts.end());
-    while (!isFull(*last))
+    while (!isNonEmpty(*last))
         --last;
     std::vector<double> values;
     std::size_t gap = 0; ///< the position of the first gap
@@ -47,212 +47,215 @@ void addBuckets(std::vector<std::string>& parts, const Counts& counts, const std
     values.insert(values.begin() + static_cast<std::ptrdiff_t>(gap), width - values.size(), 0);
     if (first->first != 0)
         parts.push_back(prefix + "offset:" + std::to_string(first->first));
-    parts.push_back(prefix + "buckets:" + listText(values));
+    parts.push_back(prefix + "buckets:" + formatFloatList(values));
 }
 
-bool isLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
+bool isLetterOrUnderscore(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
 /// Parses the `{{…}}` notation of a native histogram. The private parse functions return false after setting m_error.
-class Reader {
+class DescriptionParser {
 public:
-    explicit Reader(std::string_view text)
+    explicit DescriptionParser(std::string_view text)
         : m_text(text)
     {
     }
 
-    tl::expected<Histogram, DescriptionFault> read()
+    tl::expected<FloatHistogram, HistogramParseError> parse()
     {
-        while (m_text.substr(m_at) != "}}")
-            if (!item())
-                return tl::unexpected(m_fault);
-        setCounts(m_positive, m_offset, m_out.positive);
-        setCounts(m_negative, m_negativeOffset, m_out.negative);
-        return std::move(m_out);
+        while (m_text.substr(m_position) != "}}")
+            if (!parseField())
+                return tl::unexpected(m_error);
+        setCounts(m_positiveCounts, m_positiveOffset, m_histogram.positive);
+        setCounts(m_negativeCounts, m_negativeOffset, m_histogram.negative);
+        return std::move(m_histogram);
     }
 
 private:
-    static void setCounts(const std::vector<double>& values, int offset, Counts& out)
+    static void setCounts(const std::vector<double>& values, int offset, BucketCounts& out)
     {
         for (std::size_t i = 0; i < values.size(); ++i)
             out.emplace_back(offset + static_cast<std::int32_t>(i), values[i]);
     }
 
-    char next() const { return m_at < m_text.size() ? m_text[m_at] : '\0'; }
+    char peek() const { return m_position < m_text.size() ? m_text[m_position] : '\0'; }
 
-    bool fails(std::size_t position, std::string message)
+    bool failAt(std::size_t position, std::string message)
     {
-        m_fault = {.position = position, .message = std::move(message), .isAboutAll = false};
+        m_error = {.position = position, .message = std::move(message), .pointsAtLineStart = false};
         return false;
     }
 
-    bool failsHere(const std::string& message)
+    bool failAtCurrentChar(const std::string& message)
     {
-        return fails(m_at, message + (next() == '\0' ? "'\uFFFD'" : "'" + std::string(1, next()) + "'"));
+        return failAt(m_position, message + (peek() == '\0' ? "'\uFFFD'" : "'" + std::string(1, peek()) + "'"));
     }
 
-    std::string_view word()
+    std::string_view readWord()
     {
-        const auto begin = m_at;
-        while (isLetter(next()))
-            ++m_at;
-        return m_text.substr(begin, m_at - begin);
+        const auto begin = m_position;
+        while (isLetterOrUnderscore(peek()))
+            ++m_position;
+        return m_text.substr(begin, m_position - begin);
     }
 
-    bool item()
+    bool parseField()
     {
-        if (next() == ' ') {
-            ++m_at;
+        if (peek() == ' ') {
+            ++m_position;
             return true;
         }
-        const auto begin = m_at;
-        const std::string key(word());
+        const auto begin = m_position;
+        const std::string key(readWord());
         if (key.empty())
-            return failsHere("histogram description incomplete unexpected: ");
-        const auto lists = std::array<std::pair<std::string_view, std::vector<double>*>, 3>{
-            {{"buckets", &m_positive}, {"n_buckets", &m_negative}, {"custom_values", &m_out.bounds}}};
-        const auto numbers = std::array<std::pair<std::string_view, double*>, 4>{{{"sum", &m_out.sum},
-            {"count", &m_out.count}, {"z_bucket", &m_out.zeroCount}, {"z_bucket_w", &m_out.zeroThreshold}}};
-        const auto wholes = std::array<std::pair<std::string_view, int*>, 3>{
-            {{"schema", &m_out.schema}, {"offset", &m_offset}, {"n_offset", &m_negativeOffset}}};
+            return failAtCurrentChar("histogram description incomplete unexpected: ");
+        const auto listFields =
+            std::array<std::pair<std::string_view, std::vector<double>*>, 3>{{{"buckets", &m_positiveCounts},
+                {"n_buckets", &m_negativeCounts}, {"custom_values", &m_histogram.customBounds}}};
+        const auto floatFields = std::array<std::pair<std::string_view, double*>, 4>{
+            {{"sum", &m_histogram.sum}, {"count", &m_histogram.count}, {"z_bucket", &m_histogram.zeroCount},
+                {"z_bucket_w", &m_histogram.zeroThreshold}}};
+        const auto integerFields = std::array<std::pair<std::string_view, int*>, 3>{
+            {{"schema", &m_histogram.schema}, {"offset", &m_positiveOffset}, {"n_offset", &m_negativeOffset}}};
         const auto isKey = [&](const auto& pair) { return pair.first == key; };
-        const auto list = std::ranges::find_if(lists, isKey);
-        const auto number = std::ranges::find_if(numbers, isKey);
-        const auto whole = std::ranges::find_if(wholes, isKey);
+        const auto list = std::ranges::find_if(listFields, isKey);
+        const auto number = std::ranges::find_if(floatFields, isKey);
+        const auto integer = std::ranges::find_if(integerFields, isKey);
         const bool isHint = key == "counter_reset_hint";
-        if (list == lists.end() && number == numbers.end() && whole == wholes.end() && !isHint)
-            return fails(begin, "bad histogram descriptor found: " + goQuote(key));
-        if (next() != ':')
-            return fails(begin, "missing `:` for histogram descriptor");
-        ++m_at;
-        if (!m_keys.insert(key).second) {
-            m_fault = {.position = 0, .message = "duplicate key " + goQuote(key) + " in histogram", .isAboutAll = true};
+        if (list == listFields.end() && number == floatFields.end() && integer == integerFields.end() && !isHint)
+            return failAt(begin, "bad histogram descriptor found: " + goQuote(key));
+        if (peek() != ':')
+            return failAt(begin, "missing `:` for histogram descriptor");
+        ++m_position;
+        if (!m_seenKeys.insert(key).second) {
+            m_error = {
+                .position = 0, .message = "duplicate key " + goQuote(key) + " in histogram", .pointsAtLineStart = true};
             return false;
         }
-        return isHint               ? hint()
-            : list != lists.end()   ? values(*list->second)
-            : whole != wholes.end() ? wholeNumber(*whole->second)
-                                    : value(*number->second);
+        return isHint                        ? parseHint()
+            : list != listFields.end()       ? parseFloatList(*list->second)
+            : integer != integerFields.end() ? parseInt(*integer->second)
+                                             : parseFloat(*number->second);
     }
 
-    bool hint()
+    bool parseHint()
     {
-        const auto begin = m_at;
-        const auto name = word();
-        const auto found = std::ranges::find(hints, name);
-        if (found == hints.end())
-            return fails(begin, "bad histogram descriptor found: " + goQuote(name));
-        m_out.hint = static_cast<Hint>(found - hints.begin());
+        const auto begin = m_position;
+        const auto name = readWord();
+        const auto found = std::ranges::find(hintNames, name);
+        if (found == hintNames.end())
+            return failAt(begin, "bad histogram descriptor found: " + goQuote(name));
+        m_histogram.hint = static_cast<CounterResetHint>(found - hintNames.begin());
         return true;
     }
 
     /// Consumes and returns the text of a number, including its sign.
-    std::string_view numberText()
+    std::string_view readNumberText()
     {
-        const auto begin = m_at;
-        if (next() == '-')
-            ++m_at;
-        while (isAsciiDigit(next()) || next() == '.' || isLetter(next()) ||
-            ((next() == '+' || next() == '-') && m_at > begin && (m_text[m_at - 1] | 0x20) == 'e'))
-            ++m_at;
-        return m_text.substr(begin, m_at - begin);
+        const auto begin = m_position;
+        if (peek() == '-')
+            ++m_position;
+        while (isAsciiDigit(peek()) || peek() == '.' || isLetterOrUnderscore(peek()) ||
+            ((peek() == '+' || peek() == '-') && m_position > begin && (m_text[m_position - 1] | 0x20) == 'e'))
+            ++m_position;
+        return m_text.substr(begin, m_position - begin);
     }
 
-    bool value(double& out)
+    bool parseFloat(double& out)
     {
-        const auto begin = m_at;
-        const auto text = numberText();
+        const auto begin = m_position;
+        const auto text = readNumberText();
         if (text.empty())
-            return failsHere(next() == '[' ? "unexpected " : "histogram description incomplete unexpected: ");
-        const bool isNumber = goParseFloat(text, out) && (&out != &m_out.zeroThreshold || out >= 0);
-        return isNumber || fails(begin, "bad histogram descriptor found: " + goQuote(text));
+            return failAtCurrentChar(peek() == '[' ? "unexpected " : "histogram description incomplete unexpected: ");
+        const bool isNumber = goParseFloat(text, out) && (&out != &m_histogram.zeroThreshold || out >= 0);
+        return isNumber || failAt(begin, "bad histogram descriptor found: " + goQuote(text));
     }
 
-    bool wholeNumber(int& out)
+    bool parseInt(int& out)
     {
-        constexpr int most = 1 << 20; ///< larger than any bucket index
-        const auto begin = m_at;
-        const auto text = numberText();
+        constexpr int magnitudeMax = 1 << 20; ///< larger than any bucket index
+        const auto begin = m_position;
+        const auto text = readNumberText();
         const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
-        if (text.empty() || error != std::errc{} || end != text.data() + text.size() || out > most || out < -most)
-            return fails(begin,
+        if (text.empty() || error != std::errc{} || end != text.data() + text.size() || out > magnitudeMax ||
+            out < -magnitudeMax)
+            return failAt(begin,
                 "invalid repetition in series values: strconv.ParseUint: parsing " + goQuote(text) +
                     ": invalid syntax");
-        return &out != &m_out.schema || out == Histogram::customSchema || (out >= -4 && out <= 8) ||
-            fails(begin, "unknown schema " + std::to_string(out));
+        return &out != &m_histogram.schema || out == FloatHistogram::customSchema || (out >= -4 && out <= 8) ||
+            failAt(begin, "unknown schema " + std::to_string(out));
     }
 
-    bool values(std::vector<double>& out)
+    bool parseFloatList(std::vector<double>& out)
     {
-        if (next() != '[') {
-            const auto begin = m_at;
-            return fails(begin, "unexpected number " + goQuote(numberText()) + " in series values");
+        if (peek() != '[') {
+            const auto begin = m_position;
+            return failAt(begin, "unexpected number " + goQuote(readNumberText()) + " in series values");
         }
-        ++m_at;
-        while (next() != ']') {
-            if (next() == ' ') {
-                ++m_at;
+        ++m_position;
+        while (peek() != ']') {
+            if (peek() == ' ') {
+                ++m_position;
                 continue;
             }
-            if (!isAsciiDigit(next()) && next() != '-' && next() != '.' && !isLetter(next()))
-                return failsHere("invalid character in buckets description: ");
+            if (!isAsciiDigit(peek()) && peek() != '-' && peek() != '.' && !isLetterOrUnderscore(peek()))
+                return failAtCurrentChar("invalid character in buckets description: ");
             out.emplace_back();
-            if (!value(out.back()))
+            if (!parseFloat(out.back()))
                 return false;
         }
-        ++m_at;
+        ++m_position;
         return true;
     }
 
     std::string_view m_text;
-    std::size_t m_at = 2; ///< starts after "{{"
-    Histogram m_out;
-    std::vector<double> m_positive, m_negative;
-    int m_offset = 0, m_negativeOffset = 0;
-    std::set<std::string> m_keys;
-    DescriptionFault m_fault;
+    std::size_t m_position = 2; ///< starts after "{{"
+    FloatHistogram m_histogram;
+    std::vector<double> m_positiveCounts, m_negativeCounts;
+    int m_positiveOffset = 0, m_negativeOffset = 0;
+    std::set<std::string> m_seenKeys;
+    HistogramParseError m_error;
 };
 
-} // namespace descriptions
+} // namespace
 
-tl::expected<Histogram, DescriptionFault> readDescription(std::string_view text)
+tl::expected<FloatHistogram, HistogramParseError> parseDescription(std::string_view text)
 {
-    return descriptions::Reader(text).read();
+    return DescriptionParser(text).parse();
 }
 
-std::string descriptionOf(const Histogram& histogram)
+std::string formatDescription(const FloatHistogram& histogram)
 {
     std::vector<std::string> parts;
     if (histogram.schema != 0)
         parts.push_back("schema:" + std::to_string(histogram.schema));
-    const auto number = [&](const char* key, double value) {
+    const auto addIfNonZero = [&](const char* key, double value) {
         if (value != 0)
             parts.push_back(key + goFormatG(value));
     };
-    number("count:", histogram.count);
-    number("sum:", histogram.sum);
-    if (!histogram.isCustom())
-        number("z_bucket:", histogram.zeroCount);
-    number("z_bucket_w:", histogram.zeroThreshold);
-    if (histogram.isCustom())
-        parts.push_back("custom_values:" + descriptions::listText(histogram.bounds));
-    if (histogram.hint != Hint::Unknown)
-        parts.push_back(
-            "counter_reset_hint:" + std::string(descriptions::hints.at(static_cast<std::size_t>(histogram.hint))));
-    descriptions::addBuckets(parts, histogram.positive, "");
-    descriptions::addBuckets(parts, histogram.negative, "n_");
+    addIfNonZero("count:", histogram.count);
+    addIfNonZero("sum:", histogram.sum);
+    if (!histogram.usesCustomBuckets())
+        addIfNonZero("z_bucket:", histogram.zeroCount);
+    addIfNonZero("z_bucket_w:", histogram.zeroThreshold);
+    if (histogram.usesCustomBuckets())
+        parts.push_back("custom_values:" + formatFloatList(histogram.customBounds));
+    if (histogram.hint != CounterResetHint::Unknown)
+        parts.push_back("counter_reset_hint:" + std::string(hintNames.at(static_cast<std::size_t>(histogram.hint))));
+    appendBucketFields(parts, histogram.positive, "");
+    appendBucketFields(parts, histogram.negative, "n_");
     std::string out = "{{";
     for (const auto& part : parts)
         out += (out.size() == 2 ? "" : " ") + part;
     return out + "}}";
 }
 
-std::string plainTextOf(const Histogram& histogram)
+std::string formatHistogram(const FloatHistogram& histogram)
 {
     std::string out = "{count:" + goFormatG(histogram.count) + ", sum:" + goFormatG(histogram.sum);
-    for (const Bucket& bucket : bucketsOf(histogram, false))
+    for (const NativeBucket& bucket : bucketsOf(histogram, false))
         if (bucket.count != 0)
-            out += std::string(", ") + (bucket.hasLower ? "[" : "(") + goFormatG(bucket.lower) + "," +
-                goFormatG(bucket.upper) + (bucket.hasUpper ? "]" : ")") + ":" + goFormatG(bucket.count);
+            out += std::string(", ") + (bucket.isLowerInclusive ? "[" : "(") + goFormatG(bucket.lower) + "," +
+                goFormatG(bucket.upper) + (bucket.isUpperInclusive ? "]" : ")") + ":" + goFormatG(bucket.count);
     return out + "}";
 }
 

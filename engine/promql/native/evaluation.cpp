@@ -9,24 +9,24 @@
 
 namespace halab::promql::native {
 
-namespace evaluation {
+namespace {
 
-constexpr Outcome nothing{.value = 0, .keep = false, .isNothing = true};
+constexpr Outcome noResult{.value = 0, .keep = false, .isNothing = true};
 
 /// Removes the histograms from the block, leaving only floats.
 void eraseHistograms(Block& block)
 {
     for (double& value : block.values)
-        if (isBox(value))
+        if (isBoxedHistogram(value))
             value = absentCell();
     block.tidy();
 }
 
 /// Stores the sum or mean of the histograms and returns it boxed. Returns an absent cell if they are incompatible.
-double boxOf(Store& store, const std::vector<const Histogram*>& all, bool isMean)
+double storeCombined(HistogramStore& store, const std::vector<const FloatHistogram*>& histograms, bool isMean)
 {
-    Histogram out;
-    if (!combine(all, isMean, out))
+    FloatHistogram out;
+    if (!combine(histograms, isMean, out))
         return absentCell();
     compact(out);
     return store.add(std::move(out));
@@ -34,53 +34,54 @@ double boxOf(Store& store, const std::vector<const Histogram*>& all, bool isMean
 
 /// Returns the sum or mean of each group's histograms. If they are incompatible at a step, the group's floats at that
 /// step are removed from `block`, too.
-Block totals(const AggregationContext& context, Block& block)
+Block aggregateHistograms(const AggregationContext& context, Block& block)
 {
-    Store& store = *context.semantics.histograms;
+    HistogramStore& store = *context.semantics.histograms;
     PartIndex index(LabelPart(context.node.grouping, !context.node.without, block.nameDropped));
     const auto groupOf = index.insert(block);
-    std::vector<std::vector<const Histogram*>> members(index.size() * context.steps);
+    std::vector<std::vector<const FloatHistogram*>> members(index.size() * context.steps);
     for (std::size_t i = 0; i < block.rows.size(); ++i)
         for (std::size_t step = 0; step < context.steps; ++step)
-            if (const double value = block.at(block.rows[i], step); isBox(value))
+            if (const double value = block.at(block.rows[i], step); isBoxedHistogram(value))
                 members[groupOf[i] * context.steps + step].push_back(&store.at(value));
     Block out;
     std::vector<double> cells(context.steps);
-    std::vector<bool> isWithout(members.size());
-    std::uint32_t next = 0; // groups are numbered in order of first appearance
+    std::vector<bool> isIncompatible(members.size());
+    std::uint32_t nextGroup = 0; // groups are numbered in order of first appearance
     for (std::size_t i = 0; i < block.rows.size() && !context.stop.isStopped(); ++i) {
-        if (groupOf[i] != next)
+        if (groupOf[i] != nextGroup)
             continue;
         for (std::size_t step = 0; step < context.steps; ++step) {
-            const auto& all = members[next * context.steps + step];
-            cells[step] = all.empty() ? absentCell() : boxOf(store, all, context.node.op == Token::Avg);
-            isWithout[next * context.steps + step] = !all.empty() && isAbsent(cells[step]);
+            const auto& histograms = members[nextGroup * context.steps + step];
+            cells[step] =
+                histograms.empty() ? absentCell() : storeCombined(store, histograms, context.node.op == Token::Avg);
+            isIncompatible[nextGroup * context.steps + step] = !histograms.empty() && isAbsent(cells[step]);
         }
         out.append(index.part().isEmpty() ? model::Labels() : index.part().of(block.rows[i].metric), cells);
-        ++next;
+        ++nextGroup;
     }
     for (std::size_t i = 0; i < block.rows.size(); ++i)
         for (std::size_t at = 0; at < block.rows[i].count; ++at)
-            if (isWithout[groupOf[i] * context.steps + block.rows[i].first + at])
+            if (isIncompatible[groupOf[i] * context.steps + block.rows[i].first + at])
                 block.values[block.rows[i].at + at] = absentCell();
     return out;
 }
 
 /// Removes both results if a group has floats and histograms at the same step.
-void dropMixed(Block& numbers, Block& histograms)
+void dropMixedResults(Block& floats, Block& histograms)
 {
-    for (const Row& number : numbers.rows)
+    for (const Row& number : floats.rows)
         for (const Row& histogram : histograms.rows) {
             if (number.metric != histogram.metric)
                 continue;
             for (std::size_t step = number.first; step < number.first + number.count; ++step) {
-                if (isAbsent(numbers.at(number, step)) || isAbsent(histograms.at(histogram, step)))
+                if (isAbsent(floats.at(number, step)) || isAbsent(histograms.at(histogram, step)))
                     continue;
-                numbers.values[number.at + step - number.first] = absentCell();
+                floats.values[number.at + step - number.first] = absentCell();
                 histograms.values[histogram.at + step - histogram.first] = absentCell();
             }
         }
-    numbers.tidy();
+    floats.tidy();
     histograms.tidy();
 }
 
@@ -88,52 +89,52 @@ using Points = std::span<const model::Sample>;
 
 /// Computes the change of a histogram series over a window, correcting for resets if `isCounter`. Returns false if
 /// there are fewer than two samples, any floats, or incompatible histograms.
-bool movement(const Store& store, Points points, bool isCounter, Histogram& out)
+bool histogramDelta(const HistogramStore& store, Points points, bool isCounter, FloatHistogram& out)
 {
-    if (points.size() < 2 || !std::ranges::all_of(points, [](const auto& one) { return isBox(one.v); }))
+    if (points.size() < 2 || !std::ranges::all_of(points, [](const auto& point) { return isBoxedHistogram(point.v); }))
         return false;
-    const auto at = [&](std::size_t i) -> const Histogram& { return store.at(points[i].v); };
-    Histogram previous = at(0);
-    if (isCounter && isReset(at(1), previous)) { // after a reset the first sample is ignored
+    const auto at = [&](std::size_t i) -> const FloatHistogram& { return store.at(points[i].v); };
+    FloatHistogram previous = at(0);
+    if (isCounter && isCounterReset(at(1), previous)) { // after a reset the first sample is ignored
         previous = {};
         previous.schema = at(1).schema;
-        previous.bounds = at(1).bounds;
+        previous.customBounds = at(1).customBounds;
     }
     out = at(points.size() - 1);
-    if (out.isCustom() != previous.isCustom())
+    if (out.usesCustomBuckets() != previous.usesCustomBuckets())
         return false;
     for (std::size_t i = 1; isCounter && i < points.size(); ++i) {
-        if (at(i).isCustom() != out.isCustom())
+        if (at(i).usesCustomBuckets() != out.usesCustomBuckets())
             return false;
-        reduce(out, at(i).schema);
+        reduceResolution(out, at(i).schema);
     }
     if (!add(out, previous, -1))
         return false;
     for (std::size_t i = 1; isCounter && i < points.size(); ++i) {
-        if (isReset(at(i), previous) && !add(out, previous, 1))
+        if (isCounterReset(at(i), previous) && !add(out, previous, 1))
             return false;
         previous = at(i);
     }
-    out.hint = Hint::Gauge;
+    out.hint = CounterResetHint::Gauge;
     compact(out);
     return true;
 }
 
 /// Computes irate or idelta from the last two samples. Returns false if there is no result.
-bool lastMovement(const Store& store, Points points, bool isRate, Histogram& out)
+bool histogramInstantDelta(const HistogramStore& store, Points points, bool isRate, FloatHistogram& out)
 {
     if (points.size() < 2)
         return false;
     const auto& last = points[points.size() - 1];
     const auto& previous = points[points.size() - 2];
-    if (!isBox(last.v) || !isBox(previous.v) || last.t == previous.t)
+    if (!isBoxedHistogram(last.v) || !isBoxedHistogram(previous.v) || last.t == previous.t)
         return false;
     out = store.at(last.v);
-    if ((!isRate || !isReset(out, store.at(previous.v))) && !add(out, store.at(previous.v), -1))
+    if ((!isRate || !isCounterReset(out, store.at(previous.v))) && !add(out, store.at(previous.v), -1))
         return false;
     if (isRate)
         out = divided(std::move(out), static_cast<double>(last.t - previous.t) / 1000);
-    out.hint = Hint::Gauge;
+    out.hint = CounterResetHint::Gauge;
     compact(out);
     return true;
 }
@@ -141,22 +142,23 @@ bool lastMovement(const Store& store, Points points, bool isRate, Histogram& out
 /// Counts the pairs of adjacent samples for which the predicate of their type is true. A float next to a histogram
 /// always counts.
 template <class Numbers, class Histograms>
-double countPairs(const Store& store, Points points, Numbers numbersDiffer, Histograms histogramsDiffer)
+double countDifferingPairs(
+    const HistogramStore& store, Points points, Numbers numbersDiffer, Histograms histogramsDiffer)
 {
     double count = 0;
     for (std::size_t i = 1; i < points.size(); ++i) {
         const double previous = points[i - 1].v;
         const double current = points[i].v;
-        const bool differs = isBox(previous) != isBox(current) ? true
-            : isBox(current)                                   ? histogramsDiffer(store.at(previous), store.at(current))
-                                                               : numbersDiffer(previous, current);
+        const bool differs = isBoxedHistogram(previous) != isBoxedHistogram(current) ? true
+            : isBoxedHistogram(current) ? histogramsDiffer(store.at(previous), store.at(current))
+                                        : numbersDiffer(previous, current);
         count += differs ? 1 : 0;
     }
     return count;
 }
 
 /// Returns the result of the call's histogram_* function for one histogram at `step`.
-double numberOf(const BlockCall& call, const Histogram& histogram, std::size_t step)
+double applyHistogramFunction(const BlockCall& call, const FloatHistogram& histogram, std::size_t step)
 {
     const std::string_view name = call.call.function->name;
     if (name == "histogram_count")
@@ -172,33 +174,33 @@ double numberOf(const BlockCall& call, const Histogram& histogram, std::size_t s
     return name == "histogram_stdvar" ? varianceOf(histogram) : std::sqrt(varianceOf(histogram));
 }
 
-} // namespace evaluation
+} // namespace
 
-bool hasHistogram(std::span<const double> values) { return std::ranges::any_of(values, isBox); }
+bool hasHistogram(std::span<const double> values) { return std::ranges::any_of(values, isBoxedHistogram); }
 
 bool hasHistogram(std::span<const model::Sample> samples)
 {
-    return std::ranges::any_of(samples, isBox, &model::Sample::v);
+    return std::ranges::any_of(samples, isBoxedHistogram, &model::Sample::v);
 }
 
-Outcome operate(Store& store, Token op, double left, double right)
+Outcome applyBinaryOperator(HistogramStore& store, Token op, double left, double right)
 {
-    const auto box = [&](Histogram histogram) {
+    const auto box = [&](FloatHistogram histogram) {
         compact(histogram);
         return Outcome{.value = store.add(std::move(histogram))};
     };
-    if (isBox(left) && isBox(right)) {
+    if (isBoxedHistogram(left) && isBoxedHistogram(right)) {
         if (op == Token::EqualEqual || op == Token::NotEqual)
             return {.value = left, .keep = areEqual(store.at(left), store.at(right)) == (op == Token::EqualEqual)};
-        Histogram out = store.at(left);
+        FloatHistogram out = store.at(left);
         const bool isSum = op == Token::Add || op == Token::Sub;
         if (!isSum || !add(out, store.at(right), op == Token::Add ? 1 : -1))
-            return evaluation::nothing;
+            return noResult;
         return box(std::move(out));
     }
     if (op == Token::Mul)
-        return box(isBox(left) ? multiplied(store.at(left), right) : multiplied(store.at(right), left));
-    return op == Token::Div && isBox(left) ? box(divided(store.at(left), right)) : evaluation::nothing;
+        return box(isBoxedHistogram(left) ? multiplied(store.at(left), right) : multiplied(store.at(right), left));
+    return op == Token::Div && isBoxedHistogram(left) ? box(divided(store.at(left), right)) : noResult;
 }
 
 std::optional<Result<Block>> aggregate(const AggregationContext& context, Block& block)
@@ -207,78 +209,82 @@ std::optional<Result<Block>> aggregate(const AggregationContext& context, Block&
         return std::nullopt;
     const auto op = context.node.op;
     if (op == Token::Sum || op == Token::Avg) {
-        Block histograms = evaluation::totals(context, block);
-        evaluation::eraseHistograms(block);
+        Block histograms = aggregateHistograms(context, block);
+        eraseHistograms(block);
         auto out = promql::aggregate(context, std::move(block));
         if (out) {
-            evaluation::dropMixed(*out, histograms);
+            dropMixedResults(*out, histograms);
             appendAll(*out, std::move(histograms));
             out->distinct = false;
         }
         return out;
     }
-    const std::array alike{Token::Count, Token::Group, Token::CountValues, Token::Limitk, Token::LimitRatio};
-    if (std::ranges::find(alike, op) == alike.end())
-        evaluation::eraseHistograms(block);
+    const std::array typeAgnostic{Token::Count, Token::Group, Token::CountValues, Token::Limitk, Token::LimitRatio};
+    if (std::ranges::find(typeAgnostic, op) == typeAgnostic.end())
+        eraseHistograms(block);
     return std::nullopt;
 }
 
-bool callWindow(const Function& function, const Window& window, double& result)
+bool callRangeFunction(const Function& function, const Window& window, double& result)
 {
-    using namespace evaluation;
-    Store& store = *window.semantics.histograms;
+    HistogramStore& store = *window.semantics.histograms;
     const std::string_view name = function.name;
     const auto points = window.points;
-    const auto give = [&](Histogram histogram) {
+    const auto setResult = [&](FloatHistogram histogram) {
         result = store.add(std::move(histogram));
         return true;
     };
-    Histogram out;
+    FloatHistogram out;
     if (name == "rate" || name == "increase" || name == "delta")
-        return movement(store, points, name != "delta", out) &&
-            give(multiplied(std::move(out), extrapolationOf(window, name == "rate")));
-    const bool endsWithNumbers = points.size() > 1 && !isBox(points.back().v) && !isBox(points[points.size() - 2].v);
-    if ((name == "irate" || name == "idelta") && !endsWithNumbers)
-        return lastMovement(store, points, name == "irate", out) && give(std::move(out));
+        return histogramDelta(store, points, name != "delta", out) &&
+            setResult(multiplied(std::move(out), extrapolationOf(window, name == "rate")));
+    const bool endsWithFloats =
+        points.size() > 1 && !isBoxedHistogram(points.back().v) && !isBoxedHistogram(points[points.size() - 2].v);
+    if ((name == "irate" || name == "idelta") && !endsWithFloats)
+        return histogramInstantDelta(store, points, name == "irate", out) && setResult(std::move(out));
     if (name == "sum_over_time" || name == "avg_over_time") {
-        std::vector<const Histogram*> all;
+        std::vector<const FloatHistogram*> histograms;
         for (const auto& point : points)
-            if (isBox(point.v))
-                all.push_back(&store.at(point.v));
-        return all.size() == points.size() && combine(all, name == "avg_over_time", out) && give(std::move(out));
+            if (isBoxedHistogram(point.v))
+                histograms.push_back(&store.at(point.v));
+        return histograms.size() == points.size() && combine(histograms, name == "avg_over_time", out) &&
+            setResult(std::move(out));
     }
     if (name == "resets")
-        result = countPairs(
+        result = countDifferingPairs(
             store, points, [](double previous, double current) { return current < previous; },
-            [](const Histogram& previous, const Histogram& current) { return isReset(current, previous); });
+            [](const FloatHistogram& previous, const FloatHistogram& current) {
+                return isCounterReset(current, previous);
+            });
     else if (name == "changes")
-        result = countPairs(
+        result = countDifferingPairs(
             store, points,
             [](double previous, double current) {
                 return current != previous && !(std::isnan(current) && std::isnan(previous));
             },
-            [](const Histogram& previous, const Histogram& current) { return !areEqual(current, previous); });
+            [](const FloatHistogram& previous, const FloatHistogram& current) { return !areEqual(current, previous); });
     if (name == "resets" || name == "changes")
         return true;
     // These functions treat histograms like floats. All others ignore histograms.
-    const std::array<std::string_view, 5> alike{
+    const std::array<std::string_view, 5> typeAgnostic{
         "absent_over_time", "count_over_time", "first_over_time", "last_over_time", "present_over_time"};
-    if (std::ranges::find(alike, name) != alike.end())
+    if (std::ranges::find(typeAgnostic, name) != typeAgnostic.end())
         return function.body.window(window, result);
-    std::vector<model::Sample> numbers;
-    std::ranges::copy_if(points, std::back_inserter(numbers), [](const auto& point) { return !isBox(point.v); });
-    Window others = window;
-    others.points = numbers;
-    return !numbers.empty() && function.body.window(others, result);
+    std::vector<model::Sample> floats;
+    std::ranges::copy_if(
+        points, std::back_inserter(floats), [](const auto& point) { return !isBoxedHistogram(point.v); });
+    Window floatWindow = window;
+    floatWindow.points = floats;
+    return !floats.empty() && function.body.window(floatWindow, result);
 }
 
-Block takeHistograms(const BlockCall& call)
+Block consumeHistogramArguments(const BlockCall& call)
 {
     const std::string_view name = call.call.function->name;
-    const std::array<std::string_view, 6> alike{
+    const std::array<std::string_view, 6> typeAgnostic{
         "absent", "label_join", "label_replace", "sort_by_label", "sort_by_label_desc", "timestamp"};
     Block out;
-    if (std::ranges::find(alike, name) != alike.end())
+    if (std::ranges::find(typeAgnostic, name) != typeAgnostic.end())
         return out;
     for (std::size_t i = 0; i < call.arguments.size(); ++i) {
         Block& argument = call.vector(i);
@@ -287,21 +293,22 @@ Block takeHistograms(const BlockCall& call)
         if (name.starts_with("histogram_")) {
             out = argument;
             mapCells(out, call.stop, [&](double value, std::size_t step) {
-                return isBox(value) ? evaluation::numberOf(call, call.semantics.histograms->at(value), step)
-                                    : absentCell();
+                return isBoxedHistogram(value)
+                    ? applyHistogramFunction(call, call.semantics.histograms->at(value), step)
+                    : absentCell();
             });
             out.tidy();
             out.dropNames();
         }
-        evaluation::eraseHistograms(argument);
+        eraseHistograms(argument);
     }
     return out;
 }
 
-std::string textOf(const Semantics& semantics, double value)
+std::string formatAsLabelValue(const Semantics& semantics, double value)
 {
-    return semantics.histograms != nullptr && isBox(value) ? plainTextOf(semantics.histograms->at(value))
-                                                           : goFormatF(value);
+    return semantics.histograms != nullptr && isBoxedHistogram(value) ? formatHistogram(semantics.histograms->at(value))
+                                                                      : goFormatF(value);
 }
 
 } // namespace halab::promql::native

@@ -17,19 +17,19 @@ bool hasHistogram(std::span<const double> values);
 bool hasHistogram(std::span<const model::Sample> samples);
 
 /// Applies a binary operator. At least one operand must be a boxed histogram.
-Outcome operate(Store& store, Token op, double left, double right);
+Outcome applyBinaryOperator(HistogramStore& store, Token op, double left, double right);
 
 /// Returns the sum or avg of a block that contains histograms. In all other cases it returns std::nullopt, and the
 /// caller must run the float aggregation. If that aggregation ignores histograms, they are first removed from `block`.
 std::optional<Result<Block>> aggregate(const AggregationContext& context, Block& block);
 
 /// Evaluates a range function on a window that contains a histogram. Returns false if there is no result.
-bool callWindow(const Function& function, const Window& window, double& result);
+bool callRangeFunction(const Function& function, const Window& window, double& result);
 /// Removes the histograms from a call's arguments, unless the function treats them like floats. Returns the results for
 /// them if it is a histogram_* function, otherwise an empty block.
-Block takeHistograms(const BlockCall& call);
+Block consumeHistogramArguments(const BlockCall& call);
 
 /// Formats a float or a boxed histogram for use as a label value.
-std::string textOf(const Semantics& semantics, double value);
+std::string formatAsLabelValue(const Semantics& semantics, double value);
 
 } // namespace halab::promql::native

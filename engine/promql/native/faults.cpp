@@ -11,9 +11,9 @@
 
 namespace halab::promql::native {
 
-namespace faults {
+namespace {
 
-std::string inCounts(std::string_view side, const Counts& counts)
+std::string validateCounts(std::string_view side, const BucketCounts& counts)
 {
     for (std::size_t i = 0; i < counts.size(); ++i)
         if (counts[i].second < 0)
@@ -22,7 +22,7 @@ std::string inCounts(std::string_view side, const Counts& counts)
     return {};
 }
 
-std::string inBounds(const std::vector<double>& bounds)
+std::string validateCustomBounds(const std::vector<double>& bounds)
 {
     constexpr double infinity = std::numeric_limits<double>::infinity();
     double previous = -infinity;
@@ -37,17 +37,17 @@ std::string inBounds(const std::vector<double>& bounds)
         : "";
 }
 
-std::string inCustom(const Histogram& histogram)
+std::string validateCustomBuckets(const FloatHistogram& histogram)
 {
-    if (auto fault = inBounds(histogram.bounds); !fault.empty())
-        return fault;
+    if (auto error = validateCustomBounds(histogram.customBounds); !error.empty())
+        return error;
     const auto& counts = histogram.positive;
     if (!counts.empty() && counts.front().first < 0)
         return "span number 1 with offset " + std::to_string(counts.front().first) +
             ": histogram has a span whose offset is negative";
     const auto length = counts.empty() ? 0 : static_cast<std::size_t>(counts.back().first) + 1;
-    if (histogram.bounds.size() + 1 < length)
-        return "only " + std::to_string(histogram.bounds.size()) +
+    if (histogram.customBounds.size() + 1 < length)
+        return "only " + std::to_string(histogram.customBounds.size()) +
             " custom bounds defined which is insufficient to cover total span length of " + std::to_string(length) +
             ": histogram custom bounds are too few";
     return histogram.zeroCount != 0    ? "must have zero count of 0"
@@ -56,19 +56,19 @@ std::string inCustom(const Histogram& histogram)
                                        : "";
 }
 
-} // namespace faults
+} // namespace
 
-std::string faultIn(const Histogram& histogram)
+std::string validationError(const FloatHistogram& histogram)
 {
-    if (histogram.isCustom()) {
-        if (const auto fault = faults::inCustom(histogram); !fault.empty())
-            return "custom buckets: " + fault;
-    } else if (auto fault = faults::inCounts("negative", histogram.negative); !fault.empty()) {
-        return fault;
-    } else if (!histogram.bounds.empty()) {
+    if (histogram.usesCustomBuckets()) {
+        if (const auto error = validateCustomBuckets(histogram); !error.empty())
+            return "custom buckets: " + error;
+    } else if (auto error = validateCounts("negative", histogram.negative); !error.empty()) {
+        return error;
+    } else if (!histogram.customBounds.empty()) {
         return "histogram with exponential schema must not have custom bounds";
     }
-    return faults::inCounts("positive", histogram.positive);
+    return validateCounts("positive", histogram.positive);
 }
 
 } // namespace halab::promql::native

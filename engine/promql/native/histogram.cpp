@@ -9,19 +9,19 @@
 
 namespace halab::promql::native {
 
-namespace arithmetic {
+namespace {
 
 /// Returns a + factor * b, bucket by bucket. Both must be sorted by index.
-Counts merged(const Counts& a, const Counts& b, double factor)
+BucketCounts mergeCounts(const BucketCounts& a, const BucketCounts& b, double factor)
 {
-    Counts out;
+    BucketCounts out;
     out.reserve(a.size() + b.size());
     auto other = b.begin();
-    for (const auto& [number, count] : a) {
-        for (; other != b.end() && other->first < number; ++other)
+    for (const auto& [index, count] : a) {
+        for (; other != b.end() && other->first < index; ++other)
             out.emplace_back(other->first, factor * other->second);
-        const bool isInBoth = other != b.end() && other->first == number;
-        out.emplace_back(number, isInBoth ? count + factor * other->second : count);
+        const bool isInBoth = other != b.end() && other->first == index;
+        out.emplace_back(index, isInBoth ? count + factor * other->second : count);
         if (isInBoth)
             ++other;
     }
@@ -31,37 +31,37 @@ Counts merged(const Counts& a, const Counts& b, double factor)
 }
 
 /// Returns the counts for a schema that is lower by `steps`.
-Counts reduced(const Counts& counts, int steps)
+BucketCounts reduceCounts(const BucketCounts& counts, int steps)
 {
-    Counts out;
-    for (const auto& [number, count] : counts) {
-        const auto wider = ((number - 1) >> steps) + 1;
-        if (!out.empty() && out.back().first == wider)
+    BucketCounts out;
+    for (const auto& [index, count] : counts) {
+        const auto mergedIndex = ((index - 1) >> steps) + 1;
+        if (!out.empty() && out.back().first == mergedIndex)
             out.back().second += count;
         else
-            out.emplace_back(wider, count);
+            out.emplace_back(mergedIndex, count);
     }
     return out;
 }
 
-double lowerBoundOf(const Histogram& histogram, std::int32_t number) { return upperBoundOf(histogram, number - 1); }
+double lowerBoundOf(const FloatHistogram& histogram, std::int32_t index) { return upperBoundOf(histogram, index - 1); }
 
 /// Returns the count and threshold that the zero bucket would have if it were widened to `threshold`. A threshold
 /// inside a non-empty bucket is raised to that bucket's upper bound.
-std::pair<double, double> zeroCountUpTo(const Histogram& histogram, double threshold)
+std::pair<double, double> zeroCountUpTo(const FloatHistogram& histogram, double threshold)
 {
     while (threshold != histogram.zeroThreshold) {
         double count = histogram.zeroCount;
         bool hasGrown = false;
         for (const auto* side : {&histogram.positive, &histogram.negative})
-            for (const auto& [number, own] : *side) {
-                if (lowerBoundOf(histogram, number) >= threshold)
+            for (const auto& [index, bucketCount] : *side) {
+                if (lowerBoundOf(histogram, index) >= threshold)
                     break;
-                count += own;
-                const double upper = upperBoundOf(histogram, number);
+                count += bucketCount;
+                const double upper = upperBoundOf(histogram, index);
                 if (upper <= threshold)
                     continue;
-                if (own != 0) {
+                if (bucketCount != 0) {
                     threshold = upper;
                     hasGrown = side == &histogram.negative; // the positive side must then be scanned again
                 }
@@ -73,7 +73,7 @@ std::pair<double, double> zeroCountUpTo(const Histogram& histogram, double thres
     return {histogram.zeroCount, threshold};
 }
 
-void widenZero(Histogram& histogram, double threshold)
+void widenZeroBucket(FloatHistogram& histogram, double threshold)
 {
     std::tie(histogram.zeroCount, histogram.zeroThreshold) = zeroCountUpTo(histogram, threshold);
     for (auto* side : {&histogram.positive, &histogram.negative})
@@ -83,7 +83,7 @@ void widenZero(Histogram& histogram, double threshold)
 
 /// Widens the zero bucket of `histogram` to a threshold that suits both histograms. Returns the zero count that `other`
 /// would have with that threshold.
-double reconcileZero(Histogram& histogram, const Histogram& other)
+double reconcileZeroBuckets(FloatHistogram& histogram, const FloatHistogram& other)
 {
     double count = other.zeroCount;
     double threshold = other.zeroThreshold;
@@ -91,110 +91,109 @@ double reconcileZero(Histogram& histogram, const Histogram& other)
         if (histogram.zeroThreshold > threshold)
             std::tie(count, threshold) = zeroCountUpTo(other, histogram.zeroThreshold);
         if (threshold > histogram.zeroThreshold)
-            widenZero(histogram, threshold);
+            widenZeroBucket(histogram, threshold);
     }
     return count;
 }
 
-void mergeHints(Histogram& histogram, Hint other)
+void mergeHints(FloatHistogram& histogram, CounterResetHint other)
 {
-    if (other == histogram.hint || histogram.hint == Hint::Gauge)
+    if (other == histogram.hint || histogram.hint == CounterResetHint::Gauge)
         return;
-    histogram.hint = other == Hint::Gauge ? Hint::Gauge : Hint::Unknown;
+    histogram.hint = other == CounterResetHint::Gauge ? CounterResetHint::Gauge : CounterResetHint::Unknown;
 }
 
-bool isLess(const Counts& current, const Counts& previous)
+bool hasDecreasedBucket(const BucketCounts& current, const BucketCounts& previous)
 {
     return std::ranges::any_of(previous, [&](const auto& bucket) {
-        const auto found = std::ranges::lower_bound(current, bucket.first, {}, &Counts::value_type::first);
-        const bool isThere = found != current.end() && found->first == bucket.first;
-        return isThere ? found->second < bucket.second : bucket.second != 0;
+        const auto found = std::ranges::lower_bound(current, bucket.first, {}, &BucketCounts::value_type::first);
+        const bool isPresent = found != current.end() && found->first == bucket.first;
+        return isPresent ? found->second < bucket.second : bucket.second != 0;
     });
 }
 
 /// Returns the buckets that are not covered by a zero bucket with this threshold.
-Counts beyond(const Histogram& histogram, const Counts& counts, double threshold)
+BucketCounts bucketsAbove(const FloatHistogram& histogram, const BucketCounts& counts, double threshold)
 {
-    Counts out;
-    std::ranges::copy_if(counts, std::back_inserter(out),
-        [&](const auto& bucket) { return histogram.isCustom() || upperBoundOf(histogram, bucket.first) > threshold; });
+    BucketCounts out;
+    std::ranges::copy_if(counts, std::back_inserter(out), [&](const auto& bucket) {
+        return histogram.usesCustomBuckets() || upperBoundOf(histogram, bucket.first) > threshold;
+    });
     return out;
 }
 
 /// Returns the mantissa, between 0.5 and 1, of a bucket's upper bound. It is built from repeated square roots of 2, so
 /// that it is rounded like Prometheus' table.
-double boundWithin(int schema, std::int32_t number)
+double boundMantissa(int schema, std::int32_t index)
 {
     double root = 2;
     double bound = 0.5;
     for (int bit = schema - 1; bit >= 0; --bit) {
         root = std::sqrt(root);
-        if ((number >> bit & 1) != 0)
+        if ((index >> bit & 1) != 0)
             bound = bit == schema - 1 ? 1 / root : bound * root;
     }
     return bound;
 }
 
-bool areSame(double a, double b) { return std::bit_cast<std::uint64_t>(a) == std::bit_cast<std::uint64_t>(b); }
+bool haveSameBits(double a, double b) { return std::bit_cast<std::uint64_t>(a) == std::bit_cast<std::uint64_t>(b); }
 
-} // namespace arithmetic
+} // namespace
 
-double upperBoundOf(const Histogram& histogram, std::int32_t number)
+double upperBoundOf(const FloatHistogram& histogram, std::int32_t index)
 {
     constexpr double infinity = std::numeric_limits<double>::infinity();
     constexpr double largest = std::numeric_limits<double>::max();
-    if (histogram.isCustom()) {
-        const auto count = static_cast<std::int32_t>(histogram.bounds.size());
-        if (number >= 0 && number < count)
-            return histogram.bounds[static_cast<std::size_t>(number)];
-        return number < 0 ? -infinity : infinity;
+    if (histogram.usesCustomBuckets()) {
+        const auto count = static_cast<std::int32_t>(histogram.customBounds.size());
+        if (index >= 0 && index < count)
+            return histogram.customBounds[static_cast<std::size_t>(index)];
+        return index < 0 ? -infinity : infinity;
     }
     if (histogram.schema < 0) {
-        const double bound = std::ldexp(1.0, static_cast<int>(static_cast<std::int64_t>(number) << -histogram.schema));
+        const double bound = std::ldexp(1.0, static_cast<int>(static_cast<std::int64_t>(index) << -histogram.schema));
         return std::isinf(bound) ? largest : bound;
     }
-    const double bound =
-        std::ldexp(arithmetic::boundWithin(histogram.schema, number), (number >> histogram.schema) + 1);
+    const double bound = std::ldexp(boundMantissa(histogram.schema, index), (index >> histogram.schema) + 1);
     return std::isinf(bound) ? largest : bound;
 }
 
-void compact(Histogram& histogram)
+void compact(FloatHistogram& histogram)
 {
     for (auto* side : {&histogram.positive, &histogram.negative})
         std::erase_if(*side, [](const auto& bucket) { return bucket.second == 0; });
 }
 
-void reduce(Histogram& histogram, int schema)
+void reduceResolution(FloatHistogram& histogram, int schema)
 {
     if (schema >= histogram.schema)
         return;
     for (auto* side : {&histogram.positive, &histogram.negative})
-        *side = arithmetic::reduced(*side, histogram.schema - schema);
+        *side = reduceCounts(*side, histogram.schema - schema);
     histogram.schema = schema;
 }
 
-bool add(Histogram& histogram, const Histogram& other, double factor)
+bool add(FloatHistogram& histogram, const FloatHistogram& other, double factor)
 {
-    using namespace arithmetic;
-    if (histogram.isCustom() != other.isCustom() || histogram.bounds != other.bounds)
+    if (histogram.usesCustomBuckets() != other.usesCustomBuckets() || histogram.customBounds != other.customBounds)
         return false;
     mergeHints(histogram, other.hint);
-    if (!histogram.isCustom())
-        histogram.zeroCount += factor * reconcileZero(histogram, other);
+    if (!histogram.usesCustomBuckets())
+        histogram.zeroCount += factor * reconcileZeroBuckets(histogram, other);
     histogram.count += factor * other.count;
     histogram.sum += factor * other.sum;
-    Histogram added = other;
-    reduce(histogram, other.schema);
-    reduce(added, histogram.schema);
-    const auto put = [&](Counts& to, const Counts& from) {
-        to = merged(to, beyond(added, from, histogram.zeroThreshold), factor);
+    FloatHistogram added = other;
+    reduceResolution(histogram, other.schema);
+    reduceResolution(added, histogram.schema);
+    const auto addCounts = [&](BucketCounts& to, const BucketCounts& from) {
+        to = mergeCounts(to, bucketsAbove(added, from, histogram.zeroThreshold), factor);
     };
-    put(histogram.positive, added.positive);
-    put(histogram.negative, added.negative);
+    addCounts(histogram.positive, added.positive);
+    addCounts(histogram.negative, added.negative);
     return true;
 }
 
-Histogram multiplied(Histogram histogram, double factor)
+FloatHistogram multiplied(FloatHistogram histogram, double factor)
 {
     for (double* value : {&histogram.zeroCount, &histogram.count, &histogram.sum})
         *value *= factor;
@@ -204,72 +203,74 @@ Histogram multiplied(Histogram histogram, double factor)
     return histogram;
 }
 
-Histogram divided(Histogram histogram, double by)
+FloatHistogram divided(FloatHistogram histogram, double divisor)
 {
     for (double* value : {&histogram.zeroCount, &histogram.count, &histogram.sum})
-        *value /= by;
+        *value /= divisor;
     for (auto* side : {&histogram.positive, &histogram.negative}) {
-        if (by == 0)
+        if (divisor == 0)
             side->clear();
         for (auto& bucket : *side)
-            bucket.second /= by;
+            bucket.second /= divisor;
     }
     return histogram;
 }
 
-bool combine(const std::vector<const Histogram*>& all, bool isMean, Histogram& out)
+bool combine(const std::vector<const FloatHistogram*>& histograms, bool isMean, FloatHistogram& out)
 {
-    out = *all.front();
+    out = *histograms.front();
     double count = 1;
-    for (std::size_t i = 1; i < all.size(); ++i) {
+    for (std::size_t i = 1; i < histograms.size(); ++i) {
         ++count;
         if (!isMean) {
-            if (!add(out, *all[i], 1))
+            if (!add(out, *histograms[i], 1))
                 return false;
             continue;
         }
-        Histogram change = divided(*all[i], count);
+        FloatHistogram change = divided(*histograms[i], count);
         if (!add(change, divided(out, count), -1) || !add(out, change, 1))
             return false;
     }
     return true;
 }
 
-bool areEqual(const Histogram& a, const Histogram& b)
+bool areEqual(const FloatHistogram& a, const FloatHistogram& b)
 {
-    using arithmetic::areSame;
-    const auto areSameCounts = [](const Counts& one, const Counts& other) {
-        return std::ranges::equal(
-            one, other, [](const auto& x, const auto& y) { return x.first == y.first && areSame(x.second, y.second); });
+    const auto areSameCounts = [](const BucketCounts& counts, const BucketCounts& other) {
+        return std::ranges::equal(counts, other,
+            [](const auto& x, const auto& y) { return x.first == y.first && haveSameBits(x.second, y.second); });
     };
-    return a.schema == b.schema && areSame(a.count, b.count) && areSame(a.sum, b.sum) && a.bounds == b.bounds &&
-        a.zeroThreshold == b.zeroThreshold && areSame(a.zeroCount, b.zeroCount) &&
-        areSameCounts(a.positive, b.positive) && areSameCounts(a.negative, b.negative);
+    return a.schema == b.schema && haveSameBits(a.count, b.count) && haveSameBits(a.sum, b.sum) &&
+        a.customBounds == b.customBounds && a.zeroThreshold == b.zeroThreshold &&
+        haveSameBits(a.zeroCount, b.zeroCount) && areSameCounts(a.positive, b.positive) &&
+        areSameCounts(a.negative, b.negative);
 }
 
-bool isReset(const Histogram& current, const Histogram& previous)
+bool isCounterReset(const FloatHistogram& current, const FloatHistogram& previous)
 {
-    return current.hint == Hint::Reset || (current.hint != Hint::NotReset && hasFallen(current, previous));
+    return current.hint == CounterResetHint::Reset ||
+        (current.hint != CounterResetHint::NotReset && detectResetFromCounts(current, previous));
 }
 
-bool hasFallen(const Histogram& current, const Histogram& previous)
+bool detectResetFromCounts(const FloatHistogram& current, const FloatHistogram& previous)
 {
-    using namespace arithmetic;
-    if (current.count < previous.count || current.isCustom() != previous.isCustom() ||
-        current.bounds != previous.bounds || current.schema > previous.schema ||
+    if (current.count < previous.count || current.usesCustomBuckets() != previous.usesCustomBuckets() ||
+        current.customBounds != previous.customBounds || current.schema > previous.schema ||
         current.zeroThreshold < previous.zeroThreshold)
         return true;
-    if (current.isCustom())
-        return isLess(current.positive, previous.positive);
+    if (current.usesCustomBuckets())
+        return hasDecreasedBucket(current.positive, previous.positive);
     const auto [count, threshold] = zeroCountUpTo(previous, current.zeroThreshold);
     if (threshold != current.zeroThreshold || current.zeroCount < count)
         return true;
-    Histogram before = previous;
-    reduce(before, current.schema);
-    const auto isLessBeyond = [&](const Counts& now, const Counts& then) {
-        return isLess(beyond(current, now, current.zeroThreshold), beyond(before, then, current.zeroThreshold));
+    FloatHistogram reducedPrevious = previous;
+    reduceResolution(reducedPrevious, current.schema);
+    const auto hasDecreased = [&](const BucketCounts& currentCounts, const BucketCounts& previousCounts) {
+        return hasDecreasedBucket(bucketsAbove(current, currentCounts, current.zeroThreshold),
+            bucketsAbove(reducedPrevious, previousCounts, current.zeroThreshold));
     };
-    return isLessBeyond(current.positive, before.positive) || isLessBeyond(current.negative, before.negative);
+    return hasDecreased(current.positive, reducedPrevious.positive) ||
+        hasDecreased(current.negative, reducedPrevious.negative);
 }
 
 } // namespace halab::promql::native

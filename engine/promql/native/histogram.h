@@ -15,72 +15,72 @@
 namespace halab::promql::native {
 
 /// What is known about a counter reset between a histogram and the one before it.
-enum class Hint { Unknown, Reset, NotReset, Gauge };
+enum class CounterResetHint { Unknown, Reset, NotReset, Gauge };
 
 /// Pairs of bucket index and observation count, sorted by index.
-using Counts = std::vector<std::pair<std::int32_t, double>>;
+using BucketCounts = std::vector<std::pair<std::int32_t, double>>;
 
-struct Histogram {
+struct FloatHistogram {
     static constexpr int customSchema = -53;
 
-    Hint hint = Hint::Unknown;
+    CounterResetHint hint = CounterResetHint::Unknown;
     int schema = 0; ///< each power of two is divided into 2^schema buckets
     double zeroThreshold = 0, zeroCount = 0;
     double count = 0, sum = 0;
-    Counts positive, negative;
-    std::vector<double> bounds; ///< the upper bounds of custom buckets
+    BucketCounts positive, negative;
+    std::vector<double> customBounds; ///< the upper bounds of custom buckets
 
-    bool isCustom() const { return schema == customSchema; }
+    bool usesCustomBuckets() const { return schema == customSchema; }
 };
 
-struct Bucket {
+struct NativeBucket {
     double lower = 0, upper = 0, count = 0;
-    bool hasLower = false, hasUpper = true;
+    bool isLowerInclusive = false, isUpperInclusive = true;
 };
 
 /// Returns all buckets with their bounds, in ascending order. If `clipsAtZeroBucket` is true, a bucket that overlaps
 /// the zero bucket starts where that one ends.
-std::vector<Bucket> bucketsOf(const Histogram& histogram, bool areApart = true);
+std::vector<NativeBucket> bucketsOf(const FloatHistogram& histogram, bool clipsAtZeroBucket = true);
 /// Returns the upper bound of the positive bucket with this index.
-double upperBoundOf(const Histogram& histogram, std::int32_t number);
+double upperBoundOf(const FloatHistogram& histogram, std::int32_t index);
 
 /// Adds `other` to `histogram`, or subtracts it if `factor` is -1. Returns false if their buckets are incompatible.
-bool add(Histogram& histogram, const Histogram& other, double factor);
-Histogram multiplied(Histogram histogram, double factor);
-Histogram divided(Histogram histogram, double by);
+bool add(FloatHistogram& histogram, const FloatHistogram& other, double factor);
+FloatHistogram multiplied(FloatHistogram histogram, double factor);
+FloatHistogram divided(FloatHistogram histogram, double divisor);
 /// Computes the sum or the mean of one or more histograms. Returns false if their buckets are incompatible.
-bool combine(const std::vector<const Histogram*>& all, bool isMean, Histogram& out);
+bool combine(const std::vector<const FloatHistogram*>& histograms, bool isMean, FloatHistogram& out);
 /// Merges buckets to reach `schema`. Does nothing unless that is lower than the current schema.
-void reduce(Histogram& histogram, int schema);
+void reduceResolution(FloatHistogram& histogram, int schema);
 /// Removes empty buckets.
-void compact(Histogram& histogram);
+void compact(FloatHistogram& histogram);
 
 /// Compares two histograms, ignoring their counter reset hints.
-bool areEqual(const Histogram& a, const Histogram& b);
+bool areEqual(const FloatHistogram& a, const FloatHistogram& b);
 /// Returns true if the counter was reset between the two histograms. An explicit hint in `current` takes precedence.
-bool isReset(const Histogram& current, const Histogram& previous);
+bool isCounterReset(const FloatHistogram& current, const FloatHistogram& previous);
 /// Detects a counter reset from the counts and the bucket layout, ignoring the hints.
-bool hasFallen(const Histogram& current, const Histogram& previous);
+bool detectResetFromCounts(const FloatHistogram& current, const FloatHistogram& previous);
 
-double quantileOf(const Histogram& histogram, double q);
+double quantileOf(const FloatHistogram& histogram, double q);
 /// Estimates the fraction of the observations between `lower` and `upper`.
-double fractionOf(const Histogram& histogram, double lower, double upper);
-double varianceOf(const Histogram& histogram);
+double fractionOf(const FloatHistogram& histogram, double lower, double upper);
+double varianceOf(const FloatHistogram& histogram);
 
 /// Returns why the TSDB would reject the histogram, or an empty string if it is valid.
-std::string faultIn(const Histogram& histogram);
+std::string validationError(const FloatHistogram& histogram);
 
 /// Formats the histogram in the `{{…}}` notation of rule tests.
-std::string descriptionOf(const Histogram& histogram);
+std::string formatDescription(const FloatHistogram& histogram);
 /// Formats the histogram for display: "{count:2, sum:3, (0.5,1]:2}".
-std::string plainTextOf(const Histogram& histogram);
+std::string formatHistogram(const FloatHistogram& histogram);
 
-struct DescriptionFault {
+struct HistogramParseError {
     std::size_t position = 0; ///< the offset in the parsed text
     std::string message;
-    bool isAboutAll = false; ///< Prometheus reports this error at the start of the line
+    bool pointsAtLineStart = false; ///< Prometheus reports this error at the start of the line
 };
 /// Parses the `{{…}}` notation of rule tests. `text` must start with "{{".
-tl::expected<Histogram, DescriptionFault> readDescription(std::string_view text);
+tl::expected<FloatHistogram, HistogramParseError> parseDescription(std::string_view text);
 
 } // namespace halab::promql::native

@@ -13,108 +13,113 @@
 
 namespace halab::promql::native {
 
-namespace selected {
+namespace {
 
 /// The parts of a histogram that a function needs.
-enum class Wish { Unknown, Counts, Buckets };
+enum class RequiredData { Unknown, CountAndSum, Buckets };
 
-Wish wishOf(const Expr& expr)
+RequiredData requiredDataOf(const Expr& expr)
 {
-    static constexpr std::array<std::string_view, 3> counts{"histogram_avg", "histogram_count", "histogram_sum"};
-    static constexpr std::array<std::string_view, 2> buckets{"histogram_fraction", "histogram_quantile"};
+    static constexpr std::array<std::string_view, 3> statsFunctions{
+        "histogram_avg", "histogram_count", "histogram_sum"};
+    static constexpr std::array<std::string_view, 2> bucketFunctions{"histogram_fraction", "histogram_quantile"};
     const auto* call = expr.as<Call>();
     const auto name = call == nullptr ? std::string_view() : std::string_view(call->function->name);
-    return std::ranges::find(counts, name) != counts.end()  ? Wish::Counts
-        : std::ranges::find(buckets, name) != buckets.end() ? Wish::Buckets
-                                                            : Wish::Unknown;
+    return std::ranges::find(statsFunctions, name) != statsFunctions.end()  ? RequiredData::CountAndSum
+        : std::ranges::find(bucketFunctions, name) != bucketFunctions.end() ? RequiredData::Buckets
+                                                                            : RequiredData::Unknown;
 }
 
-Histogram countsOf(const Histogram& histogram)
+FloatHistogram withoutBuckets(const FloatHistogram& histogram)
 {
-    Histogram out;
+    FloatHistogram out;
     out.hint = histogram.hint;
     out.count = histogram.count;
     out.sum = histogram.sum;
     return out;
 }
 
-} // namespace selected
+} // namespace
 
-const VectorSelector* countedAlone(const Expr& expr)
+const VectorSelector* findStatsOnlySelector(const Expr& expr)
 {
-    using selected::Wish;
     // Each node is paired with what the nearest enclosing call needs. A call at the root counts only if it is
     // step-invariant.
-    std::vector<std::pair<const Expr*, Wish>> open{{&expr, Wish::Unknown}};
-    while (!open.empty()) {
-        const auto [at, around] = open.back();
-        open.pop_back();
-        if (const auto* selector = at->as<VectorSelector>())
-            return around == Wish::Counts ? selector : nullptr;
-        const auto own = at == &expr && !expr.stepInvariant ? Wish::Unknown : selected::wishOf(*at);
-        const auto children = childrenOf(*at);
+    std::vector<std::pair<const Expr*, RequiredData>> stack{{&expr, RequiredData::Unknown}};
+    while (!stack.empty()) {
+        const auto [node, inherited] = stack.back();
+        stack.pop_back();
+        if (const auto* selector = node->as<VectorSelector>())
+            return inherited == RequiredData::CountAndSum ? selector : nullptr;
+        const auto required = node == &expr && !expr.stepInvariant ? RequiredData::Unknown : requiredDataOf(*node);
+        const auto children = childrenOf(*node);
         for (const auto* child : std::views::reverse(children))
-            open.emplace_back(child->get(), own == Wish::Unknown ? around : own);
+            stack.emplace_back(child->get(), required == RequiredData::Unknown ? inherited : required);
     }
     return nullptr;
 }
 
-void keepCounts(Store& store, std::span<double> values)
+void stripBuckets(HistogramStore& store, std::span<double> values)
 {
     for (double& value : values)
-        if (isBox(value))
-            value = store.add(selected::countsOf(store.at(value)));
+        if (isBoxedHistogram(value))
+            value = store.add(withoutBuckets(store.at(value)));
 }
 
 /// A reset may be undetectable without the buckets, so it is recorded in the hint.
-void keepCounts(Store& store, std::vector<model::Sample>& samples)
+void stripBuckets(HistogramStore& store, std::vector<model::Sample>& samples)
 {
-    const Histogram* previous = nullptr;
+    const FloatHistogram* previous = nullptr;
     for (auto& sample : samples) {
-        if (!isBox(sample.v))
+        if (!isBoxedHistogram(sample.v))
             continue;
-        const Histogram& own = store.at(sample.v);
-        Histogram counts = selected::countsOf(own);
-        if (previous != nullptr && own.hint == Hint::Unknown)
-            counts.hint = hasFallen(own, *previous) ? Hint::Reset : Hint::NotReset;
+        const FloatHistogram& histogram = store.at(sample.v);
+        FloatHistogram counts = withoutBuckets(histogram);
+        if (previous != nullptr && histogram.hint == CounterResetHint::Unknown)
+            counts.hint =
+                detectResetFromCounts(histogram, *previous) ? CounterResetHint::Reset : CounterResetHint::NotReset;
         sample.v = store.add(std::move(counts));
-        previous = &own;
+        previous = &histogram;
     }
 }
 
-void forgetHints(Store& store, std::vector<model::Sample>& samples)
+void clearResetHints(HistogramStore& store, std::vector<model::Sample>& samples)
 {
     for (auto& sample : samples) {
-        if (!isBox(sample.v) || store.at(sample.v).hint == Hint::Gauge || store.at(sample.v).hint == Hint::Unknown)
+        if (!isBoxedHistogram(sample.v) || store.at(sample.v).hint == CounterResetHint::Gauge ||
+            store.at(sample.v).hint == CounterResetHint::Unknown)
             continue;
-        Histogram own = store.at(sample.v);
-        own.hint = Hint::Unknown;
-        sample.v = store.add(std::move(own));
+        FloatHistogram histogram = store.at(sample.v);
+        histogram.hint = CounterResetHint::Unknown;
+        sample.v = store.add(std::move(histogram));
     }
 }
 
-void settleHints(Store& store, std::vector<model::Sample>& samples)
+void applyStorageHints(HistogramStore& store, std::vector<model::Sample>& samples)
 {
-    const Histogram* previous = nullptr;
+    const FloatHistogram* previous = nullptr;
     std::pair<double, double> last{}; // the last original and adjusted value, so that repeats are stored once
     for (auto& sample : samples) {
-        if (!isBox(sample.v)) {
+        if (!isBoxedHistogram(sample.v)) {
             previous = nullptr;
             continue;
         }
-        const Histogram& own = store.at(sample.v);
-        const bool follows = previous != nullptr && previous->hint != Hint::Gauge && own.schema == previous->schema &&
-            own.zeroThreshold == previous->zeroThreshold && own.hint != Hint::Reset && !hasFallen(own, *previous);
-        const Hint hint = own.hint == Hint::Gauge ? Hint::Gauge : follows ? Hint::NotReset : Hint::Unknown;
+        const FloatHistogram& histogram = store.at(sample.v);
+        const bool continuesPrevious = previous != nullptr && previous->hint != CounterResetHint::Gauge &&
+            histogram.schema == previous->schema && histogram.zeroThreshold == previous->zeroThreshold &&
+            histogram.hint != CounterResetHint::Reset && !detectResetFromCounts(histogram, *previous);
+        const CounterResetHint hint = histogram.hint == CounterResetHint::Gauge ? CounterResetHint::Gauge
+            : continuesPrevious                                                 ? CounterResetHint::NotReset
+                                                                                : CounterResetHint::Unknown;
         const double written = sample.v;
         const bool isRepeated = std::bit_cast<std::uint64_t>(written) == std::bit_cast<std::uint64_t>(last.first) &&
             store.at(last.second).hint == hint;
         if (isRepeated) {
             sample.v = last.second;
-        } else if (hint != own.hint) {
-            Histogram settled = own;
-            settled.hint = hint;
-            sample.v = store.add(std::move(settled));
+        } else if (hint != histogram.hint) {
+            FloatHistogram adjusted = histogram;
+            adjusted.hint = hint;
+            sample.v = store.add(std::move(adjusted));
         }
         last = {written, sample.v};
         previous = &store.at(sample.v);

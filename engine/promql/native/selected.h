@@ -15,16 +15,16 @@ namespace halab::promql::native {
 
 /// Returns the selector whose buckets need not be read, because it is inside histogram_count(), histogram_sum() or
 /// histogram_avg(). Returns nullptr if there is none. Like Prometheus, it considers only the first selector.
-const VectorSelector* countedAlone(const Expr& expr);
+const VectorSelector* findStatsOnlySelector(const Expr& expr);
 /// Replaces each boxed histogram with one that has only its count, sum and reset hint.
-void keepCounts(Store& store, std::span<double> values);
-void keepCounts(Store& store, std::vector<model::Sample>& samples);
+void stripBuckets(HistogramStore& store, std::span<double> values);
+void stripBuckets(HistogramStore& store, std::vector<model::Sample>& samples);
 
 /// Sets the hints of counter histograms to Unknown, as they are in the result of a subquery.
-void forgetHints(Store& store, std::vector<model::Sample>& samples);
+void clearResetHints(HistogramStore& store, std::vector<model::Sample>& samples);
 
 /// Replaces the hints with those that the TSDB would return. It knows only whether a histogram continues the previous
 /// one, so a counter's hint becomes NotReset or Unknown.
-void settleHints(Store& store, std::vector<model::Sample>& samples);
+void applyStorageHints(HistogramStore& store, std::vector<model::Sample>& samples);
 
 } // namespace halab::promql::native

@@ -15,27 +15,27 @@ namespace halab::promql::native {
 /// The bit pattern of a boxed histogram. Like the staleness marker it is a signalling NaN, which arithmetic never
 /// produces.
 inline constexpr std::uint64_t boxBits = 0x7ff4000000000000ULL;
-inline bool isBox(double value) { return std::bit_cast<std::uint64_t>(value) >> 48 == boxBits >> 48; }
+inline bool isBoxedHistogram(double value) { return std::bit_cast<std::uint64_t>(value) >> 48 == boxBits >> 48; }
 
-class Store {
+class HistogramStore {
 public:
     static constexpr std::size_t histogramsMax = 500'000;
 
     /// Stores a histogram and returns the NaN-boxed value that refers to it.
-    double add(Histogram histogram)
+    double add(FloatHistogram histogram)
     {
-        m_all.push_back(std::move(histogram));
-        return std::bit_cast<double>(boxBits | (m_all.size() - 1));
+        m_histograms.push_back(std::move(histogram));
+        return std::bit_cast<double>(boxBits | (m_histograms.size() - 1));
     }
-    const Histogram& at(double box) const
+    const FloatHistogram& at(double box) const
     {
-        return m_all[static_cast<std::size_t>(std::bit_cast<std::uint64_t>(box) & ~boxBits)];
+        return m_histograms[static_cast<std::size_t>(std::bit_cast<std::uint64_t>(box) & ~boxBits)];
     }
     /// Returns true if the limit is exceeded. add() does not enforce it, so callers must check it and stop.
-    bool isFull() const { return m_all.size() > histogramsMax; }
+    bool isFull() const { return m_histograms.size() > histogramsMax; }
 
 private:
-    std::deque<Histogram> m_all; ///< a deque, so that references stay valid
+    std::deque<FloatHistogram> m_histograms; ///< a deque, so that references stay valid
 };
 
 } // namespace halab::promql::native

@@ -8,75 +8,77 @@
 
 namespace halab::running {
 
-Cluster::Cluster(const Observation& seen, const deploy::Reading& reading)
-    : observation(seen)
-    , view(reading)
+LiveCluster::LiveCluster(const ClusterObservation& observed, const deploy::DeploymentInput& input)
+    : observation(observed)
+    , view(input)
 {
-    for (const SeenServer& server : seen.servers)
-        if (server.answered())
-            (server.kind == deploy::Kind::Prometheus ? prometheus : alertmanagers)
-                .push_back(
-                    {.seen = &server, .facts = factsOf(server), .server = reading.deployment.server(server.name)});
+    for (const ObservedServer& server : observed.servers)
+        if (server.isAvailable())
+            (server.kind == deploy::ServerKind::Prometheus ? prometheus : alertmanagers)
+                .push_back({.observed = &server,
+                    .facts = extractFacts(server),
+                    .server = input.deployment.server(server.name)});
 }
 
 std::span<const LiveRule> liveRules()
 {
     using namespace deploy::lint;
-    static const auto all = std::to_array<LiveRule>({
-        {cannotBeAsked, lookForSilentServers},
-        {serverNamedTwice, lookForDoubles},
-        {clusterNotConnected, lookForMembersApart},
-        {gossipHalfOpen, lookForGossipWithoutUdp},
-        {alertmanagerNotTold, lookForNotTold},
-        {alertmanagerNotReached, lookForUnreached},
-        {alertsDropped, lookForDroppedAlerts},
-        {notificationsFail, lookForFailedNotifications},
-        {receiverFails, lookForFailingReceivers},
-        {everythingMuted, lookForEverythingMuted},
-        {targetsDiffer, lookForOtherTargets},
-        {alertOnOneAlertmanager, lookForLoneAlerts},
-        {silencesDiffer, lookForOtherSilences},
-        {notificationLogsDiffer, lookForOtherLogs},
-        {heartbeatLost, lookForLostHeartbeat},
-        {reloadFailed, lookForFailedReloads},
-        {ruleFails, lookForFailingRules},
-        {cannotSave, lookForFailedSaves},
-        {releasesDiffer, lookForOtherReleases},
-        {clocksDiffer, lookForOtherClocks},
+    static const auto rules = std::to_array<LiveRule>({
+        {serverUnavailable, checkUnavailableServers},
+        {serverNamedTwice, checkDuplicateServers},
+        {clusterNotConnected, checkDisconnectedMembers},
+        {gossipHalfOpen, checkGossipWithoutUdp},
+        {alertmanagerNotTargeted, checkSendsToAllAlertmanagers},
+        {alertmanagerNotReached, checkUnreachableAlertmanagers},
+        {alertsDropped, checkDroppedAlerts},
+        {notificationsFail, checkFailedNotifications},
+        {receiverFails, checkFailingReceivers},
+        {everythingMuted, checkEverythingMuted},
+        {targetsDiffer, checkTargetMismatch},
+        {alertOnOneAlertmanager, checkAlertMismatch},
+        {silencesDiffer, checkSilenceMismatch},
+        {notificationLogsDiffer, checkNotificationLogMismatch},
+        {heartbeatLost, checkLostHeartbeat},
+        {reloadFailed, checkFailedReloads},
+        {ruleFails, checkFailingRules},
+        {cannotSave, checkFailedSaves},
+        {releasesDiffer, checkReleaseMismatch},
+        {clocksDiffer, checkClockSkew},
     });
-    return all;
+    return rules;
 }
 
 Duration resendDelayOf(const PrometheusFacts& facts)
 {
-    const auto given = facts.flags.find("rules.alert.resend-delay");
-    return given == facts.flags.end() ? usualResendDelay : parseDuration(given->second).value_or(usualResendDelay);
+    const auto flag = facts.flags.find("rules.alert.resend-delay");
+    return flag == facts.flags.end() ? defaultResendDelay : parseDuration(flag->second).value_or(defaultResendDelay);
 }
 
-Duration resendTime(const Cluster& cluster)
+Duration alertResendWindow(const LiveCluster& cluster)
 {
-    Duration out = cluster.prometheus.empty() ? usualResendDelay : Duration{};
-    for (const Member& member : cluster.prometheus)
+    Duration out = cluster.prometheus.empty() ? defaultResendDelay : Duration{};
+    for (const LiveServer& member : cluster.prometheus)
         out = std::max(out, resendDelayOf(*member.facts.prometheus));
-    return 2 * out + gossipTime;
+    return 2 * out + gossipPropagationTime;
 }
 
-Time nowOf(const Member& member)
+Time serverTimeAtPoll(const LiveServer& member)
 {
-    const auto& clock = member.facts.clock;
-    return member.seen->answers.begin()->second.asked + (clock ? clock->least : Duration{});
+    const auto& clock = member.facts.clockOffset;
+    return member.observed->responses.begin()->second.requestedAt + (clock ? clock->minOffset : Duration{});
 }
 
-bool isFresh(const Member& member, Duration patience)
+bool startedWithin(const LiveServer& member, Duration period)
 {
-    return member.facts.startedAt && nowOf(member) - *member.facts.startedAt < patience;
+    return member.facts.startedAt && serverTimeAtPoll(member) - *member.facts.startedAt < period;
 }
 
-std::string countText(double count) { return Words::number(count, 0); }
+std::string formatCount(double count) { return I18n::formatNumber(count, 0); }
 
-std::string shareText(const Count& count)
+std::string formatFailureRatio(const AttemptCounts& count)
 {
-    return filled(Words::tr("%1 of %2"), {countText(count.failed), countText(std::max(count.all, count.failed))});
+    return formatText(
+        I18n::tr("%1 of %2"), {formatCount(count.failed), formatCount(std::max(count.total, count.failed))});
 }
 
 } // namespace halab::running

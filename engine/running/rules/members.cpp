@@ -10,188 +10,186 @@
 
 namespace halab::running {
 
-using deploy::lint::Report;
-using deploy::lint::Rule;
+using deploy::lint::LintRule;
+using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
 
-namespace members_detail {
+namespace {
 
 /// Calls `visitor` with each pair of different Alertmanagers, in both orders.
-template <class Use> void eachTwo(const Cluster& cluster, Use use)
+template <class Visitor> void forEachAlertmanagerPair(const LiveCluster& cluster, Visitor visitor)
 {
-    for (const Member& a : cluster.alertmanagers)
-        for (const Member& b : cluster.alertmanagers)
+    for (const LiveServer& a : cluster.alertmanagers)
+        for (const LiveServer& b : cluster.alertmanagers)
             if (&a != &b)
-                use(a, b);
+                visitor(a, b);
 }
 
 /// Returns whether `a` lists `b` as another member of its cluster.
-bool sees(const Member& a, const Member& b)
+bool listsAsPeer(const LiveServer& a, const LiveServer& b)
 {
     const auto& peers = a.facts.alertmanager->peers;
     const auto& name = b.facts.alertmanager->peerName;
     return name != a.facts.alertmanager->peerName && std::ranges::find(peers, name, &PeerFact::name) != peers.end();
 }
 
-bool missesPeers(const Member& member)
+bool hasFailedPeers(const LiveServer& member)
 {
     const auto& gossip = member.facts.alertmanager->gossip;
     return gossip && gossip->failedPeers > 0;
 }
 
 /// Replaces the finding's advice if the member has peers that it cannot join, because adding peers would not help.
-void adviseOnPeers(const Member& member, deploy::lint::Finding& finding)
+void adjustFixForFailedPeers(const LiveServer& member, deploy::lint::CheckFinding& finding)
 {
-    if (missesPeers(member))
-        finding.fix = Words::tr("It has peers that it cannot join. Check their addresses in --cluster.peer, that the "
-                                "gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its "
-                                "log says why a join fails.");
+    if (hasFailedPeers(member))
+        finding.fix = I18n::tr("It has peers that it cannot join. Check their addresses in --cluster.peer, that the "
+                               "gossip port is open for TCP and UDP, and that all have the same --cluster.label. Its "
+                               "log says why a join fails.");
 }
 
 /// Handles the case that only one Alertmanager was queried: reports it if it is alone in its cluster and has failed
 /// peers.
-void lookForLoneMember(const Cluster& cluster, Report& report)
+void checkIsolatedMember(const LiveCluster& cluster, RuleReporter& report)
 {
-    if (cluster.alertmanagers.size() != 1 || !silentAlertmanagers(cluster.observation).empty())
+    if (cluster.alertmanagers.size() != 1 || !unavailableAlertmanagers(cluster.observation).empty())
         return;
-    const Member& only = cluster.alertmanagers.front();
+    const LiveServer& only = cluster.alertmanagers.front();
     const auto& facts = *only.facts.alertmanager;
-    if (facts.clusterStatus != "ready" || facts.peers.size() > 1 || !missesPeers(only))
+    if (facts.clusterStatus != "ready" || facts.peers.size() > 1 || !hasFailedPeers(only))
         return;
-    auto& finding = report.add(only.page("/#/status"),
-        filled(Words::tr("%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager "
-                         "runs there, each of them sends every notification."),
+    auto& finding = report.add(only.pageLocation("/#/status"),
+        formatText(I18n::tr("%1 is alone in its cluster, although it tries to join other addresses. If an Alertmanager "
+                            "runs there, each of them sends every notification."),
             {only.name()}));
     finding.severity = Severity::Warning;
-    adviseOnPeers(only, finding);
+    adjustFixForFailedPeers(only, finding);
 }
 
-} // namespace members_detail
+} // namespace
 
-void lookForMembersApart(const Cluster& cluster, Report& report)
+void checkDisconnectedMembers(const LiveCluster& cluster, RuleReporter& report)
 {
-    using namespace members_detail;
-    eachTwo(cluster, [&](const Member& a, const Member& b) {
+    forEachAlertmanagerPair(cluster, [&](const LiveServer& a, const LiveServer& b) {
         const auto& status = a.facts.alertmanager->clusterStatus;
-        if (!a.seen->program.empty() || !b.seen->program.empty())
+        if (!a.observed->compatibleProgram.empty() || !b.observed->compatibleProgram.empty())
             return; // The replicas of other programs do not use Alertmanager's gossip.
         if (status == "disabled")
-            report.add(a.page("/#/status"),
-                filled(Words::tr("Gossip is switched off on %1, so notifications arrive twice."), {a.name()}));
-        else if (status != "settling" && !sees(a, b))
-            adviseOnPeers(a,
-                report.add(a.page("/#/status"),
-                    filled(Words::tr("%1 does not see %2 in its cluster, so each of them sends every notification."),
+            report.add(a.pageLocation("/#/status"),
+                formatText(I18n::tr("Gossip is switched off on %1, so notifications arrive twice."), {a.name()}));
+        else if (status != "settling" && !listsAsPeer(a, b))
+            adjustFixForFailedPeers(a,
+                report.add(a.pageLocation("/#/status"),
+                    formatText(I18n::tr("%1 does not see %2 in its cluster, so each of them sends every notification."),
                         {a.name(), b.name()})));
     });
-    lookForLoneMember(cluster, report);
+    checkIsolatedMember(cluster, report);
 }
 
-void lookForGossipWithoutUdp(const Cluster& cluster, Report& report)
+void checkGossipWithoutUdp(const LiveCluster& cluster, RuleReporter& report)
 {
-    for (const Member& member : cluster.alertmanagers) {
-        if (!hearsNoUdp(*member.facts.alertmanager))
+    for (const LiveServer& member : cluster.alertmanagers) {
+        if (!isUdpGossipBlocked(*member.facts.alertmanager))
             continue;
         const GossipFacts& gossip = *member.facts.alertmanager->gossip;
-        auto& finding = report.add(member.page("/#/status"),
-            filled(Words::tr("%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 "
-                             "updates and received %4. Without UDP, notifications arrive twice."),
-                {member.name(), countText(std::chrono::duration<double>(gossip.unanswered).count()),
-                    countText(gossip.updatesSent), countText(gossip.updatesReceived)}));
+        auto& finding = report.add(member.pageLocation("/#/status"),
+            formatText(I18n::tr("%1 sees its peers, but got no answer to a ping over UDP in %2 seconds. It has sent %3 "
+                                "updates and received %4. Without UDP, notifications arrive twice."),
+                {member.name(), formatCount(std::chrono::duration<double>(gossip.udpUnansweredFor).count()),
+                    formatCount(gossip.updatesSent), formatCount(gossip.updatesReceived)}));
         if (gossip.pings > 0) // UDP has worked before, so this may be a brief network problem.
             finding.severity = Severity::Warning;
     }
 }
 
-void lookForOtherSilences(const Cluster& cluster, Report& report)
+void checkSilenceMismatch(const LiveCluster& cluster, RuleReporter& report)
 {
-    using namespace members_detail;
-    eachTwo(cluster, [&](const Member& a, const Member& b) {
-        const auto &its = a.facts.alertmanager->silences, &others = b.facts.alertmanager->silences;
-        if (!its || !others)
+    forEachAlertmanagerPair(cluster, [&](const LiveServer& a, const LiveServer& b) {
+        const auto &silencesA = a.facts.alertmanager->silences, &silencesB = b.facts.alertmanager->silences;
+        if (!silencesA || !silencesB)
             return;
-        for (const auto& [id, silence] : *its) {
-            const auto other = others->find(id);
-            const bool isNew = nowOf(a) - silence.updatedAt < gossipTime;
-            if (silence.state != "active" || isNew || (other != others->end() && other->second.state == "active"))
+        for (const auto& [id, silence] : *silencesA) {
+            const auto other = silencesB->find(id);
+            const bool isNew = serverTimeAtPoll(a) - silence.updatedAt < gossipPropagationTime;
+            if (silence.state != "active" || isNew || (other != silencesB->end() && other->second.state == "active"))
                 continue;
-            report.add(b.page("/#/silences"),
-                filled(Words::tr("The silence %1 is active on %2 but not on %3, so its alerts may still notify."),
+            report.add(b.pageLocation("/#/silences"),
+                formatText(I18n::tr("The silence %1 is active on %2 but not on %3, so its alerts may still notify."),
                     {silence.matchers, a.name(), b.name()}));
             return;
         }
     });
 }
 
-void lookForOtherLogs(const Cluster& cluster, Report& report)
+void checkNotificationLogMismatch(const LiveCluster& cluster, RuleReporter& report)
 {
-    using namespace members_detail;
-    constexpr double least = 200, share = 2; // Members write their snapshots at different times.
-    eachTwo(cluster, [&](const Member& a, const Member& b) {
-        const double its = a.facts.alertmanager->logBytes, others = b.facts.alertmanager->logBytes;
-        if (others == 0 || its < least || its < others * share)
+    constexpr double minBytes = 200, minSizeRatio = 2; // Members write their snapshots at different times.
+    forEachAlertmanagerPair(cluster, [&](const LiveServer& a, const LiveServer& b) {
+        const double bytesA = a.facts.alertmanager->nflogSnapshotBytes,
+                     bytesB = b.facts.alertmanager->nflogSnapshotBytes;
+        if (bytesB == 0 || bytesA < minBytes || bytesA < bytesB * minSizeRatio)
             return;
-        report.add(b.page(),
-            filled(
-                Words::tr("The notification log of %1 has %2 bytes, but that of %3 has %4. They do not know what the "
-                          "other one sent."),
-                {b.name(), std::to_string(static_cast<long long>(others)), a.name(),
-                    std::to_string(static_cast<long long>(its))}));
+        report.add(b.pageLocation(),
+            formatText(
+                I18n::tr("The notification log of %1 has %2 bytes, but that of %3 has %4. They do not know what the "
+                         "other one sent."),
+                {b.name(), std::to_string(static_cast<long long>(bytesB)), a.name(),
+                    std::to_string(static_cast<long long>(bytesA))}));
     });
 }
 
-void lookForLoneAlerts(const Cluster& cluster, Report& report)
+void checkAlertMismatch(const LiveCluster& cluster, RuleReporter& report)
 {
-    using namespace members_detail;
-    const Duration patience = resendTime(cluster);
-    eachTwo(cluster, [&](const Member& a, const Member& b) {
-        const auto &its = a.facts.alertmanager->alerts, &others = b.facts.alertmanager->alerts;
-        if (!its || !others || isFresh(b, patience))
+    const Duration gracePeriod = alertResendWindow(cluster);
+    forEachAlertmanagerPair(cluster, [&](const LiveServer& a, const LiveServer& b) {
+        const auto &alertsA = a.facts.alertmanager->alerts, &alertsB = b.facts.alertmanager->alerts;
+        if (!alertsA || !alertsB || startedWithin(b, gracePeriod))
             return;
-        for (const auto& [fingerprint, alert] : *its) {
-            if (others->contains(fingerprint) || nowOf(a) - alert.startsAt < patience)
+        for (const auto& [fingerprint, alert] : *alertsA) {
+            if (alertsB->contains(fingerprint) || serverTimeAtPoll(a) - alert.startsAt < gracePeriod)
                 continue;
-            report.add(b.page("/#/alerts"),
-                filled(Words::tr("%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it."),
+            report.add(b.pageLocation("/#/alerts"),
+                formatText(I18n::tr("%1 has the alert %2, but %3 does not. If %1 fails, nobody is notified of it."),
                     {a.name(), alert.labels.toString(), b.name()}));
             return;
         }
     });
 }
 
-const Rule silencesDiffer{
+const LintRule silencesDiffer{
     .id = "silences-differ",
     .severity = Severity::Error,
-    .found = "A silence is active on one Alertmanager of a cluster, but not on another one.",
-    .happens = "The Alertmanager without the silence sends the notifications that somebody wanted to silence.",
-    .fix = Words::marked(
-        "Check that the Alertmanagers see each other, and that their gossip port is open for both TCP and "
-        "UDP. Until then, create the silence on each of them."),
+    .description = "A silence is active on one Alertmanager of a cluster, but not on another one.",
+    .consequence = "The Alertmanager without the silence sends the notifications that somebody wanted to silence.",
+    .fix =
+        I18n::trNoop("Check that the Alertmanagers see each other, and that their gossip port is open for both TCP and "
+                     "UDP. Until then, create the silence on each of them."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
 };
 
-const Rule notificationLogsDiffer{
+const LintRule notificationLogsDiffer{
     .id = "notification-logs-differ",
     .severity = Severity::Warning,
-    .found = "The notification log of one Alertmanager is at least twice as large as that of another one in the same "
-             "cluster. The API does not show the entries, so the rule compares the sizes of the last snapshots.",
-    .happens = "An Alertmanager that does not know of a notification sends it again.",
-    .fix = Words::marked(
+    .description =
+        "The notification log of one Alertmanager is at least twice as large as that of another one in the same "
+        "cluster. The API does not show the entries, so the rule compares the sizes of the last snapshots.",
+    .consequence = "An Alertmanager that does not know of a notification sends it again.",
+    .fix = I18n::trNoop(
         "Check that the gossip port is open for both TCP and UDP, and that all Alertmanagers have the same "
         "--data.retention."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
 };
 
-const Rule alertOnOneAlertmanager{
+const LintRule alertOnOneAlertmanager{
     .id = "alert-on-one-alertmanager",
     .severity = Severity::Error,
-    .found =
+    .description =
         "One Alertmanager of a cluster has an alert that another one does not have. Alertmanagers do not pass alerts "
         "on to each other.",
-    .happens =
+    .consequence =
         "If the only Alertmanager with the alert fails, there are no more notifications. If an alert reaches the "
         "Alertmanagers in turn, firing and resolved notifications follow each other.",
-    .fix = Words::marked(
+    .fix = I18n::trNoop(
         "Send every alert to every Alertmanager: all Prometheus servers, and all scripts that post alerts."),
     .evidence = "AM#4249 https://prometheus.io/docs/alerting/latest/high_availability/",
 };

@@ -6,75 +6,74 @@
 
 namespace halab::running {
 
-using deploy::lint::Report;
-using deploy::lint::Rule;
+using deploy::lint::LintRule;
+using deploy::lint::RuleReporter;
 using deploy::lint::Severity;
 
-namespace programs_detail {
+namespace {
 
 /// Returns the release without the packager's suffix: "2.53.3" for "2.53.3+ds1".
-std::string numberOf(const Member& member)
+std::string upstreamVersion(const LiveServer& member)
 {
-    const auto& release = member.seen->release;
+    const auto& release = member.observed->release;
     return release.substr(0, release.find_first_of("+~"));
 }
 
-} // namespace programs_detail
+} // namespace
 
-void lookForOtherReleases(const Cluster& cluster, Report& report)
+void checkReleaseMismatch(const LiveCluster& cluster, RuleReporter& report)
 {
-    using programs_detail::numberOf;
     for (const auto* members : {&cluster.prometheus, &cluster.alertmanagers})
-        for (const Member& member : *members) {
-            const Member& first = members->front();
-            if (numberOf(member) == numberOf(first))
+        for (const LiveServer& member : *members) {
+            const LiveServer& first = members->front();
+            if (upstreamVersion(member) == upstreamVersion(first))
                 continue;
-            report.add(member.page("/status"),
-                filled(Words::tr("%1 runs release %2, but %3 runs %4. They may decide differently."),
-                    {first.name(), numberOf(first), member.name(), numberOf(member)}));
+            report.add(member.pageLocation("/status"),
+                formatText(I18n::tr("%1 runs release %2, but %3 runs %4. They may decide differently."),
+                    {first.name(), upstreamVersion(first), member.name(), upstreamVersion(member)}));
             break;
         }
 }
 
-void lookForOtherClocks(const Cluster& cluster, Report& report)
+void checkClockSkew(const LiveCluster& cluster, RuleReporter& report)
 {
-    constexpr Duration harmless = std::chrono::seconds{5};
-    std::vector<const Member*> all;
+    constexpr Duration skewThreshold = std::chrono::seconds{5};
+    std::vector<const LiveServer*> servers;
     for (const auto* members : {&cluster.prometheus, &cluster.alertmanagers})
-        for (const Member& member : *members)
-            if (member.facts.clock)
-                all.push_back(&member);
-    for (const Member* a : all)
-        for (const Member* b : all) {
-            const Duration ahead = a->facts.clock->least - b->facts.clock->most;
-            if (ahead < harmless)
+        for (const LiveServer& member : *members)
+            if (member.facts.clockOffset)
+                servers.push_back(&member);
+    for (const LiveServer* a : servers)
+        for (const LiveServer* b : servers) {
+            const Duration ahead = a->facts.clockOffset->minOffset - b->facts.clockOffset->maxOffset;
+            if (ahead < skewThreshold)
                 continue;
-            report.add(a->page(),
-                filled(Words::tr("The clock of %1 is at least %2 ahead of the clock of %3."),
+            report.add(a->pageLocation(),
+                formatText(I18n::tr("The clock of %1 is at least %2 ahead of the clock of %3."),
                     {a->name(), formatDuration(std::chrono::floor<std::chrono::seconds>(ahead)), b->name()}));
             return; // Other differences have the same cause, or are found once this one is fixed.
         }
 }
 
-const Rule releasesDiffer{
+const LintRule releasesDiffer{
     .id = "releases-differ",
     .severity = Severity::Warning,
-    .found = "Servers of the same kind run different releases.",
-    .happens =
+    .description = "Servers of the same kind run different releases.",
+    .consequence =
         "Releases differ in PromQL, in matchers and in what they accept as configuration. The servers of a pair may "
         "then decide differently. During an upgrade this is normal.",
-    .fix = Words::marked("Finish the upgrade: run the same release on all of them."),
+    .fix = I18n::trNoop("Finish the upgrade: run the same release on all of them."),
     .evidence = "https://prometheus.io/docs/prometheus/latest/migration/",
 };
 
-const Rule clocksDiffer{
+const LintRule clocksDiffer{
     .id = "clocks-differ",
     .severity = Severity::Warning,
-    .found = "The clocks of two servers differ by at least 5 seconds.",
-    .happens =
+    .description = "The clocks of two servers differ by at least 5 seconds.",
+    .consequence =
         "Alerts and silences carry times. If the clock of an Alertmanager is ahead, it treats alerts as resolved that "
         "are still firing, and it ends silences early.",
-    .fix = Words::marked("Synchronise the clocks of all machines, for example with chrony or systemd-timesyncd."),
+    .fix = I18n::trNoop("Synchronise the clocks of all machines, for example with chrony or systemd-timesyncd."),
     .evidence = "https://prometheus.io/docs/alerting/latest/high_availability/",
 };
 

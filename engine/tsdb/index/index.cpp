@@ -141,7 +141,7 @@ std::vector<std::string_view> Index::values(std::string_view name) const
     more.reserve(known.values.size() - known.sorted.size());
     for (auto i = known.sorted.size(); i < known.values.size(); ++i)
         more.push_back(known.values[i].text);
-    mergeTexts(known.sorted, sortedTexts(more));
+    mergeSortedStrings(known.sorted, sortUniqueStrings(more));
     return known.sorted;
 }
 

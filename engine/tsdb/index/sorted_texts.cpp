@@ -8,29 +8,30 @@
 
 namespace halab::tsdb {
 
-namespace sorted_texts_detail {
+namespace {
 
 /// Returns up to eight bytes of `text` from `offset` as a big-endian integer, which sorts like the bytes.
-std::uint64_t keyOf(std::string_view text, std::size_t at)
+std::uint64_t sortKeyAt(std::string_view text, std::size_t offset)
 {
     std::uint64_t key = 0;
-    std::memcpy(&key, text.data() + at, std::min(text.size() - at, sizeof key));
+    std::memcpy(&key, text.data() + offset, std::min(text.size() - offset, sizeof key));
     return __builtin_bswap64(key);
 }
 
-} // namespace sorted_texts_detail
+} // namespace
 
 /// Label values usually share a prefix and differ soon after it, so the bytes after the prefix are first compared as
 /// integers.
-std::vector<std::string_view> sortedTexts(const std::vector<std::string_view>& texts)
+std::vector<std::string_view> sortUniqueStrings(const std::vector<std::string_view>& texts)
 {
-    auto same = texts.empty() ? std::string_view() : texts.front();
+    auto commonPrefix = texts.empty() ? std::string_view() : texts.front();
     for (const auto text : texts)
-        same = {same.data(), static_cast<std::size_t>(std::ranges::mismatch(same, text).in1 - same.begin())};
+        commonPrefix = {commonPrefix.data(),
+            static_cast<std::size_t>(std::ranges::mismatch(commonPrefix, text).in1 - commonPrefix.begin())};
     std::vector<std::pair<std::uint64_t, std::string_view>> keyed;
     keyed.reserve(texts.size());
     for (const auto text : texts)
-        keyed.emplace_back(sorted_texts_detail::keyOf(text, same.size()), text);
+        keyed.emplace_back(sortKeyAt(text, commonPrefix.size()), text);
     std::sort(keyed.begin(), keyed.end());
     keyed.erase(std::unique(keyed.begin(), keyed.end()), keyed.end());
     std::vector<std::string_view> out;
@@ -40,17 +41,17 @@ std::vector<std::string_view> sortedTexts(const std::vector<std::string_view>& t
     return out;
 }
 
-void mergeTexts(std::vector<std::string_view>& all, const std::vector<std::string_view>& more)
+void mergeSortedStrings(std::vector<std::string_view>& sorted, const std::vector<std::string_view>& additions)
 {
-    const auto known = static_cast<std::ptrdiff_t>(all.size());
-    all.resize(all.size() + more.size());
-    auto end = all.begin() + known;
-    auto place = all.end();
-    for (const auto text : std::views::reverse(more)) {
-        const auto at = std::upper_bound(all.begin(), end, text);
-        place = std::move_backward(at, end, place);
-        *--place = text;
-        end = at;
+    const auto oldSize = static_cast<std::ptrdiff_t>(sorted.size());
+    sorted.resize(sorted.size() + additions.size());
+    auto end = sorted.begin() + oldSize;
+    auto destination = sorted.end();
+    for (const auto text : std::views::reverse(additions)) {
+        const auto insertionPoint = std::upper_bound(sorted.begin(), end, text);
+        destination = std::move_backward(insertionPoint, end, destination);
+        *--destination = text;
+        end = insertionPoint;
     }
 }
 

@@ -8,10 +8,10 @@
 namespace halab::tsdb {
 
 /// Returns `texts` sorted and without duplicates.
-std::vector<std::string_view> sortedTexts(const std::vector<std::string_view>& texts);
+std::vector<std::string_view> sortUniqueStrings(const std::vector<std::string_view>& texts);
 
 /// Merges the sorted `additions` into `sorted`. It is optimized for a much longer `sorted`, whose elements are mostly
 /// moved without being compared.
-void mergeTexts(std::vector<std::string_view>& all, const std::vector<std::string_view>& more);
+void mergeSortedStrings(std::vector<std::string_view>& sorted, const std::vector<std::string_view>& additions);
 
 } // namespace halab::tsdb

@@ -12,30 +12,31 @@
 namespace halab::tsdb::wal {
 
 /// A record boundary in the write-ahead log.
-struct LogPlace {
+struct WalPosition {
     SegmentIndex segment = 0;
     std::uint64_t offset = 0;
 
-    auto operator<=>(const LogPlace&) const = default;
+    auto operator<=>(const WalPosition&) const = default;
 };
 
 class LogTail {
 public:
-    LogTail(const Disk& disk, std::string folder, LogPlace from);
+    LogTail(const Disk& disk, std::string folder, WalPosition from);
 
     /// Reads the next record before `end`, the log's current write position. `record` is valid until the next call.
     /// Returns false if there is no further record yet.
-    bool next(const LogPlace& end, std::string_view& record);
+    bool next(const WalPosition& end, std::string_view& record);
 
-    const LogPlace& place() const { return m_place; }
+    const WalPosition& position() const { return m_position; }
     /// Returns the number of segments that could not be read to their end, because they were deleted or are corrupt.
     std::uint64_t lostSegments() const { return m_lostSegments; }
 
 private:
     const Disk& m_disk;
     std::string m_folder;
-    LogPlace m_place;
-    LogPlace m_seen; ///< The log's write position when m_reader was opened. The reader may miss later data.
+    WalPosition m_position;
+    /// The log's write position when m_reader was opened. The reader may miss later data.
+    WalPosition m_endAtReaderOpen;
     std::optional<SegmentReader> m_reader;
     std::uint64_t m_lostSegments = 0;
 };

@@ -70,7 +70,7 @@ public:
     std::int64_t oldestSegmentTime() const;
     SegmentIndex currentSegment() const { return m_writer.index(); }
     /// Behind the last record: see LogTail.
-    LogPlace end() const { return {m_writer.index(), m_writer.bytes()}; }
+    WalPosition end() const { return {m_writer.index(), m_writer.bytes()}; }
     const Figures& figures() const { return m_figures; }
     const SegmentWriter::Figures& writes() const { return m_writer.figures(); }
 

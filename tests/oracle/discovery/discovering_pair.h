@@ -7,7 +7,7 @@
 namespace halab::test {
 
 /// Returns one sorted line per target of a server: `pool {discovered} → {labels}` or `dropped {discovered}`.
-inline QStringList targetsAt(int port)
+inline QStringList fetchTargetLines(int port)
 {
     const auto text = [](const QJsonValue& labels) {
         return QString::fromUtf8(QJsonDocument(labels.toObject()).toJson(QJsonDocument::Compact));
@@ -28,8 +28,8 @@ class DiscoveringPair {
 public:
     DiscoveringPair(const QString& release, const QByteArray& jobs)
     {
-        const QString original =
-            release == "2.42" ? installed("prometheus") : unpackedOriginals() + "/sid/usr/bin/prometheus";
+        const QString realExecutable =
+            release == "2.42" ? findInstalledProgram("prometheus") : upstreamReleasesDir() + "/sid/usr/bin/prometheus";
         const QByteArray config = "global: {scrape_interval: 10s}\nscrape_configs:\n" + jobs;
         const auto run = [&](const QString& program, QStringList flags, int port, const QString& data) {
             flags << "--config.file=prometheus.yml"
@@ -37,21 +37,21 @@ public:
             return std::make_unique<Program>(program, flags, folder.path());
         };
         writeFile(folder.filePath("prometheus.yml"), config);
-        m_real = run(original, {}, m_realPort, "real");
+        m_real = run(realExecutable, {}, m_realPort, "real");
         m_ours = run(ourProgram(), {"prometheus", "--like=" + release}, m_ourPort, "ours");
     }
 
-    static bool hasOriginal(const QString& release)
+    static bool isReleaseInstalled(const QString& release)
     {
-        return release == "2.42" ? !installed("prometheus").isEmpty()
-                                 : QFileInfo::exists(unpackedOriginals() + "/sid/usr/bin/prometheus");
+        return release == "2.42" ? !findInstalledProgram("prometheus").isEmpty()
+                                 : QFileInfo::exists(upstreamReleasesDir() + "/sid/usr/bin/prometheus");
     }
 
     bool isReady() { return m_real->isReady(m_realPort) && m_ours->isReady(m_ourPort); }
     QByteArray logs() { return m_real->log() + "\n--- ours\n" + m_ours->log(); }
 
     /// Waits until the counter `series` reaches `value` on both servers. Returns false on timeout.
-    bool bothCount(const QByteArray& series, int value) const
+    bool waitForCounter(const QByteArray& series, int value) const
     {
         return eventually(
             [&] { return metricSum(m_realPort, series) >= value && metricSum(m_ourPort, series) >= value; });
@@ -61,19 +61,19 @@ public:
     /// or the differences on timeout.
     QByteArray agreeOn(int count)
     {
-        QStringList theirs, mine;
+        QStringList theirs, ours;
         const bool agree = eventually([&] {
-            theirs = targetsAt(m_realPort);
-            mine = targetsAt(m_ourPort);
-            return theirs.size() == count && mine == theirs;
+            theirs = fetchTargetLines(m_realPort);
+            ours = fetchTargetLines(m_ourPort);
+            return theirs.size() == count && ours == theirs;
         });
         if (agree)
             return {};
-        QString out = QString("%1 targets, %2 of ours, expected %3\n").arg(theirs.size()).arg(mine.size()).arg(count);
+        QString out = QString("%1 targets, %2 of ours, expected %3\n").arg(theirs.size()).arg(ours.size()).arg(count);
         for (const QString& line : theirs)
-            if (!mine.contains(line))
+            if (!ours.contains(line))
                 out += "real: " + line + "\n";
-        for (const QString& line : mine)
+        for (const QString& line : ours)
             if (!theirs.contains(line))
                 out += "ours: " + line + "\n";
         return out.toUtf8();

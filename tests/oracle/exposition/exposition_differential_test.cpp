@@ -215,7 +215,7 @@ class ExpositionDifferentialTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty())
             QSKIP("prometheus is not installed");
         const auto seed = static_cast<unsigned>(exposition_setting("HALAB_SEED", 1));
         m_begun = QDateTime::currentMSecsSinceEpoch();
@@ -234,7 +234,7 @@ private Q_SLOTS:
         };
         m_ours = std::make_unique<Program>(
             ourProgram(), QStringList{"prometheus"} + arguments("ours", m_ourPort), m_folder.path());
-        m_real = std::make_unique<Program>(installed("prometheus"), arguments("real", m_realPort), m_folder.path());
+        m_real = std::make_unique<Program>(findInstalledProgram("prometheus"), arguments("real", m_realPort), m_folder.path());
         QVERIFY2(m_ours->isReady(m_ourPort), m_ours->why());
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
     }

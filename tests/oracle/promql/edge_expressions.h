@@ -10,7 +10,7 @@
 
 namespace halab::test {
 
-inline std::vector<std::string> knownEdges()
+inline std::vector<std::string> knownEdgeCaseExpressions()
 {
     return {"count_over_time(m[5m])", "m", "rate(m[1m])", "count_over_time(m[1m:1m])", "increase(v[5m])",
         "nl{v=~\"a.b\"}", "label_replace(nl, \"z\", \"$1\", \"v\", \"(a.b)\")", "g atan2 g", "sum(x)", "avg(x)",
@@ -25,56 +25,58 @@ inline std::vector<std::string> knownEdges()
 }
 
 /// Generates random expressions that probe the boundaries of range windows. Deterministic for a given seed.
-class EdgeExpressions {
+class EdgeExpressionGenerator {
 public:
-    EdgeExpressions(unsigned seed, std::int64_t now)
+    EdgeExpressionGenerator(unsigned seed, std::int64_t nowSeconds)
         : m_random(seed)
-        , m_now(now)
+        , m_nowSeconds(nowSeconds)
     {
     }
 
-    std::string make()
+    std::string generate()
     {
-        switch (below(4)) {
+        switch (randomBelow(4)) {
         case 0:
-            return instant();
+            return randomInstantSelector();
         case 1:
-            return pick({"sum", "avg", "stddev", "topk by (a) (1, ", "count_values(\"a.b\", "}, instant());
+            return wrapInRandomCall(
+                {"sum", "avg", "stddev", "topk by (a) (1, ", "count_values(\"a.b\", "}, randomInstantSelector());
         case 2:
-            return pick({"quantile_over_time(0.5, ", "predict_linear(", "absent_over_time("}, window());
+            return wrapInRandomCall(
+                {"quantile_over_time(0.5, ", "predict_linear(", "absent_over_time("}, randomRangeSelector());
         default:
-            return pick(
+            return wrapInRandomCall(
                 {"rate(", "increase(", "delta(", "irate(", "idelta(", "deriv(", "count_over_time(", "avg_over_time(",
                     "sum_over_time(", "last_over_time(", "changes(", "resets(", "stdvar_over_time("},
-                window());
+                randomRangeSelector());
         }
     }
 
 private:
-    std::size_t below(std::size_t n) { return m_random() % n; }
-    std::string pick(const std::vector<std::string>& from) { return from[below(from.size())]; }
+    std::size_t randomBelow(std::size_t n) { return m_random() % n; }
+    std::string pick(const std::vector<std::string>& choices) { return choices[randomBelow(choices.size())]; }
     /// Wraps `inner` in a call that starts with a random one of `heads`.
-    std::string pick(const std::vector<std::string>& heads, const std::string& inner)
+    std::string wrapInRandomCall(const std::vector<std::string>& heads, const std::string& inner)
     {
         const auto head = pick(heads);
         return head + (head.ends_with('(') || head.ends_with(' ') ? "" : "(") + inner +
             (head == "predict_linear(" ? ", 60)" : ")");
     }
-    std::string metric() { return pick({"m", "m{a=\"1\"}", "v", "c_total", "k", "g", "x", "one"}); }
-    std::string modifiers()
+    std::string randomMetric() { return pick({"m", "m{a=\"1\"}", "v", "c_total", "k", "g", "x", "one"}); }
+    std::string randomModifiers()
     {
         return pick({"", "", "", " offset 1m", " offset -1m", " offset 30s", " offset 4m59s999ms",
-            " @ " + std::to_string(m_now), " @ end()"});
+            " @ " + std::to_string(m_nowSeconds), " @ end()"});
     }
-    std::string instant() { return metric() + modifiers(); }
-    std::string window()
+    std::string randomInstantSelector() { return randomMetric() + randomModifiers(); }
+    std::string randomRangeSelector()
     {
         const auto range = pick({"30s", "1m", "2m", "5m", "59s999ms", "1m1ms", "10m"});
-        return metric() + "[" + range + pick({"", "", ":", ":30s", ":1m"}) + "]" + modifiers();
+        return randomMetric() + "[" + range + pick({"", "", ":", ":30s", ":1m"}) + "]" + randomModifiers();
     }
 
     std::mt19937 m_random;
-    std::int64_t m_now;
+    std::int64_t m_nowSeconds;
 };
 
 } // namespace halab::test

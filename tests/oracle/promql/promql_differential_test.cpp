@@ -209,7 +209,7 @@ class PromqlDifferentialTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty())
             QSKIP("prometheus is not installed");
         m_ourPort = freePort();
         m_realPort = freePort();
@@ -223,7 +223,7 @@ private Q_SLOTS:
         };
         m_ours = std::make_unique<Program>(
             ourProgram(), QStringList{"prometheus"} + arguments(m_ourPort, "ours"), m_folder.path());
-        m_real = std::make_unique<Program>(installed("prometheus"), arguments(m_realPort, "real"), m_folder.path());
+        m_real = std::make_unique<Program>(findInstalledProgram("prometheus"), arguments(m_realPort, "real"), m_folder.path());
         QVERIFY2(m_ours->isReady(m_ourPort), m_ours->why());
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
     }

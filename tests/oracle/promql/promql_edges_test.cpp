@@ -20,7 +20,7 @@ using namespace halab::test;
 
 namespace {
 
-constexpr int edgesMinutes = 30;
+constexpr int historyMinutes = 30;
 constexpr double edgesInfinity = std::numeric_limits<double>::infinity();
 
 } // namespace
@@ -36,64 +36,62 @@ class PromqlEdgesTest : public QObject {
     std::vector<WrittenSeries> m_series;
 
     /// Adds a series with one sample per minute, from the minute `firstMinute` up to m_now.
-    void add(
-        std::vector<std::pair<std::string, std::string>> labels, const std::function<double(int)>& value, int first = 0)
+    void addSeries(std::vector<std::pair<std::string, std::string>> labels, const std::function<double(int)>& value,
+        int firstMinute = 0)
     {
         WrittenSeries series{std::move(labels), {}};
-        for (int i = first; i <= edgesMinutes; ++i)
-            series.samples.emplace_back((m_now - 60 * (edgesMinutes - i)) * 1000, value(i));
+        for (int i = firstMinute; i <= historyMinutes; ++i)
+            series.samples.emplace_back((m_now - 60 * (historyMinutes - i)) * 1000, value(i));
         m_series.push_back(std::move(series));
     }
 
     void makeData()
     {
-        constexpr int newest = edgesMinutes;
-        const auto always = [](double v) { return [v](int) { return v; }; };
-        add({{"__name__", "m"}, {"a", "1"}}, [](int i) { return i; });
-        add({{"__name__", "m"}, {"a", "2"}}, [](int i) { return 2 * i; });
+        constexpr int newest = historyMinutes;
+        const auto constant = [](double v) { return [v](int) { return v; }; };
+        addSeries({{"__name__", "m"}, {"a", "1"}}, [](int i) { return i; });
+        addSeries({{"__name__", "m"}, {"a", "2"}}, [](int i) { return 2 * i; });
         for (const auto& [n, v] : {std::pair{"0", 0.1}, {"1", 0.2}, {"2", 0.3}, {"10", 0.4}})
-            add({{"__name__", "g"}, {"n", n}}, always(v));
-        add(
+            addSeries({{"__name__", "g"}, {"n", n}}, constant(v));
+        addSeries(
             {{"__name__", "v"}}, [](int i) { return i == newest ? 18 : 8; }, newest - 1);
-        add({{"__name__", "nl"}, {"v", "a\nb"}}, always(1), newest);
+        addSeries({{"__name__", "nl"}, {"v", "a\nb"}}, constant(1), newest);
         for (const auto& [i, v] : {std::pair{"a", 1e100}, {"b", 1.0}, {"c", -1e100}})
-            add({{"__name__", "x"}, {"i", i}}, always(v), newest);
+            addSeries({{"__name__", "x"}, {"i", i}}, constant(v), newest);
         for (const auto& [k, v] : {std::pair{"inf", edgesInfinity}, {"n", 5.0}})
-            add({{"__name__", "one"}, {"k", k}}, always(v), newest);
+            addSeries({{"__name__", "one"}, {"k", k}}, constant(v), newest);
         for (const auto& [le, v] : {std::pair{"0.1", 2}, {"0.5", 5}, {"1", 4}, {"2.5", 8}, {"+Inf", 10}})
-            add({{"__name__", "h_bucket"}, {"job", "j"}, {"le", le}}, [v = v](int i) { return v * i; });
-        add({{"__name__", "k"}}, [](int i) { return i % 4 + 1; });
-        add({{"__name__", "c_total"}, {"i", "1"}}, [](int i) { return i * 7 % 40; });
+            addSeries({{"__name__", "h_bucket"}, {"job", "j"}, {"le", le}}, [v = v](int i) { return v * i; });
+        addSeries({{"__name__", "k"}}, [](int i) { return i % 4 + 1; });
+        addSeries({{"__name__", "c_total"}, {"i", "1"}}, [](int i) { return i * 7 % 40; });
     }
 
     /// Runs `expression` as instant and range queries on both servers. Logs each mismatch and returns their count.
-    int compare(const std::string& expression)
+    int countMismatches(const std::string& expression)
     {
         HttpConnection real(m_realPort), ours(m_ourPort);
         const auto at = [&](std::int64_t seconds) { return std::to_string(m_now + seconds); };
-        int different = 0;
-        for (const auto& question :
+        int mismatches = 0;
+        for (const auto& query :
             {Question{expression, false, at(0), {}, {}, {}}, Question{expression, false, at(299) + ".999", {}, {}, {}},
                 Question{expression, false, at(300), {}, {}, {}},
                 Question{expression, true, {}, at(-600), at(360), "120"}}) {
-            const auto ask = [&](HttpConnection& program) {
-                return program.postForm(question.path(), question.form());
-            };
-            const auto theirs = ask(real);
-            const auto mine = ask(ours);
-            if (compareAnswers(theirs, mine, [&] { return ask(real); }) != Verdict::Different)
+            const auto runQuery = [&](HttpConnection& program) { return program.postForm(query.path(), query.form()); };
+            const auto expected = runQuery(real);
+            const auto actual = runQuery(ours);
+            if (compareAnswers(expected, actual, [&] { return runQuery(real); }) != Verdict::Different)
                 continue;
-            ++different;
-            qWarning("%s\n  real %d %s\n  ours %d %s", question.text().c_str(), theirs.status,
-                theirs.body.substr(0, 600).c_str(), mine.status, mine.body.substr(0, 600).c_str());
+            ++mismatches;
+            qWarning("%s\n  real %d %s\n  ours %d %s", query.text().c_str(), expected.status,
+                expected.body.substr(0, 600).c_str(), actual.status, actual.body.substr(0, 600).c_str());
         }
-        return different;
+        return mismatches;
     }
 
 private Q_SLOTS:
     void initTestCase()
     {
-        if (installed("prometheus").isEmpty())
+        if (findInstalledProgram("prometheus").isEmpty())
             QSKIP("prometheus is not installed");
         makeData();
         m_ourPort = freePort();
@@ -105,39 +103,40 @@ private Q_SLOTS:
         };
         m_ours = std::make_unique<Program>(
             ourProgram(), QStringList{"prometheus"} + arguments(m_ourPort, "ours"), m_folder.path());
-        m_real = std::make_unique<Program>(installed("prometheus"), arguments(m_realPort, "real"), m_folder.path());
+        m_real = std::make_unique<Program>(
+            findInstalledProgram("prometheus"), arguments(m_realPort, "real"), m_folder.path());
         QVERIFY2(m_ours->isReady(m_ourPort), m_ours->why());
         QVERIFY2(m_real->isReady(m_realPort), m_real->why());
         for (const int port : {m_realPort, m_ourPort}) {
-            const auto answer = HttpConnection(port).ask(
+            const auto response = HttpConnection(port).ask(
                 "POST", "/api/v1/write", remoteWriteHeaders, snappyCompressed(writeRequest(m_series)));
-            QVERIFY2(answer.status == 204, answer.body.c_str());
+            QVERIFY2(response.status == 204, response.body.c_str());
         }
     }
 
-    void saysTheSame_data()
+    void knownEdgeCasesMatchUpstream_data()
     {
         QTest::addColumn<QString>("expression");
-        for (const auto& expression : knownEdges())
+        for (const auto& expression : knownEdgeCaseExpressions())
             QTest::newRow(expression.empty() ? "nothing" : expression.c_str()) << QString::fromStdString(expression);
     }
-    void saysTheSame()
+    void knownEdgeCasesMatchUpstream()
     {
         QFETCH(QString, expression);
-        QCOMPARE(compare(expression.toStdString()), 0);
+        QCOMPARE(countMismatches(expression.toStdString()), 0);
     }
 
-    void saysTheSameOnManyEdges()
+    void randomEdgeCasesMatchUpstream()
     {
         const auto seed = RandomConfig::seed();
-        constexpr int usualCases = 276;
-        const int cases = RandomConfig::cases(usualCases);
+        constexpr int defaultCases = 276;
+        const int cases = RandomConfig::cases(defaultCases);
         qInfo("HALAB_SEED=%u HALAB_CASES=%d", seed, cases);
-        EdgeExpressions random(seed, m_now);
-        int different = 0;
+        EdgeExpressionGenerator random(seed, m_now);
+        int mismatches = 0;
         for (int i = 0; i < cases; ++i)
-            different += compare(random.make());
-        QCOMPARE(different, 0);
+            mismatches += countMismatches(random.generate());
+        QCOMPARE(mismatches, 0);
     }
 
     void cleanupTestCase()

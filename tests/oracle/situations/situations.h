@@ -8,15 +8,15 @@
 
 namespace halab::test {
 
-struct Situation {
+struct MonitoringSituation {
     std::string name; ///< Used as the name of the scrape job and the rule group.
-    std::string page; ///< What the target exposes, in the Prometheus text format.
-    std::string job; ///< Extra lines of the scrape job, indented by two spaces.
-    std::string rules; ///< The rules of this situation's group, indented by two spaces.
-    std::vector<std::string> questions;
+    std::string metricsText; ///< What the target exposes, in the Prometheus text format.
+    std::string jobYaml; ///< Extra lines of the scrape job, indented by two spaces.
+    std::string rulesYaml; ///< The rules of this situation's group, indented by two spaces.
+    std::vector<std::string> queries;
 };
 
-inline std::vector<Situation> situations()
+inline std::vector<MonitoringSituation> monitoringSituations()
 {
     return {
         {"disk-almost-full",

@@ -29,52 +29,52 @@ namespace halab::app {
 
 namespace {
 
-QString nameOfFile(const QString& path) { return path.section(u'/', -1); }
+QString configFileName(const QString& path) { return path.section(u'/', -1); }
 
-bool isMain(const Draft& draft, const QString& path)
+bool isMainConfigFile(const NodeConfigDraft& draft, const QString& path)
 {
     const auto& flags = draft.flags();
     return std::any_of(flags.begin(), flags.end(),
         [&](const FlagText& flag) { return flag.name == u"config.file" && flag.value == path; });
 }
 
-QString flagValue(const Draft& draft, const QString& flag)
+QString flagValue(const NodeConfigDraft& draft, const QString& flag)
 {
-    for (const auto& one : draft.flags())
-        if (one.name == flag)
-            return one.value;
+    for (const auto& entry : draft.flags())
+        if (entry.name == flag)
+            return entry.value;
     return {};
 }
 
-QString featuresOf(const Draft& draft)
+QString enabledFeatures(const NodeConfigDraft& draft)
 {
     QStringList out;
-    for (const auto& one : draft.flags())
-        if (one.name == u"enable-feature")
-            out << one.value;
+    for (const auto& entry : draft.flags())
+        if (entry.name == u"enable-feature")
+            out << entry.value;
     return out.join(u',');
 }
 
 /// Returns nullptr if no step is running.
-const lab::StepView* stepBeingEdited(const lab::GuideView& guide)
+const lab::StepView* currentGuideStep(const lab::GuideView& guide)
 {
     const auto step = std::size_t(std::max(guide.currentStep, 0));
     return guide.currentStep >= 0 && step < guide.steps.size() ? &guide.steps[step] : nullptr;
 }
 
-std::vector<lab::LintWish> lintWishesOf(const lab::StepView* step)
+std::vector<lab::LintFilter> stepLintFilters(const lab::StepView* step)
 {
-    std::vector<lab::LintWish> wishes;
+    std::vector<lab::LintFilter> filters;
     if (step)
         for (const auto& check : step->checks)
-            if (check.lintWish)
-                wishes.push_back(*check.lintWish);
-    return wishes;
+            if (check.lintFilter)
+                filters.push_back(*check.lintFilter);
+    return filters;
 }
 
 } // namespace
 
-bool ConfigurationPage::isUp() const
+bool ConfigurationPage::isNodeUp() const
 {
     using enum lab::NodeState;
     return m_node.state == Starting || m_node.state == Settling || m_node.state == Running;
@@ -82,425 +82,446 @@ bool ConfigurationPage::isUp() const
 
 void ConfigurationPage::clear()
 {
-    m_kept.clear();
-    m_lookedAt.clear();
+    m_nodeStates.clear();
+    m_lastFileName.clear();
     m_folds.clear();
     m_series->clear();
     m_node = {};
-    m_asked.clear();
-    m_linted.clear();
-    m_said.clear();
-    m_told.reset();
-    ++m_sent;
-    m_judgeSoon.stop();
+    m_lintInput.clear();
+    m_lintFindings.clear();
+    m_guideFindings.clear();
+    m_publishedFindings.reset();
+    ++m_generation;
+    m_validationTimer.stop();
 }
 
-void ConfigurationPage::show(const Inspected& what)
+void ConfigurationPage::show(const InspectionTarget& inspected)
 {
-    const auto& node = *what.view;
-    const bool isOther = node.name != m_node.name;
+    const auto& node = *inspected.view;
+    const bool nodeChanged = node.name != m_node.name;
     m_node = node;
-    m_startedAt = what.snapshot->startedAt;
-    m_nodes.clear();
-    for (const auto& one : what.snapshot->nodes)
-        m_nodes.insert(QString::fromStdString(one.name), one.kind);
+    m_labStartedAt = inspected.snapshot->startedAt;
+    m_nodeKinds.clear();
+    for (const auto& labNode : inspected.snapshot->nodes)
+        m_nodeKinds.insert(QString::fromStdString(labNode.name), labNode.kind);
     const auto name = QString::fromStdString(node.name);
-    if (isOther) {
-        const char* settings = lookOf(node.kind).settings;
+    if (nodeChanged) {
+        const char* settings = nodeKindStyle(node.kind).settingsHint;
         const bool hasFiles = !settings;
-        m_given->setText(hasFiles ? tr("Reset all") : tr("Reset flags"));
-        m_about->setVisible(!hasFiles);
-        m_about->setText(
-            hasFiles ? QString() : QCoreApplication::translate("KindLabel", settings).arg(shownLine(name)));
-        m_reload->setVisible(hasFiles);
-        m_flags->begin(node.kind, !hasFiles);
-        m_files->setTabs({});
+        m_resetButton->setText(hasFiles ? tr("Reset all") : tr("Reset flags"));
+        m_noFilesLabel->setVisible(!hasFiles);
+        m_noFilesLabel->setText(
+            hasFiles ? QString() : QCoreApplication::translate("KindLabel", settings).arg(sanitizeLine(name)));
+        m_reloadButton->setVisible(hasFiles);
+        m_flags->resetForNode(node.kind, !hasFiles);
+        m_fileTabs->setTabs({});
         showFile();
     }
-    showState();
-    const auto& guide = what.snapshot->guide;
+    updateFooter();
+    const auto& guide = inspected.snapshot->guide;
     m_isExercise = !guide.steps.empty() && !guide.finished;
-    const auto* step = stepBeingEdited(guide);
-    m_hasAdvice = !step || std::ranges::all_of(step->hints, &lab::HintView::shown);
-    const auto wishes = lintWishesOf(step);
-    if (const bool isQuiet = m_isExercise && wishes.empty(); isQuiet != m_isQuiet || wishes != m_wishes) {
-        m_isQuiet = isQuiet;
-        m_wishes = wishes;
-        m_asked.clear();
-        m_linted.clear();
+    const auto* step = currentGuideStep(guide);
+    m_showsFixAdvice = !step || std::ranges::all_of(step->hints, &lab::HintView::shown);
+    const auto filters = stepLintFilters(step);
+    if (const bool isSuppressed = m_isExercise && filters.empty();
+        isSuppressed != m_isLintSuppressed || filters != m_lintFilters) {
+        m_isLintSuppressed = isSuppressed;
+        m_lintFilters = filters;
+        m_lintInput.clear();
+        m_lintFindings.clear();
     }
     // While linting is on, also request the other nodes' settings: cluster problems span several nodes.
-    for (const auto& [other, kind] : m_nodes.asKeyValueRange()) {
-        const bool hasFiles = !lookOf(kind).settings;
-        if (other != name && (!hasFiles || m_isQuiet))
+    for (const auto& [other, kind] : m_nodeKinds.asKeyValueRange()) {
+        const bool hasFiles = !nodeKindStyle(kind).settingsHint;
+        if (other != name && (!hasFiles || m_isLintSuppressed))
             continue;
-        m_controller.settings(other, this, [this, other = other, sent = m_sent](const lab::NodeSettings& settings) {
-            if (sent != m_sent)
-                return;
-            if (other.toStdString() != m_node.name) {
-                m_kept[other].draft.take(settings); // Linted at the next refresh.
-                return;
-            }
-            take(settings);
-            lintSoon();
-        });
+        m_controller.settings(
+            other, this, [this, other = other, generation = m_generation](const lab::NodeSettings& settings) {
+                if (generation != m_generation)
+                    return;
+                if (other.toStdString() != m_node.name) {
+                    m_nodeStates[other].draft.syncWithNode(settings); // Linted at the next refresh.
+                    return;
+                }
+                onSettingsReceived(settings);
+                scheduleLint();
+            });
     }
 }
 
-void ConfigurationPage::tellDraft()
+void ConfigurationPage::publishDraftFindings()
 {
-    const bool isUnsent = std::any_of(m_kept.cbegin(), m_kept.cend(),
-        [](const Kept& kept) { return kept.draft.hasUnsentFiles() || kept.draft.hasUnsentFlags(); });
-    const bool isRead = std::none_of(m_kept.cbegin(), m_kept.cend(), [](const Kept& kept) {
-        return std::ranges::any_of(
-            kept.draft.files(), [](const auto& file) { return file.written.size() > judgedMax; });
+    const bool hasUnsent = std::any_of(m_nodeStates.cbegin(), m_nodeStates.cend(), [](const NodeEditState& nodeState) {
+        return nodeState.draft.hasUnsentFiles() || nodeState.draft.hasUnsentFlags();
     });
-    auto now = isUnsent && isRead && !m_isQuiet ? std::optional(m_said) : std::nullopt;
-    if (now == m_told)
+    const bool isWithinSizeLimit =
+        std::none_of(m_nodeStates.cbegin(), m_nodeStates.cend(), [](const NodeEditState& nodeState) {
+            return std::ranges::any_of(
+                nodeState.draft.files(), [](const auto& file) { return file.edited.size() > validatedLengthMax; });
+        });
+    auto findings =
+        hasUnsent && isWithinSizeLimit && !m_isLintSuppressed ? std::optional(m_guideFindings) : std::nullopt;
+    if (findings == m_publishedFindings)
         return;
-    m_told = std::move(now);
-    Q_EMIT drafted(m_told);
+    m_publishedFindings = std::move(findings);
+    Q_EMIT draftFindingsChanged(m_publishedFindings);
 }
 
-void ConfigurationPage::lintSoon()
+void ConfigurationPage::scheduleLint()
 {
-    tellDraft();
-    if (m_isQuiet)
+    publishDraftFindings();
+    if (m_isLintSuppressed)
         return;
-    QList<WrittenNode> written;
-    for (const auto& [name, kind] : m_nodes.asKeyValueRange()) {
-        const auto& draft = m_kept[name].draft;
+    QList<EditedNode> editedNodes;
+    for (const auto& [name, kind] : m_nodeKinds.asKeyValueRange()) {
+        const auto& draft = m_nodeStates[name].draft;
         if (draft.files().isEmpty())
             continue;
-        WrittenNode now{.name = name, .kind = kind, .flags = draft.flags(), .files = {}};
+        EditedNode editedNode{.name = name, .kind = kind, .flags = draft.flags(), .files = {}};
         for (const auto& file : draft.files()) {
-            if (file.written.size() > judgedMax)
+            if (file.edited.size() > validatedLengthMax)
                 return;
-            now.files.insert(file.path, file.written);
+            editedNode.files.insert(file.path, file.edited);
         }
-        written << now;
+        editedNodes << editedNode;
     }
-    if (m_isLinting || written == m_asked || m_judgeSoon.isActive())
+    if (m_isLinting || editedNodes == m_lintInput || m_validationTimer.isActive())
         return; // Called again when the lint run finishes or typing pauses.
     m_isLinting = true;
-    m_asked = written;
-    workAside([page = QPointer<ConfigurationPage>(this), folder = m_controller.options().labFolder, written,
-                  wishes = m_wishes] {
-        auto linted = lint(folder, written, wishes);
-        auto said = lintForGuide(folder, written);
-        const auto bring = [page, written, linted = std::move(linted), said = std::move(said)] {
+    m_lintInput = editedNodes;
+    runAsync([page = QPointer<ConfigurationPage>(this), folder = m_controller.options().labFolder, editedNodes,
+                 filters = m_lintFilters] {
+        auto fileFindings = lintEditedNodes(folder, editedNodes, filters);
+        auto guideFindings = lintForGuide(folder, editedNodes);
+        const auto deliver = [page, editedNodes, fileFindings = std::move(fileFindings),
+                                 guideFindings = std::move(guideFindings)] {
             if (!page)
                 return;
             page->m_isLinting = false;
-            if (page->m_asked == written) {
-                page->m_linted = linted;
-                page->m_said = said;
+            if (page->m_lintInput == editedNodes) {
+                page->m_lintFindings = fileFindings;
+                page->m_guideFindings = guideFindings;
                 page->showFile();
             }
-            page->lintSoon();
+            page->scheduleLint();
         };
-        callLater(QCoreApplication::instance(), bring);
+        callLater(QCoreApplication::instance(), deliver);
     });
 }
 
-QList<Finding> ConfigurationPage::allFindings(Kept& kept, const Draft::File& file) const
+QList<EditorFinding> ConfigurationPage::allFindings(NodeEditState& nodeState, const NodeConfigDraft::File& file) const
 {
-    const auto& own = judge(kept, file);
-    auto findings = own;
-    if (m_isQuiet) { // Warn only about lines that the student changed; the lab's mistakes are theirs to find.
-        const auto changed = differenceOf(file.written, file.given).changed;
-        findings.removeIf([&](const Finding& one) { return !one.isError && !changed.contains(one.line); });
+    const auto& validationFindings = validateCached(nodeState, file);
+    auto findings = validationFindings;
+    if (m_isLintSuppressed) { // Warn only about lines that the student changed; the lab's mistakes are theirs to find.
+        const auto changed = diffLines(file.edited, file.original).changed;
+        findings.removeIf(
+            [&](const EditorFinding& finding) { return !finding.isError && !changed.contains(finding.line); });
     }
-    if (std::ranges::any_of(own, &Finding::isError))
+    if (std::ranges::any_of(validationFindings, &EditorFinding::isError))
         return findings; // Lint findings wait until the file loads.
-    for (const auto& one : m_linted.value({QString::fromStdString(m_node.name), file.path}))
-        if (std::ranges::find(own, one.line, &Finding::line) == own.end()) { // Avoid a duplicate message on this line.
-            findings << one;
+    for (const auto& finding : m_lintFindings.value({QString::fromStdString(m_node.name), file.path}))
+        // Avoid a duplicate message on this line.
+        if (std::ranges::find(validationFindings, finding.line, &EditorFinding::line) == validationFindings.end()) {
+            findings << finding;
             if (m_isExercise) {
                 findings.back().repair.reset(); // A one-click fix would teach nothing.
                 findings.back().isError = false; // Red is reserved for errors that prevent loading.
             }
-            if (!m_hasAdvice)
+            if (!m_showsFixAdvice)
                 findings.back().help.clear();
         }
-    std::ranges::stable_sort(findings, {}, &Finding::line);
+    std::ranges::stable_sort(findings, {}, &EditorFinding::line);
     return findings;
 }
 
-void ConfigurationPage::take(const lab::NodeSettings& settings)
+void ConfigurationPage::onSettingsReceived(const lab::NodeSettings& settings)
 {
-    auto& kept = m_kept[QString::fromStdString(m_node.name)];
-    kept.draft.take(settings);
+    auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
+    nodeState.draft.syncWithNode(settings);
     QList<TabStrip::Tab> tabs;
-    for (const auto& file : kept.draft.files())
-        tabs << TabStrip::Tab{file.path, shownName(nameOfFile(file.path)), shownLine(file.path)};
+    for (const auto& file : nodeState.draft.files())
+        tabs << TabStrip::Tab{file.path, sanitizeLabel(configFileName(file.path)), sanitizeLine(file.path)};
     tabs << TabStrip::Tab{flagsTab, FlagList::tr("Flags")};
-    const auto wanted = fileToShow(kept);
+    const auto tabId = fileToShow(nodeState);
     {
-        const QSignalBlocker quiet(m_files);
-        m_files->setTabs(tabs);
-        m_files->setCurrent(wanted);
+        const QSignalBlocker blocker(m_fileTabs);
+        m_fileTabs->setTabs(tabs);
+        m_fileTabs->setCurrent(tabId);
     }
     showFile();
-    m_flags->show(kept.draft);
-    showState();
-    goToWanted();
-    goToStep();
+    m_flags->showDraft(nodeState.draft);
+    updateFooter();
+    goToPendingLocation();
+    goToStepSetting();
 }
 
 /// Returns the tab to select. After switching nodes, prefers the file with the same name, to make comparing easy.
-QString ConfigurationPage::fileToShow(const Kept& kept) const
+QString ConfigurationPage::fileToShow(const NodeEditState& nodeState) const
 {
-    const auto& files = kept.draft.files();
-    if (files.empty() || m_lookedAt == flagsTab) // The same flag is often changed on both replicas.
+    const auto& files = nodeState.draft.files();
+    if (files.empty() || m_lastFileName == flagsTab) // The same flag is often changed on both replicas.
         return flagsTab;
-    const auto isAlike = [&](const Draft::File& file) { return nameOfFile(file.path) == m_lookedAt; };
-    const auto isFirst = [&](const Draft::File& file) { return isMain(kept.draft, file.path); };
-    if (const auto alike = std::ranges::find_if(files, isAlike); m_files->current().isEmpty() && alike != files.end())
-        return alike->path;
-    if (!kept.file.isEmpty())
-        return kept.file;
-    const auto main = std::ranges::find_if(files, isFirst);
+    const auto hasSameName = [&](const NodeConfigDraft::File& file) {
+        return configFileName(file.path) == m_lastFileName;
+    };
+    const auto isMainFile = [&](const NodeConfigDraft::File& file) {
+        return isMainConfigFile(nodeState.draft, file.path);
+    };
+    if (const auto sameName = std::ranges::find_if(files, hasSameName);
+        m_fileTabs->current().isEmpty() && sameName != files.end())
+        return sameName->path;
+    if (!nodeState.currentFile.isEmpty())
+        return nodeState.currentFile;
+    const auto main = std::ranges::find_if(files, isMainFile);
     return main == files.end() ? files.front().path : main->path;
 }
 
-void ConfigurationPage::lookAt(const Place& place)
+void ConfigurationPage::navigateTo(const Location& location)
 {
-    m_wanted = place;
-    goToWanted();
+    m_pendingLocation = location;
+    goToPendingLocation();
 }
 
-void ConfigurationPage::goToWanted()
+void ConfigurationPage::goToPendingLocation()
 {
     const auto name = QString::fromStdString(m_node.name);
-    if (!m_wanted || m_wanted->node != name || m_kept[name].draft.files().isEmpty())
+    if (!m_pendingLocation || m_pendingLocation->node != name || m_nodeStates[name].draft.files().isEmpty())
         return;
-    const auto place = *std::exchange(m_wanted, std::nullopt);
+    const auto location = *std::exchange(m_pendingLocation, std::nullopt);
     if (const auto snapshot = m_controller.snapshot())
-        m_kept[name].step = snapshot->guide.currentStep; // Keep goToStepSetting() from navigating away.
-    if (place.file.isEmpty())
-        return m_files->setCurrent(flagsTab);
-    if (!m_kept[name].draft.file(place.file))
+        m_nodeStates[name].lastShownStep = snapshot->guide.currentStep; // Keep goToStepSetting() from navigating away.
+    if (location.file.isEmpty())
+        return m_fileTabs->setCurrent(flagsTab);
+    if (!m_nodeStates[name].draft.file(location.file))
         return;
-    m_files->setCurrent(place.file);
+    m_fileTabs->setCurrent(location.file);
     showFile();
-    m_editor->goToLine(place.line - 1);
+    m_editor->goToLine(location.line - 1);
 }
 
-void ConfigurationPage::goToStep()
+void ConfigurationPage::goToStepSetting()
 {
     const auto snapshot = m_controller.snapshot();
-    auto& kept = m_kept[QString::fromStdString(m_node.name)];
-    if (!snapshot || std::exchange(kept.step, snapshot->guide.currentStep) == snapshot->guide.currentStep)
+    auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
+    if (!snapshot || std::exchange(nodeState.lastShownStep, snapshot->guide.currentStep) == snapshot->guide.currentStep)
         return;
-    const auto& settings = snapshot->guide.forms.settings;
+    const auto& settings = snapshot->guide.formDefaults.settings;
     const auto setting = std::ranges::find(settings, m_node.name, &lab::SettingView::node);
-    const bool isWriting = kept.draft.hasUnsentFiles() || kept.draft.hasUnsentFlags() || m_editor->hasFocus();
-    if (setting == settings.end() || isWriting)
+    const bool isEditing = nodeState.draft.hasUnsentFiles() || nodeState.draft.hasUnsentFlags() || m_editor->hasFocus();
+    if (setting == settings.end() || isEditing)
         return;
-    m_files->setCurrent(setting->file.empty() ? QString(flagsTab) : QString::fromStdString(setting->file));
+    m_fileTabs->setCurrent(setting->file.empty() ? QString(flagsTab) : QString::fromStdString(setting->file));
     if (setting->file.empty())
-        return m_flags->goTo(QString::fromStdString(setting->flag));
-    settleLayouts(); // the editor may have been opened a moment ago
+        return m_flags->scrollToFlag(QString::fromStdString(setting->flag));
+    flushLayoutRequests(); // the editor may have been opened a moment ago
     if (setting->line > 0)
-        m_editor->pointAt(setting->line - 1);
+        m_editor->highlightLine(setting->line - 1);
 }
 
 void ConfigurationPage::showFile()
 {
-    auto& kept = m_kept[QString::fromStdString(m_node.name)];
-    const bool hasFiles = !lookOf(m_node.kind).settings, isOfFlags = m_files->current() == flagsTab || !hasFiles;
-    m_editor->setVisible(!isOfFlags);
-    m_flags->setVisible(isOfFlags);
-    if (isOfFlags) { // The hidden editor retains its file, cursor and undo history.
+    auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
+    const bool hasFiles = !nodeKindStyle(m_node.kind).settingsHint,
+               showsFlags = m_fileTabs->current() == flagsTab || !hasFiles;
+    m_editor->setVisible(!showsFlags);
+    m_flags->setVisible(showsFlags);
+    if (showsFlags) { // The hidden editor retains its file, cursor and undo history.
         if (hasFiles)
-            m_lookedAt = flagsTab;
+            m_lastFileName = flagsTab;
         return;
     }
-    const bool isOther =
-        m_editor->property("file").toString() != QString::fromStdString(m_node.name) + m_files->current();
-    const auto* file = kept.draft.file(m_files->current());
+    const bool fileChanged =
+        m_editor->property("file").toString() != QString::fromStdString(m_node.name) + m_fileTabs->current();
+    const auto* file = nodeState.draft.file(m_fileTabs->current());
     if (!file) {
-        m_editor->showText({});
+        m_editor->loadText({});
         m_editor->setProperty("file", {});
         return;
     }
-    kept.file = file->path;
-    m_lookedAt = nameOfFile(file->path);
-    if (isOther) {
+    nodeState.currentFile = file->path;
+    m_lastFileName = configFileName(file->path);
+    if (fileChanged) {
         m_folds[m_editor->property("file").toString()] = m_editor->folds();
         m_editor->setProperty("file", QString::fromStdString(m_node.name) + file->path);
-        m_editor->setAccessibleName(tr("%1 of %2").arg(shownLine(nameOfFile(file->path)), shownLine(m_node.name)));
-        m_editor->setReadOnly(!file->isWhole);
-        m_editor->showText(file->written);
+        m_editor->setAccessibleName(
+            tr("%1 of %2").arg(sanitizeLine(configFileName(file->path)), sanitizeLine(m_node.name)));
+        m_editor->setReadOnly(!file->isEditable);
+        m_editor->loadText(file->edited);
         m_editor->setFolds(m_folds.value(m_editor->property("file").toString()));
-    } else if (m_editor->text() != file->written) {
-        m_editor->replaceText(file->written);
+    } else if (m_editor->text() != file->edited) {
+        m_editor->replaceText(file->edited);
     }
-    if (!m_judgeSoon.isActive()) {
-        m_editor->showDifference(differenceOf(file->written, file->given));
-        if (const auto findings = allFindings(kept, *file); findings != m_editor->findings())
+    if (!m_validationTimer.isActive()) {
+        m_editor->showDifference(diffLines(file->edited, file->original));
+        if (const auto findings = allFindings(nodeState, *file); findings != m_editor->findings())
             m_editor->showFindings(findings);
     }
 }
 
-void ConfigurationPage::showDifference(const Draft& draft)
+void ConfigurationPage::showDifference(const NodeConfigDraft& draft)
 {
-    const auto* file = draft.file(m_files->current());
-    const int flags = m_flags->changed(), lines = file ? differenceOf(file->written, file->given).count() : 0;
-    m_difference->setText(!file && flags > 0 ? FlagList::tr("%n changed", nullptr, flags)
-            : file && !file->isWhole         ? tr("read-only: has invisible characters")
-            : lines == 0                     ? tr("same as in the lab")
-            : lines == 1                     ? tr("1 line differs")
-                                             : tr("%1 lines differ").arg(lines));
-    const auto mark = [this](const QString& id, const QString& name, bool isChanged) {
-        m_files->setTitle(id, isChanged ? name + QStringLiteral(" •") : name);
-        if (auto* tab = m_files->button(id))
+    const auto* file = draft.file(m_fileTabs->current());
+    const int flags = m_flags->changedCount(), lines = file ? diffLines(file->edited, file->original).count() : 0;
+    m_diffLabel->setText(!file && flags > 0 ? FlagList::tr("%n changed", nullptr, flags)
+            : file && !file->isEditable     ? tr("read-only: has invisible characters")
+            : lines == 0                    ? tr("same as in the lab")
+            : lines == 1                    ? tr("1 line differs")
+                                            : tr("%1 lines differ").arg(lines));
+    const auto markTab = [this](const QString& id, const QString& name, bool isChanged) {
+        m_fileTabs->setTitle(id, isChanged ? name + QStringLiteral(" •") : name);
+        if (auto* tab = m_fileTabs->button(id))
             tab->setAccessibleName(isChanged ? tr("%1, changed").arg(name) : name);
     };
-    for (const auto& one : draft.files())
-        mark(one.path, shownName(nameOfFile(one.path)), one.written != one.given);
-    mark(flagsTab, FlagList::tr("Flags"), flags > 0);
+    for (const auto& draftFile : draft.files())
+        markTab(draftFile.path, sanitizeLabel(configFileName(draftFile.path)), draftFile.edited != draftFile.original);
+    markTab(flagsTab, FlagList::tr("Flags"), flags > 0);
 }
 
-FileToJudge ConfigurationPage::toJudge(const Kept& kept, const Draft::File& file) const
+ConfigFileInput ConfigurationPage::validationInput(
+    const NodeEditState& nodeState, const NodeConfigDraft::File& file) const
 {
     return {.kind = m_node.kind,
         .path = file.path,
-        .isMain = isMain(kept.draft, file.path),
-        .text = file.written,
-        .nodes = m_nodes,
-        .like = flagValue(kept.draft, QStringLiteral("like")),
-        .features = featuresOf(kept.draft)};
+        .isMainConfig = isMainConfigFile(nodeState.draft, file.path),
+        .text = file.edited,
+        .nodes = m_nodeKinds,
+        .release = flagValue(nodeState.draft, QStringLiteral("like")),
+        .features = enabledFeatures(nodeState.draft)};
 }
 
-const QList<Finding>& ConfigurationPage::judge(Kept& kept, const Draft::File& file) const
+const QList<EditorFinding>& ConfigurationPage::validateCached(
+    NodeEditState& nodeState, const NodeConfigDraft::File& file) const
 {
-    const auto asked = toJudge(kept, file);
-    auto& [text, findings] = kept.judged[asked.path + u'\n' + asked.like + u'\n' + asked.features];
-    if (text != file.written || text.isNull()) {
-        text = file.written;
-        findings = findingsOf(asked);
+    const auto input = validationInput(nodeState, file);
+    auto& [text, findings] = nodeState.validationCache[input.path + u'\n' + input.release + u'\n' + input.features];
+    if (text != file.edited || text.isNull()) {
+        text = file.edited;
+        findings = validateConfigFile(input);
     }
     return findings;
 }
 
-QString ConfigurationPage::firstFault(Kept& kept) const
+QString ConfigurationPage::firstErrorLocation(NodeEditState& nodeState) const
 {
-    for (const auto& file : kept.draft.files())
-        for (const auto& finding : judge(kept, file)) {
+    for (const auto& file : nodeState.draft.files())
+        for (const auto& finding : validateCached(nodeState, file)) {
             if (!finding.isError)
                 continue;
-            return file.path == m_files->current()
+            return file.path == m_fileTabs->current()
                 ? tr("line %1").arg(finding.line + 1)
-                : tr("line %1 of %2").arg(finding.line + 1).arg(nameOfFile(file.path));
+                : tr("line %1 of %2").arg(finding.line + 1).arg(configFileName(file.path));
         }
     return {};
 }
 
-ConfigurationPage::Said ConfigurationPage::stateOf(Kept& kept) const
+ConfigurationPage::StatusMessage ConfigurationPage::statusMessage(NodeEditState& nodeState) const
 {
     const auto name = QString::fromStdString(m_node.name);
-    const auto since = kept.readAt == zeroTime
+    const auto since = nodeState.loadedAt == zeroTime
         ? QString()
-        : tr(" The node still uses the version loaded at %1.").arg(labTime(kept.readAt, m_startedAt));
-    const auto fault = firstFault(kept);
-    const bool isUnsent = kept.draft.hasUnsentFiles();
+        : tr(" The node still uses the version loaded at %1.").arg(labTime(nodeState.loadedAt, m_labStartedAt));
+    const auto errorLocation = firstErrorLocation(nodeState);
+    const bool hasUnsent = nodeState.draft.hasUnsentFiles();
     // The node's own error message may be long, and is already shown at its line.
-    const auto refusal = fault.isEmpty() ? withPlainSentence(kept.refusal) : tr("error in %1.").arg(fault);
+    const auto loadError =
+        errorLocation.isEmpty() ? withErrorExplanation(nodeState.loadError) : tr("error in %1.").arg(errorLocation);
     if (m_node.state == lab::NodeState::Paused)
         return {tr("%1 is paused. Resume it to load your changes.").arg(name)};
-    if (kept.draft.hasUnsentFlags())
-        if (const auto wrong = kept.draft.flagsRefusal(m_node.kind); !wrong.isEmpty())
-            return {tr("The node would not start with these flags: %1").arg(wrong), true};
-    if (!isUp()) {
-        if (!kept.refusal.isEmpty() && !isUnsent && !kept.draft.hasUnsentFlags())
-            return {tr("%1 did not start: %2").arg(name, refusal), true};
-        if (!fault.isEmpty())
-            return {tr("%1 would not start: error in %2.").arg(name, fault), true};
+    if (nodeState.draft.hasUnsentFlags())
+        if (const auto flagsError = nodeState.draft.flagsError(m_node.kind); !flagsError.isEmpty())
+            return {tr("The node would not start with these flags: %1").arg(flagsError), true};
+    if (!isNodeUp()) {
+        if (!nodeState.loadError.isEmpty() && !hasUnsent && !nodeState.draft.hasUnsentFlags())
+            return {tr("%1 did not start: %2").arg(name, loadError), true};
+        if (!errorLocation.isEmpty())
+            return {tr("%1 would not start: error in %2.").arg(name, errorLocation), true};
         return {tr("%1 is not running. It loads this when it starts.").arg(name)};
     }
-    if (!kept.refusal.isEmpty() && !isUnsent)
-        return {tr("Reload failed: %1").arg(refusal) + since, true};
-    if (isUnsent && !fault.isEmpty())
-        return {tr("A reload would fail: error in %1.").arg(fault), true};
-    if (kept.draft.hasUnsentFlags() || kept.areFlagsUnread)
+    if (!nodeState.loadError.isEmpty() && !hasUnsent)
+        return {tr("Reload failed: %1").arg(loadError) + since, true};
+    if (hasUnsent && !errorLocation.isEmpty())
+        return {tr("A reload would fail: error in %1.").arg(errorLocation), true};
+    if (nodeState.draft.hasUnsentFlags() || nodeState.needsRestart)
         return {tr("Restart %1 to apply the changed flags.").arg(name)};
-    if (isUnsent || (kept.isFileUnread && !kept.isAsked))
+    if (hasUnsent || (nodeState.needsReload && !nodeState.isLoading))
         return {tr("Not loaded yet. Reload %1 to apply your changes.").arg(name)};
-    if (kept.isAsked)
+    if (nodeState.isLoading)
         return {tr("%1 is loading it…").arg(name)};
-    return {kept.readAt == zeroTime ? tr("In use.") : tr("In use since %1.").arg(labTime(kept.readAt, m_startedAt))};
+    return {nodeState.loadedAt == zeroTime ? tr("In use.")
+                                           : tr("In use since %1.").arg(labTime(nodeState.loadedAt, m_labStartedAt))};
 }
 
-QString ConfigurationPage::state() const { return m_state->text().remove(QChar(0x200b)); }
+QString ConfigurationPage::statusText() const { return m_statusLabel->text().remove(QChar(0x200b)); }
 
 /// Redirects the focus before disabling a focused button. Qt would move it to the next control, which after the last
 /// button is the one that leaves the lab.
-void ConfigurationPage::enable(QPushButton* button, bool on)
+void ConfigurationPage::setButtonEnabled(QPushButton* button, bool on)
 {
     if (!on && window()->focusWidget() == button)
-        Q_EMIT emptied();
+        Q_EMIT focusedButtonRemoved();
     button->setEnabled(on);
 }
 
-void ConfigurationPage::showState()
+void ConfigurationPage::updateFooter()
 {
-    auto& kept = m_kept[QString::fromStdString(m_node.name)];
-    const auto said = stateOf(kept);
-    setLook(m_state, "role", said.isError ? QStringLiteral("error") : QStringLiteral("muted"));
-    m_state->setText(withWholeNames(shownText(said.text)));
-    m_restart->setText(isUp() ? tr("Restart") : tr("Start"));
-    const bool isForFlags = lookOf(m_node.kind).settings || kept.draft.hasUnsentFlags() || kept.areFlagsUnread;
-    setLook(m_restart, "kind", isForFlags ? QStringLiteral("primary") : QString());
-    setLook(m_reload, "kind", isForFlags ? QString() : QStringLiteral("primary"));
-    enable(m_restart, m_node.state != lab::NodeState::Paused && m_node.state != lab::NodeState::Stopping);
-    enable(m_reload, isUp());
-    enable(m_undo, kept.draft.canUndo());
-    enable(m_given, !kept.draft.isAsGiven());
-    showDifference(kept.draft);
-    m_difference->setVisible(!said.isError); // An error message needs the full width.
-    arrange(); // The button labels may have changed.
+    auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
+    const auto status = statusMessage(nodeState);
+    setLook(m_statusLabel, "role", status.isError ? QStringLiteral("error") : QStringLiteral("muted"));
+    m_statusLabel->setText(addCodeBreakHints(sanitizeText(status.text)));
+    m_restartButton->setText(isNodeUp() ? tr("Restart") : tr("Start"));
+    const bool prefersRestart =
+        nodeKindStyle(m_node.kind).settingsHint || nodeState.draft.hasUnsentFlags() || nodeState.needsRestart;
+    setLook(m_restartButton, "kind", prefersRestart ? QStringLiteral("primary") : QString());
+    setLook(m_reloadButton, "kind", prefersRestart ? QString() : QStringLiteral("primary"));
+    setButtonEnabled(
+        m_restartButton, m_node.state != lab::NodeState::Paused && m_node.state != lab::NodeState::Stopping);
+    setButtonEnabled(m_reloadButton, isNodeUp());
+    setButtonEnabled(m_undoButton, nodeState.draft.canUndo());
+    setButtonEnabled(m_resetButton, !nodeState.draft.matchesOriginal());
+    showDifference(nodeState.draft);
+    m_diffLabel->setVisible(!status.isError); // An error message needs the full width.
+    updateLayout(); // The button labels may have changed.
 }
 
-void ConfigurationPage::add(const lab::EventBatch& events)
+void ConfigurationPage::addEvents(const lab::EventBatch& events)
 {
-    bool isNews = false, isSolved = false;
+    bool affectsCurrentNode = false, isSolved = false;
     for (const auto& event : *events) {
         const bool isChange = event.kind == kind::configChanged || event.kind == kind::flagsChanged;
         isSolved = isSolved || (isChange && event.fieldText("by") == "solve");
         if (event.kind == kind::configChanged)
-            m_kept[QString::fromStdString(event.node)].isFileUnread = true;
+            m_nodeStates[QString::fromStdString(event.node)].needsReload = true;
         if (event.kind == kind::flagsChanged)
-            m_kept[QString::fromStdString(event.node)].areFlagsUnread = true;
+            m_nodeStates[QString::fromStdString(event.node)].needsRestart = true;
         const bool isStart = event.kind == kind::nodeStarted, isFailure = event.kind == kind::nodeFailed;
         if (!isStart && !isFailure && event.kind != kind::configReloaded)
             continue;
-        auto& kept = m_kept[QString::fromStdString(event.node)];
-        kept.isAsked = false;
-        kept.refusal = isFailure || (!isStart && !event.fieldBool("ok"))
+        auto& nodeState = m_nodeStates[QString::fromStdString(event.node)];
+        nodeState.isLoading = false;
+        nodeState.loadError = isFailure || (!isStart && !event.fieldBool("ok"))
             ? QString::fromStdString(event.fieldText("error"))
             : QString();
-        if (kept.refusal.isEmpty()) {
-            kept.readAt = event.at;
-            kept.isFileUnread = false;
-            kept.areFlagsUnread = kept.areFlagsUnread && !isStart;
+        if (nodeState.loadError.isEmpty()) {
+            nodeState.loadedAt = event.at;
+            nodeState.needsReload = false;
+            nodeState.needsRestart = nodeState.needsRestart && !isStart;
         }
-        isNews = isNews || event.node == m_node.name;
+        affectsCurrentNode = affectsCurrentNode || event.node == m_node.name;
     }
     if (isSolved)
-        dropDrafts();
-    if (isNews || isSolved)
-        showState();
+        discardDrafts();
+    if (affectsCurrentNode || isSolved)
+        updateFooter();
 }
 
 /// Called after the lab has applied a step's solution, which the student's drafts would overwrite at the next start.
-void ConfigurationPage::dropDrafts()
+void ConfigurationPage::discardDrafts()
 {
-    for (auto& kept : m_kept)
-        kept.draft.drop();
+    for (auto& nodeState : m_nodeStates)
+        nodeState.draft.discardEdits();
     showFile();
-    m_flags->show(m_kept[QString::fromStdString(m_node.name)].draft);
+    m_flags->showDraft(m_nodeStates[QString::fromStdString(m_node.name)].draft);
 }
 
 } // namespace halab::app

@@ -11,106 +11,106 @@
 
 namespace halab::app {
 
-namespace kept_edits {
+namespace {
 
 /// CBOR keys of a node's saved edits.
-constexpr QLatin1String sent{"sent"}, typed{"typed"}, flags{"flags"}, isLoaded{"isLoaded"};
+constexpr QLatin1String sentFilesKey{"sent"}, unsentFilesKey{"typed"}, flagsKey{"flags"}, isLoadedKey{"isLoaded"};
 
-QCborArray listOf(const QList<FlagText>& all)
+QCborArray flagsToCbor(const QList<FlagText>& flagList)
 {
     QCborArray list;
-    for (const auto& flag : all)
-        list << QCborArray{flag.name, flag.value, flag.refusal};
+    for (const auto& flag : flagList)
+        list << QCborArray{flag.name, flag.value, flag.error};
     return list;
 }
 
-QList<FlagText> flagsIn(const QCborArray& list)
+QList<FlagText> flagsFromCbor(const QCborArray& list)
 {
-    QList<FlagText> all;
+    QList<FlagText> flagList;
     for (const QCborValue flag : list)
-        all << FlagText{flag[0].toString(), flag[1].toString(), flag[2].toString()};
-    return all;
+        flagList << FlagText{flag[0].toString(), flag[1].toString(), flag[2].toString()};
+    return flagList;
 }
 
-void write(Draft& draft, const QCborMap& files)
+void restoreDraftFiles(NodeConfigDraft& draft, const QCborMap& files)
 {
     for (const auto& path : files.keys())
-        draft.write(path.toString(), files.value(path).toString());
+        draft.setFileText(path.toString(), files.value(path).toString());
 }
 
-} // namespace kept_edits
+} // namespace
 
-QCborMap ConfigurationPage::edits(const QMap<QString, lab::NodeSettings>& current) const
+QCborMap ConfigurationPage::saveEdits(const QMap<QString, lab::NodeSettings>& current) const
 {
-    auto nodes = m_kept;
+    auto nodes = m_nodeStates;
     for (auto node = current.begin(); node != current.end(); ++node)
-        nodes[node.key()].draft.take(*node);
-    QCborMap all;
-    for (auto kept = nodes.cbegin(); kept != nodes.cend(); ++kept) {
-        const auto& draft = kept->draft;
+        nodes[node.key()].draft.syncWithNode(*node);
+    QCborMap editsByNode;
+    for (auto nodeState = nodes.cbegin(); nodeState != nodes.cend(); ++nodeState) {
+        const auto& draft = nodeState->draft;
         const bool hasSent = !current.isEmpty() || draft.canUndo();
         if (!hasSent && !draft.hasUnsentFiles() && !draft.hasUnsentFlags())
             continue;
-        QCborMap sent, typed;
+        QCborMap sentFiles, unsentFiles;
         for (const auto& file : draft.files()) {
             if (hasSent)
-                sent.insert(file.path, file.mounted);
-            if (file.written != file.mounted)
-                typed.insert(file.path, file.written);
+                sentFiles.insert(file.path, file.mounted);
+            if (file.edited != file.mounted)
+                unsentFiles.insert(file.path, file.edited);
         }
-        QCborMap node{
-            {kept_edits::sent, sent}, {kept_edits::typed, typed}, {kept_edits::isLoaded, !kept->isFileUnread}};
+        QCborMap node{{sentFilesKey, sentFiles}, {unsentFilesKey, unsentFiles}, {isLoadedKey, !nodeState->needsReload}};
         if ((hasSent && current.isEmpty()) || draft.hasUnsentFlags())
-            node.insert(kept_edits::flags, kept_edits::listOf(draft.flags()));
-        all.insert(kept.key(), node);
+            node.insert(flagsKey, flagsToCbor(draft.flags()));
+        editsByNode.insert(nodeState.key(), node);
     }
-    return all;
+    return editsByNode;
 }
 
-void ConfigurationPage::bringBack(const QCborMap& edits, const std::function<void(const BroughtBack&)>& done)
+void ConfigurationPage::restoreEdits(const QCborMap& savedEdits, const std::function<void(const RestoreResult&)>& done)
 {
     const auto snapshot = m_controller.snapshot();
-    const auto brought = std::make_shared<BroughtBack>();
+    const auto result = std::make_shared<RestoreResult>();
     if (!snapshot || snapshot->nodes.empty())
-        return done(*brought);
+        return done(*result);
     for (const auto& node : snapshot->nodes) {
         const auto name = QString::fromStdString(node.name);
-        const auto take = [=, this, isLast = &node == &snapshot->nodes.back()](const lab::NodeSettings& settings) {
-            if (edits.contains(name))
-                bringBackTo(node, settings, edits.value(name).toMap(), *brought);
+        const auto onSettings = [=, this, isLast = &node == &snapshot->nodes.back()](
+                                    const lab::NodeSettings& settings) {
+            if (savedEdits.contains(name))
+                restoreNodeEdits(node, settings, savedEdits.value(name).toMap(), *result);
             if (isLast) // Responses arrive in request order.
-                done(*brought);
+                done(*result);
         };
-        m_controller.settings(name, this, take);
+        m_controller.settings(name, this, onSettings);
     }
 }
 
 /// Never restarts the node to apply flags: exercises check when and in which order the student does that.
-void ConfigurationPage::bringBackTo(
-    const lab::NodeView& node, const lab::NodeSettings& settings, const QCborMap& edits, BroughtBack& brought)
+void ConfigurationPage::restoreNodeEdits(
+    const lab::NodeView& node, const lab::NodeSettings& settings, const QCborMap& savedEdits, RestoreResult& result)
 {
     const auto name = QString::fromStdString(node.name);
-    auto& draft = m_kept[name].draft;
-    draft.take(settings);
-    kept_edits::write(draft, edits.value(kept_edits::sent).toMap());
-    auto commands = draft.send(node.name, false);
+    auto& draft = m_nodeStates[name].draft;
+    draft.syncWithNode(settings);
+    restoreDraftFiles(draft, savedEdits.value(sentFilesKey).toMap());
+    auto commands = draft.commit(node.name, false);
     const bool isSent = !commands.empty();
     const bool canLoad = node.state == lab::NodeState::Running || node.state == lab::NodeState::Settling;
-    const bool isLoaded = isSent && canLoad && edits.value(kept_edits::isLoaded).toBool();
+    const bool isLoaded = isSent && canLoad && savedEdits.value(isLoadedKey).toBool();
     if (isLoaded)
-        commands.push_back({.fault = "reload", .node = node.name, .other = {}});
+        commands.push_back({.fault = "reload", .node = node.name, .otherNode = {}});
     perform(commands);
-    kept_edits::write(draft, edits.value(kept_edits::typed).toMap());
-    if (edits.contains(kept_edits::flags))
-        draft.writeFlags(kept_edits::flagsIn(edits.value(kept_edits::flags).toArray()));
-    const bool waits = isSent != isLoaded || draft.hasUnsentFiles() || draft.hasUnsentFlags();
-    if (waits || isLoaded)
-        (waits ? brought.waiting : brought.loaded) << name;
+    restoreDraftFiles(draft, savedEdits.value(unsentFilesKey).toMap());
+    if (savedEdits.contains(flagsKey))
+        draft.setFlags(flagsFromCbor(savedEdits.value(flagsKey).toArray()));
+    const bool isPending = isSent != isLoaded || draft.hasUnsentFiles() || draft.hasUnsentFlags();
+    if (isPending || isLoaded)
+        (isPending ? result.pending : result.loaded) << name;
     if (node.name != m_node.name)
         return;
     showFile();
-    m_flags->show(draft);
-    showState();
+    m_flags->showDraft(draft);
+    updateFooter();
 }
 
 } // namespace halab::app

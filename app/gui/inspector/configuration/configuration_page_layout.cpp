@@ -21,18 +21,18 @@ namespace halab::app {
 namespace {
 
 /// Validation waits this long after the last keystroke, so that unfinished input is not flagged.
-constexpr int judgeAfterMs = 300;
+constexpr int validationDelayMs = 300;
 /// The editor shrinks to this many lines to keep the buttons below it visible. A shorter page scrolls.
-constexpr int linesMin = 3;
-constexpr int besidePage = 16, betweenButtons = 6;
+constexpr int editorLinesMin = 3;
+constexpr int pageSideMargin = 16, footerButtonSpacing = 6;
 
-QPushButton* makeButton(const QString& text, const char* name, const QString& about, QWidget* parent)
+QPushButton* makeFooterButton(const QString& text, const char* name, const QString& toolTip, QWidget* parent)
 {
-    auto* made = new QPushButton(parent);
-    made->setText(text);
-    made->setObjectName(QString::fromLatin1(name));
-    made->setToolTip(about);
-    return made;
+    auto* button = new QPushButton(parent);
+    button->setText(text);
+    button->setObjectName(QString::fromLatin1(name));
+    button->setToolTip(toolTip);
+    return button;
 }
 
 } // namespace
@@ -46,148 +46,148 @@ ConfigurationPage::ConfigurationPage(LabAccess& controller, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    makeHead(column);
+    buildHeader(column);
     m_editor = new FileEditor(this);
     column->addWidget(m_editor, 1);
-    m_about = new WrapLabel(this);
-    m_about->setMargin(16);
-    m_about->hide();
-    column->addWidget(m_about);
+    m_noFilesLabel = new WrapLabel(this);
+    m_noFilesLabel->setMargin(16);
+    m_noFilesLabel->hide();
+    column->addWidget(m_noFilesLabel);
     m_flags = new FlagList(this);
     m_flags->hide();
     column->addWidget(m_flags, 1);
     column->addWidget(makeHairline(this));
-    makeFoot(column);
+    buildFooter(column);
 
-    m_judgeSoon.setSingleShot(true);
-    m_judgeSoon.setInterval(judgeAfterMs);
-    connect(&m_judgeSoon, &QTimer::timeout, this, [this] {
+    m_validationTimer.setSingleShot(true);
+    m_validationTimer.setInterval(validationDelayMs);
+    connect(&m_validationTimer, &QTimer::timeout, this, [this] {
         showFile();
-        showState();
-        lintSoon();
+        updateFooter();
+        scheduleLint();
     });
     connect(m_editor, &FileEditor::edited, this, [this] {
-        m_kept[QString::fromStdString(m_node.name)].draft.write(m_files->current(), m_editor->text());
-        m_judgeSoon.start();
+        m_nodeStates[QString::fromStdString(m_node.name)].draft.setFileText(m_fileTabs->current(), m_editor->text());
+        m_validationTimer.start();
     });
-    m_editor->setCompletions([this](int line, int column) {
-        const auto& kept = m_kept[QString::fromStdString(m_node.name)];
-        const auto* file = kept.draft.file(m_files->current());
+    m_editor->setCompletionProvider([this](int line, int column) {
+        const auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
+        const auto* file = nodeState.draft.file(m_fileTabs->current());
         const auto series = [this](const CompletionContext& context) {
             return m_series->of(QString::fromStdString(m_node.name), context);
         };
-        return file ? fileCompletions(toJudge(kept, *file), line, column, series) : FileCompletions{};
+        return file ? fileCompletions(validationInput(nodeState, *file), line, column, series) : FileCompletions{};
     });
     m_series = new SeriesNames(controller, this);
-    connect(m_series, &SeriesNames::arrived, m_editor, &FileEditor::seriesArrived);
-    m_editor->setMeanings([this](int line, int column) {
-        const auto& kept = m_kept[QString::fromStdString(m_node.name)];
-        const auto* file = kept.draft.file(m_files->current());
-        return file ? meaningOfKey(toJudge(kept, *file), line, column) : QString();
+    connect(m_series, &SeriesNames::arrived, m_editor, &FileEditor::onSeriesNamesLoaded);
+    m_editor->setKeyHelpProvider([this](int line, int column) {
+        const auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
+        const auto* file = nodeState.draft.file(m_fileTabs->current());
+        return file ? keyHelpAt(validationInput(nodeState, *file), line, column) : QString();
     });
-    connect(m_editor, &FileEditor::dropRefused, &m_controller, &LabAccess::refused);
-    connect(m_editor, &FileEditor::loadWanted, this, &ConfigurationPage::reload);
-    connect(m_editor, &FileEditor::putBackWanted, this, [this](int line) {
-        if (const auto* file = m_kept[QString::fromStdString(m_node.name)].draft.file(m_files->current()))
-            m_editor->replaceText(putBack(m_editor->text(), file->given, line));
+    connect(m_editor, &FileEditor::dropRejected, &m_controller, &LabAccess::refused);
+    connect(m_editor, &FileEditor::reloadRequested, this, &ConfigurationPage::reload);
+    connect(m_editor, &FileEditor::revertHunkRequested, this, [this](int line) {
+        if (const auto* file = m_nodeStates[QString::fromStdString(m_node.name)].draft.file(m_fileTabs->current()))
+            m_editor->replaceText(revertHunk(m_editor->text(), file->original, line));
     });
-    connect(m_files, &TabStrip::currentChanged, this, [this] {
+    connect(m_fileTabs, &TabStrip::currentChanged, this, [this] {
         showFile();
-        showState();
+        updateFooter();
     });
     connect(m_flags, &FlagList::edited, this, [this] {
-        auto& draft = m_kept[QString::fromStdString(m_node.name)].draft;
-        draft.writeFlags(m_flags->flags());
-        m_flags->show(draft);
-        showState();
+        auto& draft = m_nodeStates[QString::fromStdString(m_node.name)].draft;
+        draft.setFlags(m_flags->flags());
+        m_flags->showDraft(draft);
+        updateFooter();
     });
-    connect(m_flags, &FlagList::startWanted, this, &ConfigurationPage::restart);
-    connect(m_reload, &QPushButton::clicked, this, &ConfigurationPage::reload);
-    connect(m_restart, &QPushButton::clicked, this, &ConfigurationPage::restart);
-    connect(m_undo, &QPushButton::clicked, this, [this] {
-        m_kept[QString::fromStdString(m_node.name)].draft.undo();
+    connect(m_flags, &FlagList::restartRequested, this, &ConfigurationPage::restart);
+    connect(m_reloadButton, &QPushButton::clicked, this, &ConfigurationPage::reload);
+    connect(m_restartButton, &QPushButton::clicked, this, &ConfigurationPage::restart);
+    connect(m_undoButton, &QPushButton::clicked, this, [this] {
+        m_nodeStates[QString::fromStdString(m_node.name)].draft.undo();
         apply();
     });
-    connect(m_given, &QPushButton::clicked, this, [this] {
-        m_kept[QString::fromStdString(m_node.name)].draft.restore();
+    connect(m_resetButton, &QPushButton::clicked, this, [this] {
+        m_nodeStates[QString::fromStdString(m_node.name)].draft.resetToOriginal();
         apply();
     });
-    connect(&Theme::instance(), &Theme::changed, this, &ConfigurationPage::arrange);
-    arrange();
+    connect(&Theme::instance(), &Theme::changed, this, &ConfigurationPage::updateLayout);
+    updateLayout();
 }
 
-void ConfigurationPage::makeHead(QVBoxLayout* column)
+void ConfigurationPage::buildHeader(QVBoxLayout* column)
 {
-    auto* head = new QHBoxLayout;
-    m_files = new TabStrip(this, TabStrip::Look::Segments);
-    m_files->setObjectName(QStringLiteral("configurationFiles"));
-    m_files->setAccessibleName(tr("Files"));
-    head->setContentsMargins(besidePage, 3, 0, 3);
-    head->addWidget(m_files);
-    head->addStretch(1);
-    column->addLayout(head);
+    auto* header = new QHBoxLayout;
+    m_fileTabs = new TabStrip(this, TabStrip::Look::Segments);
+    m_fileTabs->setObjectName(QStringLiteral("configurationFiles"));
+    m_fileTabs->setAccessibleName(tr("Files"));
+    header->setContentsMargins(pageSideMargin, 3, 0, 3);
+    header->addWidget(m_fileTabs);
+    header->addStretch(1);
+    column->addLayout(header);
     column->addWidget(makeHairline(this));
 }
 
 /// The status is above the buttons, so that they don't move when it grows.
-void ConfigurationPage::makeFoot(QVBoxLayout* column)
+void ConfigurationPage::buildFooter(QVBoxLayout* column)
 {
-    auto* foot = new QVBoxLayout;
-    foot->setContentsMargins(besidePage, 4, besidePage, 6);
-    foot->setSpacing(4);
-    m_state = new WrapLabel(this);
-    m_state->setObjectName(QStringLiteral("configurationState"));
-    m_state->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_difference = new QLabel(this);
-    m_difference->setObjectName(QStringLiteral("configurationDifference"));
-    m_difference->setProperty("role", "muted");
-    m_difference->setToolTip(tr("Compared with the lab's file"));
-    auto* said = new QHBoxLayout;
-    said->setSpacing(12);
-    said->addWidget(m_state, 1);
-    said->addWidget(m_difference, 0, Qt::AlignBottom);
-    foot->addLayout(said);
-    m_undo =
-        makeButton(tr("Undo"), "configurationUndo", tr("Takes back the last change that was sent to the node"), this);
-    m_given =
-        makeButton(tr("Reset all"), "configurationGiven", tr("Resets all files and flags to the lab's versions"), this);
-    m_restart =
-        makeButton(tr("Restart"), "configurationRestart", tr("Restarts the node with these files and flags"), this);
-    m_reload = makeButton(
+    auto* footer = new QVBoxLayout;
+    footer->setContentsMargins(pageSideMargin, 4, pageSideMargin, 6);
+    footer->setSpacing(4);
+    m_statusLabel = new WrapLabel(this);
+    m_statusLabel->setObjectName(QStringLiteral("configurationState"));
+    m_statusLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_diffLabel = new QLabel(this);
+    m_diffLabel->setObjectName(QStringLiteral("configurationDifference"));
+    m_diffLabel->setProperty("role", "muted");
+    m_diffLabel->setToolTip(tr("Compared with the lab's file"));
+    auto* statusRow = new QHBoxLayout;
+    statusRow->setSpacing(12);
+    statusRow->addWidget(m_statusLabel, 1);
+    statusRow->addWidget(m_diffLabel, 0, Qt::AlignBottom);
+    footer->addLayout(statusRow);
+    m_undoButton = makeFooterButton(
+        tr("Undo"), "configurationUndo", tr("Takes back the last change that was sent to the node"), this);
+    m_resetButton = makeFooterButton(
+        tr("Reset all"), "configurationGiven", tr("Resets all files and flags to the lab's versions"), this);
+    m_restartButton = makeFooterButton(
+        tr("Restart"), "configurationRestart", tr("Restarts the node with these files and flags"), this);
+    m_reloadButton = makeFooterButton(
         tr("Reload"), "configurationReload", tr("Makes the node load its files again, like SIGHUP (Ctrl+Enter)"), this);
-    m_reload->setProperty("kind", "primary");
-    auto* back = new QHBoxLayout;
-    back->addWidget(m_undo);
-    back->addWidget(m_given);
-    back->addStretch(1);
-    auto* forward = new QHBoxLayout;
-    forward->addStretch(1);
-    forward->addWidget(m_restart);
-    forward->addWidget(m_reload);
-    m_buttons = new QBoxLayout(QBoxLayout::LeftToRight);
-    m_buttons->setSpacing(betweenButtons);
-    m_buttons->addLayout(back);
-    m_buttons->addLayout(forward);
-    foot->addLayout(m_buttons);
-    column->addLayout(foot);
+    m_reloadButton->setProperty("kind", "primary");
+    auto* revertButtons = new QHBoxLayout;
+    revertButtons->addWidget(m_undoButton);
+    revertButtons->addWidget(m_resetButton);
+    revertButtons->addStretch(1);
+    auto* applyButtons = new QHBoxLayout;
+    applyButtons->addStretch(1);
+    applyButtons->addWidget(m_restartButton);
+    applyButtons->addWidget(m_reloadButton);
+    m_buttonLayout = new QBoxLayout(QBoxLayout::LeftToRight);
+    m_buttonLayout->setSpacing(footerButtonSpacing);
+    m_buttonLayout->addLayout(revertButtons);
+    m_buttonLayout->addLayout(applyButtons);
+    footer->addLayout(m_buttonLayout);
+    column->addLayout(footer);
 }
 
 /// Puts the four buttons in one row if they fit, otherwise in two.
-void ConfigurationPage::arrange()
+void ConfigurationPage::updateLayout()
 {
-    int needed = 2 * besidePage - betweenButtons;
-    for (const auto* button : {m_undo, m_given, m_restart, m_reload})
-        needed += button->isHidden() ? 0 : button->sizeHint().width() + betweenButtons;
+    int needed = 2 * pageSideMargin - footerButtonSpacing;
+    for (const auto* button : {m_undoButton, m_resetButton, m_restartButton, m_reloadButton})
+        needed += button->isHidden() ? 0 : button->sizeHint().width() + footerButtonSpacing;
     // Use the parent's width: the scroll area stretches this page to whatever the row needs.
-    const int room = parentWidget() ? parentWidget()->width() : width();
-    m_buttons->setDirection(needed <= room ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_editor->setMinimumHeight(linesMin * (QFontMetrics(Theme::mono()).height() + NotedLayout::gap));
+    const int availableWidth = parentWidget() ? parentWidget()->width() : width();
+    m_buttonLayout->setDirection(needed <= availableWidth ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_editor->setMinimumHeight(editorLinesMin * (QFontMetrics(Theme::mono()).height() + AnnotatedTextLayout::lineGap));
 }
 
 void ConfigurationPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
 } // namespace halab::app

@@ -14,45 +14,47 @@ namespace halab::app {
 
 void ConfigurationPage::perform(const std::vector<lab::LabCommand>& commands)
 {
-    ++m_sent;
+    ++m_generation;
     for (const auto& command : commands)
         m_controller.perform(command);
 }
 
-std::vector<lab::LabCommand> ConfigurationPage::unsent() const
+std::vector<lab::LabCommand> ConfigurationPage::unsentCommands() const
 {
     std::vector<lab::LabCommand> commands;
     if (const auto snapshot = m_controller.snapshot())
         for (const auto& node : snapshot->nodes) // Skips the drafts of removed nodes.
-            for (auto& command : m_kept.value(QString::fromStdString(node.name)).draft.unsent(node.name, true))
+            for (auto& command :
+                m_nodeStates.value(QString::fromStdString(node.name)).draft.unsentCommands(node.name, true))
                 commands.push_back(std::move(command));
     return commands;
 }
 
-void ConfigurationPage::send()
+void ConfigurationPage::sendAllEdits()
 {
     for (const auto& node : m_controller.snapshot()->nodes)
-        if (const auto kept = m_kept.find(QString::fromStdString(node.name)); kept != m_kept.end())
-            perform(kept->draft.send(node.name, true));
-    m_flags->show(m_kept[QString::fromStdString(m_node.name)].draft);
-    showState();
+        if (const auto nodeState = m_nodeStates.find(QString::fromStdString(node.name));
+            nodeState != m_nodeStates.end())
+            perform(nodeState->draft.commit(node.name, true));
+    m_flags->showDraft(m_nodeStates[QString::fromStdString(m_node.name)].draft);
+    updateFooter();
 }
 
-QString ConfigurationPage::wrongFlags() const
+QString ConfigurationPage::firstFlagsError() const
 {
     if (const auto snapshot = m_controller.snapshot())
         for (const auto& node : snapshot->nodes)
-            if (auto wrong = wrongFlagsOf(node.name, node.kind); !wrong.isEmpty())
-                return wrong;
+            if (auto error = nodeFlagsError(node.name, node.kind); !error.isEmpty())
+                return error;
     return {};
 }
 
-QString ConfigurationPage::wrongFlagsOf(const std::string& node, lab::NodeKind kind) const
+QString ConfigurationPage::nodeFlagsError(const std::string& node, lab::NodeKind kind) const
 {
-    const auto draft = m_kept.value(QString::fromStdString(node)).draft;
-    const auto wrong = draft.hasUnsentFlags() ? draft.flagsRefusal(kind) : QString();
-    return wrong.isEmpty() ? QString()
-                           : tr("%1 would not start with its flags: %2").arg(shownLine(node), shownText(wrong));
+    const auto draft = m_nodeStates.value(QString::fromStdString(node)).draft;
+    const auto error = draft.hasUnsentFlags() ? draft.flagsError(kind) : QString();
+    return error.isEmpty() ? QString()
+                           : tr("%1 would not start with its flags: %2").arg(sanitizeLine(node), sanitizeText(error));
 }
 
 void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
@@ -60,68 +62,70 @@ void ConfigurationPage::performWithEdits(const lab::LabCommand& command)
     const auto name = QString::fromStdString(command.node);
     const bool isStart = command.fault == "start" || command.fault.starts_with("restart"),
                isReload = command.fault == "reload";
-    const auto draft = m_kept.value(name).draft;
+    const auto draft = m_nodeStates.value(name).draft;
     if (!(isStart || isReload) || !(draft.hasUnsentFlags() || draft.hasUnsentFiles()))
         return m_controller.perform(command);
-    if (const auto wrong = isStart ? wrongFlagsOf(command.node, m_nodes.value(name)) : QString(); !wrong.isEmpty())
-        return Q_EMIT m_controller.refused(wrong);
+    if (const auto error = isStart ? nodeFlagsError(command.node, m_nodeKinds.value(name)) : QString();
+        !error.isEmpty())
+        return Q_EMIT m_controller.refused(error);
     sendAndPerform(command);
 }
 
 void ConfigurationPage::sendAndPerform(const lab::LabCommand& command)
 {
-    auto& kept = m_kept[QString::fromStdString(command.node)];
+    auto& nodeState = m_nodeStates[QString::fromStdString(command.node)];
     // Send flags even with a reload, which ignores them, so that the guide can say that they need a restart.
-    const bool withFlags = wrongFlagsOf(command.node, m_nodes.value(QString::fromStdString(command.node))).isEmpty();
-    auto commands = kept.draft.send(command.node, withFlags);
+    const bool withFlags =
+        nodeFlagsError(command.node, m_nodeKinds.value(QString::fromStdString(command.node))).isEmpty();
+    auto commands = nodeState.draft.commit(command.node, withFlags);
     commands.push_back(command);
-    kept.isAsked = true;
-    kept.refusal.clear();
+    nodeState.isLoading = true;
+    nodeState.loadError.clear();
     perform(commands);
     if (command.node != m_node.name)
         return;
     m_editor->showAllFindings();
-    m_flags->show(kept.draft);
-    showState();
+    m_flags->showDraft(nodeState.draft);
+    updateFooter();
 }
 
 void ConfigurationPage::reload()
 {
-    if (isUp())
-        return sendAndPerform({.fault = "reload", .node = m_node.name, .other = {}});
-    auto& kept = m_kept[QString::fromStdString(m_node.name)];
+    if (isNodeUp())
+        return sendAndPerform({.fault = "reload", .node = m_node.name, .otherNode = {}});
+    auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
     m_editor->showAllFindings();
-    kept.isAsked = false;
-    kept.refusal.clear();
-    perform(kept.draft.send(m_node.name, false));
-    showState();
+    nodeState.isLoading = false;
+    nodeState.loadError.clear();
+    perform(nodeState.draft.commit(m_node.name, false));
+    updateFooter();
 }
 
 void ConfigurationPage::restart()
 {
-    if (!m_restart->isEnabled())
+    if (!m_restartButton->isEnabled())
         return;
-    const auto& draft = m_kept[QString::fromStdString(m_node.name)].draft;
-    if (!draft.flagsRefusal(m_node.kind).isEmpty()) {
+    const auto& draft = m_nodeStates[QString::fromStdString(m_node.name)].draft;
+    if (!draft.flagsError(m_node.kind).isEmpty()) {
         m_editor->showAllFindings();
-        return showState(); // The footer shows the error.
+        return updateFooter(); // The footer shows the error.
     }
-    sendAndPerform({.fault = isUp() ? "restart" : "start", .node = m_node.name, .other = {}});
+    sendAndPerform({.fault = isNodeUp() ? "restart" : "start", .node = m_node.name, .otherNode = {}});
 }
 
 void ConfigurationPage::apply()
 {
-    auto& kept = m_kept[QString::fromStdString(m_node.name)];
-    const bool isOfFlags = kept.draft.hasUnsentFlags(), isOfFiles = kept.draft.hasUnsentFiles();
+    auto& nodeState = m_nodeStates[QString::fromStdString(m_node.name)];
+    const bool flagsChanged = nodeState.draft.hasUnsentFlags(), filesChanged = nodeState.draft.hasUnsentFiles();
     showFile();
-    m_flags->show(kept.draft);
-    if (isOfFlags && isUp())
+    m_flags->showDraft(nodeState.draft);
+    if (flagsChanged && isNodeUp())
         return restart();
-    if (isOfFiles || isOfFlags)
-        perform(kept.draft.send(m_node.name, true));
-    if (isOfFiles && isUp())
+    if (filesChanged || flagsChanged)
+        perform(nodeState.draft.commit(m_node.name, true));
+    if (filesChanged && isNodeUp())
         return reload();
-    showState();
+    updateFooter();
 }
 
 } // namespace halab::app

@@ -10,7 +10,7 @@ namespace halab::app {
 
 namespace {
 
-lab::FlagValues valuesOf(const QList<FlagText>& flags)
+lab::FlagValues flagValuesByName(const QList<FlagText>& flags)
 {
     lab::FlagValues values;
     for (const auto& flag : flags)
@@ -19,21 +19,21 @@ lab::FlagValues valuesOf(const QList<FlagText>& flags)
 }
 
 /// Converts CRLF to LF and escapes invisible characters.
-QString editable(const std::string& text)
+QString toEditorText(const std::string& text)
 {
-    return shownText(QString::fromStdString(text).replace(QStringLiteral("\r\n"), QStringLiteral("\n")));
+    return sanitizeText(QString::fromStdString(text).replace(QStringLiteral("\r\n"), QStringLiteral("\n")));
 }
 
 /// Returns true if toEditorText() changes nothing but line endings.
-bool isWhole(const std::string& text)
+bool isLosslessInEditor(const std::string& text)
 {
-    return editable(text).toStdString() ==
+    return toEditorText(text).toStdString() ==
         QString::fromStdString(text).replace(QStringLiteral("\r\n"), QStringLiteral("\n")).toStdString();
 }
 
 } // namespace
 
-QList<FlagText> flagsOf(const std::vector<std::string>& arguments)
+QList<FlagText> flagsFromArguments(const std::vector<std::string>& arguments)
 {
     QList<FlagText> flags;
     for (const auto& argument : arguments) {
@@ -49,137 +49,138 @@ QList<FlagText> flagsOf(const std::vector<std::string>& arguments)
     return flags;
 }
 
-std::vector<std::string> argumentsOf(const QList<FlagText>& flags)
+std::vector<std::string> flagsToArguments(const QList<FlagText>& flags)
 {
     std::vector<std::string> arguments;
-    for (const auto& [name, value, refusal] : flags)
+    for (const auto& [name, value, error] : flags)
         arguments.push_back(value == u"true" ? "--" + name.toStdString()
                 : value == u"false"          ? "--no-" + name.toStdString()
                                              : "--" + name.toStdString() + "=" + value.toStdString());
     return arguments;
 }
 
-const Draft::File* Draft::file(const QString& path) const
+const NodeConfigDraft::File* NodeConfigDraft::file(const QString& path) const
 {
     const auto found =
         std::find_if(m_files.begin(), m_files.end(), [&](const File& file) { return file.path == path; });
     return found == m_files.end() ? nullptr : &*found;
 }
 
-void Draft::take(const lab::NodeSettings& settings)
+void NodeConfigDraft::syncWithNode(const lab::NodeSettings& settings)
 {
     QList<File> files;
     for (const auto& file : settings.files) {
         const auto path = QString::fromStdString(file.path);
-        const auto now = editable(file.text);
-        const auto* known = this->file(path);
-        const bool isTyped = known && known->written != known->mounted;
+        const auto current = toEditorText(file.text);
+        const auto* existing = this->file(path);
+        const bool hasEdits = existing && existing->edited != existing->mounted;
         files << File{.path = path,
-            .written = isTyped ? known->written : now,
-            .mounted = now,
-            .given = editable(file.given),
-            .isWhole = isWhole(file.text) && isWhole(file.given)};
+            .edited = hasEdits ? existing->edited : current,
+            .mounted = current,
+            .original = toEditorText(file.given),
+            .isEditable = isLosslessInEditor(file.text) && isLosslessInEditor(file.given)};
     }
     m_files = files;
-    const auto flags = flagsOf(settings.flags);
+    const auto flags = flagsFromArguments(settings.flags);
     if (!hasUnsentFlags())
         m_flags = flags;
     m_mountedFlags = flags;
-    m_givenFlags = flagsOf(settings.givenFlags);
+    m_originalFlags = flagsFromArguments(settings.givenFlags);
 }
 
-void Draft::write(const QString& path, const QString& text)
+void NodeConfigDraft::setFileText(const QString& path, const QString& text)
 {
     for (auto& file : m_files)
-        if (file.path == path && file.isWhole)
-            file.written = text;
+        if (file.path == path && file.isEditable)
+            file.edited = text;
 }
 
-bool Draft::hasUnsentFiles() const
+bool NodeConfigDraft::hasUnsentFiles() const
 {
-    return std::any_of(m_files.begin(), m_files.end(), [](const File& file) { return file.written != file.mounted; });
+    return std::any_of(m_files.begin(), m_files.end(), [](const File& file) { return file.edited != file.mounted; });
 }
 
-bool Draft::hasUnsentFlags() const { return valuesOf(m_flags) != valuesOf(m_mountedFlags); }
+bool NodeConfigDraft::hasUnsentFlags() const { return flagValuesByName(m_flags) != flagValuesByName(m_mountedFlags); }
 
-QString Draft::flagsRefusal(lab::NodeKind kind) const
+QString NodeConfigDraft::flagsError(lab::NodeKind kind) const
 {
     for (const auto& flag : m_flags)
-        if (!flag.refusal.isEmpty())
-            return flag.refusal;
-    const auto checked = lab::kindOf(kind).check(argumentsOf(m_flags));
-    return checked ? QString() : withPlainSentence(QString::fromStdString(checked.error().toString()));
+        if (!flag.error.isEmpty())
+            return flag.error;
+    const auto checked = lab::kindOf(kind).validateArguments(flagsToArguments(m_flags));
+    return checked ? QString() : withErrorExplanation(QString::fromStdString(checked.error().toString()));
 }
 
-bool Draft::isAsGiven() const
+bool NodeConfigDraft::matchesOriginal() const
 {
-    return valuesOf(m_flags) == valuesOf(m_givenFlags) && valuesOf(m_mountedFlags) == valuesOf(m_givenFlags) &&
+    return flagValuesByName(m_flags) == flagValuesByName(m_originalFlags) &&
+        flagValuesByName(m_mountedFlags) == flagValuesByName(m_originalFlags) &&
         std::all_of(m_files.begin(), m_files.end(),
-            [](const File& file) { return file.written == file.given && file.mounted == file.given; });
+            [](const File& file) { return file.edited == file.original && file.mounted == file.original; });
 }
 
-std::vector<lab::LabCommand> Draft::unsent(const std::string& node, bool withFlags) const
+std::vector<lab::LabCommand> NodeConfigDraft::unsentCommands(const std::string& node, bool withFlags) const
 {
     std::vector<lab::LabCommand> commands;
     for (const auto& file : m_files)
-        if (file.written != file.mounted)
+        if (file.edited != file.mounted)
             commands.push_back({.fault = "config.set",
                 .node = node,
-                .other = {},
+                .otherNode = {},
                 .file = file.path.toStdString(),
-                .text = file.written.toStdString()});
+                .text = file.edited.toStdString()});
     if (withFlags && hasUnsentFlags()) {
-        auto values = valuesOf(m_flags);
+        auto values = flagValuesByName(m_flags);
         for (const auto& flag : m_mountedFlags)
             values.try_emplace(flag.name.toStdString()); // A flag without values is removed.
-        commands.push_back({.fault = "args.set", .node = node, .other = {}, .flags = values});
+        commands.push_back({.fault = "args.set", .node = node, .otherNode = {}, .flags = values});
     }
     return commands;
 }
 
-std::vector<lab::LabCommand> Draft::send(const std::string& node, bool withFlags)
+std::vector<lab::LabCommand> NodeConfigDraft::commit(const std::string& node, bool withFlags)
 {
-    State before{.files = {}, .flags = m_mountedFlags};
-    auto commands = unsent(node, withFlags);
+    UndoState before{.files = {}, .flags = m_mountedFlags};
+    auto commands = unsentCommands(node, withFlags);
     for (auto& file : m_files) {
         before.files[file.path] = file.mounted;
-        file.mounted = file.written;
+        file.mounted = file.edited;
     }
     if (withFlags)
         m_mountedFlags = m_flags;
     if (!commands.empty() && !m_isUndoing) {
-        m_before << before;
-        if (m_before.size() > statesMax)
-            m_before.removeFirst();
+        m_undoStack << before;
+        if (m_undoStack.size() > undoStatesMax)
+            m_undoStack.removeFirst();
     }
     m_isUndoing = false;
     return commands;
 }
 
-void Draft::undo()
+void NodeConfigDraft::undo()
 {
-    if (m_before.isEmpty())
+    if (m_undoStack.isEmpty())
         return;
-    const auto before = m_before.takeLast();
+    const auto before = m_undoStack.takeLast();
     for (auto& file : m_files)
-        file.written = before.files.value(file.path, file.written);
+        file.edited = before.files.value(file.path, file.edited);
     m_flags = before.flags;
     m_isUndoing = true;
 }
 
-void Draft::restore()
+void NodeConfigDraft::resetToOriginal()
 {
     for (auto& file : m_files)
-        file.written = file.given;
-    m_flags = m_givenFlags;
+        file.edited = file.original;
+    m_flags = m_originalFlags;
 }
 
-void Draft::drop()
+void NodeConfigDraft::discardEdits()
 {
     for (auto& file : m_files)
-        file.written = file.mounted;
+        file.edited = file.mounted;
     m_flags = m_mountedFlags;
-    m_before.clear();
+    m_undoStack.clear();
     m_isUndoing = false;
 }
 

@@ -20,16 +20,16 @@ struct CompletionText {
     Q_DECLARE_TR_FUNCTIONS(FileCompletions)
 };
 
-QList<Completion> wordsOf(Completion::Kind kind, const QStringList& words, const QString& about = {})
+QList<Completion> wordCompletions(Completion::Kind kind, const QStringList& words, const QString& help = {})
 {
     QList<Completion> out;
     for (const auto& word : words)
-        out << Completion{.kind = kind, .text = word, .signature = {}, .help = about};
+        out << Completion{.kind = kind, .text = word, .signature = {}, .help = help};
     return out;
 }
 
 /// Returns the names defined after the `receivers:` line.
-QStringList receiversIn(const QStringList& lines)
+QStringList receiverNamesIn(const QStringList& lines)
 {
     static const QRegularExpression name(QStringLiteral("^\\s*- name:\\s*['\"]?([^'\"#]+)"));
     QStringList names;
@@ -40,7 +40,7 @@ QStringList receiversIn(const QStringList& lines)
 }
 
 /// Returns the addresses of the lab's nodes, as HOST:PORT or as URLs.
-QList<Completion> addresses(const QMap<QString, lab::NodeKind>& nodes, bool asUrl)
+QList<Completion> nodeAddressCompletions(const QMap<QString, lab::NodeKind>& nodes, bool asUrl)
 {
     QList<Completion> out;
     for (const auto& [name, kind] : nodes.asKeyValueRange()) {
@@ -54,25 +54,26 @@ QList<Completion> addresses(const QMap<QString, lab::NodeKind>& nodes, bool asUr
     return out;
 }
 
-QList<Completion> valuesFor(const KnownKey& key, const FileToJudge& file, const QStringList& lines)
+QList<Completion> valueCompletions(const KnownKey& key, const ConfigFileInput& file, const QStringList& lines)
 {
-    using Value = KnownKey::Value;
+    using Value = KnownKey::ValueType;
     using Kind = Completion::Kind;
-    switch (key.value) {
+    switch (key.type) {
     case Value::Duration:
-        return wordsOf(Kind::Duration, {"1s", "2s", "5s", "10s", "15s", "30s", "1m", "5m", "1h", "4h"}, key.about);
-    case Value::YesNo:
-        return wordsOf(Kind::Keyword, {"true", "false"}, key.about);
+        return wordCompletions(
+            Kind::Duration, {"1s", "2s", "5s", "10s", "15s", "30s", "1m", "5m", "1h", "4h"}, key.description);
+    case Value::Boolean:
+        return wordCompletions(Kind::Keyword, {"true", "false"}, key.description);
     case Value::Address:
-        return addresses(file.nodes, false);
+        return nodeAddressCompletions(file.nodes, false);
     case Value::Url:
-        return addresses(file.nodes, true);
+        return nodeAddressCompletions(file.nodes, true);
     case Value::Label:
-        return wordsOf(Kind::Label, {"alertname", "instance", "job", "severity"}, key.about);
+        return wordCompletions(Kind::Label, {"alertname", "instance", "job", "severity"}, key.description);
     case Value::Receiver:
-        return wordsOf(Kind::Value, receiversIn(lines), key.about);
+        return wordCompletions(Kind::Value, receiverNamesIn(lines), key.description);
     case Value::Action:
-        return wordsOf(Kind::Keyword,
+        return wordCompletions(Kind::Keyword,
             {"replace", "keep", "drop", "labelmap", "labeldrop", "labelkeep", "hashmod", "keepequal", "dropequal",
                 "lowercase", "uppercase"});
     default:
@@ -82,82 +83,85 @@ QList<Completion> valuesFor(const KnownKey& key, const FileToJudge& file, const 
 
 /// Returns PromQL completions, or std::nullopt if the position is not in a rule expression.
 std::optional<FileCompletions> expressionCompletions(
-    const FileToJudge& file, const QStringList& lines, int line, int column, const SeriesSource& series)
+    const ConfigFileInput& file, const QStringList& lines, int line, int column, const SeriesSource& series)
 {
-    const bool isOfRules = file.kind == lab::NodeKind::Prometheus && !file.isMain;
-    const auto written = isOfRules ? expressionAt(lines, line, column) : std::nullopt;
-    if (!written)
+    const bool isRuleFile = file.kind == lab::NodeKind::Prometheus && !file.isMainConfig;
+    const auto expression = isRuleFile ? expressionAt(lines, line, column) : std::nullopt;
+    if (!expression)
         return std::nullopt;
-    qsizetype at = column - written->position;
+    qsizetype at = column - expression->position;
     for (int i = 0; i < line; ++i)
         at += lines[i].size() + 1;
     using Place = CompletionContext::Place;
-    const auto context = completionContext(written->text, at);
-    const bool isWordDue = context.place == Place::LabelName || context.place == Place::LabelValue ||
+    const auto context = completionContext(expression->text, at);
+    const bool expectsToken = context.place == Place::LabelName || context.place == Place::LabelValue ||
         context.place == Place::Duration || context.place == Place::AtTime;
     FileCompletions found{
-        .line = line, .start = column - int(context.typed.size()), .typed = context.typed, .offers = {}};
+        .line = line, .start = column - int(context.typed.size()), .prefix = context.typed, .candidates = {}};
     if (context.place != Place::Nothing)
-        found.offers = completionsFor(context, series ? series(context) : KnownNames(),
-            *prometheus::releaseFor(file.like.toStdString()).semantics);
-    found.expression = FileCompletions::Expression{.text = written->text,
-        .position = written->position,
-        .quote = written->quote,
+        found.candidates = completionsFor(context, series ? series(context) : KnownNames(),
+            *prometheus::releaseFor(file.release.toStdString()).semantics);
+    found.expression = FileCompletions::Expression{.text = expression->text,
+        .position = expression->position,
+        .quote = expression->quote,
         .context = context,
-        .isWordDue = isWordDue};
+        .expectsToken = expectsToken};
     return found;
 }
 
 } // namespace
 
-FileCompletions fileCompletions(const FileToJudge& file, int line, int column, const SeriesSource& series)
+FileCompletions fileCompletions(const ConfigFileInput& file, int line, int column, const SeriesSource& series)
 {
     const auto lines = file.text.split(u'\n');
     if (auto found = expressionCompletions(file, lines, line, column, series))
         return *found;
-    const auto place = yamlPlace(lines, line, column);
-    FileCompletions found{.line = line, .start = place.start, .typed = place.typed, .offers = {}};
-    QList<Completion> all;
-    if (!place.key.isEmpty()) {
-        all = valuesFor(knownKey(file.kind, file.isMain, place.path + QStringList{place.key}), file, lines);
-    } else if (const auto around = knownKey(file.kind, file.isMain, place.path);
-               place.isItem && around.isList && around.block.isEmpty()) {
-        all = valuesFor(around, file, lines);
+    const auto yamlContext = yamlContextAt(lines, line, column);
+    FileCompletions found{.line = line, .start = yamlContext.start, .prefix = yamlContext.prefix, .candidates = {}};
+    QList<Completion> candidates;
+    if (!yamlContext.key.isEmpty()) {
+        candidates = valueCompletions(
+            knownKey(file.kind, file.isMainConfig, yamlContext.path + QStringList{yamlContext.key}), file, lines);
+    } else if (const auto parentKey = knownKey(file.kind, file.isMainConfig, yamlContext.path);
+               yamlContext.isListItem && parentKey.isList && parentKey.childBlock.isEmpty()) {
+        candidates = valueCompletions(parentKey, file, lines);
     } else {
-        for (const auto& key : knownKeys(file.kind, file.isMain, place.path))
-            all << Completion{.kind = Completion::Kind::Function,
+        for (const auto& key : knownKeys(file.kind, file.isMainConfig, yamlContext.path))
+            candidates << Completion{.kind = Completion::Kind::Function,
                 .text = key.key + QStringLiteral(": "),
                 .signature = {},
-                .help = key.about,
-                .type = valueName(key.value)};
+                .help = key.description,
+                .type = valueTypeName(key.type)};
     }
     QList<std::pair<int, Completion>> ranked;
-    for (const auto& one : all)
-        if (const int rank = matchRank(one.text, place.typed); rank >= 0 && one.text != place.typed)
-            ranked << std::pair(rank, one);
+    for (const auto& candidate : candidates)
+        if (const int rank = matchRank(candidate.text, yamlContext.prefix);
+            rank >= 0 && candidate.text != yamlContext.prefix)
+            ranked << std::pair(rank, candidate);
     std::stable_sort(ranked.begin(), ranked.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
-    for (const auto& one : ranked)
-        found.offers << one.second;
+    for (const auto& candidate : ranked)
+        found.candidates << candidate.second;
     return found;
 }
 
-QString meaningOfKey(const FileToJudge& file, int line, int column)
+QString keyHelpAt(const ConfigFileInput& file, int line, int column)
 {
     const auto lines = file.text.split(u'\n');
     const auto text = lines.value(line);
     const auto isInWord = [&](int at) { return at < text.size() && !QStringLiteral(" ,[]{}'\"").contains(text[at]); };
     while (isInWord(column))
         ++column;
-    const auto place = yamlPlace(lines, line, column);
-    auto path = place.path;
-    if (place.typed.endsWith(u':'))
-        path << place.typed.chopped(1);
-    else if (!place.key.isEmpty())
-        path << place.key;
-    else if (!place.isItem)
+    const auto yamlContext = yamlContextAt(lines, line, column);
+    auto path = yamlContext.path;
+    if (yamlContext.prefix.endsWith(u':'))
+        path << yamlContext.prefix.chopped(1);
+    else if (!yamlContext.key.isEmpty())
+        path << yamlContext.key;
+    else if (!yamlContext.isListItem)
         return {};
-    const auto key = knownKey(file.kind, file.isMain, path);
-    return key.key.isEmpty() ? QString() : QStringLiteral("%1 (%2)\n%3").arg(key.key, valueName(key.value), key.about);
+    const auto key = knownKey(file.kind, file.isMainConfig, path);
+    return key.key.isEmpty() ? QString()
+                             : QStringLiteral("%1 (%2)\n%3").arg(key.key, valueTypeName(key.type), key.description);
 }
 
 } // namespace halab::app

@@ -15,8 +15,8 @@ struct FileCompletions {
     int line = 0;
     int start = 0; ///< The column from which the chosen completion replaces the text.
     /// The text already typed between `start` and the cursor.
-    QString typed;
-    QList<Completion> offers; ///< A candidate's `text` is what gets inserted.
+    QString prefix;
+    QList<Completion> candidates; ///< A candidate's `text` is what gets inserted.
 
     /// The PromQL expression around the cursor in a rule. Needed to insert a completion together with its brackets.
     struct Expression {
@@ -24,7 +24,7 @@ struct FileCompletions {
         qsizetype position = 0; ///< The offset of the expression in the file.
         QChar quote; ///< The YAML quote around the expression, if any.
         CompletionContext context;
-        bool isWordDue = false; ///< The syntax requires a token here, so completions open before anything is typed.
+        bool expectsToken = false; ///< The syntax requires a token here, so completions open before anything is typed.
     };
     std::optional<Expression> expression = {};
 };
@@ -33,10 +33,10 @@ struct FileCompletions {
 using SeriesSource = std::function<KnownNames(const CompletionContext&)>;
 
 /// Returns the completions at a 0-based line and column, best match first.
-FileCompletions fileCompletions(const FileToJudge& file, int line, int column, const SeriesSource& series = {});
+FileCompletions fileCompletions(const ConfigFileInput& file, int line, int column, const SeriesSource& series = {});
 
 /// Returns help for the key at a position, or for the key of the value there: name, value type, meaning and default.
 /// Empty if the key is unknown.
-QString meaningOfKey(const FileToJudge& file, int line, int column);
+QString keyHelpAt(const ConfigFileInput& file, int line, int column);
 
 } // namespace halab::app

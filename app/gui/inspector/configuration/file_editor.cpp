@@ -34,7 +34,7 @@ protected:
         QPainter painter(this);
         m_editor.paintGutter(painter);
     }
-    void mousePressEvent(QMouseEvent* event) override { m_editor.pressGutter(event->pos()); }
+    void mousePressEvent(QMouseEvent* event) override { m_editor.onGutterPressed(event->pos()); }
 
 private:
     FileEditor& m_editor;
@@ -42,18 +42,18 @@ private:
 
 namespace {
 
-constexpr int barWidth = 3, behindBar = 8, besideNote = 8, aboveNote = 2;
-constexpr int foldWide = 15; ///< Between the change bar and the text.
+constexpr int changeBarWidth = 3, gutterPadding = 8, noteRightMargin = 8, noteVerticalMargin = 2;
+constexpr int foldMarkerWidth = 15; ///< Between the change bar and the text.
 /// At most this many removed lines are shown for one hunk.
-constexpr int removedMax = 8;
+constexpr int removedLinesShownMax = 8;
 
 } // namespace
 
 FileEditor::FileEditor(QWidget* parent)
-    : OfferingEditor(parent)
+    : CompletingEditor(parent)
 {
     auto* document = new QTextDocument(this);
-    m_layout = new NotedLayout(document);
+    m_layout = new AnnotatedTextLayout(document);
     document->setDocumentLayout(m_layout);
     document->setDocumentMargin(2);
     setDocument(document);
@@ -61,16 +61,16 @@ FileEditor::FileEditor(QWidget* parent)
     setAccessibleName(tr("Configuration file"));
     setProperty("kind", "file");
     setFrameShape(QFrame::NoFrame);
-    setTabLeaves(true);
+    setTabMovesFocus(true);
     new YamlHighlighter(document);
     m_gutter = new LineGutter(this);
-    m_find = new FindBar(this);
-    connect(m_find, &FindBar::changed, this, &FileEditor::markText);
-    connect(this, &QPlainTextEdit::textChanged, this, &FileEditor::textEdited);
-    connect(this, &QPlainTextEdit::cursorPositionChanged, this, &FileEditor::cursorMoved);
+    m_findBar = new FindBar(this);
+    connect(m_findBar, &FindBar::matchesChanged, this, &FileEditor::updateExtraSelections);
+    connect(this, &QPlainTextEdit::textChanged, this, &FileEditor::onTextChanged);
+    connect(this, &QPlainTextEdit::cursorPositionChanged, this, &FileEditor::onCursorMoved);
     connect(this, &QPlainTextEdit::updateRequest, this, [this] {
         m_gutter->update();
-        placeNotes();
+        positionNotes();
     });
     connect(&Theme::instance(), &Theme::changed, this, &FileEditor::applyTheme);
     applyTheme();
@@ -90,11 +90,11 @@ QString FileEditor::text() const
     return document()->toRawText().replace(QChar::ParagraphSeparator, u'\n').replace(QChar::LineSeparator, u'\n');
 }
 
-void FileEditor::showText(const QString& text)
+void FileEditor::loadText(const QString& text)
 {
-    m_known = text;
-    m_pointedLine = -1;
-    m_writtenLine = -1;
+    m_lastText = text;
+    m_highlightedLine = -1;
+    m_lineBeingEdited = -1;
     showFindings({});
     showDifference({});
     setPlainText(text);
@@ -113,49 +113,49 @@ void FileEditor::replaceText(const QString& text)
     cursor.setPosition(block.position() + std::min(column, block.length() - 1));
     setFolds(folded);
     setTextCursor(cursor);
-    m_writtenLine = -1;
+    m_lineBeingEdited = -1;
 }
 
-void FileEditor::textEdited()
+void FileEditor::onTextChanged()
 {
-    const auto now = text();
-    if (now == m_known)
+    const auto currentText = text();
+    if (currentText == m_lastText)
         return; // Syntax highlighting also signals a text change.
-    m_known = now;
-    if (std::exchange(m_pointedLine, -1) >= 0)
+    m_lastText = currentText;
+    if (std::exchange(m_highlightedLine, -1) >= 0)
         viewport()->update();
-    m_writtenLine = textCursor().blockNumber();
-    openAtCursor();
+    m_lineBeingEdited = textCursor().blockNumber();
+    unfoldAtCursor();
     setViewportMargins(gutterWidth(), 0, 0, 0);
-    if (!m_find->isHidden())
-        m_find->look();
+    if (!m_findBar->isHidden())
+        m_findBar->updateMatches();
     Q_EMIT edited();
 }
 
-void FileEditor::cursorMoved()
+void FileEditor::onCursorMoved()
 {
-    if (!m_isWalking && !textCursor().block().isVisible())
-        openAtCursor();
-    if (m_writtenLine >= 0 && textCursor().blockNumber() != m_writtenLine)
+    if (!m_isSkippingFolds && !textCursor().block().isVisible())
+        unfoldAtCursor();
+    if (m_lineBeingEdited >= 0 && textCursor().blockNumber() != m_lineBeingEdited)
         showAllFindings();
 }
 
 void FileEditor::showAllFindings()
 {
-    m_writtenLine = -1;
-    arrangeNotes();
+    m_lineBeingEdited = -1;
+    layoutNotes();
 }
 
 /// Findings on the line being edited are hidden, since it may be unfinished.
-bool FileEditor::isShown(const Finding& finding) const { return finding.line != m_writtenLine; }
+bool FileEditor::isFindingVisible(const EditorFinding& finding) const { return finding.line != m_lineBeingEdited; }
 
 void FileEditor::showDifference(const LineDifference& difference)
 {
     m_difference = difference;
-    arrangeNotes();
+    layoutNotes();
 }
 
-void FileEditor::showFindings(const QList<Finding>& findings)
+void FileEditor::showFindings(const QList<EditorFinding>& findings)
 {
     m_findings = findings;
     while (m_notes.size() > findings.size())
@@ -163,57 +163,59 @@ void FileEditor::showFindings(const QList<Finding>& findings)
     for (int i = 0; i < findings.size(); ++i) {
         if (i == m_notes.size()) {
             auto* note = new LineNote(viewport());
-            connect(note, &LineNote::fixWanted, this, [this, i] { fix(m_findings.value(i)); });
+            connect(note, &LineNote::fixRequested, this, [this, i] { applyFix(m_findings.value(i)); });
             m_notes << note;
         }
-        m_notes[i]->show(findings[i]);
+        m_notes[i]->showFinding(findings[i]);
     }
-    arrangeNotes();
+    layoutNotes();
 }
 
-void FileEditor::arrangeNotes()
+void FileEditor::layoutNotes()
 {
-    QHash<int, int> room;
+    QHash<int, int> spaceBelow;
     for (int i = 0; i < m_notes.size(); ++i)
-        if (isShown(m_findings[i]))
-            room[m_findings[i].line] += m_notes[i]->arrange(viewport()->width() - besideNote) + 2 * aboveNote;
-    const int line = QFontMetrics(font()).height() + NotedLayout::gap;
-    for (const auto& place : m_difference.removed)
-        room[std::max(0, place.after)] += line * int(std::min<qsizetype>(removedMax, place.lines.size()));
-    m_layout->setRoom(room);
-    markText();
-    placeNotes();
+        if (isFindingVisible(m_findings[i]))
+            spaceBelow[m_findings[i].line] +=
+                m_notes[i]->layoutForWidth(viewport()->width() - noteRightMargin) + 2 * noteVerticalMargin;
+    const int lineHeight = QFontMetrics(font()).height() + AnnotatedTextLayout::lineGap;
+    for (const auto& removed : m_difference.removed)
+        spaceBelow[std::max(0, removed.afterLine)] +=
+            lineHeight * int(std::min<qsizetype>(removedLinesShownMax, removed.lines.size()));
+    m_layout->setSpaceBelow(spaceBelow);
+    updateExtraSelections();
+    positionNotes();
     viewport()->update();
     m_gutter->update();
-    if (isOffering()) // The edited line may have moved, so reposition the popup.
-        FileEditor::offer();
+    if (isPopupVisible()) // The edited line may have moved, so reposition the popup.
+        FileEditor::offerCompletions();
 }
 
-void FileEditor::placeNotes()
+void FileEditor::positionNotes()
 {
-    QHash<int, int> taken; // By line, to stack several notes.
+    QHash<int, int> usedHeight; // By line, to stack several notes.
     for (int i = 0; i < m_notes.size(); ++i) {
         const auto block = document()->findBlockByNumber(m_findings[i].line);
-        const bool isInSight =
-            block.isVisible() && isShown(m_findings[i]) && block.blockNumber() >= firstVisibleBlock().blockNumber();
-        m_notes[i]->setVisible(isInSight);
-        if (!isInSight)
+        const bool isOnScreen = block.isVisible() && isFindingVisible(m_findings[i]) &&
+            block.blockNumber() >= firstVisibleBlock().blockNumber();
+        m_notes[i]->setVisible(isOnScreen);
+        if (!isOnScreen)
             continue;
-        const int width = viewport()->width() - besideNote;
+        const int width = viewport()->width() - noteRightMargin;
         const int top = int(blockBoundingGeometry(block).translated(contentOffset()).top()) +
-            m_layout->textHeight(block) + NotedLayout::gap + taken[m_findings[i].line];
-        const int height = m_notes[i]->arrange(width);
-        m_notes[i]->setGeometry(0, top + aboveNote, width, height);
-        taken[m_findings[i].line] += height + 2 * aboveNote;
+            m_layout->textHeight(block) + AnnotatedTextLayout::lineGap + usedHeight[m_findings[i].line];
+        const int height = m_notes[i]->layoutForWidth(width);
+        m_notes[i]->setGeometry(0, top + noteVerticalMargin, width, height);
+        usedHeight[m_findings[i].line] += height + 2 * noteVerticalMargin;
     }
 }
 
-void FileEditor::markText()
+void FileEditor::updateExtraSelections()
 {
     QList<QTextEdit::ExtraSelection> marks;
     for (const auto& finding : m_findings) {
         const auto block = document()->findBlockByNumber(finding.line);
-        if (!block.isValid() || !isShown(finding))
+        if (!block.isValid() || !isFindingVisible(finding))
             continue;
         const auto& colors = Theme::instance().colors();
         QTextCharFormat format;
@@ -225,10 +227,10 @@ void FileEditor::markText()
         cursor.setPosition(block.position() + std::min(finding.column + finding.length, last), QTextCursor::KeepAnchor);
         marks.append({cursor, format});
     }
-    setExtraSelections(marks + m_find->marks());
+    setExtraSelections(marks + m_findBar->matchHighlights());
 }
 
-void FileEditor::repair(const Repair& repair)
+void FileEditor::repair(const EditorRepair& repair)
 {
     const auto block = document()->findBlockByNumber(repair.line);
     if (!block.isValid() || block.text() != repair.lineText || repair.column >= block.length())
@@ -255,37 +257,37 @@ void FileEditor::repair(const Repair& repair)
     showAllFindings();
 }
 
-void FileEditor::fix(const Finding& finding)
+void FileEditor::applyFix(const EditorFinding& finding)
 {
     if (finding.repair)
         return repair(*finding.repair);
     const auto block = document()->findBlockByNumber(finding.line);
-    if (!block.isValid() || finding.fix.isEmpty() || finding.column + finding.length >= block.length())
+    if (!block.isValid() || finding.replacement.isEmpty() || finding.column + finding.length >= block.length())
         return;
     QTextCursor cursor(block);
     cursor.setPosition(block.position() + finding.column);
     cursor.setPosition(block.position() + finding.column + finding.length, QTextCursor::KeepAnchor);
-    cursor.insertText(finding.fix);
+    cursor.insertText(finding.replacement);
     setTextCursor(cursor);
     setFocus();
     showAllFindings();
 }
 
-void FileEditor::goToFinding(int by)
+void FileEditor::goToFinding(int direction)
 {
     if (m_findings.isEmpty())
         return;
     showAllFindings();
     const int line = textCursor().blockNumber();
-    auto wanted = by > 0 ? m_findings.front() : m_findings.back();
+    auto target = direction > 0 ? m_findings.front() : m_findings.back();
     for (int i = 0; i < m_findings.size(); ++i) {
-        const auto& one = m_findings[by > 0 ? m_findings.size() - 1 - i : i];
-        if (by > 0 ? one.line > line : one.line < line)
-            wanted = one;
+        const auto& finding = m_findings[direction > 0 ? m_findings.size() - 1 - i : i];
+        if (direction > 0 ? finding.line > line : finding.line < line)
+            target = finding;
     }
-    QTextCursor cursor(document()->findBlockByNumber(wanted.line));
+    QTextCursor cursor(document()->findBlockByNumber(target.line));
     cursor.movePosition(
-        QTextCursor::Right, QTextCursor::MoveAnchor, std::min(wanted.column, cursor.block().length() - 1));
+        QTextCursor::Right, QTextCursor::MoveAnchor, std::min(target.column, cursor.block().length() - 1));
     setTextCursor(cursor);
     ensureCursorVisible();
 }
@@ -298,30 +300,30 @@ void FileEditor::goToLine(int line)
     centerCursor();
 }
 
-void FileEditor::pointAt(int line)
+void FileEditor::highlightLine(int line)
 {
     QTextCursor cursor(document()->findBlockByNumber(std::min(line, document()->blockCount() - 1)));
     cursor.movePosition(QTextCursor::EndOfBlock);
     setTextCursor(cursor);
     centerCursor();
-    m_pointedLine = cursor.blockNumber();
+    m_highlightedLine = cursor.blockNumber();
     viewport()->update();
 }
 
 int FileEditor::gutterWidth() const
 {
     const int digits = std::max(2, int(QString::number(document()->blockCount()).size()));
-    return QFontMetrics(font()).horizontalAdvance(u'0') * digits + behindBar + barWidth + foldWide + 6;
+    return QFontMetrics(font()).horizontalAdvance(u'0') * digits + gutterPadding + changeBarWidth + foldMarkerWidth + 6;
 }
 
-void FileEditor::eachLine(const std::function<void(const QTextBlock&, const QRectF&)>& use) const
+void FileEditor::forEachVisibleLine(const std::function<void(const QTextBlock&, const QRectF&)>& visit) const
 {
     for (auto block = firstVisibleBlock(); block.isValid(); block = block.next()) {
-        const auto place = blockBoundingGeometry(block).translated(contentOffset());
-        if (place.top() > viewport()->height())
+        const auto bounds = blockBoundingGeometry(block).translated(contentOffset());
+        if (bounds.top() > viewport()->height())
             break;
         if (block.isVisible())
-            use(block, place);
+            visit(block, bounds);
     }
 }
 
@@ -330,53 +332,56 @@ void FileEditor::paintGutter(QPainter& painter)
     const auto& colors = Theme::instance().colors();
     painter.fillRect(m_gutter->rect(), colors.panel);
     painter.setFont(Theme::mono(0.85));
-    const int line = QFontMetrics(font()).height(), width = m_gutter->width(), bar = width - foldWide - barWidth;
-    eachLine([&](const QTextBlock& block, const QRectF& place) {
-        const int number = block.blockNumber(), top = int(place.top());
+    const int lineHeight = QFontMetrics(font()).height(), width = m_gutter->width(),
+              bar = width - foldMarkerWidth - changeBarWidth;
+    forEachVisibleLine([&](const QTextBlock& block, const QRectF& bounds) {
+        const int number = block.blockNumber(), top = int(bounds.top());
         const bool isChanged = m_difference.changed.contains(number);
         if (isChanged)
-            painter.fillRect(
-                QRect(bar, top - NotedLayout::gap / 2, barWidth, m_layout->textHeight(block) + NotedLayout::gap),
+            painter.fillRect(QRect(bar, top - AnnotatedTextLayout::lineGap / 2, changeBarWidth,
+                                 m_layout->textHeight(block) + AnnotatedTextLayout::lineGap),
                 colors.accent);
         painter.setPen(colors.muted);
-        painter.drawText(QRect(0, top, bar - 6, line), Qt::AlignRight | Qt::AlignVCenter, QString::number(number + 1));
+        painter.drawText(
+            QRect(0, top, bar - 6, lineHeight), Qt::AlignRight | Qt::AlignVCenter, QString::number(number + 1));
         if (canFold(block))
-            paintFold(painter, block, {width - foldWide, top, foldWide, line});
-        for (const auto& gone : m_difference.removed)
-            if (std::max(0, gone.after) == number) {
-                const int height = (line + NotedLayout::gap) * int(std::min<qsizetype>(removedMax, gone.lines.size()));
-                QPen pen(colors.muted, barWidth);
+            paintFoldMarker(painter, block, {width - foldMarkerWidth, top, foldMarkerWidth, lineHeight});
+        for (const auto& removed : m_difference.removed)
+            if (std::max(0, removed.afterLine) == number) {
+                const int height = (lineHeight + AnnotatedTextLayout::lineGap) *
+                    int(std::min<qsizetype>(removedLinesShownMax, removed.lines.size()));
+                QPen pen(colors.muted, changeBarWidth);
                 pen.setDashPattern({0.7, 0.7});
                 pen.setCapStyle(Qt::FlatCap);
                 painter.setPen(pen);
-                const int end = int(place.bottom()) - NotedLayout::gap / 2;
+                const int end = int(bounds.bottom()) - AnnotatedTextLayout::lineGap / 2;
                 painter.drawLine(bar + 1, end - height, bar + 1, end);
             }
     });
 }
 
-void FileEditor::pressGutter(const QPoint& at)
+void FileEditor::onGutterPressed(const QPoint& at)
 {
     QTextBlock pressed;
-    eachLine([&](const QTextBlock& block, const QRectF& place) {
-        if (at.y() >= place.top() && at.y() < place.bottom())
+    forEachVisibleLine([&](const QTextBlock& block, const QRectF& bounds) {
+        if (at.y() >= bounds.top() && at.y() < bounds.bottom())
             pressed = block;
     });
-    if (pressed.isValid() && at.x() >= m_gutter->width() - foldWide && canFold(pressed))
+    if (pressed.isValid() && at.x() >= m_gutter->width() - foldMarkerWidth && canFold(pressed))
         toggleFold(pressed.blockNumber());
     else if (pressed.isValid() && !isReadOnly())
-        Q_EMIT putBackWanted(pressed.blockNumber());
+        Q_EMIT revertHunkRequested(pressed.blockNumber());
 }
 
 void FileEditor::setFolds(const LineFolds& folds)
 {
-    markFolds(*document(), folds);
-    arrangeFolds();
+    restoreFolds(*document(), folds);
+    updateFoldVisibility();
 }
 
-void FileEditor::toggleFold(int line)
+void FileEditor::toggleFold(int lineHeight)
 {
-    const auto head = foldHead(document()->findBlockByNumber(line));
+    const auto head = foldHead(document()->findBlockByNumber(lineHeight));
     if (!head.isValid())
         return;
     const int cursorLine = textCursor().blockNumber();
@@ -386,49 +391,51 @@ void FileEditor::toggleFold(int line)
         setTextCursor(cursor);
     }
     setFolded(head, !isFolded(head));
-    arrangeFolds();
+    updateFoldVisibility();
 }
 
-void FileEditor::arrangeFolds()
+void FileEditor::updateFoldVisibility()
 {
-    if (!hideFolded(*document()))
+    if (!applyFoldVisibility(*document()))
         return;
-    m_layout->linesFolded();
-    arrangeNotes();
+    m_layout->onFoldsChanged();
+    layoutNotes();
 }
 
-void FileEditor::openAtCursor()
+void FileEditor::unfoldAtCursor()
 {
     unfoldAround(textCursor().block());
-    arrangeFolds();
+    updateFoldVisibility();
 }
 
-bool FileEditor::hidesError(const QTextBlock& head) const
+bool FileEditor::foldHidesError(const QTextBlock& head) const
 {
     const int last = isFolded(head) ? foldEnd(head) : -1;
-    return std::ranges::any_of(m_findings,
-        [&](const Finding& one) { return one.isError && one.line > head.blockNumber() && one.line <= last; });
+    return std::ranges::any_of(m_findings, [&](const EditorFinding& finding) {
+        return finding.isError && finding.line > head.blockNumber() && finding.line <= last;
+    });
 }
 
 /// Paints a triangle that points down if the block is unfolded, and right if it is folded.
-void FileEditor::paintFold(QPainter& painter, const QTextBlock& head, const QRect& place) const
+void FileEditor::paintFoldMarker(QPainter& painter, const QTextBlock& head, const QRect& bounds) const
 {
-    constexpr qreal half = 3.5, flat = 2.2;
+    constexpr qreal halfWidth = 3.5, halfHeight = 2.2;
     const auto& colors = Theme::instance().colors();
-    const auto middle = QRectF(place).center();
+    const auto middle = QRectF(bounds).center();
     const auto corner = [&](qreal along, qreal across) {
         return middle + (isFolded(head) ? QPointF(across, along) : QPointF(along, across));
     };
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(hidesError(head) ? colors.alert : isFolded(head) ? colors.accent : colors.muted);
-    painter.drawPolygon(QPolygonF{corner(-half, -flat), corner(half, -flat), corner(0, flat)});
+    painter.setBrush(foldHidesError(head) ? colors.alert : isFolded(head) ? colors.accent : colors.muted);
+    painter.drawPolygon(
+        QPolygonF{corner(-halfWidth, -halfHeight), corner(halfWidth, -halfHeight), corner(0, halfHeight)});
     painter.restore();
 }
 
 /// Paints the number of hidden lines after the first line of a folded block.
-void FileEditor::paintFoldedCount(QPainter& painter, const QTextBlock& head, const QRectF& place) const
+void FileEditor::paintFoldedCount(QPainter& painter, const QTextBlock& head, const QRectF& bounds) const
 {
     const QFontMetrics metrics(font());
     const auto text = tr("… %n more line(s)", nullptr, foldEnd(head) - head.blockNumber());
@@ -436,43 +443,45 @@ void FileEditor::paintFoldedCount(QPainter& painter, const QTextBlock& head, con
     const int left = int(contentOffset().x() + last.right()) + metrics.horizontalAdvance(u' ');
     painter.setFont(font());
     painter.setPen(Theme::instance().colors().muted);
-    painter.drawText(QPoint(left, int(place.top() + last.top()) + metrics.ascent()), text);
+    painter.drawText(QPoint(left, int(bounds.top() + last.top()) + metrics.ascent()), text);
 }
 
 void FileEditor::paintEvent(QPaintEvent* event)
 {
     const auto& theme = Theme::instance();
-    const int line = QFontMetrics(font()).height(), step = line + NotedLayout::gap;
+    const int lineHeight = QFontMetrics(font()).height(), step = lineHeight + AnnotatedTextLayout::lineGap;
     {
         QPainter painter(viewport());
-        eachLine([&](const QTextBlock& block, const QRectF& place) {
-            const bool isPointedAt = block.blockNumber() == m_pointedLine;
-            if (isPointedAt || m_difference.changed.contains(block.blockNumber()))
-                painter.fillRect(QRect(0, int(place.top()) - NotedLayout::gap / 2, viewport()->width(),
-                                     m_layout->textHeight(block) + NotedLayout::gap),
-                    isPointedAt ? theme.soft(theme.colors().pending) : theme.colors().accentSoft);
+        forEachVisibleLine([&](const QTextBlock& block, const QRectF& bounds) {
+            const bool isHighlighted = block.blockNumber() == m_highlightedLine;
+            if (isHighlighted || m_difference.changed.contains(block.blockNumber()))
+                painter.fillRect(QRect(0, int(bounds.top()) - AnnotatedTextLayout::lineGap / 2, viewport()->width(),
+                                     m_layout->textHeight(block) + AnnotatedTextLayout::lineGap),
+                    isHighlighted ? theme.soft(theme.colors().pending) : theme.colors().accentSoft);
         });
     }
     QPlainTextEdit::paintEvent(event);
     QPainter painter(viewport());
-    eachLine([&](const QTextBlock& block, const QRectF& place) {
+    forEachVisibleLine([&](const QTextBlock& block, const QRectF& bounds) {
         if (isFolded(block))
-            paintFoldedCount(painter, block, place);
+            paintFoldedCount(painter, block, bounds);
     });
-    auto struck = font();
-    struck.setStrikeOut(true);
-    painter.setFont(struck);
+    auto strikeOutFont = font();
+    strikeOutFont.setStrikeOut(true);
+    painter.setFont(strikeOutFont);
     painter.setPen(theme.colors().muted);
     const int left = int(contentOffset().x() + document()->documentMargin());
-    eachLine([&](const QTextBlock& block, const QRectF& place) {
-        for (const auto& gone : m_difference.removed) {
-            if (std::max(0, gone.after) != block.blockNumber())
+    forEachVisibleLine([&](const QTextBlock& block, const QRectF& bounds) {
+        for (const auto& removed : m_difference.removed) {
+            if (std::max(0, removed.afterLine) != block.blockNumber())
                 continue;
-            const int shown = int(std::min<qsizetype>(removedMax, gone.lines.size()));
-            int top = int(place.bottom()) - step * shown;
+            const int shown = int(std::min<qsizetype>(removedLinesShownMax, removed.lines.size()));
+            int top = int(bounds.bottom()) - step * shown;
             for (int i = 0; i < shown; ++i, top += step) {
-                const bool isRest = i == removedMax - 1 && gone.lines.size() > removedMax;
-                const auto text = isRest ? tr("… %n more line(s)", nullptr, int(gone.lines.size()) - i) : gone.lines[i];
+                const bool isOverflowLine =
+                    i == removedLinesShownMax - 1 && removed.lines.size() > removedLinesShownMax;
+                const auto text =
+                    isOverflowLine ? tr("… %n more line(s)", nullptr, int(removed.lines.size()) - i) : removed.lines[i];
                 const int indent =
                     int(text.size() - QStringView(text).trimmed().size()); // Don't strike through the indentation.
                 const int begin =
@@ -489,9 +498,9 @@ void FileEditor::resizeEvent(QResizeEvent* event)
     QPlainTextEdit::resizeEvent(event);
     const auto text = viewport()->geometry();
     m_gutter->setGeometry(text.x() - gutterWidth(), text.y(), gutterWidth(), text.height());
-    m_find->place();
+    m_findBar->updatePosition();
     if (event->oldSize().width() != event->size().width())
-        arrangeNotes();
+        layoutNotes();
 }
 
 } // namespace halab::app

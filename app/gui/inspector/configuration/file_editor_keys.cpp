@@ -23,31 +23,31 @@ namespace halab::app {
 
 namespace {
 
-constexpr int indentation = 2;
+constexpr int indentWidth = 2;
 /// Long enough to read the help. The next keystroke hides it.
-constexpr int meaningShownMs = 20'000;
+constexpr int keyHelpDurationMs = 20'000;
 
-int blanksOf(const QString& line)
+int countLeadingSpaces(const QString& line)
 {
-    int blanks = 0;
-    while (blanks < line.size() && line[blanks] == u' ')
-        ++blanks;
-    return blanks;
+    int spaces = 0;
+    while (spaces < line.size() && line[spaces] == u' ')
+        ++spaces;
+    return spaces;
 }
 
 /// Returns the indentation for the line after `line`: one level deeper after a key that opens a block, and aligned with
 /// the first key in a list item.
-int nextIndent(const QString& line)
+int nextLineIndent(const QString& line)
 {
-    const int blanks = blanksOf(line);
-    const auto written = line.trimmed();
-    const bool opens = written.endsWith(u':');
-    if (!written.startsWith(QStringLiteral("- ")))
-        return blanks + (opens ? indentation : 0);
-    return blanks + (opens || written.contains(QStringLiteral(": ")) ? indentation : 0);
+    const int spaces = countLeadingSpaces(line);
+    const auto content = line.trimmed();
+    const bool opensBlock = content.endsWith(u':');
+    if (!content.startsWith(QStringLiteral("- ")))
+        return spaces + (opensBlock ? indentWidth : 0);
+    return spaces + (opensBlock || content.contains(QStringLiteral(": ")) ? indentWidth : 0);
 }
 
-bool isWriting(const QKeyEvent& event)
+bool isTextInput(const QKeyEvent& event)
 {
     const bool isCommand = event.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
     return !event.text().isEmpty() && !isCommand && event.key() != Qt::Key_Tab && event.key() != Qt::Key_Backtab &&
@@ -56,46 +56,46 @@ bool isWriting(const QKeyEvent& event)
 
 /// Returns true for the common shortcuts that move, duplicate, comment or delete lines. Some override shortcuts of the
 /// window.
-bool isOfLines(const QKeyEvent& event)
+bool isLineShortcut(const QKeyEvent& event)
 {
-    const auto with = event.modifiers() & ~Qt::KeypadModifier;
+    const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     const bool isUpOrDown = event.key() == Qt::Key_Up || event.key() == Qt::Key_Down;
     // Ctrl+# is for German keyboards.
     const bool isComment = event.key() == Qt::Key_Slash || event.key() == Qt::Key_NumberSign;
-    return (isUpOrDown && (with == Qt::AltModifier || with == (Qt::AltModifier | Qt::ShiftModifier))) ||
-        (isComment && (with & Qt::ControlModifier)) ||
-        (event.key() == Qt::Key_K && with == (Qt::ControlModifier | Qt::ShiftModifier));
+    return (isUpOrDown && (modifiers == Qt::AltModifier || modifiers == (Qt::AltModifier | Qt::ShiftModifier))) ||
+        (isComment && (modifiers & Qt::ControlModifier)) ||
+        (event.key() == Qt::Key_K && modifiers == (Qt::ControlModifier | Qt::ShiftModifier));
 }
 
 /// Returns true for the common Ctrl+Shift+bracket, and for F4, since not every keyboard layout has bracket keys.
-bool isOfFolds(const QKeyEvent& event)
+bool isFoldShortcut(const QKeyEvent& event)
 {
-    const auto with = event.modifiers() & ~Qt::KeypadModifier;
+    const auto modifiers = event.modifiers() & ~Qt::KeypadModifier;
     const auto key = event.key();
     const bool isBracket = key == Qt::Key_BracketLeft || key == Qt::Key_BracketRight || key == Qt::Key_BraceLeft ||
         key == Qt::Key_BraceRight;
-    return (key == Qt::Key_F4 && with == Qt::NoModifier) ||
-        (isBracket && with == (Qt::ControlModifier | Qt::ShiftModifier));
+    return (key == Qt::Key_F4 && modifiers == Qt::NoModifier) ||
+        (isBracket && modifiers == (Qt::ControlModifier | Qt::ShiftModifier));
 }
 
-bool isWalk(const QKeyEvent& event)
+bool isVerticalMove(const QKeyEvent& event)
 {
     const bool isUpOrDown = event.key() == Qt::Key_Up || event.key() == Qt::Key_Down;
     return isUpOrDown && !(event.modifiers() & ~(Qt::KeypadModifier | Qt::ShiftModifier));
 }
 
-bool isOfFinding(const QKeyEvent& event)
+bool isSearchShortcut(const QKeyEvent& event)
 {
     return event.key() == Qt::Key_F3 || (event.key() == Qt::Key_F && event.modifiers() == Qt::ControlModifier);
 }
 
 } // namespace
 
-void FileEditor::setTabLeaves(bool leaves)
+void FileEditor::setTabMovesFocus(bool movesFocus)
 {
-    setTabChangesFocus(leaves);
-    setAccessibleDescription(leaves ? tr("Tab moves to the next control. Press Ctrl+M to make it indent.")
-                                    : tr("Tab indents. Press Ctrl+M to make it move to the next control."));
+    setTabChangesFocus(movesFocus);
+    setAccessibleDescription(movesFocus ? tr("Tab moves to the next control. Press Ctrl+M to make it indent.")
+                                        : tr("Tab indents. Press Ctrl+M to make it move to the next control."));
 }
 
 bool FileEditor::event(QEvent* event)
@@ -103,68 +103,69 @@ bool FileEditor::event(QEvent* event)
     if (event->type() == QEvent::ShortcutOverride) {
         const auto* key = static_cast<QKeyEvent*>(event);
         const bool isEnter = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter;
-        const bool isOurs = key->modifiers() == Qt::ControlModifier && (isEnter || key->key() == Qt::Key_M);
+        const bool isEditorShortcut = key->modifiers() == Qt::ControlModifier && (isEnter || key->key() == Qt::Key_M);
         // Otherwise the window handles F1.
-        const bool isHelp = key->key() == Qt::Key_F1 && !meaningAt(textCursor()).isEmpty();
-        if (isOurs || isHelp || key->key() == Qt::Key_F8 || isOfLines(*key) || isOfFinding(*key) || isOfFolds(*key)) {
+        const bool isHelp = key->key() == Qt::Key_F1 && !keyHelpFor(textCursor()).isEmpty();
+        if (isEditorShortcut || isHelp || key->key() == Qt::Key_F8 || isLineShortcut(*key) || isSearchShortcut(*key) ||
+            isFoldShortcut(*key)) {
             event->accept();
             return true;
         }
     }
-    return OfferingEditor::event(event);
+    return CompletingEditor::event(event);
 }
 
 void FileEditor::keyPressEvent(QKeyEvent* event)
 {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    if (keyForOffers(*event))
+    if (handleCompletionKey(*event))
         return;
     if (event->modifiers() == Qt::ControlModifier && event->key() == Qt::Key_M)
-        return setTabLeaves(!tabChangesFocus());
+        return setTabMovesFocus(!tabChangesFocus());
     if (event->modifiers() == Qt::ControlModifier && isEnter)
-        return Q_EMIT loadWanted();
+        return Q_EMIT reloadRequested();
     if (event->key() == Qt::Key_F8)
         return goToFinding(event->modifiers() & Qt::ShiftModifier ? -1 : 1);
     if (event->key() == Qt::Key_F1)
-        return showMeaning(textCursor());
-    if (isOfFinding(*event)) {
-        if (event->key() == Qt::Key_F || m_find->isHidden())
-            return m_find->open();
-        return m_find->go(event->modifiers() & Qt::ShiftModifier ? -1 : 1);
+        return showKeyHelp(textCursor());
+    if (isSearchShortcut(*event)) {
+        if (event->key() == Qt::Key_F || m_findBar->isHidden())
+            return m_findBar->open();
+        return m_findBar->goToMatch(event->modifiers() & Qt::ShiftModifier ? -1 : 1);
     }
-    if (isOfFolds(*event))
+    if (isFoldShortcut(*event))
         return toggleFold(textCursor().blockNumber());
-    if (isWalk(*event))
-        return walk(event);
+    if (isVerticalMove(*event))
+        return moveCursorSkippingFolds(event);
     if (event->matches(QKeySequence::MoveToStartOfLine) || event->matches(QKeySequence::SelectStartOfLine)) {
         const bool selects = event->matches(QKeySequence::SelectStartOfLine);
         auto cursor = textCursor();
-        goToStart(cursor, selects ? QTextCursor::KeepAnchor : QTextCursor::MoveAnchor);
+        moveToLineStart(cursor, selects ? QTextCursor::KeepAnchor : QTextCursor::MoveAnchor);
         return setTextCursor(cursor);
     }
     if (isReadOnly())
         return QPlainTextEdit::keyPressEvent(event);
-    if (editLines(*event))
+    if (handleLineShortcut(*event))
         return;
     if (event->key() == Qt::Key_Tab || event->key() == Qt::Key_Backtab)
         return indent(event->key() == Qt::Key_Tab);
-    if (isWriting(*event))
-        setTabLeaves(false); // Once the user types, Tab indents.
+    if (isTextInput(*event))
+        setTabMovesFocus(false); // Once the user types, Tab indents.
     if (isEnter)
-        return beginLine();
+        return insertIndentedNewline();
     QPlainTextEdit::keyPressEvent(event);
-    if (isWriting(*event))
-        offer();
+    if (isTextInput(*event))
+        offerCompletions();
     else
         closePopup();
 }
 
-void FileEditor::walk(QKeyEvent* event)
+void FileEditor::moveCursorSkippingFolds(QKeyEvent* event)
 {
     const int column = textCursor().positionInBlock();
-    m_isWalking = true;
+    m_isSkippingFolds = true;
     QPlainTextEdit::keyPressEvent(event);
-    m_isWalking = false;
+    m_isSkippingFolds = false;
     closePopup();
     auto line = textCursor().block();
     while (line.isValid() && !line.isVisible())
@@ -172,7 +173,7 @@ void FileEditor::walk(QKeyEvent* event)
     if (line == textCursor().block())
         return;
     if (!line.isValid())
-        return openAtCursor(); // No visible line follows the fold.
+        return unfoldAtCursor(); // No visible line follows the fold.
     auto cursor = textCursor();
     cursor.setPosition(line.position() + std::min(column, line.length() - 1),
         event->modifiers() & Qt::ShiftModifier ? QTextCursor::KeepAnchor : QTextCursor::MoveAnchor);
@@ -180,7 +181,7 @@ void FileEditor::walk(QKeyEvent* event)
 }
 
 /// Unfolds the blocks that overlap or adjoin the selection, so that line commands change only visible lines.
-void FileEditor::openTouched()
+void FileEditor::unfoldNearSelection()
 {
     const int first = document()->findBlock(textCursor().selectionStart()).blockNumber() - 1;
     const int last = document()->findBlock(textCursor().selectionEnd()).blockNumber() + 1;
@@ -188,24 +189,24 @@ void FileEditor::openTouched()
     for (const int number : folded)
         if (const auto head = document()->findBlockByNumber(number); number <= last && foldEnd(head) >= first)
             setFolded(head, false);
-    arrangeFolds();
+    updateFoldVisibility();
 }
 
-bool FileEditor::editLines(const QKeyEvent& event)
+bool FileEditor::handleLineShortcut(const QKeyEvent& event)
 {
-    if (!isOfLines(event))
+    if (!isLineShortcut(event))
         return false;
     auto cursor = textCursor();
-    openTouched();
-    const int by = event.key() == Qt::Key_Up ? -1 : 1;
+    unfoldNearSelection();
+    const int direction = event.key() == Qt::Key_Up ? -1 : 1;
     if (event.key() == Qt::Key_K)
         deleteLines(cursor);
     else if (event.key() != Qt::Key_Up && event.key() != Qt::Key_Down)
         toggleComments(cursor);
     else if (event.modifiers() & Qt::ShiftModifier)
-        copyLines(cursor, by);
+        duplicateLines(cursor, direction);
     else
-        moveLines(cursor, by);
+        moveLines(cursor, direction);
     setTextCursor(cursor);
     closePopup();
     ensureCursorVisible();
@@ -214,42 +215,45 @@ bool FileEditor::editLines(const QKeyEvent& event)
 
 /// Enter does not accept a completion with a modifier (Ctrl+Enter reloads). After a fully typed PromQL word, it starts
 /// a new line instead.
-bool FileEditor::enterTakes(const QKeyEvent& event) const
+bool FileEditor::enterAcceptsCompletion(const QKeyEvent& event) const
 {
     if (event.modifiers() != Qt::NoModifier)
         return false;
-    const auto offers = popup()->completions();
-    const auto isTyped = [this](const Completion& one) { return one.text == m_offered.typed; };
-    return !m_offered.expression || isAsked() || hasWalked() || std::none_of(offers.begin(), offers.end(), isTyped);
+    const auto candidates = popup()->completions();
+    const auto matchesPrefix = [this](const Completion& candidate) {
+        return candidate.text == m_activeCompletions.prefix;
+    };
+    return !m_activeCompletions.expression || isCompletionRequested() || hasNavigatedPopup() ||
+        std::none_of(candidates.begin(), candidates.end(), matchesPrefix);
 }
 
-void FileEditor::seriesArrived()
+void FileEditor::onSeriesNamesLoaded()
 {
-    if (hasFocus() && m_offered.expression && m_offered.line == textCursor().blockNumber() &&
-        m_offered.start + m_offered.typed.size() == textCursor().positionInBlock())
-        offer();
+    if (hasFocus() && m_activeCompletions.expression && m_activeCompletions.line == textCursor().blockNumber() &&
+        m_activeCompletions.start + m_activeCompletions.prefix.size() == textCursor().positionInBlock())
+        offerCompletions();
 }
 
 /// Before a word is started, completions open only on request or if the syntax requires a token.
-void FileEditor::offer()
+void FileEditor::offerCompletions()
 {
     const auto cursor = textCursor();
-    if (!m_completions)
+    if (!m_completionProvider)
         return;
-    m_offered = m_completions(cursor.blockNumber(), cursor.positionInBlock());
-    const auto& expression = m_offered.expression;
-    const bool isWhole = !expression &&
-        std::any_of(m_offered.offers.begin(), m_offered.offers.end(),
-            [&](const Completion& one) { return one.text.trimmed() == m_offered.typed; });
-    const bool isBegun = !m_offered.typed.isEmpty() || (expression && expression->isWordDue);
-    if (m_offered.offers.isEmpty() || (!isAsked() && (!isBegun || isWhole)))
+    m_activeCompletions = m_completionProvider(cursor.blockNumber(), cursor.positionInBlock());
+    const auto& expression = m_activeCompletions.expression;
+    const bool isComplete = !expression &&
+        std::any_of(m_activeCompletions.candidates.begin(), m_activeCompletions.candidates.end(),
+            [&](const Completion& candidate) { return candidate.text.trimmed() == m_activeCompletions.prefix; });
+    const bool isStarted = !m_activeCompletions.prefix.isEmpty() || (expression && expression->expectsToken);
+    if (m_activeCompletions.candidates.isEmpty() || (!isCompletionRequested() && (!isStarted || isComplete)))
         return closePopup();
-    showOffers(m_offered.offers, cursor.block().position() + m_offered.start);
+    showCompletions(m_activeCompletions.candidates, cursor.block().position() + m_activeCompletions.start);
 }
 
-void FileEditor::take(const Completion& chosen)
+void FileEditor::insertCompletion(const Completion& chosen)
 {
-    if (const auto expression = m_offered.expression) {
+    if (const auto expression = m_activeCompletions.expression) {
         auto edit = editFor(expression->text, expression->context, chosen);
         if (expression->quote == u'"') // Single quotes are also valid PromQL, and don't end the YAML string.
             edit.text.replace(u'"', u'\'');
@@ -260,44 +264,44 @@ void FileEditor::take(const Completion& chosen)
         cursor.setPosition(int(expression->position + edit.cursor));
         setTextCursor(cursor);
         closePopup();
-        return edit.goesOn ? offer() : void();
+        return edit.goesOn ? offerCompletions() : void();
     }
-    const auto block = document()->findBlockByNumber(m_offered.line);
+    const auto block = document()->findBlockByNumber(m_activeCompletions.line);
     QTextCursor cursor(block);
-    cursor.setPosition(block.position() + m_offered.start);
+    cursor.setPosition(block.position() + m_activeCompletions.start);
     cursor.setPosition(textCursor().position(), QTextCursor::KeepAnchor);
     cursor.insertText(chosen.text);
     setTextCursor(cursor);
     closePopup();
 }
 
-void FileEditor::beginLine()
+void FileEditor::insertIndentedNewline()
 {
     auto cursor = textCursor();
     const auto before = cursor.block().text().left(cursor.positionInBlock());
-    if (const auto blanks = before.size() - before.trimmed().size() - blanksOf(before);
-        !cursor.hasSelection() && blanks > 0)
-        cursor.movePosition(QTextCursor::Left, QTextCursor::KeepAnchor, int(blanks)); // Remove trailing spaces.
-    cursor.insertText(u'\n' + QString(nextIndent(before), u' '));
+    if (const auto spaces = before.size() - before.trimmed().size() - countLeadingSpaces(before);
+        !cursor.hasSelection() && spaces > 0)
+        cursor.movePosition(QTextCursor::Left, QTextCursor::KeepAnchor, int(spaces)); // Remove trailing spaces.
+    cursor.insertText(u'\n' + QString(nextLineIndent(before), u' '));
     setTextCursor(cursor);
     ensureCursorVisible();
 }
 
-void FileEditor::indent(bool more)
+void FileEditor::indent(bool increase)
 {
     auto cursor = textCursor();
-    if (more && !cursor.hasSelection())
-        return cursor.insertText(QString(indentation - cursor.positionInBlock() % indentation, u' '));
+    if (increase && !cursor.hasSelection())
+        return cursor.insertText(QString(indentWidth - cursor.positionInBlock() % indentWidth, u' '));
     auto block = document()->findBlock(cursor.selectionStart());
     const auto last = document()->findBlock(std::max(cursor.selectionStart(), cursor.selectionEnd() - 1));
     cursor.beginEditBlock();
     for (;; block = block.next()) {
         QTextCursor line(block);
-        if (more) {
-            line.insertText(QString(indentation, u' '));
+        if (increase) {
+            line.insertText(QString(indentWidth, u' '));
         } else {
             line.movePosition(
-                QTextCursor::Right, QTextCursor::KeepAnchor, std::min(indentation, blanksOf(block.text())));
+                QTextCursor::Right, QTextCursor::KeepAnchor, std::min(indentWidth, countLeadingSpaces(block.text())));
             line.removeSelectedText();
         }
         if (block == last || !block.next().isValid())
@@ -308,7 +312,7 @@ void FileEditor::indent(bool more)
 
 void FileEditor::mousePressEvent(QMouseEvent* event)
 {
-    setTabLeaves(false);
+    setTabMovesFocus(false);
     closePopup();
     QPlainTextEdit::mousePressEvent(event);
 }
@@ -316,7 +320,7 @@ void FileEditor::mousePressEvent(QMouseEvent* event)
 void FileEditor::focusInEvent(QFocusEvent* event)
 {
     if (event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason)
-        setTabLeaves(true);
+        setTabMovesFocus(true);
     QPlainTextEdit::focusInEvent(event);
 }
 
@@ -324,46 +328,48 @@ void FileEditor::focusOutEvent(QFocusEvent* event)
 {
     QPlainTextEdit::focusOutEvent(event);
     closePopup();
-    if (m_writtenLine >= 0 && event->reason() != Qt::PopupFocusReason)
+    if (m_lineBeingEdited >= 0 && event->reason() != Qt::PopupFocusReason)
         showAllFindings();
 }
 
-QString FileEditor::meaningAt(const QTextCursor& place) const
+QString FileEditor::keyHelpFor(const QTextCursor& position) const
 {
-    return m_meanings ? m_meanings(place.blockNumber(), place.positionInBlock()) : QString();
+    return m_keyHelpProvider ? m_keyHelpProvider(position.blockNumber(), position.positionInBlock()) : QString();
 }
 
 /// Shows the help below the line, like the completion popup.
-void FileEditor::showMeaning(const QTextCursor& place)
+void FileEditor::showKeyHelp(const QTextCursor& position)
 {
-    const auto line = cursorRect(place);
-    QToolTip::showText(viewport()->mapToGlobal(line.bottomLeft()), meaningAt(place), viewport(),
-        line.adjusted(0, 0, 1, 0), meaningShownMs);
+    const auto line = cursorRect(position);
+    QToolTip::showText(viewport()->mapToGlobal(line.bottomLeft()), keyHelpFor(position), viewport(),
+        line.adjusted(0, 0, 1, 0), keyHelpDurationMs);
 }
 
 bool FileEditor::viewportEvent(QEvent* event)
 {
     if (event->type() != QEvent::ToolTip)
-        return OfferingEditor::viewportEvent(event);
+        return CompletingEditor::viewportEvent(event);
     const auto at = static_cast<QHelpEvent*>(event)->pos();
-    const auto place = cursorForPosition(at);
-    const auto line = cursorRect(place);
+    const auto position = cursorForPosition(at);
+    const auto line = cursorRect(position);
     const bool isText = at.y() >= line.top() && at.y() <= line.bottom() && std::abs(at.x() - line.x()) <= line.height();
-    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), isText ? meaningAt(place) : QString(), viewport());
+    QToolTip::showText(
+        static_cast<QHelpEvent*>(event)->globalPos(), isText ? keyHelpFor(position) : QString(), viewport());
     return true;
 }
 
 /// Replaces the entire text with a dropped or pasted file. This can be undone.
-void FileEditor::takeFile(const QList<QUrl>& files)
+void FileEditor::loadDroppedFile(const QList<QUrl>& files)
 {
     if (files.size() != 1)
-        return Q_EMIT dropRefused(tr("Drop one file only. Its text replaces the text in the editor."));
+        return Q_EMIT dropRejected(tr("Drop one file only. Its text replaces the text in the editor."));
     const auto path = files.front().toLocalFile();
-    const auto text = readUserFile(path, textMax);
+    const auto text = readUserFile(path, textLengthMax);
     if (!text)
-        return Q_EMIT dropRefused(
-            tr("Could not read %1: %2.").arg(shownLine(QFileInfo(path).fileName()), shownText(text.error().message)));
-    replaceText(shownText(QString::fromStdString(*text).replace(QStringLiteral("\r\n"), QStringLiteral("\n"))));
+        return Q_EMIT dropRejected(
+            tr("Could not read %1: %2.")
+                .arg(sanitizeLine(QFileInfo(path).fileName()), sanitizeText(text.error().message)));
+    replaceText(sanitizeText(QString::fromStdString(*text).replace(QStringLiteral("\r\n"), QStringLiteral("\n"))));
     showAllFindings();
 }
 
@@ -371,12 +377,13 @@ void FileEditor::takeFile(const QList<QUrl>& files)
 void FileEditor::insertFromMimeData(const QMimeData* source)
 {
     if (const auto urls = source->urls(); !urls.isEmpty() && urls.front().isLocalFile())
-        return takeFile(urls);
-    const auto room = textMax - document()->characterCount();
-    const auto text = shownText(source->text().replace(QStringLiteral("\r\n"), QStringLiteral("\n")));
-    auto place = textCursor();
-    place.setPosition(place.selectionStart());
-    insertPlainText(pastedText(text, place.block().text().left(place.positionInBlock())).left(std::max(0, room)));
+        return loadDroppedFile(urls);
+    const auto capacity = textLengthMax - document()->characterCount();
+    const auto text = sanitizeText(source->text().replace(QStringLiteral("\r\n"), QStringLiteral("\n")));
+    auto position = textCursor();
+    position.setPosition(position.selectionStart());
+    insertPlainText(
+        reindentPastedYaml(text, position.block().text().left(position.positionInBlock())).left(std::max(0, capacity)));
 }
 
 } // namespace halab::app

@@ -18,16 +18,16 @@ namespace halab::app {
 
 namespace {
 
-constexpr int foundMax = 2000; ///< Further matches are ignored.
-constexpr int besideEditor = 10, fieldLeast = 5, fieldMost = 12;
+constexpr int searchMatchesMax = 2000; ///< Further matches are ignored.
+constexpr int findBarMargin = 10, queryFieldCharsMin = 5, queryFieldCharsMax = 12;
 
 } // namespace
 
 FindBar::FindBar(QPlainTextEdit* editor)
     : QFrame(editor)
     , m_editor(*editor)
-    , m_text(new QLineEdit(this))
-    , m_count(new QLabel(this))
+    , m_queryField(new QLineEdit(this))
+    , m_countLabel(new QLabel(this))
 {
     setObjectName(QStringLiteral("findBar"));
     setProperty("card", "true");
@@ -36,39 +36,40 @@ FindBar::FindBar(QPlainTextEdit* editor)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(6, 5, 6, 5);
     row->setSpacing(4);
-    m_text->setObjectName(QStringLiteral("findText"));
-    m_text->setAccessibleName(tr("Find in this file"));
-    m_text->setPlaceholderText(tr("Find"));
-    m_text->installEventFilter(this);
-    m_count->setObjectName(QStringLiteral("findCount"));
-    m_count->setProperty("role", "muted");
-    auto* before = makeIconButton(this, "findBefore", tr("Previous match"), QStringLiteral("Shift+F3"));
-    auto* next = makeIconButton(this, "findNext", tr("Next match"), QStringLiteral("F3"));
-    auto* end = makeIconButton(this, "findClose", tr("Close"), QStringLiteral("Esc"));
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_text, m_count, before, next, end})
+    m_queryField->setObjectName(QStringLiteral("findText"));
+    m_queryField->setAccessibleName(tr("Find in this file"));
+    m_queryField->setPlaceholderText(tr("Find"));
+    m_queryField->installEventFilter(this);
+    m_countLabel->setObjectName(QStringLiteral("findCount"));
+    m_countLabel->setProperty("role", "muted");
+    auto* previousButton = makeIconButton(this, "findBefore", tr("Previous match"), QStringLiteral("Shift+F3"));
+    auto* nextButton = makeIconButton(this, "findNext", tr("Next match"), QStringLiteral("F3"));
+    auto* closeButton = makeIconButton(this, "findClose", tr("Close"), QStringLiteral("Esc"));
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{m_queryField, m_countLabel, previousButton, nextButton, closeButton})
         row->addWidget(widget);
-    const auto dress = [this, before, next, end] {
+    const auto applyTheme = [this, previousButton, nextButton, closeButton] {
         const auto color = Theme::instance().colors().text;
-        before->setIcon(symbolIcon(Symbol::Up, color));
-        next->setIcon(symbolIcon(Symbol::Down, color));
-        end->setIcon(symbolIcon(Symbol::Cross, color));
-        m_text->setMinimumWidth(fieldLeast * Theme::letter()); // Lets the bar fit a narrow editor.
-        m_text->setMaximumWidth(fieldMost * Theme::letter());
+        previousButton->setIcon(symbolIcon(Symbol::Up, color));
+        nextButton->setIcon(symbolIcon(Symbol::Down, color));
+        closeButton->setIcon(symbolIcon(Symbol::Cross, color));
+        m_queryField->setMinimumWidth(queryFieldCharsMin * Theme::letter()); // Lets the bar fit a narrow editor.
+        m_queryField->setMaximumWidth(queryFieldCharsMax * Theme::letter());
     };
-    connect(before, &QToolButton::clicked, this, [this] { go(-1); });
-    connect(next, &QToolButton::clicked, this, [this] { go(1); });
-    connect(end, &QToolButton::clicked, this, &FindBar::close);
-    connect(m_text, &QLineEdit::textChanged, this, [this] {
-        look();
-        if (!m_found.isEmpty()) { // Search from the cursor.
+    connect(previousButton, &QToolButton::clicked, this, [this] { goToMatch(-1); });
+    connect(nextButton, &QToolButton::clicked, this, [this] { goToMatch(1); });
+    connect(closeButton, &QToolButton::clicked, this, &FindBar::close);
+    connect(m_queryField, &QLineEdit::textChanged, this, [this] {
+        updateMatches();
+        if (!m_matches.isEmpty()) { // Search from the cursor.
             auto cursor = m_editor.textCursor();
             cursor.setPosition(cursor.selectionStart());
             m_editor.setTextCursor(cursor);
-            go(1);
+            goToMatch(1);
         }
     });
-    connect(&Theme::instance(), &Theme::changed, this, dress);
-    dress();
+    connect(&Theme::instance(), &Theme::changed, this, applyTheme);
+    applyTheme();
     hide();
 }
 
@@ -78,83 +79,85 @@ void FindBar::open()
     show();
     raise();
     if (!selected.isEmpty() && !selected.contains(QChar::ParagraphSeparator))
-        m_text->setText(selected);
-    look();
-    place();
-    m_text->setFocus(Qt::ShortcutFocusReason);
-    m_text->selectAll();
+        m_queryField->setText(selected);
+    updateMatches();
+    updatePosition();
+    m_queryField->setFocus(Qt::ShortcutFocusReason);
+    m_queryField->selectAll();
 }
 
 void FindBar::close()
 {
     hide();
     m_editor.setFocus(Qt::OtherFocusReason);
-    Q_EMIT changed();
+    Q_EMIT matchesChanged();
 }
 
-void FindBar::look()
+void FindBar::updateMatches()
 {
-    m_found.clear();
-    const auto wanted = m_text->text();
-    auto at = wanted.isEmpty() ? QTextCursor() : m_editor.document()->find(wanted);
-    for (; !at.isNull() && m_found.size() < foundMax; at = m_editor.document()->find(wanted, at))
-        m_found << at;
-    tell();
-    Q_EMIT changed();
+    m_matches.clear();
+    const auto query = m_queryField->text();
+    auto match = query.isEmpty() ? QTextCursor() : m_editor.document()->find(query);
+    for (; !match.isNull() && m_matches.size() < searchMatchesMax; match = m_editor.document()->find(query, match))
+        m_matches << match;
+    updateCountLabel();
+    Q_EMIT matchesChanged();
 }
 
-void FindBar::go(int by)
+void FindBar::goToMatch(int direction)
 {
-    if (m_found.isEmpty())
+    if (m_matches.isEmpty())
         return;
     const auto cursor = m_editor.textCursor();
-    const bool isAtMatch = std::any_of(m_found.begin(), m_found.end(), [&](const QTextCursor& one) {
-        return one.selectionStart() == cursor.selectionStart() && one.selectionEnd() == cursor.selectionEnd();
+    const bool isAtMatch = std::any_of(m_matches.begin(), m_matches.end(), [&](const QTextCursor& match) {
+        return match.selectionStart() == cursor.selectionStart() && match.selectionEnd() == cursor.selectionEnd();
     });
-    const int from = cursor.selectionStart() + (isAtMatch && by > 0 ? 1 : 0);
-    auto wanted = by > 0 ? m_found.front() : m_found.back(); // Wrap around.
-    for (qsizetype i = 0; i < m_found.size(); ++i) {
-        const auto& one = m_found[by > 0 ? m_found.size() - 1 - i : i];
-        if (by > 0 ? one.selectionStart() >= from : one.selectionStart() < from)
-            wanted = one;
+    const int from = cursor.selectionStart() + (isAtMatch && direction > 0 ? 1 : 0);
+    auto target = direction > 0 ? m_matches.front() : m_matches.back(); // Wrap around.
+    for (qsizetype i = 0; i < m_matches.size(); ++i) {
+        const auto& match = m_matches[direction > 0 ? m_matches.size() - 1 - i : i];
+        if (direction > 0 ? match.selectionStart() >= from : match.selectionStart() < from)
+            target = match;
     }
-    m_editor.setTextCursor(wanted);
+    m_editor.setTextCursor(target);
     m_editor.centerCursor();
-    tell();
-    Q_EMIT changed();
+    updateCountLabel();
+    Q_EMIT matchesChanged();
 }
 
-void FindBar::tell()
+void FindBar::updateCountLabel()
 {
     const int at = m_editor.textCursor().selectionStart();
-    const auto now = std::find_if(
-        m_found.begin(), m_found.end(), [&](const QTextCursor& one) { return one.selectionStart() == at; });
-    m_count->setText(m_text->text().isEmpty() ? QString()
-            : m_found.isEmpty()
-            ? tr("No match")
-            : tr("%1 of %2").arg(now == m_found.end() ? 0 : now - m_found.begin() + 1).arg(m_found.size()));
-    place();
+    const auto current = std::find_if(
+        m_matches.begin(), m_matches.end(), [&](const QTextCursor& match) { return match.selectionStart() == at; });
+    m_countLabel->setText(m_queryField->text().isEmpty() ? QString()
+            : m_matches.isEmpty()                        ? tr("No match")
+                                                         : tr("%1 of %2")
+                                        .arg(current == m_matches.end() ? 0 : current - m_matches.begin() + 1)
+                                        .arg(m_matches.size()));
+    updatePosition();
 }
 
-void FindBar::place()
+void FindBar::updatePosition()
 {
-    const int bar = m_editor.verticalScrollBar()->isVisible() ? m_editor.verticalScrollBar()->width() : 0;
-    const int room = m_editor.width() - bar - 2 * besideEditor;
-    const auto size = sizeHint().boundedTo({std::max(room, 0), sizeHint().height()});
-    setGeometry(m_editor.width() - bar - besideEditor - size.width(), besideEditor / 2, size.width(), size.height());
+    const int scrollBarWidth = m_editor.verticalScrollBar()->isVisible() ? m_editor.verticalScrollBar()->width() : 0;
+    const int availableWidth = m_editor.width() - scrollBarWidth - 2 * findBarMargin;
+    const auto size = sizeHint().boundedTo({std::max(availableWidth, 0), sizeHint().height()});
+    setGeometry(m_editor.width() - scrollBarWidth - findBarMargin - size.width(), findBarMargin / 2, size.width(),
+        size.height());
 }
 
-QList<QTextEdit::ExtraSelection> FindBar::marks() const
+QList<QTextEdit::ExtraSelection> FindBar::matchHighlights() const
 {
     QList<QTextEdit::ExtraSelection> out;
     if (isHidden())
         return out;
     const auto& theme = Theme::instance();
-    for (const auto& one : m_found) {
+    for (const auto& match : m_matches) {
         QTextEdit::ExtraSelection mark;
-        mark.cursor = one;
-        const bool isNow = one.selectionStart() == m_editor.textCursor().selectionStart();
-        mark.format.setBackground(theme.soft(isNow ? theme.colors().accent : theme.colors().pending));
+        mark.cursor = match;
+        const bool isCurrent = match.selectionStart() == m_editor.textCursor().selectionStart();
+        mark.format.setBackground(theme.soft(isCurrent ? theme.colors().accent : theme.colors().pending));
         out << mark;
     }
     return out;
@@ -168,16 +171,16 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event)
     const auto* key = static_cast<QKeyEvent*>(event);
     const bool isBack = key->modifiers() & Qt::ShiftModifier;
     const bool isFind = key->key() == Qt::Key_F && key->modifiers() == Qt::ControlModifier;
-    const bool isGo = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter || key->key() == Qt::Key_F3;
-    if (!isFind && !isGo && key->key() != Qt::Key_Escape)
+    const bool isNavigation = key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter || key->key() == Qt::Key_F3;
+    if (!isFind && !isNavigation && key->key() != Qt::Key_Escape)
         return QFrame::eventFilter(watched, event);
     event->accept();
     if (event->type() == QEvent::ShortcutOverride)
         return true;
     if (isFind)
-        m_text->selectAll();
-    else if (isGo)
-        go(isBack ? -1 : 1);
+        m_queryField->selectAll();
+    else if (isNavigation)
+        goToMatch(isBack ? -1 : 1);
     else
         close();
     return true;

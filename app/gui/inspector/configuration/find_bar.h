@@ -22,27 +22,27 @@ public:
     /// Shows and focuses the bar, using the editor's selection as the query.
     void open();
     /// Selects the next (1) or previous (-1) match, wrapping around.
-    void go(int by);
+    void goToMatch(int direction);
     /// Searches again after the document or the query has changed.
-    void look();
-    void place();
+    void updateMatches();
+    void updatePosition();
     /// Returns the highlights for the editor to show. Empty while the bar is closed.
-    QList<QTextEdit::ExtraSelection> marks() const;
+    QList<QTextEdit::ExtraSelection> matchHighlights() const;
 
 Q_SIGNALS:
-    void changed(); ///< Emitted when matchHighlights() changes.
+    void matchesChanged(); ///< Emitted when matchHighlights() changes.
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     void close();
-    void tell();
+    void updateCountLabel();
 
     QPlainTextEdit& m_editor;
-    QLineEdit* m_text;
-    QLabel* m_count;
-    QList<QTextCursor> m_found;
+    QLineEdit* m_queryField;
+    QLabel* m_countLabel;
+    QList<QTextCursor> m_matches;
 };
 
 } // namespace halab::app

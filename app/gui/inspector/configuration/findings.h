@@ -14,45 +14,45 @@
 namespace halab::app {
 
 /// A text replacement that fixes a finding. Valid only while the text is the same as when it was linted.
-struct Repair {
+struct EditorRepair {
     int line = 0, column = 0; ///< 0-based.
     QString before, after; ///< The old and the new text; either may span several lines.
     QString lineText; ///< The complete text of `line` when it was linted.
 
-    bool operator==(const Repair&) const = default;
+    bool operator==(const EditorRepair&) const = default;
 };
 
 /// An error, warning or hint that the editor shows below a line.
-struct Finding {
+struct EditorFinding {
     int line = 0; ///< 0-based.
     int column = 0; ///< The 0-based start of the offending text.
     int length = 0; ///< The length of the offending text, which is underlined.
     QString text;
     bool isError = true; ///< If false, the file loads but may not do what it seems to.
-    QString fix{}; ///< A suggested correction of the offending text; empty if unknown.
+    QString replacement{}; ///< A suggested correction of the offending text; empty if unknown.
     QString help{}; ///< An explanation, or advice on fixing the problem.
     // Set only by the linter, which checks all nodes together:
     bool isHint = false; ///< Merely informational.
-    std::optional<Repair> repair{};
+    std::optional<EditorRepair> repair{};
 
-    bool operator==(const Finding&) const = default;
+    bool operator==(const EditorFinding&) const = default;
 };
 
 /// The editor does not validate longer texts; only the node does, when it loads them.
-inline constexpr qsizetype judgedMax = 200'000;
+inline constexpr qsizetype validatedLengthMax = 200'000;
 
 /// A node's configuration file, with the context needed to validate it and to offer completions.
-struct FileToJudge {
+struct ConfigFileInput {
     lab::NodeKind kind = lab::NodeKind::Prometheus;
     QString path;
-    bool isMain = true; ///< True for the file that --config.file names.
+    bool isMainConfig = true; ///< True for the file that --config.file names.
     QString text;
     QMap<QString, lab::NodeKind> nodes{}; ///< All nodes of the lab, by name.
-    QString like{}; ///< The release that the node emulates (--like); empty for the default.
+    QString release{}; ///< The release that the node emulates (--like); empty for the default.
     QString features{}; ///< The values of --enable-feature, separated by commas.
 };
 
 /// Returns the file's findings in line order, at most one per line.
-QList<Finding> findingsOf(const FileToJudge& file);
+QList<EditorFinding> validateConfigFile(const ConfigFileInput& file);
 
 } // namespace halab::app

@@ -19,11 +19,11 @@ namespace halab::app {
 namespace {
 
 /// Scrolls all enclosing scroll areas (the list and the page) to make `widget` visible.
-void bringIntoSight(QWidget* widget)
+void scrollIntoView(QWidget* widget)
 {
-    settleLayouts(); // A widget that was just added has no geometry yet.
-    for (auto* above = widget->parentWidget(); above; above = above->parentWidget())
-        if (auto* area = qobject_cast<QScrollArea*>(above))
+    flushLayoutRequests(); // A widget that was just added has no geometry yet.
+    for (auto* ancestor = widget->parentWidget(); ancestor; ancestor = ancestor->parentWidget())
+        if (auto* area = qobject_cast<QScrollArea*>(ancestor))
             area->ensureWidgetVisible(widget, 0, 0);
 }
 
@@ -35,78 +35,78 @@ FlagList::FlagList(QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 6, 16, 2);
     column->setSpacing(6);
-    auto* head = new QHBoxLayout;
-    head->setSpacing(8);
-    auto* when = new ElidedLabel(this);
-    when->setText(tr("changes need a restart"));
-    when->setToolTip(tr("The node reads its flags only when it starts"));
-    when->setProperty("role", "muted");
-    when->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    head->addWidget(when, 1);
-    m_add = new QPushButton(tr("Flag"), this);
-    m_add->setObjectName(QStringLiteral("addFlag"));
-    m_add->setAccessibleName(tr("Add a flag"));
-    head->addWidget(m_add);
-    column->addLayout(head);
-    m_inside = new QWidget;
-    m_column = new QVBoxLayout(m_inside);
-    m_column->setContentsMargins(0, 0, 4, 0);
-    m_column->setSpacing(6);
-    m_column->addStretch(1);
-    m_area = new QScrollArea(this);
-    m_area->setWidgetResizable(true);
-    m_area->setFrameShape(QFrame::NoFrame);
-    m_area->setFocusPolicy(Qt::NoFocus);
-    m_area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_area->setWidget(m_inside);
-    column->addWidget(m_area, 1);
-    connect(m_add, &QPushButton::clicked, this, [this] {
+    auto* header = new QHBoxLayout;
+    header->setSpacing(8);
+    auto* restartHint = new ElidedLabel(this);
+    restartHint->setText(tr("changes need a restart"));
+    restartHint->setToolTip(tr("The node reads its flags only when it starts"));
+    restartHint->setProperty("role", "muted");
+    restartHint->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    header->addWidget(restartHint, 1);
+    m_addButton = new QPushButton(tr("Flag"), this);
+    m_addButton->setObjectName(QStringLiteral("addFlag"));
+    m_addButton->setAccessibleName(tr("Add a flag"));
+    header->addWidget(m_addButton);
+    column->addLayout(header);
+    m_rowContainer = new QWidget;
+    m_rowLayout = new QVBoxLayout(m_rowContainer);
+    m_rowLayout->setContentsMargins(0, 0, 4, 0);
+    m_rowLayout->setSpacing(6);
+    m_rowLayout->addStretch(1);
+    m_scrollArea = new QScrollArea(this);
+    m_scrollArea->setWidgetResizable(true);
+    m_scrollArea->setFrameShape(QFrame::NoFrame);
+    m_scrollArea->setFocusPolicy(Qt::NoFocus);
+    m_scrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_scrollArea->setWidget(m_rowContainer);
+    column->addWidget(m_scrollArea, 1);
+    connect(m_addButton, &QPushButton::clicked, this, [this] {
         auto* row = addRow({});
-        arrange();
+        updateLayout();
         row->nameField()->setFocus(Qt::OtherFocusReason);
-        bringIntoSight(row);
+        scrollIntoView(row);
     });
     const auto applyTheme = [this] {
-        m_add->setIcon(symbolIcon(Symbol::Plus, Theme::instance().colors().text));
-        arrange();
+        m_addButton->setIcon(symbolIcon(Symbol::Plus, Theme::instance().colors().text));
+        updateLayout();
     };
     connect(&Theme::instance(), &Theme::changed, this, applyTheme);
     applyTheme();
 }
 
-void FlagList::begin(lab::NodeKind kind, bool isAll)
+void FlagList::resetForNode(lab::NodeKind kind, bool showsUnsetFlags)
 {
-    m_known.clear();
+    m_knownFlags.clear();
     for (const auto& flag : lab::kindOf(kind).flags())
-        m_known.insert(QString::fromStdString(flag.name),
-            {QString::fromStdString(flag.value), QString::fromStdString(flag.about)});
-    m_isAll = isAll;
+        m_knownFlags.insert(QString::fromStdString(flag.name),
+            {QString::fromStdString(flag.defaultValue), QString::fromStdString(flag.description)});
+    m_showsUnsetFlags = showsUnsetFlags;
     rebuild({});
 }
 
 FlagRow* FlagList::addRow(const FlagText& flag)
 {
-    auto* row = new FlagRow(flag, m_known.keys(), m_inside);
-    row->show(m_known.value(flag.name));
-    m_column->insertWidget(int(m_rows.size()), row);
+    auto* row = new FlagRow(flag, m_knownFlags.keys(), m_rowContainer);
+    row->showInfo(m_knownFlags.value(flag.name));
+    m_rowLayout->insertWidget(int(m_rows.size()), row);
     row->setVisible(true); // The layout would show it only later, and a hidden row cannot be scrolled into view.
     m_rows << row;
     connect(row, &FlagRow::edited, this, [this, row] {
         Q_EMIT edited();
-        arrange(); // The row may now have a note.
-        bringIntoSight(row);
+        updateLayout(); // The row may now have a note.
+        scrollIntoView(row);
     });
-    connect(row, &FlagRow::entered, this, &FlagList::startWanted);
-    connect(row, &FlagRow::removed, this, [this, row] {
+    connect(row, &FlagRow::returnPressed, this, &FlagList::restartRequested);
+    connect(row, &FlagRow::removeRequested, this, [this, row] {
         const auto name = row->flag().name;
-        const auto isSame = [&](const FlagRow* one) { return one->flag().name == name; };
-        if (m_isAll && std::count_if(m_rows.begin(), m_rows.end(), isSame) == 1)
+        const auto isSame = [&](const FlagRow* candidate) { return candidate->flag().name == name; };
+        if (m_showsUnsetFlags && std::count_if(m_rows.begin(), m_rows.end(), isSame) == 1)
             return row->valueField()->clear(); // Every known flag keeps a row.
         m_rows.removeOne(row);
         row->hide();
         row->deleteLater();
-        m_add->setFocus(Qt::OtherFocusReason);
-        arrange();
+        m_addButton->setFocus(Qt::OtherFocusReason);
+        updateLayout();
         Q_EMIT edited();
     });
     return row;
@@ -118,67 +118,68 @@ void FlagList::rebuild(const QList<FlagText>& flags)
     m_rows.clear();
     for (const auto& flag : flags) {
         addRow(flag);
-        m_rows.last()->setGiven(true);
+        m_rows.last()->setExplicit(true);
     }
-    if (m_isAll)
-        for (const auto& name : m_known.keys())
+    if (m_showsUnsetFlags)
+        for (const auto& name : m_knownFlags.keys())
             if (std::none_of(flags.begin(), flags.end(), [&](const FlagText& flag) { return flag.name == name; }))
                 addRow({name, {}});
-    arrange();
+    updateLayout();
 }
 
 QList<FlagText> FlagList::flags() const
 {
     QList<FlagText> flags;
     for (const auto* row : m_rows)
-        if (row->isGiven())
+        if (row->isSet())
             flags << row->flag();
     return flags;
 }
 
-void FlagList::goTo(const QString& name)
+void FlagList::scrollToFlag(const QString& name)
 {
-    const auto row = std::ranges::find_if(m_rows, [&](const FlagRow* one) { return one->flag().name == name; });
+    const auto row =
+        std::ranges::find_if(m_rows, [&](const FlagRow* candidate) { return candidate->flag().name == name; });
     if (row != m_rows.end())
-        bringIntoSight(*row);
+        scrollIntoView(*row);
 }
 
-void FlagList::show(const Draft& draft)
+void FlagList::showDraft(const NodeConfigDraft& draft)
 {
     if (flags() != draft.flags())
         rebuild(draft.flags());
-    QMap<QString, QStringList> given;
-    for (const auto& flag : draft.givenFlags())
-        given[flag.name] << flag.value;
-    m_changed = 0;
+    QMap<QString, QStringList> originalValues;
+    for (const auto& flag : draft.originalFlags())
+        originalValues[flag.name] << flag.value;
+    m_changedCount = 0;
     for (auto* row : m_rows) {
-        const auto [name, value, refusal] = row->flag();
-        const auto was = given[name].isEmpty() ? QString() : given[name].takeFirst();
-        const bool differs = value != was;
-        m_changed += differs ? 1 : 0;
-        const bool hasNote = differs && refusal.isEmpty();
-        row->setNote(!hasNote ? QString() : was.isEmpty() ? tr("new") : tr("was %1").arg(was));
+        const auto [name, value, error] = row->flag();
+        const auto originalValue = originalValues[name].isEmpty() ? QString() : originalValues[name].takeFirst();
+        const bool differs = value != originalValue;
+        m_changedCount += differs ? 1 : 0;
+        const bool hasNote = differs && error.isEmpty();
+        row->setNote(!hasNote ? QString() : originalValue.isEmpty() ? tr("new") : tr("was %1").arg(originalValue));
     }
-    for (const auto& left : given)
-        m_changed += int(left.size());
+    for (const auto& removedValues : originalValues)
+        m_changedCount += int(removedValues.size());
 }
 
-void FlagList::arrange()
+void FlagList::updateLayout()
 {
-    int highest = 0;
+    int rowHeightMax = 0;
     for (auto* row : m_rows) {
-        row->arrange(width() - 36);
+        row->layoutForWidth(width() - 36);
         row->layout()->activate();
-        highest = std::max(highest, row->sizeHint().height() + m_column->spacing());
+        rowHeightMax = std::max(rowHeightMax, row->sizeHint().height() + m_rowLayout->spacing());
     }
-    m_area->setMinimumHeight(highest); // Require only one row, so that the buttons below stay visible.
+    m_scrollArea->setMinimumHeight(rowHeightMax); // Require only one row, so that the buttons below stay visible.
 }
 
 void FlagList::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     if (event->oldSize().width() != event->size().width())
-        arrange();
+        updateLayout();
 }
 
 } // namespace halab::app

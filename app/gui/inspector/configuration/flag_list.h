@@ -21,17 +21,17 @@ public:
 
     /// Clears the list for another node. `showsUnsetFlags`, used for nodes without files, adds a row for every known
     /// flag.
-    void begin(lab::NodeKind kind, bool isAll);
-    void show(const Draft& draft);
+    void resetForNode(lab::NodeKind kind, bool showsUnsetFlags);
+    void showDraft(const NodeConfigDraft& draft);
     QList<FlagText> flags() const;
     /// Scrolls to the first row of the flag, if there is one.
-    void goTo(const QString& name);
-    int changed() const { return m_changed; } ///< Returns how many flags differ from the lab's.
+    void scrollToFlag(const QString& name);
+    int changedCount() const { return m_changedCount; } ///< Returns how many flags differ from the lab's.
     const QList<FlagRow*>& rows() const { return m_rows; }
 
 Q_SIGNALS:
     void edited();
-    void startWanted();
+    void restartRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -39,16 +39,16 @@ protected:
 private:
     FlagRow* addRow(const FlagText& flag);
     void rebuild(const QList<FlagText>& flags);
-    void arrange();
+    void updateLayout();
 
-    QMap<QString, FlagRow::Known> m_known; ///< All flags that this kind of node accepts, by name.
-    bool m_isAll = false;
-    int m_changed = 0;
+    QMap<QString, FlagRow::FlagInfo> m_knownFlags; ///< All flags that this kind of node accepts, by name.
+    bool m_showsUnsetFlags = false;
+    int m_changedCount = 0;
     QList<FlagRow*> m_rows;
-    QPushButton* m_add = nullptr;
-    QScrollArea* m_area = nullptr;
-    QWidget* m_inside = nullptr;
-    QVBoxLayout* m_column = nullptr;
+    QPushButton* m_addButton = nullptr;
+    QScrollArea* m_scrollArea = nullptr;
+    QWidget* m_rowContainer = nullptr;
+    QVBoxLayout* m_rowLayout = nullptr;
 };
 
 } // namespace halab::app

@@ -16,140 +16,144 @@ namespace halab::app {
 
 namespace {
 
-constexpr int flagTextMax = 2000;
+constexpr int flagLengthMax = 2000;
 /// In a row narrower than this many characters, the value goes below the name.
-constexpr int rowWideLetters = 40;
-constexpr int nameLetters = 17;
+constexpr int wideRowCharsMin = 40;
+constexpr int flagNameWidthChars = 17;
 
 } // namespace
 
 FlagRow::FlagRow(const FlagText& flag, const QStringList& names, QWidget* parent)
     : QWidget(parent)
-    , m_first(flag)
+    , m_initialFlag(flag)
 {
-    m_row = new QBoxLayout(QBoxLayout::LeftToRight, this);
-    m_row->setContentsMargins(0, 0, 0, 0);
-    m_row->setSpacing(4);
-    const auto shown = QStringLiteral("--") + shownLine(flag.name);
-    const bool isNew = flag.name.isEmpty() || !flag.refusal.isEmpty();
+    m_layout = new QBoxLayout(QBoxLayout::LeftToRight, this);
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->setSpacing(4);
+    const auto displayName = QStringLiteral("--") + sanitizeLine(flag.name);
+    const bool isNew = flag.name.isEmpty() || !flag.error.isEmpty();
     if (isNew) {
         makeNameField(flag, names);
     } else {
-        m_nameLabel = new QLabel(shown, this);
+        m_nameLabel = new QLabel(displayName, this);
         m_nameLabel->setFont(Theme::mono());
         m_nameLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
-        m_row->addWidget(m_nameLabel);
+        m_layout->addWidget(m_nameLabel);
     }
-    auto* rest = new QHBoxLayout;
-    rest->setSpacing(6);
-    m_value = new QLineEdit(this);
-    m_value->setObjectName(QStringLiteral("flag:") + flag.name);
-    m_value->setFont(Theme::mono());
-    m_value->setMaxLength(flagTextMax);
-    m_value->setAccessibleName(isNew ? tr("Value of the new flag") : shown);
-    m_value->setText(shownLine(flag.value));
-    m_value->setCursorPosition(0);
-    connect(m_value, &QLineEdit::textChanged, this, &FlagRow::edited);
-    connect(m_value, &QLineEdit::editingFinished, this, &FlagRow::tidy);
-    connect(m_value, &QLineEdit::returnPressed, this, &FlagRow::entered);
-    rest->addWidget(m_value, 1);
+    auto* valueLayout = new QHBoxLayout;
+    valueLayout->setSpacing(6);
+    m_valueField = new QLineEdit(this);
+    m_valueField->setObjectName(QStringLiteral("flag:") + flag.name);
+    m_valueField->setFont(Theme::mono());
+    m_valueField->setMaxLength(flagLengthMax);
+    m_valueField->setAccessibleName(isNew ? tr("Value of the new flag") : displayName);
+    m_valueField->setText(sanitizeLine(flag.value));
+    m_valueField->setCursorPosition(0);
+    connect(m_valueField, &QLineEdit::textChanged, this, &FlagRow::edited);
+    connect(m_valueField, &QLineEdit::editingFinished, this, &FlagRow::normalizeFields);
+    connect(m_valueField, &QLineEdit::returnPressed, this, &FlagRow::returnPressed);
+    valueLayout->addWidget(m_valueField, 1);
     m_note = new QLabel(this);
     m_note->setProperty("role", "muted");
     m_note->hide();
-    m_remove = new QToolButton(this);
-    m_remove->setObjectName(QStringLiteral("removeFlag"));
-    m_remove->setProperty("kind", "plain");
-    m_remove->setFocusPolicy(Qt::StrongFocus);
-    m_remove->setAccessibleName(isNew ? tr("Remove this flag") : tr("Remove %1").arg(shown));
-    m_remove->setToolTip(m_remove->accessibleName());
-    m_remove->setIcon(symbolIcon(Symbol::Cross, Theme::instance().colors().muted));
-    connect(m_remove, &QToolButton::clicked, this, &FlagRow::removed);
-    rest->addWidget(m_remove);
-    m_row->addLayout(rest, 1);
-    m_row->addWidget(m_note); // Goes below the value in a narrow row.
+    m_removeButton = new QToolButton(this);
+    m_removeButton->setObjectName(QStringLiteral("removeFlag"));
+    m_removeButton->setProperty("kind", "plain");
+    m_removeButton->setFocusPolicy(Qt::StrongFocus);
+    m_removeButton->setAccessibleName(isNew ? tr("Remove this flag") : tr("Remove %1").arg(displayName));
+    m_removeButton->setToolTip(m_removeButton->accessibleName());
+    m_removeButton->setIcon(symbolIcon(Symbol::Cross, Theme::instance().colors().muted));
+    connect(m_removeButton, &QToolButton::clicked, this, &FlagRow::removeRequested);
+    valueLayout->addWidget(m_removeButton);
+    m_layout->addLayout(valueLayout, 1);
+    m_layout->addWidget(m_note); // Goes below the value in a narrow row.
 }
 
 void FlagRow::makeNameField(const FlagText& flag, const QStringList& names)
 {
     m_nameField = new QLineEdit(this);
     m_nameField->setObjectName(QStringLiteral("flagName"));
-    m_nameField->setMaxLength(flagTextMax);
+    m_nameField->setMaxLength(flagLengthMax);
     m_nameField->setFont(Theme::mono());
-    m_nameField->setText(shownLine(flag.name));
+    m_nameField->setText(sanitizeLine(flag.name));
     m_nameField->setPlaceholderText(tr("--name=value"));
     m_nameField->setAccessibleName(tr("Name of the new flag"));
-    QStringList offered;
+    QStringList completions;
     for (const auto& name : names)
-        offered << QStringLiteral("--") + name;
-    auto* completer = new QCompleter(offered, m_nameField);
+        completions << QStringLiteral("--") + name;
+    auto* completer = new QCompleter(completions, m_nameField);
     completer->setFilterMode(Qt::MatchContains);
     completer->setCaseSensitivity(Qt::CaseInsensitive);
     completer->popup()->setFont(Theme::mono());
     m_nameField->setCompleter(completer);
     connect(m_nameField, &QLineEdit::textChanged, this, &FlagRow::edited);
-    connect(m_nameField, &QLineEdit::editingFinished, this, &FlagRow::tidy);
+    connect(m_nameField, &QLineEdit::editingFinished, this, &FlagRow::normalizeFields);
     connect(m_nameField, &QLineEdit::returnPressed, this, [this] {
-        m_value->setFocus(Qt::OtherFocusReason);
-        tidy();
-        if (!m_value->text().isEmpty())
-            Q_EMIT entered();
+        m_valueField->setFocus(Qt::OtherFocusReason);
+        normalizeFields();
+        if (!m_valueField->text().isEmpty())
+            Q_EMIT returnPressed();
     });
-    m_row->addWidget(m_nameField);
+    m_layout->addWidget(m_nameField);
 }
 
-std::optional<FlagText> FlagRow::typed() const
+std::optional<FlagText> FlagRow::parseFields() const
 {
     if (m_nameField)
-        return typedFlag(m_nameField->text(), m_value->text());
-    if (m_isGiven && m_value->text() == shownLine(m_first.value))
-        return m_first; // Unedited, so any quotes and spaces are part of the value.
-    if (m_value->text().trimmed().isEmpty())
-        return m_isGiven ? std::optional(FlagText{m_first.name, {}}) : std::nullopt;
-    return typedFlag(m_first.name, m_value->text());
+        return parseTypedFlag(m_nameField->text(), m_valueField->text());
+    if (m_isExplicit && m_valueField->text() == sanitizeLine(m_initialFlag.value))
+        return m_initialFlag; // Unedited, so any quotes and spaces are part of the value.
+    if (m_valueField->text().trimmed().isEmpty())
+        return m_isExplicit ? std::optional(FlagText{m_initialFlag.name, {}}) : std::nullopt;
+    return parseTypedFlag(m_initialFlag.name, m_valueField->text());
 }
 
-FlagText FlagRow::flag() const { return typed().value_or(FlagText{m_nameField ? QString() : m_first.name, {}}); }
+FlagText FlagRow::flag() const
+{
+    return parseFields().value_or(FlagText{m_nameField ? QString() : m_initialFlag.name, {}});
+}
 
 /// Rewrites the fields as they were parsed: the name in one, the value in the other. Never changes their meaning.
-void FlagRow::tidy()
+void FlagRow::normalizeFields()
 {
-    const auto flag = typed();
-    if (!flag || !flag->refusal.isEmpty())
+    const auto flag = parseFields();
+    if (!flag || !flag->error.isEmpty())
         return;
     const auto name = QStringLiteral("--") + flag->name;
-    const bool isBare = m_value->text().isEmpty() && typedFlag(name, {}) == flag; // its value may be typed next
-    if (isBare || typedFlag(name, flag->value) != flag)
+    const bool isBare =
+        m_valueField->text().isEmpty() && parseTypedFlag(name, {}) == flag; // its value may be typed next
+    if (isBare || parseTypedFlag(name, flag->value) != flag)
         return;
-    const QSignalBlocker quiet(this);
+    const QSignalBlocker blocker(this);
     if (m_nameField && m_nameField->text() != name)
         m_nameField->setText(name);
-    if (m_value->text() != flag->value)
-        m_value->setText(shownLine(flag->value));
+    if (m_valueField->text() != flag->value)
+        m_valueField->setText(sanitizeLine(flag->value));
 }
 
-void FlagRow::show(const Known& known)
+void FlagRow::showInfo(const FlagInfo& info)
 {
-    m_value->setPlaceholderText(shownLine(known.value));
-    m_value->setToolTip(shownLine(known.about));
+    m_valueField->setPlaceholderText(sanitizeLine(info.defaultValue));
+    m_valueField->setToolTip(sanitizeLine(info.description));
     if (m_nameLabel)
-        m_nameLabel->setToolTip(shownLine(known.about));
+        m_nameLabel->setToolTip(sanitizeLine(info.description));
 }
 
 void FlagRow::setNote(const QString& note)
 {
-    m_note->setText(shownLine(note));
+    m_note->setText(sanitizeLine(note));
     m_note->setVisible(!note.isEmpty());
-    setLook(
-        m_nameField ? m_nameField : m_value, "state", flag().refusal.isEmpty() ? QString() : QStringLiteral("wrong"));
+    setLook(m_nameField ? m_nameField : m_valueField, "state",
+        flag().error.isEmpty() ? QString() : QStringLiteral("wrong"));
 }
 
-void FlagRow::arrange(int width)
+void FlagRow::layoutForWidth(int width)
 {
-    const bool isWide = width >= rowWideLetters * Theme::letter();
-    m_row->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    const bool isWide = width >= wideRowCharsMin * Theme::letter();
+    m_layout->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     if (auto* name = m_nameField ? static_cast<QWidget*>(m_nameField) : m_nameLabel) {
-        name->setMinimumWidth(isWide ? nameLetters * Theme::letter() : 0);
-        name->setMaximumWidth(isWide && m_nameField ? nameLetters * Theme::letter() : QWIDGETSIZE_MAX);
+        name->setMinimumWidth(isWide ? flagNameWidthChars * Theme::letter() : 0);
+        name->setMaximumWidth(isWide && m_nameField ? flagNameWidthChars * Theme::letter() : QWIDGETSIZE_MAX);
     }
 }
 

@@ -18,9 +18,9 @@ class FlagRow : public QWidget {
     Q_OBJECT
 
 public:
-    struct Known {
-        QString value; ///< Applies if the flag is not set.
-        QString about;
+    struct FlagInfo {
+        QString defaultValue; ///< Applies if the flag is not set.
+        QString description;
     };
 
     /// If `flag` has no name or is invalid, the name is editable too, with `names` as completions.
@@ -29,36 +29,36 @@ public:
     /// Returns the flag parsed from the fields. If the row is not set, it has at most a name.
     FlagText flag() const;
     /// Returns true if this row adds a flag to the command line.
-    bool isGiven() const { return typed().has_value(); }
+    bool isSet() const { return parseFields().has_value(); }
     /// Makes the flag count as set even if its value is empty, which can be meaningful.
-    void setGiven(bool given) { m_isGiven = given; }
+    void setExplicit(bool isExplicit) { m_isExplicit = isExplicit; }
     /// Shows the default value as a placeholder and the description as a tooltip.
-    void show(const Known& known);
+    void showInfo(const FlagInfo& info);
     /// Sets the note on how the flag differs from the lab's, such as "was 5s" or "new". An empty note is hidden.
     void setNote(const QString& note);
-    void arrange(int width);
+    void layoutForWidth(int width);
     QLineEdit* nameField() const { return m_nameField; }
-    QLineEdit* valueField() const { return m_value; }
+    QLineEdit* valueField() const { return m_valueField; }
 
 Q_SIGNALS:
     void edited();
-    void removed();
-    void entered();
+    void removeRequested();
+    void returnPressed();
 
 private:
     void makeNameField(const FlagText& flag, const QStringList& names);
-    std::optional<FlagText> typed() const;
-    void tidy();
+    std::optional<FlagText> parseFields() const;
+    void normalizeFields();
 
-    QBoxLayout* m_row = nullptr;
+    QBoxLayout* m_layout = nullptr;
     /// The flag counts as set even if its value is empty.
-    bool m_isGiven = false;
-    FlagText m_first; ///< As passed to the constructor.
+    bool m_isExplicit = false;
+    FlagText m_initialFlag; ///< As passed to the constructor.
     QLabel* m_nameLabel = nullptr;
     QLineEdit* m_nameField = nullptr; ///< nullptr unless the name is editable.
-    QLineEdit* m_value = nullptr;
+    QLineEdit* m_valueField = nullptr;
     QLabel* m_note = nullptr;
-    QToolButton* m_remove = nullptr;
+    QToolButton* m_removeButton = nullptr;
 };
 
 } // namespace halab::app

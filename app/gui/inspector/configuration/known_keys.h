@@ -13,10 +13,10 @@
 namespace halab::app {
 
 struct KnownKey {
-    enum class Value {
+    enum class ValueType {
         Text,
         Duration,
-        YesNo,
+        Boolean,
         Number,
         /// HOST:PORT.
         Address,
@@ -36,20 +36,20 @@ struct KnownKey {
     };
 
     QString key;
-    Value value = Value::Text;
-    QString about;
-    QString block{}; ///< The ID of the set of keys nested under this key; empty if unknown.
+    ValueType type = ValueType::Text;
+    QString description;
+    QString childBlock{}; ///< The ID of the set of keys nested under this key; empty if unknown.
     bool isList = false;
 
-    bool opens() const { return isList || value == Value::Block || value == Value::Labels; }
+    bool hasChildren() const { return isList || type == ValueType::Block || type == ValueType::Labels; }
 };
 
 /// Returns the keys allowed under `path`, the enclosing keys from the outermost inwards. Empty if any key is allowed or
 /// none is known.
-QList<KnownKey> knownKeys(lab::NodeKind kind, bool isMain, const QStringList& path);
+QList<KnownKey> knownKeys(lab::NodeKind kind, bool isMainConfig, const QStringList& path);
 /// Looks up the last key of `path`. The result has an empty `key` if it is unknown.
-KnownKey knownKey(lab::NodeKind kind, bool isMain, const QStringList& path);
+KnownKey knownKey(lab::NodeKind kind, bool isMainConfig, const QStringList& path);
 
-QString valueName(KnownKey::Value value); ///< Returns a translated name such as "duration".
+QString valueTypeName(KnownKey::ValueType type); ///< Returns a translated name such as "duration".
 
 } // namespace halab::app

@@ -9,6 +9,6 @@ namespace halab::app {
 
 /// Returns the entry of `words` closest to the misspelled `word`. Empty if none is close enough, or if `word` is in the
 /// list.
-QString likelyWord(const QString& word, const QStringList& words);
+QString closestWord(const QString& word, const QStringList& words);
 
 } // namespace halab::app

@@ -11,7 +11,7 @@ namespace halab::app {
 namespace {
 
 /// The range of lines that a selection touches. begin() and end() are document positions.
-struct TouchedLines {
+struct SelectedLines {
     QTextBlock first, last;
 
     int begin() const { return first.position(); }
@@ -25,7 +25,7 @@ struct TouchedLines {
     }
 };
 
-TouchedLines touchedLines(const QTextCursor& cursor)
+SelectedLines selectedLines(const QTextCursor& cursor)
 {
     const auto* document = cursor.document();
     const auto first = document->findBlock(cursor.selectionStart());
@@ -35,13 +35,13 @@ TouchedLines touchedLines(const QTextCursor& cursor)
     return {first, last};
 }
 
-int leadingBlanks(const QString& line)
+int leadingWhitespaceLength(const QString& line)
 {
     const auto text = std::find_if(line.begin(), line.end(), [](QChar c) { return !c.isSpace(); });
     return int(text - line.begin());
 }
 
-void writeOver(const QTextCursor& cursor, int from, int to, const QString& text)
+void replaceDocumentRange(const QTextCursor& cursor, int from, int to, const QString& text)
 {
     QTextCursor edit(cursor);
     edit.setPosition(from);
@@ -50,77 +50,78 @@ void writeOver(const QTextCursor& cursor, int from, int to, const QString& text)
 }
 
 /// Selects from `anchor` to `position`, both relative to the document position `base`.
-void selectAgain(QTextCursor& cursor, int anchor, int position, int to)
+void restoreSelection(QTextCursor& cursor, int anchor, int position, int base)
 {
     const int last = cursor.document()->characterCount() - 1;
-    cursor.setPosition(std::min(to + anchor, last));
-    cursor.setPosition(std::min(to + position, last), QTextCursor::KeepAnchor);
+    cursor.setPosition(std::min(base + anchor, last));
+    cursor.setPosition(std::min(base + position, last), QTextCursor::KeepAnchor);
 }
 
 } // namespace
 
 void toggleComments(const QTextCursor& cursor)
 {
-    const auto lines = touchedLines(cursor);
-    QList<QTextBlock> written;
+    const auto lines = selectedLines(cursor);
+    QList<QTextBlock> nonEmptyLines;
     for (auto line = lines.first; line.isValid() && line.position() <= lines.end(); line = line.next())
         if (!line.text().trimmed().isEmpty())
-            written << line;
-    if (written.isEmpty())
+            nonEmptyLines << line;
+    if (nonEmptyLines.isEmpty())
         return;
-    const auto indent = [](const QTextBlock& line) { return leadingBlanks(line.text()); };
-    const bool areComments = std::all_of(
-        written.begin(), written.end(), [&](const QTextBlock& line) { return line.text()[indent(line)] == u'#'; });
-    const int column = indent(*std::min_element(written.begin(), written.end(),
+    const auto indent = [](const QTextBlock& line) { return leadingWhitespaceLength(line.text()); };
+    const bool areComments = std::all_of(nonEmptyLines.begin(), nonEmptyLines.end(),
+        [&](const QTextBlock& line) { return line.text()[indent(line)] == u'#'; });
+    const int column = indent(*std::min_element(nonEmptyLines.begin(), nonEmptyLines.end(),
         [&](const QTextBlock& a, const QTextBlock& b) { return indent(a) < indent(b); }));
     QTextCursor edit(cursor);
     edit.beginEditBlock();
-    for (const auto& line : written) {
+    for (const auto& line : nonEmptyLines) {
         const int at = line.position() + (areComments ? indent(line) : column);
         const int length = line.text().mid(indent(line)).startsWith(QStringLiteral("# ")) ? 2 : 1;
-        writeOver(edit, at, areComments ? at + length : at, areComments ? QString() : QStringLiteral("# "));
+        replaceDocumentRange(edit, at, areComments ? at + length : at, areComments ? QString() : QStringLiteral("# "));
     }
     edit.endEditBlock();
 }
 
 void deleteLines(QTextCursor& cursor)
 {
-    const auto lines = touchedLines(cursor);
+    const auto lines = selectedLines(cursor);
     const int column = cursor.positionInBlock();
     const bool hasNext = lines.last.next().isValid();
     const int from = hasNext ? lines.begin() : std::max(0, lines.begin() - 1);
-    writeOver(cursor, from, hasNext ? lines.end() + 1 : lines.end(), {});
+    replaceDocumentRange(cursor, from, hasNext ? lines.end() + 1 : lines.end(), {});
     const auto line = cursor.document()->findBlock(from);
     cursor.setPosition(line.position() + std::min(column, line.length() - 1));
 }
 
-void moveLines(QTextCursor& cursor, int by)
+void moveLines(QTextCursor& cursor, int direction)
 {
-    const auto lines = touchedLines(cursor);
-    const auto other = by < 0 ? lines.first.previous() : lines.last.next();
-    if (!other.isValid())
+    const auto lines = selectedLines(cursor);
+    const auto neighbour = direction < 0 ? lines.first.previous() : lines.last.next();
+    if (!neighbour.isValid())
         return;
     const int anchor = cursor.anchor() - lines.begin(), position = cursor.position() - lines.begin();
-    const auto text = lines.text(), past = other.text();
-    const int begin = by < 0 ? other.position() : lines.begin();
-    const int end = by < 0 ? lines.end() : other.position() + other.length() - 1;
-    writeOver(cursor, begin, end, by < 0 ? text + u'\n' + past : past + u'\n' + text);
-    selectAgain(cursor, anchor, position, by < 0 ? begin : begin + int(past.size()) + 1);
+    const auto text = lines.text(), neighbourText = neighbour.text();
+    const int begin = direction < 0 ? neighbour.position() : lines.begin();
+    const int end = direction < 0 ? lines.end() : neighbour.position() + neighbour.length() - 1;
+    replaceDocumentRange(
+        cursor, begin, end, direction < 0 ? text + u'\n' + neighbourText : neighbourText + u'\n' + text);
+    restoreSelection(cursor, anchor, position, direction < 0 ? begin : begin + int(neighbourText.size()) + 1);
 }
 
-void copyLines(QTextCursor& cursor, int by)
+void duplicateLines(QTextCursor& cursor, int direction)
 {
-    const auto lines = touchedLines(cursor);
+    const auto lines = selectedLines(cursor);
     const int begin = lines.begin(), end = lines.end();
     const int anchor = cursor.anchor() - begin, position = cursor.position() - begin;
-    writeOver(cursor, end, end, u'\n' + lines.text());
-    selectAgain(cursor, anchor, position, by < 0 ? begin : end + 1);
+    replaceDocumentRange(cursor, end, end, u'\n' + lines.text());
+    restoreSelection(cursor, anchor, position, direction < 0 ? begin : end + 1);
 }
 
-void goToStart(QTextCursor& cursor, QTextCursor::MoveMode mode)
+void moveToLineStart(QTextCursor& cursor, QTextCursor::MoveMode mode)
 {
     const auto line = cursor.block();
-    const int first = line.position() + leadingBlanks(line.text());
+    const int first = line.position() + leadingWhitespaceLength(line.text());
     cursor.setPosition(cursor.position() == first ? line.position() : first, mode);
 }
 

@@ -10,11 +10,11 @@ namespace halab::app {
 void toggleComments(const QTextCursor& cursor);
 void deleteLines(QTextCursor& cursor);
 /// Moves the lines up (-1) or down (1) by one line.
-void moveLines(QTextCursor& cursor, int by);
+void moveLines(QTextCursor& cursor, int direction);
 /// Duplicates the lines and puts the cursor in the upper (-1) or lower (1) copy.
-void copyLines(QTextCursor& cursor, int by);
+void duplicateLines(QTextCursor& cursor, int direction);
 
 /// Moves the cursor to the line's first non-space character, or to column 0 if it is already there.
-void goToStart(QTextCursor& cursor, QTextCursor::MoveMode mode);
+void moveToLineStart(QTextCursor& cursor, QTextCursor::MoveMode mode);
 
 } // namespace halab::app

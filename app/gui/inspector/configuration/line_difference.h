@@ -11,7 +11,7 @@ struct LineDifference {
     /// Consecutive lines of the original that are missing from the text.
     struct Removed {
         /// The 0-based line of the text that precedes the removed lines; -1 at the start of the text.
-        int after = -1;
+        int afterLine = -1;
         QStringList lines;
         bool operator==(const Removed&) const = default;
     };
@@ -23,9 +23,9 @@ struct LineDifference {
     int count() const;
 };
 
-LineDifference differenceOf(const QString& text, const QString& other);
+LineDifference diffLines(const QString& text, const QString& original);
 
 /// Returns `text` with the hunk at `line` restored from `original`. For a pure deletion, `line` is the line before it.
-QString putBack(const QString& text, const QString& other, int line);
+QString revertHunk(const QString& text, const QString& original, int line);
 
 } // namespace halab::app

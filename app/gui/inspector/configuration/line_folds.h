@@ -20,19 +20,19 @@ using LineFolds = QMap<int, QString>;
 class FoldMark : public QTextBlockUserData { };
 
 /// Returns the line's indentation, or -1 for a comment or an empty line, which belong to the surrounding block.
-inline int yamlColumn(const QString& line)
+inline int yamlLineIndent(const QString& line)
 {
     const auto text = QStringView(line).trimmed();
-    const bool isWritten = !text.isEmpty() && !text.startsWith(u'#');
-    return isWritten ? int(line.indexOf(text.front())) : -1;
+    const bool hasContent = !text.isEmpty() && !text.startsWith(u'#');
+    return hasContent ? int(line.indexOf(text.front())) : -1;
 }
 
 /// Returns true if `line` is nested under `head`. This includes list items with the same indentation as their key.
-inline bool isBelow(const QString& head, const QString& line)
+inline bool isNestedUnder(const QString& head, const QString& line)
 {
-    const int outer = yamlColumn(head), inner = yamlColumn(line);
-    const auto isItem = [](const QString& one) {
-        const auto text = QStringView(one).trimmed();
+    const int outer = yamlLineIndent(head), inner = yamlLineIndent(line);
+    const auto isItem = [](const QString& candidate) {
+        const auto text = QStringView(candidate).trimmed();
         return text == QStringLiteral("-") || text.startsWith(QStringLiteral("- "));
     };
     const bool isKey = !isItem(head) && head.section(QStringLiteral(" #"), 0, 0).trimmed().endsWith(u':');
@@ -42,9 +42,9 @@ inline bool isBelow(const QString& head, const QString& line)
 inline bool canFold(const QTextBlock& head)
 {
     auto line = head.next();
-    while (line.isValid() && yamlColumn(line.text()) < 0)
+    while (line.isValid() && yamlLineIndent(line.text()) < 0)
         line = line.next();
-    return line.isValid() && isBelow(head.text(), line.text());
+    return line.isValid() && isNestedUnder(head.text(), line.text());
 }
 
 /// Returns the number of the last line of the block that `head` starts, or of `head` itself if it starts none.
@@ -52,9 +52,9 @@ inline int foldEnd(const QTextBlock& head)
 {
     int last = head.blockNumber();
     for (auto line = head.next(); line.isValid(); line = line.next()) {
-        if (yamlColumn(line.text()) < 0)
+        if (yamlLineIndent(line.text()) < 0)
             continue;
-        if (!isBelow(head.text(), line.text()))
+        if (!isNestedUnder(head.text(), line.text()))
             break;
         last = line.blockNumber();
     }
@@ -84,25 +84,25 @@ inline void unfoldAround(const QTextBlock& line)
 }
 
 /// Hides folded lines and shows all others. Returns true if any line's visibility changed.
-inline bool hideFolded(const QTextDocument& document)
+inline bool applyFoldVisibility(const QTextDocument& document)
 {
-    bool isOther = false;
-    int hiddenTo = -1;
+    bool changed = false;
+    int lastHiddenLine = -1;
     for (auto line = document.begin(); line.isValid(); line = line.next()) {
-        const bool isSeen = line.blockNumber() > hiddenTo;
-        if (line.isVisible() != isSeen) {
-            line.setVisible(isSeen);
-            line.setLineCount(isSeen ? std::max(1, line.layout()->lineCount()) : 0);
-            isOther = true;
+        const bool visible = line.blockNumber() > lastHiddenLine;
+        if (line.isVisible() != visible) {
+            line.setVisible(visible);
+            line.setLineCount(visible ? std::max(1, line.layout()->lineCount()) : 0);
+            changed = true;
         }
         if (!isFolded(line))
             continue;
         if (canFold(line))
-            hiddenTo = std::max(hiddenTo, foldEnd(line));
+            lastHiddenLine = std::max(lastHiddenLine, foldEnd(line));
         else
             setFolded(line, false); // The nested lines were deleted.
     }
-    return isOther;
+    return changed;
 }
 
 inline LineFolds foldsOf(const QTextDocument& document)
@@ -115,7 +115,7 @@ inline LineFolds foldsOf(const QTextDocument& document)
 }
 
 /// Marks the saved `folds` as folded if their first lines are unchanged.
-inline void markFolds(const QTextDocument& document, const LineFolds& folds)
+inline void restoreFolds(const QTextDocument& document, const LineFolds& folds)
 {
     for (auto fold = folds.cbegin(); fold != folds.cend(); ++fold)
         if (const auto line = document.findBlockByNumber(fold.key()); line.isValid() && line.text() == fold.value())

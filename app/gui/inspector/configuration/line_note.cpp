@@ -15,9 +15,9 @@ namespace halab::app {
 
 namespace {
 
-constexpr int besideText = 10, aboveText = 5, noteGap = 8, iconSize = 14;
+constexpr int notePaddingX = 10, notePaddingY = 5, noteSpacing = 8, noteIconSize = 14;
 /// In a note narrower than this many characters, the button goes below the text.
-constexpr int noteWideLetters = 30;
+constexpr int wideNoteCharsMin = 30;
 
 } // namespace
 
@@ -26,70 +26,70 @@ LineNote::LineNote(QWidget* parent)
 {
     setObjectName(QStringLiteral("lineNote"));
     setCursor(Qt::ArrowCursor);
-    m_row = new QBoxLayout(QBoxLayout::LeftToRight, this);
-    m_row->setContentsMargins(besideText, aboveText, besideText, aboveText);
-    m_row->setSpacing(noteGap);
-    auto* said = new QHBoxLayout;
-    said->setSpacing(noteGap);
+    m_layout = new QBoxLayout(QBoxLayout::LeftToRight, this);
+    m_layout->setContentsMargins(notePaddingX, notePaddingY, notePaddingX, notePaddingY);
+    m_layout->setSpacing(noteSpacing);
+    auto* messageRow = new QHBoxLayout;
+    messageRow->setSpacing(noteSpacing);
     m_icon = new QLabel(this);
-    m_icon->setFixedSize(iconSize, iconSize + 2);
-    said->addWidget(m_icon, 0, Qt::AlignVCenter);
+    m_icon->setFixedSize(noteIconSize, noteIconSize + 2);
+    messageRow->addWidget(m_icon, 0, Qt::AlignVCenter);
     m_text = new WrapLabel(this);
     m_text->setObjectName(QStringLiteral("lineNoteText"));
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    said->addWidget(m_text, 1);
-    m_row->addLayout(said, 1);
-    m_fix = new QPushButton(this);
-    m_fix->setObjectName(QStringLiteral("lineNoteFix"));
-    m_row->addWidget(m_fix, 0, Qt::AlignLeft | Qt::AlignVCenter);
-    connect(m_fix, &QPushButton::clicked, this, &LineNote::fixWanted);
+    messageRow->addWidget(m_text, 1);
+    m_layout->addLayout(messageRow, 1);
+    m_fixButton = new QPushButton(this);
+    m_fixButton->setObjectName(QStringLiteral("lineNoteFix"));
+    m_layout->addWidget(m_fixButton, 0, Qt::AlignLeft | Qt::AlignVCenter);
+    connect(m_fixButton, &QPushButton::clicked, this, &LineNote::fixRequested);
 }
 
-void LineNote::show(const Finding& finding)
+void LineNote::showFinding(const EditorFinding& finding)
 {
     const auto& theme = Theme::instance();
-    const auto& meaning = finding.isError ? theme.colors().alert
-        : finding.isHint                  ? theme.colors().gossip
-                                          : theme.colors().pending;
-    const auto color = theme.readable(meaning, theme.soft(meaning));
+    const auto& severityColor = finding.isError ? theme.colors().alert
+        : finding.isHint                        ? theme.colors().gossip
+                                                : theme.colors().pending;
+    const auto color = theme.readable(severityColor, theme.soft(severityColor));
     setLook(this, "card",
         finding.isError      ? QStringLiteral("alert")
             : finding.isHint ? QStringLiteral("soft")
                              : QStringLiteral("warning"));
     const auto symbol = finding.isError ? Symbol::Cross : finding.isHint ? Symbol::Circle : Symbol::Warning;
-    m_icon->setPixmap(symbolIcon(symbol, color).pixmap(iconSize, iconSize));
+    m_icon->setPixmap(symbolIcon(symbol, color).pixmap(noteIconSize, noteIconSize));
     auto palette = m_text->palette();
     palette.setColor(QPalette::WindowText, finding.isError ? color : theme.colors().text);
     m_text->setPalette(palette);
-    const bool canRepair = !finding.fix.isEmpty() || finding.repair;
+    const bool canRepair = !finding.replacement.isEmpty() || finding.repair;
     // Omit the advice if a button applies it.
-    const auto said = canRepair || finding.help.isEmpty() ? finding.text : finding.text + u'\n' + finding.help;
-    m_text->setText(withWholeNames(shownText(said)));
-    m_text->setToolTip(shownText(finding.help));
+    const auto message = canRepair || finding.help.isEmpty() ? finding.text : finding.text + u'\n' + finding.help;
+    m_text->setText(addCodeBreakHints(sanitizeText(message)));
+    m_text->setToolTip(sanitizeText(finding.help));
     m_text->setAccessibleName((finding.isError ? tr("Error: %1")
             : finding.isHint                   ? tr("Hint: %1")
                                                : tr("Warning: %1"))
-                                  .arg(said));
+                                  .arg(message));
     m_hasFix = canRepair;
-    m_fix->setVisible(m_hasFix);
-    m_fix->setText(finding.repair ? tr("Fix it") : shownName(finding.fix));
-    const auto written = finding.repair ? shownText(finding.repair->after).trimmed() : finding.fix;
-    m_fix->setAccessibleName(written.isEmpty() ? tr("Remove it") : tr("Write %1").arg(written));
-    m_fix->setToolTip(m_fix->accessibleName());
+    m_fixButton->setVisible(m_hasFix);
+    m_fixButton->setText(finding.repair ? tr("Fix it") : sanitizeLabel(finding.replacement));
+    const auto replacement = finding.repair ? sanitizeText(finding.repair->after).trimmed() : finding.replacement;
+    m_fixButton->setAccessibleName(replacement.isEmpty() ? tr("Remove it") : tr("Write %1").arg(replacement));
+    m_fixButton->setToolTip(m_fixButton->accessibleName());
 }
 
-int LineNote::arrange(int width)
+int LineNote::layoutForWidth(int width)
 {
-    const bool isBeside = width >= noteWideLetters * Theme::letter();
-    m_row->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    const auto button = m_fix->sizeHint();
-    int text = width - 2 * besideText - iconSize - noteGap;
-    if (m_hasFix && isBeside)
-        text -= button.width() + noteGap;
-    int height = std::max(m_text->heightForWidth(std::max(text, 40)), iconSize + 2);
+    const bool isWide = width >= wideNoteCharsMin * Theme::letter();
+    m_layout->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    const auto buttonSize = m_fixButton->sizeHint();
+    int textWidth = width - 2 * notePaddingX - noteIconSize - noteSpacing;
+    if (m_hasFix && isWide)
+        textWidth -= buttonSize.width() + noteSpacing;
+    int height = std::max(m_text->heightForWidth(std::max(textWidth, 40)), noteIconSize + 2);
     if (m_hasFix)
-        height = isBeside ? std::max(height, button.height()) : height + noteGap + button.height();
-    return height + 2 * aboveText;
+        height = isWide ? std::max(height, buttonSize.height()) : height + noteSpacing + buttonSize.height();
+    return height + 2 * notePaddingY;
 }
 
 } // namespace halab::app

@@ -19,19 +19,19 @@ class LineNote : public QFrame {
 public:
     explicit LineNote(QWidget* parent);
 
-    void show(const Finding& finding);
+    void showFinding(const EditorFinding& finding);
     /// Lays out the note for `width` and returns the height it needs. In a narrow note, the button goes below the text.
-    int arrange(int width);
-    QPushButton* fix() const { return m_fix; }
+    int layoutForWidth(int width);
+    QPushButton* fixButton() const { return m_fixButton; }
 
 Q_SIGNALS:
-    void fixWanted();
+    void fixRequested();
 
 private:
-    QBoxLayout* m_row = nullptr;
+    QBoxLayout* m_layout = nullptr;
     QLabel* m_icon = nullptr;
     WrapLabel* m_text = nullptr;
-    QPushButton* m_fix = nullptr;
+    QPushButton* m_fixButton = nullptr;
     bool m_hasFix = false;
 };
 

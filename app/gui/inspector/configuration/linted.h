@@ -19,24 +19,24 @@
 namespace halab::app {
 
 /// A node's flags and files as they are in the editor.
-struct WrittenNode {
+struct EditedNode {
     QString name;
     lab::NodeKind kind = lab::NodeKind::Prometheus;
     QList<FlagText> flags;
     QMap<QString, QString> files; ///< File contents by path.
 
-    bool operator==(const WrittenNode&) const = default;
+    bool operator==(const EditedNode&) const = default;
 };
 
 /// Identifies a file by node name and path.
-using WrittenFile = std::pair<QString, QString>;
-using LintedFiles = QMap<WrittenFile, QList<Finding>>;
+using NodeFileKey = std::pair<QString, QString>;
+using FindingsByNodeFile = QMap<NodeFileKey, QList<EditorFinding>>;
 
 /// Returns the lint findings for each file. The rest of the lab is read from `labFolder`. If there are `filters`,
 /// returns only findings that match one of them.
-LintedFiles lint(
-    const std::string& labFolder, const QList<WrittenNode>& nodes, const std::vector<lab::LintWish>& wishes = {});
+FindingsByNodeFile lintEditedNodes(
+    const std::string& labFolder, const QList<EditedNode>& nodes, const std::vector<lab::LintFilter>& filters = {});
 /// Lints the nodes and returns the findings in the form that the guide shows, including those about flags.
-std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const QList<WrittenNode>& nodes);
+std::vector<lab::LintFinding> lintForGuide(const std::string& labFolder, const QList<EditedNode>& nodes);
 
 } // namespace halab::app

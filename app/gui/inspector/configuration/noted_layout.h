@@ -7,14 +7,14 @@
 namespace halab::app {
 
 /// A document layout that reserves space below lines, where FileEditor shows findings and removed lines.
-class NotedLayout : public QPlainTextDocumentLayout {
+class AnnotatedTextLayout : public QPlainTextDocumentLayout {
     Q_OBJECT
 
 public:
     using QPlainTextDocumentLayout::QPlainTextDocumentLayout;
 
     /// Pixels added below every line.
-    static constexpr int gap = 2;
+    static constexpr int lineGap = 2;
 
     /// Returns the height of the line's (possibly wrapped) text, without the space below it.
     int textHeight(const QTextBlock& block) const
@@ -23,17 +23,17 @@ public:
     }
 
     /// Sets the pixels to reserve below lines, by line number.
-    void setRoom(const QHash<int, int>& below)
+    void setSpaceBelow(const QHash<int, int>& spaceBelow)
     {
-        if (below == m_below)
+        if (spaceBelow == m_spaceBelow)
             return;
-        m_below = below;
+        m_spaceBelow = spaceBelow;
         Q_EMIT documentSizeChanged(documentSize());
         requestUpdate();
     }
 
     /// Updates the layout after lines were hidden or shown.
-    void linesFolded()
+    void onFoldsChanged()
     {
         Q_EMIT documentSizeChanged(documentSize());
         requestUpdate();
@@ -43,13 +43,13 @@ public:
     {
         auto rect = QPlainTextDocumentLayout::blockBoundingRect(block);
         if (block.isValid() && block.isVisible())
-            rect.setHeight(rect.height() + gap + m_below.value(block.blockNumber()));
+            rect.setHeight(rect.height() + lineGap + m_spaceBelow.value(block.blockNumber()));
         return rect;
     }
 
 private:
     /// Reserved pixels, by line number.
-    QHash<int, int> m_below;
+    QHash<int, int> m_spaceBelow;
 };
 
 } // namespace halab::app

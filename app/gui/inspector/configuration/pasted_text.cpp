@@ -9,43 +9,44 @@ namespace halab::app {
 
 namespace {
 
-int blanksBefore(const QString& line)
+int pastedLineIndent(const QString& line)
 {
-    int blanks = 0;
-    while (blanks < line.size() && line[blanks] == u' ')
-        ++blanks;
-    return blanks;
+    int spaces = 0;
+    while (spaces < line.size() && line[spaces] == u' ')
+        ++spaces;
+    return spaces;
 }
 
 /// Estimates the first line's original indentation from the following lines. It is lost when a selection starts
 /// mid-line.
-int blanksLeftBehind(const QStringList& lines, int nextBlanks)
+int guessFirstLineIndent(const QStringList& lines, int followingIndent)
 {
     constexpr int step = 2;
     const bool opensList = lines[0].trimmed().endsWith(u':') && lines.value(1).trimmed().startsWith(u'-');
     const bool goesDeeper = lines[0].startsWith(QStringLiteral("- ")) || lines[0].trimmed().endsWith(u':');
-    return std::max(0, nextBlanks - (goesDeeper && !opensList ? step : 0));
+    return std::max(0, followingIndent - (goesDeeper && !opensList ? step : 0));
 }
 
 } // namespace
 
-QString pastedText(const QString& text, const QString& before)
+QString reindentPastedYaml(const QString& text, const QString& linePrefix)
 {
-    if (before.isEmpty() || !before.trimmed().isEmpty())
+    if (linePrefix.isEmpty() || !linePrefix.trimmed().isEmpty())
         return text;
     auto lines = text.split(u'\n');
-    int nextBlanks = std::numeric_limits<int>::max();
+    int followingIndent = std::numeric_limits<int>::max();
     for (qsizetype i = 1; i < lines.size(); ++i)
         if (!lines[i].trimmed().isEmpty())
-            nextBlanks = std::min(nextBlanks, blanksBefore(lines[i]));
-    const bool isAlone = nextBlanks == std::numeric_limits<int>::max();
-    const int own = blanksBefore(lines[0]);
-    const int brought = own > 0 || isAlone ? own : blanksLeftBehind(lines, nextBlanks);
-    lines[0] = lines[0].mid(own);
+            followingIndent = std::min(followingIndent, pastedLineIndent(lines[i]));
+    const bool isSingleLine = followingIndent == std::numeric_limits<int>::max();
+    const int firstIndent = pastedLineIndent(lines[0]);
+    const int sourceIndent =
+        firstIndent > 0 || isSingleLine ? firstIndent : guessFirstLineIndent(lines, followingIndent);
+    lines[0] = lines[0].mid(firstIndent);
     for (qsizetype i = 1; i < lines.size(); ++i) {
-        const int blanks = std::max(0, int(before.size()) + blanksBefore(lines[i]) - brought);
+        const int spaces = std::max(0, int(linePrefix.size()) + pastedLineIndent(lines[i]) - sourceIndent);
         lines[i] =
-            lines[i].trimmed().isEmpty() ? QString() : QString(blanks, u' ') + lines[i].mid(blanksBefore(lines[i]));
+            lines[i].trimmed().isEmpty() ? QString() : QString(spaces, u' ') + lines[i].mid(pastedLineIndent(lines[i]));
     }
     return lines.join(u'\n');
 }

@@ -8,6 +8,6 @@ namespace halab::app {
 
 /// Returns the text to insert for pasting `text` after `linePrefix`, the part of the line before the cursor. If that is
 /// only indentation, it replaces the text's own, and the following lines shift to match.
-QString pastedText(const QString& text, const QString& before);
+QString reindentPastedYaml(const QString& text, const QString& linePrefix);
 
 } // namespace halab::app

@@ -8,9 +8,9 @@
 namespace halab::app {
 
 /// Returns a one-sentence explanation based on `message` alone, or an empty string if it is not recognized.
-QString plainSentence(const QString& message);
+QString explainLoadError(const QString& message);
 
 /// Returns `message`, followed by its explanation on a new line if it has one.
-QString withPlainSentence(const QString& message);
+QString withErrorExplanation(const QString& message);
 
 } // namespace halab::app

@@ -14,6 +14,6 @@ namespace halab::app {
 /// `--name=value`, `-name=value` or `--name value`, with quotes, surrounding spaces and a trailing backslash. A bare
 /// name is a boolean flag. If the input is not exactly one flag, the result has the raw texts and FlagText::error is
 /// set.
-std::optional<FlagText> typedFlag(const QString& nameField, const QString& valueField);
+std::optional<FlagText> parseTypedFlag(const QString& nameField, const QString& valueField);
 
 } // namespace halab::app

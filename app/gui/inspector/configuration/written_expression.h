@@ -10,13 +10,13 @@
 namespace halab::app {
 
 /// The source text of a rule's `expr` value, which may span several lines.
-struct WrittenExpression {
+struct RuleExpressionSource {
     QString text;
     qsizetype position = 0; ///< The offset of its first character in the file.
     QChar quote; ///< The enclosing YAML quote, or a null QChar.
 };
 
 /// Returns the expression at a 0-based position in a rule file, or std::nullopt if there is none.
-std::optional<WrittenExpression> expressionAt(const QStringList& lines, int line, int column);
+std::optional<RuleExpressionSource> expressionAt(const QStringList& lines, int line, int column);
 
 } // namespace halab::app

@@ -28,9 +28,9 @@ void YamlHighlighter::highlightBlock(const QString& text)
         const QChar c = text[at];
         if (!quote.isNull()) {
             const auto end = text.indexOf(quote, at);
-            const auto behind = end < 0 ? text.size() : end + 1;
-            paint(at, behind, syntax.string);
-            at = behind;
+            const auto stringEnd = end < 0 ? text.size() : end + 1;
+            paint(at, stringEnd, syntax.string);
+            at = stringEnd;
             if (end >= 0 && (quote != u'"' || end == 0 || text[end - 1] != u'\\'))
                 quote = QChar();
             continue;

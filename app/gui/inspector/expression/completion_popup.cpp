@@ -109,13 +109,13 @@ QVariant CompletionModel::data(const QModelIndex& index, int role) const
     const auto& one = m_completions[index.row()];
     switch (role) {
     case Qt::DisplayRole:
-        return shownLine(one.text);
+        return sanitizeLine(one.text);
     case kindRole:
         return int(one.kind);
     case typeRole:
         return one.type.isEmpty() ? completionKindText(one.kind) : one.type;
     case Qt::AccessibleTextRole:
-        return QStringLiteral("%1, %2. %3").arg(shownLine(one.text), data(index, typeRole).toString(), one.help);
+        return QStringLiteral("%1, %2. %3").arg(sanitizeLine(one.text), data(index, typeRole).toString(), one.help);
     default:
         return {};
     }

@@ -24,7 +24,7 @@ constexpr int checkAfterMs = 300;
 } // namespace
 
 ExpressionEditor::ExpressionEditor(QWidget* parent)
-    : OfferingEditor(parent)
+    : CompletingEditor(parent)
 {
     setObjectName(QStringLiteral("expression"));
     setAccessibleName(tr("PromQL expression"));
@@ -164,7 +164,7 @@ void ExpressionEditor::markText()
 
 void ExpressionEditor::keyPressEvent(QKeyEvent* event)
 {
-    if (keyForOffers(*event))
+    if (handleCompletionKey(*event))
         return;
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
         if (event->modifiers() & Qt::ShiftModifier)
@@ -179,18 +179,18 @@ void ExpressionEditor::keyPressEvent(QKeyEvent* event)
     if (!keyForBrackets(event))
         QPlainTextEdit::keyPressEvent(event);
     if (text() != before && (!event->text().isEmpty() && !(event->modifiers() & (Qt::ControlModifier | Qt::AltModifier))))
-        offer();
+        offerCompletions();
     else
         closePopup();
 }
 
 /// Enter means "evaluate" to who has typed a whole word, although it is the beginning of others, and where what is offered
 /// only resembles it.
-bool ExpressionEditor::enterTakes(const QKeyEvent& event) const
+bool ExpressionEditor::enterAcceptsCompletion(const QKeyEvent& event) const
 {
     if (event.modifiers() & Qt::ShiftModifier)
         return false; // begins a line
-    if (isAsked() || hasWalked())
+    if (isCompletionRequested() || hasNavigatedPopup())
         return true;
     for (const auto& one : popup()->completions())
         if (one.text == m_context.typed)
@@ -254,30 +254,30 @@ bool ExpressionEditor::keyForHistory(QKeyEvent* event)
 
 void ExpressionEditor::namesArrived()
 {
-    if (hasFocus() && (isOffering() || m_typing))
-        offer();
+    if (hasFocus() && (isPopupVisible() || m_typing))
+        offerCompletions();
 }
 
-void ExpressionEditor::offer()
+void ExpressionEditor::offerCompletions()
 {
     using Place = CompletionContext::Place;
     const auto context = completionContext(text(), textCursor().position());
     // Who has not begun a word is only helped where a word must come.
     const bool inside = context.place == Place::LabelName || context.place == Place::LabelValue || context.place == Place::Duration || context.place == Place::AtTime;
     m_typing = true;
-    if (!m_names || context.place == Place::Nothing || (!isAsked() && context.typed.isEmpty() && !inside))
+    if (!m_names || context.place == Place::Nothing || (!isCompletionRequested() && context.typed.isEmpty() && !inside))
         return closePopup();
     const auto completions = completionsFor(context, m_names(context), m_semantics);
     if (completions.isEmpty())
         return closePopup();
-    if (!isOffering() || context.start != m_context.start)
-        forgetWalk();
+    if (!isPopupVisible() || context.start != m_context.start)
+        resetPopupNavigation();
     m_context = context;
-    showOffers(completions, int(context.start));
+    showCompletions(completions, int(context.start));
     setAccessibleDescription(tr("%n completion(s)", nullptr, int(completions.size())));
 }
 
-void ExpressionEditor::take(const Completion& chosen)
+void ExpressionEditor::insertCompletion(const Completion& chosen)
 {
     const auto edit = editFor(text(), m_context, chosen);
     QTextCursor cursor(document());
@@ -288,7 +288,7 @@ void ExpressionEditor::take(const Completion& chosen)
     setTextCursor(cursor);
     closePopup();
     if (edit.goesOn)
-        offer();
+        offerCompletions();
 }
 
 void ExpressionEditor::focusOutEvent(QFocusEvent* event)

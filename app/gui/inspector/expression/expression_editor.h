@@ -15,7 +15,7 @@
 
 namespace halab::app {
 
-class ExpressionEditor : public OfferingEditor {
+class ExpressionEditor : public CompletingEditor {
     Q_OBJECT
 
 public:
@@ -54,9 +54,9 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void insertFromMimeData(const QMimeData* source) override;
-    void offer() override;
-    void take(const Completion& chosen) override;
-    bool enterTakes(const QKeyEvent& event) const override;
+    void offerCompletions() override;
+    void insertCompletion(const Completion& chosen) override;
+    bool enterAcceptsCompletion(const QKeyEvent& event) const override;
 
 private:
     bool keyForBrackets(QKeyEvent* event);

@@ -8,70 +8,70 @@ namespace halab::app {
 
 namespace {
 
-bool isAsking(const QKeyEvent& event)
+bool isCompletionShortcut(const QKeyEvent& event)
 {
     return event.key() == Qt::Key_Space && event.modifiers() == Qt::ControlModifier;
 }
 
 } // namespace
 
-OfferingEditor::OfferingEditor(QWidget* parent)
+CompletingEditor::CompletingEditor(QWidget* parent)
     : QPlainTextEdit(parent)
 {
 }
 
-OfferingEditor::~OfferingEditor()
+CompletingEditor::~CompletingEditor()
 {
     if (m_popup && m_popup->parent() != this)
         m_popup->deleteLater();
 }
 
-bool OfferingEditor::isOffering() const { return m_popup && m_popup->isVisible(); }
+bool CompletingEditor::isPopupVisible() const { return m_popup && m_popup->isVisible(); }
 
-void OfferingEditor::closePopup()
+void CompletingEditor::closePopup()
 {
     if (m_popup)
         m_popup->hide();
-    m_isAsked = m_hasWalked = false;
+    m_isCompletionRequested = m_hasNavigatedPopup = false;
 }
 
-bool OfferingEditor::event(QEvent* event)
+bool CompletingEditor::event(QEvent* event)
 {
     if (event->type() == QEvent::ShortcutOverride) { // Elsewhere, Ctrl+Space pauses lab time and Esc closes a pane.
         const auto& key = *static_cast<QKeyEvent*>(event);
-        if (isAsking(key) || (key.key() == Qt::Key_Escape && isOffering())) {
+        if (isCompletionShortcut(key) || (key.key() == Qt::Key_Escape && isPopupVisible())) {
             event->accept();
             return true;
         }
     }
     // Handle Tab here, because Qt uses it to move the focus before keyPressEvent() is called.
-    if (event->type() == QEvent::KeyPress && isOffering() && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Tab) {
-        accept();
+    if (event->type() == QEvent::KeyPress && isPopupVisible() && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Tab) {
+        acceptCompletion();
         return true;
     }
     return QPlainTextEdit::event(event);
 }
 
-bool OfferingEditor::keyForOffers(const QKeyEvent& event)
+bool CompletingEditor::handleCompletionKey(const QKeyEvent& event)
 {
-    if (isAsking(event)) {
-        m_isAsked = true;
+    if (isCompletionShortcut(event)) {
+        m_isCompletionRequested = true;
         if (!isReadOnly())
-            offer();
+            offerCompletions();
         return true;
     }
-    if (!isOffering())
+    if (!isPopupVisible())
         return false;
     if (m_popup->walk(event.key()))
-        return m_hasWalked = true;
+        return m_hasNavigatedPopup = true;
     switch (event.key()) {
     case Qt::Key_Escape:
         closePopup();
         return true;
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        if (enterTakes(event)) {
-            accept();
+        if (enterAcceptsCompletion(event)) {
+            acceptCompletion();
             return true;
         }
         closePopup();
@@ -81,22 +81,22 @@ bool OfferingEditor::keyForOffers(const QKeyEvent& event)
     }
 }
 
-void OfferingEditor::showOffers(const QList<Completion>& offers, int position)
+void CompletingEditor::showCompletions(const QList<Completion>& completions, int position)
 {
     if (!m_popup) {
         m_popup = new CompletionPopup(window());
-        connect(m_popup, &CompletionPopup::chosen, this, &OfferingEditor::accept);
+        connect(m_popup, &CompletionPopup::chosen, this, &CompletingEditor::acceptCompletion);
     }
     QTextCursor cursor(document());
     cursor.setPosition(position);
-    const auto place = cursorRect(cursor);
-    m_popup->offer(offers, {viewport()->mapTo(window(), place.topLeft()), place.size()});
+    const auto anchorRect = cursorRect(cursor);
+    m_popup->offer(completions, {viewport()->mapTo(window(), anchorRect.topLeft()), anchorRect.size()});
 }
 
-void OfferingEditor::accept()
+void CompletingEditor::acceptCompletion()
 {
-    if (isOffering())
-        take(m_popup->current());
+    if (isPopupVisible())
+        insertCompletion(m_popup->current());
 }
 
 } // namespace halab::app

@@ -13,40 +13,41 @@ namespace halab::app {
 
 class CompletionPopup;
 
-class OfferingEditor : public QPlainTextEdit {
+class CompletingEditor : public QPlainTextEdit {
     Q_OBJECT
 
 public:
-    explicit OfferingEditor(QWidget* parent = nullptr);
-    ~OfferingEditor() override;
+    explicit CompletingEditor(QWidget* parent = nullptr);
+    ~CompletingEditor() override;
 
-    bool isOffering() const;
+    bool isPopupVisible() const;
     CompletionPopup* popup() const { return m_popup; }
     void closePopup();
 
 protected:
     bool event(QEvent* event) override;
     /// Handles a key meant for the popup. Returns false if the editor should process it.
-    bool keyForOffers(const QKeyEvent& event);
+    bool handleCompletionKey(const QKeyEvent& event);
     /// Shows the popup next to the document position `position`.
-    void showOffers(const QList<Completion>& offers, int position);
+    void showCompletions(const QList<Completion>& completions, int position);
     /// Computes the completions at the cursor, and shows them or closes the popup.
-    virtual void offer() = 0;
+    virtual void offerCompletions() = 0;
     /// Inserts the chosen completion into the text.
-    virtual void take(const Completion& chosen) = 0;
+    virtual void insertCompletion(const Completion& chosen) = 0;
     /// Returns true if this Enter press accepts the selected completion instead of having its normal effect.
-    virtual bool enterTakes(const QKeyEvent& event) const = 0;
+    virtual bool enterAcceptsCompletion(const QKeyEvent& event) const = 0;
     /// Returns true after Ctrl+Space, which shows completions even before a word is started.
-    bool isAsked() const { return m_isAsked; }
-    bool hasWalked() const { return m_hasWalked; } ///< Returns true if the arrow keys were used since the popup opened.
-    void forgetWalk() { m_hasWalked = false; }
+    bool isCompletionRequested() const { return m_isCompletionRequested; }
+    /// Returns true if the arrow keys were used since the popup opened.
+    bool hasNavigatedPopup() const { return m_hasNavigatedPopup; }
+    void resetPopupNavigation() { m_hasNavigatedPopup = false; }
 
 private:
-    void accept();
+    void acceptCompletion();
 
     CompletionPopup* m_popup = nullptr; ///< Owned by the window; created on first use.
-    bool m_isAsked = false;
-    bool m_hasWalked = false;
+    bool m_isCompletionRequested = false;
+    bool m_hasNavigatedPopup = false;
 };
 
 } // namespace halab::app

@@ -16,10 +16,10 @@ namespace halab::app {
 
 /// One category of data to compare, such as silences or targets.
 struct ComparePage::Aspect {
-    lab::NodeKind of;
+    lab::NodeKind nodeKind;
     QString title;
-    QByteArray target; ///< Empty if the data comes from the trace.
-    QList<Card> (*toCards)(const json::Value& answer, const lab::Snapshot& lab);
+    QByteArray apiPath; ///< Empty if the data comes from the trace.
+    QList<Card> (*toCards)(const json::Value& response, const lab::Snapshot& lab);
     /// Extracts the values to compare from a card.
     CardState (*stateOf)(const Card& card);
 };
@@ -27,7 +27,7 @@ struct ComparePage::Aspect {
 namespace {
 
 /// Compares only the card's status chip.
-CardState stateAlone(const Card& card) { return {.state = card.chip}; }
+CardState chipState(const Card& card) { return {.state = card.chip}; }
 
 /// Includes the end time, which differs if one member has missed an update.
 CardState silenceState(const Card& card)
@@ -37,7 +37,7 @@ CardState silenceState(const Card& card)
 }
 
 /// Compares only the alert counts, since an entry's origin always differs between members.
-CardState entryState(const Card& card)
+CardState logEntryState(const Card& card)
 {
     QStringList numbers;
     for (const auto& row : card.rows)
@@ -48,10 +48,10 @@ CardState entryState(const Card& card)
                                       : ComparePage::tr("%1 firing, %2 resolved").arg(firing, resolved)};
 }
 
-CardState seenState(const Card&) { return {.state = ComparePage::tr("seen")}; }
+CardState peerSeenState(const Card&) { return {.state = ComparePage::tr("seen")}; }
 
 /// Returns cards for the members that a node sees, without the leading card about its own status.
-QList<Card> seenMembers(const json::Value& status, const lab::Snapshot& lab)
+QList<Card> seenMemberCards(const json::Value& status, const lab::Snapshot& lab)
 {
     auto cards = memberCards(status, lab).mid(1);
     for (auto& card : cards)
@@ -69,7 +69,7 @@ QList<Card> configurationCard(const json::Value& status, const lab::Snapshot&)
     return {card};
 }
 
-CardState textState(const Card& card) { return {.state = card.chip, .text = card.code}; }
+CardState configTextState(const Card& card) { return {.state = card.chip, .text = card.code}; }
 
 } // namespace
 
@@ -78,13 +78,13 @@ QList<ComparePage::Aspect> ComparePage::aspects()
     using enum lab::NodeKind;
     return {
         {Alertmanager, tr("Silences"), "/api/v2/silences", silenceCards, silenceState},
-        {Alertmanager, tr("Alerts"), "/api/v2/alerts", alertCards, stateAlone},
-        {Alertmanager, tr("Notification log"), {}, nullptr, entryState},
-        {Alertmanager, tr("Alertmanagers it sees"), "/api/v2/status", seenMembers, seenState},
-        {Alertmanager, tr("Configuration"), "/api/v2/status", configurationCard, textState},
-        {Prometheus, tr("Targets"), "/api/v1/targets", targetCards, stateAlone},
-        {Prometheus, tr("Rules"), "/api/v1/rules", ruleCards, stateAlone},
-        {Prometheus, tr("Alerts"), "/api/v1/alerts", ruleAlertCards, stateAlone},
+        {Alertmanager, tr("Alerts"), "/api/v2/alerts", alertCards, chipState},
+        {Alertmanager, tr("Notification log"), {}, nullptr, logEntryState},
+        {Alertmanager, tr("Alertmanagers it sees"), "/api/v2/status", seenMemberCards, peerSeenState},
+        {Alertmanager, tr("Configuration"), "/api/v2/status", configurationCard, configTextState},
+        {Prometheus, tr("Targets"), "/api/v1/targets", targetCards, chipState},
+        {Prometheus, tr("Rules"), "/api/v1/rules", ruleCards, chipState},
+        {Prometheus, tr("Alerts"), "/api/v1/alerts", ruleAlertCards, chipState},
     };
 }
 
@@ -97,7 +97,7 @@ ComparePage::ComparePage(QWidget* parent)
     m_column->setSpacing(10);
     auto* row = new QVBoxLayout; // Stacked, because side by side they would be too narrow for the names.
     row->setSpacing(8);
-    const auto choice = [&](const char* name, const QString& accessibleName) {
+    const auto makeSelector = [&](const char* name, const QString& accessibleName) {
         auto* box = new ComboBox(this);
         box->setObjectName(QString::fromLatin1(name));
         box->setAccessibleName(accessibleName);
@@ -108,8 +108,8 @@ ComparePage::ComparePage(QWidget* parent)
         row->addWidget(box, 1);
         return box;
     };
-    m_left = choice("compareLeft", tr("First node"));
-    m_right = choice("compareRight", tr("Second node"));
+    m_leftSelector = makeSelector("compareLeft", tr("First node"));
+    m_rightSelector = makeSelector("compareRight", tr("Second node"));
     m_column->addLayout(row);
     m_summary = new WrapLabel(this);
     m_summary->setObjectName(QStringLiteral("compareSummary"));
@@ -120,36 +120,36 @@ ComparePage::ComparePage(QWidget* parent)
 
 void ComparePage::clear()
 {
-    m_left->clear();
-    m_right->clear();
+    m_leftSelector->clear();
+    m_rightSelector->clear();
 }
 
 QString ComparePage::summary() const { return m_summary->text(); }
 
 /// Fills the first selector with all nodes that have another of their kind, and the second with the others of the
 /// selected kind.
-void ComparePage::fillChoices(const lab::Snapshot& snapshot)
+void ComparePage::populateSelectors(const lab::Snapshot& snapshot)
 {
-    const auto likes = [&](const lab::NodeView& node) {
+    const auto countSameKind = [&](const lab::NodeView& node) {
         return std::ranges::count_if(
             snapshot.nodes, [&](const auto& other) { return other.kind == node.kind && !other.isGuest; });
     };
     QStringList members;
     for (const auto kind : {lab::NodeKind::Alertmanager, lab::NodeKind::Prometheus})
         for (const auto& node : snapshot.nodes)
-            if (node.kind == kind && !node.isGuest && likes(node) > 1)
+            if (node.kind == kind && !node.isGuest && countSameKind(node) > 1)
                 members << QString::number(int(kind)) + u' ' + QString::fromStdString(node.name);
-    const auto fill = [](QComboBox& box, const QStringList& names, int otherwise) {
-        QStringList now;
+    const auto fill = [](QComboBox& box, const QStringList& names, int defaultIndex) {
+        QStringList currentNames;
         for (int i = 0; i < box.count(); ++i)
-            now << box.itemData(i).toString();
-        if (now == names || box.view()->isVisible())
+            currentNames << box.itemData(i).toString();
+        if (currentNames == names || box.view()->isVisible())
             return;
         const auto before = box.currentData();
         box.clear();
         for (const auto& name : names)
-            box.addItem(shownLine(name), name);
-        box.setCurrentIndex(box.findData(before) >= 0 ? box.findData(before) : std::min(otherwise, box.count() - 1));
+            box.addItem(sanitizeLine(name), name);
+        box.setCurrentIndex(box.findData(before) >= 0 ? box.findData(before) : std::min(defaultIndex, box.count() - 1));
     };
     const auto namesOf = [&](const QString& kind) {
         QStringList names;
@@ -158,76 +158,81 @@ void ComparePage::fillChoices(const lab::Snapshot& snapshot)
                 names << member.section(u' ', 1);
         return names;
     };
-    fill(*m_left, namesOf({}), 0);
-    const auto left = m_left->currentData().toString();
+    fill(*m_leftSelector, namesOf({}), 0);
+    const auto left = m_leftSelector->currentData().toString();
     QString kind;
     for (const auto& member : members)
         if (member.section(u' ', 1) == left)
             kind = member.section(u' ', 0, 0);
     auto others = namesOf(kind);
     others.removeAll(left);
-    fill(*m_right, others, 0);
+    fill(*m_rightSelector, others, 0);
 }
 
-std::optional<QByteArray> ComparePage::answer(const Inspected& what, const QString& node, const QByteArray& path)
+std::optional<QByteArray> ComparePage::recordedResponse(
+    const InspectionTarget& inspected, const QString& node, const QByteArray& path)
 {
-    if (what.past)
-        return what.past->answer(node, path);
-    for (const auto& answer : what.snapshot->answers)
-        if (answer.body && answer.node == node.toStdString() && answer.path == path.toStdString())
-            return QByteArray::fromStdString(*answer.body);
+    if (inspected.past)
+        return inspected.past->response(node, path);
+    for (const auto& response : inspected.snapshot->responses)
+        if (response.body && response.node == node.toStdString() && response.path == path.toStdString())
+            return QByteArray::fromStdString(*response.body);
     return std::nullopt;
 }
 
-Holdings ComparePage::holdings(const Aspect& aspect, const Inspected& what, const QString& node)
+NodeItems ComparePage::collectItems(const Aspect& aspect, const InspectionTarget& inspected, const QString& node)
 {
-    if (aspect.target.isEmpty())
-        return {.member = node, .isKnown = true, .cards = logCards(what.deliveries, node, what.snapshot->startedAt)};
-    const auto body = answer(what, node, aspect.target);
+    if (aspect.apiPath.isEmpty())
+        return {.node = node,
+            .hasResponded = true,
+            .cards = logCards(inspected.deliveries, node, inspected.snapshot->startedAt)};
+    const auto body = recordedResponse(inspected, node, aspect.apiPath);
     const auto json = body ? json::parse(body->toStdString()) : json::Value();
     if (!body || !json)
-        return {.member = node, .isKnown = false, .cards = {}};
-    return {.member = node, .isKnown = true, .cards = aspect.toCards(*json, *what.snapshot)};
+        return {.node = node, .hasResponded = false, .cards = {}};
+    return {.node = node, .hasResponded = true, .cards = aspect.toCards(*json, *inspected.snapshot)};
 }
 
-void ComparePage::show(const Inspected& what)
+void ComparePage::show(const InspectionTarget& inspected)
 {
-    if (!what.snapshot)
+    if (!inspected.snapshot)
         return;
-    fillChoices(*what.snapshot);
-    const auto left = m_left->currentData().toString(), right = m_right->currentData().toString();
-    m_left->setVisible(!left.isEmpty());
-    m_right->setVisible(!right.isEmpty());
-    QList<Comparison> comparisons;
-    const auto node = std::ranges::find(what.snapshot->nodes, left.toStdString(), &lab::NodeView::name);
-    if (node == what.snapshot->nodes.end() || right.isEmpty()) {
+    populateSelectors(*inspected.snapshot);
+    const auto left = m_leftSelector->currentData().toString(), right = m_rightSelector->currentData().toString();
+    m_leftSelector->setVisible(!left.isEmpty());
+    m_rightSelector->setVisible(!right.isEmpty());
+    QList<NodeComparison> comparisons;
+    const auto node = std::ranges::find(inspected.snapshot->nodes, left.toStdString(), &lab::NodeView::name);
+    if (node == inspected.snapshot->nodes.end() || right.isEmpty()) {
         m_summary->setText(tr("This lab has only one node of each kind, so there is nothing to compare."));
         return showTables({});
     }
     int differences = 0;
-    QStringList silent;
+    QStringList unresponsive;
     for (const auto& aspect : aspects()) {
-        if (aspect.of != node->kind)
+        if (aspect.nodeKind != node->kind)
             continue;
-        const auto one = holdings(aspect, what, left), other = holdings(aspect, what, right);
-        for (const auto& side : {one, other})
-            if (!side.isKnown && !silent.contains(side.member))
-                silent << side.member;
-        comparisons << compare(aspect.title, one, other, aspect.stateOf);
+        const auto leftItems = collectItems(aspect, inspected, left),
+                   rightItems = collectItems(aspect, inspected, right);
+        for (const auto& side : {leftItems, rightItems})
+            if (!side.hasResponded && !unresponsive.contains(side.node))
+                unresponsive << side.node;
+        comparisons << compareNodeItems(aspect.title, leftItems, rightItems, aspect.stateOf);
         differences += comparisons.last().differences;
     }
-    const auto same = node->kind == lab::NodeKind::Prometheus
+    const auto noDifferencesText = node->kind == lab::NodeKind::Prometheus
         ? tr("No differences in targets, rules and alerts. Stored samples are not compared.")
         : tr("No differences.");
-    m_summary->setText(!silent.isEmpty() ? tr("No answer from %1.").arg(shownLine(silent.join(tr(" and "))))
-            : differences == 0           ? same
-            : differences == 1           ? tr("1 difference.")
-                                         : tr("%1 differences.").arg(differences));
+    m_summary->setText(!unresponsive.isEmpty()
+            ? tr("No answer from %1.").arg(sanitizeLine(unresponsive.join(tr(" and "))))
+            : differences == 0 ? noDifferencesText
+            : differences == 1 ? tr("1 difference.")
+                               : tr("%1 differences.").arg(differences));
     showTables(comparisons);
 }
 
 /// Hides the table of a category in which neither node has items.
-void ComparePage::showTables(const QList<Comparison>& comparisons)
+void ComparePage::showTables(const QList<NodeComparison>& comparisons)
 {
     while (m_tables.size() < comparisons.size()) {
         auto* table = new FigureView({}, this);
@@ -242,7 +247,7 @@ void ComparePage::showTables(const QList<Comparison>& comparisons)
         m_tables[i]->setVisible(isShown);
         if (!isShown)
             continue;
-        m_tables[i]->setAccessibleName(comparisons[i].table.head.front());
+        m_tables[i]->setAccessibleName(comparisons[i].table.headers.front());
         m_tables[i]->show(comparisons[i].table);
     }
 }

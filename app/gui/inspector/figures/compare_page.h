@@ -21,12 +21,12 @@ class ComparePage : public InspectorPage {
 public:
     explicit ComparePage(QWidget* parent);
 
-    void show(const Inspected& what) override;
+    void show(const InspectionTarget& inspected) override;
     using QWidget::show;
     void clear() override;
 
-    QComboBox* left() const { return m_left; }
-    QComboBox* right() const { return m_right; }
+    QComboBox* leftSelector() const { return m_leftSelector; }
+    QComboBox* rightSelector() const { return m_rightSelector; }
     const QList<FigureView*>& tables() const { return m_tables; }
     QString summary() const;
 
@@ -34,15 +34,16 @@ private:
     struct Aspect;
     static QList<Aspect> aspects();
 
-    void fillChoices(const lab::Snapshot& snapshot);
+    void populateSelectors(const lab::Snapshot& snapshot);
     /// Returns the node's response body for an API path at the inspected moment, or std::nullopt if there is none.
-    static std::optional<QByteArray> answer(const Inspected& what, const QString& node, const QByteArray& path);
-    static Holdings holdings(const Aspect& aspect, const Inspected& what, const QString& node);
-    void showTables(const QList<Comparison>& comparisons);
+    static std::optional<QByteArray> recordedResponse(
+        const InspectionTarget& inspected, const QString& node, const QByteArray& path);
+    static NodeItems collectItems(const Aspect& aspect, const InspectionTarget& inspected, const QString& node);
+    void showTables(const QList<NodeComparison>& comparisons);
 
     QVBoxLayout* m_column;
-    QComboBox* m_left;
-    QComboBox* m_right;
+    QComboBox* m_leftSelector;
+    QComboBox* m_rightSelector;
     WrapLabel* m_summary;
     QList<FigureView*> m_tables;
 };

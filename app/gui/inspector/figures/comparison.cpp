@@ -10,10 +10,10 @@ namespace {
 
 /// Provides tr() with the translation context of this file.
 struct CompareText {
-    Q_DECLARE_TR_FUNCTIONS(Comparison)
+    Q_DECLARE_TR_FUNCTIONS(NodeComparison)
 };
 
-const Card* cardWith(const QString& key, const QList<Card>& cards)
+const Card* findCardByKey(const QString& key, const QList<Card>& cards)
 {
     const auto found = std::ranges::find(cards, key, &Card::key);
     return found == cards.end() ? nullptr : &*found;
@@ -21,50 +21,51 @@ const Card* cardWith(const QString& key, const QList<Card>& cards)
 
 } // namespace
 
-Comparison compare(const QString& kind, const Holdings& left, const Holdings& right, CardState (*stateOf)(const Card&))
+NodeComparison compareNodeItems(
+    const QString& category, const NodeItems& left, const NodeItems& right, CardState (*stateOf)(const Card&))
 {
-    Comparison out;
+    NodeComparison out;
     // Shorten the names to save space; the selectors above show them in full.
-    const auto dash = left.member.lastIndexOf(u'-');
-    const bool isAlike = dash > 0 && right.member.startsWith(left.member.left(dash + 1));
-    const auto headOf = [&](const QString& member) { return isAlike ? u'…' + member.mid(dash) : member; };
-    out.table = {.head = {kind, headOf(left.member), headOf(right.member)}, .rows = {}, .wide = 0};
-    const auto add = [&](const Card& thing, const Card* one, const Card* other) {
+    const auto dash = left.node.lastIndexOf(u'-');
+    const bool sharesPrefix = dash > 0 && right.node.startsWith(left.node.left(dash + 1));
+    const auto columnHeader = [&](const QString& member) { return sharesPrefix ? u'…' + member.mid(dash) : member; };
+    out.table = {
+        .headers = {category, columnHeader(left.node), columnHeader(right.node)}, .rows = {}, .stretchColumn = 0};
+    const auto add = [&](const Card& item, const Card* leftCard, const Card* rightCard) {
         const auto missing = CompareText::tr("missing"), unknown = CompareText::tr("no answer");
-        CardState a{.state = left.isKnown ? missing : unknown}, b{.state = right.isKnown ? missing : unknown};
-        if (one)
-            a = stateOf(*one);
-        if (other)
-            b = stateOf(*other);
-        const bool isSame = one && other && a == b;
-        const bool isDifferent = !isSame && left.isKnown && right.isKnown;
+        CardState a{.state = left.hasResponded ? missing : unknown}, b{.state = right.hasResponded ? missing : unknown};
+        if (leftCard)
+            a = stateOf(*leftCard);
+        if (rightCard)
+            b = stateOf(*rightCard);
+        const bool isSame = leftCard && rightCard && a == b;
+        const bool isDifferent = !isSame && left.hasResponded && right.hasResponded;
         if (isDifferent && a.state == b.state && a.details != b.details) {
             a.state = a.details;
             b.state = b.details;
         } else if (isDifferent && a.state == b.state) { // Only the texts differ: show their first differing line.
-            const auto one = a.text.split(u'\n'), two = b.text.split(u'\n');
+            const auto leftLines = a.text.split(u'\n'), rightLines = b.text.split(u'\n');
             qsizetype line = 0;
-            while (line < one.size() && line < two.size() && one[line] == two[line])
+            while (line < leftLines.size() && line < rightLines.size() && leftLines[line] == rightLines[line])
                 ++line;
-            a.state = one.value(line).trimmed();
-            b.state = two.value(line).trimmed();
+            a.state = leftLines.value(line).trimmed();
+            b.state = rightLines.value(line).trimmed();
         }
-        const auto name =
-            thing.subtitle.isEmpty() || thing.titleIsCode ? thing.title : thing.title + u' ' + thing.subtitle;
+        const auto name = item.subtitle.isEmpty() || item.titleIsCode ? item.title : item.title + u' ' + item.subtitle;
         out.differences += isDifferent;
         out.table.rows << FigureRow{.cells = {isDifferent ? QStringLiteral("≠ ") + name : name, a.state, b.state},
             .toolTip = (isDifferent ? CompareText::tr("%1 differs: %2 on %3, %4 on %5")
                                     : CompareText::tr("%1: %2 on %3, %4 on %5"))
-                           .arg(name, a.state, left.member, b.state, right.member),
-            .isFaint = false,
-            .isMarked = isDifferent};
+                           .arg(name, a.state, left.node, b.state, right.node),
+            .isDimmed = false,
+            .isHighlighted = isDifferent};
     };
     for (const auto& card : left.cards)
-        add(card, &card, cardWith(card.key, right.cards));
+        add(card, &card, findCardByKey(card.key, right.cards));
     for (const auto& card : right.cards)
-        if (!cardWith(card.key, left.cards))
+        if (!findCardByKey(card.key, left.cards))
             add(card, nullptr, &card);
-    std::ranges::stable_partition(out.table.rows, &FigureRow::isMarked); // Differences first.
+    std::ranges::stable_partition(out.table.rows, &FigureRow::isHighlighted); // Differences first.
     return out;
 }
 

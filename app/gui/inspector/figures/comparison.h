@@ -11,9 +11,9 @@
 namespace halab::app {
 
 /// One node's items of one category, as the cards that other inspector pages show.
-struct Holdings {
-    QString member;
-    bool isKnown = false;
+struct NodeItems {
+    QString node;
+    bool hasResponded = false;
     QList<Card> cards;
 };
 
@@ -26,12 +26,13 @@ struct CardState {
     bool operator==(const CardState&) const = default;
 };
 
-struct Comparison {
+struct NodeComparison {
     FigureTable table; ///< One row per item, with differing rows highlighted and first.
     int differences = 0;
 };
 
 /// Matches the cards of both nodes by key and compares their states. `category` is the header of the first column.
-Comparison compare(const QString& kind, const Holdings& left, const Holdings& right, CardState (*stateOf)(const Card&));
+NodeComparison compareNodeItems(
+    const QString& category, const NodeItems& left, const NodeItems& right, CardState (*stateOf)(const Card&));
 
 } // namespace halab::app

@@ -14,7 +14,7 @@ public:
     explicit CostChart(QWidget* parent = nullptr);
 
     void show(const ScrapeCost& cost, Time labStart);
-    static QColor colorOf(int server);
+    static QColor serverColor(int server);
 
 protected:
     void draw(ChartContents& chart) override;
@@ -26,21 +26,21 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    int bars() const { return m_cost.rates.isEmpty() ? 0 : int(m_cost.rates.front().size()); }
-    double sumOf(int bar) const;
-    double timeOf(double bar) const; ///< In Unix seconds.
+    int barCount() const { return m_cost.rates.isEmpty() ? 0 : int(m_cost.rates.front().size()); }
+    double barTotal(int bar) const;
+    double barStartTime(double bar) const; ///< In Unix seconds.
     /// Returns the widget position of `value` at the left edge of `bar`.
     QPointF positionOf(double bar, double value) const;
-    void paintFactors(QPainter& painter) const;
-    void paintAbsences(QPainter& painter) const;
-    QString readingText(int bar) const;
-    void read(int bar);
-    void describe();
+    void paintLoadFactors(QPainter& painter) const;
+    void paintOutages(QPainter& painter) const;
+    QString barReadoutText(int bar) const;
+    void selectBar(int bar);
+    void updateAccessibleDescription();
 
     ScrapeCost m_cost;
     Time m_labStart = zeroTime;
     /// The bar whose values are shown, or -1.
-    int m_read = -1;
+    int m_selectedBar = -1;
 };
 
 } // namespace halab::app

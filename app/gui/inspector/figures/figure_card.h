@@ -32,46 +32,46 @@ public:
     /// Adds a control next to the title.
     void addTool(QWidget* tool);
 
-    struct Key {
-        KeyLabel::Sign sign = KeyLabel::Sign::Line;
+    struct LegendEntry {
+        LegendLabel::Swatch swatch = LegendLabel::Swatch::Line;
         QColor color;
         QString text;
     };
-    void setKeys(const QList<Key>& keys);
+    void setLegend(const QList<LegendEntry>& entries);
     /// Sets the texts below the table. Screen readers announce `summary` before the table.
-    void setWords(const QString& first, const QString& second);
+    void setSummary(const QString& summary, const QString& detail);
     /// Shows `text` instead of the chart and table. An empty text shows them again.
-    void setNothing(const QString& text);
+    void setPlaceholder(const QString& text);
     /// Hides the chart and its legend, leaving only the table.
     void setChartHidden(bool hidden);
 
 Q_SIGNALS:
-    void csvWanted();
+    void csvCopyRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void makeHead(const QString& title);
-    void arrange();
+    void buildHeader(const QString& title);
+    void updateLayout();
 
     LabChart* m_chart;
     FigureView* m_table;
     QLabel* m_title = nullptr;
     ElidedLabel* m_subtitle = nullptr;
     QVBoxLayout* m_column = nullptr;
-    QHBoxLayout* m_head = nullptr;
+    QHBoxLayout* m_headerLayout = nullptr;
     QWidget* m_toolRow = nullptr; ///< Next to the title, or below it in a narrow card.
-    QHBoxLayout* m_tools = nullptr;
-    QPushButton* m_csv = nullptr;
+    QHBoxLayout* m_toolLayout = nullptr;
+    QPushButton* m_csvButton = nullptr;
     QWidget* m_body = nullptr;
-    QBoxLayout* m_columns = nullptr; ///< Holds the chart with its legend, and the table with its summary.
-    QWidget* m_left = nullptr;
-    QWidget* m_keyRow = nullptr;
-    QList<KeyLabel*> m_keys;
-    WrapLabel* m_first = nullptr;
-    WrapLabel* m_second = nullptr;
-    WrapLabel* m_nothing = nullptr;
+    QBoxLayout* m_bodyLayout = nullptr; ///< Holds the chart with its legend, and the table with its summary.
+    QWidget* m_chartPane = nullptr;
+    QWidget* m_legendRow = nullptr;
+    QList<LegendLabel*> m_legendLabels;
+    WrapLabel* m_summaryLabel = nullptr;
+    WrapLabel* m_detailLabel = nullptr;
+    WrapLabel* m_placeholderLabel = nullptr;
 };
 
 } // namespace halab::app

@@ -27,13 +27,13 @@ QString csvLine(const QStringList& cells)
 
 QString FigureTable::toCsv() const
 {
-    auto out = csvLine(head);
+    auto out = csvLine(headers);
     for (const auto& row : rows)
         out += csvLine(row.cells);
     return out;
 }
 
-QString FigureTable::spoken() const
+QString FigureTable::accessibleText() const
 {
     QStringList lines;
     for (const auto& row : rows)

@@ -11,24 +11,24 @@ namespace halab::app {
 struct FigureRow {
     QStringList cells;
     QString toolTip{}; ///< The row in full, if its cells are abbreviated.
-    bool isFaint = false; ///< The row lies after the moment being shown.
-    bool isMarked = false; ///< The row shows a difference. Its first cell must also say so in text.
+    bool isDimmed = false; ///< The row lies after the moment being shown.
+    bool isHighlighted = false; ///< The row shows a difference. Its first cell must also say so in text.
 
     bool operator==(const FigureRow&) const = default;
 };
 
 struct FigureTable {
-    QStringList head{};
+    QStringList headers{};
     QList<FigureRow> rows{};
-    QList<int> numbers{}; ///< The indexes of right-aligned columns.
-    int wide = 0; ///< The index of the column that takes the remaining width.
+    QList<int> numericColumns{}; ///< The indexes of right-aligned columns.
+    int stretchColumn = 0; ///< The index of the column that takes the remaining width.
 
     bool operator==(const FigureTable&) const = default;
 
     /// Returns RFC 4180 CSV with a header row. Escapes cells that a spreadsheet would treat as formulas.
     QString toCsv() const;
     /// Returns one line per row for screen readers, such as "9, 221 ms, alertmanager-6".
-    QString spoken() const;
+    QString accessibleText() const;
 };
 
 } // namespace halab::app

@@ -15,17 +15,17 @@ namespace halab::app {
 
 namespace {
 
-constexpr int cellRoom = 26; ///< The total horizontal padding of a cell, in pixels.
-constexpr int cellSpare = 6; ///< The part of figureCellPadding that is dropped when space is tight.
+constexpr int figureCellPadding = 26; ///< The total horizontal padding of a cell, in pixels.
+constexpr int optionalCellPadding = 6; ///< The part of figureCellPadding that is dropped when space is tight.
 
 } // namespace
 
-void FigureModel::show(const FigureTable& table)
+void FigureModel::setTable(const FigureTable& table)
 {
     if (table == m_table)
         return;
     // If the shape is unchanged, avoid a model reset, which would lose the selection and a screen reader's position.
-    if (table.head == m_table.head && table.rows.size() == m_table.rows.size()) {
+    if (table.headers == m_table.headers && table.rows.size() == m_table.rows.size()) {
         m_table = table;
         if (!table.rows.isEmpty())
             Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
@@ -38,7 +38,7 @@ void FigureModel::show(const FigureTable& table)
 
 int FigureModel::columnCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : int(m_table.head.size());
+    return parent.isValid() ? 0 : int(m_table.headers.size());
 }
 
 QVariant FigureModel::data(const QModelIndex& index, int role) const
@@ -49,18 +49,19 @@ QVariant FigureModel::data(const QModelIndex& index, int role) const
     const auto& colors = Theme::instance().colors();
     switch (role) {
     case Qt::DisplayRole:
-        return shownLine(row.cells.value(index.column()));
+        return sanitizeLine(row.cells.value(index.column()));
     case Qt::ToolTipRole:
     case Qt::AccessibleDescriptionRole:
-        return shownText(row.toolTip);
+        return sanitizeText(row.toolTip);
     case Qt::TextAlignmentRole:
-        return int((m_table.numbers.contains(index.column()) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+        return int(
+            (m_table.numericColumns.contains(index.column()) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case Qt::ForegroundRole:
-        return row.isFaint ? colors.muted : colors.text;
+        return row.isDimmed ? colors.muted : colors.text;
     case Qt::BackgroundRole:
-        return row.isMarked ? QVariant(Theme::instance().soft(colors.pending)) : QVariant();
+        return row.isHighlighted ? QVariant(Theme::instance().soft(colors.pending)) : QVariant();
     case Qt::FontRole:
-        return row.isMarked ? Theme::font(1, QFont::DemiBold) : Theme::font();
+        return row.isHighlighted ? Theme::font(1, QFont::DemiBold) : Theme::font();
     default:
         return {};
     }
@@ -71,9 +72,9 @@ QVariant FigureModel::headerData(int section, Qt::Orientation orientation, int r
     if (orientation != Qt::Horizontal)
         return {};
     if (role == Qt::DisplayRole)
-        return shownLine(m_table.head.value(section));
+        return sanitizeLine(m_table.headers.value(section));
     if (role == Qt::TextAlignmentRole)
-        return int((m_table.numbers.contains(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+        return int((m_table.numericColumns.contains(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     return {};
 }
 
@@ -83,7 +84,7 @@ FigureView::FigureView(const QString& accessibleName, QWidget* parent)
 {
     setAccessibleName(accessibleName);
     setModel(m_model);
-    makeRowTable(*this);
+    configureRowTable(*this);
     setEditTriggers(NoEditTriggers);
     setTextElideMode(Qt::ElideRight);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -93,24 +94,24 @@ FigureView::FigureView(const QString& accessibleName, QWidget* parent)
     horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setSectionsClickable(false);
     horizontalHeader()->setTextElideMode(Qt::ElideRight);
-    connect(this, &QTableView::clicked, this, [this](const QModelIndex& index) { Q_EMIT opened(index.row()); });
+    connect(this, &QTableView::clicked, this, [this](const QModelIndex& index) { Q_EMIT rowActivated(index.row()); });
     connect(selectionModel(), &QItemSelectionModel::currentRowChanged, this,
         [this](const QModelIndex& index) { Q_EMIT currentRowChanged(index.row()); });
-    connect(&Theme::instance(), &Theme::changed, this, &FigureView::fit);
+    connect(&Theme::instance(), &Theme::changed, this, &FigureView::fitRowsAndColumns);
 }
 
 void FigureView::show(const FigureTable& table)
 {
     if (table == m_model->table())
         return;
-    m_model->show(table);
-    setAccessibleDescription(shownText(table.spoken()));
-    fit();
+    m_model->setTable(table);
+    setAccessibleDescription(sanitizeText(table.accessibleText()));
+    fitRowsAndColumns();
 }
 
-void FigureView::setCurrent(int row)
+void FigureView::setCurrentRow(int row)
 {
-    const QSignalBlocker quiet(selectionModel());
+    const QSignalBlocker blocker(selectionModel());
     if (row < 0) {
         selectionModel()->clear();
     } else if (row < m_model->rowCount()) {
@@ -121,43 +122,43 @@ void FigureView::setCurrent(int row)
     viewport()->update();
 }
 
-int FigureView::widthOf(int column) const
+int FigureView::preferredColumnWidth(int column) const
 {
     const QFontMetrics metrics(Theme::font(1, QFont::DemiBold));
     int width = metrics.horizontalAdvance(m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString());
     for (int row = 0; row < m_model->rowCount(); ++row)
         width = std::max(width, metrics.horizontalAdvance(m_model->index(row, column).data().toString()));
-    return width + cellRoom;
+    return width + figureCellPadding;
 }
 
-void FigureView::fit()
+void FigureView::fitRowsAndColumns()
 {
-    const int row = QFontMetrics(Theme::font()).height() + 9;
-    verticalHeader()->setMinimumSectionSize(row);
-    verticalHeader()->setDefaultSectionSize(row);
-    const int columns = m_model->columnCount(), wide = m_model->table().wide;
-    const int room = viewport()->width();
+    const int rowHeight = QFontMetrics(Theme::font()).height() + 9;
+    verticalHeader()->setMinimumSectionSize(rowHeight);
+    verticalHeader()->setDefaultSectionSize(rowHeight);
+    const int columns = m_model->columnCount(), stretchColumn = m_model->table().stretchColumn;
+    const int availableWidth = viewport()->width();
     int needed = 0;
     for (int column = 0; column < columns; ++column)
-        needed += widthOf(column);
+        needed += preferredColumnWidth(column);
     // Elide text only if the columns don't fit, and reduce their padding first.
-    const bool isTight = needed > room;
+    const bool isTight = needed > availableWidth;
     QList<int> widths;
-    int left = room;
+    int remaining = availableWidth;
     for (int column = 0; column < columns; ++column) {
-        widths << (column == wide ? 0
-                : isTight         ? std::min(widthOf(column) - cellSpare, room * 2 / 5)
-                                  : widthOf(column));
-        left -= widths.last();
+        widths << (column == stretchColumn ? 0
+                : isTight ? std::min(preferredColumnWidth(column) - optionalCellPadding, availableWidth * 2 / 5)
+                          : preferredColumnWidth(column));
+        remaining -= widths.last();
     }
     if (columns == 0)
         return updateGeometry();
     const QFontMetrics metrics(Theme::font(1, QFont::DemiBold));
-    const auto head = m_model->headerData(wide, Qt::Horizontal, Qt::DisplayRole).toString();
-    const int least = std::min(metrics.horizontalAdvance(head) + cellRoom, room * 2 / 5);
-    for (; left < least; ++left)
+    const auto head = m_model->headerData(stretchColumn, Qt::Horizontal, Qt::DisplayRole).toString();
+    const int stretchWidthMin = std::min(metrics.horizontalAdvance(head) + figureCellPadding, availableWidth * 2 / 5);
+    for (; remaining < stretchWidthMin; ++remaining)
         --*std::ranges::max_element(widths);
-    widths[wide] = left;
+    widths[stretchColumn] = remaining;
     for (int column = 0; column < columns; ++column)
         setColumnWidth(column, widths[column]);
     updateGeometry();
@@ -166,7 +167,7 @@ void FigureView::fit()
 QSize FigureView::sizeHint() const
 {
     const int head = horizontalHeader()->sizeHint().height();
-    const int rows = std::min(m_model->rowCount(), rowsShown) * verticalHeader()->defaultSectionSize();
+    const int rows = std::min(m_model->rowCount(), visibleRowsMax) * verticalHeader()->defaultSectionSize();
     return {240, head + rows + (2 * frameWidth()) + 4};
 }
 
@@ -176,13 +177,13 @@ void FigureView::resizeEvent(QResizeEvent* event)
 {
     QTableView::resizeEvent(event);
     if (event->oldSize().width() != event->size().width())
-        fit();
+        fitRowsAndColumns();
 }
 
 /// Keeps Qt from selecting the first row when the table gets the focus. Rows are selected with the arrow keys.
 void FigureView::focusInEvent(QFocusEvent* event)
 {
-    const QSignalBlocker quiet(selectionModel());
+    const QSignalBlocker blocker(selectionModel());
     const bool hadCurrent = currentIndex().isValid();
     QTableView::focusInEvent(event);
     if (!hadCurrent)
@@ -194,7 +195,7 @@ void FigureView::keyPressEvent(QKeyEvent* event)
     if (event->matches(QKeySequence::Copy))
         QGuiApplication::clipboard()->setText(m_model->table().toCsv());
     else if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && currentIndex().isValid())
-        Q_EMIT opened(currentIndex().row());
+        Q_EMIT rowActivated(currentIndex().row());
     else
         QTableView::keyPressEvent(event);
 }

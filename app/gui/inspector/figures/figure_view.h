@@ -15,7 +15,7 @@ class FigureModel : public QAbstractTableModel {
 public:
     using QAbstractTableModel::QAbstractTableModel;
 
-    void show(const FigureTable& table);
+    void setTable(const FigureTable& table);
     const FigureTable& table() const { return m_table; }
 
     int rowCount(const QModelIndex& parent = {}) const override
@@ -41,16 +41,16 @@ public:
     using QTableView::show;
     const FigureTable& table() const { return m_model->table(); }
     /// Selects a row without emitting currentRowChanged(). -1 clears the selection.
-    void setCurrent(int row);
+    void setCurrentRow(int row);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
-    static constexpr int rowsShown = 16; ///< Longer tables scroll.
+    static constexpr int visibleRowsMax = 16; ///< Longer tables scroll.
 
 Q_SIGNALS:
     void currentRowChanged(int row); ///< Emitted only for changes by the user.
-    void opened(int row);
+    void rowActivated(int row);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -58,8 +58,8 @@ protected:
     void focusInEvent(QFocusEvent* event) override;
 
 private:
-    void fit();
-    int widthOf(int column) const;
+    void fitRowsAndColumns();
+    int preferredColumnWidth(int column) const;
 
     FigureModel* m_model;
 };

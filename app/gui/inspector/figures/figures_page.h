@@ -25,11 +25,11 @@ class FiguresPage : public InspectorPage {
 public:
     FiguresPage(LabAccess& controller, QWidget* parent);
 
-    void show(const Inspected& what) override;
+    void show(const InspectionTarget& inspected) override;
     using QWidget::show;
-    void add(const lab::EventBatch& events) override;
+    void addEvents(const lab::EventBatch& events) override;
     void clear() override;
-    void showTablesAlone(bool alone) override;
+    void setTablesOnly(bool tablesOnly) override;
 
     /// Returns labels for the topology view that say when each node received the update. Empty unless a chart step is
     /// selected.
@@ -45,42 +45,43 @@ protected:
 private:
     void makeSpreadCard();
     void makeCostCard();
-    void showSpread(const Inspected& what);
-    void showCost(const Inspected& what);
+    void showSpread(const InspectionTarget& inspected);
+    void showCost(const InspectionTarget& inspected);
     /// Returns the spreads of updates created up to `moment`, newest first.
-    std::vector<const Spread*> spreadsUntil(Time moment) const;
-    void fillChoice(const std::vector<const Spread*>& spreads, Time start);
+    std::vector<const GossipSpread*> spreadsUntil(Time moment) const;
+    void populateSelector(const std::vector<const GossipSpread*>& spreads, Time start);
     /// Returns the spread that matches the selection, or else the newest one. nullptr if there are none.
-    const Spread* chosen(const std::vector<const Spread*>& spreads) const;
+    const GossipSpread* selectedSpread(const std::vector<const GossipSpread*>& spreads) const;
     /// Switches the selector between "Latest silence" and "Latest log entry" to match what is shown.
-    void nameChoice(const Spread& shown);
-    void markStep(int step); ///< Selects a step in the chart, the table and the topology view. -1 clears the selection.
+    void syncSelector(const GossipSpread& shown);
+    /// Selects a step in the chart, the table and the topology view. -1 clears the selection.
+    void selectStep(int step);
     /// Moves all views to the moment at which the step's nodes received the update.
-    void openStep(int step);
-    void learnGossip(const std::string& node);
-    void makeSilence();
+    void jumpToStep(int step);
+    void requestGossipSettings(const std::string& node);
+    void openSilenceDialog();
 
     LabAccess& m_controller;
-    SpreadFold m_spreads;
-    ScrapeFold m_scrapes;
-    GossipMembers m_gossip;
-    SpreadTheories m_theories;
+    SpreadTracker m_spreads;
+    ScrapeCostTracker m_scrapes;
+    GossipSettingsByNode m_gossipSettings;
+    SpreadEstimateCache m_estimates;
     SpreadFigure m_figure; ///< The figure currently shown.
-    std::uint64_t m_shown = 0;
-    qulonglong m_wanted = 0; ///< A spread ID, or the special value for the latest silence or log entry.
+    std::uint64_t m_shownSpreadId = 0;
+    qulonglong m_selection = 0; ///< A spread ID, or the special value for the latest silence or log entry.
     ScrapeCost m_cost;
-    Time m_costAt = zeroTime;
-    Time m_startedAt = zeroTime;
+    Time m_costComputedAt = zeroTime;
+    Time m_labStartedAt = zeroTime;
     bool m_isPast = false; ///< A past moment is being shown.
     QString m_alertmanager; ///< A running Alertmanager on which to create silences; may be empty.
     /// The newest spread ID and the spread count when the selector was last filled.
-    std::pair<std::uint64_t, std::size_t> m_offered;
+    std::pair<std::uint64_t, std::size_t> m_selectorContents;
 
     FigureCard* m_spreadCard = nullptr;
     SpreadChart* m_spreadChart = nullptr;
     FigureView* m_spreadTable = nullptr;
-    QComboBox* m_choice = nullptr;
-    QPushButton* m_newSilence = nullptr;
+    QComboBox* m_spreadSelector = nullptr;
+    QPushButton* m_newSilenceButton = nullptr;
     FigureCard* m_costCard = nullptr;
     CostChart* m_costChart = nullptr;
     FigureView* m_costTable = nullptr;

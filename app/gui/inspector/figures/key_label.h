@@ -6,15 +6,15 @@
 namespace halab::app {
 
 /// One entry of a chart legend: a swatch and its text.
-class KeyLabel : public QWidget {
+class LegendLabel : public QWidget {
     Q_OBJECT
 
 public:
-    enum class Sign { Line, Dashes, Area, Block };
+    enum class Swatch { Line, DashedLine, Area, Square };
 
-    explicit KeyLabel(QWidget* parent = nullptr);
+    explicit LegendLabel(QWidget* parent = nullptr);
 
-    void show(Sign sign, const QColor& color, const QString& text);
+    void show(Swatch swatch, const QColor& color, const QString& text);
     using QWidget::show;
 
     QSize sizeHint() const override;
@@ -24,9 +24,9 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    int signWidth() const;
+    int swatchWidth() const;
 
-    Sign m_sign = Sign::Line;
+    Swatch m_swatch = Swatch::Line;
     QColor m_color;
     QString m_text;
 };

@@ -15,9 +15,9 @@ namespace halab::app {
 struct ScrapeCost {
     QStringList servers; ///< Server names, sorted.
     Time from = zeroTime; ///< The start of the first bar.
-    Duration bar{}; ///< At least the typical scrape interval.
+    Duration barDuration{}; ///< At least the typical scrape interval.
     QList<QList<double>> rates; ///< Samples per second, indexed by server and then by bar.
-    int targets = 0;
+    int targetCount = 0;
     double interval = 0; ///< The median scrape interval, in seconds.
 
     struct Load {
@@ -26,22 +26,22 @@ struct ScrapeCost {
         double gap = 0; ///< The longest gap between samples, in seconds; 0 if there was no unusual gap.
     };
     /// The load of a single server (the highest values of any), and that of all servers together.
-    Load one, all;
+    Load single, combined;
 
     /// A period in which one server scraped nothing.
-    struct Absence {
+    struct Outage {
         /// Index into `servers`.
         int server = 0;
         double from = 0, to = 0; ///< Start and end, as fractional bar indexes.
         double seconds = 0;
     };
-    QList<Absence> absences; ///< Only those that overlap the chart.
+    QList<Outage> outages; ///< Only those that overlap the chart.
 
     bool isEmpty() const { return servers.isEmpty(); }
     /// Returns the table that compares one server with all servers.
     FigureTable table() const;
     /// Returns one row per bar for CSV export, with times relative to `start`.
-    FigureTable plainTable(Time start) const;
+    FigureTable exportTable(Time start) const;
     QString summary() const;
 };
 

@@ -13,12 +13,12 @@ namespace {
 constexpr double gapFactor = 2.5;
 
 /// Returns the numeric ID of `name`, assigning the next free one if it is new.
-int numberIn(std::map<std::string, int>& names, const std::string& name)
+int internName(std::map<std::string, int>& names, const std::string& name)
 {
     return names.emplace(name, int(names.size())).first->second;
 }
 
-double middleOf(std::vector<double> values)
+double medianOf(std::vector<double> values)
 {
     if (values.empty())
         return 0;
@@ -36,154 +36,154 @@ double roundedInterval(double seconds)
     return std::round(seconds / unit) * unit;
 }
 
-Duration spanOf(double seconds) { return Duration(std::int64_t(std::llround(seconds * 1e9))); }
+Duration durationFromSeconds(double seconds) { return Duration(std::int64_t(std::llround(seconds * 1e9))); }
 
 } // namespace
 
-void ScrapeFold::add(const Event& event)
+void ScrapeCostTracker::add(const Event& event)
 {
     if (event.kind != kind::scrapeOk)
         return;
     m_scrapes.push_back({.at = event.at,
-        .server = numberIn(m_servers, event.node),
-        .target = numberIn(m_targets, event.fieldText("job") + '\n' + event.fieldText("instance")),
+        .server = internName(m_serverIds, event.node),
+        .target = internName(m_targetIds, event.fieldText("job") + '\n' + event.fieldText("instance")),
         .samples = event.fieldNumber("samples"),
         .bytes = std::max(0.0, event.fieldNumber("bytes"))});
-    if (m_scrapes.size() > std::clamp(3 * m_servers.size() * m_targets.size(), scrapesMax, scrapesOfManyMax))
+    if (m_scrapes.size() > std::clamp(3 * m_serverIds.size() * m_targetIds.size(), capacityMin, capacityMax))
         m_scrapes.pop_front();
 }
 
-ScrapeFold::AllSeries ScrapeFold::seriesUntil(Time moment) const
+ScrapeCostTracker::ScrapeGroups ScrapeCostTracker::groupScrapesUntil(Time moment) const
 {
-    std::vector<int> places(m_servers.size()); // Order servers by name, regardless of which scraped first.
-    int place = 0;
-    for (const auto& [name, number] : m_servers)
-        places[std::size_t(number)] = place++;
-    AllSeries all;
+    std::vector<int> sortedIndexes(m_serverIds.size()); // Order servers by name, regardless of which scraped first.
+    int index = 0;
+    for (const auto& [name, id] : m_serverIds)
+        sortedIndexes[std::size_t(id)] = index++;
+    ScrapeGroups groups;
     for (const auto& scrape : m_scrapes) {
         if (scrape.at > moment)
             break;
-        all[{places[std::size_t(scrape.server)], scrape.target}].scrapes.push_back(&scrape);
+        groups[{sortedIndexes[std::size_t(scrape.server)], scrape.target}].scrapes.push_back(&scrape);
     }
-    std::vector<double> usual;
-    for (auto& [key, series] : all) {
-        std::vector<double> distances;
+    std::vector<double> intervals;
+    for (auto& [key, series] : groups) {
+        std::vector<double> deltas;
         for (std::size_t i = 1; i < series.scrapes.size(); ++i)
-            distances.push_back(seconds(series.scrapes[i]->at - series.scrapes[i - 1]->at));
-        series.interval = roundedInterval(middleOf(std::move(distances)));
+            deltas.push_back(seconds(series.scrapes[i]->at - series.scrapes[i - 1]->at));
+        series.interval = roundedInterval(medianOf(std::move(deltas)));
         if (series.interval > 0)
-            usual.push_back(series.interval);
+            intervals.push_back(series.interval);
     }
-    const double middle = middleOf(usual);
-    if (middle <= 0)
+    const double median = medianOf(intervals);
+    if (median <= 0)
         return {}; // nothing was scraped twice yet
-    for (auto& [key, series] : all)
+    for (auto& [key, series] : groups)
         if (series.interval <= 0)
-            series.interval = middle;
-    return all;
+            series.interval = median;
+    return groups;
 }
 
-ScrapeCost ScrapeFold::costAt(Time moment, Time start) const
+ScrapeCost ScrapeCostTracker::costAt(Time moment, Time start) const
 {
     ScrapeCost cost;
-    const auto all = seriesUntil(moment);
-    if (all.empty())
+    const auto groups = groupScrapesUntil(moment);
+    if (groups.empty())
         return cost;
-    for (const auto& [name, number] : m_servers)
+    for (const auto& [name, id] : m_serverIds)
         cost.servers << QString::fromStdString(name);
-    addLoads(cost, all);
-    addGaps(cost, all, moment);
-    addBars(cost, all, moment, start);
+    addLoads(cost, groups);
+    addGaps(cost, groups, moment);
+    addBars(cost, groups, moment, start);
     return cost;
 }
 
 /// Computes each server's load from its latest scrapes, even if it has been stopped since.
-void ScrapeFold::addLoads(ScrapeCost& cost, const AllSeries& all)
+void ScrapeCostTracker::addLoads(ScrapeCost& cost, const ScrapeGroups& groups)
 {
-    std::map<int, Time> lastOf; // server → its last scrape
-    for (const auto& [key, series] : all)
-        lastOf[key.first] = std::max(lastOf[key.first], series.scrapes.back()->at);
+    std::map<int, Time> lastScrapeAt; // server → its last scrape
+    for (const auto& [key, series] : groups)
+        lastScrapeAt[key.first] = std::max(lastScrapeAt[key.first], series.scrapes.back()->at);
     std::vector<ScrapeCost::Load> loads(std::size_t(cost.servers.size()));
-    std::map<int, double> different; // target → its samples
+    std::map<int, double> samplesByTarget; // target → its samples
     std::vector<double> intervals;
-    for (const auto& [key, series] : all) {
+    for (const auto& [key, series] : groups) {
         const auto& last = *series.scrapes.back();
-        if (seconds(lastOf[key.first] - last.at) > gapFactor * series.interval)
+        if (seconds(lastScrapeAt[key.first] - last.at) > gapFactor * series.interval)
             continue; // This target disappeared before the server's last scrape.
         auto& load = loads[std::size_t(key.first)];
         load.samples += last.samples / series.interval;
         load.bytes += last.bytes / series.interval;
         load.series += last.samples;
-        different[key.second] = std::max(different[key.second], last.samples);
+        samplesByTarget[key.second] = std::max(samplesByTarget[key.second], last.samples);
         intervals.push_back(series.interval);
     }
     for (const auto& load : loads) {
-        cost.one.samples = std::max(cost.one.samples, load.samples);
-        cost.one.bytes = std::max(cost.one.bytes, load.bytes);
-        cost.one.series = std::max(cost.one.series, load.series);
-        cost.all.samples += load.samples;
-        cost.all.bytes += load.bytes;
+        cost.single.samples = std::max(cost.single.samples, load.samples);
+        cost.single.bytes = std::max(cost.single.bytes, load.bytes);
+        cost.single.series = std::max(cost.single.series, load.series);
+        cost.combined.samples += load.samples;
+        cost.combined.bytes += load.bytes;
     }
-    for (const auto& [target, samples] : different)
-        cost.all.series += samples;
-    cost.targets = int(different.size());
-    cost.interval = middleOf(std::move(intervals));
+    for (const auto& [target, samples] : samplesByTarget)
+        cost.combined.series += samples;
+    cost.targetCount = int(samplesByTarget.size());
+    cost.interval = medianOf(std::move(intervals));
 }
 
-void ScrapeFold::addGaps(ScrapeCost& cost, const AllSeries& all, Time moment)
+void ScrapeCostTracker::addGaps(ScrapeCost& cost, const ScrapeGroups& groups, Time moment)
 {
     std::vector<std::vector<Time>> times(std::size_t(cost.servers.size()) + 1); // The last entry merges all servers.
-    for (const auto& [key, series] : all) {
+    for (const auto& [key, series] : groups) {
         for (const auto* scrape : series.scrapes) {
             times[std::size_t(key.first)].push_back(scrape->at);
             times.back().push_back(scrape->at);
         }
     }
     for (std::size_t i = 0; i < times.size(); ++i) {
-        auto& of = times[i];
-        if (of.empty())
+        auto& timestamps = times[i];
+        if (timestamps.empty())
             continue; // This server had not scraped yet.
-        std::ranges::sort(of);
-        of.push_back(moment);
+        std::ranges::sort(timestamps);
+        timestamps.push_back(moment);
         const bool isServer = i + 1 < times.size();
-        auto& longest = isServer ? cost.one.gap : cost.all.gap;
-        for (std::size_t k = 1; k < of.size(); ++k) {
-            const double span = seconds(of[k] - of[k - 1]);
-            if (span <= gapFactor * cost.interval)
+        auto& longest = isServer ? cost.single.gap : cost.combined.gap;
+        for (std::size_t k = 1; k < timestamps.size(); ++k) {
+            const double duration = seconds(timestamps[k] - timestamps[k - 1]);
+            if (duration <= gapFactor * cost.interval)
                 continue;
-            longest = std::max(longest, span);
+            longest = std::max(longest, duration);
             if (isServer) // In Unix seconds; addBars() converts them to bar indexes.
-                cost.absences << ScrapeCost::Absence{.server = int(i),
-                    .from = seconds(of[k - 1].time_since_epoch()),
-                    .to = seconds(of[k].time_since_epoch()),
-                    .seconds = span};
+                cost.outages << ScrapeCost::Outage{.server = int(i),
+                    .from = seconds(timestamps[k - 1].time_since_epoch()),
+                    .to = seconds(timestamps[k].time_since_epoch()),
+                    .seconds = duration};
         }
     }
 }
 
 /// Spreads each scrape evenly over the time until the next one, so that bar heights don't depend on the alignment of
 /// the bars.
-void ScrapeFold::addBars(ScrapeCost& cost, const AllSeries& all, Time moment, Time start)
+void ScrapeCostTracker::addBars(ScrapeCost& cost, const ScrapeGroups& groups, Time moment, Time start)
 {
-    const double wide = std::max(cost.interval, 0.1);
+    const double barSeconds = std::max(cost.interval, 0.1);
     Time first = moment;
-    for (const auto& [key, series] : all)
+    for (const auto& [key, series] : groups)
         first = std::min(first, series.scrapes.front()->at);
-    const auto barOf = [&](Time at) { return std::floor(seconds(at - start) / wide); };
+    const auto barOf = [&](Time at) { return std::floor(seconds(at - start) / barSeconds); };
     const double end = barOf(moment); // Omit the unfinished last bar.
     const double begin = std::max(end - barsMax, barOf(first) + 1); // Omit the partial first bar.
     const auto count = qsizetype(std::max(0.0, end - begin));
-    cost.bar = spanOf(wide);
-    cost.from = start + spanOf(begin * wide);
+    cost.barDuration = durationFromSeconds(barSeconds);
+    cost.from = start + durationFromSeconds(begin * barSeconds);
     cost.rates.fill(QList<double>(count, 0), cost.servers.size());
-    for (const auto& [key, series] : all) {
+    for (const auto& [key, series] : groups) {
         for (std::size_t i = 0; i < series.scrapes.size(); ++i) {
             const auto& scrape = *series.scrapes[i];
-            const double from = seconds(scrape.at - cost.from) / wide;
-            const bool goesOn = i + 1 < series.scrapes.size() &&
+            const double from = seconds(scrape.at - cost.from) / barSeconds;
+            const bool hasNextScrape = i + 1 < series.scrapes.size() &&
                 seconds(series.scrapes[i + 1]->at - scrape.at) <= gapFactor * series.interval;
-            const double to =
-                goesOn ? seconds(series.scrapes[i + 1]->at - cost.from) / wide : from + (series.interval / wide);
+            const double to = hasNextScrape ? seconds(series.scrapes[i + 1]->at - cost.from) / barSeconds
+                                            : from + (series.interval / barSeconds);
             const auto last = std::min(count, qsizetype(std::max(0.0, std::ceil(to))));
             for (auto bar = qsizetype(std::max(0.0, std::floor(from))); bar < last; ++bar)
                 cost.rates[key.first][bar] +=
@@ -191,11 +191,11 @@ void ScrapeFold::addBars(ScrapeCost& cost, const AllSeries& all, Time moment, Ti
         }
     }
     const double origin = seconds(cost.from.time_since_epoch());
-    for (auto& absence : cost.absences) {
-        absence.from = (absence.from - origin) / wide;
-        absence.to = (absence.to - origin) / wide;
+    for (auto& outage : cost.outages) {
+        outage.from = (outage.from - origin) / barSeconds;
+        outage.to = (outage.to - origin) / barSeconds;
     }
-    cost.absences.removeIf([&](const auto& absence) { return absence.to <= 0 || absence.from >= double(count); });
+    cost.outages.removeIf([&](const auto& outage) { return outage.to <= 0 || outage.from >= double(count); });
 }
 
 } // namespace halab::app

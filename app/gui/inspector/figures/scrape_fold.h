@@ -15,7 +15,7 @@
 
 namespace halab::app {
 
-class ScrapeFold {
+class ScrapeCostTracker {
 public:
     void add(const Event& event);
     void clear() { *this = {}; }
@@ -28,8 +28,8 @@ public:
 
     /// The number of scrapes retained is three per server and target, since measuring an interval takes at least two,
     /// clamped to the range from capacityMin to capacityMax.
-    static constexpr std::size_t scrapesMax = 4'000;
-    static constexpr std::size_t scrapesOfManyMax = 40'000;
+    static constexpr std::size_t capacityMin = 4'000;
+    static constexpr std::size_t capacityMax = 40'000;
     static constexpr int barsMax = 24;
 
 private:
@@ -41,20 +41,20 @@ private:
     };
 
     /// The scrapes of one target by one server.
-    struct Series {
+    struct TargetScrapes {
         std::vector<const Scrape*> scrapes;
         double interval = 0; ///< The median, in seconds.
     };
     /// Keyed by the server's index in name order and the target ID.
-    using AllSeries = std::map<std::pair<int, int>, Series>;
+    using ScrapeGroups = std::map<std::pair<int, int>, TargetScrapes>;
 
-    AllSeries seriesUntil(Time moment) const;
-    static void addLoads(ScrapeCost& cost, const AllSeries& all);
-    static void addGaps(ScrapeCost& cost, const AllSeries& all, Time moment);
-    static void addBars(ScrapeCost& cost, const AllSeries& all, Time moment, Time start);
+    ScrapeGroups groupScrapesUntil(Time moment) const;
+    static void addLoads(ScrapeCost& cost, const ScrapeGroups& groups);
+    static void addGaps(ScrapeCost& cost, const ScrapeGroups& groups, Time moment);
+    static void addBars(ScrapeCost& cost, const ScrapeGroups& groups, Time moment, Time start);
 
     std::deque<Scrape> m_scrapes; ///< In time order; the oldest are dropped first.
-    std::map<std::string, int> m_servers, m_targets; ///< Numeric IDs by server name, and by job and instance.
+    std::map<std::string, int> m_serverIds, m_targetIds; ///< Numeric IDs by server name, and by job and instance.
 };
 
 } // namespace halab::app

@@ -15,14 +15,14 @@ public:
 
     void show(const SpreadFigure& figure);
     /// Selects a step without emitting a signal. -1 clears the selection.
-    void setCurrent(int step);
-    int current() const { return m_current; }
+    void setCurrentStep(int step);
+    int currentStep() const { return m_currentStep; }
     /// Returns the widget position of a step's marker.
     QPointF positionOf(int step);
 
 Q_SIGNALS:
-    void currentChanged(int step);
-    void opened(int step);
+    void currentStepChanged(int step);
+    void stepActivated(int step);
 
 protected:
     void draw(ChartContents& chart) override;
@@ -34,15 +34,15 @@ protected:
 
 private:
     void drawAxes(ChartContents& chart) const;
-    void drawBand(ChartContents& chart) const;
+    void drawExpectedRange(ChartContents& chart) const;
     void drawSteps(ChartContents& chart) const;
     int stepAt(const QPointF& position);
-    void choose(int step);
-    void describe();
-    bool isShown(int step) const { return m_figure.steps[step].after <= m_figure.end; }
+    void selectAndNotify(int step);
+    void updateAccessibleDescription();
+    bool isStepInRange(int step) const { return m_figure.steps[step].delay <= m_figure.end; }
 
     SpreadFigure m_figure;
-    int m_current = -1, m_hovered = -1;
+    int m_currentStep = -1, m_hoveredStep = -1;
 };
 
 } // namespace halab::app

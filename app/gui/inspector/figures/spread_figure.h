@@ -16,13 +16,13 @@ namespace halab::app {
 
 /// The members that received an update at about the same time.
 struct SpreadStep {
-    int known = 0; ///< How many members have the update, including these.
-    double after = 0; ///< Seconds since the update was created.
+    int reachedCount = 0; ///< How many members have the update, including these.
+    double delay = 0; ///< Seconds since the update was created.
     Time at = zeroTime;
     EventId event = 0;
     QStringList nodes;
-    bool isNewcomer = false; ///< These nodes started after the update was created.
-    bool isAhead = false; ///< Later than the inspected moment.
+    bool joinedLater = false; ///< These nodes started after the update was created.
+    bool isInFuture = false; ///< Later than the inspected moment.
 
     bool operator==(const SpreadStep&) const = default;
 };
@@ -30,22 +30,22 @@ struct SpreadStep {
 /// Everything that the Figures page shows about the spread of one update.
 struct SpreadFigure {
     QList<SpreadStep> steps;
-    int members = 0; ///< The members that have received the update or should receive it.
-    SpreadTheory theory;
+    int memberCount = 0; ///< The members that have received the update or should receive it.
+    SpreadEstimate estimate;
     double end = 0; ///< The end of the chart's time axis, in seconds. Steps much later than expected lie beyond it.
     QString summary; ///< For example "All 10 had it after 421 ms (expected: 120 to 510 ms)."
-    QString rule; ///< For example "Each one sends it to up to 3 others every 200 ms."
+    QString settingsText; ///< For example "Each one sends it to up to 3 others every 200 ms."
 
     /// Returns one row per step: how many members had the update, after what time, and which received it.
     FigureTable table() const;
     /// Returns the steps with full names and unformatted numbers, for CSV export.
-    FigureTable plainTable() const;
+    FigureTable exportTable() const;
 };
 
-using GossipMembers = std::map<std::string, GossipMember>;
+using GossipSettingsByNode = std::map<std::string, MemberGossipSettings>;
 
 /// Builds the figure as of `moment`, or of the present if that is std::nullopt. `snapshot` must be from the same time.
-SpreadFigure spreadFigure(const Spread& spread, const lab::Snapshot& snapshot, std::optional<Time> moment,
-    const GossipMembers& gossip, SpreadTheories& theories);
+SpreadFigure buildSpreadFigure(const GossipSpread& spread, const lab::Snapshot& snapshot, std::optional<Time> moment,
+    const GossipSettingsByNode& gossip, SpreadEstimateCache& estimates);
 
 } // namespace halab::app

@@ -15,44 +15,45 @@
 namespace halab::app {
 
 /// One gossiped update, and when each Alertmanager received it.
-struct Spread {
-    enum class News { Silence, ChangedSilence, ExpiredSilence, LogEntry };
+struct GossipSpread {
+    enum class UpdateKind { Silence, ChangedSilence, ExpiredSilence, LogEntry };
 
     /// The arrival of the update at one node.
-    struct Hearing {
+    struct Receipt {
         std::string node;
         Time at = zeroTime;
         EventId event = 0;
-        bool isNewcomer = false; ///< The node started after the update was created, and received it on joining.
+        bool joinedLater = false; ///< The node started after the update was created, and received it on joining.
     };
 
-    std::uint64_t number = 0; ///< Unique within a run.
-    News news = News::Silence;
-    QString about; ///< A silence's matchers, or a log entry's group and receiver.
-    std::vector<Hearing> heard; ///< In time order. The first is the node that created the update.
+    std::uint64_t id = 0; ///< Unique within a run.
+    UpdateKind updateKind = UpdateKind::Silence;
+    QString description; ///< A silence's matchers, or a log entry's group and receiver.
+    std::vector<Receipt> receipts; ///< In time order. The first is the node that created the update.
 
-    Time madeAt() const { return heard.front().at; }
-    bool isSilence() const { return news != News::LogEntry; }
+    Time createdAt() const { return receipts.front().at; }
+    bool isSilence() const { return updateKind != UpdateKind::LogEntry; }
 };
 
-class SpreadFold {
+class SpreadTracker {
 public:
     void add(const Event& event);
     void clear() { *this = {}; }
 
     /// Returns the latest spreads, at most spreadsMax, oldest first.
-    const std::deque<Spread>& spreads() const { return m_spreads; }
+    const std::deque<GossipSpread>& spreads() const { return m_spreads; }
 
     static constexpr std::size_t spreadsMax = 200;
 
 private:
-    void begin(const Event& event, const std::string& key, Spread::News news, const QString& about);
-    void hear(const Event& event, const std::string& key);
+    void startSpread(
+        const Event& event, const std::string& key, GossipSpread::UpdateKind updateKind, const QString& description);
+    void recordReceipt(const Event& event, const std::string& key);
 
-    std::deque<Spread> m_spreads;
+    std::deque<GossipSpread> m_spreads;
     std::deque<std::string> m_keys; ///< The silence ID or log entry key of each element of m_spreads.
-    std::map<std::string, Time> m_startedAt;
-    std::uint64_t m_count = 0;
+    std::map<std::string, Time> m_nodeStartTimes;
+    std::uint64_t m_lastId = 0;
 };
 
 } // namespace halab::app

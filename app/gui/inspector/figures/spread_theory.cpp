@@ -17,169 +17,172 @@ namespace halab::app {
 
 namespace {
 
-constexpr int draws = 4000;
-constexpr double outside = 0.05; ///< The fraction of simulated spreads outside the expected range.
-constexpr int averagePoints = 80;
+constexpr int simulationRuns = 4000;
+constexpr double outlierFraction = 0.05; ///< The fraction of simulated spreads outside the expected range.
+constexpr int meanCurvePoints = 80;
 /// An update's origin contacts all peers within this many intervals (see memberlist/gossip.cpp).
 constexpr int roundTicksMax = 8;
 
 /// The state of one member during one simulated spread.
-struct Teller {
+struct SimulatedMember {
     double nextTick = 0; ///< seconds
     /// How often this member has transmitted the update.
     int sent = 0;
     /// The retransmit limit.
     int sentMax = 0;
-    int perTick = 0;
-    std::vector<std::size_t> others; ///< The first contactedCount entries have been contacted.
-    std::size_t told = 0;
-    bool knows = false;
+    int sendsPerTick = 0;
+    std::vector<std::size_t> peers; ///< The first contactedCount entries have been contacted.
+    std::size_t contactedCount = 0;
+    bool hasUpdate = false;
 };
 
-class Spreading {
+class SpreadSimulation {
 public:
-    Spreading(const std::vector<GossipMember>& members, Random& random)
+    SpreadSimulation(const std::vector<MemberGossipSettings>& members, Random& random)
         : m_members(members)
         , m_random(random)
-        , m_tellers(members.size())
+        , m_states(members.size())
     {
         const auto count = static_cast<int>(members.size());
         for (std::size_t i = 0; i < members.size(); ++i) {
-            auto& teller = m_tellers[i];
+            auto& state = m_states[i];
             const auto& member = members[i];
-            const bool reachesAll = i == 0 && member.isInTurn;
-            teller.sentMax = memberlist::retransmitLimit(member.fanOut, members.size());
-            teller.perTick = member.fanOut;
+            const bool reachesAll = i == 0 && member.isRoundRobin;
+            state.sentMax = memberlist::retransmitLimit(member.fanOut, members.size());
+            state.sendsPerTick = member.fanOut;
             if (reachesAll) {
-                teller.sentMax = std::max(teller.sentMax, count - 1);
-                teller.perTick = std::max(teller.perTick, (count - 1 + roundTicksMax - 1) / roundTicksMax);
+                state.sentMax = std::max(state.sentMax, count - 1);
+                state.sendsPerTick = std::max(state.sendsPerTick, (count - 1 + roundTicksMax - 1) / roundTicksMax);
             }
-            teller.others.resize(members.size());
-            std::iota(teller.others.begin(), teller.others.end(), std::size_t{0});
-            teller.others.erase(teller.others.begin() + static_cast<std::ptrdiff_t>(i));
+            state.peers.resize(members.size());
+            std::iota(state.peers.begin(), state.peers.end(), std::size_t{0});
+            state.peers.erase(state.peers.begin() + static_cast<std::ptrdiff_t>(i));
         }
     }
 
     /// Runs the simulation and returns the arrival times in seconds, in ascending order.
     const std::vector<double>& run()
     {
-        m_heard.clear();
-        hear(0, 0);
-        while (!m_ticks.empty() && m_heard.size() < m_tellers.size()) {
-            const auto [at, who] = m_ticks.top();
+        m_arrivalTimes.clear();
+        receive(0, 0);
+        while (!m_ticks.empty() && m_arrivalTimes.size() < m_states.size()) {
+            const auto [at, memberIndex] = m_ticks.top();
             m_ticks.pop();
-            tick(who, at);
+            tick(memberIndex, at);
         }
-        return m_heard;
+        return m_arrivalTimes;
     }
 
 private:
-    void hear(std::size_t who, double at)
+    void receive(std::size_t memberIndex, double at)
     {
-        m_tellers[who].knows = true;
-        m_heard.push_back(at);
-        m_ticks.emplace(at + (m_random.uniform() * seconds(m_members[who].interval)), who);
+        m_states[memberIndex].hasUpdate = true;
+        m_arrivalTimes.push_back(at);
+        m_ticks.emplace(at + (m_random.uniform() * seconds(m_members[memberIndex].interval)), memberIndex);
     }
 
     /// Runs one gossip interval of a member and schedules its next.
-    void tick(std::size_t who, double at)
+    void tick(std::size_t memberIndex, double at)
     {
-        auto& teller = m_tellers[who];
-        if (!m_members[who].isInTurn)
-            teller.told = 0;
-        for (int i = 0; i < teller.perTick && teller.sent < teller.sentMax && teller.told < teller.others.size(); ++i) {
-            std::swap(teller.others[teller.told],
-                teller.others[teller.told + m_random.below(teller.others.size() - teller.told)]);
-            const auto whom = teller.others[teller.told++];
-            ++teller.sent;
-            if (!m_tellers[whom].knows)
-                hear(whom, at);
+        auto& state = m_states[memberIndex];
+        if (!m_members[memberIndex].isRoundRobin)
+            state.contactedCount = 0;
+        for (int i = 0;
+             i < state.sendsPerTick && state.sent < state.sentMax && state.contactedCount < state.peers.size(); ++i) {
+            std::swap(state.peers[state.contactedCount],
+                state.peers[state.contactedCount + m_random.below(state.peers.size() - state.contactedCount)]);
+            const auto peer = state.peers[state.contactedCount++];
+            ++state.sent;
+            if (!m_states[peer].hasUpdate)
+                receive(peer, at);
         }
-        if (teller.sent < teller.sentMax && (teller.told < teller.others.size() || !m_members[who].isInTurn))
-            m_ticks.emplace(at + seconds(m_members[who].interval), who);
+        if (state.sent < state.sentMax &&
+            (state.contactedCount < state.peers.size() || !m_members[memberIndex].isRoundRobin))
+            m_ticks.emplace(at + seconds(m_members[memberIndex].interval), memberIndex);
     }
 
     using Tick = std::pair<double, std::size_t>; ///< Time in seconds, and member index.
-    const std::vector<GossipMember>& m_members;
+    const std::vector<MemberGossipSettings>& m_members;
     Random& m_random;
-    std::vector<Teller> m_tellers;
-    std::vector<double> m_heard;
+    std::vector<SimulatedMember> m_states;
+    std::vector<double> m_arrivalTimes;
     std::priority_queue<Tick, std::vector<Tick>, std::greater<>> m_ticks;
 };
 
-double shareOf(std::vector<double>& times, double share)
+double quantileOf(std::vector<double>& times, double quantile)
 {
-    const auto place = times.begin() + static_cast<std::ptrdiff_t>(share * static_cast<double>(times.size() - 1));
-    std::ranges::nth_element(times, place);
-    return *place;
+    const auto nth = times.begin() + static_cast<std::ptrdiff_t>(quantile * static_cast<double>(times.size() - 1));
+    std::ranges::nth_element(times, nth);
+    return *nth;
 }
 
-QList<QPointF> averageOf(const std::vector<std::vector<double>>& times, double end)
+QList<QPointF> meanReachedCurve(const std::vector<std::vector<double>>& times, double end)
 {
-    std::vector<int> newcomers(averagePoints + 1, 0);
-    for (const auto& ofMember : times) {
-        for (const double at : ofMember)
+    std::vector<int> arrivals(meanCurvePoints + 1, 0);
+    for (const auto& samples : times) {
+        for (const double at : samples)
             if (at <= end)
-                ++newcomers[static_cast<std::size_t>(std::ceil(at / end * averagePoints))];
+                ++arrivals[static_cast<std::size_t>(std::ceil(at / end * meanCurvePoints))];
     }
     QList<QPointF> out;
-    double known = 0;
-    for (int i = 0; i <= averagePoints; ++i) {
-        known += newcomers[static_cast<std::size_t>(i)];
-        out << QPointF(end * i / averagePoints, known / draws);
+    double reached = 0;
+    for (int i = 0; i <= meanCurvePoints; ++i) {
+        reached += arrivals[static_cast<std::size_t>(i)];
+        out << QPointF(end * i / meanCurvePoints, reached / simulationRuns);
     }
     return out;
 }
 
 } // namespace
 
-GossipMember gossipMemberOf(const std::vector<std::string>& flags)
+MemberGossipSettings gossipSettingsFromFlags(const std::vector<std::string>& flags)
 {
-    const auto unread = lab::alertmanagerDefaults();
-    auto options = unread;
-    Flags reader("", "");
-    alertmanager::bindFlags(reader, options);
-    if (!reader.parse(flags))
-        options = unread;
+    const auto defaults = lab::alertmanagerDefaults();
+    auto options = defaults;
+    Flags parser("", "");
+    alertmanager::bindFlags(parser, options);
+    if (!parser.parse(flags))
+        options = defaults;
     const auto& cluster = options.cluster;
-    return {.interval = cluster.gossipInterval, .fanOut = cluster.fanOut(), .isInTurn = cluster.thoroughGossip};
+    return {.interval = cluster.gossipInterval, .fanOut = cluster.fanOut(), .isRoundRobin = cluster.thoroughGossip};
 }
 
-SpreadTheory spreadTheory(const std::vector<GossipMember>& members)
+SpreadEstimate estimateSpread(const std::vector<MemberGossipSettings>& members)
 {
-    SpreadTheory theory;
-    const bool canSpread =
-        std::ranges::all_of(members, [](const auto& one) { return one.interval > Duration{} && one.fanOut > 0; });
+    SpreadEstimate estimate;
+    const bool canSpread = std::ranges::all_of(
+        members, [](const auto& member) { return member.interval > Duration{} && member.fanOut > 0; });
     if (members.size() < 2 || !canSpread)
-        return theory;
+        return estimate;
     Random random(1);
     std::vector<std::vector<double>> times(members.size());
-    for (int i = 0; i < draws; ++i) {
-        Spreading spreading(members, random);
-        const auto& heard = spreading.run();
+    for (int i = 0; i < simulationRuns; ++i) {
+        SpreadSimulation simulation(members, random);
+        const auto& arrivalTimes = simulation.run();
         for (std::size_t k = 0; k < members.size(); ++k)
-            times[k].push_back(k < heard.size() ? heard[k] : std::numeric_limits<double>::infinity());
+            times[k].push_back(k < arrivalTimes.size() ? arrivalTimes[k] : std::numeric_limits<double>::infinity());
     }
     double end = 0;
-    for (auto& ofMember : times) {
-        theory.soonest.push_back(shareOf(ofMember, outside / 2));
-        theory.latest.push_back(shareOf(ofMember, 1 - (outside / 2)));
-        if (std::isfinite(theory.latest.back()))
-            end = std::max(end, theory.latest.back());
+    for (auto& samples : times) {
+        estimate.earliest.push_back(quantileOf(samples, outlierFraction / 2));
+        estimate.latest.push_back(quantileOf(samples, 1 - (outlierFraction / 2)));
+        if (std::isfinite(estimate.latest.back()))
+            end = std::max(end, estimate.latest.back());
     }
     if (end > 0)
-        theory.average = averageOf(times, end);
-    return theory;
+        estimate.average = meanReachedCurve(times, end);
+    return estimate;
 }
 
-const SpreadTheory& SpreadTheories::of(const std::vector<GossipMember>& members)
+const SpreadEstimate& SpreadEstimateCache::get(const std::vector<MemberGossipSettings>& members)
 {
-    const auto known = std::ranges::find(m_kept, members, &std::pair<std::vector<GossipMember>, SpreadTheory>::first);
-    if (known != m_kept.end())
-        return known->second;
-    if (m_kept.size() == keptMax)
-        m_kept.pop_front();
-    return m_kept.emplace_back(members, spreadTheory(members)).second;
+    const auto cached =
+        std::ranges::find(m_entries, members, &std::pair<std::vector<MemberGossipSettings>, SpreadEstimate>::first);
+    if (cached != m_entries.end())
+        return cached->second;
+    if (m_entries.size() == entriesMax)
+        m_entries.pop_front();
+    return m_entries.emplace_back(members, estimateSpread(members)).second;
 }
 
 } // namespace halab::app

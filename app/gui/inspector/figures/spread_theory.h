@@ -17,36 +17,36 @@
 namespace halab::app {
 
 /// The settings that determine how fast a member forwards updates.
-struct GossipMember {
+struct MemberGossipSettings {
     Duration interval{};
     int fanOut = 0; ///< The number of peers contacted in each interval.
-    bool isInTurn = true; ///< Contacts all peers in turn. If false, picks peers at random in each interval.
+    bool isRoundRobin = true; ///< Contacts all peers in turn. If false, picks peers at random in each interval.
 
-    bool operator==(const GossipMember&) const = default;
+    bool operator==(const MemberGossipSettings&) const = default;
 };
 
 /// Parses Alertmanager flags such as "--cluster.gossip-interval=50ms". Returns the defaults if the flags are invalid.
-GossipMember gossipMemberOf(const std::vector<std::string>& flags);
+MemberGossipSettings gossipSettingsFromFlags(const std::vector<std::string>& flags);
 
 /// The expected times for an update to reach the members of a cluster.
-struct SpreadTheory {
+struct SpreadEstimate {
     /// Element k bounds the time, in seconds, at which 95 % of simulated spreads reach k + 1 members. Infinite if too
     /// many never do, since random selection can miss a member.
-    std::vector<double> soonest, latest;
+    std::vector<double> earliest, latest;
     QList<QPointF> average; ///< The mean number of members reached (y) by time in seconds (x).
 };
 
 /// Simulates updates that originate at the first member. The result is empty for fewer than two members.
-SpreadTheory spreadTheory(const std::vector<GossipMember>& members);
+SpreadEstimate estimateSpread(const std::vector<MemberGossipSettings>& members);
 
 /// Caches recent results of estimateSpread(), since the same members are queried repeatedly.
-class SpreadTheories {
+class SpreadEstimateCache {
 public:
-    const SpreadTheory& of(const std::vector<GossipMember>& members);
+    const SpreadEstimate& get(const std::vector<MemberGossipSettings>& members);
 
 private:
-    static constexpr std::size_t keptMax = 8;
-    std::deque<std::pair<std::vector<GossipMember>, SpreadTheory>> m_kept;
+    static constexpr std::size_t entriesMax = 8;
+    std::deque<std::pair<std::vector<MemberGossipSettings>, SpreadEstimate>> m_entries;
 };
 
 } // namespace halab::app

@@ -87,7 +87,7 @@ QString matchersText(const json::Value& matchers)
         using enum model::Matcher::Type;
         const auto type = regex ? (equal ? Regex : NotRegex) : (equal ? Equal : NotEqual);
         const auto made = model::Matcher::make(type, matcher["name"].text(), matcher["value"].text());
-        parts << shownLine(made ? alertmanager::matcherText(*made) : made.error().message);
+        parts << sanitizeLine(made ? alertmanager::matcherText(*made) : made.error().message);
     });
     return u'{' + parts.join(QStringLiteral(", ")) + u'}';
 }

@@ -18,26 +18,26 @@ namespace halab::app {
 namespace {
 
 /// Error responses are truncated to this length, since they may be entire web pages.
-constexpr qsizetype refusalShown = 200;
+constexpr qsizetype errorBodyLengthMax = 200;
 
-QString naming(const QString& text, const QString& node)
+QString substituteNodeName(const QString& text, const QString& node)
 {
     return text.contains(QStringLiteral("%1")) ? text.arg(node) : text;
 }
 
 } // namespace
 
-QString whyMute(const Inspected& what)
+QString unavailableReason(const InspectionTarget& inspected)
 {
     using enum lab::NodeState;
-    const auto& node = *what.view;
-    const auto name = shownLine(node.name);
-    if (!whyReadOnly(*what.snapshot).isEmpty()) // A watched external server cannot be started from here.
-        return node.state == Stopped ? AnswerPage::tr("%1 does not answer.").arg(name) : QString();
+    const auto& node = *inspected.view;
+    const auto name = sanitizeLine(node.name);
+    if (!readOnlyReason(*inspected.snapshot).isEmpty()) // A watched external server cannot be started from here.
+        return node.state == Stopped ? ApiCardPage::tr("%1 does not answer.").arg(name) : QString();
     if (node.state == Paused)
-        return AnswerPage::tr("%1 is paused, so it cannot answer. Resume it to see this page.").arg(name);
+        return ApiCardPage::tr("%1 is paused, so it cannot answer. Resume it to see this page.").arg(name);
     const bool isDown = node.state == Stopped || node.state == Killed || node.state == Failed;
-    return isDown ? AnswerPage::tr("%1 is not running, so it cannot answer. Start it to see this page.").arg(name)
+    return isDown ? ApiCardPage::tr("%1 is not running, so it cannot answer. Start it to see this page.").arg(name)
                   : QString();
 }
 
@@ -49,25 +49,26 @@ CardPage::CardPage(QWidget* parent)
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_column->addWidget(m_cards, 1);
-    connect(m_cards, &CardList::triggered, this, &CardPage::trigger);
+    connect(m_cards, &CardList::triggered, this, &CardPage::onCardAction);
 }
 
-void CardPage::showCards(const Inspected& what, QList<Card> cards, const QString& nothing)
+void CardPage::showCards(const InspectionTarget& inspected, QList<Card> cards, const QString& emptyText)
 {
-    if (what.past || !whyReadOnly(*what.snapshot).isEmpty())
+    if (inspected.past || !readOnlyReason(*inspected.snapshot).isEmpty())
         for (auto& card : cards)
             card.actions.removeIf(
                 [](const CardAction& action) { return action.id != u"copy" && !action.id.startsWith(whyAction); });
-    m_cards->show(cards, naming(nothing, what.node));
+    m_cards->show(cards, substituteNodeName(emptyText, inspected.node));
 }
 
-void CardPage::say(const QString& text) { m_cards->show({}, text); }
+void CardPage::showMessage(const QString& text) { m_cards->show({}, text); }
 
-void CardPage::trigger(const QString& card, const QString& action)
+void CardPage::onCardAction(const QString& card, const QString& action)
 {
     if (action.startsWith(whyAction)) {
-        const auto asked = action.mid(whyAction.size());
-        return Q_EMIT storyWanted(asked.section(u'\n', 2), asked.section(u'\n', 1, 1), asked.section(u'\n', 0, 0));
+        const auto arguments = action.mid(whyAction.size());
+        return Q_EMIT storyRequested(
+            arguments.section(u'\n', 2), arguments.section(u'\n', 1, 1), arguments.section(u'\n', 0, 0));
     }
     if (action != u"copy")
         return;
@@ -76,61 +77,63 @@ void CardPage::trigger(const QString& card, const QString& action)
             QGuiApplication::clipboard()->setText(shown.code);
 }
 
-AnswerPage::AnswerPage(LabAccess& controller, QByteArray target, ToCards toCards, QString nothing, QWidget* parent)
+ApiCardPage::ApiCardPage(
+    LabAccess& controller, QByteArray apiPath, ResponseToCards toCards, QString emptyText, QWidget* parent)
     : CardPage(parent)
     , m_controller(controller)
-    , m_target(std::move(target))
+    , m_apiPath(std::move(apiPath))
     , m_toCards(toCards)
-    , m_nothing(std::move(nothing))
+    , m_emptyText(std::move(emptyText))
 {
 }
 
-void AnswerPage::open(const Inspected& what)
+void ApiCardPage::open(const InspectionTarget& inspected)
 {
-    m_node = what.node;
-    ++m_view;
-    say(tr("Asking %1…").arg(what.node));
+    m_node = inspected.node;
+    ++m_generation;
+    showMessage(tr("Asking %1…").arg(inspected.node));
 }
 
-void AnswerPage::show(const Inspected& what)
+void ApiCardPage::show(const InspectionTarget& inspected)
 {
-    if (what.past)
-        return showPast(what);
-    if (const auto why = whyMute(what); !why.isEmpty()) {
-        ++m_view; // Drop late responses to earlier requests.
-        return say(why);
+    if (inspected.past)
+        return showPast(inspected);
+    if (const auto reason = unavailableReason(inspected); !reason.isEmpty()) {
+        ++m_generation; // Drop late responses to earlier requests.
+        return showMessage(reason);
     }
-    m_controller.request(
-        what.node, "GET", m_target, {}, this, [this, what, asked = m_view](const LabAccess::Answer& answer) {
-            if (asked != m_view)
+    m_controller.request(inspected.node, "GET", m_apiPath, {}, this,
+        [this, inspected, generation = m_generation](const LabAccess::Answer& response) {
+            if (generation != m_generation)
                 return;
-            const auto json = json::parse(answer.body.toStdString());
-            if (answer.status == 200 && json)
-                showCards(what, m_toCards(*json, *what.snapshot), m_nothing);
+            const auto json = json::parse(response.body.toStdString());
+            if (response.status == 200 && json)
+                showCards(inspected, m_toCards(*json, *inspected.snapshot), m_emptyText);
             else
-                say(tr("%1 does not answer: %2")
-                        .arg(what.node, shownText(QString::fromUtf8(answer.body).left(refusalShown))));
+                showMessage(
+                    tr("%1 does not answer: %2")
+                        .arg(inspected.node, sanitizeText(QString::fromUtf8(response.body).left(errorBodyLengthMax))));
         });
 }
 
-void AnswerPage::showPast(const Inspected& what)
+void ApiCardPage::showPast(const InspectionTarget& inspected)
 {
-    ++m_view;
-    const auto body = what.past->answer(what.node, m_target);
+    ++m_generation;
+    const auto body = inspected.past->response(inspected.node, m_apiPath);
     const auto json = body ? json::parse(body->toStdString()) : json::Value();
     if (body && json)
-        showCards(what, m_toCards(*json, *what.snapshot), m_nothing);
+        showCards(inspected, m_toCards(*json, *inspected.snapshot), m_emptyText);
     else
-        say(tr("This page of %1 was not recorded at that time.").arg(what.node));
+        showMessage(tr("This page of %1 was not recorded at that time.").arg(inspected.node));
 }
 
-TracePage::TracePage(Cards cards, QString nothing, QWidget* parent)
+TraceCardPage::TraceCardPage(CardBuilder cards, QString emptyText, QWidget* parent)
     : CardPage(parent)
     , m_toCards(cards)
-    , m_nothing(std::move(nothing))
+    , m_emptyText(std::move(emptyText))
 {
 }
 
-void TracePage::show(const Inspected& what) { showCards(what, m_toCards(what), m_nothing); }
+void TraceCardPage::show(const InspectionTarget& inspected) { showCards(inspected, m_toCards(inspected), m_emptyText); }
 
 } // namespace halab::app

@@ -29,15 +29,15 @@ public:
 
 Q_SIGNALS:
     /// Requests an explanation of the group's notifications, up to the one that arrived at `received` (RFC 3339).
-    void storyWanted(const QString& group, const QString& receiver, const QString& received);
+    void storyRequested(const QString& group, const QString& receiver, const QString& received);
 
 protected:
     /// Shows `cards`, or `emptyText` if there are none. For a past moment or a read-only cluster, removes all actions
     /// except copying and explaining.
-    void showCards(const Inspected& what, QList<Card> cards, const QString& nothing);
-    void say(const QString& text); ///< Shows `text` instead of the cards.
+    void showCards(const InspectionTarget& inspected, QList<Card> cards, const QString& emptyText);
+    void showMessage(const QString& text); ///< Shows `text` instead of the cards.
     /// Called when a card's button is pressed. `card` is the card's key.
-    virtual void trigger(const QString& card, const QString& action);
+    virtual void onCardAction(const QString& card, const QString& action);
     QVBoxLayout* column() const { return m_column; }
 
 private:
@@ -46,51 +46,51 @@ private:
 };
 
 /// Returns why the node cannot respond and what to do about it, or an empty string if it should respond.
-QString whyMute(const Inspected& what);
+QString unavailableReason(const InspectionTarget& inspected);
 
 /// Converts a JSON API response to cards, with times shown as lab time.
-using ToCards = QList<Card> (*)(const json::Value& answer, const lab::Snapshot& lab);
+using ResponseToCards = QList<Card> (*)(const json::Value& response, const lab::Snapshot& lab);
 
 /// A page that requests one API path from the node and shows the response as cards.
-class AnswerPage : public CardPage {
+class ApiCardPage : public CardPage {
     Q_OBJECT
 
 public:
     /// `emptyText` is shown if the response yields no cards; %1 in it is replaced by the node name.
-    AnswerPage(LabAccess& controller, QByteArray target, ToCards toCards, QString nothing, QWidget* parent);
+    ApiCardPage(LabAccess& controller, QByteArray apiPath, ResponseToCards toCards, QString emptyText, QWidget* parent);
 
-    void open(const Inspected& what) override;
-    void show(const Inspected& what) override;
+    void open(const InspectionTarget& inspected) override;
+    void show(const InspectionTarget& inspected) override;
 
 protected:
     LabAccess& controller() const { return m_controller; }
     QString node() const { return m_node; }
 
 private:
-    void showPast(const Inspected& what);
+    void showPast(const InspectionTarget& inspected);
 
     LabAccess& m_controller;
-    QByteArray m_target;
-    ToCards m_toCards;
-    QString m_nothing;
+    QByteArray m_apiPath;
+    ResponseToCards m_toCards;
+    QString m_emptyText;
     QString m_node;
-    quint64 m_view = 0; ///< Incremented when the node or moment changes, so that stale responses are dropped.
+    quint64 m_generation = 0; ///< Incremented when the node or moment changes, so that stale responses are dropped.
 };
 
 /// A page whose cards are built from the trace.
-class TracePage : public CardPage {
+class TraceCardPage : public CardPage {
     Q_OBJECT
 
 public:
-    using Cards = QList<Card> (*)(const Inspected& what);
+    using CardBuilder = QList<Card> (*)(const InspectionTarget& inspected);
 
-    TracePage(Cards cards, QString nothing, QWidget* parent);
+    TraceCardPage(CardBuilder cards, QString emptyText, QWidget* parent);
 
-    void show(const Inspected& what) override;
+    void show(const InspectionTarget& inspected) override;
 
 private:
-    Cards m_toCards;
-    QString m_nothing;
+    CardBuilder m_toCards;
+    QString m_emptyText;
 };
 
 } // namespace halab::app

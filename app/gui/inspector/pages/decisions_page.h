@@ -12,8 +12,8 @@ class DecisionsPage : public CardPage {
 public:
     DecisionsPage(LabAccess&, QWidget* parent);
 
-    void show(const Inspected& what) override;
-    void follow(const Inspected& what) override { show(what); } // Keeps the countdowns current.
+    void show(const InspectionTarget& inspected) override;
+    void onSnapshot(const InspectionTarget& inspected) override { show(inspected); } // Keeps the countdowns current.
 };
 
 } // namespace halab::app

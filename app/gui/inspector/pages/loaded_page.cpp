@@ -11,7 +11,7 @@
 
 namespace halab::app {
 
-LoadedPage::LoadedPage(LabAccess& lab, QWidget* parent)
+LoadedConfigPage::LoadedConfigPage(LabAccess& lab, QWidget* parent)
     : InspectorPage(parent)
     , m_lab(lab)
     , m_text(new QPlainTextEdit(this))
@@ -30,33 +30,33 @@ LoadedPage::LoadedPage(LabAccess& lab, QWidget* parent)
     applyTheme();
 }
 
-void LoadedPage::open(const Inspected&)
+void LoadedConfigPage::open(const InspectionTarget&)
 {
-    ++m_view;
+    ++m_generation;
     m_text->clear();
 }
 
-void LoadedPage::show(const Inspected& what)
+void LoadedConfigPage::show(const InspectionTarget& inspected)
 {
-    const bool isPrometheus = what.view->kind == lab::NodeKind::Prometheus;
-    if (const auto why = whyMute(what); !why.isEmpty())
-        return m_text->setPlainText(why);
+    const bool isPrometheus = inspected.view->kind == lab::NodeKind::Prometheus;
+    if (const auto reason = unavailableReason(inspected); !reason.isEmpty())
+        return m_text->setPlainText(reason);
     if (isPrometheus && !m_text->document()->isEmpty())
         return; // It rarely changes, so don't poll the server for it.
-    m_lab.request(what.node, "GET", isPrometheus ? "/api/v1/status/config" : "/api/v2/status", {}, this,
-        [this, isPrometheus, asked = m_view](const LabAccess::Answer& answer) {
-            if (asked == m_view)
-                showAnswer(answer.status, answer.body, isPrometheus);
+    m_lab.request(inspected.node, "GET", isPrometheus ? "/api/v1/status/config" : "/api/v2/status", {}, this,
+        [this, isPrometheus, generation = m_generation](const LabAccess::Answer& response) {
+            if (generation == m_generation)
+                showResponse(response.status, response.body, isPrometheus);
         });
 }
 
-void LoadedPage::showAnswer(int status, const QByteArray& body, bool isPrometheus)
+void LoadedConfigPage::showResponse(int status, const QByteArray& body, bool isPrometheus)
 {
     const auto json = json::parse(body.toStdString());
     const auto text = !json || status != 200 ? std::string()
         : isPrometheus                       ? (*json)["data"]["yaml"].text()
                                              : (*json)["config"]["original"].text();
-    const auto shown = text.empty() ? tr("The server did not send its configuration.") : shownText(text);
+    const auto shown = text.empty() ? tr("The server did not send its configuration.") : sanitizeText(text);
     if (m_text->toPlainText() != shown)
         m_text->setPlainText(shown);
 }

@@ -9,21 +9,21 @@ namespace halab::app {
 class LabAccess;
 
 /// The read-only inspector page with the configuration that a running server reports through its API.
-class LoadedPage : public InspectorPage {
+class LoadedConfigPage : public InspectorPage {
     Q_OBJECT
 
 public:
-    LoadedPage(LabAccess& lab, QWidget* parent);
+    LoadedConfigPage(LabAccess& lab, QWidget* parent);
 
-    void open(const Inspected& what) override;
-    void show(const Inspected& what) override;
+    void open(const InspectionTarget& inspected) override;
+    void show(const InspectionTarget& inspected) override;
 
 private:
-    void showAnswer(int status, const QByteArray& body, bool isPrometheus);
+    void showResponse(int status, const QByteArray& body, bool isPrometheus);
 
     LabAccess& m_lab;
     QPlainTextEdit* m_text;
-    quint64 m_view = 0; ///< Incremented when the node changes, so that stale responses are dropped.
+    quint64 m_generation = 0; ///< Incremented when the node changes, so that stale responses are dropped.
 };
 
 } // namespace halab::app

@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-QString logLine(const Event& event, Time start)
+QString formatLogLine(const Event& event, Time start)
 {
     constexpr int levelWidth = 5;
     QString line = labTime(event.at, start) + u' ' +
@@ -27,7 +27,7 @@ QString logLine(const Event& event, Time start)
     for (const auto& [key, value] : event.fields)
         if (key != "level" && key != "component" && key != "msg")
             line += u' ' + QString::fromStdString(key) + u'=' + QString::fromStdString(event.fieldText(key)).trimmed();
-    return shownText(line);
+    return sanitizeText(line);
 }
 
 } // namespace
@@ -50,7 +50,7 @@ LogPage::LogPage(LabAccess&, QWidget* parent)
     applyTheme();
 }
 
-void LogPage::add(const lab::EventBatch& events)
+void LogPage::addEvents(const lab::EventBatch& events)
 {
     for (const auto& event : *events) {
         if (event.kind != kind::log)
@@ -65,45 +65,45 @@ void LogPage::add(const lab::EventBatch& events)
 void LogPage::clear()
 {
     m_lines.clear();
-    m_newest = 0;
+    m_lastShownId = 0;
 }
 
-void LogPage::open(const Inspected&)
+void LogPage::open(const InspectionTarget&)
 {
     m_text->clear();
-    m_newest = 0;
-    m_follows = true;
+    m_lastShownId = 0;
+    m_followsTail = true;
 }
 
 /// Appends new lines if possible, to preserve the scroll position and selection.
-void LogPage::show(const Inspected& what)
+void LogPage::show(const InspectionTarget& inspected)
 {
     auto* bar = m_text->verticalScrollBar();
-    const int before = bar->value(), width = m_text->viewport()->width();
-    const bool isOtherWidth = std::exchange(m_width, width) != width; // Rewrapping moves the scroll bar.
-    if (!isOtherWidth)
-        m_follows = before >= bar->maximum() - 2;
-    const auto known = m_lines.value(what.node);
-    const auto isIn = [&](const Event& line) { return !what.past || line.at <= what.past->at(); };
-    const auto newest = std::find_if(known.rbegin(), known.rend(), isIn);
-    const EventId last = newest == known.rend() ? 0 : newest->id;
-    const bool isMore = m_newest != 0 && last >= m_newest;
+    const int scrollPosition = bar->value(), width = m_text->viewport()->width();
+    const bool widthChanged = std::exchange(m_lastWidth, width) != width; // Rewrapping moves the scroll bar.
+    if (!widthChanged)
+        m_followsTail = scrollPosition >= bar->maximum() - 2;
+    const auto nodeLines = m_lines.value(inspected.node);
+    const auto isInRange = [&](const Event& line) { return !inspected.past || line.at <= inspected.past->at(); };
+    const auto newest = std::find_if(nodeLines.rbegin(), nodeLines.rend(), isInRange);
+    const EventId last = newest == nodeLines.rend() ? 0 : newest->id;
+    const bool canAppend = m_lastShownId != 0 && last >= m_lastShownId;
     QStringList lines;
-    for (const auto& line : known)
-        if (isIn(line) && (!isMore || line.id > m_newest))
-            lines << logLine(line, what.snapshot->startedAt);
-    m_newest = last;
-    if (isMore) {
+    for (const auto& line : nodeLines)
+        if (isInRange(line) && (!canAppend || line.id > m_lastShownId))
+            lines << formatLogLine(line, inspected.snapshot->startedAt);
+    m_lastShownId = last;
+    if (canAppend) {
         for (const auto& line : std::as_const(lines))
             m_text->appendPlainText(line);
     } else if (const auto text = !lines.isEmpty() ? lines.join(u'\n')
-                   : what.past                    ? tr("There are no log lines from that time.")
+                   : inspected.past               ? tr("There are no log lines from that time.")
                                                   : tr("No log lines yet.");
                m_text->toPlainText() != text) {
         m_text->setPlainText(text);
-        bar->setValue(before);
+        bar->setValue(scrollPosition);
     }
-    if (m_follows && (isOtherWidth || !lines.isEmpty()))
+    if (m_followsTail && (widthChanged || !lines.isEmpty()))
         bar->setValue(bar->maximum());
 }
 

@@ -19,9 +19,9 @@ class LogPage : public InspectorPage {
 public:
     LogPage(LabAccess&, QWidget* parent);
 
-    void open(const Inspected& what) override;
-    void show(const Inspected& what) override;
-    void add(const lab::EventBatch& events) override;
+    void open(const InspectionTarget& inspected) override;
+    void show(const InspectionTarget& inspected) override;
+    void addEvents(const lab::EventBatch& events) override;
     void clear() override;
 
     /// The number of lines retained per node.
@@ -30,9 +30,9 @@ public:
 private:
     QMap<QString, std::deque<Event>> m_lines; ///< Log events by node name.
     QPlainTextEdit* m_text;
-    EventId m_newest = 0; ///< The event ID of the last line shown; 0 if none.
-    int m_width = 0; ///< The viewport width at the last update.
-    bool m_follows = true; ///< The view is scrolled to the end and follows new lines.
+    EventId m_lastShownId = 0; ///< The event ID of the last line shown; 0 if none.
+    int m_lastWidth = 0; ///< The viewport width at the last update.
+    bool m_followsTail = true; ///< The view is scrolled to the end and follows new lines.
 };
 
 } // namespace halab::app

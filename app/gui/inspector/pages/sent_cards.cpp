@@ -61,7 +61,7 @@ QString indentJson(const QString& text)
     return out;
 }
 
-QList<Card> sentCards(const explain::Deliveries& told, const QString& node, Time start)
+QList<Card> sentCards(const explain::DeliveryTracker& told, const QString& node, Time start)
 {
     QList<Card> cards;
     const auto* member = told.member(node.toStdString());
@@ -76,14 +76,14 @@ QList<Card> sentCards(const explain::Deliveries& told, const QString& node, Time
         card.key = QStringLiteral("sent-%1").arg(request.id);
         card.title = sentField(request, "receiver") + QStringLiteral(", ") + sentField(request, "integration");
         card.subtitle = SentText::tr("group %1, at %2")
-                            .arg(QString::fromStdString(lab::groupInWords(group)), labTime(request.at, start));
+                            .arg(QString::fromStdString(lab::formatGroupLabels(group)), labTime(request.at, start));
         if (attempt.number() > 1)
             card.subtitle += SentText::tr(", attempt %1").arg(attempt.number());
         const bool isFailed = attempt.isFailed();
-        card.chip = !attempt.answer ? SentText::tr("in progress")
+        card.chip = !attempt.outcome ? SentText::tr("in progress")
             : isFailed              ? SentText::tr("failed")
                                     : SentText::tr("accepted");
-        card.chipKind = !attempt.answer ? QStringLiteral("pending")
+        card.chipKind = !attempt.outcome ? QStringLiteral("pending")
             : isFailed                  ? QStringLiteral("alert")
                                         : QStringLiteral("notification");
         if (const auto url = sentField(request, "url"); !url.isEmpty())
@@ -92,7 +92,7 @@ QList<Card> sentCards(const explain::Deliveries& told, const QString& node, Time
             card.rows << CardRow{
                 CardRow::Mark::None, type, SentText::tr("%1 bytes").arg(qint64(request.fieldNumber("bytes")))};
         if (isFailed)
-            card.note = sentField(*attempt.answer, "error");
+            card.note = sentField(*attempt.outcome, "error");
         auto& younger = bodies[group + "\n" + card.title.toStdString()];
         const auto body = request.fieldText("body");
         if (!body.empty() && body == younger) {

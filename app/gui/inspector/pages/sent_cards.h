@@ -10,7 +10,7 @@
 namespace halab::app {
 
 /// A card a request, the youngest first.
-QList<Card> sentCards(const explain::Deliveries& told, const QString& node, Time start);
+QList<Card> sentCards(const explain::DeliveryTracker& told, const QString& node, Time start);
 
 /// JSON on lines of its own, indented, its keys in the order in which they came; anything else as it is.
 QString indentJson(const QString& text);

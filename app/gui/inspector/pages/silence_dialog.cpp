@@ -37,14 +37,14 @@ Result<std::vector<model::Matcher>> parseMatchers(const QString& text)
 void addMatcher(QStringList& matchers, const std::string& alert)
 {
     if (!alert.empty() && !model::isHeartbeatName(alert) && alert.find_first_of("\"\\") == std::string::npos)
-        matchers << QStringLiteral("alertname=\"%1\"").arg(shownLine(alert));
+        matchers << QStringLiteral("alertname=\"%1\"").arg(sanitizeLine(alert));
 }
 
 /// One for each alerting rule of the lab's Prometheus servers.
 QStringList matchersOfRules(const lab::Snapshot& snapshot)
 {
     QStringList matchers;
-    for (const auto& answer : snapshot.answers) {
+    for (const auto& answer : snapshot.responses) {
         if (answer.path != "/api/v1/rules" || !answer.body)
             continue;
         const auto all = json::parse(*answer.body).value_or(json::Value());
@@ -131,8 +131,8 @@ void SilenceDialog::propose()
     const auto snapshot = m_controller.snapshot();
     if (!snapshot)
         return;
-    if (const auto& needed = snapshot->guide.forms.silence; !needed.empty())
-        return m_matchers->setText(shownLine(needed));
+    if (const auto& needed = snapshot->guide.formDefaults.silenceMatchers; !needed.empty())
+        return m_matchers->setText(sanitizeLine(needed));
     m_matchers->setText(silence_dialog::matchersOfRules(*snapshot).value(0));
     const auto onAnswer = [this, before = m_matchers->text()](const LabAccess::Answer& answer) {
         const auto alerts = json::parse(answer.body.toStdString());
@@ -202,7 +202,7 @@ void SilenceDialog::create()
             return;
         }
         const auto why = json ? json->text((*json)["message"].text()) : answer.body.toStdString();
-        m_error->setText(tr("%1 refused the silence: %2").arg(m_node, shownText(why)));
+        m_error->setText(tr("%1 refused the silence: %2").arg(m_node, sanitizeText(why)));
         m_error->show();
     });
 }

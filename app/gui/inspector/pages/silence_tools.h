@@ -19,28 +19,28 @@ public:
 
     void setNode(const QString& node); ///< Selects the Alertmanager, and clears the status if it is a different one.
     /// Disables all buttons, with `reason` as their tooltip. An empty reason enables them.
-    void refuse(const QString& why);
-    void refuseChanges(const QString& why); ///< Disables creating and importing, but not saving.
+    void setDisabledReason(const QString& reason);
+    void disableChanges(const QString& reason); ///< Disables creating and importing, but not saving.
 
     void saveTo(const QString& path);
     void importFrom(const QString& path);
-    QString said() const; ///< Returns the result message of the last save or import.
+    QString statusText() const; ///< Returns the result message of the last save or import.
 
 Q_SIGNALS:
-    void changed();
+    void silencesChanged();
 
 private:
-    void makeNew();
-    void chooseSave();
-    void chooseImport();
-    void say(const QString& text, bool isError = false);
+    void openSilenceDialog();
+    void chooseSaveFile();
+    void chooseImportFile();
+    void showStatus(const QString& text, bool isError = false);
 
     LabAccess& m_controller;
-    QString m_node, m_folder; ///< The Alertmanager's name, and the folder of the last file used.
-    QPushButton* m_new = nullptr;
-    QPushButton* m_save = nullptr;
-    QPushButton* m_import = nullptr;
-    WrapLabel* m_said = nullptr;
+    QString m_node, m_lastFolder; ///< The Alertmanager's name, and the folder of the last file used.
+    QPushButton* m_newButton = nullptr;
+    QPushButton* m_saveButton = nullptr;
+    QPushButton* m_importButton = nullptr;
+    WrapLabel* m_statusLabel = nullptr;
 };
 
 } // namespace halab::app

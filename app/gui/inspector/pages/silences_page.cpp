@@ -10,41 +10,41 @@
 namespace halab::app {
 
 SilencesPage::SilencesPage(LabAccess& controller, QWidget* parent)
-    : AnswerPage(controller, "/api/v2/silences", silenceCards, tr("%1 has no silences."), parent)
+    : ApiCardPage(controller, "/api/v2/silences", silenceCards, tr("%1 has no silences."), parent)
     , m_tools(new SilenceTools(controller, this))
 {
     m_tools->setContentsMargins(16, 10, 16, 0);
     column()->insertWidget(0, m_tools);
-    connect(m_tools, &SilenceTools::changed, this, &SilencesPage::changed);
+    connect(m_tools, &SilenceTools::silencesChanged, this, &SilencesPage::changed);
 }
 
-void SilencesPage::open(const Inspected& what)
+void SilencesPage::open(const InspectionTarget& inspected)
 {
-    AnswerPage::open(what);
-    m_tools->setNode(what.node);
+    ApiCardPage::open(inspected);
+    m_tools->setNode(inspected.node);
 }
 
-void SilencesPage::show(const Inspected& what)
+void SilencesPage::show(const InspectionTarget& inspected)
 {
-    m_tools->refuse(what.past ? tr("Go back to live first") : whyMute(what));
-    if (const auto why = whyReadOnly(*what.snapshot); !why.isEmpty())
-        m_tools->refuseChanges(why);
-    AnswerPage::show(what);
+    m_tools->setDisabledReason(inspected.past ? tr("Go back to live first") : unavailableReason(inspected));
+    if (const auto reason = readOnlyReason(*inspected.snapshot); !reason.isEmpty())
+        m_tools->disableChanges(reason);
+    ApiCardPage::show(inspected);
 }
 
 /// Resets the node, so that its status does not carry over to a node with the same name in the next lab.
 void SilencesPage::clear() { m_tools->setNode({}); }
 
-void SilencesPage::trigger(const QString& card, const QString& action)
+void SilencesPage::onCardAction(const QString& card, const QString& action)
 {
     if (action != u"expire")
-        return AnswerPage::trigger(card, action);
-    Q_EMIT emptied(); // The button is about to disappear; keep the focus off the next silence's button.
+        return ApiCardPage::onCardAction(card, action);
+    Q_EMIT focusedButtonRemoved(); // The button is about to disappear; keep the focus off the next silence's button.
     controller().request(
-        node(), "DELETE", "/api/v2/silence/" + card.toUtf8(), {}, this, [this](const LabAccess::Answer& answer) {
-            if (answer.status != 200)
+        node(), "DELETE", "/api/v2/silence/" + card.toUtf8(), {}, this, [this](const LabAccess::Answer& response) {
+            if (response.status != 200)
                 Q_EMIT controller().refused(
-                    tr("The silence could not be expired: %1").arg(QString::fromUtf8(answer.body)));
+                    tr("The silence could not be expired: %1").arg(QString::fromUtf8(response.body)));
             Q_EMIT changed();
         });
 }

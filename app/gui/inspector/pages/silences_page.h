@@ -7,18 +7,18 @@ namespace halab::app {
 class SilenceTools;
 
 /// The inspector page that lists an Alertmanager's silences, and lets the user create, expire, save and import them.
-class SilencesPage : public AnswerPage {
+class SilencesPage : public ApiCardPage {
     Q_OBJECT
 
 public:
     SilencesPage(LabAccess& controller, QWidget* parent);
 
-    void open(const Inspected& what) override;
-    void show(const Inspected& what) override;
+    void open(const InspectionTarget& inspected) override;
+    void show(const InspectionTarget& inspected) override;
     void clear() override;
 
 protected:
-    void trigger(const QString& card, const QString& action) override;
+    void onCardAction(const QString& card, const QString& action) override;
 
 private:
     SilenceTools* m_tools;

@@ -30,10 +30,10 @@ constexpr int refreshIntervalMs = 800;
 constexpr int refreshSoonMs = 120;
 /// The pane height, in character sizes, below which an editor page hides the node's state and actions. That page has
 /// its own Restart button.
-constexpr int wholeHeadFrom = 40;
+constexpr int fullHeaderHeightMin = 40;
 
 /// Wraps `page` in a scroll area, so that a chart or an editor stays usable in a small window.
-QWidget* scrolled(QWidget* page, QWidget* parent)
+QWidget* wrapInScrollArea(QWidget* page, QWidget* parent)
 {
     auto* area = new QScrollArea(parent);
     area->setWidgetResizable(true);
@@ -49,18 +49,18 @@ QWidget* scrolled(QWidget* page, QWidget* parent)
 InspectorPanel::InspectorPanel(LabAccess& controller, QWidget* parent)
     : QFrame(parent)
     , m_controller(controller)
-    , m_head(new InspectorHead(this))
+    , m_header(new InspectorHeader(this))
     , m_tabs(new TabStrip(this))
     , m_stack(new QStackedWidget(this))
-    , m_said(new QLabel(m_stack))
+    , m_messageLabel(new QLabel(m_stack))
 {
     setObjectName(QStringLiteral("inspectorPanel"));
     setAccessibleName(tr("Inspector"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    m_head->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // In a short window, only the page shrinks.
-    column->addWidget(m_head);
+    m_header->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed); // In a short window, only the page shrinks.
+    column->addWidget(m_header);
     auto* tabRow = new QHBoxLayout;
     tabRow->setContentsMargins(16, 0, 16, 0);
     tabRow->addWidget(m_tabs);
@@ -69,96 +69,97 @@ InspectorPanel::InspectorPanel(LabAccess& controller, QWidget* parent)
     line->setFixedHeight(1);
     line->setObjectName(QStringLiteral("hairline"));
     column->addWidget(line);
-    column->addWidget(m_head->notes());
-    m_said->setProperty("role", "muted");
-    m_said->setAlignment(Qt::AlignCenter);
-    m_said->setWordWrap(true);
-    m_said->setMargin(24);
-    m_said->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_stack->addWidget(m_said);
+    column->addWidget(m_header->notes());
+    m_messageLabel->setProperty("role", "muted");
+    m_messageLabel->setAlignment(Qt::AlignCenter);
+    m_messageLabel->setWordWrap(true);
+    m_messageLabel->setMargin(24);
+    m_messageLabel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_stack->addWidget(m_messageLabel);
     makePages();
     column->addWidget(m_stack, 1);
-    connect(m_head, &InspectorHead::menuWanted, this, [this](const QPoint& at) { Q_EMIT menuWanted(m_node, at); });
-    connect(m_head, &InspectorHead::wideWanted, this, &InspectorPanel::wideWanted);
-    connect(m_head, &InspectorHead::closeWanted, this, &InspectorPanel::closeWanted);
-    connect(m_head, &InspectorHead::verbChosen, this, [this](const std::string& fault) {
-        Q_EMIT commandWanted({.fault = fault, .node = m_node.toStdString(), .other = {}});
+    connect(m_header, &InspectorHeader::menuRequested, this,
+        [this](const QPoint& at) { Q_EMIT menuRequested(m_node, at); });
+    connect(m_header, &InspectorHeader::wideRequested, this, &InspectorPanel::wideRequested);
+    connect(m_header, &InspectorHeader::closeRequested, this, &InspectorPanel::closeRequested);
+    connect(m_header, &InspectorHeader::actionTriggered, this, [this](const std::string& fault) {
+        Q_EMIT commandRequested({.fault = fault, .node = m_node.toStdString(), .otherNode = {}});
     });
     connect(m_tabs, &TabStrip::currentChanged, this, &InspectorPanel::showPage);
-    m_refresh.setSingleShot(true);
-    connect(&m_refresh, &QTimer::timeout, this, &InspectorPanel::refresh);
+    m_refreshTimer.setSingleShot(true);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &InspectorPanel::refresh);
     clear();
 }
 
 void InspectorPanel::makePages()
 {
     for (const auto& entry : inspectorPages()) {
-        auto* view = entry.make(m_controller, m_stack);
-        auto* place = entry.isLarge ? scrolled(view, m_stack) : view;
+        auto* view = entry.factory(m_controller, m_stack);
+        auto* container = entry.isScrollable ? wrapInScrollArea(view, m_stack) : view;
         // Keep the largest page from dictating the panel's size.
-        place->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-        m_stack->addWidget(place);
-        m_pages.push_back({.entry = &entry, .view = view, .place = place});
+        container->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+        m_stack->addWidget(container);
+        m_pages.push_back({.entry = &entry, .view = view, .container = container});
         connect(view, &InspectorPage::changed, this, &InspectorPanel::refreshSoon);
-        connect(view, &InspectorPage::momentWanted, this, &InspectorPanel::momentWanted);
-        connect(view, &InspectorPage::marksWanted, this, &InspectorPanel::marksWanted);
-        connect(view, &InspectorPage::emptied, this, [this] {
+        connect(view, &InspectorPage::seekRequested, this, &InspectorPanel::seekRequested);
+        connect(view, &InspectorPage::nodeMarksRequested, this, &InspectorPanel::nodeMarksRequested);
+        connect(view, &InspectorPage::focusedButtonRemoved, this, [this] {
             if (auto* tab = m_tabs->button(m_tabs->current()))
                 tab->setFocus(Qt::OtherFocusReason);
         });
     }
 }
 
-void InspectorPanel::setAlone(bool alone) { m_head->setAlone(alone); }
+void InspectorPanel::setOnlyPane(bool isOnlyPane) { m_header->setOnlyPane(isOnlyPane); }
 
-void InspectorPanel::setClosable(bool isClosable) { m_head->setClosable(isClosable); }
+void InspectorPanel::setClosable(bool isClosable) { m_header->setClosable(isClosable); }
 
 /// Catches up, since a hidden panel is not refreshed and its page does not count as opened.
 void InspectorPanel::showEvent(QShowEvent* event)
 {
     QFrame::showEvent(event);
-    noteOpened();
+    reportPageOpened();
     refresh();
 }
 
-void InspectorPanel::setReadOnly() { m_head->setReadOnly(); }
+void InspectorPanel::setReadOnly() { m_header->setReadOnly(); }
 
-void InspectorPanel::showNothing()
+void InspectorPanel::showNoLab()
 {
     clear();
-    say(tr("No lab is running."));
+    showMessage(tr("No lab is running."));
 }
 
-void InspectorPanel::showTablesAlone(bool alone)
+void InspectorPanel::setTablesOnly(bool tablesOnly)
 {
     for (const auto& page : m_pages)
-        page.view->showTablesAlone(alone);
+        page.view->setTablesOnly(tablesOnly);
 }
 
 CardList* InspectorPanel::cards() const
 {
-    const auto* page = m_page ? qobject_cast<CardPage*>(m_page->view) : nullptr;
+    const auto* page = m_currentPage ? qobject_cast<CardPage*>(m_currentPage->view) : nullptr;
     return page ? page->cards() : nullptr;
 }
 
-QueryPage* InspectorPanel::expression() const { return findChild<QueryPage*>(); }
+QueryPage* InspectorPanel::queryPage() const { return findChild<QueryPage*>(); }
 
-ConfigurationPage* InspectorPanel::configuration() const { return findChild<ConfigurationPage*>(); }
+ConfigurationPage* InspectorPanel::configurationPage() const { return findChild<ConfigurationPage*>(); }
 
 void InspectorPanel::clear()
 {
     m_node.clear();
-    m_page = nullptr;
+    m_currentPage = nullptr;
     m_snapshot.reset();
     m_past.reset();
     m_deliveries.clear();
-    m_refresh.stop();
+    m_refreshTimer.stop();
     for (const auto& page : m_pages)
         page.view->clear();
     showSubject();
 }
 
-const lab::NodeView* InspectorPanel::view() const
+const lab::NodeView* InspectorPanel::nodeView() const
 {
     const auto& snapshot = m_past ? m_past->snapshot() : m_snapshot;
     if (!snapshot)
@@ -169,31 +170,31 @@ const lab::NodeView* InspectorPanel::view() const
 
 bool InspectorPanel::showsApp() const
 {
-    const auto* node = view();
-    return node && isApp(*(m_past ? m_past->snapshot() : m_snapshot), *node);
+    const auto* node = nodeView();
+    return node && actsAsScrapeTarget(*(m_past ? m_past->snapshot() : m_snapshot), *node);
 }
 
-Subject InspectorPanel::subject() const
+InspectorSubject InspectorPanel::subject() const
 {
     if (showsApp())
         return lab::NodeKind::Target;
-    const auto* node = view();
-    return node ? Subject(node->kind) : theCluster;
+    const auto* node = nodeView();
+    return node ? InspectorSubject(node->kind) : clusterSubject;
 }
 
-Inspected InspectorPanel::inspected() const
+InspectionTarget InspectorPanel::inspected() const
 {
     return {.node = m_node,
-        .view = view(),
+        .view = nodeView(),
         .snapshot = m_past ? m_past->snapshot() : m_snapshot,
         .past = m_past,
         .deliveries = m_past ? m_past->deliveries() : m_deliveries};
 }
 
-void InspectorPanel::say(const QString& text)
+void InspectorPanel::showMessage(const QString& text)
 {
-    m_said->setText(text);
-    m_stack->setCurrentWidget(m_said);
+    m_messageLabel->setText(text);
+    m_stack->setCurrentWidget(m_messageLabel);
 }
 
 void InspectorPanel::setNode(const QString& node)
@@ -201,7 +202,7 @@ void InspectorPanel::setNode(const QString& node)
     if (node == m_node)
         return;
     if (showsApp()) { // The user did not choose an app's only page, so don't carry it over to the next node.
-        const QSignalBlocker quiet(m_tabs);
+        const QSignalBlocker blocker(m_tabs);
         m_tabs->setTabs({});
     }
     m_node = node;
@@ -210,18 +211,19 @@ void InspectorPanel::setNode(const QString& node)
 
 void InspectorPanel::showSubject()
 {
-    m_page = nullptr;
-    const auto* node = view();
+    m_currentPage = nullptr;
+    const auto* node = nodeView();
     const bool isGuest = node && node->isGuest;
-    const bool isWatched = m_snapshot && !whyReadOnly(*m_snapshot).isEmpty();
-    const auto other = isWatched ? PageEntry::Where::Lab : PageEntry::Where::Elsewhere;
+    const bool isWatched = m_snapshot && !readOnlyReason(*m_snapshot).isEmpty();
+    const auto excluded =
+        isWatched ? InspectorPageEntry::Availability::LabOnly : InspectorPageEntry::Availability::WatchedOnly;
     QList<TabStrip::Tab> tabs;
     if (m_snapshot && !isGuest)
         for (const auto& entry : inspectorPages())
-            if (isPageOf(entry, subject()) && entry.where != other && !(entry.isEditor && showsApp()))
-                tabs << TabStrip::Tab{entry.id, entry.title, entry.about};
+            if (pageAppliesTo(entry, subject()) && entry.availability != excluded && !(entry.isEditor && showsApp()))
+                tabs << TabStrip::Tab{entry.id, entry.title, entry.description};
     {
-        const QSignalBlocker quiet(m_tabs);
+        const QSignalBlocker blocker(m_tabs);
         m_tabs->setTabs(tabs);
         if (const auto last = m_lastPage.value(subject()); m_tabs->button(last))
             m_tabs->setCurrent(last);
@@ -230,8 +232,8 @@ void InspectorPanel::showSubject()
     showHeader();
     if (!tabs.isEmpty())
         return showPage(m_tabs->current());
-    Q_EMIT tallWanted(false);
-    say(isGuest && isWatched ? tr("HA Lab does not ask this server. It only knows it from the other servers.")
+    Q_EMIT fullHeightRequested(false);
+    showMessage(isGuest && isWatched ? tr("HA Lab does not ask this server. It only knows it from the other servers.")
             : isGuest ? tr("This Alertmanager is not part of the lab. It joined by gossip and shares silences and the "
                            "notification log with its peers. Stop it where you started it.")
                       : tr("Click a node in the picture to inspect it."));
@@ -240,52 +242,53 @@ void InspectorPanel::showSubject()
 void InspectorPanel::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    if (m_page && m_page->entry->isEditor)
+    if (m_currentPage && m_currentPage->entry->isEditor)
         showHeader();
 }
 
 void InspectorPanel::showHeader()
 {
-    m_head->showAsOf(
+    m_header->showAsOf(
         m_past ? tr("As it was at %1").arg(labTime(m_past->at(), m_past->snapshot()->startedAt)) : QString());
     if (m_node.isEmpty())
-        return m_page ? m_head->showTitle(tr("The whole cluster"), tr("Click a node to inspect it."))
-                      : m_head->showTitle(tr("Inspector"));
-    const auto* node = view();
+        return m_currentPage ? m_header->showTitle(tr("The whole cluster"), tr("Click a node to inspect it."))
+                             : m_header->showTitle(tr("Inspector"));
+    const auto* node = nodeView();
     if (!node)
         return; // A guest node that has left.
     auto shown = *node;
-    const bool isEditor = m_page && m_page->entry->isEditor;
+    const bool isEditor = m_currentPage && m_currentPage->entry->isEditor;
     if (isEditor)
         shown.addressNote.clear(); // Leave that line to the editor.
-    m_head->showNode(shown, *subject(), m_past != nullptr, isEditor && height() < wholeHeadFrom * Theme::letter());
+    m_header->showNode(
+        shown, *subject(), m_past != nullptr, isEditor && height() < fullHeaderHeightMin * Theme::letter());
     const auto& guide = m_snapshot->guide;
     const auto text = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size())
         ? QString::fromStdString(guide.steps[std::size_t(guide.currentStep)].text)
         : QString();
-    QString named; // The page that the step's text names, as in “Open *Configuration*”.
+    QString mentionedPage; // The page that the step's text names, as in “Open *Configuration*”.
     for (const auto& entry : inspectorPages()) {
-        if (named.isEmpty() && isPageOf(entry, subject()) && text.contains(u'*' + entry.title + u'*'))
-            named = entry.id;
-        const int count = entry.count && isPageOf(entry, subject()) ? entry.count(*node) : 0;
-        if (entry.count && isPageOf(entry, subject()))
+        if (mentionedPage.isEmpty() && pageAppliesTo(entry, subject()) && text.contains(u'*' + entry.title + u'*'))
+            mentionedPage = entry.id;
+        const int count = entry.badgeCount && pageAppliesTo(entry, subject()) ? entry.badgeCount(*node) : 0;
+        if (entry.badgeCount && pageAppliesTo(entry, subject()))
             m_tabs->setTitle(entry.id, count > 0 ? QStringLiteral("%1 %2").arg(entry.title).arg(count) : entry.title);
     }
-    m_tabs->setWanted(named);
+    m_tabs->setWanted(mentionedPage);
 }
 
 void InspectorPanel::showPage(const QString& id)
 {
     const auto found = std::ranges::find_if(
-        m_pages, [&](const Page& page) { return page.entry->id == id && isPageOf(*page.entry, subject()); });
-    if (found == m_pages.end() || m_page == &*found)
+        m_pages, [&](const Page& page) { return page.entry->id == id && pageAppliesTo(*page.entry, subject()); });
+    if (found == m_pages.end() || m_currentPage == &*found)
         return;
-    m_page = &*found;
+    m_currentPage = &*found;
     m_lastPage[subject()] = id;
-    Q_EMIT tallWanted(m_page->entry->isEditor);
-    noteOpened();
+    Q_EMIT fullHeightRequested(m_currentPage->entry->isEditor);
+    reportPageOpened();
     showHeader();
-    m_page->view->open(inspected());
+    m_currentPage->view->open(inspected());
     refresh();
 }
 
@@ -294,72 +297,73 @@ void InspectorPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
     const bool isFirst = !m_snapshot;
     const bool wasApp = showsApp();
     m_snapshot = snapshot;
-    if (isFirst || (view() && showsApp() != wasApp))
+    if (isFirst || (nodeView() && showsApp() != wasApp))
         return showSubject();
     if (m_past)
         return;
     showHeader();
-    if (m_page && (view() || m_node.isEmpty()))
-        m_page->view->follow(inspected());
+    if (m_currentPage && (nodeView() || m_node.isEmpty()))
+        m_currentPage->view->onSnapshot(inspected());
 }
 
 void InspectorPanel::showPast(const PastMomentPtr& moment)
 {
-    const bool isBack = m_past && !moment;
+    const bool returnsToLive = m_past && !moment;
     m_past = moment;
     showHeader();
     refresh();
-    if (isBack)
-        noteOpened();
+    if (returnsToLive)
+        reportPageOpened();
 }
 
 /// Reports the visible page to the lab, since an exercise may wait for it. Viewing a past moment does not count.
-void InspectorPanel::noteOpened()
+void InspectorPanel::reportPageOpened()
 {
-    if (m_page && !m_past && isVisible())
-        m_controller.noteOpened(m_node.isEmpty() ? m_page->entry->id : m_node + u'/' + m_page->entry->id);
+    if (m_currentPage && !m_past && isVisible())
+        m_controller.noteOpened(m_node.isEmpty() ? m_currentPage->entry->id : m_node + u'/' + m_currentPage->entry->id);
 }
 
 void InspectorPanel::showPageOf(const Event& event)
 {
-    const auto* page = QString::fromStdString(event.node) == m_node ? pageOfEvent(event, subject()) : nullptr;
+    const auto* page = QString::fromStdString(event.node) == m_node ? pageForEvent(event, subject()) : nullptr;
     if (page && m_tabs->button(page->id))
         m_tabs->setCurrent(page->id);
 }
 
 void InspectorPanel::addEvents(const lab::EventBatch& events)
 {
-    bool isNews = false;
+    bool needsRefresh = false;
     for (const auto& event : *events) {
-        m_deliveries.take(event);
-        const bool isChatter =
+        m_deliveries.onEvent(event);
+        const bool isRoutine =
             event.kind == kind::gossipSend || event.kind == kind::gossipReceive || event.kind == kind::scrapeOk;
-        isNews = isNews || (!isChatter && (m_node.isEmpty() || QString::fromStdString(event.node) == m_node));
+        needsRefresh =
+            needsRefresh || (!isRoutine && (m_node.isEmpty() || QString::fromStdString(event.node) == m_node));
     }
     for (const auto& page : m_pages)
-        page.view->add(events);
-    if (isNews && !m_past)
+        page.view->addEvents(events);
+    if (needsRefresh && !m_past)
         refreshSoon();
 }
 
 void InspectorPanel::refreshSoon()
 {
-    if (!m_refresh.isActive() || m_refresh.remainingTime() > refreshSoonMs)
-        m_refresh.start(refreshSoonMs);
+    if (!m_refreshTimer.isActive() || m_refreshTimer.remainingTime() > refreshSoonMs)
+        m_refreshTimer.start(refreshSoonMs);
 }
 
 void InspectorPanel::refresh()
 {
-    if (!isVisible() || !m_page || (!view() && !m_node.isEmpty()))
+    if (!isVisible() || !m_currentPage || (!nodeView() && !m_node.isEmpty()))
         return;
     if (m_past)
-        m_refresh.stop(); // The past does not change.
+        m_refreshTimer.stop(); // The past does not change.
     else
-        m_refresh.start(refreshIntervalMs);
-    if (m_past && !m_page->entry->notInPast.isEmpty())
-        return say(m_page->entry->notInPast);
-    m_stack->setCurrentWidget(m_page->place);
-    m_page->view->show(inspected());
+        m_refreshTimer.start(refreshIntervalMs);
+    if (m_past && !m_currentPage->entry->liveOnlyMessage.isEmpty())
+        return showMessage(m_currentPage->entry->liveOnlyMessage);
+    m_stack->setCurrentWidget(m_currentPage->container);
+    m_currentPage->view->show(inspected());
 }
 
 } // namespace halab::app

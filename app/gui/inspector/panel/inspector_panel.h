@@ -21,7 +21,7 @@ namespace halab::app {
 class CardList;
 class ConfigurationPage;
 class QueryPage;
-class InspectorHead;
+class InspectorHeader;
 class LabAccess;
 class TabStrip;
 
@@ -41,31 +41,31 @@ public:
     /// Switches to the page with details about `event`, if the inspected node has one.
     void showPageOf(const Event& event);
     void clear();
-    void showNothing(); ///< Clears the panel and shows that no lab is running.
+    void showNoLab(); ///< Clears the panel and shows that no lab is running.
     /// Hides the charts on all pages, leaving their tables.
-    void showTablesAlone(bool alone);
+    void setTablesOnly(bool tablesOnly);
     /// Hides the widen button if the panel fills the window.
-    void setAlone(bool alone);
+    void setOnlyPane(bool isOnlyPane);
     /// Shows a close button, for layouts in which the panel opens on demand.
     void setClosable(bool isClosable);
     /// Hides the node actions, for a run that has ended.
     void setReadOnly();
     TabStrip* tabs() const { return m_tabs; }
     CardList* cards() const; ///< Returns the current page's card list, or nullptr if it has none.
-    QueryPage* expression() const;
-    ConfigurationPage* configuration() const;
+    QueryPage* queryPage() const;
+    ConfigurationPage* configurationPage() const;
 
 Q_SIGNALS:
-    void menuWanted(const QString& node, const QPoint& globalPosition);
+    void menuRequested(const QString& node, const QPoint& globalPosition);
     /// Emitted when a node action, such as Stop, is clicked.
-    void commandWanted(const halab::lab::LabCommand& command);
+    void commandRequested(const halab::lab::LabCommand& command);
     /// Asks all views to jump to a past moment.
-    void momentWanted(Time at, EventId event);
+    void seekRequested(Time at, EventId event);
     /// Asks the topology view to show these labels on its nodes.
-    void marksWanted(const halab::app::NodeMarks& marks);
-    void wideWanted(bool wide); ///< Asks for more width, at the expense of the neighbouring panes.
-    void tallWanted(bool tall); ///< Asks for the full window height while an editor page is open.
-    void closeWanted();
+    void nodeMarksRequested(const halab::app::NodeMarks& marks);
+    void wideRequested(bool wide); ///< Asks for more width, at the expense of the neighbouring panes.
+    void fullHeightRequested(bool tall); ///< Asks for the full window height while an editor page is open.
+    void closeRequested();
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -73,9 +73,9 @@ protected:
 
 private:
     struct Page {
-        const PageEntry* entry;
+        const InspectorPageEntry* entry;
         InspectorPage* view;
-        QWidget* place; ///< The widget in the stack: `nodeView` or its scroll area.
+        QWidget* container; ///< The widget in the stack: `nodeView` or its scroll area.
     };
 
     void makePages();
@@ -85,31 +85,31 @@ private:
     void showHeader();
     void refresh();
     void refreshSoon();
-    void noteOpened();
-    void say(const QString& text); ///< Shows `text` instead of a page.
+    void reportPageOpened();
+    void showMessage(const QString& text); ///< Shows `text` instead of a page.
     /// Returns the inspected node in the displayed snapshot, or nullptr.
-    const lab::NodeView* view() const;
+    const lab::NodeView* nodeView() const;
     /// Returns true if the node is an app: a receiver that is only scraped.
     bool showsApp() const;
     /// Returns the kind of the inspected node. An app counts as a target, as in the topology view.
-    Subject subject() const;
-    Inspected inspected() const;
+    InspectorSubject subject() const;
+    InspectionTarget inspected() const;
 
     LabAccess& m_controller;
     QString m_node;
     std::vector<Page> m_pages;
-    const Page* m_page = nullptr;
-    QMap<Subject, QString> m_lastPage; ///< The ID of the page last viewed for each kind of subject.
+    const Page* m_currentPage = nullptr;
+    QMap<InspectorSubject, QString> m_lastPage; ///< The ID of the page last viewed for each kind of subject.
     lab::SnapshotPtr m_snapshot; ///< The latest snapshot.
     /// The past moment being shown; nullptr for the present.
     PastMomentPtr m_past;
-    explain::Deliveries m_deliveries;
-    QTimer m_refresh;
+    explain::DeliveryTracker m_deliveries;
+    QTimer m_refreshTimer;
 
-    InspectorHead* m_head;
+    InspectorHeader* m_header;
     TabStrip* m_tabs;
     QStackedWidget* m_stack;
-    QLabel* m_said;
+    QLabel* m_messageLabel;
 };
 
 } // namespace halab::app

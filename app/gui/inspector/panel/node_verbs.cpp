@@ -16,8 +16,8 @@ namespace halab::app {
 
 Symbol faultSymbol(std::string_view fault)
 {
-    using Look = lab::Fault::Look;
-    switch (lab::faultNamed(fault)->look) {
+    using Look = lab::FaultDefinition::Icon;
+    switch (lab::faultNamed(fault)->icon) {
     case Look::Start:
         return Symbol::Play;
     case Look::Stop:
@@ -36,7 +36,7 @@ Symbol faultSymbol(std::string_view fault)
         return Symbol::Clock;
     case Look::Cut:
         return Symbol::TornLink;
-    case Look::Mend:
+    case Look::Repair:
         return Symbol::Check;
     case Look::Slow:
         break;
@@ -44,7 +44,7 @@ Symbol faultSymbol(std::string_view fault)
     return Symbol::Hourglass;
 }
 
-VerbBar::VerbBar(QWidget* parent)
+NodeActionBar::NodeActionBar(QWidget* parent)
     : QWidget(parent)
 {
     constexpr int gap = 6;
@@ -53,79 +53,80 @@ VerbBar::VerbBar(QWidget* parent)
     addSlot("kill", {});
     addSlot("pause", "resume");
     addSlot("restart", {});
-    m_menu = makeIconButton(this, "nodeMenu", tr("All actions for this node"), QStringLiteral("M"));
-    layout()->addWidget(m_menu);
-    connect(m_menu, &QToolButton::clicked, this,
-        [this] { Q_EMIT menuWanted(m_menu->mapToGlobal(QPoint(0, m_menu->height()))); });
-    connect(&Theme::instance(), &Theme::changed, this, &VerbBar::applyTheme);
+    m_menuButton = makeIconButton(this, "nodeMenu", tr("All actions for this node"), QStringLiteral("M"));
+    layout()->addWidget(m_menuButton);
+    connect(m_menuButton, &QToolButton::clicked, this,
+        [this] { Q_EMIT menuRequested(m_menuButton->mapToGlobal(QPoint(0, m_menuButton->height()))); });
+    connect(&Theme::instance(), &Theme::changed, this, &NodeActionBar::applyTheme);
     applyTheme();
 }
 
-void VerbBar::addSlot(std::string_view usual, std::string_view instead)
+void NodeActionBar::addSlot(std::string_view primary, std::string_view alternative)
 {
     auto* button = new QPushButton(this);
     const auto index = m_slots.size();
     m_slots.append({.button = button,
-        .usual = lab::faultNamed(usual),
-        .instead = instead.empty() ? nullptr : lab::faultNamed(instead),
-        .now = nullptr});
-    connect(
-        button, &QPushButton::clicked, this, [this, index] { Q_EMIT chosen(std::string(m_slots[index].now->word)); });
-    fill(m_slots.back(), m_slots.back().usual);
+        .primary = lab::faultNamed(primary),
+        .alternative = alternative.empty() ? nullptr : lab::faultNamed(alternative),
+        .current = nullptr});
+    connect(button, &QPushButton::clicked, this,
+        [this, index] { Q_EMIT actionTriggered(std::string(m_slots[index].current->keyword)); });
+    assignAction(m_slots.back(), m_slots.back().primary);
     layout()->addWidget(button);
 }
 
-void VerbBar::fill(Slot& slot, const lab::Fault* fault)
+void NodeActionBar::assignAction(ActionSlot& slot, const lab::FaultDefinition* fault)
 {
-    if (std::exchange(slot.now, fault) == fault)
+    if (std::exchange(slot.current, fault) == fault)
         return;
-    slot.button->setText(shownName(shownText(Words::tr(fault->label.data()))));
-    slot.button->setObjectName(QStringLiteral("verb:") + shownText(fault->label));
+    slot.button->setText(sanitizeLabel(sanitizeText(I18n::tr(fault->label.data()))));
+    slot.button->setObjectName(QStringLiteral("verb:") + sanitizeText(fault->label));
 }
 
-void VerbBar::show(const QString& node, lab::NodeState state)
+void NodeActionBar::showNode(const QString& node, lab::NodeState state)
 {
     if (node == m_node && state == m_state)
         return;
     m_node = node;
     m_state = state;
-    arrange();
+    updateButtons();
 }
 
-void VerbBar::setPast(bool isPast)
+void NodeActionBar::setPast(bool isPast)
 {
     if (std::exchange(m_isPast, isPast) != isPast)
-        arrange();
+        updateButtons();
 }
 
 /// Moves the focus to the menu button if the focused button changes its action, so that a second key press cannot
 /// trigger that by accident.
-void VerbBar::arrange()
+void NodeActionBar::updateButtons()
 {
     for (auto& slot : m_slots) {
-        const bool isInstead = slot.instead && slot.instead->possible(m_state);
-        const auto* fault = isInstead ? slot.instead : slot.usual;
-        const bool isPossible = !m_isPast && fault->possible(m_state);
-        if (window()->focusWidget() == slot.button && (fault != slot.now || !isPossible))
-            m_menu->setFocus(Qt::OtherFocusReason);
-        fill(slot, fault);
+        const bool usesAlternative = slot.alternative && slot.alternative->isPossibleIn(m_state);
+        const auto* fault = usesAlternative ? slot.alternative : slot.primary;
+        const bool isPossible = !m_isPast && fault->isPossibleIn(m_state);
+        if (window()->focusWidget() == slot.button && (fault != slot.current || !isPossible))
+            m_menuButton->setFocus(Qt::OtherFocusReason);
+        assignAction(slot, fault);
         slot.button->setEnabled(isPossible);
-        slot.button->setAccessibleName(QStringLiteral("%1 %2").arg(shownText(Words::tr(fault->label.data())), m_node));
-        slot.button->setToolTip(m_isPast ? tr("Go back to live first") : shownText(Words::tr(fault->about.data())));
+        slot.button->setAccessibleName(
+            QStringLiteral("%1 %2").arg(sanitizeText(I18n::tr(fault->label.data())), m_node));
+        slot.button->setToolTip(m_isPast ? tr("Go back to live first") : sanitizeText(I18n::tr(fault->tooltip.data())));
     }
 }
 
 /// Makes each button wide enough for both of its labels, so that its neighbours don't move.
-void VerbBar::fitWidths()
+void NodeActionBar::updateButtonWidths()
 {
     for (const auto& slot : m_slots) {
         const auto text = slot.button->text();
         slot.button->setMinimumWidth(0);
         int width = slot.button->sizeHint().width();
-        for (const auto* fault : {slot.usual, slot.instead}) {
+        for (const auto* fault : {slot.primary, slot.alternative}) {
             if (!fault)
                 continue;
-            slot.button->setText(shownName(shownText(Words::tr(fault->label.data()))));
+            slot.button->setText(sanitizeLabel(sanitizeText(I18n::tr(fault->label.data()))));
             width = std::max(width, slot.button->sizeHint().width());
         }
         slot.button->setText(text);
@@ -133,10 +134,10 @@ void VerbBar::fitWidths()
     }
 }
 
-void VerbBar::applyTheme()
+void NodeActionBar::applyTheme()
 {
-    m_menu->setIcon(symbolIcon(Symbol::More, Theme::instance().colors().text));
-    fitWidths();
+    m_menuButton->setIcon(symbolIcon(Symbol::More, Theme::instance().colors().text));
+    updateButtonWidths();
 }
 
 } // namespace halab::app

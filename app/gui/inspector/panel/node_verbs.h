@@ -19,37 +19,38 @@ Symbol faultSymbol(std::string_view fault);
 
 /// The buttons Stop, Kill, Pause and Restart, and "…" for the full menu. They keep their positions in every node state,
 /// so that a click never hits an unrelated action. Start replaces Stop, and Resume replaces Pause.
-class VerbBar : public QWidget {
+class NodeActionBar : public QWidget {
     Q_OBJECT
 
 public:
-    explicit VerbBar(QWidget* parent = nullptr);
+    explicit NodeActionBar(QWidget* parent = nullptr);
 
-    void show(const QString& node, lab::NodeState state);
+    void showNode(const QString& node, lab::NodeState state);
     /// Disables the buttons, with an explanatory tooltip, while a past moment is shown.
     void setPast(bool isPast);
 
 Q_SIGNALS:
-    void chosen(const std::string& fault);
-    void menuWanted(const QPoint& globalPosition);
+    void actionTriggered(const std::string& fault);
+    void menuRequested(const QPoint& globalPosition);
 
 private:
     /// One button and the one or two actions that it can perform.
-    struct Slot {
+    struct ActionSlot {
         QPushButton* button;
-        const lab::Fault* usual;
-        const lab::Fault* instead; ///< Replaces `primary` whenever the node's state allows it; may be nullptr.
-        const lab::Fault* now;
+        const lab::FaultDefinition* primary;
+        /// Replaces `primary` whenever the node's state allows it; may be nullptr.
+        const lab::FaultDefinition* alternative;
+        const lab::FaultDefinition* current;
     };
 
-    void addSlot(std::string_view usual, std::string_view instead);
-    void arrange();
-    static void fill(Slot& slot, const lab::Fault* fault);
-    void fitWidths();
+    void addSlot(std::string_view primary, std::string_view alternative);
+    void updateButtons();
+    static void assignAction(ActionSlot& slot, const lab::FaultDefinition* fault);
+    void updateButtonWidths();
     void applyTheme();
 
-    QList<Slot> m_slots;
-    QToolButton* m_menu;
+    QList<ActionSlot> m_slots;
+    QToolButton* m_menuButton;
     QString m_node;
     lab::NodeState m_state = lab::NodeState::Stopped;
     bool m_isPast = false;

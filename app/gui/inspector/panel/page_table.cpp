@@ -37,174 +37,183 @@ template <class Page> InspectorPage* makePage(LabAccess& controller, QWidget* pa
 }
 
 /// Returns a factory for a page that shows an API response. %1 in `emptyText` is the node name.
-auto answers(const char* target, ToCards toCards, const QString& nothing)
+auto apiPageFactory(const char* apiPath, ResponseToCards toCards, const QString& emptyText)
 {
     return [=](LabAccess& controller, QWidget* parent) -> InspectorPage* {
-        return new AnswerPage(controller, target, toCards, nothing, parent);
+        return new ApiCardPage(controller, apiPath, toCards, emptyText, parent);
     };
 }
 
 /// Returns a factory for a page whose cards come from the trace.
-auto tells(QList<Card> (*cards)(const Inspected&), const QString& nothing)
+auto tracePageFactory(QList<Card> (*cards)(const InspectionTarget&), const QString& emptyText)
 {
-    return [=](LabAccess&, QWidget* parent) -> InspectorPage* { return new TracePage(cards, nothing, parent); };
+    return [=](LabAccess&, QWidget* parent) -> InspectorPage* { return new TraceCardPage(cards, emptyText, parent); };
 }
 
-std::vector<Subject> nodesOf(const std::vector<lab::NodeKind>& kinds) { return {kinds.begin(), kinds.end()}; }
+std::vector<InspectorSubject> toSubjects(const std::vector<lab::NodeKind>& kinds)
+{
+    return {kinds.begin(), kinds.end()};
+}
 
-std::vector<PageEntry> makePages()
+std::vector<InspectorPageEntry> buildPageTable()
 {
     using enum lab::NodeKind;
     return {
         {.id = QStringLiteral("groups"),
             .title = PageText::tr("Decisions"),
-            .about = PageText::tr("What happened to each group of alerts, and why a notification was sent or not"),
-            .of = {Alertmanager},
-            .events = {"group.", kind::decision, kind::notifyWait},
-            .make = makePage<DecisionsPage>},
+            .description =
+                PageText::tr("What happened to each group of alerts, and why a notification was sent or not"),
+            .subjects = {Alertmanager},
+            .eventPrefixes = {"group.", kind::decision, kind::notifyWait},
+            .factory = makePage<DecisionsPage>},
         {.id = QStringLiteral("sent"),
             .title = PageText::tr("Sent"),
-            .about = PageText::tr("The notifications that it has sent"),
-            .of = {Alertmanager},
-            .events = {"notification."},
-            .make = tells(
-                [](const Inspected& what) { return sentCards(what.deliveries, what.node, what.snapshot->startedAt); },
+            .description = PageText::tr("The notifications that it has sent"),
+            .subjects = {Alertmanager},
+            .eventPrefixes = {"notification."},
+            .factory = tracePageFactory(
+                [](const InspectionTarget& inspected) {
+                    return sentCards(inspected.deliveries, inspected.node, inspected.snapshot->startedAt);
+                },
                 PageText::tr("%1 has not sent any notifications yet."))},
         {.id = QStringLiteral("targets"),
             .title = PageText::tr("Targets"),
-            .about = PageText::tr("Its targets, and the result of the last scrape"),
-            .of = {Prometheus},
-            .events = {"scrape.", "target."},
-            .make = answers("/api/v1/targets?state=active", targetCards,
+            .description = PageText::tr("Its targets, and the result of the last scrape"),
+            .subjects = {Prometheus},
+            .eventPrefixes = {"scrape.", "target."},
+            .factory = apiPageFactory("/api/v1/targets?state=active", targetCards,
                 PageText::tr("No targets yet. They appear a few seconds after the start."))},
         {.id = QStringLiteral("rules"),
             .title = PageText::tr("Rules"),
-            .about = PageText::tr("Its rules, and the result of the last evaluation"),
-            .of = {Prometheus},
-            .events = {"rule."},
-            .make = answers("/api/v1/rules", ruleCards, PageText::tr("No rules."))},
+            .description = PageText::tr("Its rules, and the result of the last evaluation"),
+            .subjects = {Prometheus},
+            .eventPrefixes = {"rule."},
+            .factory = apiPageFactory("/api/v1/rules", ruleCards, PageText::tr("No rules."))},
         {.id = QStringLiteral("alerts"),
             .title = PageText::tr("Alerts"),
-            .about = PageText::tr("Its alerts that are pending or firing"),
-            .of = {Prometheus},
-            .events = {"alert."},
-            .make = answers("/api/v1/alerts", ruleAlertCards, PageText::tr("No alert is pending or firing."))},
+            .description = PageText::tr("Its alerts that are pending or firing"),
+            .subjects = {Prometheus},
+            .eventPrefixes = {"alert."},
+            .factory =
+                apiPageFactory("/api/v1/alerts", ruleAlertCards, PageText::tr("No alert is pending or firing."))},
         {.id = QStringLiteral("alerts"),
             .title = PageText::tr("Alerts"),
-            .about = PageText::tr("The alerts that Prometheus servers have sent to it"),
-            .of = {Alertmanager},
-            .events = {"alert."},
-            .make = answers("/api/v2/alerts", alertCards,
+            .description = PageText::tr("The alerts that Prometheus servers have sent to it"),
+            .subjects = {Alertmanager},
+            .eventPrefixes = {"alert."},
+            .factory = apiPageFactory("/api/v2/alerts", alertCards,
                 PageText::tr("%1 has no alerts. Alertmanagers do not share alerts: each Prometheus sends them to every "
                              "Alertmanager.")),
-            .count = [](const lab::NodeView& node) { return node.alertsFiring; }},
+            .badgeCount = [](const lab::NodeView& node) { return node.alertsFiring; }},
         {.id = QStringLiteral("silences"),
             .title = PageText::tr("Silences"),
-            .about = PageText::tr("Its silences, and when they end"),
-            .of = {Alertmanager},
-            .events = {"silence.", "gossip.silence"},
-            .make = makePage<SilencesPage>,
-            .count = [](const lab::NodeView& node) { return node.silencesActive; }},
+            .description = PageText::tr("Its silences, and when they end"),
+            .subjects = {Alertmanager},
+            .eventPrefixes = {"silence.", "gossip.silence"},
+            .factory = makePage<SilencesPage>,
+            .badgeCount = [](const lab::NodeView& node) { return node.silencesActive; }},
         {.id = QStringLiteral("cluster"),
             .title = PageText::tr("Cluster"),
-            .about = PageText::tr("The Alertmanagers that it knows, in the order in which they notify"),
-            .of = {Alertmanager},
-            .events = {"member.", "cluster.", "gossip."},
-            .make = answers("/api/v2/status", memberCards, {})},
+            .description = PageText::tr("The Alertmanagers that it knows, in the order in which they notify"),
+            .subjects = {Alertmanager},
+            .eventPrefixes = {"member.", "cluster.", "gossip."},
+            .factory = apiPageFactory("/api/v2/status", memberCards, {})},
         {.id = QStringLiteral("nflog"),
             .title = PageText::tr("Notification log"),
-            .about = PageText::tr("The notifications that were already sent, so that no peer repeats them"),
-            .of = {Alertmanager},
-            .events = {"nflog.", "gossip.nflog"},
-            .make = tells(
-                [](const Inspected& what) { return logCards(what.deliveries, what.node, what.snapshot->startedAt); },
+            .description = PageText::tr("The notifications that were already sent, so that no peer repeats them"),
+            .subjects = {Alertmanager},
+            .eventPrefixes = {"nflog.", "gossip.nflog"},
+            .factory = tracePageFactory(
+                [](const InspectionTarget& inspected) {
+                    return logCards(inspected.deliveries, inspected.node, inspected.snapshot->startedAt);
+                },
                 PageText::tr("No entries yet. After each notification, the sender adds an entry and shares it with its "
                              "peers."))},
         {.id = QStringLiteral("notifications"),
             .title = PageText::tr("Arrived"),
-            .about = PageText::tr("The notifications that have arrived here"),
-            .of = {Receiver},
-            .events = {kind::notificationReceived},
-            .make = answers("/api/notifications", notificationCards,
+            .description = PageText::tr("The notifications that have arrived here"),
+            .subjects = {Receiver},
+            .eventPrefixes = {kind::notificationReceived},
+            .factory = apiPageFactory("/api/notifications", notificationCards,
                 PageText::tr("No notifications have arrived since this node started."))},
         {.id = QStringLiteral("expression"),
             .title = PageText::tr("Expression"),
-            .about = PageText::tr("Query it with PromQL"),
-            .of = nodesOf(lab::queriedKinds()),
-            .events = {},
-            .make = makePage<QueryPage>,
-            .isLarge = true,
-            .notInPast = PageText::tr("Only the running server can answer queries. Go back to live first.")},
+            .description = PageText::tr("Query it with PromQL"),
+            .subjects = toSubjects(lab::queryableKinds()),
+            .eventPrefixes = {},
+            .factory = makePage<QueryPage>,
+            .isScrollable = true,
+            .liveOnlyMessage = PageText::tr("Only the running server can answer queries. Go back to live first.")},
         {.id = QStringLiteral("config"),
             .title = PageText::tr("Configuration"),
-            .about = PageText::tr("Its files and flags, which you can edit"),
-            .of = nodesOf(lab::everyKind()),
-            .events = {"config.", kind::flagsChanged},
-            .make = makePage<ConfigurationPage>,
-            .isLarge = true,
+            .description = PageText::tr("Its files and flags, which you can edit"),
+            .subjects = toSubjects(lab::allNodeKinds()),
+            .eventPrefixes = {"config.", kind::flagsChanged},
+            .factory = makePage<ConfigurationPage>,
+            .isScrollable = true,
             .isEditor = true,
-            .notInPast = PageText::tr("This page shows only the current files. Go back to live first."),
-            .where = PageEntry::Where::Lab},
+            .liveOnlyMessage = PageText::tr("This page shows only the current files. Go back to live first."),
+            .availability = InspectorPageEntry::Availability::LabOnly},
         {.id = QStringLiteral("loaded"),
             .title = PageText::tr("Configuration"),
-            .about = PageText::tr("The configuration that it has loaded"),
-            .of = {Prometheus, Alertmanager},
-            .events = {},
-            .make = makePage<LoadedPage>,
-            .where = PageEntry::Where::Elsewhere},
+            .description = PageText::tr("The configuration that it has loaded"),
+            .subjects = {Prometheus, Alertmanager},
+            .eventPrefixes = {},
+            .factory = makePage<LoadedConfigPage>,
+            .availability = InspectorPageEntry::Availability::WatchedOnly},
         {.id = QStringLiteral("log"),
             .title = PageText::tr("Log"),
-            .about = PageText::tr("The log lines of the program"),
-            .of = nodesOf(lab::everyKind()),
-            .events = {kind::log, "wal."},
-            .make = makePage<LogPage>},
+            .description = PageText::tr("The log lines of the program"),
+            .subjects = toSubjects(lab::allNodeKinds()),
+            .eventPrefixes = {kind::log, "wal."},
+            .factory = makePage<LogPage>},
         {.id = QStringLiteral("figures"),
             .title = PageText::tr("Figures"),
-            .about = PageText::tr("How silences spread in the cluster, and what double scraping costs"),
-            .of = {theCluster},
-            .events = {},
-            .make = makePage<FiguresPage>,
-            .isLarge = true,
-            .where = PageEntry::Where::Lab},
+            .description = PageText::tr("How silences spread in the cluster, and what double scraping costs"),
+            .subjects = {clusterSubject},
+            .eventPrefixes = {},
+            .factory = makePage<FiguresPage>,
+            .isScrollable = true,
+            .availability = InspectorPageEntry::Availability::LabOnly},
         {.id = QStringLiteral("compare"),
             .title = PageText::tr("Compare"),
-            .about = PageText::tr("Two nodes side by side, with their differences marked"),
-            .of = {theCluster},
-            .events = {},
-            .make = [](LabAccess&, QWidget* parent) -> InspectorPage* { return new ComparePage(parent); },
-            .isLarge = true},
+            .description = PageText::tr("Two nodes side by side, with their differences marked"),
+            .subjects = {clusterSubject},
+            .eventPrefixes = {},
+            .factory = [](LabAccess&, QWidget* parent) -> InspectorPage* { return new ComparePage(parent); },
+            .isScrollable = true},
     };
 }
 
 } // namespace
 
-const std::vector<PageEntry>& inspectorPages()
+const std::vector<InspectorPageEntry>& inspectorPages()
 {
-    static std::map<std::string, std::vector<PageEntry>> pages; // by language
-    auto& found = pages[Words::language()];
+    static std::map<std::string, std::vector<InspectorPageEntry>> pages; // by language
+    auto& found = pages[I18n::language()];
     if (found.empty())
-        found = makePages();
+        found = buildPageTable();
     return found;
 }
 
-bool isPageOf(const PageEntry& page, const Subject& subject)
+bool pageAppliesTo(const InspectorPageEntry& page, const InspectorSubject& subject)
 {
-    return std::ranges::find(page.of, subject) != page.of.end();
+    return std::ranges::find(page.subjects, subject) != page.subjects.end();
 }
 
-const PageEntry* pageOfEvent(const Event& event, const Subject& subject)
+const InspectorPageEntry* pageForEvent(const Event& event, const InspectorSubject& subject)
 {
     const bool isGossip = event.kind == kind::gossipSend || event.kind == kind::gossipReceive;
-    const auto word = isGossip ? "gossip." + event.fieldText("message") : event.kind;
-    const PageEntry* found = nullptr;
+    const auto eventKind = isGossip ? "gossip." + event.fieldText("message") : event.kind;
+    const InspectorPageEntry* found = nullptr;
     std::size_t longest = 0;
     for (const auto& page : inspectorPages()) {
-        if (!isPageOf(page, subject))
+        if (!pageAppliesTo(page, subject))
             continue;
-        for (const auto begin : page.events) {
-            if (word.starts_with(begin) && begin.size() > longest) {
+        for (const auto prefix : page.eventPrefixes) {
+            if (eventKind.starts_with(prefix) && prefix.size() > longest) {
                 found = &page;
-                longest = begin.size();
+                longest = prefix.size();
             }
         }
     }

@@ -22,37 +22,37 @@ class InspectorPage;
 class LabAccess;
 
 /// What is inspected: a kind of node, or std::nullopt for the whole cluster.
-using Subject = std::optional<lab::NodeKind>;
-constexpr Subject theCluster = std::nullopt;
+using InspectorSubject = std::optional<lab::NodeKind>;
+constexpr InspectorSubject clusterSubject = std::nullopt;
 
-struct PageEntry {
+struct InspectorPageEntry {
     QString id; ///< Exercises refer to it, for example to wait until "alertmanager-1/silences" is opened.
     QString title; ///< The tab's label.
-    QString about; ///< One sentence for the tab's tooltip.
-    std::vector<Subject> of; ///< The subjects that have this page.
+    QString description; ///< One sentence for the tab's tooltip.
+    std::vector<InspectorSubject> subjects; ///< The subjects that have this page.
     /// Prefixes of the event kinds that this page has details about. The longest match wins. Gossip events are named by
     /// their payload: "gossip.silence".
-    std::vector<std::string_view> events;
-    std::function<InspectorPage*(LabAccess&, QWidget* parent)> make;
+    std::vector<std::string_view> eventPrefixes;
+    std::function<InspectorPage*(LabAccess&, QWidget* parent)> factory;
     /// Optional. Returns a number to show after the title, unless it is 0.
-    int (*count)(const lab::NodeView&) = nullptr;
-    bool isLarge = false; ///< The page, a chart or an editor, is wrapped in a scroll area.
+    int (*badgeCount)(const lab::NodeView&) = nullptr;
+    bool isScrollable = false; ///< The page, a chart or an editor, is wrapped in a scroll area.
     /// The page edits files and flags, and gets the full window height. It is hidden for apps (receivers that are only
     /// scraped), whose flags would have no effect.
     bool isEditor = false;
-    QString notInPast = {}; ///< Shown instead of the page for a past moment. Empty if the page can show the past.
-    enum class Where {
-        Anywhere,
-        Lab, ///< The page makes changes, or needs data that only a lab has.
-        Elsewhere, ///< Only for external servers that are being watched.
+    QString liveOnlyMessage = {}; ///< Shown instead of the page for a past moment. Empty if the page can show the past.
+    enum class Availability {
+        Always,
+        LabOnly, ///< The page makes changes, or needs data that only a lab has.
+        WatchedOnly, ///< Only for external servers that are being watched.
     };
-    Where where = Where::Anywhere;
+    Availability availability = Availability::Always;
 };
 
 /// Returns all pages in tab order.
-const std::vector<PageEntry>& inspectorPages();
-bool isPageOf(const PageEntry& page, const Subject& subject);
+const std::vector<InspectorPageEntry>& inspectorPages();
+bool pageAppliesTo(const InspectorPageEntry& page, const InspectorSubject& subject);
 /// Returns the subject's page with details about `event`, or nullptr if there is none.
-const PageEntry* pageOfEvent(const Event& event, const Subject& subject);
+const InspectorPageEntry* pageForEvent(const Event& event, const InspectorSubject& subject);
 
 } // namespace halab::app

@@ -111,7 +111,7 @@ QVariant AnswerModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
     case Qt::ToolTipRole:
-        return shownLine(text(row, index.column()));
+        return sanitizeLine(text(row, index.column()));
     case Qt::TextAlignmentRole:
         return index.column() >= valueColumn() ? int(Qt::AlignRight | Qt::AlignVCenter) : int(Qt::AlignLeft | Qt::AlignVCenter);
     default:

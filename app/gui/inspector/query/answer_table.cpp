@@ -107,7 +107,7 @@ AnswerTable::AnswerTable(QWidget* parent)
     setModel(m_model);
     setItemDelegate(new ValueDelegate(this));
     setItemDelegateForColumn(0, new SeriesDelegate(this));
-    makeRowTable(*this);
+    configureRowTable(*this);
     setSelectionMode(ExtendedSelection);
     setEditTriggers(NoEditTriggers);
     setMinimumHeight(QFontMetrics(Theme::font()).height() * 8);

@@ -16,7 +16,7 @@ struct QueryText {
     Q_DECLARE_TR_FUNCTIONS(AnswerTexts)
 };
 
-QString counted(double number) { return QLocale(QString::fromStdString(Words::language())).toString(number, 'f', 0); }
+QString counted(double number) { return QLocale(QString::fromStdString(I18n::language())).toString(number, 'f', 0); }
 
 /// The metrics that the expression names and the node does not have.
 QStringList missingMetrics(const QString& expression, const QStringList& metrics)

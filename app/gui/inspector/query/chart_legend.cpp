@@ -103,11 +103,11 @@ QVariant ChartLegendModel::data(const QModelIndex& index, int role) const
     const auto& series = m_chart.answer()->series[index.row()];
     switch (role) {
     case Qt::DisplayRole:
-        return shownLine(m_names[index.row()]);
+        return sanitizeLine(m_names[index.row()]);
     case Qt::ToolTipRole:
-        return ChartLegend::tr("%1\nClick to hide this series. Ctrl+click to show only this one.").arg(shownLine(series.text));
+        return ChartLegend::tr("%1\nClick to hide this series. Ctrl+click to show only this one.").arg(sanitizeLine(series.text));
     case Qt::AccessibleTextRole:
-        return m_chart.isSeriesShown(index.row()) ? shownLine(series.text) : ChartLegend::tr("%1, hidden").arg(shownLine(series.text));
+        return m_chart.isSeriesShown(index.row()) ? sanitizeLine(series.text) : ChartLegend::tr("%1, hidden").arg(sanitizeLine(series.text));
     case shownRole:
         return m_chart.isSeriesShown(index.row());
     case valueRole:

@@ -12,7 +12,7 @@ namespace halab::app {
 
 LabChart::LabChart(QWidget* parent)
     : QWidget(parent)
-    , m_drawing(makeChartDrawing())
+    , m_renderer(makeChartRenderer())
 {
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
@@ -26,16 +26,16 @@ LabChart::LabChart(QWidget* parent)
 
 LabChart::~LabChart() = default;
 
-void LabChart::setDrawing(std::unique_ptr<ChartDrawing> drawing)
+void LabChart::setRenderer(std::unique_ptr<ChartRenderer> renderer)
 {
-    m_drawing = std::move(drawing);
+    m_renderer = std::move(renderer);
     invalidate();
 }
 
 QSize LabChart::minimumSizeHint() const { return {120, QFontMetrics(Theme::font()).height() * 7}; }
 QSize LabChart::sizeHint() const { return {320, QFontMetrics(Theme::font()).height() * 16}; }
 
-QList<ChartTick> LabChart::textsAt(const QList<double>& ticks, const std::function<QString(double)>& text)
+QList<ChartTick> LabChart::labelTicks(const QList<double>& ticks, const std::function<QString(double)>& text)
 {
     QList<ChartTick> out;
     out.reserve(ticks.size());
@@ -47,11 +47,11 @@ QList<ChartTick> LabChart::textsAt(const QList<double>& ticks, const std::functi
 void LabChart::invalidate()
 {
     m_isStale = true;
-    m_base = {};
+    m_cachedPixmap = {};
     update();
 }
 
-void LabChart::settle()
+void LabChart::ensureUpToDate()
 {
     if (!std::exchange(m_isStale, false))
         return;
@@ -59,27 +59,27 @@ void LabChart::settle()
     ChartContents chart;
     chart.font = Theme::font(0.86);
     chart.text = colors.muted;
-    chart.grid = colors.hairline;
-    chart.gap = colors.panel;
+    chart.gridColor = colors.hairline;
+    chart.barOutline = colors.panel;
     draw(chart);
-    m_across = chart.across;
-    m_up = chart.up;
-    m_drawing->show(chart, size());
-    m_base = {};
+    m_xAxis = chart.xAxis;
+    m_yAxis = chart.yAxis;
+    m_renderer->setContents(chart, size());
+    m_cachedPixmap = {};
 }
 
-QPointF LabChart::placeOf(const QPointF& value) const
+QPointF LabChart::valueToPixel(const QPointF& value) const
 {
     const auto plot = plotArea();
-    return {plot.left() + (value.x() - m_across.low) / (m_across.high - m_across.low) * plot.width(),
-        plot.bottom() - (value.y() - m_up.low) / (m_up.high - m_up.low) * plot.height()};
+    return {plot.left() + (value.x() - m_xAxis.low) / (m_xAxis.high - m_xAxis.low) * plot.width(),
+        plot.bottom() - (value.y() - m_yAxis.low) / (m_yAxis.high - m_yAxis.low) * plot.height()};
 }
 
-QPointF LabChart::valueOf(const QPointF& place) const
+QPointF LabChart::pixelToValue(const QPointF& pixel) const
 {
     const auto plot = plotArea();
-    return {m_across.low + (place.x() - plot.left()) / plot.width() * (m_across.high - m_across.low),
-        m_up.low + (plot.bottom() - place.y()) / plot.height() * (m_up.high - m_up.low)};
+    return {m_xAxis.low + (pixel.x() - plot.left()) / plot.width() * (m_xAxis.high - m_xAxis.low),
+        m_yAxis.low + (plot.bottom() - pixel.y()) / plot.height() * (m_yAxis.high - m_yAxis.low)};
 }
 
 void LabChart::resizeEvent(QResizeEvent* event)
@@ -102,18 +102,18 @@ void LabChart::focusOutEvent(QFocusEvent* event)
 
 void LabChart::paintEvent(QPaintEvent* /*event*/)
 {
-    settle();
+    ensureUpToDate();
     const qreal ratio = devicePixelRatioF();
-    if (m_base.isNull() || m_base.size() != size() * ratio) {
-        m_base = QPixmap(size() * ratio);
-        m_base.setDevicePixelRatio(ratio);
-        m_base.fill(Qt::transparent);
-        QPainter base(&m_base);
+    if (m_cachedPixmap.isNull() || m_cachedPixmap.size() != size() * ratio) {
+        m_cachedPixmap = QPixmap(size() * ratio);
+        m_cachedPixmap.setDevicePixelRatio(ratio);
+        m_cachedPixmap.fill(Qt::transparent);
+        QPainter base(&m_cachedPixmap);
         base.setRenderHint(QPainter::Antialiasing);
-        m_drawing->paint(base);
+        m_renderer->paint(base);
     }
     QPainter painter(this);
-    painter.drawPixmap(0, 0, m_base);
+    painter.drawPixmap(0, 0, m_cachedPixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     paintOver(painter);
     if (!hasFocus())
@@ -129,11 +129,11 @@ void LabChart::paintNote(QPainter& painter, const QPointF& at, const QString& te
     painter.setFont(Theme::mono(0.92));
     const QFontMetrics metrics(painter.font());
     const auto shown = metrics.elidedText(text, Qt::ElideRight, width() - 24);
-    const double wide = metrics.horizontalAdvance(shown) + 16;
-    const double high = metrics.height() + 8;
-    double left = at.x() + 10 + wide < width() - 2 ? at.x() + 10 : at.x() - 10 - wide;
-    left = std::clamp(left, 2.0, std::max(2.0, width() - wide - 2));
-    const QRectF box(left, at.y(), wide, high);
+    const double boxWidth = metrics.horizontalAdvance(shown) + 16;
+    const double boxHeight = metrics.height() + 8;
+    double left = at.x() + 10 + boxWidth < width() - 2 ? at.x() + 10 : at.x() - 10 - boxWidth;
+    left = std::clamp(left, 2.0, std::max(2.0, width() - boxWidth - 2));
+    const QRectF box(left, at.y(), boxWidth, boxHeight);
     painter.setPen(QPen(frame, 1));
     painter.setBrush(colors.panel);
     painter.drawRoundedRect(box, 5, 5);

@@ -22,7 +22,7 @@ public:
     ~LabChart() override;
 
     /// Replaces the platform's default renderer.
-    void setDrawing(std::unique_ptr<ChartDrawing> drawing);
+    void setRenderer(std::unique_ptr<ChartRenderer> renderer);
 
     QSize minimumSizeHint() const override;
     QSize sizeHint() const override;
@@ -36,14 +36,14 @@ protected:
     /// Marks the chart as stale and schedules a repaint.
     void invalidate();
     /// Rebuilds the chart if it is stale. Call it before using the chart's geometry.
-    void settle();
+    void ensureUpToDate();
 
-    QRectF plotArea() const { return m_drawing->plotArea(); }
+    QRectF plotArea() const { return m_renderer->plotArea(); }
     /// Converts data coordinates to widget coordinates.
-    QPointF placeOf(const QPointF& value) const;
-    QPointF valueOf(const QPointF& place) const;
+    QPointF valueToPixel(const QPointF& value) const;
+    QPointF pixelToValue(const QPointF& pixel) const;
 
-    static QList<ChartTick> textsAt(const QList<double>& ticks, const std::function<QString(double)>& text);
+    static QList<ChartTick> labelTicks(const QList<double>& ticks, const std::function<QString(double)>& text);
     /// Paints `text` in a box next to `at`, kept within the chart's width.
     void paintNote(QPainter& painter, const QPointF& at, const QString& text, const QColor& frame) const;
 
@@ -53,9 +53,9 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    std::unique_ptr<ChartDrawing> m_drawing;
-    ChartAxis m_across, m_up; ///< As of the last rebuild.
-    QPixmap m_base; ///< The chart without the overlay.
+    std::unique_ptr<ChartRenderer> m_renderer;
+    ChartAxis m_xAxis, m_yAxis; ///< As of the last rebuild.
+    QPixmap m_cachedPixmap; ///< The chart without the overlay.
     bool m_isStale = false;
 };
 

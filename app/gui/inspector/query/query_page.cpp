@@ -130,7 +130,7 @@ void QueryPage::learnLanguage()
     m_controller.settings(m_node, this, [this, node = m_node](const lab::NodeSettings& settings) {
         if (node != m_node)
             return;
-        prometheus::Options options(prometheus::usualRelease());
+        prometheus::Options options(prometheus::defaultRelease());
         Flags flags("prometheus", "");
         prometheus::bindFlags(flags, options);
         if (flags.parse(settings.flags))
@@ -240,7 +240,7 @@ void QueryPage::send(const QueryQuestion& question)
     kept.request = m_controller.request(request, this,
         [this, node = m_node, question, generation = m_generation, since = kept.since](const LabAccess::Answer& answer) {
             // Reading ten thousand series takes longer than a frame may: another thread does it.
-            workAside([page = QPointer<QueryPage>(this), node, question, generation, answer, seconds = double(since.nsecsElapsed()) / 1e9] {
+            runAsync([page = QPointer<QueryPage>(this), node, question, generation, answer, seconds = double(since.nsecsElapsed()) / 1e9] {
                 const auto read = readAnswer(question, answer.status, answer.body, seconds);
                 callLater(QCoreApplication::instance(), [page, node, generation, read] {
                     if (page)

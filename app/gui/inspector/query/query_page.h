@@ -43,7 +43,7 @@ class QueryPage : public InspectorPage {
 public:
     explicit QueryPage(LabAccess& controller, QWidget* parent = nullptr);
 
-    void show(const Inspected& what) override { setNode(what.node); }
+    void show(const InspectionTarget& what) override { setNode(what.node); }
     QString node() const { return m_node; }
     /// Another lab: answers and running questions are gone, expressions stay.
     void clear() override;

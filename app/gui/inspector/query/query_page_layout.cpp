@@ -96,7 +96,7 @@ void QueryPage::makeCommands(QVBoxLayout* column)
     m_historyButton->setFocusPolicy(Qt::StrongFocus);
     m_historyMenu = new QMenu(m_historyButton);
     m_historyMenu->setToolTipsVisible(true);
-    giveMenu(*m_historyButton, m_historyMenu);
+    attachPopupMenu(*m_historyButton, m_historyMenu);
     connect(m_historyMenu, &QMenu::aboutToShow, this, &QueryPage::fillHistoryMenu);
     m_evaluate = new QPushButton(tr("Evaluate"), this);
     m_evaluate->setObjectName(QStringLiteral("evaluate"));
@@ -234,7 +234,7 @@ void QueryPage::fillHistoryMenu()
     const QFontMetrics metrics(Theme::font());
     const auto add = [&](QMenu* menu, const QString& expression, const QString& tip) {
         auto shown = metrics.elidedText(expression.simplified(), Qt::ElideMiddle, metrics.averageCharWidth() * 70);
-        auto* action = menu->addAction(shownName(shown), this, [this, expression] { ask(expression); });
+        auto* action = menu->addAction(sanitizeLabel(shown), this, [this, expression] { ask(expression); });
         action->setToolTip(tip);
     };
     constexpr qsizetype shownMax = 15;

@@ -85,7 +85,7 @@ void QueryPage::showFault()
         m_message->text().contains(fault->message);
     m_fault->setVisible(fault && !said);
     if (fault)
-        m_fault->setText(shownText(fault->message));
+        m_fault->setText(sanitizeText(fault->message));
 }
 
 void QueryPage::showAnswer()
@@ -146,7 +146,7 @@ void QueryPage::showMessage(const QString& title, const QString& text, bool isEr
     showPage(m_messagePage);
     m_examples->hide();
     m_messageTitle->setText(title);
-    m_message->setText(shownText(text));
+    m_message->setText(sanitizeText(text));
     m_message->show();
     setLook(m_messageTitle, "role", isError ? QStringLiteral("error") : QStringLiteral("title"));
     m_messagePage->setAccessibleName(title + QStringLiteral(". ") + text);

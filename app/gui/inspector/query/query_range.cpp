@@ -41,7 +41,7 @@ Result<double> positiveDuration(const QString& text, const char* what)
         return number;
     const auto parsed = parseDuration(trimmed.toStdString());
     if (!parsed || *parsed <= Duration::zero())
-        return fail(ErrorKind::InvalidInput, std::string(what) + ": " + (parsed ? Words::tr("must be greater than zero") : parsed.error().message));
+        return fail(ErrorKind::InvalidInput, std::string(what) + ": " + (parsed ? I18n::tr("must be greater than zero") : parsed.error().message));
     return seconds(*parsed);
 }
 
@@ -60,7 +60,7 @@ Result<double> momentOf(const QString& text, Time now, Time labStart)
         return number;
     if (const auto time = parseRfc3339(trimmed.toStdString()))
         return detail::sinceEpoch(time->instant);
-    return fail(ErrorKind::InvalidInput, filled(Words::tr("\"%1\" is not a time. Write a lab time such as 01:48, or a Unix time"), {trimmed.toStdString()}));
+    return fail(ErrorKind::InvalidInput, formatText(I18n::tr("\"%1\" is not a time. Write a lab time such as 01:48, or a Unix time"), {trimmed.toStdString()}));
 }
 
 Result<QueryRange> rangeOf(const RangeFields& fields, Time now, Time labStart)

@@ -19,7 +19,7 @@ RangeChart::RangeChart(QWidget* parent)
 {
     setObjectName(QStringLiteral("expressionChart"));
     setAccessibleName(tr("Chart of the expression"));
-    Touch::keepDrags(*this); // they choose a range
+    TouchGestures::disableDragScrolling(*this); // they choose a range
 }
 
 QPen RangeChart::penOf(int series, qreal width)
@@ -105,11 +105,11 @@ double RangeChart::drawnValue(int series, double time, double value) const
 
 QPointF RangeChart::positionOf(double time, double value)
 {
-    settle();
-    return m_answer ? placeOf({time - m_answer->question.start, value}) : QPointF();
+    ensureUpToDate();
+    return m_answer ? valueToPixel({time - m_answer->question.start, value}) : QPointF();
 }
 
-double RangeChart::timeAt(double x) { return m_answer->question.start + valueOf({x, 0}).x(); }
+double RangeChart::timeAt(double x) { return m_answer->question.start + pixelToValue({x, 0}).x(); }
 
 void RangeChart::setReading(const std::optional<Reading>& reading)
 {
@@ -118,7 +118,7 @@ void RangeChart::setReading(const std::optional<Reading>& reading)
     m_reading = reading;
     if (reading && m_answer && reading->series >= 0) {
         const auto value = valueAt(reading->series, reading->time);
-        setAccessibleDescription(tr("%1: %2 at %3").arg(shownLine(m_answer->series[reading->series].text), value ? valueText(*value) : tr("no sample"), momentText(reading->time, m_labStart, true)));
+        setAccessibleDescription(tr("%1: %2 at %3").arg(sanitizeLine(m_answer->series[reading->series].text), value ? valueText(*value) : tr("no sample"), momentText(reading->time, m_labStart, true)));
     }
     update();
     Q_EMIT readingChanged();

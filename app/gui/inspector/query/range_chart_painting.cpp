@@ -58,10 +58,10 @@ void RangeChart::setRanges(ChartContents& chart) const
     // A flat line stands in the middle; a range that begins near zero begins at zero.
     const double span = high - low;
     const double pad = span > 0 ? span * 0.08 : std::max(std::abs(high) * 0.5, 0.5);
-    chart.up.low = low >= 0 && low <= std::max(span, pad) * 1.05 ? 0 : low - pad;
-    chart.up.high = high <= 0 && low < 0 && -high <= span * 0.2 ? 0 : high + pad;
+    chart.yAxis.low = low >= 0 && low <= std::max(span, pad) * 1.05 ? 0 : low - pad;
+    chart.yAxis.high = high <= 0 && low < 0 && -high <= span * 0.2 ? 0 : high + pad;
     if (m_answer)
-        chart.across.high = std::max(m_answer->question.end - m_answer->question.start, 1e-3);
+        chart.xAxis.high = std::max(m_answer->question.end - m_answer->question.start, 1e-3);
 }
 
 /// As many as there is room for.
@@ -70,15 +70,15 @@ void RangeChart::setTicks(ChartContents& chart) const
     if (!m_answer)
         return;
     const QFontMetrics metrics(Theme::font(0.86));
-    const auto& up = chart.up;
+    const auto& up = chart.yAxis;
     const auto values = valueTicks(up.low, up.high, std::max(2, int(height() / (metrics.height() * 2.6))));
     const double step = values.size() > 1 ? values[1] - values[0] : up.high - up.low;
-    chart.up.ticks = textsAt(values, [step](double value) { return tickText(value, step); });
+    chart.yAxis.ticks = labelTicks(values, [step](double value) { return tickText(value, step); });
     const double start = m_answer->question.start, origin = double(unixMilliseconds(m_labStart)) / 1000 - start;
-    const bool tenths = chart.across.high < 3;
+    const bool tenths = chart.xAxis.high < 3;
     const int wide = metrics.horizontalAdvance(momentText(start, m_labStart, tenths)) + 18;
-    const auto moments = timeTicks(0, chart.across.high, origin, std::max(1, (width() - wide) / wide));
-    chart.across.ticks = textsAt(moments, [&](double at) { return momentText(start + at, m_labStart, tenths); });
+    const auto moments = timeTicks(0, chart.xAxis.high, origin, std::max(1, (width() - wide) / wide));
+    chart.xAxis.ticks = labelTicks(moments, [&](double at) { return momentText(start + at, m_labStart, tenths); });
 }
 
 void RangeChart::drawLines(ChartContents& chart) const
@@ -103,7 +103,7 @@ void RangeChart::drawLines(ChartContents& chart) const
                 continue;
             }
             const bool isLong = piece.size() > pointsMax;
-            chart.lines.append({.points = isLong ? thinned(piece, chart.across.high / columns) : piece, .pen = pen});
+            chart.lines.append({.points = isLong ? thinned(piece, chart.xAxis.high / columns) : piece, .pen = pen});
         }
         if (!alone.isEmpty())
             chart.lines.append({.points = alone, .pen = pen, .isDots = true});
@@ -118,7 +118,7 @@ void RangeChart::drawStack(ChartContents& chart) const
         QList<QPointF> points;
         for (std::size_t at = 0; at < values.size(); ++at)
             points << QPointF(double(at) * m_answer->question.step, values[at]);
-        return points.size() > pointsMax ? thinned(points, chart.across.high / columns) : points;
+        return points.size() > pointsMax ? thinned(points, chart.xAxis.high / columns) : points;
     };
     for (int i = 0; i < seriesCount(); ++i) {
         if (!isSeriesShown(i))

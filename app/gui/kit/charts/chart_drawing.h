@@ -47,31 +47,31 @@ struct ChartBars {
 };
 
 struct ChartContents {
-    ChartAxis across, up;
+    ChartAxis xAxis, yAxis;
     QList<ChartArea> areas; ///< Painted in order, as are the lines, which lie above all areas.
     QList<ChartBars> bars; ///< Each series is stacked on the previous ones.
     QList<ChartLine> lines;
 
     QFont font; ///< The font of the tick labels.
     /// The colours of the tick labels and of the grid lines.
-    QColor text, grid;
-    QColor gap; ///< The colour that separates adjacent bars.
+    QColor text, gridColor;
+    QColor barOutline; ///< The colour that separates adjacent bars.
 };
 
-class ChartDrawing {
+class ChartRenderer {
 public:
     /// The fraction of its slot that a bar fills.
     static constexpr double barWidth = 0.86;
     /// Pixels around the axis labels: space for the focus frame, and for half a time label beyond the end of the axis.
-    static constexpr int left = 4, top = 6, right = 20, bottom = 2;
-    static constexpr int dotWidth = 4;
+    static constexpr int marginLeft = 4, marginTop = 6, marginRight = 20, marginBottom = 2;
+    static constexpr int dotDiameter = 4;
 
-    ChartDrawing() = default;
-    virtual ~ChartDrawing() = default;
-    ChartDrawing(const ChartDrawing&) = delete;
-    ChartDrawing& operator=(const ChartDrawing&) = delete;
+    ChartRenderer() = default;
+    virtual ~ChartRenderer() = default;
+    ChartRenderer(const ChartRenderer&) = delete;
+    ChartRenderer& operator=(const ChartRenderer&) = delete;
 
-    virtual void show(const ChartContents& contents, const QSize& size) = 0;
+    virtual void setContents(const ChartContents& contents, const QSize& size) = 0;
     /// Paints the contents last set, with the top left corner at (0, 0).
     virtual void paint(QPainter& painter) = 0;
     /// Returns the pixel rectangle that the ranges of the axes span.

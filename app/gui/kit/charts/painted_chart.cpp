@@ -8,52 +8,52 @@
 
 namespace halab::app {
 
-namespace painted_chart_detail {
+namespace {
 
-constexpr double textGap = 6; ///< Pixels between an axis and its labels.
+constexpr double tickLabelGap = 6; ///< Pixels between an axis and its labels.
 
-} // namespace painted_chart_detail
+} // namespace
 
-void PaintedChart::show(const ChartContents& contents, const QSize& size)
+void PaintedChart::setContents(const ChartContents& contents, const QSize& size)
 {
-    using namespace painted_chart_detail;
     m_contents = contents;
     const QFontMetricsF metrics(contents.font);
     double widest = 0;
-    for (const auto& tick : contents.up.ticks)
+    for (const auto& tick : contents.yAxis.ticks)
         widest = std::max(widest, metrics.horizontalAdvance(tick.text));
-    const double textWidth = contents.up.ticks.isEmpty() ? 0 : widest + textGap;
-    const double textHeight = contents.across.ticks.isEmpty() ? 0 : metrics.height() + textGap;
-    m_plot = QRectF(QPointF(), size).adjusted(left + textWidth, top, -right, -bottom - textHeight);
+    const double textWidth = contents.yAxis.ticks.isEmpty() ? 0 : widest + tickLabelGap;
+    const double textHeight = contents.xAxis.ticks.isEmpty() ? 0 : metrics.height() + tickLabelGap;
+    m_plotArea =
+        QRectF(QPointF(), size).adjusted(marginLeft + textWidth, marginTop, -marginRight, -marginBottom - textHeight);
 }
 
-QPointF PaintedChart::placeOf(const QPointF& value) const
+QPointF PaintedChart::valueToPixel(const QPointF& value) const
 {
-    const auto& [across, up] = std::tie(m_contents.across, m_contents.up);
-    return {m_plot.left() + (value.x() - across.low) / (across.high - across.low) * m_plot.width(),
-        m_plot.bottom() - (value.y() - up.low) / (up.high - up.low) * m_plot.height()};
+    const auto& [xAxis, yAxis] = std::tie(m_contents.xAxis, m_contents.yAxis);
+    return {m_plotArea.left() + (value.x() - xAxis.low) / (xAxis.high - xAxis.low) * m_plotArea.width(),
+        m_plotArea.bottom() - (value.y() - yAxis.low) / (yAxis.high - yAxis.low) * m_plotArea.height()};
 }
 
-QPolygonF PaintedChart::placesOf(const QList<QPointF>& values) const
+QPolygonF PaintedChart::valuesToPixels(const QList<QPointF>& values) const
 {
-    QPolygonF places;
-    places.reserve(values.size());
+    QPolygonF pixels;
+    pixels.reserve(values.size());
     for (const auto& value : values)
-        places << placeOf(value);
-    return places;
+        pixels << valueToPixel(value);
+    return pixels;
 }
 
 void PaintedChart::paint(QPainter& painter)
 {
-    if (m_plot.width() <= 0 || m_plot.height() <= 0)
+    if (m_plotArea.width() <= 0 || m_plotArea.height() <= 0)
         return;
     paintGrid(painter);
-    paintTexts(painter);
+    paintTickLabels(painter);
     painter.save();
-    painter.setClipRect(m_plot);
+    painter.setClipRect(m_plotArea);
     for (const auto& area : m_contents.areas) {
-        auto shape = placesOf(area.upper);
-        const auto lower = placesOf(area.lower);
+        auto shape = valuesToPixels(area.upper);
+        const auto lower = valuesToPixels(area.lower);
         std::copy(lower.rbegin(), lower.rend(), std::back_inserter(shape));
         painter.setPen(Qt::NoPen);
         painter.setBrush(area.brush);
@@ -67,64 +67,64 @@ void PaintedChart::paint(QPainter& painter)
 
 void PaintedChart::paintGrid(QPainter& painter) const
 {
-    painter.setPen(QPen(m_contents.grid, 1));
-    for (const auto& tick : m_contents.across.ticks) {
-        const double x = placeOf({tick.at, 0}).x();
-        painter.drawLine(QPointF(x, m_plot.top()), QPointF(x, m_plot.bottom()));
+    painter.setPen(QPen(m_contents.gridColor, 1));
+    for (const auto& tick : m_contents.xAxis.ticks) {
+        const double x = valueToPixel({tick.at, 0}).x();
+        painter.drawLine(QPointF(x, m_plotArea.top()), QPointF(x, m_plotArea.bottom()));
     }
-    for (const auto& tick : m_contents.up.ticks) {
-        const double y = placeOf({0, tick.at}).y();
-        painter.drawLine(QPointF(m_plot.left(), y), QPointF(m_plot.right(), y));
+    for (const auto& tick : m_contents.yAxis.ticks) {
+        const double y = valueToPixel({0, tick.at}).y();
+        painter.drawLine(QPointF(m_plotArea.left(), y), QPointF(m_plotArea.right(), y));
     }
 }
 
-void PaintedChart::paintTexts(QPainter& painter) const
+void PaintedChart::paintTickLabels(QPainter& painter) const
 {
-    using namespace painted_chart_detail;
     const QFontMetricsF metrics(m_contents.font);
     painter.setFont(m_contents.font);
     painter.setPen(m_contents.text);
-    for (const auto& tick : m_contents.across.ticks) {
+    for (const auto& tick : m_contents.xAxis.ticks) {
         const double width = metrics.horizontalAdvance(tick.text) + 2;
-        const QRectF box(placeOf({tick.at, 0}).x() - width / 2, m_plot.bottom() + textGap, width, metrics.height());
+        const QRectF box(
+            valueToPixel({tick.at, 0}).x() - width / 2, m_plotArea.bottom() + tickLabelGap, width, metrics.height());
         painter.drawText(box, Qt::AlignCenter, tick.text);
     }
-    for (const auto& tick : m_contents.up.ticks) {
-        const double middle = placeOf({0, tick.at}).y();
-        const QRectF box(0, middle - metrics.height() / 2, m_plot.left() - textGap, metrics.height());
+    for (const auto& tick : m_contents.yAxis.ticks) {
+        const double middle = valueToPixel({0, tick.at}).y();
+        const QRectF box(0, middle - metrics.height() / 2, m_plotArea.left() - tickLabelGap, metrics.height());
         painter.drawText(box, Qt::AlignRight | Qt::AlignVCenter, tick.text);
     }
 }
 
 void PaintedChart::paintBars(QPainter& painter) const
 {
-    painter.setPen(QPen(m_contents.gap, 1));
-    QList<double> reached;
+    painter.setPen(QPen(m_contents.barOutline, 1));
+    QList<double> stackHeights;
     for (const auto& bars : m_contents.bars) {
         painter.setBrush(bars.color);
-        reached.resize(std::max(reached.size(), bars.values.size()), 0);
+        stackHeights.resize(std::max(stackHeights.size(), bars.values.size()), 0);
         for (qsizetype i = 0; i < bars.values.size(); ++i) {
-            const double from = reached[i], to = from + bars.values[i];
-            reached[i] = to;
+            const double from = stackHeights[i], to = from + bars.values[i];
+            stackHeights[i] = to;
             if (to > from)
-                painter.drawRect(
-                    QRectF(placeOf({double(i) - barWidth / 2, to}), placeOf({double(i) + barWidth / 2, from})));
+                painter.drawRect(QRectF(
+                    valueToPixel({double(i) - barWidth / 2, to}), valueToPixel({double(i) + barWidth / 2, from})));
         }
     }
 }
 
 void PaintedChart::paintLine(QPainter& painter, const ChartLine& line) const
 {
-    const auto places = placesOf(line.points);
+    const auto pixels = valuesToPixels(line.points);
     painter.setBrush(Qt::NoBrush);
     if (!line.isDots) {
         painter.setPen(line.pen);
-        return painter.drawPolyline(places);
+        return painter.drawPolyline(pixels);
     }
     painter.setPen(Qt::NoPen);
     painter.setBrush(line.pen.color());
-    for (const auto& place : places)
-        painter.drawEllipse(place, dotWidth / 2.0, dotWidth / 2.0);
+    for (const auto& pixel : pixels)
+        painter.drawEllipse(pixel, dotDiameter / 2.0, dotDiameter / 2.0);
 }
 
 } // namespace halab::app

@@ -5,22 +5,22 @@
 namespace halab::app {
 
 /// A chart renderer that needs only QPainter and imitates the look of Qt Charts.
-class PaintedChart : public ChartDrawing {
+class PaintedChart : public ChartRenderer {
 public:
-    void show(const ChartContents& contents, const QSize& size) override;
+    void setContents(const ChartContents& contents, const QSize& size) override;
     void paint(QPainter& painter) override;
-    QRectF plotArea() const override { return m_plot; }
+    QRectF plotArea() const override { return m_plotArea; }
 
 private:
-    QPointF placeOf(const QPointF& value) const;
-    QPolygonF placesOf(const QList<QPointF>& values) const;
+    QPointF valueToPixel(const QPointF& value) const;
+    QPolygonF valuesToPixels(const QList<QPointF>& values) const;
     void paintGrid(QPainter& painter) const;
-    void paintTexts(QPainter& painter) const;
+    void paintTickLabels(QPainter& painter) const;
     void paintBars(QPainter& painter) const;
     void paintLine(QPainter& painter, const ChartLine& line) const;
 
     ChartContents m_contents;
-    QRectF m_plot;
+    QRectF m_plotArea;
 };
 
 } // namespace halab::app

@@ -10,7 +10,7 @@
 namespace halab::app {
 
 /// An optional platform feature. The UI does not offer what the platform lacks.
-enum class Ability {
+enum class Capability {
     Sockets, ///< Real sockets: nodes that other programs can reach, running clusters, hosting a class.
     Programs, ///< Starting other programs, such as real servers or the file manager.
     Folders, ///< A real file system, in which saved files stay where the user put them.
@@ -18,12 +18,12 @@ enum class Ability {
     Threads, ///< Worker threads, on all cores.
     Quitting, ///< The program can exit by itself.
 };
-bool can(Ability ability);
+bool hasCapability(Capability capability);
 
 /// Returns true if labs can use this runtime here: "loopback", "simulated" or "binaries".
-inline bool hasWorld(const std::string& runtime)
+inline bool supportsRuntime(const std::string& runtime)
 {
-    return runtime == "simulated" || can(runtime == "binaries" ? Ability::Programs : Ability::Sockets);
+    return runtime == "simulated" || hasCapability(runtime == "binaries" ? Capability::Programs : Capability::Sockets);
 }
 
 } // namespace halab::app

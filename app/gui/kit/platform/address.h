@@ -16,7 +16,7 @@ public:
     struct Entry {
         QString query; ///< Percent-encoded, without the "?".
         QString fragment = {}; ///< Without the "#".
-        QString note = {}; ///< Data that the program has stored in this entry; empty if it did not write the entry.
+        QString state = {}; ///< Data that the program has stored in this entry; empty if it did not write the entry.
         QString title = {};
     };
 
@@ -25,19 +25,19 @@ public:
     virtual Entry current() const = 0;
     virtual void replace(const Entry& entry) = 0;
     /// Adds an entry after the current one. Requires canPush(). Returns false if the browser rejects it.
-    virtual bool add(const Entry& entry) = 0;
+    virtual bool push(const Entry& entry) = 0;
     /// Returns false in a frame, whose history belongs to the outer page, and after the browser has rejected an entry.
     /// Also false until the user interacts with the page, so that a mere visitor can leave with one Back.
-    virtual bool canAdd() const = 0;
+    virtual bool canPush() const = 0;
     /// Returns true inside another page's frame, where the URL and the history are left unchanged.
     virtual bool isFramed() const = 0;
     /// Moves `delta` entries forward, or back if negative. Calls onEntryChanged when done.
-    virtual void go(int by) = 0;
+    virtual void go(int delta) = 0;
 
     /// Called when the current entry changes by Back, Forward, go() or an edited fragment.
-    std::function<void()> changed;
+    std::function<void()> onEntryChanged;
     /// Called when the user first interacts with the page.
-    std::function<void()> used;
+    std::function<void()> onFirstInteraction;
 };
 
 /// Returns nullptr on the desktop.

@@ -8,9 +8,9 @@ namespace halab::app {
 
 /// Runs work that takes longer than a frame: on a worker thread or, without threads, later on this one. `work` should
 /// deliver its result with callLater() (gui/kit/platform/engine_thread.h).
-void workAside(std::function<void()> work);
+void runAsync(std::function<void()> work);
 /// Like runAsync(), but calls `step` repeatedly until it returns false. Without threads, the GUI paints and handles
 /// input between steps.
-void workAsideInSteps(std::function<bool()> step);
+void runAsyncInSteps(std::function<bool()> step);
 
 } // namespace halab::app

@@ -9,8 +9,8 @@ namespace halab::app {
 
 /// Returns the replacement for a shortcut that the browser uses, such as Ctrl+N or Ctrl+R; it is empty if the shortcut
 /// is dropped. Returns other shortcuts unchanged.
-QKeySequence browserKeys(const QKeySequence& usual);
+QKeySequence mapKeysForBrowser(const QKeySequence& desktopKeys);
 /// Replaces such shortcuts wherever `text` names them, in any of the UI languages.
-QString browserKeys(const QString& text);
+QString mapKeysForBrowser(const QString& text);
 
 } // namespace halab::app

@@ -7,14 +7,14 @@
 
 namespace halab::app {
 
-QString browserWords(const QString& text)
+QString adaptTextForBrowser(const QString& text)
 {
-    static const QRegularExpression copies(QStringLiteral(
+    static const QRegularExpression tempFolders(QStringLiteral(
         R"((?<![\w./-])(?:/tmp/(?:dropped|chosen|written)/\d+|/home/web_user/\S*?/unpacked/\w+)\b(/?))"));
     static const QRegularExpression command(
         QStringLiteral(R"(\bhalab (?:check|drill|explain|export|grade|lint|run|test|watch)\b)"));
     auto out = text;
-    for (auto found = copies.match(out); found.hasMatch(); found = copies.match(out))
+    for (auto found = tempFolders.match(out); found.hasMatch(); found = tempFolders.match(out))
         out.replace(found.capturedStart(), found.capturedLength(),
             found.capturedLength(1) > 0 ? QString() : QCoreApplication::translate("BrowserWords", "your files"));
     if (out.contains(command))
@@ -23,6 +23,9 @@ QString browserWords(const QString& text)
     return out;
 }
 
-QString wordsHere(const QString& text) { return can(Ability::Folders) ? text : browserWords(text); }
+QString adaptTextForPlatform(const QString& text)
+{
+    return hasCapability(Capability::Folders) ? text : adaptTextForBrowser(text);
+}
 
 } // namespace halab::app

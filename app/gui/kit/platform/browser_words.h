@@ -8,8 +8,8 @@ namespace halab::app {
 
 /// Removes the paths of the temporary folders into which chosen or dropped files were copied. If `text` names a `halab`
 /// command, adds that the web page has no commands.
-QString browserWords(const QString& text);
+QString adaptTextForBrowser(const QString& text);
 /// Returns adaptTextForBrowser(text) in a browser, and `text` on the desktop.
-QString wordsHere(const QString& text);
+QString adaptTextForPlatform(const QString& text);
 
 } // namespace halab::app

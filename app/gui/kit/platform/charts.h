@@ -9,6 +9,6 @@
 namespace halab::app {
 
 /// Creates a renderer that uses Qt Charts on the desktop, and a PaintedChart in the browser.
-std::unique_ptr<ChartDrawing> makeChartDrawing();
+std::unique_ptr<ChartRenderer> makeChartRenderer();
 
 } // namespace halab::app

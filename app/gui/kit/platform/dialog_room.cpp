@@ -8,17 +8,17 @@
 
 namespace halab::app {
 
-namespace dialog_room_detail {
+namespace {
 
-constexpr char scrolled[] = "scrolledDialog";
+constexpr char dialogScrollAreaName[] = "scrolledDialog";
 
-void scroll(QWidget& dialog)
+void makeDialogScrollable(QWidget& dialog)
 {
     auto* focus = dialog.focusWidget();
     auto* content = new QWidget;
     content->setLayout(dialog.layout());
     auto* area = new QScrollArea(&dialog);
-    area->setObjectName(scrolled);
+    area->setObjectName(dialogScrollAreaName);
     area->setFrameShape(QFrame::NoFrame);
     area->setFocusPolicy(Qt::NoFocus);
     area->setWidgetResizable(true);
@@ -32,46 +32,47 @@ void scroll(QWidget& dialog)
 }
 
 /// Resizes in two passes, because the height of wrapped text is known only once its width is set.
-void reshape(QWidget& dialog, const QSize& room)
+void resizeDialogToFit(QWidget& dialog, const QSize& available)
 {
-    if (dialog.width() > room.width())
+    if (dialog.width() > available.width())
         for (auto* form : dialog.findChildren<QFormLayout*>())
             form->setRowWrapPolicy(QFormLayout::WrapAllRows);
     dialog.layout()->setSizeConstraint(QLayout::SetNoConstraint);
     dialog.setMinimumSize(1, 1);
-    dialog.resize(dialog.size().boundedTo(room));
+    dialog.resize(dialog.size().boundedTo(available));
     dialog.layout()->setGeometry(dialog.rect());
     const auto needed = dialog.layout()->totalMinimumSize();
-    dialog.resize(dialog.size().expandedTo(needed).boundedTo(room));
-    if (needed.boundedTo(room) != needed)
-        scroll(dialog);
+    dialog.resize(dialog.size().expandedTo(needed).boundedTo(available));
+    if (needed.boundedTo(available) != needed)
+        makeDialogScrollable(dialog);
 }
 
-} // namespace dialog_room_detail
+} // namespace
 
-void sayTitleOnce(QWidget& dialog)
+void hideDuplicateTitle(QWidget& dialog)
 {
     for (auto* label : dialog.findChildren<QLabel*>(Qt::FindDirectChildrenOnly))
         if (!label->text().isEmpty() && label->text() == dialog.windowTitle())
             label->hide();
 }
 
-void fitInto(QWidget& dialog, const QRect& room)
+void fitDialogInto(QWidget& dialog, const QRect& available)
 {
-    constexpr int besideButtons = 40;
+    constexpr int buttonMargins = 40;
     for (auto* buttons : dialog.findChildren<QDialogButtonBox*>())
-        if (buttons->minimumSizeHint().width() + besideButtons > room.width())
+        if (buttons->minimumSizeHint().width() + buttonMargins > available.width())
             buttons->setOrientation(Qt::Vertical);
     const bool sizesItself = qobject_cast<QMessageBox*>(&dialog) || !dialog.layout();
-    if (const auto* area = dialog.findChild<QScrollArea*>(dialog_room_detail::scrolled)) // There may be more space now.
-        dialog.resize(QSize(dialog.width(), area->widget()->minimumSizeHint().height()).boundedTo(room.size()));
+    // There may be more space now.
+    if (const auto* area = dialog.findChild<QScrollArea*>(dialogScrollAreaName))
+        dialog.resize(QSize(dialog.width(), area->widget()->minimumSizeHint().height()).boundedTo(available.size()));
     else if (!sizesItself &&
-        (dialog.size().boundedTo(room.size()) != dialog.size() ||
+        (dialog.size().boundedTo(available.size()) != dialog.size() ||
             dialog.layout()->totalMinimumSize().height() > dialog.height()))
-        dialog_room_detail::reshape(dialog, room.size());
-    if (auto place = dialog.geometry(); !room.contains(place)) {
-        place.moveCenter(room.center());
-        dialog.setGeometry(place);
+        resizeDialogToFit(dialog, available.size());
+    if (auto geometry = dialog.geometry(); !available.contains(geometry)) {
+        geometry.moveCenter(available.center());
+        dialog.setGeometry(geometry);
     }
 }
 

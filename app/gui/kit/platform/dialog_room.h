@@ -10,9 +10,9 @@ class QWidget;
 namespace halab::app {
 
 /// Hides a heading that repeats the dialog's window title.
-void sayTitleOnce(QWidget& dialog);
+void hideDuplicateTitle(QWidget& dialog);
 /// Fits a dialog into `available`: moves labels above their fields, and adds scrolling if it is still too large. Call
 /// it again when the area or the contents change.
-void fitInto(QWidget& dialog, const QRect& room);
+void fitDialogInto(QWidget& dialog, const QRect& available);
 
 } // namespace halab::app

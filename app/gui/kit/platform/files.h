@@ -12,31 +12,31 @@ class QWidget;
 
 namespace halab::app {
 
-struct FileQuestion {
+struct FileDialogOptions {
     QString title;
-    QString kinds = {}; ///< For example "Logs (*.log *.txt);;All files (*)".
-    QString place = {}; ///< The folder to start in, or the suggested path of a new file.
+    QString filters = {}; ///< For example "Logs (*.log *.txt);;All files (*)".
+    QString initialPath = {}; ///< The folder to start in, or the suggested path of a new file.
 };
-using TakeFile = std::function<void(const QString& path)>;
-using TakeFiles = std::function<void(const QStringList& paths)>;
+using PathCallback = std::function<void(const QString& path)>;
+using PathListCallback = std::function<void(const QStringList& paths)>;
 
 // All dialogs return immediately. `onChosen` is called later, and only if the user chose something and `parent` still
 // exists.
 
-void chooseFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
-void chooseFiles(QWidget* parent, const FileQuestion& question, const TakeFiles& chosen);
-void chooseFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
+void chooseFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
+void chooseFiles(QWidget* parent, const FileDialogOptions& options, const PathListCallback& onChosen);
+void chooseFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
 
 /// Sets the callback for files and folders dropped on the window. Does nothing on the desktop, where Qt's drop events
 /// deliver them.
-void takeDropped(QWidget* window, const TakeFiles& dropped);
+void setDropHandler(QWidget* window, const PathListCallback& onDropped);
 
 /// Asks where to save a new file. A name without a suffix gets that of its filter.
-void chooseNewFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
+void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
 /// Like chooseNewFile(), for a folder that need not exist yet. `initialPath` suggests its name. If that is absolute,
 /// the browser build retains the folder there in addition to the download.
-void chooseNewFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen);
+void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen);
 /// Call this after writing `path`. In a browser, it downloads the file, or a folder as one zip.
-void handOver(const QString& path);
+void deliverSavedFile(const QString& path);
 
 } // namespace halab::app

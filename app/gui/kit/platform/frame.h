@@ -12,12 +12,12 @@ bool isEmbedded();
 /// Sets embedded mode on the desktop, which has no URL. Affects windows created afterwards.
 void setEmbedded(bool on);
 /// Opens the same URL without ?embed in a new tab.
-void openWholePage();
+void openFullPage();
 
 /// Called on Tab at the last control, or Shift+Tab at the first. Returns true if the outer page takes the keyboard
 /// focus.
 bool leaveFrame();
 /// Sets the callback for when the focus enters from the outer page, by Tab (forward) or Shift+Tab.
-void whenFrameIsEntered(const std::function<void(bool isForward)>& enter);
+void setFrameEnteredHandler(const std::function<void(bool isForward)>& handler);
 
 } // namespace halab::app

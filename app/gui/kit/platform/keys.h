@@ -8,8 +8,8 @@
 namespace halab::app {
 
 /// Returns the shortcut to use on this platform, since browsers reserve some of the desktop's.
-QKeySequence keysHere(const QKeySequence& usual);
+QKeySequence platformKeys(const QKeySequence& desktopKeys);
 /// Maps the shortcuts named in a text such as "Light or dark (Ctrl+T)".
-QString keysHere(const QString& text);
+QString platformKeys(const QString& text);
 
 } // namespace halab::app

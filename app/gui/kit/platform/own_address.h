@@ -7,6 +7,6 @@
 namespace halab::app {
 
 /// Returns the page's URL without query and fragment. Empty on the desktop.
-QString ownAddress();
+QString currentPageUrl();
 
 } // namespace halab::app

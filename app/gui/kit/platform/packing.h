@@ -11,7 +11,7 @@ namespace halab::app {
 
 /// The progress that a learning platform stores for a learner.
 struct LearningRecord {
-    static constexpr qsizetype dataLettersMax = 4096; ///< The SCORM 1.2 limit for cmi.suspend_data, in characters.
+    static constexpr qsizetype dataLengthMax = 4096; ///< The SCORM 1.2 limit for cmi.suspend_data, in characters.
 
     QString status; ///< "incomplete", "completed" or "passed".
     int score = 0; ///< From 0 to 100.
@@ -24,7 +24,7 @@ struct LearningRecord {
 /// Returns the embedded CoursePack as JSON. Empty if the page has none, and on the desktop.
 std::string packedCourse();
 /// Returns the `location` and `data` of the previous visit. They are empty on the first visit.
-LearningRecord earlierLearning();
-void reportLearning(const LearningRecord& record);
+LearningRecord loadLearningRecord();
+void saveLearningRecord(const LearningRecord& record);
 
 } // namespace halab::app

@@ -12,7 +12,7 @@ namespace halab::app {
 
 /// Starts `halab-window` without a display. The process ends when `owner` is destroyed. `onFinished` receives whether
 /// it succeeded, and its error message if not. Requires Capability::Programs.
-void runAnotherWindow(const QStringList& arguments, QObject* owner,
-    const std::function<void(bool isDone, const QString& complaint)>& ended);
+void runHeadlessInstance(const QStringList& arguments, QObject* owner,
+    const std::function<void(bool succeeded, const QString& error)>& onFinished);
 
 } // namespace halab::app

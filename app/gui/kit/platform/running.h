@@ -23,9 +23,9 @@ void quitOnSignals();
 void askBeforeLeaving(const std::function<bool()>& hasWork);
 
 /// Shows the main window at startup. In a browser, it fills the tab.
-void showAtFirst(QWidget& window);
+void showMainWindow(QWidget& window);
 /// Runs the event loop until the window closes, and returns the exit code. In a browser, returns immediately, and both
 /// objects live as long as the page.
-int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window);
+int runApplication(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window);
 
 } // namespace halab::app

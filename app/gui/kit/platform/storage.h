@@ -12,17 +12,17 @@ namespace halab::app {
 void syncStorage();
 
 /// Sets the callback for when files changed by another tab have arrived in this one.
-void watchOtherTabs(const std::function<void()>& changed);
+void watchOtherTabs(const std::function<void()>& onChanged);
 
 /// Asks the browser not to evict the stored data. Call it once there is something that the user would miss.
-void askForLastingStorage();
+void requestPersistentStorage();
 
-enum class StorageTrouble {
+enum class BrowserStorageError {
     Denied = 1, ///< Storage was unavailable from the start.
     Failed = 2, ///< A change could not be written.
 };
 /// Sets the callback for the first storage error, even one that has already occurred. The program continues with its
 /// data in memory.
-void watchStorage(const std::function<void(StorageTrouble)>& told);
+void setStorageErrorHandler(const std::function<void(BrowserStorageError)>& handler);
 
 } // namespace halab::app

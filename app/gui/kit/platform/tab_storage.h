@@ -9,12 +9,12 @@
 namespace halab::app {
 
 /// In characters. Browsers allow about five times as much in total.
-inline constexpr qsizetype keptInTabMax = 1024 * 1024;
+inline constexpr qsizetype tabValueLengthMax = 1024 * 1024;
 
 /// Returns the stored text, or an empty string.
-QString keptInTab(const QString& key);
+QString readTabStorage(const QString& key);
 /// Stores `text`; an empty text removes the key. Returns false if it is only held in memory and would be lost on
 /// reload.
-bool keepInTab(const QString& key, const QString& text);
+bool writeTabStorage(const QString& key, const QString& text);
 
 } // namespace halab::app

@@ -12,7 +12,7 @@ namespace halab::app {
 
 namespace {
 
-QPainterPath disc(const QRectF& box)
+QPainterPath circleShape(const QRectF& box)
 {
     QPainterPath path;
     path.addEllipse(box.adjusted(2, 2, -2, -2));
@@ -20,7 +20,7 @@ QPainterPath disc(const QRectF& box)
 }
 
 /// Returns the conventional database symbol.
-QPainterPath drum(const QRectF& box)
+QPainterPath cylinderShape(const QRectF& box)
 {
     const QRectF b = box.adjusted(2, 0, -2, 0);
     const QSizeF lid(b.width(), b.height() * 0.3);
@@ -35,7 +35,7 @@ QPainterPath drum(const QRectF& box)
     return path;
 }
 
-QPainterPath hexagon(const QRectF& box)
+QPainterPath hexagonShape(const QRectF& box)
 {
     QPolygonF points;
     const qreal radius = box.height() / 2;
@@ -50,7 +50,7 @@ QPainterPath hexagon(const QRectF& box)
 }
 
 /// Returns a seven-sided outline, like the Kubernetes logo.
-QPainterPath heptagon(const QRectF& box)
+QPainterPath heptagonShape(const QRectF& box)
 {
     QPolygonF points;
     const qreal radius = box.height() / 2 - 0.5;
@@ -64,7 +64,7 @@ QPainterPath heptagon(const QRectF& box)
     return path;
 }
 
-QPainterPath rhombus(const QRectF& box)
+QPainterPath rhombusShape(const QRectF& box)
 {
     QPainterPath path;
     path.addPolygon(QPolygonF{{box.center().x(), box.top()}, {box.right(), box.center().y()},
@@ -73,14 +73,14 @@ QPainterPath rhombus(const QRectF& box)
     return path;
 }
 
-QPainterPath roundedSquare(const QRectF& box)
+QPainterPath roundedSquareShape(const QRectF& box)
 {
     QPainterPath path;
     path.addRoundedRect(box.adjusted(1, 1, -1, -1), box.width() * 0.25, box.width() * 0.25);
     return path;
 }
 
-QPainterPath house(const QRectF& box)
+QPainterPath houseShape(const QRectF& box)
 {
     QPainterPath path;
     const QRectF b = box.adjusted(0, box.height() * 0.04, 0, -box.height() * 0.04);
@@ -93,53 +93,53 @@ QPainterPath house(const QRectF& box)
     return path;
 }
 
-constexpr auto looks = std::to_array<KindLook>({
+constexpr auto nodeKindStyleTable = std::to_array<NodeKindStyle>({
     {.kind = lab::NodeKind::Target,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Target"),
-        .several = QT_TRANSLATE_NOOP("KindLabel", "Targets"),
-        .shape = disc,
-        .settings = QT_TRANSLATE_NOOP(
+        .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Targets"),
+        .shape = circleShape,
+        .settingsHint = QT_TRANSLATE_NOOP(
             "KindLabel", "Here you set what %1 answers to a scrape, and how fast. It has no configuration files.")},
     {.kind = lab::NodeKind::Store,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Store"),
-        .several = QT_TRANSLATE_NOOP("KindLabel", "Stores"),
-        .shape = drum,
-        .settings = QT_TRANSLATE_NOOP(
+        .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Stores"),
+        .shape = cylinderShape,
+        .settingsHint = QT_TRANSLATE_NOOP(
             "KindLabel", "Here you set how %1 handles samples from two replicas. It has no configuration files.")},
     {.kind = lab::NodeKind::Prometheus,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Prometheus"),
-        .several = QT_TRANSLATE_NOOP("KindLabel", "Prometheus"),
-        .shape = hexagon},
+        .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Prometheus"),
+        .shape = hexagonShape},
     {.kind = lab::NodeKind::Balancer,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Balancer"),
-        .several = QT_TRANSLATE_NOOP("KindLabel", "Balancers"),
-        .shape = rhombus,
-        .settings = QT_TRANSLATE_NOOP("KindLabel",
+        .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Balancers"),
+        .shape = rhombusShape,
+        .settingsHint = QT_TRANSLATE_NOOP("KindLabel",
             "Here you choose the servers to which %1 distributes requests. It has no configuration files.")},
     {.kind = lab::NodeKind::Alertmanager,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Alertmanager"),
-        .several = QT_TRANSLATE_NOOP("KindLabel", "Alertmanagers"),
-        .shape = roundedSquare},
+        .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Alertmanagers"),
+        .shape = roundedSquareShape},
     {.kind = lab::NodeKind::Receiver,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Receiver"),
-        .several = QT_TRANSLATE_NOOP("KindLabel", "Receivers"),
-        .shape = house,
-        .settings = QT_TRANSLATE_NOOP("KindLabel",
+        .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Receivers"),
+        .shape = houseShape,
+        .settingsHint = QT_TRANSLATE_NOOP("KindLabel",
             "Here you set what %1 answers to a notification, and how fast. It has no configuration files.")},
     {.kind = lab::NodeKind::Kubernetes,
         .label = QT_TRANSLATE_NOOP("KindLabel", "Model of Kubernetes"),
-        .several = QT_TRANSLATE_NOOP("KindLabel", "Kubernetes"),
-        .shape = heptagon},
+        .pluralLabel = QT_TRANSLATE_NOOP("KindLabel", "Kubernetes"),
+        .shape = heptagonShape},
 });
 
 } // namespace
 
-std::span<const KindLook> kindLooks() { return looks; }
+std::span<const NodeKindStyle> nodeKindStyles() { return nodeKindStyleTable; }
 
-const KindLook& lookOf(lab::NodeKind kind)
+const NodeKindStyle& nodeKindStyle(lab::NodeKind kind)
 {
-    const auto* const found = std::ranges::find(looks, kind, &KindLook::kind);
-    return found == looks.end() ? looks.front() : *found;
+    const auto* const found = std::ranges::find(nodeKindStyleTable, kind, &NodeKindStyle::kind);
+    return found == nodeKindStyleTable.end() ? nodeKindStyleTable.front() : *found;
 }
 
 } // namespace halab::app

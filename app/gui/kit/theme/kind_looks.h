@@ -12,18 +12,18 @@
 namespace halab::app {
 
 /// How one kind of node is labelled and drawn. The strings are marked for translation in the context "KindLabel".
-struct KindLook {
+struct NodeKindStyle {
     lab::NodeKind kind;
     const char* label; ///< "Target"
-    const char* several; ///< "Targets"
+    const char* pluralLabel; ///< "Targets"
     /// Returns the node's outline, fitted into `box`.
     QPainterPath (*shape)(const QRectF& box);
     /// Explains what the flags configure, for a kind without configuration files. nullptr if the kind has files.
-    const char* settings = nullptr;
+    const char* settingsHint = nullptr;
 };
 
 /// Returns the styles of all kinds, in the top-to-bottom order of the sequence diagram's lanes.
-std::span<const KindLook> kindLooks();
-const KindLook& lookOf(lab::NodeKind kind);
+std::span<const NodeKindStyle> nodeKindStyles();
+const NodeKindStyle& nodeKindStyle(lab::NodeKind kind);
 
 } // namespace halab::app

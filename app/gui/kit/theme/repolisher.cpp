@@ -9,21 +9,21 @@
 
 namespace halab::app {
 
-namespace repolisher_detail {
+namespace {
 
-constexpr char hasOldColors[] = "hasOldColors"; ///< set on widgets that were hidden when the palette changed
+constexpr char staleColorsProperty[] = "hasOldColors"; ///< set on widgets that were hidden when the palette changed
 
-} // namespace repolisher_detail
+} // namespace
 
 void Repolisher::repolishAll()
 {
-    if (!std::exchange(m_isWatching, true))
+    if (!std::exchange(m_isEventFilterInstalled, true))
         qApp->installEventFilter(this);
     for (auto* widget : QApplication::allWidgets()) {
         if (widget->isVisible())
             repolish(*widget);
         else
-            widget->setProperty(repolisher_detail::hasOldColors, true);
+            widget->setProperty(staleColorsProperty, true);
     }
 }
 
@@ -38,8 +38,8 @@ void Repolisher::repolish(QWidget& widget)
 
 bool Repolisher::eventFilter(QObject* watched, QEvent* event)
 {
-    if (event->type() == QEvent::Show && watched->property(repolisher_detail::hasOldColors).toBool()) {
-        watched->setProperty(repolisher_detail::hasOldColors, false);
+    if (event->type() == QEvent::Show && watched->property(staleColorsProperty).toBool()) {
+        watched->setProperty(staleColorsProperty, false);
         repolish(*static_cast<QWidget*>(watched));
     }
     return false;

@@ -21,7 +21,7 @@ protected:
 private:
     static void repolish(QWidget& widget);
 
-    bool m_isWatching = false;
+    bool m_isEventFilterInstalled = false;
 };
 
 } // namespace halab::app

@@ -73,7 +73,7 @@ void drawNodeShape(QPainter& painter, const QRectF& box, lab::NodeKind kind, lab
         pen.setStyle(Qt::DotLine);
     if (state == lab::NodeState::Killed)
         pen.setDashPattern({3, 2});
-    const auto outline = lookOf(kind).shape(box);
+    const auto outline = nodeKindStyle(kind).shape(box);
     painter.setBrush(Qt::NoBrush);
     if (state == lab::NodeState::Settling && ring < 1) {
         painter.setPen(QPen(Theme::instance().soft(color), 2));

@@ -13,9 +13,9 @@ namespace halab::app {
 /// One item of an AccessibleList. Subclasses implement isValid(), text() and rect().
 template <class View> class AccessibleItem : public QAccessibleInterface {
 public:
-    AccessibleItem(View* view, int place)
+    AccessibleItem(View* view, int index)
         : m_view(view)
-        , m_place(place)
+        , m_index(index)
     {
     }
 
@@ -38,11 +38,11 @@ public:
 
 protected:
     View* view() const { return m_view; }
-    int place() const { return m_place; }
+    int itemIndex() const { return m_index; }
 
 private:
     View* m_view;
-    int m_place;
+    int m_index;
 };
 
 /// The accessible list for a `View`. `Item::countIn(view)` must return the number of items.
@@ -83,12 +83,12 @@ public:
     /// Registers the accessibility factory for `View`. Call it before the first such view is queried.
     static void install()
     {
-        static const bool isInstalled = (QAccessible::installFactory(make), true);
+        static const bool isInstalled = (QAccessible::installFactory(createInterface), true);
         Q_UNUSED(isInstalled);
     }
 
 private:
-    static QAccessibleInterface* make(const QString&, QObject* object)
+    static QAccessibleInterface* createInterface(const QString&, QObject* object)
     {
         auto* view = qobject_cast<View*>(object);
         return view ? new AccessibleList(view) : nullptr;

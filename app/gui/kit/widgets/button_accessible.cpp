@@ -21,8 +21,8 @@ public:
 
     QString text(QAccessible::Text kind) const override
     {
-        const auto said = QAccessibleWidget::text(kind);
-        return said.isEmpty() && kind == QAccessible::Name ? button()->text().remove(u'&') : said;
+        const auto baseText = QAccessibleWidget::text(kind);
+        return baseText.isEmpty() && kind == QAccessible::Name ? button()->text().remove(u'&') : baseText;
     }
 
     QAccessible::State state() const override
@@ -74,7 +74,7 @@ private:
     }
 };
 
-QAccessibleInterface* makeButton(const QString&, QObject* object)
+QAccessibleInterface* createButtonAccessible(const QString&, QObject* object)
 {
     auto* button = qobject_cast<QAbstractButton*>(object);
     return button ? new ButtonAccessible(button) : nullptr;
@@ -84,7 +84,7 @@ QAccessibleInterface* makeButton(const QString&, QObject* object)
 
 void installButtonAccessible()
 {
-    static const bool isInstalled = (QAccessible::installFactory(makeButton), true);
+    static const bool isInstalled = (QAccessible::installFactory(createButtonAccessible), true);
     Q_UNUSED(isInstalled);
 }
 

@@ -7,23 +7,23 @@
 
 namespace halab::app {
 
-namespace button_menu_detail {
+namespace {
 
 /// Returns the global position for the menu: below the button, or above it if it only fits there.
-QPoint placeOf(const QToolButton& button, const QMenu& menu)
+QPoint popupMenuPosition(const QToolButton& button, const QMenu& menu)
 {
     const auto below = button.mapToGlobal(QPoint(0, button.height()));
-    const int high = menu.sizeHint().height();
-    const bool isLow = below.y() + high > button.screen()->availableGeometry().bottom();
-    const auto above = button.mapToGlobal(QPoint(0, -high));
-    return isLow && above.y() >= button.screen()->availableGeometry().top() ? above : below;
+    const int menuHeight = menu.sizeHint().height();
+    const bool overflowsScreen = below.y() + menuHeight > button.screen()->availableGeometry().bottom();
+    const auto above = button.mapToGlobal(QPoint(0, -menuHeight));
+    return overflowsScreen && above.y() >= button.screen()->availableGeometry().top() ? above : below;
 }
 
 /// Stops Qt from replaying the mouse press that closes a menu if that press is on the menu's button. The replay would
 /// reopen the menu.
-class SecondPress : public QObject {
+class MenuReopenGuard : public QObject {
 public:
-    SecondPress(QToolButton& button, QMenu& menu)
+    MenuReopenGuard(QToolButton& button, QMenu& menu)
         : QObject(&menu)
         , m_button(button)
         , m_menu(menu)
@@ -34,8 +34,8 @@ public:
     bool eventFilter(QObject* /*watched*/, QEvent* event) override
     {
         if (event->type() == QEvent::MouseButtonPress) {
-            const auto at = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
-            m_menu.setAttribute(Qt::WA_NoMouseReplay, m_button.rect().contains(m_button.mapFromGlobal(at)));
+            const auto globalPos = static_cast<QMouseEvent*>(event)->globalPosition().toPoint();
+            m_menu.setAttribute(Qt::WA_NoMouseReplay, m_button.rect().contains(m_button.mapFromGlobal(globalPos)));
         }
         return false;
     }
@@ -45,17 +45,17 @@ private:
     QMenu& m_menu;
 };
 
-} // namespace button_menu_detail
+} // namespace
 
-void giveMenu(QToolButton& button, QMenu* menu)
+void attachPopupMenu(QToolButton& button, QMenu* menu)
 {
     button.setMenu(menu);
     button.setPopupMode(QToolButton::InstantPopup);
     QObject::disconnect(&button, SIGNAL(pressed()), &button, nullptr); // disable the blocking built-in popup
-    new button_menu_detail::SecondPress(button, *menu);
+    new MenuReopenGuard(button, *menu);
     QObject::connect(menu, &QMenu::aboutToHide, &button, [&button] { button.setDown(false); });
-    QObject::connect(&button, &QToolButton::pressed, menu,
-        [&button, menu] { menu->popup(button_menu_detail::placeOf(button, *menu)); });
+    QObject::connect(
+        &button, &QToolButton::pressed, menu, [&button, menu] { menu->popup(popupMenuPosition(button, *menu)); });
 }
 
 } // namespace halab::app

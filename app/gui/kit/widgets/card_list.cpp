@@ -68,7 +68,7 @@ void CardList::show(const QList<Card>& cards, const QString& empty)
     m_widgets = kept;
     m_cards = shown;
     if (isVisible())
-        settleLayouts(); // until then new cards and rows are squeezed into the room of the old ones
+        flushLayoutRequests(); // until then new cards and rows are squeezed into the room of the old ones
 }
 
 } // namespace halab::app

@@ -188,17 +188,17 @@ CardWidget::CardWidget(QWidget* parent)
 void CardWidget::show(const Card& card)
 {
     m_title->setFont(card.titleIsCode ? Theme::mono() : Theme::font(1.0, QFont::DemiBold));
-    const auto title = shownLine(card.title);
-    m_title->setText(card.titleIsCode ? breakable(title) : title);
-    m_subtitle->setText(shownLine(card.subtitle));
+    const auto title = sanitizeLine(card.title);
+    m_title->setText(card.titleIsCode ? addBreakHints(title) : title);
+    m_subtitle->setText(sanitizeLine(card.subtitle));
     m_subtitle->setVisible(!card.subtitle.isEmpty());
-    m_chip->set(shownText(card.chip), card.chipKind);
+    m_chip->set(sanitizeText(card.chip), card.chipKind);
     if (card.code != m_card.code) { // a text that is being marked stays marked
         m_code->setFont(Theme::mono(0.9));
-        m_code->setText(breakableCode(shownText(card.code)));
+        m_code->setText(breakableCode(sanitizeText(card.code)));
     }
     m_codeBox->setVisible(!card.code.isEmpty());
-    m_note->setText(shownText(card.note));
+    m_note->setText(sanitizeText(card.note));
     m_noteBox->setVisible(!card.note.isEmpty());
     showRows(card.rows);
     if (card.actions != m_card.actions)
@@ -206,7 +206,7 @@ void CardWidget::show(const Card& card)
     m_rowsBox->setVisible(!card.rows.isEmpty());
     m_actionsBox->setVisible(!card.actions.isEmpty());
     setAccessibleName(title);
-    setAccessibleDescription(shownText(QStringList{card.chip, card.subtitle, card.note}.join(QStringLiteral(". "))));
+    setAccessibleDescription(sanitizeText(QStringList{card.chip, card.subtitle, card.note}.join(QStringLiteral(". "))));
     m_card = card;
 }
 
@@ -258,13 +258,13 @@ void CardWidget::fillRow(const Row& widgets, const CardRow& row)
     using Mark = CardRow::Mark;
     if (widgets.mark)
         widgets.mark->set(row.mark);
-    if (const auto text = breakable(shownLine(row.text)); widgets.text->text() != text)
+    if (const auto text = addBreakHints(sanitizeLine(row.text)); widgets.text->text() != text)
         widgets.text->setText(text);
     widgets.text->setFont(Theme::font(1.0, row.mark == Mark::Current ? QFont::DemiBold : QFont::Normal));
     setLook(widgets.text, "role", row.mark == Mark::Todo || row.mark == Mark::None ? QStringLiteral("muted") : QString());
     if (widgets.right) {
-        widgets.right->setText(shownText(row.right));
-        widgets.right->setToolTip(shownText(row.tip));
+        widgets.right->setText(sanitizeText(row.right));
+        widgets.right->setToolTip(sanitizeText(row.tip));
         widgets.right->setFont(Theme::font(1.0, row.mark == Mark::Current ? QFont::DemiBold : QFont::Normal));
         setLook(widgets.right, "role", row.mark == Mark::Current ? QStringLiteral("pending") : row.mark == Mark::None ? QString() : QStringLiteral("muted"));
     }
@@ -278,7 +278,7 @@ void CardWidget::showActions(const QList<CardAction>& actions)
     for (const auto& action : actions) {
         auto* button = new QPushButton(action.label, m_actionsBox);
         button->setObjectName(action.id);
-        button->setAccessibleName(shownText(action.accessibleName.isEmpty() ? action.label : action.accessibleName));
+        button->setAccessibleName(sanitizeText(action.accessibleName.isEmpty() ? action.label : action.accessibleName));
         connect(button, &QPushButton::clicked, this, [this, id = action.id] { Q_EMIT triggered(id); });
         m_actions->addWidget(button);
         button->show();

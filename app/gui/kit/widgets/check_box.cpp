@@ -19,9 +19,9 @@ void CheckBox::paintEvent(QPaintEvent* /*event*/)
     initStyleOption(&option);
     const auto box =
         QRectF(style()->subElementRect(QStyle::SE_CheckBoxIndicator, &option, this)).adjusted(0.5, 0.5, -0.5, -0.5);
-    constexpr qreal radius = 3.5, line = 1.5;
-    const auto rim = isChecked() ? colors.accent : colors.muted;
-    painter.setPen(QPen(rim, line));
+    constexpr qreal radius = 3.5, lineWidth = 1.5;
+    const auto borderColor = isChecked() ? colors.accent : colors.muted;
+    painter.setPen(QPen(borderColor, lineWidth));
     painter.setBrush(isChecked() ? colors.accent : colors.panel);
     painter.drawRoundedRect(box, radius, radius);
     if (isChecked())

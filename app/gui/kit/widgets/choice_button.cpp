@@ -22,7 +22,7 @@ constexpr int padding = 5;
 constexpr int textLeft = padding + ringSide + 8;
 
 /// An address that is longer than a line goes on behind its colon.
-QString inLines(const QString& text) { return unbroken(text).replace(u':', QStringLiteral(":\u200b")); }
+QString inLines(const QString& text) { return keepFlagsAndUnitsIntact(text).replace(u':', QStringLiteral(":\u200b")); }
 
 } // namespace
 

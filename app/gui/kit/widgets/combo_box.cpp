@@ -15,7 +15,7 @@ namespace halab::app {
 
 namespace {
 
-QRectF comboArrowIn(QSize size)
+QRectF comboArrowRect(QSize size)
 {
     const qreal side = Theme::letter() + 1;
     return {size.width() - side - 8, (size.height() - side) / 2, side, side};
@@ -26,7 +26,7 @@ QRectF comboArrowIn(QSize size)
 ComboBox::ComboBox(QWidget* parent)
     : QComboBox(parent)
 {
-    leaveWheelToPage(this);
+    forwardWheelToParent(this);
     setItemDelegate(new QStyledItemDelegate(this)); // the default delegate ignores the style sheet's item rules
 }
 
@@ -34,18 +34,18 @@ ComboBox::ComboBox(QWidget* parent)
 /// would clip the last row.
 void ComboBox::showPopup()
 {
-    const int beside = 3 * Theme::letter(); // for the frame, the row padding and a scroll bar
-    view()->setMinimumWidth(std::min(longestText() + beside, screen()->availableGeometry().width()));
+    const int extraWidth = 3 * Theme::letter(); // for the frame, the row padding and a scroll bar
+    view()->setMinimumWidth(std::min(widestItemWidth() + extraWidth, screen()->availableGeometry().width()));
     QComboBox::showPopup();
-    auto* box = view()->window();
-    int rows = 0;
+    auto* popup = view()->window();
+    int rowsHeight = 0;
     for (int i = 0; i < count(); ++i)
-        rows += view()->sizeHintForRow(i);
-    const int frame = box->height() - view()->viewport()->height();
-    const int lowest = box->screen()->availableGeometry().bottom();
-    if (const int needed = rows + frame;
-        count() <= maxVisibleItems() && needed > box->height() && box->y() + needed <= lowest)
-        box->resize(box->width(), needed);
+        rowsHeight += view()->sizeHintForRow(i);
+    const int frameHeight = popup->height() - view()->viewport()->height();
+    const int screenBottom = popup->screen()->availableGeometry().bottom();
+    if (const int needed = rowsHeight + frameHeight;
+        count() <= maxVisibleItems() && needed > popup->height() && popup->y() + needed <= screenBottom)
+        popup->resize(popup->width(), needed);
 }
 
 void ComboBox::paintEvent(QPaintEvent* event)
@@ -53,34 +53,35 @@ void ComboBox::paintEvent(QPaintEvent* event)
     QComboBox::paintEvent(event);
     QPainter painter(this);
     const auto& colors = Theme::instance().colors();
-    drawSymbol(painter, comboArrowIn(size()), Symbol::Down, isEnabled() ? colors.text : colors.muted);
+    drawSymbol(painter, comboArrowRect(size()), Symbol::Down, isEnabled() ? colors.text : colors.muted);
 }
 
 QSize ComboBox::sizeHint() const
 {
     const bool showsAll = sizeAdjustPolicy() != AdjustToMinimumContentsLengthWithIcon;
-    return withRoomFor(std::max(fewestLetters(), showsAll ? longestText() : 0), QComboBox::sizeHint());
+    return widenToFitText(std::max(minimumContentsWidth(), showsAll ? widestItemWidth() : 0), QComboBox::sizeHint());
 }
 
 QSize ComboBox::minimumSizeHint() const
 {
-    return minimumContentsLength() > 0 ? withRoomFor(fewestLetters(), QComboBox::minimumSizeHint()) : sizeHint();
+    return minimumContentsLength() > 0 ? widenToFitText(minimumContentsWidth(), QComboBox::minimumSizeHint())
+                                       : sizeHint();
 }
 
-QSize ComboBox::withRoomFor(int textWidth, QSize hint) const
+QSize ComboBox::widenToFitText(int textWidth, QSize hint) const
 {
     QStyleOptionComboBox option;
     initStyleOption(&option);
     option.state |= QStyle::State_HasFocus; // the focused frame is wider
     option.rect = QRect({}, hint);
     const auto field = style()->subControlRect(QStyle::CC_ComboBox, &option, QStyle::SC_ComboBoxEditField, this);
-    const int end = std::min(field.right() + 1, int(comboArrowIn(hint).left()));
+    const int end = std::min(field.right() + 1, int(comboArrowRect(hint).left()));
     return hint + QSize(std::max(0, textWidth - (end - field.left())), 0);
 }
 
-int ComboBox::fewestLetters() const { return minimumContentsLength() * fontMetrics().horizontalAdvance(u'X'); }
+int ComboBox::minimumContentsWidth() const { return minimumContentsLength() * fontMetrics().horizontalAdvance(u'X'); }
 
-int ComboBox::longestText() const
+int ComboBox::widestItemWidth() const
 {
     int out = 0;
     for (int i = 0; i < count(); ++i)

@@ -21,9 +21,9 @@ protected:
 
 private:
     /// Returns `hint`, widened if necessary so that the text field is at least `textWidth` pixels wide.
-    QSize withRoomFor(int textWidth, QSize hint) const;
-    int fewestLetters() const; ///< minimumContentsLength() in pixels
-    int longestText() const;
+    QSize widenToFitText(int textWidth, QSize hint) const;
+    int minimumContentsWidth() const; ///< minimumContentsLength() in pixels
+    int widestItemWidth() const;
 };
 
 } // namespace halab::app

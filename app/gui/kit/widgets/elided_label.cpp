@@ -15,25 +15,25 @@ ElidedLabel::ElidedLabel(QWidget* parent)
 /// Adds a pixel to the text width. QLabel rounds its hint down at some font sizes, which would elide the last word.
 QSize ElidedLabel::sizeHint() const
 {
-    const auto usual = QLabel::sizeHint();
-    return {std::max(usual.width(), fontMetrics().horizontalAdvance(text()) + 1), usual.height()};
+    const auto baseHint = QLabel::sizeHint();
+    return {std::max(baseHint.width(), fontMetrics().horizontalAdvance(text()) + 1), baseHint.height()};
 }
 
 QSize ElidedLabel::minimumSizeHint() const
 {
-    constexpr int lettersMin = 4;
-    const int least = fontMetrics().averageCharWidth() * lettersMin;
-    return {std::min(least, sizeHint().width()), QLabel::minimumSizeHint().height()};
+    constexpr int charsMin = 4;
+    const int minWidth = fontMetrics().averageCharWidth() * charsMin;
+    return {std::min(minWidth, sizeHint().width()), QLabel::minimumSizeHint().height()};
 }
 
-bool ElidedLabel::isCut() const { return fontMetrics().horizontalAdvance(text()) > contentsRect().width(); }
+bool ElidedLabel::isElided() const { return fontMetrics().horizontalAdvance(text()) > contentsRect().width(); }
 
 bool ElidedLabel::event(QEvent* event)
 {
-    if (event->type() != QEvent::ToolTip || !isCut())
+    if (event->type() != QEvent::ToolTip || !isElided())
         return QLabel::event(event);
-    const auto more = toolTip().isEmpty() ? QString() : u'\n' + toolTip();
-    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), text() + more, this);
+    const auto toolTipSuffix = toolTip().isEmpty() ? QString() : u'\n' + toolTip();
+    QToolTip::showText(static_cast<QHelpEvent*>(event)->globalPos(), text() + toolTipSuffix, this);
     return true;
 }
 

@@ -19,7 +19,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    bool isCut() const;
+    bool isElided() const;
 };
 
 } // namespace halab::app

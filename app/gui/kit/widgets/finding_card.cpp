@@ -28,38 +28,39 @@ QString severityText(Severity severity)
                                         : FindingCard::tr("hint");
 }
 
-QString severityMeaning(Severity severity)
+QString severityColorName(Severity severity)
 {
     return severity == Severity::Error  ? QStringLiteral("alert")
         : severity == Severity::Warning ? QStringLiteral("pending")
                                         : QStringLiteral("gossip");
 }
 
-QString placeText(const deploy::Place& place)
+QString locationText(const SourceLocation& location)
 {
-    const auto file = shownLine(place.file);
-    return place.line > 0 ? FindingCard::tr("%1, line %2").arg(file).arg(place.line) : file;
+    const auto file = sanitizeLine(location.file);
+    return location.line > 0 ? FindingCard::tr("%1, line %2").arg(file).arg(location.line) : file;
 }
 
 /// The always-visible part of a FindingCard: severity icon, location and message.
-class FindingHead final : public QAbstractButton {
+class FindingCardHeader final : public QAbstractButton {
 public:
-    FindingHead(bool hasPlace, QWidget* parent)
+    FindingCardHeader(bool showsLocation, QWidget* parent)
         : QAbstractButton(parent)
-        , m_hasPlace(hasPlace)
+        , m_showsLocation(showsLocation)
     {
         setObjectName(QStringLiteral("findingHead"));
         setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-        setFocusPolicy(hasPlace ? Qt::StrongFocus : Qt::NoFocus);
-        setCursor(hasPlace ? Qt::PointingHandCursor : Qt::ArrowCursor);
+        setFocusPolicy(showsLocation ? Qt::StrongFocus : Qt::NoFocus);
+        setCursor(showsLocation ? Qt::PointingHandCursor : Qt::ArrowCursor);
     }
 
-    void say(Symbol symbol, const QString& meaning, const QString& place, const QString& message, bool isStrong)
+    void setContent(
+        Symbol symbol, const QString& colorName, const QString& location, const QString& message, bool isBold)
     {
         m_symbol = symbol;
-        m_meaning = meaning;
-        m_place = place;
-        m_isStrong = isStrong;
+        m_colorName = colorName;
+        m_location = location;
+        m_isBold = isBold;
         setText(message);
         updateGeometry();
         update();
@@ -67,7 +68,7 @@ public:
 
     static int textLeft() { return qRound(2.1 * Theme::letter()); }
     QSize sizeHint() const override { return {200, minimumSizeHint().height()}; }
-    QSize minimumSizeHint() const override { return {80, messageTop() + messageHeight(width()) + edge}; }
+    QSize minimumSizeHint() const override { return {80, messageTop() + messageHeight(width()) + padding}; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override
@@ -82,100 +83,101 @@ protected:
         const auto& theme = Theme::instance();
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
-        if (m_hasPlace)
+        if (m_showsLocation)
             paintRowFrame(painter, *this, false);
         const qreal side = Theme::letter() * 1.15;
-        const QFontMetrics first(m_hasPlace ? placeFont() : messageFont());
-        drawSymbol(painter, {double(edge), edge + (first.height() - side) / 2, side, side}, m_symbol,
-            theme.readable(theme.meaning(m_meaning), theme.colors().panel));
-        const int room = width() - textLeft() - edge;
-        if (m_hasPlace) {
-            painter.setFont(placeFont());
+        const QFontMetrics firstLineMetrics(m_showsLocation ? locationFont() : messageFont());
+        drawSymbol(painter, {double(padding), padding + (firstLineMetrics.height() - side) / 2, side, side}, m_symbol,
+            theme.readable(theme.meaning(m_colorName), theme.colors().panel));
+        const int textWidth = width() - textLeft() - padding;
+        if (m_showsLocation) {
+            painter.setFont(locationFont());
             painter.setPen(theme.colors().muted);
-            painter.drawText(QRect(textLeft(), edge, room, first.height()), Qt::AlignLeft | Qt::AlignVCenter,
-                first.elidedText(m_place, Qt::ElideMiddle, room));
+            painter.drawText(QRect(textLeft(), padding, textWidth, firstLineMetrics.height()),
+                Qt::AlignLeft | Qt::AlignVCenter, firstLineMetrics.elidedText(m_location, Qt::ElideMiddle, textWidth));
         }
         painter.setFont(messageFont());
         painter.setPen(theme.colors().text);
-        drawWrappedText(painter, {textLeft(), messageTop(), room, messageHeight(width())}, text());
+        drawWrappedText(painter, {textLeft(), messageTop(), textWidth, messageHeight(width())}, text());
     }
 
 private:
-    static constexpr int edge = 4;
+    static constexpr int padding = 4;
 
-    static QFont placeFont() { return Theme::font(0.92); }
-    QFont messageFont() const { return Theme::font(1.0, m_isStrong ? QFont::DemiBold : QFont::Normal); }
-    int messageTop() const { return m_hasPlace ? edge + QFontMetrics(placeFont()).height() + 1 : edge; }
+    static QFont locationFont() { return Theme::font(0.92); }
+    QFont messageFont() const { return Theme::font(1.0, m_isBold ? QFont::DemiBold : QFont::Normal); }
+    int messageTop() const { return m_showsLocation ? padding + QFontMetrics(locationFont()).height() + 1 : padding; }
     int messageHeight(int width) const
     {
-        return wrappedTextHeight(text(), messageFont(), std::max(60, width - textLeft() - edge));
+        return wrappedTextHeight(text(), messageFont(), std::max(60, width - textLeft() - padding));
     }
 
-    bool m_hasPlace, m_isStrong = false;
+    bool m_showsLocation, m_isBold = false;
     Symbol m_symbol = Symbol::Warning;
-    QString m_meaning, m_place;
+    QString m_colorName, m_location;
 };
 
-FindingCard::FindingCard(const deploy::lint::Finding& finding, Look look, QWidget* parent)
+FindingCard::FindingCard(const deploy::lint::CheckFinding& finding, Style cardStyle, QWidget* parent)
     : QFrame(parent)
     , m_finding(finding)
-    , m_look(look)
-    , m_isOpen(look == Look::Note)
+    , m_style(cardStyle)
+    , m_isExpanded(cardStyle == Style::Inline)
 {
     setObjectName(QStringLiteral("finding:") + QString::fromStdString(finding.rule));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(6, 4, 6, 4);
     column->setSpacing(2);
-    m_head = new FindingHead(look == Look::Folding, this);
-    column->addWidget(m_head);
-    m_more = new QWidget(this);
-    auto* more = new QVBoxLayout(m_more);
-    more->setContentsMargins(FindingHead::textLeft(), 2, 4, 6);
-    more->setSpacing(8);
-    m_excerpt = new WrapLabel(m_more);
+    m_header = new FindingCardHeader(cardStyle == Style::Collapsible, this);
+    column->addWidget(m_header);
+    m_details = new QWidget(this);
+    auto* detailsLayout = new QVBoxLayout(m_details);
+    detailsLayout->setContentsMargins(FindingCardHeader::textLeft(), 2, 4, 6);
+    detailsLayout->setSpacing(8);
+    m_excerpt = new WrapLabel(m_details);
     m_excerpt->setProperty("role", "code");
     m_excerpt->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_excerpt->hide();
-    m_fix = new WrapLabel(m_more);
-    m_fix->setProperty("role", "muted");
-    m_fix->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_fix->setText(
-        finding.fix.empty() ? QString() : tr("How to fix it: %1").arg(breakable(wordsHere(shownText(finding.fix)))));
-    m_fix->setVisible(!finding.fix.empty());
-    more->addWidget(m_excerpt);
-    more->addWidget(m_fix);
+    m_fixLabel = new WrapLabel(m_details);
+    m_fixLabel->setProperty("role", "muted");
+    m_fixLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_fixLabel->setText(finding.fix.empty()
+            ? QString()
+            : tr("How to fix it: %1").arg(addBreakHints(adaptTextForPlatform(sanitizeText(finding.fix)))));
+    m_fixLabel->setVisible(!finding.fix.empty());
+    detailsLayout->addWidget(m_excerpt);
+    detailsLayout->addWidget(m_fixLabel);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(6);
     if (finding.repair) {
-        m_mend = new QPushButton(tr("Fix it here"), m_more);
-        m_mend->setObjectName(QStringLiteral("mend"));
-        m_mend->setToolTip(tr("Changes the line to: %1").arg(shownText(finding.repair->after).trimmed()));
-        connect(m_mend, &QPushButton::clicked, this, &FindingCard::mendWanted);
-        buttons->addWidget(m_mend);
+        m_repairButton = new QPushButton(tr("Fix it here"), m_details);
+        m_repairButton->setObjectName(QStringLiteral("mend"));
+        m_repairButton->setToolTip(tr("Changes the line to: %1").arg(sanitizeText(finding.repair->after).trimmed()));
+        connect(m_repairButton, &QPushButton::clicked, this, &FindingCard::repairRequested);
+        buttons->addWidget(m_repairButton);
     }
-    m_file = new QPushButton(tr("Show the file"), m_more);
-    m_file->setObjectName(QStringLiteral("showFile"));
-    m_file->hide();
-    connect(m_file, &QPushButton::clicked, this, &FindingCard::fileWanted);
-    buttons->addWidget(m_file);
+    m_showFileButton = new QPushButton(tr("Show the file"), m_details);
+    m_showFileButton->setObjectName(QStringLiteral("showFile"));
+    m_showFileButton->hide();
+    connect(m_showFileButton, &QPushButton::clicked, this, &FindingCard::showFileRequested);
+    buttons->addWidget(m_showFileButton);
     buttons->addStretch(1);
-    more->addLayout(buttons);
-    column->addWidget(m_more);
-    if (look == Look::Folding)
-        connect(m_head, &QAbstractButton::clicked, this, [this] {
-            setOpen(!m_isOpen);
-            Q_EMIT openChanged(m_isOpen);
+    detailsLayout->addLayout(buttons);
+    column->addWidget(m_details);
+    if (cardStyle == Style::Collapsible)
+        connect(m_header, &QAbstractButton::clicked, this, [this] {
+            setExpanded(!m_isExpanded);
+            Q_EMIT expandedChanged(m_isExpanded);
         });
     connect(&Theme::instance(), &Theme::changed, this, &FindingCard::applyTheme);
     applyTheme();
 }
 
-QAbstractButton* FindingCard::head() const { return m_head; }
+QAbstractButton* FindingCard::header() const { return m_header; }
 
-void FindingCard::setNumber(int number, int count)
+void FindingCard::setListPosition(int number, int count)
 {
-    m_number = tr("%1 of %2").arg(number).arg(count);
-    tell();
+    m_listPositionText = tr("%1 of %2").arg(number).arg(count);
+    refresh();
 }
 
 void FindingCard::setExcerpt(const QString& lines)
@@ -184,40 +186,41 @@ void FindingCard::setExcerpt(const QString& lines)
     m_excerpt->setVisible(!lines.isEmpty());
 }
 
-void FindingCard::setOpen(bool open)
+void FindingCard::setExpanded(bool expanded)
 {
-    m_isOpen = open;
-    tell();
+    m_isExpanded = expanded;
+    refresh();
 }
 
-void FindingCard::setMended(bool mended)
+void FindingCard::setRepaired(bool repaired)
 {
-    m_isMended = mended;
-    tell();
+    m_isRepaired = repaired;
+    refresh();
 }
 
-void FindingCard::tell()
+void FindingCard::refresh()
 {
     const auto severity = m_finding.severity;
-    const auto symbol = m_isMended      ? Symbol::Check
+    const auto symbol = m_isRepaired    ? Symbol::Check
         : severity == Severity::Error   ? Symbol::Cross
         : severity == Severity::Warning ? Symbol::Warning
                                         : Symbol::Hint;
-    const auto message = shownText(m_finding.message);
-    const auto place = placeText(m_finding.place);
-    m_head->say(
-        symbol, m_isMended ? QStringLiteral("ok") : severityMeaning(severity), place, message, m_isOpen && !m_isMended);
-    QStringList told{m_isMended ? tr("fixed") : severityText(severity), place + QStringLiteral(": ") + message};
-    if (!m_number.isEmpty())
-        told << m_number;
-    if (m_look == Look::Folding)
-        told << (m_isOpen ? tr("expanded") : tr("collapsed"));
-    m_head->setAccessibleName(told.join(QStringLiteral(", ")));
-    m_more->setVisible(m_isOpen);
-    if (m_mend != nullptr)
-        m_mend->setVisible(!m_isMended);
-    if (m_look == Look::Folding)
-        setLook(this, "card", m_isOpen ? QStringLiteral("current") : QStringLiteral("step"));
+    const auto message = sanitizeText(m_finding.message);
+    const auto location = locationText(m_finding.location);
+    m_header->setContent(symbol, m_isRepaired ? QStringLiteral("ok") : severityColorName(severity), location, message,
+        m_isExpanded && !m_isRepaired);
+    QStringList nameParts{
+        m_isRepaired ? tr("fixed") : severityText(severity), location + QStringLiteral(": ") + message};
+    if (!m_listPositionText.isEmpty())
+        nameParts << m_listPositionText;
+    if (m_style == Style::Collapsible)
+        nameParts << (m_isExpanded ? tr("expanded") : tr("collapsed"));
+    m_header->setAccessibleName(nameParts.join(QStringLiteral(", ")));
+    m_details->setVisible(m_isExpanded);
+    if (m_repairButton != nullptr)
+        m_repairButton->setVisible(!m_isRepaired);
+    if (m_style == Style::Collapsible)
+        setLook(this, "card", m_isExpanded ? QStringLiteral("current") : QStringLiteral("step"));
     else
         setLook(this, "card", severity == Severity::Error ? QStringLiteral("alert") : QStringLiteral("warning"));
 }
@@ -225,8 +228,8 @@ void FindingCard::tell()
 void FindingCard::applyTheme()
 {
     m_excerpt->setFont(Theme::mono(0.92));
-    m_more->layout()->setContentsMargins(FindingHead::textLeft(), 2, 4, 6);
-    tell();
+    m_details->layout()->setContentsMargins(FindingCardHeader::textLeft(), 2, 4, 6);
+    refresh();
 }
 
 void FindingCard::enterEvent(QEnterEvent* event)

@@ -12,42 +12,43 @@ class QPushButton;
 
 namespace halab::app {
 
-class FindingHead;
+class FindingCardHeader;
 class WrapLabel;
 
 class FindingCard : public QFrame {
     Q_OBJECT
 
 public:
-    enum class Look {
-        Folding, ///< for lists: shows only the header until a click, Enter or an arrow key expands it
-        Note, ///< next to the affected line: always expanded, and omits the location
+    enum class Style {
+        Collapsible, ///< for lists: shows only the header until a click, Enter or an arrow key expands it
+        Inline, ///< next to the affected line: always expanded, and omits the location
     };
 
-    explicit FindingCard(const deploy::lint::Finding& finding, Look look = Look::Folding, QWidget* parent = nullptr);
+    explicit FindingCard(
+        const deploy::lint::CheckFinding& finding, Style cardStyle = Style::Collapsible, QWidget* parent = nullptr);
 
-    const deploy::lint::Finding& finding() const { return m_finding; }
+    const deploy::lint::CheckFinding& finding() const { return m_finding; }
     /// Sets the position that screen readers announce, such as "1 of 4".
-    void setNumber(int number, int count);
+    void setListPosition(int number, int count);
     /// Sets the source lines that the finding refers to.
     void setExcerpt(const QString& lines);
-    void setOpen(bool open);
-    bool isOpen() const { return m_isOpen; }
+    void setExpanded(bool expanded);
+    bool isExpanded() const { return m_isExpanded; }
     /// Marks the finding as fixed, which shows a check mark and hides the repair button.
-    void setMended(bool mended);
-    bool isMended() const { return m_isMended; }
+    void setRepaired(bool repaired);
+    bool isRepaired() const { return m_isRepaired; }
 
-    QAbstractButton* head() const;
+    QAbstractButton* header() const;
     /// Returns nullptr if the finding has no automatic repair.
-    QPushButton* mendButton() const { return m_mend; }
+    QPushButton* repairButton() const { return m_repairButton; }
     /// Returns the "Show the file" button. It is hidden by default; an owner that can open the file shows it.
-    QPushButton* fileButton() const { return m_file; }
+    QPushButton* showFileButton() const { return m_showFileButton; }
 
 Q_SIGNALS:
-    void openChanged(bool open);
-    void mendWanted();
-    void fileWanted();
-    void hovered(bool isOver);
+    void expandedChanged(bool expanded);
+    void repairRequested();
+    void showFileRequested();
+    void hovered(bool isHovered);
 
 protected:
     void enterEvent(QEnterEvent* event) override;
@@ -55,26 +56,26 @@ protected:
 
 private:
     /// Updates the header, accessible name and card style from the current state.
-    void tell();
+    void refresh();
     void applyTheme();
 
-    deploy::lint::Finding m_finding;
-    Look m_look;
-    bool m_isOpen = false, m_isMended = false;
-    QString m_number;
-    FindingHead* m_head = nullptr;
-    QWidget* m_more = nullptr; ///< the part that is hidden while collapsed
+    deploy::lint::CheckFinding m_finding;
+    Style m_style;
+    bool m_isExpanded = false, m_isRepaired = false;
+    QString m_listPositionText;
+    FindingCardHeader* m_header = nullptr;
+    QWidget* m_details = nullptr; ///< the part that is hidden while collapsed
     WrapLabel* m_excerpt = nullptr;
-    WrapLabel* m_fix = nullptr;
-    QPushButton* m_mend = nullptr;
-    QPushButton* m_file = nullptr;
+    WrapLabel* m_fixLabel = nullptr;
+    QPushButton* m_repairButton = nullptr;
+    QPushButton* m_showFileButton = nullptr;
 };
 
 /// Returns the translation of "error", "warning" or "hint".
 QString severityText(deploy::lint::Severity severity);
 /// Returns the name of the theme's semantic colour for a severity.
-QString severityMeaning(deploy::lint::Severity severity);
+QString severityColorName(deploy::lint::Severity severity);
 /// Formats a location, for example "conf/prometheus.yml, line 9".
-QString placeText(const deploy::Place& place);
+QString locationText(const SourceLocation& location);
 
 } // namespace halab::app

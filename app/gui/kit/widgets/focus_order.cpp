@@ -11,16 +11,16 @@ namespace halab::app {
 
 namespace {
 
-class Collector {
+class TabStopCollector {
 public:
     void add(QWidget* widget)
     {
-        if (!widget || widget->isWindow() || m_seen.contains(widget))
+        if (!widget || widget->isWindow() || m_visited.contains(widget))
             return;
-        m_seen.insert(widget);
+        m_visited.insert(widget);
         if ((widget->focusPolicy() & Qt::TabFocus) && !widget->focusProxy())
-            m_found.append(widget);
-        if (isOneControl(widget))
+            m_tabStops.append(widget);
+        if (isSingleTabStop(widget))
             return;
         if (auto* layout = widget->layout())
             add(*layout);
@@ -30,7 +30,7 @@ public:
                 add(static_cast<QWidget*>(child));
     }
 
-    const QList<QWidget*>& found() const { return m_found; }
+    const QList<QWidget*>& tabStops() const { return m_tabStops; }
 
 private:
     void add(const QLayout& layout)
@@ -45,23 +45,23 @@ private:
     }
 
     /// Returns true for composite controls, whose child widgets are not separate tab stops.
-    static bool isOneControl(const QWidget* widget)
+    static bool isSingleTabStop(const QWidget* widget)
     {
         return qobject_cast<const QAbstractSpinBox*>(widget) || qobject_cast<const QComboBox*>(widget) ||
             qobject_cast<const QAbstractItemView*>(widget) || qobject_cast<const QPlainTextEdit*>(widget);
     }
 
-    QList<QWidget*> m_found;
-    QSet<QWidget*> m_seen;
+    QList<QWidget*> m_tabStops;
+    QSet<QWidget*> m_visited;
 };
 
 } // namespace
 
 QList<QWidget*> focusOrder(QWidget* pane)
 {
-    Collector collector;
+    TabStopCollector collector;
     collector.add(pane);
-    return collector.found();
+    return collector.tabStops();
 }
 
 } // namespace halab::app

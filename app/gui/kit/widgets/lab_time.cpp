@@ -22,7 +22,7 @@ double secondsSince(Time now, Time since)
     return isZero(now) || isZero(since) || since > now ? 0 : seconds(now - since);
 }
 
-QString decimalText(double value, int digits) { return QString::fromStdString(Words::number(value, digits)); }
+QString decimalText(double value, int digits) { return QString::fromStdString(I18n::formatNumber(value, digits)); }
 
 QString spanText(double s)
 {

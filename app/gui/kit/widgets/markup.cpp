@@ -21,27 +21,28 @@ namespace halab::app {
 
 namespace {
 
-QString pieceOf(const QTextCharFormat& format, const QString& text)
+QString fragmentToHtml(const QTextCharFormat& format, const QString& text)
 {
     if (format.isImageFormat())
-        return QStringLiteral("[%1]").arg(shownText(format.toImageFormat().name()).toHtmlEscaped());
-    QString piece =
-        withUnits(shownText(text)).toHtmlEscaped().replace(QChar(QChar::LineSeparator), QStringLiteral("<br>"));
+        return QStringLiteral("[%1]").arg(sanitizeText(format.toImageFormat().name()).toHtmlEscaped());
+    QString html = keepUnitsWithNumbers(sanitizeText(text))
+                       .toHtmlEscaped()
+                       .replace(QChar(QChar::LineSeparator), QStringLiteral("<br>"));
     if (format.fontFixedPitch())
-        piece = QStringLiteral("<code>%1</code>").arg(piece);
+        html = QStringLiteral("<code>%1</code>").arg(html);
     if (format.fontWeight() > QFont::Normal)
-        piece = QStringLiteral("<b>%1</b>").arg(piece);
+        html = QStringLiteral("<b>%1</b>").arg(html);
     if (format.fontItalic())
-        piece = QStringLiteral("<i>%1</i>").arg(piece);
-    const auto address = format.anchorHref();
-    if (format.isAnchor() && !address.isEmpty() && address != text)
-        piece += QStringLiteral(" (%1)").arg(shownText(address).toHtmlEscaped());
-    return piece;
+        html = QStringLiteral("<i>%1</i>").arg(html);
+    const auto url = format.anchorHref();
+    if (format.isAnchor() && !url.isEmpty() && url != text)
+        html += QStringLiteral(" (%1)").arg(sanitizeText(url).toHtmlEscaped());
+    return html;
 }
 
 /// Returns the bullet or number of a list item. QTextList::itemText() only works for numbered lists; for a bullet it
 /// returns a full stop.
-QString markOf(const QTextList& list, const QTextBlock& item)
+QString listItemMarker(const QTextList& list, const QTextBlock& item)
 {
     return list.format().style() >= QTextListFormat::ListSquare ? QStringLiteral("•")
                                                                 : list.itemText(item).toHtmlEscaped();
@@ -49,30 +50,30 @@ QString markOf(const QTextList& list, const QTextBlock& item)
 
 /// Replaces a code block while Qt parses the surrounding Markdown. Qt would otherwise restart list numbering after the
 /// block.
-constexpr QChar blockMark(0xE000);
+constexpr QChar codeBlockPlaceholder(0xE000);
 
-QString paragraph(const QString& line, bool isFirst)
+QString paragraphHtml(const QString& line, bool isFirst)
 {
     constexpr int gap = 6;
     return QStringLiteral("<p style=\"margin:%1px 0 0 0\">%2</p>").arg(isFirst ? 0 : gap).arg(line);
 }
 
 /// Converts the document to HTML, replacing each codeBlockPlaceholder with the next of `codeBlocks`.
-QString htmlOf(const QTextDocument& document, QStringList blocks)
+QString documentToHtml(const QTextDocument& document, QStringList codeBlocks)
 {
     QString html;
     for (auto block = document.begin(); block.isValid(); block = block.next()) {
         QString line;
-        for (auto piece = block.begin(); !piece.atEnd(); ++piece)
-            line += pieceOf(piece.fragment().charFormat(), piece.fragment().text());
+        for (auto it = block.begin(); !it.atEnd(); ++it)
+            line += fragmentToHtml(it.fragment().charFormat(), it.fragment().text());
         if (auto* list = block.textList())
-            line = markOf(*list, block) + QStringLiteral("&nbsp;") + line;
-        const auto parts = line.split(blockMark);
+            line = listItemMarker(*list, block) + QStringLiteral("&nbsp;") + line;
+        const auto parts = line.split(codeBlockPlaceholder);
         for (qsizetype i = 0; i < parts.size(); ++i) {
-            if (i > 0 && !blocks.isEmpty())
-                html += QStringLiteral("<pre><code>%1</code></pre>").arg(blocks.takeFirst().toHtmlEscaped());
+            if (i > 0 && !codeBlocks.isEmpty())
+                html += QStringLiteral("<pre><code>%1</code></pre>").arg(codeBlocks.takeFirst().toHtmlEscaped());
             if (parts.size() == 1 || !parts[i].trimmed().isEmpty())
-                html += paragraph(parts[i], html.isEmpty());
+                html += paragraphHtml(parts[i], html.isEmpty());
         }
     }
     return html;
@@ -80,14 +81,15 @@ QString htmlOf(const QTextDocument& document, QStringList blocks)
 
 /// Wraps each <pre> block in a shaded box, at the editor's font size. The grey is translucent so that it suits every
 /// theme.
-QString withBoxes(QString html)
+QString wrapCodeBlocksInBoxes(QString html)
 {
     const auto mono = Theme::mono();
-    const auto begin = QStringLiteral("<table width=\"100%\" cellspacing=\"0\" cellpadding=\"6\" bgcolor=\"#22808080\" "
-                                      "style=\"margin-top:6px\"><tr><td><pre style=\"margin:0; white-space:pre-wrap; "
-                                      "font-size:") +
+    const auto openingTags =
+        QStringLiteral("<table width=\"100%\" cellspacing=\"0\" cellpadding=\"6\" bgcolor=\"#22808080\" "
+                       "style=\"margin-top:6px\"><tr><td><pre style=\"margin:0; white-space:pre-wrap; "
+                       "font-size:") +
         QString::number(mono.pointSizeF()) + QStringLiteral("pt\">");
-    return html.replace(QStringLiteral("<pre>"), begin)
+    return html.replace(QStringLiteral("<pre>"), openingTags)
         .replace(QStringLiteral("</pre>"), QStringLiteral("</pre></td></tr></table>"));
 }
 
@@ -95,32 +97,32 @@ QString withBoxes(QString html)
 
 QString labTextAsHtml(std::string_view markdown)
 {
-    QString words;
+    QString prose;
     QStringList blocks;
-    std::size_t at = 0;
-    for (const auto& block : lab::codeBlocksIn(markdown)) {
-        const auto before = markdown.substr(at, block.begin - at);
-        words += shownText(before.substr(0, before.find_last_not_of(asciiSpace) + 1)) + u' ' + blockMark;
-        blocks << shownText(joined(block.lines, "\n"));
-        at = block.end;
+    std::size_t offset = 0;
+    for (const auto& block : lab::findCodeBlocks(markdown)) {
+        const auto before = markdown.substr(offset, block.begin - offset);
+        prose += sanitizeText(before.substr(0, before.find_last_not_of(asciiSpace) + 1)) + u' ' + codeBlockPlaceholder;
+        blocks << sanitizeText(joined(block.lines, "\n"));
+        offset = block.end;
     }
     QTextDocument document;
-    document.setMarkdown(words + shownText(markdown.substr(at)),
+    document.setMarkdown(prose + sanitizeText(markdown.substr(offset)),
         QTextDocument::MarkdownFeatures(QTextDocument::MarkdownDialectGitHub) | QTextDocument::MarkdownNoHTML);
-    return htmlOf(document, blocks);
+    return documentToHtml(document, blocks);
 }
 
 /// Wraps long code instead of clipping it, because the student may have to type it.
-void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int codeLetters)
+void showLabText(QLabel* label, std::string_view markdown, int lineHeight, int codeCharsPerLine)
 {
     static const QRegularExpression code(QStringLiteral("(?<=<code>)[^<]+(?=</code>)"));
     auto html = labTextAsHtml(markdown);
     if (lineHeight != 100)
         html.replace(QStringLiteral("<p style=\""), QStringLiteral("<p style=\"line-height:%1%; ").arg(lineHeight));
-    const auto shown =
-        withEachMatch(html, code, [codeLetters](const QString& one) { return withWholeNames(one, codeLetters); });
+    const auto wrappedHtml = replaceMatches(html, code,
+        [codeCharsPerLine](const QString& snippet) { return addCodeBreakHints(snippet, codeCharsPerLine); });
     label->setTextFormat(Qt::RichText);
-    label->setText(withBoxes(shown));
+    label->setText(wrapCodeBlocksInBoxes(wrappedHtml));
 }
 
 QString plainLabText(std::string_view markdown)
@@ -128,12 +130,12 @@ QString plainLabText(std::string_view markdown)
     QTextDocument document;
     document.setMarkdown(QString::fromUtf8(markdown.data(), qsizetype(markdown.size())),
         QTextDocument::MarkdownFeatures(QTextDocument::MarkdownDialectCommonMark) | QTextDocument::MarkdownNoHTML);
-    return shownText(document.toPlainText());
+    return sanitizeText(document.toPlainText());
 }
 
-void setOwnPage(QTextDocument& document, const QString& html) { document.setHtml(html); }
+void setTrustedHtml(QTextDocument& document, const QString& html) { document.setHtml(html); }
 
-void showOwnPage(QWidget* parent, const QString& title, const QString& html)
+void showTrustedHtmlDialog(QWidget* parent, const QString& title, const QString& html)
 {
     auto* dialog = new QDialog(parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -152,8 +154,8 @@ void showOwnPage(QWidget* parent, const QString& title, const QString& html)
     column->addWidget(area, 1);
     column->addWidget(buttons);
     // Size the dialog to its text, but keep it within the screen.
-    const auto room = dialog->screen()->availableSize() * 0.9;
-    dialog->resize((label->sizeHint() + QSize(60, buttons->sizeHint().height() + 60)).boundedTo(room));
+    const auto maxSize = dialog->screen()->availableSize() * 0.9;
+    dialog->resize((label->sizeHint() + QSize(60, buttons->sizeHint().height() + 60)).boundedTo(maxSize));
     buttons->button(QDialogButtonBox::Ok)->setFocus();
     dialog->open();
 }

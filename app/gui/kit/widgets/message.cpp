@@ -11,42 +11,45 @@ namespace halab::app {
 namespace {
 
 /// Creates a message box that deletes itself when closed. It has no icon, since the text is enough.
-QMessageBox* makeBox(QWidget* parent, const QString& text)
+QMessageBox* makeMessageBox(QWidget* parent, const QString& text)
 {
-    auto* box =
-        new QMessageBox(QMessageBox::NoIcon, QObject::tr("HA Lab"), wordsHere(text), QMessageBox::NoButton, parent);
+    auto* box = new QMessageBox(
+        QMessageBox::NoIcon, QObject::tr("HA Lab"), adaptTextForPlatform(text), QMessageBox::NoButton, parent);
     box->setAttribute(Qt::WA_DeleteOnClose);
     return box;
 }
 
 } // namespace
 
-void tell(QWidget* parent, const QString& text)
+void showMessageBox(QWidget* parent, const QString& text)
 {
-    auto* box = makeBox(parent, text);
+    auto* box = makeMessageBox(parent, text);
     box->addButton(QMessageBox::Ok);
     box->open();
 }
 
-void ask(QWidget* parent, const QString& what, const QString& about, const QString& yes, std::function<void()> then)
+void askConfirmation(QWidget* parent, const QString& question, const QString& details, const QString& confirmText,
+    std::function<void()> onConfirmed)
 {
-    askWhich(parent, what, about, {{QStringLiteral("yes"), yes, std::move(then)}}, QObject::tr("Not now"));
+    askToChoose(parent, question, details, {{QStringLiteral("yes"), confirmText, std::move(onConfirmed)}},
+        QObject::tr("Not now"));
 }
 
-void askWhich(QWidget* parent, const QString& what, const QString& about, const QList<Way>& ways, const QString& stay)
+void askToChoose(QWidget* parent, const QString& question, const QString& details, const QList<DialogChoice>& choices,
+    const QString& cancelText)
 {
-    auto* box = makeBox(parent, what);
+    auto* box = makeMessageBox(parent, question);
     box->setObjectName(QStringLiteral("question"));
-    box->setInformativeText(about);
-    for (const auto& way : ways) {
-        auto* button = box->addButton(way.text, QMessageBox::AcceptRole);
-        button->setObjectName(way.name);
-        QObject::connect(button, &QPushButton::clicked, parent, [then = way.then] { then(); });
+    box->setInformativeText(details);
+    for (const auto& choice : choices) {
+        auto* button = box->addButton(choice.text, QMessageBox::AcceptRole);
+        button->setObjectName(choice.objectName);
+        QObject::connect(button, &QPushButton::clicked, parent, [onChosen = choice.onChosen] { onChosen(); });
     }
-    auto* no = box->addButton(stay, QMessageBox::RejectRole);
-    no->setObjectName(QStringLiteral("no"));
-    box->setDefaultButton(no);
-    box->setEscapeButton(no);
+    auto* cancelButton = box->addButton(cancelText, QMessageBox::RejectRole);
+    cancelButton->setObjectName(QStringLiteral("no"));
+    box->setDefaultButton(cancelButton);
+    box->setEscapeButton(cancelButton);
     box->open();
 }
 

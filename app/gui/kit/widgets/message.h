@@ -12,20 +12,22 @@ class QWidget;
 namespace halab::app {
 
 /// Shows a modal message box with an OK button.
-void tell(QWidget* parent, const QString& text);
+void showMessageBox(QWidget* parent, const QString& text);
 
 /// Asks the user to confirm a destructive action. `question` is a few words, `details` explains the consequences, and
 /// `confirmText` labels the confirming button. The cancel button is the default.
-void ask(QWidget* parent, const QString& what, const QString& about, const QString& yes, std::function<void()> then);
+void askConfirmation(QWidget* parent, const QString& question, const QString& details, const QString& confirmText,
+    std::function<void()> onConfirmed);
 
 /// One button offered by askToChoose().
-struct Way {
-    QString name; ///< lets tests find the button
+struct DialogChoice {
+    QString objectName; ///< lets tests find the button
     QString text;
-    std::function<void()> then;
+    std::function<void()> onChosen;
 };
 /// Shows a question with one button per choice, such as "Save and leave" and "Leave without saving". `cancelText`
 /// labels the default button, which changes nothing.
-void askWhich(QWidget* parent, const QString& what, const QString& about, const QList<Way>& ways, const QString& stay);
+void askToChoose(QWidget* parent, const QString& question, const QString& details, const QList<DialogChoice>& choices,
+    const QString& cancelText);
 
 } // namespace halab::app

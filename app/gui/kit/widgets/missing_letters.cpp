@@ -14,74 +14,75 @@
 
 namespace halab::app {
 
-namespace missing_letters_detail {
+namespace {
 
-constexpr qsizetype namedMax = 6;
+constexpr qsizetype listedCodePointsMax = 6;
 
 /// Returns false for spaces, joiners, control characters and variation selectors, which have no visible glyph.
-bool hasPicture(char32_t letter)
+bool needsGlyph(char32_t character)
 {
-    const bool choosesForm = (letter >= 0xfe00 && letter <= 0xfe0f) || (letter >= 0xe0100 && letter <= 0xe01ef);
-    const auto kind = QChar::category(letter);
-    return !choosesForm && !QChar::isSpace(letter) && kind != QChar::Other_Format && kind != QChar::Other_Control;
+    const bool isVariationSelector =
+        (character >= 0xfe00 && character <= 0xfe0f) || (character >= 0xe0100 && character <= 0xe01ef);
+    const auto category = QChar::category(character);
+    return !isVariationSelector && !QChar::isSpace(character) && category != QChar::Other_Format &&
+        category != QChar::Other_Control;
 }
 
 /// Checks for a glyph by laying out the character, because only the layout engine knows which fallback fonts it uses.
-bool isDrawn(char32_t letter, const QFont& font, DrawnOn where)
+bool canRenderCharacter(char32_t character, const QFont& font, GlyphTarget target)
 {
-    QTextLayout layout(QString::fromUcs4(&letter, 1), font);
+    QTextLayout layout(QString::fromUcs4(&character, 1), font);
     layout.beginLayout();
     layout.createLine();
     layout.endLayout();
-    return std::ranges::all_of(layout.glyphRuns(), [where](const QGlyphRun& run) {
-        const bool isFont =
+    return std::ranges::all_of(layout.glyphRuns(), [target](const QGlyphRun& run) {
+        const bool isRealFont =
             !run.rawFont().fontTable("head").isEmpty(); // for Indic scripts, Qt synthesizes a font of boxes
-        return isFont && std::ranges::all_of(run.glyphIndexes(), [&](quint32 glyph) {
-            return glyph != 0 && (where == DrawnOn::Screen || !run.rawFont().pathForGlyph(glyph).isEmpty());
+        return isRealFont && std::ranges::all_of(run.glyphIndexes(), [&](quint32 glyph) {
+            return glyph != 0 && (target == GlyphTarget::Screen || !run.rawFont().pathForGlyph(glyph).isEmpty());
         });
     });
 }
 
-} // namespace missing_letters_detail
+} // namespace
 
-QList<char32_t> missingLetters(const QString& text, const QFont& font, DrawnOn where)
+QList<char32_t> findMissingGlyphs(const QString& text, const QFont& font, GlyphTarget target)
 {
-    using namespace missing_letters_detail;
     QList<char32_t> missing;
-    QSet<char32_t> known;
-    for (const char32_t letter : text.toStdU32String()) {
-        if (letter < 0x80 || known.contains(letter) || missing.size() > namedMax)
+    QSet<char32_t> checked;
+    for (const char32_t character : text.toStdU32String()) {
+        if (character < 0x80 || checked.contains(character) || missing.size() > listedCodePointsMax)
             continue;
-        known << letter;
-        if (hasPicture(letter) && !isDrawn(letter, font, where))
-            missing << letter;
+        checked << character;
+        if (needsGlyph(character) && !canRenderCharacter(character, font, target))
+            missing << character;
     }
     return missing;
 }
 
-QString codesOf(const QList<char32_t>& letters)
+QString formatCodePoints(const QList<char32_t>& characters)
 {
     QStringList codes;
-    for (const auto letter : letters.mid(0, missing_letters_detail::namedMax))
-        codes << QString::asprintf("U+%04X", unsigned(letter));
-    if (codes.size() < letters.size())
+    for (const auto character : characters.mid(0, listedCodePointsMax))
+        codes << QString::asprintf("U+%04X", unsigned(character));
+    if (codes.size() < characters.size())
         codes << QStringLiteral("…");
     return codes.join(u' ');
 }
 
-QWidget* noteOnMissingLetters(QLineEdit& name)
+QWidget* makeMissingGlyphsNote(QLineEdit& nameField)
 {
-    auto* note = new WrapLabel(name.parentWidget());
+    auto* note = new WrapLabel(nameField.parentWidget());
     note->setObjectName(QStringLiteral("missingLetters"));
     note->setText(QCoreApplication::translate("MissingLetters",
         "HA Lab has no font for some of these characters, so you see boxes. It keeps your name as you typed it."));
-    const auto look = [note, &name] {
-        const bool isMissing = !missingLetters(name.text(), name.font(), DrawnOn::Screen).isEmpty();
+    const auto updateNote = [note, &nameField] {
+        const bool isMissing = !findMissingGlyphs(nameField.text(), nameField.font(), GlyphTarget::Screen).isEmpty();
         note->setVisible(isMissing);
-        name.setAccessibleDescription(isMissing ? note->text() : QString());
+        nameField.setAccessibleDescription(isMissing ? note->text() : QString());
     };
-    QObject::connect(&name, &QLineEdit::textChanged, note, look);
-    look();
+    QObject::connect(&nameField, &QLineEdit::textChanged, note, updateNote);
+    updateNote();
     return note;
 }
 

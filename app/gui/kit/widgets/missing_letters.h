@@ -12,15 +12,15 @@ class QWidget;
 namespace halab::app {
 
 /// Where text is rendered. A PDF can only contain outline glyphs, which excludes colour emoji.
-enum class DrawnOn { Screen, Paper };
+enum class GlyphTarget { Screen, Pdf };
 
 /// Returns the distinct characters of `text` that can't be rendered, in order. Stops at one more than
 /// formatCodePoints() lists.
-QList<char32_t> missingLetters(const QString& text, const QFont& font, DrawnOn where);
+QList<char32_t> findMissingGlyphs(const QString& text, const QFont& font, GlyphTarget target);
 /// Formats the first few characters as "U+738B U+5C0F …", for characters that can't be displayed directly.
-QString codesOf(const QList<char32_t>& letters);
+QString formatCodePoints(const QList<char32_t>& characters);
 
 /// Creates a label to put below a name field. It is visible while the field contains characters that can't be rendered.
-QWidget* noteOnMissingLetters(QLineEdit& name);
+QWidget* makeMissingGlyphsNote(QLineEdit& nameField);
 
 } // namespace halab::app

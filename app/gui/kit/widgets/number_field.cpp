@@ -12,25 +12,25 @@ namespace halab::app {
 
 namespace {
 
-constexpr int frame = 2; ///< in pixels, with or without focus
+constexpr int numberFieldFrameWidth = 2; ///< in pixels, with or without focus
 
 } // namespace
 
 NumberField::NumberField(QWidget* parent)
     : QDoubleSpinBox(parent)
 {
-    leaveWheelToPage(this);
+    forwardWheelToParent(this);
     setDecimals(0);
     setButtonSymbols(NoButtons);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_less = makeButton("less", tr("One less"), -1);
-    m_more = makeButton("more", tr("One more"), 1);
-    connect(this, &QDoubleSpinBox::valueChanged, this, &NumberField::showLimits);
+    m_decrementButton = makeStepButton("less", tr("One less"), -1);
+    m_incrementButton = makeStepButton("more", tr("One more"), 1);
+    connect(this, &QDoubleSpinBox::valueChanged, this, &NumberField::updateStepButtons);
     connect(&Theme::instance(), &Theme::changed, this, &NumberField::applyTheme);
     applyTheme();
 }
 
-QToolButton* NumberField::makeButton(const char* name, const QString& text, int steps)
+QToolButton* NumberField::makeStepButton(const char* name, const QString& text, int steps)
 {
     auto* button = new QToolButton(this);
     button->setObjectName(QString::fromLatin1(name));
@@ -51,9 +51,10 @@ int NumberField::buttonWidth() const { return 2 * Theme::letter(); }
 
 QSize NumberField::sizeHint() const
 {
-    constexpr int digitsUsual = 6, edges = 24;
-    const int text = fontMetrics().horizontalAdvance(u'0') * digitsUsual;
-    return {text + edges + 2 * buttonWidth(), std::max(QDoubleSpinBox::sizeHint().height(), buttonWidth() + 2 * frame)};
+    constexpr int typicalDigits = 6, padding = 24;
+    const int textWidth = fontMetrics().horizontalAdvance(u'0') * typicalDigits;
+    return {textWidth + padding + 2 * buttonWidth(),
+        std::max(QDoubleSpinBox::sizeHint().height(), buttonWidth() + 2 * numberFieldFrameWidth)};
 }
 
 void NumberField::keyPressEvent(QKeyEvent* event)
@@ -61,31 +62,33 @@ void NumberField::keyPressEvent(QKeyEvent* event)
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
         return QDoubleSpinBox::keyPressEvent(event);
     interpretText();
-    Q_EMIT entered();
+    Q_EMIT submitted();
 }
 
 void NumberField::resizeEvent(QResizeEvent* event)
 {
     QDoubleSpinBox::resizeEvent(event);
-    const int wide = buttonWidth();
-    m_more->setGeometry(width() - frame - wide, frame, wide, height() - 2 * frame);
-    m_less->setGeometry(width() - frame - 2 * wide, frame, wide, height() - 2 * frame);
-    lineEdit()->setTextMargins(0, 0, 2 * wide - frame, 0);
+    const int stepWidth = buttonWidth();
+    m_incrementButton->setGeometry(width() - numberFieldFrameWidth - stepWidth, numberFieldFrameWidth, stepWidth,
+        height() - 2 * numberFieldFrameWidth);
+    m_decrementButton->setGeometry(width() - numberFieldFrameWidth - 2 * stepWidth, numberFieldFrameWidth, stepWidth,
+        height() - 2 * numberFieldFrameWidth);
+    lineEdit()->setTextMargins(0, 0, 2 * stepWidth - numberFieldFrameWidth, 0);
 }
 
 void NumberField::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
-    m_less->setIcon(symbolIcon(Symbol::Minus, colors.text));
-    m_more->setIcon(symbolIcon(Symbol::Plus, colors.text));
-    showLimits();
+    m_decrementButton->setIcon(symbolIcon(Symbol::Minus, colors.text));
+    m_incrementButton->setIcon(symbolIcon(Symbol::Plus, colors.text));
+    updateStepButtons();
     updateGeometry();
 }
 
-void NumberField::showLimits()
+void NumberField::updateStepButtons()
 {
-    m_less->setEnabled(value() > minimum());
-    m_more->setEnabled(value() < maximum());
+    m_decrementButton->setEnabled(value() > minimum());
+    m_incrementButton->setEnabled(value() < maximum());
 }
 
 } // namespace halab::app

@@ -18,21 +18,21 @@ public:
     QSize minimumSizeHint() const override { return sizeHint(); }
 
 Q_SIGNALS:
-    void entered();
+    void submitted();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QToolButton* makeButton(const char* name, const QString& text, int steps);
+    QToolButton* makeStepButton(const char* name, const QString& text, int steps);
     int buttonWidth() const;
     void applyTheme();
     /// Disables − at the minimum and + at the maximum.
-    void showLimits();
+    void updateStepButtons();
 
-    QToolButton* m_less = nullptr;
-    QToolButton* m_more = nullptr;
+    QToolButton* m_decrementButton = nullptr;
+    QToolButton* m_incrementButton = nullptr;
 };
 
 } // namespace halab::app

@@ -7,7 +7,7 @@ namespace halab::app {
 
 namespace {
 
-class PageWheel final : public QObject {
+class WheelForwardingFilter final : public QObject {
 public:
     using QObject::QObject;
 
@@ -23,10 +23,10 @@ protected:
 
 } // namespace
 
-void leaveWheelToPage(QWidget* input)
+void forwardWheelToParent(QWidget* input)
 {
     input->setFocusPolicy(Qt::StrongFocus);
-    input->installEventFilter(new PageWheel(input));
+    input->installEventFilter(new WheelForwardingFilter(input));
 }
 
 } // namespace halab::app

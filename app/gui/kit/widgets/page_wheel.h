@@ -6,6 +6,6 @@ namespace halab::app {
 
 /// Makes `input` ignore the mouse wheel, so that the wheel scrolls the enclosing page instead of changing or focusing
 /// the input.
-void leaveWheelToPage(QWidget* input);
+void forwardWheelToParent(QWidget* input);
 
 } // namespace halab::app

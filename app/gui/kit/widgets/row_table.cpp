@@ -5,7 +5,7 @@
 
 namespace halab::app {
 
-void makeRowTable(QTableView& table)
+void configureRowTable(QTableView& table)
 {
     table.setSelectionBehavior(QAbstractItemView::SelectRows);
     table.setSelectionMode(QAbstractItemView::SingleSelection);

@@ -8,16 +8,16 @@
 
 namespace halab::app {
 
-QScreen* otherScreen(const QScreen* own)
+QScreen* otherScreen(const QScreen* current)
 {
     const auto screens = QGuiApplication::screens();
-    const auto found = std::ranges::find_if(screens, [own](const QScreen* one) {
-        return one != own && !one->geometry().intersects(own->geometry()); // skip mirrored screens
+    const auto found = std::ranges::find_if(screens, [current](const QScreen* screen) {
+        return screen != current && !screen->geometry().intersects(current->geometry()); // skip mirrored screens
     });
     return found == screens.end() ? nullptr : *found;
 }
 
-void fillScreen(QWidget& window, const QScreen* screen)
+void showFullScreenOn(QWidget& window, const QScreen* screen)
 {
     window.setGeometry(screen->geometry());
     window.showFullScreen();

@@ -9,8 +9,8 @@ namespace halab::app {
 
 /// Returns a screen, such as a projector, that is neither `current` nor a mirror of it. Returns nullptr if there is
 /// none.
-QScreen* otherScreen(const QScreen* own);
+QScreen* otherScreen(const QScreen* current);
 
-void fillScreen(QWidget& window, const QScreen* screen);
+void showFullScreenOn(QWidget& window, const QScreen* screen);
 
 } // namespace halab::app

@@ -5,7 +5,7 @@
 
 namespace halab::app {
 
-void settleLayouts()
+void flushLayoutRequests()
 {
     constexpr int levelsMax = 16; // layout nesting depth; an idle pass is cheap
     for (int level = 0; level < levelsMax; ++level)

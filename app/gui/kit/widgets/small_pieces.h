@@ -19,12 +19,12 @@ inline QFrame* makeHairline(QWidget* parent)
 }
 
 /// Creates an icon-only button. `text` describes its action, for the tooltip and for screen readers.
-inline QToolButton* makeIconButton(QWidget* parent, const char* name, const QString& text, const QString& keys)
+inline QToolButton* makeIconButton(QWidget* parent, const char* name, const QString& text, const QString& shortcut)
 {
     auto* button = new QToolButton(parent);
     button->setObjectName(QString::fromLatin1(name));
     button->setAccessibleName(text);
-    button->setToolTip(keys.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, keysHere(keys)));
+    button->setToolTip(shortcut.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, platformKeys(shortcut)));
     button->setFocusPolicy(Qt::StrongFocus);
     return button;
 }

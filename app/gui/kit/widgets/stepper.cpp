@@ -14,25 +14,25 @@ namespace {
 
 // In multiples of the font size: 118 × 32 pixels with a 13-pixel font.
 constexpr double stepperWidth = 118.0 / 13, stepperHeight = 32.0 / 13;
-constexpr int stepperFrame = 2; ///< in pixels, with or without focus
+constexpr int stepperFrameWidth = 2; ///< in pixels, with or without focus
 
 } // namespace
 
 Stepper::Stepper(QWidget* parent)
     : QSpinBox(parent)
 {
-    leaveWheelToPage(this);
+    forwardWheelToParent(this);
     setButtonSymbols(NoButtons);
     setAlignment(Qt::AlignCenter);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_less = makeButton("less", tr("One less"), -1);
-    m_more = makeButton("more", tr("One more"), 1);
-    connect(this, &QSpinBox::valueChanged, this, &Stepper::showLimits);
+    m_decrementButton = makeStepButton("less", tr("One less"), -1);
+    m_incrementButton = makeStepButton("more", tr("One more"), 1);
+    connect(this, &QSpinBox::valueChanged, this, &Stepper::updateStepButtons);
     connect(&Theme::instance(), &Theme::changed, this, &Stepper::applyTheme);
     applyTheme();
 }
 
-QToolButton* Stepper::makeButton(const char* name, const QString& text, int steps)
+QToolButton* Stepper::makeStepButton(const char* name, const QString& text, int steps)
 {
     auto* button = new QToolButton(this);
     button->setObjectName(QString::fromLatin1(name));
@@ -66,8 +66,8 @@ void Stepper::keyPressEvent(QKeyEvent* event)
     if (event->key() == Qt::Key_Plus || event->key() == Qt::Key_Minus)
         return stepBy(event->key() == Qt::Key_Plus ? 1 : -1);
     // If the range only allows one digit, a typed digit replaces the value instead of being appended.
-    constexpr int oneDigit = 9;
-    if (maximum() <= oneDigit && !event->text().isEmpty() && event->text().front().isDigit())
+    constexpr int singleDigitMax = 9;
+    if (maximum() <= singleDigitMax && !event->text().isEmpty() && event->text().front().isDigit())
         selectAll();
     QSpinBox::keyPressEvent(event);
 }
@@ -75,25 +75,27 @@ void Stepper::keyPressEvent(QKeyEvent* event)
 void Stepper::resizeEvent(QResizeEvent* event)
 {
     QSpinBox::resizeEvent(event);
-    const int wide = width() * 3 / 10;
-    m_less->setGeometry(stepperFrame, stepperFrame, wide - stepperFrame, height() - 2 * stepperFrame);
-    m_more->setGeometry(width() - wide, stepperFrame, wide - stepperFrame, height() - 2 * stepperFrame);
+    const int buttonWidth = width() * 3 / 10;
+    m_decrementButton->setGeometry(
+        stepperFrameWidth, stepperFrameWidth, buttonWidth - stepperFrameWidth, height() - 2 * stepperFrameWidth);
+    m_incrementButton->setGeometry(
+        width() - buttonWidth, stepperFrameWidth, buttonWidth - stepperFrameWidth, height() - 2 * stepperFrameWidth);
 }
 
 void Stepper::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
-    m_less->setIcon(symbolIcon(Symbol::Minus, colors.text));
-    m_more->setIcon(symbolIcon(Symbol::Plus, colors.text));
+    m_decrementButton->setIcon(symbolIcon(Symbol::Minus, colors.text));
+    m_incrementButton->setIcon(symbolIcon(Symbol::Plus, colors.text));
     setFont(Theme::font(1.1, QFont::DemiBold));
-    showLimits();
+    updateStepButtons();
     updateGeometry();
 }
 
-void Stepper::showLimits()
+void Stepper::updateStepButtons()
 {
-    m_less->setEnabled(value() > minimum());
-    m_more->setEnabled(value() < maximum());
+    m_decrementButton->setEnabled(value() > minimum());
+    m_incrementButton->setEnabled(value() < maximum());
 }
 
 } // namespace halab::app

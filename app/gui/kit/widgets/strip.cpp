@@ -10,50 +10,51 @@
 
 namespace halab::app {
 
-Strip::Strip(const QString& name, QWidget* parent)
+NoticeStrip::NoticeStrip(const QString& name, QWidget* parent)
     : QFrame(parent)
-    , m_parts(new QHBoxLayout(this))
-    , m_buttons(new QHBoxLayout)
-    , m_text(new WrapLabel(this))
+    , m_layout(new QHBoxLayout(this))
+    , m_buttonLayout(new QHBoxLayout)
+    , m_label(new WrapLabel(this))
 {
     setObjectName(QStringLiteral("topBar"));
-    m_text->setObjectName(name);
-    m_text->setTextFormat(Qt::PlainText);
-    m_buttons->addStretch();
-    m_parts->setContentsMargins(14, 5, 14, 5);
-    m_parts->addWidget(m_text, 1);
-    m_parts->addLayout(m_buttons);
+    m_label->setObjectName(name);
+    m_label->setTextFormat(Qt::PlainText);
+    m_buttonLayout->addStretch();
+    m_layout->setContentsMargins(14, 5, 14, 5);
+    m_layout->addWidget(m_label, 1);
+    m_layout->addLayout(m_buttonLayout);
     hide();
 }
 
-QString Strip::text() const { return m_text->text(); }
+QString NoticeStrip::text() const { return m_label->text(); }
 
-QPushButton* Strip::addButton(const QString& name, const QString& text)
+QPushButton* NoticeStrip::addButton(const QString& name, const QString& text)
 {
-    auto* button = new QPushButton(shownName(text), this);
+    auto* button = new QPushButton(sanitizeLabel(text), this);
     button->setObjectName(name);
-    m_buttons->addWidget(button);
+    m_buttonLayout->addWidget(button);
     return button;
 }
 
-void Strip::showText(const QString& text, const QString& role)
+void NoticeStrip::showText(const QString& text, const QString& role)
 {
-    m_text->setText(text);
-    setLook(m_text, "role", role);
+    m_label->setText(text);
+    setLook(m_label, "role", role);
     setVisible(!text.isEmpty());
 }
 
-void Strip::announce()
+void NoticeStrip::announce()
 {
-    QAccessibleEvent said(m_text, QAccessible::Alert);
-    QAccessible::updateAccessibility(&said);
+    QAccessibleEvent alertEvent(m_label, QAccessible::Alert);
+    QAccessible::updateAccessibility(&alertEvent);
 }
 
-void Strip::resizeEvent(QResizeEvent* event)
+void NoticeStrip::resizeEvent(QResizeEvent* event)
 {
-    constexpr double besideFrom = 40; // in multiples of the font size
+    constexpr double sideBySideWidthMin = 40; // in multiples of the font size
     QFrame::resizeEvent(event);
-    m_parts->setDirection(width() >= besideFrom * Theme::letter() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_layout->setDirection(
+        width() >= sideBySideWidthMin * Theme::letter() ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
 } // namespace halab::app

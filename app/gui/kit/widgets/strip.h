@@ -11,10 +11,10 @@ class WrapLabel;
 
 /// A non-modal bar at the top of the window, with a short message and buttons. In narrow windows the buttons move below
 /// the text. The bar is hidden while it has no message.
-class Strip : public QFrame {
+class NoticeStrip : public QFrame {
 public:
     /// `name` is the object name of the message label.
-    Strip(const QString& name, QWidget* parent);
+    NoticeStrip(const QString& name, QWidget* parent);
 
     QString text() const;
 
@@ -28,9 +28,9 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QBoxLayout* m_parts;
-    QBoxLayout* m_buttons;
-    WrapLabel* m_text;
+    QBoxLayout* m_layout;
+    QBoxLayout* m_buttonLayout;
+    WrapLabel* m_label;
 };
 
 } // namespace halab::app

@@ -4,10 +4,10 @@
 
 namespace halab::app {
 
-namespace tab_ends_detail {
+namespace {
 
 /// Returns the tab stop after `from` in the given direction, or nullptr if the chain would wrap around.
-QWidget* stopAfter(QWidget& window, QWidget& from, bool isForward)
+QWidget* nextTabStop(QWidget& window, QWidget& from, bool isForward)
 {
     const auto step = isForward ? &QWidget::nextInFocusChain : &QWidget::previousInFocusChain;
     for (auto* widget = (from.*step)(); widget != &window && widget != &from; widget = (widget->*step)())
@@ -17,17 +17,17 @@ QWidget* stopAfter(QWidget& window, QWidget& from, bool isForward)
     return nullptr;
 }
 
-} // namespace tab_ends_detail
+} // namespace
 
-bool isAtTabEnd(QWidget& window, bool isForward)
+bool isAtEndOfTabChain(QWidget& window, bool isForward)
 {
     auto* focus = window.focusWidget();
-    return tab_ends_detail::stopAfter(window, focus ? *focus : window, isForward) == nullptr;
+    return nextTabStop(window, focus ? *focus : window, isForward) == nullptr;
 }
 
-void enterByTab(QWidget& window, bool isForward)
+void enterTabChain(QWidget& window, bool isForward)
 {
-    if (auto* stop = tab_ends_detail::stopAfter(window, window, isForward))
+    if (auto* stop = nextTabStop(window, window, isForward))
         stop->setFocus(isForward ? Qt::TabFocusReason : Qt::BacktabFocusReason);
 }
 

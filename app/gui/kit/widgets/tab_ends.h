@@ -8,8 +8,8 @@ class QWidget;
 namespace halab::app {
 
 /// Returns true if Tab (or Shift+Tab, if `isForward` is false) would wrap around.
-bool isAtTabEnd(QWidget& window, bool isForward);
+bool isAtEndOfTabChain(QWidget& window, bool isForward);
 /// Focuses the first tab stop, or the last if `isForward` is false.
-void enterByTab(QWidget& window, bool isForward);
+void enterTabChain(QWidget& window, bool isForward);
 
 } // namespace halab::app

@@ -35,7 +35,7 @@ TabStrip::TabStrip(QWidget* parent, Look look)
     m_more->setObjectName(QStringLiteral("moreTabs"));
     m_more->setProperty("kind", framed ? "segment" : "tab");
     m_more->setFocusPolicy(Qt::NoFocus); // the arrow keys reach all tabs
-    giveMenu(*m_more, m_menu);
+    attachPopupMenu(*m_more, m_menu);
     m_row->addWidget(m_more);
     if (!framed)
         m_row->addStretch(1);

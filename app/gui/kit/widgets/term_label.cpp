@@ -16,24 +16,24 @@ namespace halab::app {
 namespace {
 
 /// Wraps text at about 60 characters, because Qt doesn't wrap plain-text tooltips.
-QString tipLines(const QString& text)
+QString wrapToolTipText(const QString& text)
 {
-    constexpr qsizetype letters = 60;
+    constexpr qsizetype lineCharsMax = 60;
     QString out;
-    qsizetype begin = 0;
+    qsizetype lineStart = 0;
     for (const auto& word : text.split(u' ')) {
-        const bool isFull = out.size() + word.size() - begin > letters;
+        const bool isFull = out.size() + word.size() - lineStart > lineCharsMax;
         out += (out.isEmpty() ? QString() : QString(isFull ? u'\n' : u' ')) + word;
         if (isFull)
-            begin = out.size() - word.size();
+            lineStart = out.size() - word.size();
     }
     return out;
 }
 
-QString termTip(int term)
+QString termDefinitionText(int term)
 {
-    const auto& one = Glossary::instance().terms().value(term);
-    return QStringLiteral("%1: %2").arg(one.name, one.text);
+    const auto& entry = Glossary::instance().terms().value(term);
+    return QStringLiteral("%1: %2").arg(entry.name, entry.text);
 }
 
 } // namespace
@@ -44,11 +44,11 @@ TermLabel::TermLabel(QWidget* parent)
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::LinksAccessibleByMouse);
     connect(&Theme::instance(), &Theme::changed, this, &TermLabel::render);
     connect(this, &QLabel::linkActivated, this, [this](const QString& link) {
-        m_pointedAt = link; // a tap has no preceding hover
-        explain(QCursor::pos());
+        m_hoveredLink = link; // a tap has no preceding hover
+        showTermToolTip(QCursor::pos());
     });
     connect(this, &QLabel::linkHovered, this, [this](const QString& link) {
-        m_pointedAt = link;
+        m_hoveredLink = link;
         if (link.isEmpty())
             QToolTip::hideText();
     });
@@ -64,44 +64,45 @@ void TermLabel::showText(std::string_view markdown, const QSet<int>& terms, int 
     render();
     QStringList explanations;
     for (const int term : terms)
-        explanations << termTip(term);
+        explanations << termDefinitionText(term);
     explanations.sort();
     setAccessibleDescription(explanations.join(u'\n'));
 }
 
 void TermLabel::render()
 {
-    m_codeLetters = codeLetters();
-    showLabText(this, m_markdown, m_lineHeight, m_codeLetters);
+    m_codeCharsPerLine = codeCharsPerLine();
+    showLabText(this, m_markdown, m_lineHeight, m_codeCharsPerLine);
     if (!m_terms.isEmpty())
-        setText(withTerms(QLabel::text(), m_terms));
+        setText(linkGlossaryTerms(QLabel::text(), m_terms));
 }
 
-int TermLabel::codeLetters() const
+int TermLabel::codeCharsPerLine() const
 {
-    auto code = Theme::mono();
-    code.setPixelSize(std::max(1, fontInfo().pixelSize()));
-    return int(contentsRect().width() / QFontMetricsF(code).horizontalAdvance(u'0')) - 1; // leave space for a full stop
+    auto codeFont = Theme::mono();
+    codeFont.setPixelSize(std::max(1, fontInfo().pixelSize()));
+    // leave space for a full stop
+    return int(contentsRect().width() / QFontMetricsF(codeFont).horizontalAdvance(u'0')) - 1;
 }
 
 void TermLabel::resizeEvent(QResizeEvent* event)
 {
-    if (m_markdown.find('`') != std::string::npos && codeLetters() != m_codeLetters)
+    if (m_markdown.find('`') != std::string::npos && codeCharsPerLine() != m_codeCharsPerLine)
         render();
     WrapLabel::resizeEvent(event);
 }
 
 bool TermLabel::event(QEvent* event)
 {
-    if (event->type() != QEvent::ToolTip || m_pointedAt.isEmpty())
+    if (event->type() != QEvent::ToolTip || m_hoveredLink.isEmpty())
         return WrapLabel::event(event);
-    explain(static_cast<QHelpEvent*>(event)->globalPos());
+    showTermToolTip(static_cast<QHelpEvent*>(event)->globalPos());
     return true;
 }
 
-void TermLabel::explain(const QPoint& where)
+void TermLabel::showTermToolTip(const QPoint& globalPos)
 {
-    QToolTip::showText(where, tipLines(termTip(m_pointedAt.section(u':', 1).toInt())), this);
+    QToolTip::showText(globalPos, wrapToolTipText(termDefinitionText(m_hoveredLink.section(u':', 1).toInt())), this);
 }
 
 } // namespace halab::app

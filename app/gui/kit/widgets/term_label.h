@@ -26,14 +26,14 @@ protected:
 
 private:
     void render();
-    int codeLetters() const;
-    void explain(const QPoint& where);
+    int codeCharsPerLine() const;
+    void showTermToolTip(const QPoint& globalPos);
 
     std::string m_markdown;
     QSet<int> m_terms;
     int m_lineHeight = 100;
-    int m_codeLetters = 0; ///< at the time of the last render()
-    QString m_pointedAt; ///< "term:INDEX", or empty
+    int m_codeCharsPerLine = 0; ///< at the time of the last render()
+    QString m_hoveredLink; ///< "term:INDEX", or empty
 };
 
 } // namespace halab::app

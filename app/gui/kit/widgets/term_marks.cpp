@@ -12,74 +12,74 @@ namespace halab::app {
 namespace {
 
 /// Returns the replacement for `word`, an occurrence of the glossary term with index `term`.
-using Change = std::function<QString(const QString& word, int term, bool isCode)>;
+using TermReplacer = std::function<QString(const QString& word, int term, bool isCode)>;
 
 /// `text` must not contain tags.
-QString changeWords(const QString& text, const Change& change)
+QString replaceTermsInText(const QString& text, const TermReplacer& replacer)
 {
     QString out;
     qsizetype end = 0;
-    for (const auto& use : Glossary::instance().usesIn(text)) {
-        out += text.mid(end, use.at - end) + change(text.mid(use.at, use.size), use.term, false);
-        end = use.at + use.size;
+    for (const auto& use : Glossary::instance().findOccurrences(text)) {
+        out += text.mid(end, use.offset - end) + replacer(text.mid(use.offset, use.size), use.termIndex, false);
+        end = use.offset + use.size;
     }
     return out + text.mid(end);
 }
 
 /// Replaces a code span that consists of exactly one term, ignoring any line break hints in it.
-QString changeCode(const QString& code, const Change& change)
+QString replaceTermInCode(const QString& code, const TermReplacer& replacer)
 {
     const auto plain = QString(code).remove(QChar(0x200B)).remove(QChar(QChar::ByteOrderMark));
-    const auto uses = Glossary::instance().usesIn(plain);
-    return uses.size() == 1 && uses.first().size == plain.size() ? change(code, uses.first().term, true) : code;
+    const auto uses = Glossary::instance().findOccurrences(plain);
+    return uses.size() == 1 && uses.first().size == plain.size() ? replacer(code, uses.first().termIndex, true) : code;
 }
 
 /// Applies `replacer` to each term outside bold and italic text.
-QString changeTerms(const QString& html, const Change& change)
+QString replaceTermsInHtml(const QString& html, const TermReplacer& replacer)
 {
-    static const QRegularExpression piece(QStringLiteral("<(/?)(\\w+)[^>]*>|[^<]+"));
+    static const QRegularExpression tagOrText(QStringLiteral("<(/?)(\\w+)[^>]*>|[^<]+"));
     QString out;
-    int names = 0; // number of open <b> and <i> tags
+    int emphasisDepth = 0; // number of open <b> and <i> tags
     bool isCode = false;
-    for (auto pieces = piece.globalMatch(html); pieces.hasNext();) {
-        const auto found = pieces.next();
+    for (auto matches = tagOrText.globalMatch(html); matches.hasNext();) {
+        const auto found = matches.next();
         const auto text = found.captured(), tag = found.captured(2);
-        const bool isBegin = found.capturedLength(1) == 0;
+        const bool isOpeningTag = found.capturedLength(1) == 0;
         if (tag == u"b" || tag == u"i")
-            names += isBegin ? 1 : -1;
+            emphasisDepth += isOpeningTag ? 1 : -1;
         else if (tag == u"code")
-            isCode = isBegin;
-        if (!tag.isEmpty() || names > 0)
+            isCode = isOpeningTag;
+        if (!tag.isEmpty() || emphasisDepth > 0)
             out += text;
         else
-            out += isCode ? changeCode(text, change) : changeWords(text, change);
+            out += isCode ? replaceTermInCode(text, replacer) : replaceTermsInText(text, replacer);
     }
     return out;
 }
 
 } // namespace
 
-QSet<int> termsIn(const QString& html)
+QSet<int> findGlossaryTerms(const QString& html)
 {
     QSet<int> out;
-    changeTerms(html, [&](const QString& word, int term, bool) {
+    replaceTermsInHtml(html, [&](const QString& word, int term, bool) {
         out << term;
         return word;
     });
     return out;
 }
 
-QString withTerms(const QString& html, QSet<int> terms)
+QString linkGlossaryTerms(const QString& html, QSet<int> terms)
 {
     const auto& colors = Theme::instance().colors();
-    const auto line = QStringLiteral("color:%1; text-decoration:underline; text-decoration-color:%2")
-                          .arg(colors.text.name(), colors.muted.name());
+    const auto textStyle = QStringLiteral("color:%1; text-decoration:underline; text-decoration-color:%2")
+                               .arg(colors.text.name(), colors.muted.name());
     // Colour code instead of underlining it. An underline would hide underscores, so group_wait would read as "group
     // wait".
-    const auto color = QStringLiteral("color:%1; text-decoration:none").arg(colors.accentText.name());
-    return changeTerms(html, [&](const QString& word, int term, bool isCode) {
+    const auto codeStyle = QStringLiteral("color:%1; text-decoration:none").arg(colors.accentText.name());
+    return replaceTermsInHtml(html, [&](const QString& word, int term, bool isCode) {
         return terms.remove(term) ? QStringLiteral("<a href=\"term:%1\" style=\"%2\">%3</a>")
-                                        .arg(QString::number(term), isCode ? color : line, word)
+                                        .arg(QString::number(term), isCode ? codeStyle : textStyle, word)
                                   : word;
     });
 }

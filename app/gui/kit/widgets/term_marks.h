@@ -9,10 +9,10 @@
 namespace halab::app {
 
 /// Returns the terms used in `html`, as indexes into Glossary::terms().
-QSet<int> termsIn(const QString& html);
+QSet<int> findGlossaryTerms(const QString& html);
 
 /// Turns the first use of each of `terms` into a link to "term:INDEX". Links are underlined, except in code, where they
 /// are coloured.
-QString withTerms(const QString& html, QSet<int> terms);
+QString linkGlossaryTerms(const QString& html, QSet<int> terms);
 
 } // namespace halab::app

@@ -14,24 +14,24 @@
 
 namespace halab::app {
 
-namespace touch_detail {
+namespace {
 
-constexpr char keepsDrags[] = "keepsDrags";
-constexpr char takesPinches[] = "takesPinches";
-constexpr int stayMs = 600;
-constexpr int samePlace = 24; ///< in pixels
-constexpr QPointF outside(-10'000, -10'000);
+constexpr char handlesDragsProperty[] = "keepsDrags";
+constexpr char pinchZoomProperty[] = "takesPinches";
+constexpr int longPressMs = 600;
+constexpr int doubleTapDistanceMax = 24; ///< in pixels
+constexpr QPointF offscreenPos(-10'000, -10'000);
 
 /// Returns the nearest enclosing scroll area that can scroll along `delta`. Returns nullptr if there is none, or if a
 /// nearer widget handles drags itself.
-QAbstractScrollArea* areaOf(QWidget* below, const QPointF& way)
+QAbstractScrollArea* findScrollAreaForDrag(QWidget* target, const QPointF& delta)
 {
-    const bool isUp = std::abs(way.y()) > std::abs(way.x());
-    for (auto* widget = below; widget; widget = widget->parentWidget()) {
-        if (widget->property(keepsDrags).toBool() || qobject_cast<QAbstractSlider*>(widget))
+    const bool isVertical = std::abs(delta.y()) > std::abs(delta.x());
+    for (auto* widget = target; widget; widget = widget->parentWidget()) {
+        if (widget->property(handlesDragsProperty).toBool() || qobject_cast<QAbstractSlider*>(widget))
             return nullptr;
         auto* area = qobject_cast<QAbstractScrollArea*>(widget);
-        const auto* bar = !area ? nullptr : isUp ? area->verticalScrollBar() : area->horizontalScrollBar();
+        const auto* bar = !area ? nullptr : isVertical ? area->verticalScrollBar() : area->horizontalScrollBar();
         if (bar && bar->maximum() > bar->minimum())
             return area;
         if (widget->isWindow())
@@ -40,55 +40,58 @@ QAbstractScrollArea* areaOf(QWidget* below, const QPointF& way)
     return nullptr;
 }
 
-} // namespace touch_detail
+} // namespace
 
-Touch::Touch(QObject* parent)
+TouchGestures::TouchGestures(QObject* parent)
     : QObject(parent)
 {
-    m_timer.setSingleShot(true);
-    m_timer.setInterval(touch_detail::stayMs);
-    connect(&m_timer, &QTimer::timeout, this, &Touch::stay);
+    m_longPressTimer.setSingleShot(true);
+    m_longPressTimer.setInterval(longPressMs);
+    connect(&m_longPressTimer, &QTimer::timeout, this, &TouchGestures::handleLongPress);
 }
 
-void Touch::install()
+void TouchGestures::install()
 {
-    static QPointer<Touch> touch;
+    static QPointer<TouchGestures> touch;
     if (touch)
         return;
-    touch = new Touch(qApp);
+    touch = new TouchGestures(qApp);
     qApp->installEventFilter(touch);
 }
 
-void Touch::keepDrags(QWidget& widget) { widget.setProperty(touch_detail::keepsDrags, true); }
+void TouchGestures::disableDragScrolling(QWidget& widget) { widget.setProperty(handlesDragsProperty, true); }
 
-void Touch::takePinches(QWidget& widget) { widget.setProperty(touch_detail::takesPinches, true); }
+void TouchGestures::enablePinchZoom(QWidget& widget) { widget.setProperty(pinchZoomProperty, true); }
 
-void Touch::pinch(const QTouchEvent& touch)
+void TouchGestures::handlePinch(const QTouchEvent& touch)
 {
-    constexpr qreal zoomOfNotch = 1.2, notch = 120;
+    constexpr qreal zoomPerNotch = 1.2, notch = 120;
     const auto& points = touch.points();
-    const auto between = points.size() == 2 ? QLineF(points[0].globalPosition(), points[1].globalPosition()) : QLineF();
-    const qreal before = touch.type() == QEvent::TouchBegin ? 0 : m_span;
-    m_span = between.length();
-    auto* below = m_span > 0 ? QApplication::widgetAt(between.center().toPoint()) : nullptr;
-    if (!below || !below->property(touch_detail::takesPinches).toBool())
+    const auto fingerLine =
+        points.size() == 2 ? QLineF(points[0].globalPosition(), points[1].globalPosition()) : QLineF();
+    const qreal previousDistance = touch.type() == QEvent::TouchBegin ? 0 : m_pinchDistance;
+    m_pinchDistance = fingerLine.length();
+    auto* target = m_pinchDistance > 0 ? QApplication::widgetAt(fingerLine.center().toPoint()) : nullptr;
+    if (!target || !target->property(pinchZoomProperty).toBool())
         return;
-    m_timer.stop();
-    if (std::exchange(m_phase, Phase::Stayed) != Phase::Stayed) // stop treating the first finger as a mouse
-        letGo();
-    const int turn = before > 0 ? qRound(std::log(m_span / before) / std::log(zoomOfNotch) * notch) : 0;
-    QWheelEvent wheel(below->mapFromGlobal(between.center()), between.center(), {}, {0, turn}, Qt::NoButton,
-        Qt::ControlModifier, Qt::NoScrollPhase, false);
-    QApplication::sendEvent(below, &wheel);
+    m_longPressTimer.stop();
+    if (std::exchange(m_phase, Phase::LongPressed) != Phase::LongPressed) // stop treating the first finger as a mouse
+        cancelClick();
+    const int angleDelta = previousDistance > 0
+        ? qRound(std::log(m_pinchDistance / previousDistance) / std::log(zoomPerNotch) * notch)
+        : 0;
+    QWheelEvent wheel(target->mapFromGlobal(fingerLine.center()), fingerLine.center(), {}, {0, angleDelta},
+        Qt::NoButton, Qt::ControlModifier, Qt::NoScrollPhase, false);
+    QApplication::sendEvent(target, &wheel);
 }
 
 /// Handles the mouse events that Qt synthesizes from unhandled touches. Filters at window level, because a window
 /// receives each event once, while its widgets may receive it several times.
-bool Touch::eventFilter(QObject* watched, QEvent* event)
+bool TouchGestures::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
     if ((type == QEvent::TouchBegin || type == QEvent::TouchUpdate) && watched->isWindowType())
-        pinch(*static_cast<QTouchEvent*>(event));
+        handlePinch(*static_cast<QTouchEvent*>(event));
     const bool isMouse = type == QEvent::MouseButtonPress || type == QEvent::MouseButtonDblClick ||
         type == QEvent::MouseMove || type == QEvent::MouseButtonRelease;
     if (!isMouse || !watched->isWindowType())
@@ -97,37 +100,36 @@ bool Touch::eventFilter(QObject* watched, QEvent* event)
     if (mouse->source() == Qt::MouseEventNotSynthesized)
         return false;
     if (type == QEvent::MouseMove)
-        return move(mouse->globalPosition());
+        return handleMove(mouse->globalPosition());
     if (type == QEvent::MouseButtonDblClick)
-        return tapAgain(*watched, *mouse);
+        return handleDoubleTap(*watched, *mouse);
     if (type == QEvent::MouseButtonRelease && m_phase == Phase::Scrolling) {
         // Release off screen. At the finger's position, a link would treat the release as a click.
-        m_phase = Phase::Nothing;
-        QMouseEvent release(
-            type, touch_detail::outside, touch_detail::outside, mouse->button(), mouse->buttons(), mouse->modifiers());
+        m_phase = Phase::Idle;
+        QMouseEvent release(type, offscreenPos, offscreenPos, mouse->button(), mouse->buttons(), mouse->modifiers());
         QCoreApplication::sendEvent(watched, &release);
         return true;
     }
     if (type == QEvent::MouseButtonRelease)
-        return release(mouse->globalPosition());
-    press(mouse->globalPosition());
+        return handleRelease(mouse->globalPosition());
+    handlePress(mouse->globalPosition());
     return false;
 }
 
-void Touch::press(const QPointF& at)
+void TouchGestures::handlePress(const QPointF& globalPos)
 {
     m_phase = Phase::Pressed;
-    m_before = m_from;
-    m_from = m_last = at;
-    m_below = QApplication::widgetAt(at.toPoint());
-    m_timer.start();
+    m_previousPressPos = m_pressPos;
+    m_pressPos = m_lastScrollPos = globalPos;
+    m_pressedWidget = QApplication::widgetAt(globalPos.toPoint());
+    m_longPressTimer.start();
 }
 
 /// Turns a double click made of two distant taps back into a press. Qt 6.8 reports any two quick taps as a double click
 /// and withholds the second press from the widgets.
-bool Touch::tapAgain(QObject& window, const QMouseEvent& doubleClick) const
+bool TouchGestures::handleDoubleTap(QObject& window, const QMouseEvent& doubleClick) const
 {
-    if (QLineF(m_before, m_from).length() <= touch_detail::samePlace)
+    if (QLineF(m_previousPressPos, m_pressPos).length() <= doubleTapDistanceMax)
         return false;
     QMouseEvent press(QEvent::MouseButtonPress, doubleClick.position(), doubleClick.globalPosition(),
         doubleClick.button(), doubleClick.buttons(), doubleClick.modifiers());
@@ -135,66 +137,66 @@ bool Touch::tapAgain(QObject& window, const QMouseEvent& doubleClick) const
     return true;
 }
 
-bool Touch::move(const QPointF& at)
+bool TouchGestures::handleMove(const QPointF& globalPos)
 {
     if (m_phase == Phase::Scrolling)
-        scrollTo(at);
-    if (m_phase != Phase::Pressed || (at - m_from).manhattanLength() < QApplication::startDragDistance())
-        return m_phase == Phase::Scrolling || m_phase == Phase::Stayed;
-    m_timer.stop();
-    m_area = touch_detail::areaOf(m_below, at - m_from);
-    m_phase = m_area ? Phase::Scrolling : Phase::Nothing;
-    if (m_area) {
-        letGo();
-        scrollTo(at);
+        scrollTo(globalPos);
+    if (m_phase != Phase::Pressed || (globalPos - m_pressPos).manhattanLength() < QApplication::startDragDistance())
+        return m_phase == Phase::Scrolling || m_phase == Phase::LongPressed;
+    m_longPressTimer.stop();
+    m_scrollArea = findScrollAreaForDrag(m_pressedWidget, globalPos - m_pressPos);
+    m_phase = m_scrollArea ? Phase::Scrolling : Phase::Idle;
+    if (m_scrollArea) {
+        cancelClick();
+        scrollTo(globalPos);
     }
-    return m_area != nullptr;
+    return m_scrollArea != nullptr;
 }
 
-void Touch::scrollTo(const QPointF& at)
+void TouchGestures::scrollTo(const QPointF& globalPos)
 {
-    if (!m_area)
+    if (!m_scrollArea)
         return;
-    const auto way = (at - m_last).toPoint();
-    m_area->verticalScrollBar()->setValue(m_area->verticalScrollBar()->value() - way.y());
-    m_area->horizontalScrollBar()->setValue(m_area->horizontalScrollBar()->value() - way.x());
-    m_last += way;
+    const auto delta = (globalPos - m_lastScrollPos).toPoint();
+    m_scrollArea->verticalScrollBar()->setValue(m_scrollArea->verticalScrollBar()->value() - delta.y());
+    m_scrollArea->horizontalScrollBar()->setValue(m_scrollArea->horizontalScrollBar()->value() - delta.x());
+    m_lastScrollPos += delta;
 }
 
 /// Queues the tooltip after a long press. If it were shown now, this release event would hide it again.
-bool Touch::release(const QPointF& at)
+bool TouchGestures::handleRelease(const QPointF& globalPos)
 {
-    m_timer.stop();
-    const bool hasStayed = m_phase == Phase::Stayed;
-    m_phase = Phase::Nothing;
-    if (hasStayed && m_below && !QApplication::activePopupWidget())
+    m_longPressTimer.stop();
+    const bool wasLongPress = m_phase == Phase::LongPressed;
+    m_phase = Phase::Idle;
+    if (wasLongPress && m_pressedWidget && !QApplication::activePopupWidget())
         QMetaObject::invokeMethod(
-            m_below,
-            [below = m_below, at] {
-                QHelpEvent help(QEvent::ToolTip, below->mapFromGlobal(at.toPoint()), at.toPoint());
-                QApplication::sendEvent(below, &help);
+            m_pressedWidget,
+            [target = m_pressedWidget, globalPos] {
+                QHelpEvent help(QEvent::ToolTip, target->mapFromGlobal(globalPos.toPoint()), globalPos.toPoint());
+                QApplication::sendEvent(target, &help);
             },
             Qt::QueuedConnection);
     return false;
 }
 
-void Touch::stay()
+void TouchGestures::handleLongPress()
 {
-    if (!m_below)
+    if (!m_pressedWidget)
         return;
-    m_phase = Phase::Stayed;
-    const auto at = m_from.toPoint();
-    letGo();
-    QContextMenuEvent menu(QContextMenuEvent::Mouse, m_below->mapFromGlobal(at), at);
-    QApplication::sendEvent(m_below, &menu);
+    m_phase = Phase::LongPressed;
+    const auto globalPos = m_pressPos.toPoint();
+    cancelClick();
+    QContextMenuEvent menu(QContextMenuEvent::Mouse, m_pressedWidget->mapFromGlobal(globalPos), globalPos);
+    QApplication::sendEvent(m_pressedWidget, &menu);
 }
 
-void Touch::letGo()
+void TouchGestures::cancelClick()
 {
-    QMouseEvent release(QEvent::MouseButtonRelease, touch_detail::outside, touch_detail::outside, Qt::LeftButton,
-        Qt::NoButton, Qt::NoModifier);
-    if (m_below)
-        QApplication::sendEvent(m_below, &release);
+    QMouseEvent release(
+        QEvent::MouseButtonRelease, offscreenPos, offscreenPos, Qt::LeftButton, Qt::NoButton, Qt::NoModifier);
+    if (m_pressedWidget)
+        QApplication::sendEvent(m_pressedWidget, &release);
 }
 
 } // namespace halab::app

@@ -15,7 +15,7 @@ namespace halab::app {
 /// An application-wide event filter that gives touch input the equivalents of right click, wheel and hover. A long
 /// press opens the context menu, or the tooltip if there is no menu. Dragging scrolls. Real mouse events are not
 /// affected.
-class Touch : public QObject {
+class TouchGestures : public QObject {
     Q_OBJECT
 
 public:
@@ -23,38 +23,38 @@ public:
     static void install();
 
     /// Lets `widget` handle touch drags itself instead of scrolling the page, as a slider or range selector must.
-    static void keepDrags(QWidget& widget);
+    static void disableDragScrolling(QWidget& widget);
     /// Converts pinch gestures on `widget` to Ctrl+wheel events, as browsers do.
-    static void takePinches(QWidget& widget);
+    static void enablePinchZoom(QWidget& widget);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    explicit Touch(QObject* parent);
+    explicit TouchGestures(QObject* parent);
 
-    void press(const QPointF& at);
+    void handlePress(const QPointF& globalPos);
     /// This and the next two handlers return true if they consumed the event.
-    bool tapAgain(QObject& window, const QMouseEvent& doubleClick) const;
-    bool move(const QPointF& at);
-    bool release(const QPointF& at);
-    void pinch(const QTouchEvent& touch);
-    void stay();
-    void scrollTo(const QPointF& at);
+    bool handleDoubleTap(QObject& window, const QMouseEvent& doubleClick) const;
+    bool handleMove(const QPointF& globalPos);
+    bool handleRelease(const QPointF& globalPos);
+    void handlePinch(const QTouchEvent& touch);
+    void handleLongPress();
+    void scrollTo(const QPointF& globalPos);
     /// Sends the pressed widget a release outside its bounds, so that the press doesn't become a click.
-    void letGo();
+    void cancelClick();
 
     /// The state of the current gesture. A pinch also counts as LongPressed.
-    enum class Phase { Nothing, Pressed, Scrolling, Stayed };
+    enum class Phase { Idle, Pressed, Scrolling, LongPressed };
 
-    Phase m_phase = Phase::Nothing;
-    QPointF m_from; ///< all positions are in screen coordinates
-    QPointF m_before;
-    QPointF m_last;
-    qreal m_span = 0; ///< 0 unless exactly two fingers are down
-    QPointer<QWidget> m_below;
-    QPointer<QAbstractScrollArea> m_area;
-    QTimer m_timer;
+    Phase m_phase = Phase::Idle;
+    QPointF m_pressPos; ///< all positions are in screen coordinates
+    QPointF m_previousPressPos;
+    QPointF m_lastScrollPos;
+    qreal m_pinchDistance = 0; ///< 0 unless exactly two fingers are down
+    QPointer<QWidget> m_pressedWidget;
+    QPointer<QAbstractScrollArea> m_scrollArea;
+    QTimer m_longPressTimer;
 };
 
 } // namespace halab::app

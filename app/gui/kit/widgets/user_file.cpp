@@ -14,11 +14,12 @@ Result<std::string> readUserBytes(const QString& path, std::uint64_t bytesMax)
     const auto file = disk.follow(path.toStdString());
     HALAB_TRY(file);
     if (!file->isRegular)
-        return fail(ErrorKind::InvalidInput, Words::tr("this is not a file"));
+        return fail(ErrorKind::InvalidInput, I18n::tr("this is not a file"));
     if (file->bytes > bytesMax)
         return fail(ErrorKind::Limit,
-            bytesMax >> 20 > 0 ? filled(Words::tr("the file is larger than %1 MiB"), {std::to_string(bytesMax >> 20)})
-                               : filled(Words::tr("the file is larger than %1 kB"), {std::to_string(bytesMax / 1000)}));
+            bytesMax >> 20 > 0
+                ? formatText(I18n::tr("the file is larger than %1 MiB"), {std::to_string(bytesMax >> 20)})
+                : formatText(I18n::tr("the file is larger than %1 kB"), {std::to_string(bytesMax / 1000)}));
     return disk.read(file->path);
 }
 
@@ -29,7 +30,7 @@ Result<std::string> readUserFile(const QString& path, std::uint64_t bytesMax)
     QStringDecoder utf8(QStringDecoder::Utf8);
     const QString decoded = utf8(QByteArrayView(text->data(), qsizetype(text->size())));
     if (utf8.hasError() || decoded.contains(QChar(0)))
-        return fail(ErrorKind::InvalidInput, Words::tr("this is not a text file"));
+        return fail(ErrorKind::InvalidInput, I18n::tr("this is not a text file"));
     return text;
 }
 

@@ -8,7 +8,7 @@ namespace {
 
 /// The width until a layout assigns one. A dialog derives its initial size from it. With the small default width of a
 /// new widget, the text would wrap after every word and the dialog would be far too tall.
-constexpr int widthAtFirst = 440;
+constexpr int wrapLabelInitialWidth = 440;
 
 } // namespace
 
@@ -17,10 +17,10 @@ WrapLabel::WrapLabel(QWidget* parent)
 {
     setWordWrap(true);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    resize(widthAtFirst, height());
+    resize(wrapLabelInitialWidth, height());
 }
 
-void WrapLabel::setText(const QString& text) { QLabel::setText(unbroken(text)); }
+void WrapLabel::setText(const QString& text) { QLabel::setText(keepFlagsAndUnitsIntact(text)); }
 
 QString WrapLabel::text() const
 {

@@ -23,18 +23,18 @@ public:
     const QList<ExerciseRow*>& rows() const { return m_rows; }
     /// `progress` has one entry per row. `nextIndex` is the row of the recommended exercise, or out of range if that is
     /// in another chapter.
-    void setProgress(const QList<LabProgress>& progress, int next);
+    void setProgress(const QList<LabProgress>& progress, int nextIndex);
     /// Shows only the matching rows, and hides the card if none match. Returns the number of visible rows.
-    int showOnly(const std::function<bool(const LabInfo&)>& wanted);
+    int applyFilter(const std::function<bool(const LabInfo&)>& matches);
 
 private:
-    void dress();
-    void showState();
+    void applyTheme();
+    void updateStatusLabel();
 
     QList<ExerciseRow*> m_rows;
     WrapLabel* m_title;
-    QLabel* m_state;
-    int m_done = 0, m_exercises = 0; ///< both exclude the optional challenge
+    QLabel* m_statusLabel;
+    int m_finishedCount = 0, m_exerciseCount = 0; ///< both exclude the optional challenge
 };
 
 } // namespace halab::app

@@ -7,11 +7,11 @@
 namespace halab::app {
 
 /// A small diagram of a lab's cluster, with one column each for Prometheus servers, Alertmanagers and receivers.
-class ClusterPicture : public QWidget {
+class ClusterThumbnail : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ClusterPicture(QWidget* parent = nullptr);
+    explicit ClusterThumbnail(QWidget* parent = nullptr);
     void setLab(const LabInfo& lab);
 
 protected:

@@ -16,7 +16,7 @@ CourseList::CourseList(QWidget* parent)
     : QWidget(parent)
     , m_grid(new QGridLayout(this))
 {
-    readCourseAloud();
+    installCourseAccessible();
     m_grid->setContentsMargins(0, 0, 0, 0);
     m_grid->setHorizontalSpacing(18);
     m_grid->setVerticalSpacing(16);
@@ -24,7 +24,7 @@ CourseList::CourseList(QWidget* parent)
 
 void CourseList::setChapters(const QList<ChapterInfo>& chapters)
 {
-    const auto focused = m_current != nullptr && m_current->hasFocus() ? m_current->lab().id : QString();
+    const auto focusedId = m_current != nullptr && m_current->hasFocus() ? m_current->lab().id : QString();
     m_current = nullptr;
     for (auto* card : std::exchange(m_cards, {})) { // deferred delete: we may be inside a row's click handler
         card->hide();
@@ -35,40 +35,40 @@ void CourseList::setChapters(const QList<ChapterInfo>& chapters)
         auto* card = new ChapterCard(chapter, this);
         m_cards << card;
         for (auto* row : card->rows()) {
-            connect(row, &ExerciseRow::clicked, this, [this, row] { Q_EMIT chosen(row->lab().id); });
+            connect(row, &ExerciseRow::clicked, this, [this, row] { Q_EMIT labActivated(row->lab().id); });
             connect(row, &ExerciseRow::focused, this, [this, row] {
                 setCurrent(row);
-                Q_EMIT reached(row);
+                Q_EMIT rowFocused(row);
             });
         }
     }
-    arrange();
-    setCurrent(rows().value(0));
-    for (auto* row : rows())
-        if (row->lab().id == focused)
+    layOutCards();
+    setCurrent(visibleRows().value(0));
+    for (auto* row : visibleRows())
+        if (row->lab().id == focusedId)
             row->setFocus(Qt::OtherFocusReason);
 }
 
-void CourseList::setProgress(const QList<LabProgress>& progress, int next)
+void CourseList::setProgress(const QList<LabProgress>& progress, int nextIndex)
 {
-    qsizetype at = 0;
+    qsizetype offset = 0;
     for (auto* card : m_cards) {
-        card->setProgress(progress.mid(at, card->rows().size()), next - int(at));
-        if (auto* row = card->rows().value(next - at); row != nullptr && !row->isHidden())
+        card->setProgress(progress.mid(offset, card->rows().size()), nextIndex - int(offset));
+        if (auto* row = card->rows().value(nextIndex - offset); row != nullptr && !row->isHidden())
             setCurrent(row);
-        at += card->rows().size();
+        offset += card->rows().size();
     }
 }
 
-int CourseList::showOnly(const std::function<bool(const LabInfo&)>& wanted)
+int CourseList::applyFilter(const std::function<bool(const LabInfo&)>& matches)
 {
-    int shown = 0;
+    int visibleCount = 0;
     for (auto* card : m_cards)
-        shown += card->showOnly(wanted);
-    arrange();
-    if (const auto left = rows(); !left.contains(m_current))
-        setCurrent(left.value(0));
-    return shown;
+        visibleCount += card->applyFilter(matches);
+    layOutCards();
+    if (const auto remaining = visibleRows(); !remaining.contains(m_current))
+        setCurrent(remaining.value(0));
+    return visibleCount;
 }
 
 void CourseList::setColumns(int columns)
@@ -76,39 +76,39 @@ void CourseList::setColumns(int columns)
     if (columns == m_columns)
         return;
     m_columns = columns;
-    arrange();
+    layOutCards();
 }
 
-void CourseList::arrange()
+void CourseList::layOutCards()
 {
     while (auto* item = m_grid->takeAt(0)) // deletes only the layout items, not the widgets
         delete item;
-    int place = 0;
+    int cell = 0;
     for (auto* card : m_cards)
         if (!card->isHidden()) {
-            m_grid->addWidget(card, place / m_columns, place % m_columns);
-            ++place;
+            m_grid->addWidget(card, cell / m_columns, cell % m_columns);
+            ++cell;
         }
-    for (; place < m_columns; ++place) // pad the row so that cards keep their width
-        m_grid->addItem(new QSpacerItem(1, 1, QSizePolicy::Expanding), 0, place);
+    for (; cell < m_columns; ++cell) // pad the row so that cards keep their width
+        m_grid->addItem(new QSpacerItem(1, 1, QSizePolicy::Expanding), 0, cell);
     for (int column = 0; column < std::max(m_columns, m_grid->columnCount()); ++column)
         m_grid->setColumnStretch(column, column < m_columns ? 1 : 0);
 }
 
 void CourseList::focusFirst() const
 {
-    if (auto* first = rows().value(0))
+    if (auto* first = visibleRows().value(0))
         first->setFocus(Qt::TabFocusReason);
 }
 
-QList<ExerciseRow*> CourseList::rows() const
+QList<ExerciseRow*> CourseList::visibleRows() const
 {
-    QList<ExerciseRow*> all;
+    QList<ExerciseRow*> out;
     for (const auto* card : m_cards)
         for (auto* row : card->rows())
             if (!row->isHidden())
-                all << row;
-    return all;
+                out << row;
+    return out;
 }
 
 void CourseList::setCurrent(ExerciseRow* row)
@@ -122,57 +122,57 @@ void CourseList::setCurrent(ExerciseRow* row)
 
 /// Returns the row at the current row's position in the previous (-1) or next (+1) chapter, or nullptr if there is no
 /// such chapter.
-ExerciseRow* CourseList::inOtherChapter(int by) const
+ExerciseRow* CourseList::rowInAdjacentChapter(int direction) const
 {
     QList<QList<ExerciseRow*>> chapters;
-    qsizetype chapter = 0, line = 0;
+    qsizetype chapter = 0, rowIndex = 0;
     for (const auto* card : m_cards) {
-        QList<ExerciseRow*> shown;
+        QList<ExerciseRow*> chapterRows;
         for (auto* row : card->rows())
             if (!row->isHidden())
-                shown << row;
-        if (shown.isEmpty())
+                chapterRows << row;
+        if (chapterRows.isEmpty())
             continue;
-        if (shown.contains(m_current)) {
+        if (chapterRows.contains(m_current)) {
             chapter = chapters.size();
-            line = shown.indexOf(m_current);
+            rowIndex = chapterRows.indexOf(m_current);
         }
-        chapters << shown;
+        chapters << chapterRows;
     }
-    const auto there = chapters.value(chapter + by);
-    return there.isEmpty() ? nullptr : there[std::min(line, there.size() - 1)];
+    const auto targetRows = chapters.value(chapter + direction);
+    return targetRows.isEmpty() ? nullptr : targetRows[std::min(rowIndex, targetRows.size() - 1)];
 }
 
 void CourseList::keyPressEvent(QKeyEvent* event)
 {
-    const auto all = rows();
-    const auto at = all.indexOf(m_current);
-    ExerciseRow* to = nullptr;
+    const auto candidates = visibleRows();
+    const auto currentIndex = candidates.indexOf(m_current);
+    ExerciseRow* target = nullptr;
     switch (event->key()) {
     case Qt::Key_Up:
-        to = all.value(at - 1);
+        target = candidates.value(currentIndex - 1);
         break;
     case Qt::Key_Down:
-        to = all.value(at + 1);
+        target = candidates.value(currentIndex + 1);
         break;
     case Qt::Key_Left:
-        to = inOtherChapter(-1);
+        target = rowInAdjacentChapter(-1);
         break;
     case Qt::Key_Right:
-        to = inOtherChapter(1);
+        target = rowInAdjacentChapter(1);
         break;
     case Qt::Key_Home:
-        to = all.value(0);
+        target = candidates.value(0);
         break;
     case Qt::Key_End:
-        to = all.isEmpty() ? nullptr : all.back();
+        target = candidates.isEmpty() ? nullptr : candidates.back();
         break;
     default:
         QWidget::keyPressEvent(event);
         return;
     }
-    if (to != nullptr)
-        to->setFocus(Qt::TabFocusReason);
+    if (target != nullptr)
+        target->setFocus(Qt::TabFocusReason);
 }
 
 } // namespace halab::app

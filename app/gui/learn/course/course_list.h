@@ -23,27 +23,27 @@ public:
 
     void setChapters(const QList<ChapterInfo>& chapters);
     /// `progress` has one entry per exercise. `nextIndex` is the zero-based index of the recommended one.
-    void setProgress(const QList<LabProgress>& progress, int next);
+    void setProgress(const QList<LabProgress>& progress, int nextIndex);
     /// Shows only the matching exercises and returns their number.
-    int showOnly(const std::function<bool(const LabInfo&)>& wanted);
+    int applyFilter(const std::function<bool(const LabInfo&)>& matches);
     void setColumns(int columns);
     /// Focuses the first visible exercise.
     void focusFirst() const;
     /// Returns the rows that pass the filter, in teaching order.
-    QList<ExerciseRow*> rows() const;
+    QList<ExerciseRow*> visibleRows() const;
 
 Q_SIGNALS:
-    void chosen(const QString& labId);
+    void labActivated(const QString& labId);
     /// Emitted when a row gains the focus, so that the owner can scroll it into view.
-    void reached(QWidget* row);
+    void rowFocused(QWidget* row);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void arrange();
+    void layOutCards();
     void setCurrent(ExerciseRow* row);
-    ExerciseRow* inOtherChapter(int by) const;
+    ExerciseRow* rowInAdjacentChapter(int direction) const;
 
     QList<ChapterCard*> m_cards;
     QGridLayout* m_grid;

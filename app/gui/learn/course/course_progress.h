@@ -17,28 +17,29 @@ struct CourseProgress {
     /// Limits for imported files.
     static constexpr std::size_t labsMax = 500, bytesMax = 1024UL * 1024;
 
-    struct Lab {
+    struct LabEntry {
         LabProgress result; ///< its `hasSavedRun` is ignored here
         std::optional<lab::SavedRun> run = {}; ///< the run to resume, if any
     };
-    std::map<QString, Lab> labs; ///< the started labs, by id
+    std::map<QString, LabEntry> labs; ///< the started labs, by id
 };
 
 /// Serializes the progress as:
 ///   {"halab_progress":1,"labs":{"ID":{"score":57,"finished":false,"step":"…","finished_at":"…","run":{…}}}}
 std::string toJson(const CourseProgress& progress);
 /// Parses and validates untrusted JSON. The error message is a complete sentence for the user.
-Result<CourseProgress> progressFrom(std::string_view text);
+Result<CourseProgress> parseCourseProgress(std::string_view text);
 /// Returns true if `text`, the beginning of a file, contains the marker key of a progress file.
 bool looksLikeProgress(std::string_view text);
 
 /// Returns the better result and the more advanced run of the two entries, or std::nullopt if `imported` improves on
 /// neither.
-std::optional<CourseProgress::Lab> improved(const CourseProgress::Lab& here, const CourseProgress::Lab& other);
+std::optional<CourseProgress::LabEntry> mergeLabProgress(
+    const CourseProgress::LabEntry& local, const CourseProgress::LabEntry& imported);
 
 /// Loads the progress of all started labs from the settings.
-CourseProgress keptProgress();
+CourseProgress loadCourseProgress();
 /// Merges `imported` into the settings and returns the ids of the labs that changed.
-QStringList bringProgress(const CourseProgress& brought);
+QStringList importCourseProgress(const CourseProgress& imported);
 
 } // namespace halab::app

@@ -9,9 +9,9 @@ namespace halab::app {
 
 namespace {
 
-class RowReader : public QAccessibleWidget {
+class ExerciseRowAccessible : public QAccessibleWidget {
 public:
-    explicit RowReader(ExerciseRow* row)
+    explicit ExerciseRowAccessible(ExerciseRow* row)
         : QAccessibleWidget(row, QAccessible::ListItem)
         , m_row(row)
     {
@@ -30,10 +30,10 @@ private:
     ExerciseRow* m_row; ///< outlives this interface
 };
 
-QAccessibleInterface* readerOf(const QString&, QObject* object)
+QAccessibleInterface* createCourseAccessible(const QString&, QObject* object)
 {
     if (auto* row = qobject_cast<ExerciseRow*>(object))
-        return new RowReader(row);
+        return new ExerciseRowAccessible(row);
     if (auto* card = qobject_cast<ChapterCard*>(object))
         return new QAccessibleWidget(card, QAccessible::List);
     return nullptr;
@@ -41,9 +41,9 @@ QAccessibleInterface* readerOf(const QString&, QObject* object)
 
 } // namespace
 
-void readCourseAloud()
+void installCourseAccessible()
 {
-    static const bool isInstalled = (QAccessible::installFactory(readerOf), true);
+    static const bool isInstalled = (QAccessible::installFactory(createCourseAccessible), true);
     Q_UNUSED(isInstalled);
 }
 

@@ -3,6 +3,6 @@
 namespace halab::app {
 
 /// Exposes chapters to screen readers as lists, and exercises as list items that can be activated.
-void readCourseAloud();
+void installCourseAccessible();
 
 } // namespace halab::app

@@ -9,49 +9,50 @@ namespace halab::app {
 namespace {
 
 /// Returns an exercise's title, outcomes and step texts, without Markdown markers.
-QString textsOf(const LabInfo& lab)
+QString searchableText(const LabInfo& lab)
 {
-    auto texts = lab.title + u'\n' + lab.outcomes.join(u'\n') + u'\n' + lab.says;
+    auto texts = lab.title + u'\n' + lab.outcomes.join(u'\n') + u'\n' + lab.stepTexts;
     return texts.remove(u'*').remove(u'`');
 }
 
 } // namespace
 
 CourseSearch::CourseSearch(const QList<LabInfo>& labs, const QString& text, const QString& level)
-    : m_text(text.simplified())
+    : m_query(text.simplified())
     , m_level(level)
-    , m_words(m_text.split(u' ', Qt::SkipEmptyParts))
+    , m_words(m_query.split(u' ', Qt::SkipEmptyParts))
 {
-    m_inConfigurations = !m_words.isEmpty() && std::none_of(labs.begin(), labs.end(), [this](const LabInfo& lab) {
-        return isOfLevel(lab) && isIn(textsOf(lab));
+    m_searchesConfigurations = !m_words.isEmpty() && std::none_of(labs.begin(), labs.end(), [this](const LabInfo& lab) {
+        return matchesLevel(lab) && containsAllWords(searchableText(lab));
     });
 }
 
-bool CourseSearch::isIn(const QString& text) const
+bool CourseSearch::containsAllWords(const QString& text) const
 {
     return std::all_of(
         m_words.begin(), m_words.end(), [&](const QString& word) { return text.contains(word, Qt::CaseInsensitive); });
 }
 
-bool CourseSearch::finds(const LabInfo& lab) const
+bool CourseSearch::matches(const LabInfo& lab) const
 {
-    return isOfLevel(lab) && isIn(m_inConfigurations ? lab.configuration : textsOf(lab));
+    return matchesLevel(lab) && containsAllWords(m_searchesConfigurations ? lab.configuration : searchableText(lab));
 }
 
-QString CourseSearch::remark() const
+QString CourseSearch::fallbackNote() const
 {
-    return m_inConfigurations
-        ? tr("No exercise text mentions “%1”. These exercises have it in a configuration file:").arg(shownLine(m_text))
+    return m_searchesConfigurations
+        ? tr("No exercise text mentions “%1”. These exercises have it in a configuration file:")
+              .arg(sanitizeLine(m_query))
         : QString();
 }
 
-QString CourseSearch::nothing() const
+QString CourseSearch::noResultsText() const
 {
     if (m_words.isEmpty())
         return tr("There is no exercise for the level “%1” yet.").arg(levelName(m_level));
     return m_level.isEmpty()
-        ? tr("No exercise found for “%1”.").arg(shownLine(m_text))
-        : tr("No exercise found for “%1” at the level “%2”.").arg(shownLine(m_text), levelName(m_level));
+        ? tr("No exercise found for “%1”.").arg(sanitizeLine(m_query))
+        : tr("No exercise found for “%1” at the level “%2”.").arg(sanitizeLine(m_query), levelName(m_level));
 }
 
 } // namespace halab::app

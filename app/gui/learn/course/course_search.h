@@ -16,18 +16,18 @@ public:
     /// `level` is spelled as in lab.yaml. An empty level matches all levels.
     CourseSearch(const QList<LabInfo>& labs, const QString& text, const QString& level);
 
-    bool finds(const LabInfo& lab) const;
+    bool matches(const LabInfo& lab) const;
     /// Returns the note to show above the results if the search fell back to configurations, or an empty string.
-    QString remark() const;
-    QString nothing() const;
+    QString fallbackNote() const;
+    QString noResultsText() const;
 
 private:
-    bool isIn(const QString& text) const;
-    bool isOfLevel(const LabInfo& lab) const { return m_level.isEmpty() || lab.level == m_level; }
+    bool containsAllWords(const QString& text) const;
+    bool matchesLevel(const LabInfo& lab) const { return m_level.isEmpty() || lab.level == m_level; }
 
-    QString m_text, m_level;
+    QString m_query, m_level;
     QStringList m_words;
-    bool m_inConfigurations = false;
+    bool m_searchesConfigurations = false;
 };
 
 } // namespace halab::app

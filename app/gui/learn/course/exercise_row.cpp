@@ -15,25 +15,25 @@ namespace halab::app {
 
 namespace {
 
-constexpr int titleLines = 2;
-constexpr int tipAfterMs = 900;
+constexpr int rowTitleLinesMax = 2;
+constexpr int focusToolTipDelayMs = 900;
 
-QFont titleFont() { return Theme::font(1.0, QFont::Medium); }
-QFont aboutFont() { return Theme::font(12.0 / 13); }
-QFont rowStateFont() { return Theme::font(1.0, QFont::DemiBold); }
+QFont rowTitleFont() { return Theme::font(1.0, QFont::Medium); }
+QFont rowSubtitleFont() { return Theme::font(12.0 / 13); }
+QFont rowStatusFont() { return Theme::font(1.0, QFont::DemiBold); }
 
 /// Shortens `text` until it fits on two lines.
-QString fittedTitle(QString text, const QFontMetrics& metrics, int width)
+QString elideRowTitle(QString text, const QFontMetrics& metrics, int width)
 {
     const auto height = [&] { return metrics.boundingRect(0, 0, width, 10'000, Qt::TextWordWrap, text).height(); };
-    while (text.size() > 1 && height() > titleLines * metrics.lineSpacing()) {
+    while (text.size() > 1 && height() > rowTitleLinesMax * metrics.lineSpacing()) {
         text.chop(std::max<qsizetype>(2, text.size() / 8));
         text += u'…';
     }
     return text;
 }
 
-QString toolTipOf(const LabInfo& lab, const QString& needs)
+QString exerciseToolTip(const LabInfo& lab, const QString& prerequisites)
 {
     if (!lab.error.isEmpty())
         return lab.error;
@@ -42,47 +42,47 @@ QString toolTipOf(const LabInfo& lab, const QString& needs)
         lines << ExerciseRow::tr("You will learn to:");
     for (const auto& outcome : lab.outcomes)
         lines << QStringLiteral("  •  ") + outcome;
-    if (!needs.isEmpty())
-        lines << ExerciseRow::tr("Builds on: %1").arg(needs);
+    if (!prerequisites.isEmpty())
+        lines << ExerciseRow::tr("Builds on: %1").arg(prerequisites);
     return lines.join(u'\n');
 }
 
 } // namespace
 
-ExerciseRow::ExerciseRow(const LabInfo& lab, const QString& needs, QWidget* parent)
+ExerciseRow::ExerciseRow(const LabInfo& lab, const QString& prerequisites, QWidget* parent)
     : QAbstractButton(parent)
     , m_lab(lab)
-    , m_help(toolTipOf(lab, needs))
-    , m_tip(new QTimer(this))
+    , m_baseToolTip(exerciseToolTip(lab, prerequisites))
+    , m_toolTipTimer(new QTimer(this))
 {
     setObjectName(QStringLiteral("lab:") + lab.id);
     setCursor(Qt::PointingHandCursor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setFocusPolicy(Qt::ClickFocus);
-    m_tip->setSingleShot(true);
-    m_tip->setInterval(tipAfterMs);
-    connect(m_tip, &QTimer::timeout, this, [this] {
+    m_toolTipTimer->setSingleShot(true);
+    m_toolTipTimer->setInterval(focusToolTipDelayMs);
+    connect(m_toolTipTimer, &QTimer::timeout, this, [this] {
         if (hasFocus())
-            QToolTip::showText(mapToGlobal(QPoint(places(width()).title.left(), height())), toolTip(), this);
+            QToolTip::showText(mapToGlobal(QPoint(computeGeometry(width()).title.left(), height())), toolTip(), this);
     });
     connect(&Theme::instance(), &Theme::changed, this, [this] { updateGeometry(); });
-    tell();
+    updateToolTipAndAccessibleText();
 }
 
 void ExerciseRow::setProgress(const LabProgress& progress, bool isNext)
 {
     m_progress = progress;
     m_isNext = isNext;
-    tell();
+    updateToolTipAndAccessibleText();
     updateGeometry(); // the status text affects the width of the title
     update();
 }
 
-void ExerciseRow::tell()
+void ExerciseRow::updateToolTipAndAccessibleText()
 {
-    QStringList parts{m_lab.mark(), m_lab.title};
+    QStringList parts{m_lab.numberLabel(), m_lab.title};
     if (!m_lab.isExercise())
-        parts << about();
+        parts << subtitleText();
     else if (m_progress.finished) {
         parts << tr("done") << tr("%1 of %2 points").arg(std::max(0, m_progress.score)).arg(LabInfo::pointsMax);
         if (!m_progress.isPassed(m_lab.passPoints))
@@ -95,25 +95,27 @@ void ExerciseRow::tell()
     if (m_isNext)
         parts << tr("next");
     setAccessibleName(parts.join(QStringLiteral(", ")));
-    const auto goesOn = m_progress.isKept ? tr("Continues where you stopped: %1").arg(m_progress.step) : QString();
-    setToolTip(m_help.isEmpty() || goesOn.isEmpty() ? goesOn + m_help : goesOn + QStringLiteral("\n\n") + m_help);
+    const auto resumeHint =
+        m_progress.hasSavedRun ? tr("Continues where you stopped: %1").arg(m_progress.step) : QString();
+    setToolTip(m_baseToolTip.isEmpty() || resumeHint.isEmpty() ? resumeHint + m_baseToolTip
+                                                               : resumeHint + QStringLiteral("\n\n") + m_baseToolTip);
     setAccessibleDescription(toolTip());
 }
 
-QString ExerciseRow::about() const
+QString ExerciseRow::subtitleText() const
 {
-    constexpr int lettersMax = 160;
-    if (m_lab.isCluster)
+    constexpr int charsMax = 160;
+    if (m_lab.isClusterOnly)
         return tr("A cluster without steps");
-    if (!m_lab.error.isEmpty() && !m_lab.isOfCourse()) { // show the details to the lab's author
-        const auto first = m_lab.error.section(u'\n', 0, 0).remove(m_lab.folder + u'/');
-        return first.size() > lettersMax ? first.left(lettersMax) + u'…' : first;
+    if (!m_lab.error.isEmpty() && !m_lab.isInCourse()) { // show the details to the lab's author
+        const auto firstLine = m_lab.error.section(u'\n', 0, 0).remove(m_lab.folder + u'/');
+        return firstLine.size() > charsMax ? firstLine.left(charsMax) + u'…' : firstLine;
     }
     return m_lab.error.isEmpty() ? tr("%1 · %2 min").arg(levelName(m_lab.level)).arg(m_lab.minutes)
                                  : tr("Its file has an error. Open the exercise to see where.");
 }
 
-QString ExerciseRow::state() const
+QString ExerciseRow::statusText() const
 {
     if (m_progress.finished && !m_progress.isPassed(m_lab.passPoints))
         return tr("%1 of %2 to pass").arg(std::max(0, m_progress.score)).arg(m_lab.passPoints);
@@ -122,30 +124,32 @@ QString ExerciseRow::state() const
     return m_isNext ? tr("next") : QString();
 }
 
-ExerciseRow::Places ExerciseRow::places(int width) const
+ExerciseRow::Geometry ExerciseRow::computeGeometry(int width) const
 {
-    const int edge = atTextSize(9), ring = atTextSize(23), top = atTextSize(6);
-    const int left = edge + ring + atTextSize(11);
-    const QString state = this->state();
-    const int stateWidth = state.isEmpty() ? 0 : QFontMetrics(rowStateFont()).horizontalAdvance(state) + atTextSize(10);
-    const int textWidth = std::max(atTextSize(60), width - left - edge - stateWidth);
-    const QFontMetrics titleMetrics(titleFont()), aboutMetrics(aboutFont());
-    const QString title = fittedTitle(m_lab.title, titleMetrics, textWidth);
+    const int margin = scaledToFont(9), ring = scaledToFont(23), top = scaledToFont(6);
+    const int left = margin + ring + scaledToFont(11);
+    const QString status = this->statusText();
+    const int statusWidth =
+        status.isEmpty() ? 0 : QFontMetrics(rowStatusFont()).horizontalAdvance(status) + scaledToFont(10);
+    const int textWidth = std::max(scaledToFont(60), width - left - margin - statusWidth);
+    const QFontMetrics titleMetrics(rowTitleFont()), subtitleMetrics(rowSubtitleFont());
+    const QString title = elideRowTitle(m_lab.title, titleMetrics, textWidth);
     const int titleHeight = titleMetrics.boundingRect(0, 0, textWidth, 10'000, Qt::TextWordWrap, title).height();
-    const int aboutHeight = aboutMetrics.boundingRect(0, 0, textWidth, 10'000, Qt::TextWordWrap, about()).height();
-    Places out;
+    const int subtitleHeight =
+        subtitleMetrics.boundingRect(0, 0, textWidth, 10'000, Qt::TextWordWrap, subtitleText()).height();
+    Geometry out;
     out.title = {left, top, textWidth, titleHeight};
-    out.about = {left, out.title.bottom() + 1, textWidth, aboutHeight};
-    const int height = std::max(atTextSize(48), out.about.bottom() + 1 + top);
-    const int spare = (height - (out.about.bottom() + 1 + top)) / 2;
-    out.title.translate(0, spare);
-    out.about.translate(0, spare);
-    out.number = {edge, (height - ring) / 2, ring, ring};
-    out.state = {width - edge - stateWidth, 0, stateWidth, height};
+    out.subtitle = {left, out.title.bottom() + 1, textWidth, subtitleHeight};
+    const int height = std::max(scaledToFont(48), out.subtitle.bottom() + 1 + top);
+    const int verticalOffset = (height - (out.subtitle.bottom() + 1 + top)) / 2;
+    out.title.translate(0, verticalOffset);
+    out.subtitle.translate(0, verticalOffset);
+    out.number = {margin, (height - ring) / 2, ring, ring};
+    out.status = {width - margin - statusWidth, 0, statusWidth, height};
     return out;
 }
 
-QSize ExerciseRow::sizeHint() const { return {atTextSize(180), places(width()).state.height()}; }
+QSize ExerciseRow::sizeHint() const { return {scaledToFont(180), computeGeometry(width()).status.height()}; }
 
 void ExerciseRow::resizeEvent(QResizeEvent* event)
 {
@@ -166,24 +170,24 @@ void ExerciseRow::paintNumber(QPainter& painter, const QRectF& ring) const
             isPassed ? colors.panel : colors.accentText);
         return;
     }
-    const bool isMarked = m_isNext || m_progress.score > 0;
-    painter.setPen(QPen(isMarked ? colors.accentText : colors.hairline, m_isNext ? 2 : 1.3));
+    const bool isHighlighted = m_isNext || m_progress.score > 0;
+    painter.setPen(QPen(isHighlighted ? colors.accentText : colors.hairline, m_isNext ? 2 : 1.3));
     painter.setBrush(colors.panel);
     const qreal corner = m_lab.isChallenge ? 45 : 100; // percent: a square with round corners, or a circle
     painter.drawRoundedRect(ring.adjusted(1, 1, -1, -1), corner, corner, Qt::RelativeSize);
-    painter.setPen(isMarked ? colors.accentText : colors.muted);
+    painter.setPen(isHighlighted ? colors.accentText : colors.muted);
     painter.setFont(Theme::font(11.0 / 13, QFont::DemiBold));
-    painter.drawText(ring, Qt::AlignCenter, m_lab.mark());
+    painter.drawText(ring, Qt::AlignCenter, m_lab.numberLabel());
 }
 
 void ExerciseRow::paintEvent(QPaintEvent*)
 {
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    const auto at = places(width());
+    const auto rects = computeGeometry(width());
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const qreal radius = atTextSize(9);
+    const qreal radius = scaledToFont(9);
     if (m_isNext || underMouse()) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(m_isNext ? colors.accentSoft : colors.window);
@@ -194,17 +198,17 @@ void ExerciseRow::paintEvent(QPaintEvent*)
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), radius, radius);
     }
-    paintNumber(painter, at.number);
+    paintNumber(painter, rects.number);
     painter.setPen(colors.text);
-    painter.setFont(titleFont());
-    painter.drawText(at.title, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap,
-        fittedTitle(m_lab.title, QFontMetrics(titleFont()), at.title.width()));
+    painter.setFont(rowTitleFont());
+    painter.drawText(rects.title, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap,
+        elideRowTitle(m_lab.title, QFontMetrics(rowTitleFont()), rects.title.width()));
     painter.setPen(m_lab.error.isEmpty() ? colors.muted : colors.alert);
-    painter.setFont(aboutFont());
-    painter.drawText(at.about, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, about());
+    painter.setFont(rowSubtitleFont());
+    painter.drawText(rects.subtitle, Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, subtitleText());
     painter.setPen(m_progress.isPassed(m_lab.passPoints) ? theme.readable(colors.ok, colors.panel) : colors.accentText);
-    painter.setFont(rowStateFont());
-    painter.drawText(at.state, Qt::AlignRight | Qt::AlignVCenter, state());
+    painter.setFont(rowStatusFont());
+    painter.drawText(rects.status, Qt::AlignRight | Qt::AlignVCenter, statusText());
 }
 
 void ExerciseRow::keyPressEvent(QKeyEvent* event)
@@ -229,7 +233,7 @@ void ExerciseRow::focusInEvent(QFocusEvent* event)
 {
     QAbstractButton::focusInEvent(event);
     if (event->reason() == Qt::TabFocusReason || event->reason() == Qt::BacktabFocusReason)
-        m_tip->start();
+        m_toolTipTimer->start();
     Q_EMIT focused();
 }
 

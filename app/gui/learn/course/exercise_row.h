@@ -15,7 +15,7 @@ class ExerciseRow : public QAbstractButton {
 
 public:
     /// `prerequisites` describes what the exercise's chapter builds on.
-    ExerciseRow(const LabInfo& lab, const QString& needs, QWidget* parent = nullptr);
+    ExerciseRow(const LabInfo& lab, const QString& prerequisites, QWidget* parent = nullptr);
 
     const LabInfo& lab() const { return m_lab; }
     /// `isNext` highlights this row as the recommended exercise.
@@ -37,20 +37,20 @@ protected:
 
 private:
     /// The rectangles in which the parts of the row are painted.
-    struct Places {
-        QRect number, title, about, state;
+    struct Geometry {
+        QRect number, title, subtitle, status;
     };
-    Places places(int width) const;
-    QString about() const; ///< level and duration, or the load error
-    QString state() const; ///< the points or "next", shown on the right
-    void tell();
+    Geometry computeGeometry(int width) const;
+    QString subtitleText() const; ///< level and duration, or the load error
+    QString statusText() const; ///< the points or "next", shown on the right
+    void updateToolTipAndAccessibleText();
     void paintNumber(QPainter& painter, const QRectF& ring) const;
 
     LabInfo m_lab;
-    QString m_help; ///< learning outcomes and prerequisites
+    QString m_baseToolTip; ///< learning outcomes and prerequisites
     LabProgress m_progress;
     bool m_isNext = false;
-    QTimer* m_tip; ///< shows the tooltip after the row is focused by keyboard
+    QTimer* m_toolTipTimer; ///< shows the tooltip after the row is focused by keyboard
 };
 
 } // namespace halab::app

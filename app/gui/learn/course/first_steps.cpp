@@ -12,16 +12,16 @@
 
 namespace halab::app {
 
-FirstSteps::FirstSteps(QWidget* parent)
+GettingStartedCard::GettingStartedCard(QWidget* parent)
     : QFrame(parent)
-    , m_steps(new QHBoxLayout)
-    , m_badge(new QLabel(can(Ability::Sockets) ? tr("LOOPBACK") : tr("SIMULATED"), this))
+    , m_stepsLayout(new QHBoxLayout)
+    , m_networkModeBadge(new QLabel(hasCapability(Capability::Sockets) ? tr("LOOPBACK") : tr("SIMULATED"), this))
 {
     setProperty("card", "true");
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(22, 16, 22, 16);
     column->setSpacing(14);
-    m_steps->setSpacing(28);
+    m_stepsLayout->setSpacing(28);
     const std::array<std::pair<QString, QString>, 3> texts{{
         {tr("Open an exercise"),
             tr("A small cluster starts inside this window, with the configuration files of the workshop.")},
@@ -33,51 +33,51 @@ FirstSteps::FirstSteps(QWidget* parent)
     for (const auto& [heading, text] : texts) {
         auto* step = new QVBoxLayout;
         step->setSpacing(3);
-        auto* name = new WrapLabel(this);
-        m_headings << name;
-        name->setText(QStringLiteral("%1   %2").arg(m_headings.size()).arg(heading));
-        auto* about = new WrapLabel(this);
-        about->setText(text);
-        about->setProperty("role", "muted");
-        step->addWidget(name);
-        step->addWidget(about);
+        auto* headingLabel = new WrapLabel(this);
+        m_headings << headingLabel;
+        headingLabel->setText(QStringLiteral("%1   %2").arg(m_headings.size()).arg(heading));
+        auto* description = new WrapLabel(this);
+        description->setText(text);
+        description->setProperty("role", "muted");
+        step->addWidget(headingLabel);
+        step->addWidget(description);
         step->addStretch(1);
-        m_steps->addLayout(step, 1);
+        m_stepsLayout->addLayout(step, 1);
     }
-    column->addLayout(m_steps);
-    auto* foot = new QHBoxLayout;
-    foot->setSpacing(12);
-    auto* meaning = new WrapLabel(this);
-    meaning->setText(can(Ability::Sockets)
+    column->addLayout(m_stepsLayout);
+    auto* footer = new QHBoxLayout;
+    footer->setSpacing(12);
+    auto* badgeExplanation = new WrapLabel(this);
+    badgeExplanation->setText(hasCapability(Capability::Sockets)
             ? tr("means: the nodes use the real protocols and real sockets, but only on this machine "
                  "(127.0.0.0/8). You can pause time or speed it up.")
             : tr("means: the nodes use the real protocols on a simulated network. You can pause time or speed it up."));
-    meaning->setProperty("role", "muted");
-    foot->addWidget(m_badge, 0, Qt::AlignTop);
-    foot->addWidget(meaning, 1);
-    column->addLayout(foot);
-    connect(&Theme::instance(), &Theme::changed, this, &FirstSteps::dress);
-    dress();
+    badgeExplanation->setProperty("role", "muted");
+    footer->addWidget(m_networkModeBadge, 0, Qt::AlignTop);
+    footer->addWidget(badgeExplanation, 1);
+    column->addLayout(footer);
+    connect(&Theme::instance(), &Theme::changed, this, &GettingStartedCard::applyTheme);
+    applyTheme();
 }
 
-void FirstSteps::dress()
+void GettingStartedCard::applyTheme()
 {
     const auto& theme = Theme::instance();
-    const auto ground = theme.soft(theme.colors().ok);
-    m_badge->setStyleSheet(
+    const auto background = theme.soft(theme.colors().ok);
+    m_networkModeBadge->setStyleSheet(
         QStringLiteral("color:%1; background:%2; border-radius:5px; padding:3px 9px; font-weight:600;")
-            .arg(theme.readable(theme.colors().ok, ground).name(), ground.name()));
+            .arg(theme.readable(theme.colors().ok, background).name(), background.name()));
     for (auto* heading : m_headings)
         heading->setFont(Theme::font(1.0, QFont::DemiBold));
 }
 
-void FirstSteps::resizeEvent(QResizeEvent* event)
+void GettingStartedCard::resizeEvent(QResizeEvent* event)
 {
-    constexpr int sideBySide = 620;
+    constexpr int sideBySideWidthMin = 620;
     QFrame::resizeEvent(event);
-    const bool isWide = width() >= atTextSize(sideBySide);
-    m_steps->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_steps->setSpacing(isWide ? 28 : 10);
+    const bool isWide = width() >= scaledToFont(sideBySideWidthMin);
+    m_stepsLayout->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_stepsLayout->setSpacing(isWide ? 28 : 10);
 }
 
 } // namespace halab::app

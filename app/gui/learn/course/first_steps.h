@@ -10,21 +10,21 @@ namespace halab::app {
 class WrapLabel;
 
 /// A card that introduces the program to users who haven't done an exercise yet.
-class FirstSteps : public QFrame {
+class GettingStartedCard : public QFrame {
     Q_OBJECT
 
 public:
-    explicit FirstSteps(QWidget* parent = nullptr);
+    explicit GettingStartedCard(QWidget* parent = nullptr);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void dress();
+    void applyTheme();
 
-    QBoxLayout* m_steps;
+    QBoxLayout* m_stepsLayout;
     QList<WrapLabel*> m_headings;
-    QLabel* m_badge;
+    QLabel* m_networkModeBadge;
 };
 
 } // namespace halab::app

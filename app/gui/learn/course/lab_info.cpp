@@ -17,20 +17,20 @@ namespace {
 
 QString progressKey(const QString& labId) { return QStringLiteral("progress/") + labId; }
 
-LabInfo infoOf(const lab::ExerciseSummary& summary)
+LabInfo toLabInfo(const lab::ExerciseSummary& summary)
 {
     LabInfo info;
     info.id = QString::fromStdString(summary.id);
     info.folder = QString::fromStdString(summary.folder);
-    info.title = shownLine(summary.title.empty() ? summary.folder : summary.title);
+    info.title = sanitizeLine(summary.title.empty() ? summary.folder : summary.title);
     info.level = QString::fromStdString(summary.level);
     info.minutes = summary.minutes;
-    info.isCluster = summary.isCluster;
+    info.isClusterOnly = summary.isCluster;
     info.passPoints = summary.passPoints;
     for (const auto& objective : summary.objectives)
-        info.outcomes << shownLine(objective);
+        info.outcomes << sanitizeLine(objective);
     info.summary = info.outcomes.value(0);
-    info.says = QString::fromStdString(summary.says);
+    info.stepTexts = QString::fromStdString(summary.says);
     info.configuration = QString::fromStdString(summary.configuration);
     for (const auto& timing : summary.timings)
         info.timings << QString::fromStdString(timing);
@@ -41,23 +41,26 @@ LabInfo infoOf(const lab::ExerciseSummary& summary)
     info.prometheus = count(lab::NodeKind::Prometheus);
     info.alertmanagers = count(lab::NodeKind::Alertmanager);
     info.receivers = count(lab::NodeKind::Receiver);
-    info.error = shownText(summary.error);
+    info.error = sanitizeText(summary.error);
     if (!info.error.isEmpty()) { // the file is invalid, so use the folder name
         info.id = QFileInfo(info.folder).fileName();
-        info.title = shownLine(info.id);
+        info.title = sanitizeLine(info.id);
     }
     return info;
 }
 
-WayInfo wayInfoOf(const lab::CourseWay& way, const QList<LabInfo>& labs)
+TrackInfo toTrackInfo(const lab::CourseTrack& track, const QList<LabInfo>& labs)
 {
-    WayInfo info{.id = shownLine(way.id), .title = shownLine(way.title), .about = shownLine(way.about), .days = {}};
+    TrackInfo info{.id = sanitizeLine(track.id),
+        .title = sanitizeLine(track.title),
+        .description = sanitizeLine(track.description),
+        .days = {}};
     const auto folderName = [](const LabInfo& lab) { return QFileInfo(lab.folder).fileName().toStdString(); };
-    for (const auto& day : way.days) {
+    for (const auto& day : track.days) {
         auto& items = info.days.emplace_back();
         for (const auto& item : day) {
             const auto found = std::ranges::find(labs, item.lab, folderName);
-            items << WayInfo::Item{.lab = found == labs.end() ? QString() : found->id, .minutes = item.minutes};
+            items << TrackInfo::Item{.labId = found == labs.end() ? QString() : found->id, .minutes = item.minutes};
         }
     }
     return info;
@@ -65,25 +68,25 @@ WayInfo wayInfoOf(const lab::CourseWay& way, const QList<LabInfo>& labs)
 
 } // namespace
 
-QString LabInfo::mark() const
+QString LabInfo::numberLabel() const
 {
     return isChallenge ? QObject::tr("C%1", "short for challenge 1").arg(number) : QString::number(number);
 }
 
-QStringList WayInfo::labs() const
+QStringList TrackInfo::labIds() const
 {
     QStringList ids;
     for (const auto& day : days)
         for (const auto& item : day)
-            if (!item.lab.isEmpty())
-                ids << item.lab;
+            if (!item.labId.isEmpty())
+                ids << item.labId;
     return ids;
 }
 
-LabInfo readLab(const QString& folder)
+LabInfo readLabInfo(const QString& folder)
 {
     const auto machine = makeMachineHost();
-    return infoOf(lab::summarizeExercise(machine->host().disk(), folder.toStdString()));
+    return toLabInfo(lab::summarizeExercise(machine->host().disk(), folder.toStdString()));
 }
 
 LabProgress LabProgress::load(const QString& labId)
@@ -92,26 +95,26 @@ LabProgress LabProgress::load(const QString& labId)
     return {.score = settings.value(progressKey(labId) + QStringLiteral("/score"), -1).toInt(),
         .finished = settings.value(progressKey(labId) + QStringLiteral("/finished"), false).toBool(),
         .step = settings.value(progressKey(labId) + QStringLiteral("/step")).toString(),
-        .isKept = SavedRuns::load(labId).has_value(),
+        .hasSavedRun = SavedRuns::load(labId).has_value(),
         .finishedAt = settings.value(progressKey(labId) + QStringLiteral("/finishedAt")).toDateTime()};
 }
 
 void LabProgress::save(const QString& labId) const
 {
     QSettings settings;
-    const auto before = load(labId);
+    const auto stored = load(labId);
     // The score of an abandoned run counts only until a run is finished.
-    const int kept = finished == before.finished ? std::max(score, before.score) : finished ? score : before.score;
-    LabProgress{.score = kept,
-        .finished = finished || before.finished,
+    const int bestScore = finished == stored.finished ? std::max(score, stored.score) : finished ? score : stored.score;
+    LabProgress{.score = bestScore,
+        .finished = finished || stored.finished,
         .step = step,
         .finishedAt = finished ? QDateTime::currentDateTime() : QDateTime()}
-        .put(labId);
+        .overwrite(labId);
     settings.setValue(QStringLiteral("progress/last"), finished ? QString() : labId);
     settings.setValue(QStringLiteral("progress/lastAt"), QDateTime::currentDateTime());
 }
 
-void LabProgress::put(const QString& labId) const
+void LabProgress::overwrite(const QString& labId) const
 {
     QSettings settings;
     settings.setValue(progressKey(labId) + QStringLiteral("/score"), score);
@@ -120,16 +123,16 @@ void LabProgress::put(const QString& labId) const
     if (finishedAt.isValid())
         settings.setValue(progressKey(labId) + QStringLiteral("/finishedAt"), finishedAt);
     if (score > 0)
-        askForLastingStorage();
+        requestPersistentStorage();
 }
 
-QString LabProgress::lastOpen(const QDateTime& now)
+QString LabProgress::recentUnfinishedLabId(const QDateTime& now)
 {
-    constexpr qint64 secondsOfADay = 24 * 60 * 60;
+    constexpr qint64 secondsPerDay = 24 * 60 * 60;
     const QSettings settings;
     // missing in settings from version 1.0
-    const auto at = settings.value(QStringLiteral("progress/lastAt")).toDateTime();
-    if (at.isValid() && at.secsTo(now) > secondsOfADay)
+    const auto lastUsedAt = settings.value(QStringLiteral("progress/lastAt")).toDateTime();
+    if (lastUsedAt.isValid() && lastUsedAt.secsTo(now) > secondsPerDay)
         return {};
     return settings.value(QStringLiteral("progress/last")).toString();
 }
@@ -142,40 +145,41 @@ QString levelName(const QString& level)
         return QObject::tr("operator");
     if (level == u"advanced")
         return QObject::tr("expert");
-    return shownLine(level);
+    return sanitizeLine(level);
 }
 
 QList<LabInfo> CourseInfo::labs() const
 {
-    QList<LabInfo> all;
+    QList<LabInfo> out;
     for (const auto& chapter : chapters)
-        all << chapter.labs;
-    return all;
+        out << chapter.labs;
+    return out;
 }
 
-CourseInfo findCourse(const QString& folder)
+CourseInfo readCourseInfo(const QString& folder)
 {
     const auto machine = makeMachineHost();
-    const auto course = lab::findCourse(machine->host().disk(), folder.toStdString());
+    const auto course = lab::loadCourse(machine->host().disk(), folder.toStdString());
     CourseInfo info;
-    if (course.mistake)
-        info.mistake = shownText(course.mistake->toString());
+    if (course.error)
+        info.courseFileError = sanitizeText(course.error->toString());
     int exercises = 0, challenges = 0;
     for (const auto& chapter : course.chapters) {
-        auto& shown = info.chapters.emplace_back();
-        shown.title = shownLine(chapter.title);
-        shown.needs = shownLine(chapter.needs);
+        auto& chapterInfo = info.chapters.emplace_back();
+        chapterInfo.title = sanitizeLine(chapter.title);
+        chapterInfo.prerequisites = sanitizeLine(chapter.prerequisites);
         for (const auto& exercise : chapter.exercises) {
-            auto& lab = shown.labs.emplace_back(infoOf(exercise));
+            auto& lab = chapterInfo.labs.emplace_back(toLabInfo(exercise));
             lab.origin = LabInfo::Origin::Course;
             lab.isChallenge = chapter.endsWithChallenge && &exercise == &chapter.exercises.back();
             lab.number = lab.isChallenge ? ++challenges : ++exercises;
         }
-        if (shown.title.isEmpty()) // labs that belong to no chapter
-            shown.title = course.chapters.size() > 1 ? QObject::tr("More exercises") : QObject::tr("All exercises");
+        if (chapterInfo.title.isEmpty()) // labs that belong to no chapter
+            chapterInfo.title =
+                course.chapters.size() > 1 ? QObject::tr("More exercises") : QObject::tr("All exercises");
     }
-    for (const auto& way : course.ways)
-        info.ways << wayInfoOf(way, info.labs());
+    for (const auto& track : course.tracks)
+        info.tracks << toTrackInfo(track, info.labs());
     return info;
 }
 

@@ -13,7 +13,7 @@ namespace halab::app {
 struct LabInfo {
     /// Where a lab comes from.
     enum class Origin {
-        Elsewhere, ///< not in the LabList
+        Unlisted, ///< not in the LabList
         Course,
         Own, ///< from the user's own labs folder
         Class, ///< sent by a teacher
@@ -27,26 +27,26 @@ struct LabInfo {
     QStringList timings;
     QStringList outcomes; ///< what the student can do afterwards
     int prometheus = 0, alertmanagers = 0, receivers = 0; ///< number of nodes of each kind
-    QString says; ///< the texts of all steps, for searching
+    QString stepTexts; ///< the texts of all steps, for searching
     QString configuration; ///< the flags and files of all nodes, for searching
     QString error; ///< why the lab's file failed to load; empty if it is valid
     /// One-based position among the labs of the same origin, or 0 if unlisted. Exercises and challenges are numbered
     /// separately.
     int number = 0;
     bool isChallenge = false;
-    bool isCluster = false; ///< just a cluster, without steps or points
-    Origin origin = Origin::Elsewhere;
-    int passPoints = pointsToPass;
+    bool isClusterOnly = false; ///< just a cluster, without steps or points
+    Origin origin = Origin::Unlisted;
+    int passPoints = defaultPassPoints;
 
-    bool isOfCourse() const { return origin == Origin::Course; }
+    bool isInCourse() const { return origin == Origin::Course; }
     /// Returns true if the lab loads and has steps to complete.
-    bool isExercise() const { return error.isEmpty() && !isCluster; }
+    bool isExercise() const { return error.isEmpty() && !isClusterOnly; }
 
     /// Returns the number as shown in lists: "7", or "C2" for a challenge.
-    QString mark() const;
+    QString numberLabel() const;
 
     static constexpr int pointsMax = 100; ///< the same for every lab
-    static constexpr int pointsToPass = 70;
+    static constexpr int defaultPassPoints = 70;
 };
 
 /// Returns the display name of a level: beginner, operator or expert.
@@ -55,28 +55,28 @@ QString levelName(const QString& level);
 /// A chapter of the course.
 struct ChapterInfo {
     QString title;
-    QString needs; ///< may be empty
+    QString prerequisites; ///< may be empty
     QList<LabInfo> labs;
 };
 
 /// A track: a schedule of labs and breaks that fits the course into a given amount of time.
-struct WayInfo {
+struct TrackInfo {
     struct Item {
-        QString lab; ///< empty for a break
+        QString labId; ///< empty for a break
         int minutes = 0; ///< includes the discussion after a lab
     };
 
-    QString id, title, about;
+    QString id, title, description;
     QList<QList<Item>> days;
 
-    QStringList labs() const;
+    QStringList labIds() const;
 };
 
 struct CourseInfo {
     QList<ChapterInfo> chapters; ///< each has at least one lab
-    QList<WayInfo> ways;
-    QString mistake; ///< error in the file that orders the labs; empty if there is none
-    QString trouble; ///< describes a problem with the user's own labs folder; empty if there is none
+    QList<TrackInfo> tracks;
+    QString courseFileError; ///< error in the file that orders the labs; empty if there is none
+    QString ownLabsWarning; ///< describes a problem with the user's own labs folder; empty if there is none
 
     /// Returns all labs in teaching order.
     QList<LabInfo> labs() const;
@@ -88,25 +88,25 @@ struct LabProgress {
     int score = -1;
     bool finished = false; ///< finished at least once, with any score
     QString step; ///< title of the step at which the student stopped
-    bool isKept = false; ///< the lab can be resumed at `step` (saved_runs.h)
+    bool hasSavedRun = false; ///< the lab can be resumed at `step` (saved_runs.h)
     QDateTime finishedAt = {}; ///< most recent finish; invalid if an older version didn't record it
 
-    bool isPassed(int passPoints = LabInfo::pointsToPass) const { return finished && score >= passPoints; }
+    bool isPassed(int passPoints = LabInfo::defaultPassPoints) const { return finished && score >= passPoints; }
 
     static LabProgress load(const QString& labId);
     /// Saves this progress, retaining a better earlier result, and records the lab as the most recently used one.
     void save(const QString& labId) const;
     /// Writes these values to the settings without comparing them to the stored ones.
-    void put(const QString& labId) const;
+    void overwrite(const QString& labId) const;
     /// Returns the id of the most recently used lab if it is unfinished and was used in the 24 hours before `now`.
     /// Otherwise returns an empty string.
-    static QString lastOpen(const QDateTime& now = QDateTime::currentDateTime());
+    static QString recentUnfinishedLabId(const QDateTime& now = QDateTime::currentDateTime());
 };
 
 /// Reads the metadata of the lab whose lab.yaml is in `folder`.
-LabInfo readLab(const QString& folder);
+LabInfo readLabInfo(const QString& folder);
 
 /// Reads the labs in `folder` and arranges them into chapters and tracks.
-CourseInfo findCourse(const QString& folder);
+CourseInfo readCourseInfo(const QString& folder);
 
 } // namespace halab::app

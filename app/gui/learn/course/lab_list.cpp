@@ -21,26 +21,26 @@ namespace halab::app {
 
 namespace {
 
-QString sentLabsFolder()
+QString classLabsFolder()
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/halab/class-labs");
 }
 
 /// Returns a string that changes whenever a file in the folder does. We poll, because a file watcher would miss network
 /// drives and editors that replace files.
-QString stampOfFolder(const QString& folder)
+QString folderFingerprint(const QString& folder)
 {
     constexpr int entriesMax = 500;
-    QString stamp;
+    QString fingerprint;
     QDirIterator entries(folder, QDir::AllEntries | QDir::NoDotAndDotDot, QDirIterator::Subdirectories);
     for (int i = 0; i < entriesMax && entries.hasNext(); ++i) {
         const auto file = entries.nextFileInfo();
-        stamp += QStringLiteral("%1 %2 %3\n")
-                     .arg(file.size())
-                     .arg(file.metadataChangeTime().toMSecsSinceEpoch())
-                     .arg(file.fileName());
+        fingerprint += QStringLiteral("%1 %2 %3\n")
+                           .arg(file.size())
+                           .arg(file.metadataChangeTime().toMSecsSinceEpoch())
+                           .arg(file.fileName());
     }
-    return stamp;
+    return fingerprint;
 }
 
 void numberLabs(QList<LabInfo>& labs)
@@ -54,16 +54,16 @@ void numberLabs(QList<LabInfo>& labs)
 
 LabList::LabList(const QString& labsFolder, QObject* parent)
     : QObject(parent)
-    , m_course(findCourse(labsFolder))
+    , m_baseCourse(readCourseInfo(labsFolder))
 {
-    readFolders();
-    publish();
-    if (!can(Ability::Folders))
+    scanFolders();
+    rebuildAndNotify();
+    if (!hasCapability(Capability::Folders))
         return; // no other program can change the folders
-    constexpr int lookEveryMs = 2000;
-    auto* look = new QTimer(this);
-    connect(look, &QTimer::timeout, this, &LabList::refresh);
-    look->start(lookEveryMs);
+    constexpr int pollIntervalMs = 2000;
+    auto* pollTimer = new QTimer(this);
+    connect(pollTimer, &QTimer::timeout, this, &LabList::refresh);
+    pollTimer->start(pollIntervalMs);
 }
 
 std::optional<LabInfo> LabList::find(const QString& name) const
@@ -74,59 +74,59 @@ std::optional<LabInfo> LabList::find(const QString& name) const
     return found == m_labs.end() ? std::nullopt : std::optional(*found);
 }
 
-std::optional<LabInfo> LabList::inFolder(const QString& folder) const
+std::optional<LabInfo> LabList::findByFolder(const QString& folder) const
 {
-    const auto real = QFileInfo(folder).canonicalFilePath();
-    const auto found =
-        std::ranges::find(m_labs, real, [](const LabInfo& lab) { return QFileInfo(lab.folder).canonicalFilePath(); });
-    return real.isEmpty() || found == m_labs.end() ? std::nullopt : std::optional(*found);
+    const auto canonicalPath = QFileInfo(folder).canonicalFilePath();
+    const auto found = std::ranges::find(
+        m_labs, canonicalPath, [](const LabInfo& lab) { return QFileInfo(lab.folder).canonicalFilePath(); });
+    return canonicalPath.isEmpty() || found == m_labs.end() ? std::nullopt : std::optional(*found);
 }
 
-int LabList::countBeside(const LabInfo& lab) const
+int LabList::countInCategory(const LabInfo& lab) const
 {
-    return int(std::ranges::count_if(
-        m_labs, [&](const LabInfo& one) { return one.origin == lab.origin && one.isChallenge == lab.isChallenge; }));
+    return int(std::ranges::count_if(m_labs,
+        [&](const LabInfo& other) { return other.origin == lab.origin && other.isChallenge == lab.isChallenge; }));
 }
 
-Result<LabInfo> LabList::addOwn(const QString& name, const lab::LabBundle& lab)
+Result<LabInfo> LabList::addOwnLab(const QString& name, const lab::LabBundle& lab)
 {
-    if (m_isChosen)
+    if (m_isRestricted)
         return fail(ErrorKind::Unsupported, tr("this page shows only the exercises of its course").toStdString());
-    const auto folder = ownLabsFolder() + u'/' + name;
+    const auto folder = userLabsFolder() + u'/' + name;
     const auto machine = makeMachineHost();
-    HALAB_TRY(lab.writeOver(machine->host().disk(), folder.toStdString()));
-    return added(folder);
+    HALAB_TRY(lab.extractOver(machine->host().disk(), folder.toStdString()));
+    return loadAddedLab(folder);
 }
 
-Result<LabInfo> LabList::addSent(const QString& name, const lab::LabBundle& lab)
+Result<LabInfo> LabList::addClassLab(const QString& name, const lab::LabBundle& lab)
 {
-    static const QRegularExpression form(QStringLiteral("\\A[a-z0-9][a-z0-9.-]{0,119}\\z"));
-    if (!form.match(name).hasMatch())
+    static const QRegularExpression validName(QStringLiteral("\\A[a-z0-9][a-z0-9.-]{0,119}\\z"));
+    if (!validName.match(name).hasMatch())
         return fail(ErrorKind::InvalidInput, "this is not the name of a lab: " + name.toStdString());
-    const auto folder = sentLabsFolder() + u'/' + name;
+    const auto folder = classLabsFolder() + u'/' + name;
     const auto machine = makeMachineHost();
     auto& disk = machine->host().disk();
     HALAB_TRY(disk.removeAll(folder.toStdString()));
-    const auto newestFirst = QDir(sentLabsFolder()).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Time);
-    for (const auto& old : newestFirst.mid(sentMax - 1))
+    const auto newestFirst = QDir(classLabsFolder()).entryInfoList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Time);
+    for (const auto& old : newestFirst.mid(classLabsMax - 1))
         HALAB_TRY(disk.removeAll(old.filePath().toStdString()));
-    HALAB_TRY(lab.layOut(disk, folder.toStdString()));
-    return added(folder);
+    HALAB_TRY(lab.extractTo(disk, folder.toStdString()));
+    return loadAddedLab(folder);
 }
 
-Result<LabInfo> LabList::added(const QString& folder)
+Result<LabInfo> LabList::loadAddedLab(const QString& folder)
 {
     syncStorage();
-    m_read.remove(folder);
+    m_cache.remove(folder);
     refresh();
-    if (auto lab = inFolder(folder))
+    if (auto lab = findByFolder(folder))
         return *std::move(lab);
     return fail(ErrorKind::Limit, "the lab is in " + folder.toStdString() + ", but this list has no room for it");
 }
 
 Status LabList::remove(const LabInfo& lab)
 {
-    if (!m_read.contains(lab.folder))
+    if (!m_cache.contains(lab.folder))
         return fail(ErrorKind::NotFound, "there is no such lab: " + lab.folder.toStdString());
     const auto machine = makeMachineHost();
     auto removed = machine->host().disk().removeAll(lab.folder.toStdString());
@@ -135,15 +135,16 @@ Status LabList::remove(const LabInfo& lab)
     return removed;
 }
 
-QStringList LabList::showOnly(const QStringList& names, const QString& packedFolder, const QString& title)
+QStringList LabList::restrictTo(const QStringList& names, const QString& packedFolder, const QString& title)
 {
     const auto packed = packedFolder.isEmpty() ? QStringList() : labFoldersIn(packedFolder);
-    ChapterInfo chapter{.title = title.isEmpty() ? QObject::tr("All exercises") : title, .needs = {}, .labs = {}};
+    ChapterInfo chapter{
+        .title = title.isEmpty() ? QObject::tr("All exercises") : title, .prerequisites = {}, .labs = {}};
     QStringList missing;
     for (const auto& name : names) {
         auto lab = find(name);
         if (const auto folder = packedFolder + u'/' + name; packed.contains(folder)) {
-            lab = readLab(folder);
+            lab = readLabInfo(folder);
             lab->id = QStringLiteral("packed.") + name;
             lab->origin = LabInfo::Origin::Course;
         }
@@ -155,69 +156,70 @@ QStringList LabList::showOnly(const QStringList& names, const QString& packedFol
     for (auto& lab : chapter.labs)
         lab.isChallenge = false; // an explicitly selected lab is not optional
     numberLabs(chapter.labs);
-    m_course = {};
+    m_baseCourse = {};
     if (!chapter.labs.isEmpty())
-        m_course.chapters << chapter;
-    m_isChosen = true;
-    readFolders();
-    publish();
+        m_baseCourse.chapters << chapter;
+    m_isRestricted = true;
+    scanFolders();
+    rebuildAndNotify();
     return missing;
 }
 
 void LabList::refresh()
 {
-    if (readFolders())
-        publish();
+    if (scanFolders())
+        rebuildAndNotify();
 }
 
 /// Updates the cache from disk. Returns true if anything changed.
-bool LabList::readFolders()
+bool LabList::scanFolders()
 {
-    QMap<QString, Read> read;
+    QMap<QString, CachedLab> cache;
     bool isChanged = false;
-    const auto take = [&](const QString& folder, const QString& id, LabInfo::Origin origin) {
-        auto& one = read[folder] = m_read.value(folder);
-        auto stamp = stampOfFolder(folder);
-        if (one.lab.error.isEmpty() && one.lab.id == id && one.stamp == stamp)
+    const auto scanLab = [&](const QString& folder, const QString& id, LabInfo::Origin origin) {
+        auto& entry = cache[folder] = m_cache.value(folder);
+        auto fingerprint = folderFingerprint(folder);
+        if (entry.lab.error.isEmpty() && entry.lab.id == id && entry.fingerprint == fingerprint)
             return; // broken labs are always reread: the error may be outside their folder
-        const auto before = std::exchange(one, {.stamp = std::move(stamp), .lab = readLab(folder)});
-        one.lab.id = id;
-        one.lab.origin = origin;
-        isChanged = isChanged || before.lab.id != id || before.stamp != one.stamp || before.lab.error != one.lab.error;
+        const auto previous = std::exchange(entry, {.fingerprint = std::move(fingerprint), .lab = readLabInfo(folder)});
+        entry.lab.id = id;
+        entry.lab.origin = origin;
+        isChanged = isChanged || previous.lab.id != id || previous.fingerprint != entry.fingerprint ||
+            previous.lab.error != entry.lab.error;
     };
-    const auto own = m_isChosen ? QStringList() : ownLabFolders();
-    for (const auto& folder : own.mid(0, labsInFolderMax))
-        take(folder, ownLabId(folder), LabInfo::Origin::Own);
-    for (const auto& folder : labFoldersIn(sentLabsFolder()).mid(0, sentMax))
-        take(folder, sentId(QFileInfo(folder).fileName()), LabInfo::Origin::Class);
-    QString trouble;
-    if (own.size() > labsInFolderMax)
-        trouble = tr("%1 has more than %2 labs. Only the first %2 are shown.")
-                      .arg(shownLine(ownLabsFolder()), QString::number(labsInFolderMax));
-    else if (isOwnLabsFolderLost())
-        trouble = tr("The folder of your own labs is not there: %1").arg(shownLine(ownLabsFolder()));
-    isChanged = isChanged || read.size() != m_read.size() || trouble != m_trouble;
-    m_read = std::move(read);
-    m_trouble = trouble;
+    const auto ownFolders = m_isRestricted ? QStringList() : listUserLabs();
+    for (const auto& folder : ownFolders.mid(0, labsInFolderMax))
+        scanLab(folder, userLabId(folder), LabInfo::Origin::Own);
+    for (const auto& folder : labFoldersIn(classLabsFolder()).mid(0, classLabsMax))
+        scanLab(folder, classLabId(QFileInfo(folder).fileName()), LabInfo::Origin::Class);
+    QString warning;
+    if (ownFolders.size() > labsInFolderMax)
+        warning = tr("%1 has more than %2 labs. Only the first %2 are shown.")
+                      .arg(sanitizeLine(userLabsFolder()), QString::number(labsInFolderMax));
+    else if (isUserLabsFolderMissing())
+        warning = tr("The folder of your own labs is not there: %1").arg(sanitizeLine(userLabsFolder()));
+    isChanged = isChanged || cache.size() != m_cache.size() || warning != m_ownLabsWarning;
+    m_cache = std::move(cache);
+    m_ownLabsWarning = warning;
     return isChanged;
 }
 
-void LabList::publish()
+void LabList::rebuildAndNotify()
 {
-    m_shown = m_course;
-    m_shown.trouble = m_trouble;
+    m_combinedCourse = m_baseCourse;
+    m_combinedCourse.ownLabsWarning = m_ownLabsWarning;
     for (const auto origin : {LabInfo::Origin::Own, LabInfo::Origin::Class}) {
         ChapterInfo chapter{.title = origin == LabInfo::Origin::Own ? tr("Your own labs") : tr("From your class"),
-            .needs = {},
+            .prerequisites = {},
             .labs = {}};
-        for (const auto& one : std::as_const(m_read))
-            if (one.lab.origin == origin)
-                chapter.labs << one.lab;
+        for (const auto& entry : std::as_const(m_cache))
+            if (entry.lab.origin == origin)
+                chapter.labs << entry.lab;
         numberLabs(chapter.labs);
         if (!chapter.labs.isEmpty())
-            m_shown.chapters.prepend(chapter); // first, so that the long course doesn't hide them
+            m_combinedCourse.chapters.prepend(chapter); // first, so that the long course doesn't hide them
     }
-    m_labs = m_shown.labs();
+    m_labs = m_combinedCourse.labs();
     Q_EMIT changed();
 }
 

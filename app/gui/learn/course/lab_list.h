@@ -21,33 +21,33 @@ class LabList : public QObject {
     Q_OBJECT
 
 public:
-    static constexpr qsizetype sentMax = 50; ///< the oldest are deleted beyond this limit
+    static constexpr qsizetype classLabsMax = 50; ///< the oldest are deleted beyond this limit
 
     /// `labsFolder` holds the course.
     explicit LabList(const QString& labsFolder, QObject* parent = nullptr);
 
-    const CourseInfo& course() const { return m_shown; }
+    const CourseInfo& course() const { return m_combinedCourse; }
     const QList<LabInfo>& labs() const { return m_labs; } ///< class labs, then own labs, then the course
     /// Finds a lab by id, or else by folder name.
     std::optional<LabInfo> find(const QString& name) const;
     /// Finds a lab by its folder, for example to identify the running lab. The `id` in lab.yaml is not unique enough
     /// for that.
-    std::optional<LabInfo> inFolder(const QString& folder) const;
+    std::optional<LabInfo> findByFolder(const QString& folder) const;
     /// Counts the labs with the same origin and type as `lab`: the 31 in "exercise 7 of 31".
-    int countBeside(const LabInfo& lab) const;
+    int countInCategory(const LabInfo& lab) const;
 
     /// Writes a lab to the subfolder `name` of the user's own labs folder, overwriting existing files.
-    Result<LabInfo> addOwn(const QString& name, const lab::LabBundle& lab);
+    Result<LabInfo> addOwnLab(const QString& name, const lab::LabBundle& lab);
     /// Stores a lab received from a class. It replaces an earlier lab of the same name and inherits its progress.
     /// `name` must be 1 to 120 lowercase letters, digits, dashes and dots. The lab's id is classLabId(name).
-    Result<LabInfo> addSent(const QString& name, const lab::LabBundle& lab);
-    static QString sentId(const QString& name) { return QStringLiteral("class.") + name; }
+    Result<LabInfo> addClassLab(const QString& name, const lab::LabBundle& lab);
+    static QString classLabId(const QString& name) { return QStringLiteral("class.") + name; }
     /// Deletes the folder of an own lab or class lab. The stored progress is retained.
     Status remove(const LabInfo& lab);
 
     /// Replaces the course with the named labs, in the given order, and hides the user's own labs. Each name is looked
     /// up in `packedFolder` (giving the id "packed.NAME"), then in the course. Returns the names that were not found.
-    QStringList showOnly(const QStringList& names, const QString& packedFolder = {}, const QString& title = {});
+    QStringList restrictTo(const QStringList& names, const QString& packedFolder = {}, const QString& title = {});
 
     /// Rescans the folders and emits changed() if needed. On the desktop, this also happens every two seconds.
     void refresh();
@@ -57,21 +57,21 @@ Q_SIGNALS:
 
 private:
     /// A lab's metadata, with the fingerprint that its folder had when it was read.
-    struct Read {
-        QString stamp;
+    struct CachedLab {
+        QString fingerprint;
         LabInfo lab;
     };
 
-    bool readFolders();
-    void publish();
-    Result<LabInfo> added(const QString& folder);
+    bool scanFolders();
+    void rebuildAndNotify();
+    Result<LabInfo> loadAddedLab(const QString& folder);
 
-    CourseInfo m_course; ///< excludes own labs and class labs
-    bool m_isChosen = false; ///< set by restrictTo()
-    QMap<QString, Read> m_read; ///< own labs and class labs, by folder
-    QString m_trouble;
+    CourseInfo m_baseCourse; ///< excludes own labs and class labs
+    bool m_isRestricted = false; ///< set by restrictTo()
+    QMap<QString, CachedLab> m_cache; ///< own labs and class labs, by folder
+    QString m_ownLabsWarning;
     /// m_baseCourse plus the chapters for own labs and class labs.
-    CourseInfo m_shown;
+    CourseInfo m_combinedCourse;
     QList<LabInfo> m_labs;
 };
 

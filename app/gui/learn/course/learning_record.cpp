@@ -9,45 +9,45 @@
 
 namespace halab::app {
 
-namespace learning_record_detail {
+namespace {
 
 // The data is "1." and gzipped JSON in base64url, which every platform stores unchanged:
 // {KEY: {"score": 57, "finished": false, "step": "…", "run": "…"}}
-constexpr QLatin1String version("1.");
-constexpr auto letters = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
-constexpr std::size_t plainBytesMax = 1024UL * 1024;
+constexpr QLatin1String recordVersionPrefix("1.");
+constexpr auto recordBase64Options = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
+constexpr std::size_t recordJsonBytesMax = 1024UL * 1024;
 
 /// Returns a short hash of the lab's id, to save space in the record.
-std::string keyOf(const LabInfo& lab) { return sha256Hex(lab.id.toStdString()).substr(0, 8); }
+std::string recordKeyOf(const LabInfo& lab) { return sha256Hex(lab.id.toStdString()).substr(0, 8); }
 
-struct Begun {
+struct StartedLab {
     LabInfo lab;
     LabProgress progress;
     std::optional<lab::SavedRun> run = {};
 };
 
 /// Returns an empty string if the result would exceed the size limits.
-QString dataOf(const std::vector<Begun>& begun)
+QString encodeRecordData(const std::vector<StartedLab>& started)
 {
     json::Writer out;
     out.beginObject();
-    for (const auto& [lab, progress, run] : begun) {
-        out.key(keyOf(lab)).beginObject().field("score", progress.score).field("finished", progress.finished);
+    for (const auto& [lab, progress, run] : started) {
+        out.key(recordKeyOf(lab)).beginObject().field("score", progress.score).field("finished", progress.finished);
         if (run)
             out.field("step", progress.step.toStdString()).field("run", toJson(*run));
         out.endObject();
     }
-    const auto& plain = out.endObject().text();
-    const QString data = version + QLatin1String(QByteArray::fromStdString(gzip(plain, 9)).toBase64(letters));
-    return plain.size() <= plainBytesMax && data.size() <= LearningRecord::dataLettersMax ? data : QString();
+    const auto& jsonText = out.endObject().text();
+    const QString data =
+        recordVersionPrefix + QLatin1String(QByteArray::fromStdString(gzip(jsonText, 9)).toBase64(recordBase64Options));
+    return jsonText.size() <= recordJsonBytesMax && data.size() <= LearningRecord::dataLengthMax ? data : QString();
 }
 
-} // namespace learning_record_detail
+} // namespace
 
-LearningRecord learningRecordOf(const QList<LabInfo>& labs, const QString& last)
+LearningRecord makeLearningRecord(const QList<LabInfo>& labs, const QString& lastLabId)
 {
-    namespace detail = learning_record_detail;
-    std::vector<detail::Begun> begun;
+    std::vector<StartedLab> started;
     int points = 0;
     bool isFinished = !labs.isEmpty(), isPassed = isFinished;
     for (const auto& lab : labs) {
@@ -56,44 +56,45 @@ LearningRecord learningRecordOf(const QList<LabInfo>& labs, const QString& last)
         isFinished = isFinished && progress.finished;
         isPassed = isPassed && progress.isPassed(lab.passPoints);
         if (progress.score >= 0)
-            begun.insert(lab.id == last ? begun.begin() : begun.end(), {.lab = lab, .progress = progress});
+            started.insert(lab.id == lastLabId ? started.begin() : started.end(), {.lab = lab, .progress = progress});
     }
-    for (auto& one : begun) {
-        one.run = SavedRuns::load(one.lab.id);
-        if (one.run && detail::dataOf(begun).isEmpty())
-            one.run.reset();
+    for (auto& entry : started) {
+        entry.run = SavedRuns::load(entry.lab.id);
+        if (entry.run && encodeRecordData(started).isEmpty())
+            entry.run.reset();
     }
     return {.status = QString::fromLatin1(isPassed ? "passed"
                     : isFinished                   ? "completed"
                                                    : "incomplete"),
         .score = labs.isEmpty() ? 0 : points / int(labs.size()),
-        .location = last,
-        .data = detail::dataOf(begun)};
+        .location = lastLabId,
+        .data = encodeRecordData(started)};
 }
 
-Status bringLearningRecord(const LearningRecord& record, const QList<LabInfo>& labs)
+Status importLearningRecord(const LearningRecord& record, const QList<LabInfo>& labs)
 {
-    namespace detail = learning_record_detail;
     if (record.data.isEmpty())
         return {};
-    if (!record.data.startsWith(detail::version) || record.data.size() > LearningRecord::dataLettersMax)
+    if (!record.data.startsWith(recordVersionPrefix) || record.data.size() > LearningRecord::dataLengthMax)
         return fail(ErrorKind::InvalidInput, "this release of HA Lab has not written it");
-    const auto bytes = QByteArray::fromBase64(record.data.mid(detail::version.size()).toLatin1(), detail::letters);
-    const auto text = gunzip(bytes.toStdString(), detail::plainBytesMax);
+    const auto bytes =
+        QByteArray::fromBase64(record.data.mid(recordVersionPrefix.size()).toLatin1(), recordBase64Options);
+    const auto text = gunzip(bytes.toStdString(), recordJsonBytesMax);
     HALAB_TRY(text);
-    const auto all = json::parse(*text);
-    HALAB_TRY(all);
+    const auto root = json::parse(*text);
+    HALAB_TRY(root);
     auto ordered = labs; // save the most recent lab last, so that the start page offers it
     std::ranges::stable_partition(ordered, [&](const LabInfo& lab) { return lab.id != record.location; });
     for (const auto& lab : ordered) {
-        const auto& kept = (*all)[detail::keyOf(lab)];
-        if (kept.isNull())
+        const auto& entry = (*root)[recordKeyOf(lab)];
+        if (entry.isNull())
             continue;
-        if (const auto run = lab::savedRunFrom(kept["run"].text()))
-            SavedRuns::keep(lab.id, *run);
-        const LabProgress progress{.score = int(std::clamp(kept["score"].numberOr(0), 0.0, double(LabInfo::pointsMax))),
-            .finished = kept["finished"].boolOr(false),
-            .step = QString::fromStdString(kept["step"].text())};
+        if (const auto run = lab::parseSavedRun(entry["run"].text()))
+            SavedRuns::overwrite(lab.id, *run);
+        const LabProgress progress{
+            .score = int(std::clamp(entry["score"].numberOr(0), 0.0, double(LabInfo::pointsMax))),
+            .finished = entry["finished"].boolOr(false),
+            .step = QString::fromStdString(entry["step"].text())};
         progress.save(lab.id);
     }
     return {};

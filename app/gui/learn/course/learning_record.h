@@ -11,9 +11,9 @@ namespace halab::app {
 /// Builds the record from the stored progress. Its score is the mean of the labs' scores. The course is "completed"
 /// when all labs are finished, and "passed" when all are passed. The data always includes the scores, plus as many
 /// saved runs as fit, starting with that of `lastLabId`.
-LearningRecord learningRecordOf(const QList<LabInfo>& labs, const QString& last);
+LearningRecord makeLearningRecord(const QList<LabInfo>& labs, const QString& lastLabId);
 
 /// Restores the progress of those `labs` that appear in `record`.
-Status bringLearningRecord(const LearningRecord& record, const QList<LabInfo>& labs);
+Status importLearningRecord(const LearningRecord& record, const QList<LabInfo>& labs);
 
 } // namespace halab::app

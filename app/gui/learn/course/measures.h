@@ -6,10 +6,10 @@
 
 namespace halab::app {
 
-inline int atTextSize(int pixels)
+inline int scaledToFont(int pixels)
 {
-    constexpr int drawnFor = 13;
-    return pixels * Theme::letter() / drawnFor;
+    constexpr int designFontSize = 13;
+    return pixels * Theme::letter() / designFontSize;
 }
 
 } // namespace halab::app

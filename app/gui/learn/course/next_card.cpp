@@ -15,140 +15,145 @@ namespace halab::app {
 
 namespace {
 
-QString leadOf(WhatNext::Why why, const QString& level)
+QString recommendationReasonText(LabRecommendation::Reason reason, const QString& level)
 {
-    switch (why) {
-    case WhatNext::Why::Begin:
-        return NextCard::tr("Start here");
-    case WhatNext::Why::GoOn:
-        return NextCard::tr("Not finished yet");
-    case WhatNext::Why::Next:
-        return NextCard::tr("Next in the course");
-    case WhatNext::Why::Further:
+    switch (reason) {
+    case LabRecommendation::Reason::FirstExercise:
+        return NextExerciseCard::tr("Start here");
+    case LabRecommendation::Reason::Resume:
+        return NextExerciseCard::tr("Not finished yet");
+    case LabRecommendation::Reason::NextUnfinished:
+        return NextExerciseCard::tr("Next in the course");
+    case LabRecommendation::Reason::BeyondSelection:
         return level.isEmpty()
-            ? NextCard::tr("You have finished the exercises that you chose. Next in the course")
-            : NextCard::tr("All exercises for the level “%1” are done. Next in the course").arg(levelName(level));
-    case WhatNext::Why::Better:
-        return NextCard::tr("All exercises are done. You have the fewest points in this one");
-    case WhatNext::Why::Nothing:
+            ? NextExerciseCard::tr("You have finished the exercises that you chose. Next in the course")
+            : NextExerciseCard::tr("All exercises for the level “%1” are done. Next in the course")
+                  .arg(levelName(level));
+    case LabRecommendation::Reason::ImproveScore:
+        return NextExerciseCard::tr("All exercises are done. You have the fewest points in this one");
+    case LabRecommendation::Reason::NoExercise:
         break;
     }
     return {};
 }
 
-QString aboutOf(WhatNext::Why why, const LabInfo& lab, const LabProgress& progress)
+QString recommendationDescription(LabRecommendation::Reason reason, const LabInfo& lab, const LabProgress& progress)
 {
-    if (why != WhatNext::Why::GoOn)
+    if (reason != LabRecommendation::Reason::Resume)
         return lab.summary;
-    const auto kept = progress.isKept
-        ? NextCard::tr("The lab replays the steps that you have finished. Then you continue from there.")
-        : NextCard::tr("The exercise starts again. You keep your best score.");
-    return progress.step.isEmpty() ? kept : NextCard::tr("You stopped at “%1”.").arg(progress.step) + u' ' + kept;
+    const auto resumeHint = progress.hasSavedRun
+        ? NextExerciseCard::tr("The lab replays the steps that you have finished. Then you continue from there.")
+        : NextExerciseCard::tr("The exercise starts again. You keep your best score.");
+    return progress.step.isEmpty()
+        ? resumeHint
+        : NextExerciseCard::tr("You stopped at “%1”.").arg(progress.step) + u' ' + resumeHint;
 }
 
 } // namespace
 
-NextCard::NextCard(QWidget* parent)
+NextExerciseCard::NextExerciseCard(QWidget* parent)
     : QFrame(parent)
-    , m_picture(new ClusterPicture(this))
-    , m_row(new QHBoxLayout)
-    , m_lead(new WrapLabel(this))
+    , m_thumbnail(new ClusterThumbnail(this))
+    , m_contentLayout(new QHBoxLayout)
+    , m_reasonLabel(new WrapLabel(this))
     , m_title(new WrapLabel(this))
-    , m_about(new WrapLabel(this))
-    , m_level(new QLabel(this))
-    , m_facts(new QLabel(this))
+    , m_description(new WrapLabel(this))
+    , m_levelBadge(new QLabel(this))
+    , m_durationAndPointsLabel(new QLabel(this))
     , m_button(new QPushButton(this))
 {
     setProperty("card", "current");
-    auto* whole = new QHBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
-    whole->addWidget(m_picture);
+    auto* outerLayout = new QHBoxLayout(this);
+    outerLayout->setContentsMargins(0, 0, 0, 0);
+    outerLayout->setSpacing(0);
+    outerLayout->addWidget(m_thumbnail);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(3);
-    m_lead->setProperty("role", "muted");
-    m_about->setProperty("role", "muted");
-    m_facts->setProperty("role", "muted");
+    m_reasonLabel->setProperty("role", "muted");
+    m_description->setProperty("role", "muted");
+    m_durationAndPointsLabel->setProperty("role", "muted");
     auto* facts = new QHBoxLayout;
     facts->setSpacing(10);
-    facts->addWidget(m_level);
-    facts->addWidget(m_facts, 1);
+    facts->addWidget(m_levelBadge);
+    facts->addWidget(m_durationAndPointsLabel, 1);
     texts->addStretch(1);
-    texts->addWidget(m_lead);
+    texts->addWidget(m_reasonLabel);
     texts->addWidget(m_title);
-    texts->addWidget(m_about);
+    texts->addWidget(m_description);
     texts->addSpacing(4);
     texts->addLayout(facts);
     texts->addStretch(1);
-    m_row->setContentsMargins(22, 14, 22, 14);
-    m_row->setSpacing(16);
-    m_row->addLayout(texts, 1);
-    m_row->addWidget(m_button, 0, Qt::AlignVCenter);
-    whole->addLayout(m_row, 1);
+    m_contentLayout->setContentsMargins(22, 14, 22, 14);
+    m_contentLayout->setSpacing(16);
+    m_contentLayout->addLayout(texts, 1);
+    m_contentLayout->addWidget(m_button, 0, Qt::AlignVCenter);
+    outerLayout->addLayout(m_contentLayout, 1);
     m_button->setObjectName(QStringLiteral("continue"));
     m_button->setProperty("kind", "primary");
     connect(m_button, &QPushButton::clicked, this, [this] {
-        if (m_goesOn)
-            Q_EMIT continueWanted();
+        if (m_resumesSavedRun)
+            Q_EMIT resumeRequested();
         else
-            Q_EMIT openWanted();
+            Q_EMIT openRequested();
     });
-    connect(&Theme::instance(), &Theme::changed, this, &NextCard::dress);
-    dress();
+    connect(&Theme::instance(), &Theme::changed, this, &NextExerciseCard::applyTheme);
+    applyTheme();
 }
 
-void NextCard::dress()
+void NextExerciseCard::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
     m_title->setFont(Theme::font(1.3, QFont::DemiBold));
-    m_level->setFont(Theme::font(11.0 / 13, QFont::DemiBold));
-    m_level->setStyleSheet(QStringLiteral("color:%1; background:%2; border-radius:5px; padding:2px 8px;")
-                               .arg(colors.accentText.name(), colors.accentSoft.name()));
+    m_levelBadge->setFont(Theme::font(11.0 / 13, QFont::DemiBold));
+    m_levelBadge->setStyleSheet(QStringLiteral("color:%1; background:%2; border-radius:5px; padding:2px 8px;")
+                                    .arg(colors.accentText.name(), colors.accentSoft.name()));
     m_button->setStyleSheet(QStringLiteral("min-height:%1px; min-width:%2px;")
-                                .arg(Theme::target(atTextSize(30)))
-                                .arg(atTextSize(58))); // excluding padding and border
-    arrange();
+                                .arg(Theme::target(scaledToFont(30)))
+                                .arg(scaledToFont(58))); // excluding padding and border
+    updateLayout();
 }
 
-void NextCard::arrange()
+void NextExerciseCard::updateLayout()
 {
-    constexpr int pictureWidth = 252, withPicture = 640, withButtonBeside = 420;
-    m_picture->setFixedWidth(atTextSize(pictureWidth));
-    m_picture->setVisible(width() >= atTextSize(withPicture));
-    m_row->setDirection(width() >= atTextSize(withButtonBeside) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    constexpr int thumbnailWidth = 252, showThumbnailWidthMin = 640, sideBySideWidthMin = 420;
+    m_thumbnail->setFixedWidth(scaledToFont(thumbnailWidth));
+    m_thumbnail->setVisible(width() >= scaledToFont(showThumbnailWidthMin));
+    m_contentLayout->setDirection(
+        width() >= scaledToFont(sideBySideWidthMin) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
 /// Avoids setMinimumHeight(), which would override the larger height that the texts need on a phone. Requests no width,
 /// or the card could never get narrow enough to hide its thumbnail.
-QSize NextCard::minimumSizeHint() const
+QSize NextExerciseCard::minimumSizeHint() const
 {
-    constexpr int lowest = 136;
-    return {1, std::max(QFrame::minimumSizeHint().height(), atTextSize(lowest))};
+    constexpr int heightMin = 136;
+    return {1, std::max(QFrame::minimumSizeHint().height(), scaledToFont(heightMin))};
 }
 
-void NextCard::resizeEvent(QResizeEvent* event)
+void NextExerciseCard::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
-void NextCard::present(WhatNext::Why why, const LabInfo& lab, const LabProgress& progress, const QString& level)
+void NextExerciseCard::setRecommendation(
+    LabRecommendation::Reason reason, const LabInfo& lab, const LabProgress& progress, const QString& level)
 {
-    m_picture->setLab(lab);
-    m_lead->setText(leadOf(why, level));
-    m_title->setText(QStringLiteral("%1  %2").arg(lab.mark(), lab.title));
-    m_about->setText(aboutOf(why, lab, progress));
-    m_about->setVisible(!m_about->text().isEmpty());
-    m_level->setText(levelName(lab.level));
+    m_thumbnail->setLab(lab);
+    m_reasonLabel->setText(recommendationReasonText(reason, level));
+    m_title->setText(QStringLiteral("%1  %2").arg(lab.numberLabel(), lab.title));
+    m_description->setText(recommendationDescription(reason, lab, progress));
+    m_description->setVisible(!m_description->text().isEmpty());
+    m_levelBadge->setText(levelName(lab.level));
     const auto points = progress.score > 0 ? tr("%1 of %2 points").arg(progress.score).arg(LabInfo::pointsMax)
                                            : tr("%1 points").arg(LabInfo::pointsMax);
-    m_facts->setText(tr("%1 min").arg(lab.minutes) + QStringLiteral("   ") + points);
-    m_goesOn = why == WhatNext::Why::GoOn && progress.isKept;
-    m_button->setText(m_goesOn             ? tr("Continue")
-            : why == WhatNext::Why::GoOn   ? tr("Start over")
-            : why == WhatNext::Why::Better ? tr("Play again")
-                                           : tr("Start"));
-    m_button->setAccessibleDescription(m_lead->text() + QStringLiteral(": ") + lab.title);
+    m_durationAndPointsLabel->setText(tr("%1 min").arg(lab.minutes) + QStringLiteral("   ") + points);
+    m_resumesSavedRun = reason == LabRecommendation::Reason::Resume && progress.hasSavedRun;
+    m_button->setText(m_resumesSavedRun                         ? tr("Continue")
+            : reason == LabRecommendation::Reason::Resume       ? tr("Start over")
+            : reason == LabRecommendation::Reason::ImproveScore ? tr("Play again")
+                                                                : tr("Start"));
+    m_button->setAccessibleDescription(m_reasonLabel->text() + QStringLiteral(": ") + lab.title);
 }
 
 } // namespace halab::app

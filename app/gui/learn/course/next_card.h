@@ -10,41 +10,42 @@ class QPushButton;
 
 namespace halab::app {
 
-class ClusterPicture;
+class ClusterThumbnail;
 class WrapLabel;
 
 /// The card at the top of the start page that recommends an exercise, with a button to start it.
-class NextCard : public QFrame {
+class NextExerciseCard : public QFrame {
     Q_OBJECT
 
 public:
-    explicit NextCard(QWidget* parent = nullptr);
+    explicit NextExerciseCard(QWidget* parent = nullptr);
 
     /// `level` is the selected level filter, or empty.
-    void present(WhatNext::Why why, const LabInfo& lab, const LabProgress& progress, const QString& level);
+    void setRecommendation(
+        LabRecommendation::Reason reason, const LabInfo& lab, const LabProgress& progress, const QString& level);
     QPushButton* button() const { return m_button; }
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void openWanted();
-    void continueWanted(); ///< at the step where the student stopped
+    void openRequested();
+    void resumeRequested(); ///< at the step where the student stopped
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void dress();
-    void arrange();
+    void applyTheme();
+    void updateLayout();
 
-    ClusterPicture* m_picture;
-    QBoxLayout* m_row;
-    WrapLabel* m_lead;
+    ClusterThumbnail* m_thumbnail;
+    QBoxLayout* m_contentLayout;
+    WrapLabel* m_reasonLabel;
     WrapLabel* m_title;
-    WrapLabel* m_about;
-    QLabel* m_level;
-    QLabel* m_facts;
+    WrapLabel* m_description;
+    QLabel* m_levelBadge;
+    QLabel* m_durationAndPointsLabel;
     QPushButton* m_button;
-    bool m_goesOn = false; ///< the button resumes instead of starting over
+    bool m_resumesSavedRun = false; ///< the button resumes instead of starting over
 };
 
 } // namespace halab::app

@@ -22,43 +22,43 @@ OwnClusterCard::OwnClusterCard(QWidget* parent)
     column->setContentsMargins(22, 14, 22, 14);
     column->setSpacing(4);
     m_title = new QLabel(tr("Your own cluster"), this);
-    auto* about = new WrapLabel(this);
-    about->setText(
+    auto* description = new WrapLabel(this);
+    description->setText(
         tr("Build a new cluster, or start one from your own configuration files. Nothing leaves this machine."));
-    about->setProperty("role", "muted");
-    m_build = new QPushButton(tr("Build cluster…"), this);
-    m_build->setObjectName(QStringLiteral("buildCluster"));
-    m_build->setToolTip(keysHere(tr("Ctrl+N")));
-    m_open = new QPushButton(tr("Open files…"), this);
-    m_open->setObjectName(QStringLiteral("openFiles"));
-    m_open->setToolTip(tr("Ctrl+O"));
-    auto* running = new QPushButton(tr("Open a running cluster…"), this);
-    running->setObjectName(QStringLiteral("openRunning"));
-    running->setToolTip(tr("Watch servers that are running. HA Lab only reads from them."));
-    running->setVisible(can(Ability::Sockets));
+    description->setProperty("role", "muted");
+    m_buildButton = new QPushButton(tr("Build cluster…"), this);
+    m_buildButton->setObjectName(QStringLiteral("buildCluster"));
+    m_buildButton->setToolTip(platformKeys(tr("Ctrl+N")));
+    m_openButton = new QPushButton(tr("Open files…"), this);
+    m_openButton->setObjectName(QStringLiteral("openFiles"));
+    m_openButton->setToolTip(tr("Ctrl+O"));
+    auto* watchButton = new QPushButton(tr("Open a running cluster…"), this);
+    watchButton->setObjectName(QStringLiteral("openRunning"));
+    watchButton->setToolTip(tr("Watch servers that are running. HA Lab only reads from them."));
+    watchButton->setVisible(hasCapability(Capability::Sockets));
     auto* buttons = new QWidget(this);
     auto* flow = new FlowLayout(buttons, 8, 4);
-    for (auto* button : {m_build, m_open, running})
+    for (auto* button : {m_buildButton, m_openButton, watchButton})
         flow->addWidget(button);
     column->addStretch(1);
     column->addWidget(m_title);
-    column->addWidget(about);
+    column->addWidget(description);
     column->addSpacing(8);
     column->addWidget(buttons);
     column->addStretch(1);
-    connect(m_build, &QPushButton::clicked, this, &OwnClusterCard::buildWanted);
-    connect(m_open, &QPushButton::clicked, this, &OwnClusterCard::openWanted);
-    connect(running, &QPushButton::clicked, this, &OwnClusterCard::runningWanted);
-    connect(&Theme::instance(), &Theme::changed, this, &OwnClusterCard::dress);
-    dress();
+    connect(m_buildButton, &QPushButton::clicked, this, &OwnClusterCard::buildRequested);
+    connect(m_openButton, &QPushButton::clicked, this, &OwnClusterCard::openRequested);
+    connect(watchButton, &QPushButton::clicked, this, &OwnClusterCard::watchRequested);
+    connect(&Theme::instance(), &Theme::changed, this, &OwnClusterCard::applyTheme);
+    applyTheme();
 }
 
-void OwnClusterCard::dress()
+void OwnClusterCard::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
     m_title->setFont(Theme::font(1.1, QFont::DemiBold));
-    m_build->setIcon(symbolIcon(Symbol::Plus, colors.text));
-    m_open->setIcon(symbolIcon(Symbol::Folder, colors.text));
+    m_buildButton->setIcon(symbolIcon(Symbol::Plus, colors.text));
+    m_openButton->setIcon(symbolIcon(Symbol::Folder, colors.text));
 }
 
 } // namespace halab::app

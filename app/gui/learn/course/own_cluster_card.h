@@ -15,16 +15,16 @@ public:
     explicit OwnClusterCard(QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void buildWanted();
-    void openWanted();
-    void runningWanted(); ///< to watch a cluster that is already running
+    void buildRequested();
+    void openRequested();
+    void watchRequested(); ///< to watch a cluster that is already running
 
 private:
-    void dress();
+    void applyTheme();
 
     QLabel* m_title = nullptr;
-    QPushButton* m_build = nullptr;
-    QPushButton* m_open = nullptr;
+    QPushButton* m_buildButton = nullptr;
+    QPushButton* m_openButton = nullptr;
 };
 
 } // namespace halab::app

@@ -20,7 +20,7 @@ public:
     static bool save(const QString& labId, const lab::GuideView& guide, const std::string& timing,
         std::uint64_t seed = 0, bool startedOver = false);
     /// Replaces the saved run unconditionally, for example with an imported one.
-    static void keep(const QString& labId, const lab::SavedRun& run);
+    static void overwrite(const QString& labId, const lab::SavedRun& run);
 };
 
 } // namespace halab::app

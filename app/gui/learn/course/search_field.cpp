@@ -12,10 +12,13 @@ namespace halab::app {
 
 namespace {
 
-QString keyName() { return QKeySequence(Qt::CTRL | Qt::Key_F).toString(QKeySequence::NativeText).replace(u'+', u' '); }
-QFont keyFont() { return Theme::font(11.0 / 13); }
+QString searchShortcutText()
+{
+    return QKeySequence(Qt::CTRL | Qt::Key_F).toString(QKeySequence::NativeText).replace(u'+', u' ');
+}
+QFont shortcutHintFont() { return Theme::font(11.0 / 13); }
 
-void paintLens(QPainter& painter, const QRectF& box, const QColor& color)
+void paintMagnifier(QPainter& painter, const QRectF& box, const QColor& color)
 {
     painter.setPen(QPen(color, box.width() / 8, Qt::SolidLine, Qt::RoundCap));
     painter.setBrush(Qt::NoBrush);
@@ -33,34 +36,35 @@ SearchField::SearchField(const QString& name, QWidget* parent)
     setAccessibleName(name);
     setMaxLength(200);
     setMouseTracking(true);
-    connect(&Theme::instance(), &Theme::changed, this, &SearchField::dress);
-    dress();
+    connect(&Theme::instance(), &Theme::changed, this, &SearchField::applyTheme);
+    applyTheme();
 }
 
-void SearchField::dress()
+void SearchField::applyTheme()
 {
-    const int key = QFontMetrics(keyFont()).horizontalAdvance(keyName()) + atTextSize(14);
-    setTextMargins(atTextSize(20), 0, key, 0);
+    const int hintWidth = QFontMetrics(shortcutHintFont()).horizontalAdvance(searchShortcutText()) + scaledToFont(14);
+    setTextMargins(scaledToFont(20), 0, hintWidth, 0);
     updateGeometry();
 }
 
-QSize SearchField::sizeHint() const { return {atTextSize(250), QLineEdit::sizeHint().height()}; }
+QSize SearchField::sizeHint() const { return {scaledToFont(250), QLineEdit::sizeHint().height()}; }
 
-QSize SearchField::minimumSizeHint() const { return {atTextSize(150), QLineEdit::minimumSizeHint().height()}; }
+QSize SearchField::minimumSizeHint() const { return {scaledToFont(150), QLineEdit::minimumSizeHint().height()}; }
 
-QRect SearchField::cross() const
+QRect SearchField::clearButtonRect() const
 {
     if (text().isEmpty())
         return {};
-    const int side = atTextSize(20);
-    return {width() - side - atTextSize(5), (height() - side) / 2, side, side};
+    const int side = scaledToFont(20);
+    return {width() - side - scaledToFont(5), (height() - side) / 2, side, side};
 }
 
-QRect SearchField::key() const
+QRect SearchField::hintWidth() const
 {
-    const QFontMetrics metrics(keyFont());
-    const int width = metrics.horizontalAdvance(keyName()) + atTextSize(10), height = metrics.height() + atTextSize(2);
-    return {this->width() - width - atTextSize(7), (this->height() - height) / 2, width, height};
+    const QFontMetrics metrics(shortcutHintFont());
+    const int width = metrics.horizontalAdvance(searchShortcutText()) + scaledToFont(10),
+              height = metrics.height() + scaledToFont(2);
+    return {this->width() - width - scaledToFont(7), (this->height() - height) / 2, width, height};
 }
 
 void SearchField::paintEvent(QPaintEvent* event)
@@ -69,19 +73,19 @@ void SearchField::paintEvent(QPaintEvent* event)
     const auto& colors = Theme::instance().colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const int lens = atTextSize(12);
-    paintLens(painter, QRectF(atTextSize(11), (height() - lens) / 2.0, lens, lens), colors.muted);
-    if (const QRectF place = cross(); !place.isEmpty()) {
-        const qreal inset = place.width() * 0.2;
-        drawSymbol(painter, place.adjusted(inset, inset, -inset, -inset), Symbol::Cross, colors.muted);
+    const int iconSize = scaledToFont(12);
+    paintMagnifier(painter, QRectF(scaledToFont(11), (height() - iconSize) / 2.0, iconSize, iconSize), colors.muted);
+    if (const QRectF clearRect = clearButtonRect(); !clearRect.isEmpty()) {
+        const qreal inset = clearRect.width() * 0.2;
+        drawSymbol(painter, clearRect.adjusted(inset, inset, -inset, -inset), Symbol::Cross, colors.muted);
         return;
     }
     painter.setPen(QPen(colors.hairline, 1));
     painter.setBrush(colors.window);
-    painter.drawRoundedRect(QRectF(key()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
+    painter.drawRoundedRect(QRectF(hintWidth()).adjusted(0.5, 0.5, -0.5, -0.5), 4, 4);
     painter.setPen(colors.muted);
-    painter.setFont(keyFont());
-    painter.drawText(key(), Qt::AlignCenter, keyName());
+    painter.setFont(shortcutHintFont());
+    painter.drawText(hintWidth(), Qt::AlignCenter, searchShortcutText());
 }
 
 void SearchField::keyPressEvent(QKeyEvent* event)
@@ -93,7 +97,7 @@ void SearchField::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_Down:
-        Q_EMIT resultsWanted();
+        Q_EMIT focusResultsRequested();
         break;
     default:
         QLineEdit::keyPressEvent(event);
@@ -102,13 +106,13 @@ void SearchField::keyPressEvent(QKeyEvent* event)
 
 void SearchField::mouseMoveEvent(QMouseEvent* event)
 {
-    setCursor(cross().contains(event->position().toPoint()) ? Qt::PointingHandCursor : Qt::IBeamCursor);
+    setCursor(clearButtonRect().contains(event->position().toPoint()) ? Qt::PointingHandCursor : Qt::IBeamCursor);
     QLineEdit::mouseMoveEvent(event);
 }
 
 void SearchField::mousePressEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton && cross().contains(event->position().toPoint()))
+    if (event->button() == Qt::LeftButton && clearButtonRect().contains(event->position().toPoint()))
         clear();
     else
         QLineEdit::mousePressEvent(event);

@@ -16,7 +16,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted on Enter or Down, to move the focus to the results.
-    void resultsWanted();
+    void focusResultsRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -25,9 +25,9 @@ protected:
     void mousePressEvent(QMouseEvent* event) override;
 
 private:
-    void dress();
-    QRect cross() const; ///< a null rectangle while the field is empty
-    QRect key() const; ///< the hint is only painted while the field is empty
+    void applyTheme();
+    QRect clearButtonRect() const; ///< a null rectangle while the field is empty
+    QRect hintWidth() const; ///< the hint is only painted while the field is empty
 };
 
 } // namespace halab::app

@@ -14,82 +14,83 @@ namespace halab::app {
 
 namespace {
 
-const QString wayKey = QStringLiteral("course/way"), wholeCourseTab = QStringLiteral("way");
+const QString trackSettingsKey = QStringLiteral("course/way"), wholeCourseTabId = QStringLiteral("way");
 
-QString tabOfWay(const WayInfo& way) { return wholeCourseTab + u'-' + way.id; }
+QString trackTabId(const TrackInfo& track) { return wholeCourseTabId + u'-' + track.id; }
 
 } // namespace
 
-WayChoice::WayChoice(QWidget* parent)
+TrackSelector::TrackSelector(QWidget* parent)
     : QWidget(parent)
-    , m_row(new QHBoxLayout(this))
+    , m_layout(new QHBoxLayout(this))
     , m_tabs(new TabStrip(this, TabStrip::Look::Segments))
-    , m_about(new WrapLabel(this))
+    , m_description(new WrapLabel(this))
 {
     m_tabs->setObjectName(QStringLiteral("ways"));
     m_tabs->setAccessibleName(tr("Ways through the course"));
-    m_about->setObjectName(QStringLiteral("wayAbout"));
-    m_about->setProperty("role", "muted");
-    m_row->setContentsMargins(0, 0, 0, 0);
-    m_row->addWidget(m_tabs, 0, Qt::AlignLeft | Qt::AlignVCenter);
-    m_row->addWidget(m_about, 1);
+    m_description->setObjectName(QStringLiteral("wayAbout"));
+    m_description->setProperty("role", "muted");
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->addWidget(m_tabs, 0, Qt::AlignLeft | Qt::AlignVCenter);
+    m_layout->addWidget(m_description, 1);
     connect(m_tabs, &TabStrip::currentChanged, this, [this](const QString& tab) {
-        QSettings().setValue(wayKey, tab);
+        QSettings().setValue(trackSettingsKey, tab);
         refresh();
         Q_EMIT changed();
     });
 }
 
-void WayChoice::setCourse(const CourseInfo& course)
+void TrackSelector::setCourse(const CourseInfo& course)
 {
     m_course = course;
-    QList<TabStrip::Tab> tabs{{.id = wholeCourseTab, .title = tr("Whole course")}};
-    for (const auto& way : course.ways)
-        tabs.append({.id = tabOfWay(way), .title = way.title, .about = way.about});
-    const QSignalBlocker quiet(m_tabs);
+    QList<TabStrip::Tab> tabs{{.id = wholeCourseTabId, .title = tr("Whole course")}};
+    for (const auto& track : course.tracks)
+        tabs.append({.id = trackTabId(track), .title = track.title, .about = track.description});
+    const QSignalBlocker blocker(m_tabs);
     m_tabs->setTabs(tabs);
-    const auto kept = QSettings().value(wayKey).toString();
-    m_tabs->setCurrent(m_tabs->button(kept) != nullptr ? kept : wholeCourseTab);
-    setVisible(!course.ways.isEmpty());
+    const auto storedTab = QSettings().value(trackSettingsKey).toString();
+    m_tabs->setCurrent(m_tabs->button(storedTab) != nullptr ? storedTab : wholeCourseTabId);
+    setVisible(!course.tracks.isEmpty());
 }
 
-void WayChoice::chooseAll() { m_tabs->setCurrent(wholeCourseTab); }
+void TrackSelector::selectWholeCourse() { m_tabs->setCurrent(wholeCourseTabId); }
 
-WayInfo WayChoice::way() const
+TrackInfo TrackSelector::selectedTrack() const
 {
-    const auto found = std::ranges::find(m_course.ways, m_tabs->current(), tabOfWay);
-    return found == m_course.ways.end() ? WayInfo() : *found;
+    const auto found = std::ranges::find(m_course.tracks, m_tabs->current(), trackTabId);
+    return found == m_course.tracks.end() ? TrackInfo() : *found;
 }
 
-void WayChoice::refresh()
+void TrackSelector::refresh()
 {
-    const auto chosen = way();
-    const auto ids = chosen.labs();
-    int own = 0, whole = 0, done = 0;
+    const auto track = selectedTrack();
+    const auto ids = track.labIds();
+    int selfStudyMinutes = 0, classMinutes = 0, done = 0;
     for (const auto& lab : m_course.labs()) {
-        own += (ids.isEmpty() && lab.isOfCourse()) || ids.contains(lab.id) ? lab.minutes : 0;
+        selfStudyMinutes += (ids.isEmpty() && lab.isInCourse()) || ids.contains(lab.id) ? lab.minutes : 0;
         done += int(ids.contains(lab.id) && LabProgress::load(lab.id).finished);
     }
-    for (const auto& day : chosen.days)
+    for (const auto& day : track.days)
         for (const auto& item : day)
-            whole += item.minutes;
+            classMinutes += item.minutes;
     if (ids.isEmpty())
-        return m_about->setText(
-            tr("Everything takes %1. Choose how much time you have.").arg(distanceText(std::chrono::minutes{own})));
-    const auto takes = tr("%1 on your own, %2 in a class. You have done %3 of %4.")
-                           .arg(distanceText(std::chrono::minutes{own}), distanceText(std::chrono::minutes{whole}))
-                           .arg(done)
-                           .arg(ids.size());
-    m_about->setText((chosen.about + u' ' + takes).trimmed());
+        return m_description->setText(tr("Everything takes %1. Choose how much time you have.")
+                                          .arg(distanceText(std::chrono::minutes{selfStudyMinutes})));
+    const auto durationSummary =
+        tr("%1 on your own, %2 in a class. You have done %3 of %4.")
+            .arg(distanceText(std::chrono::minutes{selfStudyMinutes}), distanceText(std::chrono::minutes{classMinutes}))
+            .arg(done)
+            .arg(ids.size());
+    m_description->setText((track.description + u' ' + durationSummary).trimmed());
 }
 
-void WayChoice::resizeEvent(QResizeEvent* event)
+void TrackSelector::resizeEvent(QResizeEvent* event)
 {
-    constexpr int textMin = 420;
+    constexpr int textWidthMin = 420;
     QWidget::resizeEvent(event);
-    const bool isBeside = width() >= m_tabs->sizeHint().width() + atTextSize(textMin);
-    m_row->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    m_row->setSpacing(isBeside ? 14 : 6);
+    const bool isSideBySide = width() >= m_tabs->sizeHint().width() + scaledToFont(textWidthMin);
+    m_layout->setDirection(isSideBySide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_layout->setSpacing(isSideBySide ? 14 : 6);
 }
 
 } // namespace halab::app

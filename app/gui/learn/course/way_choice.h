@@ -13,17 +13,17 @@ class WrapLabel;
 
 /// Lets the student choose a track through the course, and shows how long it takes. The choice is stored in the
 /// settings.
-class WayChoice : public QWidget {
+class TrackSelector : public QWidget {
     Q_OBJECT
 
 public:
-    explicit WayChoice(QWidget* parent = nullptr);
+    explicit TrackSelector(QWidget* parent = nullptr);
 
     /// Shows the tracks of `course`, or hides the widget if it has none.
     void setCourse(const CourseInfo& course);
     /// Returns the lab ids of the selected track, or an empty list if the whole course is selected.
-    QStringList labs() const { return way().labs(); }
-    void chooseAll();
+    QStringList selectedLabIds() const { return selectedTrack().labIds(); }
+    void selectWholeCourse();
     /// Updates the description from the student's stored progress.
     void refresh();
 
@@ -34,12 +34,12 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    WayInfo way() const;
+    TrackInfo selectedTrack() const;
 
     CourseInfo m_course;
-    QBoxLayout* m_row;
+    QBoxLayout* m_layout;
     TabStrip* m_tabs;
-    WrapLabel* m_about;
+    WrapLabel* m_description;
 };
 
 } // namespace halab::app

@@ -4,71 +4,75 @@ namespace halab::app {
 
 namespace {
 
-bool isOfLevel(const LabInfo& lab, const QString& level) { return level.isEmpty() || lab.level == level; }
+bool labMatchesLevel(const LabInfo& lab, const QString& level) { return level.isEmpty() || lab.level == level; }
 
 /// Returns the index of the first valid, unfinished course lab at or after `from` that matches the filters, or -1. A
 /// skipped challenge is returned only if nothing else is left.
-int firstOpen(int from, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
-    const QStringList& way)
+int firstUnfinishedIndex(int from, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
+    const QStringList& trackLabIds)
 {
-    const auto isChosen = [&](int i) {
-        return labs[i].isOfCourse() && isOfLevel(labs[i], level) && (way.isEmpty() || way.contains(labs[i].id));
+    const auto matchesFilters = [&](int i) {
+        return labs[i].isInCourse() && labMatchesLevel(labs[i], level) &&
+            (trackLabIds.isEmpty() || trackLabIds.contains(labs[i].id));
     };
-    int passedOver = -1;
+    int skippedChallenge = -1;
     for (int i = from; i < labs.size(); ++i) {
-        if (progress[i].finished || !labs[i].error.isEmpty() || !isChosen(i))
+        if (progress[i].finished || !labs[i].error.isEmpty() || !matchesFilters(i))
             continue;
         int following = i + 1;
-        while (following < labs.size() && !isChosen(following))
+        while (following < labs.size() && !matchesFilters(following))
             ++following;
         if (!labs[i].isChallenge || !progress.value(following).finished)
             return i;
-        passedOver = passedOver < 0 ? i : passedOver;
+        skippedChallenge = skippedChallenge < 0 ? i : skippedChallenge;
     }
-    return passedOver;
+    return skippedChallenge;
 }
 
-int fewestPoints(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level)
+int lowestScoreIndex(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level)
 {
-    int fewest = -1;
+    int lowest = -1;
     for (int i = 0; i < labs.size(); ++i)
-        if (labs[i].isOfCourse() && labs[i].error.isEmpty() && isOfLevel(labs[i], level))
-            if (fewest < 0 || progress[i].score < progress[fewest].score)
-                fewest = i;
-    return fewest;
+        if (labs[i].isInCourse() && labs[i].error.isEmpty() && labMatchesLevel(labs[i], level))
+            if (lowest < 0 || progress[i].score < progress[lowest].score)
+                lowest = i;
+    return lowest;
 }
 
 } // namespace
 
-WhatNext whatNext(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
-    const QString& left, const QStringList& way)
+LabRecommendation recommendLab(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
+    const QString& interruptedLabId, const QStringList& trackLabIds)
 {
-    bool isNew = true;
+    bool isNewStudent = true;
     for (int i = 0; i < labs.size(); ++i) {
-        const bool isBegun = progress[i].score > 0;
-        isNew = isNew && (!labs[i].isOfCourse() || (!isBegun && !progress[i].finished));
-        if (isBegun && !progress[i].finished && !left.isEmpty() && labs[i].id == left && labs[i].error.isEmpty())
-            return {WhatNext::Why::GoOn, i};
+        const bool isStarted = progress[i].score > 0;
+        isNewStudent = isNewStudent && (!labs[i].isInCourse() || (!isStarted && !progress[i].finished));
+        if (isStarted && !progress[i].finished && !interruptedLabId.isEmpty() && labs[i].id == interruptedLabId &&
+            labs[i].error.isEmpty())
+            return {LabRecommendation::Reason::Resume, i};
     }
-    if (const int next = firstOpen(0, labs, progress, level, way); next >= 0)
-        return {isNew ? WhatNext::Why::Begin : WhatNext::Why::Next, next};
-    if (const int next = firstOpen(0, labs, progress, {}, {}); next >= 0)
-        return {isNew ? WhatNext::Why::Begin : WhatNext::Why::Further, next};
-    const int worst = fewestPoints(labs, progress, level);
-    const int shown = worst >= 0 ? worst : fewestPoints(labs, progress, {});
-    return {shown >= 0 ? WhatNext::Why::Better : WhatNext::Why::Nothing, shown};
+    if (const int next = firstUnfinishedIndex(0, labs, progress, level, trackLabIds); next >= 0)
+        return {
+            isNewStudent ? LabRecommendation::Reason::FirstExercise : LabRecommendation::Reason::NextUnfinished, next};
+    if (const int next = firstUnfinishedIndex(0, labs, progress, {}, {}); next >= 0)
+        return {
+            isNewStudent ? LabRecommendation::Reason::FirstExercise : LabRecommendation::Reason::BeyondSelection, next};
+    const int worst = lowestScoreIndex(labs, progress, level);
+    const int index = worst >= 0 ? worst : lowestScoreIndex(labs, progress, {});
+    return {index >= 0 ? LabRecommendation::Reason::ImproveScore : LabRecommendation::Reason::NoExercise, index};
 }
 
-int nextAfter(int lab, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
-    const QStringList& way)
+int nextLabAfter(int labIndex, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
+    const QStringList& trackLabIds)
 {
-    for (int i = lab + 1; lab >= 0 && !labs[lab].isOfCourse() && i < labs.size(); ++i)
-        if (labs[i].origin == labs[lab].origin && labs[i].isExercise() && !progress[i].finished)
+    for (int i = labIndex + 1; labIndex >= 0 && !labs[labIndex].isInCourse() && i < labs.size(); ++i)
+        if (labs[i].origin == labs[labIndex].origin && labs[i].isExercise() && !progress[i].finished)
             return i;
-    for (const auto& [wanted, ids] : {std::pair(level, way), std::pair(QString(), QStringList())}) {
-        if (const int next = firstOpen(lab + 1, labs, progress, wanted, ids); next >= 0)
+    for (const auto& [levelFilter, ids] : {std::pair(level, trackLabIds), std::pair(QString(), QStringList())}) {
+        if (const int next = firstUnfinishedIndex(labIndex + 1, labs, progress, levelFilter, ids); next >= 0)
             return next;
-        if (const int next = firstOpen(0, labs, progress, wanted, ids); next >= 0 && next != lab)
+        if (const int next = firstUnfinishedIndex(0, labs, progress, levelFilter, ids); next >= 0 && next != labIndex)
             return next;
     }
     return -1;

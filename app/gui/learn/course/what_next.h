@@ -8,18 +8,18 @@
 
 namespace halab::app {
 
-struct WhatNext {
-    enum class Why {
-        Nothing,
-        Begin, ///< the student hasn't started the course
-        GoOn, ///< the student stopped in the middle of this lab
-        Next, ///< the first unfinished lab of the selected level and track
-        Further, ///< the selected level or track is done, so this lab is from outside it
-        Better, ///< all labs are finished, and this one has the lowest score
+struct LabRecommendation {
+    enum class Reason {
+        NoExercise,
+        FirstExercise, ///< the student hasn't started the course
+        Resume, ///< the student stopped in the middle of this lab
+        NextUnfinished, ///< the first unfinished lab of the selected level and track
+        BeyondSelection, ///< the selected level or track is done, so this lab is from outside it
+        ImproveScore, ///< all labs are finished, and this one has the lowest score
     };
 
-    Why why = Why::Nothing;
-    int lab = -1; ///< index into the list of labs, or -1
+    Reason reason = Reason::NoExercise;
+    int labIndex = -1; ///< index into the list of labs, or -1
 };
 
 /// Picks the lab to offer on the start page. Skipped challenges come after everything else, and labs outside the course
@@ -27,12 +27,12 @@ struct WhatNext {
 ///
 /// `progress` has one entry per lab. `level` (as in lab.yaml) and `trackLabIds` are filters, which match everything
 /// when empty. `interruptedLabId` is the lab that the student stopped in, or empty.
-WhatNext whatNext(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
-    const QString& left, const QStringList& way = {});
+LabRecommendation recommendLab(const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
+    const QString& interruptedLabId, const QStringList& trackLabIds = {});
 
 /// Returns the index of the next unfinished exercise after `labIndex`, preferring the given level and track and
 /// wrapping around. Returns -1 if all are finished. A lab outside the course only follows a lab of the same origin.
-int nextAfter(int lab, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
-    const QStringList& way = {});
+int nextLabAfter(int labIndex, const QList<LabInfo>& labs, const QList<LabProgress>& progress, const QString& level,
+    const QStringList& trackLabIds = {});
 
 } // namespace halab::app

@@ -21,14 +21,14 @@ namespace halab::app {
 namespace {
 
 /// A check window of at least this length is a time limit for the student, not an expected duration.
-constexpr auto generous = std::chrono::minutes{10};
+constexpr auto studentTimeLimitMin = std::chrono::minutes{10};
 
-QString windowText(const lab::CheckView& check)
+QString checkWindowText(const lab::CheckView& check)
 {
     const double from = seconds(check.windowFrom), to = seconds(check.windowTo);
     if (to <= 0)
         return {};
-    if (check.isLasting)
+    if (check.mustHoldThroughout)
         return CheckRow::tr("for %1 s").arg(to, 0, 'g', 4);
     if (from <= 0)
         return CheckRow::tr("%1 s").arg(to, 0, 'g', 4);
@@ -37,46 +37,48 @@ QString windowText(const lab::CheckView& check)
 
 /// Returns true if the elapsed time is worth showing. It isn't if the check has no time window, has to hold for the
 /// entire window, or passed immediately.
-bool isTimed(const lab::CheckView& check)
+bool hasMeaningfulElapsedTime(const lab::CheckView& check)
 {
-    constexpr std::chrono::milliseconds atOnce(50);
-    return check.elapsed >= atOnce && !check.isLasting && check.windowTo > Duration::zero();
+    constexpr std::chrono::milliseconds elapsedMin(50);
+    return check.elapsed >= elapsedMin && !check.mustHoldThroughout && check.windowTo > Duration::zero();
 }
 
-QString timeText(const lab::CheckView& check)
+QString checkTimeText(const lab::CheckView& check)
 {
-    const bool passed = check.verdict == lab::Verdict::Pass;
-    if (!passed && check.left > Duration::zero())
-        return CheckRow::tr("%1 s left").arg(decimalText(seconds(check.left)));
+    const bool passed = check.verdict == lab::ExerciseVerdict::Pass;
+    if (!passed && check.remaining > Duration::zero())
+        return CheckRow::tr("%1 s left").arg(decimalText(seconds(check.remaining)));
     if (passed)
-        return isTimed(check) ? distanceText(check.elapsed) : QString();
-    return windowText(check);
+        return hasMeaningfulElapsedTime(check) ? distanceText(check.elapsed) : QString();
+    return checkWindowText(check);
 }
 
 /// Describes a check's timing, such as "after 7.6 s = 1.2 scrape + 0.4 evaluation + 4.0 for + 2.0 group wait" or
 /// "Result in 4 s." May return an empty string.
-QString timeSentence(const lab::CheckView& check)
+QString checkTimeSentence(const lab::CheckView& check)
 {
-    if (check.verdict == lab::Verdict::Pass) {
-        const bool isWorthIt = check.elapsed >= std::chrono::seconds{1} && check.windowTo < generous &&
+    if (check.verdict == lab::ExerciseVerdict::Pass) {
+        const bool isNoteworthy = check.elapsed >= std::chrono::seconds{1} && check.windowTo < studentTimeLimitMin &&
             check.elapsed < check.windowTo; // otherwise the window just expired without an event
-        if (!isTimed(check) || (!isWorthIt && check.sum.empty()))
+        if (!hasMeaningfulElapsedTime(check) || (!isNoteworthy && check.latencyParts.empty()))
             return {};
         const auto after = CheckRow::tr("after %1").arg(distanceText(check.elapsed));
-        return check.sum.empty() ? after : QStringLiteral("%1 = %2").arg(after, namedSum(check.sum));
+        return check.latencyParts.empty()
+            ? after
+            : QStringLiteral("%1 = %2").arg(after, formatLabeledDurations(check.latencyParts));
     }
-    if (!check.running || check.verdict == lab::Verdict::Fail)
+    if (!check.running || check.verdict == lab::ExerciseVerdict::Fail)
         return {};
-    const auto whole = [](Duration time) { return std::ceil(seconds(time)); };
-    if (check.left > Duration::zero())
-        return CheckRow::tr("Result in %1 s.").arg(whole(check.left));
-    return check.windowTo > check.elapsed && check.windowTo < generous
-        ? CheckRow::tr("Takes up to %1 s.").arg(whole(check.windowTo - check.elapsed))
+    const auto ceilSeconds = [](Duration time) { return std::ceil(seconds(time)); };
+    if (check.remaining > Duration::zero())
+        return CheckRow::tr("Result in %1 s.").arg(ceilSeconds(check.remaining));
+    return check.windowTo > check.elapsed && check.windowTo < studentTimeLimitMin
+        ? CheckRow::tr("Takes up to %1 s.").arg(ceilSeconds(check.windowTo - check.elapsed))
         : QString();
 }
 
 /// Returns true for a text such as "Both received it 4.7 s after the stop."
-bool tellsTime(const QString& text)
+bool mentionsDuration(const QString& text)
 {
     static const QRegularExpression time(
         QStringLiteral("\\d\\s(ms|s|min)\\b"), QRegularExpression::UseUnicodePropertiesOption);
@@ -85,20 +87,21 @@ bool tellsTime(const QString& text)
 
 /// Returns the text below the check's title in the calm view. A duration that the check's own text mentions is repeated
 /// only to show its breakdown.
-QString calmText(const lab::CheckView& check)
+QString calmViewDetailText(const lab::CheckView& check)
 {
-    const auto text = shownText(check.text);
-    const bool isToldTwice = check.verdict == lab::Verdict::Pass && check.sum.empty() && tellsTime(text);
-    QStringList lines{isToldTwice ? QString() : timeSentence(check), text};
+    const auto text = sanitizeText(check.text);
+    const bool wouldRepeatTime =
+        check.verdict == lab::ExerciseVerdict::Pass && check.latencyParts.empty() && mentionsDuration(text);
+    QStringList lines{wouldRepeatTime ? QString() : checkTimeSentence(check), text};
     lines.removeAll(QString());
-    return lines.join(check.verdict == lab::Verdict::Pass ? u'\n' : u' ');
+    return lines.join(check.verdict == lab::ExerciseVerdict::Pass ? u'\n' : u' ');
 }
 
-QString timeTip(const lab::CheckView& check)
+QString checkTimeToolTip(const lab::CheckView& check)
 {
-    if (check.windowTo <= Duration::zero() || check.verdict == lab::Verdict::Pass)
+    if (check.windowTo <= Duration::zero() || check.verdict == lab::ExerciseVerdict::Pass)
         return {};
-    return check.isLasting
+    return check.mustHoldThroughout
         ? CheckRow::tr("It must stay like this for the whole time.")
         : CheckRow::tr("The servers have this much time after the step's event. You have as much time as you need.");
 }
@@ -134,8 +137,8 @@ CheckRow::CheckRow(QWidget* parent)
 
 bool CheckRow::isNarrow(int width)
 {
-    constexpr double lettersLeast = 13;
-    return width < lettersLeast * Theme::letter();
+    constexpr double widthMinInFontSizes = 13;
+    return width < widthMinInFontSizes * Theme::letter();
 }
 
 void CheckRow::setCalm(bool isCalm)
@@ -162,44 +165,44 @@ void CheckRow::arrange()
 void CheckRow::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    if (const bool now = isNarrow(width()); std::exchange(m_isNarrow, now) != now)
+    if (const bool isNowNarrow = isNarrow(width()); std::exchange(m_isNarrow, isNowNarrow) != isNowNarrow)
         arrange();
 }
 
 void CheckRow::show(const lab::CheckView& check)
 {
-    using lab::Verdict;
-    const bool passed = check.verdict == Verdict::Pass, failed = check.verdict == Verdict::Fail;
-    const bool runs = check.running && !passed && !failed;
-    m_mark->set(passed ? CardRow::Mark::Done
-            : failed   ? CardRow::Mark::Stop
-            : runs     ? CardRow::Mark::Current
-                       : CardRow::Mark::Todo);
-    m_title->setText(shownLine(check.title));
-    m_time->setText(timeText(check));
-    m_time->setToolTip(timeTip(check));
+    using lab::ExerciseVerdict;
+    const bool passed = check.verdict == ExerciseVerdict::Pass, failed = check.verdict == ExerciseVerdict::Fail;
+    const bool isRunning = check.running && !passed && !failed;
+    m_mark->set(passed  ? CardRow::Mark::Done
+            : failed    ? CardRow::Mark::Stop
+            : isRunning ? CardRow::Mark::Current
+                        : CardRow::Mark::Todo);
+    m_title->setText(sanitizeLine(check.title));
+    m_time->setText(checkTimeText(check));
+    m_time->setToolTip(checkTimeToolTip(check));
     m_time->setVisible(!m_isCalm && !m_time->text().isEmpty());
     m_points->setVisible(!m_isCalm);
     m_points->setText(check.points > 0 ? QString::number(passed ? check.earned : check.points) : QString());
     m_points->setToolTip(
         passed ? tr("%1 of %2 points").arg(check.earned).arg(check.points) : tr("worth %1 points").arg(check.points));
-    const auto text = m_isCalm ? calmText(check) : shownText(check.text);
+    const auto text = m_isCalm ? calmViewDetailText(check) : sanitizeText(check.text);
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty());
     setLook(m_text, "role", failed ? QStringLiteral("error") : QStringLiteral("muted"));
-    setLook(m_time, "role", runs ? QStringLiteral("pending") : QStringLiteral("muted"));
-    const bool hasWindow = check.windowTo > Duration::zero() && !(m_isCalm && check.windowTo >= generous);
-    m_bar->setVisible(runs && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0)));
+    setLook(m_time, "role", isRunning ? QStringLiteral("pending") : QStringLiteral("muted"));
+    const bool hasWindow = check.windowTo > Duration::zero() && !(m_isCalm && check.windowTo >= studentTimeLimitMin);
+    m_bar->setVisible(isRunning && (hasWindow || (check.windowTo == Duration::zero() && check.progress > 0)));
     const double to = std::max(seconds(check.windowTo), 0.001);
     if (m_isCalm || !hasWindow)
         m_bar->set(check.progress, QStringLiteral("accent"));
     else
         m_bar->set(check.progress, QStringLiteral("pending"), seconds(check.windowFrom) / to, 1);
-    const auto open = failed ? tr("failed") : tr("not yet");
-    QStringList told{m_title->text(), passed ? tr("passed") : open};
+    const auto notPassedText = failed ? tr("failed") : tr("not yet");
+    QStringList nameParts{m_title->text(), passed ? tr("passed") : notPassedText};
     if (!m_time->isHidden())
-        told << m_time->text();
-    setAccessibleName(told.join(QStringLiteral(", ")));
+        nameParts << m_time->text();
+    setAccessibleName(nameParts.join(QStringLiteral(", ")));
     setAccessibleDescription(text.isEmpty() ? m_time->toolTip() : text);
 }
 

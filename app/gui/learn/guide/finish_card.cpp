@@ -28,44 +28,48 @@ namespace halab::app {
 namespace {
 
 /// Appends one line to `out` for each reason why the step lost points.
-void collectLosses(const lab::StepView& step, QStringList& out)
+void appendLostPoints(const lab::StepView& step, QStringList& out)
 {
-    const auto line = [&](int points, const QString& what, const QString& why) {
-        const bool isQuestion = what.endsWith(u'?'); // avoid a colon after a question mark
-        out << (isQuestion ? FinishCard::tr("−%1  %2 (%3)") : FinishCard::tr("−%1  %2: %3")).arg(points).arg(what, why);
+    const auto addLine = [&](int points, const QString& subject, const QString& reason) {
+        const bool isQuestion = subject.endsWith(u'?'); // avoid a colon after a question mark
+        out << (isQuestion ? FinishCard::tr("−%1  %2 (%3)") : FinishCard::tr("−%1  %2: %3"))
+                   .arg(points)
+                   .arg(subject, reason);
     };
-    const auto title = shownLine(step.title);
+    const auto title = sanitizeLine(step.title);
     if (step.earned == step.points)
         return;
     if (step.solved)
-        return line(step.points - step.earned, title, FinishCard::tr("solved by the lab"));
+        return addLine(step.points - step.earned, title, FinishCard::tr("solved by the lab"));
     if (step.state == lab::StepState::Skipped)
-        return line(step.points - step.earned, title, FinishCard::tr("skipped"));
+        return addLine(step.points - step.earned, title, FinishCard::tr("skipped"));
     for (const auto& check : step.checks) {
         if (check.earned == check.points)
             continue;
-        const auto why = check.verdict != lab::Verdict::Pass ? FinishCard::tr("not passed")
-            : check.wrongAnswers == 0                        ? FinishCard::tr("not on the first try")
-            : check.wrongAnswers == 1                        ? FinishCard::tr("right on the second try")
+        const auto reason = check.verdict != lab::ExerciseVerdict::Pass ? FinishCard::tr("not passed")
+            : check.wrongAnswers == 0                                   ? FinishCard::tr("not on the first try")
+            : check.wrongAnswers == 1                                   ? FinishCard::tr("right on the second try")
                                       : FinishCard::tr("right after %1 wrong answers").arg(check.wrongAnswers);
-        line(check.points - check.earned, shownLine(check.title), why);
+        addLine(check.points - check.earned, sanitizeLine(check.title), reason);
     }
 }
 
 /// Returns the questions that the student answered and whose outcome has since been measured.
-std::vector<lab::QuestionView> predictionsOf(const lab::GuideView& guide)
+std::vector<lab::GuideQuestionView> resolvedPredictions(const lab::GuideView& guide)
 {
-    const auto isCompared = [](const lab::QuestionView& one) { return !one.answer.empty() && !one.truth.empty(); };
-    std::vector<lab::QuestionView> out;
+    const auto isResolved = [](const lab::GuideQuestionView& question) {
+        return !question.answer.empty() && !question.actualAnswer.empty();
+    };
+    std::vector<lab::GuideQuestionView> out;
     for (const auto& step : guide.steps)
         for (const auto& check : step.checks)
             if (!step.solved)
-                std::ranges::copy_if(check.questions, std::back_inserter(out), isCompared);
+                std::ranges::copy_if(check.questions, std::back_inserter(out), isResolved);
     return out;
 }
 
 /// Creates an empty, hidden container with a vertical layout.
-QWidget* makeSection(const QString& name, QWidget* parent)
+QWidget* makeHiddenSection(const QString& name, QWidget* parent)
 {
     auto* section = new QWidget(parent);
     section->setObjectName(name);
@@ -77,7 +81,7 @@ QWidget* makeSection(const QString& name, QWidget* parent)
 }
 
 /// Hides a section and replaces its contents with a heading.
-void beginSection(QWidget* section, const QString& title)
+void resetSection(QWidget* section, const QString& title)
 {
     qDeleteAll(section->findChildren<QWidget*>(QString(), Qt::FindDirectChildrenOnly));
     section->hide(); // children added to a visible widget would only appear later
@@ -98,75 +102,76 @@ FinishCard::FinishCard(QWidget* parent)
     m_title = new WrapLabel(this);
     m_title->setFont(Theme::font(1.15, QFont::DemiBold));
     m_text = new TermLabel(this);
-    m_losses = new WrapLabel(this);
-    m_losses->setTextFormat(Qt::PlainText);
-    m_losses->setObjectName(QStringLiteral("losses"));
-    m_losses->setProperty("role", "muted");
+    m_lostPointsLabel = new WrapLabel(this);
+    m_lostPointsLabel->setTextFormat(Qt::PlainText);
+    m_lostPointsLabel->setObjectName(QStringLiteral("losses"));
+    m_lostPointsLabel->setProperty("role", "muted");
     m_nextTitle = new WrapLabel(this);
     m_nextTitle->setTextFormat(Qt::PlainText);
-    m_next = new QPushButton(tr("Next exercise"), this);
-    m_next->setObjectName(QStringLiteral("finishNext"));
-    m_home = new QPushButton(tr("All exercises"), this);
-    m_home->setObjectName(QStringLiteral("finishHome"));
-    auto* again = new QPushButton(tr("Start over"), this);
-    again->setObjectName(QStringLiteral("finishAgain"));
+    m_nextButton = new QPushButton(tr("Next exercise"), this);
+    m_nextButton->setObjectName(QStringLiteral("finishNext"));
+    m_homeButton = new QPushButton(tr("All exercises"), this);
+    m_homeButton->setObjectName(QStringLiteral("finishHome"));
+    auto* resetButton = new QPushButton(tr("Start over"), this);
+    resetButton->setObjectName(QStringLiteral("finishAgain"));
     auto* report = new QPushButton(tr("Report…"), this);
     report->setObjectName(QStringLiteral("finishReport"));
     report->setToolTip(tr("Save a report of this run as PDF or HTML"));
     auto* recording = new QPushButton(tr("Save the recording…"), this);
     recording->setObjectName(QStringLiteral("finishRecording"));
     recording->setToolTip(tr("Save the whole run as one small file that you can open on any machine"));
-    m_export = new QPushButton(tr("Export for real servers"), this);
-    m_export->setObjectName(QStringLiteral("finishExport"));
-    connect(m_export, &QPushButton::clicked, this, &FinishCard::exportWanted);
-    connect(report, &QPushButton::clicked, this, &FinishCard::reportWanted);
-    connect(recording, &QPushButton::clicked, this, &FinishCard::recordingWanted);
-    connect(m_next, &QPushButton::clicked, this, &FinishCard::nextWanted);
-    connect(m_home, &QPushButton::clicked, this, &FinishCard::homeWanted);
-    connect(again, &QPushButton::clicked, this, &FinishCard::resetWanted);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_title, m_losses, m_text, m_nextTitle})
+    m_exportButton = new QPushButton(tr("Export for real servers"), this);
+    m_exportButton->setObjectName(QStringLiteral("finishExport"));
+    connect(m_exportButton, &QPushButton::clicked, this, &FinishCard::exportRequested);
+    connect(report, &QPushButton::clicked, this, &FinishCard::reportRequested);
+    connect(recording, &QPushButton::clicked, this, &FinishCard::saveRecordingRequested);
+    connect(m_nextButton, &QPushButton::clicked, this, &FinishCard::nextExerciseRequested);
+    connect(m_homeButton, &QPushButton::clicked, this, &FinishCard::homeRequested);
+    connect(resetButton, &QPushButton::clicked, this, &FinishCard::resetRequested);
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_title, m_lostPointsLabel, m_text, m_nextTitle})
         column->addWidget(widget);
     auto* buttons = new QWidget(this);
     auto* flow = new FlowLayout(buttons, 8, 8);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_next, m_home, again, m_export, report, recording}) {
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{m_nextButton, m_homeButton, resetButton, m_exportButton, report, recording}) {
         widget->installEventFilter(this);
         flow->addWidget(widget);
     }
     column->addWidget(buttons);
     buttons->setVisible(!isEmbedded()); // they lead to other pages
-    m_predictions = makeSection(QStringLiteral("predictions"), this);
-    m_forks = makeSection(QStringLiteral("forks"), this);
-    column->addWidget(m_predictions);
-    column->addWidget(m_forks);
-    setNext({});
+    m_predictionsSection = makeHiddenSection(QStringLiteral("predictions"), this);
+    m_forksSection = makeHiddenSection(QStringLiteral("forks"), this);
+    column->addWidget(m_predictionsSection);
+    column->addWidget(m_forksSection);
+    setNextExercise({});
     hide();
 }
 
-void FinishCard::setNext(const QString& title)
+void FinishCard::setNextExercise(const QString& title)
 {
-    m_next->setVisible(!title.isEmpty());
+    m_nextButton->setVisible(!title.isEmpty());
     m_nextTitle->setVisible(!title.isEmpty() && !isEmbedded());
-    m_nextTitle->setText(tr("Next: %1").arg(shownLine(title)));
-    setLook(m_next, "kind", QStringLiteral("primary"));
-    setLook(m_home, "kind", title.isEmpty() ? QStringLiteral("primary") : QString());
+    m_nextTitle->setText(tr("Next: %1").arg(sanitizeLine(title)));
+    setLook(m_nextButton, "kind", QStringLiteral("primary"));
+    setLook(m_homeButton, "kind", title.isEmpty() ? QStringLiteral("primary") : QString());
 }
 
-QWidget* FinishCard::firstControl() const { return m_next->isHidden() ? m_home : m_next; }
+QWidget* FinishCard::firstControl() const { return m_nextButton->isHidden() ? m_homeButton : m_nextButton; }
 
 void FinishCard::show(const lab::GuideView& guide)
 {
     if (!guide.finished)
         return;
     m_title->setText(
-        (guide.verdict == lab::Verdict::Pass ? tr("Passed: %1 of %2 points") : tr("Finished: %1 of %2 points"))
+        (guide.verdict == lab::ExerciseVerdict::Pass ? tr("Passed: %1 of %2 points") : tr("Finished: %1 of %2 points"))
             .arg(guide.score)
             .arg(guide.scoreMax));
-    if (guide.verdict == lab::Verdict::Fail)
+    if (guide.verdict == lab::ExerciseVerdict::Fail)
         m_title->setText(m_title->text() + u'\n' + tr("You need %1 points to pass").arg(guide.passPoints));
-    const auto text = wordsHere(QString::fromStdString(guide.finishText)).toStdString();
-    m_text->showText(text, termsIn(labTextAsHtml(text)) - m_explained);
-    m_export->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
-    showLosses(guide);
+    const auto text = adaptTextForPlatform(QString::fromStdString(guide.finishText)).toStdString();
+    m_text->showText(text, findGlossaryTerms(labTextAsHtml(text)) - m_explainedTerms);
+    m_exportButton->setVisible(std::ranges::any_of(guide.steps, [](const auto& step) { return !step.rounds.empty(); }));
+    showLostPoints(guide);
     showPredictions(guide);
     showForks(guide.forks);
 }
@@ -174,35 +179,35 @@ void FinishCard::show(const lab::GuideView& guide)
 void FinishCard::showEvent(QShowEvent* event)
 {
     QFrame::showEvent(event);
-    m_seenSince.start();
-    m_pointer = QCursor::pos();
+    m_sinceShown.start();
+    m_cursorPosWhenShown = QCursor::pos();
 }
 
 /// Ignores accidental clicks just after the card appears. It may appear under the pointer of a student who clicked an
 /// answer and then clicks again.
 bool FinishCard::eventFilter(QObject* watched, QEvent* event)
 {
-    constexpr qint64 unseenMs = 800;
+    constexpr qint64 ignoreClicksMs = 800;
     const bool isPress = event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonDblClick;
-    if (!isPress || !m_seenSince.isValid() || m_seenSince.elapsed() > unseenMs)
+    if (!isPress || !m_sinceShown.isValid() || m_sinceShown.elapsed() > ignoreClicksMs)
         return QFrame::eventFilter(watched, event);
-    const auto way = static_cast<QMouseEvent*>(event)->globalPosition().toPoint() - m_pointer;
-    return way.manhattanLength() < QApplication::startDragDistance();
+    const auto movement = static_cast<QMouseEvent*>(event)->globalPosition().toPoint() - m_cursorPosWhenShown;
+    return movement.manhattanLength() < QApplication::startDragDistance();
 }
 
 void FinishCard::showPredictions(const lab::GuideView& guide)
 {
-    const auto questions = predictionsOf(guide);
-    QString predicted;
-    for (const auto& one : questions)
-        predicted += QString::fromStdString(one.id + '|' + one.answer + '|' + one.truth + '\n');
-    if (std::exchange(m_predicted, predicted) == predicted)
+    const auto questions = resolvedPredictions(guide);
+    QString key;
+    for (const auto& question : questions)
+        key += QString::fromStdString(question.id + '|' + question.answer + '|' + question.actualAnswer + '\n');
+    if (std::exchange(m_predictionsKey, key) == key)
         return;
-    beginSection(m_predictions, tr("YOUR PREDICTIONS"));
-    auto* view = new PredictionView(questions, false, m_predictions);
-    connect(view, &PredictionView::eventWanted, this, &FinishCard::eventWanted);
-    m_predictions->layout()->addWidget(view);
-    m_predictions->setVisible(!questions.empty());
+    resetSection(m_predictionsSection, tr("YOUR PREDICTIONS"));
+    auto* view = new PredictionView(questions, false, m_predictionsSection);
+    connect(view, &PredictionView::showEventRequested, this, &FinishCard::showEventRequested);
+    m_predictionsSection->layout()->addWidget(view);
+    m_predictionsSection->setVisible(!questions.empty());
 }
 
 /// Shows a button for each fork, with its description below.
@@ -215,36 +220,36 @@ void FinishCard::showForks(const std::vector<lab::ForkView>& forks)
     if (titles == m_forkTitles)
         return;
     m_forkTitles = titles;
-    beginSection(m_forks, tr("WHAT IF"));
+    resetSection(m_forksSection, tr("WHAT IF"));
     for (int i = 0; i < int(forks.size()); ++i) {
         const auto& fork = forks[std::size_t(i)];
-        auto* button = new SentenceButton(shownLine(fork.title), m_forks);
+        auto* button = new WrappingButton(sanitizeLine(fork.title), m_forksSection);
         button->setObjectName(QStringLiteral("fork:%1").arg(i));
         button->setToolTip(tr("Play this step again with this change. Your result stays."));
         button->installEventFilter(this);
-        connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT forkWanted(i); });
-        m_forks->layout()->addWidget(button);
-        if (fork.say.empty())
+        connect(button, &QPushButton::clicked, this, [this, i] { Q_EMIT forkRequested(i); });
+        m_forksSection->layout()->addWidget(button);
+        if (fork.description.empty())
             continue;
-        auto* say = new WrapLabel(m_forks);
-        say->setProperty("role", "muted");
-        showLabText(say, fork.say);
-        m_forks->layout()->addWidget(say);
+        auto* description = new WrapLabel(m_forksSection);
+        description->setProperty("role", "muted");
+        showLabText(description, fork.description);
+        m_forksSection->layout()->addWidget(description);
     }
-    m_forks->setVisible(!forks.empty());
+    m_forksSection->setVisible(!forks.empty());
 }
 
-void FinishCard::showLosses(const lab::GuideView& guide)
+void FinishCard::showLostPoints(const lab::GuideView& guide)
 {
     QStringList losses;
     for (const auto& step : guide.steps)
-        collectLosses(step, losses);
+        appendLostPoints(step, losses);
     if (guide.hintCost > 0)
         losses << tr("−%1  hints").arg(guide.hintCost);
     if (std::ranges::any_of(guide.steps, &lab::StepView::isReplayed))
         losses << tr("The lab replayed some steps when you came back. Their times and names are those of the replay.");
-    m_losses->setText(losses.join(u'\n'));
-    m_losses->setVisible(!losses.isEmpty());
+    m_lostPointsLabel->setText(losses.join(u'\n'));
+    m_lostPointsLabel->setVisible(!losses.isEmpty());
 }
 
 } // namespace halab::app

@@ -23,44 +23,44 @@ public:
     explicit FinishCard(QWidget* parent = nullptr);
     void show(const lab::GuideView& guide);
     /// Sets the glossary terms that the steps already link, so that they aren't linked again.
-    void setExplained(const QSet<int>& terms) { m_explained = terms; }
+    void setExplainedTerms(const QSet<int>& terms) { m_explainedTerms = terms; }
     /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
-    void setNext(const QString& title);
+    void setNextExercise(const QString& title);
     /// Returns the button that should get the keyboard focus.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
-    void homeWanted();
-    void resetWanted();
-    void nextWanted();
-    void reportWanted();
-    void recordingWanted();
-    void exportWanted();
-    void forkWanted(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
-    void eventWanted(quint64 event);
+    void homeRequested();
+    void resetRequested();
+    void nextExerciseRequested();
+    void reportRequested();
+    void saveRecordingRequested();
+    void exportRequested();
+    void forkRequested(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
+    void showEventRequested(quint64 event);
 
 protected:
     void showEvent(QShowEvent* event) override;
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void showLosses(const lab::GuideView& guide);
+    void showLostPoints(const lab::GuideView& guide);
     void showPredictions(const lab::GuideView& guide);
     void showForks(const std::vector<lab::ForkView>& forks);
 
     WrapLabel* m_title = nullptr;
     TermLabel* m_text = nullptr;
-    QSet<int> m_explained;
-    WrapLabel* m_losses = nullptr;
+    QSet<int> m_explainedTerms;
+    WrapLabel* m_lostPointsLabel = nullptr;
     WrapLabel* m_nextTitle = nullptr;
-    QPushButton* m_next = nullptr;
-    QPushButton* m_home = nullptr;
-    QPushButton* m_export = nullptr; ///< only shown if the cluster was tested with failure rounds
-    QElapsedTimer m_seenSince;
-    QPoint m_pointer;
-    QWidget* m_predictions = nullptr; ///< the student's predictions next to the outcomes
-    QString m_predicted; ///< identifies the displayed predictions, to avoid rebuilding them
-    QWidget* m_forks = nullptr; ///< the "What if" buttons
+    QPushButton* m_nextButton = nullptr;
+    QPushButton* m_homeButton = nullptr;
+    QPushButton* m_exportButton = nullptr; ///< only shown if the cluster was tested with failure rounds
+    QElapsedTimer m_sinceShown;
+    QPoint m_cursorPosWhenShown;
+    QWidget* m_predictionsSection = nullptr; ///< the student's predictions next to the outcomes
+    QString m_predictionsKey; ///< identifies the displayed predictions, to avoid rebuilding them
+    QWidget* m_forksSection = nullptr; ///< the "What if" buttons
     std::vector<std::string> m_forkTitles; ///< of the displayed buttons, to avoid rebuilding them
 };
 

@@ -33,10 +33,10 @@ namespace halab::app {
 namespace {
 
 /// Below this panel height in pixels, the production card uses less space.
-constexpr int lowWindow = 600;
+constexpr int shortPanelHeight = 600;
 
 /// Returns true if the student has started working on the step, or the lab is playing it.
-bool hasBegun(const lab::GuideView& guide, const lab::StepView& step)
+bool hasStartedStep(const lab::GuideView& guide, const lab::StepView& step)
 {
     const auto isTouched = [&](const lab::CheckView& check) {
         return (step.kind == "do" && check.running) ||
@@ -46,13 +46,13 @@ bool hasBegun(const lab::GuideView& guide, const lab::StepView& step)
         std::ranges::any_of(step.hints, &lab::HintView::shown);
 }
 
-bool hasGoneWrong(const lab::StepView& step)
+bool hasMistakeOrFailedCheck(const lab::StepView& step)
 {
-    const auto hasFailed = [](const lab::CheckView& check) { return check.verdict == lab::Verdict::Fail; };
-    return !step.wrongWays.empty() || std::ranges::any_of(step.checks, hasFailed);
+    const auto hasFailed = [](const lab::CheckView& check) { return check.verdict == lab::ExerciseVerdict::Fail; };
+    return !step.mistakes.empty() || std::ranges::any_of(step.checks, hasFailed);
 }
 
-bool isHelp(const QWidget* widget)
+bool isInsideHelpButtons(const QWidget* widget)
 {
     while (widget && !qobject_cast<const HelpButtons*>(widget))
         widget = widget->parentWidget();
@@ -60,9 +60,9 @@ bool isHelp(const QWidget* widget)
 }
 
 /// A layout for one widget, whose margins vanish when the widget is hidden. A plain layout would keep them.
-class RowOfOne : public QHBoxLayout {
+class CollapsingMarginLayout : public QHBoxLayout {
 public:
-    RowOfOne(QWidget* widget, const QMargins& margins)
+    CollapsingMarginLayout(QWidget* widget, const QMargins& margins)
     {
         setContentsMargins(margins);
         addWidget(widget);
@@ -84,173 +84,173 @@ GuidePanel::GuidePanel(QWidget* parent)
     m_heading = new QLabel(tr("GUIDE"), this);
     m_heading->setProperty("role", "section");
     m_heading->setFont(Theme::font(0.82, QFont::DemiBold));
-    m_headScore = new QLabel(this);
-    m_headScore->setFont(Theme::font(1.0, QFont::DemiBold));
-    m_headScore->hide();
-    m_head = new QWidget(this);
-    auto* headingRow = new QHBoxLayout(m_head);
+    m_headerScore = new QLabel(this);
+    m_headerScore->setFont(Theme::font(1.0, QFont::DemiBold));
+    m_headerScore->hide();
+    m_header = new QWidget(this);
+    auto* headingRow = new QHBoxLayout(m_header);
     headingRow->setContentsMargins(16, 14, 16, 6);
     headingRow->setSpacing(12);
     headingRow->addWidget(m_heading);
-    m_numbers = new StepNumbers(m_head);
-    headingRow->addWidget(m_numbers, 1);
+    m_stepNumbers = new StepNumberRow(m_header);
+    headingRow->addWidget(m_stepNumbers, 1);
     headingRow->addStretch();
-    headingRow->addWidget(m_headScore, 0, Qt::AlignTop);
-    outer->addWidget(m_head);
-    m_steps = new StepBar(this);
-    m_steps->hide();
-    connect(m_steps, &StepBar::chosen, this, &GuidePanel::read);
-    outer->addWidget(makeSteps(), 1);
+    headingRow->addWidget(m_headerScore, 0, Qt::AlignTop);
+    outer->addWidget(m_header);
+    m_stepBar = new StepBar(this);
+    m_stepBar->hide();
+    connect(m_stepBar, &StepBar::stepClicked, this, &GuidePanel::reviewStep);
+    outer->addWidget(makeStepsArea(), 1);
 
-    m_production = new ProductionCard(this);
-    outer->addLayout(new RowOfOne(m_production, {12, 6, 12, 6}));
-    m_timeWaits = new WrapLabel(this);
-    m_timeWaits->setObjectName(QStringLiteral("timeWaits"));
-    m_timeWaits->setProperty("role", "muted");
-    m_timeWaits->setText(tr("The lab waits until you go on."));
-    m_timeWaits->hide();
-    outer->addLayout(new RowOfOne(m_timeWaits, {18, 4, 18, 0}));
-    outer->addLayout(new RowOfOne(makeNext(), {18, 4, 18, 10}));
-    outer->addWidget(makeScore());
-    (isEmbedded() ? m_column : outer)->addWidget(makeFoot()); // an embedded frame is short, so its footer scrolls
+    m_productionCard = new ProductionCard(this);
+    outer->addLayout(new CollapsingMarginLayout(m_productionCard, {12, 6, 12, 6}));
+    m_pausedNote = new WrapLabel(this);
+    m_pausedNote->setObjectName(QStringLiteral("timeWaits"));
+    m_pausedNote->setProperty("role", "muted");
+    m_pausedNote->setText(tr("The lab waits until you go on."));
+    m_pausedNote->hide();
+    outer->addLayout(new CollapsingMarginLayout(m_pausedNote, {18, 4, 18, 0}));
+    outer->addLayout(new CollapsingMarginLayout(makeNextStepButton(), {18, 4, 18, 10}));
+    outer->addWidget(makeScoreRow());
+    (isEmbedded() ? m_column : outer)->addWidget(makeFooter()); // an embedded frame is short, so its footer scrolls
 }
 
 void GuidePanel::clear()
 {
-    m_structure.clear();
-    m_numbers->begin({});
-    m_numbers->hide();
-    m_steps->clear();
+    m_structureKey.clear();
+    m_stepNumbers->setCards({});
+    m_stepNumbers->hide();
+    m_stepBar->clear();
     qDeleteAll(m_cards);
     m_cards.clear();
-    m_current = -2;
-    m_kept = m_read = -1;
+    m_currentStep = -2;
+    m_heldStep = m_reviewedStep = -1;
     m_isResuming = m_isFinished = false;
-    m_next->hide();
-    m_finish->hide();
-    m_lastWindow->hide();
-    m_production->hide();
+    m_nextStepButton->hide();
+    m_finishCard->hide();
+    m_finalCountdown->hide();
+    m_productionCard->hide();
     m_notices->showStarting();
     m_score->clear();
-    m_headScore->clear();
+    m_headerScore->clear();
     m_scoreBar->set(0, QStringLiteral("accent"));
-    m_revealed.clear();
-    arrangeFoot();
+    m_scrollTarget.clear();
+    updateFooter();
 }
 
-void GuidePanel::showNothing()
+void GuidePanel::showNotRunning()
 {
     clear();
     m_notices->showProblem(tr("The lab is not running. The reason is shown next to this panel."));
     m_scoreRow->hide();
 }
 
-void GuidePanel::setNext(const QString& title) { m_finish->setNext(title); }
+void GuidePanel::setNextExercise(const QString& title) { m_finishCard->setNextExercise(title); }
 
 void GuidePanel::rebuild(const lab::GuideView& guide)
 {
-    m_numbers->begin({});
-    m_steps->clear();
+    m_stepNumbers->setCards({});
+    m_stepBar->clear();
     qDeleteAll(m_cards);
     m_cards.clear();
-    m_current = -2;
-    m_kept = m_read = -1;
+    m_currentStep = -2;
+    m_heldStep = m_reviewedStep = -1;
     int number = 1;
     QSet<int> explained;
     for (const auto& step : guide.steps) {
         auto* card = new StepCard(number++, step, m_content);
-        const auto terms = termsIn(labTextAsHtml(step.text));
+        const auto terms = findGlossaryTerms(labTextAsHtml(step.text));
         card->setTerms(terms - explained);
         explained += terms;
-        connect(card, &StepCard::hintWanted, this, &GuidePanel::hintWanted);
-        connect(card, &StepCard::solveWanted, this, &GuidePanel::solveWanted);
-        connect(card, &StepCard::playWanted, this, &GuidePanel::playWanted);
+        connect(card, &StepCard::hintRequested, this, &GuidePanel::hintRequested);
+        connect(card, &StepCard::solveRequested, this, &GuidePanel::solveRequested);
+        connect(card, &StepCard::playRequested, this, &GuidePanel::playRequested);
         connect(card, &StepCard::answered, this, &GuidePanel::answered);
-        connect(card, &StepCard::chartWanted, this, &GuidePanel::chartWanted);
-        connect(card, &StepCard::placeWanted, this, &GuidePanel::placeWanted);
-        connect(card, &StepCard::eventWanted, this, &GuidePanel::eventWanted);
-        connect(card, &StepCard::revealWanted, this, &GuidePanel::reveal);
-        connect(card, &StepCard::focusLeft, m_next, [this] {
-            m_next->show();
-            m_next->setFocus(Qt::OtherFocusReason);
+        connect(card, &StepCard::chartRequested, this, &GuidePanel::chartRequested);
+        connect(card, &StepCard::configLocationRequested, this, &GuidePanel::configLocationRequested);
+        connect(card, &StepCard::showEventRequested, this, &GuidePanel::showEventRequested);
+        connect(card, &StepCard::scrollIntoViewRequested, this, &GuidePanel::keepInView);
+        connect(card, &StepCard::focusMoveRequested, m_nextStepButton, [this] {
+            m_nextStepButton->show();
+            m_nextStepButton->setFocus(Qt::OtherFocusReason);
         });
-        connect(card->help(), &StepHelp::declined, m_help, &HelpButtons::focusSolve);
-        connect(card->help(), &StepHelp::againWanted, this, &GuidePanel::againWanted);
+        connect(card->help(), &StepHelp::confirmationClosed, m_helpButtons, &HelpButtons::focusSolve);
+        connect(card->help(), &StepHelp::retryStepRequested, this, &GuidePanel::retryStepRequested);
         if (card->slider())
-            connect(card->slider(), &SliderBox::chosen, this,
+            connect(card->slider(), &SliderBox::valueChosen, this,
                 [this, index = int(m_cards.size())](int value) { Q_EMIT sliderMoved(index, value); });
-        card->help()->setButtonsAside(hasFoot());
+        card->help()->setButtonsInFooter(hasFooter());
         card->setCalm(m_isCalm);
-        connect(card, &StepCard::unfolded, this, [this] {
+        connect(card, &StepCard::expandedChanged, this, [this] {
             if (!m_isCalm)
-                m_numbers->arrange(m_isSmall);
+                m_stepNumbers->updateVisibility(m_isCompact);
         });
         m_column->insertWidget(m_column->indexOf(m_notices) + number - 1, card);
         m_cards << card;
     }
-    m_finish->setExplained(explained);
-    m_numbers->begin(m_cards);
+    m_finishCard->setExplainedTerms(explained);
+    m_stepNumbers->setCards(m_cards);
     Q_EMIT rebuilt();
 }
 
 void GuidePanel::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    m_production->setLow(height() < lowWindow);
+    m_productionCard->setCompact(height() < shortPanelHeight);
 }
 
-void GuidePanel::setSmall(bool isSmall)
+void GuidePanel::setCompact(bool isCompact)
 {
-    if (std::exchange(m_isSmall, isSmall) == isSmall)
+    if (std::exchange(m_isCompact, isCompact) == isCompact)
         return;
-    arrangeSteps();
-    arrangeFoot();
+    updateStepVisibility();
+    updateFooter();
 }
 
 /// Moves the help buttons between the current step's card and the footer, and the focus with them.
-void GuidePanel::arrangeFoot()
+void GuidePanel::updateFooter()
 {
     const auto* card = currentCard();
-    const bool isNeeded = m_isCalm ? !m_cards.isEmpty() && !m_isFinished : m_isSmall && card;
-    const auto putAside = [this] {
-        for (const auto* one : m_cards)
-            one->help()->setButtonsAside(hasFoot());
+    const bool isNeeded = m_isCalm ? !m_cards.isEmpty() && !m_isFinished : m_isCompact && card;
+    const auto updateCardButtons = [this] {
+        for (const auto* stepCard : m_cards)
+            stepCard->help()->setButtonsInFooter(hasFooter());
     };
-    if (isNeeded == m_foot->isHidden()) {
-        const bool hadFocus = isHelp(QApplication::focusWidget());
+    if (isNeeded == m_footer->isHidden()) {
+        const bool hadFocus = isInsideHelpButtons(QApplication::focusWidget());
         if (isNeeded)
-            m_foot->show();
+            m_footer->show();
         else
-            putAside();
-        QWidget* now = isNeeded   ? m_help->firstControl()
-            : m_next->isVisible() ? m_next
-            : card                ? card->help()->firstControl()
-                                  : m_finish->firstControl();
-        if (hadFocus && now && now->isVisible())
-            now->setFocus(Qt::OtherFocusReason); // before hiding, or Qt would pick the next focus widget
-        m_foot->setVisible(isNeeded);
+            updateCardButtons();
+        QWidget* focusTarget = isNeeded     ? m_helpButtons->firstControl()
+            : m_nextStepButton->isVisible() ? m_nextStepButton
+            : card                          ? card->help()->firstControl()
+                                            : m_finishCard->firstControl();
+        if (hadFocus && focusTarget && focusTarget->isVisible())
+            focusTarget->setFocus(Qt::OtherFocusReason); // before hiding, or Qt would pick the next focus widget
+        m_footer->setVisible(isNeeded);
     }
-    putAside();
-    m_head->setVisible(!m_isCalm);
-    m_heading->setVisible(!m_isCalm && (!m_isSmall || m_numbers->isHidden()));
-    m_headScore->setVisible(!m_isCalm && m_isSmall);
-    m_scoreRow->setVisible(!hasFoot());
+    updateCardButtons();
+    m_header->setVisible(!m_isCalm);
+    m_heading->setVisible(!m_isCalm && (!m_isCompact || m_stepNumbers->isHidden()));
+    m_headerScore->setVisible(!m_isCalm && m_isCompact);
+    m_scoreRow->setVisible(!hasFooter());
 }
 
 StepCard* GuidePanel::currentCard() const
 {
-    return m_current >= 0 && m_current < m_cards.size() ? m_cards[m_current] : nullptr;
+    return m_currentStep >= 0 && m_currentStep < m_cards.size() ? m_cards[m_currentStep] : nullptr;
 }
 
 bool GuidePanel::focusCurrent()
 {
     QWidget* control = nullptr;
-    if (m_next->isVisible())
-        control = m_next;
+    if (m_nextStepButton->isVisible())
+        control = m_nextStepButton;
     else if (auto* card = currentCard())
-        control = card->firstControl() ? card->firstControl() : m_help->firstControl();
-    else if (m_finish->isVisible())
-        control = m_finish->firstControl();
+        control = card->firstControl() ? card->firstControl() : m_helpButtons->firstControl();
+    else if (m_finishCard->isVisible())
+        control = m_finishCard->firstControl();
     if (!control)
         return false;
     control->setFocus(Qt::TabFocusReason);
@@ -261,10 +261,10 @@ bool GuidePanel::focusCurrent()
 
 void GuidePanel::askToSolve()
 {
-    while (m_isCalm && m_next->isVisible())
-        goOn();
+    while (m_isCalm && m_nextStepButton->isVisible())
+        advanceShownStep();
     if (auto* card = currentCard())
-        card->help()->ask();
+        card->help()->askToSolve();
 }
 
 void GuidePanel::show(const lab::GuideView& guide)
@@ -272,50 +272,54 @@ void GuidePanel::show(const lab::GuideView& guide)
     QString structure = QString::fromStdString(guide.labId);
     for (const auto& step : guide.steps)
         structure += u'\n' + QString::fromStdString(step.id);
-    if (structure != m_structure) {
-        m_structure = structure;
+    if (structure != m_structureKey) {
+        m_structureKey = structure;
         rebuild(guide);
     }
     for (qsizetype i = 0; i < m_cards.size(); ++i)
         m_cards[i]->show(guide.steps[std::size_t(i)], guide);
     const bool wasResuming = std::exchange(m_isResuming, guide.isCatchingUp());
     if (m_isResuming) // a repeated run may finish before the next update, and none of its steps is new
-        m_wanted = guide.mode == lab::LabMode::Repeating ? int(m_cards.size())
-                                                         : std::max(0, guide.currentStep) + guide.stepsToResume;
+        m_resumeTargetStep = guide.mode == lab::LabMode::Replaying
+            ? int(m_cards.size())
+            : std::max(0, guide.currentStep) + guide.stepsToResume;
     m_isFinished = guide.finished;
     if (!m_isCalm)
-        m_numbers->arrange(m_isSmall);
+        m_stepNumbers->updateVisibility(m_isCompact);
     m_notices->show(guide);
-    const bool hadEnd = !m_lastWindow->isHidden(), wasFinished = !m_finish->isHidden();
-    m_lastWindow->show(guide);
-    m_finish->show(guide);
+    const bool hadCountdown = !m_finalCountdown->isHidden(), wasFinished = !m_finishCard->isHidden();
+    m_finalCountdown->show(guide);
+    m_finishCard->show(guide);
     const bool hasStep = guide.ready && guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size());
-    m_translation->setText(shownText(guide.translation));
-    m_translation->setVisible(!guide.translation.empty());
+    m_translationCredit->setText(sanitizeText(guide.translationNote));
+    m_translationCredit->setVisible(!guide.translationNote.empty());
     m_score->setText(tr("%1 / %2").arg(guide.score).arg(guide.scoreMax));
-    m_headScore->setText(m_score->text());
+    m_headerScore->setText(m_score->text());
     m_scoreBar->set(guide.scoreMax > 0 ? double(guide.score) / guide.scoreMax : 0, QStringLiteral("accent"));
-    if (const int before = m_current; guide.currentStep != before) {
-        m_current = guide.currentStep;
+    if (const int previousStep = m_currentStep; guide.currentStep != previousStep) {
+        m_currentStep = guide.currentStep;
         // Replayed steps aren't new to the student. The exception is the target step, if the lab has solved it
         // meanwhile.
-        enterStep(!wasResuming ? before : m_wanted < m_current ? m_wanted : -1);
+        onCurrentStepChanged(!wasResuming            ? previousStep
+                : m_resumeTargetStep < m_currentStep ? m_resumeTargetStep
+                                                     : -1);
     } else if (hasStep) {
-        foldWhatWasRead(guide);
+        collapseHeldStepsOnActivity(guide);
     }
     if (hasStep)
-        m_help->show(guide.steps[std::size_t(guide.currentStep)], guide.mode != lab::LabMode::Student);
-    m_steps->show(guide);
-    arrangeSteps();
+        m_helpButtons->show(guide.steps[std::size_t(guide.currentStep)], guide.mode != lab::LabMode::Student);
+    m_stepBar->show(guide);
+    updateStepVisibility();
     // Do this last, so that it overrides the scroll request of the step that has just expanded.
-    if (!wasFinished && !m_finish->isHidden())
-        reveal(m_finish);
-    else if (!hadEnd && !m_lastWindow->isHidden())
-        reveal(m_lastWindow);
-    const bool isAboutShown = hasStep && (!m_isCalm || (!m_isResuming && shownStep() == m_current));
-    m_production->show(
-        isAboutShown && !isEmbedded() ? guide.steps[std::size_t(guide.currentStep)].production : std::string());
-    arrangeFoot();
+    if (!wasFinished && !m_finishCard->isHidden())
+        keepInView(m_finishCard);
+    else if (!hadCountdown && !m_finalCountdown->isHidden())
+        keepInView(m_finalCountdown);
+    const bool isCurrentStepShown = hasStep && (!m_isCalm || (!m_isResuming && shownStep() == m_currentStep));
+    m_productionCard->show(isCurrentStepShown && !isEmbedded()
+            ? guide.steps[std::size_t(guide.currentStep)].productionCommand
+            : std::string());
+    updateFooter();
 }
 
 void GuidePanel::showSliderOutcome(int step, const QString& text)
@@ -326,81 +330,82 @@ void GuidePanel::showSliderOutcome(int step, const QString& text)
     }
 }
 
-void GuidePanel::setTimeWaits(bool waits) { m_timeWaits->setVisible(waits); }
+void GuidePanel::setPausedNoteVisible(bool visible) { m_pausedNote->setVisible(visible); }
 
-void GuidePanel::showDraft(const std::optional<std::vector<lab::LintFinding>>& findings)
+void GuidePanel::showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings)
 {
     if (auto* card = currentCard())
-        card->showDraft(findings);
+        card->showDraftFindings(findings);
 }
 
-void GuidePanel::enterStep(int before)
+void GuidePanel::onCurrentStepChanged(int previousStep)
 {
-    if (m_isResuming || m_read >= reached())
-        m_read = -1;
-    const bool isNext = !m_isResuming && before >= 0 && before < passed();
-    const bool isReading = m_isCalm && m_kept >= 0 && m_kept < passed();
-    if (isNext && !isReading) { // keep the new times and explanations open until the student moves on
-        for (int i = before; i < passed(); ++i) // expand first: collapsing a card checks which cards are open
-            m_cards[i]->setOpen(true);
-        foldKept(before);
-        m_kept = before;
+    if (m_isResuming || m_reviewedStep >= reachedStep())
+        m_reviewedStep = -1;
+    const bool hasAdvanced = !m_isResuming && previousStep >= 0 && previousStep < completedStepCount();
+    const bool isReading = m_isCalm && m_heldStep >= 0 && m_heldStep < completedStepCount();
+    if (hasAdvanced && !isReading) { // keep the new times and explanations open until the student moves on
+        // expand first: collapsing a card checks which cards are open
+        for (int i = previousStep; i < completedStepCount(); ++i)
+            m_cards[i]->setExpanded(true);
+        collapseHeldSteps(previousStep);
+        m_heldStep = previousStep;
     }
     if (auto* card = currentCard())
-        reveal(card);
+        keepInView(card);
 }
 
 /// Collapses the held steps once the student starts the current one. The calm view does so only after a mistake, whose
 /// feedback a held step would hide.
-void GuidePanel::foldWhatWasRead(const lab::GuideView& guide)
+void GuidePanel::collapseHeldStepsOnActivity(const lab::GuideView& guide)
 {
     const auto& step = guide.steps[std::size_t(guide.currentStep)];
-    if (m_kept < 0 || !(m_isCalm ? hasGoneWrong(step) : hasBegun(guide, step)))
+    if (m_heldStep < 0 || !(m_isCalm ? hasMistakeOrFailedCheck(step) : hasStartedStep(guide, step)))
         return;
-    foldKept(m_current);
-    m_kept = -1;
+    collapseHeldSteps(m_currentStep);
+    m_heldStep = -1;
 }
 
 /// Collapses the steps from m_heldStep up to, but excluding, `end`. There are several if they completed at the same
 /// time.
-void GuidePanel::foldKept(int end)
+void GuidePanel::collapseHeldSteps(int end)
 {
-    for (int i = m_kept; i >= 0 && i < end; ++i)
-        m_cards[i]->setOpen(false);
+    for (int i = m_heldStep; i >= 0 && i < end; ++i)
+        m_cards[i]->setExpanded(false);
 }
 
 /// Scrolls to `widget` and keeps it visible while it grows or the content above it collapses.
-void GuidePanel::reveal(QWidget* part)
+void GuidePanel::keepInView(QWidget* widget)
 {
-    m_revealed = part;
-    revealSoon();
+    m_scrollTarget = widget;
+    scheduleScrollToTarget();
 }
 
 /// Defers the scrolling until the layout has been updated.
-void GuidePanel::revealSoon()
+void GuidePanel::scheduleScrollToTarget()
 {
-    if (m_revealed && !std::exchange(m_isRevealing, true))
-        QMetaObject::invokeMethod(this, &GuidePanel::showRevealed, Qt::QueuedConnection);
+    if (m_scrollTarget && !std::exchange(m_isScrollScheduled, true))
+        QMetaObject::invokeMethod(this, &GuidePanel::scrollToTarget, Qt::QueuedConnection);
 }
 
-void GuidePanel::forgetRevealed() { m_revealed.clear(); }
+void GuidePanel::clearScrollTarget() { m_scrollTarget.clear(); }
 
 /// Shows the top of the target if it is taller than the viewport.
-void GuidePanel::showRevealed()
+void GuidePanel::scrollToTarget()
 {
-    m_isRevealing = false;
-    if (!m_revealed || !m_content->isAncestorOf(m_revealed) || !m_revealed->isVisibleTo(m_content))
+    m_isScrollScheduled = false;
+    if (!m_scrollTarget || !m_content->isAncestorOf(m_scrollTarget) || !m_scrollTarget->isVisibleTo(m_content))
         return;
-    settleLayouts();
+    flushLayoutRequests();
     constexpr int margin = 12;
-    const int top = m_revealed->mapTo(m_content, QPoint()).y() - margin;
-    const int bottom = top + m_revealed->height() + 2 * margin;
+    const int top = m_scrollTarget->mapTo(m_content, QPoint()).y() - margin;
+    const int bottom = top + m_scrollTarget->height() + 2 * margin;
     auto* bar = m_scroll->verticalScrollBar();
-    const int room = m_scroll->viewport()->height();
-    int value = std::min(std::max(bar->value(), bottom - room), top);
-    if (const auto* focus = QApplication::focusWidget(); focus && m_revealed->isAncestorOf(focus)) {
-        const int where = focus->mapTo(m_content, QPoint()).y(); // keep the focused control visible
-        value = std::max(std::min(value, where), where + focus->height() - room);
+    const int viewportHeight = m_scroll->viewport()->height();
+    int value = std::min(std::max(bar->value(), bottom - viewportHeight), top);
+    if (const auto* focus = QApplication::focusWidget(); focus && m_scrollTarget->isAncestorOf(focus)) {
+        const int focusY = focus->mapTo(m_content, QPoint()).y(); // keep the focused control visible
+        value = std::max(std::min(value, focusY), focusY + focus->height() - viewportHeight);
     }
     bar->setValue(value);
 }

@@ -21,13 +21,13 @@ namespace halab::app {
 
 class FinishCard;
 class HelpButtons;
-class LastWindow;
-class Notices;
+class FinalCountdownCard;
+class GuideNotices;
 class ProductionCard;
 class ScoreBar;
 class StepBar;
 class StepCard;
-class StepNumbers;
+class StepNumberRow;
 class WrapLabel;
 
 class GuidePanel : public QFrame {
@@ -38,18 +38,18 @@ public:
 
     void show(const lab::GuideView& guide);
     /// Shows the lint findings for edits that have not been applied yet. Pass std::nullopt if there are no such edits.
-    void showDraft(const std::optional<std::vector<lab::LintFinding>>& findings);
+    void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings);
     void clear();
-    void showNothing(); ///< clears the panel and reports that no lab is running
+    void showNotRunning(); ///< clears the panel and reports that no lab is running
     /// Sets the title of the next exercise. An empty title hides the "Next exercise" button.
-    void setNext(const QString& title);
+    void setNextExercise(const QString& title);
     /// Switches to the layout for small windows. Finished steps become a row of numbers next to the score, and the help
     /// buttons move to a fixed footer.
-    void setSmall(bool isSmall);
+    void setCompact(bool isCompact);
     /// Switches the calm view on or off. It shows a single step: the current one, or a finished one that is being read.
     void setCalm(bool isCalm);
     /// Returns the step bar of the calm view. The caller places it in a layout.
-    StepBar* steps() const { return m_steps; }
+    StepBar* stepBar() const { return m_stepBar; }
     StepCard* currentCard() const;
     /// Focuses the first control of the current step. Returns false if there is none.
     bool focusCurrent();
@@ -58,95 +58,95 @@ public:
     /// Shows `text` below the slider of `step` (zero-based), and clears it for all other steps.
     void showSliderOutcome(int step, const QString& text);
     /// Shows or hides the note that lab time is paused until the student continues.
-    void setTimeWaits(bool waits);
+    void setPausedNoteVisible(bool visible);
 
 Q_SIGNALS:
-    void hintWanted(int index);
-    void againWanted(); ///< rewind the lab to the start of the current step
-    void solveWanted();
-    void playWanted();
-    void resetWanted();
-    void homeWanted();
-    void nextWanted();
-    void reportWanted();
-    void recordingWanted();
-    void exportWanted();
-    void forkWanted(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
+    void hintRequested(int index);
+    void retryStepRequested(); ///< rewind the lab to the start of the current step
+    void solveRequested();
+    void playRequested();
+    void resetRequested();
+    void homeRequested();
+    void nextExerciseRequested();
+    void reportRequested();
+    void saveRecordingRequested();
+    void exportRequested();
+    void forkRequested(int index); ///< a "what if" variant was chosen; `index` is into GuideView::forks
     void sliderMoved(int step, int value);
     void stepShown(int step); ///< calm view only; zero-based, and the result page counts as an extra step
     void rebuilt(); ///< the step cards and their controls were recreated
-    void stepRead(int step); ///< zero-based, or -1 when the current step is shown
-    void pictureWanted(); ///< the new step is done in the topology view
+    void finishedStepShown(int step); ///< zero-based, or -1 when the current step is shown
+    void topologyFocusRequested(); ///< the new step is done in the topology view
     void answered(const QString& questionId, const QString& value);
-    void chartWanted(const QString& node, const QString& expression);
+    void chartRequested(const QString& node, const QString& expression);
     /// Requests that a location in a node's files or flags be shown.
-    void placeWanted(const QString& node, const QString& file, int line);
+    void configLocationRequested(const QString& node, const QString& file, int line);
     /// Requests a command that removes an obstacle, such as starting a stopped node or restoring a cut link.
-    void cureWanted(const halab::lab::LabCommand& command);
-    void eventWanted(quint64 event); ///< show when this trace event happened
+    void repairRequested(const halab::lab::LabCommand& command);
+    void showEventRequested(quint64 event); ///< show when this trace event happened
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     void rebuild(const lab::GuideView& guide);
-    QWidget* makeSteps();
-    void enterStep(int before);
-    void foldWhatWasRead(const lab::GuideView& guide);
-    void foldKept(int end);
-    void reveal(QWidget* part);
-    void revealSoon();
-    void showRevealed();
-    void forgetRevealed();
-    QWidget* makeScore();
-    QWidget* makeFoot();
-    QWidget* makeNext();
-    void arrangeFoot();
-    void arrangeSteps();
-    void arrangeOneStep();
-    void arrangeNext();
-    void focusWork();
-    void read(int step);
-    void goOn();
+    QWidget* makeStepsArea();
+    void onCurrentStepChanged(int previousStep);
+    void collapseHeldStepsOnActivity(const lab::GuideView& guide);
+    void collapseHeldSteps(int end);
+    void keepInView(QWidget* widget);
+    void scheduleScrollToTarget();
+    void scrollToTarget();
+    void clearScrollTarget();
+    QWidget* makeScoreRow();
+    QWidget* makeFooter();
+    QWidget* makeNextStepButton();
+    void updateFooter();
+    void updateStepVisibility();
+    void updateCalmView();
+    void updateNextStepButton();
+    void focusAfterAdvance();
+    void reviewStep(int step);
+    void advanceShownStep();
     int shownStep() const;
-    int reached() const;
+    int reachedStep() const;
     /// Returns the number of completed steps. Only valid once the first step has begun. All steps can be complete
     /// before the result is known.
-    int passed() const { return m_current < 0 ? int(m_cards.size()) : m_current; }
-    bool hasFoot() const { return m_isSmall || m_isCalm; }
+    int completedStepCount() const { return m_currentStep < 0 ? int(m_cards.size()) : m_currentStep; }
+    bool hasFooter() const { return m_isCompact || m_isCalm; }
 
-    QString m_structure; ///< the lab and step ids; the cards are rebuilt when it changes
+    QString m_structureKey; ///< the lab and step ids; the cards are rebuilt when it changes
     /// Index of the current step. -1 if there is none, and -2 before the first update.
-    int m_current = -2;
-    int m_kept = -1; ///< a just-finished step that stays open until the student moves on, or -1
-    int m_wanted = -1; ///< the step at which the replay of a saved run will stop
-    int m_read = -1; ///< calm view: a finished step that the student reopened, or -1
-    bool m_isSmall = false, m_isCalm = false;
+    int m_currentStep = -2;
+    int m_heldStep = -1; ///< a just-finished step that stays open until the student moves on, or -1
+    int m_resumeTargetStep = -1; ///< the step at which the replay of a saved run will stop
+    int m_reviewedStep = -1; ///< calm view: a finished step that the student reopened, or -1
+    bool m_isCompact = false, m_isCalm = false;
     bool m_isResuming = false, m_isFinished = false; ///< copied from the last GuideView
     QList<StepCard*> m_cards;
-    StepNumbers* m_numbers = nullptr;
-    StepBar* m_steps = nullptr;
+    StepNumberRow* m_stepNumbers = nullptr;
+    StepBar* m_stepBar = nullptr;
     QScrollArea* m_scroll = nullptr;
     QWidget* m_content = nullptr;
     QVBoxLayout* m_column = nullptr;
-    Notices* m_notices = nullptr;
-    LastWindow* m_lastWindow = nullptr;
-    FinishCard* m_finish = nullptr;
-    WrapLabel* m_translation = nullptr;
-    ProductionCard* m_production = nullptr;
-    QPointer<QWidget> m_revealed; ///< kept in view until the user scrolls
-    bool m_isRevealing = false;
-    QWidget* m_head = nullptr; ///< hidden in the calm view
+    GuideNotices* m_notices = nullptr;
+    FinalCountdownCard* m_finalCountdown = nullptr;
+    FinishCard* m_finishCard = nullptr;
+    WrapLabel* m_translationCredit = nullptr;
+    ProductionCard* m_productionCard = nullptr;
+    QPointer<QWidget> m_scrollTarget; ///< kept in view until the user scrolls
+    bool m_isScrollScheduled = false;
+    QWidget* m_header = nullptr; ///< hidden in the calm view
     QLabel* m_heading = nullptr;
-    QLabel* m_headScore = nullptr; ///< only shown in the compact layout
+    QLabel* m_headerScore = nullptr; ///< only shown in the compact layout
     QWidget* m_scoreRow = nullptr;
     ScoreBar* m_scoreBar = nullptr;
     QLabel* m_score = nullptr;
-    QPushButton* m_next = nullptr; ///< calm view: leads from a finished step towards the current one
-    WrapLabel* m_timeWaits = nullptr; ///< "The lab waits until you go on."
-    bool m_isNextByMouse = false;
-    QWidget* m_foot = nullptr;
-    HelpButtons* m_help = nullptr;
+    QPushButton* m_nextStepButton = nullptr; ///< calm view: leads from a finished step towards the current one
+    WrapLabel* m_pausedNote = nullptr; ///< "The lab waits until you go on."
+    bool m_wasNextPressedByMouse = false;
+    QWidget* m_footer = nullptr;
+    HelpButtons* m_helpButtons = nullptr;
 };
 
 } // namespace halab::app

@@ -19,7 +19,7 @@
 
 namespace halab::app {
 
-QWidget* GuidePanel::makeScore()
+QWidget* GuidePanel::makeScoreRow()
 {
     m_scoreRow = new QWidget(this);
     auto* row = new QHBoxLayout(m_scoreRow);
@@ -36,26 +36,26 @@ QWidget* GuidePanel::makeScore()
     return m_scoreRow;
 }
 
-QWidget* GuidePanel::makeFoot()
+QWidget* GuidePanel::makeFooter()
 {
-    m_foot = new QWidget(this);
-    auto* column = new QVBoxLayout(m_foot);
+    m_footer = new QWidget(this);
+    auto* column = new QVBoxLayout(m_footer);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(makeHairline(m_foot));
+    column->addWidget(makeHairline(m_footer));
     auto* row = new QHBoxLayout;
     row->setContentsMargins(isEmbedded() ? QMargins(0, 9, 0, 0) : QMargins(18, 9, 18, 10));
-    m_help = new HelpButtons(m_foot);
-    row->addWidget(m_help);
+    m_helpButtons = new HelpButtons(m_footer);
+    row->addWidget(m_helpButtons);
     column->addLayout(row);
-    m_foot->hide();
-    connect(m_help, &HelpButtons::againWanted, this, &GuidePanel::againWanted);
-    connect(m_help, &HelpButtons::hintWanted, this, &GuidePanel::hintWanted);
-    connect(m_help, &HelpButtons::solveAsked, this, &GuidePanel::askToSolve);
-    return m_foot;
+    m_footer->hide();
+    connect(m_helpButtons, &HelpButtons::retryStepRequested, this, &GuidePanel::retryStepRequested);
+    connect(m_helpButtons, &HelpButtons::hintRequested, this, &GuidePanel::hintRequested);
+    connect(m_helpButtons, &HelpButtons::solveClicked, this, &GuidePanel::askToSolve);
+    return m_footer;
 }
 
-QWidget* GuidePanel::makeSteps()
+QWidget* GuidePanel::makeStepsArea()
 {
     m_scroll = new QScrollArea(this);
     m_scroll->setWidgetResizable(true);
@@ -67,31 +67,31 @@ QWidget* GuidePanel::makeSteps()
     m_column = new QVBoxLayout(m_content);
     m_column->setContentsMargins(12, 2, 12, 12);
     m_column->setSpacing(4);
-    m_notices = new Notices(m_content);
-    m_lastWindow = new LastWindow(m_content);
-    m_finish = new FinishCard(m_content);
-    connect(m_notices, &Notices::cureWanted, this, &GuidePanel::cureWanted);
-    connect(m_notices, &Notices::obstacleAppeared, this, [this] { reveal(m_notices); });
-    connect(m_finish, &FinishCard::homeWanted, this, &GuidePanel::homeWanted);
-    connect(m_finish, &FinishCard::resetWanted, this, &GuidePanel::resetWanted);
-    connect(m_finish, &FinishCard::nextWanted, this, &GuidePanel::nextWanted);
-    connect(m_finish, &FinishCard::reportWanted, this, &GuidePanel::reportWanted);
-    connect(m_finish, &FinishCard::exportWanted, this, &GuidePanel::exportWanted);
-    connect(m_finish, &FinishCard::recordingWanted, this, &GuidePanel::recordingWanted);
-    connect(m_finish, &FinishCard::forkWanted, this, &GuidePanel::forkWanted);
-    connect(m_finish, &FinishCard::eventWanted, this, &GuidePanel::eventWanted);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_notices, m_lastWindow, m_finish})
+    m_notices = new GuideNotices(m_content);
+    m_finalCountdown = new FinalCountdownCard(m_content);
+    m_finishCard = new FinishCard(m_content);
+    connect(m_notices, &GuideNotices::repairRequested, this, &GuidePanel::repairRequested);
+    connect(m_notices, &GuideNotices::obstacleAppeared, this, [this] { keepInView(m_notices); });
+    connect(m_finishCard, &FinishCard::homeRequested, this, &GuidePanel::homeRequested);
+    connect(m_finishCard, &FinishCard::resetRequested, this, &GuidePanel::resetRequested);
+    connect(m_finishCard, &FinishCard::nextExerciseRequested, this, &GuidePanel::nextExerciseRequested);
+    connect(m_finishCard, &FinishCard::reportRequested, this, &GuidePanel::reportRequested);
+    connect(m_finishCard, &FinishCard::exportRequested, this, &GuidePanel::exportRequested);
+    connect(m_finishCard, &FinishCard::saveRecordingRequested, this, &GuidePanel::saveRecordingRequested);
+    connect(m_finishCard, &FinishCard::forkRequested, this, &GuidePanel::forkRequested);
+    connect(m_finishCard, &FinishCard::showEventRequested, this, &GuidePanel::showEventRequested);
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_notices, m_finalCountdown, m_finishCard})
         m_column->addWidget(widget);
-    m_translation = new WrapLabel(m_content);
-    m_translation->setObjectName(QStringLiteral("translation"));
-    m_translation->setProperty("role", "muted");
-    m_translation->hide();
-    m_column->addWidget(m_translation);
+    m_translationCredit = new WrapLabel(m_content);
+    m_translationCredit->setObjectName(QStringLiteral("translation"));
+    m_translationCredit->setProperty("role", "muted");
+    m_translationCredit->hide();
+    m_column->addWidget(m_translationCredit);
     m_column->addStretch(1);
     m_scroll->setWidget(m_content);
     auto* bar = m_scroll->verticalScrollBar();
-    connect(bar, &QScrollBar::actionTriggered, this, &GuidePanel::forgetRevealed); // only emitted for user scrolling
-    connect(bar, &QScrollBar::rangeChanged, this, &GuidePanel::revealSoon);
+    connect(bar, &QScrollBar::actionTriggered, this, &GuidePanel::clearScrollTarget); // only emitted for user scrolling
+    connect(bar, &QScrollBar::rangeChanged, this, &GuidePanel::scheduleScrollToTarget);
     return m_scroll;
 }
 

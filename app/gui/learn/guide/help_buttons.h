@@ -20,34 +20,34 @@ public:
 
     void show(const lab::StepView& step, bool solving);
     /// Keeps the positions and widths of the buttons constant, regardless of the available hints.
-    void setSteady(bool isSteady);
+    void setFixedLayout(bool isFixed);
     /// Disables the buttons temporarily. A focused button stays enabled to keep the focus, but ignores clicks.
-    void setWaiting(bool isWaiting);
+    void setSuspended(bool isSuspended);
     void focusSolve();
     /// Returns the first visible and enabled button, or nullptr.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
-    void hintWanted(int index);
-    void againWanted();
-    void solveAsked();
+    void hintRequested(int index);
+    void retryStepRequested();
+    void solveClicked();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void arrange();
-    void showPrice();
-    int widthWithPrice();
+    void updateButtons();
+    void updateCostVisibility();
+    int hintWidthWithCost();
 
     lab::StepView m_step;
-    bool m_isSolving = false, m_isSteady = false, m_isWaiting = false;
-    int m_pricedWidth = 0; ///< result of hintWidthWithCost() for m_cachedHintFont
-    QFont m_pricedFont;
-    QPushButton* m_hint = nullptr;
-    QPushButton* m_again = nullptr;
-    QLabel* m_price = nullptr;
-    QToolButton* m_solve = nullptr;
+    bool m_isSolving = false, m_hasFixedLayout = false, m_isSuspended = false;
+    int m_cachedHintWidth = 0; ///< result of hintWidthWithCost() for m_cachedHintFont
+    QFont m_cachedHintFont;
+    QPushButton* m_hintButton = nullptr;
+    QPushButton* m_retryButton = nullptr;
+    QLabel* m_solveCostLabel = nullptr;
+    QToolButton* m_solveButton = nullptr;
 };
 
 } // namespace halab::app

@@ -15,15 +15,15 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::size_t findingsMax = 4; ///< the rest are only counted
+constexpr std::size_t listedFindingsMax = 4; ///< the rest are only counted
 
 /// Formats a location such as "prometheus-1, rules.yml, line 4".
-QString whereText(const lab::LintFinding& finding)
+QString findingLocationText(const lab::LintFinding& finding)
 {
-    const auto node = shownName(QString::fromStdString(finding.node));
+    const auto node = sanitizeLabel(QString::fromStdString(finding.node));
     if (finding.file.empty())
         return LintList::tr("%1, flags").arg(node);
-    const auto file = shownName(QString::fromStdString(finding.file).section(u'/', -1));
+    const auto file = sanitizeLabel(QString::fromStdString(finding.file).section(u'/', -1));
     return finding.line > 0 ? LintList::tr("%1, %2, line %3").arg(node, file).arg(finding.line)
                             : LintList::tr("%1, %2").arg(node, file);
 }
@@ -50,55 +50,55 @@ LintList::LintList(QWidget* parent)
 
 void LintList::show(const lab::CheckView& check)
 {
-    m_wish = check.lintWish;
-    m_found = check.findings;
-    arrange();
+    m_findingFilter = check.lintFilter;
+    m_checkFindings = check.findings;
+    updateRows();
 }
 
-void LintList::showDraft(const std::optional<std::vector<lab::LintFinding>>& findings)
+void LintList::showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings)
 {
-    m_draft = findings;
-    arrange();
+    m_draftFindings = findings;
+    updateRows();
 }
 
-void LintList::arrange()
+void LintList::updateRows()
 {
-    auto now = m_found;
-    if (m_draft && m_wish) {
-        now.clear();
-        std::ranges::copy_if(*m_draft, std::back_inserter(now), [&](const lab::LintFinding& one) {
-            return one.rule == lab::LintFinding::unreadable || m_wish->wants(one);
+    auto findings = m_checkFindings;
+    if (m_draftFindings && m_findingFilter) {
+        findings.clear();
+        std::ranges::copy_if(*m_draftFindings, std::back_inserter(findings), [&](const lab::LintFinding& finding) {
+            return finding.rule == lab::LintFinding::unreadableRule || m_findingFilter->matches(finding);
         });
     }
-    const auto more = now.size() - std::min(now.size(), findingsMax);
-    const bool isMended = now.empty() && !m_found.empty();
-    m_note->setText(isMended ? tr("Your changes fix these problems. Reload or restart the nodes to use them.")
-            : more > 0       ? tr("And %1 more.").arg(more)
-                             : QString());
+    const auto hiddenCount = findings.size() - std::min(findings.size(), listedFindingsMax);
+    const bool isFixedByDraft = findings.empty() && !m_checkFindings.empty();
+    m_note->setText(isFixedByDraft ? tr("Your changes fix these problems. Reload or restart the nodes to use them.")
+            : hiddenCount > 0      ? tr("And %1 more.").arg(hiddenCount)
+                                   : QString());
     m_note->setVisible(!m_note->text().isEmpty());
-    now.resize(now.size() - more);
-    if (now != m_shown) {
-        m_shown = std::move(now);
+    findings.resize(findings.size() - hiddenCount);
+    if (findings != m_displayedFindings) {
+        m_displayedFindings = std::move(findings);
         // Reuse the widgets of unchanged rows, because deleting a focused button would lose the focus.
-        for (int i = m_column->count(); i > int(m_shown.size()); --i)
+        for (int i = m_column->count(); i > int(m_displayedFindings.size()); --i)
             delete m_column->itemAt(i - 1)->widget();
-        for (int i = 0; i < int(m_shown.size()); ++i) {
-            const auto& finding = m_shown[std::size_t(i)];
-            auto* old = i < m_column->count() ? m_column->itemAt(i)->widget() : nullptr;
-            const auto key = QString::fromStdString(finding.message + '\n') + whereText(finding);
-            if (old && old->property("finding").toString() == key)
+        for (int i = 0; i < int(m_displayedFindings.size()); ++i) {
+            const auto& finding = m_displayedFindings[std::size_t(i)];
+            auto* oldRow = i < m_column->count() ? m_column->itemAt(i)->widget() : nullptr;
+            const auto key = QString::fromStdString(finding.message + '\n') + findingLocationText(finding);
+            if (oldRow && oldRow->property("finding").toString() == key)
                 continue;
-            auto* fresh = row(finding);
-            fresh->setProperty("finding", key);
-            m_column->insertWidget(i, fresh);
-            delete old;
+            auto* newRow = makeRow(finding);
+            newRow->setProperty("finding", key);
+            m_column->insertWidget(i, newRow);
+            delete oldRow;
         }
     }
-    m_rows->setVisible(!m_shown.empty());
-    setVisible(!m_shown.empty() || !m_note->isHidden());
+    m_rows->setVisible(!m_displayedFindings.empty());
+    setVisible(!m_displayedFindings.empty() || !m_note->isHidden());
 }
 
-QWidget* LintList::row(const lab::LintFinding& finding)
+QWidget* LintList::makeRow(const lab::LintFinding& finding)
 {
     auto* box = new QFrame(m_rows);
     box->setProperty("card", "soft");
@@ -107,26 +107,26 @@ QWidget* LintList::row(const lab::LintFinding& finding)
     column->setSpacing(1);
     auto* text = new WrapLabel(box);
     text->setTextFormat(Qt::PlainText);
-    text->setText(shownText(finding.message).remove(u'`'));
+    text->setText(sanitizeText(finding.message).remove(u'`'));
     column->addWidget(text);
     if (finding.node.empty())
         return box;
-    auto* place = new QToolButton(box);
-    place->setObjectName(QStringLiteral("findingPlace"));
-    place->setProperty("kind", "link");
-    const auto node = shownName(QString::fromStdString(finding.node));
-    place->setText(finding.file.empty() ? tr("%1, flags").arg(node)
-            : finding.line > 0          ? tr("%1, line %2").arg(node).arg(finding.line)
-                                        : node);
-    place->setFont(Theme::font(0.9));
-    place->setAccessibleName(whereText(finding));
-    place->setFocusPolicy(Qt::StrongFocus);
-    place->setToolTip(tr("Show this place in the configuration: %1").arg(whereText(finding)));
-    place->setAccessibleDescription(text->text());
-    connect(place, &QToolButton::clicked, this,
+    auto* locationLink = new QToolButton(box);
+    locationLink->setObjectName(QStringLiteral("findingPlace"));
+    locationLink->setProperty("kind", "link");
+    const auto node = sanitizeLabel(QString::fromStdString(finding.node));
+    locationLink->setText(finding.file.empty() ? tr("%1, flags").arg(node)
+            : finding.line > 0                 ? tr("%1, line %2").arg(node).arg(finding.line)
+                                               : node);
+    locationLink->setFont(Theme::font(0.9));
+    locationLink->setAccessibleName(findingLocationText(finding));
+    locationLink->setFocusPolicy(Qt::StrongFocus);
+    locationLink->setToolTip(tr("Show this place in the configuration: %1").arg(findingLocationText(finding)));
+    locationLink->setAccessibleDescription(text->text());
+    connect(locationLink, &QToolButton::clicked, this,
         [this, node = QString::fromStdString(finding.node), file = QString::fromStdString(finding.file),
-            line = finding.line] { Q_EMIT placeWanted(node, file, line); });
-    column->addWidget(place, 0, Qt::AlignLeft);
+            line = finding.line] { Q_EMIT configLocationRequested(node, file, line); });
+    column->addWidget(locationLink, 0, Qt::AlignLeft);
     return box;
 }
 

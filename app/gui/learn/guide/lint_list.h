@@ -24,18 +24,19 @@ public:
 
     void show(const lab::CheckView& check);
     /// Shows the findings for edits that have not been applied yet. Pass std::nullopt if there are no such edits.
-    void showDraft(const std::optional<std::vector<lab::LintFinding>>& findings);
+    void showDraftFindings(const std::optional<std::vector<lab::LintFinding>>& findings);
 
 Q_SIGNALS:
-    void placeWanted(const QString& node, const QString& file, int line); ///< an empty `file` means the flags
+    /// an empty `file` means the flags
+    void configLocationRequested(const QString& node, const QString& file, int line);
 
 private:
-    void arrange();
-    QWidget* row(const lab::LintFinding& finding);
+    void updateRows();
+    QWidget* makeRow(const lab::LintFinding& finding);
 
-    std::optional<lab::LintWish> m_wish;
-    std::vector<lab::LintFinding> m_found, m_shown;
-    std::optional<std::vector<lab::LintFinding>> m_draft;
+    std::optional<lab::LintFilter> m_findingFilter;
+    std::vector<lab::LintFinding> m_checkFindings, m_displayedFindings;
+    std::optional<std::vector<lab::LintFinding>> m_draftFindings;
     QWidget* m_rows = nullptr;
     QVBoxLayout* m_column = nullptr;
     WrapLabel* m_note = nullptr;

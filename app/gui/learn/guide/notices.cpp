@@ -18,137 +18,142 @@
 
 namespace halab::app {
 
-Notices::Notices(QWidget* parent)
+GuideNotices::GuideNotices(QWidget* parent)
     : QWidget(parent)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
-    column->addWidget(makeWaiting());
-    m_problem = new QFrame(this);
-    m_problem->setObjectName(QStringLiteral("obstacles"));
-    m_problem->setProperty("card", "alert");
-    auto* problem = new QVBoxLayout(m_problem);
+    column->addWidget(makeWaitingCard());
+    m_problemCard = new QFrame(this);
+    m_problemCard->setObjectName(QStringLiteral("obstacles"));
+    m_problemCard->setProperty("card", "alert");
+    auto* problem = new QVBoxLayout(m_problemCard);
     problem->setContentsMargins(14, 10, 14, 10);
     problem->setSpacing(6);
-    m_problemText = new WrapLabel(m_problem);
+    m_problemText = new WrapLabel(m_problemCard);
     m_problemText->setTextFormat(Qt::PlainText);
     problem->addWidget(m_problemText);
-    m_cures = new QVBoxLayout;
-    m_cures->setSpacing(6);
-    problem->addLayout(m_cures);
-    column->addWidget(m_problem);
-    showNothing();
+    m_repairButtons = new QVBoxLayout;
+    m_repairButtons->setSpacing(6);
+    problem->addLayout(m_repairButtons);
+    column->addWidget(m_problemCard);
+    clear();
 }
 
-QFrame* Notices::makeWaiting()
+QFrame* GuideNotices::makeWaitingCard()
 {
-    m_waiting = new QFrame(this);
-    m_waiting->setProperty("card", "soft");
-    auto* row = new QHBoxLayout(m_waiting);
+    m_waitingCard = new QFrame(this);
+    m_waitingCard->setProperty("card", "soft");
+    auto* row = new QHBoxLayout(m_waitingCard);
     row->setContentsMargins(14, 12, 14, 12);
     row->setSpacing(12);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(2);
-    m_waitingTitle = new QLabel(m_waiting);
+    m_waitingTitle = new QLabel(m_waitingCard);
     m_waitingTitle->setFont(Theme::font(1.0, QFont::DemiBold));
-    m_waitingText = new WrapLabel(m_waiting);
+    m_waitingText = new WrapLabel(m_waitingCard);
     m_waitingText->setProperty("role", "muted");
     texts->addWidget(m_waitingTitle);
     texts->addWidget(m_waitingText);
-    row->addWidget(new Spinner(m_waiting), 0, Qt::AlignTop);
+    row->addWidget(new Spinner(m_waitingCard), 0, Qt::AlignTop);
     row->addLayout(texts, 1);
-    return m_waiting;
+    return m_waitingCard;
 }
 
-void Notices::showStarting()
+void GuideNotices::showStarting()
 {
     m_waitingTitle->setText(tr("Getting ready"));
     m_waitingText->setText(tr("The cluster is starting."));
-    m_waiting->show();
-    m_problem->hide();
+    m_waitingCard->show();
+    m_problemCard->hide();
     setVisible(true);
 }
 
-void Notices::showNothing()
+void GuideNotices::clear()
 {
-    m_waiting->hide();
-    m_problem->hide();
+    m_waitingCard->hide();
+    m_problemCard->hide();
     hide();
 }
 
-void Notices::showProblem(const QString& text)
+void GuideNotices::showProblem(const QString& text)
 {
-    showNothing();
+    clear();
     m_problemText->setText(text);
-    m_problem->show();
+    m_problemCard->show();
     setVisible(true);
 }
 
-void Notices::show(const lab::GuideView& guide)
+void GuideNotices::show(const lab::GuideView& guide)
 {
-    const auto waiting = shownText(guide.waitingFor);
+    const auto waiting = sanitizeText(guide.waitingFor);
     const bool isResuming = guide.isCatchingUp();
     m_waitingTitle->setText(isResuming ? tr("Restoring your progress") : tr("Getting ready"));
     m_waitingText->setText(guide.stepsToResume > 0 && guide.ready
             ? tr("The lab is replaying the steps that you have finished. Steps left: %1").arg(guide.stepsToResume)
             : waiting.isEmpty() ? tr("The cluster is starting.")
                                 : tr("Waiting until: %1").arg(waiting));
-    m_waiting->setVisible((!guide.ready || isResuming) && !guide.finished);
-    const auto before = m_problemText->text();
+    m_waitingCard->setVisible((!guide.ready || isResuming) && !guide.finished);
+    const auto previousText = m_problemText->text();
     showObstacles(guide);
-    QWidget::setVisible(!m_waiting->isHidden() || !m_problem->isHidden());
-    if (!before.contains(m_problemText->text()))
+    QWidget::setVisible(!m_waitingCard->isHidden() || !m_problemCard->isHidden());
+    if (!previousText.contains(m_problemText->text()))
         Q_EMIT obstacleAppeared();
 }
 
-QString Notices::cureText(const lab::Obstacle& obstacle)
+QString GuideNotices::repairButtonText(const lab::Obstacle& obstacle)
 {
-    if (obstacle.cure == "heal")
+    if (obstacle.repairAction == "heal")
         return tr("Restore the link");
     const auto node = QString::fromStdString(obstacle.node);
-    if (const auto* fault = lab::faultNamed(obstacle.cure); fault && !fault->isPlain())
+    if (const auto* fault = lab::faultNamed(obstacle.repairAction); fault && !fault->hasDedicatedEvent())
         return tr("%1: %2", "a machine, and what is done to it")
-            .arg(fault->isOfPlace() ? shownLine(obstacle.place) : node, shownText(Words::tr(fault->label.data())));
-    if (obstacle.cure == "restart")
+            .arg(fault->targetsMachineOrZone() ? sanitizeLine(obstacle.machineOrZone) : node,
+                sanitizeText(I18n::tr(fault->label.data())));
+    if (obstacle.repairAction == "restart")
         return tr("Restart %1").arg(node);
-    return (obstacle.cure == "resume" ? tr("Resume %1") : tr("Start %1")).arg(node);
+    return (obstacle.repairAction == "resume" ? tr("Resume %1") : tr("Start %1")).arg(node);
 }
 
-void Notices::showObstacles(const lab::GuideView& guide)
+void GuideNotices::showObstacles(const lab::GuideView& guide)
 {
-    QStringList texts, cures;
+    QStringList texts, repairKeys;
     for (const auto& warning : guide.warnings)
-        texts << shownText(warning);
-    for (const auto& one : guide.obstacles) {
-        texts << shownText(one.text);
-        cures << QString::fromStdString(one.cure + ' ' + one.node + ' ' + one.other + ' ' + one.place);
+        texts << sanitizeText(warning);
+    for (const auto& obstacle : guide.obstacles) {
+        texts << sanitizeText(obstacle.text);
+        repairKeys << QString::fromStdString(
+            obstacle.repairAction + ' ' + obstacle.node + ' ' + obstacle.otherNode + ' ' + obstacle.machineOrZone);
     }
     m_problemText->setText(texts.join(u'\n'));
-    m_problem->setVisible(!texts.isEmpty());
-    if (cures.join(u'\n') == m_shownCures)
+    m_problemCard->setVisible(!texts.isEmpty());
+    if (repairKeys.join(u'\n') == m_repairButtonsKey)
         return;
-    m_shownCures = cures.join(u'\n');
-    for (auto* button : m_problem->findChildren<QPushButton*>())
+    m_repairButtonsKey = repairKeys.join(u'\n');
+    for (auto* button : m_problemCard->findChildren<QPushButton*>())
         button->deleteLater();
-    QStringList places; // several nodes may wait for one machine
-    for (const auto& one : guide.obstacles) {
-        if (one.cure.empty() || places.contains(cureText(one)))
+    QStringList offeredRepairs; // several nodes may wait for one machine
+    for (const auto& obstacle : guide.obstacles) {
+        if (obstacle.repairAction.empty() || offeredRepairs.contains(repairButtonText(obstacle)))
             continue;
-        if (!one.place.empty())
-            places << cureText(one);
-        const auto node = QString::fromStdString(one.node);
-        auto* button = new QPushButton(shownName(cureText(one)), m_problem);
-        button->setObjectName(one.other.empty() ? QStringLiteral("cure:") + node : QStringLiteral("cureLink"));
-        button->setAccessibleDescription(shownText(one.text));
-        connect(button, &QPushButton::clicked, this, [this, one] {
-            Q_EMIT cureWanted({.fault = one.cure, .node = one.node, .other = one.other, .place = one.place});
+        if (!obstacle.machineOrZone.empty())
+            offeredRepairs << repairButtonText(obstacle);
+        const auto node = QString::fromStdString(obstacle.node);
+        auto* button = new QPushButton(sanitizeLabel(repairButtonText(obstacle)), m_problemCard);
+        button->setObjectName(obstacle.otherNode.empty() ? QStringLiteral("cure:") + node : QStringLiteral("cureLink"));
+        button->setAccessibleDescription(sanitizeText(obstacle.text));
+        connect(button, &QPushButton::clicked, this, [this, obstacle] {
+            Q_EMIT repairRequested({.fault = obstacle.repairAction,
+                .node = obstacle.node,
+                .otherNode = obstacle.otherNode,
+                .machineOrZone = obstacle.machineOrZone});
         });
-        m_cures->addWidget(button, 0, Qt::AlignLeft);
+        m_repairButtons->addWidget(button, 0, Qt::AlignLeft);
     }
 }
 
-LastWindow::LastWindow(QWidget* parent)
+FinalCountdownCard::FinalCountdownCard(QWidget* parent)
     : QFrame(parent)
 {
     setObjectName(QStringLiteral("lastWindow"));
@@ -164,22 +169,23 @@ LastWindow::LastWindow(QWidget* parent)
     hide();
 }
 
-void LastWindow::show(const lab::GuideView& guide)
+void FinalCountdownCard::show(const lab::GuideView& guide)
 {
     const lab::CheckView* longest = nullptr;
-    const bool isOver = guide.ready && !guide.finished && guide.currentStep < 0;
+    const bool areStepsDone = guide.ready && !guide.finished && guide.currentStep < 0;
     for (const auto& step : guide.steps)
         for (const auto& check : step.checks)
-            if (isOver && check.left > Duration::zero() && (!longest || check.left > longest->left))
+            if (areStepsDone && check.remaining > Duration::zero() &&
+                (!longest || check.remaining > longest->remaining))
                 longest = &check;
     setVisible(longest);
     if (!longest)
         return;
-    const double left = seconds(longest->left), whole = std::max(left, seconds(longest->windowTo));
+    const double left = seconds(longest->remaining), total = std::max(left, seconds(longest->windowTo));
     m_text->setText(tr("All steps are done. The last check ends in %2 s: “%1”")
-                        .arg(shownLine(longest->title))
+                        .arg(sanitizeLine(longest->title))
                         .arg(left, 0, 'f', 0));
-    m_bar->set(1 - left / whole, QStringLiteral("pending"), 0, 1);
+    m_bar->set(1 - left / total, QStringLiteral("pending"), 0, 1);
 }
 
 } // namespace halab::app

@@ -17,41 +17,41 @@ class WrapLabel;
 
 /// The status area above the guide's steps. It shows what the lab is waiting for, and any obstacles with buttons to
 /// repair them.
-class Notices : public QWidget {
+class GuideNotices : public QWidget {
     Q_OBJECT
 
 public:
-    explicit Notices(QWidget* parent = nullptr);
+    explicit GuideNotices(QWidget* parent = nullptr);
     void show(const lab::GuideView& guide);
     void showStarting();
-    void showNothing();
+    void clear();
     void showProblem(const QString& text); ///< replaces all other notices
 
 Q_SIGNALS:
     void obstacleAppeared(); ///< there is a new obstacle or warning
-    void cureWanted(const halab::lab::LabCommand& command);
+    void repairRequested(const halab::lab::LabCommand& command);
 
 private:
-    QFrame* makeWaiting();
-    static QString cureText(const lab::Obstacle& obstacle);
+    QFrame* makeWaitingCard();
+    static QString repairButtonText(const lab::Obstacle& obstacle);
     void showObstacles(const lab::GuideView& guide);
 
-    QFrame* m_waiting = nullptr;
+    QFrame* m_waitingCard = nullptr;
     QLabel* m_waitingTitle = nullptr;
     WrapLabel* m_waitingText = nullptr;
-    QFrame* m_problem = nullptr;
+    QFrame* m_problemCard = nullptr;
     WrapLabel* m_problemText = nullptr;
-    QVBoxLayout* m_cures = nullptr;
-    QString m_shownCures; ///< identifies the displayed buttons, to avoid rebuilding them
+    QVBoxLayout* m_repairButtons = nullptr;
+    QString m_repairButtonsKey; ///< identifies the displayed buttons, to avoid rebuilding them
 };
 
 /// Shown after the last step. Counts down the check windows that are still open, during which one extra event would
 /// fail a check.
-class LastWindow : public QFrame {
+class FinalCountdownCard : public QFrame {
     Q_OBJECT
 
 public:
-    explicit LastWindow(QWidget* parent = nullptr);
+    explicit FinalCountdownCard(QWidget* parent = nullptr);
     void show(const lab::GuideView& guide);
 
 private:

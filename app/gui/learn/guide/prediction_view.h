@@ -16,32 +16,32 @@ class PredictionView : public QWidget {
 
 public:
     /// `answeredByLab` is true if the lab solved the step instead of the student.
-    PredictionView(const std::vector<lab::QuestionView>& questions, bool byLab, QWidget* parent = nullptr);
+    PredictionView(const std::vector<lab::GuideQuestionView>& questions, bool answeredByLab, QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void eventWanted(quint64 event);
+    void showEventRequested(quint64 event);
 
 private:
-    void addNumbers(const std::vector<lab::QuestionView>& questions, bool byLab);
-    void addChoice(const lab::QuestionView& question, bool byLab);
-    void addSum(const lab::QuestionView& question);
+    void addNumericRows(const std::vector<lab::GuideQuestionView>& questions, bool answeredByLab);
+    void addChoiceRow(const lab::GuideQuestionView& question, bool answeredByLab);
+    void addDurationBreakdown(const lab::GuideQuestionView& question);
 };
 
 /// Shows "You said 1. It was 2." with an explanation, in the step that reveals the outcome.
-class PredictionAnswers : public QFrame {
+class PredictionFeedback : public QFrame {
     Q_OBJECT
 
 public:
-    explicit PredictionAnswers(QWidget* parent = nullptr);
-    void show(const std::vector<lab::QuestionView>& predictions);
+    explicit PredictionFeedback(QWidget* parent = nullptr);
+    void show(const std::vector<lab::GuideQuestionView>& predictions);
 
 private:
-    static QString sentenceOf(const lab::QuestionView& question);
+    static QString verdictText(const lab::GuideQuestionView& question);
 
-    QStringList m_shown; ///< the displayed questions, verdicts and explanations
+    QStringList m_displayedTexts; ///< the displayed questions, verdicts and explanations
 };
 
 /// Returns true if the answer matches the outcome: exactly for a count or choice, approximately for a duration.
-bool hasForeseen(const lab::QuestionView& question);
+bool isPredictionCorrect(const lab::GuideQuestionView& question);
 
 } // namespace halab::app

@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int inside = 10; ///< aligns the content with the expand button
+constexpr int expandedContentIndent = 10; ///< aligns the content with the expand button
 
 } // namespace
 
@@ -28,96 +28,98 @@ ProductionCard::ProductionCard(QWidget* parent)
     m_title = new WrapLabel(this);
     m_title->setText(tr("In production"));
     m_title->setFont(Theme::font(1.0, QFont::DemiBold));
-    m_fold = new QToolButton(this);
-    m_fold->setObjectName(QStringLiteral("production"));
-    m_fold->setProperty("kind", "plain");
-    m_fold->setText(m_title->text());
-    m_fold->setToolTip(tr("The same step as a command for your own cluster"));
-    m_fold->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_fold->setCheckable(true);
-    m_fold->setFocusPolicy(Qt::StrongFocus);
-    m_about = new WrapLabel(this);
-    m_about->setText(tr("The same step on your own cluster:"));
-    m_about->setProperty("role", "muted");
-    m_text = new WrapLabel(this);
-    m_text->setFont(Theme::mono(0.95));
-    m_text->setTextFormat(Qt::PlainText);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_copy = new QToolButton(this);
-    m_copy->setObjectName(QStringLiteral("copyCommand"));
-    m_copy->setText(tr("Copy"));
-    m_copy->setAccessibleName(tr("Copy the command"));
-    m_copy->setFocusPolicy(Qt::StrongFocus);
-    connect(m_copy, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_command); });
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_title, 1);
-    head->addWidget(m_fold);
-    head->addStretch();
-    head->addWidget(m_copy);
-    column->addLayout(head);
-    column->addWidget(m_about);
-    column->addWidget(m_text);
-    connect(m_fold, &QToolButton::toggled, this, &ProductionCard::arrange);
-    connect(&Theme::instance(), &Theme::changed, this, &ProductionCard::arrange);
-    arrange();
+    m_expandButton = new QToolButton(this);
+    m_expandButton->setObjectName(QStringLiteral("production"));
+    m_expandButton->setProperty("kind", "plain");
+    m_expandButton->setText(m_title->text());
+    m_expandButton->setToolTip(tr("The same step as a command for your own cluster"));
+    m_expandButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_expandButton->setCheckable(true);
+    m_expandButton->setFocusPolicy(Qt::StrongFocus);
+    m_introLabel = new WrapLabel(this);
+    m_introLabel->setText(tr("The same step on your own cluster:"));
+    m_introLabel->setProperty("role", "muted");
+    m_commandLabel = new WrapLabel(this);
+    m_commandLabel->setFont(Theme::mono(0.95));
+    m_commandLabel->setTextFormat(Qt::PlainText);
+    m_commandLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_copyButton = new QToolButton(this);
+    m_copyButton->setObjectName(QStringLiteral("copyCommand"));
+    m_copyButton->setText(tr("Copy"));
+    m_copyButton->setAccessibleName(tr("Copy the command"));
+    m_copyButton->setFocusPolicy(Qt::StrongFocus);
+    connect(m_copyButton, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_command); });
+    auto* header = new QHBoxLayout;
+    header->addWidget(m_title, 1);
+    header->addWidget(m_expandButton);
+    header->addStretch();
+    header->addWidget(m_copyButton);
+    column->addLayout(header);
+    column->addWidget(m_introLabel);
+    column->addWidget(m_commandLabel);
+    connect(m_expandButton, &QToolButton::toggled, this, &ProductionCard::updateLayout);
+    connect(&Theme::instance(), &Theme::changed, this, &ProductionCard::updateLayout);
+    updateLayout();
     hide();
 }
 
 void ProductionCard::show(const std::string& command)
 {
-    const auto text = shownText(command);
+    const auto text = sanitizeText(command);
     setVisible(!text.isEmpty());
     if (text == m_command)
         return;
     m_command = text;
-    fit();
+    updateCommandLabel();
 }
 
-void ProductionCard::setLow(bool low)
+void ProductionCard::setCompact(bool isCompact)
 {
-    if (low == m_low)
+    if (isCompact == m_isCompact)
         return;
-    m_low = low;
-    arrange();
-    fit();
+    m_isCompact = isCompact;
+    updateLayout();
+    updateCommandLabel();
 }
 
-void ProductionCard::setFoldable(bool isFoldable)
+void ProductionCard::setCollapsible(bool isCollapsible)
 {
-    m_isFoldable = isFoldable;
-    arrange();
+    m_isCollapsible = isCollapsible;
+    updateLayout();
 }
 
-void ProductionCard::arrange()
+void ProductionCard::updateLayout()
 {
-    const bool isOpen = !m_isFoldable || m_fold->isChecked();
-    m_title->setVisible(!m_isFoldable);
-    m_fold->setVisible(m_isFoldable);
-    m_fold->setIcon(symbolIcon(isOpen ? Symbol::Down : Symbol::Up, Theme::instance().colors().muted));
-    m_copy->setVisible(isOpen);
-    m_about->setVisible(isOpen && !m_low);
-    m_text->setVisible(isOpen);
-    const int above = m_isFoldable ? 2 : 10, left = m_isFoldable ? 0 : 14;
-    layout()->setContentsMargins(left, above, isOpen ? 8 : left, isOpen ? 12 : above);
-    for (auto* line : {m_about, m_text})
-        line->setContentsMargins(m_isFoldable ? inside : 0, 0, 0, 0);
+    const bool isOpen = !m_isCollapsible || m_expandButton->isChecked();
+    m_title->setVisible(!m_isCollapsible);
+    m_expandButton->setVisible(m_isCollapsible);
+    m_expandButton->setIcon(symbolIcon(isOpen ? Symbol::Down : Symbol::Up, Theme::instance().colors().muted));
+    m_copyButton->setVisible(isOpen);
+    m_introLabel->setVisible(isOpen && !m_isCompact);
+    m_commandLabel->setVisible(isOpen);
+    const int top = m_isCollapsible ? 2 : 10, left = m_isCollapsible ? 0 : 14;
+    layout()->setContentsMargins(left, top, isOpen ? 8 : left, isOpen ? 12 : top);
+    for (auto* line : {m_introLabel, m_commandLabel})
+        line->setContentsMargins(m_isCollapsible ? expandedContentIndent : 0, 0, 0, 0);
     setLook(this, "card", isOpen ? QStringLiteral("soft") : QStringLiteral("none"));
 }
 
 void ProductionCard::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    fit();
+    updateCommandLabel();
 }
 
-void ProductionCard::fit()
+void ProductionCard::updateCommandLabel()
 {
-    const int room = contentsRect().width() - layout()->contentsMargins().left() - layout()->contentsMargins().right();
-    m_text->setText(
-        m_low ? m_text->fontMetrics().elidedText(m_command, Qt::ElideRight, room) : withWholeNames(m_command));
-    m_text->setToolTip(m_low ? m_command : QString());
+    const int availableWidth =
+        contentsRect().width() - layout()->contentsMargins().left() - layout()->contentsMargins().right();
+    m_commandLabel->setText(m_isCompact
+            ? m_commandLabel->fontMetrics().elidedText(m_command, Qt::ElideRight, availableWidth)
+            : addCodeBreakHints(m_command));
+    m_commandLabel->setToolTip(m_isCompact ? m_command : QString());
     // use "Copy" for an elided command
-    m_text->setTextInteractionFlags(m_low ? Qt::NoTextInteraction : Qt::TextSelectableByMouse);
+    m_commandLabel->setTextInteractionFlags(m_isCompact ? Qt::NoTextInteraction : Qt::TextSelectableByMouse);
 }
 
 } // namespace halab::app

@@ -20,23 +20,23 @@ public:
     /// Shows `command`, or hides the card if it is empty.
     void show(const std::string& command);
     /// Elides the command to one line, to save space in a short window.
-    void setLow(bool low);
-    void setFoldable(bool isFoldable);
+    void setCompact(bool isCompact);
+    void setCollapsible(bool isCollapsible);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void arrange();
-    void fit();
+    void updateLayout();
+    void updateCommandLabel();
 
-    bool m_low = false, m_isFoldable = false;
+    bool m_isCompact = false, m_isCollapsible = false;
     QString m_command; ///< without elision or break hints, for the clipboard
-    QToolButton* m_fold = nullptr;
+    QToolButton* m_expandButton = nullptr;
     WrapLabel* m_title = nullptr;
-    QToolButton* m_copy = nullptr;
-    WrapLabel* m_about = nullptr;
-    WrapLabel* m_text = nullptr;
+    QToolButton* m_copyButton = nullptr;
+    WrapLabel* m_introLabel = nullptr;
+    WrapLabel* m_commandLabel = nullptr;
 };
 
 } // namespace halab::app

@@ -20,18 +20,18 @@ namespace halab::app {
 namespace {
 
 /// A link to a file location. It elides the middle of its text if necessary, so that the line number stays visible.
-class PlaceButton final : public QToolButton {
+class LocationLinkButton final : public QToolButton {
 public:
-    PlaceButton(const QString& place, QWidget* parent)
+    LocationLinkButton(const QString& location, QWidget* parent)
         : QToolButton(parent)
-        , m_place(place)
+        , m_fullText(location)
     {
-        setText(place);
-        setAccessibleName(place);
+        setText(location);
+        setAccessibleName(location);
         setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     }
 
-    QSize sizeHint() const override { return {frameWidth() + widthOf(m_place), QToolButton::sizeHint().height()}; }
+    QSize sizeHint() const override { return {frameWidth() + widthOf(m_fullText), QToolButton::sizeHint().height()}; }
     QSize minimumSizeHint() const override
     {
         return {frameWidth() + widthOf(QStringLiteral("…, line 99")), sizeHint().height()};
@@ -41,7 +41,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override
     {
         QToolButton::resizeEvent(event);
-        setText(fontMetrics().elidedText(m_place, Qt::ElideMiddle, width() - frameWidth()));
+        setText(fontMetrics().elidedText(m_fullText, Qt::ElideMiddle, width() - frameWidth()));
     }
 
 private:
@@ -49,11 +49,11 @@ private:
     int widthOf(const QString& text) const { return fontMetrics().horizontalAdvance(text) + 1; }
     int frameWidth() const { return QToolButton::sizeHint().width() - widthOf(text()); }
 
-    QString m_place;
+    QString m_fullText;
 };
 
-constexpr int messageIndent = 29; ///< aligns feedback with the text of a choice
-constexpr int messageBelow = 2;
+constexpr int feedbackIndent = 29; ///< aligns feedback with the text of a choice
+constexpr int feedbackBottomMargin = 2;
 
 } // namespace
 
@@ -81,32 +81,32 @@ QuestionBox::QuestionBox(const std::vector<lab::CheckView>& checks, QWidget* par
     m_column->addWidget(button, 0, Qt::AlignLeft);
 }
 
-void QuestionBox::addChoices(const lab::QuestionView& question)
+void QuestionBox::addChoices(const lab::GuideQuestionView& question)
 {
     auto& entry = m_entries.emplace_back();
     entry.id = question.id;
-    const auto ask = shownText(question.ask);
+    const auto prompt = sanitizeText(question.prompt);
     auto* label = new WrapLabel(this);
-    label->setText(ask);
+    label->setText(prompt);
     label->setFont(Theme::font(1.0, QFont::DemiBold));
     m_column->addWidget(label);
     auto* group = new QButtonGroup(this);
-    group->setExclusive(!question.wantsAll);
+    group->setExclusive(!question.requiresAllCorrect);
     for (const auto& choice : question.choices) {
         const auto text = QString::fromStdString(choice);
-        const auto& shown = question.shown(choice);
-        auto* button = new ChoiceButton(shownLine(shown), this);
+        const auto& displayText = question.displayText(choice);
+        auto* button = new ChoiceButton(sanitizeLine(displayText), this);
         button->setObjectName(QStringLiteral("choice:") + text);
-        button->setAccessibleName(ask + u' ' + shownText(shown));
-        button->setIsOneOfSeveral(question.wantsAll);
+        button->setAccessibleName(prompt + u' ' + sanitizeText(displayText));
+        button->setIsOneOfSeveral(question.requiresAllCorrect);
         group->addButton(button);
         connect(button, &ChoiceButton::clicked, this, [this, button, id = QString::fromStdString(question.id), text] {
             button->setChecked(true); // an answer can't be withdrawn
             Q_EMIT answered(id, text);
         });
         m_column->addWidget(button);
-        if (const auto place = question.places.find(choice); place != question.places.end())
-            addPlace(place->second);
+        if (const auto location = question.choiceLocations.find(choice); location != question.choiceLocations.end())
+            addPlace(location->second);
         entry.choices.emplace_back(choice, button);
         if (!m_first)
             m_first = button;
@@ -114,13 +114,13 @@ void QuestionBox::addChoices(const lab::QuestionView& question)
 }
 
 /// Adds a link below a choice to the configuration that the choice refers to.
-void QuestionBox::addPlace(const lab::PlaceView& place)
+void QuestionBox::addPlace(const lab::ChoiceLocationView& place)
 {
     const auto node = QString::fromStdString(place.node), file = QString::fromStdString(place.file);
     const auto text = file.isEmpty()
-        ? tr("%1, flags").arg(shownName(node))
-        : tr("%1, %2, line %3").arg(shownName(node), shownName(file.section(u'/', -1))).arg(place.line);
-    auto* button = new PlaceButton(text, this);
+        ? tr("%1, flags").arg(sanitizeLabel(node))
+        : tr("%1, %2, line %3").arg(sanitizeLabel(node), sanitizeLabel(file.section(u'/', -1))).arg(place.line);
+    auto* button = new LocationLinkButton(text, this);
     button->setObjectName(QStringLiteral("place"));
     button->setProperty("kind", "link");
     button->setFocusPolicy(Qt::StrongFocus);
@@ -129,21 +129,21 @@ void QuestionBox::addPlace(const lab::PlaceView& place)
     connect(button, &QToolButton::clicked, this,
         [this, node, file, line = place.line] { Q_EMIT placeWanted(node, file, line); });
     auto* row = new QHBoxLayout;
-    row->setContentsMargins(messageIndent - 4, 0, 0, 4);
+    row->setContentsMargins(feedbackIndent - 4, 0, 0, 4);
     row->addWidget(button);
     row->addStretch(1);
     m_column->addLayout(row);
 }
 
-void QuestionBox::addNumber(const lab::QuestionView& question)
+void QuestionBox::addNumber(const lab::GuideQuestionView& question)
 {
-    const auto ask = shownText(question.ask);
+    const auto prompt = sanitizeText(question.prompt);
     auto* label = new WrapLabel(this);
-    label->setText(shownName(ask)); // & would mark a mnemonic in a buddy label
+    label->setText(sanitizeLabel(prompt)); // & would mark a mnemonic in a buddy label
     auto* field = new NumberField(this);
-    connect(field, &NumberField::entered, this, &QuestionBox::answerNumbers);
+    connect(field, &NumberField::submitted, this, &QuestionBox::answerNumbers);
     field->setObjectName(QStringLiteral("number:") + QString::fromStdString(question.id));
-    field->setAccessibleName(ask);
+    field->setAccessibleName(prompt);
     field->setDecimals(0);
     field->setRange(question.min, question.max);
     if (!question.answer.empty())
@@ -180,7 +180,7 @@ void QuestionBox::setPrediction()
         policy.setRetainSizeWhenHidden(true);
         entry.message->setSizePolicy(policy);
         entry.message->ensurePolished(); // applies the font
-        entry.message->setMinimumHeight(entry.message->fontMetrics().height() + messageBelow);
+        entry.message->setMinimumHeight(entry.message->fontMetrics().height() + feedbackBottomMargin);
     }
 }
 
@@ -195,18 +195,19 @@ void QuestionBox::show(const std::vector<lab::CheckView>& checks)
     }
 }
 
-void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const lab::QuestionView& question)
+void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const lab::GuideQuestionView& question)
 {
     using Mark = ChoiceButton::Mark;
-    const bool isRight = check.verdict == lab::Verdict::Pass,
-               isWrong = !question.told.empty() || check.verdict == lab::Verdict::Fail;
-    const auto has = [](const std::vector<std::string>& list, const std::string& one) {
-        return std::ranges::find(list, one) != list.end();
+    const bool isRight = check.verdict == lab::ExerciseVerdict::Pass,
+               isWrong = !question.feedback.empty() || check.verdict == lab::ExerciseVerdict::Fail;
+    const auto contains = [](const std::vector<std::string>& list, const std::string& item) {
+        return std::ranges::find(list, item) != list.end();
     };
     for (const auto& [value, button] : entry.choices) {
-        const bool isFound = has(question.found, value), isMissed = has(question.missed, value);
-        const bool isChosen = question.wantsAll ? isFound || isMissed : value == question.answer;
-        if (question.wantsAll)
+        const bool isFound = contains(question.correctChoices, value),
+                   isMissed = contains(question.wrongChoices, value);
+        const bool isChosen = question.requiresAllCorrect ? isFound || isMissed : value == question.answer;
+        if (question.requiresAllCorrect)
             button->setMark(isFound ? Mark::Right : isMissed ? Mark::Wrong : Mark::None);
         else
             button->setMark(!isChosen || (isRight && m_isPrediction) ? Mark::None
@@ -216,20 +217,21 @@ void QuestionBox::showMessage(Entry& entry, const lab::CheckView& check, const l
         if (isChosen && !button->isChecked())
             button->setChecked(true);
     }
-    const auto text =
-        question.answer.empty() ? QString() : shownText(isRight || question.told.empty() ? check.text : question.told);
+    const auto text = question.answer.empty()
+        ? QString()
+        : sanitizeText(isRight || question.feedback.empty() ? check.text : question.feedback);
     if (text == entry.message->text())
         return;
     entry.message->setText(text);
     entry.message->setVisible(!text.isEmpty());
-    const bool isGood = isRight || (question.wantsAll && question.told.empty());
+    const bool isGood = isRight || (question.requiresAllCorrect && question.feedback.empty());
     setLook(entry.message, "role", isGood ? QStringLiteral("muted") : QStringLiteral("error"));
     if (text.isEmpty())
         return;
     const auto chosen =
         std::ranges::find(entry.choices, question.answer, &std::pair<std::string, ChoiceButton*>::first);
     if (chosen != entry.choices.end()) {
-        entry.message->setContentsMargins(messageIndent, 0, 0, messageBelow);
+        entry.message->setContentsMargins(feedbackIndent, 0, 0, feedbackBottomMargin);
         if (!m_isPrediction) {
             m_column->removeWidget(entry.message);
             m_column->insertWidget(m_column->indexOf(chosen->second) + 1, entry.message);

@@ -40,11 +40,11 @@ private:
         WrapLabel* message = nullptr;
     };
 
-    void addChoices(const lab::QuestionView& question);
-    void addPlace(const lab::PlaceView& place);
-    void addNumber(const lab::QuestionView& question);
+    void addChoices(const lab::GuideQuestionView& question);
+    void addPlace(const lab::ChoiceLocationView& place);
+    void addNumber(const lab::GuideQuestionView& question);
     void addMessage();
-    void showMessage(Entry& entry, const lab::CheckView& check, const lab::QuestionView& question);
+    void showMessage(Entry& entry, const lab::CheckView& check, const lab::GuideQuestionView& question);
     void answerNumbers();
 
     QVBoxLayout* m_column = nullptr;

@@ -16,21 +16,21 @@ namespace halab::app {
 namespace {
 
 /// Column widths in multiples of the font size, enough for "after" or "12.5 s".
-constexpr double toldWidth = 3.2, afterWidth = 3.6, earnedWidth = 3.2;
+constexpr double sentColumnWidth = 3.2, delayColumnWidth = 3.6, pointsColumnWidth = 3.2;
 
-QString toldText(const lab::RoundView& round)
+QString sentCountText(const lab::RoundView& round)
 {
-    if (round.told < 0 || (round.told == 0 && round.running))
+    if (round.notificationCount < 0 || (round.notificationCount == 0 && round.running))
         return {};
-    return round.told == 0 ? RoundRow::tr("never") : RoundRow::tr("%1 ×").arg(round.told);
+    return round.notificationCount == 0 ? RoundRow::tr("never") : RoundRow::tr("%1 ×").arg(round.notificationCount);
 }
 
-QString verdictText(const lab::RoundView& round)
+QString roundVerdictText(const lab::RoundView& round)
 {
-    using lab::Verdict;
-    if (round.verdict == Verdict::Unknown)
+    using lab::ExerciseVerdict;
+    if (round.verdict == ExerciseVerdict::Unknown)
         return round.running ? RoundRow::tr("in progress") : RoundRow::tr("not started yet");
-    return round.verdict == Verdict::Pass ? RoundRow::tr("passed") : RoundRow::tr("not passed");
+    return round.verdict == ExerciseVerdict::Pass ? RoundRow::tr("passed") : RoundRow::tr("not passed");
 }
 
 } // namespace
@@ -43,65 +43,65 @@ RoundRow::RoundRow(QWidget* parent)
     grid->setHorizontalSpacing(8);
     grid->setVerticalSpacing(2);
     grid->setColumnStretch(1, 1);
-    m_mark = new RowMark(CardRow::Mark::Todo, this);
+    m_statusIcon = new RowMark(CardRow::Mark::Todo, this);
     m_title = new WrapLabel(this);
     m_title->setTextFormat(Qt::PlainText);
-    m_told = new QLabel(this);
-    m_after = new QLabel(this);
+    m_sentCountLabel = new QLabel(this);
+    m_delayLabel = new QLabel(this);
     m_points = new QLabel(this);
     m_points->setProperty("role", "muted");
-    m_text = new WrapLabel(this);
-    m_text->setTextFormat(Qt::PlainText);
-    m_text->setProperty("role", "error");
-    m_text->hide();
-    m_told->setMinimumWidth(qRound(toldWidth * Theme::letter()));
-    m_after->setMinimumWidth(qRound(afterWidth * Theme::letter()));
-    m_points->setMinimumWidth(qRound(earnedWidth * Theme::letter()));
-    grid->addWidget(m_mark, 0, 0, Qt::AlignTop);
+    m_failureLabel = new WrapLabel(this);
+    m_failureLabel->setTextFormat(Qt::PlainText);
+    m_failureLabel->setProperty("role", "error");
+    m_failureLabel->hide();
+    m_sentCountLabel->setMinimumWidth(qRound(sentColumnWidth * Theme::letter()));
+    m_delayLabel->setMinimumWidth(qRound(delayColumnWidth * Theme::letter()));
+    m_points->setMinimumWidth(qRound(pointsColumnWidth * Theme::letter()));
+    grid->addWidget(m_statusIcon, 0, 0, Qt::AlignTop);
     grid->addWidget(m_title, 0, 1, Qt::AlignTop);
     int column = 2;
-    for (auto* label : {m_told, m_after, m_points}) {
+    for (auto* label : {m_sentCountLabel, m_delayLabel, m_points}) {
         label->setAlignment(Qt::AlignRight);
         grid->addWidget(label, 0, column++, Qt::AlignTop | Qt::AlignRight);
     }
-    m_both = new WrapLabel(this);
-    m_both->setTextFormat(Qt::PlainText);
-    m_both->setProperty("role", "muted");
-    grid->addWidget(m_both, 1, 1, 1, 4);
-    grid->addWidget(m_text, 2, 1, 1, 4);
-    arrange();
+    m_compactSummary = new WrapLabel(this);
+    m_compactSummary->setTextFormat(Qt::PlainText);
+    m_compactSummary->setProperty("role", "muted");
+    grid->addWidget(m_compactSummary, 1, 1, 1, 4);
+    grid->addWidget(m_failureLabel, 2, 1, 1, 4);
+    updateColumnVisibility();
 }
 
 void RoundRow::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateColumnVisibility();
 }
 
 /// In a narrow guide, the count and delay move below the title. In a very narrow one, the points are hidden too.
-void RoundRow::arrange()
+void RoundRow::updateColumnVisibility()
 {
-    constexpr int lettersForColumns = 22;
-    const bool hasColumns = width() >= lettersForColumns * Theme::letter();
-    m_told->setVisible(hasColumns);
-    m_after->setVisible(hasColumns);
+    constexpr int columnsWidthMin = 22;
+    const bool hasColumns = width() >= columnsWidthMin * Theme::letter();
+    m_sentCountLabel->setVisible(hasColumns);
+    m_delayLabel->setVisible(hasColumns);
     m_points->setVisible(!CheckRow::isNarrow(width()));
-    m_both->setVisible(!hasColumns && !m_isHead && !m_both->text().isEmpty());
-    m_title->setVisible(hasColumns || !m_isHead);
+    m_compactSummary->setVisible(!hasColumns && !m_isHeader && !m_compactSummary->text().isEmpty());
+    m_title->setVisible(hasColumns || !m_isHeader);
 }
 
-void RoundRow::showHead()
+void RoundRow::showAsHeader()
 {
-    m_isHead = true;
-    QSizePolicy kept = m_mark->sizePolicy();
-    kept.setRetainSizeWhenHidden(true);
-    m_mark->setSizePolicy(kept);
-    m_mark->hide();
+    m_isHeader = true;
+    QSizePolicy policy = m_statusIcon->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_statusIcon->setSizePolicy(policy);
+    m_statusIcon->hide();
     m_title->setText(tr("Round"));
-    m_told->setText(tr("sent"));
-    m_after->setText(tr("after"));
+    m_sentCountLabel->setText(tr("sent"));
+    m_delayLabel->setText(tr("after"));
     m_points->setText(tr("points"));
-    for (QLabel* label : std::initializer_list<QLabel*>{m_title, m_told, m_after, m_points}) {
+    for (QLabel* label : std::initializer_list<QLabel*>{m_title, m_sentCountLabel, m_delayLabel, m_points}) {
         label->setProperty("role", "muted");
         label->setFont(Theme::font(0.9));
     }
@@ -109,27 +109,28 @@ void RoundRow::showHead()
 
 void RoundRow::show(const lab::RoundView& round)
 {
-    using lab::Verdict;
-    const bool passed = round.verdict == Verdict::Pass, failed = round.verdict == Verdict::Fail;
-    m_mark->set(passed      ? CardRow::Mark::Done
-            : failed        ? CardRow::Mark::Stop
-            : round.running ? CardRow::Mark::Current
-                            : CardRow::Mark::Todo);
-    m_title->setText(shownLine(round.title));
-    m_told->setText(toldText(round));
-    m_after->setText(round.told > 0 ? distanceText(round.after) : QString());
-    m_both->setText(m_told->text().isEmpty() ? QString()
-            : round.told == 0                ? tr("never sent")
-                                             : tr("sent %1, after %2").arg(m_told->text(), m_after->text()));
+    using lab::ExerciseVerdict;
+    const bool passed = round.verdict == ExerciseVerdict::Pass, failed = round.verdict == ExerciseVerdict::Fail;
+    m_statusIcon->set(passed ? CardRow::Mark::Done
+            : failed         ? CardRow::Mark::Stop
+            : round.running  ? CardRow::Mark::Current
+                             : CardRow::Mark::Todo);
+    m_title->setText(sanitizeLine(round.title));
+    m_sentCountLabel->setText(sentCountText(round));
+    m_delayLabel->setText(round.notificationCount > 0 ? distanceText(round.timeToFirstNotification) : QString());
+    m_compactSummary->setText(m_sentCountLabel->text().isEmpty() ? QString()
+            : round.notificationCount == 0
+            ? tr("never sent")
+            : tr("sent %1, after %2").arg(m_sentCountLabel->text(), m_delayLabel->text()));
     m_points->setText(round.points > 0 ? QString::number(passed ? round.earned : round.points) : QString());
-    m_text->setText(failed ? shownText(round.text) : QString());
-    m_text->setVisible(!m_text->text().isEmpty());
-    QStringList all{m_title->text(), verdictText(round)};
-    if (!m_both->text().isEmpty())
-        all << m_both->text();
-    setAccessibleName(all.join(QStringLiteral(", ")));
-    setAccessibleDescription(m_text->text());
-    arrange();
+    m_failureLabel->setText(failed ? sanitizeText(round.text) : QString());
+    m_failureLabel->setVisible(!m_failureLabel->text().isEmpty());
+    QStringList nameParts{m_title->text(), roundVerdictText(round)};
+    if (!m_compactSummary->text().isEmpty())
+        nameParts << m_compactSummary->text();
+    setAccessibleName(nameParts.join(QStringLiteral(", ")));
+    setAccessibleDescription(m_failureLabel->text());
+    updateColumnVisibility();
 }
 
 RoundsTable::RoundsTable(QWidget* parent)
@@ -138,9 +139,9 @@ RoundsTable::RoundsTable(QWidget* parent)
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(0, 4, 0, 2);
     m_column->setSpacing(1);
-    auto* head = new RoundRow(this);
-    head->showHead();
-    m_column->addWidget(head);
+    auto* header = new RoundRow(this);
+    header->showAsHeader();
+    m_column->addWidget(header);
 }
 
 void RoundsTable::show(const std::vector<lab::RoundView>& rounds)

@@ -24,23 +24,23 @@ class RoundRow : public QWidget {
 public:
     explicit RoundRow(QWidget* parent = nullptr);
 
-    void showHead();
+    void showAsHeader();
     void show(const lab::RoundView& round);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void arrange();
+    void updateColumnVisibility();
 
-    bool m_isHead = false;
-    RowMark* m_mark = nullptr;
+    bool m_isHeader = false;
+    RowMark* m_statusIcon = nullptr;
     WrapLabel* m_title = nullptr;
-    QLabel* m_told = nullptr;
-    QLabel* m_after = nullptr;
+    QLabel* m_sentCountLabel = nullptr;
+    QLabel* m_delayLabel = nullptr;
     QLabel* m_points = nullptr;
-    WrapLabel* m_both = nullptr; ///< count and delay in one line, when the row is too narrow for columns
-    WrapLabel* m_text = nullptr;
+    WrapLabel* m_compactSummary = nullptr; ///< count and delay in one line, when the row is too narrow for columns
+    WrapLabel* m_failureLabel = nullptr;
 };
 
 class RoundsTable : public QWidget {

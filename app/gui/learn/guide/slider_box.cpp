@@ -11,9 +11,9 @@
 
 namespace halab::app {
 
-namespace slider_box_detail {
+namespace {
 
-WrapLabel* addText(QBoxLayout& layout, const QString& text, const char* role, QWidget* parent)
+WrapLabel* addPlainLabel(QBoxLayout& layout, const QString& text, const char* role, QWidget* parent)
 {
     auto* label = new WrapLabel(parent);
     label->setTextFormat(Qt::PlainText);
@@ -23,48 +23,47 @@ WrapLabel* addText(QBoxLayout& layout, const QString& text, const char* role, QW
     return label;
 }
 
-} // namespace slider_box_detail
+} // namespace
 
 SliderBox::SliderBox(const lab::SliderView& slider, QWidget* parent)
     : QWidget(parent)
     , m_view(slider)
-    , m_value(new QLabel(this))
+    , m_valueLabel(new QLabel(this))
     , m_slider(new QSlider(Qt::Horizontal, this))
 {
-    using slider_box_detail::addText;
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
     column->addSpacing(12);
-    addText(*column, tr("TRY IT YOURSELF"), "section", this)->setFont(Theme::font(0.85, QFont::DemiBold));
-    addText(*column, shownText(slider.title), "", this)->setFont(Theme::font(1.08, QFont::DemiBold));
+    addPlainLabel(*column, tr("TRY IT YOURSELF"), "section", this)->setFont(Theme::font(0.85, QFont::DemiBold));
+    addPlainLabel(*column, sanitizeText(slider.title), "", this)->setFont(Theme::font(1.08, QFont::DemiBold));
     auto* row = new QHBoxLayout;
-    addText(*row, shownLine(slider.setting), "muted", this);
-    m_value->setFont(Theme::font(1.0, QFont::DemiBold));
-    row->addWidget(m_value);
+    addPlainLabel(*row, sanitizeLine(slider.setting), "muted", this);
+    m_valueLabel->setFont(Theme::font(1.0, QFont::DemiBold));
+    row->addWidget(m_valueLabel);
     column->addLayout(row);
     m_slider->setObjectName(QStringLiteral("slider"));
     m_slider->setRange(0, int(slider.values.size()) - 1);
     m_slider->setPageStep(1);
-    m_slider->setValue(slider.start);
+    m_slider->setValue(slider.initialIndex);
     m_slider->setFocusPolicy(Qt::StrongFocus);
     m_slider->installEventFilter(this);
     column->addWidget(m_slider);
-    m_outcome = addText(*column, {}, "muted", this);
+    m_outcome = addPlainLabel(*column, {}, "muted", this);
     m_outcome->setObjectName(QStringLiteral("sliderOutcome"));
     connect(m_slider, &QSlider::valueChanged, this, [this](int value) {
         showValue();
-        Q_EMIT chosen(value);
+        Q_EMIT valueChosen(value);
     });
-    connect(m_slider, &QSlider::sliderPressed, this, [this] { Q_EMIT chosen(m_slider->value()); });
+    connect(m_slider, &QSlider::sliderPressed, this, [this] { Q_EMIT valueChosen(m_slider->value()); });
     showValue();
     showOutcome({});
 }
 
 void SliderBox::showValue()
 {
-    m_value->setText(shownLine(m_view.values.at(std::size_t(m_slider->value()))));
-    m_slider->setAccessibleName(QStringLiteral("%1 %2").arg(shownLine(m_view.setting), m_value->text()));
+    m_valueLabel->setText(sanitizeLine(m_view.values.at(std::size_t(m_slider->value()))));
+    m_slider->setAccessibleName(QStringLiteral("%1 %2").arg(sanitizeLine(m_view.setting), m_valueLabel->text()));
 }
 
 void SliderBox::showOutcome(const QString& text)
@@ -83,7 +82,7 @@ bool SliderBox::eventFilter(QObject* watched, QEvent* event)
     const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
     if (key != Qt::Key_Return && key != Qt::Key_Enter && key != Qt::Key_Space)
         return QWidget::eventFilter(watched, event);
-    Q_EMIT chosen(m_slider->value());
+    Q_EMIT valueChosen(m_slider->value());
     return true;
 }
 

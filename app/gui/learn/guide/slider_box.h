@@ -22,7 +22,7 @@ public:
     void showOutcome(const QString& text);
 
 Q_SIGNALS:
-    void chosen(int value); ///< an index into SliderView::values
+    void valueChosen(int index); ///< an index into SliderView::values
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -31,7 +31,7 @@ private:
     void showValue();
 
     lab::SliderView m_view;
-    QLabel* m_value;
+    QLabel* m_valueLabel;
     QSlider* m_slider;
     WrapLabel* m_outcome;
 };

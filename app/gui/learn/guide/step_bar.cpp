@@ -15,7 +15,7 @@ namespace halab::app {
 namespace {
 
 // In multiples of the font size.
-constexpr double segmentWide = 2.3, segmentNarrow = 1.2, segmentHigh = 1.9, barMost = 13;
+constexpr double segmentWidthMax = 2.3, segmentWidthMin = 1.2, segmentHeight = 1.9, stepBarTargetWidth = 13;
 constexpr int segmentGap = 5;
 
 } // namespace
@@ -29,13 +29,13 @@ StepSegment::StepSegment(QWidget* parent)
 
 void StepSegment::show(int number, int count, const lab::StepView& step)
 {
-    const auto told = stepTold(number, step);
-    if (told == accessibleName() && step.state == m_state && count == m_count)
+    const auto description = stepAccessibleName(number, step);
+    if (description == accessibleName() && step.state == m_state && count == m_stepCount)
         return;
     m_state = step.state;
-    m_count = count;
-    setAccessibleName(told);
-    arrange();
+    m_stepCount = count;
+    setAccessibleName(description);
+    updateClickability();
 }
 
 void StepSegment::setShown(bool isShown)
@@ -43,10 +43,10 @@ void StepSegment::setShown(bool isShown)
     if (isShown == m_isShown)
         return;
     m_isShown = isShown;
-    arrange();
+    updateClickability();
 }
 
-void StepSegment::arrange()
+void StepSegment::updateClickability()
 {
     const bool isDone = m_state == lab::StepState::Passed || m_state == lab::StepState::Skipped;
     setToolTip(isDone ? tr("%1\nClick to see it again").arg(accessibleName()) : accessibleName());
@@ -58,8 +58,9 @@ void StepSegment::arrange()
 
 QSize StepSegment::sizeHint() const
 {
-    const double wide = std::clamp(barMost / std::max(m_count, 1), segmentNarrow, segmentWide);
-    return {qRound(wide * Theme::letter()), Theme::target(qRound(segmentHigh * Theme::letter()))};
+    const double segmentWidth =
+        std::clamp(stepBarTargetWidth / std::max(m_stepCount, 1), segmentWidthMin, segmentWidthMax);
+    return {qRound(segmentWidth * Theme::letter()), Theme::target(qRound(segmentHeight * Theme::letter()))};
 }
 
 void StepSegment::keyPressEvent(QKeyEvent* event)
@@ -71,10 +72,10 @@ void StepSegment::keyPressEvent(QKeyEvent* event)
 
 void StepSegment::paintEvent(QPaintEvent*)
 {
-    constexpr qreal usual = 5, shown = 8;
+    constexpr qreal normalThickness = 5, highlightedThickness = 8;
     const auto& colors = Theme::instance().colors();
     const bool isCurrent = m_state == lab::StepState::Current;
-    const qreal high = m_isShown || underMouse() ? shown : usual;
+    const qreal thickness = m_isShown || underMouse() ? highlightedThickness : normalThickness;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
@@ -82,7 +83,7 @@ void StepSegment::paintEvent(QPaintEvent*)
             : isCurrent                                ? colors.accent
             : m_state == lab::StepState::Skipped       ? colors.muted
                                                        : colors.hairline);
-    painter.drawRoundedRect(QRectF(0, (height() - high) / 2, width(), high), high / 2, high / 2);
+    painter.drawRoundedRect(QRectF(0, (height() - thickness) / 2, width(), thickness), thickness / 2, thickness / 2);
     if (!hasFocus())
         return;
     painter.setPen(QPen(colors.accent, 2));
@@ -93,31 +94,31 @@ void StepSegment::paintEvent(QPaintEvent*)
 StepBar::StepBar(QWidget* parent)
     : QWidget(parent)
     , m_row(new QHBoxLayout(this))
-    , m_text(new QLabel(this))
+    , m_progressLabel(new QLabel(this))
 {
     setAccessibleName(tr("Steps"));
     m_row->setContentsMargins(2 * segmentGap, 0, 0, 0);
     m_row->setSpacing(segmentGap);
-    m_text->setObjectName(QStringLiteral("progress"));
-    m_text->setProperty("role", "muted");
-    m_text->setContentsMargins(segmentGap, 0, 0, 0);
-    m_row->addWidget(m_text);
+    m_progressLabel->setObjectName(QStringLiteral("progress"));
+    m_progressLabel->setProperty("role", "muted");
+    m_progressLabel->setContentsMargins(segmentGap, 0, 0, 0);
+    m_row->addWidget(m_progressLabel);
 }
 
 void StepBar::clear()
 {
     qDeleteAll(m_segments);
     m_segments.clear();
-    m_earned.clear();
-    m_shown = m_unread = -1;
-    m_text->clear();
+    m_pointsByStep.clear();
+    m_shownStep = m_firstUnreadStep = -1;
+    m_progressLabel->clear();
 }
 
-void StepBar::setShown(int step, int unread)
+void StepBar::setShown(int step, int firstUnread)
 {
-    m_shown = step;
-    m_unread = unread;
-    showText();
+    m_shownStep = step;
+    m_firstUnreadStep = firstUnread;
+    updateProgressLabel();
     for (int i = 0; i < int(m_segments.size()); ++i)
         m_segments[i]->setShown(i == step);
 }
@@ -129,34 +130,35 @@ void StepBar::show(const lab::GuideView& guide)
         for (int i = 0; i < int(guide.steps.size()); ++i) {
             auto* segment = new StepSegment(this);
             segment->setObjectName(QStringLiteral("segment:") + QString::fromStdString(guide.steps[std::size_t(i)].id));
-            connect(segment, &StepSegment::clicked, this, [this, i] { Q_EMIT chosen(i); });
+            connect(segment, &StepSegment::clicked, this, [this, i] { Q_EMIT stepClicked(i); });
             m_row->insertWidget(i, segment);
             m_segments << segment;
         }
     }
     for (int i = 0; i < int(m_segments.size()); ++i)
         m_segments[i]->show(i + 1, int(m_segments.size()), guide.steps[std::size_t(i)]);
-    m_earned.clear();
+    m_pointsByStep.clear();
     for (const auto& step : guide.steps)
-        m_earned << step.earned;
+        m_pointsByStep << step.earned;
     m_score = guide.score;
-    m_stage = guide.finished ? tr("Finished") : guide.ready ? tr("All steps done") : QString();
-    m_current = guide.currentStep;
-    showText();
+    m_completionText = guide.finished ? tr("Finished") : guide.ready ? tr("All steps done") : QString();
+    m_currentStep = guide.currentStep;
+    updateProgressLabel();
 }
 
 /// Excludes the points of unread steps, because the lab may be ahead of the student.
-void StepBar::showText()
+void StepBar::updateProgressLabel()
 {
-    if (m_earned.isEmpty())
+    if (m_pointsByStep.isEmpty())
         return;
-    const int step = m_shown >= 0 ? m_shown : m_current;
-    const auto where = step >= 0 ? tr("Step %1 of %2").arg(step + 1).arg(m_earned.size()) : m_stage;
+    const int step = m_shownStep >= 0 ? m_shownStep : m_currentStep;
+    const auto position = step >= 0 ? tr("Step %1 of %2").arg(step + 1).arg(m_pointsByStep.size()) : m_completionText;
     int points = m_score;
-    for (int i = m_unread; i >= 0 && i < int(m_earned.size()); ++i)
-        points -= m_earned[i];
-    m_text->setText(where.isEmpty() ? tr("%1 steps").arg(m_earned.size())
-                                    : QStringLiteral("%1 · %2").arg(where, tr("%1 points").arg(std::max(0, points))));
+    for (int i = m_firstUnreadStep; i >= 0 && i < int(m_pointsByStep.size()); ++i)
+        points -= m_pointsByStep[i];
+    m_progressLabel->setText(position.isEmpty()
+            ? tr("%1 steps").arg(m_pointsByStep.size())
+            : QStringLiteral("%1 · %2").arg(position, tr("%1 points").arg(std::max(0, points))));
 }
 
 } // namespace halab::app

@@ -30,11 +30,11 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void arrange();
+    void updateClickability();
 
     lab::StepState m_state = lab::StepState::Waiting;
     bool m_isShown = false;
-    int m_count = 1;
+    int m_stepCount = 1;
 };
 
 class StepBar : public QWidget {
@@ -46,23 +46,23 @@ public:
     void show(const lab::GuideView& guide);
     /// Highlights the step that the guide displays. `firstUnread` is the first step that the student hasn't advanced to
     /// with "Next step". Both are zero-based, or -1 for none.
-    void setShown(int step, int unread);
+    void setShown(int step, int firstUnread);
     void clear();
     /// Returns the label that reads "Step 3 of 5 · 35 points". It is the first thing to hide when space is short.
-    QLabel* text() const { return m_text; }
+    QLabel* text() const { return m_progressLabel; }
 
 Q_SIGNALS:
-    void chosen(int step);
+    void stepClicked(int step);
 
 private:
-    void showText();
+    void updateProgressLabel();
 
-    QList<int> m_earned;
-    int m_score = 0, m_current = -1, m_shown = -1, m_unread = -1;
-    QString m_stage; ///< replaces "Step 3 of 5" after the last step
+    QList<int> m_pointsByStep;
+    int m_score = 0, m_currentStep = -1, m_shownStep = -1, m_firstUnreadStep = -1;
+    QString m_completionText; ///< replaces "Step 3 of 5" after the last step
     QHBoxLayout* m_row;
     QList<StepSegment*> m_segments;
-    QLabel* m_text;
+    QLabel* m_progressLabel;
 };
 
 } // namespace halab::app

@@ -30,123 +30,125 @@ StepHelp::StepHelp(QWidget* parent)
     m_hints = new WrapLabel(m_hintBox);
     m_hints->setTextInteractionFlags(Qt::TextSelectableByMouse); // a hint may have lines to copy
     hintLayout->addWidget(m_hints);
-    m_state = new WrapLabel(this);
-    m_state->setTextFormat(Qt::PlainText);
-    m_line = makeHairline(this);
+    m_solveStatus = new WrapLabel(this);
+    m_solveStatus->setTextFormat(Qt::PlainText);
+    m_separator = makeHairline(this);
     m_buttons = new HelpButtons(this);
-    makeQuestion();
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_hintBox, m_state, m_line, m_buttons, m_question})
+    makeConfirmation();
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{m_hintBox, m_solveStatus, m_separator, m_buttons, m_confirmation})
         column->addWidget(widget);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_hintBox, m_state, m_question})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_hintBox, m_solveStatus, m_confirmation})
         widget->hide();
-    connect(m_buttons, &HelpButtons::solveAsked, this, &StepHelp::ask);
-    connect(m_buttons, &HelpButtons::hintWanted, this, &StepHelp::hintWanted);
-    connect(m_buttons, &HelpButtons::againWanted, this, &StepHelp::againWanted);
+    connect(m_buttons, &HelpButtons::solveClicked, this, &StepHelp::askToSolve);
+    connect(m_buttons, &HelpButtons::hintRequested, this, &StepHelp::hintRequested);
+    connect(m_buttons, &HelpButtons::retryStepRequested, this, &StepHelp::retryStepRequested);
 }
 
-void StepHelp::makeQuestion()
+void StepHelp::makeConfirmation()
 {
-    m_question = new QFrame(this);
-    m_question->setObjectName(QStringLiteral("solveQuestion"));
-    m_question->setProperty("card", "soft");
-    auto* column = new QVBoxLayout(m_question);
+    m_confirmation = new QFrame(this);
+    m_confirmation->setObjectName(QStringLiteral("solveQuestion"));
+    m_confirmation->setProperty("card", "soft");
+    auto* column = new QVBoxLayout(m_confirmation);
     column->setContentsMargins(12, 9, 12, 10);
     column->setSpacing(7);
-    m_questionText = new WrapLabel(m_question);
-    auto* solve = new QPushButton(tr("Solve"), m_question);
+    m_confirmationText = new WrapLabel(m_confirmation);
+    auto* solve = new QPushButton(tr("Solve"), m_confirmation);
     solve->setObjectName(QStringLiteral("solveNow"));
-    m_notYet = new QPushButton(tr("Not yet"), m_question);
-    m_notYet->setObjectName(QStringLiteral("solveNotYet"));
+    m_notYetButton = new QPushButton(tr("Not yet"), m_confirmation);
+    m_notYetButton->setObjectName(QStringLiteral("solveNotYet"));
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(solve);
-    buttons->addWidget(m_notYet);
+    buttons->addWidget(m_notYetButton);
     buttons->addStretch(1);
-    column->addWidget(m_questionText);
+    column->addWidget(m_confirmationText);
     column->addLayout(buttons);
     connect(solve, &QPushButton::clicked, this, [this] {
-        endQuestion();
-        Q_EMIT solveWanted();
+        closeConfirmation();
+        Q_EMIT solveRequested();
     });
-    connect(m_notYet, &QPushButton::clicked, this, &StepHelp::endQuestion);
+    connect(m_notYetButton, &QPushButton::clicked, this, &StepHelp::closeConfirmation);
 }
 
-void StepHelp::setButtonsAside(bool aside)
+void StepHelp::setButtonsInFooter(bool inFooter)
 {
-    m_isAside = aside;
-    showButtons();
+    m_areButtonsInFooter = inFooter;
+    updateButtonVisibility();
 }
 
-void StepHelp::showButtons()
+void StepHelp::updateButtonVisibility()
 {
-    const bool isHere = !m_isAside && m_question->isHidden();
-    m_buttons->setVisible(isHere);
-    m_line->setVisible(isHere);
+    const bool showsButtons = !m_areButtonsInFooter && m_confirmation->isHidden();
+    m_buttons->setVisible(showsButtons);
+    m_separator->setVisible(showsButtons);
 }
 
-void StepHelp::ask()
+void StepHelp::askToSolve()
 {
-    if (!isVisible() || !m_question->isHidden())
+    if (!isVisible() || !m_confirmation->isHidden())
         return;
-    const auto what = m_step.points > 0
+    const auto explanation = m_step.points > 0
         ? tr("The lab does this step while you watch. This costs %1 points.").arg(m_step.points)
         : tr("The lab does this step while you watch.");
-    m_questionText->setText(what + ' ' + tr("You may lose your changes to files and flags."));
-    m_question->show();
-    m_notYet->setFocus(Qt::OtherFocusReason);
-    showButtons();
-    Q_EMIT appeared(m_question);
+    m_confirmationText->setText(explanation + ' ' + tr("You may lose your changes to files and flags."));
+    m_confirmation->show();
+    m_notYetButton->setFocus(Qt::OtherFocusReason);
+    updateButtonVisibility();
+    Q_EMIT contentAppeared(m_confirmation);
 }
 
-void StepHelp::endQuestion()
+void StepHelp::closeConfirmation()
 {
-    const bool hadFocus = m_question->isAncestorOf(QApplication::focusWidget());
-    m_buttons->setVisible(!m_isAside);
-    if (hadFocus && !m_isAside)
+    const bool hadFocus = m_confirmation->isAncestorOf(QApplication::focusWidget());
+    m_buttons->setVisible(!m_areButtonsInFooter);
+    if (hadFocus && !m_areButtonsInFooter)
         m_buttons->focusSolve();
     else if (hadFocus)
-        Q_EMIT declined();
-    m_question->hide();
-    showButtons();
+        Q_EMIT confirmationClosed();
+    m_confirmation->hide();
+    updateButtonVisibility();
 }
 
 QWidget* StepHelp::firstControl() const
 {
-    return m_notYet->isVisible() ? m_notYet : m_buttons->isVisible() ? m_buttons->firstControl() : nullptr;
+    return m_notYetButton->isVisible() ? m_notYetButton : m_buttons->isVisible() ? m_buttons->firstControl() : nullptr;
 }
 
-void StepHelp::show(const lab::StepView& step, bool solving, const QString& problem)
+void StepHelp::show(const lab::StepView& step, bool solving, const QString& solveError)
 {
     m_step = step;
     showHints(step);
     m_buttons->show(step, solving);
-    showSolving(solving, problem);
+    showSolveStatus(solving, solveError);
 }
 
-void StepHelp::showSolving(bool solving, const QString& problem)
+void StepHelp::showSolveStatus(bool solving, const QString& solveError)
 {
-    const auto text = solving ? tr("The lab is doing this step.")
-        : problem.isEmpty()   ? QString()
-                              : tr("The lab could not do this step: %1").arg(problem);
-    m_state->setText(text);
-    m_state->setVisible(!text.isEmpty());
-    setLook(m_state, "role", solving ? QStringLiteral("muted") : QStringLiteral("error"));
+    const auto text = solving  ? tr("The lab is doing this step.")
+        : solveError.isEmpty() ? QString()
+                               : tr("The lab could not do this step: %1").arg(solveError);
+    m_solveStatus->setText(text);
+    m_solveStatus->setVisible(!text.isEmpty());
+    setLook(m_solveStatus, "role", solving ? QStringLiteral("muted") : QStringLiteral("error"));
 }
 
 void StepHelp::showHints(const lab::StepView& step)
 {
     std::string text;
-    int shown = 0;
+    int revealedCount = 0;
     for (const auto& hint : step.hints) {
         if (!hint.shown)
             continue;
         text += (text.empty() ? "" : "\n\n") + hint.text;
-        ++shown;
+        ++revealedCount;
     }
     if (std::exchange(m_hintText, text) != text)
         showLabText(m_hints, text);
     m_hintBox->setVisible(!text.empty());
-    if (const int before = std::exchange(m_hintsShown, shown); before >= 0 && shown > before)
-        Q_EMIT appeared(m_hintBox);
+    if (const int previousCount = std::exchange(m_revealedHintCount, revealedCount);
+        previousCount >= 0 && revealedCount > previousCount)
+        Q_EMIT contentAppeared(m_hintBox);
 }
 
 } // namespace halab::app

@@ -19,40 +19,40 @@ class StepHelp : public QWidget {
 public:
     explicit StepHelp(QWidget* parent = nullptr);
     /// `solving` is true while the lab solves the step. `solveError` explains why it failed to, or is empty.
-    void show(const lab::StepView& step, bool solving, const QString& problem);
+    void show(const lab::StepView& step, bool solving, const QString& solveError);
     /// Hides this widget's buttons while the guide shows them in its fixed footer.
-    void setButtonsAside(bool aside);
+    void setButtonsInFooter(bool inFooter);
     /// Asks the student to confirm that the lab should solve the step.
-    void ask();
+    void askToSolve();
     /// Returns the button that should get the keyboard focus, or nullptr.
     QWidget* firstControl() const;
 
 Q_SIGNALS:
-    void hintWanted(int index);
-    void againWanted();
-    void solveWanted();
-    void appeared(QWidget* part); ///< a hint or the confirmation has just been shown
-    void declined(); ///< the confirmation closed while focused, so the footer should take the focus back
+    void hintRequested(int index);
+    void retryStepRequested();
+    void solveRequested();
+    void contentAppeared(QWidget* widget); ///< a hint or the confirmation has just been shown
+    void confirmationClosed(); ///< the confirmation closed while focused, so the footer should take the focus back
 
 private:
     void showHints(const lab::StepView& step);
-    void showSolving(bool solving, const QString& problem);
-    void endQuestion();
-    void makeQuestion();
-    void showButtons();
+    void showSolveStatus(bool solving, const QString& solveError);
+    void closeConfirmation();
+    void makeConfirmation();
+    void updateButtonVisibility();
 
     lab::StepView m_step;
-    bool m_isAside = false;
-    int m_hintsShown = -1; ///< -1 before the first update
+    bool m_areButtonsInFooter = false;
+    int m_revealedHintCount = -1; ///< -1 before the first update
     std::string m_hintText; ///< all revealed hints, joined
     QFrame* m_hintBox = nullptr;
     WrapLabel* m_hints = nullptr;
-    WrapLabel* m_state = nullptr;
-    QFrame* m_line = nullptr;
+    WrapLabel* m_solveStatus = nullptr;
+    QFrame* m_separator = nullptr;
     HelpButtons* m_buttons = nullptr;
-    QFrame* m_question = nullptr;
-    WrapLabel* m_questionText = nullptr;
-    QPushButton* m_notYet = nullptr;
+    QFrame* m_confirmation = nullptr;
+    WrapLabel* m_confirmationText = nullptr;
+    QPushButton* m_notYetButton = nullptr;
 };
 
 } // namespace halab::app

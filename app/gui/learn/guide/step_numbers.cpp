@@ -13,12 +13,12 @@ namespace halab::app {
 
 namespace {
 
-constexpr double numberSide = 2; // in multiples of the font size
-constexpr int numberGap = 4;
+constexpr double stepNumberDiameter = 2; // in multiples of the font size
+constexpr int stepNumberGap = 4;
 
 } // namespace
 
-StepNumber::StepNumber(int number, QWidget* parent)
+StepNumberButton::StepNumberButton(int number, QWidget* parent)
     : QAbstractButton(parent)
 {
     setText(QString::number(number));
@@ -27,82 +27,85 @@ StepNumber::StepNumber(int number, QWidget* parent)
     connect(&Theme::instance(), &Theme::changed, this, [this] { updateGeometry(); });
 }
 
-void StepNumber::show(const QString& title, const QString& name, bool isOpen)
+void StepNumberButton::show(const QString& title, const QString& name, bool isExpanded)
 {
     setToolTip(title);
     setAccessibleName(name);
-    m_isOpen = isOpen;
+    m_isExpanded = isExpanded;
     update();
 }
 
-QSize StepNumber::sizeHint() const
+QSize StepNumberButton::sizeHint() const
 {
-    const int side = qRound(numberSide * Theme::letter());
+    const int side = qRound(stepNumberDiameter * Theme::letter());
     return {side, side};
 }
 
-void StepNumber::keyPressEvent(QKeyEvent* event)
+void StepNumberButton::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
         return click();
     QAbstractButton::keyPressEvent(event);
 }
 
-void StepNumber::paintEvent(QPaintEvent*)
+void StepNumberButton::paintEvent(QPaintEvent*)
 {
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    const auto ground = m_isOpen || underMouse() ? colors.accentSoft : theme.soft(colors.ok);
+    const auto background = m_isExpanded || underMouse() ? colors.accentSoft : theme.soft(colors.ok);
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hasFocus() ? QPen(colors.accent, 2) : m_isOpen ? QPen(colors.accent, 1.4) : QPen(colors.ok, 1.4));
-    painter.setBrush(ground);
+    painter.setPen(hasFocus() ? QPen(colors.accent, 2)
+            : m_isExpanded    ? QPen(colors.accent, 1.4)
+                              : QPen(colors.ok, 1.4));
+    painter.setBrush(background);
     painter.drawEllipse(QRectF(rect()).adjusted(1.5, 1.5, -1.5, -1.5));
-    painter.setPen(theme.readable(m_isOpen ? colors.accentText : colors.ok, ground));
+    painter.setPen(theme.readable(m_isExpanded ? colors.accentText : colors.ok, background));
     painter.setFont(Theme::font(0.9, QFont::DemiBold));
     painter.drawText(rect(), Qt::AlignCenter, text());
 }
 
-StepNumbers::StepNumbers(QWidget* parent)
+StepNumberRow::StepNumberRow(QWidget* parent)
     : QWidget(parent)
 {
     setAccessibleName(tr("Finished steps"));
-    new FlowLayout(this, numberGap, numberGap);
+    new FlowLayout(this, stepNumberGap, stepNumberGap);
     hide();
 }
 
-void StepNumbers::begin(const QList<StepCard*>& cards)
+void StepNumberRow::setCards(const QList<StepCard*>& cards)
 {
-    qDeleteAll(m_numbers);
-    m_numbers.clear();
+    qDeleteAll(m_buttons);
+    m_buttons.clear();
     m_cards = cards;
     for (auto* card : cards) {
-        auto* number = new StepNumber(int(m_numbers.size()) + 1, this);
+        auto* number = new StepNumberButton(int(m_buttons.size()) + 1, this);
         number->setObjectName(QStringLiteral("number:") + card->objectName().section(u':', 1));
         number->hide();
-        connect(number, &QAbstractButton::clicked, card, [card] { card->setOpen(!card->isOpen()); });
+        connect(number, &QAbstractButton::clicked, card, [card] { card->setExpanded(!card->isExpanded()); });
         layout()->addWidget(number);
-        m_numbers << number;
+        m_buttons << number;
     }
 }
 
-void StepNumbers::arrange(bool isSmall)
+void StepNumberRow::updateVisibility(bool isCompact)
 {
     bool isNeeded = false;
     for (qsizetype i = 0; i < m_cards.size(); ++i) {
         auto* card = m_cards[i];
-        auto* number = m_numbers[i];
-        const bool isNumber = isSmall && card->isDone();
-        const bool isCard = !isNumber || card->isOpen();
-        number->show(card->title()->text(), card->title()->accessibleName(), card->isOpen());
-        number->setVisible(isNumber);
-        isNeeded = isNeeded || isNumber;
+        auto* number = m_buttons[i];
+        const bool showsNumber = isCompact && card->isDone();
+        const bool showsCard = !showsNumber || card->isExpanded();
+        number->show(card->title()->text(), card->title()->accessibleName(), card->isExpanded());
+        number->setVisible(showsNumber);
+        isNeeded = isNeeded || showsNumber;
         auto* focus = QApplication::focusWidget();
-        if (!isCard && focus && card->isAncestorOf(focus)) { // hiding the card would pass the focus to the next widget
+        // hiding the card would pass the focus to the next widget
+        if (!showsCard && focus && card->isAncestorOf(focus)) {
             setVisible(true);
             number->setFocus(Qt::OtherFocusReason);
         }
-        card->setVisible(isCard);
+        card->setVisible(showsCard);
     }
     setVisible(isNeeded);
 }

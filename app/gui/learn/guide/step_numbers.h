@@ -11,13 +11,13 @@ namespace halab::app {
 class StepCard;
 
 /// A round, numbered button that represents a finished step.
-class StepNumber : public QAbstractButton {
+class StepNumberButton : public QAbstractButton {
     Q_OBJECT
 
 public:
-    StepNumber(int number, QWidget* parent);
+    StepNumberButton(int number, QWidget* parent);
     /// `title` becomes the tooltip, and `name` the accessible name.
-    void show(const QString& title, const QString& name, bool isOpen);
+    void show(const QString& title, const QString& name, bool isExpanded);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 
@@ -26,23 +26,23 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    bool m_isOpen = false;
+    bool m_isExpanded = false;
 };
 
-class StepNumbers : public QWidget {
+class StepNumberRow : public QWidget {
     Q_OBJECT
 
 public:
-    explicit StepNumbers(QWidget* parent = nullptr);
+    explicit StepNumberRow(QWidget* parent = nullptr);
 
     /// Recreates the buttons for the steps of a new exercise.
-    void begin(const QList<StepCard*>& cards);
+    void setCards(const QList<StepCard*>& cards);
     /// Shows finished steps as numbered buttons if `isCompact` is true, and as cards otherwise.
-    void arrange(bool isSmall);
+    void updateVisibility(bool isCompact);
 
 private:
     QList<StepCard*> m_cards;
-    QList<StepNumber*> m_numbers;
+    QList<StepNumberButton*> m_buttons;
 };
 
 } // namespace halab::app

@@ -16,7 +16,7 @@ namespace halab::app {
 namespace {
 
 /// Returns a string that changes whenever the step's summary needs to be rebuilt.
-std::string everythingIn(const lab::StepView& step)
+std::string summaryContentKey(const lab::StepView& step)
 {
     std::string out = step.kind + (step.solved ? "solved" : "") + (step.isReplayed ? "replayed" : "");
     const auto add = [&](const std::string& text) { out += '\n' + text; };
@@ -24,20 +24,20 @@ std::string everythingIn(const lab::StepView& step)
         add(command);
     for (const auto& check : step.checks) {
         add(check.title + std::string(verdictName(check.verdict)) + check.text + std::to_string(check.earned) +
-            std::to_string(check.elapsed.count()) + std::to_string(check.sum.size()));
+            std::to_string(check.elapsed.count()) + std::to_string(check.latencyParts.size()));
         for (const auto& question : check.questions)
-            add(question.answer + '|' + question.truth + std::to_string(question.sum.size()));
+            add(question.answer + '|' + question.actualAnswer + std::to_string(question.latencyParts.size()));
     }
     return out;
 }
 
 /// Returns true if the answer is shown next to its outcome instead of as a passed check.
-bool isPrediction(const lab::StepView& step, const lab::QuestionView& question)
+bool isPrediction(const lab::StepView& step, const lab::GuideQuestionView& question)
 {
-    return step.kind == "predict" || question.isTime || !question.truth.empty();
+    return step.kind == "predict" || question.isTime || !question.actualAnswer.empty();
 }
 
-WrapLabel* plainLabel(const QString& text, QWidget* parent)
+WrapLabel* makePlainLabel(const QString& text, QWidget* parent)
 {
     auto* label = new WrapLabel(parent);
     label->setTextFormat(Qt::PlainText);
@@ -48,7 +48,7 @@ WrapLabel* plainLabel(const QString& text, QWidget* parent)
 
 } // namespace
 
-StepRecord::StepRecord(QWidget* parent)
+StepSummaryView::StepSummaryView(QWidget* parent)
     : QWidget(parent)
 {
     m_column = new QVBoxLayout(this);
@@ -56,19 +56,19 @@ StepRecord::StepRecord(QWidget* parent)
     m_column->setSpacing(5);
 }
 
-void StepRecord::setCalm(bool isCalm)
+void StepSummaryView::setCalm(bool isCalm)
 {
     m_isCalm = isCalm;
     m_column->setSpacing(isCalm ? 8 : 5);
-    m_shown.clear();
+    m_contentKey.clear();
 }
 
-void StepRecord::show(const lab::StepView& step)
+void StepSummaryView::show(const lab::StepView& step)
 {
-    const auto text = QString::fromStdString(everythingIn(step));
-    if (text == m_shown)
+    const auto key = QString::fromStdString(summaryContentKey(step));
+    if (key == m_contentKey)
         return;
-    m_shown = text;
+    m_contentKey = key;
     while (auto* item = m_column->takeAt(0)) {
         delete item->widget();
         delete item;
@@ -78,45 +78,45 @@ void StepRecord::show(const lab::StepView& step)
     addCommands(step);
     if (!step.isReplayed || step.solved)
         return;
-    auto* note = plainLabel(
+    auto* note = makePlainLabel(
         tr("The lab replayed this step when you came back. Its times and names are those of the replay."), this);
     note->setProperty("role", "muted");
     m_column->addWidget(note);
 }
 
-void StepRecord::addPredictions(const lab::StepView& step)
+void StepSummaryView::addPredictions(const lab::StepView& step)
 {
-    std::vector<lab::QuestionView> questions;
+    std::vector<lab::GuideQuestionView> questions;
     for (const auto& check : step.checks)
         std::ranges::copy_if(check.questions, std::back_inserter(questions),
             [&](const auto& question) { return isPrediction(step, question); });
     if (questions.empty())
         return;
     auto* view = new PredictionView(questions, step.solved, this);
-    connect(view, &PredictionView::eventWanted, this, &StepRecord::eventWanted);
+    connect(view, &PredictionView::showEventRequested, this, &StepSummaryView::showEventRequested);
     m_column->addWidget(view);
 }
 
-void StepRecord::addCommands(const lab::StepView& step)
+void StepSummaryView::addCommands(const lab::StepView& step)
 {
     if (!step.solved)
         return;
     QStringList commands;
     for (const auto& command : step.commands)
-        commands << shownText(command);
+        commands << sanitizeText(command);
     auto* box = new QFrame(this);
     box->setProperty("card", "soft");
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(12, 7, 12, 7);
     column->setSpacing(1);
-    auto* title = plainLabel(tr("The lab did this step"), box);
+    auto* title = makePlainLabel(tr("The lab did this step"), box);
     title->setProperty("role", "muted");
     column->addWidget(title);
-    column->addWidget(plainLabel(commands.isEmpty() ? tr("The lab only had to wait.") : commands.join(u'\n'), box));
+    column->addWidget(makePlainLabel(commands.isEmpty() ? tr("The lab only had to wait.") : commands.join(u'\n'), box));
     m_column->addWidget(box);
 }
 
-void StepRecord::addChecks(const lab::StepView& step)
+void StepSummaryView::addChecks(const lab::StepView& step)
 {
     if (!step.rounds.empty()) {
         auto* table = new RoundsTable(this);
@@ -130,13 +130,14 @@ void StepRecord::addChecks(const lab::StepView& step)
             continue;
         auto* row = new CheckRow(this);
         row->setCalm(m_isCalm);
-        auto shown = check;
-        shown.running = false;
+        auto displayed = check;
+        displayed.running = false;
         if (!check.questions.empty())
-            shown.elapsed = {}; // answers aren't timed
+            displayed.elapsed = {}; // answers aren't timed
         if (!check.questions.empty() && !check.questions.front().answer.empty())
-            shown.text = "“" + check.questions.front().shown(check.questions.front().answer) + "”\n" + check.text;
-        row->show(shown);
+            displayed.text =
+                "“" + check.questions.front().displayText(check.questions.front().answer) + "”\n" + check.text;
+        row->show(displayed);
         m_column->addWidget(row);
     }
 }

@@ -10,16 +10,16 @@ namespace halab::app {
 
 /// Summarizes a finished step: predictions and outcomes, checks with their times and explanations, and the commands run
 /// if the lab solved it. Earlier mistakes no longer apply, so only the report lists them.
-class StepRecord : public QWidget {
+class StepSummaryView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit StepRecord(QWidget* parent = nullptr);
+    explicit StepSummaryView(QWidget* parent = nullptr);
     void show(const lab::StepView& step);
     void setCalm(bool isCalm);
 
 Q_SIGNALS:
-    void eventWanted(quint64 event);
+    void showEventRequested(quint64 event);
 
 private:
     void addPredictions(const lab::StepView& step);
@@ -28,7 +28,7 @@ private:
 
     QVBoxLayout* m_column = nullptr;
     bool m_isCalm = false;
-    QString m_shown; ///< the child widgets are only rebuilt when this changes
+    QString m_contentKey; ///< the child widgets are only rebuilt when this changes
 };
 
 } // namespace halab::app

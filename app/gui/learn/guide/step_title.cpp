@@ -16,15 +16,15 @@ namespace halab::app {
 namespace {
 
 // The round badge with the step's number scales with the font size.
-int markLeft() { return Theme::letter(); }
-int markSide() { return qRound(1.7 * Theme::letter()); }
-constexpr int titleRight = 12, chevronSide = 12, titleGap = 7;
+int stepBadgeLeft() { return Theme::letter(); }
+int stepBadgeDiameter() { return qRound(1.7 * Theme::letter()); }
+constexpr int titleRightMargin = 12, chevronSide = 12, titleGap = 7;
 constexpr int titlePadding = 4;
 
 QFont stepTitleFont() { return Theme::font(1.0, QFont::DemiBold); }
 QFont stepPointsFont() { return Theme::font(0.95); }
 
-int longestWord(const QString& text)
+int longestWordWidth(const QString& text)
 {
     const QFontMetrics metrics(stepTitleFont());
     int longest = 0;
@@ -34,7 +34,7 @@ int longestWord(const QString& text)
 }
 
 /// Returns "10 of 10", or only the maximum if the step hasn't started.
-QString pointsText(const lab::StepView& step)
+QString stepPointsText(const lab::StepView& step)
 {
     if (step.points == 0)
         return {};
@@ -44,19 +44,19 @@ QString pointsText(const lab::StepView& step)
 
 } // namespace
 
-QString stepTold(int number, const lab::StepView& step)
+QString stepAccessibleName(int number, const lab::StepView& step)
 {
     const auto state = step.state == lab::StepState::Passed ? StepTitle::tr("done")
         : step.state == lab::StepState::Skipped             ? StepTitle::tr("skipped")
         : step.state == lab::StepState::Current             ? StepTitle::tr("current step")
                                                             : StepTitle::tr("comes later");
-    QStringList parts{StepTitle::tr("Step %1").arg(number), shownLine(step.title), state};
+    QStringList parts{StepTitle::tr("Step %1").arg(number), sanitizeLine(step.title), state};
     if (step.points > 0)
         parts << StepTitle::tr("%1 of %2 points").arg(step.earned).arg(step.points);
     return parts.join(QStringLiteral(", "));
 }
 
-int StepTitle::textLeft() { return markLeft() + markSide() + qRound(0.85 * Theme::letter()); }
+int StepTitle::textLeft() { return stepBadgeLeft() + stepBadgeDiameter() + qRound(0.85 * Theme::letter()); }
 
 StepTitle::StepTitle(int number, QWidget* parent)
     : QAbstractButton(parent)
@@ -67,56 +67,56 @@ StepTitle::StepTitle(int number, QWidget* parent)
     setEnabled(false); // until the step is done
     connect(this, &QAbstractButton::clicked, this, [this] {
         if (isDone())
-            Q_EMIT openWanted(!m_open);
+            Q_EMIT expandRequested(!m_isExpanded);
     });
 }
 
-void StepTitle::show(const lab::StepView& step, bool isOpen)
+void StepTitle::show(const lab::StepView& step, bool isExpanded)
 {
-    const auto title = shownLine(step.title);
-    const auto points = pointsText(step);
-    if (title == text() && points == m_points && step.state == m_state && isOpen == m_open)
+    const auto title = sanitizeLine(step.title);
+    const auto points = stepPointsText(step);
+    if (title == text() && points == m_pointsText && step.state == m_state && isExpanded == m_isExpanded)
         return;
     setText(title);
-    m_points = points;
+    m_pointsText = points;
     m_state = step.state;
-    m_open = isOpen;
+    m_isExpanded = isExpanded;
     setEnabled(isDone());
     setCursor(isDone() ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    auto told = stepTold(m_number, step);
+    auto name = stepAccessibleName(m_number, step);
     if (isDone())
-        told += QStringLiteral(", ") + (isOpen ? tr("expanded") : tr("collapsed"));
-    setAccessibleName(told);
+        name += QStringLiteral(", ") + (isExpanded ? tr("expanded") : tr("collapsed"));
+    setAccessibleName(name);
     updateGeometry();
     update();
 }
 
 QRect StepTitle::titleRect(int width) const
 {
-    const int points = m_points.isEmpty() || hasPointsBelow(width) ? 0 : pointsWidth();
-    const int room = std::max(60, lineWidth(width) - points);
-    const int line = QFontMetrics(stepTitleFont()).height();
-    return {textLeft(), titlePadding + std::max(0, (markSide() - line) / 2), room,
-        wrappedTextHeight(text(), stepTitleFont(), room)};
+    const int points = m_pointsText.isEmpty() || hasPointsBelow(width) ? 0 : pointsWidth();
+    const int titleWidth = std::max(60, lineWidth(width) - points);
+    const int lineHeight = QFontMetrics(stepTitleFont()).height();
+    return {textLeft(), titlePadding + std::max(0, (stepBadgeDiameter() - lineHeight) / 2), titleWidth,
+        wrappedTextHeight(text(), stepTitleFont(), titleWidth)};
 }
 
 int StepTitle::lineWidth(int width) const
 {
-    return width - textLeft() - titleRight - (isDone() ? chevronSide + titleGap : 0);
+    return width - textLeft() - titleRightMargin - (isDone() ? chevronSide + titleGap : 0);
 }
 
-int StepTitle::pointsWidth() const { return QFontMetrics(stepPointsFont()).horizontalAdvance(m_points) + titleGap; }
+int StepTitle::pointsWidth() const { return QFontMetrics(stepPointsFont()).horizontalAdvance(m_pointsText) + titleGap; }
 
 bool StepTitle::hasPointsBelow(int width) const
 {
-    return !m_points.isEmpty() && longestWord(text()) > lineWidth(width) - pointsWidth();
+    return !m_pointsText.isEmpty() && longestWordWidth(text()) > lineWidth(width) - pointsWidth();
 }
 
 QSize StepTitle::minimumSizeHint() const
 {
-    const int below = hasPointsBelow(width()) ? QFontMetrics(stepPointsFont()).height() : 0;
-    const int high = std::max(markSide(), titleRect(width()).height() + below);
-    return {textLeft() + 60, Theme::target(high + 2 * titlePadding)};
+    const int pointsHeight = hasPointsBelow(width()) ? QFontMetrics(stepPointsFont()).height() : 0;
+    const int contentHeight = std::max(stepBadgeDiameter(), titleRect(width()).height() + pointsHeight);
+    return {textLeft() + 60, Theme::target(contentHeight + 2 * titlePadding)};
 }
 
 void StepTitle::resizeEvent(QResizeEvent* event)
@@ -129,13 +129,14 @@ void StepTitle::resizeEvent(QResizeEvent* event)
 void StepTitle::keyPressEvent(QKeyEvent* event)
 {
     const bool toggles = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    const bool unfolds = event->key() == Qt::Key_Right && !m_open, folds = event->key() == Qt::Key_Left && m_open;
-    if (isDone() && (toggles || unfolds || folds))
-        return Q_EMIT openWanted(!m_open);
+    const bool expands = event->key() == Qt::Key_Right && !m_isExpanded,
+               collapses = event->key() == Qt::Key_Left && m_isExpanded;
+    if (isDone() && (toggles || expands || collapses))
+        return Q_EMIT expandRequested(!m_isExpanded);
     QAbstractButton::keyPressEvent(event);
 }
 
-void StepTitle::paintMark(QPainter& painter, const QRectF& box) const
+void StepTitle::paintBadge(QPainter& painter, const QRectF& box) const
 {
     const auto& colors = Theme::instance().colors();
     const bool passed = m_state == lab::StepState::Passed, current = m_state == lab::StepState::Current;
@@ -158,32 +159,34 @@ void StepTitle::paintEvent(QPaintEvent*)
     if (isDone())
         paintRowFrame(painter, *this, underMouse());
     const auto title = titleRect(width());
-    const qreal line = QFontMetricsF(stepTitleFont()).height();
-    paintMark(painter, {markLeft() + 0.5, title.top() + (line - markSide()) / 2, markSide() - 1.0, markSide() - 1.0});
+    const qreal lineHeight = QFontMetricsF(stepTitleFont()).height();
+    paintBadge(painter,
+        {stepBadgeLeft() + 0.5, title.top() + (lineHeight - stepBadgeDiameter()) / 2, stepBadgeDiameter() - 1.0,
+            stepBadgeDiameter() - 1.0});
     painter.setPen(m_state == lab::StepState::Waiting ? colors.muted : colors.text);
     painter.setFont(stepTitleFont());
     drawWrappedText(painter, title, text());
-    int right = width() - titleRight;
+    int right = width() - titleRightMargin;
     if (isDone()) {
         painter.setPen(QPen(colors.muted, 1.6, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        const QPointF middle(right - chevronSide / 2.0, title.top() + line / 2);
+        const QPointF middle(right - chevronSide / 2.0, title.top() + lineHeight / 2);
         constexpr qreal half = 4;
         const QPolygonF open{
             middle + QPointF(-half, -half / 2), middle + QPointF(0, half / 2), middle + QPointF(half, -half / 2)};
         const QPolygonF closed{
             middle + QPointF(-half / 2, -half), middle + QPointF(half / 2, 0), middle + QPointF(-half / 2, half)};
         painter.setBrush(Qt::NoBrush);
-        painter.drawPolyline(m_open ? open : closed);
+        painter.drawPolyline(m_isExpanded ? open : closed);
         right -= chevronSide + titleGap;
     }
     painter.setPen(colors.muted);
     painter.setFont(stepPointsFont());
     if (hasPointsBelow(width()))
         painter.drawText(QRectF(title.left(), title.bottom() + 1, title.width(), height() - title.bottom()),
-            Qt::AlignLeft | Qt::AlignTop, m_points);
+            Qt::AlignLeft | Qt::AlignTop, m_pointsText);
     else
-        painter.drawText(QRectF(title.right(), title.top(), right - title.right(), line),
-            Qt::AlignRight | Qt::AlignVCenter, m_points);
+        painter.drawText(QRectF(title.right(), title.top(), right - title.right(), lineHeight),
+            Qt::AlignRight | Qt::AlignVCenter, m_pointsText);
 }
 
 } // namespace halab::app

@@ -15,13 +15,13 @@ public:
     static int textLeft(); ///< x position of the title and of the content below it
 
     StepTitle(int number, QWidget* parent);
-    void show(const lab::StepView& step, bool isOpen);
+    void show(const lab::StepView& step, bool isExpanded);
 
     QSize sizeHint() const override { return {200, minimumSizeHint().height()}; }
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void openWanted(bool open);
+    void expandRequested(bool expanded);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -34,16 +34,16 @@ private:
     int pointsWidth() const;
     /// Returns true if the points must move below the title, because its longest word wouldn't fit next to them.
     bool hasPointsBelow(int width) const;
-    void paintMark(QPainter& painter, const QRectF& box) const;
+    void paintBadge(QPainter& painter, const QRectF& box) const;
     bool isDone() const { return m_state == lab::StepState::Passed || m_state == lab::StepState::Skipped; }
 
     int m_number;
     lab::StepState m_state = lab::StepState::Waiting;
-    QString m_points;
-    bool m_open = false;
+    QString m_pointsText;
+    bool m_isExpanded = false;
 };
 
 /// Describes a step for screen readers and tooltips: "Step 2, Stop one Prometheus, done, 20 of 20 points".
-QString stepTold(int number, const lab::StepView& step);
+QString stepAccessibleName(int number, const lab::StepView& step);
 
 } // namespace halab::app

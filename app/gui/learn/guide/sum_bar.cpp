@@ -17,126 +17,130 @@ namespace halab::app {
 
 namespace {
 
-constexpr int barHeight = 18;
-constexpr qreal barRadius = 5;
-constexpr qreal thinPart = 24; ///< parts up to this width are drawn in full colour, to stay visible
-constexpr double farthest = 2; ///< a prediction above this multiple of the total is marked at the right edge
+constexpr int breakdownBarHeight = 18;
+constexpr qreal breakdownBarRadius = 5;
+constexpr qreal thinPartWidthMax = 24; ///< parts up to this width are drawn in full colour, to stay visible
+constexpr double predictionRatioMax = 2; ///< a prediction above this multiple of the total is marked at the right edge
 
-QFont smallFont(QFont::Weight weight = QFont::Normal) { return Theme::font(0.86, weight); }
+QFont breakdownFont(QFont::Weight weight = QFont::Normal) { return Theme::font(0.86, weight); }
 
-double whole(const std::vector<lab::SumPart>& parts)
+double totalSeconds(const std::vector<lab::LatencyPart>& parts)
 {
     double sum = 0;
     for (const auto& part : parts)
-        sum += seconds(part.took);
+        sum += seconds(part.duration);
     return sum;
 }
 
 } // namespace
 
-QString sumText(const std::vector<lab::SumPart>& parts)
+QString formatDurationSum(const std::vector<lab::LatencyPart>& parts)
 {
     QStringList texts;
     for (const auto& part : parts)
-        texts << decimalText(seconds(part.took));
-    return SumBar::tr("%1 = %2 s").arg(texts.join(QStringLiteral(" + "))).arg(decimalText(whole(parts)));
+        texts << decimalText(seconds(part.duration));
+    return DurationBreakdownBar::tr("%1 = %2 s")
+        .arg(texts.join(QStringLiteral(" + ")))
+        .arg(decimalText(totalSeconds(parts)));
 }
 
-QString namedSum(const std::vector<lab::SumPart>& parts)
+QString formatLabeledDurations(const std::vector<lab::LatencyPart>& parts)
 {
     QStringList texts;
     for (const auto& part : parts)
-        texts << QStringLiteral("%1 %2").arg(decimalText(seconds(part.took)), shownLine(part.text));
+        texts << QStringLiteral("%1 %2").arg(decimalText(seconds(part.duration)), sanitizeLine(part.text));
     return texts.join(QStringLiteral(" + "));
 }
 
-SumBar::SumBar(QWidget* parent)
+DurationBreakdownBar::DurationBreakdownBar(QWidget* parent)
     : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setMouseTracking(true);
 }
 
-void SumBar::set(const std::vector<lab::SumPart>& parts, std::optional<double> said)
+void DurationBreakdownBar::setParts(const std::vector<lab::LatencyPart>& parts, std::optional<double> predictedSeconds)
 {
     m_parts = parts;
-    m_said = said;
-    QStringList words;
+    m_predictedSeconds = predictedSeconds;
+    QStringList partTexts;
     for (const auto& part : parts)
-        words << tr("%1 %2").arg(shownText(part.text)).arg(decimalText(seconds(part.took)));
-    auto name = tr("%1 seconds: %2.").arg(decimalText(whole(parts))).arg(words.join(QStringLiteral(", ")));
-    if (said)
-        name += u' ' + tr("Your answer: %1.").arg(*said);
+        partTexts << tr("%1 %2").arg(sanitizeText(part.text)).arg(decimalText(seconds(part.duration)));
+    auto name = tr("%1 seconds: %2.").arg(decimalText(totalSeconds(parts))).arg(partTexts.join(QStringLiteral(", ")));
+    if (predictedSeconds)
+        name += u' ' + tr("Your answer: %1.").arg(*predictedSeconds);
     setAccessibleName(name);
     updateGeometry();
     update();
 }
 
-int SumBar::lineHeight() const { return QFontMetrics(smallFont()).height(); }
+int DurationBreakdownBar::lineHeight() const { return QFontMetrics(breakdownFont()).height(); }
 
-double SumBar::scale() const
+double DurationBreakdownBar::pixelsPerSecond() const
 {
-    const double sum = std::max(0.1, whole(m_parts));
-    return width() / std::max(sum, std::min(m_said.value_or(0), sum * farthest));
+    const double sum = std::max(0.1, totalSeconds(m_parts));
+    return width() / std::max(sum, std::min(m_predictedSeconds.value_or(0), sum * predictionRatioMax));
 }
 
-QRectF SumBar::partRect(std::size_t index) const
+QRectF DurationBreakdownBar::partRect(std::size_t index) const
 {
-    double before = 0;
+    double startSeconds = 0;
     for (std::size_t i = 0; i < index; ++i)
-        before += seconds(m_parts[i].took);
-    const qreal top = m_said ? lineHeight() + 6 : 0;
-    return {before * scale(), top, seconds(m_parts[index].took) * scale(), barHeight};
+        startSeconds += seconds(m_parts[i].duration);
+    const qreal top = m_predictedSeconds ? lineHeight() + 6 : 0;
+    return {startSeconds * pixelsPerSecond(), top, seconds(m_parts[index].duration) * pixelsPerSecond(),
+        breakdownBarHeight};
 }
 
-QString SumBar::partText(std::size_t index) const
+QString DurationBreakdownBar::partText(std::size_t index) const
 {
-    return tr("%1, %2 s").arg(shownText(m_parts[index].text)).arg(decimalText(seconds(m_parts[index].took)));
+    return tr("%1, %2 s").arg(sanitizeText(m_parts[index].text)).arg(decimalText(seconds(m_parts[index].duration)));
 }
 
-bool SumBar::hasRoom(std::size_t index) const
+bool DurationBreakdownBar::labelFits(std::size_t index) const
 {
-    return QFontMetrics(smallFont(QFont::DemiBold)).horizontalAdvance(partText(index)) + 10 <= partRect(index).width();
+    return QFontMetrics(breakdownFont(QFont::DemiBold)).horizontalAdvance(partText(index)) + 10 <=
+        partRect(index).width();
 }
 
-QString SumBar::below() const
+QString DurationBreakdownBar::overflowLabels() const
 {
     QStringList out;
     for (std::size_t i = 0; i < m_parts.size(); ++i)
-        if (!hasRoom(i))
+        if (!labelFits(i))
             out << partText(i);
     return out.join(QStringLiteral(" · "));
 }
 
-QSize SumBar::minimumSizeHint() const
+QSize DurationBreakdownBar::minimumSizeHint() const
 {
-    const auto names = below();
-    const int under = names.isEmpty() ? 0 : 4 + wrappedTextHeight(names, smallFont(), std::max(40, width()));
-    return {60, (m_said ? lineHeight() + 6 : 0) + barHeight + under};
+    const auto names = overflowLabels();
+    const int labelsHeight = names.isEmpty() ? 0 : 4 + wrappedTextHeight(names, breakdownFont(), std::max(40, width()));
+    return {60, (m_predictedSeconds ? lineHeight() + 6 : 0) + breakdownBarHeight + labelsHeight};
 }
 
-void SumBar::resizeEvent(QResizeEvent* event)
+void DurationBreakdownBar::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
     if (event->oldSize().width() != width() || height() != minimumSizeHint().height())
         updateGeometry();
 }
 
-int SumBar::partAt(const QPoint& place) const
+int DurationBreakdownBar::partAt(const QPoint& position) const
 {
     for (std::size_t i = 0; i < m_parts.size(); ++i)
-        if (partRect(i).contains(place))
+        if (partRect(i).contains(position))
             return int(i);
     return -1;
 }
 
-void SumBar::mousePressEvent(QMouseEvent* event)
+void DurationBreakdownBar::mousePressEvent(QMouseEvent* event)
 {
     if (const int part = partAt(event->pos()); part >= 0)
-        Q_EMIT eventWanted(m_parts[std::size_t(part)].to);
+        Q_EMIT showEventRequested(m_parts[std::size_t(part)].to);
 }
 
-bool SumBar::event(QEvent* event)
+bool DurationBreakdownBar::event(QEvent* event)
 {
     if (event->type() != QEvent::ToolTip)
         return QWidget::event(event);
@@ -146,11 +150,11 @@ bool SumBar::event(QEvent* event)
         QToolTip::hideText();
     else
         QToolTip::showText(help->globalPos(),
-            partText(std::size_t(part)) + u'\n' + shownText(m_parts[std::size_t(part)].between), this);
+            partText(std::size_t(part)) + u'\n' + sanitizeText(m_parts[std::size_t(part)].boundsText), this);
     return true;
 }
 
-void SumBar::paintEvent(QPaintEvent*)
+void DurationBreakdownBar::paintEvent(QPaintEvent*)
 {
     const auto& theme = Theme::instance();
     QPainter painter(this);
@@ -159,38 +163,40 @@ void SumBar::paintEvent(QPaintEvent*)
         return;
     const QRectF bar = partRect(0).united(partRect(m_parts.size() - 1));
     QPainterPath shape;
-    shape.addRoundedRect(bar, barRadius, barRadius);
+    shape.addRoundedRect(bar, breakdownBarRadius, breakdownBarRadius);
     painter.setClipPath(shape);
     for (std::size_t i = 0; i < m_parts.size(); ++i) {
-        const auto color = theme.meaning(QString::fromStdString(m_parts[i].meaning));
-        const auto ground = theme.soft(color);
+        const auto color = theme.meaning(QString::fromStdString(m_parts[i].colorRole));
+        const auto background = theme.soft(color);
         const auto box = partRect(i);
-        painter.fillRect(box, box.width() > thinPart ? ground : color);
+        painter.fillRect(box, box.width() > thinPartWidthMax ? background : color);
         if (i > 0)
             painter.fillRect(QRectF(box.left(), box.top(), 1, box.height()), theme.colors().panel);
-        if (!hasRoom(i))
+        if (!labelFits(i))
             continue;
-        painter.setPen(theme.readable(color, ground));
-        painter.setFont(smallFont(QFont::DemiBold));
+        painter.setPen(theme.readable(color, background));
+        painter.setFont(breakdownFont(QFont::DemiBold));
         painter.drawText(box, Qt::AlignCenter, partText(i));
     }
     painter.setClipping(false);
-    painter.setFont(smallFont());
+    painter.setFont(breakdownFont());
     painter.setPen(theme.colors().muted);
-    const int under = int(bar.bottom()) + 4;
-    drawWrappedText(painter, {0, under, width(), height() - under + 2}, below());
-    if (!m_said)
+    const int labelsTop = int(bar.bottom()) + 4;
+    drawWrappedText(painter, {0, labelsTop, width(), height() - labelsTop + 2}, overflowLabels());
+    if (!m_predictedSeconds)
         return;
-    const bool isFar = *m_said > whole(m_parts) * farthest;
-    const qreal x = std::clamp(*m_said * scale(), 4.0, width() - 4.0);
+    const bool isOffScale = *m_predictedSeconds > totalSeconds(m_parts) * predictionRatioMax;
+    const qreal x = std::clamp(*m_predictedSeconds * pixelsPerSecond(), 4.0, width() - 4.0);
     painter.setPen(Qt::NoPen);
     painter.setBrush(theme.colors().accentText);
     painter.drawPolygon(QPolygonF{{x - 4, bar.top() - 6}, {x + 4, bar.top() - 6}, {x, bar.top() - 1}});
-    const auto text = isFar ? tr("your answer: %1 s →").arg(*m_said) : tr("your answer: %1 s").arg(*m_said);
-    const qreal wide = QFontMetricsF(smallFont(QFont::DemiBold)).horizontalAdvance(text) + 2;
+    const auto text = isOffScale ? tr("your answer: %1 s →").arg(*m_predictedSeconds)
+                                 : tr("your answer: %1 s").arg(*m_predictedSeconds);
+    const qreal textWidth = QFontMetricsF(breakdownFont(QFont::DemiBold)).horizontalAdvance(text) + 2;
     painter.setPen(theme.colors().accentText);
-    painter.setFont(smallFont(QFont::DemiBold));
-    painter.drawText(QRectF(std::clamp(x - wide / 2, 0.0, std::max(0.0, width() - wide)), 0, wide, lineHeight()),
+    painter.setFont(breakdownFont(QFont::DemiBold));
+    painter.drawText(
+        QRectF(std::clamp(x - textWidth / 2, 0.0, std::max(0.0, width() - textWidth)), 0, textWidth, lineHeight()),
         Qt::AlignCenter, text);
 }
 

@@ -10,68 +10,71 @@
 
 namespace halab::app {
 
-namespace boxes_detail {
+namespace {
 
-constexpr qsizetype linesMax = 8;
+constexpr qsizetype warningLinesMax = 8;
 
 /// The translation context for this file.
-struct BoxesText {
+struct GlyphWarningTr {
     Q_DECLARE_TR_FUNCTIONS(Boxes)
 };
 
 /// Lets the user add a font and then checks again, because it may cover only some of the characters.
-void addFont(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save)
+void chooseFontAndRetry(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save)
 {
-    const auto take = [=](const QString& path) {
-        const auto why = shownText(addPaperFont(path));
-        if (why.isEmpty())
-            return askAboutBoxes(parent, certificates, save);
-        tell(parent, BoxesText::tr("Could not read %1: %2.").arg(shownLine(QFileInfo(path).fileName()), why));
+    const auto onFontChosen = [=](const QString& path) {
+        const auto error = sanitizeText(addPrintFont(path));
+        if (error.isEmpty())
+            return confirmMissingGlyphs(parent, certificates, save);
+        showMessageBox(
+            parent, GlyphWarningTr::tr("Could not read %1: %2.").arg(sanitizeLine(QFileInfo(path).fileName()), error));
     };
-    chooseFile(
-        parent, {.title = BoxesText::tr("Choose a font"), .kinds = BoxesText::tr("Fonts (*.ttf *.otf *.ttc)")}, take);
+    chooseFile(parent,
+        {.title = GlyphWarningTr::tr("Choose a font"), .filters = GlyphWarningTr::tr("Fonts (*.ttf *.otf *.ttc)")},
+        onFontChosen);
 }
 
-} // namespace boxes_detail
+} // namespace
 
-QStringList boxesOn(const QList<Certificate>& certificates)
+QStringList describeMissingGlyphs(const QList<Certificate>& certificates)
 {
-    using boxes_detail::BoxesText;
     QStringList lines;
-    const auto look = [&](const QString& what, const QString& text) {
-        if (const auto codes = boxesOnPaper(text); !codes.isEmpty())
-            lines << BoxesText::tr("%1: %2").arg(what, codes);
+    const auto check = [&](const QString& label, const QString& text) {
+        if (const auto codes = unprintableCodePoints(text); !codes.isEmpty())
+            lines << GlyphWarningTr::tr("%1: %2").arg(label, codes);
     };
     QString courses, exercises;
     for (const auto& certificate : certificates) {
-        const auto name = inOwnDirection(shownLine(certificate.name));
-        look(certificate.seat > 0 ? BoxesText::tr("Seat %1, %2").arg(QString::number(certificate.seat), name) : name,
+        const auto name = isolateRightToLeft(sanitizeLine(certificate.name));
+        check(certificate.seat > 0 ? GlyphWarningTr::tr("Seat %1, %2").arg(QString::number(certificate.seat), name)
+                                   : name,
             certificate.name);
         courses += certificate.course;
         for (const auto& exercise : certificate.exercises)
             exercises += exercise.title + exercise.outcomes.join(u' ');
     }
-    look(BoxesText::tr("The name of the course"), courses);
-    look(BoxesText::tr("The exercises"), exercises);
+    check(GlyphWarningTr::tr("The name of the course"), courses);
+    check(GlyphWarningTr::tr("The exercises"), exercises);
     return lines;
 }
 
-void askAboutBoxes(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save)
+void confirmMissingGlyphs(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save)
 {
-    using namespace boxes_detail;
-    const auto all = boxesOn(certificates);
-    if (all.isEmpty())
+    const auto problems = describeMissingGlyphs(certificates);
+    if (problems.isEmpty())
         return save();
-    auto lines = all.mid(0, linesMax);
-    if (all.size() > linesMax)
-        lines << BoxesText::tr("And %1 more.").arg(all.size() - linesMax);
+    auto lines = problems.mid(0, warningLinesMax);
+    if (problems.size() > warningLinesMax)
+        lines << GlyphWarningTr::tr("And %1 more.").arg(problems.size() - warningLinesMax);
     lines << QString()
-          << BoxesText::tr("HA Lab has no font that can print them. Add a font file that has them, such as Noto Sans "
-                           "for this script, or Symbola for emoji. The names themselves are kept as they were typed.");
-    askWhich(parent, BoxesText::tr("These characters would be boxes or gaps in the PDF"), lines.join(u'\n'),
-        {{QStringLiteral("addFont"), BoxesText::tr("Add a font…"), [=] { addFont(parent, certificates, save); }},
-            {QStringLiteral("withBoxes"), BoxesText::tr("Save anyway"), save}},
-        BoxesText::tr("Cancel"));
+          << GlyphWarningTr::tr(
+                 "HA Lab has no font that can print them. Add a font file that has them, such as Noto Sans "
+                 "for this script, or Symbola for emoji. The names themselves are kept as they were typed.");
+    askToChoose(parent, GlyphWarningTr::tr("These characters would be boxes or gaps in the PDF"), lines.join(u'\n'),
+        {{QStringLiteral("addFont"), GlyphWarningTr::tr("Add a font…"),
+             [=] { chooseFontAndRetry(parent, certificates, save); }},
+            {QStringLiteral("withBoxes"), GlyphWarningTr::tr("Save anyway"), save}},
+        GlyphWarningTr::tr("Cancel"));
 }
 
 } // namespace halab::app

@@ -12,9 +12,9 @@ namespace halab::app {
 
 /// Lists the unprintable characters, with one line per affected student name, one for the course name and one for the
 /// exercises. Returns an empty list if everything can be printed.
-QStringList boxesOn(const QList<Certificate>& certificates);
+QStringList describeMissingGlyphs(const QList<Certificate>& certificates);
 
 /// Calls `save` if everything can be printed. Otherwise asks first, and offers to add a font file.
-void askAboutBoxes(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save);
+void confirmMissingGlyphs(QWidget* parent, const QList<Certificate>& certificates, const std::function<void()>& save);
 
 } // namespace halab::app

@@ -18,75 +18,76 @@ namespace halab::app {
 namespace {
 
 // The A4 layout, in millimetres.
-constexpr qreal pageWide = 210, pageEdge = 22, textWide = pageWide - 2 * pageEdge, footAt = 270, columnGap = 10;
+constexpr qreal pageWidth = 210, pageMargin = 22, contentWidth = pageWidth - 2 * pageMargin, footerTop = 270,
+                columnGap = 10;
 
-class CertificatePage {
+class CertificatePainter {
     Q_DECLARE_TR_FUNCTIONS(Certificate)
 
 public:
-    CertificatePage(QPdfWriter& writer, const Certificate& certificate)
+    CertificatePainter(QPdfWriter& writer, const Certificate& certificate)
         : m_writer(writer)
         , m_painter(&writer)
         , m_certificate(certificate)
     {
-        m_painter.scale(writer.logicalDpiX() / mmAnInch, writer.logicalDpiY() / mmAnInch);
+        m_painter.scale(writer.logicalDpiX() / mmPerInch, writer.logicalDpiY() / mmPerInch);
     }
 
     void draw()
     {
-        drawSign({pageEdge, 20});
-        const auto top = drawHead();
-        const auto rest = drawFoot();
-        drawExercises(top, rest);
+        drawLogo({pageMargin, 20});
+        const auto top = drawHeader();
+        const auto bottom = drawFooter();
+        drawExercises(top, bottom);
         if (!m_showsSkills)
             drawSkillPages();
     }
 
 private:
-    static constexpr qreal mmAnInch = 25.4, pointsAnInch = 72;
+    static constexpr qreal mmPerInch = 25.4, pointsPerInch = 72;
     /// Font scale factors, relative to 10 points: the default for lists, the smallest legible one, and the step for
     /// shrinking.
     static constexpr qreal listScale = 0.85, readableScale = 0.62, scaleStep = 0.04;
 
     /// Returns a font whose pixel size is in hundredths of a millimetre, as text() expects.
-    static QFont letters(qreal points, QFont::Weight weight = QFont::Normal)
+    static QFont scaledFont(qreal points, QFont::Weight weight = QFont::Normal)
     {
-        constexpr int fine = 100; // pixel sizes must be integers
-        auto font = paperFont(points, weight);
-        font.setPixelSize(qRound(points * mmAnInch / pointsAnInch * fine));
+        constexpr int unitsPerMm = 100; // pixel sizes must be integers
+        auto font = printFont(points, weight);
+        font.setPixelSize(qRound(points * mmPerInch / pointsPerInch * unitsPerMm));
         return font;
     }
 
     /// Draws wrapped text and returns its height. Only measures if `shouldPaint` is false.
-    qreal text(const QPointF& at, qreal width, const QString& words, QFont font, const QColor& color,
-        bool isDrawn = true, Qt::Alignment align = Qt::AlignLeft)
+    qreal text(const QPointF& origin, qreal width, const QString& content, QFont font, const QColor& color,
+        bool shouldPaint = true, Qt::Alignment align = Qt::AlignLeft)
     {
-        constexpr qreal fine = 100, high = 1e6;
+        constexpr qreal unitsPerMm = 100, unboundedHeight = 1e6;
         m_painter.save();
-        m_painter.translate(at);
-        m_painter.scale(1 / fine, 1 / fine);
-        if (needsShaping(words))
+        m_painter.translate(origin);
+        m_painter.scale(1 / unitsPerMm, 1 / unitsPerMm);
+        if (needsShaping(content))
             font.setStyleStrategy(QFont::PreferDefault);
         m_painter.setFont(font);
         m_painter.setPen(color);
         QTextOption option(align | Qt::AlignAbsolute | Qt::AlignTop);
-        option.setTextDirection(words.isRightToLeft() ? Qt::RightToLeft : Qt::LeftToRight);
+        option.setTextDirection(content.isRightToLeft() ? Qt::RightToLeft : Qt::LeftToRight);
         option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
-        const QRectF room(0, 0, width * fine, high);
-        const auto height = m_painter.boundingRect(room, words, option).height() / fine;
-        if (isDrawn)
-            m_painter.drawText(room, words, option);
+        const QRectF bounds(0, 0, width * unitsPerMm, unboundedHeight);
+        const auto height = m_painter.boundingRect(bounds, content, option).height() / unitsPerMm;
+        if (shouldPaint)
+            m_painter.drawText(bounds, content, option);
         m_painter.restore();
         return height;
     }
 
     /// Draws a tiny cluster of two Prometheus servers, two Alertmanagers and a receiver.
-    void drawSign(const QPointF& at)
+    void drawLogo(const QPointF& origin)
     {
-        const std::array nodes{
-            at + QPointF(2, 2), at + QPointF(2, 12), at + QPointF(15, 2), at + QPointF(15, 12), at + QPointF(28, 7)};
-        const std::array colors{m_paper.ok, m_paper.ok, m_paper.accent, m_paper.accent, m_paper.notification};
-        m_painter.setPen(QPen(m_paper.muted, 0.25));
+        const std::array nodes{origin + QPointF(2, 2), origin + QPointF(2, 12), origin + QPointF(15, 2),
+            origin + QPointF(15, 12), origin + QPointF(28, 7)};
+        const std::array colors{m_colors.ok, m_colors.ok, m_colors.accent, m_colors.accent, m_colors.notification};
+        m_painter.setPen(QPen(m_colors.muted, 0.25));
         for (const auto& [from, to] :
             std::array<std::pair<int, int>, 7>{{{0, 2}, {0, 3}, {1, 2}, {1, 3}, {2, 3}, {2, 4}, {3, 4}}})
             m_painter.drawLine(nodes[std::size_t(from)], nodes[std::size_t(to)]);
@@ -98,111 +99,115 @@ private:
     }
 
     /// Returns the y position below the header.
-    qreal drawHead()
+    qreal drawHeader()
     {
-        const auto& ink = m_paper.ink;
-        const auto course = m_certificate.course.isEmpty() ? usualCourse() : m_certificate.course;
-        text({pageEdge, 22}, textWide, tr("Certificate"), letters(13, QFont::DemiBold), m_paper.accent, true,
+        const auto& ink = m_colors.ink;
+        const auto course = m_certificate.course.isEmpty() ? defaultCourseTitle() : m_certificate.course;
+        text({pageMargin, 22}, contentWidth, tr("Certificate"), scaledFont(13, QFont::DemiBold), m_colors.accent, true,
             Qt::AlignRight);
         qreal y = 46;
-        const int nameLetters = m_certificate.name.size() > 32 ? 22 : 30;
-        y += text({pageEdge, y}, textWide, m_certificate.name, letters(nameLetters, QFont::DemiBold), ink) + 3;
-        y += text({pageEdge, y}, textWide, tr("took part in the course"), letters(11), m_paper.muted) + 1.5;
-        y += text({pageEdge, y}, textWide, course, letters(16, QFont::DemiBold), ink) + 1.5;
-        y += text({pageEdge, y}, textWide, courseDays(m_certificate.from, m_certificate.to), letters(11),
-                 m_paper.muted) +
+        const int namePointSize = m_certificate.name.size() > 32 ? 22 : 30;
+        y += text({pageMargin, y}, contentWidth, m_certificate.name, scaledFont(namePointSize, QFont::DemiBold), ink) +
+            3;
+        y += text({pageMargin, y}, contentWidth, tr("took part in the course"), scaledFont(11), m_colors.muted) + 1.5;
+        y += text({pageMargin, y}, contentWidth, course, scaledFont(16, QFont::DemiBold), ink) + 1.5;
+        y += text({pageMargin, y}, contentWidth, formatCourseDates(m_certificate.from, m_certificate.to),
+                 scaledFont(11), m_colors.muted) +
             7;
-        m_painter.fillRect(QRectF(pageEdge, y, textWide, 0.4), m_paper.accent);
+        m_painter.fillRect(QRectF(pageMargin, y, contentWidth, 0.4), m_colors.accent);
         return y + 7;
     }
 
     /// Returns the y position at which the footer starts.
-    qreal drawFoot()
+    qreal drawFooter()
     {
-        const auto about = tr("In each exercise, the student works on a running cluster of Prometheus and Alertmanager "
-                              "servers. HA Lab checks the result and gives up to 100 points.");
-        text({pageEdge, footAt + 5}, textWide, about, letters(8), m_paper.muted);
-        if (!m_certificate.isSigned)
-            return footAt;
-        constexpr qreal lineWide = 70, lineAt = footAt - 8;
-        m_painter.fillRect(QRectF(pageEdge + textWide - lineWide, lineAt, lineWide, 0.2), m_paper.muted);
-        text({pageEdge + textWide - lineWide, lineAt + 1}, lineWide, tr("Signature of the trainer"), letters(8),
-            m_paper.muted);
-        return lineAt - 14;
+        const auto explanation =
+            tr("In each exercise, the student works on a running cluster of Prometheus and Alertmanager "
+               "servers. HA Lab checks the result and gives up to 100 points.");
+        text({pageMargin, footerTop + 5}, contentWidth, explanation, scaledFont(8), m_colors.muted);
+        if (!m_certificate.hasSignatureLine)
+            return footerTop;
+        constexpr qreal lineWidth = 70, lineY = footerTop - 8;
+        m_painter.fillRect(QRectF(pageMargin + contentWidth - lineWidth, lineY, lineWidth, 0.2), m_colors.muted);
+        text({pageMargin + contentWidth - lineWidth, lineY + 1}, lineWidth, tr("Signature of the trainer"),
+            scaledFont(8), m_colors.muted);
+        return lineY - 14;
     }
 
     /// Draws an exercise's title, points and outcomes, and returns their height.
-    qreal drawExercise(const QPointF& at, qreal width, qreal scale, const Certificate::Exercise& exercise, bool isDrawn)
+    qreal drawExercise(
+        const QPointF& origin, qreal width, qreal scale, const Certificate::Exercise& exercise, bool shouldPaint)
     {
         const auto points = tr("%1 points").arg(exercise.points);
-        const qreal pointsWide = 20 * scale, tick = 5 * scale;
-        qreal y =
-            text(at, width - pointsWide, exercise.title, letters(11 * scale, QFont::DemiBold), m_paper.ink, isDrawn);
-        text({at.x() + width - pointsWide, at.y() + 0.3 * scale}, pointsWide, points, letters(9 * scale), m_paper.muted,
-            isDrawn, Qt::AlignRight);
+        const qreal pointsWidth = 20 * scale, checkMarkWidth = 5 * scale;
+        qreal y = text(origin, width - pointsWidth, exercise.title, scaledFont(11 * scale, QFont::DemiBold),
+            m_colors.ink, shouldPaint);
+        text({origin.x() + width - pointsWidth, origin.y() + 0.3 * scale}, pointsWidth, points, scaledFont(9 * scale),
+            m_colors.muted, shouldPaint, Qt::AlignRight);
         y += 0.8 * scale;
         for (const auto& outcome : m_showsSkills ? exercise.outcomes : QStringList()) {
-            if (isDrawn)
-                drawSymbol(m_painter, QRectF(at.x(), at.y() + y + 0.6 * scale, 3 * scale, 3 * scale), Symbol::Check,
-                    m_paper.ok);
-            y += text({at.x() + tick, at.y() + y}, width - tick, outcome, letters(10 * scale), m_paper.ink, isDrawn) +
+            if (shouldPaint)
+                drawSymbol(m_painter, QRectF(origin.x(), origin.y() + y + 0.6 * scale, 3 * scale, 3 * scale),
+                    Symbol::Check, m_colors.ok);
+            y += text({origin.x() + checkMarkWidth, origin.y() + y}, width - checkMarkWidth, outcome,
+                     scaledFont(10 * scale), m_colors.ink, shouldPaint) +
                 0.6 * scale;
         }
         return y + (m_showsSkills ? 3.6 : 1.6) * scale;
     }
 
     /// Draws the passed exercises in one or two columns, and returns the height of the taller column.
-    qreal drawColumns(qreal top, int columns, qreal scale, bool isDrawn)
+    qreal drawColumns(qreal top, int columns, qreal scale, bool shouldPaint)
     {
-        const qreal width = (textWide - columnGap * (columns - 1)) / columns;
+        const qreal width = (contentWidth - columnGap * (columns - 1)) / columns;
         QList<const Certificate::Exercise*> passed;
         for (const auto& exercise : m_certificate.exercises)
             if (exercise.isPassed)
                 passed << &exercise;
-        qreal whole = 0;
+        qreal totalHeight = 0;
         for (const auto* exercise : std::as_const(passed))
-            whole += drawExercise({0, 0}, width, scale, *exercise, false);
-        qreal y = 0, highest = 0;
+            totalHeight += drawExercise({0, 0}, width, scale, *exercise, false);
+        qreal y = 0, tallest = 0;
         int column = 0;
         for (const auto* exercise : std::as_const(passed)) {
-            const qreal high = drawExercise({0, 0}, width, scale, *exercise, false);
-            if (column + 1 < columns && y + high / 2 > whole / columns) {
+            const qreal height = drawExercise({0, 0}, width, scale, *exercise, false);
+            if (column + 1 < columns && y + height / 2 > totalHeight / columns) {
                 ++column;
                 y = 0;
             }
-            drawExercise({pageEdge + column * (width + columnGap), top + y}, width, scale, *exercise, isDrawn);
-            y += high;
-            highest = std::max(highest, y);
+            drawExercise({pageMargin + column * (width + columnGap), top + y}, width, scale, *exercise, shouldPaint);
+            y += height;
+            tallest = std::max(tallest, y);
         }
-        return highest;
+        return tallest;
     }
 
     /// Draws the exercises at the largest scale that fits between `top` and `end`.
     void drawExercises(qreal top, qreal end)
     {
         constexpr int oneColumnMax = 4;
-        constexpr qreal smallest = 0.5, headingHigh = 7.5;
-        end -= drawOthers(end);
-        const int columns = m_certificate.passed() > oneColumnMax ? 2 : 1;
-        m_showsSkills = top + headingHigh + drawColumns(top, columns, readableScale, false) <= end;
-        if (m_certificate.passed() > 0)
+        constexpr qreal scaleMin = 0.5, headingHeight = 7.5;
+        end -= drawUnpassedExercises(end);
+        const int columns = m_certificate.passedCount() > oneColumnMax ? 2 : 1;
+        m_showsSkills = top + headingHeight + drawColumns(top, columns, readableScale, false) <= end;
+        if (m_certificate.passedCount() > 0)
             drawHeading(top, m_showsSkills ? tr("Completed exercises and new skills") : tr("Completed exercises"));
-        top += headingHigh;
+        top += headingHeight;
         qreal scale = !m_showsSkills ? listScale : columns == 1 ? 1.25 : 1;
-        while (scale > smallest && top + drawColumns(top, columns, scale, false) > end)
+        while (scale > scaleMin && top + drawColumns(top, columns, scale, false) > end)
             scale -= scaleStep;
         drawColumns(top, columns, scale, true);
     }
 
-    void drawHeading(qreal top, const QString& words)
+    void drawHeading(qreal top, const QString& content)
     {
-        text({pageEdge, top}, textWide, words, letters(9.5, QFont::DemiBold), m_paper.muted);
+        text({pageMargin, top}, contentWidth, content, scaledFont(9.5, QFont::DemiBold), m_colors.muted);
     }
 
     /// Draws the skills in two columns, on as many extra pages as needed.
     void drawSkillPages()
     {
-        constexpr qreal headAt = 16, top = 24, end = 284, width = (textWide - columnGap) / 2;
+        constexpr qreal headingTop = 16, top = 24, end = 284, width = (contentWidth - columnGap) / 2;
         m_showsSkills = true;
         qreal scale = listScale; // shrink only if that makes everything fit on one page
         while (scale >= readableScale && top + drawColumns(top, 2, scale, false) > end)
@@ -217,49 +222,50 @@ private:
                 column = 1 - column;
                 y = top;
                 if (column == 0 && m_writer.newPage())
-                    drawHeading(headAt, tr("New skills of %1").arg(inOwnDirection(m_certificate.name)));
+                    drawHeading(headingTop, tr("New skills of %1").arg(isolateRightToLeft(m_certificate.name)));
             }
-            y += drawExercise({pageEdge + column * (width + columnGap), y}, width, scale, exercise, true);
+            y += drawExercise({pageMargin + column * (width + columnGap), y}, width, scale, exercise, true);
         }
     }
 
     /// Draws the "Also worked on" sentence above the footer, and returns its height.
-    qreal drawOthers(qreal end)
+    qreal drawUnpassedExercises(qreal end)
     {
         QStringList others;
         for (const auto& exercise : m_certificate.exercises)
             if (!exercise.isPassed)
-                others << inOwnDirection(exercise.title);
+                others << isolateRightToLeft(exercise.title);
         if (others.isEmpty())
             return 0;
-        const auto words = tr("Also worked on: %1").arg(others.join(QStringLiteral(", ")));
-        const auto high = text({0, 0}, textWide, words, letters(9), m_paper.muted, false);
-        text({pageEdge, end - high}, textWide, words, letters(9), m_paper.muted);
-        return high + 4;
+        const auto content = tr("Also worked on: %1").arg(others.join(QStringLiteral(", ")));
+        const auto height = text({0, 0}, contentWidth, content, scaledFont(9), m_colors.muted, false);
+        text({pageMargin, end - height}, contentWidth, content, scaledFont(9), m_colors.muted);
+        return height + 4;
     }
 
     QPdfWriter& m_writer;
     QPainter m_painter;
     const Certificate& m_certificate;
-    const Paper m_paper;
+    const PrintColors m_colors;
     bool m_showsSkills = true; ///< list the outcomes below each exercise
 };
 
 } // namespace
 
-int Certificate::passed() const { return int(std::ranges::count_if(exercises, &Exercise::isPassed)); }
+int Certificate::passedCount() const { return int(std::ranges::count_if(exercises, &Exercise::isPassed)); }
 
-QString usualCourse()
+QString defaultCourseTitle()
 {
     return QCoreApplication::translate("Certificate", "Prometheus and Alertmanager, highly available");
 }
 
-QString courseDays(const QDate& from, const QDate& to)
+QString formatCourseDates(const QDate& from, const QDate& to)
 {
-    const QLocale locale(QString::fromStdString(Words::language()));
-    const auto form = QCoreApplication::translate("Certificate", "d MMMM yyyy", "a date, as QDate::toString has it");
-    const auto last = locale.toString(to, form);
-    return !from.isValid() || from == to ? last : locale.toString(from, form) + QStringLiteral(" – ") + last;
+    const QLocale locale(QString::fromStdString(I18n::language()));
+    const auto dateFormat =
+        QCoreApplication::translate("Certificate", "d MMMM yyyy", "a date, as QDate::toString has it");
+    const auto last = locale.toString(to, dateFormat);
+    return !from.isValid() || from == to ? last : locale.toString(from, dateFormat) + QStringLiteral(" – ") + last;
 }
 
 QByteArray certificatePdf(const Certificate& certificate)
@@ -268,9 +274,9 @@ QByteArray certificatePdf(const Certificate& certificate)
     QBuffer buffer(&bytes);
     buffer.open(QIODevice::WriteOnly);
     QPdfWriter writer(&buffer);
-    beginPaper(writer, QCoreApplication::translate("Certificate", "Certificate for %1").arg(certificate.name));
+    configurePdfWriter(writer, QCoreApplication::translate("Certificate", "Certificate for %1").arg(certificate.name));
     writer.setPageMargins(QMarginsF());
-    CertificatePage(writer, certificate).draw();
+    CertificatePainter(writer, certificate).draw();
     return bytes;
 }
 

@@ -22,17 +22,17 @@ struct Certificate {
     QString course; ///< empty for defaultCourseTitle()
     QDate from, to; ///< first and last day of the course; equal for a one-day course
     QList<Exercise> exercises;
-    bool isSigned = false; ///< for the teacher to sign
+    bool hasSignatureLine = false; ///< for the teacher to sign
     int seat = 0; ///< the student's seat in the class, or 0; identifies the student even if the name can't be rendered
 
-    int passed() const;
+    int passedCount() const;
 };
 
 /// Renders the certificate as an A4 PDF. The skills move to extra pages if they don't fit legibly on the first.
 QByteArray certificatePdf(const Certificate& certificate);
 
-QString usualCourse();
+QString defaultCourseTitle();
 /// Formats the dates as "21 December 2026" or "21 December 2026 – 22 December 2026".
-QString courseDays(const QDate& from, const QDate& to);
+QString formatCourseDates(const QDate& from, const QDate& to);
 
 } // namespace halab::app

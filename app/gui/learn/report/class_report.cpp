@@ -10,86 +10,86 @@ namespace halab::app {
 
 namespace {
 
-class ClassReportText {
+class ClassReportHtmlWriter {
     Q_DECLARE_TR_FUNCTIONS(ClassReport)
 
 public:
-    explicit ClassReportText(const ClassReport& report)
+    explicit ClassReportHtmlWriter(const ClassReport& report)
         : m_report(report)
     {
     }
 
     QString write()
     {
-        add("h1", m_report.course.isEmpty() ? usualCourse() : m_report.course);
-        add("p",
+        addElement("h1", m_report.course.isEmpty() ? defaultCourseTitle() : m_report.course);
+        addElement("p",
             tr("%1. Students: %2")
-                .arg(courseDays(m_report.from, m_report.to), QString::number(m_report.students.size())),
+                .arg(formatCourseDates(m_report.from, m_report.to), QString::number(m_report.students.size())),
             "class=\"muted\"");
-        add("h2", tr("What the class can do now"));
+        addElement("h2", tr("What the class can do now"));
         for (const auto& exercise : m_report.exercises)
-            if (exercise.passed > 0)
+            if (exercise.passedBy > 0)
                 addOutcomes(exercise);
-        add("h2", tr("Exercises"));
-        addTable({tr("Exercise"), tr("Completed by"), tr("Points on average")});
+        addElement("h2", tr("Exercises"));
+        beginTable({tr("Exercise"), tr("Completed by"), tr("Points on average")});
         for (const auto& exercise : m_report.exercises)
-            addRow({exercise.title, tr("%1 of %2").arg(exercise.passed).arg(m_report.students.size()),
-                QString::number(exercise.points)});
-        m_out += QStringLiteral("</table>\n");
-        add("h2", tr("Students"));
-        addTable({tr("Name"), tr("Exercises completed"), tr("Points"), tr("Minutes")});
+            addRow({exercise.title, tr("%1 of %2").arg(exercise.passedBy).arg(m_report.students.size()),
+                QString::number(exercise.averagePoints)});
+        m_html += QStringLiteral("</table>\n");
+        addElement("h2", tr("Students"));
+        beginTable({tr("Name"), tr("Exercises completed"), tr("Points"), tr("Minutes")});
         for (const auto& student : m_report.students)
-            addRow({student.name, QString::number(student.passed), QString::number(student.points),
+            addRow({student.name, QString::number(student.exercisesPassed), QString::number(student.points),
                 QString::number(student.minutes)});
-        m_out += QStringLiteral("</table>\n");
-        return m_out;
+        m_html += QStringLiteral("</table>\n");
+        return m_html;
     }
 
 private:
     /// Returns an HTML element that contains `text`, escaped.
-    static QString tagged(const char* tag, const char* attributes, const QString& text)
+    static QString element(const char* tag, const char* attributes, const QString& text)
     {
         return QStringLiteral("<%1 %2>%3</%1>\n")
             .arg(QString::fromLatin1(tag), QString::fromLatin1(attributes), text.toHtmlEscaped());
     }
-    void add(const char* tag, const QString& text, const char* attributes = "")
+    void addElement(const char* tag, const QString& text, const char* attributes = "")
     {
-        m_out += tagged(tag, attributes, text);
+        m_html += element(tag, attributes, text);
     }
     void addOutcomes(const ClassReport::Exercise& exercise)
     {
-        add("h3",
+        addElement("h3",
             tr("%1: %2 of %3 students")
-                .arg(inOwnDirection(exercise.title), QString::number(exercise.passed),
+                .arg(isolateRightToLeft(exercise.title), QString::number(exercise.passedBy),
                     QString::number(m_report.students.size())));
         for (const auto& outcome : exercise.outcomes)
-            add("p", QStringLiteral("✓  ") + outcome);
+            addElement("p", QStringLiteral("✓  ") + outcome);
     }
-    void addTable(const QStringList& columns)
+    void beginTable(const QStringList& columns)
     {
-        m_out += QStringLiteral("<table width=\"100%\" cellspacing=\"0\" cellpadding=\"4\">\n<tr>");
+        m_html += QStringLiteral("<table width=\"100%\" cellspacing=\"0\" cellpadding=\"4\">\n<tr>");
         for (const auto& column : columns)
-            m_out += tagged("th", column == columns.first() ? "" : "align=\"right\"", column);
-        m_out += QStringLiteral("</tr>\n");
+            m_html += element("th", column == columns.first() ? "" : "align=\"right\"", column);
+        m_html += QStringLiteral("</tr>\n");
     }
     void addRow(const QStringList& cells)
     {
-        m_out += QStringLiteral("<tr>");
+        m_html += QStringLiteral("<tr>");
         for (int i = 0; i < cells.size(); ++i)
-            m_out += tagged("td", i == 0 ? "" : "align=\"right\"", cells[i]);
-        m_out += QStringLiteral("</tr>\n");
+            m_html += element("td", i == 0 ? "" : "align=\"right\"", cells[i]);
+        m_html += QStringLiteral("</tr>\n");
     }
 
     const ClassReport& m_report;
-    QString m_out;
+    QString m_html;
 };
 
 } // namespace
 
 QByteArray classReportPdf(const ClassReport& report)
 {
-    const auto title = report.course.isEmpty() ? usualCourse() : report.course;
-    return pdfPagesOf(title, [&](QTextDocument&, int) { return ClassReportText(report).write(); });
+    const auto title = report.course.isEmpty() ? defaultCourseTitle() : report.course;
+    return renderPdf(title, [&](QTextDocument&, int) { return ClassReportHtmlWriter(report).write(); });
 }
 
 } // namespace halab::app

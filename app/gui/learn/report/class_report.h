@@ -12,13 +12,13 @@ namespace halab::app {
 struct ClassReport {
     struct Exercise {
         QString title;
-        int worked = 0, passed = 0; ///< numbers of students
-        int points = 0; ///< among the students who attempted it
+        int attemptedBy = 0, passedBy = 0; ///< numbers of students
+        int averagePoints = 0; ///< among the students who attempted it
         QStringList outcomes = {};
     };
     struct Student {
         QString name;
-        int passed = 0;
+        int exercisesPassed = 0;
         int points = 0, minutes = 0;
     };
 

@@ -14,7 +14,7 @@ namespace halab::app {
 
 namespace {
 
-QStringList& addedFamilies()
+QStringList& fallbackFontFamilies()
 {
     static QStringList families;
     return families;
@@ -22,10 +22,10 @@ QStringList& addedFamilies()
 
 } // namespace
 
-QFont paperFont(qreal points, QFont::Weight weight)
+QFont printFont(qreal points, QFont::Weight weight)
 {
     auto font = Theme::font(1, weight);
-    font.setFamilies(font.families() + addedFamilies());
+    font.setFamilies(font.families() + fallbackFontFamilies());
     font.setPointSizeF(points);
     font.setStyleStrategy(QFont::PreferNoShaping);
     return font;
@@ -33,26 +33,26 @@ QFont paperFont(qreal points, QFont::Weight weight)
 
 bool needsShaping(const QString& text)
 {
-    return std::ranges::any_of(text.toStdU32String(), [](char32_t letter) {
-        return QChar::isMark(letter) || QChar::script(letter) > QChar::Script_Cyrillic ||
-            QChar::category(letter) == QChar::Other_Format;
+    return std::ranges::any_of(text.toStdU32String(), [](char32_t character) {
+        return QChar::isMark(character) || QChar::script(character) > QChar::Script_Cyrillic ||
+            QChar::category(character) == QChar::Other_Format;
     });
 }
 
-QString inOwnDirection(const QString& name)
+QString isolateRightToLeft(const QString& name)
 {
     constexpr QChar isolate(0x2067), end(0x2069);
     return name.isRightToLeft() ? isolate + name + end : name;
 }
 
-QString boxesOnPaper(const QString& text)
+QString unprintableCodePoints(const QString& text)
 {
-    auto font = paperFont(10);
+    auto font = printFont(10);
     font.setStyleStrategy(QFont::PreferDefault);
-    return codesOf(missingLetters(text, font, DrawnOn::Paper));
+    return formatCodePoints(findMissingGlyphs(text, font, GlyphTarget::Pdf));
 }
 
-QString addPaperFont(const QString& path)
+QString addPrintFont(const QString& path)
 {
     constexpr std::size_t fontBytesMax = 64 * 1024 * 1024;
     const auto bytes = readUserBytes(path, fontBytesMax);
@@ -60,17 +60,17 @@ QString addPaperFont(const QString& path)
         return QString::fromStdString(bytes.error().message);
     const auto families = QFontDatabase::applicationFontFamilies(
         QFontDatabase::addApplicationFontFromData(QByteArray::fromStdString(*bytes)));
-    addedFamilies() += families;
+    fallbackFontFamilies() += families;
     return families.isEmpty() ? QCoreApplication::translate("Boxes", "it is not a TrueType or OpenType font")
                               : QString();
 }
 
-void beginPaper(QPdfWriter& writer, const QString& title)
+void configurePdfWriter(QPdfWriter& writer, const QString& title)
 {
-    constexpr int dotsAnInch = 1200;
+    constexpr int dotsPerInch = 1200;
     writer.setTitle(title);
     writer.setCreator(QStringLiteral("HA Lab " HALAB_VERSION));
-    writer.setResolution(dotsAnInch);
+    writer.setResolution(dotsPerInch);
     writer.setPageSize(QPageSize(QPageSize::A4));
 }
 

@@ -14,11 +14,11 @@ namespace halab::app {
 
 /// Returns the trusted HTML for a PDF. `width` is the available width in pixels at 96 dpi. The callback may add image
 /// resources to `document`.
-using PaperText = std::function<QString(QTextDocument& document, int width)>;
+using PdfHtmlBuilder = std::function<QString(QTextDocument& document, int width)>;
 /// Renders the HTML on numbered A4 pages, with `title` in the footer.
-QByteArray pdfPagesOf(const QString& title, const PaperText& text);
+QByteArray renderPdf(const QString& title, const PdfHtmlBuilder& buildHtml);
 
 /// Renders the report of a run.
-QByteArray pdfPagesOf(const lab::Account& account, const std::vector<ReportPicture>& pictures);
+QByteArray renderPdf(const lab::RecordingSummary& report, const std::vector<ReportPicture>& pictures);
 
 } // namespace halab::app

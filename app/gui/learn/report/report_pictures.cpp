@@ -14,7 +14,7 @@ namespace {
 
 constexpr QSize pictureSize{760, 400};
 /// How long after an event its picture is taken. At the exact time, the change wouldn't be visible yet.
-constexpr auto seenAfter = std::chrono::milliseconds{300};
+constexpr auto pictureDelay = std::chrono::milliseconds{300};
 
 } // namespace
 
@@ -23,7 +23,8 @@ QString pictureName(std::size_t step, std::size_t moment)
     return QStringLiteral("picture-%1-%2").arg(step + 1).arg(moment + 1);
 }
 
-std::vector<ReportPicture> picturesOf(const lab::Recording& recording, const lab::Account& account, bool withDark)
+std::vector<ReportPicture> renderReportPictures(
+    const lab::Recording& recording, const lab::RecordingSummary& report, bool withDark)
 {
     std::vector<ReportPicture> out;
     TopologyView view;
@@ -31,22 +32,22 @@ std::vector<ReportPicture> picturesOf(const lab::Recording& recording, const lab
     view.resize(pictureSize);
     const auto draw = [&](QImage ReportPicture::*image) {
         std::size_t next = 0;
-        for (const auto& step : account.steps) {
-            for (const auto& moment : step.decisive) {
-                const auto at = moment.at + seenAfter;
+        for (const auto& step : report.steps) {
+            for (const auto& moment : step.decisiveMoments) {
+                const auto at = moment.at + pictureDelay;
                 view.clear();
-                view.showSnapshot(std::make_shared<const lab::Snapshot>(lab::pictureAt(recording, at)));
+                view.showSnapshot(std::make_shared<const lab::Snapshot>(lab::snapshotAt(recording, at)));
                 view.showMessages(messagesAt(lab::eventsUntil(recording, at), at));
                 out[next++].*image = view.grab().toImage().convertToFormat(QImage::Format_RGB888);
             }
         }
     };
-    for (std::size_t i = 0; i < account.steps.size(); ++i) {
-        const auto& step = account.steps[i];
-        for (std::size_t m = 0; m < step.decisive.size(); ++m)
+    for (std::size_t i = 0; i < report.steps.size(); ++i) {
+        const auto& step = report.steps[i];
+        for (std::size_t m = 0; m < step.decisiveMoments.size(); ++m)
             out.push_back({.name = pictureName(i, m),
-                .caption = QStringLiteral("%1  %2").arg(
-                    labTime(step.decisive[m].at, account.lab.startedAt), shownLine(step.decisive[m].text)),
+                .caption = QStringLiteral("%1  %2").arg(labTime(step.decisiveMoments[m].at, report.lab.startedAt),
+                    sanitizeLine(step.decisiveMoments[m].text)),
                 .light = {},
                 .dark = {},
                 .size = pictureSize});

@@ -20,7 +20,8 @@ struct ReportPicture {
 
 /// Renders one picture per key moment, in step order. Changes the application's theme and leaves it light, so a caller
 /// with an open window must restore it.
-std::vector<ReportPicture> picturesOf(const lab::Recording& recording, const lab::Account& account, bool withDark);
+std::vector<ReportPicture> renderReportPictures(
+    const lab::Recording& recording, const lab::RecordingSummary& report, bool withDark);
 
 /// Returns a name such as "picture-3-1" for the given zero-based indexes.
 QString pictureName(std::size_t step, std::size_t moment);

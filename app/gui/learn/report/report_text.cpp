@@ -16,81 +16,83 @@ namespace halab::app {
 
 namespace {
 
-class ReportText {
-    Q_DECLARE_TR_FUNCTIONS(ReportText)
+class RunReportHtmlWriter {
+    Q_DECLARE_TR_FUNCTIONS(RunReportHtmlWriter)
 
 public:
-    ReportText(const lab::Account& account, const std::vector<ReportPicture>& pictures, const PictureTag& tagOf)
-        : m_account(account)
+    RunReportHtmlWriter(const lab::RecordingSummary& report, const std::vector<ReportPicture>& pictures,
+        const PictureTagBuilder& pictureTag)
+        : m_report(report)
         , m_pictures(pictures)
-        , m_tagOf(tagOf)
+        , m_pictureTag(pictureTag)
     {
     }
 
     QString write()
     {
-        m_out = tag("h1", reportTitle(m_account)) + tag("p", about(), "muted");
-        if (!m_account.guide.isCluster)
+        m_html = textElement("h1", reportTitle(m_report)) + textElement("p", subtitleText(), "muted");
+        if (!m_report.guide.isCluster)
             writeResult();
-        for (std::size_t i = 0; i < m_account.steps.size(); ++i)
+        for (std::size_t i = 0; i < m_report.steps.size(); ++i)
             writeStep(i);
-        if (m_account.guide.finished && !m_account.guide.finishText.empty())
-            m_out += tag("h2", tr("Summary")) + labTextAsHtml(m_account.guide.finishText);
-        return m_out;
+        if (m_report.guide.finished && !m_report.guide.finishText.empty())
+            m_html += textElement("h2", tr("Summary")) + labTextAsHtml(m_report.guide.finishText);
+        return m_html;
     }
 
 private:
     /// Returns an element that contains `text`, escaped.
-    static QString tag(const char* name, const QString& text, const char* look = "")
+    static QString textElement(const char* name, const QString& text, const char* cssClass = "")
     {
-        return wrapped(name, text.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")), look);
+        return htmlElement(name, text.toHtmlEscaped().replace(u'\n', QStringLiteral("<br>")), cssClass);
     }
     /// Returns an element that contains `html`, which must be trusted.
-    static QString wrapped(const char* name, const QString& html, const char* look = "")
+    static QString htmlElement(const char* name, const QString& html, const char* cssClass = "")
     {
         const auto element = QString::fromLatin1(name);
-        const auto kind = *look == '\0' ? QString() : QStringLiteral(" class=\"%1\"").arg(QString::fromLatin1(look));
-        return QStringLiteral("<%1%2>%3</%1>\n").arg(element, kind, html);
+        const auto classAttribute =
+            *cssClass == '\0' ? QString() : QStringLiteral(" class=\"%1\"").arg(QString::fromLatin1(cssClass));
+        return QStringLiteral("<%1%2>%3</%1>\n").arg(element, classAttribute, html);
     }
-    static QString cell(const QString& text, const char* look = "") { return tag("td", text, look); }
+    static QString cell(const QString& text, const char* cssClass = "") { return textElement("td", text, cssClass); }
     /// Uses the width attribute, because QTextDocument has no other way to size a column.
-    static QString narrow(const QString& text, const char* look, int percent)
+    static QString fixedWidthCell(const QString& text, const char* cssClass, int percent)
     {
         return QStringLiteral("<td class=\"%1\" width=\"%2%\">%3</td>\n")
-            .arg(QString::fromLatin1(look), QString::number(percent), text.toHtmlEscaped());
+            .arg(QString::fromLatin1(cssClass), QString::number(percent), text.toHtmlEscaped());
     }
     /// Reports how many predictions were correct. The points don't show that, because any answer earns them.
-    static QString foreseen(const lab::StepView& step)
+    static QString predictionScoreText(const lab::StepView& step)
     {
-        int all = 0, right = 0;
+        int total = 0, correct = 0;
         for (const auto& check : step.checks)
             for (const auto& question : check.questions)
-                if (!question.truth.empty() && !question.answer.empty()) {
-                    ++all;
-                    right += int(hasForeseen(question));
+                if (!question.actualAnswer.empty() && !question.answer.empty()) {
+                    ++total;
+                    correct += int(isPredictionCorrect(question));
                 }
-        return all == 0 || step.solved ? QString() : tr("Right predictions: %1 of %2").arg(right).arg(all);
+        return total == 0 || step.solved ? QString() : tr("Right predictions: %1 of %2").arg(correct).arg(total);
     }
-    static QString points(int earned, int of) { return tr("%1 of %2").arg(earned).arg(of); }
+    static QString pointsText(int earned, int maximum) { return tr("%1 of %2").arg(earned).arg(maximum); }
 
-    void beginTable(const char* look)
+    void beginTable(const char* cssClass)
     {
-        m_out += QStringLiteral("<table class=\"%1\" width=\"100%\" cellspacing=\"0\" cellpadding=\"4\">\n")
-                     .arg(QString::fromLatin1(look));
+        m_html += QStringLiteral("<table class=\"%1\" width=\"100%\" cellspacing=\"0\" cellpadding=\"4\">\n")
+                      .arg(QString::fromLatin1(cssClass));
     }
-    void row(const QString& cells) { m_out += wrapped("tr", cells); }
-    void endTable() { m_out += QStringLiteral("</table>\n"); }
+    void addRow(const QString& cells) { m_html += htmlElement("tr", cells); }
+    void endTable() { m_html += QStringLiteral("</table>\n"); }
 
-    QString about() const
+    QString subtitleText() const
     {
         QStringList parts;
-        const auto& lab = m_account.lab;
+        const auto& lab = m_report.lab;
         if (lab.runtime != "simulated") { // the date of a simulated world is fictional
-            const auto begun = std::chrono::duration_cast<std::chrono::seconds>(lab.startedAt.time_since_epoch());
+            const auto startTime = std::chrono::duration_cast<std::chrono::seconds>(lab.startedAt.time_since_epoch());
             parts << QLocale::c().toString(
-                QDateTime::fromSecsSinceEpoch(begun.count()), QStringLiteral("d MMMM yyyy, HH:mm"));
+                QDateTime::fromSecsSinceEpoch(startTime.count()), QStringLiteral("d MMMM yyyy, HH:mm"));
         }
-        parts << spanText(seconds(m_account.length)) << tr("%1 timing").arg(shownLine(lab.timing))
+        parts << spanText(seconds(m_report.length)) << tr("%1 timing").arg(sanitizeLine(lab.timing))
               << (lab.runtime == "loopback"          ? tr("real sockets")
                          : lab.runtime == "binaries" ? tr("real programs")
                                                      : tr("simulated"))
@@ -100,94 +102,99 @@ private:
 
     void writeResult()
     {
-        const auto& guide = m_account.guide;
+        const auto& guide = m_report.guide;
         const auto score = tr("%1 of %2 points").arg(guide.score).arg(guide.scoreMax);
-        const bool hasPassed = guide.verdict == lab::Verdict::Pass;
-        m_out += tag("p",
+        const bool hasPassed = guide.verdict == lab::ExerciseVerdict::Pass;
+        m_html += textElement("p",
             !guide.finished ? tr("Not finished. So far: %1").arg(score)
                 : hasPassed ? tr("Passed with %1").arg(score)
                             : tr("Finished with %1").arg(score),
             hasPassed ? "result passed" : "result");
-        if (!m_account.isSame)
-            m_out += tag(
+        if (!m_report.matchesRecordedResult)
+            m_html += textElement(
                 "p", tr("This run was saved by another version of HA Lab, which gave it a different result."), "muted");
         beginTable("sum");
         int number = 0;
-        for (const auto& step : m_account.steps) {
-            const bool wasBegun = !isZero(step.from);
-            const auto guesses = foreseen(step.step);
-            row(narrow(QString::number(++number), "number", 4) +
-                cell(shownLine(step.step.title) + (guesses.isEmpty() ? QString() : u'\n' + guesses)) +
-                narrow(wasBegun ? spanText(seconds(step.to - step.from)) : tr("not started yet"), "muted right", 14) +
-                narrow(points(step.step.earned, step.step.points), "right", 14));
+        for (const auto& step : m_report.steps) {
+            const bool wasStarted = !isZero(step.from);
+            const auto predictionScore = predictionScoreText(step.step);
+            addRow(fixedWidthCell(QString::number(++number), "number", 4) +
+                cell(
+                    sanitizeLine(step.step.title) + (predictionScore.isEmpty() ? QString() : u'\n' + predictionScore)) +
+                fixedWidthCell(
+                    wasStarted ? spanText(seconds(step.to - step.from)) : tr("not started yet"), "muted right", 14) +
+                fixedWidthCell(pointsText(step.step.earned, step.step.points), "right", 14));
         }
         if (guide.hintCost > 0)
-            row(cell({}) + cell(tr("Hints")) + cell({}) + cell(QStringLiteral("−%1").arg(guide.hintCost), "right"));
+            addRow(cell({}) + cell(tr("Hints")) + cell({}) + cell(QStringLiteral("−%1").arg(guide.hintCost), "right"));
         endTable();
     }
 
     void writeStep(std::size_t index)
     {
-        const auto& account = m_account.steps[index];
-        const auto& step = account.step;
-        if (isZero(account.from))
+        const auto& stepReport = m_report.steps[index];
+        const auto& step = stepReport.step;
+        if (isZero(stepReport.from))
             return; // the summary table already lists it as not started
-        if (m_account.guide.isCluster)
-            m_out += tag("h2", tr("What happened"));
+        if (m_report.guide.isCluster)
+            m_html += textElement("h2", tr("What happened"));
         else
-            m_out += wrapped("h2", QStringLiteral("%1 %2").arg(index + 1).arg(shownLine(step.title).toHtmlEscaped()));
+            m_html +=
+                htmlElement("h2", QStringLiteral("%1 %2").arg(index + 1).arg(sanitizeLine(step.title).toHtmlEscaped()));
         if (!step.text.empty())
-            m_out += wrapped("div", labTextAsHtml(step.text), "asked");
+            m_html += htmlElement("div", labTextAsHtml(step.text), "asked");
         writePredictions(step);
-        writeMoments(account);
-        for (std::size_t i = 0; i < account.decisive.size(); ++i)
+        writeMoments(stepReport);
+        for (std::size_t i = 0; i < stepReport.decisiveMoments.size(); ++i)
             writePicture(pictureName(index, i));
-        writeWrongWays(step);
+        writeMistakes(step);
         writeChecks(step);
     }
 
     void writePredictions(const lab::StepView& step)
     {
-        std::vector<const lab::QuestionView*> questions;
+        std::vector<const lab::GuideQuestionView*> questions;
         for (const auto& check : step.checks)
             for (const auto& question : check.questions)
                 questions.push_back(&question);
         if (questions.empty())
             return;
-        m_out += tag("h3", tr("Questions and answers"));
+        m_html += textElement("h3", tr("Questions and answers"));
         beginTable("answers");
-        row(tag("th", tr("Question")) + tag("th", tr("Answer given")) + tag("th", tr("Result")));
+        addRow(textElement("th", tr("Question")) + textElement("th", tr("Answer given")) +
+            textElement("th", tr("Result")));
         for (const auto* question : questions) {
-            QStringList given{shownLine(question->answer)};
-            if (question->wantsAll) {
+            QStringList given{sanitizeLine(question->answer)};
+            if (question->requiresAllCorrect) {
                 given.clear();
-                for (const auto& one : question->found)
-                    given << shownLine(one);
+                for (const auto& choice : question->correctChoices)
+                    given << sanitizeLine(choice);
             }
             const auto unit = question->isTime ? tr(" s") : QString();
-            const auto came = question->truth.empty() ? QString() : shownLine(question->truth) + unit;
+            const auto outcome =
+                question->actualAnswer.empty() ? QString() : sanitizeLine(question->actualAnswer) + unit;
             const auto answer = given.join(QStringLiteral("; "));
-            const auto mark = came.isEmpty() || answer.isEmpty() || step.solved ? QString()
-                : hasForeseen(*question)                                        ? QStringLiteral("  ✔")
-                                                                                : QStringLiteral("  ✖");
-            row(cell(shownText(question->ask)) + cell(answer.isEmpty() ? tr("none") : answer + unit) +
-                cell(came + mark, mark.endsWith(u'✔') ? "passed" : ""));
+            const auto mark = outcome.isEmpty() || answer.isEmpty() || step.solved ? QString()
+                : isPredictionCorrect(*question)                                   ? QStringLiteral("  ✔")
+                                                                                   : QStringLiteral("  ✖");
+            addRow(cell(sanitizeText(question->prompt)) + cell(answer.isEmpty() ? tr("none") : answer + unit) +
+                cell(outcome + mark, mark.endsWith(u'✔') ? "passed" : ""));
         }
         endTable();
     }
 
-    void writeMoments(const lab::StepAccount& step)
+    void writeMoments(const lab::RecordedStepSummary& step)
     {
         if (step.moments.empty())
             return;
-        m_out += tag("h3", tr("Actions and events"));
+        m_html += textElement("h3", tr("Actions and events"));
         beginTable("moments");
         for (const auto& moment : step.moments) {
-            row(narrow(labTime(moment.at, m_account.lab.startedAt), "time", 9) +
-                cell(shownLine(moment.text), moment.isCommand ? "deed" : ""));
+            addRow(fixedWidthCell(labTime(moment.at, m_report.lab.startedAt), "time", 9) +
+                cell(sanitizeLine(moment.text), moment.isCommand ? "deed" : ""));
         }
-        if (step.omitted > 0)
-            row(cell({}) + cell(tr("and %1 more").arg(step.omitted), "muted"));
+        if (step.omittedMoments > 0)
+            addRow(cell({}) + cell(tr("and %1 more").arg(step.omittedMoments), "muted"));
         endTable();
     }
 
@@ -195,57 +202,61 @@ private:
     {
         const auto found = std::ranges::find(m_pictures, name, &ReportPicture::name);
         if (found != m_pictures.end())
-            m_out += m_tagOf(*found) + tag("p", found->caption, "caption");
+            m_html += m_pictureTag(*found) + textElement("p", found->caption, "caption");
     }
 
-    void writeWrongWays(const lab::StepView& step)
+    void writeMistakes(const lab::StepView& step)
     {
-        if (step.wrongWays.empty())
+        if (step.mistakes.empty())
             return;
-        m_out += tag("h3", tr("Wrong attempts"));
-        for (const auto& way : step.wrongWays)
-            m_out += tag("p", (way.answer.empty() ? QString() : shownLine(way.answer) + u' ') + shownText(way.said));
+        m_html += textElement("h3", tr("Wrong attempts"));
+        for (const auto& mistake : step.mistakes)
+            m_html += textElement("p",
+                (mistake.answer.empty() ? QString() : sanitizeLine(mistake.answer) + u' ') +
+                    sanitizeText(mistake.message));
     }
 
     void writeChecks(const lab::StepView& step)
     {
         if (step.checks.empty())
             return;
-        m_out += tag("h3", tr("Points"));
+        m_html += textElement("h3", tr("Points"));
         if (step.solved)
-            m_out += tag("p", tr("The lab did this step."), "muted");
+            m_html += textElement("p", tr("The lab did this step."), "muted");
         if (step.state == lab::StepState::Skipped)
-            m_out += tag("p", tr("This step was skipped."), "muted");
+            m_html += textElement("p", tr("This step was skipped."), "muted");
         beginTable("points");
         for (const auto& check : step.checks) {
-            const bool hasPassed = check.verdict == lab::Verdict::Pass;
-            const auto mark = hasPassed               ? QStringLiteral("✔")
-                : check.verdict == lab::Verdict::Fail ? QStringLiteral("✖")
-                                                      : QStringLiteral("○");
-            auto says = QStringLiteral("<b>%1</b>").arg(shownLine(check.title).toHtmlEscaped());
+            const bool hasPassed = check.verdict == lab::ExerciseVerdict::Pass;
+            const auto mark = hasPassed                       ? QStringLiteral("✔")
+                : check.verdict == lab::ExerciseVerdict::Fail ? QStringLiteral("✖")
+                                                              : QStringLiteral("○");
+            auto details = QStringLiteral("<b>%1</b>").arg(sanitizeLine(check.title).toHtmlEscaped());
             if (!check.text.empty())
-                says += QStringLiteral("<br>") + shownText(check.text).toHtmlEscaped();
+                details += QStringLiteral("<br>") + sanitizeText(check.text).toHtmlEscaped();
             if (check.wrongAnswers > 0)
-                says += QStringLiteral("<br>") + tr("Wrong answers before: %1").arg(check.wrongAnswers).toHtmlEscaped();
-            row(narrow(mark, hasPassed ? "mark passed" : "mark", 4) + wrapped("td", says) +
-                narrow(points(check.earned, check.points), "right", 14));
+                details +=
+                    QStringLiteral("<br>") + tr("Wrong answers before: %1").arg(check.wrongAnswers).toHtmlEscaped();
+            addRow(fixedWidthCell(mark, hasPassed ? "mark passed" : "mark", 4) + htmlElement("td", details) +
+                fixedWidthCell(pointsText(check.earned, check.points), "right", 14));
         }
         endTable();
     }
 
-    const lab::Account& m_account;
+    const lab::RecordingSummary& m_report;
     const std::vector<ReportPicture>& m_pictures;
-    const PictureTag& m_tagOf;
-    QString m_out;
+    const PictureTagBuilder& m_pictureTag;
+    QString m_html;
 };
 
 } // namespace
 
-QString reportTitle(const lab::Account& account) { return shownLine(account.guide.title); }
+QString reportTitle(const lab::RecordingSummary& report) { return sanitizeLine(report.guide.title); }
 
-QString reportText(const lab::Account& account, const std::vector<ReportPicture>& pictures, const PictureTag& tagOf)
+QString reportBodyHtml(const lab::RecordingSummary& report, const std::vector<ReportPicture>& pictures,
+    const PictureTagBuilder& pictureTag)
 {
-    return ReportText(account, pictures, tagOf).write();
+    return RunReportHtmlWriter(report, pictures, pictureTag).write();
 }
 
 } // namespace halab::app

@@ -13,9 +13,10 @@
 namespace halab::app {
 
 /// Returns the HTML that embeds a picture.
-using PictureTag = std::function<QString(const ReportPicture& picture)>;
+using PictureTagBuilder = std::function<QString(const ReportPicture& picture)>;
 
-QString reportTitle(const lab::Account& account);
-QString reportText(const lab::Account& account, const std::vector<ReportPicture>& pictures, const PictureTag& tagOf);
+QString reportTitle(const lab::RecordingSummary& report);
+QString reportBodyHtml(const lab::RecordingSummary& report, const std::vector<ReportPicture>& pictures,
+    const PictureTagBuilder& pictureTag);
 
 } // namespace halab::app

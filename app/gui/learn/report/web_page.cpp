@@ -6,7 +6,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr char webLook[] = R"css(
+constexpr char webStyleSheet[] = R"css(
 :root { color-scheme: light dark; --ground: #fbfaf7; --card: #ffffff; --text: #23262b; --muted: #62676f; --line: #dedcd5;
   --good: #1f7a4d; --accent: #2b5fa8; }
 @media (prefers-color-scheme: dark) {
@@ -43,7 +43,7 @@ footer { margin-top: 48px; color: var(--muted); font-size: 14px; }
 }
 )css";
 
-QString dataOf(const QImage& image)
+QString pngDataUrl(const QImage& image)
 {
     QByteArray bytes;
     QBuffer buffer(&bytes);
@@ -53,21 +53,21 @@ QString dataOf(const QImage& image)
 }
 
 /// Returns a <picture> element. The dark image is only used on screen, never in print.
-QString tagOf(const ReportPicture& picture)
+QString webPictureTag(const ReportPicture& picture)
 {
     const auto dark = picture.dark.isNull()
         ? QString()
         : QStringLiteral("<source media=\"screen and (prefers-color-scheme: dark)\" srcset=\"%1\">")
-              .arg(dataOf(picture.dark));
+              .arg(pngDataUrl(picture.dark));
     // Use a single arg() call, because a caption may itself contain "%4".
     return QStringLiteral("<picture>%1<img alt=\"%2\" width=\"%3\" height=\"%4\" src=\"%5\"></picture>\n")
         .arg(dark, picture.caption.toHtmlEscaped(), QString::number(picture.size.width()),
-            QString::number(picture.size.height()), dataOf(picture.light));
+            QString::number(picture.size.height()), pngDataUrl(picture.light));
 }
 
 } // namespace
 
-QByteArray webPageOf(const lab::Account& account, const std::vector<ReportPicture>& pictures)
+QByteArray renderReportWebPage(const lab::RecordingSummary& report, const std::vector<ReportPicture>& pictures)
 {
     const auto page = QStringLiteral("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                                      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
@@ -75,8 +75,8 @@ QByteArray webPageOf(const lab::Account& account, const std::vector<ReportPictur
                                      "<meta http-equiv=\"Content-Security-Policy\" "
                                      "content=\"default-src 'none'; img-src data:; style-src 'unsafe-inline'\">\n"
                                      "<title>") +
-        reportTitle(account).toHtmlEscaped() + QStringLiteral("</title>\n<style>") + QString::fromLatin1(webLook) +
-        QStringLiteral("</style>\n</head>\n<body>\n<main>\n") + reportText(account, pictures, tagOf) +
+        reportTitle(report).toHtmlEscaped() + QStringLiteral("</title>\n<style>") + QString::fromLatin1(webStyleSheet) +
+        QStringLiteral("</style>\n</head>\n<body>\n<main>\n") + reportBodyHtml(report, pictures, webPictureTag) +
         QStringLiteral("<footer>HA Lab %1</footer>\n</main>\n</body>\n</html>\n").arg(QStringLiteral(HALAB_VERSION));
     return page.toUtf8();
 }

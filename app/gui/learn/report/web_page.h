@@ -7,6 +7,6 @@
 namespace halab::app {
 
 /// Renders a run report as a self-contained, printable HTML file that follows the reader's light or dark mode.
-QByteArray webPageOf(const lab::Account& account, const std::vector<ReportPicture>& pictures);
+QByteArray renderReportWebPage(const lab::RecordingSummary& report, const std::vector<ReportPicture>& pictures);
 
 } // namespace halab::app

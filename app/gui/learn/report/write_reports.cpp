@@ -24,9 +24,9 @@ namespace halab::app {
 namespace {
 
 /// The device pixel ratio of the pictures, high enough for printing.
-constexpr char sharpness[] = "2.5";
+constexpr char pictureScaleFactor[] = "2.5";
 
-std::string withoutEnding(const std::string& path)
+std::string withoutExtension(const std::string& path)
 {
     const auto dot = path.rfind('.');
     const auto slash = path.rfind('/');
@@ -35,50 +35,55 @@ std::string withoutEnding(const std::string& path)
         : path.substr(0, dot);
 }
 
-Status write(const std::string& path, const QByteArray& bytes)
+Status saveAndPrintPath(const std::string& path, const QByteArray& bytes)
 {
     HALAB_TRY(writeReportFile(path, {bytes.constData(), std::size_t(bytes.size())}));
     terminal::line(path);
     return {};
 }
 
-QString boxesInPdfOf(const lab::Account& account) { return boxesOnPaper(reportText(account, {}, {})); }
+QString unprintableInReport(const lab::RecordingSummary& runReport)
+{
+    return unprintableCodePoints(reportBodyHtml(runReport, {}, {}));
+}
 
-Status report(const std::string& path, const ReportOptions& options)
+Status writeReportForRecording(const std::string& path, const ReportOptions& options)
 {
     HALAB_TRY(openRecording(path));
     // Recordings made with 1.1 or earlier may contain secrets.
     const auto recording =
         makeMachineHost()->host().disk().read(path).and_then(lab::redactRecording).and_then(lab::readRecording);
     HALAB_TRY(recording);
-    const auto account = lab::accountOf(*recording);
-    if (!account)
-        return fail(account.error().kind, path + ": its lab cannot be read: " + account.error().toString());
-    const bool isNamed = !options.output.empty();
-    const bool isPdf = isNamed ? options.output.ends_with(".pdf") : options.format != "html";
-    const bool isWeb = isNamed ? !isPdf : options.format != "pdf";
-    const auto name = withoutEnding(path);
-    const auto pictures = picturesOf(*recording, *account, isWeb);
-    if (const auto boxes = isPdf ? boxesInPdfOf(*account) : QString(); !boxes.isEmpty())
-        terminal::errorPage("halab report: warning: " + shownLine(path).toStdString() + ": no font can print " +
-            boxes.toStdString() +
+    const auto runReport = lab::summarizeRecording(*recording);
+    if (!runReport)
+        return fail(runReport.error().kind, path + ": its lab cannot be read: " + runReport.error().toString());
+    const bool hasOutputPath = !options.output.empty();
+    const bool isPdf = hasOutputPath ? options.output.ends_with(".pdf") : options.format != "html";
+    const bool isWeb = hasOutputPath ? !isPdf : options.format != "pdf";
+    const auto name = withoutExtension(path);
+    const auto pictures = renderReportPictures(*recording, *runReport, isWeb);
+    if (const auto unprintable = isPdf ? unprintableInReport(*runReport) : QString(); !unprintable.isEmpty())
+        terminal::errorPage("halab report: warning: " + sanitizeLine(path).toStdString() + ": no font can print " +
+            unprintable.toStdString() +
             ", so the PDF has boxes or gaps; install a font that has them, or use --format=html\n");
     if (isPdf)
-        HALAB_TRY(write(isNamed ? options.output : name + ".pdf", pdfPagesOf(*account, pictures)));
+        HALAB_TRY(saveAndPrintPath(hasOutputPath ? options.output : name + ".pdf", renderPdf(*runReport, pictures)));
     if (isWeb)
-        HALAB_TRY(write(isNamed ? options.output : name + ".html", webPageOf(*account, pictures)));
+        HALAB_TRY(saveAndPrintPath(
+            hasOutputPath ? options.output : name + ".html", renderReportWebPage(*runReport, pictures)));
     return {};
 }
 
 } // namespace
 
-QString boxesInReport(const std::string& recording)
+QString unprintableInRecording(const std::string& recordingPath)
 {
-    const auto account = openRecording(recording).and_then([](const auto& read) { return lab::accountOf(read); });
-    return account ? boxesInPdfOf(*account) : QString();
+    const auto runReport =
+        openRecording(recordingPath).and_then([](const auto& loaded) { return lab::summarizeRecording(loaded); });
+    return runReport ? unprintableInReport(*runReport) : QString();
 }
 
-Status writeReportHere(const std::string& recording, const std::string& output)
+Status writeReportInProcess(const std::string& recordingPath, const std::string& outputPath)
 {
     auto& theme = Theme::instance();
     const auto mode = theme.mode();
@@ -87,8 +92,8 @@ Status writeReportHere(const std::string& recording, const std::string& output)
     theme.setAccessibility({});
     theme.setTextScale(1);
     ReportOptions options;
-    options.output = output;
-    auto status = report(recording, options);
+    options.output = outputPath;
+    auto status = writeReportForRecording(recordingPath, options);
     theme.setAccessibility(accessibility);
     theme.setTextScale(textScale);
     theme.apply(mode);
@@ -98,17 +103,17 @@ Status writeReportHere(const std::string& recording, const std::string& output)
 int writeReports(const Arguments& arguments)
 {
     int code = exitPass;
-    const auto options = readReportOptions(arguments, code);
+    const auto options = parseReportOptions(arguments, code);
     if (!options)
         return code;
-    qputenv("QT_SCALE_FACTOR", sharpness);
+    qputenv("QT_SCALE_FACTOR", pictureScaleFactor);
     const auto application = makeApplication();
     std::setlocale(LC_NUMERIC, "C"); // Qt has switched to the user's locale
-    takeTextsAsTheyAre();
-    speak(languageFor(QString::fromStdString(options->language)));
+    installPlainTextDefault();
+    applyLanguage(resolveLanguage(QString::fromStdString(options->language)));
     Theme::instance().apply(Theme::Mode::Light);
     for (const auto& path : options->recordings) {
-        if (const auto status = report(path, *options); !status) {
+        if (const auto status = writeReportForRecording(path, *options); !status) {
             terminal::error("halab report", status.error().toString());
             code = exitUnknown;
         }

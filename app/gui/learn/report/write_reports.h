@@ -16,9 +16,9 @@ int writeReports(const Arguments& arguments);
 
 /// Returns the code points in a recording's report that no font can print. Returns an empty string if there are none,
 /// or if the recording can't be read.
-QString boxesInReport(const std::string& recording);
+QString unprintableInRecording(const std::string& recordingPath);
 
 /// Writes the report of one recording from the running GUI, and restores the theme afterwards.
-Status writeReportHere(const std::string& recording, const std::string& output);
+Status writeReportInProcess(const std::string& recordingPath, const std::string& outputPath);
 
 } // namespace halab::app

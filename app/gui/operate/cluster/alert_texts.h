@@ -21,11 +21,11 @@ QString labelsText(const AlertLabels& labels);
 /// Returns the alertname for display, or a placeholder if there is none.
 QString alertName(const AlertLabels& labels);
 /// Formats all labels except alertname: severity="page", job="app".
-QString otherLabels(const AlertLabels& labels);
+QString labelsTextWithoutName(const AlertLabels& labels);
 
 /// Extracts the alerts from pasted JSON: a webhook body, the output of API v2 or `amtool -o json`, or a response of
 /// Prometheus' /api/v1/alerts. Returns an empty list for anything else.
-std::vector<AlertLabels> alertsIn(const std::string& payload);
+std::vector<AlertLabels> parseAlertPayload(const std::string& payload);
 
 /// An alerting rule of a running Prometheus, with the labels that its alert is going to have.
 struct RuleAlert {
@@ -35,7 +35,7 @@ struct RuleAlert {
 
 /// Predicts the alert of each alerting rule of `node`. `files` maps the node's file paths to their contents. `snapshot`
 /// supplies the targets, whose labels the alerts inherit.
-std::vector<RuleAlert> ruleAlertsOf(
+std::vector<RuleAlert> predictRuleAlerts(
     const std::string& node, const std::map<std::string, std::string>& files, const lab::Snapshot& snapshot);
 
 } // namespace halab::app

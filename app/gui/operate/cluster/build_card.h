@@ -24,42 +24,42 @@ public:
     explicit BuildCard(QWidget* parent = nullptr);
 
     const deploy::ClusterCounts& counts() const { return m_counts; }
-    QPushButton* startButton() const { return m_start; }
-    TopologyView* picture() const { return m_picture; }
+    QPushButton* startButton() const { return m_startButton; }
+    TopologyView* preview() const { return m_preview; }
 
 Q_SIGNALS:
-    void startWanted();
+    void startRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     /// The widgets for choosing the number of nodes of one kind.
-    struct Kind {
+    struct CountControls {
         QLabel* icon = nullptr;
         QLabel* name = nullptr;
-        Stepper* number = nullptr;
-        WrapLabel* meaning = nullptr;
+        Stepper* stepper = nullptr;
+        WrapLabel* explanation = nullptr;
     };
 
-    QWidget* addKind(Kind& kind, lab::NodeKind node, int& count);
+    QWidget* makeCountControls(CountControls& controls, lab::NodeKind nodeKind, int& count);
     /// Creates the inputs for the numbers of machines and zones.
-    QWidget* addPlaces();
-    void take();
-    void dress();
-    void arrange();
+    QWidget* makePlacementControls();
+    void onCountsChanged();
+    void applyTheme();
+    void updateLayout();
 
     deploy::ClusterCounts m_counts{.machines = 2};
     bool m_areMachinesChosen = false; ///< until the user sets the number, there is one machine per replica
     Stepper* m_machines = nullptr;
     Stepper* m_zones = nullptr;
-    WrapLabel* m_placesMeaning = nullptr;
-    Kind m_prometheus, m_alertmanagers, m_targets;
+    WrapLabel* m_placementExplanation = nullptr;
+    CountControls m_prometheus, m_alertmanagers, m_targets;
     QLabel* m_title = nullptr;
-    TopologyView* m_picture = nullptr;
-    QWidget* m_foot = nullptr;
-    QBoxLayout* m_numbers = nullptr;
-    QPushButton* m_start = nullptr;
+    TopologyView* m_preview = nullptr;
+    QWidget* m_footer = nullptr;
+    QBoxLayout* m_countsLayout = nullptr;
+    QPushButton* m_startButton = nullptr;
 };
 
 } // namespace halab::app

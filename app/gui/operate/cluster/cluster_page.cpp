@@ -32,7 +32,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int recentShown = 6;
+constexpr int recentClustersShownByDefault = 6;
 
 } // namespace
 
@@ -53,23 +53,24 @@ ClusterPage::ClusterPage(QWidget* parent)
     auto* body = new QVBoxLayout(content);
     body->setContentsMargins(32, 24, 32, 24);
     body->setSpacing(18);
-    m_cards = new QHBoxLayout;
-    m_cards->setSpacing(16);
-    m_build = new BuildCard(content);
-    m_open = new OpenCard(content);
-    m_cards->addWidget(m_build, 3);
-    m_cards->addWidget(m_open, 2);
-    body->addLayout(m_cards);
-    body->addWidget(makeRecent(content));
+    m_cardsLayout = new QHBoxLayout;
+    m_cardsLayout->setSpacing(16);
+    m_buildCard = new BuildCard(content);
+    m_openCard = new OpenCard(content);
+    m_cardsLayout->addWidget(m_buildCard, 3);
+    m_cardsLayout->addWidget(m_openCard, 2);
+    body->addLayout(m_cardsLayout);
+    body->addWidget(makeRecentSection(content));
     body->addStretch(1);
     m_scroll->setWidget(content);
     column->addWidget(m_scroll, 1);
     column->addWidget(makeStatusBar());
-    connect(m_build, &BuildCard::startWanted, this, [this] { start(builtCluster(m_build->counts()), {}); });
-    connect(m_open, &OpenCard::filesWanted, this, &ClusterPage::chooseFiles);
-    connect(m_open, &OpenCard::folderWanted, this, &ClusterPage::chooseFolder);
-    connect(&Theme::instance(), &Theme::changed, this, &ClusterPage::dress);
-    dress();
+    connect(
+        m_buildCard, &BuildCard::startRequested, this, [this] { start(clusterFromCounts(m_buildCard->counts()), {}); });
+    connect(m_openCard, &OpenCard::chooseFilesRequested, this, &ClusterPage::chooseFiles);
+    connect(m_openCard, &OpenCard::chooseFolderRequested, this, &ClusterPage::chooseFolder);
+    connect(&Theme::instance(), &Theme::changed, this, &ClusterPage::applyTheme);
+    applyTheme();
 }
 
 QFrame* ClusterPage::makeTopBar()
@@ -79,17 +80,17 @@ QFrame* ClusterPage::makeTopBar()
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(14, 9, 14, 9);
     row->setSpacing(8);
-    m_back = makeIconButton(bar, "clusterBack", tr("All exercises"), QStringLiteral("Alt+Left"));
+    m_backButton = makeIconButton(bar, "clusterBack", tr("All exercises"), QStringLiteral("Alt+Left"));
     auto* title = new QLabel(tr("Your own cluster"), bar);
     title->setFont(Theme::font(1.15, QFont::DemiBold));
-    m_theme = makeIconButton(bar, "clusterTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
-    row->addWidget(m_back);
+    m_themeButton = makeIconButton(bar, "clusterTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
+    row->addWidget(m_backButton);
     row->addSpacing(4);
     row->addWidget(title);
     row->addStretch(1);
-    row->addWidget(m_theme);
-    connect(m_back, &QToolButton::clicked, this, &ClusterPage::backWanted);
-    connect(m_theme, &QToolButton::clicked, this, &ClusterPage::themeWanted);
+    row->addWidget(m_themeButton);
+    connect(m_backButton, &QToolButton::clicked, this, &ClusterPage::backRequested);
+    connect(m_themeButton, &QToolButton::clicked, this, &ClusterPage::themeToggleRequested);
     return bar;
 }
 
@@ -99,15 +100,16 @@ QFrame* ClusterPage::makeStatusBar()
     bar->setObjectName(QStringLiteral("statusBar"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(16, 5, 16, 5);
-    auto* where = new WrapLabel(bar);
-    where->setText(can(Ability::Sockets) ? tr("All nodes run inside HA Lab and use only addresses in 127.0.0.0/8")
-                                         : tr("The nodes run inside this page and reach nothing outside it"));
-    where->setProperty("role", "muted");
-    row->addWidget(where, 1);
+    auto* networkNote = new WrapLabel(bar);
+    networkNote->setText(hasCapability(Capability::Sockets)
+            ? tr("All nodes run inside HA Lab and use only addresses in 127.0.0.0/8")
+            : tr("The nodes run inside this page and reach nothing outside it"));
+    networkNote->setProperty("role", "muted");
+    row->addWidget(networkNote, 1);
     return bar;
 }
 
-QWidget* ClusterPage::makeRecent(QWidget* parent)
+QWidget* ClusterPage::makeRecentSection(QWidget* parent)
 {
     m_recentBox = new QWidget(parent);
     auto* column = new QVBoxLayout(m_recentBox);
@@ -116,117 +118,117 @@ QWidget* ClusterPage::makeRecent(QWidget* parent)
     m_recentTitle = new QLabel(tr("Recent clusters"), m_recentBox);
     m_recentGrid = new QGridLayout;
     m_recentGrid->setSpacing(16);
-    m_all = new QPushButton(tr("Show all"), m_recentBox);
-    m_all->setObjectName(QStringLiteral("allRecent"));
-    m_all->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    connect(m_all, &QPushButton::clicked, this, [this] {
-        m_showsAll = true;
+    m_showAllButton = new QPushButton(tr("Show all"), m_recentBox);
+    m_showAllButton->setObjectName(QStringLiteral("allRecent"));
+    m_showAllButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    connect(m_showAllButton, &QPushButton::clicked, this, [this] {
+        m_showsAllRecent = true;
         showRecent();
-        if (m_recent.size() > recentShown)
-            m_recent[recentShown]->setFocus(Qt::OtherFocusReason);
+        if (m_recentCards.size() > recentClustersShownByDefault)
+            m_recentCards[recentClustersShownByDefault]->setFocus(Qt::OtherFocusReason);
     });
     column->addWidget(m_recentTitle);
     column->addLayout(m_recentGrid);
-    column->addWidget(m_all);
+    column->addWidget(m_showAllButton);
     return m_recentBox;
 }
 
-void ClusterPage::begin()
+void ClusterPage::reset()
 {
-    m_showsAll = false;
-    m_open->complain({}, {});
+    m_showsAllRecent = false;
+    m_openCard->showError({}, {});
     showRecent();
-    m_build->startButton()->setFocus(Qt::OtherFocusReason);
+    m_buildCard->startButton()->setFocus(Qt::OtherFocusReason);
 }
 
 void ClusterPage::showRecent()
 {
-    for (auto* card : m_recent) {
+    for (auto* card : m_recentCards) {
         card->hide();
         card->deleteLater(); // we may be inside one of the card's signals
     }
-    m_recent.clear();
-    const auto all = RecentClusters::openable();
-    for (const auto& cluster : m_showsAll ? all : all.mid(0, recentShown)) {
+    m_recentCards.clear();
+    const auto clusters = RecentClusters::openable();
+    for (const auto& cluster : m_showsAllRecent ? clusters : clusters.mid(0, recentClustersShownByDefault)) {
         auto* card = new RecentCard(cluster, m_recentBox);
-        connect(card, &QAbstractButton::clicked, this, [this, cluster] { startAgain(cluster); });
-        connect(card, &RecentCard::forgetWanted, this, [this, cluster] { forget(cluster); });
-        m_recent << card;
+        connect(card, &QAbstractButton::clicked, this, [this, cluster] { startRecent(cluster); });
+        connect(card, &RecentCard::removeRequested, this, [this, cluster] { removeRecent(cluster); });
+        m_recentCards << card;
     }
-    m_recentBox->setVisible(!all.isEmpty());
-    m_all->setVisible(all.size() > m_recent.size());
-    arrange();
+    m_recentBox->setVisible(!clusters.isEmpty());
+    m_showAllButton->setVisible(clusters.size() > m_recentCards.size());
+    updateLayout();
 }
 
-void ClusterPage::startAgain(const RecentCluster& cluster)
+void ClusterPage::startRecent(const RecentCluster& cluster)
 {
     if (cluster.paths.isEmpty())
-        return start(builtCluster(cluster.counts), {});
+        return start(clusterFromCounts(cluster.counts), {});
     open(cluster.paths);
 }
 
-void ClusterPage::forget(const RecentCluster& cluster)
+void ClusterPage::removeRecent(const RecentCluster& cluster)
 {
     RecentClusters::forget(cluster);
     showRecent();
-    if (!m_recent.isEmpty())
-        m_recent.front()->setFocus(Qt::OtherFocusReason);
+    if (!m_recentCards.isEmpty())
+        m_recentCards.front()->setFocus(Qt::OtherFocusReason);
     else
-        m_build->startButton()->setFocus(Qt::OtherFocusReason);
+        m_buildCard->startButton()->setFocus(Qt::OtherFocusReason);
 }
 
 void ClusterPage::open(const QStringList& paths)
 {
-    m_open->offer({});
-    if (const auto link = paths.size() == 1 ? linkInFile(paths.front().toStdString()) : std::nullopt)
-        return Q_EMIT linkWanted(QString::fromStdString(*link));
+    m_openCard->showDropHint({});
+    if (const auto link = paths.size() == 1 ? readLinkFile(paths.front().toStdString()) : std::nullopt)
+        return Q_EMIT openLinkRequested(QString::fromStdString(*link));
     if (paths.size() == 1)
         if (const auto lab = labFolderOf(paths.front()); !lab.isEmpty())
-            return Q_EMIT labWanted(lab);
-    m_folder = QFileInfo(paths.value(0)).absolutePath();
+            return Q_EMIT openLabRequested(lab);
+    m_lastFolder = QFileInfo(paths.value(0)).absolutePath();
     const auto first = paths.value(0).toStdString();
-    const bool isZip = paths.size() == 1 && QFileInfo(paths.front()).isFile() && isNamedLikeAZip(first);
+    const bool isZip = paths.size() == 1 && QFileInfo(paths.front()).isFile() && hasZipExtension(first);
     const auto zipped = isZip ? unpackLab(first) : fail(ErrorKind::NotFound, {});
     if (zipped) {
         syncStorage();
-        return Q_EMIT labWanted(QString::fromStdString(*zipped));
+        return Q_EMIT openLabRequested(QString::fromStdString(*zipped));
     }
     const auto opened =
-        zipped.error().kind == ErrorKind::NotFound ? openedCluster(paths) : tl::unexpected(zipped.error());
+        zipped.error().kind == ErrorKind::NotFound ? clusterFromFiles(paths) : tl::unexpected(zipped.error());
     if (opened)
         return start(*opened, paths);
-    const auto title = tr("%1 cannot be opened").arg(shownLine(QFileInfo(paths.value(0)).fileName()));
-    const auto why = wordsHere(shownText(opened.error().toString()));
-    m_open->complain(title, why);
-    m_scroll->ensureWidgetVisible(m_open);
-    m_open->filesButton()->setFocus(Qt::OtherFocusReason);
-    Q_EMIT complained(title + QStringLiteral("\n\n") + why);
+    const auto title = tr("%1 cannot be opened").arg(sanitizeLine(QFileInfo(paths.value(0)).fileName()));
+    const auto reason = adaptTextForPlatform(sanitizeText(opened.error().toString()));
+    m_openCard->showError(title, reason);
+    m_scroll->ensureWidgetVisible(m_openCard);
+    m_openCard->filesButton()->setFocus(Qt::OtherFocusReason);
+    Q_EMIT openFailed(title + QStringLiteral("\n\n") + reason);
 }
 
 void ClusterPage::start(const ClusterStart& start, const QStringList& paths)
 {
-    m_open->complain({}, {});
+    m_openCard->showError({}, {});
     RecentClusters::remember(start, paths);
-    Q_EMIT startWanted(start);
+    Q_EMIT startRequested(start);
 }
 
 void ClusterPage::chooseFiles()
 {
     app::chooseFiles(this,
         {.title = tr("Choose configuration files of Prometheus and Alertmanager"),
-            .kinds = tr("Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;All files (*)"),
-            .place = m_folder},
+            .filters = tr("Configurations (*.yml *.yaml *.sh *.service *.container *.json *.env *.zip);;All files (*)"),
+            .initialPath = m_lastFolder},
         [this](const QStringList& paths) { open(paths); });
 }
 
 void ClusterPage::chooseFolder()
 {
     app::chooseFolder(this,
-        {.title = tr("Choose a folder with configuration files, or a saved cluster"), .place = m_folder},
+        {.title = tr("Choose a folder with configuration files, or a saved cluster"), .initialPath = m_lastFolder},
         [this](const QString& folder) { open({folder}); });
 }
 
-void ClusterPage::offer(const QString& what) { m_open->offer(what); }
+void ClusterPage::showDropHint(const QString& name) { m_openCard->showDropHint(name); }
 
 /// Makes Enter click the focused button, as desktop users expect. Qt only does that in dialogs.
 void ClusterPage::keyPressEvent(QKeyEvent* event)
@@ -235,33 +237,36 @@ void ClusterPage::keyPressEvent(QKeyEvent* event)
     if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && button != nullptr)
         return button->click();
     if (event->key() == Qt::Key_Escape)
-        return Q_EMIT backWanted();
+        return Q_EMIT backRequested();
     QWidget::keyPressEvent(event);
 }
 
 void ClusterPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
-void ClusterPage::dress()
+void ClusterPage::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
-    m_back->setIcon(symbolIcon(Symbol::Back, colors.text));
-    m_theme->setIcon(symbolIcon(Symbol::Theme, colors.text));
+    m_backButton->setIcon(symbolIcon(Symbol::Back, colors.text));
+    m_themeButton->setIcon(symbolIcon(Symbol::Theme, colors.text));
     m_recentTitle->setFont(Theme::font(1.15, QFont::DemiBold));
-    arrange();
+    updateLayout();
 }
 
 /// Stacks the two cards in a narrow window, with the card for opening files on top.
-void ClusterPage::arrange()
+void ClusterPage::updateLayout()
 {
-    constexpr int besideFrom = 980, threeFrom = 980, twoFrom = 620;
-    m_cards->setDirection(width() >= atTextSize(besideFrom) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
-    const int columns = width() >= atTextSize(threeFrom) ? 3 : width() >= atTextSize(twoFrom) ? 2 : 1;
-    for (int i = 0; i < m_recent.size(); ++i)
-        m_recentGrid->addWidget(m_recent[i], i / columns, i % columns);
+    constexpr int sideBySideWidthMin = 980, threeColumnsWidthMin = 980, twoColumnsWidthMin = 620;
+    m_cardsLayout->setDirection(
+        width() >= scaledToFont(sideBySideWidthMin) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
+    const int columns = width() >= scaledToFont(threeColumnsWidthMin) ? 3
+        : width() >= scaledToFont(twoColumnsWidthMin)                 ? 2
+                                                                      : 1;
+    for (int i = 0; i < m_recentCards.size(); ++i)
+        m_recentGrid->addWidget(m_recentCards[i], i / columns, i % columns);
     for (int i = 0; i < 3; ++i)
         m_recentGrid->setColumnStretch(i, i < columns ? 1 : 0);
 }

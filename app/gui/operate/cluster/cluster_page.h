@@ -28,24 +28,24 @@ public:
     explicit ClusterPage(QWidget* parent = nullptr);
 
     /// Reloads the recent clusters, clears any error and focuses the Start button.
-    void begin();
+    void reset();
     /// Opens the cluster, lab or link that the files contain, or shows why that failed.
     void open(const QStringList& paths);
     void chooseFiles();
     void chooseFolder();
     /// Shows the name of what is being dragged over the page. An empty name ends the hint.
-    void offer(const QString& what);
+    void showDropHint(const QString& name);
 
-    BuildCard* build() const { return m_build; }
-    OpenCard* opening() const { return m_open; }
+    BuildCard* buildCard() const { return m_buildCard; }
+    OpenCard* openCard() const { return m_openCard; }
 
 Q_SIGNALS:
-    void backWanted();
-    void themeWanted();
-    void startWanted(const halab::app::ClusterStart& start);
-    void complained(const QString& why);
-    void linkWanted(const QString& text); ///< the opened file contained a share link
-    void labWanted(const QString& folder); ///< the opened path contained a lab
+    void backRequested();
+    void themeToggleRequested();
+    void startRequested(const halab::app::ClusterStart& start);
+    void openFailed(const QString& message);
+    void openLinkRequested(const QString& text); ///< the opened file contained a share link
+    void openLabRequested(const QString& folder); ///< the opened path contained a lab
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -54,27 +54,27 @@ protected:
 private:
     QFrame* makeTopBar();
     QFrame* makeStatusBar();
-    QWidget* makeRecent(QWidget* parent);
+    QWidget* makeRecentSection(QWidget* parent);
     void showRecent();
-    void startAgain(const RecentCluster& cluster);
-    void forget(const RecentCluster& cluster);
+    void startRecent(const RecentCluster& cluster);
+    void removeRecent(const RecentCluster& cluster);
     void start(const ClusterStart& start, const QStringList& paths);
-    void dress();
-    void arrange();
+    void applyTheme();
+    void updateLayout();
 
-    QToolButton* m_back = nullptr;
-    QToolButton* m_theme = nullptr;
+    QToolButton* m_backButton = nullptr;
+    QToolButton* m_themeButton = nullptr;
     QScrollArea* m_scroll = nullptr;
-    QBoxLayout* m_cards = nullptr;
-    BuildCard* m_build = nullptr;
-    OpenCard* m_open = nullptr;
+    QBoxLayout* m_cardsLayout = nullptr;
+    BuildCard* m_buildCard = nullptr;
+    OpenCard* m_openCard = nullptr;
     QWidget* m_recentBox = nullptr;
     QLabel* m_recentTitle = nullptr;
     QGridLayout* m_recentGrid = nullptr;
-    QPushButton* m_all = nullptr; ///< reveals the older recent clusters
-    QList<RecentCard*> m_recent;
-    QString m_folder; ///< the initial folder of the file dialogs
-    bool m_showsAll = false;
+    QPushButton* m_showAllButton = nullptr; ///< reveals the older recent clusters
+    QList<RecentCard*> m_recentCards;
+    QString m_lastFolder; ///< the initial folder of the file dialogs
+    bool m_showsAllRecent = false;
 };
 
 } // namespace halab::app

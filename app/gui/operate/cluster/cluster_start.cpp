@@ -14,36 +14,36 @@
 
 namespace halab::app {
 
-namespace cluster_start {
+namespace {
 
-int count(const lab::Exercise& exercise, lab::NodeKind kind)
+int countNodesOfKind(const lab::Exercise& exercise, lab::NodeKind kind)
 {
     return int(std::ranges::count(exercise.nodes, kind, &lab::NodeSpec::kind));
 }
 
-} // namespace cluster_start
+} // namespace
 
-ClusterStart builtCluster(const deploy::ClusterCounts& counts)
+ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts)
 {
     return {.counts = counts,
         .files = nullptr,
         .lab = deploy::buildCluster(counts),
         .title = QCoreApplication::translate("ClusterStart", "Built here"),
-        .about = countedText(counts.prometheus, counts.alertmanagers)};
+        .summary = serverCountsText(counts.prometheus, counts.alertmanagers)};
 }
 
-ClusterStart playedCluster(
-    const deploy::PlayedMessage& message, const std::map<std::string, std::string>& labels, const QString& title)
+ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
+    const std::map<std::string, std::string>& labels, const QString& title)
 {
     return {.counts = {},
         .files = nullptr,
-        .lab = deploy::playedCluster(message),
+        .lab = deploy::buildReplayCluster(message),
         .title = title,
-        .about = countedText(0, int(message.members)),
-        .fires = labels};
+        .summary = serverCountsText(0, int(message.alertmanagerCount)),
+        .initialAlertLabels = labels};
 }
 
-Result<ClusterStart> openedCluster(const QStringList& paths)
+Result<ClusterStart> clusterFromFiles(const QStringList& paths)
 {
     auto files = OwnFiles::read(paths);
     HALAB_TRY(files);
@@ -53,21 +53,21 @@ Result<ClusterStart> openedCluster(const QStringList& paths)
     HALAB_TRY(exercise);
     ClusterStart out;
     out.title = files->title();
-    out.about = countedText(cluster_start::count(*exercise, lab::NodeKind::Prometheus),
-        cluster_start::count(*exercise, lab::NodeKind::Alertmanager));
+    out.summary = serverCountsText(countNodesOfKind(*exercise, lab::NodeKind::Prometheus),
+        countNodesOfKind(*exercise, lab::NodeKind::Alertmanager));
     out.files = std::make_shared<OwnFiles>(std::move(*files));
     out.lab = std::move(*lab);
     return out;
 }
 
-ClusterStart savedCluster(const QString& folder, const QString& title)
+ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title)
 {
     ClusterStart out;
-    out.isCopy = isWrittenCluster(folder.toStdString()) || links::isFromLink({.labFolder = folder.toStdString()});
+    out.isCopy = isGeneratedCluster(folder.toStdString()) || links::isFromLink({.labFolder = folder.toStdString()});
     out.title = out.isCopy ? title : QFileInfo(folder).fileName();
     const auto machine = makeMachineHost();
     if (const auto text = machine->host().disk().read(folder.toStdString() + "/lab.yaml"))
-        out.lab.notes = lab::notesOf(*text);
+        out.lab.notes = lab::parseHeaderNotes(*text);
     return out;
 }
 
@@ -81,10 +81,10 @@ Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files)
     return lab::loadExercise(disk, folder);
 }
 
-lab::SnapshotPtr previewOf(const deploy::ClusterFiles& files)
+lab::SnapshotPtr previewSnapshot(const deploy::ClusterFiles& files)
 {
     const auto exercise = loadCluster(files);
-    auto out = std::make_shared<lab::Snapshot>(exercise ? lab::stillSnapshot(*exercise) : lab::Snapshot{});
+    auto out = std::make_shared<lab::Snapshot>(exercise ? lab::staticSnapshotOf(*exercise) : lab::Snapshot{});
     for (auto& node : out->nodes) {
         const auto& spec = *exercise->node(node.name);
         const auto published = spec.publish.find(spec.webPort);

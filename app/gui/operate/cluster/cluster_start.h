@@ -22,26 +22,27 @@ struct ClusterStart {
     /// The generated lab folder.
     deploy::ClusterFiles lab;
     QString title; ///< "compose.yaml", "Built here"
-    QString about; ///< "2 Prometheus, 2 Alertmanagers"
-    std::map<std::string, std::string> fires = {}; ///< fired as soon as the Alertmanagers are ready; may be empty
+    QString summary; ///< "2 Prometheus, 2 Alertmanagers"
+    /// fired as soon as the Alertmanagers are ready; may be empty
+    std::map<std::string, std::string> initialAlertLabels = {};
     bool isCopy = false; ///< copied from files or running servers into a folder that HA Lab wrote
 };
 
-ClusterStart builtCluster(const deploy::ClusterCounts& counts);
+ClusterStart clusterFromCounts(const deploy::ClusterCounts& counts);
 /// Creates a cluster that reproduces a duplicate notification, by firing an alert with `labels`.
-ClusterStart playedCluster(
-    const deploy::PlayedMessage& message, const std::map<std::string, std::string>& labels, const QString& title);
+ClusterStart clusterFromDuplicate(const deploy::NotificationReplaySpec& message,
+    const std::map<std::string, std::string>& labels, const QString& title);
 /// Creates a cluster from the user's configuration files. Parse errors include the file and line.
-Result<ClusterStart> openedCluster(const QStringList& paths);
+Result<ClusterStart> clusterFromFiles(const QStringList& paths);
 
 /// Describes a cluster that is already saved as a lab folder. `title` is the one from its lab.yaml.
-ClusterStart savedCluster(const QString& folder, const QString& title);
+ClusterStart clusterFromSavedFolder(const QString& folder, const QString& title);
 
 /// Parses a cluster's generated files as a lab, without touching the real disk.
 Result<lab::Exercise> loadCluster(const deploy::ClusterFiles& files);
 
 /// Returns a snapshot of how the cluster will look, including node addresses. The snapshot is empty if the files aren't
 /// a valid lab.
-lab::SnapshotPtr previewOf(const deploy::ClusterFiles& files);
+lab::SnapshotPtr previewSnapshot(const deploy::ClusterFiles& files);
 
 } // namespace halab::app

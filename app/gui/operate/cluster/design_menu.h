@@ -13,16 +13,16 @@ class QMenu;
 
 namespace halab::app {
 
-using Redesigner = std::function<void(const lab::Redesign& change)>;
+using RedesignHandler = std::function<void(const lab::SiteEdit& change)>;
 
 /// Adds a "Move to" submenu that lists the other machines and zones for `node`.
-void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& node, const Redesigner& redesign);
+void addMoveMenu(QMenu& menu, const lab::Snapshot& snapshot, const std::string& node, const RedesignHandler& redesign);
 /// Adds entries to create a machine or zone, and a submenu for each existing one.
-void fillDesignMenu(QMenu& menu, const lab::Snapshot& snapshot, const Redesigner& redesign);
+void fillDesignMenu(QMenu& menu, const lab::Snapshot& snapshot, const RedesignHandler& redesign);
 
 /// Returns the status message for a completed change. `result` is the name that the session returned for it: the new or
 /// destination machine or zone.
-QString redesignText(const lab::Redesign& change, const QString& result);
+QString redesignText(const lab::SiteEdit& change, const QString& result);
 /// Returns a summary such as "3 zones · 6 machines · 6 Prometheus · 3 Alertmanagers · 42 targets". Zero counts are
 /// omitted.
 QString clusterSummary(const lab::Snapshot& snapshot);

@@ -14,77 +14,78 @@
 
 namespace halab::app {
 
-FileDialog::FileDialog(const deploy::Place& place, const std::string& text, const QString& about, QWidget* parent)
+SourceFileDialog::SourceFileDialog(
+    const SourceLocation& location, const std::string& text, const QString& message, QWidget* parent)
     : QDialog(parent)
 {
-    constexpr QSize letters(56, 40);
+    constexpr QSize sizeInFontUnits(56, 40);
     setObjectName(QStringLiteral("fileDialog"));
-    setWindowTitle(shownLine(place.file));
-    resize(letters * Theme::letter());
+    setWindowTitle(sanitizeLine(location.file));
+    resize(sizeInFontUnits * Theme::letter());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(20, 18, 20, 16);
     column->setSpacing(10);
     auto* title = new WrapLabel(this);
-    title->setText(placeText(place));
+    title->setText(locationText(location));
     title->setFont(Theme::font(1.1, QFont::DemiBold));
-    auto* said = new WrapLabel(this);
-    said->setText(about);
+    auto* messageLabel = new WrapLabel(this);
+    messageLabel->setText(message);
     const int textWidth = width() - 2 * 20;
-    for (auto* label : {title, said}) // otherwise their initial height is computed for a narrow width
+    for (auto* label : {title, messageLabel}) // otherwise their initial height is computed for a narrow width
         label->resize(textWidth, label->heightForWidth(textWidth));
-    auto* file = new QPlainTextEdit(this);
-    file->setObjectName(QStringLiteral("fileText"));
-    file->setProperty("kind", "field");
-    file->setReadOnly(true);
-    file->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    file->setLineWrapMode(QPlainTextEdit::NoWrap);
-    file->setFont(Theme::mono());
-    file->setAccessibleName(shownLine(place.file));
-    file->setPlainText(shownText(text));
-    new YamlHighlighter(file->document());
-    const QTextCursor line(file->document()->findBlockByNumber(std::max(0, place.line - 1)));
-    file->setTextCursor(line);
-    QTextEdit::ExtraSelection mark;
-    mark.cursor = line;
-    mark.format.setBackground(Theme::instance().colors().accentSoft);
-    mark.format.setProperty(QTextFormat::FullWidthSelection, true);
-    if (place.line > 0)
-        file->setExtraSelections({mark});
+    auto* editor = new QPlainTextEdit(this);
+    editor->setObjectName(QStringLiteral("fileText"));
+    editor->setProperty("kind", "field");
+    editor->setReadOnly(true);
+    editor->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    editor->setLineWrapMode(QPlainTextEdit::NoWrap);
+    editor->setFont(Theme::mono());
+    editor->setAccessibleName(sanitizeLine(location.file));
+    editor->setPlainText(sanitizeText(text));
+    new YamlHighlighter(editor->document());
+    const QTextCursor line(editor->document()->findBlockByNumber(std::max(0, location.line - 1)));
+    editor->setTextCursor(line);
+    QTextEdit::ExtraSelection highlight;
+    highlight.cursor = line;
+    highlight.format.setBackground(Theme::instance().colors().accentSoft);
+    highlight.format.setProperty(QTextFormat::FullWidthSelection, true);
+    if (location.line > 0)
+        editor->setExtraSelections({highlight});
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     column->addWidget(title);
-    column->addWidget(said);
-    column->addWidget(file, 1);
+    column->addWidget(messageLabel);
+    column->addWidget(editor, 1);
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    file->setFocus();
+    editor->setFocus();
     QMetaObject::invokeMethod(
-        file, [file] { file->centerCursor(); }, Qt::QueuedConnection);
+        editor, [editor] { editor->centerCursor(); }, Qt::QueuedConnection);
 }
 
-QString excerptOf(const OwnFiles& files, const deploy::Place& place)
+QString sourceExcerpt(const OwnFiles& files, const SourceLocation& location)
 {
-    const auto text = files.texts().find(place.file);
-    if (place.line <= 0 || text == files.texts().end())
+    const auto text = files.texts().find(location.file);
+    if (location.line <= 0 || text == files.texts().end())
         return {};
     const auto lines = QString::fromStdString(text->second).split(u'\n');
     const auto indentOf = [](const QString& line) {
-        qsizetype blanks = 0;
-        while (blanks < line.size() && line[blanks] == u' ')
-            ++blanks;
-        return blanks;
+        qsizetype spaces = 0;
+        while (spaces < line.size() && line[spaces] == u' ')
+            ++spaces;
+        return spaces;
     };
-    QStringList shown;
+    QStringList excerpt;
     qsizetype indent = -1;
-    for (int line = std::max(1, place.line - 1); line <= place.line && line <= lines.size(); ++line) {
+    for (int line = std::max(1, location.line - 1); line <= location.line && line <= lines.size(); ++line) {
         const auto& text = lines[line - 1];
         if (text.trimmed().isEmpty())
             continue;
         indent = indent < 0 ? indentOf(text) : std::min(indent, indentOf(text));
-        shown << QString::number(line) + u'\n' + text;
+        excerpt << QString::number(line) + u'\n' + text;
     }
-    for (auto& line : shown)
-        line = line.section(u'\n', 0, 0) + QStringLiteral("  ") + shownLine(line.section(u'\n', 1).mid(indent));
-    return shown.join(u'\n');
+    for (auto& line : excerpt)
+        line = line.section(u'\n', 0, 0) + QStringLiteral("  ") + sanitizeLine(line.section(u'\n', 1).mid(indent));
+    return excerpt.join(u'\n');
 }
 
 } // namespace halab::app

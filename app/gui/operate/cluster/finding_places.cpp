@@ -6,11 +6,11 @@
 
 namespace halab::app {
 
-FindingPlaces placesOf(const deploy::lint::Finding& finding, const lab::Snapshot& snapshot)
+FindingHighlights highlightsForFinding(const deploy::lint::CheckFinding& finding, const lab::Snapshot& snapshot)
 {
-    constexpr double shade = 0.7;
-    FindingPlaces out;
-    std::vector<const lab::NodeView*> meant;
+    constexpr double highlightStrength = 0.7;
+    FindingHighlights out;
+    std::vector<const lab::NodeView*> mentionedNodes;
     const auto message = QString::fromStdString(finding.message);
     for (const auto& node : snapshot.nodes) {
         const auto name = QString::fromStdString(node.name);
@@ -18,22 +18,23 @@ FindingPlaces placesOf(const deploy::lint::Finding& finding, const lab::Snapshot
             QStringLiteral("(?<![\\w-])") + QRegularExpression::escape(name) + QStringLiteral("(?![\\w-])"));
         if (!message.contains(word))
             continue;
-        meant.push_back(&node);
-        out.nodes[name] = {.text = {}, .strength = shade};
+        mentionedNodes.push_back(&node);
+        out.nodes[name] = {.text = {}, .strength = highlightStrength};
     }
     const bool isAboutAlerts = finding.rule == "alertmanager-not-told",
                isAboutGossip = finding.rule == "cluster-not-connected";
     if (!isAboutAlerts && !isAboutGossip)
         return out;
-    const auto from = isAboutAlerts ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
+    const auto sourceKind = isAboutAlerts ? lab::NodeKind::Prometheus : lab::NodeKind::Alertmanager;
     const auto layer = isAboutAlerts ? lab::LinkLayer::Alert : lab::LinkLayer::Gossip;
-    for (const auto* one : meant) {
-        for (const auto* other : meant) {
-            const bool isThere = std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
-                return link.layer == layer && link.from == one->name && link.to == other->name;
+    for (const auto* source : mentionedNodes) {
+        for (const auto* target : mentionedNodes) {
+            const bool linkExists = std::ranges::any_of(snapshot.links, [&](const lab::LinkView& link) {
+                return link.layer == layer && link.from == source->name && link.to == target->name;
             });
-            if (one != other && one->kind == from && other->kind == lab::NodeKind::Alertmanager && !isThere)
-                out.missing.push_back({.from = one->name, .to = other->name, .layer = layer, .cut = true});
+            if (source != target && source->kind == sourceKind && target->kind == lab::NodeKind::Alertmanager &&
+                !linkExists)
+                out.missingLinks.push_back({.from = source->name, .to = target->name, .layer = layer, .cut = true});
         }
     }
     return out;

@@ -10,11 +10,11 @@
 
 namespace halab::app {
 
-struct FindingPlaces {
+struct FindingHighlights {
     NodeMarks nodes; ///< the nodes that the finding's message names
-    std::vector<lab::LinkView> missing; ///< alert or gossip links that should exist but don't
+    std::vector<lab::LinkView> missingLinks; ///< alert or gossip links that should exist but don't
 };
 
-FindingPlaces placesOf(const deploy::lint::Finding& finding, const lab::Snapshot& snapshot);
+FindingHighlights highlightsForFinding(const deploy::lint::CheckFinding& finding, const lab::Snapshot& snapshot);
 
 } // namespace halab::app

@@ -35,74 +35,75 @@ public:
     void clear();
     void showSnapshot(const lab::SnapshotPtr& snapshot);
     /// Reloads the alerting rules and focuses the label editor. Call it when the panel opens.
-    void begin();
+    void activate();
     void fire();
     /// Fires an alert as soon as all Alertmanagers have joined the cluster.
     void fireWhenReady(const AlertLabels& labels);
 
-    QPlainTextEdit* labels() const { return m_labels; }
+    QPlainTextEdit* labelsEdit() const { return m_labelsEdit; }
     /// Returns the "Based on" list, which offers the labels of rules and pasted alerts.
-    QComboBox* likes() const { return m_like; }
-    QString forecast() const; ///< the forecast card as plain text, for screen readers
+    QComboBox* presetBox() const { return m_presetBox; }
+    QString forecastText() const; ///< the forecast card as plain text, for screen readers
 
 Q_SIGNALS:
-    void closeWanted();
+    void closeRequested();
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void makeHead(QVBoxLayout* column);
+    void makeHeader(QVBoxLayout* column);
     void makeForm(QVBoxLayout* column);
     void makeForecast(QVBoxLayout* column);
-    void askRules();
-    void fillLikes();
-    void takeLike(int index);
-    bool takePayload(const QString& text);
-    void fillNodes();
-    void foresee();
-    enum class Said { Nothing, Note, Mistake, Refusal }; ///< a LabelError is cleared when the labels become valid
-    void say(const QString& text, Said what);
-    void showFired();
-    QString toldText(const lab::FiredAlert& alert); ///< "1 notification"
-    void addFired(const lab::FiredAlert& alert);
-    std::vector<std::string> told() const;
+    void fetchRules();
+    void updatePresets();
+    void applyPreset(int index);
+    bool importPayload(const QString& text);
+    void updateNodeCheckBoxes();
+    void updateForecast();
+    enum class StatusKind { None, Note, LabelError, Failure }; ///< a LabelError is cleared when the labels become valid
+    void showStatus(const QString& text, StatusKind statusKind);
+    void updateFiredCards();
+    QString notificationCountText(const lab::FiredAlert& alert); ///< "1 notification"
+    void addFiredCard(const lab::FiredAlert& alert);
+    std::vector<std::string> selectedAlertmanagers() const;
     void applyTheme();
 
     LabController& m_controller;
     lab::SnapshotPtr m_snapshot;
     std::vector<RuleAlert> m_rules;
-    std::vector<AlertLabels> m_pasted;
-    Duration m_turn = alertmanager::defaultPeerTimeout;
+    std::vector<AlertLabels> m_pastedAlerts;
+    Duration m_peerTimeout = alertmanager::defaultPeerTimeout;
     /// Identify the displayed Alertmanagers and fired alerts, so that their widgets are only rebuilt on a change.
     QString m_nodesKey, m_firedKey;
-    bool m_isWaiting = false; ///< set by fireWhenReady()
-    SentCounts m_sent;
-    std::map<std::uint64_t, std::vector<std::string>> m_groups; ///< by the id of the fired alert; empty until known
-    QTimer m_foresee;
+    bool m_isFirePending = false; ///< set by fireWhenReady()
+    SentCounts m_sentCounts;
+    /// by the id of the fired alert; empty until known
+    std::map<std::uint64_t, std::vector<std::string>> m_groupKeysByAlert;
+    QTimer m_forecastTimer;
 
-    Said m_isSaid = Said::Nothing;
+    StatusKind m_statusKind = StatusKind::None;
     QLabel* m_icon = nullptr;
     QLabel* m_title = nullptr;
-    QToolButton* m_close = nullptr;
-    QComboBox* m_like = nullptr;
-    QPlainTextEdit* m_labels = nullptr;
-    TabStrip* m_told = nullptr;
+    QToolButton* m_closeButton = nullptr;
+    QComboBox* m_presetBox = nullptr;
+    QPlainTextEdit* m_labelsEdit = nullptr;
+    TabStrip* m_sendToTabs = nullptr;
     QWidget* m_nodeBox = nullptr;
     QVBoxLayout* m_nodeColumn = nullptr;
-    QList<QCheckBox*> m_nodes;
-    QComboBox* m_ends = nullptr;
-    QFrame* m_card = nullptr;
-    WrapLabel* m_group = nullptr;
-    WrapLabel* m_receiver = nullptr;
-    WrapLabel* m_muted = nullptr;
-    WrapLabel* m_first = nullptr;
-    WrapLabel* m_said = nullptr; ///< an error in the labels, or the result of the last action
-    QPushButton* m_fire = nullptr;
+    QList<QCheckBox*> m_nodeCheckBoxes;
+    QComboBox* m_durationBox = nullptr;
+    QFrame* m_forecastCard = nullptr;
+    WrapLabel* m_groupLabel = nullptr;
+    WrapLabel* m_receiverLabel = nullptr;
+    WrapLabel* m_mutedLabel = nullptr;
+    WrapLabel* m_firstNotificationLabel = nullptr;
+    WrapLabel* m_statusLabel = nullptr; ///< an error in the labels, or the result of the last action
+    QPushButton* m_fireButton = nullptr;
     QLabel* m_firedTitle = nullptr;
     QVBoxLayout* m_firedColumn = nullptr;
-    QList<QWidget*> m_fired;
-    QList<WrapLabel*> m_since; ///< one per card, in snapshot order
+    QList<QWidget*> m_firedCards;
+    QList<WrapLabel*> m_firedStatusLabels; ///< one per card, in snapshot order
 };
 
 } // namespace halab::app

@@ -30,9 +30,9 @@ FirePanel::FirePanel(LabController& controller, QWidget* parent)
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->setSpacing(0);
-    makeHead(outer);
+    makeHeader(outer);
     connect(&controller, &LabController::eventsArrived, this,
-        [this](const lab::EventBatch& events) { m_sent.take(*events); });
+        [this](const lab::EventBatch& events) { m_sentCounts.addEvents(*events); });
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -56,10 +56,10 @@ FirePanel::FirePanel(LabController& controller, QWidget* parent)
     scroll->setWidget(content);
     outer->addWidget(scroll, 1);
 
-    constexpr int foreseeAfterMs = 250;
-    m_foresee.setSingleShot(true);
-    m_foresee.setInterval(foreseeAfterMs);
-    connect(&m_foresee, &QTimer::timeout, this, &FirePanel::foresee);
+    constexpr int forecastDelayMs = 250;
+    m_forecastTimer.setSingleShot(true);
+    m_forecastTimer.setInterval(forecastDelayMs);
+    connect(&m_forecastTimer, &QTimer::timeout, this, &FirePanel::updateForecast);
     for (const auto key : {Qt::Key_Return, Qt::Key_Enter})
         connect(new QShortcut(QKeySequence(Qt::CTRL | key), this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
             &QShortcut::activated, this, &FirePanel::fire);
@@ -68,7 +68,7 @@ FirePanel::FirePanel(LabController& controller, QWidget* parent)
     clear();
 }
 
-void FirePanel::makeHead(QVBoxLayout* column)
+void FirePanel::makeHeader(QVBoxLayout* column)
 {
     auto* row = new QHBoxLayout;
     row->setContentsMargins(16, 14, 14, 8);
@@ -77,22 +77,22 @@ void FirePanel::makeHead(QVBoxLayout* column)
     auto* texts = new QVBoxLayout;
     texts->setSpacing(0);
     m_title = new QLabel(tr("Fire an alert"), this);
-    auto* about = new ElidedLabel(this);
-    about->setText(tr("as Prometheus would send it"));
-    about->setProperty("role", "muted");
+    auto* subtitle = new ElidedLabel(this);
+    subtitle->setText(tr("as Prometheus would send it"));
+    subtitle->setProperty("role", "muted");
     texts->addWidget(m_title);
-    texts->addWidget(about);
-    m_close = makeIconButton(this, "closeFire", tr("Close"), QStringLiteral("Esc"));
+    texts->addWidget(subtitle);
+    m_closeButton = makeIconButton(this, "closeFire", tr("Close"), QStringLiteral("Esc"));
     row->addWidget(m_icon);
     row->addLayout(texts, 1);
-    row->addWidget(m_close, 0, Qt::AlignTop);
-    connect(m_close, &QToolButton::clicked, this, &FirePanel::closeWanted);
+    row->addWidget(m_closeButton, 0, Qt::AlignTop);
+    connect(m_closeButton, &QToolButton::clicked, this, &FirePanel::closeRequested);
     column->addLayout(row);
 }
 
 void FirePanel::makeForm(QVBoxLayout* column)
 {
-    const auto name = [&](const QString& text, QWidget* field) {
+    const auto addField = [&](const QString& text, QWidget* field) {
         auto* label = new QLabel(text, this);
         label->setBuddy(field);
         field->setAccessibleName(QString(text).remove(u'&'));
@@ -100,93 +100,95 @@ void FirePanel::makeForm(QVBoxLayout* column)
         column->addWidget(field);
         column->addSpacing(6);
     };
-    m_like = new ComboBox(this);
-    m_like->setObjectName(QStringLiteral("like"));
-    m_like->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // rule names can be long
-    m_like->setMinimumWidth(80);
-    m_like->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    name(tr("&Based on"), m_like);
-    m_labels = new QPlainTextEdit(this);
-    m_labels->setObjectName(QStringLiteral("alertLabels"));
-    m_labels->setProperty("kind", "field");
-    m_labels->setTabChangesFocus(true);
-    m_labels->setFont(Theme::mono());
-    m_labels->setToolTip(tr("Write one label per line, as name=\"value\". Or paste the JSON of a webhook notification, "
-                            "of an API response, or of amtool."));
-    name(tr("L&abels"), m_labels);
-    m_told = new TabStrip(this, TabStrip::Look::Segments);
-    m_told->setObjectName(QStringLiteral("toldTo"));
-    m_told->setTabs({{QStringLiteral("all"), tr("Every Alertmanager")}, {QStringLiteral("some"), tr("Only some…")}});
-    name(tr("Send to"), m_told);
+    m_presetBox = new ComboBox(this);
+    m_presetBox->setObjectName(QStringLiteral("like"));
+    m_presetBox->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // rule names can be long
+    m_presetBox->setMinimumWidth(80);
+    m_presetBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    addField(tr("&Based on"), m_presetBox);
+    m_labelsEdit = new QPlainTextEdit(this);
+    m_labelsEdit->setObjectName(QStringLiteral("alertLabels"));
+    m_labelsEdit->setProperty("kind", "field");
+    m_labelsEdit->setTabChangesFocus(true);
+    m_labelsEdit->setFont(Theme::mono());
+    m_labelsEdit->setToolTip(
+        tr("Write one label per line, as name=\"value\". Or paste the JSON of a webhook notification, "
+           "of an API response, or of amtool."));
+    addField(tr("L&abels"), m_labelsEdit);
+    m_sendToTabs = new TabStrip(this, TabStrip::Look::Segments);
+    m_sendToTabs->setObjectName(QStringLiteral("toldTo"));
+    m_sendToTabs->setTabs(
+        {{QStringLiteral("all"), tr("Every Alertmanager")}, {QStringLiteral("some"), tr("Only some…")}});
+    addField(tr("Send to"), m_sendToTabs);
     m_nodeBox = new QWidget(this);
     m_nodeColumn = new QVBoxLayout(m_nodeBox);
     m_nodeColumn->setContentsMargins(4, 0, 0, 0);
     m_nodeColumn->setSpacing(0);
     m_nodeBox->hide();
     column->addWidget(m_nodeBox);
-    m_ends = new ComboBox(this);
-    m_ends->setObjectName(QStringLiteral("ends"));
-    m_ends->addItem(tr("when I resolve it"), 0);
+    m_durationBox = new ComboBox(this);
+    m_durationBox->setObjectName(QStringLiteral("ends"));
+    m_durationBox->addItem(tr("when I resolve it"), 0);
     for (const auto& [text, seconds] : {std::pair{tr("after 10 seconds"), 10}, {tr("after 1 minute"), 60},
              {tr("after 5 minutes"), 300}, {tr("after 1 hour"), 3600}})
-        m_ends->addItem(text, seconds);
-    name(tr("&Ends"), m_ends);
-    connect(m_like, &QComboBox::currentIndexChanged, this, &FirePanel::takeLike);
-    connect(m_labels, &QPlainTextEdit::textChanged, &m_foresee, qOverload<>(&QTimer::start));
-    connect(m_told, &TabStrip::currentChanged, this, [this](const QString& who) {
-        m_nodeBox->setVisible(who == u"some");
-        foresee();
+        m_durationBox->addItem(text, seconds);
+    addField(tr("&Ends"), m_durationBox);
+    connect(m_presetBox, &QComboBox::currentIndexChanged, this, &FirePanel::applyPreset);
+    connect(m_labelsEdit, &QPlainTextEdit::textChanged, &m_forecastTimer, qOverload<>(&QTimer::start));
+    connect(m_sendToTabs, &TabStrip::currentChanged, this, [this](const QString& tab) {
+        m_nodeBox->setVisible(tab == u"some");
+        updateForecast();
     });
 }
 
 void FirePanel::makeForecast(QVBoxLayout* column)
 {
-    m_card = new QFrame(this);
-    m_card->setObjectName(QStringLiteral("forecast"));
-    m_card->setProperty("card", "soft");
-    auto* grid = new QGridLayout(m_card);
+    m_forecastCard = new QFrame(this);
+    m_forecastCard->setObjectName(QStringLiteral("forecast"));
+    m_forecastCard->setProperty("card", "soft");
+    auto* grid = new QGridLayout(m_forecastCard);
     grid->setContentsMargins(14, 10, 14, 10);
     grid->setHorizontalSpacing(12);
     grid->setVerticalSpacing(5);
     grid->setColumnStretch(1, 1);
-    auto* title = new QLabel(tr("What will happen"), m_card);
+    auto* title = new QLabel(tr("What will happen"), m_forecastCard);
     title->setProperty("role", "title");
     grid->addWidget(title, 0, 0, 1, 2);
     const auto add = [&](const QString& name, WrapLabel*& value) {
         const int row = grid->rowCount();
-        auto* label = new QLabel(name, m_card);
+        auto* label = new QLabel(name, m_forecastCard);
         label->setProperty("role", "muted");
-        value = new WrapLabel(m_card);
+        value = new WrapLabel(m_forecastCard);
         value->setAlignment(Qt::AlignRight | Qt::AlignTop);
         value->setTextInteractionFlags(Qt::TextSelectableByMouse);
         grid->addWidget(label, row, 0, Qt::AlignTop);
         grid->addWidget(value, row, 1);
     };
-    add(tr("Group"), m_group);
-    add(tr("Receiver"), m_receiver);
-    add(tr("Muted"), m_muted);
-    add(tr("First notification"), m_first);
-    column->addWidget(m_card);
-    m_said = new WrapLabel(this);
-    m_said->setObjectName(QStringLiteral("fireSaid"));
-    column->addWidget(m_said);
+    add(tr("Group"), m_groupLabel);
+    add(tr("Receiver"), m_receiverLabel);
+    add(tr("Muted"), m_mutedLabel);
+    add(tr("First notification"), m_firstNotificationLabel);
+    column->addWidget(m_forecastCard);
+    m_statusLabel = new WrapLabel(this);
+    m_statusLabel->setObjectName(QStringLiteral("fireSaid"));
+    column->addWidget(m_statusLabel);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     auto* close = new QPushButton(tr("Close"), this);
-    m_fire = new QPushButton(tr("Fire alert"), this);
-    m_fire->setObjectName(QStringLiteral("fire"));
-    m_fire->setProperty("kind", "primary");
-    m_fire->setToolTip(tr("Ctrl+Enter"));
+    m_fireButton = new QPushButton(tr("Fire alert"), this);
+    m_fireButton->setObjectName(QStringLiteral("fire"));
+    m_fireButton->setProperty("kind", "primary");
+    m_fireButton->setToolTip(tr("Ctrl+Enter"));
     buttons->addStretch(1);
     buttons->addWidget(close);
-    buttons->addWidget(m_fire);
+    buttons->addWidget(m_fireButton);
     column->addSpacing(4);
     column->addLayout(buttons);
-    connect(close, &QPushButton::clicked, this, &FirePanel::closeWanted);
-    connect(m_fire, &QPushButton::clicked, this, &FirePanel::fire);
+    connect(close, &QPushButton::clicked, this, &FirePanel::closeRequested);
+    connect(m_fireButton, &QPushButton::clicked, this, &FirePanel::fire);
 }
 
-void FirePanel::addFired(const lab::FiredAlert& alert)
+void FirePanel::addFiredCard(const lab::FiredAlert& alert)
 {
     auto* card = new QFrame(this);
     card->setProperty("card", "true");
@@ -197,16 +199,16 @@ void FirePanel::addFired(const lab::FiredAlert& alert)
     auto* title = new WrapLabel(card);
     title->setText(alertName(alert.labels));
     title->setProperty("role", "title");
-    auto* about = new ElidedLabel(card);
-    about->setText(otherLabels(alert.labels));
-    about->setProperty("role", "muted");
-    about->setVisible(!about->text().isEmpty());
-    auto* since = new WrapLabel(card);
-    since->setObjectName(QStringLiteral("firedSince"));
-    since->setProperty("role", "muted");
+    auto* subtitle = new ElidedLabel(card);
+    subtitle->setText(labelsTextWithoutName(alert.labels));
+    subtitle->setProperty("role", "muted");
+    subtitle->setVisible(!subtitle->text().isEmpty());
+    auto* statusLabel = new WrapLabel(card);
+    statusLabel->setObjectName(QStringLiteral("firedSince"));
+    statusLabel->setProperty("role", "muted");
     texts->addWidget(title);
-    texts->addWidget(about);
-    texts->addWidget(since);
+    texts->addWidget(subtitle);
+    texts->addWidget(statusLabel);
     auto* resolve = new QPushButton(tr("Resolve"), card);
     resolve->setObjectName(QStringLiteral("resolve"));
     resolve->setAccessibleName(tr("Resolve %1").arg(title->text()));
@@ -215,26 +217,26 @@ void FirePanel::addFired(const lab::FiredAlert& alert)
     row->addWidget(resolve);
     connect(resolve, &QPushButton::clicked, this, [this, resolve, id = alert.id] {
         resolve->setEnabled(false);
-        m_controller.resolve(id);
-        m_labels->setFocus(Qt::OtherFocusReason); // this card is about to be removed
+        m_controller.resolveAlert(id);
+        m_labelsEdit->setFocus(Qt::OtherFocusReason); // this card is about to be removed
     });
     m_firedColumn->addWidget(card);
-    m_fired << card;
-    m_since << since;
+    m_firedCards << card;
+    m_firedStatusLabels << statusLabel;
 }
 
 void FirePanel::applyTheme()
 {
     constexpr double iconSide = 2.2, titleScale = 1.15; // in multiples of the font size
     constexpr int labelLines = 3, labelMargin = 4;
-    m_labels->setFont(Theme::mono());
+    m_labelsEdit->setFont(Theme::mono());
     // Set the height in a style sheet, because the theme's minimum field height overrides the QWidget setters.
     const int height = labelLines * QFontMetrics(Theme::mono()).lineSpacing() + labelMargin;
-    m_labels->setStyleSheet(QStringLiteral("min-height: %1px; max-height: %1px;").arg(height));
+    m_labelsEdit->setStyleSheet(QStringLiteral("min-height: %1px; max-height: %1px;").arg(height));
     const auto& colors = Theme::instance().colors();
     m_title->setFont(Theme::font(titleScale, QFont::DemiBold));
     m_icon->setPixmap(glyphIcon(Glyph::AlertFiring, 13).pixmap(qRound(iconSide * Theme::letter())));
-    m_close->setIcon(symbolIcon(Symbol::Cross, colors.text));
+    m_closeButton->setIcon(symbolIcon(Symbol::Cross, colors.text));
 }
 
 } // namespace halab::app

@@ -16,17 +16,17 @@ namespace {
 
 /// The translation context for this file.
 struct ForecastText {
-    Q_DECLARE_TR_FUNCTIONS(Forecast)
+    Q_DECLARE_TR_FUNCTIONS(AlertForecast)
 };
 
-json::Value answerOf(const lab::Snapshot& snapshot, const std::string& node, std::string_view path)
+json::Value cachedApiResponse(const lab::Snapshot& snapshot, const std::string& node, std::string_view path)
 {
-    const auto found = std::ranges::find_if(
-        snapshot.answers, [&](const lab::AnswerView& one) { return one.node == node && one.path == path; });
-    return found == snapshot.answers.end() ? json::Value() : json::parse(*found->body).value_or(json::Value());
+    const auto found = std::ranges::find_if(snapshot.responses,
+        [&](const lab::ResponseView& response) { return response.node == node && response.path == path; });
+    return found == snapshot.responses.end() ? json::Value() : json::parse(*found->body).value_or(json::Value());
 }
 
-model::Labels labelsIn(const json::Value& alert)
+model::Labels modelLabelsFromJson(const json::Value& alert)
 {
     std::vector<model::Labels::Pair> pairs;
     if (const auto* members = alert["labels"].object())
@@ -35,17 +35,17 @@ model::Labels labelsIn(const json::Value& alert)
     return model::Labels::from(std::move(pairs));
 }
 
-bool silences(const json::Value& silence, const model::Labels& labels)
+bool isSilencedBy(const json::Value& silence, const model::Labels& labels)
 {
     using Type = model::Matcher::Type;
     const auto& matchers = silence["matchers"];
     if (silence["status"]["state"].text() != "active")
         return false;
     for (std::size_t i = 0; i < matchers.size(); ++i) {
-        const auto& one = matchers.at(i);
-        const bool isEqual = one["isEqual"].boolOr(true), isRegex = one["isRegex"].boolOr(false);
+        const auto& matcherJson = matchers.at(i);
+        const bool isEqual = matcherJson["isEqual"].boolOr(true), isRegex = matcherJson["isRegex"].boolOr(false);
         const auto type = isRegex ? (isEqual ? Type::Regex : Type::NotRegex) : (isEqual ? Type::Equal : Type::NotEqual);
-        const auto matcher = model::Matcher::make(type, one["name"].text(), one["value"].text());
+        const auto matcher = model::Matcher::make(type, matcherJson["name"].text(), matcherJson["value"].text());
         if (!matcher || !matcher->matches(labels))
             return false;
     }
@@ -53,12 +53,12 @@ bool silences(const json::Value& silence, const model::Labels& labels)
 }
 
 /// Describes the silence or inhibition that would mute `labels`, or returns an empty string.
-QString mutedBy(const model::Labels& labels, const alertmanager::Config& config, const json::Value& allSilences,
+QString muteReason(const model::Labels& labels, const alertmanager::Config& config, const json::Value& allSilences,
     const json::Value& alerts)
 {
     for (std::size_t i = 0; i < allSilences.size(); ++i)
-        if (silences(allSilences.at(i), labels)) {
-            const auto comment = shownLine(allSilences.at(i)["comment"].text());
+        if (isSilencedBy(allSilences.at(i), labels)) {
+            const auto comment = sanitizeLine(allSilences.at(i)["comment"].text());
             return comment.isEmpty() ? ForecastText::tr("by a silence")
                                      : ForecastText::tr("by the silence “%1”").arg(comment);
         }
@@ -68,12 +68,12 @@ QString mutedBy(const model::Labels& labels, const alertmanager::Config& config,
             continue;
         const bool isOnBothSides = matchesAll(source, labels); // alerts that match both sides don't inhibit each other
         for (std::size_t i = 0; i < alerts.size(); ++i) {
-            const auto other = labelsIn(alerts.at(i));
+            const auto other = modelLabelsFromJson(alerts.at(i));
             const bool areEqual = std::ranges::all_of(
                 rule.equal, [&](const std::string& name) { return other.get(name) == labels.get(name); });
             if (areEqual && matchesAll(source, other) && !(isOnBothSides && matchesAll(target, other)))
                 return ForecastText::tr("by %1, which is firing")
-                    .arg(shownLine(std::string(other.get(model::alertNameLabel))));
+                    .arg(sanitizeLine(std::string(other.get(model::alertNameLabel))));
         }
     }
     return {};
@@ -83,7 +83,7 @@ QString mutedBy(const model::Labels& labels, const alertmanager::Config& config,
 Result<alertmanager::Config> runningConfig(const json::Value& status, const std::string& member)
 {
     const auto version = std::string(status["versionInfo"]["version"].text());
-    const auto* release = alertmanager::releaseNamed(version.substr(0, version.rfind('.')));
+    const auto* release = alertmanager::findRelease(version.substr(0, version.rfind('.')));
     return alertmanager::loadConfig(
         status["config"]["original"].text(), member, release != nullptr ? *release : alertmanager::newestRelease());
 }
@@ -94,52 +94,53 @@ QString receiverText(const alertmanager::Config& config, const std::string& name
     QStringList types;
     if (receiver != nullptr)
         for (const auto& integration : receiver->integrations)
-            if (const auto type = shownLine(integration.type); !types.contains(type))
+            if (const auto type = sanitizeLine(integration.type); !types.contains(type))
                 types << type;
-    return types.isEmpty() ? ForecastText::tr("%1, which notifies nobody").arg(shownLine(name))
-                           : QStringLiteral("%1 (%2)").arg(shownLine(name), types.join(QStringLiteral(", ")));
+    return types.isEmpty() ? ForecastText::tr("%1, which notifies nobody").arg(sanitizeLine(name))
+                           : QStringLiteral("%1 (%2)").arg(sanitizeLine(name), types.join(QStringLiteral(", ")));
 }
 
 } // namespace
 
-Forecast forecastOf(
-    const AlertLabels& labels, const std::vector<std::string>& told, const lab::Snapshot& snapshot, Duration turn)
+AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::string>& alertmanagers,
+    const lab::Snapshot& snapshot, Duration peerTimeout)
 {
     // Of the running members that receive the alert, the one with the lowest position sends the notification.
     const lab::NodeView* sender = nullptr;
     for (const auto& node : snapshot.nodes) {
         const bool isUp = node.state == lab::NodeState::Running || node.state == lab::NodeState::Settling;
-        if (isUp && std::ranges::find(told, node.name) != told.end() &&
+        if (isUp && std::ranges::find(alertmanagers, node.name) != alertmanagers.end() &&
             (sender == nullptr || node.position < sender->position))
             sender = &node;
     }
     if (sender == nullptr)
-        return {.mistake = ForecastText::tr("None of these Alertmanagers is running.")};
-    const auto config = runningConfig(answerOf(snapshot, sender->name, "/api/v2/status"), sender->name);
+        return {.error = ForecastText::tr("None of these Alertmanagers is running.")};
+    const auto config = runningConfig(cachedApiResponse(snapshot, sender->name, "/api/v2/status"), sender->name);
     if (!config)
-        return {.mistake = ForecastText::tr("The configuration of %1 is not known yet.").arg(shownLine(sender->name))};
+        return {.error = ForecastText::tr("The configuration of %1 is not known yet.").arg(sanitizeLine(sender->name))};
     const auto alert = model::Labels::from({labels.begin(), labels.end()});
-    const auto alerts = answerOf(snapshot, sender->name, "/api/v2/alerts");
+    const auto alerts = cachedApiResponse(snapshot, sender->name, "/api/v2/alerts");
     const auto tree = alertmanager::Route::build(config->route);
-    Forecast out;
-    out.muted = mutedBy(alert, *config, answerOf(snapshot, sender->name, "/api/v2/silences"), alerts);
+    AlertForecast out;
+    out.mutedBy = muteReason(alert, *config, cachedApiResponse(snapshot, sender->name, "/api/v2/silences"), alerts);
     for (const auto* route : tree->match(alert)) {
         const auto group = route->groupLabels(alert);
-        bool isThere = false;
-        for (std::size_t i = 0; i < alerts.size() && !isThere; ++i) {
-            const auto other = labelsIn(alerts.at(i));
-            const auto taking = tree->match(other);
-            isThere = std::ranges::find(taking, route) != taking.end() && route->groupLabels(other) == group;
+        bool groupExists = false;
+        for (std::size_t i = 0; i < alerts.size() && !groupExists; ++i) {
+            const auto other = modelLabelsFromJson(alerts.at(i));
+            const auto matchingRoutes = tree->match(other);
+            groupExists =
+                std::ranges::find(matchingRoutes, route) != matchingRoutes.end() && route->groupLabels(other) == group;
         }
-        const auto wait = turn * std::max(sender->position, 0);
-        const auto first = spanText(seconds(route->options().groupWait + wait));
-        const auto next = spanText(seconds(route->options().groupInterval + wait));
-        out.messages.push_back(
-            {.group = group.empty() ? ForecastText::tr("{} (all alerts of this route)") : shownLine(group.toString()),
-                .receiver = receiverText(*config, route->options().receiver),
-                .when = isThere ? ForecastText::tr("with the group's next notification, within %1").arg(next)
+        const auto peerWait = peerTimeout * std::max(sender->position, 0);
+        const auto first = spanText(seconds(route->options().groupWait + peerWait));
+        const auto next = spanText(seconds(route->options().groupInterval + peerWait));
+        out.notifications.push_back({.group = group.empty() ? ForecastText::tr("{} (all alerts of this route)")
+                                                            : sanitizeLine(group.toString()),
+            .receiver = receiverText(*config, route->options().receiver),
+            .when = groupExists ? ForecastText::tr("with the group's next notification, within %1").arg(next)
                                 : ForecastText::tr("after %1").arg(first),
-                .key = route->groupKey(group)});
+            .groupKey = route->groupKey(group)});
     }
     return out;
 }

@@ -12,22 +12,22 @@
 
 namespace halab::app {
 
-struct Forecast {
+struct AlertForecast {
     /// The notification that one matching route would send.
-    struct Message {
+    struct Notification {
         QString group; ///< {job="app"}
         QString receiver; ///< "team (webhook)"
         QString when; ///< "after 30 s"
-        std::string key; ///< Alertmanager's aggregation group key
+        std::string groupKey; ///< Alertmanager's aggregation group key
     };
-    std::vector<Message> messages = {};
-    QString muted = {}; ///< such as "by a silence"; empty if the alert isn't muted
-    QString mistake = {}; ///< why no forecast is possible, or empty
+    std::vector<Notification> notifications = {};
+    QString mutedBy = {}; ///< such as "by a silence"; empty if the alert isn't muted
+    QString error = {}; ///< why no forecast is possible, or empty
 };
 
 /// Forecasts an alert that is sent to the named `alertmanagers`. `peerTimeout` is how long a member waits per position
 /// in the cluster (--cluster.peer-timeout).
-Forecast forecastOf(
-    const AlertLabels& labels, const std::vector<std::string>& told, const lab::Snapshot& snapshot, Duration turn);
+AlertForecast forecastAlert(const AlertLabels& labels, const std::vector<std::string>& alertmanagers,
+    const lab::Snapshot& snapshot, Duration peerTimeout);
 
 } // namespace halab::app

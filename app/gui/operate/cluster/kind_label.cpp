@@ -6,13 +6,19 @@
 
 namespace halab::app {
 
-QString kindText(lab::NodeKind kind) { return QCoreApplication::translate("KindLabel", lookOf(kind).label); }
-QString kindsText(lab::NodeKind kind) { return QCoreApplication::translate("KindLabel", lookOf(kind).several); }
+QString nodeKindLabel(lab::NodeKind kind)
+{
+    return QCoreApplication::translate("KindLabel", nodeKindStyle(kind).label);
+}
+QString nodeKindPluralLabel(lab::NodeKind kind)
+{
+    return QCoreApplication::translate("KindLabel", nodeKindStyle(kind).pluralLabel);
+}
 
 namespace {
 
 /// Calls `draw` on a transparent square pixmap at the device pixel ratio.
-template <class Draw> QPixmap drawnPixmap(int side, const Draw& draw)
+template <class Draw> QPixmap renderPixmap(int side, const Draw& draw)
 {
     const qreal ratio = qApp->devicePixelRatio();
     QPixmap pixmap(QSize(side, side) * ratio);
@@ -26,16 +32,16 @@ template <class Draw> QPixmap drawnPixmap(int side, const Draw& draw)
 
 } // namespace
 
-QPixmap kindPixmap(lab::NodeKind kind, int side)
+QPixmap nodeKindPixmap(lab::NodeKind kind, int side)
 {
-    return drawnPixmap(side, [&](QPainter& painter) {
+    return renderPixmap(side, [&](QPainter& painter) {
         drawNodeShape(painter, {1.5, 1.5, side - 3.0, side - 3.0}, kind, lab::NodeState::Running);
     });
 }
 
 QPixmap symbolPixmap(Symbol symbol, const QColor& color, int side)
 {
-    return drawnPixmap(side, [&](QPainter& painter) { drawSymbol(painter, QRectF(0, 0, side, side), symbol, color); });
+    return renderPixmap(side, [&](QPainter& painter) { drawSymbol(painter, QRectF(0, 0, side, side), symbol, color); });
 }
 
 } // namespace halab::app

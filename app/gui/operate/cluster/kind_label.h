@@ -9,10 +9,10 @@
 
 namespace halab::app {
 
-QString kindText(lab::NodeKind kind); ///< "Target"
-QString kindsText(lab::NodeKind kind); ///< "Targets"
+QString nodeKindLabel(lab::NodeKind kind); ///< "Target"
+QString nodeKindPluralLabel(lab::NodeKind kind); ///< "Targets"
 /// Renders the kind's shape from the topology view, `side` pixels square.
-QPixmap kindPixmap(lab::NodeKind kind, int side);
+QPixmap nodeKindPixmap(lab::NodeKind kind, int side);
 /// Renders a symbol sharply at any size. The symbol's QIcon only has two sizes.
 QPixmap symbolPixmap(Symbol symbol, const QColor& color, int side);
 

@@ -11,7 +11,7 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-lab::FlagValues valuesOf(const std::vector<std::string>& arguments)
+lab::FlagValues parseFlagValues(const std::vector<std::string>& arguments)
 {
     lab::FlagValues out;
     for (const auto& argument : arguments) {
@@ -24,9 +24,9 @@ lab::FlagValues valuesOf(const std::vector<std::string>& arguments)
 
 lab::FlagValues changedFlags(const std::vector<std::string>& before, const std::vector<std::string>& after)
 {
-    auto old = valuesOf(before);
+    auto old = parseFlagValues(before);
     lab::FlagValues out;
-    for (const auto& [name, values] : valuesOf(after)) {
+    for (const auto& [name, values] : parseFlagValues(after)) {
         if (old[name] != values)
             out[name] = values;
         old.erase(name);
@@ -42,9 +42,9 @@ Result<std::vector<NodeChange>> changesBetween(const deploy::ClusterFiles& befor
 {
     const auto old = loadCluster(before);
     HALAB_TRY(old);
-    const auto now = loadCluster(after);
-    HALAB_TRY(now);
-    return changesBetween(old->nodes, now->nodes);
+    const auto updated = loadCluster(after);
+    HALAB_TRY(updated);
+    return changesBetween(old->nodes, updated->nodes);
 }
 
 std::vector<NodeChange> changesBetween(
@@ -52,15 +52,15 @@ std::vector<NodeChange> changesBetween(
 {
     std::vector<NodeChange> out;
     for (const auto& node : after) {
-        const auto was = std::ranges::find(before, node.name, &lab::NodeSpec::name);
-        if (was == before.end())
+        const auto oldNode = std::ranges::find(before, node.name, &lab::NodeSpec::name);
+        if (oldNode == before.end())
             continue;
         for (const auto& [path, text] : node.files) {
-            const auto file = was->files.find(path);
-            if (file != was->files.end() && file->second != text)
+            const auto file = oldNode->files.find(path);
+            if (file != oldNode->files.end() && file->second != text)
                 out.push_back({.node = node.name, .file = path, .before = file->second, .after = text, .flags = {}});
         }
-        if (auto flags = changedFlags(was->arguments, node.arguments); !flags.empty())
+        if (auto flags = changedFlags(oldNode->arguments, node.arguments); !flags.empty())
             out.push_back({.node = node.name, .file = {}, .before = {}, .after = {}, .flags = std::move(flags)});
     }
     return out;
@@ -71,34 +71,36 @@ std::vector<lab::LabCommand> commandsFor(const NodeChange& change)
     const bool isFile = !change.file.empty();
     return {{.fault = isFile ? "config.set" : "args.set",
                 .node = change.node,
-                .other = {},
+                .otherNode = {},
                 .file = change.file,
                 .text = change.after,
                 .flags = change.flags},
-        {.fault = isFile ? "reload" : "restart", .node = change.node, .other = {}}};
+        {.fault = isFile ? "reload" : "restart", .node = change.node, .otherNode = {}}};
 }
 
-std::optional<std::string> withChange(const std::string& current, const std::string& before, const std::string& after)
+std::optional<std::string> applyTextChange(
+    const std::string& current, const std::string& before, const std::string& after)
 {
     if (current == before)
         return after;
-    const auto old = splitAt(before, '\n'), now = splitAt(after, '\n');
+    const auto old = splitAt(before, '\n'), updated = splitAt(after, '\n');
     auto lines = splitAt(current, '\n');
-    const auto shorter = std::min(old.size(), now.size());
-    std::size_t first = 0, last = 0; // numbers of common lines at the start and at the end
-    while (first < shorter && old[first] == now[first])
-        ++first;
-    while (last < shorter - first && old[old.size() - 1 - last] == now[now.size() - 1 - last])
-        ++last;
+    const auto shorter = std::min(old.size(), updated.size());
+    std::size_t prefix = 0, suffix = 0; // numbers of common lines at the start and at the end
+    while (prefix < shorter && old[prefix] == updated[prefix])
+        ++prefix;
+    while (suffix < shorter - prefix && old[old.size() - 1 - suffix] == updated[updated.size() - 1 - suffix])
+        ++suffix;
     // The old lines, plus one line of context on each side, must occur exactly once.
-    const std::size_t above = first > 0 ? 1 : 0, below = last > 0 ? 1 : 0;
-    const Lines wanted(old.begin() + std::ptrdiff_t(first - above), old.end() - std::ptrdiff_t(last - below));
-    const auto place = std::search(lines.begin(), lines.end(), wanted.begin(), wanted.end());
-    if (place == lines.end() || std::search(place + 1, lines.end(), wanted.begin(), wanted.end()) != lines.end())
+    const std::size_t contextAbove = prefix > 0 ? 1 : 0, contextBelow = suffix > 0 ? 1 : 0;
+    const Lines hunk(
+        old.begin() + std::ptrdiff_t(prefix - contextAbove), old.end() - std::ptrdiff_t(suffix - contextBelow));
+    const auto match = std::search(lines.begin(), lines.end(), hunk.begin(), hunk.end());
+    if (match == lines.end() || std::search(match + 1, lines.end(), hunk.begin(), hunk.end()) != lines.end())
         return std::nullopt;
-    const auto begin = place + std::ptrdiff_t(above);
-    const auto gap = lines.erase(begin, place + std::ptrdiff_t(wanted.size() - below));
-    lines.insert(gap, now.begin() + std::ptrdiff_t(first), now.end() - std::ptrdiff_t(last));
+    const auto begin = match + std::ptrdiff_t(contextAbove);
+    const auto gap = lines.erase(begin, match + std::ptrdiff_t(hunk.size() - contextBelow));
+    lines.insert(gap, updated.begin() + std::ptrdiff_t(prefix), updated.end() - std::ptrdiff_t(suffix));
     return joined(lines, "\n");
 }
 

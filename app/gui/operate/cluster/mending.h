@@ -29,6 +29,7 @@ std::vector<lab::LabCommand> commandsFor(const NodeChange& change);
 
 /// Applies the diff from `before` to `after` to `current`. Returns std::nullopt if the affected lines have changed or
 /// are ambiguous.
-std::optional<std::string> withChange(const std::string& current, const std::string& before, const std::string& after);
+std::optional<std::string> applyTextChange(
+    const std::string& current, const std::string& before, const std::string& after);
 
 } // namespace halab::app

@@ -9,64 +9,68 @@
 
 namespace halab::app {
 
-namespace missing_files {
+namespace {
 
 /// Returns the first configuration file name in `text`, or an empty string.
-QString fileIn(const QString& text)
+QString firstConfigFileName(const QString& text)
 {
     static const QRegularExpression file(QStringLiteral("(?:\\./)?([\\w./-]{1,200}\\.(?:ya?ml|json|tmpl|rules))\\b"),
         QRegularExpression::UseUnicodePropertiesOption);
     return file.match(text).captured(1);
 }
 
-QString lastPartOf(std::string_view path) { return QString::fromStdString(std::string(halab::fileNameOf(path))); }
+QString pathFileName(std::string_view path) { return QString::fromStdString(std::string(halab::fileNameOf(path))); }
 
 /// Returns the name of a mounted file as written in the user's source line, or else its name on the server. Returns an
 /// empty string for a folder.
-QString nameOf(const deploy::Reading& reading, const deploy::File& file)
+QString mountedFileName(const deploy::DeploymentInput& input, const deploy::ServerFile& file)
 {
     constexpr qsizetype lineMax = 1000;
-    auto inServer = fileIn(lastPartOf(file.path));
-    const auto text = reading.files.find(file.mount.file);
-    if (inServer.isEmpty() || text == reading.files.end() || file.mount.line < 1)
-        return inServer;
-    const auto line = QString::fromStdString(text->second).section(u'\n', file.mount.line - 1, file.mount.line - 1);
-    const auto written = fileIn(line.left(lineMax).mid(file.mount.column - 1));
-    return written.isEmpty() ? inServer : written;
+    auto nameOnServer = firstConfigFileName(pathFileName(file.path));
+    const auto text = input.files.find(file.mountLocation.file);
+    if (nameOnServer.isEmpty() || text == input.files.end() || file.mountLocation.line < 1)
+        return nameOnServer;
+    const auto line =
+        QString::fromStdString(text->second).section(u'\n', file.mountLocation.line - 1, file.mountLocation.line - 1);
+    const auto written = firstConfigFileName(line.left(lineMax).mid(file.mountLocation.column - 1));
+    return written.isEmpty() ? nameOnServer : written;
 }
 
-QStringList of(const deploy::Reading& reading, const deploy::Server& server)
+QStringList missingFilesOfServer(const deploy::DeploymentInput& input, const deploy::DeployedServer& server)
 {
     QStringList out;
     for (const auto& file : server.files)
         if (!file.document.known)
-            out << nameOf(reading, file);
-    const auto addUnlessMounted = [&](const deploy::Text& path) {
-        const auto name = lastPartOf(path.value);
-        const auto isIt = [&](const deploy::File& file) { return lastPartOf(file.path) == name; };
-        if (path.known && !name.contains(u'*') && std::ranges::none_of(server.files, isIt))
+            out << mountedFileName(input, file);
+    const auto addUnlessMounted = [&](const deploy::SourceValue& path) {
+        const auto name = pathFileName(path.value);
+        const auto hasSameName = [&](const deploy::ServerFile& file) { return pathFileName(file.path) == name; };
+        if (path.known && !name.contains(u'*') && std::ranges::none_of(server.files, hasSameName))
             out << name;
     };
-    const auto* given = server.flag("config.file");
-    const auto mayHoldIt = [&](const deploy::File& mounted) {
-        return !mounted.document.known && !deploy::below(deploy::tidyPath(mounted.path), given->value).empty();
+    const auto* configFlag = server.flag("config.file");
+    const auto mayContainConfig = [&](const deploy::ServerFile& mounted) {
+        return !mounted.document.known &&
+            !deploy::relativeToFolder(deploy::normalizePath(mounted.path), configFlag->value).empty();
     };
-    if (given != nullptr && !server.prometheus && !server.alertmanager &&
-        (server.image.empty() || std::ranges::any_of(server.files, mayHoldIt))) // otherwise the image supplies the file
-        addUnlessMounted(*given);
+    if (configFlag != nullptr && !server.prometheus && !server.alertmanager &&
+        // otherwise the image supplies the file
+        (server.image.empty() || std::ranges::any_of(server.files, mayContainConfig)))
+        addUnlessMounted(*configFlag);
     if (server.prometheus && !server.prometheus->areRulesKnown)
         std::ranges::for_each(server.prometheus->ruleFiles, addUnlessMounted);
     return out;
 }
 
-} // namespace missing_files
+} // namespace
 
-QStringList missingFiles(const deploy::Reading& reading)
+QStringList missingFiles(const deploy::DeploymentInput& input)
 {
     QStringList out;
-    for (const auto& server : reading.deployment.servers)
-        if (server.kind != deploy::Kind::Other && !server.isOperated && reading.alone.contains(server.place.file))
-            out << missing_files::of(reading, server);
+    for (const auto& server : input.deployment.servers)
+        if (server.kind != deploy::ServerKind::Other && !server.isOperatorManaged &&
+            input.individualFiles.contains(server.location.file))
+            out << missingFilesOfServer(input, server);
     out.removeAll(QString());
     out.removeDuplicates();
     out.sort();

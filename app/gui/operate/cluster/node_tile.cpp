@@ -16,78 +16,78 @@ NodeTile::NodeTile(lab::NodeKind kind, QWidget* parent)
     : QToolButton(parent)
     , m_kind(kind)
 {
-    setObjectName(QStringLiteral("add:") + QString::fromUtf8(lab::kindOf(kind).word));
-    setText(kindText(kind));
+    setObjectName(QStringLiteral("add:") + QString::fromUtf8(lab::kindOf(kind).keyword));
+    setText(nodeKindLabel(kind));
     setAccessibleName(tr("Add a node: %1").arg(text()));
     setToolTip(tr("Click it, or drag it into the picture"));
     setToolButtonStyle(Qt::ToolButtonTextUnderIcon);
     setProperty("kind", "tile");
     setFocusPolicy(Qt::StrongFocus);
-    Touch::keepDrags(*this);
+    TouchGestures::disableDragScrolling(*this);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    connect(this, &QToolButton::clicked, this, [this] { Q_EMIT wanted(m_kind); });
-    connect(&Theme::instance(), &Theme::changed, this, &NodeTile::dress);
-    dress();
+    connect(this, &QToolButton::clicked, this, [this] { Q_EMIT addRequested(m_kind); });
+    connect(&Theme::instance(), &Theme::changed, this, &NodeTile::applyTheme);
+    applyTheme();
 }
 
-void NodeTile::dress()
+void NodeTile::applyTheme()
 {
     constexpr double side = 2; // in multiples of the font size
     const int pixels = qRound(side * Theme::letter());
     setFont(Theme::font(0.88));
-    setIcon(QIcon(kindPixmap(m_kind, pixels)));
+    setIcon(QIcon(nodeKindPixmap(m_kind, pixels)));
     setStyleSheet(QStringLiteral("qproperty-iconSize: %1px; padding: 4px 1px;").arg(pixels));
     setMinimumWidth(QFontMetrics(font()).horizontalAdvance(text()) + 4); // Qt 6.8 would make it narrower
 }
 
 void NodeTile::mousePressEvent(QMouseEvent* event)
 {
-    m_pressedAt = event->pos();
+    m_pressPos = event->pos();
     QToolButton::mousePressEvent(event);
 }
 
 /// Implements dragging without QDrag, which blocks until the drop. The drag never leaves this window.
 void NodeTile::mouseMoveEvent(QMouseEvent* event)
 {
-    const bool isFar = (event->pos() - m_pressedAt).manhattanLength() >= QApplication::startDragDistance();
-    if (!(event->buttons() & Qt::LeftButton) || (!m_dragged && !isFar))
+    const bool exceedsDragDistance = (event->pos() - m_pressPos).manhattanLength() >= QApplication::startDragDistance();
+    if (!(event->buttons() & Qt::LeftButton) || (!m_dragIcon && !exceedsDragDistance))
         return QToolButton::mouseMoveEvent(event);
-    if (!m_dragged) {
+    if (!m_dragIcon) {
         setDown(false); // cancel the click
-        m_dragged = new QLabel(window());
-        m_dragged->setAttribute(Qt::WA_TransparentForMouseEvents);
-        m_dragged->setPixmap(icon().pixmap(iconSize()));
-        m_dragged->adjustSize();
-        m_dragged->show();
+        m_dragIcon = new QLabel(window());
+        m_dragIcon->setAttribute(Qt::WA_TransparentForMouseEvents);
+        m_dragIcon->setPixmap(icon().pixmap(iconSize()));
+        m_dragIcon->adjustSize();
+        m_dragIcon->show();
     }
-    const auto at = mapTo(window(), event->pos());
-    m_dragged->move(at - m_dragged->rect().center());
-    auto* under = window()->childAt(at);
-    while (under && !qobject_cast<TopologyView*>(under))
-        under = under->parentWidget();
-    dragOver(qobject_cast<TopologyView*>(under));
+    const auto windowPos = mapTo(window(), event->pos());
+    m_dragIcon->move(windowPos - m_dragIcon->rect().center());
+    auto* widget = window()->childAt(windowPos);
+    while (widget && !qobject_cast<TopologyView*>(widget))
+        widget = widget->parentWidget();
+    setDropTarget(qobject_cast<TopologyView*>(widget));
 }
 
-void NodeTile::dragOver(TopologyView* picture)
+void NodeTile::setDropTarget(TopologyView* view)
 {
-    if (picture == m_over)
+    if (view == m_dropTarget)
         return;
-    if (m_over)
-        m_over->setDropWanted(false);
-    m_over = picture;
-    if (m_over)
-        m_over->setDropWanted(true);
+    if (m_dropTarget)
+        m_dropTarget->setDropHighlight(false);
+    m_dropTarget = view;
+    if (m_dropTarget)
+        m_dropTarget->setDropHighlight(true);
 }
 
 void NodeTile::mouseReleaseEvent(QMouseEvent* event)
 {
-    if (!m_dragged)
+    if (!m_dragIcon)
         return QToolButton::mouseReleaseEvent(event);
-    delete m_dragged;
-    const bool isWanted = m_over != nullptr;
-    dragOver(nullptr);
-    if (isWanted)
-        Q_EMIT wanted(m_kind);
+    delete m_dragIcon;
+    const bool isDropped = m_dropTarget != nullptr;
+    setDropTarget(nullptr);
+    if (isDropped)
+        Q_EMIT addRequested(m_kind);
 }
 
 } // namespace halab::app

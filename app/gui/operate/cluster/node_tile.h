@@ -19,7 +19,7 @@ public:
     explicit NodeTile(lab::NodeKind kind, QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void wanted(halab::lab::NodeKind kind);
+    void addRequested(halab::lab::NodeKind kind);
 
 protected:
     void mousePressEvent(QMouseEvent* event) override;
@@ -27,13 +27,13 @@ protected:
     void mouseReleaseEvent(QMouseEvent* event) override;
 
 private:
-    void dress();
-    void dragOver(TopologyView* picture);
+    void applyTheme();
+    void setDropTarget(TopologyView* view);
 
     lab::NodeKind m_kind;
-    QPoint m_pressedAt;
-    QPointer<QLabel> m_dragged; ///< follows the pointer during a drag
-    QPointer<TopologyView> m_over;
+    QPoint m_pressPos;
+    QPointer<QLabel> m_dragIcon; ///< follows the pointer during a drag
+    QPointer<TopologyView> m_dropTarget;
 };
 
 } // namespace halab::app

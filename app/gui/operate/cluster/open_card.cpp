@@ -21,73 +21,73 @@ OpenCard::OpenCard(QWidget* parent)
     column->setContentsMargins(24, 18, 24, 18);
     column->setSpacing(3);
     m_title = new QLabel(tr("Open your own files"), this);
-    auto* about = new WrapLabel(this);
-    about->setText(tr("HA Lab starts the cluster that they describe, on this machine only."));
-    about->setProperty("role", "muted");
+    auto* description = new WrapLabel(this);
+    description->setText(tr("HA Lab starts the cluster that they describe, on this machine only."));
+    description->setProperty("role", "muted");
     column->addWidget(m_title);
-    column->addWidget(about);
+    column->addWidget(description);
     column->addSpacing(12);
-    column->addWidget(makeField(), 1);
+    column->addWidget(makeDropArea(), 1);
     column->addSpacing(12);
-    column->addWidget(makePromises());
-    connect(&Theme::instance(), &Theme::changed, this, &OpenCard::dress);
-    offer({});
-    complain({}, {});
-    dress();
+    column->addWidget(makeAssurances());
+    connect(&Theme::instance(), &Theme::changed, this, &OpenCard::applyTheme);
+    showDropHint({});
+    showError({}, {});
+    applyTheme();
 }
 
-QWidget* OpenCard::makeField()
+QWidget* OpenCard::makeDropArea()
 {
-    m_field = new QFrame(this);
-    m_field->setObjectName(QStringLiteral("dropField"));
-    auto* column = new QVBoxLayout(m_field);
+    m_dropArea = new QFrame(this);
+    m_dropArea->setObjectName(QStringLiteral("dropField"));
+    auto* column = new QVBoxLayout(m_dropArea);
     column->setContentsMargins(18, 18, 18, 18);
     column->setSpacing(8);
-    m_picture = new QLabel(m_field);
-    m_invitation = new WrapLabel(m_field);
-    m_invitation->setObjectName(QStringLiteral("invitation"));
-    m_names = new WrapLabel(m_field);
-    m_names->setProperty("role", "muted");
-    m_names->setText(QStringLiteral("compose.yaml\nprometheus.yml  alertmanager.yml  rules.yml"));
-    for (auto* label : {m_picture, static_cast<QLabel*>(m_invitation), static_cast<QLabel*>(m_names)})
+    m_icon = new QLabel(m_dropArea);
+    m_dropPrompt = new WrapLabel(m_dropArea);
+    m_dropPrompt->setObjectName(QStringLiteral("invitation"));
+    m_supportedFilesLabel = new WrapLabel(m_dropArea);
+    m_supportedFilesLabel->setProperty("role", "muted");
+    m_supportedFilesLabel->setText(QStringLiteral("compose.yaml\nprometheus.yml  alertmanager.yml  rules.yml"));
+    for (auto* label : {m_icon, static_cast<QLabel*>(m_dropPrompt), static_cast<QLabel*>(m_supportedFilesLabel)})
         label->setAlignment(Qt::AlignCenter);
-    m_complaint = new QFrame(m_field);
-    m_complaint->setProperty("card", "alert");
-    auto* said = new QVBoxLayout(m_complaint);
-    said->setContentsMargins(14, 10, 14, 10);
-    said->setSpacing(3);
-    m_complaintTitle = new WrapLabel(m_complaint);
-    m_complaintTitle->setProperty("role", "title");
-    m_why = new WrapLabel(m_complaint);
-    m_why->setObjectName(QStringLiteral("openError"));
-    m_why->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    said->addWidget(m_complaintTitle);
-    said->addWidget(m_why);
+    m_errorBox = new QFrame(m_dropArea);
+    m_errorBox->setProperty("card", "alert");
+    auto* errorLayout = new QVBoxLayout(m_errorBox);
+    errorLayout->setContentsMargins(14, 10, 14, 10);
+    errorLayout->setSpacing(3);
+    m_errorTitle = new WrapLabel(m_errorBox);
+    m_errorTitle->setProperty("role", "title");
+    m_errorReason = new WrapLabel(m_errorBox);
+    m_errorReason->setObjectName(QStringLiteral("openError"));
+    m_errorReason->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    errorLayout->addWidget(m_errorTitle);
+    errorLayout->addWidget(m_errorReason);
     auto* buttons = new QHBoxLayout;
     buttons->setSpacing(8);
-    m_files = new QPushButton(tr("Choose files…"), m_field);
-    m_files->setObjectName(QStringLiteral("chooseFiles"));
-    m_files->setToolTip(tr("Ctrl+O"));
-    m_folder = new QPushButton(tr("Choose a folder…"), m_field);
-    m_folder->setObjectName(QStringLiteral("chooseFolder"));
+    m_filesButton = new QPushButton(tr("Choose files…"), m_dropArea);
+    m_filesButton->setObjectName(QStringLiteral("chooseFiles"));
+    m_filesButton->setToolTip(tr("Ctrl+O"));
+    m_folderButton = new QPushButton(tr("Choose a folder…"), m_dropArea);
+    m_folderButton->setObjectName(QStringLiteral("chooseFolder"));
     buttons->addStretch(1);
-    buttons->addWidget(m_files);
-    buttons->addWidget(m_folder);
+    buttons->addWidget(m_filesButton);
+    buttons->addWidget(m_folderButton);
     buttons->addStretch(1);
     column->addStretch(1);
-    column->addWidget(m_picture);
-    column->addWidget(m_invitation);
-    column->addWidget(m_names);
-    column->addWidget(m_complaint);
+    column->addWidget(m_icon);
+    column->addWidget(m_dropPrompt);
+    column->addWidget(m_supportedFilesLabel);
+    column->addWidget(m_errorBox);
     column->addSpacing(4);
     column->addLayout(buttons);
     column->addStretch(1);
-    connect(m_files, &QPushButton::clicked, this, &OpenCard::filesWanted);
-    connect(m_folder, &QPushButton::clicked, this, &OpenCard::folderWanted);
-    return m_field;
+    connect(m_filesButton, &QPushButton::clicked, this, &OpenCard::chooseFilesRequested);
+    connect(m_folderButton, &QPushButton::clicked, this, &OpenCard::chooseFolderRequested);
+    return m_dropArea;
 }
 
-QWidget* OpenCard::makePromises()
+QWidget* OpenCard::makeAssurances()
 {
     auto* box = new QWidget(this);
     auto* column = new QVBoxLayout(box);
@@ -98,52 +98,52 @@ QWidget* OpenCard::makePromises()
              tr("HA Lab lists mistakes that prevent high availability, with file and line.")}) {
         auto* row = new QHBoxLayout;
         row->setSpacing(10);
-        auto* tick = new QLabel(box);
-        auto* promise = new WrapLabel(box);
-        promise->setText(text);
-        row->addWidget(tick, 0, Qt::AlignTop);
-        row->addWidget(promise, 1);
+        auto* checkMark = new QLabel(box);
+        auto* label = new WrapLabel(box);
+        label->setText(text);
+        row->addWidget(checkMark, 0, Qt::AlignTop);
+        row->addWidget(label, 1);
         column->addLayout(row);
-        m_ticks << tick;
+        m_checkMarks << checkMark;
     }
     return box;
 }
 
-void OpenCard::offer(const QString& what)
+void OpenCard::showDropHint(const QString& name)
 {
-    m_isOffered = !what.isEmpty();
-    m_invitation->setText(m_isOffered ? what : tr("Drop files or a folder here"));
-    dress();
+    m_isDragActive = !name.isEmpty();
+    m_dropPrompt->setText(m_isDragActive ? name : tr("Drop files or a folder here"));
+    applyTheme();
 }
 
-void OpenCard::complain(const QString& title, const QString& why)
+void OpenCard::showError(const QString& title, const QString& reason)
 {
-    m_complaintTitle->setText(title);
-    m_why->setText(breakable(shownText(why)));
-    m_complaint->setVisible(!why.isEmpty());
-    m_picture->setVisible(why.isEmpty());
-    m_names->setVisible(why.isEmpty());
+    m_errorTitle->setText(title);
+    m_errorReason->setText(addBreakHints(sanitizeText(reason)));
+    m_errorBox->setVisible(!reason.isEmpty());
+    m_icon->setVisible(reason.isEmpty());
+    m_supportedFilesLabel->setVisible(reason.isEmpty());
 }
 
-QString OpenCard::complaint() const
+QString OpenCard::errorText() const
 {
-    return m_complaint->isHidden() ? QString() : m_why->text().remove(QChar(0x200B));
+    return m_errorBox->isHidden() ? QString() : m_errorReason->text().remove(QChar(0x200B));
 }
 
-void OpenCard::dress()
+void OpenCard::applyTheme()
 {
-    constexpr int pictureSide = 40, tickSide = 15;
+    constexpr int iconSize = 40, checkMarkSize = 15;
     const auto& colors = Theme::instance().colors();
     m_title->setFont(Theme::font(1.3, QFont::DemiBold));
-    m_invitation->setFont(Theme::font(1.1, QFont::DemiBold));
-    m_names->setFont(Theme::mono(0.95));
-    m_field->setStyleSheet(QStringLiteral("QFrame#dropField { background:%1; border:%2 %3; border-radius:10px; }")
-                               .arg((m_isOffered ? colors.accentSoft : colors.canvas).name(),
-                                   m_isOffered ? QStringLiteral("2px solid") : QStringLiteral("1px dashed"),
-                                   (m_isOffered ? colors.accent : colors.muted).name()));
-    m_picture->setPixmap(symbolPixmap(Symbol::Into, colors.accentText, atTextSize(pictureSide)));
-    for (auto* tick : m_ticks)
-        tick->setPixmap(symbolPixmap(Symbol::Check, colors.ok, atTextSize(tickSide)));
+    m_dropPrompt->setFont(Theme::font(1.1, QFont::DemiBold));
+    m_supportedFilesLabel->setFont(Theme::mono(0.95));
+    m_dropArea->setStyleSheet(QStringLiteral("QFrame#dropField { background:%1; border:%2 %3; border-radius:10px; }")
+                                  .arg((m_isDragActive ? colors.accentSoft : colors.canvas).name(),
+                                      m_isDragActive ? QStringLiteral("2px solid") : QStringLiteral("1px dashed"),
+                                      (m_isDragActive ? colors.accent : colors.muted).name()));
+    m_icon->setPixmap(symbolPixmap(Symbol::Into, colors.accentText, scaledToFont(iconSize)));
+    for (auto* checkMark : m_checkMarks)
+        checkMark->setPixmap(symbolPixmap(Symbol::Check, colors.ok, scaledToFont(checkMarkSize)));
 }
 
 } // namespace halab::app

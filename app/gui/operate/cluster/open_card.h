@@ -19,33 +19,33 @@ public:
     explicit OpenCard(QWidget* parent = nullptr);
 
     /// Shows the name of what is being dragged. An empty name restores the normal prompt.
-    void offer(const QString& what);
+    void showDropHint(const QString& name);
     /// Shows why the files couldn't be opened. Empty strings hide the error.
-    void complain(const QString& title, const QString& why);
-    QString complaint() const;
-    QPushButton* filesButton() const { return m_files; }
+    void showError(const QString& title, const QString& reason);
+    QString errorText() const;
+    QPushButton* filesButton() const { return m_filesButton; }
 
 Q_SIGNALS:
-    void filesWanted();
-    void folderWanted();
+    void chooseFilesRequested();
+    void chooseFolderRequested();
 
 private:
-    QWidget* makeField();
-    QWidget* makePromises();
-    void dress();
+    QWidget* makeDropArea();
+    QWidget* makeAssurances();
+    void applyTheme();
 
-    QFrame* m_field = nullptr;
+    QFrame* m_dropArea = nullptr;
     QLabel* m_title = nullptr;
-    QLabel* m_picture = nullptr;
-    WrapLabel* m_invitation = nullptr;
-    WrapLabel* m_names = nullptr;
-    QFrame* m_complaint = nullptr;
-    WrapLabel* m_complaintTitle = nullptr;
-    WrapLabel* m_why = nullptr;
-    QPushButton* m_files = nullptr;
-    QPushButton* m_folder = nullptr;
-    QList<QLabel*> m_ticks;
-    bool m_isOffered = false;
+    QLabel* m_icon = nullptr;
+    WrapLabel* m_dropPrompt = nullptr;
+    WrapLabel* m_supportedFilesLabel = nullptr;
+    QFrame* m_errorBox = nullptr;
+    WrapLabel* m_errorTitle = nullptr;
+    WrapLabel* m_errorReason = nullptr;
+    QPushButton* m_filesButton = nullptr;
+    QPushButton* m_folderButton = nullptr;
+    QList<QLabel*> m_checkMarks;
+    bool m_isDragActive = false;
 };
 
 } // namespace halab::app

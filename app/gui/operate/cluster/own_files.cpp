@@ -20,15 +20,15 @@
 
 namespace halab::app {
 
-namespace own_files {
+namespace {
 
 /// The translation context for this file.
-struct FilesText {
+struct OwnFilesTr {
     Q_DECLARE_TR_FUNCTIONS(OwnFiles)
 };
 
 /// Returns the deepest folder that contains all of `paths`.
-QString commonFolder(const QStringList& paths)
+QString commonAncestorFolder(const QStringList& paths)
 {
     QString common;
     for (const auto& path : paths) {
@@ -42,66 +42,68 @@ QString commonFolder(const QStringList& paths)
     return common;
 }
 
-std::size_t startOf(const std::string& text, const deploy::Place& place)
+std::size_t byteOffsetOf(const std::string& text, const SourceLocation& location)
 {
-    std::size_t at = 0;
-    for (int line = 1; line < place.line && at != std::string::npos; ++line) {
-        at = text.find('\n', at);
-        at = at == std::string::npos ? at : at + 1;
+    std::size_t offset = 0;
+    for (int line = 1; line < location.line && offset != std::string::npos; ++line) {
+        offset = text.find('\n', offset);
+        offset = offset == std::string::npos ? offset : offset + 1;
     }
-    for (int column = 1; column < place.column && at < text.size(); ++column)
-        at += decodeUtf8(std::string_view(text).substr(at)).size;
-    return std::min(at, text.size());
+    for (int column = 1; column < location.column && offset < text.size(); ++column)
+        offset += decodeUtf8(std::string_view(text).substr(offset)).size;
+    return std::min(offset, text.size());
 }
 
-} // namespace own_files
+} // namespace
 
 Result<OwnFiles> OwnFiles::read(const QStringList& paths)
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
-    const auto common = own_files::commonFolder(paths);
+    const auto common = commonAncestorFolder(paths);
     const auto folder = common.toStdString();
-    std::vector<std::string> wanted;
+    std::vector<std::string> absolutePaths;
     for (const auto& path : paths)
-        wanted.push_back(QFileInfo(path).absoluteFilePath().toStdString());
-    auto files = deploy::collectFiles(disk, wanted);
+        absolutePaths.push_back(QFileInfo(path).absoluteFilePath().toStdString());
+    auto files = deploy::collectFiles(disk, absolutePaths);
     HALAB_TRY(files);
 
-    deploy::addNamedFiles(disk, folder, *files);
+    deploy::addReferencedFiles(disk, folder, *files);
 
     OwnFiles out;
     out.m_folder = common;
     out.m_title = QFileInfo(paths.value(0)).fileName();
     if (paths.size() > 1)
-        out.m_title = own_files::FilesText::tr("%1 and %2 more").arg(out.m_title).arg(paths.size() - 1);
+        out.m_title = OwnFilesTr::tr("%1 and %2 more").arg(out.m_title).arg(paths.size() - 1);
     for (auto& [name, text] : files->texts) {
-        const auto shorter = deploy::below(folder, name);
-        out.m_texts.emplace(shorter.empty() ? name : std::string(shorter), std::move(text));
+        const auto relativePath = deploy::relativeToFolder(folder, name);
+        out.m_texts.emplace(relativePath.empty() ? name : std::string(relativePath), std::move(text));
     }
     for (const auto& name : files->unread)
-        out.m_unread.emplace(deploy::below(folder, name));
-    for (const auto& name : files->alone)
-        out.m_alone.emplace(deploy::below(folder, name));
-    HALAB_TRY(out.look());
-    const auto isOurs = [](const deploy::Server& one) { return one.kind != deploy::Kind::Other; };
-    if (std::ranges::any_of(out.deployment().servers, isOurs))
+        out.m_unread.emplace(deploy::relativeToFolder(folder, name));
+    for (const auto& name : files->individualFiles)
+        out.m_alone.emplace(deploy::relativeToFolder(folder, name));
+    HALAB_TRY(out.analyze());
+    const auto isMonitoringServer = [](const deploy::DeployedServer& server) {
+        return server.kind != deploy::ServerKind::Other;
+    };
+    if (std::ranges::any_of(out.deployment().servers, isMonitoringServer))
         return out;
-    if (!out.m_reading.errors.empty())
-        return tl::unexpected(out.m_reading.errors.front());
+    if (!out.m_input.errors.empty())
+        return tl::unexpected(out.m_input.errors.front());
     for (const auto& [name, text] : out.m_texts) // invalid YAML yields no server, so report its parse error
         if (name.ends_with(".yml") || name.ends_with(".yaml"))
             if (auto loaded = yaml::load(text, name, yaml::Dialect::GoV2); !loaded)
                 return tl::unexpected(std::move(loaded).error());
-    return fail(ErrorKind::InvalidInput, deploy::whyNothingIsThere(out.m_reading));
+    return fail(ErrorKind::InvalidInput, deploy::explainNoServers(out.m_input));
 }
 
-Result<OwnFiles> OwnFiles::ofLab(std::map<std::string, std::string> files)
+Result<OwnFiles> OwnFiles::fromLabFiles(std::map<std::string, std::string> files)
 {
     OwnFiles out;
     out.m_isLab = true;
     out.m_texts = std::move(files);
-    HALAB_TRY(out.look());
+    HALAB_TRY(out.analyze());
     return out;
 }
 
@@ -109,67 +111,70 @@ Result<deploy::ClusterFiles> OwnFiles::cluster() const
 {
     if (m_isLab)
         return deploy::ClusterFiles{.files = m_texts, .notes = {}};
-    const auto one = deploy::oneDeploymentOf(m_reading);
-    HALAB_TRY(one);
-    return deploy::clusterOf(*one, m_title.toStdString());
+    const auto selected = deploy::selectDeploymentVariant(m_input);
+    HALAB_TRY(selected);
+    return deploy::makeClusterFiles(*selected, m_title.toStdString());
 }
 
-Status OwnFiles::lookAtLab()
+Status OwnFiles::analyzeLab()
 {
-    const std::string folder = "/cluster", inside = folder + "/";
+    const std::string folder = "/cluster", prefix = folder + "/";
     const auto world = makeSimulatedWorld();
     auto& disk = world->addHost({.name = "reader", .publishedPorts = {}, .mountedFiles = {}}).disk();
-    m_reading = {};
+    m_input = {};
     for (const auto& [path, text] : m_texts) {
-        HALAB_TRY(disk.replace(inside + path, text));
-        m_reading.files[inside + path] = text; // the linter needs the text for suppression comments
+        HALAB_TRY(disk.replace(prefix + path, text));
+        m_input.files[prefix + path] = text; // the linter needs the text for suppression comments
     }
     auto deployment = deploy::readLabFolder(disk, folder);
     HALAB_TRY(deployment);
-    m_reading.deployment = std::move(*deployment);
-    m_findings = deploy::lint::check(m_reading);
-    const auto shorten = [&](deploy::Place& place) {
-        if (place.file.starts_with(inside))
-            place.file.erase(0, inside.size());
+    m_input.deployment = std::move(*deployment);
+    m_findings = deploy::lint::checkDeployment(m_input);
+    const auto makeRelative = [&](SourceLocation& location) {
+        if (location.file.starts_with(prefix))
+            location.file.erase(0, prefix.size());
     };
     for (auto& finding : m_findings) {
-        shorten(finding.place);
+        makeRelative(finding.location);
         if (finding.repair)
-            shorten(finding.repair->place);
+            makeRelative(finding.repair->location);
     }
     return {};
 }
 
-Status OwnFiles::look()
+Status OwnFiles::analyze()
 {
     if (m_isLab)
-        return lookAtLab();
-    m_reading = deploy::readDeployment(deploy::Files{.texts = m_texts, .unread = m_unread, .alone = m_alone});
-    m_findings = deploy::lint::check(m_reading);
+        return analyzeLab();
+    m_input =
+        deploy::readDeployment(deploy::InputFiles{.texts = m_texts, .unread = m_unread, .individualFiles = m_alone});
+    m_findings = deploy::lint::checkDeployment(m_input);
     return {};
 }
 
-Status OwnFiles::mend(const deploy::lint::Finding& finding)
+Status OwnFiles::applyRepair(const deploy::lint::CheckFinding& finding)
 {
     if (!finding.repair)
         return fail(ErrorKind::InvalidInput, "there is no certain repair for this");
     // An earlier repair may have moved it to another line.
-    const auto isIt = [&](const deploy::lint::Finding& one) {
-        return one.rule == finding.rule && one.place.file == finding.place.file && one.message == finding.message;
+    const auto isSameFinding = [&](const deploy::lint::CheckFinding& candidate) {
+        return candidate.rule == finding.rule && candidate.location.file == finding.location.file &&
+            candidate.message == finding.message;
     };
-    auto now = std::ranges::find_if(
-        m_findings, [&](const deploy::lint::Finding& one) { return isIt(one) && one.place == finding.place; });
-    if (now == m_findings.end())
-        now = std::ranges::find_if(m_findings, isIt);
-    if (now == m_findings.end() || !now->repair)
-        return fail(ErrorKind::InvalidInput, finding.place.file + " has no such mistake any more");
-    const auto [place, before, after] = *now->repair;
-    const auto file = m_texts.find(place.file);
-    const auto at = file == m_texts.end() ? 0 : own_files::startOf(file->second, place);
-    if (file == m_texts.end() || file->second.compare(at, before.size(), before) != 0)
-        return fail(ErrorKind::InvalidInput, place.file + " reads otherwise by now");
-    file->second.replace(at, before.size(), after);
-    return look();
+    auto current = std::ranges::find_if(m_findings, [&](const deploy::lint::CheckFinding& candidate) {
+        return isSameFinding(candidate) && candidate.location == finding.location;
+    });
+    if (current == m_findings.end())
+        current = std::ranges::find_if(m_findings, isSameFinding);
+    if (current == m_findings.end() || !current->repair)
+        return fail(ErrorKind::InvalidInput, finding.location.file + " has no such mistake any more");
+    const auto [location, before, after] = *current->repair;
+    const auto file = m_texts.find(location.file);
+    const auto offset = file == m_texts.end() ? 0 : byteOffsetOf(file->second, location);
+    if (file == m_texts.end() || file->second.compare(offset, before.size(), before) != 0)
+        return fail(ErrorKind::InvalidInput, location.file + " reads otherwise by now");
+    file->second.replace(offset, before.size(), after);
+    return analyze();
 }
 
 QString labFolderOf(const QString& path)
@@ -181,46 +186,47 @@ QString labFolderOf(const QString& path)
     return info.fileName() == lab && info.exists() ? info.absolutePath() : QString();
 }
 
-QString openableText(const QStringList& paths)
+QString dropHintText(const QStringList& paths)
 {
-    static constexpr std::array endings{"yml", "yaml", "sh", "service", "json", "env", "conf", "zip"};
-    constexpr int lookedAtMax = 400;
+    static constexpr std::array extensions{"yml", "yaml", "sh", "service", "json", "env", "conf", "zip"};
+    constexpr int entriesMax = 400;
     if (paths.isEmpty())
         return {};
-    const auto mayTell = [](const QFileInfo& file) {
+    const auto hasSupportedExtension = [](const QFileInfo& file) {
         return std::ranges::any_of(
-            endings, [&](const char* one) { return file.suffix().toLower() == QLatin1String(one); });
+            extensions, [&](const char* extension) { return file.suffix().toLower() == QLatin1String(extension); });
     };
     for (const auto& path : paths) {
         const QFileInfo info(path);
         if (!labFolderOf(path).isEmpty())
-            return own_files::FilesText::tr("Open the lab %1").arg(shownLine(QFileInfo(labFolderOf(path)).fileName()));
-        if (!info.exists() || (!info.isDir() && !mayTell(info)))
+            return OwnFilesTr::tr("Open the lab %1").arg(sanitizeLine(QFileInfo(labFolderOf(path)).fileName()));
+        if (!info.exists() || (!info.isDir() && !hasSupportedExtension(info)))
             return {};
         if (!info.isDir())
             continue;
-        const auto inside =
-            QDir(path).entryInfoList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot).mid(0, lookedAtMax);
-        if (std::ranges::none_of(inside, [&](const QFileInfo& one) { return one.isDir() || mayTell(one); }))
+        const auto entries =
+            QDir(path).entryInfoList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot).mid(0, entriesMax);
+        if (std::ranges::none_of(
+                entries, [&](const QFileInfo& entry) { return entry.isDir() || hasSupportedExtension(entry); }))
             return {};
     }
-    const auto name = shownLine(QFileInfo(paths.front()).fileName());
+    const auto name = sanitizeLine(QFileInfo(paths.front()).fileName());
     if (QFileInfo(paths.front()).isDir())
-        return own_files::FilesText::tr("Open the folder %1").arg(name);
-    if (paths.size() == 1 && isNamedLikeAZip(name.toStdString()))
-        return own_files::FilesText::tr("Open the files in %1").arg(name);
-    return paths.size() == 1 ? own_files::FilesText::tr("Open %1 and the files that it refers to").arg(name)
-                             : own_files::FilesText::tr("Open %1 and %2 more").arg(name).arg(paths.size() - 1);
+        return OwnFilesTr::tr("Open the folder %1").arg(name);
+    if (paths.size() == 1 && hasZipExtension(name.toStdString()))
+        return OwnFilesTr::tr("Open the files in %1").arg(name);
+    return paths.size() == 1 ? OwnFilesTr::tr("Open %1 and the files that it refers to").arg(name)
+                             : OwnFilesTr::tr("Open %1 and %2 more").arg(name).arg(paths.size() - 1);
 }
 
-QString countedText(int prometheus, int alertmanagers)
+QString serverCountsText(int prometheus, int alertmanagers)
 {
     QStringList parts;
     if (prometheus > 0)
-        parts << own_files::FilesText::tr("%1 Prometheus").arg(prometheus);
+        parts << OwnFilesTr::tr("%1 Prometheus").arg(prometheus);
     if (alertmanagers > 0)
-        parts << (alertmanagers == 1 ? own_files::FilesText::tr("1 Alertmanager")
-                                     : own_files::FilesText::tr("%1 Alertmanagers").arg(alertmanagers));
+        parts << (alertmanagers == 1 ? OwnFilesTr::tr("1 Alertmanager")
+                                     : OwnFilesTr::tr("%1 Alertmanagers").arg(alertmanagers));
     return parts.join(QStringLiteral(", "));
 }
 

@@ -27,40 +27,40 @@ public:
     static Result<OwnFiles> read(const QStringList& paths);
 
     /// Loads the generated lab files of a cluster that was built in HA Lab.
-    static Result<OwnFiles> ofLab(std::map<std::string, std::string> files);
+    static Result<OwnFiles> fromLabFiles(std::map<std::string, std::string> files);
     /// Returns true if this object was created by fromLabFiles().
     bool isLab() const { return m_isLab; }
 
     /// Serializes the files loaded by read(), so that they survive a reload of the browser tab.
-    QCborMap toRecord() const;
-    static Result<OwnFiles> fromRecord(const QCborMap& record);
+    QCborMap toCbor() const;
+    static Result<OwnFiles> fromCbor(const QCborMap& record);
 
     const std::map<std::string, std::string>& texts() const { return m_texts; } ///< by path relative to folder()
     const QString& folder() const { return m_folder; }
     QString title() const { return m_title; } ///< "compose.yaml", or the folder's name
 
-    const deploy::Reading& reading() const { return m_reading; }
-    const deploy::Deployment& deployment() const { return m_reading.deployment; }
-    const std::vector<deploy::lint::Finding>& findings() const { return m_findings; }
-    deploy::lint::Coverage coverage() const { return deploy::lint::coverageOf(m_reading); }
+    const deploy::DeploymentInput& input() const { return m_input; }
+    const deploy::Deployment& deployment() const { return m_input.deployment; }
+    const std::vector<deploy::lint::CheckFinding>& findings() const { return m_findings; }
+    deploy::lint::CheckCoverage coverage() const { return deploy::lint::coverageOf(m_input); }
 
     /// Applies a finding's repair to the in-memory text, then parses and lints everything again.
-    Status mend(const deploy::lint::Finding& finding);
+    Status applyRepair(const deploy::lint::CheckFinding& finding);
     /// Generates the lab files for the cluster that these files describe.
     Result<deploy::ClusterFiles> cluster() const;
 
 private:
     /// Parses m_texts and lints the result.
-    Status look();
-    Status lookAtLab();
+    Status analyze();
+    Status analyzeLab();
 
     QString m_folder, m_title;
     bool m_isLab = false;
     std::map<std::string, std::string> m_texts;
     /// files that weren't read, and files opened without their folder; see deploy::Files
     std::set<std::string> m_unread, m_alone;
-    deploy::Reading m_reading;
-    std::vector<deploy::lint::Finding> m_findings;
+    deploy::DeploymentInput m_input;
+    std::vector<deploy::lint::CheckFinding> m_findings;
 };
 
 /// Returns the lab folder if `path` is one or is its lab.yaml. Otherwise returns an empty string.
@@ -68,9 +68,9 @@ QString labFolderOf(const QString& path);
 
 /// Describes what dropping `paths` would do, such as "Open compose.yaml and 3 more". Returns an empty string if they
 /// can't be opened. Called during a drag, so it only examines file names.
-QString openableText(const QStringList& paths);
+QString dropHintText(const QStringList& paths);
 
 /// Formats the counts as "2 Prometheus, 3 Alertmanagers".
-QString countedText(int prometheus, int alertmanagers);
+QString serverCountsText(int prometheus, int alertmanagers);
 
 } // namespace halab::app

@@ -7,7 +7,7 @@
 
 namespace halab::app {
 
-QCborMap OwnFiles::toRecord() const
+QCborMap OwnFiles::toCbor() const
 {
     const auto listOf = [](const std::set<std::string>& names) {
         QCborArray list;
@@ -21,7 +21,7 @@ QCborMap OwnFiles::toRecord() const
     return {{"title", m_title}, {"texts", texts}, {"unread", listOf(m_unread)}, {"alone", listOf(m_alone)}};
 }
 
-Result<OwnFiles> OwnFiles::fromRecord(const QCborMap& record)
+Result<OwnFiles> OwnFiles::fromCbor(const QCborMap& record)
 {
     OwnFiles out;
     out.m_title = record.value(QLatin1String("title")).toString();
@@ -34,7 +34,7 @@ Result<OwnFiles> OwnFiles::fromRecord(const QCborMap& record)
         out.m_unread.insert(name.toString().toStdString());
     for (const QCborValue name : record.value(QLatin1String("alone")).toArray())
         out.m_alone.insert(name.toString().toStdString());
-    HALAB_TRY(out.look());
+    HALAB_TRY(out.analyze());
     return out;
 }
 

@@ -25,56 +25,56 @@ RecentCard::RecentCard(const RecentCluster& cluster, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 10, 8, 10);
     column->setSpacing(3);
-    const auto title = shownLine(cluster.title);
-    const auto when = whenText(cluster.when, QDateTime::currentDateTime());
-    const auto about = shownLine(cluster.about);
-    auto* head = new QHBoxLayout;
+    const auto title = sanitizeLine(cluster.title);
+    const auto when = relativeDateText(cluster.lastUsedAt, QDateTime::currentDateTime());
+    const auto summary = sanitizeLine(cluster.summary);
+    auto* header = new QHBoxLayout;
     m_title = new ElidedLabel(this);
     m_title->setText(title);
     auto* date = new QLabel(when, this);
     date->setProperty("role", "muted");
-    head->addWidget(m_title, 1);
-    head->addWidget(date);
-    head->addSpacing(8);
-    auto* what = new ElidedLabel(this);
-    what->setText(about);
-    what->setProperty("role", "muted");
-    auto* foot = new QHBoxLayout;
-    foot->setSpacing(6);
-    QStringList found;
-    const auto add = [&](int count, const QString& one, const QString& several, const char* meaning) {
+    header->addWidget(m_title, 1);
+    header->addWidget(date);
+    header->addSpacing(8);
+    auto* summaryLabel = new ElidedLabel(this);
+    summaryLabel->setText(summary);
+    summaryLabel->setProperty("role", "muted");
+    auto* footer = new QHBoxLayout;
+    footer->setSpacing(6);
+    QStringList chipTexts;
+    const auto add = [&](int count, const QString& singular, const QString& plural, const char* colorName) {
         if (count <= 0)
             return;
-        found << (count == 1 ? one : several.arg(count));
-        foot->addWidget(makeChip(found.back(), meaning));
+        chipTexts << (count == 1 ? singular : plural.arg(count));
+        footer->addWidget(makeChip(chipTexts.back(), colorName));
     };
     add(cluster.errors, tr("1 error"), tr("%1 errors"), "alert");
     add(cluster.warnings, tr("1 warning"), tr("%1 warnings"), "pending");
     add(cluster.hints, tr("1 hint"), tr("%1 hints"), "gossip");
-    if (cluster.isChecked && found.isEmpty())
+    if (cluster.isLinted && chipTexts.isEmpty())
         add(1, tr("no findings"), {}, "ok");
-    foot->addStretch(1);
-    m_menu = makeIconButton(this, "recentMenu", tr("Actions for %1").arg(title), {});
-    m_menu->setProperty("kind", "plain");
-    foot->addWidget(m_menu);
-    column->addLayout(head);
-    column->addWidget(what);
-    column->addLayout(foot);
+    footer->addStretch(1);
+    m_menuButton = makeIconButton(this, "recentMenu", tr("Actions for %1").arg(title), {});
+    m_menuButton->setProperty("kind", "plain");
+    footer->addWidget(m_menuButton);
+    column->addLayout(header);
+    column->addWidget(summaryLabel);
+    column->addLayout(footer);
     for (auto* label : findChildren<QLabel*>())
         label->setAttribute(Qt::WA_TransparentForMouseEvents); // the entire card is one button
-    setToolTip(wordsHere(shownText(cluster.paths.join(u'\n'))));
-    setAccessibleName((QStringList{title, about, when} + found).join(QStringLiteral(", ")));
-    connect(
-        m_menu, &QToolButton::clicked, this, [this] { openMenu(m_menu->mapToGlobal(QPoint(0, m_menu->height()))); });
-    connect(&Theme::instance(), &Theme::changed, this, &RecentCard::dress);
-    dress();
+    setToolTip(adaptTextForPlatform(sanitizeText(cluster.paths.join(u'\n'))));
+    setAccessibleName((QStringList{title, summary, when} + chipTexts).join(QStringLiteral(", ")));
+    connect(m_menuButton, &QToolButton::clicked, this,
+        [this] { openMenu(m_menuButton->mapToGlobal(QPoint(0, m_menuButton->height()))); });
+    connect(&Theme::instance(), &Theme::changed, this, &RecentCard::applyTheme);
+    applyTheme();
 }
 
-QLabel* RecentCard::makeChip(const QString& text, const char* meaning)
+QLabel* RecentCard::makeChip(const QString& text, const char* colorName)
 {
     auto* chip = new QLabel(text, this);
-    chip->setProperty("meaning", QString::fromLatin1(meaning));
-    m_chips << chip;
+    chip->setProperty("meaning", QString::fromLatin1(colorName));
+    m_severityChips << chip;
     return chip;
 }
 
@@ -83,23 +83,23 @@ void RecentCard::openMenu(const QPoint& globalPosition)
     auto* menu = new QMenu(this);
     menu->setObjectName(QStringLiteral("recentCardMenu"));
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    connect(menu->addAction(tr("&Remove from this list")), &QAction::triggered, this, &RecentCard::forgetWanted);
+    connect(menu->addAction(tr("&Remove from this list")), &QAction::triggered, this, &RecentCard::removeRequested);
     menu->popup(globalPosition);
 }
 
 void RecentCard::contextMenuEvent(QContextMenuEvent* event) { openMenu(event->globalPos()); }
 
-void RecentCard::dress()
+void RecentCard::applyTheme()
 {
     const auto& theme = Theme::instance();
     m_title->setFont(Theme::font(1.0, QFont::DemiBold));
-    m_menu->setIcon(symbolIcon(Symbol::More, theme.colors().muted));
-    for (auto* chip : m_chips) {
+    m_menuButton->setIcon(symbolIcon(Symbol::More, theme.colors().muted));
+    for (auto* chip : m_severityChips) {
         const auto color = theme.meaning(chip->property("meaning").toString());
-        const auto ground = theme.soft(color);
+        const auto background = theme.soft(color);
         chip->setFont(Theme::font(11.0 / 13, QFont::DemiBold));
         chip->setStyleSheet(QStringLiteral("color:%1; background:%2; border-radius:5px; padding:2px 7px;")
-                                .arg(theme.readable(color, ground).name(), ground.name()));
+                                .arg(theme.readable(color, background).name(), background.name()));
     }
     update();
 }
@@ -110,10 +110,11 @@ void RecentCard::paintEvent(QPaintEvent* /*event*/)
     const auto& colors = Theme::instance().colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const qreal line = hasFocus() ? 2 : 1;
-    painter.setPen(QPen(hasFocus() ? colors.accent : underMouse() ? colors.muted : colors.hairline, line));
+    const qreal lineWidth = hasFocus() ? 2 : 1;
+    painter.setPen(QPen(hasFocus() ? colors.accent : underMouse() ? colors.muted : colors.hairline, lineWidth));
     painter.setBrush(colors.panel);
-    painter.drawRoundedRect(QRectF(rect()).adjusted(line / 2, line / 2, -line / 2, -line / 2), radius, radius);
+    painter.drawRoundedRect(
+        QRectF(rect()).adjusted(lineWidth / 2, lineWidth / 2, -lineWidth / 2, -lineWidth / 2), radius, radius);
 }
 
 } // namespace halab::app

@@ -21,21 +21,21 @@ public:
     const RecentCluster& cluster() const { return m_cluster; }
 
 Q_SIGNALS:
-    void forgetWanted();
+    void removeRequested();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
     void contextMenuEvent(QContextMenuEvent* event) override;
 
 private:
-    QLabel* makeChip(const QString& text, const char* meaning);
+    QLabel* makeChip(const QString& text, const char* colorName);
     void openMenu(const QPoint& globalPosition);
-    void dress();
+    void applyTheme();
 
     RecentCluster m_cluster;
     ElidedLabel* m_title = nullptr;
-    QToolButton* m_menu = nullptr;
-    QList<QLabel*> m_chips;
+    QToolButton* m_menuButton = nullptr;
+    QList<QLabel*> m_severityChips;
 };
 
 } // namespace halab::app

@@ -14,27 +14,27 @@ namespace halab::app {
 
 namespace {
 
-const QString recentKey = QStringLiteral("clusters/recent");
+const QString recentClustersKey = QStringLiteral("clusters/recent");
 
-int countOf(const std::vector<deploy::lint::Finding>& findings, deploy::lint::Severity severity)
+int countBySeverity(const std::vector<deploy::lint::CheckFinding>& findings, deploy::lint::Severity severity)
 {
-    return int(std::ranges::count(findings, severity, &deploy::lint::Finding::severity));
+    return int(std::ranges::count(findings, severity, &deploy::lint::CheckFinding::severity));
 }
 
 } // namespace
 
-bool RecentCluster::isGone() const
+bool RecentCluster::hasMissingFiles() const
 {
     return std::ranges::any_of(paths, [](const QString& path) { return !QFileInfo::exists(path); });
 }
 
 bool RecentCluster::isSame(const RecentCluster& other) const
 {
-    const auto built = [](const RecentCluster& one) {
-        return QList{
-            one.counts.prometheus, one.counts.alertmanagers, one.counts.targets, one.counts.machines, one.counts.zones};
+    const auto countsOf = [](const RecentCluster& entry) {
+        return QList{entry.counts.prometheus, entry.counts.alertmanagers, entry.counts.targets, entry.counts.machines,
+            entry.counts.zones};
     };
-    return paths == other.paths && (!paths.isEmpty() || built(*this) == built(other));
+    return paths == other.paths && (!paths.isEmpty() || countsOf(*this) == countsOf(other));
 }
 
 QList<RecentCluster> RecentClusters::load()
@@ -42,7 +42,7 @@ QList<RecentCluster> RecentClusters::load()
     constexpr int nodesMax = 9;
     QSettings settings;
     QList<RecentCluster> out;
-    const int count = std::min(settings.beginReadArray(recentKey), keptMax);
+    const int count = std::min(settings.beginReadArray(recentClustersKey), entriesMax);
     for (int i = 0; i < count; ++i) {
         settings.setArrayIndex(i);
         const auto number = [&](const char* key) { return settings.value(QLatin1String(key)).toInt(); };
@@ -54,12 +54,12 @@ QList<RecentCluster> RecentClusters::load()
                 .machines = number("machines"),
                 .zones = nodes("zones")},
             .title = settings.value(QStringLiteral("title")).toString(),
-            .about = settings.value(QStringLiteral("about")).toString(),
+            .summary = settings.value(QStringLiteral("about")).toString(),
             .errors = number("errors"),
             .warnings = number("warnings"),
             .hints = number("hints"),
-            .isChecked = settings.value(QStringLiteral("checked")).toBool(),
-            .when = settings.value(QStringLiteral("when")).toDateTime()});
+            .isLinted = settings.value(QStringLiteral("checked")).toBool(),
+            .lastUsedAt = settings.value(QStringLiteral("when")).toDateTime()});
     }
     settings.endArray();
     return out;
@@ -67,83 +67,83 @@ QList<RecentCluster> RecentClusters::load()
 
 QList<RecentCluster> RecentClusters::openable()
 {
-    auto all = load();
-    all.removeIf([](const RecentCluster& one) { return one.isGone(); });
-    return all;
+    auto clusters = load();
+    clusters.removeIf([](const RecentCluster& entry) { return entry.hasMissingFiles(); });
+    return clusters;
 }
 
-void RecentClusters::save(const QList<RecentCluster>& all)
+void RecentClusters::save(const QList<RecentCluster>& clusters)
 {
     QSettings settings;
-    settings.remove(recentKey);
-    settings.beginWriteArray(recentKey, int(all.size()));
-    for (int i = 0; i < all.size(); ++i) {
+    settings.remove(recentClustersKey);
+    settings.beginWriteArray(recentClustersKey, int(clusters.size()));
+    for (int i = 0; i < clusters.size(); ++i) {
         settings.setArrayIndex(i);
-        const auto& one = all[i];
-        settings.setValue(QStringLiteral("paths"), one.paths);
-        settings.setValue(QStringLiteral("prometheus"), one.counts.prometheus);
-        settings.setValue(QStringLiteral("alertmanagers"), one.counts.alertmanagers);
-        settings.setValue(QStringLiteral("targets"), one.counts.targets);
-        settings.setValue(QStringLiteral("machines"), one.counts.machines);
-        settings.setValue(QStringLiteral("zones"), one.counts.zones);
-        settings.setValue(QStringLiteral("title"), one.title);
-        settings.setValue(QStringLiteral("about"), one.about);
-        settings.setValue(QStringLiteral("errors"), one.errors);
-        settings.setValue(QStringLiteral("warnings"), one.warnings);
-        settings.setValue(QStringLiteral("hints"), one.hints);
-        settings.setValue(QStringLiteral("checked"), one.isChecked);
-        settings.setValue(QStringLiteral("when"), one.when);
+        const auto& entry = clusters[i];
+        settings.setValue(QStringLiteral("paths"), entry.paths);
+        settings.setValue(QStringLiteral("prometheus"), entry.counts.prometheus);
+        settings.setValue(QStringLiteral("alertmanagers"), entry.counts.alertmanagers);
+        settings.setValue(QStringLiteral("targets"), entry.counts.targets);
+        settings.setValue(QStringLiteral("machines"), entry.counts.machines);
+        settings.setValue(QStringLiteral("zones"), entry.counts.zones);
+        settings.setValue(QStringLiteral("title"), entry.title);
+        settings.setValue(QStringLiteral("about"), entry.summary);
+        settings.setValue(QStringLiteral("errors"), entry.errors);
+        settings.setValue(QStringLiteral("warnings"), entry.warnings);
+        settings.setValue(QStringLiteral("hints"), entry.hints);
+        settings.setValue(QStringLiteral("checked"), entry.isLinted);
+        settings.setValue(QStringLiteral("when"), entry.lastUsedAt);
     }
     settings.endArray();
 }
 
 void RecentClusters::remember(const ClusterStart& start, const QStringList& paths)
 {
-    RecentCluster now{.paths = paths,
+    RecentCluster entry{.paths = paths,
         .counts = start.counts,
         .title = start.title,
-        .about = start.about,
-        .isChecked = start.files != nullptr,
-        .when = QDateTime::currentDateTime()};
+        .summary = start.summary,
+        .isLinted = start.files != nullptr,
+        .lastUsedAt = QDateTime::currentDateTime()};
     if (start.files) {
         using deploy::lint::Severity;
         const auto& findings = start.files->findings();
-        now.errors = countOf(findings, Severity::Error);
-        now.warnings = countOf(findings, Severity::Warning);
-        now.hints = countOf(findings, Severity::Hint);
+        entry.errors = countBySeverity(findings, Severity::Error);
+        entry.warnings = countBySeverity(findings, Severity::Warning);
+        entry.hints = countBySeverity(findings, Severity::Hint);
     }
-    add(now);
+    add(entry);
 }
 
 void RecentClusters::rememberFolder(const QString& folder)
 {
     add({.paths = {folder},
         .title = QFileInfo(folder).fileName(),
-        .about = QCoreApplication::translate("RecentClusters", "a saved cluster"),
-        .when = QDateTime::currentDateTime()});
+        .summary = QCoreApplication::translate("RecentClusters", "a saved cluster"),
+        .lastUsedAt = QDateTime::currentDateTime()});
 }
 
 void RecentClusters::add(const RecentCluster& cluster)
 {
-    auto all = load();
-    if (all.size() >= keptMax) // evict entries with missing files first
-        all = openable();
-    all.removeIf([&](const RecentCluster& one) { return one.isSame(cluster); });
-    all.prepend(cluster);
-    save(all.mid(0, keptMax));
+    auto clusters = load();
+    if (clusters.size() >= entriesMax) // evict entries with missing files first
+        clusters = openable();
+    clusters.removeIf([&](const RecentCluster& entry) { return entry.isSame(cluster); });
+    clusters.prepend(cluster);
+    save(clusters.mid(0, entriesMax));
 }
 
 void RecentClusters::forget(const RecentCluster& cluster)
 {
-    auto all = load();
-    all.removeIf([&](const RecentCluster& one) { return one.isSame(cluster); });
-    save(all);
+    auto clusters = load();
+    clusters.removeIf([&](const RecentCluster& entry) { return entry.isSame(cluster); });
+    save(clusters);
 }
 
-QString whenText(const QDateTime& when, const QDateTime& now)
+QString relativeDateText(const QDateTime& when, const QDateTime& now)
 {
     const auto days = when.date().daysTo(now.date());
-    const QLocale locale(QString::fromStdString(Words::language())); // match the UI language
+    const QLocale locale(QString::fromStdString(I18n::language())); // match the UI language
     if (days == 0)
         return QCoreApplication::translate("RecentClusters", "today, %1").arg(when.toString(QStringLiteral("HH:mm")));
     return days == 1 ? QCoreApplication::translate("RecentClusters", "yesterday")

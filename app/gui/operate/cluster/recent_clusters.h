@@ -15,20 +15,20 @@ struct ClusterStart;
 struct RecentCluster {
     QStringList paths; ///< the user's files and folders; empty if built from node counts
     deploy::ClusterCounts counts = {}; ///< only used if `paths` is empty
-    QString title, about;
+    QString title, summary;
     int errors = 0, warnings = 0, hints = 0;
-    bool isChecked = false; ///< the three finding counts are valid
-    QDateTime when;
+    bool isLinted = false; ///< the three finding counts are valid
+    QDateTime lastUsedAt;
 
     /// Returns true if any of `paths` no longer exists.
-    bool isGone() const;
+    bool hasMissingFiles() const;
     /// Returns true if both have the same paths or, for built clusters, the same counts.
     bool isSame(const RecentCluster& other) const;
 };
 
 class RecentClusters {
 public:
-    static constexpr int keptMax = 24;
+    static constexpr int entriesMax = 24;
 
     static QList<RecentCluster> load(); ///< the newest first
     /// Returns the entries whose files exist. The others stay stored, because they may be on an unmounted drive or
@@ -41,10 +41,10 @@ public:
 
 private:
     static void add(const RecentCluster& cluster);
-    static void save(const QList<RecentCluster>& all);
+    static void save(const QList<RecentCluster>& clusters);
 };
 
 /// Formats a time as "today, 14:20", "yesterday" or "12 March".
-QString whenText(const QDateTime& when, const QDateTime& now);
+QString relativeDateText(const QDateTime& when, const QDateTime& now);
 
 } // namespace halab::app

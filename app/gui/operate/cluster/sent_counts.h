@@ -13,20 +13,20 @@ namespace halab::app {
 
 class SentCounts {
 public:
-    void take(const std::vector<Event>& events);
+    void addEvents(const std::vector<Event>& events);
     void clear() { m_sent.clear(); }
 
     /// Counts the firing notifications for `groups` between `since` and `until`. If there are several groups or
     /// integrations, returns the highest count of any one pair.
-    int of(const std::vector<std::string>& groups, Time since, Time until) const;
+    int count(const std::vector<std::string>& groups, Time since, Time until) const;
 
 private:
-    struct Sent {
+    struct Notification {
         Time at = zeroTime;
         /// The group key, and "receiver/integration".
-        std::string group, service;
+        std::string group, integration;
     };
-    std::deque<Sent> m_sent;
+    std::deque<Notification> m_sent;
 };
 
 } // namespace halab::app

@@ -19,177 +19,182 @@
 
 namespace halab::app {
 
-void DrillPage::begin(const QString& title, deploy::Subject subject, Change change)
+void DrillPage::begin(const QString& title, deploy::DrillInput input, ClusterUpdater updateCluster)
 {
-    m_head->title()->setText(tr("Drill: %1").arg(shownLine(title)));
-    m_subject = std::move(subject);
-    m_change = std::move(change);
+    m_header->title()->setText(tr("Drill: %1").arg(sanitizeLine(title)));
+    m_input = std::move(input);
+    m_updateCluster = std::move(updateCluster);
     m_repairs.clear();
-    say({});
+    showNote({});
     start(1);
 }
 
-void DrillPage::leave() { m_work->drop(); }
+void DrillPage::cancel() { m_runner->cancel(); }
 
-void DrillPage::focusFirst() { (m_tableBox->isHidden() ? static_cast<QWidget*>(m_text) : m_table)->setFocus(); }
+void DrillPage::focusFirst() { (m_tableBox->isHidden() ? static_cast<QWidget*>(m_details) : m_table)->setFocus(); }
 
-void DrillPage::start(int failures)
+void DrillPage::start(int simultaneousFailures)
 {
-    m_options.failures = failures;
-    m_finding.clear();
-    m_isChosen = m_isStopped = false;
-    m_work->begin(m_subject, m_options);
-    m_parts->setCurrent(m_parts->button(drill_part::table) != nullptr ? drill_part::table : drill_part::finding);
+    m_options.simultaneousFailures = simultaneousFailures;
+    m_shownFindingId.clear();
+    m_hasUserSelection = m_isStopped = false;
+    m_runner->start(m_input, m_options);
+    m_tabs->setCurrent(m_tabs->button(drill_part::table) != nullptr ? drill_part::table : drill_part::finding);
     focusFirst(); // the clicked button is about to be hidden
-    endWatching();
-    take({});
+    resetRecordingState();
+    onDrillUpdate({});
 }
 
-void DrillPage::take(const DrillNews& news)
+void DrillPage::onDrillUpdate(const DrillUpdate& drillUpdate)
 {
-    m_news = news;
-    const auto& report = m_news.drilled.report;
+    m_lastUpdate = drillUpdate;
+    const auto& report = m_lastUpdate.result.report;
     const bool isBroken = !report.findings.empty() && !report.findings.front().isUnavoidable();
-    const bool hasVerdict = news.isOver || isBroken;
-    m_headline->setText(hasVerdict ? shownText(report.headline) : tr("Trying each failure…"));
-    m_summary->setText(news.isOver ? shownText(report.summary)
-                                   : tr("The drill runs a simulated copy of this cluster. No notification leaves it."));
-    const bool isUnknown =
-        news.isOver && (!report.isComplete || report.outcome == lab::drill::Report::Outcome::NotJudged);
-    setLook(m_verdict, "card", QLatin1String(isBroken ? "alert" : isUnknown ? "warning" : "soft"));
-    m_notTried->setText(tr("Not tried: %1").arg(shownLine(joined(report.notTried, " "))));
-    m_assumed->setText(tr("Assumed: %1").arg(shownLine(joined(report.assumed, " "))));
-    m_notTried->setVisible(!report.notTried.empty());
-    m_assumed->setVisible(!report.assumed.empty());
+    const bool hasVerdict = drillUpdate.isFinished || isBroken;
+    m_headline->setText(hasVerdict ? sanitizeText(report.headline) : tr("Trying each failure…"));
+    m_summary->setText(drillUpdate.isFinished
+            ? sanitizeText(report.summary)
+            : tr("The drill runs a simulated copy of this cluster. No notification leaves it."));
+    const bool isUnknown = drillUpdate.isFinished &&
+        (!report.isComplete || report.outcome == lab::drill::DrillReport::Outcome::NotEvaluated);
+    setLook(m_verdictCard, "card", QLatin1String(isBroken ? "alert" : isUnknown ? "warning" : "soft"));
+    m_notTriedLabel->setText(tr("Not tried: %1").arg(sanitizeLine(joined(report.notTested, " "))));
+    m_assumptionsLabel->setText(tr("Assumed: %1").arg(sanitizeLine(joined(report.assumptions, " "))));
+    m_notTriedLabel->setVisible(!report.notTested.empty());
+    m_assumptionsLabel->setVisible(!report.assumptions.empty());
     m_table->showRows(report.rows);
-    if (!m_isChosen && isBroken && std::exchange(m_finding, report.findings.front().id) != report.findings.front().id)
+    if (!m_hasUserSelection && isBroken &&
+        std::exchange(m_shownFindingId, report.findings.front().id) != report.findings.front().id)
         m_table->goToFinding(0);
     showProgress();
-    showChosen();
-    arrange();
-    if (news.isOver)
-        m_announcer->say(m_runs->text() + QStringLiteral(". ") + m_headline->text());
+    showSelection();
+    updateLayout();
+    if (drillUpdate.isFinished)
+        m_announcer->announce(m_runCountLabel->text() + QStringLiteral(". ") + m_headline->text());
 }
 
 void DrillPage::showProgress()
 {
-    const auto& report = m_news.drilled.report;
-    const bool isOver = m_news.isOver;
+    const auto& report = m_lastUpdate.result.report;
+    const bool isFinished = m_lastUpdate.isFinished;
     const auto runs = tr("%1 of %2 runs").arg(report.runsDone).arg(report.runs);
-    m_runs->setText(isOver && m_isStopped    ? tr("Stopped after %1 of %2 runs").arg(report.runsDone).arg(report.runs)
-            : !isOver && m_news.isExplaining ? tr("Looking for the causes…")
-            : report.runs > 0                ? runs
-                                             : QString());
+    m_runCountLabel->setText(isFinished && m_isStopped
+            ? tr("Stopped after %1 of %2 runs").arg(report.runsDone).arg(report.runs)
+            : !isFinished && m_lastUpdate.isExplaining ? tr("Looking for the causes…")
+            : report.runs > 0                          ? runs
+                                                       : QString());
     m_progress->setRange(0, std::max(1, int(report.runs)));
     m_progress->setValue(int(report.runsDone));
-    m_progress->setVisible(!isOver);
-    m_stop->setText(isOver ? tr("Try again") : tr("Cancel"));
-    const bool canStop = !isOver || m_isStopped;
-    if (!canStop && m_stop->hasFocus())
+    m_progress->setVisible(!isFinished);
+    m_stopButton->setText(isFinished ? tr("Try again") : tr("Cancel"));
+    const bool canStop = !isFinished || m_isStopped;
+    if (!canStop && m_stopButton->hasFocus())
         focusFirst();
-    m_stop->setVisible(canStop);
-    m_pairs->setVisible(
-        m_options.failures == 1 && isOver && report.isComplete && report.rows.size() > 1 && !report.notifiesNobody);
+    m_stopButton->setVisible(canStop);
+    m_twoFailuresButton->setVisible(m_options.simultaneousFailures == 1 && isFinished && report.isComplete &&
+        report.rows.size() > 1 && !report.notifiesNobody);
 }
 
-std::optional<std::size_t> DrillPage::chosenFinding() const
+std::optional<std::size_t> DrillPage::selectedFinding() const
 {
-    const auto& findings = m_news.drilled.report.findings;
-    const auto found = std::ranges::find(findings, m_finding, &lab::drill::Finding::id);
+    const auto& findings = m_lastUpdate.result.report.findings;
+    const auto found = std::ranges::find(findings, m_shownFindingId, &lab::drill::DrillFinding::id);
     return found != findings.end() ? std::optional(std::size_t(found - findings.begin())) : m_table->currentFinding();
 }
 
-void DrillPage::showChosen()
+void DrillPage::showSelection()
 {
-    const auto& drilled = m_news.drilled;
-    const auto finding = chosenFinding();
-    const bool isLimits = m_parts->current() == drill_part::limits;
-    m_text->setAccessibleName(isLimits ? tr("Limits") : tr("Finding"));
+    const auto& drilled = m_lastUpdate.result;
+    const auto finding = selectedFinding();
+    const bool isLimits = m_tabs->current() == drill_part::limits;
+    m_details->setAccessibleName(isLimits ? tr("Limits") : tr("Finding"));
     if (isLimits)
-        m_text->showLimits(drilled.report);
+        m_details->showLimits(drilled.report);
     else if (finding)
-        m_text->showFinding(drilled, *finding, m_news.isOver);
+        m_details->showFinding(drilled, *finding, m_lastUpdate.isFinished);
     else
-        m_text->showRow(m_table->currentRow());
+        m_details->showRow(m_table->currentRow());
     const auto* cause = finding ? drilled.causeOf(*finding) : nullptr;
     const auto count = drilled.report.findings.size();
     m_buttons->setVisible(!isLimits && count > 0);
-    for (auto* button : {m_watch, m_link})
-        button->setVisible(finding && m_news.scenario);
-    m_fix->setVisible(cause != nullptr && cause->repair && cause->repair->works);
-    m_next->setVisible(count > (finding ? 1 : 0));
-    m_next->setText(finding ? tr("Next (%1 of %2)").arg(*finding + 1).arg(count) : tr("First finding"));
+    for (auto* button : {m_watchButton, m_copyLinkButton})
+        button->setVisible(finding && m_lastUpdate.scenario);
+    m_fixButton->setVisible(cause != nullptr && cause->repair && cause->repair->isEffective);
+    m_nextFindingButton->setVisible(count > (finding ? 1 : 0));
+    m_nextFindingButton->setText(finding ? tr("Next (%1 of %2)").arg(*finding + 1).arg(count) : tr("First finding"));
 }
 
-void DrillPage::goToFinding(int by)
+void DrillPage::goToFinding(int direction)
 {
-    const auto& findings = m_news.drilled.report.findings;
+    const auto& findings = m_lastUpdate.result.report.findings;
     if (findings.empty())
         return;
     const int count = int(findings.size());
-    const auto now = chosenFinding();
-    const auto next = std::size_t(now ? (int(*now) + by + count) % count : 0);
-    m_isChosen = true;
-    m_finding = findings[next].id;
+    const auto current = selectedFinding();
+    const auto next = std::size_t(current ? (int(*current) + direction + count) % count : 0);
+    m_hasUserSelection = true;
+    m_shownFindingId = findings[next].id;
     m_table->goToFinding(next);
-    m_parts->setCurrent(drill_part::finding);
-    showChosen();
-    arrange();
-    m_announcer->say(shownText(textOf(findings[next].run.failures) + ". " + findings[next].headline));
+    m_tabs->setCurrent(drill_part::finding);
+    showSelection();
+    updateLayout();
+    m_announcer->announce(sanitizeText(describeFailures(findings[next].run.failures) + ". " + findings[next].headline));
 }
 
-void DrillPage::watch()
+void DrillPage::recordSelectedFinding()
 {
-    const auto index = chosenFinding();
-    if (!index || !m_news.scenario || m_watched)
+    const auto index = selectedFinding();
+    if (!index || !m_lastUpdate.scenario || m_findingBeingRecorded)
         return;
-    m_watched = m_news.drilled.report.findings[*index];
-    m_watch->setText(tr("Recording…"));
-    m_work->record(m_news.scenario, *m_watched);
+    m_findingBeingRecorded = m_lastUpdate.result.report.findings[*index];
+    m_watchButton->setText(tr("Recording…"));
+    m_runner->record(m_lastUpdate.scenario, *m_findingBeingRecorded);
 }
 
-void DrillPage::endWatching()
+void DrillPage::resetRecordingState()
 {
-    m_watched.reset();
-    m_watch->setText(tr("Watch it"));
+    m_findingBeingRecorded.reset();
+    m_watchButton->setText(tr("Watch it"));
 }
 
-void DrillPage::fix()
+void DrillPage::applyRepair()
 {
-    const auto index = chosenFinding();
-    const auto* cause = index ? m_news.drilled.causeOf(*index) : nullptr;
+    const auto index = selectedFinding();
+    const auto* cause = index ? m_lastUpdate.result.causeOf(*index) : nullptr;
     if (cause == nullptr || !cause->repair)
         return;
-    auto after = deploy::repaired(m_subject, cause->repair->edits);
+    auto after = deploy::withRepairApplied(m_input, cause->repair->edits);
     if (!after)
-        return say(tr("Could not fix this: %1").arg(shownText(after.error().toString())));
-    const bool isInCluster = m_change && m_change(m_subject.cluster, after->cluster);
-    m_repairs.push_back({.before = std::exchange(m_subject, std::move(*after)), .isInCluster = isInCluster});
-    say(isInCluster ? tr("The cluster in this window has the fix now. Your files are not changed.")
-                    : tr("Only the drill's copy has the fix. The cluster and your files are not changed."));
-    start(m_options.failures);
+        return showNote(tr("Could not fix this: %1").arg(sanitizeText(after.error().toString())));
+    const bool wasAppliedToCluster = m_updateCluster && m_updateCluster(m_input.cluster, after->cluster);
+    m_repairs.push_back(
+        {.previousInput = std::exchange(m_input, std::move(*after)), .wasAppliedToCluster = wasAppliedToCluster});
+    showNote(wasAppliedToCluster
+            ? tr("The cluster in this window has the fix now. Your files are not changed.")
+            : tr("Only the drill's copy has the fix. The cluster and your files are not changed."));
+    start(m_options.simultaneousFailures);
 }
 
-void DrillPage::undo()
+void DrillPage::undoRepair()
 {
     if (m_repairs.empty())
         return;
     auto last = std::move(m_repairs.back());
     m_repairs.pop_back();
-    if (last.isInCluster)
-        m_change(m_subject.cluster, last.before.cluster);
-    m_subject = std::move(last.before);
-    start(m_options.failures);
-    say(tr("The last fix was taken back."));
+    if (last.wasAppliedToCluster)
+        m_updateCluster(m_input.cluster, last.previousInput.cluster);
+    m_input = std::move(last.previousInput);
+    start(m_options.simultaneousFailures);
+    showNote(tr("The last fix was taken back."));
 }
 
-void DrillPage::say(const QString& text)
+void DrillPage::showNote(const QString& text)
 {
     m_note->setText(text);
-    m_undo->setVisible(!m_repairs.empty());
+    m_undoButton->setVisible(!m_repairs.empty());
     m_noteBox->setVisible(!text.isEmpty());
     if (!text.isEmpty())
-        m_announcer->say(text);
+        m_announcer->announce(text);
 }
 
 } // namespace halab::app

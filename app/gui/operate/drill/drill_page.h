@@ -20,9 +20,9 @@ namespace halab::app {
 
 class Announcer;
 class DrillTable;
-class DrillText;
+class DrillDetailsView;
 class ElidedLabel;
-class RunHead;
+class RunHeaderBar;
 class TabStrip;
 class WrapLabel;
 
@@ -31,28 +31,28 @@ class DrillPage : public QWidget {
 
 public:
     /// Updates the running cluster from the first configuration to the second. Returns false if it was left unchanged.
-    using Change = std::function<bool(const lab::drill::Cluster&, const lab::drill::Cluster&)>;
+    using ClusterUpdater = std::function<bool(const lab::drill::DrillCluster&, const lab::drill::DrillCluster&)>;
 
     explicit DrillPage(QWidget* parent = nullptr);
 
     /// Starts a drill of all single failures. Without `updateCluster`, repairs only affect the drill's copy.
-    void begin(const QString& title, deploy::Subject subject, Change change = {});
+    void begin(const QString& title, deploy::DrillInput input, ClusterUpdater updateCluster = {});
     /// Cancels all background work.
-    void leave();
+    void cancel();
     void focusFirst();
     /// Sets the options for later drills. The page overrides the number of simultaneous failures.
-    void setOptions(const lab::drill::Options& options) { m_options = options; }
+    void setOptions(const lab::drill::DrillOptions& options) { m_options = options; }
 
-    const DrillNews& news() const { return m_news; }
-    std::optional<std::size_t> chosenFinding() const; ///< index into the report's findings
-    DrillWork& work() const { return *m_work; }
+    const DrillUpdate& lastUpdate() const { return m_lastUpdate; }
+    std::optional<std::size_t> selectedFinding() const; ///< index into the report's findings
+    AsyncDrillRunner& runner() const { return *m_runner; }
 
 Q_SIGNALS:
-    void backWanted();
-    void themeWanted();
-    void linkWanted();
+    void backRequested();
+    void themeToggleRequested();
+    void copyLinkRequested();
     /// Emitted when the recording for "Watch it" is ready.
-    void recordingMade(const QByteArray& file, const halab::lab::drill::Finding& finding);
+    void recordingReady(const QByteArray& file, const halab::lab::drill::DrillFinding& finding);
 
 protected:
     bool focusNextPrevChild(bool next) override;
@@ -60,68 +60,68 @@ protected:
 
 private:
     /// An entry of the undo stack.
-    struct Repaired {
-        deploy::Subject before;
-        bool isInCluster = false;
+    struct AppliedRepair {
+        deploy::DrillInput previousInput;
+        bool wasAppliedToCluster = false;
     };
 
-    void fillHead();
+    void buildHeader();
     QWidget* makeVerdict();
     QWidget* makeTable();
-    QWidget* makeSide();
-    QWidget* makeFoot();
-    void connectParts();
-    void arrange();
+    QWidget* makeDetailsPane();
+    QWidget* makeFooter();
+    void connectSignals();
+    void updateLayout();
 
-    void start(int failures);
-    void take(const DrillNews& news);
+    void start(int simultaneousFailures);
+    void onDrillUpdate(const DrillUpdate& drillUpdate);
     void showProgress();
-    void showChosen();
-    void goToFinding(int by);
-    void watch();
-    void endWatching();
-    void fix();
-    void undo();
-    void say(const QString& text);
+    void showSelection();
+    void goToFinding(int direction);
+    void recordSelectedFinding();
+    void resetRecordingState();
+    void applyRepair();
+    void undoRepair();
+    void showNote(const QString& text);
 
-    DrillWork* m_work;
-    lab::drill::Options m_options;
-    deploy::Subject m_subject;
-    std::vector<Repaired> m_repairs; ///< undo stack, newest last
-    Change m_change;
-    DrillNews m_news;
-    std::string m_finding; ///< an id, because indexes change while the drill runs
-    bool m_isChosen = false; ///< until then, the first finding is shown
+    AsyncDrillRunner* m_runner;
+    lab::drill::DrillOptions m_options;
+    deploy::DrillInput m_input;
+    std::vector<AppliedRepair> m_repairs; ///< undo stack, newest last
+    ClusterUpdater m_updateCluster;
+    DrillUpdate m_lastUpdate;
+    std::string m_shownFindingId; ///< an id, because indexes change while the drill runs
+    bool m_hasUserSelection = false; ///< until then, the first finding is shown
     bool m_isStopped = false;
-    std::optional<lab::drill::Finding> m_watched;
+    std::optional<lab::drill::DrillFinding> m_findingBeingRecorded;
 
-    RunHead* m_head;
+    RunHeaderBar* m_header;
     Announcer* m_announcer;
-    ElidedLabel* m_runs = nullptr;
+    ElidedLabel* m_runCountLabel = nullptr;
     QProgressBar* m_progress = nullptr;
-    QPushButton* m_stop = nullptr;
-    QLabel* m_badge = nullptr;
-    QFrame* m_verdict = nullptr;
+    QPushButton* m_stopButton = nullptr;
+    QLabel* m_simulatedBadge = nullptr;
+    QFrame* m_verdictCard = nullptr;
     WrapLabel* m_headline = nullptr;
     WrapLabel* m_summary = nullptr;
     QWidget* m_noteBox = nullptr;
     WrapLabel* m_note = nullptr;
-    QPushButton* m_undo = nullptr;
-    TabStrip* m_parts = nullptr;
+    QPushButton* m_undoButton = nullptr;
+    TabStrip* m_tabs = nullptr;
     QWidget* m_tableBox = nullptr;
     DrillTable* m_table = nullptr;
     WrapLabel* m_legend = nullptr;
-    QWidget* m_side = nullptr;
-    DrillText* m_text = nullptr;
+    QWidget* m_detailsPane = nullptr;
+    DrillDetailsView* m_details = nullptr;
     QWidget* m_buttons = nullptr;
-    QPushButton* m_watch = nullptr;
-    QPushButton* m_fix = nullptr;
-    QPushButton* m_next = nullptr;
-    QPushButton* m_link = nullptr;
-    QWidget* m_limits = nullptr;
-    ElidedLabel* m_notTried = nullptr;
-    ElidedLabel* m_assumed = nullptr;
-    QPushButton* m_pairs = nullptr;
+    QPushButton* m_watchButton = nullptr;
+    QPushButton* m_fixButton = nullptr;
+    QPushButton* m_nextFindingButton = nullptr;
+    QPushButton* m_copyLinkButton = nullptr;
+    QWidget* m_limitsBox = nullptr;
+    ElidedLabel* m_notTriedLabel = nullptr;
+    ElidedLabel* m_assumptionsLabel = nullptr;
+    QPushButton* m_twoFailuresButton = nullptr;
 };
 
 /// The ids of the page's tabs.

@@ -20,26 +20,26 @@
 
 namespace halab::app {
 
-namespace drill_layout {
+namespace {
 
 /// In multiples of the font size. A narrower window shows one tab at a time, and a shorter one hides the summary and
 /// the legend.
-constexpr int wideFrom = 76, highFrom = 44;
+constexpr int drillWideWidthMin = 76, drillTallHeightMin = 44;
 
-template <class Widget> Widget* named(Widget* widget, const char* name)
+template <class Widget> Widget* withObjectName(Widget* widget, const char* name)
 {
     widget->setObjectName(QString::fromLatin1(name));
     return widget;
 }
 
-template <class Label> Label* mutedLabel(QWidget* parent, const char* name)
+template <class Label> Label* makeMutedLabel(QWidget* parent, const char* name)
 {
-    auto* label = named(new Label(parent), name);
+    auto* label = withObjectName(new Label(parent), name);
     label->setProperty("role", "muted");
     return label;
 }
 
-QVBoxLayout* makeCard(QWidget* parent, int margin)
+QVBoxLayout* makeCardLayout(QWidget* parent, int margin)
 {
     auto* card = new QFrame(parent);
     card->setProperty("card", "true");
@@ -49,87 +49,86 @@ QVBoxLayout* makeCard(QWidget* parent, int margin)
     return column;
 }
 
-} // namespace drill_layout
+} // namespace
 
 DrillPage::DrillPage(QWidget* parent)
     : QWidget(parent)
-    , m_work(new DrillWork(this))
-    , m_head(new RunHead(this))
+    , m_runner(new AsyncDrillRunner(this))
+    , m_header(new RunHeaderBar(this))
     , m_announcer(new Announcer(this))
 {
     setObjectName(QStringLiteral("drillPage"));
-    fillHead();
+    buildHeader();
     auto* body = new QVBoxLayout;
     body->setContentsMargins(12, 10, 12, 8);
     body->setSpacing(6);
     body->addWidget(makeVerdict());
-    m_parts = drill_layout::named(new TabStrip(this), "drillParts");
-    m_parts->setAccessibleName(tr("Parts of this page"));
+    m_tabs = withObjectName(new TabStrip(this), "drillParts");
+    m_tabs->setAccessibleName(tr("Parts of this page"));
     auto* row = new QHBoxLayout;
     row->setSpacing(10);
     row->addWidget(makeTable(), 16);
-    row->addWidget(makeSide(), 9);
-    body->addWidget(m_parts);
+    row->addWidget(makeDetailsPane(), 9);
+    body->addWidget(m_tabs);
     body->addLayout(row, 1);
-    body->addWidget(makeFoot());
+    body->addWidget(makeFooter());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_head);
+    column->addWidget(m_header);
     column->addLayout(body, 1);
-    connectParts();
-    arrange();
+    connectSignals();
+    updateLayout();
 }
 
-void DrillPage::fillHead()
+void DrillPage::buildHeader()
 {
-    using drill_layout::named;
-    auto* back = m_head->addButton("drillBack", Symbol::Back, tr("Back"), QStringLiteral("Esc"));
-    m_runs = drill_layout::mutedLabel<ElidedLabel>(m_head, "drillRuns");
-    m_progress = named(new QProgressBar(m_head), "drillProgress");
+    auto* back = m_header->addButton("drillBack", Symbol::Back, tr("Back"), QStringLiteral("Esc"));
+    m_runCountLabel = makeMutedLabel<ElidedLabel>(m_header, "drillRuns");
+    m_progress = withObjectName(new QProgressBar(m_header), "drillProgress");
     m_progress->setAccessibleName(tr("Progress of the drill"));
     m_progress->setTextVisible(false);
-    m_stop = named(new QPushButton(tr("Cancel"), m_head), "drillStop");
-    m_badge = new QLabel(tr("SIMULATED"), m_head);
-    m_badge->setProperty("role", "ok");
-    auto* theme = m_head->addButton("drillTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
-    m_head->clock()->hide();
-    auto* row = m_head->row();
+    m_stopButton = withObjectName(new QPushButton(tr("Cancel"), m_header), "drillStop");
+    m_simulatedBadge = new QLabel(tr("SIMULATED"), m_header);
+    m_simulatedBadge->setProperty("role", "ok");
+    auto* theme = m_header->addButton("drillTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
+    m_header->clock()->hide();
+    auto* row = m_header->row();
     row->addWidget(back);
     row->addSpacing(4);
-    row->addWidget(m_head->title());
-    row->addWidget(m_runs);
+    row->addWidget(m_header->title());
+    row->addWidget(m_runCountLabel);
     row->addStretch(1);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_progress, m_stop, m_badge, theme})
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_progress, m_stopButton, m_simulatedBadge, theme})
         row->addWidget(widget, 0, Qt::AlignVCenter);
-    connect(back, &QToolButton::clicked, this, &DrillPage::backWanted);
-    connect(theme, &QToolButton::clicked, this, &DrillPage::themeWanted);
+    connect(back, &QToolButton::clicked, this, &DrillPage::backRequested);
+    connect(theme, &QToolButton::clicked, this, &DrillPage::themeToggleRequested);
 }
 
 QWidget* DrillPage::makeVerdict()
 {
-    auto* column = drill_layout::makeCard(this, 10);
-    m_verdict = static_cast<QFrame*>(column->parentWidget());
-    m_headline = drill_layout::named(new WrapLabel(m_verdict), "drillHeadline");
-    m_summary = new WrapLabel(m_verdict);
-    m_noteBox = new QWidget(m_verdict);
-    m_note = drill_layout::named(new WrapLabel(m_noteBox), "drillNote");
-    m_undo = drill_layout::named(new QPushButton(tr("Undo"), m_noteBox), "drillUndo");
+    auto* column = makeCardLayout(this, 10);
+    m_verdictCard = static_cast<QFrame*>(column->parentWidget());
+    m_headline = withObjectName(new WrapLabel(m_verdictCard), "drillHeadline");
+    m_summary = new WrapLabel(m_verdictCard);
+    m_noteBox = new QWidget(m_verdictCard);
+    m_note = withObjectName(new WrapLabel(m_noteBox), "drillNote");
+    m_undoButton = withObjectName(new QPushButton(tr("Undo"), m_noteBox), "drillUndo");
     auto* row = new QHBoxLayout(m_noteBox);
     row->setContentsMargins(0, 2, 0, 0);
     row->addWidget(m_note, 1);
-    row->addWidget(m_undo);
+    row->addWidget(m_undoButton);
     for (QWidget* widget : std::initializer_list<QWidget*>{m_headline, m_summary, m_noteBox})
         column->addWidget(widget);
-    return m_verdict;
+    return m_verdictCard;
 }
 
 QWidget* DrillPage::makeTable()
 {
-    auto* column = drill_layout::makeCard(this, 6);
+    auto* column = makeCardLayout(this, 6);
     m_tableBox = column->parentWidget();
     m_table = new DrillTable(m_tableBox);
-    m_legend = drill_layout::mutedLabel<WrapLabel>(m_tableBox, "drillLegend");
+    m_legend = makeMutedLabel<WrapLabel>(m_tableBox, "drillLegend");
     m_legend->setText(tr("The worst found. Filled: a configuration can prevent it. Outlined: none can."));
     m_legend->setContentsMargins(10, 2, 10, 2);
     column->addWidget(m_table, 1);
@@ -137,99 +136,98 @@ QWidget* DrillPage::makeTable()
     return m_tableBox;
 }
 
-QWidget* DrillPage::makeSide()
+QWidget* DrillPage::makeDetailsPane()
 {
-    using drill_layout::named;
-    auto* column = drill_layout::makeCard(this, 6);
-    m_side = column->parentWidget();
-    m_text = new DrillText(m_side);
-    m_buttons = new QWidget(m_side);
-    m_watch = named(new QPushButton(tr("Watch it"), m_buttons), "drillWatch");
-    m_watch->setProperty("kind", "primary");
-    m_fix = named(new QPushButton(tr("Fix it and try again"), m_buttons), "drillFix");
-    m_next = named(new QPushButton(tr("First finding"), m_buttons), "drillNext");
-    m_next->setToolTip(tr("Go to the next finding (F8)"));
-    m_link = named(new QPushButton(tr("Copy a link…"), m_buttons), "drillLink");
+    auto* column = makeCardLayout(this, 6);
+    m_detailsPane = column->parentWidget();
+    m_details = new DrillDetailsView(m_detailsPane);
+    m_buttons = new QWidget(m_detailsPane);
+    m_watchButton = withObjectName(new QPushButton(tr("Watch it"), m_buttons), "drillWatch");
+    m_watchButton->setProperty("kind", "primary");
+    m_fixButton = withObjectName(new QPushButton(tr("Fix it and try again"), m_buttons), "drillFix");
+    m_nextFindingButton = withObjectName(new QPushButton(tr("First finding"), m_buttons), "drillNext");
+    m_nextFindingButton->setToolTip(tr("Go to the next finding (F8)"));
+    m_copyLinkButton = withObjectName(new QPushButton(tr("Copy a link…"), m_buttons), "drillLink");
     auto* buttons = new FlowLayout(m_buttons, 6, 6);
-    for (auto* button : {m_watch, m_fix, m_next, m_link})
+    for (auto* button : {m_watchButton, m_fixButton, m_nextFindingButton, m_copyLinkButton})
         buttons->addWidget(button);
     auto* row = new QHBoxLayout;
     row->setContentsMargins(12, 2, 12, 4);
     row->addWidget(m_buttons);
-    column->addWidget(m_text, 1);
+    column->addWidget(m_details, 1);
     column->addLayout(row);
-    return m_side;
+    return m_detailsPane;
 }
 
-QWidget* DrillPage::makeFoot()
+QWidget* DrillPage::makeFooter()
 {
-    auto* foot = new QWidget(this);
-    m_limits = new QWidget(foot);
-    m_notTried = drill_layout::mutedLabel<ElidedLabel>(m_limits, "drillNotTried");
-    m_assumed = drill_layout::mutedLabel<ElidedLabel>(m_limits, "drillAssumed");
-    auto* lines = new QVBoxLayout(m_limits);
+    auto* footer = new QWidget(this);
+    m_limitsBox = new QWidget(footer);
+    m_notTriedLabel = makeMutedLabel<ElidedLabel>(m_limitsBox, "drillNotTried");
+    m_assumptionsLabel = makeMutedLabel<ElidedLabel>(m_limitsBox, "drillAssumed");
+    auto* lines = new QVBoxLayout(m_limitsBox);
     lines->setContentsMargins(4, 0, 0, 0);
     lines->setSpacing(2);
-    lines->addWidget(m_notTried);
-    lines->addWidget(m_assumed);
-    m_pairs = drill_layout::named(new QPushButton(tr("Try two failures at once"), foot), "drillPairs");
-    m_pairs->setToolTip(tr("This takes much longer. You can cancel it at any time."));
-    auto* row = new QHBoxLayout(foot);
+    lines->addWidget(m_notTriedLabel);
+    lines->addWidget(m_assumptionsLabel);
+    m_twoFailuresButton = withObjectName(new QPushButton(tr("Try two failures at once"), footer), "drillPairs");
+    m_twoFailuresButton->setToolTip(tr("This takes much longer. You can cancel it at any time."));
+    auto* row = new QHBoxLayout(footer);
     row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(m_limits, 1);
-    row->addWidget(m_pairs);
-    return foot;
+    row->addWidget(m_limitsBox, 1);
+    row->addWidget(m_twoFailuresButton);
+    return footer;
 }
 
-void DrillPage::connectParts()
+void DrillPage::connectSignals()
 {
-    connect(m_work, &DrillWork::progressed, this, &DrillPage::take);
-    connect(m_work, &DrillWork::recorded, this, [this](const QByteArray& file) {
-        const auto finding = m_watched.value_or(lab::drill::Finding());
-        endWatching();
-        Q_EMIT recordingMade(file, finding);
+    connect(m_runner, &AsyncDrillRunner::progressed, this, &DrillPage::onDrillUpdate);
+    connect(m_runner, &AsyncDrillRunner::recorded, this, [this](const QByteArray& file) {
+        const auto finding = m_findingBeingRecorded.value_or(lab::drill::DrillFinding());
+        resetRecordingState();
+        Q_EMIT recordingReady(file, finding);
     });
-    connect(m_work, &DrillWork::failed, this, [this](const QString& why) {
-        endWatching();
-        say(tr("Could not record this run: %1").arg(why));
+    connect(m_runner, &AsyncDrillRunner::recordingFailed, this, [this](const QString& error) {
+        resetRecordingState();
+        showNote(tr("Could not record this run: %1").arg(error));
     });
-    connect(m_table, &DrillTable::chosen, this, [this] {
-        m_isChosen = true;
-        m_finding.clear();
-        if (m_parts->current() == drill_part::limits)
-            m_parts->setCurrent(drill_part::finding);
-        showChosen();
+    connect(m_table, &DrillTable::cellSelectedByUser, this, [this] {
+        m_hasUserSelection = true;
+        m_shownFindingId.clear();
+        if (m_tabs->current() == drill_part::limits)
+            m_tabs->setCurrent(drill_part::finding);
+        showSelection();
     });
     // in a narrow window, the details are on another tab
     for (const auto signal : {&DrillTable::clicked, &DrillTable::activated})
         connect(m_table, signal, this, [this] {
-            m_parts->setCurrent(drill_part::finding);
+            m_tabs->setCurrent(drill_part::finding);
             focusFirst();
         });
-    connect(m_parts, &TabStrip::currentChanged, this, [this] {
-        showChosen();
-        arrange();
+    connect(m_tabs, &TabStrip::currentChanged, this, [this] {
+        showSelection();
+        updateLayout();
     });
-    connect(m_stop, &QPushButton::clicked, this, [this] {
-        if (m_news.isOver)
-            return start(m_options.failures);
+    connect(m_stopButton, &QPushButton::clicked, this, [this] {
+        if (m_lastUpdate.isFinished)
+            return start(m_options.simultaneousFailures);
         m_isStopped = true;
-        m_work->stop();
+        m_runner->stop();
     });
-    connect(m_pairs, &QPushButton::clicked, this, [this] { start(2); });
-    connect(m_watch, &QPushButton::clicked, this, &DrillPage::watch);
-    connect(m_link, &QPushButton::clicked, this, &DrillPage::linkWanted);
-    connect(m_fix, &QPushButton::clicked, this, &DrillPage::fix);
-    connect(m_undo, &QPushButton::clicked, this, &DrillPage::undo);
-    connect(m_next, &QPushButton::clicked, this, [this] { goToFinding(1); });
-    const auto key = [this](const QKeySequence& keys, auto action) {
+    connect(m_twoFailuresButton, &QPushButton::clicked, this, [this] { start(2); });
+    connect(m_watchButton, &QPushButton::clicked, this, &DrillPage::recordSelectedFinding);
+    connect(m_copyLinkButton, &QPushButton::clicked, this, &DrillPage::copyLinkRequested);
+    connect(m_fixButton, &QPushButton::clicked, this, &DrillPage::applyRepair);
+    connect(m_undoButton, &QPushButton::clicked, this, &DrillPage::undoRepair);
+    connect(m_nextFindingButton, &QPushButton::clicked, this, [this] { goToFinding(1); });
+    const auto addShortcut = [this](const QKeySequence& keys, auto action) {
         connect(new QShortcut(keys, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut), &QShortcut::activated,
             this, action);
     };
-    key(Qt::Key_F8, [this] { goToFinding(1); });
-    key(Qt::SHIFT | Qt::Key_F8, [this] { goToFinding(-1); });
-    key(Qt::Key_Escape, [this] { Q_EMIT backWanted(); });
-    connect(&Theme::instance(), &Theme::changed, this, &DrillPage::arrange);
+    addShortcut(Qt::Key_F8, [this] { goToFinding(1); });
+    addShortcut(Qt::SHIFT | Qt::Key_F8, [this] { goToFinding(-1); });
+    addShortcut(Qt::Key_Escape, [this] { Q_EMIT backRequested(); });
+    connect(&Theme::instance(), &Theme::changed, this, &DrillPage::updateLayout);
 }
 
 /// Recomputes the tab order first, because the tab strip moves with the window's width.
@@ -244,34 +242,33 @@ bool DrillPage::focusNextPrevChild(bool next)
 void DrillPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
-void DrillPage::arrange()
+void DrillPage::updateLayout()
 {
-    const int letter = Theme::letter();
-    const bool isWide = width() >= drill_layout::wideFrom * letter,
-               isHigh = height() >= drill_layout::highFrom * letter;
-    QList<TabStrip::Tab> parts{{.id = drill_part::finding, .title = tr("Finding")},
+    const int fontSize = Theme::letter();
+    const bool isWide = width() >= drillWideWidthMin * fontSize, isTall = height() >= drillTallHeightMin * fontSize;
+    QList<TabStrip::Tab> tabs{{.id = drill_part::finding, .title = tr("Finding")},
         {.id = drill_part::limits, .title = tr("Limits"), .about = tr("What was not tried, and what was assumed")}};
     if (!isWide)
-        parts.prepend({.id = drill_part::table, .title = tr("Table")});
-    m_parts->setTabs(parts);
-    auto* home = static_cast<QBoxLayout*>(isWide ? m_side->layout() : layout()->itemAt(1)->layout());
-    if (home->indexOf(m_parts) < 0) { // put the tabs above the content that they switch
-        m_parts->setContentsMargins(isWide ? 14 : 4, 0, 4, 0);
-        home->insertWidget(isWide ? 0 : 1, m_parts);
-        m_parts->show();
+        tabs.prepend({.id = drill_part::table, .title = tr("Table")});
+    m_tabs->setTabs(tabs);
+    auto* tabsLayout = static_cast<QBoxLayout*>(isWide ? m_detailsPane->layout() : layout()->itemAt(1)->layout());
+    if (tabsLayout->indexOf(m_tabs) < 0) { // put the tabs above the content that they switch
+        m_tabs->setContentsMargins(isWide ? 14 : 4, 0, 4, 0);
+        tabsLayout->insertWidget(isWide ? 0 : 1, m_tabs);
+        m_tabs->show();
     }
-    const bool isTable = m_parts->current() == drill_part::table;
+    const bool isTable = m_tabs->current() == drill_part::table;
     m_tableBox->setVisible(isWide || isTable);
-    m_side->setVisible(!isTable);
-    m_summary->setVisible(isWide && isHigh && !m_summary->text().isEmpty());
-    m_legend->setVisible(isHigh);
-    m_limits->setVisible(isWide);
-    m_badge->setVisible(isWide);
-    m_headline->setFont(Theme::font(isWide && isHigh ? 1.5 : 1.1, QFont::DemiBold));
-    m_progress->setFixedSize((isWide ? 12 : 3) * letter, letter / 2);
+    m_detailsPane->setVisible(!isTable);
+    m_summary->setVisible(isWide && isTall && !m_summary->text().isEmpty());
+    m_legend->setVisible(isTall);
+    m_limitsBox->setVisible(isWide);
+    m_simulatedBadge->setVisible(isWide);
+    m_headline->setFont(Theme::font(isWide && isTall ? 1.5 : 1.1, QFont::DemiBold));
+    m_progress->setFixedSize((isWide ? 12 : 3) * fontSize, fontSize / 2);
 }
 
 } // namespace halab::app

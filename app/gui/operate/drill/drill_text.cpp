@@ -17,14 +17,14 @@
 
 namespace halab::app {
 
-namespace drill_text {
+namespace {
 
-const QString title = QStringLiteral("title"), section = QStringLiteral("section"), code = QStringLiteral("code"),
-              muted = QStringLiteral("muted");
+const QString titleRole = QStringLiteral("title"), sectionRole = QStringLiteral("section"),
+              codeRole = QStringLiteral("code"), mutedRole = QStringLiteral("muted");
 
-} // namespace drill_text
+} // namespace
 
-DrillText::DrillText(QWidget* parent)
+DrillDetailsView::DrillDetailsView(QWidget* parent)
     : QScrollArea(parent)
 {
     setObjectName(QStringLiteral("cardList")); // reuses the focus style of card lists
@@ -33,80 +33,81 @@ DrillText::DrillText(QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
 }
 
-void DrillText::addCause(QList<Block>& blocks, const deploy::Cause& cause)
+void DrillDetailsView::addCause(QList<Block>& blocks, const deploy::RootCause& cause)
 {
-    using drill_text::code, drill_text::section;
-    blocks << Block{tr("Why"), section} << Block{shownText(cause.why)};
-    for (const auto& [place, line] : cause.places)
-        blocks << Block{(shownLine(placeText(place)) + u'\n' + shownLine(trimmed(line))).trimmed(), code};
-    if (cause.helps.empty())
+    blocks << Block{tr("Why"), sectionRole} << Block{sanitizeText(cause.explanation)};
+    for (const auto& [location, line] : cause.locations)
+        blocks << Block{
+            (sanitizeLine(locationText(location)) + u'\n' + sanitizeLine(trimmed(line))).trimmed(), codeRole};
+    if (cause.advice.empty())
         return;
-    blocks << Block{tr("What helps"), section} << Block{shownText(cause.helps)};
+    blocks << Block{tr("What helps"), sectionRole} << Block{sanitizeText(cause.advice)};
     if (!cause.repair)
         return;
-    for (const auto& lines : cause.repair->lines) {
-        QStringList shown{shownLine(placeText(lines.place))};
+    for (const auto& lines : cause.repair->changedLines) {
+        QStringList diff{sanitizeLine(locationText(lines.location))};
         for (const auto& line : lines.before)
-            shown << QStringLiteral("− ") + shownLine(line);
+            diff << QStringLiteral("− ") + sanitizeLine(line);
         for (const auto& line : lines.after)
-            shown << QStringLiteral("+ ") + shownLine(line);
-        blocks << Block{shown.join(u'\n'), code};
+            diff << QStringLiteral("+ ") + sanitizeLine(line);
+        blocks << Block{diff.join(u'\n'), codeRole};
     }
-    blocks << Block{shownText(cause.repair->tried)};
+    blocks << Block{sanitizeText(cause.repair->resultText)};
 }
 
-void DrillText::showFinding(const deploy::Drilled& drilled, std::size_t index, bool isExplained)
+void DrillDetailsView::showFinding(const deploy::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished)
 {
-    using drill_text::section;
-    const auto& finding = drilled.report.findings.at(index);
+    const auto& finding = result.report.findings.at(index);
     const auto& failures = finding.run.failures;
-    QList<Block> blocks{{failures.empty() ? tr("Without any failure") : shownLine(textOf(failures)), drill_text::title},
-        {shownText(finding.headline)}};
+    QList<Block> blocks{
+        {failures.empty() ? tr("Without any failure") : sanitizeLine(describeFailures(failures)), titleRole},
+        {sanitizeText(finding.headline)}};
     if (!finding.story.empty())
-        blocks << Block{tr("What happens"), section};
+        blocks << Block{tr("What happens"), sectionRole};
     for (const auto& line : finding.story) {
-        const auto at = QTime(0, 0).addSecs(int(std::chrono::round<std::chrono::seconds>(line.at).count()));
-        blocks << Block{shownText(line.text), line.isHarm ? QStringLiteral("error") : QString(),
-            at.toString(at.hour() > 0 ? QStringLiteral("h:mm:ss") : QStringLiteral("mm:ss"))};
+        const auto time = QTime(0, 0).addSecs(int(std::chrono::round<std::chrono::seconds>(line.at).count()));
+        blocks << Block{sanitizeText(line.text), line.isViolation ? QStringLiteral("error") : QString(),
+            time.toString(time.hour() > 0 ? QStringLiteral("h:mm:ss") : QStringLiteral("mm:ss"))};
     }
     if (finding.isUnavoidable())
-        blocks << Block{tr("No configuration can prevent this"), section} << Block{shownText(reasonOf(finding.excuse))};
-    else if (const auto* cause = drilled.causeOf(index))
+        blocks << Block{tr("No configuration can prevent this"), sectionRole}
+               << Block{sanitizeText(describeExemption(finding.exemption))};
+    else if (const auto* cause = result.causeOf(index))
         addCause(blocks, *cause);
     else
-        blocks << Block{isExplained ? tr("The drill ended before it found the cause.")
-                                    : tr("The drill looks for the cause when all runs are done."),
-            drill_text::muted};
+        blocks << Block{isDrillFinished ? tr("The drill ended before it found the cause.")
+                                        : tr("The drill looks for the cause when all runs are done."),
+            mutedRole};
     showBlocks(std::move(blocks));
 }
 
-void DrillText::showRow(const lab::drill::Row* row)
+void DrillDetailsView::showRow(const lab::drill::DrillRow* row)
 {
-    QList<Block> blocks{{row != nullptr ? shownLine(row->title) : tr("The promises"), drill_text::title}};
+    QList<Block> blocks{{row != nullptr ? sanitizeLine(row->title) : tr("The promises"), titleRole}};
     for (const auto promise : lab::drill::promises) {
-        const auto name = shownLine(titleOf(promise));
+        const auto name = sanitizeLine(titleOf(promise));
         blocks << Block{row != nullptr ? tr("%1: %2").arg(name, drillCellText(row->cells.at(indexOf(promise)))) : name,
-                      drill_text::section}
-               << Block{shownText(meaningOf(promise))};
+                      sectionRole}
+               << Block{sanitizeText(describePromise(promise))};
     }
     showBlocks(std::move(blocks));
 }
 
-void DrillText::showLimits(const lab::drill::Report& report)
+void DrillDetailsView::showLimits(const lab::drill::DrillReport& report)
 {
-    QList<Block> blocks{{shownText(report.summary)}};
+    QList<Block> blocks{{sanitizeText(report.summary)}};
     for (const auto& [heading, sentences] :
-        {std::pair{tr("Not tried"), &report.notTried}, {tr("Assumed"), &report.assumed}}) {
+        {std::pair{tr("Not tried"), &report.notTested}, {tr("Assumed"), &report.assumptions}}) {
         if (!sentences->empty())
-            blocks << Block{heading, drill_text::section};
+            blocks << Block{heading, sectionRole};
         for (const auto& sentence : *sentences)
-            blocks << Block{shownText(sentence), {}, QStringLiteral("–")};
+            blocks << Block{sanitizeText(sentence), {}, QStringLiteral("–")};
     }
     showBlocks(std::move(blocks));
 }
 
 /// Also sets the complete text as this widget's accessible description.
-void DrillText::showBlocks(QList<Block> blocks)
+void DrillDetailsView::showBlocks(QList<Block> blocks)
 {
     blocks.removeIf([](const Block& block) { return block.text.isEmpty(); });
     if (blocks == m_blocks)
@@ -117,34 +118,34 @@ void DrillText::showBlocks(QList<Block> blocks)
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(5);
     static const QRegularExpression digit(QStringLiteral("[1-9]")); // measure all digits as 0 so that times align
-    QStringList spoken;
-    for (const auto& [text, role, mark] : m_blocks) {
+    QStringList accessibleLines;
+    for (const auto& [text, role, prefix] : m_blocks) {
         auto* label = new WrapLabel(body);
-        label->setText(breakable(text));
+        label->setText(addBreakHints(text));
         label->setProperty("role", role);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         label->setFocusPolicy(Qt::NoFocus);
-        if (role == drill_text::title || role == drill_text::code)
-            label->setFont(role == drill_text::code ? Theme::mono(12.0 / 13) : Theme::font(1.2, QFont::DemiBold));
-        if (role == drill_text::section)
+        if (role == titleRole || role == codeRole)
+            label->setFont(role == codeRole ? Theme::mono(12.0 / 13) : Theme::font(1.2, QFont::DemiBold));
+        if (role == sectionRole)
             column->addSpacing(6);
         auto* row = new QHBoxLayout;
         row->setSpacing(8);
-        if (!mark.isEmpty()) {
-            auto* before = new QLabel(mark, body);
-            before->setProperty("role", "muted");
-            before->setMinimumWidth(
-                before->fontMetrics().horizontalAdvance(QString(mark).replace(digit, QStringLiteral("0"))));
-            row->addWidget(before, 0, Qt::AlignTop);
+        if (!prefix.isEmpty()) {
+            auto* prefixLabel = new QLabel(prefix, body);
+            prefixLabel->setProperty("role", "muted");
+            prefixLabel->setMinimumWidth(
+                prefixLabel->fontMetrics().horizontalAdvance(QString(prefix).replace(digit, QStringLiteral("0"))));
+            row->addWidget(prefixLabel, 0, Qt::AlignTop);
         }
         row->addWidget(label, 1);
         column->addLayout(row);
-        spoken << (mark + u' ' + text).trimmed();
+        accessibleLines << (prefix + u' ' + text).trimmed();
     }
     column->addStretch(1);
     setWidget(body);
     verticalScrollBar()->setValue(0);
-    setAccessibleDescription(spoken.join(u'\n'));
+    setAccessibleDescription(accessibleLines.join(u'\n'));
 }
 
 } // namespace halab::app

@@ -10,29 +10,29 @@
 
 namespace halab::app {
 
-class DrillText : public QScrollArea {
+class DrillDetailsView : public QScrollArea {
     Q_OBJECT
 
 public:
-    explicit DrillText(QWidget* parent);
+    explicit DrillDetailsView(QWidget* parent);
 
     /// Shows the finding at `index`. `isDrillFinished` means that a missing cause will no longer be found.
-    void showFinding(const deploy::Drilled& drilled, std::size_t index, bool isExplained);
+    void showFinding(const deploy::DeploymentDrillResult& result, std::size_t index, bool isDrillFinished);
     /// Shows a row's verdict for each promise, or only explains the promises if `row` is nullptr.
-    void showRow(const lab::drill::Row* row);
-    void showLimits(const lab::drill::Report& report);
+    void showRow(const lab::drill::DrillRow* row);
+    void showLimits(const lab::drill::DrillReport& report);
 
 private:
     /// One paragraph of the pane.
     struct Block {
         QString text;
         QString role = {}; ///< the label's style sheet role
-        QString mark = {}; ///< shown left of the text: a time or a dash
+        QString prefix = {}; ///< shown left of the text: a time or a dash
 
         bool operator==(const Block&) const = default;
     };
 
-    static void addCause(QList<Block>& blocks, const deploy::Cause& cause);
+    static void addCause(QList<Block>& blocks, const deploy::RootCause& cause);
     void showBlocks(QList<Block> blocks);
 
     QList<Block> m_blocks;

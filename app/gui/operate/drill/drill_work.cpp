@@ -13,99 +13,102 @@
 
 namespace halab::app {
 
-namespace drill_work {
+namespace {
 
-constexpr qint64 pieceMs = 80, newsMs = 250;
+constexpr qint64 timeSliceMs = 80, updateIntervalMs = 250;
 
 /// Calls `step` until it returns true or timeSliceMs has passed, to keep the GUI responsive. Returns true if the work
 /// is complete.
-bool isDoneInPiece(const std::function<bool()>& step)
+bool runTimeSlice(const std::function<bool()>& step)
 {
-    QElapsedTimer piece;
-    piece.start();
+    QElapsedTimer timer;
+    timer.start();
     while (!step())
-        if (piece.elapsed() >= pieceMs)
+        if (timer.elapsed() >= timeSliceMs)
             return false;
     return true;
 }
 
-} // namespace drill_work
+} // namespace
 
-DrillWork::DrillWork(QObject* parent)
+AsyncDrillRunner::AsyncDrillRunner(QObject* parent)
     : QObject(parent)
-    , m_isInSteps(!can(Ability::Threads))
+    , m_isTimeSliced(!hasCapability(Capability::Threads))
 {
 }
 
-DrillWork::~DrillWork() { drop(); }
+AsyncDrillRunner::~AsyncDrillRunner() { cancel(); }
 
-std::shared_ptr<DrillWork::Wish> DrillWork::renew(std::shared_ptr<Wish>& wish)
+std::shared_ptr<AsyncDrillRunner::JobToken> AsyncDrillRunner::renewToken(std::shared_ptr<JobToken>& token)
 {
-    if (wish)
-        wish->isWanted = false;
-    return wish = std::make_shared<Wish>();
+    if (token)
+        token->isActive = false;
+    return token = std::make_shared<JobToken>();
 }
 
-void DrillWork::drop()
+void AsyncDrillRunner::cancel()
 {
-    renew(m_drill);
-    renew(m_recording);
+    renewToken(m_drillToken);
+    renewToken(m_recordingToken);
 }
 
-void DrillWork::stop()
+void AsyncDrillRunner::stop()
 {
-    if (m_drill)
-        m_drill->isStopped = true;
+    if (m_drillToken)
+        m_drillToken->isStopRequested = true;
 }
 
-void DrillWork::begin(const deploy::Subject& subject, const lab::drill::Options& options)
+void AsyncDrillRunner::start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options)
 {
-    drop();
-    const auto drill = std::make_shared<deploy::DeploymentDrill>(subject, options);
-    const auto tell = [this, drill, wish = m_drill, last = std::make_shared<QElapsedTimer>()](bool isOver) {
-        if (!wish->isWanted || (!isOver && last->isValid() && last->elapsed() < drill_work::newsMs))
+    cancel();
+    const auto drill = std::make_shared<deploy::DeploymentDrill>(input, options);
+    const auto postUpdate = [this, drill, token = m_drillToken, sinceLastUpdate = std::make_shared<QElapsedTimer>()](
+                                bool isFinished) {
+        if (!token->isActive ||
+            (!isFinished && sinceLastUpdate->isValid() && sinceLastUpdate->elapsed() < updateIntervalMs))
             return;
-        last->start();
-        DrillNews news{.drilled = drill->result(),
+        sinceLastUpdate->start();
+        DrillUpdate update{.result = drill->result(),
             .scenario = drill->scenario(),
-            .isExplaining = drill->isExplaining(),
-            .isOver = isOver};
-        callLater(QCoreApplication::instance(), [this, wish, news = std::move(news)] {
-            if (wish->isWanted)
-                Q_EMIT progressed(news);
+            .isExplaining = drill->isAnalyzing(),
+            .isFinished = isFinished};
+        callLater(QCoreApplication::instance(), [this, token, update = std::move(update)] {
+            if (token->isActive)
+                Q_EMIT progressed(update);
         });
     };
-    workAsideInSteps([drill, tell, wish = m_drill, isInSteps = m_isInSteps] {
-        const auto isCalledOff = [&] { return !wish->isWanted || wish->isStopped; };
-        bool isOver = true;
-        if (isInSteps && !isCalledOff())
-            isOver = drill_work::isDoneInPiece([&] { return drill->advance(); });
-        else if (wish->isWanted)
-            drill->finish([&] { tell(false); }, isCalledOff);
-        tell(isOver);
-        return !isOver;
+    runAsyncInSteps([drill, postUpdate, token = m_drillToken, isTimeSliced = m_isTimeSliced] {
+        const auto isCancelled = [&] { return !token->isActive || token->isStopRequested; };
+        bool isFinished = true;
+        if (isTimeSliced && !isCancelled())
+            isFinished = runTimeSlice([&] { return drill->advance(); });
+        else if (token->isActive)
+            drill->finish([&] { postUpdate(false); }, isCancelled);
+        postUpdate(isFinished);
+        return !isFinished;
     });
 }
 
-void DrillWork::record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::Finding& finding)
+void AsyncDrillRunner::record(
+    const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding)
 {
     const auto steps = std::make_shared<lab::drill::RecordingSteps>();
-    workAsideInSteps([this, scenario, finding, steps, wish = renew(m_recording)] {
+    runAsyncInSteps([this, scenario, finding, steps, token = renewToken(m_recordingToken)] {
         auto& step = *steps;
-        if (!wish->isWanted)
+        if (!token->isActive)
             return false;
         if (!step) // a simulated world must be created on the thread that uses it
             step = beginRecording(*scenario, finding.run, finding.headline);
         std::optional<Result<std::string>> bytes;
-        if (!drill_work::isDoneInPiece([&] { return (bytes = step()).has_value(); }))
+        if (!runTimeSlice([&] { return (bytes = step()).has_value(); }))
             return true;
         step = {};
-        if (wish->isWanted)
-            callLater(QCoreApplication::instance(), [this, wish, file = std::move(*bytes)] {
-                if (wish->isWanted && file)
+        if (token->isActive)
+            callLater(QCoreApplication::instance(), [this, token, file = std::move(*bytes)] {
+                if (token->isActive && file)
                     Q_EMIT recorded(QByteArray::fromStdString(*file));
-                else if (wish->isWanted)
-                    Q_EMIT failed(shownText(file.error().toString()));
+                else if (token->isActive)
+                    Q_EMIT recordingFailed(sanitizeText(file.error().toString()));
             });
         return false;
     });

@@ -13,50 +13,50 @@
 namespace halab::app {
 
 /// The results of a drill so far.
-struct DrillNews {
-    deploy::Drilled drilled = {};
+struct DrillUpdate {
+    deploy::DeploymentDrillResult result = {};
     std::shared_ptr<const lab::drill::Scenario> scenario = {};
     /// True while the drill searches for the causes of its findings.
     bool isExplaining = false;
-    bool isOver = false; ///< this is the drill's last update
+    bool isFinished = false; ///< this is the drill's last update
 };
 
-class DrillWork : public QObject {
+class AsyncDrillRunner : public QObject {
     Q_OBJECT
 
 public:
-    explicit DrillWork(QObject* parent);
-    ~DrillWork() override;
+    explicit AsyncDrillRunner(QObject* parent);
+    ~AsyncDrillRunner() override;
 
     /// Forces the time-sliced mode of the browser, even if threads are available.
-    void useOneThread() { m_isInSteps = true; }
+    void useOneThread() { m_isTimeSliced = true; }
 
     /// Starts a drill, and cancels any previous drill or recording.
-    void begin(const deploy::Subject& subject, const lab::drill::Options& options);
+    void start(const deploy::DrillInput& input, const lab::drill::DrillOptions& options);
     /// Stops the drill early. A final update with the partial results still follows.
     void stop();
     /// Records the run of `finding` and emits recorded() or recordingFailed(), unless a later request replaces this
     /// one.
-    void record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::Finding& finding);
+    void record(const std::shared_ptr<const lab::drill::Scenario>& scenario, const lab::drill::DrillFinding& finding);
     /// Cancels the drill and the recording. Neither emits any more signals.
-    void drop();
+    void cancel();
 
 Q_SIGNALS:
-    void progressed(const halab::app::DrillNews& news);
+    void progressed(const halab::app::DrillUpdate& update);
     void recorded(const QByteArray& file);
-    void failed(const QString& why);
+    void recordingFailed(const QString& error);
 
 private:
     /// Flags shared with a background job. `isActive` is cleared on cancellation and destruction, so on the GUI thread
     /// it also proves that the runner still exists.
-    struct Wish {
-        std::atomic<bool> isWanted = true, isStopped = false;
+    struct JobToken {
+        std::atomic<bool> isActive = true, isStopRequested = false;
     };
     /// Cancels the job of `token`, then replaces the token with a new one and returns it.
-    static std::shared_ptr<Wish> renew(std::shared_ptr<Wish>& wish);
+    static std::shared_ptr<JobToken> renewToken(std::shared_ptr<JobToken>& token);
 
-    std::shared_ptr<Wish> m_drill, m_recording;
-    bool m_isInSteps;
+    std::shared_ptr<JobToken> m_drillToken, m_recordingToken;
+    bool m_isTimeSliced;
 };
 
 } // namespace halab::app

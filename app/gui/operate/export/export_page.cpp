@@ -27,169 +27,176 @@ namespace halab::app {
 
 namespace {
 
-QString summary(const deploy::WrittenFile& file) { return QString::fromStdString(deploy::changesOf(file)); }
+QString fileChangeSummary(const deploy::ExportedFile& file)
+{
+    return QString::fromStdString(deploy::summarizeChanges(file));
+}
 
 /// Returns the rows of the file list: top-level files first, then the others grouped by folder.
-QList<PairList::Row> rowsOf(const deploy::Export& what)
+QList<PairList::Row> exportFileRows(const deploy::ExportResult& exported)
 {
-    QList<PairList::Row> top, below;
+    QList<PairList::Row> top, nested;
     QString folder;
-    for (const auto& file : what.files) {
-        const auto path = shownLine(file.path);
+    for (const auto& file : exported.files) {
+        const auto path = sanitizeLine(file.path);
         const auto slash = path.lastIndexOf(u'/');
         if (slash < 0) {
-            top.append({.id = path, .text = path, .more = summary(file)});
+            top.append({.id = path, .text = path, .detail = fileChangeSummary(file)});
             continue;
         }
         if (path.left(slash) != folder) {
             folder = path.left(slash);
-            below.append({.id = {}, .text = folder, .more = {}});
+            nested.append({.id = {}, .text = folder, .detail = {}});
         }
-        below.append({.id = path, .text = path.mid(slash + 1), .more = summary(file), .depth = 1});
+        nested.append({.id = path, .text = path.mid(slash + 1), .detail = fileChangeSummary(file), .depth = 1});
     }
-    return top + below;
+    return top + nested;
 }
 
 } // namespace
 
-bool ExportPage::begin(const QString& title, Result<deploy::Deployment> deployment)
+bool ExportPage::showDeployment(const QString& title, Result<deploy::Deployment> deployment)
 {
     if (!deployment) {
-        tell(this, shownText(deployment.error().toString()));
+        showMessageBox(this, sanitizeText(deployment.error().toString()));
         return false;
     }
     m_deployment = std::move(*deployment);
-    m_questions->setMachineCount(int(deploy::machinesNeeded(m_deployment)));
-    m_about->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
-                         .arg(shownLine(title)));
-    m_open->hide();
-    make();
+    m_settingsForm->setMachineCount(int(deploy::machinesNeeded(m_deployment)));
+    m_subtitle->setText(tr("%1, with its current files and flags. Stopped nodes are exported too, silences are not.")
+                            .arg(sanitizeLine(title)));
+    m_openFolderButton->hide();
+    regenerate();
     return true;
 }
 
-void ExportPage::make()
+void ExportPage::regenerate()
 {
-    auto made = deploy::picturedExport(m_deployment, m_questions->target(), m_questions->answers());
-    m_trial->end();
-    m_wantedFolder.clear();
-    m_save->setEnabled(made.has_value() && m_questions->areUsable());
-    if (!made) {
+    auto generated = deploy::exportWithDiagram(m_deployment, m_settingsForm->target(), m_settingsForm->answers());
+    m_trial->cancel();
+    m_pendingSaveFolder.clear();
+    m_saveButton->setEnabled(generated.has_value() && m_settingsForm->isValid());
+    if (!generated) {
         m_export = {};
         m_files->show({});
-        m_text->show({}, {}, true);
-        m_proofs->show({});
-        m_questions->complain({});
-        m_checked->setText(shownText(made.error().toString()));
-        m_notes->setText(m_checked->text());
+        m_fileView->show({}, {}, true);
+        m_verificationList->show({});
+        m_settingsForm->showErrors({});
+        m_statusLabel->setText(sanitizeText(generated.error().toString()));
+        m_notes->setText(m_statusLabel->text());
         m_notes->show();
         m_fileName->clear();
         m_fileCount->clear();
         return;
     }
-    m_export = std::move(*made);
+    m_export = std::move(*generated);
     // don't start a trial after every keystroke
     m_trial->prepare(m_export, qobject_cast<QLineEdit*>(focusWidget()) != nullptr);
-    m_files->show(rowsOf(m_export));
+    m_files->show(exportFileRows(m_export));
     showFile();
-    showExport();
+    showSummary();
 }
 
-void ExportPage::takeTried(const deploy::Export& tried)
+void ExportPage::onTrialFinished(const deploy::ExportResult& result)
 {
-    m_export = tried;
-    showExport();
-    if (m_files->current() == QStringLiteral("README.md"))
+    m_export = result;
+    showSummary();
+    if (m_files->currentId() == QStringLiteral("README.md"))
         showFile();
-    if (const auto folder = std::exchange(m_wantedFolder, {}); !folder.isEmpty())
+    if (const auto folder = std::exchange(m_pendingSaveFolder, {}); !folder.isEmpty())
         save(folder);
 }
 
-void ExportPage::showExport()
+void ExportPage::showSummary()
 {
     const int count = int(m_export.files.size());
-    m_save->setText(tr("Save %1 files…").arg(count));
+    m_saveButton->setText(tr("Save %1 files…").arg(count));
     m_fileCount->setText(tr("%1 files will be written").arg(count));
-    m_proofs->show(m_export.proofs);
+    m_verificationList->show(m_export.verificationSteps);
 
-    QString aboutReceiver;
-    QStringList said;
+    QString receiverWarning;
+    QStringList messages;
     int errors = 0;
     for (const auto& finding : m_export.findings) {
         errors += finding.severity == deploy::lint::Severity::Error ? 1 : 0;
-        said << shownText(finding.message);
+        messages << sanitizeText(finding.message);
         if (finding.rule == "lab-receiver-left")
-            aboutReceiver = said.back();
+            receiverWarning = messages.back();
     }
-    for (const auto& one : m_export.leftOut)
-        said << tr("Left out: %1").arg(shownText(one));
-    for (const auto& one : m_export.changed)
-        said << tr("Changed: %1").arg(shownText(one));
-    m_questions->complain(aboutReceiver);
-    QStringList held, doubts;
+    for (const auto& item : m_export.omissionNotes)
+        messages << tr("Left out: %1").arg(sanitizeText(item));
+    for (const auto& item : m_export.changeNotes)
+        messages << tr("Changed: %1").arg(sanitizeText(item));
+    m_settingsForm->showErrors(receiverWarning);
+    QStringList held, notHeld;
     for (const auto& outcome : m_export.outcomes)
-        (outcome.verdict == deploy::Outcome::Verdict::Held ? held : doubts) << shownText(deploy::sentenceOf(outcome));
-    said = doubts + said;
-    m_notes->setText((said + held).join(QStringLiteral("\n\n")));
+        (outcome.verdict == deploy::PromiseOutcome::Verdict::Held ? held : notHeld)
+            << sanitizeText(deploy::describeOutcome(outcome));
+    messages = notHeld + messages;
+    m_notes->setText((messages + held).join(QStringLiteral("\n\n")));
     m_notes->setVisible(!m_notes->text().isEmpty());
-    said.prepend(isTried() ? tr("%1 of %2 promises held in the trial").arg(held.size()).arg(m_export.outcomes.size())
-                           : tr("The files are tried before they are saved"));
-    said.prepend(errors == 0 ? tr("No errors found") : tr("Errors found: %1").arg(errors));
-    m_checked->setText(said.join(QStringLiteral("  ·  ")));
+    messages.prepend(isTrialFinished()
+            ? tr("%1 of %2 promises held in the trial").arg(held.size()).arg(m_export.outcomes.size())
+            : tr("The files are tried before they are saved"));
+    messages.prepend(errors == 0 ? tr("No errors found") : tr("Errors found: %1").arg(errors));
+    m_statusLabel->setText(messages.join(QStringLiteral("  ·  ")));
 }
 
 void ExportPage::showFile()
 {
-    const auto* file = m_export.file(m_files->current().toStdString());
+    const auto* file = m_export.file(m_files->currentId().toStdString());
     if (!file)
         return;
-    m_fileName->setText(QStringLiteral("%1 — %2").arg(shownLine(file->path), summary(*file)));
-    m_text->show(shownLine(file->path), file->lines, file->isNew);
+    m_fileName->setText(QStringLiteral("%1 — %2").arg(sanitizeLine(file->path), fileChangeSummary(*file)));
+    m_fileView->show(sanitizeLine(file->path), file->lines, file->isGenerated);
 }
 
 void ExportPage::focusFirst()
 {
-    if (m_left->isVisible())
-        m_questions->targets()->setFocus();
+    if (m_settingsPane->isVisible())
+        m_settingsForm->targets()->setFocus();
     else
-        m_text->setFocus();
+        m_fileView->setFocus();
 }
 
 void ExportPage::chooseFolder()
 {
     chooseNewFolder(this,
         {.title = tr("Choose an empty folder for %1 files").arg(m_export.files.size()),
-            .place = QStringLiteral("halab-export")},
+            .initialPath = QStringLiteral("halab-export")},
         [this](const QString& folder) { save(folder); });
 }
 
 void ExportPage::save(const QString& folder)
 {
     const auto path = folder.toStdString();
-    if (!isTried() && stateOfFolder(path) != FolderState::Taken) {
-        m_wantedFolder = folder;
-        return m_trial->begin();
+    if (!isTrialFinished() && exportFolderState(path) != ExportFolderState::Occupied) {
+        m_pendingSaveFolder = folder;
+        return m_trial->start();
     }
     const auto write = [this, folder, path](bool mayReplace) {
         const auto saved = saveExport(m_export, path, mayReplace);
         if (!saved)
-            return tell(this, shownText(saved.error().toString()));
-        handOver(folder);
-        if (!can(Ability::Folders))
-            return tell(this, tr("The files are in your downloads, as one .zip."));
-        m_open->setProperty("folder", folder);
-        m_open->setText(tr("Saved. Open the folder"));
-        m_open->show();
-        m_open->setFocus();
+            return showMessageBox(this, sanitizeText(saved.error().toString()));
+        deliverSavedFile(folder);
+        if (!hasCapability(Capability::Folders))
+            return showMessageBox(this, tr("The files are in your downloads, as one .zip."));
+        m_openFolderButton->setProperty("folder", folder);
+        m_openFolderButton->setText(tr("Saved. Open the folder"));
+        m_openFolderButton->show();
+        m_openFolderButton->setFocus();
     };
-    switch (stateOfFolder(path)) {
-    case FolderState::Free:
+    switch (exportFolderState(path)) {
+    case ExportFolderState::Free:
         return write(false);
-    case FolderState::HoldsExport:
-        return ask(this, tr("Replace the older export?"),
-            tr("%1 already contains an export. HA Lab replaces its files and keeps all others.").arg(shownLine(folder)),
+    case ExportFolderState::HoldsExport:
+        return askConfirmation(this, tr("Replace the older export?"),
+            tr("%1 already contains an export. HA Lab replaces its files and keeps all others.")
+                .arg(sanitizeLine(folder)),
             tr("Replace"), [write] { write(true); });
-    case FolderState::Taken:
-        return tell(this, tr("%1 already contains other files. Choose an empty folder.").arg(shownLine(folder)));
+    case ExportFolderState::Occupied:
+        return showMessageBox(
+            this, tr("%1 already contains other files. Choose an empty folder.").arg(sanitizeLine(folder)));
     }
 }
 

@@ -17,11 +17,11 @@ class QToolButton;
 namespace halab::app {
 
 class ElidedLabel;
-class ExportQuestions;
+class ExportSettingsForm;
 class ExportTrial;
 class PairList;
-class ProofList;
-class ReasonedText;
+class VerificationList;
+class AnnotatedFileView;
 class TabStrip;
 class WrapLabel;
 
@@ -32,63 +32,63 @@ public:
     explicit ExportPage(QWidget* parent = nullptr);
 
     /// Shows the export of `deployment`. If that is an error, shows it to the user and returns false.
-    bool begin(const QString& title, Result<deploy::Deployment> deployment);
+    bool showDeployment(const QString& title, Result<deploy::Deployment> deployment);
     /// Focuses the list of export targets, or the file view if the list is hidden.
     void focusFirst();
     /// Asks for a folder and saves the export into it.
     void chooseFolder();
     /// Writes the files to `folder`, after waiting for the trial if it hasn't finished.
     void save(const QString& folder);
-    bool isTried() const { return !m_export.outcomes.empty(); }
+    bool isTrialFinished() const { return !m_export.outcomes.empty(); }
 
     /// Returns the view of the selected file.
-    ReasonedText* text() const { return m_text; }
-    ExportQuestions* questions() const { return m_questions; }
+    AnnotatedFileView* text() const { return m_fileView; }
+    ExportSettingsForm* settingsForm() const { return m_settingsForm; }
     PairList* files() const { return m_files; }
 
 Q_SIGNALS:
-    void backWanted();
-    void themeWanted();
+    void backRequested();
+    void themeToggleRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     QFrame* makeTopBar();
-    QWidget* makeLeft();
-    QWidget* makeFileHead();
+    QWidget* makeSettingsPane();
+    QWidget* makeFileHeader();
     QFrame* makeStatusBar();
     /// Generates the files in memory from the current settings.
-    void make();
-    void showExport();
-    void takeTried(const deploy::Export& tried);
+    void regenerate();
+    void showSummary();
+    void onTrialFinished(const deploy::ExportResult& result);
     void showFile();
-    void arrange();
+    void updateLayout();
     void applyTheme();
 
     deploy::Deployment m_deployment;
-    deploy::Export m_export;
-    QString m_wantedFolder; ///< saved to when the trial finishes
+    deploy::ExportResult m_export;
+    QString m_pendingSaveFolder; ///< saved to when the trial finishes
 
-    QToolButton* m_back = nullptr;
-    ElidedLabel* m_about = nullptr;
-    QPushButton* m_save = nullptr;
-    QToolButton* m_theme = nullptr;
-    TabStrip* m_parts = nullptr; ///< a small window shows one section at a time
+    QToolButton* m_backButton = nullptr;
+    ElidedLabel* m_subtitle = nullptr;
+    QPushButton* m_saveButton = nullptr;
+    QToolButton* m_themeButton = nullptr;
+    TabStrip* m_tabs = nullptr; ///< a small window shows one section at a time
     QBoxLayout* m_row = nullptr;
-    QWidget* m_left = nullptr;
-    ExportQuestions* m_questions = nullptr;
+    QWidget* m_settingsPane = nullptr;
+    ExportSettingsForm* m_settingsForm = nullptr;
     WrapLabel* m_fileCount = nullptr;
     PairList* m_files = nullptr;
     QWidget* m_fileBox = nullptr;
     ElidedLabel* m_fileName = nullptr;
-    TabStrip* m_look = nullptr;
-    ReasonedText* m_text = nullptr;
-    ProofList* m_proofs = nullptr;
+    TabStrip* m_viewModeTabs = nullptr;
+    AnnotatedFileView* m_fileView = nullptr;
+    VerificationList* m_verificationList = nullptr;
     ExportTrial* m_trial = nullptr;
-    ElidedLabel* m_checked = nullptr;
+    ElidedLabel* m_statusLabel = nullptr;
     WrapLabel* m_notes = nullptr; ///< findings, omissions, changes and trial results
-    QToolButton* m_open = nullptr; ///< opens the folder that was saved to
+    QToolButton* m_openFolderButton = nullptr; ///< opens the folder that was saved to
 };
 
 } // namespace halab::app

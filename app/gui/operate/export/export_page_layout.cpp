@@ -30,10 +30,11 @@ namespace {
 
 /// Sizes in multiples of the font size. Below the width threshold the settings get their own tab, and below either
 /// threshold the verification commands do.
-constexpr int wideFrom = 76, highFrom = 50, leftLetters = 27, proofLetters = 15, trialLetters = 8;
+constexpr int exportWideWidthMin = 76, exportTallHeightMin = 50, settingsPaneWidth = 27, verificationListHeight = 15,
+              trialBarWidth = 8;
 
-const QString questionsPart = QStringLiteral("questions"), filePart = QStringLiteral("file"),
-              proofPart = QStringLiteral("proof");
+const QString settingsTabId = QStringLiteral("questions"), fileTabId = QStringLiteral("file"),
+              verificationTabId = QStringLiteral("proof");
 
 } // namespace
 
@@ -45,44 +46,44 @@ ExportPage::ExportPage(QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addWidget(makeTopBar());
-    m_parts = new TabStrip(this);
-    m_parts->setObjectName(QStringLiteral("exportParts"));
-    m_parts->setAccessibleName(tr("Parts of this page"));
-    m_parts->setContentsMargins(14, 0, 14, 0);
-    column->addWidget(m_parts);
+    m_tabs = new TabStrip(this);
+    m_tabs->setObjectName(QStringLiteral("exportParts"));
+    m_tabs->setAccessibleName(tr("Parts of this page"));
+    m_tabs->setContentsMargins(14, 0, 14, 0);
+    column->addWidget(m_tabs);
     m_row = new QHBoxLayout;
     m_row->setSpacing(0);
-    m_row->addWidget(makeLeft());
+    m_row->addWidget(makeSettingsPane());
     auto* middle = new QVBoxLayout;
     middle->setSpacing(0);
     m_fileBox = new QWidget(this);
     auto* file = new QVBoxLayout(m_fileBox);
     file->setContentsMargins(0, 0, 0, 0);
     file->setSpacing(0);
-    file->addWidget(makeFileHead());
+    file->addWidget(makeFileHeader());
     file->addWidget(makeHairline(m_fileBox));
-    m_text = new ReasonedText(m_fileBox);
-    file->addWidget(m_text, 1);
-    m_proofs = new ProofList(this);
+    m_fileView = new AnnotatedFileView(m_fileBox);
+    file->addWidget(m_fileView, 1);
+    m_verificationList = new VerificationList(this);
     middle->addWidget(m_fileBox, 1);
-    middle->addWidget(m_proofs);
+    middle->addWidget(m_verificationList);
     m_row->addLayout(middle, 1);
     column->addLayout(m_row, 1);
     column->addWidget(makeStatusBar());
 
-    connect(m_questions, &ExportQuestions::changed, this, &ExportPage::make);
-    connect(m_files, &PairList::chosen, this, &ExportPage::showFile);
-    connect(m_parts, &TabStrip::currentChanged, this, &ExportPage::arrange);
-    connect(m_look, &TabStrip::currentChanged, this,
-        [this](const QString& id) { m_text->setReasonsShown(id == QStringLiteral("reasons")); });
-    const auto key = [this](const QKeySequence& keys, auto action) {
+    connect(m_settingsForm, &ExportSettingsForm::changed, this, &ExportPage::regenerate);
+    connect(m_files, &PairList::selectedByUser, this, &ExportPage::showFile);
+    connect(m_tabs, &TabStrip::currentChanged, this, &ExportPage::updateLayout);
+    connect(m_viewModeTabs, &TabStrip::currentChanged, this,
+        [this](const QString& id) { m_fileView->setReasonsShown(id == QStringLiteral("reasons")); });
+    const auto addShortcut = [this](const QKeySequence& keys, auto action) {
         connect(new QShortcut(keys, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut), &QShortcut::activated,
             this, action);
     };
-    key(QKeySequence::Save, [this] { m_save->click(); });
-    key(Qt::Key_F8, [this] { m_text->goToMark(1); });
-    key(Qt::SHIFT | Qt::Key_F8, [this] { m_text->goToMark(-1); });
-    key(Qt::Key_Escape, [this] { Q_EMIT backWanted(); });
+    addShortcut(QKeySequence::Save, [this] { m_saveButton->click(); });
+    addShortcut(Qt::Key_F8, [this] { m_fileView->goToAnnotation(1); });
+    addShortcut(Qt::SHIFT | Qt::Key_F8, [this] { m_fileView->goToAnnotation(-1); });
+    addShortcut(Qt::Key_Escape, [this] { Q_EMIT backRequested(); });
     connect(&Theme::instance(), &Theme::changed, this, &ExportPage::applyTheme);
     applyTheme();
 }
@@ -94,30 +95,30 @@ QFrame* ExportPage::makeTopBar()
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(14, 9, 14, 9);
     row->setSpacing(8);
-    m_back = makeIconButton(bar, "exportBack", tr("Back to the lab"), QStringLiteral("Esc"));
+    m_backButton = makeIconButton(bar, "exportBack", tr("Back to the lab"), QStringLiteral("Esc"));
     auto* title = new QLabel(tr("Export"), bar);
     title->setProperty("role", "title");
-    m_about = new ElidedLabel(bar);
-    m_about->setProperty("role", "muted");
-    m_save = new QPushButton(tr("Save"), bar);
-    m_save->setObjectName(QStringLiteral("exportSave"));
-    m_save->setProperty("kind", "primary");
-    m_save->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_theme = makeIconButton(bar, "exportTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
-    row->addWidget(m_back);
+    m_subtitle = new ElidedLabel(bar);
+    m_subtitle->setProperty("role", "muted");
+    m_saveButton = new QPushButton(tr("Save"), bar);
+    m_saveButton->setObjectName(QStringLiteral("exportSave"));
+    m_saveButton->setProperty("kind", "primary");
+    m_saveButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_themeButton = makeIconButton(bar, "exportTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
+    row->addWidget(m_backButton);
     row->addSpacing(4);
     row->addWidget(title);
-    row->addWidget(m_about, 1);
+    row->addWidget(m_subtitle, 1);
     row->addStretch(0);
-    row->addWidget(m_save);
-    row->addWidget(m_theme);
-    connect(m_back, &QToolButton::clicked, this, &ExportPage::backWanted);
-    connect(m_theme, &QToolButton::clicked, this, &ExportPage::themeWanted);
-    connect(m_save, &QPushButton::clicked, this, &ExportPage::chooseFolder);
+    row->addWidget(m_saveButton);
+    row->addWidget(m_themeButton);
+    connect(m_backButton, &QToolButton::clicked, this, &ExportPage::backRequested);
+    connect(m_themeButton, &QToolButton::clicked, this, &ExportPage::themeToggleRequested);
+    connect(m_saveButton, &QPushButton::clicked, this, &ExportPage::chooseFolder);
     return bar;
 }
 
-QWidget* ExportPage::makeLeft()
+QWidget* ExportPage::makeSettingsPane()
 {
     auto* scroll = new QScrollArea(this);
     scroll->setWidgetResizable(true);
@@ -127,8 +128,8 @@ QWidget* ExportPage::makeLeft()
     auto* column = new QVBoxLayout(panel);
     column->setContentsMargins(16, 12, 16, 12);
     column->setSpacing(8);
-    m_questions = new ExportQuestions(panel);
-    column->addWidget(m_questions);
+    m_settingsForm = new ExportSettingsForm(panel);
+    column->addWidget(m_settingsForm);
     column->addSpacing(4);
     column->addWidget(makeHairline(panel));
     m_fileCount = new WrapLabel(panel);
@@ -143,31 +144,31 @@ QWidget* ExportPage::makeLeft()
     column->addWidget(m_notes);
     column->addStretch(1);
     scroll->setWidget(panel);
-    m_left = scroll;
+    m_settingsPane = scroll;
     return scroll;
 }
 
-QWidget* ExportPage::makeFileHead()
+QWidget* ExportPage::makeFileHeader()
 {
-    auto* head = new QFrame(m_fileBox);
-    head->setObjectName(QStringLiteral("canvasBar"));
-    auto* row = new QHBoxLayout(head);
+    auto* header = new QFrame(m_fileBox);
+    header->setObjectName(QStringLiteral("canvasBar"));
+    auto* row = new QHBoxLayout(header);
     row->setContentsMargins(18, 8, 14, 8);
     row->setSpacing(8);
-    m_fileName = new ElidedLabel(head);
+    m_fileName = new ElidedLabel(header);
     m_fileName->setProperty("role", "title");
-    m_look = new TabStrip(head, TabStrip::Look::Segments);
-    m_look->setObjectName(QStringLiteral("exportLook"));
-    m_look->setAccessibleName(tr("How the file is shown"));
-    m_look->setTabs({{.id = QStringLiteral("reasons"), .title = tr("With reasons")},
+    m_viewModeTabs = new TabStrip(header, TabStrip::Look::Segments);
+    m_viewModeTabs->setObjectName(QStringLiteral("exportLook"));
+    m_viewModeTabs->setAccessibleName(tr("How the file is shown"));
+    m_viewModeTabs->setTabs({{.id = QStringLiteral("reasons"), .title = tr("With reasons")},
         {.id = QStringLiteral("plain"), .title = tr("Plain text")}});
-    auto* copy = new QPushButton(tr("Copy"), head);
+    auto* copy = new QPushButton(tr("Copy"), header);
     copy->setObjectName(QStringLiteral("exportCopy"));
-    connect(copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_text->text()); });
+    connect(copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_fileView->text()); });
     row->addWidget(m_fileName, 1);
-    row->addWidget(m_look);
+    row->addWidget(m_viewModeTabs);
     row->addWidget(copy);
-    return head;
+    return header;
 }
 
 QFrame* ExportPage::makeStatusBar()
@@ -176,64 +177,64 @@ QFrame* ExportPage::makeStatusBar()
     bar->setObjectName(QStringLiteral("statusBar"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(14, 4, 14, 4);
-    m_checked = new ElidedLabel(bar);
-    m_checked->setObjectName(QStringLiteral("exportChecked"));
-    m_checked->setProperty("role", "muted");
-    m_open = new QToolButton(bar);
-    m_open->setObjectName(QStringLiteral("exportOpen"));
-    m_open->setProperty("kind", "link");
-    m_open->setFocusPolicy(Qt::StrongFocus);
-    m_open->hide();
-    connect(m_open, &QToolButton::clicked, this,
-        [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_open->property("folder").toString())); });
+    m_statusLabel = new ElidedLabel(bar);
+    m_statusLabel->setObjectName(QStringLiteral("exportChecked"));
+    m_statusLabel->setProperty("role", "muted");
+    m_openFolderButton = new QToolButton(bar);
+    m_openFolderButton->setObjectName(QStringLiteral("exportOpen"));
+    m_openFolderButton->setProperty("kind", "link");
+    m_openFolderButton->setFocusPolicy(Qt::StrongFocus);
+    m_openFolderButton->hide();
+    connect(m_openFolderButton, &QToolButton::clicked, this,
+        [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_openFolderButton->property("folder").toString())); });
     m_trial = new ExportTrial(bar);
-    connect(m_trial, &ExportTrial::progressed, this, [this](const QString& sentence) { m_checked->setText(sentence); });
-    connect(m_trial, &ExportTrial::finished, this, &ExportPage::takeTried);
+    connect(m_trial, &ExportTrial::progressed, this, [this](const QString& status) { m_statusLabel->setText(status); });
+    connect(m_trial, &ExportTrial::finished, this, &ExportPage::onTrialFinished);
     row->addWidget(m_trial);
-    row->addWidget(m_checked, 1);
-    row->addWidget(m_open);
+    row->addWidget(m_statusLabel, 1);
+    row->addWidget(m_openFolderButton);
     return bar;
 }
 
 void ExportPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
 /// Shows all sections together if there is space, and as tabs otherwise.
-void ExportPage::arrange()
+void ExportPage::updateLayout()
 {
-    const int letter = Theme::letter();
-    const bool isWide = width() >= wideFrom * letter, isHigh = height() >= highFrom * letter;
-    QList<TabStrip::Tab> parts;
+    const int fontSize = Theme::letter();
+    const bool isWide = width() >= exportWideWidthMin * fontSize, isTall = height() >= exportTallHeightMin * fontSize;
+    QList<TabStrip::Tab> tabs;
     if (!isWide)
-        parts.append({.id = questionsPart, .title = tr("Settings")});
-    parts.append({.id = filePart, .title = tr("Files")});
-    if (!isHigh || !isWide)
-        parts.append({.id = proofPart, .title = tr("Prove that it works")});
-    m_parts->setTabs(parts);
-    m_parts->setVisible(parts.size() > 1);
-    const auto current = m_parts->current();
-    m_left->setVisible(isWide || current == questionsPart);
-    m_fileBox->setVisible(current == filePart);
-    m_proofs->setVisible((isWide && isHigh) || current == proofPart);
+        tabs.append({.id = settingsTabId, .title = tr("Settings")});
+    tabs.append({.id = fileTabId, .title = tr("Files")});
+    if (!isTall || !isWide)
+        tabs.append({.id = verificationTabId, .title = tr("Prove that it works")});
+    m_tabs->setTabs(tabs);
+    m_tabs->setVisible(tabs.size() > 1);
+    const auto current = m_tabs->current();
+    m_settingsPane->setVisible(isWide || current == settingsTabId);
+    m_fileBox->setVisible(current == fileTabId);
+    m_verificationList->setVisible((isWide && isTall) || current == verificationTabId);
     m_row->setStretch(0, isWide ? 0 : 1);
-    m_row->setStretch(1, isWide || current != questionsPart ? 1 : 0);
-    m_left->setMinimumWidth(isWide ? leftLetters * letter : 0);
-    m_left->setMaximumWidth(isWide ? leftLetters * letter : QWIDGETSIZE_MAX);
-    m_proofs->setMinimumHeight(isWide && isHigh ? proofLetters * letter : 0);
-    m_proofs->setMaximumHeight(isWide && isHigh ? proofLetters * letter : QWIDGETSIZE_MAX);
-    m_about->setVisible(isWide);
-    m_trial->setFixedSize(trialLetters * letter, letter / 2);
+    m_row->setStretch(1, isWide || current != settingsTabId ? 1 : 0);
+    m_settingsPane->setMinimumWidth(isWide ? settingsPaneWidth * fontSize : 0);
+    m_settingsPane->setMaximumWidth(isWide ? settingsPaneWidth * fontSize : QWIDGETSIZE_MAX);
+    m_verificationList->setMinimumHeight(isWide && isTall ? verificationListHeight * fontSize : 0);
+    m_verificationList->setMaximumHeight(isWide && isTall ? verificationListHeight * fontSize : QWIDGETSIZE_MAX);
+    m_subtitle->setVisible(isWide);
+    m_trial->setFixedSize(trialBarWidth * fontSize, fontSize / 2);
 }
 
 void ExportPage::applyTheme()
 {
     const auto& color = Theme::instance().colors().text;
-    m_back->setIcon(symbolIcon(Symbol::Back, color));
-    m_theme->setIcon(symbolIcon(Symbol::Theme, color));
-    arrange();
+    m_backButton->setIcon(symbolIcon(Symbol::Back, color));
+    m_themeButton->setIcon(symbolIcon(Symbol::Theme, color));
+    updateLayout();
 }
 
 } // namespace halab::app

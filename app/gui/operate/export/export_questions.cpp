@@ -38,13 +38,13 @@ QLineEdit* makeField(const char* name, const QString& title, const QString& plac
 
 } // namespace
 
-ExportQuestions::ExportQuestions(QWidget* parent)
+ExportSettingsForm::ExportSettingsForm(QWidget* parent)
     : QWidget(parent)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
-    const auto heading = [&](const QString& text, QWidget* owner, QVBoxLayout* layout) {
+    const auto addHeading = [&](const QString& text, QWidget* owner, QVBoxLayout* layout) {
         layout->addSpacing(6);
         layout->addWidget(makeHeading(text, owner));
     };
@@ -53,15 +53,15 @@ ExportQuestions::ExportQuestions(QWidget* parent)
     m_targets = new PairList(tr("Where will it run?"), this);
     m_targets->setObjectName(QStringLiteral("exportTargets"));
     QList<PairList::Row> rows;
-    for (const auto& target : deploy::targets())
+    for (const auto& target : deploy::exportTargets())
         rows.append({.id = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
             .text = QString::fromUtf8(target.name.data(), qsizetype(target.name.size())),
-            .more = QString::fromStdString(Words::tr(std::string(target.about).c_str()))});
+            .detail = QString::fromStdString(I18n::tr(std::string(target.description).c_str()))});
     m_targets->show(rows);
     m_targets->setCurrent(QStringLiteral("compose"));
     column->addWidget(m_targets);
 
-    heading(tr("Timings"), this, column);
+    addHeading(tr("Timings"), this, column);
     m_timings = new TabStrip(this, TabStrip::Look::Segments);
     m_timings->setObjectName(QStringLiteral("exportTimings"));
     m_timings->setAccessibleName(tr("Timings"));
@@ -76,115 +76,116 @@ ExportQuestions::ExportQuestions(QWidget* parent)
     m_machinesBox = new QWidget(this);
     auto* machines = new QVBoxLayout(m_machinesBox);
     machines->setContentsMargins(0, 0, 0, 0);
-    heading(tr("Addresses of the machines"), m_machinesBox, machines);
+    addHeading(tr("Addresses of the machines"), m_machinesBox, machines);
     m_machineGrid = new QGridLayout;
     machines->addLayout(m_machineGrid);
     column->addWidget(m_machinesBox);
 
-    heading(tr("Notifications go to"), this, column);
-    m_notifications =
+    addHeading(tr("Notifications go to"), this, column);
+    m_notificationUrlField =
         makeField("exportNotifications", tr("Notifications go to"), tr("the receivers in the files"), this);
-    column->addWidget(m_notifications);
-    heading(tr("The heartbeat goes to"), this, column);
-    m_heartbeat = makeField("exportHeartbeat", tr("The heartbeat goes to"), tr("the same receiver, /heartbeat/"), this);
-    m_heartbeat->setToolTip(
+    column->addWidget(m_notificationUrlField);
+    addHeading(tr("The heartbeat goes to"), this, column);
+    m_heartbeatUrlField =
+        makeField("exportHeartbeat", tr("The heartbeat goes to"), tr("the same receiver, /heartbeat/"), this);
+    m_heartbeatUrlField->setToolTip(
         tr("Use a service outside your network that warns you when no heartbeat has come for 15 minutes."));
-    column->addWidget(m_heartbeat);
+    column->addWidget(m_heartbeatUrlField);
 
-    m_mistake = new WrapLabel(this);
-    m_mistake->setObjectName(QStringLiteral("exportMistake"));
-    m_mistake->setProperty("role", "error");
-    m_mistake->hide();
-    column->addWidget(m_mistake);
+    m_errorLabel = new WrapLabel(this);
+    m_errorLabel->setObjectName(QStringLiteral("exportMistake"));
+    m_errorLabel->setProperty("role", "error");
+    m_errorLabel->hide();
+    column->addWidget(m_errorLabel);
 
-    connect(m_targets, &PairList::chosen, this, &ExportQuestions::look);
-    connect(m_timings, &TabStrip::currentChanged, this, &ExportQuestions::look);
-    for (auto* field : {m_notifications, m_heartbeat})
-        connect(field, &QLineEdit::textChanged, this, &ExportQuestions::look);
-    m_machinesBox->setVisible(target().asksForMachines);
+    connect(m_targets, &PairList::selectedByUser, this, &ExportSettingsForm::onInputChanged);
+    connect(m_timings, &TabStrip::currentChanged, this, &ExportSettingsForm::onInputChanged);
+    for (auto* field : {m_notificationUrlField, m_heartbeatUrlField})
+        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+    m_machinesBox->setVisible(target().needsMachineAddresses);
 }
 
-void ExportQuestions::setMachineCount(int count)
+void ExportSettingsForm::setMachineCount(int count)
 {
-    constexpr int firstOfDocumentation = 11, inRow = 2;
-    while (m_machines.size() < count) {
-        const int number = int(m_machines.size());
+    constexpr int firstExampleHost = 11, fieldsPerRow = 2;
+    while (m_machineFields.size() < count) {
+        const int number = int(m_machineFields.size());
         auto* field = makeField("", tr("Address of machine %1").arg(number + 1),
-            QStringLiteral("192.0.2.%1").arg(firstOfDocumentation + number), m_machinesBox);
+            QStringLiteral("192.0.2.%1").arg(firstExampleHost + number), m_machinesBox);
         field->setObjectName(QStringLiteral("exportMachine%1").arg(number + 1));
-        m_machineGrid->addWidget(field, number / inRow, number % inRow);
-        connect(field, &QLineEdit::textChanged, this, &ExportQuestions::look);
-        m_machines << field;
+        m_machineGrid->addWidget(field, number / fieldsPerRow, number % fieldsPerRow);
+        connect(field, &QLineEdit::textChanged, this, &ExportSettingsForm::onInputChanged);
+        m_machineFields << field;
     }
-    while (m_machines.size() > count)
-        delete m_machines.takeLast();
+    while (m_machineFields.size() > count)
+        delete m_machineFields.takeLast();
 }
 
-const deploy::Target& ExportQuestions::target() const
+const deploy::ExportTarget& ExportSettingsForm::target() const
 {
-    const auto* found = deploy::targetNamed(m_targets->current().toStdString());
-    return found ? *found : deploy::targets().front();
+    const auto* found = deploy::findExportTarget(m_targets->currentId().toStdString());
+    return found ? *found : deploy::exportTargets().front();
 }
 
-QList<QLineEdit*> ExportQuestions::fields() const
+QList<QLineEdit*> ExportSettingsForm::activeFields() const
 {
-    auto out = target().asksForMachines ? m_machines : QList<QLineEdit*>();
-    return out << m_notifications << m_heartbeat;
+    auto out = target().needsMachineAddresses ? m_machineFields : QList<QLineEdit*>();
+    return out << m_notificationUrlField << m_heartbeatUrlField;
 }
 
-deploy::Answers ExportQuestions::answers() const
+deploy::ExportOptions ExportSettingsForm::answers() const
 {
-    const auto taken = [](QLineEdit* field, Status (*check)(const std::string&)) {
+    const auto validatedText = [](QLineEdit* field, Status (*check)(const std::string&)) {
         const auto text = field->text().trimmed().toStdString();
         const auto status = text.empty() ? Status() : check(text);
         setLook(field, "state", status ? QString() : QStringLiteral("wrong"));
-        field->setAccessibleDescription(status ? QString() : shownText(status.error().message));
+        field->setAccessibleDescription(status ? QString() : sanitizeText(status.error().message));
         return status ? text : std::string();
     };
-    deploy::Answers out;
-    out.isAsInLab = m_timings->current() == QStringLiteral("lab");
-    if (target().asksForMachines)
-        for (auto* field : m_machines) {
-            const auto text = taken(field, deploy::checkMachine);
-            out.machines.push_back(text.empty() ? field->placeholderText().toStdString() : text);
+    deploy::ExportOptions out;
+    out.keepLabTimings = m_timings->current() == QStringLiteral("lab");
+    if (target().needsMachineAddresses)
+        for (auto* field : m_machineFields) {
+            const auto text = validatedText(field, deploy::validateMachineAddress);
+            out.machineAddresses.push_back(text.empty() ? field->placeholderText().toStdString() : text);
         }
-    out.notifications = taken(m_notifications, deploy::checkAddress);
-    out.heartbeat = taken(m_heartbeat, deploy::checkAddress);
+    out.notificationUrl = validatedText(m_notificationUrlField, deploy::validateReceiverUrl);
+    out.heartbeatUrl = validatedText(m_heartbeatUrlField, deploy::validateReceiverUrl);
     return out;
 }
 
-bool ExportQuestions::areUsable() const
+bool ExportSettingsForm::isValid() const
 {
     return std::ranges::all_of(
-        fields(), [](const QLineEdit* field) { return field->accessibleDescription().isEmpty(); });
+        activeFields(), [](const QLineEdit* field) { return field->accessibleDescription().isEmpty(); });
 }
 
-void ExportQuestions::look()
+void ExportSettingsForm::onInputChanged()
 {
-    m_machinesBox->setVisible(target().asksForMachines);
+    m_machinesBox->setVisible(target().needsMachineAddresses);
     Q_EMIT changed();
 }
 
-void ExportQuestions::complain(const QString& aboutNotifications)
+void ExportSettingsForm::showErrors(const QString& receiverWarning)
 {
-    auto text = aboutNotifications;
-    QWidget* about = m_notifications->text().isEmpty() ? m_notifications : m_heartbeat;
-    for (auto* field : fields()) {
-        const auto why = field->accessibleDescription();
-        if (why.isEmpty())
+    auto text = receiverWarning;
+    QWidget* anchor = m_notificationUrlField->text().isEmpty() ? m_notificationUrlField : m_heartbeatUrlField;
+    for (auto* field : activeFields()) {
+        const auto error = field->accessibleDescription();
+        if (error.isEmpty())
             continue;
-        const bool isMachine = m_machines.contains(field); // there are several, so name the field
-        text = isMachine ? QStringLiteral("%1: %2").arg(field->accessibleName(), why) : why;
-        about = isMachine ? m_machinesBox : field;
+        const bool isMachine = m_machineFields.contains(field); // there are several, so name the field
+        text = isMachine ? QStringLiteral("%1: %2").arg(field->accessibleName(), error) : error;
+        anchor = isMachine ? m_machinesBox : field;
         break;
     }
     auto* column = static_cast<QVBoxLayout*>(layout());
-    if (column->indexOf(m_mistake) != column->indexOf(about) + 1) { // move the error below its field
-        column->removeWidget(m_mistake);
-        column->insertWidget(column->indexOf(about) + 1, m_mistake);
+    if (column->indexOf(m_errorLabel) != column->indexOf(anchor) + 1) { // move the error below its field
+        column->removeWidget(m_errorLabel);
+        column->insertWidget(column->indexOf(anchor) + 1, m_errorLabel);
     }
-    m_mistake->setText(text);
-    m_mistake->setVisible(!text.isEmpty());
+    m_errorLabel->setText(text);
+    m_errorLabel->setVisible(!text.isEmpty());
 }
 
 } // namespace halab::app

@@ -16,21 +16,21 @@ class PairList;
 class TabStrip;
 class WrapLabel;
 
-class ExportQuestions : public QWidget {
+class ExportSettingsForm : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ExportQuestions(QWidget* parent = nullptr);
+    explicit ExportSettingsForm(QWidget* parent = nullptr);
 
-    const deploy::Target& target() const;
+    const deploy::ExportTarget& target() const;
     /// Sets the number of address fields, which are shown for targets that need machines.
     void setMachineCount(int count);
     /// Returns the entered settings. Invalid fields are highlighted and treated as empty.
-    deploy::Answers answers() const;
+    deploy::ExportOptions answers() const;
     /// Returns true if the last call of answers() found no invalid field.
-    bool areUsable() const;
+    bool isValid() const;
     /// Shows the error of the first invalid field, or else `receiverWarning`, which may be empty.
-    void complain(const QString& aboutNotifications);
+    void showErrors(const QString& receiverWarning);
 
     PairList* targets() const { return m_targets; }
 
@@ -38,17 +38,17 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void look();
-    QList<QLineEdit*> fields() const;
+    void onInputChanged();
+    QList<QLineEdit*> activeFields() const;
 
     PairList* m_targets = nullptr;
     TabStrip* m_timings = nullptr;
     QWidget* m_machinesBox = nullptr;
     QGridLayout* m_machineGrid = nullptr;
-    QList<QLineEdit*> m_machines;
-    QLineEdit* m_notifications = nullptr;
-    WrapLabel* m_mistake = nullptr;
-    QLineEdit* m_heartbeat = nullptr;
+    QList<QLineEdit*> m_machineFields;
+    QLineEdit* m_notificationUrlField = nullptr;
+    WrapLabel* m_errorLabel = nullptr;
+    QLineEdit* m_heartbeatUrlField = nullptr;
 };
 
 } // namespace halab::app

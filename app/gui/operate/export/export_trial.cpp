@@ -14,72 +14,75 @@ namespace halab::app {
 ExportTrial::ExportTrial(QWidget* parent)
     : QProgressBar(parent)
 {
-    constexpr auto pause = std::chrono::milliseconds{400};
+    constexpr auto startDelay = std::chrono::milliseconds{400};
     setObjectName(QStringLiteral("exportTrial"));
     setAccessibleName(tr("Progress of the trial"));
     setTextVisible(false);
     hide();
-    m_pause.setSingleShot(true);
-    m_pause.setInterval(pause);
-    connect(&m_pause, &QTimer::timeout, this, &ExportTrial::begin);
+    m_startTimer.setSingleShot(true);
+    m_startTimer.setInterval(startDelay);
+    connect(&m_startTimer, &QTimer::timeout, this, &ExportTrial::start);
 }
 
 ExportTrial::~ExportTrial()
 {
-    if (m_isWanted)
-        *m_isWanted = false;
+    if (m_isActive)
+        *m_isActive = false;
 }
 
-void ExportTrial::prepare(deploy::Export what, bool waits)
+void ExportTrial::prepare(deploy::ExportResult exported, bool waitsForStart)
 {
-    end();
-    m_export = std::move(what);
-    if (!waits)
-        m_pause.start();
+    cancel();
+    m_export = std::move(exported);
+    if (!waitsForStart)
+        m_startTimer.start();
 }
 
-void ExportTrial::end()
+void ExportTrial::cancel()
 {
-    m_pause.stop();
-    if (const auto isWanted = std::exchange(m_isWanted, {}))
-        *isWanted = false;
+    m_startTimer.stop();
+    if (const auto isActive = std::exchange(m_isActive, {}))
+        *isActive = false;
     hide();
 }
 
-void ExportTrial::begin()
+void ExportTrial::start()
 {
-    if (m_isWanted)
+    if (m_isActive)
         return;
-    m_pause.stop();
-    m_isWanted = std::make_shared<std::atomic<bool>>(true);
-    setRange(0, int(m_export.trial.promises.size()));
+    m_startTimer.stop();
+    m_isActive = std::make_shared<std::atomic<bool>>(true);
+    setRange(0, int(m_export.trialPlan.promises.size()));
     setValue(0);
     show();
     // The destructor clears the flag, so on the GUI thread a set flag proves that `this` is still valid.
-    auto tell = [this, isWanted = m_isWanted, said = std::size_t{0}](
-                    deploy::Promise now, std::size_t done, std::size_t all) mutable {
-        if (*isWanted && std::exchange(said, done + 1) != done + 1)
-            callLater(QCoreApplication::instance(), [this, isWanted, now, done, all] {
-                if (!*isWanted)
+    auto reportProgress = [this, isActive = m_isActive, lastReported = std::size_t{0}](
+                              deploy::ExportPromise promise, std::size_t done, std::size_t total) mutable {
+        if (*isActive && std::exchange(lastReported, done + 1) != done + 1)
+            callLater(QCoreApplication::instance(), [this, isActive, promise, done, total] {
+                if (!*isActive)
                     return;
                 setValue(int(done));
-                Q_EMIT progressed(
-                    tr("Trying %1 of %2: %3").arg(done + 1).arg(all).arg(shownText(deploy::sentenceOf(now))));
+                Q_EMIT progressed(tr("Trying %1 of %2: %3")
+                                      .arg(done + 1)
+                                      .arg(total)
+                                      .arg(sanitizeText(deploy::describePromise(promise))));
             });
-        return isWanted->load();
+        return isActive->load();
     };
-    workAsideInSteps([this, isWanted = m_isWanted, step = deploy::triedInSteps(m_export, std::move(tell))] {
-        auto result = *isWanted ? step() : std::nullopt;
-        if (!result)
-            return isWanted->load();
-        callLater(QCoreApplication::instance(), [this, isWanted, result = std::move(*result)] {
-            if (!*isWanted)
-                return;
-            end();
-            Q_EMIT finished(result);
+    runAsyncInSteps(
+        [this, isActive = m_isActive, step = deploy::beginExportTrial(m_export, std::move(reportProgress))] {
+            auto result = *isActive ? step() : std::nullopt;
+            if (!result)
+                return isActive->load();
+            callLater(QCoreApplication::instance(), [this, isActive, result = std::move(*result)] {
+                if (!*isActive)
+                    return;
+                cancel();
+                Q_EMIT finished(result);
+            });
+            return false;
         });
-        return false;
-    });
 }
 
 } // namespace halab::app

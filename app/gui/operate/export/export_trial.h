@@ -22,20 +22,20 @@ public:
 
     /// Cancels the previous trial and schedules a new one after a short delay, in case the settings change again. If
     /// `waitsForStart` is true, the trial only runs when start() is called.
-    void prepare(deploy::Export what, bool waits);
+    void prepare(deploy::ExportResult exported, bool waitsForStart);
     /// Starts the trial now, unless it is already running.
-    void begin();
-    void end();
+    void start();
+    void cancel();
 
 Q_SIGNALS:
-    void progressed(const QString& sentence);
-    void finished(const halab::deploy::Export& tried);
+    void progressed(const QString& status);
+    void finished(const halab::deploy::ExportResult& result);
 
 private:
-    deploy::Export m_export;
-    QTimer m_pause;
+    deploy::ExportResult m_export;
+    QTimer m_startTimer;
     /// shared with the running trial and cleared to cancel it; nullptr while idle
-    std::shared_ptr<std::atomic<bool>> m_isWanted;
+    std::shared_ptr<std::atomic<bool>> m_isActive;
 };
 
 } // namespace halab::app

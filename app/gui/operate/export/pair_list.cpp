@@ -12,8 +12,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr int idRole = Qt::UserRole, moreRole = Qt::UserRole + 1, depthRole = Qt::UserRole + 2;
-constexpr int besideRow = 10, perDepth = 14, aroundText = 8;
+constexpr int idRole = Qt::UserRole, detailRole = Qt::UserRole + 1, depthRole = Qt::UserRole + 2;
+constexpr int rowSidePadding = 10, indentPerLevel = 14, rowVerticalPadding = 8;
 
 class PairDelegate : public QStyledItemDelegate {
 public:
@@ -21,7 +21,7 @@ public:
 
     QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override
     {
-        return {60, QFontMetrics(Theme::font()).height() + aroundText};
+        return {60, QFontMetrics(Theme::font()).height() + rowVerticalPadding};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
@@ -29,28 +29,29 @@ public:
         const auto& theme = Theme::instance();
         const bool isHeading = index.data(idRole).toString().isEmpty();
         const bool isCurrent = option.state & QStyle::State_Selected;
-        const QColor ground = isCurrent ? theme.colors().accentSoft : theme.colors().panel;
+        const QColor background = isCurrent ? theme.colors().accentSoft : theme.colors().panel;
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
         if (isCurrent) {
             painter->setPen(Qt::NoPen);
-            painter->setBrush(ground);
+            painter->setBrush(background);
             painter->drawRoundedRect(option.rect, 6, 6);
             painter->fillRect(
                 QRect(option.rect.left(), option.rect.top() + 4, 3, option.rect.height() - 8), theme.colors().accent);
         }
-        const int left = besideRow + perDepth * index.data(depthRole).toInt();
-        QRect row = option.rect.adjusted(left, 0, -besideRow, 0);
+        const int left = rowSidePadding + indentPerLevel * index.data(depthRole).toInt();
+        QRect row = option.rect.adjusted(left, 0, -rowSidePadding, 0);
         const auto textFont = Theme::font(1, isCurrent ? QFont::DemiBold : QFont::Normal);
         const auto text = index.data(Qt::DisplayRole).toString();
         painter->setFont(Theme::font(0.92));
-        painter->setPen(theme.readable(theme.colors().muted, ground));
-        const auto more = index.data(moreRole).toString(); // elided before the main text is
-        const int free = row.width() - besideRow - QFontMetrics(textFont).horizontalAdvance(text);
-        const int moreWidth = std::min(painter->fontMetrics().horizontalAdvance(more), std::max(free, row.width() / 4));
+        painter->setPen(theme.readable(theme.colors().muted, background));
+        const auto detail = index.data(detailRole).toString(); // elided before the main text is
+        const int freeWidth = row.width() - rowSidePadding - QFontMetrics(textFont).horizontalAdvance(text);
+        const int detailWidth =
+            std::min(painter->fontMetrics().horizontalAdvance(detail), std::max(freeWidth, row.width() / 4));
         painter->drawText(row, Qt::AlignRight | Qt::AlignVCenter,
-            painter->fontMetrics().elidedText(more, Qt::ElideRight, moreWidth + 1));
-        row.setRight(row.right() - moreWidth - besideRow);
+            painter->fontMetrics().elidedText(detail, Qt::ElideRight, detailWidth + 1));
+        row.setRight(row.right() - detailWidth - rowSidePadding);
         painter->setFont(textFont);
         painter->setPen(isHeading ? theme.colors().muted : theme.colors().text);
         painter->drawText(row, Qt::AlignLeft | Qt::AlignVCenter,
@@ -70,8 +71,8 @@ PairList::PairList(const QString& accessibleName, QWidget* parent)
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     connect(this, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
-        if (item && !m_isFilling)
-            Q_EMIT chosen(item->data(idRole).toString());
+        if (item && !m_isPopulating)
+            Q_EMIT selectedByUser(item->data(idRole).toString());
     });
     connect(&Theme::instance(), &Theme::changed, this, [this] {
         scheduleDelayedItemsLayout();
@@ -83,33 +84,33 @@ void PairList::show(const QList<Row>& rows)
 {
     if (rows == m_rows)
         return;
-    const auto kept = current();
-    m_isFilling = true;
+    const auto previousId = currentId();
+    m_isPopulating = true;
     m_rows = rows;
     clear();
     for (const auto& row : rows) {
         auto* item = new QListWidgetItem(row.text, this);
         item->setData(idRole, row.id);
-        item->setData(moreRole, row.more);
+        item->setData(detailRole, row.detail);
         item->setData(depthRole, row.depth);
         item->setData(
-            Qt::AccessibleTextRole, row.more.isEmpty() ? row.text : row.text + QStringLiteral(", ") + row.more);
+            Qt::AccessibleTextRole, row.detail.isEmpty() ? row.text : row.text + QStringLiteral(", ") + row.detail);
         item->setToolTip(row.text);
         if (row.id.isEmpty())
             item->setFlags(Qt::NoItemFlags);
     }
-    m_isFilling = false;
-    setCurrent(kept);
+    m_isPopulating = false;
+    setCurrent(previousId);
     updateGeometry();
 }
 
-QString PairList::current() const { return currentItem() ? currentItem()->data(idRole).toString() : QString(); }
+QString PairList::currentId() const { return currentItem() ? currentItem()->data(idRole).toString() : QString(); }
 
 void PairList::setCurrent(const QString& id)
 {
-    const QSignalBlocker quiet(this);
-    const auto isWanted = [&](const Row& row) { return !row.id.isEmpty() && (id.isEmpty() || row.id == id); };
-    auto found = std::ranges::find_if(m_rows, isWanted);
+    const QSignalBlocker blocker(this);
+    const auto matches = [&](const Row& row) { return !row.id.isEmpty() && (id.isEmpty() || row.id == id); };
+    auto found = std::ranges::find_if(m_rows, matches);
     if (found == m_rows.end())
         found = std::ranges::find_if(m_rows, [](const Row& row) { return !row.id.isEmpty(); });
     setCurrentRow(found == m_rows.end() ? -1 : int(found - m_rows.begin()));
@@ -117,7 +118,7 @@ void PairList::setCurrent(const QString& id)
 
 QSize PairList::sizeHint() const
 {
-    const int row = QFontMetrics(Theme::font()).height() + aroundText;
+    const int row = QFontMetrics(Theme::font()).height() + rowVerticalPadding;
     return {20 * Theme::letter(), row * int(m_rows.size()) + 2 * frameWidth() + 4};
 }
 

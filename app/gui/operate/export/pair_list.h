@@ -14,7 +14,7 @@ public:
 
     struct Row {
         QString id; ///< empty for a heading, which can't be selected
-        QString text, more;
+        QString text, detail;
         /// The indentation level.
         int depth = 0;
 
@@ -22,18 +22,18 @@ public:
     };
     /// Replaces the rows. Preserves the selection if that row still exists, and otherwise selects the first.
     void show(const QList<Row>& rows);
-    QString current() const;
+    QString currentId() const;
     void setCurrent(const QString& id);
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return {60, sizeHint().height()}; }
 
 Q_SIGNALS:
-    void chosen(const QString& id);
+    void selectedByUser(const QString& id);
 
 private:
     QList<Row> m_rows;
-    bool m_isFilling = false;
+    bool m_isPopulating = false;
 };
 
 } // namespace halab::app

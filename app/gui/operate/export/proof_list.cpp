@@ -11,7 +11,7 @@
 
 namespace halab::app {
 
-ProofList::ProofList(QWidget* parent)
+VerificationList::VerificationList(QWidget* parent)
     : QScrollArea(parent)
 {
     setObjectName(QStringLiteral("exportProofs"));
@@ -28,15 +28,15 @@ ProofList::ProofList(QWidget* parent)
     auto* title = new WrapLabel(m_rows);
     title->setText(tr("Prove that it works"));
     title->setProperty("role", "title");
-    m_copy = new QPushButton(tr("Copy all"), m_rows);
-    m_copy->setObjectName(QStringLiteral("copyProofs"));
-    connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_text); });
+    m_copyButton = new QPushButton(tr("Copy all"), m_rows);
+    m_copyButton->setObjectName(QStringLiteral("copyProofs"));
+    connect(m_copyButton, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(m_text); });
     m_grid->addWidget(title, 0, 0);
-    m_grid->addWidget(m_copy, 0, 1, Qt::AlignRight);
+    m_grid->addWidget(m_copyButton, 0, 1, Qt::AlignRight);
     setWidget(m_rows);
 }
 
-void ProofList::show(const std::vector<deploy::Proof>& proofs)
+void VerificationList::show(const std::vector<deploy::VerificationStep>& proofs)
 {
     m_text.clear();
     for (const auto& name : {QStringLiteral("proof"), QStringLiteral("shows")})
@@ -49,14 +49,14 @@ void ProofList::show(const std::vector<deploy::Proof>& proofs)
         auto* code = new WrapLabel(m_rows);
         code->setObjectName(QStringLiteral("proof"));
         code->setFont(Theme::mono());
-        code->setText(breakable(shownText(command)));
+        code->setText(addBreakHints(sanitizeText(command)));
         code->setTextInteractionFlags(Qt::TextSelectableByMouse);
-        auto* shows = new WrapLabel(m_rows);
-        shows->setObjectName(QStringLiteral("shows"));
-        shows->setProperty("role", "muted");
-        shows->setText(shownText(proof.shows));
+        auto* expectedLabel = new WrapLabel(m_rows);
+        expectedLabel->setObjectName(QStringLiteral("shows"));
+        expectedLabel->setProperty("role", "muted");
+        expectedLabel->setText(sanitizeText(proof.expectedResult));
         m_grid->addWidget(code, row, 0, Qt::AlignTop);
-        m_grid->addWidget(shows, row, 1, Qt::AlignTop);
+        m_grid->addWidget(expectedLabel, row, 1, Qt::AlignTop);
         ++row;
     }
     m_grid->setRowStretch(row, 1);

@@ -10,19 +10,19 @@ class QPushButton;
 namespace halab::app {
 
 /// Lists the shell commands that verify an exported deployment, each next to its expected result.
-class ProofList : public QScrollArea {
+class VerificationList : public QScrollArea {
     Q_OBJECT
 
 public:
-    explicit ProofList(QWidget* parent = nullptr);
-    void show(const std::vector<deploy::Proof>& proofs);
+    explicit VerificationList(QWidget* parent = nullptr);
+    void show(const std::vector<deploy::VerificationStep>& proofs);
     /// Returns all commands, one per line.
     QString text() const { return m_text; }
 
 private:
     QWidget* m_rows = nullptr;
     QGridLayout* m_grid = nullptr;
-    QPushButton* m_copy = nullptr;
+    QPushButton* m_copyButton = nullptr;
     QString m_text;
 };
 

@@ -23,7 +23,7 @@ namespace halab::app {
 /// A margin next to the viewport that a callback paints. Used for the line numbers and the reasons.
 class TextMargin : public QWidget {
 public:
-    TextMargin(ReasonedText* text, std::function<void(QPainter&, int)> paint)
+    TextMargin(AnnotatedFileView* text, std::function<void(QPainter&, int)> paint)
         : QWidget(text)
         , m_paint(std::move(paint))
     {
@@ -43,7 +43,7 @@ private:
 namespace {
 
 /// Marks a text block as an inline reason rather than a line of the file.
-constexpr int isReason = QTextFormat::UserProperty;
+constexpr int isReasonProperty = QTextFormat::UserProperty;
 
 /// Highlights YAML, skipping the inline reasons.
 class FileHighlighter : public YamlHighlighter {
@@ -53,18 +53,18 @@ public:
 protected:
     void highlightBlock(const QString& text) override
     {
-        if (currentBlock().blockFormat().boolProperty(isReason))
+        if (currentBlock().blockFormat().boolProperty(isReasonProperty))
             setCurrentBlockState(previousBlockState());
         else
             YamlHighlighter::highlightBlock(text);
     }
 };
 
-constexpr int markWidth = 3, besideNumber = 6, besideReasonedText = 12, connector = 10;
-constexpr int hangingBlanks = 2;
+constexpr int annotationBarWidth = 3, lineNumberPadding = 6, reasonRightMargin = 12, connectorWidth = 10;
+constexpr int hangingIndentSpaces = 2;
 /// In multiples of the font size: the view width from which reasons get their own column, and that column's width.
-constexpr int columnFromLetters = 62, columnLetters = 25;
-constexpr qreal reasonScale = 0.95;
+constexpr int reasonColumnThreshold = 62, reasonColumnWidth = 25;
+constexpr qreal reasonFontScale = 0.95;
 
 bool isYaml(const QString& path)
 {
@@ -73,7 +73,7 @@ bool isYaml(const QString& path)
 
 } // namespace
 
-ReasonedText::ReasonedText(QWidget* parent)
+AnnotatedFileView::AnnotatedFileView(QWidget* parent)
     : QTextEdit(parent)
 {
     setObjectName(QStringLiteral("exportText"));
@@ -85,114 +85,119 @@ ReasonedText::ReasonedText(QWidget* parent)
     setTabChangesFocus(true);
     setMouseTracking(true);
     viewport()->setMouseTracking(true);
-    m_numbers = new TextMargin(this, [this](QPainter& painter, int width) { paintNumbers(painter, width); });
-    m_reasons = new TextMargin(this, [this](QPainter& painter, int width) { paintReasons(painter, width); });
+    m_lineNumberGutter =
+        new TextMargin(this, [this](QPainter& painter, int width) { paintLineNumbers(painter, width); });
+    m_reasonColumn = new TextMargin(this, [this](QPainter& painter, int width) { paintReasons(painter, width); });
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, [this] {
-        m_numbers->update();
-        m_reasons->update();
+        m_lineNumberGutter->update();
+        m_reasonColumn->update();
     });
     connect(this, &QTextEdit::cursorPositionChanged, this, [this] {
         if (hasFocus())
-            light(markAt(m_lineOfBlock.value(textCursor().blockNumber(), -1)));
+            highlightAnnotation(annotationAt(m_lineOfBlock.value(textCursor().blockNumber(), -1)));
     });
     connect(&Theme::instance(), &Theme::changed, this, [this] {
-        fill();
-        arrange();
+        rebuildDocument();
+        updateViewportMargins();
     });
 }
 
-void ReasonedText::show(const QString& path, const deploy::Lines& lines, bool isNew)
+void AnnotatedFileView::show(const QString& path, const deploy::AnnotatedLines& lines, bool isNew)
 {
     m_path = path;
     m_text = QString::fromStdString(deploy::textOf(lines));
     m_lines.clear();
-    m_marks.clear();
-    m_lit = -1;
-    const deploy::Line* before = nullptr;
+    m_annotations.clear();
+    m_highlighted = -1;
+    const deploy::AnnotatedLine* previous = nullptr;
     for (const auto& line : lines) {
-        const bool isMarked = isNew ? !line.reason.says.empty() : line.origin != deploy::Line::Origin::Kept;
-        const bool goesOn = before && isMarked && !m_marks.isEmpty() && m_marks.back().last == m_lines.size() - 1 &&
-            before->reason.says == line.reason.says && before->origin == line.origin;
-        if (goesOn)
-            m_marks.back().last = int(m_lines.size());
+        const bool isMarked =
+            isNew ? !line.reason.text.empty() : line.origin != deploy::AnnotatedLine::Origin::Unchanged;
+        const bool extendsPrevious = previous && isMarked && !m_annotations.isEmpty() &&
+            m_annotations.back().last == m_lines.size() - 1 && previous->reason.text == line.reason.text &&
+            previous->origin == line.origin;
+        if (extendsPrevious)
+            m_annotations.back().last = int(m_lines.size());
         else if (isMarked)
-            m_marks.append({.first = int(m_lines.size()),
+            m_annotations.append({.first = int(m_lines.size()),
                 .last = int(m_lines.size()),
-                .reason = line.reason.says.empty() ? QString() : shownText(Words::tr(line.reason.says.data())),
+                .reason = line.reason.text.empty() ? QString() : sanitizeText(I18n::tr(line.reason.text.data())),
                 .isMeasured = line.reason.isMeasured,
-                .isChanged = line.origin == deploy::Line::Origin::Changed});
-        m_lines << shownLine(line.text);
-        before = &line;
+                .isChanged = line.origin == deploy::AnnotatedLine::Origin::Changed});
+        m_lines << sanitizeLine(line.text);
+        previous = &line;
     }
     setAccessibleName(path);
-    fill();
-    arrange();
+    rebuildDocument();
+    updateViewportMargins();
     verticalScrollBar()->setValue(0);
 }
 
-void ReasonedText::setReasonsShown(bool shown)
+void AnnotatedFileView::setReasonsShown(bool shown)
 {
-    m_isShowing = shown;
-    fill();
-    arrange();
+    m_showsAnnotations = shown;
+    rebuildDocument();
+    updateViewportMargins();
 }
 
-QString ReasonedText::spoken(const Mark& mark) const
+QString AnnotatedFileView::accessibleText(const Annotation& annotation) const
 {
-    const auto where = mark.first == mark.last ? tr("line %1").arg(mark.first + 1)
-                                               : tr("lines %1 to %2").arg(mark.first + 1).arg(mark.last + 1);
-    const auto what = mark.isChanged ? tr("changed") : tr("added");
-    return QStringLiteral("%1, %2. %3").arg(where, what, mark.reason);
+    const auto lineRange = annotation.first == annotation.last
+        ? tr("line %1").arg(annotation.first + 1)
+        : tr("lines %1 to %2").arg(annotation.first + 1).arg(annotation.last + 1);
+    const auto changeKind = annotation.isChanged ? tr("changed") : tr("added");
+    return QStringLiteral("%1, %2. %3").arg(lineRange, changeKind, annotation.reason);
 }
 
-bool ReasonedText::hasColumn() const
+bool AnnotatedFileView::hasReasonColumn() const
 {
-    return m_isShowing && !m_marks.isEmpty() && width() >= columnFromLetters * Theme::letter();
+    return m_showsAnnotations && !m_annotations.isEmpty() && width() >= reasonColumnThreshold * Theme::letter();
 }
 
 /// Creates one text block per line. Without a reason column, each reason becomes an extra block.
-void ReasonedText::fill()
+void AnnotatedFileView::rebuildDocument()
 {
-    m_hadColumn = hasColumn();
+    m_hadReasonColumn = hasReasonColumn();
     m_lineOfBlock.clear();
     m_blockOfLine.clear();
     setFont(Theme::mono());
     document()->clear();
     document()->setDocumentMargin(4);
-    const int blank = QFontMetrics(Theme::mono()).horizontalAdvance(u' ');
+    const int spaceWidth = QFontMetrics(Theme::mono()).horizontalAdvance(u' ');
     QTextCursor cursor(document());
     cursor.beginEditBlock();
-    const auto add = [&](const QString& text, const QTextBlockFormat& block, const QTextCharFormat& letters, int line) {
+    const auto add = [&](const QString& text, const QTextBlockFormat& block, const QTextCharFormat& charFormat,
+                         int line) {
         if (!m_lineOfBlock.isEmpty())
             cursor.insertBlock();
         cursor.setBlockFormat(block);
-        cursor.setBlockCharFormat(letters);
-        cursor.insertText(text, letters);
+        cursor.setBlockCharFormat(charFormat);
+        cursor.insertText(text, charFormat);
         m_lineOfBlock << line;
     };
     QTextCharFormat code, comment, reason;
     code.setFont(Theme::mono());
     comment = code;
     comment.setForeground(Theme::instance().colors().syntax.comment);
-    reason.setFont(Theme::font(reasonScale));
+    reason.setFont(Theme::font(reasonFontScale));
     reason.setForeground(Theme::instance().colors().muted);
-    const bool isText = m_path.endsWith(QStringLiteral(".md"));
+    const bool isMarkdown = m_path.endsWith(QStringLiteral(".md"));
     for (int line = 0; line < m_lines.size(); ++line) {
         const auto& text = m_lines[line];
-        const auto begins = std::ranges::find_if_not(text, [](QChar c) { return c == u' '; }) - text.begin();
+        const auto indent = std::ranges::find_if_not(text, [](QChar c) { return c == u' '; }) - text.begin();
         QTextBlockFormat format; // wrapped lines get a hanging indent
-        format.setLeftMargin(qreal(blank) * (int(begins) + hangingBlanks));
+        format.setLeftMargin(qreal(spaceWidth) * (int(indent) + hangingIndentSpaces));
         format.setTextIndent(-format.leftMargin());
         format.setLineHeight(3, QTextBlockFormat::LineDistanceHeight);
         m_blockOfLine << int(m_lineOfBlock.size());
-        add(text, format, !isText && text.trimmed().startsWith(u'#') ? comment : code, line);
-        if (const int mark = markAt(line);
-            m_isShowing && !m_hadColumn && mark >= 0 && m_marks[mark].last == line && !m_marks[mark].reason.isEmpty()) {
-            QTextBlockFormat below;
-            below.setLeftMargin(qreal(blank) * (int(begins) + hangingBlanks));
-            below.setBottomMargin(4);
-            below.setProperty(isReason, true);
-            add(m_marks[mark].reason, below, reason, -1);
+        add(text, format, !isMarkdown && text.trimmed().startsWith(u'#') ? comment : code, line);
+        if (const int annotation = annotationAt(line); m_showsAnnotations && !m_hadReasonColumn && annotation >= 0 &&
+            m_annotations[annotation].last == line && !m_annotations[annotation].reason.isEmpty()) {
+            QTextBlockFormat reasonFormat;
+            reasonFormat.setLeftMargin(qreal(spaceWidth) * (int(indent) + hangingIndentSpaces));
+            reasonFormat.setBottomMargin(4);
+            reasonFormat.setProperty(isReasonProperty, true);
+            add(m_annotations[annotation].reason, reasonFormat, reason, -1);
         }
     }
     cursor.endEditBlock();
@@ -202,178 +207,183 @@ void ReasonedText::fill()
     moveCursor(QTextCursor::Start);
 }
 
-void ReasonedText::arrange()
+void AnnotatedFileView::updateViewportMargins()
 {
-    setViewportMargins(gutterWidth(), 0, hasColumn() ? columnLetters * Theme::letter() : 0, 0);
-    placeMargins();
+    setViewportMargins(gutterWidth(), 0, hasReasonColumn() ? reasonColumnWidth * Theme::letter() : 0, 0);
+    positionMarginWidgets();
 }
 
-void ReasonedText::placeMargins()
+void AnnotatedFileView::positionMarginWidgets()
 {
-    const auto inside = viewport()->geometry();
-    m_numbers->setGeometry(inside.left() - gutterWidth(), inside.top(), gutterWidth(), inside.height());
-    m_reasons->setGeometry(inside.right() + 1, inside.top(), columnLetters * Theme::letter(), inside.height());
-    m_reasons->setVisible(hasColumn());
-    m_numbers->update();
-    m_reasons->update();
+    const auto viewportRect = viewport()->geometry();
+    m_lineNumberGutter->setGeometry(
+        viewportRect.left() - gutterWidth(), viewportRect.top(), gutterWidth(), viewportRect.height());
+    m_reasonColumn->setGeometry(
+        viewportRect.right() + 1, viewportRect.top(), reasonColumnWidth * Theme::letter(), viewportRect.height());
+    m_reasonColumn->setVisible(hasReasonColumn());
+    m_lineNumberGutter->update();
+    m_reasonColumn->update();
 }
 
-void ReasonedText::resizeEvent(QResizeEvent* event)
+void AnnotatedFileView::resizeEvent(QResizeEvent* event)
 {
     QTextEdit::resizeEvent(event);
-    if (hasColumn() != m_hadColumn) {
-        fill();
-        arrange();
+    if (hasReasonColumn() != m_hadReasonColumn) {
+        rebuildDocument();
+        updateViewportMargins();
     }
-    placeMargins();
+    positionMarginWidgets();
 }
 
-int ReasonedText::gutterWidth() const
+int AnnotatedFileView::gutterWidth() const
 {
     const int digits = std::max(2, int(QString::number(m_lines.size()).size()));
-    return QFontMetrics(Theme::mono()).horizontalAdvance(u'0') * (digits + 1) + markWidth + 3 * besideNumber;
+    return QFontMetrics(Theme::mono()).horizontalAdvance(u'0') * (digits + 1) + annotationBarWidth +
+        3 * lineNumberPadding;
 }
 
-int ReasonedText::markAt(int line) const
+int AnnotatedFileView::annotationAt(int line) const
 {
-    for (int i = 0; i < m_marks.size(); ++i)
-        if (line >= m_marks[i].first && line <= m_marks[i].last)
+    for (int i = 0; i < m_annotations.size(); ++i)
+        if (line >= m_annotations[i].first && line <= m_annotations[i].last)
             return i;
     return -1;
 }
 
 /// Returns a full-width rectangle in viewport coordinates.
-QRect ReasonedText::placeOfLines(int first, int last) const
+QRect AnnotatedFileView::rectOfLines(int first, int last) const
 {
-    const auto place = [&](int line) {
+    const auto lineRect = [&](int line) {
         return document()->documentLayout()->blockBoundingRect(
             document()->findBlockByNumber(m_blockOfLine.value(line)));
     };
-    const int top = int(place(first).top()) - verticalScrollBar()->value();
-    const int bottom = int(place(last).bottom()) - verticalScrollBar()->value();
+    const int top = int(lineRect(first).top()) - verticalScrollBar()->value();
+    const int bottom = int(lineRect(last).bottom()) - verticalScrollBar()->value();
     return {0, top, viewport()->width(), bottom - top};
 }
 
-void ReasonedText::paintEvent(QPaintEvent* event)
+void AnnotatedFileView::paintEvent(QPaintEvent* event)
 {
-    if (m_isShowing) {
+    if (m_showsAnnotations) {
         QPainter painter(viewport());
         const auto& theme = Theme::instance();
-        for (int i = 0; i < m_marks.size(); ++i)
-            painter.fillRect(placeOfLines(m_marks[i].first, m_marks[i].last),
-                i == m_lit ? theme.soft(theme.colors().accent) : theme.colors().accentSoft);
+        for (int i = 0; i < m_annotations.size(); ++i)
+            painter.fillRect(rectOfLines(m_annotations[i].first, m_annotations[i].last),
+                i == m_highlighted ? theme.soft(theme.colors().accent) : theme.colors().accentSoft);
     }
     QTextEdit::paintEvent(event);
 }
 
-void ReasonedText::paintNumbers(QPainter& painter, int width) const
+void AnnotatedFileView::paintLineNumbers(QPainter& painter, int width) const
 {
     const auto& colors = Theme::instance().colors();
-    const int sign = QFontMetrics(Theme::mono()).horizontalAdvance(u'0') + besideNumber;
-    const int high = QFontMetrics(Theme::mono()).height();
-    for (const auto& mark : m_isShowing ? m_marks : QList<Mark>()) {
-        const auto place = placeOfLines(mark.first, mark.last);
-        painter.fillRect(QRect(0, place.top(), width, place.height()), colors.accentSoft);
-        painter.fillRect(QRect(0, place.top(), markWidth, place.height()), colors.accent);
+    const int signWidth = QFontMetrics(Theme::mono()).horizontalAdvance(u'0') + lineNumberPadding;
+    const int lineHeight = QFontMetrics(Theme::mono()).height();
+    for (const auto& annotation : m_showsAnnotations ? m_annotations : QList<Annotation>()) {
+        const auto lineRect = rectOfLines(annotation.first, annotation.last);
+        painter.fillRect(QRect(0, lineRect.top(), width, lineRect.height()), colors.accentSoft);
+        painter.fillRect(QRect(0, lineRect.top(), annotationBarWidth, lineRect.height()), colors.accent);
     }
     for (int line = 0; line < m_lines.size(); ++line) {
-        const auto place = placeOfLines(line, line);
-        if (place.bottom() < 0 || place.top() > height())
+        const auto lineRect = rectOfLines(line, line);
+        if (lineRect.bottom() < 0 || lineRect.top() > height())
             continue;
-        const int mark = m_isShowing ? markAt(line) : -1;
-        if (mark >= 0) {
+        const int annotation = m_showsAnnotations ? annotationAt(line) : -1;
+        if (annotation >= 0) {
             painter.setFont(Theme::mono());
             painter.setPen(colors.accentText);
-            painter.drawText(QRect(width - sign, place.top(), sign - besideNumber, high), Qt::AlignCenter,
-                m_marks[mark].isChanged ? QStringLiteral("~") : QStringLiteral("+"));
+            painter.drawText(QRect(width - signWidth, lineRect.top(), signWidth - lineNumberPadding, lineHeight),
+                Qt::AlignCenter, m_annotations[annotation].isChanged ? QStringLiteral("~") : QStringLiteral("+"));
         }
         painter.setFont(Theme::mono(0.88));
         painter.setPen(colors.muted);
-        painter.drawText(QRect(markWidth, place.top(), width - sign - markWidth - besideNumber, high),
+        painter.drawText(QRect(annotationBarWidth, lineRect.top(),
+                             width - signWidth - annotationBarWidth - lineNumberPadding, lineHeight),
             Qt::AlignRight | Qt::AlignVCenter, QString::number(line + 1));
     }
 }
 
 /// A reason that is taller than its lines pushes the next reason down.
-void ReasonedText::paintReasons(QPainter& painter, int width) const
+void AnnotatedFileView::paintReasons(QPainter& painter, int width) const
 {
     const auto& theme = Theme::instance();
-    const int text = width - besideReasonedText - connector - besideNumber;
-    int free = -verticalScrollBar()->value();
-    for (int i = 0; i < m_marks.size(); ++i) {
-        const auto& mark = m_marks[i];
-        if (mark.reason.isEmpty())
+    const int textWidth = width - reasonRightMargin - connectorWidth - lineNumberPadding;
+    int nextFreeY = -verticalScrollBar()->value();
+    for (int i = 0; i < m_annotations.size(); ++i) {
+        const auto& annotation = m_annotations[i];
+        if (annotation.reason.isEmpty())
             continue;
-        const auto place = placeOfLines(mark.first, mark.last);
-        const auto font = Theme::font(reasonScale, i == m_lit ? QFont::DemiBold : QFont::Normal);
-        const auto said = mark.isMeasured ? tr("%1 (measured)").arg(mark.reason) : mark.reason;
-        const int needed = wrappedTextHeight(said, font, text), top = std::max(place.top(), free);
-        const int letterMiddle = QFontMetrics(font).height() / 2;
+        const auto lineRect = rectOfLines(annotation.first, annotation.last);
+        const auto font = Theme::font(reasonFontScale, i == m_highlighted ? QFont::DemiBold : QFont::Normal);
+        const auto reasonText = annotation.isMeasured ? tr("%1 (measured)").arg(annotation.reason) : annotation.reason;
+        const int textHeight = wrappedTextHeight(reasonText, font, textWidth),
+                  top = std::max(lineRect.top(), nextFreeY);
+        const int halfLine = QFontMetrics(font).height() / 2;
         painter.setPen(theme.colors().muted);
-        painter.drawLine(0, place.top() + letterMiddle, connector / 2, place.top() + letterMiddle);
-        painter.drawLine(connector / 2, place.top() + letterMiddle, connector / 2, top + letterMiddle);
-        painter.drawLine(connector / 2, top + letterMiddle, connector, top + letterMiddle);
+        painter.drawLine(0, lineRect.top() + halfLine, connectorWidth / 2, lineRect.top() + halfLine);
+        painter.drawLine(connectorWidth / 2, lineRect.top() + halfLine, connectorWidth / 2, top + halfLine);
+        painter.drawLine(connectorWidth / 2, top + halfLine, connectorWidth, top + halfLine);
         painter.setFont(font);
         painter.setPen(theme.colors().text);
-        drawWrappedText(painter, {connector + besideNumber, top, text, needed}, said);
-        free = top + needed + besideNumber;
+        drawWrappedText(painter, {connectorWidth + lineNumberPadding, top, textWidth, textHeight}, reasonText);
+        nextFreeY = top + textHeight + lineNumberPadding;
     }
 }
 
-void ReasonedText::light(int mark)
+void AnnotatedFileView::highlightAnnotation(int annotation)
 {
-    if (mark == m_lit)
+    if (annotation == m_highlighted)
         return;
-    m_lit = mark;
-    setAccessibleDescription(mark < 0 ? QString() : spoken(m_marks[mark]));
+    m_highlighted = annotation;
+    setAccessibleDescription(annotation < 0 ? QString() : accessibleText(m_annotations[annotation]));
     viewport()->update();
-    m_reasons->update();
+    m_reasonColumn->update();
 }
 
-void ReasonedText::goToMark(int by)
+void AnnotatedFileView::goToAnnotation(int direction)
 {
-    if (m_marks.isEmpty())
+    if (m_annotations.isEmpty())
         return;
     const int line = m_lineOfBlock.value(textCursor().blockNumber(), 0);
-    int wanted = by > 0 ? 0 : int(m_marks.size()) - 1; // wrap around if there is no further one
-    for (int i = 0; i < m_marks.size(); ++i) {
-        const int one = by > 0 ? int(m_marks.size()) - 1 - i : i;
-        if (by > 0 ? m_marks[one].first > line : m_marks[one].last < line)
-            wanted = one;
+    int target = direction > 0 ? 0 : int(m_annotations.size()) - 1; // wrap around if there is no further one
+    for (int i = 0; i < m_annotations.size(); ++i) {
+        const int candidate = direction > 0 ? int(m_annotations.size()) - 1 - i : i;
+        if (direction > 0 ? m_annotations[candidate].first > line : m_annotations[candidate].last < line)
+            target = candidate;
     }
     setFocus();
-    setTextCursor(QTextCursor(document()->findBlockByNumber(m_blockOfLine.value(m_marks[wanted].first))));
+    setTextCursor(QTextCursor(document()->findBlockByNumber(m_blockOfLine.value(m_annotations[target].first))));
     ensureCursorVisible();
-    light(wanted);
+    highlightAnnotation(target);
 }
 
-void ReasonedText::keyPressEvent(QKeyEvent* event)
+void AnnotatedFileView::keyPressEvent(QKeyEvent* event)
 {
     if (event == QKeySequence::Copy && !textCursor().hasSelection())
         return QGuiApplication::clipboard()->setText(text());
     if (event->key() == Qt::Key_F8)
-        return goToMark(event->modifiers() & Qt::ShiftModifier ? -1 : 1);
+        return goToAnnotation(event->modifiers() & Qt::ShiftModifier ? -1 : 1);
     QTextEdit::keyPressEvent(event);
 }
 
-void ReasonedText::mouseMoveEvent(QMouseEvent* event)
+void AnnotatedFileView::mouseMoveEvent(QMouseEvent* event)
 {
     QTextEdit::mouseMoveEvent(event);
     if (event->buttons() == Qt::NoButton)
-        light(markAt(m_lineOfBlock.value(cursorForPosition(event->pos()).blockNumber(), -1)));
+        highlightAnnotation(annotationAt(m_lineOfBlock.value(cursorForPosition(event->pos()).blockNumber(), -1)));
 }
 
 /// Omits the inline reasons from copied text.
-QMimeData* ReasonedText::createMimeDataFromSelection() const
+QMimeData* AnnotatedFileView::createMimeDataFromSelection() const
 {
-    const auto chosen = textCursor();
+    const auto selection = textCursor();
     QStringList lines;
-    for (auto block = document()->findBlock(chosen.selectionStart());
-         block.isValid() && block.position() < chosen.selectionEnd(); block = block.next()) {
+    for (auto block = document()->findBlock(selection.selectionStart());
+         block.isValid() && block.position() < selection.selectionEnd(); block = block.next()) {
         if (m_lineOfBlock.value(block.blockNumber(), -1) < 0)
             continue;
-        const int from = std::max(0, chosen.selectionStart() - block.position());
-        lines << block.text().mid(from, chosen.selectionEnd() - block.position() - from);
+        const int from = std::max(0, selection.selectionStart() - block.position());
+        lines << block.text().mid(from, selection.selectionEnd() - block.position() - from);
     }
     auto* data = new QMimeData;
     data->setText(lines.join(u'\n'));

@@ -9,23 +9,23 @@
 
 namespace halab::app {
 
-class ReasonedText : public QTextEdit {
+class AnnotatedFileView : public QTextEdit {
     Q_OBJECT
 
 public:
-    explicit ReasonedText(QWidget* parent = nullptr);
+    explicit AnnotatedFileView(QWidget* parent = nullptr);
 
     /// Shows a file. If `isNew` is true, the export generated all of it, so only lines that have a reason are
     /// highlighted.
-    void show(const QString& path, const deploy::Lines& lines, bool isNew);
+    void show(const QString& path, const deploy::AnnotatedLines& lines, bool isNew);
     void setReasonsShown(bool shown);
     /// Returns the file's contents as they will be saved.
     QString text() const { return m_text; }
     /// Moves to the next (+1) or previous (-1) annotation, wrapping around.
-    void goToMark(int by);
+    void goToAnnotation(int direction);
 
     /// A range of highlighted lines that share one reason.
-    struct Mark {
+    struct Annotation {
         int first = 0, last = 0; ///< zero-based file lines, inclusive
         QString reason;
         /// The reason is backed by a measurement.
@@ -33,9 +33,9 @@ public:
         /// The lines were changed rather than added.
         bool isChanged = false;
     };
-    const QList<Mark>& marks() const { return m_marks; }
+    const QList<Annotation>& annotations() const { return m_annotations; }
     /// Describes an annotation for screen readers: "lines 5 to 6, added. Without it …"
-    QString spoken(const Mark& mark) const;
+    QString accessibleText(const Annotation& annotation) const;
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -47,29 +47,29 @@ protected:
 private:
     friend class TextMargin;
 
-    void fill();
-    void arrange();
-    void placeMargins();
-    bool hasColumn() const;
+    void rebuildDocument();
+    void updateViewportMargins();
+    void positionMarginWidgets();
+    bool hasReasonColumn() const;
     int gutterWidth() const;
     /// Returns the index of the annotation that covers `line`, or -1.
-    int markAt(int line) const;
-    QRect placeOfLines(int first, int last) const;
-    void paintNumbers(QPainter& painter, int width) const;
+    int annotationAt(int line) const;
+    QRect rectOfLines(int first, int last) const;
+    void paintLineNumbers(QPainter& painter, int width) const;
     void paintReasons(QPainter& painter, int width) const;
-    void light(int mark);
+    void highlightAnnotation(int annotation);
 
     QString m_path, m_text;
     QStringList m_lines;
-    QList<Mark> m_marks;
+    QList<Annotation> m_annotations;
     QList<int> m_lineOfBlock; ///< file line of each text block; -1 for an inline reason
     QList<int> m_blockOfLine;
-    bool m_isShowing = true;
+    bool m_showsAnnotations = true;
     /// The value of hasReasonColumn() when the document was last built.
-    bool m_hadColumn = false;
-    int m_lit = -1; ///< the annotation under the mouse or text cursor, or -1
-    QWidget* m_numbers = nullptr;
-    QWidget* m_reasons = nullptr;
+    bool m_hadReasonColumn = false;
+    int m_highlighted = -1; ///< the annotation under the mouse or text cursor, or -1
+    QWidget* m_lineNumberGutter = nullptr;
+    QWidget* m_reasonColumn = nullptr;
 };
 
 } // namespace halab::app

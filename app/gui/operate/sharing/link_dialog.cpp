@@ -27,19 +27,19 @@
 
 namespace halab::app {
 
-namespace link_dialog_detail {
+namespace {
 
-constexpr QLatin1String addressKey("links/page");
-constexpr int addressLettersMax = 500, chatLettersMax = 2000, choiceLettersMin = 12;
+constexpr QLatin1String pageAddressKey("links/page");
+constexpr int pageAddressCharsMax = 500, chatSafeLinkCharsMax = 2000, comboBoxCharsMin = 12;
 
-template <class Widget> Widget* withName(Widget* widget, const char* name, const QString& spoken = {})
+template <class Widget> Widget* withNames(Widget* widget, const char* name, const QString& accessibleName = {})
 {
     widget->setObjectName(QString::fromLatin1(name));
-    widget->setAccessibleName(spoken);
+    widget->setAccessibleName(accessibleName);
     return widget;
 }
 
-WrapLabel* linkLabel(const QString& text, const char* role, QWidget* parent)
+WrapLabel* makeRoleLabel(const QString& text, const char* role, QWidget* parent)
 {
     auto* label = new WrapLabel(parent);
     label->setText(text);
@@ -47,7 +47,7 @@ WrapLabel* linkLabel(const QString& text, const char* role, QWidget* parent)
     return label;
 }
 
-} // namespace link_dialog_detail
+} // namespace
 
 LinkDialog::LinkDialog(LinkOffers offers, const QString& labsFolder, QWidget* window)
     : QDialog(window)
@@ -61,139 +61,142 @@ LinkDialog::LinkDialog(LinkOffers offers, const QString& labsFolder, QWidget* wi
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setFocusPolicy(Qt::NoFocus);
     scroll->setWidget(makeBody());
-    m_state = link_dialog_detail::withName(new WrapLabel(this), "linkSays");
+    m_statusLabel = withNames(new WrapLabel(this), "linkSays");
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(16, 14, 16, 14);
     column->addWidget(scroll, 1);
-    column->addWidget(m_state);
+    column->addWidget(m_statusLabel);
     column->addWidget(makeButtons());
-    connect(m_kinds, &QComboBox::currentIndexChanged, this, &LinkDialog::make);
-    connect(m_parts, &QComboBox::currentIndexChanged, this,
-        [this](int part) { m_text->setPlainText(m_texts.value(part)); });
-    connect(m_address, &QLineEdit::textChanged, this, [this] {
-        QSettings().setValue(link_dialog_detail::addressKey, address());
+    connect(m_targetSelector, &QComboBox::currentIndexChanged, this, &LinkDialog::generateLink);
+    connect(m_contentSelector, &QComboBox::currentIndexChanged, this,
+        [this](int part) { m_contentView->setPlainText(m_contentTexts.value(part)); });
+    connect(m_pageAddressField, &QLineEdit::textChanged, this, [this] {
+        QSettings().setValue(pageAddressKey, pageAddress());
         showLink();
     });
     resize((QSize(48, 44) * Theme::letter()).boundedTo(window->size() * 0.92));
-    make();
+    generateLink();
 }
 
 QWidget* LinkDialog::makeBody()
 {
-    using namespace link_dialog_detail;
     auto* body = new QWidget(this);
     auto* column = new QVBoxLayout(body);
     column->setContentsMargins(0, 0, 0, 0);
     const auto add = [&](auto* widget, const char* name, const QString& heading) {
-        column->addWidget(linkLabel(heading, "section", body));
-        column->addWidget(withName(widget, name, heading));
+        column->addWidget(makeRoleLabel(heading, "section", body));
+        column->addWidget(withNames(widget, name, heading));
         return widget;
     };
-    m_kinds = add(new ComboBox(body), "linkKinds", tr("The link leads to"));
+    m_targetSelector = add(new ComboBox(body), "linkKinds", tr("The link leads to"));
     for (const auto& draft : m_offers.drafts)
-        m_kinds->addItem(draft.first);
-    m_kinds->setCurrentIndex(m_offers.chosen);
-    if (!m_offers.lack.isEmpty())
-        column->addWidget(withName(linkLabel(m_offers.lack, "muted", body), "linkLack"));
-    m_parts = add(new ComboBox(body), "linkParts", tr("What it contains"));
-    for (auto* box : {m_kinds, m_parts}) {
+        m_targetSelector->addItem(draft.first);
+    m_targetSelector->setCurrentIndex(m_offers.defaultIndex);
+    if (!m_offers.unavailableReason.isEmpty())
+        column->addWidget(withNames(makeRoleLabel(m_offers.unavailableReason, "muted", body), "linkLack"));
+    m_contentSelector = add(new ComboBox(body), "linkParts", tr("What it contains"));
+    for (auto* box : {m_targetSelector, m_contentSelector}) {
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        box->setMinimumContentsLength(choiceLettersMin);
+        box->setMinimumContentsLength(comboBoxCharsMin);
     }
-    m_text = withName(new QPlainTextEdit(body), "linkText", tr("Contents"));
-    m_text->setProperty("kind", "field");
-    m_text->setFont(Theme::mono(0.9));
-    m_text->setReadOnly(true);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_text->setTabChangesFocus(true);
-    column->addWidget(m_text, 1);
-    m_remains = withName(linkLabel({}, "muted", body), "linkRemains");
-    column->addWidget(m_remains);
-    const auto own = ownAddress();
-    m_address = new QLineEdit(own.isEmpty() ? QSettings().value(addressKey).toString() : own, body);
-    m_address->setMaxLength(addressLettersMax);
-    m_address->setPlaceholderText(tr("where you have put the page for browsers"));
-    if (own.isEmpty())
-        add(m_address, "linkAddress", tr("Address of the page"));
+    m_contentView = withNames(new QPlainTextEdit(body), "linkText", tr("Contents"));
+    m_contentView->setProperty("kind", "field");
+    m_contentView->setFont(Theme::mono(0.9));
+    m_contentView->setReadOnly(true);
+    m_contentView->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_contentView->setTabChangesFocus(true);
+    column->addWidget(m_contentView, 1);
+    m_privacyNote = withNames(makeRoleLabel({}, "muted", body), "linkRemains");
+    column->addWidget(m_privacyNote);
+    const auto hostingAddress = currentPageUrl();
+    m_pageAddressField =
+        new QLineEdit(hostingAddress.isEmpty() ? QSettings().value(pageAddressKey).toString() : hostingAddress, body);
+    m_pageAddressField->setMaxLength(pageAddressCharsMax);
+    m_pageAddressField->setPlaceholderText(tr("where you have put the page for browsers"));
+    if (hostingAddress.isEmpty())
+        add(m_pageAddressField, "linkAddress", tr("Address of the page"));
     else
-        m_address->hide();
-    m_link = add(new QLineEdit(body), "linkLine", tr("Link"));
-    m_link->setReadOnly(true);
+        m_pageAddressField->hide();
+    m_linkField = add(new QLineEdit(body), "linkLine", tr("Link"));
+    m_linkField->setReadOnly(true);
     return body;
 }
 
 QWidget* LinkDialog::makeButtons()
 {
-    using link_dialog_detail::withName;
     auto* row = new QWidget(this);
-    m_copy = withName(new QPushButton(tr("&Copy the link"), row), "linkCopy");
-    m_frame = withName(new QPushButton(tr("Copy &HTML"), row), "linkFrame");
-    m_frame->setToolTip(tr("An iframe for a blog or a runbook"));
-    m_save = withName(new QPushButton(tr("&Save as a file…"), row), "linkSave");
-    auto* close = withName(new QPushButton(tr("Close"), row), "linkClose");
+    m_copyButton = withNames(new QPushButton(tr("&Copy the link"), row), "linkCopy");
+    m_copyHtmlButton = withNames(new QPushButton(tr("Copy &HTML"), row), "linkFrame");
+    m_copyHtmlButton->setToolTip(tr("An iframe for a blog or a runbook"));
+    m_saveButton = withNames(new QPushButton(tr("&Save as a file…"), row), "linkSave");
+    auto* close = withNames(new QPushButton(tr("Close"), row), "linkClose");
     auto* flow = new FlowLayout(row, 6, 6);
-    for (auto* button : {m_copy, m_frame, m_save, close})
+    for (auto* button : {m_copyButton, m_copyHtmlButton, m_saveButton, close})
         flow->addWidget(button);
-    connect(m_copy, &QPushButton::clicked, this, [this] { copy(text()); });
-    connect(m_frame, &QPushButton::clicked, this, [this] {
-        const QString source = address() + (address().contains(u'?') ? u'&' : u'?') + QStringLiteral("embed#") +
-            QString::fromStdString(m_made->fragment);
+    connect(m_copyButton, &QPushButton::clicked, this, [this] { copy(text()); });
+    connect(m_copyHtmlButton, &QPushButton::clicked, this, [this] {
+        const QString source = pageAddress() + (pageAddress().contains(u'?') ? u'&' : u'?') + QStringLiteral("embed#") +
+            QString::fromStdString(m_generatedLink->fragment);
         copy(QStringLiteral("<iframe src=\"%1\" title=\"HA Lab: %2\" width=\"100%\" height=\"520\" loading=\"lazy\" "
                             "style=\"border:0\"></iframe>")
-                 .arg(source.toHtmlEscaped(), shownLine(m_made->title).toHtmlEscaped()));
+                 .arg(source.toHtmlEscaped(), sanitizeLine(m_generatedLink->title).toHtmlEscaped()));
     });
-    connect(m_save, &QPushButton::clicked, this, &LinkDialog::save);
+    connect(m_saveButton, &QPushButton::clicked, this, &LinkDialog::save);
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
     return row;
 }
 
-void LinkDialog::make()
+void LinkDialog::generateLink()
 {
-    m_made.reset();
-    m_texts.clear();
-    m_parts->clear();
-    m_remains->setText({});
+    m_generatedLink.reset();
+    m_contentTexts.clear();
+    m_contentSelector->clear();
+    m_privacyNote->setText({});
     showLink();
-    const auto progress = [this](int percent) { m_state->setText(tr("Playing the link's run: %1 %").arg(percent)); };
+    const auto progress = [this](
+                              int percent) { m_statusLabel->setText(tr("Playing the link's run: %1 %").arg(percent)); };
     progress(0);
-    m_work.begin(links::LinkMaker(m_offers.drafts.at(std::size_t(m_kinds->currentIndex())).second, m_labsFolder),
-        progress, [this](const Result<links::MadeLink>& made) { take(made); });
+    m_runner.start(
+        links::LinkMaker(m_offers.drafts.at(std::size_t(m_targetSelector->currentIndex())).second, m_labsFolder),
+        progress, [this](const Result<links::CreatedLink>& result) { onLinkGenerated(result); });
 }
 
-void LinkDialog::take(const Result<links::MadeLink>& made)
+void LinkDialog::onLinkGenerated(const Result<links::CreatedLink>& result)
 {
-    if (!made) {
-        setLook(m_state, "role", QStringLiteral("error"));
-        return m_state->setText(tr("This cannot become a link. %1").arg(shownText(made.error().toString())));
+    if (!result) {
+        setLook(m_statusLabel, "role", QStringLiteral("error"));
+        return m_statusLabel->setText(tr("This cannot become a link. %1").arg(sanitizeText(result.error().toString())));
     }
-    m_made = *made;
+    m_generatedLink = *result;
     const auto add = [this](const QString& name, const std::string& text) {
-        m_texts << shownText(text);
-        m_parts->addItem(name);
+        m_contentTexts << sanitizeText(text);
+        m_contentSelector->addItem(name);
     };
-    if (!made->removed.empty())
-        add(tr("What was removed (%1)").arg(made->removed.size()), joined(made->removed, "\n"));
-    add(tr("Seed and actions (%1)").arg(made->link.journal.entries.size()), links::actionsOf(made->link));
-    for (const auto& [path, text] : made->link.files)
-        add(tr("File %1").arg(shownLine(path)), text);
-    QStringList said{made->removed.empty()
+    if (!result->removals.empty())
+        add(tr("What was removed (%1)").arg(result->removals.size()), joined(result->removals, "\n"));
+    add(tr("Seed and actions (%1)").arg(result->link.journal.entries.size()), links::describeLink(result->link));
+    for (const auto& [path, text] : result->link.files)
+        add(tr("File %1").arg(sanitizeLine(path)), text);
+    QStringList sentences{result->removals.empty()
             ? tr("HA Lab found no secrets.")
             : tr("The link runs with the cleaned files, so its run can differ from yours.")};
-    if (made->departs)
-        said = QStringList{tr("The link's run differs from yours. Open it, and check that it shows what you mean.")};
-    said << tr("Host names, user names, labels and the texts of alerts and silences remain. Secrets are recognised by "
-               "their names and their form, so read the link before you pass it on.");
-    m_remains->setText(said.join(u' '));
+    if (result->divergesFromDraft)
+        sentences =
+            QStringList{tr("The link's run differs from yours. Open it, and check that it shows what you mean.")};
+    sentences << tr(
+        "Host names, user names, labels and the texts of alerts and silences remain. Secrets are recognised by "
+        "their names and their form, so read the link before you pass it on.");
+    m_privacyNote->setText(sentences.join(u' '));
     showLink();
-    QAccessibleEvent told(m_state, QAccessible::Alert);
-    QAccessible::updateAccessibility(&told);
+    QAccessibleEvent alertEvent(m_statusLabel, QAccessible::Alert);
+    QAccessible::updateAccessibility(&alertEvent);
 }
 
 /// Returns the entered address without its fragment, or an empty string unless it is an HTTP(S) URL without
 /// credentials.
-QString LinkDialog::address() const
+QString LinkDialog::pageAddress() const
 {
-    const auto typed = m_address->text().section(u'#', 0, 0).trimmed();
+    const auto typed = m_pageAddressField->text().section(u'#', 0, 0).trimmed();
     const auto url = parseUrl(typed.toStdString());
     const bool isPage = url && (url->scheme == "http" || url->scheme == "https") && url->userInfo.empty();
     return isPage && !url->host.empty() && !typed.contains(u' ') ? typed : QString();
@@ -201,64 +204,66 @@ QString LinkDialog::address() const
 
 QString LinkDialog::text() const
 {
-    const auto page = address();
-    return m_made ? (page.isEmpty() ? page : page + u'#') + QString::fromStdString(m_made->fragment) : QString();
+    const auto page = pageAddress();
+    return m_generatedLink ? (page.isEmpty() ? page : page + u'#') + QString::fromStdString(m_generatedLink->fragment)
+                           : QString();
 }
 
 void LinkDialog::showLink()
 {
-    const bool fits = m_made && m_made->fragment.size() <= links::lettersMax;
-    m_link->setText(fits ? text() : QString());
-    m_link->setCursorPosition(0);
-    m_copy->setEnabled(fits);
-    m_frame->setEnabled(fits && !address().isEmpty());
-    m_save->setEnabled(m_made.has_value());
-    auto* usual = m_made && !fits ? m_save : m_copy;
-    usual->setDefault(true);
-    for (auto* button : {m_copy, m_save})
-        setLook(button, "kind", button == usual ? QStringLiteral("primary") : QString());
-    if (!m_made)
-        return setLook(m_state, "role", QString());
-    m_state->setText(sizeText());
+    const bool fits = m_generatedLink && m_generatedLink->fragment.size() <= links::linkLengthMax;
+    m_linkField->setText(fits ? text() : QString());
+    m_linkField->setCursorPosition(0);
+    m_copyButton->setEnabled(fits);
+    m_copyHtmlButton->setEnabled(fits && !pageAddress().isEmpty());
+    m_saveButton->setEnabled(m_generatedLink.has_value());
+    auto* defaultButton = m_generatedLink && !fits ? m_saveButton : m_copyButton;
+    defaultButton->setDefault(true);
+    for (auto* button : {m_copyButton, m_saveButton})
+        setLook(button, "kind", button == defaultButton ? QStringLiteral("primary") : QString());
+    if (!m_generatedLink)
+        return setLook(m_statusLabel, "role", QString());
+    m_statusLabel->setText(linkStatusText());
 }
 
-QString LinkDialog::sizeText() const
+QString LinkDialog::linkStatusText() const
 {
     const auto length = text().size();
-    if (m_made->fragment.size() > links::lettersMax)
+    if (m_generatedLink->fragment.size() > links::linkLengthMax)
         return tr("%1 characters are too many for a link. Save it as a file: it opens in the page and on a desktop.")
             .arg(length);
-    QStringList said{tr("%1 characters.").arg(length)};
-    if (length > link_dialog_detail::chatLettersMax)
-        said << tr("Some chat programs cut such a long link. A file is safer there.");
-    if (!address().isEmpty())
-        said << tr("The page's server does not get what stands after the #.");
-    else if (m_address->text().trimmed().isEmpty())
-        said << tr("Without the address of a page, it opens on desktops and by File, Open a link.");
+    QStringList sentences{tr("%1 characters.").arg(length)};
+    if (length > chatSafeLinkCharsMax)
+        sentences << tr("Some chat programs cut such a long link. A file is safer there.");
+    if (!pageAddress().isEmpty())
+        sentences << tr("The page's server does not get what stands after the #.");
+    else if (m_pageAddressField->text().trimmed().isEmpty())
+        sentences << tr("Without the address of a page, it opens on desktops and by File, Open a link.");
     else
-        said << tr("The address is not used. It must begin with https:// or http://, and hold no password.");
-    return said.join(u' ');
+        sentences << tr("The address is not used. It must begin with https:// or http://, and hold no password.");
+    return sentences.join(u' ');
 }
 
 void LinkDialog::copy(const QString& text)
 {
     QGuiApplication::clipboard()->setText(text);
-    m_state->setText(tr("Copied.") + u' ' + sizeText());
+    m_statusLabel->setText(tr("Copied.") + u' ' + linkStatusText());
 }
 
 void LinkDialog::save()
 {
     const auto write = [this, link = text().toStdString() + "\n"](const QString& path) {
         if (const auto written = writeReportFile(path.toStdString(), link); !written)
-            return m_state->setText(tr("Could not save the file: %1").arg(shownText(written.error().toString())));
-        handOver(path);
-        m_state->setText(tr("Saved. To open the file, drop it on HA Lab, in a browser or on a desktop."));
+            return m_statusLabel->setText(
+                tr("Could not save the file: %1").arg(sanitizeText(written.error().toString())));
+        deliverSavedFile(path);
+        m_statusLabel->setText(tr("Saved. To open the file, drop it on HA Lab, in a browser or on a desktop."));
     };
     chooseNewFile(this,
         {.title = tr("Save the link as a file"),
-            .kinds = tr("Links (*.halablink)"),
-            .place = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + u'/' +
-                QString::fromStdString(lab::idFor(m_made->title) + linkEnding)},
+            .filters = tr("Links (*.halablink)"),
+            .initialPath = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation) + u'/' +
+                QString::fromStdString(lab::labIdFromTitle(m_generatedLink->title) + linkFileSuffix)},
         write);
 }
 

@@ -24,9 +24,9 @@ class WrapLabel;
 
 /// The link targets that LinkDialog offers.
 struct LinkOffers {
-    std::vector<std::pair<QString, links::Link>> drafts; ///< each with its display name
-    int chosen = 0;
-    QString lack = {}; ///< explains why a target is not offered; may be empty
+    std::vector<std::pair<QString, links::ShareLink>> drafts; ///< each with its display name
+    int defaultIndex = 0;
+    QString unavailableReason = {}; ///< explains why a target is not offered; may be empty
 };
 
 class LinkDialog : public QDialog {
@@ -43,30 +43,30 @@ public:
 private:
     QWidget* makeBody();
     QWidget* makeButtons();
-    void make();
-    void take(const Result<links::MadeLink>& made);
+    void generateLink();
+    void onLinkGenerated(const Result<links::CreatedLink>& result);
     void showLink();
-    QString address() const;
-    QString sizeText() const;
+    QString pageAddress() const;
+    QString linkStatusText() const;
     void copy(const QString& text);
     void save();
 
     LinkOffers m_offers;
     std::string m_labsFolder;
-    LinkWork m_work;
-    std::optional<links::MadeLink> m_made;
-    QStringList m_texts; ///< the text for each entry of m_contentSelector
+    LinkJobRunner m_runner;
+    std::optional<links::CreatedLink> m_generatedLink;
+    QStringList m_contentTexts; ///< the text for each entry of m_contentSelector
 
-    ComboBox* m_kinds = nullptr;
-    ComboBox* m_parts = nullptr;
-    QPlainTextEdit* m_text = nullptr;
-    WrapLabel* m_remains = nullptr;
-    QLineEdit* m_address = nullptr;
-    QLineEdit* m_link = nullptr;
-    WrapLabel* m_state = nullptr;
-    QPushButton* m_copy = nullptr;
-    QPushButton* m_frame = nullptr;
-    QPushButton* m_save = nullptr;
+    ComboBox* m_targetSelector = nullptr;
+    ComboBox* m_contentSelector = nullptr;
+    QPlainTextEdit* m_contentView = nullptr;
+    WrapLabel* m_privacyNote = nullptr;
+    QLineEdit* m_pageAddressField = nullptr;
+    QLineEdit* m_linkField = nullptr;
+    WrapLabel* m_statusLabel = nullptr;
+    QPushButton* m_copyButton = nullptr;
+    QPushButton* m_copyHtmlButton = nullptr;
+    QPushButton* m_saveButton = nullptr;
 };
 
 } // namespace halab::app

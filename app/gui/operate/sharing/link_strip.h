@@ -6,7 +6,7 @@ namespace halab::app {
 
 /// The bar at the top of the window that shows the progress of opening a link, and then notes that the content came
 /// from a link.
-class LinkStrip : public Strip {
+class LinkStrip : public NoticeStrip {
     Q_OBJECT
 
 public:
@@ -22,8 +22,8 @@ Q_SIGNALS:
     void dismissed();
 
 private:
-    QPushButton* m_cancel;
-    QPushButton* m_dismiss;
+    QPushButton* m_cancelButton;
+    QPushButton* m_dismissButton;
 };
 
 } // namespace halab::app

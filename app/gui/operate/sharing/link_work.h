@@ -14,48 +14,48 @@
 
 namespace halab::app {
 
-class LinkWork {
+class LinkJobRunner {
 public:
-    LinkWork() = default;
-    ~LinkWork() { drop(); }
-    LinkWork(const LinkWork&) = delete;
-    LinkWork& operator=(const LinkWork&) = delete;
+    LinkJobRunner() = default;
+    ~LinkJobRunner() { cancel(); }
+    LinkJobRunner(const LinkJobRunner&) = delete;
+    LinkJobRunner& operator=(const LinkJobRunner&) = delete;
 
     /// Cancels the previous job and starts `job`. Both callbacks run on the GUI thread, and never after this object is
     /// destroyed.
     template <class Job, class Done>
-    void begin(Job job, const std::function<void(int percent)>& progress, const Done& done)
+    void start(Job job, const std::function<void(int percent)>& progress, const Done& done)
     {
-        drop();
-        m_isWanted = std::make_shared<std::atomic<bool>>(true);
-        const auto toWindow = [isWanted = m_isWanted](auto tell) {
-            callLater(QCoreApplication::instance(), [isWanted, tell = std::move(tell)] {
-                if (*isWanted)
-                    tell();
+        cancel();
+        m_isActive = std::make_shared<std::atomic<bool>>(true);
+        const auto postToGui = [isActive = m_isActive](auto callback) {
+            callLater(QCoreApplication::instance(), [isActive, callback = std::move(callback)] {
+                if (*isActive)
+                    callback();
             });
         };
-        workAsideInSteps([=, job = std::make_shared<Job>(std::move(job)), isWanted = m_isWanted] {
-            if (!*isWanted)
+        runAsyncInSteps([=, job = std::make_shared<Job>(std::move(job)), isActive = m_isActive] {
+            if (!*isActive)
                 return false;
             auto result = job->advance();
-            const bool goesOn = !result;
-            if (goesOn)
-                toWindow([progress, percent = qRound(job->done() * 100)] { progress(percent); });
+            const bool hasMoreWork = !result;
+            if (hasMoreWork)
+                postToGui([progress, percent = qRound(job->progress() * 100)] { progress(percent); });
             else
-                toWindow([done, result = std::move(*result)] { done(result); });
-            return goesOn;
+                postToGui([done, result = std::move(*result)] { done(result); });
+            return hasMoreWork;
         });
     }
 
-    void drop()
+    void cancel()
     {
-        if (m_isWanted)
-            *m_isWanted = false;
+        if (m_isActive)
+            *m_isActive = false;
     }
 
 private:
     /// Shared with the running job, and cleared to cancel it.
-    std::shared_ptr<std::atomic<bool>> m_isWanted;
+    std::shared_ptr<std::atomic<bool>> m_isActive;
 };
 
 } // namespace halab::app

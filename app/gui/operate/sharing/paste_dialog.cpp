@@ -26,20 +26,20 @@ struct PasteText {
 
 } // namespace
 
-void askForLink(QWidget* window, const std::function<void(const QString& text)>& chosen)
+void askForLink(QWidget* window, const std::function<void(const QString& text)>& onLink)
 {
     auto* dialog = new QDialog(window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setObjectName(QStringLiteral("pasteLink"));
     dialog->setWindowTitle(PasteText::tr("Open a link"));
-    auto* says = new WrapLabel(dialog);
-    says->setObjectName(QStringLiteral("pasteSays"));
-    says->setText(PasteText::tr("Paste a link of HA Lab. Line breaks in it do no harm."));
+    auto* messageLabel = new WrapLabel(dialog);
+    messageLabel->setObjectName(QStringLiteral("pasteSays"));
+    messageLabel->setText(PasteText::tr("Paste a link of HA Lab. Line breaks in it do no harm."));
     auto* field = new QPlainTextEdit(dialog);
     field->setProperty("kind", "field");
     field->setAccessibleName(PasteText::tr("Link"));
     field->setTabChangesFocus(true);
-    if (const auto copied = QGuiApplication::clipboard()->text(); links::isLink(copied.toStdString()))
+    if (const auto copied = QGuiApplication::clipboard()->text(); links::containsLink(copied.toStdString()))
         field->setPlainText(copied);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, dialog);
     auto* file = buttons->addButton(PasteText::tr("Choose a &file…"), QDialogButtonBox::ActionRole);
@@ -47,23 +47,23 @@ void askForLink(QWidget* window, const std::function<void(const QString& text)>&
     open->setObjectName(QStringLiteral("open"));
     setLook(open, "kind", QStringLiteral("primary"));
     auto* column = new QVBoxLayout(dialog);
-    column->addWidget(says);
+    column->addWidget(messageLabel);
     column->addWidget(field, 1);
     column->addWidget(buttons);
-    const auto take = [=](const std::string& text) {
-        if (const auto link = links::readLink(text); !link) {
-            setLook(says, "role", QStringLiteral("error"));
-            return says->setText(shownLine(link.error().message));
+    const auto submit = [=](const std::string& text) {
+        if (const auto link = links::decodeLink(text); !link) {
+            setLook(messageLabel, "role", QStringLiteral("error"));
+            return messageLabel->setText(sanitizeLine(link.error().message));
         }
         dialog->accept();
-        chosen(QString::fromStdString(text));
+        onLink(QString::fromStdString(text));
     };
     QObject::connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
-    QObject::connect(open, &QPushButton::clicked, dialog, [=] { take(field->toPlainText().toStdString()); });
+    QObject::connect(open, &QPushButton::clicked, dialog, [=] { submit(field->toPlainText().toStdString()); });
     QObject::connect(file, &QPushButton::clicked, dialog, [=] {
         chooseFile(dialog,
-            {.title = PasteText::tr("Open a link"), .kinds = PasteText::tr("Links (*.halablink);;All files (*)")},
-            [take](const QString& path) { take(linkInFile(path.toStdString()).value_or("")); });
+            {.title = PasteText::tr("Open a link"), .filters = PasteText::tr("Links (*.halablink);;All files (*)")},
+            [submit](const QString& path) { submit(readLinkFile(path.toStdString()).value_or("")); });
     });
     dialog->resize((QSize(38, 15) * Theme::letter()).boundedTo(window->size()));
     dialog->open();

@@ -23,13 +23,13 @@ public:
     void accept() override; ///< stays open and shows an error if the input is invalid
 
 private:
-    Status read();
+    Status parseInput();
 
     QPlainTextEdit* m_addresses;
-    QLineEdit* m_client; ///< as for --http.config.file
+    QLineEdit* m_httpConfigFile; ///< as for --http.config.file
     /// Whether to also watch the servers that the entered ones refer to.
-    QCheckBox* m_follow;
-    WrapLabel* m_fault;
+    QCheckBox* m_discoverCheckBox;
+    WrapLabel* m_errorLabel;
     running::WatchOptions m_options;
 };
 

@@ -14,29 +14,29 @@ WatchLink::WatchLink(QObject* parent)
     qRegisterMetaType<lab::EventBatch>("halab::lab::EventBatch");
     m_worker->moveToThread(&m_thread);
     connect(&m_thread, &QThread::finished, m_worker, &QObject::deleteLater);
-    connect(m_worker, &WatchWorker::snapshotMade, this, [this](const lab::SnapshotPtr& snapshot, quint64 generation) {
+    connect(m_worker, &WatchWorker::snapshotReady, this, [this](const lab::SnapshotPtr& snapshot, quint64 generation) {
         if (generation == m_generation)
             Q_EMIT snapshotChanged(m_snapshot = snapshot);
     });
-    connect(m_worker, &WatchWorker::eventsMade, this, [this](const lab::EventBatch& events, quint64 generation) {
+    connect(m_worker, &WatchWorker::eventsReady, this, [this](const lab::EventBatch& events, quint64 generation) {
         if (generation == m_generation)
-            Q_EMIT eventsMade(events);
+            Q_EMIT eventsArrived(events);
     });
-    connect(m_worker, &WatchWorker::logFailed, this, [this](const QString& why, quint64 generation) {
+    connect(m_worker, &WatchWorker::logFailed, this, [this](const QString& error, quint64 generation) {
         if (generation == m_generation)
-            Q_EMIT logFailed(why);
+            Q_EMIT logFailed(error);
     });
     connect(m_worker, &WatchWorker::copied, this, [this](const QString& folder, quint64 generation) {
         if (generation == m_generation)
             Q_EMIT copied(folder);
     });
-    connect(m_worker, &WatchWorker::copiedForDrill, this, [this](const deploy::Subject& subject, quint64 generation) {
+    connect(m_worker, &WatchWorker::copiedForDrill, this, [this](const deploy::DrillInput& input, quint64 generation) {
         if (generation == m_generation)
-            Q_EMIT copiedForDrill(subject);
+            Q_EMIT copiedForDrill(input);
     });
-    connect(m_worker, &WatchWorker::copyFailed, this, [this](const QString& why, quint64 generation) {
+    connect(m_worker, &WatchWorker::copyFailed, this, [this](const QString& error, quint64 generation) {
         if (generation == m_generation)
-            Q_EMIT copyFailed(why);
+            Q_EMIT copyFailed(error);
     });
     m_thread.setObjectName(QStringLiteral("watch"));
     m_thread.start();
@@ -64,39 +64,39 @@ void WatchLink::close()
     QMetaObject::invokeMethod(m_worker, [worker = m_worker] { worker->close(); });
 }
 
-void WatchLink::addLog(const running::LogFile& log)
+void WatchLink::addLog(const running::WatchedLogFile& log)
 {
     QMetaObject::invokeMethod(m_worker, [worker = m_worker, log] { worker->addLog(log); });
 }
 
-void WatchLink::copy(bool isForDrill)
+void WatchLink::copyCluster(bool isForDrill)
 {
-    QMetaObject::invokeMethod(m_worker, [worker = m_worker, isForDrill] { worker->copy(isForDrill); });
+    QMetaObject::invokeMethod(m_worker, [worker = m_worker, isForDrill] { worker->copyCluster(isForDrill); });
 }
 
 /// Converts a POSTed PromQL query to a GET request by moving its form body into the URL.
-quint64 WatchLink::request(const Request& asked, QObject* context, std::function<void(const Answer&)> done)
+quint64 WatchLink::request(const Request& httpRequest, QObject* context, std::function<void(const Answer&)> done)
 {
-    const bool isQuery = asked.method == "POST" && asked.target.startsWith("/api/v1/query");
-    if (asked.method != "GET" && !isQuery) {
+    const bool isQuery = httpRequest.method == "POST" && httpRequest.target.startsWith("/api/v1/query");
+    if (httpRequest.method != "GET" && !isQuery) {
         done({.status = 0, .body = "HA Lab only reads from running servers"});
         return 0;
     }
-    const auto target = isQuery ? asked.target + '?' + asked.body : asked.target;
-    const auto bring = [link = QPointer(this), context = QPointer(context), generation = m_generation,
-                           done = std::move(done)](const Answer& answer) {
+    const auto target = isQuery ? httpRequest.target + '?' + httpRequest.body : httpRequest.target;
+    const auto deliverResponse = [link = QPointer(this), context = QPointer(context), generation = m_generation,
+                                     done = std::move(done)](const Answer& response) {
         if (!link)
             return;
-        QMetaObject::invokeMethod(link, [link, context, generation, done, answer] {
+        QMetaObject::invokeMethod(link, [link, context, generation, done, response] {
             if (context && link && generation == link->m_generation)
-                done(answer);
+                done(response);
         });
     };
-    QMetaObject::invokeMethod(
-        m_worker, [worker = m_worker, node = asked.node.toStdString(), target = target.toStdString(), bring] {
-            worker->get(node, target, bring);
+    QMetaObject::invokeMethod(m_worker,
+        [worker = m_worker, node = httpRequest.node.toStdString(), target = target.toStdString(), deliverResponse] {
+            worker->get(node, target, deliverResponse);
         });
-    return ++m_requests;
+    return ++m_lastRequestId;
 }
 
 } // namespace halab::app

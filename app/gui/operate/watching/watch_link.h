@@ -29,27 +29,27 @@ public:
     void open(const running::WatchOptions& options);
     void close();
     /// Starts reading another log file from its beginning.
-    void addLog(const running::LogFile& log);
+    void addLog(const running::WatchedLogFile& log);
     /// Copies the cluster into a lab, using only read requests. Emits copied(), copiedForDrill() or copyFailed().
-    void copy(bool isForDrill = false);
+    void copyCluster(bool isForDrill = false);
 
     using LabAccess::request;
-    quint64 request(const Request& asked, QObject* context, std::function<void(const Answer&)> done) override;
+    quint64 request(const Request& httpRequest, QObject* context, std::function<void(const Answer&)> done) override;
     lab::SnapshotPtr snapshot() const override { return m_snapshot; }
 
 Q_SIGNALS:
-    void eventsMade(const halab::lab::EventBatch& events); ///< precedes the snapshot that reflects the events
-    void logFailed(const QString& why);
+    void eventsArrived(const halab::lab::EventBatch& events); ///< precedes the snapshot that reflects the events
+    void logFailed(const QString& error);
     void copied(const QString& folder);
-    void copiedForDrill(const halab::deploy::Subject& subject);
-    void copyFailed(const QString& why);
+    void copiedForDrill(const halab::deploy::DrillInput& input);
+    void copyFailed(const QString& error);
 
 private:
     QThread m_thread;
     WatchWorker* m_worker; ///< lives on m_thread
     lab::SnapshotPtr m_snapshot;
     quint64 m_generation = 0; ///< incremented by open() and close(), so that stale results can be dropped
-    quint64 m_requests = 0;
+    quint64 m_lastRequestId = 0;
 };
 
 } // namespace halab::app

@@ -24,131 +24,132 @@ namespace halab::app {
 
 WatchPage::WatchPage(QWidget* parent)
     : QWidget(parent)
-    , m_head(new RunHead(this))
+    , m_header(new RunHeaderBar(this))
     , m_summary(new WatchSummary(this))
     , m_panes(new RunPanes(m_link, m_summary, this))
 {
     setObjectName(QStringLiteral("watchPage"));
-    fillHead();
+    buildHeader();
     m_panes->setReadOnly();
     m_panes->panes()->setGuideTitle(tr("Servers"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_head);
+    column->addWidget(m_header);
     column->addWidget(m_panes->panes(), 1);
-    connect(&m_link, &LabAccess::snapshotChanged, this, &WatchPage::show);
-    connect(&m_link, &WatchLink::eventsMade, this, &WatchPage::add);
-    connect(&m_link, &WatchLink::logFailed, m_summary, &WatchSummary::complain);
-    connect(m_panes->rewind(), &Rewind::moved, this, &WatchPage::showClock);
-    connect(m_summary, &WatchSummary::copyWanted, this, [this] {
+    connect(&m_link, &LabAccess::snapshotChanged, this, &WatchPage::showSnapshot);
+    connect(&m_link, &WatchLink::eventsArrived, this, &WatchPage::addEvents);
+    connect(&m_link, &WatchLink::logFailed, m_summary, &WatchSummary::showLogError);
+    connect(m_panes->rewind(), &RewindController::moved, this, &WatchPage::showClock);
+    connect(m_summary, &WatchSummary::copyRequested, this, [this] {
         m_summary->setCopying(true);
-        m_link.copy();
+        m_link.copyCluster();
     });
-    connect(&m_link, &WatchLink::copyFailed, this, [this](const QString& why) { m_summary->setCopying(false, why); });
+    connect(
+        &m_link, &WatchLink::copyFailed, this, [this](const QString& error) { m_summary->setCopying(false, error); });
     connect(&m_link, &WatchLink::copied, this, [this](const QString& folder) {
         m_summary->setCopying(false);
-        Q_EMIT twinMade(folder);
+        Q_EMIT clusterCopied(folder);
     });
-    connect(m_summary, &WatchSummary::drillWanted, this, [this] {
+    connect(m_summary, &WatchSummary::drillRequested, this, [this] {
         m_summary->setCopying(true);
-        m_link.copy(true);
+        m_link.copyCluster(true);
     });
-    connect(&m_link, &WatchLink::copiedForDrill, this, [this](const deploy::Subject& subject) {
+    connect(&m_link, &WatchLink::copiedForDrill, this, [this](const deploy::DrillInput& input) {
         m_summary->setCopying(false);
-        Q_EMIT drillWanted(m_head->title()->text(), subject);
+        Q_EMIT drillRequested(m_header->title()->text(), input);
     });
-    connect(m_summary, &WatchSummary::logWanted, this, &WatchPage::chooseLog);
-    connect(m_summary, &WatchSummary::storyWanted, this, [this] { Q_EMIT storyWanted(m_logs); });
+    connect(m_summary, &WatchSummary::addLogRequested, this, &WatchPage::chooseLog);
+    connect(m_summary, &WatchSummary::storyRequested, this, [this] { Q_EMIT storyRequested(m_logPaths); });
     connect(new QShortcut(Qt::Key_Escape, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
-        &QShortcut::activated, this, &WatchPage::backWanted);
+        &QShortcut::activated, this, &WatchPage::backRequested);
     connect(&Theme::instance(), &Theme::changed, this, &WatchPage::applyTheme);
     applyTheme();
 }
 
 WatchPage::~WatchPage() { m_link.close(); }
 
-void WatchPage::fillHead()
+void WatchPage::buildHeader()
 {
-    auto* back = m_head->addButton("watchBack", Symbol::Back, tr("Stop watching"), QStringLiteral("Esc"));
-    m_badge = new QLabel(tr("READ-ONLY"), m_head);
-    m_badge->setObjectName(QStringLiteral("watchBadge"));
-    m_badge->setToolTip(tr("These servers are running. HA Lab only reads from them and cannot change them."));
-    m_head->clock()->setObjectName(QStringLiteral("watchClock"));
-    m_head->clock()->setAccessibleName(tr("Time since you started to watch"));
-    m_head->clock()->setToolTip(m_head->clock()->accessibleName());
-    auto* table = m_head->addButton("watchTable", Symbol::Table, tr("Picture or table"), QStringLiteral("Ctrl+L"));
-    auto* theme = m_head->addButton("watchTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
-    auto* row = m_head->row();
+    auto* back = m_header->addButton("watchBack", Symbol::Back, tr("Stop watching"), QStringLiteral("Esc"));
+    m_readOnlyBadge = new QLabel(tr("READ-ONLY"), m_header);
+    m_readOnlyBadge->setObjectName(QStringLiteral("watchBadge"));
+    m_readOnlyBadge->setToolTip(tr("These servers are running. HA Lab only reads from them and cannot change them."));
+    m_header->clock()->setObjectName(QStringLiteral("watchClock"));
+    m_header->clock()->setAccessibleName(tr("Time since you started to watch"));
+    m_header->clock()->setToolTip(m_header->clock()->accessibleName());
+    auto* table = m_header->addButton("watchTable", Symbol::Table, tr("Picture or table"), QStringLiteral("Ctrl+L"));
+    auto* theme = m_header->addButton("watchTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
+    auto* row = m_header->row();
     row->addWidget(back);
     row->addSpacing(4);
-    row->addWidget(m_head->title(), 1);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_head->clock(), m_badge, table, theme})
+    row->addWidget(m_header->title(), 1);
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_header->clock(), m_readOnlyBadge, table, theme})
         row->addWidget(widget);
-    connect(back, &QToolButton::clicked, this, &WatchPage::backWanted);
-    connect(theme, &QToolButton::clicked, this, &WatchPage::themeWanted);
+    connect(back, &QToolButton::clicked, this, &WatchPage::backRequested);
+    connect(theme, &QToolButton::clicked, this, &WatchPage::themeToggleRequested);
     connect(table, &QToolButton::clicked, this, [this] { m_panes->toggleTable(); });
 }
 
 void WatchPage::open(const running::WatchOptions& options)
 {
-    m_isShown = false;
+    m_hasSnapshot = false;
     m_panes->clear();
-    m_logs.clear();
+    m_logPaths.clear();
     for (const auto& log : options.logs)
-        m_logs << QString::fromStdString(log.path);
-    m_summary->begin();
-    m_summary->setLogs(m_logs);
+        m_logPaths << QString::fromStdString(log.path);
+    m_summary->reset();
+    m_summary->setLogs(m_logPaths);
     QStringList hosts;
     for (const auto& server : options.servers)
         hosts << QString::fromStdString(server.url.authority());
-    m_head->title()->setText(shownLine(hosts.join(QStringLiteral(", "))));
+    m_header->title()->setText(sanitizeLine(hosts.join(QStringLiteral(", "))));
     m_link.open(options);
 }
 
-void WatchPage::askForDrill() { m_summary->drillButton()->click(); }
+void WatchPage::requestDrill() { m_summary->drillButton()->click(); }
 
-void WatchPage::leave() { m_link.close(); }
+void WatchPage::stopWatching() { m_link.close(); }
 
-void WatchPage::show(const lab::SnapshotPtr& snapshot)
+void WatchPage::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     auto& rewind = *m_panes->rewind();
-    if (!std::exchange(m_isShown, true))
+    if (!std::exchange(m_hasSnapshot, true))
         m_panes->events()->setStart(snapshot->startedAt);
-    rewind.record(snapshot);
-    rewind.show(snapshot);
+    rewind.recordSnapshot(snapshot);
+    rewind.showSnapshot(snapshot);
     m_summary->show(*snapshot);
     showClock();
 }
 
-void WatchPage::add(const lab::EventBatch& events)
+void WatchPage::addEvents(const lab::EventBatch& events)
 {
-    m_panes->rewind()->note(events);
-    m_panes->rewind()->add(events);
+    m_panes->rewind()->recordEvents(events);
+    m_panes->rewind()->addEvents(events);
 }
 
 void WatchPage::showClock()
 {
-    if (m_isShown)
-        m_head->showClock(m_panes->rewind()->playhead());
+    if (m_hasSnapshot)
+        m_header->showClock(m_panes->rewind()->playhead());
 }
 
 void WatchPage::chooseLog()
 {
     chooseFile(this,
-        {.title = tr("Choose the log of an Alertmanager"), .kinds = tr("Logs (*.log *.txt);;All files (*)")},
+        {.title = tr("Choose the log of an Alertmanager"), .filters = tr("Logs (*.log *.txt);;All files (*)")},
         [this](const QString& path) { addLog(path); });
 }
 
 void WatchPage::addLog(const QString& path)
 {
-    if (m_logs.contains(path))
+    if (m_logPaths.contains(path))
         return;
-    m_logs << path;
-    m_summary->setLogs(m_logs);
+    m_logPaths << path;
+    m_summary->setLogs(m_logPaths);
     m_link.addLog({.path = path.toStdString(), .server = {}});
 }
 
-void WatchPage::applyTheme() { RunHead::dressAsPast(*m_badge); }
+void WatchPage::applyTheme() { RunHeaderBar::applyPastBadgeStyle(*m_readOnlyBadge); }
 
 } // namespace halab::app

@@ -13,7 +13,7 @@ class QLabel;
 
 namespace halab::app {
 
-class RunHead;
+class RunHeaderBar;
 class RunPanes;
 class WatchSummary;
 
@@ -25,35 +25,35 @@ public:
     ~WatchPage() override;
 
     void open(const running::WatchOptions& options);
-    void leave(); ///< stops polling the servers
+    void stopWatching(); ///< stops polling the servers
     void addLog(const QString& path);
     void chooseLog();
-    void askForDrill(); ///< emits drillRequested() once the servers have been copied
+    void requestDrill(); ///< emits drillRequested() once the servers have been copied
     RunPanes* panes() const { return m_panes; }
     WatchLink& link() { return m_link; }
     WatchSummary* summary() const { return m_summary; }
 
 Q_SIGNALS:
-    void backWanted();
-    void themeWanted();
-    void storyWanted(const QStringList& logs); ///< explain the notifications in these log files
-    void drillWanted(const QString& title, const halab::deploy::Subject& subject);
-    void twinMade(const QString& folder); ///< `folder` is a lab for rehearsing failures
+    void backRequested();
+    void themeToggleRequested();
+    void storyRequested(const QStringList& logs); ///< explain the notifications in these log files
+    void drillRequested(const QString& title, const halab::deploy::DrillInput& input);
+    void clusterCopied(const QString& folder); ///< `folder` is a lab for rehearsing failures
 
 private:
-    void fillHead();
-    void show(const lab::SnapshotPtr& snapshot);
-    void add(const lab::EventBatch& events);
+    void buildHeader();
+    void showSnapshot(const lab::SnapshotPtr& snapshot);
+    void addEvents(const lab::EventBatch& events);
     void showClock();
     void applyTheme();
 
     WatchLink m_link;
-    RunHead* m_head;
+    RunHeaderBar* m_header;
     WatchSummary* m_summary;
     RunPanes* m_panes;
-    QLabel* m_badge = nullptr;
-    QStringList m_logs;
-    bool m_isShown = false;
+    QLabel* m_readOnlyBadge = nullptr;
+    QStringList m_logPaths;
+    bool m_hasSnapshot = false;
 };
 
 } // namespace halab::app

@@ -58,7 +58,7 @@ WatchSummary::WatchSummary(QWidget* parent)
     m_servers = addText(column, {});
     m_servers->setObjectName(QStringLiteral("watchedServers"));
     column->addSpacing(6);
-    column->addWidget(makeRehearsal());
+    column->addWidget(makeRehearsalSection());
     column->addSpacing(6);
     addTitle(column, tr("How to read the events"), 1);
     addText(column,
@@ -67,13 +67,13 @@ WatchSummary::WatchSummary(QWidget* parent)
            "and it follows from others."),
         "muted");
     column->addSpacing(6);
-    column->addWidget(makeLogs());
+    column->addWidget(makeLogsSection());
     column->addStretch(1);
     area->setWidget(body);
     outer->addWidget(area);
 }
 
-QWidget* WatchSummary::makeRehearsal()
+QWidget* WatchSummary::makeRehearsalSection()
 {
     auto* box = new QWidget(this);
     auto* column = new QVBoxLayout(box);
@@ -84,33 +84,33 @@ QWidget* WatchSummary::makeRehearsal()
         tr("Copy these servers into a cluster of your own. There you can stop and change everything, and see who is "
            "notified. Your servers are only read."),
         "muted");
-    m_copyFault = addText(column, {}, "error");
-    m_copyFault->setObjectName(QStringLiteral("copyFault"));
-    m_copy = new QPushButton(this);
-    m_copy->setObjectName(QStringLiteral("rehearse"));
-    setLook(m_copy, "kind", QStringLiteral("primary"));
-    column->addWidget(m_copy, 0, Qt::AlignLeft);
-    connect(m_copy, &QPushButton::clicked, this, &WatchSummary::copyWanted);
-    m_drill = new QPushButton(tr("Drill…"), box);
-    m_drill->setObjectName(QStringLiteral("drillWatched"));
-    m_drill->setToolTip(tr("Try each failure, and find the one that loses an alert (Ctrl+D)"));
-    column->addWidget(m_drill, 0, Qt::AlignLeft);
-    connect(m_drill, &QPushButton::clicked, this, &WatchSummary::drillWanted);
+    m_copyErrorLabel = addText(column, {}, "error");
+    m_copyErrorLabel->setObjectName(QStringLiteral("copyFault"));
+    m_copyButton = new QPushButton(this);
+    m_copyButton->setObjectName(QStringLiteral("rehearse"));
+    setLook(m_copyButton, "kind", QStringLiteral("primary"));
+    column->addWidget(m_copyButton, 0, Qt::AlignLeft);
+    connect(m_copyButton, &QPushButton::clicked, this, &WatchSummary::copyRequested);
+    m_drillButton = new QPushButton(tr("Drill…"), box);
+    m_drillButton->setObjectName(QStringLiteral("drillWatched"));
+    m_drillButton->setToolTip(tr("Try each failure, and find the one that loses an alert (Ctrl+D)"));
+    column->addWidget(m_drillButton, 0, Qt::AlignLeft);
+    connect(m_drillButton, &QPushButton::clicked, this, &WatchSummary::drillRequested);
     setCopying(false);
     return box;
 }
 
-void WatchSummary::setCopying(bool isCopying, const QString& why)
+void WatchSummary::setCopying(bool isCopying, const QString& error)
 {
     m_isCopying = isCopying;
-    m_copy->setText(isCopying ? tr("Copying…") : tr("Rehearse on a copy"));
-    m_copy->setEnabled(m_hasAnswers && !isCopying);
-    m_drill->setEnabled(m_copy->isEnabled());
-    m_copyFault->setText(breakable(shownText(why)));
-    m_copyFault->setVisible(!why.isEmpty());
+    m_copyButton->setText(isCopying ? tr("Copying…") : tr("Rehearse on a copy"));
+    m_copyButton->setEnabled(m_anyServerResponds && !isCopying);
+    m_drillButton->setEnabled(m_copyButton->isEnabled());
+    m_copyErrorLabel->setText(addBreakHints(sanitizeText(error)));
+    m_copyErrorLabel->setVisible(!error.isEmpty());
 }
 
-QWidget* WatchSummary::makeLogs()
+QWidget* WatchSummary::makeLogsSection()
 {
     auto* box = new QWidget(this);
     auto* column = new QVBoxLayout(box);
@@ -119,24 +119,24 @@ QWidget* WatchSummary::makeLogs()
     addTitle(column, tr("Logs"), 1);
     m_logs = addText(column, {}, "muted");
     m_logs->setObjectName(QStringLiteral("watchedLogs"));
-    m_complaint = addText(column, {}, "error");
-    m_complaint->hide();
+    m_logErrorLabel = addText(column, {}, "error");
+    m_logErrorLabel->hide();
     auto* add = new QPushButton(tr("Add a log…"), box);
     add->setObjectName(QStringLiteral("addWatchedLog"));
-    m_story = new QPushButton(tr("Explain notifications…"), box);
-    m_story->setObjectName(QStringLiteral("explainWatched"));
+    m_explainButton = new QPushButton(tr("Explain notifications…"), box);
+    m_explainButton->setObjectName(QStringLiteral("explainWatched"));
     column->addWidget(add, 0, Qt::AlignLeft);
-    column->addWidget(m_story, 0, Qt::AlignLeft);
-    connect(add, &QPushButton::clicked, this, &WatchSummary::logWanted);
-    connect(m_story, &QPushButton::clicked, this, &WatchSummary::storyWanted);
+    column->addWidget(m_explainButton, 0, Qt::AlignLeft);
+    connect(add, &QPushButton::clicked, this, &WatchSummary::addLogRequested);
+    connect(m_explainButton, &QPushButton::clicked, this, &WatchSummary::storyRequested);
     setLogs({});
     return box;
 }
 
-void WatchSummary::begin()
+void WatchSummary::reset()
 {
     m_servers->setText(tr("Asking the servers…"));
-    m_hasAnswers = false;
+    m_anyServerResponds = false;
     setCopying(false);
 }
 
@@ -145,30 +145,30 @@ void WatchSummary::show(const lab::Snapshot& snapshot)
     QStringList lines;
     for (const auto& node : snapshot.nodes)
         if (!node.isGuest)
-            lines << shownLine(node.name) + QStringLiteral(": ") + shownLine(node.stateText);
+            lines << sanitizeLine(node.name) + QStringLiteral(": ") + sanitizeLine(node.stateText);
     const auto text = lines.join(u'\n');
     if (text != m_servers->text())
         m_servers->setText(text);
-    m_hasAnswers = std::ranges::any_of(snapshot.nodes, [](const auto& node) {
+    m_anyServerResponds = std::ranges::any_of(snapshot.nodes, [](const auto& node) {
         return !node.isGuest && node.state != lab::NodeState::Stopped && node.state != lab::NodeState::Starting;
     });
-    m_copy->setEnabled(m_hasAnswers && !m_isCopying);
-    m_drill->setEnabled(m_copy->isEnabled());
+    m_copyButton->setEnabled(m_anyServerResponds && !m_isCopying);
+    m_drillButton->setEnabled(m_copyButton->isEnabled());
 }
 
 void WatchSummary::setLogs(const QStringList& logs)
 {
     m_logs->setText(logs.isEmpty() ? tr("Add the Alertmanagers' logs to learn why each notification was sent or not. "
                                         "Logs at the level debug explain the most.")
-                                   : breakable(shownText(logs.join(u'\n'))));
-    m_complaint->hide();
-    m_story->setVisible(!logs.isEmpty());
+                                   : addBreakHints(sanitizeText(logs.join(u'\n'))));
+    m_logErrorLabel->hide();
+    m_explainButton->setVisible(!logs.isEmpty());
 }
 
-void WatchSummary::complain(const QString& why)
+void WatchSummary::showLogError(const QString& error)
 {
-    m_complaint->setText(breakable(shownText(why)));
-    m_complaint->show();
+    m_logErrorLabel->setText(addBreakHints(sanitizeText(error)));
+    m_logErrorLabel->show();
 }
 
 QString WatchSummary::text() const { return m_servers->text(); }

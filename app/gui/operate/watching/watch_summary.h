@@ -21,33 +21,33 @@ class WatchSummary : public QFrame {
 public:
     explicit WatchSummary(QWidget* parent = nullptr);
 
-    void begin(); ///< shows the state before the first response
+    void reset(); ///< shows the state before the first response
     void show(const lab::Snapshot& snapshot);
     void setLogs(const QStringList& logs);
-    void complain(const QString& why);
+    void showLogError(const QString& error);
     /// Shows whether the servers are being copied. `error` is why the last copy failed, or empty.
-    void setCopying(bool isCopying, const QString& why = {});
+    void setCopying(bool isCopying, const QString& error = {});
     QString text() const; ///< the server list, one line per server
-    QPushButton* drillButton() const { return m_drill; }
+    QPushButton* drillButton() const { return m_drillButton; }
 
 Q_SIGNALS:
-    void logWanted();
-    void storyWanted(); ///< "Explain notifications…" was clicked
-    void copyWanted(); ///< "Rehearse on a copy" was clicked
-    void drillWanted();
+    void addLogRequested();
+    void storyRequested(); ///< "Explain notifications…" was clicked
+    void copyRequested(); ///< "Rehearse on a copy" was clicked
+    void drillRequested();
 
 private:
-    QWidget* makeRehearsal();
-    QWidget* makeLogs();
+    QWidget* makeRehearsalSection();
+    QWidget* makeLogsSection();
 
     WrapLabel* m_servers = nullptr;
     WrapLabel* m_logs = nullptr;
-    WrapLabel* m_complaint = nullptr;
-    QPushButton* m_story = nullptr;
-    WrapLabel* m_copyFault = nullptr;
-    QPushButton* m_copy = nullptr;
-    QPushButton* m_drill = nullptr;
-    bool m_isCopying = false, m_hasAnswers = false;
+    WrapLabel* m_logErrorLabel = nullptr;
+    QPushButton* m_explainButton = nullptr;
+    WrapLabel* m_copyErrorLabel = nullptr;
+    QPushButton* m_copyButton = nullptr;
+    QPushButton* m_drillButton = nullptr;
+    bool m_isCopying = false, m_anyServerResponds = false;
 };
 
 } // namespace halab::app

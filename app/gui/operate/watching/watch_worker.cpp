@@ -12,10 +12,10 @@ namespace {
 
 constexpr int clockIntervalMs = 1000;
 
-LabAccess::Answer answerOf(const running::Answer& answer)
+LabAccess::Answer toLabResponse(const running::ServerResponse& response)
 {
-    const auto& text = answer.status == 0 ? answer.trouble : answer.body;
-    return {.status = answer.status, .body = QByteArray::fromStdString(text)};
+    const auto& text = response.status == 0 ? response.error : response.body;
+    return {.status = response.status, .body = QByteArray::fromStdString(text)};
 }
 
 } // namespace
@@ -28,83 +28,84 @@ void WatchWorker::open(running::WatchOptions options, quint64 generation)
     close();
     m_generation = generation;
     m_machine = makeMachineHost();
-    m_watch = std::make_unique<running::Watch>(m_machine->host(), std::move(options));
-    if (m_clock == nullptr) {
-        m_clock = new QTimer(this);
-        m_clock->setInterval(clockIntervalMs);
-        connect(m_clock, &QTimer::timeout, this, &WatchWorker::tick);
+    m_watch = std::make_unique<running::WatchLoop>(m_machine->host(), std::move(options));
+    if (m_tickTimer == nullptr) {
+        m_tickTimer = new QTimer(this);
+        m_tickTimer->setInterval(clockIntervalMs);
+        connect(m_tickTimer, &QTimer::timeout, this, &WatchWorker::tick);
     }
-    m_watch->start([this] { looked(); });
+    m_watch->start([this] { onPollFinished(); });
 }
 
 void WatchWorker::close()
 {
-    if (m_clock != nullptr)
-        m_clock->stop();
-    m_copying.reset();
+    if (m_tickTimer != nullptr)
+        m_tickTimer->stop();
+    m_copyObserver.reset();
     m_watch.reset();
     m_machine.reset();
 }
 
-void WatchWorker::addLog(const running::LogFile& log)
+void WatchWorker::addLog(const running::WatchedLogFile& log)
 {
     if (m_watch)
-        m_watch->addFile(log);
+        m_watch->addLogFile(log);
 }
 
-void WatchWorker::copy(bool isForDrill)
+void WatchWorker::copyCluster(bool isForDrill)
 {
-    if (!m_watch || m_copying)
+    if (!m_watch || m_copyObserver)
         return;
-    m_copying = std::make_unique<running::Observer>(m_machine->host(), m_watch->asker());
-    for (const auto& server : m_watch->seen().servers)
-        m_copying->add(server.address, server.namedBy, server.isGuessed);
-    m_copying->look([this, isForDrill](running::Observation seen) {
-        writeCopy(running::withoutDoubles(std::move(seen)), isForDrill);
+    m_copyObserver = std::make_unique<running::ClusterObserver>(m_machine->host(), m_watch->apiClient());
+    for (const auto& server : m_watch->observation().servers)
+        m_copyObserver->add(server.address, server.discoveredBy, server.isAddressGuessed);
+    m_copyObserver->poll([this, isForDrill](running::ClusterObservation observation) {
+        writeCopy(running::withoutDuplicateServers(std::move(observation)), isForDrill);
     });
 }
 
-void WatchWorker::writeCopy(const running::Observation& seen, bool isForDrill)
+void WatchWorker::writeCopy(const running::ClusterObservation& observation, bool isForDrill)
 {
-    m_copying.reset();
-    const auto refuse = [this](const Error& error) {
+    m_copyObserver.reset();
+    const auto reportFailure = [this](const Error& error) {
         Q_EMIT copyFailed(QString::fromStdString(error.toString()), m_generation);
     };
     if (isForDrill) {
-        const auto subject = running::subjectOf(seen);
-        return subject ? Q_EMIT copiedForDrill(*subject, m_generation) : refuse(subject.error());
+        const auto drillInput = running::copyClusterForDrill(observation);
+        return drillInput ? Q_EMIT copiedForDrill(*drillInput, m_generation) : reportFailure(drillInput.error());
     }
-    const auto folder = writeTwin(seen);
-    return folder ? Q_EMIT copied(QString::fromStdString(*folder), m_generation) : refuse(folder.error());
+    const auto folder = writeClusterCopy(observation);
+    return folder ? Q_EMIT copied(QString::fromStdString(*folder), m_generation) : reportFailure(folder.error());
 }
 
-void WatchWorker::looked()
+void WatchWorker::onPollFinished()
 {
     auto events = m_watch->takeEvents();
     if (!events.empty())
-        Q_EMIT eventsMade(std::make_shared<const std::vector<Event>>(std::move(events)), m_generation);
-    Q_EMIT snapshotMade(m_watch->watcher().snapshot(), m_generation);
-    for (const auto& [path, trouble] : m_watch->logTroubles())
-        Q_EMIT logFailed(QString::fromStdString(trouble), m_generation);
-    m_clock->start();
+        Q_EMIT eventsReady(std::make_shared<const std::vector<Event>>(std::move(events)), m_generation);
+    Q_EMIT snapshotReady(m_watch->watcher().snapshot(), m_generation);
+    for (const auto& [path, error] : m_watch->logErrors())
+        Q_EMIT logFailed(QString::fromStdString(error), m_generation);
+    m_tickTimer->start();
 }
 
 void WatchWorker::tick()
 {
-    auto now = *m_watch->watcher().snapshot();
-    now.now = std::max(now.now, m_machine->host().clock().now());
-    Q_EMIT snapshotMade(std::make_shared<const lab::Snapshot>(std::move(now)), m_generation);
+    auto snapshot = *m_watch->watcher().snapshot();
+    snapshot.now = std::max(snapshot.now, m_machine->host().clock().now());
+    Q_EMIT snapshotReady(std::make_shared<const lab::Snapshot>(std::move(snapshot)), m_generation);
 }
 
 void WatchWorker::get(
     const std::string& node, const std::string& target, const std::function<void(LabAccess::Answer)>& done)
 {
-    const auto* server = m_watch ? m_watch->seen().server(node) : nullptr;
+    const auto* server = m_watch ? m_watch->observation().server(node) : nullptr;
     if (server == nullptr)
         return done({.status = 0, .body = "nobody asks this server"});
-    if (const auto* known = server->answer(target))
-        return done(answerOf(*known));
-    m_watch->asker().get(server->address, target, [done](const running::Answer& answer) { done(answerOf(answer)); });
+    if (const auto* cached = server->findResponse(target))
+        return done(toLabResponse(*cached));
+    m_watch->apiClient().get(
+        server->address, target, [done](const running::ServerResponse& response) { done(toLabResponse(response)); });
 }
 
 } // namespace halab::app

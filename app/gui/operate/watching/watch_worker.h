@@ -27,30 +27,30 @@ public:
 
     void open(running::WatchOptions options, quint64 generation);
     void close();
-    void addLog(const running::LogFile& log);
+    void addLog(const running::WatchedLogFile& log);
     /// Fetches everything needed for a copy of the cluster, then writes it as a lab (common/rehearse.h) or passes it to
     /// a drill.
-    void copy(bool isForDrill);
+    void copyCluster(bool isForDrill);
     /// Sends a GET request to `node`, or reuses the response if the last poll already fetched `target`.
     void get(const std::string& node, const std::string& target, const std::function<void(LabAccess::Answer)>& done);
 
 Q_SIGNALS:
-    void snapshotMade(const halab::lab::SnapshotPtr& snapshot, quint64 generation);
-    void eventsMade(const halab::lab::EventBatch& events, quint64 generation);
-    void logFailed(const QString& why, quint64 generation);
+    void snapshotReady(const halab::lab::SnapshotPtr& snapshot, quint64 generation);
+    void eventsReady(const halab::lab::EventBatch& events, quint64 generation);
+    void logFailed(const QString& error, quint64 generation);
     void copied(const QString& folder, quint64 generation);
-    void copiedForDrill(const halab::deploy::Subject& subject, quint64 generation);
-    void copyFailed(const QString& why, quint64 generation);
+    void copiedForDrill(const halab::deploy::DrillInput& input, quint64 generation);
+    void copyFailed(const QString& error, quint64 generation);
 
 private:
-    void looked();
+    void onPollFinished();
     void tick(); ///< advances the clock between polls
-    void writeCopy(const running::Observation& seen, bool isForDrill);
+    void writeCopy(const running::ClusterObservation& observation, bool isForDrill);
 
     std::unique_ptr<MachineHost> m_machine;
-    std::unique_ptr<running::Watch> m_watch;
-    std::unique_ptr<running::Observer> m_copying;
-    QTimer* m_clock = nullptr;
+    std::unique_ptr<running::WatchLoop> m_watch;
+    std::unique_ptr<running::ClusterObserver> m_copyObserver;
+    QTimer* m_tickTimer = nullptr;
     quint64 m_generation = 0;
 };
 

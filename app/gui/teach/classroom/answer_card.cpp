@@ -28,22 +28,22 @@ QList<AnswerBars::Row> countAnswers(const classroom::Roster& roster, const Lesso
 {
     QList<AnswerBars::Row> rows;
     for (const auto& choice : question.choices)
-        rows.append({.answer = choice, .seats = 0, .isRight = question.right.contains(choice)});
+        rows.append({.answer = choice, .studentCount = 0, .isCorrect = question.correctAnswers.contains(choice)});
     for (const auto& [number, seat] : roster.seats()) {
-        const auto* given = seat.answerTo(roster.task().lab, question.id.toStdString());
-        if (!given)
+        const auto* answer = seat.answerTo(roster.task().lab, question.id.toStdString());
+        if (!answer)
             continue;
-        const auto value = shownLine(given->value);
-        const auto text = question.texts.value(value, value);
+        const auto value = sanitizeLine(answer->value);
+        const auto text = question.choiceTexts.value(value, value);
         auto row = std::ranges::find(rows, text, &AnswerBars::Row::answer);
         if (row == rows.end()) {
             rows.append({.answer = text});
             row = std::prev(rows.end());
         }
-        ++row->seats;
-        row->isRight = row->isRight || given->isRight;
+        ++row->studentCount;
+        row->isCorrect = row->isCorrect || answer->isRight;
     }
-    std::ranges::stable_sort(rows, std::ranges::greater(), &AnswerBars::Row::seats);
+    std::ranges::stable_sort(rows, std::ranges::greater(), &AnswerBars::Row::studentCount);
     return rows.mid(0, rowsMax);
 }
 
@@ -55,18 +55,20 @@ AnswerBars::AnswerBars(QWidget* parent)
 
 QSize AnswerBars::sizeHint() const { return {200, int(rowHeight * Theme::letter() * std::max(1, int(m_rows.size())))}; }
 
-void AnswerBars::set(const QList<Row>& rows)
+void AnswerBars::setRows(const QList<Row>& rows)
 {
     if (rows == m_rows)
         return;
-    const bool isOtherSize = rows.size() != m_rows.size();
+    const bool rowCountChanged = rows.size() != m_rows.size();
     m_rows = rows;
-    QStringList spoken;
+    QStringList descriptions;
     for (const auto& row : rows)
-        spoken
-            << QStringLiteral("%1: %2%3").arg(row.answer).arg(row.seats).arg(row.isRight ? tr(", right") : QString());
-    setAccessibleName(spoken.join(QStringLiteral("; ")));
-    if (isOtherSize)
+        descriptions << QStringLiteral("%1: %2%3")
+                            .arg(row.answer)
+                            .arg(row.studentCount)
+                            .arg(row.isCorrect ? tr(", right") : QString());
+    setAccessibleName(descriptions.join(QStringLiteral("; ")));
+    if (rowCountChanged)
         updateGeometry();
     update();
 }
@@ -74,7 +76,7 @@ void AnswerBars::set(const QList<Row>& rows)
 void AnswerBars::paintEvent(QPaintEvent* /*event*/)
 {
     const auto& colors = Theme::instance().colors();
-    const qreal letter = Theme::letter(), high = rowHeight * letter;
+    const qreal charSize = Theme::letter(), lineHeight = rowHeight * charSize;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(Theme::font());
@@ -84,33 +86,35 @@ void AnswerBars::paintEvent(QPaintEvent* /*event*/)
         painter.drawText(rect(), Qt::AlignLeft | Qt::AlignVCenter, tr("Nobody has answered yet"));
         return;
     }
-    qreal words = 0;
-    int most = 1;
+    qreal labelWidth = 0;
+    int maxCount = 1;
     for (const auto& row : m_rows) {
-        words = std::max(words, metrics.horizontalAdvance(row.answer) + 2);
-        most = std::max(most, row.seats);
+        labelWidth = std::max(labelWidth, metrics.horizontalAdvance(row.answer) + 2);
+        maxCount = std::max(maxCount, row.studentCount);
     }
-    words = std::min(words, width() * 0.58);
-    const qreal bar = width() - words - 5 * letter;
+    labelWidth = std::min(labelWidth, width() * 0.58);
+    const qreal barWidthMax = width() - labelWidth - 5 * charSize;
     for (int i = 0; i < m_rows.size(); ++i) {
         const auto& row = m_rows[i];
-        const QRectF line(0, i * high, words, high);
+        const QRectF line(0, i * lineHeight, labelWidth, lineHeight);
         painter.setPen(colors.text);
-        painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(row.answer, Qt::ElideRight, words));
-        const qreal reach = std::max(letter * 0.6, bar * row.seats / most);
-        const QRectF length(words + letter, line.center().y() - letter * 0.3, reach, letter * 0.6);
-        if (row.seats > 0) {
+        painter.drawText(
+            line, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(row.answer, Qt::ElideRight, labelWidth));
+        const qreal barWidth = std::max(charSize * 0.6, barWidthMax * row.studentCount / maxCount);
+        const QRectF barRect(labelWidth + charSize, line.center().y() - charSize * 0.3, barWidth, charSize * 0.6);
+        if (row.studentCount > 0) {
             painter.setPen(Qt::NoPen);
-            painter.setBrush(row.isRight ? colors.ok : colors.muted);
-            painter.drawRoundedRect(length, letter * 0.3, letter * 0.3);
+            painter.setBrush(row.isCorrect ? colors.ok : colors.muted);
+            painter.drawRoundedRect(barRect, charSize * 0.3, charSize * 0.3);
         }
-        const qreal behind = row.seats > 0 ? length.right() + letter * 0.6 : length.left();
+        const qreal countLeft = row.studentCount > 0 ? barRect.right() + charSize * 0.6 : barRect.left();
         painter.setPen(colors.muted);
-        const auto number = QString::number(row.seats);
-        painter.drawText(QRectF(behind, line.top(), 3 * letter, high), Qt::AlignLeft | Qt::AlignVCenter, number);
-        if (row.isRight) {
-            const QRectF tick(behind + metrics.horizontalAdvance(number) + letter * 0.5,
-                line.center().y() - letter * 0.45, letter * 0.9, letter * 0.9);
+        const auto number = QString::number(row.studentCount);
+        painter.drawText(
+            QRectF(countLeft, line.top(), 3 * charSize, lineHeight), Qt::AlignLeft | Qt::AlignVCenter, number);
+        if (row.isCorrect) {
+            const QRectF tick(countLeft + metrics.horizontalAdvance(number) + charSize * 0.5,
+                line.center().y() - charSize * 0.45, charSize * 0.9, charSize * 0.9);
             drawSymbol(painter, tick, Symbol::Check, colors.ok);
         }
     }
@@ -119,10 +123,10 @@ void AnswerBars::paintEvent(QPaintEvent* /*event*/)
 AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     : QFrame(parent)
     , m_isPrediction(isPrediction)
-    , m_questions(new ComboBox(this))
-    , m_ask(new WrapLabel(this))
+    , m_questionCombo(new ComboBox(this))
+    , m_questionLabel(new WrapLabel(this))
     , m_bars(new AnswerBars(this))
-    , m_explain(new QPushButton(tr("Explain to all"), this))
+    , m_explainButton(new QPushButton(tr("Explain to all"), this))
 {
     setProperty("card", "true");
     auto* column = new QVBoxLayout(this);
@@ -131,54 +135,54 @@ AnswerCard::AnswerCard(const QString& title, bool isPrediction, QWidget* parent)
     auto* head = new QHBoxLayout;
     auto* name = new QLabel(title, this);
     name->setProperty("role", "title");
-    m_questions->setAccessibleName(tr("Question"));
-    m_questions->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_questions->setMinimumContentsLength(14);
-    m_explain->setToolTip(tr("Send everybody the exercise's explanation of the right answer"));
-    m_explain->setVisible(!isPrediction);
+    m_questionCombo->setAccessibleName(tr("Question"));
+    m_questionCombo->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_questionCombo->setMinimumContentsLength(14);
+    m_explainButton->setToolTip(tr("Send everybody the exercise's explanation of the right answer"));
+    m_explainButton->setVisible(!isPrediction);
     head->addWidget(name);
     head->addStretch(1);
-    head->addWidget(m_questions, 4);
-    head->addWidget(m_explain);
-    m_ask->setProperty("role", "muted");
+    head->addWidget(m_questionCombo, 4);
+    head->addWidget(m_explainButton);
+    m_questionLabel->setProperty("role", "muted");
     column->addLayout(head);
-    column->addWidget(m_ask);
+    column->addWidget(m_questionLabel);
     column->addWidget(m_bars);
     column->addStretch(1);
-    connect(m_explain, &QPushButton::clicked, this, [this] {
-        if (const auto* about = question())
-            Q_EMIT explanationWanted(QStringLiteral("%1\n%2").arg(about->ask, about->why));
+    connect(m_explainButton, &QPushButton::clicked, this, [this] {
+        if (const auto* selected = selectedQuestion())
+            Q_EMIT explanationRequested(QStringLiteral("%1\n%2").arg(selected->prompt, selected->explanation));
     });
 }
 
-const Lesson::Question* AnswerCard::question() const
+const Lesson::Question* AnswerCard::selectedQuestion() const
 {
-    const int at = m_questions->currentIndex();
-    return at >= 0 && at < m_offered.size() ? &m_offered[at] : nullptr;
+    const int index = m_questionCombo->currentIndex();
+    return index >= 0 && index < m_availableQuestions.size() ? &m_availableQuestions[index] : nullptr;
 }
 
 void AnswerCard::setLesson(const Lesson& lesson)
 {
-    m_offered.clear();
-    m_questions->clear();
+    m_availableQuestions.clear();
+    m_questionCombo->clear();
     for (const auto& step : lesson.steps)
         for (const auto& question : step.questions)
             if (question.isPrediction == m_isPrediction) {
-                m_offered.append(question);
-                m_questions->addItem(question.name);
+                m_availableQuestions.append(question);
+                m_questionCombo->addItem(question.name);
             }
-    m_questions->setVisible(m_offered.size() > 1);
-    setVisible(!m_offered.isEmpty());
+    m_questionCombo->setVisible(m_availableQuestions.size() > 1);
+    setVisible(!m_availableQuestions.isEmpty());
 }
 
 void AnswerCard::show(const classroom::Roster& roster)
 {
-    const auto* about = question();
-    if (!about)
+    const auto* selected = selectedQuestion();
+    if (!selected)
         return;
-    m_ask->setText(about->ask);
-    m_explain->setEnabled(!about->why.isEmpty()); // empty if the answer depends on the run
-    m_bars->set(countAnswers(roster, *about));
+    m_questionLabel->setText(selected->prompt);
+    m_explainButton->setEnabled(!selected->explanation.isEmpty()); // empty if the answer depends on the run
+    m_bars->setRows(countAnswers(roster, *selected));
 }
 
 } // namespace halab::app

@@ -21,14 +21,14 @@ class AnswerBars : public QWidget {
 public:
     struct Row {
         QString answer;
-        int seats = 0;
-        bool isRight = false;
+        int studentCount = 0;
+        bool isCorrect = false;
 
         bool operator==(const Row&) const = default;
     };
 
     explicit AnswerBars(QWidget* parent = nullptr);
-    void set(const QList<Row>& rows);
+    void setRows(const QList<Row>& rows);
     const QList<Row>& rows() const { return m_rows; }
     QSize sizeHint() const override;
 
@@ -55,17 +55,17 @@ public:
 
 Q_SIGNALS:
     /// Asks to send the explanation of the correct answer to all students.
-    void explanationWanted(const QString& text);
+    void explanationRequested(const QString& text);
 
 private:
-    const Lesson::Question* question() const;
+    const Lesson::Question* selectedQuestion() const;
 
     bool m_isPrediction;
-    QList<Lesson::Question> m_offered;
-    QComboBox* m_questions;
-    WrapLabel* m_ask;
+    QList<Lesson::Question> m_availableQuestions;
+    QComboBox* m_questionCombo;
+    WrapLabel* m_questionLabel;
     AnswerBars* m_bars;
-    QPushButton* m_explain;
+    QPushButton* m_explainButton;
 };
 
 /// Counts the class's answers to one question and returns the six most frequent. Predefined choices are included even

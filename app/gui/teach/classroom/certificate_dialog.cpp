@@ -18,13 +18,13 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     : QDialog(parent)
     , m_certificate(certificate)
     , m_name(new QLineEdit(certificate.name, this))
-    , m_course(new QLineEdit(certificate.course.isEmpty() ? usualCourse() : certificate.course, this))
-    , m_fault(new WrapLabel(this))
+    , m_course(new QLineEdit(certificate.course.isEmpty() ? defaultCourseTitle() : certificate.course, this))
+    , m_errorLabel(new WrapLabel(this))
 {
-    constexpr int margin = 22, letters = 38;
+    constexpr int margin = 22, widthInChars = 38;
     setObjectName(QStringLiteral("myCertificate"));
     setWindowTitle(tr("Save my certificate"));
-    setMinimumWidth(letters * Theme::letter());
+    setMinimumWidth(widthInChars * Theme::letter());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(margin, 18, margin, 16);
     column->setSpacing(12);
@@ -39,13 +39,13 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     form->setHorizontalSpacing(14);
     form->addRow(tr("Your &name"), m_name);
     form->addRow(tr("&Course"), m_course);
-    auto* about = new WrapLabel(this);
-    about->setProperty("role", "muted");
-    about->setText(
+    auto* description = new WrapLabel(this);
+    description->setProperty("role", "muted");
+    description->setText(
         tr("One page as PDF, with the exercises that you have completed and what you can do now. Exercises: %1")
-            .arg(certificate.passed()));
-    m_fault->setProperty("role", "error");
-    m_fault->hide();
+            .arg(certificate.passedCount()));
+    m_errorLabel->setProperty("role", "error");
+    m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* save = buttons->addButton(tr("&Save…"), QDialogButtonBox::AcceptRole);
     save->setObjectName(QStringLiteral("saveCertificate"));
@@ -53,9 +53,9 @@ CertificateDialog::CertificateDialog(const Certificate& certificate, QWidget* pa
     save->setDefault(true);
     column->addWidget(title);
     column->addLayout(form);
-    column->addWidget(noteOnMissingLetters(*m_name));
-    column->addWidget(about);
-    column->addWidget(m_fault);
+    column->addWidget(makeMissingGlyphsNote(*m_name));
+    column->addWidget(description);
+    column->addWidget(m_errorLabel);
     column->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::accepted, this, &CertificateDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
@@ -72,9 +72,9 @@ Certificate CertificateDialog::certificate() const
 void CertificateDialog::accept()
 {
     if (!certificate().name.isEmpty())
-        return askAboutBoxes(this, {certificate()}, [this] { QDialog::accept(); });
-    m_fault->setText(tr("Enter your name. It stands on the certificate."));
-    m_fault->show();
+        return confirmMissingGlyphs(this, {certificate()}, [this] { QDialog::accept(); });
+    m_errorLabel->setText(tr("Enter your name. It stands on the certificate."));
+    m_errorLabel->show();
     m_name->setFocus();
 }
 

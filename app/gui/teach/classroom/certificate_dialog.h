@@ -24,7 +24,7 @@ private:
     Certificate m_certificate;
     QLineEdit* m_name;
     QLineEdit* m_course;
-    WrapLabel* m_fault;
+    WrapLabel* m_errorLabel;
 };
 
 } // namespace halab::app

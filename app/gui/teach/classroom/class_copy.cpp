@@ -13,20 +13,20 @@
 
 namespace halab::app {
 
-std::string ClassCopy::path()
+std::string ClassBackup::path()
 {
     return QFileInfo(QSettings().fileName()).absolutePath().toStdString() + "/open-class.json";
 }
 
 /// The backup only has to survive a crash of the program, so the GUI does not wait for an fsync.
-Status ClassCopy::save(const std::string& kept)
+Status ClassBackup::save(const std::string& json)
 {
-    return makeMachineHost()->host().disk().apply({.files = {{path(), {kept, 0600}}}, .syncs = false});
+    return makeMachineHost()->host().disk().apply({.files = {{path(), {json, 0600}}}, .syncs = false});
 }
 
-void ClassCopy::remove() { QFile::remove(QString::fromStdString(path())); }
+void ClassBackup::remove() { QFile::remove(QString::fromStdString(path())); }
 
-std::unique_ptr<QLockFile> ClassCopy::hold()
+std::unique_ptr<QLockFile> ClassBackup::acquireLock()
 {
     const auto name = QString::fromStdString(path());
     QDir().mkpath(QFileInfo(name).path());
@@ -36,23 +36,23 @@ std::unique_ptr<QLockFile> ClassCopy::hold()
     return lock;
 }
 
-std::optional<classroom::KeptClass> ClassCopy::interrupted()
+std::optional<classroom::SavedClass> ClassBackup::loadInterrupted()
 {
-    auto kept = load(fromUnixMilliseconds(QDateTime::currentMSecsSinceEpoch()));
-    if (kept && hold()->error() == QLockFile::LockFailedError)
-        kept.reset();
-    return kept;
+    auto saved = load(fromUnixMilliseconds(QDateTime::currentMSecsSinceEpoch()));
+    if (saved && acquireLock()->error() == QLockFile::LockFailedError)
+        saved.reset();
+    return saved;
 }
 
-std::optional<classroom::KeptClass> ClassCopy::load(Time now)
+std::optional<classroom::SavedClass> ClassBackup::load(Time now)
 {
     constexpr std::uint64_t bytesMax = 64 * 1024 * 1024;
-    constexpr std::chrono::hours day{14};
+    constexpr std::chrono::hours ageMax{14};
     const auto text = readUserFile(QString::fromStdString(path()), bytesMax);
-    const auto kept = text ? classroom::keptClassFrom(*text) : fail(ErrorKind::NotFound, "no class");
-    if (!kept || kept->seats.empty() || kept->at > now || now - kept->at > day)
+    const auto saved = text ? classroom::parseSavedClass(*text) : fail(ErrorKind::NotFound, "no class");
+    if (!saved || saved->seats.empty() || saved->savedAt > now || now - saved->savedAt > ageMax)
         return std::nullopt;
-    return *kept;
+    return *saved;
 }
 
 } // namespace halab::app

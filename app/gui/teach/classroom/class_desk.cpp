@@ -16,172 +16,178 @@ namespace halab::app {
 
 namespace {
 
-constexpr int lookEveryMs = 250, quietMax = 4, copyEveryMs = 5000;
+constexpr int rosterPollIntervalMs = 250, idlePollsMax = 4, backupIntervalMs = 5000;
 
 } // namespace
 
-ClassDesk::ClassDesk(QObject* parent)
+ClassHost::ClassHost(QObject* parent)
     : QObject(parent)
 {
-    m_look.setInterval(lookEveryMs);
-    connect(&m_look, &QTimer::timeout, this, &ClassDesk::look);
+    m_pollTimer.setInterval(rosterPollIntervalMs);
+    connect(&m_pollTimer, &QTimer::timeout, this, &ClassHost::poll);
 }
 
-ClassDesk::~ClassDesk()
+ClassHost::~ClassHost()
 {
-    if (m_room)
-        ClassCopy::remove();
+    if (m_classroom)
+        ClassBackup::remove();
 }
 
-Status ClassDesk::open(
-    const SocketAddress& address, const classroom::Task& task, const std::string& labFolder, const std::string& parcel)
+Status ClassHost::open(const SocketAddress& address, const classroom::ClassTask& task, const std::string& labFolder,
+    const std::string& bundle)
 {
     close();
     auto machine = makeMachineHost();
     m_plan = DayPlan::load(QDate::currentDate());
-    auto room = classroom::Classroom::open(machine->host(), address, {});
-    HALAB_TRY(room);
+    auto server = classroom::Classroom::open(machine->host(), address, {});
+    HALAB_TRY(server);
     m_machine = std::move(machine);
-    m_room = std::move(*room);
-    m_copyHeld = ClassCopy::hold();
-    findPage();
-    roster().setTask(begin(task, labFolder, parcel));
-    m_shown = m_seen = m_saved = m_copied = 0;
-    m_sinceCopy.start();
-    m_look.start();
+    m_classroom = std::move(*server);
+    m_backupLock = ClassBackup::acquireLock();
+    locateWebBuild();
+    roster().setTask(beginTask(task, labFolder, bundle));
+    m_notifiedChanges = m_notifiedViewUpdates = m_savedChanges = m_backedUpChanges = 0;
+    m_sinceBackup.start();
+    m_pollTimer.start();
     Q_EMIT opened();
     Q_EMIT changed();
     return {};
 }
 
-void ClassDesk::close()
+void ClassHost::close()
 {
-    if (!m_room)
+    if (!m_classroom)
         return;
-    m_look.stop();
-    m_room.reset();
+    m_pollTimer.stop();
+    m_classroom.reset();
     m_machine.reset();
-    ClassCopy::remove();
-    m_copyHeld.reset();
+    ClassBackup::remove();
+    m_backupLock.reset();
     Q_EMIT closed();
 }
 
-classroom::Task ClassDesk::begin(const classroom::Task& task, const std::string& labFolder, const std::string& parcel)
+classroom::ClassTask ClassHost::beginTask(
+    const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle)
 {
     m_lesson = readLesson(labFolder, task.timing);
-    m_lesson.id = shownLine(task.lab);
-    m_lessons.put(m_lesson);
+    m_lesson.id = sanitizeLine(task.lab);
+    m_lessons.pin(m_lesson);
     m_hasLabChanged = false;
     if (!task.lab.empty())
         m_plan.begin(QString::fromStdString(task.lab), m_lesson.minutes, QDateTime::currentDateTime());
-    if (DayPlan::isKept())
+    if (DayPlan::hasSavedPlan())
         m_plan.save();
-    auto sent = m_room->withLab(task, parcel);
+    auto sent = m_classroom->offerLab(task, bundle);
     sent.course = m_plan.course.toStdString();
     return sent;
 }
 
-void ClassDesk::lookAtLab()
+void ClassHost::checkLabChanged()
 {
-    if (isOpen() && roster().task().isOwn && !roster().task().digest.empty())
-        m_hasLabChanged = sha256Hex(parcelOf(m_lesson.folder).bytes) != roster().task().digest;
+    if (isOpen() && roster().task().isTeachersOwnLab && !roster().task().labDigest.empty())
+        m_hasLabChanged = sha256Hex(packLabForClass(m_lesson.folder).bytes) != roster().task().labDigest;
 }
 
-void ClassDesk::findPage() { m_room->setPage(app::findPage().value_or(std::string())); }
+void ClassHost::locateWebBuild() { m_classroom->setWebAppFolder(app::findWebBuild().value_or(std::string())); }
 
-void ClassDesk::setPlan(const DayPlan& plan)
+void ClassHost::setPlan(const DayPlan& plan)
 {
     m_plan = plan;
     m_plan.save();
     if (isOpen())
-        roster().nameCourse(m_plan.course.toStdString());
+        roster().setCourseName(m_plan.course.toStdString());
     Q_EMIT planChanged();
 }
 
-void ClassDesk::beginBreak()
+void ClassHost::beginBreak()
 {
     auto plan = m_plan;
     plan.beginNext(QDateTime::currentDateTime());
     setPlan(plan);
 }
 
-void ClassDesk::goOnWith(const classroom::KeptClass& before)
+void ClassHost::restore(const classroom::SavedClass& interrupted)
 {
-    roster().goOnWith(before);
+    roster().restore(interrupted);
     if (const auto task = roster().task();
-        task.isOwn && task.lab == before.task.lab && task.digest != before.task.digest)
+        task.isTeachersOwnLab && task.lab == interrupted.task.lab && task.labDigest != interrupted.task.labDigest)
         roster().setTask(task); // the lab was modified in the meantime
     Q_EMIT changed();
 }
 
-void ClassDesk::goOn(const classroom::Task& task, const std::string& labFolder, const std::string& parcel)
+void ClassHost::switchExercise(
+    const classroom::ClassTask& task, const std::string& labFolder, const std::string& bundle)
 {
-    roster().setTask(begin(task, labFolder, parcel));
+    roster().setTask(beginTask(task, labFolder, bundle));
     Q_EMIT lessonChanged();
     Q_EMIT planChanged();
     Q_EMIT changed();
 }
 
-void ClassDesk::keepCopy()
+void ClassHost::saveBackupIfDue()
 {
-    if (roster().changes() == m_copied || !m_sinceCopy.hasExpired(copyEveryMs))
+    if (roster().revision() == m_backedUpChanges || !m_sinceBackup.hasExpired(backupIntervalMs))
         return;
-    m_copied = roster().changes();
-    m_sinceCopy.restart();
-    const auto saved = ClassCopy::save(classroom::keptClassOf(roster(), now()));
-    if (std::exchange(m_isCopySaved, saved.has_value()) && !saved)
-        Q_EMIT copyFailed(saved.error());
+    m_backedUpChanges = roster().revision();
+    m_sinceBackup.restart();
+    const auto saved = ClassBackup::save(classroom::serializeClass(roster(), now()));
+    if (std::exchange(m_lastBackupSucceeded, saved.has_value()) && !saved)
+        Q_EMIT backupFailed(saved.error());
 }
 
-void ClassDesk::look()
+void ClassHost::poll()
 {
-    keepCopy();
-    const auto changes = roster().changes(), pictures = roster().pictures();
-    if (changes == m_shown && pictures == m_seen && ++m_quiet < quietMax)
+    saveBackupIfDue();
+    const auto changes = roster().revision(), viewUpdates = roster().previewRevision();
+    if (changes == m_notifiedChanges && viewUpdates == m_notifiedViewUpdates && ++m_idlePolls < idlePollsMax)
         return;
-    m_shown = changes;
-    m_seen = pictures;
-    m_quiet = 0;
+    m_notifiedChanges = changes;
+    m_notifiedViewUpdates = viewUpdates;
+    m_idlePolls = 0;
     Q_EMIT changed();
 }
 
-bool ClassDesk::isUnsaved() const { return isOpen() && !roster().seats().empty() && roster().changes() != m_saved; }
+bool ClassHost::hasUnsavedResults() const
+{
+    return isOpen() && !roster().seats().empty() && roster().revision() != m_savedChanges;
+}
 
-Status ClassDesk::save(const QString& path)
+Status ClassHost::save(const QString& path)
 {
     const bool isCsv = path.endsWith(QStringLiteral(".csv"), Qt::CaseInsensitive);
-    const auto table = isCsv ? classroom::resultsOf(roster()) : classWorkbook(roster(), m_lessons);
+    const auto table = isCsv ? classroom::formatResultsCsv(roster()) : classWorkbook(roster(), m_lessons);
     HALAB_TRY(m_machine->host().disk().replace(path.toStdString(), table));
-    m_saved = roster().changes();
+    m_savedChanges = roster().revision();
     return {};
 }
 
-QString ClassDesk::url() const
+QString ClassHost::url() const
 {
-    return m_room->hasPage() ? QStringLiteral("http://") + shownLine(address().toString()) : QString();
+    return m_classroom->servesWebApp() ? QStringLiteral("http://") + sanitizeLine(address().toString()) : QString();
 }
 
-Status ClassDesk::savePapers(const QString& folder)
+Status ClassHost::saveClassDocuments(const QString& folder)
 {
-    return app::savePapers(m_machine->host().disk(), folder.toStdString(), roster(), m_lessons);
+    return app::writeClassDocuments(m_machine->host().disk(), folder.toStdString(), roster(), m_lessons);
 }
 
-QList<InterfaceAddress> addressesForOthers()
+QList<InterfaceAddress> externallyReachableAddresses()
 {
     const auto machine = makeMachineHost();
     auto interfaces = machine->host().network().interfaces();
     std::ranges::stable_sort(interfaces, [](const InterfaceAddress& a, const InterfaceAddress& b) {
-        const auto rank = [](const InterfaceAddress& one) {
-            return (one.isDefault ? 0 : 2) + (one.address.isV4() ? 0 : 1);
+        const auto rank = [](const InterfaceAddress& candidate) {
+            return (candidate.isDefault ? 0 : 2) + (candidate.address.isV4() ? 0 : 1);
         };
         return rank(a) < rank(b);
     });
     QList<InterfaceAddress> addresses;
-    for (const auto& one : interfaces) {
-        const bool isLinkLocal = one.address.toString().starts_with("fe80:");
-        const bool isKnown = std::ranges::find(addresses, one.address, &InterfaceAddress::address) != addresses.end();
-        if (!one.address.isLoopback() && !one.address.isUnspecified() && !isLinkLocal && !isKnown)
-            addresses.append(one);
+    for (const auto& candidate : interfaces) {
+        const bool isLinkLocal = candidate.address.toString().starts_with("fe80:");
+        const bool isKnown =
+            std::ranges::find(addresses, candidate.address, &InterfaceAddress::address) != addresses.end();
+        if (!candidate.address.isLoopback() && !candidate.address.isUnspecified() && !isLinkLocal && !isKnown)
+            addresses.append(candidate);
     }
     return addresses;
 }

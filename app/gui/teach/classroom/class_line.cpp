@@ -14,73 +14,74 @@
 
 namespace halab::app {
 
-namespace class_line_detail {
+namespace {
 
-constexpr qint64 answerBytesMax = 2 * qint64(classroom::bodyBytesMax);
+constexpr qint64 responseBytesMax = 2 * qint64(classroom::bodyBytesMax);
 
 /// A request in progress, which is aborted on destruction. Uses deleteLater(), because the reply may still be emitting
 /// a signal.
-class Question final : public Pending {
+class PendingClassRequest final : public Pending {
 public:
-    Question(QNetworkReply* reply, classroom::Line::Answered answered)
+    PendingClassRequest(QNetworkReply* reply, classroom::ClassTransport::ResponseCallback onResponse)
         : m_reply(reply)
-        , m_answered(std::move(answered))
+        , m_onResponse(std::move(onResponse))
     {
-        QObject::connect(reply, &QNetworkReply::downloadProgress, &m_listener, [reply](qint64 received, qint64) {
-            if (received > answerBytesMax)
-                reply->abort();
-        });
-        QObject::connect(reply, &QNetworkReply::finished, &m_listener, [this] { finish(); });
+        QObject::connect(
+            reply, &QNetworkReply::downloadProgress, &m_connectionContext, [reply](qint64 received, qint64) {
+                if (received > responseBytesMax)
+                    reply->abort();
+            });
+        QObject::connect(reply, &QNetworkReply::finished, &m_connectionContext, [this] { finish(); });
     }
-    ~Question() override
+    ~PendingClassRequest() override
     {
-        QObject::disconnect(m_reply, nullptr, &m_listener, nullptr);
+        QObject::disconnect(m_reply, nullptr, &m_connectionContext, nullptr);
         m_reply->abort();
         m_reply->deleteLater();
     }
-    Question(const Question&) = delete;
-    Question& operator=(const Question&) = delete;
+    PendingClassRequest(const PendingClassRequest&) = delete;
+    PendingClassRequest& operator=(const PendingClassRequest&) = delete;
 
 private:
     void finish()
     {
-        const auto answered = std::move(m_answered); // the callback may destroy this object
+        const auto onResponse = std::move(m_onResponse); // the callback may destroy this object
         const int status = m_reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-        const bool isWhole = m_reply->error() != QNetworkReply::OperationCanceledError;
-        if (status >= 100 && status < 600 && isWhole)
-            return answered(
-                classroom::Line::Answer{.status = status, .body = m_reply->read(answerBytesMax).toStdString()});
-        answered(fail(ErrorKind::Network, m_reply->errorString().toStdString()));
+        const bool isComplete = m_reply->error() != QNetworkReply::OperationCanceledError;
+        if (status >= 100 && status < 600 && isComplete)
+            return onResponse(classroom::ClassTransport::Response{
+                .status = status, .body = m_reply->read(responseBytesMax).toStdString()});
+        onResponse(fail(ErrorKind::Network, m_reply->errorString().toStdString()));
     }
 
     QNetworkReply* m_reply;
-    classroom::Line::Answered m_answered;
-    QObject m_listener;
+    classroom::ClassTransport::ResponseCallback m_onResponse;
+    QObject m_connectionContext;
 };
 
-QNetworkRequest requestTo(const Endpoint& place, const char* path)
+QNetworkRequest makeClassRequest(const Endpoint& server, const char* path)
 {
     QUrl url;
     url.setScheme(QStringLiteral("http"));
-    url.setHost(QString::fromStdString(place.host));
-    url.setPort(place.port);
+    url.setHost(QString::fromStdString(server.host));
+    url.setPort(server.port);
     url.setPath(QString::fromLatin1(path));
     QNetworkRequest request(url);
     request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("application/json"));
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
-    request.setTransferTimeout(int(std::chrono::milliseconds{classroom::answerWithin}.count()));
+    request.setTransferTimeout(int(std::chrono::milliseconds{classroom::responseTimeout}.count()));
     return request;
 }
 
-} // namespace class_line_detail
+} // namespace
 
-classroom::Line classLine(Host& host, const Endpoint& place)
+classroom::ClassTransport makeClassTransport(Host& host, const Endpoint& server)
 {
-    using namespace class_line_detail;
     const auto network = std::make_shared<QNetworkAccessManager>();
-    const auto post = [network, place](const char* path, const std::string& body, classroom::Line::Answered answered) {
-        auto* reply = network->post(requestTo(place, path), QByteArray::fromStdString(body));
-        return Call(std::make_unique<Question>(reply, std::move(answered)));
+    const auto post = [network, server](const char* path, const std::string& body,
+                          classroom::ClassTransport::ResponseCallback onResponse) {
+        auto* reply = network->post(makeClassRequest(server, path), QByteArray::fromStdString(body));
+        return Call(std::make_unique<PendingClassRequest>(reply, std::move(onResponse)));
     };
     return {.clock = host.clock(), .random = host.random(), .post = post};
 }

@@ -8,6 +8,6 @@ namespace halab::app {
 
 /// Creates a transport to the class at `server` that uses Qt's networking: sockets on a desktop, fetch in a browser. It
 /// uses the clock and random source of `host`, which must outlive it.
-classroom::Line classLine(Host& host, const Endpoint& place);
+classroom::ClassTransport makeClassTransport(Host& host, const Endpoint& server);
 
 } // namespace halab::app

@@ -39,11 +39,11 @@ void ClassPage::toggleWall()
 {
     if (m_wall)
         return closeWall();
-    if (!m_desk.isOpen())
+    if (!m_classHost.isOpen())
         return;
-    m_wall = std::make_unique<WallView>(m_desk);
+    m_wall = std::make_unique<WallView>(m_classHost);
     m_wall->setAttribute(Qt::WA_QuitOnClose, false);
-    connect(m_wall.get(), &WallView::themeWanted, this, &ClassPage::themeWanted);
+    connect(m_wall.get(), &WallView::themeToggleRequested, this, &ClassPage::themeToggleRequested);
     connect(m_wall.get(), &WallView::closed, this, &ClassPage::closeWall, Qt::QueuedConnection);
     m_wall->open(*window());
 }
@@ -58,23 +58,23 @@ void ClassPage::closeWall()
 
 void ClassPage::showLesson()
 {
-    const auto& lesson = m_desk.lesson();
+    const auto& lesson = m_classHost.lesson();
     m_exercise->setText(lesson.title);
     m_panel->setLesson(lesson);
-    m_predicted->setLesson(lesson);
-    m_answered->setLesson(lesson);
+    m_predictionsCard->setLesson(lesson);
+    m_answersCard->setLesson(lesson);
 }
 
 void ClassPage::showInvitation()
 {
-    const auto address = m_desk.address();
-    const auto code = QString::fromStdString(classroom::codeOf(address));
-    m_code->setText(code);
-    m_code->setVisible(!code.isEmpty());
-    m_invitation->setText(m_desk.url().isEmpty()
+    const auto address = m_classHost.address();
+    const auto code = QString::fromStdString(classroom::joinCodeOf(address));
+    m_joinCode->setText(code);
+    m_joinCode->setVisible(!code.isEmpty());
+    m_invitation->setText(m_classHost.url().isEmpty()
             ? tr("To join, run  halab --class %1  or choose Class, Join a class… and enter this code:")
-                  .arg(shownLine(address.toString()))
-            : tr("To join, open %1 in a browser. In an installed HA Lab, enter this code:").arg(m_desk.url()));
+                  .arg(sanitizeLine(address.toString()))
+            : tr("To join, open %1 in a browser. In an installed HA Lab, enter this code:").arg(m_classHost.url()));
 }
 
 void ClassPage::beginClass()
@@ -84,9 +84,9 @@ void ClassPage::beginClass()
     m_pageNotice->refresh();
     m_isFrozen = false;
     m_freeze->setText(tr("Pause all"));
-    m_grid->choose({});
+    m_grid->selectSeats({});
     m_order.clear();
-    look(0);
+    watchSeat(0);
     setFilter(Filter::All);
 }
 
@@ -98,56 +98,56 @@ void ClassPage::setFilter(Filter filter)
     refresh();
 }
 
-QList<SeatView> ClassPage::seatsNow()
+QList<SeatView> ClassPage::buildSeatViews()
 {
-    const auto& roster = m_desk.roster();
-    const auto now = m_desk.now();
+    const auto& roster = m_classHost.roster();
+    const auto now = m_classHost.now();
     QList<SeatView> seats;
     seats.reserve(qsizetype(roster.seats().size()));
     for (const auto& [number, seat] : roster.seats())
-        seats.append(seatViewOf(seat, roster.task(), m_desk.lessons(), now));
+        seats.append(seatViewOf(seat, roster.task(), m_classHost.lessons(), now));
     m_order.arrange(seats);
     return seats;
 }
 
 void ClassPage::refresh()
 {
-    if (!m_desk.isOpen())
+    if (!m_classHost.isOpen())
         return;
-    const auto& roster = m_desk.roster();
-    const auto& lesson = m_desk.lesson();
+    const auto& roster = m_classHost.roster();
+    const auto& lesson = m_classHost.lesson();
     QList<SeatView> shown;
     QList<int> bySteps(lesson.steps.size() + 1, 0);
-    m_here = m_stuck = m_done = m_hindered = 0;
-    m_all = int(roster.seats().size());
-    const auto seats = seatsNow();
+    m_connectedCount = m_stuckCount = m_doneCount = m_blockedCount = 0;
+    m_seatCount = int(roster.seats().size());
+    const auto seats = buildSeatViews();
     for (const auto& view : seats) {
         const auto& seat = roster.seats().at(view.number);
         const bool isStuck = view.state == SeatView::State::Stuck, isDone = view.isDone;
-        m_here += int(seat.isHere);
-        m_stuck += int(isStuck);
-        m_done += int(isDone);
-        m_hindered += int(view.state == SeatView::State::Hindered);
-        if (view.isCounted)
+        m_connectedCount += int(seat.isConnected);
+        m_stuckCount += int(isStuck);
+        m_doneCount += int(isDone);
+        m_blockedCount += int(view.state == SeatView::State::Blocked);
+        if (view.isInClassExercise)
             ++bySteps[std::min(isDone ? int(lesson.steps.size()) : view.step, int(lesson.steps.size()))];
         if (m_filter == Filter::All || (m_filter == Filter::Stuck && isStuck) || (m_filter == Filter::Done && isDone))
             shown.append(view);
-        if (view.number == m_looked)
+        if (view.number == m_watchedSeat)
             m_watch->show(roster, view);
     }
-    if (m_looked != 0 && !roster.seats().contains(m_looked))
-        look(0);
+    if (m_watchedSeat != 0 && !roster.seats().contains(m_watchedSeat))
+        watchSeat(0);
     QStringList steps;
     for (const auto& step : lesson.steps)
         steps << step.title;
-    m_spread->set(steps << tr("Done"), bySteps);
+    m_stepDistribution->setCounts(steps << tr("Done"), bySteps);
     showSeats(shown);
-    m_filters[0]->setText(tr("All %1").arg(m_all));
-    m_filters[1]->setText(tr("Stuck %1").arg(m_stuck));
-    m_filters[2]->setText(tr("Done %1").arg(m_done));
-    m_changed->setVisible(m_desk.hasLabChanged());
-    m_predicted->show(roster);
-    m_answered->show(roster);
+    m_filters[0]->setText(tr("All %1").arg(m_seatCount));
+    m_filters[1]->setText(tr("Stuck %1").arg(m_stuckCount));
+    m_filters[2]->setText(tr("Done %1").arg(m_doneCount));
+    m_labChangedNotice->setVisible(m_classHost.hasLabChanged());
+    m_predictionsCard->show(roster);
+    m_answersCard->show(roster);
     m_clock->setText(QTime::currentTime().toString(QStringLiteral("HH:mm")));
     m_status->setText(status());
     showPanel();
@@ -160,8 +160,8 @@ void ClassPage::showSeats(const QList<SeatView>& seats)
     m_grid->setVisible(!seats.isEmpty() && !isTable());
     m_table->setVisible(!seats.isEmpty() && isTable());
     m_asTable->setChecked(isTable());
-    m_empty->setVisible(seats.isEmpty());
-    m_empty->setText(m_all == 0 ? tr("Nobody has joined yet") : tr("No students match this filter"));
+    m_emptyLabel->setVisible(seats.isEmpty());
+    m_emptyLabel->setText(m_seatCount == 0 ? tr("Nobody has joined yet") : tr("No students match this filter"));
 }
 
 /// Also moves the keyboard focus to the new view.
@@ -171,19 +171,19 @@ void ClassPage::toggleTable()
     m_wantsTable = !isTable();
     m_watch->setTable(isTable());
     refresh();
-    if (hadFocus && m_looked == 0)
+    if (hadFocus && m_watchedSeat == 0)
         focusFirst();
 }
 
-void ClassPage::look(int seat)
+void ClassPage::watchSeat(int seat)
 {
-    const int before = std::exchange(m_looked, seat);
-    if (seat == before || !m_desk.isOpen())
+    const int before = std::exchange(m_watchedSeat, seat);
+    if (seat == before || !m_classHost.isOpen())
         return;
-    m_desk.roster().watch(isVisible() ? seat : 0);
+    m_classHost.roster().watch(isVisible() ? seat : 0);
     m_stack->setCurrentWidget(seat == 0 ? static_cast<QWidget*>(m_scroll) : m_watch);
     if (seat != 0) {
-        m_grid->choose({seat});
+        m_grid->selectSeats({seat});
         m_watch->setTable(isTable());
     }
     refresh();
@@ -199,63 +199,64 @@ void ClassPage::look(int seat)
 void ClassPage::hideEvent(QHideEvent* event)
 {
     QWidget::hideEvent(event);
-    if (m_desk.isOpen())
-        m_desk.roster().watch(0);
+    if (m_classHost.isOpen())
+        m_classHost.roster().watch(0);
 }
 
 void ClassPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    if (m_desk.isOpen())
-        m_desk.roster().watch(m_looked);
+    if (m_classHost.isOpen())
+        m_classHost.roster().watch(m_watchedSeat);
 }
 
 QString ClassPage::status() const
 {
-    QStringList parts{tr("%1 of %2 students connected").arg(m_here).arg(m_all)};
-    parts << tr("%1 done").arg(m_done) << tr("%1 stuck").arg(m_stuck);
-    if (m_hindered > 0)
-        parts << tr("exercise not opened: %1").arg(m_hindered);
+    QStringList parts{tr("%1 of %2 students connected").arg(m_connectedCount).arg(m_seatCount)};
+    parts << tr("%1 done").arg(m_doneCount) << tr("%1 stuck").arg(m_stuckCount);
+    if (m_blockedCount > 0)
+        parts << tr("exercise not opened: %1").arg(m_blockedCount);
     return parts.join(QStringLiteral("   ·   "));
 }
 
 void ClassPage::showPanel()
 {
-    if (m_desk.isOpen())
-        m_panel->show(m_desk.roster(), m_grid->chosen(), m_desk.now());
+    if (m_classHost.isOpen())
+        m_panel->show(m_classHost.roster(), m_grid->selectedSeats(), m_classHost.now());
 }
 
-void ClassPage::freezeAll()
+void ClassPage::toggleFreezeAll()
 {
     m_isFrozen = !m_isFrozen;
-    m_desk.roster().freezeAll(m_isFrozen);
+    m_classHost.roster().freezeAll(m_isFrozen);
     m_freeze->setText(m_isFrozen ? tr("Resume all") : tr("Pause all"));
     refresh();
 }
 
-void ClassPage::offerToSave()
+void ClassPage::showSaveMenu()
 {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setObjectName(QStringLiteral("saveMenu"));
     menu->addAction(tr("Results as a &spreadsheet…"), this, &ClassPage::saveResults);
-    menu->addAction(tr("&Certificates and report…"), this, &ClassPage::papersWanted);
+    menu->addAction(tr("&Certificates and report…"), this, &ClassPage::saveDocumentsRequested);
     menu->popup(m_save->mapToGlobal(m_save->rect().bottomLeft()));
 }
 
 void ClassPage::saveResults()
 {
-    if (!m_desk.isOpen())
+    if (!m_classHost.isOpen())
         return;
     const auto proposed = QStringLiteral("class-%1.xlsx").arg(QDate::currentDate().toString(Qt::ISODate));
     chooseNewFile(this,
         {.title = tr("Save the results"),
-            .kinds = tr("Spreadsheets (*.xlsx);;Text with commas (*.csv);;All files (*)"),
-            .place = proposed},
+            .filters = tr("Spreadsheets (*.xlsx);;Text with commas (*.csv);;All files (*)"),
+            .initialPath = proposed},
         [this](const QString& path) {
-            if (const auto saved = m_desk.save(path); !saved)
-                return tell(this, tr("Could not save the results: %1").arg(shownText(saved.error().toString())));
-            handOver(path);
+            if (const auto saved = m_classHost.save(path); !saved)
+                return showMessageBox(
+                    this, tr("Could not save the results: %1").arg(sanitizeText(saved.error().toString())));
+            deliverSavedFile(path);
         });
 }
 
@@ -270,14 +271,14 @@ void ClassPage::focusFirst()
 
 void ClassPage::keyPressEvent(QKeyEvent* event)
 {
-    const auto chosen = m_grid->chosen();
+    const auto chosen = m_grid->selectedSeats();
     switch (event->key()) {
     case Qt::Key_1:
     case Qt::Key_2:
     case Qt::Key_3:
         return setFilter(Filter(event->key() - Qt::Key_1));
     case Qt::Key_A: // select all, to send everyone a hint or a step
-        return event->modifiers() == Qt::ControlModifier ? m_grid->choose(m_table->seats())
+        return event->modifiers() == Qt::ControlModifier ? m_grid->selectSeats(m_table->seats())
                                                          : QWidget::keyPressEvent(event);
     case Qt::Key_S:
         return event->modifiers() == Qt::ControlModifier ? saveResults() : QWidget::keyPressEvent(event);
@@ -285,16 +286,16 @@ void ClassPage::keyPressEvent(QKeyEvent* event)
         return m_panel->focusHint();
     case Qt::Key_F:
         if (!chosen.isEmpty() && event->modifiers() == Qt::NoModifier)
-            Q_EMIT m_panel->freezeWanted(chosen, !m_desk.roster().seats().at(chosen.front()).isFrozen);
+            Q_EMIT m_panel->freezeRequested(chosen, !m_classHost.roster().seats().at(chosen.front()).isFrozen);
         return;
     case Qt::Key_W:
-        return look(chosen.size() == 1 ? chosen.front() : 0);
+        return watchSeat(chosen.size() == 1 ? chosen.front() : 0);
     case Qt::Key_Escape:
-        if (m_looked != 0)
-            return look(0);
+        if (m_watchedSeat != 0)
+            return watchSeat(0);
         if (chosen.isEmpty())
-            return Q_EMIT backWanted();
-        return m_grid->choose({});
+            return Q_EMIT backRequested();
+        return m_grid->selectSeats({});
     default:
         QWidget::keyPressEvent(event);
     }

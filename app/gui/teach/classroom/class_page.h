@@ -23,12 +23,12 @@ namespace halab::app {
 
 class AnswerCard;
 class ElidedLabel;
-class PageNotice;
+class WebBuildNotice;
 class SeatGrid;
 class SeatPanel;
 class SeatTable;
 class SeatWatch;
-class StepSpread;
+class StepDistributionBar;
 class WallView;
 class WrapLabel;
 
@@ -36,7 +36,7 @@ class ClassPage : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ClassPage(ClassDesk& desk, QWidget* parent = nullptr);
+    explicit ClassPage(ClassHost& classHost, QWidget* parent = nullptr);
     ~ClassPage() override;
 
     enum class Filter { All, Stuck, Done };
@@ -48,7 +48,7 @@ public:
     /// Switches between cards and a table. Also switches the view of a watched student's lab.
     void toggleTable();
     /// Shows the lab of `seat` instead of the list of seats. 0 returns to the list.
-    void look(int seat);
+    void watchSeat(int seat);
     QString status() const; ///< Returns a summary such as "23 of 24 students connected · 5 done · 3 stuck".
     void focusFirst();
     /// Asks for a file and writes the results.
@@ -59,14 +59,14 @@ public:
     WallView* wall() const { return m_wall.get(); } ///< Returns the projector view, or nullptr if it is closed.
 
 Q_SIGNALS:
-    void backWanted();
-    void themeWanted();
-    void closeWanted();
-    void exerciseWanted(); ///< The teacher wants to choose another exercise for the class.
-    void sendingWanted(); ///< The teacher wants to send the modified exercise to the students again.
-    void nextWanted();
-    void planWanted();
-    void papersWanted(); ///< The teacher wants to save the certificates and the class report.
+    void backRequested();
+    void themeToggleRequested();
+    void closeRequested();
+    void changeExerciseRequested(); ///< The teacher wants to choose another exercise for the class.
+    void resendRequested(); ///< The teacher wants to send the modified exercise to the students again.
+    void nextPlanItemRequested();
+    void editPlanRequested();
+    void saveDocumentsRequested(); ///< The teacher wants to save the certificates and the class report.
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -79,61 +79,61 @@ private:
     QFrame* makeInvitation();
     QFrame* makeChangeNotice();
     QWidget* makeSeats();
-    void addChips(QVBoxLayout& column);
+    void addFilterButtons(QVBoxLayout& column);
     void connectSeats();
     void connectPanel();
-    QFrame* makeFoot();
+    QFrame* makeFooter();
     void beginClass();
     void showLesson();
     void showInvitation();
     void refresh();
-    QList<SeatView> seatsNow(); ///< Returns the view data of all seats, in display order.
+    QList<SeatView> buildSeatViews(); ///< Returns the view data of all seats, in display order.
     void showSeats(const QList<SeatView>& seats);
     void showPanel();
-    void offerToSave();
-    bool isTable() const { return m_wantsTable.value_or(m_all > cardsMax); }
-    void freezeAll();
+    void showSaveMenu();
+    bool isTable() const { return m_wantsTable.value_or(m_seatCount > cardsMax); }
+    void toggleFreezeAll();
     void applyTheme();
-    std::vector<int> seatsOf(const QList<int>& chosen) const { return {chosen.begin(), chosen.end()}; }
+    std::vector<int> toSeatVector(const QList<int>& chosen) const { return {chosen.begin(), chosen.end()}; }
 
-    ClassDesk& m_desk;
+    ClassHost& m_classHost;
     static constexpr int cardsMax = 60; ///< With more seats than this, the table is the default view.
 
     Filter m_filter = Filter::All;
     SeatOrder m_order;
     /// The teacher's choice of table or cards; std::nullopt to decide by class size.
     std::optional<bool> m_wantsTable;
-    int m_looked = 0; ///< The seat whose lab is shown, or 0 for none.
+    int m_watchedSeat = 0; ///< The seat whose lab is shown, or 0 for none.
     std::unique_ptr<WallView> m_wall;
     /// Numbers of students. "Blocked" students could not open the exercise.
-    int m_here = 0, m_stuck = 0, m_done = 0, m_hindered = 0, m_all = 0;
+    int m_connectedCount = 0, m_stuckCount = 0, m_doneCount = 0, m_blockedCount = 0, m_seatCount = 0;
     bool m_isFrozen = false;
 
     QToolButton* m_back = nullptr;
     ElidedLabel* m_exercise = nullptr;
     QLabel* m_clock = nullptr;
-    QPushButton* m_next = nullptr;
+    QPushButton* m_nextExerciseButton = nullptr;
     QPushButton* m_freeze = nullptr;
     QPushButton* m_save = nullptr;
     QPushButton* m_close = nullptr;
     QToolButton* m_theme = nullptr;
     WrapLabel* m_invitation = nullptr;
-    QLabel* m_code = nullptr;
-    PageNotice* m_pageNotice = nullptr;
-    QFrame* m_changed = nullptr;
+    QLabel* m_joinCode = nullptr;
+    WebBuildNotice* m_pageNotice = nullptr;
+    QFrame* m_labChangedNotice = nullptr;
     QList<QToolButton*> m_filters;
-    StepSpread* m_spread = nullptr;
+    StepDistributionBar* m_stepDistribution = nullptr;
     QStackedWidget* m_stack = nullptr; ///< Holds the list of seats and the watched student's lab.
     QScrollArea* m_scroll = nullptr;
     QToolButton* m_asTable = nullptr;
     SeatGrid* m_grid = nullptr;
     SeatTable* m_table = nullptr;
     SeatWatch* m_watch = nullptr;
-    QLabel* m_empty = nullptr;
-    AnswerCard* m_predicted = nullptr;
-    AnswerCard* m_answered = nullptr;
+    QLabel* m_emptyLabel = nullptr;
+    AnswerCard* m_predictionsCard = nullptr;
+    AnswerCard* m_answersCard = nullptr;
     SeatPanel* m_panel = nullptr;
-    QScrollArea* m_side = nullptr;
+    QScrollArea* m_sideScrollArea = nullptr;
     ElidedLabel* m_status = nullptr;
 };
 

@@ -28,13 +28,13 @@ namespace halab::app {
 
 namespace {
 
-constexpr int panelLetters = 26;
+constexpr int sidePanelWidthInChars = 26;
 
 } // namespace
 
-ClassPage::ClassPage(ClassDesk& desk, QWidget* parent)
+ClassPage::ClassPage(ClassHost& classHost, QWidget* parent)
     : QWidget(parent)
-    , m_desk(desk)
+    , m_classHost(classHost)
 {
     setObjectName(QStringLiteral("classPage"));
     auto* column = new QVBoxLayout(this);
@@ -48,29 +48,29 @@ ClassPage::ClassPage(ClassDesk& desk, QWidget* parent)
     m_watch = new SeatWatch(m_stack);
     m_stack->addWidget(m_watch);
     row->addWidget(m_stack, 1);
-    m_side = new QScrollArea(this);
-    m_side->setWidgetResizable(true);
-    m_side->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_side->setFocusPolicy(Qt::NoFocus);
-    m_panel = new SeatPanel(desk.lessons(), m_side);
-    m_side->setWidget(m_panel);
-    row->addWidget(m_side);
+    m_sideScrollArea = new QScrollArea(this);
+    m_sideScrollArea->setWidgetResizable(true);
+    m_sideScrollArea->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_sideScrollArea->setFocusPolicy(Qt::NoFocus);
+    m_panel = new SeatPanel(classHost.lessons(), m_sideScrollArea);
+    m_sideScrollArea->setWidget(m_panel);
+    row->addWidget(m_sideScrollArea);
     column->addLayout(row, 1);
-    column->addWidget(makeFoot());
+    column->addWidget(makeFooter());
 
-    connect(&desk, &ClassDesk::opened, this, &ClassPage::beginClass);
-    connect(&desk, &ClassDesk::closed, this, &ClassPage::closeWall);
-    connect(&desk, &ClassDesk::copyFailed, this, [this](const Error& error) {
-        tell(this, tr("Could not save the results: %1").arg(shownText(error.toString())));
+    connect(&classHost, &ClassHost::opened, this, &ClassPage::beginClass);
+    connect(&classHost, &ClassHost::closed, this, &ClassPage::closeWall);
+    connect(&classHost, &ClassHost::backupFailed, this, [this](const Error& error) {
+        showMessageBox(this, tr("Could not save the results: %1").arg(sanitizeText(error.toString())));
     });
-    connect(&desk, &ClassDesk::lessonChanged, this, &ClassPage::showLesson);
-    connect(&desk, &ClassDesk::changed, this, &ClassPage::refresh);
+    connect(&classHost, &ClassHost::lessonChanged, this, &ClassPage::showLesson);
+    connect(&classHost, &ClassHost::changed, this, &ClassPage::refresh);
     connectSeats();
     connectPanel();
-    connect(m_answered, &AnswerCard::explanationWanted, this, [this](const QString& text) {
-        auto& roster = m_desk.roster();
-        roster.send(
-            roster.numbers(), {.kind = classroom::Order::Kind::Explanation, .text = text.toStdString(), .task = {}});
+    connect(m_answersCard, &AnswerCard::explanationRequested, this, [this](const QString& text) {
+        auto& roster = m_classHost.roster();
+        roster.send(roster.seatNumbers(),
+            {.kind = classroom::TeacherCommand::Kind::Explanation, .text = text.toStdString(), .task = {}});
     });
     connect(&Theme::instance(), &Theme::changed, this, &ClassPage::applyTheme);
     applyTheme();
@@ -79,47 +79,48 @@ ClassPage::ClassPage(ClassDesk& desk, QWidget* parent)
 /// Connects the card grid and the table, which show the same seats and share their selection.
 void ClassPage::connectSeats()
 {
-    connect(m_grid, &SeatGrid::chosenChanged, this, [this] {
-        m_table->choose(m_grid->chosen());
+    connect(m_grid, &SeatGrid::selectedSeatsChanged, this, [this] {
+        m_table->selectSeats(m_grid->selectedSeats());
         showPanel();
     });
-    connect(m_table, &SeatTable::chosenChanged, m_grid, &SeatGrid::choose);
-    connect(m_grid, &SeatGrid::moveWanted, this, [this](int seat, int other) {
+    connect(m_table, &SeatTable::selectedSeatsChanged, m_grid, &SeatGrid::selectSeats);
+    connect(m_grid, &SeatGrid::moveRequested, this, [this](int seat, int other) {
         m_order.move(seat, other);
         refresh();
     });
-    constexpr int around = 12;
-    connect(m_grid, &SeatGrid::cardReached, this,
-        [this](QWidget* card) { m_scroll->ensureWidgetVisible(card, around, around); });
-    connect(m_table, &SeatTable::rowReached, this, [this](const QRect& row) {
+    constexpr int scrollMargin = 12;
+    connect(m_grid, &SeatGrid::scrollToCardRequested, this,
+        [this](QWidget* card) { m_scroll->ensureWidgetVisible(card, scrollMargin, scrollMargin); });
+    connect(m_table, &SeatTable::scrollToRowRequested, this, [this](const QRect& row) {
         const auto at = m_table->mapTo(m_scroll->widget(), row.center());
         m_scroll->ensureVisible(at.x(), at.y(), 0, row.height());
     });
-    connect(m_watch, &SeatWatch::closeWanted, this, [this] { look(0); });
+    connect(m_watch, &SeatWatch::closeRequested, this, [this] { watchSeat(0); });
 }
 
 void ClassPage::connectPanel()
 {
-    connect(m_panel, &SeatPanel::hintWanted, this, [this](const QList<int>& seats, const QString& text) {
-        m_desk.roster().send(
-            seatsOf(seats), {.kind = classroom::Order::Kind::Hint, .text = text.toStdString(), .task = {}});
+    connect(m_panel, &SeatPanel::hintRequested, this, [this](const QList<int>& seats, const QString& text) {
+        m_classHost.roster().send(toSeatVector(seats),
+            {.kind = classroom::TeacherCommand::Kind::Hint, .text = text.toStdString(), .task = {}});
         refresh();
     });
-    connect(m_panel, &SeatPanel::stepWanted, this, [this](const QList<int>& seats, int step) {
-        auto task = m_desk.roster().task();
+    connect(m_panel, &SeatPanel::stepRequested, this, [this](const QList<int>& seats, int step) {
+        auto task = m_classHost.roster().task();
         task.step = step;
-        m_desk.roster().send(seatsOf(seats), {.kind = classroom::Order::Kind::Task, .text = {}, .task = task});
+        m_classHost.roster().send(
+            toSeatVector(seats), {.kind = classroom::TeacherCommand::Kind::OpenTask, .text = {}, .task = task});
     });
-    connect(m_panel, &SeatPanel::freezeWanted, this, [this](const QList<int>& seats, bool on) {
-        m_desk.roster().freeze(seatsOf(seats), on);
+    connect(m_panel, &SeatPanel::freezeRequested, this, [this](const QList<int>& seats, bool on) {
+        m_classHost.roster().freeze(toSeatVector(seats), on);
         refresh();
     });
-    connect(m_panel, &SeatPanel::removeWanted, this, [this](int seat) {
-        m_desk.roster().remove(seat);
-        m_grid->choose({});
+    connect(m_panel, &SeatPanel::removeRequested, this, [this](int seat) {
+        m_classHost.roster().remove(seat);
+        m_grid->selectSeats({});
         refresh();
     });
-    connect(m_panel, &SeatPanel::watchWanted, this, &ClassPage::look);
+    connect(m_panel, &SeatPanel::watchRequested, this, &ClassPage::watchSeat);
 }
 
 QFrame* ClassPage::makeTopBar()
@@ -136,9 +137,9 @@ QFrame* ClassPage::makeTopBar()
     m_exercise->setProperty("role", "muted");
     m_clock = new QLabel(bar);
     m_clock->setFont(Theme::mono(1.5));
-    m_next = new QPushButton(tr("Next exercise…"), bar);
-    m_next->setObjectName(QStringLiteral("nextExercise"));
-    m_next->setToolTip(tr("Open another exercise for the whole class. Results so far are kept."));
+    m_nextExerciseButton = new QPushButton(tr("Next exercise…"), bar);
+    m_nextExerciseButton->setObjectName(QStringLiteral("nextExercise"));
+    m_nextExerciseButton->setToolTip(tr("Open another exercise for the whole class. Results so far are kept."));
     m_freeze = new QPushButton(tr("Pause all"), bar);
     m_freeze->setObjectName(QStringLiteral("freezeAll"));
     m_freeze->setToolTip(tr("Pause the labs of all students"));
@@ -154,15 +155,15 @@ QFrame* ClassPage::makeTopBar()
     row->addWidget(m_exercise, 1);
     row->addWidget(m_clock);
     row->addStretch(1);
-    for (auto* button : {m_next, m_freeze, m_save, m_close})
+    for (auto* button : {m_nextExerciseButton, m_freeze, m_save, m_close})
         row->addWidget(button);
     row->addWidget(m_theme);
-    connect(m_back, &QToolButton::clicked, this, &ClassPage::backWanted);
-    connect(m_theme, &QToolButton::clicked, this, &ClassPage::themeWanted);
-    connect(m_next, &QPushButton::clicked, this, &ClassPage::exerciseWanted);
-    connect(m_freeze, &QPushButton::clicked, this, &ClassPage::freezeAll);
-    connect(m_save, &QPushButton::clicked, this, &ClassPage::offerToSave);
-    connect(m_close, &QPushButton::clicked, this, &ClassPage::closeWanted);
+    connect(m_back, &QToolButton::clicked, this, &ClassPage::backRequested);
+    connect(m_theme, &QToolButton::clicked, this, &ClassPage::themeToggleRequested);
+    connect(m_nextExerciseButton, &QPushButton::clicked, this, &ClassPage::changeExerciseRequested);
+    connect(m_freeze, &QPushButton::clicked, this, &ClassPage::toggleFreezeAll);
+    connect(m_save, &QPushButton::clicked, this, &ClassPage::showSaveMenu);
+    connect(m_close, &QPushButton::clicked, this, &ClassPage::closeRequested);
     return bar;
 }
 
@@ -176,41 +177,41 @@ QFrame* ClassPage::makeInvitation()
     m_invitation = new WrapLabel(card);
     m_invitation->setObjectName(QStringLiteral("invitation"));
     m_invitation->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_code = new QLabel(card);
-    m_code->setObjectName(QStringLiteral("classCode"));
+    m_joinCode = new QLabel(card);
+    m_joinCode->setObjectName(QStringLiteral("classCode"));
     auto font = Theme::mono(1.5);
     font.setBold(true);
-    m_code->setFont(font);
-    m_code->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_joinCode->setFont(font);
+    m_joinCode->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto* wall = new QPushButton(tr("Show on the wall"), card);
     wall->setObjectName(QStringLiteral("showWall"));
     wall->setToolTip(tr("Show address, code, exercise and time on the projector, without names and answers (F5)"));
     connect(wall, &QPushButton::clicked, this, &ClassPage::toggleWall);
     row->addWidget(m_invitation, 1);
-    row->addWidget(m_code);
+    row->addWidget(m_joinCode);
     row->addWidget(wall);
     return card;
 }
 
 QFrame* ClassPage::makeChangeNotice()
 {
-    m_changed = new QFrame(this);
-    m_changed->setProperty("card", "warning");
-    m_changed->hide();
-    auto* row = new QHBoxLayout(m_changed);
+    m_labChangedNotice = new QFrame(this);
+    m_labChangedNotice->setProperty("card", "warning");
+    m_labChangedNotice->hide();
+    auto* row = new QHBoxLayout(m_labChangedNotice);
     row->setContentsMargins(16, 8, 16, 8);
     row->setSpacing(16);
-    auto* text = new WrapLabel(m_changed);
+    auto* text = new WrapLabel(m_labChangedNotice);
     text->setText(tr("You changed the files of this exercise. The students still have the earlier version."));
-    auto* send = new QPushButton(tr("Send it again…"), m_changed);
+    auto* send = new QPushButton(tr("Send it again…"), m_labChangedNotice);
     send->setObjectName(QStringLiteral("sendAgain"));
-    connect(send, &QPushButton::clicked, this, &ClassPage::sendingWanted);
+    connect(send, &QPushButton::clicked, this, &ClassPage::resendRequested);
     row->addWidget(text, 1);
     row->addWidget(send);
-    return m_changed;
+    return m_labChangedNotice;
 }
 
-void ClassPage::addChips(QVBoxLayout& column)
+void ClassPage::addFilterButtons(QVBoxLayout& column)
 {
     const auto makeChip = [this] {
         auto* chip = new QToolButton(this);
@@ -249,44 +250,44 @@ QWidget* ClassPage::makeSeats()
     column->setContentsMargins(16, 14, 16, 14);
     column->setSpacing(12);
     column->addWidget(makeInvitation());
-    m_pageNotice = new PageNotice(page);
-    connect(m_pageNotice, &PageNotice::named, this, [this] {
-        m_desk.findPage();
+    m_pageNotice = new WebBuildNotice(page);
+    connect(m_pageNotice, &WebBuildNotice::folderChanged, this, [this] {
+        m_classHost.locateWebBuild();
         showInvitation();
     });
     column->addWidget(m_pageNotice);
     column->addWidget(makeChangeNotice());
-    auto* plan = new PlanStrip(m_desk, page);
-    connect(plan, &PlanStrip::nextWanted, this, &ClassPage::nextWanted);
-    connect(plan, &PlanStrip::planWanted, this, &ClassPage::planWanted);
+    auto* plan = new PlanStrip(m_classHost, page);
+    connect(plan, &PlanStrip::nextPlanItemRequested, this, &ClassPage::nextPlanItemRequested);
+    connect(plan, &PlanStrip::editPlanRequested, this, &ClassPage::editPlanRequested);
     column->addWidget(plan);
-    addChips(*column);
-    m_spread = new StepSpread(page);
-    column->addWidget(m_spread);
+    addFilterButtons(*column);
+    m_stepDistribution = new StepDistributionBar(page);
+    column->addWidget(m_stepDistribution);
     m_grid = new SeatGrid(page);
     column->addWidget(m_grid);
     m_table = new SeatTable(page);
     column->addWidget(m_table);
-    m_empty = new QLabel(page);
-    m_empty->setObjectName(QStringLiteral("noSeats"));
-    m_empty->setProperty("role", "muted");
-    m_empty->setFont(Theme::font(1.2));
-    m_empty->setAlignment(Qt::AlignCenter);
-    m_empty->setMinimumHeight(8 * Theme::letter());
-    column->addWidget(m_empty);
+    m_emptyLabel = new QLabel(page);
+    m_emptyLabel->setObjectName(QStringLiteral("noSeats"));
+    m_emptyLabel->setProperty("role", "muted");
+    m_emptyLabel->setFont(Theme::font(1.2));
+    m_emptyLabel->setAlignment(Qt::AlignCenter);
+    m_emptyLabel->setMinimumHeight(8 * Theme::letter());
+    column->addWidget(m_emptyLabel);
     auto* answers = new QHBoxLayout;
     answers->setSpacing(10);
-    m_predicted = new AnswerCard(tr("Predictions"), true, page);
-    m_answered = new AnswerCard(tr("Answers"), false, page);
-    answers->addWidget(m_predicted, 3);
-    answers->addWidget(m_answered, 4);
+    m_predictionsCard = new AnswerCard(tr("Predictions"), true, page);
+    m_answersCard = new AnswerCard(tr("Answers"), false, page);
+    answers->addWidget(m_predictionsCard, 3);
+    answers->addWidget(m_answersCard, 4);
     column->addLayout(answers);
     column->addStretch(1);
     scroll->setWidget(page);
     return scroll;
 }
 
-QFrame* ClassPage::makeFoot()
+QFrame* ClassPage::makeFooter()
 {
     auto* bar = new QFrame(this);
     bar->setObjectName(QStringLiteral("statusBar"));
@@ -294,19 +295,19 @@ QFrame* ClassPage::makeFoot()
     row->setContentsMargins(14, 4, 14, 4);
     m_status = new ElidedLabel(bar);
     m_status->setObjectName(QStringLiteral("classStatus"));
-    auto* about = new ElidedLabel(bar);
-    about->setText(tr("Stuck: no check has passed for 3 minutes, and there is nothing to wait for"));
-    for (auto* label : {m_status, about})
+    auto* legend = new ElidedLabel(bar);
+    legend->setText(tr("Stuck: no check has passed for 3 minutes, and there is nothing to wait for"));
+    for (auto* label : {m_status, legend})
         label->setProperty("role", "muted");
     row->addWidget(m_status, 1);
-    row->addWidget(about);
+    row->addWidget(legend);
     return bar;
 }
 
 void ClassPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    m_side->setFixedWidth(std::min(panelLetters * Theme::letter(), width() * 2 / 5));
+    m_sideScrollArea->setFixedWidth(std::min(sidePanelWidthInChars * Theme::letter(), width() * 2 / 5));
 }
 
 } // namespace halab::app

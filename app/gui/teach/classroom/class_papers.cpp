@@ -12,37 +12,37 @@ namespace halab::app {
 
 namespace {
 
-struct PapersText {
+struct ClassDocumentsText {
     Q_DECLARE_TR_FUNCTIONS(ClassPapers)
 };
 
-bool hasPassed(const classroom::Standing& result, const Lessons& lessons)
+bool hasPassed(const classroom::ExerciseResult& result, const LessonCache& lessons)
 {
     const auto* info = lessons.info(result.progress.lab);
-    return result.progress.isDone() && result.progress.points >= (info ? info->passPoints : LabInfo::pointsToPass);
+    return result.progress.isDone() && result.progress.points >= (info ? info->passPoints : LabInfo::defaultPassPoints);
 }
 
-QStringList outcomesOf(const Lessons& lessons, const std::string& lab)
+QStringList outcomesOf(const LessonCache& lessons, const std::string& lab)
 {
     const auto* info = lessons.info(lab);
     return info ? info->outcomes : QStringList();
 }
 
-Certificate certificateOf(const classroom::Seat& seat, const Lessons& lessons, const QString& course)
+Certificate certificateOf(const classroom::Seat& seat, const LessonCache& lessons, const QString& course)
 {
-    Certificate certificate{.name = shownLine(seat.name),
+    Certificate certificate{.name = sanitizeLine(seat.name),
         .course = course,
         .from = {},
         .to = {},
         .exercises = {},
-        .isSigned = true,
+        .hasSignatureLine = true,
         .seat = seat.number};
     for (const auto& result : resultsInOrder(seat)) {
         const auto& lab = result.progress.lab;
         const auto day = localDay(result.begunAt);
         certificate.from = certificate.from.isValid() ? std::min(certificate.from, day) : day;
         certificate.to = std::max(certificate.to, localDay(result.workedUntil));
-        certificate.exercises << Certificate::Exercise{.title = lessons.of(lab).title,
+        certificate.exercises << Certificate::Exercise{.title = lessons.lessonFor(lab).title,
             .points = result.progress.points,
             .isPassed = hasPassed(result, lessons),
             .outcomes = outcomesOf(lessons, lab)};
@@ -51,59 +51,59 @@ Certificate certificateOf(const classroom::Seat& seat, const Lessons& lessons, c
 }
 
 /// Returns a portable PDF file name for `name` that is not in `taken`, and records it there.
-QString fileNameOf(const QString& name, QSet<QString>& taken)
+QString uniquePdfFileName(const QString& name, QSet<QString>& taken)
 {
-    constexpr int lettersMax = 60;
-    QString plain;
-    for (const QChar c : name.left(lettersMax))
-        plain += c.isLetterOrNumber() || c.isMark() || c == u'-' || c == u'(' || c == u')' || c.isSurrogate()
+    constexpr int lengthMax = 60;
+    QString sanitized;
+    for (const QChar c : name.left(lengthMax))
+        sanitized += c.isLetterOrNumber() || c.isMark() || c == u'-' || c == u'(' || c == u')' || c.isSurrogate()
             ? c
             : QChar(u' ');
-    plain = plain.simplified();
-    auto unique = plain.isEmpty() ? PapersText::tr("Student") : plain;
+    sanitized = sanitized.simplified();
+    auto unique = sanitized.isEmpty() ? ClassDocumentsText::tr("Student") : sanitized;
     for (int i = 2; taken.contains(unique.toLower()); ++i)
-        unique = QStringLiteral("%1 %2").arg(plain).arg(i);
+        unique = QStringLiteral("%1 %2").arg(sanitized).arg(i);
     taken << unique.toLower();
     return unique + QStringLiteral(".pdf");
 }
 
 } // namespace
 
-QList<Certificate> wordsOfPapers(const classroom::Roster& roster, const Lessons& lessons)
+QList<Certificate> certificatesForAllSeats(const classroom::Roster& roster, const LessonCache& lessons)
 {
-    const auto course = shownLine(roster.task().course);
-    QList<Certificate> all;
+    const auto course = sanitizeLine(roster.task().course);
+    QList<Certificate> certificates;
     for (const auto& [number, seat] : roster.seats())
-        all << certificateOf(seat, lessons, course);
-    return all;
+        certificates << certificateOf(seat, lessons, course);
+    return certificates;
 }
 
-QList<Certificate> certificatesOf(const classroom::Roster& roster, const Lessons& lessons)
+QList<Certificate> certificatesOf(const classroom::Roster& roster, const LessonCache& lessons)
 {
-    auto all = wordsOfPapers(roster, lessons);
-    all.removeIf([](const Certificate& one) { return one.exercises.isEmpty(); });
-    return all;
+    auto certificates = certificatesForAllSeats(roster, lessons);
+    certificates.removeIf([](const Certificate& certificate) { return certificate.exercises.isEmpty(); });
+    return certificates;
 }
 
-ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lessons)
+ClassReport classReportOf(const classroom::Roster& roster, const LessonCache& lessons)
 {
     ClassReport report{
-        .course = shownLine(roster.task().course), .from = {}, .to = {}, .exercises = {}, .students = {}};
-    struct Sum {
+        .course = sanitizeLine(roster.task().course), .from = {}, .to = {}, .exercises = {}, .students = {}};
+    struct ExerciseTotals {
         Time begunAt = Time::max();
         int points = 0;
         ClassReport::Exercise exercise;
     };
-    std::map<std::string, Sum> sums;
+    std::map<std::string, ExerciseTotals> sums;
     for (const auto& [number, seat] : roster.seats()) {
-        ClassReport::Student student{.name = shownLine(seat.name)};
+        ClassReport::Student student{.name = sanitizeLine(seat.name)};
         for (const auto& [lab, result] : seat.results) {
             auto& sum = sums[lab];
             sum.begunAt = std::min(sum.begunAt, result.begunAt);
             sum.points += result.progress.points;
-            ++sum.exercise.worked;
-            sum.exercise.passed += int(hasPassed(result, lessons));
-            student.passed += int(hasPassed(result, lessons));
+            ++sum.exercise.attemptedBy;
+            sum.exercise.passedBy += int(hasPassed(result, lessons));
+            student.exercisesPassed += int(hasPassed(result, lessons));
             student.points += result.progress.points;
             student.minutes += minutesWorked(result);
             report.to = std::max(report.to, localDay(result.workedUntil));
@@ -117,8 +117,8 @@ ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lesson
     std::ranges::sort(order);
     for (const auto& [begunAt, lab] : order) {
         auto& sum = sums[lab];
-        sum.exercise.title = lessons.of(lab).title;
-        sum.exercise.points = sum.points / sum.exercise.worked;
+        sum.exercise.title = lessons.lessonFor(lab).title;
+        sum.exercise.averagePoints = sum.points / sum.exercise.attemptedBy;
         sum.exercise.outcomes = outcomesOf(lessons, lab);
         report.exercises << sum.exercise;
     }
@@ -126,14 +126,15 @@ ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lesson
     return report;
 }
 
-Status savePapers(Disk& disk, const std::string& folder, const classroom::Roster& roster, const Lessons& lessons)
+Status writeClassDocuments(
+    Disk& disk, const std::string& folder, const classroom::Roster& roster, const LessonCache& lessons)
 {
     QSet<QString> taken;
     std::map<std::string, std::string> files;
     const auto add = [&](const QString& name, const QByteArray& pdf) {
-        files[fileNameOf(name, taken).toStdString()] = pdf.toStdString();
+        files[uniquePdfFileName(name, taken).toStdString()] = pdf.toStdString();
     };
-    add(PapersText::tr("Report of the class"), classReportPdf(classReportOf(roster, lessons)));
+    add(ClassDocumentsText::tr("Report of the class"), classReportPdf(classReportOf(roster, lessons)));
     for (const auto& certificate : certificatesOf(roster, lessons))
         add(certificate.name, certificatePdf(certificate));
     return disk.apply(FileChanges::inFolder(folder, files));

@@ -11,13 +11,14 @@
 namespace halab::app {
 
 /// Returns a teacher-signed certificate for each student who has worked on an exercise.
-QList<Certificate> certificatesOf(const classroom::Roster& roster, const Lessons& lessons);
+QList<Certificate> certificatesOf(const classroom::Roster& roster, const LessonCache& lessons);
 /// Returns certificate data for every seat, including students who get no certificate but are named in the report. Used
 /// to check that the font covers all texts.
-QList<Certificate> wordsOfPapers(const classroom::Roster& roster, const Lessons& lessons);
-ClassReport classReportOf(const classroom::Roster& roster, const Lessons& lessons);
+QList<Certificate> certificatesForAllSeats(const classroom::Roster& roster, const LessonCache& lessons);
+ClassReport classReportOf(const classroom::Roster& roster, const LessonCache& lessons);
 
 /// Saves all certificates and the class report as PDF files in `folder`, creating it if needed.
-Status savePapers(Disk& disk, const std::string& folder, const classroom::Roster& roster, const Lessons& lessons);
+Status writeClassDocuments(
+    Disk& disk, const std::string& folder, const classroom::Roster& roster, const LessonCache& lessons);
 
 } // namespace halab::app

@@ -12,175 +12,186 @@
 
 namespace halab::app {
 
-ClassSeat::ClassSeat(LabController& controller, LabList& labs, QObject* parent)
+StudentSession::StudentSession(LabController& controller, LabList& labs, QObject* parent)
     : QObject(parent)
     , m_controller(controller)
     , m_labs(labs)
 {
     connect(&controller, &LabController::opened, this, [this] { m_openFolder.clear(); });
     connect(&controller, &LabController::snapshotChanged, this, [this](const lab::SnapshotPtr& snapshot) {
-        if (isIn() && m_seat != 0)
-            tellProgress(snapshot->guide);
+        if (isInClass() && m_seatNumber != 0)
+            reportProgress(snapshot->guide);
     });
     connect(&controller, &LabController::failed, this, [this] {
-        if (isIn() && exercise() == m_task.lab)
-            hinder(classroom::Hindrance::Broken); // the lab page shows the error
+        if (isInClass() && exercise() == m_task.lab)
+            setBlocker(classroom::TaskBlocker::LoadFailed); // the lab page shows the error
     });
-    connect(&controller, &LabController::pauseChanged, this, &ClassSeat::keepFrozen);
+    connect(&controller, &LabController::pauseChanged, this, &StudentSession::enforceFreeze);
 }
 
 /// Destroys the connection only after a delay: one of its callbacks may be the caller, and the leave request needs time
 /// to be sent.
-void ClassSeat::drop()
+void StudentSession::closeConnection()
 {
-    if (!isIn())
+    if (!isInClass())
         return;
-    m_line->attendance->leave([] {});
-    m_leaving.push_back(std::move(m_line));
-    constexpr int goodbyeMs = 1000;
-    QTimer::singleShot(goodbyeMs, this, [this] { m_leaving.erase(m_leaving.begin()); });
+    m_connection->attendance->leave([] {});
+    m_closingConnections.push_back(std::move(m_connection));
+    constexpr int leaveGraceMs = 1000;
+    QTimer::singleShot(leaveGraceMs, this, [this] { m_closingConnections.erase(m_closingConnections.begin()); });
 }
 
-void ClassSeat::join(const Endpoint& place, const QString& name)
+void StudentSession::join(const Endpoint& server, const QString& name)
 {
-    const auto where = QString::fromStdString(place.toString());
-    m_staysPut = isIn() && m_seat != 0 && where == m_kept.place;
-    if (m_staysPut) {
-        m_kept.name = name;
-        m_line->attendance->rename(name.toStdString());
+    const auto address = QString::fromStdString(server.toString());
+    m_keepsOpenLab = isInClass() && m_seatNumber != 0 && address == m_savedSeat.address;
+    if (m_keepsOpenLab) {
+        m_savedSeat.name = name;
+        m_connection->attendance->rename(name.toStdString());
         return Q_EMIT changed();
     }
-    drop();
+    closeConnection();
     freeze(false); // lift a previous teacher's freeze
-    m_kept = KeptSeat::of(where, name);
-    m_isWatched = m_isLost = m_isDisplaced = m_isBorrowed = false;
-    m_seat = 0;
+    m_savedSeat = SavedSeat::findOrCreate(address, name);
+    m_isWatched = m_isConnectionLost = m_isDisplaced = m_isOtherStudentsRun = false;
+    m_seatNumber = 0;
     m_task = {};
     m_progress = {};
-    m_open.clear();
+    m_openLabName.clear();
     m_openFolder.clear();
-    m_hindrance = classroom::Hindrance::None;
-    ++m_joined;
-    m_line = std::make_unique<Line>();
-    m_line->machine = makeMachineHost();
-    m_line->attendance = std::make_unique<classroom::Attendance>(classLine(m_line->machine->host(), place),
-        classroom::Joining{.name = name.toStdString(), .ticket = m_kept.ticket.toStdString()}, events());
+    m_blocker = classroom::TaskBlocker::None;
+    ++m_joinGeneration;
+    m_connection = std::make_unique<Connection>();
+    m_connection->machine = makeMachineHost();
+    m_connection->attendance =
+        std::make_unique<classroom::ClassClient>(makeClassTransport(m_connection->machine->host(), server),
+            classroom::JoinRequest{.name = name.toStdString(), .ticket = m_savedSeat.ticket.toStdString()},
+            makeCallbacks());
     Q_EMIT changed();
 }
 
-void ClassSeat::rejoin(bool staysPut)
+void StudentSession::rejoin(bool keepsOpenLab)
 {
-    const auto before = kept();
-    if (const auto place = classroom::placeOf(before.place.toStdString()))
-        join(*place, before.name);
-    m_staysPut = staysPut;
+    const auto saved = savedSeat();
+    if (const auto place = classroom::parseClassAddress(saved.address.toStdString()))
+        join(*place, saved.name);
+    m_keepsOpenLab = keepsOpenLab;
 }
 
 /// Deferring lets the connection finish handling the current message first.
-void ClassSeat::later(std::function<void()> what)
+void StudentSession::postIfStillJoined(std::function<void()> action)
 {
-    const auto stillIn = [this, joined = m_joined, what = std::move(what)] {
-        if (isIn() && joined == m_joined)
-            what();
+    const auto runIfStillJoined = [this, generation = m_joinGeneration, action = std::move(action)] {
+        if (isInClass() && generation == m_joinGeneration)
+            action();
     };
-    QMetaObject::invokeMethod(this, stillIn, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, runIfStillJoined, Qt::QueuedConnection);
 }
 
-classroom::Attendance::Events ClassSeat::events()
+classroom::ClassClient::Callbacks StudentSession::makeCallbacks()
 {
-    const auto set = [this](bool ClassSeat::*state, bool on) {
-        later([=, this] {
+    const auto setFlag = [this](bool StudentSession::*state, bool on) {
+        postIfStillJoined([=, this] {
             this->*state = on;
             Q_EMIT changed();
         });
     };
-    return {.joined = [this](const classroom::Welcome& said) { later([this, said] { welcome(said); }); },
-        .ordered =
-            [this](const classroom::Order& order) {
-                later([this, order] {
-                    if (order.kind == classroom::Order::Kind::Task)
-                        take(order.task, Cause::Order);
+    return {.onJoined =
+                [this](const classroom::JoinResponse& response) {
+                    postIfStillJoined([this, response] { welcome(response); });
+                },
+        .onCommand =
+            [this](const classroom::TeacherCommand& command) {
+                postIfStillJoined([this, command] {
+                    if (command.kind == classroom::TeacherCommand::Kind::OpenTask)
+                        acceptTask(command.task, OpenReason::Command);
                     else
-                        Q_EMIT told(shownText(order.text));
+                        Q_EMIT teacherMessageReceived(sanitizeText(command.text));
                 });
             },
-        .frozen = [this](bool on) { later([this, on] { freeze(on); }); },
-        .lost = [set](const std::string&) { set(&ClassSeat::m_isLost, true); },
-        .back = [set] { set(&ClassSeat::m_isLost, false); },
-        .ended = [this](const std::string& why) { later([this, why = shownLine(why)] { end(why); }); },
-        .watched = [set](bool on) { set(&ClassSeat::m_isWatched, on); },
-        .picture = [this] { return picture(); },
-        .displaced =
+        .onFrozenChanged = [this](bool on) { postIfStillJoined([this, on] { freeze(on); }); },
+        .onConnectionLost = [setFlag](const std::string&) { setFlag(&StudentSession::m_isConnectionLost, true); },
+        .onReconnected = [setFlag] { setFlag(&StudentSession::m_isConnectionLost, false); },
+        .onEnded =
+            [this](const std::string& reason) {
+                postIfStillJoined([this, reason = sanitizeLine(reason)] { end(reason); });
+            },
+        .onWatchedChanged = [setFlag](bool on) { setFlag(&StudentSession::m_isWatched, on); },
+        .captureLabPreview = [this] { return makeLabPreview(); },
+        .onDisplaced =
             [this] {
-                later([this] {
+                postIfStillJoined([this] {
                     m_isDisplaced = true;
                     end({});
                 });
             }};
 }
 
-void ClassSeat::welcome(const classroom::Welcome& welcome)
+void StudentSession::welcome(const classroom::JoinResponse& welcome)
 {
     const auto ticket = QString::fromStdString(welcome.ticket);
-    if (m_seat == 0 && ticket == m_kept.ticket) // the program may have ended before these results were reported
-        for (const auto& work : std::as_const(m_kept.labs))
+    // the program may have ended before these results were reported
+    if (m_seatNumber == 0 && ticket == m_savedSeat.ticket)
+        for (const auto& work : std::as_const(m_savedSeat.labs))
             if (work.best.isDone())
-                m_line->attendance->tell(work.best);
-    m_line->attendance->tell(m_progress);
-    m_kept.ticket = ticket;
-    m_kept.hasLeft = false;
-    m_kept.save();
-    m_kept.keepForTab();
-    m_seat = welcome.seat;
+                m_connection->attendance->setProgress(work.best);
+    m_connection->attendance->setProgress(m_progress);
+    m_savedSeat.ticket = ticket;
+    m_savedSeat.hasLeft = false;
+    m_savedSeat.save();
+    m_savedSeat.bindToTab();
+    m_seatNumber = welcome.seat;
     m_task = welcome.task;
     if (const auto snapshot = m_controller.snapshot())
-        tellProgress(snapshot->guide);
-    take(welcome.task, std::exchange(m_staysPut, false) ? Cause::Return : Cause::Welcome);
+        reportProgress(snapshot->guide);
+    acceptTask(welcome.task, std::exchange(m_keepsOpenLab, false) ? OpenReason::Rejoin : OpenReason::Join);
 }
 
-classroom::Picture ClassSeat::picture() const
+classroom::LabPreview StudentSession::makeLabPreview() const
 {
     const auto snapshot = m_controller.isOpen() ? m_controller.snapshot() : nullptr;
-    return snapshot ? pictureOf(*snapshot, m_controller.isPaused()) : classroom::Picture();
+    return snapshot ? previewFromSnapshot(*snapshot, m_controller.isPaused()) : classroom::LabPreview();
 }
 
-QString ClassSeat::seatText() const
+QString StudentSession::seatText() const
 {
-    return m_seat == 0 ? tr("Joining the class…") : tr("Seat %1, %2").arg(m_seat).arg(shownLine(m_kept.name));
+    return m_seatNumber == 0 ? tr("Joining the class…")
+                             : tr("Seat %1, %2").arg(m_seatNumber).arg(sanitizeLine(m_savedSeat.name));
 }
 
-QString ClassSeat::notice() const
+QString StudentSession::notice() const
 {
-    if (m_isLost)
-        return m_seat == 0
-            ? tr("The class at %1 does not answer, or is full. HA Lab keeps trying.").arg(shownLine(m_kept.place))
+    if (m_isConnectionLost)
+        return m_seatNumber == 0
+            ? tr("The class at %1 does not answer, or is full. HA Lab keeps trying.")
+                  .arg(sanitizeLine(m_savedSeat.address))
             : tr("No connection to the class. Keep working: your points will arrive when it is back.");
     QStringList notices;
     if (m_isWatched)
         notices << tr("Your teacher is looking at your lab.");
     if (m_isFrozen)
         notices << tr("Your teacher has paused the lab.");
-    if (m_hindrance != classroom::Hindrance::None && !m_hindranceWhy.isEmpty())
-        notices << m_hindranceWhy;
+    if (m_blocker != classroom::TaskBlocker::None && !m_blockerMessage.isEmpty())
+        notices << m_blockerMessage;
     return notices.join(u' ');
 }
 
-void ClassSeat::freeze(bool on)
+void StudentSession::freeze(bool on)
 {
     if (on == m_isFrozen)
         return;
     if (on)
-        m_wasPaused = m_controller.isPaused();
+        m_wasPausedBeforeFreeze = m_controller.isPaused();
     m_isFrozen = on;
     if (on)
-        keepFrozen();
-    else if (!m_wasPaused && m_controller.isOpen())
+        enforceFreeze();
+    else if (!m_wasPausedBeforeFreeze && m_controller.isOpen())
         m_controller.setPaused(false);
     Q_EMIT changed();
 }
 
 /// Pauses the lab again while it is frozen, for example after another lab is opened or the student presses Continue.
-void ClassSeat::keepFrozen()
+void StudentSession::enforceFreeze()
 {
     if (!m_isFrozen || m_controller.isPaused() || !m_controller.isOpen())
         return;
@@ -193,26 +204,26 @@ void ClassSeat::keepFrozen()
         Qt::QueuedConnection);
 }
 
-void ClassSeat::leave()
+void StudentSession::leave()
 {
-    m_kept = kept();
-    drop();
+    m_savedSeat = savedSeat();
+    closeConnection();
     end({});
 }
 
-void ClassSeat::end(const QString& why)
+void StudentSession::end(const QString& reason)
 {
-    if (!m_isDisplaced && !m_kept.ticket.isEmpty()) {
-        m_kept.hasLeft = true;
-        m_kept.save();
+    if (!m_isDisplaced && !m_savedSeat.ticket.isEmpty()) {
+        m_savedSeat.hasLeft = true;
+        m_savedSeat.save();
     }
-    KeptSeat::forgetForTab();
-    m_line.reset();
+    SavedSeat::unbindFromTab();
+    m_connection.reset();
     m_isWatched = false;
     freeze(false);
     Q_EMIT changed();
-    if (!why.isEmpty())
-        Q_EMIT ended(why);
+    if (!reason.isEmpty())
+        Q_EMIT ended(reason);
 }
 
 } // namespace halab::app

@@ -22,22 +22,22 @@ class LabController;
 class LabList;
 struct LabInfo;
 
-class ClassSeat : public QObject {
+class StudentSession : public QObject {
     Q_OBJECT
 
 public:
-    ClassSeat(LabController& controller, LabList& labs, QObject* parent = nullptr);
+    StudentSession(LabController& controller, LabList& labs, QObject* parent = nullptr);
     /// Joins the class at `server`. A name used before gets its old seat, and a new name a new one. If the student is
     /// already in this class, only changes the name.
-    void join(const Endpoint& place, const QString& name);
+    void join(const Endpoint& server, const QString& name);
     /// Rejoins with the saved address and name. With `keepsOpenLab`, stays in the exercise that is open, as after a
     /// reload.
-    void rejoin(bool staysPut = false);
+    void rejoin(bool keepsOpenLab = false);
     void leave();
     /// Tries again to open the class's current exercise.
     void openTask();
 
-    bool isIn() const { return m_line != nullptr; }
+    bool isInClass() const { return m_connection != nullptr; }
     /// Returns true if the teacher has paused this student's lab.
     bool isFrozen() const { return m_isFrozen; }
     bool isWatched() const { return m_isWatched; } ///< Returns true if the teacher is viewing this student's lab.
@@ -45,7 +45,7 @@ public:
     bool isDisplaced() const { return m_isDisplaced; }
     bool canOpenTask() const; ///< Returns true if the class's exercise is not open and openTask() may succeed.
     /// Returns this window's seat or, outside a class, the seat that rejoin() would use.
-    KeptSeat kept() const { return isIn() || m_isDisplaced ? m_kept : KeptSeat::load(); }
+    SavedSeat savedSeat() const { return isInClass() || m_isDisplaced ? m_savedSeat : SavedSeat::load(); }
     /// Returns the class's name for the exercise that is open or about to be opened.
     const std::string& exercise() const;
     QString seatText() const; ///< Returns a label such as "Seat 9, Anna".
@@ -55,65 +55,67 @@ public:
 Q_SIGNALS:
     void changed();
     /// Emitted when the teacher sends a hint or an explanation.
-    void told(const QString& text);
+    void teacherMessageReceived(const QString& text);
     /// Asks the window to open a listed lab at `step` or, if `run` has finished steps, after those.
-    void taskWanted(const QString& lab, const QString& timing, int step, const halab::lab::SavedRun& run);
+    void openTaskRequested(const QString& lab, const QString& timing, int step, const halab::lab::SavedRun& run);
     /// The files of the open lab are about to be replaced by another version.
-    void replacing();
-    void ended(const QString& why); ///< Emitted when the student is removed or the class ends, but not after leave().
+    void aboutToReplaceLab();
+    /// Emitted when the student is removed or the class ends, but not after leave().
+    void ended(const QString& reason);
 
 private:
     /// Why a task is opened: on an explicit command, on joining, or on rejoining after a reload.
-    enum class Cause { Order, Welcome, Return };
+    enum class OpenReason { Command, Join, Rejoin };
 
-    classroom::Attendance::Events events();
+    classroom::ClassClient::Callbacks makeCallbacks();
     /// Runs `action` from the event loop, unless the student has left this class by then.
-    void later(std::function<void()> what);
+    void postIfStillJoined(std::function<void()> action);
     /// Called when the class has accepted the student. Saves the seat, reports the progress and opens the task.
-    void welcome(const classroom::Welcome& welcome);
+    void welcome(const classroom::JoinResponse& welcome);
     /// Returns the lab state for a teacher who is watching. It has no nodes if no lab is open.
-    classroom::Picture picture() const;
+    classroom::LabPreview makeLabPreview() const;
     void freeze(bool on);
-    void keepFrozen();
-    void end(const QString& why);
-    void drop();
+    void enforceFreeze();
+    void end(const QString& reason);
+    void closeConnection();
 
     /// Makes `task` the current one and opens its lab, downloading it first if needed.
-    void take(const classroom::Task& task, Cause cause);
-    void receive(const Result<std::string>& bytes, Cause cause);
-    void open(const LabInfo& lab, Cause cause, bool isReplaced);
+    void acceptTask(const classroom::ClassTask& task, OpenReason cause);
+    void onLabDownloaded(const Result<std::string>& bytes, OpenReason cause);
+    void open(const LabInfo& lab, OpenReason cause, bool isReplaced);
     /// Records why the exercise is not open and reports that to the teacher.
-    void hinder(classroom::Hindrance hindrance, const QString& why = {});
-    void noteLab(const lab::GuideView& guide);
-    void tellProgress(const lab::GuideView& guide);
+    void setBlocker(classroom::TaskBlocker blocker, const QString& reason = {});
+    void onLabChanged(const lab::GuideView& guide);
+    void reportProgress(const lab::GuideView& guide);
     /// Returns true if the open run has points that another student earned on this machine.
-    bool isBorrowed(const lab::GuideView& guide) const;
-    void keepWork(const lab::GuideView& guide);
+    bool isOtherStudentsRun(const lab::GuideView& guide) const;
+    void saveWork(const lab::GuideView& guide);
 
     LabController& m_controller;
     LabList& m_labs;
     /// The connection to the class, together with the host that must outlive it.
-    struct Line {
+    struct Connection {
         std::unique_ptr<MachineHost> machine;
-        std::unique_ptr<classroom::Attendance> attendance;
+        std::unique_ptr<classroom::ClassClient> attendance;
     };
 
-    std::unique_ptr<Line> m_line;
-    std::vector<std::unique_ptr<Line>> m_leaving; ///< Closed connections that are still sending their leave request.
-    KeptSeat m_kept;
-    classroom::Task m_task;
+    std::unique_ptr<Connection> m_connection;
+    /// Closed connections that are still sending their leave request.
+    std::vector<std::unique_ptr<Connection>> m_closingConnections;
+    SavedSeat m_savedSeat;
+    classroom::ClassTask m_task;
     /// Why the class's exercise is not open, if it is not.
-    classroom::Hindrance m_hindrance = classroom::Hindrance::None;
-    QString m_hindranceWhy;
-    classroom::Progress m_progress; ///< The progress last reported to the class.
-    std::string m_open; ///< The name under which the open lab is reported to the class.
+    classroom::TaskBlocker m_blocker = classroom::TaskBlocker::None;
+    QString m_blockerMessage;
+    classroom::StudentProgress m_progress; ///< The progress last reported to the class.
+    std::string m_openLabName; ///< The name under which the open lab is reported to the class.
     std::string m_openFolder; ///< Folder of that lab; empty if another lab has been opened since.
     /// 0 until the class has assigned a seat.
-    int m_seat = 0;
-    int m_joined = 0; ///< Incremented on each join, so that callbacks from earlier connections can be ignored.
-    bool m_isFrozen = false, m_wasPaused = false, m_isWatched = false;
-    bool m_isLost = false, m_isDisplaced = false, m_staysPut = false;
-    bool m_isBorrowed = false; ///< The open run has points that another student earned.
+    int m_seatNumber = 0;
+    int m_joinGeneration = 0; ///< Incremented on each join, so that callbacks from earlier connections can be ignored.
+    bool m_isFrozen = false, m_wasPausedBeforeFreeze = false, m_isWatched = false;
+    bool m_isConnectionLost = false, m_isDisplaced = false, m_keepsOpenLab = false;
+    bool m_isOtherStudentsRun = false; ///< The open run has points that another student earned.
 };
 
 } // namespace halab::app

@@ -14,163 +14,171 @@
 
 namespace halab::app {
 
-void ClassSeat::take(const classroom::Task& task, Cause cause)
+void StudentSession::acceptTask(const classroom::ClassTask& task, OpenReason cause)
 {
     m_task = task;
-    m_kept.course = shownLine(task.course);
-    m_line->attendance->fetch(task, nullptr);
+    m_savedSeat.course = sanitizeLine(task.course);
+    m_connection->attendance->downloadLab(task, nullptr);
     if (const auto lab = installedLabFor(m_labs, task))
         return open(*lab, cause, false);
-    if (task.digest.empty())
-        return hinder(classroom::Hindrance::Missing,
+    if (task.labDigest.empty())
+        return setBlocker(classroom::TaskBlocker::LabMissing,
             tr("Your class is working on “%1”. You do not have this exercise. Ask your teacher for it.")
-                .arg(shownLine(task.lab).section(u'.', -1)));
-    hinder(classroom::Hindrance::Fetching, tr("Loading the exercise…"));
-    m_line->attendance->fetch(task, [this, cause, digest = task.digest](const Result<std::string>& bytes) {
-        later([=, this] {
-            if (digest == m_task.digest)
-                receive(bytes, cause);
+                .arg(sanitizeLine(task.lab).section(u'.', -1)));
+    setBlocker(classroom::TaskBlocker::Downloading, tr("Loading the exercise…"));
+    m_connection->attendance->downloadLab(
+        task, [this, cause, digest = task.labDigest](const Result<std::string>& bytes) {
+            postIfStillJoined([=, this] {
+                if (digest == m_task.labDigest)
+                    onLabDownloaded(bytes, cause);
+            });
         });
-    });
 }
 
-void ClassSeat::receive(const Result<std::string>& bytes, Cause cause)
+void StudentSession::onLabDownloaded(const Result<std::string>& bytes, OpenReason cause)
 {
-    const auto complain = [this](const Error& error) {
-        hinder(classroom::Hindrance::Broken,
-            tr("The exercise of your class could not be loaded: %1").arg(shownLine(error.message)));
+    const auto reportError = [this](const Error& error) {
+        setBlocker(classroom::TaskBlocker::LoadFailed,
+            tr("The exercise of your class could not be loaded: %1").arg(sanitizeLine(error.message)));
     };
     const auto bundle = bytes ? lab::LabBundle::fromBytes(*bytes) : tl::unexpected(bytes.error());
     if (!bundle)
-        return complain(bundle.error());
+        return reportError(bundle.error());
     const auto name = QString::fromStdString(m_task.lab);
     m_labs.refresh();
-    if (const auto had = m_labs.find(LabList::sentId(name)); had && had->origin == LabInfo::Origin::Class) {
-        const auto before = lab::LabBundle::read(m_line->machine->host().disk(), had->folder.toStdString());
-        if (before && before->digest() == bundle->digest())
-            return open(*had, cause, false);
-        if (m_controller.isOpen() && m_controller.options().labFolder == had->folder.toStdString())
-            Q_EMIT replacing();
+    if (const auto existing = m_labs.find(LabList::classLabId(name));
+        existing && existing->origin == LabInfo::Origin::Class) {
+        const auto existingBundle =
+            lab::LabBundle::read(m_connection->machine->host().disk(), existing->folder.toStdString());
+        if (existingBundle && existingBundle->digest() == bundle->digest())
+            return open(*existing, cause, false);
+        if (m_controller.isOpen() && m_controller.options().labFolder == existing->folder.toStdString())
+            Q_EMIT aboutToReplaceLab();
     }
-    const auto lab = m_labs.addSent(name, *bundle);
+    const auto lab = m_labs.addClassLab(name, *bundle);
     if (!lab)
-        return complain(lab.error());
+        return reportError(lab.error());
     open(*lab, cause, true);
 }
 
 /// Opens the task's lab. An exercise that was already open in this class resumes where it was left, unless the teacher
 /// names a step.
-void ClassSeat::open(const LabInfo& lab, Cause cause, bool isReplaced)
+void StudentSession::open(const LabInfo& lab, OpenReason cause, bool isReplaced)
 {
-    const auto name = shownLine(m_task.lab), digest = m_task.isOwn ? shownLine(m_task.digest) : QString();
-    const bool wasOpen = m_kept.labs.contains(name);
-    auto& work = m_kept.labs[name];
+    const auto name = sanitizeLine(m_task.lab),
+               digest = m_task.isTeachersOwnLab ? sanitizeLine(m_task.labDigest) : QString();
+    const bool wasOpen = m_savedSeat.labs.contains(name);
+    auto& work = m_savedSeat.labs[name];
     const bool isChanged = wasOpen && !work.digest.isEmpty() && work.digest != digest;
     work.digest = digest;
     if (isChanged)
         work.run = {};
-    m_kept.save();
-    const bool isThere = m_controller.options().labFolder == lab.folder.toStdString() || m_open == m_task.lab;
-    const bool stays = cause != Cause::Order && m_controller.isOpen() && !m_isBorrowed && !isReplaced && !isChanged &&
-        (isThere || (cause == Cause::Return && wasOpen));
-    if (stays)
-        return hinder(classroom::Hindrance::None);
-    Q_EMIT taskWanted(lab.id, shownLine(m_task.timing), m_task.step, m_task.step == 0 ? work.run : lab::SavedRun());
+    m_savedSeat.save();
+    const bool isAlreadyOpen =
+        m_controller.options().labFolder == lab.folder.toStdString() || m_openLabName == m_task.lab;
+    const bool keepsOpenLab = cause != OpenReason::Command && m_controller.isOpen() && !m_isOtherStudentsRun &&
+        !isReplaced && !isChanged && (isAlreadyOpen || (cause == OpenReason::Rejoin && wasOpen));
+    if (keepsOpenLab)
+        return setBlocker(classroom::TaskBlocker::None);
+    Q_EMIT openTaskRequested(
+        lab.id, sanitizeLine(m_task.timing), m_task.step, m_task.step == 0 ? work.run : lab::SavedRun());
     const bool isStarting = m_controller.isOpen() && !m_controller.snapshot() &&
         m_controller.options().labFolder == lab.folder.toStdString();
     if (isStarting) {
-        m_open = m_task.lab;
-        m_isBorrowed = false;
+        m_openLabName = m_task.lab;
+        m_isOtherStudentsRun = false;
     }
-    hinder(isStarting ? classroom::Hindrance::None : classroom::Hindrance::Asked);
+    setBlocker(isStarting ? classroom::TaskBlocker::None : classroom::TaskBlocker::AwaitingConfirmation);
 }
 
-void ClassSeat::openTask()
+void StudentSession::openTask()
 {
-    if (isIn())
-        take(m_task, Cause::Order);
+    if (isInClass())
+        acceptTask(m_task, OpenReason::Command);
 }
 
-bool ClassSeat::canOpenTask() const
+bool StudentSession::canOpenTask() const
 {
-    return isIn() && m_hindrance != classroom::Hindrance::None && m_hindrance != classroom::Hindrance::Fetching;
+    return isInClass() && m_blocker != classroom::TaskBlocker::None && m_blocker != classroom::TaskBlocker::Downloading;
 }
 
-void ClassSeat::hinder(classroom::Hindrance hindrance, const QString& why)
+void StudentSession::setBlocker(classroom::TaskBlocker blocker, const QString& reason)
 {
-    m_hindrance = hindrance;
-    m_hindranceWhy = why;
-    m_line->attendance->tell(hindrance);
+    m_blocker = blocker;
+    m_blockerMessage = reason;
+    m_connection->attendance->setTaskBlocker(blocker);
     Q_EMIT changed();
 }
 
-const std::string& ClassSeat::exercise() const
+const std::string& StudentSession::exercise() const
 {
-    return m_hindrance == classroom::Hindrance::None && !m_open.empty() ? m_open : m_task.lab;
+    return m_blocker == classroom::TaskBlocker::None && !m_openLabName.empty() ? m_openLabName : m_task.lab;
 }
 
 /// This can happen because the start page resumes the run of whoever used this machine last.
-bool ClassSeat::isBorrowed(const lab::GuideView& guide) const
+bool StudentSession::isOtherStudentsRun(const lab::GuideView& guide) const
 {
-    const auto own = m_kept.labs.value(shownLine(m_open));
-    return std::max(guide.score, m_controller.options().resume.score()) > std::max(own.best.points, own.run.score()) &&
-        m_kept.sharesMachine();
+    const auto ownWork = m_savedSeat.labs.value(sanitizeLine(m_openLabName));
+    return std::max(guide.score, m_controller.options().resume.score()) >
+        std::max(ownWork.best.points, ownWork.run.score()) &&
+        m_savedSeat.sharesMachine();
 }
 
 /// Identifies the newly opened lab. If it has resumed another student's run, reopens it with this student's own.
-void ClassSeat::noteLab(const lab::GuideView& guide)
+void StudentSession::onLabChanged(const lab::GuideView& guide)
 {
     m_openFolder = m_controller.options().labFolder;
     const auto folder = QString::fromStdString(m_openFolder);
-    m_open = reportedName(m_labs, m_task, folder, guide.labId);
-    m_isBorrowed = isBorrowed(guide);
-    if (const auto lab = m_labs.inFolder(folder); lab && m_isBorrowed) {
-        later([this, id = lab->id, run = m_kept.labs.value(shownLine(m_open)).run] {
-            if (m_isBorrowed && m_hindrance == classroom::Hindrance::None)
-                Q_EMIT taskWanted(id, shownLine(m_controller.options().timing), 0, run);
+    m_openLabName = reportedName(m_labs, m_task, folder, guide.labId);
+    m_isOtherStudentsRun = isOtherStudentsRun(guide);
+    if (const auto lab = m_labs.findByFolder(folder); lab && m_isOtherStudentsRun) {
+        postIfStillJoined([this, id = lab->id, run = m_savedSeat.labs.value(sanitizeLine(m_openLabName)).run] {
+            if (m_isOtherStudentsRun && m_blocker == classroom::TaskBlocker::None)
+                Q_EMIT openTaskRequested(id, sanitizeLine(m_controller.options().timing), 0, run);
         });
     }
-    if (m_open == m_task.lab && m_hindrance != classroom::Hindrance::Fetching)
-        hinder(classroom::Hindrance::None);
+    if (m_openLabName == m_task.lab && m_blocker != classroom::TaskBlocker::Downloading)
+        setBlocker(classroom::TaskBlocker::None);
     Q_EMIT changed();
 }
 
 /// While finished steps are being replayed, the previous progress is reported.
-void ClassSeat::tellProgress(const lab::GuideView& guide)
+void StudentSession::reportProgress(const lab::GuideView& guide)
 {
     if (links::isFromLink(m_controller.options())) { // a linked lab is never the class's exercise, whatever its name
-        m_open.clear();
+        m_openLabName.clear();
         return m_openFolder.clear();
     }
     if (m_openFolder != m_controller.options().labFolder)
-        noteLab(guide);
-    if (m_isBorrowed)
+        onLabChanged(guide);
+    if (m_isOtherStudentsRun)
         return;
     auto progress = progressOf(guide);
-    progress.lab = m_open;
-    if (guide.isCatchingUp() && m_progress.lab == m_open) {
+    progress.lab = m_openLabName;
+    if (guide.isCatchingUp() && m_progress.lab == m_openLabName) {
         m_progress.isWaiting = true;
     } else if (progress != m_progress) {
         m_progress = std::move(progress);
-        keepWork(guide);
+        saveWork(guide);
     }
-    m_line->attendance->tell(m_progress);
+    m_connection->attendance->setProgress(m_progress);
 }
 
-void ClassSeat::keepWork(const lab::GuideView& guide)
+void StudentSession::saveWork(const lab::GuideView& guide)
 {
-    const auto name = shownLine(m_open);
+    const auto name = sanitizeLine(m_openLabName);
     if (m_progress.step < 0 ||
-        (!m_kept.labs.contains(name) && m_kept.labs.size() >= qsizetype(classroom::Attendance::untoldMax)))
+        (!m_savedSeat.labs.contains(name) &&
+            m_savedSeat.labs.size() >= qsizetype(classroom::ClassClient::queuedProgressMax)))
         return;
-    auto& work = m_kept.labs[name];
+    auto& work = m_savedSeat.labs[name];
     if (!m_progress.isBehind(work.best))
         work.best = m_progress;
     const auto snapshot = m_controller.snapshot();
-    const auto run = lab::savedRunOf(guide, snapshot->timing, snapshot->seed);
+    const auto run = lab::captureSavedRun(guide, snapshot->timing, snapshot->seed);
     if (guide.finished || run.steps.size() >= work.run.steps.size())
         work.run = guide.finished ? lab::SavedRun() : run;
-    m_kept.save();
+    m_savedSeat.save();
 }
 
 } // namespace halab::app

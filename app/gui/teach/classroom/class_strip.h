@@ -10,7 +10,7 @@ class QPushButton;
 
 namespace halab::app {
 
-class ClassSeat;
+class StudentSession;
 class ElidedLabel;
 class WrapLabel;
 
@@ -20,38 +20,38 @@ class ClassStrip : public QFrame {
     Q_OBJECT
 
 public:
-    explicit ClassStrip(ClassSeat& seat, QWidget* parent = nullptr);
+    explicit ClassStrip(StudentSession& session, QWidget* parent = nullptr);
 
     /// Returns the teacher's messages that are shown, or an empty string.
     QString message() const;
 
 Q_SIGNALS:
-    void nameWanted();
-    void seatWanted(); ///< The student wants to join under another name, with another seat.
+    void renameRequested();
+    void newSeatRequested(); ///< The student wants to join under another name, with another seat.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QFrame* makeCard();
+    QFrame* makeMessageCard();
     void refresh();
-    void fit();
-    void forgetMessages();
-    void tell(const QString& text);
+    void updateLayout();
+    void clearMessages();
+    void addMessage(const QString& text);
 
-    ClassSeat& m_seat;
-    QStringList m_unread;
-    std::string m_about; ///< The exercise to which the unread messages refer.
-    QString m_said; ///< The notice last announced to screen readers.
+    StudentSession& m_session;
+    QStringList m_unreadMessages;
+    std::string m_messagesExercise; ///< The exercise to which the unread messages refer.
+    QString m_announcedNotice; ///< The notice last announced to screen readers.
     QGridLayout* m_grid;
-    ElidedLabel* m_state;
+    ElidedLabel* m_seatLabel;
     WrapLabel* m_notice;
-    QPushButton* m_open;
-    QPushButton* m_other;
-    QPushButton* m_name;
-    QPushButton* m_return;
-    QPushButton* m_leave;
-    QFrame* m_card = nullptr;
+    QPushButton* m_openTaskButton;
+    QPushButton* m_newSeatButton;
+    QPushButton* m_renameButton;
+    QPushButton* m_rejoinButton;
+    QPushButton* m_leaveButton;
+    QFrame* m_messageCard = nullptr;
     WrapLabel* m_message = nullptr;
 };
 

@@ -14,11 +14,11 @@ namespace halab::app {
 
 /// Returns the class's results as an .xlsx file (base/workbook.h) in the teacher's language. Its three sheets have one
 /// row per student and exercise, per student, and per answer.
-std::string classWorkbook(const classroom::Roster& roster, const Lessons& lessons);
+std::string classWorkbook(const classroom::Roster& roster, const LessonCache& lessons);
 
 /// Returns a seat's results, ordered by when each exercise was started.
-std::vector<classroom::Standing> resultsInOrder(const classroom::Seat& seat);
-int minutesWorked(const classroom::Standing& result);
+std::vector<classroom::ExerciseResult> resultsInOrder(const classroom::Seat& seat);
+int minutesWorked(const classroom::ExerciseResult& result);
 QDate localDay(Time at);
 
 } // namespace halab::app

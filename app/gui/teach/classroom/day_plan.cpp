@@ -18,7 +18,7 @@ int DayPlan::current() const
     return int(begun) - 1;
 }
 
-QList<QDateTime> DayPlan::times(const QDateTime& now) const
+QList<QDateTime> DayPlan::startTimes(const QDateTime& now) const
 {
     QList<QDateTime> times;
     times.reserve(m_items.size());
@@ -44,7 +44,7 @@ QDateTime DayPlan::currentEnd() const
 
 QDateTime DayPlan::end(const QDateTime& now) const
 {
-    const auto begins = times(now);
+    const auto begins = startTimes(now);
     return begins.isEmpty() ? QDateTime() : begins.last().addSecs(qint64{60} * m_items.last().minutes);
 }
 
@@ -54,10 +54,10 @@ void DayPlan::add(const PlanItem& item)
         m_items << PlanItem{.lab = item.lab, .minutes = std::clamp(item.minutes, 1, minutesMax)};
 }
 
-void DayPlan::setMinutes(int place, int minutes)
+void DayPlan::setMinutes(int index, int minutes)
 {
-    if (place >= 0 && place < m_items.size())
-        m_items[place].minutes = std::clamp(minutes, 1, minutesMax);
+    if (index >= 0 && index < m_items.size())
+        m_items[index].minutes = std::clamp(minutes, 1, minutesMax);
 }
 
 int DayPlan::move(int from, int to)
@@ -69,10 +69,10 @@ int DayPlan::move(int from, int to)
     return to;
 }
 
-void DayPlan::remove(int place)
+void DayPlan::remove(int index)
 {
-    if (place >= next() && place < m_items.size())
-        m_items.removeAt(place);
+    if (index >= next() && index < m_items.size())
+        m_items.removeAt(index);
 }
 
 void DayPlan::beginNext(const QDateTime& now)
@@ -83,18 +83,18 @@ void DayPlan::beginNext(const QDateTime& now)
 
 void DayPlan::begin(const QString& lab, int minutes, const QDateTime& now)
 {
-    const int place = next();
-    if (place > 0 && m_items[place - 1].lab == lab)
+    const int index = next();
+    if (index > 0 && m_items[index - 1].lab == lab)
         return; // the class was opened again
-    const auto planned = std::ranges::find(m_items.begin() + place, m_items.end(), lab, &PlanItem::lab);
+    const auto planned = std::ranges::find(m_items.begin() + index, m_items.end(), lab, &PlanItem::lab);
     if (planned != m_items.end())
-        m_items.move(planned - m_items.begin(), place);
+        m_items.move(planned - m_items.begin(), index);
     else
-        m_items.insert(place, {.lab = lab, .minutes = std::clamp(minutes, 1, minutesMax)});
+        m_items.insert(index, {.lab = lab, .minutes = std::clamp(minutes, 1, minutesMax)});
     beginNext(now);
 }
 
-bool DayPlan::isKept() { return QSettings().contains(dayPlanKey + QStringLiteral("/start")); }
+bool DayPlan::hasSavedPlan() { return QSettings().contains(dayPlanKey + QStringLiteral("/start")); }
 
 DayPlan DayPlan::load(const QDate& today)
 {

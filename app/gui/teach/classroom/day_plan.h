@@ -34,17 +34,17 @@ public:
 
     /// Returns each item's start time: the actual one, or an estimate that assumes the remaining items take as long as
     /// planned.
-    QList<QDateTime> times(const QDateTime& now) const;
+    QList<QDateTime> startTimes(const QDateTime& now) const;
     /// Returns the planned end of the current item, or an invalid time if there is none.
     QDateTime currentEnd() const;
     /// Returns the estimated end of the last item, or an invalid time if the plan is empty.
     QDateTime end(const QDateTime& now) const;
 
     void add(const PlanItem& item);
-    void setMinutes(int place, int minutes);
+    void setMinutes(int index, int minutes);
     /// Moves an item and returns its new index. Items that have started can be neither moved nor removed.
     int move(int from, int to);
-    void remove(int place);
+    void remove(int index);
     /// Marks the next item as started at `now`.
     void beginNext(const QDateTime& now);
     /// Marks an exercise as started at `now`. Moves it forward if it was planned for later, and inserts it if it was
@@ -54,7 +54,7 @@ public:
     /// Loads the saved plan. Start times from days other than `today` are dropped.
     static DayPlan load(const QDate& today);
     void save() const;
-    static bool isKept();
+    static bool hasSavedPlan();
 
     bool operator==(const DayPlan&) const = default;
 

@@ -7,29 +7,29 @@
 
 namespace halab::app {
 
-DeskStrip::DeskStrip(QWidget* parent)
-    : Strip(QStringLiteral("deskState"), parent)
+TeacherStrip::TeacherStrip(QWidget* parent)
+    : NoticeStrip(QStringLiteral("deskState"), parent)
     , m_back(addButton(QStringLiteral("backToOwnClass")))
     , m_discard(addButton(QStringLiteral("discardClass"), tr("Discard…")))
 {
     setLook(m_back, "kind", QStringLiteral("primary"));
-    connect(m_back, &QPushButton::clicked, this, &DeskStrip::classWanted);
-    connect(m_discard, &QPushButton::clicked, this, &DeskStrip::discardWanted);
+    connect(m_back, &QPushButton::clicked, this, &TeacherStrip::showClassRequested);
+    connect(m_discard, &QPushButton::clicked, this, &TeacherStrip::discardRequested);
 }
 
-void DeskStrip::showOpen(const QString& status)
+void TeacherStrip::showOpen(const QString& status)
 {
     showText(tr("Your class is open: %1").arg(status), QStringLiteral("title"));
     m_back->setText(tr("Back to the class"));
     m_discard->hide();
 }
 
-void DeskStrip::showInterrupted(const classroom::KeptClass& kept)
+void TeacherStrip::showInterrupted(const classroom::SavedClass& saved)
 {
-    const auto at = QDateTime::fromMSecsSinceEpoch(unixMilliseconds(kept.at)).toString(QStringLiteral("HH:mm"));
+    const auto at = QDateTime::fromMSecsSinceEpoch(unixMilliseconds(saved.savedAt)).toString(QStringLiteral("HH:mm"));
     showText(tr("Your class of %1 was interrupted. Its seats and results are kept. Students: %2")
                  .arg(at)
-                 .arg(kept.seats.size()),
+                 .arg(saved.seats.size()),
         QStringLiteral("title"));
     m_back->setText(tr("Continue the class"));
     m_discard->show();

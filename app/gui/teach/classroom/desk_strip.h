@@ -6,18 +6,18 @@
 namespace halab::app {
 
 /// A bar at the top of the window from which the teacher returns to an open or interrupted class.
-class DeskStrip : public Strip {
+class TeacherStrip : public NoticeStrip {
     Q_OBJECT
 
 public:
-    explicit DeskStrip(QWidget* parent = nullptr);
+    explicit TeacherStrip(QWidget* parent = nullptr);
 
     void showOpen(const QString& status);
-    void showInterrupted(const classroom::KeptClass& kept);
+    void showInterrupted(const classroom::SavedClass& saved);
 
 Q_SIGNALS:
-    void classWanted();
-    void discardWanted(); ///< The teacher wants to discard the interrupted class.
+    void showClassRequested();
+    void discardRequested(); ///< The teacher wants to discard the interrupted class.
 
 private:
     QPushButton* m_back;

@@ -15,18 +15,18 @@ class JoinDialog : public QDialog {
     Q_OBJECT
 
 public:
-    explicit JoinDialog(const QString& place, const QString& name = {}, QWidget* parent = nullptr);
+    explicit JoinDialog(const QString& address, const QString& name = {}, QWidget* parent = nullptr);
 
     /// Returns the class's address. Valid once the dialog has been accepted.
-    const Endpoint& place() const { return m_where; }
+    const Endpoint& endpoint() const { return m_endpoint; }
     QString name() const;
     void accept() override; ///< Closes the dialog only if the address and the name are valid.
 
 private:
-    QLineEdit* m_place;
+    QLineEdit* m_addressEdit;
     QLineEdit* m_name;
-    WrapLabel* m_fault;
-    Endpoint m_where;
+    WrapLabel* m_errorLabel;
+    Endpoint m_endpoint;
 };
 
 } // namespace halab::app

@@ -12,120 +12,121 @@
 
 namespace halab::app {
 
-namespace kept_seat_detail {
+namespace {
 
-QString tabKey() { return QStringLiteral("seat"); }
-QString groupOf(const QString& key)
+QString seatTabKey() { return QStringLiteral("seat"); }
+QString seatSettingsGroup(const QString& key)
 {
     return key.isEmpty() ? QStringLiteral("class") : QStringLiteral("class/seats/") + key;
 }
 
-bool isOfTheDay(const KeptSeat& seat, const QDateTime& now)
+bool isSeatCurrent(const SavedSeat& seat, const QDateTime& now)
 {
-    constexpr qint64 longest = 14 * 60 * 60;
-    return !seat.place.isEmpty() && !seat.name.isEmpty() && seat.since.isValid() && seat.since.secsTo(now) < longest;
+    constexpr qint64 courseDaySeconds = 14 * 60 * 60;
+    return !seat.address.isEmpty() && !seat.name.isEmpty() && seat.joinedAt.isValid() &&
+        seat.joinedAt.secsTo(now) < courseDaySeconds;
 }
 
-QString toText(const QMap<QString, KeptSeat::Work>& labs)
+QString serializeSeatWork(const QMap<QString, SavedSeat::Work>& labs)
 {
     json::Writer out;
     out.beginObject();
     for (auto work = labs.begin(); work != labs.end(); ++work) {
         out.key(work.key().toStdString()).beginObject().field("digest", work->digest.toStdString());
-        classroom::write(out.field("run", lab::toJson(work->run)).key("best"), work->best);
+        classroom::writeJson(out.field("run", lab::toJson(work->run)).key("best"), work->best);
         out.endObject();
     }
     out.endObject();
     return QString::fromStdString(out.take());
 }
 
-KeptSeat read(const QString& key)
+SavedSeat readSavedSeat(const QString& key)
 {
     QSettings settings;
-    settings.beginGroup(groupOf(key));
-    KeptSeat seat{.place = settings.value(QStringLiteral("place")).toString(),
+    settings.beginGroup(seatSettingsGroup(key));
+    SavedSeat seat{.address = settings.value(QStringLiteral("place")).toString(),
         .ticket = settings.value(QStringLiteral("ticket")).toString(),
         .name = settings.value(QStringLiteral("name")).toString(),
         .course = settings.value(QStringLiteral("course")).toString(),
-        .since = settings.value(QStringLiteral("since")).toDateTime(),
+        .joinedAt = settings.value(QStringLiteral("since")).toDateTime(),
         .key = key,
         .hasLeft = settings.value(QStringLiteral("left")).toBool()};
     for (const auto& lab : settings.value(QStringLiteral("labs")).toStringList()) // format of older versions
         seat.labs[lab].run = SavedRuns::load(lab).value_or(lab::SavedRun());
-    const auto works = json::parse(settings.value(QStringLiteral("work")).toString().toStdString());
-    if (works && works->object())
-        for (const auto& [name, work] : *works->object())
-            seat.labs[QString::fromStdString(name)] = {.best = classroom::progressFrom(work["best"]),
-                .run = lab::savedRunFrom(std::string(work["run"].text())).value_or(lab::SavedRun()),
+    const auto workJson = json::parse(settings.value(QStringLiteral("work")).toString().toStdString());
+    if (workJson && workJson->object())
+        for (const auto& [name, work] : *workJson->object())
+            seat.labs[QString::fromStdString(name)] = {.best = classroom::parseProgress(work["best"]),
+                .run = lab::parseSavedRun(std::string(work["run"].text())).value_or(lab::SavedRun()),
                 .digest = QString::fromStdString(std::string(work["digest"].text()))};
     return seat;
 }
 
 /// Returns the seats of the current course day, newest first, and deletes expired ones.
-QList<KeptSeat> all()
+QList<SavedSeat> loadCurrentSeats()
 {
     QSettings settings;
     settings.sync();
     settings.beginGroup(QStringLiteral("class/seats"));
-    QList<KeptSeat> seats;
+    QList<SavedSeat> seats;
     for (const auto& key : settings.childGroups() + QStringList{QString()}) {
-        if (const auto seat = read(key); isOfTheDay(seat, QDateTime::currentDateTime()))
+        if (const auto seat = readSavedSeat(key); isSeatCurrent(seat, QDateTime::currentDateTime()))
             seats << seat;
-        else if (!key.isEmpty() && seat.since.isValid()) // without a date, another tab is still writing it
+        else if (!key.isEmpty() && seat.joinedAt.isValid()) // without a date, another tab is still writing it
             settings.remove(key);
     }
-    std::ranges::stable_sort(seats, std::greater(), &KeptSeat::since);
+    std::ranges::stable_sort(seats, std::greater(), &SavedSeat::joinedAt);
     return seats;
 }
 
-} // namespace kept_seat_detail
+} // namespace
 
-bool KeptSeat::isFresh(const QDateTime& now) const { return !hasLeft && kept_seat_detail::isOfTheDay(*this, now); }
+bool SavedSeat::canRejoin(const QDateTime& now) const { return !hasLeft && isSeatCurrent(*this, now); }
 
-bool KeptSeat::sharesMachine() const
+bool SavedSeat::sharesMachine() const
 {
     return std::ranges::any_of(
-        kept_seat_detail::all(), [this](const KeptSeat& other) { return other.key != key && other.name != name; });
+        loadCurrentSeats(), [this](const SavedSeat& other) { return other.key != key && other.name != name; });
 }
 
-KeptSeat KeptSeat::load()
+SavedSeat SavedSeat::load()
 {
-    auto seats = kept_seat_detail::all();
-    seats.removeIf([](const KeptSeat& seat) { return seat.hasLeft && !seat.isOfTab(); });
-    const auto own = std::ranges::find_if(seats, &KeptSeat::isOfTab);
-    return own == seats.end() ? seats.value(0) : *own;
+    auto seats = loadCurrentSeats();
+    seats.removeIf([](const SavedSeat& seat) { return seat.hasLeft && !seat.isBoundToTab(); });
+    const auto tabSeat = std::ranges::find_if(seats, &SavedSeat::isBoundToTab);
+    return tabSeat == seats.end() ? seats.value(0) : *tabSeat;
 }
 
-KeptSeat KeptSeat::of(const QString& place, const QString& name)
+SavedSeat SavedSeat::findOrCreate(const QString& address, const QString& name)
 {
-    for (const auto& seat : kept_seat_detail::all())
-        if (seat.place == place && seat.name == name)
+    for (const auto& seat : loadCurrentSeats())
+        if (seat.address == address && seat.name == name)
             return seat;
-    return {.place = place,
+    return {.address = address,
         .name = name,
-        .since = QDateTime::currentDateTime(),
+        .joinedAt = QDateTime::currentDateTime(),
         .key = QUuid::createUuid().toString(QUuid::Id128)};
 }
 
-void KeptSeat::save() const
+void SavedSeat::save() const
 {
     QSettings settings;
-    settings.beginGroup(kept_seat_detail::groupOf(key));
-    settings.setValue(QStringLiteral("place"), place);
+    settings.beginGroup(seatSettingsGroup(key));
+    settings.setValue(QStringLiteral("place"), address);
     settings.setValue(QStringLiteral("ticket"), ticket);
     settings.setValue(QStringLiteral("name"), name);
     settings.setValue(QStringLiteral("course"), course);
-    settings.setValue(QStringLiteral("work"), kept_seat_detail::toText(labs));
+    settings.setValue(QStringLiteral("work"), serializeSeatWork(labs));
     settings.setValue(QStringLiteral("left"), hasLeft);
-    settings.setValue(QStringLiteral("since"), since);
+    settings.setValue(QStringLiteral("since"), joinedAt);
 }
 
-void KeptSeat::keepForTab() const { keepInTab(kept_seat_detail::tabKey(), kept_seat_detail::groupOf(key)); }
-void KeptSeat::forgetForTab() { keepInTab(kept_seat_detail::tabKey(), {}); }
+void SavedSeat::bindToTab() const { writeTabStorage(seatTabKey(), seatSettingsGroup(key)); }
+void SavedSeat::unbindFromTab() { writeTabStorage(seatTabKey(), {}); }
 
-bool KeptSeat::isOfTab() const
+bool SavedSeat::isBoundToTab() const
 {
-    return !place.isEmpty() && keptInTab(kept_seat_detail::tabKey()) == kept_seat_detail::groupOf(key);
+    return !address.isEmpty() && readTabStorage(seatTabKey()) == seatSettingsGroup(key);
 }
 
 } // namespace halab::app

@@ -12,39 +12,39 @@ namespace halab::app {
 /// A student's seat in a class, saved on this machine for one course day, so that the student can rejoin after a
 /// restart or crash without entering a code or name. Tabs and windows share the settings, so there may be several saved
 /// seats.
-struct KeptSeat {
+struct SavedSeat {
     /// This student's work on one exercise. The start page's progress cannot be used, because all users of the machine
     /// share it.
     struct Work {
-        classroom::Progress best = {};
+        classroom::StudentProgress best = {};
         lab::SavedRun run = {}; ///< The run to resume.
         QString digest = {}; ///< Hash of the lab's files if it is the teacher's own lab; otherwise empty.
     };
 
-    QString place = {}; ///< Address of the class server.
+    QString address = {}; ///< Address of the class server.
     QString ticket = {}; ///< Token that identifies this seat to the server.
     QString name = {}; ///< The name that the student entered.
     QString course = {}; ///< Course title chosen by the teacher.
     QMap<QString, Work> labs = {}; ///< The labs opened in this class, keyed by the class's name for them.
-    QDateTime since = {}; ///< When the student first joined.
+    QDateTime joinedAt = {}; ///< When the student first joined.
     /// Identifies the seat in this machine's settings. Empty for the single seat that older versions stored.
     QString key = {};
     bool hasLeft = false;
 
     /// Returns true if the seat was taken within the last 14 hours and the student has not left the class.
-    bool isFresh(const QDateTime& now) const;
+    bool canRejoin(const QDateTime& now) const;
     /// Returns true if a student with another name took a seat on this machine within the last 14 hours.
     bool sharesMachine() const;
 
     /// Returns the seat of this tab or window, or else the most recent one. Returns an empty seat if there is none.
-    static KeptSeat load();
+    static SavedSeat load();
     /// Returns the saved seat with this address and name, or a new, unsaved one.
-    static KeptSeat of(const QString& place, const QString& name);
+    static SavedSeat findOrCreate(const QString& address, const QString& name);
     void save() const;
     /// Associates the seat with this tab. The association survives a reload.
-    void keepForTab() const;
-    static void forgetForTab();
-    bool isOfTab() const;
+    void bindToTab() const;
+    static void unbindFromTab();
+    bool isBoundToTab() const;
 };
 
 } // namespace halab::app

@@ -16,47 +16,48 @@ namespace halab::app {
 
 namespace {
 
-struct ParcelText {
-    Q_DECLARE_TR_FUNCTIONS(LabParcel)
+struct LabPackageText {
+    Q_DECLARE_TR_FUNCTIONS(ClassLabPackage)
 };
 
 /// Returns the locations of up to five secrets, such as "alertmanager.yml:12", but never their values.
-QStringList placesOfSecrets(const lab::LabBundle& bundle)
+QStringList findSecretLocations(const lab::LabBundle& bundle)
 {
-    constexpr int placesMax = 5;
-    QStringList places;
+    constexpr int locationsMax = 5;
+    QStringList locations;
     for (const auto& [path, text] : bundle.files())
         for (const int line : redact::findLinesWithSecrets(path, text))
-            if (places.size() < placesMax)
-                places << shownLine(path) + u':' + QString::number(line);
-    return places;
+            if (locations.size() < locationsMax)
+                locations << sanitizeLine(path) + u':' + QString::number(line);
+    return locations;
 }
 
 } // namespace
 
-LabParcel parcelOf(const QString& folder)
+ClassLabPackage packLabForClass(const QString& folder)
 {
     const auto machine = makeMachineHost();
     const auto& disk = machine->host().disk();
-    const auto whole = lab::LabBundle::read(disk, folder.toStdString());
-    if (!whole)
-        return {.objection = shownText(whole.error().toString())};
+    const auto fullBundle = lab::LabBundle::read(disk, folder.toStdString());
+    if (!fullBundle)
+        return {.problem = sanitizeText(fullBundle.error().toString())};
     const auto exercise = lab::loadExercise(disk, folder.toStdString());
     if (exercise && !lab::runsOn(exercise->runtimes, "simulated"))
-        return {.objection = ParcelText::tr("It needs real sockets or programs, and a browser has neither. To send it, "
-                                            "add “simulated” to its runtimes.")};
-    const auto bundle = whole->withoutNotes();
-    auto bytes = bundle.bytes();
+        return {
+            .problem = LabPackageText::tr("It needs real sockets or programs, and a browser has neither. To send it, "
+                                          "add “simulated” to its runtimes.")};
+    const auto bundle = fullBundle->withoutNotes();
+    auto bytes = bundle.toBytes();
     if (constexpr std::size_t kibi = 1024; bytes.size() > classroom::labBytesMax)
-        return {.objection = ParcelText::tr("Its compressed files have %1 KiB. A class sends at most %2 KiB.")
-                                 .arg((bytes.size() + kibi - 1) / kibi)
-                                 .arg(classroom::labBytesMax / kibi)};
-    const auto secrets = placesOfSecrets(bundle);
+        return {.problem = LabPackageText::tr("Its compressed files have %1 KiB. A class sends at most %2 KiB.")
+                               .arg((bytes.size() + kibi - 1) / kibi)
+                               .arg(classroom::labBytesMax / kibi)};
+    const auto secrets = findSecretLocations(bundle);
     return {.bytes = std::move(bytes),
-        .objection = secrets.isEmpty()
+        .problem = secrets.isEmpty()
             ? QString()
-            : ParcelText::tr("It holds what looks like a secret: %1. Every student could read it, and it travels "
-                             "unencrypted.")
+            : LabPackageText::tr("It holds what looks like a secret: %1. Every student could read it, and it travels "
+                                 "unencrypted.")
                   .arg(secrets.join(QStringLiteral(", ")))};
 }
 

@@ -12,27 +12,27 @@ namespace halab::app {
 
 namespace {
 
-constexpr std::array pictureStates{lab::NodeState::Starting, lab::NodeState::Settling, lab::NodeState::Running,
+constexpr std::array previewNodeStates{lab::NodeState::Starting, lab::NodeState::Settling, lab::NodeState::Running,
     lab::NodeState::Stopping, lab::NodeState::Stopped, lab::NodeState::Killed, lab::NodeState::Paused,
     lab::NodeState::Failed};
-constexpr std::array<std::pair<lab::LinkLayer, std::string_view>, 5> pictureLayers{
+constexpr std::array<std::pair<lab::LinkLayer, std::string_view>, 5> previewLayerNames{
     {{lab::LinkLayer::Scrape, "scrape"}, {lab::LinkLayer::Alert, "alert"}, {lab::LinkLayer::Gossip, "gossip"},
         {lab::LinkLayer::Notification, "notification"}, {lab::LinkLayer::Write, "write"}}};
 
 /// Returns the element of `values` called `name`, or `fallback` for an unknown name, such as one from a later version.
 template <typename Value, std::size_t Count>
-Value named(
-    const std::array<Value, Count>& all, std::string_view (*nameOf)(Value), const std::string& name, Value otherwise)
+Value enumFromName(
+    const std::array<Value, Count>& values, std::string_view (*nameOf)(Value), const std::string& name, Value fallback)
 {
-    const auto found = std::ranges::find_if(all, [&](Value one) { return nameOf(one) == name; });
-    return found == all.end() ? otherwise : *found;
+    const auto found = std::ranges::find_if(values, [&](Value value) { return nameOf(value) == name; });
+    return found == values.end() ? fallback : *found;
 }
 
-std::string shownAs(const std::string& text) { return shownLine(text).toStdString(); }
+std::string sanitizePreviewText(const std::string& text) { return sanitizeLine(text).toStdString(); }
 
-std::vector<classroom::PictureCheck> checksOf(const lab::GuideView& guide)
+std::vector<classroom::PreviewCheck> currentStepChecks(const lab::GuideView& guide)
 {
-    std::vector<classroom::PictureCheck> checks;
+    std::vector<classroom::PreviewCheck> checks;
     if (guide.currentStep < 0 || guide.currentStep >= int(guide.steps.size()))
         return checks;
     const auto& shown = guide.steps[std::size_t(guide.currentStep)].checks;
@@ -45,81 +45,82 @@ std::vector<classroom::PictureCheck> checksOf(const lab::GuideView& guide)
 
 } // namespace
 
-classroom::Picture pictureOf(const lab::Snapshot& snapshot, bool isPaused)
+classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool isPaused)
 {
-    classroom::Picture picture;
-    picture.seconds = int(std::chrono::floor<std::chrono::seconds>(snapshot.now - snapshot.startedAt).count());
-    picture.isPaused = isPaused;
-    picture.said = snapshot.guide.narration;
-    picture.checks = checksOf(snapshot.guide);
-    const auto count = std::min(snapshot.nodes.size(), classroom::pictureNodesMax);
-    picture.nodes.reserve(count);
+    classroom::LabPreview preview;
+    preview.elapsedSeconds = int(std::chrono::floor<std::chrono::seconds>(snapshot.now - snapshot.startedAt).count());
+    preview.isPaused = isPaused;
+    preview.lastMessage = snapshot.guide.narration;
+    preview.checks = currentStepChecks(snapshot.guide);
+    const auto count = std::min(snapshot.nodes.size(), classroom::previewNodesMax);
+    preview.nodes.reserve(count);
     for (std::size_t i = 0; i < count; ++i) {
         const auto& node = snapshot.nodes[i];
-        picture.nodes.push_back({.name = node.name,
-            .kind = std::string(lab::kindOf(node.kind).word),
+        preview.nodes.push_back({.name = node.name,
+            .kind = std::string(lab::kindOf(node.kind).keyword),
             .state = std::string(nodeStateName(node.state)),
-            .about = node.stateText,
+            .statusText = node.stateText,
             .badge = node.badge,
             .badgeKind = node.badgeKind,
             .position = node.position});
     }
-    const auto placeOf = [&](const std::string& name) {
-        const auto found = std::ranges::find(picture.nodes, name, &classroom::PictureNode::name);
-        return found == picture.nodes.end() ? -1 : int(found - picture.nodes.begin());
+    const auto indexOf = [&](const std::string& name) {
+        const auto found = std::ranges::find(preview.nodes, name, &classroom::PreviewNode::name);
+        return found == preview.nodes.end() ? -1 : int(found - preview.nodes.begin());
     };
     for (const auto& link : snapshot.links) {
-        const int from = placeOf(link.from), to = placeOf(link.to);
+        const int from = indexOf(link.from), to = indexOf(link.to);
         const auto* const layer =
-            std::ranges::find(pictureLayers, link.layer, &decltype(pictureLayers)::value_type::first);
-        if (from < 0 || to < 0 || layer == pictureLayers.end() || picture.links.size() >= classroom::pictureLinksMax)
+            std::ranges::find(previewLayerNames, link.layer, &decltype(previewLayerNames)::value_type::first);
+        if (from < 0 || to < 0 || layer == previewLayerNames.end() ||
+            preview.links.size() >= classroom::previewLinksMax)
             continue;
-        picture.links.push_back({.from = from,
+        preview.links.push_back({.from = from,
             .to = to,
             .layer = std::string(layer->second),
-            .isBusy = link.perSecond > 0,
+            .isBusy = link.messagesPerSecond > 0,
             .isCut = link.cut,
-            .isBad = link.degraded,
-            .fault = link.fault});
+            .isDegraded = link.degraded,
+            .faultText = link.fault});
     }
-    return picture;
+    return preview;
 }
 
-lab::SnapshotPtr snapshotOf(const classroom::Picture& picture)
+lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview)
 {
     auto snapshot = std::make_shared<lab::Snapshot>();
     snapshot->startedAt = Time{std::chrono::seconds{1}};
-    snapshot->now = snapshot->startedAt + std::chrono::seconds{picture.seconds};
-    snapshot->speed = picture.isPaused ? 0 : 1;
-    snapshot->guide.narration = shownAs(picture.said);
-    snapshot->nodes.reserve(picture.nodes.size());
-    for (const auto& one : picture.nodes) {
+    snapshot->now = snapshot->startedAt + std::chrono::seconds{preview.elapsedSeconds};
+    snapshot->speed = preview.isPaused ? 0 : 1;
+    snapshot->guide.narration = sanitizePreviewText(preview.lastMessage);
+    snapshot->nodes.reserve(preview.nodes.size());
+    for (const auto& previewNode : preview.nodes) {
         lab::NodeView node;
-        node.name = shownAs(one.name);
-        const auto* kind = lab::kindNamed(one.kind);
+        node.name = sanitizePreviewText(previewNode.name);
+        const auto* kind = lab::kindNamed(previewNode.kind);
         node.kind = kind ? kind->kind : lab::NodeKind::Target; // fallback for a kind from a later version
-        node.state = named(pictureStates, &lab::nodeStateName, one.state, lab::NodeState::Running);
-        node.stateText = shownAs(one.about);
+        node.state = enumFromName(previewNodeStates, &lab::nodeStateName, previewNode.state, lab::NodeState::Running);
+        node.stateText = sanitizePreviewText(previewNode.statusText);
         node.stateSince = snapshot->now;
-        node.badge = shownAs(one.badge);
-        node.badgeKind = one.badgeKind;
-        node.position = one.position;
+        node.badge = sanitizePreviewText(previewNode.badge);
+        node.badgeKind = previewNode.badgeKind;
+        node.position = previewNode.position;
         snapshot->nodes.push_back(std::move(node));
     }
-    snapshot->links.reserve(picture.links.size());
-    for (const auto& one : picture.links) {
+    snapshot->links.reserve(preview.links.size());
+    for (const auto& previewLink : preview.links) {
         const auto* const layer =
-            std::ranges::find(pictureLayers, one.layer, &decltype(pictureLayers)::value_type::second);
-        if (layer == pictureLayers.end())
+            std::ranges::find(previewLayerNames, previewLink.layer, &decltype(previewLayerNames)::value_type::second);
+        if (layer == previewLayerNames.end())
             continue;
-        const auto nameAt = [&](int place) { return snapshot->nodes.at(std::size_t(place)).name; };
-        snapshot->links.push_back({.from = nameAt(one.from),
-            .to = nameAt(one.to),
+        const auto nameAt = [&](int index) { return snapshot->nodes.at(std::size_t(index)).name; };
+        snapshot->links.push_back({.from = nameAt(previewLink.from),
+            .to = nameAt(previewLink.to),
             .layer = layer->first,
-            .cut = one.isCut,
-            .degraded = one.isBad,
-            .perSecond = one.isBusy ? 1.0 : 0.0,
-            .fault = shownAs(one.fault)});
+            .cut = previewLink.isCut,
+            .degraded = previewLink.isDegraded,
+            .messagesPerSecond = previewLink.isBusy ? 1.0 : 0.0,
+            .fault = sanitizePreviewText(previewLink.faultText)});
     }
     return snapshot;
 }

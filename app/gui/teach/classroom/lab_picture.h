@@ -9,9 +9,9 @@ namespace halab::app {
 
 /// Returns what a watching teacher may see of a lab: the topology, the latest narration and the checks of the current
 /// step. It includes no node files and nothing that the student typed.
-classroom::Picture pictureOf(const lab::Snapshot& snapshot, bool isPaused);
+classroom::LabPreview previewFromSnapshot(const lab::Snapshot& snapshot, bool isPaused);
 
 /// Converts a received preview to a snapshot for the teacher's views. Its texts are untrusted and are sanitized here.
-lab::SnapshotPtr snapshotOf(const classroom::Picture& picture);
+lab::SnapshotPtr snapshotFromPreview(const classroom::LabPreview& preview);
 
 } // namespace halab::app

@@ -10,30 +10,30 @@ namespace halab::app {
 
 /// Gives the teacher's window the Lesson for any exercise that a student has open, by lab ID. Lessons are loaded on
 /// demand and cached.
-class Lessons {
+class LessonCache {
 public:
     /// Sets the available labs and clears the cache, because the teacher's own labs may have been added, removed or
     /// changed.
     void setCourse(const QList<LabInfo>& labs);
     /// Stores a lesson that was assigned to the class. It is never evicted or reloaded.
-    void put(const Lesson& lesson) { m_given[lesson.id] = lesson; }
+    void pin(const Lesson& lesson) { m_pinned[lesson.id] = lesson; }
 
     /// Returns the lesson of `lab`. If the lab is not installed here, the lesson is empty and has the ID as its title.
-    const Lesson& of(const std::string& lab) const;
+    const Lesson& lessonFor(const std::string& lab) const;
     /// Returns the course entry of `lab`, or nullptr if it is not installed here.
     const LabInfo* info(const std::string& lab) const;
 
 private:
-    static constexpr std::size_t readMax = 200; ///< The cache is limited because the IDs come from students.
+    static constexpr std::size_t cacheSizeMax = 200; ///< The cache is limited because the IDs come from students.
 
     QList<LabInfo> m_course;
-    std::map<QString, Lesson> m_given;
-    mutable std::map<QString, Lesson> m_read;
+    std::map<QString, Lesson> m_pinned;
+    mutable std::map<QString, Lesson> m_cache;
 };
 
 /// Returns the display text of the answer `value`, or `value` itself if the question defines none.
 QString answerText(const Lesson& lesson, const std::string& question, const std::string& value);
 /// Returns the question with this ID, or nullptr.
-const Lesson::Question* questionOf(const Lesson& lesson, const std::string& id);
+const Lesson::Question* findLessonQuestion(const Lesson& lesson, const std::string& id);
 
 } // namespace halab::app

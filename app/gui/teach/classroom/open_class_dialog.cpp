@@ -18,40 +18,40 @@
 
 namespace halab::app {
 
-OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceAddress>& others, QWidget* parent)
+OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceAddress>& interfaces, QWidget* parent)
     : QDialog(parent)
     , m_addresses{IpAddress::v4(127, 0, 0, 1)}
     , m_address(new ComboBox(this))
     , m_port(new QSpinBox(this))
-    , m_reach(new WrapLabel(this))
+    , m_accessNotice(new WrapLabel(this))
     , m_check(new ReachCheck(this))
-    , m_fault(new WrapLabel(this))
+    , m_errorLabel(new WrapLabel(this))
 {
-    constexpr int margin = 22, letters = 38, portMost = 65535, portLeast = 1024;
+    constexpr int margin = 22, widthInChars = 38, portMax = 65535, portMin = 1024;
     setObjectName(QStringLiteral("openClass"));
     setWindowTitle(tr("Open a class"));
-    setMinimumWidth(letters * Theme::letter());
+    setMinimumWidth(widthInChars * Theme::letter());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(margin, 18, margin, 16);
     column->setSpacing(12);
     auto* title = new WrapLabel(this);
     title->setFont(Theme::font(1.2, QFont::DemiBold));
     title->setText(tr("A class with “%1”").arg(exercise));
-    auto* about = new WrapLabel(this);
-    about->setText(
+    auto* description = new WrapLabel(this);
+    description->setText(
         tr("Students join from their own machines. You see the progress of each student, and you can help."));
     m_address->setObjectName(QStringLiteral("classAddress"));
     m_address->addItem(tr("127.0.0.1, this machine only"));
-    for (const auto& one : others) { // the interface of the default route, if any, comes first
-        const bool isUsual = one.isDefault || !others.front().isDefault;
-        m_addresses << one.address;
-        const auto address = shownLine(one.address.toString());
-        m_address->addItem(
-            isUsual ? tr("%1, this network").arg(address) : tr("%1, another network (VPN, containers)").arg(address));
+    for (const auto& candidate : interfaces) { // the interface of the default route, if any, comes first
+        const bool isMainNetwork = candidate.isDefault || !interfaces.front().isDefault;
+        m_addresses << candidate.address;
+        const auto address = sanitizeLine(candidate.address.toString());
+        m_address->addItem(isMainNetwork ? tr("%1, this network").arg(address)
+                                         : tr("%1, another network (VPN, containers)").arg(address));
     }
     m_port->setObjectName(QStringLiteral("classPort"));
-    m_port->setRange(portLeast, portMost);
-    m_port->setValue(classroom::usualPort);
+    m_port->setRange(portMin, portMax);
+    m_port->setValue(classroom::defaultClassPort);
     m_port->setButtonSymbols(QAbstractSpinBox::NoButtons);
     auto* form = new QFormLayout;
     form->setHorizontalSpacing(14);
@@ -62,32 +62,32 @@ OpenClassDialog::OpenClassDialog(const QString& exercise, const QList<InterfaceA
     auto* inside = new QVBoxLayout(card);
     inside->setContentsMargins(14, 10, 14, 10);
     inside->setSpacing(10);
-    inside->addWidget(m_reach);
+    inside->addWidget(m_accessNotice);
     inside->addWidget(m_check);
-    m_fault->setProperty("role", "error");
-    m_fault->hide();
+    m_errorLabel->setProperty("role", "error");
+    m_errorLabel->hide();
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     m_open = buttons->addButton(QString(), QDialogButtonBox::AcceptRole);
     m_open->setObjectName(QStringLiteral("openClassNow"));
     setLook(m_open, "kind", QStringLiteral("primary"));
     m_open->setDefault(true);
-    for (auto* widget : std::initializer_list<QWidget*>{title, about})
+    for (auto* widget : std::initializer_list<QWidget*>{title, description})
         column->addWidget(widget);
     column->addLayout(form);
     column->addWidget(card);
-    auto* page = new PageNotice(this);
+    auto* page = new WebBuildNotice(this);
     column->addWidget(page);
     page->refresh();
-    column->addWidget(m_fault);
+    column->addWidget(m_errorLabel);
     column->addWidget(buttons);
-    connect(m_address, &QComboBox::currentIndexChanged, this, &OpenClassDialog::tellWhoReaches);
-    connect(m_port, &QSpinBox::valueChanged, this, &OpenClassDialog::tellWhoReaches);
+    connect(m_address, &QComboBox::currentIndexChanged, this, &OpenClassDialog::updateAccessNotice);
+    connect(m_port, &QSpinBox::valueChanged, this, &OpenClassDialog::updateAccessNotice);
     connect(buttons, &QDialogButtonBox::accepted, this, [this] {
         m_check->stop(); // the class needs the port
-        Q_EMIT openWanted();
+        Q_EMIT openRequested();
     });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    tellWhoReaches();
+    updateAccessNotice();
 }
 
 SocketAddress OpenClassDialog::address() const
@@ -95,34 +95,35 @@ SocketAddress OpenClassDialog::address() const
     return {m_addresses.value(m_address->currentIndex()), static_cast<std::uint16_t>(m_port->value())};
 }
 
-void OpenClassDialog::propose(const SocketAddress& address)
+void OpenClassDialog::preselect(const SocketAddress& address)
 {
     m_address->setCurrentIndex(std::max(0, int(m_addresses.indexOf(address.ip))));
     m_port->setValue(address.port);
 }
 
-void OpenClassDialog::tellWhoReaches()
+void OpenClassDialog::updateAccessNotice()
 {
-    const bool isAlone = address().ip.isLoopback();
+    const bool isLoopbackOnly = address().ip.isLoopback();
     const bool isOffline = m_addresses.size() == 1;
     m_check->setAddress(address());
-    m_check->setVisible(!isAlone);
-    m_reach->setText(isOffline ? tr("This machine is not connected to a network. Only its own programs can join.")
-            : isAlone
+    m_check->setVisible(!isLoopbackOnly);
+    m_accessNotice->setText(isOffline
+            ? tr("This machine is not connected to a network. Only its own programs can join.")
+            : isLoopbackOnly
             ? tr("Only programs on this machine can join. Use this to try it out, or if your students work on this "
                  "machine.")
             : tr("Every machine in this network can join your class. Names and answers are sent unencrypted. Students "
                  "get the files of the exercise, and reach none of your other files or nodes. Access ends when you "
                  "close the class."));
     auto* card = findChild<QFrame*>(QStringLiteral("classReach"));
-    setLook(card, "card", isAlone ? QStringLiteral("soft") : QStringLiteral("warning"));
-    m_open->setText(isAlone ? tr("Open on this machine") : tr("Open for this network"));
+    setLook(card, "card", isLoopbackOnly ? QStringLiteral("soft") : QStringLiteral("warning"));
+    m_open->setText(isLoopbackOnly ? tr("Open on this machine") : tr("Open for this network"));
 }
 
-void OpenClassDialog::showFault(const QString& why)
+void OpenClassDialog::showError(const QString& message)
 {
-    m_fault->setText(why);
-    m_fault->show();
+    m_errorLabel->setText(message);
+    m_errorLabel->show();
     m_port->setFocus();
     m_port->selectAll();
 }

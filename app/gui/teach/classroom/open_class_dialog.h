@@ -19,24 +19,24 @@ class OpenClassDialog : public QDialog {
     Q_OBJECT
 
 public:
-    OpenClassDialog(const QString& exercise, const QList<InterfaceAddress>& others, QWidget* parent = nullptr);
+    OpenClassDialog(const QString& exercise, const QList<InterfaceAddress>& interfaces, QWidget* parent = nullptr);
 
     SocketAddress address() const;
-    void propose(const SocketAddress& address); ///< Preselects `address`, at which students expect a resumed class.
-    void showFault(const QString& why); ///< Shows an error and keeps the dialog open.
+    void preselect(const SocketAddress& address); ///< Preselects `address`, at which students expect a resumed class.
+    void showError(const QString& message); ///< Shows an error and keeps the dialog open.
 
 Q_SIGNALS:
-    void openWanted();
+    void openRequested();
 
 private:
-    void tellWhoReaches();
+    void updateAccessNotice();
 
     QList<IpAddress> m_addresses;
     QComboBox* m_address;
     QSpinBox* m_port;
-    WrapLabel* m_reach;
+    WrapLabel* m_accessNotice;
     ReachCheck* m_check;
-    WrapLabel* m_fault;
+    WrapLabel* m_errorLabel;
     QPushButton* m_open;
 };
 

@@ -10,7 +10,7 @@
 
 namespace halab::app {
 
-PageNotice::PageNotice(QWidget* parent)
+WebBuildNotice::WebBuildNotice(QWidget* parent)
     : QFrame(parent)
     , m_text(new WrapLabel(this))
 {
@@ -25,29 +25,30 @@ PageNotice::PageNotice(QWidget* parent)
     column->addWidget(m_text);
     column->addWidget(choose, 0, Qt::AlignLeft);
     connect(choose, &QPushButton::clicked, this, [this] {
-        chooseFolder(this, {.title = tr("Choose the folder of the page")}, [this](const QString& in) { name(in); });
+        chooseFolder(
+            this, {.title = tr("Choose the folder of the page")}, [this](const QString& folder) { setFolder(folder); });
     });
     hide();
 }
 
-void PageNotice::refresh()
+void WebBuildNotice::refresh()
 {
-    if (const auto page = findPage(); !page)
-        return say(shownText(page.error().message));
+    if (const auto page = findWebBuild(); !page)
+        return showProblem(sanitizeText(page.error().message));
     hide();
 }
 
-void PageNotice::name(const QString& folder)
+void WebBuildNotice::setFolder(const QString& folder)
 {
-    if (const auto kept = keepPageFolder(folder.toStdString()); !kept)
-        return say(shownText(kept.error().message));
+    if (const auto saved = saveWebBuildFolder(folder.toStdString()); !saved)
+        return showProblem(sanitizeText(saved.error().message));
     hide();
-    Q_EMIT named();
+    Q_EMIT folderChanged();
 }
 
-void PageNotice::say(const QString& why)
+void WebBuildNotice::showProblem(const QString& reason)
 {
-    m_text->setText(tr("Students cannot join with a browser, only with an installed HA Lab. %1").arg(why));
+    m_text->setText(tr("Students cannot join with a browser, only with an installed HA Lab. %1").arg(reason));
     show();
 }
 

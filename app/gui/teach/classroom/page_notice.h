@@ -8,21 +8,21 @@ class WrapLabel;
 
 /// Warns the teacher that browsers cannot join because HA Lab's web build is missing, and offers to choose its folder.
 /// Hidden if the web build is found.
-class PageNotice : public QFrame {
+class WebBuildNotice : public QFrame {
     Q_OBJECT
 
 public:
-    explicit PageNotice(QWidget* parent = nullptr);
+    explicit WebBuildNotice(QWidget* parent = nullptr);
 
     void refresh();
     /// Saves `folder` as the location of the web build if it is complete, and otherwise shows what is missing.
-    void name(const QString& folder);
+    void setFolder(const QString& folder);
 
 Q_SIGNALS:
-    void named();
+    void folderChanged();
 
 private:
-    void say(const QString& why);
+    void showProblem(const QString& reason);
 
     WrapLabel* m_text;
 };

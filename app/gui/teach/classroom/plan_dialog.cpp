@@ -39,24 +39,24 @@ QLabel* planHeading(const QString& text, QWidget* parent)
 
 /// Replaces the items of `plan` that have not started with those of `day`, skipping duplicate exercises and redundant
 /// breaks.
-void planFrom(const QList<WayInfo::Item>& day, DayPlan& plan)
+void applyTrackDay(const QList<TrackInfo::Item>& day, DayPlan& plan)
 {
     while (plan.hasNext())
         plan.remove(plan.next());
     for (const auto& item : day) {
-        const bool isDue = item.lab.isEmpty() ? plan.hasNext() && !plan.items().last().isBreak()
-                                              : std::ranges::count(plan.items(), item.lab, &PlanItem::lab) == 0;
-        if (isDue)
-            plan.add({.lab = item.lab, .minutes = item.minutes});
+        const bool shouldAdd = item.labId.isEmpty() ? plan.hasNext() && !plan.items().last().isBreak()
+                                                    : std::ranges::count(plan.items(), item.labId, &PlanItem::lab) == 0;
+        if (shouldAdd)
+            plan.add({.lab = item.labId, .minutes = item.minutes});
     }
 }
 
 } // namespace
 
-QTime timeTyped(const QString& text)
+QTime parseTimeOfDay(const QString& text)
 {
-    static const QRegularExpression form(QStringLiteral("^\\s*(\\d{1,2})(?:\\s*[:.h]?\\s*(\\d{2}))?\\s*$"));
-    const auto found = form.match(text);
+    static const QRegularExpression pattern(QStringLiteral("^\\s*(\\d{1,2})(?:\\s*[:.h]?\\s*(\\d{2}))?\\s*$"));
+    const auto found = pattern.match(text);
     return found.hasMatch() ? QTime(found.captured(1).toInt(), found.captured(2).toInt()) : QTime();
 }
 
@@ -64,40 +64,40 @@ PlanDialog::PlanDialog(const CourseInfo& course, const DayPlan& plan, QWidget* p
     : QDialog(parent)
     , m_model(new PlanModel(course.labs(), plan, this))
 {
-    constexpr int margin = 22, letters = 66, lines = 41;
+    constexpr int margin = 22, widthInChars = 66, heightInChars = 41;
     setObjectName(QStringLiteral("planDay"));
     setWindowTitle(tr("Plan the day"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(margin, 18, margin, 16);
     column->setSpacing(12);
-    column->addWidget(makeHead());
+    column->addWidget(makeHeader());
     auto* row = new QHBoxLayout;
     row->setSpacing(18);
-    row->addWidget(makeChoice(course), 5);
+    row->addWidget(makeExerciseList(course), 5);
     row->addWidget(makePlan(), 6);
     column->addLayout(row, 1);
-    auto* foot = new QHBoxLayout;
-    m_sum = new WrapLabel(this);
-    m_sum->setObjectName(QStringLiteral("planSum"));
-    m_sum->setProperty("role", "muted");
+    auto* footer = new QHBoxLayout;
+    m_summaryLabel = new WrapLabel(this);
+    m_summaryLabel->setObjectName(QStringLiteral("planSum"));
+    m_summaryLabel->setProperty("role", "muted");
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     auto* save = buttons->addButton(tr("&Save the plan"), QDialogButtonBox::AcceptRole);
     save->setObjectName(QStringLiteral("savePlan"));
     setLook(save, "kind", QStringLiteral("primary"));
-    foot->addWidget(m_sum, 1);
-    foot->addWidget(buttons);
-    column->addLayout(foot);
+    footer->addWidget(m_summaryLabel, 1);
+    footer->addWidget(buttons);
+    column->addLayout(footer);
     connect(buttons, &QDialogButtonBox::accepted, this, &PlanDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_model, &PlanModel::moved, this, [this](int place) { change({}, place); });
+    connect(m_model, &PlanModel::moved, this, [this](int index) { editPlan({}, index); });
     m_course->setText(plan.course);
     m_start->setText(plan.start.toString(QStringLiteral("HH:mm")));
-    change({}, plan.next());
-    const auto most = parent ? parent->size() * 0.96 : QSize(letters, lines) * Theme::letter();
-    resize((QSize(letters, lines) * Theme::letter()).boundedTo(most));
+    editPlan({}, plan.next());
+    const auto sizeMax = parent ? parent->size() * 0.96 : QSize(widthInChars, heightInChars) * Theme::letter();
+    resize((QSize(widthInChars, heightInChars) * Theme::letter()).boundedTo(sizeMax));
 }
 
-QWidget* PlanDialog::makeHead()
+QWidget* PlanDialog::makeHeader()
 {
     auto* box = new QWidget(this);
     auto* row = new QHBoxLayout(box);
@@ -111,10 +111,10 @@ QWidget* PlanDialog::makeHead()
     m_start->setObjectName(QStringLiteral("planStart"));
     m_start->setMaximumWidth(6 * Theme::letter());
     connect(m_start, &QLineEdit::textEdited, this, [this](const QString& text) {
-        const auto start = timeTyped(text);
+        const auto start = parseTimeOfDay(text);
         setLook(m_start, "state", start.isValid() ? QString() : QStringLiteral("wrong"));
         if (start.isValid())
-            change([start](DayPlan& plan) { plan.start = start; }, this->row());
+            editPlan([start](DayPlan& plan) { plan.start = start; }, this->selectedRow());
     });
     const auto addField = [&](const QString& name, QLineEdit* field, int stretch) {
         auto* label = new QLabel(name, box);
@@ -127,17 +127,17 @@ QWidget* PlanDialog::makeHead()
     return box;
 }
 
-QWidget* PlanDialog::makeChoice(const CourseInfo& course)
+QWidget* PlanDialog::makeExerciseList(const CourseInfo& course)
 {
     auto* box = new QFrame(this);
     box->setProperty("card", "true");
-    auto* whole = new QVBoxLayout(box);
-    whole->setContentsMargins(2, 10, 2, 2);
-    if (!course.ways.isEmpty()) {
+    auto* boxLayout = new QVBoxLayout(box);
+    boxLayout->setContentsMargins(2, 10, 2, 2);
+    if (!course.tracks.isEmpty()) {
         auto* top = new QHBoxLayout;
         top->setContentsMargins(12, 0, 12, 4);
-        top->addWidget(makeWays(course, box));
-        whole->addLayout(top);
+        top->addWidget(makeTrackChooser(course, box));
+        boxLayout->addLayout(top);
     }
     auto* scroll = new QScrollArea(box);
     scroll->setWidgetResizable(true);
@@ -159,38 +159,39 @@ QWidget* PlanDialog::makeChoice(const CourseInfo& course)
                 continue;
             }
             auto* choice =
-                new CheckBox(shownName(tr("%1 (%2 min)").arg(lab.title, QString::number(lab.minutes))), page);
+                new CheckBox(sanitizeLabel(tr("%1 (%2 min)").arg(lab.title, QString::number(lab.minutes))), page);
             choice->setObjectName(QStringLiteral("plan-") + lab.id);
-            connect(choice, &QCheckBox::clicked, this, [this, lab](bool on) { choose(lab, on); });
-            m_labs[lab.id] = choice;
+            connect(choice, &QCheckBox::clicked, this, [this, lab](bool on) { setPlanned(lab, on); });
+            m_labCheckBoxes[lab.id] = choice;
             column->addWidget(choice);
         }
         column->addSpacing(8);
     }
     column->addStretch(1);
     scroll->setWidget(page);
-    whole->addWidget(scroll);
+    boxLayout->addWidget(scroll);
     return box;
 }
 
 /// Creates the combo box that offers each day of each course track as a plan template.
-QWidget* PlanDialog::makeWays(const CourseInfo& course, QWidget* parent)
+QWidget* PlanDialog::makeTrackChooser(const CourseInfo& course, QWidget* parent)
 {
-    auto* ways = new ComboBox(parent);
-    ways->setObjectName(QStringLiteral("planWay"));
-    ways->setAccessibleName(tr("Ways through the course"));
-    ways->addItem(tr("Start from a ready plan…"));
-    QList<QList<WayInfo::Item>> days;
-    for (const auto& way : course.ways) {
-        for (int day = 1; day <= way.days.size(); ++day)
-            ways->addItem(way.days.size() == 1 ? way.title : tr("%1, day %2").arg(way.title, QString::number(day)));
-        days << way.days;
+    auto* trackCombo = new ComboBox(parent);
+    trackCombo->setObjectName(QStringLiteral("planWay"));
+    trackCombo->setAccessibleName(tr("Ways through the course"));
+    trackCombo->addItem(tr("Start from a ready plan…"));
+    QList<QList<TrackInfo::Item>> days;
+    for (const auto& track : course.tracks) {
+        for (int day = 1; day <= track.days.size(); ++day)
+            trackCombo->addItem(
+                track.days.size() == 1 ? track.title : tr("%1, day %2").arg(track.title, QString::number(day)));
+        days << track.days;
     }
-    connect(ways, &QComboBox::activated, this, [this, days](int index) {
+    connect(trackCombo, &QComboBox::activated, this, [this, days](int index) {
         if (index > 0)
-            change([&](DayPlan& plan) { planFrom(days[index - 1], plan); }, m_model->plan().next());
+            editPlan([&](DayPlan& plan) { applyTrackDay(days[index - 1], plan); }, m_model->plan().next());
     });
-    return ways;
+    return trackCombo;
 }
 
 QWidget* PlanDialog::makePlan()
@@ -206,13 +207,13 @@ QWidget* PlanDialog::makePlan()
     m_table = new QTableView(card);
     m_table->setObjectName(QStringLiteral("planTable"));
     m_table->setAccessibleName(tr("Plan of the day"));
-    makeRowTable(*m_table);
+    configureRowTable(*m_table);
     m_table->setModel(m_model);
     m_table->setDragDropMode(QAbstractItemView::InternalMove);
     m_table->setDragDropOverwriteMode(false);
     m_table->setDropIndicatorShown(true);
     m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    m_table->horizontalHeader()->setSectionResizeMode(PlanModel::What, QHeaderView::Stretch);
+    m_table->horizontalHeader()->setSectionResizeMode(PlanModel::Title, QHeaderView::Stretch);
     m_table->horizontalHeader()->setSectionsClickable(false);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PlanDialog::refresh);
     inside->addWidget(m_table);
@@ -233,66 +234,68 @@ QWidget* PlanDialog::makeTools()
     m_minutes->setAccessibleName(tr("Minutes"));
     m_minutes->setToolTip(tr("Minutes"));
     m_minutes->setRange(1, DayPlan::minutesMax);
-    connect(m_minutes, &QSpinBox::valueChanged, this,
-        [this](int minutes) { change([&](DayPlan& plan) { plan.setMinutes(this->row(), minutes); }, this->row()); });
+    connect(m_minutes, &QSpinBox::valueChanged, this, [this](int minutes) {
+        editPlan([&](DayPlan& plan) { plan.setMinutes(this->selectedRow(), minutes); }, this->selectedRow());
+    });
     m_up = makeIconButton(box, "planUp", tr("Earlier"), QStringLiteral("Alt+↑"));
     m_down = makeIconButton(box, "planDown", tr("Later"), QStringLiteral("Alt+↓"));
     m_up->setShortcut(QKeySequence(Qt::ALT | Qt::Key_Up));
     m_down->setShortcut(QKeySequence(Qt::ALT | Qt::Key_Down));
-    const auto draw = [this] {
+    const auto updateIcons = [this] {
         m_up->setIcon(symbolIcon(Symbol::Up, Theme::instance().colors().text));
         m_down->setIcon(symbolIcon(Symbol::Down, Theme::instance().colors().text));
     };
-    connect(&Theme::instance(), &Theme::changed, this, draw);
-    draw();
-    connect(m_up, &QToolButton::clicked, this, [this] { move(-1); });
-    connect(m_down, &QToolButton::clicked, this, [this] { move(1); });
+    connect(&Theme::instance(), &Theme::changed, this, updateIcons);
+    updateIcons();
+    connect(m_up, &QToolButton::clicked, this, [this] { moveSelectedItem(-1); });
+    connect(m_down, &QToolButton::clicked, this, [this] { moveSelectedItem(1); });
     m_remove = new QPushButton(tr("&Remove"), box);
     m_remove->setObjectName(QStringLiteral("planRemove"));
     connect(m_remove, &QPushButton::clicked, this,
-        [this] { change([this](DayPlan& plan) { plan.remove(this->row()); }, this->row()); });
-    auto* pause = new QPushButton(tr("Add a &break"), box);
-    pause->setObjectName(QStringLiteral("planBreak"));
-    connect(pause, &QPushButton::clicked, this, [this] {
+        [this] { editPlan([this](DayPlan& plan) { plan.remove(this->selectedRow()); }, this->selectedRow()); });
+    auto* addBreak = new QPushButton(tr("Add a &break"), box);
+    addBreak->setObjectName(QStringLiteral("planBreak"));
+    connect(addBreak, &QPushButton::clicked, this, [this] {
         // Insert after the selected row.
-        const int place = std::min(this->row() + 1, m_model->rowCount());
-        change(
-            [place](DayPlan& plan) {
+        const int index = std::min(this->selectedRow() + 1, m_model->rowCount());
+        editPlan(
+            [index](DayPlan& plan) {
                 plan.add({.minutes = breakMinutes});
-                plan.move(int(plan.items().size()) - 1, place);
+                plan.move(int(plan.items().size()) - 1, index);
             },
-            place);
+            index);
     });
     for (auto* widget : std::initializer_list<QWidget*>{m_minutes, m_up, m_down, m_remove})
         row->addWidget(widget);
     row->addStretch(1);
-    row->addWidget(pause);
+    row->addWidget(addBreak);
     return box;
 }
 
-int PlanDialog::row() const { return m_table->currentIndex().row(); }
+int PlanDialog::selectedRow() const { return m_table->currentIndex().row(); }
 
-void PlanDialog::choose(const LabInfo& lab, bool isWanted)
+void PlanDialog::setPlanned(const LabInfo& lab, bool isPlanned)
 {
-    if (isWanted)
-        return change([&](DayPlan& plan) { plan.add({.lab = lab.id, .minutes = lab.minutes}); }, m_model->rowCount());
+    if (isPlanned)
+        return editPlan([&](DayPlan& plan) { plan.add({.lab = lab.id, .minutes = lab.minutes}); }, m_model->rowCount());
     const auto& items = m_model->plan().items();
     const auto found = std::ranges::find(items.begin() + m_model->plan().next(), items.end(), lab.id, &PlanItem::lab);
-    change([place = int(found - items.begin())](DayPlan& plan) { plan.remove(place); }, row());
+    editPlan([index = int(found - items.begin())](DayPlan& plan) { plan.remove(index); }, selectedRow());
 }
 
-void PlanDialog::move(int by)
+void PlanDialog::moveSelectedItem(int offset)
 {
-    int to = row();
-    change([&](DayPlan& plan) { to = plan.move(to, to + by); }, to);
-    change({}, to);
+    int to = selectedRow();
+    editPlan([&](DayPlan& plan) { to = plan.move(to, to + offset); }, to);
+    editPlan({}, to);
 }
 
-void PlanDialog::change(const std::function<void(DayPlan&)>& command, int row)
+void PlanDialog::editPlan(const std::function<void(DayPlan&)>& command, int row)
 {
     if (command)
         m_model->change(command);
-    m_table->setCurrentIndex(m_model->index(std::clamp(row, 0, std::max(0, m_model->rowCount() - 1)), PlanModel::What));
+    m_table->setCurrentIndex(
+        m_model->index(std::clamp(row, 0, std::max(0, m_model->rowCount() - 1)), PlanModel::Title));
     refresh();
 }
 
@@ -300,29 +303,29 @@ void PlanDialog::refresh()
 {
     const auto& plan = m_model->plan();
     const auto& items = plan.items();
-    for (auto lab = m_labs.cbegin(); lab != m_labs.cend(); ++lab) {
+    for (auto lab = m_labCheckBoxes.cbegin(); lab != m_labCheckBoxes.cend(); ++lab) {
         const auto found = std::ranges::find(items, lab.key(), &PlanItem::lab);
         lab.value()->setChecked(found != items.end());
         lab.value()->setEnabled(found == items.end() || !found->begunAt.isValid());
     }
-    const int place = row();
-    const bool isOpen = place >= plan.next() && place < items.size();
-    m_up->setEnabled(isOpen && place > plan.next());
-    m_down->setEnabled(isOpen && place + 1 < items.size());
-    m_remove->setEnabled(isOpen);
-    m_minutes->setEnabled(place >= 0);
-    if (place >= 0) {
-        const QSignalBlocker quiet(m_minutes);
-        m_minutes->setValue(items[place].minutes);
+    const int index = selectedRow();
+    const bool isEditable = index >= plan.next() && index < items.size();
+    m_up->setEnabled(isEditable && index > plan.next());
+    m_down->setEnabled(isEditable && index + 1 < items.size());
+    m_remove->setEnabled(isEditable);
+    m_minutes->setEnabled(index >= 0);
+    if (index >= 0) {
+        const QSignalBlocker blocker(m_minutes);
+        m_minutes->setValue(items[index].minutes);
     }
     const auto now = QDateTime::currentDateTime();
     const auto exercises = std::ranges::count_if(items, [](const PlanItem& item) { return !item.isBreak(); });
-    m_sum->setText(items.isEmpty() ? tr("Choose exercises on the left.")
-                                   : tr("Exercises: %1. The day ends at %2.")
-                                         .arg(exercises)
-                                         .arg(plan.end(now).time().toString(QStringLiteral("HH:mm"))));
+    m_summaryLabel->setText(items.isEmpty() ? tr("Choose exercises on the left.")
+                                            : tr("Exercises: %1. The day ends at %2.")
+                                                  .arg(exercises)
+                                                  .arg(plan.end(now).time().toString(QStringLiteral("HH:mm"))));
     if (std::ranges::any_of(items.mid(plan.next()), [this](const PlanItem& item) { return m_model->isMissing(item); }))
-        m_sum->setText(m_sum->text() + u' ' + tr("A lab of this plan is missing or has an error."));
+        m_summaryLabel->setText(m_summaryLabel->text() + u' ' + tr("A lab of this plan is missing or has an error."));
 }
 
 DayPlan PlanDialog::plan() const
@@ -334,7 +337,7 @@ DayPlan PlanDialog::plan() const
 
 void PlanDialog::accept()
 {
-    if (timeTyped(m_start->text()).isValid())
+    if (parseTimeOfDay(m_start->text()).isValid())
         return QDialog::accept();
     m_start->setFocus();
     m_start->selectAll();

@@ -29,31 +29,31 @@ public:
     void accept() override; ///< Closes the dialog only if the start time is valid.
 
 private:
-    QWidget* makeHead();
-    QWidget* makeChoice(const CourseInfo& course);
-    QWidget* makeWays(const CourseInfo& course, QWidget* parent);
+    QWidget* makeHeader();
+    QWidget* makeExerciseList(const CourseInfo& course);
+    QWidget* makeTrackChooser(const CourseInfo& course, QWidget* parent);
     QWidget* makePlan();
     QWidget* makeTools();
-    void choose(const LabInfo& lab, bool isWanted);
+    void setPlanned(const LabInfo& lab, bool isPlanned);
     /// Applies `command` to the plan and then selects `row`.
-    void change(const std::function<void(DayPlan&)>& command, int row);
-    void move(int by);
+    void editPlan(const std::function<void(DayPlan&)>& command, int row);
+    void moveSelectedItem(int offset);
     void refresh();
-    int row() const;
+    int selectedRow() const;
 
     PlanModel* m_model;
     QLineEdit* m_course = nullptr;
     QLineEdit* m_start = nullptr;
-    QMap<QString, QCheckBox*> m_labs; ///< Keyed by lab ID.
+    QMap<QString, QCheckBox*> m_labCheckBoxes; ///< Keyed by lab ID.
     QTableView* m_table = nullptr;
     Stepper* m_minutes = nullptr;
     QToolButton* m_up = nullptr;
     QToolButton* m_down = nullptr;
     QPushButton* m_remove = nullptr;
-    WrapLabel* m_sum = nullptr;
+    WrapLabel* m_summaryLabel = nullptr;
 };
 
 /// Parses a time such as "9:00", "9.30", "0915" or "9". Returns an invalid QTime for anything else.
-QTime timeTyped(const QString& text);
+QTime parseTimeOfDay(const QString& text);
 
 } // namespace halab::app

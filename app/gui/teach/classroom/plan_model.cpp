@@ -11,7 +11,7 @@ namespace halab::app {
 
 namespace {
 
-const QString planRowType = QStringLiteral("application/x-halab-plan-row");
+const QString planRowMimeType = QStringLiteral("application/x-halab-plan-row");
 
 } // namespace
 
@@ -19,10 +19,10 @@ QString planTitle(const PlanItem& item, const QList<LabInfo>& labs)
 {
     if (item.isBreak())
         return PlanModel::tr("Break");
-    const auto known = std::ranges::find(labs, item.lab, &LabInfo::id);
-    if (known == labs.end())
-        return PlanModel::tr("Not found: %1").arg(shownLine(item.lab.section(u'.', -1)));
-    return known->isExercise() ? known->title : PlanModel::tr("Cannot be played: %1").arg(known->title);
+    const auto lab = std::ranges::find(labs, item.lab, &LabInfo::id);
+    if (lab == labs.end())
+        return PlanModel::tr("Not found: %1").arg(sanitizeLine(item.lab.section(u'.', -1)));
+    return lab->isExercise() ? lab->title : PlanModel::tr("Cannot be played: %1").arg(lab->title);
 }
 
 PlanModel::PlanModel(const QList<LabInfo>& labs, const DayPlan& plan, QObject* parent)
@@ -41,8 +41,8 @@ void PlanModel::change(const std::function<void(DayPlan&)>& command)
 
 bool PlanModel::isMissing(const PlanItem& item) const
 {
-    const auto known = std::ranges::find(m_labs, item.lab, &LabInfo::id);
-    return !item.isBreak() && (known == m_labs.end() || !known->isExercise());
+    const auto lab = std::ranges::find(m_labs, item.lab, &LabInfo::id);
+    return !item.isBreak() && (lab == m_labs.end() || !lab->isExercise());
 }
 
 int PlanModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : int(m_plan.items().size()); }
@@ -52,9 +52,9 @@ int PlanModel::columnCount(const QModelIndex& parent) const { return parent.isVa
 QString PlanModel::textOf(int row, int column) const
 {
     const auto& item = m_plan.items()[row];
-    if (column == When)
-        return m_plan.times(QDateTime::currentDateTime())[row].time().toString(QStringLiteral("HH:mm"));
-    return column == What ? planTitle(item, m_labs) : tr("%1 min").arg(item.minutes);
+    if (column == StartTime)
+        return m_plan.startTimes(QDateTime::currentDateTime())[row].time().toString(QStringLiteral("HH:mm"));
+    return column == Title ? planTitle(item, m_labs) : tr("%1 min").arg(item.minutes);
 }
 
 QVariant PlanModel::data(const QModelIndex& index, int role) const
@@ -80,32 +80,32 @@ QVariant PlanModel::headerData(int section, Qt::Orientation orientation, int rol
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    return section == When ? tr("Time") : section == What ? tr("Exercise or break") : tr("Duration");
+    return section == StartTime ? tr("Time") : section == Title ? tr("Exercise or break") : tr("Duration");
 }
 
 Qt::ItemFlags PlanModel::flags(const QModelIndex& index) const
 {
-    const auto usual = QAbstractTableModel::flags(index);
+    const auto baseFlags = QAbstractTableModel::flags(index);
     if (!index.isValid())
-        return usual | Qt::ItemIsDropEnabled; // between two rows, or after the last
-    return index.row() < m_plan.next() ? usual : usual | Qt::ItemIsDragEnabled;
+        return baseFlags | Qt::ItemIsDropEnabled; // between two rows, or after the last
+    return index.row() < m_plan.next() ? baseFlags : baseFlags | Qt::ItemIsDragEnabled;
 }
 
-QStringList PlanModel::mimeTypes() const { return {planRowType}; }
+QStringList PlanModel::mimeTypes() const { return {planRowMimeType}; }
 
 QMimeData* PlanModel::mimeData(const QModelIndexList& indexes) const
 {
     auto* data = new QMimeData;
-    data->setData(planRowType, QByteArray::number(indexes.isEmpty() ? -1 : indexes.front().row()));
+    data->setData(planRowMimeType, QByteArray::number(indexes.isEmpty() ? -1 : indexes.front().row()));
     return data;
 }
 
 bool PlanModel::dropMimeData(
     const QMimeData* data, Qt::DropAction action, int row, int /*column*/, const QModelIndex& parent)
 {
-    if (action != Qt::MoveAction || !data->hasFormat(planRowType))
+    if (action != Qt::MoveAction || !data->hasFormat(planRowMimeType))
         return false;
-    const int from = data->data(planRowType).toInt();
+    const int from = data->data(planRowMimeType).toInt();
     const int before = row >= 0 ? row : parent.isValid() ? parent.row() : rowCount();
     int to = from;
     change([&](DayPlan& plan) { to = plan.move(from, before > from ? before - 1 : before); });

@@ -15,7 +15,7 @@ class PlanModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { When, What, Minutes, columnsMax };
+    enum Column { StartTime, Title, Minutes, columnsMax };
 
     PlanModel(const QList<LabInfo>& labs, const DayPlan& plan, QObject* parent = nullptr);
 

@@ -10,13 +10,13 @@
 
 namespace halab::app {
 
-PlanStrip::PlanStrip(ClassDesk& desk, QWidget* parent)
+PlanStrip::PlanStrip(ClassHost& classHost, QWidget* parent)
     : QFrame(parent)
-    , m_desk(desk)
-    , m_now(new WrapLabel(this))
-    , m_then(new WrapLabel(this))
-    , m_next(new QPushButton(this))
-    , m_plan(new QPushButton(this))
+    , m_classHost(classHost)
+    , m_currentLabel(new WrapLabel(this))
+    , m_nextLabel(new WrapLabel(this))
+    , m_startNextButton(new QPushButton(this))
+    , m_editPlanButton(new QPushButton(this))
 {
     setProperty("card", "true");
     auto* row = new QHBoxLayout(this);
@@ -24,34 +24,34 @@ PlanStrip::PlanStrip(ClassDesk& desk, QWidget* parent)
     row->setSpacing(8);
     auto* texts = new QVBoxLayout;
     texts->setSpacing(1);
-    m_now->setObjectName(QStringLiteral("planNow"));
-    m_then->setObjectName(QStringLiteral("planThen"));
-    m_then->setProperty("role", "muted");
-    texts->addWidget(m_now);
-    texts->addWidget(m_then);
-    m_next->setObjectName(QStringLiteral("planNext"));
-    setLook(m_next, "kind", QStringLiteral("primary"));
-    m_plan->setObjectName(QStringLiteral("planEdit"));
+    m_currentLabel->setObjectName(QStringLiteral("planNow"));
+    m_nextLabel->setObjectName(QStringLiteral("planThen"));
+    m_nextLabel->setProperty("role", "muted");
+    texts->addWidget(m_currentLabel);
+    texts->addWidget(m_nextLabel);
+    m_startNextButton->setObjectName(QStringLiteral("planNext"));
+    setLook(m_startNextButton, "kind", QStringLiteral("primary"));
+    m_editPlanButton->setObjectName(QStringLiteral("planEdit"));
     row->addLayout(texts, 1);
-    row->addWidget(m_plan);
-    row->addWidget(m_next);
-    connect(m_next, &QPushButton::clicked, this, &PlanStrip::nextWanted);
-    connect(m_plan, &QPushButton::clicked, this, &PlanStrip::planWanted);
-    connect(&desk, &ClassDesk::changed, this, &PlanStrip::refresh);
-    connect(&desk, &ClassDesk::planChanged, this, &PlanStrip::refresh);
+    row->addWidget(m_editPlanButton);
+    row->addWidget(m_startNextButton);
+    connect(m_startNextButton, &QPushButton::clicked, this, &PlanStrip::nextPlanItemRequested);
+    connect(m_editPlanButton, &QPushButton::clicked, this, &PlanStrip::editPlanRequested);
+    connect(&classHost, &ClassHost::changed, this, &PlanStrip::refresh);
+    connect(&classHost, &ClassHost::planChanged, this, &PlanStrip::refresh);
 }
 
 void PlanStrip::refresh()
 {
-    if (!m_desk.isOpen())
+    if (!m_classHost.isOpen())
         return;
-    const auto day = nowAndNext(m_desk, QDateTime::currentDateTime());
-    m_now->setText(day.now);
-    setLook(m_now, "role", day.isLate ? QStringLiteral("pending") : QStringLiteral("title"));
-    m_then->setText(day.next.isEmpty() ? tr("Nothing else is planned.") : day.next);
-    m_next->setVisible(!day.next.isEmpty());
-    m_next->setText(day.isBreakNext ? tr("Start the break") : tr("Start next exercise"));
-    m_plan->setText(day.next.isEmpty() ? tr("Plan the day…") : tr("Plan…"));
+    const auto day = nowAndNext(m_classHost, QDateTime::currentDateTime());
+    m_currentLabel->setText(day.now);
+    setLook(m_currentLabel, "role", day.isLate ? QStringLiteral("pending") : QStringLiteral("title"));
+    m_nextLabel->setText(day.next.isEmpty() ? tr("Nothing else is planned.") : day.next);
+    m_startNextButton->setVisible(!day.next.isEmpty());
+    m_startNextButton->setText(day.isBreakNext ? tr("Start the break") : tr("Start next exercise"));
+    m_editPlanButton->setText(day.next.isEmpty() ? tr("Plan the day…") : tr("Plan…"));
 }
 
 } // namespace halab::app

@@ -6,7 +6,7 @@ class QPushButton;
 
 namespace halab::app {
 
-class ClassDesk;
+class ClassHost;
 class WrapLabel;
 
 /// Shows the teacher the current plan item with its end time, the next item, and a button to start that.
@@ -14,20 +14,20 @@ class PlanStrip : public QFrame {
     Q_OBJECT
 
 public:
-    explicit PlanStrip(ClassDesk& desk, QWidget* parent = nullptr);
+    explicit PlanStrip(ClassHost& classHost, QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void nextWanted();
-    void planWanted();
+    void nextPlanItemRequested();
+    void editPlanRequested();
 
 private:
     void refresh();
 
-    ClassDesk& m_desk;
-    WrapLabel* m_now;
-    WrapLabel* m_then;
-    QPushButton* m_next;
-    QPushButton* m_plan;
+    ClassHost& m_classHost;
+    WrapLabel* m_currentLabel;
+    WrapLabel* m_nextLabel;
+    QPushButton* m_startNextButton;
+    QPushButton* m_editPlanButton;
 };
 
 } // namespace halab::app

@@ -9,41 +9,41 @@ namespace halab::app {
 namespace {
 
 /// Returns true if the check is undecided and only waits for time to pass.
-bool isWaitedFor(const lab::CheckView& check)
+bool isWaitingForTime(const lab::CheckView& check)
 {
-    return check.running && check.verdict == lab::Verdict::Unknown && check.left > Duration::zero();
+    return check.running && check.verdict == lab::ExerciseVerdict::Unknown && check.remaining > Duration::zero();
 }
 
-bool isRight(const lab::StepView& step, const lab::CheckView& check, const lab::QuestionView& question)
+bool isAnswerCorrect(const lab::StepView& step, const lab::CheckView& check, const lab::GuideQuestionView& question)
 {
-    return step.kind == "predict" ? hasForeseen(question)
-                                  : check.verdict == lab::Verdict::Pass && question.told.empty();
+    return step.kind == "predict" ? isPredictionCorrect(question)
+                                  : check.verdict == lab::ExerciseVerdict::Pass && question.feedback.empty();
 }
 
 } // namespace
 
-classroom::Progress progressOf(const lab::GuideView& guide)
+classroom::StudentProgress progressOf(const lab::GuideView& guide)
 {
-    classroom::Progress progress;
+    classroom::StudentProgress progress;
     progress.lab = guide.labId;
     if (guide.isCluster || !guide.ready)
         return progress;
-    progress.steps = int(guide.steps.size());
+    progress.stepCount = int(guide.steps.size());
     // A lab that is replaying finished steps is reported as starting (-1).
-    progress.step = guide.isCatchingUp() ? -1 : guide.finished ? progress.steps : guide.currentStep;
+    progress.step = guide.isCatchingUp() ? -1 : guide.finished ? progress.stepCount : guide.currentStep;
     progress.points = guide.score;
     progress.isWaiting = guide.mode != lab::LabMode::Student;
     for (std::size_t i = 0; i < guide.steps.size(); ++i) {
         const auto& step = guide.steps[i];
-        progress.hints += int(std::ranges::count_if(step.hints, &lab::HintView::shown));
+        progress.hintsTaken += int(std::ranges::count_if(step.hints, &lab::HintView::shown));
         for (const auto& check : step.checks) {
-            progress.passed += int(check.verdict == lab::Verdict::Pass);
-            progress.isWaiting = progress.isWaiting || (int(i) == guide.currentStep && isWaitedFor(check));
+            progress.checksPassed += int(check.verdict == lab::ExerciseVerdict::Pass);
+            progress.isWaiting = progress.isWaiting || (int(i) == guide.currentStep && isWaitingForTime(check));
             for (const auto& question : check.questions)
                 if (!question.answer.empty() && !step.solved) // in a solved step, the answers are the lab's own
                     progress.answers[question.id] = {.value = question.answer,
-                        .isRight = isRight(step, check, question),
-                        .wrong = check.wrongAnswers};
+                        .isRight = isAnswerCorrect(step, check, question),
+                        .wrongAttempts = check.wrongAnswers};
         }
     }
     return progress;

@@ -8,6 +8,6 @@
 namespace halab::app {
 
 /// Returns the progress to report. It contains nothing about the nodes, and no typed text except answers.
-classroom::Progress progressOf(const lab::GuideView& guide);
+classroom::StudentProgress progressOf(const lab::GuideView& guide);
 
 } // namespace halab::app

@@ -13,7 +13,7 @@
 class QPushButton;
 
 namespace halab::classroom {
-class ReachTest;
+class ReachabilityTest;
 }
 
 namespace halab::app {
@@ -32,19 +32,19 @@ public:
     /// Stops the test and releases its port for the class.
     void stop();
     /// Sets how long to wait for the other device before showing advice.
-    void setPatience(int ms) { m_patience.setInterval(ms); }
+    void setAdviceDelay(int ms) { m_adviceTimer.setInterval(ms); }
 
 private:
     void start();
-    void arrived(const IpAddress& from, bool isOther);
-    void advise();
-    void say(const char* role, const QString& text);
+    void onRequestReceived(const IpAddress& from, bool isOtherDevice);
+    void showAdvice();
+    void showStatus(const char* role, const QString& text);
 
     SocketAddress m_address;
     std::unique_ptr<MachineHost> m_machine;
-    std::unique_ptr<classroom::ReachTest> m_test;
-    QTimer m_patience;
-    WrapLabel* m_said;
+    std::unique_ptr<classroom::ReachabilityTest> m_test;
+    QTimer m_adviceTimer;
+    WrapLabel* m_statusLabel;
     QPushButton* m_button;
 };
 

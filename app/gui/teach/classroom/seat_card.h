@@ -17,10 +17,10 @@ public:
     using QWidget::show;
     const SeatView& seat() const { return m_seat; }
     /// Compact cards omit the step title. They are used for large classes.
-    void setBrief(bool on);
-    static QSize sizeForText(bool isBrief); ///< Returns the size of a card at the current text size.
+    void setCompact(bool on);
+    static QSize cardSize(bool isCompact); ///< Returns the size of a card at the current text size.
 
-    QSize sizeHint() const override { return sizeForText(m_isBrief); }
+    QSize sizeHint() const override { return cardSize(m_isCompact); }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -30,7 +30,7 @@ private:
     void paintState(QPainter& painter, const QRectF& row) const;
 
     SeatView m_seat;
-    bool m_isBrief = false;
+    bool m_isCompact = false;
 };
 
 } // namespace halab::app

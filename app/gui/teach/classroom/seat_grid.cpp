@@ -16,7 +16,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int seatGap = 10, fullMax = 30;
+constexpr int seatGap = 10, fullSizeCardsMax = 30;
 
 } // namespace
 
@@ -24,7 +24,7 @@ SeatGrid::SeatGrid(QWidget* parent)
     : QWidget(parent)
 {
     setAccessibleName(tr("Seats"));
-    connect(&Theme::instance(), &Theme::changed, this, &SeatGrid::place);
+    connect(&Theme::instance(), &Theme::changed, this, &SeatGrid::layOutCards);
 }
 
 void SeatGrid::show(const QList<SeatView>& seats)
@@ -37,14 +37,14 @@ void SeatGrid::show(const QList<SeatView>& seats)
         if (!card) {
             card = new SeatCard(this);
             card->installEventFilter(this);
-            connect(card, &QAbstractButton::clicked, this, [this, number = seat.number] { press(number); });
-            card->setChecked(m_chosen.contains(seat.number));
+            connect(card, &QAbstractButton::clicked, this, [this, number = seat.number] { onCardClicked(number); });
+            card->setChecked(m_selectedSeats.contains(seat.number));
             card->QWidget::show();
         }
         card->show(seat);
     }
-    const auto& known = m_drag.hasBegun ? m_drag.before : m_order;
-    if (order == known)
+    const auto& currentOrder = m_drag.hasBegun ? m_drag.originalOrder : m_order;
+    if (order == currentOrder)
         return;
     m_drag = {}; // cancel the drag: a student has joined or left
     for (auto card = m_cards.begin(); card != m_cards.end();) {
@@ -56,131 +56,133 @@ void SeatGrid::show(const QList<SeatView>& seats)
         }
     }
     m_order = order;
-    place();
+    layOutCards();
 }
 
-QRect SeatGrid::placeAt(int index) const
+QRect SeatGrid::cellRect(int index) const
 {
-    const int high = SeatCard::sizeForText(m_isBrief).height(),
-              wide = (width() - seatGap * (m_columns - 1)) / m_columns;
-    return {(index % m_columns) * (wide + seatGap), (index / m_columns) * (high + seatGap), wide, high};
+    const int cellHeight = SeatCard::cardSize(m_isCompact).height(),
+              cellWidth = (width() - seatGap * (m_columns - 1)) / m_columns;
+    return {(index % m_columns) * (cellWidth + seatGap), (index / m_columns) * (cellHeight + seatGap), cellWidth,
+        cellHeight};
 }
 
-void SeatGrid::place()
+void SeatGrid::layOutCards()
 {
-    m_isBrief = m_order.size() > fullMax;
-    const auto size = SeatCard::sizeForText(m_isBrief);
+    m_isCompact = m_order.size() > fullSizeCardsMax;
+    const auto size = SeatCard::cardSize(m_isCompact);
     m_columns = std::max(1, (width() + seatGap) / (size.width() + seatGap));
-    QWidget* before = nullptr;
+    QWidget* previous = nullptr;
     for (int i = 0; i < m_order.size(); ++i) {
         auto* card = m_cards.value(m_order[i]);
-        card->setBrief(m_isBrief);
+        card->setCompact(m_isCompact);
         if (!m_drag.hasBegun || m_order[i] != m_drag.seat)
-            card->setGeometry(placeAt(i));
-        if (before)
-            setTabOrder(before, card);
-        before = card;
+            card->setGeometry(cellRect(i));
+        if (previous)
+            setTabOrder(previous, card);
+        previous = card;
     }
     const int rows = (int(m_order.size()) + m_columns - 1) / m_columns;
     setFixedHeight(std::max(0, rows * (size.height() + seatGap) - seatGap));
 }
 
-void SeatGrid::resizeEvent(QResizeEvent* /*event*/) { place(); }
+void SeatGrid::resizeEvent(QResizeEvent* /*event*/) { layOutCards(); }
 
-void SeatGrid::choose(const QList<int>& seats)
+void SeatGrid::selectSeats(const QList<int>& seats)
 {
-    if (seats == m_chosen)
+    if (seats == m_selectedSeats)
         return;
-    m_chosen = seats;
+    m_selectedSeats = seats;
     for (auto card = m_cards.cbegin(); card != m_cards.cend(); ++card)
         (*card)->setChecked(seats.contains(card.key()));
-    Q_EMIT chosenChanged();
+    Q_EMIT selectedSeatsChanged();
 }
 
-void SeatGrid::press(int seat)
+void SeatGrid::onCardClicked(int seat)
 {
-    auto chosen = m_chosen;
-    const bool isMore = QGuiApplication::keyboardModifiers() & (Qt::ControlModifier | Qt::ShiftModifier);
-    if (!isMore)
-        chosen = {seat};
-    else if (!chosen.removeOne(seat))
-        chosen.append(seat);
-    m_cards.value(seat)->setChecked(chosen.contains(seat)); // the click has toggled it
-    choose(chosen);
+    auto selected = m_selectedSeats;
+    const bool extendsSelection = QGuiApplication::keyboardModifiers() & (Qt::ControlModifier | Qt::ShiftModifier);
+    if (!extendsSelection)
+        selected = {seat};
+    else if (!selected.removeOne(seat))
+        selected.append(seat);
+    m_cards.value(seat)->setChecked(selected.contains(seat)); // the click has toggled it
+    selectSeats(selected);
 }
 
-bool SeatGrid::step(int seat, const QKeyEvent& key)
+bool SeatGrid::handleArrowKey(int seat, const QKeyEvent& key)
 {
-    const int at = int(m_order.indexOf(seat));
-    const int by = key.key() == Qt::Key_Left ? -1
-        : key.key() == Qt::Key_Right         ? 1
-        : key.key() == Qt::Key_Up            ? -m_columns
-        : key.key() == Qt::Key_Down          ? m_columns
-                                             : 0;
-    if (by == 0)
+    const int index = int(m_order.indexOf(seat));
+    const int offset = key.key() == Qt::Key_Left ? -1
+        : key.key() == Qt::Key_Right             ? 1
+        : key.key() == Qt::Key_Up                ? -m_columns
+        : key.key() == Qt::Key_Down              ? m_columns
+                                                 : 0;
+    if (offset == 0)
         return false;
-    if (at + by < 0 || at + by >= m_order.size())
+    if (index + offset < 0 || index + offset >= m_order.size())
         return true;
-    const int next = m_order[at + by];
+    const int next = m_order[index + offset];
     if (key.modifiers().testFlag(Qt::ControlModifier)) {
-        Q_EMIT moveWanted(seat, next);
+        Q_EMIT moveRequested(seat, next);
         auto* card = m_cards.value(seat);
         card->setAccessibleDescription(tr("place %1 of %2").arg(m_order.indexOf(seat) + 1).arg(m_order.size()));
-        QAccessibleEvent told(card, QAccessible::DescriptionChanged);
-        QAccessible::updateAccessibility(&told);
-        Q_EMIT cardReached(card);
+        QAccessibleEvent changeEvent(card, QAccessible::DescriptionChanged);
+        QAccessible::updateAccessibility(&changeEvent);
+        Q_EMIT scrollToCardRequested(card);
         return true;
     }
     m_cards.value(next)->setFocus(Qt::OtherFocusReason);
-    Q_EMIT cardReached(m_cards.value(next));
-    choose({next});
+    Q_EMIT scrollToCardRequested(m_cards.value(next));
+    selectSeats({next});
     return true;
 }
 
 /// Returns true if the card is being dragged, in which case its button must not receive the event.
-bool SeatGrid::follow(SeatCard& card, const QMouseEvent& mouse)
+bool SeatGrid::handleDragMove(SeatCard& card, const QMouseEvent& mouse)
 {
     if (m_drag.seat != card.seat().number || !mouse.buttons().testFlag(Qt::LeftButton))
         return false;
-    const auto way = mouse.position().toPoint() - m_drag.grip;
+    const auto delta = mouse.position().toPoint() - m_drag.grabOffset;
     if (!m_drag.hasBegun) {
-        if (way.manhattanLength() < QGuiApplication::styleHints()->startDragDistance())
+        if (delta.manhattanLength() < QGuiApplication::styleHints()->startDragDistance())
             return false;
         m_drag.hasBegun = true;
-        m_drag.before = m_order;
+        m_drag.originalOrder = m_order;
         card.setDown(false); // suppresses the click
         card.raise();
         card.setCursor(Qt::ClosedHandCursor);
     }
-    card.move(card.pos() + way);
-    makeRoom(card.geometry().center());
-    Q_EMIT cardReached(&card);
+    card.move(card.pos() + delta);
+    previewDropAt(card.geometry().center());
+    Q_EMIT scrollToCardRequested(&card);
     return true;
 }
 
-void SeatGrid::makeRoom(const QPoint& at)
+void SeatGrid::previewDropAt(const QPoint& at)
 {
-    const auto whole = placeAt(0).size() + QSize(seatGap, seatGap);
-    const int column = std::clamp(at.x() / whole.width(), 0, m_columns - 1), row = std::max(0, at.y() / whole.height());
+    const auto cellPitch = cellRect(0).size() + QSize(seatGap, seatGap);
+    const int column = std::clamp(at.x() / cellPitch.width(), 0, m_columns - 1),
+              row = std::max(0, at.y() / cellPitch.height());
     const int to = std::min(row * m_columns + column, int(m_order.size()) - 1),
               from = int(m_order.indexOf(m_drag.seat));
     if (to == from || from < 0)
         return;
     m_order.move(from, to);
-    place();
+    layOutCards();
 }
 
-void SeatGrid::drop(bool isWanted)
+void SeatGrid::endDrag(bool commit)
 {
     const auto drag = std::exchange(m_drag, {});
     if (!drag.hasBegun)
         return;
     m_cards.value(drag.seat)->setCursor(Qt::PointingHandCursor);
-    const int other = drag.before.value(m_order.indexOf(drag.seat));
-    m_order = drag.before;
-    place();
-    if (isWanted && other != drag.seat)
-        Q_EMIT moveWanted(drag.seat, other);
+    const int other = drag.originalOrder.value(m_order.indexOf(drag.seat));
+    m_order = drag.originalOrder;
+    layOutCards();
+    if (commit && other != drag.seat)
+        Q_EMIT moveRequested(drag.seat, other);
 }
 
 bool SeatGrid::eventFilter(QObject* watched, QEvent* event)
@@ -192,19 +194,19 @@ bool SeatGrid::eventFilter(QObject* watched, QEvent* event)
     case QEvent::KeyPress: {
         const auto& key = *static_cast<QKeyEvent*>(event);
         if (key.key() == Qt::Key_Escape && m_drag.hasBegun)
-            return drop(false), true;
-        return step(card->seat().number, key);
+            return endDrag(false), true;
+        return handleArrowKey(card->seat().number, key);
     }
     case QEvent::MouseButtonPress: {
         const auto& mouse = *static_cast<QMouseEvent*>(event);
         if (mouse.button() == Qt::LeftButton)
-            m_drag = {.seat = card->seat().number, .grip = mouse.position().toPoint(), .before = {}};
+            m_drag = {.seat = card->seat().number, .grabOffset = mouse.position().toPoint(), .originalOrder = {}};
         return false;
     }
     case QEvent::MouseMove:
-        return follow(*card, *static_cast<QMouseEvent*>(event));
+        return handleDragMove(*card, *static_cast<QMouseEvent*>(event));
     case QEvent::MouseButtonRelease:
-        drop(true);
+        endDrag(true);
         return false;
     default:
         return false;

@@ -23,50 +23,50 @@ class SeatPanel : public QFrame {
 
 public:
     /// `lessons` must outlive the panel.
-    explicit SeatPanel(const Lessons& lessons, QWidget* parent = nullptr);
+    explicit SeatPanel(const LessonCache& lessons, QWidget* parent = nullptr);
 
     void setLesson(const Lesson& lesson);
-    void show(const classroom::Roster& roster, const QList<int>& chosen, Time now);
+    void show(const classroom::Roster& roster, const QList<int>& selected, Time now);
     using QWidget::show;
     void focusHint();
 
 Q_SIGNALS:
-    void hintWanted(const QList<int>& seats, const QString& text);
+    void hintRequested(const QList<int>& seats, const QString& text);
     /// Asks to restart the exercise of `seats` at `step`.
-    void stepWanted(const QList<int>& seats, int step);
-    void freezeWanted(const QList<int>& seats, bool on);
-    void removeWanted(int seat);
-    void watchWanted(int seat);
+    void stepRequested(const QList<int>& seats, int step);
+    void freezeRequested(const QList<int>& seats, bool on);
+    void removeRequested(int seat);
+    void watchRequested(int seat);
 
 private:
     QWidget* makeHints();
-    QWidget* makeVerbs();
-    void showOne(const classroom::Seat& seat, const classroom::Task& task, Time now);
-    void showSeveral(const classroom::Roster& roster);
-    void offerHints(int step);
-    void send();
+    QWidget* makeActions();
+    void showSingleSeat(const classroom::Seat& seat, const classroom::ClassTask& task, Time now);
+    void showMultipleSeats(const classroom::Roster& roster);
+    void listHints(int step);
+    void sendHint();
 
-    const Lessons& m_lessons;
+    const LessonCache& m_lessons;
     Lesson m_lesson;
     /// The selected seats, and all seats that are stuck at the same step as the first of them.
-    QList<int> m_chosen, m_stuckHere;
-    int m_step = -2; ///< The step whose hints are listed; -2 forces a rebuild.
+    QList<int> m_selectedSeats, m_stuckAtSameStep;
+    int m_hintsStep = -2; ///< The step whose hints are listed; -2 forces a rebuild.
     bool m_areFrozen = false;
 
     WrapLabel* m_name;
-    WrapLabel* m_place;
+    WrapLabel* m_subtitle;
     QPushButton* m_freeze;
     QFrame* m_details;
-    WrapLabel* m_notes;
-    QWidget* m_help = nullptr;
-    QWidget* m_verbs = nullptr;
-    QVBoxLayout* m_choices = nullptr;
+    WrapLabel* m_activityLabel;
+    QWidget* m_hintSection = nullptr;
+    QWidget* m_actionSection = nullptr;
+    QVBoxLayout* m_hintChoicesLayout = nullptr;
     QButtonGroup* m_hints = nullptr;
-    QLineEdit* m_own = nullptr;
+    QLineEdit* m_customHintEdit = nullptr;
     QPushButton* m_send = nullptr;
-    QPushButton* m_sendStuck = nullptr;
+    QPushButton* m_sendToStuckButton = nullptr;
     QPushButton* m_watch = nullptr;
-    QToolButton* m_begin = nullptr;
+    QToolButton* m_sendToStepButton = nullptr;
     QPushButton* m_remove = nullptr;
 };
 

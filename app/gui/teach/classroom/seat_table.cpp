@@ -20,11 +20,11 @@ void SeatModel::show(const QList<SeatView>& seats)
 {
     if (seats == m_seats)
         return;
-    const bool areSame = std::ranges::equal(seats, m_seats, {}, &SeatView::number, &SeatView::number);
-    if (!areSame)
+    const bool hasSameSeats = std::ranges::equal(seats, m_seats, {}, &SeatView::number, &SeatView::number);
+    if (!hasSameSeats)
         beginResetModel();
     m_seats = seats;
-    if (!areSame)
+    if (!hasSameSeats)
         endResetModel();
     else
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
@@ -45,18 +45,18 @@ QString SeatModel::text(const SeatView& seat, int column)
         return QString::number(seat.points);
     case State:
         return seat.stateText();
-    case Lately:
-        return seat.lately.value(seat.lately.size() - 1);
+    case RecentActivity:
+        return seat.recentActivity.value(seat.recentActivity.size() - 1);
     default:
         return {};
     }
 }
 
 /// The State column puts students who need help first, longest wait first.
-QVariant SeatModel::sortedBy(const SeatView& seat, int column)
+QVariant SeatModel::sortKey(const SeatView& seat, int column)
 {
     using enum SeatView::State;
-    static constexpr std::array urgent{Hindered, Stuck, Frozen, Elsewhere, Gone, Working, Done};
+    static constexpr std::array byUrgency{Blocked, Stuck, Frozen, InOtherExercise, Offline, Working, Done};
     constexpr int minutesMax = 10'000;
     switch (column) {
     case Number:
@@ -66,7 +66,7 @@ QVariant SeatModel::sortedBy(const SeatView& seat, int column)
     case Points:
         return seat.points;
     case State:
-        return int(std::ranges::find(urgent, seat.state) - urgent.begin()) * minutesMax -
+        return int(std::ranges::find(byUrgency, seat.state) - byUrgency.begin()) * minutesMax -
             std::min(seat.minutes, minutesMax - 1);
     default:
         return text(seat, column);
@@ -88,9 +88,9 @@ QVariant SeatModel::data(const QModelIndex& index, int role) const
     case Qt::DisplayRole:
         return text(seat, index.column());
     case sortRole:
-        return sortedBy(seat, index.column());
+        return sortKey(seat, index.column());
     case Qt::ToolTipRole:
-        return seat.lately.join(u'\n');
+        return seat.recentActivity.join(u'\n');
     case Qt::TextAlignmentRole:
         return alignmentOf(index.column());
     case Qt::ForegroundRole:
@@ -124,25 +124,25 @@ SeatTable::SeatTable(QWidget* parent)
     m_sorted->setSortRole(SeatModel::sortRole);
     m_sorted->setSortLocaleAware(true);
     setModel(m_sorted);
-    makeRowTable(*this);
+    configureRowTable(*this);
     setSelectionMode(ExtendedSelection);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff); // the page scrolls
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     // columns with long texts share the remaining width
-    for (const int column : {SeatModel::Name, SeatModel::Step, SeatModel::Lately})
+    for (const int column : {SeatModel::Name, SeatModel::Step, SeatModel::RecentActivity})
         horizontalHeader()->setSectionResizeMode(column, QHeaderView::Stretch);
     horizontalHeader()->setSortIndicatorClearable(true); // a third click restores the seating order
     horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
     setSortingEnabled(true);
-    connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &SeatTable::tellChosen);
-    connect(&Theme::instance(), &Theme::changed, this, &SeatTable::fit);
-    fit();
+    connect(selectionModel(), &QItemSelectionModel::selectionChanged, this, &SeatTable::onSelectionChanged);
+    connect(&Theme::instance(), &Theme::changed, this, &SeatTable::updateHeight);
+    updateHeight();
 }
 
 /// Makes the table exactly as tall as its rows.
-void SeatTable::fit()
+void SeatTable::updateHeight()
 {
     const int row = QFontMetrics(Theme::font()).height() + 11;
     verticalHeader()->setMinimumSectionSize(row);
@@ -152,15 +152,16 @@ void SeatTable::fit()
 
 void SeatTable::show(const QList<SeatView>& seats)
 {
-    const int before = seatOf(currentIndex().row());
+    const int currentSeat = seatOf(currentIndex().row());
     {
-        const QScopedValueRollback told(m_isTold, true);
+        const QScopedValueRollback guard(m_isSyncingSelection, true);
         m_model->show(seats);
     }
-    fit();
-    if (const auto row = this->seats().indexOf(before); row >= 0 && !currentIndex().isValid()) // the model was reset
+    updateHeight();
+    // the model was reset
+    if (const auto row = this->seats().indexOf(currentSeat); row >= 0 && !currentIndex().isValid())
         selectionModel()->setCurrentIndex(m_sorted->index(int(row), 0), QItemSelectionModel::NoUpdate);
-    choose(std::exchange(m_chosen, {}));
+    selectSeats(std::exchange(m_selectedSeats, {}));
 }
 
 int SeatTable::seatOf(int row) const { return m_model->seatAt(m_sorted->mapToSource(m_sorted->index(row, 0)).row()); }
@@ -173,12 +174,12 @@ QList<int> SeatTable::seats() const
     return seats;
 }
 
-void SeatTable::choose(const QList<int>& seats)
+void SeatTable::selectSeats(const QList<int>& seats)
 {
-    if (seats == m_chosen)
+    if (seats == m_selectedSeats)
         return;
-    m_chosen = seats;
-    const QScopedValueRollback told(m_isTold, true);
+    m_selectedSeats = seats;
+    const QScopedValueRollback guard(m_isSyncingSelection, true);
     QItemSelection rows;
     for (int row = 0; row < m_sorted->rowCount(); ++row)
         if (seats.contains(seatOf(row)))
@@ -186,32 +187,33 @@ void SeatTable::choose(const QList<int>& seats)
     selectionModel()->select(rows, QItemSelectionModel::ClearAndSelect);
 }
 
-void SeatTable::tellChosen()
+void SeatTable::onSelectionChanged()
 {
-    if (m_isTold)
+    if (m_isSyncingSelection)
         return;
-    QList<int> chosen;
+    QList<int> selected;
     const auto rows = selectionModel()->selectedRows();
     for (const auto& index : rows)
-        chosen << seatOf(index.row());
-    m_chosen = chosen;
-    Q_EMIT chosenChanged(chosen);
+        selected << seatOf(index.row());
+    m_selectedSeats = selected;
+    Q_EMIT selectedSeatsChanged(selected);
 }
 
 void SeatTable::currentChanged(const QModelIndex& current, const QModelIndex& previous)
 {
     QTableView::currentChanged(current, previous);
     if (current.isValid() && hasFocus())
-        Q_EMIT rowReached(visualRect(current).translated(0, horizontalHeader()->height()));
+        Q_EMIT scrollToRowRequested(visualRect(current).translated(0, horizontalHeader()->height()));
 }
 
 /// Leaves printable keys to the page's shortcuts, instead of using them for the table's keyboard search.
 void SeatTable::keyPressEvent(QKeyEvent* event)
 {
-    const bool isLetter = !event->text().isEmpty() && event->text().front().isPrint() && event->key() != Qt::Key_Space;
+    const bool isPrintable =
+        !event->text().isEmpty() && event->text().front().isPrint() && event->key() != Qt::Key_Space;
     if (event->key() == Qt::Key_Menu || (event->key() == Qt::Key_F10 && event->modifiers() == Qt::ShiftModifier))
-        showSorting(viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft()));
-    else if ((isLetter && event->modifiers() == Qt::NoModifier) || event->key() == Qt::Key_Escape)
+        showSortMenu(viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft()));
+    else if ((isPrintable && event->modifiers() == Qt::NoModifier) || event->key() == Qt::Key_Escape)
         event->ignore();
     else
         QTableView::keyPressEvent(event);
@@ -220,14 +222,14 @@ void SeatTable::keyPressEvent(QKeyEvent* event)
 /// Hides the recent activity in a narrow table. The tooltip still shows it.
 void SeatTable::resizeEvent(QResizeEvent* event)
 {
-    constexpr int wideFrom = 60; // in characters
-    setColumnHidden(SeatModel::Lately, width() < wideFrom * Theme::letter());
+    constexpr int fullWidthMin = 60; // in characters
+    setColumnHidden(SeatModel::RecentActivity, width() < fullWidthMin * Theme::letter());
     QTableView::resizeEvent(event);
 }
 
-void SeatTable::contextMenuEvent(QContextMenuEvent* event) { showSorting(event->globalPos()); }
+void SeatTable::contextMenuEvent(QContextMenuEvent* event) { showSortMenu(event->globalPos()); }
 
-void SeatTable::showSorting(const QPoint& globalPosition)
+void SeatTable::showSortMenu(const QPoint& globalPosition)
 {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -236,9 +238,9 @@ void SeatTable::showSorting(const QPoint& globalPosition)
         const auto title = m_model->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
         menu->addAction(tr("Sort by: %1").arg(title), this, [this, column] {
             const auto* header = horizontalHeader();
-            const bool isAgain =
+            const bool isAlreadyAscending =
                 header->sortIndicatorSection() == column && header->sortIndicatorOrder() == Qt::AscendingOrder;
-            sortByColumn(column, isAgain ? Qt::DescendingOrder : Qt::AscendingOrder);
+            sortByColumn(column, isAlreadyAscending ? Qt::DescendingOrder : Qt::AscendingOrder);
         });
     }
     menu->addSeparator();

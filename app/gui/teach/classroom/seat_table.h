@@ -18,7 +18,7 @@ class SeatModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Number, Name, Step, Points, State, Lately, ColumnCount };
+    enum Column { Number, Name, Step, Points, State, RecentActivity, ColumnCount };
     static constexpr int sortRole = Qt::UserRole;
 
     using QAbstractTableModel::QAbstractTableModel;
@@ -35,7 +35,7 @@ public:
 private:
     static QString text(const SeatView& seat, int column);
     static int alignmentOf(int column);
-    static QVariant sortedBy(const SeatView& seat, int column);
+    static QVariant sortKey(const SeatView& seat, int column);
 
     QList<SeatView> m_seats;
 };
@@ -49,13 +49,13 @@ public:
 
     void show(const QList<SeatView>& seats);
     using QWidget::show;
-    void choose(const QList<int>& seats);
+    void selectSeats(const QList<int>& seats);
     QList<int> seats() const; ///< Returns the seat numbers in display order.
 
 Q_SIGNALS:
-    void chosenChanged(const QList<int>& seats);
+    void selectedSeatsChanged(const QList<int>& seats);
     /// Emitted when the keyboard moves to `row`, which should be scrolled into view.
-    void rowReached(const QRect& row);
+    void scrollToRowRequested(const QRect& row);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -65,14 +65,15 @@ protected:
 
 private:
     int seatOf(int row) const;
-    void tellChosen();
-    void showSorting(const QPoint& globalPosition);
-    void fit();
+    void onSelectionChanged();
+    void showSortMenu(const QPoint& globalPosition);
+    void updateHeight();
 
     SeatModel* m_model;
     QSortFilterProxyModel* m_sorted;
-    QList<int> m_chosen;
-    bool m_isTold = false; ///< True while the selection is changed by code, which must not emit selectedSeatsChanged().
+    QList<int> m_selectedSeats;
+    /// True while the selection is changed by code, which must not emit selectedSeatsChanged().
+    bool m_isSyncingSelection = false;
 };
 
 } // namespace halab::app

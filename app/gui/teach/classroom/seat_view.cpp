@@ -10,7 +10,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr int latelyMax = 3;
+constexpr int recentActivityMax = 3;
 
 struct SeatText {
     Q_DECLARE_TR_FUNCTIONS(SeatView)
@@ -18,11 +18,11 @@ struct SeatText {
 
 bool isPrediction(const Lesson& lesson, const std::string& id)
 {
-    const auto* question = questionOf(lesson, id);
+    const auto* question = findLessonQuestion(lesson, id);
     return question && question->isPrediction;
 }
 
-int minutesOf(Duration span) { return int(std::chrono::floor<std::chrono::minutes>(span).count()); }
+int minutesOf(Duration duration) { return int(std::chrono::floor<std::chrono::minutes>(duration).count()); }
 
 } // namespace
 
@@ -37,19 +37,19 @@ QString SeatView::stateText() const
         return SeatText::tr("done");
     case State::Frozen:
         return SeatText::tr("paused by you");
-    case State::Gone:
+    case State::Offline:
         if (isDone)
             return SeatText::tr("done, offline");
         return minutes > 0 ? SeatText::tr("offline for %1 min").arg(minutes) : SeatText::tr("offline");
-    case State::Elsewhere:
+    case State::InOtherExercise:
         return SeatText::tr("another exercise");
-    case State::Hindered:
+    case State::Blocked:
         return SeatText::tr("has not opened it");
     }
     return {};
 }
 
-QString SeatView::spoken() const
+QString SeatView::accessibleText() const
 {
     QStringList parts{SeatText::tr("seat %1").arg(number), name};
     if (steps > 0 && step >= 0)
@@ -60,97 +60,97 @@ QString SeatView::spoken() const
     return parts.join(QStringLiteral(", "));
 }
 
-QString hindranceText(const classroom::Seat& seat, const classroom::Task& task, Time now)
+QString blockerText(const classroom::Seat& seat, const classroom::ClassTask& task, Time now)
 {
-    using enum classroom::Hindrance;
-    constexpr std::chrono::seconds opensWithin{10};
-    if (!seat.isHere)
+    using enum classroom::TaskBlocker;
+    constexpr std::chrono::seconds openGracePeriod{10};
+    if (!seat.isConnected)
         return {};
-    if (seat.hindrance == Missing)
+    if (seat.taskBlocker == LabMissing)
         return SeatText::tr("does not have this exercise");
-    if (seat.hindrance == Broken)
+    if (seat.taskBlocker == LoadFailed)
         return SeatText::tr("could not load this exercise");
-    const bool lacksIt = !seat.standingIn(task.lab);
-    if (lacksIt && task.isOwn && !seat.takesLabs)
+    const bool hasNeverOpened = !seat.effectiveProgressIn(task.lab);
+    if (hasNeverOpened && task.isTeachersOwnLab && !seat.canDownloadLabs)
         return SeatText::tr("older HA Lab, cannot receive it");
-    if (now - seat.taskAt < opensWithin)
+    if (now - seat.taskAssignedAt < openGracePeriod)
         return {};
-    if (seat.hindrance != None)
-        return seat.hindrance == Asked ? SeatText::tr("has not agreed to open it")
-                                       : SeatText::tr("is still loading it");
-    if (!lacksIt)
+    if (seat.taskBlocker != None)
+        return seat.taskBlocker == AwaitingConfirmation ? SeatText::tr("has not agreed to open it")
+                                                        : SeatText::tr("is still loading it");
+    if (!hasNeverOpened)
         return {};
-    return seat.takesLabs ? SeatText::tr("no reason is known") : SeatText::tr("older HA Lab, may not have it");
+    return seat.canDownloadLabs ? SeatText::tr("no reason is known") : SeatText::tr("older HA Lab, may not have it");
 }
 
-SeatView seatViewOf(const classroom::Seat& seat, const classroom::Task& task, const Lessons& lessons, Time now)
+SeatView seatViewOf(const classroom::Seat& seat, const classroom::ClassTask& task, const LessonCache& lessons, Time now)
 {
-    const auto& lesson = lessons.of(task.lab);
-    const auto* standing = seat.standingIn(task.lab);
-    const bool isDone = standing && standing->isDone();
-    const bool isElsewhere = !seat.progress.lab.empty() && seat.progress.lab != task.lab;
-    const auto& progress = standing && (isDone || !isElsewhere) ? *standing : seat.progress;
-    const auto hindrance = isDone ? QString() : hindranceText(seat, task, now);
+    const auto& lesson = lessons.lessonFor(task.lab);
+    const auto* taskProgress = seat.effectiveProgressIn(task.lab);
+    const bool isDone = taskProgress && taskProgress->isDone();
+    const bool isInOtherExercise = !seat.progress.lab.empty() && seat.progress.lab != task.lab;
+    const auto& progress = taskProgress && (isDone || !isInOtherExercise) ? *taskProgress : seat.progress;
+    const auto blocker = isDone ? QString() : blockerText(seat, task, now);
     SeatView view{.number = seat.number,
-        .name = shownLine(seat.name),
+        .name = sanitizeLine(seat.name),
         .points = progress.points,
         .step = progress.step,
-        .steps = progress.steps,
+        .steps = progress.stepCount,
         .isDone = isDone,
-        .isCounted = progress.lab == task.lab && progress.step >= 0};
+        .isInClassExercise = progress.lab == task.lab && progress.step >= 0};
     const auto stuck = seat.stuckFor(now);
-    if (!seat.isHere) {
-        view.state = SeatView::State::Gone;
-        view.minutes = minutesOf(now - seat.heardAt);
-    } else if (!hindrance.isEmpty()) {
-        view.state = SeatView::State::Hindered;
+    if (!seat.isConnected) {
+        view.state = SeatView::State::Offline;
+        view.minutes = minutesOf(now - seat.lastContactAt);
+    } else if (!blocker.isEmpty()) {
+        view.state = SeatView::State::Blocked;
     } else if (seat.isFrozen) {
         view.state = SeatView::State::Frozen;
     } else if (isDone) {
         view.state = SeatView::State::Done;
-    } else if (isElsewhere) {
-        view.state = SeatView::State::Elsewhere;
+    } else if (isInOtherExercise) {
+        view.state = SeatView::State::InOtherExercise;
     } else if (stuck > Duration::zero()) {
         view.state = SeatView::State::Stuck;
         view.minutes = minutesOf(stuck);
     }
-    view.title = !hindrance.isEmpty()         ? hindrance
-        : isElsewhere && isDone               ? SeatText::tr("now: %1").arg(lessons.of(seat.progress.lab).title)
-        : isElsewhere                         ? lessons.of(progress.lab).title
+    view.title = !blocker.isEmpty()           ? blocker
+        : isInOtherExercise && isDone         ? SeatText::tr("now: %1").arg(lessons.lessonFor(seat.progress.lab).title)
+        : isInOtherExercise                   ? lessons.lessonFor(progress.lab).title
         : progress.isDone()                   ? QString()
         : progress.step < 0                   ? SeatText::tr("starting…")
         : progress.step < lesson.steps.size() ? lesson.steps[progress.step].title
                                               : SeatText::tr("step %1").arg(progress.step + 1);
-    const auto count = std::min<std::size_t>(latelyMax, seat.notes.size());
-    for (auto note = seat.notes.end() - std::ptrdiff_t(count); note != seat.notes.end(); ++note)
-        view.lately << noteText(*note, lessons);
+    const auto count = std::min<std::size_t>(recentActivityMax, seat.activityLog.size());
+    for (auto note = seat.activityLog.end() - std::ptrdiff_t(count); note != seat.activityLog.end(); ++note)
+        view.recentActivity << formatActivity(*note, lessons);
     return view;
 }
 
-QString noteText(const classroom::Note& note, const Lessons& lessons)
+QString formatActivity(const classroom::SeatActivity& note, const LessonCache& lessons)
 {
-    using Kind = classroom::Note::Kind;
-    const auto& lesson = lessons.of(note.lab);
+    using Kind = classroom::SeatActivity::Kind;
+    const auto& lesson = lessons.lessonFor(note.lab);
     const auto value = answerText(lesson, note.question, note.value);
     switch (note.kind) {
     case Kind::Joined:
         return SeatText::tr("Joined");
-    case Kind::Gone:
+    case Kind::Disconnected:
         return SeatText::tr("Lost the connection");
-    case Kind::Back:
+    case Kind::Reconnected:
         return SeatText::tr("Reconnected");
-    case Kind::Step:
+    case Kind::StepReached:
         return SeatText::tr("Started step %1: %2").arg(note.step + 1).arg(lesson.steps.value(note.step).title);
-    case Kind::Right:
+    case Kind::AnsweredRight:
         return SeatText::tr("Answered “%1”: right").arg(value);
-    case Kind::Wrong:
+    case Kind::AnsweredWrong:
         return isPrediction(lesson, note.question) ? SeatText::tr("Predicted “%1”").arg(value)
                                                    : SeatText::tr("Answered “%1”: wrong").arg(value);
-    case Kind::Hint:
+    case Kind::HintTaken:
         return SeatText::tr("Used a hint");
     case Kind::HintSent:
-        return SeatText::tr("You sent a hint: %1").arg(shownLine(note.value));
-    case Kind::Done:
+        return SeatText::tr("You sent a hint: %1").arg(sanitizeLine(note.value));
+    case Kind::ExerciseDone:
         return SeatText::tr("Finished the exercise");
     }
     return {};

@@ -13,7 +13,7 @@ namespace halab::app {
 struct SeatView {
     /// Frozen means paused by the teacher. Blocked means that the student has not been able to open the class's
     /// exercise.
-    enum class State { Working, Stuck, Done, Frozen, Gone, Elsewhere, Hindered };
+    enum class State { Working, Stuck, Done, Frozen, Offline, InOtherExercise, Blocked };
 
     int number = 0;
     QString name = {};
@@ -21,24 +21,25 @@ struct SeatView {
     QString title = {}; ///< Title of the current step, or a status text if that does not apply.
     State state = State::Working;
     int minutes = 0; ///< How long the student has been stuck or offline.
-    QStringList lately = {}; ///< The student's last three actions.
+    QStringList recentActivity = {}; ///< The student's last three actions.
     bool isDone = false; ///< The student has finished the class's exercise, regardless of `state`.
-    bool isCounted = false; ///< `step` and `points` refer to the class's exercise.
+    bool isInClassExercise = false; ///< `step` and `points` refer to the class's exercise.
 
     bool operator==(const SeatView&) const = default;
-    bool needsHelp() const { return state == State::Stuck || state == State::Hindered; }
+    bool needsHelp() const { return state == State::Stuck || state == State::Blocked; }
     QString stateText() const; ///< Returns a text such as "stuck for 6 min", or an empty string for State::Working.
     /// Returns a text for screen readers, such as "seat 9, Anna, step 3 of 4, 70 points, stuck for 6 min".
-    QString spoken() const;
+    QString accessibleText() const;
 };
 
-SeatView seatViewOf(const classroom::Seat& seat, const classroom::Task& task, const Lessons& lessons, Time now);
+SeatView seatViewOf(
+    const classroom::Seat& seat, const classroom::ClassTask& task, const LessonCache& lessons, Time now);
 
 /// Returns why a connected student has not opened the class's exercise. Returns an empty string if they have, or may be
 /// about to.
-QString hindranceText(const classroom::Seat& seat, const classroom::Task& task, Time now);
+QString blockerText(const classroom::Seat& seat, const classroom::ClassTask& task, Time now);
 
 /// Formats one entry of a student's activity log with the texts of its exercise, without the timestamp.
-QString noteText(const classroom::Note& note, const Lessons& lessons);
+QString formatActivity(const classroom::SeatActivity& note, const LessonCache& lessons);
 
 } // namespace halab::app

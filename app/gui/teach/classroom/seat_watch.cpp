@@ -21,9 +21,9 @@ SeatWatch::SeatWatch(QWidget* parent)
     , m_state(new WrapLabel(this))
     , m_back(new QPushButton(tr("Back to the class"), this))
     , m_lab(new QStackedWidget(this))
-    , m_picture(new TopologyView(m_lab))
+    , m_topology(new TopologyView(m_lab))
     , m_table(new NodeTable(m_lab))
-    , m_said(new WrapLabel(this))
+    , m_narrationLabel(new WrapLabel(this))
     , m_checks(new WrapLabel(this))
 {
     setObjectName(QStringLiteral("seatWatch"));
@@ -32,10 +32,10 @@ SeatWatch::SeatWatch(QWidget* parent)
     m_state->setObjectName(QStringLiteral("watchState"));
     m_state->setProperty("role", "muted");
     m_back->setObjectName(QStringLiteral("endWatch"));
-    m_said->setObjectName(QStringLiteral("watchedSentence"));
+    m_narrationLabel->setObjectName(QStringLiteral("watchedSentence"));
     m_checks->setObjectName(QStringLiteral("watchedChecks"));
     m_checks->setProperty("role", "muted");
-    for (auto* label : {m_state, m_said, m_checks})
+    for (auto* label : {m_state, m_narrationLabel, m_checks})
         label->setTextFormat(Qt::PlainText);
     auto* names = new QVBoxLayout;
     names->setSpacing(2);
@@ -49,15 +49,15 @@ SeatWatch::SeatWatch(QWidget* parent)
     auto* inside = new QVBoxLayout(frame);
     inside->setContentsMargins(4, 4, 4, 10);
     inside->setSpacing(8);
-    m_picture->setReadOnly(true);
-    m_lab->addWidget(m_picture);
+    m_topology->setReadOnly(true);
+    m_lab->addWidget(m_topology);
     for (const int column : {NodeModel::Peers, NodeModel::Alerts, NodeModel::Silences})
         m_table->setColumnHidden(column, true); // the preview lacks this data
     m_lab->addWidget(m_table);
     inside->addWidget(m_lab, 1);
     auto* texts = new QVBoxLayout;
     texts->setContentsMargins(12, 0, 12, 0);
-    texts->addWidget(m_said);
+    texts->addWidget(m_narrationLabel);
     texts->addWidget(m_checks);
     inside->addLayout(texts);
     auto* column = new QVBoxLayout(this);
@@ -66,63 +66,63 @@ SeatWatch::SeatWatch(QWidget* parent)
     column->addLayout(head);
     column->addWidget(frame, 1);
     setFocusProxy(m_back); // the topology view may be hidden
-    connect(m_back, &QPushButton::clicked, this, &SeatWatch::closeWanted);
-    connect(m_picture, &TopologyView::nodeSelected, this, &SeatWatch::choose);
-    connect(m_picture, &TopologyView::clusterSelected, this, [this] { choose({}); });
-    connect(m_table, &NodeTable::clusterSelected, this, &SeatWatch::closeWanted);
+    connect(m_back, &QPushButton::clicked, this, &SeatWatch::closeRequested);
+    connect(m_topology, &TopologyView::nodeSelected, this, &SeatWatch::selectNode);
+    connect(m_topology, &TopologyView::clusterSelected, this, [this] { selectNode({}); });
+    connect(m_table, &NodeTable::clusterSelected, this, &SeatWatch::closeRequested);
 }
 
-void SeatWatch::choose(const QString& node) { m_picture->setSelected(node); }
+void SeatWatch::selectNode(const QString& node) { m_topology->setSelectedNode(node); }
 
 void SeatWatch::setTable(bool on) { m_lab->setCurrentIndex(on ? 1 : 0); }
 
-QString SeatWatch::stateOf(const classroom::Roster& roster, const SeatView& seat) const
+QString SeatWatch::statusText(const classroom::Roster& roster, const SeatView& seat) const
 {
-    if (seat.state == SeatView::State::Gone)
+    if (seat.state == SeatView::State::Offline)
         return seat.stateText();
     if (roster.cannotBeWatched())
         return tr("This student's HA Lab is too old to be watched. A newer version is needed.");
-    const auto& picture = roster.picture();
-    if (!picture)
+    const auto& preview = roster.labPreview();
+    if (!preview)
         return tr("Waiting for the picture…");
-    if (picture->nodes.empty())
+    if (preview->nodes.empty())
         return tr("This student has no lab open.");
-    constexpr int minute = 60, two = 2, ten = 10;
+    constexpr int minute = 60, digits = 2, base = 10;
     const auto time = QStringLiteral("%1:%2")
-                          .arg(picture->seconds / minute, two, ten, QLatin1Char('0'))
-                          .arg(picture->seconds % minute, two, ten, QLatin1Char('0'));
-    const auto when = picture->isPaused ? tr("%1, paused").arg(time) : time;
+                          .arg(preview->elapsedSeconds / minute, digits, base, QLatin1Char('0'))
+                          .arg(preview->elapsedSeconds % minute, digits, base, QLatin1Char('0'));
+    const auto when = preview->isPaused ? tr("%1, paused").arg(time) : time;
     return tr("This student's lab at %1. “You” means the student. You cannot change anything here.").arg(when);
 }
 
 void SeatWatch::show(const classroom::Roster& roster, const SeatView& seat)
 {
     m_name->setText(tr("Seat %1, %2").arg(seat.number).arg(seat.name));
-    m_state->setText(stateOf(roster, seat));
-    showLab(roster.picture().value_or(classroom::Picture()));
+    m_state->setText(statusText(roster, seat));
+    showLab(roster.labPreview().value_or(classroom::LabPreview()));
 }
 
-void SeatWatch::showLab(const classroom::Picture& picture)
+void SeatWatch::showLab(const classroom::LabPreview& preview)
 {
-    m_lab->setVisible(!picture.nodes.empty());
-    if (picture == m_shown)
+    m_lab->setVisible(!preview.nodes.empty());
+    if (preview == m_shownPreview)
         return;
-    m_shown = picture;
-    const auto snapshot = snapshotOf(picture);
-    if (picture.nodes.empty())
-        m_picture->clear();
+    m_shownPreview = preview;
+    const auto snapshot = snapshotFromPreview(preview);
+    if (preview.nodes.empty())
+        m_topology->clear();
     else
-        m_picture->showSnapshot(snapshot);
+        m_topology->showSnapshot(snapshot);
     m_table->showSnapshot(snapshot);
-    m_said->setText(shownText(picture.said));
-    m_said->setVisible(!picture.said.empty());
+    m_narrationLabel->setText(sanitizeText(preview.lastMessage));
+    m_narrationLabel->setVisible(!preview.lastMessage.empty());
     QStringList lines;
-    for (const auto& check : picture.checks) {
+    for (const auto& check : preview.checks) {
         const auto mark = check.verdict == "pass" ? QStringLiteral("✓")
             : check.verdict == "fail"             ? QStringLiteral("✗")
                                                   : QStringLiteral("–");
-        const auto text = shownLine(check.text);
-        lines << mark + u' ' + shownLine(check.title) + (text.isEmpty() ? QString() : QStringLiteral(": ") + text);
+        const auto text = sanitizeLine(check.text);
+        lines << mark + u' ' + sanitizeLine(check.title) + (text.isEmpty() ? QString() : QStringLiteral(": ") + text);
     }
     m_checks->setText(lines.join(u'\n'));
     m_checks->setVisible(!lines.isEmpty());

@@ -27,24 +27,24 @@ public:
     void show(const classroom::Roster& roster, const SeatView& seat);
     using QWidget::show;
     void setTable(bool on); ///< Switches between the topology view and its accessible table equivalent.
-    TopologyView* picture() const { return m_picture; }
+    TopologyView* topology() const { return m_topology; }
 
 Q_SIGNALS:
-    void closeWanted();
+    void closeRequested();
 
 private:
-    QString stateOf(const classroom::Roster& roster, const SeatView& seat) const;
-    void showLab(const classroom::Picture& picture);
-    void choose(const QString& node);
+    QString statusText(const classroom::Roster& roster, const SeatView& seat) const;
+    void showLab(const classroom::LabPreview& preview);
+    void selectNode(const QString& node);
 
-    classroom::Picture m_shown;
+    classroom::LabPreview m_shownPreview;
     ElidedLabel* m_name;
     WrapLabel* m_state;
     QPushButton* m_back;
     QStackedWidget* m_lab;
-    TopologyView* m_picture;
+    TopologyView* m_topology;
     NodeTable* m_table;
-    WrapLabel* m_said;
+    WrapLabel* m_narrationLabel;
     WrapLabel* m_checks;
 };
 

@@ -6,13 +6,13 @@
 namespace halab::app {
 
 /// A segmented bar that shows how many students are at each step. A segment's width reflects its share of the class.
-class StepSpread : public QWidget {
+class StepDistributionBar : public QWidget {
     Q_OBJECT
 
 public:
-    explicit StepSpread(QWidget* parent = nullptr);
+    explicit StepDistributionBar(QWidget* parent = nullptr);
     /// Sets the title and the number of students for each step. The last entry stands for "Done".
-    void set(const QStringList& steps, const QList<int>& seats);
+    void setCounts(const QStringList& steps, const QList<int>& counts);
 
     QSize sizeHint() const override;
 
@@ -21,7 +21,7 @@ protected:
 
 private:
     QStringList m_steps;
-    QList<int> m_seats;
+    QList<int> m_counts;
 };
 
 } // namespace halab::app

@@ -9,33 +9,34 @@ namespace {
 
 /// Returns the own-lab ID of a teacher's lab that was not sent, or an empty string for any other task. Such a lab is
 /// handed out as a folder and matched by name.
-QString ownIdOfUnsent(const classroom::Task& task)
+QString ownIdOfUnsent(const classroom::ClassTask& task)
 {
-    const bool isUnsent = task.isOwn && task.digest.empty();
-    return isUnsent ? ownLabId(QString::fromStdString(task.lab).section(u'.', 1)) : QString();
+    const bool isUnsent = task.isTeachersOwnLab && task.labDigest.empty();
+    return isUnsent ? userLabId(QString::fromStdString(task.lab).section(u'.', 1)) : QString();
 }
 
 } // namespace
 
 QString taskNameOf(const LabInfo& lab)
 {
-    const bool isListed = lab.origin != LabInfo::Origin::Elsewhere;
-    const auto name = isListed ? lab.id : QStringLiteral("opened.") + ownLabId(lab.folder).section(u'.', 1);
+    const bool isListed = lab.origin != LabInfo::Origin::Unlisted;
+    const auto name = isListed ? lab.id : QStringLiteral("opened.") + userLabId(lab.folder).section(u'.', 1);
     return name.left(qsizetype(classroom::idBytesMax));
 }
 
-std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::Task& task)
+std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::ClassTask& task)
 {
-    const auto id = task.isOwn ? ownIdOfUnsent(task) : QString::fromStdString(task.lab);
+    const auto id = task.isTeachersOwnLab ? ownIdOfUnsent(task) : QString::fromStdString(task.lab);
     const auto lab = list.find(id);
     return lab && lab->id == id ? lab : std::nullopt;
 }
 
-std::string reportedName(const LabList& list, const classroom::Task& task, const QString& folder, const std::string& id)
+std::string reportedName(
+    const LabList& list, const classroom::ClassTask& task, const QString& folder, const std::string& id)
 {
-    if (const auto lab = list.inFolder(folder); lab && lab->origin == LabInfo::Origin::Class)
-        return lab->id.mid(LabList::sentId({}).size()).toStdString();
-    return ownLabId(folder) == ownIdOfUnsent(task) ? task.lab : id;
+    if (const auto lab = list.findByFolder(folder); lab && lab->origin == LabInfo::Origin::Class)
+        return lab->id.mid(LabList::classLabId({}).size()).toStdString();
+    return userLabId(folder) == ownIdOfUnsent(task) ? task.lab : id;
 }
 
 } // namespace halab::app

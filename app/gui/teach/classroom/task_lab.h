@@ -16,11 +16,11 @@ class LabList;
 QString taskNameOf(const LabInfo& lab);
 
 /// Returns the student's installed lab for `task`, or std::nullopt if it has to come from the class.
-std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::Task& task);
+std::optional<LabInfo> installedLabFor(const LabList& list, const classroom::ClassTask& task);
 
 /// Returns the name under which the student's lab in `folder` is reported to the class. `id` is the ID in the lab's own
 /// file.
 std::string reportedName(
-    const LabList& list, const classroom::Task& task, const QString& folder, const std::string& id);
+    const LabList& list, const classroom::ClassTask& task, const QString& folder, const std::string& id);
 
 } // namespace halab::app

@@ -22,9 +22,9 @@ namespace {
 
 // All sizes refer to a 1920 × 1080 projector, on which 36-pixel text is readable from the last row.
 constexpr double wallWidth = 1920, wallHeight = 1080;
-constexpr int smallLetters = 38, timeHeight = 14;
+constexpr int smallFontPixels = 38, timeBarHeight = 14;
 
-void setWallLetters(QWidget& label, QFont font, double pixels)
+void setFontPixelSize(QWidget& label, QFont font, double pixels)
 {
     font.setPixelSize(std::max(8, int(pixels)));
     label.setFont(font);
@@ -32,38 +32,38 @@ void setWallLetters(QWidget& label, QFont font, double pixels)
 
 } // namespace
 
-WallView::WallView(ClassDesk& desk, QWidget* parent)
+WallView::WallView(ClassHost& classHost, QWidget* parent)
     : QWidget(parent)
-    , m_desk(desk)
+    , m_classHost(classHost)
     , m_course(new ElidedLabel(this))
     , m_clock(new QLabel(this))
-    , m_lead(new QLabel(this))
+    , m_titleCaption(new QLabel(this))
     , m_title(new WrapLabel(this))
-    , m_until(new QLabel(this))
-    , m_next(new ElidedLabel(this))
+    , m_endTimeLabel(new QLabel(this))
+    , m_nextItemLabel(new ElidedLabel(this))
 {
     setObjectName(QStringLiteral("classWall"));
     setWindowTitle(tr("Join the class"));
     auto* column = new QVBoxLayout(this);
     column->setSizeConstraint(QLayout::SetNoConstraint); // the font sizes follow the screen size
-    auto* head = new QHBoxLayout;
-    head->addWidget(m_course, 1);
-    head->addWidget(m_clock);
-    column->addLayout(head);
+    auto* header = new QHBoxLayout;
+    header->addWidget(m_course, 1);
+    header->addWidget(m_clock);
+    column->addLayout(header);
     column->addStretch(2);
-    for (auto* label : std::initializer_list<QLabel*>{m_lead, m_title, m_until, m_next})
+    for (auto* label : std::initializer_list<QLabel*>{m_titleCaption, m_title, m_endTimeLabel, m_nextItemLabel})
         column->addWidget(label);
     column->addStretch(3);
     column->addWidget(makeInvitation());
     m_clock->setObjectName(QStringLiteral("wallClock"));
     m_title->setObjectName(QStringLiteral("wallTitle"));
-    m_until->setObjectName(QStringLiteral("wallUntil"));
-    for (auto* label : std::initializer_list<QLabel*>{m_course, m_lead, m_next})
+    m_endTimeLabel->setObjectName(QStringLiteral("wallUntil"));
+    for (auto* label : std::initializer_list<QLabel*>{m_course, m_titleCaption, m_nextItemLabel})
         label->setProperty("role", "muted");
-    connect(&desk, &ClassDesk::changed, this, &WallView::refresh);
-    connect(&desk, &ClassDesk::planChanged, this, &WallView::refresh);
+    connect(&classHost, &ClassHost::changed, this, &WallView::refresh);
+    connect(&classHost, &ClassHost::planChanged, this, &WallView::refresh);
     connect(&Theme::instance(), &Theme::changed, this, [this] {
-        arrange();
+        updateLayout();
         update();
     });
     refresh();
@@ -71,37 +71,37 @@ WallView::WallView(ClassDesk& desk, QWidget* parent)
 
 QFrame* WallView::makeInvitation()
 {
-    m_card = new QFrame(this);
-    m_card->setProperty("card", "soft");
-    m_join = new QLabel(tr("Join the class"), m_card);
-    m_address = new QLabel(m_card);
+    m_invitationCard = new QFrame(this);
+    m_invitationCard->setProperty("card", "soft");
+    m_joinHeading = new QLabel(tr("Join the class"), m_invitationCard);
+    m_address = new QLabel(m_invitationCard);
     m_address->setObjectName(QStringLiteral("wallAddress"));
-    m_how = new WrapLabel(m_card);
-    m_code = new QLabel(m_card);
-    m_code->setObjectName(QStringLiteral("wallCode"));
-    m_code->setAlignment(Qt::AlignRight);
-    m_count = new QLabel(m_card);
-    m_count->setObjectName(QStringLiteral("wallCount"));
-    m_count->setAlignment(Qt::AlignRight);
-    auto* row = new QHBoxLayout(m_card);
+    m_joinInstructions = new WrapLabel(m_invitationCard);
+    m_joinCode = new QLabel(m_invitationCard);
+    m_joinCode->setObjectName(QStringLiteral("wallCode"));
+    m_joinCode->setAlignment(Qt::AlignRight);
+    m_studentCountLabel = new QLabel(m_invitationCard);
+    m_studentCountLabel->setObjectName(QStringLiteral("wallCount"));
+    m_studentCountLabel->setAlignment(Qt::AlignRight);
+    auto* row = new QHBoxLayout(m_invitationCard);
     auto* left = new QVBoxLayout;
-    left->addWidget(m_join);
+    left->addWidget(m_joinHeading);
     left->addWidget(m_address);
-    left->addWidget(m_how);
+    left->addWidget(m_joinInstructions);
     left->addStretch(1);
     auto* right = new QVBoxLayout;
-    right->addWidget(m_code);
-    right->addWidget(m_count);
+    right->addWidget(m_joinCode);
+    right->addWidget(m_studentCountLabel);
     row->addLayout(left, 1);
     row->addLayout(right);
-    return m_card;
+    return m_invitationCard;
 }
 
 void WallView::open(const QWidget& window)
 {
-    const auto* other = otherScreen(window.screen());
-    fillScreen(*this, other ? other : window.screen());
-    if (other)
+    const auto* projectorScreen = otherScreen(window.screen());
+    showFullScreenOn(*this, projectorScreen ? projectorScreen : window.screen());
+    if (projectorScreen)
         return raise(); // leave the focus in the teacher's window
     raise();
     activateWindow();
@@ -110,56 +110,58 @@ void WallView::open(const QWidget& window)
 
 void WallView::refresh()
 {
-    if (!m_desk.isOpen())
+    if (!m_classHost.isOpen())
         return;
     const auto now = QDateTime::currentDateTime();
-    const auto day = nowAndNext(m_desk, now);
-    const auto& seats = m_desk.roster().seats();
-    const auto address = m_desk.address();
-    m_course->setText(m_desk.plan().course.isEmpty() ? tr("HA Lab") : shownLine(m_desk.plan().course));
+    const auto day = nowAndNext(m_classHost, now);
+    const auto& seats = m_classHost.roster().seats();
+    const auto address = m_classHost.address();
+    m_course->setText(m_classHost.plan().course.isEmpty() ? tr("HA Lab") : sanitizeLine(m_classHost.plan().course));
     m_clock->setText(now.time().toString(QStringLiteral("HH:mm")));
-    const auto* lab = m_desk.lessons().info(m_desk.roster().task().lab);
+    const auto* lab = m_classHost.lessons().info(m_classHost.roster().task().lab);
     // their titles already say what they are
-    m_lead->setText(day.isBreak || (lab && lab->isChallenge) ? QString() : tr("Exercise"));
+    m_titleCaption->setText(day.isBreak || (lab && lab->isChallenge) ? QString() : tr("Exercise"));
     m_title->setText(day.title);
-    m_until->setText(day.until);
-    m_next->setText(day.next);
-    m_address->setText(m_desk.url().isEmpty() ? shownLine(address.toString()) : m_desk.url());
-    m_how->setText(m_desk.url().isEmpty() ? tr("In HA Lab, choose Class, Join a class…")
-                                          : tr("Open this address in a browser, or enter the code in HA Lab."));
-    const auto code = QString::fromStdString(classroom::codeOf(address));
-    m_code->setText(code);
-    m_code->setVisible(!code.isEmpty());
-    m_count->setText(
-        tr("Joined: %1").arg(std::ranges::count_if(seats, [](const auto& entry) { return entry.second.isHere; })));
-    if (std::exchange(m_share, day.share) != day.share)
+    m_endTimeLabel->setText(day.until);
+    m_nextItemLabel->setText(day.next);
+    m_address->setText(m_classHost.url().isEmpty() ? sanitizeLine(address.toString()) : m_classHost.url());
+    m_joinInstructions->setText(m_classHost.url().isEmpty()
+            ? tr("In HA Lab, choose Class, Join a class…")
+            : tr("Open this address in a browser, or enter the code in HA Lab."));
+    const auto code = QString::fromStdString(classroom::joinCodeOf(address));
+    m_joinCode->setText(code);
+    m_joinCode->setVisible(!code.isEmpty());
+    m_studentCountLabel->setText(
+        tr("Joined: %1").arg(std::ranges::count_if(seats, [](const auto& entry) { return entry.second.isConnected; })));
+    if (std::exchange(m_elapsedFraction, day.elapsedFraction) != day.elapsedFraction)
         update();
 }
 
-void WallView::arrange()
+void WallView::updateLayout()
 {
     const double unit = std::min(width() / wallWidth, height() / wallHeight);
-    const auto sized = [unit](int dots) { return int(dots * unit); };
-    layout()->setContentsMargins(sized(90), sized(50), sized(90), sized(70));
-    layout()->setSpacing(sized(14));
-    m_card->layout()->setContentsMargins(sized(50), sized(36), sized(50), sized(36));
-    m_card->layout()->setSpacing(sized(40));
-    for (auto* label : std::initializer_list<QWidget*>{m_course, m_lead, m_how, m_count})
-        setWallLetters(*label, Theme::font(), smallLetters * unit);
-    setWallLetters(*m_clock, Theme::font(1, QFont::DemiBold), 92 * unit);
-    setWallLetters(*m_title, Theme::font(1, QFont::Bold), 96 * unit);
-    setWallLetters(*m_until, Theme::font(1, QFont::DemiBold), 60 * unit);
-    setWallLetters(*m_next, Theme::font(), 44 * unit);
-    setWallLetters(*m_join, Theme::font(1, QFont::DemiBold), 52 * unit);
-    constexpr int usualCode = 9; // length of the join code with the default port
-    setWallLetters(*m_address, Theme::font(1, QFont::DemiBold), 56 * unit);
-    setWallLetters(*m_code, Theme::mono(), (m_code->text().size() > usualCode ? 76 : 116) * unit);
+    const auto scaled = [unit](int pixels) { return int(pixels * unit); };
+    layout()->setContentsMargins(scaled(90), scaled(50), scaled(90), scaled(70));
+    layout()->setSpacing(scaled(14));
+    m_invitationCard->layout()->setContentsMargins(scaled(50), scaled(36), scaled(50), scaled(36));
+    m_invitationCard->layout()->setSpacing(scaled(40));
+    for (auto* label :
+        std::initializer_list<QWidget*>{m_course, m_titleCaption, m_joinInstructions, m_studentCountLabel})
+        setFontPixelSize(*label, Theme::font(), smallFontPixels * unit);
+    setFontPixelSize(*m_clock, Theme::font(1, QFont::DemiBold), 92 * unit);
+    setFontPixelSize(*m_title, Theme::font(1, QFont::Bold), 96 * unit);
+    setFontPixelSize(*m_endTimeLabel, Theme::font(1, QFont::DemiBold), 60 * unit);
+    setFontPixelSize(*m_nextItemLabel, Theme::font(), 44 * unit);
+    setFontPixelSize(*m_joinHeading, Theme::font(1, QFont::DemiBold), 52 * unit);
+    constexpr int defaultCodeLength = 9; // length of the join code with the default port
+    setFontPixelSize(*m_address, Theme::font(1, QFont::DemiBold), 56 * unit);
+    setFontPixelSize(*m_joinCode, Theme::mono(), (m_joinCode->text().size() > defaultCodeLength ? 76 : 116) * unit);
 }
 
 void WallView::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
 /// Draws the elapsed part of the planned time as a bar along the top edge.
@@ -168,9 +170,10 @@ void WallView::paintEvent(QPaintEvent* /*event*/)
     const auto& colors = Theme::instance().colors();
     QPainter painter(this);
     painter.fillRect(rect(), colors.panel);
-    const int high = std::max(4, int(timeHeight * height() / wallHeight));
-    painter.fillRect(0, 0, width(), high, colors.accentSoft);
-    painter.fillRect(0, 0, int(width() * m_share), high, m_share >= 1 ? colors.pending : colors.accent);
+    const int barHeight = std::max(4, int(timeBarHeight * height() / wallHeight));
+    painter.fillRect(0, 0, width(), barHeight, colors.accentSoft);
+    painter.fillRect(
+        0, 0, int(width() * m_elapsedFraction), barHeight, m_elapsedFraction >= 1 ? colors.pending : colors.accent);
 }
 
 void WallView::closeEvent(QCloseEvent* event)
@@ -184,7 +187,7 @@ void WallView::keyPressEvent(QKeyEvent* event)
     if (event->key() == Qt::Key_Escape || event->key() == Qt::Key_F5)
         close();
     else if (event->key() == Qt::Key_T)
-        Q_EMIT themeWanted();
+        Q_EMIT themeToggleRequested();
     else
         QWidget::keyPressEvent(event);
 }

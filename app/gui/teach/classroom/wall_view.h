@@ -10,7 +10,7 @@ class QFrame;
 
 namespace halab::app {
 
-class ClassDesk;
+class ClassHost;
 class ElidedLabel;
 class WrapLabel;
 
@@ -18,13 +18,13 @@ class WallView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit WallView(ClassDesk& desk, QWidget* parent = nullptr);
+    explicit WallView(ClassHost& classHost, QWidget* parent = nullptr);
 
     /// Shows the view on a screen other than that of `window` if there is one, and otherwise on top of `window`.
     void open(const QWidget& window);
 
 Q_SIGNALS:
-    void themeWanted();
+    void themeToggleRequested();
     void closed(); ///< Emitted when the user closes the view.
 
 protected:
@@ -36,22 +36,22 @@ protected:
 private:
     QFrame* makeInvitation();
     void refresh();
-    void arrange();
+    void updateLayout();
 
-    ClassDesk& m_desk;
+    ClassHost& m_classHost;
     ElidedLabel* m_course;
     QLabel* m_clock;
-    QLabel* m_lead;
+    QLabel* m_titleCaption;
     WrapLabel* m_title;
-    QLabel* m_until;
-    ElidedLabel* m_next;
-    QFrame* m_card = nullptr;
-    QLabel* m_join = nullptr;
+    QLabel* m_endTimeLabel;
+    ElidedLabel* m_nextItemLabel;
+    QFrame* m_invitationCard = nullptr;
+    QLabel* m_joinHeading = nullptr;
     QLabel* m_address = nullptr;
-    WrapLabel* m_how = nullptr;
-    QLabel* m_code = nullptr;
-    QLabel* m_count = nullptr;
-    double m_share = 0; ///< Elapsed part of the current item's planned time, from 0 to 1.
+    WrapLabel* m_joinInstructions = nullptr;
+    QLabel* m_joinCode = nullptr;
+    QLabel* m_studentCountLabel = nullptr;
+    double m_elapsedFraction = 0; ///< Elapsed part of the current item's planned time, from 0 to 1.
 };
 
 } // namespace halab::app

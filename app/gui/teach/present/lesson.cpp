@@ -14,69 +14,69 @@ namespace halab::app {
 
 namespace {
 
-const QString unknown = QStringLiteral("…");
+const QString unknownValueMark = QStringLiteral("…");
 
-QString withValues(const std::string& text, const lab::Exercise& exercise)
+QString fillLessonPlaceholders(const std::string& text, const lab::Exercise& exercise)
 {
-    static const QRegularExpression name(QStringLiteral("\\{\\{([^}]*)\\}\\}"));
-    QString filled = shownText(exercise.shown(text));
-    for (auto found = name.match(filled); found.hasMatch();) {
+    static const QRegularExpression placeholder(QStringLiteral("\\{\\{([^}]*)\\}\\}"));
+    QString filled = sanitizeText(exercise.shown(text));
+    for (auto found = placeholder.match(filled); found.hasMatch();) {
         const auto value = exercise.values.find(found.captured(1).toStdString());
-        const auto put = value == exercise.values.end() ? unknown : shownText(value->second);
-        filled.replace(found.capturedStart(), found.capturedLength(), put);
+        const auto replacement = value == exercise.values.end() ? unknownValueMark : sanitizeText(value->second);
+        filled.replace(found.capturedStart(), found.capturedLength(), replacement);
         // skip the value, which may contain its own placeholder
-        found = name.match(filled, found.capturedStart() + put.size());
+        found = placeholder.match(filled, found.capturedStart() + replacement.size());
     }
     return filled;
 }
 
 /// Returns `text` as plain sentences for a teacher to send, omitting those with values that are only known during a
 /// run.
-QString sendable(const std::string& text, const lab::Exercise& exercise)
+QString toSendableText(const std::string& text, const lab::Exercise& exercise)
 {
-    QStringList whole;
-    for (auto left = firstSentence(withoutMarks(withValues(text, exercise))); !left.first.isEmpty();
-         left = firstSentence(left.rest))
-        if (!left.first.contains(unknown))
-            whole << left.first;
-    return whole.join(u' ');
+    QStringList sentences;
+    for (auto remaining = splitFirstSentence(stripLabMarkdown(fillLessonPlaceholders(text, exercise)));
+         !remaining.first.isEmpty(); remaining = splitFirstSentence(remaining.rest))
+        if (!remaining.first.contains(unknownValueMark))
+            sentences << remaining.first;
+    return sentences.join(u' ');
 }
 
-QStringList textsOf(
+QStringList choiceTextsOf(
     const std::vector<std::string>& choices, const lab::Question& question, const lab::Exercise& exercise)
 {
     QStringList list;
     for (const auto& choice : choices)
-        list << shownLine(exercise.shown(question.textOf(choice)));
+        list << sanitizeLine(exercise.shown(question.choiceText(choice)));
     return list;
 }
 
 QMap<QString, QString> textsById(const lab::Question& question, const lab::Exercise& exercise)
 {
     QMap<QString, QString> texts;
-    for (const auto& [id, text] : question.texts)
-        texts[shownLine(id)] = shownLine(exercise.shown(text));
+    for (const auto& [id, text] : question.choiceTexts)
+        texts[sanitizeLine(id)] = sanitizeLine(exercise.shown(text));
     return texts;
 }
 
-Lesson::Step stepOf(const lab::Step& from, const lab::Exercise& exercise)
+Lesson::Step toLessonStep(const lab::Step& source, const lab::Exercise& exercise)
 {
     Lesson::Step step;
-    step.title = withValues(from.title, exercise);
-    step.asksFirst = !from.solve.empty() && from.solve.front().kind == lab::Action::Kind::Answer;
-    for (const auto& hint : from.hints)
-        if (const auto text = sendable(hint.say, exercise); !text.isEmpty())
+    step.title = fillLessonPlaceholders(source.title, exercise);
+    step.startsWithQuestion = !source.solve.empty() && source.solve.front().kind == lab::Action::Kind::Answer;
+    for (const auto& hint : source.hints)
+        if (const auto text = toSendableText(hint.say, exercise); !text.isEmpty())
             step.hints << text;
-    for (const auto& check : from.checks)
+    for (const auto& check : source.checks)
         for (const auto* const question : check.predicate->questions())
-            step.questions.append({.id = shownLine(question->id),
-                .ask = withValues(question->ask, exercise),
-                .name = withValues(check.title, exercise),
-                .choices = textsOf(question->choices, *question, exercise),
-                .texts = textsById(*question, exercise),
-                .right = textsOf(question->right, *question, exercise),
-                .why = sendable(check.pass, exercise),
-                .isPrediction = from.kind == "predict"});
+            step.questions.append({.id = sanitizeLine(question->id),
+                .prompt = fillLessonPlaceholders(question->prompt, exercise),
+                .name = fillLessonPlaceholders(check.title, exercise),
+                .choices = choiceTextsOf(question->choices, *question, exercise),
+                .choiceTexts = textsById(*question, exercise),
+                .correctAnswers = choiceTextsOf(question->correctChoices, *question, exercise),
+                .explanation = toSendableText(check.pass, exercise),
+                .isPrediction = source.kind == "predict"});
     return step;
 }
 
@@ -89,15 +89,15 @@ Lesson readLesson(const std::string& folder, const std::string& timing)
     Lesson lesson;
     if (!exercise)
         return lesson;
-    lab::translate(machine->host().disk(), Words::language(), *exercise);
-    lesson.id = shownLine(exercise->id);
-    lesson.title = shownLine(exercise->shown(exercise->title));
+    lab::translate(machine->host().disk(), I18n::language(), *exercise);
+    lesson.id = sanitizeLine(exercise->id);
+    lesson.title = sanitizeLine(exercise->shown(exercise->title));
     lesson.folder = QString::fromStdString(folder);
     lesson.minutes = exercise->minutes;
     for (const auto& line : exercise->narration)
-        lesson.narration.append({.key = shownText(line.say), .text = withValues(line.say, *exercise)});
+        lesson.narration.append({.key = sanitizeText(line.say), .text = fillLessonPlaceholders(line.say, *exercise)});
     for (const auto& step : exercise->steps)
-        lesson.steps.append(stepOf(step, *exercise));
+        lesson.steps.append(toLessonStep(step, *exercise));
     return lesson;
 }
 

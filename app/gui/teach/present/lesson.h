@@ -12,7 +12,7 @@ namespace halab::app {
 /// The static content of an exercise, for the teacher's windows. Placeholders in the texts are filled in for the chosen
 /// timing. Values that are only known during a run appear as "…".
 struct Lesson {
-    struct Line {
+    struct NarrationLine {
         QString key; ///< The original text from the exercise, with its placeholders.
         QString text;
     };
@@ -22,20 +22,20 @@ struct Lesson {
     /// Planned duration.
     int minutes = 0;
     struct Question {
-        QString id, ask, name;
+        QString id, prompt, name;
         QStringList choices; ///< Empty if the answer is a number.
-        QMap<QString, QString> texts; ///< Display texts of the choices that have an ID, keyed by that ID.
-        QStringList right; ///< Empty if the correct answer depends on the run.
-        QString why; ///< The feedback for the correct answer.
+        QMap<QString, QString> choiceTexts; ///< Display texts of the choices that have an ID, keyed by that ID.
+        QStringList correctAnswers; ///< Empty if the correct answer depends on the run.
+        QString explanation; ///< The feedback for the correct answer.
         bool isPrediction = false;
     };
     struct Step {
         QString title;
         QStringList hints;
         QList<Question> questions;
-        bool asksFirst = false; ///< The step's questions can be answered before any other action.
+        bool startsWithQuestion = false; ///< The step's questions can be answered before any other action.
     };
-    QList<Line> narration;
+    QList<NarrationLine> narration;
     QList<Step> steps;
 
     bool isEmpty() const { return id.isEmpty(); }

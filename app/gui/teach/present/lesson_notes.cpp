@@ -11,12 +11,12 @@ namespace halab::app {
 namespace {
 
 constexpr std::uint64_t bytesMax = 1024 * 1024;
-const QString heading = QStringLiteral("# "), quotedHeading = QStringLiteral("\\# ");
+const QString headingPrefix = QStringLiteral("# "), escapedHeadingPrefix = QStringLiteral("\\# ");
 
-LessonNotes::Parts readNotes(const QString& path)
+LessonNotes::Sections readNotes(const QString& path)
 {
     const auto text = readUserFile(path, bytesMax);
-    return text ? LessonNotes::partsOf(QString::fromStdString(*text)) : LessonNotes::Parts();
+    return text ? LessonNotes::parseMarkdown(QString::fromStdString(*text)) : LessonNotes::Sections();
 }
 
 /// Returns a safe file name for `labId`, which may come from an untrusted lab.
@@ -30,32 +30,32 @@ QString notesFileName(const QString& labId)
 
 } // namespace
 
-LessonNotes::Parts LessonNotes::partsOf(const QString& markdown)
+LessonNotes::Sections LessonNotes::parseMarkdown(const QString& markdown)
 {
-    Parts parts;
+    Sections sections;
     QString moment;
     for (auto line : markdown.split(u'\n')) {
-        if (line.startsWith(heading)) {
-            moment = line.mid(heading.size()).simplified();
+        if (line.startsWith(headingPrefix)) {
+            moment = line.mid(headingPrefix.size()).simplified();
             continue;
         }
-        if (line.startsWith(quotedHeading))
+        if (line.startsWith(escapedHeadingPrefix))
             line.remove(0, 1);
         if (!moment.isEmpty())
-            parts[moment] += line + u'\n';
+            sections[moment] += line + u'\n';
     }
-    for (auto& text : parts)
+    for (auto& text : sections)
         text = text.trimmed();
-    return parts;
+    return sections;
 }
 
-QString LessonNotes::markdownOf(const Parts& parts)
+QString LessonNotes::toMarkdown(const Sections& sections)
 {
     QString markdown;
-    for (auto part = parts.cbegin(); part != parts.cend(); ++part) {
-        markdown += heading + part.key() + QStringLiteral("\n\n");
-        for (const auto& line : part->split(u'\n'))
-            markdown += (line.startsWith(heading) ? u'\\' + line : line) + u'\n';
+    for (auto section = sections.cbegin(); section != sections.cend(); ++section) {
+        markdown += headingPrefix + section.key() + QStringLiteral("\n\n");
+        for (const auto& line : section->split(u'\n'))
+            markdown += (line.startsWith(headingPrefix) ? u'\\' + line : line) + u'\n';
         markdown += u'\n';
     }
     return markdown;
@@ -66,29 +66,29 @@ LessonNotes LessonNotes::load(const QString& labFolder, const QString& labId)
     LessonNotes notes;
     notes.m_file = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
         QStringLiteral("/halab/notes/") + notesFileName(labId);
-    notes.m_given = readNotes(labFolder + QStringLiteral("/notes.md"));
-    notes.m_own = readNotes(notes.m_file);
+    notes.m_labNotes = readNotes(labFolder + QStringLiteral("/notes.md"));
+    notes.m_userNotes = readNotes(notes.m_file);
     return notes;
 }
 
 /// Collapses whitespace in the key, because a heading is one line and an exercise's sentence may span several.
-QString LessonNotes::of(const QString& moment) const
+QString LessonNotes::noteFor(const QString& moment) const
 {
     const auto title = moment.simplified();
-    return m_own.value(title, m_given.value(title));
+    return m_userNotes.value(title, m_labNotes.value(title));
 }
 
 Status LessonNotes::write(const QString& moment, const QString& text)
 {
     const auto title = moment.simplified();
-    const auto kept = text.trimmed();
-    m_own = readNotes(m_file); // another window or tab may have changed the file
-    if (kept.isEmpty() || kept == m_given.value(title))
-        m_own.remove(title);
+    const auto note = text.trimmed();
+    m_userNotes = readNotes(m_file); // another window or tab may have changed the file
+    if (note.isEmpty() || note == m_labNotes.value(title))
+        m_userNotes.remove(title);
     else
-        m_own[title] = kept;
+        m_userNotes[title] = note;
     const auto machine = makeMachineHost();
-    HALAB_TRY(machine->host().disk().replace(m_file.toStdString(), markdownOf(m_own).toStdString()));
+    HALAB_TRY(machine->host().disk().replace(m_file.toStdString(), toMarkdown(m_userNotes).toStdString()));
     syncStorage();
     return {};
 }

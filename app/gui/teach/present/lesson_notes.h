@@ -14,19 +14,19 @@ class LessonNotes {
 public:
     static LessonNotes load(const QString& labFolder, const QString& labId);
 
-    QString of(const QString& moment) const;
+    QString noteFor(const QString& moment) const;
     /// Saves the note immediately. An empty text restores the lab's own note.
     Status write(const QString& moment, const QString& text);
     const QString& file() const { return m_file; } ///< Returns the path of the user's notes file.
 
     /// Note texts by heading.
-    using Parts = QMap<QString, QString>;
-    static Parts partsOf(const QString& markdown);
-    static QString markdownOf(const Parts& parts);
+    using Sections = QMap<QString, QString>;
+    static Sections parseMarkdown(const QString& markdown);
+    static QString toMarkdown(const Sections& sections);
 
 private:
     QString m_file;
-    Parts m_given, m_own;
+    Sections m_labNotes, m_userNotes;
 };
 
 } // namespace halab::app

@@ -6,66 +6,66 @@
 
 namespace halab::app {
 
-void Moments::clear() { *this = Moments(); }
+void LessonMomentList::clear() { *this = LessonMomentList(); }
 
-void Moments::add(Moment moment)
+void LessonMomentList::add(LessonMoment moment)
 {
     constexpr int momentsMax = 500; // each one holds a snapshot
-    if (m_all.size() >= momentsMax) {
-        m_all.removeFirst();
-        m_shown = std::max(0, m_shown - 1);
-        m_stoodSince = std::max(0, m_stoodSince - 1);
+    if (m_moments.size() >= momentsMax) {
+        m_moments.removeFirst();
+        m_shownIndex = std::max(0, m_shownIndex - 1);
+        m_firstIndexOfPause = std::max(0, m_firstIndexOfPause - 1);
     }
-    if (m_isExpecting || m_all.isEmpty())
-        m_stoodSince = int(m_all.size());
-    m_all.append(std::move(moment));
-    if (m_isExpecting || m_shown < 0)
-        m_shown = int(m_all.size()) - 1;
-    m_isExpecting = false;
+    if (m_showsNextAdded || m_moments.isEmpty())
+        m_firstIndexOfPause = int(m_moments.size());
+    m_moments.append(std::move(moment));
+    if (m_showsNextAdded || m_shownIndex < 0)
+        m_shownIndex = int(m_moments.size()) - 1;
+    m_showsNextAdded = false;
 }
 
-bool Moments::forward()
+bool LessonMomentList::forward()
 {
     if (isAtEnd())
         return false;
-    ++m_shown;
+    ++m_shownIndex;
     return true;
 }
 
-bool Moments::back()
+bool LessonMomentList::back()
 {
-    if (m_shown <= 0)
+    if (m_shownIndex <= 0)
         return false;
-    --m_shown;
+    --m_shownIndex;
     return true;
 }
 
-void Moments::keepPicture(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages)
+void LessonMomentList::updateLabState(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages)
 {
-    if (m_isExpecting)
+    if (m_showsNextAdded)
         return; // the lab has resumed
-    for (int i = m_stoodSince; i < m_all.size(); ++i) {
-        m_all[i].snapshot = snapshot;
-        m_all[i].messages = messages;
+    for (int i = m_firstIndexOfPause; i < m_moments.size(); ++i) {
+        m_moments[i].snapshot = snapshot;
+        m_moments[i].messages = messages;
     }
 }
 
-int Moments::numberInStep() const
+int LessonMomentList::numberInStep() const
 {
     int number = 0;
-    for (int i = 0; i <= m_shown; ++i)
-        number += int(m_all[i].step == m_all[m_shown].step);
+    for (int i = 0; i <= m_shownIndex; ++i)
+        number += int(m_moments[i].step == m_moments[m_shownIndex].step);
     return number;
 }
 
-int Moments::countInStep() const
+int LessonMomentList::countInStep() const
 {
-    if (m_shown < 0)
+    if (m_shownIndex < 0)
         return 0;
-    return int(std::ranges::count(m_all, m_all[m_shown].step, &Moment::step));
+    return int(std::ranges::count(m_moments, m_moments[m_shownIndex].step, &LessonMoment::step));
 }
 
-Sentence firstSentence(const QString& text)
+SentenceSplit splitFirstSentence(const QString& text)
 {
     // The next sentence must start with a capital, a digit, markup or a quote, so "e.g. this" is not split.
     static const QRegularExpression end(QStringLiteral("[.?!]\\s+(?=[\\p{Lu}\\d`*“\"])"));
@@ -76,14 +76,16 @@ Sentence firstSentence(const QString& text)
     return {.first = plain.left(found.capturedStart() + 1), .rest = plain.mid(found.capturedEnd())};
 }
 
-QString withoutMarks(QString markdown)
+QString stripLabMarkdown(QString markdown)
 {
     static const QRegularExpression emphasis(QStringLiteral("\\*\\*([^*]+)\\*\\*|\\*([^*]+)\\*|`([^`]+)`"));
-    static const QRegularExpression entry(
+    static const QRegularExpression listMarker(
         QStringLiteral("^\\s*(?:-|\\d+\\.)\\s+"), QRegularExpression::MultilineOption);
     static const QRegularExpression fence(QStringLiteral("^ *```+[^`\\n]*$"), QRegularExpression::MultilineOption);
     markdown.remove(fence);
-    return markdown.replace(emphasis, QStringLiteral("\\1\\2\\3")).replace(entry, QStringLiteral("\n")).simplified();
+    return markdown.replace(emphasis, QStringLiteral("\\1\\2\\3"))
+        .replace(listMarker, QStringLiteral("\n"))
+        .simplified();
 }
 
 } // namespace halab::app

@@ -13,67 +13,70 @@
 namespace halab::app {
 
 /// A question as shown to the class on the projector.
-struct AskedQuestion {
+struct PresentedQuestion {
     struct Choice {
         QString text;
         int votes = 0;
-        bool isRight = false; ///< Set only once the answer has been revealed.
+        bool isCorrect = false; ///< Set only once the answer has been revealed.
     };
 
     QString id; ///< Empty if there is no question.
-    QString ask;
+    QString prompt;
     QStringList facts; ///< Background information needed to answer.
     QList<Choice> choices; ///< For a numeric question, the numbers that the class has answered.
     bool isNumber = false;
     bool isTime = false; ///< The numbers are durations in seconds.
     bool hasVotes = false; ///< Whether the class's answers are shown.
 
-    QString shown(const Choice& choice) const { return isTime ? choice.text + QStringLiteral(" s") : choice.text; }
+    QString displayText(const Choice& choice) const
+    {
+        return isTime ? choice.text + QStringLiteral(" s") : choice.text;
+    }
 };
 
 /// One point at which a presentation pauses: a sentence, and the lab state shown with it.
-struct Moment {
+struct LessonMoment {
     enum class Kind {
         Step, ///< A step begins.
         Question, ///< A question for the class, before the lab answers it.
         Votes, ///< The class's answers to that question.
-        Happening, ///< The exercise's narration of an event.
+        Narration, ///< The exercise's narration of an event.
         Answer, ///< The explanation of the correct answer, or a step's result.
-        Trouble, ///< The lesson is stuck, and the text says how to continue.
+        Problem, ///< The lesson is stuck, and the text says how to continue.
         End,
     };
 
-    Kind kind = Kind::Happening;
+    Kind kind = Kind::Narration;
     int step = 0;
     QString text; ///< The main sentence.
-    QString more = {}; ///< Additional text, shown in a smaller font.
+    QString details = {}; ///< Additional text, shown in a smaller font.
     QString key = {}; ///< Key of the speaker notes: the lab's original text, without values from this run.
-    AskedQuestion question = {}; ///< If set, shown instead of the topology view.
+    PresentedQuestion question = {}; ///< If set, shown instead of the topology view.
     lab::SnapshotPtr snapshot = {};
     std::vector<MovingGlyph> messages = {}; ///< Messages frozen in mid-flight.
 };
 
 /// The moments of a presentation so far, with a cursor at the one being shown. Adding a moment does not move the
 /// cursor, except for the first one and after expectMore().
-class Moments {
+class LessonMomentList {
 public:
     void clear();
-    void add(Moment moment);
+    void add(LessonMoment moment);
     /// Makes the cursor jump to the next moment that is added. Called when the lab is told to continue.
-    void expectMore() { m_isExpecting = true; }
+    void expectMore() { m_showsNextAdded = true; }
     /// Move the cursor by one moment. Return false if there is none in that direction.
     bool forward();
     bool back();
 
-    bool isEmpty() const { return m_all.isEmpty(); }
+    bool isEmpty() const { return m_moments.isEmpty(); }
     /// Returns true if the newest moment is shown.
-    bool isAtEnd() const { return m_shown + 1 >= m_all.size(); }
-    const Moment* shown() const { return m_shown < 0 ? nullptr : &m_all[m_shown]; }
-    int place() const { return m_shown; }
-    const QList<Moment>& all() const { return m_all; }
+    bool isAtEnd() const { return m_shownIndex + 1 >= m_moments.size(); }
+    const LessonMoment* shown() const { return m_shownIndex < 0 ? nullptr : &m_moments[m_shownIndex]; }
+    int shownIndex() const { return m_shownIndex; }
+    const QList<LessonMoment>& all() const { return m_moments; }
     /// Stores the lab state in all moments added during the current pause. Messages can still move a little after time
     /// has stopped.
-    void keepPicture(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages);
+    void updateLabState(const lab::SnapshotPtr& snapshot, const std::vector<MovingGlyph>& messages);
 
     /// Returns the one-based position of the shown moment within its step.
     int numberInStep() const;
@@ -81,18 +84,18 @@ public:
     int countInStep() const;
 
 private:
-    QList<Moment> m_all;
-    int m_shown = -1;
-    int m_stoodSince = 0; ///< Index of the first moment added during the current pause.
-    bool m_isExpecting = false;
+    QList<LessonMoment> m_moments;
+    int m_shownIndex = -1;
+    int m_firstIndexOfPause = 0; ///< Index of the first moment added during the current pause.
+    bool m_showsNextAdded = false;
 };
 
 /// A text split into its first sentence and the rest.
-struct Sentence {
+struct SentenceSplit {
     QString first, rest;
 };
-Sentence firstSentence(const QString& text);
+SentenceSplit splitFirstSentence(const QString& text);
 /// Converts a lab's Markdown to one line of plain text, without emphasis, code or list markers.
-QString withoutMarks(QString markdown);
+QString stripLabMarkdown(QString markdown);
 
 } // namespace halab::app

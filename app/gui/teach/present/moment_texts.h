@@ -11,21 +11,22 @@
 namespace halab::app {
 
 /// Returns the moment that introduces `step`.
-Moment stepMoment(const lab::GuideView& guide, int step);
+LessonMoment stepMoment(const lab::GuideView& guide, int step);
 /// Returns a step's result, using the text of its passed check with the most points. Returns std::nullopt if no such
 /// check has a text.
-std::optional<Moment> resultMoment(const lab::GuideView& guide, int step);
+std::optional<LessonMoment> resultMoment(const lab::GuideView& guide, int step);
 /// Returns one moment per sentence of the exercise's closing text. `key` identifies their speaker notes.
-QList<Moment> endMoments(const lab::GuideView& guide, const QString& key);
+QList<LessonMoment> endMoments(const lab::GuideView& guide, const QString& key);
 
 /// Returns the check of `step` that asks the question with this ID, or nullptr.
-const lab::CheckView* checkAsking(const lab::StepView& step, const QString& question);
+const lab::CheckView* findCheckWithQuestion(const lab::StepView& step, const QString& question);
 /// Returns the moment that asks `question`, with the step's text as background. `index` is the step's index.
-Moment questionMoment(
-    const lab::StepView& step, int index, const lab::CheckView& check, const lab::QuestionView& question);
+LessonMoment questionMoment(
+    const lab::StepView& step, int index, const lab::CheckView& check, const lab::GuideQuestionView& question);
 /// Returns the moment that reveals and explains the correct answer. `asked` is the question as the class last saw it.
-Moment answerMoment(int index, const lab::CheckView& check, const AskedQuestion& asked);
+LessonMoment answerMoment(int index, const lab::CheckView& check, const PresentedQuestion& asked);
 /// Returns `question` with the class's answers added. `votes` maps a choice's ID or text to its count.
-Moment votesMoment(const Moment& question, const lab::QuestionView& view, const QMap<QString, int>& votes);
+LessonMoment votesMoment(
+    const LessonMoment& question, const lab::GuideQuestionView& view, const QMap<QString, int>& votes);
 
 } // namespace halab::app

@@ -36,17 +36,17 @@ public:
     explicit NotesView(Presenter& presenter, QWidget* parent = nullptr);
 
     /// Updates the selector to what the projector shows. std::nullopt stands for the moment's own content.
-    void setPair(const std::optional<Pair>& pair);
+    void setProjectorContent(const std::optional<ProjectorContent>& content);
     /// Sets whether this window covers the projector view because there is only one screen.
     void setCovering(bool isCovering);
     /// Shows `text` in the status bar, for example the status of the class.
     void setStatus(const QString& text);
     /// Leaves the notes editor, if it is open, and saves the text.
-    void keepEdited();
+    void finishEditing();
 
 Q_SIGNALS:
-    void pairChosen(const std::optional<halab::app::Pair>& pair);
-    void stepWanted(int step); ///< Asks to restart the lab at `step`, with the earlier steps solved.
+    void projectorContentSelected(const std::optional<halab::app::ProjectorContent>& content);
+    void stepRequested(int step); ///< Asks to restart the lab at `step`, with the earlier steps solved.
 
 protected:
     /// Passes presentation keys such as the arrows and Enter to the presenter, whichever button has the focus.
@@ -56,54 +56,54 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QFrame* makeHead();
-    QFrame* makeProjector();
-    QFrame* makeMoments();
+    QFrame* makeHeader();
+    QFrame* makeProjectorPreview();
+    QFrame* makeMomentList();
     QFrame* makeNotes();
-    QFrame* makeFoot();
+    QFrame* makeFooter();
     void showMoment();
-    void showList();
+    void showMomentList();
     void showNotes();
-    void showPicture();
+    void showTopology();
     void showTime();
-    void fillPairs();
-    void fillSteps();
-    void edit(bool on);
-    void enlargeNotes(int by);
+    void fillContentSelector();
+    void fillStepMenu();
+    void setEditing(bool on);
+    void zoomNotes(int steps);
     void applyTheme();
     QString defaultNotes() const; ///< Returns the step's text and hints, which are shown if the moment has no notes.
-    QString comingText() const;
+    QString nextMomentText() const;
 
     Presenter& m_presenter;
     LessonNotes m_notes;
-    QString m_notedLab;
+    QString m_notesLabId;
     QBoxLayout* m_columns = nullptr;
     ElidedLabel* m_title = nullptr;
-    QLabel* m_passed = nullptr;
-    ScoreBar* m_bar = nullptr;
+    QLabel* m_elapsedLabel = nullptr;
+    ScoreBar* m_timeBar = nullptr;
     QLabel* m_clock = nullptr;
-    QPushButton* m_end = nullptr;
-    TopologyView* m_picture = nullptr;
-    QLabel* m_shown = nullptr;
-    QComboBox* m_pairs = nullptr;
-    QList<Pair> m_offered;
+    QPushButton* m_endButton = nullptr;
+    TopologyView* m_topology = nullptr;
+    QLabel* m_projectorStateLabel = nullptr;
+    QComboBox* m_contentSelector = nullptr;
+    QList<ProjectorContent> m_contentChoices;
     WrapLabel* m_sentence = nullptr;
-    QLabel* m_place = nullptr;
-    QTableWidget* m_list = nullptr;
-    QToolButton* m_begin = nullptr;
+    QLabel* m_positionLabel = nullptr;
+    QTableWidget* m_momentList = nullptr;
+    QToolButton* m_beginAtButton = nullptr;
     QPushButton* m_next = nullptr;
     QToolButton* m_back = nullptr;
-    QToolButton* m_again = nullptr;
-    QToolButton* m_black = nullptr;
+    QToolButton* m_replayButton = nullptr;
+    QToolButton* m_blackScreenButton = nullptr;
     QStackedWidget* m_pages = nullptr;
-    QLabel* m_text = nullptr;
+    QLabel* m_notesLabel = nullptr;
     QPlainTextEdit* m_editor = nullptr;
     QPushButton* m_edit = nullptr;
-    QString m_edited; ///< Key of the moment whose notes are being edited.
-    WrapLabel* m_coming = nullptr;
+    QString m_editedKey; ///< Key of the moment whose notes are being edited.
+    WrapLabel* m_nextMomentLabel = nullptr;
     ElidedLabel* m_status = nullptr;
     qreal m_notesScale = 1.4;
-    QTimer m_seconds;
+    QTimer m_clockTimer;
 };
 
 } // namespace halab::app

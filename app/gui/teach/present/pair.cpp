@@ -11,21 +11,21 @@ namespace halab::app {
 
 namespace {
 
-constexpr int around = 1; ///< Identical lines shown before and after each difference.
+constexpr int diffContextLines = 1; ///< Identical lines shown before and after each difference.
 
 struct PairText {
-    Q_DECLARE_TR_FUNCTIONS(Pair)
+    Q_DECLARE_TR_FUNCTIONS(ProjectorContent)
 };
 
 QString settingsText(const lab::NodeSettings& settings)
 {
     QStringList lines;
     for (const auto& flag : settings.flags)
-        lines << shownLine(flag);
+        lines << sanitizeLine(flag);
     for (const auto& file : settings.files) {
-        lines << QString() << QStringLiteral("# ") + shownLine(file.path);
+        lines << QString() << QStringLiteral("# ") + sanitizeLine(file.path);
         for (const auto& line : QString::fromStdString(file.text).split(u'\n'))
-            lines << shownLine(line);
+            lines << sanitizeLine(line);
         while (!lines.isEmpty() && lines.last().isEmpty())
             lines.removeLast();
     }
@@ -33,11 +33,11 @@ QString settingsText(const lab::NodeSettings& settings)
 }
 
 /// Aligns two texts line by line, inserting an empty line where only the other side has one.
-PairSides sideBySide(const QString& left, const QString& right)
+SideBySideComparison sideBySide(const QString& left, const QString& right)
 {
     const auto lines = left.split(u'\n'), others = right.split(u'\n');
-    const auto difference = differenceOf(left, right);
-    PairSides sides;
+    const auto difference = diffLines(left, right);
+    SideBySideComparison sides;
     const auto add = [&](const QString& a, const QString& b, bool isDifferent) {
         sides.left.append({a, isDifferent});
         sides.right.append({b, isDifferent});
@@ -45,7 +45,7 @@ PairSides sideBySide(const QString& left, const QString& right)
     for (int i = 0, other = 0; i <= lines.size(); ++i) {
         QStringList replaced;
         for (const auto& removed : difference.removed)
-            if (removed.after == i - 1)
+            if (removed.afterLine == i - 1)
                 replaced = removed.lines;
         int end = i;
         while (difference.changed.contains(end))
@@ -61,102 +61,104 @@ PairSides sideBySide(const QString& left, const QString& right)
 }
 
 /// Collapses the lines that are not next to a difference, and counts the differences.
-PairSides shortened(const PairSides& whole)
+SideBySideComparison collapseIdenticalLines(const SideBySideComparison& full)
 {
-    PairSides out;
+    SideBySideComparison out;
     int skipped = 0;
-    const auto skip = [&] {
+    const auto flushSkipped = [&] {
         if (skipped > 0) {
-            const PairLine line{.text = PairText::tr("… %1 identical lines").arg(skipped)};
+            const SideBySideLine line{.text = PairText::tr("… %1 identical lines").arg(skipped)};
             out.left.append(line);
             out.right.append(line);
         }
         skipped = 0;
     };
     bool wasDifferent = false;
-    for (int i = 0; i < whole.left.size(); ++i) {
-        const auto isNear = [&](const QList<PairLine>& lines) {
-            for (int k = std::max(0, i - around); k <= std::min<int>(int(lines.size()) - 1, i + around); ++k)
+    for (int i = 0; i < full.left.size(); ++i) {
+        const auto isNear = [&](const QList<SideBySideLine>& lines) {
+            for (int k = std::max(0, i - diffContextLines);
+                 k <= std::min<int>(int(lines.size()) - 1, i + diffContextLines); ++k)
                 if (lines[k].isDifferent)
                     return true;
             return false;
         };
-        if (whole.left[i].isDifferent && !wasDifferent)
+        if (full.left[i].isDifferent && !wasDifferent)
             ++out.differences;
-        wasDifferent = whole.left[i].isDifferent;
-        if (!isNear(whole.left)) {
+        wasDifferent = full.left[i].isDifferent;
+        if (!isNear(full.left)) {
             ++skipped;
             continue;
         }
-        skip();
-        out.left.append(whole.left[i]);
-        out.right.append(whole.right[i]);
+        flushSkipped();
+        out.left.append(full.left[i]);
+        out.right.append(full.right[i]);
     }
     if (out.differences == 0)
         return {};
-    skip();
+    flushSkipped();
     return out;
 }
 
-QStringList linesOf(const lab::NodeView& node)
+QStringList nodeStateLines(const lab::NodeView& node)
 {
-    QStringList lines{shownText(node.stateText)};
-    const auto number = [](const char* one, const char* many, int count) {
-        return count == 1 ? PairText::tr(one) : PairText::tr(many).arg(count);
+    QStringList lines{sanitizeText(node.stateText)};
+    const auto countText = [](const char* singular, const char* plural, int count) {
+        return count == 1 ? PairText::tr(singular) : PairText::tr(plural).arg(count);
     };
     if (node.kind == lab::NodeKind::Alertmanager) {
         lines << (node.position < 0 ? PairText::tr("no position in the cluster yet")
                                     : PairText::tr("position %1 in the cluster").arg(node.position));
         lines << PairText::tr("sees %1 of %2 peers").arg(node.members).arg(node.membersExpected);
-        lines << number(QT_TRANSLATE_NOOP("Pair", "1 alert firing"), QT_TRANSLATE_NOOP("Pair", "%1 alerts firing"),
-            node.alertsFiring);
-        lines << number(QT_TRANSLATE_NOOP("Pair", "1 active silence"), QT_TRANSLATE_NOOP("Pair", "%1 active silences"),
-            node.silencesActive);
-        lines << number(QT_TRANSLATE_NOOP("Pair", "sent 1 notification"),
-            QT_TRANSLATE_NOOP("Pair", "sent %1 notifications"), node.notificationsSent);
+        lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert firing"),
+            QT_TRANSLATE_NOOP("ProjectorContent", "%1 alerts firing"), node.alertsFiring);
+        lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 active silence"),
+            QT_TRANSLATE_NOOP("ProjectorContent", "%1 active silences"), node.silencesActive);
+        lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "sent 1 notification"),
+            QT_TRANSLATE_NOOP("ProjectorContent", "sent %1 notifications"), node.notificationsSent);
     } else if (node.kind == lab::NodeKind::Prometheus) {
         lines << PairText::tr("%1 of %2 targets up").arg(node.targetsUp).arg(node.targetsTotal);
-        lines << number(QT_TRANSLATE_NOOP("Pair", "1 alert pending"), QT_TRANSLATE_NOOP("Pair", "%1 alerts pending"),
-            node.alertsPending);
-        lines << number(QT_TRANSLATE_NOOP("Pair", "1 alert firing"), QT_TRANSLATE_NOOP("Pair", "%1 alerts firing"),
-            node.alertsFiring);
+        lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert pending"),
+            QT_TRANSLATE_NOOP("ProjectorContent", "%1 alerts pending"), node.alertsPending);
+        lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "1 alert firing"),
+            QT_TRANSLATE_NOOP("ProjectorContent", "%1 alerts firing"), node.alertsFiring);
     } else if (node.kind == lab::NodeKind::Receiver) {
-        lines << number(QT_TRANSLATE_NOOP("Pair", "received 1 notification"),
-            QT_TRANSLATE_NOOP("Pair", "received %1 notifications"), node.notificationsSent);
+        lines << countText(QT_TRANSLATE_NOOP("ProjectorContent", "received 1 notification"),
+            QT_TRANSLATE_NOOP("ProjectorContent", "received %1 notifications"), node.notificationsSent);
     }
-    lines << shownText(node.badge);
+    lines << sanitizeText(node.badge);
     return lines;
 }
 
 } // namespace
 
-QList<Pair> pairsOf(const lab::Snapshot& snapshot)
+QList<ProjectorContent> projectorContentChoices(const lab::Snapshot& snapshot)
 {
-    QList<Pair> pairs{{.whole = Pair::Whole::Picture}, {.whole = Pair::Whole::Story}};
+    QList<ProjectorContent> choices{
+        {.overview = ProjectorContent::Overview::Topology}, {.overview = ProjectorContent::Overview::Story}};
     for (const bool areConfigurations : {false, true})
         for (std::size_t i = 0; i < snapshot.nodes.size(); ++i) {
             const auto& node = snapshot.nodes[i];
             const auto next = std::find_if(snapshot.nodes.begin() + std::ptrdiff_t(i) + 1, snapshot.nodes.end(),
                 [&](const lab::NodeView& other) { return other.kind == node.kind && !other.isGuest; });
             if (next != snapshot.nodes.end() && !node.isGuest && node.kind != lab::NodeKind::Target)
-                pairs.append({shownLine(node.name), shownLine(next->name), areConfigurations});
+                choices.append({sanitizeLine(node.name), sanitizeLine(next->name), areConfigurations});
         }
-    return pairs;
+    return choices;
 }
 
-QString pairTitle(const Pair& pair)
+QString projectorContentTitle(const ProjectorContent& content)
 {
-    if (pair.whole != Pair::Whole::None)
-        return pair.whole == Pair::Whole::Picture ? PairText::tr("The picture")
-                                                  : PairText::tr("The story of this step");
-    const auto both = PairText::tr("%1 and %2").arg(pair.left, pair.right);
-    return pair.areConfigurations ? PairText::tr("Configuration: %1").arg(both) : both;
+    if (content.overview != ProjectorContent::Overview::None)
+        return content.overview == ProjectorContent::Overview::Topology ? PairText::tr("The picture")
+                                                                        : PairText::tr("The story of this step");
+    const auto both = PairText::tr("%1 and %2").arg(content.left, content.right);
+    return content.comparesConfigurations ? PairText::tr("Configuration: %1").arg(both) : both;
 }
 
-PairSides compareNodes(const lab::NodeView& left, const lab::NodeView& right)
+SideBySideComparison compareNodes(const lab::NodeView& left, const lab::NodeView& right)
 {
-    const auto a = linesOf(left), b = linesOf(right);
-    PairSides sides;
+    const auto a = nodeStateLines(left), b = nodeStateLines(right);
+    SideBySideComparison sides;
     for (int i = 0; i < std::max(a.size(), b.size()); ++i) {
         const bool isDifferent = a.value(i) != b.value(i);
         sides.left.append({a.value(i), isDifferent});
@@ -166,9 +168,9 @@ PairSides compareNodes(const lab::NodeView& left, const lab::NodeView& right)
     return sides;
 }
 
-PairSides compareSettings(const lab::NodeSettings& left, const lab::NodeSettings& right)
+SideBySideComparison compareSettings(const lab::NodeSettings& left, const lab::NodeSettings& right)
 {
-    return shortened(sideBySide(settingsText(left), settingsText(right)));
+    return collapseIdenticalLines(sideBySide(settingsText(left), settingsText(right)));
 }
 
 } // namespace halab::app

@@ -12,41 +12,41 @@ namespace halab::app {
 
 /// What the projector shows instead of the current moment's content: the states or configurations of two nodes side by
 /// side, or an overview of the cluster.
-struct Pair {
-    enum class Whole {
+struct ProjectorContent {
+    enum class Overview {
         None, ///< No overview: two nodes are compared.
-        Picture, ///< The topology view, even if a question would replace it.
+        Topology, ///< The topology view, even if a question would replace it.
         Story, ///< The story of the current step: what happened when.
     };
 
     /// Names of the nodes to compare.
     QString left = {}, right = {};
-    bool areConfigurations = false;
-    Whole whole = Whole::None;
+    bool comparesConfigurations = false;
+    Overview overview = Overview::None;
 
-    bool operator==(const Pair&) const = default;
+    bool operator==(const ProjectorContent&) const = default;
 };
 
 /// Returns all choices: the overviews, then each pair of consecutive nodes of the same kind, first by state and then by
 /// configuration.
-QList<Pair> pairsOf(const lab::Snapshot& snapshot);
-QString pairTitle(const Pair& pair);
+QList<ProjectorContent> projectorContentChoices(const lab::Snapshot& snapshot);
+QString projectorContentTitle(const ProjectorContent& content);
 
 /// One line on one side of a comparison. Both sides have the same number of lines, with matching lines aligned.
-struct PairLine {
+struct SideBySideLine {
     QString text;
     bool isDifferent = false;
 
-    bool operator==(const PairLine&) const = default;
+    bool operator==(const SideBySideLine&) const = default;
 };
 /// The result of comparing two nodes, as two aligned columns.
-struct PairSides {
-    QList<PairLine> left, right;
+struct SideBySideComparison {
+    QList<SideBySideLine> left, right;
     int differences = 0; ///< Number of differing sections. If it is 0 for configurations, both columns are empty.
 };
 
-PairSides compareNodes(const lab::NodeView& left, const lab::NodeView& right);
+SideBySideComparison compareNodes(const lab::NodeView& left, const lab::NodeView& right);
 /// Compares the flags and then the files of two nodes. Runs of identical lines are replaced by a line that counts them.
-PairSides compareSettings(const lab::NodeSettings& left, const lab::NodeSettings& right);
+SideBySideComparison compareSettings(const lab::NodeSettings& left, const lab::NodeSettings& right);
 
 } // namespace halab::app

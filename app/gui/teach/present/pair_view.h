@@ -10,31 +10,31 @@ namespace halab::app {
 class LabController;
 
 /// Shows the states or configurations of two nodes side by side on the projector, with the differences highlighted.
-class PairView : public QWidget {
+class NodeComparisonView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit PairView(LabController& controller, QWidget* parent = nullptr);
+    explicit NodeComparisonView(LabController& controller, QWidget* parent = nullptr);
 
-    void showPair(const Pair& pair, const lab::SnapshotPtr& snapshot);
-    void setLetters(int pixels);
-    const PairSides& sides() const { return m_sides; }
+    void showComparison(const ProjectorContent& content, const lab::SnapshotPtr& snapshot);
+    void setFontPixels(int pixels);
+    const SideBySideComparison& sides() const { return m_sides; }
     /// Returns true if configurations are being compared and both nodes have the same files and flags.
-    bool isSame() const { return m_isSame; }
+    bool hasIdenticalSettings() const { return m_hasIdenticalSettings; }
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void askForSettings();
-    void paintSide(QPainter& painter, const QRectF& box, const QString& name, const QList<PairLine>& lines) const;
+    void fetchSettings();
+    void paintSide(QPainter& painter, const QRectF& box, const QString& name, const QList<SideBySideLine>& lines) const;
 
     LabController& m_controller;
-    Pair m_pair;
+    ProjectorContent m_content;
     lab::SnapshotPtr m_snapshot;
-    PairSides m_sides;
-    bool m_isSame = false;
-    int m_pixels = 24;
+    SideBySideComparison m_sides;
+    bool m_hasIdenticalSettings = false;
+    int m_fontPixels = 24;
 };
 
 } // namespace halab::app

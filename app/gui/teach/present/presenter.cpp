@@ -15,8 +15,8 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal textStep = 1.1, textLeast = 0.7, textMost = 1.6;
-constexpr double hurriedSpeed = 10;
+constexpr qreal textScaleStep = 1.1, textScaleMin = 0.7, textScaleMax = 1.6;
+constexpr double fastForwardSpeed = 10;
 
 } // namespace
 
@@ -28,19 +28,19 @@ Presenter::Presenter(LabController& controller, QObject* parent)
     controller.setWaitsForReader(false); // the guide is not shown
     controller.setLabPauses(true); // the exercise's pauses become the presentation's moments
     connect(&controller, &LabController::opened, this, &Presenter::beginLesson);
-    connect(&controller, &LabController::restarting, this, &Presenter::noteRestart);
-    connect(&controller, &LabController::snapshotChanged, this, &Presenter::noteSnapshot);
-    connect(&controller, &LabController::eventsArrived, this, &Presenter::noteEvents);
-    connect(&controller, &LabController::messagesMoved, this, &Presenter::noteMessages);
-    connect(&controller, &LabController::pauseChanged, this, &Presenter::notePause);
-    connect(&controller, &LabController::failed, this, &Presenter::noteTrouble);
-    connect(&controller, &LabController::refused, this, [this](const QString& why) {
-        if (m_isUnderWay && isBySolution())
-            noteTrouble(why);
+    connect(&controller, &LabController::restarting, this, &Presenter::onStepRestarting);
+    connect(&controller, &LabController::snapshotChanged, this, &Presenter::onSnapshot);
+    connect(&controller, &LabController::eventsArrived, this, &Presenter::onEvents);
+    connect(&controller, &LabController::messagesMoved, this, &Presenter::onMessagesMoved);
+    connect(&controller, &LabController::pauseChanged, this, &Presenter::onPauseChanged);
+    connect(&controller, &LabController::failed, this, &Presenter::addProblemMoment);
+    connect(&controller, &LabController::refused, this, [this](const QString& reason) {
+        if (m_isAdvancing && isSolvedByLab())
+            addProblemMoment(reason);
     });
     beginLesson();
-    if (const auto now = controller.snapshot())
-        noteSnapshot(now);
+    if (const auto current = controller.snapshot())
+        onSnapshot(current);
 }
 
 Presenter::~Presenter() { finish(); }
@@ -51,16 +51,16 @@ void Presenter::finish()
         return;
     m_isFinished = true;
     disconnect(&m_controller, nullptr, this, nullptr);
-    m_controller.setLabPauses(TimeButtons::hasLabPauses());
+    m_controller.setLabPauses(TimeButtons::areExercisePausesEnabled());
     m_controller.setWaitsForReader(m_waitedForReader);
-    if (m_usualSpeed > 0)
-        m_controller.setSpeed(m_usualSpeed);
+    if (m_normalSpeed > 0)
+        m_controller.setSpeed(m_normalSpeed);
 }
 
 lab::SnapshotPtr Presenter::snapshot() const
 {
     const auto* shown = m_moments.shown();
-    return shown && !m_moments.isAtEnd() && shown->snapshot ? shown->snapshot : m_live;
+    return shown && !m_moments.isAtEnd() && shown->snapshot ? shown->snapshot : m_liveSnapshot;
 }
 
 /// Hides the constant scrape traffic in labs that send alerts, because the alerts are what matters there.
@@ -68,17 +68,18 @@ std::vector<MovingGlyph> Presenter::messages() const
 {
     const auto* shown = m_moments.shown();
     auto messages = shown && !m_moments.isAtEnd() ? shown->messages : m_messages;
-    const auto seen = snapshot();
-    const bool sendsAlerts =
-        seen && std::ranges::find(seen->links, lab::LinkLayer::Alert, &lab::LinkView::layer) != seen->links.end();
+    const auto shownSnapshot = snapshot();
+    const bool sendsAlerts = shownSnapshot &&
+        std::ranges::find(shownSnapshot->links, lab::LinkLayer::Alert, &lab::LinkView::layer) !=
+            shownSnapshot->links.end();
     if (sendsAlerts)
         std::erase_if(messages, [](const MovingGlyph& message) { return message.glyph == Glyph::Scrape; });
     return messages;
 }
 
-void Presenter::tellAll()
+void Presenter::emitAllChanged()
 {
-    Q_EMIT pictureChanged();
+    Q_EMIT snapshotChanged();
     Q_EMIT messagesChanged();
     Q_EMIT momentChanged();
 }
@@ -88,117 +89,119 @@ void Presenter::next()
     if (m_isBlack)
         return toggleBlack();
     if (m_moments.forward())
-        return tellAll();
-    if (!m_live || m_hasEnded || revealVotes())
+        return emitAllChanged();
+    if (!m_liveSnapshot || m_hasEnded || revealVotes())
         return;
-    if (m_isUnderWay && !m_controller.isPaused()) // it may have been paused manually on the way
-        return hurry();
-    goOn();
+    if (m_isAdvancing && !m_controller.isPaused()) // it may have been paused manually on the way
+        return fastForward();
+    runToNextMoment();
 }
 
 /// The class's answers are shown before the correct one.
 bool Presenter::revealVotes()
 {
     const auto* shown = m_moments.shown();
-    if (!shown || shown->kind != Moment::Kind::Question || !m_votes)
+    if (!shown || shown->kind != LessonMoment::Kind::Question || !m_voteProvider)
         return false;
-    const auto votes = m_votes(m_lesson.id, shown->question.id);
-    const auto& steps = m_live->guide.steps;
-    const auto* check =
-        shown->step < int(steps.size()) ? checkAsking(steps[std::size_t(shown->step)], shown->question.id) : nullptr;
+    const auto votes = m_voteProvider(m_lesson.id, shown->question.id);
+    const auto& steps = m_liveSnapshot->guide.steps;
+    const auto* check = shown->step < int(steps.size())
+        ? findCheckWithQuestion(steps[std::size_t(shown->step)], shown->question.id)
+        : nullptr;
     if (votes.isEmpty() || !check)
         return false;
-    const auto view = std::ranges::find(check->questions, shown->question.id.toStdString(), &lab::QuestionView::id);
+    const auto view =
+        std::ranges::find(check->questions, shown->question.id.toStdString(), &lab::GuideQuestionView::id);
     m_moments.expectMore();
     auto moment = votesMoment(*shown, *view, votes);
-    m_asked[moment.question.id] = moment.question;
+    m_presentedQuestions[moment.question.id] = moment.question;
     add(std::move(moment));
     return true;
 }
 
 /// Returns true if the teacher has already acted, for example by stopping the node, so that the step may only need time
 /// to pass.
-bool Presenter::isDoneByHand() const
+bool Presenter::isSolvedManually() const
 {
-    return m_hasActed && m_way == Way::On && !m_lesson.steps.value(m_step).asksFirst;
+    return m_hasActed && m_nextAction == NextAction::Continue && !m_lesson.steps.value(m_step).startsWithQuestion;
 }
 
-void Presenter::goOn()
+void Presenter::runToNextMoment()
 {
-    const auto live = m_live; // keep it alive: resuming may replace the member
+    const auto live = m_liveSnapshot; // keep it alive: resuming may replace the member
     const auto& guide = live->guide;
     if (guide.isCluster) { // a cluster has no narration, so step from event to event
-        m_isUnderWay = true;
+        m_isAdvancing = true;
         return m_controller.runUntil(lab::RunUntil::NextEvent);
     }
     if (m_step < 0 || m_step >= int(guide.steps.size()))
         return m_controller.runUntil(lab::RunUntil::Moment); // not ready yet
     const auto& step = guide.steps[std::size_t(m_step)];
-    if (!m_controller.hasOwnTime() && !isBySolution() && askUnasked(step))
-        return tellAll(); // ask first: real binaries cannot be paused before the answer
-    m_isUnderWay = true;
-    if (m_way == Way::Skip && guide.isCatchingUp())
+    if (!m_controller.canControlTime() && !isSolvedByLab() && presentUnaskedQuestion(step))
+        return emitAllChanged(); // ask first: real binaries cannot be paused before the answer
+    m_isAdvancing = true;
+    if (m_nextAction == NextAction::Skip && guide.isCatchingUp())
         return m_controller.setPaused(false);
-    const bool isSolved = (isBySolution() && m_way == Way::On) || isDoneByHand();
-    if (m_way == Way::Skip) {
+    const bool isSolved = (isSolvedByLab() && m_nextAction == NextAction::Continue) || isSolvedManually();
+    if (m_nextAction == NextAction::Skip) {
         m_moments.expectMore();
         m_controller.skipStep();
     } else if (isSolved) {
         m_controller.runUntil(lab::RunUntil::Moment);
     } else {
-        m_solved.insert(m_step);
+        m_solvedSteps.insert(m_step);
         m_controller.solveUntil(lab::RunUntil::Moment);
     }
-    m_way = Way::On;
+    m_nextAction = NextAction::Continue;
     Q_EMIT momentChanged();
 }
 
 /// Handles "next" while time is running. The lab finishes a step that was started manually; otherwise time speeds up
 /// until the next moment.
-void Presenter::hurry()
+void Presenter::fastForward()
 {
-    const bool isForLab = !m_live->guide.isCluster && !m_isRestarting && !isBySolution();
-    if (isForLab) {
-        m_solved.insert(m_step);
+    const bool shouldSolve = !m_liveSnapshot->guide.isCluster && !m_isRestarting && !isSolvedByLab();
+    if (shouldSolve) {
+        m_solvedSteps.insert(m_step);
         m_controller.solveUntil(lab::RunUntil::Moment);
     }
-    if (!isForLab && m_controller.hasOwnTime() && !m_controller.isSimulated() && m_usualSpeed == 0) {
-        m_usualSpeed = m_controller.options().speed;
-        m_controller.setSpeed(std::max(hurriedSpeed, m_usualSpeed));
+    if (!shouldSolve && m_controller.canControlTime() && !m_controller.isSimulated() && m_normalSpeed == 0) {
+        m_normalSpeed = m_controller.options().speed;
+        m_controller.setSpeed(std::max(fastForwardSpeed, m_normalSpeed));
     }
     Q_EMIT momentChanged();
 }
 
-QString Presenter::waiting() const
+QString Presenter::waitingText() const
 {
-    if (!m_isUnderWay || m_controller.isPaused() || !m_controller.hasOwnTime() || m_controller.isSimulated())
+    if (!m_isAdvancing || m_controller.isPaused() || !m_controller.canControlTime() || m_controller.isSimulated())
         return {};
-    if (m_isRestarting || (m_live && m_live->guide.isCatchingUp()))
+    if (m_isRestarting || (m_liveSnapshot && m_liveSnapshot->guide.isCatchingUp()))
         return tr("The lab starts this step again");
-    return m_usualSpeed > 0 ? tr("Time runs faster until something happens")
-        : isBySolution()    ? tr("The lab is running. Space: faster")
-                            : tr("The lab is running. Space: the lab does this step");
+    return m_normalSpeed > 0 ? tr("Time runs faster until something happens")
+        : isSolvedByLab()    ? tr("The lab is running. Space: faster")
+                             : tr("The lab is running. Space: the lab does this step");
 }
 
 void Presenter::back()
 {
     if (m_moments.back())
-        tellAll();
+        emitAllChanged();
 }
 
 void Presenter::goTo(int moment)
 {
-    while (m_moments.place() > moment && m_moments.back()) { }
-    while (m_moments.place() < moment && m_moments.forward()) { }
-    tellAll();
+    while (m_moments.shownIndex() > moment && m_moments.back()) { }
+    while (m_moments.shownIndex() < moment && m_moments.forward()) { }
+    emitAllChanged();
 }
 
-void Presenter::showAgain()
+void Presenter::replayLastMessage()
 {
     while (m_moments.forward()) { } // the replay is drawn on the live state
-    Q_EMIT pictureChanged();
+    Q_EMIT snapshotChanged();
     Q_EMIT momentChanged();
-    m_controller.showAgain();
+    m_controller.replayLastMessage();
 }
 
 void Presenter::toggleBlack()
@@ -207,13 +210,15 @@ void Presenter::toggleBlack()
     Q_EMIT momentChanged();
 }
 
-void Presenter::enlarge(int by)
+void Presenter::zoomText(int direction)
 {
-    m_textScale = by == 0 ? 1 : std::clamp(m_textScale * (by > 0 ? textStep : 1 / textStep), textLeast, textMost);
+    m_textScale = direction == 0
+        ? 1
+        : std::clamp(m_textScale * (direction > 0 ? textScaleStep : 1 / textScaleStep), textScaleMin, textScaleMax);
     Q_EMIT momentChanged();
 }
 
-bool Presenter::take(const QKeyEvent& event)
+bool Presenter::handleKey(const QKeyEvent& event)
 {
     switch (event.key()) {
     case Qt::Key_Space:
@@ -229,38 +234,39 @@ bool Presenter::take(const QKeyEvent& event)
     case Qt::Key_Backspace:
         return back(), true;
     case Qt::Key_R:
-        return showAgain(), true;
+        return replayLastMessage(), true;
     case Qt::Key_B:
     case Qt::Key_Period: // sent by clickers for a black screen
         return toggleBlack(), true;
     case Qt::Key_Plus:
     case Qt::Key_Equal:
-        return enlarge(1), true;
+        return zoomText(1), true;
     case Qt::Key_Minus:
-        return enlarge(-1), true;
+        return zoomText(-1), true;
     case Qt::Key_0:
-        return enlarge(0), true;
+        return zoomText(0), true;
     case Qt::Key_N:
-        Q_EMIT notesWanted();
+        Q_EMIT notesToggleRequested();
         return true;
     case Qt::Key_S:
-        Q_EMIT pairWanted();
+        Q_EMIT comparisonToggleRequested();
         return true;
     case Qt::Key_T:
-        event.modifiers() == Qt::ControlModifier ? Q_EMIT themeWanted() : Q_EMIT coloursWanted();
+        event.modifiers() == Qt::ControlModifier ? Q_EMIT themeToggleRequested()
+                                                 : Q_EMIT projectorColorsToggleRequested();
         return true;
     case Qt::Key_Escape:
-        Q_EMIT endWanted();
+        Q_EMIT endRequested();
         return true;
     default:
         return false;
     }
 }
 
-double Presenter::secondsPassed() const
+double Presenter::elapsedSeconds() const
 {
-    constexpr double thousand = 1000;
-    return m_since.isValid() ? double(m_since.elapsed()) / thousand : 0;
+    constexpr double msPerSecond = 1000;
+    return m_lessonTimer.isValid() ? double(m_lessonTimer.elapsed()) / msPerSecond : 0;
 }
 
 } // namespace halab::app

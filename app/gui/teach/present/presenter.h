@@ -33,21 +33,21 @@ public:
     void finish(); ///< Disconnects from the lab and restores its pause settings and speed.
 
     /// Returns how many students gave each answer to a question of a lab. The result is empty without a class.
-    using Votes = std::function<QMap<QString, int>(const QString& lab, const QString& question)>;
-    void setVotes(Votes votes) { m_votes = std::move(votes); }
+    using VoteProvider = std::function<QMap<QString, int>(const QString& lab, const QString& question)>;
+    void setVoteProvider(VoteProvider votes) { m_voteProvider = std::move(votes); }
 
     /// Advances to the next moment, releasing frozen messages. If the screen is black, only turns it back on.
     void next();
     void back();
     void goTo(int moment);
-    void showAgain(); ///< Replays the last message in slow motion.
+    void replayLastMessage(); ///< Replays the last message in slow motion.
     void toggleBlack();
     /// Makes the projector's text larger (positive) or smaller (negative). 0 restores the default size.
-    void enlarge(int by);
+    void zoomText(int direction);
     /// Handles a key from a presentation clicker or keyboard. Returns false if it is not a presentation key.
-    bool take(const QKeyEvent& event);
+    bool handleKey(const QKeyEvent& event);
 
-    const Moments& moments() const { return m_moments; }
+    const LessonMomentList& moments() const { return m_moments; }
     const Lesson& lesson() const { return m_lesson; }
     bool isBlack() const { return m_isBlack; }
     qreal textScale() const { return m_textScale; }
@@ -55,84 +55,86 @@ public:
     lab::SnapshotPtr snapshot() const;
     /// Returns the in-flight messages to draw with snapshot().
     std::vector<MovingGlyph> messages() const;
-    lab::SnapshotPtr live() const { return m_live; }
+    lab::SnapshotPtr liveSnapshot() const { return m_liveSnapshot; }
     /// While a real-time lab runs to the next moment, returns a text that says what it is doing and what Space will do.
     /// Otherwise returns an empty string.
-    QString waiting() const;
+    QString waitingText() const;
     /// Returns the texts of the moments that are certain to follow the shown one, in order.
-    QStringList coming() const;
+    QStringList upcomingTexts() const;
     /// Returns true if the lesson's final moment is shown.
     bool isOver() const { return m_hasEnded && m_moments.isAtEnd(); }
-    double secondsPassed() const; ///< Returns the real time since the lesson started.
+    double elapsedSeconds() const; ///< Returns the real time since the lesson started.
 
 Q_SIGNALS:
     void momentChanged(); ///< Emitted when the sentence, the black screen or the text size changes.
-    void pictureChanged();
+    void snapshotChanged();
     void messagesChanged();
-    void notesWanted();
-    void pairWanted(); ///< Asks to switch the projector between side-by-side nodes and the topology view.
-    void coloursWanted(); ///< Asks to switch the projector's colours between those for a bright and a dark room.
-    void themeWanted(); ///< Asks to toggle the main window's theme.
-    void endWanted();
+    void notesToggleRequested();
+    /// Asks to switch the projector between side-by-side nodes and the topology view.
+    void comparisonToggleRequested();
+    /// Asks to switch the projector's colours between those for a bright and a dark room.
+    void projectorColorsToggleRequested();
+    void themeToggleRequested(); ///< Asks to toggle the main window's theme.
+    void endRequested();
 
 private:
     /// What the lab does on the next press of "next".
-    enum class Way {
-        On, ///< Continue the step, playing its solution unless someone has already acted.
+    enum class NextAction {
+        Continue, ///< Continue the step, playing its solution unless someone has already acted.
         Solve, ///< Solve the step from its beginning.
         Skip, ///< Skip to the next step, because this one could not be solved.
     };
 
     void beginLesson();
-    void noteSnapshot(const lab::SnapshotPtr& snapshot);
-    void noteMessages(const std::vector<MovingGlyph>& messages);
-    void noteEvents(const lab::EventBatch& events);
-    void noteRestart();
-    void notePause();
-    void noteGuide(const lab::GuideView& guide);
-    void noteAnswers(const lab::StepView& step, int index);
-    void noteStep(const lab::GuideView& guide);
-    void noteEnd(const lab::GuideView& guide);
-    void noteStandstill(const lab::GuideView& guide);
-    void noteTrouble(const QString& text);
-    void add(Moment moment);
+    void onSnapshot(const lab::SnapshotPtr& snapshot);
+    void onMessagesMoved(const std::vector<MovingGlyph>& messages);
+    void onEvents(const lab::EventBatch& events);
+    void onStepRestarting();
+    void onPauseChanged();
+    void onGuideChanged(const lab::GuideView& guide);
+    void addAnswerMoments(const lab::StepView& step, int index);
+    void onStepChanged(const lab::GuideView& guide);
+    void addEndMoments(const lab::GuideView& guide);
+    void addPauseMoment(const lab::GuideView& guide);
+    void addProblemMoment(const QString& text);
+    void add(LessonMoment moment);
     /// Stores the live snapshot and messages in the moments of the current pause.
-    void keepPicture();
-    void goOn();
-    void hurry();
+    void storeLabStateInMoments();
+    void runToNextMoment();
+    void fastForward();
     /// Adds a moment with the class's answers to the shown question. Returns false if there are none.
     bool revealVotes();
-    bool ask(const lab::StepView& step, const QString& question);
-    bool askUnasked(const lab::StepView& step);
-    bool isDoneByHand() const;
-    bool isBySolution() const { return m_solved.contains(m_step); }
-    void tellAll();
+    bool presentQuestion(const lab::StepView& step, const QString& question);
+    bool presentUnaskedQuestion(const lab::StepView& step);
+    bool isSolvedManually() const;
+    bool isSolvedByLab() const { return m_solvedSteps.contains(m_step); }
+    void emitAllChanged();
 
     LabController& m_controller;
     bool m_waitedForReader; ///< The controller's setting before the presentation, restored by finish().
-    Votes m_votes;
+    VoteProvider m_voteProvider;
     Lesson m_lesson;
-    Moments m_moments;
-    lab::SnapshotPtr m_live;
+    LessonMomentList m_moments;
+    lab::SnapshotPtr m_liveSnapshot;
     std::vector<MovingGlyph> m_messages;
-    QMap<QString, AskedQuestion> m_asked; ///< The questions as last shown to the class, by ID.
-    QSet<QString> m_answered; ///< The checks whose answers have been revealed, as "stepId/checkId".
-    QSet<int> m_solved; ///< Steps whose solution the lab is playing or has played.
+    QMap<QString, PresentedQuestion> m_presentedQuestions; ///< The questions as last shown to the class, by ID.
+    QSet<QString> m_revealedChecks; ///< The checks whose answers have been revealed, as "stepId/checkId".
+    QSet<int> m_solvedSteps; ///< Steps whose solution the lab is playing or has played.
     int m_step = -1;
-    Way m_way = Way::On;
-    lab::PauseView m_said; ///< The reason for the current pause, held until its moment has been created.
-    quint64 m_pause = 0; ///< Number of the last pause that was handled.
-    double m_usualSpeed = 0; ///< The speed to restore after fast-forwarding; 0 if not fast-forwarding.
+    NextAction m_nextAction = NextAction::Continue;
+    lab::PauseView m_pendingPause; ///< The reason for the current pause, held until its moment has been created.
+    quint64 m_lastPauseNumber = 0; ///< Number of the last pause that was handled.
+    double m_normalSpeed = 0; ///< The speed to restore after fast-forwarding; 0 if not fast-forwarding.
     /// The exercise has reached its end.
     bool m_hasEnded = false;
     /// finish() has been called.
     bool m_isFinished = false;
-    bool m_isUnderWay = false; ///< The lab is running to the next moment.
+    bool m_isAdvancing = false; ///< The lab is running to the next moment.
     bool m_isRestarting = false; ///< The lab is restarting its current step.
     bool m_hasActed = false; ///< The teacher has acted manually in this step.
     bool m_isBlack = false;
     qreal m_textScale = 1;
-    QElapsedTimer m_since;
+    QElapsedTimer m_lessonTimer;
 };
 
 } // namespace halab::app

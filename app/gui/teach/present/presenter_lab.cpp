@@ -16,11 +16,11 @@ namespace halab::app {
 namespace {
 
 /// Sentinel that differs from the sequence number of every real pause.
-constexpr auto noPause = std::numeric_limits<quint64>::max();
+constexpr auto noPauseNumber = std::numeric_limits<quint64>::max();
 
-bool hasFailed(const lab::StepView& step)
+bool hasFailedCheck(const lab::StepView& step)
 {
-    return std::ranges::find(step.checks, lab::Verdict::Fail, &lab::CheckView::verdict) != step.checks.end();
+    return std::ranges::find(step.checks, lab::ExerciseVerdict::Fail, &lab::CheckView::verdict) != step.checks.end();
 }
 
 } // namespace
@@ -28,71 +28,72 @@ bool hasFailed(const lab::StepView& step)
 void Presenter::beginLesson()
 {
     if (std::exchange(m_isRestarting, false)) { // only the current step restarts, so keep the lesson's state
-        m_pause = noPause;
+        m_lastPauseNumber = noPauseNumber;
         m_hasActed = false;
-        if (m_isUnderWay)
+        if (m_isAdvancing)
             m_controller.runUntil(lab::RunUntil::Moment);
         return;
     }
     m_lesson = readLesson(m_controller.options().labFolder, m_controller.options().timing);
     m_moments.clear();
-    m_live.reset();
+    m_liveSnapshot.reset();
     m_messages.clear();
-    m_asked.clear();
-    m_answered.clear();
-    m_solved.clear();
+    m_presentedQuestions.clear();
+    m_revealedChecks.clear();
+    m_solvedSteps.clear();
     m_step = -1;
-    m_way = Way::On;
-    m_said = {};
-    m_pause = m_controller.pauseReason().number;
-    m_hasEnded = m_isBlack = m_isUnderWay = m_hasActed = false;
-    m_since.start();
-    const auto now = m_controller.snapshot();
-    if (m_controller.isOpen() && !m_controller.isPaused() && !m_lesson.steps.isEmpty() && !(now && now->guide.ready))
+    m_nextAction = NextAction::Continue;
+    m_pendingPause = {};
+    m_lastPauseNumber = m_controller.pauseReason().number;
+    m_hasEnded = m_isBlack = m_isAdvancing = m_hasActed = false;
+    m_lessonTimer.start();
+    const auto currentSnapshot = m_controller.snapshot();
+    if (m_controller.isOpen() && !m_controller.isPaused() && !m_lesson.steps.isEmpty() &&
+        !(currentSnapshot && currentSnapshot->guide.ready))
         m_controller.runUntil(lab::RunUntil::Moment); // run to the first step
     Q_EMIT momentChanged();
 }
 
-void Presenter::noteRestart()
+void Presenter::onStepRestarting()
 {
     m_isRestarting = true;
-    m_said = {};
-    if (!m_isUnderWay) { // the teacher asked to repeat the step
-        m_solved.remove(m_step);
-        m_way = Way::On;
+    m_pendingPause = {};
+    if (!m_isAdvancing) { // the teacher asked to repeat the step
+        m_solvedSteps.remove(m_step);
+        m_nextAction = NextAction::Continue;
     }
     Q_EMIT momentChanged();
 }
 
-void Presenter::add(Moment moment)
+void Presenter::add(LessonMoment moment)
 {
-    const int before = m_moments.place();
-    m_isUnderWay = false;
-    if (const double usual = std::exchange(m_usualSpeed, 0); usual > 0)
-        m_controller.setSpeed(usual);
+    const int previousIndex = m_moments.shownIndex();
+    m_isAdvancing = false;
+    if (const double normalSpeed = std::exchange(m_normalSpeed, 0); normalSpeed > 0)
+        m_controller.setSpeed(normalSpeed);
     m_moments.add(std::move(moment));
-    keepPicture();
-    if (m_moments.place() != before)
-        Q_EMIT pictureChanged();
+    storeLabStateInMoments();
+    if (m_moments.shownIndex() != previousIndex)
+        Q_EMIT snapshotChanged();
     Q_EMIT momentChanged();
 }
 
 /// A moment stores the last state that was displayed for it, including the positions of the messages in flight.
-void Presenter::keepPicture()
+void Presenter::storeLabStateInMoments()
 {
     if (m_controller.isPaused())
-        m_moments.keepPicture(m_live, m_messages);
+        m_moments.updateLabState(m_liveSnapshot, m_messages);
 }
 
-void Presenter::noteMessages(const std::vector<MovingGlyph>& messages)
+void Presenter::onMessagesMoved(const std::vector<MovingGlyph>& messages)
 {
     m_messages = messages;
-    keepPicture();
+    storeLabStateInMoments();
     if (m_moments.isAtEnd())
         Q_EMIT messagesChanged();
 }
 
-void Presenter::noteEvents(const lab::EventBatch& events)
+void Presenter::onEvents(const lab::EventBatch& events)
 {
     m_hasActed = m_hasActed || std::ranges::any_of(*events, [](const Event& event) {
         return event.fieldText("by") == lab::actorName(lab::Actor::Student);
@@ -101,7 +102,7 @@ void Presenter::noteEvents(const lab::EventBatch& events)
 
 /// Only records the pause. Its moment is added with the next snapshot, after the moments for everything that happened
 /// earlier.
-void Presenter::notePause()
+void Presenter::onPauseChanged()
 {
     if (!m_controller.isPaused()) {
         if (m_moments.isAtEnd())
@@ -109,93 +110,94 @@ void Presenter::notePause()
         return;
     }
     const auto reason = m_controller.pauseReason();
-    if (reason.number != m_pause)
-        m_said = reason;
-    else if (m_isUnderWay && !reason.text.empty()) // the lab gave up waiting
-        noteTrouble(shownText(reason.text));
-    m_pause = reason.number;
+    if (reason.number != m_lastPauseNumber)
+        m_pendingPause = reason;
+    else if (m_isAdvancing && !reason.text.empty()) // the lab gave up waiting
+        addProblemMoment(sanitizeText(reason.text));
+    m_lastPauseNumber = reason.number;
 }
 
-void Presenter::noteSnapshot(const lab::SnapshotPtr& snapshot)
+void Presenter::onSnapshot(const lab::SnapshotPtr& snapshot)
 {
     // copied, because pausing may deliver the next snapshot before this function returns
-    const auto live = m_live = snapshot;
+    const auto live = m_liveSnapshot = snapshot;
     if (live->guide.ready && !live->guide.isCatchingUp())
-        noteGuide(live->guide);
-    keepPicture();
+        onGuideChanged(live->guide);
+    storeLabStateInMoments();
     if (m_moments.isAtEnd())
-        Q_EMIT pictureChanged();
+        Q_EMIT snapshotChanged();
 }
 
-void Presenter::noteGuide(const lab::GuideView& guide)
+void Presenter::onGuideChanged(const lab::GuideView& guide)
 {
     if (m_step >= 0 && m_step < int(guide.steps.size()))
-        noteAnswers(guide.steps[std::size_t(m_step)], m_step);
+        addAnswerMoments(guide.steps[std::size_t(m_step)], m_step);
     if (!guide.isCluster && guide.finished)
-        noteEnd(guide);
+        addEndMoments(guide);
     else if (!guide.isCluster && guide.currentStep >= 0 && guide.currentStep != m_step)
-        noteStep(guide);
-    noteStandstill(guide);
-    if (m_way == Way::Skip && m_isUnderWay)
-        goOn(); // the lab had to restore the step first
+        onStepChanged(guide);
+    addPauseMoment(guide);
+    if (m_nextAction == NextAction::Skip && m_isAdvancing)
+        runToNextMoment(); // the lab had to restore the step first
 }
 
 /// Adds the moment that explains the current pause: a message of the exercise, a question, or a step that cannot pass.
-void Presenter::noteStandstill(const lab::GuideView& guide)
+void Presenter::addPauseMoment(const lab::GuideView& guide)
 {
-    if (m_said.number == 0 || !m_controller.isPaused())
+    if (m_pendingPause.number == 0 || !m_controller.isPaused())
         return;
-    if (!m_said.text.empty()) {
-        const auto reason = std::exchange(m_said, {});
-        const auto said = firstSentence(withoutMarks(shownText(reason.text)));
-        const auto key = shownText(reason.asWritten.empty() ? reason.text : reason.asWritten);
-        return add({.kind = Moment::Kind::Happening,
+    if (!m_pendingPause.text.empty()) {
+        const auto reason = std::exchange(m_pendingPause, {});
+        const auto sentences = splitFirstSentence(stripLabMarkdown(sanitizeText(reason.text)));
+        const auto key = sanitizeText(reason.textTemplate.empty() ? reason.text : reason.textTemplate);
+        return add({.kind = LessonMoment::Kind::Narration,
             .step = std::max(0, m_step),
-            .text = said.first,
-            .more = said.rest,
+            .text = sentences.first,
+            .details = sentences.rest,
             .key = key});
     }
-    if (m_controller.isBehind() || m_step < 0 || m_step >= int(guide.steps.size()))
+    if (m_controller.hasDelayedUpdates() || m_step < 0 || m_step >= int(guide.steps.size()))
         return; // wait until the views have caught up
-    const auto reason = std::exchange(m_said, {});
+    const auto reason = std::exchange(m_pendingPause, {});
     const auto& step = guide.steps[std::size_t(m_step)];
-    if (ask(step, shownLine(reason.question)) || !m_isUnderWay)
+    if (presentQuestion(step, sanitizeLine(reason.questionId)) || !m_isAdvancing)
         return; // the pause already has its moment
-    if (!hasFailed(step))
+    if (!hasFailedCheck(step))
         m_controller.runUntil(lab::RunUntil::Moment);
-    else if (!isBySolution()) // otherwise the lab restarts the step by itself
-        noteTrouble({});
+    else if (!isSolvedByLab()) // otherwise the lab restarts the step by itself
+        addProblemMoment({});
 }
 
 /// Adds a moment that reports a failed step and explains how the next key press will continue the lesson.
-void Presenter::noteTrouble(const QString& text)
+void Presenter::addProblemMoment(const QString& text)
 {
-    m_way = isBySolution() ? Way::Skip : Way::Solve;
-    const auto told = firstSentence(withoutMarks(text));
-    const auto way = m_way == Way::Skip ? tr("Space goes on to the next step.")
-                                        : tr("Space starts this step again, and the lab does it.");
+    m_nextAction = isSolvedByLab() ? NextAction::Skip : NextAction::Solve;
+    const auto sentences = splitFirstSentence(stripLabMarkdown(text));
+    const auto nextPressHint = m_nextAction == NextAction::Skip
+        ? tr("Space goes on to the next step.")
+        : tr("Space starts this step again, and the lab does it.");
     if (!m_controller.isPaused())
         m_controller.setPaused(true);
-    add({.kind = Moment::Kind::Trouble,
+    add({.kind = LessonMoment::Kind::Problem,
         .step = std::max(0, m_step),
-        .text = told.first.isEmpty() ? tr("This step cannot succeed any more.") : told.first,
-        .more = told.rest.isEmpty() ? way : told.rest + u' ' + way,
+        .text = sentences.first.isEmpty() ? tr("This step cannot succeed any more.") : sentences.first,
+        .details = sentences.rest.isEmpty() ? nextPressHint : sentences.rest + u' ' + nextPressHint,
         .key = tr("Trouble")});
 }
 
-void Presenter::noteStep(const lab::GuideView& guide)
+void Presenter::onStepChanged(const lab::GuideView& guide)
 {
     if (!m_controller.isPaused())
         m_controller.setPaused(true);
     if (auto result = resultMoment(guide, m_step))
         add(std::move(*result));
     m_step = guide.currentStep;
-    m_way = Way::On;
+    m_nextAction = NextAction::Continue;
     m_hasActed = false;
     add(stepMoment(guide, m_step));
 }
 
-void Presenter::noteEnd(const lab::GuideView& guide)
+void Presenter::addEndMoments(const lab::GuideView& guide)
 {
     if (std::exchange(m_hasEnded, true))
         return;
@@ -209,57 +211,59 @@ void Presenter::noteEnd(const lab::GuideView& guide)
 
 /// Adds a moment that explains each newly given correct answer. Predictions are skipped because they have no
 /// explanation yet.
-void Presenter::noteAnswers(const lab::StepView& step, int index)
+void Presenter::addAnswerMoments(const lab::StepView& step, int index)
 {
     if (step.kind == "predict")
         return;
     for (const auto& check : step.checks) {
         const auto key = QString::fromStdString(step.id + '/' + check.id);
-        if (check.questions.empty() || check.verdict != lab::Verdict::Pass || m_answered.contains(key))
+        if (check.questions.empty() || check.verdict != lab::ExerciseVerdict::Pass || m_revealedChecks.contains(key))
             continue;
-        m_answered.insert(key);
-        add(answerMoment(index, check, m_asked.value(shownLine(check.questions.front().id))));
+        m_revealedChecks.insert(key);
+        add(answerMoment(index, check, m_presentedQuestions.value(sanitizeLine(check.questions.front().id))));
     }
 }
 
 /// Adds a moment that puts the question to the class; the lab answers it on the following key press. Returns false if
 /// the question is unknown or its check has already passed.
-bool Presenter::ask(const lab::StepView& step, const QString& question)
+bool Presenter::presentQuestion(const lab::StepView& step, const QString& question)
 {
-    const auto* check = checkAsking(step, question);
-    if (!check || check->verdict == lab::Verdict::Pass)
+    const auto* check = findCheckWithQuestion(step, question);
+    if (!check || check->verdict == lab::ExerciseVerdict::Pass)
         return false;
-    const auto view = std::ranges::find(check->questions, question.toStdString(), &lab::QuestionView::id);
+    const auto view = std::ranges::find(check->questions, question.toStdString(), &lab::GuideQuestionView::id);
     auto moment = questionMoment(step, m_step, *check, *view);
-    m_asked[question] = moment.question;
+    m_presentedQuestions[question] = moment.question;
     add(std::move(moment));
     return true;
 }
 
-bool Presenter::askUnasked(const lab::StepView& step)
+bool Presenter::presentUnaskedQuestion(const lab::StepView& step)
 {
     for (const auto& check : step.checks)
         for (const auto& question : check.questions)
-            if (!m_asked.contains(shownLine(question.id)) && ask(step, shownLine(question.id)))
+            if (!m_presentedQuestions.contains(sanitizeLine(question.id)) &&
+                presentQuestion(step, sanitizeLine(question.id)))
                 return m_moments.forward();
     return false;
 }
 
-QStringList Presenter::coming() const
+QStringList Presenter::upcomingTexts() const
 {
-    QStringList coming;
-    const auto& all = m_moments.all();
-    for (auto i = m_moments.place() + 1; i < all.size(); ++i)
-        coming << all[i].text;
-    if (!coming.isEmpty() || m_hasEnded || m_step < 0)
-        return coming;
+    QStringList texts;
+    const auto& allMoments = m_moments.all();
+    for (auto i = m_moments.shownIndex() + 1; i < allMoments.size(); ++i)
+        texts << allMoments[i].text;
+    if (!texts.isEmpty() || m_hasEnded || m_step < 0)
+        return texts;
     const bool isAnswerNext =
-        !m_moments.shown()->question.id.isEmpty() && m_moments.shown()->kind != Moment::Kind::Answer;
+        !m_moments.shown()->question.id.isEmpty() && m_moments.shown()->kind != LessonMoment::Kind::Answer;
     const auto step = m_lesson.steps.value(m_step);
     for (const auto& question : step.questions)
-        if (step.asksFirst && !m_asked.contains(question.id) && (question.isPrediction || !isAnswerNext))
-            coming << withoutMarks(question.ask);
-    return coming;
+        if (step.startsWithQuestion && !m_presentedQuestions.contains(question.id) &&
+            (question.isPrediction || !isAnswerNext))
+            texts << stripLabMarkdown(question.prompt);
+    return texts;
 }
 
 } // namespace halab::app

@@ -31,9 +31,9 @@ namespace halab::app {
 namespace {
 
 /// All sizes are given for a screen of 1440 × 900 pixels and are scaled to the actual size.
-constexpr qreal wholeWidth = 1440, wholeHeight = 900;
-constexpr qreal farLetters = 30; ///< Pixel size of text that must be legible from the back row.
-constexpr int pointerShownMs = 2000;
+constexpr qreal referenceWidth = 1440, referenceHeight = 900;
+constexpr qreal backRowFontSize = 30; ///< Pixel size of text that must be legible from the back row.
+constexpr int cursorHideDelayMs = 2000;
 
 } // namespace
 
@@ -41,15 +41,15 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     : QWidget(parent)
     , m_presenter(presenter)
     , m_content(new QWidget(this))
-    , m_head(new QWidget(m_content))
-    , m_title(new QLabel(m_head))
-    , m_waiting(new QLabel(m_head))
-    , m_clock(new QLabel(m_head))
+    , m_header(new QWidget(m_content))
+    , m_title(new QLabel(m_header))
+    , m_waitingLabel(new QLabel(m_header))
+    , m_clock(new QLabel(m_header))
     , m_stack(new QStackedWidget(m_content))
-    , m_picture(new TopologyView(m_stack))
-    , m_pairView(new PairView(controller, m_stack))
-    , m_question(new QuestionView(m_stack))
-    , m_story(new StepStoryView(m_reader, m_stack))
+    , m_topologyView(new TopologyView(m_stack))
+    , m_pairView(new NodeComparisonView(controller, m_stack))
+    , m_question(new ProjectorQuestionView(m_stack))
+    , m_story(new StepStoryView(m_storyReader, m_stack))
     , m_sentence(new SentenceView(m_content))
     , m_steps(new StepRow(m_content))
 {
@@ -58,14 +58,14 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     m_stack->setMinimumSize(1, 1);
-    for (auto* page : std::initializer_list<QWidget*>{m_picture, m_pairView, m_question, m_story}) {
+    for (auto* page : std::initializer_list<QWidget*>{m_topologyView, m_pairView, m_question, m_story}) {
         page->setMinimumSize(1, 1);
         page->setFocusPolicy(Qt::NoFocus); // key presses control the lesson
         m_stack->addWidget(page);
     }
-    m_picture->setFar(true);
-    m_waiting->setObjectName(QStringLiteral("waiting"));
-    m_waiting->setAlignment(Qt::AlignCenter);
+    m_topologyView->setProjectorMode(true);
+    m_waitingLabel->setObjectName(QStringLiteral("waiting"));
+    m_waitingLabel->setAlignment(Qt::AlignCenter);
     m_clock->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     m_content->setAttribute(Qt::WA_TransparentForMouseEvents); // a click anywhere advances the lesson
     m_story->setFrameShape(QFrame::NoFrame);
@@ -73,57 +73,58 @@ ProjectorView::ProjectorView(LabController& controller, Presenter& presenter, QW
     m_story->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(&controller, &LabController::eventsArrived, this, [this](const lab::EventBatch& events) {
         for (const auto& event : *events)
-            m_reader.take(event);
+            m_storyReader.onEvent(event);
     });
-    m_pointer.setSingleShot(true);
-    m_pointer.setInterval(pointerShownMs);
-    connect(&m_pointer, &QTimer::timeout, this, [this] { setCursor(Qt::BlankCursor); });
+    m_hideCursorTimer.setSingleShot(true);
+    m_hideCursorTimer.setInterval(cursorHideDelayMs);
+    connect(&m_hideCursorTimer, &QTimer::timeout, this, [this] { setCursor(Qt::BlankCursor); });
     connect(&presenter, &Presenter::momentChanged, this, &ProjectorView::showMoment);
-    connect(&presenter, &Presenter::pictureChanged, this, &ProjectorView::showPicture);
-    connect(&presenter, &Presenter::messagesChanged, this, [this] { m_picture->showMessages(m_presenter.messages()); });
-    connect(&Theme::instance(), &Theme::changed, this, &ProjectorView::arrange);
-    showPicture();
+    connect(&presenter, &Presenter::snapshotChanged, this, &ProjectorView::showSnapshot);
+    connect(&presenter, &Presenter::messagesChanged, this,
+        [this] { m_topologyView->showMessages(m_presenter.messages()); });
+    connect(&Theme::instance(), &Theme::changed, this, &ProjectorView::updateLayout);
+    showSnapshot();
     showMoment();
-    showPointer();
+    showCursorBriefly();
 }
 
 void ProjectorView::setHistory(const StateHistory* history)
 {
     m_history = history;
-    showPicture();
+    showSnapshot();
 }
 
-void ProjectorView::setPair(const std::optional<Pair>& pair)
+void ProjectorView::setPair(const std::optional<ProjectorContent>& pair)
 {
     m_pair = pair;
-    if (!pair || pair->whole != Pair::Whole::None)
-        m_pairView->showPair({}, nullptr); // forces a reload next time, as the files may have changed
-    arrange();
-    showPicture();
+    if (!pair || pair->overview != ProjectorContent::Overview::None)
+        m_pairView->showComparison({}, nullptr); // forces a reload next time, as the files may have changed
+    updateLayout();
+    showSnapshot();
 }
 
-QWidget* ProjectorView::wanted() const
+QWidget* ProjectorView::pageToShow() const
 {
     const auto* moment = m_presenter.moments().shown();
     if (m_pair)
-        return m_pair->whole == Pair::Whole::None ? static_cast<QWidget*>(m_pairView)
-            : m_pair->whole == Pair::Whole::Story ? static_cast<QWidget*>(m_story)
-                                                  : m_picture;
-    return moment && !moment->question.id.isEmpty() ? static_cast<QWidget*>(m_question) : m_picture;
+        return m_pair->overview == ProjectorContent::Overview::None ? static_cast<QWidget*>(m_pairView)
+            : m_pair->overview == ProjectorContent::Overview::Story ? static_cast<QWidget*>(m_story)
+                                                                    : m_topologyView;
+    return moment && !moment->question.id.isEmpty() ? static_cast<QWidget*>(m_question) : m_topologyView;
 }
 
-void ProjectorView::showPicture()
+void ProjectorView::showSnapshot()
 {
     const auto snapshot = m_presenter.snapshot();
     if (!snapshot) {
-        m_picture->clear();
+        m_topologyView->clear();
         return m_clock->clear();
     }
-    m_picture->showSnapshot(snapshot,
-        m_history ? m_history->at(*snapshot, m_history->partsAt(snapshot->guide, snapshot->now)) : PictureState());
-    m_picture->showMessages(m_presenter.messages());
-    if (m_pair && m_pair->whole == Pair::Whole::None)
-        m_pairView->showPair(*m_pair, snapshot);
+    m_topologyView->showSnapshot(snapshot,
+        m_history ? m_history->at(*snapshot, m_history->partsAt(snapshot->guide, snapshot->now)) : TopologyState());
+    m_topologyView->showMessages(m_presenter.messages());
+    if (m_pair && m_pair->overview == ProjectorContent::Overview::None)
+        m_pairView->showComparison(*m_pair, snapshot);
     showStory(*snapshot);
     m_clock->setText(labTime(snapshot->now, snapshot->startedAt));
 }
@@ -132,75 +133,76 @@ void ProjectorView::showPicture()
 void ProjectorView::showStory(const lab::Snapshot& snapshot)
 {
     const auto second = std::chrono::floor<std::chrono::seconds>(snapshot.now);
-    if (m_told == m_reader.revision() && m_toldAt == second)
+    if (m_shownStoryRevision == m_storyReader.revision() && m_shownStoryTime == second)
         return;
-    m_told = m_reader.revision();
-    m_toldAt = second;
-    m_story->showPart(storyPart(m_reader, snapshot, snapshot.now), snapshot);
+    m_shownStoryRevision = m_storyReader.revision();
+    m_shownStoryTime = second;
+    m_story->showPart(findStoryPart(m_storyReader, snapshot, snapshot.now), snapshot);
 }
 
 void ProjectorView::showMoment()
 {
     m_title->setText(m_presenter.lesson().title);
     const auto* moment = m_presenter.moments().shown();
-    m_sentence->setTexts(moment ? moment->text : tr("The cluster is starting…"), moment ? moment->more : QString());
-    m_question->showQuestion(moment ? moment->question : AskedQuestion());
-    m_waiting->setText(m_presenter.waiting());
-    StepRow::Place place;
-    if (const auto live = m_presenter.live())
+    m_sentence->setTexts(moment ? moment->text : tr("The cluster is starting…"), moment ? moment->details : QString());
+    m_question->showQuestion(moment ? moment->question : PresentedQuestion());
+    m_waitingLabel->setText(m_presenter.waitingText());
+    StepRow::Progress progress;
+    if (const auto live = m_presenter.liveSnapshot())
         for (const auto& step : live->guide.steps)
-            place.steps << shownLine(step.title);
+            progress.stepTitles << sanitizeLine(step.title);
     if (moment) {
         const auto& moments = m_presenter.moments();
-        const bool isAtLast = moment->step == moments.all().last().step;
-        place.step = moment->kind == Moment::Kind::End ? int(place.steps.size()) : moment->step;
-        place.moment = moments.numberInStep();
-        place.moments = moments.countInStep();
-        place.isOpen = isAtLast && moment->kind != Moment::Kind::End;
+        const bool isInLatestStep = moment->step == moments.all().last().step;
+        progress.currentStep = moment->kind == LessonMoment::Kind::End ? int(progress.stepTitles.size()) : moment->step;
+        progress.momentNumber = moments.numberInStep();
+        progress.momentCount = moments.countInStep();
+        progress.expectsMoreMoments = isInLatestStep && moment->kind != LessonMoment::Kind::End;
     }
-    m_steps->setPlace(place);
+    m_steps->setProgress(progress);
     m_content->setVisible(!m_presenter.isBlack());
-    arrange();
+    updateLayout();
 }
 
-void ProjectorView::arrange()
+void ProjectorView::updateLayout()
 {
-    const qreal unit = std::min(width() / wholeWidth, height() / wholeHeight);
-    const qreal text = unit * m_presenter.textScale();
-    constexpr qreal edge = 70, headHeight = 60, sentenceHeight = 168, stepsHeight = 66;
-    auto* page = wanted();
+    const qreal scale = std::min(width() / referenceWidth, height() / referenceHeight);
+    const qreal textScale = scale * m_presenter.textScale();
+    constexpr qreal margin = 70, headerHeight = 60, sentenceHeight = 168, stepsHeight = 66;
+    auto* page = pageToShow();
     // The question view already displays the question text.
     const auto* moment = m_presenter.moments().shown();
-    const bool hasSentence = page != m_question || (moment && moment->kind == Moment::Kind::Answer);
-    const int left = int(edge * unit), wide = width() - 2 * left, top = int(14 * unit);
-    const int head = int(headHeight * unit), steps = int(stepsHeight * unit);
-    const int sentence = hasSentence ? int(sentenceHeight * text) : 0;
+    const bool hasSentence = page != m_question || (moment && moment->kind == LessonMoment::Kind::Answer);
+    const int left = int(margin * scale), contentWidth = width() - 2 * left, top = int(14 * scale);
+    const int headerPixels = int(headerHeight * scale), stepsPixels = int(stepsHeight * scale);
+    const int sentencePixels = hasSentence ? int(sentenceHeight * textScale) : 0;
     m_content->setGeometry(rect());
-    m_head->setGeometry(left, 0, wide, head);
-    m_title->setGeometry(0, top, wide / 3, head - top);
-    m_waiting->setGeometry(wide / 3, top, wide / 2, head - top);
-    m_clock->setGeometry(wide * 5 / 6, top, wide / 6, head - top);
+    m_header->setGeometry(left, 0, contentWidth, headerPixels);
+    m_title->setGeometry(0, top, contentWidth / 3, headerPixels - top);
+    m_waitingLabel->setGeometry(contentWidth / 3, top, contentWidth / 2, headerPixels - top);
+    m_clock->setGeometry(contentWidth * 5 / 6, top, contentWidth / 6, headerPixels - top);
     auto titleFont = Theme::font(1, QFont::DemiBold), clockFont = Theme::mono(), storyFont = Theme::font();
-    titleFont.setPixelSize(std::max(8, int(22 * unit)));
-    clockFont.setPixelSize(std::max(8, int(24 * unit)));
-    storyFont.setPixelSize(std::max(8, int(farLetters * text)));
+    titleFont.setPixelSize(std::max(8, int(22 * scale)));
+    clockFont.setPixelSize(std::max(8, int(24 * scale)));
+    storyFont.setPixelSize(std::max(8, int(backRowFontSize * textScale)));
     m_title->setFont(titleFont);
-    m_waiting->setFont(titleFont);
+    m_waitingLabel->setFont(titleFont);
     m_clock->setFont(clockFont);
-    const int air = int(14 * unit);
-    m_low = height() - steps - sentence;
-    const int inset = page == m_picture ? int(edge * unit / 3) : left;
-    m_stack->setGeometry(inset, head, width() - 2 * inset, m_low - head - (page == m_picture ? 0 : air));
+    const int padding = int(14 * scale);
+    m_bottomPanelTop = height() - stepsPixels - sentencePixels;
+    const int inset = page == m_topologyView ? int(margin * scale / 3) : left;
+    m_stack->setGeometry(inset, headerPixels, width() - 2 * inset,
+        m_bottomPanelTop - headerPixels - (page == m_topologyView ? 0 : padding));
     m_stack->setCurrentWidget(page);
-    m_story->setFontOf(storyFont);
-    m_picture->setScale(farLetters * text / Theme::letter());
-    m_pairView->setLetters(int(std::ceil(farLetters * text)));
-    m_question->setLetters(int(std::ceil(farLetters * text)));
+    m_story->setCustomFont(storyFont);
+    m_topologyView->setScale(backRowFontSize * textScale / Theme::letter());
+    m_pairView->setFontPixels(int(std::ceil(backRowFontSize * textScale)));
+    m_question->setFontPixelSize(int(std::ceil(backRowFontSize * textScale)));
     m_sentence->setVisible(hasSentence);
-    m_sentence->setGeometry(left, m_low + air, wide, sentence - 2 * air);
-    m_sentence->setLetters(int(40 * text));
-    m_steps->setGeometry(left, height() - steps + 2, wide, steps - 2);
-    m_steps->setLetters(int(19 * unit));
+    m_sentence->setGeometry(left, m_bottomPanelTop + padding, contentWidth, sentencePixels - 2 * padding);
+    m_sentence->setFontPixelSize(int(40 * textScale));
+    m_steps->setGeometry(left, height() - stepsPixels + 2, contentWidth, stepsPixels - 2);
+    m_steps->setFontPixelSize(int(19 * scale));
     update();
 }
 
@@ -211,16 +213,16 @@ void ProjectorView::paintEvent(QPaintEvent* /*event*/)
         return painter.fillRect(rect(), Qt::black);
     const auto& colors = Theme::instance().colors();
     painter.fillRect(rect(), colors.canvas);
-    painter.fillRect(QRect(0, m_low, width(), height() - m_low), colors.panel);
-    painter.fillRect(QRect(0, m_low, width(), 1), colors.hairline);
+    painter.fillRect(QRect(0, m_bottomPanelTop, width(), height() - m_bottomPanelTop), colors.panel);
+    painter.fillRect(QRect(0, m_bottomPanelTop, width(), 1), colors.hairline);
     painter.fillRect(QRect(0, m_steps->y() - 2, width(), 1), colors.hairline);
 }
 
-void ProjectorView::resizeEvent(QResizeEvent* /*event*/) { arrange(); }
+void ProjectorView::resizeEvent(QResizeEvent* /*event*/) { updateLayout(); }
 
 void ProjectorView::keyPressEvent(QKeyEvent* event)
 {
-    if (!m_presenter.take(*event))
+    if (!m_presenter.handleKey(*event))
         QWidget::keyPressEvent(event);
 }
 
@@ -228,7 +230,7 @@ void ProjectorView::keyPressEvent(QKeyEvent* event)
 void ProjectorView::closeEvent(QCloseEvent* event)
 {
     event->ignore();
-    Q_EMIT m_presenter.endWanted();
+    Q_EMIT m_presenter.endRequested();
 }
 
 void ProjectorView::mousePressEvent(QMouseEvent* event)
@@ -239,12 +241,12 @@ void ProjectorView::mousePressEvent(QMouseEvent* event)
         m_presenter.back();
 }
 
-void ProjectorView::mouseMoveEvent(QMouseEvent* /*event*/) { showPointer(); }
+void ProjectorView::mouseMoveEvent(QMouseEvent* /*event*/) { showCursorBriefly(); }
 
-void ProjectorView::showPointer()
+void ProjectorView::showCursorBriefly()
 {
     setCursor(Qt::ArrowCursor);
-    m_pointer.start();
+    m_hideCursorTimer.start();
 }
 
 } // namespace halab::app

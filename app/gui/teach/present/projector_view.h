@@ -19,9 +19,9 @@ class QStackedWidget;
 namespace halab::app {
 
 class LabController;
-class PairView;
+class NodeComparisonView;
 class Presenter;
-class QuestionView;
+class ProjectorQuestionView;
 class SentenceView;
 class StateHistory;
 class StepRow;
@@ -39,11 +39,11 @@ public:
     void setHistory(const StateHistory* history);
     /// Shows `pair` (a side-by-side comparison, the topology view or the story) instead of the current moment's own
     /// content. std::nullopt returns to that content.
-    void setPair(const std::optional<Pair>& pair);
-    const std::optional<Pair>& pair() const { return m_pair; }
-    TopologyView* picture() const { return m_picture; }
-    PairView* pairView() const { return m_pairView; }
-    QuestionView* questionView() const { return m_question; }
+    void setPair(const std::optional<ProjectorContent>& pair);
+    const std::optional<ProjectorContent>& pair() const { return m_pair; }
+    TopologyView* topologyView() const { return m_topologyView; }
+    NodeComparisonView* pairView() const { return m_pairView; }
+    ProjectorQuestionView* questionView() const { return m_question; }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -54,34 +54,34 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QWidget* wanted() const; ///< Returns the page of m_stack that should be visible.
-    void arrange();
+    QWidget* pageToShow() const; ///< Returns the page of m_stack that should be visible.
+    void updateLayout();
     void showMoment();
-    void showPicture();
+    void showSnapshot();
     void showStory(const lab::Snapshot& snapshot);
-    void showPointer();
+    void showCursorBriefly();
 
     Presenter& m_presenter;
     const StateHistory* m_history = nullptr;
-    lab::StoryReader m_reader;
+    lab::StoryBuilder m_storyReader;
     QWidget* m_content;
-    QWidget* m_head;
+    QWidget* m_header;
     QLabel* m_title;
-    QLabel* m_waiting;
+    QLabel* m_waitingLabel;
     QLabel* m_clock;
     QStackedWidget* m_stack;
-    TopologyView* m_picture;
-    PairView* m_pairView;
-    QuestionView* m_question;
+    TopologyView* m_topologyView;
+    NodeComparisonView* m_pairView;
+    ProjectorQuestionView* m_question;
     StepStoryView* m_story;
     SentenceView* m_sentence;
     StepRow* m_steps;
-    std::uint64_t m_told = 0; ///< Revision of m_storyReader that m_story displays.
-    Time m_toldAt = zeroTime;
+    std::uint64_t m_shownStoryRevision = 0; ///< Revision of m_storyReader that m_story displays.
+    Time m_shownStoryTime = zeroTime;
     /// Content chosen by the teacher; see setPair().
-    std::optional<Pair> m_pair;
-    QTimer m_pointer;
-    int m_low = 0; ///< Y coordinate of the panel with the sentence and the steps.
+    std::optional<ProjectorContent> m_pair;
+    QTimer m_hideCursorTimer;
+    int m_bottomPanelTop = 0; ///< Y coordinate of the panel with the sentence and the steps.
 };
 
 } // namespace halab::app

@@ -12,19 +12,19 @@ namespace halab::app {
 
 namespace {
 
-constexpr int questionWrap = Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap;
+constexpr int questionTextFlags = Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap;
 // Sizes as multiples of the body font's pixel size.
-constexpr qreal askSize = 1.35, letterBadge = 1.5, badgeGap = 0.6, rowGap = 0.42, partGap = 0.75, barsWidth = 15,
-                voteHeight = 0.75;
+constexpr qreal headlineSize = 1.35, badgeSize = 1.5, badgeGap = 0.6, rowGap = 0.42, sectionGap = 0.75, barsWidth = 15,
+                voteBarHeight = 0.75;
 
-QFont askedFont(int pixels)
+QFont questionHeadlineFont(int pixels)
 {
     auto font = Theme::font(1, QFont::DemiBold);
-    font.setPixelSize(int(askSize * pixels));
+    font.setPixelSize(int(headlineSize * pixels));
     return font;
 }
 
-QFont questionFont(int pixels, QFont::Weight weight = QFont::Normal)
+QFont questionBodyFont(int pixels, QFont::Weight weight = QFont::Normal)
 {
     auto font = Theme::font(1, weight);
     font.setPixelSize(pixels);
@@ -40,48 +40,50 @@ bool hasNumber(const QString& text)
 
 } // namespace
 
-QuestionView::QuestionView(QWidget* parent)
+ProjectorQuestionView::ProjectorQuestionView(QWidget* parent)
     : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 }
 
-void QuestionView::showQuestion(const AskedQuestion& question)
+void ProjectorQuestionView::showQuestion(const PresentedQuestion& question)
 {
     m_question = question;
     update();
 }
 
-void QuestionView::setLetters(int pixels)
+void ProjectorQuestionView::setFontPixelSize(int pixels)
 {
-    m_pixels = pixels;
+    m_fontPixelSize = pixels;
     update();
 }
 
-QuestionView::Layout QuestionView::laidOut(const QStringList& facts, int pixels) const
+ProjectorQuestionView::Layout ProjectorQuestionView::computeLayout(const QStringList& facts, int pixels) const
 {
-    Layout out{.pixels = pixels, .ask = {}, .facts = facts, .factBoxes = {}, .rows = {}};
-    const QRectF whole(0, 0, width(), 10 * height() + 1);
-    out.ask = QFontMetricsF(askedFont(pixels)).boundingRect(whole, questionWrap, m_question.ask);
-    qreal y = out.ask.bottom() + partGap * pixels;
-    const QFontMetricsF plain(questionFont(pixels)), strong(questionFont(pixels, QFont::DemiBold));
+    Layout out{.fontPixelSize = pixels, .questionBox = {}, .facts = facts, .factBoxes = {}, .rows = {}};
+    const QRectF bounds(0, 0, width(), 10 * height() + 1);
+    out.questionBox =
+        QFontMetricsF(questionHeadlineFont(pixels)).boundingRect(bounds, questionTextFlags, m_question.prompt);
+    qreal y = out.questionBox.bottom() + sectionGap * pixels;
+    const QFontMetricsF plain(questionBodyFont(pixels)), strong(questionBodyFont(pixels, QFont::DemiBold));
     for (const auto& fact : facts) {
-        out.factBoxes << QRectF(0, y, width(), plain.boundingRect(whole, questionWrap, fact).height() + 1);
+        out.factBoxes << QRectF(0, y, width(), plain.boundingRect(bounds, questionTextFlags, fact).height() + 1);
         y = out.factBoxes.last().bottom() + 0.15 * pixels;
     }
-    y += facts.isEmpty() ? 0 : partGap * pixels;
-    const qreal left = m_question.isNumber ? 0 : (letterBadge + badgeGap) * pixels;
-    qreal wide = width() - left;
+    y += facts.isEmpty() ? 0 : sectionGap * pixels;
+    const qreal left = m_question.isNumber ? 0 : (badgeSize + badgeGap) * pixels;
+    qreal choiceWidth = width() - left;
     if (m_question.hasVotes) { // place the bars directly beside the choices
         qreal widest = 0;
         for (const auto& choice : m_question.choices)
-            widest = std::max(widest, strong.horizontalAdvance(m_question.shown(choice)) + pixels / 2.0);
-        wide = std::min(widest, wide - barsWidth * pixels);
+            widest = std::max(widest, strong.horizontalAdvance(m_question.displayText(choice)) + pixels / 2.0);
+        choiceWidth = std::min(widest, choiceWidth - barsWidth * pixels);
     }
     for (int i = 0; i < m_question.choices.size(); ++i) {
         const auto& choice = m_question.choices[i];
-        const QRectF text = strong.boundingRect({0, 0, wide, whole.height()}, questionWrap, m_question.shown(choice));
-        const QRectF box(left, y, wide, std::max(letterBadge * pixels, text.height()));
+        const QRectF text = strong.boundingRect(
+            {0, 0, choiceWidth, bounds.height()}, questionTextFlags, m_question.displayText(choice));
+        const QRectF box(left, y, choiceWidth, std::max(badgeSize * pixels, text.height()));
         out.rows.append({m_question.isNumber ? QString() : QString(QChar(u'A' + i)), choice, box});
         y = box.bottom() + rowGap * pixels;
     }
@@ -89,77 +91,78 @@ QuestionView::Layout QuestionView::laidOut(const QStringList& facts, int pixels)
     return out;
 }
 
-QuestionView::Layout QuestionView::layout() const
+ProjectorQuestionView::Layout ProjectorQuestionView::layout() const
 {
-    QStringList numbers;
-    std::ranges::copy_if(m_question.facts, std::back_inserter(numbers), hasNumber);
-    for (const auto& facts : {m_question.facts, numbers})
-        if (auto tried = laidOut(facts, m_pixels); tried.bottom <= height())
-            return tried;
-    constexpr double shrink = 0.95, least = 0.5;
-    auto tried = laidOut({}, m_pixels);
-    double share = shrink;
-    while (tried.bottom > height() && share > least) {
-        tried = laidOut({}, int(m_pixels * share));
-        share *= shrink;
+    QStringList factsWithNumbers;
+    std::ranges::copy_if(m_question.facts, std::back_inserter(factsWithNumbers), hasNumber);
+    for (const auto& facts : {m_question.facts, factsWithNumbers})
+        if (auto candidate = computeLayout(facts, m_fontPixelSize); candidate.bottom <= height())
+            return candidate;
+    constexpr double shrinkFactor = 0.95, scaleMin = 0.5;
+    auto candidate = computeLayout({}, m_fontPixelSize);
+    double scale = shrinkFactor;
+    while (candidate.bottom > height() && scale > scaleMin) {
+        candidate = computeLayout({}, int(m_fontPixelSize * scale));
+        scale *= shrinkFactor;
     }
-    return tried;
+    return candidate;
 }
 
-void QuestionView::paintEvent(QPaintEvent* /*event*/)
+void ProjectorQuestionView::paintEvent(QPaintEvent* /*event*/)
 {
     const auto& colors = Theme::instance().colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(rect(), colors.canvas);
-    const auto shown = layout();
-    painter.translate(0, std::max(0.0, (height() - shown.bottom) / 3));
+    const auto currentLayout = layout();
+    painter.translate(0, std::max(0.0, (height() - currentLayout.bottom) / 3));
     painter.setPen(colors.text);
-    painter.setFont(askedFont(shown.pixels));
-    painter.drawText(shown.ask.adjusted(0, 0, 2, 2), questionWrap, m_question.ask);
-    painter.setFont(questionFont(shown.pixels));
+    painter.setFont(questionHeadlineFont(currentLayout.fontPixelSize));
+    painter.drawText(currentLayout.questionBox.adjusted(0, 0, 2, 2), questionTextFlags, m_question.prompt);
+    painter.setFont(questionBodyFont(currentLayout.fontPixelSize));
     painter.setPen(colors.muted);
-    for (int i = 0; i < shown.facts.size(); ++i)
-        painter.drawText(shown.factBoxes[i], questionWrap, shown.facts[i]);
-    int most = 1;
-    for (const auto& row : shown.rows)
-        most = std::max(most, row.choice.votes);
-    for (const auto& row : shown.rows)
-        paintRow(painter, row, shown, most);
+    for (int i = 0; i < currentLayout.facts.size(); ++i)
+        painter.drawText(currentLayout.factBoxes[i], questionTextFlags, currentLayout.facts[i]);
+    int highestVoteCount = 1;
+    for (const auto& row : currentLayout.rows)
+        highestVoteCount = std::max(highestVoteCount, row.choice.votes);
+    for (const auto& row : currentLayout.rows)
+        paintRow(painter, row, currentLayout, highestVoteCount);
 }
 
-void QuestionView::paintRow(QPainter& painter, const Row& row, const Layout& layout, int most) const
+void ProjectorQuestionView::paintRow(
+    QPainter& painter, const ChoiceRow& row, const Layout& layout, int highestVoteCount) const
 {
     const auto& colors = Theme::instance().colors();
-    const qreal pixels = layout.pixels, side = letterBadge * pixels;
-    const auto& mark = row.choice.isRight ? colors.ok : colors.accent;
+    const qreal pixels = layout.fontPixelSize, side = badgeSize * pixels;
+    const auto& color = row.choice.isCorrect ? colors.ok : colors.accent;
     if (!row.letter.isEmpty()) {
         const QRectF circle(0, row.box.center().y() - side / 2, side, side);
         painter.setPen(Qt::NoPen);
-        painter.setBrush(mark);
+        painter.setBrush(color);
         painter.drawEllipse(circle);
-        painter.setFont(questionFont(layout.pixels, QFont::DemiBold));
+        painter.setFont(questionBodyFont(layout.fontPixelSize, QFont::DemiBold));
         painter.setPen(colors.onAccent);
         const qreal inset = side * 0.24;
-        if (row.choice.isRight)
+        if (row.choice.isCorrect)
             drawSymbol(painter, circle.adjusted(inset, inset, -inset, -inset), Symbol::Check, colors.onAccent);
         else
             painter.drawText(circle, Qt::AlignCenter, row.letter);
     }
-    painter.setFont(questionFont(layout.pixels, QFont::DemiBold));
-    painter.setPen(row.choice.isRight ? colors.ok : colors.text);
-    painter.drawText(row.box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, m_question.shown(row.choice));
+    painter.setFont(questionBodyFont(layout.fontPixelSize, QFont::DemiBold));
+    painter.setPen(row.choice.isCorrect ? colors.ok : colors.text);
+    painter.drawText(row.box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextWordWrap, m_question.displayText(row.choice));
     if (!m_question.hasVotes)
         return;
     constexpr qreal numberWidth = 6.2;
-    const qreal room = (barsWidth - numberWidth - 1) * pixels;
-    const QRectF bar(row.box.right() + pixels, row.box.center().y() - voteHeight * pixels / 2,
-        std::max(0.25 * pixels, room * row.choice.votes / most), voteHeight * pixels);
+    const qreal barWidthMax = (barsWidth - numberWidth - 1) * pixels;
+    const QRectF bar(row.box.right() + pixels, row.box.center().y() - voteBarHeight * pixels / 2,
+        std::max(0.25 * pixels, barWidthMax * row.choice.votes / highestVoteCount), voteBarHeight * pixels);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(row.choice.votes > 0 ? mark : colors.hairline);
+    painter.setBrush(row.choice.votes > 0 ? color : colors.hairline);
     painter.drawRoundedRect(bar, pixels * 0.15, pixels * 0.15);
     painter.setPen(colors.muted);
-    painter.setFont(questionFont(layout.pixels));
+    painter.setFont(questionBodyFont(layout.fontPixelSize));
     painter.drawText(QRectF(bar.right() + 0.4 * pixels, row.box.top(), numberWidth * pixels, row.box.height()),
         Qt::AlignLeft | Qt::AlignVCenter, row.choice.votes == 1 ? tr("1 vote") : tr("%1 votes").arg(row.choice.votes));
 }

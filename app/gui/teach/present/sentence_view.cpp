@@ -11,13 +11,13 @@ namespace halab::app {
 
 namespace {
 
-constexpr int sentenceWrap = Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap;
+constexpr int sentenceTextFlags = Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap;
 
 QString withoutLastSentence(const QString& text)
 {
     QStringList sentences;
-    for (auto left = firstSentence(text); !left.first.isEmpty(); left = firstSentence(left.rest))
-        sentences << left.first;
+    for (auto split = splitFirstSentence(text); !split.first.isEmpty(); split = splitFirstSentence(split.rest))
+        sentences << split.first;
     return sentences.mid(0, sentences.size() - 1).join(u' ');
 }
 
@@ -29,16 +29,16 @@ SentenceView::SentenceView(QWidget* parent)
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 }
 
-void SentenceView::setTexts(const QString& sentence, const QString& more)
+void SentenceView::setTexts(const QString& sentence, const QString& details)
 {
     m_sentence = sentence;
-    m_more = more;
+    m_details = details;
     update();
 }
 
-void SentenceView::setLetters(int pixels)
+void SentenceView::setFontPixelSize(int pixels)
 {
-    m_pixels = pixels;
+    m_fontPixelSize = pixels;
     update();
 }
 
@@ -46,34 +46,37 @@ void SentenceView::setLetters(int pixels)
 /// becomes too small for the back row.
 SentenceView::Layout SentenceView::layout() const
 {
-    constexpr double shrink = 0.95, readable = 0.75, least = 0.35, gapShare = 0.28;
-    const auto laidOut = [&](const QString& more, double share) {
-        Layout out{.large = Theme::font(1, QFont::DemiBold), .small = Theme::font(), .more = more};
-        out.large.setPixelSize(std::max(8, int(m_pixels * share)));
-        out.small.setPixelSize(std::max(8, int(m_pixels * std::min(share, readable))));
-        const QRectF whole(0, 0, width(), 1e6);
-        out.sentenceBox = QFontMetricsF(out.large).boundingRect(whole, sentenceWrap, m_sentence);
-        out.moreBox = more.isEmpty() ? QRectF() : QFontMetricsF(out.small).boundingRect(whole, sentenceWrap, more);
-        out.moreBox.moveTop(out.sentenceBox.height() + (more.isEmpty() ? 0 : gapShare * out.large.pixelSize()));
+    constexpr double shrinkFactor = 0.95, readableScale = 0.75, scaleMin = 0.35, gapRatio = 0.28;
+    const auto computeLayout = [&](const QString& details, double scale) {
+        Layout out{.sentenceFont = Theme::font(1, QFont::DemiBold), .detailsFont = Theme::font(), .details = details};
+        out.sentenceFont.setPixelSize(std::max(8, int(m_fontPixelSize * scale)));
+        out.detailsFont.setPixelSize(std::max(8, int(m_fontPixelSize * std::min(scale, readableScale))));
+        const QRectF bounds(0, 0, width(), 1e6);
+        out.sentenceBox = QFontMetricsF(out.sentenceFont).boundingRect(bounds, sentenceTextFlags, m_sentence);
+        out.detailsBox = details.isEmpty()
+            ? QRectF()
+            : QFontMetricsF(out.detailsFont).boundingRect(bounds, sentenceTextFlags, details);
+        out.detailsBox.moveTop(
+            out.sentenceBox.height() + (details.isEmpty() ? 0 : gapRatio * out.sentenceFont.pixelSize()));
         return out;
     };
-    const auto fits = [&](const Layout& tried) {
-        return tried.sentenceBox.width() <= width() && tried.moreBox.bottom() <= height();
+    const auto fits = [&](const Layout& candidate) {
+        return candidate.sentenceBox.width() <= width() && candidate.detailsBox.bottom() <= height();
     };
-    for (auto more = m_more;; more = withoutLastSentence(more)) {
-        double share = 1;
-        while (share >= readable) {
-            if (auto tried = laidOut(more, share); fits(tried))
-                return tried;
-            share *= shrink;
+    for (auto details = m_details;; details = withoutLastSentence(details)) {
+        double scale = 1;
+        while (scale >= readableScale) {
+            if (auto candidate = computeLayout(details, scale); fits(candidate))
+                return candidate;
+            scale *= shrinkFactor;
         }
-        if (more.isEmpty())
+        if (details.isEmpty())
             break;
     }
-    double share = readable;
-    while (!fits(laidOut({}, share)) && share > least)
-        share *= shrink;
-    return laidOut({}, share);
+    double scale = readableScale;
+    while (!fits(computeLayout({}, scale)) && scale > scaleMin)
+        scale *= shrinkFactor;
+    return computeLayout({}, scale);
 }
 
 void SentenceView::paintEvent(QPaintEvent* /*event*/)
@@ -83,14 +86,15 @@ void SentenceView::paintEvent(QPaintEvent* /*event*/)
     painter.fillRect(rect(), colors.panel);
     if (m_sentence.isEmpty())
         return;
-    const auto shown = layout();
-    painter.translate(0, std::max(0.0, (height() - shown.moreBox.bottom()) / 2));
-    painter.setFont(shown.large);
+    const auto currentLayout = layout();
+    painter.translate(0, std::max(0.0, (height() - currentLayout.detailsBox.bottom()) / 2));
+    painter.setFont(currentLayout.sentenceFont);
     painter.setPen(colors.text);
-    painter.drawText(QRectF(0, 0, width(), shown.sentenceBox.height() + 2), sentenceWrap, m_sentence);
-    painter.setFont(shown.small);
+    painter.drawText(QRectF(0, 0, width(), currentLayout.sentenceBox.height() + 2), sentenceTextFlags, m_sentence);
+    painter.setFont(currentLayout.detailsFont);
     painter.setPen(colors.muted);
-    painter.drawText(QRectF(0, shown.moreBox.top(), width(), shown.moreBox.height() + 2), sentenceWrap, shown.more);
+    painter.drawText(QRectF(0, currentLayout.detailsBox.top(), width(), currentLayout.detailsBox.height() + 2),
+        sentenceTextFlags, currentLayout.details);
 }
 
 } // namespace halab::app

@@ -14,14 +14,14 @@ class SentenceView : public QWidget {
 
 public:
     explicit SentenceView(QWidget* parent = nullptr);
-    void setTexts(const QString& sentence, const QString& more);
+    void setTexts(const QString& sentence, const QString& details);
     /// Sets the maximum pixel size of the main sentence.
-    void setLetters(int pixels);
+    void setFontPixelSize(int pixels);
 
     struct Layout {
-        QFont large, small;
-        QString more; ///< The leading sentences of the details that fit.
-        QRectF sentenceBox = {}, moreBox = {};
+        QFont sentenceFont, detailsFont;
+        QString details; ///< The leading sentences of the details that fit.
+        QRectF sentenceBox = {}, detailsBox = {};
     };
     Layout layout() const;
 
@@ -29,8 +29,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QString m_sentence, m_more;
-    int m_pixels = 40;
+    QString m_sentence, m_details;
+    int m_fontPixelSize = 40;
 };
 
 } // namespace halab::app

@@ -13,50 +13,51 @@
 
 namespace halab::app {
 
-Stage::Stage(LabController& controller, QWidget& window)
+PresentationWindows::PresentationWindows(LabController& controller, QWidget& window)
     : m_presenter(std::make_unique<Presenter>(controller))
     , m_projector(std::make_unique<ProjectorView>(controller, *m_presenter))
     , m_notes(std::make_unique<NotesView>(*m_presenter))
-    , m_chosen(Theme::instance().mode())
-    , m_shown(m_chosen)
+    , m_userTheme(Theme::instance().mode())
+    , m_activeTheme(m_userTheme)
 {
-    showIn(Theme::Mode::Projector);
-    connect(&Theme::instance(), &Theme::changed, this, &Stage::noteChoice);
-    connect(m_presenter.get(), &Presenter::notesWanted, this, &Stage::showNotes);
-    connect(m_presenter.get(), &Presenter::endWanted, this, &Stage::end);
-    connect(m_presenter.get(), &Presenter::pairWanted, this, &Stage::showNextPair);
-    connect(m_presenter.get(), &Presenter::coloursWanted, this, &Stage::changeColours);
-    connect(m_presenter.get(), &Presenter::themeWanted, this, &Stage::themeWanted);
-    connect(m_presenter.get(), &Presenter::momentChanged, this, &Stage::showQuestion);
-    connect(m_notes.get(), &NotesView::pairChosen, this, &Stage::setPair);
-    connect(m_notes.get(), &NotesView::stepWanted, this, &Stage::stepWanted);
-    const auto* own = window.screen();
-    const auto* other = otherScreen(own);
-    m_hasTwoScreens = other != nullptr;
+    applyTemporaryTheme(Theme::Mode::Projector);
+    connect(&Theme::instance(), &Theme::changed, this, &PresentationWindows::onThemeChanged);
+    connect(m_presenter.get(), &Presenter::notesToggleRequested, this, &PresentationWindows::toggleNotes);
+    connect(m_presenter.get(), &Presenter::endRequested, this, &PresentationWindows::onEndRequested);
+    connect(m_presenter.get(), &Presenter::comparisonToggleRequested, this, &PresentationWindows::showNextPair);
+    connect(m_presenter.get(), &Presenter::projectorColorsToggleRequested, this,
+        &PresentationWindows::toggleProjectorTheme);
+    connect(m_presenter.get(), &Presenter::themeToggleRequested, this, &PresentationWindows::themeToggleRequested);
+    connect(m_presenter.get(), &Presenter::momentChanged, this, &PresentationWindows::revealNewQuestion);
+    connect(m_notes.get(), &NotesView::projectorContentSelected, this, &PresentationWindows::setPair);
+    connect(m_notes.get(), &NotesView::stepRequested, this, &PresentationWindows::stepRequested);
+    const auto* teacherScreen = window.screen();
+    const auto* secondScreen = otherScreen(teacherScreen);
+    m_hasTwoScreens = secondScreen != nullptr;
     m_notes->setCovering(!m_hasTwoScreens);
-    fillScreen(*m_projector, m_hasTwoScreens ? other : own);
+    showFullScreenOn(*m_projector, m_hasTwoScreens ? secondScreen : teacherScreen);
     if (m_hasTwoScreens)
-        fillScreen(*m_notes, own);
+        showFullScreenOn(*m_notes, teacherScreen);
     raise();
 }
 
-Stage::~Stage() { leave(); }
+PresentationWindows::~PresentationWindows() { shutDown(); }
 
 /// Detaches from the lab and hides the windows immediately. If a key press ends the lesson, this object is deleted only
 /// after that event has been handled, and the lab may be gone by then.
-void Stage::leave()
+void PresentationWindows::shutDown()
 {
-    if (m_hasLeft)
+    if (m_isShutDown)
         return;
-    m_hasLeft = true;
-    m_notes->keepEdited();
+    m_isShutDown = true;
+    m_notes->finishEditing();
     m_presenter->finish();
     m_notes->hide();
     m_projector->hide();
-    showIn(m_chosen);
+    applyTemporaryTheme(m_userTheme);
 }
 
-void Stage::raise()
+void PresentationWindows::raise()
 {
     auto& front = m_hasTwoScreens ? static_cast<QWidget&>(*m_notes) : *m_projector;
     front.raise();
@@ -66,7 +67,7 @@ void Stage::raise()
 }
 
 /// With two screens the notes are always visible, so they are only raised.
-void Stage::showNotes()
+void PresentationWindows::toggleNotes()
 {
     if (m_hasTwoScreens)
         return raise();
@@ -74,62 +75,65 @@ void Stage::showNotes()
         m_notes->hide();
         return raise();
     }
-    fillScreen(*m_notes, m_projector->screen());
+    showFullScreenOn(*m_notes, m_projector->screen());
     m_notes->raise();
     m_notes->activateWindow();
 }
 
-void Stage::end()
+void PresentationWindows::onEndRequested()
 {
     if (!m_hasTwoScreens && m_notes->isVisible())
-        return showNotes();
-    leave();
+        return toggleNotes();
+    shutDown();
     Q_EMIT ended();
 }
 
-void Stage::setPair(const std::optional<Pair>& pair)
+void PresentationWindows::setPair(const std::optional<ProjectorContent>& pair)
 {
     m_projector->setPair(pair);
-    m_notes->setPair(pair);
+    m_notes->setProjectorContent(pair);
 }
 
 /// Closes the view that the teacher selected when a new question comes up, so that the question is visible.
-void Stage::showQuestion()
+void PresentationWindows::revealNewQuestion()
 {
     const auto* shown = m_presenter->moments().shown();
     const auto question = shown ? shown->question.id : QString();
-    if (std::exchange(m_question, question) != question && !question.isEmpty() && m_projector->pair())
+    if (std::exchange(m_shownQuestionId, question) != question && !question.isEmpty() && m_projector->pair())
         setPair(std::nullopt);
 }
 
 /// Cycles from the current moment's own content through all alternative views and back.
-void Stage::showNextPair()
+void PresentationWindows::showNextPair()
 {
-    const auto live = m_presenter->live();
-    auto pairs = live ? pairsOf(*live) : QList<Pair>();
-    if (m_question.isEmpty())
-        pairs.removeOne(Pair{.whole = Pair::Whole::Picture}); // already displayed
-    const auto& now = m_projector->pair();
-    const auto next = now ? pairs.indexOf(*now) + 1 : 0;
+    const auto live = m_presenter->liveSnapshot();
+    auto pairs = live ? projectorContentChoices(*live) : QList<ProjectorContent>();
+    if (m_shownQuestionId.isEmpty())
+        pairs.removeOne(ProjectorContent{.overview = ProjectorContent::Overview::Topology}); // already displayed
+    const auto& current = m_projector->pair();
+    const auto next = current ? pairs.indexOf(*current) + 1 : 0;
     setPair(next < pairs.size() ? std::optional(pairs[next]) : std::nullopt);
 }
 
-void Stage::changeColours() { showIn(m_shown == Theme::Mode::Projector ? Theme::Mode::Dark : Theme::Mode::Projector); }
-
-void Stage::showIn(Theme::Mode mode)
+void PresentationWindows::toggleProjectorTheme()
 {
-    m_shown = mode; // set first, so that onThemeChanged() doesn't mistake it for the user's choice
+    applyTemporaryTheme(m_activeTheme == Theme::Mode::Projector ? Theme::Mode::Dark : Theme::Mode::Projector);
+}
+
+void PresentationWindows::applyTemporaryTheme(Theme::Mode mode)
+{
+    m_activeTheme = mode; // set first, so that onThemeChanged() doesn't mistake it for the user's choice
     Theme::instance().apply(mode);
 }
 
 /// Records a theme chosen by the user. Ignores changes of the text size, which emit the same signal, and the projector
 /// theme, which must not persist after the lesson.
-void Stage::noteChoice()
+void PresentationWindows::onThemeChanged()
 {
     const auto mode = Theme::instance().mode();
-    if (mode != m_shown && mode != Theme::Mode::Projector)
-        m_chosen = mode;
-    m_shown = mode;
+    if (mode != m_activeTheme && mode != Theme::Mode::Projector)
+        m_userTheme = mode;
+    m_activeTheme = mode;
 }
 
 } // namespace halab::app

@@ -18,13 +18,13 @@ class NotesView;
 class Presenter;
 class ProjectorView;
 
-class Stage : public QObject {
+class PresentationWindows : public QObject {
     Q_OBJECT
 
 public:
     /// `window` is the teacher's main window. It determines the teacher's screen and is not moved.
-    Stage(LabController& controller, QWidget& window);
-    ~Stage() override;
+    PresentationWindows(LabController& controller, QWidget& window);
+    ~PresentationWindows() override;
 
     Presenter& presenter() { return *m_presenter; }
     ProjectorView& projector() { return *m_projector; }
@@ -33,29 +33,30 @@ public:
     void raise();
 
 Q_SIGNALS:
-    void stepWanted(int step);
-    void themeWanted(); ///< Emitted for the main window's theme shortcut. That choice persists after the lesson.
+    void stepRequested(int step);
+    /// Emitted for the main window's theme shortcut. That choice persists after the lesson.
+    void themeToggleRequested();
     void ended();
 
 private:
-    void showNotes();
-    void end();
-    void leave();
-    void showQuestion();
+    void toggleNotes();
+    void onEndRequested();
+    void shutDown();
+    void revealNewQuestion();
     void showNextPair();
-    void setPair(const std::optional<Pair>& pair);
-    void changeColours();
-    void showIn(Theme::Mode mode); ///< Applies `mode` for the duration of the lesson only.
-    void noteChoice();
+    void setPair(const std::optional<ProjectorContent>& pair);
+    void toggleProjectorTheme();
+    void applyTemporaryTheme(Theme::Mode mode); ///< Applies `mode` for the duration of the lesson only.
+    void onThemeChanged();
 
     std::unique_ptr<Presenter> m_presenter;
     std::unique_ptr<ProjectorView> m_projector;
     std::unique_ptr<NotesView> m_notes;
-    QString m_question;
-    Theme::Mode m_chosen; ///< Chosen by the user before or during the lesson, and restored afterwards.
-    Theme::Mode m_shown;
+    QString m_shownQuestionId;
+    Theme::Mode m_userTheme; ///< Chosen by the user before or during the lesson, and restored afterwards.
+    Theme::Mode m_activeTheme;
     bool m_hasTwoScreens = false;
-    bool m_hasLeft = false;
+    bool m_isShutDown = false;
 };
 
 } // namespace halab::app

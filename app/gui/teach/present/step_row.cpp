@@ -12,7 +12,7 @@ namespace halab::app {
 namespace {
 
 // Sizes as multiples of the font's pixel size.
-constexpr qreal circle = 1.45, gap = 0.65, dotPitch = 1.0, dotSide = 0.42, between = 1.6;
+constexpr qreal stepCircleSize = 1.45, stepTitleGap = 0.65, dotPitch = 1.0, dotDiameter = 0.42, stepSpacingMin = 1.6;
 constexpr int dotsMax = 8;
 
 QFont stepFont(int pixels, bool isCurrent)
@@ -30,29 +30,30 @@ StepRow::StepRow(QWidget* parent)
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
 }
 
-void StepRow::setPlace(const Place& place)
+void StepRow::setProgress(const Progress& progress)
 {
-    if (place == m_place)
+    if (progress == m_progress)
         return;
-    m_place = place;
+    m_progress = progress;
     update();
 }
 
-void StepRow::setLetters(int pixels)
+void StepRow::setFontPixelSize(int pixels)
 {
-    m_pixels = pixels;
+    m_fontPixelSize = pixels;
     update();
 }
 
-qreal StepRow::widthOf(int step, bool isNamed) const
+qreal StepRow::widthOf(int step, bool showsTitle) const
 {
-    qreal wide = circle * m_pixels;
-    const bool isCurrent = step == m_place.step;
-    if (isNamed)
-        wide += gap * m_pixels + QFontMetricsF(stepFont(m_pixels, isCurrent)).horizontalAdvance(m_place.steps[step]);
+    qreal sum = stepCircleSize * m_fontPixelSize;
+    const bool isCurrent = step == m_progress.currentStep;
+    if (showsTitle)
+        sum += stepTitleGap * m_fontPixelSize +
+            QFontMetricsF(stepFont(m_fontPixelSize, isCurrent)).horizontalAdvance(m_progress.stepTitles[step]);
     if (isCurrent)
-        wide += (std::min(dotsMax, m_place.moments) + 1) * dotPitch * m_pixels;
-    return wide;
+        sum += (std::min(dotsMax, m_progress.momentCount) + 1) * dotPitch * m_fontPixelSize;
+    return sum;
 }
 
 void StepRow::paintEvent(QPaintEvent* /*event*/)
@@ -61,31 +62,31 @@ void StepRow::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(rect(), colors.panel);
-    const int count = int(m_place.steps.size());
+    const int count = int(m_progress.stepTitles.size());
     if (count == 0)
         return;
-    const auto whole = [&](bool allNamed) {
-        qreal wide = 0;
+    const auto totalWidth = [&](bool showsAllTitles) {
+        qreal sum = 0;
         for (int i = 0; i < count; ++i)
-            wide += widthOf(i, allNamed || i == m_place.step);
-        return wide;
+            sum += widthOf(i, showsAllTitles || i == m_progress.currentStep);
+        return sum;
     };
     // If space is short, only the current step shows its title.
-    const bool allNamed = whole(true) + (count - 1) * between * m_pixels <= width();
-    const qreal space = count > 1 ? std::max(0.0, (width() - whole(allNamed)) / (count - 1)) : 0;
+    const bool showsAllTitles = totalWidth(true) + (count - 1) * stepSpacingMin * m_fontPixelSize <= width();
+    const qreal space = count > 1 ? std::max(0.0, (width() - totalWidth(showsAllTitles)) / (count - 1)) : 0;
     qreal left = 0;
     for (int i = 0; i < count; ++i) {
-        const bool isNamed = allNamed || i == m_place.step;
-        paintStep(painter, i, left, isNamed);
-        left += widthOf(i, isNamed) + std::min(space, width() / 3.0);
+        const bool showsTitle = showsAllTitles || i == m_progress.currentStep;
+        paintStep(painter, i, left, showsTitle);
+        left += widthOf(i, showsTitle) + std::min(space, width() / 3.0);
     }
 }
 
-void StepRow::paintStep(QPainter& painter, int step, qreal left, bool isNamed) const
+void StepRow::paintStep(QPainter& painter, int step, qreal left, bool showsTitle) const
 {
     const auto& colors = Theme::instance().colors();
-    const bool isDone = step < m_place.step, isCurrent = step == m_place.step;
-    const qreal side = circle * m_pixels;
+    const bool isDone = step < m_progress.currentStep, isCurrent = step == m_progress.currentStep;
+    const qreal side = stepCircleSize * m_fontPixelSize;
     const QRectF ring(left, (height() - side) / 2, side, side);
     painter.setPen(isDone || isCurrent ? QPen(Qt::NoPen) : QPen(colors.hairline, 2));
     painter.setBrush(isDone ? colors.ok : isCurrent ? colors.accent : colors.panel);
@@ -94,23 +95,23 @@ void StepRow::paintStep(QPainter& painter, int step, qreal left, bool isNamed) c
     if (isDone) {
         drawSymbol(painter, ring.adjusted(inset, inset, -inset, -inset), Symbol::Check, colors.panel);
     } else {
-        auto font = stepFont(int(m_pixels * 0.78), true);
+        auto font = stepFont(int(m_fontPixelSize * 0.78), true);
         painter.setFont(font);
         painter.setPen(isCurrent ? colors.onAccent : colors.muted);
         painter.drawText(ring, Qt::AlignCenter, QString::number(step + 1));
     }
     qreal right = ring.right();
-    if (isNamed) {
-        const auto font = stepFont(m_pixels, isCurrent);
-        const qreal wide = QFontMetricsF(font).horizontalAdvance(m_place.steps[step]);
+    if (showsTitle) {
+        const auto font = stepFont(m_fontPixelSize, isCurrent);
+        const qreal titleWidth = QFontMetricsF(font).horizontalAdvance(m_progress.stepTitles[step]);
         painter.setFont(font);
         painter.setPen(isCurrent ? colors.text : colors.muted);
-        const QRectF name(right + gap * m_pixels, 0, wide + 2, height());
-        painter.drawText(name, Qt::AlignLeft | Qt::AlignVCenter, m_place.steps[step]);
+        const QRectF name(right + stepTitleGap * m_fontPixelSize, 0, titleWidth + 2, height());
+        painter.drawText(name, Qt::AlignLeft | Qt::AlignVCenter, m_progress.stepTitles[step]);
         right = name.right();
     }
     if (isCurrent)
-        paintDots(painter, right + dotPitch * m_pixels);
+        paintDots(painter, right + dotPitch * m_fontPixelSize);
 }
 
 /// Paints a dot for each moment so far, enlarging the displayed one. A pale dot at the end indicates that more will
@@ -118,14 +119,14 @@ void StepRow::paintStep(QPainter& painter, int step, qreal left, bool isNamed) c
 void StepRow::paintDots(QPainter& painter, qreal left) const
 {
     const auto& colors = Theme::instance().colors();
-    const int first = std::max(0, m_place.moments - dotsMax);
-    for (int i = first; i < m_place.moments + int(m_place.isOpen); ++i) {
-        const bool isShown = i + 1 == m_place.moment, isAhead = i >= m_place.moments;
-        const qreal side = dotSide * m_pixels * (isShown ? 1.4 : 1);
+    const int first = std::max(0, m_progress.momentCount - dotsMax);
+    for (int i = first; i < m_progress.momentCount + int(m_progress.expectsMoreMoments); ++i) {
+        const bool isShown = i + 1 == m_progress.momentNumber, isAhead = i >= m_progress.momentCount;
+        const qreal side = dotDiameter * m_fontPixelSize * (isShown ? 1.4 : 1);
         painter.setPen(Qt::NoPen);
         painter.setBrush(isAhead ? colors.hairline : colors.accent);
         painter.drawEllipse(
-            QPointF(left + (i - first) * dotPitch * 0.85 * m_pixels, height() / 2.0), side / 2, side / 2);
+            QPointF(left + (i - first) * dotPitch * 0.85 * m_fontPixelSize, height() / 2.0), side / 2, side / 2);
     }
 }
 

@@ -11,30 +11,30 @@ class StepRow : public QWidget {
     Q_OBJECT
 
 public:
-    struct Place {
-        QStringList steps;
-        int step = -1; ///< Index into stepTitles; past the end if all steps are done.
+    struct Progress {
+        QStringList stepTitles;
+        int currentStep = -1; ///< Index into stepTitles; past the end if all steps are done.
         /// The displayed moment (1-based) and the number of moments so far in the current step.
-        int moment = 0, moments = 0;
-        bool isOpen = false;
+        int momentNumber = 0, momentCount = 0;
+        bool expectsMoreMoments = false;
 
-        bool operator==(const Place&) const = default;
+        bool operator==(const Progress&) const = default;
     };
 
     explicit StepRow(QWidget* parent = nullptr);
-    void setPlace(const Place& place);
-    void setLetters(int pixels);
+    void setProgress(const Progress& progress);
+    void setFontPixelSize(int pixels);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    qreal widthOf(int step, bool isNamed) const;
-    void paintStep(QPainter& painter, int step, qreal left, bool isNamed) const;
+    qreal widthOf(int step, bool showsTitle) const;
+    void paintStep(QPainter& painter, int step, qreal left, bool showsTitle) const;
     void paintDots(QPainter& painter, qreal left) const;
 
-    Place m_place;
-    int m_pixels = 18;
+    Progress m_progress;
+    int m_fontPixelSize = 18;
 };
 
 } // namespace halab::app

@@ -14,31 +14,31 @@ namespace halab::app {
 
 namespace {
 
-struct Switch {
-    const char* key;
+struct AccessibilityToggle {
+    const char* settingsKey;
     const char* text;
-    const char* about;
+    const char* toolTip;
     /// Returns the field of the settings that this toggle controls.
-    bool& (*value)(Theme::Accessibility&);
+    bool& (*flagIn)(Theme::Accessibility&);
 };
 
 /// The settings keys must stay compatible with earlier releases.
-constexpr std::array<Switch, 3> switches{{
+constexpr std::array<AccessibilityToggle, 3> accessibilityToggles{{
     {"ease/contrast", QT_TRANSLATE_NOOP("Accessibility", "&Strong contrast"),
         QT_TRANSLATE_NOOP("Accessibility", "Use black, white and a few strong colours"),
-        [](Theme::Accessibility& wanted) -> bool& { return wanted.strongContrast; }},
+        [](Theme::Accessibility& settings) -> bool& { return settings.strongContrast; }},
     {"ease/motion", QT_TRANSLATE_NOOP("Accessibility", "Less &motion"),
         QT_TRANSLATE_NOOP("Accessibility", "Show packets without movement, and stop all spinning symbols"),
-        [](Theme::Accessibility& wanted) -> bool& { return wanted.lessMotion; }},
+        [](Theme::Accessibility& settings) -> bool& { return settings.lessMotion; }},
     {"ease/targets", QT_TRANSLATE_NOOP("Accessibility", "&Larger buttons"),
         QT_TRANSLATE_NOOP("Accessibility", "Make all buttons at least 44 pixels high"),
-        [](Theme::Accessibility& wanted) -> bool& { return wanted.largeTargets; }},
+        [](Theme::Accessibility& settings) -> bool& { return settings.largeTargets; }},
 }};
 
-constexpr std::array<std::pair<Verbosity, const char*>, 3> verbosities{{
-    {Verbosity::Steps, QT_TRANSLATE_NOOP("Accessibility", "Announce only the s&teps")},
-    {Verbosity::MainEvents, QT_TRANSLATE_NOOP("Accessibility", "Announce the main events, t&oo")},
-    {Verbosity::Everything, QT_TRANSLATE_NOOP("Accessibility", "Announce &every packet")},
+constexpr std::array<std::pair<AnnouncementVerbosity, const char*>, 3> verbosityMenuItems{{
+    {AnnouncementVerbosity::Steps, QT_TRANSLATE_NOOP("Accessibility", "Announce only the s&teps")},
+    {AnnouncementVerbosity::MainEvents, QT_TRANSLATE_NOOP("Accessibility", "Announce the main events, t&oo")},
+    {AnnouncementVerbosity::Everything, QT_TRANSLATE_NOOP("Accessibility", "Announce &every packet")},
 }};
 
 struct AccessibilityText {
@@ -47,35 +47,35 @@ struct AccessibilityText {
 
 } // namespace
 
-void applyKeptAccessibility()
+void applySavedAccessibility()
 {
-    Theme::Accessibility kept;
-    for (const auto& one : switches)
-        one.value(kept) = QSettings().value(QLatin1String(one.key), false).toBool();
-    Theme::instance().setAccessibility(kept);
+    Theme::Accessibility saved;
+    for (const auto& toggle : accessibilityToggles)
+        toggle.flagIn(saved) = QSettings().value(QLatin1String(toggle.settingsKey), false).toBool();
+    Theme::instance().setAccessibility(saved);
 }
 
-void addAccessibility(QMenu& view, Announcer& announcer)
+void addAccessibilityMenu(QMenu& viewMenu, Announcer& announcer)
 {
-    auto* menu = view.addMenu(AccessibilityText::tr("A&ccessibility"));
+    auto* menu = viewMenu.addMenu(AccessibilityText::tr("A&ccessibility"));
     menu->setToolTipsVisible(true);
-    for (const auto& one : switches) {
-        auto* action = menu->addAction(AccessibilityText::tr(one.text));
-        action->setObjectName(QLatin1String(one.key));
-        action->setToolTip(AccessibilityText::tr(one.about));
+    for (const auto& toggle : accessibilityToggles) {
+        auto* action = menu->addAction(AccessibilityText::tr(toggle.text));
+        action->setObjectName(QLatin1String(toggle.settingsKey));
+        action->setToolTip(AccessibilityText::tr(toggle.toolTip));
         action->setCheckable(true);
-        auto now = Theme::instance().accessibility();
-        action->setChecked(one.value(now));
-        QObject::connect(action, &QAction::toggled, menu, [&one](bool on) {
-            auto wanted = Theme::instance().accessibility();
-            one.value(wanted) = on;
-            Theme::instance().setAccessibility(wanted);
-            QSettings().setValue(QLatin1String(one.key), on);
+        auto current = Theme::instance().accessibility();
+        action->setChecked(toggle.flagIn(current));
+        QObject::connect(action, &QAction::toggled, menu, [&toggle](bool on) {
+            auto settings = Theme::instance().accessibility();
+            toggle.flagIn(settings) = on;
+            Theme::instance().setAccessibility(settings);
+            QSettings().setValue(QLatin1String(toggle.settingsKey), on);
         });
     }
     menu->addSection(AccessibilityText::tr("Screen reader"));
     auto* group = new QActionGroup(menu);
-    for (const auto& [verbosity, text] : verbosities) {
+    for (const auto& [verbosity, text] : verbosityMenuItems) {
         auto* action = group->addAction(AccessibilityText::tr(text));
         action->setObjectName(QStringLiteral("telling:%1").arg(int(verbosity)));
         action->setCheckable(true);

@@ -12,9 +12,9 @@ class Announcer;
 
 /// Adds the submenu for strong contrast, reduced motion, larger buttons and screen reader verbosity. All choices are
 /// saved in QSettings.
-void addAccessibility(QMenu& view, Announcer& announcer);
+void addAccessibilityMenu(QMenu& viewMenu, Announcer& announcer);
 
 /// Applies the settings saved in an earlier session. Call before creating the first window.
-void applyKeptAccessibility();
+void applySavedAccessibility();
 
 } // namespace halab::app

@@ -10,11 +10,11 @@ namespace halab::app {
 
 namespace {
 
-constexpr char tellingKey[] = "ease/telling";
-constexpr int breathMs = 250;
+constexpr char verbositySettingsKey[] = "ease/telling";
+constexpr int batchDelayMs = 250;
 
 /// Exposes an Announcer with the alert role, which screen readers speak without moving the focus.
-QAccessibleInterface* makeAlert(const QString&, QObject* object)
+QAccessibleInterface* createAnnouncerInterface(const QString&, QObject* object)
 {
     auto* announcer = qobject_cast<Announcer*>(object);
     return announcer ? new QAccessibleWidget(announcer, QAccessible::AlertMessage) : nullptr;
@@ -24,74 +24,75 @@ QAccessibleInterface* makeAlert(const QString&, QObject* object)
 
 Announcer::Announcer(QWidget* parent)
     : QWidget(parent)
-    , m_teller(Verbosity(std::clamp(QSettings().value(QLatin1String(tellingKey), int(Verbosity::MainEvents)).toInt(),
-          int(Verbosity::Steps), int(Verbosity::Everything))))
+    , m_builder(AnnouncementVerbosity(std::clamp(
+          QSettings().value(QLatin1String(verbositySettingsKey), int(AnnouncementVerbosity::MainEvents)).toInt(),
+          int(AnnouncementVerbosity::Steps), int(AnnouncementVerbosity::Everything))))
 {
-    static const bool isInstalled = (QAccessible::installFactory(makeAlert), true);
+    static const bool isInstalled = (QAccessible::installFactory(createAnnouncerInterface), true);
     Q_UNUSED(isInstalled);
     setObjectName(QStringLiteral("announcer"));
     setFocusPolicy(Qt::NoFocus);
     setAttribute(Qt::WA_TransparentForMouseEvents);
     setFixedSize(1, 1); // screen readers ignore hidden widgets
-    m_breath.setSingleShot(true);
-    m_breath.setInterval(breathMs);
-    connect(&m_breath, &QTimer::timeout, this, &Announcer::speak);
+    m_batchTimer.setSingleShot(true);
+    m_batchTimer.setInterval(batchDelayMs);
+    connect(&m_batchTimer, &QTimer::timeout, this, &Announcer::flushPending);
 }
 
-void Announcer::setVerbosity(Verbosity verbosity)
+void Announcer::setVerbosity(AnnouncementVerbosity verbosity)
 {
-    m_teller.setVerbosity(verbosity);
-    QSettings().setValue(QLatin1String(tellingKey), int(verbosity));
+    m_builder.setVerbosity(verbosity);
+    QSettings().setValue(QLatin1String(verbositySettingsKey), int(verbosity));
 }
 
 void Announcer::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
-    const auto news = m_teller.newsOf(*snapshot);
-    m_ofGuide << news;
-    queue(news);
+    const auto sentences = m_builder.announcementsFor(*snapshot);
+    m_guideSentences << sentences;
+    enqueue(sentences);
 }
 
-void Announcer::add(const lab::EventBatch& events) { queue(m_teller.newsOf(*events)); }
+void Announcer::addEvents(const lab::EventBatch& events) { enqueue(m_builder.announcementsFor(*events)); }
 
-void Announcer::say(const QString& sentence) { queue({sentence}); }
+void Announcer::announce(const QString& sentence) { enqueue({sentence}); }
 
 void Announcer::clear()
 {
-    m_teller.clear();
-    m_waiting.clear();
-    m_ofGuide.clear();
-    m_breath.stop();
+    m_builder.clear();
+    m_pendingSentences.clear();
+    m_guideSentences.clear();
+    m_batchTimer.stop();
     setAccessibleName({});
 }
 
-void Announcer::queue(const QStringList& sentences)
+void Announcer::enqueue(const QStringList& sentences)
 {
     if (sentences.isEmpty())
         return;
-    m_waiting << sentences;
-    if (!m_breath.isActive())
-        m_breath.start();
+    m_pendingSentences << sentences;
+    if (!m_batchTimer.isActive())
+        m_batchTimer.start();
 }
 
-void Announcer::speak()
+void Announcer::flushPending()
 {
-    m_waiting.removeDuplicates();
-    const int left = int(m_waiting.size()) - sentencesMax;
-    m_ofGuide.removeDuplicates();
-    const auto kept = m_ofGuide.last(std::min<qsizetype>(m_ofGuide.size(), sentencesMax));
-    auto room = sentencesMax - kept.size();
-    QStringList now;
-    for (const auto& sentence : std::as_const(m_waiting))
-        if (kept.contains(sentence) || room-- > 0)
-            now << sentence;
-    if (left > 0)
-        now << tr("And %n more.", nullptr, left);
-    m_waiting.clear();
-    m_ofGuide.clear();
-    for (auto& sentence : now)
+    m_pendingSentences.removeDuplicates();
+    const int omittedCount = int(m_pendingSentences.size()) - sentencesMax;
+    m_guideSentences.removeDuplicates();
+    const auto prioritized = m_guideSentences.last(std::min<qsizetype>(m_guideSentences.size(), sentencesMax));
+    auto freeSlots = sentencesMax - prioritized.size();
+    QStringList selected;
+    for (const auto& sentence : std::as_const(m_pendingSentences))
+        if (prioritized.contains(sentence) || freeSlots-- > 0)
+            selected << sentence;
+    if (omittedCount > 0)
+        selected << tr("And %n more.", nullptr, omittedCount);
+    m_pendingSentences.clear();
+    m_guideSentences.clear();
+    for (auto& sentence : selected)
         if (!sentence.isEmpty() && !QStringLiteral(".!?:…").contains(sentence.back()))
             sentence += u'.';
-    const auto text = now.join(u' ');
+    const auto text = selected.join(u' ');
     setAccessibleName(text); // also emits a name change event
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
     QAccessibleAnnouncementEvent event(this, text);
@@ -102,7 +103,7 @@ void Announcer::speak()
         QAccessible::updateAccessibility(&event);
     }
 #endif
-    Q_EMIT said(text);
+    Q_EMIT announced(text);
 }
 
 } // namespace halab::app

@@ -19,27 +19,27 @@ public:
     explicit Announcer(QWidget* parent);
 
     void showSnapshot(const lab::SnapshotPtr& snapshot);
-    void add(const lab::EventBatch& events);
+    void addEvents(const lab::EventBatch& events);
     /// Queues a message that comes from the window rather than from the lab.
-    void say(const QString& sentence);
+    void announce(const QString& sentence);
     void clear();
 
-    Verbosity verbosity() const { return m_teller.verbosity(); }
-    void setVerbosity(Verbosity verbosity); ///< Also saves the choice in QSettings.
-    QString last() const { return accessibleName(); }
+    AnnouncementVerbosity verbosity() const { return m_builder.verbosity(); }
+    void setVerbosity(AnnouncementVerbosity verbosity); ///< Also saves the choice in QSettings.
+    QString lastAnnouncement() const { return accessibleName(); }
 
 Q_SIGNALS:
-    void said(const QString& text);
+    void announced(const QString& text);
 
 private:
-    void queue(const QStringList& sentences);
-    void speak();
+    void enqueue(const QStringList& sentences);
+    void flushPending();
 
-    Teller m_teller;
-    QStringList m_waiting;
+    AnnouncementBuilder m_builder;
+    QStringList m_pendingSentences;
     /// The pending sentences that come from the guide. They take priority if there are too many.
-    QStringList m_ofGuide;
-    QTimer m_breath; ///< Combines sentences that arrive close together into one announcement.
+    QStringList m_guideSentences;
+    QTimer m_batchTimer; ///< Combines sentences that arrive close together into one announcement.
 };
 
 } // namespace halab::app

@@ -17,12 +17,12 @@ namespace halab::app {
 
 namespace {
 
-QString asHtml(const Term& term)
+QString asHtml(const GlossaryTerm& term)
 {
-    const auto english = term.english.isEmpty()
+    const auto english = term.englishName.isEmpty()
         ? QString()
         : QStringLiteral(" <span style=\"color:%1\">(%2)</span>")
-              .arg(Theme::instance().colors().muted.name(), term.english.toHtmlEscaped());
+              .arg(Theme::instance().colors().muted.name(), term.englishName.toHtmlEscaped());
     return QStringLiteral("<p style=\"margin:0 0 10px 0\"><b>%1</b>%2<br>%3</p>")
         .arg(term.name.toHtmlEscaped(), english, term.text.toHtmlEscaped());
 }
@@ -34,51 +34,51 @@ GlossaryView::GlossaryView(QWidget* parent)
 {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    m_field = new QLineEdit(this);
-    m_field->setObjectName(QStringLiteral("glossaryField"));
-    m_field->setPlaceholderText(tr("Search the glossary"));
-    m_field->setAccessibleName(m_field->placeholderText());
-    m_field->setClearButtonEnabled(true);
-    m_page = new QTextEdit(this);
-    m_page->setObjectName(QStringLiteral("glossaryPage"));
-    m_page->setAccessibleName(tr("Glossary"));
-    m_page->setReadOnly(true);
-    m_page->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_page->setTabChangesFocus(true);
-    m_page->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    column->addWidget(m_field);
-    column->addWidget(m_page, 1);
-    connect(m_field, &QLineEdit::textChanged, this, &GlossaryView::fill);
-    searchFrom(*m_page);
-    fill({});
+    m_searchField = new QLineEdit(this);
+    m_searchField->setObjectName(QStringLiteral("glossaryField"));
+    m_searchField->setPlaceholderText(tr("Search the glossary"));
+    m_searchField->setAccessibleName(m_searchField->placeholderText());
+    m_searchField->setClearButtonEnabled(true);
+    m_results = new QTextEdit(this);
+    m_results->setObjectName(QStringLiteral("glossaryPage"));
+    m_results->setAccessibleName(tr("Glossary"));
+    m_results->setReadOnly(true);
+    m_results->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_results->setTabChangesFocus(true);
+    m_results->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    column->addWidget(m_searchField);
+    column->addWidget(m_results, 1);
+    connect(m_searchField, &QLineEdit::textChanged, this, &GlossaryView::showMatches);
+    redirectTypingFrom(*m_results);
+    showMatches({});
 }
 
-void GlossaryView::fill(const QString& letters)
+void GlossaryView::showMatches(const QString& query)
 {
     QString html;
-    for (const auto& term : Glossary::instance().search(letters))
+    for (const auto& term : Glossary::instance().search(query))
         html += asHtml(term);
     if (html.isEmpty())
-        html = tr("The glossary does not contain “%1”.").arg(letters.toHtmlEscaped());
-    setOwnPage(*m_page->document(), html);
+        html = tr("The glossary does not contain “%1”.").arg(query.toHtmlEscaped());
+    setTrustedHtml(*m_results->document(), html);
     // setting the text leaves the cursor at the end, and the view would scroll there
-    m_page->moveCursor(QTextCursor::Start);
+    m_results->moveCursor(QTextCursor::Start);
 }
 
-void GlossaryView::searchFrom(QWidget& reader) { reader.installEventFilter(this); }
+void GlossaryView::redirectTypingFrom(QWidget& widget) { widget.installEventFilter(this); }
 
 bool GlossaryView::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() != QEvent::KeyPress)
         return QWidget::eventFilter(watched, event);
     const auto* key = static_cast<QKeyEvent*>(event);
-    const bool isLetter = !key->text().isEmpty() && key->text().front().isLetterOrNumber() &&
+    const bool isAlphanumeric = !key->text().isEmpty() && key->text().front().isLetterOrNumber() &&
         !(key->modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier));
-    if (!isLetter)
+    if (!isAlphanumeric)
         return QWidget::eventFilter(watched, event);
-    m_field->setFocus(Qt::OtherFocusReason);
-    m_field->end(false);
-    m_field->insert(key->text());
+    m_searchField->setFocus(Qt::OtherFocusReason);
+    m_searchField->end(false);
+    m_searchField->insert(key->text());
     return true;
 }
 
@@ -101,7 +101,7 @@ void showGlossary(QWidget* parent)
         column->addWidget(buttons);
         dialog->resize(
             QSize(36, 44).scaled(parent->size() * 0.9, Qt::KeepAspectRatio).boundedTo(QSize(36, 44) * Theme::letter()));
-        glossary->field()->setFocus();
+        glossary->searchField()->setFocus();
     }
     dialog->show();
     dialog->raise();

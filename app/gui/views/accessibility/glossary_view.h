@@ -14,17 +14,17 @@ class GlossaryView : public QWidget {
 public:
     explicit GlossaryView(QWidget* parent = nullptr);
     /// Redirects letters and digits typed in `widget`, which must not accept text itself, to the search field.
-    void searchFrom(QWidget& reader);
-    QLineEdit* field() const { return m_field; }
+    void redirectTypingFrom(QWidget& widget);
+    QLineEdit* searchField() const { return m_searchField; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void fill(const QString& letters);
+    void showMatches(const QString& query);
 
-    QLineEdit* m_field = nullptr;
-    QTextEdit* m_page = nullptr;
+    QLineEdit* m_searchField = nullptr;
+    QTextEdit* m_results = nullptr;
 };
 
 /// Opens the glossary in a non-modal window that can stay open beside the lab.

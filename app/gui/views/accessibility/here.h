@@ -13,15 +13,15 @@
 namespace halab::app {
 
 /// The texts of the four sections of the F1 dialog.
-struct Here {
-    QString what, canDo, now, next;
+struct ContextHelp {
+    QString overview, availableActions, currentActivity, nextSteps;
 };
 
 /// Builds the context help for a lab. `selectedNode` is the node that the inspector shows.
-Here hereInLab(const lab::Snapshot& snapshot, const QString& chosen);
+ContextHelp contextHelpForLab(const lab::Snapshot& snapshot, const QString& selectedNode);
 
 /// Opens a dialog with `help` as plain text that can be read line by line. The lab keeps running. `showShortcuts` opens
 /// the list of keyboard shortcuts.
-void showHere(QWidget* parent, const Here& here, const std::function<void()>& keys);
+void showContextHelp(QWidget* parent, const ContextHelp& help, const std::function<void()>& showShortcuts);
 
 } // namespace halab::app

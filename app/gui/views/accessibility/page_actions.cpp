@@ -15,15 +15,15 @@
 
 namespace halab::app {
 
-namespace page_actions_detail {
+namespace {
 
 /// The widget, menu entry or cell that an element ID refers to.
-struct Target {
-    QAccessibleInterface* thing = nullptr;
+struct ActionTarget {
+    QAccessibleInterface* accessible = nullptr;
     QWidget* widget = nullptr; ///< The widget that `accessible` represents, or the one that paints it.
     int row = -1, column = 0;
 
-    QAction* entry() const { return cell().isValid() ? nullptr : widget->actions().value(row); }
+    QAction* menuAction() const { return cell().isValid() ? nullptr : widget->actions().value(row); }
     QModelIndex cell() const
     {
         const auto* view = qobject_cast<QAbstractItemView*>(widget);
@@ -31,16 +31,16 @@ struct Target {
     }
 };
 
-std::optional<Target> targetOf(const QString& id)
+std::optional<ActionTarget> findActionTarget(const QString& id)
 {
     const auto parts = id.split(u':');
-    auto* thing = QAccessible::accessibleInterface(parts.front().toUInt());
-    if (!thing || !thing->isValid())
+    auto* accessible = QAccessible::accessibleInterface(parts.front().toUInt());
+    if (!accessible || !accessible->isValid())
         return {};
-    auto* widget = qobject_cast<QWidget*>(thing->object() ? thing->object() : thing->parent()->object());
-    if (!widget || !widget->isVisible() || !widget->isEnabled() || !isInFront(*widget->window()))
+    auto* widget = qobject_cast<QWidget*>(accessible->object() ? accessible->object() : accessible->parent()->object());
+    if (!widget || !widget->isVisible() || !widget->isEnabled() || !acceptsInput(*widget->window()))
         return {};
-    return Target{thing, widget, parts.value(1, "-1").toInt(), parts.value(2).toInt()};
+    return ActionTarget{accessible, widget, parts.value(1, "-1").toInt(), parts.value(2).toInt()};
 }
 
 void sendKey(QWidget& widget, int key, const QString& text = {})
@@ -66,14 +66,14 @@ void clickCell(QAbstractItemView& view, const QModelIndex& cell)
 {
     if (cell.data(Qt::CheckStateRole).isValid())
         return sendKey(view, Qt::Key_Space);
-    const QPointer<QWidget> port = view.viewport();
-    const auto at = (view.visualRect(cell) & port->rect()).center();
+    const QPointer<QWidget> viewport = view.viewport();
+    const auto at = (view.visualRect(cell) & viewport->rect()).center();
     for (const auto type : {QEvent::MouseButtonPress, QEvent::MouseButtonRelease}) {
-        if (!port)
+        if (!viewport)
             return;
-        const auto held = type == QEvent::MouseButtonPress ? Qt::LeftButton : Qt::NoButton;
-        QMouseEvent event(type, at, port->mapToGlobal(at), Qt::LeftButton, held, Qt::NoModifier);
-        QCoreApplication::sendEvent(port, &event);
+        const auto buttons = type == QEvent::MouseButtonPress ? Qt::LeftButton : Qt::NoButton;
+        QMouseEvent event(type, at, viewport->mapToGlobal(at), Qt::LeftButton, buttons, Qt::NoModifier);
+        QCoreApplication::sendEvent(viewport, &event);
     }
 }
 
@@ -84,30 +84,30 @@ void closeMenusOver(const QWidget& widget)
         popup = QApplication::activePopupWidget();
 }
 
-void act(const Target& target, const QStringList& wanted)
+void doFirstSupportedAction(const ActionTarget& target, const QStringList& actionNames)
 {
-    auto* actions = target.thing->actionInterface();
+    auto* actions = target.accessible->actionInterface();
     const auto offered = actions ? actions->actionNames() : QStringList();
-    const auto found = std::find_first_of(wanted.begin(), wanted.end(), offered.begin(), offered.end());
-    if (found != wanted.end())
+    const auto found = std::find_first_of(actionNames.begin(), actionNames.end(), offered.begin(), offered.end());
+    if (found != actionNames.end())
         actions->doAction(*found);
 }
 
-} // namespace page_actions_detail
+} // namespace
 
 void focusElement(const QString& id)
 {
-    const auto target = page_actions_detail::targetOf(id);
+    const auto target = findActionTarget(id);
     if (!target)
         return;
     auto* widget = target->widget;
     if (auto* menu = qobject_cast<QMenu*>(widget)) {
-        if (auto* entry = target->entry(); entry && !entry->menu()) // a submenu would open
+        if (auto* entry = target->menuAction(); entry && !entry->menu()) // a submenu would open
             menu->setActiveAction(entry);
         return;
     }
-    for (auto* above = widget->parentWidget(); above; above = above->parentWidget())
-        if (auto* area = qobject_cast<QScrollArea*>(above))
+    for (auto* ancestor = widget->parentWidget(); ancestor; ancestor = ancestor->parentWidget())
+        if (auto* area = qobject_cast<QScrollArea*>(ancestor))
             area->ensureWidgetVisible(widget, 0, 0);
     if (widget->focusPolicy() == Qt::NoFocus)
         return;
@@ -120,14 +120,13 @@ void focusElement(const QString& id)
 
 void pressElement(const QString& id)
 {
-    using namespace page_actions_detail;
-    if (const auto target = targetOf(id))
+    if (const auto target = findActionTarget(id))
         closeMenusOver(*target->widget);
     focusElement(id);
-    const auto target = targetOf(id); // look it up again: closing menus or focusing may have changed the window
+    const auto target = findActionTarget(id); // look it up again: closing menus or focusing may have changed the window
     if (!target)
         return;
-    auto* entry = target->entry();
+    auto* entry = target->menuAction();
     if (entry && (!entry->isEnabled() || !entry->isVisible()))
         return;
     if (auto* bar = qobject_cast<QMenuBar*>(target->widget)) {
@@ -138,43 +137,46 @@ void pressElement(const QString& id)
     } else if (const auto cell = target->cell(); cell.isValid()) {
         clickCell(*static_cast<QAbstractItemView*>(target->widget), cell);
     } else {
-        act(*target, {QAccessibleActionInterface::pressAction(), QAccessibleActionInterface::toggleAction()});
+        doFirstSupportedAction(
+            *target, {QAccessibleActionInterface::pressAction(), QAccessibleActionInterface::toggleAction()});
     }
 }
 
 void openMenuOfElement(const QString& id)
 {
-    if (const auto target = page_actions_detail::targetOf(id))
-        page_actions_detail::act(*target, {QAccessibleActionInterface::showMenuAction()});
+    if (const auto target = findActionTarget(id))
+        doFirstSupportedAction(*target, {QAccessibleActionInterface::showMenuAction()});
 }
 
 void selectInElement(const QString& id, int anchor, int caret)
 {
-    const auto target = page_actions_detail::targetOf(id);
-    const auto now = target ? fieldTextOf(*target->thing) : std::nullopt;
-    const auto within = [&](int place) { return std::clamp(place, 0, int(now->text.size())); };
-    if (now && (anchor != now->anchor || caret != now->caret))
-        target->thing->textInterface()->setSelection(0, within(anchor), within(caret));
+    const auto target = findActionTarget(id);
+    const auto field = target ? readTextField(*target->accessible) : std::nullopt;
+    const auto clampToText = [&](int position) { return std::clamp(position, 0, int(field->text.size())); };
+    if (field && (anchor != field->anchor || caret != field->caret))
+        target->accessible->textInterface()->setSelection(0, clampToText(anchor), clampToText(caret));
 }
 
-void writeInElement(const QString& id, const QString& text, int caret)
+void setElementText(const QString& id, const QString& text, int caret)
 {
-    const auto target = page_actions_detail::targetOf(id);
-    const auto now = target ? fieldTextOf(*target->thing) : std::nullopt;
-    if (!now || now->isReadOnly || text == now->text)
+    const auto target = findActionTarget(id);
+    const auto field = target ? readTextField(*target->accessible) : std::nullopt;
+    if (!field || field->isReadOnly || text == field->text)
         return;
-    const auto& old = now->text;
+    const auto& old = field->text;
     const int shorter = int(std::min(old.size(), text.size()));
-    int head = 0, tail = 0; // unchanged characters at each end
-    while (tail < std::min(shorter, int(text.size()) - caret) && old.rbegin()[tail] == text.rbegin()[tail])
-        ++tail;
-    while (head < std::min({shorter - tail, now->anchor, now->caret}) && old[head] == text[head])
-        ++head;
-    head -= head > 0 && old[head - 1].isHighSurrogate() ? 1 : 0;
-    tail -= tail > 0 && old.rbegin()[tail - 1].isLowSurrogate() ? 1 : 0;
+    int prefixLength = 0, suffixLength = 0; // unchanged characters at each end
+    while (suffixLength < std::min(shorter, int(text.size()) - caret) &&
+        old.rbegin()[suffixLength] == text.rbegin()[suffixLength])
+        ++suffixLength;
+    while (prefixLength < std::min({shorter - suffixLength, field->anchor, field->caret}) &&
+        old[prefixLength] == text[prefixLength])
+        ++prefixLength;
+    prefixLength -= prefixLength > 0 && old[prefixLength - 1].isHighSurrogate() ? 1 : 0;
+    suffixLength -= suffixLength > 0 && old.rbegin()[suffixLength - 1].isLowSurrogate() ? 1 : 0;
     focusElement(id);
-    selectInElement(id, head, int(old.size()) - tail);
-    page_actions_detail::typeInto(*target->widget, text.mid(head, text.size() - tail - head));
+    selectInElement(id, prefixLength, int(old.size()) - suffixLength);
+    typeInto(*target->widget, text.mid(prefixLength, text.size() - suffixLength - prefixLength));
 }
 
 } // namespace halab::app

@@ -17,6 +17,6 @@ void focusElement(const QString& id);
 void selectInElement(const QString& id, int anchor, int caret);
 /// Changes a field's content to `text` by typing only the difference, so that validation, completion and undo work
 /// normally. `caret` is the position after the inserted text.
-void writeInElement(const QString& id, const QString& text, int caret);
+void setElementText(const QString& id, const QString& text, int caret);
 
 } // namespace halab::app

@@ -8,84 +8,84 @@
 
 namespace halab::app {
 
-namespace page_news_detail {
+namespace {
 
-PageNews* listener = nullptr; ///< Global because Qt's update handler must be a plain function.
+ScreenReaderBridge* activeBridge = nullptr; ///< Global because Qt's update handler must be a plain function.
 
 /// Serializes `elements`. Positions are relative to the parent's top left corner, so that scrolling changes few
 /// elements.
-QJsonArray toJson(const std::vector<PageElement>& elements, const QPoint& corner)
+QJsonArray pageElementsToJson(const std::vector<PageElement>& elements, const QPoint& parentTopLeft)
 {
-    QJsonArray all;
+    QJsonArray array;
     for (const auto& element : elements) {
-        const auto place = element.place.translated(-corner);
-        QJsonObject one{{"id", element.id}, {"role", element.role}, {"name", element.name},
-            {"place", QJsonArray{place.x(), place.y(), place.width(), place.height()}}};
+        const auto bounds = element.bounds.translated(-parentTopLeft);
+        QJsonObject object{{"id", element.id}, {"role", element.role}, {"name", element.name},
+            {"place", QJsonArray{bounds.x(), bounds.y(), bounds.width(), bounds.height()}}};
         for (auto state = element.aria.begin(); state != element.aria.end(); ++state)
-            one["aria-" + state.key()] = state.value();
+            object["aria-" + state.key()] = state.value();
         if (const auto& field = element.field)
-            one["field"] = QJsonObject{{"text", field->text}, {"anchor", field->anchor}, {"caret", field->caret},
-                {"hasLines", field->hasLines}, {"isReadOnly", field->isReadOnly}};
+            object["field"] = QJsonObject{{"text", field->text}, {"anchor", field->anchor}, {"caret", field->caret},
+                {"hasLines", field->isMultiLine}, {"isReadOnly", field->isReadOnly}};
         if (!element.children.empty())
-            one["children"] = toJson(element.children, element.place.topLeft());
-        all.append(one);
+            object["children"] = pageElementsToJson(element.children, element.bounds.topLeft());
+        array.append(object);
     }
-    return all;
+    return array;
 }
 
-QString announcementIn(const QAccessibleEvent& event)
+QString announcementText(const QAccessibleEvent& event)
 {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
     if (event.type() == QAccessible::Announcement)
         return static_cast<const QAccessibleAnnouncementEvent&>(event).message();
 #endif
-    const auto* thing = event.type() == QAccessible::Alert ? event.accessibleInterface() : nullptr;
-    return thing ? thing->text(QAccessible::Name) : QString();
+    const auto* accessible = event.type() == QAccessible::Alert ? event.accessibleInterface() : nullptr;
+    return accessible ? accessible->text(QAccessible::Name) : QString();
 }
 
-} // namespace page_news_detail
+} // namespace
 
-PageNews::PageNews()
-    : m_before(QAccessible::installUpdateHandler(hear))
+ScreenReaderBridge::ScreenReaderBridge()
+    : m_previousHandler(QAccessible::installUpdateHandler(onAccessibleEvent))
 {
-    page_news_detail::listener = this;
+    activeBridge = this;
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-PageNews::~PageNews() { QAccessible::installUpdateHandler(m_before); }
+ScreenReaderBridge::~ScreenReaderBridge() { QAccessible::installUpdateHandler(m_previousHandler); }
 
-void PageNews::hear(QAccessibleEvent* event)
+void ScreenReaderBridge::onAccessibleEvent(QAccessibleEvent* event)
 {
-    auto& news = *page_news_detail::listener;
-    news.m_isStale = true;
-    if (const auto text = page_news_detail::announcementIn(*event); !text.isEmpty())
-        news.m_said << text;
-    if (news.m_said.size() > sentencesMax)
-        news.m_said.removeFirst();
+    auto& bridge = *activeBridge;
+    bridge.m_isTreeStale = true;
+    if (const auto text = announcementText(*event); !text.isEmpty())
+        bridge.m_pendingAnnouncements << text;
+    if (bridge.m_pendingAnnouncements.size() > pendingAnnouncementsMax)
+        bridge.m_pendingAnnouncements.removeFirst();
 }
 
-bool PageNews::eventFilter(QObject* /*watched*/, QEvent* event)
+bool ScreenReaderBridge::eventFilter(QObject* /*watched*/, QEvent* event)
 {
-    m_isStale = m_isStale || event->type() == QEvent::Paint || event->type() == QEvent::Move;
+    m_isTreeStale = m_isTreeStale || event->type() == QEvent::Paint || event->type() == QEvent::Move;
     return false;
 }
 
-QJsonObject PageNews::take(bool isUrgent)
+QJsonObject ScreenReaderBridge::takeUpdates(bool forceRefresh)
 {
-    QJsonObject news;
-    if (!m_said.isEmpty())
-        news["said"] = QJsonArray::fromStringList(std::exchange(m_said, {}));
-    if (!m_isStale && !isUrgent)
-        return news;
+    QJsonObject updates;
+    if (!m_pendingAnnouncements.isEmpty())
+        updates["said"] = QJsonArray::fromStringList(std::exchange(m_pendingAnnouncements, {}));
+    if (!m_isTreeStale && !forceRefresh)
+        return updates;
     auto tree = readPageTree();
-    m_isStale = false;
-    if (tree == m_tree)
-        return news;
-    m_tree = std::move(tree);
-    news["windows"] = page_news_detail::toJson(m_tree.windows, {});
-    news["focus"] = m_tree.focus;
-    news["language"] = QLocale().name().section(u'_', 0, 0);
-    return news;
+    m_isTreeStale = false;
+    if (tree == m_lastSentTree)
+        return updates;
+    m_lastSentTree = std::move(tree);
+    updates["windows"] = pageElementsToJson(m_lastSentTree.windows, {});
+    updates["focus"] = m_lastSentTree.focusedId;
+    updates["language"] = QLocale().name().section(u'_', 0, 0);
+    return updates;
 }
 
 } // namespace halab::app

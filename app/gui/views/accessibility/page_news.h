@@ -11,28 +11,28 @@ namespace halab::app {
 /// Collects the accessibility updates that web/page/reader.js polls a few times per second. While an instance exists,
 /// it is the only receiver of Qt's accessibility events, because Qt's own browser bridge (6.8) would insert names into
 /// the page as markup.
-class PageNews : public QObject {
+class ScreenReaderBridge : public QObject {
 public:
-    static constexpr int sentencesMax = 8; ///< The oldest ones are dropped beyond this limit.
+    static constexpr int pendingAnnouncementsMax = 8; ///< The oldest ones are dropped beyond this limit.
 
-    PageNews();
-    ~PageNews() override;
+    ScreenReaderBridge();
+    ~ScreenReaderBridge() override;
 
     /// Returns the changes since the last call: announcements under "said", and the tree under "windows" with "focus"
     /// and "language". The windows are read again only after a paint, move or accessibility event, or if `forceRefresh`
     /// is set (after a key press or an action).
-    QJsonObject take(bool isUrgent);
+    QJsonObject takeUpdates(bool forceRefresh);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    static void hear(QAccessibleEvent* event);
+    static void onAccessibleEvent(QAccessibleEvent* event);
 
-    QAccessible::UpdateHandler m_before;
-    PageTree m_tree;
-    QStringList m_said;
-    bool m_isStale = true;
+    QAccessible::UpdateHandler m_previousHandler;
+    PageTree m_lastSentTree;
+    QStringList m_pendingAnnouncements;
+    bool m_isTreeStale = true;
 };
 
 } // namespace halab::app

@@ -8,10 +8,11 @@
 namespace halab::app {
 
 /// Groups radio buttons, tabs and list items, and removes labels whose text the next element repeats.
-void tidyNeighbours(std::vector<PageElement>& elements);
+void simplifySiblings(std::vector<PageElement>& elements);
 
 /// Appends a widget's element and those of its child widgets to `out`. An element without a role is assigned one based
 /// on its content. Returns false if the element itself was omitted because it has no name or content.
-bool placeElement(PageElement element, std::vector<PageElement> inside, bool takesKeys, std::vector<PageElement>& out);
+bool appendElement(
+    PageElement element, std::vector<PageElement> children, bool isFocusable, std::vector<PageElement>& out);
 
 } // namespace halab::app

@@ -23,14 +23,14 @@
 
 namespace halab::app {
 
-namespace page_tree_detail {
+namespace {
 
-using Elements = std::vector<PageElement>;
+using PageElements = std::vector<PageElement>;
 
-QString truth(bool isTrue) { return isTrue ? "true" : "false"; }
+QString ariaBool(bool value) { return value ? "true" : "false"; }
 
 /// Trims `text` and removes or replaces the characters that only control line breaking.
-QString heard(QString text)
+QString normalizeForSpeech(QString text)
 {
     return text.remove(u'\ufeff')
         .remove(u'\u200b')
@@ -40,9 +40,12 @@ QString heard(QString text)
         .trimmed();
 }
 
-QRect onScreen(const QWidget& widget, const QRect& part) { return {widget.mapToGlobal(part.topLeft()), part.size()}; }
+QRect toScreenRect(const QWidget& widget, const QRect& part)
+{
+    return {widget.mapToGlobal(part.topLeft()), part.size()};
+}
 
-void addInOrder(const QLayout& layout, QWidgetList& widgets)
+void collectLayoutWidgets(const QLayout& layout, QWidgetList& widgets)
 {
     std::multimap<std::pair<int, int>, QLayoutItem*> items; // by row and column
     for (int i = 0; i < layout.count(); ++i) {
@@ -55,25 +58,27 @@ void addInOrder(const QLayout& layout, QWidgetList& widgets)
         if (item->widget())
             widgets << item->widget();
         else if (item->layout())
-            addInOrder(*item->layout(), widgets);
+            collectLayoutWidgets(*item->layout(), widgets);
     }
 }
 
 /// Returns the visible children in layout order, followed by those outside any layout, from the top left. Qt itself
 /// orders children by creation.
-QWidgetList shownChildren(const QWidget& parent)
+QWidgetList childrenInReadingOrder(const QWidget& parent)
 {
-    QWidgetList laid;
+    QWidgetList layoutOrder;
     if (const auto* layout = parent.layout()) {
-        laid << layout->menuBar();
-        addInOrder(*layout, laid);
+        layoutOrder << layout->menuBar();
+        collectLayoutWidgets(*layout, layoutOrder);
     }
     auto children = parent.findChildren<QWidget*>(Qt::FindDirectChildrenOnly);
-    children.removeIf([](QWidget* one) {
-        return !one->isVisible() || one->isWindow() || one->size().isEmpty() || qobject_cast<QScrollBar*>(one) ||
-            qobject_cast<QHeaderView*>(one) || qobject_cast<Announcer*>(one);
+    children.removeIf([](QWidget* child) {
+        return !child->isVisible() || child->isWindow() || child->size().isEmpty() ||
+            qobject_cast<QScrollBar*>(child) || qobject_cast<QHeaderView*>(child) || qobject_cast<Announcer*>(child);
     });
-    const auto rank = [&](QWidget* one) { return std::tuple(std::size_t(laid.indexOf(one)), one->y(), one->x()); };
+    const auto rank = [&](QWidget* child) {
+        return std::tuple(std::size_t(layoutOrder.indexOf(child)), child->y(), child->x());
+    };
     std::stable_sort(children.begin(), children.end(), [&](QWidget* a, QWidget* b) { return rank(a) < rank(b); });
     return children;
 }
@@ -93,28 +98,28 @@ void describeButton(const QAbstractButton& button, QAccessible::Role role, PageE
     if (role == QAccessible::RadioButton || role == QAccessible::CheckBox) {
         element.role = role == QAccessible::RadioButton && (!group || group->exclusive()) ? "radio" : "checkbox";
         if (role == QAccessible::RadioButton)
-            element.family = group ? static_cast<const QObject*>(group) : button.parent();
+            element.groupKey = group ? static_cast<const QObject*>(group) : button.parent();
         state = "checked";
     } else if (button.isCheckable() && qobject_cast<TabStrip*>(button.parent())) {
         element.role = "tab";
-        element.family = button.parent();
+        element.groupKey = button.parent();
         state = "selected";
     }
     if (button.isCheckable())
-        element.aria[state] = truth(button.isChecked());
+        element.aria[state] = ariaBool(button.isChecked());
 }
 
 /// Returns the ARIA role, or an empty string for a plain container.
-QString roleOf(QAccessibleInterface& thing)
+QString ariaRoleOf(QAccessibleInterface& accessible)
 {
-    const auto* widget = qobject_cast<QWidget*>(thing.object());
+    const auto* widget = qobject_cast<QWidget*>(accessible.object());
     if (qobject_cast<const QAbstractButton*>(widget))
         return "button";
     if (qobject_cast<const QLabel*>(widget))
         return isHeading(*widget) ? "heading" : "paragraph";
-    switch (thing.role()) {
+    switch (accessible.role()) {
     case QAccessible::ListItem:
-        return thing.actionInterface() ? "button" : "paragraph";
+        return accessible.actionInterface() ? "button" : "paragraph";
     case QAccessible::EditableText:
         return "textbox";
     case QAccessible::SpinBox:
@@ -135,34 +140,34 @@ QString roleOf(QAccessibleInterface& thing)
 }
 
 /// Copies the current value of a field, combo box, label or slider into `element`.
-void describeValue(QAccessibleInterface& thing, PageElement& element)
+void describeValue(QAccessibleInterface& accessible, PageElement& element)
 {
-    element.field = fieldTextOf(thing);
+    element.field = readTextField(accessible);
     if (element.role == "combobox") {
-        if (const auto* box = qobject_cast<QWidget*>(thing.object()); box && !box->accessibleName().isEmpty())
+        if (const auto* box = qobject_cast<QWidget*>(accessible.object()); box && !box->accessibleName().isEmpty())
             element.name = box->accessibleName(); // on Linux and in a browser, Qt names it by its value
-        element.aria["expanded"] = truth(thing.state().expanded);
+        element.aria["expanded"] = ariaBool(accessible.state().expanded);
         element.children.push_back(
-            {element.id + "+value", "none", heard(thing.text(QAccessible::Value)), element.place});
-    } else if (const auto* label = qobject_cast<QLabel*>(thing.object())) {
+            {element.id + "+value", "none", normalizeForSpeech(accessible.text(QAccessible::Value)), element.bounds});
+    } else if (const auto* label = qobject_cast<QLabel*>(accessible.object())) {
         const bool isNamed = !label->accessibleName().isEmpty() && label->textFormat() == Qt::PlainText;
-        if (isNamed && !element.name.contains(heard(label->text()))) // for example, a clock
-            element.name += QStringLiteral(": ") + heard(label->text());
-    } else if (const auto* value = thing.valueInterface()) {
+        if (isNamed && !element.name.contains(normalizeForSpeech(label->text()))) // for example, a clock
+            element.name += QStringLiteral(": ") + normalizeForSpeech(label->text());
+    } else if (const auto* value = accessible.valueInterface()) {
         element.aria["valuenow"] = value->currentValue().toString();
         element.aria["valuemin"] = value->minimumValue().toString();
         element.aria["valuemax"] = value->maximumValue().toString();
     } else if (element.role == "slider") {
-        element.aria["valuetext"] = thing.text(QAccessible::Value);
+        element.aria["valuetext"] = accessible.text(QAccessible::Value);
     }
 }
 
-PageElement describe(QAccessibleInterface& thing)
+PageElement makePageElement(QAccessibleInterface& accessible)
 {
-    PageElement element{QString::number(QAccessible::uniqueId(&thing)), roleOf(thing),
-        heard(thing.text(QAccessible::Name)), thing.rect()};
-    const auto state = thing.state();
-    const auto description = heard(thing.text(QAccessible::Description));
+    PageElement element{QString::number(QAccessible::uniqueId(&accessible)), ariaRoleOf(accessible),
+        normalizeForSpeech(accessible.text(QAccessible::Name)), accessible.rect()};
+    const auto state = accessible.state();
+    const auto description = normalizeForSpeech(accessible.text(QAccessible::Description));
     if (element.name.isEmpty() && element.role == "button")
         element.name = description;
     if (!description.isEmpty() && description != element.name)
@@ -175,21 +180,22 @@ PageElement describe(QAccessibleInterface& thing)
         element.aria["haspopup"] = "menu";
     if (element.role == "heading")
         element.aria["level"] = "2";
-    if (thing.role() == QAccessible::ListItem)
-        element.family = thing.parent();
-    if (const auto* button = qobject_cast<QAbstractButton*>(thing.object()))
-        describeButton(*button, thing.role(), element);
-    describeValue(thing, element);
+    if (accessible.role() == QAccessible::ListItem)
+        element.groupKey = accessible.parent();
+    if (const auto* button = qobject_cast<QAbstractButton*>(accessible.object()))
+        describeButton(*button, accessible.role(), element);
+    describeValue(accessible, element);
     return element;
 }
 
-PageElement describe(const QAction& action, const QString& id, const QRect& place)
+PageElement makePageElement(const QAction& action, const QString& id, const QRect& bounds)
 {
     static const QRegularExpression mnemonic("&(.)");
-    PageElement item{id, "menuitem", heard(action.text().section(u'\t', 0, 0).replace(mnemonic, "\\1")), place};
+    PageElement item{
+        id, "menuitem", normalizeForSpeech(action.text().section(u'\t', 0, 0).replace(mnemonic, "\\1")), bounds};
     if (action.isCheckable()) {
         item.role = action.actionGroup() ? "menuitemradio" : "menuitemcheckbox";
-        item.aria["checked"] = truth(action.isChecked());
+        item.aria["checked"] = ariaBool(action.isChecked());
     }
     if (action.menu())
         item.aria["haspopup"] = "menu";
@@ -200,106 +206,114 @@ PageElement describe(const QAction& action, const QString& id, const QRect& plac
     return item;
 }
 
-PageElement describe(const QAbstractItemView& view, const QModelIndex& index, const QString& viewId)
+PageElement makePageElement(const QAbstractItemView& view, const QModelIndex& index, const QString& viewId)
 {
-    const auto spoken = index.data(Qt::AccessibleTextRole).toString();
+    const auto accessibleText = index.data(Qt::AccessibleTextRole).toString();
     PageElement cell{QStringLiteral("%1:%2:%3").arg(viewId).arg(index.row()).arg(index.column()), "gridcell",
-        heard(spoken.isEmpty() ? index.data().toString() : spoken), onScreen(*view.viewport(), view.visualRect(index))};
-    if (const auto more = heard(index.data(Qt::AccessibleDescriptionRole).toString()); !more.isEmpty())
-        cell.aria["description"] = more;
+        normalizeForSpeech(accessibleText.isEmpty() ? index.data().toString() : accessibleText),
+        toScreenRect(*view.viewport(), view.visualRect(index))};
+    if (const auto description = normalizeForSpeech(index.data(Qt::AccessibleDescriptionRole).toString());
+        !description.isEmpty())
+        cell.aria["description"] = description;
     if (const auto check = index.data(Qt::CheckStateRole); check.isValid())
-        cell.aria["checked"] = truth(check.toInt() == Qt::Checked);
-    cell.aria["selected"] = truth(view.selectionModel()->isSelected(index));
+        cell.aria["checked"] = ariaBool(check.toInt() == Qt::Checked);
+    cell.aria["selected"] = ariaBool(view.selectionModel()->isSelected(index));
     return cell;
 }
 
 /// Returns the half-open range of rows to expose: the visible rows and their neighbours, up to PageTree::rowsMax.
-std::pair<int, int> rowsOf(const QAbstractItemView& view)
+std::pair<int, int> exposedRowRange(const QAbstractItemView& view)
 {
-    const int count = view.model()->rowCount(), seen = view.indexAt({view.viewport()->width() / 2, 1}).row();
-    const int first = std::max(0, std::min(seen, count - PageTree::rowsMax));
+    const int count = view.model()->rowCount(), firstVisible = view.indexAt({view.viewport()->width() / 2, 1}).row();
+    const int first = std::max(0, std::min(firstVisible, count - PageTree::rowsMax));
     return {first, std::min(count, first + PageTree::rowsMax)};
 }
 
-class Walk {
+class PageTreeBuilder {
 public:
-    PageTree all()
+    PageTree build()
     {
         auto windows = QApplication::topLevelWidgets();
-        windows.removeIf(
-            [](QWidget* one) { return !one->isVisible() || !isInFront(*one) || one->inherits("QTipLabel"); });
-        const auto age = [](QWidget* one) { return QAccessible::uniqueId(QAccessible::queryAccessibleInterface(one)); };
+        windows.removeIf([](QWidget* window) {
+            return !window->isVisible() || !acceptsInput(*window) || window->inherits("QTipLabel");
+        });
+        const auto creationOrder = [](QWidget* window) {
+            return QAccessible::uniqueId(QAccessible::queryAccessibleInterface(window));
+        };
         std::sort(windows.begin(), windows.end(), [&](QWidget* a, QWidget* b) {
-            return std::pair(a->windowType() != Qt::Window, age(a)) < std::pair(b->windowType() != Qt::Window, age(b));
+            return std::pair(a->windowType() != Qt::Window, creationOrder(a)) <
+                std::pair(b->windowType() != Qt::Window, creationOrder(b));
         });
         if (auto* popup = QApplication::activePopupWidget())
             m_focused = popup->focusWidget() ? popup->focusWidget() : popup;
         for (auto* window : windows)
-            add(*window, m_tree.windows);
+            addWidget(*window, m_tree.windows);
         return std::move(m_tree);
     }
 
 private:
-    void add(QWidget& widget, Elements& out)
+    void addWidget(QWidget& widget, PageElements& out)
     {
-        auto* thing = QAccessible::queryAccessibleInterface(&widget);
-        if (!thing || !thing->isValid() || --m_room < 0)
+        auto* accessible = QAccessible::queryAccessibleInterface(&widget);
+        if (!accessible || !accessible->isValid() || --m_remainingElements < 0)
             return;
-        auto element = describe(*thing);
+        auto element = makePageElement(*accessible);
         const auto id = element.id;
-        Elements inside;
-        addOwnParts(widget, *thing, element, inside);
-        for (auto* child : shownChildren(widget))
+        PageElements children;
+        addPaintedParts(widget, *accessible, element, children);
+        for (auto* child : childrenInReadingOrder(widget))
             if (child->objectName() != "qt_spinbox_lineedit")
-                add(*child, inside);
-        tidyNeighbours(inside);
+                addWidget(*child, children);
+        simplifySiblings(children);
         if (element.role.isEmpty() && widget.isWindow() && widget.windowType() != Qt::Popup &&
             widget.windowType() != Qt::ToolTip)
             element.role = widget.windowType() == Qt::Window && out.empty() ? "main" : "dialog";
-        const bool isKept =
-            placeElement(std::move(element), std::move(inside), widget.focusPolicy() & Qt::TabFocus, out);
-        if (isKept && m_tree.focus.isEmpty() && m_focused && (&widget == m_focused || widget.isAncestorOf(m_focused)))
-            m_tree.focus = id;
+        const bool isIncluded =
+            appendElement(std::move(element), std::move(children), widget.focusPolicy() & Qt::TabFocus, out);
+        if (isIncluded && m_tree.focusedId.isEmpty() && m_focused &&
+            (&widget == m_focused || widget.isAncestorOf(m_focused)))
+            m_tree.focusedId = id;
     }
 
     /// Adds the rows, entries or items that a widget paints itself. Qt's accessible items for menus and tables are not
     /// used, because Qt keeps them cached after they change.
-    void addOwnParts(QWidget& widget, QAccessibleInterface& thing, PageElement& element, Elements& inside)
+    void addPaintedParts(
+        QWidget& widget, QAccessibleInterface& accessible, PageElement& element, PageElements& children)
     {
         if (const auto* table = qobject_cast<QTableView*>(&widget); table && table->model())
             addRows(*table, element);
         else if (const auto* list = qobject_cast<QAbstractItemView*>(&widget); list && list->model())
             addOptions(*list, element);
         else if (const auto* menu = qobject_cast<QMenu*>(&widget))
-            addEntries(*menu, element);
+            addMenuEntries(*menu, element);
         else if (const auto* bar = qobject_cast<QMenuBar*>(&widget))
-            addEntries(*bar, element);
-        else if (thing.role() == QAccessible::List)
-            addItems(thing, inside);
+            addMenuEntries(*bar, element);
+        else if (accessible.role() == QAccessible::List)
+            addListItems(accessible, children);
     }
 
-    void addPart(PageElement part, bool hasFocus, Elements& out)
+    void addPart(PageElement part, bool hasFocus, PageElements& out)
     {
-        --m_room;
+        --m_remainingElements;
         if (hasFocus)
-            m_tree.focus = part.id;
+            m_tree.focusedId = part.id;
         out.push_back(std::move(part));
     }
 
-    void addItems(QAccessibleInterface& list, Elements& out)
+    void addListItems(QAccessibleInterface& list, PageElements& out)
     {
         for (int i = 0; i < std::min(list.childCount(), PageTree::itemsMax); ++i)
             if (auto* item = list.child(i); item && item->isValid() && !item->object())
-                addPart(describe(*item), list.object() == m_focused && item->state().selected, out);
+                addPart(makePageElement(*item), list.object() == m_focused && item->state().selected, out);
     }
 
-    template <class Menu> void addEntries(const Menu& menu, PageElement& element)
+    template <class Menu> void addMenuEntries(const Menu& menu, PageElement& element)
     {
         const auto actions = menu.actions().mid(0, PageTree::itemsMax);
         for (int i = 0; i < actions.size(); ++i) {
             if (auto* action = actions[i]; action->isVisible() && !action->isSeparator() && !action->text().isEmpty())
-                addPart(describe(*action, element.id + u':' + QString::number(i),
-                            onScreen(menu, menu.actionGeometry(action))),
+                addPart(makePageElement(*action, element.id + u':' + QString::number(i),
+                            toScreenRect(menu, menu.actionGeometry(action))),
                     &menu == m_focused && action == menu.activeAction(), element.children);
         }
         element.name.remove(u'&');
@@ -308,9 +322,9 @@ private:
     void addOptions(const QAbstractItemView& list, PageElement& element)
     {
         element.role = "listbox";
-        for (auto [row, end] = rowsOf(list); row < end; ++row) {
+        for (auto [row, end] = exposedRowRange(list); row < end; ++row) {
             const auto index = list.model()->index(row, 0);
-            auto option = describe(list, index, element.id);
+            auto option = makePageElement(list, index, element.id);
             option.role = "option";
             option.aria["posinset"] = QString::number(row + 1);
             option.aria["setsize"] = QString::number(list.model()->rowCount());
@@ -324,37 +338,38 @@ private:
         element.role = "grid";
         element.aria["rowcount"] = QString::number(model.rowCount() + 1);
         const auto addRow = [&](int row) { // -1 is the header row
-            PageElement line{
+            PageElement rowElement{
                 element.id + "+row" + QString::number(row), "row", {}, {}, {{"rowindex", QString::number(row + 2)}}};
             for (int column = 0; column < std::min(model.columnCount(), PageTree::columnsMax); ++column) {
                 if (table.isColumnHidden(column))
                     continue;
                 const auto index = model.index(row, column);
-                addPart(row >= 0 ? describe(table, index, element.id)
-                                 : PageElement{line.id + u'+' + QString::number(column), "columnheader",
-                                       heard(model.headerData(column, Qt::Horizontal).toString()), element.place},
-                    row >= 0 && &table == m_focused && index == table.currentIndex(), line.children);
-                line.place |= line.children.back().place;
+                addPart(row >= 0
+                        ? makePageElement(table, index, element.id)
+                        : PageElement{rowElement.id + u'+' + QString::number(column), "columnheader",
+                              normalizeForSpeech(model.headerData(column, Qt::Horizontal).toString()), element.bounds},
+                    row >= 0 && &table == m_focused && index == table.currentIndex(), rowElement.children);
+                rowElement.bounds |= rowElement.children.back().bounds;
             }
-            element.children.push_back(std::move(line));
+            element.children.push_back(std::move(rowElement));
         };
         if (table.horizontalHeader()->isVisible())
             addRow(-1);
-        for (auto [row, end] = rowsOf(table); row < end; ++row)
+        for (auto [row, end] = exposedRowRange(table); row < end; ++row)
             if (!table.isRowHidden(row))
                 addRow(row);
     }
 
     PageTree m_tree;
     const QWidget* m_focused = QApplication::focusWidget();
-    int m_room = PageTree::elementsMax;
+    int m_remainingElements = PageTree::elementsMax;
 };
 
-} // namespace page_tree_detail
+} // namespace
 
-PageTree readPageTree() { return page_tree_detail::Walk().all(); }
+PageTree readPageTree() { return PageTreeBuilder().build(); }
 
-bool isInFront(const QWidget& window)
+bool acceptsInput(const QWidget& window)
 {
     const QObject* modal = QApplication::activeModalWidget();
     const QObject* owner = &window;
@@ -363,21 +378,21 @@ bool isInFront(const QWidget& window)
     return owner == modal || window.windowType() == Qt::Popup;
 }
 
-std::optional<FieldText> fieldTextOf(QAccessibleInterface& thing)
+std::optional<TextFieldState> readTextField(QAccessibleInterface& accessible)
 {
-    const auto* text = thing.textInterface();
+    const auto* text = accessible.textInterface();
     if (!text)
         return {};
-    const auto whole = thing.text(QAccessible::Value);
-    const auto state = thing.state();
+    const auto fullText = accessible.text(QAccessible::Value);
+    const auto state = accessible.state();
     int from = 0, to = 0;
     text->selection(0, &from, &to);
     const int caret = text->cursorPosition(), otherEnd = caret == from ? to : from;
-    return FieldText{.text = whole.left(PageTree::lettersMax),
+    return TextFieldState{.text = fullText.left(PageTree::charactersMax),
         .anchor = from == to ? caret : otherEnd,
         .caret = caret,
-        .hasLines = bool(state.multiLine),
-        .isReadOnly = state.readOnly || state.disabled || whole.size() > PageTree::lettersMax};
+        .isMultiLine = bool(state.multiLine),
+        .isReadOnly = state.readOnly || state.disabled || fullText.size() > PageTree::charactersMax};
 }
 
 } // namespace halab::app

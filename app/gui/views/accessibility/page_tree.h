@@ -16,12 +16,12 @@ class QWidget;
 namespace halab::app {
 
 /// The content and selection of a text field. Positions are in UTF-16 code units, as in a browser.
-struct FieldText {
+struct TextFieldState {
     QString text;
     int anchor = 0, caret = 0;
-    bool hasLines = false, isReadOnly = false;
+    bool isMultiLine = false, isReadOnly = false;
 
-    bool operator==(const FieldText&) const = default;
+    bool operator==(const TextFieldState&) const = default;
 };
 
 /// One ARIA element, which represents a widget or a part of one.
@@ -30,12 +30,12 @@ struct PageElement {
     QString id;
     QString role;
     QString name = {};
-    QRect place = {}; ///< In screen coordinates.
+    QRect bounds = {}; ///< In screen coordinates.
     QMap<QString, QString> aria = {}; ///< ARIA attributes without the "aria-" prefix, such as {"checked", "true"}.
-    std::optional<FieldText> field = {};
+    std::optional<TextFieldState> field = {};
     std::vector<PageElement> children = {};
     /// Shared by the choices of one question, the tabs of one strip or the items of one list.
-    const void* family = nullptr;
+    const void* groupKey = nullptr;
 
     bool operator==(const PageElement&) const = default;
 };
@@ -46,10 +46,10 @@ struct PageTree {
     static constexpr int itemsMax = 200; ///< Limit per list or menu.
     static constexpr int rowsMax = 40, columnsMax = 24; ///< Limits per table, counted from the first visible row.
     /// Limit per text field. Longer text is truncated and exposed as read-only.
-    static constexpr int lettersMax = 200'000;
+    static constexpr int charactersMax = 200'000;
 
     std::vector<PageElement> windows;
-    QString focus; ///< ID of the element that has the keyboard focus.
+    QString focusedId; ///< ID of the element that has the keyboard focus.
 
     bool operator==(const PageTree&) const = default;
 };
@@ -58,9 +58,9 @@ struct PageTree {
 PageTree readPageTree();
 
 /// Returns true if no modal dialog blocks `window`.
-bool isInFront(const QWidget& window);
+bool acceptsInput(const QWidget& window);
 
 /// Returns the content and selection of `accessible`, or std::nullopt if it is not a text field.
-std::optional<FieldText> fieldTextOf(QAccessibleInterface& thing);
+std::optional<TextFieldState> readTextField(QAccessibleInterface& accessible);
 
 } // namespace halab::app

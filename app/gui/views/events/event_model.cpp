@@ -127,18 +127,18 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
     if (role == Qt::FontRole && (index.column() == Time || index.column() == Kind))
         return Theme::mono(0.92);
     if (role == Qt::ToolTipRole)
-        return shownLine(eventSentence(*event)) + u'\n' + shownLine(eventFields(*event));
+        return sanitizeLine(eventSentence(*event)) + u'\n' + sanitizeLine(eventFields(*event));
     if (role != Qt::DisplayRole)
         return {};
     switch (index.column()) {
     case Time:
         return labTime(event->at, m_start);
     case Node:
-        return shownText(event->node);
+        return sanitizeText(event->node);
     case Kind:
-        return shownText(event->kind);
+        return sanitizeText(event->kind);
     case Detail:
-        return shownLine(eventSentence(*event));
+        return sanitizeLine(eventSentence(*event));
     default:
         return {};
     }

@@ -65,7 +65,7 @@ EventsPanel::EventsPanel(QWidget* parent)
     m_table = new QTableView(this);
     m_table->setModel(m_filter);
     m_table->setAccessibleName(tr("Events"));
-    makeRowTable(*m_table);
+    configureRowTable(*m_table);
     m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
@@ -175,7 +175,7 @@ void EventsPanel::tellMistake()
     const auto field = isEmpty ? m_filter->unknownField() : QString(); // else it was a word of the text
     if (!field.isEmpty())
         m_note->setText(tr("“%1” is not a field. Use kind: or node:, or type a word to search the text for it.")
-                            .arg(shownLine(field)));
+                            .arg(sanitizeLine(field)));
     else
         m_note->setText(tr("None of the %1 events match this filter.").arg(m_model->rowCount()));
     m_note->setVisible(isEmpty);

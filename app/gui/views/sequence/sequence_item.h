@@ -13,8 +13,8 @@ namespace halab::app {
 /// One element of the sequence diagram, such as a message between two nodes, a wait or a notification decision.
 struct SequenceItem {
     enum class Kind {
-        Absence, ///< A period in which a node is stopped, killed, paused or not responding.
-        Cut, ///< A period in which the link between two nodes is cut.
+        Downtime, ///< A period in which a node is stopped, killed, paused or not responding.
+        LinkCut, ///< A period in which the link between two nodes is cut.
         /// A pending alert, a group wait or a peer wait.
         Wait,
         /// An Alertmanager's decision whether to send a notification.
@@ -25,20 +25,20 @@ struct SequenceItem {
 
     Kind kind = Kind::Point;
     EventId event = 0; ///< The event that starts the item.
-    EventId last = 0; ///< 0 if the item is still in progress or has no end event.
+    EventId endEvent = 0; ///< 0 if the item is still in progress or has no end event.
     Time from = zeroTime, to = zeroTime; ///< `to` is zeroTime while the item is in progress.
     std::string node, peer; ///< The node whose lane holds the item, and the other end of a message or link.
-    RunMark::Picture picture;
-    QString meaning; ///< Name of a semantic theme colour, such as "alert".
+    RunMark::Icon icon;
+    QString colorName; ///< Name of a semantic theme colour, such as "alert".
     QString text; ///< may be empty
-    QString brief; ///< One-word form of a wait's `text`.
+    QString shortText; ///< One-word form of a wait's `text`.
     bool isLost = false; ///< The message never arrived or was rejected.
-    bool isStrong = false; ///< Set for a peer wait and for a decision to send.
-    bool isConcluded = false; ///< Deduced from the state of a watched live cluster rather than observed.
-    bool isShown = true;
+    bool isEmphasized = false; ///< Set for a peer wait and for a decision to send.
+    bool isInferred = false; ///< Deduced from the state of a watched live cluster rather than observed.
+    bool passesFilter = true;
     std::string topic; ///< A notification's group and status, a gossip message's type, or a pending alert's name.
     /// When the receiver got the previous notification with this topic; zeroTime if there was none.
-    Time previous = zeroTime;
+    Time previousArrival = zeroTime;
     std::int64_t bytes = 0; ///< Message size; 0 if unknown.
 };
 

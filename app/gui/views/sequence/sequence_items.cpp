@@ -32,7 +32,7 @@ std::string linkKey(const Event& event)
 }
 
 /// Returns a short description such as "stopped by you", worded as in the step story.
-QString inBrief(const Event& event) { return QString::fromStdString(lab::eventInBrief(event)); }
+QString briefEventText(const Event& event) { return QString::fromStdString(lab::formatEventBrief(event)); }
 
 bool isProbe(const std::string& message)
 {
@@ -45,44 +45,44 @@ QString decisionText(const Event& event)
 {
     const bool isAfterWait = event.fieldInteger("position") > 0 && event.reason == reason::firstNotification;
     return isAfterWait && event.fieldText("outcome") == "sent" ? LaneText::tr("sent: no log entry found")
-                                                               : inBrief(event);
+                                                               : briefEventText(event);
 }
 
 } // namespace
 
-const std::map<std::string_view, SequenceItems::Handler>& SequenceItems::handlers()
+const std::map<std::string_view, SequenceItems::Handler>& SequenceItems::handlersByEventKind()
 {
     using S = SequenceItems;
-    static const std::map<std::string_view, Handler> all{
+    static const std::map<std::string_view, Handler> table{
         {kind::scrapeOk, &S::addScrape},
         {kind::scrapeFailed, &S::addScrape},
-        {kind::alertPost, &S::addPost},
+        {kind::alertPost, &S::addAlertPost},
         {kind::requestForwarded, &S::addForward},
-        {kind::alertReceived, &S::addArrival},
-        {kind::alertPostFailed, &S::addRefusal},
+        {kind::alertReceived, &S::addAlertArrival},
+        {kind::alertPostFailed, &S::markMessageFailed},
         {kind::gossipSend, &S::addGossip},
         {kind::gossipReceive, &S::addGossipArrival},
         {kind::nflogMerged, &S::addMerge},
         {kind::silenceMerged, &S::addMerge},
         {kind::notificationSend, &S::addNotification},
         {kind::notificationReceived, &S::addNotificationArrival},
-        {kind::notificationFailed, &S::addRefusal},
-        {kind::alertPending, &S::addPending},
-        {kind::alertFiring, &S::endPending},
-        {kind::alertResolved, &S::endPending},
-        {kind::alertDropped, &S::endPending},
-        {kind::groupCreated, &S::addGroup},
-        {kind::groupFlush, &S::endGroup},
-        {kind::notifyWait, &S::addPositionWait},
+        {kind::notificationFailed, &S::markMessageFailed},
+        {kind::alertPending, &S::addPendingAlert},
+        {kind::alertFiring, &S::endPendingAlert},
+        {kind::alertResolved, &S::endPendingAlert},
+        {kind::alertDropped, &S::endPendingAlert},
+        {kind::groupCreated, &S::addGroupWait},
+        {kind::groupFlush, &S::endGroupWait},
+        {kind::notifyWait, &S::addPeerWait},
         {kind::decision, &S::addDecision},
-        {kind::nodeStopped, &S::addAbsence},
-        {kind::nodeKilled, &S::addAbsence},
-        {kind::nodePaused, &S::addAbsence},
-        {kind::nodeSilent, &S::addAbsence},
-        {kind::nodeAnswers, &S::endAbsence},
-        {kind::nodeStarted, &S::endAbsence},
-        {kind::nodeResumed, &S::endAbsence},
-        {kind::linkChanged, &S::addLink},
+        {kind::nodeStopped, &S::addDowntime},
+        {kind::nodeKilled, &S::addDowntime},
+        {kind::nodePaused, &S::addDowntime},
+        {kind::nodeSilent, &S::addDowntime},
+        {kind::nodeAnswers, &S::endDowntime},
+        {kind::nodeStarted, &S::endDowntime},
+        {kind::nodeResumed, &S::endDowntime},
+        {kind::linkChanged, &S::addLinkChange},
         // These events duplicate what an arrow or a decision already shows.
         {kind::alertPostOk, &S::ignore},
         {kind::alertMerged, &S::ignore},
@@ -92,94 +92,98 @@ const std::map<std::string_view, SequenceItems::Handler>& SequenceItems::handler
         {kind::nodeStopping, &S::ignore},
         {kind::log, &S::ignore},
     };
-    return all;
+    return table;
 }
 
 void SequenceItems::clear()
 {
     m_deliveries.clear();
     m_items.clear();
-    m_dropped = 0;
-    m_open.clear();
-    m_places.clear();
-    m_causes.clear();
+    m_droppedCount = 0;
+    m_openItems.clear();
+    m_indexByEvent.clear();
+    m_causeByEvent.clear();
     m_lastArrival.clear();
-    m_unheard.clear();
-    m_lost.clear();
-    m_cutWays.clear();
+    m_gossipInFlight.clear();
+    m_reportedLosses.clear();
+    m_cutDirections.clear();
 }
 
 void SequenceItems::add(const Event& event)
 {
     if (event.cause != 0 && event.kind != kind::log) {
-        m_causes[event.id] = event.cause;
-        if (m_causes.size() > 2 * itemsMax)
-            m_causes.erase(m_causes.begin());
+        m_causeByEvent[event.id] = event.cause;
+        if (m_causeByEvent.size() > 2 * itemsMax)
+            m_causeByEvent.erase(m_causeByEvent.begin());
     }
-    m_place = m_deliveries.take(event);
-    const auto found = handlers().find(event.kind);
-    (this->*(found == handlers().end() ? &SequenceItems::addPoint : found->second))(event);
+    m_deliveryContext = m_deliveries.onEvent(event);
+    const auto found = handlersByEventKind().find(event.kind);
+    (this->*(found == handlersByEventKind().end() ? &SequenceItems::addPoint : found->second))(event);
 }
 
 SequenceItem& SequenceItems::append(const Event& event, Kind kind)
 {
     if (m_items.size() >= itemsMax) {
-        m_places.erase(m_items.front().event);
+        m_indexByEvent.erase(m_items.front().event);
         m_items.pop_front();
-        ++m_dropped;
+        ++m_droppedCount;
     }
-    m_places[event.id] = m_dropped + m_items.size();
+    m_indexByEvent[event.id] = m_droppedCount + m_items.size();
     auto& item = m_items.emplace_back();
     item.kind = kind;
     item.event = event.id;
     item.from = event.at;
     item.node = event.node;
-    item.isConcluded = explain::isConcluded(event);
-    item.isShown = m_accepts(event);
+    item.isInferred = explain::isInferred(event);
+    item.passesFilter = m_filter(event);
     return item;
 }
 
-SequenceItem* SequenceItems::at(std::size_t place) { return place < m_dropped ? nullptr : &m_items[place - m_dropped]; }
+SequenceItem* SequenceItems::itemAt(std::size_t index)
+{
+    return index < m_droppedCount ? nullptr : &m_items[index - m_droppedCount];
+}
 
 const SequenceItem* SequenceItems::find(EventId event) const
 {
-    const auto place = m_places.find(event);
-    return place == m_places.end() || place->second < m_dropped ? nullptr : &m_items[place->second - m_dropped];
+    const auto found = m_indexByEvent.find(event);
+    return found == m_indexByEvent.end() || found->second < m_droppedCount ? nullptr
+                                                                           : &m_items[found->second - m_droppedCount];
 }
 
-SequenceItem* SequenceItems::message(EventId sent)
+SequenceItem* SequenceItems::message(EventId eventId)
 {
-    const auto place = m_places.find(sent);
-    return place == m_places.end() ? nullptr : at(place->second);
+    const auto found = m_indexByEvent.find(eventId);
+    return found == m_indexByEvent.end() ? nullptr : itemAt(found->second);
 }
 
-void SequenceItems::open(const std::string& key) { m_open[key] = m_dropped + m_items.size() - 1; }
+void SequenceItems::markLastItemOpen(const std::string& key) { m_openItems[key] = m_droppedCount + m_items.size() - 1; }
 
-SequenceItem* SequenceItems::opened(const std::string& key)
+SequenceItem* SequenceItems::findOpenItem(const std::string& key)
 {
-    const auto place = m_open.find(key);
-    return place == m_open.end() ? nullptr : at(place->second);
+    const auto found = m_openItems.find(key);
+    return found == m_openItems.end() ? nullptr : itemAt(found->second);
 }
 
-void SequenceItems::close(const std::string& key, const Event& event)
+void SequenceItems::closeOpenItem(const std::string& key, const Event& event)
 {
-    arrive(opened(key), event);
-    m_open.erase(key);
+    finishItem(findOpenItem(key), event);
+    m_openItems.erase(key);
 }
 
-void SequenceItems::end(const std::optional<Event>& begin, const Event& event)
+void SequenceItems::finishItemStartedBy(const std::optional<Event>& begin, const Event& event)
 {
     if (begin)
-        arrive(message(begin->id), event);
+        finishItem(message(begin->id), event);
 }
 
-void SequenceItems::arrive(SequenceItem* message, const Event& event)
+void SequenceItems::finishItem(SequenceItem* item, const Event& event)
 {
-    if (!message || !isZero(message->to))
+    if (!item || !isZero(item->to))
         return;
-    message->to = event.at;
-    message->last = event.id;
-    m_places[event.id] = m_places[message->event];
+    item->to = event.at;
+    item->endEvent = event.id;
+    m_indexByEvent[event.id] = m_indexByEvent[item->event];
 }
 
 /// Returns true if the filter would accept `event` if it were of `kind`. This lets messages be filtered by their
@@ -188,281 +192,283 @@ bool SequenceItems::acceptsAs(const Event& event, const char* kind) const
 {
     auto other = event;
     other.kind = kind;
-    return m_accepts(other);
+    return m_filter(other);
 }
 
 void SequenceItems::addScrape(const Event& event)
 {
     const bool failed = event.kind == kind::scrapeFailed;
-    if (!m_accepts(event) && !(failed && acceptsAs(event, kind::targetDown)))
+    if (!m_filter(event) && !(failed && acceptsAs(event, kind::targetDown)))
         return; // no later event refers to it, and in a large cluster scrapes would evict all other items
     auto& item = append(event, Kind::Message);
-    item.isShown = true;
+    item.passesFilter = true;
     item.peer = event.fieldText("to");
     item.to = event.at;
-    item.last = event.id;
+    item.endEvent = event.id;
     item.from = event.at - std::chrono::nanoseconds(std::int64_t(event.fieldNumber("duration") * 1e9));
-    item.picture = failed ? Glyph::ScrapeFailed : Glyph::Scrape;
-    item.meaning = QStringLiteral("scrape");
+    item.icon = failed ? Glyph::ScrapeFailed : Glyph::Scrape;
+    item.colorName = QStringLiteral("scrape");
     item.isLost = failed;
     item.text = failed ? LaneText::tr("no answer") : QString();
 }
 
-void SequenceItems::addPost(const Event& event)
+void SequenceItems::addAlertPost(const Event& event)
 {
     auto& item = append(event, Kind::Message);
     item.peer = event.fieldText("to");
-    item.picture = event.fieldInteger("firing") > 0 ? Glyph::AlertFiring : Glyph::AlertResolved;
-    item.meaning = QStringLiteral("alert");
-    item.text = shownLine(event.fieldText("alertname"));
+    item.icon = event.fieldInteger("firing") > 0 ? Glyph::AlertFiring : Glyph::AlertResolved;
+    item.colorName = QStringLiteral("alert");
+    item.text = sanitizeLine(event.fieldText("alertname"));
 }
 
 /// Handles a request forwarded by a load balancer: ends the incoming message and starts an identical outgoing one.
 void SequenceItems::addForward(const Event& event)
 {
-    auto* came = message(event.cause);
-    if (!came)
+    auto* incoming = message(event.cause);
+    if (!incoming)
         return addPoint(event);
-    arrive(came, event);
-    const auto before = *came;
+    finishItem(incoming, event);
+    const auto original = *incoming;
     auto& item = append(event, Kind::Message);
     item.peer = event.fieldText("to");
-    item.picture = before.picture;
-    item.meaning = before.meaning;
-    item.text = before.text;
-    item.isShown = before.isShown;
+    item.icon = original.icon;
+    item.colorName = original.colorName;
+    item.text = original.text;
+    item.passesFilter = original.passesFilter;
 }
 
-void SequenceItems::addArrival(const Event& event) { arrive(message(event.cause), event); }
+void SequenceItems::addAlertArrival(const Event& event) { finishItem(message(event.cause), event); }
 
 void SequenceItems::addGossip(const Event& event)
 {
-    const auto about = event.fieldText("message");
-    const bool isEntry = about == "nflog", isSilence = about == "silence";
-    if (isProbe(about) && !m_accepts(event))
+    const auto messageType = event.fieldText("message");
+    const bool isLogEntry = messageType == "nflog", isSilence = messageType == "silence";
+    if (isProbe(messageType) && !m_filter(event))
         return; // probes are nine in ten events and not worth storing
     auto& item = append(event, Kind::Message);
     item.peer = event.fieldText("to");
     item.bytes = event.fieldInteger("bytes");
-    item.picture = isEntry ? Glyph::LogEntry : isSilence ? Glyph::Silence : Glyph::Membership;
-    item.meaning = QStringLiteral("gossip");
-    item.text = isEntry ? LaneText::tr("log entry") : isSilence ? LaneText::tr("silence") : shownLine(about);
-    item.topic = about;
-    m_unheard.insert(m_dropped + m_items.size() - 1);
+    item.icon = isLogEntry ? Glyph::LogEntry : isSilence ? Glyph::Silence : Glyph::Membership;
+    item.colorName = QStringLiteral("gossip");
+    item.text = isLogEntry ? LaneText::tr("log entry")
+        : isSilence        ? LaneText::tr("silence")
+                           : sanitizeLine(messageType);
+    item.topic = messageType;
+    m_gossipInFlight.insert(m_droppedCount + m_items.size() - 1);
 }
 
 void SequenceItems::addGossipArrival(const Event& event)
 {
     auto* sent = message(event.cause);
     if (!sent) // stream connections don't carry the ID of the cause
-        for (auto place = m_unheard.rbegin(); place != m_unheard.rend() && !sent; ++place) {
-            auto* item = at(*place);
+        for (auto it = m_gossipInFlight.rbegin(); it != m_gossipInFlight.rend() && !sent; ++it) {
+            auto* item = itemAt(*it);
             if (item && item->node == event.fieldText("from") && item->peer == event.node &&
                 item->topic == event.fieldText("message"))
                 sent = item;
         }
     if (!sent)
         return;
-    arrive(sent, event);
-    m_unheard.erase(m_places[sent->event]);
+    finishItem(sent, event);
+    m_gossipInFlight.erase(m_indexByEvent[sent->event]);
 }
 
 /// Reveals the gossip message that caused a merge. Of all retransmissions, only the one that brought new state is worth
 /// showing.
 void SequenceItems::addMerge(const Event& event)
 {
-    auto* came = message(event.cause);
-    if (!came)
+    auto* incoming = message(event.cause);
+    if (!incoming)
         return addPoint(event);
-    const bool isEntry = event.kind == kind::nflogMerged;
-    came->isShown = came->isShown || m_accepts(event);
-    came->picture = isEntry ? Glyph::LogEntry : Glyph::Silence;
-    came->text = isEntry ? LaneText::tr("log entry") : LaneText::tr("silence");
-    m_places[event.id] = m_places[came->event];
+    const bool isLogEntry = event.kind == kind::nflogMerged;
+    incoming->passesFilter = incoming->passesFilter || m_filter(event);
+    incoming->icon = isLogEntry ? Glyph::LogEntry : Glyph::Silence;
+    incoming->text = isLogEntry ? LaneText::tr("log entry") : LaneText::tr("silence");
+    m_indexByEvent[event.id] = m_indexByEvent[incoming->event];
 }
 
-void SequenceItems::settle(Time now)
+void SequenceItems::markLostGossip(Time now)
 {
-    while (!m_unheard.empty()) {
-        if (auto* sent = at(*m_unheard.begin())) {
+    while (!m_gossipInFlight.empty()) {
+        if (auto* sent = itemAt(*m_gossipInFlight.begin())) {
             auto& item = *sent;
-            if (now - item.from < lostAfter)
+            if (now - item.from < lossTimeout)
                 return;
-            const auto cause = m_causes.find(item.event);
-            const auto what = item.node + '\n' + item.peer + '\n' + item.topic +
-                std::to_string(cause == m_causes.end() ? 0 : cause->second);
+            const auto cause = m_causeByEvent.find(item.event);
+            const auto lossKey = item.node + '\n' + item.peer + '\n' + item.topic +
+                std::to_string(cause == m_causeByEvent.end() ? 0 : cause->second);
             item.isLost = true;
             item.to = item.from;
-            Event asTopic;
-            asTopic.node = item.node;
-            asTopic.kind = item.topic == "nflog" ? kind::nflogMerged
-                : item.topic == "silence"        ? kind::silenceMerged
-                                                 : kind::gossipSend;
-            item.isShown = item.isShown || (m_lost.insert(what).second && m_accepts(asTopic));
-            if (item.isShown)
+            Event filterProbe;
+            filterProbe.node = item.node;
+            filterProbe.kind = item.topic == "nflog" ? kind::nflogMerged
+                : item.topic == "silence"            ? kind::silenceMerged
+                                                     : kind::gossipSend;
+            item.passesFilter = item.passesFilter || (m_reportedLosses.insert(lossKey).second && m_filter(filterProbe));
+            if (item.passesFilter)
                 item.text = LaneText::tr("%1 lost").arg(item.text);
         }
-        m_unheard.erase(m_unheard.begin());
+        m_gossipInFlight.erase(m_gossipInFlight.begin());
     }
 }
 
 void SequenceItems::addNotification(const Event& event)
 {
-    end(m_place.delivery->wait, event);
+    finishItemStartedBy(m_deliveryContext.delivery->wait, event);
     auto& item = append(event, Kind::Message);
     const auto status = event.fieldText("status");
     item.peer = event.fieldText("to");
-    item.picture = status == "resolved" ? Glyph::NotificationResolved : Glyph::NotificationFiring;
-    item.meaning = QStringLiteral("notification");
-    item.text = shownLine(status);
+    item.icon = status == "resolved" ? Glyph::NotificationResolved : Glyph::NotificationFiring;
+    item.colorName = QStringLiteral("notification");
+    item.text = sanitizeLine(status);
     item.topic = event.fieldText("group") + '\n' + status;
 }
 
 void SequenceItems::addNotificationArrival(const Event& event)
 {
-    auto* sent = m_place.attempt ? message(m_place.attempt->begin.id) : nullptr;
+    auto* sent = m_deliveryContext.attempt ? message(m_deliveryContext.attempt->begin.id) : nullptr;
     if (!sent || !isZero(sent->to))
         return addPoint(event);
-    arrive(sent, event);
+    finishItem(sent, event);
     const auto [last, isFirst] = m_lastArrival.emplace(event.node + '\n' + sent->topic, event.at);
     if (!isFirst)
-        sent->previous = std::exchange(last->second, event.at);
+        sent->previousArrival = std::exchange(last->second, event.at);
 }
 
-void SequenceItems::addRefusal(const Event& event)
+void SequenceItems::markMessageFailed(const Event& event)
 {
-    auto* sent = message(m_place.attempt ? m_place.attempt->begin.id : event.cause);
+    auto* sent = message(m_deliveryContext.attempt ? m_deliveryContext.attempt->begin.id : event.cause);
     if (!sent)
         return;
-    arrive(sent, event);
+    finishItem(sent, event);
     sent->isLost = true;
     sent->text = LaneText::tr("failed");
 }
 
-void SequenceItems::addPending(const Event& event)
+void SequenceItems::addPendingAlert(const Event& event)
 {
     auto& item = append(event, Kind::Wait);
-    item.meaning = QStringLiteral("pending");
+    item.colorName = QStringLiteral("pending");
     item.text = LaneText::tr("pending");
     item.topic = event.fieldText("alertname");
-    open(pendingKey(event));
+    markLastItemOpen(pendingKey(event));
 }
 
-void SequenceItems::endPending(const Event& event)
+void SequenceItems::endPendingAlert(const Event& event)
 {
-    if (event.kind == kind::alertResolved || !opened(pendingKey(event)))
+    if (event.kind == kind::alertResolved || !findOpenItem(pendingKey(event)))
         addPoint(event);
-    close(pendingKey(event), event);
+    closeOpenItem(pendingKey(event), event);
 }
 
-void SequenceItems::addGroup(const Event& event)
+void SequenceItems::addGroupWait(const Event& event)
 {
     auto& item = append(event, Kind::Wait);
-    item.meaning = QStringLiteral("pending");
+    item.colorName = QStringLiteral("pending");
     item.text = LaneText::tr("group waits");
-    item.brief = LaneText::tr("waits");
+    item.shortText = LaneText::tr("waits");
 }
 
-void SequenceItems::endGroup(const Event& event) { end(m_place.group->created, event); }
+void SequenceItems::endGroupWait(const Event& event) { finishItemStartedBy(m_deliveryContext.group->created, event); }
 
-void SequenceItems::addPositionWait(const Event& event)
+void SequenceItems::addPeerWait(const Event& event)
 {
     auto& item = append(event, Kind::Wait);
-    item.meaning = QStringLiteral("pending");
-    item.text = inBrief(event);
-    item.brief = LaneText::tr("waits");
-    item.isStrong = true;
+    item.colorName = QStringLiteral("pending");
+    item.text = briefEventText(event);
+    item.shortText = LaneText::tr("waits");
+    item.isEmphasized = true;
 }
 
 void SequenceItems::addDecision(const Event& event)
 {
-    end(m_place.delivery->wait, event);
+    finishItemStartedBy(m_deliveryContext.delivery->wait, event);
     auto& item = append(event, Kind::Decision);
     item.to = event.at;
-    item.isStrong = event.fieldText("outcome") == "sent";
-    item.meaning = item.isStrong                 ? QStringLiteral("notification")
+    item.isEmphasized = event.fieldText("outcome") == "sent";
+    item.colorName = item.isEmphasized           ? QStringLiteral("notification")
         : event.fieldText("outcome") == "failed" ? QStringLiteral("alert")
                                                  : QString();
-    item.picture = item.isStrong ? Symbol::Check : Symbol::Cross;
+    item.icon = item.isEmphasized ? Symbol::Check : Symbol::Cross;
     item.text = decisionText(event);
 }
 
-void SequenceItems::addAbsence(const Event& event)
+void SequenceItems::addDowntime(const Event& event)
 {
     const auto key = "node\n" + event.node;
-    close(key, event);
-    auto& item = append(event, Kind::Absence);
+    closeOpenItem(key, event);
+    auto& item = append(event, Kind::Downtime);
     const bool killed = event.kind == kind::nodeKilled, paused = event.kind == kind::nodePaused;
-    item.picture = killed ? Symbol::Cross : paused ? Symbol::Pause : Symbol::Stop;
-    item.text = inBrief(event);
-    open(key);
+    item.icon = killed ? Symbol::Cross : paused ? Symbol::Pause : Symbol::Stop;
+    item.text = briefEventText(event);
+    markLastItemOpen(key);
 }
 
-void SequenceItems::endAbsence(const Event& event)
+void SequenceItems::endDowntime(const Event& event)
 {
-    close("node\n" + event.node, event);
+    closeOpenItem("node\n" + event.node, event);
     addPoint(event);
 }
 
-void SequenceItems::addLink(const Event& event)
+void SequenceItems::addLinkChange(const Event& event)
 {
     // A cut and its repair are each reported once per direction.
-    const auto way = event.fieldText("from") + '\n' + event.fieldText("to");
-    const bool wasCut = opened(linkKey(event)) != nullptr;
+    const auto direction = event.fieldText("from") + '\n' + event.fieldText("to");
+    const bool wasCut = findOpenItem(linkKey(event)) != nullptr;
     if (!event.fieldBool("cut")) {
-        m_cutWays.erase(way);
-        if (wasCut && !m_cutWays.contains(event.fieldText("to") + '\n' + event.fieldText("from")))
-            close(linkKey(event), event);
+        m_cutDirections.erase(direction);
+        if (wasCut && !m_cutDirections.contains(event.fieldText("to") + '\n' + event.fieldText("from")))
+            closeOpenItem(linkKey(event), event);
         if (event.fieldText("state") == "bad")
             addPoint(event);
         return;
     }
-    m_cutWays.insert(way);
+    m_cutDirections.insert(direction);
     if (wasCut)
         return;
-    auto& item = append(event, Kind::Cut);
+    auto& item = append(event, Kind::LinkCut);
     item.node = event.fieldText("from");
     item.peer = event.fieldText("to");
-    item.picture = Symbol::TornLink;
-    item.meaning = QStringLiteral("alert");
-    item.text = LaneText::tr("link %1", "cut by you").arg(inBrief(event));
-    open(linkKey(event));
+    item.icon = Symbol::TornLink;
+    item.colorName = QStringLiteral("alert");
+    item.text = LaneText::tr("link %1", "cut by you").arg(briefEventText(event));
+    markLastItemOpen(linkKey(event));
 }
 
 void SequenceItems::addPoint(const Event& event)
 {
-    if (!m_accepts(event))
+    if (!m_filter(event))
         return;
     const auto mark = runMarkOf(event);
     auto& item = append(event, Kind::Point);
     if (event.kind == kind::linkChanged)
         item.node = event.fieldText("from");
     item.to = event.at;
-    item.text = shownLine(eventSentence(event));
+    item.text = sanitizeLine(eventSentence(event));
     if (mark) {
-        item.picture = mark->picture;
-        item.meaning = mark->meaning;
+        item.icon = mark->icon;
+        item.colorName = mark->colorName;
     }
 }
 
-std::set<EventId> SequenceItems::ancestors(const SequenceItem& item) const
+std::set<EventId> SequenceItems::causalAncestors(const SequenceItem& item) const
 {
-    std::set<EventId> all;
-    for (const auto first : {item.event, item.last}) {
+    std::set<EventId> ids;
+    for (const auto first : {item.event, item.endEvent}) {
         auto event = first;
-        for (int i = 0; event != 0 && i < ancestorsMax && all.insert(event).second; ++i) {
-            const auto cause = m_causes.find(event);
-            event = cause == m_causes.end() ? 0 : cause->second;
+        for (int i = 0; event != 0 && i < ancestorsMax && ids.insert(event).second; ++i) {
+            const auto cause = m_causeByEvent.find(event);
+            event = cause == m_causeByEvent.end() ? 0 : cause->second;
         }
     }
-    return all;
+    return ids;
 }
 
-bool SequenceItems::isRelated(const SequenceItem& a, const SequenceItem& b) const
+bool SequenceItems::isCausallyRelated(const SequenceItem& a, const SequenceItem& b) const
 {
     const auto leadsTo = [&](const SequenceItem& cause, const SequenceItem& effect) {
-        const auto before = ancestors(effect);
-        return before.contains(cause.event) || (cause.last != 0 && before.contains(cause.last));
+        const auto causes = causalAncestors(effect);
+        return causes.contains(cause.event) || (cause.endEvent != 0 && causes.contains(cause.endEvent));
     };
     return leadsTo(a, b) || leadsTo(b, a);
 }

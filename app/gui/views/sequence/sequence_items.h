@@ -19,83 +19,84 @@ namespace halab::app {
 class SequenceItems {
 public:
     /// The event filter, which also determines which items are displayed.
-    using Accepts = std::function<bool(const Event&)>;
+    using EventPredicate = std::function<bool(const Event&)>;
 
-    explicit SequenceItems(Accepts accepts)
-        : m_accepts(std::move(accepts))
+    explicit SequenceItems(EventPredicate filter)
+        : m_filter(std::move(filter))
     {
     }
 
     void add(const Event& event);
     /// Marks gossip messages as lost if they have not arrived within lossTimeout.
-    void settle(Time now);
+    void markLostGossip(Time now);
     void clear();
 
     const std::deque<SequenceItem>& items() const { return m_items; }
     /// Returns the item that starts or ends with `event`, or nullptr if there is none.
     const SequenceItem* find(EventId event) const;
     /// Returns true if either item directly or indirectly caused the other.
-    bool isRelated(const SequenceItem& a, const SequenceItem& b) const;
+    bool isCausallyRelated(const SequenceItem& a, const SequenceItem& b) const;
 
     static constexpr std::size_t itemsMax = 20'000;
     /// Lab time after which an undelivered gossip message counts as lost. Long enough for a slow link.
-    static constexpr std::chrono::seconds lostAfter{2};
+    static constexpr std::chrono::seconds lossTimeout{2};
 
 private:
     using Handler = void (SequenceItems::*)(const Event&);
-    static const std::map<std::string_view, Handler>& handlers();
+    static const std::map<std::string_view, Handler>& handlersByEventKind();
 
     SequenceItem& append(const Event& event, SequenceItem::Kind kind);
     /// Registers the newest item as in progress, so that it can be found and closed by `key`.
-    void open(const std::string& key);
-    SequenceItem* opened(const std::string& key);
-    void close(const std::string& key, const Event& event);
+    void markLastItemOpen(const std::string& key);
+    SequenceItem* findOpenItem(const std::string& key);
+    void closeOpenItem(const std::string& key, const Event& event);
     /// Returns the item with this absolute index, or nullptr if it has been dropped.
-    SequenceItem* at(std::size_t place);
+    SequenceItem* itemAt(std::size_t index);
     /// Returns the item that `eventId` belongs to, or nullptr if there is none.
-    SequenceItem* message(EventId sent);
+    SequenceItem* message(EventId eventId);
     /// Ends `item` at `event`. Does nothing if `item` is nullptr or has already ended.
-    void arrive(SequenceItem* message, const Event& event);
+    void finishItem(SequenceItem* item, const Event& event);
     /// Ends the item that started with `begin` at `event`. Does nothing if `begin` is std::nullopt.
-    void end(const std::optional<Event>& begin, const Event& event);
+    void finishItemStartedBy(const std::optional<Event>& begin, const Event& event);
     bool acceptsAs(const Event& event, const char* kind) const;
-    std::set<EventId> ancestors(const SequenceItem& item) const;
+    std::set<EventId> causalAncestors(const SequenceItem& item) const;
 
     void addScrape(const Event& event);
-    void addPost(const Event& event);
+    void addAlertPost(const Event& event);
     void addGossip(const Event& event);
     void addNotification(const Event& event);
     void addForward(const Event& event);
-    void addArrival(const Event& event);
+    void addAlertArrival(const Event& event);
     void addGossipArrival(const Event& event);
     void addNotificationArrival(const Event& event);
     void addMerge(const Event& event);
-    void addRefusal(const Event& event);
-    void addPending(const Event& event);
-    void endPending(const Event& event);
-    void addGroup(const Event& event);
-    void endGroup(const Event& event);
-    void addPositionWait(const Event& event);
+    void markMessageFailed(const Event& event);
+    void addPendingAlert(const Event& event);
+    void endPendingAlert(const Event& event);
+    void addGroupWait(const Event& event);
+    void endGroupWait(const Event& event);
+    void addPeerWait(const Event& event);
     void addDecision(const Event& event);
-    void addAbsence(const Event& event);
-    void endAbsence(const Event& event);
-    void addLink(const Event& event);
+    void addDowntime(const Event& event);
+    void endDowntime(const Event& event);
+    void addLinkChange(const Event& event);
     void addPoint(const Event& event);
     void ignore(const Event&) { }
 
-    Accepts m_accepts;
-    explain::Deliveries m_deliveries;
-    explain::Deliveries::Place m_place; ///< The group, delivery and attempt that the event being handled belongs to.
+    EventPredicate m_filter;
+    explain::DeliveryTracker m_deliveries;
+    /// The group, delivery and attempt that the event being handled belongs to.
+    explain::DeliveryTracker::EventContext m_deliveryContext;
     std::deque<SequenceItem> m_items;
-    std::size_t m_dropped = 0; ///< Items removed from the front of m_items. Absolute indexes include them.
-    std::map<std::string, std::size_t> m_open; ///< Absolute indexes of the items in progress, by key.
-    std::map<EventId, std::size_t> m_places; ///< Absolute index of the item that each event belongs to.
-    std::map<EventId, EventId> m_causes;
+    std::size_t m_droppedCount = 0; ///< Items removed from the front of m_items. Absolute indexes include them.
+    std::map<std::string, std::size_t> m_openItems; ///< Absolute indexes of the items in progress, by key.
+    std::map<EventId, std::size_t> m_indexByEvent; ///< Absolute index of the item that each event belongs to.
+    std::map<EventId, EventId> m_causeByEvent;
     std::map<std::string, Time> m_lastArrival; ///< Arrival time of the latest notification, by receiver and topic.
-    std::set<std::size_t> m_unheard; ///< Absolute indexes of gossip messages that have not arrived yet.
-    std::set<std::string> m_cutWays; ///< Link directions that are currently cut, keyed by source and destination.
+    std::set<std::size_t> m_gossipInFlight; ///< Absolute indexes of gossip messages that have not arrived yet.
+    std::set<std::string> m_cutDirections; ///< Link directions that are currently cut, keyed by source and destination.
     /// Lost gossip that is already displayed, so that lost retransmissions are not shown again.
-    std::set<std::string> m_lost;
+    std::set<std::string> m_reportedLosses;
 };
 
 } // namespace halab::app

@@ -17,53 +17,53 @@
 namespace halab::app {
 
 /// The row of one node, or a collapsed row shared by all nodes without visible items.
-struct Lane {
+struct SequenceLane {
     std::vector<std::string> nodes;
     qreal y = 0; ///< Vertical centre.
 
-    bool isQuiet() const { return nodes.size() != 1; }
+    bool isCollapsed() const { return nodes.size() != 1; }
 };
 
 /// A SequenceItem with its position and label in the diagram.
-struct PlacedItem {
+struct PlacedSequenceItem {
     const SequenceItem* item = nullptr;
     QLineF line = {}; ///< A message's arrow from lane to lane, or the extent of a downtime or link cut.
     QRectF box = {}; ///< Hit area for clicking and hovering.
     QString text = {}; ///< The label, shortened or empty if space is short.
     qreal textX = 0; ///< Left edge of a label drawn beside the icon.
     int lane = 0;
-    int peer = -1; ///< Lane at the other end of a message or link; -1 if there is none.
+    int peerLane = -1; ///< Lane at the other end of a message or link; -1 if there is none.
     int count = 1; ///< Number of similar messages merged into this one.
-    QLineF distance = {}; ///< Dimension line from the previous notification to this one.
-    QString distanceText = {}; ///< Label of intervalLine, such as "3.0 s apart"; empty if it doesn't fit.
-    QRectF distanceBox = {};
+    QLineF intervalLine = {}; ///< Dimension line from the previous notification to this one.
+    QString intervalText = {}; ///< Label of intervalLine, such as "3.0 s apart"; empty if it doesn't fit.
+    QRectF intervalBox = {};
 };
 
 /// Pixel sizes and font of the sequence diagram.
 struct SequenceSizes {
-    qreal lane = 38, bar = 20, glyph = 13, decision = 21;
+    qreal laneHeight = 38, barHeight = 20, glyphSize = 13, decisionSize = 21;
     QFont font;
     bool isNarrow = false; ///< If true, decisions are drawn as a tick or a cross without text.
 
-    static SequenceSizes ofTheme(bool isNarrow);
+    static SequenceSizes fromTheme(bool isNarrow);
     /// Reduces laneHeight, down to a minimum, so that `lanes` fit into `availableHeight`, and repositions them.
-    void squeeze(std::vector<Lane>& lanes, qreal room);
+    void fitLanes(std::vector<SequenceLane>& lanes, qreal availableHeight);
 };
 
 /// Returns the lanes in the order of the topology view: left to right, then top to bottom. If two or more nodes have no
 /// visible item, they are collapsed into the last lane.
-std::vector<Lane> layoutLanes(const std::vector<lab::NodeView>& nodes, const std::deque<SequenceItem>& items,
+std::vector<SequenceLane> layoutLanes(const std::vector<lab::NodeView>& nodes, const std::deque<SequenceItem>& items,
     const TimeScale& scale, const SequenceSizes& sizes);
 
 /// Positions the visible items. Messages are slanted, and their effects start where the arrow ends. Items still in
 /// progress extend to `now`.
-std::vector<PlacedItem> layoutSequence(const std::deque<SequenceItem>& items, const std::vector<Lane>& lanes,
-    const TimeScale& scale, const SequenceSizes& sizes, Time now);
+std::vector<PlacedSequenceItem> layoutSequence(const std::deque<SequenceItem>& items,
+    const std::vector<SequenceLane>& lanes, const TimeScale& scale, const SequenceSizes& sizes, Time now);
 
 /// More than burstThreshold similar messages within burstWidth pixels are merged into one arrow with a count.
-inline constexpr qreal crowdWidth = 8;
-inline constexpr int crowdMin = 5;
+inline constexpr qreal burstWidth = 8;
+inline constexpr int burstThreshold = 5;
 /// Minimum horizontal extent of an arrow, in pixels per lane crossed, so that an instantaneous message stays visible.
-inline constexpr qreal slantMin = 11;
+inline constexpr qreal slantPerLaneMin = 11;
 
 } // namespace halab::app

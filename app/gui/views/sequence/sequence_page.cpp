@@ -24,37 +24,37 @@ SequencePage::SequencePage(EventsPanel& events, Playhead& playhead, QWidget* par
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_view);
-    makeTools(events);
+    createToolBar(events);
     connect(&Theme::instance(), &Theme::changed, this, &SequencePage::applyTheme);
     applyTheme();
 }
 
-void SequencePage::makeTools(EventsPanel& events)
+void SequencePage::createToolBar(EventsPanel& events)
 {
-    m_tools = new QWidget(this);
-    m_tools->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
-    auto* row = new QHBoxLayout(m_tools);
+    m_toolBar = new QWidget(this);
+    m_toolBar->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    auto* row = new QHBoxLayout(m_toolBar);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(6);
-    m_presets = new ComboBox(m_tools);
-    m_presets->setObjectName(QStringLiteral("sequencePresets"));
-    m_presets->setAccessibleName(tr("Which events to show"));
-    m_presets->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_presets->setMinimumContentsLength(16);
-    m_presets->setModel(events.presets()->model());
-    m_presets->setCurrentIndex(events.presets()->currentIndex());
-    connect(m_presets, &QComboBox::activated, this, [this, &events](int index) {
-        const auto filter = m_presets->itemData(index);
+    m_filterPresets = new ComboBox(m_toolBar);
+    m_filterPresets->setObjectName(QStringLiteral("sequencePresets"));
+    m_filterPresets->setAccessibleName(tr("Which events to show"));
+    m_filterPresets->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_filterPresets->setMinimumContentsLength(16);
+    m_filterPresets->setModel(events.presets()->model());
+    m_filterPresets->setCurrentIndex(events.presets()->currentIndex());
+    connect(m_filterPresets, &QComboBox::activated, this, [this, &events](int index) {
+        const auto filter = m_filterPresets->itemData(index);
         if (filter.isValid())
             events.filterField()->setText(filter.toString());
-        m_presets->setCurrentIndex(events.presets()->currentIndex());
+        m_filterPresets->setCurrentIndex(events.presets()->currentIndex());
     });
     connect(events.filterField(), &QLineEdit::textChanged, this, [this, &events] {
-        m_presets->setCurrentIndex(events.presets()->currentIndex());
+        m_filterPresets->setCurrentIndex(events.presets()->currentIndex());
         m_view->rebuild();
     });
     const auto zoomButton = [&](const char* name, const QString& text, double factor) {
-        auto* button = new QToolButton(m_tools);
+        auto* button = new QToolButton(m_toolBar);
         button->setObjectName(QString::fromLatin1(name));
         button->setAccessibleName(text);
         button->setToolTip(text);
@@ -62,30 +62,33 @@ void SequencePage::makeTools(EventsPanel& events)
         connect(button, &QToolButton::clicked, this, [this, factor] { m_view->zoom(factor); });
         return button;
     };
-    m_wider = zoomButton("sequenceWider", tr("Zoom out (−)"), SequenceView::zoomStep);
-    m_closer = zoomButton("sequenceCloser", tr("Zoom in (+)"), 1 / SequenceView::zoomStep);
-    m_width = new QLabel(m_tools);
-    m_width->setProperty("role", "muted");
-    m_width->setAlignment(Qt::AlignCenter);
-    m_width->setMinimumWidth(QFontMetrics(Theme::font()).horizontalAdvance(QStringLiteral("00 min wide")));
-    const auto showWidth = [this] {
-        m_width->setText(m_view->widthText());
-        m_width->setMinimumWidth(std::max(m_width->minimumWidth(), m_width->sizeHint().width()));
+    m_zoomOutButton = zoomButton("sequenceWider", tr("Zoom out (−)"), SequenceView::zoomStep);
+    m_zoomInButton = zoomButton("sequenceCloser", tr("Zoom in (+)"), 1 / SequenceView::zoomStep);
+    m_visibleDurationLabel = new QLabel(m_toolBar);
+    m_visibleDurationLabel->setProperty("role", "muted");
+    m_visibleDurationLabel->setAlignment(Qt::AlignCenter);
+    m_visibleDurationLabel->setMinimumWidth(
+        QFontMetrics(Theme::font()).horizontalAdvance(QStringLiteral("00 min wide")));
+    const auto updateZoomControls = [this] {
+        m_visibleDurationLabel->setText(m_view->visibleDurationText());
+        m_visibleDurationLabel->setMinimumWidth(
+            std::max(m_visibleDurationLabel->minimumWidth(), m_visibleDurationLabel->sizeHint().width()));
         const bool hasTime = m_view->scale().to > m_view->scale().from;
-        for (auto* button : {m_wider, m_closer})
+        for (auto* button : {m_zoomOutButton, m_zoomInButton})
             button->setEnabled(hasTime);
     };
-    connect(m_view, &SequenceView::scaleChanged, this, showWidth);
-    showWidth();
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_presets, m_wider, m_width, m_closer})
+    connect(m_view, &SequenceView::scaleChanged, this, updateZoomControls);
+    updateZoomControls();
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{m_filterPresets, m_zoomOutButton, m_visibleDurationLabel, m_zoomInButton})
         row->addWidget(widget);
 }
 
 void SequencePage::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
-    m_wider->setIcon(symbolIcon(Symbol::Minus, colors.text));
-    m_closer->setIcon(symbolIcon(Symbol::Plus, colors.text));
+    m_zoomOutButton->setIcon(symbolIcon(Symbol::Minus, colors.text));
+    m_zoomInButton->setIcon(symbolIcon(Symbol::Plus, colors.text));
 }
 
 } // namespace halab::app

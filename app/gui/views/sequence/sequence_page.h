@@ -21,18 +21,18 @@ public:
     SequencePage(EventsPanel& events, Playhead& playhead, QWidget* parent = nullptr);
 
     SequenceView* view() const { return m_view; }
-    QWidget* tools() const { return m_tools; }
+    QWidget* toolBar() const { return m_toolBar; }
 
 private:
-    void makeTools(EventsPanel& events);
+    void createToolBar(EventsPanel& events);
     void applyTheme();
 
     SequenceView* m_view;
-    QWidget* m_tools = nullptr;
-    ComboBox* m_presets = nullptr;
-    QToolButton* m_closer = nullptr;
-    QToolButton* m_wider = nullptr;
-    QLabel* m_width = nullptr;
+    QWidget* m_toolBar = nullptr;
+    ComboBox* m_filterPresets = nullptr;
+    QToolButton* m_zoomInButton = nullptr;
+    QToolButton* m_zoomOutButton = nullptr;
+    QLabel* m_visibleDurationLabel = nullptr;
 };
 
 } // namespace halab::app

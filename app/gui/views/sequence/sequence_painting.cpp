@@ -20,17 +20,17 @@ namespace {
 
 using Kind = SequenceItem::Kind;
 
-constexpr qreal faded = 0.25; ///< For items not causally related to the hovered one.
-constexpr qreal later = 0.5; ///< For items after the playhead.
+constexpr qreal unrelatedItemOpacity = 0.25; ///< For items not causally related to the hovered one.
+constexpr qreal futureItemOpacity = 0.5; ///< For items after the playhead.
 
 } // namespace
 
-qreal SequenceView::strengthOf(const PlacedItem& one) const
+qreal SequenceView::opacityOf(const PlacedSequenceItem& placedItem) const
 {
-    const auto* hovered = m_hovered == 0 ? nullptr : m_sequence.find(m_hovered);
-    if (hovered && hovered != one.item && !m_sequence.isRelated(*hovered, *one.item))
-        return faded;
-    return one.item->from > m_playhead.moment() ? later : 1;
+    const auto* hovered = m_hoveredEvent == 0 ? nullptr : m_sequence.find(m_hoveredEvent);
+    if (hovered && hovered != placedItem.item && !m_sequence.isCausallyRelated(*hovered, *placedItem.item))
+        return unrelatedItemOpacity;
+    return placedItem.item->from > m_playhead.moment() ? futureItemOpacity : 1;
 }
 
 void SequenceView::paintEvent(QPaintEvent*)
@@ -50,49 +50,49 @@ void SequenceView::paintEvent(QPaintEvent*)
     painter.setClipRect(QRectF(0, rulerHeight(), viewport()->width(), viewport()->height()));
     painter.translate(0, rulerHeight() - verticalScrollBar()->value());
     paintLanes(painter);
-    paintNow(painter);
+    paintPlayheadLine(painter);
     painter.save();
-    painter.setClipRect(QRectF(
-        m_scale.left, -m_sizes.lane, m_scale.right - m_scale.left + 12, qreal(m_lanes.size() + 2) * m_sizes.lane));
-    for (const auto& one : m_placed) { // paint the arrows first, underneath the items
-        if (one.item->kind != Kind::Message)
+    painter.setClipRect(QRectF(m_scale.left, -m_sizes.laneHeight, m_scale.right - m_scale.left + 12,
+        qreal(m_lanes.size() + 2) * m_sizes.laneHeight));
+    for (const auto& placedItem : m_placedItems) { // paint the arrows first, underneath the items
+        if (placedItem.item->kind != Kind::Message)
             continue;
-        painter.setOpacity(strengthOf(one));
-        paintArrow(painter, one);
+        painter.setOpacity(opacityOf(placedItem));
+        paintArrow(painter, placedItem);
     }
-    for (const auto& one : m_placed) {
-        painter.setOpacity(strengthOf(one));
-        paintItem(painter, one);
+    for (const auto& placedItem : m_placedItems) {
+        painter.setOpacity(opacityOf(placedItem));
+        paintItem(painter, placedItem);
     }
-    for (const auto& one : m_placed) {
-        painter.setOpacity(strengthOf(one));
-        paintText(painter, one);
+    for (const auto& placedItem : m_placedItems) {
+        painter.setOpacity(opacityOf(placedItem));
+        paintText(painter, placedItem);
     }
     painter.restore();
-    if (m_placed.empty()) {
+    if (m_placedItems.empty()) {
         painter.setPen(colors.muted);
-        painter.drawText(QRectF(m_scale.left, 0, m_scale.right - m_scale.left, m_sizes.lane * 0.45), Qt::AlignCenter,
-            tr("No matching events in this period"));
+        painter.drawText(QRectF(m_scale.left, 0, m_scale.right - m_scale.left, m_sizes.laneHeight * 0.45),
+            Qt::AlignCenter, tr("No matching events in this period"));
     }
     paintNames(painter);
     painter.restore();
-    paintMoment(painter);
+    paintPlayheadTime(painter);
 }
 
 void SequenceView::paintRuler(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
     const QFontMetricsF metrics(m_sizes.font);
-    const qreal distance = metrics.horizontalAdvance(QStringLiteral("00:00.000")) + 24;
-    auto hair = colors.hairline;
-    hair.setAlphaF(0.6F);
-    for (const auto& [x, text] : rulerOf(m_scale, m_playhead.start(), distance)) {
-        painter.setPen(QPen(hair, 1));
+    const qreal tickSpacing = metrics.horizontalAdvance(QStringLiteral("00:00.000")) + 24;
+    auto gridColor = colors.hairline;
+    gridColor.setAlphaF(0.6F);
+    for (const auto& [x, text] : computeRulerMarks(m_scale, m_playhead.labStart(), tickSpacing)) {
+        painter.setPen(QPen(gridColor, 1));
         painter.drawLine(QPointF(x, rulerHeight()), QPointF(x, viewport()->height()));
         painter.setPen(colors.muted);
-        const qreal wide = metrics.horizontalAdvance(text) + 2; // used to keep the last label inside the view
-        const qreal left = std::min(x - wide / 2, viewport()->width() - wide);
-        painter.drawText(QRectF(left, 0, wide, rulerHeight()), Qt::AlignCenter, text);
+        const qreal labelWidth = metrics.horizontalAdvance(text) + 2; // used to keep the last label inside the view
+        const qreal left = std::min(x - labelWidth / 2, viewport()->width() - labelWidth);
+        painter.drawText(QRectF(left, 0, labelWidth, rulerHeight()), Qt::AlignCenter, text);
     }
 }
 
@@ -100,12 +100,12 @@ void SequenceView::paintLanes(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
     for (const auto& lane : m_lanes) {
-        if (!lane.isQuiet() && lane.nodes.front() == m_selectedNode.toStdString())
+        if (!lane.isCollapsed() && lane.nodes.front() == m_selectedNode.toStdString())
             painter.fillRect(
-                QRectF(0, lane.y - m_sizes.lane / 2, viewport()->width(), m_sizes.lane), colors.accentSoft);
-        auto line = colors.scrape;
-        line.setAlphaF(0.45F);
-        painter.setPen(QPen(line, 1.4));
+                QRectF(0, lane.y - m_sizes.laneHeight / 2, viewport()->width(), m_sizes.laneHeight), colors.accentSoft);
+        auto lineColor = colors.scrape;
+        lineColor.setAlphaF(0.45F);
+        painter.setPen(QPen(lineColor, 1.4));
         painter.drawLine(QPointF(m_scale.left, lane.y), QPointF(m_scale.right, lane.y));
     }
 }
@@ -113,22 +113,25 @@ void SequenceView::paintLanes(QPainter& painter) const
 void SequenceView::paintNames(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
-    const qreal size = m_sizes.glyph * 1.45;
+    const qreal size = m_sizes.glyphSize * 1.45;
     for (const auto& lane : m_lanes) {
-        const QRectF text(16 + size + 8, lane.y - m_sizes.lane / 2, namesWidth() - size - 24, m_sizes.lane);
-        if (lane.isQuiet()) {
+        const QRectF text(
+            16 + size + 8, lane.y - m_sizes.laneHeight / 2, nameColumnWidth() - size - 24, m_sizes.laneHeight);
+        if (lane.isCollapsed()) {
             painter.setPen(colors.muted);
-            const auto all =
+            const auto label =
                 isNarrow() ? QStringLiteral("+%1").arg(lane.nodes.size()) : tr("%1 quiet nodes").arg(lane.nodes.size());
             painter.setFont(Theme::font(0.92));
-            painter.drawText(isNarrow() ? text.adjusted(-size, 0, 0, 0) : text, Qt::AlignVCenter | Qt::AlignLeft, all);
+            painter.drawText(
+                isNarrow() ? text.adjusted(-size, 0, 0, 0) : text, Qt::AlignVCenter | Qt::AlignLeft, label);
             continue;
         }
         const auto node = std::ranges::find(m_snapshot->nodes, lane.nodes.front(), &lab::NodeView::name);
         if (node == m_snapshot->nodes.end())
             continue;
         const bool isSelected = node->name == m_selectedNode.toStdString();
-        const auto drawnAs = isApp(*m_snapshot, *node) ? lab::NodeKind::Target : node->kind; // as in the topology view
+        // as in the topology view
+        const auto drawnAs = actsAsScrapeTarget(*m_snapshot, *node) ? lab::NodeKind::Target : node->kind;
         drawNodeShape(painter, QRectF(16, lane.y - size / 2, size, size), drawnAs, node->state,
             node->kind == lab::NodeKind::Alertmanager && node->position >= 0 ? QString::number(node->position)
                                                                              : QString());
@@ -137,95 +140,96 @@ void SequenceView::paintNames(QPainter& painter) const
         painter.setFont(Theme::font(0.95, isSelected ? QFont::DemiBold : QFont::Normal));
         painter.setPen(colors.text);
         painter.drawText(text, Qt::AlignVCenter | Qt::AlignLeft,
-            QFontMetricsF(painter.font()).elidedText(shownLine(node->name), Qt::ElideRight, text.width()));
+            QFontMetricsF(painter.font()).elidedText(sanitizeLine(node->name), Qt::ElideRight, text.width()));
     }
     painter.setFont(m_sizes.font);
 }
 
-void SequenceView::paintItem(QPainter& painter, const PlacedItem& one) const
+void SequenceView::paintItem(QPainter& painter, const PlacedSequenceItem& placedItem) const
 {
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    const auto& item = *one.item;
-    const auto color = theme.meaning(item.meaning);
-    const bool isChosen = m_playhead.chosenEvent() != 0 &&
-        (item.event == m_playhead.chosenEvent() || item.last == m_playhead.chosenEvent());
+    const auto& item = *placedItem.item;
+    const auto color = theme.meaning(item.colorName);
+    const bool isSelected = m_playhead.selectedEvent() != 0 &&
+        (item.event == m_playhead.selectedEvent() || item.endEvent == m_playhead.selectedEvent());
     if (item.kind == Kind::Message) {
-        paintMessage(painter, one);
+        paintMessage(painter, placedItem);
     } else if (item.kind == Kind::Decision) {
-        paintDecision(painter, one);
+        paintDecision(painter, placedItem);
     } else if (item.kind == Kind::Wait) {
-        const auto ground = theme.soft(color);
+        const auto background = theme.soft(color);
         painter.setPen(Qt::NoPen);
         painter.setBrush(colors.panel);
-        painter.drawRoundedRect(one.box, 5, 5);
-        painter.setBrush(ground);
-        painter.drawRoundedRect(one.box, 5, 5);
-        if (item.isStrong) { // emphasized because the peer wait determines who sends
+        painter.drawRoundedRect(placedItem.box, 5, 5);
+        painter.setBrush(background);
+        painter.drawRoundedRect(placedItem.box, 5, 5);
+        if (item.isEmphasized) { // emphasized because the peer wait determines who sends
             painter.setPen(QPen(color, 1));
-            painter.drawRoundedRect(one.box.adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
+            painter.drawRoundedRect(placedItem.box.adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
         }
     } else {
         if (item.kind != Kind::Point) { // the item has a duration
             painter.setPen(QPen(colors.panel, 3));
-            painter.drawLine(one.line);
+            painter.drawLine(placedItem.line);
             painter.setPen(QPen(color, 1.5, Qt::DotLine));
-            painter.drawLine(one.line);
+            painter.drawLine(placedItem.line);
         }
-        const QPointF at(one.line.x1(), one.box.center().y());
-        const RunMark mark{.picture = item.picture, .meaning = item.meaning, .text = {}};
-        if (std::holds_alternative<std::monostate>(item.picture)) {
+        const QPointF at(placedItem.line.x1(), placedItem.box.center().y());
+        const RunMark mark{.icon = item.icon, .colorName = item.colorName, .text = {}};
+        if (std::holds_alternative<std::monostate>(item.icon)) {
             painter.setPen(Qt::NoPen);
             painter.setBrush(colors.muted);
             painter.drawEllipse(at, 2.5, 2.5);
         } else {
             painter.setPen(Qt::NoPen);
             painter.setBrush(colors.panel);
-            painter.drawEllipse(at, m_sizes.glyph * 0.7, m_sizes.glyph * 0.7);
-            drawRunMark(painter, at, m_sizes.glyph, mark);
+            painter.drawEllipse(at, m_sizes.glyphSize * 0.7, m_sizes.glyphSize * 0.7);
+            drawRunMark(painter, at, m_sizes.glyphSize, mark);
         }
     }
-    if (!isChosen)
+    if (!isSelected)
         return;
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(colors.accent, hasFocus() ? 2.5 : 1.6));
-    painter.drawRoundedRect(one.box.adjusted(-3, -3, 3, 3), 8, 8);
+    painter.drawRoundedRect(placedItem.box.adjusted(-3, -3, 3, 3), 8, 8);
 }
 
-void SequenceView::paintText(QPainter& painter, const PlacedItem& one) const
+void SequenceView::paintText(QPainter& painter, const PlacedSequenceItem& placedItem) const
 {
-    const auto& item = *one.item;
-    if (one.text.isEmpty() || item.kind == Kind::Decision || (item.kind == Kind::Message && !item.isLost))
+    const auto& item = *placedItem.item;
+    if (placedItem.text.isEmpty() || item.kind == Kind::Decision || (item.kind == Kind::Message && !item.isLost))
         return;
     const auto& theme = Theme::instance();
-    const auto color = theme.meaning(item.meaning);
+    const auto color = theme.meaning(item.colorName);
     if (item.kind == Kind::Wait) {
         painter.setPen(theme.readable(color, theme.soft(color)));
-        const auto seen = one.box.intersected(QRectF(m_scale.left, -1e6, m_scale.right - m_scale.left, 2e6));
-        return painter.drawText(seen, Qt::AlignCenter, one.text);
+        const auto visibleBox =
+            placedItem.box.intersected(QRectF(m_scale.left, -1e6, m_scale.right - m_scale.left, 2e6));
+        return painter.drawText(visibleBox, Qt::AlignCenter, placedItem.text);
     }
-    const auto& lane = m_lanes[std::size_t(one.lane)];
-    const bool isOnSelected = item.kind != Kind::Message && item.kind != Kind::Cut && !lane.isQuiet() &&
+    const auto& lane = m_lanes[std::size_t(placedItem.lane)];
+    const bool isOnSelected = item.kind != Kind::Message && item.kind != Kind::LinkCut && !lane.isCollapsed() &&
         lane.nodes.front() == m_selectedNode.toStdString();
-    const auto ground = isOnSelected ? theme.colors().accentSoft : theme.colors().panel;
+    const auto background = isOnSelected ? theme.colors().accentSoft : theme.colors().panel;
     const QFontMetricsF metrics(m_sizes.font);
-    const QRectF text(
-        one.textX, one.box.center().y() - metrics.height() / 2, metrics.horizontalAdvance(one.text), metrics.height());
-    painter.fillRect(text.adjusted(-3, 0, 3, 0), ground);
-    painter.setPen(theme.readable(color, ground));
-    painter.drawText(text, Qt::AlignVCenter | Qt::AlignLeft, one.text);
+    const QRectF text(placedItem.textX, placedItem.box.center().y() - metrics.height() / 2,
+        metrics.horizontalAdvance(placedItem.text), metrics.height());
+    painter.fillRect(text.adjusted(-3, 0, 3, 0), background);
+    painter.setPen(theme.readable(color, background));
+    painter.drawText(text, Qt::AlignVCenter | Qt::AlignLeft, placedItem.text);
 }
 
-void SequenceView::paintArrow(QPainter& painter, const PlacedItem& one) const
+void SequenceView::paintArrow(QPainter& painter, const PlacedSequenceItem& placedItem) const
 {
-    const QPen pen(Theme::instance().meaning(one.item->meaning), 1.6);
-    painter.setPen(one.item->isConcluded ? QPen(pen.brush(), pen.widthF(), Qt::DashLine) : pen);
-    painter.drawLine(one.line);
+    const QPen pen(Theme::instance().meaning(placedItem.item->colorName), 1.6);
+    painter.setPen(placedItem.item->isInferred ? QPen(pen.brush(), pen.widthF(), Qt::DashLine) : pen);
+    painter.drawLine(placedItem.line);
     painter.setPen(pen);
-    if (one.item->isLost)
+    if (placedItem.item->isLost)
         return;
     constexpr qreal length = 7, spread = 25;
-    QLineF barb = QLineF(one.line.p2(), one.line.p1());
+    QLineF barb = QLineF(placedItem.line.p2(), placedItem.line.p1());
     barb.setLength(length);
     const qreal angle = barb.angle();
     for (const qreal side : {-spread, spread}) {
@@ -234,62 +238,63 @@ void SequenceView::paintArrow(QPainter& painter, const PlacedItem& one) const
     }
 }
 
-void SequenceView::paintMessage(QPainter& painter, const PlacedItem& one) const
+void SequenceView::paintMessage(QPainter& painter, const PlacedSequenceItem& placedItem) const
 {
     const auto& theme = Theme::instance();
-    const auto& item = *one.item;
-    const auto color = theme.meaning(item.meaning);
-    const auto at = item.isLost ? one.line.p2() : one.box.center();
-    if (const auto* glyph = std::get_if<Glyph>(&item.picture))
-        drawGlyph(painter, at, m_sizes.glyph, *glyph);
-    if (item.isLost && item.meaning != u"scrape")
+    const auto& item = *placedItem.item;
+    const auto color = theme.meaning(item.colorName);
+    const auto at = item.isLost ? placedItem.line.p2() : placedItem.box.center();
+    if (const auto* glyph = std::get_if<Glyph>(&item.icon))
+        drawGlyph(painter, at, m_sizes.glyphSize, *glyph);
+    if (item.isLost && item.colorName != u"scrape")
         drawSymbol(painter,
-            QRectF(
-                at.x() + m_sizes.glyph * 0.6, at.y() - m_sizes.glyph * 0.4, m_sizes.glyph * 0.8, m_sizes.glyph * 0.8),
+            QRectF(at.x() + m_sizes.glyphSize * 0.6, at.y() - m_sizes.glyphSize * 0.4, m_sizes.glyphSize * 0.8,
+                m_sizes.glyphSize * 0.8),
             Symbol::Cross, theme.colors().alert);
     painter.setPen(theme.readable(color, theme.colors().panel));
-    if (one.count > 1)
-        painter.drawText(QPointF(at.x() + m_sizes.glyph * 0.8, at.y() + 4), QString::number(one.count));
-    if (!isZero(item.previous))
-        paintDistance(painter, one);
+    if (placedItem.count > 1)
+        painter.drawText(QPointF(at.x() + m_sizes.glyphSize * 0.8, at.y() + 4), QString::number(placedItem.count));
+    if (!isZero(item.previousArrival))
+        paintNotificationInterval(painter, placedItem);
 }
 
-void SequenceView::paintDistance(QPainter& painter, const PlacedItem& one) const
+void SequenceView::paintNotificationInterval(QPainter& painter, const PlacedSequenceItem& placedItem) const
 {
-    const auto& line = one.distance;
+    const auto& line = placedItem.intervalLine;
     for (const auto& end : {line.p1(), line.p2()})
         painter.drawLine(end - QPointF(0, 4), end + QPointF(0, 4));
-    const auto& box = one.distanceBox;
-    if (one.distanceText.isEmpty() || box.left() > line.x2()) {
+    const auto& box = placedItem.intervalBox;
+    if (placedItem.intervalText.isEmpty() || box.left() > line.x2()) {
         painter.drawLine(line);
     } else {
         painter.drawLine(line.p1(), QPointF(box.left(), line.y1()));
         painter.drawLine(QPointF(box.right(), line.y1()), line.p2());
     }
-    painter.drawText(box, Qt::AlignCenter, one.distanceText);
+    painter.drawText(box, Qt::AlignCenter, placedItem.intervalText);
 }
 
-void SequenceView::paintDecision(QPainter& painter, const PlacedItem& one) const
+void SequenceView::paintDecision(QPainter& painter, const PlacedSequenceItem& placedItem) const
 {
     const auto& theme = Theme::instance();
-    const auto color = theme.meaning(one.item->meaning);
-    const auto box = QRectF(one.box.left(), one.box.center().y() - m_sizes.bar / 2, one.box.width(), m_sizes.bar);
-    painter.setPen(QPen(color, 1.6, one.item->isConcluded ? Qt::DashLine : Qt::SolidLine));
+    const auto color = theme.meaning(placedItem.item->colorName);
+    const auto box = QRectF(placedItem.box.left(), placedItem.box.center().y() - m_sizes.barHeight / 2,
+        placedItem.box.width(), m_sizes.barHeight);
+    painter.setPen(QPen(color, 1.6, placedItem.item->isInferred ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(theme.colors().panel);
-    painter.drawRoundedRect(box, m_sizes.bar / 2, m_sizes.bar / 2);
-    if (const auto* symbol = std::get_if<Symbol>(&one.item->picture); symbol && one.text.isEmpty()) {
-        const qreal inset = m_sizes.bar * 0.2;
+    painter.drawRoundedRect(box, m_sizes.barHeight / 2, m_sizes.barHeight / 2);
+    if (const auto* symbol = std::get_if<Symbol>(&placedItem.item->icon); symbol && placedItem.text.isEmpty()) {
+        const qreal inset = m_sizes.barHeight * 0.2;
         return drawSymbol(painter,
-            QRectF(box.center().x() - m_sizes.bar / 2 + inset, box.top() + inset, m_sizes.bar - 2 * inset,
-                m_sizes.bar - 2 * inset),
+            QRectF(box.center().x() - m_sizes.barHeight / 2 + inset, box.top() + inset, m_sizes.barHeight - 2 * inset,
+                m_sizes.barHeight - 2 * inset),
             *symbol, color);
     }
     painter.setPen(theme.readable(color, theme.colors().panel));
-    painter.drawText(box, Qt::AlignCenter, one.text);
+    painter.drawText(box, Qt::AlignCenter, placedItem.text);
 }
 
 /// Called before the items are painted, so that the line doesn't cross the newest labels.
-void SequenceView::paintNow(QPainter& painter) const
+void SequenceView::paintPlayheadLine(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
     const qreal x = m_scale.xOf(m_playhead.moment());
@@ -301,14 +306,14 @@ void SequenceView::paintNow(QPainter& painter) const
 }
 
 /// Paints the playhead's time on the ruler, unless the playhead is live.
-void SequenceView::paintMoment(QPainter& painter) const
+void SequenceView::paintPlayheadTime(QPainter& painter) const
 {
     const auto& theme = Theme::instance();
     const qreal x = m_scale.xOf(m_playhead.moment());
     if (m_playhead.isLive() || x < m_scale.left || x > m_scale.right + 1)
         return;
     painter.setOpacity(1);
-    const auto text = labTime(m_playhead.moment(), m_playhead.start());
+    const auto text = labTime(m_playhead.moment(), m_playhead.labStart());
     const qreal width = QFontMetricsF(m_sizes.font).horizontalAdvance(text) + 12;
     const QRectF pill(std::clamp(x - width / 2, m_scale.left, std::max(m_scale.left, m_scale.right + 12 - width)), 2,
         width, rulerHeight() - 4);

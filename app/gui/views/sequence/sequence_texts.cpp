@@ -25,13 +25,13 @@ struct Extent {
 
 /// Returns the key of an item's row: {true, y} between two lanes, or {false, lane} on a lane. Cuts and messages lie
 /// between lanes, except that a failed scrape ends on one.
-std::pair<bool, int> rowOf(const PlacedItem& one)
+std::pair<bool, int> rowKeyOf(const PlacedSequenceItem& placedItem)
 {
-    const bool isMessage = one.item->kind == Kind::Message;
-    if (isMessage && one.item->isLost && one.item->meaning == u"scrape")
-        return {false, one.peer};
-    const bool isBetween = isMessage || one.item->kind == Kind::Cut;
-    return {isBetween, isBetween ? int(one.box.center().y()) : one.lane};
+    const bool isMessage = placedItem.item->kind == Kind::Message;
+    if (isMessage && placedItem.item->isLost && placedItem.item->colorName == u"scrape")
+        return {false, placedItem.peerLane};
+    const bool isBetweenLanes = isMessage || placedItem.item->kind == Kind::LinkCut;
+    return {isBetweenLanes, isBetweenLanes ? int(placedItem.box.center().y()) : placedItem.lane};
 }
 
 /// Returns the x coordinate of a label beside the icon `own`, or std::nullopt if it doesn't fit. With `mayBeLeft` the
@@ -39,17 +39,17 @@ std::pair<bool, int> rowOf(const PlacedItem& one)
 std::optional<qreal> placeText(const std::vector<Extent>& row, std::vector<Extent>::const_iterator own, qreal width,
     qreal gap, const TimeScale& scale, bool mayBeLeft)
 {
-    qreal before = scale.left;
-    constexpr int near = 4; // a bar may extend beyond the items that follow it
-    for (auto other = own; other != row.begin() && own - other < near;)
-        before = std::max(before, (--other)->right);
-    if (before > own->right)
+    qreal occupiedUntil = scale.left;
+    constexpr int lookBackCount = 4; // a bar may extend beyond the items that follow it
+    for (auto other = own; other != row.begin() && own - other < lookBackCount;)
+        occupiedUntil = std::max(occupiedUntil, (--other)->right);
+    if (occupiedUntil > own->right)
         return std::nullopt; // the icon lies on a bar, which has its own label
     const auto next = std::find_if(own, row.end(), [&](const Extent& other) { return other.left > own->left; });
     if (own->right + gap + width + textGap <= (next == row.end() ? scale.right : next->left))
         return own->right + gap;
     const qreal left = own->left - textGap - width;
-    return mayBeLeft && left - textGap >= before ? std::optional(left) : std::nullopt;
+    return mayBeLeft && left - textGap >= occupiedUntil ? std::optional(left) : std::nullopt;
 }
 
 struct SequenceText {
@@ -58,128 +58,133 @@ struct SequenceText {
 
 /// Places the dimension line between two notifications of one group, so that students don't have to calculate the
 /// interval. The label goes beside the line if it doesn't fit on it.
-void placeDistance(
-    PlacedItem& one, const std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
+void placeNotificationInterval(PlacedSequenceItem& placedItem, const std::vector<PlacedSequenceItem>& placed,
+    const TimeScale& scale, const SequenceSizes& sizes)
 {
-    const auto& item = *one.item;
-    const auto before = std::ranges::find_if(placed, [&](const PlacedItem& other) {
-        return other.item->to == item.previous && other.item->topic == item.topic && other.item->peer == item.peer;
+    const auto& item = *placedItem.item;
+    const auto previous = std::ranges::find_if(placed, [&](const PlacedSequenceItem& other) {
+        return other.item->to == item.previousArrival && other.item->topic == item.topic &&
+            other.item->peer == item.peer;
     });
-    const qreal from = before == placed.end() ? scale.xOf(item.previous) : before->line.x2(), to = one.line.x2();
-    const qreal y = one.line.y2() + sizes.lane * 0.3, seenFrom = std::max(from, scale.left);
+    const qreal from = previous == placed.end() ? scale.xOf(item.previousArrival) : previous->line.x2(),
+                to = placedItem.line.x2();
+    const qreal y = placedItem.line.y2() + sizes.laneHeight * 0.3, visibleFrom = std::max(from, scale.left);
     const QFontMetricsF metrics(sizes.font);
-    one.distance = QLineF(from, y, to, y);
-    one.distanceText = SequenceText::tr("%1 apart").arg(distanceText(item.to - item.previous));
-    const qreal room = metrics.horizontalAdvance(one.distanceText) + 10;
-    const qreal left = to - seenFrom < room + 12 ? to + 5 : (seenFrom + to - room) / 2;
-    one.distanceBox = QRectF(left, y - metrics.height() / 2, room, metrics.height());
+    placedItem.intervalLine = QLineF(from, y, to, y);
+    placedItem.intervalText = SequenceText::tr("%1 apart").arg(distanceText(item.to - item.previousArrival));
+    const qreal labelWidth = metrics.horizontalAdvance(placedItem.intervalText) + 10;
+    const qreal left = to - visibleFrom < labelWidth + 12 ? to + 5 : (visibleFrom + to - labelWidth) / 2;
+    placedItem.intervalBox = QRectF(left, y - metrics.height() / 2, labelWidth, metrics.height());
 }
 
 /// Returns the bounds of an item's label, or an empty rectangle if it has none.
-QRectF textBoxOf(const PlacedItem& one, const TimeScale& scale, const QFontMetricsF& metrics)
+QRectF textBoxOf(const PlacedSequenceItem& placedItem, const TimeScale& scale, const QFontMetricsF& metrics)
 {
-    const auto kind = one.item->kind;
-    if (one.text.isEmpty() || (kind == Kind::Message && !one.item->isLost))
+    const auto kind = placedItem.item->kind;
+    if (placedItem.text.isEmpty() || (kind == Kind::Message && !placedItem.item->isLost))
         return {};
-    const qreal width = metrics.horizontalAdvance(one.text);
-    const qreal seenMiddle = (std::max(one.box.left(), scale.left) + std::min(one.box.right(), scale.right)) / 2;
-    const qreal left = kind == Kind::Wait || kind == Kind::Decision ? seenMiddle - width / 2 : one.textX;
-    return {left, one.box.center().y() - metrics.height() / 2, width, metrics.height()};
+    const qreal width = metrics.horizontalAdvance(placedItem.text);
+    const qreal visibleCenter =
+        (std::max(placedItem.box.left(), scale.left) + std::min(placedItem.box.right(), scale.right)) / 2;
+    const qreal left = kind == Kind::Wait || kind == Kind::Decision ? visibleCenter - width / 2 : placedItem.textX;
+    return {left, placedItem.box.center().y() - metrics.height() / 2, width, metrics.height()};
 }
 
 /// Removes labels that overlap an earlier one. Items in one lane can be simultaneous, such as the waits of two groups.
-void dropOverprinted(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
+void removeOverlappingLabels(
+    std::vector<PlacedSequenceItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
     std::vector<QRectF> taken;
-    const auto takes = [&](const QRectF& box) {
+    const auto tryReserve = [&](const QRectF& box) {
         const bool isFree = std::ranges::none_of(taken, [&](const QRectF& other) { return other.intersects(box); });
         if (isFree)
             taken.push_back(box);
         return isFree;
     };
-    for (auto& one : placed) {
-        if (one.item->kind != Kind::Decision)
+    for (auto& placedItem : placed) {
+        if (placedItem.item->kind != Kind::Decision)
             continue;
-        const auto isOnIt = [&](const PlacedItem& other) {
-            return &other > &one && other.item->kind == Kind::Decision && other.box.intersects(one.box);
+        const auto coversItem = [&](const PlacedSequenceItem& other) {
+            return &other > &placedItem && other.item->kind == Kind::Decision && other.box.intersects(placedItem.box);
         };
-        if (std::ranges::any_of(placed, isOnIt)) { // a later decision is painted over this one
-            one.text.clear();
-            one.box.setWidth(sizes.decision);
+        if (std::ranges::any_of(placed, coversItem)) { // a later decision is painted over this one
+            placedItem.text.clear();
+            placedItem.box.setWidth(sizes.decisionSize);
         }
-        taken.push_back(one.box);
+        taken.push_back(placedItem.box);
     }
-    for (auto& one : placed) {
-        const auto box = textBoxOf(one, scale, metrics);
-        if (one.item->kind != Kind::Decision && !box.isEmpty() && !takes(box))
-            one.text.clear();
-        if (!one.distanceText.isEmpty() && !takes(one.distanceBox))
-            one.distanceText.clear();
+    for (auto& placedItem : placed) {
+        const auto box = textBoxOf(placedItem, scale, metrics);
+        if (placedItem.item->kind != Kind::Decision && !box.isEmpty() && !tryReserve(box))
+            placedItem.text.clear();
+        if (!placedItem.intervalText.isEmpty() && !tryReserve(placedItem.intervalBox))
+            placedItem.intervalText.clear();
     }
 }
 
 } // namespace
 
-bool isLasting(const SequenceItem& item) { return item.kind == Kind::Absence || item.kind == Kind::Cut; }
+bool isOutageItem(const SequenceItem& item) { return item.kind == Kind::Downtime || item.kind == Kind::LinkCut; }
 
-QStringList waitTexts(const SequenceItem& item, Time now)
+QStringList waitLabels(const SequenceItem& item, Time now)
 {
-    const double span = seconds((isZero(item.to) ? now : item.to) - item.from), whole = std::round(span);
-    constexpr double soWhole = 0.05;
+    const double duration = seconds((isZero(item.to) ? now : item.to) - item.from), rounded = std::round(duration);
+    constexpr double roundingTolerance = 0.05;
     const bool isOver = !isZero(item.to); // don't round a running wait, or its label would jump
-    const auto text =
-        isOver && whole >= 1 && std::abs(span - whole) < soWhole ? QStringLiteral("%1 s").arg(whole) : spanText(span);
+    const auto text = isOver && rounded >= 1 && std::abs(duration - rounded) < roundingTolerance
+        ? QStringLiteral("%1 s").arg(rounded)
+        : spanText(duration);
     QStringList texts{SequenceText::tr("%1: %2", "waits for position 0: 3 s").arg(item.text, text)};
-    if (!item.brief.isEmpty())
-        texts << item.brief + u' ' + text;
+    if (!item.shortText.isEmpty())
+        texts << item.shortText + u' ' + text;
     return texts << text;
 }
 
-void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
+void fitSequenceLabels(std::vector<PlacedSequenceItem>& placed, const TimeScale& scale, const SequenceSizes& sizes)
 {
     const QFontMetricsF metrics(sizes.font);
     std::map<QString, qreal> widths; // cached: a large cluster repeats a few labels thousands of times
     std::map<std::pair<bool, int>, std::vector<Extent>> rows;
-    for (const auto& one : placed)
-        rows[rowOf(one)].push_back({one.box.left(), one.box.right()});
-    for (auto& [row, all] : rows)
-        std::ranges::sort(all, {}, &Extent::left);
-    for (auto& one : placed) {
-        const auto kind = one.item->kind;
-        if (kind == Kind::Wait || (kind == Kind::Message && !one.item->isLost) || one.text.isEmpty())
+    for (const auto& placedItem : placed)
+        rows[rowKeyOf(placedItem)].push_back({placedItem.box.left(), placedItem.box.right()});
+    for (auto& [row, extents] : rows)
+        std::ranges::sort(extents, {}, &Extent::left);
+    for (auto& placedItem : placed) {
+        const auto kind = placedItem.item->kind;
+        if (kind == Kind::Wait || (kind == Kind::Message && !placedItem.item->isLost) || placedItem.text.isEmpty())
             continue;
-        auto& row = rows[rowOf(one)];
-        const auto own = std::ranges::lower_bound(row, one.box.left(), {}, &Extent::left);
-        qreal& wanted = widths[one.text];
-        if (wanted == 0)
-            wanted = metrics.horizontalAdvance(one.text);
+        auto& row = rows[rowKeyOf(placedItem)];
+        const auto own = std::ranges::lower_bound(row, placedItem.box.left(), {}, &Extent::left);
+        qreal& textWidth = widths[placedItem.text];
+        if (textWidth == 0)
+            textWidth = metrics.horizontalAdvance(placedItem.text);
         if (kind == Kind::Decision) {
-            constexpr qreal ends = 20;
+            constexpr qreal pillPadding = 20;
             const auto next = std::find_if(own, row.end(), [&](const Extent& other) { return other.left > own->left; });
-            const bool fits =
-                !sizes.isNarrow && one.box.left() + wanted + ends <= (next == row.end() ? scale.right : next->left);
-            one.box.setWidth(fits ? wanted + ends : sizes.decision);
-            one.text = fits ? one.text : QString();
-            own->right = one.box.right();
+            const bool fits = !sizes.isNarrow &&
+                placedItem.box.left() + textWidth + pillPadding <= (next == row.end() ? scale.right : next->left);
+            placedItem.box.setWidth(fits ? textWidth + pillPadding : sizes.decisionSize);
+            placedItem.text = fits ? placedItem.text : QString();
+            own->right = placedItem.box.right();
             continue;
         }
         // leave space for a lost message's cross
-        const qreal gap = textGap + (kind == Kind::Message ? sizes.glyph * 0.6 : 0);
-        const auto at = placeText(row, own, wanted, gap, scale, isLasting(*one.item));
+        const qreal gap = textGap + (kind == Kind::Message ? sizes.glyphSize * 0.6 : 0);
+        const auto at = placeText(row, own, textWidth, gap, scale, isOutageItem(*placedItem.item));
         if (!at) {
-            one.text.clear();
+            placedItem.text.clear();
             continue;
         }
-        one.textX = *at;
-        one.box.setLeft(std::min(one.box.left(), *at));
-        one.box.setRight(std::max(one.box.right(), *at + wanted));
-        *own = {one.box.left(), one.box.right()};
+        placedItem.textX = *at;
+        placedItem.box.setLeft(std::min(placedItem.box.left(), *at));
+        placedItem.box.setRight(std::max(placedItem.box.right(), *at + textWidth));
+        *own = {placedItem.box.left(), placedItem.box.right()};
     }
-    for (auto& one : placed)
-        if (!isZero(one.item->previous))
-            placeDistance(one, placed, scale, sizes);
-    dropOverprinted(placed, scale, sizes);
+    for (auto& placedItem : placed)
+        if (!isZero(placedItem.item->previousArrival))
+            placeNotificationInterval(placedItem, placed, scale, sizes);
+    removeOverlappingLabels(placed, scale, sizes);
 }
 
 } // namespace halab::app

@@ -9,13 +9,13 @@
 namespace halab::app {
 
 /// Returns true for a downtime or link cut, which is displayed even if it began before the visible range.
-bool isLasting(const SequenceItem& item);
+bool isOutageItem(const SequenceItem& item);
 
 /// Returns the alternative labels for a wait, longest first.
-QStringList waitTexts(const SequenceItem& item, Time now);
+QStringList waitLabels(const SequenceItem& item, Time now);
 
 /// Places each label beside its icon if it fits before the next item in the lane. Removes labels that don't fit or
 /// would overlap.
-void fitTexts(std::vector<PlacedItem>& placed, const TimeScale& scale, const SequenceSizes& sizes);
+void fitSequenceLabels(std::vector<PlacedSequenceItem>& placed, const TimeScale& scale, const SequenceSizes& sizes);
 
 } // namespace halab::app

@@ -21,18 +21,22 @@ namespace halab::app {
 
 namespace {
 
-constexpr auto widthAtFirst = std::chrono::seconds{20}; ///< At this scale, a two-second wait has space for its label.
-constexpr auto widthMin = std::chrono::milliseconds{2};
+/// At this scale, a two-second wait has space for its label.
+constexpr auto initialVisibleDuration = std::chrono::seconds{20};
+constexpr auto visibleDurationMin = std::chrono::milliseconds{2};
 /// Ten updates per second are enough for a live run, because messages are animated in the topology view instead.
-constexpr int followEveryMs = 100;
+constexpr int followIntervalMinMs = 100;
 /// The update interval grows with the number of items and lanes, which keeps the CPU load roughly constant.
-constexpr int followMsPerItem = 2, followMsPerLane = 10, followAtLeastEveryMs = 1000;
+constexpr int followMsPerItem = 2, followMsPerLane = 10, followIntervalMaxMs = 1000;
 /// Below this width, in average characters, lanes show node icons without names.
-constexpr int namesFrom = 70;
+constexpr int narrowViewCharacters = 70;
 /// Position of the playhead, as a fraction of the width, after the view scrolls to follow it.
-constexpr double playheadShare = 0.7;
+constexpr double playheadPositionRatio = 0.7;
 
-Duration stretched(Duration span, double factor) { return Duration(Duration::rep(double(span.count()) * factor)); }
+Duration scaleDuration(Duration duration, double factor)
+{
+    return Duration(Duration::rep(double(duration.count()) * factor));
+}
 
 } // namespace
 
@@ -49,18 +53,18 @@ SequenceView::SequenceView(EventModel& events, EventFilter& filter, Playhead& pl
     setFocusPolicy(Qt::StrongFocus);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     viewport()->setMouseTracking(true);
-    m_soon.setSingleShot(true);
-    connect(&m_soon, &QTimer::timeout, this, &SequenceView::follow);
+    m_followTimer.setSingleShot(true);
+    connect(&m_followTimer, &QTimer::timeout, this, &SequenceView::followPlayhead);
     connect(&events, &QAbstractItemModel::rowsInserted, this,
-        [this](const QModelIndex&, int first, int last) { addRows(first, last); });
+        [this](const QModelIndex&, int first, int last) { addEventRows(first, last); });
     connect(&events, &QAbstractItemModel::modelReset, this, &SequenceView::rebuild);
-    connect(&playhead, &Playhead::runChanged, this, &SequenceView::followSoon);
+    connect(&playhead, &Playhead::rangeChanged, this, &SequenceView::scheduleFollow);
     connect(&playhead, &Playhead::moved, this, [this] {
-        m_isAtEnd = m_isAtEnd || m_playhead.isLive();
-        follow();
+        m_followsLabTime = m_followsLabTime || m_playhead.isLive();
+        followPlayhead();
     });
     connect(verticalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
-    connect(&Theme::instance(), &Theme::changed, this, &SequenceView::arrange);
+    connect(&Theme::instance(), &Theme::changed, this, &SequenceView::updateLayout);
 }
 
 void SequenceView::clear()
@@ -68,38 +72,38 @@ void SequenceView::clear()
     m_snapshot.reset();
     m_sequence.clear();
     m_scale = {};
-    m_isAtEnd = true;
-    m_hovered = 0;
+    m_followsLabTime = true;
+    m_hoveredEvent = 0;
     m_selectedNode.clear();
-    arrange();
+    updateLayout();
     Q_EMIT scaleChanged();
 }
 
-void SequenceView::addRows(int first, int last)
+void SequenceView::addEventRows(int first, int last)
 {
-    const auto frontOf = [this] { return m_sequence.items().empty() ? nullptr : &m_sequence.items().front(); };
-    const auto* before = frontOf();
+    const auto firstItem = [this] { return m_sequence.items().empty() ? nullptr : &m_sequence.items().front(); };
+    const auto* previousFirst = firstItem();
     for (int row = first; row <= last; ++row)
         m_sequence.add(*m_events.eventAt(row));
-    if (before && before != frontOf())
-        arrange(); // the layout may point to items that were just dropped
-    followSoon();
+    if (previousFirst && previousFirst != firstItem())
+        updateLayout(); // the layout may point to items that were just dropped
+    scheduleFollow();
 }
 
 void SequenceView::rebuild()
 {
     m_sequence.clear();
     if (m_events.rowCount() > 0)
-        addRows(0, m_events.rowCount() - 1);
-    follow();
+        addEventRows(0, m_events.rowCount() - 1);
+    followPlayhead();
 }
 
 void SequenceView::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const bool isFirst = !std::exchange(m_snapshot, snapshot);
     if (isFirst && isVisible())
-        return follow(); // otherwise the view would briefly claim that nothing has happened
-    followSoon();
+        return followPlayhead(); // otherwise the view would briefly claim that nothing has happened
+    scheduleFollow();
 }
 
 void SequenceView::setSelectedNode(const QString& node)
@@ -108,35 +112,36 @@ void SequenceView::setSelectedNode(const QString& node)
     viewport()->update();
 }
 
-void SequenceView::followSoon()
+void SequenceView::scheduleFollow()
 {
-    const int wanted = int(m_placed.size()) * followMsPerItem + int(m_lanes.size()) * followMsPerLane;
-    if (isVisible() && !m_soon.isActive())
-        m_soon.start(std::clamp(wanted, followEveryMs, followAtLeastEveryMs));
+    const int delayMs = int(m_placedItems.size()) * followMsPerItem + int(m_lanes.size()) * followMsPerLane;
+    if (isVisible() && !m_followTimer.isActive())
+        m_followTimer.start(std::clamp(delayMs, followIntervalMinMs, followIntervalMaxMs));
 }
 
-void SequenceView::follow()
+void SequenceView::followPlayhead()
 {
     const auto end = m_playhead.end();
     if (isZero(end))
         return;
     if (!m_events.events().empty()) // use the last event's time: events lag behind the clock, but arrive in order
-        m_sequence.settle(m_events.events().back().at);
+        m_sequence.markLostGossip(m_events.events().back().at);
     auto width = m_scale.to - m_scale.from;
     const bool isFirst = width <= Duration::zero();
     if (isFirst)
-        width = widthAtFirst;
+        width = initialVisibleDuration;
     const auto moment = m_playhead.moment();
     const bool isOutside = isFirst || moment < m_scale.from + width / 20 || moment > m_scale.to - width / 20;
-    if (m_playhead.isLive() && m_isAtEnd)
-        setScale(end + width / 20 - width, end + width / 20);
+    if (m_playhead.isLive() && m_followsLabTime)
+        setVisibleRange(end + width / 20 - width, end + width / 20);
     else if (!m_playhead.isLive() && isOutside)
-        setScale(moment - stretched(width, playheadShare), moment + stretched(width, 1 - playheadShare));
+        setVisibleRange(moment - scaleDuration(width, playheadPositionRatio),
+            moment + scaleDuration(width, 1 - playheadPositionRatio));
     else
-        arrange();
+        updateLayout();
 }
 
-void SequenceView::setScale(Time from, Time to)
+void SequenceView::setVisibleRange(Time from, Time to)
 {
     if (from < m_playhead.begin()) { // don't scroll past the start of the run
         to += m_playhead.begin() - from;
@@ -144,8 +149,8 @@ void SequenceView::setScale(Time from, Time to)
     }
     m_scale.from = from;
     m_scale.to = to;
-    m_isAtEnd = to >= m_playhead.end();
-    arrange();
+    m_followsLabTime = to >= m_playhead.end();
+    updateLayout();
     Q_EMIT scaleChanged();
 }
 
@@ -154,69 +159,72 @@ void SequenceView::zoom(double factor, Time around)
     if (isZero(m_playhead.end()))
         return;
     const auto width = m_scale.to - m_scale.from;
-    const auto whole = std::max<Duration>(widthAtFirst, stretched(m_playhead.end() - m_playhead.begin(), 1.1));
-    const auto wanted = std::clamp<Duration>(stretched(width, factor), widthMin, whole);
-    const double share = std::clamp(seconds(around - m_scale.from) / std::max(1e-9, seconds(width)), 0.0, 1.0);
-    const auto from = around - stretched(wanted, share);
-    setScale(from, from + wanted);
+    const auto widthMax =
+        std::max<Duration>(initialVisibleDuration, scaleDuration(m_playhead.end() - m_playhead.begin(), 1.1));
+    const auto newWidth = std::clamp<Duration>(scaleDuration(width, factor), visibleDurationMin, widthMax);
+    const double fraction = std::clamp(seconds(around - m_scale.from) / std::max(1e-9, seconds(width)), 0.0, 1.0);
+    const auto from = around - scaleDuration(newWidth, fraction);
+    setVisibleRange(from, from + newWidth);
 }
 
 void SequenceView::zoom(double factor) { zoom(factor, m_playhead.moment()); }
 
-QString SequenceView::widthText() const
+QString SequenceView::visibleDurationText() const
 {
     const bool hasTime = m_scale.to > m_scale.from; // before a run starts, report the initial duration
-    const double width = seconds(hasTime ? m_scale.to - m_scale.from : Duration(widthAtFirst));
+    const double width = seconds(hasTime ? m_scale.to - m_scale.from : Duration(initialVisibleDuration));
     return width < 1 ? tr("%1 ms wide").arg(qRound(width * 1000)) : tr("%1 wide").arg(spanText(width));
 }
 
 bool SequenceView::isNarrow() const
 {
-    return viewport()->width() < QFontMetrics(Theme::font()).averageCharWidth() * namesFrom;
+    return viewport()->width() < QFontMetrics(Theme::font()).averageCharWidth() * narrowViewCharacters;
 }
 
-qreal SequenceView::namesWidth() const
+qreal SequenceView::nameColumnWidth() const
 {
-    const qreal letter = QFontMetricsF(Theme::font()).averageCharWidth();
-    return isNarrow() ? letter * 6 : letter * 21;
+    const qreal charWidth = QFontMetricsF(Theme::font()).averageCharWidth();
+    return isNarrow() ? charWidth * 6 : charWidth * 21;
 }
 
 qreal SequenceView::rulerHeight() const { return QFontMetricsF(m_sizes.font).height() + 8; }
 
-void SequenceView::arrange()
+void SequenceView::updateLayout()
 {
-    m_sizes = SequenceSizes::ofTheme(isNarrow());
-    m_scale.left = namesWidth() + 6;
+    m_sizes = SequenceSizes::fromTheme(isNarrow());
+    m_scale.left = nameColumnWidth() + 6;
     m_scale.right = std::max(m_scale.left + 1, qreal(viewport()->width()) - 16);
-    m_lanes = m_snapshot ? layoutLanes(m_snapshot->nodes, m_sequence.items(), m_scale, m_sizes) : std::vector<Lane>();
-    m_sizes.squeeze(m_lanes, viewport()->height() - rulerHeight());
-    m_placed = layoutSequence(m_sequence.items(), m_lanes, m_scale, m_sizes, m_playhead.moment());
-    const int wanted = int(qreal(m_lanes.size()) * m_sizes.lane), room = viewport()->height() - int(rulerHeight());
-    verticalScrollBar()->setPageStep(std::max(0, room));
-    verticalScrollBar()->setSingleStep(int(m_sizes.lane));
-    verticalScrollBar()->setRange(0, std::max(0, wanted - room));
+    m_lanes =
+        m_snapshot ? layoutLanes(m_snapshot->nodes, m_sequence.items(), m_scale, m_sizes) : std::vector<SequenceLane>();
+    m_sizes.fitLanes(m_lanes, viewport()->height() - rulerHeight());
+    m_placedItems = layoutSequence(m_sequence.items(), m_lanes, m_scale, m_sizes, m_playhead.moment());
+    const int contentHeight = int(qreal(m_lanes.size()) * m_sizes.laneHeight),
+              availableHeight = viewport()->height() - int(rulerHeight());
+    verticalScrollBar()->setPageStep(std::max(0, availableHeight));
+    verticalScrollBar()->setSingleStep(int(m_sizes.laneHeight));
+    verticalScrollBar()->setRange(0, std::max(0, contentHeight - availableHeight));
     viewport()->update();
 }
 
-QRectF SequenceView::boxOf(const PlacedItem& one) const
+QRectF SequenceView::boxOf(const PlacedSequenceItem& placedItem) const
 {
-    return one.box.translated(0, rulerHeight() - verticalScrollBar()->value());
+    return placedItem.box.translated(0, rulerHeight() - verticalScrollBar()->value());
 }
 
-QPointF SequenceView::nameOf(int lane) const
+QPointF SequenceView::laneNamePosition(int lane) const
 {
-    return {namesWidth() / 2, m_lanes[std::size_t(lane)].y + rulerHeight() - verticalScrollBar()->value()};
+    return {nameColumnWidth() / 2, m_lanes[std::size_t(lane)].y + rulerHeight() - verticalScrollBar()->value()};
 }
 
-QSize SequenceView::sizeHint() const { return {900, int(rulerHeight() + 5 * m_sizes.lane)}; }
+QSize SequenceView::sizeHint() const { return {900, int(rulerHeight() + 5 * m_sizes.laneHeight)}; }
 
-QSize SequenceView::minimumSizeHint() const { return {240, int(rulerHeight() + m_sizes.lane)}; }
+QSize SequenceView::minimumSizeHint() const { return {240, int(rulerHeight() + m_sizes.laneHeight)}; }
 
-void SequenceView::resizeEvent(QResizeEvent*) { arrange(); }
+void SequenceView::resizeEvent(QResizeEvent*) { updateLayout(); }
 
 void SequenceView::showEvent(QShowEvent*)
 {
-    follow();
+    followPlayhead();
     Q_EMIT scaleChanged();
 }
 
@@ -226,16 +234,16 @@ void SequenceView::changeEvent(QEvent* event)
 {
     QAbstractScrollArea::changeEvent(event);
     if (event->type() == QEvent::FontChange)
-        arrange();
+        updateLayout();
 }
 
-QString SequenceView::spoken(const SequenceItem& item) const
+QString SequenceView::accessibleText(const SequenceItem& item) const
 {
-    QStringList parts{labTime(item.from, m_playhead.start()), shownLine(item.node)};
+    QStringList parts{labTime(item.from, m_playhead.labStart()), sanitizeLine(item.node)};
     if (item.kind == SequenceItem::Kind::Message)
         parts << (item.isLost
-                ? tr("%1, on its way to %2").arg(item.text, shownLine(item.peer))
-                : tr("%1, to %2").arg(item.text.isEmpty() ? tr("scrape") : item.text, shownLine(item.peer)));
+                ? tr("%1, on its way to %2").arg(item.text, sanitizeLine(item.peer))
+                : tr("%1, to %2").arg(item.text.isEmpty() ? tr("scrape") : item.text, sanitizeLine(item.peer)));
     else
         parts << item.text;
     if (item.kind == SequenceItem::Kind::Wait)
@@ -244,42 +252,42 @@ QString SequenceView::spoken(const SequenceItem& item) const
         parts << tr("%1 bytes").arg(item.bytes);
     if (item.kind == SequenceItem::Kind::Message && item.to > item.from)
         parts << tr("took %1 ms").arg(decimalText(seconds(item.to - item.from) * 1000));
-    if (!isZero(item.previous))
-        parts << tr("%1 after the previous one").arg(distanceText(item.to - item.previous));
+    if (!isZero(item.previousArrival))
+        parts << tr("%1 after the previous one").arg(distanceText(item.to - item.previousArrival));
     return parts.join(QStringLiteral(", "));
 }
 
-const PlacedItem* SequenceView::itemAt(const QPointF& position) const
+const PlacedSequenceItem* SequenceView::itemAt(const QPointF& position) const
 {
-    constexpr qreal near = 5;
+    constexpr qreal hitTolerance = 5;
     const QPointF at = position - QPointF(0, rulerHeight() - verticalScrollBar()->value());
-    for (const auto& one : m_placed | std::views::reverse) // topmost item first
-        if (one.box.adjusted(-2, -2, 2, 2).contains(at))
-            return &one;
-    for (const auto& one : m_placed | std::views::reverse) {
-        if (one.item->kind != SequenceItem::Kind::Message)
+    for (const auto& placedItem : m_placedItems | std::views::reverse) // topmost item first
+        if (placedItem.box.adjusted(-2, -2, 2, 2).contains(at))
+            return &placedItem;
+    for (const auto& placedItem : m_placedItems | std::views::reverse) {
+        if (placedItem.item->kind != SequenceItem::Kind::Message)
             continue;
-        const auto& line = one.line;
-        const double along = std::clamp(
+        const auto& line = placedItem.line;
+        const double projection = std::clamp(
             QPointF::dotProduct(at - line.p1(), line.p2() - line.p1()) / std::max(1.0, line.length() * line.length()),
             0.0, 1.0);
-        if (QLineF(at, line.pointAt(along)).length() <= near)
-            return &one;
+        if (QLineF(at, line.pointAt(projection)).length() <= hitTolerance)
+            return &placedItem;
     }
     return nullptr;
 }
 
-const PlacedItem* SequenceView::chosen() const
+const PlacedSequenceItem* SequenceView::selectedItem() const
 {
-    const auto* item = m_playhead.chosenEvent() == 0 ? nullptr : m_sequence.find(m_playhead.chosenEvent());
-    const auto found = std::ranges::find(m_placed, item, &PlacedItem::item);
-    return item && found != m_placed.end() ? &*found : nullptr;
+    const auto* item = m_playhead.selectedEvent() == 0 ? nullptr : m_sequence.find(m_playhead.selectedEvent());
+    const auto found = std::ranges::find(m_placedItems, item, &PlacedSequenceItem::item);
+    return item && found != m_placedItems.end() ? &*found : nullptr;
 }
 
-void SequenceView::choose(const PlacedItem& one)
+void SequenceView::selectItem(const PlacedSequenceItem& placedItem)
 {
-    const auto& item = *one.item; // moving the playhead rebuilds the layout and invalidates `placedItem`
-    const auto text = spoken(item);
+    const auto& item = *placedItem.item; // moving the playhead rebuilds the layout and invalidates `placedItem`
+    const auto text = accessibleText(item);
     m_playhead.goTo(item.from, item.event);
     setAccessibleDescription(text);
     QAccessibleEvent changed(this, QAccessible::DescriptionChanged);
@@ -290,106 +298,116 @@ void SequenceView::mousePressEvent(QMouseEvent* event)
 {
     if (event->button() != Qt::LeftButton)
         return;
-    if (event->position().x() < namesWidth()) {
+    if (event->position().x() < nameColumnWidth()) {
         for (std::size_t i = 0; i < m_lanes.size(); ++i)
-            if (!m_lanes[i].isQuiet() && std::abs(nameOf(int(i)).y() - event->position().y()) < m_sizes.lane / 2)
-                Q_EMIT nodeChosen(QString::fromStdString(m_lanes[i].nodes.front()));
+            if (!m_lanes[i].isCollapsed() &&
+                std::abs(laneNamePosition(int(i)).y() - event->position().y()) < m_sizes.laneHeight / 2)
+                Q_EMIT nodeSelected(QString::fromStdString(m_lanes[i].nodes.front()));
         return;
     }
-    const auto* one = itemAt(event->position());
-    if (!one)
+    const auto* placedItem = itemAt(event->position());
+    if (!placedItem)
         return m_playhead.goTo(m_scale.timeAt(event->position().x()));
-    const auto id = one->item->event;
-    choose(*one);
-    Q_EMIT opened(id);
+    const auto id = placedItem->item->event;
+    selectItem(*placedItem);
+    Q_EMIT eventActivated(id);
 }
 
 void SequenceView::mouseMoveEvent(QMouseEvent* event)
 {
-    const bool isName = event->position().x() < namesWidth();
-    if (event->buttons() & Qt::LeftButton && !isName && !itemAt(event->position()))
+    const bool isOverNames = event->position().x() < nameColumnWidth();
+    if (event->buttons() & Qt::LeftButton && !isOverNames && !itemAt(event->position()))
         m_playhead.goTo(m_scale.timeAt(event->position().x()));
-    const auto* one = isName ? nullptr : itemAt(event->position());
-    const auto hovered = one ? one->item->event : 0;
-    viewport()->setCursor(one || isName ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    if (hovered != m_hovered) {
-        m_hovered = hovered;
+    const auto* placedItem = isOverNames ? nullptr : itemAt(event->position());
+    const auto hovered = placedItem ? placedItem->item->event : 0;
+    viewport()->setCursor(placedItem || isOverNames ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    if (hovered != m_hoveredEvent) {
+        m_hoveredEvent = hovered;
         viewport()->update();
     }
 }
 
 bool SequenceView::viewportEvent(QEvent* event)
 {
-    if (event->type() == QEvent::Leave && m_hovered != 0) {
-        m_hovered = 0;
+    if (event->type() == QEvent::Leave && m_hoveredEvent != 0) {
+        m_hoveredEvent = 0;
         viewport()->update();
     }
     if (event->type() != QEvent::ToolTip)
         return QAbstractScrollArea::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     QString text;
-    if (const auto* one = itemAt(help->pos()))
-        text = one->count > 1 ? tr("%1 like this: %2").arg(one->count).arg(spoken(*one->item)) : spoken(*one->item);
-    else if (help->pos().x() < namesWidth())
+    if (const auto* placedItem = itemAt(help->pos()))
+        text = placedItem->count > 1
+            ? tr("%1 like this: %2").arg(placedItem->count).arg(accessibleText(*placedItem->item))
+            : accessibleText(*placedItem->item);
+    else if (help->pos().x() < nameColumnWidth())
         for (std::size_t i = 0; i < m_lanes.size(); ++i)
-            if (std::abs(nameOf(int(i)).y() - help->pos().y()) < m_sizes.lane / 2)
+            if (std::abs(laneNamePosition(int(i)).y() - help->pos().y()) < m_sizes.laneHeight / 2)
                 for (const auto& name : m_lanes[i].nodes)
-                    text += (text.isEmpty() ? QString() : QStringLiteral("\n")) + shownLine(name);
+                    text += (text.isEmpty() ? QString() : QStringLiteral("\n")) + sanitizeLine(name);
     QToolTip::showText(help->globalPos(), text, viewport());
     return true;
 }
 
 void SequenceView::wheelEvent(QWheelEvent* event)
 {
-    const auto turned = event->angleDelta().y() != 0 ? event->angleDelta().y() : event->angleDelta().x();
+    const auto wheelDelta = event->angleDelta().y() != 0 ? event->angleDelta().y() : event->angleDelta().x();
     event->accept();
     if (event->modifiers() & Qt::ControlModifier)
-        return zoom(std::pow(zoomStep, -turned / 120.0), m_scale.timeAt(event->position().x()));
-    const auto by = stretched(m_scale.to - m_scale.from, -turned / 120.0 / 10);
+        return zoom(std::pow(zoomStep, -wheelDelta / 120.0), m_scale.timeAt(event->position().x()));
+    const auto offset = scaleDuration(m_scale.to - m_scale.from, -wheelDelta / 120.0 / 10);
     const auto last = m_playhead.end() + (m_scale.to - m_scale.from) / 20;
-    setScale(std::min(m_scale.from + by, last - (m_scale.to - m_scale.from)), std::min(m_scale.to + by, last));
+    setVisibleRange(
+        std::min(m_scale.from + offset, last - (m_scale.to - m_scale.from)), std::min(m_scale.to + offset, last));
 }
 
 /// Selects the next or previous item in the lane, starting at the playhead if nothing is selected. Scrolls if there is
 /// no such item in view.
-void SequenceView::moveAlong(int by)
+void SequenceView::moveSelectionInLane(int direction)
 {
-    const auto* now = chosen();
-    const auto selected = std::ranges::find_if(m_lanes,
-        [&](const Lane& lane) { return !lane.isQuiet() && lane.nodes.front() == m_selectedNode.toStdString(); });
-    const int lane = now ? now->lane : selected == m_lanes.end() ? 0 : int(selected - m_lanes.begin());
-    const auto from = now ? std::pair(now->item->from, now->item->event) : std::pair(m_playhead.moment(), EventId{0});
-    const PlacedItem* next = nullptr;
-    for (const auto& one : m_placed) {
-        const std::pair at(one.item->from, one.item->event);
-        const bool isAhead = one.lane == lane && (by > 0 ? at > from : at < from);
+    const auto* current = selectedItem();
+    const auto selected = std::ranges::find_if(m_lanes, [&](const SequenceLane& lane) {
+        return !lane.isCollapsed() && lane.nodes.front() == m_selectedNode.toStdString();
+    });
+    const int lane = current ? current->lane : selected == m_lanes.end() ? 0 : int(selected - m_lanes.begin());
+    const auto from =
+        current ? std::pair(current->item->from, current->item->event) : std::pair(m_playhead.moment(), EventId{0});
+    const PlacedSequenceItem* next = nullptr;
+    for (const auto& placedItem : m_placedItems) {
+        const std::pair at(placedItem.item->from, placedItem.item->event);
+        const bool isAhead = placedItem.lane == lane && (direction > 0 ? at > from : at < from);
         if (isAhead &&
             (!next ||
-                (by > 0 ? at < std::pair(next->item->from, next->item->event)
-                        : at > std::pair(next->item->from, next->item->event))))
-            next = &one;
+                (direction > 0 ? at < std::pair(next->item->from, next->item->event)
+                               : at > std::pair(next->item->from, next->item->event))))
+            next = &placedItem;
     }
     if (next)
-        return choose(*next);
-    setScale(m_scale.from + stretched(m_scale.to - m_scale.from, by * 0.3),
-        m_scale.to + stretched(m_scale.to - m_scale.from, by * 0.3));
+        return selectItem(*next);
+    setVisibleRange(m_scale.from + scaleDuration(m_scale.to - m_scale.from, direction * 0.3),
+        m_scale.to + scaleDuration(m_scale.to - m_scale.from, direction * 0.3));
 }
 
 /// Selects the item nearest in time in the next non-empty lane.
-void SequenceView::moveAcross(int by)
+void SequenceView::moveSelectionAcrossLanes(int direction)
 {
-    const auto* now = chosen();
-    const auto moment = now ? now->item->from : m_playhead.moment();
+    const auto* current = selectedItem();
+    const auto moment = current ? current->item->from : m_playhead.moment();
     const int count = int(m_lanes.size());
-    for (int lane = (now ? now->lane : by > 0 ? -1 : count) + by; lane >= 0 && lane < count; lane += by) {
-        const PlacedItem* nearest = nullptr;
-        for (const auto& one : m_placed)
-            if (one.lane == lane &&
+    for (int lane = (current                ? current->lane
+                            : direction > 0 ? -1
+                                            : count) +
+             direction;
+         lane >= 0 && lane < count; lane += direction) {
+        const PlacedSequenceItem* nearest = nullptr;
+        for (const auto& placedItem : m_placedItems)
+            if (placedItem.lane == lane &&
                 (!nearest ||
-                    std::chrono::abs(one.item->from - moment) < std::chrono::abs(nearest->item->from - moment)))
-                nearest = &one;
+                    std::chrono::abs(placedItem.item->from - moment) < std::chrono::abs(nearest->item->from - moment)))
+                nearest = &placedItem;
         if (nearest)
-            return choose(*nearest);
+            return selectItem(*nearest);
     }
 }
 
@@ -397,18 +415,18 @@ void SequenceView::keyPressEvent(QKeyEvent* event)
 {
     switch (event->key()) {
     case Qt::Key_Left:
-        return moveAlong(-1);
+        return moveSelectionInLane(-1);
     case Qt::Key_Right:
-        return moveAlong(1);
+        return moveSelectionInLane(1);
     case Qt::Key_Up:
-        return moveAcross(-1);
+        return moveSelectionAcrossLanes(-1);
     case Qt::Key_Down:
-        return moveAcross(1);
+        return moveSelectionAcrossLanes(1);
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_Space:
-        if (const auto* one = chosen())
-            Q_EMIT opened(one->item->event);
+        if (const auto* placedItem = selectedItem())
+            Q_EMIT eventActivated(placedItem->item->event);
         return;
     case Qt::Key_Plus:
     case Qt::Key_Equal:

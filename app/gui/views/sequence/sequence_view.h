@@ -39,23 +39,23 @@ public:
     static constexpr double zoomStep = 1.5; ///< Zoom factor per key press, button click or wheel notch.
     const TimeScale& scale() const { return m_scale; }
     /// Returns the length of the visible time range, such as "13 s wide".
-    QString widthText() const;
+    QString visibleDurationText() const;
 
-    const std::vector<PlacedItem>& placed() const { return m_placed; }
-    const std::vector<Lane>& lanes() const { return m_lanes; }
+    const std::vector<PlacedSequenceItem>& placedItems() const { return m_placedItems; }
+    const std::vector<SequenceLane>& lanes() const { return m_lanes; }
     /// Returns the screen reader text of `item`, such as "00:33.3, alertmanager-2, sent: …".
-    QString spoken(const SequenceItem& item) const;
+    QString accessibleText(const SequenceItem& item) const;
     /// Returns the item's bounds in viewport coordinates, for tests and tooltips.
-    QRectF boxOf(const PlacedItem& one) const;
-    QPointF nameOf(int lane) const;
+    QRectF boxOf(const PlacedSequenceItem& placedItem) const;
+    QPointF laneNamePosition(int lane) const;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
     /// Emitted on a click or Enter, to show the event's details in its node's inspector.
-    void opened(halab::EventId event);
-    void nodeChosen(const QString& node);
+    void eventActivated(halab::EventId event);
+    void nodeSelected(const QString& node);
     void scaleChanged();
 
 protected:
@@ -73,34 +73,34 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void addRows(int first, int last);
+    void addEventRows(int first, int last);
     /// Updates the visible range after the playhead has moved or lab time has advanced.
-    void follow();
-    void followSoon();
-    void arrange();
-    void setScale(Time from, Time to);
-    const PlacedItem* itemAt(const QPointF& position) const;
-    const PlacedItem* chosen() const;
-    void choose(const PlacedItem& one);
-    void moveAlong(int by);
-    void moveAcross(int by);
-    qreal namesWidth() const;
+    void followPlayhead();
+    void scheduleFollow();
+    void updateLayout();
+    void setVisibleRange(Time from, Time to);
+    const PlacedSequenceItem* itemAt(const QPointF& position) const;
+    const PlacedSequenceItem* selectedItem() const;
+    void selectItem(const PlacedSequenceItem& placedItem);
+    void moveSelectionInLane(int direction);
+    void moveSelectionAcrossLanes(int direction);
+    qreal nameColumnWidth() const;
     qreal rulerHeight() const;
     bool isNarrow() const;
 
     void paintRuler(QPainter& painter) const;
     void paintLanes(QPainter& painter) const;
     void paintNames(QPainter& painter) const;
-    void paintItem(QPainter& painter, const PlacedItem& one) const;
+    void paintItem(QPainter& painter, const PlacedSequenceItem& placedItem) const;
     /// Paints an item's label. Called after all icons and arrows, so that none crosses it.
-    void paintText(QPainter& painter, const PlacedItem& one) const;
-    void paintMessage(QPainter& painter, const PlacedItem& one) const;
-    void paintDecision(QPainter& painter, const PlacedItem& one) const;
-    void paintDistance(QPainter& painter, const PlacedItem& one) const;
-    void paintArrow(QPainter& painter, const PlacedItem& one) const;
-    void paintNow(QPainter& painter) const;
-    void paintMoment(QPainter& painter) const;
-    qreal strengthOf(const PlacedItem& one) const;
+    void paintText(QPainter& painter, const PlacedSequenceItem& placedItem) const;
+    void paintMessage(QPainter& painter, const PlacedSequenceItem& placedItem) const;
+    void paintDecision(QPainter& painter, const PlacedSequenceItem& placedItem) const;
+    void paintNotificationInterval(QPainter& painter, const PlacedSequenceItem& placedItem) const;
+    void paintArrow(QPainter& painter, const PlacedSequenceItem& placedItem) const;
+    void paintPlayheadLine(QPainter& painter) const;
+    void paintPlayheadTime(QPainter& painter) const;
+    qreal opacityOf(const PlacedSequenceItem& placedItem) const;
 
     EventModel& m_events;
     Playhead& m_playhead;
@@ -108,12 +108,12 @@ private:
     lab::SnapshotPtr m_snapshot;
     TimeScale m_scale;
     SequenceSizes m_sizes;
-    std::vector<Lane> m_lanes;
-    std::vector<PlacedItem> m_placed;
+    std::vector<SequenceLane> m_lanes;
+    std::vector<PlacedSequenceItem> m_placedItems;
     QString m_selectedNode;
-    EventId m_hovered = 0;
-    QTimer m_soon;
-    bool m_isAtEnd = true; ///< The visible range scrolls as lab time advances.
+    EventId m_hoveredEvent = 0;
+    QTimer m_followTimer;
+    bool m_followsLabTime = true; ///< The visible range scrolls as lab time advances.
 };
 
 } // namespace halab::app

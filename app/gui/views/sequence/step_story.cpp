@@ -17,39 +17,39 @@ namespace halab::app {
 namespace {
 
 /// Ten updates per second are enough for text.
-constexpr int refreshEveryMs = 100;
+constexpr int storyRefreshIntervalMs = 100;
 
-const lab::StepView* guideStep(const lab::GuideView& guide, const std::string& id)
+const lab::StepView* findGuideStep(const lab::GuideView& guide, const std::string& id)
 {
     const auto found = std::ranges::find(guide.steps, id, &lab::StepView::id);
     return found == guide.steps.end() ? nullptr : &*found;
 }
 
 /// Returns true if the step only asks questions and requires no action in the lab.
-bool onlyAsks(const lab::GuideView& guide, const std::string& id)
+bool isQuestionOnlyStep(const lab::GuideView& guide, const std::string& id)
 {
     static constexpr std::array<std::string_view, 3> kinds{"quiz", "explain", "predict"};
-    const auto* step = guideStep(guide, id);
-    const auto isCommand = [](const lab::CheckView& check) { return check.questions.empty(); };
+    const auto* step = findGuideStep(guide, id);
+    const auto needsAction = [](const lab::CheckView& check) { return check.questions.empty(); };
     return step &&
         (std::ranges::find(kinds, step->kind) != kinds.end() ||
-            (!step->checks.empty() && std::ranges::none_of(step->checks, isCommand)));
+            (!step->checks.empty() && std::ranges::none_of(step->checks, needsAction)));
 }
 
 /// Returns true if the step is waiting only for answers about what has already happened.
 bool asksAboutStory(const lab::StepView& step)
 {
-    bool isAsked = false;
+    bool hasOpenQuestion = false;
     for (const auto& check : step.checks) {
-        const bool isOpen = check.verdict != lab::Verdict::Pass; // a wrong answer leaves the check open
+        const bool isOpen = check.verdict != lab::ExerciseVerdict::Pass; // a wrong answer leaves the check open
         if (isOpen && check.questions.empty())
             return false; // an action is still required
-        isAsked = isAsked || (isOpen && !check.questions.empty());
+        hasOpenQuestion = hasOpenQuestion || (isOpen && !check.questions.empty());
     }
-    return isAsked && step.kind != "predict";
+    return hasOpenQuestion && step.kind != "predict";
 }
 
-bool hasNews(const lab::StoryReader& reader, Time from, Time until)
+bool anyBlockStartsBetween(const lab::StoryBuilder& reader, Time from, Time until)
 {
     return std::ranges::any_of(
         reader.blocks(from, until), [&](const lab::StoryBlock& block) { return block.from > from; });
@@ -57,32 +57,33 @@ bool hasNews(const lab::StoryReader& reader, Time from, Time until)
 
 } // namespace
 
-StoryPart storyPart(const lab::StoryReader& reader, const lab::Snapshot& snapshot, Time now, const std::string& last)
+StoryPart findStoryPart(
+    const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId)
 {
-    std::vector<const lab::StoryReader::Step*> told;
+    std::vector<const lab::StoryBuilder::Step*> storySteps;
     Time until = now;
-    bool isLast = false;
+    bool hasReachedStep = false;
     for (const auto& step : reader.steps()) {
         if (step.from > now)
             break;
-        if (isLast) { // later events count as effects of this step until the step after the next begins
+        if (hasReachedStep) { // later events count as effects of this step until the step after the next begins
             if (&step != &reader.steps().back())
                 until = step.from;
             break;
         }
-        isLast = step.id == last;
-        if (told.empty() || !onlyAsks(snapshot.guide, step.id))
-            told.push_back(&step);
+        hasReachedStep = step.id == stepId;
+        if (storySteps.empty() || !isQuestionOnlyStep(snapshot.guide, step.id))
+            storySteps.push_back(&step);
     }
-    if (told.empty())
+    if (storySteps.empty())
         return {.from = snapshot.startedAt, .until = now};
-    const bool isOver = snapshot.guide.finished || !last.empty();
-    while (isOver && told.size() > 1 && !hasNews(reader, told.back()->from, until))
-        told.pop_back(); // the step's task was already done during the previous step
-    return {.from = told.back()->from, .passedAt = told.back()->passedAt, .until = until};
+    const bool isOver = snapshot.guide.finished || !stepId.empty();
+    while (isOver && storySteps.size() > 1 && !anyBlockStartsBetween(reader, storySteps.back()->from, until))
+        storySteps.pop_back(); // the step's task was already done during the previous step
+    return {.from = storySteps.back()->from, .passedAt = storySteps.back()->passedAt, .until = until};
 }
 
-StepStory::StepStory(QWidget* parent)
+StepStoryPanel::StepStoryPanel(QWidget* parent)
     : QWidget(parent)
     , m_title(new QLabel(tr("The story of this step"), this))
     , m_note(new ElidedLabel(this))
@@ -90,110 +91,112 @@ StepStory::StepStory(QWidget* parent)
     , m_view(new StepStoryView(m_reader, this))
 {
     setObjectName(QStringLiteral("stepStory"));
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(12, 7, 12, 5);
-    head->setSpacing(12);
-    head->addWidget(m_title);
-    head->addWidget(m_note, 1);
-    head->addWidget(m_clock);
+    auto* header = new QHBoxLayout;
+    header->setContentsMargins(12, 7, 12, 5);
+    header->setSpacing(12);
+    header->addWidget(m_title);
+    header->addWidget(m_note, 1);
+    header->addWidget(m_clock);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addLayout(head);
+    column->addLayout(header);
     column->addWidget(m_view, 1);
     m_note->setProperty("role", "muted");
     m_clock->setObjectName(QStringLiteral("storyClock"));
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(refreshEveryMs);
-    connect(&m_soon, &QTimer::timeout, this, &StepStory::refresh);
-    connect(m_view, &StepStoryView::eventWanted, this, &StepStory::eventWanted);
-    connect(m_view, &StepStoryView::nodeChosen, this, &StepStory::nodeChosen);
-    connect(&Theme::instance(), &Theme::changed, this, &StepStory::applyTheme);
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(storyRefreshIntervalMs);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &StepStoryPanel::refresh);
+    connect(m_view, &StepStoryView::eventRequested, this, &StepStoryPanel::eventRequested);
+    connect(m_view, &StepStoryView::nodeSelected, this, &StepStoryPanel::nodeSelected);
+    connect(&Theme::instance(), &Theme::changed, this, &StepStoryPanel::applyTheme);
     applyTheme();
-    refreshHead();
+    refreshHeader();
 }
 
-void StepStory::add(const lab::EventBatch& events)
+void StepStoryPanel::addEvents(const lab::EventBatch& events)
 {
     for (const auto& event : *events)
-        m_reader.take(event);
+        m_reader.onEvent(event);
 }
 
-void StepStory::clear()
+void StepStoryPanel::clear()
 {
     m_reader.clear();
     m_snapshot.reset();
-    m_heldAt = m_toldAt = zeroTime;
-    m_heldStep.clear();
-    m_read = -1;
+    m_frozenAt = m_shownTime = zeroTime;
+    m_frozenStepId.clear();
+    m_reviewedStep = -1;
     refresh();
 }
 
-void StepStory::read(int step)
+void StepStoryPanel::setReviewedStep(int step)
 {
-    if (std::exchange(m_read, step) == step)
+    if (std::exchange(m_reviewedStep, step) == step)
         return;
-    m_toldAt = zeroTime;
+    m_shownTime = zeroTime;
     if (m_snapshot)
-        noteQuestion();
+        updateFrozenState();
     refresh();
 }
 
-void StepStory::show(const lab::SnapshotPtr& snapshot)
+void StepStoryPanel::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
     const bool isFirst = !m_snapshot;
     m_snapshot = snapshot;
-    noteQuestion();
+    updateFrozenState();
     if (isFirst)
         refresh();
-    else if (isVisible() && !m_soon.isActive())
-        m_soon.start();
+    else if (isVisible() && !m_refreshTimer.isActive())
+        m_refreshTimer.start();
 }
 
-void StepStory::showEvent(QShowEvent*) { refresh(); }
+void StepStoryPanel::showEvent(QShowEvent*) { refresh(); }
 
-void StepStory::paintEvent(QPaintEvent*) { QPainter(this).fillRect(rect(), Theme::instance().colors().panel); }
+void StepStoryPanel::paintEvent(QPaintEvent*) { QPainter(this).fillRect(rect(), Theme::instance().colors().panel); }
 
 /// Freezes the story while a question asks about it, and unfreezes it once that is answered.
-void StepStory::noteQuestion()
+void StepStoryPanel::updateFrozenState()
 {
     const auto& guide = m_snapshot->guide;
     const bool hasStep = guide.currentStep >= 0 && guide.currentStep < int(guide.steps.size());
     const auto* step = hasStep ? &guide.steps[std::size_t(guide.currentStep)] : nullptr;
     // the first step has no earlier story to ask about
-    const bool isAsked = step && guide.currentStep > 0 && asksAboutStory(*step);
-    if (!isAsked) {
-        m_heldAt = zeroTime;
-        m_heldStep.clear();
-    } else if (m_heldStep != step->id && m_read < 0) { // freeze when the question becomes visible
-        m_heldStep = step->id;
-        m_heldAt = m_snapshot->now;
+    const bool hasOpenQuestion = step && guide.currentStep > 0 && asksAboutStory(*step);
+    if (!hasOpenQuestion) {
+        m_frozenAt = zeroTime;
+        m_frozenStepId.clear();
+    } else if (m_frozenStepId != step->id && m_reviewedStep < 0) { // freeze when the question becomes visible
+        m_frozenStepId = step->id;
+        m_frozenAt = m_snapshot->now;
     }
 }
 
-void StepStory::refresh()
+void StepStoryPanel::refresh()
 {
-    refreshHead();
+    refreshHeader();
     if (!m_snapshot)
         return m_view->clear();
     // Redraw only after new events, or once per second to extend the blocks in progress.
-    const auto now = isHeld() ? m_heldAt : m_snapshot->now;
+    const auto now = isFrozen() ? m_frozenAt : m_snapshot->now;
     const auto second = std::chrono::floor<std::chrono::seconds>(now);
-    if (m_told == m_reader.revision() && m_toldAt == second)
+    if (m_shownRevision == m_reader.revision() && m_shownTime == second)
         return;
-    m_told = m_reader.revision();
-    m_toldAt = second;
+    m_shownRevision = m_reader.revision();
+    m_shownTime = second;
     const auto& steps = m_snapshot->guide.steps;
-    const auto last = m_read >= 0 && m_read < int(steps.size()) ? steps[std::size_t(m_read)].id : std::string();
-    m_view->showPart(storyPart(m_reader, *m_snapshot, now, last), *m_snapshot);
+    const auto last = m_reviewedStep >= 0 && m_reviewedStep < int(steps.size()) ? steps[std::size_t(m_reviewedStep)].id
+                                                                                : std::string();
+    m_view->showPart(findStoryPart(m_reader, *m_snapshot, now, last), *m_snapshot);
 }
 
-void StepStory::refreshHead()
+void StepStoryPanel::refreshHeader()
 {
     const auto timeOf = [this](Time at) { return m_snapshot ? labTime(at, m_snapshot->startedAt) : QString(); };
-    const bool isAsked = isHeld() && m_read < 0; // the question isn't visible while a finished step is reviewed
-    const auto note = isAsked ? tr("stopped at %1 until you answer the question").arg(timeOf(m_heldAt))
-                              : tr("main events only · scroll left for earlier steps");
+    // the question isn't visible while a finished step is reviewed
+    const bool hasOpenQuestion = isFrozen() && m_reviewedStep < 0;
+    const auto note = hasOpenQuestion ? tr("stopped at %1 until you answer the question").arg(timeOf(m_frozenAt))
+                                      : tr("main events only · scroll left for earlier steps");
     if (m_note->text() != note)
         m_note->setText(note);
     const auto time = m_snapshot ? timeOf(m_snapshot->now) : QString();
@@ -203,13 +206,13 @@ void StepStory::refreshHead()
         return;
     // Use a fixed size, or the entire window would be laid out ten times per second.
     const QFontMetrics metrics(m_clock->font());
-    const QSize wanted(metrics.horizontalAdvance(text) + metrics.averageCharWidth(), metrics.height());
-    if (wanted.width() > m_clock->width() || wanted.height() != m_clock->height())
-        m_clock->setFixedSize(wanted);
+    const QSize neededSize(metrics.horizontalAdvance(text) + metrics.averageCharWidth(), metrics.height());
+    if (neededSize.width() > m_clock->width() || neededSize.height() != m_clock->height())
+        m_clock->setFixedSize(neededSize);
     m_clock->setText(text);
 }
 
-void StepStory::applyTheme()
+void StepStoryPanel::applyTheme()
 {
     m_title->setFont(Theme::font(1, QFont::DemiBold));
     m_clock->setFont(Theme::font(0.95, QFont::DemiBold));

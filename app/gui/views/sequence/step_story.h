@@ -16,27 +16,27 @@ namespace halab::app {
 
 class ElidedLabel;
 
-class StepStory : public QWidget {
+class StepStoryPanel : public QWidget {
     Q_OBJECT
 
 public:
-    explicit StepStory(QWidget* parent = nullptr);
+    explicit StepStoryPanel(QWidget* parent = nullptr);
 
     using QWidget::show;
-    void show(const lab::SnapshotPtr& snapshot);
-    void add(const lab::EventBatch& events);
+    void showSnapshot(const lab::SnapshotPtr& snapshot);
+    void addEvents(const lab::EventBatch& events);
     void clear();
     /// Shows the story of the finished step with this 0-based index while the user reviews it. -1 returns to the
     /// current step.
-    void read(int step);
+    void setReviewedStep(int step);
 
     /// Returns true while the story is frozen because an unanswered question asks about it.
-    bool isHeld() const { return !isZero(m_heldAt); }
+    bool isFrozen() const { return !isZero(m_frozenAt); }
     StepStoryView* view() const { return m_view; }
 
 Q_SIGNALS:
-    void eventWanted(quint64 event);
-    void nodeChosen(const QString& node);
+    void eventRequested(quint64 event);
+    void nodeSelected(const QString& node);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -44,27 +44,27 @@ protected:
 
 private:
     void refresh();
-    void refreshHead();
+    void refreshHeader();
     void applyTheme();
-    void noteQuestion();
+    void updateFrozenState();
 
-    lab::StoryReader m_reader;
+    lab::StoryBuilder m_reader;
     lab::SnapshotPtr m_snapshot;
     QLabel* m_title;
     ElidedLabel* m_note;
     QLabel* m_clock;
     StepStoryView* m_view;
-    QTimer m_soon;
-    Time m_heldAt = zeroTime;
-    std::string m_heldStep; ///< The step whose question froze the story.
-    int m_read = -1; ///< See setReviewedStep().
-    std::uint64_t m_told = 0; ///< Revision of m_reader that is displayed.
-    Time m_toldAt = zeroTime;
+    QTimer m_refreshTimer;
+    Time m_frozenAt = zeroTime;
+    std::string m_frozenStepId; ///< The step whose question froze the story.
+    int m_reviewedStep = -1; ///< See setReviewedStep().
+    std::uint64_t m_shownRevision = 0; ///< Revision of m_reader that is displayed.
+    Time m_shownTime = zeroTime;
 };
 
 /// Returns the time range of a step's story as of `now`. An empty `stepId` selects the current step. A step that only
 /// asks questions continues the previous step's story, as does a finished step in which nothing began.
-StoryPart storyPart(
-    const lab::StoryReader& reader, const lab::Snapshot& snapshot, Time now, const std::string& last = {});
+StoryPart findStoryPart(
+    const lab::StoryBuilder& reader, const lab::Snapshot& snapshot, Time now, const std::string& stepId = {});
 
 } // namespace halab::app

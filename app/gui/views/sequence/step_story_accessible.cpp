@@ -8,33 +8,33 @@ namespace halab::app {
 namespace {
 
 /// The accessible interface of one block of a step's story.
-class StoryEntry : public AccessibleItem<StepStoryView> {
+class AccessibleStoryBlock : public AccessibleItem<StepStoryView> {
 public:
     using AccessibleItem::AccessibleItem;
 
-    static int countIn(const StepStoryView& view) { return int(view.shown().size()); }
+    static int countIn(const StepStoryView& view) { return int(view.placedBlocks().size()); }
 
-    bool isValid() const override { return place() < countIn(*view()); }
+    bool isValid() const override { return itemIndex() < countIn(*view()); }
 
     QString text(QAccessible::Text kind) const override
     {
-        return kind == QAccessible::Name && isValid() ? view()->spoken(there()) : QString();
+        return kind == QAccessible::Name && isValid() ? view()->accessibleText(placedBlock()) : QString();
     }
 
     QRect rect() const override
     {
         if (!isValid())
             return {};
-        const auto box = view()->boxOf(there()).toRect();
+        const auto box = view()->boxOf(placedBlock()).toRect();
         return {view()->viewport()->mapToGlobal(box.topLeft()), box.size()};
     }
 
 private:
-    const PlacedBlock& there() const { return view()->shown()[std::size_t(place())]; }
+    const PlacedBlock& placedBlock() const { return view()->placedBlocks()[std::size_t(itemIndex())]; }
 };
 
 } // namespace
 
-void installStoryAccessible() { AccessibleList<StepStoryView, StoryEntry>::install(); }
+void installStoryAccessible() { AccessibleList<StepStoryView, AccessibleStoryBlock>::install(); }
 
 } // namespace halab::app

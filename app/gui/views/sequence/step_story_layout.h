@@ -17,16 +17,16 @@ namespace halab::app {
 /// Pixel sizes and fonts of StepStoryView.
 struct StepStorySizes {
     QFont font, axisFont;
-    qreal lineMin = 19, lineMax = 30; ///< A node's row has one line per concurrent bar.
-    qreal barMax = 21;
-    qreal foot = 4; ///< Space for ticks below the bars of a line.
-    qreal mark = 17, tick = 7;
-    qreal padding = 5, axis = 17;
+    qreal lineHeightMin = 19, lineHeightMax = 30; ///< A node's row has one line per concurrent bar.
+    qreal barHeightMax = 21;
+    qreal tickStripHeight = 4; ///< Space for ticks below the bars of a line.
+    qreal markWidth = 17, tickWidth = 7;
+    qreal padding = 5, axisHeight = 17;
 
     /// Derives all sizes from the height of `font`.
-    static StepStorySizes ofFont(const QFont& font);
+    static StepStorySizes fromFont(const QFont& font);
     /// Returns the space reserved right of the axis for marks at its end.
-    qreal margin() const { return 5 * mark; }
+    qreal rightMargin() const { return 5 * markWidth; }
 };
 
 /// Maximum distance, in mark widths, by which a mark is shifted to avoid earlier ones. Beyond that it is merged with
@@ -44,27 +44,27 @@ struct PlacedBlock {
     QRectF box = {}; ///< Relative to the top of the first line.
     QString label = {}; ///< The longest label that fits; may be empty.
     QRectF labelBox = {};
-    const lab::StoryBlock* ground = nullptr; ///< The bar underneath the label, or nullptr.
+    const lab::StoryBlock* backgroundBar = nullptr; ///< The bar underneath the label, or nullptr.
 
     const lab::StoryBlock& block() const { return *blocks.front(); }
 };
 
 /// The lines that the row of one node or link occupies.
-struct PlacedRow {
+struct PlacedStoryRow {
     const lab::StoryRow* row = nullptr;
-    int line = 0, lines = 1;
+    int firstLine = 0, lineCount = 1;
 };
 
-struct StoryLayout {
-    std::vector<PlacedRow> rows;
+struct StepStoryLayout {
+    std::vector<PlacedStoryRow> rows;
     std::vector<PlacedBlock> blocks; ///< Ordered by line, then from left to right.
-    qreal line = 1;
-    int lines = 0, linesInSight = 0;
+    qreal lineHeight = 1;
+    int lineCount = 0, visibleLineCount = 0;
 };
 
 /// Lays out `rows`. Blocks still in progress extend to `now`. If `height` is too small for all rows, rows in which
 /// nothing starts or ends are omitted first.
-StoryLayout layoutStory(const std::vector<lab::StoryRow>& rows, const TimeScale& scale, Time now, qreal height,
+StepStoryLayout layoutStory(const std::vector<lab::StoryRow>& rows, const TimeScale& scale, Time now, qreal height,
     const StepStorySizes& sizes);
 
 } // namespace halab::app

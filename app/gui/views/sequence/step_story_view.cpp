@@ -21,10 +21,11 @@
 
 namespace halab::app {
 
-namespace story_view {
+namespace {
 
-constexpr int linesWished = 7;
-constexpr std::size_t toldMax = 10; ///< Maximum number of merged blocks listed in a tooltip or screen reader text.
+constexpr int preferredLineCount = 7;
+/// Maximum number of merged blocks listed in a tooltip or screen reader text.
+constexpr std::size_t describedBlocksMax = 10;
 /// Lab time per unit of the horizontal scroll bar.
 constexpr std::chrono::milliseconds scrollUnit{100};
 
@@ -34,25 +35,25 @@ std::vector<std::string> nodesInOrder(const lab::Snapshot& snapshot)
     std::vector<std::string> out;
     for (std::size_t column = 0; column < lab::columnCount; ++column)
         for (const auto& node : snapshot.nodes)
-            if (lab::columnOf(isApp(snapshot, node) ? lab::NodeKind::Target : node.kind) == column)
+            if (lab::columnOf(actsAsScrapeTarget(snapshot, node) ? lab::NodeKind::Target : node.kind) == column)
                 out.push_back(node.name);
     return out;
 }
 
 /// Returns one line of text for each block merged into `placed`, up to describedBlocksMax.
-template <class Tell> QStringList linesOf(const PlacedBlock& one, Tell tell)
+template <class Formatter> QStringList describeMergedBlocks(const PlacedBlock& placed, Formatter format)
 {
     QStringList lines;
-    for (std::size_t i = 0; i < std::min(one.blocks.size(), toldMax); ++i)
-        lines << tell(*one.blocks[i]);
-    if (one.blocks.size() > toldMax)
-        lines << StepStoryView::tr("and %1 more").arg(one.blocks.size() - toldMax);
+    for (std::size_t i = 0; i < std::min(placed.blocks.size(), describedBlocksMax); ++i)
+        lines << format(*placed.blocks[i]);
+    if (placed.blocks.size() > describedBlocksMax)
+        lines << StepStoryView::tr("and %1 more").arg(placed.blocks.size() - describedBlocksMax);
     return lines;
 }
 
-} // namespace story_view
+} // namespace
 
-StepStoryView::StepStoryView(const lab::StoryReader& reader, QWidget* parent)
+StepStoryView::StepStoryView(const lab::StoryBuilder& reader, QWidget* parent)
     : QAbstractScrollArea(parent)
     , m_reader(reader)
 {
@@ -63,193 +64,202 @@ StepStoryView::StepStoryView(const lab::StoryReader& reader, QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     viewport()->setMouseTracking(true);
     horizontalScrollBar()->setRange(0, 0);
-    connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_scrolledAt = m_newest; });
-    connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, &StepStoryView::fetch);
-    connect(&Theme::instance(), &Theme::changed, this, &StepStoryView::takeTheme);
-    takeTheme();
+    connect(verticalScrollBar(), &QScrollBar::actionTriggered, this, [this] { m_newestEventAtScroll = m_newestEvent; });
+    connect(horizontalScrollBar(), &QScrollBar::valueChanged, this, &StepStoryView::loadRows);
+    connect(&Theme::instance(), &Theme::changed, this, &StepStoryView::applyTheme);
+    applyTheme();
 }
 
-void StepStoryView::takeTheme()
+void StepStoryView::applyTheme()
 {
-    m_sizes = StepStorySizes::ofFont(m_hasOwnFont ? m_font : Theme::font(0.92));
-    arrange();
+    m_sizes = StepStorySizes::fromFont(m_hasCustomFont ? m_customFont : Theme::font(0.92));
+    updateLayout();
 }
 
-void StepStoryView::setFontOf(const QFont& font)
+void StepStoryView::setCustomFont(const QFont& font)
 {
-    m_font = font;
-    m_hasOwnFont = true;
-    takeTheme();
+    m_customFont = font;
+    m_hasCustomFont = true;
+    applyTheme();
 }
 
 /// If the user has scrolled back, the position is preserved until a different step is shown.
 void StepStoryView::showPart(const StoryPart& part, const lab::Snapshot& snapshot)
 {
-    using story_view::scrollUnit;
-    auto* along = horizontalScrollBar();
-    const bool isFollowing = along->value() == along->maximum() || part.from != m_part.from;
-    const int scrolledTo = along->value();
+    auto* timeScrollBar = horizontalScrollBar();
+    const bool isFollowing = timeScrollBar->value() == timeScrollBar->maximum() || part.from != m_part.from;
+    const int scrolledTo = timeScrollBar->value();
     m_part = part;
-    m_start = snapshot.startedAt;
-    m_nodes = story_view::nodesInOrder(snapshot);
+    m_labStartTime = snapshot.startedAt;
+    m_nodes = nodesInOrder(snapshot);
     m_period = m_reader.period(part.from, part.passedAt, part.until);
-    along->setPageStep(int((m_period.to - m_period.from) / scrollUnit));
-    along->setSingleStep(along->pageStep() / 10);
-    along->setRange(0, std::max(0, int((m_period.from - m_start) / scrollUnit)));
+    timeScrollBar->setPageStep(int((m_period.to - m_period.from) / scrollUnit));
+    timeScrollBar->setSingleStep(timeScrollBar->pageStep() / 10);
+    timeScrollBar->setRange(0, std::max(0, int((m_period.from - m_labStartTime) / scrollUnit)));
     {
-        const QSignalBlocker once(along);
-        along->setValue(isFollowing ? along->maximum() : scrolledTo);
+        const QSignalBlocker blocker(timeScrollBar);
+        timeScrollBar->setValue(isFollowing ? timeScrollBar->maximum() : scrolledTo);
     }
-    fetch();
+    loadRows();
 }
 
 void StepStoryView::clear()
 {
     m_part = {};
-    m_chosen = m_scrolledAt = 0;
+    m_selectedEvent = m_newestEventAtScroll = 0;
     horizontalScrollBar()->setRange(0, 0);
-    fetch();
+    loadRows();
 }
 
-void StepStoryView::fetch()
+void StepStoryView::loadRows()
 {
     m_layout = {};
     m_rows.clear();
     if (!isZero(m_part.from)) {
-        const auto* along = horizontalScrollBar();
-        const bool isFollowing = along->value() == along->maximum();
-        m_scale.from = isFollowing ? m_period.from : m_start + along->value() * story_view::scrollUnit;
+        const auto* timeScrollBar = horizontalScrollBar();
+        const bool isFollowing = timeScrollBar->value() == timeScrollBar->maximum();
+        m_scale.from = isFollowing ? m_period.from : m_labStartTime + timeScrollBar->value() * scrollUnit;
         m_scale.to = m_scale.from + (m_period.to - m_period.from);
         m_rows = m_reader.rows(m_nodes, {.from = m_scale.from, .to = m_scale.to}, m_part.until);
     }
-    arrange();
+    updateLayout();
 }
 
 /// Returns a row's label. A link's two names are abbreviated to save space: "alertmanager-1 – 2".
 QString StepStoryView::rowName(const lab::StoryRow& row)
 {
     if (row.peer.empty())
-        return shownLine(row.node);
+        return sanitizeLine(row.node);
     const auto dash = row.peer.rfind('-');
-    const bool isAlike = dash != std::string::npos && row.node.compare(0, dash + 1, row.peer, 0, dash + 1) == 0;
-    return shownLine(row.node) + QStringLiteral(" – ") + shownLine(isAlike ? row.peer.substr(dash + 1) : row.peer);
+    const bool hasSamePrefix = dash != std::string::npos && row.node.compare(0, dash + 1, row.peer, 0, dash + 1) == 0;
+    return sanitizeLine(row.node) + QStringLiteral(" – ") +
+        sanitizeLine(hasSamePrefix ? row.peer.substr(dash + 1) : row.peer);
 }
 
-qreal StepStoryView::namesWidth() const
+qreal StepStoryView::nameColumnWidth() const
 {
     const QFontMetricsF metrics(m_sizes.font);
-    qreal wide = 0;
+    qreal widest = 0;
     for (const auto& row : m_rows)
-        wide = std::max(wide, metrics.horizontalAdvance(rowName(row)));
-    constexpr qreal share = 0.3;
-    return std::min(std::ceil(wide) + 1, viewport()->width() * share);
+        widest = std::max(widest, metrics.horizontalAdvance(rowName(row)));
+    constexpr qreal widthFractionMax = 0.3;
+    return std::min(std::ceil(widest) + 1, viewport()->width() * widthFractionMax);
 }
 
-void StepStoryView::arrange()
+void StepStoryView::updateLayout()
 {
-    m_scale.left = edge + namesWidth() + 2 * m_sizes.padding;
-    m_scale.right = std::max(m_scale.left + 1, viewport()->width() - m_sizes.margin());
-    m_layout = layoutStory(m_rows, m_scale, m_part.until, viewport()->height() - m_sizes.axis, m_sizes);
-    verticalScrollBar()->setPageStep(m_layout.linesInSight);
-    verticalScrollBar()->setRange(0, m_layout.lines - m_layout.linesInSight); // the scroll unit is one line
-    followNews();
+    m_scale.left = leftMargin + nameColumnWidth() + 2 * m_sizes.padding;
+    m_scale.right = std::max(m_scale.left + 1, viewport()->width() - m_sizes.rightMargin());
+    m_layout = layoutStory(m_rows, m_scale, m_part.until, viewport()->height() - m_sizes.axisHeight, m_sizes);
+    verticalScrollBar()->setPageStep(m_layout.visibleLineCount);
+    verticalScrollBar()->setRange(0, m_layout.lineCount - m_layout.visibleLineCount); // the scroll unit is one line
+    scrollToNewestBlock();
     viewport()->update();
 }
 
 /// If the user has scrolled, the position is preserved until the next event.
-void StepStoryView::followNews()
+void StepStoryView::scrollToNewestBlock()
 {
     const PlacedBlock* newest = nullptr;
-    for (const auto& one : shown())
-        if (one.shape != PlacedBlock::Shape::Tick && (!newest || one.block().event > newest->block().event))
-            newest = &one;
-    m_newest = newest ? newest->block().event : 0;
-    if (!newest || m_newest == m_scrolledAt)
+    for (const auto& placed : placedBlocks())
+        if (placed.shape != PlacedBlock::Shape::Tick && (!newest || placed.block().event > newest->block().event))
+            newest = &placed;
+    m_newestEvent = newest ? newest->block().event : 0;
+    if (!newest || m_newestEvent == m_newestEventAtScroll)
         return;
-    for (const auto& one : shown()) // also keep received notifications visible if both fit
-        if (one.block().kind == lab::StoryBlock::Kind::Received)
-            scrollTo(one.line);
-    scrollTo(newest->line);
+    for (const auto& placed : placedBlocks()) // also keep received notifications visible if both fit
+        if (placed.block().kind == lab::StoryBlock::Kind::Received)
+            scrollToLine(placed.line);
+    scrollToLine(newest->line);
 }
 
-void StepStoryView::scrollTo(int line)
+void StepStoryView::scrollToLine(int line)
 {
-    auto* down = verticalScrollBar();
-    down->setValue(std::clamp(down->value(), line + 1 - m_layout.linesInSight, line));
+    auto* scrollBar = verticalScrollBar();
+    scrollBar->setValue(std::clamp(scrollBar->value(), line + 1 - m_layout.visibleLineCount, line));
 }
 
-qreal StepStoryView::linesTop() const { return m_sizes.axis + 1 - verticalScrollBar()->value() * m_layout.line; }
+qreal StepStoryView::linesTop() const
+{
+    return m_sizes.axisHeight + 1 - verticalScrollBar()->value() * m_layout.lineHeight;
+}
 
-bool StepStoryView::isInSight(int line) const
+bool StepStoryView::isLineVisible(int line) const
 {
     const int first = verticalScrollBar()->value();
-    return line >= first && line < first + m_layout.linesInSight;
+    return line >= first && line < first + m_layout.visibleLineCount;
 }
 
-QRectF StepStoryView::boxOf(const PlacedBlock& one) const { return one.box.translated(0, linesTop()); }
+QRectF StepStoryView::boxOf(const PlacedBlock& placed) const { return placed.box.translated(0, linesTop()); }
 
 /// The name is placed on the row's first visible line. Returns an empty rectangle if no line is visible.
-QRectF StepStoryView::nameOf(const PlacedRow& row) const
+QRectF StepStoryView::nameBoxOf(const PlacedStoryRow& row) const
 {
-    const int line = std::clamp(verticalScrollBar()->value(), row.line, row.line + row.lines - 1);
-    const qreal width = m_scale.left - edge - 2 * m_sizes.padding;
-    return isInSight(line) ? QRectF(edge, linesTop() + line * m_layout.line, width, m_layout.line) : QRectF();
+    const int line = std::clamp(verticalScrollBar()->value(), row.firstLine, row.firstLine + row.lineCount - 1);
+    const qreal width = m_scale.left - leftMargin - 2 * m_sizes.padding;
+    return isLineVisible(line) ? QRectF(leftMargin, linesTop() + line * m_layout.lineHeight, width, m_layout.lineHeight)
+                               : QRectF();
 }
 
-QSize StepStoryView::sizeHint() const { return {900, int(m_sizes.axis + m_sizes.lineMin * story_view::linesWished)}; }
-
-QSize StepStoryView::minimumSizeHint() const { return {240, int(m_sizes.axis + m_sizes.lineMin * 2)}; }
-
-QString StepStoryView::spoken(const PlacedBlock& one) const
+QSize StepStoryView::sizeHint() const
 {
-    const auto tell = [this](const lab::StoryBlock& block) {
-        const auto who = block.peer.empty()
-            ? shownLine(block.node)
-            : tr("link from %1 to %2").arg(shownLine(block.node), shownLine(block.peer));
-        return QStringList{labTime(block.from, m_start), who, shownLine(lab::storyLabels(block, m_part.until).front())}
+    return {900, int(m_sizes.axisHeight + m_sizes.lineHeightMin * preferredLineCount)};
+}
+
+QSize StepStoryView::minimumSizeHint() const { return {240, int(m_sizes.axisHeight + m_sizes.lineHeightMin * 2)}; }
+
+QString StepStoryView::accessibleText(const PlacedBlock& placed) const
+{
+    const auto format = [this](const lab::StoryBlock& block) {
+        const auto subject = block.peer.empty()
+            ? sanitizeLine(block.node)
+            : tr("link from %1 to %2").arg(sanitizeLine(block.node), sanitizeLine(block.peer));
+        return QStringList{
+            labTime(block.from, m_labStartTime), subject, sanitizeLine(lab::storyLabels(block, m_part.until).front())}
             .join(QStringLiteral(", "));
     };
-    return story_view::linesOf(one, tell).join(QStringLiteral("; "));
+    return describeMergedBlocks(placed, format).join(QStringLiteral("; "));
 }
 
-QString StepStoryView::toolTipOf(const PlacedBlock& one) const
+QString StepStoryView::toolTipOf(const PlacedBlock& placed) const
 {
-    const auto tell = [this](const lab::StoryBlock& block) {
+    const auto format = [this](const lab::StoryBlock& block) {
         return QStringLiteral("%1  %2\n%3")
-            .arg(labTime(block.from, m_start), shownLine(lab::storyLabels(block, m_part.until).front()),
-                shownLine(block.sentence));
+            .arg(labTime(block.from, m_labStartTime), sanitizeLine(lab::storyLabels(block, m_part.until).front()),
+                sanitizeLine(block.sentence));
     };
-    return story_view::linesOf(one, tell).join(u'\n');
+    return describeMergedBlocks(placed, format).join(u'\n');
 }
 
 /// Tests the shapes in stacking order: marks cover bars, and bars cover the stems of ticks.
-const PlacedBlock* StepStoryView::at(const QPointF& position) const
+const PlacedBlock* StepStoryView::blockAt(const QPointF& position) const
 {
     const auto point = position - QPointF(0, linesTop());
     for (const auto shape : {PlacedBlock::Shape::Mark, PlacedBlock::Shape::Bar, PlacedBlock::Shape::Tick})
-        for (const auto& one : shown()) {
-            auto box = one.label.isEmpty() ? one.box : one.box.united(one.labelBox);
-            box.setTop(one.labelBox.top());
-            if (one.shape == shape && isInSight(one.line) && box.contains(point))
-                return &one;
+        for (const auto& placed : placedBlocks()) {
+            auto box = placed.label.isEmpty() ? placed.box : placed.box.united(placed.labelBox);
+            box.setTop(placed.labelBox.top());
+            if (placed.shape == shape && isLineVisible(placed.line) && box.contains(point))
+                return &placed;
         }
     return nullptr;
 }
 
-const PlacedBlock* StepStoryView::chosen() const
+const PlacedBlock* StepStoryView::selectedBlock() const
 {
-    const auto found = std::ranges::find(shown(), m_chosen, [](const PlacedBlock& one) { return one.block().event; });
-    return found == shown().end() ? nullptr : &*found;
+    const auto found = std::ranges::find(
+        placedBlocks(), m_selectedEvent, [](const PlacedBlock& placed) { return placed.block().event; });
+    return found == placedBlocks().end() ? nullptr : &*found;
 }
 
-void StepStoryView::choose(const PlacedBlock* one)
+void StepStoryView::selectBlock(const PlacedBlock* placed)
 {
-    if (!one)
+    if (!placed)
         return;
-    m_chosen = one->block().event;
-    m_scrolledAt = m_newest;
-    scrollTo(one->line);
-    setAccessibleDescription(spoken(*one));
+    m_selectedEvent = placed->block().event;
+    m_newestEventAtScroll = m_newestEvent;
+    scrollToLine(placed->line);
+    setAccessibleDescription(accessibleText(*placed));
     QAccessibleEvent changed(this, QAccessible::DescriptionChanged);
     QAccessible::updateAccessibility(&changed);
     viewport()->update();
@@ -257,30 +267,30 @@ void StepStoryView::choose(const PlacedBlock* one)
 
 /// Returns the block next to the selected one in its line, or nullptr. Without a selection, returns the very last
 /// block.
-const PlacedBlock* StepStoryView::beside(int by) const
+const PlacedBlock* StepStoryView::horizontalNeighbour(int direction) const
 {
-    const auto& all = shown();
-    const auto* now = chosen();
-    if (!now)
-        return all.empty() ? nullptr : &all.back();
-    const auto next = now - all.data() + by;
-    const bool isThere = next >= 0 && next < std::ptrdiff_t(all.size());
-    return isThere && all[std::size_t(next)].line == now->line ? &all[std::size_t(next)] : nullptr;
+    const auto& blocks = placedBlocks();
+    const auto* current = selectedBlock();
+    if (!current)
+        return blocks.empty() ? nullptr : &blocks.back();
+    const auto next = current - blocks.data() + direction;
+    const bool isInRange = next >= 0 && next < std::ptrdiff_t(blocks.size());
+    return isInRange && blocks[std::size_t(next)].line == current->line ? &blocks[std::size_t(next)] : nullptr;
 }
 
 /// Returns the nearest block in the next non-empty line, or nullptr.
-const PlacedBlock* StepStoryView::across(int by) const
+const PlacedBlock* StepStoryView::verticalNeighbour(int direction) const
 {
-    const auto* now = chosen();
-    if (!now)
-        return beside(by);
+    const auto* current = selectedBlock();
+    if (!current)
+        return horizontalNeighbour(direction);
     const PlacedBlock* nearest = nullptr;
-    const auto distance = [&](const PlacedBlock& one) {
-        return std::pair(std::abs(one.line - now->line), std::abs(one.box.left() - now->box.left()));
+    const auto distance = [&](const PlacedBlock& placed) {
+        return std::pair(std::abs(placed.line - current->line), std::abs(placed.box.left() - current->box.left()));
     };
-    for (const auto& one : shown())
-        if ((one.line - now->line) * by > 0 && (!nearest || distance(one) < distance(*nearest)))
-            nearest = &one;
+    for (const auto& placed : placedBlocks())
+        if ((placed.line - current->line) * direction > 0 && (!nearest || distance(placed) < distance(*nearest)))
+            nearest = &placed;
     return nearest;
 }
 
@@ -288,28 +298,28 @@ void StepStoryView::keyPressEvent(QKeyEvent* event)
 {
     switch (event->key()) {
     case Qt::Key_Left:
-        return choose(beside(-1));
+        return selectBlock(horizontalNeighbour(-1));
     case Qt::Key_Right:
-        return choose(beside(1));
+        return selectBlock(horizontalNeighbour(1));
     case Qt::Key_Up:
-        return choose(across(-1));
+        return selectBlock(verticalNeighbour(-1));
     case Qt::Key_Down:
-        return choose(across(1));
+        return selectBlock(verticalNeighbour(1));
     case Qt::Key_Home:
-        return choose(shown().empty() ? nullptr : &shown().front());
+        return selectBlock(placedBlocks().empty() ? nullptr : &placedBlocks().front());
     case Qt::Key_PageUp:
         return horizontalScrollBar()->triggerAction(QScrollBar::SliderPageStepSub);
     case Qt::Key_PageDown:
         return horizontalScrollBar()->triggerAction(QScrollBar::SliderPageStepAdd);
     case Qt::Key_End:
-        m_scrolledAt = 0;
+        m_newestEventAtScroll = 0;
         horizontalScrollBar()->setValue(horizontalScrollBar()->maximum());
-        return followNews();
+        return scrollToNewestBlock();
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_Space:
-        if (const auto* one = chosen())
-            Q_EMIT eventWanted(one->block().event);
+        if (const auto* placed = selectedBlock())
+            Q_EMIT eventRequested(placed->block().event);
         return;
     default:
         QAbstractScrollArea::keyPressEvent(event);
@@ -320,22 +330,22 @@ void StepStoryView::mousePressEvent(QMouseEvent* event)
 {
     if (event->button() != Qt::LeftButton)
         return;
-    if (const auto* one = at(event->position())) {
-        choose(one);
-        Q_EMIT eventWanted(m_chosen);
+    if (const auto* placed = blockAt(event->position())) {
+        selectBlock(placed);
+        Q_EMIT eventRequested(m_selectedEvent);
         return;
     }
     for (const auto& row : rows())
-        if (nameOf(row).contains(event->position())) {
-            Q_EMIT nodeChosen(QString::fromStdString(row.row->node));
+        if (nameBoxOf(row).contains(event->position())) {
+            Q_EMIT nodeSelected(QString::fromStdString(row.row->node));
             return;
         }
 }
 
 void StepStoryView::mouseMoveEvent(QMouseEvent* event)
 {
-    const bool isName = event->position().x() < m_scale.left;
-    viewport()->setCursor(isName || at(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    const bool isOverNames = event->position().x() < m_scale.left;
+    viewport()->setCursor(isOverNames || blockAt(event->position()) ? Qt::PointingHandCursor : Qt::ArrowCursor);
 }
 
 /// If all rows are visible, the wheel scrolls through time.
@@ -351,18 +361,18 @@ bool StepStoryView::viewportEvent(QEvent* event)
     if (event->type() != QEvent::ToolTip)
         return QAbstractScrollArea::viewportEvent(event);
     const auto* help = static_cast<QHelpEvent*>(event);
-    const auto* one = at(help->pos());
-    QToolTip::showText(help->globalPos(), one ? toolTipOf(*one) : QString(), viewport());
+    const auto* placed = blockAt(help->pos());
+    QToolTip::showText(help->globalPos(), placed ? toolTipOf(*placed) : QString(), viewport());
     return true;
 }
 
-void StepStoryView::resizeEvent(QResizeEvent*) { arrange(); }
+void StepStoryView::resizeEvent(QResizeEvent*) { updateLayout(); }
 
 void StepStoryView::changeEvent(QEvent* event)
 {
     QAbstractScrollArea::changeEvent(event);
     if (event->type() == QEvent::FontChange)
-        takeTheme();
+        applyTheme();
 }
 
 void StepStoryView::focusInEvent(QFocusEvent*) { viewport()->update(); }

@@ -25,31 +25,31 @@ class StepStoryView : public QAbstractScrollArea {
 
 public:
     /// `reader` is queried on every showPart() and horizontal scroll, and must outlive the view.
-    explicit StepStoryView(const lab::StoryReader& reader, QWidget* parent = nullptr);
+    explicit StepStoryView(const lab::StoryBuilder& reader, QWidget* parent = nullptr);
 
     /// Displays `part`. `snapshot` supplies the nodes and the lab's start time.
     void showPart(const StoryPart& part, const lab::Snapshot& snapshot);
     void clear();
     /// Overrides the theme's font.
-    void setFontOf(const QFont& font);
+    void setCustomFont(const QFont& font);
 
     const TimeScale& scale() const { return m_scale; }
-    const std::vector<PlacedRow>& rows() const { return m_layout.rows; }
-    const std::vector<PlacedBlock>& shown() const { return m_layout.blocks; }
+    const std::vector<PlacedStoryRow>& rows() const { return m_layout.rows; }
+    const std::vector<PlacedBlock>& placedBlocks() const { return m_layout.blocks; }
     /// Returns the screen reader text of a block, such as "00:21.4, alertmanager-2, not sent: already notified".
-    QString spoken(const PlacedBlock& one) const;
+    QString accessibleText(const PlacedBlock& placed) const;
     /// Returns the start time and full description of each block merged into `placed`.
-    QString toolTipOf(const PlacedBlock& one) const;
+    QString toolTipOf(const PlacedBlock& placed) const;
     /// These return rectangles in viewport coordinates.
-    QRectF boxOf(const PlacedBlock& one) const;
-    QRectF nameOf(const PlacedRow& row) const;
+    QRectF boxOf(const PlacedBlock& placed) const;
+    QRectF nameBoxOf(const PlacedStoryRow& row) const;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void eventWanted(quint64 event);
-    void nodeChosen(const QString& node);
+    void eventRequested(quint64 event);
+    void nodeSelected(const QString& node);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -64,46 +64,46 @@ protected:
     void focusOutEvent(QFocusEvent* event) override;
 
 private:
-    static constexpr qreal edge = 12;
+    static constexpr qreal leftMargin = 12;
 
     static QString rowName(const lab::StoryRow& row);
     /// Loads the rows for the visible time range from m_reader and lays them out.
-    void fetch();
-    void arrange();
-    void followNews();
-    void scrollTo(int line);
-    void takeTheme();
-    qreal namesWidth() const;
+    void loadRows();
+    void updateLayout();
+    void scrollToNewestBlock();
+    void scrollToLine(int line);
+    void applyTheme();
+    qreal nameColumnWidth() const;
     /// Returns the viewport y coordinate of the first line, even if it is scrolled out of view.
     qreal linesTop() const;
-    bool isInSight(int line) const;
-    const PlacedBlock* at(const QPointF& position) const;
-    const PlacedBlock* chosen() const;
-    void choose(const PlacedBlock* one);
-    const PlacedBlock* beside(int by) const;
-    const PlacedBlock* across(int by) const;
+    bool isLineVisible(int line) const;
+    const PlacedBlock* blockAt(const QPointF& position) const;
+    const PlacedBlock* selectedBlock() const;
+    void selectBlock(const PlacedBlock* placed);
+    const PlacedBlock* horizontalNeighbour(int direction) const;
+    const PlacedBlock* verticalNeighbour(int direction) const;
 
     void paintAxis(QPainter& painter) const;
-    void paintRow(QPainter& painter, const PlacedRow& row) const;
-    void paintTick(QPainter& painter, const PlacedBlock& one) const;
-    void paintBar(QPainter& painter, const PlacedBlock& one) const;
-    void paintMark(QPainter& painter, const PlacedBlock& one) const;
-    void paintLabel(QPainter& painter, const PlacedBlock& one) const;
+    void paintRow(QPainter& painter, const PlacedStoryRow& row) const;
+    void paintTick(QPainter& painter, const PlacedBlock& placed) const;
+    void paintBar(QPainter& painter, const PlacedBlock& placed) const;
+    void paintMark(QPainter& painter, const PlacedBlock& placed) const;
+    void paintLabel(QPainter& painter, const PlacedBlock& placed) const;
 
-    const lab::StoryReader& m_reader;
+    const lab::StoryBuilder& m_reader;
     StoryPart m_part;
     lab::StoryPeriod m_period; ///< The time range that shows m_part best.
-    Time m_start = zeroTime;
+    Time m_labStartTime = zeroTime;
     std::vector<std::string> m_nodes;
     std::vector<lab::StoryRow> m_rows;
-    QFont m_font;
-    bool m_hasOwnFont = false;
+    QFont m_customFont;
+    bool m_hasCustomFont = false;
     StepStorySizes m_sizes;
     TimeScale m_scale;
-    StoryLayout m_layout;
-    EventId m_chosen = 0;
-    EventId m_scrolledAt = 0; ///< Value of m_newestEvent when the user last scrolled vertically.
-    EventId m_newest = 0;
+    StepStoryLayout m_layout;
+    EventId m_selectedEvent = 0;
+    EventId m_newestEventAtScroll = 0; ///< Value of m_newestEvent when the user last scrolled vertically.
+    EventId m_newestEvent = 0;
 };
 
 } // namespace halab::app

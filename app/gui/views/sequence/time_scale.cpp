@@ -9,29 +9,29 @@ namespace halab::app {
 namespace {
 
 /// Returns the smallest round interval, in seconds, that puts ticks at least `distance` pixels apart.
-double rulerStep(double secondsAPixel, double distance)
+double rulerStep(double secondsPerPixel, double distance)
 {
     constexpr std::array steps{0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 15.0, 30.0,
         60.0, 120.0, 300.0, 600.0, 1800.0, 3600.0};
-    const auto* fits = std::ranges::lower_bound(steps, secondsAPixel * distance);
-    return fits == steps.end() ? 7200 : *fits;
+    const auto* found = std::ranges::lower_bound(steps, secondsPerPixel * distance);
+    return found == steps.end() ? 7200 : *found;
 }
 
-QString rulerText(double since, double step)
+QString rulerText(double elapsedSeconds, double step)
 {
-    const int minutes = int(since / 60);
+    const int minutes = int(elapsedSeconds / 60);
     const int digits = step >= 1 ? 0 : step >= 0.1 ? 1 : step >= 0.01 ? 2 : 3;
     return QStringLiteral("%1:%2")
         .arg(minutes, 2, 10, QLatin1Char('0'))
-        .arg(since - minutes * 60, digits > 0 ? digits + 3 : 2, 'f', digits, QLatin1Char('0'));
+        .arg(elapsedSeconds - minutes * 60, digits > 0 ? digits + 3 : 2, 'f', digits, QLatin1Char('0'));
 }
 
 } // namespace
 
 qreal TimeScale::xOf(Time at) const
 {
-    const double whole = std::max(1e-9, seconds(to - from));
-    return left + seconds(at - from) / whole * (right - left);
+    const double totalSeconds = std::max(1e-9, seconds(to - from));
+    return left + seconds(at - from) / totalSeconds * (right - left);
 }
 
 Time TimeScale::timeAt(qreal x) const
@@ -39,7 +39,7 @@ Time TimeScale::timeAt(qreal x) const
     return from + Duration(Duration::rep(double((to - from).count()) * (x - left) / std::max(1.0, right - left)));
 }
 
-std::vector<RulerMark> rulerOf(const TimeScale& scale, Time start, qreal distance)
+std::vector<RulerMark> computeRulerMarks(const TimeScale& scale, Time start, qreal distance)
 {
     const double step = rulerStep(seconds(scale.to - scale.from) / (scale.right - scale.left), distance);
     const auto first = std::lround(std::ceil(std::max(0.0, seconds(scale.from - start)) / step - 1e-6));

@@ -26,6 +26,6 @@ struct RulerMark {
 };
 
 /// Returns ticks at round times since `start`, at least `distance` pixels apart.
-std::vector<RulerMark> rulerOf(const TimeScale& scale, Time start, qreal distance);
+std::vector<RulerMark> computeRulerMarks(const TimeScale& scale, Time start, qreal distance);
 
 } // namespace halab::app

@@ -19,14 +19,14 @@ namespace halab::app {
 namespace {
 
 /// Returns a filled dot for an observed moment, or a dashed ring for a concluded one.
-QIcon markIcon(bool isObserved)
+QIcon evidenceIcon(bool isObserved)
 {
-    constexpr int side = 16, sharpness = 2;
+    constexpr int side = 16, pixelRatio = 2;
     const auto& colors = Theme::instance().colors();
-    QPixmap picture(side * sharpness, side * sharpness);
-    picture.setDevicePixelRatio(sharpness);
-    picture.fill(Qt::transparent);
-    QPainter painter(&picture);
+    QPixmap pixmap(side * pixelRatio, side * pixelRatio);
+    pixmap.setDevicePixelRatio(pixelRatio);
+    pixmap.fill(Qt::transparent);
+    QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF box(3.5, 3.5, side - 7, side - 7);
     if (isObserved) {
@@ -39,37 +39,37 @@ QIcon markIcon(bool isObserved)
     }
     painter.drawEllipse(box);
     painter.end();
-    return {picture};
+    return {pixmap};
 }
 
 } // namespace
 
-void MomentModel::show(std::vector<explain::Moment> moments, const QString& folder)
+void MomentModel::setMoments(std::vector<explain::StoryTimelineEntry> moments, const QString& logFolder)
 {
     beginResetModel();
-    m_folder = folder;
+    m_logFolder = logFolder;
     m_moments = std::move(moments);
     endResetModel();
 }
 
 int MomentModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : int(m_moments.size()); }
 
-QString MomentModel::line(int row) const
+QString MomentModel::rowText(int row) const
 {
     const auto text = [&](Column column) { return index(row, column).data().toString(); };
     const auto kind = m_moments[std::size_t(row)].isObserved ? tr("observed") : tr("concluded");
-    return QStringList{text(Time), text(Node), text(What), kind, text(How)}.join(QStringLiteral("  "));
+    return QStringList{text(Time), text(Node), text(Description), kind, text(Evidence)}.join(QStringLiteral("  "));
 }
 
 /// Returns a text such as "alertmanager-1.log, line 214: “Notify success”", or the reasoning if there is no log line.
-QString MomentModel::sourceOf(const explain::Moment& moment) const
+QString MomentModel::sourceText(const explain::StoryTimelineEntry& moment) const
 {
     if (moment.source.line == 0)
-        return shownLine(moment.how);
-    auto file = shownLine(moment.source.file);
-    if (file.startsWith(m_folder))
-        file.remove(0, m_folder.size());
-    return tr("%1, line %2: “%3”").arg(file).arg(moment.source.line).arg(shownLine(moment.source.words));
+        return sanitizeLine(moment.evidence);
+    auto file = sanitizeLine(moment.source.file);
+    if (file.startsWith(m_logFolder))
+        file.remove(0, m_logFolder.size());
+    return tr("%1, line %2: “%3”").arg(file).arg(moment.source.line).arg(sanitizeLine(moment.source.message));
 }
 
 QVariant MomentModel::data(const QModelIndex& index, int role) const
@@ -77,26 +77,26 @@ QVariant MomentModel::data(const QModelIndex& index, int role) const
     if (!index.isValid() || index.row() >= rowCount())
         return {};
     const auto& moment = m_moments[std::size_t(index.row())];
-    if (role == Qt::DecorationRole && index.column() == How)
-        return markIcon(moment.isObserved);
+    if (role == Qt::DecorationRole && index.column() == Evidence)
+        return evidenceIcon(moment.isObserved);
     if (role == Qt::FontRole && index.column() == Time)
         return Theme::mono(0.95);
-    if (role == Qt::FontRole && index.column() == What && !moment.isObserved)
+    if (role == Qt::FontRole && index.column() == Description && !moment.isObserved)
         return Theme::font(1, QFont::DemiBold);
-    if (role == Qt::AccessibleTextRole && index.column() == How)
-        return (moment.isObserved ? tr("observed: %1") : tr("concluded: %1")).arg(sourceOf(moment));
+    if (role == Qt::AccessibleTextRole && index.column() == Evidence)
+        return (moment.isObserved ? tr("observed: %1") : tr("concluded: %1")).arg(sourceText(moment));
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
         return {};
     switch (index.column()) {
     case Time:
-        return role == Qt::ToolTipRole ? QString::fromStdString(explain::dateWords(moment.at))
-                                       : QString::fromStdString(explain::clockWords(moment.at));
+        return role == Qt::ToolTipRole ? QString::fromStdString(explain::formatLongDate(moment.at))
+                                       : QString::fromStdString(explain::formatTimeOfDay(moment.at));
     case Node:
-        return shownLine(moment.member);
-    case What:
-        return shownLine(moment.what);
-    case How:
-        return sourceOf(moment);
+        return sanitizeLine(moment.member);
+    case Description:
+        return sanitizeLine(moment.description);
+    case Evidence:
+        return sourceText(moment);
     default:
         return {};
     }
@@ -116,28 +116,29 @@ MomentTable::MomentTable(QWidget* parent)
     setObjectName(QStringLiteral("storyMoments"));
     setAccessibleName(tr("What happened, with its source"));
     setModel(m_model);
-    makeRowTable(*this);
+    configureRowTable(*this);
     setWordWrap(true);
     setTextElideMode(Qt::ElideMiddle); // for single words that are too long to wrap
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollMode(ScrollPerPixel);
     connect(selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-        [this](const QModelIndex& current) { Q_EMIT chosenChanged(current.isValid() ? current.row() : -1); });
-    connect(this, &QTableView::activated, this, [this](const QModelIndex& index) { Q_EMIT opened(index.row()); });
+        [this](const QModelIndex& current) { Q_EMIT selectedMomentChanged(current.isValid() ? current.row() : -1); });
+    connect(
+        this, &QTableView::activated, this, [this](const QModelIndex& index) { Q_EMIT momentActivated(index.row()); });
     connect(&Theme::instance(), &Theme::changed, this, &MomentTable::fitColumns);
 }
 
-void MomentTable::show(const std::vector<explain::Moment>& moments, const QString& folder)
+void MomentTable::setMoments(const std::vector<explain::StoryTimelineEntry>& moments, const QString& logFolder)
 {
-    m_areObserved.clear();
+    m_isRowObserved.clear();
     for (const auto& moment : moments)
-        m_areObserved.push_back(moment.isObserved);
-    m_model->show(moments, folder);
+        m_isRowObserved.push_back(moment.isObserved);
+    m_model->setMoments(moments, logFolder);
     fitColumns();
     updateGeometry();
 }
 
-void MomentTable::choose(int moment)
+void MomentTable::selectMoment(int moment)
 {
     if (moment < 0)
         return selectionModel()->clear();
@@ -145,33 +146,33 @@ void MomentTable::choose(int moment)
         setCurrentIndex(m_model->index(moment, 0));
 }
 
-void MomentTable::setShown(bool observed, bool concluded)
+void MomentTable::setVisibleKinds(bool observed, bool concluded)
 {
-    for (std::size_t i = 0; i < m_areObserved.size(); ++i)
-        setRowHidden(int(i), !(m_areObserved[i] ? observed : concluded));
+    for (std::size_t i = 0; i < m_isRowObserved.size(); ++i)
+        setRowHidden(int(i), !(m_isRowObserved[i] ? observed : concluded));
 }
 
-void MomentTable::copyRow() const
+void MomentTable::copyCurrentRow() const
 {
     if (currentIndex().isValid())
-        QGuiApplication::clipboard()->setText(m_model->line(currentIndex().row()));
+        QGuiApplication::clipboard()->setText(m_model->rowText(currentIndex().row()));
 }
 
 /// Requests space for 5 to 12 rows, because the table shares its page with other content.
 QSize MomentTable::sizeHint() const
 {
     constexpr int rowsMin = 5, rowsMax = 12;
-    return {QTableView::sizeHint().width(), heightOf(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
+    return {QTableView::sizeHint().width(), heightForRows(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
 }
 
 /// Keeps several rows visible, so that a short window scrolls the page rather than a one-row table.
 QSize MomentTable::minimumSizeHint() const
 {
     constexpr int rowsMin = 3, rowsMax = 6;
-    return {QTableView::minimumSizeHint().width(), heightOf(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
+    return {QTableView::minimumSizeHint().width(), heightForRows(std::clamp(m_model->rowCount(), rowsMin, rowsMax))};
 }
 
-int MomentTable::heightOf(int rows) const
+int MomentTable::heightForRows(int rows) const
 {
     const int row = verticalHeader()->defaultSectionSize();
     return horizontalHeader()->sizeHint().height() + rows * row + row / 2;
@@ -182,14 +183,16 @@ void MomentTable::fitColumns()
     verticalHeader()->setDefaultSectionSize(Theme::letter() + 13);
     resizeColumnsToContents();
     // The description gets all the width that the evidence doesn't need, and wraps if that isn't enough.
-    constexpr double howShare = 0.4;
-    constexpr int lettersMin = 14;
-    const int least = lettersMin * Theme::letter();
-    const int room = viewport()->width() - columnWidth(MomentModel::Time) - columnWidth(MomentModel::Node);
-    const int how = std::min(columnWidth(MomentModel::How), int(room * howShare));
-    setColumnWidth(MomentModel::What, std::max(std::min(columnWidth(MomentModel::What), room - how), least));
-    setColumnWidth(MomentModel::How,
-        std::max(room - columnWidth(MomentModel::What), std::min(columnWidth(MomentModel::How), least)));
+    constexpr double evidenceFractionMax = 0.4;
+    constexpr int columnWidthInFontHeights = 14;
+    const int columnWidthMin = columnWidthInFontHeights * Theme::letter();
+    const int availableWidth = viewport()->width() - columnWidth(MomentModel::Time) - columnWidth(MomentModel::Node);
+    const int evidenceWidth = std::min(columnWidth(MomentModel::Evidence), int(availableWidth * evidenceFractionMax));
+    setColumnWidth(MomentModel::Description,
+        std::max(std::min(columnWidth(MomentModel::Description), availableWidth - evidenceWidth), columnWidthMin));
+    setColumnWidth(MomentModel::Evidence,
+        std::max(availableWidth - columnWidth(MomentModel::Description),
+            std::min(columnWidth(MomentModel::Evidence), columnWidthMin)));
     constexpr int padding = 6;
     for (int row = 0; row < m_model->rowCount(); ++row)
         setRowHeight(row, std::max(sizeHintForRow(row) + padding, verticalHeader()->defaultSectionSize()));
@@ -205,7 +208,7 @@ void MomentTable::resizeEvent(QResizeEvent* event)
 void MomentTable::keyPressEvent(QKeyEvent* event)
 {
     if (event->matches(QKeySequence::Copy))
-        return copyRow();
+        return copyCurrentRow();
     QTableView::keyPressEvent(event);
 }
 

@@ -15,14 +15,14 @@ class MomentModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Time, Node, What, How, ColumnCount };
+    enum Column { Time, Node, Description, Evidence, ColumnCount };
 
     using QAbstractTableModel::QAbstractTableModel;
 
     /// Replaces the rows. `logFolder` is the common prefix that is stripped from the log file names.
-    void show(std::vector<explain::Moment> moments, const QString& folder);
+    void setMoments(std::vector<explain::StoryTimelineEntry> moments, const QString& logFolder);
     /// Returns a row as one line for the clipboard: "03:14:23.000 alertmanager-2 waited … concluded …".
-    QString line(int row) const;
+    QString rowText(int row) const;
 
     int rowCount(const QModelIndex& parent = {}) const override;
     int columnCount(const QModelIndex& parent = {}) const override { return parent.isValid() ? 0 : ColumnCount; }
@@ -30,10 +30,10 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    QString sourceOf(const explain::Moment& moment) const;
+    QString sourceText(const explain::StoryTimelineEntry& moment) const;
 
-    std::vector<explain::Moment> m_moments;
-    QString m_folder;
+    std::vector<explain::StoryTimelineEntry> m_moments;
+    QString m_logFolder;
 };
 
 class MomentTable : public QTableView {
@@ -42,19 +42,19 @@ class MomentTable : public QTableView {
 public:
     explicit MomentTable(QWidget* parent = nullptr);
 
-    void show(const std::vector<explain::Moment>& moments, const QString& folder);
+    void setMoments(const std::vector<explain::StoryTimelineEntry>& moments, const QString& logFolder);
     /// Selects the row with this index; -1 clears the selection.
-    void choose(int moment);
+    void selectMoment(int moment);
     /// Shows or hides the directly observed moments and the concluded (inferred) ones.
-    void setShown(bool observed, bool concluded);
-    void copyRow() const;
+    void setVisibleKinds(bool observed, bool concluded);
+    void copyCurrentRow() const;
 
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void chosenChanged(int moment);
-    void opened(int moment); ///< Emitted on a double click or Enter.
+    void selectedMomentChanged(int moment);
+    void momentActivated(int moment); ///< Emitted on a double click or Enter.
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -62,10 +62,10 @@ protected:
 
 private:
     void fitColumns();
-    int heightOf(int rows) const;
+    int heightForRows(int rows) const;
 
     MomentModel* m_model;
-    std::vector<bool> m_areObserved;
+    std::vector<bool> m_isRowObserved;
 };
 
 } // namespace halab::app

@@ -10,77 +10,79 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal knotRoom = 30; ///< Preferred pixels between two anchors in a lane.
-constexpr qreal foldRoom = 92; ///< Pixels for an idle period whose middle is cut out.
-constexpr qreal foldRim = 0.36; ///< Fraction of that width that stays visible on each side of the cut.
-constexpr qreal beyond = 12; ///< Pixels beyond the edge at which out-of-range times are placed.
+constexpr qreal anchorSpacing = 30; ///< Preferred pixels between two anchors in a lane.
+constexpr qreal foldedPeriodWidth = 92; ///< Pixels for an idle period whose middle is cut out.
+constexpr qreal foldEdgeFraction = 0.36; ///< Fraction of that width that stays visible on each side of the cut.
+constexpr qreal outOfRangeOffset = 12; ///< Pixels beyond the edge at which out-of-range times are placed.
 
 } // namespace
 
-StoryAxis::StoryAxis(const std::vector<Knot>& all, Time from, Time until, qreal left, qreal right)
+StoryAxis::StoryAxis(const std::vector<Anchor>& allAnchors, Time from, Time until, qreal left, qreal right)
     : m_left(left)
     , m_right(right)
 {
-    std::vector<Knot> knots;
-    std::ranges::copy_if(
-        all, std::back_inserter(knots), [&](const Knot& knot) { return knot.at >= from && knot.at <= until; });
-    if (knots.empty() || right <= left)
+    std::vector<Anchor> anchors;
+    std::ranges::copy_if(allAnchors, std::back_inserter(anchors),
+        [&](const Anchor& anchor) { return anchor.at >= from && anchor.at <= until; });
+    if (anchors.empty() || right <= left)
         return;
-    const qreal room = right - left;
-    const qreal needed = place(knots, knotRoom, 0);
-    if (needed >= room) { // too wide: compress everything
-        place(knots, knotRoom, 0);
+    const qreal availableWidth = right - left;
+    const qreal needed = placeAnchors(anchors, anchorSpacing, 0);
+    if (needed >= availableWidth) { // too wide: compress everything
+        placeAnchors(anchors, anchorSpacing, 0);
         for (auto& point : m_points)
-            point.x *= room / needed;
+            point.x *= availableWidth / needed;
     } else {
         // Bisect for the largest scale at which the last anchor is still visible.
-        qreal low = 0, high = room * 1000;
+        qreal low = 0, high = availableWidth * 1000;
         for (int i = 0; i < 60; ++i) {
             const qreal middle = (low + high) / 2;
-            (place(knots, knotRoom, middle) <= room ? low : high) = middle;
+            (placeAnchors(anchors, anchorSpacing, middle) <= availableWidth ? low : high) = middle;
         }
-        place(knots, knotRoom, low);
+        placeAnchors(anchors, anchorSpacing, low);
     }
     for (auto& point : m_points)
         point.x += left;
-    fold();
+    foldIdlePeriods();
 }
 
 /// Cuts the middle out of each long idle period, keeping half a second at each end.
-void StoryAxis::fold()
+void StoryAxis::foldIdlePeriods()
 {
-    static constexpr Duration rim = std::chrono::milliseconds{500};
+    static constexpr Duration edgeDuration = std::chrono::milliseconds{500};
     std::vector<Point> points;
     for (const auto& point : m_points) {
-        if (!points.empty() && point.at - points.back().at > quietMax) {
+        if (!points.empty() && point.at - points.back().at > idleDurationMax) {
             const auto before = points.back();
-            const qreal rimWidth = (point.x - before.x) * foldRim;
-            points.push_back({.at = before.at + rim, .x = before.x + rimWidth});
-            points.push_back({.at = point.at - rim, .x = point.x - rimWidth});
-            m_folds.push_back(
-                {.left = before.x + rimWidth, .right = point.x - rimWidth, .span = point.at - before.at - 2 * rim});
+            const qreal edgeWidth = (point.x - before.x) * foldEdgeFraction;
+            points.push_back({.at = before.at + edgeDuration, .x = before.x + edgeWidth});
+            points.push_back({.at = point.at - edgeDuration, .x = point.x - edgeWidth});
+            m_folds.push_back({.left = before.x + edgeWidth,
+                .right = point.x - edgeWidth,
+                .omittedDuration = point.at - before.at - 2 * edgeDuration});
         }
         points.push_back(point);
     }
     m_points = std::move(points);
 }
 
-qreal StoryAxis::place(const std::vector<Knot>& knots, qreal apart, qreal aSecond)
+qreal StoryAxis::placeAnchors(const std::vector<Anchor>& anchors, qreal spacing, qreal pixelsPerSecond)
 {
     m_points.clear();
-    std::map<int, qreal> last;
-    for (auto knot = knots.begin(); knot != knots.end();) {
-        const auto next = std::find_if(knot, knots.end(), [&](const Knot& other) { return other.at != knot->at; });
+    std::map<int, qreal> lastXByLane;
+    for (auto anchor = anchors.begin(); anchor != anchors.end();) {
+        const auto next =
+            std::find_if(anchor, anchors.end(), [&](const Anchor& other) { return other.at != anchor->at; });
         qreal x = 0;
         if (!m_points.empty()) {
-            const auto gap = knot->at - m_points.back().at;
-            x = m_points.back().x + (gap > quietMax ? foldRoom : seconds(gap) * aSecond);
+            const auto gap = anchor->at - m_points.back().at;
+            x = m_points.back().x + (gap > idleDurationMax ? foldedPeriodWidth : seconds(gap) * pixelsPerSecond);
         }
-        for (auto one = knot; one != next; ++one)
-            if (const auto found = last.find(one->lane); found != last.end())
-                x = std::max(x, found->second + apart);
-        for (; knot != next; ++knot)
-            last[knot->lane] = x;
+        for (auto it = anchor; it != next; ++it)
+            if (const auto found = lastXByLane.find(it->lane); found != lastXByLane.end())
+                x = std::max(x, found->second + spacing);
+        for (; anchor != next; ++anchor)
+            lastXByLane[anchor->lane] = x;
         m_points.push_back({.at = std::prev(next)->at, .x = x});
     }
     return m_points.back().x;
@@ -91,9 +93,9 @@ qreal StoryAxis::xOf(Time at) const
     if (m_points.empty())
         return m_left;
     if (at < m_points.front().at)
-        return m_left - beyond;
+        return m_left - outOfRangeOffset;
     if (at > m_points.back().at)
-        return m_right + beyond;
+        return m_right + outOfRangeOffset;
     const auto after = std::ranges::lower_bound(m_points, at, {}, &Point::at);
     if (after->at == at)
         return after->x;
@@ -111,8 +113,8 @@ Time StoryAxis::timeAt(qreal x) const
     if (after == m_points.end())
         return m_points.back().at;
     const auto before = std::prev(after);
-    const double share = (x - before->x) / (after->x - before->x);
-    return before->at + Duration(Duration::rep(double((after->at - before->at).count()) * share));
+    const double fraction = (x - before->x) / (after->x - before->x);
+    return before->at + Duration(Duration::rep(double((after->at - before->at).count()) * fraction));
 }
 
 } // namespace halab::app

@@ -15,26 +15,26 @@ namespace halab::app {
 class StoryAxis {
 public:
     /// A point in time that needs its own horizontal space in a lane.
-    struct Knot {
+    struct Anchor {
         Time at = zeroTime;
         int lane = 0;
     };
     /// An idle period that is cut out of the axis.
     struct Fold {
         qreal left = 0, right = 0;
-        Duration span{};
+        Duration omittedDuration{};
     };
 
     StoryAxis() = default;
     /// Fits the anchors between `from` and `until` into `left`…`right`. `allAnchors` must be sorted by time.
-    StoryAxis(const std::vector<Knot>& all, Time from, Time until, qreal left, qreal right);
+    StoryAxis(const std::vector<Anchor>& allAnchors, Time from, Time until, qreal left, qreal right);
 
     qreal xOf(Time at) const; ///< Times out of range map to just beyond the edge.
     Time timeAt(qreal x) const;
     const std::vector<Fold>& folds() const { return m_folds; }
 
     /// Longer periods without an anchor are folded.
-    static constexpr Duration quietMax = std::chrono::seconds{3};
+    static constexpr Duration idleDurationMax = std::chrono::seconds{3};
 
 private:
     struct Point {
@@ -43,8 +43,8 @@ private:
     };
 
     /// Fills m_points, starting at x = 0. Returns the x coordinate of the last anchor.
-    qreal place(const std::vector<Knot>& knots, qreal apart, qreal aSecond);
-    void fold();
+    qreal placeAnchors(const std::vector<Anchor>& anchors, qreal spacing, qreal pixelsPerSecond);
+    void foldIdlePeriods();
 
     std::vector<Point> m_points; ///< The piecewise linear mapping from time to x, sorted by time.
     std::vector<Fold> m_folds;

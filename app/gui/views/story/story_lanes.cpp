@@ -18,7 +18,7 @@ namespace halab::app {
 
 namespace {
 
-constexpr qreal dragMin = 6; ///< In pixels. A shorter movement counts as a click.
+constexpr qreal zoomDragThreshold = 6; ///< In pixels. A shorter movement counts as a click.
 
 } // namespace
 
@@ -31,40 +31,40 @@ StoryLanes::StoryLanes(QWidget* parent)
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(&Theme::instance(), &Theme::changed, this, [this] {
-        arrange();
+        updateLayout();
         updateGeometry();
     });
 }
 
-void StoryLanes::show(const explain::Story& story, const std::vector<std::string>& members)
+void StoryLanes::setStory(const explain::NotificationStory& story, const std::vector<std::string>& members)
 {
     m_story = story;
-    m_picture = StoryPicture(story, members);
-    m_chosen = -1;
-    const auto& knots = m_picture.knots();
-    m_first = knots.empty() ? zeroTime : knots.front().at;
-    m_last = knots.empty() ? zeroTime : knots.back().at;
-    m_before.clear();
-    m_from = m_first;
-    m_until = m_last;
-    arrange();
+    m_diagram = StoryDiagram(story, members);
+    m_selectedMoment = -1;
+    const auto& anchors = m_diagram.anchors();
+    m_storyStart = anchors.empty() ? zeroTime : anchors.front().at;
+    m_storyEnd = anchors.empty() ? zeroTime : anchors.back().at;
+    m_zoomHistory.clear();
+    m_visibleFrom = m_storyStart;
+    m_visibleUntil = m_storyEnd;
+    updateLayout();
     updateGeometry();
 }
 
-void StoryLanes::choose(int moment)
+void StoryLanes::selectMoment(int moment)
 {
-    if (moment == m_chosen || moment >= int(m_story.moments.size()))
+    if (moment == m_selectedMoment || moment >= int(m_story.timeline.size()))
         return;
-    m_chosen = moment;
+    m_selectedMoment = moment;
     if (moment >= 0) {
-        const auto at = m_story.moments[std::size_t(moment)].at;
-        if (at < m_from || at > m_until)
-            zoomOut();
+        const auto at = m_story.timeline[std::size_t(moment)].at;
+        if (at < m_visibleFrom || at > m_visibleUntil)
+            resetZoom();
     }
     update();
 }
 
-void StoryLanes::setShown(bool observed, bool concluded)
+void StoryLanes::setVisibleKinds(bool observed, bool concluded)
 {
     m_showsObserved = observed;
     m_showsConcluded = concluded;
@@ -73,99 +73,101 @@ void StoryLanes::setShown(bool observed, bool concluded)
 
 void StoryLanes::zoomTo(Time from, Time until)
 {
-    const auto& knots = m_picture.knots();
-    const auto inView =
-        std::ranges::count_if(knots, [&](const StoryAxis::Knot& knot) { return knot.at >= from && knot.at <= until; });
-    if (inView < 2)
+    const auto& anchors = m_diagram.anchors();
+    const auto visibleCount = std::ranges::count_if(
+        anchors, [&](const StoryAxis::Anchor& anchor) { return anchor.at >= from && anchor.at <= until; });
+    if (visibleCount < 2)
         return; // too few anchors to span an axis
-    m_before.emplace_back(m_from, m_until);
-    m_from = std::max(from, m_first);
-    m_until = std::min(until, m_last);
-    arrange();
+    m_zoomHistory.emplace_back(m_visibleFrom, m_visibleUntil);
+    m_visibleFrom = std::max(from, m_storyStart);
+    m_visibleUntil = std::min(until, m_storyEnd);
+    updateLayout();
 }
 
-void StoryLanes::zoomOut()
+void StoryLanes::resetZoom()
 {
-    m_before.clear();
-    m_from = m_first;
-    m_until = m_last;
-    arrange();
+    m_zoomHistory.clear();
+    m_visibleFrom = m_storyStart;
+    m_visibleUntil = m_storyEnd;
+    updateLayout();
 }
 
 /// Zooms in to half the width around the selected mark or the centre, or zooms out to the previous range.
-void StoryLanes::zoomAround(bool closer)
+void StoryLanes::zoomOneStep(bool zoomIn)
 {
-    const auto& axis = m_picture.axis();
+    const auto& axis = m_diagram.axis();
     const qreal width = m_sizes.right - m_sizes.left;
-    const qreal middle = m_chosen < 0 ? m_sizes.left + width / 2 : axis.xOf(m_story.moments[std::size_t(m_chosen)].at);
-    if (closer) {
+    const qreal middle =
+        m_selectedMoment < 0 ? m_sizes.left + width / 2 : axis.xOf(m_story.timeline[std::size_t(m_selectedMoment)].at);
+    if (zoomIn) {
         const qreal from = std::clamp(middle - width / 4, m_sizes.left, m_sizes.right - width / 2);
         return zoomTo(axis.timeAt(from), axis.timeAt(from + width / 2));
     }
-    if (m_before.empty())
-        return zoomOut();
-    std::tie(m_from, m_until) = m_before.back();
-    m_before.pop_back();
-    arrange();
+    if (m_zoomHistory.empty())
+        return resetZoom();
+    std::tie(m_visibleFrom, m_visibleUntil) = m_zoomHistory.back();
+    m_zoomHistory.pop_back();
+    updateLayout();
 }
 
-void StoryLanes::arrange()
+void StoryLanes::updateLayout()
 {
-    const qreal letter = Theme::letter();
+    const qreal fontHeight = Theme::letter();
     m_sizes.font = Theme::font(0.9, QFont::DemiBold);
-    const QFontMetricsF names(Theme::font(0.95, QFont::DemiBold));
+    const QFontMetricsF nameMetrics(Theme::font(0.95, QFont::DemiBold));
     qreal widest = 0;
-    for (const auto& lane : m_picture.lanes())
-        widest = std::max(widest, names.horizontalAdvance(shownLine(lane.name)));
-    constexpr qreal nameShare = 0.24;
-    m_sizes.left = std::min(widest, width() * nameShare) + letter * 4.5;
-    m_sizes.right = std::max(width() - letter * 3, m_sizes.left + letter);
-    m_sizes.top = letter * 2.4;
-    m_sizes.bar = letter * 1.7;
-    m_sizes.mark = letter * 1.35;
-    const bool isLow = window()->height() < letter * 58;
-    m_sizes.pitch = letter * (isLow ? 5.4 : 6.8);
-    m_picture.arrange(m_sizes, m_from, m_until);
+    for (const auto& lane : m_diagram.lanes())
+        widest = std::max(widest, nameMetrics.horizontalAdvance(sanitizeLine(lane.name)));
+    constexpr qreal nameWidthFractionMax = 0.24;
+    m_sizes.left = std::min(widest, width() * nameWidthFractionMax) + fontHeight * 4.5;
+    m_sizes.right = std::max(width() - fontHeight * 3, m_sizes.left + fontHeight);
+    m_sizes.rulerHeight = fontHeight * 2.4;
+    m_sizes.barHeight = fontHeight * 1.7;
+    m_sizes.markSize = fontHeight * 1.35;
+    const bool isShortWindow = window()->height() < fontHeight * 58;
+    m_sizes.lanePitch = fontHeight * (isShortWindow ? 5.4 : 6.8);
+    m_diagram.layOut(m_sizes, m_visibleFrom, m_visibleUntil);
     update();
 }
 
-QSize StoryLanes::sizeHint() const { return {600, int(std::ceil(m_picture.height(m_sizes)))}; }
+QSize StoryLanes::sizeHint() const { return {600, int(std::ceil(m_diagram.height(m_sizes)))}; }
 QSize StoryLanes::minimumSizeHint() const { return {200, sizeHint().height()}; }
 
 void StoryLanes::resizeEvent(QResizeEvent*)
 {
-    const auto before = m_sizes.pitch;
-    arrange();
-    if (m_sizes.pitch != before)
+    const auto previousPitch = m_sizes.lanePitch;
+    updateLayout();
+    if (m_sizes.lanePitch != previousPitch)
         updateGeometry();
 }
 
-const RunMarkPlace* StoryLanes::markAt(const QPointF& position) const
+const PlacedStoryMark* StoryLanes::markAt(const QPointF& position) const
 {
-    const RunMarkPlace* nearest = nullptr;
-    qreal distance = m_sizes.mark;
-    for (const auto& mark : m_picture.marks()) {
-        const qreal away = QLineF(position, mark.at).length();
-        if (away <= distance && isShown(m_story.moments[std::size_t(mark.moment)].isObserved)) {
+    const PlacedStoryMark* nearest = nullptr;
+    qreal distance = m_sizes.markSize;
+    for (const auto& mark : m_diagram.marks()) {
+        const qreal markDistance = QLineF(position, mark.at).length();
+        if (markDistance <= distance && isKindVisible(m_story.timeline[std::size_t(mark.momentIndex)].isObserved)) {
             nearest = &mark;
-            distance = away;
+            distance = markDistance;
         }
     }
     return nearest;
 }
 
 /// Returns the moment's exact time, its description and its offset from the selected mark.
-QString StoryLanes::tipOf(int moment) const
+QString StoryLanes::toolTipOf(int moment) const
 {
-    const auto& one = m_story.moments[std::size_t(moment)];
-    const auto clock = QString::fromStdString(explain::clockWords(one.at));
-    auto text = QStringLiteral("%1  %2: %3").arg(clock, shownLine(one.member), shownText(one.what));
-    if (m_chosen < 0 || m_chosen == moment)
+    const auto& hovered = m_story.timeline[std::size_t(moment)];
+    const auto clock = QString::fromStdString(explain::formatTimeOfDay(hovered.at));
+    auto text =
+        QStringLiteral("%1  %2: %3").arg(clock, sanitizeLine(hovered.member), sanitizeText(hovered.description));
+    if (m_selectedMoment < 0 || m_selectedMoment == moment)
         return text;
-    const auto span = one.at - m_story.moments[std::size_t(m_chosen)].at;
-    const auto words = QString::fromStdString(formatHumanDuration(std::chrono::abs(span)));
+    const auto offset = hovered.at - m_story.timeline[std::size_t(m_selectedMoment)].at;
+    const auto offsetText = QString::fromStdString(formatHumanDuration(std::chrono::abs(offset)));
     return text + u'\n' +
-        (span < Duration{} ? tr("%1 before the selected mark") : tr("%1 after the selected mark")).arg(words);
+        (offset < Duration{} ? tr("%1 before the selected mark") : tr("%1 after the selected mark")).arg(offsetText);
 }
 
 bool StoryLanes::event(QEvent* event)
@@ -174,13 +176,13 @@ bool StoryLanes::event(QEvent* event)
         return QWidget::event(event);
     const auto* help = static_cast<QHelpEvent*>(event);
     if (const auto* mark = markAt(help->pos())) {
-        QToolTip::showText(help->globalPos(), tipOf(mark->moment), this);
+        QToolTip::showText(help->globalPos(), toolTipOf(mark->momentIndex), this);
         return true;
     }
-    for (const auto& bar : m_picture.bars()) {
+    for (const auto& bar : m_diagram.bars()) {
         if (!bar.box.contains(help->pos()))
             continue;
-        QToolTip::showText(help->globalPos(), m_picture.stretches()[std::size_t(bar.stretch)].text, this);
+        QToolTip::showText(help->globalPos(), m_diagram.activities()[std::size_t(bar.activityIndex)].text, this);
         return true;
     }
     QToolTip::hideText();
@@ -191,66 +193,67 @@ void StoryLanes::mousePressEvent(QMouseEvent* event)
 {
     if (event->button() != Qt::LeftButton)
         return QWidget::mousePressEvent(event);
-    m_dragFrom = m_dragTo = event->position().x();
+    m_dragStartX = m_dragEndX = event->position().x();
 }
 
 void StoryLanes::mouseMoveEvent(QMouseEvent* event)
 {
-    if (!m_dragFrom)
+    if (!m_dragStartX)
         return;
-    m_dragTo = event->position().x();
+    m_dragEndX = event->position().x();
     update();
 }
 
 void StoryLanes::mouseReleaseEvent(QMouseEvent* event)
 {
-    if (!m_dragFrom || event->button() != Qt::LeftButton)
+    if (!m_dragStartX || event->button() != Qt::LeftButton)
         return;
-    const qreal from = std::min(*m_dragFrom, m_dragTo), until = std::max(*m_dragFrom, m_dragTo);
-    m_dragFrom.reset();
-    if (until - from > dragMin) {
-        zoomTo(m_picture.axis().timeAt(from), m_picture.axis().timeAt(until));
+    const qreal from = std::min(*m_dragStartX, m_dragEndX), until = std::max(*m_dragStartX, m_dragEndX);
+    m_dragStartX.reset();
+    if (until - from > zoomDragThreshold) {
+        zoomTo(m_diagram.axis().timeAt(from), m_diagram.axis().timeAt(until));
     } else if (const auto* mark = markAt(event->position())) {
-        choose(mark->moment);
-        Q_EMIT chosenChanged(m_chosen);
+        selectMoment(mark->momentIndex);
+        Q_EMIT selectedMomentChanged(m_selectedMoment);
     }
     update();
 }
 
-void StoryLanes::mouseDoubleClickEvent(QMouseEvent*) { zoomOut(); }
+void StoryLanes::mouseDoubleClickEvent(QMouseEvent*) { resetZoom(); }
 
 /// Selects the next or previous mark that isn't filtered out.
-void StoryLanes::step(int by)
+void StoryLanes::moveSelection(int direction)
 {
-    for (int i = m_chosen < 0 && by < 0 ? int(m_story.moments.size()) - 1 : m_chosen + by;
-         i >= 0 && i < int(m_story.moments.size()); i += by) {
-        if (!isShown(m_story.moments[std::size_t(i)].isObserved))
+    for (int i = m_selectedMoment < 0 && direction < 0 ? int(m_story.timeline.size()) - 1
+                                                       : m_selectedMoment + direction;
+         i >= 0 && i < int(m_story.timeline.size()); i += direction) {
+        if (!isKindVisible(m_story.timeline[std::size_t(i)].isObserved))
             continue;
-        choose(i);
-        return Q_EMIT chosenChanged(i);
+        selectMoment(i);
+        return Q_EMIT selectedMomentChanged(i);
     }
 }
 
 void StoryLanes::keyPressEvent(QKeyEvent* event)
 {
     if (event->matches(QKeySequence::Copy))
-        return Q_EMIT copyWanted();
+        return Q_EMIT copyRequested();
     switch (event->key()) {
     case Qt::Key_Left:
-        return step(-1);
+        return moveSelection(-1);
     case Qt::Key_Right:
-        return step(1);
+        return moveSelection(1);
     case Qt::Key_Home:
-        m_chosen = -1;
-        return step(1);
+        m_selectedMoment = -1;
+        return moveSelection(1);
     case Qt::Key_End:
-        m_chosen = -1;
-        return step(-1);
+        m_selectedMoment = -1;
+        return moveSelection(-1);
     case Qt::Key_Plus:
     case Qt::Key_Equal:
-        return zoomAround(true);
+        return zoomOneStep(true);
     case Qt::Key_Minus:
-        return zoomAround(false);
+        return zoomOneStep(false);
     default:
         QWidget::keyPressEvent(event);
     }

@@ -22,24 +22,24 @@ public:
     explicit StoryLanes(QWidget* parent = nullptr);
 
     /// Displays `story`. `members` get a lane even if they did nothing.
-    void show(const explain::Story& story, const std::vector<std::string>& members);
+    void setStory(const explain::NotificationStory& story, const std::vector<std::string>& members);
     /// Selects the moment with this index; -1 clears the selection.
-    void choose(int moment);
-    int chosen() const { return m_chosen; }
+    void selectMoment(int moment);
+    int selectedMoment() const { return m_selectedMoment; }
     /// Shows or hides the directly observed elements and the concluded (inferred) ones.
-    void setShown(bool observed, bool concluded);
+    void setVisibleKinds(bool observed, bool concluded);
     /// Zooms to a time range. Does nothing if it contains fewer than two anchors.
     void zoomTo(Time from, Time until);
-    void zoomOut();
-    bool isZoomed() const { return m_from > m_first || m_until < m_last; }
+    void resetZoom();
+    bool isZoomed() const { return m_visibleFrom > m_storyStart || m_visibleUntil < m_storyEnd; }
 
-    const StoryPicture& picture() const { return m_picture; }
+    const StoryDiagram& diagram() const { return m_diagram; }
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void chosenChanged(int moment); ///< Emitted only for selections made by mouse or keyboard.
-    void copyWanted();
+    void selectedMomentChanged(int moment); ///< Emitted only for selections made by mouse or keyboard.
+    void copyRequested();
 
 protected:
     bool event(QEvent* event) override;
@@ -52,31 +52,31 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void arrange();
-    void step(int by);
-    void zoomAround(bool closer);
-    const RunMarkPlace* markAt(const QPointF& position) const;
-    QString tipOf(int moment) const;
-    bool isShown(bool isObserved) const { return isObserved ? m_showsObserved : m_showsConcluded; }
+    void updateLayout();
+    void moveSelection(int direction);
+    void zoomOneStep(bool zoomIn);
+    const PlacedStoryMark* markAt(const QPointF& position) const;
+    QString toolTipOf(int moment) const;
+    bool isKindVisible(bool isObserved) const { return isObserved ? m_showsObserved : m_showsConcluded; }
 
-    void paintGround(QPainter& painter) const;
+    void paintGrid(QPainter& painter) const;
     void paintNames(QPainter& painter) const;
     void paintBar(QPainter& painter, const StoryBar& bar) const;
-    void paintWays(QPainter& painter) const;
-    void paintMark(QPainter& painter, const RunMarkPlace& mark) const;
-    void paintLate(QPainter& painter) const;
+    void paintMessagePaths(QPainter& painter) const;
+    void paintMark(QPainter& painter, const PlacedStoryMark& mark) const;
+    void paintLateEntryArrow(QPainter& painter) const;
     void paintLabels(QPainter& painter) const;
 
-    explain::Story m_story;
-    StoryPicture m_picture;
-    StorySizes m_sizes;
-    Time m_first = zeroTime, m_last = zeroTime;
-    std::vector<std::pair<Time, Time>> m_before; ///< Earlier time ranges, restored when zooming out.
-    Time m_from = zeroTime, m_until = zeroTime;
-    int m_chosen = -1;
+    explain::NotificationStory m_story;
+    StoryDiagram m_diagram;
+    StoryDiagramSizes m_sizes;
+    Time m_storyStart = zeroTime, m_storyEnd = zeroTime;
+    std::vector<std::pair<Time, Time>> m_zoomHistory; ///< Earlier time ranges, restored when zooming out.
+    Time m_visibleFrom = zeroTime, m_visibleUntil = zeroTime;
+    int m_selectedMoment = -1;
     bool m_showsObserved = true, m_showsConcluded = true;
-    std::optional<qreal> m_dragFrom;
-    qreal m_dragTo = 0;
+    std::optional<qreal> m_dragStartX;
+    qreal m_dragEndX = 0;
 };
 
 } // namespace halab::app

@@ -36,75 +36,76 @@ namespace halab::app {
 
 namespace {
 
-using explain::Account;
-using explain::Explanation;
-using explain::Story;
+using explain::DiagnosisReport;
+using explain::NotificationExplanation;
+using explain::NotificationStory;
 
 constexpr std::size_t groupsMax = 500; ///< Limit of the group selector. Stories that need an explanation come first.
-constexpr std::size_t troublesShownMax = 20;
+constexpr std::size_t problemsShownMax = 20;
 
-QString wordsOf(const std::string& text) { return QString::fromStdString(text); }
+QString asQString(const std::string& text) { return QString::fromStdString(text); }
 
 /// Returns a label such as `{job="app"} → team`.
-QString groupName(const Story& story)
+QString groupName(const NotificationStory& story)
 {
-    const auto labels = shownLine(explain::readGroupKey(story.target.group).labels);
+    const auto labels = sanitizeLine(explain::parseGroupKey(story.target.group).labels);
     const auto group = labels.isEmpty() ? StoryPage::tr("a group without a name") : labels;
     return story.target.receiver.empty() ? group
-                                         : QStringLiteral("%1 → %2").arg(group, shownLine(story.target.receiver));
+                                         : QStringLiteral("%1 → %2").arg(group, sanitizeLine(story.target.receiver));
 }
 
-QString titleOf(const Story& story)
+QString storyTitle(const NotificationStory& story)
 {
-    const auto count = story.messages.size();
+    const auto count = story.notifications.size();
     if (count == 0)
-        return story.uncertain > 0 ? StoryPage::tr("Did a notification come?")
-                                   : StoryPage::tr("Why did no notification come?");
+        return story.possibleDeliveries > 0 ? StoryPage::tr("Did a notification come?")
+                                            : StoryPage::tr("Why did no notification come?");
     if (count == 1)
-        return story.uncertain > 0 ? StoryPage::tr("Did one notification come, or more?")
-                                   : StoryPage::tr("One notification came");
+        return story.possibleDeliveries > 0 ? StoryPage::tr("Did one notification come, or more?")
+                                            : StoryPage::tr("One notification came");
     return count == 2 ? StoryPage::tr("Why did two notifications come?")
                       : StoryPage::tr("Why did %1 notifications come?").arg(count);
 }
 
 /// Returns the entry for `explanation` in the notification selector.
-QString choiceOf(const Story& story, const Explanation& explanation)
+QString explanationLabel(const NotificationStory& story, const NotificationExplanation& explanation)
 {
-    const auto& messages = story.messages;
+    const auto& messages = story.notifications;
     if (messages.empty())
-        return story.uncertain > 0 ? StoryPage::tr("none accepted") : StoryPage::tr("none sent");
-    if (explanation.about.size() < 2)
-        return explanation.cause == "two-alerts" ? wordsOf(explain::countWords(2, "alert"))
+        return story.possibleDeliveries > 0 ? StoryPage::tr("none accepted") : StoryPage::tr("none sent");
+    if (explanation.notifications.size() < 2)
+        return explanation.cause == "two-alerts" ? asQString(explain::formatCount(2, "alert"))
                                                  : StoryPage::tr("failed attempts");
-    const auto at = explanation.about.back().message->cameAt();
-    const auto later = wordsOf(formatHumanDuration(at - explanation.about.front().message->cameAt()));
-    if (explanation.message == 0) // the preceding notification belongs to another story
-        return StoryPage::tr("2, %1 apart").arg(later);
+    const auto at = explanation.notifications.back().notification->deliveryTime();
+    const auto delayText =
+        asQString(formatHumanDuration(at - explanation.notifications.front().notification->deliveryTime()));
+    if (explanation.notificationIndex == 0) // the preceding notification belongs to another story
+        return StoryPage::tr("2, %1 apart").arg(delayText);
     const auto text = StoryPage::tr("%1, %2 later, %3")
-                          .arg(wordsOf(explain::ordinalWords(explanation.message + 1)), later,
-                              wordsOf(explain::clockWords(at).substr(0, 8)));
-    if (const auto kind = messages[explanation.message].kind; kind && explain::isUnwanted(*kind))
-        return QStringLiteral("%1 (%2)").arg(text, wordsOf(explain::wordOf(*kind)));
-    return explanation.ruling.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
+                          .arg(asQString(explain::formatOrdinal(explanation.notificationIndex + 1)), delayText,
+                              asQString(explain::formatTimeOfDay(at).substr(0, 8)));
+    if (const auto kind = messages[explanation.notificationIndex].kind; kind && explain::isUnwanted(*kind))
+        return QStringLiteral("%1 (%2)").arg(text, asQString(explain::notificationKindText(*kind)));
+    return explanation.diagnosis.isExpected ? text : StoryPage::tr("%1 (unexpected)").arg(text);
 }
 
 /// Builds the text for a story that needs no diagnosis because only one notification is known.
-Explanation toldOnce(const Story& story)
+NotificationExplanation singleNotificationExplanation(const NotificationStory& story)
 {
-    Explanation out;
-    if (story.messages.empty())
+    NotificationExplanation out;
+    if (story.notifications.empty())
         return out;
-    const auto& message = story.messages.back();
+    const auto& message = story.notifications.back();
     const bool isNamed = !message.member.empty();
-    out.ruling.answer = filled(message.isOnlyKept ? (isNamed ? Words::tr("%3 sent the last notification to %1 at %2.")
-                                                             : Words::tr("%1 received the last notification at %2."))
-                                                  : (isNamed ? Words::tr("%3 sent one notification to %1, at %2.")
-                                                             : Words::tr("%1 received one notification, at %2.")),
-        {story.target.receiver, explain::clockWords(message.at).substr(0, 8), message.member});
-    out.ruling.because = message.isOnlyKept
-        ? Words::tr(
-              "A notification log keeps only the last notification of each group. To see more, add the log files.")
-        : Words::tr("There was no second notification.");
+    out.diagnosis.summary =
+        formatText(message.isFromSnapshotOnly ? (isNamed ? I18n::tr("%3 sent the last notification to %1 at %2.")
+                                                         : I18n::tr("%1 received the last notification at %2."))
+                                              : (isNamed ? I18n::tr("%3 sent one notification to %1, at %2.")
+                                                         : I18n::tr("%1 received one notification, at %2.")),
+            {story.target.receiver, explain::formatTimeOfDay(message.at).substr(0, 8), message.member});
+    out.diagnosis.details = message.isFromSnapshotOnly
+        ? I18n::tr("A notification log keeps only the last notification of each group. To see more, add the log files.")
+        : I18n::tr("There was no second notification.");
     return out;
 }
 
@@ -113,7 +114,7 @@ QString commonFolder(const std::vector<std::string>& files)
 {
     QString out;
     for (const auto& file : files) {
-        const auto folder = shownLine(file).section(u'/', 0, -2) + u'/';
+        const auto folder = sanitizeLine(file).section(u'/', 0, -2) + u'/';
         if (&file == &files.front())
             out = folder;
         while (!folder.startsWith(out) && !out.isEmpty())
@@ -124,112 +125,113 @@ QString commonFolder(const std::vector<std::string>& files)
 
 } // namespace
 
-void StoryPage::chooseFiles(bool more)
+void StoryPage::chooseFiles(bool append)
 {
     app::chooseFiles(window(),
         {.title = tr("Choose the logs of your Alertmanagers, or their nflog and silences files")},
-        [this, more](const QStringList& files) {
-            readFiles(more ? m_paths + files : files);
+        [this, append](const QStringList& files) {
+            readFiles(append ? m_paths + files : files);
             Q_EMIT filesChosen();
         });
 }
 
 void StoryPage::readFiles(const QStringList& paths)
 {
-    auto wanted = paths;
-    wanted.removeDuplicates();
+    auto uniquePaths = paths;
+    uniquePaths.removeDuplicates();
     std::vector<std::string> names;
-    for (const auto& path : wanted)
+    for (const auto& path : uniquePaths)
         names.push_back(path.toStdString());
-    say(tr("Reading the files of your Alertmanagers…"), true);
+    showPlaceholder(tr("Reading the files of your Alertmanagers…"), true);
     m_isReading = true;
     // A day of logs takes seconds to read. `machine` provides the disk, and is passed back to be destroyed on this
     // thread.
-    workAside([this, alive = std::weak_ptr(m_alive), generation = ++m_generation, wanted, names,
-                  machine = std::shared_ptr<MachineHost>(makeMachineHost())]() mutable {
-        auto record = explain::readFiles(machine->host().disk(), names);
-        auto account = std::make_shared<Account>();
-        auto error = record ? QString() : wordsOf(record.error().toString());
-        if (record)
-            *account = explain::explain(std::move(*record));
+    runAsync([this, alive = std::weak_ptr(m_lifetimeToken), generation = ++m_generation, uniquePaths, names,
+                 machine = std::shared_ptr<MachineHost>(makeMachineHost())]() mutable {
+        auto history = explain::readFiles(machine->host().disk(), names);
+        auto report = std::make_shared<DiagnosisReport>();
+        auto error = history ? QString() : asQString(history.error().toString());
+        if (history)
+            *report = explain::explain(std::move(*history));
         callLater(QCoreApplication::instance(),
-            [this, alive, generation, wanted, error, account, machine = std::move(machine)]() mutable {
+            [this, alive, generation, uniquePaths, error, report, machine = std::move(machine)]() mutable {
                 machine.reset();
                 if (alive.expired() || m_generation != generation)
                     return;
                 m_isReading = false;
                 if (!error.isEmpty())
-                    return refuse(error);
-                m_paths = wanted;
-                m_isLive = false;
-                take(std::move(*account));
+                    return showReadError(error);
+                m_paths = uniquePaths;
+                m_isFromLab = false;
+                setReport(std::move(*report));
             });
     });
 }
 
 /// Any previously loaded report stays visible.
-void StoryPage::refuse(const QString& error)
+void StoryPage::showReadError(const QString& error)
 {
-    if (m_account.stories.empty()) {
-        m_isLive = false;
-        return say(shownText(error), false);
+    if (m_report.stories.empty()) {
+        m_isFromLab = false;
+        return showPlaceholder(sanitizeText(error), false);
     }
     m_stack->setCurrentWidget(m_scroll);
-    arrange();
-    tell(this, shownText(error));
+    updateLayout();
+    showMessageBox(this, sanitizeText(error));
 }
 
 void StoryPage::readEvents(std::vector<Event> events)
 {
     ++m_generation;
     m_isReading = false;
-    m_isLive = true;
+    m_isFromLab = true;
     m_paths.clear();
-    take(explain::explainTrace(events));
+    setReport(explain::explainTrace(events));
 }
 
-void StoryPage::take(Account account)
+void StoryPage::setReport(DiagnosisReport report)
 {
-    m_shown = {};
-    m_account = std::move(account);
+    m_shownStory = {};
+    m_report = std::move(report);
     QStringList names;
-    const auto folder = commonFolder(m_account.files);
-    for (const auto& file : m_account.files)
-        names << shownLine(file).mid(folder.size());
-    m_files->setText(m_isLive ? tr("events of the nodes in this lab") : names.join(QStringLiteral(", ")));
-    m_addFile->setVisible(!m_isLive);
-    m_promise->setText(m_isLive ? tr("The lab is paused while this page is open")
-                                : tr("Your files are only read, and nothing is sent anywhere"));
+    const auto folder = commonFolder(m_report.files);
+    for (const auto& file : m_report.files)
+        names << sanitizeLine(file).mid(folder.size());
+    m_fileNamesLabel->setText(m_isFromLab ? tr("events of the nodes in this lab") : names.join(QStringLiteral(", ")));
+    m_addFile->setVisible(!m_isFromLab);
+    m_statusNoteLabel->setText(m_isFromLab ? tr("The lab is paused while this page is open")
+                                           : tr("Your files are only read, and nothing is sent anywhere"));
     fillGroups();
-    if (m_account.stories.empty() && !m_account.troubles.empty()) {
+    if (m_report.stories.empty() && !m_report.problems.empty()) {
         QStringList lines;
-        for (const auto& line : explain::writeTroubles(m_account))
-            lines << shownLine(line);
-        return say(lines.join(u'\n').trimmed(), false);
+        for (const auto& line : explain::writeProblems(m_report))
+            lines << sanitizeLine(line);
+        return showPlaceholder(lines.join(u'\n').trimmed(), false);
     }
-    if (m_account.stories.empty())
-        return say(m_isLive ? tr("No Alertmanager has flushed a group of alerts yet. After the first flush, you can "
-                                 "see here what happened.")
-                            : tr("These files contain no notification and no flush of a group of alerts."),
+    if (m_report.stories.empty())
+        return showPlaceholder(m_isFromLab
+                ? tr("No Alertmanager has flushed a group of alerts yet. After the first flush, you can "
+                     "see here what happened.")
+                : tr("These files contain no notification and no flush of a group of alerts."),
             false);
     // Move the focus to the diagram only if the user was waiting on this page, not typing elsewhere.
     const auto* focus = QApplication::focusWidget();
-    const bool hasWaited = isVisible() && m_stack->currentWidget() != m_scroll && (!focus || isAncestorOf(focus));
+    const bool shouldTakeFocus = isVisible() && m_stack->currentWidget() != m_scroll && (!focus || isAncestorOf(focus));
     m_stack->setCurrentWidget(m_scroll);
     showStory();
-    if (hasWaited)
+    if (shouldTakeFocus)
         focusFirst();
 }
 
 void StoryPage::fillGroups()
 {
-    const QSignalBlocker quiet(m_groups);
-    m_groups->clear();
-    for (const auto& story : m_account.stories) {
-        if (std::size_t(m_groups->count()) == groupsMax)
+    const QSignalBlocker blocker(m_groupSelector);
+    m_groupSelector->clear();
+    for (const auto& story : m_report.stories) {
+        if (std::size_t(m_groupSelector->count()) == groupsMax)
             break;
-        m_groups->addItem(groupName(story));
-        m_groups->setItemData(m_groups->count() - 1, titleOf(story), Qt::ToolTipRole);
+        m_groupSelector->addItem(groupName(story));
+        m_groupSelector->setItemData(m_groupSelector->count() - 1, storyTitle(story), Qt::ToolTipRole);
     }
 }
 
@@ -238,116 +240,120 @@ void StoryPage::showStoryOf(const QString& group, const QString& receiver, const
     const auto key = group.toStdString();
     const auto at = parseRfc3339(received.toStdString());
     // Each integration of a receiver has its own story. Pick the one that contains the notification.
-    const auto distance = [&](const Story& story) {
+    const auto distance = [&](const NotificationStory& story) {
         auto out = Duration::max();
-        if (shownLine(story.target.receiver) != receiver)
+        if (sanitizeLine(story.target.receiver) != receiver)
             return out;
-        for (const auto& message : story.messages)
+        for (const auto& message : story.notifications)
             if (message.group == key)
                 out = std::min(out, at ? std::chrono::abs(message.at - at->instant) : Duration{});
         return out;
     };
-    const auto& stories = m_account.stories;
+    const auto& stories = m_report.stories;
     const auto found = std::ranges::min_element(stories, {}, distance);
-    if (found == stories.end() || distance(*found) == Duration::max() || found - stories.begin() >= m_groups->count())
+    if (found == stories.end() || distance(*found) == Duration::max() ||
+        found - stories.begin() >= m_groupSelector->count())
         return;
-    m_groups->setCurrentIndex(int(found - stories.begin()));
-    if (const auto answer = at ? found->answerAbout(at->instant) : std::nullopt)
-        m_messages->setCurrentIndex(int(*answer));
+    m_groupSelector->setCurrentIndex(int(found - stories.begin()));
+    if (const auto answer = at ? found->findExplanationAt(at->instant) : std::nullopt)
+        m_notificationSelector->setCurrentIndex(int(*answer));
 }
 
-const Story* StoryPage::story() const
+const NotificationStory* StoryPage::selectedStory() const
 {
-    const int index = m_groups->currentIndex();
-    return index < 0 || index >= int(m_account.stories.size()) ? nullptr : &m_account.stories[std::size_t(index)];
+    const int index = m_groupSelector->currentIndex();
+    return index < 0 || index >= int(m_report.stories.size()) ? nullptr : &m_report.stories[std::size_t(index)];
 }
 
 void StoryPage::showStory()
 {
-    const auto* one = story();
-    if (!one)
+    const auto* current = selectedStory();
+    if (!current)
         return;
-    m_title->setText(titleOf(*one));
+    m_title->setText(storyTitle(*current));
     {
-        const QSignalBlocker quiet(m_messages);
-        m_messages->clear();
+        const QSignalBlocker blocker(m_notificationSelector);
+        m_notificationSelector->clear();
         int first = -1;
-        for (std::size_t i = 0; i < one->explanations.size(); ++i) {
-            m_messages->addItem(choiceOf(*one, one->explanations[i]));
-            if (first < 0 && !one->explanations[i].ruling.isExpected)
+        for (std::size_t i = 0; i < current->explanations.size(); ++i) {
+            m_notificationSelector->addItem(explanationLabel(*current, current->explanations[i]));
+            if (first < 0 && !current->explanations[i].diagnosis.isExpected)
                 first = int(i);
         }
-        m_messages->setCurrentIndex(std::max(first, m_messages->count() > 0 ? 0 : -1));
+        m_notificationSelector->setCurrentIndex(std::max(first, m_notificationSelector->count() > 0 ? 0 : -1));
     }
-    m_messages->setEnabled(m_messages->count() > 1);
+    m_notificationSelector->setEnabled(m_notificationSelector->count() > 1);
     showExplanation();
 }
 
 void StoryPage::showMoments()
 {
-    const auto& moments = m_shown.moments;
+    const auto& moments = m_shownStory.timeline;
     std::vector<std::string> members;
-    for (const auto& [name, member] : m_account.members)
+    for (const auto& [name, member] : m_report.members)
         if (member.hasLog)
             members.push_back(name);
-    m_lanes->show(m_shown, members);
-    m_moments->show(moments, commonFolder(m_account.files));
-    m_about->setText(tr("%1, %2").arg(wordsOf(explain::countWords(m_shown.others.size() + 1, "group")),
-        wordsOf(explain::countWords(members.size(), "Alertmanager"))));
+    m_lanes->setStory(m_shownStory, members);
+    m_momentTable->setMoments(moments, commonFolder(m_report.files));
+    m_scopeLabel->setText(
+        tr("%1, %2").arg(asQString(explain::formatCount(m_shownStory.relatedGroups.size() + 1, "group")),
+            asQString(explain::formatCount(members.size(), "Alertmanager"))));
     m_date->setText(moments.empty()
             ? QString()
-            : tr("%1, UTC").arg(wordsOf(explain::dateWords(moments.front().at))) + clocksTold());
-    const auto observed = std::ranges::count(moments, true, &explain::Moment::isObserved);
+            : tr("%1, UTC").arg(asQString(explain::formatLongDate(moments.front().at))) + logCaveatsText());
+    const auto observed = std::ranges::count(moments, true, &explain::StoryTimelineEntry::isObserved);
     const auto concluded = int(moments.size()) - int(observed);
-    m_counts->setText(m_isLive ? wordsOf(explain::countWords(std::size_t(observed), "event"))
-                               : tr("%1, %2").arg(wordsOf(explain::countWords(std::size_t(observed), "log line")),
-                                     wordsOf(explain::countWords(std::size_t(concluded), "conclusion"))));
-    for (auto* chip : {m_observed, m_concluded})
-        chip->setVisible(concluded > 0 || !m_isLive);
-    showKinds();
+    m_momentCountsLabel->setText(m_isFromLab
+            ? asQString(explain::formatCount(std::size_t(observed), "event"))
+            : tr("%1, %2").arg(asQString(explain::formatCount(std::size_t(observed), "log line")),
+                  asQString(explain::formatCount(std::size_t(concluded), "conclusion"))));
+    for (auto* chip : {m_observedToggle, m_concludedToggle})
+        chip->setVisible(concluded > 0 || !m_isFromLab);
+    applyKindFilter();
     // Preselect the notification log check, on which the answer is based.
-    const auto looked = std::ranges::find(moments, explain::What::Looked, &explain::Moment::kind);
-    const int chosen = looked == moments.end() ? -1 : int(looked - moments.begin());
-    m_moments->choose(chosen);
-    showMoment(chosen);
+    const auto logCheck =
+        std::ranges::find(moments, explain::HistoryEventKind::NflogChecked, &explain::StoryTimelineEntry::kind);
+    const int selected = logCheck == moments.end() ? -1 : int(logCheck - moments.begin());
+    m_momentTable->selectMoment(selected);
+    showMoment(selected);
 }
 
 /// Returns notes about corrected clock skew and about log lines that don't name their Alertmanager.
-QString StoryPage::clocksTold() const
+QString StoryPage::logCaveatsText() const
 {
     QString out;
-    for (const auto& [name, member] : m_account.members)
-        if (member.ahead != Duration{})
-            out += (member.ahead > Duration{} ? tr("; the clock of %1 was %2 ahead")
-                                              : tr("; the clock of %1 was %2 behind"))
-                       .arg(shownLine(name), wordsOf(formatHumanDuration(std::chrono::abs(member.ahead))));
-    if (std::ranges::any_of(m_account.members, [](const auto& member) { return member.second.isToldApart; }))
+    for (const auto& [name, member] : m_report.members)
+        if (member.clockOffset != Duration{})
+            out += (member.clockOffset > Duration{} ? tr("; the clock of %1 was %2 ahead")
+                                                    : tr("; the clock of %1 was %2 behind"))
+                       .arg(sanitizeLine(name), asQString(formatHumanDuration(std::chrono::abs(member.clockOffset))));
+    if (std::ranges::any_of(m_report.members, [](const auto& member) { return member.second.isFromInterleavedLog; }))
         out += tr("; the log lines have no names, so the first Alertmanager is the one that notified first");
     return out;
 }
 
 void StoryPage::showExplanation()
 {
-    const auto* one = story();
-    if (!one)
+    const auto* current = selectedStory();
+    if (!current)
         return;
-    const int index = m_messages->currentIndex();
-    m_shown = index < 0 ? *one : m_account.closeUp(*one, std::size_t(index));
+    const int index = m_notificationSelector->currentIndex();
+    m_shownStory = index < 0 ? *current : m_report.focusOnExplanation(*current, std::size_t(index));
     showMoments();
-    const auto told = index < 0 ? toldOnce(*one) : m_shown.explanations.front();
-    const auto& ruling = told.ruling;
-    m_answer->setText(shownText(ruling.answer));
-    m_because->setText(shownText(ruling.because));
-    m_because->setVisible(!ruling.because.empty());
+    const auto explanation = index < 0 ? singleNotificationExplanation(*current) : m_shownStory.explanations.front();
+    const auto& diagnosis = explanation.diagnosis;
+    m_answer->setText(sanitizeText(diagnosis.summary));
+    m_reasonLabel->setText(sanitizeText(diagnosis.details));
+    m_reasonLabel->setVisible(!diagnosis.details.empty());
     m_lanes->setAccessibleDescription(tr("%1 The table below shows the same data.").arg(m_answer->text()));
-    const auto rows = [](const std::vector<std::string>& texts, CardRow::Mark mark) {
+    const auto makeRows = [](const std::vector<std::string>& texts, CardRow::Mark mark) {
         QList<CardRow> out;
         for (const auto& text : texts)
-            out << CardRow{.mark = mark, .text = shownText(text), .right = {}};
+            out << CardRow{.mark = mark, .text = sanitizeText(text), .right = {}};
         return out;
     };
-    const auto side = [&](int at, const QString& title, const QString& text, const QList<CardRow>& cardRows,
-                          const QList<CardAction>& actions = {}) {
+    const auto showSideCard = [&](int cardIndex, const QString& title, const QString& text,
+                                  const QList<CardRow>& cardRows, const QList<CardAction>& actions = {}) {
         const Card card{.key = title,
             .title = title,
             .titleIsCode = false,
@@ -358,110 +364,112 @@ void StoryPage::showExplanation()
             .code = {},
             .note = {},
             .actions = actions};
-        m_side[at]->show(card);
-        m_side[at]->setVisible(!text.isEmpty() || !cardRows.isEmpty());
+        m_sideCards[cardIndex]->show(card);
+        m_sideCards[cardIndex]->setVisible(!text.isEmpty() || !cardRows.isEmpty());
     };
-    QList<CardAction> plays;
-    if (ruling.replay) {
-        const auto better = tr("Replay with %1").arg(wordsOf(formatHumanDuration(ruling.replay->better)));
+    QList<CardAction> replayActions;
+    if (diagnosis.reproduction) {
+        const auto better =
+            tr("Replay with %1").arg(asQString(formatHumanDuration(diagnosis.reproduction->sufficientPeerTimeout)));
         const auto again = tr("Replay unchanged");
-        plays = {{.id = QStringLiteral("playBetter"), .label = better, .accessibleName = better},
+        replayActions = {{.id = QStringLiteral("playBetter"), .label = better, .accessibleName = better},
             {.id = QStringLiteral("playAgain"), .label = again, .accessibleName = again}};
     }
-    side(0, tr("How to prevent this"), shownText(ruling.advice), {}, plays);
-    side(1, tr("Ruled out"), {}, rows(told.excluded, CardRow::Mark::Done));
-    side(2, tr("Not known"), {}, rows(told.missing, CardRow::Mark::Todo));
+    showSideCard(0, tr("How to prevent this"), sanitizeText(diagnosis.advice), {}, replayActions);
+    showSideCard(1, tr("Ruled out"), {}, makeRows(explanation.ruledOut, CardRow::Mark::Done));
+    showSideCard(2, tr("Not known"), {}, makeRows(explanation.unknowns, CardRow::Mark::Todo));
     std::vector<std::string> problems;
-    for (const auto& trouble : m_account.troubles)
-        if (problems.size() < troublesShownMax)
-            problems.push_back(trouble.answer + " " + trouble.advice);
-    if (const auto more = m_account.troubles.size() - problems.size(); more > 0)
-        problems.push_back(
-            wordsHere(QString::fromStdString(
-                          filled(Words::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
-                              {std::to_string(more)})))
-                .toStdString());
-    side(3, tr("Also in these logs"), {}, rows(problems, CardRow::Mark::Stop));
-    m_side.front()->parentWidget()->setHidden(std::ranges::all_of(m_side, &QWidget::isHidden));
-    arrange();
+    for (const auto& problem : m_report.problems)
+        if (problems.size() < problemsShownMax)
+            problems.push_back(problem.summary + " " + problem.advice);
+    if (const auto omittedCount = m_report.problems.size() - problems.size(); omittedCount > 0)
+        problems.push_back(adaptTextForPlatform(
+            QString::fromStdString(
+                formatText(I18n::tr("%1 more problems are not shown. `halab explain --format=json` lists all."),
+                    {std::to_string(omittedCount)})))
+                               .toStdString());
+    showSideCard(3, tr("Also in these logs"), {}, makeRows(problems, CardRow::Mark::Stop));
+    m_sideCards.front()->parentWidget()->setHidden(std::ranges::all_of(m_sideCards, &QWidget::isHidden));
+    updateLayout();
 }
 
-void StoryPage::play(const QString& how)
+void StoryPage::requestReplay(const QString& actionId)
 {
-    const auto* one = story();
-    const int index = m_messages->currentIndex();
-    if (!one || index < 0 || !one->explanations[std::size_t(index)].ruling.replay)
+    const auto* current = selectedStory();
+    const int index = m_notificationSelector->currentIndex();
+    if (!current || index < 0 || !current->explanations[std::size_t(index)].diagnosis.reproduction)
         return;
-    const auto& replay = *one->explanations[std::size_t(index)].ruling.replay;
-    deploy::PlayedMessage message{.members = replay.members,
-        .turn = how == u"playBetter" ? replay.better : replay.turn,
-        .answer = replay.answer,
-        .receiver = one->target.receiver,
-        .groupedBy = {}};
-    auto labels = explain::readGroupKey(one->target.group).values;
+    const auto& replay = *current->explanations[std::size_t(index)].diagnosis.reproduction;
+    deploy::NotificationReplaySpec message{.alertmanagerCount = replay.memberCount,
+        .peerTimeout = actionId == u"playBetter" ? replay.sufficientPeerTimeout : replay.peerTimeout,
+        .receiverDelay = replay.responseTime,
+        .receiver = current->target.receiver,
+        .groupBy = {}};
+    auto labels = explain::parseGroupKey(current->target.group).values;
     for (const auto& [name, value] : labels)
-        message.groupedBy.push_back(name);
-    labels.try_emplace("alertname", replay.alert.empty() ? "PlayedAgain" : replay.alert);
-    Q_EMIT playWanted(message, labels);
+        message.groupBy.push_back(name);
+    labels.try_emplace("alertname", replay.alertName.empty() ? "PlayedAgain" : replay.alertName);
+    Q_EMIT replayRequested(message, labels);
 }
 
 void StoryPage::showMoment(int moment)
 {
-    const auto& moments = m_shown.moments;
-    m_lanes->choose(moment);
+    const auto& moments = m_shownStory.timeline;
+    m_lanes->selectMoment(moment);
     if (moment < 0 || moment >= int(moments.size())) {
-        m_line->setText(m_isLive ? tr("Double-click a row to see that moment in the lab.")
-                                 : tr("Select a row or a mark to see its log line."));
+        m_logLineLabel->setText(m_isFromLab ? tr("Double-click a row to see that moment in the lab.")
+                                            : tr("Select a row or a mark to see its log line."));
         return;
     }
     const auto& source = moments[std::size_t(moment)].source;
-    if (source.event != 0 || m_isLive)
-        m_line->setText(tr("Press Enter or double-click to see this moment in the lab."));
+    if (source.traceEventId != 0 || m_isFromLab)
+        m_logLineLabel->setText(tr("Press Enter or double-click to see this moment in the lab."));
     else
-        m_line->setText(source.line > 0 ? breakable(lineOf(source))
-                                        : tr("Concluded: %1").arg(shownText(moments[std::size_t(moment)].how)));
+        m_logLineLabel->setText(source.line > 0
+                ? addBreakHints(readLogLine(source))
+                : tr("Concluded: %1").arg(sanitizeText(moments[std::size_t(moment)].evidence)));
 }
 
 /// Returns the original log line, or an error message if the file can no longer be read.
-QString StoryPage::lineOf(const explain::Source& source) const
+QString StoryPage::readLogLine(const explain::HistoryEventSource& source) const
 {
-    constexpr std::size_t shownMax = 1500;
+    constexpr std::size_t bytesMax = 1500;
     if (!source.text.empty())
-        return shownText(source.text);
+        return sanitizeText(source.text);
     const auto machine = makeMachineHost();
-    const auto bytes = machine->host().disk().readRange(source.file, source.offset, shownMax);
+    const auto bytes = machine->host().disk().readRange(source.file, source.offset, bytesMax);
     if (!bytes)
-        return wordsHere(shownText(bytes.error().toString()));
+        return adaptTextForPlatform(sanitizeText(bytes.error().toString()));
     const auto end = bytes->find('\n');
-    const bool isCut = end == std::string::npos && bytes->size() == shownMax;
-    return shownText(bytes->substr(0, end)) + (isCut ? QStringLiteral("…") : QString());
+    const bool isTruncated = end == std::string::npos && bytes->size() == bytesMax;
+    return sanitizeText(bytes->substr(0, end)) + (isTruncated ? QStringLiteral("…") : QString());
 }
 
-void StoryPage::openMoment(int moment)
+void StoryPage::openMomentInLab(int moment)
 {
-    const auto& moments = m_shown.moments;
+    const auto& moments = m_shownStory.timeline;
     if (moment >= int(moments.size()))
         return;
     // A concluded moment has no event of its own, so use the nearest earlier one.
-    while (moment >= 0 && moments[std::size_t(moment)].source.event == 0)
+    while (moment >= 0 && moments[std::size_t(moment)].source.traceEventId == 0)
         --moment;
     if (moment >= 0)
-        Q_EMIT eventWanted(moments[std::size_t(moment)].source.event);
+        Q_EMIT eventRequested(moments[std::size_t(moment)].source.traceEventId);
 }
 
-void StoryPage::showKinds()
+void StoryPage::applyKindFilter()
 {
-    const bool observed = m_observed->isChecked(), concluded = m_concluded->isChecked();
-    m_lanes->setShown(observed, concluded);
-    m_moments->setShown(observed, concluded);
+    const bool observed = m_observedToggle->isChecked(), concluded = m_concludedToggle->isChecked();
+    m_lanes->setVisibleKinds(observed, concluded);
+    m_momentTable->setVisibleKinds(observed, concluded);
 }
 
 QString StoryPage::text() const
 {
     QString out;
-    if (story())
-        for (const auto& line : explain::writeText(m_account, m_shown))
-            out += shownText(line) + u'\n';
+    if (selectedStory())
+        for (const auto& line : explain::writeText(m_report, m_shownStory))
+            out += sanitizeText(line) + u'\n';
     return out;
 }
 
@@ -470,7 +478,7 @@ void StoryPage::focusFirst()
     if (m_stack->currentWidget() == m_scroll)
         m_lanes->setFocus(Qt::OtherFocusReason);
     else
-        m_noteFiles->setFocus(Qt::OtherFocusReason);
+        m_chooseFilesButton->setFocus(Qt::OtherFocusReason);
 }
 
 } // namespace halab::app

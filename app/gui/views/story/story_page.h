@@ -44,7 +44,7 @@ public:
     void readFiles(const QStringList& paths);
     /// Opens a file dialog and reads the selection; with `append`, in addition to the current files. Emits
     /// filesChosen() unless cancelled.
-    void chooseFiles(bool more = false);
+    void chooseFiles(bool append = false);
     /// Analyzes the trace events of the lab's own nodes.
     void readEvents(std::vector<Event> events);
     /// Selects the story of `group` at `receiver`. If `received` (RFC 3339) is given, also selects the notification
@@ -56,91 +56,93 @@ public:
     QString text() const;
 
     bool isReading() const { return m_isReading; }
-    const explain::Account& account() const { return m_account; }
+    const explain::DiagnosisReport& report() const { return m_report; }
     /// Returns the story reduced to the selected explanation and the moments that are drawn.
-    const explain::Story& shown() const { return m_shown; }
+    const explain::NotificationStory& shownStory() const { return m_shownStory; }
     StoryLanes* lanes() const { return m_lanes; }
-    MomentTable* moments() const { return m_moments; }
+    MomentTable* momentTable() const { return m_momentTable; }
 
 Q_SIGNALS:
     void filesChosen(); ///< Emitted once reading of the chosen files has started.
-    void backWanted();
-    void themeWanted();
-    void eventWanted(halab::EventId event); ///< Asks the lab to show `event`.
+    void backRequested();
+    void themeToggleRequested();
+    void eventRequested(halab::EventId event); ///< Asks the lab to show `event`.
     /// Requests a cluster that replays the incident with the original or an improved peer wait. `labels` are the
     /// alert's labels.
-    void playWanted(const halab::deploy::PlayedMessage& message, const std::map<std::string, std::string>& labels);
+    void replayRequested(
+        const halab::deploy::NotificationReplaySpec& message, const std::map<std::string, std::string>& labels);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     QFrame* makeTopBar();
-    QWidget* makeChoice();
-    QFrame* makeAnswer(QWidget* parent);
-    QFrame* makeTimeCard(QWidget* parent);
+    QWidget* makeSelectors();
+    QFrame* makeAnswerCard(QWidget* parent);
+    QFrame* makeTimelineCard(QWidget* parent);
     QFrame* makeTableCard(QWidget* parent);
     QWidget* makeSideCards(QWidget* parent);
     QFrame* makeStatusBar();
-    QWidget* makeNote();
+    QWidget* makePlaceholder();
 
-    void take(explain::Account account);
-    void refuse(const QString& error);
-    QString clocksTold() const;
+    void setReport(explain::DiagnosisReport report);
+    void showReadError(const QString& error);
+    QString logCaveatsText() const;
     /// Shows a progress or error message instead of a story.
-    void say(const QString& text, bool isBusy);
+    void showPlaceholder(const QString& text, bool isBusy);
     void fillGroups();
     void showStory();
     void showExplanation();
     void showMoments();
-    void play(const QString& how); ///< `actionId` is "playBetter" (improved peer wait) or "playAgain" (unchanged).
+    /// `actionId` is "playBetter" (improved peer wait) or "playAgain" (unchanged).
+    void requestReplay(const QString& actionId);
     void showMoment(int moment);
-    QString lineOf(const explain::Source& source) const;
-    void openMoment(int moment);
-    void showKinds();
-    void arrange();
+    QString readLogLine(const explain::HistoryEventSource& source) const;
+    void openMomentInLab(int moment);
+    void applyKindFilter();
+    void updateLayout();
     void applyTheme();
-    const explain::Story* story() const;
+    const explain::NotificationStory* selectedStory() const;
 
-    explain::Account m_account;
-    explain::Story m_shown;
+    explain::DiagnosisReport m_report;
+    explain::NotificationStory m_shownStory;
     QStringList m_paths;
-    bool m_isReading = false, m_isLive = false;
+    bool m_isReading = false, m_isFromLab = false;
     /// Lets worker callbacks detect that this page has been destroyed.
-    std::shared_ptr<char> m_alive = std::make_shared<char>(0);
+    std::shared_ptr<char> m_lifetimeToken = std::make_shared<char>(0);
     quint64 m_generation = 0; ///< Incremented for each read, so that late results of earlier reads are ignored.
 
-    QToolButton* m_back = nullptr;
+    QToolButton* m_backButton = nullptr;
     ElidedLabel* m_title = nullptr;
-    QWidget* m_choice = nullptr;
+    QWidget* m_selectors = nullptr;
     QBoxLayout* m_topRow = nullptr;
     QFrame* m_secondBar = nullptr; ///< Holds m_selectors in a narrow window.
-    QComboBox* m_groups = nullptr;
-    QComboBox* m_messages = nullptr;
-    QPushButton* m_copy = nullptr;
-    QToolButton* m_theme = nullptr;
+    QComboBox* m_groupSelector = nullptr;
+    QComboBox* m_notificationSelector = nullptr;
+    QPushButton* m_copyButton = nullptr;
+    QToolButton* m_themeButton = nullptr;
     QStackedWidget* m_stack = nullptr;
     QScrollArea* m_scroll = nullptr;
-    QWidget* m_note = nullptr;
+    QWidget* m_placeholder = nullptr;
     QWidget* m_spinner = nullptr;
-    WrapLabel* m_noteText = nullptr;
-    QPushButton* m_noteFiles = nullptr;
+    WrapLabel* m_placeholderText = nullptr;
+    QPushButton* m_chooseFilesButton = nullptr;
     WrapLabel* m_answer = nullptr;
-    WrapLabel* m_because = nullptr;
-    QLabel* m_about = nullptr; ///< For example, "One group, two Alertmanagers".
+    WrapLabel* m_reasonLabel = nullptr;
+    QLabel* m_scopeLabel = nullptr; ///< For example, "One group, two Alertmanagers".
     ElidedLabel* m_date = nullptr;
-    QToolButton* m_observed = nullptr;
-    QToolButton* m_concluded = nullptr;
+    QToolButton* m_observedToggle = nullptr;
+    QToolButton* m_concludedToggle = nullptr;
     StoryLanes* m_lanes = nullptr;
-    ElidedLabel* m_files = nullptr;
+    ElidedLabel* m_fileNamesLabel = nullptr;
     QPushButton* m_addFile = nullptr;
-    MomentTable* m_moments = nullptr;
-    WrapLabel* m_line = nullptr; ///< Shows the original log line of the selected moment.
-    QBoxLayout* m_lower = nullptr;
-    QList<CardWidget*> m_side; ///< In order: advice, ruled-out causes, unknowns, other problems.
-    ElidedLabel* m_counts = nullptr;
+    MomentTable* m_momentTable = nullptr;
+    WrapLabel* m_logLineLabel = nullptr; ///< Shows the original log line of the selected moment.
+    QBoxLayout* m_lowerLayout = nullptr;
+    QList<CardWidget*> m_sideCards; ///< In order: advice, ruled-out causes, unknowns, other problems.
+    ElidedLabel* m_momentCountsLabel = nullptr;
     /// States that the lab is paused, or that files are only read and never sent anywhere.
-    ElidedLabel* m_promise = nullptr;
+    ElidedLabel* m_statusNoteLabel = nullptr;
 };
 
 } // namespace halab::app

@@ -29,31 +29,31 @@ namespace {
 
 /// Window widths in font heights. Below the first, the cards are stacked. Below the second, the selectors move to their
 /// own row.
-constexpr int wideFrom = 88, choiceFrom = 96;
+constexpr int sideBySideCardsWidthMin = 88, inlineSelectorsWidthMin = 96;
 
-QFrame* makeCard(QWidget* parent, const char* look = "true")
+QFrame* makeCard(QWidget* parent, const char* style = "true")
 {
     auto* card = new QFrame(parent);
-    card->setProperty("card", look);
+    card->setProperty("card", style);
     return card;
 }
 
 /// Returns a filled icon for "observed" or a hatched one for "concluded", matching the diagram.
 QIcon kindIcon(bool isObserved)
 {
-    constexpr int side = 16, sharpness = 2;
+    constexpr int side = 16, pixelRatio = 2;
     const auto& colors = Theme::instance().colors();
-    QPixmap picture(side * sharpness, side * sharpness);
-    picture.setDevicePixelRatio(sharpness);
-    picture.fill(Qt::transparent);
-    QPainter painter(&picture);
+    QPixmap pixmap(side * pixelRatio, side * pixelRatio);
+    pixmap.setDevicePixelRatio(pixelRatio);
+    pixmap.fill(Qt::transparent);
+    QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF box(1, 4, side - 2, side - 8);
     if (isObserved) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(colors.text);
         painter.drawRoundedRect(box, 3, 3);
-        return {picture};
+        return {pixmap};
     }
     QPen pen(colors.muted, 1.2);
     for (int i = 0; i < int((box.width() - 4) / 4); ++i) {
@@ -64,7 +64,7 @@ QIcon kindIcon(bool isObserved)
     pen.setDashPattern({2, 1.5});
     painter.setPen(pen);
     painter.drawRoundedRect(box, 3, 3);
-    return {picture};
+    return {pixmap};
 }
 
 } // namespace
@@ -79,8 +79,8 @@ StoryPage::StoryPage(QWidget* parent)
     column->addWidget(makeTopBar());
     m_secondBar = new QFrame(this);
     m_secondBar->setObjectName(QStringLiteral("topBar"));
-    auto* second = new QHBoxLayout(m_secondBar);
-    second->setContentsMargins(14, 6, 14, 6);
+    auto* secondRow = new QHBoxLayout(m_secondBar);
+    secondRow->setContentsMargins(14, 6, 14, 6);
     column->addWidget(m_secondBar);
 
     m_stack = new QStackedWidget(this);
@@ -92,27 +92,27 @@ StoryPage::StoryPage(QWidget* parent)
     auto* cards = new QVBoxLayout(page);
     cards->setContentsMargins(16, 16, 16, 12);
     cards->setSpacing(12);
-    cards->addWidget(makeAnswer(page));
-    cards->addWidget(makeTimeCard(page));
-    m_lower = new QHBoxLayout;
-    m_lower->setSpacing(12);
-    m_lower->addWidget(makeTableCard(page), 2);
-    m_lower->addWidget(makeSideCards(page), 1);
-    cards->addLayout(m_lower, 1);
+    cards->addWidget(makeAnswerCard(page));
+    cards->addWidget(makeTimelineCard(page));
+    m_lowerLayout = new QHBoxLayout;
+    m_lowerLayout->setSpacing(12);
+    m_lowerLayout->addWidget(makeTableCard(page), 2);
+    m_lowerLayout->addWidget(makeSideCards(page), 1);
+    cards->addLayout(m_lowerLayout, 1);
     m_scroll->setWidget(page);
-    m_stack->addWidget(makeNote());
+    m_stack->addWidget(makePlaceholder());
     m_stack->addWidget(m_scroll);
     column->addWidget(m_stack, 1);
     column->addWidget(makeStatusBar());
 
-    connect(m_groups, &QComboBox::currentIndexChanged, this, &StoryPage::showStory);
-    connect(m_messages, &QComboBox::currentIndexChanged, this, &StoryPage::showExplanation);
-    connect(m_lanes, &StoryLanes::chosenChanged, m_moments, &MomentTable::choose);
-    connect(m_lanes, &StoryLanes::copyWanted, m_moments, &MomentTable::copyRow);
-    connect(m_moments, &MomentTable::chosenChanged, this, &StoryPage::showMoment);
-    connect(m_moments, &MomentTable::opened, this, &StoryPage::openMoment);
+    connect(m_groupSelector, &QComboBox::currentIndexChanged, this, &StoryPage::showStory);
+    connect(m_notificationSelector, &QComboBox::currentIndexChanged, this, &StoryPage::showExplanation);
+    connect(m_lanes, &StoryLanes::selectedMomentChanged, m_momentTable, &MomentTable::selectMoment);
+    connect(m_lanes, &StoryLanes::copyRequested, m_momentTable, &MomentTable::copyCurrentRow);
+    connect(m_momentTable, &MomentTable::selectedMomentChanged, this, &StoryPage::showMoment);
+    connect(m_momentTable, &MomentTable::momentActivated, this, &StoryPage::openMomentInLab);
     connect(new QShortcut(Qt::Key_Escape, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
-        &QShortcut::activated, this, &StoryPage::backWanted);
+        &QShortcut::activated, this, &StoryPage::backRequested);
     connect(&Theme::instance(), &Theme::changed, this, &StoryPage::applyTheme);
     applyTheme();
 }
@@ -124,38 +124,38 @@ QFrame* StoryPage::makeTopBar()
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(14, 9, 14, 9);
     row->setSpacing(8);
-    m_back = makeIconButton(bar, "storyBack", tr("Back"), QStringLiteral("Esc"));
+    m_backButton = makeIconButton(bar, "storyBack", tr("Back"), QStringLiteral("Esc"));
     m_title = new ElidedLabel(bar);
     m_title->setFont(Theme::font(1.15, QFont::DemiBold));
     m_title->setText(tr("Why did two notifications come?"));
-    m_copy = new QPushButton(tr("Copy as text"), bar);
-    m_copy->setObjectName(QStringLiteral("storyCopy"));
-    m_copy->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    m_theme = makeIconButton(bar, "storyTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
-    row->addWidget(m_back);
+    m_copyButton = new QPushButton(tr("Copy as text"), bar);
+    m_copyButton->setObjectName(QStringLiteral("storyCopy"));
+    m_copyButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_themeButton = makeIconButton(bar, "storyTheme", tr("Light or dark"), QStringLiteral("Ctrl+T"));
+    row->addWidget(m_backButton);
     row->addSpacing(4);
     row->addWidget(m_title);
     row->addSpacing(12);
-    row->addWidget(makeChoice(), 2);
-    row->addWidget(m_copy);
-    row->addWidget(m_theme);
+    row->addWidget(makeSelectors(), 2);
+    row->addWidget(m_copyButton);
+    row->addWidget(m_themeButton);
     m_topRow = row;
-    connect(m_back, &QToolButton::clicked, this, &StoryPage::backWanted);
-    connect(m_theme, &QToolButton::clicked, this, &StoryPage::themeWanted);
-    connect(m_copy, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(text()); });
+    connect(m_backButton, &QToolButton::clicked, this, &StoryPage::backRequested);
+    connect(m_themeButton, &QToolButton::clicked, this, &StoryPage::themeToggleRequested);
+    connect(m_copyButton, &QPushButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(text()); });
     return bar;
 }
 
-QWidget* StoryPage::makeChoice()
+QWidget* StoryPage::makeSelectors()
 {
-    m_choice = new QWidget(this);
-    auto* row = new QHBoxLayout(m_choice);
+    m_selectors = new QWidget(this);
+    auto* row = new QHBoxLayout(m_selectors);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
-    const auto box = [&](const QString& name, const char* objectName, int stretch) {
-        auto* label = new QLabel(name, m_choice);
+    const auto addComboBox = [&](const QString& name, const char* objectName, int stretch) {
+        auto* label = new QLabel(name, m_selectors);
         label->setProperty("role", "muted");
-        auto* combo = new ComboBox(m_choice);
+        auto* combo = new ComboBox(m_selectors);
         combo->setObjectName(QString::fromLatin1(objectName));
         combo->setAccessibleName(name);
         combo->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -165,12 +165,12 @@ QWidget* StoryPage::makeChoice()
         row->addWidget(combo, stretch);
         return combo;
     };
-    m_groups = box(tr("Group"), "storyGroups", 3);
-    m_messages = box(tr("Notification"), "storyMessages", 2);
-    return m_choice;
+    m_groupSelector = addComboBox(tr("Group"), "storyGroups", 3);
+    m_notificationSelector = addComboBox(tr("Notification"), "storyMessages", 2);
+    return m_selectors;
 }
 
-QFrame* StoryPage::makeAnswer(QWidget* parent)
+QFrame* StoryPage::makeAnswerCard(QWidget* parent)
 {
     auto* card = makeCard(parent, "current");
     card->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
@@ -180,32 +180,32 @@ QFrame* StoryPage::makeAnswer(QWidget* parent)
     m_answer = new WrapLabel(card);
     m_answer->setObjectName(QStringLiteral("storyAnswer"));
     m_answer->setFont(Theme::font(1.35, QFont::DemiBold));
-    m_because = new WrapLabel(card);
-    m_because->setProperty("role", "muted");
-    m_because->setFont(Theme::font(1.05));
-    for (auto* label : {m_answer, m_because})
+    m_reasonLabel = new WrapLabel(card);
+    m_reasonLabel->setProperty("role", "muted");
+    m_reasonLabel->setFont(Theme::font(1.05));
+    for (auto* label : {m_answer, m_reasonLabel})
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column->addWidget(m_answer);
-    column->addWidget(m_because);
+    column->addWidget(m_reasonLabel);
     return card;
 }
 
-QFrame* StoryPage::makeTimeCard(QWidget* parent)
+QFrame* StoryPage::makeTimelineCard(QWidget* parent)
 {
     auto* card = makeCard(parent);
     card->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(16, 10, 12, 8);
     column->setSpacing(6);
-    auto* head = new QHBoxLayout;
-    head->setSpacing(10);
-    m_about = new QLabel(card);
-    m_about->setProperty("role", "title");
+    auto* header = new QHBoxLayout;
+    header->setSpacing(10);
+    m_scopeLabel = new QLabel(card);
+    m_scopeLabel->setProperty("role", "title");
     m_date = new ElidedLabel(card);
     m_date->setProperty("role", "muted");
-    head->addWidget(m_about);
-    head->addWidget(m_date, 1);
-    const auto chip = [&](const QString& text, const QString& tip, const char* name) {
+    header->addWidget(m_scopeLabel);
+    header->addWidget(m_date, 1);
+    const auto addToggle = [&](const QString& text, const QString& tip, const char* name) {
         auto* button = new QToolButton(card);
         button->setObjectName(QString::fromLatin1(name));
         button->setProperty("kind", "toggle");
@@ -215,14 +215,14 @@ QFrame* StoryPage::makeTimeCard(QWidget* parent)
         button->setChecked(true);
         button->setFocusPolicy(Qt::StrongFocus);
         button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-        connect(button, &QToolButton::toggled, this, &StoryPage::showKinds);
-        head->addWidget(button);
+        connect(button, &QToolButton::toggled, this, &StoryPage::applyKindFilter);
+        header->addWidget(button);
         return button;
     };
-    m_observed = chip(tr("observed"), tr("Show or hide what a log says directly"), "storyObserved");
-    m_concluded = chip(tr("concluded"),
+    m_observedToggle = addToggle(tr("observed"), tr("Show or hide what a log says directly"), "storyObserved");
+    m_concludedToggle = addToggle(tr("concluded"),
         tr("Show or hide what HA Lab concludes from other lines, positions and missing entries"), "storyConcluded");
-    column->addLayout(head);
+    column->addLayout(header);
     m_lanes = new StoryLanes(card);
     column->addWidget(m_lanes);
     return card;
@@ -234,28 +234,28 @@ QFrame* StoryPage::makeTableCard(QWidget* parent)
     auto* column = new QVBoxLayout(card);
     column->setContentsMargins(14, 10, 12, 12);
     column->setSpacing(6);
-    auto* head = new QHBoxLayout;
-    head->setSpacing(10);
+    auto* header = new QHBoxLayout;
+    header->setSpacing(10);
     auto* title = new QLabel(tr("How we know"), card);
     title->setProperty("role", "title");
-    m_files = new ElidedLabel(card);
-    m_files->setProperty("role", "muted");
+    m_fileNamesLabel = new ElidedLabel(card);
+    m_fileNamesLabel->setProperty("role", "muted");
     m_addFile = new QPushButton(tr("Add a file…"), card);
     m_addFile->setObjectName(QStringLiteral("storyAddFile"));
     m_addFile->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(m_addFile, &QPushButton::clicked, this, [this] { chooseFiles(true); });
-    head->addWidget(title);
-    head->addWidget(m_files, 1);
-    head->addWidget(m_addFile);
-    column->addLayout(head);
-    m_moments = new MomentTable(card);
-    column->addWidget(m_moments, 1);
-    m_line = new WrapLabel(card);
-    m_line->setObjectName(QStringLiteral("storyLine"));
-    m_line->setProperty("role", "code");
-    m_line->setFont(Theme::mono(0.85));
-    m_line->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    column->addWidget(m_line);
+    header->addWidget(title);
+    header->addWidget(m_fileNamesLabel, 1);
+    header->addWidget(m_addFile);
+    column->addLayout(header);
+    m_momentTable = new MomentTable(card);
+    column->addWidget(m_momentTable, 1);
+    m_logLineLabel = new WrapLabel(card);
+    m_logLineLabel->setObjectName(QStringLiteral("storyLine"));
+    m_logLineLabel->setProperty("role", "code");
+    m_logLineLabel->setFont(Theme::mono(0.85));
+    m_logLineLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    column->addWidget(m_logLineLabel);
     return card;
 }
 
@@ -266,45 +266,45 @@ QWidget* StoryPage::makeSideCards(QWidget* parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(12);
     for (int i = 0; i < 4; ++i) {
-        m_side << new CardWidget(side);
-        column->addWidget(m_side.back());
+        m_sideCards << new CardWidget(side);
+        column->addWidget(m_sideCards.back());
     }
-    connect(m_side.front(), &CardWidget::triggered, this, &StoryPage::play);
+    connect(m_sideCards.front(), &CardWidget::triggered, this, &StoryPage::requestReplay);
     column->addStretch(1);
     return side;
 }
 
 /// Creates the page shown instead of a story: a spinner, a message and a button for choosing files.
-QWidget* StoryPage::makeNote()
+QWidget* StoryPage::makePlaceholder()
 {
-    m_note = new QWidget(m_stack);
-    auto* column = new QVBoxLayout(m_note);
+    m_placeholder = new QWidget(m_stack);
+    auto* column = new QVBoxLayout(m_placeholder);
     column->setContentsMargins(24, 24, 24, 24);
     column->setSpacing(12);
-    m_spinner = new Spinner(m_note);
-    m_noteText = new WrapLabel(m_note);
-    m_noteText->setObjectName(QStringLiteral("storyNote"));
-    m_noteText->setAlignment(Qt::AlignCenter);
-    m_noteText->setFont(Theme::font(1.15));
-    m_noteFiles = new QPushButton(tr("Choose files…"), m_note);
-    m_noteFiles->setObjectName(QStringLiteral("storyChoose"));
-    m_noteFiles->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    connect(m_noteFiles, &QPushButton::clicked, this, [this] { chooseFiles(); });
+    m_spinner = new Spinner(m_placeholder);
+    m_placeholderText = new WrapLabel(m_placeholder);
+    m_placeholderText->setObjectName(QStringLiteral("storyNote"));
+    m_placeholderText->setAlignment(Qt::AlignCenter);
+    m_placeholderText->setFont(Theme::font(1.15));
+    m_chooseFilesButton = new QPushButton(tr("Choose files…"), m_placeholder);
+    m_chooseFilesButton->setObjectName(QStringLiteral("storyChoose"));
+    m_chooseFilesButton->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    connect(m_chooseFilesButton, &QPushButton::clicked, this, [this] { chooseFiles(); });
     column->addStretch(1);
     column->addWidget(m_spinner, 0, Qt::AlignHCenter);
-    column->addWidget(m_noteText);
-    column->addWidget(m_noteFiles, 0, Qt::AlignHCenter);
+    column->addWidget(m_placeholderText);
+    column->addWidget(m_chooseFilesButton, 0, Qt::AlignHCenter);
     column->addStretch(1);
-    return m_note;
+    return m_placeholder;
 }
 
-void StoryPage::say(const QString& text, bool isBusy)
+void StoryPage::showPlaceholder(const QString& text, bool isBusy)
 {
-    m_noteText->setText(text);
+    m_placeholderText->setText(text);
     m_spinner->setVisible(isBusy);
-    m_noteFiles->setVisible(!isBusy && !m_isLive);
-    m_stack->setCurrentWidget(m_note);
-    arrange();
+    m_chooseFilesButton->setVisible(!isBusy && !m_isFromLab);
+    m_stack->setCurrentWidget(m_placeholder);
+    updateLayout();
 }
 
 QFrame* StoryPage::makeStatusBar()
@@ -313,48 +313,49 @@ QFrame* StoryPage::makeStatusBar()
     bar->setObjectName(QStringLiteral("statusBar"));
     auto* row = new QHBoxLayout(bar);
     row->setContentsMargins(14, 4, 14, 4);
-    m_counts = new ElidedLabel(bar);
-    m_promise = new ElidedLabel(bar);
-    for (auto* label : {m_counts, m_promise})
+    m_momentCountsLabel = new ElidedLabel(bar);
+    m_statusNoteLabel = new ElidedLabel(bar);
+    for (auto* label : {m_momentCountsLabel, m_statusNoteLabel})
         label->setProperty("role", "muted");
-    m_promise->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    row->addWidget(m_counts, 1);
-    row->addWidget(m_promise, 1);
+    m_statusNoteLabel->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    row->addWidget(m_momentCountsLabel, 1);
+    row->addWidget(m_statusNoteLabel, 1);
     return bar;
 }
 
 void StoryPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    arrange();
+    updateLayout();
 }
 
-void StoryPage::arrange()
+void StoryPage::updateLayout()
 {
-    const int letter = Theme::letter();
+    const int fontHeight = Theme::letter();
     const bool hasStory = m_stack->currentWidget() == m_scroll;
-    const bool isWide = width() >= wideFrom * letter, isChoiceAbove = width() >= choiceFrom * letter;
-    m_lower->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    auto* place = isChoiceAbove ? static_cast<QLayout*>(m_topRow) : m_secondBar->layout();
-    if (place->indexOf(m_choice) < 0) {
-        if (isChoiceAbove)
-            m_topRow->insertWidget(m_topRow->indexOf(m_copy), m_choice, 2);
+    const bool isWide = width() >= sideBySideCardsWidthMin * fontHeight,
+               areSelectorsInline = width() >= inlineSelectorsWidthMin * fontHeight;
+    m_lowerLayout->setDirection(isWide ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    auto* targetLayout = areSelectorsInline ? static_cast<QLayout*>(m_topRow) : m_secondBar->layout();
+    if (targetLayout->indexOf(m_selectors) < 0) {
+        if (areSelectorsInline)
+            m_topRow->insertWidget(m_topRow->indexOf(m_copyButton), m_selectors, 2);
         else
-            place->addWidget(m_choice);
+            targetLayout->addWidget(m_selectors);
     }
-    m_choice->setVisible(hasStory);
-    m_secondBar->setVisible(hasStory && !isChoiceAbove);
-    m_copy->setVisible(hasStory);
+    m_selectors->setVisible(hasStory);
+    m_secondBar->setVisible(hasStory && !areSelectorsInline);
+    m_copyButton->setVisible(hasStory);
 }
 
 void StoryPage::applyTheme()
 {
     const auto& color = Theme::instance().colors().text;
-    m_back->setIcon(symbolIcon(Symbol::Back, color));
-    m_theme->setIcon(symbolIcon(Symbol::Theme, color));
-    m_observed->setIcon(kindIcon(true));
-    m_concluded->setIcon(kindIcon(false));
-    arrange();
+    m_backButton->setIcon(symbolIcon(Symbol::Back, color));
+    m_themeButton->setIcon(symbolIcon(Symbol::Theme, color));
+    m_observedToggle->setIcon(kindIcon(true));
+    m_concludedToggle->setIcon(kindIcon(false));
+    updateLayout();
 }
 
 } // namespace halab::app

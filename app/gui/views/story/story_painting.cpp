@@ -13,12 +13,12 @@ namespace halab::app {
 
 namespace {
 
-using explain::What;
+using explain::HistoryEventKind;
 
-constexpr qreal corner = 5;
+constexpr qreal storyCornerRadius = 5;
 
 /// Fills `box` with diagonal lines, which mark it as concluded without needing a label.
-void hatch(QPainter& painter, const QRectF& box, const QColor& color)
+void drawHatching(QPainter& painter, const QRectF& box, const QColor& color)
 {
     constexpr qreal step = 6;
     painter.save();
@@ -31,14 +31,14 @@ void hatch(QPainter& painter, const QRectF& box, const QColor& color)
     painter.restore();
 }
 
-QPen dashed(const QColor& color, qreal width = 1.4)
+QPen dashedPen(const QColor& color, qreal width = 1.4)
 {
     QPen pen(color, width);
     pen.setDashPattern({3, 2});
     return pen;
 }
 
-void arrowHead(QPainter& painter, const QPointF& tip, const QColor& color)
+void drawRightArrowHead(QPainter& painter, const QPointF& tip, const QColor& color)
 {
     constexpr qreal length = 7, half = 3.5;
     painter.setPen(Qt::NoPen);
@@ -53,15 +53,15 @@ void StoryLanes::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(m_sizes.font);
-    paintGround(painter);
-    for (const auto& bar : m_picture.bars())
-        if (isShown(m_picture.stretches()[std::size_t(bar.stretch)].isObserved))
+    paintGrid(painter);
+    for (const auto& bar : m_diagram.bars())
+        if (isKindVisible(m_diagram.activities()[std::size_t(bar.activityIndex)].isObserved))
             paintBar(painter, bar);
-    paintWays(painter);
-    paintLate(painter);
+    paintMessagePaths(painter);
+    paintLateEntryArrow(painter);
     const auto& colors = Theme::instance().colors();
-    for (const auto& fold : m_picture.folds()) {
-        const QRectF box(fold.box.left(), m_sizes.top, fold.box.width(), height() - m_sizes.top);
+    for (const auto& fold : m_diagram.folds()) {
+        const QRectF box(fold.box.left(), m_sizes.rulerHeight, fold.box.width(), height() - m_sizes.rulerHeight);
         painter.fillRect(box, colors.panel);
         painter.setPen(QPen(colors.muted, 1, Qt::DotLine));
         painter.drawLine(box.topLeft(), box.bottomLeft());
@@ -76,56 +76,58 @@ void StoryLanes::paintEvent(QPaintEvent*)
         painter.restore();
     }
     painter.setFont(m_sizes.font);
-    for (const auto& mark : m_picture.marks())
-        if (isShown(m_story.moments[std::size_t(mark.moment)].isObserved))
+    for (const auto& mark : m_diagram.marks())
+        if (isKindVisible(m_story.timeline[std::size_t(mark.momentIndex)].isObserved))
             paintMark(painter, mark);
     paintLabels(painter);
     paintNames(painter);
-    if (m_dragFrom) {
+    if (m_dragStartX) {
         auto shade = colors.accent;
         shade.setAlphaF(0.18F);
-        painter.fillRect(QRectF(QPointF(*m_dragFrom, 0), QPointF(m_dragTo, height())).normalized(), shade);
+        painter.fillRect(QRectF(QPointF(*m_dragStartX, 0), QPointF(m_dragEndX, height())).normalized(), shade);
     }
     if (hasFocus()) {
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(colors.accent, 2));
-        painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), corner, corner);
+        painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), storyCornerRadius, storyCornerRadius);
     }
 }
 
-void StoryLanes::paintGround(QPainter& painter) const
+void StoryLanes::paintGrid(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
-    for (const auto& tick : m_picture.ruler()) {
+    for (const auto& tick : m_diagram.ruler()) {
         painter.setPen(QPen(colors.hairline, 1));
         const qreal x = tick.box.center().x();
-        painter.drawLine(QPointF(x, m_sizes.top - 4), QPointF(x, height()));
+        painter.drawLine(QPointF(x, m_sizes.rulerHeight - 4), QPointF(x, height()));
         painter.setPen(colors.muted);
         painter.setFont(Theme::font(0.9));
         painter.drawText(tick.box.adjusted(-10, 0, 10, 0), Qt::AlignCenter, tick.text);
     }
     painter.setFont(m_sizes.font);
-    for (const auto& lane : m_picture.lanes()) {
+    for (const auto& lane : m_diagram.lanes()) {
         painter.setPen(QPen(colors.hairline, 1.6));
-        painter.drawLine(QPointF(m_sizes.left - m_sizes.mark, lane.y), QPointF(width() - 8, lane.y));
+        painter.drawLine(QPointF(m_sizes.left - m_sizes.markSize, lane.y), QPointF(width() - 8, lane.y));
     }
 }
 
 void StoryLanes::paintNames(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
-    const qreal size = m_sizes.mark * 1.4;
+    const qreal size = m_sizes.markSize * 1.4;
     painter.setFont(Theme::font(0.95, QFont::DemiBold));
     const QFontMetricsF metrics(painter.font());
-    for (const auto& lane : m_picture.lanes()) {
-        painter.fillRect(QRectF(0, lane.y - size, m_sizes.left - m_sizes.mark, 2 * size), colors.panel);
+    for (const auto& lane : m_diagram.lanes()) {
+        painter.fillRect(QRectF(0, lane.y - size, m_sizes.left - m_sizes.markSize, 2 * size), colors.panel);
         const bool isUnknown = lane.name.empty();
         drawNodeShape(painter, QRectF(4, lane.y - size / 2, size, size),
             lane.isReceiver ? lab::NodeKind::Receiver : lab::NodeKind::Alertmanager,
             isUnknown ? lab::NodeState::Stopped : lab::NodeState::Running,
             lane.position >= 0 ? QString::number(lane.position) : QString());
-        const auto name = !isUnknown ? shownLine(lane.name) : lane.isReceiver ? tr("a receiver") : tr("name unknown");
-        const QRectF box(size + 12, lane.y - size, m_sizes.left - m_sizes.mark - size - 16, 2 * size);
+        const auto name = !isUnknown ? sanitizeLine(lane.name)
+            : lane.isReceiver        ? tr("a receiver")
+                                     : tr("name unknown");
+        const QRectF box(size + 12, lane.y - size, m_sizes.left - m_sizes.markSize - size - 16, 2 * size);
         painter.setPen(isUnknown ? colors.muted : colors.text);
         painter.drawText(box, Qt::AlignVCenter | Qt::AlignLeft, metrics.elidedText(name, Qt::ElideMiddle, box.width()));
     }
@@ -135,126 +137,128 @@ void StoryLanes::paintNames(QPainter& painter) const
 void StoryLanes::paintBar(QPainter& painter, const StoryBar& bar) const
 {
     const auto& theme = Theme::instance();
-    const auto& stretch = m_picture.stretches()[std::size_t(bar.stretch)];
-    const auto color = theme.meaning(Stretch::meaning(stretch.doing));
+    const auto& activity = m_diagram.activities()[std::size_t(bar.activityIndex)];
+    const auto color = theme.meaning(MemberActivity::colorName(activity.kind));
     const auto soft = theme.soft(color);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(stretch.isObserved ? soft : theme.colors().panel);
-    painter.drawRoundedRect(bar.box, corner, corner);
-    if (!stretch.isObserved)
-        hatch(painter, bar.box, soft);
+    painter.setBrush(activity.isObserved ? soft : theme.colors().panel);
+    painter.drawRoundedRect(bar.box, storyCornerRadius, storyCornerRadius);
+    if (!activity.isObserved)
+        drawHatching(painter, bar.box, soft);
     painter.setBrush(Qt::NoBrush);
-    painter.setPen(stretch.isObserved ? QPen(color, 1.4) : dashed(color));
-    painter.drawRoundedRect(bar.box, corner, corner);
+    painter.setPen(activity.isObserved ? QPen(color, 1.4) : dashedPen(color));
+    painter.drawRoundedRect(bar.box, storyCornerRadius, storyCornerRadius);
     if (bar.text.isEmpty())
         return;
     const QFontMetricsF metrics(m_sizes.font);
-    QRectF ground(0, 0, metrics.horizontalAdvance(bar.text) + 8, bar.box.height() - 4);
-    ground.moveCenter(bar.free.center());
-    if (!stretch.isObserved)
-        painter.fillRect(ground, theme.colors().panel);
-    painter.setPen(theme.readable(color, stretch.isObserved ? soft : theme.colors().panel));
-    painter.drawText(bar.free, Qt::AlignCenter, bar.text);
+    QRectF textBackground(0, 0, metrics.horizontalAdvance(bar.text) + 8, bar.box.height() - 4);
+    textBackground.moveCenter(bar.textBox.center());
+    if (!activity.isObserved)
+        painter.fillRect(textBackground, theme.colors().panel);
+    painter.setPen(theme.readable(color, activity.isObserved ? soft : theme.colors().panel));
+    painter.drawText(bar.textBox, Qt::AlignCenter, bar.text);
 }
 
-void StoryLanes::paintWays(QPainter& painter) const
+void StoryLanes::paintMessagePaths(QPainter& painter) const
 {
     const auto& colors = Theme::instance().colors();
-    for (const auto& way : m_picture.ways()) {
-        if (way.isEntry) {
-            painter.setPen(dashed(colors.gossip, 1.6));
-            painter.drawLine(way.line);
+    for (const auto& path : m_diagram.messagePaths()) {
+        if (path.isLogEntry) {
+            painter.setPen(dashedPen(colors.gossip, 1.6));
+            painter.drawLine(path.line);
             continue;
         }
         painter.setPen(QPen(colors.notification, 1.2));
         for (const qreal side : {-1.6, 1.6})
-            painter.drawLine(way.line.translated(side, 0));
-        drawGlyph(painter, way.line.p2(), m_sizes.mark * 1.3,
-            way.isResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
+            painter.drawLine(path.line.translated(side, 0));
+        drawGlyph(painter, path.line.p2(), m_sizes.markSize * 1.3,
+            path.isResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
     }
 }
 
-void StoryLanes::paintLate(QPainter& painter) const
+void StoryLanes::paintLateEntryArrow(QPainter& painter) const
 {
-    const auto& line = m_picture.late();
+    const auto& line = m_diagram.lateEntryArrow();
     if (line.isNull() || !m_showsConcluded)
         return;
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     painter.setPen(QPen(colors.alert, 1.6));
-    painter.drawLine(line.p1(), line.p1() + QPointF(0, m_sizes.pitch * 0.2));
+    painter.drawLine(line.p1(), line.p1() + QPointF(0, m_sizes.lanePitch * 0.2));
     painter.drawLine(line);
-    arrowHead(painter, line.p2(), colors.alert);
+    drawRightArrowHead(painter, line.p2(), colors.alert);
     const QFontMetricsF metrics(m_sizes.font);
-    QRectF pill(0, 0, metrics.horizontalAdvance(m_picture.lateText()) + 16, metrics.height() + 4);
+    QRectF pill(0, 0, metrics.horizontalAdvance(m_diagram.lateEntryText()) + 16, metrics.height() + 4);
     if (pill.width() > line.length() - 10)
         return;
     pill.moveCenter(line.center());
-    const auto ground = theme.soft(colors.alert);
+    const auto background = theme.soft(colors.alert);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(ground);
+    painter.setBrush(background);
     painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
-    painter.setPen(theme.readable(colors.alert, ground));
-    painter.drawText(pill, Qt::AlignCenter, m_picture.lateText());
+    painter.setPen(theme.readable(colors.alert, background));
+    painter.drawText(pill, Qt::AlignCenter, m_diagram.lateEntryText());
 }
 
-void StoryLanes::paintMark(QPainter& painter, const RunMarkPlace& mark) const
+void StoryLanes::paintMark(QPainter& painter, const PlacedStoryMark& mark) const
 {
     const auto& colors = Theme::instance().colors();
-    const auto& moment = m_story.moments[std::size_t(mark.moment)];
-    const qreal r = m_sizes.mark / 2;
+    const auto& moment = m_story.timeline[std::size_t(mark.momentIndex)];
+    const qreal r = m_sizes.markSize / 2;
     const QRectF box(mark.at.x() - r, mark.at.y() - r, 2 * r, 2 * r);
-    const auto disc = [&](const QColor& color, Symbol symbol) {
+    const auto drawDisc = [&](const QColor& color, Symbol symbol) {
         painter.setPen(QPen(colors.panel, 1.5));
         painter.setBrush(color);
         painter.drawEllipse(mark.at, r, r);
         drawSymbol(painter, box.adjusted(r * 0.4, r * 0.4, -r * 0.4, -r * 0.4), symbol, colors.panel);
     };
     switch (moment.kind) {
-    case What::AlertCame:
-        drawGlyph(painter, mark.at, m_sizes.mark, moment.isResolved ? Glyph::AlertResolved : Glyph::AlertFiring);
+    case HistoryEventKind::AlertReceived:
+        drawGlyph(painter, mark.at, m_sizes.markSize, moment.isResolved ? Glyph::AlertResolved : Glyph::AlertFiring);
         break;
-    case What::Flushed:
+    case HistoryEventKind::Flushed:
         painter.setPen(QPen(colors.text, 2.4));
-        painter.drawLine(mark.at - QPointF(0, m_sizes.bar * 0.75), mark.at + QPointF(0, m_sizes.bar * 0.75));
+        painter.drawLine(
+            mark.at - QPointF(0, m_sizes.barHeight * 0.75), mark.at + QPointF(0, m_sizes.barHeight * 0.75));
         break;
-    case What::Looked:
+    case HistoryEventKind::NflogChecked:
         painter.setBrush(colors.panel);
-        painter.setPen(moment.isObserved ? QPen(colors.text, 1.8) : dashed(colors.text, 1.8));
+        painter.setPen(moment.isObserved ? QPen(colors.text, 1.8) : dashedPen(colors.text, 1.8));
         painter.drawEllipse(mark.at, r * 1.1, r * 1.1);
         painter.setPen(Qt::NoPen);
         painter.setBrush(colors.text);
         painter.drawEllipse(mark.at, 2, 2);
         break;
-    case What::EntryCame:
-        drawGlyph(painter, mark.at, m_sizes.mark * 1.1, Glyph::LogEntry);
+    case HistoryEventKind::EntryReceived:
+        drawGlyph(painter, mark.at, m_sizes.markSize * 1.1, Glyph::LogEntry);
         break;
-    case What::Sent:
-    case What::Unconfirmed:
-        if (moment.isOpen || moment.kind == What::Unconfirmed) { // no check mark without a response
+    case HistoryEventKind::Sent:
+    case HistoryEventKind::Unconfirmed:
+        // no check mark without a response
+        if (moment.isAwaitingResponse || moment.kind == HistoryEventKind::Unconfirmed) {
             painter.setBrush(colors.panel);
             painter.setPen(QPen(colors.notification, 1.8));
             painter.drawEllipse(mark.at, r * 0.8, r * 0.8);
             break;
         }
-        disc(colors.notification, Symbol::Check);
+        drawDisc(colors.notification, Symbol::Check);
         break;
-    case What::KeptSilent:
-        disc(colors.ok, Symbol::Minus);
+    case HistoryEventKind::Skipped:
+        drawDisc(colors.ok, Symbol::Minus);
         break;
-    case What::AttemptFailed:
-    case What::GaveUp:
-        disc(colors.alert, Symbol::Cross);
+    case HistoryEventKind::AttemptFailed:
+    case HistoryEventKind::GaveUp:
+        drawDisc(colors.alert, Symbol::Cross);
         break;
-    case What::Started:
-        disc(colors.muted, Symbol::Play);
+    case HistoryEventKind::Started:
+        drawDisc(colors.muted, Symbol::Play);
         break;
-    case What::Stopping:
-    case What::Killed:
-        disc(colors.muted, Symbol::Stop);
+    case HistoryEventKind::Stopping:
+    case HistoryEventKind::Killed:
+        drawDisc(colors.muted, Symbol::Stop);
         break;
-    case What::Slept:
-        disc(colors.pending, Symbol::Pause);
+    case HistoryEventKind::Paused:
+        drawDisc(colors.pending, Symbol::Pause);
         break;
     default:
         painter.setPen(Qt::NoPen);
@@ -262,7 +266,7 @@ void StoryLanes::paintMark(QPainter& painter, const RunMarkPlace& mark) const
         painter.drawEllipse(mark.at, 3, 3);
         break;
     }
-    if (mark.moment != m_chosen)
+    if (mark.momentIndex != m_selectedMoment)
         return;
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(colors.accent, 2.2));
@@ -273,12 +277,12 @@ void StoryLanes::paintLabels(QPainter& painter) const
 {
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    for (const auto& label : m_picture.labels()) {
-        if (!isShown(label.isObserved))
+    for (const auto& label : m_diagram.labels()) {
+        if (!isKindVisible(label.isObserved))
             continue;
         painter.fillRect(label.box.adjusted(-2, 1, 2, -1), colors.panel);
         painter.setPen(
-            label.meaning.isEmpty() ? colors.text : theme.readable(theme.meaning(label.meaning), colors.panel));
+            label.colorName.isEmpty() ? colors.text : theme.readable(theme.meaning(label.colorName), colors.panel));
         painter.drawText(label.box.adjusted(-4, 0, 4, 0), Qt::AlignCenter, label.text);
     }
 }

@@ -16,20 +16,20 @@
 namespace halab::app {
 
 /// What a cluster member was doing between two moments.
-struct Stretch {
-    enum class Doing { Gathers, Waits, Retries, Tells, Sleeps };
+struct MemberActivity {
+    enum class Kind { GroupWait, PeerWait, Retrying, Notifying, Suspended };
 
     std::string member;
     Time from = zeroTime, until = zeroTime;
-    Doing doing = Doing::Gathers;
+    Kind kind = Kind::GroupWait;
     bool isObserved = false; ///< True if it was reported directly, as lab nodes do; false if it was inferred from logs.
-    QString text, brief; ///< Labels for the bar; the longer one is used if it fits.
+    QString text, shortText; ///< Labels for the bar; the longer one is used if it fits.
 
-    static QString meaning(Doing doing); ///< Returns the name of a semantic theme colour.
+    static QString colorName(Kind kind); ///< Returns the name of a semantic theme colour.
 };
 
 /// Derives the members' activities from the moments of `story`, in time order for each member.
-std::vector<Stretch> stretchesOf(const explain::Story& story);
+std::vector<MemberActivity> findMemberActivities(const explain::NotificationStory& story);
 
 /// The horizontal line of one Alertmanager or of the receiver.
 struct StoryLane {
@@ -44,52 +44,52 @@ struct StoryLane {
 struct StoryLabel {
     QString text;
     QRectF box{};
-    QString meaning{};
+    QString colorName{};
     bool isObserved = true; ///< Whether the labelled element was observed rather than concluded.
 };
 
 /// The position of one moment's mark.
-struct RunMarkPlace {
-    int moment = 0; ///< Index into the story's moments.
+struct PlacedStoryMark {
+    int momentIndex = 0; ///< Index into the story's moments.
     int lane = 0;
     QPointF at;
 };
 
 /// The bar that represents a MemberActivity.
 struct StoryBar {
-    int stretch = 0;
+    int activityIndex = 0;
     QRectF box;
-    QRectF free; ///< The widest part of `box` that no mark or fold covers.
+    QRectF textBox; ///< The widest part of `box` that no mark or fold covers.
     QString text; ///< The longest label that fits into textBox; may be empty.
 };
 
 /// The line of a notification sent to the receiver, or of a log entry gossiped to another member.
-struct StoryWay {
+struct StoryMessagePath {
     QLineF line;
-    bool isEntry = false; ///< True for a notification log entry, false for a notification.
+    bool isLogEntry = false; ///< True for a notification log entry, false for a notification.
     bool isResolved = false;
 };
 
-struct StorySizes {
+struct StoryDiagramSizes {
     qreal left = 150, right = 900; ///< X coordinates of the ends of the time axis.
-    qreal top = 34;
-    qreal pitch = 92, bar = 22, mark = 17;
+    qreal rulerHeight = 34;
+    qreal lanePitch = 92, barHeight = 22, markSize = 17;
     QFont font;
 };
 
-class StoryPicture {
+class StoryDiagram {
 public:
-    StoryPicture() = default;
-    explicit StoryPicture(const explain::Story& story, const std::vector<std::string>& members);
+    StoryDiagram() = default;
+    explicit StoryDiagram(const explain::NotificationStory& story, const std::vector<std::string>& members);
 
     /// Positions all elements for the visible time range `from`…`until`.
-    void arrange(const StorySizes& sizes, Time from, Time until);
+    void layOut(const StoryDiagramSizes& sizes, Time from, Time until);
 
     const std::vector<StoryLane>& lanes() const { return m_lanes; }
-    const std::vector<RunMarkPlace>& marks() const { return m_marks; }
-    const std::vector<Stretch>& stretches() const { return m_stretches; }
+    const std::vector<PlacedStoryMark>& marks() const { return m_marks; }
+    const std::vector<MemberActivity>& activities() const { return m_activities; }
     const std::vector<StoryBar>& bars() const { return m_bars; }
-    const std::vector<StoryWay>& ways() const { return m_ways; }
+    const std::vector<StoryMessagePath>& messagePaths() const { return m_messagePaths; }
     const std::vector<StoryLabel>& labels() const { return m_labels; }
     const std::vector<StoryLabel>& ruler() const { return m_ruler; }
     /// Returns labels that state how much time each fold omits.
@@ -97,36 +97,36 @@ public:
     const StoryAxis& axis() const { return m_axis; }
     /// Returns the arrow from a member's notification log check to the entry that arrived too late, or a null line if
     /// there is none.
-    const QLineF& late() const { return m_late; }
-    const QString& lateText() const { return m_lateText; }
-    const std::vector<StoryAxis::Knot>& knots() const { return m_knots; }
-    qreal height(const StorySizes& sizes) const;
+    const QLineF& lateEntryArrow() const { return m_lateEntryArrow; }
+    const QString& lateEntryText() const { return m_lateEntryText; }
+    const std::vector<StoryAxis::Anchor>& anchors() const { return m_anchors; }
+    qreal height(const StoryDiagramSizes& sizes) const;
 
 private:
     int laneOf(const std::string& member) const;
     int receiverLane() const { return int(m_lanes.size()) - 1; }
-    void placeMarks(const StorySizes& sizes, Time from, Time until);
-    void placeBars(const StorySizes& sizes);
-    QRectF freePart(const QRectF& box, const std::string& member, const StorySizes& sizes) const;
-    void placeFolds(const StorySizes& sizes);
-    void placeRuler(const StorySizes& sizes);
-    void placeLate(const StorySizes& sizes);
+    void placeMarks(const StoryDiagramSizes& sizes, Time from, Time until);
+    void placeBars(const StoryDiagramSizes& sizes);
+    QRectF unobstructedPart(const QRectF& box, const std::string& member, const StoryDiagramSizes& sizes) const;
+    void placeFolds(const StoryDiagramSizes& sizes);
+    void placeRuler(const StoryDiagramSizes& sizes);
+    void placeLateEntryArrow(const StoryDiagramSizes& sizes);
     /// Places a label in free space above or below `at`, or drops it if there is none.
-    void label(const StorySizes& sizes, const QPointF& at, StoryLabel label, bool isBelow);
+    void label(const StoryDiagramSizes& sizes, const QPointF& at, StoryLabel label, bool prefersBelow);
     bool isFree(const QRectF& box) const;
 
-    explain::Story m_story;
-    std::vector<Stretch> m_stretches;
+    explain::NotificationStory m_story;
+    std::vector<MemberActivity> m_activities;
     std::vector<StoryLane> m_lanes; ///< Sorted by cluster position, with the receiver last.
-    std::vector<StoryAxis::Knot> m_knots;
+    std::vector<StoryAxis::Anchor> m_anchors;
     StoryAxis m_axis;
-    std::vector<RunMarkPlace> m_marks;
+    std::vector<PlacedStoryMark> m_marks;
     std::vector<StoryBar> m_bars;
-    std::vector<StoryWay> m_ways;
+    std::vector<StoryMessagePath> m_messagePaths;
     std::vector<StoryLabel> m_labels, m_ruler, m_folds;
-    std::vector<QRectF> m_taken;
-    QLineF m_late;
-    QString m_lateText;
+    std::vector<QRectF> m_occupiedBoxes;
+    QLineF m_lateEntryArrow;
+    QString m_lateEntryText;
 };
 
 } // namespace halab::app

@@ -16,175 +16,186 @@ namespace halab::app {
 
 namespace {
 
-using explain::Moment;
-using explain::What;
+using explain::HistoryEventKind;
+using explain::StoryTimelineEntry;
 
-constexpr Duration shortest = std::chrono::milliseconds{100}; ///< Shorter intervals are not shown as waits.
+constexpr Duration waitDurationMin = std::chrono::milliseconds{100}; ///< Shorter intervals are not shown as waits.
 
-struct StretchText {
+struct ActivityText {
     Q_DECLARE_TR_FUNCTIONS(Story)
 };
 
-QString spanOf(Time from, Time until) { return QString::fromStdString(formatHumanDuration(until - from)); }
+QString formatInterval(Time from, Time until) { return QString::fromStdString(formatHumanDuration(until - from)); }
 
 /// A member's progress through the notification pipeline since its last flush.
-struct Progress {
-    std::optional<Time> flushed, looked;
-    std::optional<Time> failing; ///< Start of the first failed attempt.
-    std::optional<std::size_t> wait; ///< Index of a peer wait that was added in advance and may still be cut short.
+struct FlushProgress {
+    std::optional<Time> flushedAt, logCheckedAt;
+    std::optional<Time> failingSince; ///< Start of the first failed attempt.
+    /// Index of a peer wait that was added in advance and may still be cut short.
+    std::optional<std::size_t> waitIndex;
 };
 
-class StretchReader {
+class ActivityCollector {
 public:
-    explicit StretchReader(const explain::Story& story)
-        : m_receiver(shownLine(story.target.receiver))
+    explicit ActivityCollector(const explain::NotificationStory& story)
+        : m_receiver(sanitizeLine(story.target.receiver))
         , m_positions(story.positions)
     {
-        for (const auto& moment : story.moments)
-            take(moment);
-        std::for_each(story.moments.rbegin(), story.moments.rend(), [this](const Moment& moment) {
+        for (const auto& moment : story.timeline)
+            processMoment(moment);
+        std::for_each(story.timeline.rbegin(), story.timeline.rend(), [this](const StoryTimelineEntry& moment) {
             endRetries(moment, moment.at); // close retries that are still in progress
         });
     }
 
-    std::vector<Stretch> stretches;
+    std::vector<MemberActivity> activities;
 
 private:
-    void add(
-        const Moment& moment, Time from, Time until, Stretch::Doing doing, const QString& text, const QString& brief)
+    void addActivity(const StoryTimelineEntry& moment, Time from, Time until, MemberActivity::Kind kind,
+        const QString& text, const QString& shortText)
     {
         if (until <= from)
             return;
-        const bool isObserved = moment.source.event != 0 || (doing == Stretch::Doing::Tells && moment.took);
-        stretches.push_back({.member = moment.member,
+        const bool isObserved =
+            moment.source.traceEventId != 0 || (kind == MemberActivity::Kind::Notifying && moment.duration);
+        activities.push_back({.member = moment.member,
             .from = from,
             .until = until,
-            .doing = doing,
+            .kind = kind,
             .isObserved = isObserved,
             .text = text,
-            .brief = brief});
+            .shortText = shortText});
     }
 
-    void addWait(const Moment& moment, Time from, Time until)
+    void addPeerWait(const StoryTimelineEntry& moment, Time from, Time until)
     {
-        const auto span = spanOf(from, until);
-        add(moment, from, until, Stretch::Doing::Waits, StretchText::tr("waits for its turn: %1").arg(span), span);
+        const auto durationText = formatInterval(from, until);
+        addActivity(moment, from, until, MemberActivity::Kind::PeerWait,
+            ActivityText::tr("waits for its turn: %1").arg(durationText), durationText);
     }
 
     /// Infers a peer wait, which logs don't record: it lasts from the flush to the first attempt. Position 0 doesn't
     /// wait.
-    void concludeWait(const Moment& moment, Time until)
+    void inferPeerWait(const StoryTimelineEntry& moment, Time until)
     {
-        const auto& now = m_members[moment.member];
+        const auto& progress = m_progressByMember[moment.member];
         const auto position = m_positions.find(moment.member);
         const bool isFirst = position != m_positions.end() && position->second == 0;
-        if (!isFirst && !now.looked && now.flushed && until - *now.flushed > shortest)
-            addWait(moment, *now.flushed, until);
+        if (!isFirst && !progress.logCheckedAt && progress.flushedAt && until - *progress.flushedAt > waitDurationMin)
+            addPeerWait(moment, *progress.flushedAt, until);
     }
 
-    void endRetries(const Moment& moment, Time until)
+    void endRetries(const StoryTimelineEntry& moment, Time until)
     {
-        if (const auto since = std::exchange(m_members[moment.member].failing, std::nullopt))
-            add(moment, *since, until, Stretch::Doing::Retries,
-                StretchText::tr("tries again for %1").arg(spanOf(*since, until)), StretchText::tr("tries again"));
+        if (const auto since = std::exchange(m_progressByMember[moment.member].failingSince, std::nullopt))
+            addActivity(moment, *since, until, MemberActivity::Kind::Retrying,
+                ActivityText::tr("tries again for %1").arg(formatInterval(*since, until)),
+                ActivityText::tr("tries again"));
     }
 
     /// Ends the member's current activity after it gave up (as on a reload), stopped or was killed.
-    void cutShort(const Moment& moment)
+    void interruptActivity(const StoryTimelineEntry& moment)
     {
         endRetries(moment, moment.at);
-        auto& now = m_members[moment.member];
-        if (now.wait && stretches[*now.wait].until > moment.at) {
-            auto& wait = stretches[*now.wait];
+        auto& progress = m_progressByMember[moment.member];
+        if (progress.waitIndex && activities[*progress.waitIndex].until > moment.at) {
+            auto& wait = activities[*progress.waitIndex];
             wait.until = moment.at;
-            wait.text = wait.brief = StretchText::tr("waits for its turn");
+            wait.text = wait.shortText = ActivityText::tr("waits for its turn");
         }
-        now = {};
+        progress = {};
     }
 
-    void take(const Moment& moment)
+    void processMoment(const StoryTimelineEntry& moment)
     {
-        auto& now = m_members[moment.member];
-        const auto took = moment.took.value_or(Duration{});
+        auto& progress = m_progressByMember[moment.member];
+        const auto took = moment.duration.value_or(Duration{});
         switch (moment.kind) {
-        case What::Flushed:
+        case HistoryEventKind::Flushed:
             endRetries(moment, moment.at);
-            if (took >= shortest)
-                add(moment, moment.at - took, moment.at, Stretch::Doing::Gathers,
-                    StretchText::tr("collects alerts for %1").arg(spanOf(moment.at - took, moment.at)),
-                    spanOf(moment.at - took, moment.at));
-            now = {.flushed = moment.at, .looked = {}, .failing = {}, .wait = {}};
+            if (took >= waitDurationMin)
+                addActivity(moment, moment.at - took, moment.at, MemberActivity::Kind::GroupWait,
+                    ActivityText::tr("collects alerts for %1").arg(formatInterval(moment.at - took, moment.at)),
+                    formatInterval(moment.at - took, moment.at));
+            progress = {.flushedAt = moment.at, .logCheckedAt = {}, .failingSince = {}, .waitIndex = {}};
             break;
-        case What::Waited: // marks the start of the wait
+        case HistoryEventKind::PeerWaitStarted: // marks the start of the wait
             if (took > Duration{})
-                now.wait = stretches.size();
-            addWait(moment, moment.at, moment.at + took);
-            now.looked = moment.at + took;
+                progress.waitIndex = activities.size();
+            addPeerWait(moment, moment.at, moment.at + took);
+            progress.logCheckedAt = moment.at + took;
             break;
-        case What::Looked:
+        case HistoryEventKind::NflogChecked:
             if (!moment.isObserved)
-                concludeWait(moment, moment.at);
-            now.looked = moment.at;
+                inferPeerWait(moment, moment.at);
+            progress.logCheckedAt = moment.at;
             break;
-        case What::AttemptFailed:
-            now.failing = now.failing.value_or(moment.at - took);
+        case HistoryEventKind::AttemptFailed:
+            progress.failingSince = progress.failingSince.value_or(moment.at - took);
             break;
-        case What::Sent:
-            sent(moment, now);
+        case HistoryEventKind::Sent:
+            addNotification(moment, progress);
             break;
-        case What::GaveUp:
-        case What::Stopping:
-        case What::Killed:
-            cutShort(moment);
+        case HistoryEventKind::GaveUp:
+        case HistoryEventKind::Stopping:
+        case HistoryEventKind::Killed:
+            interruptActivity(moment);
             break;
-        case What::Slept:
-            add(moment, moment.at - took, moment.at, Stretch::Doing::Sleeps, StretchText::tr("suspended"), {});
+        case HistoryEventKind::Paused:
+            addActivity(moment, moment.at - took, moment.at, MemberActivity::Kind::Suspended,
+                ActivityText::tr("suspended"), {});
             break;
         default:
             break;
         }
     }
 
-    void sent(const Moment& moment, Progress& now)
+    void addNotification(const StoryTimelineEntry& moment, FlushProgress& progress)
     {
         // Without a duration, the start is known only for a first attempt: it began when the peer wait ended.
-        auto began = moment.at - moment.took.value_or(Duration{});
-        if (!moment.took && moment.attempt == 1)
-            began = now.looked.value_or(now.flushed.value_or(moment.at));
-        if (moment.attempt == 1 && moment.source.event == 0)
-            concludeWait(moment, began);
+        auto began = moment.at - moment.duration.value_or(Duration{});
+        if (!moment.duration && moment.attempt == 1)
+            began = progress.logCheckedAt.value_or(progress.flushedAt.value_or(moment.at));
+        if (moment.attempt == 1 && moment.source.traceEventId == 0)
+            inferPeerWait(moment, began);
         endRetries(moment, began);
-        const auto span = spanOf(began, moment.at);
-        const auto receiver = m_receiver.isEmpty() ? StretchText::tr("the receiver") : m_receiver;
-        const auto brief = StretchText::tr("notifies %1").arg(receiver);
-        add(moment, began, moment.at, Stretch::Doing::Tells,
-            moment.isOpen ? brief : StretchText::tr("notifies %1, which answers after %2").arg(receiver, span), brief);
-        now = {};
+        const auto durationText = formatInterval(began, moment.at);
+        const auto receiver = m_receiver.isEmpty() ? ActivityText::tr("the receiver") : m_receiver;
+        const auto shortText = ActivityText::tr("notifies %1").arg(receiver);
+        addActivity(moment, began, moment.at, MemberActivity::Kind::Notifying,
+            moment.isAwaitingResponse
+                ? shortText
+                : ActivityText::tr("notifies %1, which answers after %2").arg(receiver, durationText),
+            shortText);
+        progress = {};
     }
 
     QString m_receiver;
     std::map<std::string, int> m_positions;
-    std::map<std::string, Progress> m_members;
+    std::map<std::string, FlushProgress> m_progressByMember;
 };
 
 } // namespace
 
-QString Stretch::meaning(Doing doing)
+QString MemberActivity::colorName(Kind kind)
 {
-    switch (doing) {
-    case Doing::Gathers:
-    case Doing::Waits:
+    switch (kind) {
+    case Kind::GroupWait:
+    case Kind::PeerWait:
         return QStringLiteral("pending");
-    case Doing::Retries:
+    case Kind::Retrying:
         return QStringLiteral("alert");
-    case Doing::Tells:
+    case Kind::Notifying:
         return QStringLiteral("notification");
-    case Doing::Sleeps:
+    case Kind::Suspended:
         break;
     }
     return {};
 }
 
-std::vector<Stretch> stretchesOf(const explain::Story& story) { return StretchReader(story).stretches; }
+std::vector<MemberActivity> findMemberActivities(const explain::NotificationStory& story)
+{
+    return ActivityCollector(story).activities;
+}
 
 } // namespace halab::app

@@ -27,7 +27,7 @@ constexpr qreal markDistance = 13; ///< Marks closer than this many pixels are d
 /// The position is announced only after the handle has rested this long, so that dragging doesn't flood a screen
 /// reader.
 constexpr int announceAfterMs = 500;
-constexpr auto tenth = std::chrono::milliseconds{100};
+constexpr auto fineSeekStep = std::chrono::milliseconds{100};
 
 QFont barFont() { return Theme::font(0.85); }
 
@@ -46,7 +46,7 @@ public:
     }
 };
 
-QAccessibleInterface* makeAccessible(const QString&, QObject* object)
+QAccessibleInterface* createTimeBarInterface(const QString&, QObject* object)
 {
     auto* bar = qobject_cast<TimeBar*>(object);
     return bar ? new TimeBarAccessible(bar) : nullptr;
@@ -57,32 +57,32 @@ QAccessibleInterface* makeAccessible(const QString&, QObject* object)
 TimeBar::TimeBar(Playhead& playhead, QWidget* parent)
     : QWidget(parent)
     , m_playhead(playhead)
-    , m_announce(new QTimer(this))
+    , m_announceTimer(new QTimer(this))
 {
-    static const bool isKnown = (QAccessible::installFactory(makeAccessible), true);
-    Q_UNUSED(isKnown);
+    static const bool isInstalled = (QAccessible::installFactory(createTimeBarInterface), true);
+    Q_UNUSED(isInstalled);
     setObjectName(QStringLiteral("timeBar"));
     setFocusPolicy(Qt::StrongFocus);
-    Touch::keepDrags(*this);
+    TouchGestures::disableDragScrolling(*this);
     setMouseTracking(true);
     setCursor(Qt::PointingHandCursor);
     setAccessibleName(tr("Time line of the run"));
-    m_announce->setSingleShot(true);
-    m_announce->setInterval(announceAfterMs);
-    connect(m_announce, &QTimer::timeout, this, [this] {
+    m_announceTimer->setSingleShot(true);
+    m_announceTimer->setInterval(announceAfterMs);
+    connect(m_announceTimer, &QTimer::timeout, this, [this] {
         setAccessibleDescription(momentText());
         QAccessibleEvent changed(this, QAccessible::ValueChanged);
         QAccessible::updateAccessibility(&changed);
     });
-    connect(&playhead, &Playhead::runChanged, this, qOverload<>(&QWidget::update));
+    connect(&playhead, &Playhead::rangeChanged, this, qOverload<>(&QWidget::update));
     connect(&playhead, &Playhead::moved, this, [this] {
         update();
-        m_announce->start();
+        m_announceTimer->start();
     });
     connect(&Theme::instance(), &Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
-void TimeBar::add(const RunMark& mark)
+void TimeBar::addMark(const RunMark& mark)
 {
     if (m_marks.size() >= marksMax)
         m_marks.erase(m_marks.begin(), m_marks.begin() + marksMax / 10);
@@ -92,16 +92,16 @@ void TimeBar::add(const RunMark& mark)
 void TimeBar::clear()
 {
     m_marks.clear();
-    m_steps.clear();
-    setWindow(zeroTime, zeroTime);
+    m_stepTitles.clear();
+    setHighlightedRange(zeroTime, zeroTime);
 }
 
-void TimeBar::setSteps(const QMap<QString, QString>& titles) { m_steps = titles; }
+void TimeBar::setStepTitles(const QMap<QString, QString>& titles) { m_stepTitles = titles; }
 
-void TimeBar::setWindow(Time from, Time to)
+void TimeBar::setHighlightedRange(Time from, Time to)
 {
-    m_windowFrom = from;
-    m_windowTo = to;
+    m_highlightFrom = from;
+    m_highlightTo = to;
     update();
 }
 
@@ -113,30 +113,30 @@ qreal TimeBar::lineY() const { return QFontMetricsF(barFont()).height() + 9; }
 
 qreal TimeBar::xOf(Time at) const
 {
-    const double whole = seconds(m_playhead.end() - m_playhead.begin());
-    const double share = whole > 0 ? seconds(at - m_playhead.begin()) / whole : 1;
-    return barMargin + std::clamp(share, 0.0, 1.0) * (width() - 2 * barMargin);
+    const double runDuration = seconds(m_playhead.end() - m_playhead.begin());
+    const double fraction = runDuration > 0 ? seconds(at - m_playhead.begin()) / runDuration : 1;
+    return barMargin + std::clamp(fraction, 0.0, 1.0) * (width() - 2 * barMargin);
 }
 
 Time TimeBar::timeAt(qreal x) const
 {
-    const double share = std::clamp((x - barMargin) / std::max(1.0, width() - 2 * barMargin), 0.0, 1.0);
-    const auto whole = m_playhead.end() - m_playhead.begin();
-    return m_playhead.begin() + Duration(Duration::rep(double(whole.count()) * share));
+    const double fraction = std::clamp((x - barMargin) / std::max(1.0, width() - 2 * barMargin), 0.0, 1.0);
+    const auto runDuration = m_playhead.end() - m_playhead.begin();
+    return m_playhead.begin() + Duration(Duration::rep(double(runDuration.count()) * fraction));
 }
 
-void TimeBar::step(int by, bool onlySteps)
+void TimeBar::goToAdjacentMark(int direction, bool onlySteps)
 {
     const auto now = m_playhead.moment();
-    const auto fits = [&](const RunMark& mark) {
-        return (!onlySteps || mark.kind == RunMark::Kind::Step) && (by > 0 ? mark.at > now : mark.at < now);
+    const auto isCandidate = [&](const RunMark& mark) {
+        return (!onlySteps || mark.kind == RunMark::Kind::Step) && (direction > 0 ? mark.at > now : mark.at < now);
     };
-    if (by > 0) {
-        const auto next = std::ranges::find_if(m_marks, fits);
+    if (direction > 0) {
+        const auto next = std::ranges::find_if(m_marks, isCandidate);
         return next == m_marks.end() ? m_playhead.goLive() : m_playhead.goTo(next->at, next->event);
     }
-    const auto before = std::find_if(m_marks.rbegin(), m_marks.rend(), fits);
-    before == m_marks.rend() ? m_playhead.goTo(m_playhead.begin()) : m_playhead.goTo(before->at, before->event);
+    const auto previous = std::find_if(m_marks.rbegin(), m_marks.rend(), isCandidate);
+    previous == m_marks.rend() ? m_playhead.goTo(m_playhead.begin()) : m_playhead.goTo(previous->at, previous->event);
 }
 
 void TimeBar::dragTo(qreal x)
@@ -153,7 +153,7 @@ void TimeBar::dragTo(qreal x)
 QString TimeBar::momentText() const
 {
     const auto at = m_playhead.moment();
-    auto time = labTime(at, m_playhead.start());
+    auto time = labTime(at, m_playhead.labStart());
     if (m_playhead.isLive())
         return tr("%1, live").arg(time);
     const auto after = std::ranges::upper_bound(m_marks, at, {}, &RunMark::at);
@@ -161,7 +161,7 @@ QString TimeBar::momentText() const
         return time;
     const auto& mark = *std::prev(after);
     return QStringLiteral("%1, %2").arg(
-        time, mark.kind == RunMark::Kind::Step ? m_steps.value(mark.text, mark.text) : mark.text);
+        time, mark.kind == RunMark::Kind::Step ? m_stepTitles.value(mark.text, mark.text) : mark.text);
 }
 
 void TimeBar::mousePressEvent(QMouseEvent* event)
@@ -178,24 +178,24 @@ void TimeBar::mouseMoveEvent(QMouseEvent* event)
 
 void TimeBar::wheelEvent(QWheelEvent* event)
 {
-    const auto turned = event->angleDelta().y() != 0 ? event->angleDelta().y() : event->angleDelta().x();
+    const auto wheelDelta = event->angleDelta().y() != 0 ? event->angleDelta().y() : event->angleDelta().x();
     const auto notch = (m_playhead.end() - m_playhead.begin()) / 100; // a hundred notches for the whole run
-    m_playhead.goTo(m_playhead.moment() - std::max<Duration>(notch, tenth) * turned / 120);
+    m_playhead.goTo(m_playhead.moment() - std::max<Duration>(notch, fineSeekStep) * wheelDelta / 120);
     event->accept();
 }
 
 void TimeBar::keyPressEvent(QKeyEvent* event)
 {
-    const bool small = event->modifiers() & Qt::ControlModifier;
+    const bool isFineStep = event->modifiers() & Qt::ControlModifier;
     switch (event->key()) {
     case Qt::Key_Left:
-        return small ? m_playhead.goTo(m_playhead.moment() - tenth) : step(-1);
+        return isFineStep ? m_playhead.goTo(m_playhead.moment() - fineSeekStep) : goToAdjacentMark(-1);
     case Qt::Key_Right:
-        return small ? m_playhead.goTo(m_playhead.moment() + tenth) : step(1);
+        return isFineStep ? m_playhead.goTo(m_playhead.moment() + fineSeekStep) : goToAdjacentMark(1);
     case Qt::Key_PageUp:
-        return step(-1, true);
+        return goToAdjacentMark(-1, true);
     case Qt::Key_PageDown:
-        return step(1, true);
+        return goToAdjacentMark(1, true);
     case Qt::Key_Home:
         return m_playhead.goTo(m_playhead.begin());
     case Qt::Key_End:
@@ -218,31 +218,32 @@ bool TimeBar::event(QEvent* event)
     QStringList lines;
     for (const auto& mark : m_marks)
         if (mark.at >= m_playhead.begin() && std::abs(xOf(mark.at) - help->pos().x()) <= snapDistance)
-            lines << QStringLiteral("%1  %2").arg(labTime(mark.at, m_playhead.start()),
-                mark.kind == RunMark::Kind::Step ? m_steps.value(mark.text, mark.text) : mark.text);
+            lines << QStringLiteral("%1  %2").arg(labTime(mark.at, m_playhead.labStart()),
+                mark.kind == RunMark::Kind::Step ? m_stepTitles.value(mark.text, mark.text) : mark.text);
     if (lines.size() > linesMax)
         lines = lines.mid(0, linesMax) << tr("and %1 more").arg(lines.size() - linesMax);
     QToolTip::showText(help->globalPos(),
-        lines.isEmpty() ? labTime(timeAt(help->pos().x()), m_playhead.start()) : lines.join(u'\n'), this);
+        lines.isEmpty() ? labTime(timeAt(help->pos().x()), m_playhead.labStart()) : lines.join(u'\n'), this);
     return true;
 }
 
-std::vector<TimeBar::Crowd> TimeBar::crowds() const
+std::vector<TimeBar::MarkGroup> TimeBar::markGroups() const
 {
-    std::vector<Crowd> all;
+    std::vector<MarkGroup> groups;
     for (const auto& mark : m_marks) {
         if (mark.kind == RunMark::Kind::Step || mark.at < m_playhead.begin())
             continue;
         const qreal x = xOf(mark.at);
-        if (all.empty() || x - all.back().x >= markDistance + (all.back().count > 1 ? markSize : 0)) {
-            all.push_back({&mark, x, 1});
+        if (groups.empty() || x - groups.back().x >= markDistance + (groups.back().count > 1 ? markSize : 0)) {
+            groups.push_back({&mark, x, 1});
             continue;
         }
-        ++all.back().count;
-        if (mark.kind >= all.back().shown->kind) // of equally important marks, the latest reflects the current state
-            all.back().shown = &mark;
+        ++groups.back().count;
+        // of equally important marks, the latest reflects the current state
+        if (mark.kind >= groups.back().representative->kind)
+            groups.back().representative = &mark;
     }
-    return all;
+    return groups;
 }
 
 void TimeBar::paintSteps(QPainter& painter) const
@@ -250,10 +251,10 @@ void TimeBar::paintSteps(QPainter& painter) const
     const auto& colors = Theme::instance().colors();
     const QFontMetricsF metrics(barFont());
     painter.setFont(barFont());
-    const auto begin = labTime(m_playhead.begin(), m_playhead.start()).section(u'.', 0, 0);
+    const auto begin = labTime(m_playhead.begin(), m_playhead.labStart()).section(u'.', 0, 0);
     painter.setPen(colors.muted);
     painter.drawText(QPointF(barMargin, metrics.ascent() + 1), begin);
-    qreal free = barMargin + metrics.horizontalAdvance(begin) + 10;
+    qreal nextFreeX = barMargin + metrics.horizontalAdvance(begin) + 10;
     std::vector<const RunMark*> steps;
     for (const auto& mark : m_marks)
         if (mark.kind == RunMark::Kind::Step && mark.at >= m_playhead.begin())
@@ -263,16 +264,16 @@ void TimeBar::paintSteps(QPainter& painter) const
         painter.setPen(QPen(colors.muted, 1));
         painter.drawLine(QPointF(x, lineY() - 8), QPointF(x, lineY() + 8));
         // Elide the title to fit, or show only its number.
-        const auto title = m_steps.value(steps[i]->text, steps[i]->text);
-        const qreal from = std::max(free, x - 2);
-        const qreal room = (i + 1 < steps.size() ? xOf(steps[i + 1]->at) : width() - barMargin) - from - 8;
-        auto text = metrics.elidedText(title, Qt::ElideRight, room);
+        const auto title = m_stepTitles.value(steps[i]->text, steps[i]->text);
+        const qreal from = std::max(nextFreeX, x - 2);
+        const qreal availableWidth = (i + 1 < steps.size() ? xOf(steps[i + 1]->at) : width() - barMargin) - from - 8;
+        auto text = metrics.elidedText(title, Qt::ElideRight, availableWidth);
         if (text.size() < 5 && text != title)
             text = title.section(u' ', 0, 0);
-        if (metrics.horizontalAdvance(text) > room || from > x + 12)
+        if (metrics.horizontalAdvance(text) > availableWidth || from > x + 12)
             continue;
         painter.drawText(QPointF(from, metrics.ascent() + 1), text);
-        free = from + metrics.horizontalAdvance(text) + 8;
+        nextFreeX = from + metrics.horizontalAdvance(text) + 8;
     }
 }
 
@@ -287,11 +288,11 @@ void TimeBar::paintEvent(QPaintEvent*)
         painter.drawLine(QPointF(left, y), QPointF(right, y));
         return;
     }
-    if (m_windowTo > m_windowFrom) {
+    if (m_highlightTo > m_highlightFrom) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(colors.accentSoft);
-        painter.drawRoundedRect(
-            QRectF(QPointF(xOf(m_windowFrom), y - 9), QPointF(std::max(xOf(m_windowTo), xOf(m_windowFrom) + 4), y + 9)),
+        painter.drawRoundedRect(QRectF(QPointF(xOf(m_highlightFrom), y - 9),
+                                    QPointF(std::max(xOf(m_highlightTo), xOf(m_highlightFrom) + 4), y + 9)),
             5, 5);
     }
     paintSteps(painter);
@@ -304,11 +305,11 @@ void TimeBar::paintEvent(QPaintEvent*)
     painter.setBrush(colors.ok);
     painter.drawEllipse(QPointF(right, y), 4.5, 4.5);
     painter.setFont(Theme::font(0.75, QFont::DemiBold));
-    for (const auto& crowd : crowds()) {
-        drawRunMark(painter, {crowd.x, y + 16}, markSize, *crowd.shown);
+    for (const auto& group : markGroups()) {
+        drawRunMark(painter, {group.x, y + 16}, markSize, *group.representative);
         painter.setPen(colors.muted);
-        if (crowd.count > 1)
-            painter.drawText(QPointF(crowd.x + markSize * 0.7, y + 20), QString::number(crowd.count));
+        if (group.count > 1)
+            painter.drawText(QPointF(group.x + markSize * 0.7, y + 20), QString::number(group.count));
     }
     painter.setPen(QPen(m_playhead.isLive() ? colors.ok : colors.accent, 2.4));
     painter.setBrush(colors.panel);

@@ -24,15 +24,15 @@ class TimeBar : public QWidget {
 public:
     explicit TimeBar(Playhead& playhead, QWidget* parent = nullptr);
 
-    void add(const RunMark& mark);
+    void addMark(const RunMark& mark);
     void clear();
     /// Sets the step titles, such as "2 Cut the link", keyed by step ID.
-    void setSteps(const QMap<QString, QString>& titles);
+    void setStepTitles(const QMap<QString, QString>& titles);
     /// Highlights the time range that another view displays. Equal times remove the highlight.
-    void setWindow(Time from, Time to);
+    void setHighlightedRange(Time from, Time to);
 
     /// Moves the playhead to the next (1) or previous (-1) mark. Moving past the last mark goes live.
-    void step(int by, bool onlySteps = false);
+    void goToAdjacentMark(int direction, bool onlySteps = false);
 
     qreal xOf(Time at) const;
     Time timeAt(qreal x) const;
@@ -43,12 +43,12 @@ public:
     QSize minimumSizeHint() const override;
 
     /// Overlapping marks, drawn as one representative with a count.
-    struct Crowd {
-        const RunMark* shown;
+    struct MarkGroup {
+        const RunMark* representative;
         qreal x;
         int count;
     };
-    std::vector<Crowd> crowds() const;
+    std::vector<MarkGroup> markGroups() const;
 
     /// The oldest marks are dropped beyond this limit.
     static constexpr std::size_t marksMax = 5000;
@@ -70,9 +70,9 @@ private:
 
     Playhead& m_playhead;
     std::vector<RunMark> m_marks; ///< Sorted by time.
-    QMap<QString, QString> m_steps;
-    Time m_windowFrom = zeroTime, m_windowTo = zeroTime;
-    QTimer* m_announce;
+    QMap<QString, QString> m_stepTitles;
+    Time m_highlightFrom = zeroTime, m_highlightTo = zeroTime;
+    QTimer* m_announceTimer;
 };
 
 } // namespace halab::app

@@ -18,9 +18,9 @@ namespace {
 
 /// Width threshold for the compact layout: in characters for the short button labels, and in font heights for moving
 /// the buttons to the front.
-constexpr int longNameFrom = 60;
+constexpr int compactTimeLineWidth = 60;
 
-QToolButton* markButton(QWidget* parent, const char* name, const QString& text)
+QToolButton* makeMarkButton(QWidget* parent, const char* name, const QString& text)
 {
     auto* button = new QToolButton(parent);
     button->setObjectName(QString::fromLatin1(name));
@@ -40,69 +40,69 @@ TimeLine::TimeLine(Playhead& playhead, QWidget* parent)
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 0, 14, 0);
     row->setSpacing(6);
-    m_previous = markButton(this, "previousMark", tr("Previous important event"));
-    m_next = markButton(this, "nextMark", tr("Next important event"));
+    m_previousMarkButton = makeMarkButton(this, "previousMark", tr("Previous important event"));
+    m_nextMarkButton = makeMarkButton(this, "nextMark", tr("Next important event"));
     m_bar = new TimeBar(playhead, this);
-    m_now = new QLabel(this);
-    m_now->setFont(Theme::mono(0.95));
-    m_now->setToolTip(tr("Current lab time"));
-    m_goOn = new QPushButton(this);
-    m_goOn->setObjectName(QStringLiteral("goOnFromHere"));
-    m_goOn->setAccessibleName(tr("Go on from here"));
-    m_live = new QPushButton(this);
-    m_live->setObjectName(QStringLiteral("backToLive"));
-    m_live->setProperty("kind", "primary");
-    m_live->setAccessibleName(tr("Back to live"));
-    m_live->setToolTip(tr("Back to live (Alt+End)"));
-    row->addWidget(m_previous);
-    row->addWidget(m_next);
+    m_labClockLabel = new QLabel(this);
+    m_labClockLabel->setFont(Theme::mono(0.95));
+    m_labClockLabel->setToolTip(tr("Current lab time"));
+    m_branchButton = new QPushButton(this);
+    m_branchButton->setObjectName(QStringLiteral("goOnFromHere"));
+    m_branchButton->setAccessibleName(tr("Go on from here"));
+    m_liveButton = new QPushButton(this);
+    m_liveButton->setObjectName(QStringLiteral("backToLive"));
+    m_liveButton->setProperty("kind", "primary");
+    m_liveButton->setAccessibleName(tr("Back to live"));
+    m_liveButton->setToolTip(tr("Back to live (Alt+End)"));
+    row->addWidget(m_previousMarkButton);
+    row->addWidget(m_nextMarkButton);
     row->addSpacing(4);
     row->addWidget(m_bar, 1);
-    row->addWidget(m_now);
+    row->addWidget(m_labClockLabel);
     row->addSpacing(4);
-    row->addWidget(m_goOn);
-    row->addWidget(m_live);
-    connect(m_previous, &QToolButton::clicked, this, [this] { m_bar->step(-1); });
-    connect(m_next, &QToolButton::clicked, this, [this] { m_bar->step(1); });
-    connect(m_live, &QPushButton::clicked, &playhead, &Playhead::goLive);
-    connect(m_goOn, &QPushButton::clicked, this, &TimeLine::goOnWanted);
+    row->addWidget(m_branchButton);
+    row->addWidget(m_liveButton);
+    connect(m_previousMarkButton, &QToolButton::clicked, this, [this] { m_bar->goToAdjacentMark(-1); });
+    connect(m_nextMarkButton, &QToolButton::clicked, this, [this] { m_bar->goToAdjacentMark(1); });
+    connect(m_liveButton, &QPushButton::clicked, &playhead, &Playhead::goLive);
+    connect(m_branchButton, &QPushButton::clicked, this, &TimeLine::branchRequested);
     connect(new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_G), this), &QShortcut::activated, this, [this] {
-        if (!m_goOn->isHidden())
-            Q_EMIT goOnWanted();
+        if (!m_branchButton->isHidden())
+            Q_EMIT branchRequested();
     });
-    setChangeable(false);
+    setBranchable(false);
     connect(
         new QShortcut(QKeySequence(Qt::ALT | Qt::Key_End), this), &QShortcut::activated, &playhead, &Playhead::goLive);
     connect(&playhead, &Playhead::moved, this, &TimeLine::refresh);
-    connect(&playhead, &Playhead::runChanged, this, &TimeLine::refresh);
+    connect(&playhead, &Playhead::rangeChanged, this, &TimeLine::refresh);
     connect(&Theme::instance(), &Theme::changed, this, &TimeLine::applyTheme);
     applyTheme();
     refresh();
 }
 
-void TimeLine::add(const lab::EventBatch& events)
+void TimeLine::addEvents(const lab::EventBatch& events)
 {
     for (const auto& event : *events)
         if (const auto mark = runMarkOf(event))
-            m_bar->add(*mark);
+            m_bar->addMark(*mark);
     m_bar->update();
 }
 
 void TimeLine::showGuide(const lab::GuideView& guide)
 {
-    if (guide.steps.size() == m_stepsKnown)
+    if (guide.steps.size() == m_knownStepCount)
         return;
-    m_stepsKnown = guide.steps.size();
+    m_knownStepCount = guide.steps.size();
     QMap<QString, QString> titles;
     int number = 0;
     for (const auto& step : guide.steps)
-        titles[shownLine(step.id)] = QStringLiteral("%1 %2").arg(++number).arg(shownLine(step.title));
-    m_bar->setSteps(titles);
+        titles[sanitizeLine(step.id)] = QStringLiteral("%1 %2").arg(++number).arg(sanitizeLine(step.title));
+    m_bar->setStepTitles(titles);
 }
 
 void TimeLine::clear()
 {
-    m_stepsKnown = 0;
+    m_knownStepCount = 0;
     m_bar->clear();
 }
 
@@ -110,62 +110,63 @@ void TimeLine::resizeEvent(QResizeEvent*)
 {
     // An inspector may cover the right end of a narrow timeline, so move the buttons to the left to keep them visible.
     auto* row = static_cast<QHBoxLayout*>(layout());
-    const bool isShort = width() < longNameFrom * Theme::letter();
-    if (isShort != (row->indexOf(m_live) == 0)) {
-        row->removeWidget(m_goOn);
-        row->removeWidget(m_live);
-        row->insertWidget(isShort ? 0 : row->count(), m_live);
-        row->insertWidget(isShort ? 1 : row->count() - 1, m_goOn);
+    const bool isNarrow = width() < compactTimeLineWidth * Theme::letter();
+    if (isNarrow != (row->indexOf(m_liveButton) == 0)) {
+        row->removeWidget(m_branchButton);
+        row->removeWidget(m_liveButton);
+        row->insertWidget(isNarrow ? 0 : row->count(), m_liveButton);
+        row->insertWidget(isNarrow ? 1 : row->count() - 1, m_branchButton);
     }
-    const bool isLong = width() > QFontMetrics(Theme::font()).averageCharWidth() * longNameFrom;
-    m_live->setText(isLong ? tr("Back to live") : tr("Live"));
-    m_goOn->setText(isLong ? tr("Go on from here") : tr("Go on"));
+    const bool usesLongLabels = width() > QFontMetrics(Theme::font()).averageCharWidth() * compactTimeLineWidth;
+    m_liveButton->setText(usesLongLabels ? tr("Back to live") : tr("Live"));
+    m_branchButton->setText(usesLongLabels ? tr("Go on from here") : tr("Go on"));
 }
 
-void TimeLine::setChangeable(bool changeable)
+void TimeLine::setBranchable(bool branchable)
 {
-    setLook(m_goOn, "look", changeable ? QString() : QStringLiteral("unavailable"));
-    m_goOn->setToolTip(changeable
+    setLook(m_branchButton, "look", branchable ? QString() : QStringLiteral("unavailable"));
+    m_branchButton->setToolTip(branchable
             ? tr("Go back to this moment and do something else. Both runs are kept (Ctrl+G)")
             : tr("You can change the past only in a simulated lab. Click to run this lab simulated (Ctrl+G)"));
-    m_goOn->setAccessibleDescription(m_goOn->toolTip());
+    m_branchButton->setAccessibleDescription(m_branchButton->toolTip());
 }
 
-void TimeLine::offerGoOn(bool offers)
+void TimeLine::setOffersBranchAfterEnd(bool offers)
 {
-    m_offersGoOn = offers;
-    setChangeable(offers);
-    m_goOn->setToolTip(
+    m_offersBranchAfterEnd = offers;
+    setBranchable(offers);
+    m_branchButton->setToolTip(
         tr("Run the lab from this moment and do something else. The recording does not change (Ctrl+G)"));
-    m_goOn->setAccessibleDescription(m_goOn->toolTip());
+    m_branchButton->setAccessibleDescription(m_branchButton->toolTip());
     refresh();
 }
 
-void TimeLine::refuseGoOn()
+void TimeLine::disableBranching()
 {
-    m_refusesGoOn = true;
+    m_isBranchingDisabled = true;
     refresh();
 }
 
 void TimeLine::refresh()
 {
     const bool isLive = m_playhead.isLive();
-    m_now->setText(isZero(m_playhead.end()) ? QString() : labTime(m_playhead.end(), m_playhead.start()));
-    if (isLive && (m_live->hasFocus() || m_goOn->hasFocus() || m_next->hasFocus()))
+    m_labClockLabel->setText(isZero(m_playhead.end()) ? QString() : labTime(m_playhead.end(), m_playhead.labStart()));
+    if (isLive && (m_liveButton->hasFocus() || m_branchButton->hasFocus() || m_nextMarkButton->hasFocus()))
         m_bar->setFocus(Qt::OtherFocusReason); // before the button is hidden, or Qt would move the focus arbitrarily
-    m_live->setVisible(!isLive && !m_playhead.isOver());
-    m_goOn->setVisible(!isLive && !m_refusesGoOn && (!m_playhead.isOver() || m_offersGoOn));
-    m_next->setEnabled(!isLive && m_playhead.moment() < m_playhead.end());
-    m_previous->setEnabled(!isZero(m_playhead.end()));
+    m_liveButton->setVisible(!isLive && !m_playhead.isFinished());
+    m_branchButton->setVisible(
+        !isLive && !m_isBranchingDisabled && (!m_playhead.isFinished() || m_offersBranchAfterEnd));
+    m_nextMarkButton->setEnabled(!isLive && m_playhead.moment() < m_playhead.end());
+    m_previousMarkButton->setEnabled(!isZero(m_playhead.end()));
 }
 
 void TimeLine::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
-    m_previous->setIcon(symbolIcon(Symbol::Previous, colors.text));
-    m_next->setIcon(symbolIcon(Symbol::Next, colors.text));
-    m_live->setIcon(symbolIcon(Symbol::Live, colors.onAccent));
-    m_now->setStyleSheet(QStringLiteral("color:%1; font-weight:600;").arg(colors.ok.name()));
+    m_previousMarkButton->setIcon(symbolIcon(Symbol::Previous, colors.text));
+    m_nextMarkButton->setIcon(symbolIcon(Symbol::Next, colors.text));
+    m_liveButton->setIcon(symbolIcon(Symbol::Live, colors.onAccent));
+    m_labClockLabel->setStyleSheet(QStringLiteral("color:%1; font-weight:600;").arg(colors.ok.name()));
 }
 
 } // namespace halab::app

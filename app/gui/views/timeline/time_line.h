@@ -23,22 +23,22 @@ class TimeLine : public QWidget {
 public:
     explicit TimeLine(Playhead& playhead, QWidget* parent = nullptr);
 
-    void add(const lab::EventBatch& events);
+    void addEvents(const lab::EventBatch& events);
     /// Takes the step titles from `guide`.
     void showGuide(const lab::GuideView& guide);
     void clear();
     TimeBar* bar() const { return m_bar; }
     /// Sets whether the run can branch from a past moment. If not, the button is dimmed but can still be pressed for an
     /// explanation.
-    void setChangeable(bool changeable);
+    void setBranchable(bool branchable);
     /// Sets whether a finished run, such as a recording, still offers to branch from its moments.
-    void offerGoOn(bool offers);
+    void setOffersBranchAfterEnd(bool offers);
     /// Hides the branch button permanently. Used for external servers that are only watched.
-    void refuseGoOn();
+    void disableBranching();
 
 Q_SIGNALS:
     /// Emitted when the student wants to continue differently from the displayed moment.
-    void goOnWanted();
+    void branchRequested();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -49,13 +49,13 @@ private:
 
     Playhead& m_playhead;
     TimeBar* m_bar = nullptr;
-    QToolButton* m_previous = nullptr;
-    QToolButton* m_next = nullptr;
-    QLabel* m_now = nullptr;
-    QPushButton* m_goOn = nullptr;
-    QPushButton* m_live = nullptr;
-    std::size_t m_stepsKnown = 0;
-    bool m_offersGoOn = false, m_refusesGoOn = false;
+    QToolButton* m_previousMarkButton = nullptr;
+    QToolButton* m_nextMarkButton = nullptr;
+    QLabel* m_labClockLabel = nullptr;
+    QPushButton* m_branchButton = nullptr;
+    QPushButton* m_liveButton = nullptr;
+    std::size_t m_knownStepCount = 0;
+    bool m_offersBranchAfterEnd = false, m_isBranchingDisabled = false;
 };
 
 } // namespace halab::app

@@ -9,12 +9,12 @@
 
 namespace halab::app {
 
-inline QRectF rectOf(const lab::picture::Box& box) { return {box.x, box.y, box.width, box.height}; }
-inline QPointF pointOf(const lab::picture::Point& point) { return {point.x, point.y}; }
-QPainterPath pathOf(const lab::picture::Way& way);
+inline QRectF toQRectF(const lab::picture::Box& box) { return {box.x, box.y, box.width, box.height}; }
+inline QPointF toQPointF(const lab::picture::Point& point) { return {point.x, point.y}; }
+QPainterPath toPainterPath(const lab::picture::Polyline& polyline);
 
 /// Returns the width of `text` in the theme's font. Usable as the text measuring callback of the engine's layout.
-double paintedWidth(const std::string& text, double letters, bool isBold);
+double paintedTextWidth(const std::string& text, double fontSize, bool isBold);
 /// Paints the figures that intersect `area`.
 void paintFigures(QPainter& painter, const lab::picture::Figures& figures, const QRectF& area);
 

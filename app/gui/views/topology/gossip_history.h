@@ -22,27 +22,27 @@ public:
 
     void add(const Event& event);
 
-    StoredRecords log(const std::string& node, Time moment) const;
+    StoredRecords notificationLog(const std::string& node, Time moment) const;
     /// Returns a node's silences at `moment`. The node's own count accounts for silences that the trace doesn't show.
     StoredRecords silences(const lab::NodeView& node, Time moment) const;
     /// Returns the gossip that was lost on links that are still cut at `moment`.
-    std::vector<LostGossip> lost(Time moment) const;
+    std::vector<LostGossip> lostGossip(Time moment) const;
 
 private:
     /// One write to a notification log entry or a silence.
-    struct Change {
+    struct RecordChange {
         Time at = zeroTime;
         std::string key = {}; ///< Identifies the record; a later change with the same key supersedes this one.
         StoredRecord record = {};
         Time starts = zeroTime, ends = Time::max(); ///< Active period; only used for silences.
     };
-    struct Start {
+    struct NodeStart {
         Time at = zeroTime;
-        bool wasEmpty = true;
+        bool hadEmptyLog = true;
     };
-    struct Member {
-        std::deque<Change> log, silences;
-        std::deque<Start> starts;
+    struct MemberHistory {
+        std::deque<RecordChange> log, silences;
+        std::deque<NodeStart> starts;
         bool hasEntries = false; ///< The node has had log entries since its last wipe, so its disk may hold some.
     };
     /// A state change in one direction of a link.
@@ -54,16 +54,17 @@ private:
         State state = State::Open;
     };
 
-    void addEntry(const Event& event);
+    void addLogEntry(const Event& event);
     void addSilence(const Event& event);
-    void addSent(const Event& event);
+    void addGossipSend(const Event& event);
     /// Returns the latest change of each key between the node's last start and `moment`, newest first.
-    static std::vector<const Change*> held(const Member& member, const std::deque<Change>& changes, Time moment);
-    static Start lastStart(const Member& member, Time moment);
+    static std::vector<const RecordChange*> latestChanges(
+        const MemberHistory& member, const std::deque<RecordChange>& changes, Time moment);
+    static NodeStart lastStart(const MemberHistory& member, Time moment);
 
-    std::map<std::string, Member> m_members;
+    std::map<std::string, MemberHistory> m_members;
     std::map<std::pair<std::string, std::string>, std::deque<LinkChange>> m_links; ///< Keyed by sender and receiver.
-    std::map<std::string, std::string> m_titles; ///< Alert title of each group's latest notification.
+    std::map<std::string, std::string> m_titleByGroup; ///< Alert title of each group's latest notification.
 };
 
 } // namespace halab::app

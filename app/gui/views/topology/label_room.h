@@ -11,30 +11,30 @@
 
 namespace halab::app {
 
-class LabelRoom {
+class LinkLabelPlacer {
 public:
-    struct Place {
-        QRectF mark = {}; ///< The marker on the link; of zero size if there is none.
-        QRectF words = {}; ///< Null if the text doesn't fit.
+    struct Placement {
+        QRectF marker = {}; ///< The marker on the link; of zero size if there is none.
+        QRectF textBox = {}; ///< Null if the text doesn't fit.
     };
 
     /// `occupied` areas are never covered by text. `linePoints` are samples of lines that text should avoid if
     /// possible; the vector must outlive this object.
-    LabelRoom(const QRectF& room, std::vector<QRectF> taken, const std::vector<QPointF>& lines);
+    LinkLabelPlacer(const QRectF& bounds, std::vector<QRectF> occupied, const std::vector<QPointF>& linePoints);
 
     /// Finds a position for a marker on `path`, preferably near the middle, and for a text `gap` pixels away from it.
     /// The marker always gets a position.
-    Place find(const QPainterPath& path, qreal side, const QSizeF& words, qreal gap) const;
+    Placement findPlacement(const QPainterPath& path, qreal markerSize, const QSizeF& textSize, qreal gap) const;
     /// Marks the areas of `placement` as occupied.
-    void take(const Place& place);
+    void reserve(const Placement& placement);
     bool isFree(const QRectF& box) const;
 
 private:
-    QRectF besideMark(const QRectF& mark, const QSizeF& words, qreal gap, int& crossed) const;
+    QRectF placeTextBeside(const QRectF& marker, const QSizeF& textSize, qreal gap, int& crossingCount) const;
 
-    QRectF m_room;
-    std::vector<QRectF> m_taken;
-    const std::vector<QPointF>& m_lines;
+    QRectF m_bounds;
+    std::vector<QRectF> m_occupied;
+    const std::vector<QPointF>& m_linePoints;
 };
 
 } // namespace halab::app

@@ -55,7 +55,7 @@ QStringList NodeModel::linkNotes(const lab::NodeView& node) const
     for (const auto& link : m_snapshot->links) {
         if (link.from != node.name || (!link.cut && !link.degraded))
             continue;
-        const auto note = (link.cut ? tr("cut off from %1") : tr("bad link to %1")).arg(shownText(link.to));
+        const auto note = (link.cut ? tr("cut off from %1") : tr("bad link to %1")).arg(sanitizeText(link.to));
         if (!notes.contains(note))
             notes << note;
     }
@@ -68,9 +68,9 @@ QString NodeModel::text(const lab::NodeView& node, int column) const
     const QString none = QStringLiteral("–");
     switch (column) {
     case Name:
-        return shownText(node.name);
+        return sanitizeText(node.name);
     case Kind:
-        return shownText(lab::kindOf(node.kind).word);
+        return sanitizeText(lab::kindOf(node.kind).keyword);
     case State:
         return QString::fromUtf8(nodeStateName(node.state).data(), qsizetype(nodeStateName(node.state).size()));
     case Position:
@@ -90,9 +90,9 @@ QString NodeModel::text(const lab::NodeView& node, int column) const
             return tr("unknown");
         return alertmanager ? tr("%1 active, %2 expired").arg(node.silencesActive).arg(node.silencesExpired) : none;
     case Note: {
-        QStringList notes{shownText(node.stateText)};
+        QStringList notes{sanitizeText(node.stateText)};
         if (!node.badge.empty())
-            notes << shownText(node.badge);
+            notes << sanitizeText(node.badge);
         return (notes + linkNotes(node)).join(QStringLiteral("; "));
     }
     default:
@@ -117,7 +117,7 @@ QVariant NodeModel::data(const QModelIndex& index, int role) const
     if (role == Qt::DisplayRole)
         return m_texts[std::size_t(index.row())].value(index.column());
     if (role == Qt::ToolTipRole)
-        return shownText(node.address);
+        return sanitizeText(node.address);
     if (role == Qt::ForegroundRole && index.column() == State)
         return stateColor(node.state);
     return {};
@@ -138,7 +138,7 @@ NodeTable::NodeTable(QWidget* parent)
     setObjectName(QStringLiteral("nodeTable"));
     setAccessibleName(tr("Nodes of the cluster"));
     setModel(m_model);
-    makeRowTable(*this);
+    configureRowTable(*this);
     verticalHeader()->setDefaultSectionSize(QFontMetrics(Theme::font()).height() + 14);
     horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     horizontalHeader()->setStretchLastSection(true);

@@ -19,7 +19,7 @@ struct CardText {
     Q_DECLARE_TR_FUNCTIONS(CardText)
 };
 
-QString placeInLine(const lab::NodeView& node)
+QString clusterPositionText(const lab::NodeView& node)
 {
     if (node.members < node.membersExpected)
         return CardText::tr("%1 of %2 peers · position %3")
@@ -28,26 +28,27 @@ QString placeInLine(const lab::NodeView& node)
             .arg(node.position);
     if (node.position == 0)
         return CardText::tr("position 0 · sends first");
-    const bool isWhole = node.turn == std::floor(node.turn) && node.turn < 60;
-    const auto turn = isWhole ? CardText::tr("%1 s").arg(node.turn) : spanText(node.turn);
-    return node.turn > 0 ? CardText::tr("position %1 · waits %2").arg(node.position).arg(turn)
-                         : CardText::tr("position %1").arg(node.position);
+    const bool isWholeSeconds = node.peerWaitSeconds == std::floor(node.peerWaitSeconds) && node.peerWaitSeconds < 60;
+    const auto peerWaitText =
+        isWholeSeconds ? CardText::tr("%1 s").arg(node.peerWaitSeconds) : spanText(node.peerWaitSeconds);
+    return node.peerWaitSeconds > 0 ? CardText::tr("position %1 · waits %2").arg(node.position).arg(peerWaitText)
+                                    : CardText::tr("position %1").arg(node.position);
 }
 
-QString roleOf(const lab::NodeView& node)
+QString nodeRoleText(const lab::NodeView& node)
 {
     const bool isRunning = node.state == lab::NodeState::Running;
-    if (isRunning && !node.plays.empty())
-        return CardText::tr("acts as %1").arg(shownLine(node.plays));
+    if (isRunning && !node.standsInFor.empty())
+        return CardText::tr("acts as %1").arg(sanitizeLine(node.standsInFor));
     if (isRunning && node.kind == lab::NodeKind::Alertmanager && node.position >= 0 && node.membersExpected != 1)
-        return placeInLine(node);
-    const auto state = shownText(node.stateText);
+        return clusterPositionText(node);
+    const auto state = sanitizeText(node.stateText);
     return node.state == lab::NodeState::Settling ? QString(state).replace(QStringLiteral(", "), QStringLiteral(" · "))
                                                   : state.section(u',', 0, 0);
 }
 
 /// Returns "sent N" for a notification pill, whose colour already conveys the noun, or an empty string for other pills.
-QString briefOf(const lab::NodeView& node, const QString& pill)
+QString shortPillText(const lab::NodeView& node, const QString& pill)
 {
     static const QRegularExpression number(QStringLiteral("[0-9]+"));
     const auto found = number.match(pill);
@@ -56,7 +57,7 @@ QString briefOf(const lab::NodeView& node, const QString& pill)
 }
 
 /// Returns the index of the separator before the last clause, or -1 if there is only one clause.
-qsizetype clauseEnd(const QString& text)
+qsizetype lastClauseSeparator(const QString& text)
 {
     return std::max(text.lastIndexOf(u','), text.lastIndexOf(QStringLiteral(" · ")));
 }
@@ -65,10 +66,10 @@ qreal widthOf(const QString& text, const QFont& font) { return QFontMetricsF(fon
 
 QFont fittingFont(QFont font, const QString& text, qreal width)
 {
-    constexpr qreal least = 0.8, step = 0.04; // font sizes are whole pixels, so one step may not reduce the width
-    const qreal usual = font.pointSizeF();
-    for (qreal scale = 1 - step; scale >= least && widthOf(text, font) > width; scale -= step)
-        font.setPointSizeF(usual * scale);
+    constexpr qreal scaleMin = 0.8, step = 0.04; // font sizes are whole pixels, so one step may not reduce the width
+    const qreal originalSize = font.pointSizeF();
+    for (qreal scale = 1 - step; scale >= scaleMin && widthOf(text, font) > width; scale -= step)
+        font.setPointSizeF(originalSize * scale);
     return font;
 }
 
@@ -76,9 +77,10 @@ QFont fittingFont(QFont font, const QString& text, qreal width)
 
 CardTexts cardTexts(const lab::NodeView& node)
 {
-    CardTexts out{
-        .role = roleOf(node), .pill = shownText(node.badge), .meaning = QString::fromStdString(node.badgeKind)};
-    out.brief = briefOf(node, out.pill);
+    CardTexts out{.role = nodeRoleText(node),
+        .pill = sanitizeText(node.badge),
+        .pillColorName = QString::fromStdString(node.badgeKind)};
+    out.shortPill = shortPillText(node, out.pill);
     if (!out.pill.isEmpty() || node.state != lab::NodeState::Running || node.isGuest)
         return out;
     if (node.kind == lab::NodeKind::Prometheus || node.kind == lab::NodeKind::Alertmanager)
@@ -88,10 +90,11 @@ CardTexts cardTexts(const lab::NodeView& node)
     return out;
 }
 
-FittedText fittedText(const QString& whole, const QFont& font, qreal width)
+FittedText fittedText(const QString& fullText, const QFont& font, qreal width)
 {
-    FittedText out{.text = whole, .font = fittingFont(font, whole, width)};
-    for (auto end = clauseEnd(whole); end > 0 && widthOf(out.text, out.font) > width; end = clauseEnd(out.text)) {
+    FittedText out{.text = fullText, .font = fittingFont(font, fullText, width)};
+    for (auto end = lastClauseSeparator(fullText); end > 0 && widthOf(out.text, out.font) > width;
+         end = lastClauseSeparator(out.text)) {
         out.text.truncate(end);
         out.font = fittingFont(font, out.text, width);
     }
@@ -101,20 +104,20 @@ FittedText fittedText(const QString& whole, const QFont& font, qreal width)
 
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width)
 {
-    const auto whole = fittedText(texts.pill, font, width);
-    return whole.text == texts.pill || texts.brief.isEmpty() ? whole : fittedText(texts.brief, font, width);
+    const auto fitted = fittedText(texts.pill, font, width);
+    return fitted.text == texts.pill || texts.shortPill.isEmpty() ? fitted : fittedText(texts.shortPill, font, width);
 }
 
-FittedText fittedLines(const QString& whole, const QFont& font, qreal width, int linesMax)
+FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, int linesMax)
 {
     const QFontMetricsF metrics(font);
     const auto linesOf = [&](const QString& text) {
-        const auto taken = metrics.boundingRect({0, 0, width, 1e6}, Qt::TextWordWrap, text);
-        return taken.width() > width + 1 ? linesMax + 1 : std::max(1, qRound(taken.height() / metrics.height()));
+        const auto bounds = metrics.boundingRect({0, 0, width, 1e6}, Qt::TextWordWrap, text);
+        return bounds.width() > width + 1 ? linesMax + 1 : std::max(1, qRound(bounds.height() / metrics.height()));
     };
-    auto text = whole;
-    while (linesOf(text) > linesMax && clauseEnd(text) > 0)
-        text.truncate(clauseEnd(text));
+    auto text = fullText;
+    while (linesOf(text) > linesMax && lastClauseSeparator(text) > 0)
+        text.truncate(lastClauseSeparator(text));
     if (const int lines = linesOf(text); lines <= linesMax)
         return {.text = text, .font = font, .lines = lines};
     return fittedText(text, font, width);
@@ -126,14 +129,14 @@ FittedText fittedName(const QString& name, const QFont& font, qreal width)
     return {.text = QFontMetricsF(fitting).elidedText(name, Qt::ElideMiddle, width), .font = fitting};
 }
 
-QColor shadeOf(const NodeMark& mark)
+QColor highlightColorOf(const NodeMark& mark)
 {
     const auto& colors = Theme::instance().colors();
-    constexpr double strongest = 0.24;
-    const auto share = float(strongest * mark.strength);
-    const auto mixed = [&](float a, float b) { return a * share + b * (1 - share); };
-    return QColor::fromRgbF(mixed(colors.gossip.redF(), colors.panel.redF()),
-        mixed(colors.gossip.greenF(), colors.panel.greenF()), mixed(colors.gossip.blueF(), colors.panel.blueF()));
+    constexpr double tintMax = 0.24;
+    const auto tint = float(tintMax * mark.strength);
+    const auto blend = [&](float a, float b) { return a * tint + b * (1 - tint); };
+    return QColor::fromRgbF(blend(colors.gossip.redF(), colors.panel.redF()),
+        blend(colors.gossip.greenF(), colors.panel.greenF()), blend(colors.gossip.blueF(), colors.panel.blueF()));
 }
 
 } // namespace halab::app

@@ -15,8 +15,8 @@ namespace halab::app {
 struct CardTexts {
     QString role; ///< Such as "position 0 · sends first". Small cards show only the first clause.
     QString pill; ///< Status of the newest alert, such as "sent 1 notification". Empty if the node isn't running.
-    QString meaning; ///< Name of the pill's semantic theme colour.
-    QString brief = {}; ///< Short form of `pill`, such as "sent 1"; may be empty.
+    QString pillColorName; ///< Name of the pill's semantic theme colour.
+    QString shortPill = {}; ///< Short form of `pill`, such as "sent 1"; may be empty.
 };
 CardTexts cardTexts(const lab::NodeView& node);
 
@@ -27,15 +27,15 @@ struct FittedText {
     int lines = 1;
 };
 /// Fits `fullText` on one line: shrinks the font slightly, then drops trailing clauses, and finally elides.
-FittedText fittedText(const QString& whole, const QFont& font, qreal width);
+FittedText fittedText(const QString& fullText, const QFont& font, qreal width);
 /// Fits the pill's text, or its short form if the full text would be truncated.
 FittedText fittedPill(const CardTexts& texts, const QFont& font, qreal width);
 /// Like fittedText(), but wraps onto up to `linesMax` lines and drops clauses before it shrinks the font.
-FittedText fittedLines(const QString& whole, const QFont& font, qreal width, int linesMax);
+FittedText fittedLines(const QString& fullText, const QFont& font, qreal width, int linesMax);
 /// Fits a node name by shrinking the font and then eliding the middle, because names differ at their end.
 FittedText fittedName(const QString& name, const QFont& font, qreal width);
 
 /// Returns the background colour of a card that another view has highlighted.
-QColor shadeOf(const NodeMark& mark);
+QColor highlightColorOf(const NodeMark& mark);
 
 } // namespace halab::app

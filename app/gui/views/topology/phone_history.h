@@ -15,18 +15,18 @@ namespace halab::app {
 class PhoneHistory {
 public:
     /// Limit per receiver. The oldest are dropped, but the total stays correct.
-    static constexpr std::size_t callsMax = 2000;
-    static constexpr std::size_t callsShown = 5;
+    static constexpr std::size_t notificationsMax = 2000;
+    static constexpr std::size_t notificationsShownMax = 5;
 
     void add(const Event& event);
 
     /// Returns the state of the receiver's phone at `moment`.
-    Phone at(const std::string& receiver, Time moment, bool expectsHeartbeat) const;
+    PhoneState at(const std::string& receiver, Time moment, bool expectsHeartbeat) const;
 
 private:
     struct Entry {
-        PhoneCall call;
-        int received = 0; ///< Total number of notifications received up to this entry.
+        PhoneNotification notification;
+        int receivedCount = 0; ///< Total number of notifications received up to this entry.
     };
     using Entries = std::deque<Entry>;
 
@@ -34,7 +34,7 @@ private:
     static Time silentSince(const Entries& entries, const Entries::const_iterator& end, Time moment);
 
     std::map<std::string, Entries> m_entries; ///< Keyed by receiver.
-    explain::NotificationJudge m_judge;
+    explain::NotificationClassifier m_classifier;
 };
 
 } // namespace halab::app

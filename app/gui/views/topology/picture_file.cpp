@@ -20,79 +20,79 @@
 
 namespace halab::app {
 
-namespace picture_file_detail {
+namespace {
 
-struct PictureFile {
-    Q_DECLARE_TR_FUNCTIONS(PictureFile)
+struct TopologyExportText {
+    Q_DECLARE_TR_FUNCTIONS(TopologyExportText)
 };
 
 /// Renders at double resolution, or lower if the image would be too large.
-Result<std::string> png(const QSizeF& size, const std::function<void(QPainter&)>& paint)
+Result<std::string> renderPng(const QSizeF& size, const std::function<void(QPainter&)>& paint)
 {
-    constexpr qreal sharpest = 2, dotsMax = 40e6, sideMax = 30'000;
-    const qreal sharpness = std::min({sharpest, std::sqrt(dotsMax / (size.width() * size.height())),
+    constexpr qreal pixelRatioMax = 2, pixelCountMax = 40e6, sideMax = 30'000;
+    const qreal pixelRatio = std::min({pixelRatioMax, std::sqrt(pixelCountMax / (size.width() * size.height())),
         sideMax / std::max(size.width(), size.height())});
-    QImage image((size * sharpness).toSize(), QImage::Format_RGB32);
+    QImage image((size * pixelRatio).toSize(), QImage::Format_RGB32);
     if (!image.isNull()) {
         image.fill(Theme::instance().colors().canvas);
         QPainter painter(&image);
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.scale(sharpness, sharpness);
+        painter.scale(pixelRatio, pixelRatio);
         paint(painter);
     }
     QBuffer buffer;
     if (!image.save(&buffer, "PNG"))
         return fail(ErrorKind::InvalidInput,
-            PictureFile::tr("The picture is too large for PNG. Save it as SVG.").toStdString());
+            TopologyExportText::tr("The picture is too large for PNG. Save it as SVG.").toStdString());
     return buffer.data().toStdString();
 }
 
-} // namespace picture_file_detail
+} // namespace
 
-Result<std::string> pngOf(const lab::picture::Sheet& sheet)
+Result<std::string> renderSheetAsPng(const lab::picture::DiagramSheet& sheet)
 {
-    const QRectF all(0, 0, sheet.size.width, sheet.size.height);
-    return picture_file_detail::png(all.size(), [&](QPainter& painter) { paintFigures(painter, sheet.figures, all); });
+    const QRectF bounds(0, 0, sheet.size.width, sheet.size.height);
+    return renderPng(bounds.size(), [&](QPainter& painter) { paintFigures(painter, sheet.figures, bounds); });
 }
 
-Status writePicture(TopologyView& view, const QString& path)
+Status writeTopologyImage(TopologyView& view, const QString& path)
 {
-    using namespace picture_file_detail;
     const auto snapshot = view.snapshot();
     if (!snapshot)
-        return fail(ErrorKind::InvalidInput, PictureFile::tr("There is no picture yet.").toStdString());
+        return fail(ErrorKind::InvalidInput, TopologyExportText::tr("There is no picture yet.").toStdString());
     if (path.endsWith(QStringLiteral(".svg"), Qt::CaseInsensitive))
         return writeReportFile(path.toStdString(),
-            lab::picture::svgOf(lab::picture::sheetOf(*snapshot, snapshot->guide.title), Theme::instance().isDark()));
+            lab::picture::renderSvg(
+                lab::picture::buildDiagramSheet(*snapshot, snapshot->guide.title), Theme::instance().isDark()));
     if (!path.endsWith(QStringLiteral(".png"), Qt::CaseInsensitive))
-        return fail(ErrorKind::InvalidInput, PictureFile::tr("The name must end with .svg or .png.").toStdString());
+        return fail(
+            ErrorKind::InvalidInput, TopologyExportText::tr("The name must end with .svg or .png.").toStdString());
     const auto size = view.scene().layout.size;
-    const auto bytes = png({size.width, size.height}, [&](QPainter& painter) { view.paintWhole(painter); });
+    const auto bytes = renderPng({size.width, size.height}, [&](QPainter& painter) { view.paintEntireScene(painter); });
     HALAB_TRY(bytes);
     return writeReportFile(path.toStdString(), *bytes);
 }
 
-void savePicture(TopologyView& view, const QString& format)
+void saveTopologyImageAs(TopologyView& view, const QString& format)
 {
-    using picture_file_detail::PictureFile;
-    const FileQuestion question{.title = PictureFile::tr("Save the picture"),
-        .kinds = QStringLiteral("%1 (*.%2)").arg(format, format.toLower()),
-        .place = QStringLiteral("cluster.") + format.toLower()};
-    chooseNewFile(&view, question, [&view](const QString& path) {
-        if (const auto status = writePicture(view, path))
-            handOver(path);
+    const FileDialogOptions dialogOptions{.title = TopologyExportText::tr("Save the picture"),
+        .filters = QStringLiteral("%1 (*.%2)").arg(format, format.toLower()),
+        .initialPath = QStringLiteral("cluster.") + format.toLower()};
+    chooseNewFile(&view, dialogOptions, [&view](const QString& path) {
+        if (const auto status = writeTopologyImage(view, path))
+            deliverSavedFile(path);
         else
-            tell(view.window(), shownText(status.error().toString()));
+            showMessageBox(view.window(), sanitizeText(status.error().toString()));
     });
 }
 
-int drawWithFonts(const Arguments& arguments)
+int runDrawCommandWithFonts(const Arguments& arguments)
 {
     const auto application = makeApplication();
     std::setlocale(LC_NUMERIC, "C"); // Qt has switched to the user's locale
-    return drawPicture(arguments, [](const lab::picture::Sheet& sheet, bool isDark) {
+    return drawDiagram(arguments, [](const lab::picture::DiagramSheet& sheet, bool isDark) {
         Theme::instance().apply(isDark ? Theme::Mode::Dark : Theme::Mode::Light);
-        return pngOf(sheet);
+        return renderSheetAsPng(sheet);
     });
 }
 

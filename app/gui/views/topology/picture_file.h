@@ -14,14 +14,14 @@ class TopologyView;
 
 /// Writes an image in the format of the extension of `path`: a PNG of the entire diagram, or an SVG of its cards,
 /// frames and lines.
-Status writePicture(TopologyView& view, const QString& path);
+Status writeTopologyImage(TopologyView& view, const QString& path);
 /// Asks for a file name and saves the diagram as `format` ("SVG" or "PNG"); in a browser this is a download. Shows any
 /// error to the user.
-void savePicture(TopologyView& view, const QString& format);
+void saveTopologyImageAs(TopologyView& view, const QString& format);
 
 /// Renders `sheet` and returns the PNG bytes, or an error if it is too large.
-Result<std::string> pngOf(const lab::picture::Sheet& sheet);
+Result<std::string> renderSheetAsPng(const lab::picture::DiagramSheet& sheet);
 /// Runs `halab draw` in the GUI executable, which has the fonts needed for PNG output. Returns the exit code.
-int drawWithFonts(const Arguments& arguments);
+int runDrawCommandWithFonts(const Arguments& arguments);
 
 } // namespace halab::app

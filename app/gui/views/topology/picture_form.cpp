@@ -5,21 +5,21 @@
 
 namespace halab::app {
 
-PictureForm pictureFormFor(
-    const lab::picture::Plan& plan, const PictureState& state, const QSizeF& room, bool isStill, bool isFar)
+TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
+    const QSizeF& available, bool isPreview, bool isProjector)
 {
-    if (auto form = isFar ? std::nullopt : stateFormFor(plan, state, room))
-        return {.cards = form->cards, .measures = std::move(form->measures), .showsState = true};
-    const auto plain = cardFormFor(plan, room, isStill, isFar);
+    if (auto style = isProjector ? std::nullopt : chooseStateCardStyle(plan, state, available))
+        return {.cards = style->cards, .measures = std::move(style->measures), .showsState = true};
+    const auto plain = chooseCardStyle(plan, available, isPreview, isProjector);
     // show one line of state if all cards can grow by it
-    if (plain.kind != CardForm::Kind::Shape && !state.cards.empty()) {
+    if (plain.kind != NodeCardStyle::Kind::Icon && !state.cards.empty()) {
         auto banded = plain;
-        banded.card.rheight() += StatePainter::bandHeight(plain);
+        banded.cardSize.rheight() += StatePainter::bandHeight(plain);
         banded.rowGap = plain.em();
-        if (auto measures = measuresFor(plan, banded, room); spareWidth(plan, measures, room))
+        if (auto measures = measureTopology(plan, banded, available); spareWidth(plan, measures, available))
             return {.cards = banded, .measures = std::move(measures), .showsBands = true};
     }
-    return {.cards = plain, .measures = measuresFor(plan, plain, room)};
+    return {.cards = plain, .measures = measureTopology(plan, plain, available)};
 }
 
 } // namespace halab::app

@@ -8,15 +8,15 @@
 
 namespace halab::app {
 
-struct PictureForm {
-    CardForm cards;
-    lab::picture::Measures measures;
+struct TopologyStyle {
+    NodeCardStyle cards;
+    lab::picture::DiagramMetrics measures;
     /// Whether cards show their node's full state, or only a one-line summary (a band).
     bool showsState = false, showsBands = false;
 };
 
 /// Returns the most detailed style that fits. See chooseCardStyle() for `isPreview` and `isProjector`.
-PictureForm pictureFormFor(
-    const lab::picture::Plan& plan, const PictureState& state, const QSizeF& room, bool isStill, bool isFar);
+TopologyStyle chooseTopologyStyle(const lab::picture::DiagramPlan& plan, const TopologyState& state,
+    const QSizeF& available, bool isPreview, bool isProjector);
 
 } // namespace halab::app

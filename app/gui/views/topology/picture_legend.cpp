@@ -12,71 +12,71 @@
 
 namespace halab::app {
 
-PictureLegend::PictureLegend(const TopologyView& picture, QWidget* parent)
+TopologyLegend::TopologyLegend(const TopologyView& topologyView, QWidget* parent)
     : QWidget(parent)
-    , m_picture(picture)
-    , m_replay(new QToolButton(this))
+    , m_topologyView(topologyView)
+    , m_replayButton(new QToolButton(this))
 {
     setObjectName(QStringLiteral("legend"));
     setAccessibleName(tr("Legend of the picture"));
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     setMinimumSize(1, 1); // must not prevent the window from shrinking
-    m_replay->setObjectName(QStringLiteral("replaySeconds"));
-    m_replay->setText(tr("Replay the last 5 seconds"));
-    m_replay->setToolTip(tr("The picture shows them again. The lab keeps running."));
-    m_replay->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_replay->setProperty("kind", "bare");
-    m_replay->setFocusPolicy(Qt::StrongFocus);
+    m_replayButton->setObjectName(QStringLiteral("replaySeconds"));
+    m_replayButton->setText(tr("Replay the last 5 seconds"));
+    m_replayButton->setToolTip(tr("The picture shows them again. The lab keeps running."));
+    m_replayButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    m_replayButton->setProperty("kind", "bare");
+    m_replayButton->setFocusPolicy(Qt::StrongFocus);
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(8, 0, 8, 2);
     row->addStretch(1);
-    row->addWidget(m_replay);
-    connect(m_replay, &QToolButton::clicked, this, &PictureLegend::replayWanted);
-    connect(&picture, &TopologyView::laidOut, this, &PictureLegend::refresh);
-    connect(&Theme::instance(), &Theme::changed, this, &PictureLegend::applyTheme);
+    row->addWidget(m_replayButton);
+    connect(m_replayButton, &QToolButton::clicked, this, &TopologyLegend::replayRequested);
+    connect(&topologyView, &TopologyView::laidOut, this, &TopologyLegend::refresh);
+    connect(&Theme::instance(), &Theme::changed, this, &TopologyLegend::applyTheme);
     parent->installEventFilter(this);
     applyTheme();
     hide();
 }
 
-void PictureLegend::setWanted(bool isWanted)
+void TopologyLegend::setVisibleIfFits(bool visible)
 {
-    constexpr int leastHeight = 30; // in font heights
-    m_isWanted = isWanted;
-    setVisible(isWanted && parentWidget()->height() >= leastHeight * Theme::letter() &&
+    constexpr int parentHeightMin = 30; // in font heights
+    m_isVisibleIfFits = visible;
+    setVisible(visible && parentWidget()->height() >= parentHeightMin * Theme::letter() &&
         parentWidget()->width() >= sizeHint().width());
 }
 
-bool PictureLegend::eventFilter(QObject* watched, QEvent* event)
+bool TopologyLegend::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Resize)
-        setWanted(m_isWanted);
+        setVisibleIfFits(m_isVisibleIfFits);
     return QWidget::eventFilter(watched, event);
 }
 
-void PictureLegend::applyTheme()
+void TopologyLegend::applyTheme()
 {
-    m_replay->setIcon(symbolIcon(Symbol::Undo, Theme::instance().colors().accentText));
-    setWanted(m_isWanted);
+    m_replayButton->setIcon(symbolIcon(Symbol::Undo, Theme::instance().colors().accentText));
+    setVisibleIfFits(m_isVisibleIfFits);
 }
 
-void PictureLegend::refresh()
+void TopologyLegend::refresh()
 {
-    QStringList meanings;
-    for (const auto& sign : signs())
-        meanings << sign.meaning;
-    setAccessibleDescription(meanings.join(QStringLiteral(", ")));
+    QStringList labels;
+    for (const auto& entry : entries())
+        labels << entry.label;
+    setAccessibleDescription(labels.join(QStringLiteral(", ")));
     update();
 }
 
-std::vector<PictureLegend::Sign> PictureLegend::signs() const
+std::vector<TopologyLegend::Entry> TopologyLegend::entries() const
 {
     using lab::LinkLayer;
-    std::vector<Sign> out;
-    const auto& snapshot = m_picture.snapshot();
-    const auto add = [&](LinkLayer layer, Glyph glyph, const QString& meaning) {
+    std::vector<Entry> out;
+    const auto& snapshot = m_topologyView.snapshot();
+    const auto add = [&](LinkLayer layer, Glyph glyph, const QString& label) {
         if (snapshot && std::ranges::count(snapshot->links, layer, &lab::LinkView::layer) > 0)
-            out.push_back({.glyph = glyph, .meaning = meaning});
+            out.push_back({.glyph = glyph, .label = label});
     };
     add(LinkLayer::Scrape, Glyph::Scrape, tr("scrape"));
     add(LinkLayer::Write, Glyph::Samples, tr("remote write"));
@@ -84,13 +84,13 @@ std::vector<PictureLegend::Sign> PictureLegend::signs() const
     add(LinkLayer::Notification, Glyph::NotificationFiring, tr("notification"));
     add(LinkLayer::Gossip, Glyph::LogEntry, tr("log entry"));
     add(LinkLayer::Gossip, Glyph::Silence, tr("silence"));
-    if (m_picture.state().parts.samples && m_picture.showsState())
+    if (m_topologyView.state().parts.samples && m_topologyView.showsState())
         add(LinkLayer::Scrape, Glyph::ScrapeFailed, tr("failed scrape"));
     return out;
 }
 
 /// Paints as many entries as fit beside the button.
-void PictureLegend::paintEvent(QPaintEvent* /*event*/)
+void TopologyLegend::paintEvent(QPaintEvent* /*event*/)
 {
     const auto& colors = Theme::instance().colors();
     QPainter painter(this);
@@ -98,24 +98,25 @@ void PictureLegend::paintEvent(QPaintEvent* /*event*/)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(Theme::font(0.92));
     const QFontMetricsF metrics(painter.font());
-    const qreal em = Theme::letter(), middle = QRectF(m_replay->geometry()).center().y();
-    const auto marks = m_picture.showsState() ? std::min(int(m_picture.state().servers.size()), 4) : 0;
+    const qreal em = Theme::letter(), middle = QRectF(m_replayButton->geometry()).center().y();
+    const auto serverMarkCount =
+        m_topologyView.showsState() ? std::min(int(m_topologyView.state().servers.size()), 4) : 0;
     qreal x = em * 1.2;
-    for (const auto& [glyph, meaning] : signs()) {
-        const int shapes = glyph == Glyph::Scrape ? std::max(marks, 1) : 1;
-        const qreal words = x + em * (shapes + 0.45), end = words + metrics.horizontalAdvance(meaning) + 1;
-        if (end > m_replay->x())
+    for (const auto& [glyph, label] : entries()) {
+        const int symbolCount = glyph == Glyph::Scrape ? std::max(serverMarkCount, 1) : 1;
+        const qreal labelX = x + em * (symbolCount + 0.45), end = labelX + metrics.horizontalAdvance(label) + 1;
+        if (end > m_replayButton->x())
             break;
         const QPointF at(x + em / 2, middle);
         if (glyph == Glyph::ScrapeFailed)
             drawSymbol(painter, {x, middle - em / 2, em, em}, Symbol::Cross, colors.alert);
-        else if (glyph == Glyph::Scrape && marks > 0)
-            for (int mark = 0; mark < marks; ++mark)
+        else if (glyph == Glyph::Scrape && serverMarkCount > 0)
+            for (int mark = 0; mark < serverMarkCount; ++mark)
                 drawServerMark(painter, at + QPointF(mark * em, 0), em * 0.66, mark);
         else
             drawGlyph(painter, at, glyph == Glyph::AlertFiring ? em * 0.8 : em * 1.1, glyph);
         painter.setPen(colors.muted);
-        painter.drawText(QRectF(words, middle - em, end - words, 2 * em), Qt::AlignLeft | Qt::AlignVCenter, meaning);
+        painter.drawText(QRectF(labelX, middle - em, end - labelX, 2 * em), Qt::AlignLeft | Qt::AlignVCenter, label);
         x = end + em * 1.3;
     }
 }

@@ -14,37 +14,37 @@ namespace halab::app {
 
 class TopologyView;
 
-class PictureLegend : public QWidget {
+class TopologyLegend : public QWidget {
     Q_OBJECT
 
 public:
     /// `parent` must contain both the topology view and the legend.
-    PictureLegend(const TopologyView& picture, QWidget* parent);
+    TopologyLegend(const TopologyView& topologyView, QWidget* parent);
 
     /// Shows or hides the legend. It stays hidden regardless while the parent is too small.
-    void setWanted(bool isWanted);
+    void setVisibleIfFits(bool visible);
 
 Q_SIGNALS:
-    void replayWanted();
+    void replayRequested();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    struct Sign {
+    struct Entry {
         Glyph glyph;
-        QString meaning;
+        QString label;
     };
 
     /// Returns the entries for the symbols that can appear in this lab.
-    std::vector<Sign> signs() const;
+    std::vector<Entry> entries() const;
     void refresh();
     void applyTheme();
 
-    const TopologyView& m_picture;
-    QToolButton* m_replay;
-    bool m_isWanted = false;
+    const TopologyView& m_topologyView;
+    QToolButton* m_replayButton;
+    bool m_isVisibleIfFits = false;
 };
 
 } // namespace halab::app

@@ -13,163 +13,163 @@
 
 namespace halab::app {
 
-namespace picture_port_detail {
+namespace {
 
 constexpr qreal zoomMin = 0.1, zoomMax = 4, zoomStep = 1.2;
 constexpr qreal readableZoom = 0.8; ///< Lower limit of the automatic zoom.
-constexpr qreal notch = 120, pixelsPerNotch = 60;
+constexpr qreal wheelAnglePerNotch = 120, pixelsPerNotch = 60;
 
-} // namespace picture_port_detail
+} // namespace
 
-PicturePort::PicturePort(QWidget& picture)
-    : QObject(&picture)
-    , m_picture(picture)
-    , m_across(new QScrollBar(Qt::Horizontal, &picture))
-    , m_down(new QScrollBar(Qt::Vertical, &picture))
-    , m_buttons(new QFrame(&picture))
+TopologyViewport::TopologyViewport(QWidget& view)
+    : QObject(&view)
+    , m_view(view)
+    , m_horizontalBar(new QScrollBar(Qt::Horizontal, &view))
+    , m_verticalBar(new QScrollBar(Qt::Vertical, &view))
+    , m_zoomButtons(new QFrame(&view))
 {
-    using picture_port_detail::zoomStep;
-    for (auto* bar : {m_across, m_down}) {
+    for (auto* bar : {m_horizontalBar, m_verticalBar}) {
         bar->setRange(0, 0);
-        bar->setSingleStep(int(picture_port_detail::pixelsPerNotch / 3));
+        bar->setSingleStep(int(pixelsPerNotch / 3));
         bar->setCursor(Qt::ArrowCursor);
         bar->hide();
-        connect(bar, &QScrollBar::valueChanged, this, &PicturePort::moved);
+        connect(bar, &QScrollBar::valueChanged, this, &TopologyViewport::transformChanged);
     }
-    auto* row = new QHBoxLayout(m_buttons);
+    auto* row = new QHBoxLayout(m_zoomButtons);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(4);
     addButton("pictureSmaller", QStringLiteral("−"), tr("Zoom out (−)"), 1 / zoomStep);
     addButton("pictureLarger", QStringLiteral("+"), tr("Zoom in (+)"), zoomStep);
     addButton("pictureFit", tr("Fit"), tr("Fit the whole picture into view (0)"), 0);
-    m_buttons->setCursor(Qt::ArrowCursor);
-    m_buttons->hide();
-    Touch::takePinches(picture);
+    m_zoomButtons->setCursor(Qt::ArrowCursor);
+    m_zoomButtons->hide();
+    TouchGestures::enablePinchZoom(view);
 }
 
 /// Adds a button that zooms by `factor`, or zooms to fit if `factor` is 0.
-void PicturePort::addButton(const char* name, const QString& text, const QString& about, qreal factor)
+void TopologyViewport::addButton(const char* name, const QString& text, const QString& toolTip, qreal factor)
 {
-    auto* button = new QToolButton(m_buttons);
+    auto* button = new QToolButton(m_zoomButtons);
     button->setObjectName(QString::fromLatin1(name));
     button->setText(text);
-    button->setToolTip(about);
-    button->setAccessibleName(about);
+    button->setToolTip(toolTip);
+    button->setAccessibleName(toolTip);
     button->setProperty("kind", "step");
     button->setFocusPolicy(Qt::StrongFocus);
-    m_buttons->layout()->addWidget(button);
-    connect(
-        button, &QToolButton::clicked, this, [this, factor] { factor > 0 ? zoomBy(factor, m_room.center()) : fit(); });
+    m_zoomButtons->layout()->addWidget(button);
+    connect(button, &QToolButton::clicked, this,
+        [this, factor] { factor > 0 ? zoomBy(factor, m_layoutArea.center()) : zoomToFit(); });
 }
 
-void PicturePort::setContent(const QSizeF& content, const QRectF& room, qreal scale)
+void TopologyViewport::setContent(const QSizeF& content, const QRectF& layoutArea, qreal scale)
 {
-    m_content = content;
-    m_room = room;
+    m_contentSize = content;
+    m_layoutArea = layoutArea;
     m_scale = scale;
-    arrange();
+    updateZoomAndControls();
 }
 
-void PicturePort::reset()
+void TopologyViewport::reset()
 {
-    m_chosenZoom.reset();
+    m_userZoom.reset();
     m_isFitted = false;
-    setContent({}, m_room, m_scale);
+    setContent({}, m_layoutArea, m_scale);
 }
 
-void PicturePort::arrange()
+void TopologyViewport::updateZoomAndControls()
 {
-    using namespace picture_port_detail;
-    const auto whole = m_content * m_scale;
-    const auto share = [](qreal room, qreal needed) { return needed > room + 0.5 ? std::max(room, 1.0) / needed : 1; };
-    const qreal wide = share(m_room.width(), whole.width()),
-                all = std::min(wide, share(m_room.height(), whole.height()));
-    const bool isFitted = m_isFitted || m_isAlwaysFitted || all >= readableZoom;
-    m_zoom = m_chosenZoom.value_or(isFitted ? all : std::max(wide, readableZoom));
-    m_buttons->adjustSize();
-    const auto over = [](qreal needed, qreal room) { return std::max(0, int(needed - room)); };
-    const int across = over(whole.width() * m_zoom, m_picture.width());
-    const int down = over(whole.height() * m_zoom, m_picture.height() - m_room.top());
-    const int thick = m_down->sizeHint().width(), wideness = m_picture.width(), highness = m_picture.height();
-    m_across->setRange(0, across);
-    m_across->setPageStep(wideness);
-    m_across->setGeometry(0, highness - thick, wideness - thick, thick);
-    m_across->setVisible(across > 0);
+    const auto scaledSize = m_contentSize * m_scale;
+    const auto fitRatio = [](qreal available, qreal needed) {
+        return needed > available + 0.5 ? std::max(available, 1.0) / needed : 1;
+    };
+    const qreal widthFitZoom = fitRatio(m_layoutArea.width(), scaledSize.width()),
+                fitZoom = std::min(widthFitZoom, fitRatio(m_layoutArea.height(), scaledSize.height()));
+    const bool isFitted = m_isFitted || m_isAlwaysFitted || fitZoom >= readableZoom;
+    m_zoom = m_userZoom.value_or(isFitted ? fitZoom : std::max(widthFitZoom, readableZoom));
+    m_zoomButtons->adjustSize();
+    const auto overflow = [](qreal needed, qreal available) { return std::max(0, int(needed - available)); };
+    const int overflowX = overflow(scaledSize.width() * m_zoom, m_view.width());
+    const int overflowY = overflow(scaledSize.height() * m_zoom, m_view.height() - m_layoutArea.top());
+    const int barThickness = m_verticalBar->sizeHint().width(), viewWidth = m_view.width(),
+              viewHeight = m_view.height();
+    m_horizontalBar->setRange(0, overflowX);
+    m_horizontalBar->setPageStep(viewWidth);
+    m_horizontalBar->setGeometry(0, viewHeight - barThickness, viewWidth - barThickness, barThickness);
+    m_horizontalBar->setVisible(overflowX > 0);
     // extra range to scroll content out from under the buttons
-    m_down->setRange(0, down > 0 ? down + m_buttons->height() : 0);
-    m_down->setPageStep(int(m_room.height()));
-    m_down->setGeometry(wideness - thick, 0, thick, highness - thick);
-    m_down->setVisible(down > 0);
-    m_buttons->move(wideness - thick - m_buttons->width() - 2, highness - thick - m_buttons->height());
-    m_buttons->setVisible(!m_isAlwaysFitted && (m_wantsButtons || m_chosenZoom || all < readableZoom));
-    Q_EMIT moved();
+    m_verticalBar->setRange(0, overflowY > 0 ? overflowY + m_zoomButtons->height() : 0);
+    m_verticalBar->setPageStep(int(m_layoutArea.height()));
+    m_verticalBar->setGeometry(viewWidth - barThickness, 0, barThickness, viewHeight - barThickness);
+    m_verticalBar->setVisible(overflowY > 0);
+    m_zoomButtons->move(
+        viewWidth - barThickness - m_zoomButtons->width() - 2, viewHeight - barThickness - m_zoomButtons->height());
+    m_zoomButtons->setVisible(!m_isAlwaysFitted && (m_areButtonsAlwaysVisible || m_userZoom || fitZoom < readableZoom));
+    Q_EMIT transformChanged();
 }
 
-QTransform PicturePort::transform() const
+QTransform TopologyViewport::transform() const
 {
-    const auto free = (m_room.size() - m_content * scale()).expandedTo({0, 0}) / 2;
-    return {scale(), 0, 0, scale(), std::floor(free.width()) - m_across->value(),
-        m_room.top() + std::floor(free.height()) - m_down->value()};
+    const auto margin = (m_layoutArea.size() - m_contentSize * scale()).expandedTo({0, 0}) / 2;
+    return {scale(), 0, 0, scale(), std::floor(margin.width()) - m_horizontalBar->value(),
+        m_layoutArea.top() + std::floor(margin.height()) - m_verticalBar->value()};
 }
 
-QRect PicturePort::covered() const
+QRect TopologyViewport::areaUnderButtons() const
 {
-    return m_buttons->isHidden() || m_chosenZoom || m_down->maximum() > 0 ? QRect() : m_buttons->geometry();
+    return m_zoomButtons->isHidden() || m_userZoom || m_verticalBar->maximum() > 0 ? QRect()
+                                                                                   : m_zoomButtons->geometry();
 }
 
-void PicturePort::zoomBy(qreal factor, const QPointF& around)
+void TopologyViewport::zoomBy(qreal factor, const QPointF& around)
 {
-    using namespace picture_port_detail;
-    const auto held = transform().inverted().map(around);
-    m_chosenZoom = std::clamp(m_zoom * factor, std::min(zoomMin, m_zoom), zoomMax);
-    arrange();
-    scrollBy(transform().map(held) - around);
+    const auto anchor = transform().inverted().map(around);
+    m_userZoom = std::clamp(m_zoom * factor, std::min(zoomMin, m_zoom), zoomMax);
+    updateZoomAndControls();
+    scrollBy(transform().map(anchor) - around);
 }
 
-void PicturePort::fit()
+void TopologyViewport::zoomToFit()
 {
-    m_chosenZoom.reset();
+    m_userZoom.reset();
     m_isFitted = true;
-    arrange();
+    updateZoomAndControls();
 }
 
-void PicturePort::scrollBy(const QPointF& pixels)
+void TopologyViewport::scrollBy(const QPointF& pixels)
 {
-    m_across->setValue(m_across->value() + qRound(pixels.x()));
-    m_down->setValue(m_down->value() + qRound(pixels.y()));
+    m_horizontalBar->setValue(m_horizontalBar->value() + qRound(pixels.x()));
+    m_verticalBar->setValue(m_verticalBar->value() + qRound(pixels.y()));
 }
 
-void PicturePort::reveal(const QRectF& area)
+void TopologyViewport::ensureVisible(const QRectF& area)
 {
-    const auto needed = [](qreal from, qreal to, qreal begin, qreal end) {
+    const auto scrollDistance = [](qreal from, qreal to, qreal begin, qreal end) {
         return std::min(from - begin, std::max(0.0, to - end));
     };
-    scrollBy({needed(area.left(), area.right(), 0, m_picture.width()),
-        needed(area.top(), area.bottom(), m_room.top(), m_picture.height())});
+    scrollBy({scrollDistance(area.left(), area.right(), 0, m_view.width()),
+        scrollDistance(area.top(), area.bottom(), m_layoutArea.top(), m_view.height())});
 }
 
-bool PicturePort::takeKey(int key)
+bool TopologyViewport::handleKey(int key)
 {
-    using picture_port_detail::zoomStep;
     if (key == Qt::Key_Plus || key == Qt::Key_Equal || key == Qt::Key_Minus)
-        zoomBy(key == Qt::Key_Minus ? 1 / zoomStep : zoomStep, m_room.center());
+        zoomBy(key == Qt::Key_Minus ? 1 / zoomStep : zoomStep, m_layoutArea.center());
     else if (key == Qt::Key_0)
-        fit();
-    else if ((key == Qt::Key_PageUp || key == Qt::Key_PageDown) && m_down->maximum() > 0)
-        scrollBy({0, m_room.height() * (key == Qt::Key_PageUp ? -0.8 : 0.8)});
+        zoomToFit();
+    else if ((key == Qt::Key_PageUp || key == Qt::Key_PageDown) && m_verticalBar->maximum() > 0)
+        scrollBy({0, m_layoutArea.height() * (key == Qt::Key_PageUp ? -0.8 : 0.8)});
     else
         return false;
     return true;
 }
 
-bool PicturePort::take(QEvent& event)
+bool TopologyViewport::handleEvent(QEvent& event)
 {
-    using namespace picture_port_detail;
     if (m_isAlwaysFitted)
         return false;
     if (event.type() == QEvent::KeyPress) {
         const auto& key = static_cast<QKeyEvent&>(event);
-        return !key.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier) && takeKey(key.key());
+        return !key.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier) && handleKey(key.key());
     }
 #if QT_CONFIG(gestures)
     if (event.type() == QEvent::NativeGesture) { // touchpad gesture
@@ -182,11 +182,11 @@ bool PicturePort::take(QEvent& event)
     if (event.type() != QEvent::Wheel)
         return false;
     const auto& wheel = static_cast<QWheelEvent&>(event);
-    const auto turn = QPointF(wheel.angleDelta()) / notch;
+    const auto notches = QPointF(wheel.angleDelta()) / wheelAnglePerNotch;
     if (wheel.modifiers().testFlag(Qt::ControlModifier))
-        zoomBy(std::pow(zoomStep, turn.y()), wheel.position());
-    else if (m_across->maximum() > 0 || m_down->maximum() > 0)
-        scrollBy(-pixelsPerNotch * (wheel.modifiers().testFlag(Qt::ShiftModifier) ? turn.transposed() : turn));
+        zoomBy(std::pow(zoomStep, notches.y()), wheel.position());
+    else if (m_horizontalBar->maximum() > 0 || m_verticalBar->maximum() > 0)
+        scrollBy(-pixelsPerNotch * (wheel.modifiers().testFlag(Qt::ShiftModifier) ? notches.transposed() : notches));
     else
         return false;
     event.accept();

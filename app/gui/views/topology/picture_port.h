@@ -15,20 +15,20 @@ class QWidget;
 
 namespace halab::app {
 
-class PicturePort : public QObject {
+class TopologyViewport : public QObject {
     Q_OBJECT
 
 public:
     /// Becomes a child of `view` and overlays its controls on it.
-    explicit PicturePort(QWidget& picture);
+    explicit TopologyViewport(QWidget& view);
 
     /// Sets the diagram's size in scene coordinates, the widget area that it was laid out for, and the number of widget
     /// pixels per scene unit before zooming.
-    void setContent(const QSizeF& content, const QRectF& room, qreal scale);
+    void setContent(const QSizeF& content, const QRectF& layoutArea, qreal scale);
     /// Keeps the entire diagram visible and ignores input. For views that cannot be scrolled.
     void setAlwaysFitted(bool on) { m_isAlwaysFitted = on; }
     /// If off, the zoom buttons appear only once the diagram is zoomed or too large to fit.
-    void setButtonsWanted(bool on) { m_wantsButtons = on; }
+    void setButtonsAlwaysVisible(bool on) { m_areButtonsAlwaysVisible = on; }
     /// Restores the automatic zoom: the entire diagram if its text stays legible, otherwise its top left part.
     void reset();
 
@@ -36,33 +36,33 @@ public:
     QTransform transform() const;
     qreal scale() const { return m_scale * m_zoom; }
     /// Returns the area that the buttons cover permanently because the diagram cannot scroll, or a null rectangle.
-    QRect covered() const;
+    QRect areaUnderButtons() const;
 
     void zoomBy(qreal factor, const QPointF& around);
-    void fit();
+    void zoomToFit();
     void scrollBy(const QPointF& pixels);
     /// Scrolls just enough to make `area`, in widget coordinates, visible.
-    void reveal(const QRectF& area);
+    void ensureVisible(const QRectF& area);
     /// Zooms or scrolls in response to `event`. Returns true if it was consumed.
-    bool take(QEvent& event);
+    bool handleEvent(QEvent& event);
 
 Q_SIGNALS:
-    void moved();
+    void transformChanged();
 
 private:
-    void addButton(const char* name, const QString& text, const QString& about, qreal factor);
-    bool takeKey(int key);
-    void arrange();
+    void addButton(const char* name, const QString& text, const QString& toolTip, qreal factor);
+    bool handleKey(int key);
+    void updateZoomAndControls();
 
-    QWidget& m_picture;
-    QScrollBar *m_across, *m_down;
-    QFrame* m_buttons;
-    QSizeF m_content;
-    QRectF m_room;
+    QWidget& m_view;
+    QScrollBar *m_horizontalBar, *m_verticalBar;
+    QFrame* m_zoomButtons;
+    QSizeF m_contentSize;
+    QRectF m_layoutArea;
     qreal m_scale = 1, m_zoom = 1;
     /// Set by the user; std::nullopt while the zoom is automatic.
-    std::optional<qreal> m_chosenZoom;
-    bool m_isFitted = false, m_isAlwaysFitted = false, m_wantsButtons = false;
+    std::optional<qreal> m_userZoom;
+    bool m_isFitted = false, m_isAlwaysFitted = false, m_areButtonsAlwaysVisible = false;
 };
 
 } // namespace halab::app

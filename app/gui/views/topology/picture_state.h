@@ -43,7 +43,7 @@ struct StoredRecord {
 
     std::string title; ///< The alert's title or the silence's matchers.
     State state = State::Active;
-    bool isOwn = true; ///< True if this node wrote it, false if it arrived by gossip.
+    bool isLocal = true; ///< True if this node wrote it, false if it arrived by gossip.
     std::string peer = {}; ///< The peer that gossiped it; empty if unknown.
     Time at = zeroTime;
     bool isNew = false; ///< It was stored less than recentHighlightDuration ago.
@@ -54,45 +54,45 @@ struct StoredRecord {
 /// Summary of an Alertmanager's notification log or of its silences.
 struct StoredRecords {
     std::optional<StoredRecord> newest = {};
-    int more = 0; ///< Number of log entries or active silences besides `newest`.
+    int otherCount = 0; ///< Number of log entries or active silences besides `newest`.
     /// False if the node may hold records that the trace doesn't show, such as those loaded from disk.
-    bool isWhole = true;
+    bool isComplete = true;
 
     bool operator==(const StoredRecords&) const = default;
 };
 
 /// A notification that reached a receiver, or a series of failed attempts to deliver one.
-struct PhoneCall {
+struct PhoneNotification {
     using Kind = explain::NotificationKind;
 
     Kind kind = Kind::Firing;
-    bool saysResolved = false;
+    bool isResolved = false;
     std::string title = {}, sender = {};
     Time at = zeroTime;
     int attempts = 1; ///< Number of consecutive failed attempts.
 
-    bool operator==(const PhoneCall&) const = default;
+    bool operator==(const PhoneNotification&) const = default;
 };
 
 /// The state of a receiver, which the topology view draws as a phone.
-struct Phone {
-    int received = 0; ///< Notifications since the start of the run.
-    std::vector<PhoneCall> calls = {}; ///< Newest first.
+struct PhoneState {
+    int receivedCount = 0; ///< Notifications since the start of the run.
+    std::vector<PhoneNotification> recentNotifications = {}; ///< Newest first.
     /// A notification arrived less than recentHighlightDuration ago.
     bool isRinging = false;
     Time silentSince = zeroTime; ///< Time of the last heartbeat if the next one is overdue, otherwise zeroTime.
 
-    bool operator==(const Phone&) const = default;
+    bool operator==(const PhoneState&) const = default;
 };
 
 /// The state displayed on one node's card. Parts that are std::nullopt or empty are not shown.
-struct HeldState {
+struct NodeCardState {
     std::optional<SampleStrip> strip = {};
-    std::vector<ScrapeCount> scrapes = {};
+    std::vector<ScrapeCount> scrapeCounts = {};
     std::optional<StoredRecords> log = {}, silences = {};
-    std::optional<Phone> phone = {};
+    std::optional<PhoneState> phone = {};
 
-    bool operator==(const HeldState&) const = default;
+    bool operator==(const NodeCardState&) const = default;
 };
 
 /// Gossip that was sent into a link which is still cut.
@@ -104,24 +104,24 @@ struct LostGossip {
 };
 
 /// The internal state of all nodes that the topology view displays at one time.
-struct PictureState {
-    lab::PictureParts parts = {};
-    Time start = zeroTime;
+struct TopologyState {
+    lab::TopologyDisplayOptions parts = {};
+    Time labStartTime = zeroTime;
     /// The Prometheus servers. The index determines each one's marker shape and colour.
     std::vector<std::string> servers = {};
-    std::map<std::string, HeldState> cards = {}; ///< Keyed by node name. Nodes that display no state are omitted.
-    std::vector<LostGossip> lost = {};
+    std::map<std::string, NodeCardState> cards = {}; ///< Keyed by node name. Nodes that display no state are omitted.
+    std::vector<LostGossip> lostGossip = {};
 
     /// Returns the state of `node`, or nullptr if it displays none.
-    const HeldState* of(const std::string& node) const;
+    const NodeCardState* findCard(const std::string& node) const;
     /// Returns the index of `server` in `servers`, or -1.
-    int markOf(const std::string& server) const;
+    int serverIndexOf(const std::string& server) const;
     /// Returns true if the same nodes show the same parts in both states, so that the cards keep their sizes.
-    bool hasSameParts(const PictureState& other) const;
+    bool hasSameParts(const TopologyState& other) const;
 };
 
 /// Lab time for which a record is highlighted as new and a phone rings.
-inline constexpr std::chrono::seconds newsLasts{3};
+inline constexpr std::chrono::seconds recentHighlightDuration{3};
 
 /// Returns a title such as "AppDown · app-2" for the notification or alert group of `event`, or an empty string if it
 /// names no alert.

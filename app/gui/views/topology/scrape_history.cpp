@@ -8,51 +8,51 @@
 
 namespace halab::app {
 
-namespace scrape_history_detail {
+namespace {
 
 // Lengths on the time axis are counted in scrape intervals, back from the newest scrape.
-constexpr int axisLength = 22, recentLeast = 4;
-constexpr double foldLength = 1.6, aroundChange = 1.3;
-constexpr std::size_t changesMax = 6;
+constexpr int stripAxisLength = 22, recentLengthMin = 4;
+constexpr double foldLength = 1.6, marginAroundChange = 1.3;
+constexpr std::size_t shownChangesMax = 6;
 
 /// A visible range of the strip's axis. The time between two segments is folded.
-struct Stretch {
+struct AxisSegment {
     double from = 0, to = 0;
 };
 
-std::vector<Stretch> stretchesOf(int recent, const std::vector<double>& changes)
+std::vector<AxisSegment> buildAxisSegments(int recentLength, const std::vector<double>& changes)
 {
-    std::vector<Stretch> out{{.from = 0, .to = double(recent)}};
+    std::vector<AxisSegment> out{{.from = 0, .to = double(recentLength)}};
     for (const double change : changes) {
-        if (change - aroundChange > out.back().to + foldLength)
-            out.push_back({.from = change - aroundChange, .to = change + aroundChange});
+        if (change - marginAroundChange > out.back().to + foldLength)
+            out.push_back({.from = change - marginAroundChange, .to = change + marginAroundChange});
         else
-            out.back().to = std::max(out.back().to, change + aroundChange);
+            out.back().to = std::max(out.back().to, change + marginAroundChange);
     }
     return out;
 }
 
-double lengthOf(const std::vector<Stretch>& stretches)
+double totalAxisLength(const std::vector<AxisSegment>& segments)
 {
     double length = -foldLength;
-    for (const auto& stretch : stretches)
-        length += stretch.to - stretch.from + foldLength;
+    for (const auto& segment : segments)
+        length += segment.to - segment.from + foldLength;
     return length;
 }
 
 /// Returns segments that cover as many `changes` as fit, newest first. The remaining length goes to the recent scrapes.
-std::vector<Stretch> axisFor(std::vector<double> changes)
+std::vector<AxisSegment> fitAxisSegments(std::vector<double> changes)
 {
     std::ranges::sort(changes);
-    changes.resize(std::min(changes.size(), changesMax));
+    changes.resize(std::min(changes.size(), shownChangesMax));
     for (; !changes.empty(); changes.pop_back())
-        for (int recent = axisLength; recent >= recentLeast; --recent)
-            if (auto stretches = stretchesOf(recent, changes); lengthOf(stretches) <= axisLength)
-                return stretches;
-    return stretchesOf(axisLength, {});
+        for (int recentLength = stripAxisLength; recentLength >= recentLengthMin; --recentLength)
+            if (auto segments = buildAxisSegments(recentLength, changes); totalAxisLength(segments) <= stripAxisLength)
+                return segments;
+    return buildAxisSegments(stripAxisLength, {});
 }
 
-} // namespace scrape_history_detail
+} // namespace
 
 void ScrapeHistory::add(const Event& event)
 {
@@ -60,8 +60,8 @@ void ScrapeHistory::add(const Event& event)
         return addScrape(event);
     if (event.kind != kind::nodeStopped && event.kind != kind::nodeKilled && event.kind != kind::nodePaused)
         return;
-    for (auto& [ends, series] : m_series) {
-        if (ends.first != event.node)
+    for (auto& [key, series] : m_series) {
+        if (key.first != event.node)
             continue;
         series.isInterrupted = true;
         series.scrapes.back().isChange = true;
@@ -70,46 +70,46 @@ void ScrapeHistory::add(const Event& event)
 
 void ScrapeHistory::addScrape(const Event& event)
 {
-    const std::pair ends{event.node, event.fieldText("to")};
-    if (m_series.size() >= seriesMax && !m_series.contains(ends))
+    const std::pair key{event.node, event.fieldText("to")};
+    if (m_series.size() >= seriesMax && !m_series.contains(key))
         return;
-    auto& [scrapes, isInterrupted] = m_series[ends];
-    const auto before = scrapes.empty() ? Scrape{} : scrapes.back();
+    auto& [scrapes, isInterrupted] = m_series[key];
+    const auto previous = scrapes.empty() ? Scrape{} : scrapes.back();
     const bool isUp = event.kind == kind::scrapeOk;
     scrapes.push_back({.at = event.at,
-        .wentDown = before.isUp && !isUp ? event.at : before.wentDown,
-        .count = before.count + (isUp ? 1 : 0),
+        .lastWentDownAt = previous.isUp && !isUp ? event.at : previous.lastWentDownAt,
+        .successCount = previous.successCount + (isUp ? 1 : 0),
         .isUp = isUp,
-        .isChange = std::exchange(isInterrupted, false) || isUp != before.isUp});
+        .isChange = std::exchange(isInterrupted, false) || isUp != previous.isUp});
     if (scrapes.size() > scrapesMax)
         scrapes.pop_front();
 }
 
-std::pair<ScrapeHistory::Scrapes, ScrapeHistory::Scrapes> ScrapeHistory::until(
+std::pair<ScrapeHistory::ScrapeIterator, ScrapeHistory::ScrapeIterator> ScrapeHistory::scrapesUntil(
     const std::string& server, const std::string& target, Time moment) const
 {
-    static const std::deque<Scrape> none;
+    static const std::deque<Scrape> noScrapes;
     const auto found = m_series.find({server, target});
-    const auto& scrapes = found == m_series.end() ? none : found->second.scrapes;
+    const auto& scrapes = found == m_series.end() ? noScrapes : found->second.scrapes;
     return {scrapes.begin(), std::ranges::upper_bound(scrapes, moment, {}, &Scrape::at)};
 }
 
-int ScrapeHistory::count(const std::string& server, const std::string& target, Time moment) const
+int ScrapeHistory::successCount(const std::string& server, const std::string& target, Time moment) const
 {
-    const auto [begin, end] = until(server, target, moment);
-    return begin == end ? 0 : std::prev(end)->count;
+    const auto [begin, end] = scrapesUntil(server, target, moment);
+    return begin == end ? 0 : std::prev(end)->successCount;
 }
 
-std::string ScrapeHistory::lastDown(const std::vector<std::string>& targets, Time moment) const
+std::string ScrapeHistory::lastTargetDown(const std::vector<std::string>& targets, Time moment) const
 {
     std::string out;
     Time last = zeroTime;
-    for (const auto& [ends, series] : m_series) {
-        const auto [begin, end] = until(ends.first, ends.second, moment);
-        if (begin == end || std::prev(end)->wentDown <= last || std::ranges::count(targets, ends.second) == 0)
+    for (const auto& [key, series] : m_series) {
+        const auto [begin, end] = scrapesUntil(key.first, key.second, moment);
+        if (begin == end || std::prev(end)->lastWentDownAt <= last || std::ranges::count(targets, key.second) == 0)
             continue;
-        last = std::prev(end)->wentDown;
-        out = ends.second;
+        last = std::prev(end)->lastWentDownAt;
+        out = key.second;
     }
     return out;
 }
@@ -117,18 +117,17 @@ std::string ScrapeHistory::lastDown(const std::vector<std::string>& targets, Tim
 std::vector<SampleStrip> ScrapeHistory::strips(
     const std::vector<std::string>& servers, const std::string& target, Time moment) const
 {
-    using namespace scrape_history_detail;
-    constexpr std::ptrdiff_t intervalsSeen = 5;
+    constexpr std::ptrdiff_t sampledIntervals = 5;
     Time newest = zeroTime;
     std::vector<Duration> intervals;
     std::vector<Time> changes;
     for (const auto& server : servers) {
-        const auto [begin, end] = until(server, target, moment);
+        const auto [begin, end] = scrapesUntil(server, target, moment);
         for (auto scrape = begin; scrape != end; ++scrape) {
             newest = std::max(newest, scrape->at);
             if (scrape->isChange)
                 changes.push_back(scrape->at);
-            if (scrape != begin && end - scrape <= intervalsSeen && scrape->at > std::prev(scrape)->at)
+            if (scrape != begin && end - scrape <= sampledIntervals && scrape->at > std::prev(scrape)->at)
                 intervals.push_back(scrape->at - std::prev(scrape)->at);
         }
     }
@@ -139,19 +138,19 @@ std::vector<SampleStrip> ScrapeHistory::strips(
     std::ranges::transform(changes, std::back_inserter(ages), ageOf);
 
     std::vector<SampleStrip> out(servers.size(), SampleStrip{.target = target});
-    double used = 0;
-    for (const auto& stretch : axisFor(std::move(ages))) {
+    double usedLength = 0;
+    for (const auto& segment : fitAxisSegments(std::move(ages))) {
         for (std::size_t i = 0; i < servers.size(); ++i) {
-            if (used > 0)
-                out[i].folds.push_back(1 - (used - foldLength / 2) / axisLength);
-            const auto [begin, end] = until(servers[i], target, moment);
-            const auto isOlder = [&](const Scrape& scrape) { return ageOf(scrape.at) > stretch.to; };
+            if (usedLength > 0)
+                out[i].folds.push_back(1 - (usedLength - foldLength / 2) / stripAxisLength);
+            const auto [begin, end] = scrapesUntil(servers[i], target, moment);
+            const auto isOlder = [&](const Scrape& scrape) { return ageOf(scrape.at) > segment.to; };
             for (auto scrape = std::partition_point(begin, end, isOlder);
-                 scrape != end && ageOf(scrape->at) >= stretch.from; ++scrape)
+                 scrape != end && ageOf(scrape->at) >= segment.from; ++scrape)
                 out[i].samples.push_back(
-                    {.x = 1 - (used + ageOf(scrape->at) - stretch.from) / axisLength, .isUp = scrape->isUp});
+                    {.x = 1 - (usedLength + ageOf(scrape->at) - segment.from) / stripAxisLength, .isUp = scrape->isUp});
         }
-        used += stretch.to - stretch.from + foldLength;
+        usedLength += segment.to - segment.from + foldLength;
     }
     for (auto& strip : out)
         std::ranges::sort(strip.samples, {}, &SampleStrip::Sample::x);

@@ -21,9 +21,9 @@ public:
     void add(const Event& event);
 
     /// Returns the number of successful scrapes of `target` by `server` up to `moment`.
-    int count(const std::string& server, const std::string& target, Time moment) const;
+    int successCount(const std::string& server, const std::string& target, Time moment) const;
     /// Returns the target that went down most recently, or an empty string if none did.
-    std::string lastDown(const std::vector<std::string>& targets, Time moment) const;
+    std::string lastTargetDown(const std::vector<std::string>& targets, Time moment) const;
     /// Returns one strip per server, with the latest scrapes and those around the latest gaps and failures.
     std::vector<SampleStrip> strips(
         const std::vector<std::string>& servers, const std::string& target, Time moment) const;
@@ -31,8 +31,8 @@ public:
 private:
     struct Scrape {
         Time at = zeroTime;
-        Time wentDown = zeroTime; ///< When the target last went down, as of this scrape.
-        int count = 0; ///< Running total, including this scrape.
+        Time lastWentDownAt = zeroTime; ///< When the target last went down, as of this scrape.
+        int successCount = 0; ///< Running total, including this scrape.
         bool isUp = true;
         bool isChange = false; ///< The result differs from the previous one, or the scrape borders a gap.
     };
@@ -41,11 +41,12 @@ private:
         std::deque<Scrape> scrapes;
         bool isInterrupted = false; ///< The server was stopped, killed or paused after its last scrape.
     };
-    using Scrapes = std::deque<Scrape>::const_iterator;
+    using ScrapeIterator = std::deque<Scrape>::const_iterator;
 
     void addScrape(const Event& event);
     /// Returns the range of scrapes up to and including `moment`.
-    std::pair<Scrapes, Scrapes> until(const std::string& server, const std::string& target, Time moment) const;
+    std::pair<ScrapeIterator, ScrapeIterator> scrapesUntil(
+        const std::string& server, const std::string& target, Time moment) const;
 
     std::map<std::pair<std::string, std::string>, Series> m_series; ///< Keyed by server and target.
 };

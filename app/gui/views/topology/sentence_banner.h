@@ -26,7 +26,7 @@ class SentenceBanner : public QFrame {
 
 public:
     /// `canvas` holds the topology view and its alternatives. The banner becomes a sibling of `canvas`.
-    SentenceBanner(LabController& controller, QStackedWidget& canvas, TopologyView& picture);
+    SentenceBanner(LabController& controller, QStackedWidget& canvas, TopologyView& topologyView);
 
     /// Hides the banner while the past is shown, because its text describes the present.
     void setLive(bool live);
@@ -35,7 +35,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted with the reason for a pause, for screen readers.
-    void said(const QString& text);
+    void pauseAnnounced(const QString& text);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -43,31 +43,32 @@ protected:
 
 private:
     void showSnapshot(const lab::Snapshot& snapshot);
-    void tell();
-    void tellProgress(double done);
-    void say(const std::string& text, bool canGoOn);
-    void arrange();
-    void dress(qreal letters);
-    int pad() const;
-    int usualHeight(int width) const;
-    int heightOfWords(int width) const;
-    int widthOfWords() const;
+    void updateText();
+    void showProgress(double fraction);
+    void showText(const std::string& text, bool canContinue);
+    void updateLayout();
+    void setFontScale(qreal fontScale);
+    int padding() const;
+    int reservedHeight(int width) const;
+    int textHeight(int width) const;
+    int textWidth() const;
 
     LabController& m_controller;
     QStackedWidget& m_canvas;
-    TopologyView& m_picture;
-    QLabel *m_sentence, *m_more;
-    QPushButton* m_goOn;
+    TopologyView& m_topologyView;
+    QLabel *m_sentence, *m_details;
+    QPushButton* m_continueButton;
     std::string m_narration; ///< The exercise's latest narration.
     std::uint64_t m_narrationNumber = 0;
-    std::string m_situation; ///< Fingerprint of the nodes and links shortly after m_narration appeared.
-    std::vector<std::string> m_waiting; ///< Nodes mentioned in m_narration that were in their peer wait at that time.
-    QElapsedTimer m_told;
-    Time m_toldAt = zeroTime;
-    bool m_isOver = false;
+    std::string m_situationKey; ///< Fingerprint of the nodes and links shortly after m_narration appeared.
+    /// Nodes mentioned in m_narration that were in their peer wait at that time.
+    std::vector<std::string> m_waitingNodes;
+    QElapsedTimer m_narrationAge;
+    Time m_narrationLabTime = zeroTime;
+    bool m_isNarrationStale = false;
     bool m_isResuming = false; ///< The lab is catching up to restore a step.
     bool m_isLive = true;
-    qreal m_letters = 1; ///< Relative to the banner's full font size.
+    qreal m_fontScale = 1; ///< Relative to the banner's full font size.
 };
 
 } // namespace halab::app

@@ -13,28 +13,29 @@
 namespace halab::app {
 
 /// Fonts and pixel sizes of the state displayed below a card's header.
-struct StateMeasures {
-    explicit StateMeasures(const CardForm& form);
+struct StateCardMetrics {
+    explicit StateCardMetrics(const NodeCardStyle& style);
 
     /// Returns the total height of all parts of `state` except a phone.
-    qreal heightOf(const HeldState& state) const;
+    qreal heightOf(const NodeCardState& state) const;
 
-    QFont plain, strong, count;
-    qreal line = 0;
-    qreal air = 0; ///< Gap between parts, and padding around text in a box.
-    qreal icon = 0; ///< Width of an icon before a text, including the gap.
-    qreal strip = 0, record = 0, call = 0; ///< Heights without the heading.
-    qreal frame = 0, phoneHead = 0;
+    QFont plainFont, boldFont, countFont;
+    qreal lineHeight = 0;
+    qreal spacing = 0; ///< Gap between parts, and padding around text in a box.
+    qreal iconWidth = 0; ///< Width of an icon before a text, including the gap.
+    qreal stripHeight = 0, recordHeight = 0, notificationHeight = 0; ///< Heights without the heading.
+    qreal phoneBorderWidth = 0, phoneHeaderHeight = 0;
 };
 
 /// The style and sizes of cards that display their node's full state.
-struct StateForm {
-    CardForm cards; ///< Its cardSize covers only a card's header.
-    lab::picture::Measures measures; ///< Holds the full size of each node's card.
+struct StateCardStyle {
+    NodeCardStyle cards; ///< Its cardSize covers only a card's header.
+    lab::picture::DiagramMetrics measures; ///< Holds the full size of each node's card.
 };
 
 /// Returns the largest style that fits, or std::nullopt if no node has state to show, links are bundled, or `available`
 /// is too small.
-std::optional<StateForm> stateFormFor(const lab::picture::Plan& plan, const PictureState& state, const QSizeF& room);
+std::optional<StateCardStyle> chooseStateCardStyle(
+    const lab::picture::DiagramPlan& plan, const TopologyState& state, const QSizeF& available);
 
 } // namespace halab::app

@@ -7,34 +7,36 @@
 
 namespace halab::app {
 
-namespace state_history_detail {
+namespace {
 
-bool leadsTo(const lab::Snapshot& snapshot, lab::LinkLayer layer, const std::string& node)
+bool hasIncomingLink(const lab::Snapshot& snapshot, lab::LinkLayer layer, const std::string& node)
 {
     return std::ranges::any_of(
         snapshot.links, [&](const lab::LinkView& link) { return link.layer == layer && link.to == node; });
 }
 
-template <class Wanted> std::vector<std::string> scrapedNodes(const lab::Snapshot& snapshot, const Wanted& isWanted)
+template <class Predicate>
+std::vector<std::string> scrapedNodes(const lab::Snapshot& snapshot, const Predicate& accepts)
 {
     std::vector<std::string> out;
     for (const auto& node : snapshot.nodes)
-        if (leadsTo(snapshot, lab::LinkLayer::Scrape, node.name) && isWanted(node))
+        if (hasIncomingLink(snapshot, lab::LinkLayer::Scrape, node.name) && accepts(node))
             out.push_back(node.name);
     return out;
 }
 
 /// Returns the nodes whose cards show scrape counts: the apps, or the Alertmanagers in a lab without apps.
-std::vector<std::string> countingNodes(const lab::Snapshot& snapshot)
+std::vector<std::string> nodesWithScrapeCounts(const lab::Snapshot& snapshot)
 {
-    auto apps = scrapedNodes(snapshot,
-        [&](const lab::NodeView& node) { return node.kind == lab::NodeKind::Target || isApp(snapshot, node); });
+    auto apps = scrapedNodes(snapshot, [&](const lab::NodeView& node) {
+        return node.kind == lab::NodeKind::Target || actsAsScrapeTarget(snapshot, node);
+    });
     if (!apps.empty())
         return apps;
     return scrapedNodes(snapshot, [](const lab::NodeView& node) { return node.kind == lab::NodeKind::Alertmanager; });
 }
 
-} // namespace state_history_detail
+} // namespace
 
 void StateHistory::add(const std::vector<Event>& events)
 {
@@ -47,52 +49,52 @@ void StateHistory::add(const std::vector<Event>& events)
     }
 }
 
-lab::PictureParts StateHistory::partsAt(const lab::GuideView& guide, Time moment) const
+lab::TopologyDisplayOptions StateHistory::partsAt(const lab::GuideView& guide, Time moment) const
 {
-    lab::PictureParts out;
+    lab::TopologyDisplayOptions out;
     for (const auto& step : guide.steps) {
         const auto start = m_stepStarts.find(step.id);
         if (&step == &guide.steps.front() || (start != m_stepStarts.end() && start->second <= moment))
-            out = step.picture;
+            out = step.topologyOptions;
     }
     return out;
 }
 
-PictureState StateHistory::at(const lab::Snapshot& snapshot, const lab::PictureParts& parts) const
+TopologyState StateHistory::at(const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts) const
 {
-    PictureState out{.parts = parts, .start = snapshot.startedAt};
+    TopologyState out{.parts = parts, .labStartTime = snapshot.startedAt};
     if (parts.samples)
         addSamples(snapshot, out);
     for (const auto& node : snapshot.nodes) {
         const bool isAlertmanager = node.kind == lab::NodeKind::Alertmanager && !node.isGuest;
-        if (parts.log && isAlertmanager)
-            out.cards[node.name].log = m_gossip.log(node.name, snapshot.now);
+        if (parts.notificationLog && isAlertmanager)
+            out.cards[node.name].log = m_gossip.notificationLog(node.name, snapshot.now);
         if (parts.silences && isAlertmanager)
             out.cards[node.name].silences = m_gossip.silences(node, snapshot.now);
-        if (parts.phone && state_history_detail::leadsTo(snapshot, lab::LinkLayer::Notification, node.name))
+        if (parts.phone && hasIncomingLink(snapshot, lab::LinkLayer::Notification, node.name))
             out.cards[node.name].phone = m_phones.at(node.name, snapshot.now, parts.heartbeat);
     }
-    if (parts.log || parts.silences)
-        out.lost = m_gossip.lost(snapshot.now);
+    if (parts.notificationLog || parts.silences)
+        out.lostGossip = m_gossip.lostGossip(snapshot.now);
     return out;
 }
 
 /// Adds the scrape counts and sample strips. The strips show the target that went down last, since that is the subject
 /// of the lesson.
-void StateHistory::addSamples(const lab::Snapshot& snapshot, PictureState& out) const
+void StateHistory::addSamples(const lab::Snapshot& snapshot, TopologyState& out) const
 {
-    using namespace state_history_detail;
     const auto scraped = scrapedNodes(snapshot, [](const lab::NodeView&) { return true; });
     if (scraped.empty())
         return;
     for (const auto& node : snapshot.nodes)
         if (node.kind == lab::NodeKind::Prometheus)
             out.servers.push_back(node.name);
-    const auto counting = countingNodes(snapshot);
+    const auto counting = nodesWithScrapeCounts(snapshot);
     for (const auto& node : counting)
         for (const auto& server : out.servers)
-            out.cards[node].scrapes.push_back({.server = server, .count = m_scrapes.count(server, node, snapshot.now)});
-    auto target = m_scrapes.lastDown(scraped, snapshot.now);
+            out.cards[node].scrapeCounts.push_back(
+                {.server = server, .count = m_scrapes.successCount(server, node, snapshot.now)});
+    auto target = m_scrapes.lastTargetDown(scraped, snapshot.now);
     if (target.empty())
         target = counting.empty() ? scraped.front() : counting.front();
     auto strips = m_scrapes.strips(out.servers, target, snapshot.now);

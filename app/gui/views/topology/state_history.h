@@ -24,12 +24,12 @@ public:
 
     /// Returns the parts of the state that the step active at `moment` displays. Uses the first step before the start,
     /// and the last step after the end.
-    lab::PictureParts partsAt(const lab::GuideView& guide, Time moment) const;
+    lab::TopologyDisplayOptions partsAt(const lab::GuideView& guide, Time moment) const;
     /// Returns the requested `parts` of the state of the snapshot's nodes, at the snapshot's time.
-    PictureState at(const lab::Snapshot& snapshot, const lab::PictureParts& parts) const;
+    TopologyState at(const lab::Snapshot& snapshot, const lab::TopologyDisplayOptions& parts) const;
 
 private:
-    void addSamples(const lab::Snapshot& snapshot, PictureState& out) const;
+    void addSamples(const lab::Snapshot& snapshot, TopologyState& out) const;
 
     ScrapeHistory m_scrapes;
     GossipHistory m_gossip;

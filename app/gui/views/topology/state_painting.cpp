@@ -13,11 +13,11 @@
 
 namespace halab::app {
 
-namespace state_painting_detail {
+namespace {
 
-constexpr qreal stateRadius = 6;
+constexpr qreal stateCornerRadius = 6;
 
-QRectF lowered(const QRectF& box, qreal by) { return box.adjusted(0, by, 0, 0); }
+QRectF withTopInset(const QRectF& box, qreal inset) { return box.adjusted(0, inset, 0, 0); }
 
 QRectF squareAt(const QPointF& centre, qreal side)
 {
@@ -25,65 +25,67 @@ QRectF squareAt(const QPointF& centre, qreal side)
 }
 
 /// The appearance of one kind of notification. Kinds differ in border and icon as well as in colour.
-struct CallLook {
-    QColor color, ground;
-    Qt::PenStyle edge = Qt::NoPen;
+struct NotificationStyle {
+    QColor color, background;
+    Qt::PenStyle border = Qt::NoPen;
     std::optional<Symbol> symbol = {}; ///< std::nullopt draws the envelope.
 };
 
-CallLook lookOfCall(PhoneCall::Kind kind)
+NotificationStyle notificationStyleOf(PhoneNotification::Kind kind)
 {
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     switch (kind) {
-    case PhoneCall::Kind::Duplicate:
-        return {.color = colors.alert, .ground = colors.panel, .edge = Qt::SolidLine, .symbol = Symbol::Copy};
-    case PhoneCall::Kind::FalseResolved:
+    case PhoneNotification::Kind::Duplicate:
+        return {.color = colors.alert, .background = colors.panel, .border = Qt::SolidLine, .symbol = Symbol::Copy};
+    case PhoneNotification::Kind::FalseResolved:
         return {.color = colors.pending,
-            .ground = theme.soft(colors.pending),
-            .edge = Qt::SolidLine,
+            .background = theme.soft(colors.pending),
+            .border = Qt::SolidLine,
             .symbol = Symbol::Warning};
-    case PhoneCall::Kind::Outdated:
-        return {
-            .color = colors.alert, .ground = theme.soft(colors.alert), .edge = Qt::DotLine, .symbol = Symbol::Clock};
-    case PhoneCall::Kind::Failed:
-        return {.color = colors.alert, .ground = colors.canvas, .edge = Qt::DashLine, .symbol = Symbol::Cross};
-    case PhoneCall::Kind::Resolved:
-        return {.color = colors.ok, .ground = colors.panel};
-    case PhoneCall::Kind::Firing:
-    case PhoneCall::Kind::Reminder:
-    case PhoneCall::Kind::Heartbeat:
+    case PhoneNotification::Kind::Outdated:
+        return {.color = colors.alert,
+            .background = theme.soft(colors.alert),
+            .border = Qt::DotLine,
+            .symbol = Symbol::Clock};
+    case PhoneNotification::Kind::Failed:
+        return {.color = colors.alert, .background = colors.canvas, .border = Qt::DashLine, .symbol = Symbol::Cross};
+    case PhoneNotification::Kind::Resolved:
+        return {.color = colors.ok, .background = colors.panel};
+    case PhoneNotification::Kind::Firing:
+    case PhoneNotification::Kind::Reminder:
+    case PhoneNotification::Kind::Heartbeat:
         break;
     }
-    return {.color = colors.notification, .ground = colors.panel};
+    return {.color = colors.notification, .background = colors.panel};
 }
 
-} // namespace state_painting_detail
+} // namespace
 
-void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int mark)
+void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex)
 {
     // indexes of chart line colours that cannot be mistaken for an alert
     constexpr std::array<qsizetype, 4> hues{2, 0, 5, 8};
     const auto& colors = Theme::instance().colors();
-    const auto place = std::size_t(std::max(mark, 0)) % hues.size();
-    const auto color = colors.lines.value(hues.at(place), colors.scrape);
+    const auto variant = std::size_t(std::max(serverIndex, 0)) % hues.size();
+    const auto color = colors.lines.value(hues.at(variant), colors.scrape);
     painter.setPen(QPen(color, 1.2));
-    painter.setBrush(place < 2 ? color : colors.panel);
-    if (place % 2 == 0)
-        painter.drawEllipse(state_painting_detail::squareAt(at, size - 1));
+    painter.setBrush(variant < 2 ? color : colors.panel);
+    if (variant % 2 == 0)
+        painter.drawEllipse(squareAt(at, size - 1));
     else
-        painter.drawRect(state_painting_detail::squareAt(at, size - 1.8));
+        painter.drawRect(squareAt(at, size - 1.8));
 }
 
-StatePainter::StatePainter(QPainter& painter, const CardForm& form, const PictureState& state)
+StatePainter::StatePainter(QPainter& painter, const NodeCardStyle& style, const TopologyState& state)
     : m_painter(painter)
-    , m_form(form)
+    , m_style(style)
     , m_state(state)
-    , m_measures(form)
+    , m_metrics(style)
 {
 }
 
-void StatePainter::write(
+void StatePainter::drawTextLine(
     const QRectF& box, const QString& text, const QFont& font, const QColor& color, Qt::Alignment align)
 {
     const auto fitted = fittedLines(text, font, box.width(), 1);
@@ -93,7 +95,7 @@ void StatePainter::write(
         int(align | Qt::AlignVCenter), fitted.text);
 }
 
-void StatePainter::writeName(const QRectF& box, const QString& name, const QFont& font, const QColor& color)
+void StatePainter::drawName(const QRectF& box, const QString& name, const QFont& font, const QColor& color)
 {
     const QFontMetricsF metrics(font);
     const auto shown = metrics.horizontalAdvance(name) > box.width() ? name.section(QStringLiteral(" · "), 0, 0) : name;
@@ -105,245 +107,242 @@ void StatePainter::writeName(const QRectF& box, const QString& name, const QFont
 
 void StatePainter::paintParts(const QRectF& box, const lab::NodeView& node)
 {
-    const auto& m = m_measures;
-    const auto& card = *m_state.of(node.name);
+    const auto& m = m_metrics;
+    const auto& card = *m_state.findCard(node.name);
     qreal top = box.top();
-    const auto next = [&](qreal high) {
-        top += high + m.air;
-        return QRectF(box.left(), top - high - m.air, box.width(), high);
+    const auto takeRow = [&](qreal height) {
+        top += height + m.spacing;
+        return QRectF(box.left(), top - height - m.spacing, box.width(), height);
     };
     if (card.strip) {
-        const auto place = next(m.line + m.strip);
-        write(place, StateText::stripCaption(node.name, card.strip->target), m.plain, Theme::instance().colors().muted);
-        paintStrip(state_painting_detail::lowered(place, m.line + 1), *card.strip, m_state.markOf(node.name));
+        const auto area = takeRow(m.lineHeight + m.stripHeight);
+        drawTextLine(area, StateText::stripCaption(node.name, card.strip->target), m.plainFont,
+            Theme::instance().colors().muted);
+        paintStrip(withTopInset(area, m.lineHeight + 1), *card.strip, m_state.serverIndexOf(node.name));
     }
-    if (!card.scrapes.empty())
-        paintCounts(next(m.line * qreal(1 + card.scrapes.size())), card.scrapes);
-    if (card.log && !isGone(node))
-        paintRecords(next(m.line + 2 + m.record), *card.log, true);
-    if (card.silences && !isGone(node))
-        paintRecords(next(m.line + 2 + m.record), *card.silences, false);
+    if (!card.scrapeCounts.empty())
+        paintScrapeCounts(takeRow(m.lineHeight * qreal(1 + card.scrapeCounts.size())), card.scrapeCounts);
+    if (card.log && !isProcessDown(node))
+        paintRecords(takeRow(m.lineHeight + 2 + m.recordHeight), *card.log, true);
+    if (card.silences && !isProcessDown(node))
+        paintRecords(takeRow(m.lineHeight + 2 + m.recordHeight), *card.silences, false);
 }
 
 void StatePainter::paintBand(const QRectF& box, const lab::NodeView& node)
 {
-    using namespace state_painting_detail;
     const auto& colors = Theme::instance().colors();
-    const auto& card = *m_state.of(node.name);
+    const auto& card = *m_state.findCard(node.name);
     if (card.strip)
-        return paintStrip(box, *card.strip, m_state.markOf(node.name));
+        return paintStrip(box, *card.strip, m_state.serverIndexOf(node.name));
     if (card.phone)
-        return paintSigns(box, *card.phone);
+        return paintNotificationIcons(box, *card.phone);
     const auto& records = card.log ? card.log : card.silences;
-    if (!records || isGone(node))
+    if (!records || isProcessDown(node))
         return;
     const bool isActive = records->newest && records->newest->state == StoredRecord::State::Active;
     m_painter.setOpacity(isActive ? 1 : 0.4);
-    drawGlyph(m_painter, {box.left() + m_form.em() / 2, box.center().y()}, m_form.em(),
+    drawGlyph(m_painter, {box.left() + m_style.em() / 2, box.center().y()}, m_style.em(),
         card.log ? Glyph::LogEntry : Glyph::Silence);
     m_painter.setOpacity(1);
-    const auto font = m_form.roleFont();
-    write(box.adjusted(m_measures.icon, (box.height() - QFontMetricsF(font).height()) / 2, 0, 0),
-        StateText::recordInBrief(*records, card.log.has_value()), font,
+    const auto font = m_style.roleFont();
+    drawTextLine(box.adjusted(m_metrics.iconWidth, (box.height() - QFontMetricsF(font).height()) / 2, 0, 0),
+        StateText::recordSummary(*records, card.log.has_value()), font,
         Theme::instance().readable(isActive ? colors.gossip : colors.muted, colors.panel));
 }
 
 /// Paints icons for the latest notifications, with the newest on the right.
-void StatePainter::paintSigns(const QRectF& box, const Phone& phone)
+void StatePainter::paintNotificationIcons(const QRectF& box, const PhoneState& phone)
 {
-    using namespace state_painting_detail;
-    const qreal side = box.height(), pitch = side + m_measures.air;
-    const bool isSilent = !isZero(phone.silentSince);
-    const auto places = std::size_t(std::max(1.0, (box.width() + m_measures.air) / pitch)) - (isSilent ? 1 : 0);
-    QRectF place(box.topLeft(), QSizeF(side, side));
-    for (auto i = std::min(places, phone.calls.size()); i > 0; --i, place.translate(pitch, 0)) {
-        const auto& call = phone.calls[i - 1];
-        const auto look = lookOfCall(call.kind);
-        m_painter.setPen(QPen(look.color, 1, look.edge));
-        m_painter.setBrush(look.ground);
-        m_painter.drawRoundedRect(place, stateRadius / 2, stateRadius / 2);
-        paintSign(place.center(), call);
+    const qreal side = box.height(), pitch = side + m_metrics.spacing;
+    const bool isHeartbeatMissing = !isZero(phone.silentSince);
+    const auto slotCount =
+        std::size_t(std::max(1.0, (box.width() + m_metrics.spacing) / pitch)) - (isHeartbeatMissing ? 1 : 0);
+    QRectF area(box.topLeft(), QSizeF(side, side));
+    for (auto i = std::min(slotCount, phone.recentNotifications.size()); i > 0; --i, area.translate(pitch, 0)) {
+        const auto& notification = phone.recentNotifications[i - 1];
+        const auto style = notificationStyleOf(notification.kind);
+        m_painter.setPen(QPen(style.color, 1, style.border));
+        m_painter.setBrush(style.background);
+        m_painter.drawRoundedRect(area, stateCornerRadius / 2, stateCornerRadius / 2);
+        paintNotificationIcon(area.center(), notification);
     }
-    if (isSilent)
-        drawSymbol(m_painter, place, Symbol::Hourglass, Theme::instance().colors().alert);
+    if (isHeartbeatMissing)
+        drawSymbol(m_painter, area, Symbol::Hourglass, Theme::instance().colors().alert);
 }
 
-void StatePainter::paintSign(const QPointF& at, const PhoneCall& call)
+void StatePainter::paintNotificationIcon(const QPointF& at, const PhoneNotification& notification)
 {
-    using namespace state_painting_detail;
-    if (const auto look = lookOfCall(call.kind); look.symbol)
-        drawSymbol(m_painter, squareAt(at, m_measures.icon * 0.85), *look.symbol, look.color);
+    if (const auto style = notificationStyleOf(notification.kind); style.symbol)
+        drawSymbol(m_painter, squareAt(at, m_metrics.iconWidth * 0.85), *style.symbol, style.color);
     else
-        drawGlyph(m_painter, at + QPointF(0, 0.5), m_form.em() * 0.9,
-            call.saysResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
+        drawGlyph(m_painter, at + QPointF(0, 0.5), m_style.em() * 0.9,
+            notification.isResolved ? Glyph::NotificationResolved : Glyph::NotificationFiring);
 }
 
 /// Paints the strip like a graph of `up`, with failed scrapes lower than successful ones.
-void StatePainter::paintStrip(const QRectF& ground, const SampleStrip& strip, int mark)
+void StatePainter::paintStrip(const QRectF& bounds, const SampleStrip& strip, int serverIndex)
 {
-    using namespace state_painting_detail;
     const auto& colors = Theme::instance().colors();
     m_painter.setPen(QPen(colors.hairline, 1));
     m_painter.setBrush(colors.canvas);
-    m_painter.drawRoundedRect(ground, stateRadius - 2, stateRadius - 2);
-    const qreal size = std::min(ground.width() / 28, m_form.em() * 0.62);
-    const QRectF axis = ground.adjusted(size, ground.height() * 0.3, -size, -ground.height() * 0.28);
-    const auto xOf = [&](double share) { return axis.left() + axis.width() * share; };
+    m_painter.drawRoundedRect(bounds, stateCornerRadius - 2, stateCornerRadius - 2);
+    const qreal size = std::min(bounds.width() / 28, m_style.em() * 0.62);
+    const QRectF axis = bounds.adjusted(size, bounds.height() * 0.3, -size, -bounds.height() * 0.28);
+    const auto xOf = [&](double fraction) { return axis.left() + axis.width() * fraction; };
     for (const double fold : strip.samples.empty() ? std::vector<double>() : strip.folds) {
         m_painter.setPen(QPen(colors.muted, 1));
         for (const qreal x : {xOf(fold) - 1.5, xOf(fold) + 1.5})
-            m_painter.drawLine(QPointF(x + 1.5, ground.top() + 3), QPointF(x - 1.5, ground.bottom() - 3));
+            m_painter.drawLine(QPointF(x + 1.5, bounds.top() + 3), QPointF(x - 1.5, bounds.bottom() - 3));
     }
     for (const auto& sample : strip.samples) {
         if (sample.isUp)
-            drawServerMark(m_painter, {xOf(sample.x), axis.top()}, size, mark);
+            drawServerMark(m_painter, {xOf(sample.x), axis.top()}, size, serverIndex);
         else
             drawSymbol(m_painter, squareAt({xOf(sample.x), axis.bottom()}, size * 1.8), Symbol::Cross, colors.alert);
     }
 }
 
-void StatePainter::paintCounts(const QRectF& box, const std::vector<ScrapeCount>& counts)
+void StatePainter::paintScrapeCounts(const QRectF& box, const std::vector<ScrapeCount>& counts)
 {
-    const auto& m = m_measures;
+    const auto& m = m_metrics;
     const auto& colors = Theme::instance().colors();
-    write(box, StateText::scrapesInAll(counts), m.strong, colors.text);
+    drawTextLine(box, StateText::totalScrapes(counts), m.boldFont, colors.text);
     QRectF row = box;
     for (const auto& count : counts) {
-        row.translate(0, m.line);
-        drawServerMark(m_painter, {row.left() + m.icon * 0.3, row.top() + m.line / 2}, m_form.em() * 0.66,
-            m_state.markOf(count.server));
-        writeName(row.adjusted(m.icon, 0, 0, 0), StateText::scrapesBy(count), m.plain, colors.muted);
+        row.translate(0, m.lineHeight);
+        drawServerMark(m_painter, {row.left() + m.iconWidth * 0.3, row.top() + m.lineHeight / 2}, m_style.em() * 0.66,
+            m_state.serverIndexOf(count.server));
+        drawName(row.adjusted(m.iconWidth, 0, 0, 0), StateText::scrapesBy(count), m.plainFont, colors.muted);
     }
 }
 
 void StatePainter::paintRecords(const QRectF& box, const StoredRecords& records, bool isLog)
 {
-    using namespace state_painting_detail;
-    const auto& m = m_measures;
+    const auto& m = m_metrics;
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    write(box, isLog ? StateText::logHeading() : StateText::silencesHeading(), m.strong, colors.muted);
-    const QRectF row = lowered(box, m.line + 2);
+    drawTextLine(box, isLog ? StateText::logHeading() : StateText::silencesHeading(), m.boldFont, colors.muted);
+    const QRectF row = withTopInset(box, m.lineHeight + 2);
     if (!records.newest) {
         m_painter.setPen(QPen(colors.hairline, 1, Qt::DashLine));
         m_painter.setBrush(Qt::NoBrush);
-        m_painter.drawRoundedRect(row, stateRadius, stateRadius);
-        return write(lowered(row, (row.height() - m.line) / 2),
-            isLog ? StateText::noEntry(records) : StateText::noSilence(records), m.plain, colors.muted,
+        m_painter.drawRoundedRect(row, stateCornerRadius, stateCornerRadius);
+        return drawTextLine(withTopInset(row, (row.height() - m.lineHeight) / 2),
+            isLog ? StateText::noEntry(records) : StateText::noSilence(records), m.plainFont, colors.muted,
             Qt::AlignHCenter);
     }
-    if (records.more > 0)
-        write(box, QStringLiteral("+%1").arg(records.more), m.strong, colors.muted, Qt::AlignRight);
+    if (records.otherCount > 0)
+        drawTextLine(box, QStringLiteral("+%1").arg(records.otherCount), m.boldFont, colors.muted, Qt::AlignRight);
     const auto& record = *records.newest;
     const bool isActive = record.state == StoredRecord::State::Active;
-    const auto ground = isActive ? theme.soft(colors.gossip) : colors.canvas;
+    const auto background = isActive ? theme.soft(colors.gossip) : colors.canvas;
     m_painter.setPen(record.isNew ? QPen(colors.gossip, 1.8) : QPen(colors.hairline, 1));
-    m_painter.setBrush(ground);
-    m_painter.drawRoundedRect(row, stateRadius, stateRadius);
+    m_painter.setBrush(background);
+    m_painter.drawRoundedRect(row, stateCornerRadius, stateCornerRadius);
     m_painter.setOpacity(isActive ? 1 : 0.5);
-    drawGlyph(m_painter, {row.left() + m.air + m.icon * 0.4, row.center().y()}, m_form.em() * 1.15,
+    drawGlyph(m_painter, {row.left() + m.spacing + m.iconWidth * 0.4, row.center().y()}, m_style.em() * 1.15,
         isLog ? Glyph::LogEntry : Glyph::Silence);
     m_painter.setOpacity(1);
-    const QRectF words = row.adjusted(m.air + m.icon, m.air / 2, -m.air + 1, 0);
-    writeName(words, StateText::recordTitle(record), m.strong,
-        theme.readable(isActive ? colors.gossip : colors.muted, ground));
-    write(lowered(words, m.line), StateText::recordOrigin(record, m_state.start), m.plain,
-        theme.readable(colors.muted, ground));
+    const QRectF textBox = row.adjusted(m.spacing + m.iconWidth, m.spacing / 2, -m.spacing + 1, 0);
+    drawName(textBox, StateText::recordTitle(record), m.boldFont,
+        theme.readable(isActive ? colors.gossip : colors.muted, background));
+    drawTextLine(withTopInset(textBox, m.lineHeight), StateText::recordOrigin(record, m_state.labStartTime),
+        m.plainFont, theme.readable(colors.muted, background));
 }
 
 void StatePainter::paintPhone(const QRectF& box, const lab::NodeView& node)
 {
-    using namespace state_painting_detail;
-    const auto& m = m_measures;
+    const auto& m = m_metrics;
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    const auto& phone = *m_state.of(node.name)->phone;
+    const auto& phone = *m_state.findCard(node.name)->phone;
     const bool isOn = node.state == lab::NodeState::Running;
     const auto screen = isOn ? theme.soft(colors.notification) : colors.canvas;
-    const qreal inset = m.frame / 2 + 1, round = phoneRadius(m_form) - inset;
+    const qreal inset = m.phoneBorderWidth / 2 + 1, radius = phoneRadius(m_style) - inset;
     const auto& body = theme.isDark() ? colors.muted : colors.text;
-    m_painter.setPen(QPen(isOn ? body : colors.hairline, m.frame - 1));
+    m_painter.setPen(QPen(isOn ? body : colors.hairline, m.phoneBorderWidth - 1));
     QColor tint = screen;
     tint.setAlphaF(0.55F);
     m_painter.setBrush(tint);
-    m_painter.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), round, round);
+    m_painter.drawRoundedRect(box.adjusted(inset, inset, -inset, -inset), radius, radius);
     if (phone.isRinging)
         paintRinging(box);
 
-    const qreal side = m.frame + m.air;
-    QRectF rest = box.adjusted(side, m.frame + 2 * m.air, -side, -m.frame - m.air);
+    const qreal side = m.phoneBorderWidth + m.spacing;
+    QRectF rest = box.adjusted(side, m.phoneBorderWidth + 2 * m.spacing, -side, -m.phoneBorderWidth - m.spacing);
     const auto muted = theme.readable(colors.muted, screen);
-    write(rest, shownLine(node.name), m_form.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
-    write(lowered(rest, QFontMetricsF(m_form.nameFont()).height()), StateText::received(phone.received), m.count,
-        isOn && phone.received > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
-    rest.setTop(box.top() + m.frame + m.phoneHead);
-    const auto next = [&](qreal high) {
-        rest.setTop(rest.top() + high + m.air);
-        return QRectF(rest.left(), rest.top() - high - m.air, rest.width(), high);
+    drawTextLine(rest, sanitizeLine(node.name), m_style.nameFont(), isOn ? colors.text : muted, Qt::AlignHCenter);
+    drawTextLine(withTopInset(rest, QFontMetricsF(m_style.nameFont()).height()),
+        StateText::receivedCount(phone.receivedCount), m.countFont,
+        isOn && phone.receivedCount > 0 ? theme.readable(colors.notification, screen) : muted, Qt::AlignHCenter);
+    rest.setTop(box.top() + m.phoneBorderWidth + m.phoneHeaderHeight);
+    const auto takeRow = [&](qreal height) {
+        rest.setTop(rest.top() + height + m.spacing);
+        return QRectF(rest.left(), rest.top() - height - m.spacing, rest.width(), height);
     };
     if (!isOn)
-        write(next(m.line), cardTexts(node).role, m.strong, muted, Qt::AlignHCenter);
+        drawTextLine(takeRow(m.lineHeight), cardTexts(node).role, m.boldFont, muted, Qt::AlignHCenter);
     if (!isZero(phone.silentSince))
-        paintNoHeartbeat(next(m.record + m.air), phone.silentSince);
-    int earlier = phone.received;
-    for (const auto& call : phone.calls) {
-        if (rest.height() + 1 < m.call + m.line)
+        paintNoHeartbeat(takeRow(m.recordHeight + m.spacing), phone.silentSince);
+    int hiddenCount = phone.receivedCount;
+    for (const auto& notification : phone.recentNotifications) {
+        if (rest.height() + 1 < m.notificationHeight + m.lineHeight)
             break;
-        paintCall(next(m.call), call);
-        earlier -= call.kind == PhoneCall::Kind::Failed ? 0 : 1;
+        paintNotification(takeRow(m.notificationHeight), notification);
+        hiddenCount -= notification.kind == PhoneNotification::Kind::Failed ? 0 : 1;
     }
-    if (earlier > 0)
-        write(lowered(rest, 2 - m.air), StateText::earlier(earlier), m.plain, muted, Qt::AlignHCenter);
+    if (hiddenCount > 0)
+        drawTextLine(withTopInset(rest, 2 - m.spacing), StateText::earlierCount(hiddenCount), m.plainFont, muted,
+            Qt::AlignHCenter);
 }
 
 /// Paints arcs at the phone's upper corners. They aren't animated, so ringing needs no repaints.
 void StatePainter::paintRinging(const QRectF& box)
 {
     constexpr int degree = 16;
-    const qreal round = phoneRadius(m_form);
+    const qreal radius = phoneRadius(m_style);
     m_painter.setPen(QPen(Theme::instance().colors().notification, 2.2, Qt::SolidLine, Qt::RoundCap));
     m_painter.setBrush(Qt::NoBrush);
-    for (const qreal out : {5.0, 10.0}) {
-        const qreal side = 2 * (round + out);
-        using state_painting_detail::squareAt;
-        m_painter.drawArc(squareAt(box.topLeft() + QPointF(round, round), side), 105 * degree, 60 * degree);
-        m_painter.drawArc(squareAt(box.topRight() + QPointF(-round, round), side), 15 * degree, 60 * degree);
+    for (const qreal offset : {5.0, 10.0}) {
+        const qreal side = 2 * (radius + offset);
+        m_painter.drawArc(squareAt(box.topLeft() + QPointF(radius, radius), side), 105 * degree, 60 * degree);
+        m_painter.drawArc(squareAt(box.topRight() + QPointF(-radius, radius), side), 15 * degree, 60 * degree);
     }
 }
 
 void StatePainter::paintNoHeartbeat(const QRectF& box, Time since)
 {
-    using namespace state_painting_detail;
-    const auto& m = m_measures;
+    const auto& m = m_metrics;
     const auto& colors = Theme::instance().colors();
     m_painter.setPen(Qt::NoPen);
     m_painter.setBrush(colors.alert);
-    m_painter.drawRoundedRect(box, stateRadius, stateRadius);
-    drawSymbol(m_painter, squareAt({box.left() + m.air + m.icon * 0.4, box.center().y()}, m.icon), Symbol::Hourglass,
-        colors.panel);
-    const QRectF words = box.adjusted(m.air + m.icon, m.air, -m.air + 1, 0);
-    write(words, StateText::noHeartbeat(), m.strong, colors.panel);
-    write(lowered(words, m.line), StateText::since(since, m_state.start), m.plain, colors.panel);
+    m_painter.drawRoundedRect(box, stateCornerRadius, stateCornerRadius);
+    drawSymbol(m_painter, squareAt({box.left() + m.spacing + m.iconWidth * 0.4, box.center().y()}, m.iconWidth),
+        Symbol::Hourglass, colors.panel);
+    const QRectF textBox = box.adjusted(m.spacing + m.iconWidth, m.spacing, -m.spacing + 1, 0);
+    drawTextLine(textBox, StateText::noHeartbeat(), m.boldFont, colors.panel);
+    drawTextLine(
+        withTopInset(textBox, m.lineHeight), StateText::since(since, m_state.labStartTime), m.plainFont, colors.panel);
 }
 
-void StatePainter::paintCall(const QRectF& box, const PhoneCall& call)
+void StatePainter::paintNotification(const QRectF& box, const PhoneNotification& notification)
 {
-    using namespace state_painting_detail;
-    const auto& m = m_measures;
+    const auto& m = m_metrics;
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    const auto look = lookOfCall(call.kind);
-    m_painter.setPen(QPen(look.color, 1.5, look.edge));
-    m_painter.setBrush(look.ground);
-    if (call.kind == PhoneCall::Kind::Duplicate) // drawn as a stack of two
-        m_painter.drawRoundedRect(box.adjusted(3, 3, -3, 3), stateRadius, stateRadius);
-    m_painter.drawRoundedRect(box, stateRadius, stateRadius);
-    const QRectF words = box.adjusted(m.air, m.air * 0.75, -m.air + 1, 0);
-    writeName(words, StateText::callTitle(call), m.strong, colors.text);
-    paintSign({words.left() + m.icon * 0.4, words.top() + m.line * 1.5}, call);
-    write(words.adjusted(m.icon, m.line, 0, 0), StateText::callKind(call, m_state), m.strong,
-        theme.readable(look.color, look.ground));
-    write(lowered(words, 2 * m.line), StateText::callSender(call), m.plain, theme.readable(colors.muted, look.ground));
+    const auto style = notificationStyleOf(notification.kind);
+    m_painter.setPen(QPen(style.color, 1.5, style.border));
+    m_painter.setBrush(style.background);
+    if (notification.kind == PhoneNotification::Kind::Duplicate) // drawn as a stack of two
+        m_painter.drawRoundedRect(box.adjusted(3, 3, -3, 3), stateCornerRadius, stateCornerRadius);
+    m_painter.drawRoundedRect(box, stateCornerRadius, stateCornerRadius);
+    const QRectF textBox = box.adjusted(m.spacing, m.spacing * 0.75, -m.spacing + 1, 0);
+    drawName(textBox, StateText::notificationTitle(notification), m.boldFont, colors.text);
+    paintNotificationIcon({textBox.left() + m.iconWidth * 0.4, textBox.top() + m.lineHeight * 1.5}, notification);
+    drawTextLine(textBox.adjusted(m.iconWidth, m.lineHeight, 0, 0), StateText::notificationKind(notification, m_state),
+        m.boldFont, theme.readable(style.color, style.background));
+    drawTextLine(withTopInset(textBox, 2 * m.lineHeight), StateText::notificationSender(notification), m.plainFont,
+        theme.readable(colors.muted, style.background));
 }
 
 } // namespace halab::app

@@ -10,11 +10,11 @@ namespace halab::app {
 
 /// Draws the marker of a Prometheus. Each server has its own shape and colour, used for its samples, counts and scrapes
 /// in flight.
-void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int mark);
+void drawServerMark(QPainter& painter, const QPointF& at, qreal size, int serverIndex);
 
 class StatePainter {
 public:
-    StatePainter(QPainter& painter, const CardForm& form, const PictureState& state);
+    StatePainter(QPainter& painter, const NodeCardStyle& style, const TopologyState& state);
 
     /// Paints all parts of the node's state. The height of `box` must be StateCardMetrics::heightOf().
     void paintParts(const QRectF& box, const lab::NodeView& node);
@@ -24,28 +24,28 @@ public:
     /// the latest notifications.
     void paintBand(const QRectF& box, const lab::NodeView& node);
 
-    static qreal bandHeight(const CardForm& form) { return form.em() * 1.45; }
-    static qreal phoneRadius(const CardForm& form) { return form.em() * 1.5; }
+    static qreal bandHeight(const NodeCardStyle& style) { return style.em() * 1.45; }
+    static qreal phoneRadius(const NodeCardStyle& style) { return style.em() * 1.5; }
 
 private:
-    void paintStrip(const QRectF& ground, const SampleStrip& strip, int mark);
-    void paintCounts(const QRectF& box, const std::vector<ScrapeCount>& counts);
+    void paintStrip(const QRectF& bounds, const SampleStrip& strip, int serverIndex);
+    void paintScrapeCounts(const QRectF& box, const std::vector<ScrapeCount>& counts);
     void paintRecords(const QRectF& box, const StoredRecords& records, bool isLog);
     void paintRinging(const QRectF& box);
     void paintNoHeartbeat(const QRectF& box, Time since);
-    void paintCall(const QRectF& box, const PhoneCall& call);
-    void paintSigns(const QRectF& box, const Phone& phone);
-    void paintSign(const QPointF& at, const PhoneCall& call);
+    void paintNotification(const QRectF& box, const PhoneNotification& notification);
+    void paintNotificationIcons(const QRectF& box, const PhoneState& phone);
+    void paintNotificationIcon(const QPointF& at, const PhoneNotification& notification);
     /// These draw one line at the top of `box`. Text that doesn't fit loses its trailing clauses; a name is then elided
     /// in the middle.
-    void write(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
+    void drawTextLine(const QRectF& box, const QString& text, const QFont& font, const QColor& color,
         Qt::Alignment align = Qt::AlignLeft);
-    void writeName(const QRectF& box, const QString& name, const QFont& font, const QColor& color);
+    void drawName(const QRectF& box, const QString& name, const QFont& font, const QColor& color);
 
     QPainter& m_painter;
-    const CardForm& m_form;
-    const PictureState& m_state;
-    StateMeasures m_measures;
+    const NodeCardStyle& m_style;
+    const TopologyState& m_state;
+    StateCardMetrics m_metrics;
 };
 
 } // namespace halab::app

@@ -10,45 +10,48 @@
 
 namespace halab::app {
 
-namespace state_texts_detail {
+namespace {
 
-QString clockText(Time at, Time start) { return labTime(at, start).section(u'.', 0, 0); }
+QString labTimeInSeconds(Time at, Time start) { return labTime(at, start).section(u'.', 0, 0); }
 
 QString withTime(const QString& text, Time at, Time start)
 {
-    return text + QStringLiteral(" · ") + clockText(at, start);
+    return text + QStringLiteral(" · ") + labTimeInSeconds(at, start);
 }
 
-QString kindWord(const PhoneCall& call)
+QString notificationKindLabel(const PhoneNotification& notification)
 {
-    return call.kind == PhoneCall::Kind::Failed ? StateText::tr("failed %1×").arg(call.attempts)
-                                                : shownLine(explain::wordOf(call.kind));
+    return notification.kind == PhoneNotification::Kind::Failed
+        ? StateText::tr("failed %1×").arg(notification.attempts)
+        : sanitizeLine(explain::notificationKindText(notification.kind));
 }
 
-QString spokenRecords(const QString& heading, const StoredRecords& records, const QString& none, Time start)
+QString describeRecords(const QString& heading, const StoredRecords& records, const QString& placeholder, Time start)
 {
     if (!records.newest)
-        return none.isEmpty() ? QString() : QStringLiteral("%1: %2").arg(heading, none);
+        return placeholder.isEmpty() ? QString() : QStringLiteral("%1: %2").arg(heading, placeholder);
     const auto newest =
         QStringLiteral("%1: %2, %3")
             .arg(heading, StateText::recordTitle(*records.newest), StateText::recordOrigin(*records.newest, start));
-    return records.more == 0 ? newest : StateText::tr("%1, and %2 more").arg(newest, QString::number(records.more));
+    return records.otherCount == 0 ? newest
+                                   : StateText::tr("%1, and %2 more").arg(newest, QString::number(records.otherCount));
 }
 
-QStringList spokenPhone(const Phone& phone, const PictureState& state)
+QStringList describePhone(const PhoneState& phone, const TopologyState& state)
 {
-    QStringList out{StateText::received(phone.received)};
+    QStringList out{StateText::receivedCount(phone.receivedCount)};
     if (!isZero(phone.silentSince))
-        out << StateText::noHeartbeat() + u' ' + StateText::since(phone.silentSince, state.start);
-    for (const auto& call : phone.calls)
+        out << StateText::noHeartbeat() + u' ' + StateText::since(phone.silentSince, state.labStartTime);
+    for (const auto& notification : phone.recentNotifications)
         out << QStringLiteral("%1: %2, %3")
-                   .arg(StateText::callTitle(call), StateText::callKind(call, state), StateText::callSender(call));
+                   .arg(StateText::notificationTitle(notification), StateText::notificationKind(notification, state),
+                       StateText::notificationSender(notification));
     return out;
 }
 
-} // namespace state_texts_detail
+} // namespace
 
-bool isGone(const lab::NodeView& node)
+bool isProcessDown(const lab::NodeView& node)
 {
     return node.state == lab::NodeState::Stopped || node.state == lab::NodeState::Killed ||
         node.state == lab::NodeState::Failed;
@@ -56,30 +59,30 @@ bool isGone(const lab::NodeView& node)
 
 QString StateText::stripCaption(const std::string& server, const std::string& target)
 {
-    return server == target ? tr("its scrapes of itself") : tr("its scrapes of %1").arg(shownLine(target));
+    return server == target ? tr("its scrapes of itself") : tr("its scrapes of %1").arg(sanitizeLine(target));
 }
 
-QString StateText::scrapesInAll(const std::vector<ScrapeCount>& counts)
+QString StateText::totalScrapes(const std::vector<ScrapeCount>& counts)
 {
-    int all = 0;
-    for (const auto& one : counts)
-        all += one.count;
-    return shownLine(Words::tr("scraped %n time|scraped %n times", nullptr, all));
+    int total = 0;
+    for (const auto& entry : counts)
+        total += entry.count;
+    return sanitizeLine(I18n::tr("scraped %n time|scraped %n times", nullptr, total));
 }
 
 QString StateText::scrapesBy(const ScrapeCount& count)
 {
     return tr("%1 by %2", "a number of scrapes, and a server")
-        .arg(QString::number(count.count), shownLine(count.server));
+        .arg(QString::number(count.count), sanitizeLine(count.server));
 }
 
-QString StateText::recordInBrief(const StoredRecords& records, bool isLog)
+QString StateText::recordSummary(const StoredRecords& records, bool isLog)
 {
     if (!records.newest)
         return isLog ? noEntry(records) : noSilence(records);
     if (records.newest->state == StoredRecord::State::Expired)
         return tr("expired", "a silence");
-    return records.newest->isOwn ? tr("written here") : tr("from a peer");
+    return records.newest->isLocal ? tr("written here") : tr("from a peer");
 }
 
 QString StateText::logHeading() { return tr("Notification log"); }
@@ -88,19 +91,19 @@ QString StateText::silencesHeading() { return tr("Silences"); }
 
 QString StateText::noEntry(const StoredRecords& log)
 {
-    return log.isWhole ? tr("empty", "a log") : tr("no entry since its start");
+    return log.isComplete ? tr("empty", "a log") : tr("no entry since its start");
 }
 
 QString StateText::noSilence(const StoredRecords& silences)
 {
-    if (silences.more > 0)
-        return tr("%1 active", "silences").arg(silences.more);
-    return silences.isWhole ? tr("none active", "silences") : QString();
+    if (silences.otherCount > 0)
+        return tr("%1 active", "silences").arg(silences.otherCount);
+    return silences.isComplete ? tr("none active", "silences") : QString();
 }
 
 QString StateText::recordTitle(const StoredRecord& record)
 {
-    auto title = record.title.empty() ? tr("entry", "of a log") : shownLine(record.title);
+    auto title = record.title.empty() ? tr("entry", "of a log") : sanitizeLine(record.title);
     switch (record.state) {
     case StoredRecord::State::Resolved:
         return QStringLiteral("resolved: ") + title;
@@ -116,46 +119,47 @@ QString StateText::recordTitle(const StoredRecord& record)
 
 QString StateText::recordOrigin(const StoredRecord& record, Time start)
 {
-    const auto peer = record.peer.empty() ? tr("from a peer") : tr("from %1").arg(shownLine(record.peer));
-    return state_texts_detail::withTime(record.isOwn ? tr("written here") : peer, record.at, start);
+    const auto peer = record.peer.empty() ? tr("from a peer") : tr("from %1").arg(sanitizeLine(record.peer));
+    return withTime(record.isLocal ? tr("written here") : peer, record.at, start);
 }
 
-QString StateText::lost(const LostGossip& gossip)
+QString StateText::lostGossip(const LostGossip& gossip)
 {
     return gossip.isSilence ? tr("silence lost") : tr("log entry lost");
 }
 
-QString StateText::received(int count)
+QString StateText::receivedCount(int count)
 {
-    return shownLine(Words::tr("%n notification|%n notifications", nullptr, count));
+    return sanitizeLine(I18n::tr("%n notification|%n notifications", nullptr, count));
 }
 
-QString StateText::callTitle(const PhoneCall& call)
+QString StateText::notificationTitle(const PhoneNotification& notification)
 {
-    using enum PhoneCall::Kind;
-    const bool kindSaysIt = call.kind == Resolved || call.kind == FalseResolved;
-    return (call.saysResolved && !kindSaysIt ? QStringLiteral("resolved: ") : QString()) +
-        (call.title.empty() ? tr("Notification") : shownLine(call.title));
+    using enum PhoneNotification::Kind;
+    const bool kindImpliesResolved = notification.kind == Resolved || notification.kind == FalseResolved;
+    return (notification.isResolved && !kindImpliesResolved ? QStringLiteral("resolved: ") : QString()) +
+        (notification.title.empty() ? tr("Notification") : sanitizeLine(notification.title));
 }
 
-QString StateText::callKind(const PhoneCall& call, const PictureState& state)
+QString StateText::notificationKind(const PhoneNotification& notification, const TopologyState& state)
 {
-    using namespace state_texts_detail;
-    return withTime(kindWord(call), call.at, state.start);
+    return withTime(notificationKindLabel(notification), notification.at, state.labStartTime);
 }
 
-QString StateText::callSender(const PhoneCall& call) { return tr("from %1").arg(shownLine(call.sender)); }
+QString StateText::notificationSender(const PhoneNotification& notification)
+{
+    return tr("from %1").arg(sanitizeLine(notification.sender));
+}
 
-QString StateText::earlier(int count) { return tr("and %1 earlier", "notifications").arg(count); }
+QString StateText::earlierCount(int count) { return tr("and %1 earlier", "notifications").arg(count); }
 
 QString StateText::noHeartbeat() { return tr("no heartbeat"); }
 
-QString StateText::since(Time at, Time start) { return tr("since %1").arg(state_texts_detail::clockText(at, start)); }
+QString StateText::since(Time at, Time start) { return tr("since %1").arg(labTimeInSeconds(at, start)); }
 
-QString StateText::spoken(const PictureState& state, const lab::NodeView& node)
+QString StateText::accessibleDescription(const TopologyState& state, const lab::NodeView& node)
 {
-    using namespace state_texts_detail;
-    const auto* card = state.of(node.name);
+    const auto* card = state.findCard(node.name);
     if (!card)
         return {};
     QStringList out;
@@ -166,19 +170,19 @@ QString StateText::spoken(const PictureState& state, const lab::NodeView& node)
                    .arg(stripCaption(node.name, card->strip->target), QString::number(up),
                        QString::number(std::ssize(samples) - up));
     }
-    if (!card->scrapes.empty())
-        out << scrapesInAll(card->scrapes);
-    for (const auto& count : card->scrapes)
+    if (!card->scrapeCounts.empty())
+        out << totalScrapes(card->scrapeCounts);
+    for (const auto& count : card->scrapeCounts)
         out << scrapesBy(count);
-    if (card->log && !isGone(node))
-        out << spokenRecords(logHeading(), *card->log, noEntry(*card->log), state.start);
-    if (card->silences && !isGone(node))
-        out << spokenRecords(silencesHeading(), *card->silences, noSilence(*card->silences), state.start);
-    for (const auto& gossip : state.lost)
+    if (card->log && !isProcessDown(node))
+        out << describeRecords(logHeading(), *card->log, noEntry(*card->log), state.labStartTime);
+    if (card->silences && !isProcessDown(node))
+        out << describeRecords(silencesHeading(), *card->silences, noSilence(*card->silences), state.labStartTime);
+    for (const auto& gossip : state.lostGossip)
         if (gossip.from == node.name)
-            out << tr("%1 on the way to %2").arg(lost(gossip), shownLine(gossip.to));
+            out << tr("%1 on the way to %2").arg(lostGossip(gossip), sanitizeLine(gossip.to));
     if (card->phone)
-        out << spokenPhone(*card->phone, state);
+        out << describePhone(*card->phone, state);
     out.removeAll(QString());
     return out.join(QStringLiteral(". "));
 }

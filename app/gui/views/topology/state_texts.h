@@ -15,7 +15,7 @@ class StateText {
 
 public:
     static QString stripCaption(const std::string& server, const std::string& target); ///< "its scrapes of app"
-    static QString scrapesInAll(const std::vector<ScrapeCount>& counts); ///< "scraped 24 times"
+    static QString totalScrapes(const std::vector<ScrapeCount>& counts); ///< "scraped 24 times"
     static QString scrapesBy(const ScrapeCount& count); ///< "12 by prometheus-1"
 
     static QString logHeading();
@@ -25,22 +25,23 @@ public:
     static QString noSilence(const StoredRecords& silences);
     static QString recordTitle(const StoredRecord& record); ///< "resolved: AppDown · app"
     static QString recordOrigin(const StoredRecord& record, Time start); ///< "from alertmanager-1 · 00:21"
-    static QString recordInBrief(const StoredRecords& records, bool isLog); ///< "from a peer"
-    static QString lost(const LostGossip& gossip); ///< "log entry lost"
+    static QString recordSummary(const StoredRecords& records, bool isLog); ///< "from a peer"
+    static QString lostGossip(const LostGossip& gossip); ///< "log entry lost"
 
-    static QString received(int count); ///< "2 notifications"
-    static QString callTitle(const PhoneCall& call);
-    static QString callKind(const PhoneCall& call, const PictureState& state); ///< "duplicate · 00:24"
-    static QString callSender(const PhoneCall& call);
-    static QString earlier(int count); ///< "and 3 earlier", for notifications that don't fit on the phone
+    static QString receivedCount(int count); ///< "2 notifications"
+    static QString notificationTitle(const PhoneNotification& notification);
+    static QString notificationKind(
+        const PhoneNotification& notification, const TopologyState& state); ///< "duplicate · 00:24"
+    static QString notificationSender(const PhoneNotification& notification);
+    static QString earlierCount(int count); ///< "and 3 earlier", for notifications that don't fit on the phone
     static QString noHeartbeat();
     static QString since(Time at, Time start);
 
     /// Returns sentences that describe all displayed state of `node`, or an empty string if there is none.
-    static QString spoken(const PictureState& state, const lab::NodeView& node);
+    static QString accessibleDescription(const TopologyState& state, const lab::NodeView& node);
 };
 
 /// Returns true if the node is stopped, killed or failed, and so holds no notification log or silences.
-bool isGone(const lab::NodeView& node);
+bool isProcessDown(const lab::NodeView& node);
 
 } // namespace halab::app

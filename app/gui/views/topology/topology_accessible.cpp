@@ -9,7 +9,7 @@ namespace halab::app {
 namespace {
 
 /// The accessible interface of one element of the topology view. Cards come first, then zones and machines, then links.
-class PictureNode : public AccessibleItem<TopologyView>, public QAccessibleActionInterface {
+class AccessibleTopologyItem : public AccessibleItem<TopologyView>, public QAccessibleActionInterface {
 public:
     using AccessibleItem::AccessibleItem;
 
@@ -22,34 +22,36 @@ public:
         return int(view.plan().nodes.size() + view.plan().frames.size() + (links > linksMax ? 0 : links));
     }
 
-    bool isValid() const override { return place() < countIn(*view()); }
+    bool isValid() const override { return itemIndex() < countIn(*view()); }
 
     QAccessible::State state() const override
     {
         auto state = AccessibleItem::state();
         const auto focus = view()->focus();
         const auto* node = card();
-        const auto ends = [](const lab::LinkView& one) { return std::tie(one.from, one.to, one.layer); };
+        const auto keyOf = [](const lab::LinkView& linkView) {
+            return std::tie(linkView.from, linkView.to, linkView.layer);
+        };
         if (const auto* line = link())
-            state.selected = view()->selectedLink() && ends(*view()->selectedLink()) == ends(*line);
+            state.selected = view()->selectedLink() && keyOf(*view()->selectedLink()) == keyOf(*line);
         else
-            state.selected = node ? focus.selected == node->name : isValid() && focus.frame == frame();
+            state.selected = node ? focus.selected == node->name : isValid() && focus.highlightedFrame == frame();
         return state;
     }
 
     QString text(QAccessible::Text kind) const override
     {
         const auto* node = card();
-        const auto* around = frame();
+        const auto* ownFrame = frame();
         const auto* job = node ? view()->plan().jobOf(node->name) : nullptr;
         if (kind == QAccessible::Name && node)
-            return shownLine(job ? job->title : node->name);
+            return sanitizeLine(job ? job->title : node->name);
         if (kind == QAccessible::Description && node)
             return view()->descriptionOf(*node);
-        if (kind == QAccessible::Name && around)
-            return shownLine(titleOf(*around));
-        if (kind == QAccessible::Description && around && !around->zone.empty())
-            return shownLine(lab::picture::titleOf({.name = around->zone, .isZone = true}));
+        if (kind == QAccessible::Name && ownFrame)
+            return sanitizeLine(titleOf(*ownFrame));
+        if (kind == QAccessible::Description && ownFrame && !ownFrame->zone.empty())
+            return sanitizeLine(lab::picture::titleOf({.name = ownFrame->zone, .isZone = true}));
         return kind == QAccessible::Name && link() ? TopologyView::linkText(*link()) : QString();
     }
 
@@ -71,42 +73,42 @@ public:
     void doAction(const QString& action) override
     {
         if (card())
-            view()->chooseOnCard(card()->name, rect().center(), action == showMenuAction());
+            view()->activateCard(card()->name, rect().center(), action == showMenuAction());
         else if (frame())
-            view()->chooseFrame(*frame(), rect().center());
+            view()->activateFrame(*frame(), rect().center());
         else if (link())
-            view()->chooseLink({*link()}, rect().center());
+            view()->activateLink({*link()}, rect().center());
     }
 
 private:
     QRectF boxInView() const
     {
-        constexpr qreal reach = 8; // half the size of the box around a link's midpoint
-        const auto boxOf = [this](const std::string& node) { return view()->cardOf(QString::fromStdString(node)); };
+        constexpr qreal radius = 8; // half the size of the box around a link's midpoint
+        const auto boxOf = [this](const std::string& node) { return view()->cardRect(QString::fromStdString(node)); };
         if (const auto* line = link())
-            return QRectF(-reach, -reach, 2 * reach, 2 * reach)
+            return QRectF(-radius, -radius, 2 * radius, 2 * radius)
                 .translated((boxOf(line->from).center() + boxOf(line->to).center()) / 2);
-        return card() ? boxOf(card()->name) : view()->titleOf(framePlace());
+        return card() ? boxOf(card()->name) : view()->frameTitleRect(frameIndex());
     }
     const lab::NodeView* card() const
     {
         const auto& cards = view()->plan().nodes;
-        return std::size_t(place()) < cards.size() ? &cards[std::size_t(place())] : nullptr;
+        return std::size_t(itemIndex()) < cards.size() ? &cards[std::size_t(itemIndex())] : nullptr;
     }
-    std::size_t framePlace() const { return std::size_t(place()) - view()->plan().nodes.size(); }
-    const lab::picture::Frame* frame() const
+    std::size_t frameIndex() const { return std::size_t(itemIndex()) - view()->plan().nodes.size(); }
+    const lab::picture::DiagramFrame* frame() const
     {
-        return !card() && framePlace() < view()->plan().frames.size() ? &view()->plan().frames[framePlace()] : nullptr;
+        return !card() && frameIndex() < view()->plan().frames.size() ? &view()->plan().frames[frameIndex()] : nullptr;
     }
     const lab::LinkView* link() const
     {
         const bool isLink = isValid() && !card() && !frame();
-        return isLink ? &view()->snapshot()->links[framePlace() - view()->plan().frames.size()] : nullptr;
+        return isLink ? &view()->snapshot()->links[frameIndex() - view()->plan().frames.size()] : nullptr;
     }
 };
 
 } // namespace
 
-void installTopologyAccessible() { AccessibleList<TopologyView, PictureNode>::install(); }
+void installTopologyAccessible() { AccessibleList<TopologyView, AccessibleTopologyItem>::install(); }
 
 } // namespace halab::app

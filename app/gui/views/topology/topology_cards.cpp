@@ -24,19 +24,19 @@ namespace {
 
 constexpr qreal cardRadius = 10;
 
-QString positionOf(const lab::NodeView& view)
+QString positionLabelOf(const lab::NodeView& view)
 {
     return view.kind == lab::NodeKind::Alertmanager && view.position >= 0 ? QString::number(view.position) : QString();
 }
 
 /// Returns a card's texts, with the pill replaced by the text of `mark` if another view has set one.
-CardTexts markedTexts(const lab::NodeView& view, const NodeMark& mark)
+CardTexts cardTextsWithMark(const lab::NodeView& view, const NodeMark& mark)
 {
     auto texts = cardTexts(view);
     if (!mark.text.isEmpty()) {
         texts.pill = mark.text;
-        texts.brief.clear();
-        texts.meaning = QStringLiteral("gossip");
+        texts.shortPill.clear();
+        texts.pillColorName = QStringLiteral("gossip");
     }
     return texts;
 }
@@ -52,19 +52,19 @@ void TopologyView::paintNode(QPainter& painter, const lab::NodeView& view) const
         paintPhone(painter, view);
     else if (view.kind == lab::NodeKind::Target && !state)
         paintTarget(painter, view);
-    else if (m_form.kind == CardForm::Kind::Shape)
-        paintSmall(painter, view);
-    else if (m_form.kind == CardForm::Kind::Large)
-        paintLarge(painter, view);
+    else if (m_cardStyle.kind == NodeCardStyle::Kind::Icon)
+        paintIconCard(painter, view);
+    else if (m_cardStyle.kind == NodeCardStyle::Kind::Large)
+        paintLargeCard(painter, view);
     else
         paintCard(painter, view);
 }
 
-qreal TopologyView::settledShare(const lab::NodeView& view) const
+qreal TopologyView::settlingProgress(const lab::NodeView& view) const
 {
     // The settling time depends on gossip, so the progress ring approaches completion without reaching it.
-    const double past = m_snapshot ? secondsSince(m_snapshot->now, view.stateSince) : 0;
-    return 1 - std::exp(-past / 3.5);
+    const double elapsed = m_snapshot ? secondsSince(m_snapshot->now, view.stateSince) : 0;
+    return 1 - std::exp(-elapsed / 3.5);
 }
 
 void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
@@ -74,89 +74,94 @@ void TopologyView::paintCard(QPainter& painter, const lab::NodeView& view) const
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
     const auto mark = m_marks.value(name);
-    const auto texts = markedTexts(view, mark);
-    paintGround(painter, box, view, cardRadius);
+    const auto texts = cardTextsWithMark(view, mark);
+    paintCardBackground(painter, box, view, cardRadius);
     if (const auto* state = shownStateOf(view.name)) { // the area above the state is the header
-        const qreal head = box.height() - StateMeasures(m_form).heightOf(*state);
-        StatePainter(painter, m_form, m_state).paintParts(box.adjusted(m_form.pad(), head, -m_form.pad(), 0), view);
-        box.setHeight(head);
+        const qreal headerHeight = box.height() - StateCardMetrics(m_cardStyle).heightOf(*state);
+        StatePainter(painter, m_cardStyle, m_state)
+            .paintParts(box.adjusted(m_cardStyle.padding(), headerHeight, -m_cardStyle.padding(), 0), view);
+        box.setHeight(headerHeight);
     }
     box = paintBand(painter, box, view);
     // A compact card has only one line, and missing peers matter more than "no alerts".
-    const bool isFull = m_form.kind == CardForm::Kind::Full;
+    const bool isFull = m_cardStyle.kind == NodeCardStyle::Kind::Full;
     const bool lacksPeers = !isFull && view.badge.empty() && mark.text.isEmpty() && view.members < view.membersExpected;
-    const bool hasPill = !texts.pill.isEmpty() && !m_isStill && !lacksPeers, hasRole = isFull || !hasPill;
-    const QFontMetricsF names(m_form.nameFont()), roles(m_form.roleFont());
-    const qreal roleHigh = hasRole ? roles.height() + 2 : 0,
-                gap = m_form.em() * (m_form.kind == CardForm::Kind::Low ? 0.15 : 0.45);
-    const qreal high = names.height() + roleHigh + (hasPill ? gap + m_form.pillHeight() : 0);
-    const QRectF inside = box.adjusted(m_form.pad(), 0, -m_form.pad(), 0);
-    QRectF line(inside.left(), box.center().y() - high / 2, inside.width(), names.height());
-    if (m_form.hasShape) {
-        const QRectF sign(line.right() - line.height(), line.top(), line.height(), line.height());
-        drawNodeShape(painter, sign, view.kind, view.state, positionOf(view), settledShare(view));
-        line.setRight(sign.left() - gap);
+    const bool hasPill = !texts.pill.isEmpty() && !m_isPreview && !lacksPeers, hasRole = isFull || !hasPill;
+    const QFontMetricsF nameMetrics(m_cardStyle.nameFont()), roleMetrics(m_cardStyle.roleFont());
+    const qreal roleHeight = hasRole ? roleMetrics.height() + 2 : 0,
+                gap = m_cardStyle.em() * (m_cardStyle.kind == NodeCardStyle::Kind::Compact ? 0.15 : 0.45);
+    const qreal contentHeight = nameMetrics.height() + roleHeight + (hasPill ? gap + m_cardStyle.pillHeight() : 0);
+    const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
+    QRectF line(inside.left(), box.center().y() - contentHeight / 2, inside.width(), nameMetrics.height());
+    if (m_cardStyle.showsIcon) {
+        const QRectF iconBox(line.right() - line.height(), line.top(), line.height(), line.height());
+        drawNodeShape(painter, iconBox, view.kind, view.state, positionLabelOf(view), settlingProgress(view));
+        line.setRight(iconBox.left() - gap);
     }
-    painter.setPen(isGone(view) ? colors.muted : colors.text);
-    painter.setFont(m_form.nameFont());
-    painter.drawText(
-        line, Qt::AlignLeft | Qt::AlignVCenter, names.elidedText(shownLine(view.name), Qt::ElideMiddle, line.width()));
+    painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
+    painter.setFont(m_cardStyle.nameFont());
+    painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
+        nameMetrics.elidedText(sanitizeLine(view.name), Qt::ElideMiddle, line.width()));
     if (hasRole) {
-        const QRectF role(inside.left(), line.bottom() + 2, inside.width(), roles.height());
-        const auto fitted = fittedText(texts.role, m_form.roleFont(), role.width());
-        painter.setPen(theme.readable(colors.muted, mark.strength > 0 ? shadeOf(mark) : colors.panel));
+        const QRectF role(inside.left(), line.bottom() + 2, inside.width(), roleMetrics.height());
+        const auto fitted = fittedText(texts.role, m_cardStyle.roleFont(), role.width());
+        painter.setPen(theme.readable(colors.muted, mark.strength > 0 ? highlightColorOf(mark) : colors.panel));
         painter.setFont(fitted.font);
         painter.drawText(role, Qt::AlignLeft | Qt::AlignVCenter, fitted.text);
     }
     if (hasPill)
-        paintPill(painter, {inside.left(), line.bottom() + roleHigh + gap, inside.width(), m_form.pillHeight()}, view);
+        paintPill(
+            painter, {inside.left(), line.bottom() + roleHeight + gap, inside.width(), m_cardStyle.pillHeight()}, view);
     paintChip(painter, box, view);
 }
 
 QRectF TopologyView::paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const
 {
-    if (!m_showsBands || !m_state.of(view.name))
+    if (!m_showsBands || !m_state.findCard(view.name))
         return card;
-    const qreal band = StatePainter::bandHeight(m_form), below = m_form.em() * 0.35;
-    const QRectF place(card.left() + m_form.pad(), card.bottom() - band - below, card.width() - 2 * m_form.pad(), band);
-    StatePainter(painter, m_form, m_state).paintBand(place, view);
+    const qreal band = StatePainter::bandHeight(m_cardStyle), below = m_cardStyle.em() * 0.35;
+    const QRectF bandBox(card.left() + m_cardStyle.padding(), card.bottom() - band - below,
+        card.width() - 2 * m_cardStyle.padding(), band);
+    StatePainter(painter, m_cardStyle, m_state).paintBand(bandBox, view);
     return card.adjusted(0, 0, 0, -band);
 }
 
 void TopologyView::paintPhone(QPainter& painter, const lab::NodeView& view) const
 {
     const QRectF box = boxOf(view);
-    paintGround(painter, box, view, StatePainter::phoneRadius(m_form));
-    StatePainter(painter, m_form, m_state).paintPhone(box, view);
+    paintCardBackground(painter, box, view, StatePainter::phoneRadius(m_cardStyle));
+    StatePainter(painter, m_cardStyle, m_state).paintPhone(box, view);
     paintChip(painter, box, view);
 }
 
 /// Paints a projector card: the name, and the node's most important status in one or two lines.
-void TopologyView::paintLarge(QPainter& painter, const lab::NodeView& view) const
+void TopologyView::paintLargeCard(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
     QRectF box = boxOf(view);
     const auto& colors = Theme::instance().colors();
-    const auto texts = markedTexts(view, m_marks.value(name));
-    paintGround(painter, box, view, cardRadius);
+    const auto texts = cardTextsWithMark(view, m_marks.value(name));
+    paintCardBackground(painter, box, view, cardRadius);
     box = paintBand(painter, box, view);
     const bool hasPill = !texts.pill.isEmpty();
-    const QFontMetricsF names(m_form.nameFont()), words(m_form.pillFont());
-    const QRectF inside = box.adjusted(m_form.pad(), 0, -m_form.pad(), 0);
-    const auto fitted = fittedLines(
-        hasPill ? texts.pill : texts.role, hasPill ? m_form.pillFont() : m_form.roleFont(), inside.width(), 2);
-    const qreal below = words.height() * fitted.lines + (hasPill ? m_form.em() * 0.2 : 0), gap = m_form.em() * 0.2;
-    QRectF line(inside.left(), box.center().y() - (names.height() + gap + below) / 2, inside.width(), names.height());
+    const QFontMetricsF nameMetrics(m_cardStyle.nameFont()), pillMetrics(m_cardStyle.pillFont());
+    const QRectF inside = box.adjusted(m_cardStyle.padding(), 0, -m_cardStyle.padding(), 0);
+    const auto fitted = fittedLines(hasPill ? texts.pill : texts.role,
+        hasPill ? m_cardStyle.pillFont() : m_cardStyle.roleFont(), inside.width(), 2);
+    const qreal below = pillMetrics.height() * fitted.lines + (hasPill ? m_cardStyle.em() * 0.2 : 0),
+                gap = m_cardStyle.em() * 0.2;
+    QRectF line(inside.left(), box.center().y() - (nameMetrics.height() + gap + below) / 2, inside.width(),
+        nameMetrics.height());
     const QRectF rest(inside.left(), line.bottom() + gap, inside.width(), below);
-    if (m_form.hasShape) {
-        const QRectF sign(line.right() - line.height(), line.top(), line.height(), line.height());
-        drawNodeShape(painter, sign, view.kind, view.state, positionOf(view), settledShare(view));
-        line.setRight(sign.left() - gap);
+    if (m_cardStyle.showsIcon) {
+        const QRectF iconBox(line.right() - line.height(), line.top(), line.height(), line.height());
+        drawNodeShape(painter, iconBox, view.kind, view.state, positionLabelOf(view), settlingProgress(view));
+        line.setRight(iconBox.left() - gap);
     }
-    painter.setPen(isGone(view) ? colors.muted : colors.text);
-    painter.setFont(m_form.nameFont());
-    painter.drawText(
-        line, Qt::AlignLeft | Qt::AlignVCenter, names.elidedText(shownLine(view.name), Qt::ElideMiddle, line.width()));
+    painter.setPen(isProcessDown(view) ? colors.muted : colors.text);
+    painter.setFont(m_cardStyle.nameFont());
+    painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
+        nameMetrics.elidedText(sanitizeLine(view.name), Qt::ElideMiddle, line.width()));
     if (hasPill)
         return paintPill(painter, rest, view);
     painter.setFont(fitted.font);
@@ -166,26 +171,26 @@ void TopologyView::paintLarge(QPainter& painter, const lab::NodeView& view) cons
 
 void TopologyView::paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
-    const auto texts = markedTexts(view, m_marks.value(QString::fromStdString(view.name)));
+    const auto texts = cardTextsWithMark(view, m_marks.value(QString::fromStdString(view.name)));
     const auto& theme = Theme::instance();
-    const auto color = theme.meaning(texts.meaning);
+    const auto color = theme.meaning(texts.pillColorName);
     QPainterPath shape;
     constexpr qreal radius = 5;
     shape.addRoundedRect(box, radius, radius);
-    painter.setOpacity(texts.meaning.isEmpty() ? 0.5 : 1);
+    painter.setOpacity(texts.pillColorName.isEmpty() ? 0.5 : 1);
     painter.fillPath(shape, theme.soft(color));
     painter.setOpacity(1);
     if (view.waitFraction >= 0) {
-        QPainterPath past;
-        past.addRect({box.left(), box.top(), box.width() * std::clamp(view.waitFraction, 0.0, 1.0), box.height()});
+        QPainterPath elapsed;
+        elapsed.addRect({box.left(), box.top(), box.width() * std::clamp(view.waitFraction, 0.0, 1.0), box.height()});
         QColor fill = color;
         fill.setAlphaF(0.22F);
-        painter.fillPath(shape.intersected(past), fill);
+        painter.fillPath(shape.intersected(elapsed), fill);
     }
-    const qreal inner = box.width() - m_form.em() * 0.5;
-    const bool isLarge = m_form.kind == CardForm::Kind::Large;
-    const auto fitted = isLarge ? fittedLines(texts.pill, m_form.pillFont(), box.width(), 2)
-                                : fittedPill(texts, m_form.pillFont(), inner);
+    const qreal inner = box.width() - m_cardStyle.em() * 0.5;
+    const bool isLarge = m_cardStyle.kind == NodeCardStyle::Kind::Large;
+    const auto fitted = isLarge ? fittedLines(texts.pill, m_cardStyle.pillFont(), box.width(), 2)
+                                : fittedPill(texts, m_cardStyle.pillFont(), inner);
     painter.setPen(theme.readable(color, theme.soft(color)));
     painter.setFont(fitted.font);
     painter.drawText(box, int(Qt::AlignCenter) | (isLarge ? int(Qt::TextWordWrap) : 0), fitted.text);
@@ -194,9 +199,9 @@ void TopologyView::paintPill(QPainter& painter, const QRectF& box, const lab::No
 void TopologyView::paintJob(QPainter& painter, const lab::NodeView& view) const
 {
     const QRectF box = boxOf(view);
-    paintGround(painter, box, view, cardRadius);
+    paintCardBackground(painter, box, view, cardRadius);
     lab::picture::Figures figures;
-    addJob(m_scene, view, m_selected.toStdString(), figures);
+    addJobCardContent(m_scene, view, m_selectedNode.toStdString(), figures);
     paintFigures(painter, figures, box);
     paintChip(painter, box, view);
 }
@@ -204,14 +209,14 @@ void TopologyView::paintJob(QPainter& painter, const lab::NodeView& view) const
 /// Paints a tag with the node's special properties on the card's upper edge.
 void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const
 {
-    const auto text = shownLine(lab::picture::marksOf(view));
+    const auto text = sanitizeLine(lab::picture::nodeTagsText(view));
     if (text.isEmpty())
         return;
     const auto& colors = Theme::instance().colors();
-    const QFont font = m_form.chipFont();
+    const QFont font = m_cardStyle.chipFont();
     const QFontMetricsF metrics(font);
-    const qreal wide = metrics.horizontalAdvance(text) + 12, high = metrics.height() + 2;
-    const QRectF chip(box.right() - wide - 8, box.top() - high / 2, wide, high);
+    const qreal labelWidth = metrics.horizontalAdvance(text) + 12, contentHeight = metrics.height() + 2;
+    const QRectF chip(box.right() - labelWidth - 8, box.top() - contentHeight / 2, labelWidth, contentHeight);
     painter.setPen(QPen(colors.hairline, 1));
     painter.setBrush(colors.canvas);
     painter.drawRoundedRect(chip, 5, 5);
@@ -223,9 +228,9 @@ void TopologyView::paintChip(QPainter& painter, const QRectF& box, const lab::No
 void TopologyView::paintTarget(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF card = boxOf(view), rim = rectOf(m_scene.layout.places.at(view.name).rim);
+    const QRectF card = boxOf(view), rim = toQRectF(m_scene.layout.cards.at(view.name).anchor);
     const auto& colors = Theme::instance().colors();
-    const bool isSelected = name == m_selected;
+    const bool isSelected = name == m_selectedNode;
     painter.setPen(Qt::NoPen);
     painter.setBrush(colors.panel);
     painter.drawEllipse(rim);
@@ -237,84 +242,87 @@ void TopologyView::paintTarget(QPainter& painter, const lab::NodeView& view) con
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(rim.adjusted(1, 1, -1, -1)); // stay inside, as the name is directly below
     }
-    const qreal wide = card.width() + 8;
-    const auto write = [&](const FittedText& fitted, const QFont& font, const QColor& color, qreal top) {
+    const qreal labelWidth = card.width() + 8;
+    const auto drawLabel = [&](const FittedText& fitted, const QFont& font, const QColor& color, qreal top) {
         const QFontMetricsF metrics(font);
         painter.setFont(fitted.font);
         painter.setPen(color);
-        painter.drawText(QRectF(card.left() - 4, top, wide, metrics.height()), Qt::AlignCenter, fitted.text);
+        painter.drawText(QRectF(card.left() - 4, top, labelWidth, metrics.height()), Qt::AlignCenter, fitted.text);
         return top + metrics.height();
     };
     const bool isUp = view.state == lab::NodeState::Running || view.state == lab::NodeState::Settling;
-    const qreal below = write(fittedName(shownLine(name), m_form.targetFont(), wide), m_form.targetFont(),
-        isUp ? colors.text : colors.muted, rim.bottom() + 1);
-    const auto more = isUp ? shownLine(lab::picture::marksOf(view)) : cardTexts(view).role;
-    if (const QFont small = m_form.targetStateFont();
-        !more.isEmpty() && below + QFontMetricsF(small).height() <= card.bottom() + 6)
-        write(fittedText(more, small, wide), small, colors.muted, below - 2);
+    const qreal below = drawLabel(fittedName(sanitizeLine(name), m_cardStyle.targetFont(), labelWidth),
+        m_cardStyle.targetFont(), isUp ? colors.text : colors.muted, rim.bottom() + 1);
+    const auto statusText = isUp ? sanitizeLine(lab::picture::nodeTagsText(view)) : cardTexts(view).role;
+    if (const QFont small = m_cardStyle.targetStateFont();
+        !statusText.isEmpty() && below + QFontMetricsF(small).height() <= card.bottom() + 6)
+        drawLabel(fittedText(statusText, small, labelWidth), small, colors.muted, below - 2);
 }
 
-void TopologyView::paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const
+void TopologyView::paintCardBackground(
+    QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const
 {
     const auto name = QString::fromStdString(view.name);
     const auto& colors = Theme::instance().colors();
-    const bool gone = isGone(view),
+    const bool isDown = isProcessDown(view),
                isAlarming = view.state == lab::NodeState::Killed || view.state == lab::NodeState::Failed;
-    const bool isSelected = view.name == cardName(m_selected);
+    const bool isSelected = view.name == cardName(m_selectedNode);
     if (isSelected && hasFocus()) {
         QColor halo = colors.accent;
         halo.setAlphaF(0.3F);
         painter.setPen(QPen(halo, 4));
         painter.setBrush(Qt::NoBrush);
-        const qreal out = m_form.kind == CardForm::Kind::Shape ? 1 : 3; // an icon has its name directly below
-        painter.drawRoundedRect(box.adjusted(-out, -out, out, out), radius + out, radius + out);
-    } else if (!gone && plan().bundles.empty()) { // shadows are too slow for a large cluster
+        // an icon has its name directly below
+        const qreal outset = m_cardStyle.kind == NodeCardStyle::Kind::Icon ? 1 : 3;
+        painter.drawRoundedRect(box.adjusted(-outset, -outset, outset, outset), radius + outset, radius + outset);
+    } else if (!isDown && plan().bundles.empty()) { // shadows are too slow for a large cluster
         constexpr int depth = 4;
         painter.setPen(Qt::NoPen);
         painter.setBrush(QColor(0, 0, 0, 6));
         for (int i = 1; i <= depth; ++i)
             painter.drawRoundedRect(box.adjusted(-i, 2 - i, i, 2 + i), radius + i, radius + i);
     }
-    const auto& rim = isSelected ? colors.accent
-        : isAlarming             ? colors.alert
-        : view.name == m_hovered ? colors.muted
-                                 : colors.hairline;
-    painter.setPen(QPen(rim, isSelected ? 2 : 1.2, gone || view.isGuest ? Qt::DashLine : Qt::SolidLine));
-    painter.setBrush(gone ? colors.canvas : colors.panel);
+    const auto& borderColor = isSelected ? colors.accent
+        : isAlarming                     ? colors.alert
+        : view.name == m_hoveredCard     ? colors.muted
+                                         : colors.hairline;
+    painter.setPen(QPen(borderColor, isSelected ? 2 : 1.2, isDown || view.isGuest ? Qt::DashLine : Qt::SolidLine));
+    painter.setBrush(isDown ? colors.canvas : colors.panel);
     painter.drawRoundedRect(box, radius, radius);
     QPainterPath inside;
     inside.addRoundedRect(box.adjusted(1, 1, -1, -1), radius - 1, radius - 1);
     if (view.state == lab::NodeState::Paused)
         painter.fillPath(inside, QBrush(Theme::instance().soft(colors.pending), Qt::BDiagPattern));
     if (const auto mark = m_marks.value(name); mark.strength > 0)
-        painter.fillPath(inside, shadeOf(mark));
+        painter.fillPath(inside, highlightColorOf(mark));
 }
 
-void TopologyView::paintSmall(QPainter& painter, const lab::NodeView& view) const
+void TopologyView::paintIconCard(QPainter& painter, const lab::NodeView& view) const
 {
     const auto name = QString::fromStdString(view.name);
-    const QRectF card = boxOf(view), box = rectOf(m_scene.layout.places.at(view.name).rim);
+    const QRectF card = boxOf(view), box = toQRectF(m_scene.layout.cards.at(view.name).anchor);
     const auto& theme = Theme::instance();
     const auto& colors = theme.colors();
-    const auto texts = markedTexts(view, m_marks.value(name));
-    paintGround(painter, box, view, cardRadius);
-    const qreal inset = m_form.em() * 0.55;
-    drawNodeShape(painter, box.adjusted(inset, inset, -inset, -inset), view.kind, view.state, positionOf(view),
-        settledShare(view));
+    const auto texts = cardTextsWithMark(view, m_marks.value(name));
+    paintCardBackground(painter, box, view, cardRadius);
+    const qreal inset = m_cardStyle.em() * 0.55;
+    drawNodeShape(painter, box.adjusted(inset, inset, -inset, -inset), view.kind, view.state, positionLabelOf(view),
+        settlingProgress(view));
     const bool isUp = view.state == lab::NodeState::Running || view.state == lab::NodeState::Settling;
-    const QFontMetricsF metrics(m_form.nameFont());
-    const auto write = [&](const QString& text, const QFont& font, const QColor& color, qreal top) {
+    const QFontMetricsF metrics(m_cardStyle.nameFont());
+    const auto drawLabel = [&](const QString& text, const QFont& font, const QColor& color, qreal top) {
         painter.setFont(font);
         painter.setPen(theme.readable(color, colors.canvas));
         painter.drawText(QRectF(card.left() - 6, top, card.width() + 12, metrics.height()), Qt::AlignCenter, text);
     };
     const qreal below = box.bottom() + 2;
-    const auto called = fittedName(shownLine(view.name), m_form.nameFont(), card.width() + 12);
-    write(called.text, called.font, isUp ? colors.text : colors.muted, below);
+    const auto fittedLabel = fittedName(sanitizeLine(view.name), m_cardStyle.nameFont(), card.width() + 12);
+    drawLabel(fittedLabel.text, fittedLabel.font, isUp ? colors.text : colors.muted, below);
     const bool hasPill = isUp && !texts.pill.isEmpty();
-    const auto fitted = hasPill ? fittedPill(texts, m_form.nameFont(), card.width() + 10)
-                                : fittedText(texts.role, m_form.nameFont(), card.width() + 10);
-    write(fitted.text, fitted.font, hasPill ? theme.meaning(texts.meaning) : colors.muted, below + metrics.height());
+    const auto fitted = hasPill ? fittedPill(texts, m_cardStyle.nameFont(), card.width() + 10)
+                                : fittedText(texts.role, m_cardStyle.nameFont(), card.width() + 10);
+    drawLabel(fitted.text, fitted.font, hasPill ? theme.meaning(texts.pillColorName) : colors.muted,
+        below + metrics.height());
 }
 
 } // namespace halab::app

@@ -20,28 +20,28 @@ namespace halab::app {
 namespace {
 
 /// Pixels around a card for its shadow, selection outline and chip.
-constexpr qreal cardRim = 12;
+constexpr qreal cardInvalidationMargin = 12;
 
 /// Returns true if both nodes' cards look the same. Counters that aren't displayed are ignored.
-bool looksLike(const lab::NodeView& one, const lab::NodeView& other)
+bool hasSameCardAppearance(const lab::NodeView& a, const lab::NodeView& b)
 {
-    const auto shown = [](const lab::NodeView& node) {
-        constexpr int finely = 200;
-        return std::make_tuple(node.stateText, node.badge, node.badgeKind, int(node.waitFraction * finely),
-            node.position, node.turn, node.members, node.membersExpected, node.isGuest);
+    const auto visibleFields = [](const lab::NodeView& node) {
+        constexpr int progressSteps = 200;
+        return std::make_tuple(node.stateText, node.badge, node.badgeKind, int(node.waitFraction * progressSteps),
+            node.position, node.peerWaitSeconds, node.members, node.membersExpected, node.isGuest);
     };
-    return shown(one) == shown(other) && one.state != lab::NodeState::Settling; // the settling ring is animated
+    return visibleFields(a) == visibleFields(b) && a.state != lab::NodeState::Settling; // the settling ring is animated
 }
 
-bool hasSameLines(const lab::picture::Plan& one, const lab::picture::Plan& other)
+bool hasSameLines(const lab::picture::DiagramPlan& a, const lab::picture::DiagramPlan& b)
 {
     const auto line = [](const lab::LinkView& link) {
-        return std::tie(link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areStrangers);
+        return std::tie(link.from, link.to, link.layer, link.cut, link.degraded, link.fault, link.areNotPeers);
     };
     // An Alertmanager without peers has no gossip line.
     const auto node = [](const lab::NodeView& view) { return std::pair(view.state, view.members < 2); };
-    return one.frames == other.frames && std::ranges::equal(one.links, other.links, {}, line, line) &&
-        std::ranges::equal(one.nodes, other.nodes, {}, node, node);
+    return a.frames == b.frames && std::ranges::equal(a.links, b.links, {}, line, line) &&
+        std::ranges::equal(a.nodes, b.nodes, {}, node, node);
 }
 
 } // namespace
@@ -56,62 +56,64 @@ TopologyView::TopologyView(QWidget* parent)
     installTopologyAccessible();
     setAccessibleName(tr("Picture of the cluster"));
     // not in the initializer list: creating its widgets calls event(), which reads the pointer
-    m_port = new PicturePort(*this);
-    connect(m_port, &PicturePort::moved, this, [this] {
-        m_stale = rect();
+    m_viewport = new TopologyViewport(*this);
+    connect(m_viewport, &TopologyViewport::transformChanged, this, [this] {
+        m_dirtyRegion = rect();
         update();
     });
     connect(&Theme::instance(), &Theme::changed, this, &TopologyView::layOut);
 }
 
-void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, PictureState state)
+void TopologyView::showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState state)
 {
     const bool isFirst = std::exchange(m_snapshot, snapshot) == nullptr;
-    const auto before = std::exchange(m_scene.plan, lab::picture::planOf(*snapshot));
+    const auto before = std::exchange(m_scene.plan, lab::picture::planDiagram(*snapshot));
     const auto stateBefore = std::exchange(m_state, std::move(state));
-    if (isFirst || !plan().hasShapeOf(before) || !m_state.hasSameParts(stateBefore))
+    if (isFirst || !plan().hasSameLayoutAs(before) || !m_state.hasSameParts(stateBefore))
         return layOut();
     invalidateChanges(before);
     invalidateChanges(stateBefore);
 }
 
-void TopologyView::invalidateChanges(const PictureState& before)
+void TopologyView::invalidateChanges(const TopologyState& before)
 {
-    if (before.lost != m_state.lost)
+    if (before.lostGossip != m_state.lostGossip)
         return invalidate();
     if (!m_showsState && !m_showsBands)
         return;
     for (const auto& [name, card] : m_state.cards)
-        if (card != *before.of(name))
+        if (card != *before.findCard(name))
             invalidateCard(name);
 }
 
 /// Lines depend on the state of their endpoints, and changing them can move any label, so that repaints everything.
-void TopologyView::invalidateChanges(const lab::picture::Plan& before)
+void TopologyView::invalidateChanges(const lab::picture::DiagramPlan& before)
 {
-    const auto& now = plan();
-    if (!hasSameLines(before, now))
+    const auto& current = plan();
+    if (!hasSameLines(before, current))
         return invalidate();
-    for (std::size_t i = 0; i < now.nodes.size(); ++i) {
-        const auto& name = now.nodes[i].name;
-        if (!looksLike(before.nodes[i], now.nodes[i]) || (now.jobOf(name) && *now.jobOf(name) != *before.jobOf(name)))
+    for (std::size_t i = 0; i < current.nodes.size(); ++i) {
+        const auto& name = current.nodes[i].name;
+        if (!hasSameCardAppearance(before.nodes[i], current.nodes[i]) ||
+            (current.jobOf(name) && *current.jobOf(name) != *before.jobOf(name)))
             invalidateCard(name);
     }
-    for (std::size_t i = 0; i < now.links.size(); ++i) {
-        if (isBusy(before, before.links[i]) == isBusy(now, now.links[i]))
+    for (std::size_t i = 0; i < current.links.size(); ++i) {
+        if (isLinkActive(before, before.links[i]) == isLinkActive(current, current.links[i]))
             continue;
-        if (now.bundleOf(now.links[i]))
+        if (current.bundleOf(current.links[i]))
             return invalidate();
         m_figures.reset();
-        invalidate(rectOf(lab::picture::boundsOf(way(now.links[i])).grown(cardRim)));
+        invalidate(toQRectF(lab::picture::boundsOf(routeOf(current.links[i])).expanded(cardInvalidationMargin)));
     }
 }
 
 QString TopologyView::descriptionOf(const lab::NodeView& view) const
 {
     const auto machine = view.machine.empty() ? std::string() : lab::picture::titleOf({.name = view.machine});
-    QStringList parts{shownLine(view.stateText), shownLine(view.badge), StateText::spoken(m_state, view),
-        shownLine(machine), shownLine(lab::picture::marksOf(view))};
+    QStringList parts{sanitizeLine(view.stateText), sanitizeLine(view.badge),
+        StateText::accessibleDescription(m_state, view), sanitizeLine(machine),
+        sanitizeLine(lab::picture::nodeTagsText(view))};
     parts.removeAll(QString());
     return parts.join(QStringLiteral(". "));
 }
@@ -119,16 +121,17 @@ QString TopologyView::descriptionOf(const lab::NodeView& view) const
 void TopologyView::updateAccessibility()
 {
     const auto text = [this]() -> QString {
-        if (const auto* frame = focus().frame)
-            return shownLine(lab::picture::titleOf(*frame));
+        if (const auto* frame = focus().highlightedFrame)
+            return sanitizeLine(lab::picture::titleOf(*frame));
         if (!m_snapshot)
             return {};
         for (const auto& link : m_snapshot->links)
-            if (m_link && link.from == m_link->from && link.to == m_link->to && link.layer == m_link->layer)
+            if (m_selectedLink && link.from == m_selectedLink->from && link.to == m_selectedLink->to &&
+                link.layer == m_selectedLink->layer)
                 return linkText(link);
-        const auto node = std::ranges::find(m_snapshot->nodes, m_selected.toStdString(), &lab::NodeView::name);
+        const auto node = std::ranges::find(m_snapshot->nodes, m_selectedNode.toStdString(), &lab::NodeView::name);
         return node == m_snapshot->nodes.end() ? QString()
-                                               : shownText(node->name + ": " + node->stateText + ". " + node->badge);
+                                               : sanitizeText(node->name + ": " + node->stateText + ". " + node->badge);
     }();
     if (text != accessibleDescription())
         setAccessibleDescription(text);
@@ -139,61 +142,65 @@ void TopologyView::clear()
     m_snapshot.reset();
     m_scene = {};
     m_glyphs.clear();
-    m_flying.clear();
-    m_selected.clear();
-    m_hovered.clear();
-    m_link.reset();
-    m_frame.reset();
+    m_placedMessages.clear();
+    m_selectedNode.clear();
+    m_hoveredCard.clear();
+    m_selectedLink.reset();
+    m_selectedFrame.reset();
     m_press.reset();
     m_marks.clear();
-    m_missing.clear();
+    m_missingLinks.clear();
     m_state = {};
     m_showsState = m_showsBands = false;
-    m_port->setButtonsWanted(false);
-    m_port->reset();
+    m_viewport->setButtonsAlwaysVisible(false);
+    m_viewport->reset();
     invalidate();
 }
 
-void TopologyView::setSelected(const QString& name)
+void TopologyView::setSelectedNode(const QString& name)
 {
-    if (m_selected == name && !m_link && !m_frame)
+    if (m_selectedNode == name && !m_selectedLink && !m_selectedFrame)
         return;
-    m_selected = name;
-    m_link.reset();
-    m_frame.reset();
+    m_selectedNode = name;
+    m_selectedLink.reset();
+    m_selectedFrame.reset();
     invalidate();
-    if (const auto card = cardOf(name); !card.isNull() && !m_press) // don't scroll the card away from under the pointer
-        m_port->reveal(card.adjusted(-cardRim, -cardRim, cardRim, cardRim));
+    // don't scroll the card away from under the pointer
+    if (const auto card = cardRect(name); !card.isNull() && !m_press)
+        m_viewport->ensureVisible(card.adjusted(
+            -cardInvalidationMargin, -cardInvalidationMargin, cardInvalidationMargin, cardInvalidationMargin));
 }
 
-void TopologyView::selectPart(const std::optional<lab::LinkView>& link, const std::optional<lab::picture::Frame>& frame)
+void TopologyView::selectLinkOrFrame(
+    const std::optional<lab::LinkView>& link, const std::optional<lab::picture::DiagramFrame>& frame)
 {
-    if (link == m_link && frame == m_frame)
+    if (link == m_selectedLink && frame == m_selectedFrame)
         return;
-    m_link = link;
-    m_frame = frame;
+    m_selectedLink = link;
+    m_selectedFrame = frame;
     invalidate();
 }
 
 void TopologyView::setHovered(const std::string& card)
 {
-    if (std::exchange(m_hovered, card) != card)
+    if (std::exchange(m_hoveredCard, card) != card)
         invalidate();
 }
 
-lab::picture::Focus TopologyView::focus() const
+lab::picture::DiagramFocus TopologyView::focus() const
 {
-    lab::picture::Focus out{.pointed = m_hovered, .selected = cardName(m_selected), .hidden = m_hiddenLayers};
-    if (m_link)
-        out.link = lineOf(*m_link);
+    lab::picture::DiagramFocus out{
+        .hovered = m_hoveredCard, .selected = cardName(m_selectedNode), .hiddenLayers = m_hiddenLayers};
+    if (m_selectedLink)
+        out.selectedLink = lineOf(*m_selectedLink);
     for (const auto& frame : plan().frames)
-        if (m_frame && frame.name == m_frame->name && frame.isZone == m_frame->isZone)
-            out.frame = &frame;
+        if (m_selectedFrame && frame.name == m_selectedFrame->name && frame.isZone == m_selectedFrame->isZone)
+            out.highlightedFrame = &frame;
     for (const auto& [name, card] : m_state.cards)
-        if (m_showsState && !card.scrapes.empty())
-            out.counting.insert(name);
+        if (m_showsState && !card.scrapeCounts.empty())
+            out.cardsWithScrapeCount.insert(name);
     if (Theme::instance().isDark())
-        out.quiet = 0.5;
+        out.idleOpacity = 0.5;
     return out;
 }
 
@@ -205,20 +212,20 @@ void TopologyView::setMarks(const NodeMarks& marks)
     invalidate();
 }
 
-void TopologyView::setMissing(std::vector<lab::LinkView> ways)
+void TopologyView::setMissingLinks(std::vector<lab::LinkView> links)
 {
-    if (ways == m_missing)
+    if (links == m_missingLinks)
         return;
-    m_missing = std::move(ways);
+    m_missingLinks = std::move(links);
     invalidate();
 }
 
-void TopologyView::setStill(bool still)
+void TopologyView::setPreviewMode(bool isPreview)
 {
-    m_isStill = still;
-    setFocusPolicy(still ? Qt::NoFocus : Qt::StrongFocus);
+    m_isPreview = isPreview;
+    setFocusPolicy(isPreview ? Qt::NoFocus : Qt::StrongFocus);
     updateGeometry();
-    setAlwaysFitted(still);
+    setAlwaysFitted(isPreview);
 }
 
 void TopologyView::setScale(qreal scale)
@@ -227,36 +234,36 @@ void TopologyView::setScale(qreal scale)
         layOut();
 }
 
-void TopologyView::setFar(bool far)
+void TopologyView::setProjectorMode(bool isProjector)
 {
-    m_isFar = far;
-    setAlwaysFitted(far);
+    m_isProjector = isProjector;
+    setAlwaysFitted(isProjector);
 }
 
 void TopologyView::setAlwaysFitted(bool on)
 {
-    m_port->setAlwaysFitted(on);
+    m_viewport->setAlwaysFitted(on);
     layOut();
 }
 
-void TopologyView::setTopRoom(int pixels)
+void TopologyView::setTopMargin(int pixels)
 {
-    if (std::exchange(m_topRoom, pixels) != pixels)
+    if (std::exchange(m_topMargin, pixels) != pixels)
         layOut();
 }
 
-void TopologyView::setPanelRoom(const QSize& room, bool isOpen)
+void TopologyView::setPanelSpace(const QSize& space, bool isOpen)
 {
-    if (room == m_panelRoom && isOpen == m_isPanelOpen)
+    if (space == m_panelSpace && isOpen == m_isPanelOpen)
         return;
-    m_panelRoom = room;
+    m_panelSpace = space;
     m_isPanelOpen = isOpen;
     layOut();
 }
 
-void TopologyView::setDropWanted(bool on)
+void TopologyView::setDropHighlight(bool on)
 {
-    if (std::exchange(m_isDropWanted, on) != on)
+    if (std::exchange(m_showsDropHighlight, on) != on)
         update();
 }
 
@@ -272,9 +279,9 @@ void TopologyView::setLayerVisible(lab::LinkLayer layer, bool visible)
 void TopologyView::invalidate()
 {
     m_figures.reset();
-    m_ways.clear();
+    m_routeCache.clear();
     m_areLabelsStale = true;
-    m_stale = rect();
+    m_dirtyRegion = rect();
     placeMessages();
     updateAccessibility();
     update();
@@ -282,17 +289,17 @@ void TopologyView::invalidate()
 
 void TopologyView::invalidate(const QRectF& area)
 {
-    const auto pixels = m_port->transform().mapRect(area).toAlignedRect() & rect();
-    m_stale += pixels;
+    const auto pixels = m_viewport->transform().mapRect(area).toAlignedRect() & rect();
+    m_dirtyRegion += pixels;
     update(pixels);
 }
 
 void TopologyView::invalidateCard(const std::string& card)
 {
-    if (card == cardName(m_selected))
+    if (card == cardName(m_selectedNode))
         updateAccessibility();
-    if (const auto place = m_scene.layout.places.find(card); place != m_scene.layout.places.end())
-        invalidate(rectOf(place->second.card.grown(cardRim)));
+    if (const auto entry = m_scene.layout.cards.find(card); entry != m_scene.layout.cards.end())
+        invalidate(toQRectF(entry->second.card.expanded(cardInvalidationMargin)));
 }
 
 void TopologyView::resizeEvent(QResizeEvent* /*event*/) { layOut(); }
@@ -301,14 +308,15 @@ void TopologyView::layOut()
 {
     m_usedWidth = width();
     if (m_snapshot) {
-        m_port->setButtonsWanted(m_snapshot->guide.isCluster);
-        QRectF room(0, m_topRoom, width(), height() - m_topRoom - (m_isPanelOpen ? m_panelRoom.height() : 0));
-        layOutIn(room);
-        const auto buttons = m_port->transform().inverted().mapRect(QRectF(m_port->covered()));
-        const auto isCovered = [&](const auto& place) { return rectOf(place.second.card).intersects(buttons); };
-        if (std::ranges::any_of(m_scene.layout.places, isCovered)) {
-            room.setBottom(m_port->covered().top());
-            layOutIn(room);
+        m_viewport->setButtonsAlwaysVisible(m_snapshot->guide.isCluster);
+        QRectF layoutArea(
+            0, m_topMargin, width(), height() - m_topMargin - (m_isPanelOpen ? m_panelSpace.height() : 0));
+        layOutIn(layoutArea);
+        const auto buttons = m_viewport->transform().inverted().mapRect(QRectF(m_viewport->areaUnderButtons()));
+        const auto isCovered = [&](const auto& entry) { return toQRectF(entry.second.card).intersects(buttons); };
+        if (std::ranges::any_of(m_scene.layout.cards, isCovered)) {
+            layoutArea.setBottom(m_viewport->areaUnderButtons().top());
+            layOutIn(layoutArea);
         }
     }
     invalidate();
@@ -316,28 +324,29 @@ void TopologyView::layOut()
 }
 
 /// Leaves the space of the closed node panel free, unless the cards would then show less detail.
-void TopologyView::layOutIn(QRectF room)
+void TopologyView::layOutIn(QRectF layoutArea)
 {
-    const auto formIn = [this](const QRectF& area) {
-        return pictureFormFor(plan(), m_state, area.size() / m_scale, m_isStill, m_isFar);
+    const auto styleFor = [this](const QRectF& area) {
+        return chooseTopologyStyle(plan(), m_state, area.size() / m_scale, m_isPreview, m_isProjector);
     };
-    auto form = formIn(room);
-    if (!m_isPanelOpen && m_panelRoom.width() > 0) {
-        const auto beside = room.adjusted(0, 0, -m_panelRoom.width(), 0);
-        auto narrow = formIn(beside);
-        const bool isAsGood = narrow.showsState == form.showsState && narrow.cards.kind != CardForm::Kind::Shape;
-        if (isAsGood && spareWidth(plan(), narrow.measures, beside.size() / m_scale)) {
-            form = std::move(narrow);
-            room = beside;
+    auto style = styleFor(layoutArea);
+    if (!m_isPanelOpen && m_panelSpace.width() > 0) {
+        const auto besidePanel = layoutArea.adjusted(0, 0, -m_panelSpace.width(), 0);
+        auto narrow = styleFor(besidePanel);
+        const bool isAsGood = narrow.showsState == style.showsState && narrow.cards.kind != NodeCardStyle::Kind::Icon;
+        if (isAsGood && spareWidth(plan(), narrow.measures, besidePanel.size() / m_scale)) {
+            style = std::move(narrow);
+            layoutArea = besidePanel;
         }
     }
-    m_usedWidth = int(room.width());
-    m_form = form.cards;
-    m_showsState = form.showsState;
-    m_showsBands = form.showsBands;
-    m_scene.em = form.measures.em;
-    m_scene.layout = lab::picture::layOut(plan(), form.measures, {room.width() / m_scale, room.height() / m_scale});
-    m_port->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, room, m_scale);
+    m_usedWidth = int(layoutArea.width());
+    m_cardStyle = style.cards;
+    m_showsState = style.showsState;
+    m_showsBands = style.showsBands;
+    m_scene.em = style.measures.em;
+    m_scene.layout =
+        lab::picture::layOut(plan(), style.measures, {layoutArea.width() / m_scale, layoutArea.height() / m_scale});
+    m_viewport->setContent({m_scene.layout.size.width, m_scene.layout.size.height}, layoutArea, m_scale);
 }
 
 std::string TopologyView::cardName(const QString& node) const
@@ -354,38 +363,41 @@ lab::LinkView TopologyView::lineOf(lab::LinkView link) const
     return link;
 }
 
-const lab::picture::Way& TopologyView::way(const lab::LinkView& line) const
+const lab::picture::Polyline& TopologyView::routeOf(const lab::LinkView& line) const
 {
-    const auto [place, isNew] = m_ways.try_emplace({line.from, line.to, line.layer});
+    const auto [entry, isNew] = m_routeCache.try_emplace({line.from, line.to, line.layer});
     if (isNew) {
-        const auto known = std::ranges::find_if(plan().links, [&](const lab::LinkView& one) {
-            return one.layer == line.layer && one.from == line.from && one.to == line.to;
+        const auto found = std::ranges::find_if(plan().links, [&](const lab::LinkView& link) {
+            return link.layer == line.layer && link.from == line.from && link.to == line.to;
         });
-        place->second = known == plan().links.end() && line.cut
-            ? lab::picture::ownWay(m_scene.layout, line) // a missing link
-            : lab::picture::wayOf(m_scene, known == plan().links.end() ? line : *known, focus());
+        entry->second = found == plan().links.end() && line.cut
+            ? lab::picture::routeLink(m_scene.layout, line) // a missing link
+            : lab::picture::linkPath(m_scene, found == plan().links.end() ? line : *found, focus());
     }
-    return place->second;
+    return entry->second;
 }
 
-QPainterPath TopologyView::wayOf(const lab::LinkView& link) const
+QPainterPath TopologyView::linkPath(const lab::LinkView& link) const
 {
-    return m_port->transform().map(pathOf(way(lineOf(link))));
+    return m_viewport->transform().map(toPainterPath(routeOf(lineOf(link))));
 }
 
-QRectF TopologyView::boxOf(const lab::NodeView& card) const { return rectOf(m_scene.layout.places.at(card.name).card); }
+QRectF TopologyView::boxOf(const lab::NodeView& card) const
+{
+    return toQRectF(m_scene.layout.cards.at(card.name).card);
+}
 
-QRectF TopologyView::cardOf(const QString& name) const
+QRectF TopologyView::cardRect(const QString& name) const
 {
     const auto* card = plan().cardOf(name.toStdString());
-    return card ? m_port->transform().mapRect(boxOf(*card)) : QRectF();
+    return card ? m_viewport->transform().mapRect(boxOf(*card)) : QRectF();
 }
 
-QRectF TopologyView::titleOf(std::size_t frame) const
+QRectF TopologyView::frameTitleRect(std::size_t frame) const
 {
-    return m_port->transform().mapRect(rectOf(m_scene.layout.frames[frame].title));
+    return m_viewport->transform().mapRect(toQRectF(m_scene.layout.frames[frame].title));
 }
 
-qreal TopologyView::scale() const { return m_port->scale(); }
+qreal TopologyView::scale() const { return m_viewport->scale(); }
 
 } // namespace halab::app

@@ -26,7 +26,7 @@
 
 namespace halab::app {
 
-class PicturePort;
+class TopologyViewport;
 
 class TopologyView : public QWidget {
     Q_OBJECT
@@ -35,8 +35,8 @@ public:
     explicit TopologyView(QWidget* parent = nullptr);
 
     /// Displays `snapshot`. The cards show `state` in full if it fits, otherwise as a one-line summary if that fits.
-    void showSnapshot(const lab::SnapshotPtr& snapshot, PictureState state = {});
-    const PictureState& state() const { return m_state; }
+    void showSnapshot(const lab::SnapshotPtr& snapshot, TopologyState state = {});
+    const TopologyState& state() const { return m_state; }
     bool showsState() const { return m_showsState; }
     /// Returns true if the cards show a one-line summary (a band) instead of their full state.
     bool showsBands() const { return m_showsBands; }
@@ -45,37 +45,37 @@ public:
     QString descriptionOf(const lab::NodeView& view) const;
     /// Sets the messages in flight, which are drawn over the diagram.
     void showMessages(const std::vector<MovingGlyph>& messages);
-    void setSelected(const QString& node);
-    QString selected() const { return m_selected; }
+    void setSelectedNode(const QString& node);
+    QString selectedNode() const { return m_selectedNode; }
     const lab::SnapshotPtr& snapshot() const { return m_snapshot; } ///< nullptr before the first snapshot
-    const lab::picture::Scene& scene() const { return m_scene; }
-    const lab::picture::Plan& plan() const { return m_scene.plan; }
+    const lab::picture::DiagramScene& scene() const { return m_scene; }
+    const lab::picture::DiagramPlan& plan() const { return m_scene.plan; }
     /// Highlights nodes on behalf of another view. A mark's text replaces the node's own badge.
     void setMarks(const NodeMarks& marks);
     /// Sets links that should exist but don't. They are drawn as if they were cut.
-    void setMissing(std::vector<lab::LinkView> ways);
+    void setMissingLinks(std::vector<lab::LinkView> links);
     /// Makes the view a non-interactive preview of nodes that aren't running.
-    void setStill(bool still);
+    void setPreviewMode(bool isPreview);
     /// Lets nodes be selected but offers no actions on them. For nodes that this lab doesn't control.
     void setReadOnly(bool on) { m_isReadOnly = on; }
     /// Scales everything, including lines, for viewing from a distance. The default is 1.
     void setScale(qreal scale);
     /// Uses large cards for a classroom, with text no smaller than the theme's font times the scale as long as that
     /// fits.
-    void setFar(bool far);
+    void setProjectorMode(bool isProjector);
     /// Keeps the entire diagram visible and disables scrolling. Preview and projector mode imply this.
     void setAlwaysFitted(bool on);
     /// Describes the node panel: when open, it takes the width of `space` from the right of the view and adds the
     /// height of `space` below.
-    void setPanelRoom(const QSize& room, bool isOpen);
+    void setPanelSpace(const QSize& space, bool isOpen);
     /// Returns the width that the view has, or would have, with the node panel open.
-    int widthBesidePanel() const { return width() - (m_isPanelOpen ? 0 : m_panelRoom.width()); }
+    int widthBesidePanel() const { return width() - (m_isPanelOpen ? 0 : m_panelSpace.width()); }
     /// Returns the width that the layout uses: widthBesidePanel() or the full width.
     int usedWidth() const { return m_usedWidth; }
     /// Keeps the top `pixels` free of cards and lines, for an overlay.
-    void setTopRoom(int pixels);
+    void setTopMargin(int pixels);
     /// Shows or hides the outline that indicates that a new node can be dropped here.
-    void setDropWanted(bool on);
+    void setDropHighlight(bool on);
     /// Sets whether nodes can be dragged to other machines and zones.
     void setMovable(bool on) { m_isMovable = on; }
     void setLayerVisible(lab::LinkLayer layer, bool visible);
@@ -83,48 +83,48 @@ public:
     void clear();
 
     /// Returns a node's card in widget coordinates, or an empty rectangle for an unknown node. For tests and menus.
-    QRectF cardOf(const QString& node) const;
-    const CardForm& cardForm() const { return m_form; }
+    QRectF cardRect(const QString& node) const;
+    const NodeCardStyle& cardStyle() const { return m_cardStyle; }
     /// Returns the path of `link` in widget coordinates.
-    QPainterPath wayOf(const lab::LinkView& link) const;
-    QRectF titleOf(std::size_t frame) const; ///< In widget coordinates. `frame` is an index into plan().frames.
+    QPainterPath linkPath(const lab::LinkView& link) const;
+    QRectF frameTitleRect(std::size_t frame) const; ///< In widget coordinates. `frame` is an index into plan().frames.
     qreal scale() const; ///< Includes the zoom.
-    const std::optional<lab::LinkView>& selectedLink() const { return m_link; }
+    const std::optional<lab::LinkView>& selectedLink() const { return m_selectedLink; }
     /// Returns the hover, selection and layer state that determines which lines are drawn and emphasized.
-    lab::picture::Focus focus() const;
+    lab::picture::DiagramFocus focus() const;
 
     /// These act as a click on the element would. If it represents several nodes or links, a menu lists them first.
     /// `at` is in screen coordinates.
-    void chooseOnCard(const std::string& card, const QPoint& at, bool forMenu);
-    void chooseFrame(const lab::picture::Frame& frame, const QPoint& at);
-    void chooseLink(const std::vector<lab::LinkView>& links, const QPoint& at);
+    void activateCard(const std::string& card, const QPoint& at, bool forMenu);
+    void activateFrame(const lab::picture::DiagramFrame& frame, const QPoint& at);
+    void activateLink(const std::vector<lab::LinkView>& links, const QPoint& at);
     static QString linkText(const lab::LinkView& link);
     /// Paints all static content in scene coordinates.
-    void paintWhole(QPainter& painter);
+    void paintEntireScene(QPainter& painter);
 
     /// The marker and text of a faulty link.
     struct LinkLabel {
         lab::LinkView link;
-        LabelRoom::Place place;
+        LinkLabelPlacer::Placement placement;
         QStringList lines;
         bool hasLoss = false; ///< The second line names the gossip that was lost on the link.
     };
     /// Returns the labels as last painted, in scene coordinates.
-    const std::vector<LinkLabel>& linkLabels() const { return m_labels; }
+    const std::vector<LinkLabel>& linkLabels() const { return m_linkLabels; }
 
     QSize sizeHint() const override { return {760, 520}; }
-    QSize minimumSizeHint() const override { return m_isStill ? QSize(240, 200) : QSize(420, 280); }
+    QSize minimumSizeHint() const override { return m_isPreview ? QSize(240, 200) : QSize(420, 280); }
 
 Q_SIGNALS:
     void nodeSelected(const QString& node);
     void nodePressed(const QString& node); ///< Emitted after nodeSelected() if the node was clicked.
     void clusterSelected(); ///< Emitted on a click on the background, or on Esc.
-    void menuWanted(const QString& node, const QPoint& globalPosition);
-    void linkMenuWanted(const QString& one, const QString& other, const QPoint& globalPosition);
-    void placeMenuWanted(const QString& place, bool isZone, const QPoint& globalPosition);
+    void nodeMenuRequested(const QString& node, const QPoint& globalPosition);
+    void linkMenuRequested(const QString& from, const QString& to, const QPoint& globalPosition);
+    void frameMenuRequested(const QString& machineOrZone, bool isZone, const QPoint& globalPosition);
     /// Emitted when a node is dropped on a zone or on a different machine.
-    void nodeDropped(const QString& node, const QString& place);
-    void stopWanted(const QString& node);
+    void nodeDropped(const QString& node, const QString& machineOrZone);
+    void stopRequested(const QString& node);
     void laidOut(); ///< Emitted after a new layout, caused by a change of nodes, displayed state or size.
 
 protected:
@@ -142,120 +142,124 @@ protected:
 
 private:
     /// A message in flight, at its current position.
-    struct Flying {
+    struct PlacedMessage {
         MovingGlyph glyph;
         QPointF at;
-        QRectF words; ///< Null if the message has no label.
+        QRectF labelBox; ///< Null if the message has no label.
         QRectF area; ///< Bounds of the icon and the label.
 
-        bool looksLike(const Flying& other) const;
+        bool looksLike(const PlacedMessage& other) const;
     };
 
     /// The state of a left button press until its release.
-    struct Press {
-        QPointF from, at;
+    struct MousePress {
+        QPointF startPosition, currentPosition;
         QString node; ///< The pressed node, which may be dragged; empty if there is none.
         bool isDrag = false;
     };
 
     // Positions are in widget coordinates; areas, boxes and routes are in scene coordinates.
-    QPointF inPicture(const QPointF& position) const;
+    QPointF mapToScene(const QPointF& position) const;
     std::string cardAt(const QPointF& position) const;
     QString nodeAt(const QPointF& position) const;
-    const lab::picture::Frame* frameAt(const QPointF& position, bool byTitle) const;
+    const lab::picture::DiagramFrame* frameAt(const QPointF& position, bool titleOnly) const;
     std::vector<lab::LinkView> linksAt(const QPointF& position) const;
-    std::vector<lab::LinkView> linksBehind(const std::function<bool(const lab::LinkView&)>& wanted) const;
+    std::vector<lab::LinkView> linksForLines(const std::function<bool(const lab::LinkView&)>& accepts) const;
     /// Describes the message held at `position`; empty if there is none.
-    QString messageAt(const QPointF& position) const;
-    QString tipAt(const QPointF& position) const;
-    QString nodeTip(const lab::NodeView& view) const;
-    void click(const QPointF& position, bool forMenu);
+    QString heldMessageTextAt(const QPointF& position) const;
+    QString toolTipAt(const QPointF& position) const;
+    QString nodeToolTip(const lab::NodeView& view) const;
+    void handleClick(const QPointF& position, bool forMenu);
     void dragTo(const QPointF& position);
     void moveSelection(const QPointF& direction);
     void selectNextLink();
     void selectNextFrame();
-    void openSelected(bool forMenu);
-    void selectPart(const std::optional<lab::LinkView>& link, const std::optional<lab::picture::Frame>& frame);
+    void activateSelection(bool forMenu);
+    void selectLinkOrFrame(
+        const std::optional<lab::LinkView>& link, const std::optional<lab::picture::DiagramFrame>& frame);
     void setHovered(const std::string& card);
 
     void layOut();
-    void layOutIn(QRectF room);
+    void layOutIn(QRectF layoutArea);
     void invalidate(); ///< Schedules a repaint of everything.
     void invalidate(const QRectF& area);
     void invalidateCard(const std::string& card);
-    void invalidateChanges(const lab::picture::Plan& before);
-    void invalidateChanges(const PictureState& before);
+    void invalidateChanges(const lab::picture::DiagramPlan& before);
+    void invalidateChanges(const TopologyState& before);
     /// Returns the state displayed on the node's card, or nullptr for a plain card.
-    const HeldState* shownStateOf(const std::string& node) const { return m_showsState ? m_state.of(node) : nullptr; }
+    const NodeCardState* shownStateOf(const std::string& node) const
+    {
+        return m_showsState ? m_state.findCard(node) : nullptr;
+    }
     /// Returns the name of the card that contains `node`, or an empty string.
     std::string cardName(const QString& node) const;
     /// Returns `link` with its endpoints replaced by the names of their cards.
     lab::LinkView lineOf(lab::LinkView link) const;
     /// Returns the polyline along which `line` is drawn. The result is cached.
-    const lab::picture::Way& way(const lab::LinkView& line) const;
+    const lab::picture::Polyline& routeOf(const lab::LinkView& line) const;
     QRectF boxOf(const lab::NodeView& card) const;
 
-    void prepareStatic();
-    void paintStale();
+    void prepareStaticLayer();
+    void repaintDirtyRegion();
     void paintStatic(QPainter& painter, const QRectF& area) const;
     void paintGrid(QPainter& painter, const QRectF& area) const;
-    void paintFrameSigns(QPainter& painter, const QRectF& area) const;
+    void paintFrameMenuArrows(QPainter& painter, const QRectF& area) const;
     void paintPanelHint(QPainter& painter) const;
-    void paintDragged(QPainter& painter) const;
+    void paintDraggedNode(QPainter& painter) const;
     std::vector<QPointF> linePoints() const;
     void placeLabels();
-    void placeFault(const lab::LinkView& link, LabelRoom& room, bool hasWords);
-    void paintFault(QPainter& painter, const LinkLabel& label) const;
-    void paintGround(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
-    qreal settledShare(const lab::NodeView& view) const;
+    void placeFaultLabel(const lab::LinkView& link, LinkLabelPlacer& placer, bool showsText);
+    void paintFaultLabel(QPainter& painter, const LinkLabel& label) const;
+    void paintCardBackground(QPainter& painter, const QRectF& box, const lab::NodeView& view, qreal radius) const;
+    qreal settlingProgress(const lab::NodeView& view) const;
     void paintNode(QPainter& painter, const lab::NodeView& view) const;
     void paintCard(QPainter& painter, const lab::NodeView& view) const;
     /// Paints the one-line state summary, if enabled. Returns the remaining part of `card` above it.
     QRectF paintBand(QPainter& painter, const QRectF& card, const lab::NodeView& view) const;
     void paintPhone(QPainter& painter, const lab::NodeView& view) const;
-    void paintLarge(QPainter& painter, const lab::NodeView& view) const;
+    void paintLargeCard(QPainter& painter, const lab::NodeView& view) const;
     void paintTarget(QPainter& painter, const lab::NodeView& view) const;
     void paintJob(QPainter& painter, const lab::NodeView& view) const;
     void paintChip(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
-    void paintSmall(QPainter& painter, const lab::NodeView& view) const;
+    void paintIconCard(QPainter& painter, const lab::NodeView& view) const;
     void paintPill(QPainter& painter, const QRectF& box, const lab::NodeView& view) const;
     void placeMessages();
-    bool isStateOnItsWay(const MovingGlyph& message) const;
+    bool carriesDisplayedState(const MovingGlyph& message) const;
     bool isLostAtCut(const MovingGlyph& message) const;
-    Flying placed(const MovingGlyph& message, std::vector<QRectF>& written) const;
-    void paintMessage(QPainter& painter, const Flying& message) const;
+    PlacedMessage placeMessage(const MovingGlyph& message, std::vector<QRectF>& occupied) const;
+    void paintMessage(QPainter& painter, const PlacedMessage& message) const;
     void updateAccessibility();
 
     lab::SnapshotPtr m_snapshot;
-    lab::picture::Scene m_scene;
-    PicturePort* m_port = nullptr;
-    PictureState m_state;
+    lab::picture::DiagramScene m_scene;
+    TopologyViewport* m_viewport = nullptr;
+    TopologyState m_state;
     bool m_showsState = false, m_showsBands = false;
     qreal m_scale = 1;
-    int m_topRoom = 0, m_usedWidth = 0;
-    QSize m_panelRoom{0, 0};
+    int m_topMargin = 0, m_usedWidth = 0;
+    QSize m_panelSpace{0, 0};
     bool m_isPanelOpen = false;
-    CardForm m_form;
-    QString m_selected;
-    std::optional<lab::LinkView> m_link; ///< Selected in addition to m_selectedNode.
-    std::optional<lab::picture::Frame> m_frame; ///< The selected machine or zone.
-    std::string m_hovered;
-    std::optional<Press> m_press;
+    NodeCardStyle m_cardStyle;
+    QString m_selectedNode;
+    std::optional<lab::LinkView> m_selectedLink; ///< Selected in addition to m_selectedNode.
+    std::optional<lab::picture::DiagramFrame> m_selectedFrame; ///< The selected machine or zone.
+    std::string m_hoveredCard;
+    std::optional<MousePress> m_press;
     std::set<lab::LinkLayer> m_hiddenLayers;
     NodeMarks m_marks;
-    std::vector<lab::LinkView> m_missing;
-    bool m_isStill = false;
-    bool m_isFar = false, m_isMovable = false;
+    std::vector<lab::LinkView> m_missingLinks;
+    bool m_isPreview = false;
+    bool m_isProjector = false, m_isMovable = false;
     bool m_isReadOnly = false;
-    bool m_isDropWanted = false; ///< A new node is being dragged over the view.
-    QPixmap m_static;
-    QRegion m_stale; ///< The part of m_staticLayer that must be repainted, in widget coordinates.
+    bool m_showsDropHighlight = false; ///< A new node is being dragged over the view.
+    QPixmap m_staticLayer;
+    QRegion m_dirtyRegion; ///< The part of m_staticLayer that must be repainted, in widget coordinates.
     std::optional<lab::picture::Figures> m_figures; ///< Cached frames and lines; std::nullopt if they must be rebuilt.
-    std::vector<LinkLabel> m_labels;
+    std::vector<LinkLabel> m_linkLabels;
     bool m_areLabelsStale = true;
-    mutable std::map<std::tuple<std::string, std::string, lab::LinkLayer>, lab::picture::Way> m_ways;
+    mutable std::map<std::tuple<std::string, std::string, lab::LinkLayer>, lab::picture::Polyline> m_routeCache;
     std::vector<MovingGlyph> m_glyphs;
-    std::vector<Flying> m_flying; ///< The visible subset of m_glyphs, with positions.
+    std::vector<PlacedMessage> m_placedMessages; ///< The visible subset of m_glyphs, with positions.
 };
 
 } // namespace halab::app

@@ -26,8 +26,8 @@ void EdgeTab::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.fillRect(rect(), isChecked() || underMouse() ? colors.accentSoft : colors.panel);
     painter.fillRect(QRect(0, 0, 1, height()), colors.hairline);
-    const int letter = Theme::letter();
-    const QRectF arrow((width() - letter) / 2.0, letter, letter, letter);
+    const int fontHeight = Theme::letter();
+    const QRectF arrow((width() - fontHeight) / 2.0, fontHeight, fontHeight, fontHeight);
     painter.save();
     if (isChecked()) { // while open, the arrow points in the direction of closing
         painter.translate(arrow.center());
@@ -40,10 +40,10 @@ void EdgeTab::paintEvent(QPaintEvent*)
     painter.save();
     painter.setFont(Theme::font(1.0, QFont::DemiBold));
     painter.setPen(colors.text);
-    const int top = 3 * letter;
+    const int top = 3 * fontHeight;
     painter.translate(width(), top);
     painter.rotate(90);
-    const QRect line(0, 0, std::max(0, height() - top - letter), width());
+    const QRect line(0, 0, std::max(0, height() - top - fontHeight), width());
     painter.drawText(
         line, Qt::AlignLeft | Qt::AlignVCenter, painter.fontMetrics().elidedText(text(), Qt::ElideRight, line.width()));
     painter.restore();

@@ -20,30 +20,30 @@ HistoryPanel::HistoryPanel(QWidget* parent)
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
-    m_head = new QWidget(this);
-    m_headRow = new QHBoxLayout(m_head);
-    m_headRow->setContentsMargins(16, 4, 12, 4);
-    m_headRow->setSpacing(10);
-    m_tabs = new TabStrip(m_head);
-    m_fold = new QToolButton(m_head);
-    m_fold->setObjectName(QStringLiteral("foldHistory"));
-    m_fold->setProperty("kind", "icon");
-    m_fold->setFocusPolicy(Qt::StrongFocus);
-    m_headRow->addWidget(m_tabs, 1);
-    m_headRow->addWidget(m_fold);
-    m_column->addWidget(m_head);
+    m_header = new QWidget(this);
+    m_headerRow = new QHBoxLayout(m_header);
+    m_headerRow->setContentsMargins(16, 4, 12, 4);
+    m_headerRow->setSpacing(10);
+    m_tabs = new TabStrip(m_header);
+    m_collapseButton = new QToolButton(m_header);
+    m_collapseButton->setObjectName(QStringLiteral("foldHistory"));
+    m_collapseButton->setProperty("kind", "icon");
+    m_collapseButton->setFocusPolicy(Qt::StrongFocus);
+    m_headerRow->addWidget(m_tabs, 1);
+    m_headerRow->addWidget(m_collapseButton);
+    m_column->addWidget(m_header);
     m_stack = new PageStack(this);
     m_column->addWidget(m_stack, 1);
 
-    connect(m_fold, &QToolButton::clicked, this, [this] { setFolded(!m_isFolded); });
-    connect(m_tabs, &TabStrip::currentChanged, this, &HistoryPanel::showCurrent);
+    connect(m_collapseButton, &QToolButton::clicked, this, [this] { setCollapsed(!m_isCollapsed); });
+    connect(m_tabs, &TabStrip::currentChanged, this, &HistoryPanel::showCurrentPage);
     connect(m_tabs, &TabStrip::clicked, this, [this] {
-        m_unfoldedByClick = m_isFolded;
-        setFolded(false);
+        m_wasExpandedByClick = m_isCollapsed;
+        setCollapsed(false);
     });
     connect(m_tabs, &TabStrip::doubleClicked, this, [this] {
-        if (!m_unfoldedByClick)
-            setFolded(true);
+        if (!m_wasExpandedByClick)
+            setCollapsed(true);
     });
     connect(&Theme::instance(), &Theme::changed, this, &HistoryPanel::applyTheme);
     applyTheme();
@@ -62,16 +62,16 @@ void HistoryPanel::addPage(const QString& id, const QString& title, QWidget* pag
     m_pages.append({id, title, page, tools});
     m_stack->addWidget(page);
     if (tools)
-        m_headRow->insertWidget(m_headRow->indexOf(m_fold), tools, 1);
+        m_headerRow->insertWidget(m_headerRow->indexOf(m_collapseButton), tools, 1);
     QList<TabStrip::Tab> tabs;
-    for (const auto& one : m_pages)
-        tabs.append({one.id, one.title});
+    for (const auto& entry : m_pages)
+        tabs.append({entry.id, entry.title});
     m_tabs->setTabs(tabs);
-    showCurrent();
+    showCurrentPage();
     Q_EMIT titlesChanged();
 }
 
-void HistoryPanel::setTitle(const QString& id, const QString& title)
+void HistoryPanel::setPageTitle(const QString& id, const QString& title)
 {
     for (auto& page : m_pages)
         if (page.id == id)
@@ -83,72 +83,73 @@ void HistoryPanel::setTitle(const QString& id, const QString& title)
 void HistoryPanel::showPage(const QString& id)
 {
     m_tabs->setCurrent(id);
-    setFolded(false);
+    setCollapsed(false);
 }
 
 QString HistoryPanel::currentPage() const { return m_tabs->current(); }
 
-void HistoryPanel::showCurrent()
+void HistoryPanel::showCurrentPage()
 {
-    const bool isOpen = m_look == Look::Page || !m_isFolded;
-    for (const auto& one : m_pages) {
-        const bool isShown = one.id == m_tabs->current();
+    const bool isOpen = m_displayMode == DisplayMode::SinglePage || !m_isCollapsed;
+    for (const auto& entry : m_pages) {
+        const bool isShown = entry.id == m_tabs->current();
         if (isShown)
-            m_stack->setCurrentWidget(one.page);
-        if (one.tools)
-            one.tools->setVisible(isShown && isOpen);
+            m_stack->setCurrentWidget(entry.page);
+        if (entry.tools)
+            entry.tools->setVisible(isShown && isOpen);
     }
 }
 
-void HistoryPanel::setFolded(bool folded)
+void HistoryPanel::setCollapsed(bool collapsed)
 {
-    if (folded == m_isFolded)
+    if (collapsed == m_isCollapsed)
         return;
-    m_isFolded = folded;
-    arrange();
+    m_isCollapsed = collapsed;
+    updateLayout();
     applyTheme();
-    Q_EMIT foldedChanged(folded);
+    Q_EMIT collapsedChanged(collapsed);
 }
 
-void HistoryPanel::setLook(Look look)
+void HistoryPanel::setDisplayMode(DisplayMode mode)
 {
-    if (look == m_look)
+    if (mode == m_displayMode)
         return;
-    m_look = look;
-    arrange();
+    m_displayMode = mode;
+    updateLayout();
 }
 
-void HistoryPanel::arrange()
+void HistoryPanel::updateLayout()
 {
-    const bool hasPage = m_look == Look::Page || (m_look == Look::Panel && !m_isFolded);
-    m_head->setVisible(m_look != Look::TimeLine);
-    m_tabs->setVisible(m_look == Look::Panel);
-    m_fold->setVisible(m_look == Look::Panel);
+    const bool hasPage =
+        m_displayMode == DisplayMode::SinglePage || (m_displayMode == DisplayMode::Full && !m_isCollapsed);
+    m_header->setVisible(m_displayMode != DisplayMode::TimeLineOnly);
+    m_tabs->setVisible(m_displayMode == DisplayMode::Full);
+    m_collapseButton->setVisible(m_displayMode == DisplayMode::Full);
     m_stack->setVisible(hasPage);
     // Between other panes, the timeline separates them. With a single page it stays at the bottom, as on the window's
     // other tabs.
-    if (const int place = m_look == Look::Page ? m_column->count() - 1 : 0;
-        m_timeLine && m_column->indexOf(m_timeLine) != place) {
+    if (const int index = m_displayMode == DisplayMode::SinglePage ? m_column->count() - 1 : 0;
+        m_timeLine && m_column->indexOf(m_timeLine) != index) {
         m_column->removeWidget(m_timeLine);
-        m_column->insertWidget(place, m_timeLine);
+        m_column->insertWidget(index, m_timeLine);
     }
     // Without a page, fix the height to that of the timeline and the tabs, regardless of the splitter.
     setSizePolicy(QSizePolicy::Preferred, hasPage ? QSizePolicy::Preferred : QSizePolicy::Fixed);
-    showCurrent();
+    showCurrentPage();
 }
 
 void HistoryPanel::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    if (m_look == Look::Panel && m_head->geometry().contains(event->position().toPoint()))
-        setFolded(!m_isFolded);
+    if (m_displayMode == DisplayMode::Full && m_header->geometry().contains(event->position().toPoint()))
+        setCollapsed(!m_isCollapsed);
 }
 
 void HistoryPanel::applyTheme()
 {
-    const auto name = m_isFolded ? tr("Show the page below the tabs") : tr("Hide the page below the tabs");
-    m_fold->setAccessibleName(name);
-    m_fold->setToolTip(tr("%1 (double-click the tabs)").arg(name));
-    m_fold->setIcon(symbolIcon(m_isFolded ? Symbol::Up : Symbol::Down, Theme::instance().colors().muted));
+    const auto name = m_isCollapsed ? tr("Show the page below the tabs") : tr("Hide the page below the tabs");
+    m_collapseButton->setAccessibleName(name);
+    m_collapseButton->setToolTip(tr("%1 (double-click the tabs)").arg(name));
+    m_collapseButton->setIcon(symbolIcon(m_isCollapsed ? Symbol::Up : Symbol::Down, Theme::instance().colors().muted));
 }
 
 } // namespace halab::app

@@ -27,13 +27,13 @@ public:
     /// both widgets.
     void addPage(const QString& id, const QString& title, QWidget* page, QWidget* tools = nullptr);
     /// Changes a tab's title, for example from "Events" to "Events 31".
-    void setTitle(const QString& id, const QString& title);
+    void setPageTitle(const QString& id, const QString& title);
     /// Switches to a page, and expands the panel if it is collapsed.
     void showPage(const QString& id);
     QString currentPage() const;
 
-    void setFolded(bool folded);
-    bool isFolded() const { return m_isFolded; }
+    void setCollapsed(bool collapsed);
+    bool isCollapsed() const { return m_isCollapsed; }
 
     struct Page {
         QString id;
@@ -43,39 +43,39 @@ public:
     };
     const QList<Page>& pages() const { return m_pages; }
 
-    enum class Look {
-        Panel, ///< The timeline, the tabs and the current page.
-        TimeLine, ///< Only the timeline, below another pane in a small window.
-        Page, ///< The current page and the timeline, in a small window whose own tabs switch the pages.
+    enum class DisplayMode {
+        Full, ///< The timeline, the tabs and the current page.
+        TimeLineOnly, ///< Only the timeline, below another pane in a small window.
+        SinglePage, ///< The current page and the timeline, in a small window whose own tabs switch the pages.
     };
-    void setLook(Look look);
-    Look look() const { return m_look; }
+    void setDisplayMode(DisplayMode mode);
+    DisplayMode displayMode() const { return m_displayMode; }
     TabStrip* tabs() const { return m_tabs; }
 
 Q_SIGNALS:
-    void foldedChanged(bool folded);
+    void collapsedChanged(bool collapsed);
     void titlesChanged();
 
 protected:
     void mouseDoubleClickEvent(QMouseEvent* event) override;
 
 private:
-    void arrange();
-    void showCurrent();
+    void updateLayout();
+    void showCurrentPage();
     void applyTheme();
 
     QList<Page> m_pages;
     QVBoxLayout* m_column = nullptr;
     QWidget* m_timeLine = nullptr;
-    QWidget* m_head = nullptr;
-    QHBoxLayout* m_headRow = nullptr;
+    QWidget* m_header = nullptr;
+    QHBoxLayout* m_headerRow = nullptr;
     TabStrip* m_tabs = nullptr;
-    QToolButton* m_fold = nullptr;
+    QToolButton* m_collapseButton = nullptr;
     QStackedWidget* m_stack = nullptr;
-    Look m_look = Look::Panel;
-    bool m_isFolded = false;
+    DisplayMode m_displayMode = DisplayMode::Full;
+    bool m_isCollapsed = false;
     /// The last click expanded the panel, so completing a double click must not collapse it again.
-    bool m_unfoldedByClick = false;
+    bool m_wasExpandedByClick = false;
 };
 
 } // namespace halab::app

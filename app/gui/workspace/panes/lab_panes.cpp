@@ -22,24 +22,24 @@ namespace halab::app {
 namespace {
 
 // Widths and heights in em (the font height). The first three are the window widths below which more panes collapse.
-constexpr double allFrom = 92, pictureFrom = 70, guideFrom = 44;
-constexpr double guideUsual = 24.3, guideMin = 19.3;
-constexpr double inspectorUsual = 26.5, inspectorMin = 21;
-constexpr double historyUsual = 17, historyMin = 8;
-constexpr double pictureMin = 20, nodeHeightMin = 21;
+constexpr double collapseInspectorBelow = 92, collapseToTabsBelow = 70, collapseGuideBelow = 44;
+constexpr double defaultGuideWidth = 24.3, guideMin = 19.3;
+constexpr double defaultInspectorWidth = 26.5, inspectorMin = 21;
+constexpr double defaultHistoryHeight = 17, historyMin = 8;
+constexpr double topologyWidthMin = 20, nodeHeightMin = 21;
 // The calm view needs wider panes: its guide has a footer with three buttons, and its inspector one with five.
-constexpr double calmGuideUsual = 27.5, calmGuideMin = 22, calmInspectorMin = 26, calmPictureMin = 28;
-constexpr double storyUsual = 17, storyMin = 6, storyAndNodeFrom = 50;
+constexpr double defaultCalmGuideWidth = 27.5, calmGuideMin = 22, calmInspectorMin = 26, calmTopologyWidthMin = 28;
+constexpr double defaultStoryHeight = 17, storyMin = 6, storyWithNodeHeightMin = 50;
 constexpr double lowerPaneMin = 40; ///< Minimum width of the history or story beside a tall inspector.
-constexpr double sizeMax = 200;
+constexpr double savedPaneSizeMax = 200;
 /// Fractions of the window: the width of a wide inspector, and the maximum heights of the history and the story.
-constexpr double wideShare = 0.6, historyShare = 0.42, storyShare = 0.27;
+constexpr double wideInspectorFraction = 0.6, historyFractionMax = 0.42, storyFractionMax = 0.27;
 
 /// Returns a pane's saved size in em, or `defaultSize` if it is missing or out of range.
-double keptSize(const char* pane, double usual)
+double savedPaneSize(const char* pane, double defaultSize)
 {
-    const double size = QSettings().value(QStringLiteral("panes/") + QLatin1String(pane), usual).toDouble();
-    return size > 0 && size <= sizeMax ? size : usual;
+    const double size = QSettings().value(QStringLiteral("panes/") + QLatin1String(pane), defaultSize).toDouble();
+    return size > 0 && size <= savedPaneSizeMax ? size : defaultSize;
 }
 
 QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent)
@@ -50,7 +50,7 @@ QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* parent)
     return splitter;
 }
 
-int pixels(double letters) { return qRound(letters * Theme::letter()); }
+int emToPixels(double em) { return qRound(em * Theme::letter()); }
 
 /// Returns true if an editable text field has the focus. All of Qt's text fields have a readOnly property.
 bool isTyping()
@@ -62,101 +62,102 @@ bool isTyping()
 
 } // namespace
 
-LabPanes::LabPanes(QWidget* guide, QWidget* picture, QWidget* inspector, HistoryPanel* history, QWidget* parent)
+LabPanes::LabPanes(QWidget* guide, QWidget* topology, QWidget* inspector, HistoryPanel* history, QWidget* parent)
     : QWidget(parent)
     , m_guide(guide)
-    , m_picture(picture)
+    , m_topology(topology)
     , m_inspector(inspector)
     , m_history(history)
-    , m_guideLetters(keptSize("guide", guideUsual))
-    , m_inspectorLetters(keptSize("inspector", inspectorUsual))
-    , m_historyLetters(keptSize("history", historyUsual))
-    , m_calmGuideLetters(keptSize("calmGuide", calmGuideUsual))
-    , m_storyLetters(keptSize("story", storyUsual))
+    , m_guideWidthEm(savedPaneSize("guide", defaultGuideWidth))
+    , m_inspectorWidthEm(savedPaneSize("inspector", defaultInspectorWidth))
+    , m_historyHeightEm(savedPaneSize("history", defaultHistoryHeight))
+    , m_calmGuideWidthEm(savedPaneSize("calmGuide", defaultCalmGuideWidth))
+    , m_storyHeightEm(savedPaneSize("story", defaultStoryHeight))
 {
     m_column = new QVBoxLayout(this);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_columns = makeSplitter(Qt::Horizontal, this);
-    m_rest = new QWidget(m_columns);
-    m_restColumn = new QVBoxLayout(m_rest);
-    m_restColumn->setContentsMargins(0, 0, 0, 0);
-    m_restColumn->setSpacing(0);
-    m_rows = makeSplitter(Qt::Vertical, m_rest);
+    m_mainArea = new QWidget(m_columns);
+    m_mainAreaLayout = new QVBoxLayout(m_mainArea);
+    m_mainAreaLayout->setContentsMargins(0, 0, 0, 0);
+    m_mainAreaLayout->setSpacing(0);
+    m_rows = makeSplitter(Qt::Vertical, m_mainArea);
     m_middle = makeSplitter(Qt::Horizontal, m_rows);
-    m_pictureRows = makeSplitter(Qt::Vertical, m_middle);
-    m_pictureRows->addWidget(picture);
-    m_pictureRows->setStretchFactor(0, 1);
-    m_middle->addWidget(m_pictureRows);
+    m_topologyRows = makeSplitter(Qt::Vertical, m_middle);
+    m_topologyRows->addWidget(topology);
+    m_topologyRows->setStretchFactor(0, 1);
+    m_middle->addWidget(m_topologyRows);
     m_middle->addWidget(inspector);
     m_middle->setStretchFactor(0, 1);
     m_rows->addWidget(m_middle);
     m_rows->addWidget(history);
     m_rows->setStretchFactor(0, 1);
-    m_edge = new EdgeTab(m_rest);
-    m_edge->setObjectName(QStringLiteral("edge:node"));
-    m_edge->hide();
-    auto* beside = new QHBoxLayout;
-    beside->setObjectName(QStringLiteral("beside"));
-    beside->setSpacing(0);
-    beside->addWidget(m_rows, 1);
-    beside->addWidget(m_edge);
-    m_restColumn->addLayout(beside, 1);
+    m_edgeTab = new EdgeTab(m_mainArea);
+    m_edgeTab->setObjectName(QStringLiteral("edge:node"));
+    m_edgeTab->hide();
+    auto* contentRow = new QHBoxLayout;
+    contentRow->setObjectName(QStringLiteral("beside"));
+    contentRow->setSpacing(0);
+    contentRow->addWidget(m_rows, 1);
+    contentRow->addWidget(m_edgeTab);
+    m_mainAreaLayout->addLayout(contentRow, 1);
     m_columns->addWidget(guide);
-    m_columns->addWidget(m_rest);
+    m_columns->addWidget(m_mainArea);
     m_columns->setStretchFactor(1, 1);
     m_column->addWidget(m_columns, 1);
 
-    m_tabRow = new QWidget(m_rest);
+    m_tabRow = new QWidget(m_mainArea);
     m_tabRow->setObjectName(QStringLiteral("pageTabs"));
     auto* row = new QHBoxLayout(m_tabRow);
     row->setContentsMargins(8, 4, 8, 4);
     m_tabs = new TabStrip(m_tabRow, TabStrip::Look::Segments);
     row->addWidget(m_tabs);
     row->addStretch(1);
-    m_restColumn->insertWidget(0, m_tabRow);
+    m_mainAreaLayout->insertWidget(0, m_tabRow);
     m_tabRow->hide();
 
-    history->setFolded(QSettings().value(QStringLiteral("panes/historyFolded"), false).toBool());
-    for (auto* splitter : {m_columns, m_middle, m_rows, m_pictureRows})
-        connect(splitter, &QSplitter::splitterMoved, this, &LabPanes::keepSizes);
-    connect(history, &HistoryPanel::foldedChanged, this, [this](bool folded) {
+    history->setCollapsed(QSettings().value(QStringLiteral("panes/historyFolded"), false).toBool());
+    for (auto* splitter : {m_columns, m_middle, m_rows, m_topologyRows})
+        connect(splitter, &QSplitter::splitterMoved, this, &LabPanes::savePaneSizes);
+    connect(history, &HistoryPanel::collapsedChanged, this, [this](bool folded) {
         QSettings().setValue(QStringLiteral("panes/historyFolded"), folded);
-        arrange();
+        updateLayout();
     });
     connect(history, &HistoryPanel::titlesChanged, this, &LabPanes::fillTabs);
-    connect(m_edge, &EdgeTab::toggled, this, &LabPanes::showPanes);
+    connect(m_edgeTab, &EdgeTab::toggled, this, &LabPanes::showPanes);
     connect(m_tabs, &TabStrip::currentChanged, this, &LabPanes::showPanes);
-    connect(&Theme::instance(), &Theme::changed, this, &LabPanes::arrange);
+    connect(&Theme::instance(), &Theme::changed, this, &LabPanes::updateLayout);
     m_guideTitle = tr("Guide");
-    setNode({});
+    setNodeName({});
 }
 
-LabPanes::Fold LabPanes::foldFor(double letters)
+LabPanes::CollapseLevel LabPanes::collapseLevelFor(double widthEm)
 {
-    return letters >= allFrom    ? Fold::Nothing
-        : letters >= pictureFrom ? Fold::Inspector
-        : letters >= guideFrom   ? Fold::Pages
-                                 : Fold::Everything;
+    return widthEm >= collapseInspectorBelow ? CollapseLevel::Nothing
+        : widthEm >= collapseToTabsBelow     ? CollapseLevel::Inspector
+        : widthEm >= collapseGuideBelow      ? CollapseLevel::AllButGuide
+                                             : CollapseLevel::Everything;
 }
 
 /// The calm view never uses the edge tab: its inspector opens beside the topology instead.
-LabPanes::Fold LabPanes::wantedFold() const
+LabPanes::CollapseLevel LabPanes::requiredCollapseLevel() const
 {
-    const auto fold = isEmbedded() ? Fold::Pages : foldFor(double(width()) / Theme::letter());
-    return m_isCalm && fold == Fold::Inspector ? Fold::Nothing : fold;
+    const auto level = isEmbedded() ? CollapseLevel::AllButGuide : collapseLevelFor(double(width()) / Theme::letter());
+    return m_isCalm && level == CollapseLevel::Inspector ? CollapseLevel::Nothing : level;
 }
 
-bool LabPanes::isRoomy() const
+bool LabPanes::usesSavedWidths() const
 {
-    const bool isTaken = m_isWide && !m_inspector->isHidden(); // a closed inspector takes no space
-    return !isTaken && m_fold == Fold::Nothing && foldFor(double(width()) / Theme::letter()) == Fold::Nothing;
+    const bool hasWideInspector = m_isInspectorWide && !m_inspector->isHidden(); // a closed inspector takes no space
+    return !hasWideInspector && m_collapseLevel == CollapseLevel::Nothing &&
+        collapseLevelFor(double(width()) / Theme::letter()) == CollapseLevel::Nothing;
 }
 
 void LabPanes::setStory(QWidget* story)
 {
     m_story = story;
-    rows()->addWidget(story);
+    lowerPaneSplitter()->addWidget(story);
     fillTabs();
     showPanes();
 }
@@ -168,11 +169,11 @@ void LabPanes::setCover(QWidget* cover)
     if (m_cover)
         m_cover->hide();
     m_cover = cover;
-    auto* beside = m_rest->findChild<QHBoxLayout*>(QStringLiteral("beside"));
-    if (cover && beside->indexOf(cover) < 0)
-        beside->insertWidget(0, cover, 1);
+    auto* contentRow = m_mainArea->findChild<QHBoxLayout*>(QStringLiteral("beside"));
+    if (cover && contentRow->indexOf(cover) < 0)
+        contentRow->insertWidget(0, cover, 1);
     if (cover)
-        m_edge->setChecked(false);
+        m_edgeTab->setChecked(false);
     showPanes();
     if (cover)
         cover->show();
@@ -183,13 +184,13 @@ void LabPanes::setCalm(bool isCalm)
     if (std::exchange(m_isCalm, isCalm) == isCalm)
         return;
     fillTabs();
-    if (m_fold == wantedFold())
+    if (m_collapseLevel == requiredCollapseLevel())
         showPanes();
     else
-        arrange();
+        updateLayout();
 }
 
-void LabPanes::openNode(bool isOpen)
+void LabPanes::setNodeOpen(bool isOpen)
 {
     if (!m_isCalm)
         return;
@@ -199,21 +200,21 @@ void LabPanes::openNode(bool isOpen)
     showPanes();
 }
 
-bool LabPanes::isHistory(const QString& page) const
+bool LabPanes::isHistoryPage(const QString& page) const
 {
     const auto& pages = m_history->pages();
-    return std::any_of(pages.begin(), pages.end(), [&](const HistoryPanel::Page& one) { return one.id == page; });
+    return std::any_of(pages.begin(), pages.end(), [&](const HistoryPanel::Page& entry) { return entry.id == page; });
 }
 
-void LabPanes::setNode(const QString& name)
+void LabPanes::setNodeName(const QString& name)
 {
-    m_node = name;
-    const auto title = name.isEmpty() ? tr("Cluster") : shownName(name);
-    m_edge->setText(title);
-    m_edge->setAccessibleName(name.isEmpty() ? tr("Inspector") : tr("Inspector: %1").arg(title));
-    m_edge->setToolTip(
-        tr("Open or close the panel of %1 (Ctrl+2)").arg(name.isEmpty() ? tr("the cluster") : shownLine(name)));
-    m_edge->update();
+    m_nodeName = name;
+    const auto title = name.isEmpty() ? tr("Cluster") : sanitizeLabel(name);
+    m_edgeTab->setText(title);
+    m_edgeTab->setAccessibleName(name.isEmpty() ? tr("Inspector") : tr("Inspector: %1").arg(title));
+    m_edgeTab->setToolTip(
+        tr("Open or close the panel of %1 (Ctrl+2)").arg(name.isEmpty() ? tr("the cluster") : sanitizeLine(name)));
+    m_edgeTab->update();
     fillTabs();
 }
 
@@ -232,10 +233,10 @@ void LabPanes::setHasGuide(bool hasGuide)
 void LabPanes::fillTabs()
 {
     QList<TabStrip::Tab> tabs;
-    if (m_fold == Fold::Everything)
+    if (m_collapseLevel == CollapseLevel::Everything)
         tabs.append({QStringLiteral("guide"), m_guideTitle});
     tabs.append({QStringLiteral("picture"), tr("Picture")});
-    tabs.append({QStringLiteral("node"), m_node.isEmpty() ? tr("Cluster") : shownName(m_node)});
+    tabs.append({QStringLiteral("node"), m_nodeName.isEmpty() ? tr("Cluster") : sanitizeLabel(m_nodeName)});
     if (m_isCalm && m_story)
         tabs.append({QStringLiteral("story"), tr("Story")});
     for (const auto& page : m_history->pages())
@@ -252,41 +253,44 @@ void LabPanes::fillTabs()
 
 bool LabPanes::showPage(const QString& id)
 {
-    if (id != u"guide" && id != u"picture" && id != u"node" && !isHistory(id))
+    if (id != u"guide" && id != u"picture" && id != u"node" && !isHistoryPage(id))
         return false;
     if (id == u"guide" && isStacked())
         return showPage(QStringLiteral("picture")); // the guide is below the topology
-    if (m_isCalm && isHistory(id))
-        Q_EMIT detailsWanted();
+    if (m_isCalm && isHistoryPage(id))
+        Q_EMIT detailsRequested();
     if (m_isCalm && id == u"node")
-        openNode(true);
+        setNodeOpen(true);
     if (isTabbed() && m_tabs->button(id))
         m_tabs->setCurrent(id);
-    if (m_fold == Fold::Inspector && (id == u"node" || id == u"picture"))
-        m_edge->setChecked(id == u"node");
-    if (!isTabbed() && isHistory(id))
+    if (m_collapseLevel == CollapseLevel::Inspector && (id == u"node" || id == u"picture"))
+        m_edgeTab->setChecked(id == u"node");
+    if (!isTabbed() && isHistoryPage(id))
         m_history->showPage(id);
     return true;
 }
 
-void LabPanes::widenInspector(bool wide)
+void LabPanes::setInspectorWide(bool wide)
 {
-    m_isWide = wide;
+    m_isInspectorWide = wide;
     showPanes();
 }
 
-void LabPanes::heightenInspector(bool tall)
+void LabPanes::setInspectorTall(bool tall)
 {
-    if (std::exchange(m_wantsTall, tall) != tall)
-        arrange();
+    if (std::exchange(m_isTallInspectorRequested, tall) != tall)
+        updateLayout();
 }
 
 /// At the other collapse levels the inspector has the full height anyway.
-bool LabPanes::isTall() const { return m_wantsTall && m_fold == Fold::Nothing && !m_inspector->isHidden(); }
-
-bool LabPanes::hasRoomBelow() const
+bool LabPanes::isInspectorTall() const
 {
-    return !isTall() || width() - guideWidth() - inspectorWidth() >= pixels(lowerPaneMin);
+    return m_isTallInspectorRequested && m_collapseLevel == CollapseLevel::Nothing && !m_inspector->isHidden();
+}
+
+bool LabPanes::hasSpaceBelow() const
+{
+    return !isInspectorTall() || width() - guideWidth() - inspectorWidth() >= emToPixels(lowerPaneMin);
 }
 
 /// Moves the history and story to the right splitter. The inspector isn't reparented, so it keeps its position and the
@@ -294,69 +298,70 @@ bool LabPanes::hasRoomBelow() const
 void LabPanes::placeLowerPanes()
 {
     for (auto* pane : {static_cast<QWidget*>(m_history), m_story}) {
-        if (!pane || pane->parentWidget() == rows())
+        if (!pane || pane->parentWidget() == lowerPaneSplitter())
             continue;
         auto* focus = QApplication::focusWidget();
-        rows()->addWidget(pane);
+        lowerPaneSplitter()->addWidget(pane);
         if (pane->isAncestorOf(focus))
             focus->setFocus(Qt::OtherFocusReason);
     }
 }
 
-QList<QWidget*> LabPanes::stops() const
+QList<QWidget*> LabPanes::focusStops() const
 {
     const auto page = m_tabs->current();
     auto* shown = page == u"guide" ? m_guide
-        : page == u"picture"       ? m_picture
+        : page == u"picture"       ? m_topology
         : page == u"node"          ? m_inspector
         : page == u"story"         ? m_story
                                    : static_cast<QWidget*>(m_history);
-    if (m_cover && m_fold != Fold::Everything)
+    if (m_cover && m_collapseLevel != CollapseLevel::Everything)
         return {m_guide, m_cover};
     if (m_cover && page != u"guide")
         shown = m_cover;
-    switch (m_fold) {
-    case Fold::Nothing:
+    switch (m_collapseLevel) {
+    case CollapseLevel::Nothing:
         break;
-    case Fold::Inspector:
-        return {m_guide, m_picture, m_edge->isChecked() ? m_inspector : static_cast<QWidget*>(m_edge), m_history};
-    case Fold::Pages:
+    case CollapseLevel::Inspector:
+        return {
+            m_guide, m_topology, m_edgeTab->isChecked() ? m_inspector : static_cast<QWidget*>(m_edgeTab), m_history};
+    case CollapseLevel::AllButGuide:
         return {m_guide, m_tabRow, shown};
-    case Fold::Everything:
+    case CollapseLevel::Everything:
         return {m_tabRow, shown};
     }
     if (!m_isCalm)
-        return {m_guide, m_picture, m_inspector, m_history};
-    QList<QWidget*> stops{m_guide, m_picture};
+        return {m_guide, m_topology, m_inspector, m_history};
+    QList<QWidget*> stops{m_guide, m_topology};
     if (m_isNodeOpen)
         stops << m_inspector;
-    if (hasStory())
+    if (shouldShowStory())
         stops << m_story;
     return stops;
 }
 
 bool LabPanes::showsGuide() const { return m_guide->isVisibleTo(this); }
 
-bool LabPanes::showsPicture() const
+bool LabPanes::showsTopology() const
 {
-    return m_picture->isVisibleTo(this) && !(m_fold == Fold::Inspector && m_edge->isChecked());
+    return m_topology->isVisibleTo(this) && !(m_collapseLevel == CollapseLevel::Inspector && m_edgeTab->isChecked());
 }
 
 /// Returns true if the story should be visible. A short window cannot fit both the story and an open node.
-bool LabPanes::hasStory() const
+bool LabPanes::shouldShowStory() const
 {
-    if (!m_isCalm || !m_story || !hasRoomBelow())
+    if (!m_isCalm || !m_story || !hasSpaceBelow())
         return false;
-    return isTabbed() ? m_tabs->current() == u"story" : !m_isNodeOpen || height() >= pixels(storyAndNodeFrom);
+    return isTabbed() ? m_tabs->current() == u"story" : !m_isNodeOpen || height() >= emToPixels(storyWithNodeHeightMin);
 }
 
-QString LabPanes::pageWith(const QWidget* widget) const
+QString LabPanes::pageContaining(const QWidget* widget) const
 {
     if (!widget)
         return {};
     if (m_guide->isAncestorOf(widget))
         return QStringLiteral("guide");
-    if (m_picture->isAncestorOf(widget))
+    if (m_topology->isAncestorOf(widget))
         return QStringLiteral("picture");
     if (m_inspector->isAncestorOf(widget))
         return QStringLiteral("node");
@@ -366,68 +371,72 @@ QString LabPanes::pageWith(const QWidget* widget) const
 }
 
 /// Keeps the focused widget's pane visible, and restores the focus afterwards.
-void LabPanes::setFold(Fold fold)
+void LabPanes::setCollapseLevel(CollapseLevel level)
 {
-    if (fold == m_fold)
+    if (level == m_collapseLevel)
         return;
     auto* focus = QApplication::focusWidget();
-    const auto page = pageWith(focus);
-    m_fold = fold;
-    if (fold == Fold::Inspector) {
+    const auto page = pageContaining(focus);
+    m_collapseLevel = level;
+    if (level == CollapseLevel::Inspector) {
         m_inspector->setParent(this); // overlay the other panes
     } else if (m_inspector->parentWidget() == this) {
         m_middle->insertWidget(1, m_inspector);
     }
-    setLook(m_inspector, "floats", fold == Fold::Inspector ? QStringLiteral("true") : QString());
-    auto* place = fold == Fold::Everything ? m_column : m_restColumn;
-    if (place->indexOf(m_tabRow) < 0)
-        place->insertWidget(0, m_tabRow);
+    setLook(m_inspector, "floats", level == CollapseLevel::Inspector ? QStringLiteral("true") : QString());
+    auto* tabRowLayout = level == CollapseLevel::Everything ? m_column : m_mainAreaLayout;
+    if (tabRowLayout->indexOf(m_tabRow) < 0)
+        tabRowLayout->insertWidget(0, m_tabRow);
     fillTabs();
-    if (fold == Fold::Everything && page.isEmpty())
+    if (level == CollapseLevel::Everything && page.isEmpty())
         m_tabs->setCurrent(QStringLiteral("guide")); // with a single pane, start with the instructions
     else if (m_tabs->button(page))
         m_tabs->setCurrent(page);
-    m_edge->setChecked(page == u"node");
+    m_edgeTab->setChecked(page == u"node");
     showPanes();
     if (!page.isEmpty()) // otherwise `focus` may be a tab that has just been deleted
         focus->setFocus(Qt::OtherFocusReason);
-    Q_EMIT foldChanged();
+    Q_EMIT collapseLevelChanged();
 }
 
 void LabPanes::showPanes()
 {
     const auto page = m_tabs->current();
-    const bool alone = m_fold == Fold::Everything;
-    const bool floats = m_fold == Fold::Inspector;
-    const bool inHistory = isTabbed() && isHistory(page);
+    const bool isSinglePane = m_collapseLevel == CollapseLevel::Everything;
+    const bool isInspectorFloating = m_collapseLevel == CollapseLevel::Inspector;
+    const bool inHistory = isTabbed() && isHistoryPage(page);
     if (inHistory && m_history->currentPage() != page)
         m_history->tabs()->setCurrent(page);
-    m_history->setLook(!isTabbed() ? HistoryPanel::Look::Panel
-            : inHistory            ? HistoryPanel::Look::Page
-                                   : HistoryPanel::Look::TimeLine);
-    m_tabRow->setVisible(isTabbed() && (alone || !m_cover) && (!isEmbedded() || page != u"picture"));
+    m_history->setDisplayMode(!isTabbed() ? HistoryPanel::DisplayMode::Full
+            : inHistory                   ? HistoryPanel::DisplayMode::SinglePage
+                                          : HistoryPanel::DisplayMode::TimeLineOnly);
+    m_tabRow->setVisible(isTabbed() && (isSinglePane || !m_cover) && (!isEmbedded() || page != u"picture"));
     m_rows->setVisible(!m_cover);
-    const bool needsAll = (m_fold == Fold::Pages && m_isWide && page == u"node") || (isStacked() && page != u"picture");
-    m_guide->setVisible(alone ? page == u"guide" : m_hasGuide && !needsAll);
-    m_rest->setVisible(!alone || page != u"guide");
+    const bool needsFullArea =
+        (m_collapseLevel == CollapseLevel::AllButGuide && m_isInspectorWide && page == u"node") ||
+        (isStacked() && page != u"picture");
+    m_guide->setVisible(isSinglePane ? page == u"guide" : m_hasGuide && !needsFullArea);
+    m_mainArea->setVisible(!isSinglePane || page != u"guide");
     m_middle->setVisible(!inHistory && !(isTabbed() && page == u"story"));
-    m_pictureRows->setVisible(!isTabbed() || page == u"picture");
-    m_inspector->setVisible(floats ? m_edge->isChecked() : isTabbed() ? page == u"node" : !m_isCalm || m_isNodeOpen);
-    m_edge->setVisible(floats && !m_cover);
-    arrange();
+    m_topologyRows->setVisible(!isTabbed() || page == u"picture");
+    m_inspector->setVisible(isInspectorFloating ? m_edgeTab->isChecked()
+            : isTabbed()                        ? page == u"node"
+                                                : !m_isCalm || m_isNodeOpen);
+    m_edgeTab->setVisible(isInspectorFloating && !m_cover);
+    updateLayout();
 }
 
 void LabPanes::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    isEmbedded() ? showPanes() : arrange();
+    isEmbedded() ? showPanes() : updateLayout();
 }
 
 /// A hidden widget doesn't lay out its children, so their sizes may be stale.
 void LabPanes::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    arrange();
+    updateLayout();
 }
 
 /// Esc closes an inspector that overlays the topology or opened beside it. It doesn't while the user is typing: Esc is
@@ -437,108 +446,110 @@ void LabPanes::keyPressEvent(QKeyEvent* event)
     if (event->key() != Qt::Key_Escape || isTyping())
         return QWidget::keyPressEvent(event);
     if (m_isCalm && m_inspector->isVisible())
-        return Q_EMIT closeWanted();
-    if (m_fold != Fold::Inspector || !m_edge->isChecked())
+        return Q_EMIT closeRequested();
+    if (m_collapseLevel != CollapseLevel::Inspector || !m_edgeTab->isChecked())
         return QWidget::keyPressEvent(event);
-    m_edge->setChecked(false);
-    m_edge->setFocus(Qt::OtherFocusReason);
+    m_edgeTab->setChecked(false);
+    m_edgeTab->setFocus(Qt::OtherFocusReason);
 }
 
-void LabPanes::arrange()
+void LabPanes::updateLayout()
 {
-    if (const auto fold = wantedFold(); fold != m_fold)
-        return setFold(fold); // calls this function again
+    if (const auto level = requiredCollapseLevel(); level != m_collapseLevel)
+        return setCollapseLevel(level); // calls this function again
     // In a very short window, only the topology tab keeps the timeline; the inspector needs the space.
     const bool hasTimeLine =
-        m_history->timeLine() && (m_tabs->current() == u"picture" || height() >= pixels(nodeHeightMin));
-    const auto edges = m_tabRow->layout()->contentsMargins();
-    m_tabs->setRoom(width() - (m_fold == Fold::Pages ? guideWidth() : 0) - edges.left() - edges.right());
+        m_history->timeLine() && (m_tabs->current() == u"picture" || height() >= emToPixels(nodeHeightMin));
+    const auto margins = m_tabRow->layout()->contentsMargins();
+    m_tabs->setRoom(width() - (m_collapseLevel == CollapseLevel::AllButGuide ? guideWidth() : 0) - margins.left() -
+        margins.right());
     placeLowerPanes();
-    m_history->setVisible(
-        !m_isCalm && hasRoomBelow() && (m_history->look() != HistoryPanel::Look::TimeLine || hasTimeLine));
+    m_history->setVisible(!m_isCalm && hasSpaceBelow() &&
+        (m_history->displayMode() != HistoryPanel::DisplayMode::TimeLineOnly || hasTimeLine));
     if (m_story)
-        m_story->setVisible(hasStory());
-    m_guide->setMinimumWidth(leastGuide());
-    m_inspector->setMinimumWidth(m_fold == Fold::Nothing ? leastInspector() : 0);
+        m_story->setVisible(shouldShowStory());
+    m_guide->setMinimumWidth(guideWidthMin());
+    m_inspector->setMinimumWidth(m_collapseLevel == CollapseLevel::Nothing ? inspectorWidthMin() : 0);
     const int guide = guideWidth(), middle = std::max(1, width() - guide);
     m_columns->setSizes({guide, middle});
-    stack();
-    if (m_fold == Fold::Nothing)
+    updateStacking();
+    if (m_collapseLevel == CollapseLevel::Nothing)
         m_middle->setSizes({std::max(1, middle - inspectorWidth()), inspectorWidth()});
     const int history = m_isCalm ? 0 : historyHeight(), story = m_isCalm ? storyHeight() : 0;
-    rows()->setSizes({std::max(1, height() - history - story), history, story});
+    lowerPaneSplitter()->setSizes({std::max(1, height() - history - story), history, story});
     placeInspector();
-    const bool opensBeside = m_isCalm && m_fold == Fold::Nothing && !m_isWide;
-    const QSize room(inspectorWidth() + m_middle->handleWidth(), m_story && !hasStory() ? story + 1 : 0);
-    Q_EMIT panelRoomChanged(opensBeside ? room : QSize(0, 0), m_isNodeOpen);
+    const bool opensBeside = m_isCalm && m_collapseLevel == CollapseLevel::Nothing && !m_isInspectorWide;
+    const QSize panelSpace(inspectorWidth() + m_middle->handleWidth(), m_story && !shouldShowStory() ? story + 1 : 0);
+    Q_EMIT panelSpaceChanged(opensBeside ? panelSpace : QSize(0, 0), m_isNodeOpen);
     Q_EMIT arranged();
 }
 
 bool LabPanes::isStacked() const
 {
-    constexpr double besideFrom = 46; // in em
-    return isEmbedded() && width() < pixels(besideFrom);
+    constexpr double sideBySideWidthMin = 46; // in em
+    return isEmbedded() && width() < emToPixels(sideBySideWidthMin);
 }
 
-void LabPanes::stack()
+void LabPanes::updateStacking()
 {
-    constexpr double pictureShare = 0.45;
-    if (const int place = isStacked() ? 1 : 0; m_columns->indexOf(m_guide) != place) {
+    constexpr double topologyFraction = 0.45;
+    if (const int guideIndex = isStacked() ? 1 : 0; m_columns->indexOf(m_guide) != guideIndex) {
         m_columns->setOrientation(isStacked() ? Qt::Vertical : Qt::Horizontal);
-        m_columns->insertWidget(place, m_guide);
-        return arrange();
+        m_columns->insertWidget(guideIndex, m_guide);
+        return updateLayout();
     }
-    if (const int picture = int(height() * pictureShare); isStacked())
-        m_columns->setSizes({picture, height() - picture});
+    if (const int topologyHeight = int(height() * topologyFraction); isStacked())
+        m_columns->setSizes({topologyHeight, height() - topologyHeight});
 }
 
 int LabPanes::guideWidth() const
 {
     if (isStacked() || !m_hasGuide)
         return 0;
-    const double letters = isRoomy() ? (m_isCalm ? m_calmGuideLetters : m_guideLetters) : 0;
-    return std::min(std::max(pixels(letters), leastGuide()), width() / 2);
+    const double widthEm = usesSavedWidths() ? (m_isCalm ? m_calmGuideWidthEm : m_guideWidthEm) : 0;
+    return std::min(std::max(emToPixels(widthEm), guideWidthMin()), width() / 2);
 }
 
 int LabPanes::inspectorWidth() const
 {
-    if (m_isWide)
-        return int(width() * wideShare);
-    const int most = width() - guideWidth() - pixels(m_isCalm ? calmPictureMin : pictureMin);
-    return isRoomy() ? std::min(pixels(m_inspectorLetters), std::max(leastInspector(), most)) : leastInspector();
+    if (m_isInspectorWide)
+        return int(width() * wideInspectorFraction);
+    const int widthMax = width() - guideWidth() - emToPixels(m_isCalm ? calmTopologyWidthMin : topologyWidthMin);
+    return usesSavedWidths() ? std::min(emToPixels(m_inspectorWidthEm), std::max(inspectorWidthMin(), widthMax))
+                             : inspectorWidthMin();
 }
 
-int LabPanes::leastInspector() const { return pixels(m_isCalm ? calmInspectorMin : inspectorMin); }
+int LabPanes::inspectorWidthMin() const { return emToPixels(m_isCalm ? calmInspectorMin : inspectorMin); }
 
 /// The guide's fields and icons don't shrink with the font.
-int LabPanes::leastGuide() const
+int LabPanes::guideWidthMin() const
 {
-    constexpr int ofItsFields = 214;
-    return std::max(pixels(m_isCalm ? calmGuideMin : guideMin), ofItsFields);
+    constexpr int controlsWidthPixels = 214;
+    return std::max(emToPixels(m_isCalm ? calmGuideMin : guideMin), controlsWidthPixels);
 }
 
 int LabPanes::historyHeight() const
 {
-    const bool hasPage = m_history->look() == HistoryPanel::Look::Panel && !m_history->isFolded();
-    return hasPage
-        ? timeLineHeight() + std::min(pixels(std::max(m_historyLetters, historyMin)), int(height() * historyShare))
-        : m_history->sizeHint().height();
+    const bool hasPage = m_history->displayMode() == HistoryPanel::DisplayMode::Full && !m_history->isCollapsed();
+    return hasPage ? timeLineHeight() +
+            std::min(emToPixels(std::max(m_historyHeightEm, historyMin)), int(height() * historyFractionMax))
+                   : m_history->sizeHint().height();
 }
 
 int LabPanes::storyHeight() const
 {
-    return std::min(pixels(std::max(m_storyLetters, storyMin)), int(height() * storyShare));
+    return std::min(emToPixels(std::max(m_storyHeightEm, storyMin)), int(height() * storyFractionMax));
 }
 
 /// Positions the floating inspector over the topology, next to the edge tab. It extends to the bottom to make the most
 /// of a short window.
 void LabPanes::placeInspector()
 {
-    if (m_fold != Fold::Inspector)
+    if (m_collapseLevel != CollapseLevel::Inspector)
         return;
-    const QRect room(m_rows->mapTo(this, QPoint()), m_rows->size());
-    const int wide = m_isWide ? room.width() : std::min(pixels(m_inspectorLetters), room.width());
-    m_inspector->setGeometry(room.right() + 1 - wide, room.top(), wide, room.height());
+    const QRect area(m_rows->mapTo(this, QPoint()), m_rows->size());
+    const int overlayWidth = m_isInspectorWide ? area.width() : std::min(emToPixels(m_inspectorWidthEm), area.width());
+    m_inspector->setGeometry(area.right() + 1 - overlayWidth, area.top(), overlayWidth, area.height());
     m_inspector->raise();
 }
 
@@ -546,25 +557,25 @@ int LabPanes::timeLineHeight() const { return m_history->timeLine() ? m_history-
 
 /// Called when the user moves a splitter. Temporary sizes, caused by a wide inspector or collapsed panes, are not
 /// saved.
-void LabPanes::keepSizes()
+void LabPanes::savePaneSizes()
 {
-    if (sender() == m_columns && isRoomy())
-        m_isCalm ? keep("calmGuide", m_calmGuideLetters, m_guide->width())
-                 : keep("guide", m_guideLetters, m_guide->width());
-    else if (sender() == m_middle && isRoomy())
-        keep("inspector", m_inspectorLetters, m_inspector->width());
-    else if (sender() == rows() && m_isCalm && hasStory())
-        keep("story", m_storyLetters, m_story->height());
-    else if (sender() == rows() && !m_isCalm && !m_history->isFolded() && !isTabbed())
-        keep("history", m_historyLetters, m_history->height() - timeLineHeight());
+    if (sender() == m_columns && usesSavedWidths())
+        m_isCalm ? savePaneSize("calmGuide", m_calmGuideWidthEm, m_guide->width())
+                 : savePaneSize("guide", m_guideWidthEm, m_guide->width());
+    else if (sender() == m_middle && usesSavedWidths())
+        savePaneSize("inspector", m_inspectorWidthEm, m_inspector->width());
+    else if (sender() == lowerPaneSplitter() && m_isCalm && shouldShowStory())
+        savePaneSize("story", m_storyHeightEm, m_story->height());
+    else if (sender() == lowerPaneSplitter() && !m_isCalm && !m_history->isCollapsed() && !isTabbed())
+        savePaneSize("history", m_historyHeightEm, m_history->height() - timeLineHeight());
     placeInspector();
 }
 
 /// Converts `size` from pixels to em, and stores it in `sizeEm` and in the settings.
-void LabPanes::keep(const char* pane, double& letters, int size)
+void LabPanes::savePaneSize(const char* pane, double& sizeEm, int size)
 {
-    letters = double(size) / Theme::letter();
-    QSettings().setValue(QStringLiteral("panes/") + QLatin1String(pane), letters);
+    sizeEm = double(size) / Theme::letter();
+    QSettings().setValue(QStringLiteral("panes/") + QLatin1String(pane), sizeEm);
 }
 
 } // namespace halab::app

@@ -28,17 +28,17 @@ class LabPanes : public QWidget {
 
 public:
     /// Takes ownership of the panes.
-    LabPanes(QWidget* guide, QWidget* picture, QWidget* inspector, HistoryPanel* history, QWidget* parent);
+    LabPanes(QWidget* guide, QWidget* topology, QWidget* inspector, HistoryPanel* history, QWidget* parent);
 
     /// Which panes are collapsed into tabs because the window is narrow.
-    enum class Fold {
+    enum class CollapseLevel {
         Nothing,
         Inspector, ///< The inspector is behind an edge tab, and overlays the topology when opened.
-        Pages, ///< The guide stays visible, with one of the other panes beside it.
+        AllButGuide, ///< The guide stays visible, with one of the other panes beside it.
         Everything, ///< Only one pane is visible at a time.
     };
-    Fold fold() const { return m_fold; }
-    static Fold foldFor(double letters);
+    CollapseLevel collapseLevel() const { return m_collapseLevel; }
+    static CollapseLevel collapseLevelFor(double widthEm);
 
     /// Sets the step story, which replaces the history in the calm view. Takes ownership.
     void setStory(QWidget* story);
@@ -49,7 +49,7 @@ public:
     void setCalm(bool isCalm);
     bool isCalm() const { return m_isCalm; }
     /// Opens or closes the inspector beside the topology in the calm view.
-    void openNode(bool isOpen);
+    void setNodeOpen(bool isOpen);
     bool isNodeOpen() const { return m_isNodeOpen; }
 
     /// Brings a pane to the front: "guide", "picture", "node", or the ID of a history page. Returns false if there is
@@ -60,25 +60,25 @@ public:
     /// Sets whether there is a guide pane. An embedded cluster has only the topology.
     void setHasGuide(bool hasGuide);
     /// Sets the name of the inspected node, which is the title of the inspector's tab.
-    void setNode(const QString& name);
+    void setNodeName(const QString& name);
     /// Gives the inspector more width at the expense of the other panes.
-    void widenInspector(bool wide);
+    void setInspectorWide(bool wide);
     /// Gives the inspector the full height, and moves the pane beneath it below the topology.
-    void heightenInspector(bool tall);
+    void setInspectorTall(bool tall);
     /// Returns the visible panes in reading order, for moving the keyboard focus between them.
-    QList<QWidget*> stops() const;
+    QList<QWidget*> focusStops() const;
     bool showsGuide() const;
-    bool showsPicture() const; ///< Returns true if the topology is visible and not overlaid.
+    bool showsTopology() const; ///< Returns true if the topology is visible and not overlaid.
     TabStrip* tabs() const { return m_tabs; }
-    EdgeTab* edge() const { return m_edge; }
+    EdgeTab* edgeTab() const { return m_edgeTab; }
 
 Q_SIGNALS:
-    void foldChanged();
+    void collapseLevelChanged();
     /// `space` is the width that the topology loses, and the height that it gains, when the calm view's inspector
     /// opens.
-    void panelRoomChanged(const QSize& room, bool isOpen);
-    void detailsWanted(); ///< Emitted when the user requests a page that the calm view doesn't have.
-    void closeWanted(); ///< Emitted on Esc while the inspector is open in the calm view.
+    void panelSpaceChanged(const QSize& space, bool isOpen);
+    void detailsRequested(); ///< Emitted when the user requests a page that the calm view doesn't have.
+    void closeRequested(); ///< Emitted on Esc while the inspector is open in the calm view.
     void arranged(); ///< Emitted when the set of visible panes may have changed.
 
 protected:
@@ -87,57 +87,60 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    void setFold(Fold fold);
-    Fold wantedFold() const;
-    bool isRoomy() const; ///< Returns true if there is enough space for the pane widths that the user chose.
+    void setCollapseLevel(CollapseLevel level);
+    CollapseLevel requiredCollapseLevel() const;
+    bool usesSavedWidths() const; ///< Returns true if there is enough space for the pane widths that the user chose.
     void fillTabs();
     void showPanes();
-    void arrange();
+    void updateLayout();
     void placeInspector();
     bool isStacked() const; ///< Returns true if the topology is above the guide, as when embedded and narrow.
-    void stack();
+    void updateStacking();
     /// Returns the ID of the pane that contains `widget`, or an empty string.
-    QString pageWith(const QWidget* widget) const;
-    bool isTabbed() const { return m_fold == Fold::Pages || m_fold == Fold::Everything; }
-    bool isHistory(const QString& page) const;
-    bool hasStory() const;
-    bool isTall() const; ///< Returns true if the inspector has the full height beside the topology.
-    bool hasRoomBelow() const; ///< Returns true if the history or story fits below the topology.
+    QString pageContaining(const QWidget* widget) const;
+    bool isTabbed() const
+    {
+        return m_collapseLevel == CollapseLevel::AllButGuide || m_collapseLevel == CollapseLevel::Everything;
+    }
+    bool isHistoryPage(const QString& page) const;
+    bool shouldShowStory() const;
+    bool isInspectorTall() const; ///< Returns true if the inspector has the full height beside the topology.
+    bool hasSpaceBelow() const; ///< Returns true if the history or story fits below the topology.
     /// Returns the splitter that holds the history and the story.
-    QSplitter* rows() const { return isTall() ? m_pictureRows : m_rows; }
+    QSplitter* lowerPaneSplitter() const { return isInspectorTall() ? m_topologyRows : m_rows; }
     void placeLowerPanes();
-    int leastGuide() const;
-    int leastInspector() const;
+    int guideWidthMin() const;
+    int inspectorWidthMin() const;
     int guideWidth() const;
     int inspectorWidth() const;
     int historyHeight() const;
     int storyHeight() const;
-    void keepSizes();
+    void savePaneSizes();
     int timeLineHeight() const;
-    void keep(const char* pane, double& letters, int size);
+    void savePaneSize(const char* pane, double& sizeEm, int size);
 
     QWidget* m_guide;
-    QWidget* m_picture;
+    QWidget* m_topology;
     QWidget* m_inspector;
     HistoryPanel* m_history;
     QWidget* m_story = nullptr;
     QWidget* m_cover = nullptr;
     QVBoxLayout* m_column = nullptr;
     QSplitter* m_columns = nullptr; ///< Splits the guide from all other panes.
-    QWidget* m_rest = nullptr;
-    QVBoxLayout* m_restColumn = nullptr;
+    QWidget* m_mainArea = nullptr;
+    QVBoxLayout* m_mainAreaLayout = nullptr;
     QSplitter* m_rows = nullptr; ///< Stacks the topology and inspector above the history or story.
     QSplitter* m_middle = nullptr; ///< Splits the topology from the inspector.
-    QSplitter* m_pictureRows = nullptr; ///< Stacks the topology above the history or story, beside a tall inspector.
-    EdgeTab* m_edge = nullptr;
+    QSplitter* m_topologyRows = nullptr; ///< Stacks the topology above the history or story, beside a tall inspector.
+    EdgeTab* m_edgeTab = nullptr;
     QWidget* m_tabRow = nullptr;
     TabStrip* m_tabs = nullptr;
-    QString m_node, m_guideTitle;
+    QString m_nodeName, m_guideTitle;
     QStringList m_tabIds;
-    Fold m_fold = Fold::Nothing;
-    double m_guideLetters, m_inspectorLetters, m_historyLetters;
-    double m_calmGuideLetters, m_storyLetters;
-    bool m_isWide = false, m_wantsTall = false, m_isCalm = false, m_isNodeOpen = false;
+    CollapseLevel m_collapseLevel = CollapseLevel::Nothing;
+    double m_guideWidthEm, m_inspectorWidthEm, m_historyHeightEm;
+    double m_calmGuideWidthEm, m_storyHeightEm;
+    bool m_isInspectorWide = false, m_isTallInspectorRequested = false, m_isCalm = false, m_isNodeOpen = false;
     bool m_hasGuide = true;
 };
 

@@ -10,22 +10,22 @@
 
 namespace halab::app {
 
-class Replay {
+class InstantReplay {
 public:
     static constexpr std::chrono::seconds length{5}; ///< Lab time that is replayed.
 
-    explicit Replay(Playhead& playhead);
+    explicit InstantReplay(Playhead& playhead);
 
     void start();
-    bool isRunning() const { return m_frames.isActive(); }
+    bool isRunning() const { return m_frameTimer.isActive(); }
 
 private:
     void advance();
 
     Playhead& m_playhead;
-    QTimer m_frames;
-    QElapsedTimer m_running;
-    Time m_from = zeroTime, m_to = zeroTime, m_shown = zeroTime;
+    QTimer m_frameTimer;
+    QElapsedTimer m_elapsed;
+    Time m_from = zeroTime, m_to = zeroTime, m_position = zeroTime;
 };
 
 } // namespace halab::app

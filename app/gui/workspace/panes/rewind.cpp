@@ -25,87 +25,89 @@ static_assert(ViewHistory::bytesMax + EventModel::bytesMax <= 60'000'000, "what 
 
 } // namespace
 
-Rewind::Rewind(const Panes& panes, QWidget* parent)
+RewindController::RewindController(const Panes& panes, QWidget* parent)
     : QObject(parent)
     , m_panes(panes)
     , m_timeLine(new TimeLine(m_playhead, parent))
     , m_sequence(new SequencePage(panes.events, m_playhead, parent))
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(0);
-    connect(&m_soon, &QTimer::timeout, this, &Rewind::showMoment);
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(0);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &RewindController::showPlayheadMoment);
     connect(&m_playhead, &Playhead::moved, this, [this] {
-        m_soon.start();
+        m_refreshTimer.start();
         Q_EMIT moved();
     });
-    auto* lanes = m_sequence->view();
-    connect(lanes, &SequenceView::scaleChanged, this, [this, lanes] {
-        const bool isSeen = lanes->isVisible();
-        m_timeLine->bar()->setWindow(isSeen ? lanes->scale().from : zeroTime, isSeen ? lanes->scale().to : zeroTime);
+    auto* sequenceView = m_sequence->view();
+    connect(sequenceView, &SequenceView::scaleChanged, this, [this, sequenceView] {
+        const bool isShown = sequenceView->isVisible();
+        m_timeLine->bar()->setHighlightedRange(
+            isShown ? sequenceView->scale().from : zeroTime, isShown ? sequenceView->scale().to : zeroTime);
     });
-    connect(lanes, &SequenceView::nodeChosen, this, &Rewind::nodeChosen);
-    connect(lanes, &SequenceView::opened, this, &Rewind::goToEvent);
-    connect(&panes.events, &EventsPanel::eventChosen, this, &Rewind::goToEvent);
+    connect(sequenceView, &SequenceView::nodeSelected, this, &RewindController::nodeSelected);
+    connect(sequenceView, &SequenceView::eventActivated, this, &RewindController::goToEvent);
+    connect(&panes.events, &EventsPanel::eventChosen, this, &RewindController::goToEvent);
 }
 
-void Rewind::clear()
+void RewindController::clear()
 {
-    m_newest.reset();
+    m_latestSnapshot.reset();
     m_panes.inspector.showPast({});
     m_history.clear();
-    m_state.clear();
-    m_readStep = -1;
+    m_stateHistory.clear();
+    m_reviewedStep = -1;
     m_playhead.clear();
     m_timeLine->clear();
     m_sequence->view()->clear();
-    m_soon.stop();
+    m_refreshTimer.stop();
 }
 
-void Rewind::show(const lab::SnapshotPtr& snapshot)
+void RewindController::showSnapshot(const lab::SnapshotPtr& snapshot)
 {
-    m_newest = snapshot;
+    m_latestSnapshot = snapshot;
     m_timeLine->showGuide(snapshot->guide);
     const auto begin = std::max(m_history.begin(), m_panes.events.model()->wholeSince());
-    m_playhead.setRun(snapshot->startedAt, begin, snapshot->now);
+    m_playhead.setRange(snapshot->startedAt, begin, snapshot->now);
     m_panes.inspector.showSnapshot(snapshot);
     if (!isLive())
         return;
-    showPicture(snapshot);
+    showTopology(snapshot);
     m_panes.table.showSnapshot(snapshot);
     m_sequence->view()->showSnapshot(snapshot);
 }
 
-void Rewind::showPicture(const lab::SnapshotPtr& snapshot)
+void RewindController::showTopology(const lab::SnapshotPtr& snapshot)
 {
-    const auto& guide = m_newest->guide;
-    const bool isRead = m_readStep >= 0 && m_readStep < int(guide.steps.size());
-    const auto parts = isRead ? guide.steps[std::size_t(m_readStep)].picture : m_state.partsAt(guide, snapshot->now);
-    m_panes.picture.showSnapshot(snapshot, m_state.at(*snapshot, parts));
+    const auto& guide = m_latestSnapshot->guide;
+    const bool isReviewing = m_reviewedStep >= 0 && m_reviewedStep < int(guide.steps.size());
+    const auto parts = isReviewing ? guide.steps[std::size_t(m_reviewedStep)].topologyOptions
+                                   : m_stateHistory.partsAt(guide, snapshot->now);
+    m_panes.topology.showSnapshot(snapshot, m_stateHistory.at(*snapshot, parts));
 }
 
-void Rewind::readStep(int step)
+void RewindController::setReviewedStep(int step)
 {
-    m_readStep = step;
-    if (m_newest && isLive())
-        showPicture(m_newest);
+    m_reviewedStep = step;
+    if (m_latestSnapshot && isLive())
+        showTopology(m_latestSnapshot);
 }
 
-void Rewind::add(const lab::EventBatch& events)
+void RewindController::addEvents(const lab::EventBatch& events)
 {
-    m_state.add(*events);
-    m_timeLine->add(events);
+    m_stateHistory.add(*events);
+    m_timeLine->addEvents(events);
     m_panes.inspector.addEvents(events);
     m_panes.events.add(events);
 }
 
-void Rewind::showMessages(const std::vector<MovingGlyph>& messages)
+void RewindController::showMessages(const std::vector<MovingGlyph>& messages)
 {
     if (isLive())
-        m_panes.picture.showMessages(messages);
+        m_panes.topology.showMessages(messages);
 }
 
 /// Moves the playhead to an event, selects its node and opens the relevant inspector page.
-void Rewind::goToEvent(EventId id)
+void RewindController::goToEvent(EventId id)
 {
     const auto& events = m_panes.events.model()->events();
     const auto found = std::ranges::lower_bound(events, id, {}, &Event::id);
@@ -113,38 +115,39 @@ void Rewind::goToEvent(EventId id)
         return;
     const auto& event = *found;
     m_playhead.goTo(event.at, id);
-    Q_EMIT nodeChosen(QString::fromStdString(event.node));
+    Q_EMIT nodeSelected(QString::fromStdString(event.node));
     m_panes.inspector.showPageOf(event);
 }
 
-void Rewind::showMoment()
+void RewindController::showPlayheadMoment()
 {
-    m_panes.events.showMoment(isLive() ? std::nullopt : std::optional(m_playhead.moment()), m_playhead.chosenEvent());
-    if (!m_newest)
+    m_panes.events.showMoment(isLive() ? std::nullopt : std::optional(m_playhead.moment()), m_playhead.selectedEvent());
+    if (!m_latestSnapshot)
         return;
     if (isLive()) {
         m_panes.inspector.showPast({});
-        m_panes.picture.showMessages({});
-        return show(m_newest);
+        m_panes.topology.showMessages({});
+        return showSnapshot(m_latestSnapshot);
     }
     const auto moment =
         std::make_shared<const PastMoment>(m_history, m_panes.events.model()->events(), m_playhead.moment());
     m_panes.inspector.showPast(moment);
-    showPicture(moment->snapshot());
+    showTopology(moment->snapshot());
     // During a replay, make each message arrive when its effect appears, as it does live.
-    const auto ahead = m_replay.isRunning() ? pastMessageTime : Duration{};
-    m_panes.picture.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment() + ahead));
+    const auto lookAhead = m_replay.isRunning() ? pastMessageTravelTime : Duration{};
+    m_panes.topology.showMessages(messagesAt(m_panes.events.model()->events(), m_playhead.moment() + lookAhead));
     m_panes.table.showSnapshot(moment->snapshot());
     m_sequence->view()->showSnapshot(moment->snapshot());
 }
 
-bool Rewind::hasNode(const QString& name) const
+bool RewindController::hasNode(const QString& name) const
 {
-    const auto isIt = [name = name.toStdString()](const lab::NodeView& node) { return node.name == name; };
-    return (m_newest && std::ranges::any_of(m_newest->nodes, isIt)) || !m_panes.picture.cardOf(name).isNull();
+    const auto hasName = [name = name.toStdString()](const lab::NodeView& node) { return node.name == name; };
+    return (m_latestSnapshot && std::ranges::any_of(m_latestSnapshot->nodes, hasName)) ||
+        !m_panes.topology.cardRect(name).isNull();
 }
 
-QString Rewind::agoText() const
+QString RewindController::agoText() const
 {
     return tr("PAST, %1 ago").arg(spanText(seconds(m_playhead.end() - m_playhead.moment())));
 }

@@ -24,20 +24,20 @@ class SequencePage;
 class TimeLine;
 class TopologyView;
 
-class Rewind : public QObject {
+class RewindController : public QObject {
     Q_OBJECT
 
 public:
     /// The views that follow the playhead.
     struct Panes {
-        TopologyView& picture;
+        TopologyView& topology;
         NodeTable& table;
         InspectorPanel& inspector;
         EventsPanel& events;
     };
 
     /// Creates the timeline and the sequence page as children of `parent`, for the caller to add to a layout.
-    Rewind(const Panes& panes, QWidget* parent);
+    RewindController(const Panes& panes, QWidget* parent);
 
     TimeLine* timeLine() const { return m_timeLine; }
     SequencePage* sequence() const { return m_sequence; }
@@ -50,39 +50,39 @@ public:
 
     void clear();
     /// These store the lab's state for rewinding, without displaying it.
-    void record(const lab::SnapshotPtr& snapshot) { m_history.add(*snapshot); }
-    void note(const lab::EventBatch& events) { m_history.note(*events); }
+    void recordSnapshot(const lab::SnapshotPtr& snapshot) { m_history.add(*snapshot); }
+    void recordEvents(const lab::EventBatch& events) { m_history.recordEventTimes(*events); }
     /// These forward updates that are due for display to the panes.
-    void show(const lab::SnapshotPtr& snapshot);
-    void add(const lab::EventBatch& events);
+    void showSnapshot(const lab::SnapshotPtr& snapshot);
+    void addEvents(const lab::EventBatch& events);
     void showMessages(const std::vector<MovingGlyph>& messages);
     void goToEvent(EventId id);
     /// Makes the topology show the state parts of the finished step that the user is reviewing. `step` is 0-based, or
     /// -1 for none.
-    void readStep(int step);
-    void replay() { m_replay.start(); }
+    void setReviewedStep(int step);
+    void replayLastSeconds() { m_replay.start(); }
 
-    const StateHistory& stateHistory() const { return m_state; }
+    const StateHistory& stateHistory() const { return m_stateHistory; }
 
 Q_SIGNALS:
     /// Emitted when the playhead has moved.
     void moved();
-    void nodeChosen(const QString& node);
+    void nodeSelected(const QString& node);
 
 private:
-    void showMoment();
-    void showPicture(const lab::SnapshotPtr& snapshot);
+    void showPlayheadMoment();
+    void showTopology(const lab::SnapshotPtr& snapshot);
 
     Panes m_panes;
     Playhead m_playhead;
-    Replay m_replay{m_playhead};
+    InstantReplay m_replay{m_playhead};
     ViewHistory m_history;
-    StateHistory m_state;
-    int m_readStep = -1;
-    lab::SnapshotPtr m_newest;
+    StateHistory m_stateHistory;
+    int m_reviewedStep = -1;
+    lab::SnapshotPtr m_latestSnapshot;
     TimeLine* m_timeLine;
     SequencePage* m_sequence;
-    QTimer m_soon; ///< Coalesces playhead moves, so that dragging renders only as often as there is time for.
+    QTimer m_refreshTimer; ///< Coalesces playhead moves, so that dragging renders only as often as there is time for.
 };
 
 } // namespace halab::app

@@ -10,7 +10,7 @@
 
 namespace halab::app {
 
-RunHead::RunHead(QWidget* parent)
+RunHeaderBar::RunHeaderBar(QWidget* parent)
     : QFrame(parent)
     , m_row(new QHBoxLayout)
     , m_title(new ElidedLabel(this))
@@ -26,34 +26,37 @@ RunHead::RunHead(QWidget* parent)
     }
     m_title->setFont(Theme::font(1.15, QFont::DemiBold));
     m_clock->setFont(Theme::mono(1.3));
-    connect(&Theme::instance(), &Theme::changed, this, &RunHead::applyTheme);
+    connect(&Theme::instance(), &Theme::changed, this, &RunHeaderBar::applyTheme);
 }
 
-QHBoxLayout* RunHead::upperRow() const { return static_cast<QHBoxLayout*>(layout()->itemAt(0)); }
+QHBoxLayout* RunHeaderBar::upperRow() const { return static_cast<QHBoxLayout*>(layout()->itemAt(0)); }
 
-QToolButton* RunHead::addButton(const char* name, Symbol symbol, const QString& text, const QString& keys)
+QToolButton* RunHeaderBar::addButton(const char* name, Symbol symbol, const QString& text, const QString& shortcut)
 {
-    auto* button = makeIconButton(this, name, text, keys);
+    auto* button = makeIconButton(this, name, text, shortcut);
     button->setIcon(symbolIcon(symbol, Theme::instance().colors().text));
     m_buttons.append({button, symbol});
     return button;
 }
 
-void RunHead::applyTheme()
+void RunHeaderBar::applyTheme()
 {
     for (const auto& [button, symbol] : m_buttons)
         button->setIcon(symbolIcon(symbol, Theme::instance().colors().text));
 }
 
-void RunHead::showClock(const Playhead& playhead) { m_clock->setText(labTime(playhead.moment(), playhead.start())); }
+void RunHeaderBar::showClock(const Playhead& playhead)
+{
+    m_clock->setText(labTime(playhead.moment(), playhead.labStart()));
+}
 
-void RunHead::dressAsPast(QLabel& label)
+void RunHeaderBar::applyPastBadgeStyle(QLabel& label)
 {
     const auto& theme = Theme::instance();
-    const auto ground = theme.soft(theme.colors().pending);
+    const auto background = theme.soft(theme.colors().pending);
     label.setStyleSheet(
         QStringLiteral("QLabel { color:%1; background:%2; border-radius:5px; padding:3px 9px; font-weight:600; }")
-            .arg(theme.readable(theme.colors().pending, ground).name(), ground.name()));
+            .arg(theme.readable(theme.colors().pending, background).name(), background.name()));
 }
 
 } // namespace halab::app

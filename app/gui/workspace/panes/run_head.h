@@ -18,14 +18,14 @@ class Playhead;
 
 /// The header bar above a run's panes, used by both labs and recordings. It provides a title, a clock and themed icon
 /// buttons, which the owner arranges in row().
-class RunHead : public QFrame {
+class RunHeaderBar : public QFrame {
     Q_OBJECT
 
 public:
-    explicit RunHead(QWidget* parent);
+    explicit RunHeaderBar(QWidget* parent);
 
     /// Creates an icon button that follows the theme. The caller must add it to a row.
-    QToolButton* addButton(const char* name, Symbol symbol, const QString& text, const QString& keys);
+    QToolButton* addButton(const char* name, Symbol symbol, const QString& text, const QString& shortcut);
     QHBoxLayout* row() const { return m_row; }
     QHBoxLayout* upperRow() const; ///< Returns the row that holds the title if that needs its own line.
     ElidedLabel* title() const { return m_title; }
@@ -33,7 +33,7 @@ public:
     /// Shows the playhead's lab time on the clock.
     void showClock(const Playhead& playhead);
     /// Styles `label` as a badge that marks content as not live.
-    static void dressAsPast(QLabel& label);
+    static void applyPastBadgeStyle(QLabel& label);
 
 private:
     void applyTheme();

@@ -17,24 +17,25 @@
 
 namespace halab::app {
 
-RunPanes::RunPanes(LabAccess& lab, QWidget* left, QWidget* page)
+RunPanes::RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page)
     : QObject(page)
-    , m_right(new QStackedWidget(page))
-    , m_inspector(new InspectorPanel(lab, m_right))
+    , m_rightStack(new QStackedWidget(page))
+    , m_inspector(new InspectorPanel(lab, m_rightStack))
     , m_events(new EventsPanel(page))
     , m_history(new HistoryPanel(page))
 {
     // lets the style sheet draw the border of a floating inspector
-    m_right->setObjectName(QStringLiteral("inspectorPanel"));
-    m_right->addWidget(m_inspector);
+    m_rightStack->setObjectName(QStringLiteral("inspectorPanel"));
+    m_rightStack->addWidget(m_inspector);
     makeCanvas(page);
-    m_rewind = new Rewind(
-        {.picture = *m_topology, .table = *m_table, .inspector = *m_inspector, .events = *m_events}, m_history);
+    m_rewind = new RewindController(
+        {.topology = *m_topology, .table = *m_table, .inspector = *m_inspector, .events = *m_events}, m_history);
     m_history->setTimeLine(m_rewind->timeLine());
     m_rewind->timeLine()->lower(); // also makes it first in the tab order
-    m_history->addPage(QStringLiteral("sequence"), tr("Sequence"), m_rewind->sequence(), m_rewind->sequence()->tools());
+    m_history->addPage(
+        QStringLiteral("sequence"), tr("Sequence"), m_rewind->sequence(), m_rewind->sequence()->toolBar());
     m_history->addPage(QStringLiteral("events"), tr("Events"), m_events, m_events->tools());
-    m_panes = new LabPanes(left, m_canvas->parentWidget(), m_right, m_history, page);
+    m_panes = new LabPanes(leftPane, m_canvas->parentWidget(), m_rightStack, m_history, page);
     connectPanes();
 }
 
@@ -50,107 +51,112 @@ void RunPanes::makeCanvas(QWidget* page)
     m_canvas->addWidget(m_topology);
     m_canvas->addWidget(m_table);
     m_canvasColumn->addWidget(m_canvas, 1);
-    m_legend = new PictureLegend(*m_topology, box);
+    m_legend = new TopologyLegend(*m_topology, box);
     m_canvasColumn->addWidget(m_legend);
 }
 
 void RunPanes::connectPanes()
 {
-    connect(m_rewind, &Rewind::nodeChosen, this, &RunPanes::select);
-    connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::choose);
-    connect(m_topology, &TopologyView::nodePressed, this, &RunPanes::open);
-    connect(m_topology, &TopologyView::clusterSelected, this, [this] { select({}); });
-    connect(m_legend, &PictureLegend::replayWanted, m_rewind, &Rewind::replay);
-    connect(m_table, &NodeTable::nodeSelected, this, &RunPanes::select);
-    connect(m_table, &NodeTable::clusterSelected, this, [this] { select({}); });
+    connect(m_rewind, &RewindController::nodeSelected, this, &RunPanes::selectNode);
+    connect(m_topology, &TopologyView::nodeSelected, this, &RunPanes::onNodeSelected);
+    connect(m_topology, &TopologyView::nodePressed, this, &RunPanes::onNodePressed);
+    connect(m_topology, &TopologyView::clusterSelected, this, [this] { selectNode({}); });
+    connect(m_legend, &TopologyLegend::replayRequested, m_rewind, &RewindController::replayLastSeconds);
+    connect(m_table, &NodeTable::nodeSelected, this, &RunPanes::selectNode);
+    connect(m_table, &NodeTable::clusterSelected, this, [this] { selectNode({}); });
     connect(m_table, &NodeTable::activated, this, [this] { m_panes->showPage(QStringLiteral("node")); });
-    connect(m_events, &EventsPanel::nodeChosen, this, &RunPanes::select);
+    connect(m_events, &EventsPanel::nodeChosen, this, &RunPanes::selectNode);
     connect(m_events, &EventsPanel::titleChanged, this,
-        [this](const QString& title) { m_history->setTitle(QStringLiteral("events"), title); });
-    connect(m_inspector, &InspectorPanel::momentWanted, &m_rewind->playhead(), &Playhead::goTo);
-    connect(m_inspector, &InspectorPanel::marksWanted, m_topology, &TopologyView::setMarks);
-    connect(m_inspector, &InspectorPanel::wideWanted, m_panes, &LabPanes::widenInspector);
-    connect(m_inspector, &InspectorPanel::tallWanted, m_panes, &LabPanes::heightenInspector);
-    connect(m_inspector, &InspectorPanel::closeWanted, this, &RunPanes::closeNode);
-    connect(m_panes, &LabPanes::panelRoomChanged, m_topology, &TopologyView::setPanelRoom);
-    connect(m_panes, &LabPanes::closeWanted, this, &RunPanes::closeNode);
-    const auto showFold = [this] { m_inspector->setAlone(m_panes->fold() == LabPanes::Fold::Everything); };
-    connect(m_panes, &LabPanes::foldChanged, this, showFold);
-    showFold();
+        [this](const QString& title) { m_history->setPageTitle(QStringLiteral("events"), title); });
+    connect(m_inspector, &InspectorPanel::seekRequested, &m_rewind->playhead(), &Playhead::goTo);
+    connect(m_inspector, &InspectorPanel::nodeMarksRequested, m_topology, &TopologyView::setMarks);
+    connect(m_inspector, &InspectorPanel::wideRequested, m_panes, &LabPanes::setInspectorWide);
+    connect(m_inspector, &InspectorPanel::fullHeightRequested, m_panes, &LabPanes::setInspectorTall);
+    connect(m_inspector, &InspectorPanel::closeRequested, this, &RunPanes::closeNodePanel);
+    connect(m_panes, &LabPanes::panelSpaceChanged, m_topology, &TopologyView::setPanelSpace);
+    connect(m_panes, &LabPanes::closeRequested, this, &RunPanes::closeNodePanel);
+    const auto applyCollapseLevel = [this] {
+        m_inspector->setOnlyPane(m_panes->collapseLevel() == LabPanes::CollapseLevel::Everything);
+    };
+    connect(m_panes, &LabPanes::collapseLevelChanged, this, applyCollapseLevel);
+    applyCollapseLevel();
 }
 
 void RunPanes::setReadOnly()
 {
     m_inspector->setReadOnly();
     m_topology->setReadOnly(true);
-    m_rewind->timeLine()->refuseGoOn();
+    m_rewind->timeLine()->disableBranching();
 }
 
-void RunPanes::setOver()
+void RunPanes::markRunFinished()
 {
     m_inspector->setReadOnly();
     m_topology->setReadOnly(true);
-    m_rewind->playhead().setOver(true);
+    m_rewind->playhead().setFinished(true);
 }
 
 void RunPanes::setCalm(bool isCalm)
 {
     m_panes->setCalm(isCalm);
     m_inspector->setClosable(isCalm);
-    m_legend->setWanted(isCalm);
+    m_legend->setVisibleIfFits(isCalm);
 }
 
 void RunPanes::clear()
 {
-    m_panes->openNode(false);
-    showPicture();
+    m_panes->setNodeOpen(false);
+    showTopologyOrTable();
     m_inspector->clear();
     m_rewind->clear();
     m_topology->clear();
     m_events->clear();
-    m_panes->setNode({});
+    m_panes->setNodeName({});
 }
 
-void RunPanes::select(const QString& node)
+void RunPanes::selectNode(const QString& node)
 {
     if (!node.isEmpty() && !m_rewind->hasNode(node))
         return; // events for the student's own actions have no node
     if (node.isEmpty())
-        m_panes->openNode(false);
+        m_panes->setNodeOpen(false);
     else
         Q_EMIT nodeSelected();
-    m_topology->setSelected(node);
+    m_topology->setSelectedNode(node);
     m_table->setSelected(node);
     m_inspector->setNode(node);
-    m_panes->setNode(node);
+    m_panes->setNodeName(node);
     m_rewind->sequence()->view()->setSelectedNode(node);
 }
 
 /// The first click selects a node. A second click, or Enter, opens the inspector if it is hidden.
-void RunPanes::choose(const QString& node)
+void RunPanes::onNodeSelected(const QString& node)
 {
-    const bool again = m_inspector->node() == node;
-    select(node);
-    if (again && (m_panes->isCalm() || m_panes->fold() != LabPanes::Fold::Nothing))
+    const bool wasSelected = m_inspector->node() == node;
+    selectNode(node);
+    if (wasSelected && (m_panes->isCalm() || m_panes->collapseLevel() != LabPanes::CollapseLevel::Nothing))
         m_panes->showPage(QStringLiteral("node"));
 }
 
 /// In the calm view a single click opens the panel. The node stays selected when the panel closes.
-void RunPanes::open(const QString& node)
+void RunPanes::onNodePressed(const QString& node)
 {
     if (m_inspector->node() == node)
-        m_panes->openNode(true);
+        m_panes->setNodeOpen(true);
 }
 
-void RunPanes::closeNode()
+void RunPanes::closeNodePanel()
 {
-    m_panes->openNode(false);
-    focusPicture();
+    m_panes->setNodeOpen(false);
+    focusCanvas();
 }
 
-void RunPanes::showPicture() { m_canvas->setCurrentWidget(m_isTable ? static_cast<QWidget*>(m_table) : m_topology); }
+void RunPanes::showTopologyOrTable()
+{
+    m_canvas->setCurrentWidget(m_showsTable ? static_cast<QWidget*>(m_table) : m_topology);
+}
 
-bool RunPanes::hasPicture() const
+bool RunPanes::showsTopologyOrTable() const
 {
     const auto* shown = m_canvas->currentWidget();
     return shown == m_topology || shown == m_table;
@@ -158,15 +164,15 @@ bool RunPanes::hasPicture() const
 
 void RunPanes::toggleTable()
 {
-    if (!hasPicture())
-        return Q_EMIT tableToggled(m_isTable); // resets a checkable button that has already toggled itself
-    m_isTable = !m_isTable;
-    showPicture();
-    focusPicture();
-    m_inspector->showTablesAlone(m_isTable);
-    Q_EMIT tableToggled(m_isTable);
+    if (!showsTopologyOrTable())
+        return Q_EMIT tableToggled(m_showsTable); // resets a checkable button that has already toggled itself
+    m_showsTable = !m_showsTable;
+    showTopologyOrTable();
+    focusCanvas();
+    m_inspector->setTablesOnly(m_showsTable);
+    Q_EMIT tableToggled(m_showsTable);
 }
 
-void RunPanes::focusPicture() { m_canvas->currentWidget()->setFocus(Qt::OtherFocusReason); }
+void RunPanes::focusCanvas() { m_canvas->currentWidget()->setFocus(Qt::OtherFocusReason); }
 
 } // namespace halab::app

@@ -15,8 +15,8 @@ class InspectorPanel;
 class LabAccess;
 class LabPanes;
 class NodeTable;
-class PictureLegend;
-class Rewind;
+class TopologyLegend;
+class RewindController;
 class TopologyView;
 
 /// Creates and connects the panes of a live or recorded run: the topology view or the equivalent node table, the
@@ -26,35 +26,36 @@ class RunPanes : public QObject {
 
 public:
     /// `lab` serves the panes' queries. `page` owns the widgets and must add panes() to its layout.
-    RunPanes(LabAccess& lab, QWidget* left, QWidget* page);
+    RunPanes(LabAccess& lab, QWidget* leftPane, QWidget* page);
 
     /// Removes all actions that could change the nodes.
     void setReadOnly();
     /// Marks the run as finished: even its last moment counts as past, and its nodes are read-only.
-    void setOver();
+    void markRunFinished();
     /// Switches to or from the simplified exercise view, in which clicking a node opens a closable panel.
     void setCalm(bool isCalm);
     /// Discards the run and leaves the panes empty until another run sends data.
     void clear();
     /// Selects `node` in all panes. An empty name selects the entire cluster.
-    void select(const QString& node);
+    void selectNode(const QString& node);
     /// Switches between the topology view and the node table. Has no effect while the canvas shows something else.
     void toggleTable();
-    bool hasPicture() const;
-    void focusPicture();
+    bool showsTopologyOrTable() const;
+    void focusCanvas();
 
     LabPanes* panes() const { return m_panes; }
     /// Holds the topology, the table and any replacement that the page adds.
     QStackedWidget* canvas() const { return m_canvas; }
     /// Lets the page add widgets above and below the canvas.
     QVBoxLayout* canvasColumn() const { return m_canvasColumn; }
-    QStackedWidget* right() const { return m_right; } ///< Holds the inspector and any replacement that the page adds.
+    /// Holds the inspector and any replacement that the page adds.
+    QStackedWidget* rightStack() const { return m_rightStack; }
     TopologyView* topology() const { return m_topology; }
     NodeTable* table() const { return m_table; }
     InspectorPanel* inspector() const { return m_inspector; }
     EventsPanel* events() const { return m_events; }
     HistoryPanel* history() const { return m_history; }
-    Rewind* rewind() const { return m_rewind; }
+    RewindController* rewind() const { return m_rewind; }
 
 Q_SIGNALS:
     void nodeSelected();
@@ -63,12 +64,12 @@ Q_SIGNALS:
 private:
     void makeCanvas(QWidget* page);
     void connectPanes();
-    void showPicture();
-    void choose(const QString& node);
-    void open(const QString& node);
-    void closeNode();
+    void showTopologyOrTable();
+    void onNodeSelected(const QString& node);
+    void onNodePressed(const QString& node);
+    void closeNodePanel();
 
-    QStackedWidget* m_right;
+    QStackedWidget* m_rightStack;
     InspectorPanel* m_inspector;
     EventsPanel* m_events;
     HistoryPanel* m_history;
@@ -76,10 +77,10 @@ private:
     QStackedWidget* m_canvas = nullptr;
     TopologyView* m_topology = nullptr;
     NodeTable* m_table = nullptr;
-    PictureLegend* m_legend = nullptr;
-    Rewind* m_rewind = nullptr;
+    TopologyLegend* m_legend = nullptr;
+    RewindController* m_rewind = nullptr;
     LabPanes* m_panes = nullptr;
-    bool m_isTable = false;
+    bool m_showsTable = false;
 };
 
 } // namespace halab::app

@@ -14,7 +14,7 @@ namespace halab::app {
 
 namespace {
 
-const QString pausesKey = QStringLiteral("labPauses");
+const QString exercisePausesKey = QStringLiteral("labPauses");
 
 } // namespace
 
@@ -22,86 +22,89 @@ TimeButtons::TimeButtons(LabController& controller, QWidget* parent)
     : QWidget(parent)
     , m_controller(controller)
     , m_menu(new QMenu(tr("&Time"), this))
-    , m_next(new QToolButton(this))
-    , m_more(new QToolButton(this))
+    , m_nextEventButton(new QToolButton(this))
+    , m_menuButton(new QToolButton(this))
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(3);
-    m_next->setObjectName(QStringLiteral("nextEvent"));
-    m_next->setAccessibleName(tr("Run to the next event"));
-    m_next->setToolTip(tr("Run to the next event and pause there (Ctrl+.)"));
-    m_more->setObjectName(QStringLiteral("timeMenu"));
-    m_more->setAccessibleName(tr("More time controls"));
-    m_more->setToolTip(tr("Run until something happens, or replay the last packet"));
-    m_more->setProperty("kind", "icon");
-    for (auto* button : {m_next, m_more}) {
+    m_nextEventButton->setObjectName(QStringLiteral("nextEvent"));
+    m_nextEventButton->setAccessibleName(tr("Run to the next event"));
+    m_nextEventButton->setToolTip(tr("Run to the next event and pause there (Ctrl+.)"));
+    m_menuButton->setObjectName(QStringLiteral("timeMenu"));
+    m_menuButton->setAccessibleName(tr("More time controls"));
+    m_menuButton->setToolTip(tr("Run until something happens, or replay the last packet"));
+    m_menuButton->setProperty("kind", "icon");
+    for (auto* button : {m_nextEventButton, m_menuButton}) {
         button->setFocusPolicy(Qt::StrongFocus);
         row->addWidget(button);
     }
-    connect(m_next, &QToolButton::clicked, &controller, [this] { m_controller.runUntil(lab::RunUntil::NextEvent); });
-    connect(m_next, &QToolButton::clicked, this, &TimeButtons::nextWanted);
-    connect(m_more, &QToolButton::clicked, this,
-        [this] { m_menu->popup(m_more->mapToGlobal(QPoint(0, m_more->height() + 2))); });
+    connect(m_nextEventButton, &QToolButton::clicked, &controller,
+        [this] { m_controller.runUntil(lab::RunUntil::NextEvent); });
+    connect(m_nextEventButton, &QToolButton::clicked, this, &TimeButtons::nextEventRequested);
+    connect(m_menuButton, &QToolButton::clicked, this,
+        [this] { m_menu->popup(m_menuButton->mapToGlobal(QPoint(0, m_menuButton->height() + 2))); });
     makeMenu();
-    connect(&controller, &LabController::messagesMoved, m_again,
-        [this] { m_again->setEnabled(m_controller.isOpen() && m_controller.hasMessage()); });
-    connect(m_menu, &QMenu::aboutToShow, this, &TimeButtons::enableWhatMakesSense);
-    connect(&controller, &LabController::pauseChanged, this, &TimeButtons::enableWhatMakesSense);
+    connect(&controller, &LabController::messagesMoved, m_replayMessageAction,
+        [this] { m_replayMessageAction->setEnabled(m_controller.isOpen() && m_controller.hasMessageToReplay()); });
+    connect(m_menu, &QMenu::aboutToShow, this, &TimeButtons::updateEnabledState);
+    connect(&controller, &LabController::pauseChanged, this, &TimeButtons::updateEnabledState);
     connect(&Theme::instance(), &Theme::changed, this, &TimeButtons::applyTheme);
     applyTheme();
-    enableWhatMakesSense();
+    updateEnabledState();
 }
 
-bool TimeButtons::hasLabPauses() { return QSettings().value(pausesKey, true).toBool(); }
+bool TimeButtons::areExercisePausesEnabled() { return QSettings().value(exercisePausesKey, true).toBool(); }
 
 void TimeButtons::makeMenu()
 {
     m_menu->setObjectName(QStringLiteral("timeActions"));
-    const auto until = [this](const char* name, const QString& text, const QKeySequence& keys, lab::RunUntil what) {
-        auto* action = m_menu->addAction(text, &m_controller, [this, what] { m_controller.runUntil(what); });
+    const auto addRunUntilAction = [this](const char* name, const QString& text, const QKeySequence& shortcut,
+                                       lab::RunUntil condition) {
+        auto* action = m_menu->addAction(text, &m_controller, [this, condition] { m_controller.runUntil(condition); });
         action->setObjectName(QString::fromLatin1(name));
-        action->setShortcut(keysHere(keys));
+        action->setShortcut(platformKeys(shortcut));
     };
-    until("untilEvent", tr("Run to the &next event"), Qt::CTRL | Qt::Key_Period, lab::RunUntil::NextEvent);
+    addRunUntilAction("untilEvent", tr("Run to the &next event"), Qt::CTRL | Qt::Key_Period, lab::RunUntil::NextEvent);
     m_menu->addSeparator();
-    until("untilNotification", tr("Run until a notification is &sent"), Qt::CTRL | Qt::SHIFT | Qt::Key_N,
+    addRunUntilAction("untilNotification", tr("Run until a notification is &sent"), Qt::CTRL | Qt::SHIFT | Qt::Key_N,
         lab::RunUntil::Notification);
-    until("untilDecision", tr("Run until an Alertmanager &decides"), Qt::CTRL | Qt::SHIFT | Qt::Key_D,
+    addRunUntilAction("untilDecision", tr("Run until an Alertmanager &decides"), Qt::CTRL | Qt::SHIFT | Qt::Key_D,
         lab::RunUntil::Decision);
-    until(
+    addRunUntilAction(
         "untilCheck", tr("Run until a &check passes or fails"), Qt::CTRL | Qt::SHIFT | Qt::Key_K, lab::RunUntil::Check);
     m_menu->addSeparator();
-    m_again = m_menu->addAction(tr("Replay the l&ast packet"), &m_controller, &LabController::showAgain);
-    m_again->setObjectName(QStringLiteral("showAgain"));
-    m_again->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_A);
+    m_replayMessageAction =
+        m_menu->addAction(tr("Replay the l&ast packet"), &m_controller, &LabController::replayLastMessage);
+    m_replayMessageAction->setObjectName(QStringLiteral("showAgain"));
+    m_replayMessageAction->setShortcut(Qt::CTRL | Qt::SHIFT | Qt::Key_A);
     m_menu->addSeparator();
     auto* pauses = m_menu->addAction(tr("&Pause where the exercise explains something"));
     pauses->setObjectName(QStringLiteral("labPauses"));
     pauses->setCheckable(true);
-    pauses->setChecked(hasLabPauses());
+    pauses->setChecked(areExercisePausesEnabled());
     connect(pauses, &QAction::toggled, this, [this](bool on) {
-        QSettings().setValue(pausesKey, on);
+        QSettings().setValue(exercisePausesKey, on);
         m_controller.setLabPauses(on);
     });
-    m_controller.setLabPauses(hasLabPauses());
+    m_controller.setLabPauses(areExercisePausesEnabled());
 }
 
-void TimeButtons::enableWhatMakesSense()
+void TimeButtons::updateEnabledState()
 {
     const bool isOpen = m_controller.isOpen();
-    for (auto* button : {m_next, m_more})
+    for (auto* button : {m_nextEventButton, m_menuButton})
         button->setEnabled(isOpen);
     for (auto* action : m_menu->actions())
         action->setEnabled(isOpen || action->isCheckable());
-    m_again->setEnabled(isOpen && m_controller.hasMessage());
+    m_replayMessageAction->setEnabled(isOpen && m_controller.hasMessageToReplay());
 }
 
 void TimeButtons::applyTheme()
 {
     const auto& colors = Theme::instance().colors();
-    m_next->setIcon(symbolIcon(Symbol::Next, colors.text));
-    m_more->setIcon(symbolIcon(Symbol::Down, colors.text));
+    m_nextEventButton->setIcon(symbolIcon(Symbol::Next, colors.text));
+    m_menuButton->setIcon(symbolIcon(Symbol::Down, colors.text));
 }
 
 } // namespace halab::app

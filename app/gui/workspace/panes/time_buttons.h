@@ -25,21 +25,21 @@ public:
     QMenu* menu() const { return m_menu; }
 
     /// Returns the saved setting that determines whether exercises may pause the lab.
-    static bool hasLabPauses();
+    static bool areExercisePausesEnabled();
 
 Q_SIGNALS:
-    void nextWanted();
+    void nextEventRequested();
 
 private:
     void makeMenu();
-    void enableWhatMakesSense();
+    void updateEnabledState();
     void applyTheme();
 
     LabController& m_controller;
     QMenu* m_menu;
-    QToolButton* m_next;
-    QToolButton* m_more;
-    QAction* m_again = nullptr;
+    QToolButton* m_nextEventButton;
+    QToolButton* m_menuButton;
+    QAction* m_replayMessageAction = nullptr;
 };
 
 } // namespace halab::app

@@ -16,7 +16,7 @@ public:
     GuideHistory() = default;
     /// Returns an error if the recorded lab cannot be loaded. A free-play cluster has no guide and yields an empty
     /// history.
-    static Result<GuideHistory> of(const lab::Recording& recording);
+    static Result<GuideHistory> fromRecording(const lab::Recording& recording);
 
     /// Returns the guide as of `moment`, or nullptr if there is none.
     std::shared_ptr<const lab::GuideView> at(Time moment) const;

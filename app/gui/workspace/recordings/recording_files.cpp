@@ -28,18 +28,18 @@ struct RecordingFiles {
 };
 
 /// Returns a default path: "Lose one Prometheus" → "~/Documents/lose-one-prometheus.halab".
-QString proposed(const QString& title, const QString& ending)
+QString suggestedPath(const QString& title, const QString& extension)
 {
     QString name;
-    for (const auto letter : title.toLower())
-        name += letter.isLetterOrNumber() ? letter : u'-';
+    for (const auto character : title.toLower())
+        name += character.isLetterOrNumber() ? character : u'-';
     while (name.contains(QStringLiteral("--")))
         name.replace(QStringLiteral("--"), QStringLiteral("-"));
     const auto folder = QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation);
-    return folder + u'/' + (name.isEmpty() ? QStringLiteral("run") : name.left(80)) + ending;
+    return folder + u'/' + (name.isEmpty() ? QStringLiteral("run") : name.left(80)) + extension;
 }
 
-Status write(const QString& path, const QByteArray& bytes)
+Status writeBytesToFile(const QString& path, const QByteArray& bytes)
 {
     return writeReportFile(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())});
 }
@@ -51,39 +51,39 @@ bool isRecordingFile(const QString& path)
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
         return false;
-    return lab::looksLikeRecording(file.read(qint64(lab::beginBytes)).toStdString());
+    return lab::looksLikeRecording(file.read(qint64(lab::recordingPrefixBytes)).toStdString());
 }
 
-void saveRecording(const QByteArray& file, const QString& title, QWidget* window)
+void saveRecording(const QByteArray& recordingBytes, const QString& title, QWidget* window)
 {
-    const auto save = [file, window](const QString& path) {
-        if (const auto written = write(path, file); !written)
-            return tell(
-                window, RecordingFiles::tr("Could not save the file: %1").arg(shownText(written.error().toString())));
-        handOver(path);
-        tell(window,
+    const auto save = [recordingBytes, window](const QString& path) {
+        if (const auto written = writeBytesToFile(path, recordingBytes); !written)
+            return showMessageBox(window,
+                RecordingFiles::tr("Could not save the file: %1").arg(sanitizeText(written.error().toString())));
+        deliverSavedFile(path);
+        showMessageBox(window,
             RecordingFiles::tr(
                 "The recording is saved. To watch it on any machine, choose File, Open a recording, or run halab %1.")
-                .arg(shownLine(QFileInfo(path).fileName())));
+                .arg(sanitizeLine(QFileInfo(path).fileName())));
     };
     chooseNewFile(window,
         {.title = RecordingFiles::tr("Save the recording"),
-            .kinds = RecordingFiles::tr("Recordings (*.halab)"),
-            .place = proposed(title, QString::fromLatin1(recordingEnding))},
+            .filters = RecordingFiles::tr("Recordings (*.halab)"),
+            .initialPath = suggestedPath(title, QString::fromLatin1(recordingExtension))},
         save);
 }
 
-void saveReport(const QByteArray& file, const QString& title, QWidget* window)
+void saveReport(const QByteArray& recordingBytes, const QString& title, QWidget* window)
 {
     const auto pdf = RecordingFiles::tr("PDF (*.pdf)"), web = RecordingFiles::tr("Web page, one file (*.html)");
     chooseNewFile(window,
         {.title = RecordingFiles::tr("Save the report"),
-            .kinds = pdf + QStringLiteral(";;") + web,
-            .place = proposed(title, QStringLiteral(".pdf"))},
-        [file, window](const QString& path) {
-            const auto ending = QFileInfo(path).suffix();
-            const bool isKnown = ending == u"pdf" || ending == u"html";
-            saveReportTo(isKnown ? path : path + QStringLiteral(".pdf"), file, window);
+            .filters = pdf + QStringLiteral(";;") + web,
+            .initialPath = suggestedPath(title, QStringLiteral(".pdf"))},
+        [recordingBytes, window](const QString& path) {
+            const auto extension = QFileInfo(path).suffix();
+            const bool isKnown = extension == u"pdf" || extension == u"html";
+            saveReportTo(isKnown ? path : path + QStringLiteral(".pdf"), recordingBytes, window);
         });
 }
 
@@ -91,45 +91,46 @@ namespace {
 
 /// Renders the report of the recording in `source`. The shared pointer keeps that temporary file alive until rendering
 /// ends.
-void drawReport(const QString& path, const std::shared_ptr<QTemporaryFile>& source, QWidget* window)
+void renderReportFile(const QString& path, const std::shared_ptr<QTemporaryFile>& source, QWidget* window)
 {
-    const auto end = [source, path, window](bool isDone, const QString& complaint) {
-        if (isDone) {
-            handOver(path);
-            return tell(window,
-                can(Ability::Folders)
-                    ? RecordingFiles::tr("The report is saved in %1.").arg(shownLine(path))
-                    : RecordingFiles::tr("%1 is in your downloads.").arg(shownLine(QFileInfo(path).fileName())));
+    const auto onFinished = [source, path, window](bool succeeded, const QString& error) {
+        if (succeeded) {
+            deliverSavedFile(path);
+            return showMessageBox(window,
+                hasCapability(Capability::Folders)
+                    ? RecordingFiles::tr("The report is saved in %1.").arg(sanitizeLine(path))
+                    : RecordingFiles::tr("%1 is in your downloads.").arg(sanitizeLine(QFileInfo(path).fileName())));
         }
-        const auto why = complaint.isEmpty() ? RecordingFiles::tr("the program that creates it stopped unexpectedly")
-                                             : shownText(complaint);
-        tell(window, RecordingFiles::tr("Could not create the report: %1").arg(why));
+        const auto reason = error.isEmpty() ? RecordingFiles::tr("the program that creates it stopped unexpectedly")
+                                            : sanitizeText(error);
+        showMessageBox(window, RecordingFiles::tr("Could not create the report: %1").arg(reason));
     };
-    if (!can(Ability::Programs)) {
-        const auto drawn = writeReportHere(source->fileName().toStdString(), path.toStdString());
-        return end(drawn.has_value(), drawn ? QString() : QString::fromStdString(drawn.error().toString()));
+    if (!hasCapability(Capability::Programs)) {
+        const auto status = writeReportInProcess(source->fileName().toStdString(), path.toStdString());
+        return onFinished(status.has_value(), status ? QString() : QString::fromStdString(status.error().toString()));
     }
     // Use another process: the report's diagrams have their own theme and size, which would briefly affect this window.
-    runAnotherWindow(
-        {QStringLiteral("report"), QStringLiteral("--language=") + QString::fromStdString(Words::language()),
+    runHeadlessInstance(
+        {QStringLiteral("report"), QStringLiteral("--language=") + QString::fromStdString(I18n::language()),
             QStringLiteral("--output=") + path, source->fileName()},
-        window, end);
+        window, onFinished);
 }
 
 } // namespace
 
-void saveReportTo(const QString& path, const QByteArray& file, QWidget* window)
+void saveReportTo(const QString& path, const QByteArray& recordingBytes, QWidget* window)
 {
     const auto source = std::make_shared<QTemporaryFile>();
-    if (!source->open() || source->write(file) != file.size() || !source->flush())
-        return tell(window, RecordingFiles::tr("Could not save the file: %1").arg(source->errorString()));
-    const auto boxes = path.endsWith(u".pdf") ? boxesInReport(source->fileName().toStdString()) : QString();
-    if (boxes.isEmpty())
-        return drawReport(path, source, window);
-    ask(window, RecordingFiles::tr("These characters would be boxes or gaps in the PDF"),
+    if (!source->open() || source->write(recordingBytes) != recordingBytes.size() || !source->flush())
+        return showMessageBox(window, RecordingFiles::tr("Could not save the file: %1").arg(source->errorString()));
+    const auto unprintable =
+        path.endsWith(u".pdf") ? unprintableInRecording(source->fileName().toStdString()) : QString();
+    if (unprintable.isEmpty())
+        return renderReportFile(path, source, window);
+    askConfirmation(window, RecordingFiles::tr("These characters would be boxes or gaps in the PDF"),
         RecordingFiles::tr("%1\n\nHA Lab has no font that can print them. A report as a web page keeps them.")
-            .arg(boxes),
-        RecordingFiles::tr("Save anyway"), [=] { drawReport(path, source, window); });
+            .arg(unprintable),
+        RecordingFiles::tr("Save anyway"), [=] { renderReportFile(path, source, window); });
 }
 
 } // namespace halab::app

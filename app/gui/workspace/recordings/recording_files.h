@@ -9,17 +9,17 @@ class QWidget;
 
 namespace halab::app {
 
-inline constexpr char recordingEnding[] = ".halab";
+inline constexpr char recordingExtension[] = ".halab";
 
 /// Returns true if the file's first bytes identify it as a recording, regardless of its name.
 bool isRecordingFile(const QString& path);
 
 /// Asks for a path and writes `recordingBytes` there atomically. The lab's `title` determines the suggested file name.
-void saveRecording(const QByteArray& file, const QString& title, QWidget* window);
+void saveRecording(const QByteArray& recordingBytes, const QString& title, QWidget* window);
 /// Asks for a path and saves the recording's report as PDF or HTML. A separate process renders it if possible, and the
 /// user is notified when it is done.
-void saveReport(const QByteArray& file, const QString& title, QWidget* window);
+void saveReport(const QByteArray& recordingBytes, const QString& title, QWidget* window);
 /// Like saveReport(), for a known path. Asks for confirmation if a PDF could not display some characters.
-void saveReportTo(const QString& path, const QByteArray& file, QWidget* window);
+void saveReportTo(const QString& path, const QByteArray& recordingBytes, QWidget* window);
 
 } // namespace halab::app

@@ -34,7 +34,7 @@ namespace halab::app {
 
 namespace {
 
-lab::SnapshotPtr pictureAtEnd(lab::Snapshot last, Time end, const std::shared_ptr<const lab::GuideView>& guide)
+lab::SnapshotPtr makeFinalSnapshot(lab::Snapshot last, Time end, const std::shared_ptr<const lab::GuideView>& guide)
 {
     last.now = std::max(last.now, end);
     if (guide)
@@ -42,16 +42,16 @@ lab::SnapshotPtr pictureAtEnd(lab::Snapshot last, Time end, const std::shared_pt
     return std::make_shared<const lab::Snapshot>(std::move(last));
 }
 
-std::vector<Time> beginsOf(const lab::Recording& recording, const lab::GuideView& guide)
+std::vector<Time> stepStartTimes(const lab::Recording& recording, const lab::GuideView& guide)
 {
     std::vector<Time> out(guide.steps.size(), zeroTime);
     for (const auto& entry : recording.entries) {
-        const auto* heard = std::get_if<lab::HeardEvent>(&entry);
-        if (!heard || heard->event.kind != kind::stepStarted)
+        const auto* recorded = std::get_if<lab::RecordedEvent>(&entry);
+        if (!recorded || recorded->event.kind != kind::stepStarted)
             continue;
-        const auto step = std::ranges::find(guide.steps, heard->event.fieldText("step"), &lab::StepView::id);
+        const auto step = std::ranges::find(guide.steps, recorded->event.fieldText("step"), &lab::StepView::id);
         if (step != guide.steps.end())
-            out[std::size_t(step - guide.steps.begin())] = heard->event.at;
+            out[std::size_t(step - guide.steps.begin())] = recorded->event.at;
     }
     return out;
 }
@@ -60,128 +60,130 @@ std::vector<Time> beginsOf(const lab::Recording& recording, const lab::GuideView
 
 RecordingPage::RecordingPage(QWidget* parent)
     : QWidget(parent)
-    , m_head(new RunHead(this))
+    , m_header(new RunHeaderBar(this))
 {
     setObjectName(QStringLiteral("recordingPage"));
-    fillHead();
+    buildHeader();
     m_summary = new RunSummary(this);
-    m_panes = new RunPanes(m_nobody, m_summary, this);
-    m_panes->setOver();
+    m_panes = new RunPanes(m_nullLabAccess, m_summary, this);
+    m_panes->markRunFinished();
     m_panes->panes()->setGuideTitle(tr("Steps"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(m_head);
+    column->addWidget(m_header);
     column->addWidget(m_panes->panes(), 1);
     auto* rewind = m_panes->rewind();
-    connect(rewind, &Rewind::moved, this, &RecordingPage::showMoment);
-    connect(rewind->timeLine(), &TimeLine::goOnWanted, this,
-        [this, rewind] { Q_EMIT goOnWanted(rewind->playhead().moment()); });
-    connect(m_summary, &RunSummary::momentWanted, this, [rewind](Time at) { rewind->playhead().goTo(at); });
-    connect(m_summary, &RunSummary::eventWanted, rewind, &Rewind::goToEvent);
+    connect(rewind, &RewindController::moved, this, &RecordingPage::showMoment);
+    connect(rewind->timeLine(), &TimeLine::branchRequested, this,
+        [this, rewind] { Q_EMIT branchRequested(rewind->playhead().moment()); });
+    connect(m_summary, &RunSummary::momentRequested, this, [rewind](Time at) { rewind->playhead().goTo(at); });
+    connect(m_summary, &RunSummary::eventRequested, rewind, &RewindController::goToEvent);
     connect(new QShortcut(Qt::Key_Escape, this, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
-        &QShortcut::activated, this, &RecordingPage::backWanted);
+        &QShortcut::activated, this, &RecordingPage::backRequested);
     connect(&Theme::instance(), &Theme::changed, this, &RecordingPage::applyTheme);
     applyTheme();
 }
 
 RecordingPage::~RecordingPage() = default;
 
-void RecordingPage::fillHead()
+void RecordingPage::buildHeader()
 {
-    auto* back = m_head->addButton("recordingBack", Symbol::Back, tr("Back"), QStringLiteral("Esc"));
-    m_badge = new QLabel(tr("RECORDING"), m_head);
+    auto* back = m_header->addButton("recordingBack", Symbol::Back, tr("Back"), QStringLiteral("Esc"));
+    m_badge = new QLabel(tr("RECORDING"), m_header);
     m_badge->setToolTip(tr("A recorded run. You can look at any moment, but you cannot change the nodes."));
-    m_head->clock()->setObjectName(QStringLiteral("recordingClock"));
-    m_head->clock()->setAccessibleName(tr("Moment on the screen"));
-    m_compare = new QPushButton(tr("Compare…"), m_head);
-    m_compare->setObjectName(QStringLiteral("compareRecording"));
-    m_compare->setToolTip(tr("Compare with another run of the same lab"));
-    auto* report = new QPushButton(tr("Report…"), m_head);
+    m_header->clock()->setObjectName(QStringLiteral("recordingClock"));
+    m_header->clock()->setAccessibleName(tr("Moment on the screen"));
+    m_compareButton = new QPushButton(tr("Compare…"), m_header);
+    m_compareButton->setObjectName(QStringLiteral("compareRecording"));
+    m_compareButton->setToolTip(tr("Compare with another run of the same lab"));
+    auto* report = new QPushButton(tr("Report…"), m_header);
     report->setObjectName(QStringLiteral("reportRecording"));
     report->setToolTip(tr("Save a report of this run as PDF or HTML"));
     report->setProperty("kind", "primary");
-    auto* table = m_head->addButton("recordingTable", Symbol::Table, tr("Picture or table"), QStringLiteral("Ctrl+L"));
-    auto* theme = m_head->addButton("recordingTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
-    auto* row = m_head->row();
+    auto* table =
+        m_header->addButton("recordingTable", Symbol::Table, tr("Picture or table"), QStringLiteral("Ctrl+L"));
+    auto* theme = m_header->addButton("recordingTheme", Symbol::Theme, tr("Light or dark"), QStringLiteral("Ctrl+T"));
+    auto* row = m_header->row();
     row->addWidget(back);
     row->addSpacing(4);
-    row->addWidget(m_head->title(), 1);
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_head->clock(), m_badge, m_compare, report, table, theme})
+    row->addWidget(m_header->title(), 1);
+    for (QWidget* widget :
+        std::initializer_list<QWidget*>{m_header->clock(), m_badge, m_compareButton, report, table, theme})
         row->addWidget(widget);
-    connect(back, &QToolButton::clicked, this, &RecordingPage::backWanted);
-    connect(theme, &QToolButton::clicked, this, &RecordingPage::themeWanted);
+    connect(back, &QToolButton::clicked, this, &RecordingPage::backRequested);
+    connect(theme, &QToolButton::clicked, this, &RecordingPage::themeToggleRequested);
     connect(table, &QToolButton::clicked, this, [this] { m_panes->toggleTable(); });
-    connect(report, &QPushButton::clicked, this, &RecordingPage::reportWanted);
-    connect(m_compare, &QPushButton::clicked, this, &RecordingPage::chooseOther);
+    connect(report, &QPushButton::clicked, this, &RecordingPage::reportRequested);
+    connect(m_compareButton, &QPushButton::clicked, this, &RecordingPage::chooseRecordingToCompare);
 }
 
 Status RecordingPage::open(const QString& path)
 {
     QGuiApplication::setOverrideCursor(Qt::WaitCursor);
     auto recording = openRecording(path.toStdString());
-    auto guides = recording ? GuideHistory::of(*recording) : Result<GuideHistory>(GuideHistory());
+    auto guides = recording ? GuideHistory::fromRecording(*recording) : Result<GuideHistory>(GuideHistory());
     QGuiApplication::restoreOverrideCursor();
     HALAB_TRY(recording);
     if (!guides)
         return fail(guides.error().kind, "its lab cannot be read: " + guides.error().toString());
     m_recording = std::make_unique<lab::Recording>(std::move(*recording));
-    m_guides = std::move(*guides);
+    m_guideHistory = std::move(*guides);
     m_path = path;
-    m_comparison.clear();
-    fill();
+    m_comparisonHtml.clear();
+    populatePanes();
     return {};
 }
 
-void RecordingPage::fill()
+void RecordingPage::populatePanes()
 {
     const auto& lab = m_recording->lab;
     auto& rewind = *m_panes->rewind();
-    m_head->title()->setText(shownLine(m_guides.last() ? m_guides.last()->title : lab.title));
+    m_header->title()->setText(sanitizeLine(m_guideHistory.last() ? m_guideHistory.last()->title : lab.title));
     m_panes->clear();
     m_panes->events()->setStart(lab.startedAt);
-    lab::RecordedPicture picture(lab);
-    std::vector<Event> heard;
-    const auto hear = [&] {
-        if (heard.empty())
+    lab::RecordedSnapshotBuilder state(lab);
+    std::vector<Event> pendingEvents;
+    const auto flushEvents = [&] {
+        if (pendingEvents.empty())
             return;
-        const auto batch = std::make_shared<const std::vector<Event>>(std::exchange(heard, {}));
-        rewind.note(batch);
-        rewind.add(batch);
+        const auto batch = std::make_shared<const std::vector<Event>>(std::exchange(pendingEvents, {}));
+        rewind.recordEvents(batch);
+        rewind.addEvents(batch);
     };
     bool isFirst = true;
     for (const auto& entry : m_recording->entries) {
-        if (const auto* one = std::get_if<lab::HeardEvent>(&entry); one && !one->isSecret)
-            heard.push_back(one->event);
+        if (const auto* recorded = std::get_if<lab::RecordedEvent>(&entry); recorded && !recorded->isSecret)
+            pendingEvents.push_back(recorded->event);
         const auto* change = std::get_if<lab::ViewChange>(&entry);
         if (!change)
             continue;
-        picture.take(*change);
-        const auto snapshot = std::make_shared<const lab::Snapshot>(picture.now());
+        state.apply(*change);
+        const auto snapshot = std::make_shared<const lab::Snapshot>(state.snapshot());
         if (isFirst) { // the first snapshot sets the start time, so it must precede the events
-            rewind.record(snapshot);
-            rewind.show(snapshot);
+            rewind.recordSnapshot(snapshot);
+            rewind.showSnapshot(snapshot);
         }
-        hear();
+        flushEvents();
         if (!std::exchange(isFirst, false))
-            rewind.record(snapshot);
+            rewind.recordSnapshot(snapshot);
     }
-    hear();
-    const auto end = pictureAtEnd(picture.now(), m_recording->result.at, m_guides.last());
-    rewind.record(end);
-    rewind.show(end);
-    const auto guide = m_guides.last();
-    m_summary->begin(guide, lab.startedAt, guide ? beginsOf(*m_recording, *guide) : std::vector<Time>(),
-        shownLine(aboutRun(lab, m_recording->length())));
+    flushEvents();
+    const auto end = makeFinalSnapshot(state.snapshot(), m_recording->result.at, m_guideHistory.last());
+    rewind.recordSnapshot(end);
+    rewind.showSnapshot(end);
+    const auto guide = m_guideHistory.last();
+    m_summary->setRun(guide, lab.startedAt, guide ? stepStartTimes(*m_recording, *guide) : std::vector<Time>(),
+        sanitizeLine(describeRecordedRun(lab, m_recording->length())));
     rewind.playhead().goTo(m_recording->result.at);
-    rewind.timeLine()->offerGoOn(lab::journalOf(*m_recording).has_value());
+    rewind.timeLine()->setOffersBranchAfterEnd(lab::journalOf(*m_recording).has_value());
     showMoment();
 }
 
-void RecordingPage::showFinding(const lab::drill::Finding& finding, const QString& heading)
+void RecordingPage::showFinding(const lab::drill::DrillFinding& finding, const QString& heading)
 {
     m_summary->addStory(finding, m_recording->lab.startedAt, heading);
-    m_panes->rewind()->playhead().goTo(m_recording->lab.startedAt + finding.storyBegins);
+    m_panes->rewind()->playhead().goTo(m_recording->lab.startedAt + finding.storyStart);
 }
 
 void RecordingPage::showMoment()
@@ -189,16 +191,16 @@ void RecordingPage::showMoment()
     const auto& playhead = m_panes->rewind()->playhead();
     if (!m_recording || isZero(playhead.moment()))
         return;
-    m_head->showClock(playhead);
-    m_summary->show(m_guides.at(playhead.moment()));
+    m_header->showClock(playhead);
+    m_summary->showProgress(m_guideHistory.at(playhead.moment()));
 }
 
-void RecordingPage::chooseOther()
+void RecordingPage::chooseRecordingToCompare()
 {
     chooseFile(this,
         {.title = tr("Choose another run of the same lab"),
-            .kinds = tr("Recordings (*.halab);;All files (*)"),
-            .place = QFileInfo(m_path).absolutePath()},
+            .filters = tr("Recordings (*.halab);;All files (*)"),
+            .initialPath = QFileInfo(m_path).absolutePath()},
         [this](const QString& path) { compareWith(path); });
 }
 
@@ -206,33 +208,34 @@ void RecordingPage::compareWith(const QString& path)
 {
     const auto other = openRecording(path.toStdString());
     if (!other)
-        return tell(this, shownText(other.error().toString()));
-    const auto text = comparisonOf(*m_recording, *other, QFileInfo(m_path).fileName(), QFileInfo(path).fileName());
+        return showMessageBox(this, sanitizeText(other.error().toString()));
+    const auto text =
+        formatRecordingComparison(*m_recording, *other, QFileInfo(m_path).fileName(), QFileInfo(path).fileName());
     if (!text)
-        return tell(this, shownText(text.error().toString()));
-    m_comparison = *text;
-    showOwnPage(this, tr("Two runs of “%1”").arg(shownLine(m_recording->lab.title)), m_comparison);
+        return showMessageBox(this, sanitizeText(text.error().toString()));
+    m_comparisonHtml = *text;
+    showTrustedHtmlDialog(this, tr("Two runs of “%1”").arg(sanitizeLine(m_recording->lab.title)), m_comparisonHtml);
 }
 
 void RecordingPage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    fitHead();
+    adaptHeaderToWidth();
 }
 
 /// Hides the badge and the Compare button in a narrow window, to leave space for the title.
-void RecordingPage::fitHead()
+void RecordingPage::adaptHeaderToWidth()
 {
-    constexpr double wideFrom = 60; // in font heights
-    const bool isWide = width() / double(Theme::letter()) >= wideFrom;
+    constexpr double fullHeaderWidthMin = 60; // in font heights
+    const bool isWide = width() / double(Theme::letter()) >= fullHeaderWidthMin;
     m_badge->setVisible(isWide);
-    m_compare->setVisible(isWide);
+    m_compareButton->setVisible(isWide);
 }
 
 void RecordingPage::applyTheme()
 {
-    RunHead::dressAsPast(*m_badge);
-    fitHead();
+    RunHeaderBar::applyPastBadgeStyle(*m_badge);
+    adaptHeaderToWidth();
 }
 
 } // namespace halab::app

@@ -16,7 +16,7 @@ class QPushButton;
 
 namespace halab::app {
 
-class RunHead;
+class RunHeaderBar;
 class RunPanes;
 class RunSummary;
 
@@ -31,42 +31,42 @@ public:
     Status open(const QString& path);
     /// Lists the story of a drill finding that the open recording demonstrates, and moves the playhead to its start. A
     /// non-empty `heading` replaces the default title.
-    void showFinding(const lab::drill::Finding& finding, const QString& heading = {});
+    void showFinding(const lab::drill::DrillFinding& finding, const QString& heading = {});
     /// Shows this run's points and times beside those of another recording of the same lab.
     void compareWith(const QString& path);
-    void chooseOther();
+    void chooseRecordingToCompare();
     /// Returns the HTML of the last comparison, or an empty string.
-    QString comparisonText() const { return m_comparison; }
+    QString comparisonText() const { return m_comparisonHtml; }
     RunPanes* panes() const { return m_panes; }
 
     const QString& path() const { return m_path; }
     const lab::Recording* recording() const { return m_recording.get(); }
 
 Q_SIGNALS:
-    void backWanted();
-    void themeWanted();
-    void reportWanted();
-    void goOnWanted(halab::Time moment); ///< Asks to continue the recorded run live from `moment`.
+    void backRequested();
+    void themeToggleRequested();
+    void reportRequested();
+    void branchRequested(halab::Time moment); ///< Asks to continue the recorded run live from `moment`.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void fillHead();
-    void fill();
+    void buildHeader();
+    void populatePanes();
     void showMoment();
-    void fitHead();
+    void adaptHeaderToWidth();
     void applyTheme();
 
     std::unique_ptr<lab::Recording> m_recording;
-    GuideHistory m_guides;
-    QString m_path, m_comparison;
-    LabAccess m_nobody; ///< A placeholder, because no lab is running behind these panes.
-    RunHead* m_head;
+    GuideHistory m_guideHistory;
+    QString m_path, m_comparisonHtml;
+    LabAccess m_nullLabAccess; ///< A placeholder, because no lab is running behind these panes.
+    RunHeaderBar* m_header;
     RunSummary* m_summary = nullptr;
     RunPanes* m_panes = nullptr;
     QLabel* m_badge = nullptr;
-    QPushButton* m_compare = nullptr;
+    QPushButton* m_compareButton = nullptr;
 };
 
 } // namespace halab::app

@@ -17,31 +17,31 @@ namespace halab::app {
 
 RunSummary::RunSummary(QWidget* parent)
     : QFrame(parent)
-    , m_bar(new ScoreBar(this))
+    , m_scoreBar(new ScoreBar(this))
 {
     setObjectName(QStringLiteral("guidePanel"));
     setAccessibleName(tr("The steps of this run"));
     auto* outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->setSpacing(0);
-    auto* head = new QWidget(this);
-    auto* texts = new QVBoxLayout(head);
+    auto* header = new QWidget(this);
+    auto* texts = new QVBoxLayout(header);
     texts->setContentsMargins(16, 14, 16, 10);
     texts->setSpacing(5);
-    const auto label = [head] {
-        auto* out = new WrapLabel(head);
+    const auto makeLabel = [header] {
+        auto* out = new WrapLabel(header);
         out->setTextFormat(Qt::PlainText);
         return out;
     };
-    m_title = label();
+    m_title = makeLabel();
     m_title->setFont(Theme::font(1.1, QFont::DemiBold));
-    m_about = label();
-    m_about->setProperty("role", "muted");
-    m_score = label();
+    m_description = makeLabel();
+    m_description->setProperty("role", "muted");
+    m_score = makeLabel();
     m_score->setObjectName(QStringLiteral("recordedScore"));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_about, m_score, m_bar})
+    for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_description, m_score, m_scoreBar})
         texts->addWidget(part);
-    outer->addWidget(head);
+    outer->addWidget(header);
     auto* area = new QScrollArea(this);
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
@@ -56,8 +56,8 @@ RunSummary::RunSummary(QWidget* parent)
     outer->addWidget(area, 1);
 }
 
-void RunSummary::begin(const std::shared_ptr<const lab::GuideView>& guide, Time start, const std::vector<Time>& begins,
-    const QString& about)
+void RunSummary::setRun(const std::shared_ptr<const lab::GuideView>& guide, Time start,
+    const std::vector<Time>& stepStarts, const QString& description)
 {
     while (m_column->count() > 1) {
         auto* item = m_column->takeAt(0);
@@ -65,10 +65,10 @@ void RunSummary::begin(const std::shared_ptr<const lab::GuideView>& guide, Time 
         delete item;
     }
     m_steps.clear();
-    m_about->setText(about);
+    m_description->setText(description);
     m_title->setText(guide ? tr("What happened") : tr("Your own cluster"));
     m_score->setVisible(guide != nullptr);
-    m_bar->setVisible(guide != nullptr);
+    m_scoreBar->setVisible(guide != nullptr);
     for (std::size_t i = 0; guide && i < guide->steps.size(); ++i) {
         auto* box = new QWidget(m_list);
         auto* column = new QVBoxLayout(box);
@@ -79,50 +79,50 @@ void RunSummary::begin(const std::shared_ptr<const lab::GuideView>& guide, Time 
         auto* title = new WrapLabel(box);
         title->setTextFormat(Qt::PlainText);
         title->setFont(Theme::font(1, QFont::DemiBold));
-        title->setText(QStringLiteral("%1  %2").arg(i + 1).arg(shownLine(guide->steps[i].title)));
-        const auto begun = i < begins.size() ? begins[i] : zeroTime;
+        title->setText(QStringLiteral("%1  %2").arg(i + 1).arg(sanitizeLine(guide->steps[i].title)));
+        const auto startedAt = i < stepStarts.size() ? stepStarts[i] : zeroTime;
         auto* time = new QToolButton(box);
         time->setObjectName(QStringLiteral("recordedStep:%1").arg(i + 1));
         time->setProperty("kind", "link");
         time->setFocusPolicy(Qt::StrongFocus);
-        time->setVisible(!isZero(begun));
-        if (!isZero(begun)) {
-            time->setText(labTime(begun, start));
+        time->setVisible(!isZero(startedAt));
+        if (!isZero(startedAt)) {
+            time->setText(labTime(startedAt, start));
             time->setToolTip(tr("Go to the start of this step"));
             time->setAccessibleName(tr("Go to step %1, at %2").arg(i + 1).arg(time->text()));
         }
-        connect(time, &QToolButton::clicked, this, [this, begun] { Q_EMIT momentWanted(begun); });
+        connect(time, &QToolButton::clicked, this, [this, startedAt] { Q_EMIT momentRequested(startedAt); });
         auto* points = new QLabel(box);
         points->setProperty("role", "muted");
         row->addWidget(title, 1);
         row->addWidget(time, 0, Qt::AlignTop);
         row->addWidget(points, 0, Qt::AlignTop);
         column->addLayout(row);
-        auto* record = new StepRecord(box);
-        connect(record, &StepRecord::eventWanted, this, &RunSummary::eventWanted);
+        auto* record = new StepSummaryView(box);
+        connect(record, &StepSummaryView::showEventRequested, this, &RunSummary::eventRequested);
         column->addWidget(record);
         m_column->insertWidget(m_column->count() - 1, box);
         m_steps.append({.points = points, .record = record});
     }
-    show(guide);
+    showProgress(guide);
 }
 
-void RunSummary::addStory(const lab::drill::Finding& finding, Time start, const QString& heading)
+void RunSummary::addStory(const lab::drill::DrillFinding& finding, Time start, const QString& heading)
 {
     m_title->setText(heading.isEmpty() ? tr("What happened") : heading);
     for (const auto& line : finding.story) {
-        const Time at = start + finding.storyBegins + line.at;
+        const Time at = start + finding.storyStart + line.at;
         auto* box = new QWidget(m_list);
         auto* time = new QToolButton(box);
         time->setObjectName(QStringLiteral("storyMoment"));
         time->setProperty("kind", "link");
         time->setFocusPolicy(Qt::StrongFocus);
         time->setText(labTime(at, start));
-        time->setAccessibleDescription(shownText(line.text));
-        connect(time, &QToolButton::clicked, this, [this, at] { Q_EMIT momentWanted(at); });
+        time->setAccessibleDescription(sanitizeText(line.text));
+        connect(time, &QToolButton::clicked, this, [this, at] { Q_EMIT momentRequested(at); });
         auto* text = new WrapLabel(box);
-        text->setText(breakable(shownText(line.text)));
-        text->setProperty("role", line.isHarm ? "error" : "");
+        text->setText(addBreakHints(sanitizeText(line.text)));
+        text->setProperty("role", line.isViolation ? "error" : "");
         auto* row = new QHBoxLayout(box);
         row->setContentsMargins(0, 0, 0, 6);
         row->addWidget(time);
@@ -131,19 +131,19 @@ void RunSummary::addStory(const lab::drill::Finding& finding, Time start, const 
     }
 }
 
-void RunSummary::show(const std::shared_ptr<const lab::GuideView>& guide)
+void RunSummary::showProgress(const std::shared_ptr<const lab::GuideView>& guide)
 {
     if (!guide)
         return;
     m_score->setText(tr("%1 of %2 points").arg(guide->score).arg(guide->scoreMax));
-    m_bar->set(guide->scoreMax > 0 ? double(guide->score) / guide->scoreMax : 0, QStringLiteral("ok"));
+    m_scoreBar->set(guide->scoreMax > 0 ? double(guide->score) / guide->scoreMax : 0, QStringLiteral("ok"));
     for (qsizetype i = 0; i < m_steps.size() && i < qsizetype(guide->steps.size()); ++i) {
         const auto& step = guide->steps[std::size_t(i)];
-        const bool wasBegun = step.state != lab::StepState::Waiting;
-        m_steps[i].points->setText(wasBegun ? QStringLiteral("%1/%2").arg(step.earned).arg(step.points) : QString());
+        const bool hasStarted = step.state != lab::StepState::Waiting;
+        m_steps[i].points->setText(hasStarted ? QStringLiteral("%1/%2").arg(step.earned).arg(step.points) : QString());
         m_steps[i].points->setAccessibleName(tr("%1 of %2 points").arg(step.earned).arg(step.points));
-        m_steps[i].record->setVisible(wasBegun);
-        if (wasBegun)
+        m_steps[i].record->setVisible(hasStarted);
+        if (hasStarted)
             m_steps[i].record->show(step);
     }
 }

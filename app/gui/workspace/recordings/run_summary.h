@@ -14,7 +14,7 @@ class QVBoxLayout;
 namespace halab::app {
 
 class ScoreBar;
-class StepRecord;
+class StepSummaryView;
 class WrapLabel;
 
 /// Shows the steps of a recorded run as of the playhead: points, answers and check results. Clicking a step's time
@@ -27,29 +27,29 @@ public:
 
     /// Rebuilds the list for a run. `guide` is nullptr for a cluster without steps. `stepStarts` holds each step's
     /// start time, or zeroTime if it never started.
-    void begin(const std::shared_ptr<const lab::GuideView>& guide, Time start, const std::vector<Time>& begins,
-        const QString& about);
-    void show(const std::shared_ptr<const lab::GuideView>& guide);
+    void setRun(const std::shared_ptr<const lab::GuideView>& guide, Time start, const std::vector<Time>& stepStarts,
+        const QString& description);
+    void showProgress(const std::shared_ptr<const lab::GuideView>& guide);
     /// Lists the story of the drill finding that this run demonstrates. For clusters, which have no steps.
-    void addStory(const lab::drill::Finding& finding, Time start, const QString& heading);
+    void addStory(const lab::drill::DrillFinding& finding, Time start, const QString& heading);
 
 Q_SIGNALS:
-    void momentWanted(halab::Time at);
-    void eventWanted(quint64 event);
+    void momentRequested(halab::Time at);
+    void eventRequested(quint64 event);
 
 private:
-    struct Step {
+    struct StepWidgets {
         QLabel* points;
-        StepRecord* record;
+        StepSummaryView* record;
     };
 
     WrapLabel* m_title;
-    WrapLabel* m_about;
+    WrapLabel* m_description;
     WrapLabel* m_score;
-    ScoreBar* m_bar;
+    ScoreBar* m_scoreBar;
     QWidget* m_list;
     QVBoxLayout* m_column;
-    QList<Step> m_steps;
+    QList<StepWidgets> m_steps;
 };
 
 } // namespace halab::app

@@ -12,55 +12,55 @@ struct Recording;
 namespace halab::app {
 
 class LabController;
-class Rewind;
+class RewindController;
 class RunsPage;
 
-class Branching : public QObject {
+class BranchController : public QObject {
     Q_OBJECT
 
 public:
-    Branching(LabController& controller, Rewind& rewind, QWidget* parent);
+    BranchController(LabController& controller, RewindController& rewind, QWidget* parent);
 
     RunsPage* page() const { return m_page; }
     const Runs& runs() const { return m_runs; }
 
     /// Discards all runs. Call when a lab is opened or started over.
-    void begin();
-    void show(const lab::SnapshotPtr& snapshot);
+    void reset();
+    void updateRunEnd(const lab::SnapshotPtr& snapshot);
     /// Branches at the playhead. A real-time lab cannot branch, so it emits simulatedWorldRequested() instead.
-    void goOnFromHere();
+    void branchFromPlayhead();
     /// Branches from `moment` of a recording of the open lab. The recording becomes the first run.
-    void goOnFrom(const lab::Recording& recording, Time moment);
+    void branchFromRecording(const lab::Recording& recording, Time moment);
     /// Runs one of the exercise's "What if" variants, which repeats a step with a different action.
     void tryFork(int index, const lab::GuideView& guide);
 
 Q_SIGNALS:
     /// Tells the views to discard their run, because another is about to be replayed from its start.
     void restarting();
-    void worldWanted();
-    void refused(const QString& why);
-    void compared(); ///< Emitted when there are two runs to show side by side.
+    void simulatedWorldRequested();
+    void branchRejected(const QString& reason);
+    void comparisonReady(); ///< Emitted when there are two runs to show side by side.
 
 private:
     void branchAt(Duration at);
-    void leaveAt(Duration at, const lab::journal::Journal& journal, const lab::journal::Place& now);
-    void showRun(int run);
-    void bringBack(); ///< Restores the current run to the state in which the user left it.
-    void beginFork();
+    void saveRunAndBranch(Duration at, const lab::journal::Journal& journal, const lab::journal::JournalPosition& now);
+    void switchToRun(int run);
+    void restoreCurrentRun(); ///< Restores the current run to the state in which the user left it.
+    void startPendingFork();
 
     /// A "What if" variant that starts once there is a simulated run to branch from.
-    struct Fork {
+    struct PendingFork {
         /// Index into the guide's forks; -1 if none is pending.
         int index = -1;
         QString title;
-        TriedStep step;
+        WhatIfStep step;
     };
 
     LabController& m_controller;
-    Rewind& m_rewind;
+    RewindController& m_rewind;
     Runs m_runs;
     RunsPage* m_page;
-    Fork m_fork;
+    PendingFork m_pendingFork;
 };
 
 } // namespace halab::app

@@ -12,42 +12,43 @@ namespace {
 
 /// Marks at most this far apart count as simultaneous. A student's requests to the nodes can shift an event by less
 /// than this.
-constexpr auto sameMoment = std::chrono::milliseconds{1};
+constexpr auto simultaneityTolerance = std::chrono::milliseconds{1};
 /// Matching marks at most this far apart count as the same event, and are not listed as a difference.
-constexpr auto sameThing = std::chrono::seconds{2};
+constexpr auto sameEventTolerance = std::chrono::seconds{2};
 
-using Marks = std::vector<const RunMark*>;
+using MarkPointers = std::vector<const RunMark*>;
 
 /// Returns the marks of `run` up to `until`, without those of the guide's steps.
-Marks marksOf(const RunMarks& run, Time until)
+MarkPointers comparableMarks(const RunMarks& run, Time until)
 {
-    Marks out;
+    MarkPointers out;
     for (const auto& mark : run)
         if (mark.kind != RunMark::Kind::Step && mark.at <= until)
             out.push_back(&mark);
     return out;
 }
 
-bool isSame(const RunMark* one, const RunMark* other, Duration apart)
+bool isSameEvent(const RunMark* a, const RunMark* b, Duration tolerance)
 {
-    const bool isAlike = one->identity == other->identity && (!one->identity.isEmpty() || one->text == other->text);
-    return isAlike && std::chrono::abs(one->at - other->at) <= apart;
+    const bool isAlike = a->comparisonKey == b->comparisonKey && (!a->comparisonKey.isEmpty() || a->text == b->text);
+    return isAlike && std::chrono::abs(a->at - b->at) <= tolerance;
 }
 
 /// Returns the `marks` that have no counterpart in `others`. Each of `others` is matched at most once.
-Marks alone(const Marks& marks, Marks others)
+MarkPointers unmatchedMarks(const MarkPointers& marks, MarkPointers others)
 {
-    const auto when = [](const RunMark* mark) { return mark->at; };
-    std::ranges::stable_sort(others, {}, when);
-    Marks out;
+    const auto timeOf = [](const RunMark* mark) { return mark->at; };
+    std::ranges::stable_sort(others, {}, timeOf);
+    MarkPointers out;
     for (const auto* mark : marks) {
-        const auto from = std::ranges::lower_bound(others, mark->at - sameThing, {}, when);
-        const auto to = std::ranges::upper_bound(from, others.end(), mark->at + sameThing, {}, when);
-        const auto same = std::find_if(from, to, [&](const auto* one) { return isSame(mark, one, sameThing); });
-        if (same == to)
+        const auto from = std::ranges::lower_bound(others, mark->at - sameEventTolerance, {}, timeOf);
+        const auto to = std::ranges::upper_bound(from, others.end(), mark->at + sameEventTolerance, {}, timeOf);
+        const auto match = std::find_if(
+            from, to, [&](const auto* candidate) { return isSameEvent(mark, candidate, sameEventTolerance); });
+        if (match == to)
             out.push_back(mark);
         else
-            others.erase(same);
+            others.erase(match);
     }
     return out;
 }
@@ -63,53 +64,57 @@ std::optional<Time> endOfStep(const RunMarks& run, const QString& step)
 }
 
 /// Provides tr() for the free functions of this file.
-struct ComparedText {
-    Q_DECLARE_TR_FUNCTIONS(RunComparison)
+struct ComparisonTranslator {
+    Q_DECLARE_TR_FUNCTIONS(RunDivergence)
 };
 
 } // namespace
 
-Time endOfTrial(const RunSoFar& run, const RunSoFar& before, const QString& step)
+Time variantEndTime(const RunSoFar& run, const RunSoFar& baseline, const QString& step)
 {
-    const auto same = endOfStep(before.marks, step).value_or(before.end);
-    return std::min(run.end, endOfStep(run.marks, step).value_or(same));
+    const auto baselineStepEnd = endOfStep(baseline.marks, step).value_or(baseline.end);
+    return std::min(run.end, endOfStep(run.marks, step).value_or(baselineStepEnd));
 }
 
-RunComparison compareRuns(const RunMarks& one, const RunMarks& other, const RunEnds& until)
+RunDivergence compareRuns(const RunMarks& firstRun, const RunMarks& secondRun, const ComparisonEndTimes& until)
 {
-    auto ones = marksOf(one, until.one), others = marksOf(other, until.other);
-    const auto [left, right] =
-        std::ranges::mismatch(ones, others, [](const auto* a, const auto* b) { return isSame(a, b, sameMoment); });
-    ones.erase(ones.begin(), left);
-    others.erase(others.begin(), right);
-    RunComparison out;
-    if (ones.empty() && others.empty())
+    auto firstMarks = comparableMarks(firstRun, until.firstRun),
+         secondMarks = comparableMarks(secondRun, until.secondRun);
+    const auto [left, right] = std::ranges::mismatch(
+        firstMarks, secondMarks, [](const auto* a, const auto* b) { return isSameEvent(a, b, simultaneityTolerance); });
+    firstMarks.erase(firstMarks.begin(), left);
+    secondMarks.erase(secondMarks.begin(), right);
+    RunDivergence out;
+    if (firstMarks.empty() && secondMarks.empty())
         return out;
-    out.parts = ones.empty() ? others.front()->at
-        : others.empty()     ? ones.front()->at
-                             : std::min(ones.front()->at, others.front()->at);
-    for (const auto* mark : alone(ones, others))
-        out.differences.append({.at = mark->at, .one = mark->text, .other = {}});
-    for (const auto* mark : alone(others, ones))
-        out.differences.append({.at = mark->at, .one = {}, .other = mark->text});
+    out.divergesAt = firstMarks.empty() ? secondMarks.front()->at
+        : secondMarks.empty()           ? firstMarks.front()->at
+                                        : std::min(firstMarks.front()->at, secondMarks.front()->at);
+    for (const auto* mark : unmatchedMarks(firstMarks, secondMarks))
+        out.differences.append({.at = mark->at, .firstRunText = mark->text, .secondRunText = {}});
+    for (const auto* mark : unmatchedMarks(secondMarks, firstMarks))
+        out.differences.append({.at = mark->at, .firstRunText = {}, .secondRunText = mark->text});
     std::ranges::stable_sort(out.differences, {}, &RunDifference::at);
-    if (out.differences.size() > RunComparison::differencesMax)
-        out.differences.resize(RunComparison::differencesMax);
+    if (out.differences.size() > RunDivergence::differencesMax)
+        out.differences.resize(RunDivergence::differencesMax);
     return out;
 }
 
-QString comparisonInWords(const RunComparison& comparison, const QString& one, const QString& other, Time start)
+QString describeRunComparison(
+    const RunDivergence& comparison, const QString& firstName, const QString& secondName, Time start)
 {
-    if (!comparison.parts)
-        return ComparedText::tr("“%1” and “%2” are the same so far.").arg(one, other);
-    const auto same =
-        ComparedText::tr("“%1” and “%2” are the same until %3.").arg(one, other, labTime(*comparison.parts, start));
+    if (!comparison.divergesAt)
+        return ComparisonTranslator::tr("“%1” and “%2” are the same so far.").arg(firstName, secondName);
+    const auto sameUntilText = ComparisonTranslator::tr("“%1” and “%2” are the same until %3.")
+                                   .arg(firstName, secondName, labTime(*comparison.divergesAt, start));
     if (comparison.differences.isEmpty())
-        return same + u' ' + ComparedText::tr("After that, the same events happen at different times.");
-    const auto& first = comparison.differences.front();
-    return same + u' ' +
-        ComparedText::tr("Then this happens only in “%1”: %2.")
-            .arg(first.one.isEmpty() ? other : one, first.one.isEmpty() ? first.other : first.one);
+        return sameUntilText + u' ' +
+            ComparisonTranslator::tr("After that, the same events happen at different times.");
+    const auto& firstDifference = comparison.differences.front();
+    return sameUntilText + u' ' +
+        ComparisonTranslator::tr("Then this happens only in “%1”: %2.")
+            .arg(firstDifference.firstRunText.isEmpty() ? secondName : firstName,
+                firstDifference.firstRunText.isEmpty() ? firstDifference.secondRunText : firstDifference.firstRunText);
 }
 
 } // namespace halab::app

@@ -18,26 +18,26 @@ using RunMarks = std::vector<RunMark>;
 /// An event that occurs in only one of two runs. The text for the other run is empty.
 struct RunDifference {
     Time at = zeroTime;
-    QString one, other;
+    QString firstRunText, secondRunText;
 };
 
 /// Where two runs diverge, and how they differ afterwards.
-struct RunComparison {
+struct RunDivergence {
     /// Time of the first difference, or std::nullopt if the runs are identical as far as both have progressed.
-    std::optional<Time> parts;
+    std::optional<Time> divergesAt;
     QList<RunDifference> differences; ///< From divergesAt onwards, in time order.
 
     static constexpr int differencesMax = 200;
 };
 
 /// The time up to which each of two runs is compared.
-struct RunEnds {
-    Time one = zeroTime, other = zeroTime;
+struct ComparisonEndTimes {
+    Time firstRun = zeroTime, secondRun = zeroTime;
 };
 
 /// Compares two runs, ignoring the guide's step marks, which aren't cluster events. An event that is only slightly
 /// earlier or later counts as the point of divergence, but isn't listed as a difference.
-RunComparison compareRuns(const RunMarks& one, const RunMarks& other, const RunEnds& until);
+RunDivergence compareRuns(const RunMarks& firstRun, const RunMarks& secondRun, const ComparisonEndTimes& until);
 
 /// The marks of a run and the time that it has reached.
 struct RunSoFar {
@@ -47,9 +47,10 @@ struct RunSoFar {
 
 /// Returns the time up to which `run`, a variant of `step` of `baseline`, should be compared. That is when `run` left
 /// the step, since later steps aren't a result of the variant, or otherwise when `baseline` left it.
-Time endOfTrial(const RunSoFar& run, const RunSoFar& before, const QString& step);
+Time variantEndTime(const RunSoFar& run, const RunSoFar& baseline, const QString& step);
 
 /// Returns a summary such as "Both are the same until 01:20.0. Then, in “First run” alone, prometheus-2 has stopped."
-QString comparisonInWords(const RunComparison& comparison, const QString& one, const QString& other, Time start);
+QString describeRunComparison(
+    const RunDivergence& comparison, const QString& firstName, const QString& secondName, Time start);
 
 } // namespace halab::app

@@ -32,37 +32,38 @@ void LaneDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, 
     const auto& run = m_runs.at(index.row());
     const auto& colors = Theme::instance().colors();
     const QRectF box = QRectF(option.rect).adjusted(laneMargin, 0, -laneMargin, 0);
-    const double whole = std::max(0.001, seconds(end() - m_runs.start()));
+    const double axisSeconds = std::max(0.001, seconds(end() - m_runs.start()));
     const auto xOf = [&](Time at) {
-        return box.left() + std::clamp(seconds(at - m_runs.start()) / whole, 0.0, 1.0) * box.width();
+        return box.left() + std::clamp(seconds(at - m_runs.start()) / axisSeconds, 0.0, 1.0) * box.width();
     };
     const qreal y = box.center().y();
     const bool isCurrent = index.row() == m_runs.current();
-    const qreal from = run.parent < 0 ? box.left() : xOf(m_runs.start() + run.from);
+    const qreal branchX = run.parent < 0 ? box.left() : xOf(m_runs.start() + run.branchOffset);
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setClipRect(option.rect);
-    if (m_parts) {
+    if (m_divergenceTime) {
         painter->setPen(QPen(colors.pending, 1.5, Qt::DashLine));
-        painter->drawLine(QPointF(xOf(*m_parts), option.rect.top()), QPointF(xOf(*m_parts), option.rect.bottom()));
+        painter->drawLine(
+            QPointF(xOf(*m_divergenceTime), option.rect.top()), QPointF(xOf(*m_divergenceTime), option.rect.bottom()));
     }
     painter->setPen(QPen(colors.hairline, 2, Qt::SolidLine, Qt::RoundCap));
-    painter->drawLine(QPointF(box.left(), y), QPointF(from, y));
+    painter->drawLine(QPointF(box.left(), y), QPointF(branchX, y));
     painter->setPen(QPen(isCurrent ? colors.accent : colors.muted, isCurrent ? 4 : 2.5, Qt::SolidLine, Qt::RoundCap));
-    painter->drawLine(QPointF(from, y), QPointF(std::max(from, xOf(run.end)), y));
+    painter->drawLine(QPointF(branchX, y), QPointF(std::max(branchX, xOf(run.end)), y));
     if (run.parent >= 0) {
         painter->setBrush(colors.panel);
-        painter->drawEllipse(QPointF(from, y), 4, 4);
+        painter->drawEllipse(QPointF(branchX, y), 4, 4);
     }
     // A branch's first action is at its branch point, so a mark is drawn there. In a root run, the marks at the very
     // beginning are only its nodes starting.
-    qreal last = run.parent < 0 ? from : from - laneMarkDistance;
+    qreal lastMarkX = run.parent < 0 ? branchX : branchX - laneMarkDistance;
     for (const auto& mark : run.marks) {
         const qreal x = xOf(mark.at);
-        if (mark.kind == RunMark::Kind::Step || x - last < laneMarkDistance || x < from || mark.at > run.end)
+        if (mark.kind == RunMark::Kind::Step || x - lastMarkX < laneMarkDistance || x < branchX || mark.at > run.end)
             continue;
         drawRunMark(*painter, {x, y}, laneMarkSize, mark);
-        last = x;
+        lastMarkX = x;
     }
     painter->restore();
 }

@@ -24,14 +24,14 @@ public:
 
     /// Returns the latest end time of all runs, which is the end of the shared time axis.
     Time end() const;
-    void setParting(std::optional<Time> parts) { m_parts = parts; }
+    void setDivergenceTime(std::optional<Time> time) { m_divergenceTime = time; }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override;
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
 private:
     const Runs& m_runs;
-    std::optional<Time> m_parts; ///< When the two compared runs first differ. Drawn as a dashed line.
+    std::optional<Time> m_divergenceTime; ///< When the two compared runs first differ. Drawn as a dashed line.
 };
 
 } // namespace halab::app

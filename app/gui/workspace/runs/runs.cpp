@@ -6,59 +6,59 @@ namespace halab::app {
 
 namespace {
 
-constexpr int runNameMax = 60;
+constexpr int runNameLengthMax = 60;
 
 } // namespace
 
-void Runs::begin()
+void Runs::reset()
 {
-    m_runs.assign(1, Run{.name = tr("First run")});
+    m_runs.assign(1, LabRunBranch{.name = tr("First run")});
     m_current = 0;
-    m_made = 1;
+    m_createdCount = 1;
     m_start = zeroTime;
-    m_currentIs = Current::Here;
+    m_restoreState = RestoreState::Ready;
     Q_EMIT changed();
 }
 
-void Runs::leave(const lab::journal::Journal& journal, const lab::journal::Place& place)
+void Runs::saveCurrent(const lab::journal::Journal& journal, const lab::journal::JournalPosition& position)
 {
     auto& run = m_runs[std::size_t(m_current)];
     run.journal = journal;
-    run.place = place;
-    run.end = m_start + place.at;
+    run.position = position;
+    run.end = m_start + position.at;
 }
 
-void Runs::branch(Duration from)
+void Runs::branch(Duration branchOffset)
 {
-    ++m_made;
-    m_runs.push_back({.name = tr("Run %1").arg(m_made),
+    ++m_createdCount;
+    m_runs.push_back({.name = tr("Run %1").arg(m_createdCount),
         .parent = m_current,
-        .from = from,
-        .isTried = at(m_current).isTried,
-        .end = m_start + from});
+        .branchOffset = branchOffset,
+        .isPlayback = at(m_current).isPlayback,
+        .end = m_start + branchOffset});
     m_current = count() - 1;
-    m_currentIs = Current::ComesBack;
+    m_restoreState = RestoreState::Restoring;
     Q_EMIT changed();
 }
 
-void Runs::markTried(const QString& name, const TriedStep& step)
+void Runs::markAsPlayback(const QString& name, const WhatIfStep& step)
 {
-    m_runs[std::size_t(m_current)].isTried = true;
-    m_runs[std::size_t(m_current)].step = step;
+    m_runs[std::size_t(m_current)].isPlayback = true;
+    m_runs[std::size_t(m_current)].whatIfStep = step;
     rename(m_current, name);
 }
 
-void Runs::goTo(int index)
+void Runs::switchTo(int index)
 {
     m_current = index;
     m_runs[std::size_t(index)].marks.clear();
-    m_currentIs = Current::ComesBack;
+    m_restoreState = RestoreState::Restoring;
     Q_EMIT changed();
 }
 
-void Runs::noteCurrent(Current is)
+void Runs::setRestoreState(RestoreState state)
 {
-    if (std::exchange(m_currentIs, is) != is)
+    if (std::exchange(m_restoreState, state) != state)
         Q_EMIT changed();
 }
 
@@ -66,9 +66,9 @@ void Runs::rename(int index, const QString& name)
 {
     if (index < 0 || index >= count())
         return;
-    const auto wanted = name.simplified().left(runNameMax);
-    if (!wanted.isEmpty())
-        m_runs[std::size_t(index)].name = wanted;
+    const auto newName = name.simplified().left(runNameLengthMax);
+    if (!newName.isEmpty())
+        m_runs[std::size_t(index)].name = newName;
     Q_EMIT changed();
 }
 
@@ -89,25 +89,25 @@ void Runs::remove(int index)
     Q_EMIT changed();
 }
 
-void Runs::add(const lab::EventBatch& events)
+void Runs::addEvents(const lab::EventBatch& events)
 {
     auto& marks = m_runs[std::size_t(m_current)].marks;
-    const auto before = marks.size();
+    const auto previousCount = marks.size();
     for (const auto& event : *events) {
         if (marks.size() >= marksMax)
             break;
         if (auto mark = runMarkOf(event))
             marks.push_back(std::move(*mark));
     }
-    if (marks.size() != before)
-        Q_EMIT grown();
+    if (marks.size() != previousCount)
+        Q_EMIT currentRunAdvanced();
 }
 
-void Runs::setEnd(Time start, Time end)
+void Runs::setTimeRange(Time start, Time end)
 {
     m_start = start;
     if (std::exchange(m_runs[std::size_t(m_current)].end, end) != end)
-        Q_EMIT grown();
+        Q_EMIT currentRunAdvanced();
 }
 
 int Runs::counterpartOf(int index) const
@@ -119,32 +119,32 @@ int Runs::counterpartOf(int index) const
 }
 
 /// Returns true if run `index` is `ancestor` or branches from it, directly or indirectly.
-bool Runs::comesFrom(int index, int other) const
+bool Runs::descendsFrom(int index, int ancestor) const
 {
-    while (index >= 0 && index != other)
+    while (index >= 0 && index != ancestor)
         index = at(index).parent;
     return index >= 0;
 }
 
-const Run* Runs::trialBetween(int one, int other) const
+const LabRunBranch* Runs::whatIfBetween(int first, int second) const
 {
-    const Run* out = nullptr;
-    for (const auto& [index, beside] : {std::pair{one, other}, std::pair{other, one}}) {
+    const LabRunBranch* out = nullptr;
+    for (const auto& [index, otherIndex] : {std::pair{first, second}, std::pair{second, first}}) {
         const auto& run = at(index);
-        const bool isTrial = !run.step.id.isEmpty() && !comesFrom(beside, index);
-        if (isTrial && (!out || run.from < out->from))
+        const bool isDivergingWhatIf = !run.whatIfStep.id.isEmpty() && !descendsFrom(otherIndex, index);
+        if (isDivergingWhatIf && (!out || run.branchOffset < out->branchOffset))
             out = &run;
     }
     return out;
 }
 
-Time Runs::countedUntil(int index, const Run* trial) const
+Time Runs::comparisonEnd(int index, const LabRunBranch* whatIf) const
 {
     const auto& run = at(index);
-    if (!trial)
+    if (!whatIf)
         return run.end;
-    const auto& before = trial->parent < 0 ? *trial : at(trial->parent);
-    return endOfTrial({run.marks, run.end}, {before.marks, before.end}, trial->step.id);
+    const auto& baseline = whatIf->parent < 0 ? *whatIf : at(whatIf->parent);
+    return variantEndTime({run.marks, run.end}, {baseline.marks, baseline.end}, whatIf->whatIfStep.id);
 }
 
 } // namespace halab::app

@@ -12,22 +12,22 @@
 namespace halab::app {
 
 /// The exercise step in which a “What if” run acts differently. Both fields are empty for other runs.
-struct TriedStep {
+struct WhatIfStep {
     QString id{}, title{};
 };
 
 /// One run of a lab: the first one, or a branch of another run.
-struct Run {
+struct LabRunBranch {
     QString name{};
     int parent = -1; ///< Index of the run that this one branched from; -1 if it starts at the beginning of the lab.
-    Duration from{}; ///< Time from the start of the lab to the branch point.
+    Duration branchOffset{}; ///< Time from the start of the lab to the branch point.
     /// The lab plays this run, or replays what somebody else did. It does not count as the student's progress.
-    bool isTried = false;
-    TriedStep step{};
+    bool isPlayback = false;
+    WhatIfStep whatIfStep{};
     RunMarks marks{};
     Time end = zeroTime;
     lab::journal::Journal journal{}; ///< The run's actions, saved when the student switched to another run.
-    lab::journal::Place place{}; ///< The journal position at which the student switched to another run.
+    lab::journal::JournalPosition position{}; ///< The journal position at which the student switched to another run.
 };
 
 /// Holds all runs of the open lab and tracks which one is current.
@@ -40,59 +40,59 @@ public:
     static constexpr int runsMax = 12;
     static constexpr std::size_t marksMax = 5000; ///< Limit per run. Later events are not compared.
 
-    const std::vector<Run>& all() const { return m_runs; }
-    const Run& at(int index) const { return m_runs.at(std::size_t(index)); }
+    const std::vector<LabRunBranch>& all() const { return m_runs; }
+    const LabRunBranch& at(int index) const { return m_runs.at(std::size_t(index)); }
     int count() const { return int(m_runs.size()); }
     int current() const { return m_current; }
     Time start() const { return m_start; }
     bool isFull() const { return count() >= runsMax; }
 
     /// Resets to a single empty run. Called when a lab is opened or restarted.
-    void begin();
+    void reset();
     /// Stores what is needed to restore the current run later.
-    void leave(const lab::journal::Journal& journal, const lab::journal::Place& place);
+    void saveCurrent(const lab::journal::Journal& journal, const lab::journal::JournalPosition& position);
     /// Creates a run that branches off the current one at `branchOffset`, and makes it current.
-    void branch(Duration from);
+    void branch(Duration branchOffset);
     /// Marks the current run as played by the lab rather than by the student, and renames it.
-    void markTried(const QString& name, const TriedStep& step = {});
+    void markAsPlayback(const QString& name, const WhatIfStep& step = {});
     /// Makes an existing run current. Its marks are collected again while it is replayed.
-    void goTo(int index);
+    void switchTo(int index);
     /// State of the current run. After branch() and switchTo() it is replayed, and its marks are incomplete until it is
     /// Ready.
-    enum class Current { Here, ComesBack, Lost };
-    Current currentIs() const { return m_currentIs; }
+    enum class RestoreState { Ready, Restoring, Failed };
+    RestoreState restoreState() const { return m_restoreState; }
     /// Records that the current run has been restored and can be compared, or that restoring it failed.
-    void noteCurrent(Current is);
+    void setRestoreState(RestoreState state);
     void rename(int index, const QString& name);
     /// Removes a run, unless it is the current one. Its branches become branches of its parent.
     void remove(int index);
 
     // These record the progress of the current run. While it is being restored, its events arrive again from the
     // beginning.
-    void add(const lab::EventBatch& events);
-    void setEnd(Time start, Time end);
+    void addEvents(const lab::EventBatch& events);
+    void setTimeRange(Time start, Time end);
 
     /// Returns the run to compare `index` with: the current run, or for the current run its parent (another run if it
     /// has no parent). Returns -1 if there is only one run.
     int counterpartOf(int index) const;
     /// Returns whichever of the two runs is the “What if” that makes them diverge, or nullptr if they diverge for
     /// another reason.
-    const Run* trialBetween(int one, int other) const;
+    const LabRunBranch* whatIfBetween(int first, int second) const;
     /// Returns the time up to which run `index` is compared: the end of the step that `whatIf` changes, or the run's
     /// end if `whatIf` is nullptr.
-    Time countedUntil(int index, const Run* trial) const;
+    Time comparisonEnd(int index, const LabRunBranch* whatIf) const;
 
 Q_SIGNALS:
     void changed(); ///< The list of runs, a name, the current run or its restore state has changed.
-    void grown(); ///< The current run has new marks or a new end time.
+    void currentRunAdvanced(); ///< The current run has new marks or a new end time.
 
 private:
-    bool comesFrom(int index, int other) const;
+    bool descendsFrom(int index, int ancestor) const;
 
-    std::vector<Run> m_runs{Run{}};
+    std::vector<LabRunBranch> m_runs{LabRunBranch{}};
     int m_current = 0;
-    Current m_currentIs = Current::Here;
-    int m_made = 1; ///< Number of runs created so far, so that the numbers in default names are never reused.
+    RestoreState m_restoreState = RestoreState::Ready;
+    int m_createdCount = 1; ///< Number of runs created so far, so that the numbers in default names are never reused.
     Time m_start = zeroTime;
 };
 

@@ -18,7 +18,7 @@ namespace halab::app {
 
 class Runs;
 class WrapLabel;
-struct Run;
+struct LabRunBranch;
 
 class RunsPage : public QWidget {
     Q_OBJECT
@@ -28,17 +28,17 @@ public:
 
     /// Returns the widget with the buttons that show, rename and delete a run.
     QWidget* tools() const { return m_tools; }
-    QTableWidget* table() const { return m_table; }
-    QTableWidget* differences() const { return m_differences; }
+    QTableWidget* runTable() const { return m_runTable; }
+    QTableWidget* differenceTable() const { return m_differenceTable; }
     /// Sets whether the lab is simulated. Only a simulated lab can change its past, and so have several runs.
     void setSimulated(bool simulated);
-    void select(int run);
-    int selected() const;
+    void selectRun(int run);
+    int selectedRun() const;
 
 Q_SIGNALS:
-    void runWanted(int run);
-    void worldWanted();
-    void momentWanted(halab::Time at); ///< Asks to show the time `at` of the current run.
+    void showRunRequested(int run);
+    void simulatedWorldRequested();
+    void seekRequested(halab::Time at); ///< Asks to show the time `at` of the current run.
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -47,28 +47,28 @@ protected:
 private:
     void makeTools();
     void makeTables();
-    void showRuns();
-    void showLanes();
-    void showDifferences();
-    const Run* trialShown() const;
-    void showWhoIsMissing();
-    void showButtons();
+    void rebuildRunTable();
+    void updateLanes();
+    void updateDifferences();
+    const LabRunBranch* comparedWhatIf() const;
+    void showRestoreStatus();
+    void updateButtons();
     void fitColumns();
 
     Runs& m_runs;
     QStackedWidget* m_pages;
-    WrapLabel* m_alone = nullptr; ///< Explains why there is nothing to compare.
-    QPushButton* m_world = nullptr;
-    WrapLabel* m_sentence = nullptr;
-    QBoxLayout* m_sides = nullptr;
-    QTableWidget* m_table = nullptr;
-    QTableWidget* m_differences = nullptr;
+    WrapLabel* m_singleRunLabel = nullptr; ///< Explains why there is nothing to compare.
+    QPushButton* m_runSimulatedButton = nullptr;
+    WrapLabel* m_summaryLabel = nullptr;
+    QBoxLayout* m_tablesLayout = nullptr;
+    QTableWidget* m_runTable = nullptr;
+    QTableWidget* m_differenceTable = nullptr;
     QWidget* m_tools = nullptr;
-    QPushButton* m_show = nullptr;
-    QToolButton* m_rename = nullptr;
-    QToolButton* m_remove = nullptr;
-    QTimer* m_soon; ///< Limits how often the comparison is updated while a run advances.
-    bool m_isSimulated = false, m_isFilling = false;
+    QPushButton* m_showButton = nullptr;
+    QToolButton* m_renameButton = nullptr;
+    QToolButton* m_removeButton = nullptr;
+    QTimer* m_refreshTimer; ///< Limits how often the comparison is updated while a run advances.
+    bool m_isSimulated = false, m_isPopulatingTable = false;
 };
 
 } // namespace halab::app

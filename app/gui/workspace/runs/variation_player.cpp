@@ -18,44 +18,44 @@ void VariationPlayer::play(const lab::Variation& variation)
         m_worker = new QObject;
         m_thread = std::make_unique<EngineThread>(m_worker, "variation");
     }
-    callLater(m_worker, [this, variation, number = ++m_wanted] { begin(variation, number); });
+    callLater(m_worker, [this, variation, requestId = ++m_latestRequestId] { startRun(variation, requestId); });
 }
 
-void VariationPlayer::begin(const lab::Variation& variation, quint64 number)
+void VariationPlayer::startRun(const lab::Variation& variation, quint64 requestId)
 {
-    if (number != m_wanted)
+    if (requestId != m_latestRequestId)
         return;
     auto run = lab::VariationRun::open(variation);
     if (!run)
-        return answer(tl::unexpected(run.error()), number);
-    work(std::move(*run), number);
+        return deliverResult(tl::unexpected(run.error()), requestId);
+    runTimeSlice(std::move(*run), requestId);
 }
 
-void VariationPlayer::work(const std::shared_ptr<lab::VariationRun>& run, quint64 number)
+void VariationPlayer::runTimeSlice(const std::shared_ptr<lab::VariationRun>& run, quint64 requestId)
 {
-    constexpr qint64 pieceMs = 30;
-    QElapsedTimer piece;
-    piece.start();
-    while (number == m_wanted) {
-        const auto isOver = run->advance();
-        if (!isOver)
-            return answer(tl::unexpected(isOver.error()), number);
-        if (*isOver)
-            return answer(std::make_shared<const lab::PlayedVariation>(run->take()), number);
-        if (piece.elapsed() >= pieceMs)
-            return callLater(m_worker, [this, run, number] { work(run, number); });
+    constexpr qint64 sliceMs = 30;
+    QElapsedTimer sliceTimer;
+    sliceTimer.start();
+    while (requestId == m_latestRequestId) {
+        const auto isFinished = run->advance();
+        if (!isFinished)
+            return deliverResult(tl::unexpected(isFinished.error()), requestId);
+        if (*isFinished)
+            return deliverResult(std::make_shared<const lab::VariationResult>(run->takeResult()), requestId);
+        if (sliceTimer.elapsed() >= sliceMs)
+            return callLater(m_worker, [this, run, requestId] { runTimeSlice(run, requestId); });
     }
 }
 
-void VariationPlayer::answer(const Result<PlayedVariationPtr>& result, quint64 number)
+void VariationPlayer::deliverResult(const Result<PlayedVariationPtr>& result, quint64 requestId)
 {
-    callLater(this, [this, result, number] {
-        if (number != m_wanted)
+    callLater(this, [this, result, requestId] {
+        if (requestId != m_latestRequestId)
             return;
         if (result)
             Q_EMIT played(*result);
         else
-            Q_EMIT failed(shownText(result.error().toString()));
+            Q_EMIT failed(sanitizeText(result.error().toString()));
     });
 }
 

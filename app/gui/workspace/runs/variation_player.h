@@ -13,7 +13,7 @@
 
 namespace halab::app {
 
-using PlayedVariationPtr = std::shared_ptr<const lab::PlayedVariation>;
+using PlayedVariationPtr = std::shared_ptr<const lab::VariationResult>;
 
 class VariationPlayer : public QObject {
     Q_OBJECT
@@ -25,19 +25,19 @@ public:
     /// Starts simulating `variation`. Emits played() or failed(), unless it is cancelled or superseded by another call
     /// first.
     void play(const lab::Variation& variation);
-    void cancel() { ++m_wanted; }
+    void cancel() { ++m_latestRequestId; }
 
 Q_SIGNALS:
     void played(const halab::app::PlayedVariationPtr& played);
-    void failed(const QString& why);
+    void failed(const QString& reason);
 
 private:
     // These run on the worker thread. `requestId` identifies the call of play().
-    void begin(const lab::Variation& variation, quint64 number);
-    void work(const std::shared_ptr<lab::VariationRun>& run, quint64 number);
-    void answer(const Result<PlayedVariationPtr>& result, quint64 number);
+    void startRun(const lab::Variation& variation, quint64 requestId);
+    void runTimeSlice(const std::shared_ptr<lab::VariationRun>& run, quint64 requestId);
+    void deliverResult(const Result<PlayedVariationPtr>& result, quint64 requestId);
 
-    std::atomic<quint64> m_wanted = 0;
+    std::atomic<quint64> m_latestRequestId = 0;
     QObject* m_worker = nullptr;
     std::unique_ptr<EngineThread> m_thread; ///< Created by the first call of play().
 };

@@ -26,7 +26,7 @@ public:
     struct Texts {
         QString title;
         QString question; ///< Shown instead of the outcome during playback.
-        QString back; ///< Label of the button that leaves the view.
+        QString backLabel; ///< Label of the button that leaves the view.
     };
 
     explicit VariationView(QWidget* parent);
@@ -35,14 +35,14 @@ public:
     void showPlayed(const PlayedVariationPtr& played, const Texts& texts);
     /// Plays the variation from its beginning. A long one is played faster than lab time.
     void play();
-    bool isPlaying() const { return m_frames.isActive(); }
+    bool isPlaying() const { return m_frameTimer.isActive(); }
 
-    TopologyView* picture() const { return m_picture; }
+    TopologyView* topologyView() const { return m_topologyView; }
     StepStoryView* story() const { return m_story; }
-    QPushButton* backButton() const { return m_back; }
+    QPushButton* backButton() const { return m_backButton; }
 
 Q_SIGNALS:
-    void backWanted();
+    void backRequested();
     void ended(const QString& outcome); ///< Emitted when the final state is shown.
 
 protected:
@@ -51,21 +51,21 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeHead();
-    void advance();
+    QWidget* makeHeader();
+    void advancePlayback();
     void showMoment(Time moment);
     void showEnd();
 
     PlayedVariationPtr m_played;
-    lab::SnapshotPtr m_shown; ///< The frame of m_played that is on screen.
+    lab::SnapshotPtr m_shownFrame; ///< The frame of m_played that is on screen.
     Texts m_texts;
     StateHistory m_state;
-    lab::StoryReader m_reader;
-    QTimer m_frames;
-    QElapsedTimer m_playing;
+    lab::StoryBuilder m_storyReader;
+    QTimer m_frameTimer;
+    QElapsedTimer m_playbackClock;
     WrapLabel *m_title = nullptr, *m_summary = nullptr, *m_details = nullptr;
-    QPushButton *m_play = nullptr, *m_back = nullptr;
-    TopologyView* m_picture;
+    QPushButton *m_playButton = nullptr, *m_backButton = nullptr;
+    TopologyView* m_topologyView;
     StepStoryView* m_story;
 };
 

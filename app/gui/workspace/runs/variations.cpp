@@ -18,31 +18,31 @@ Variations::Variations(const LabAccess& lab, GuidePanel& guide, LabPanes& panes)
     , m_guide(guide)
     , m_panes(panes)
 {
-    connect(&guide, &GuidePanel::sliderMoved, this, &Variations::playValue);
+    connect(&guide, &GuidePanel::sliderMoved, this, &Variations::playSliderValue);
     connect(&guide, &GuidePanel::stepShown, this, [this](int step) {
         if (std::exchange(m_shownStep, step) != step)
             close();
     });
     connect(&m_player, &VariationPlayer::played, this, &Variations::show);
-    connect(&m_player, &VariationPlayer::failed, this, [this](const QString& why) {
+    connect(&m_player, &VariationPlayer::failed, this, [this](const QString& reason) {
         close();
-        Q_EMIT refused(tr("The simulation failed: %1").arg(why));
+        Q_EMIT failed(tr("The simulation failed: %1").arg(reason));
     });
 }
 
-void Variations::playValue(int step, int value)
+void Variations::playSliderValue(int step, int value)
 {
     const auto snapshot = m_lab.snapshot();
     if (!snapshot)
         return;
     const auto& slider = *snapshot->guide.steps.at(std::size_t(step)).slider;
-    const auto setting = shownLine(slider.setting + " = " + slider.values.at(std::size_t(value)));
-    m_slider = step;
+    const auto setting = sanitizeLine(slider.setting + " = " + slider.values.at(std::size_t(value)));
+    m_sliderStep = step;
     m_guide.showSliderOutcome(step, tr("Playing…"));
     play(step, std::size_t(value),
         {.title = setting,
-            .question = shownLine(slider.say.empty() ? slider.title : slider.say),
-            .back = tr("Back to your lab")});
+            .question = sanitizeLine(slider.description.empty() ? slider.title : slider.description),
+            .backLabel = tr("Back to your lab")});
 }
 
 void Variations::playFork(int index)
@@ -51,9 +51,11 @@ void Variations::playFork(int index)
     if (!snapshot || index < 0 || index >= int(snapshot->guide.forks.size()))
         return;
     const auto& fork = snapshot->guide.forks[std::size_t(index)];
-    m_slider = -1;
+    m_sliderStep = -1;
     play(index, std::nullopt,
-        {.title = shownLine(fork.title), .question = plainLabText(fork.say), .back = tr("Back to the result")});
+        {.title = sanitizeLine(fork.title),
+            .question = plainLabText(fork.description),
+            .backLabel = tr("Back to the result")});
 }
 
 void Variations::play(int index, std::optional<std::size_t> value, const VariationView::Texts& texts)
@@ -64,7 +66,7 @@ void Variations::play(int index, std::optional<std::size_t> value, const Variati
         .timing = snapshot->timing,
         .seed = snapshot->seed,
         .index = std::size_t(index),
-        .value = value});
+        .sliderValueIndex = value});
 }
 
 /// Shows a finished simulation. A slider keeps the keyboard focus and shows the final state at once. A “What if” is
@@ -73,22 +75,22 @@ void Variations::show(const PlayedVariationPtr& played)
 {
     if (!m_view) {
         m_view = new VariationView(&m_panes);
-        connect(m_view, &VariationView::backWanted, this, &Variations::goBack);
-        connect(m_view, &VariationView::ended, this, &Variations::said);
+        connect(m_view, &VariationView::backRequested, this, &Variations::returnToGuide);
+        connect(m_view, &VariationView::ended, this, &Variations::outcomeShown);
     }
     m_panes.setCover(m_view);
-    if (m_slider >= 0) {
+    if (m_sliderStep >= 0) {
         m_view->showPlayed(played, m_texts);
-        return m_guide.showSliderOutcome(m_slider, shownText(played->summary));
+        return m_guide.showSliderOutcome(m_sliderStep, sanitizeText(played->summary));
     }
     m_panes.showPage(QStringLiteral("picture"));
-    const QSignalBlocker unsaid(m_view); // The outcome is announced when playback ends.
+    const QSignalBlocker blocker(m_view); // The outcome is announced when playback ends.
     m_view->showPlayed(played, m_texts);
     m_view->play();
     m_view->backButton()->setFocus(Qt::OtherFocusReason);
 }
 
-void Variations::goBack()
+void Variations::returnToGuide()
 {
     close();
     m_panes.showPage(QStringLiteral("guide"));

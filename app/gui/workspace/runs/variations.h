@@ -27,15 +27,15 @@ public:
     VariationView* view() const { return m_view; } ///< nullptr until the first variation is shown.
 
 Q_SIGNALS:
-    void said(const QString& outcome);
-    void refused(const QString& why);
+    void outcomeShown(const QString& outcome);
+    void failed(const QString& reason);
 
 private:
-    void playValue(int step, int value);
+    void playSliderValue(int step, int value);
     /// Starts a simulation. With a slider `value`, `index` is the slider's step; otherwise it is the index of a fork.
     void play(int index, std::optional<std::size_t> value, const VariationView::Texts& texts);
     void show(const PlayedVariationPtr& played);
-    void goBack();
+    void returnToGuide();
 
     const LabAccess& m_lab;
     GuidePanel& m_guide;
@@ -43,7 +43,7 @@ private:
     VariationPlayer m_player;
     VariationView* m_view = nullptr;
     VariationView::Texts m_texts; ///< Texts of the most recently requested variation.
-    int m_slider = -1; ///< The step whose slider requested that variation; -1 for a fork.
+    int m_sliderStep = -1; ///< The step whose slider requested that variation; -1 for a fork.
     int m_shownStep = -1; ///< The step that the guide is showing.
 };
 

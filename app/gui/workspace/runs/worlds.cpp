@@ -16,66 +16,67 @@
 
 namespace halab::app {
 
-namespace worlds_detail {
+namespace {
 
 /// The user-visible texts of a world. Their translation context is Worlds.
-struct World {
+struct WorldTexts {
     const char* runtime;
-    const char *entry, *entryTip;
-    const char *badge, *name, *badgeTip;
-    const char *question, *about, *agree; ///< Texts of the dialog that confirms a switch to this world.
+    const char *menuText, *menuToolTip;
+    const char *badgeText, *accessibleName, *badgeToolTip;
+    const char *question, *explanation, *confirmLabel; ///< Texts of the dialog that confirms a switch to this world.
 };
 
-constexpr std::array<World, 3> worlds{{
+constexpr std::array<WorldTexts, 3> allWorldTexts{{
     {.runtime = "loopback",
-        .entry = QT_TRANSLATE_NOOP("halab::app::Worlds", "&Loopback: real sockets, real time"),
-        .entryTip =
+        .menuText = QT_TRANSLATE_NOOP("halab::app::Worlds", "&Loopback: real sockets, real time"),
+        .menuToolTip =
             QT_TRANSLATE_NOOP("halab::app::Worlds", "Your browser, amtool and real Alertmanagers can reach the nodes."),
-        .badge = QT_TRANSLATE_NOOP("halab::app::Worlds", "LOOPBACK"),
-        .name = QT_TRANSLATE_NOOP("halab::app::Worlds", "Loopback world, change"),
-        .badgeTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
+        .badgeText = QT_TRANSLATE_NOOP("halab::app::Worlds", "LOOPBACK"),
+        .accessibleName = QT_TRANSLATE_NOOP("halab::app::Worlds", "Loopback world, change"),
+        .badgeToolTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
             "LOOPBACK: the nodes use real sockets on this machine. Time runs at the speed that you choose."),
         .question = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run this lab on real sockets?"),
-        .about = QT_TRANSLATE_NOOP("halab::app::Worlds",
+        .explanation = QT_TRANSLATE_NOOP("halab::app::Worlds",
             "The nodes will use real sockets, so your browser, amtool and real Alertmanagers can reach them. Time "
             "runs at the speed that you choose, and you cannot change the past."),
-        .agree = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run on real sockets")},
+        .confirmLabel = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run on real sockets")},
     {.runtime = "simulated",
-        .entry = QT_TRANSLATE_NOOP("halab::app::Worlds", "&Simulated: you can skip time and change the past"),
-        .entryTip = QT_TRANSLATE_NOOP(
+        .menuText = QT_TRANSLATE_NOOP("halab::app::Worlds", "&Simulated: you can skip time and change the past"),
+        .menuToolTip = QT_TRANSLATE_NOOP(
             "halab::app::Worlds", "The same nodes on a simulated network. Other programs cannot reach them."),
-        .badge = QT_TRANSLATE_NOOP("halab::app::Worlds", "SIMULATED"),
-        .name = QT_TRANSLATE_NOOP("halab::app::Worlds", "Simulated world, change"),
-        .badgeTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
+        .badgeText = QT_TRANSLATE_NOOP("halab::app::Worlds", "SIMULATED"),
+        .accessibleName = QT_TRANSLATE_NOOP("halab::app::Worlds", "Simulated world, change"),
+        .badgeToolTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
             "SIMULATED: the nodes use a simulated network. You can skip time and change the past."),
         .question = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run this lab in the simulated world?"),
-        .about = QT_TRANSLATE_NOOP("halab::app::Worlds",
+        .explanation = QT_TRANSLATE_NOOP("halab::app::Worlds",
             "The nodes will use a simulated network. You can jump to the next event and change the past. Your "
             "browser, amtool and other programs cannot reach the nodes there."),
-        .agree = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run it simulated")},
+        .confirmLabel = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run it simulated")},
     {.runtime = "binaries",
-        .entry =
+        .menuText =
             QT_TRANSLATE_NOOP("halab::app::Worlds", "&Real programs: the Prometheus and Alertmanager of this machine"),
-        .entryTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
+        .menuToolTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
             "The programs that you have installed, each in a network of its own. Time cannot be paused."),
-        .badge = QT_TRANSLATE_NOOP("halab::app::Worlds", "REAL PROGRAMS"),
-        .name = QT_TRANSLATE_NOOP("halab::app::Worlds", "Real programs, change"),
-        .badgeTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
+        .badgeText = QT_TRANSLATE_NOOP("halab::app::Worlds", "REAL PROGRAMS"),
+        .accessibleName = QT_TRANSLATE_NOOP("halab::app::Worlds", "Real programs, change"),
+        .badgeToolTip = QT_TRANSLATE_NOOP("halab::app::Worlds",
             "REAL PROGRAMS: the nodes are the Prometheus and Alertmanager that are installed on this machine."),
         .question = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run this lab with the real programs?"),
-        .about = QT_TRANSLATE_NOOP("halab::app::Worlds",
+        .explanation = QT_TRANSLATE_NOOP("halab::app::Worlds",
             "The nodes will be the Prometheus and Alertmanager that are installed on this machine. They run in real "
             "time, without a pause. You see what their APIs, metrics and logs tell."),
-        .agree = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run real programs")},
+        .confirmLabel = QT_TRANSLATE_NOOP("halab::app::Worlds", "Run real programs")},
 }};
 
-const World& worldOf(const std::string& runtime)
+const WorldTexts& worldTextsFor(const std::string& runtime)
 {
-    const auto* found = std::ranges::find_if(worlds, [&](const World& one) { return one.runtime == runtime; });
-    return found == worlds.end() ? worlds.front() : *found;
+    const auto* found =
+        std::ranges::find_if(allWorldTexts, [&](const WorldTexts& world) { return world.runtime == runtime; });
+    return found == allWorldTexts.end() ? allWorldTexts.front() : *found;
 }
 
-} // namespace worlds_detail
+} // namespace
 
 Worlds::Worlds(LabController& controller, QToolButton* badge)
     : QObject(badge)
@@ -85,50 +86,54 @@ Worlds::Worlds(LabController& controller, QToolButton* badge)
 {
     m_menu->setObjectName(QStringLiteral("worlds"));
     m_menu->setToolTipsVisible(true);
-    auto* one = new QActionGroup(this);
-    for (const auto& world : worlds_detail::worlds) {
+    auto* group = new QActionGroup(this);
+    for (const auto& world : allWorldTexts) {
         auto* action = new QAction(this);
-        action->setText(tr(world.entry));
+        action->setText(tr(world.menuText));
         action->setObjectName(QString::fromLatin1(world.runtime));
-        action->setToolTip(tr(world.entryTip));
+        action->setToolTip(tr(world.menuToolTip));
         action->setCheckable(true);
-        action->setVisible(hasWorld(world.runtime));
-        action->setActionGroup(one);
+        action->setVisible(supportsRuntime(world.runtime));
+        action->setActionGroup(group);
         m_menu->addActions({action});
-        m_entries[world.runtime] = action;
+        m_actionsByRuntime[world.runtime] = action;
     }
-    connect(one, &QActionGroup::triggered, this, [this](const QAction* chosen) {
+    connect(group, &QActionGroup::triggered, this, [this](const QAction* chosen) {
         if (const auto runtime = chosen->objectName().toStdString(); runtime != m_controller.options().runtime)
-            askFor(runtime);
+            confirmSwitchTo(runtime);
     });
-    giveMenu(*badge, m_menu);
+    attachPopupMenu(*badge, m_menu);
     showRuntime("loopback");
 }
 
 void Worlds::showRuntime(const std::string& runtime)
 {
-    const auto& world = worlds_detail::worldOf(runtime);
-    m_badge->setText(tr(world.badge));
-    m_badge->setAccessibleName(tr(world.name));
-    m_badge->setToolTip(tr(world.badgeTip));
-    m_entries.at(world.runtime)->setChecked(true);
+    const auto& world = worldTextsFor(runtime);
+    m_badge->setText(tr(world.badgeText));
+    m_badge->setAccessibleName(tr(world.accessibleName));
+    m_badge->setToolTip(tr(world.badgeToolTip));
+    m_actionsByRuntime.at(world.runtime)->setChecked(true);
 }
 
-void Worlds::askForChange() { askFor(m_controller.isSimulated() && hasWorld("loopback") ? "loopback" : "simulated"); }
+void Worlds::confirmToggle()
+{
+    confirmSwitchTo(m_controller.isSimulated() && supportsRuntime("loopback") ? "loopback" : "simulated");
+}
 
-void Worlds::askFor(const std::string& runtime)
+void Worlds::confirmSwitchTo(const std::string& runtime)
 {
     showRuntime(m_controller.options().runtime); // Keep the current world checked until the student agrees.
     if (links::isFromLink(m_controller.options()))
-        return tell(m_badge->window(), tr("A link runs only in the simulated world."));
+        return showMessageBox(m_badge->window(), tr("A link runs only in the simulated world."));
     const auto snapshot = m_controller.snapshot();
-    const auto cost = snapshot && snapshot->guide.isCluster
+    const auto consequences = snapshot && snapshot->guide.isCluster
         ? tr("The cluster starts again from the beginning. You lose the changes that you made to it.")
         : tr("The exercise starts again there. The lab replays the steps that you have finished, and you keep your "
              "points.");
-    const auto& world = worlds_detail::worldOf(runtime);
-    ask(m_badge->window(), tr(world.question), tr(world.about) + QStringLiteral("\n\n") + cost, tr(world.agree),
-        [this, runtime] { Q_EMIT changeWanted(runtime); });
+    const auto& world = worldTextsFor(runtime);
+    askConfirmation(m_badge->window(), tr(world.question),
+        tr(world.explanation) + QStringLiteral("\n\n") + consequences, tr(world.confirmLabel),
+        [this, runtime] { Q_EMIT switchRequested(runtime); });
 }
 
 } // namespace halab::app

@@ -25,18 +25,18 @@ public:
     void showRuntime(const std::string& runtime);
     /// Calls confirmSwitchTo() with the loopback world if the lab is simulated and loopback is available, otherwise
     /// with the simulated world.
-    void askForChange();
+    void confirmToggle();
     /// Explains what switching to `runtime` changes and what is lost. Emits switchRequested() if the student agrees.
-    void askFor(const std::string& runtime);
+    void confirmSwitchTo(const std::string& runtime);
 
 Q_SIGNALS:
-    void changeWanted(const std::string& runtime);
+    void switchRequested(const std::string& runtime);
 
 private:
     LabController& m_controller;
     QToolButton* m_badge;
     QMenu* m_menu;
-    std::map<std::string, QAction*> m_entries;
+    std::map<std::string, QAction*> m_actionsByRuntime;
 };
 
 } // namespace halab::app

@@ -116,7 +116,7 @@ bool isShown(const AlertQuery& query, const AlertStatus& status)
 } // namespace api_v1
 
 /// Unlike v2 it shows what the pipeline has marked, and evaluates nothing.
-api::Answer ApiV1::listAlerts(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV1::listAlerts(const http::Request& request, const std::string&)
 {
     const auto query = api_v1::readAlertQuery(request.query);
     if (!query)
@@ -140,7 +140,7 @@ api::Answer ApiV1::listAlerts(const http::Request& request, const std::string&)
     return api::listAlerts(m_v2, m_parts.alerts, write, api_v1::success);
 }
 
-api::Answer ApiV1::addAlerts(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV1::addAlerts(const http::Request& request, const std::string&)
 {
     const auto read = [&traits = m_parts.traits](
                           std::string_view body) -> api::Checked<std::vector<api::PostableAlert>> {

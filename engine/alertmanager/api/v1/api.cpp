@@ -51,9 +51,9 @@ ApiV1::ApiV1(ApiV2::Parts parts, ApiV2& v2)
 {
 }
 
-api::Answer ApiV1::preflight(const http::Request&, const std::string&) { return api_v1::withCors(200, {}); }
+api::DeferredResponse ApiV1::preflight(const http::Request&, const std::string&) { return api_v1::withCors(200, {}); }
 
-api::Answer ApiV1::status(const http::Request&, const std::string&)
+api::DeferredResponse ApiV1::status(const http::Request&, const std::string&)
 {
     const auto& config = m_v2.running()->config;
     json::Writer writer;
@@ -77,7 +77,7 @@ api::Answer ApiV1::status(const http::Request&, const std::string&)
     return api_v1::success(writer.take());
 }
 
-api::Answer ApiV1::receivers(const http::Request&, const std::string&)
+api::DeferredResponse ApiV1::receivers(const http::Request&, const std::string&)
 {
     json::Writer writer;
     writer.beginArray();

@@ -15,15 +15,15 @@ public:
     /// Shares the alerts' way in and the configuration that runs with `v2`, which must outlive this.
     ApiV1(ApiV2::Parts parts, ApiV2& v2);
 
-    api::Answer preflight(const http::Request&, const std::string&);
-    api::Answer status(const http::Request&, const std::string&);
-    api::Answer receivers(const http::Request&, const std::string&);
-    api::Answer listAlerts(const http::Request& request, const std::string&);
-    api::Answer addAlerts(const http::Request& request, const std::string&);
-    api::Answer listSilences(const http::Request& request, const std::string&);
-    api::Answer setSilence(const http::Request& request, const std::string&);
-    api::Answer getSilence(const http::Request&, const std::string& id);
-    api::Answer deleteSilence(const http::Request&, const std::string& id);
+    api::DeferredResponse preflight(const http::Request&, const std::string&);
+    api::DeferredResponse status(const http::Request&, const std::string&);
+    api::DeferredResponse receivers(const http::Request&, const std::string&);
+    api::DeferredResponse listAlerts(const http::Request& request, const std::string&);
+    api::DeferredResponse addAlerts(const http::Request& request, const std::string&);
+    api::DeferredResponse listSilences(const http::Request& request, const std::string&);
+    api::DeferredResponse setSilence(const http::Request& request, const std::string&);
+    api::DeferredResponse getSilence(const http::Request&, const std::string& id);
+    api::DeferredResponse deleteSilence(const http::Request&, const std::string& id);
 
 private:
     ApiV2::Parts m_parts;

@@ -99,7 +99,7 @@ struct ValueWriter {
             (*this)(secret);
         writer.endArray();
     }
-    void operator()(const json::Value& value) const { writeFreeValue(writer, value); }
+    void operator()(const json::Value& value) const { writeFreeFormJson(writer, value); }
     void operator()(const SecretLists& lists) const
     {
         writer.beginObject();

@@ -23,8 +23,8 @@ constexpr char quotedLayout[] = R"("\"2006-01-02T15:04:05Z07:00\"")";
 const JsonValue& member(const JsonValue& value, std::string_view key)
 {
     const auto* last = &none;
-    value.eachMember([&](std::string_view name, const JsonValue& one) {
-        if (api::isField(name, key) && !one.isNull())
+    value.forEachMember([&](std::string_view name, const JsonValue& one) {
+        if (api::matchesGoField(name, key) && !one.isNull())
             last = &one;
     });
     return *last;
@@ -34,7 +34,7 @@ const JsonValue& member(const JsonValue& value, std::string_view key)
 const JsonValue& lastMember(const JsonValue& value, std::string_view key)
 {
     const auto* last = &none;
-    value.eachMember([&](std::string_view name, const JsonValue& one) { last = api::isField(name, key) ? &one : last; });
+    value.forEachMember([&](std::string_view name, const JsonValue& one) { last = api::matchesGoField(name, key) ? &one : last; });
     return *last;
 }
 
@@ -89,7 +89,7 @@ public:
         if (value.isNull())
             return {};
         if (!value.isString()) {
-            const auto written = goQuote(value.written());
+            const auto written = goQuote(value.rawText());
             refuse("parsing time " + written + " as " + quotedLayout + ": cannot parse " + written +
                 R"( as "\"")");
             return {};
@@ -106,13 +106,13 @@ public:
         if (value.isNull())
             return labels;
         if (!value.isObject()) {
-            refuse("json: cannot unmarshal " + api::goKind(value) + " into Go struct field " + m_owner + "." +
+            refuse("json: cannot unmarshal " + api::goKindName(value) + " into Go struct field " + m_owner + "." +
                 std::string(key) + " of type map[model.LabelName]model.LabelValue");
             return labels;
         }
-        value.eachMember([&](std::string_view name, const JsonValue& text) {
+        value.forEachMember([&](std::string_view name, const JsonValue& text) {
             if (!text.isNull() && !text.isString())
-                refuse("json: cannot unmarshal " + api::goKind(text) + " into Go struct field " + m_owner + "." +
+                refuse("json: cannot unmarshal " + api::goKindName(text) + " into Go struct field " + m_owner + "." +
                     std::string(key) + " of type model.LabelValue");
             labels[std::string(name)] = text.text();
         });
@@ -125,7 +125,7 @@ public:
     void mismatch(const JsonValue& value, std::string_view key, std::string_view type)
     {
         if (m_mismatch.empty())
-            m_mismatch = "json: cannot unmarshal " + api::goKind(value) + " into Go struct field " + m_owner + "." +
+            m_mismatch = "json: cannot unmarshal " + api::goKindName(value) + " into Go struct field " + m_owner + "." +
                 std::string(key) + " of type " + std::string(type);
     }
     void refuse(std::string why)
@@ -143,8 +143,8 @@ private:
 
 Status check(const api::JsonBody& body)
 {
-    if (!body.complaint().empty())
-        return fail(ErrorKind::InvalidInput, body.complaint());
+    if (!body.error().empty())
+        return fail(ErrorKind::InvalidInput, body.error());
     return body.isEmpty() ? Status(fail(ErrorKind::InvalidInput, "EOF")) : Status{};
 }
 
@@ -159,14 +159,14 @@ pb::Matcher readMatcher(const JsonValue& value, Reader& silence)
 {
     pb::Matcher matcher;
     if (!value.isNull() && !value.isObject()) {
-        silence.refuse("json: cannot unmarshal " + api::goKind(value) +
+        silence.refuse("json: cannot unmarshal " + api::goKindName(value) +
             " into Go struct field Silence.matchers of type labels.apiV1Matcher");
         return matcher;
     }
     const auto get = [&](std::string_view key, const char* type, bool fits) -> const JsonValue& {
         const auto& one = member(value, key);
         if (!one.isNull() && !fits)
-            silence.refuse("json: cannot unmarshal " + api::goKind(one) + " into Go struct field Silence.matchers of type " +
+            silence.refuse("json: cannot unmarshal " + api::goKindName(one) + " into Go struct field Silence.matchers of type " +
                 type);
         return one;
     };
@@ -196,11 +196,11 @@ Result<std::vector<api::PostableAlert>> readAlerts(std::string_view text, const 
     std::vector<api::PostableAlert> alerts;
     if (!value.isNull() && !value.isArray())
         return fail(ErrorKind::InvalidInput,
-            "json: cannot unmarshal " + api::goKind(value) + " into Go value of type []*types.Alert");
+            "json: cannot unmarshal " + api::goKindName(value) + " into Go value of type []*types.Alert");
     std::string refusal, mismatch;
-    value.eachItem([&](const JsonValue& item) {
+    value.forEachItem([&](const JsonValue& item) {
         if (!item.isNull() && !item.isObject() && mismatch.empty())
-            mismatch = "json: cannot unmarshal " + api::goKind(item) + " into Go value of type types.Alert";
+            mismatch = "json: cannot unmarshal " + api::goKindName(item) + " into Go value of type types.Alert";
         Reader reader(item, "Alert");
         api::PostableAlert alert;
         const auto labels = reader.labelSet("labels");
@@ -229,12 +229,12 @@ Result<pb::Silence> readSilence(std::string_view text, const Traits& traits)
     const auto& value = body.value();
     if (!value.isNull() && !value.isObject())
         return fail(
-            ErrorKind::InvalidInput, "json: cannot unmarshal " + api::goKind(value) + " into Go value of type types.Silence");
+            ErrorKind::InvalidInput, "json: cannot unmarshal " + api::goKindName(value) + " into Go value of type types.Silence");
     Reader reader(value, "Silence");
     pb::Silence silence;
     silence.set_id(reader.string("id"));
     if (const auto& matchers = lastMember(value, "matchers"); matchers.isArray())
-        matchers.eachItem([&](const JsonValue& one) { *silence.add_matchers() = readMatcher(one, reader); });
+        matchers.forEachItem([&](const JsonValue& one) { *silence.add_matchers() = readMatcher(one, reader); });
     else if (!matchers.isNull())
         reader.mismatch(matchers, "matchers", "labels.Matchers");
     *silence.mutable_starts_at() = toTimestamp(reader.time("startsAt").instant);
@@ -244,7 +244,7 @@ Result<pb::Silence> readSilence(std::string_view text, const Traits& traits)
     silence.set_comment(reader.string("comment"));
     if (const auto& status = reader.at("status"); status.isObject()) {
         if (const auto& state = member(status, "state"); !state.isNull() && !state.isString())
-            reader.refuse("json: cannot unmarshal " + api::goKind(state) +
+            reader.refuse("json: cannot unmarshal " + api::goKindName(state) +
                 " into Go struct field SilenceStatus.status.state of type types.SilenceState");
     } else if (!status.isNull()) {
         reader.mismatch(status, "status", "types.SilenceStatus");

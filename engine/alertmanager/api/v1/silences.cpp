@@ -61,7 +61,7 @@ http::Response notStored(const Error& error)
 
 } // namespace api_v1
 
-api::Answer ApiV1::listSilences(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV1::listSilences(const http::Request& request, const std::string&)
 {
     std::vector<model::Matcher> filter;
     const auto values = parseQuery(request.query);
@@ -77,7 +77,7 @@ api::Answer ApiV1::listSilences(const http::Request& request, const std::string&
         api_v1::writeSilence, api_v1::success);
 }
 
-api::Answer ApiV1::setSilence(const http::Request& request, const std::string&)
+api::DeferredResponse ApiV1::setSilence(const http::Request& request, const std::string&)
 {
     auto silence = api_v1::readSilence(request.body, m_parts.traits);
     if (!silence)
@@ -96,10 +96,10 @@ api::Answer ApiV1::setSilence(const http::Request& request, const std::string&)
         writer.beginObject().field("silenceId", *id).endObject();
         return api_v1::success(writer.take());
     };
-    return m_v2.silenceChanges().make(create, api_v1::notStored);
+    return m_v2.silenceChanges().enqueue(create, api_v1::notStored);
 }
 
-api::Answer ApiV1::getSilence(const http::Request&, const std::string& id)
+api::DeferredResponse ApiV1::getSilence(const http::Request&, const std::string& id)
 {
     const auto* silence = m_parts.silences.find(id);
     if (!silence) { // not in the envelope
@@ -115,13 +115,13 @@ api::Answer ApiV1::getSilence(const http::Request&, const std::string& id)
     return api_v1::success(writer.take());
 }
 
-api::Answer ApiV1::deleteSilence(const http::Request&, const std::string& id)
+api::DeferredResponse ApiV1::deleteSilence(const http::Request&, const std::string& id)
 {
     const auto expire = [this, id] {
         const auto expired = m_parts.silences.expire(id);
         return expired ? api_v1::success() : api_v1::badData(expired.error().message);
     };
-    return m_v2.silenceChanges().make(expire, api_v1::notStored);
+    return m_v2.silenceChanges().enqueue(expire, api_v1::notStored);
 }
 
 } // namespace halab::alertmanager

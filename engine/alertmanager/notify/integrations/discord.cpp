@@ -44,7 +44,7 @@ private:
     std::string textOf(const char* key, std::size_t runes, Attempt& attempt) const
     {
         auto text = attempt.rendering.text(settings().text(key));
-        if (!traits().cutsDiscordTexts)
+        if (!traits().truncatesDiscordTexts)
             return text;
         auto cut = truncateInRunes(text, runes);
         if (cut.isCut)
@@ -55,7 +55,7 @@ private:
     Answer judge(Attempt& attempt, const http::Response& response) override
     {
         auto answer = HttpNotifier::judge(attempt, response);
-        if (!answer.error || traits().cutsDiscordTexts)
+        if (!answer.error || traits().truncatesDiscordTexts)
             return answer;
         auto& rendering = attempt.rendering;
         if (truncateInRunes(rendering.text(settings().text("title")), titleRunesMax).isCut ||

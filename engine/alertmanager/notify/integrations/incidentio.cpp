@@ -21,7 +21,7 @@ private:
         auto url = secret("url", "url_file");
         if (!url)
             return refuse("read url_file: " + url.error().message);
-        HttpMessage message{.url = trimSpace(std::move(*url)), .body = bodyOf(attempt)};
+        HttpMessage message{.url = trimSpace(std::move(*url)), .body = buildBody(attempt)};
         const auto token = secret("alert_source_token", "alert_source_token_file");
         if (!token)
             return refuse("failed to read alert_source_token_file: " + token.error().message);
@@ -33,7 +33,7 @@ private:
     }
 
     /// Builds the request body. If it exceeds the service's size limit, only the first alert is included.
-    std::string bodyOf(const Attempt& attempt) const
+    std::string buildBody(const Attempt& attempt) const
     {
         constexpr std::size_t bodyMax = 512 * 1024;
         const auto now = host().clock().now();
@@ -43,13 +43,13 @@ private:
         auto body = webhookBody(attempt.context, attempt.alerts, form, now);
         if (body.size() <= bodyMax)
             return body;
-        const auto size = body.size();
+        const auto originalSize = body.size();
         form.listed = 1;
         body = webhookBody(attempt.context, attempt.alerts, form, now);
         host().trace().log(body.size() <= bodyMax ? "warn" : "error", "",
             std::string("Truncated alert content due to incident.io payload size limit") +
                 (body.size() <= bodyMax ? "" : ", but still exceeds limit"),
-            {{"integration", config().type}, {"original_size", static_cast<std::int64_t>(size)},
+            {{"integration", config().type}, {"original_size", static_cast<std::int64_t>(originalSize)},
                 {"final_size", static_cast<std::int64_t>(body.size())},
                 {"max_size", static_cast<std::int64_t>(bodyMax)}});
         return body;
@@ -57,11 +57,11 @@ private:
 
     Answer judge(Attempt&, const http::Response& response) override
     {
-        return check(response.status, details(response.body), {429});
+        return check(response.status, formatErrorDetails(response.body), {429});
     }
 
     /// Formats an error response as `MESSAGE: ERROR: FIRST, SECOND`, omitting the parts that it lacks.
-    static std::string details(const std::string& body)
+    static std::string formatErrorDetails(const std::string& body)
     {
         const auto json = json::parse(body);
         if (!json || !json->object())

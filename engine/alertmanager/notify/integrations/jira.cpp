@@ -24,15 +24,15 @@ public:
 
 private:
     /// The request whose response is awaited. Each response determines the next request.
-    enum class Step { Search, Write, ListTransitions, Move };
+    enum class Step { Search, CreateOrUpdate, ListTransitions, Transition };
     /// The state of one notification attempt across its requests.
     struct Progress {
         Step step = Step::Search;
-        std::string issue = {}; ///< Key of the issue that the search found; empty if it found none.
+        std::string issueKey = {}; ///< Key of the issue that the search found; empty if it found none.
         std::optional<bool> isDone = {}; ///< Whether that issue's status is done; std::nullopt if it has no status.
         std::string transition = {}; ///< Name of the transition to apply to the issue.
     };
-    using Members = std::map<std::string, json::Value>;
+    using IssueFields = std::map<std::string, json::Value>;
 
     static Progress& progress(Attempt& attempt) { return std::any_cast<Progress&>(attempt.progress); }
 
@@ -45,9 +45,9 @@ private:
                 "failed to look up existing issues: invalid project template or value: " + rendering.error()->message);
         json::Writer json;
         json.beginObject().key("fields").beginArray().string("status").endArray();
-        json.field("jql", std::string_view(query(attempt, project))).field("maxResults", 2).endObject();
+        json.field("jql", std::string_view(buildSearchQuery(attempt, project))).field("maxResults", 2).endObject();
         attempt.progress = Progress{};
-        ask(attempt, Step::Search, "POST", searchUrl(), encoded(std::move(json)));
+        queueRequest(attempt, Step::Search, "POST", searchUrl(), encoded(std::move(json)));
         return std::nullopt;
     }
 
@@ -57,36 +57,40 @@ private:
         auto body = issueBody(attempt);
         if (!body)
             return refuse(body.error().message);
-        ask(attempt, Step::Write, "POST", urlOf("issue"), std::move(*body));
+        queueRequest(attempt, Step::CreateOrUpdate, "POST", apiUrl("issue"), std::move(*body));
         return std::nullopt;
     }
 
-    static std::string labelOf(const Attempt& attempt) { return "ALERT{" + sha256Hex(attempt.context.groupKey) + "}"; }
+    static std::string groupLabel(const Attempt& attempt)
+    {
+        return "ALERT{" + sha256Hex(attempt.context.groupKey) + "}";
+    }
 
     /// Builds the JQL query for the group's issue. A firing group can also match a recently resolved issue, to reopen
     /// it.
-    std::string query(const Attempt& attempt, const std::string& project) const
+    std::string buildSearchQuery(const Attempt& attempt, const std::string& project) const
     {
         std::string text;
         if (settings().isSet("wont_fix_resolution")) {
-            const auto others = "resolution != " + goQuote(settings().text("wont_fix_resolution"));
+            const auto resolutionFilter = "resolution != " + goQuote(settings().text("wont_fix_resolution"));
             // The query of 0.28 matches no open issue, so each notification creates a new one.
-            text = isFirst() ? others + " and " : "(resolution is EMPTY or " + others + ") and ";
+            text = hasV028Behaviour() ? resolutionFilter + " and "
+                                      : "(resolution is EMPTY or " + resolutionFilter + ") and ";
         }
         const auto minutes = std::chrono::duration_cast<std::chrono::minutes>(settings().duration("reopen_duration"));
         if (attempt.rendering.isFiring() && settings().isSet("reopen_transition") && minutes.count() > 0)
             text += "(resolutiondate is EMPTY OR resolutiondate >= -" + std::to_string(minutes.count()) + "m) and ";
         else
             text += "statusCategory != Done and ";
-        return text + "project=" + goQuote(project) + " and labels=" + goQuote(labelOf(attempt)) +
+        return text + "project=" + goQuote(project) + " and labels=" + goQuote(groupLabel(attempt)) +
             " order by status ASC,resolutiondate DESC";
     }
 
     /// Returns true when emulating 0.28, which introduced the integration. 0.25 lacks it, and behaves like the newest
     /// release here.
-    bool isFirst() const { return traits().knows(v0_28) && !traits().knows(v0_33); }
+    bool hasV028Behaviour() const { return traits().isAtLeast(v0_28) && !traits().isAtLeast(v0_33); }
 
-    std::string urlOf(const std::string& path) const
+    std::string apiUrl(const std::string& path) const
     {
         const auto base = settings().text("api_url");
         return urlWith(base, (base.ends_with('/') ? "" : "/") + path);
@@ -98,15 +102,15 @@ private:
         const auto type = settings().text("api_type");
         const auto url = parseUrl(settings().text("api_url"));
         if (type != "cloud" && (type != "auto" || !url || !url->host.ends_with("atlassian.net")))
-            return urlOf("search");
-        auto text = urlOf("search/jql");
-        static constexpr std::string_view second = "/rest/api/2/";
-        if (const auto at = text.find(second); at != std::string::npos)
-            text.replace(at, second.size(), "/rest/api/3/");
+            return apiUrl("search");
+        auto text = apiUrl("search/jql");
+        static constexpr std::string_view apiV2Path = "/rest/api/2/";
+        if (const auto at = text.find(apiV2Path); at != std::string::npos)
+            text.replace(at, apiV2Path.size(), "/rest/api/3/");
         return text;
     }
 
-    static void ask(Attempt& attempt, Step step, const char* method, std::string url, std::string body)
+    static void queueRequest(Attempt& attempt, Step step, const char* method, std::string url, std::string body)
     {
         progress(attempt).step = step;
         HttpMessage message{
@@ -117,19 +121,19 @@ private:
 
     Answer judge(Attempt& attempt, const http::Response& response) override
     {
-        auto answer = check(response.status, response.body, {429});
-        if (answer.error) {
-            answer.error->message = told(attempt, answer.error->message);
-            return answer;
+        auto result = check(response.status, response.body, {429});
+        if (result.error) {
+            result.error->message = addErrorContext(attempt, result.error->message);
+            return result;
         }
         switch (progress(attempt).step) {
         case Step::Search:
-            return found(attempt, response);
-        case Step::Write:
-            return written(attempt);
+            return onSearchResponse(attempt, response);
+        case Step::CreateOrUpdate:
+            return onIssueWritten(attempt);
         case Step::ListTransitions:
-            return listed(attempt, response);
-        case Step::Move:
+            return onTransitionsListed(attempt, response);
+        case Step::Transition:
             return {};
         }
         return {};
@@ -138,50 +142,51 @@ private:
     /// Handles a request that got no response. Unlike the other integrations, Jira does not retry.
     Answer judgeSilence(const Attempt& attempt, const Error& error) const override
     {
-        return refuse(told(attempt, error.message));
+        return refuse(addErrorContext(attempt, error.message));
     }
 
-    static std::string told(const Attempt& attempt, const std::string& text)
+    static std::string addErrorContext(const Attempt& attempt, const std::string& text)
     {
         const auto& progress = std::any_cast<const Progress&>(attempt.progress);
         if (progress.step == Step::Search)
             return "failed to look up existing issues: HTTP request to JIRA API: " + text;
-        if (progress.step == Step::Write)
-            return "failed to " + attempt.sent.method + " request to " + goQuote(pathOf(progress)) + ": " + text;
+        if (progress.step == Step::CreateOrUpdate)
+            return "failed to " + attempt.sent.method + " request to " + goQuote(issuePath(progress)) + ": " + text;
         return text;
     }
 
-    static std::string pathOf(const Progress& progress)
+    static std::string issuePath(const Progress& progress)
     {
-        return progress.issue.empty() ? "issue" : "issue/" + progress.issue;
+        return progress.issueKey.empty() ? "issue" : "issue/" + progress.issueKey;
     }
 
-    Answer found(Attempt& attempt, const http::Response& response)
+    Answer onSearchResponse(Attempt& attempt, const http::Response& response)
     {
-        const auto json = jsonAnswer(response.body);
+        const auto json = parseJsonResponse(response.body);
         if (!json)
             return refuse("failed to look up existing issues: " + json.error().message);
         const auto& issues = (*json)["issues"];
         const auto& first = issues.at(0);
-        auto& found = progress(attempt);
-        found.issue = first["key"].text();
+        auto& state = progress(attempt);
+        state.issueKey = first["key"].text();
         if (const auto& status = first["fields"]["status"]; !status.isNull())
-            found.isDone = status["statusCategory"]["key"].text() == "done";
+            state.isDone = status["statusCategory"]["key"].text() == "done";
         if (issues.size() > 1)
             host().trace().log("warn", "", "more than one issue matched, selecting the most recently resolved",
                 {{"integration", config().type}, {"group_key", attempt.context.groupKey},
-                    {"selected_issue", found.issue}});
+                    {"selected_issue", state.issueKey}});
         if (issues.size() == 0 && !attempt.rendering.isFiring())
             return {};
         auto body = issueBody(attempt);
         if (!body)
             return refuse(body.error().message);
-        ask(attempt, Step::Write, issues.size() == 0 ? "POST" : "PUT", urlOf(pathOf(found)), std::move(*body));
+        queueRequest(attempt, Step::CreateOrUpdate, issues.size() == 0 ? "POST" : "PUT", apiUrl(issuePath(state)),
+            std::move(*body));
         return {};
     }
 
     /// Renders the template `source`. Errors start with `name`, which is upstream's name for the field.
-    static Result<std::string> part(Rendering& rendering, const std::string& source, const std::string& name)
+    static Result<std::string> renderField(Rendering& rendering, const std::string& source, const std::string& name)
     {
         auto text = rendering.text(source);
         if (rendering.error())
@@ -190,75 +195,76 @@ private:
     }
 
     /// Returns the template of `summary` or `description`. These settings are strings, or since 0.30 blocks.
-    std::string sourceOf(const char* key) const
+    std::string templateSource(const char* key) const
     {
         const auto* block = settings().block(key);
         return block ? block->text("template") : settings().text(key);
     }
 
     /// Returns true if the issue already exists and the field `key` has `enable_update: false`.
-    bool isKept(Attempt& attempt, const char* key) const
+    bool isUpdateDisabled(Attempt& attempt, const char* key) const
     {
         const auto* block = settings().block(key);
         const auto* update = block ? block->find("enable_update") : nullptr;
-        return !progress(attempt).issue.empty() && update && std::holds_alternative<bool>(update->value) &&
+        return !progress(attempt).issueKey.empty() && update && std::holds_alternative<bool>(update->value) &&
             !std::get<bool>(update->value);
     }
 
     Result<std::string> issueBody(Attempt& attempt)
     {
         auto& rendering = attempt.rendering;
-        Members fields;
-        const auto named = [](const char* member, std::string text) {
+        IssueFields fields;
+        const auto objectWith = [](const char* member, std::string text) {
             return json::Value(json::Value::Object{{member, json::Value(std::move(text))}});
         };
-        const auto summary = part(rendering, sourceOf("summary"), "summary");
+        const auto summary = renderField(rendering, templateSource("summary"), "summary");
         HALAB_TRY(summary);
-        const auto project = part(rendering, settings().text("project"), "project");
+        const auto project = renderField(rendering, settings().text("project"), "project");
         HALAB_TRY(project);
-        const auto type = part(rendering, settings().text("issue_type"), "issue_type");
+        const auto type = renderField(rendering, settings().text("issue_type"), "issue_type");
         HALAB_TRY(type);
-        const auto own = renderValue(settings().anything("fields"), rendering);
+        const auto customFields = renderValue(settings().anything("fields"), rendering);
         if (rendering.error())
             return fail(rendering.error()->kind, "fields template: " + rendering.error()->message);
-        if (!isKept(attempt, "summary"))
-            fields["summary"] = json::Value(cut(attempt, *summary, "summary", 255));
-        fields["project"] = named("key", *project);
-        fields["issuetype"] = type->empty() ? json::Value(json::Value::Object{}) : named("name", *type);
+        if (!isUpdateDisabled(attempt, "summary"))
+            fields["summary"] = json::Value(truncateAndWarn(attempt, *summary, "summary", 255));
+        fields["project"] = objectWith("key", *project);
+        fields["issuetype"] = type->empty() ? json::Value(json::Value::Object{}) : objectWith("name", *type);
         HALAB_TRY(addDescription(attempt, fields));
         HALAB_TRY(addLabels(attempt, fields));
-        const auto priority = part(rendering, settings().text("priority"), "priority");
+        const auto priority = renderField(rendering, settings().text("priority"), "priority");
         HALAB_TRY(priority);
         if (!priority->empty())
-            fields["priority"] = named("name", *priority);
-        if (own.object())
-            for (const auto& [name, value] : *own.object())
+            fields["priority"] = objectWith("name", *priority);
+        if (customFields.object())
+            for (const auto& [name, value] : *customFields.object())
                 fields.insert_or_assign(name, value);
         json::Writer json;
         json.beginObject();
-        writeFreeValue(json.key("fields"), json::Value(json::Value::Object(fields.begin(), fields.end())));
+        writeFreeFormJson(json.key("fields"), json::Value(json::Value::Object(fields.begin(), fields.end())));
         json.endObject();
         return encoded(std::move(json));
     }
 
-    std::string cut(const Attempt& attempt, const std::string& text, const char* what, std::size_t runes) const
+    std::string truncateAndWarn(
+        const Attempt& attempt, const std::string& text, const char* fieldName, std::size_t runesMax) const
     {
-        auto shorter = truncateInRunes(text, runes);
-        if (shorter.isCut)
-            warnTruncated(what, "group_key", attempt, runes);
-        return std::move(shorter.text);
+        auto truncated = truncateInRunes(text, runesMax);
+        if (truncated.isCut)
+            warnTruncated(fieldName, "group_key", attempt, runesMax);
+        return std::move(truncated.text);
     }
 
     /// Adds the description to `fields`: a JSON document for API v3, plain text for the other versions.
-    Status addDescription(Attempt& attempt, Members& fields) const
+    Status addDescription(Attempt& attempt, IssueFields& fields) const
     {
-        const auto rendered = part(attempt.rendering, sourceOf("description"), "description");
+        const auto rendered = renderField(attempt.rendering, templateSource("description"), "description");
         HALAB_TRY(rendered);
-        const auto text = cut(attempt, *rendered, "description", 32'767);
+        const auto text = truncateAndWarn(attempt, *rendered, "description", 32'767);
         auto path = parseUrl(settings().text("api_url")) ? parseUrl(settings().text("api_url"))->path : std::string{};
         path.erase(path.find_last_not_of('/') + 1);
         const bool isDocument = path.ends_with("/3");
-        if (isKept(attempt, "description") || (isDocument ? trimSpace(text) : text).empty())
+        if (isUpdateDisabled(attempt, "description") || (isDocument ? trimSpace(text) : text).empty())
             return {};
         if (!isDocument) {
             fields["description"] = json::Value(text);
@@ -271,15 +277,15 @@ private:
         return {};
     }
 
-    Status addLabels(Attempt& attempt, Members& fields) const
+    Status addLabels(Attempt& attempt, IssueFields& fields) const
     {
         std::vector<std::string> labels;
         for (const auto& source : strings(settings(), "labels")) {
-            auto label = part(attempt.rendering, source, "labels[" + std::to_string(labels.size()) + "]");
+            auto label = renderField(attempt.rendering, source, "labels[" + std::to_string(labels.size()) + "]");
             HALAB_TRY(label);
             labels.push_back(std::move(*label));
         }
-        labels.push_back(labelOf(attempt));
+        labels.push_back(groupLabel(attempt));
         std::ranges::sort(labels);
         json::Value::Array list;
         for (auto& label : labels)
@@ -289,34 +295,35 @@ private:
     }
 
     /// Called when the issue has been created or updated. Requests its transitions if it must be reopened or resolved.
-    Answer written(Attempt& attempt)
+    Answer onIssueWritten(Attempt& attempt)
     {
-        auto& issue = progress(attempt);
+        auto& state = progress(attempt);
         const bool isFiring = attempt.rendering.isFiring();
-        issue.transition = settings().text(isFiring ? "reopen_transition" : "resolve_transition");
-        if (!issue.issue.empty() && issue.isDone == isFiring && (isFirst() || !issue.transition.empty()))
-            ask(attempt, Step::ListTransitions, "GET", urlOf(pathOf(issue) + "/transitions"), {});
+        state.transition = settings().text(isFiring ? "reopen_transition" : "resolve_transition");
+        if (!state.issueKey.empty() && state.isDone == isFiring && (hasV028Behaviour() || !state.transition.empty()))
+            queueRequest(attempt, Step::ListTransitions, "GET", apiUrl(issuePath(state) + "/transitions"), {});
         return {};
     }
 
-    Answer listed(Attempt& attempt, const http::Response& response)
+    Answer onTransitionsListed(Attempt& attempt, const http::Response& response)
     {
-        const auto answer = jsonAnswer(response.body);
-        if (!answer)
-            return refuse(answer.error().message);
-        const auto& issue = progress(attempt);
-        const auto& transitions = (*answer)["transitions"];
+        const auto result = parseJsonResponse(response.body);
+        if (!result)
+            return refuse(result.error().message);
+        const auto& state = progress(attempt);
+        const auto& transitions = (*result)["transitions"];
         for (std::size_t i = 0; i < transitions.size(); ++i) {
-            if (transitions.at(i)["name"].text() != issue.transition)
+            if (transitions.at(i)["name"].text() != state.transition)
                 continue;
             json::Writer body;
             body.beginObject().key("transition").beginObject();
             fieldUnlessEmpty(body, "id", transitions.at(i)["id"].text());
             body.endObject().endObject();
-            ask(attempt, Step::Move, "POST", urlOf(pathOf(issue) + "/transitions"), encoded(std::move(body)));
+            queueRequest(
+                attempt, Step::Transition, "POST", apiUrl(issuePath(state) + "/transitions"), encoded(std::move(body)));
             return {};
         }
-        return refuse("can't find transition " + issue.transition + " for issue " + issue.issue);
+        return refuse("can't find transition " + state.transition + " for issue " + state.issueKey);
     }
 };
 

@@ -12,7 +12,7 @@ namespace halab::alertmanager {
 
 /// Parses `body`. Errors have Go's wording: `unexpected end of JSON input`, `invalid character 'x' looking for
 /// beginning of value`.
-inline Result<json::Value> jsonAnswer(const std::string& body)
+inline Result<json::Value> parseJsonResponse(const std::string& body)
 {
     if (trimSpace(body).empty())
         return fail(ErrorKind::InvalidInput, "unexpected end of JSON input");

@@ -18,10 +18,10 @@ public:
 private:
     std::optional<Answer> begin(Attempt& attempt) override
     {
-        auto read = secret("webhook_url", "webhook_url_file");
-        if (!read)
-            return refuse(read.error().message);
-        auto url = trimSpace(std::move(*read));
+        auto rawUrl = secret("webhook_url", "webhook_url_file");
+        if (!rawUrl)
+            return refuse(rawUrl.error().message);
+        auto url = trimSpace(std::move(*rawUrl));
         if (url.empty())
             return refuse("webhook url missing");
         auto& rendering = attempt.rendering;
@@ -65,20 +65,21 @@ private:
         return std::move(text.text);
     }
 
-    static void writeAttachment(Rendering& rendering, json::Writer& json, const Settings& from)
+    static void writeAttachment(Rendering& rendering, json::Writer& json, const Settings& attachment)
     {
-        const auto text = [&](const char* key) { return rendering.text(from.text(key)); };
+        const auto text = [&](const char* key) { return rendering.text(attachment.text(key)); };
         json.beginObject();
         for (const auto* key : {"fallback", "color", "pretext", "text", "author_name", "author_link", "author_icon",
                  "title", "title_link"})
             fieldUnlessEmpty(json, key, text(key));
-        if (const auto& fields = blockList(from, "fields"); !fields.empty()) {
+        if (const auto& fields = blockList(attachment, "fields"); !fields.empty()) {
             json.key("fields").beginArray();
             for (const auto& field : fields) {
                 json.beginObject();
                 fieldUnlessEmpty(json, "title", rendering.text(field.text("title")));
                 fieldUnlessEmpty(json, "value", rendering.text(field.text("value")));
-                if (const auto* own = field.find("short"); own && std::holds_alternative<bool>(own->value))
+                if (const auto* shortSetting = field.find("short");
+                    shortSetting && std::holds_alternative<bool>(shortSetting->value))
                     json.field("short", field.boolean("short"));
                 json.endObject();
             }
@@ -103,30 +104,30 @@ private:
             warn("Priority is set to standard due to invalid value");
             level = "standard";
         }
-        bool wantsAnswer = block->boolean("requested_ack"), persists = block->boolean("persistent_notifications");
-        if (wantsAnswer && level == "standard") {
+        bool requestsAck = block->boolean("requested_ack"), isPersistent = block->boolean("persistent_notifications");
+        if (requestsAck && level == "standard") {
             warn("RequestedAck is set to false due to priority is standard");
-            wantsAnswer = false;
+            requestsAck = false;
         }
-        if (persists && level != "urgent") {
+        if (isPersistent && level != "urgent") {
             warn("PersistentNotifications is set to false due to priority is not urgent");
-            persists = false;
+            isPersistent = false;
         }
         json.key("priority").beginObject().field("priority", std::string_view(level));
-        if (wantsAnswer)
+        if (requestsAck)
             json.field("requested_ack", true);
-        if (persists)
+        if (isPersistent)
             json.field("persistent_notifications", true);
         json.endObject();
     }
 
     Answer judge(Attempt& attempt, const http::Response& response) override
     {
-        auto answer = HttpNotifier::judge(attempt, response);
-        if (answer.error)
-            answer.error->message =
-                "channel " + goQuote(std::any_cast<std::string>(attempt.progress)) + ": " + answer.error->message;
-        return answer;
+        auto result = HttpNotifier::judge(attempt, response);
+        if (result.error)
+            result.error->message =
+                "channel " + goQuote(std::any_cast<std::string>(attempt.progress)) + ": " + result.error->message;
+        return result;
     }
 
     bool redactsUrls() const override { return true; }

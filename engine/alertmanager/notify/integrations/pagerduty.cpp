@@ -122,7 +122,7 @@ private:
         if (isFiring)
             writeClient(rendering, json);
         if (details.size() > 0)
-            writeFreeValue(json.key("details"), details);
+            writeFreeFormJson(json.key("details"), details);
         json.endObject();
         return encoded(std::move(json));
     }
@@ -144,7 +144,7 @@ private:
         for (const auto* name : {"class", "component", "group"})
             fieldUnlessEmpty(json, name, text(name));
         if (details.size() > 0)
-            writeFreeValue(json.key("custom_details"), details);
+            writeFreeFormJson(json.key("custom_details"), details);
         json.endObject();
         writeClient(rendering, json);
         writeBlocks(rendering, json, "images", {"src", "alt", "href"});

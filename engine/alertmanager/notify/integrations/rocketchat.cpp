@@ -33,12 +33,12 @@ private:
         if (rendering.error())
             return refuse(rendering.error()->message);
         const auto token = secret("token", "token_file"), user = secret("token_id", "token_id_file");
-        for (const auto* read : {&token, &user})
-            if (!*read)
-                return refuse("could not read token: " + read->error().message);
+        for (const auto* credential : {&token, &user})
+            if (!*credential)
+                return refuse("could not read token: " + credential->error().message);
         HttpMessage message{.url = urlWithPath("api/v1/chat.postMessage"), .body = encoded(std::move(json))};
-        message.headers.add("X-Auth-Token", keyText(*token, "token"));
-        message.headers.add("X-User-Id", keyText(*user, "token_id"));
+        message.headers.add("X-Auth-Token", trimIfFromFile(*token, "token"));
+        message.headers.add("X-User-Id", trimIfFromFile(*user, "token_id"));
         attempt.progress = std::move(channel);
         attempt.toSend.push_back(std::move(message));
         return std::nullopt;
@@ -46,7 +46,7 @@ private:
 
     /// Returns the secret `text`, trimmed if it came from a file rather than from `key`, because files end with a
     /// newline.
-    std::string keyText(const std::string& text, const char* key) const
+    std::string trimIfFromFile(const std::string& text, const char* key) const
     {
         return settings().isSet(key) ? text : trimSpace(text);
     }
@@ -81,10 +81,10 @@ private:
             return;
         json.key("fields").beginArray();
         for (const auto& field : fields) {
-            const auto* own = field.find("short");
-            const bool isGiven = own && std::holds_alternative<bool>(own->value);
+            const auto* shortSetting = field.find("short");
+            const bool isShortSet = shortSetting && std::holds_alternative<bool>(shortSetting->value);
             json.beginObject();
-            json.field("short", isGiven ? field.boolean("short") : settings().boolean("short_fields"));
+            json.field("short", isShortSet ? field.boolean("short") : settings().boolean("short_fields"));
             fieldUnlessEmpty(json, "title", rendering.text(field.text("title")));
             fieldUnlessEmpty(json, "value", rendering.text(field.text("value")));
             json.endObject();
@@ -113,12 +113,12 @@ private:
     Answer judge(Attempt& attempt, const http::Response& response) override
     {
         const auto channel = "channel " + goQuote(std::any_cast<std::string>(attempt.progress)) + ": ";
-        auto answer = check(response.status, response.body);
-        if (answer.error) {
-            answer.error->message = channel + answer.error->message;
-            return answer;
+        auto result = check(response.status, response.body);
+        if (result.error) {
+            result.error->message = channel + result.error->message;
+            return result;
         }
-        const auto json = jsonAnswer(response.body);
+        const auto json = parseJsonResponse(response.body);
         if (!json)
             return refuse(
                 channel + "could not unmarshal JSON response " + goQuote(response.body) + ": " + json.error().message,

@@ -57,7 +57,7 @@ private:
         fieldUnlessEmpty(json, "text", text("message_text"));
         json.key("attachments").beginArray().raw(attachment.text()).endArray();
         json.endObject();
-        if (rendering.error() && !traits().sendsHalfSlackMessages)
+        if (rendering.error() && !traits().ignoresSlackTemplateErrors)
             return refuse(rendering.error()->message);
         auto url = secret("api_url", "api_url_file");
         if (!url)
@@ -139,7 +139,7 @@ private:
     Answer judge(Attempt& attempt, const http::Response& response) override
     {
         auto answer = check(response.status, response.body);
-        if (!answer.error && traits().readsSlackAnswers)
+        if (!answer.error && traits().checksSlackResponseBody)
             answer = judgeTaken(attempt, response);
         if (answer.error)
             answer.error->message =
@@ -156,7 +156,7 @@ private:
         const auto* type = response.headers.find("Content-Type");
         if (!type || !type->starts_with("application/json"))
             return response.body == "ok" ? Answer{} : refuse("received an error response from Slack: " + response.body);
-        const auto json = jsonAnswer(response.body);
+        const auto json = parseJsonResponse(response.body);
         if (!json)
             return refuse(
                 "could not unmarshal JSON response " + goQuote(response.body) + ": " + json.error().message, true);

@@ -16,13 +16,13 @@ namespace halab::alertmanager {
 namespace {
 
 constexpr std::size_t snsBytesMax = 256 * 1024;
-constexpr std::size_t snsShortBytesMax = 1600; ///< Limit for messages to a phone number.
+constexpr std::size_t snsSmsBytesMax = 1600; ///< Limit for messages to a phone number.
 
-constexpr char unreadableMessage[] = "failed to unmarshal error message";
+constexpr char unmarshalErrorText[] = "failed to unmarshal error message";
 
 /// Returns the content of the <Message> element. Like the AWS SDK, returns unmarshalErrorText for XML without one, and
 /// an empty string if `xml` has no tags.
-std::string messageIn(const std::string& xml)
+std::string extractXmlMessage(const std::string& xml)
 {
     constexpr std::string_view opening = "<Message>";
     if (xml.find('<') == std::string::npos)
@@ -30,7 +30,7 @@ std::string messageIn(const std::string& xml)
     const auto begin = xml.find(opening);
     const auto end = xml.find("</Message>");
     return begin == std::string::npos || end == std::string::npos || end < begin
-        ? unreadableMessage
+        ? unmarshalErrorText
         : xml.substr(begin + opening.size(), end - begin - opening.size());
 }
 
@@ -43,44 +43,44 @@ public:
 private:
     std::optional<Answer> begin(Attempt& attempt) override
     {
-        m_failed.reset();
+        m_templateError.reset();
         const auto* sigv4 = settings().block("sigv4");
-        const outbound::AwsKeys keys{.access = sigv4 ? sigv4->text("access_key") : std::string(),
-            .secret = sigv4 ? sigv4->text("secret_key") : std::string(),
+        const outbound::AwsKeys keys{.accessKey = sigv4 ? sigv4->text("access_key") : std::string(),
+            .secretKey = sigv4 ? sigv4->text("secret_key") : std::string(),
             .region = sigv4 ? sigv4->text("region") : std::string(),
             .service = "sns"};
         if (keys.region.empty())
             return refuse("region not configured in sns.sigv4.region or in default credentials chain", true);
-        if (!m_isRoleTold && (sigv4->isSet("role_arn") || sigv4->isSet("profile")))
+        if (!m_isRoleChecked && (sigv4->isSet("role_arn") || sigv4->isSet("profile")))
             host().trace().log("warn", "", "sigv4 ignores role_arn and profile here: its keys sign the requests",
                 {{"integration", config().type}});
-        m_isRoleTold = true;
-        const auto url = addressOf(render(attempt, "api_url"));
+        m_isRoleChecked = true;
+        const auto url = requestUrl(render(attempt, "api_url"));
         if (!url)
             return refuse(url.error().message, true);
         // A lab's stand-in needs no keys.
-        if (keys.access.empty() && !speaksPlainly(host().network(), {url->host, url->portOrDefault()}))
+        if (keys.accessKey.empty() && !speaksPlainly(host().network(), {url->host, url->portOrDefault()}))
             return refuse("sns needs sigv4.access_key and sigv4.secret_key here: keys of the environment, of a profile "
                           "or a role are not looked for");
-        const auto body = formOf(attempt);
-        if (m_failed)
-            return refuse(*m_failed, true);
+        const auto body = buildForm(attempt);
+        if (m_templateError)
+            return refuse(*m_templateError, true);
         attempt.toSend.push_back(signedMessage(*url, body, keys));
         return std::nullopt;
     }
 
     std::optional<Answer> beginDraft(Attempt& attempt) override
     {
-        attempt.toSend.push_back({.url = {}, .body = formOf(attempt)});
+        attempt.toSend.push_back({.url = {}, .body = buildForm(attempt)});
         return std::nullopt;
     }
 
     Answer judge(Attempt& /*attempt*/, const http::Response& response) override
     {
-        const auto message = messageIn(response.body);
+        const auto message = extractXmlMessage(response.body);
         if (!traits().usesAwsSdkV2 || response.status / 100 == 2)
             return check(response.status, message);
-        if (message == unreadableMessage) // AWS SDK v2 treats this as a failure to get a response.
+        if (message == unmarshalErrorText) // AWS SDK v2 treats this as a failure to get a response.
             return refuse(
                 "operation error SNS: Publish, https response error StatusCode: " + std::to_string(response.status) +
                     ", RequestID: , error while deserializing xml error response: XML syntax error",
@@ -93,12 +93,12 @@ private:
     std::string render(Attempt& attempt, const std::string& key)
     {
         auto text = attempt.rendering.text(settings().text(key));
-        if (const auto& error = attempt.rendering.error(); error && traits().usesAwsSdkV2 && !m_failed)
-            m_failed = "execute '" + key + "' template: " + error->message;
+        if (const auto& error = attempt.rendering.error(); error && traits().usesAwsSdkV2 && !m_templateError)
+            m_templateError = "execute '" + key + "' template: " + error->message;
         return text;
     }
 
-    std::string formOf(Attempt& attempt)
+    std::string buildForm(Attempt& attempt)
     {
         std::map<std::string, std::string> form{{"Action", "Publish"}, {"Version", "2010-03-31"}};
         std::map<std::string, std::string> attributes;
@@ -114,9 +114,9 @@ private:
         if (settings().isSet("target_arn"))
             form["TargetArn"] = render(attempt, "target_arn");
         auto message = render(attempt, "message");
-        if (const auto most = settings().isSet("phone_number") ? snsShortBytesMax : snsBytesMax;
-            message.size() > most) {
-            message.resize(most);
+        if (const auto bytesMax = settings().isSet("phone_number") ? snsSmsBytesMax : snsBytesMax;
+            message.size() > bytesMax) {
+            message.resize(bytesMax);
             attributes["truncated"] = "true";
         }
         form["Message"] = message;
@@ -137,10 +137,10 @@ private:
     }
 
     /// Returns the request URL for the `configured` api_url, or for the region's endpoint if it is empty.
-    Result<Url> addressOf(const std::string& configured) const
+    Result<Url> requestUrl(const std::string& configured) const
     {
-        const auto place = snsPlace(settings());
-        auto url = parseUrl(configured.empty()                ? "https://" + place.host + "/"
+        const auto endpoint = snsPlace(settings());
+        auto url = parseUrl(configured.empty()                ? "https://" + endpoint.host + "/"
                 : configured.find("://") == std::string::npos ? "https://" + configured
                                                               : configured);
         HALAB_TRY(url);
@@ -170,8 +170,8 @@ private:
     }
 
     /// Set by the first attempt, so that the warning about an ignored role or profile is logged only once.
-    bool m_isRoleTold = false;
-    std::optional<std::string> m_failed; ///< The first template error of the attempt that is being built.
+    bool m_isRoleChecked = false;
+    std::optional<std::string> m_templateError; ///< The first template error of the attempt that is being built.
 };
 
 } // namespace

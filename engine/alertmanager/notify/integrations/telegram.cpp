@@ -26,7 +26,7 @@ private:
         const auto mode = settings().text("parse_mode");
         const auto text = messageText(attempt, mode == "HTML");
         // 0.25 does not look at the template's error: the message is then empty, and the service refuses it.
-        if (rendering.error() && traits().refusesBadTelegrams)
+        if (rendering.error() && traits().failsOnTelegramTemplateError)
             return refuse(rendering.error()->message);
         rendering.forgetError();
         const auto token = secret("bot_token", "bot_token_file");
@@ -79,7 +79,7 @@ private:
         const auto source = settings().text("message");
         const auto whole = isHtml ? attempt.rendering.html(source) : attempt.rendering.text(source);
         auto text = truncateInRunes(whole, telegramMessageMax);
-        if (text.isCut && isHtml && traits().explainsLongTelegrams)
+        if (text.isCut && isHtml && traits().replacesLongTelegramHtml)
             return "Alertmanager notification could not be sent: message length exceeds Telegram limits.\n"
                    "\t\t\tPlease check the template used for producing the message content.";
         if (text.isCut)
@@ -89,7 +89,7 @@ private:
 
     Answer judge(Attempt&, const http::Response& response) override
     {
-        const auto json = jsonAnswer(response.body);
+        const auto json = parseJsonResponse(response.body);
         if (!json)
             return refuse("telebot: " + json.error().message, true);
         if (!(*json)["ok"].boolOr(false))

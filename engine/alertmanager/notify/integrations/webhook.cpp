@@ -26,7 +26,7 @@ private:
         HttpMessage message;
         if (const auto& payload = settings().anything("payload"); !payload.isNull()) {
             json::Writer json;
-            writeFreeValue(json, renderValue(payload, attempt.rendering));
+            writeFreeFormJson(json, renderValue(payload, attempt.rendering));
             if (const auto& error = attempt.rendering.error())
                 return refuse("failed to render custom payload: " + error->message);
             message.body = encoded(std::move(json));
@@ -72,7 +72,7 @@ private:
         if (redactsUrls())
             return HttpNotifier::judge(attempt, response);
         const auto url = parseUrl(m_url);
-        const auto shown = url ? http::shownUrl(*url) : std::string("<secret>");
+        const auto shown = url ? http::urlWithoutPassword(*url) : std::string("<secret>");
         return check(response.status, response.bodyError ? shown : shown + ": " + response.body);
     }
 

@@ -99,11 +99,11 @@ private:
     {
         if (response.status != 200)
             return refuse("unexpected status code " + std::to_string(response.status), true);
-        const auto json = jsonAnswer(response.body);
+        const auto json = parseJsonResponse(response.body);
         if (!json)
             return refuse(json.error().message, true);
         // 0.25 looks for names that the service does not use.
-        const bool isRight = traits().knowsWechatErrors;
+        const bool isRight = traits().readsWechatErrcode;
         const auto code = (*json)[isRight ? "errcode" : "code"].numberOr(0);
         if (code == 0) {
             Answer taken;

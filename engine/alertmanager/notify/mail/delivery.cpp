@@ -108,13 +108,13 @@ smtp::Client::Done Delivery::then(void (Delivery::*next)(), std::string what)
 
 std::string Delivery::worded(const std::string& said) const
 {
-    const auto text = tlsWords(m_parts.templates.traits(), said);
+    const auto text = rewordTlsError(m_parts.templates.traits(), said);
     constexpr std::string_view shortOne = "short response: ";
     constexpr std::size_t codeSize = 4; // "550 "
     const bool isReply = text.size() >= codeSize && text.find_first_not_of("0123456789") == codeSize - 1 &&
         text[codeSize - 1] == ' ';
     const auto begin = text.starts_with(shortOne) ? shortOne.size() : isReply ? codeSize : 0;
-    return begin == 0 || !m_parts.templates.traits().knows(v0_33) ? text
+    return begin == 0 || !m_parts.templates.traits().isAtLeast(v0_33) ? text
                                                               : text.substr(0, begin) + goQuote(text.substr(begin));
 }
 
@@ -159,7 +159,7 @@ void Delivery::dial()
     if (!port)
         return refuse(true, what, port.error());
     const auto& name = m_parts.smarthost;
-    m_call = dialPlace(m_parts.host, {name.empty() ? "localhost" : name, static_cast<std::uint16_t>(*port)}, left(),
+    m_call = dialEndpoint(m_parts.host, {name.empty() ? "localhost" : name, static_cast<std::uint16_t>(*port)}, left(),
         [this, what](Result<std::unique_ptr<Stream>> stream) {
             if (!stream)
                 return refuse(true, what, stream.error());
@@ -336,7 +336,7 @@ void Delivery::sendMessage()
             secretsOf(m_settings));
     Notifier::Answer answer{false, std::move(message.error)};
     // What the server says to the message did not count until 0.28.
-    const bool counts = m_parts.templates.traits().knows(v0_28);
+    const bool counts = m_parts.templates.traits().isAtLeast(v0_28);
     m_client->send(message.bytes, [this, counts, answer = std::move(answer)](const Status& said) mutable {
         if (!answer.error && !said && counts)
             return refuse(true, "delivery failure", said.error());

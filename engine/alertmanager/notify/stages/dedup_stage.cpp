@@ -35,7 +35,7 @@ std::string doubledText(const LogEntry& entry, const Notification& notification,
     if (entry.origin.empty() || entry.timestamp < notification.flush.now)
         return {};
     return ". " +
-        filled(Words::tr("%1 already sent the same reminder %2 ago. This node waits for its turn longer than "
+        formatText(I18n::tr("%1 already sent the same reminder %2 ago. This node waits for its turn longer than "
                          "repeat_interval, so every reminder is sent twice"),
             {entry.origin, formatHumanDuration(now - entry.timestamp)});
 }
@@ -64,12 +64,12 @@ std::unique_ptr<StageRun> DedupStage::start(Notification& notification, Alerts a
     if (entry)
         known = KnownState{entry->firing, entry->resolved, entry->timestamp};
     const auto verdict = needsUpdate(known, firing, resolved, notification.integration->sendResolved,
-        notification.flush.repeatInterval, m_traits.repeatsByTick ? notification.flush.now : now);
+        notification.flush.repeatInterval, m_traits.measuresRepeatAtTick ? notification.flush.now : now);
     if (verdict.notify) {
         notification.reason = verdict.reason;
-        notification.explanation = reasonInWords(verdict.reason);
+        notification.explanation = reasonSentence(verdict.reason);
         if (entry && verdict.reason == std::string_view(reason::repeatInterval))
-            notification.explanation = filled(Words::tr("a reminder, because repeat_interval (%1) has passed"),
+            notification.explanation = formatText(I18n::tr("a reminder, because repeat_interval (%1) has passed"),
                                            {formatDuration(notification.flush.repeatInterval)}) +
                 doubledText(*entry, notification, now);
         notification.messageReason = messageReason(verdict.reason, entry);
@@ -80,7 +80,7 @@ std::unique_ptr<StageRun> DedupStage::start(Notification& notification, Alerts a
         next(covered(notification, *entry, alerts));
     } else {
         next(endSkipped(reason::nothingToSend,
-            Words::tr("All alerts are resolved, and the receiver was never notified that they were firing."), alerts));
+            I18n::tr("All alerts are resolved, and the receiver was never notified that they were firing."), alerts));
     }
     return nullptr;
 }
@@ -90,11 +90,11 @@ StageOutcome DedupStage::covered(const Notification& notification, const LogEntr
     const auto age = m_host.clock().now() - entry.timestamp;
     const auto left = notification.flush.repeatInterval - age;
     const bool isOwn = entry.origin.empty();
-    const auto who = !isOwn ? entry.origin : entry.isLoaded ? Words::tr("An Alertmanager") : Words::tr("This node");
-    auto text = filled(notification.firing.empty()
-            ? Words::tr(
+    const auto who = !isOwn ? entry.origin : entry.isLoaded ? I18n::tr("An Alertmanager") : I18n::tr("This node");
+    auto text = formatText(notification.firing.empty()
+            ? I18n::tr(
                   "%1 dealt with these alerts %2 ago. All of them are still resolved, so there is nothing to send.")
-            : Words::tr("%1 notified the receiver about these alerts %2 ago. The next reminder is due in %3."),
+            : I18n::tr("%1 notified the receiver about these alerts %2 ago. The next reminder is due in %3."),
         {who, formatHumanDuration(age), formatHumanDuration(std::max(left, Duration{}))});
     auto outcome = endSkipped(isOwn ? reason::alreadyNotified : reason::deduplicated, std::move(text), alerts);
     outcome.end->age = age;

@@ -10,11 +10,11 @@ namespace halab::alertmanager {
 
 namespace {
 
-constexpr std::size_t alertsPerTurn = 2000;
+constexpr std::size_t alertsPerBatch = 2000;
 
 } // namespace
 
-EachAlert::EachAlert(Host& host, Alerts alerts, Visit visit, Finish finish, Stage::Next next)
+BatchedAlertRun::BatchedAlertRun(Host& host, Alerts alerts, AlertVisitor visit, OutcomeBuilder finish, Stage::Next next)
     : m_host(host)
     , m_alerts(std::move(alerts))
     , m_visit(std::move(visit))
@@ -23,42 +23,43 @@ EachAlert::EachAlert(Host& host, Alerts alerts, Visit visit, Finish finish, Stag
 {
 }
 
-std::unique_ptr<StageRun> EachAlert::start(Host& host, Alerts alerts, Visit visit, Finish finish, Stage::Next next)
+std::unique_ptr<StageRun> BatchedAlertRun::start(
+    Host& host, Alerts alerts, AlertVisitor visit, OutcomeBuilder finish, Stage::Next next)
 {
-    std::unique_ptr<EachAlert> run(
-        new EachAlert(host, std::move(alerts), std::move(visit), std::move(finish), std::move(next)));
-    if (run->visitSome()) {
-        run->goOnLater();
+    std::unique_ptr<BatchedAlertRun> run(
+        new BatchedAlertRun(host, std::move(alerts), std::move(visit), std::move(finish), std::move(next)));
+    if (run->visitNextBatch()) {
+        run->scheduleNextBatch();
         return run;
     }
     run->m_next(run->m_finish(run->m_alerts));
     return nullptr;
 }
 
-bool EachAlert::visitSome()
+bool BatchedAlertRun::visitNextBatch()
 {
-    const auto end = std::min(m_alerts.size(), m_visited + alertsPerTurn);
-    for (; m_visited < end; ++m_visited)
-        m_visit(m_alerts[m_visited]);
+    const auto end = std::min(m_alerts.size(), m_visitedCount + alertsPerBatch);
+    for (; m_visitedCount < end; ++m_visitedCount)
+        m_visit(m_alerts[m_visitedCount]);
     return end < m_alerts.size();
 }
 
-void EachAlert::goOnLater()
+void BatchedAlertRun::scheduleNextBatch()
 {
-    m_turn = m_host.clock().after({}, [this] {
-        if (visitSome())
-            return goOnLater();
+    m_batchTimer = m_host.clock().after({}, [this] {
+        if (visitNextBatch())
+            return scheduleNextBatch();
         const auto next = std::move(m_next); // The callback may destroy this object.
         next(m_finish(m_alerts));
     });
 }
 
-StageOutcome EachAlert::interrupt(Interruption why)
+StageOutcome BatchedAlertRun::interrupt(Interruption interruption)
 {
-    if (why == Interruption::Stopped)
-        return endFailed(reason::canceled, Words::tr("A reload or a shutdown stopped the flush."),
+    if (interruption == Interruption::Stopped)
+        return endFailed(reason::canceled, I18n::tr("A reload or a shutdown stopped the flush."),
             {ErrorKind::Canceled, "context canceled", {}}, m_alerts);
-    return endFailed(reason::timedOut, Words::tr("The flush reached its time limit before all alerts were checked."),
+    return endFailed(reason::timedOut, I18n::tr("The flush reached its time limit before all alerts were checked."),
         {ErrorKind::Timeout, "context deadline exceeded", {}}, m_alerts);
 }
 

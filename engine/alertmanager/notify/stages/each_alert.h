@@ -10,31 +10,32 @@ namespace halab::alertmanager {
 
 /// Runs a pipeline stage's work on each alert of a flush. A small group is processed at once. A large one is processed
 /// in batches, so that the event loop can run in between.
-class EachAlert : public StageRun {
+class BatchedAlertRun : public StageRun {
 public:
-    using Visit = std::function<void(const AlertPtr&)>;
+    using AlertVisitor = std::function<void(const AlertPtr&)>;
     /// Computes the stage's outcome after all alerts have been visited.
-    using Finish = std::function<StageOutcome(const Alerts&)>;
+    using OutcomeBuilder = std::function<StageOutcome(const Alerts&)>;
 
     /// Starts visiting `alerts`. Like Stage::start(), returns the pending run, or nullptr if `next` has already been
     /// called.
-    static std::unique_ptr<StageRun> start(Host& host, Alerts alerts, Visit visit, Finish finish, Stage::Next next);
+    static std::unique_ptr<StageRun> start(
+        Host& host, Alerts alerts, AlertVisitor visit, OutcomeBuilder finish, Stage::Next next);
 
-    StageOutcome interrupt(Interruption why) override;
+    StageOutcome interrupt(Interruption interruption) override;
 
 private:
-    EachAlert(Host& host, Alerts alerts, Visit visit, Finish finish, Stage::Next next);
+    BatchedAlertRun(Host& host, Alerts alerts, AlertVisitor visit, OutcomeBuilder finish, Stage::Next next);
     /// Visits the next batch. Returns true if alerts remain.
-    bool visitSome();
-    void goOnLater();
+    bool visitNextBatch();
+    void scheduleNextBatch();
 
     Host& m_host;
     Alerts m_alerts;
-    Visit m_visit;
-    Finish m_finish;
+    AlertVisitor m_visit;
+    OutcomeBuilder m_finish;
     Stage::Next m_next;
-    std::size_t m_visited = 0;
-    Timer m_turn;
+    std::size_t m_visitedCount = 0;
+    Timer m_batchTimer;
 };
 
 } // namespace halab::alertmanager

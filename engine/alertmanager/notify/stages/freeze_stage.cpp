@@ -16,7 +16,7 @@ std::unique_ptr<StageRun> FreezeStage::start(Notification&, Alerts alerts, Next 
             copy->endsAt = {};
         frozen->push_back(std::move(copy));
     };
-    return EachAlert::start(
+    return BatchedAlertRun::start(
         m_host, std::move(alerts), freeze, [frozen](const Alerts&) { return goOn(std::move(*frozen)); },
         std::move(next));
 }

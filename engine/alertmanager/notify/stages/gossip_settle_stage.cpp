@@ -23,7 +23,7 @@ public:
 
     StageOutcome interrupt(Interruption why) override
     {
-        return endFailed(reason::notSettled, Words::tr("The flush ended before the cluster had settled."),
+        return endFailed(reason::notSettled, I18n::tr("The flush ended before the cluster had settled."),
             {why == Interruption::TimeLimit ? ErrorKind::Timeout : ErrorKind::Canceled,
                 why == Interruption::TimeLimit ? "context deadline exceeded" : "context canceled", {}},
             m_alerts);

@@ -21,7 +21,7 @@ namespace mute_stage {
 /// "All 3 alerts are silenced …"
 std::string allText(std::size_t count, const std::string& what)
 {
-    return filled(Words::tr("The alert is %1|All %n alerts are %1", "silenced by …", static_cast<int>(count)), {what});
+    return formatText(I18n::tr("The alert is %1|All %n alerts are %1", "silenced by …", static_cast<int>(count)), {what});
 }
 
 /// The first of the named intervals that holds at `now`; an error for a name that does not exist.
@@ -45,7 +45,7 @@ std::string changeText(const std::optional<Time>& change, Time now)
         return {};
     auto text = formatRfc3339Nano({*change, 0}).substr(0, 16);
     text[10] = ' ';
-    return filled(Words::tr("%1 UTC, in %2"), {text, formatHumanDuration(*change - now)});
+    return formatText(I18n::tr("%1 UTC, in %2"), {text, formatHumanDuration(*change - now)});
 }
 
 /// Who inhibits alerts, collected for the decision.
@@ -66,16 +66,16 @@ struct Inhibitors {
         for (const auto& one : labels) {
             if (++shown > 3)
                 break;
-            out = out.empty() ? one : filled(Words::tr("%1 and %2"), {out, one});
+            out = out.empty() ? one : formatText(I18n::tr("%1 and %2"), {out, one});
         }
-        return labels.size() > 3 ? filled(Words::tr("%1 and %2 more"), {out, std::to_string(labels.size() - 3)}) : out;
+        return labels.size() > 3 ? formatText(I18n::tr("%1 and %2 more"), {out, std::to_string(labels.size() - 3)}) : out;
     }
     std::string sentence() const
     {
-        const auto out = filled(labels.size() == 1 ? Words::tr("inhibited by the firing alert %1")
-                                                   : Words::tr("inhibited by the firing alerts %1"),
+        const auto out = formatText(labels.size() == 1 ? I18n::tr("inhibited by the firing alert %1")
+                                                   : I18n::tr("inhibited by the firing alerts %1"),
             {text()});
-        return equal.empty() ? out : filled(Words::tr("%1 with the same %2", "labels"), {out, joined(equal)});
+        return equal.empty() ? out : formatText(I18n::tr("%1 with the same %2", "labels"), {out, joined(equal)});
     }
 };
 
@@ -112,10 +112,10 @@ std::unique_ptr<StageRun> InhibitStage::start(Notification& notification, Alerts
     const auto finish = [this, found, &notification](const Alerts& all) {
         auto& [open, inhibitors, overlooked] = *found;
         m_metrics.suppressed("inhibition", all.size() - open.size());
-        alertlog::muted(m_host.trace(), m_traits, all, open, "inhibition", m_host.clock().now());
+        alertlog::logMutedAlerts(m_host.trace(), m_traits, all, open, "inhibition", m_host.clock().now());
         if (overlooked)
             notification.advice =
-                filled(Words::tr("It is not inhibited, although %1 is firing. Of all alerts that can inhibit it, the "
+                formatText(I18n::tr("It is not inhibited, although %1 is firing. Of all alerts that can inhibit it, the "
                                  "rule remembers only the one with the latest end, and that one is resolved. "
                                  "Inhibition works again when Prometheus sends %1 again."),
                     {overlooked->labels.toString()});
@@ -133,7 +133,7 @@ std::unique_ptr<StageRun> InhibitStage::start(Notification& notification, Alerts
             notification.notes.push_back(countText(all.size() - open.size()) + " " + inhibitors.sentence());
         return goOn(std::move(open));
     };
-    return EachAlert::start(m_host, std::move(alerts), look, finish, std::move(next));
+    return BatchedAlertRun::start(m_host, std::move(alerts), look, finish, std::move(next));
 }
 
 std::unique_ptr<StageRun> SilenceStage::start(Notification& notification, Alerts alerts, Next next)
@@ -153,11 +153,11 @@ std::unique_ptr<StageRun> SilenceStage::start(Notification& notification, Alerts
     const auto finish = [this, found, &notification](const Alerts& all) {
         auto& [open, ids] = *found;
         m_metrics.suppressed("silence", all.size() - open.size());
-        alertlog::muted(m_host.trace(), m_traits, all, open, "silence", m_host.clock().now());
+        alertlog::logMutedAlerts(m_host.trace(), m_traits, all, open, "silence", m_host.clock().now());
         if (open.empty()) {
             auto outcome = endSkipped(reason::silenced,
                 mute_stage::allText(all.size(),
-                    filled(Words::tr("silenced by %n silence: %1|silenced by %n silences: %1", nullptr,
+                    formatText(I18n::tr("silenced by %n silence: %1|silenced by %n silences: %1", nullptr,
                                static_cast<int>(ids.size())),
                         {joined(ids)})) +
                     ".",
@@ -167,10 +167,10 @@ std::unique_ptr<StageRun> SilenceStage::start(Notification& notification, Alerts
         }
         if (open.size() < all.size())
             notification.notes.push_back(
-                filled(Words::tr("%1 silenced by %2"), {countText(all.size() - open.size()), joined(ids)}));
+                formatText(I18n::tr("%1 silenced by %2"), {countText(all.size() - open.size()), joined(ids)}));
         return goOn(std::move(open));
     };
-    return EachAlert::start(m_host, std::move(alerts), look, finish, std::move(next));
+    return BatchedAlertRun::start(m_host, std::move(alerts), look, finish, std::move(next));
 }
 
 std::optional<Time> IntervalChanges::after(const Config& config, const std::vector<std::string>& names, Time now)
@@ -194,18 +194,18 @@ std::unique_ptr<StageRun> TimeActiveStage::start(Notification& notification, Ale
     const auto now = notification.flush.now;
     const auto holding = mute_stage::intervalAt(m_config, names, now);
     if (!holding) {
-        next(endFailed(reason::outsideActiveTime, Words::tr("The route uses a time interval that does not exist."),
+        next(endFailed(reason::outsideActiveTime, I18n::tr("The route uses a time interval that does not exist."),
             holding.error(), alerts));
     } else if (holding->empty()) {
         m_metrics.suppressed("active_time_interval", alerts.size());
-        alertlog::mutedRoute(m_host.trace(), m_traits, "not within active", alerts.size());
+        alertlog::logMutedRoute(m_host.trace(), m_traits, "not within active", alerts.size());
         const auto change = m_changes.after(m_config, names, now);
         const auto all = joined(std::set<std::string>(names.begin(), names.end()));
         auto outcome = endSkipped(reason::outsideActiveTime,
-            filled(change
-                    ? Words::tr(
+            formatText(change
+                    ? I18n::tr(
                           "The current time is outside the interval %1, so the route is muted until %2.")
-                    : Words::tr("The current time is outside the interval %1, so the route is muted."),
+                    : I18n::tr("The current time is outside the interval %1, so the route is muted."),
                 {all, mute_stage::changeText(change, now)}),
             alerts);
         outcome.end->interval = all;
@@ -223,15 +223,15 @@ std::unique_ptr<StageRun> TimeMuteStage::start(Notification& notification, Alert
     const auto now = notification.flush.now;
     const auto holding = mute_stage::intervalAt(m_config, names, now);
     if (!holding) {
-        next(endFailed(reason::timeMuted, Words::tr("The route uses a time interval that does not exist."),
+        next(endFailed(reason::timeMuted, I18n::tr("The route uses a time interval that does not exist."),
             holding.error(), alerts));
     } else if (!holding->empty()) {
         m_metrics.suppressed("mute_time_interval", alerts.size());
-        alertlog::mutedRoute(m_host.trace(), m_traits, "within mute", alerts.size());
+        alertlog::logMutedRoute(m_host.trace(), m_traits, "within mute", alerts.size());
         const auto change = m_changes.after(m_config, names, now);
         auto outcome = endSkipped(reason::timeMuted,
-            filled(change ? Words::tr("The time interval %1 mutes the route until %2.")
-                          : Words::tr("The time interval %1 mutes the route."),
+            formatText(change ? I18n::tr("The time interval %1 mutes the route until %2.")
+                          : I18n::tr("The time interval %1 mutes the route."),
                 {*holding, mute_stage::changeText(change, now)}),
             alerts);
         outcome.end->interval = *holding;

@@ -97,7 +97,7 @@ Fields RetryRun::fields() const
     const auto firing = static_cast<std::int64_t>(m_toSend.size()) - resolved;
     return {{"group", m_notification.flush.groupKey}, {"receiver", m_notification.flush.receiver},
         {"integration", m_notification.integration->label()},
-        {"to", nameOfPlace(m_stage.m_host.network(), {.host = m_notification.notifier->target(), .port = 0})},
+        {"to", endpointHostName(m_stage.m_host.network(), {.host = m_notification.notifier->target(), .port = 0})},
         {"status", std::string(firing > 0 ? "firing" : "resolved")}, {"firing", firing},
         {"resolved", static_cast<std::int64_t>(resolved)}, {"attempt", std::int64_t{m_notification.attempts}}};
 }
@@ -150,7 +150,7 @@ void RetryRun::answered(Notifier::Answer result)
             const auto& clock = m_stage.m_host.clock();
             said.emplace_back("duration", formatGoDuration(clock.elapsed() - m_attemptStart));
             std::ranges::move(
-                alertlog::fieldsOf(m_stage.m_traits, m_toSend, clock.now()), std::back_inserter(said));
+                alertlog::alertFields(m_stage.m_traits, m_toSend, clock.now()), std::back_inserter(said));
         }
         trace.log(m_notification.attempts > 1 ? "info" : "debug", "dispatcher", "Notify success", std::move(said));
         m_notification.isSent = true;
@@ -165,7 +165,7 @@ void RetryRun::answered(Notifier::Answer result)
         const auto message = where() + ": notify retry canceled due to unrecoverable error after " +
             std::to_string(m_notification.attempts) + " attempts: " + result.error->message;
         auto outcome = giveUp(message, result.error->kind, reason::unrecoverable,
-            filled(Words::tr("The notification failed after %n attempt, and Alertmanager does not retry after this "
+            formatText(I18n::tr("The notification failed after %n attempt, and Alertmanager does not retry after this "
                              "error. The next flush tries again, after group_interval (%1). The error was: %2|The "
                              "notification failed after %n attempts, and Alertmanager does not retry after this error. "
                              "The next flush tries again, after group_interval (%1). The error was: %2",
@@ -201,18 +201,18 @@ StageOutcome RetryRun::interrupt(Interruption why)
         const auto aborted = m_notification.notifier->abortText(contextError);
         auto failed = fields();
         failed.emplace_back("error", aborted);
-        if (!m_stage.m_traits.keepsLastAnswer)
+        if (!m_stage.m_traits.keepsErrorOnTimeout)
             m_lastError = aborted;
         m_stage.m_host.trace().record(kind::notificationFailed, std::move(failed));
     }
     if (m_lastError.empty())
         m_lastError = contextError;
-    const auto attempts = std::to_string(m_notification.attempts + (m_stage.m_traits.countsLastLook ? 1 : 0));
-    const auto text = filled(isStopped
-            ? Words::tr("A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or "
+    const auto attempts = std::to_string(m_notification.attempts + (m_stage.m_traits.countsTimeoutAsAttempt ? 1 : 0));
+    const auto text = formatText(isStopped
+            ? I18n::tr("A reload or a shutdown stopped the flush after %n attempt. The last error was: %1|A reload or "
                         "a shutdown stopped the flush after %n attempts. The last error was: %1",
                   nullptr, m_notification.attempts)
-            : Words::tr("The flush reached its time limit after %n attempt. The next flush tries again. The last error "
+            : I18n::tr("The flush reached its time limit after %n attempt. The next flush tries again. The last error "
                         "was: %1|The flush reached its time limit after %n attempts. The next flush tries again. The "
                         "last error was: %1",
                   nullptr, m_notification.attempts),

@@ -12,18 +12,18 @@ std::unique_ptr<StageRun> SetNotifiesStage::start(Notification& notification, Al
         2 * notification.flush.repeatInterval, notification.receiverData);
     if (!notification.isSent) {
         next(endSkipped(reason::nothingToSend,
-            Words::tr("All alerts are resolved, and send_resolved is off for this integration."), alerts));
+            I18n::tr("All alerts are resolved, and send_resolved is off for this integration."), alerts));
         return nullptr;
     }
     const auto firing = static_cast<int>(notification.firing.size());
     const bool tellsResolved = !notification.resolved.empty() && notification.integration->sendResolved;
-    auto text = filled(tellsResolved
-            ? Words::tr(
+    auto text = formatText(tellsResolved
+            ? I18n::tr(
                   "Sent %n firing alert and %1 resolved: %2|Sent %n firing alerts and %1 resolved: %2", nullptr, firing)
-            : Words::tr("Sent %n firing alert: %2|Sent %n firing alerts: %2", nullptr, firing),
+            : I18n::tr("Sent %n firing alert: %2|Sent %n firing alerts: %2", nullptr, firing),
         {std::to_string(notification.resolved.size()), notification.explanation});
     if (notification.attempts > 1)
-        text = filled(Words::tr("%1, on attempt %2"), {text, std::to_string(notification.attempts)});
+        text = formatText(I18n::tr("%1, on attempt %2"), {text, std::to_string(notification.attempts)});
     auto outcome = endSkipped(notification.reason, text + ".", alerts);
     outcome.end->outcome = Decision::Outcome::Sent;
     next(std::move(outcome));

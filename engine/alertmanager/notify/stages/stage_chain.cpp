@@ -86,7 +86,7 @@ StageOutcome endFailed(std::string_view reason, std::string text, Error error, c
 std::string countText(std::size_t count, std::string_view noun)
 {
     if (noun == "alert")
-        return Words::tr("%n alert|%n alerts", nullptr, static_cast<int>(count));
+        return I18n::tr("%n alert|%n alerts", nullptr, static_cast<int>(count));
     return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
 }
 

@@ -28,12 +28,12 @@ public:
         const auto position = std::to_string(m_position);
         if (why == Interruption::Stopped)
             return endFailed(reason::canceled,
-                filled(
-                    Words::tr("A reload or a shutdown stopped the flush while this node was waiting at position %1."),
+                formatText(
+                    I18n::tr("A reload or a shutdown stopped the flush while this node was waiting at position %1."),
                     {position}),
                 {ErrorKind::Canceled, "context canceled", {}}, m_alerts);
         return endFailed(reason::waiting,
-            filled(Words::tr("The flush reached its time limit while this node was still waiting at position %1."),
+            formatText(I18n::tr("The flush reached its time limit while this node was still waiting at position %1."),
                 {position}),
             {ErrorKind::Timeout, "context deadline exceeded", {}}, m_alerts);
     }
@@ -60,7 +60,7 @@ std::unique_ptr<StageRun> WaitStage::start(Notification& notification, Alerts al
             {"integration", notification.integration->label()}, {"position", std::int64_t{notification.position}},
             {"wait", seconds(wait)}},
         {},
-        filled(Words::tr("At position %1 in the cluster, it waits %2 so that the peers before it can notify first."),
+        formatText(I18n::tr("At position %1 in the cluster, it waits %2 so that the peers before it can notify first."),
             {std::to_string(notification.position), formatHumanDuration(wait)}));
     return std::make_unique<WaitRun>(m_host, wait, notification.position, std::move(alerts), std::move(next));
 }

@@ -18,11 +18,11 @@ public:
     ApiNode(Host& host, const NodeSpec& spec, const ApiOptions& options)
         : m_host(host)
         , m_port(spec.webPort)
-        , m_given(readManifests(spec.originalFiles).value_or(Objects{}))
+        , m_originalObjects(readManifests(spec.originalFiles).value_or(ManifestObjects{}))
     {
         for (const auto& [path, text] : spec.files)
-            if (path.starts_with(options.folder))
-                m_paths.push_back(path);
+            if (path.starts_with(options.manifestFolder))
+                m_manifestPaths.push_back(path);
     }
 
     Status start() override
@@ -47,28 +47,28 @@ public:
     Status reload() override
     {
         std::map<std::string, std::string> files;
-        for (const auto& path : m_paths)
+        for (const auto& path : m_manifestPaths)
             files[path] = m_host.disk().read(path).value_or("");
-        auto objects = readManifests(files, &m_given);
+        auto objects = readManifests(files, &m_originalObjects);
         if (!objects) {
             m_host.trace().log("error", "kubectl", objects.error().toString());
             m_host.trace().record(kind::configReloaded, {{"ok", false}, {"error", objects.error().toString()}});
             return tl::unexpected(objects.error());
         }
-        m_applied = std::make_shared<const Objects>(std::move(*objects));
-        m_host.trace().log("info", "kubectl", "applied " + joined(m_applied->names));
+        m_appliedObjects = std::make_shared<const ManifestObjects>(std::move(*objects));
+        m_host.trace().log("info", "kubectl", "applied " + joined(m_appliedObjects->names));
         m_host.trace().record(kind::configReloaded, {{"ok", true}});
         return {};
     }
 
-    const std::shared_ptr<const Objects>& applied() const { return m_applied; }
+    const std::shared_ptr<const ManifestObjects>& applied() const { return m_appliedObjects; }
 
 private:
     Host& m_host;
     std::uint16_t m_port;
-    Objects m_given;
-    std::vector<std::string> m_paths;
-    std::shared_ptr<const Objects> m_applied;
+    ManifestObjects m_originalObjects;
+    std::vector<std::string> m_manifestPaths;
+    std::shared_ptr<const ManifestObjects> m_appliedObjects;
     std::unique_ptr<http::Server> m_server;
 };
 
@@ -76,7 +76,7 @@ private:
 
 void bindFlags(Flags& flags, ApiOptions& options)
 {
-    flags.string("filename", options.folder, "The folder with the manifests to apply.");
+    flags.string("filename", options.manifestFolder, "The folder with the manifests to apply.");
 }
 
 std::unique_ptr<Node> makeApiNode(Host& host, const NodeSpec& spec, const ApiOptions& options)
@@ -84,13 +84,13 @@ std::unique_ptr<Node> makeApiNode(Host& host, const NodeSpec& spec, const ApiOpt
     return std::make_unique<ApiNode>(host, spec, options);
 }
 
-std::shared_ptr<const Objects> appliedBy(const Node* node)
+std::shared_ptr<const ManifestObjects> appliedObjectsOf(const Node* node)
 {
     const auto* api = dynamic_cast<const ApiNode*>(node);
     return api != nullptr ? api->applied() : nullptr;
 }
 
-Status checkNodes(const std::vector<NodeSpec>& nodes)
+Status validateKubernetesNodes(const std::vector<NodeSpec>& nodes)
 {
     const auto api = std::ranges::find(nodes, NodeKind::Kubernetes, &NodeSpec::kind);
     if (api == nodes.end())
@@ -99,7 +99,7 @@ Status checkNodes(const std::vector<NodeSpec>& nodes)
         return fail(ErrorKind::InvalidInput, "a lab can have only one node of the kind kubernetes");
     const auto objects = readManifests(api->files);
     HALAB_TRY(objects);
-    for (const StatefulSet& set : objects->sets)
+    for (const StatefulSet& set : objects->statefulSets)
         for (int i = 0; i < set.replicas; ++i)
             if (std::ranges::count(nodes, set.podName(i), &NodeSpec::name) == 0)
                 return fail(ErrorKind::NotFound,

@@ -15,7 +15,7 @@
 namespace halab::lab::kubernetes {
 
 struct ApiOptions {
-    std::string folder = "/manifests";
+    std::string manifestFolder = "/manifests";
 };
 
 void bindFlags(Flags& flags, ApiOptions& options);
@@ -23,10 +23,10 @@ std::unique_ptr<Node> makeApiNode(Host& host, const NodeSpec& spec, const ApiOpt
 
 /// Returns the objects that the node last applied; every apply yields a new pointer. Returns nullptr for other kinds of
 /// nodes.
-std::shared_ptr<const Objects> appliedBy(const Node* node);
+std::shared_ptr<const ManifestObjects> appliedObjectsOf(const Node* node);
 
 /// Checks that the lab has at most one `kubernetes` node, that its manifests are valid, and that each of their pods is
 /// a lab node.
-Status checkNodes(const std::vector<NodeSpec>& nodes);
+Status validateKubernetesNodes(const std::vector<NodeSpec>& nodes);
 
 } // namespace halab::lab::kubernetes

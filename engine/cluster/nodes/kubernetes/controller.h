@@ -22,13 +22,14 @@
 
 namespace halab::lab::kubernetes {
 
-class Controller {
+class ClusterController {
 public:
     /// Probes are sent from the student's host, which link faults do not affect.
-    Controller(World& world, Host& student, const Exercise& exercise, Fleet& fleet, Wires& wires);
+    ClusterController(
+        World& world, Host& student, const Exercise& exercise, Fleet& fleet, LinkFaultController& linkController);
 
     /// Starts the control loop if the lab has a `kubernetes` node and the loop is not running yet.
-    void wake();
+    void startIfNeeded();
 
     /// Acts like `kubectl drain`. An upgrade waits for earlier upgrades and ends with `kubectl uncordon`.
     Status drain(const std::string& machine, bool isUpgrade);
@@ -37,94 +38,95 @@ public:
     /// Returns true if the node is a pod without a machine, which cannot be started.
     bool isPending(const std::string& node) const;
     /// Adds the Kubernetes status of a node to its state text and badge.
-    void describe(NodeView& view) const;
+    void annotateNodeView(NodeView& view) const;
 
 private:
     enum ProbeKind : std::size_t { Startup, Liveness, Readiness };
 
-    struct Probing {
-        Time next = zeroTime;
+    struct ProbeState {
+        Time nextRunAt = zeroTime;
         int failures = 0, successes = 0; ///< consecutive results
-        Call call;
+        Call pendingRequest;
     };
 
     /// The state of one run of a pod's container.
-    struct Container {
-        EventId started = 0;
+    struct ContainerState {
+        EventId startedEvent = 0;
         /// True once the startup probe has passed, or if there is none.
         bool hasStartedUp = false;
-        std::array<Probing, 3> probes;
+        std::array<ProbeState, 3> probes;
         std::optional<Time> killAt; ///< the end of the grace period; set once the container has received SIGTERM
     };
 
-    struct RunningPod : Pod {
-        enum class Phase { Placed, Terminating, Pending };
+    struct ManagedPod : LabPod {
+        enum class Phase { Scheduled, Terminating, Pending };
 
-        std::string set;
-        Phase phase = Phase::Placed;
-        Container container;
+        std::string statefulSetName;
+        Phase phase = Phase::Scheduled;
+        ContainerState container;
         Time startedAt = zeroTime;
         Duration backOff{}; ///< the delay before the next restart
         std::optional<Time> restartAt;
-        std::string obstacle; ///< why the last scheduling or eviction attempt failed
+        std::string blockedReason; ///< why the last scheduling or eviction attempt failed
     };
-    using Phase = RunningPod::Phase;
+    using Phase = ManagedPod::Phase;
 
     /// A requested drain of a machine. It exists until the machine is uncordoned.
     struct Drain {
         std::string machine;
-        bool isUpgrade = false, hasBegun = false, isOver = false;
-        Time next = zeroTime; ///< when to retry evictions, or when the upgrade ends
+        bool isUpgrade = false, hasBegun = false, isComplete = false;
+        Time nextActionAt = zeroTime; ///< when to retry evictions, or when the upgrade ends
     };
 
     void tick();
-    const Fleet::Slot* api() const;
-    void takeObjects();
-    const RunningPod* podNamed(const std::string& name) const;
-    const StatefulSet& setOf(const RunningPod& pod) const;
+    const Fleet::NodeSlot* apiNodeSlot() const;
+    void syncAppliedObjects();
+    const ManagedPod* podNamed(const std::string& name) const;
+    const StatefulSet& statefulSetOf(const ManagedPod& pod) const;
     /// Returns the machines and the placed pods, as the scheduler sees them.
     k8s::ClusterState clusterState() const;
     std::vector<std::string> machines() const;
-    void remove(RunningPod& pod, std::string_view reason);
-    void update(const StatefulSet& set);
-    void place(RunningPod& pod);
+    void deletePod(ManagedPod& pod, std::string_view reason);
+    void advanceRollingUpdate(const StatefulSet& set);
+    void schedulePod(ManagedPod& pod);
     /// Returns an error unless the `kubernetes` node is running and the machine exists.
-    Status canChange(const std::string& machine) const;
-    void proceed(Drain& drain);
-    void evict(RunningPod& pod);
-    void report(const StatefulSet& set);
+    Status checkMachineManageable(const std::string& machine) const;
+    void advanceDrain(Drain& drain);
+    void tryEvict(ManagedPod& pod);
+    void recordStatusIfChanged(const StatefulSet& set);
     /// Records an event at `node`, and logs `message`, in Kubernetes' wording, at the `kubernetes` node.
-    EventId tell(const std::string& node, std::string_view kind, std::string_view reason, Fields fields,
-        const std::string& words);
+    EventId recordAndLog(const std::string& node, std::string_view kind, std::string_view reason, Fields fields,
+        const std::string& message);
 
     /// Does the kubelet's periodic work for one pod: probes, termination and restarts.
-    void look(RunningPod& pod);
-    void restartSoon(RunningPod& pod);
-    void terminate(RunningPod& pod);
-    void setReady(RunningPod& pod, bool isReady);
-    static const std::optional<Probe>& probeOf(const Pod& pod, ProbeKind which);
-    void probe(RunningPod& pod, ProbeKind which);
-    void takeResult(RunningPod& pod, ProbeKind which, const std::string& error);
+    void syncPod(ManagedPod& pod);
+    void handleStoppedContainer(ManagedPod& pod);
+    void terminate(ManagedPod& pod);
+    void setReady(ManagedPod& pod, bool isReady);
+    static const std::optional<ContainerProbe>& probeOf(const LabPod& pod, ProbeKind probeKind);
+    void runProbeIfDue(ManagedPod& pod, ProbeKind probeKind);
+    void onProbeResult(ManagedPod& pod, ProbeKind probeKind, const std::string& error);
 
-    void readPolicies(Actor by);
-    void enforce(Actor by);
+    void evaluateNetworkPolicies(Actor by);
+    void enforceNetworkPolicies(Actor by);
 
     World& m_world;
-    Host& m_student;
+    Host& m_studentHost;
     const Exercise& m_exercise;
     Fleet& m_fleet;
-    Wires& m_wires;
+    LinkFaultController& m_linkController;
     http::Client m_client;
-    std::string m_apiName;
-    std::shared_ptr<const Objects> m_objects;
-    std::list<RunningPod> m_pods; ///< ordered by StatefulSet and ordinal
+    std::string m_apiNodeName;
+    std::shared_ptr<const ManifestObjects> m_objects;
+    std::list<ManagedPod> m_pods; ///< ordered by StatefulSet and ordinal
     std::vector<Drain> m_drains;
-    std::map<std::string, Fields> m_reported; ///< the last recorded status, by StatefulSet name
-    using Ends = std::pair<std::string, std::string>;
-    std::map<Ends, std::string> m_open; ///< the last recorded list of open ports, by source node and pod
+    std::map<std::string, Fields> m_reportedStatus; ///< the last recorded status, by StatefulSet name
+    using LinkEnds = std::pair<std::string, std::string>;
+    /// the last recorded list of open ports, by source node and pod
+    std::map<LinkEnds, std::string> m_reportedOpenPorts;
     /// the link faults that implement the policies, for traffic that the nodes actually send
-    std::map<Ends, LinkFaults> m_closed;
-    Timer m_tick;
+    std::map<LinkEnds, LinkFaults> m_policyFaults;
+    Timer m_tickTimer;
 };
 
 } // namespace halab::lab::kubernetes

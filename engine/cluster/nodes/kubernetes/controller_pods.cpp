@@ -11,74 +11,75 @@ namespace halab::lab::kubernetes {
 
 namespace {
 
-constexpr Duration backOffFirst = std::chrono::seconds{10}, backOffMax = std::chrono::minutes{5};
-constexpr Duration backOffEnds = std::chrono::minutes{10}; ///< a container that has run this long resets its back-off
+constexpr Duration initialBackOff = std::chrono::seconds{10}, backOffMax = std::chrono::minutes{5};
+/// a container that has run this long resets its back-off
+constexpr Duration backOffResetAfter = std::chrono::minutes{10};
 constexpr std::array<const char*, 3> probeNames{"startupProbe", "livenessProbe", "readinessProbe"};
 
 } // namespace
 
-const std::optional<Probe>& Controller::probeOf(const Pod& pod, ProbeKind which)
+const std::optional<ContainerProbe>& ClusterController::probeOf(const LabPod& pod, ProbeKind probeKind)
 {
-    if (which == Startup)
+    if (probeKind == Startup)
         return pod.spec.startup;
-    return which == Liveness ? pod.spec.liveness : pod.spec.readiness;
+    return probeKind == Liveness ? pod.spec.liveness : pod.spec.readiness;
 }
 
-void Controller::look(RunningPod& pod)
+void ClusterController::syncPod(ManagedPod& pod)
 {
-    const Fleet::Slot& slot = *m_fleet.find(pod.name);
+    const Fleet::NodeSlot& slot = *m_fleet.find(pod.name);
     const Time now = m_world.now();
-    if (!slot.node || slot.startedEvent != pod.container.started) {
+    if (!slot.node || slot.startedEvent != pod.container.startedEvent) {
         setReady(pod, false);
         pod.container = {};
     }
     if (!slot.node)
-        return restartSoon(pod);
+        return handleStoppedContainer(pod);
     auto& container = pod.container;
-    if (container.started == 0) {
-        container.started = slot.startedEvent;
+    if (container.startedEvent == 0) {
+        container.startedEvent = slot.startedEvent;
         container.hasStartedUp = !pod.spec.startup;
         pod.startedAt = now;
         pod.restartAt.reset();
-        for (const auto which : {Startup, Liveness, Readiness})
-            if (const auto& one = probeOf(pod, which))
-                container.probes.at(which).next = now + one->timing.firstRun();
+        for (const auto probeKind : {Startup, Liveness, Readiness})
+            if (const auto& probeSpec = probeOf(pod, probeKind))
+                container.probes.at(probeKind).nextRunAt = now + probeSpec->timing.firstRun();
     }
     if (container.killAt && *container.killAt <= now)
         return (void)m_fleet.kill(pod.name, Actor::Kubernetes);
     if (container.killAt || pod.phase == Phase::Terminating)
         return terminate(pod);
     if (!container.hasStartedUp)
-        return probe(pod, Startup);
-    probe(pod, Liveness);
-    probe(pod, Readiness);
+        return runProbeIfDue(pod, Startup);
+    runProbeIfDue(pod, Liveness);
+    runProbeIfDue(pod, Readiness);
     if (!pod.spec.readiness && !container.killAt)
         setReady(pod, true);
 }
 
 /// The first restart is immediate, and the delay then doubles each time. Nothing happens on a machine that is off: a
 /// StatefulSet creates no new pod until it knows that the old one is gone.
-void Controller::restartSoon(RunningPod& pod)
+void ClusterController::handleStoppedContainer(ManagedPod& pod)
 {
     const Time now = m_world.now();
     if (pod.phase == Phase::Pending || m_fleet.isOff(pod.machine))
         return;
     if (pod.phase == Phase::Terminating) {
         pod.phase = Phase::Pending;
-        pod.spec = setOf(pod).pod;
+        pod.spec = statefulSetOf(pod).podTemplate;
         pod.machine.clear();
         pod.backOff = {};
         pod.restartAt.reset();
-        m_fleet.place(pod.name, {});
-        return readPolicies(Actor::Kubernetes); // the new pod may have different labels and ports
+        m_fleet.assignMachine(pod.name, {});
+        return evaluateNetworkPolicies(Actor::Kubernetes); // the new pod may have different labels and ports
     }
     if (!pod.restartAt) {
-        const auto wait = now - pod.startedAt >= backOffEnds ? Duration::zero() : pod.backOff;
+        const auto wait = now - pod.startedAt >= backOffResetAfter ? Duration::zero() : pod.backOff;
         pod.restartAt = now + wait;
-        pod.backOff = std::clamp(2 * wait, backOffFirst, backOffMax);
+        pod.backOff = std::clamp(2 * wait, initialBackOff, backOffMax);
         if (wait > Duration::zero())
-            tell(pod.name, kind::containerBackOff, "BackOff", {{"wait", seconds(wait)}},
-                "Back-off restarting failed container " + pod.spec.container + " (CrashLoopBackOff)");
+            recordAndLog(pod.name, kind::containerBackOff, "BackOff", {{"wait", seconds(wait)}},
+                "Back-off restarting failed container " + pod.spec.containerName + " (CrashLoopBackOff)");
     }
     if (now < *pod.restartAt)
         return;
@@ -88,7 +89,7 @@ void Controller::restartSoon(RunningPod& pod)
 }
 
 /// Sends SIGTERM and schedules SIGKILL for the end of the grace period. A paused program reacts only to SIGKILL.
-void Controller::terminate(RunningPod& pod)
+void ClusterController::terminate(ManagedPod& pod)
 {
     setReady(pod, false);
     if (!pod.container.killAt)
@@ -97,78 +98,80 @@ void Controller::terminate(RunningPod& pod)
         (void)m_fleet.stop(pod.name, Actor::Kubernetes);
 }
 
-void Controller::setReady(RunningPod& pod, bool isReady)
+void ClusterController::setReady(ManagedPod& pod, bool isReady)
 {
     if (std::exchange(pod.isReady, isReady) != isReady)
-        tell(pod.name, isReady ? kind::podReady : kind::podUnready, "Ready", {},
+        recordAndLog(pod.name, isReady ? kind::podReady : kind::podUnready, "Ready", {},
             isReady ? "Ready is True" : "Ready is False");
 }
 
-void Controller::probe(RunningPod& pod, ProbeKind which)
+void ClusterController::runProbeIfDue(ManagedPod& pod, ProbeKind probeKind)
 {
-    const auto& wanted = probeOf(pod, which);
-    Probing& probing = pod.container.probes.at(which);
-    if (!wanted || probing.call || probing.next > m_world.now())
+    const auto& probeSpec = probeOf(pod, probeKind);
+    ProbeState& probeState = pod.container.probes.at(probeKind);
+    if (!probeSpec || probeState.pendingRequest || probeState.nextRunAt > m_world.now())
         return;
-    probing.next = std::max(probing.next + wanted->timing.period, m_world.now());
+    probeState.nextRunAt = std::max(probeState.nextRunAt + probeSpec->timing.period, m_world.now());
     const NodeSpec& spec = *m_fleet.find(pod.name)->spec;
-    if (!wanted->path) { // the kernel accepts TCP connections even if the program hangs
-        const bool isOpen = wanted->port == spec.webPort ||
-            (spec.kind == NodeKind::Alertmanager && wanted->port == kindOf(spec.kind).otherPort);
-        return takeResult(pod, which, isOpen ? "" : "connect: connection refused");
+    if (!probeSpec->path) { // the kernel accepts TCP connections even if the program hangs
+        const bool isOpen = probeSpec->port == spec.webPort ||
+            (spec.kind == NodeKind::Alertmanager && probeSpec->port == kindOf(spec.kind).secondaryPort);
+        return onProbeResult(pod, probeKind, isOpen ? "" : "connect: connection refused");
     }
-    const auto question = std::min(wanted->path->find('?'), wanted->path->size());
+    const auto queryStart = std::min(probeSpec->path->find('?'), probeSpec->path->size());
     http::ClientRequest request;
     request.url.scheme = "http";
     request.url.host = pod.name;
-    request.url.port = wanted->port;
-    request.url.path = wanted->path->substr(0, question);
-    request.url.query = wanted->path->substr(std::min(question + 1, wanted->path->size()));
+    request.url.port = probeSpec->port;
+    request.url.path = probeSpec->path->substr(0, queryStart);
+    request.url.query = probeSpec->path->substr(std::min(queryStart + 1, probeSpec->path->size()));
     request.headers.add("Connection", "close");
-    request.timeout = wanted->timeout;
-    probing.call = m_client.send(std::move(request), [this, &pod, which](const Result<http::Response>& answer) {
-        // keeps the call alive until this callback returns
-        const auto call = std::exchange(pod.container.probes.at(which).call, {});
-        if (!answer)
-            return takeResult(pod, which, answer.error().message);
-        const bool isGood = answer->status >= 200 && answer->status < 400;
-        takeResult(pod, which, isGood ? "" : "HTTP probe failed with statuscode: " + std::to_string(answer->status));
-    });
+    request.timeout = probeSpec->timeout;
+    probeState.pendingRequest =
+        m_client.send(std::move(request), [this, &pod, probeKind](const Result<http::Response>& response) {
+            // keeps the call alive until this callback returns
+            const auto call = std::exchange(pod.container.probes.at(probeKind).pendingRequest, {});
+            if (!response)
+                return onProbeResult(pod, probeKind, response.error().message);
+            const bool isSuccess = response->status >= 200 && response->status < 400;
+            onProbeResult(pod, probeKind,
+                isSuccess ? "" : "HTTP probe failed with statuscode: " + std::to_string(response->status));
+        });
 }
 
-void Controller::takeResult(RunningPod& pod, ProbeKind which, const std::string& error)
+void ClusterController::onProbeResult(ManagedPod& pod, ProbeKind probeKind, const std::string& error)
 {
     const auto* slot = m_fleet.find(pod.name);
-    if (slot == nullptr || !slot->node || slot->startedEvent != pod.container.started || pod.container.killAt)
+    if (slot == nullptr || !slot->node || slot->startedEvent != pod.container.startedEvent || pod.container.killAt)
         return;
-    const Probe& wanted = *probeOf(pod, which);
-    Probing& probing = pod.container.probes.at(which);
-    probing.failures = error.empty() ? 0 : probing.failures + 1;
-    probing.successes = error.empty() ? probing.successes + 1 : 0;
+    const ContainerProbe& probeSpec = *probeOf(pod, probeKind);
+    ProbeState& probeState = pod.container.probes.at(probeKind);
+    probeState.failures = error.empty() ? 0 : probeState.failures + 1;
+    probeState.successes = error.empty() ? probeState.successes + 1 : 0;
     if (error.empty()) {
-        if (which == Readiness && probing.successes >= wanted.successThreshold)
+        if (probeKind == Readiness && probeState.successes >= probeSpec.successThreshold)
             setReady(pod, true);
-        if (which != Startup)
+        if (probeKind != Startup)
             return;
         pod.container.hasStartedUp = true;
         for (const auto other : {Liveness, Readiness})
-            if (const auto& one = probeOf(pod, other))
-                pod.container.probes.at(other).next =
-                    pod.startedAt + one->timing.firstRunAfterStartup(m_world.now() - pod.startedAt);
+            if (const auto& otherProbe = probeOf(pod, other))
+                pod.container.probes.at(other).nextRunAt =
+                    pod.startedAt + otherProbe->timing.firstRunAfterStartup(m_world.now() - pod.startedAt);
         return;
     }
-    if (probing.failures > wanted.timing.failureThreshold)
+    if (probeState.failures > probeSpec.timing.failureThreshold)
         return; // the pod is still unready, which was already reported
-    const std::string name = probeNames.at(which);
-    const Fields fields{{"probe", name}, {"failures", std::int64_t{probing.failures}}, {"error", error}};
-    const auto because =
-        m_student.trace().because(tell(pod.name, kind::probeFailed, "Unhealthy", fields, name + " failed: " + error));
-    if (probing.failures < wanted.timing.failureThreshold)
+    const std::string name = probeNames.at(probeKind);
+    const Fields fields{{"probe", name}, {"failures", std::int64_t{probeState.failures}}, {"error", error}};
+    const auto causeScope = m_studentHost.trace().because(
+        recordAndLog(pod.name, kind::probeFailed, "Unhealthy", fields, name + " failed: " + error));
+    if (probeState.failures < probeSpec.timing.failureThreshold)
         return;
-    if (which == Readiness)
+    if (probeKind == Readiness)
         return setReady(pod, false);
-    const auto killing = m_student.trace().because(tell(pod.name, kind::containerKilling, "Killing", fields,
-        "Container " + pod.spec.container + " failed " + name + ", will be restarted"));
+    const auto killing = m_studentHost.trace().because(recordAndLog(pod.name, kind::containerKilling, "Killing", fields,
+        "Container " + pod.spec.containerName + " failed " + name + ", will be restarted"));
     terminate(pod);
 }
 

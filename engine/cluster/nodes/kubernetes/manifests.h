@@ -13,13 +13,15 @@
 
 namespace halab::lab::kubernetes {
 
-using k8s::Mistake;
+using k8s::ManifestError;
 
 /// Adds the objects of all documents in `text` to `out`, and returns the errors in line order. `original`, if not
 /// nullptr, has the lab's initial StatefulSets, because the model cannot create others.
-std::vector<Mistake> readManifest(const std::string& text, Objects& out, const Objects* given = nullptr);
+std::vector<ManifestError> readManifest(
+    const std::string& text, ManifestObjects& out, const ManifestObjects* original = nullptr);
 
 /// Parses several files, given by path. Returns the first error with its location.
-Result<Objects> readManifests(const std::map<std::string, std::string>& files, const Objects* given = nullptr);
+Result<ManifestObjects> readManifests(
+    const std::map<std::string, std::string>& files, const ManifestObjects* original = nullptr);
 
 } // namespace halab::lab::kubernetes

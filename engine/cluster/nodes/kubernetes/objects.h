@@ -19,21 +19,21 @@ namespace halab::lab::kubernetes {
 
 using k8s::Labels;
 
-struct Probe {
+struct ContainerProbe {
     std::optional<std::string> path; ///< the httpGet path; std::nullopt for a tcpSocket probe
     std::uint16_t port = 0;
     k8s::ProbeTiming timing;
     Duration timeout{};
     int successThreshold = 0;
 
-    bool operator==(const Probe&) const = default;
+    bool operator==(const ContainerProbe&) const = default;
 };
 
 struct PodTemplate {
     Labels labels, annotations;
-    std::string container, image;
-    std::vector<k8s::ContainerPort> ports;
-    std::optional<Probe> startup, liveness, readiness;
+    std::string containerName, image;
+    std::vector<k8s::ContainerPortSpec> ports;
+    std::optional<ContainerProbe> startup, liveness, readiness;
     Duration gracePeriod{};
     k8s::SchedulingRules scheduling;
 
@@ -44,13 +44,13 @@ struct PodTemplate {
 struct StatefulSet {
     std::string name, serviceName;
     int replicas = 0;
-    k8s::Selector selector;
-    PodTemplate pod;
+    k8s::KubernetesSelector selector;
+    PodTemplate podTemplate;
 
     std::string podName(int ordinal) const { return name + "-" + std::to_string(ordinal); }
 };
 
-struct Pod {
+struct LabPod {
     std::string name;
     PodTemplate spec;
     std::string machine;
@@ -69,9 +69,9 @@ struct Pod {
     }
 };
 
-struct Objects {
-    std::vector<StatefulSet> sets;
-    std::vector<k8s::Budget> budgets;
+struct ManifestObjects {
+    std::vector<StatefulSet> statefulSets;
+    std::vector<k8s::PodDisruptionBudget> budgets;
     std::vector<k8s::NetworkPolicy> policies;
     std::set<std::string> names; ///< the kind and name of every object, such as "StatefulSet/prometheus"
 };

@@ -11,7 +11,7 @@ namespace halab::deploy::compose {
 namespace {
 
 /// Returns true for names such as "machine-1.env" and ".env.production", but not for ".env" or sample files.
-bool isVariant(std::string_view name)
+bool isNamedEnvFile(std::string_view name)
 {
     for (const std::string_view sample : {"example", "sample", "template", "dist", "default"})
         if (name.find(sample) != std::string_view::npos)
@@ -25,98 +25,103 @@ std::string machineName(std::string_view file)
     return std::string(name.ends_with(".env") ? name.substr(0, name.size() - 4) : name.substr(5));
 }
 
-bool isSame(const Variables& a, const Variables& b, const std::set<std::string>& asked)
+bool haveSameValues(const VariableMap& a, const VariableMap& b, const std::set<std::string>& referencedVariables)
 {
-    return std::ranges::all_of(asked, [&](const std::string& name) {
-        const auto one = a.find(name);
-        const auto other = b.find(name);
-        return (one == a.end()) == (other == b.end()) && (one == a.end() || one->second.value == other->second.value);
+    return std::ranges::all_of(referencedVariables, [&](const std::string& name) {
+        const auto inA = a.find(name);
+        const auto inB = b.find(name);
+        return (inA == a.end()) == (inB == b.end()) && (inA == a.end() || inA->second.value == inB->second.value);
     });
 }
 
 /// Returns true if a variable differs between the two and its value in `a` appears in `b` under another name.
-bool nameEachOther(const Variables& a, const Variables& b, const std::set<std::string>& asked)
+bool haveCrossReference(const VariableMap& a, const VariableMap& b, const std::set<std::string>& referencedVariables)
 {
-    for (const std::string& name : asked) {
-        const auto mine = a.find(name);
-        const auto its = b.find(name);
-        if (mine == a.end() || its == b.end() || mine->second.value.empty() || mine->second.value == its->second.value)
+    for (const std::string& name : referencedVariables) {
+        const auto inA = a.find(name);
+        const auto inB = b.find(name);
+        if (inA == a.end() || inB == b.end() || inA->second.value.empty() || inA->second.value == inB->second.value)
             continue;
-        for (const std::string& other : asked)
+        for (const std::string& other : referencedVariables)
             if (const auto found = b.find(other);
-                other != name && found != b.end() && found->second.value == mine->second.value)
+                other != name && found != b.end() && found->second.value == inA->second.value)
                 return true;
     }
     return false;
 }
 
 /// Returns the variables of all machines. Those with conflicting values are marked as unknown.
-Variables common(const std::vector<Machine>& all)
+VariableMap mergeVariables(const std::vector<ComposeMachine>& machines)
 {
-    Variables out;
-    for (const Machine& one : all)
-        for (const auto& [name, value] : one.variables)
-            if (auto [known, isNew] = out.try_emplace(name, value); !isNew && known->second.value != value.value)
-                known->second.known = false;
+    VariableMap out;
+    for (const ComposeMachine& machine : machines)
+        for (const auto& [name, value] : machine.variables)
+            if (auto [existing, isNew] = out.try_emplace(name, value); !isNew && existing->second.value != value.value)
+                existing->second.known = false;
     return out;
 }
 
 } // namespace
 
-std::vector<Machine> findMachines(Reading& reading, const Project& project, const std::set<std::string>& asked)
+std::vector<ComposeMachine> findMachines(
+    DeploymentInput& input, const ComposeProject& project, const std::set<std::string>& referencedVariables)
 {
-    std::vector<Machine> variants;
+    std::vector<ComposeMachine> candidates;
     std::vector<Gap> gaps;
-    const auto take = [&](const std::string& name, std::string machine) {
-        const auto file = reading.files.find(name);
+    const auto addCandidate = [&](const std::string& name, std::string machine) {
+        const auto file = input.files.find(name);
         constexpr std::size_t machinesMax = 100;
-        if (file == reading.files.end())
+        if (file == input.files.end())
             return;
-        if (variants.size() >= machinesMax) {
-            gaps = {{.why = Gap::Why::CutOff,
-                .place = {.file = name},
-                .text = filled(Words::tr("HA Lab reads only %1 files with variables for a project."),
+        if (candidates.size() >= machinesMax) {
+            gaps = {{.reason = Gap::Reason::Truncated,
+                .location = {.file = name},
+                .text = formatText(I18n::tr("HA Lab reads only %1 files with variables for a project."),
                     {std::to_string(machinesMax)})}};
             return;
         }
-        Machine one{.name = std::move(machine), .variables = readEnvironmentFile(file->second, name, {}, &gaps)};
-        const bool isAsked =
-            std::ranges::any_of(asked, [&](const std::string& variable) { return one.variables.contains(variable); });
-        const bool isCopy = std::ranges::any_of(
-            variants, [&](const Machine& other) { return isSame(one.variables, other.variables, asked); });
-        if (isAsked && !isCopy)
-            variants.push_back(std::move(one));
+        ComposeMachine candidate{
+            .name = std::move(machine), .variables = readEnvironmentFile(file->second, name, {}, &gaps)};
+        const bool isRelevant = std::ranges::any_of(
+            referencedVariables, [&](const std::string& variable) { return candidate.variables.contains(variable); });
+        const bool isCopy = std::ranges::any_of(candidates, [&](const ComposeMachine& other) {
+            return haveSameValues(candidate.variables, other.variables, referencedVariables);
+        });
+        if (isRelevant && !isCopy)
+            candidates.push_back(std::move(candidate));
     };
-    for (auto it = reading.files.lower_bound(project.folder); it != reading.files.end(); ++it) {
+    for (auto it = input.files.lower_bound(project.folder); it != input.files.end(); ++it) {
         if (!project.folder.empty() && !it->first.starts_with(project.folder))
             break;
-        const bool isOther = reading.used.contains(it->first); // env_file of a service
-        if (folderOf(it->first) == project.folder && isVariant(fileNameOf(it->first)) && !isOther)
-            take(it->first, machineName(it->first));
+        const bool isServiceEnvFile = input.usedFiles.contains(it->first); // env_file of a service
+        if (folderOf(it->first) == project.folder && isNamedEnvFile(fileNameOf(it->first)) && !isServiceEnvFile)
+            addCandidate(it->first, machineName(it->first));
     }
-    take(pathFrom(project.folder, ".env"), "this machine");
+    addCandidate(resolvePath(project.folder, ".env"), "this machine");
 
-    std::vector<Machine> machines;
-    for (const Machine& one : variants)
-        if (std::ranges::any_of(
-                variants, [&](const Machine& other) { return nameEachOther(one.variables, other.variables, asked); }))
-            machines.push_back(one);
+    std::vector<ComposeMachine> machines;
+    for (const ComposeMachine& candidate : candidates)
+        if (std::ranges::any_of(candidates, [&](const ComposeMachine& other) {
+                return haveCrossReference(candidate.variables, other.variables, referencedVariables);
+            }))
+            machines.push_back(candidate);
     if (machines.size() < 2) {
         machines.clear();
-        const auto own = reading.files.find(pathFrom(project.folder, ".env"));
+        const auto dotEnv = input.files.find(resolvePath(project.folder, ".env"));
         machines.push_back({.name = {},
-            .variables = own == reading.files.end() ? common(variants) : readEnvironmentFile(own->second, own->first)});
-        if (own == reading.files.end() && !variants.empty())
-            gaps.push_back({.why = Gap::Why::Assumed,
-                .place = {.file = project.files.front()},
-                .text = Words::tr(
+            .variables = dotEnv == input.files.end() ? mergeVariables(candidates)
+                                                     : readEnvironmentFile(dotEnv->second, dotEnv->first)});
+        if (dotEnv == input.files.end() && !candidates.empty())
+            gaps.push_back({.reason = Gap::Reason::Assumed,
+                .location = {.file = project.files.front()},
+                .text = I18n::tr(
                     "There is no .env. HA Lab takes the values on which the other files with variables agree.")});
     }
-    for (Machine& machine : machines)
+    for (ComposeMachine& machine : machines)
         machine.gaps = gaps;
-    for (Machine& machine : machines)
-        for (const auto& [name, value] : reading.variables) // the user's environment takes precedence
-            machine.variables[name] = {.value = value, .place = {}};
+    for (ComposeMachine& machine : machines)
+        for (const auto& [name, value] : input.variables) // the user's environment takes precedence
+            machine.variables[name] = {.value = value, .location = {}};
     return machines;
 }
 

@@ -15,36 +15,36 @@ namespace halab::deploy::compose {
 
 namespace {
 
-constexpr int extendsMax = 20; ///< Maximum depth of `extends` and `include` chains.
+constexpr int includeDepthMax = 20; ///< Maximum depth of `extends` and `include` chains.
 
-constexpr std::array<std::string_view, 4> usualNames{
+constexpr std::array<std::string_view, 4> defaultFileNames{
     "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"};
 constexpr std::array<std::string_view, 4> overrideNames{
     "compose.override.yaml", "compose.override.yml", "docker-compose.override.yml", "docker-compose.override.yaml"};
 
-const yaml::Node* rootOf(Reading& reading, const std::string& name)
+const yaml::Node* rootOf(DeploymentInput& input, const std::string& name)
 {
-    const auto& all = documentsOf(reading, name);
-    return all.empty() ? nullptr : all.front().root.get();
+    const auto& documents = documentsOf(input, name);
+    return documents.empty() ? nullptr : documents.front().root.get();
 }
 
 /// Returns the `services` map of an input file, or nullptr if it is not a compose file.
-const yaml::Node* servicesOf(Reading& reading, const std::string& name)
+const yaml::Node* servicesOf(DeploymentInput& input, const std::string& name)
 {
-    const auto file = reading.files.find(name);
-    if (file == reading.files.end() || !(name.ends_with(".yml") || name.ends_with(".yaml")))
+    const auto file = input.files.find(name);
+    if (file == input.files.end() || !(name.ends_with(".yml") || name.ends_with(".yaml")))
         return nullptr;
     // Check the text before parsing, because most files in a large folder are manifests.
     if (!file->second.starts_with("services:") && file->second.find("\nservices:") == std::string::npos)
         return nullptr;
-    const auto* services = memberOf(rootOf(reading, name), "services");
+    const auto* services = memberOf(rootOf(input, name), "services");
     const bool isMap = services != nullptr && services->kind == yaml::Node::Kind::Map;
-    const auto isService = [](const yaml::Member& one) { return one.value.kind == yaml::Node::Kind::Map; };
+    const auto isService = [](const yaml::Member& member) { return member.value.kind == yaml::Node::Kind::Map; };
     return isMap && std::ranges::any_of(services->members, isService) ? services : nullptr;
 }
 
 /// Returns true if every service has `image`, `build` or `extends`, so the file is not just an override.
-bool isWhole(const yaml::Node& services)
+bool isSelfContained(const yaml::Node& services)
 {
     return std::ranges::all_of(services.members, [](const yaml::Member& service) {
         return memberOf(&service.value, "image") != nullptr || memberOf(&service.value, "build") != nullptr ||
@@ -52,29 +52,30 @@ bool isWhole(const yaml::Node& services)
     });
 }
 
-bool haveCommon(const yaml::Node& a, const yaml::Node& b)
+bool haveCommonKey(const yaml::Node& a, const yaml::Node& b)
 {
-    return std::ranges::any_of(a.members, [&](const yaml::Member& one) { return b.find(one.key.text()) != nullptr; });
+    return std::ranges::any_of(
+        a.members, [&](const yaml::Member& member) { return b.find(member.key.text()) != nullptr; });
 }
 
 /// Returns the files that the compose files `names` refer to with `extends` or `include`. They are not separate
 /// projects.
-std::set<std::string> takenIn(Reading& reading, const std::vector<std::string>& names)
+std::set<std::string> findIncludedFiles(DeploymentInput& input, const std::vector<std::string>& names)
 {
     std::set<std::string> out;
     for (const std::string& name : names) {
         const auto add = [&](const yaml::Node* path) {
             if (path != nullptr && path->kind == yaml::Node::Kind::Scalar)
-                out.insert(pathFrom(folderOf(name), path->scalar));
+                out.insert(resolvePath(folderOf(name), path->scalar));
         };
-        for (const auto& [key, service] : servicesOf(reading, name)->members)
+        for (const auto& [key, service] : servicesOf(input, name)->members)
             add(memberOf(memberOf(&service, "extends"), "file"));
-        const auto* includes = memberOf(rootOf(reading, name), "include");
+        const auto* includes = memberOf(rootOf(input, name), "include");
         for (const auto& include : itemsOf(includes)) {
             const auto* path = include.kind == yaml::Node::Kind::Map ? memberOf(&include, "path") : &include;
             add(path);
-            for (const auto& one : itemsOf(path))
-                add(&one);
+            for (const auto& item : itemsOf(path))
+                add(&item);
         }
     }
     return out;
@@ -82,53 +83,55 @@ std::set<std::string> takenIn(Reading& reading, const std::vector<std::string>& 
 
 /// Returns those of `names` that Compose loads by default in `folder`: COMPOSE_FILE from .env, or else the default file
 /// and its override.
-std::vector<std::string> mainFiles(Reading& reading, const std::string& folder, const std::vector<std::string>& names)
+std::vector<std::string> mainFiles(
+    DeploymentInput& input, const std::string& folder, const std::vector<std::string>& names)
 {
     std::vector<std::string> out;
-    const auto take = [&](std::string_view name) {
-        const auto path = pathFrom(folder, name);
+    const auto addIfPresent = [&](std::string_view name) {
+        const auto path = resolvePath(folder, name);
         if (std::ranges::find(names, path) == names.end())
             return false;
         out.push_back(path);
         return true;
     };
-    if (const auto file = reading.files.find(pathFrom(folder, ".env")); file != reading.files.end()) {
+    if (const auto file = input.files.find(resolvePath(folder, ".env")); file != input.files.end()) {
         const auto variables = readEnvironmentFile(file->second, file->first);
-        if (const auto given = variables.find("COMPOSE_FILE"); given != variables.end()) {
-            for (std::string_view rest = given->second.value; !rest.empty();) {
+        if (const auto composeFile = variables.find("COMPOSE_FILE"); composeFile != variables.end()) {
+            for (std::string_view rest = composeFile->second.value; !rest.empty();) {
                 const auto name = rest.substr(0, rest.find(':'));
                 rest.remove_prefix(std::min(name.size() + 1, rest.size()));
-                take(name);
+                addIfPresent(name);
             }
             return out;
         }
     }
-    if (std::ranges::any_of(usualNames, take))
-        std::ranges::any_of(overrideNames, take);
+    if (std::ranges::any_of(defaultFileNames, addIfPresent))
+        std::ranges::any_of(overrideNames, addIfPresent);
     return out;
 }
 
 /// A `docker compose up` or `docker stack deploy` command in a script.
-struct Start {
+struct StartCommand {
     std::string folder;
     /// Empty if the command uses the default files of `folder`.
     std::vector<std::string> files;
     bool isInSwarm = false;
 };
 
-std::vector<Start> startsOf(const Reading& reading)
+std::vector<StartCommand> findStartCommands(const DeploymentInput& input)
 {
-    std::vector<Start> out;
-    for (const shell::Command& command : commandsOf(reading, "docker")) {
+    std::vector<StartCommand> out;
+    for (const shell::ShellCommand& command : findScriptCommands(input, "docker")) {
         const auto has = [&](std::string_view word) {
-            return std::ranges::any_of(command.words, [&](const Text& one) { return one.value == word; });
+            return std::ranges::any_of(
+                command.words, [&](const SourceValue& argument) { return argument.value == word; });
         };
         const bool isInSwarm = has("stack") && has("deploy");
         if (!isInSwarm && !(has("up") && (has("compose") || command.words.front().value.ends_with("compose"))))
             continue;
-        Start start{.folder = command.folder, .files = {}, .isInSwarm = isInSwarm};
-        for (const Text& file : optionsOf(command, {"-f", "--file", "-c", "--compose-file"}))
-            start.files.push_back(fileNear(reading, command.folder, file.value));
+        StartCommand start{.folder = command.folder, .files = {}, .isInSwarm = isInSwarm};
+        for (const SourceValue& file : optionValues(command, {"-f", "--file", "-c", "--compose-file"}))
+            start.files.push_back(findFileUpwards(input, command.folder, file.value));
         if (std::ranges::none_of(start.files, &std::string::empty))
             out.push_back(std::move(start));
     }
@@ -137,124 +140,129 @@ std::vector<Start> startsOf(const Reading& reading)
 
 /// Returns Yes if any script deploys the project to a Swarm, No if scripts only start it with Compose, and otherwise
 /// Unknown.
-Answer isStartedInSwarm(const std::vector<Start>& starts, const Project& project)
+Tristate isStartedInSwarm(const std::vector<StartCommand>& starts, const ComposeProject& project)
 {
     const std::string& main = project.files.front();
-    Answer out = Answer::Unknown;
-    for (const Start& start : starts) {
-        const bool isIts = start.files.empty()
-            ? start.folder == project.folder && std::ranges::find(usualNames, fileNameOf(main)) != usualNames.end()
-            : start.files.front() == main;
-        if (isIts && out != Answer::Yes)
-            out = start.isInSwarm ? Answer::Yes : Answer::No;
+    Tristate out = Tristate::Unknown;
+    for (const StartCommand& start : starts) {
+        const bool startsProject = start.files.empty() ? start.folder == project.folder &&
+                std::ranges::find(defaultFileNames, fileNameOf(main)) != defaultFileNames.end()
+                                                       : start.files.front() == main;
+        if (startsProject && out != Tristate::Yes)
+            out = start.isInSwarm ? Tristate::Yes : Tristate::No;
     }
     return out;
 }
 
 /// Returns true if the override `changes` affects a service of `files` that may be a Prometheus or Alertmanager.
-bool changesServer(Reading& reading, const yaml::Node& changes, const std::vector<std::string>& files)
+bool changesServer(DeploymentInput& input, const yaml::Node& changes, const std::vector<std::string>& files)
 {
-    return std::ranges::any_of(changes.members, [&](const yaml::Member& one) {
-        return speaksOfServers(one.key.text()) || std::ranges::any_of(files, [&](const std::string& file) {
-            const auto* service = memberOf(servicesOf(reading, file), one.key.text());
-            return speaksOfServers(textOf(memberOf(service, "image"), file).value);
+    return std::ranges::any_of(changes.members, [&](const yaml::Member& member) {
+        return mentionsServers(member.key.text()) || std::ranges::any_of(files, [&](const std::string& file) {
+            const auto* service = memberOf(servicesOf(input, file), member.key.text());
+            return mentionsServers(scalarOf(memberOf(service, "image"), file).value);
         });
     });
 }
 
 /// Returns the projects of one folder, adding each of `candidates` to `mainProject` or to a new project. Unused
 /// override files are skipped.
-std::vector<Project> projectsOf(Reading& reading, Project first, const std::vector<std::string>& all)
+std::vector<ComposeProject> groupIntoProjects(
+    DeploymentInput& input, ComposeProject mainProject, const std::vector<std::string>& candidates)
 {
-    const bool hasMain = !first.files.empty();
-    std::vector<Project> out;
-    for (const std::string& name : all) {
-        if (std::ranges::find(first.files, name) != first.files.end())
+    const bool hasMain = !mainProject.files.empty();
+    std::vector<ComposeProject> out;
+    for (const std::string& name : candidates) {
+        if (std::ranges::find(mainProject.files, name) != mainProject.files.end())
             continue;
-        const auto& services = *servicesOf(reading, name);
-        const auto hasSame = [&](const std::string& file) { return haveCommon(services, *servicesOf(reading, file)); };
-        if (!std::ranges::any_of(first.files, hasSame)) {
-            if (!first.files.empty())
-                first.guessed.push_back(name);
-            first.files.push_back(name);
-        } else if (!isWhole(services) && reading.alone.contains(name)) {
-            first.files.push_back(name);
-        } else if (isWhole(services) || !hasMain) {
-            out.push_back(
-                {.folder = first.folder, .site = first.site + ", " + std::string(fileNameOf(name)), .files = {name}});
-        } else if (changesServer(reading, services, first.files)) {
-            reading.deployment.gaps.push_back({.why = Gap::Why::PassedOver,
-                .place = {.file = name},
-                .text = filled(Words::tr("These changes were not applied, because no file says that they are used. To "
-                                         "apply them, name this file together with %1."),
-                    {first.files.front()})});
+        const auto& services = *servicesOf(input, name);
+        const auto sharesService = [&](const std::string& file) {
+            return haveCommonKey(services, *servicesOf(input, file));
+        };
+        if (!std::ranges::any_of(mainProject.files, sharesService)) {
+            if (!mainProject.files.empty())
+                mainProject.assumedFiles.push_back(name);
+            mainProject.files.push_back(name);
+        } else if (!isSelfContained(services) && input.individualFiles.contains(name)) {
+            mainProject.files.push_back(name);
+        } else if (isSelfContained(services) || !hasMain) {
+            out.push_back({.folder = mainProject.folder,
+                .site = mainProject.site + ", " + std::string(fileNameOf(name)),
+                .files = {name}});
+        } else if (changesServer(input, services, mainProject.files)) {
+            input.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
+                .location = {.file = name},
+                .text =
+                    formatText(I18n::tr("These changes were not applied, because no file says that they are used. To "
+                                        "apply them, name this file together with %1."),
+                        {mainProject.files.front()})});
         }
     }
-    if (!first.files.empty())
-        out.insert(out.begin(), std::move(first));
+    if (!mainProject.files.empty())
+        out.insert(out.begin(), std::move(mainProject));
     return out;
 }
 
 /// Collects the service definitions from a project's files and merges them by name.
-class ServicesReader {
+class ServiceMerger {
 public:
-    explicit ServicesReader(const Context& context, Shared& shared)
+    explicit ServiceMerger(const ComposeContext& context, TopLevelElements& topLevel)
         : m_context(context)
-        , m_shared(shared)
+        , m_topLevel(topLevel)
     {
     }
 
-    void file(const std::string& name, int depth = 0)
+    void addFile(const std::string& name, int depth = 0)
     {
-        if (!m_files.insert(name).second)
+        if (!m_visitedFiles.insert(name).second)
             return;
-        const auto* root = rootOf(*m_context.reading, name);
+        const auto* root = rootOf(*m_context.input, name);
         if (root == nullptr)
-            noteNotIncluded({.file = name});
+            addIncludeGap({.file = name});
         else
-            m_context.reading->used.insert(name);
+            m_context.input->usedFiles.insert(name);
         for (const auto& include : itemsOf(memberOf(root, "include"))) {
             const auto* path = include.kind == yaml::Node::Kind::Map ? memberOf(&include, "path") : &include;
-            if (path != nullptr && path->kind == yaml::Node::Kind::Scalar && depth < extendsMax)
-                file(pathFrom(folderOf(name), path->scalar), depth + 1);
+            if (path != nullptr && path->kind == yaml::Node::Kind::Scalar && depth < includeDepthMax)
+                addFile(resolvePath(folderOf(name), path->scalar), depth + 1);
             else
-                noteNotIncluded(placeOf(include, name));
+                addIncludeGap(locationOf(include, name));
         }
-        const auto add = [&](std::string_view key, std::map<std::string, Shared::Entry>& entries) {
-            if (const auto* all = memberOf(root, key))
-                for (const auto& [entry, value] : all->members)
+        const auto add = [&](std::string_view key, std::map<std::string, TopLevelElements::Entry>& entries) {
+            if (const auto* section = memberOf(root, key))
+                for (const auto& [entry, value] : section->members)
                     entries[std::string(entry.text())] = {.node = &value, .file = name};
         };
-        add("volumes", m_shared.volumes);
-        add("networks", m_shared.networks);
-        add("configs", m_shared.configs);
-        add("secrets", m_shared.secrets);
+        add("volumes", m_topLevel.volumes);
+        add("networks", m_topLevel.networks);
+        add("configs", m_topLevel.configs);
+        add("secrets", m_topLevel.secrets);
         if (const auto* services = memberOf(root, "services"))
             for (const auto& [key, service] : services->members)
-                m_parts.emplace_back(key.text(), &service, name);
+                m_definitions.emplace_back(key.text(), &service, name);
     }
 
-    std::vector<Service> read()
+    std::vector<ComposeService> read()
     {
-        std::vector<Service> out;
-        for (const auto& [name, node, file] : m_parts) {
-            auto found = std::ranges::find(out, name, &Service::name);
+        std::vector<ComposeService> out;
+        for (const auto& [name, node, file] : m_definitions) {
+            auto found = std::ranges::find(out, name, &ComposeService::name);
             if (found == out.end()) {
                 found = out.emplace(out.end());
                 found->name = name;
             }
-            service(*node, file, *found, 0);
+            mergeDefinition(*node, file, *found, 0);
         }
         return out;
     }
 
 private:
     /// The definition of a service in one file, before merging.
-    struct Part {
-        Part(std::string_view itsName, const yaml::Node* itsNode, std::string itsFile)
-            : name(itsName)
-            , node(itsNode)
-            , file(std::move(itsFile))
+    struct Definition {
+        Definition(std::string_view serviceName, const yaml::Node* serviceNode, std::string fileName)
+            : name(serviceName)
+            , node(serviceNode)
+            , file(std::move(fileName))
         {
         }
         std::string name;
@@ -262,61 +270,62 @@ private:
         std::string file;
     };
 
-    void noteNotIncluded(Place place)
+    void addIncludeGap(SourceLocation location)
     {
-        m_shared.gaps.push_back({.why = Gap::Why::Unknown,
-            .place = std::move(place),
-            .text = filled(Words::tr("These included services were not read. HA Lab follows single files that are at "
-                                     "hand, %1 steps deep."),
-                {std::to_string(extendsMax)})});
+        m_topLevel.gaps.push_back({.reason = Gap::Reason::Unknown,
+            .location = std::move(location),
+            .text =
+                formatText(I18n::tr("These included services were not read. HA Lab follows single files that are at "
+                                    "hand, %1 steps deep."),
+                    {std::to_string(includeDepthMax)})});
     }
 
     /// Merges the definition `node` into `out`, after the services that it extends.
-    void service(const yaml::Node& node, const std::string& file, Service& out, int depth)
+    void mergeDefinition(const yaml::Node& node, const std::string& file, ComposeService& out, int depth)
     {
         if (const auto* extends = memberOf(&node, "extends")) {
             const bool isName = extends->kind == yaml::Node::Kind::Scalar;
             const auto* name = isName ? extends : memberOf(extends, "service");
             const auto* path = memberOf(extends, "file");
-            const std::string from = path == nullptr ? file : pathFrom(folderOf(file), path->scalar);
-            const auto* base = memberOf(rootOf(*m_context.reading, from), "services");
-            const auto* one = name == nullptr ? nullptr : memberOf(base, name->scalar);
-            if (one != nullptr && depth < extendsMax) {
-                service(*one, from, out, depth + 1);
-                m_context.reading->used.insert(from);
+            const std::string baseFile = path == nullptr ? file : resolvePath(folderOf(file), path->scalar);
+            const auto* baseServices = memberOf(rootOf(*m_context.input, baseFile), "services");
+            const auto* baseService = name == nullptr ? nullptr : memberOf(baseServices, name->scalar);
+            if (baseService != nullptr && depth < includeDepthMax) {
+                mergeDefinition(*baseService, baseFile, out, depth + 1);
+                m_context.input->usedFiles.insert(baseFile);
             } else {
-                out.gaps.push_back({.why = Gap::Why::Unknown,
-                    .aspect = Aspect::All,
-                    .place = placeOf(*extends, file),
-                    .text = filled(
-                        Words::tr("The service that it extends is not among the files, or more than %1 steps away."),
-                        {std::to_string(extendsMax)})});
+                out.gaps.push_back({.reason = Gap::Reason::Unknown,
+                    .aspect = ServerAspect::All,
+                    .location = locationOf(*extends, file),
+                    .text = formatText(
+                        I18n::tr("The service that it extends is not among the files, or more than %1 steps away."),
+                        {std::to_string(includeDepthMax)})});
             }
         }
         readService(m_context, node, file, out);
     }
 
-    const Context& m_context;
-    Shared& m_shared;
-    std::vector<Part> m_parts;
-    std::set<std::string> m_files;
+    const ComposeContext& m_context;
+    TopLevelElements& m_topLevel;
+    std::vector<Definition> m_definitions;
+    std::set<std::string> m_visitedFiles;
 };
 
 } // namespace
 
-std::vector<Project> findProjects(Reading& reading)
+std::vector<ComposeProject> findProjects(DeploymentInput& input)
 {
     std::vector<std::string> names;
-    for (const auto& [name, text] : reading.files)
-        if (servicesOf(reading, name) != nullptr)
+    for (const auto& [name, text] : input.files)
+        if (servicesOf(input, name) != nullptr)
             names.push_back(name);
-    const auto taken = takenIn(reading, names);
+    const auto included = findIncludedFiles(input, names);
     std::set<std::string> layered; // files that a script merges with others
     const auto siteOf = [](const std::string& folder) { return "compose project " + (folder.empty() ? "." : folder); };
-    const auto starts = names.empty() ? std::vector<Start>() : startsOf(reading);
-    std::vector<Project> out;
-    for (const Start& start : starts) {
-        if (start.files.size() < 2 || std::ranges::find(out, start.files, &Project::files) != out.end())
+    const auto starts = names.empty() ? std::vector<StartCommand>() : findStartCommands(input);
+    std::vector<ComposeProject> out;
+    for (const StartCommand& start : starts) {
+        if (start.files.size() < 2 || std::ranges::find(out, start.files, &ComposeProject::files) != out.end())
             continue;
         const std::string folder = folderOf(start.files.front());
         out.push_back({.folder = folder,
@@ -324,33 +333,37 @@ std::vector<Project> findProjects(Reading& reading)
             .files = start.files});
         layered.insert(start.files.begin(), start.files.end());
     }
-    for (const Start& start : starts) // unless a script also starts them on their own
+    for (const StartCommand& start : starts) // unless a script also starts them on their own
         if (start.files.size() < 2)
-            for (const std::string& name : start.files.empty() ? mainFiles(reading, start.folder, names) : start.files)
+            for (const std::string& name : start.files.empty() ? mainFiles(input, start.folder, names) : start.files)
                 layered.erase(name);
     std::map<std::string, std::vector<std::string>> folders;
     for (const std::string& name : names)
         if (!layered.contains(name))
             folders[folderOf(name)].push_back(name);
-    for (auto& [folder, all] : folders) {
-        const auto main = mainFiles(reading, folder, all);
-        std::erase_if(all, [&](const std::string& name) { return taken.contains(name); });
-        std::ranges::move(projectsOf(reading, {.folder = folder, .site = siteOf(folder), .files = main}, all),
+    for (auto& [folder, candidates] : folders) {
+        const auto main = mainFiles(input, folder, candidates);
+        std::erase_if(candidates, [&](const std::string& name) { return included.contains(name); });
+        std::ranges::move(
+            groupIntoProjects(input, {.folder = folder, .site = siteOf(folder), .files = main}, candidates),
             std::back_inserter(out));
     }
-    for (Project& project : out)
+    for (ComposeProject& project : out)
         project.isInSwarm = isStartedInSwarm(starts, project);
     return out;
 }
 
-std::vector<Service> readServices(
-    Reading& reading, const Project& project, const Variables& variables, Shared& shared, std::set<std::string>* used)
+std::vector<ComposeService> readServices(DeploymentInput& input, const ComposeProject& project,
+    const VariableMap& variables, TopLevelElements& topLevel, std::set<std::string>* referencedVariables)
 {
-    const Context context{
-        .reading = &reading, .shared = &shared, .variables = &variables, .used = used, .site = project.site};
-    ServicesReader reader(context, shared);
+    const ComposeContext context{.input = &input,
+        .topLevel = &topLevel,
+        .variables = &variables,
+        .referencedVariables = referencedVariables,
+        .site = project.site};
+    ServiceMerger reader(context, topLevel);
     for (const std::string& file : project.files)
-        reader.file(file);
+        reader.addFile(file);
     return reader.read();
 }
 

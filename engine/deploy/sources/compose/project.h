@@ -10,23 +10,23 @@
 namespace halab::deploy::compose {
 
 /// A set of compose files that are started together.
-struct Project {
+struct ComposeProject {
     std::string folder;
     std::string site; ///< The `Server::site` of its servers, which is the scope of their host names.
     std::vector<std::string> files; ///< Later files override earlier ones.
-    Answer isInSwarm = Answer::Unknown; ///< Whether a script deploys it to a Swarm; Unknown if no script starts it.
+    Tristate isInSwarm = Tristate::Unknown; ///< Whether a script deploys it to a Swarm; Unknown if no script starts it.
     /// The entries of `files` that are only assumed to be started with the others.
-    std::vector<std::string> guessed = {};
+    std::vector<std::string> assumedFiles = {};
 };
 
 /// Returns all compose projects in the input. In each folder, the default file and its override file come first.
 /// Another file joins that project if it defines different services, and forms its own project if it defines the same
 /// ones. Files that a script starts together, or that the user gave together, are merged.
-std::vector<Project> findProjects(Reading& reading);
+std::vector<ComposeProject> findProjects(DeploymentInput& input);
 
 /// Returns the project's services, merged from all its files, `extends` and `include`. Fills `topLevel`, and adds the
 /// names of interpolated variables to `referencedVariables` unless it is nullptr.
-std::vector<Service> readServices(
-    Reading& reading, const Project& project, const Variables& variables, Shared& shared, std::set<std::string>* used);
+std::vector<ComposeService> readServices(DeploymentInput& input, const ComposeProject& project,
+    const VariableMap& variables, TopLevelElements& topLevel, std::set<std::string>* referencedVariables);
 
 } // namespace halab::deploy::compose

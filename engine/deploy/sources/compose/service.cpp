@@ -16,7 +16,8 @@ namespace {
 /// Merges one YAML service definition into a ComposeService.
 class ServiceReader {
 public:
-    ServiceReader(const Context& context, const yaml::Node& node, const std::string& file, Service& service)
+    ServiceReader(
+        const ComposeContext& context, const yaml::Node& node, const std::string& file, ComposeService& service)
         : m_context(context)
         , m_node(node)
         , m_file(file)
@@ -28,45 +29,46 @@ public:
     void read()
     {
         if (const auto* image = member("image"))
-            m_service.image = text(*image);
-        build();
-        command("entrypoint", m_service.entrypoint);
-        command("command", m_service.command);
-        environment();
-        ports();
+            m_service.image = interpolate(*image);
+        readBuild();
+        readCommand("entrypoint", m_service.entrypoint);
+        readCommand("command", m_service.command);
+        readEnvironmentAndLabels();
+        readPorts();
         for (const auto& volume : itemsOf(member("volumes")))
-            addVolume(m_service.volumes, volumeOf(m_context, volume, m_file));
+            addVolume(m_service.volumes, readVolumeMount(m_context, volume, m_file));
         for (const auto& folder : listOf(member("tmpfs")))
             addVolume(m_service.volumes,
-                {.type = Volume::Type::Memory,
+                {.type = ContainerVolume::Type::Tmpfs,
                     .source = {},
                     .target = folder.value,
                     .document = {},
-                    .place = folder.place});
+                    .location = folder.location});
         for (const auto& config : itemsOf(member("configs")))
-            addVolume(m_service.volumes, configOf(m_context, config, m_file, m_context.shared->configs, "/"));
+            addVolume(m_service.volumes, readConfigMount(m_context, config, m_file, m_context.topLevel->configs, "/"));
         for (const auto& secret : itemsOf(member("secrets")))
-            addVolume(
-                m_service.volumes, configOf(m_context, secret, m_file, m_context.shared->secrets, "/run/secrets/"));
-        if (const auto* others = member("volumes_from"))
-            m_service.gaps.push_back({.why = Gap::Why::PassedOver,
-                .aspect = Aspect::Storage,
-                .place = placeOf(*others, m_file),
-                .text = Words::tr("HA Lab does not follow volumes_from.")});
-        network();
-        amount();
-        profiles();
+            addVolume(m_service.volumes,
+                readConfigMount(m_context, secret, m_file, m_context.topLevel->secrets, "/run/secrets/"));
+        if (const auto* volumesFrom = member("volumes_from"))
+            m_service.gaps.push_back({.reason = Gap::Reason::Skipped,
+                .aspect = ServerAspect::Storage,
+                .location = locationOf(*volumesFrom, m_file),
+                .text = I18n::tr("HA Lab does not follow volumes_from.")});
+        readNetworking();
+        readDeploySettings();
+        readProfiles();
     }
 
 private:
     const yaml::Node* member(std::string_view key) const { return memberOf(&m_node, key); }
 
-    Text text(const yaml::Node& node) const
+    SourceValue interpolate(const yaml::Node& node) const
     {
-        return withVariables(node.scalar, placeOf(node, m_file), *m_context.variables, m_context.used);
+        return interpolateVariables(
+            node.scalar, locationOf(node, m_file), *m_context.variables, m_context.referencedVariables);
     }
 
-    void build()
+    void readBuild()
     {
         const auto* node = member("build");
         if (node == nullptr)
@@ -74,95 +76,98 @@ private:
         const bool isPath = node->kind == yaml::Node::Kind::Scalar;
         const auto* context = isPath ? node : memberOf(node, "context");
         const auto* file = isPath ? nullptr : memberOf(node, "dockerfile");
-        m_service.buildContext = pathFrom(m_folder, context == nullptr ? "." : text(*context).value);
-        m_service.dockerfile = pathFrom(m_service.buildContext, file == nullptr ? "Dockerfile" : text(*file).value);
+        m_service.buildContext = resolvePath(m_folder, context == nullptr ? "." : interpolate(*context).value);
+        m_service.dockerfile =
+            resolvePath(m_service.buildContext, file == nullptr ? "Dockerfile" : interpolate(*file).value);
     }
 
     /// Returns the interpolated items of a list. A scalar counts as a list of one.
-    std::vector<Text> listOf(const yaml::Node* node) const
+    std::vector<SourceValue> listOf(const yaml::Node* node) const
     {
-        std::vector<Text> out;
+        std::vector<SourceValue> out;
         if (node != nullptr && node->kind == yaml::Node::Kind::Scalar)
-            out.push_back(text(*node));
+            out.push_back(interpolate(*node));
         for (const auto& item : itemsOf(node))
-            out.push_back(text(item));
+            out.push_back(interpolate(item));
         return out;
     }
 
     /// Calls `visit(name, value)` for each entry of a map, or of a list of "NAME=value" or "name:value" strings.
     /// `value` is nullptr if the entry has none.
-    template <class Use> void pairs(const yaml::Node* node, std::string_view separators, const Use& use) const
+    template <class Visitor>
+    void forEachPair(const yaml::Node* node, std::string_view separators, const Visitor& visit) const
     {
-        for (const Text& item : listOf(node)) {
+        for (const SourceValue& item : listOf(node)) {
             const auto end = item.value.find_first_of(separators);
-            const Text name{.value = item.value.substr(0, end), .place = item.place};
+            const SourceValue name{.value = item.value.substr(0, end), .location = item.location};
             if (end == std::string::npos) {
-                use(name, nullptr);
+                visit(name, nullptr);
                 continue;
             }
-            const Text value{.value = item.value.substr(end + 1), .place = item.place, .known = item.known};
-            use(name, &value);
+            const SourceValue value{
+                .value = item.value.substr(end + 1), .location = item.location, .known = item.known};
+            visit(name, &value);
         }
         if (node == nullptr || node->kind != yaml::Node::Kind::Map)
             return;
-        for (const auto& [key, written] : node->members) {
-            const Text name{.value = std::string(key.text()), .place = placeOf(key, m_file)};
-            const Text value = text(written);
-            use(name, written.isNull() ? nullptr : &value);
+        for (const auto& [key, valueNode] : node->members) {
+            const SourceValue name{.value = std::string(key.text()), .location = locationOf(key, m_file)};
+            const SourceValue value = interpolate(valueNode);
+            visit(name, valueNode.isNull() ? nullptr : &value);
         }
     }
 
-    void command(std::string_view key, std::optional<std::vector<Text>>& out) const
+    void readCommand(std::string_view key, std::optional<std::vector<SourceValue>>& out) const
     {
         const auto* node = m_node.find(key);
         if (node == nullptr)
             return;
         out.emplace();
         if (node->kind == yaml::Node::Kind::Scalar)
-            out = shell::splitWords(text(*node));
+            out = shell::splitWords(interpolate(*node));
         for (const auto& item : itemsOf(node))
-            out->push_back(text(item));
+            out->push_back(interpolate(item));
         if (out->empty() && key == "command")
             out.reset(); // null selects the image's default
     }
 
-    void environment()
+    void readEnvironmentAndLabels()
     {
-        for (const auto& entry : itemsOfOrOne(member("env_file"))) {
+        for (const auto& entry : itemsOrScalar(member("env_file"))) {
             const auto* path = entry->kind == yaml::Node::Kind::Map ? memberOf(entry, "path") : entry;
             if (path == nullptr)
                 continue;
-            const Text written = text(*path);
-            const auto name = pathFrom(m_folder, written.value);
-            const auto found = m_context.reading->files.find(name);
-            if (found == m_context.reading->files.end()) {
+            const SourceValue envFile = interpolate(*path);
+            const auto name = resolvePath(m_folder, envFile.value);
+            const auto found = m_context.input->files.find(name);
+            if (found == m_context.input->files.end()) {
                 m_service.isEnvironmentKnown = false;
-                m_service.gaps.push_back(missingVariables(written));
+                m_service.gaps.push_back(missingEnvFileGap(envFile));
                 continue;
             }
-            m_context.reading->used.insert(name);
+            m_context.input->usedFiles.insert(name);
             for (auto& [variable, value] :
                 readEnvironmentFile(found->second, name, *m_context.variables, &m_service.gaps))
                 m_service.environment[variable] = value;
         }
-        pairs(member("environment"), "=", [&](const Text& name, const Text* value) {
+        forEachPair(member("environment"), "=", [&](const SourceValue& name, const SourceValue* value) {
             if (value != nullptr) {
                 m_service.environment[name.value] = *value;
                 return;
             }
             // A variable without a value is inherited from the user's shell or .env.
-            if (m_context.used != nullptr)
-                m_context.used->insert(name.value);
-            const auto given = m_context.variables->find(name.value);
-            const Text unknown{.value = {}, .place = name.place, .known = false};
-            m_service.environment[name.value] = given == m_context.variables->end() ? unknown : given->second;
+            if (m_context.referencedVariables != nullptr)
+                m_context.referencedVariables->insert(name.value);
+            const auto inherited = m_context.variables->find(name.value);
+            const SourceValue unknown{.value = {}, .location = name.location, .known = false};
+            m_service.environment[name.value] = inherited == m_context.variables->end() ? unknown : inherited->second;
         });
-        pairs(member("labels"), "=", [&](const Text& name, const Text* value) {
+        forEachPair(member("labels"), "=", [&](const SourceValue& name, const SourceValue* value) {
             m_service.labels[name.value] = value == nullptr ? "" : value->value;
         });
     }
 
-    static std::vector<const yaml::Node*> itemsOfOrOne(const yaml::Node* node)
+    static std::vector<const yaml::Node*> itemsOrScalar(const yaml::Node* node)
     {
         std::vector<const yaml::Node*> out;
         for (const auto& item : itemsOf(node))
@@ -172,54 +177,54 @@ private:
         return out;
     }
 
-    void ports()
+    void readPorts()
     {
         for (const auto& port : itemsOf(member("ports"))) {
             if (port.kind != yaml::Node::Kind::Map) {
-                addPublished(m_service.published, text(port));
+                addPublishedPort(m_service.publishedPorts, interpolate(port));
                 continue;
             }
             const auto part = [&](std::string_view key) {
                 const auto* node = memberOf(&port, key);
-                return node == nullptr ? std::string() : text(*node).value;
+                return node == nullptr ? std::string() : interpolate(*node).value;
             };
             const std::string address = part("host_ip");
-            const std::string outside = part("published");
+            const std::string hostPort = part("published");
             const std::string protocol = part("protocol");
-            std::string written = address.find(':') == std::string::npos ? address : "[" + address + "]";
-            written.append(":").append(outside).append(":").append(part("target")).append("/");
-            written += protocol.empty() ? "tcp" : protocol;
-            addPublished(m_service.published,
-                Text{.value = written,
-                    .place = placeOf(port, m_file),
-                    .known = written.find("${") == std::string::npos});
+            std::string spec = address.find(':') == std::string::npos ? address : "[" + address + "]";
+            spec.append(":").append(hostPort).append(":").append(part("target")).append("/");
+            spec += protocol.empty() ? "tcp" : protocol;
+            addPublishedPort(m_service.publishedPorts,
+                SourceValue{.value = spec,
+                    .location = locationOf(port, m_file),
+                    .known = spec.find("${") == std::string::npos});
         }
     }
 
-    void network()
+    void readNetworking()
     {
         if (const auto* mode = member("network_mode"))
-            m_service.networkMode = text(*mode).value;
+            m_service.networkMode = interpolate(*mode).value;
         if (const auto* name = member("container_name"))
-            m_service.containerName = text(*name).value;
+            m_service.containerName = interpolate(*name).value;
         if (const auto* name = member("hostname"))
-            m_service.hostName = text(*name).value;
-        for (const Text& link : listOf(member("links"))) // "service:name"
+            m_service.hostName = interpolate(*name).value;
+        for (const SourceValue& link : listOf(member("links"))) // "service:name"
             if (const auto colon = link.value.find(':'); colon != std::string::npos)
-                m_service.hosts.emplace_back(link.value.substr(colon + 1), "");
+                m_service.extraHosts.emplace_back(link.value.substr(colon + 1), "");
         const auto* networks = member("networks");
-        for (const Text& name : listOf(networks))
+        for (const SourceValue& name : listOf(networks))
             m_service.networks.try_emplace(name.value);
         if (networks != nullptr && networks->kind == yaml::Node::Kind::Map)
             for (const auto& [key, value] : networks->members)
-                for (const auto* which : {"aliases", "ipv4_address"})
+                for (const auto* field : {"aliases", "ipv4_address"})
                     for (auto& names = m_service.networks[std::string(key.text())];
-                         const Text& name : listOf(memberOf(&value, which)))
+                         const SourceValue& name : listOf(memberOf(&value, field)))
                         if (name.known)
                             names.push_back(name.value);
-        pairs(member("extra_hosts"), "=:", [&](const Text& name, const Text* address) {
+        forEachPair(member("extra_hosts"), "=:", [&](const SourceValue& name, const SourceValue* address) {
             if (address != nullptr)
-                m_service.hosts.emplace_back(name.value, address->known ? address->value : "");
+                m_service.extraHosts.emplace_back(name.value, address->known ? address->value : "");
         });
     }
 
@@ -227,78 +232,80 @@ private:
     {
         if (node == nullptr)
             return;
-        const Text written = text(*node);
+        const SourceValue countText = interpolate(*node);
         int count = 0;
-        const auto* const end = written.value.data() + written.value.size();
-        const auto [stop, error] = std::from_chars(written.value.data(), end, count);
-        m_service.replicasPlace = written.place;
+        const auto* const end = countText.value.data() + countText.value.size();
+        const auto [stop, error] = std::from_chars(countText.value.data(), end, count);
+        m_service.replicasLocation = countText.location;
         m_service.replicas.reset();
-        if (written.known && error == std::errc{} && stop == end && count >= 0)
+        if (countText.known && error == std::errc{} && stop == end && count >= 0)
             m_service.replicas = count;
     }
 
-    void amount()
+    void readDeploySettings()
     {
         setReplicas(member("scale"));
         const auto* deploy = member("deploy");
         if (deploy == nullptr)
             return;
         setReplicas(memberOf(deploy, "replicas"));
-        if (m_service.isInSwarm == Answer::No)
-            m_service.isInSwarm = Answer::Unknown;
+        if (m_service.isInSwarm == Tristate::No)
+            m_service.isInSwarm = Tristate::Unknown;
         const auto* mode = memberOf(deploy, "mode");
-        m_service.isOnEachNode = mode != nullptr && mode->scalar == "global";
+        m_service.isGlobal = mode != nullptr && mode->scalar == "global";
         if (const auto* placement = memberOf(deploy, "placement")) {
             std::vector<std::string> constraints;
-            for (const auto& one : itemsOf(memberOf(placement, "constraints"))) {
-                constraints.push_back(text(one).value);
+            for (const auto& constraint : itemsOf(memberOf(placement, "constraints"))) {
+                constraints.push_back(interpolate(constraint).value);
                 std::erase(constraints.back(), ' ');
             }
             std::ranges::sort(constraints);
-            m_service.nodes.clear();
-            for (const auto& one : constraints)
-                m_service.nodes += "|" + one;
-            const auto* most = memberOf(placement, "max_replicas_per_node");
-            m_service.isOncePerNode = most != nullptr && most->scalar == "1";
+            m_service.nodeConstraints.clear();
+            for (const auto& constraint : constraints)
+                m_service.nodeConstraints += "|" + constraint;
+            const auto* maxPerNode = memberOf(placement, "max_replicas_per_node");
+            m_service.isOncePerNode = maxPerNode != nullptr && maxPerNode->scalar == "1";
         }
         for (const std::string_view key : {"endpoint_mode", "placement", "update_config", "rollback_config"})
             if (memberOf(deploy, key) != nullptr)
-                m_service.isInSwarm = Answer::Yes;
+                m_service.isInSwarm = Tristate::Yes;
     }
 
     /// Applies COMPOSE_PROFILES. If it is not set, the service is assumed to run, because profiles can also be chosen
     /// on the command line.
-    void profiles()
+    void readProfiles()
     {
-        const auto own = listOf(member("profiles"));
+        const auto serviceProfiles = listOf(member("profiles"));
         const auto chosen = m_context.variables->find("COMPOSE_PROFILES");
-        if (own.empty())
+        if (serviceProfiles.empty())
             return;
         if (chosen == m_context.variables->end() || !chosen->second.known) {
-            m_service.gaps.push_back({.why = Gap::Why::Assumed,
-                .aspect = Aspect::Replicas,
-                .place = own.front().place,
-                .text = Words::tr("No file chooses a profile. HA Lab assumes that this service is started.")});
+            m_service.gaps.push_back({.reason = Gap::Reason::Assumed,
+                .aspect = ServerAspect::Replicas,
+                .location = serviceProfiles.front().location,
+                .text = I18n::tr("No file chooses a profile. HA Lab assumes that this service is started.")});
             return;
         }
-        const std::string all = "," + chosen->second.value + ",";
-        m_service.isLeftOut = all != ",*," && std::ranges::none_of(own, [&](const Text& one) {
-            return !one.known || all.find("," + one.value + ",") != std::string::npos;
-        });
+        const std::string activeProfiles = "," + chosen->second.value + ",";
+        m_service.isDisabledByProfile =
+            activeProfiles != ",*," && std::ranges::none_of(serviceProfiles, [&](const SourceValue& profile) {
+                return !profile.known || activeProfiles.find("," + profile.value + ",") != std::string::npos;
+            });
     }
 
-    const Context& m_context;
+    const ComposeContext& m_context;
     const yaml::Node& m_node;
     const std::string& m_file;
     std::string m_folder;
-    Service& m_service;
+    ComposeService& m_service;
 };
 
 } // namespace
 
-void readService(const Context& context, const yaml::Node& node, const std::string& file, Service& service)
+void readService(
+    const ComposeContext& context, const yaml::Node& node, const std::string& file, ComposeService& service)
 {
-    service.place = {.file = file, .line = node.line, .column = node.column};
+    service.location = {.file = file, .line = node.line, .column = node.column};
     ServiceReader(context, node, file, service).read();
 }
 

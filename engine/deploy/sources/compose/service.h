@@ -15,7 +15,7 @@
 namespace halab::deploy::compose {
 
 /// The top-level volumes, networks, configs and secrets of a project, by name. Later files override earlier ones.
-struct Shared {
+struct TopLevelElements {
     /// A definition and the file that contains it.
     struct Entry {
         const yaml::Node* node = nullptr;
@@ -26,43 +26,45 @@ struct Shared {
 };
 
 /// A service after merging all its definitions and interpolating variables.
-struct Service {
+struct ComposeService {
     std::string name;
-    Place place;
-    Text image;
+    SourceLocation location;
+    SourceValue image;
     std::string buildContext, dockerfile; ///< Paths from `build`; empty if the image is not built.
-    std::optional<std::vector<Text>> entrypoint, command;
-    std::map<std::string, Text> environment;
+    std::optional<std::vector<SourceValue>> entrypoint, command;
+    std::map<std::string, SourceValue> environment;
     bool isEnvironmentKnown = true;
-    std::vector<Volume> volumes;
-    std::vector<Published> published;
+    std::vector<ContainerVolume> volumes;
+    std::vector<PublishedPort> publishedPorts;
     /// Maps each network to the service's aliases and static address on it.
     std::map<std::string, std::vector<std::string>> networks;
     std::string networkMode, containerName, hostName;
     /// (host name, address) pairs from `extra_hosts` and `links`. The address is empty if unknown.
-    std::vector<std::pair<std::string, std::string>> hosts;
+    std::vector<std::pair<std::string, std::string>> extraHosts;
     std::map<std::string, std::string> labels;
-    bool isLeftOut = false; ///< True if COMPOSE_PROFILES selects none of its profiles.
+    bool isDisabledByProfile = false; ///< True if COMPOSE_PROFILES selects none of its profiles.
     std::optional<int> replicas;
-    bool isOnEachNode = false; ///< True for `deploy.mode: global`: one container on each Swarm node.
+    bool isGlobal = false; ///< True for `deploy.mode: global`: one container on each Swarm node.
     /// Yes if it uses Swarm-only keys; Unknown if its `deploy` section is also valid for Compose.
-    Answer isInSwarm = Answer::No;
-    Place replicasPlace;
-    std::string nodes; ///< Swarm placement constraints, sorted and each prefixed with "|".
+    Tristate isInSwarm = Tristate::No;
+    SourceLocation replicasLocation;
+    std::string nodeConstraints; ///< Swarm placement constraints, sorted and each prefixed with "|".
     bool isOncePerNode = false; ///< True for `max_replicas_per_node: 1`.
     std::vector<Gap> gaps;
 };
 
 /// The project-wide state that is needed to parse a service.
-struct Context {
-    Reading* reading = nullptr;
-    const Shared* shared = nullptr;
-    const Variables* variables = nullptr;
-    std::set<std::string>* used = nullptr; ///< Receives the names of interpolated variables; may be nullptr.
+struct ComposeContext {
+    DeploymentInput* input = nullptr;
+    const TopLevelElements* topLevel = nullptr;
+    const VariableMap* variables = nullptr;
+    /// Receives the names of interpolated variables; may be nullptr.
+    std::set<std::string>* referencedVariables = nullptr;
     std::string site;
 };
 
 /// Merges the definition `node` from `file` into `service`, as Compose merges override files.
-void readService(const Context& context, const yaml::Node& node, const std::string& file, Service& service);
+void readService(
+    const ComposeContext& context, const yaml::Node& node, const std::string& file, ComposeService& service);
 
 } // namespace halab::deploy::compose

@@ -7,14 +7,14 @@
 namespace halab::deploy::compose {
 
 /// Parses an entry of a service's `volumes`: "SOURCE:TARGET:MODE", "TARGET", or a map with `type`.
-Volume volumeOf(const Context& context, const yaml::Node& node, const std::string& file);
+ContainerVolume readVolumeMount(const ComposeContext& context, const yaml::Node& node, const std::string& file);
 
 /// Parses an entry of a service's `configs` or `secrets` as a file mount. Without a `target`, it is mounted in
 /// `defaultFolder`.
-Volume configOf(const Context& context, const yaml::Node& node, const std::string& file,
-    const std::map<std::string, Shared::Entry>& shared, const std::string& folder);
+ContainerVolume readConfigMount(const ComposeContext& context, const yaml::Node& node, const std::string& file,
+    const std::map<std::string, TopLevelElements::Entry>& definitions, const std::string& defaultFolder);
 
 /// Adds `volume`, replacing an existing one with the same target.
-void addVolume(std::vector<Volume>& volumes, Volume volume);
+void addVolume(std::vector<ContainerVolume>& volumes, ContainerVolume volume);
 
 } // namespace halab::deploy::compose

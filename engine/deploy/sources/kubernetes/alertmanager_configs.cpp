@@ -12,38 +12,40 @@
 
 namespace halab::deploy::kubernetes {
 
-namespace alertmanager_configs {
+namespace {
 
 using yaml::Node;
 
 /// Maps a field of the custom resource to an alertmanager.yml setting.
-struct Word {
+struct FieldMapping {
     /// An empty `parentField` matches any parent. An empty `setting` drops the field.
-    std::string_view within, field, setting;
+    std::string_view parentField, field, setting;
 };
 
 /// The fields whose setting is not simply their name in snake case.
-constexpr std::array words{Word{"", "sourceMatch", "source_matchers"}, Word{"", "targetMatch", "target_matchers"},
-    Word{"", "urlSecret", "url"}, Word{"", "bearerTokenSecret", "bearer_token"}, Word{"", "keySecret", "key"},
-    Word{"", "pagerDutyImageConfigs", "images"}, Word{"", "pagerDutyLinkConfigs", "links"},
-    Word{"pagerDutyLinkConfigs", "alt", "text"}, Word{"discordConfigs", "apiURL", "webhook_url"},
-    Word{"", "useAWSHTTPClient", "use_aws_http_client"}, Word{"", "useFIPSSTSEndpoint", "use_fips_sts_endpoint"},
-    Word{"", "opsGenieApiKey", "opsgenie_api_key"}, Word{"", "opsGenieApiUrl", "opsgenie_api_url"},
-    Word{"", "rocketChat", "rocketchat"}, Word{"", "smartHost", "smarthost"}, Word{"sigv4", "accessKey", ""},
-    Word{"sigv4", "secretKey", ""}};
+constexpr std::array fieldMappings{FieldMapping{"", "sourceMatch", "source_matchers"},
+    FieldMapping{"", "targetMatch", "target_matchers"}, FieldMapping{"", "urlSecret", "url"},
+    FieldMapping{"", "bearerTokenSecret", "bearer_token"}, FieldMapping{"", "keySecret", "key"},
+    FieldMapping{"", "pagerDutyImageConfigs", "images"}, FieldMapping{"", "pagerDutyLinkConfigs", "links"},
+    FieldMapping{"pagerDutyLinkConfigs", "alt", "text"}, FieldMapping{"discordConfigs", "apiURL", "webhook_url"},
+    FieldMapping{"", "useAWSHTTPClient", "use_aws_http_client"},
+    FieldMapping{"", "useFIPSSTSEndpoint", "use_fips_sts_endpoint"},
+    FieldMapping{"", "opsGenieApiKey", "opsgenie_api_key"}, FieldMapping{"", "opsGenieApiUrl", "opsgenie_api_url"},
+    FieldMapping{"", "rocketChat", "rocketchat"}, FieldMapping{"", "smartHost", "smarthost"},
+    FieldMapping{"sigv4", "accessKey", ""}, FieldMapping{"sigv4", "secretKey", ""}};
 
-bool isOneOf(std::string_view word, std::initializer_list<std::string_view> all)
+bool isOneOf(std::string_view word, std::initializer_list<std::string_view> candidates)
 {
-    return std::ranges::find(all, word) != all.end();
+    return std::ranges::find(candidates, word) != candidates.end();
 }
 
 /// Returns the setting name for a field ("group_wait" for "groupWait", "chat_id" for "chatID"), or an empty string if
 /// it is dropped.
-std::string settingFor(std::string_view within, std::string_view field)
+std::string settingFor(std::string_view parentField, std::string_view field)
 {
-    for (const Word& word : words)
-        if (word.field == field && (word.within.empty() || word.within == within))
-            return std::string(word.setting);
+    for (const FieldMapping& mapping : fieldMappings)
+        if (mapping.field == field && (mapping.parentField.empty() || mapping.parentField == parentField))
+            return std::string(mapping.setting);
     const auto isCapital = [&](std::size_t at) { return at < field.size() && lowerAscii(field[at]) != field[at]; };
     std::string out;
     for (std::size_t i = 0; i < field.size(); ++i) {
@@ -56,11 +58,11 @@ std::string settingFor(std::string_view within, std::string_view field)
 
 void setQuoted(Node& node, const std::string& text)
 {
-    setText(node, text);
+    setScalar(node, text);
     node.quoted = true;
 }
 
-std::string matcherOf(const Node& node)
+std::string formatMatcher(const Node& node)
 {
     std::string type = memberText(&node, "matchType");
     if (type.empty())
@@ -70,7 +72,7 @@ std::string matcherOf(const Node& node)
 
 /// Returns the mount path for a {name, key} reference, which may be nested under `secret` or `configMap`. Returns an
 /// empty string for other values.
-std::string fileOf(const Node& value)
+std::string mountPathOfReference(const Node& value)
 {
     const auto* map = memberOf(&value, "configMap");
     const auto* secret = memberOf(&value, "secret");
@@ -84,82 +86,84 @@ std::string fileOf(const Node& value)
 }
 
 /// Converts the keys and values under `node` to alertmanager.yml form, in place.
-void translate(Node& node, std::string_view within, const std::string& owner);
+void convertFields(Node& node, std::string_view parentField, const std::string& namePrefix);
 
-void translateValue(Node& value, std::string_view within, const std::string& field, const std::string& owner)
+void convertFieldValue(
+    Node& value, std::string_view parentField, const std::string& field, const std::string& namePrefix)
 {
-    const bool isNamed = isOneOf(within, {"receivers", "muteTimeIntervals", "timeIntervals"});
+    const bool isNamed = isOneOf(parentField, {"receivers", "muteTimeIntervals", "timeIntervals"});
     if (isOneOf(field, {"matchers", "sourceMatch", "targetMatch"})) {
         for (Node& matcher : value.items)
-            setQuoted(matcher, matcherOf(matcher));
+            setQuoted(matcher, formatMatcher(matcher));
     } else if (field == "receiver" || (field == "name" && isNamed)) {
-        setQuoted(value, owner + value.scalar);
-    } else if (isOneOf(field, {"muteTimeIntervals", "activeTimeIntervals"}) && !within.empty()) {
+        setQuoted(value, namePrefix + value.scalar);
+    } else if (isOneOf(field, {"muteTimeIntervals", "activeTimeIntervals"}) && !parentField.empty()) {
         for (Node& name : value.items)
-            setQuoted(name, owner + name.scalar);
+            setQuoted(name, namePrefix + name.scalar);
     } else if (isOneOf(field, {"headers", "details", "customFields"})) {
         const auto pairs = std::exchange(value.items, {});
         value.kind = Node::Kind::Map;
         for (const Node& pair : pairs)
-            setQuoted(memberFor(value, memberText(&pair, "key")), memberText(&pair, "value"));
+            setQuoted(ensureMember(value, memberText(&pair, "key")), memberText(&pair, "value"));
     } else if (field == "daysOfMonth") {
         for (Node& days : value.items)
             setQuoted(days, memberText(&days, "start") + ":" + memberText(&days, "end"));
     } else if (field == "smartHost") {
         setQuoted(value, memberText(&value, "host") + ":" + memberText(&value, "port"));
     } else if (!isOneOf(field, {"attributes", "endpointParams"})) { // their keys are user-defined
-        translate(value, field, owner);
+        convertFields(value, field, namePrefix);
     }
 }
 
-void translate(Node& node, std::string_view within, const std::string& owner)
+void convertFields(Node& node, std::string_view parentField, const std::string& namePrefix)
 {
     for (Node& item : node.items)
-        translate(item, within, owner);
+        convertFields(item, parentField, namePrefix);
     for (yaml::Member& member : node.members) {
-        std::string setting = settingFor(within, member.key.scalar);
-        if (const auto file = fileOf(member.value); !file.empty() && !setting.empty()) {
+        std::string setting = settingFor(parentField, member.key.scalar);
+        if (const auto file = mountPathOfReference(member.value); !file.empty() && !setting.empty()) {
             setQuoted(member.value, file);
             setting += "_file";
         } else if (!member.value.isNull()) {
-            translateValue(member.value, within, member.key.scalar, owner);
+            convertFieldValue(member.value, parentField, member.key.scalar, namePrefix);
         }
         member.key.scalar = std::move(setting);
     }
-    std::erase_if(node.members, [](const yaml::Member& one) { return one.key.scalar.empty() || one.value.isNull(); });
+    std::erase_if(
+        node.members, [](const yaml::Member& member) { return member.key.scalar.empty() || member.value.isNull(); });
 }
 
-} // namespace alertmanager_configs
+} // namespace
 
-yaml::Node asSettings(const yaml::Node& spec, const std::string& owner)
+yaml::Node convertAlertmanagerConfig(const yaml::Node& spec, const std::string& namePrefix)
 {
     yaml::Node out = spec;
-    alertmanager_configs::translate(out, {}, owner);
+    convertFields(out, {}, namePrefix);
     return out;
 }
 
-yaml::Node asGlobalSettings(const yaml::Node& global)
+yaml::Node convertGlobalConfig(const yaml::Node& global)
 {
     yaml::Node out;
-    const yaml::Node nested = asSettings(global, {});
+    const yaml::Node nested = convertAlertmanagerConfig(global, {});
     for (const auto& [key, value] : nested.members) {
         if (value.kind != yaml::Node::Kind::Map || key.scalar.ends_with("_config")) {
-            memberFor(out, key.scalar) = value;
+            ensureMember(out, key.scalar) = value;
             continue;
         }
         for (const auto& part : value.members) // "smtp_from"
-            memberFor(out, key.scalar + "_" + part.key.scalar) = part.value;
+            ensureMember(out, key.scalar + "_" + part.key.scalar) = part.value;
     }
     return out;
 }
 
 void addNamespaceMatcher(yaml::Node& map, std::string_view key, const std::string& nameSpace)
 {
-    yaml::Node& matchers = memberFor(map, key);
+    yaml::Node& matchers = ensureMember(map, key);
     matchers.kind = yaml::Node::Kind::Sequence;
     yaml::Node matcher;
-    putAt(matcher, matchers);
-    alertmanager_configs::setQuoted(matcher, "namespace=" + goQuote(nameSpace));
+    setPosition(matcher, matchers);
+    setQuoted(matcher, "namespace=" + goQuote(nameSpace));
     matchers.items.push_back(std::move(matcher));
 }
 

@@ -13,10 +13,10 @@ namespace halab::deploy::kubernetes {
 
 /// Converts the `spec` of an AlertmanagerConfig. `namePrefix`, such as "monitoring/team/", is prepended to the names of
 /// receivers and time intervals.
-yaml::Node asSettings(const yaml::Node& spec, const std::string& owner);
+yaml::Node convertAlertmanagerConfig(const yaml::Node& spec, const std::string& namePrefix);
 
 /// Converts `alertmanagerConfiguration.global` of an Alertmanager resource to the `global` section.
-yaml::Node asGlobalSettings(const yaml::Node& global);
+yaml::Node convertGlobalConfig(const yaml::Node& global);
 
 /// Appends `namespace="NAME"` to the matcher list `map[key]`, creating the list if needed.
 void addNamespaceMatcher(yaml::Node& map, std::string_view key, const std::string& nameSpace);

@@ -13,34 +13,37 @@ namespace {
 
 /// The PodDisruptionBudgets that cover the pods of one workload.
 struct WorkloadBudgets {
-    std::vector<k8s::Budget> budgets;
-    Place place; ///< Location of the last budget.
+    std::vector<k8s::PodDisruptionBudget> budgets;
+    SourceLocation location; ///< Location of the last budget.
     bool isComplete = true; ///< False if a budget that may cover the pods could not be read.
 };
 
-WorkloadBudgets readBudgets(Site& site, const Pods& pods, const std::vector<k8s::Pod>& replicas, Resource& resource)
+WorkloadBudgets readBudgets(
+    ClusterContext& site, const PodGroup& pods, const std::vector<k8s::Pod>& replicas, WorkloadResource& resource)
 {
     WorkloadBudgets found;
     for (const Manifest& manifest : site.cluster.objects) {
         if (manifest.kind != "PodDisruptionBudget" || !mayBeSameNamespace(manifest.nameSpace, pods.nameSpace) ||
-            std::ranges::count(found.budgets, manifest.name, &k8s::Budget::name) > 0) // a copy in another file
+            std::ranges::count(found.budgets, manifest.name, &k8s::PodDisruptionBudget::name) >
+                0) // a copy in another file
             continue;
         const auto* spec = memberOf(manifest.root.get(), "spec");
-        std::vector<k8s::Mistake> mistakes;
-        auto budget = k8s::readBudget(k8s::Field::ofDeployment(spec, mistakes), manifest.name, manifest.nameSpace);
+        std::vector<k8s::ManifestError> errors;
+        auto budget =
+            k8s::readBudget(k8s::ManifestField::forUserDeployment(spec, errors), manifest.name, manifest.nameSpace);
         if (std::ranges::none_of(replicas, [&](const k8s::Pod& pod) { return budget.covers(pod); })) {
-            found.isComplete = found.isComplete && selects(memberOf(spec, "selector"), pods.labels) == Answer::No;
-        } else if (mistakes.empty()) {
+            found.isComplete = found.isComplete && selects(memberOf(spec, "selector"), pods.labels) == Tristate::No;
+        } else if (errors.empty()) {
             found.budgets.push_back(std::move(budget));
-            found.place = placeOfName(manifest);
+            found.location = nameLocation(manifest);
         } else {
             found.isComplete = false;
             const auto invalid =
-                std::ranges::find_if(mistakes, [](const k8s::Mistake& mistake) { return mistake.key.empty(); });
-            if (invalid == mistakes.end())
-                addFieldGaps(site, pods, mistakes, manifest.place.file, Aspect::Placement);
+                std::ranges::find_if(errors, [](const k8s::ManifestError& error) { return error.unknownKey.empty(); });
+            if (invalid == errors.end())
+                addFieldGaps(site, pods, errors, manifest.location.file, ServerAspect::Placement);
             else if (!containsTemplate(spec))
-                resource.refusedBudget = Text{.value = invalid->text, .place = placeOfName(manifest)};
+                resource.rejectedBudget = SourceValue{.value = invalid->message, .location = nameLocation(manifest)};
         }
     }
     return found;
@@ -48,51 +51,52 @@ WorkloadBudgets readBudgets(Site& site, const Pods& pods, const std::vector<k8s:
 
 /// Simulates evicting the workload's pods one by one, and records in `resource` whether the budgets allow none or all
 /// of the evictions.
-void judgeDrains(Site& site, const Pods& pods, Resource& resource)
+void evaluateDrains(ClusterContext& site, const PodGroup& pods, WorkloadResource& resource)
 {
-    auto all = modelPods(site, pods);
-    if (!resource.replicas && all.size() == 1)
-        all.push_back(all.front());
-    const auto ownCount = all.size();
-    const auto found = readBudgets(site, pods, all, resource);
+    auto allPods = modelPods(site, pods);
+    if (!resource.replicas && allPods.size() == 1)
+        allPods.push_back(allPods.front());
+    const auto ownCount = allPods.size();
+    const auto found = readBudgets(site, pods, allPods, resource);
 
     // A budget may cover other workloads, too. Only those of Prometheus and Alertmanager are counted exactly.
-    bool isCounted = resource.replicas.has_value() && site.cluster.isWhole;
+    bool isCountExact = resource.replicas.has_value() && site.cluster.isComplete;
     std::set<const yaml::Node*> seenSpecs{pods.spec};
-    for (const Pods& other : site.pods) {
+    for (const PodGroup& other : site.podGroups) {
         if (found.budgets.empty() || !seenSpecs.insert(other.spec).second)
             continue;
         for (const k8s::Pod& pod : modelPods(site, other)) {
-            if (std::ranges::none_of(found.budgets, [&](const k8s::Budget& budget) { return budget.covers(pod); }))
+            if (std::ranges::none_of(
+                    found.budgets, [&](const k8s::PodDisruptionBudget& budget) { return budget.covers(pod); }))
                 continue;
-            all.push_back(pod);
-            isCounted = isCounted && other.hasResource && site.deployment.resources[other.resource].replicas;
+            allPods.push_back(pod);
+            isCountExact = isCountExact && other.hasResource && site.deployment.resources[other.resourceIndex].replicas;
         }
     }
 
     std::size_t evicted = 0;
-    for (; evicted < ownCount && k8s::decideEviction(all[evicted], all, found.budgets).isAllowed; ++evicted)
-        all[evicted].isReady = false;
-    if (evicted == 0 && isCounted)
-        resource.blockingBudget = found.place;
+    for (; evicted < ownCount && k8s::decideEviction(allPods[evicted], allPods, found.budgets).isAllowed; ++evicted)
+        allPods[evicted].isReady = false;
+    if (evicted == 0 && isCountExact)
+        resource.blockingBudget = found.location;
     if (evicted < ownCount)
-        resource.mayBeDrainedTogether = Answer::No;
-    else if (found.isComplete && site.cluster.isWhole)
-        resource.mayBeDrainedTogether = Answer::Yes;
+        resource.mayBeDrainedTogether = Tristate::No;
+    else if (found.isComplete && site.cluster.isComplete)
+        resource.mayBeDrainedTogether = Tristate::Yes;
 }
 
 } // namespace
 
-void judgeBudgets(Site& site)
+void evaluateBudgets(ClusterContext& site)
 {
-    for (const Pods& pods : site.pods) {
-        if (!pods.hasResource || pods.servers.empty())
+    for (const PodGroup& pods : site.podGroups) {
+        if (!pods.hasResource || pods.serverIndexes.empty())
             continue;
-        Resource& resource = site.deployment.resources[pods.resource];
+        WorkloadResource& resource = site.deployment.resources[pods.resourceIndex];
         if (resource.name.starts_with("daemonset/")) // a drain does not evict DaemonSet pods
-            resource.mayBeDrainedTogether = Answer::No;
+            resource.mayBeDrainedTogether = Tristate::No;
         else
-            judgeDrains(site, pods, resource);
+            evaluateDrains(site, pods, resource);
     }
 }
 

@@ -16,35 +16,35 @@ namespace {
 using yaml::Node;
 
 /// Records keys with the wrong letter case in `ignored` and corrects them, so that they cause no follow-up findings.
-void spellRight(const std::string& file, Node& values, std::vector<Ignored>& ignored)
+void fixKeyCase(const std::string& file, Node& values, std::vector<IgnoredSetting>& ignored)
 {
-    struct Known {
-        std::string_view map, key;
+    struct KnownKey {
+        std::string_view parentPath, key;
     };
-    constexpr std::array<Known, 14> all{{{"", "prometheus"}, {"", "alertmanager"}, {"", "prometheusSpec"},
+    constexpr std::array<KnownKey, 14> knownKeys{{{"", "prometheus"}, {"", "alertmanager"}, {"", "prometheusSpec"},
         {"", "alertmanagerSpec"}, {"", "additionalPrometheusRulesMap"}, {"prometheus", "prometheusSpec"},
         {"prometheus", "podDisruptionBudget"}, {"alertmanager", "alertmanagerSpec"}, {"alertmanager", "config"},
         {"alertmanager", "podDisruptionBudget"}, {"prometheus.prometheusSpec", "replicas"},
         {"prometheus.prometheusSpec", "podAntiAffinity"}, {"alertmanager.alertmanagerSpec", "replicas"},
         {"alertmanager.alertmanagerSpec", "podAntiAffinity"}}};
-    for (const auto& [path, key] : all) {
+    for (const auto& [path, key] : knownKeys) {
         Node* map = &values;
         for (std::string_view rest = path; !rest.empty() && map != nullptr;) {
             const auto part = rest.substr(0, rest.find('.'));
             rest.remove_prefix(std::min(part.size() + 1, rest.size()));
-            map = memberOf(map, part) == nullptr ? nullptr : &memberFor(*map, part);
+            map = memberOf(map, part) == nullptr ? nullptr : &ensureMember(*map, part);
         }
         if (map == nullptr || map->kind != Node::Kind::Map)
             continue;
-        const bool isFree = map->find(key) == nullptr;
+        const bool isKeyAbsent = map->find(key) == nullptr;
         for (yaml::Member& member : map->members) {
             if (member.key.text() == key || !equalIgnoringCase(member.key.text(), key))
                 continue;
-            const std::string before = path.empty() ? std::string() : std::string(path) + ".";
-            ignored.push_back({.why = Ignored::Why::ChartDoesNotReadIt,
-                .key = {.value = before + member.key.scalar, .place = placeOf(member.key, file)},
-                .about = std::string(path)});
-            if (isFree)
+            const std::string prefix = path.empty() ? std::string() : std::string(path) + ".";
+            ignored.push_back({.reason = IgnoredSetting::Reason::NotReadByChart,
+                .key = {.value = prefix + member.key.scalar, .location = locationOf(member.key, file)},
+                .subject = std::string(path)});
+            if (isKeyAbsent)
                 member.key.scalar = key;
         }
     }
@@ -52,40 +52,42 @@ void spellRight(const std::string& file, Node& values, std::vector<Ignored>& ign
 
 } // namespace
 
-void putRight(const std::string& file, Node& values, std::vector<Ignored>& ignored)
+void fixMisplacedValues(const std::string& file, Node& values, std::vector<IgnoredSetting>& ignored)
 {
-    spellRight(file, values, ignored);
+    fixKeyCase(file, values, ignored);
     /// The top-level values key of a server and the key of its spec.
-    struct Side {
-        std::string_view server, spec;
+    struct ServerSection {
+        std::string_view serverKey, specKey;
     };
-    constexpr std::array<Side, 2> parts{{{"prometheus", "prometheusSpec"}, {"alertmanager", "alertmanagerSpec"}}};
-    const auto moveFrom = [&](Node& map, const std::string& path, const Side& part) {
+    constexpr std::array<ServerSection, 2> sections{
+        {{"prometheus", "prometheusSpec"}, {"alertmanager", "alertmanagerSpec"}}};
+    const auto moveFrom = [&](Node& map, const std::string& path, const ServerSection& section) {
         for (auto member = map.members.begin(); member != map.members.end(); ++member) {
-            if (member->key.text() != part.spec || member->value.kind != Node::Kind::Map)
+            if (member->key.text() != section.specKey || member->value.kind != Node::Kind::Map)
                 continue;
-            ignored.push_back({.why = Ignored::Why::ChartDoesNotReadIt,
-                .key = {.value = path + member->key.scalar, .place = placeOf(member->key, file)},
-                .about = std::string(part.server)});
+            ignored.push_back({.reason = IgnoredSetting::Reason::NotReadByChart,
+                .key = {.value = path + member->key.scalar, .location = locationOf(member->key, file)},
+                .subject = std::string(section.serverKey)});
             const Node spec = std::move(member->value);
             map.members.erase(member);
-            addDefaults(memberFor(memberFor(values, part.server), part.spec), spec);
+            addDefaults(ensureMember(ensureMember(values, section.serverKey), section.specKey), spec);
             return;
         }
     };
-    for (const auto& part : parts) {
-        moveFrom(values, "", part);
-        const auto& other = part.server == "prometheus" ? parts[1] : parts[0];
-        if (memberOf(&values, other.server) != nullptr)
-            moveFrom(memberFor(values, other.server), std::string(other.server) + ".", part);
+    for (const auto& section : sections) {
+        moveFrom(values, "", section);
+        const auto& other = section.serverKey == "prometheus" ? sections[1] : sections[0];
+        if (memberOf(&values, other.serverKey) != nullptr)
+            moveFrom(ensureMember(values, other.serverKey), std::string(other.serverKey) + ".", section);
     }
     const auto* alertmanager = memberOf(&values, "alertmanager");
-    const auto* text = memberOf(alertmanager, "stringConfig");
-    if (!isGiven(text) || isTrue(memberOf(alertmanager, "tplConfig")))
+    const auto* stringConfig = memberOf(alertmanager, "stringConfig");
+    if (!isNonEmpty(stringConfig) || isTrue(memberOf(alertmanager, "tplConfig")))
         return;
-    ignored.push_back({.why = Ignored::Why::ChartDoesNotReadIt,
-        .key = {.value = "alertmanager.stringConfig", .place = placeOf(keyIn(*alertmanager, "stringConfig"), file)},
-        .about = "alertmanager"});
+    ignored.push_back({.reason = IgnoredSetting::Reason::NotReadByChart,
+        .key = {.value = "alertmanager.stringConfig",
+            .location = locationOf(keyNodeOf(*alertmanager, "stringConfig"), file)},
+        .subject = "alertmanager"});
 }
 
 } // namespace halab::deploy::kubernetes

@@ -24,7 +24,7 @@ config:
   route: {group_wait: 10s, group_interval: 5m, receiver: default-receiver, repeat_interval: 3h}
 )";
 
-constexpr std::string_view alertmanagerPods = R"(
+constexpr std::string_view alertmanagerWorkloadYaml = R"(
 template:
   spec:
     containers:
@@ -49,7 +49,7 @@ server:
 alertmanager: {enabled: true}
 )";
 
-constexpr std::string_view prometheusPods = R"(
+constexpr std::string_view prometheusWorkloadYaml = R"(
 template:
   spec:
     containers:
@@ -61,45 +61,45 @@ template:
 )";
 
 /// Returns the base name of the chart's objects, like Helm's `fullname` template.
-std::string nameOf(const Release& release, const std::string& chart)
+std::string chartFullName(const HelmRelease& release, const std::string& chart)
 {
-    std::string given = memberText(&release.values, "fullnameOverride");
-    if (!given.empty())
-        return given;
+    std::string nameOverride = memberText(&release.values, "fullnameOverride");
+    if (!nameOverride.empty())
+        return nameOverride;
     return release.name.find(chart) != std::string::npos ? release.name : release.name + "-" + chart;
 }
 
-Node& podOf(Node& spec) { return memberFor(memberFor(spec, "template"), "spec"); }
-Node& containerOf(Node& spec) { return memberFor(podOf(spec), "containers").items.front(); }
+Node& podSpecOf(Node& spec) { return ensureMember(ensureMember(spec, "template"), "spec"); }
+Node& firstContainerOf(Node& spec) { return ensureMember(podSpecOf(spec), "containers").items.front(); }
 
 /// Sets the pod labels and the anti-affinity that selects them.
-void setLabels(Node& spec, const std::string& name, const std::string& instance, const Node& values)
+void setLabelsAndAntiAffinity(Node& spec, const std::string& name, const std::string& instance, const Node& values)
 {
-    Node& labels = memberFor(memberFor(memberFor(spec, "template"), "metadata"), "labels");
-    setText(memberFor(labels, "app.kubernetes.io/name"), name);
-    setText(memberFor(labels, "app.kubernetes.io/instance"), instance);
-    setAntiAffinity(podOf(spec), memberText(&values, "podAntiAffinity"), {{"app.kubernetes.io/name", name}},
+    Node& labels = ensureMember(ensureMember(ensureMember(spec, "template"), "metadata"), "labels");
+    setScalar(ensureMember(labels, "app.kubernetes.io/name"), name);
+    setScalar(ensureMember(labels, "app.kubernetes.io/instance"), instance);
+    setAntiAffinity(podSpecOf(spec), memberText(&values, "podAntiAffinity"), {{"app.kubernetes.io/name", name}},
         memberText(&values, "podAntiAffinityTopologyKey"));
 }
 
-void takeFromValues(const Node& values, Node& pod)
+void copySchedulingFields(const Node& values, Node& pod)
 {
     for (const auto* field : {"affinity", "topologySpreadConstraints", "nodeSelector"})
-        if (isGiven(memberOf(&values, field)))
-            memberFor(pod, field) = *memberOf(&values, field);
+        if (isNonEmpty(memberOf(&values, field)))
+            ensureMember(pod, field) = *memberOf(&values, field);
 }
 
 void setImageTag(Node& spec, const Node& values)
 {
-    if (const auto* tag = memberAt(&values, "image.tag"); isGiven(tag))
-        memberFor(containerOf(spec), "image").scalar += ":" + tag->scalar;
+    if (const auto* tag = memberAt(&values, "image.tag"); isNonEmpty(tag))
+        ensureMember(firstContainerOf(spec), "image").scalar += ":" + tag->scalar;
 }
 
-void addArgument(Node& spec, const std::string& text, const Node& where)
+void addArgument(Node& spec, const std::string& text, const Node& locationNode)
 {
-    Node& argument = memberFor(containerOf(spec), "args").items.emplace_back();
-    setText(argument, text);
-    putAt(argument, where);
+    Node& argument = ensureMember(firstContainerOf(spec), "args").items.emplace_back();
+    setScalar(argument, text);
+    setPosition(argument, locationNode);
 }
 
 /// Adds a "--key=value" container argument for each entry of `map`.
@@ -112,168 +112,174 @@ void addArguments(Node& spec, const Node* map)
             addArgument(spec, "--" + key.scalar + (value.scalar.empty() ? "" : "=" + value.scalar), key);
 }
 
-void setStorage(Node& spec, const Node* persistence, std::string_view className)
+void setStorage(Node& spec, const Node* persistence, std::string_view storageClassKey)
 {
-    const bool isKept = isTrue(memberOf(persistence, "enabled"));
+    const bool isPersistent = isTrue(memberOf(persistence, "enabled"));
     const std::string claim = memberText(persistence, "existingClaim");
-    if (isKept && claim.empty()) {
-        memberFor(spec, "volumeClaimTemplates") = written("[{metadata: {name: storage}, spec: {}}]", *persistence);
-        setText(memberFor(memberFor(memberFor(spec, "volumeClaimTemplates").items.front(), "spec"), "storageClassName"),
-            memberText(persistence, className));
+    if (isPersistent && claim.empty()) {
+        ensureMember(spec, "volumeClaimTemplates") =
+            parseSnippetAt("[{metadata: {name: storage}, spec: {}}]", *persistence);
+        setScalar(ensureMember(ensureMember(ensureMember(spec, "volumeClaimTemplates").items.front(), "spec"),
+                      "storageClassName"),
+            memberText(persistence, storageClassKey));
         return;
     }
-    Node& volumes = memberFor(podOf(spec), "volumes");
+    Node& volumes = ensureMember(podSpecOf(spec), "volumes");
     volumes.kind = Node::Kind::Sequence;
     volumes.items.push_back(
-        written(isKept ? "{name: storage, persistentVolumeClaim: {}}" : "{name: storage, emptyDir: {}}",
+        parseSnippetAt(isPersistent ? "{name: storage, persistentVolumeClaim: {}}" : "{name: storage, emptyDir: {}}",
             persistence == nullptr ? spec : *persistence));
-    if (isKept)
-        setText(memberFor(memberFor(volumes.items.back(), "persistentVolumeClaim"), "claimName"), claim);
+    if (isPersistent)
+        setScalar(ensureMember(ensureMember(volumes.items.back(), "persistentVolumeClaim"), "claimName"), claim);
 }
 
 void addConfigVolume(Node& spec, const std::string& name)
 {
-    Node& volumes = memberFor(podOf(spec), "volumes");
+    Node& volumes = ensureMember(podSpecOf(spec), "volumes");
     volumes.kind = Node::Kind::Sequence;
-    volumes.items.push_back(written("{name: config, configMap: {}}", spec));
-    setText(memberFor(memberFor(volumes.items.back(), "configMap"), "name"), name);
+    volumes.items.push_back(parseSnippetAt("{name: config, configMap: {}}", spec));
+    setScalar(ensureMember(ensureMember(volumes.items.back(), "configMap"), "name"), name);
 }
 
-void addBudgetFor(
-    const Release& release, const Node* budget, const std::string& name, const std::string& label, Cluster& cluster)
+void addDisruptionBudget(const HelmRelease& release, const Node* budget, const std::string& name,
+    const std::string& label, ManifestCluster& cluster)
 {
-    const bool isWanted = isGiven(budget) && memberText(budget, "enabled") != "false";
-    if (!isWanted)
+    const bool isEnabled = isNonEmpty(budget) && memberText(budget, "enabled") != "false";
+    if (!isEnabled)
         return;
     Node spec = *budget;
-    std::erase_if(spec.members, [](const auto& one) { return one.key.text() == "enabled"; });
-    setText(memberFor(memberFor(memberFor(spec, "selector"), "matchLabels"), "app.kubernetes.io/name"), label);
-    cluster.objects.push_back(madeObject(release, "policy", "PodDisruptionBudget", name, *budget, std::move(spec)));
+    std::erase_if(spec.members, [](const auto& member) { return member.key.text() == "enabled"; });
+    setScalar(
+        ensureMember(ensureMember(ensureMember(spec, "selector"), "matchLabels"), "app.kubernetes.io/name"), label);
+    cluster.objects.push_back(
+        makeChartObject(release, "policy", "PodDisruptionBudget", name, *budget, std::move(spec)));
 }
 
-void addService(const Release& release, const std::string& name, const std::string& label, std::string_view ports,
-    const Node& where, Cluster& cluster)
+void addService(const HelmRelease& release, const std::string& name, const std::string& label, std::string_view ports,
+    const Node& locationNode, ManifestCluster& cluster)
 {
-    Node spec = written(ports, where);
-    setText(memberFor(memberFor(spec, "selector"), "app.kubernetes.io/name"), label);
-    cluster.objects.push_back(madeObject(release, {}, "Service", name, where, std::move(spec)));
+    Node spec = parseSnippetAt(ports, locationNode);
+    setScalar(ensureMember(ensureMember(spec, "selector"), "app.kubernetes.io/name"), label);
+    cluster.objects.push_back(makeChartObject(release, {}, "Service", name, locationNode, std::move(spec)));
 }
 
-const Node& countOr(const Node& values, const Node& otherwise)
+const Node& replicaCountOr(const Node& values, const Node& fallback)
 {
     const auto* count = memberOf(&values, "replicaCount");
-    return count != nullptr ? *count : otherwise;
+    return count != nullptr ? *count : fallback;
 }
 
 } // namespace
 
-void installAlertmanager(const Release& release, Cluster& cluster)
+void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster)
 {
     Node values = release.values;
     if (const Node* config = values.find("config"); config != nullptr && config->isNull())
-        memberFor(values, "config") = written("{enabled: false}", *config); // null removes the chart's default
+        // null removes the chart's default
+        ensureMember(values, "config") = parseSnippetAt("{enabled: false}", *config);
     if (release.areDefaultsKnown)
-        addDefaults(values, written(alertmanagerDefaults, values));
+        addDefaults(values, parseSnippetAt(alertmanagerDefaults, values));
     else
         addDefaults(values,
-            written(
+            parseSnippetAt(
                 R"({replicaCount: "{{ }}", podAntiAffinity: "{{ }}", podDisruptionBudget: {minAvailable: "{{ }}"}})",
                 values));
-    const std::string name = nameOf(release, "alertmanager");
+    const std::string name = chartFullName(release, "alertmanager");
     const std::string label = "alertmanager";
-    const Node where = countOr(values, values);
+    const Node locationNode = replicaCountOr(values, values);
 
-    Node spec = written(alertmanagerPods, values);
-    memberFor(spec, "replicas") = countOr(values, values);
-    setText(memberFor(spec, "serviceName"), name + "-headless");
-    setLabels(spec, label, release.name, values);
-    takeFromValues(values, podOf(spec));
+    Node spec = parseSnippetAt(alertmanagerWorkloadYaml, values);
+    ensureMember(spec, "replicas") = replicaCountOr(values, values);
+    setScalar(ensureMember(spec, "serviceName"), name + "-headless");
+    setLabelsAndAntiAffinity(spec, label, release.name, values);
+    copySchedulingFields(values, podSpecOf(spec));
     setImageTag(spec, values);
     const int replicas = numberOf(memberOf(&values, "replicaCount")).value_or(0);
     constexpr int peersMax = 50;
-    const auto& more = itemsOf(memberOf(&values, "additionalPeers"));
-    if (replicas > 1 || !more.empty())
-        addArgument(spec, "--cluster.advertise-address=[$(POD_IP)]:9094", where);
+    const auto& additionalPeers = itemsOf(memberOf(&values, "additionalPeers"));
+    if (replicas > 1 || !additionalPeers.empty())
+        addArgument(spec, "--cluster.advertise-address=[$(POD_IP)]:9094", locationNode);
     const std::string domain = "." + name + "-headless:9094";
     for (int i = 0; replicas > 1 && i < std::min(replicas, peersMax); ++i)
-        addArgument(spec, "--cluster.peer=" + name + "-" + std::to_string(i) + domain, where);
-    for (const auto& peer : more)
+        addArgument(spec, "--cluster.peer=" + name + "-" + std::to_string(i) + domain, locationNode);
+    for (const auto& peer : additionalPeers)
         addArgument(spec, "--cluster.peer=" + peer.scalar, peer);
     addArguments(spec, memberOf(&values, "extraArgs"));
-    if (const auto* url = memberOf(&values, "baseURL"); isGiven(url))
+    if (const auto* url = memberOf(&values, "baseURL"); isNonEmpty(url))
         addArgument(spec, "--web.external-url=" + url->scalar, *url);
     setStorage(spec, memberOf(&values, "persistence"), "storageClass");
     addConfigVolume(spec, name);
 
-    if (const auto* config = memberOf(&values, "config"); isGiven(config) && memberText(config, "enabled") != "false") {
-        Node text = *config;
-        std::erase_if(text.members, [](const auto& one) { return one.key.text() == "enabled"; });
-        cluster.objects.push_back(madeFile(release, "ConfigMap", name, "alertmanager.yml", text));
+    if (const auto* config = memberOf(&values, "config");
+        isNonEmpty(config) && memberText(config, "enabled") != "false") {
+        Node configFile = *config;
+        std::erase_if(configFile.members, [](const auto& member) { return member.key.text() == "enabled"; });
+        cluster.objects.push_back(makeFileObject(release, "ConfigMap", name, "alertmanager.yml", configFile));
     }
-    cluster.objects.push_back(madeObject(release, "apps", "StatefulSet", name, where, std::move(spec)));
+    cluster.objects.push_back(makeChartObject(release, "apps", "StatefulSet", name, locationNode, std::move(spec)));
     addService(release, name, label, "{ports: [{name: http, port: 9093}]}", values, cluster);
     addService(
         release, name + "-headless", label, "{clusterIP: None, ports: [{name: http, port: 9093}]}", values, cluster);
-    addBudgetFor(release, memberOf(&values, "podDisruptionBudget"), name, label, cluster);
+    addDisruptionBudget(release, memberOf(&values, "podDisruptionBudget"), name, label, cluster);
 }
 
-void installPrometheus(const Release& release, Cluster& cluster)
+void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster)
 {
     Node values = release.values;
     if (release.areDefaultsKnown)
-        addDefaults(values, written(prometheusDefaults, values));
+        addDefaults(values, parseSnippetAt(prometheusDefaults, values));
     else
         addDefaults(values,
-            written(
+            parseSnippetAt(
                 R"({server: {replicaCount: "{{ }}", podAntiAffinity: "{{ }}", podDisruptionBudget: {minAvailable: "{{ }}"}}})",
                 values));
-    const Node& server = mapIn(values, "server");
-    const std::string name = nameOf(release, "prometheus") + "-server";
-    const Node where = countOr(server, server);
-    Node spec = written(prometheusPods, server);
-    memberFor(spec, "replicas") = countOr(server, server);
-    setText(memberFor(spec, "serviceName"), name + "-headless");
-    setLabels(spec, "prometheus", release.name, server);
-    setText(memberFor(
-                memberFor(memberFor(memberFor(spec, "template"), "metadata"), "labels"), "app.kubernetes.io/component"),
+    const Node& server = mapOrEmpty(values, "server");
+    const std::string name = chartFullName(release, "prometheus") + "-server";
+    const Node locationNode = replicaCountOr(server, server);
+    Node spec = parseSnippetAt(prometheusWorkloadYaml, server);
+    ensureMember(spec, "replicas") = replicaCountOr(server, server);
+    setScalar(ensureMember(spec, "serviceName"), name + "-headless");
+    setLabelsAndAntiAffinity(spec, "prometheus", release.name, server);
+    setScalar(ensureMember(ensureMember(ensureMember(ensureMember(spec, "template"), "metadata"), "labels"),
+                  "app.kubernetes.io/component"),
         "server");
-    takeFromValues(server, podOf(spec));
+    copySchedulingFields(server, podSpecOf(spec));
     setImageTag(spec, server);
     addArguments(spec, memberOf(&server, "extraArgs"));
-    const bool isNumbered = isTrue(memberAt(&server, "statefulSet.enabled"));
+    const bool isStatefulSet = isTrue(memberAt(&server, "statefulSet.enabled"));
     const auto* volume = memberOf(&server, "persistentVolume");
     setStorage(spec, volume, "storageClass");
-    if (const auto* claims = isNumbered ? nullptr : memberOf(&spec, "volumeClaimTemplates")) {
+    if (const auto* claims = isStatefulSet ? nullptr : memberOf(&spec, "volumeClaimTemplates")) {
         // All pods of a Deployment share one claim.
-        Node& volumes = memberFor(podOf(spec), "volumes");
+        Node& volumes = ensureMember(podSpecOf(spec), "volumes");
         volumes.kind = Node::Kind::Sequence;
-        volumes.items.push_back(written("{name: storage, persistentVolumeClaim: {claimName: server}}", *claims));
-        std::erase_if(spec.members, [](const auto& one) { return one.key.text() == "volumeClaimTemplates"; });
+        volumes.items.push_back(parseSnippetAt("{name: storage, persistentVolumeClaim: {claimName: server}}", *claims));
+        std::erase_if(spec.members, [](const auto& member) { return member.key.text() == "volumeClaimTemplates"; });
     }
     addConfigVolume(spec, name);
-    cluster.gaps.push_back({.why = Gap::Why::PassedOver,
-        .place = release.place,
-        .text = Words::tr("The chart makes prometheus.yml and its rule files from many values. HA Lab does not put "
-                          "them together. Check the output of helm template.")});
-    cluster.objects.push_back(
-        madeObject(release, "apps", isNumbered ? "StatefulSet" : "Deployment", name, where, std::move(spec)));
-    const bool keepsToOne = memberText(memberOf(&server, "service"), "sessionAffinity") == "ClientIP";
+    cluster.gaps.push_back({.reason = Gap::Reason::Skipped,
+        .location = release.location,
+        .text = I18n::tr("The chart makes prometheus.yml and its rule files from many values. HA Lab does not put "
+                         "them together. Check the output of helm template.")});
+    cluster.objects.push_back(makeChartObject(
+        release, "apps", isStatefulSet ? "StatefulSet" : "Deployment", name, locationNode, std::move(spec)));
+    const bool hasSessionAffinity = memberText(memberOf(&server, "service"), "sessionAffinity") == "ClientIP";
     addService(release, name, "prometheus",
-        keepsToOne ? "{sessionAffinity: ClientIP, ports: [{name: http, port: 80, targetPort: 9090}]}"
-                   : "{ports: [{name: http, port: 80, targetPort: 9090}]}",
+        hasSessionAffinity ? "{sessionAffinity: ClientIP, ports: [{name: http, port: 80, targetPort: 9090}]}"
+                           : "{ports: [{name: http, port: 80, targetPort: 9090}]}",
         server, cluster);
-    addBudgetFor(release, memberOf(&server, "podDisruptionBudget"), name, "prometheus", cluster);
+    addDisruptionBudget(release, memberOf(&server, "podDisruptionBudget"), name, "prometheus", cluster);
 
     const auto* alertmanager = memberOf(&values, "alertmanager");
     if (alertmanager == nullptr || memberText(alertmanager, "enabled") == "false")
         return;
-    Release part = release;
-    part.chart = "alertmanager";
-    part.values = *alertmanager;
+    HelmRelease subchart = release;
+    subchart.chart = "alertmanager";
+    subchart.values = *alertmanager;
     // Before 2022 the chart had a built-in Alertmanager, configured under `alertmanagerFiles`.
-    if (isGiven(memberOf(&values, "alertmanagerFiles")) && memberOf(alertmanager, "config") == nullptr)
-        memberFor(part.values, "config") = written("{enabled: false}", *alertmanager);
-    installAlertmanager(part, cluster);
+    if (isNonEmpty(memberOf(&values, "alertmanagerFiles")) && memberOf(alertmanager, "config") == nullptr)
+        ensureMember(subchart.values, "config") = parseSnippetAt("{enabled: false}", *alertmanager);
+    installAlertmanagerChart(subchart, cluster);
 }
 
 } // namespace halab::deploy::kubernetes

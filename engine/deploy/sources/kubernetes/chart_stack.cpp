@@ -62,7 +62,7 @@ alertmanager:
   alertmanagerSpec: {replicas: "{{ }}", storage: "{{ }}", podAntiAffinity: "{{ }}"}
 )";
 
-constexpr std::string_view watchdog = R"(
+constexpr std::string_view watchdogRuleYaml = R"(
 groups:
 - name: general.rules
   rules:
@@ -71,119 +71,122 @@ groups:
 
 /// Returns true if this chart version enables pod anti-affinity by default, as it does since 65.5.1. An unknown version
 /// counts as recent.
-bool keepsPodsApart(std::string_view version)
+bool hasDefaultAntiAffinity(std::string_view version)
 {
     constexpr Version since{.major = 65, .minor = 5, .patch = 1};
     version.remove_prefix(
         std::min(version.find_first_not_of("v=~^ "), version.size())); // these prefixes keep the major version
-    Version written;
+    Version parsed;
     const auto* at = version.data();
     const auto* const end = at + version.size();
     int count = 0;
-    for (int* const part : {&written.major, &written.minor, &written.patch}) {
+    for (int* const part : {&parsed.major, &parsed.minor, &parsed.patch}) {
         const auto [stop, error] = std::from_chars(at, end, *part);
         if (error != std::errc{})
             break;
         ++count;
         at = stop == end ? end : stop + 1;
     }
-    return count == 0 || (count < 3 && written.major == since.major) || written >= since;
+    return count == 0 || (count < 3 && parsed.major == since.major) || parsed >= since;
 }
 
 /// Returns the base name of the chart's objects, like its `fullname` template.
-std::string fullName(const Release& release)
+std::string stackFullName(const HelmRelease& release)
 {
     constexpr std::size_t lengthMax = 26;
-    std::string given = memberText(&release.values, "fullnameOverride");
-    if (!given.empty())
-        return given;
-    const std::string over = memberText(&release.values, "nameOverride");
-    const std::string chart = over.empty() ? "kube-prometheus-stack" : over;
-    const bool isNamed = release.name.find(chart) != std::string::npos;
-    std::string out = (isNamed ? release.name : release.name + "-" + chart).substr(0, lengthMax);
+    std::string fullNameOverride = memberText(&release.values, "fullnameOverride");
+    if (!fullNameOverride.empty())
+        return fullNameOverride;
+    const std::string nameOverride = memberText(&release.values, "nameOverride");
+    const std::string chart = nameOverride.empty() ? "kube-prometheus-stack" : nameOverride;
+    const bool containsChartName = release.name.find(chart) != std::string::npos;
+    std::string out = (containsChartName ? release.name : release.name + "-" + chart).substr(0, lengthMax);
     while (out.ends_with('-'))
         out.pop_back();
     return out;
 }
 
 /// Converts the chart's `image` map to the operator's `image` and `version`, and removes empty values.
-void tidySpec(Node& spec)
+void normalizeOperatorSpec(Node& spec)
 {
     const std::string tag = memberText(memberOf(&spec, "image"), "tag");
     const std::string repository = memberText(memberOf(&spec, "image"), "repository");
-    std::erase_if(
-        spec.members, [](const yaml::Member& one) { return one.key.text() == "image" || !isGiven(&one.value); });
+    std::erase_if(spec.members,
+        [](const yaml::Member& member) { return member.key.text() == "image" || !isNonEmpty(&member.value); });
     if (!repository.empty())
-        setText(memberFor(spec, "image"), repository + (tag.empty() ? "" : ":" + tag));
+        setScalar(ensureMember(spec, "image"), repository + (tag.empty() ? "" : ":" + tag));
     if (!tag.empty() && memberOf(&spec, "version") == nullptr) // a custom image's tag may not be the version
-        setText(memberFor(spec, "version"), tag);
+        setScalar(ensureMember(spec, "version"), tag);
 }
 
 /// Adds an operator resource with the `chart` label that identifies the chart.
-void addChartResource(const Release& release, std::string_view kind, const std::string& name, const Node& where,
-    Node spec, Cluster& cluster)
+void addChartResource(const HelmRelease& release, std::string_view kind, const std::string& name,
+    const Node& locationNode, Node spec, ManifestCluster& cluster)
 {
-    cluster.objects.push_back(madeObject(release, operatorGroup, kind, name, where, std::move(spec)));
+    cluster.objects.push_back(makeChartObject(release, operatorGroup, kind, name, locationNode, std::move(spec)));
     cluster.objects.back().labels["chart"] = release.chart + (release.areDefaultsKnown ? "-" + release.version : "");
 }
 
-void addBudget(const Release& release, const Node& server, const std::map<std::string, std::string>& labels,
-    const std::string& name, Cluster& cluster)
+void addChartBudget(const HelmRelease& release, const Node& server, const std::map<std::string, std::string>& labels,
+    const std::string& name, ManifestCluster& cluster)
 {
     const auto* budget = memberOf(&server, "podDisruptionBudget");
     if (!isTrue(memberOf(budget, "enabled")))
         return;
     Node spec = *budget;
-    std::erase_if(
-        spec.members, [](const yaml::Member& one) { return one.key.text() == "enabled" || !isGiven(&one.value); });
+    std::erase_if(spec.members,
+        [](const yaml::Member& member) { return member.key.text() == "enabled" || !isNonEmpty(&member.value); });
     for (const auto& [label, value] : labels)
-        setText(memberFor(memberFor(memberFor(spec, "selector"), "matchLabels"), label), value);
-    cluster.objects.push_back(madeObject(release, "policy", "PodDisruptionBudget", name, *budget, std::move(spec)));
+        setScalar(ensureMember(ensureMember(ensureMember(spec, "selector"), "matchLabels"), label), value);
+    cluster.objects.push_back(
+        makeChartObject(release, "policy", "PodDisruptionBudget", name, *budget, std::move(spec)));
 }
 
 /// Returns the node that findings about the replica count point to: the `replicas` value if set, otherwise the server's
 /// key.
-const Node& placeFor(const Release& release, const std::string& server, const std::string& spec)
+const Node& replicasLocationNode(const HelmRelease& release, const std::string& server, const std::string& spec)
 {
     const auto* replicas = memberAt(&release.values, server + "." + spec + ".replicas");
-    return replicas != nullptr ? *replicas : keyIn(release.values, server);
+    return replicas != nullptr ? *replicas : keyNodeOf(release.values, server);
 }
 
 /// Returns the release's values merged with the chart's defaults.
-Node withDefaults(const Release& release)
+Node valuesWithDefaults(const HelmRelease& release)
 {
     Node values = release.values;
     if (!release.areDefaultsKnown)
-        addDefaults(values, written(unknownDefaults, values));
-    Node defaults = written(stackDefaults, values);
-    if (!keepsPodsApart(release.version))
+        addDefaults(values, parseSnippetAt(unknownDefaults, values));
+    Node defaults = parseSnippetAt(stackDefaults, values);
+    if (!hasDefaultAntiAffinity(release.version))
         for (const std::string server : {"prometheus", "alertmanager"})
-            setText(memberFor(memberFor(memberFor(defaults, server), server + "Spec"), "podAntiAffinity"), "");
+            setScalar(
+                ensureMember(ensureMember(ensureMember(defaults, server), server + "Spec"), "podAntiAffinity"), "");
     addDefaults(values, defaults);
     if (!release.areDefaultsKnown && memberAt(&release.values, "alertmanager.config") == nullptr)
-        std::erase_if(
-            memberFor(values, "alertmanager").members, [](const auto& one) { return one.key.text() == "config"; });
+        std::erase_if(ensureMember(values, "alertmanager").members,
+            [](const auto& member) { return member.key.text() == "config"; });
     return values;
 }
 
 /// Adds the Secret that holds alertmanager.yaml and its templates.
-void addChartConfiguration(const Release& all, const std::string& name, Cluster& cluster)
+void addChartConfiguration(const HelmRelease& unmerged, const std::string& name, ManifestCluster& cluster)
 {
-    const auto countOf = [&](std::string_view path) {
+    const auto countLayersWith = [&](std::string_view path) {
         return std::ranges::count_if(
-            all.layers, [&](const Layer& layer) { return isGiven(memberAt(&layer.values, path)); });
+            unmerged.layers, [&](const ValuesLayer& layer) { return isNonEmpty(memberAt(&layer.values, path)); });
     };
-    const bool isText = countOf("alertmanager.stringConfig") > 0;
-    const Release release = placedAt(all, isText ? "alertmanager.stringConfig" : "alertmanager.config.route");
-    const Node values = withDefaults(release);
-    const Node& server = mapIn(values, "alertmanager");
-    const auto* config = memberOf(&server, isText ? "stringConfig" : "config");
-    if (isTrue(memberAt(&server, "alertmanagerSpec.useExistingSecret")) || !isGiven(config))
+    const bool usesStringConfig = countLayersWith("alertmanager.stringConfig") > 0;
+    const HelmRelease release =
+        mergeLayers(unmerged, usesStringConfig ? "alertmanager.stringConfig" : "alertmanager.config.route");
+    const Node values = valuesWithDefaults(release);
+    const Node& server = mapOrEmpty(values, "alertmanager");
+    const auto* config = memberOf(&server, usesStringConfig ? "stringConfig" : "config");
+    if (isTrue(memberAt(&server, "alertmanagerSpec.useExistingSecret")) || !isNonEmpty(config))
         return;
-    Manifest secret = madeFile(release, "Secret", "alertmanager-" + name, "alertmanager.yaml", *config);
-    if (countOf("alertmanager.config") > 1) // merged from several files
-        secret.files["alertmanager.yaml"].source.clear();
-    for (const auto& [key, text] : mapIn(server, "templateFiles").members)
+    Manifest secret = makeFileObject(release, "Secret", "alertmanager-" + name, "alertmanager.yaml", *config);
+    if (countLayersWith("alertmanager.config") > 1) // merged from several files
+        secret.files["alertmanager.yaml"].originalText.clear();
+    for (const auto& [key, text] : mapOrEmpty(server, "templateFiles").members)
         secret.files[key.scalar] = embeddedDocument(release.document, text);
     cluster.objects.push_back(std::move(secret));
 }
@@ -191,58 +194,61 @@ void addChartConfiguration(const Release& all, const std::string& name, Cluster&
 /// Adds the NetworkPolicy of templates/alertmanager/networkpolicy.yaml. It admits peers only if `service.clusterPort`
 /// is set, which has no default, and then only over TCP. The rules for the web port are omitted, because they do not
 /// affect gossip.
-void addChartPolicy(const Release& release, const std::string& name, Cluster& cluster)
+void addChartPolicy(const HelmRelease& release, const std::string& name, ManifestCluster& cluster)
 {
-    const Node values = withDefaults(release);
-    const Node& server = mapIn(values, "alertmanager");
-    const Node& policy = mapIn(server, "networkPolicy");
+    const Node values = valuesWithDefaults(release);
+    const Node& server = mapOrEmpty(values, "alertmanager");
+    const Node& policy = mapOrEmpty(server, "networkPolicy");
     if (!isTrue(memberOf(&policy, "enabled")))
         return;
-    const Node& where = keyIn(server, "networkPolicy");
-    Node spec = written(
-        "{podSelector: {matchLabels: {app.kubernetes.io/name: alertmanager}}, policyTypes: [], ingress: []}", where);
-    memberFor(spec, "policyTypes").items = itemsOf(memberOf(&policy, "policyTypes"));
-    auto& rules = memberFor(spec, "ingress").items;
+    const Node& locationNode = keyNodeOf(server, "networkPolicy");
+    Node spec = parseSnippetAt(
+        "{podSelector: {matchLabels: {app.kubernetes.io/name: alertmanager}}, policyTypes: [], ingress: []}",
+        locationNode);
+    ensureMember(spec, "policyTypes").items = itemsOf(memberOf(&policy, "policyTypes"));
+    auto& rules = ensureMember(spec, "ingress").items;
     rules = itemsOf(memberOf(&policy, "additionalIngress"));
     if (const auto* port = memberAt(&server, "service.clusterPort");
-        isGiven(port) && isTrue(memberOf(&policy, "enableClusterRules"))) {
+        isNonEmpty(port) && isTrue(memberOf(&policy, "enableClusterRules"))) {
         rules.insert(rules.begin(),
-            written(
-                "{from: [{podSelector: {matchLabels: {app.kubernetes.io/name: alertmanager}}}], ports: [{}]}", where));
-        setText(memberFor(memberFor(rules.front(), "ports").items.front(), "port"), port->scalar);
+            parseSnippetAt(
+                "{from: [{podSelector: {matchLabels: {app.kubernetes.io/name: alertmanager}}}], ports: [{}]}",
+                locationNode));
+        setScalar(ensureMember(ensureMember(rules.front(), "ports").items.front(), "port"), port->scalar);
     }
     if (const auto* egress = memberAt(&policy, "egress.rules");
         egress != nullptr && isTrue(memberAt(&policy, "egress.enabled")))
-        memberFor(spec, "egress") = *egress;
-    cluster.objects.push_back(madeObject(release, "networking.k8s.io", "NetworkPolicy", name, where, std::move(spec)));
+        ensureMember(spec, "egress") = *egress;
+    cluster.objects.push_back(
+        makeChartObject(release, "networking.k8s.io", "NetworkPolicy", name, locationNode, std::move(spec)));
 }
 
-void addChartAlertmanager(const Release& release, const std::string& name, Cluster& cluster)
+void addChartAlertmanager(const HelmRelease& release, const std::string& name, ManifestCluster& cluster)
 {
-    const Node values = withDefaults(release);
-    const Node& server = mapIn(values, "alertmanager");
-    Node spec = mapIn(server, "alertmanagerSpec");
+    const Node values = valuesWithDefaults(release);
+    const Node& server = mapOrEmpty(values, "alertmanager");
+    Node spec = mapOrEmpty(server, "alertmanagerSpec");
     const std::map<std::string, std::string> labels{{"app.kubernetes.io/name", "alertmanager"}, {"alertmanager", name}};
     const std::string strength = memberText(&spec, "podAntiAffinity");
-    const Node where = placeFor(release, "alertmanager", "alertmanagerSpec");
-    tidySpec(spec);
-    std::erase_if(spec.members, [](const yaml::Member& one) { // the chart uses false for "not set"
-        return one.key.text() == "clusterAdvertiseAddress" && one.value.scalar == "false";
+    const Node locationNode = replicasLocationNode(release, "alertmanager", "alertmanagerSpec");
+    normalizeOperatorSpec(spec);
+    std::erase_if(spec.members, [](const yaml::Member& member) { // the chart uses false for "not set"
+        return member.key.text() == "clusterAdvertiseAddress" && member.value.scalar == "false";
     });
     setAntiAffinity(spec, strength, labels, memberText(&spec, "podAntiAffinityTopologyKey"));
     for (const auto* selector : {"alertmanagerConfigSelector", "alertmanagerConfigNamespaceSelector"})
         if (memberOf(&spec, selector) == nullptr)
-            memberFor(spec, selector).kind = Node::Kind::Map;
-    addBudget(release, server, labels, name, cluster);
-    addChartResource(release, "Alertmanager", name, where, std::move(spec), cluster);
+            ensureMember(spec, selector).kind = Node::Kind::Map;
+    addChartBudget(release, server, labels, name, cluster);
+    addChartResource(release, "Alertmanager", name, locationNode, std::move(spec), cluster);
 }
 
-void addChartRules(const Release& release, Cluster& cluster)
+void addChartRules(const HelmRelease& release, ManifestCluster& cluster)
 {
     const Node& values = release.values;
-    const auto add = [&](const std::string& name, const Node& where, const Node& spec) {
-        Manifest rule = madeObject(release, operatorGroup, "PrometheusRule", name, where, spec);
-        rule.labels.merge(textsOf(memberOf(&spec, "additionalLabels")));
+    const auto add = [&](const std::string& name, const Node& locationNode, const Node& spec) {
+        Manifest rule = makeChartObject(release, operatorGroup, "PrometheusRule", name, locationNode, spec);
+        rule.labels.merge(stringMapOf(memberOf(&spec, "additionalLabels")));
         cluster.objects.push_back(std::move(rule));
     };
     if (const auto* map = memberOf(&values, "additionalPrometheusRulesMap"))
@@ -251,117 +257,118 @@ void addChartRules(const Release& release, Cluster& cluster)
     for (const auto& item : itemsOf(memberOf(&values, "additionalPrometheusRules")))
         add(memberText(&item, "name"), item, item);
     const auto* rules = memberOf(&values, "defaultRules");
-    const bool isLeftOut = memberText(rules, "create") == "false" ||
+    const bool isWatchdogDisabled = memberText(rules, "create") == "false" ||
         memberText(memberOf(rules, "rules"), "general") == "false" || isTrue(memberAt(rules, "disabled.Watchdog"));
-    if (!isLeftOut)
-        add("general.rules", values, written(watchdog, values));
-    cluster.gaps.push_back({.why = Gap::Why::PassedOver,
-        .place = release.place,
-        .text = Words::tr("HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart's own rules and "
-                          "scrape jobs it knows only the Watchdog alert, and that the servers are scraped."),
+    if (!isWatchdogDisabled)
+        add("general.rules", values, parseSnippetAt(watchdogRuleYaml, values));
+    cluster.gaps.push_back({.reason = Gap::Reason::Skipped,
+        .location = release.location,
+        .text = I18n::tr("HA Lab takes the defaults of kube-prometheus-stack 88.5.3. Of the chart's own rules and "
+                         "scrape jobs it knows only the Watchdog alert, and that the servers are scraped."),
         .key = memberText(rules, "create") == "false" ? "" : "defaultRules"});
 }
 
 /// Moves the list `spec[field]` into a new Secret and replaces it with a reference, as the chart does.
-void setFile(const Release& release, Node& spec, std::string_view field, const std::string& name, Cluster& cluster)
+void moveListToSecret(
+    const HelmRelease& release, Node& spec, std::string_view field, const std::string& name, ManifestCluster& cluster)
 {
     const auto* value = memberOf(&spec, field);
     if (value == nullptr || value->kind != Node::Kind::Sequence)
         return;
     const std::string secret = name + "-" + std::string(field);
-    cluster.objects.push_back(madeFile(release, "Secret", secret, "file.yaml", *value));
-    Node& reference = memberFor(spec, field);
-    reference = written("{key: file.yaml}", reference);
-    setText(memberFor(reference, "name"), secret);
+    cluster.objects.push_back(makeFileObject(release, "Secret", secret, "file.yaml", *value));
+    Node& reference = ensureMember(spec, field);
+    reference = parseSnippetAt("{key: file.yaml}", reference);
+    setScalar(ensureMember(reference, "name"), secret);
 }
 
 /// Fills in the chart's default selectors for rules, monitors, probes and scrape configs.
-void setSelectors(const Release& release, Node& spec)
+void setSelectors(const HelmRelease& release, Node& spec)
 {
-    for (const std::string what : {"rule", "serviceMonitor", "podMonitor", "probe", "scrapeConfig"}) {
-        if (memberOf(&spec, what + "NamespaceSelector") == nullptr)
-            memberFor(spec, what + "NamespaceSelector").kind = Node::Kind::Map;
-        if (memberOf(&spec, what + "Selector") != nullptr)
+    for (const std::string kind : {"rule", "serviceMonitor", "podMonitor", "probe", "scrapeConfig"}) {
+        if (memberOf(&spec, kind + "NamespaceSelector") == nullptr)
+            ensureMember(spec, kind + "NamespaceSelector").kind = Node::Kind::Map;
+        if (memberOf(&spec, kind + "Selector") != nullptr)
             continue;
-        Node& selector = memberFor(spec, what + "Selector");
+        Node& selector = ensureMember(spec, kind + "Selector");
         selector.kind = Node::Kind::Map;
-        if (memberText(&spec, what + "SelectorNilUsesHelmValues") != "false")
-            setText(memberFor(memberFor(selector, "matchLabels"), "release"), release.name);
+        if (memberText(&spec, kind + "SelectorNilUsesHelmValues") != "false")
+            setScalar(ensureMember(ensureMember(selector, "matchLabels"), "release"), release.name);
     }
 }
 
 void addChartPrometheus(
-    const Release& release, const std::string& name, const std::string& alertmanager, Cluster& cluster)
+    const HelmRelease& release, const std::string& name, const std::string& alertmanager, ManifestCluster& cluster)
 {
-    const Node values = withDefaults(release);
-    const Node& server = mapIn(values, "prometheus");
-    Node spec = mapIn(server, "prometheusSpec");
+    const Node values = valuesWithDefaults(release);
+    const Node& server = mapOrEmpty(values, "prometheus");
+    Node spec = mapOrEmpty(server, "prometheusSpec");
     const std::map<std::string, std::string> labels{
         {"app.kubernetes.io/name", "prometheus"}, {"operator.prometheus.io/name", name}};
     const std::string strength = memberText(&spec, "podAntiAffinity");
-    const Node where = placeFor(release, "prometheus", "prometheusSpec");
+    const Node locationNode = replicasLocationNode(release, "prometheus", "prometheusSpec");
     for (yaml::Member& member : spec.members)
         if (member.key.text() == "storageSpec")
             member.key.scalar = "storage";
-    tidySpec(spec);
+    normalizeOperatorSpec(spec);
     for (const std::string label : {"prometheusExternalLabelName", "replicaExternalLabelName"})
         if (isTrue(memberOf(&spec, label + "Clear")))
-            setText(memberFor(spec, label), "");
+            setScalar(ensureMember(spec, label), "");
     setAntiAffinity(spec, strength, labels, memberText(&spec, "podAntiAffinityTopologyKey"));
     setSelectors(release, spec);
-    setFile(release, spec, "additionalScrapeConfigs", name, cluster);
-    setFile(release, spec, "additionalAlertRelabelConfigs", name, cluster);
+    moveListToSecret(release, spec, "additionalScrapeConfigs", name, cluster);
+    moveListToSecret(release, spec, "additionalAlertRelabelConfigs", name, cluster);
     if (const auto* endpoints = memberOf(&spec, "alertingEndpoints")) {
         Node list = *endpoints;
-        memberFor(memberFor(spec, "alerting"), "alertmanagers") = std::move(list);
+        ensureMember(ensureMember(spec, "alerting"), "alertmanagers") = std::move(list);
     } else if (!alertmanager.empty()) {
-        Node& alerting = memberFor(spec, "alerting");
-        alerting = written("{alertmanagers: [{name: alertmanager-operated, port: 9093}]}", spec);
+        Node& alerting = ensureMember(spec, "alerting");
+        alerting = parseSnippetAt("{alertmanagers: [{name: alertmanager-operated, port: 9093}]}", spec);
         const auto prefix = memberText(memberAt(&values, "alertmanager.alertmanagerSpec"), "routePrefix");
-        setText(memberFor(memberFor(alerting, "alertmanagers").items.front(), "pathPrefix"), prefix);
+        setScalar(ensureMember(ensureMember(alerting, "alertmanagers").items.front(), "pathPrefix"), prefix);
     }
     if (isTrue(memberAt(&server, "networkPolicy.enabled")))
-        cluster.gaps.push_back({.why = Gap::Why::PassedOver,
-            .place = placeOf(keyIn(server, "networkPolicy"), release.document.place.file),
-            .text = Words::tr(
+        cluster.gaps.push_back({.reason = Gap::Reason::Skipped,
+            .location = locationOf(keyNodeOf(server, "networkPolicy"), release.document.location.file),
+            .text = I18n::tr(
                 "HA Lab does not judge whether this policy lets Prometheus reach its targets and Alertmanagers.")});
-    addBudget(release, server, labels, name, cluster);
-    addChartResource(release, "Prometheus", name, where, std::move(spec), cluster);
+    addChartBudget(release, server, labels, name, cluster);
+    addChartResource(release, "Prometheus", name, locationNode, std::move(spec), cluster);
 
-    const Node& service = mapIn(server, "service");
-    const Node& place = keyIn(server, "service");
-    Node front = written("{selector: {}, ports: [{name: http-web, port: 9090}]}", place);
+    const Node& service = mapOrEmpty(server, "service");
+    const Node& serviceKey = keyNodeOf(server, "service");
+    Node serviceSpec = parseSnippetAt("{selector: {}, ports: [{name: http-web, port: 9090}]}", serviceKey);
     for (const auto& [label, value] : labels)
-        setText(memberFor(memberFor(front, "selector"), label), value);
-    addDefaults(front, service);
-    cluster.objects.push_back(madeObject(release, {}, "Service", name, place, std::move(front)));
+        setScalar(ensureMember(ensureMember(serviceSpec, "selector"), label), value);
+    addDefaults(serviceSpec, service);
+    cluster.objects.push_back(makeChartObject(release, {}, "Service", name, serviceKey, std::move(serviceSpec)));
 }
 
 } // namespace
 
-void installStack(const Release& release, Cluster& cluster)
+void installStackChart(const HelmRelease& release, ManifestCluster& cluster)
 {
-    const Release whole = placedAt(release, "prometheus.prometheusSpec.replicas");
-    const Node& values = whole.values;
-    const std::string name = fullName(whole);
+    const HelmRelease merged = mergeLayers(release, "prometheus.prometheusSpec.replicas");
+    const Node& values = merged.values;
+    const std::string name = stackFullName(merged);
     const bool hasAlertmanager = memberText(memberOf(&values, "alertmanager"), "enabled") != "false";
     const auto nameFor = [&](const char* server) {
         return isTrue(memberOf(&values, "cleanPrometheusOperatorObjectNames")) ? name : name + "-" + server;
     };
     const std::string alertmanager = hasAlertmanager ? nameFor("alertmanager") : "";
     if (hasAlertmanager) {
-        addChartAlertmanager(placedAt(release, "alertmanager.alertmanagerSpec.replicas"), alertmanager, cluster);
+        addChartAlertmanager(mergeLayers(release, "alertmanager.alertmanagerSpec.replicas"), alertmanager, cluster);
         addChartConfiguration(release, alertmanager, cluster);
-        addChartPolicy(placedAt(release, "alertmanager.networkPolicy.enabled"), alertmanager, cluster);
+        addChartPolicy(mergeLayers(release, "alertmanager.networkPolicy.enabled"), alertmanager, cluster);
     }
     if (memberText(memberOf(&values, "prometheus"), "enabled") != "false")
-        addChartPrometheus(whole, nameFor("prometheus"), alertmanager, cluster);
+        addChartPrometheus(merged, nameFor("prometheus"), alertmanager, cluster);
     const bool hasMap = memberOf(&values, "additionalPrometheusRulesMap") != nullptr;
-    addChartRules(placedAt(release, hasMap ? "additionalPrometheusRulesMap" : "additionalPrometheusRules"), cluster);
+    addChartRules(mergeLayers(release, hasMap ? "additionalPrometheusRulesMap" : "additionalPrometheusRules"), cluster);
     // The chart scrapes its own servers through ServiceMonitors.
     for (const auto* server : {"prometheus", "alertmanager"})
-        cluster.objects.push_back(madeObject(whole, operatorGroup, "ServiceMonitor", name + "-" + server,
-            keyIn(values, server), written("{endpoints: [{}]}", values)));
+        cluster.objects.push_back(makeChartObject(merged, operatorGroup, "ServiceMonitor", name + "-" + server,
+            keyNodeOf(values, server), parseSnippetAt("{endpoints: [{}]}", values)));
 }
 
 } // namespace halab::deploy::kubernetes

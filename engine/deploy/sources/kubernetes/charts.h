@@ -10,92 +10,92 @@
 namespace halab::deploy::kubernetes {
 
 /// The Helm values from one file or command-line option.
-struct Layer {
-    Document document;
+struct ValuesLayer {
+    SourceDocument document;
     yaml::Node values; ///< Node positions refer to the file of `document`.
 };
 
 /// A dependency of a chart.
-struct Part {
-    std::string chart, key, version; ///< `valuesKey` is the key of the subchart's values in the parent's values.
+struct Subchart {
+    std::string chart, valuesKey, version; ///< `valuesKey` is the key of the subchart's values in the parent's values.
 };
 
 /// A chart with the values that it is installed with.
-struct Release {
+struct HelmRelease {
     std::string chart, name, nameSpace;
-    Place place; ///< Location of the command or resource that installs it.
-    std::vector<Layer> layers; ///< Later layers override earlier ones.
-    std::vector<Part> parts; ///< The supported dependencies, if this is the user's own chart.
+    SourceLocation location; ///< Location of the command or resource that installs it.
+    std::vector<ValuesLayer> layers; ///< Later layers override earlier ones.
+    std::vector<Subchart> subcharts; ///< The supported dependencies, if this is the user's own chart.
     std::vector<Gap> gaps;
     // `values` and `document` are filled in by mergeLayers().
     yaml::Node values; ///< All layers merged. Node positions refer to the file of `document`.
-    Document document;
+    SourceDocument document;
     bool areDefaultsKnown = true; ///< False if values that were not read may override the chart's defaults.
     std::string version = {}; ///< The chart version as written; empty means the latest.
 };
 
 /// Adds the objects that HelmReleases, Argo CD Applications and similar resources install to `cluster`. A chart
 /// installed again in the same namespace must be meant for another cluster; returns these additional clusters.
-std::vector<Cluster> installCharts(Reading& reading, Cluster& cluster);
+std::vector<ManifestCluster> installCharts(DeploymentInput& input, ManifestCluster& cluster);
 
 /// Returns a cluster for each release that a script or helmfile installs, and for each unreferenced values file.
 /// Unnamed releases get `defaultReleaseName`, or the chart's name if that is empty.
-std::vector<Cluster> clustersOfValues(Reading& reading, const std::string& likelyName);
+std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std::string& defaultReleaseName);
 
 /// Adds the release's objects to `cluster`, and the values that the chart does not read to `ignored`.
-void install(Release release, Cluster& cluster, std::vector<Ignored>& ignored);
+void installRelease(HelmRelease release, ManifestCluster& cluster, std::vector<IgnoredSetting>& ignored);
 
 /// Returns the chart name without its repository ("kube-prometheus-stack" for
 /// "prometheus-community/kube-prometheus-stack"), or an empty string if the chart is not supported.
-std::string knownChart(std::string_view name);
+std::string supportedChartName(std::string_view name);
 /// Returns the supported chart that `values` belong to, judging by keys unique to it, or an empty string.
-std::string chartOfValues(const yaml::Node* values);
+std::string detectChart(const yaml::Node* values);
 
 // Values layers.
 
 /// Adds `document` as the top layer. If it is unavailable or invalid, records a gap that mentions `displayName` and
 /// marks the defaults as unknown.
-void addLayer(Release& release, const Document& document, const std::string& what);
+void addLayer(HelmRelease& release, const SourceDocument& document, const std::string& displayName);
 /// Adds a values file as the top layer. `path` is resolved against `folder` or one of its parents.
-void addValuesFile(Reading& reading, Release& release, const std::string& folder, const Text& path);
+void addValuesFile(DeploymentInput& input, HelmRelease& release, const std::string& folder, const SourceValue& path);
 /// Adds a layer with one value, like `--set`. `path` is dotted: "alertmanager.alertmanagerSpec.replicas".
-void addSetting(Release& release, const std::string& path, const Text& value);
+void addSetting(HelmRelease& release, const std::string& path, const SourceValue& value);
 /// Returns the supported dependencies in the Chart.yaml of `folder`.
-std::vector<Part> partsOf(Reading& reading, const std::string& folder);
+std::vector<Subchart> readSubcharts(DeploymentInput& input, const std::string& folder);
 /// Sets the release's subcharts from the chart in `folder`, and adds its values.yaml as the lowest layer.
-void takeOwnChart(Reading& reading, Release& release, const std::string& folder);
+void loadLocalChart(DeploymentInput& input, HelmRelease& release, const std::string& folder);
 /// Returns a copy of `release` with its layers merged into `values`. Nodes store a line but no file, so all positions
 /// refer to the topmost layer that has `path`, or most of it. Values from other layers get the position of their parent
 /// map.
-Release placedAt(const Release& release, std::string_view path);
+HelmRelease mergeLayers(const HelmRelease& release, std::string_view path);
 
 // The emulated charts. Each install function adds the chart's objects to the cluster.
 
 /// Records values that kube-prometheus-stack does not read in `ignored`, and moves them to the intended key to avoid
 /// follow-up findings.
-void putRight(const std::string& file, yaml::Node& values, std::vector<Ignored>& ignored);
-void installStack(const Release& release, Cluster& cluster);
-void installAlertmanager(const Release& release, Cluster& cluster);
-void installPrometheus(const Release& release, Cluster& cluster);
+void fixMisplacedValues(const std::string& file, yaml::Node& values, std::vector<IgnoredSetting>& ignored);
+void installStackChart(const HelmRelease& release, ManifestCluster& cluster);
+void installAlertmanagerChart(const HelmRelease& release, ManifestCluster& cluster);
+void installPrometheusChart(const HelmRelease& release, ManifestCluster& cluster);
 
 // Helpers shared by the charts.
 
 /// Fills in missing values as Helm does: maps are merged, while lists and scalars are not.
 void addDefaults(yaml::Node& values, const yaml::Node& defaults);
 /// Parses a built-in YAML snippet and gives all its nodes the position of `locationNode`.
-yaml::Node written(std::string_view text, const yaml::Node& where);
+yaml::Node parseSnippetAt(std::string_view text, const yaml::Node& locationNode);
 /// Builds an object that a chart generates. Findings about the object as a whole point to `locationNode`.
-Manifest madeObject(const Release& release, std::string_view group, std::string_view kind, const std::string& name,
-    const yaml::Node& where, yaml::Node spec);
+Manifest makeChartObject(const HelmRelease& release, std::string_view group, std::string_view kind,
+    const std::string& name, const yaml::Node& locationNode, yaml::Node spec);
 /// Builds a ConfigMap or Secret with one file, named `key`, whose content is the chart value `value`.
-Manifest madeFile(const Release& release, std::string_view kind, const std::string& name, const std::string& key,
-    const yaml::Node& value);
+Manifest makeFileObject(const HelmRelease& release, std::string_view kind, const std::string& name,
+    const std::string& key, const yaml::Node& value);
 /// Returns the map `values[key]`, or an empty node if it is missing.
-const yaml::Node& mapIn(const yaml::Node& values, std::string_view key);
+const yaml::Node& mapOrEmpty(const yaml::Node& values, std::string_view key);
 /// Returns the key node for `key`, or `values` itself if the key is missing. Used as a source location.
-const yaml::Node& keyIn(const yaml::Node& values, std::string_view key);
+const yaml::Node& keyNodeOf(const yaml::Node& values, std::string_view key);
 /// Returns true if `value` exists and is not "", {} or [].
-bool isGiven(const yaml::Node* value);
+bool isNonEmpty(const yaml::Node* value);
 /// Sets the pod's `affinity.podAntiAffinity` from a chart's `podAntiAffinity` value (`strength`: "soft", "hard" or "").
 /// Other kinds of affinity are retained.
 void setAntiAffinity(yaml::Node& pod, const std::string& strength, const std::map<std::string, std::string>& labels,

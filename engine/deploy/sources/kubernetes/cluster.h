@@ -12,15 +12,16 @@
 namespace halab::deploy::kubernetes {
 
 /// Objects that are applied together: plain manifests, or the output of a kustomization or chart.
-struct Cluster {
+struct ManifestCluster {
     std::string site; ///< The `Server::site` of its servers.
     std::vector<Manifest> objects;
-    bool isWhole = true; ///< False if some objects could not be read, so an absent object may still exist.
+    bool isComplete = true; ///< False if some objects could not be read, so an absent object may still exist.
     std::string file = {}; ///< The file that identifies it in messages. If empty, the file of its first server is used.
     std::vector<Gap> gaps = {}; ///< Apply to all its servers.
 
     /// Records a gap for a part that was not read, and clears `isComplete`.
-    void leaveOut(Gap::Why why, Place place, std::string text, Aspect aspect = Aspect::Other);
+    void markIncomplete(
+        Gap::Reason reason, SourceLocation location, std::string text, ServerAspect aspect = ServerAspect::Other);
 
     /// Resolves a reference from `nameSpace` by the object's original or final name. Returns nullptr if there is no
     /// match.
@@ -28,10 +29,10 @@ struct Cluster {
 };
 
 /// Returns the clusters of all input files. Files used by a kustomization are not also read as plain manifests.
-std::vector<Cluster> clustersOf(Reading& reading);
+std::vector<ManifestCluster> readClusters(DeploymentInput& input);
 
 /// Returns one cluster for each kustomization that no other one includes. Adds the files that they refer to to
 /// `consumedFiles`.
-std::vector<Cluster> kustomizedClusters(Reading& reading, std::set<std::string>& taken);
+std::vector<ManifestCluster> kustomizedClusters(DeploymentInput& input, std::set<std::string>& consumedFiles);
 
 } // namespace halab::deploy::kubernetes

@@ -10,9 +10,9 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-Text fieldOf(const PodIdentity& pod, const std::string& path, const Place& place)
+SourceValue resolveFieldRef(const PodIdentity& pod, const std::string& path, const SourceLocation& location)
 {
-    const auto known = [&](const std::string& value) { return Text{.value = value, .place = place}; };
+    const auto known = [&](const std::string& value) { return SourceValue{.value = value, .location = location}; };
     if (path == "metadata.name")
         return known(pod.name);
     if (path == "metadata.namespace" && !pod.nameSpace.empty())
@@ -27,23 +27,24 @@ Text fieldOf(const PodIdentity& pod, const std::string& path, const Place& place
         if (const auto label = pod.labels.find(name); label != pod.labels.end() && !isTemplate(label->second))
             return known(label->second);
     }
-    return {.value = {}, .place = place, .known = false};
+    return {.value = {}, .location = location, .known = false};
 }
 
 /// Returns the ConfigMap or Secret entry that `reference` selects, or an unknown value.
-Text entryOf(const Cluster& cluster, std::string_view kind, const PodIdentity& pod, const yaml::Node& reference,
-    const Place& place)
+SourceValue resolveKeyRef(const ManifestCluster& cluster, std::string_view kind, const PodIdentity& pod,
+    const yaml::Node& reference, const SourceLocation& location)
 {
     if (const auto* manifest = cluster.find(kind, pod.nameSpace, memberText(&reference, "name"))) {
         const auto files = filesOf(*manifest);
         const auto entry = files.find(memberText(&reference, "key"));
         if (entry != files.end() && entry->second.known)
-            return {.value = entry->second.text, .place = place, .known = !isTemplate(entry->second.text)};
+            return {.value = entry->second.text, .location = location, .known = !isTemplate(entry->second.text)};
     }
-    return {.value = {}, .place = place, .known = false};
+    return {.value = {}, .location = location, .known = false};
 }
 
-void addAll(const Cluster& cluster, const yaml::Node& source, const PodIdentity& pod, Environment& out)
+void addEnvFrom(
+    const ManifestCluster& cluster, const yaml::Node& source, const PodIdentity& pod, ContainerEnvironment& out)
 {
     const std::string prefix = memberText(&source, "prefix");
     for (const auto& [member, kind] : {std::pair{"configMapRef", "ConfigMap"}, std::pair{"secretRef", "Secret"}}) {
@@ -55,8 +56,9 @@ void addAll(const Cluster& cluster, const yaml::Node& source, const PodIdentity&
         if (manifest == nullptr)
             continue;
         for (auto& [name, document] : filesOf(*manifest))
-            out.variables[prefix + name] = {
-                .value = document.text, .place = document.place, .known = document.known && !isTemplate(document.text)};
+            out.variables[prefix + name] = {.value = document.text,
+                .location = document.location,
+                .known = document.known && !isTemplate(document.text)};
     }
 }
 
@@ -67,93 +69,94 @@ bool isShell(std::string_view program)
 }
 
 /// Appends the words of `script` that need no shell expansion to `out`, without quotes.
-void addPlainWords(const Text& script, std::vector<Text>& out)
+void addLiteralWords(const SourceValue& script, std::vector<SourceValue>& out)
 {
     std::string word;
-    const auto end = [&] {
+    const auto flushWord = [&] {
         if (!word.empty() && word.find_first_of("$`\\") == std::string::npos)
-            out.push_back({.value = word, .place = script.place});
+            out.push_back({.value = word, .location = script.location});
         word.clear();
     };
     for (const char c : script.value) {
         if (c == ' ' || c == '\n' || c == '\t' || c == ';')
-            end();
+            flushWord();
         else if (c != '"' && c != '\'')
             word += c;
     }
-    end();
+    flushWord();
 }
 
 } // namespace
 
-Environment environmentOf(
-    const Cluster& cluster, const yaml::Node& container, const PodIdentity& pod, const std::string& file)
+ContainerEnvironment environmentOf(
+    const ManifestCluster& cluster, const yaml::Node& container, const PodIdentity& pod, const std::string& file)
 {
-    Environment out;
-    out.variables["HOSTNAME"] = {.value = pod.name, .place = placeOf(container, file)};
+    ContainerEnvironment out;
+    out.variables["HOSTNAME"] = {.value = pod.name, .location = locationOf(container, file)};
     for (const auto& source : itemsOf(memberOf(&container, "envFrom")))
-        addAll(cluster, source, pod, out);
+        addEnvFrom(cluster, source, pod, out);
     for (const auto& entry : itemsOf(memberOf(&container, "env"))) {
-        const Place place = placeOf(entry, file);
-        const auto* from = memberOf(&entry, "valueFrom");
-        Text value;
-        if (const auto* field = memberOf(from, "fieldRef"))
-            value = fieldOf(pod, memberText(field, "fieldPath"), place);
-        else if (const auto* key = memberOf(from, "configMapKeyRef"))
-            value = entryOf(cluster, "ConfigMap", pod, *key, place);
-        else if (const auto* secret = memberOf(from, "secretKeyRef"))
-            value = entryOf(cluster, "Secret", pod, *secret, place);
-        else if (from != nullptr)
-            value = {.value = {}, .place = place, .known = false};
+        const SourceLocation location = locationOf(entry, file);
+        const auto* valueFrom = memberOf(&entry, "valueFrom");
+        SourceValue value;
+        if (const auto* field = memberOf(valueFrom, "fieldRef"))
+            value = resolveFieldRef(pod, memberText(field, "fieldPath"), location);
+        else if (const auto* key = memberOf(valueFrom, "configMapKeyRef"))
+            value = resolveKeyRef(cluster, "ConfigMap", pod, *key, location);
+        else if (const auto* secret = memberOf(valueFrom, "secretKeyRef"))
+            value = resolveKeyRef(cluster, "Secret", pod, *secret, location);
+        else if (valueFrom != nullptr)
+            value = {.value = {}, .location = location, .known = false};
         else
-            value = filledIn(textOf(memberOf(&entry, "value"), file), out);
+            value = expandEnvReferences(scalarOf(memberOf(&entry, "value"), file), out);
         out.variables[memberText(&entry, "name")] = std::move(value);
     }
     return out;
 }
 
-Text filledIn(Text text, const Environment& environment)
+SourceValue expandEnvReferences(SourceValue text, const ContainerEnvironment& environment)
 {
     std::string out;
-    std::string_view left = text.value;
-    while (!left.empty()) {
-        const auto end = left.find(')');
-        if (left.starts_with("$$")) {
+    std::string_view rest = text.value;
+    while (!rest.empty()) {
+        const auto end = rest.find(')');
+        if (rest.starts_with("$$")) {
             out += '$';
-            left.remove_prefix(2);
-        } else if (left.starts_with("$(") && end != std::string_view::npos) {
-            const auto found = environment.variables.find(std::string(left.substr(2, end - 2)));
-            const bool isThere = found != environment.variables.end();
-            text.known = text.known && (isThere ? found->second.known : environment.isKnown);
-            out += isThere && found->second.known ? std::string_view(found->second.value) : left.substr(0, end + 1);
-            left.remove_prefix(end + 1);
+            rest.remove_prefix(2);
+        } else if (rest.starts_with("$(") && end != std::string_view::npos) {
+            const auto found = environment.variables.find(std::string(rest.substr(2, end - 2)));
+            const bool isDefined = found != environment.variables.end();
+            text.known = text.known && (isDefined ? found->second.known : environment.isKnown);
+            out += isDefined && found->second.known ? std::string_view(found->second.value) : rest.substr(0, end + 1);
+            rest.remove_prefix(end + 1);
         } else {
-            out += left.front();
-            left.remove_prefix(1);
+            out += rest.front();
+            rest.remove_prefix(1);
         }
     }
     text.value = std::move(out);
     return text;
 }
 
-Command commandOf(const yaml::Node& container, const Environment& environment, const std::string& file)
+ContainerCommand commandOf(
+    const yaml::Node& container, const ContainerEnvironment& environment, const std::string& file)
 {
-    Command out;
+    ContainerCommand out;
     const auto& program = itemsOf(memberOf(&container, "command"));
     const auto& arguments = itemsOf(memberOf(&container, "args"));
     const bool isScript = !program.empty() && isShell(program.front().scalar);
     for (const auto* list : {&program, &arguments}) {
         for (const auto& item : *list) {
-            Text word = filledIn(textOf(&item, file), environment);
+            SourceValue word = expandEnvReferences(scalarOf(&item, file), environment);
             if (isScript)
-                addPlainWords(word, out.words);
+                addLiteralWords(word, out.words);
             else
                 out.words.push_back(std::move(word));
         }
     }
     out.isKnown = !isScript;
-    out.isOfTheImage = program.empty() && arguments.empty();
-    out.hasProgram = !program.empty();
+    out.usesImageDefaults = program.empty() && arguments.empty();
+    out.hasEntrypoint = !program.empty();
     return out;
 }
 

@@ -19,25 +19,26 @@ struct PodIdentity {
     std::map<std::string, std::string> labels;
 };
 
-struct Environment {
-    std::map<std::string, Text> variables;
+struct ContainerEnvironment {
+    std::map<std::string, SourceValue> variables;
     bool isKnown = true; ///< False if `envFrom` refers to an object that is not in the input.
 };
 
 /// Resolves the container's `envFrom` and `env`, and adds HOSTNAME.
-Environment environmentOf(
-    const Cluster& cluster, const yaml::Node& container, const PodIdentity& pod, const std::string& file);
+ContainerEnvironment environmentOf(
+    const ManifestCluster& cluster, const yaml::Node& container, const PodIdentity& pod, const std::string& file);
 
 /// Expands references such as $(POD_IP) as Kubernetes does.
-Text filledIn(Text text, const Environment& environment);
+SourceValue expandEnvReferences(SourceValue text, const ContainerEnvironment& environment);
 
-struct Command {
-    std::vector<Text> words; ///< `command` followed by `args`.
+struct ContainerCommand {
+    std::vector<SourceValue> words; ///< `command` followed by `args`.
     bool isKnown = true; ///< False if a shell script builds the command line.
-    bool isOfTheImage = false; ///< True if neither `command` nor `args` is set.
-    bool hasProgram = false; ///< True if `command` overrides the image's entrypoint.
+    bool usesImageDefaults = false; ///< True if neither `command` nor `args` is set.
+    bool hasEntrypoint = false; ///< True if `command` overrides the image's entrypoint.
 };
 
-Command commandOf(const yaml::Node& container, const Environment& environment, const std::string& file);
+ContainerCommand commandOf(
+    const yaml::Node& container, const ContainerEnvironment& environment, const std::string& file);
 
 } // namespace halab::deploy::kubernetes

@@ -11,27 +11,27 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-Document fileFor(Reading& reading, const std::string& folder, const std::string& name)
+SourceDocument loadGeneratorFile(DeploymentInput& input, const std::string& folder, const std::string& name)
 {
-    const std::string path = pathFrom(folder, name);
-    reading.used.insert(path);
-    return documentOf(reading, path);
+    const std::string path = resolvePath(folder, name);
+    input.usedFiles.insert(path);
+    return documentOf(input, path);
 }
 
 /// Adds the `files`, `envs` and `literals` of a generator entry to `out`.
-void addFiles(Reading& reading, const Document& outer, const yaml::Node& entry, const std::string& folder,
-    std::map<std::string, Document>& out)
+void addGeneratorData(DeploymentInput& input, const SourceDocument& kustomization, const yaml::Node& entry,
+    const std::string& folder, std::map<std::string, SourceDocument>& out)
 {
     for (const auto& item : itemsOf(memberOf(&entry, "files"))) {
         const auto equals = item.scalar.find('=');
         const std::string path = equals == std::string::npos ? item.scalar : item.scalar.substr(equals + 1);
         const std::string key(equals == std::string::npos ? fileNameOf(path) : item.scalar.substr(0, equals));
-        out[key] = fileFor(reading, folder, path);
+        out[key] = loadGeneratorFile(input, folder, path);
     }
     for (const auto& item : itemsOf(memberOf(&entry, "envs"))) {
-        const Document file = fileFor(reading, folder, item.scalar);
-        for (const auto& [name, value] : readEnvironmentFile(file.text, file.place.file, {}, &reading.deployment.gaps))
-            out[name] = {.text = value.value, .place = value.place, .root = nullptr, .known = value.known};
+        const SourceDocument file = loadGeneratorFile(input, folder, item.scalar);
+        for (const auto& [name, value] : readEnvironmentFile(file.text, file.location.file, {}, &input.deployment.gaps))
+            out[name] = {.text = value.value, .location = value.location, .root = nullptr, .known = value.known};
     }
     for (const auto& item : itemsOf(memberOf(&entry, "literals"))) {
         const auto equals = item.scalar.find('=');
@@ -39,61 +39,64 @@ void addFiles(Reading& reading, const Document& outer, const yaml::Node& entry, 
             continue;
         yaml::Node value = item;
         value.scalar = item.scalar.substr(equals + 1);
-        out[item.scalar.substr(0, equals)] = embeddedDocument(outer, value);
+        out[item.scalar.substr(0, equals)] = embeddedDocument(kustomization, value);
     }
 }
 
 /// Runs the entries under the key `generator`, which create, merge into or replace objects of `kind`.
-void addGenerated(Reading& reading, const Document& outer, const std::string& folder, std::string_view generator,
-    std::string_view kind, std::vector<Manifest>& objects)
+void addGenerated(DeploymentInput& input, const SourceDocument& kustomization, const std::string& folder,
+    std::string_view generator, std::string_view kind, std::vector<Manifest>& objects)
 {
-    const bool keepsAllNames = isTrue(memberAt(outer.root.get(), "generatorOptions.disableNameSuffixHash"));
-    for (const auto& entry : itemsOf(memberOf(outer.root.get(), generator))) {
-        Manifest one;
-        one.kind = kind;
-        one.name = one.writtenName = memberText(&entry, "name");
-        one.nameSpace = memberText(&entry, "namespace");
-        one.root = {outer.root, &entry};
-        one.place = placeOf(entry, outer.place.file);
-        one.changesItsName = !keepsAllNames && !isTrue(memberAt(&entry, "options.disableNameSuffixHash"));
-        addFiles(reading, outer, entry, folder, one.files);
+    const bool isHashSuffixDisabled =
+        isTrue(memberAt(kustomization.root.get(), "generatorOptions.disableNameSuffixHash"));
+    for (const auto& entry : itemsOf(memberOf(kustomization.root.get(), generator))) {
+        Manifest generated;
+        generated.kind = kind;
+        generated.name = generated.originalName = memberText(&entry, "name");
+        generated.nameSpace = memberText(&entry, "namespace");
+        generated.root = {kustomization.root, &entry};
+        generated.location = locationOf(entry, kustomization.location.file);
+        generated.hasNameSuffixHash =
+            !isHashSuffixDisabled && !isTrue(memberAt(&entry, "options.disableNameSuffixHash"));
+        addGeneratorData(input, kustomization, entry, folder, generated.files);
         const std::string behavior = memberText(&entry, "behavior");
-        const auto old = std::ranges::find_if(objects, [&](const Manifest& other) {
-            return other.kind == kind && (other.writtenName == one.name || other.name == one.name);
+        const auto existing = std::ranges::find_if(objects, [&](const Manifest& other) {
+            return other.kind == kind && (other.originalName == generated.name || other.name == generated.name);
         });
-        if (old == objects.end() || behavior.empty() || behavior == "create") {
-            objects.push_back(std::move(one));
+        if (existing == objects.end() || behavior.empty() || behavior == "create") {
+            objects.push_back(std::move(generated));
             continue;
         }
         if (behavior == "merge")
-            one.files.merge(filesOf(*old));
-        old->files = std::move(one.files);
-        old->document = nullptr;
+            generated.files.merge(filesOf(*existing));
+        existing->files = std::move(generated.files);
+        existing->document = nullptr;
     }
 }
 
 } // namespace
 
-void generate(
-    Reading& reading, const Document& kustomization, const std::string& folder, std::vector<Manifest>& objects)
+void runGenerators(DeploymentInput& input, const SourceDocument& kustomization, const std::string& folder,
+    std::vector<Manifest>& objects)
 {
-    addGenerated(reading, kustomization, folder, "configMapGenerator", "ConfigMap", objects);
-    addGenerated(reading, kustomization, folder, "secretGenerator", "Secret", objects);
+    addGenerated(input, kustomization, folder, "configMapGenerator", "ConfigMap", objects);
+    addGenerated(input, kustomization, folder, "secretGenerator", "Secret", objects);
 }
 
-Manifest chartOf(Reading& reading, const Document& kustomization, const yaml::Node& entry, const std::string& folder)
+Manifest makeChartManifest(
+    DeploymentInput& input, const SourceDocument& kustomization, const yaml::Node& entry, const std::string& folder)
 {
     Manifest out;
-    out.kind = chartKind;
-    out.name = out.writtenName = memberText(&entry, "name");
+    out.kind = kustomizeChartKind;
+    out.name = out.originalName = memberText(&entry, "name");
     out.nameSpace = memberText(&entry, "namespace");
     out.root = {kustomization.root, &entry};
     out.document = &kustomization;
-    out.place = placeOf(entry, kustomization.place.file);
+    out.location = locationOf(entry, kustomization.location.file);
     int count = 0;
     const auto add = [&](const std::string& path) {
         if (!path.empty())
-            out.files[std::to_string(1000 + count++)] = fileFor(reading, folder, path);
+            out.files[std::to_string(1000 + count++)] = loadGeneratorFile(input, folder, path);
     };
     add(memberText(&entry, "valuesFile"));
     for (const auto& item : itemsOf(memberOf(&entry, "additionalValuesFiles")))

@@ -10,14 +10,15 @@
 namespace halab::deploy::kubernetes {
 
 /// Adds the output of the kustomization's `configMapGenerator` and `secretGenerator` to `objects`.
-void generate(
-    Reading& reading, const Document& kustomization, const std::string& folder, std::vector<Manifest>& objects);
+void runGenerators(DeploymentInput& input, const SourceDocument& kustomization, const std::string& folder,
+    std::vector<Manifest>& objects);
 
 /// The pseudo kind of the manifests that makeChartManifest() returns.
-inline constexpr std::string_view chartKind = "HelmChartOfAKustomization";
+inline constexpr std::string_view kustomizeChartKind = "HelmChartOfAKustomization";
 
 /// Wraps an entry of `helmCharts` in a manifest. Its root is the entry, and its files are the values files, later ones
 /// overriding earlier ones.
-Manifest chartOf(Reading& reading, const Document& kustomization, const yaml::Node& entry, const std::string& folder);
+Manifest makeChartManifest(
+    DeploymentInput& input, const SourceDocument& kustomization, const yaml::Node& entry, const std::string& folder);
 
 } // namespace halab::deploy::kubernetes

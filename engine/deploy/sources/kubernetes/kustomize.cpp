@@ -19,16 +19,16 @@ namespace halab::deploy::kubernetes {
 
 namespace {
 
-constexpr int depthMax = 16;
+constexpr int kustomizationDepthMax = 16;
 // These limits stop exponential growth: a kustomization that includes another twice doubles everything below it.
 constexpr std::size_t objectsMax = 100'000;
-constexpr int partsMax = 10'000;
+constexpr int kustomizationsMax = 10'000;
 
 /// Applies `edit` to a copy of the manifest's YAML tree, because other kustomizations share the original.
-template <class Change> void change(Manifest& manifest, const Change& make)
+template <class Edit> void editManifest(Manifest& manifest, const Edit& edit)
 {
     auto copy = std::make_shared<yaml::Node>(*manifest.root);
-    make(*copy);
+    edit(*copy);
     manifest.root = std::move(copy);
 }
 
@@ -40,52 +40,53 @@ bool isRemote(std::string_view path)
 
 /// Returns the aspect that becomes uncertain if a change to `manifest` cannot be applied, or std::nullopt if the object
 /// is irrelevant.
-std::optional<Aspect> aspectOf(const Manifest& one)
+std::optional<ServerAspect> affectedAspect(const Manifest& manifest)
 {
-    const std::string& kind = one.kind;
+    const std::string& kind = manifest.kind;
     if (kind == "Service" || kind == "NetworkPolicy")
-        return speaksOfServers(one.name) ? std::optional(Aspect::Network) : std::nullopt;
+        return mentionsServers(manifest.name) ? std::optional(ServerAspect::Network) : std::nullopt;
     if (kind == "PrometheusRule")
-        return Aspect::Rules;
-    if (kind == "AlertmanagerConfig" || ((kind == "ConfigMap" || kind == "Secret") && speaksOfServers(one.name)))
-        return Aspect::Configuration;
-    const auto* containers = memberAt(one.root.get(), "spec.template.spec.containers");
-    const bool isOurs = speaksOfServers(kind) || (kind == "HelmRelease" && speaksOfServers(one.name)) ||
-        std::ranges::any_of(itemsOf(containers),
-            [](const auto& container) { return kindOf(memberText(&container, "image"), {}) != Kind::Other; });
-    return isOurs ? std::optional(Aspect::All) : std::nullopt;
+        return ServerAspect::Rules;
+    if (kind == "AlertmanagerConfig" || ((kind == "ConfigMap" || kind == "Secret") && mentionsServers(manifest.name)))
+        return ServerAspect::Configuration;
+    const auto* containers = memberAt(manifest.root.get(), "spec.template.spec.containers");
+    const bool mayDefineServer = mentionsServers(kind) || (kind == "HelmRelease" && mentionsServers(manifest.name)) ||
+        std::ranges::any_of(itemsOf(containers), [](const auto& container) {
+            return detectServerKind(memberText(&container, "image"), {}) != ServerKind::Other;
+        });
+    return mayDefineServer ? std::optional(ServerAspect::All) : std::nullopt;
 }
 
 /// Builds one cluster for each top-level kustomization in the input.
-class Builder {
+class KustomizeBuilder {
 public:
-    Builder(Reading& reading, std::set<std::string>& taken)
-        : m_reading(reading)
-        , m_taken(taken)
+    KustomizeBuilder(DeploymentInput& input, std::set<std::string>& consumedFiles)
+        : m_input(input)
+        , m_consumedFiles(consumedFiles)
     {
-        for (const auto& [name, text] : reading.files) {
-            const auto last = fileNameOf(name);
-            if (last == "kustomization.yaml" || last == "kustomization.yml" || last == "Kustomization")
-                m_files[folderOf(name)] = name;
+        for (const auto& [name, text] : input.files) {
+            const auto fileName = fileNameOf(name);
+            if (fileName == "kustomization.yaml" || fileName == "kustomization.yml" || fileName == "Kustomization")
+                m_kustomizationFiles[folderOf(name)] = name;
         }
-        for (const auto& [folder, name] : m_files) {
-            taken.insert(name);
-            const auto& documents = documentsOf(reading, name);
+        for (const auto& [folder, name] : m_kustomizationFiles) {
+            consumedFiles.insert(name);
+            const auto& documents = documentsOf(input, name);
             const auto* root = documents.empty() ? nullptr : documents.front().root.get();
             for (const auto key : {"resources", "bases", "components"})
                 for (const auto& item : itemsOf(memberOf(root, key)))
-                    if (const auto path = pathFrom(folder, item.scalar); path != folder)
-                        m_parts.insert(path);
+                    if (const auto path = resolvePath(folder, item.scalar); path != folder)
+                        m_includedPaths.insert(path);
         }
     }
 
-    std::vector<Cluster> build()
+    std::vector<ManifestCluster> build()
     {
-        std::vector<Cluster> out;
-        for (const auto& [folder, name] : m_files) {
-            if (m_parts.contains(folder))
+        std::vector<ManifestCluster> out;
+        for (const auto& [folder, name] : m_kustomizationFiles) {
+            if (m_includedPaths.contains(folder))
                 continue;
-            Cluster cluster;
+            ManifestCluster cluster;
             cluster.site = "kubernetes:" + folder;
             cluster.file = name;
             apply(folder, cluster, 0);
@@ -96,202 +97,212 @@ public:
 
 private:
     /// Adds the resources of the kustomization in `folder` to `cluster`, then applies its patches and transformations.
-    void apply(const std::string& folder, Cluster& cluster, int depth)
+    void apply(const std::string& folder, ManifestCluster& cluster, int depth)
     {
-        const auto file = m_files.find(folder);
-        const auto* documents = file == m_files.end() ? nullptr : &documentsOf(m_reading, file->second);
+        const auto file = m_kustomizationFiles.find(folder);
+        const auto* documents = file == m_kustomizationFiles.end() ? nullptr : &documentsOf(m_input, file->second);
         if (documents == nullptr || documents->empty() || !documents->front().root) {
-            cluster.leaveOut(documents == nullptr ? Gap::Why::Unknown : Gap::Why::Unreadable, {.file = folder},
-                Words::tr("The kustomization of this folder was not read."), Aspect::All);
+            cluster.markIncomplete(documents == nullptr ? Gap::Reason::Unknown : Gap::Reason::Unreadable,
+                {.file = folder}, I18n::tr("The kustomization of this folder was not read."), ServerAspect::All);
             return;
         }
-        if (depth > depthMax || ++m_applied > partsMax || cluster.objects.size() > objectsMax) {
-            if (std::ranges::find(cluster.gaps, Gap::Why::CutOff, &Gap::why) == cluster.gaps.end())
-                cluster.leaveOut(Gap::Why::CutOff, {.file = file->second},
-                    filled(
-                        Words::tr(
+        if (depth > kustomizationDepthMax || ++m_appliedCount > kustomizationsMax ||
+            cluster.objects.size() > objectsMax) {
+            if (std::ranges::find(cluster.gaps, Gap::Reason::Truncated, &Gap::reason) == cluster.gaps.end())
+                cluster.markIncomplete(Gap::Reason::Truncated, {.file = file->second},
+                    formatText(
+                        I18n::tr(
                             "This kustomization was not applied. HA Lab applies %1 of them, %2 deep, to %3 objects."),
-                        {std::to_string(partsMax), std::to_string(depthMax), std::to_string(objectsMax)}),
-                    Aspect::All);
+                        {std::to_string(kustomizationsMax), std::to_string(kustomizationDepthMax),
+                            std::to_string(objectsMax)}),
+                    ServerAspect::All);
             return;
         }
-        const Document& document = documents->front();
+        const SourceDocument& document = documents->front();
         const yaml::Node& root = *document.root;
         for (const auto key : {"resources", "bases"})
             for (const auto& item : itemsOf(memberOf(&root, key)))
-                addResource(folder, textOf(&item, file->second), cluster, depth);
+                addResource(folder, scalarOf(&item, file->second), cluster, depth);
         for (const auto& item : itemsOf(memberOf(&root, "components")))
-            apply(pathFrom(folder, item.scalar), cluster, depth + 1);
-        generate(m_reading, document, folder, cluster.objects);
+            apply(resolvePath(folder, item.scalar), cluster, depth + 1);
+        runGenerators(m_input, document, folder, cluster.objects);
         for (const auto& chart : itemsOf(memberOf(&root, "helmCharts")))
-            cluster.objects.push_back(chartOf(m_reading, document, chart, folder));
-        patchAll(folder, document, cluster);
+            cluster.objects.push_back(makeChartManifest(m_input, document, chart, folder));
+        applyPatches(folder, document, cluster);
         transform(root, cluster);
-        notePassedOver(document, cluster);
+        addUnsupportedFeatureGaps(document, cluster);
     }
 
     /// Records gaps for the kustomize features that HA Lab does not support.
-    static void notePassedOver(const Document& document, Cluster& cluster)
+    static void addUnsupportedFeatureGaps(const SourceDocument& document, ManifestCluster& cluster)
     {
         for (const std::string key : {"replacements", "vars", "transformers", "generators"})
             for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
-                const Place place = placeOf(item, document.place.file);
+                const SourceLocation location = locationOf(item, document.location.file);
                 const std::string text =
-                    filled(Words::tr("HA Lab does not apply %1. Check the output of kustomize build."), {key});
+                    formatText(I18n::tr("HA Lab does not apply %1. Check the output of kustomize build."), {key});
                 const auto& targets = itemsOf(memberOf(&item, "targets"));
                 const std::string variable = "$(" + memberText(&item, "name") + ")";
-                const bool mayMatter = key != "vars" || std::ranges::any_of(cluster.objects, [&](const Manifest& one) {
-                    return aspectOf(one) && settingsOf(*one.root).find(variable) != std::string::npos;
-                });
+                const bool mayMatter =
+                    key != "vars" || std::ranges::any_of(cluster.objects, [&](const Manifest& manifest) {
+                        return affectedAspect(manifest) &&
+                            canonicalYaml(*manifest.root).find(variable) != std::string::npos;
+                    });
                 if (targets.empty())
-                    cluster.leaveOut(Gap::Why::PassedOver, place, text, mayMatter ? Aspect::All : Aspect::Other);
+                    cluster.markIncomplete(
+                        Gap::Reason::Skipped, location, text, mayMatter ? ServerAspect::All : ServerAspect::Other);
                 for (const auto& target : targets)
-                    for (const Manifest& one : cluster.objects)
-                        if (const auto aspect = aspectOf(one); aspect && isMeant(one, memberOf(&target, "select")))
-                            cluster.leaveOut(Gap::Why::PassedOver, place, text, *aspect);
+                    for (const Manifest& manifest : cluster.objects)
+                        if (const auto aspect = affectedAspect(manifest);
+                            aspect && matchesTarget(manifest, memberOf(&target, "select")))
+                            cluster.markIncomplete(Gap::Reason::Skipped, location, text, *aspect);
             }
     }
 
-    void addResource(const std::string& folder, const Text& written, Cluster& cluster, int depth)
+    void addResource(const std::string& folder, const SourceValue& resource, ManifestCluster& cluster, int depth)
     {
-        const std::string& name = written.value;
-        const std::string path = pathFrom(folder, name);
-        if (m_files.contains(path) && path != folder) {
-            Cluster part;
+        const std::string& name = resource.value;
+        const std::string path = resolvePath(folder, name);
+        if (m_kustomizationFiles.contains(path) && path != folder) {
+            ManifestCluster part;
             apply(path, part, depth + 1);
-            cluster.isWhole = cluster.isWhole && part.isWhole;
+            cluster.isComplete = cluster.isComplete && part.isComplete;
             std::ranges::move(part.objects, std::back_inserter(cluster.objects));
             std::ranges::move(part.gaps, std::back_inserter(cluster.gaps));
             return;
         }
-        m_taken.insert(path);
-        if (isRemote(name) || !m_reading.files.contains(path)) {
+        m_consumedFiles.insert(path);
+        if (isRemote(name) || !m_input.files.contains(path)) {
             // Strip the query and user info, which may contain a token.
-            const auto shown = name.substr(0, name.find('?')).substr(name.substr(0, name.find('?')).rfind('@') + 1);
-            cluster.leaveOut(
-                Gap::Why::Unknown, written.place, filled(Words::tr("%1 is not among the files."), {shown}));
+            const auto redacted = name.substr(0, name.find('?')).substr(name.substr(0, name.find('?')).rfind('@') + 1);
+            cluster.markIncomplete(Gap::Reason::Unknown, resource.location,
+                formatText(I18n::tr("%1 is not among the files."), {redacted}));
             return;
         }
-        for (const Document& document : documentsOf(m_reading, path)) {
+        for (const SourceDocument& document : documentsOf(m_input, path)) {
             std::ranges::move(manifestsOf(document), std::back_inserter(cluster.objects));
-            cluster.isWhole = cluster.isWhole && document.root;
+            cluster.isComplete = cluster.isComplete && document.root;
         }
     }
 
-    void patchAll(const std::string& folder, const Document& document, Cluster& cluster)
+    void applyPatches(const std::string& folder, const SourceDocument& document, ManifestCluster& cluster)
     {
         for (const auto key : {"patches", "patchesJson6902", "patchesStrategicMerge"}) {
             for (const auto& item : itemsOf(memberOf(document.root.get(), key))) {
                 // A scalar is either a path or an inline patch.
                 const bool isText = item.kind == yaml::Node::Kind::Scalar;
-                const std::string path = pathFrom(folder, isText ? item.scalar : memberText(&item, "path"));
+                const std::string path = resolvePath(folder, isText ? item.scalar : memberText(&item, "path"));
                 const auto* text = isText ? &item : memberOf(&item, "patch");
                 const auto* target = memberOf(&item, "target");
-                if (m_reading.files.contains(path)) {
-                    m_taken.insert(path);
-                    m_reading.used.insert(path);
-                    for (const Document& one : documentsOf(m_reading, path))
-                        patch(one, target, cluster);
+                if (m_input.files.contains(path)) {
+                    m_consumedFiles.insert(path);
+                    m_input.usedFiles.insert(path);
+                    for (const SourceDocument& patchDocument : documentsOf(m_input, path))
+                        applyPatch(patchDocument, target, cluster);
                 } else if (text != nullptr && text->scalar.find_first_of("\n{") != std::string::npos) {
-                    patch(embeddedDocument(document, *text), target, cluster);
+                    applyPatch(embeddedDocument(document, *text), target, cluster);
                 } else {
-                    cluster.leaveOut(Gap::Why::Unknown, placeOf(item, document.place.file),
-                        Words::tr("This patch is not among the files."), Aspect::All);
+                    cluster.markIncomplete(Gap::Reason::Unknown, locationOf(item, document.location.file),
+                        I18n::tr("This patch is not among the files."), ServerAspect::All);
                 }
             }
         }
     }
 
-    static bool isMeant(const Manifest& manifest, const yaml::Node* target)
+    static bool matchesTarget(const Manifest& manifest, const yaml::Node* target)
     {
-        const auto fits = [&](std::string_view key, const std::string& value) {
-            const std::string wanted = memberText(target, key);
-            const auto pattern = Regex::compileAnchored(wanted);
-            return wanted.empty() || wanted == value || (pattern && pattern->matches(value));
+        const auto fieldMatches = [&](std::string_view key, const std::string& value) {
+            const std::string expected = memberText(target, key);
+            const auto pattern = Regex::compileAnchored(expected);
+            return expected.empty() || expected == value || (pattern && pattern->matches(value));
         };
         std::string selector = memberText(target, "labelSelector");
         while (!selector.empty()) {
-            const std::string one = selector.substr(0, selector.find(','));
-            selector.erase(0, one.size() + 1);
-            const auto equals = one.find('=');
-            const auto label = manifest.labels.find(one.substr(0, equals));
+            const std::string requirement = selector.substr(0, selector.find(','));
+            selector.erase(0, requirement.size() + 1);
+            const auto equals = requirement.find('=');
+            const auto label = manifest.labels.find(requirement.substr(0, equals));
             if (label == manifest.labels.end() ||
-                (equals != std::string::npos && label->second != one.substr(one.rfind('=') + 1)))
+                (equals != std::string::npos && label->second != requirement.substr(requirement.rfind('=') + 1)))
                 return false;
         }
-        return fits("kind", manifest.kind) && fits("group", manifest.group) &&
-            (fits("name", manifest.writtenName) || fits("name", manifest.name)) &&
-            fits("namespace", manifest.nameSpace);
+        return fieldMatches("kind", manifest.kind) && fieldMatches("group", manifest.group) &&
+            (fieldMatches("name", manifest.originalName) || fieldMatches("name", manifest.name)) &&
+            fieldMatches("namespace", manifest.nameSpace);
     }
 
-    static void patch(const Document& document, const yaml::Node* target, Cluster& cluster)
+    static void applyPatch(const SourceDocument& document, const yaml::Node* target, ManifestCluster& cluster)
     {
         if (!document.root) {
-            cluster.leaveOut(Gap::Why::Unreadable, document.place, Words::tr("This patch is not YAML."), Aspect::All);
+            cluster.markIncomplete(
+                Gap::Reason::Unreadable, document.location, I18n::tr("This patch is not YAML."), ServerAspect::All);
             return;
         }
         const bool isList = document.root->kind == yaml::Node::Kind::Sequence;
-        const auto own = manifestsOf(document);
-        for (Manifest& one : cluster.objects) {
-            const bool isNamed = !own.empty() && own.front().kind == one.kind &&
-                (own.front().name == one.writtenName || own.front().name == one.name);
-            if (target != nullptr ? !isMeant(one, target) : !isNamed)
+        const auto patchManifests = manifestsOf(document);
+        for (Manifest& manifest : cluster.objects) {
+            const bool isNamed = !patchManifests.empty() && patchManifests.front().kind == manifest.kind &&
+                (patchManifests.front().name == manifest.originalName || patchManifests.front().name == manifest.name);
+            if (target != nullptr ? !matchesTarget(manifest, target) : !isNamed)
                 continue;
-            bool isApplied = one.document != nullptr && memberOf(target, "annotationSelector") == nullptr;
+            bool isApplied = manifest.document != nullptr && memberOf(target, "annotationSelector") == nullptr;
             if (isApplied) {
-                change(one, [&](yaml::Node& root) {
+                editManifest(manifest, [&](yaml::Node& root) {
                     if (isList)
-                        isApplied = applyOperations(root, *document.root);
+                        isApplied = applyJsonPatch(root, *document.root);
                     else
                         mergePatch(root, *document.root);
                 });
-                one.labels = textsOf(memberAt(one.root.get(), "metadata.labels"));
+                manifest.labels = stringMapOf(memberAt(manifest.root.get(), "metadata.labels"));
             }
-            if (const auto aspect = aspectOf(one); aspect && !isApplied)
-                cluster.leaveOut(Gap::Why::PassedOver, document.place,
-                    filled(Words::tr("HA Lab could not apply this patch to the %1 %2."), {one.kind, one.name}),
+            if (const auto aspect = affectedAspect(manifest); aspect && !isApplied)
+                cluster.markIncomplete(Gap::Reason::Skipped, document.location,
+                    formatText(
+                        I18n::tr("HA Lab could not apply this patch to the %1 %2."), {manifest.kind, manifest.name}),
                     *aspect);
         }
-        std::erase_if(
-            cluster.objects, [&](const Manifest& one) { return memberText(one.root.get(), "$patch") == "delete"; });
+        std::erase_if(cluster.objects,
+            [&](const Manifest& manifest) { return memberText(manifest.root.get(), "$patch") == "delete"; });
     }
 
     /// Applies the kustomization's namespace, name prefix and suffix, labels, images and replicas.
-    static void transform(const yaml::Node& root, Cluster& cluster)
+    static void transform(const yaml::Node& root, ManifestCluster& cluster)
     {
         const std::string nameSpace = memberText(&root, "namespace");
         const std::string prefix = memberText(&root, "namePrefix");
         const std::string suffix = memberText(&root, "nameSuffix");
-        auto labels = textsOf(memberOf(&root, "commonLabels"));
+        auto labels = stringMapOf(memberOf(&root, "commonLabels"));
         auto podLabels = labels;
         for (const auto& item : itemsOf(memberOf(&root, "labels"))) {
-            const auto pairs = textsOf(memberOf(&item, "pairs"));
+            const auto pairs = stringMapOf(memberOf(&item, "pairs"));
             labels.insert(pairs.begin(), pairs.end());
             if (isTrue(memberOf(&item, "includeSelectors")) || isTrue(memberOf(&item, "includeTemplates")))
                 podLabels.insert(pairs.begin(), pairs.end());
         }
-        for (Manifest& one : cluster.objects) {
+        for (Manifest& manifest : cluster.objects) {
             if (!nameSpace.empty())
-                one.nameSpace = nameSpace;
-            one.name = prefix + one.name + suffix;
-            one.labels.insert(labels.begin(), labels.end());
-            one.podLabels.insert(podLabels.begin(), podLabels.end());
+                manifest.nameSpace = nameSpace;
+            manifest.name = prefix + manifest.name + suffix;
+            manifest.labels.insert(labels.begin(), labels.end());
+            manifest.podLabels.insert(podLabels.begin(), podLabels.end());
         }
         for (const auto& item : itemsOf(memberOf(&root, "images")))
-            for (Manifest& one : cluster.objects)
-                setImage(one, item);
+            for (Manifest& manifest : cluster.objects)
+                setImage(manifest, item);
         for (const auto& item : itemsOf(memberOf(&root, "replicas")))
-            for (Manifest& one : cluster.objects)
-                if (one.writtenName == memberText(&item, "name") && memberAt(one.root.get(), "spec.template"))
-                    change(one, [&](yaml::Node& manifest) {
-                        setText(memberFor(memberFor(manifest, "spec"), "replicas"), memberText(&item, "count"));
+            for (Manifest& manifest : cluster.objects)
+                if (manifest.originalName == memberText(&item, "name") &&
+                    memberAt(manifest.root.get(), "spec.template"))
+                    editManifest(manifest, [&](yaml::Node& manifestRoot) {
+                        setScalar(
+                            ensureMember(ensureMember(manifestRoot, "spec"), "replicas"), memberText(&item, "count"));
                     });
     }
 
     static void setImage(Manifest& manifest, const yaml::Node& item)
     {
         const std::string name = memberText(&item, "name");
-        const auto isOf = [&](std::string_view image) {
+        const auto matchesImage = [&](std::string_view image) {
             image = image.substr(0, image.find('@'));
             const auto colon = image.rfind(':');
             const bool isTag = colon != std::string_view::npos && image.find('/', colon) == std::string_view::npos;
@@ -299,42 +310,43 @@ private:
         };
         const auto* spec = memberAt(manifest.root.get(), manifest.kind == "Pod" ? "spec" : "spec.template.spec");
         const auto& containers = itemsOf(memberOf(spec, "containers"));
-        if (std::ranges::none_of(containers, [&](const auto& one) { return isOf(memberText(&one, "image")); }))
+        if (std::ranges::none_of(
+                containers, [&](const auto& container) { return matchesImage(memberText(&container, "image")); }))
             return;
         const std::string newName = memberText(&item, "newName");
         const std::string tag = memberText(&item, "newTag");
         const std::string digest = memberText(&item, "digest");
-        change(manifest, [&](yaml::Node& root) {
+        editManifest(manifest, [&](yaml::Node& root) {
             yaml::Node& pod = manifest.kind == "Pod"
-                ? memberFor(root, "spec")
-                : memberFor(memberFor(memberFor(root, "spec"), "template"), "spec");
-            for (yaml::Node& container : memberFor(pod, "containers").items) {
-                yaml::Node& image = memberFor(container, "image");
-                if (!isOf(image.scalar))
+                ? ensureMember(root, "spec")
+                : ensureMember(ensureMember(ensureMember(root, "spec"), "template"), "spec");
+            for (yaml::Node& container : ensureMember(pod, "containers").items) {
+                yaml::Node& image = ensureMember(container, "image");
+                if (!matchesImage(image.scalar))
                     continue;
                 std::string text = newName.empty() ? name : newName;
                 if (tag.empty() && digest.empty())
                     text += image.scalar.substr(name.size());
                 text += tag.empty() ? "" : ":" + tag;
                 text += digest.empty() ? "" : "@" + digest;
-                setText(image, text);
+                setScalar(image, text);
             }
         });
     }
 
-    Reading& m_reading;
-    std::set<std::string>& m_taken;
-    std::map<std::string, std::string> m_files; ///< Path of the kustomization file, by folder.
+    DeploymentInput& m_input;
+    std::set<std::string>& m_consumedFiles;
+    std::map<std::string, std::string> m_kustomizationFiles; ///< Path of the kustomization file, by folder.
     /// Number of kustomizations applied so far.
-    int m_applied = 0;
-    std::set<std::string> m_parts; ///< Folders and files that some kustomization includes.
+    int m_appliedCount = 0;
+    std::set<std::string> m_includedPaths; ///< Folders and files that some kustomization includes.
 };
 
 } // namespace
 
-std::vector<Cluster> kustomizedClusters(Reading& reading, std::set<std::string>& taken)
+std::vector<ManifestCluster> kustomizedClusters(DeploymentInput& input, std::set<std::string>& consumedFiles)
 {
-    return Builder(reading, taken).build();
+    return KustomizeBuilder(input, consumedFiles).build();
 }
 
 } // namespace halab::deploy::kubernetes

@@ -13,44 +13,44 @@
 
 namespace halab::deploy::kubernetes {
 
-namespace layers_detail {
+namespace {
 
 using yaml::Node;
 
-void layOver(Node& lower, const Node& upper)
+void mergeValues(Node& lower, const Node& upper)
 {
     if (lower.kind != Node::Kind::Map || upper.kind != Node::Kind::Map) {
         lower = upper;
         return;
     }
     for (const auto& [key, value] : upper.members)
-        layOver(memberFor(lower, key.text()), value);
+        mergeValues(ensureMember(lower, key.text()), value);
 }
 
 /// Copies the source positions of `layerNode` to the merged `node`. Parts that the layer does not have get the position
 /// of their parent.
-void placeLike(Node& node, const Node* own, const Node& parent)
+void copyPositions(Node& node, const Node* layerNode, const Node& parent)
 {
-    if (own == nullptr || own->kind != Node::Kind::Map || node.kind != Node::Kind::Map) {
-        if (own != nullptr && settingsOf(*own) == settingsOf(node))
-            node = *own;
+    if (layerNode == nullptr || layerNode->kind != Node::Kind::Map || node.kind != Node::Kind::Map) {
+        if (layerNode != nullptr && canonicalYaml(*layerNode) == canonicalYaml(node))
+            node = *layerNode;
         else
-            putAt(node, parent);
+            setPosition(node, parent);
         return;
     }
-    node.line = own->line;
-    node.column = own->column;
+    node.line = layerNode->line;
+    node.column = layerNode->column;
     for (yaml::Member& member : node.members) {
-        putAt(member.key, keyIn(*own, member.key.text()));
-        placeLike(member.value, own->find(member.key.text()), node);
+        setPosition(member.key, keyNodeOf(*layerNode, member.key.text()));
+        copyPositions(member.value, layerNode->find(member.key.text()), node);
     }
 }
 
 /// Returns the topmost layer that has `path` or, failing that, its longest prefix. Falls back to the top layer.
-const Layer& homeOf(const std::vector<Layer>& layers, std::string_view path)
+const ValuesLayer& findDefiningLayer(const std::vector<ValuesLayer>& layers, std::string_view path)
 {
     while (!path.empty()) {
-        for (const Layer& layer : layers | std::views::reverse)
+        for (const ValuesLayer& layer : layers | std::views::reverse)
             if (memberAt(&layer.values, path) != nullptr)
                 return layer;
         const auto dot = path.rfind('.');
@@ -59,95 +59,97 @@ const Layer& homeOf(const std::vector<Layer>& layers, std::string_view path)
     return layers.back();
 }
 
-void leaveOpen(Release& release, Gap::Why why, std::string text)
+void markValuesUnknown(HelmRelease& release, Gap::Reason reason, std::string text)
 {
     release.areDefaultsKnown = false;
-    release.gaps.push_back({.why = why, .aspect = Aspect::All, .place = release.place, .text = std::move(text)});
+    release.gaps.push_back(
+        {.reason = reason, .aspect = ServerAspect::All, .location = release.location, .text = std::move(text)});
 }
 
-} // namespace layers_detail
+} // namespace
 
-void addLayer(Release& release, const Document& document, const std::string& what)
+void addLayer(HelmRelease& release, const SourceDocument& document, const std::string& displayName)
 {
     if (!document.known)
-        layers_detail::leaveOpen(
-            release, Gap::Why::Unknown, filled(Words::tr("The values in %1 are not among the files."), {what}));
+        markValuesUnknown(release, Gap::Reason::Unknown,
+            formatText(I18n::tr("The values in %1 are not among the files."), {displayName}));
     else if (!document.root)
-        layers_detail::leaveOpen(
-            release, Gap::Why::Unreadable, filled(Words::tr("The values in %1 are not YAML."), {what}));
+        markValuesUnknown(
+            release, Gap::Reason::Unreadable, formatText(I18n::tr("The values in %1 are not YAML."), {displayName}));
     else if (document.root->kind == yaml::Node::Kind::Map)
         release.layers.push_back({.document = document, .values = *document.root});
 }
 
-void addValuesFile(Reading& reading, Release& release, const std::string& folder, const Text& path)
+void addValuesFile(DeploymentInput& input, HelmRelease& release, const std::string& folder, const SourceValue& path)
 {
-    const auto name = path.known ? fileNear(reading, folder, path.value) : std::string();
-    const Document document = documentOf(reading, name);
+    const auto name = path.known ? findFileUpwards(input, folder, path.value) : std::string();
+    const SourceDocument document = documentOf(input, name);
     if (document.root) // an invalid file still has to be reported
-        reading.used.insert(name);
+        input.usedFiles.insert(name);
     addLayer(release, document, path.value);
 }
 
-void addSetting(Release& release, const std::string& path, const Text& value)
+void addSetting(HelmRelease& release, const std::string& path, const SourceValue& value)
 {
     if (path.find_first_of("[\\$") != std::string::npos || value.value.starts_with('{')) {
-        release.gaps.push_back({.why = Gap::Why::PassedOver,
-            .place = value.place,
-            .text = filled(
-                Words::tr("The setting %1 is not applied. HA Lab reads only plain keys with one value."), {path})});
+        release.gaps.push_back({.reason = Gap::Reason::Skipped,
+            .location = value.location,
+            .text = formatText(
+                I18n::tr("The setting %1 is not applied. HA Lab reads only plain keys with one value."), {path})});
         return;
     }
     constexpr std::size_t keysMax = 32;
     const auto keys = splitAt(path, '.');
     if (keys.size() > keysMax) // no chart has such a value
         return;
-    Layer& layer = release.layers.emplace_back();
-    layer.document.place = {.file = value.place.file};
-    layer.values.line = value.place.line;
-    layer.values.column = value.place.column;
+    ValuesLayer& layer = release.layers.emplace_back();
+    layer.document.location = {.file = value.location.file};
+    layer.values.line = value.location.line;
+    layer.values.column = value.location.column;
     yaml::Node* node = &layer.values;
     for (const std::string& key : keys)
-        node = &memberFor(*node, key);
+        node = &ensureMember(*node, key);
     if (value.value != "null")
-        setText(*node, value.known ? value.value : "{{ }}");
+        setScalar(*node, value.known ? value.value : "{{ }}");
 }
 
-std::vector<Part> partsOf(Reading& reading, const std::string& folder)
+std::vector<Subchart> readSubcharts(DeploymentInput& input, const std::string& folder)
 {
-    std::vector<Part> out;
-    const auto& chart = documentsOf(reading, pathFrom(folder, "Chart.yaml"));
+    std::vector<Subchart> out;
+    const auto& chart = documentsOf(input, resolvePath(folder, "Chart.yaml"));
     for (const auto& item : itemsOf(memberOf(chart.empty() ? nullptr : chart.front().root.get(), "dependencies"))) {
-        const std::string known = knownChart(memberText(&item, "name")), alias = memberText(&item, "alias");
-        if (!known.empty())
-            out.push_back(
-                {.chart = known, .key = alias.empty() ? known : alias, .version = memberText(&item, "version")});
+        const std::string chartName = supportedChartName(memberText(&item, "name")), alias = memberText(&item, "alias");
+        if (!chartName.empty())
+            out.push_back({.chart = chartName,
+                .valuesKey = alias.empty() ? chartName : alias,
+                .version = memberText(&item, "version")});
     }
     return out;
 }
 
-void takeOwnChart(Reading& reading, Release& release, const std::string& folder)
+void loadLocalChart(DeploymentInput& input, HelmRelease& release, const std::string& folder)
 {
-    release.parts = partsOf(reading, folder);
-    if (!release.parts.empty() && reading.files.contains(pathFrom(folder, "values.yaml")))
-        addValuesFile(reading, release, folder, {.value = "values.yaml", .place = release.place});
+    release.subcharts = readSubcharts(input, folder);
+    if (!release.subcharts.empty() && input.files.contains(resolvePath(folder, "values.yaml")))
+        addValuesFile(input, release, folder, {.value = "values.yaml", .location = release.location});
 }
 
-Release placedAt(const Release& release, std::string_view path)
+HelmRelease mergeLayers(const HelmRelease& release, std::string_view path)
 {
-    Release out = release;
+    HelmRelease out = release;
     out.values = {};
     if (release.layers.empty()) {
-        out.document = {.text = {}, .place = release.place, .root = nullptr};
-        out.values.line = release.place.line;
-        out.values.column = release.place.column;
+        out.document = {.text = {}, .location = release.location, .root = nullptr};
+        out.values.line = release.location.line;
+        out.values.column = release.location.column;
         return out;
     }
-    const Layer& home = layers_detail::homeOf(release.layers, path);
-    out.document = home.document;
-    for (const Layer& layer : release.layers)
-        layers_detail::layOver(out.values, layer.values);
+    const ValuesLayer& definingLayer = findDefiningLayer(release.layers, path);
+    out.document = definingLayer.document;
+    for (const ValuesLayer& layer : release.layers)
+        mergeValues(out.values, layer.values);
     if (release.layers.size() > 1)
-        layers_detail::placeLike(out.values, &home.values, home.values);
+        copyPositions(out.values, &definingLayer.values, definingLayer.values);
     return out;
 }
 

@@ -17,87 +17,90 @@ namespace halab::deploy::kubernetes {
 namespace {
 
 /// Returns the positional arguments of a `helm` command: verb, release and chart.
-std::vector<Text> argumentsOfHelm(const shell::Command& command)
+std::vector<SourceValue> positionalHelmArguments(const shell::ShellCommand& command)
 {
-    static constexpr std::array<std::string_view, 15> withValue{"-f", "-n", "--history-max", "--kube-context",
+    static constexpr std::array<std::string_view, 15> optionsWithValue{"-f", "-n", "--history-max", "--kube-context",
         "--kubeconfig", "--namespace", "--output-dir", "--post-renderer", "--repo", "--set", "--set-file",
         "--set-string", "--timeout", "--values", "--version"};
-    std::vector<Text> out;
+    std::vector<SourceValue> out;
     for (std::size_t i = 1; i < command.words.size(); ++i)
         if (!command.words[i].value.starts_with('-') &&
-            std::ranges::find(withValue, command.words[i - 1].value) == withValue.end())
+            std::ranges::find(optionsWithValue, command.words[i - 1].value) == optionsWithValue.end())
             out.push_back(command.words[i]);
     return out;
 }
 
 /// Sets the release's chart. `chart` is a chart name or the folder of a local chart.
-void setChart(Reading& reading, Release& release, const std::string& folder, const Text& chart)
+void setChart(DeploymentInput& input, HelmRelease& release, const std::string& folder, const SourceValue& chart)
 {
-    const auto own = fileNear(reading, folder, chart.value + "/Chart.yaml");
-    if (!own.empty())
-        takeOwnChart(reading, release, folderOf(own));
-    if (chart.known && (own.empty() || !knownChart(chart.value).empty()))
+    const auto chartFile = findFileUpwards(input, folder, chart.value + "/Chart.yaml");
+    if (!chartFile.empty())
+        loadLocalChart(input, release, folderOf(chartFile));
+    if (chart.known && (chartFile.empty() || !supportedChartName(chart.value).empty()))
         release.chart = chart.value;
 }
 
-void addReleasesOfScripts(Reading& reading, std::vector<Release>& out)
+void addReleasesOfScripts(DeploymentInput& input, std::vector<HelmRelease>& out)
 {
-    for (const shell::Command& command : commandsOf(reading, "helm")) {
-        const auto arguments = argumentsOfHelm(command);
+    for (const shell::ShellCommand& command : findScriptCommands(input, "helm")) {
+        const auto arguments = positionalHelmArguments(command);
         if (arguments.size() < 3 || (arguments[0].value != "install" && arguments[0].value != "upgrade"))
             continue;
-        const auto files = optionsOf(command, {"-f", "--values"});
-        if (!std::ranges::all_of(files, &Text::known)) // for "values-$STAGE.yaml", infer from file names instead
+        const auto files = optionValues(command, {"-f", "--values"});
+        if (!std::ranges::all_of(files, &SourceValue::known)) // for "values-$STAGE.yaml", infer from file names instead
             continue;
-        const auto last = [&](std::initializer_list<std::string_view> names) {
-            const auto all = optionsOf(command, names);
-            return all.empty() || !all.back().known ? std::string() : all.back().value;
+        const auto lastOptionValue = [&](std::initializer_list<std::string_view> names) {
+            const auto values = optionValues(command, names);
+            return values.empty() || !values.back().known ? std::string() : values.back().value;
         };
-        Release& release = out.emplace_back();
-        release.place = command.words.front().place;
+        HelmRelease& release = out.emplace_back();
+        release.location = command.words.front().location;
         release.name = arguments[1].known ? arguments[1].value : "";
-        release.nameSpace = last({"-n", "--namespace"});
-        release.version = last({"--version"});
-        setChart(reading, release, command.folder, arguments[2]);
-        if (std::ranges::find(command.words, "--reuse-values", &Text::value) != command.words.end())
-            addLayer(release, documentOf(reading, {}), "--reuse-values");
-        for (const Text& file : files)
-            addValuesFile(reading, release, command.folder, file);
-        for (const Text& settings : optionsOf(command, {"--set", "--set-string"}))
-            for (const std::string& one : splitAt(settings.value, ','))
-                if (const auto equals = one.find('='); equals != std::string::npos)
-                    addSetting(release, one.substr(0, equals),
-                        {.value = one.substr(equals + 1), .place = settings.place, .known = !isTemplate(one)});
+        release.nameSpace = lastOptionValue({"-n", "--namespace"});
+        release.version = lastOptionValue({"--version"});
+        setChart(input, release, command.folder, arguments[2]);
+        if (std::ranges::find(command.words, "--reuse-values", &SourceValue::value) != command.words.end())
+            addLayer(release, documentOf(input, {}), "--reuse-values");
+        for (const SourceValue& file : files)
+            addValuesFile(input, release, command.folder, file);
+        for (const SourceValue& settings : optionValues(command, {"--set", "--set-string"}))
+            for (const std::string& setting : splitAt(settings.value, ','))
+                if (const auto equals = setting.find('='); equals != std::string::npos)
+                    addSetting(release, setting.substr(0, equals),
+                        {.value = setting.substr(equals + 1),
+                            .location = settings.location,
+                            .known = !isTemplate(setting)});
     }
 }
 
-void addReleaseOfHelmfile(Reading& reading, const Document& document, const yaml::Node& item, Release& release)
+void addReleaseOfHelmfile(
+    DeploymentInput& input, const SourceDocument& document, const yaml::Node& item, HelmRelease& release)
 {
-    const std::string& file = document.place.file;
-    release.place = placeOf(item, file);
+    const std::string& file = document.location.file;
+    release.location = locationOf(item, file);
     release.name = memberText(&item, "name");
     release.nameSpace = memberText(&item, "namespace");
     release.version = memberText(&item, "version");
-    setChart(reading, release, folderOf(file), textOf(memberOf(&item, "chart"), file));
+    setChart(input, release, folderOf(file), scalarOf(memberOf(&item, "chart"), file));
     for (const auto* key : {"values", "secrets"})
         for (const auto& values : itemsOf(memberOf(&item, key))) {
             if (values.kind == yaml::Node::Kind::Map)
                 release.layers.push_back({.document = document, .values = values});
             else
-                addValuesFile(reading, release, folderOf(file), textOf(&values, file));
+                addValuesFile(input, release, folderOf(file), scalarOf(&values, file));
         }
     for (const auto& setting : itemsOf(memberOf(&item, "set")))
         if (const auto* value = memberOf(&setting, "value"))
-            addSetting(release, memberText(&setting, "name"), textOf(value, file));
+            addSetting(release, memberText(&setting, "name"), scalarOf(value, file));
 }
 
-void addReleasesOfHelmfiles(Reading& reading, std::vector<Release>& out)
+void addReleasesOfHelmfiles(DeploymentInput& input, std::vector<HelmRelease>& out)
 {
-    for (const auto& file : reading.files)
+    for (const auto& file : input.files)
         if (file.first.find("helmfile") != std::string::npos)
-            for (const Document& document : documentsOf(reading, file.first))
+            for (const SourceDocument& document : documentsOf(input, file.first))
                 for (const auto& item : itemsOf(memberOf(document.root.get(), "releases")))
-                    addReleaseOfHelmfile(reading, document, item, out.emplace_back());
+                    addReleaseOfHelmfile(input, document, item, out.emplace_back());
 }
 
 bool mayHoldValues(std::string_view text)
@@ -111,54 +114,59 @@ bool mayHoldValues(std::string_view text)
 
 /// Replaces the release-dependent labels in affinity and spread selectors with a placeholder. Values alone do not
 /// reveal the release name, so these pod labels are unknown.
-void leaveNameOpen(yaml::Node& node, bool isSelector = false)
+void markReleaseNameUnknown(yaml::Node& node, bool isSelector = false)
 {
-    static constexpr std::array<std::string_view, 4> named{
+    static constexpr std::array<std::string_view, 4> releaseLabels{
         "app.kubernetes.io/instance", "release", "prometheus", "alertmanager"};
-    const auto isNamed = [](std::string_view key) { return std::ranges::find(named, key) != named.end(); };
-    if (isSelector && isNamed(memberText(&node, "key")))
-        setText(memberFor(node, "key"), "{{ .Release.Name }}");
+    const auto isReleaseLabel = [](std::string_view key) {
+        return std::ranges::find(releaseLabels, key) != releaseLabels.end();
+    };
+    if (isSelector && isReleaseLabel(memberText(&node, "key")))
+        setScalar(ensureMember(node, "key"), "{{ .Release.Name }}");
     for (yaml::Node& item : node.items)
-        leaveNameOpen(item, isSelector);
+        markReleaseNameUnknown(item, isSelector);
     for (yaml::Member& member : node.members) {
         const std::string& key = member.key.scalar;
         const bool isInside = isSelector || key == "affinity" || key == "topologySpreadConstraints";
-        if (isInside && isNamed(key) && member.value.kind == yaml::Node::Kind::Scalar)
-            setText(member.value, "{{ .Release.Name }}");
+        if (isInside && isReleaseLabel(key) && member.value.kind == yaml::Node::Kind::Scalar)
+            setScalar(member.value, "{{ .Release.Name }}");
         else
-            leaveNameOpen(member.value, isInside);
+            markReleaseNameUnknown(member.value, isInside);
     }
 }
 
 /// Returns true if `folder` is a copy of a supported chart. Its values are then only defaults that nobody deploys.
-bool isTheChartItself(Reading& reading, const std::string& folder)
+bool isVendoredChart(DeploymentInput& input, const std::string& folder)
 {
-    const auto& documents = documentsOf(reading, pathFrom(folder, "Chart.yaml"));
-    const auto own = documents.empty() ? std::string() : knownChart(memberText(documents.front().root.get(), "name"));
+    const auto& documents = documentsOf(input, resolvePath(folder, "Chart.yaml"));
+    const auto chartName =
+        documents.empty() ? std::string() : supportedChartName(memberText(documents.front().root.get(), "name"));
     // A wrapper chart often has the same name as its dependency.
-    return !own.empty() &&
-        std::ranges::none_of(partsOf(reading, folder), [&](const Part& part) { return part.chart == own; });
+    return !chartName.empty() && std::ranges::none_of(readSubcharts(input, folder), [&](const Subchart& subchart) {
+        return subchart.chart == chartName;
+    });
 }
 
 /// Builds a release from a single values file. Its chart is empty if it cannot be detected, and it has no layers if the
 /// file holds no values.
-Release releaseOfFile(Reading& reading, const std::string& name)
+HelmRelease releaseOfFile(DeploymentInput& input, const std::string& name)
 {
-    const Document document = documentOf(reading, name);
+    const SourceDocument document = documentOf(input, name);
     const yaml::Node* root = document.root.get();
-    Release out;
+    HelmRelease out;
     if (root == nullptr || root->kind != yaml::Node::Kind::Map)
         return out;
     const std::string stack = "kube-prometheus-stack";
-    out.parts = partsOf(reading, folderOf(name));
-    if (out.parts.empty())
-        out.parts = {{.chart = stack, .key = stack, .version = {}}};
-    if (std::ranges::none_of(out.parts, [&](const Part& part) { return memberOf(root, part.key) != nullptr; }))
-        out.parts.clear();
-    out.chart = out.parts.empty() ? chartOfValues(root) : out.parts.front().chart;
+    out.subcharts = readSubcharts(input, folderOf(name));
+    if (out.subcharts.empty())
+        out.subcharts = {{.chart = stack, .valuesKey = stack, .version = {}}};
+    if (std::ranges::none_of(
+            out.subcharts, [&](const Subchart& subchart) { return memberOf(root, subchart.valuesKey) != nullptr; }))
+        out.subcharts.clear();
+    out.chart = out.subcharts.empty() ? detectChart(root) : out.subcharts.front().chart;
     if (out.chart.empty() && fileNameOf(name).find("values") == std::string_view::npos)
         return {};
-    out.place = {.file = name};
+    out.location = {.file = name};
     out.layers = {{.document = document, .values = *root}};
     return out;
 }
@@ -179,124 +187,129 @@ bool isBaseFor(const std::string& base, const std::string& file)
         out.erase("values");
         return out;
     };
-    const auto own = wordsOf(base), its = wordsOf(file);
+    const auto baseWords = wordsOf(base), fileWords = wordsOf(file);
     const std::string folder = folderOf(base);
-    const bool isCalledShared = std::ranges::any_of(own, isShared);
+    const bool hasSharedName = std::ranges::any_of(baseWords, isShared);
     if (folder == folderOf(file)) // "kps-values.yaml" for "kps-values-prod.yaml"
-        return std::ranges::none_of(its, isShared) &&
-            (isCalledShared || (own.size() < its.size() && std::ranges::includes(its, own)));
-    const auto rest = below(isShared(fileNameOf(folder)) ? folderOf(folder) : folder, file);
-    return (own.empty() || isCalledShared) && !rest.empty() && std::ranges::count(rest, '/') <= 2;
+        return std::ranges::none_of(fileWords, isShared) &&
+            (hasSharedName || (baseWords.size() < fileWords.size() && std::ranges::includes(fileWords, baseWords)));
+    const auto rest = relativeToFolder(isShared(fileNameOf(folder)) ? folderOf(folder) : folder, file);
+    return (baseWords.empty() || hasSharedName) && !rest.empty() && std::ranges::count(rest, '/') <= 2;
 }
 
 /// Returns true if both may be values of the same chart, and at least one of them identifies that chart.
-bool fitTogether(const Release& base, const Release& upper)
+bool canBeLayered(const HelmRelease& base, const HelmRelease& upper)
 {
-    const auto mayBeOfAny = [](const Release& one) {
-        const auto& values = one.layers.front().values;
-        return one.chart.empty() &&
+    const auto hasGenericValues = [](const HelmRelease& candidate) {
+        const auto& values = candidate.layers.front().values;
+        return candidate.chart.empty() &&
             std::ranges::any_of(std::array{"alertmanager", "prometheus", "server", "replicaCount"},
                 [&](const char* key) { return memberOf(&values, key) != nullptr; });
     };
     if (base.chart.empty() == upper.chart.empty())
-        return !base.chart.empty() && base.chart == upper.chart && base.parts.empty() == upper.parts.empty();
-    return (mayBeOfAny(base) || mayBeOfAny(upper)) && folderOf(base.place.file) == folderOf(upper.place.file);
+        return !base.chart.empty() && base.chart == upper.chart && base.subcharts.empty() == upper.subcharts.empty();
+    return (hasGenericValues(base) || hasGenericValues(upper)) &&
+        folderOf(base.location.file) == folderOf(upper.location.file);
 }
 
 /// Returns a release with the values of `upper` over those of `base`, and records that assumption as a gap.
-Release laidOver(const Release& base, const Release& upper)
+HelmRelease layerReleases(const HelmRelease& base, const HelmRelease& upper)
 {
-    Release out = base.chart.empty() ? upper : base;
-    out.place = upper.place;
+    HelmRelease out = base.chart.empty() ? upper : base;
+    out.location = upper.location;
     out.layers = {base.layers.front(), upper.layers.front()};
-    out.gaps.push_back({.why = Gap::Why::Assumed,
-        .aspect = Aspect::Configuration,
-        .place = upper.place,
-        .text = filled(Words::tr("No file says how these values are installed. HA Lab assumes that they lie over %1, "
-                                 "and does not judge that file by itself."),
-            {base.place.file})});
+    out.gaps.push_back({.reason = Gap::Reason::Assumed,
+        .aspect = ServerAspect::Configuration,
+        .location = upper.location,
+        .text =
+            formatText(I18n::tr("No file says how these values are installed. HA Lab assumes that they lie over %1, "
+                                "and does not judge that file by itself."),
+                {base.location.file})});
     return out;
 }
 
-void addReleasesOfFiles(Reading& reading, std::vector<Release>& out)
+void addReleasesOfFiles(DeploymentInput& input, std::vector<HelmRelease>& out)
 {
     std::vector<std::string> names;
-    for (const auto& [name, text] : reading.files)
-        if ((name.ends_with(".yaml") || name.ends_with(".yml")) && !reading.used.contains(name) && mayHoldValues(text))
+    for (const auto& [name, text] : input.files)
+        if ((name.ends_with(".yaml") || name.ends_with(".yml")) && !input.usedFiles.contains(name) &&
+            mayHoldValues(text))
             names.push_back(name);
-    std::vector<Release> files;
+    std::vector<HelmRelease> files;
     for (const std::string& name : names) {
-        auto one = releaseOfFile(reading, name);
-        if (!one.layers.empty() && (fileNameOf(name) != "values.yaml" || !isTheChartItself(reading, folderOf(name))) &&
-            !(fileNameOf(folderOf(name)) == "ci" && isTheChartItself(reading, folderOf(folderOf(name)))))
-            files.push_back(std::move(one));
-        else if (!one.chart.empty() && fileNameOf(name) == "values.yaml")
-            reading.deployment.gaps.push_back({.why = Gap::Why::PassedOver,
-                .place = one.place,
-                .text = Words::tr("HA Lab takes these for the chart's own values, and does not judge them.")});
+        auto candidate = releaseOfFile(input, name);
+        if (!candidate.layers.empty() &&
+            (fileNameOf(name) != "values.yaml" || !isVendoredChart(input, folderOf(name))) &&
+            !(fileNameOf(folderOf(name)) == "ci" && isVendoredChart(input, folderOf(folderOf(name)))))
+            files.push_back(std::move(candidate));
+        else if (!candidate.chart.empty() && fileNameOf(name) == "values.yaml")
+            input.deployment.gaps.push_back({.reason = Gap::Reason::Skipped,
+                .location = candidate.location,
+                .text = I18n::tr("HA Lab takes these for the chart's own values, and does not judge them.")});
     }
     std::set<std::string> layered;
-    for (const Release& upper : files) {
-        const Release* nearest = nullptr;
-        for (const Release& base : files)
-            if (fitTogether(base, upper) && isBaseFor(base.place.file, upper.place.file) &&
-                (nearest == nullptr || base.place.file.size() > nearest->place.file.size()))
+    for (const HelmRelease& upper : files) {
+        const HelmRelease* nearest = nullptr;
+        for (const HelmRelease& base : files)
+            if (canBeLayered(base, upper) && isBaseFor(base.location.file, upper.location.file) &&
+                (nearest == nullptr || base.location.file.size() > nearest->location.file.size()))
                 nearest = &base;
         if (nearest == nullptr)
             continue;
-        out.push_back(laidOver(*nearest, upper));
-        layered.insert({nearest->place.file, upper.place.file});
+        out.push_back(layerReleases(*nearest, upper));
+        layered.insert({nearest->location.file, upper.location.file});
     }
-    for (const Release& one : files) {
-        if (one.chart.empty() || layered.contains(one.place.file))
+    for (const HelmRelease& candidate : files) {
+        if (candidate.chart.empty() || layered.contains(candidate.location.file))
             continue;
-        const auto isBeside = [&](const Release& other) {
-            return other.chart == one.chart && folderOf(other.place.file) == folderOf(one.place.file);
+        const auto isSibling = [&](const HelmRelease& other) {
+            return other.chart == candidate.chart && folderOf(other.location.file) == folderOf(candidate.location.file);
         };
-        Release& release = out.emplace_back(one);
-        release.areDefaultsKnown = std::ranges::count_if(files, isBeside) == 1;
-        release.gaps.push_back({.why = Gap::Why::Assumed,
-            .place = one.place,
-            .text = release.areDefaultsKnown ? filled(Words::tr("No file says how these values are installed. HA Lab "
-                                                                "assumes the chart %1, and no other values."),
-                                                   {one.chart})
-                                             : filled(Words::tr("No file says how these values of %1 are installed. "
-                                                                "The files beside them may set what they leave out."),
-                                                   {one.chart})});
+        HelmRelease& release = out.emplace_back(candidate);
+        release.areDefaultsKnown = std::ranges::count_if(files, isSibling) == 1;
+        release.gaps.push_back({.reason = Gap::Reason::Assumed,
+            .location = candidate.location,
+            .text = release.areDefaultsKnown
+                ? formatText(I18n::tr("No file says how these values are installed. HA Lab "
+                                      "assumes the chart %1, and no other values."),
+                      {candidate.chart})
+                : formatText(I18n::tr("No file says how these values of %1 are installed. "
+                                      "The files beside them may set what they leave out."),
+                      {candidate.chart})});
     }
 }
 
 } // namespace
 
-std::vector<Cluster> clustersOfValues(Reading& reading, const std::string& likelyName)
+std::vector<ManifestCluster> readHelmClusters(DeploymentInput& input, const std::string& defaultReleaseName)
 {
-    std::vector<Release> releases;
-    addReleasesOfScripts(reading, releases);
-    addReleasesOfHelmfiles(reading, releases);
-    addReleasesOfFiles(reading, releases);
-    std::vector<Cluster> out;
+    std::vector<HelmRelease> releases;
+    addReleasesOfScripts(input, releases);
+    addReleasesOfHelmfiles(input, releases);
+    addReleasesOfFiles(input, releases);
+    std::vector<ManifestCluster> out;
     std::map<std::string, int> counts; // number of sites per file
     std::set<std::string> seen; // a script may install the same release in two branches
-    for (Release& release : releases) {
-        std::string all = release.chart;
-        std::string file = release.place.file;
-        for (Layer& layer : release.layers) {
+    for (HelmRelease& release : releases) {
+        std::string fingerprint = release.chart;
+        std::string file = release.location.file;
+        for (ValuesLayer& layer : release.layers) {
             if (release.name.empty())
-                leaveNameOpen(layer.values);
-            all += settingsOf(layer.values);
+                markReleaseNameUnknown(layer.values);
+            fingerprint += canonicalYaml(layer.values);
             if (layer.document.root) {
-                file = layer.document.place.file;
-                reading.used.insert(file);
+                file = layer.document.location.file;
+                input.usedFiles.insert(file);
             }
         }
-        if (!seen.insert(file + all).second)
+        if (!seen.insert(file + fingerprint).second)
             continue;
         if (release.name.empty())
-            release.name = likelyName;
+            release.name = defaultReleaseName;
         const int count = ++counts[file];
         out.push_back(
             {.site = "helm:" + file + (count > 1 ? " " + std::to_string(count) : ""), .objects = {}, .file = file});
-        install(std::move(release), out.back(), reading.deployment.ignored);
+        installRelease(std::move(release), out.back(), input.deployment.ignoredSettings);
     }
     return out;
 }

@@ -12,8 +12,8 @@ namespace {
 
 constexpr int listDepthMax = 4;
 
-void addManifests(
-    const Document& document, const std::shared_ptr<const yaml::Node>& node, std::vector<Manifest>& out, int depth)
+void addManifests(const SourceDocument& document, const std::shared_ptr<const yaml::Node>& node,
+    std::vector<Manifest>& out, int depth)
 {
     const std::string kind = memberText(node.get(), "kind");
     const std::string version = memberText(node.get(), "apiVersion");
@@ -26,24 +26,24 @@ void addManifests(
         return;
     }
     const auto* metadata = memberOf(node.get(), "metadata");
-    Manifest one;
+    Manifest manifest;
     const auto slash = version.find('/');
-    one.group = slash == std::string::npos ? "" : version.substr(0, slash);
-    one.kind = kind;
-    one.name = memberText(metadata, "name");
-    one.writtenName = one.name;
-    one.nameSpace = memberText(metadata, "namespace");
-    if (isTemplate(one.nameSpace))
-        one.nameSpace.clear();
-    one.labels = textsOf(memberOf(metadata, "labels"));
-    one.root = node;
-    one.document = &document;
-    one.place = placeOf(*node, document.place.file);
-    out.push_back(std::move(one));
+    manifest.group = slash == std::string::npos ? "" : version.substr(0, slash);
+    manifest.kind = kind;
+    manifest.name = memberText(metadata, "name");
+    manifest.originalName = manifest.name;
+    manifest.nameSpace = memberText(metadata, "namespace");
+    if (isTemplate(manifest.nameSpace))
+        manifest.nameSpace.clear();
+    manifest.labels = stringMapOf(memberOf(metadata, "labels"));
+    manifest.root = node;
+    manifest.document = &document;
+    manifest.location = locationOf(*node, document.location.file);
+    out.push_back(std::move(manifest));
 }
 
 /// Returns the offset of the next line at or after `start` that begins with `key`, or npos.
-std::size_t findKey(std::string_view text, std::string_view key, std::size_t start = 0)
+std::size_t findTopLevelKey(std::string_view text, std::string_view key, std::size_t start = 0)
 {
     for (auto at = text.find(key, start); at != std::string_view::npos; at = text.find(key, at + 1))
         if (at == 0 || text[at - 1] == '\n')
@@ -51,11 +51,11 @@ std::size_t findKey(std::string_view text, std::string_view key, std::size_t sta
     return std::string_view::npos;
 }
 
-Document secretFile(const Document& outer, const yaml::Node& value)
+SourceDocument decodeBase64Document(const SourceDocument& outer, const yaml::Node& value)
 {
     const auto decoded = base64Decode(value.scalar);
     if (!decoded)
-        return {.text = {}, .place = placeOf(value, outer.place.file), .root = nullptr, .known = false};
+        return {.text = {}, .location = locationOf(value, outer.location.file), .root = nullptr, .known = false};
     yaml::Node plain = value;
     plain.scalar = *decoded;
     plain.quoted = false;
@@ -64,7 +64,7 @@ Document secretFile(const Document& outer, const yaml::Node& value)
 
 } // namespace
 
-std::vector<Manifest> manifestsOf(const Document& document)
+std::vector<Manifest> manifestsOf(const SourceDocument& document)
 {
     std::vector<Manifest> out;
     if (document.root)
@@ -74,46 +74,46 @@ std::vector<Manifest> manifestsOf(const Document& document)
 
 bool looksLikeManifest(std::string_view text)
 {
-    constexpr auto nowhere = std::string_view::npos;
+    constexpr auto npos = std::string_view::npos;
     if (text.starts_with('{'))
-        return text.find("\"apiVersion\"") != nowhere && text.find("\"kind\"") != nowhere;
-    return findKey(text, "apiVersion:") != nowhere && findKey(text, "kind:") != nowhere;
+        return text.find("\"apiVersion\"") != npos && text.find("\"kind\"") != npos;
+    return findTopLevelKey(text, "apiVersion:") != npos && findTopLevelKey(text, "kind:") != npos;
 }
 
-bool holdsOnlyDefinitions(std::string_view text)
+bool containsOnlyCrds(std::string_view text)
 {
     constexpr std::string_view key = "kind:";
-    bool isAny = false;
-    for (auto at = findKey(text, key); at != std::string_view::npos; at = findKey(text, key, at + 1)) {
+    bool hasCrd = false;
+    for (auto at = findTopLevelKey(text, key); at != std::string_view::npos; at = findTopLevelKey(text, key, at + 1)) {
         auto kind = text.substr(at + key.size());
         kind.remove_prefix(std::min(kind.find_first_not_of(' '), kind.size()));
         if (!kind.starts_with("CustomResourceDefinition"))
             return false;
-        isAny = true;
+        hasCrd = true;
     }
-    return isAny;
+    return hasCrd;
 }
 
-std::map<std::string, Document> filesOf(const Manifest& manifest)
+std::map<std::string, SourceDocument> filesOf(const Manifest& manifest)
 {
-    std::map<std::string, Document> out = manifest.files;
+    std::map<std::string, SourceDocument> out = manifest.files;
     if (manifest.document == nullptr)
         return out;
     const bool isSecret = manifest.kind == "Secret";
     const auto add = [&](std::string_view member, bool isEncoded) {
-        const auto* all = memberOf(manifest.root.get(), member);
-        if (all == nullptr || all->kind != yaml::Node::Kind::Map)
+        const auto* entries = memberOf(manifest.root.get(), member);
+        if (entries == nullptr || entries->kind != yaml::Node::Kind::Map)
             return;
-        for (const auto& [key, value] : all->members) {
+        for (const auto& [key, value] : entries->members) {
             // SOPS replaces the value with "ENC[...]".
             const bool isEncrypted =
                 value.scalar.starts_with("ENC[") || value.scalar.find("{{ .Values") != std::string::npos;
             if (isEncrypted)
                 out[key.scalar] = {
-                    .text = {}, .place = placeOf(value, manifest.place.file), .root = nullptr, .known = false};
+                    .text = {}, .location = locationOf(value, manifest.location.file), .root = nullptr, .known = false};
             else
-                out[key.scalar] =
-                    isEncoded ? secretFile(*manifest.document, value) : embeddedDocument(*manifest.document, value);
+                out[key.scalar] = isEncoded ? decodeBase64Document(*manifest.document, value)
+                                            : embeddedDocument(*manifest.document, value);
         }
     };
     add("data", isSecret);
@@ -122,28 +122,29 @@ std::map<std::string, Document> filesOf(const Manifest& manifest)
     return out;
 }
 
-Answer selects(const k8s::Selector& selector, const k8s::Labels& labels)
+Tristate selects(const k8s::KubernetesSelector& selector, const k8s::Labels& labels)
 {
     if (selector.matches(labels))
-        return Answer::Yes;
+        return Tristate::Yes;
     auto certain = selector;
-    std::erase_if(certain.requirements, [&](const k8s::Selector::Requirement& one) {
-        return std::ranges::any_of(one.values, isTemplate) ||
-            (labels.contains(one.key) && isTemplate(labels.at(one.key)));
+    std::erase_if(certain.requirements, [&](const k8s::KubernetesSelector::Requirement& requirement) {
+        return std::ranges::any_of(requirement.values, isTemplate) ||
+            (labels.contains(requirement.key) && isTemplate(labels.at(requirement.key)));
     });
-    return certain.matches(labels) ? Answer::Unknown : Answer::No;
+    return certain.matches(labels) ? Tristate::Unknown : Tristate::No;
 }
 
-Answer selects(const yaml::Node* selector, const k8s::Labels& labels)
+Tristate selects(const yaml::Node* selector, const k8s::Labels& labels)
 {
-    std::vector<k8s::Mistake> mistakes;
-    const auto parsed = k8s::readSelector(k8s::Field::ofDeployment(selector, mistakes));
-    return mistakes.empty() ? selects(parsed, labels) : Answer::Unknown;
+    std::vector<k8s::ManifestError> errors;
+    const auto parsed = k8s::readSelector(k8s::ManifestField::forUserDeployment(selector, errors));
+    return errors.empty() ? selects(parsed, labels) : Tristate::Unknown;
 }
 
-Answer selectsAll(const std::map<std::string, std::string>& wanted, const std::map<std::string, std::string>& labels)
+Tristate matchesLabels(
+    const std::map<std::string, std::string>& required, const std::map<std::string, std::string>& labels)
 {
-    return selects(k8s::Selector::ofLabels(wanted), labels);
+    return selects(k8s::KubernetesSelector::fromLabels(required), labels);
 }
 
 std::optional<int> numberOf(const yaml::Node* node)

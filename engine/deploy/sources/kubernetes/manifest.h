@@ -17,39 +17,40 @@ namespace halab::deploy::kubernetes {
 struct Manifest {
     std::string group, kind; ///< For example "apps" and "StatefulSet".
     std::string name; ///< The final name in the cluster.
-    std::string writtenName; ///< The name that other manifests use, without a kustomization's prefix and suffix.
+    std::string originalName; ///< The name that other manifests use, without a kustomization's prefix and suffix.
     std::string nameSpace; ///< Empty if it is chosen when the manifest is applied.
     std::map<std::string, std::string> labels;
     std::map<std::string, std::string> podLabels; ///< Additional pod labels from a kustomization.
     std::shared_ptr<const yaml::Node> root;
-    const Document* document = nullptr; ///< The containing document, or nullptr for a generated object.
+    const SourceDocument* document = nullptr; ///< The containing document, or nullptr for a generated object.
     /// The data of a generated ConfigMap or Secret, by key. Use filesOf() to read it.
-    std::map<std::string, Document> files;
+    std::map<std::string, SourceDocument> files;
     /// True if the name changes with the content, so that a change replaces the pods that mount it.
-    bool changesItsName = false;
-    Place place;
+    bool hasNameSuffixHash = false;
+    SourceLocation location;
 };
 
 /// Returns the data of a ConfigMap or Secret by key. Encrypted values are marked as unknown.
-std::map<std::string, Document> filesOf(const Manifest& manifest);
+std::map<std::string, SourceDocument> filesOf(const Manifest& manifest);
 
 /// Returns the objects in `document`, expanding Lists. The result is empty if it is not a manifest.
-std::vector<Manifest> manifestsOf(const Document& document);
+std::vector<Manifest> manifestsOf(const SourceDocument& document);
 
 /// Returns true if `text` has `apiVersion` and `kind` keys, even if it is not valid YAML.
 bool looksLikeManifest(std::string_view text);
 /// Returns true if `text` contains only CustomResourceDefinitions, which are large and irrelevant to the deployment.
-bool holdsOnlyDefinitions(std::string_view text);
+bool containsOnlyCrds(std::string_view text);
 
 using k8s::mayBeSameNamespace;
 
 /// Returns whether a selector matches the labels, or Tristate::Unknown if that depends on a template.
-Answer selects(const k8s::Selector& selector, const k8s::Labels& labels);
+Tristate selects(const k8s::KubernetesSelector& selector, const k8s::Labels& labels);
 /// Returns whether a LabelSelector in a manifest matches. nullptr matches nothing, and an invalid selector gives
 /// Unknown.
-Answer selects(const yaml::Node* selector, const k8s::Labels& labels);
+Tristate selects(const yaml::Node* selector, const k8s::Labels& labels);
 /// Returns whether `labels` contain all of `required`, as for the selector of a Service.
-Answer selectsAll(const std::map<std::string, std::string>& wanted, const std::map<std::string, std::string>& labels);
+Tristate matchesLabels(
+    const std::map<std::string, std::string>& required, const std::map<std::string, std::string>& labels);
 
 /// Returns the integer value of a scalar, or std::nullopt for anything else, such as a template.
 std::optional<int> numberOf(const yaml::Node* node);

@@ -7,9 +7,10 @@
 
 namespace halab::deploy::kubernetes {
 
-std::uint16_t Pods::portNamed(const yaml::Node* name) const
+std::uint16_t PodGroup::portNamed(const yaml::Node* name) const
 {
-    const auto port = name == nullptr ? ports.end() : std::ranges::find(ports, name->scalar, &k8s::ContainerPort::name);
+    const auto port =
+        name == nullptr ? ports.end() : std::ranges::find(ports, name->scalar, &k8s::ContainerPortSpec::name);
     return static_cast<std::uint16_t>(port == ports.end() ? 0 : port->number);
 }
 
@@ -20,37 +21,38 @@ bool containsTemplate(const yaml::Node* node)
     }) || std::ranges::any_of(node->members, [](const auto& member) { return containsTemplate(&member.value); }));
 }
 
-std::vector<k8s::Pod> modelPods(const Site& site, const Pods& pods)
+std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods)
 {
     std::vector<k8s::Pod> replicas(
-        pods.servers.size(), {.nameSpace = pods.nameSpace, .labels = pods.labels, .ports = pods.ports});
+        pods.serverIndexes.size(), {.nameSpace = pods.nameSpace, .labels = pods.labels, .ports = pods.ports});
     for (std::size_t i = 0; i < replicas.size(); ++i) {
-        const Server& server = site.deployment.servers[pods.servers[i]];
-        if (server.isOperated || server.resource.starts_with("statefulset/"))
+        const DeployedServer& server = site.deployment.servers[pods.serverIndexes[i]];
+        if (server.isOperatorManaged || server.resource.starts_with("statefulset/"))
             replicas[i].labels.emplace(k8s::podNameLabel, server.name);
-        if (server.isOperated && !server.share.empty())
-            replicas[i].labels["operator.prometheus.io/shard"] = server.share;
+        if (server.isOperatorManaged && !server.shard.empty())
+            replicas[i].labels["operator.prometheus.io/shard"] = server.shard;
     }
     return replicas;
 }
 
-void addWorkloadGap(Site& site, const Pods& pods, const Gap& gap)
+void addWorkloadGap(ClusterContext& site, const PodGroup& pods, const Gap& gap)
 {
-    for (const auto index : pods.servers)
+    for (const auto index : pods.serverIndexes)
         site.deployment.servers[index].gaps.push_back(gap);
 }
 
-void addFieldGaps(
-    Site& site, const Pods& pods, const std::vector<k8s::Mistake>& mistakes, const std::string& file, Aspect aspect)
+void addFieldGaps(ClusterContext& site, const PodGroup& pods, const std::vector<k8s::ManifestError>& errors,
+    const std::string& file, ServerAspect aspect)
 {
-    for (const k8s::Mistake& mistake : mistakes)
-        if (!isTemplate(mistake.text)) // placeholders have gaps of their own
+    for (const k8s::ManifestError& error : errors)
+        if (!isTemplate(error.message)) // placeholders have gaps of their own
             addWorkloadGap(site, pods,
-                {.why = Gap::Why::PassedOver,
+                {.reason = Gap::Reason::Skipped,
                     .aspect = aspect,
-                    .place = {.file = file, .line = mistake.line, .column = mistake.column},
-                    .text = filled(Words::tr("HA Lab cannot judge this setting, which may affect availability (%1)."),
-                        {mistake.text})});
+                    .location = {.file = file, .line = error.line, .column = error.column},
+                    .text =
+                        formatText(I18n::tr("HA Lab cannot judge this setting, which may affect availability (%1)."),
+                            {error.message})});
 }
 
 } // namespace halab::deploy::kubernetes

@@ -15,13 +15,13 @@ namespace halab::deploy::kubernetes {
 bool containsTemplate(const yaml::Node* node);
 
 /// Returns one pod for each server of a workload, without scheduling rules.
-std::vector<k8s::Pod> modelPods(const Site& site, const Pods& pods);
+std::vector<k8s::Pod> modelPods(const ClusterContext& site, const PodGroup& pods);
 
 /// Adds a gap to each server of a workload.
-void addWorkloadGap(Site& site, const Pods& pods, const Gap& gap);
+void addWorkloadGap(ClusterContext& site, const PodGroup& pods, const Gap& gap);
 
 /// Reports the fields of `file` that the model does not know or finds invalid.
-void addFieldGaps(
-    Site& site, const Pods& pods, const std::vector<k8s::Mistake>& mistakes, const std::string& file, Aspect aspect);
+void addFieldGaps(ClusterContext& site, const PodGroup& pods, const std::vector<k8s::ManifestError>& errors,
+    const std::string& file, ServerAspect aspect);
 
 } // namespace halab::deploy::kubernetes

@@ -16,7 +16,8 @@ namespace {
 
 /// Returns the file that a {name: SECRET, key: KEY} reference selects, or std::nullopt if it is unavailable or not
 /// YAML.
-std::optional<Document> secretOf(const Site& site, const Manifest& owner, const yaml::Node* reference)
+std::optional<SourceDocument> readSecretKey(
+    const ClusterContext& site, const Manifest& owner, const yaml::Node* reference)
 {
     const auto* secret = site.cluster.find("Secret", owner.nameSpace, memberText(reference, "name"));
     if (secret == nullptr)
@@ -27,24 +28,24 @@ std::optional<Document> secretOf(const Site& site, const Manifest& owner, const 
 }
 
 /// Sets the external labels of `pod`, and the relabelling that drops the replica label from alerts.
-void setLabels(const Manifest& manifest, const yaml::Node* spec, const std::string& pod, PrometheusSetup& setup)
+void setExternalLabels(const Manifest& manifest, const yaml::Node* spec, const std::string& pod, PrometheusSetup& setup)
 {
-    const std::string& file = manifest.place.file;
-    const auto nameOf = [&](std::string_view field, const std::string& usual) {
-        const auto* given = spec == nullptr ? nullptr : spec->find(field);
-        return given == nullptr || given->isNull() ? usual : given->scalar;
+    const std::string& file = manifest.location.file;
+    const auto nameOf = [&](std::string_view field, const std::string& defaultName) {
+        const auto* configured = spec == nullptr ? nullptr : spec->find(field);
+        return configured == nullptr || configured->isNull() ? defaultName : configured->scalar;
     };
-    const auto placeFor = [&](std::string_view field) {
-        const auto* given = memberOf(spec, field);
-        return given != nullptr ? placeOf(*given, file) : setup.place;
+    const auto fieldLocation = [&](std::string_view field) {
+        const auto* configured = memberOf(spec, field);
+        return configured != nullptr ? locationOf(*configured, file) : setup.location;
     };
     const std::string owner = nameOf("prometheusExternalLabelName", "prometheus");
     const std::string replica = nameOf("replicaExternalLabelName", "prometheus_replica");
     if (!owner.empty())
-        setup.externalLabels[owner] = {
-            .value = manifest.nameSpace + "/" + manifest.name, .place = placeFor("prometheusExternalLabelName")};
+        setup.externalLabels[owner] = {.value = manifest.nameSpace + "/" + manifest.name,
+            .location = fieldLocation("prometheusExternalLabelName")};
     if (!replica.empty()) {
-        setup.externalLabels[replica] = {.value = pod, .place = placeFor("replicaExternalLabelName")};
+        setup.externalLabels[replica] = {.value = pod, .location = fieldLocation("replicaExternalLabelName")};
         prometheus::RelabelConfig drop;
         drop.action = prometheus::RelabelAction::LabelDrop;
         if (const auto pattern = Regex::compileAnchored(replica))
@@ -53,7 +54,7 @@ void setLabels(const Manifest& manifest, const yaml::Node* spec, const std::stri
     }
     if (const auto* labels = memberOf(spec, "externalLabels"))
         for (const auto& [key, value] : labels->members) {
-            Text text = textOf(&value, file);
+            SourceValue text = scalarOf(&value, file);
             constexpr std::string_view podName = "$(POD_NAME)"; // the operator's reloader fills it in
             if (const auto at = text.value.find(podName); at != std::string::npos)
                 text.value.replace(at, podName.size(), pod);
@@ -63,70 +64,76 @@ void setLabels(const Manifest& manifest, const yaml::Node* spec, const std::stri
 
 /// Adds the pods behind the Service of an `alerting.alertmanagers` entry as static targets. Records service discovery
 /// instead if they cannot be determined.
-void addTargets(const Site& site, const Manifest& owner, const yaml::Node& entry, AlertmanagerTargets& out)
+void addAlertmanagerTargets(
+    const ClusterContext& site, const Manifest& owner, const yaml::Node& entry, AlertmanagerTargets& out)
 {
     const std::string service = memberText(&entry, "name");
-    const std::string given = memberText(&entry, "namespace");
-    const std::string nameSpace = given.empty() ? owner.nameSpace : given;
-    const Place place = placeOf(entry, owner.place.file);
-    const auto wanted = namesOfService(service, nameSpace).back();
-    const auto front = std::ranges::find_if(site.deployment.fronts, [&](const Front& one) {
-        return one.site == site.cluster.site && one.names.front() == service &&
-            (one.names.back() == wanted || one.names.size() == 1 || nameSpace.empty());
+    const std::string configured = memberText(&entry, "namespace");
+    const std::string nameSpace = configured.empty() ? owner.nameSpace : configured;
+    const SourceLocation location = locationOf(entry, owner.location.file);
+    const auto fullName = serviceDnsNames(service, nameSpace).back();
+    const auto frontend = std::ranges::find_if(site.deployment.frontends, [&](const ServiceFrontend& candidate) {
+        return candidate.site == site.cluster.site && candidate.names.front() == service &&
+            (candidate.names.back() == fullName || candidate.names.size() == 1 || nameSpace.empty());
     });
-    const auto unknown = [&] { out.targets.discovered.push_back({.value = "kubernetes_sd_configs", .place = place}); };
-    if (front == site.deployment.fronts.end() || isTemplate(service)) {
-        unknown();
+    const auto markDiscovered = [&] {
+        out.targets.discoveryKeys.push_back({.value = "kubernetes_sd_configs", .location = location});
+    };
+    if (frontend == site.deployment.frontends.end() || isTemplate(service)) {
+        markDiscovered();
         return;
     }
     // The name refers to a Service port, whose target port may have another name.
     const auto* port = memberOf(&entry, "port");
     const auto* manifest = site.cluster.find("Service", nameSpace, service);
-    for (const auto& one : itemsOf(memberAt(manifest == nullptr ? nullptr : manifest->root.get(), "spec.ports")))
-        if (port != nullptr && memberText(&one, "name") == port->scalar)
-            port = memberOf(&one, memberOf(&one, "targetPort") != nullptr ? "targetPort" : "port");
-    for (const Pods& pods : site.pods) {
-        for (const auto index : pods.servers) {
-            const Server& server = site.deployment.servers[index];
-            if (std::ranges::find(front->servers, server.name) == front->servers.end())
+    for (const auto& servicePort :
+        itemsOf(memberAt(manifest == nullptr ? nullptr : manifest->root.get(), "spec.ports")))
+        if (port != nullptr && memberText(&servicePort, "name") == port->scalar)
+            port = memberOf(&servicePort, memberOf(&servicePort, "targetPort") != nullptr ? "targetPort" : "port");
+    for (const PodGroup& pods : site.podGroups) {
+        for (const auto index : pods.serverIndexes) {
+            const DeployedServer& server = site.deployment.servers[index];
+            if (std::ranges::find(frontend->servers, server.name) == frontend->servers.end())
                 continue;
             const int number = numberOf(port).value_or(pods.portNamed(port));
             if (number == 0 || server.names.empty()) {
-                out.targets.fixed.clear();
-                unknown();
+                out.targets.staticTargets.clear();
+                markDiscovered();
                 return;
             }
-            out.targets.fixed.push_back({.value = server.names.back() + ":" + std::to_string(number), .place = place});
+            out.targets.staticTargets.push_back(
+                {.value = server.names.back() + ":" + std::to_string(number), .location = location});
         }
     }
-    if (out.targets.fixed.empty())
-        unknown(); // its pods are not among the files
+    if (out.targets.staticTargets.empty())
+        markDiscovered(); // its pods are not among the files
 }
 
-void setAlerting(const Site& site, const Manifest& manifest, const yaml::Node* spec, PrometheusSetup& setup)
+void setAlerting(const ClusterContext& site, const Manifest& manifest, const yaml::Node* spec, PrometheusSetup& setup)
 {
     for (const auto& entry : itemsOf(memberAt(spec, "alerting.alertmanagers"))) {
         AlertmanagerTargets targets;
-        targets.place = placeOf(entry, manifest.place.file);
+        targets.location = locationOf(entry, manifest.location.file);
         targets.pathPrefix = memberText(&entry, "pathPrefix");
         if (const auto scheme = memberText(&entry, "scheme"); !scheme.empty()) {
             targets.scheme = scheme;
             std::ranges::transform(
                 scheme, targets.scheme.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
         }
-        targets.relabels = memberOf(&entry, "relabelings") != nullptr;
+        targets.relabelsTargets = memberOf(&entry, "relabelings") != nullptr;
         targets.isAlertRelabellingKnown = memberOf(&entry, "alertRelabelings") == nullptr;
-        addTargets(site, manifest, entry, targets);
+        addAlertmanagerTargets(site, manifest, entry, targets);
         setup.alertmanagers.push_back(std::move(targets));
     }
-    if (const auto* more = memberOf(spec, "additionalAlertManagerConfigs")) {
+    if (const auto* additional = memberOf(spec, "additionalAlertManagerConfigs")) {
         AlertmanagerTargets targets;
-        targets.place = placeOf(*more, manifest.place.file);
-        targets.targets.discovered.push_back({.value = "additionalAlertManagerConfigs", .place = targets.place});
+        targets.location = locationOf(*additional, manifest.location.file);
+        targets.targets.discoveryKeys.push_back(
+            {.value = "additionalAlertManagerConfigs", .location = targets.location});
         setup.alertmanagers.push_back(std::move(targets));
     }
-    if (const auto* more = memberOf(spec, "additionalAlertRelabelConfigs")) {
-        const auto document = secretOf(site, manifest, more);
+    if (const auto* additional = memberOf(spec, "additionalAlertRelabelConfigs")) {
+        const auto document = readSecretKey(site, manifest, additional);
         auto rules = document ? readRelabelling(document->root.get()) : std::nullopt;
         setup.isAlertRelabellingKnown = rules.has_value();
         if (rules)
@@ -134,100 +141,100 @@ void setAlerting(const Site& site, const Manifest& manifest, const yaml::Node* s
     }
 }
 
-void setRules(const Site& site, const Manifest& manifest, PrometheusSetup& setup)
+void setRules(const ClusterContext& site, const Manifest& manifest, PrometheusSetup& setup)
 {
     bool isAnyKnown = false;
-    for (const Manifest& one : site.cluster.objects) {
-        if (one.kind != "PrometheusRule")
+    for (const Manifest& object : site.cluster.objects) {
+        if (object.kind != "PrometheusRule")
             continue;
-        const Answer isPicked = picks(site.cluster, manifest, "rule", one);
-        if (isPicked == Answer::Yes && memberOf(one.root.get(), "spec") != nullptr) {
-            addRules(*memberOf(one.root.get(), "spec"), one.place.file, setup);
+        const Tristate isSelected = selectsResource(site.cluster, manifest, "rule", object);
+        if (isSelected == Tristate::Yes && memberOf(object.root.get(), "spec") != nullptr) {
+            addRules(*memberOf(object.root.get(), "spec"), object.location.file, setup);
             setup.ruleResources.push_back(
-                {.text = {}, .place = one.place, .root = {one.root, memberOf(one.root.get(), "spec")}});
+                {.text = {}, .location = object.location, .root = {object.root, memberOf(object.root.get(), "spec")}});
             isAnyKnown = true;
         }
-        setup.areRulesKnown = setup.areRulesKnown && isPicked != Answer::Unknown;
+        setup.areRulesKnown = setup.areRulesKnown && isSelected != Tristate::Unknown;
     }
     // If the input has no rules at all, assume that they are defined elsewhere.
-    setup.areRulesKnown = setup.areRulesKnown && isAnyKnown && site.cluster.isWhole;
+    setup.areRulesKnown = setup.areRulesKnown && isAnyKnown && site.cluster.isComplete;
 }
 
 /// Converts a ServiceMonitor, PodMonitor, Probe or ScrapeConfig to a scrape job.
-ScrapeJob jobOf(const Manifest& manifest, const yaml::Node& spec)
+ScrapeJob toScrapeJob(const Manifest& manifest, const yaml::Node& spec)
 {
-    const std::string& file = manifest.place.file;
+    const std::string& file = manifest.location.file;
     ScrapeJob job;
-    job.place = placeOfName(manifest);
-    job.name = {.value = manifest.name, .place = job.place, .known = !isTemplate(manifest.name)};
+    job.location = nameLocation(manifest);
+    job.name = {.value = manifest.name, .location = job.location, .known = !isTemplate(manifest.name)};
     if (const auto* name = memberOf(&spec, "jobName"))
-        job.name = textOf(name, file);
+        job.name = scalarOf(name, file);
     for (const auto& group : itemsOf(memberOf(&spec, "staticConfigs")))
         for (const auto& target : itemsOf(memberOf(&group, "targets")))
-            job.targets.fixed.push_back(textOf(&target, file));
+            job.targets.staticTargets.push_back(scalarOf(&target, file));
     for (const auto& [key, value] : spec.members)
         if (key.scalar.ends_with("SDConfigs") && !value.isNull())
-            job.targets.discovered.push_back({.value = key.scalar, .place = placeOf(key, file)});
+            job.targets.discoveryKeys.push_back({.value = key.scalar, .location = locationOf(key, file)});
     const auto* endpoints = memberOf(&spec, manifest.kind == "PodMonitor" ? "podMetricsEndpoints" : "endpoints");
     if (manifest.kind != "ScrapeConfig")
-        job.targets.discovered.push_back({.value = manifest.kind, .place = job.place});
-    job.interval = spanOf(memberOf(&spec, "scrapeInterval"));
+        job.targets.discoveryKeys.push_back({.value = manifest.kind, .location = job.location});
+    job.interval = durationOf(memberOf(&spec, "scrapeInterval"));
     for (const auto& endpoint : itemsOf(endpoints))
-        if (const auto interval = spanOf(memberOf(&endpoint, "interval")))
+        if (const auto interval = durationOf(memberOf(&endpoint, "interval")))
             job.interval = std::max(job.interval.value_or(*interval), *interval);
-    job.settings = settingsOf(spec);
+    job.canonicalSettings = canonicalYaml(spec);
     return job;
 }
 
-void setJobs(const Site& site, const Manifest& manifest, const yaml::Node* spec, PrometheusSetup& setup)
+void setJobs(const ClusterContext& site, const Manifest& manifest, const yaml::Node* spec, PrometheusSetup& setup)
 {
     /// A kind of scrape resource, and the prefix of its selector fields in the Prometheus spec.
-    struct Known {
-        std::string_view kind, what;
+    struct ScrapeKind {
+        std::string_view kind, selectorPrefix;
     };
-    constexpr std::array<Known, 4> kinds{{{"ServiceMonitor", "serviceMonitor"}, {"PodMonitor", "podMonitor"},
+    constexpr std::array<ScrapeKind, 4> kinds{{{"ServiceMonitor", "serviceMonitor"}, {"PodMonitor", "podMonitor"},
         {"Probe", "probe"}, {"ScrapeConfig", "scrapeConfig"}}};
     bool isAnyKnown = false;
-    for (const Manifest& one : site.cluster.objects) {
-        const auto known = std::ranges::find(kinds, one.kind, &Known::kind);
-        const auto* its = memberOf(one.root.get(), "spec");
-        if (known == kinds.end() || one.group != operatorGroup || its == nullptr)
+    for (const Manifest& object : site.cluster.objects) {
+        const auto scrapeKind = std::ranges::find(kinds, object.kind, &ScrapeKind::kind);
+        const auto* objectSpec = memberOf(object.root.get(), "spec");
+        if (scrapeKind == kinds.end() || object.group != operatorGroup || objectSpec == nullptr)
             continue;
-        const Answer isPicked = picks(site.cluster, manifest, known->what, one);
-        if (isPicked == Answer::Yes)
-            setup.jobs.push_back(jobOf(one, *its));
-        isAnyKnown = isAnyKnown || isPicked == Answer::Yes;
-        setup.areJobsKnown = setup.areJobsKnown && isPicked != Answer::Unknown;
+        const Tristate isSelected = selectsResource(site.cluster, manifest, scrapeKind->selectorPrefix, object);
+        if (isSelected == Tristate::Yes)
+            setup.jobs.push_back(toScrapeJob(object, *objectSpec));
+        isAnyKnown = isAnyKnown || isSelected == Tristate::Yes;
+        setup.areJobsKnown = setup.areJobsKnown && isSelected != Tristate::Unknown;
     }
-    if (const auto* more = memberOf(spec, "additionalScrapeConfigs")) {
-        const auto document = secretOf(site, manifest, more);
+    if (const auto* additional = memberOf(spec, "additionalScrapeConfigs")) {
+        const auto document = readSecretKey(site, manifest, additional);
         setup.areJobsKnown = setup.areJobsKnown && document.has_value();
         if (document) {
             yaml::Node root;
-            memberFor(root, "scrape_configs") = *document->root;
-            addJobs(root, document->place.file, setup);
+            ensureMember(root, "scrape_configs") = *document->root;
+            addJobs(root, document->location.file, setup);
             isAnyKnown = true;
         }
     }
-    setup.areJobsKnown = setup.areJobsKnown && isAnyKnown && site.cluster.isWhole;
+    setup.areJobsKnown = setup.areJobsKnown && isAnyKnown && site.cluster.isComplete;
 }
 
 /// Returns the part of the setup that all replicas share: intervals, remote write, rules and jobs.
-PrometheusSetup setupOf(const Site& site, const Manifest& manifest)
+PrometheusSetup readSharedSetup(const ClusterContext& site, const Manifest& manifest)
 {
     const auto* spec = memberOf(manifest.root.get(), "spec");
     PrometheusSetup setup;
-    setup.place = placeOfName(manifest);
+    setup.location = nameLocation(manifest);
     const auto interval = [&](std::string_view field) {
-        const auto* given = memberOf(spec, field);
-        return given == nullptr ? Duration(std::chrono::seconds{30}) : spanOf(given).value_or(Duration{});
+        const auto* configured = memberOf(spec, field);
+        return configured == nullptr ? Duration(std::chrono::seconds{30}) : durationOf(configured).value_or(Duration{});
     };
     setup.scrapeInterval = interval("scrapeInterval");
     setup.evaluationInterval = interval("evaluationInterval");
-    for (const auto& one : itemsOf(memberOf(spec, "remoteWrite")))
-        setup.sendsTo.push_back(placeOf(one, manifest.place.file));
+    for (const auto& entry : itemsOf(memberOf(spec, "remoteWrite")))
+        setup.remoteWriteLocations.push_back(locationOf(entry, manifest.location.file));
     if (const auto* thanos = memberOf(spec, "thanos"))
-        setup.sendsTo.push_back(placeOf(*thanos, manifest.place.file));
+        setup.remoteWriteLocations.push_back(locationOf(*thanos, manifest.location.file));
     setRules(site, manifest, setup);
     setJobs(site, manifest, spec, setup);
     return setup;
@@ -235,21 +242,21 @@ PrometheusSetup setupOf(const Site& site, const Manifest& manifest)
 
 } // namespace
 
-void addOperatedSetups(Site& site)
+void addOperatorSetups(ClusterContext& site)
 {
     for (const Manifest& manifest : site.cluster.objects) {
         if (manifest.group != operatorGroup || manifest.kind != "Prometheus")
             continue;
         const auto* spec = memberOf(manifest.root.get(), "spec");
         std::optional<PrometheusSetup> common;
-        for (Server& server : site.deployment.servers) {
-            if (server.site != site.cluster.site || server.kind != Kind::Prometheus ||
-                server.place != placeOfName(manifest))
+        for (DeployedServer& server : site.deployment.servers) {
+            if (server.site != site.cluster.site || server.kind != ServerKind::Prometheus ||
+                server.location != nameLocation(manifest))
                 continue;
             if (!common)
-                common = setupOf(site, manifest);
+                common = readSharedSetup(site, manifest);
             server.prometheus = *common;
-            setLabels(manifest, spec, server.environment["POD_NAME"].value, *server.prometheus);
+            setExternalLabels(manifest, spec, server.environment["POD_NAME"].value, *server.prometheus);
             setAlerting(site, manifest, spec, *server.prometheus);
         }
     }

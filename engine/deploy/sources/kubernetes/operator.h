@@ -14,25 +14,26 @@ inline constexpr std::string_view operatorGroup = "monitoring.coreos.com";
 
 /// Adds the servers of all `Alertmanager` and `Prometheus` resources, and the headless Services that the operator
 /// creates for them.
-void addOperatedServers(Site& site);
+void addOperatorServers(ClusterContext& site);
 
 /// Fills in the rules, jobs and Alertmanager targets of the operator's Prometheus servers. Call it after
 /// addFrontends().
-void addOperatedSetups(Site& site);
+void addOperatorSetups(ClusterContext& site);
 
 /// Generates the files that the operator would write for each Prometheus, and stores them in the server.
-void addOperatedFiles(Site& site);
+void addOperatorFiles(ClusterContext& site);
 
 /// Returns whether the label and namespace selectors of `owner` match `candidate`. `selectorPrefix` chooses the
 /// selector fields: "rule", "serviceMonitor" and so on.
-Answer picks(const Cluster& cluster, const Manifest& owner, std::string_view what, const Manifest& candidate);
+Tristate selectsResource(
+    const ManifestCluster& cluster, const Manifest& owner, std::string_view selectorPrefix, const Manifest& candidate);
 
 /// Sets the configuration of an operator-managed Alertmanager: the Secret as its mounted file, and the Secret merged
 /// with all AlertmanagerConfigs as its generated file.
-void addOperatedConfiguration(Site& site, const Manifest& manifest, Server& server);
+void addOperatorConfiguration(ClusterContext& site, const Manifest& manifest, DeployedServer& server);
 
 /// Records AlertmanagerConfig routes that are meant for alerts without a `namespace` label, which the operator's
 /// namespace matcher excludes.
-void findNamespaceMatchers(Site& site);
+void recordNamespaceMismatches(ClusterContext& site);
 
 } // namespace halab::deploy::kubernetes

@@ -14,13 +14,13 @@ void mergePatch(yaml::Node& base, const yaml::Node& patch);
 
 /// Applies the `add`, `replace` and `remove` operations of a JSON Patch (RFC 6902). Returns false at the first one that
 /// fails or is unsupported.
-bool applyOperations(yaml::Node& base, const yaml::Node& operations);
+bool applyJsonPatch(yaml::Node& base, const yaml::Node& operations);
 
 /// Returns the value of `key`, inserting a null value if it is missing.
-yaml::Node& memberFor(yaml::Node& map, std::string_view key);
+yaml::Node& ensureMember(yaml::Node& map, std::string_view key);
 /// Turns `node` into a scalar with the value `text`.
-void setText(yaml::Node& node, std::string_view text);
+void setScalar(yaml::Node& node, std::string_view text);
 /// Gives `node` and all its descendants the line and column of `locationNode`.
-void putAt(yaml::Node& node, const yaml::Node& where);
+void setPosition(yaml::Node& node, const yaml::Node& locationNode);
 
 } // namespace halab::deploy::kubernetes

@@ -18,12 +18,12 @@ using Direction = k8s::NetworkPolicy::Rules k8s::NetworkPolicy::*;
 struct GossipFilter {
     /// Whether any policy selects the pods, and whether the result is certain.
     bool isRestricted = false, isKnown = true;
-    bool tcp = true, udp = true;
-    Place place; ///< Location of the last port entry that covers gossip, or else of the first policy.
+    bool allowsTcp = true, allowsUdp = true;
+    SourceLocation location; ///< Location of the last port entry that covers gossip, or else of the first policy.
 };
 
 /// Returns true for a standard NetworkPolicy, as opposed to Calico's kind of the same name.
-bool isPlainPolicy(const Manifest& manifest)
+bool isStandardNetworkPolicy(const Manifest& manifest)
 {
     return manifest.kind == "NetworkPolicy" && manifest.group.find("calico") == std::string::npos;
 }
@@ -33,9 +33,9 @@ std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
     std::vector<k8s::NetworkPolicy> policies, Direction direction, const k8s::Pod& pod)
 {
     const auto mayMatch = [&](const k8s::NetworkPolicy::Peer& peer) {
-        const Answer matches = peer.pods.isGiven ? selects(peer.pods, pod.labels) : Answer::Yes;
-        return peer.isIpBlock || matches == Answer::Unknown ||
-            (matches == Answer::Yes && !peer.namespaces.canDecideNamespace(pod.nameSpace));
+        const Tristate matches = peer.pods.isSet ? selects(peer.pods, pod.labels) : Tristate::Yes;
+        return peer.isIpBlock || matches == Tristate::Unknown ||
+            (matches == Tristate::Yes && !peer.namespaces.canDecideNamespace(pod.nameSpace));
     };
     for (auto& policy : policies)
         for (auto& rule : *(policy.*direction))
@@ -44,7 +44,7 @@ std::vector<k8s::NetworkPolicy> assumeUnknownPeersMatch(
     return policies;
 }
 
-GossipFilter judgeGossip(Site& site, const Pods& pods, Direction direction, int port)
+GossipFilter evaluateGossipPolicies(ClusterContext& site, const PodGroup& pods, Direction direction, int port)
 {
     const auto replicas = modelPods(site, pods);
     const k8s::Pod &from = replicas.back(), &to = replicas.front();
@@ -52,76 +52,79 @@ GossipFilter judgeGossip(Site& site, const Pods& pods, Direction direction, int 
     std::vector<k8s::NetworkPolicy> policies;
     for (const Manifest& manifest : site.cluster.objects) {
         const auto* spec = memberOf(manifest.root.get(), "spec");
-        if (!isPlainPolicy(manifest) || spec == nullptr || !mayBeSameNamespace(manifest.nameSpace, pods.nameSpace))
+        if (!isStandardNetworkPolicy(manifest) || spec == nullptr ||
+            !mayBeSameNamespace(manifest.nameSpace, pods.nameSpace))
             continue;
-        std::vector<k8s::Mistake> mistakes;
-        const auto policy = k8s::readNetworkPolicy(k8s::Field::ofDeployment(spec, mistakes), manifest.nameSpace);
-        const Answer isSelected = policy.selects(from) ? Answer::Yes : selects(policy.pods, to.labels);
-        if (!(policy.*direction) || isSelected == Answer::No)
+        std::vector<k8s::ManifestError> errors;
+        const auto policy =
+            k8s::readNetworkPolicy(k8s::ManifestField::forUserDeployment(spec, errors), manifest.nameSpace);
+        const Tristate isSelected = policy.selects(from) ? Tristate::Yes : selects(policy.pods, to.labels);
+        if (!(policy.*direction) || isSelected == Tristate::No)
             continue;
-        addFieldGaps(site, pods, mistakes, manifest.place.file, Aspect::Other);
-        filter.isKnown = filter.isKnown && isSelected == Answer::Yes && mistakes.empty();
+        addFieldGaps(site, pods, errors, manifest.location.file, ServerAspect::Other);
+        filter.isKnown = filter.isKnown && isSelected == Tristate::Yes && errors.empty();
         if (policies.empty())
-            filter.place = placeOfName(manifest);
+            filter.location = nameLocation(manifest);
         for (const auto& rule : *(policy.*direction))
             for (const auto& allowed : rule.ports)
                 if (allowed.covers(to, port))
-                    filter.place = {.file = manifest.place.file, .line = allowed.line, .column = allowed.column};
+                    filter.location = {.file = manifest.location.file, .line = allowed.line, .column = allowed.column};
         policies.push_back({.nameSpace = policy.nameSpace, .pods = policy.pods, .ingress = {}, .egress = {}});
         policies.back().*direction = policy.*direction;
     }
     filter.isRestricted = !policies.empty();
-    filter.tcp = k8s::allowsTraffic(policies, &from, to, "TCP", port);
-    filter.udp = k8s::allowsTraffic(policies, &from, to, "UDP", port);
-    const auto generous = assumeUnknownPeersMatch(policies, direction, to);
-    filter.isKnown = filter.isKnown && filter.tcp == k8s::allowsTraffic(generous, &from, to, "TCP", port) &&
-        filter.udp == k8s::allowsTraffic(generous, &from, to, "UDP", port);
+    filter.allowsTcp = k8s::allowsTraffic(policies, &from, to, "TCP", port);
+    filter.allowsUdp = k8s::allowsTraffic(policies, &from, to, "UDP", port);
+    const auto permissive = assumeUnknownPeersMatch(policies, direction, to);
+    filter.isKnown = filter.isKnown && filter.allowsTcp == k8s::allowsTraffic(permissive, &from, to, "TCP", port) &&
+        filter.allowsUdp == k8s::allowsTraffic(permissive, &from, to, "UDP", port);
     return filter;
 }
 
 } // namespace
 
-void addPolicies(Site& site)
+void applyNetworkPolicies(ClusterContext& site)
 {
-    for (const Pods& pods : site.pods) {
-        if (pods.servers.empty() || site.deployment.servers[pods.servers.front()].kind != Kind::Alertmanager)
+    for (const PodGroup& pods : site.podGroups) {
+        if (pods.serverIndexes.empty() ||
+            site.deployment.servers[pods.serverIndexes.front()].kind != ServerKind::Alertmanager)
             continue;
-        const auto port = portForPeers(site.deployment.servers[pods.servers.front()]);
-        const auto in = judgeGossip(site, pods, &k8s::NetworkPolicy::ingress, port);
-        const auto out = judgeGossip(site, pods, &k8s::NetworkPolicy::egress, port);
-        const auto note = [&](const Place& place, const std::string& text) {
-            addWorkloadGap(site, pods, {.why = Gap::Why::PassedOver, .place = place, .text = text});
+        const auto port = gossipPortOf(site.deployment.servers[pods.serverIndexes.front()]);
+        const auto ingress = evaluateGossipPolicies(site, pods, &k8s::NetworkPolicy::ingress, port);
+        const auto egress = evaluateGossipPolicies(site, pods, &k8s::NetworkPolicy::egress, port);
+        const auto addGap = [&](const SourceLocation& location, const std::string& text) {
+            addWorkloadGap(site, pods, {.reason = Gap::Reason::Skipped, .location = location, .text = text});
         };
-        for (const Manifest& one : site.cluster.objects)
-            if (one.kind.ends_with("NetworkPolicy") && !isPlainPolicy(one) &&
-                mayBeSameNamespace(one.nameSpace, pods.nameSpace))
-                note(placeOfName(one),
-                    Words::tr("HA Lab does not read this kind of policy. It may block gossip or alerts."));
-        if (!in.isRestricted && !out.isRestricted)
+        for (const Manifest& manifest : site.cluster.objects)
+            if (manifest.kind.ends_with("NetworkPolicy") && !isStandardNetworkPolicy(manifest) &&
+                mayBeSameNamespace(manifest.nameSpace, pods.nameSpace))
+                addGap(nameLocation(manifest),
+                    I18n::tr("HA Lab does not read this kind of policy. It may block gossip or alerts."));
+        if (!ingress.isRestricted && !egress.isRestricted)
             continue;
         // A policy that was not read may open what these leave closed.
-        const bool isKnown = in.isKnown && out.isKnown && site.cluster.isWhole;
-        note(in.isRestricted ? in.place : out.place,
+        const bool isKnown = ingress.isKnown && egress.isKnown && site.cluster.isComplete;
+        addGap(ingress.isRestricted ? ingress.location : egress.location,
             isKnown
-                ? Words::tr("HA Lab judges whether this policy lets gossip through, but not alerts or notifications.")
-                : Words::tr(
-                      "The files do not show whether this policy lets gossip, alerts and notifications through."));
+                ? I18n::tr("HA Lab judges whether this policy lets gossip through, but not alerts or notifications.")
+                : I18n::tr("The files do not show whether this policy lets gossip, alerts and notifications through."));
         if (!isKnown)
             continue;
-        const Published way{.port = port,
+        const PublishedPort gossipPort{.port = port,
             .address = {},
-            .outside = port,
-            .tcp = in.tcp && out.tcp,
-            .udp = in.udp && out.udp,
-            .place = !(in.tcp && in.udp) || !out.isRestricted ? in.place : out.place};
-        for (const auto index : pods.servers) {
-            auto& ways = site.deployment.servers[index].gossipWays;
-            if (ways.empty()) {
-                ways.push_back(way);
+            .hostPort = port,
+            .tcp = ingress.allowsTcp && egress.allowsTcp,
+            .udp = ingress.allowsUdp && egress.allowsUdp,
+            .location =
+                !(ingress.allowsTcp && ingress.allowsUdp) || !egress.isRestricted ? ingress.location : egress.location};
+        for (const auto index : pods.serverIndexes) {
+            auto& gossipPorts = site.deployment.servers[index].gossipIngressPorts;
+            if (gossipPorts.empty()) {
+                gossipPorts.push_back(gossipPort);
                 continue;
             }
-            ways.front().tcp = ways.front().tcp && way.tcp;
-            ways.front().udp = ways.front().udp && way.udp;
+            gossipPorts.front().tcp = gossipPorts.front().tcp && gossipPort.tcp;
+            gossipPorts.front().udp = gossipPorts.front().udp && gossipPort.udp;
         }
     }
 }

@@ -14,14 +14,14 @@
 namespace halab::deploy::kubernetes {
 
 /// The pods of one workload, as Services, policies and budgets see them.
-struct Pods {
+struct PodGroup {
     std::string nameSpace;
     std::map<std::string, std::string> labels;
-    std::vector<k8s::ContainerPort> ports;
+    std::vector<k8s::ContainerPortSpec> ports;
     const yaml::Node* spec = nullptr; ///< The spec that holds `affinity` and `topologySpreadConstraints`.
     std::vector<int> hostPorts = {};
-    std::vector<std::size_t> servers; ///< Indexes into `Deployment::serverIndexes`.
-    std::size_t resource = 0; ///< Index into `Deployment::resources`; valid only if `hasResource`.
+    std::vector<std::size_t> serverIndexes; ///< Indexes into `Deployment::serverIndexes`.
+    std::size_t resourceIndex = 0; ///< Index into `Deployment::resources`; valid only if `hasResource`.
     bool hasResource = false;
 
     /// Returns the number of a named port, or 0 if there is none.
@@ -29,45 +29,45 @@ struct Pods {
 };
 
 /// The state while one cluster is read: its manifests, the deployment being built, and the pod groups found so far.
-struct Site {
-    Site(Reading& itsReading, const Cluster& itsCluster)
-        : reading(itsReading)
-        , deployment(itsReading.deployment)
-        , cluster(itsCluster)
+struct ClusterContext {
+    ClusterContext(DeploymentInput& deploymentInput, const ManifestCluster& manifests)
+        : input(deploymentInput)
+        , deployment(deploymentInput.deployment)
+        , cluster(manifests)
     {
     }
 
-    Reading& reading;
+    DeploymentInput& input;
     Deployment& deployment;
-    const Cluster& cluster;
-    std::vector<Pods> pods;
+    const ManifestCluster& cluster;
+    std::vector<PodGroup> podGroups;
 };
 
 /// Returns the DNS names of a Service, shortest first: "alertmanager", "alertmanager.monitoring" and so on.
-std::vector<std::string> namesOfService(const std::string& service, const std::string& nameSpace);
+std::vector<std::string> serviceDnsNames(const std::string& service, const std::string& nameSpace);
 
 /// Returns `name`, qualified with the namespace, site or a number if another server already has it.
-std::string freeServerName(const Site& site, const std::string& name, const std::string& nameSpace);
+std::string uniqueServerName(const ClusterContext& site, const std::string& name, const std::string& nameSpace);
 
 /// Returns the port of --cluster.listen-address, or 9094 by default.
-std::uint16_t portForPeers(const Server& server);
+std::uint16_t gossipPortOf(const DeployedServer& server);
 
 /// Returns the location of `metadata.name`, which findings about the object as a whole point to.
-Place placeOfName(const Manifest& manifest);
+SourceLocation nameLocation(const Manifest& manifest);
 
 /// Returns a gap if `countNode` is not a number or exceeds the `modelledCount` of pods; otherwise an empty vector.
-std::vector<Gap> gapsOfCount(const yaml::Node* written, int shown, const std::string& file);
+std::vector<Gap> replicaCountGaps(const yaml::Node* countNode, int modelledCount, const std::string& file);
 
 /// Adds the servers of a Deployment, a StatefulSet, a DaemonSet or a Pod.
-void addWorkload(Site& site, const Manifest& manifest);
+void addWorkload(ClusterContext& site, const Manifest& manifest);
 
 /// Adds a frontend for each Service and Ingress, and publishes NodePort and LoadBalancer ports.
-void addFronts(Site& site);
+void addFrontends(ClusterContext& site);
 /// Records for each Alertmanager whether the NetworkPolicies allow gossip over TCP and UDP.
-void addPolicies(Site& site);
+void applyNetworkPolicies(ClusterContext& site);
 /// Decides whether the pods of each resource may share a node, and gives each server a machine and a zone.
-void judgePlacement(Site& site);
+void evaluatePlacement(ClusterContext& site);
 /// Decides whether a drain may evict all pods of a resource, or none.
-void judgeBudgets(Site& site);
+void evaluateBudgets(ClusterContext& site);
 
 } // namespace halab::deploy::kubernetes

@@ -9,14 +9,14 @@ namespace {
 
 /// Enough for ports and counters, and small enough that a product cannot overflow.
 constexpr long long numberMax = 1'000'000'000;
-constexpr int bracketsMax = 50;
+constexpr int parenthesisDepthMax = 50;
 
-bool isNamePart(char c)
+bool isIdentifierCharacter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
 }
 
-std::optional<long long> numberOf(std::string_view text)
+std::optional<long long> parseBoundedInteger(std::string_view text)
 {
     long long value = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -27,31 +27,35 @@ std::optional<long long> numberOf(std::string_view text)
 /// A recursive-descent evaluator for evaluateArithmetic().
 class Calculator {
 public:
-    Calculator(std::string_view text, const std::function<std::optional<std::string>(const std::string&)>& valueOf)
-        : m_text(text)
-        , m_valueOf(valueOf)
+    Calculator(
+        std::string_view text, const std::function<std::optional<std::string>(const std::string&)>& lookUpVariable)
+        : m_remaining(text)
+        , m_lookUpVariable(lookUpVariable)
     {
     }
 
     /// Returns the value of the entire text, or std::nullopt on error.
-    std::optional<long long> all()
+    std::optional<long long> evaluate()
     {
-        const auto value = sum();
-        skipBlanks();
-        return m_text.empty() ? value : std::nullopt;
+        const auto value = parseSum();
+        skipSpaces();
+        return m_remaining.empty() ? value : std::nullopt;
     }
 
 private:
-    void skipBlanks() { m_text.remove_prefix(std::min(m_text.find_first_not_of(" \t\n"), m_text.size())); }
+    void skipSpaces()
+    {
+        m_remaining.remove_prefix(std::min(m_remaining.find_first_not_of(" \t\n"), m_remaining.size()));
+    }
 
     /// Consumes and returns the next non-space character if it is one of `characters`; otherwise returns 0.
-    char takeOneOf(std::string_view letters)
+    char takeOneOf(std::string_view characters)
     {
-        skipBlanks();
-        if (m_text.empty() || letters.find(m_text.front()) == std::string_view::npos)
+        skipSpaces();
+        if (m_remaining.empty() || characters.find(m_remaining.front()) == std::string_view::npos)
             return '\0';
-        const char c = m_text.front();
-        m_text.remove_prefix(1);
+        const char c = m_remaining.front();
+        m_remaining.remove_prefix(1);
         return c;
     }
 
@@ -67,65 +71,65 @@ private:
         return value > numberMax || value < -numberMax ? std::nullopt : std::optional(value);
     }
 
-    std::optional<long long> sum()
+    std::optional<long long> parseSum()
     {
-        auto value = product();
+        auto value = parseProduct();
         for (char op = takeOneOf("+-"); op != '\0'; op = takeOneOf("+-"))
-            value = apply(op, value, product());
+            value = apply(op, value, parseProduct());
         return value;
     }
 
-    std::optional<long long> product()
+    std::optional<long long> parseProduct()
     {
-        auto value = atom();
+        auto value = parseFactor();
         for (char op = takeOneOf("*/%"); op != '\0'; op = takeOneOf("*/%"))
-            value = apply(op, value, atom());
+            value = apply(op, value, parseFactor());
         return value;
     }
 
-    std::optional<long long> atom()
+    std::optional<long long> parseFactor()
     {
-        if (++m_depth > bracketsMax)
+        if (++m_depth > parenthesisDepthMax)
             return std::nullopt;
         std::optional<long long> value;
         if (takeOneOf("(") != '\0') {
-            value = sum();
+            value = parseSum();
             if (takeOneOf(")") == '\0')
                 value.reset();
         } else {
-            value = operand();
+            value = parseOperand();
         }
         --m_depth;
         return value;
     }
 
-    std::optional<long long> operand()
+    std::optional<long long> parseOperand()
     {
-        skipBlanks();
-        const bool isBraced = m_text.starts_with("${");
-        m_text.remove_prefix(isBraced ? 2 : m_text.starts_with('$') ? 1 : 0);
-        const auto* const end = std::ranges::find_if_not(m_text, isNamePart);
-        const std::string word(m_text.begin(), end);
-        m_text.remove_prefix(word.size());
+        skipSpaces();
+        const bool isBraced = m_remaining.starts_with("${");
+        m_remaining.remove_prefix(isBraced ? 2 : m_remaining.starts_with('$') ? 1 : 0);
+        const auto* const end = std::ranges::find_if_not(m_remaining, isIdentifierCharacter);
+        const std::string word(m_remaining.begin(), end);
+        m_remaining.remove_prefix(word.size());
         if (isBraced && takeOneOf("}") == '\0')
             return std::nullopt;
         if (word.empty() || (word.front() >= '0' && word.front() <= '9'))
-            return numberOf(word);
-        const auto value = m_valueOf ? m_valueOf(word) : std::nullopt;
-        return value ? numberOf(*value) : std::nullopt;
+            return parseBoundedInteger(word);
+        const auto value = m_lookUpVariable ? m_lookUpVariable(word) : std::nullopt;
+        return value ? parseBoundedInteger(*value) : std::nullopt;
     }
 
-    std::string_view m_text;
-    const std::function<std::optional<std::string>(const std::string&)>& m_valueOf;
+    std::string_view m_remaining;
+    const std::function<std::optional<std::string>(const std::string&)>& m_lookUpVariable;
     int m_depth = 0;
 };
 
 } // namespace
 
-std::optional<long long> calculate(
-    std::string_view text, const std::function<std::optional<std::string>(const std::string&)>& valueOf)
+std::optional<long long> evaluateArithmetic(
+    std::string_view text, const std::function<std::optional<std::string>(const std::string&)>& lookUpVariable)
 {
-    return Calculator(text, valueOf).all();
+    return Calculator(text, lookUpVariable).evaluate();
 }
 
 } // namespace halab::deploy::shell

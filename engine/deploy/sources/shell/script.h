@@ -13,15 +13,16 @@
 namespace halab::deploy::shell {
 
 /// A simple command after expansion.
-struct Command {
-    std::vector<Text> words;
+struct ShellCommand {
+    std::vector<SourceValue> words;
     std::string folder; ///< The working directory, as an input path.
 };
 
-using Use = std::function<void(const Command& command)>;
+using CommandCallback = std::function<void(const ShellCommand& command)>;
 
 /// Calls `onCommand` for each command that the script `files[name]` runs, starting in the script's folder. Returns a
 /// gap for each limit that was reached.
-std::vector<Gap> readScript(const std::map<std::string, std::string>& files, const std::string& name, const Use& use);
+std::vector<Gap> readScript(
+    const std::map<std::string, std::string>& files, const std::string& name, const CommandCallback& onCommand);
 
 } // namespace halab::deploy::shell

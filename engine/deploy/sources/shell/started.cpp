@@ -10,30 +10,30 @@
 
 namespace halab::deploy::shell {
 
-namespace started_detail {
+namespace {
 
 /// Returns true for a command such as "sh -c SCRIPT" or "bash -ec SCRIPT".
-bool isShell(const std::vector<Text>& command)
+bool isShellInvocation(const std::vector<SourceValue>& command)
 {
     static constexpr std::array<std::string_view, 4> shells{"sh", "bash", "ash", "dash"};
     return command.size() > 2 && std::ranges::find(shells, fileNameOf(command[0].value)) != shells.end() &&
         command[1].value.starts_with('-') && command[1].value.ends_with('c');
 }
 
-} // namespace started_detail
+} // namespace
 
-std::vector<Text> startedBy(std::vector<Text> command)
+std::vector<SourceValue> unwrapShellCommand(std::vector<SourceValue> command)
 {
-    if (!started_detail::isShell(command))
+    if (!isShellInvocation(command))
         return command;
-    const Text& script = command[2];
-    std::vector<Text> out;
-    readScript({{script.place.file, script.value}}, script.place.file, [&](const Command& one) {
-        if (out.empty() && kindOf({}, one.words) != Kind::Other)
-            out = one.words;
+    const SourceValue& script = command[2];
+    std::vector<SourceValue> out;
+    readScript({{script.location.file, script.value}}, script.location.file, [&](const ShellCommand& inner) {
+        if (out.empty() && detectServerKind({}, inner.words) != ServerKind::Other)
+            out = inner.words;
     });
-    for (Text& word : out)
-        word.place = script.place; // script lines are not file lines
+    for (SourceValue& word : out)
+        word.location = script.location; // script lines are not file lines
     return out.empty() ? std::move(command) : std::move(out);
 }
 

@@ -10,6 +10,6 @@ namespace halab::deploy::shell {
 
 /// Returns the Prometheus or Alertmanager command line inside an `sh -c` command. Returns `command` unchanged if it is
 /// not a shell invocation or starts neither server.
-std::vector<Text> startedBy(std::vector<Text> command);
+std::vector<SourceValue> unwrapShellCommand(std::vector<SourceValue> command);
 
 } // namespace halab::deploy::shell

@@ -15,37 +15,37 @@ public:
     {
     }
 
-    std::vector<Token> read()
+    std::vector<ShellToken> read()
     {
-        while (m_at < m_script.size())
-            step();
+        while (m_offset < m_script.size())
+            scanNext();
         endWord();
-        add(";");
+        addOperator(";");
         return std::move(m_tokens);
     }
 
 private:
-    char at(std::size_t index) const { return index < m_script.size() ? m_script[index] : '\0'; }
+    char charAt(std::size_t index) const { return index < m_script.size() ? m_script[index] : '\0'; }
 
     void advance(std::size_t count)
     {
-        for (const char c : m_script.substr(m_at, count)) {
+        for (const char c : m_script.substr(m_offset, count)) {
             m_column += (static_cast<unsigned char>(c) & 0xC0U) != 0x80U ? 1 : 0; // characters, not bytes
             if (c != '\n')
                 continue;
             ++m_line;
             m_column = 1;
         }
-        m_at = std::min(m_at + count, m_script.size());
+        m_offset = std::min(m_offset + count, m_script.size());
     }
 
     /// Consumes `count` bytes and appends them to the current word.
-    void take(std::size_t count)
+    void appendToWord(std::size_t count)
     {
         if (!m_isInWord)
-            m_word = {.kind = Token::Kind::Word, .text = {}, .line = m_line, .column = m_column};
+            m_word = {.kind = ShellToken::Kind::Word, .text = {}, .line = m_line, .column = m_column};
         m_isInWord = true;
-        m_word.text += m_script.substr(m_at, count);
+        m_word.text += m_script.substr(m_offset, count);
         advance(count);
     }
 
@@ -56,57 +56,57 @@ private:
         m_isInWord = false;
     }
 
-    void add(std::string_view op)
+    void addOperator(std::string_view op)
     {
         m_tokens.push_back(
-            {.kind = Token::Kind::Operator, .text = std::string(op), .line = m_line, .column = m_column});
+            {.kind = ShellToken::Kind::Operator, .text = std::string(op), .line = m_line, .column = m_column});
     }
 
-    void step()
+    void scanNext()
     {
-        const char c = at(m_at);
-        const char next = at(m_at + 1);
+        const char c = charAt(m_offset);
+        const char next = charAt(m_offset + 1);
         if (c == '\\' && next == '\n') {
             advance(2);
         } else if (c == '\\') {
-            take(2);
+            appendToWord(2);
         } else if (c == '\'' || c == '"' || c == '`') {
-            take(quotedSize(m_at));
+            appendToWord(quotedSize(m_offset));
         } else if (c == '$' && (next == '(' || next == '{')) {
-            take(1 + bracketSize(m_at + 1));
+            appendToWord(1 + bracketSize(m_offset + 1));
         } else if (c == ' ' || c == '\t' || c == '\r') {
             endWord();
             advance(1);
         } else if (c == '#' && !m_isInWord) {
-            advance(std::min(m_script.find('\n', m_at), m_script.size()) - m_at);
+            advance(std::min(m_script.find('\n', m_offset), m_script.size()) - m_offset);
         } else if (c == '\n') {
             endWord();
-            add(";");
+            addOperator(";");
             advance(1);
             skipHereDocuments();
         } else if (c == '<' || c == '>') {
-            redirection();
+            skipRedirection();
         } else if (c == '(' && m_isInWord && m_word.text.ends_with('=')) {
-            take(bracketSize(m_at)); // an array
+            appendToWord(bracketSize(m_offset)); // an array
         } else if (std::string_view(";&|()").find(c) != std::string_view::npos) {
             endWord();
             const bool isDouble = c == next && c != '(' && c != ')';
-            add(m_script.substr(m_at, isDouble ? 2 : 1));
+            addOperator(m_script.substr(m_offset, isDouble ? 2 : 1));
             advance(isDouble ? 2 : 1);
         } else {
-            take(1);
+            appendToWord(1);
         }
     }
 
     /// Returns the length of the quoted string that starts at `from`, including both quotes.
     std::size_t quotedSize(std::size_t from) const
     {
-        const char quote = at(from);
+        const char quote = charAt(from);
         std::size_t end = from + 1;
         while (end < m_script.size() && m_script[end] != quote) {
             if (quote != '\'' && m_script[end] == '\\')
                 ++end;
-            else if (quote == '"' && m_script[end] == '$' && at(end + 1) == '(')
+            else if (quote == '"' && m_script[end] == '$' && charAt(end + 1) == '(')
                 end += bracketSize(end + 1);
             ++end;
         }
@@ -116,14 +116,14 @@ private:
     /// Returns the length of the bracketed text that starts at `from`, including both brackets.
     std::size_t bracketSize(std::size_t from) const
     {
-        const char open = at(from);
+        const char open = charAt(from);
         const char close = open == '(' ? ')' : '}';
         int depth = 0;
         for (std::size_t i = from; i < m_script.size(); ++i) {
             const char c = m_script[i];
             if (c == '\\') {
                 ++i;
-            } else if (c == '\'' || (c == '"' && m_quoteDepth < quotesMax)) {
+            } else if (c == '\'' || (c == '"' && m_quoteDepth < quoteDepthMax)) {
                 ++m_quoteDepth;
                 i += quotedSize(i) - 1;
                 --m_quoteDepth;
@@ -138,31 +138,32 @@ private:
     }
 
     /// Skips a redirection such as "2>&1", "> file" or "<<EOF".
-    void redirection()
+    void skipRedirection()
     {
         if (m_isInWord && std::ranges::all_of(m_word.text, [](char c) { return c >= '0' && c <= '9'; }))
             m_isInWord = false;
         endWord();
-        const bool isHere = m_script.substr(m_at).starts_with("<<") && !m_script.substr(m_at).starts_with("<<<");
-        while (std::string_view("<>&|-").find(at(m_at)) != std::string_view::npos && at(m_at) != '\0')
+        const bool isHereDocument =
+            m_script.substr(m_offset).starts_with("<<") && !m_script.substr(m_offset).starts_with("<<<");
+        while (std::string_view("<>&|-").find(charAt(m_offset)) != std::string_view::npos && charAt(m_offset) != '\0')
             advance(1);
-        if (!isHere) {
+        if (!isHereDocument) {
             m_isTargetNext = true;
             return;
         }
-        advance(std::min(m_script.find_first_not_of(" \t", m_at), m_script.size()) - m_at);
-        const auto end = std::min(m_script.find_first_of(" \t\r\n;|&)", m_at), m_script.size());
-        std::string word(m_script.substr(m_at, end - m_at));
+        advance(std::min(m_script.find_first_not_of(" \t", m_offset), m_script.size()) - m_offset);
+        const auto end = std::min(m_script.find_first_of(" \t\r\n;|&)", m_offset), m_script.size());
+        std::string word(m_script.substr(m_offset, end - m_offset));
         std::erase_if(word, [](char c) { return c == '\'' || c == '"' || c == '\\'; });
-        m_hereEnds.push_back(std::move(word));
-        advance(end - m_at);
+        m_hereDocumentDelimiters.push_back(std::move(word));
+        advance(end - m_offset);
     }
 
     void skipHereDocuments()
     {
-        for (const std::string& end : std::exchange(m_hereEnds, {}))
-            while (m_at < m_script.size()) {
-                auto line = m_script.substr(m_at, m_script.find('\n', m_at) - m_at);
+        for (const std::string& end : std::exchange(m_hereDocumentDelimiters, {}))
+            while (m_offset < m_script.size()) {
+                auto line = m_script.substr(m_offset, m_script.find('\n', m_offset) - m_offset);
                 advance(line.size() + 1);
                 line.remove_prefix(std::min(line.find_first_not_of('\t'), line.size()));
                 if (line == end)
@@ -170,22 +171,22 @@ private:
             }
     }
 
-    static constexpr int quotesMax = 20; ///< Limits recursion in nested quotes: "$("$("…
+    static constexpr int quoteDepthMax = 20; ///< Limits recursion in nested quotes: "$("$("…
 
     std::string_view m_script;
-    std::size_t m_at = 0;
+    std::size_t m_offset = 0;
     int m_line = 1, m_column = 1;
-    std::vector<Token> m_tokens;
-    Token m_word;
+    std::vector<ShellToken> m_tokens;
+    ShellToken m_word;
     bool m_isInWord = false;
     bool m_isTargetNext = false; ///< True if the next word is the target of a redirection and must be dropped.
     /// Delimiters of the here-documents that start on the next line.
-    std::vector<std::string> m_hereEnds;
+    std::vector<std::string> m_hereDocumentDelimiters;
     mutable int m_quoteDepth = 0;
 };
 
 } // namespace
 
-std::vector<Token> readTokens(std::string_view script) { return Lexer(script).read(); }
+std::vector<ShellToken> readTokens(std::string_view script) { return Lexer(script).read(); }
 
 } // namespace halab::deploy::shell

@@ -8,7 +8,7 @@
 
 namespace halab::deploy::shell {
 
-struct Token {
+struct ShellToken {
     /// The operators are ";" (also used for a newline), "&&", "||", "|", "&", ";;", "(" and ")".
     enum class Kind { Word, Operator };
 
@@ -16,11 +16,11 @@ struct Token {
     std::string text; ///< A word retains its quotes and expansions, but not line continuations.
     int line = 0, column = 0;
 
-    bool is(std::string_view op) const { return kind == Kind::Operator && text == op; }
+    bool isOperator(std::string_view op) const { return kind == Kind::Operator && text == op; }
     bool isWord(std::string_view word) const { return kind == Kind::Word && text == word; }
 };
 
 /// Tokenizes `script`, omitting comments, redirections and here-documents.
-std::vector<Token> readTokens(std::string_view script);
+std::vector<ShellToken> readTokens(std::string_view script);
 
 } // namespace halab::deploy::shell

@@ -14,26 +14,27 @@
 namespace halab::deploy::shell {
 
 /// Stands for the user's working directory, whose absolute path is unknown, in expanded paths such as "$PWD/conf".
-inline constexpr std::string_view here = "//here/";
+inline constexpr std::string_view workingDirectoryMarker = "//here/";
 
 /// Converts a path that starts with workingDirectoryMarker to an input path. Returns other paths unchanged.
-std::string withoutHere(const std::string& path);
+std::string stripDirectoryMarker(const std::string& path);
 
 /// Longer words become unknown. This stops the exponential growth of a variable that contains itself twice.
-inline constexpr std::size_t textMax = 16 * 1024;
+inline constexpr std::size_t wordBytesMax = 16 * 1024;
 
 /// The variables, arguments and folders that expansion depends on.
-struct Values {
-    std::map<std::string, std::vector<Text>, std::less<>> variables; ///< Values by name; an array has several elements.
-    std::vector<Text> arguments; ///< The arguments of the current function, starting with "$1".
+struct ShellState {
+    /// Values by name; an array has several elements.
+    std::map<std::string, std::vector<SourceValue>, std::less<>> variables;
+    std::vector<SourceValue> arguments; ///< The arguments of the current function, starting with "$1".
     bool hasArguments = false; ///< False outside functions, because the script's own arguments are unknown.
     std::string folder, scriptFolder; ///< The working directory and the script's folder, as input paths.
 };
 
 /// Expands one source word into zero or more words.
-std::vector<Text> expandWord(std::string_view word, const Place& place, const Values& values);
+std::vector<SourceValue> expandWord(std::string_view word, const SourceLocation& location, const ShellState& state);
 
 /// Splits `text` at unquoted whitespace and removes the quotes. Does not expand variables.
-std::vector<Text> splitWords(const Text& text);
+std::vector<SourceValue> splitWords(const SourceValue& text);
 
 } // namespace halab::deploy::shell

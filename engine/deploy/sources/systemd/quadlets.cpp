@@ -14,29 +14,29 @@ namespace halab::deploy::systemd {
 
 namespace {
 
-constexpr std::string_view suffix = ".container";
+constexpr std::string_view containerSuffix = ".container";
 
 /// Returns the folder that represents the machine's root: "m1" for "m1/etc/containers/systemd". Returns `folder` itself
 /// if it is not a standard Quadlet path.
-std::string rootOf(const std::string& folder)
+std::string machineRootOf(const std::string& folder)
 {
-    const std::string whole = "/" + folder + "/";
+    const std::string padded = "/" + folder + "/";
     for (const std::string_view part :
         {"/etc/containers/systemd/", "/usr/share/containers/systemd/", "/containers/systemd/"})
-        if (const auto at = whole.find(part); at != std::string::npos)
+        if (const auto at = padded.find(part); at != std::string::npos)
             return at == 0 ? "" : at == 1 ? "/" : folder.substr(0, at - 1);
     return folder;
 }
 
 /// Returns the unit name of a file: "prometheus" for "a/prometheus.container".
-std::string unitOf(const std::string& file)
+std::string unitNameOf(const std::string& file)
 {
-    const auto last = fileNameOf(file);
-    return std::string(last.substr(0, last.rfind('.')));
+    const auto fileName = fileNameOf(file);
+    return std::string(fileName.substr(0, fileName.rfind('.')));
 }
 
 /// Expands systemd specifiers such as %p and %i. Machine-dependent ones become unresolved variables.
-Text withSpecifiers(Text text, const std::string& unit)
+SourceValue expandSpecifiers(SourceValue text, const std::string& unit)
 {
     const auto at = std::min(unit.find('@'), unit.size());
     const std::string instance = unit.substr(std::min(at + 1, unit.size()));
@@ -71,111 +71,112 @@ Text withSpecifiers(Text text, const std::string& unit)
 /// The entries of one Quadlet file and its drop-ins.
 class UnitFile {
 public:
-    UnitFile(Reading& reading, const std::string& name)
-        : m_unit(unitOf(name))
+    UnitFile(DeploymentInput& input, const std::string& name)
+        : m_unit(unitNameOf(name))
     {
-        take(reading, name);
+        loadFile(input, name);
         const std::string dropIns = name + ".d/";
-        for (auto it = reading.files.lower_bound(dropIns); it != reading.files.end(); ++it) {
+        for (auto it = input.files.lower_bound(dropIns); it != input.files.end(); ++it) {
             if (!it->first.starts_with(dropIns))
                 break;
             if (it->first.ends_with(".conf"))
-                take(reading, it->first);
+                loadFile(input, it->first);
         }
     }
 
     /// Returns all values of `key`, with specifiers expanded. An empty assignment clears the earlier values.
-    std::vector<Text> all(std::string_view section, std::string_view key) const
+    std::vector<SourceValue> allValues(std::string_view section, std::string_view key) const
     {
-        std::vector<Text> out;
-        for (const Entry& entry : m_entries) {
+        std::vector<SourceValue> out;
+        for (const UnitEntry& entry : m_entries) {
             if (entry.section != section || entry.key != key)
                 continue;
             if (entry.value.value.empty())
                 out.clear();
             else
-                out.push_back(withSpecifiers(entry.value, m_unit));
+                out.push_back(expandSpecifiers(entry.value, m_unit));
         }
         return out;
     }
 
-    Text last(std::string_view section, std::string_view key) const
+    SourceValue lastValue(std::string_view section, std::string_view key) const
     {
-        const auto values = all(section, key);
-        return values.empty() ? Text() : values.back();
+        const auto values = allValues(section, key);
+        return values.empty() ? SourceValue() : values.back();
     }
 
-    std::string textOr(std::string_view section, std::string_view key, const std::string& other) const
+    std::string valueOr(std::string_view section, std::string_view key, const std::string& fallback) const
     {
-        const Text value = last(section, key);
-        return value.value.empty() ? other : value.value;
+        const SourceValue value = lastValue(section, key);
+        return value.value.empty() ? fallback : value.value;
     }
 
     /// Returns the location of the first entry in `section`.
-    Place placeOf(std::string_view section) const
+    SourceLocation sectionLocation(std::string_view section) const
     {
-        const auto found = std::ranges::find(m_entries, section, &Entry::section);
-        return found == m_entries.end() ? Place() : found->value.place;
+        const auto found = std::ranges::find(m_entries, section, &UnitEntry::section);
+        return found == m_entries.end() ? SourceLocation() : found->value.location;
     }
     const std::string& unit() const { return m_unit; }
 
 private:
-    void take(Reading& reading, const std::string& file)
+    void loadFile(DeploymentInput& input, const std::string& file)
     {
-        reading.used.insert(file);
-        std::ranges::move(readEntries(reading.files.at(file), file), std::back_inserter(m_entries));
+        input.usedFiles.insert(file);
+        std::ranges::move(readEntries(input.files.at(file), file), std::back_inserter(m_entries));
     }
 
     std::string m_unit;
-    std::vector<Entry> m_entries;
+    std::vector<UnitEntry> m_entries;
 };
 
 /// Converts a .container unit to the `podman run` command that Podman would generate, and parses it with
 /// readDockerRun().
 class ContainerReader {
 public:
-    ContainerReader(Reading& reading, const std::string& file)
-        : m_reading(reading)
+    ContainerReader(DeploymentInput& input, const std::string& file)
+        : m_input(input)
         , m_folder(folderOf(file))
-        , m_file(reading, file)
+        , m_file(input, file)
     {
     }
 
     std::optional<DockerRun> read()
     {
-        const Place place = m_file.placeOf("Container");
-        m_words = {{.value = "podman", .place = place}, {.value = "run", .place = place}};
+        const SourceLocation location = m_file.sectionLocation("Container");
+        m_words = {{.value = "podman", .location = location}, {.value = "run", .location = location}};
         std::string name = "systemd-" + m_file.unit();
         std::ranges::replace(name, '@', '_');
-        add("name", {.value = m_file.textOr("Container", "ContainerName", name), .place = place});
-        struct Option {
+        addOption("name", {.value = m_file.valueOr("Container", "ContainerName", name), .location = location});
+        struct KeyToOption {
             std::string_view key, name;
         };
-        static constexpr std::array options{Option{"EnvironmentFile", "env-file"}, Option{"Mount", "mount"},
-            Option{"Tmpfs", "tmpfs"}, Option{"NetworkAlias", "network-alias"}, Option{"PublishPort", "publish"},
-            Option{"AddHost", "add-host"}, Option{"Entrypoint", "entrypoint"}};
+        static constexpr std::array options{KeyToOption{"EnvironmentFile", "env-file"}, KeyToOption{"Mount", "mount"},
+            KeyToOption{"Tmpfs", "tmpfs"}, KeyToOption{"NetworkAlias", "network-alias"},
+            KeyToOption{"PublishPort", "publish"}, KeyToOption{"AddHost", "add-host"},
+            KeyToOption{"Entrypoint", "entrypoint"}};
         for (const auto& [key, option] : options)
-            for (Text& value : m_file.all("Container", key))
-                add(option, std::move(value));
-        for (const Text& line : m_file.all("Container", "Environment"))
-            for (Text& word : shell::splitWords(line))
-                add("env", std::move(word));
-        for (Text& volume : m_file.all("Container", "Volume"))
-            add("volume", named(std::move(volume), ".volume", "VolumeName"));
-        for (Text& network : m_file.all("Container", "Network"))
-            add("network", named(std::move(network), ".network", "NetworkName"));
-        if (Text pod = m_file.last("Container", "Pod"); !pod.value.empty()) {
+            for (SourceValue& value : m_file.allValues("Container", key))
+                addOption(option, std::move(value));
+        for (const SourceValue& line : m_file.allValues("Container", "Environment"))
+            for (SourceValue& word : shell::splitWords(line))
+                addOption("env", std::move(word));
+        for (SourceValue& volume : m_file.allValues("Container", "Volume"))
+            addOption("volume", resolveUnitReference(std::move(volume), ".volume", "VolumeName"));
+        for (SourceValue& network : m_file.allValues("Container", "Network"))
+            addOption("network", resolveUnitReference(std::move(network), ".network", "NetworkName"));
+        if (SourceValue pod = m_file.lastValue("Container", "Pod"); !pod.value.empty()) {
             pod.value.insert(0, "container:");
-            add("network", std::move(pod));
+            addOption("network", std::move(pod));
         }
-        for (const Text& line : m_file.all("Container", "PodmanArgs"))
+        for (const SourceValue& line : m_file.allValues("Container", "PodmanArgs"))
             std::ranges::move(shell::splitWords(line), std::back_inserter(m_words));
-        addProgram();
-        return readDockerRun(m_reading, m_words, m_folder);
+        addImageAndCommand();
+        return readDockerRun(m_input, m_words, m_folder);
     }
 
 private:
-    void add(std::string_view option, Text value)
+    void addOption(std::string_view option, SourceValue value)
     {
         value.value = "--" + std::string(option) + "=" + value.value;
         m_words.push_back(std::move(value));
@@ -183,73 +184,73 @@ private:
 
     /// Replaces a leading reference to another unit ("data.volume:/prometheus") with the name that the unit sets in
     /// `key`, or with Podman's default name.
-    Text named(Text written, std::string_view kind, std::string_view key) const
+    SourceValue resolveUnitReference(SourceValue reference, std::string_view extension, std::string_view key) const
     {
-        const auto end = std::min(written.value.find(':'), written.value.size());
-        const std::string file = written.value.substr(0, end);
-        if (!file.ends_with(kind))
-            return written;
-        std::string name = "systemd-" + unitOf(file);
-        if (const auto path = pathFrom(m_folder, file); m_reading.files.contains(path))
-            name = UnitFile(m_reading, path).textOr(kind == ".volume" ? "Volume" : "Network", key, name);
-        written.value.replace(0, end, name);
-        return written;
+        const auto end = std::min(reference.value.find(':'), reference.value.size());
+        const std::string file = reference.value.substr(0, end);
+        if (!file.ends_with(extension))
+            return reference;
+        std::string name = "systemd-" + unitNameOf(file);
+        if (const auto path = resolvePath(m_folder, file); m_input.files.contains(path))
+            name = UnitFile(m_input, path).valueOr(extension == ".volume" ? "Volume" : "Network", key, name);
+        reference.value.replace(0, end, name);
+        return reference;
     }
 
-    void addProgram()
+    void addImageAndCommand()
     {
-        Text image = m_file.last("Container", "Image");
+        SourceValue image = m_file.lastValue("Container", "Image");
         const bool isPulled = image.value.ends_with(".image");
-        if (const auto path = pathFrom(m_folder, image.value);
-            (isPulled || image.value.ends_with(".build")) && m_reading.files.contains(path))
-            image = isPulled ? UnitFile(m_reading, path).last("Image", "Image")
-                             : UnitFile(m_reading, path).last("Build", "ImageTag");
+        if (const auto path = resolvePath(m_folder, image.value);
+            (isPulled || image.value.ends_with(".build")) && m_input.files.contains(path))
+            image = isPulled ? UnitFile(m_input, path).lastValue("Image", "Image")
+                             : UnitFile(m_input, path).lastValue("Build", "ImageTag");
         m_words.push_back(std::move(image));
-        Variables variables;
-        for (const Text& line : m_file.all("Service", "Environment"))
-            for (const Text& word : shell::splitWords(line))
+        VariableMap variables;
+        for (const SourceValue& line : m_file.allValues("Service", "Environment"))
+            for (const SourceValue& word : shell::splitWords(line))
                 if (const auto equals = word.value.find('='); equals != std::string::npos)
                     variables[word.value.substr(0, equals)] = {
-                        .value = word.value.substr(equals + 1), .place = word.place, .known = word.known};
-        for (const Text& word : shell::splitWords(m_file.last("Container", "Exec"))) {
-            Text argument = withVariables(word.value, word.place, variables);
+                        .value = word.value.substr(equals + 1), .location = word.location, .known = word.known};
+        for (const SourceValue& word : shell::splitWords(m_file.lastValue("Container", "Exec"))) {
+            SourceValue argument = interpolateVariables(word.value, word.location, variables);
             argument.known = argument.known && word.known;
             m_words.push_back(std::move(argument));
         }
     }
 
-    Reading& m_reading;
+    DeploymentInput& m_input;
     std::string m_folder;
     UnitFile m_file;
-    std::vector<Text> m_words;
+    std::vector<SourceValue> m_words;
 };
 
 /// Rewrites the sources of bind mounts to input paths if the input contains them under `root`.
-void findMounts(const Reading& reading, const std::string& root, std::vector<Volume>& volumes)
+void resolveQuadletMounts(const DeploymentInput& input, const std::string& root, std::vector<ContainerVolume>& volumes)
 {
-    for (Volume& volume : volumes) {
-        if (volume.type != Volume::Type::Folder || !volume.source.value.starts_with('/'))
+    for (ContainerVolume& volume : volumes) {
+        if (volume.type != ContainerVolume::Type::Bind || !volume.source.value.starts_with('/'))
             continue;
-        const auto name = pathFrom(root, std::string_view(volume.source.value).substr(1));
-        if (isAtHand(reading, name))
+        const auto name = resolvePath(root, std::string_view(volume.source.value).substr(1));
+        if (hasInputPath(input, name))
             volume.source.value = name;
     }
 }
 
 /// Returns true if `file` is a template unit whose instances are in the input. The template itself then starts nothing.
-bool hasInstances(const Reading& reading, const std::string& file)
+bool hasInstances(const DeploymentInput& input, const std::string& file)
 {
     if (!file.ends_with("@.container"))
         return false;
-    const std::string begin = file.substr(0, file.size() - suffix.size());
-    return std::ranges::any_of(reading.files, [&](const auto& one) {
-        return one.first != file && one.first.starts_with(begin) && one.first.ends_with(suffix);
+    const std::string prefix = file.substr(0, file.size() - containerSuffix.size());
+    return std::ranges::any_of(input.files, [&](const auto& entry) {
+        return entry.first != file && entry.first.starts_with(prefix) && entry.first.ends_with(containerSuffix);
     });
 }
 
 /// Returns true if two files have the same name. Their folders then represent separate machines; otherwise folders only
 /// organize the files of one.
-bool areMachines(const std::vector<std::string>& files)
+bool hasDuplicateFileNames(const std::vector<std::string>& files)
 {
     std::set<std::string_view> names;
     return !std::ranges::all_of(files, [&](const std::string& file) { return names.insert(fileNameOf(file)).second; });
@@ -257,39 +258,40 @@ bool areMachines(const std::vector<std::string>& files)
 
 } // namespace
 
-std::vector<Quadlets> readQuadlets(Reading& reading)
+std::vector<Quadlets> readQuadlets(DeploymentInput& input)
 {
     std::vector<std::string> files;
-    for (const auto& [name, text] : reading.files)
-        if (name.ends_with(suffix) && text.find("[Container]") != std::string::npos && !hasInstances(reading, name))
+    for (const auto& [name, text] : input.files)
+        if (name.ends_with(containerSuffix) && text.find("[Container]") != std::string::npos &&
+            !hasInstances(input, name))
             files.push_back(name);
-    const bool isMachineEach = areMachines(files);
+    const bool isMachinePerFolder = hasDuplicateFileNames(files);
     std::map<std::string, Quadlets> byMachine;
     for (const std::string& file : files) {
-        const std::string folder = folderOf(file), root = rootOf(folder);
-        const std::string machine = root != folder || isMachineEach ? root : "";
-        auto run = ContainerReader(reading, file).read();
+        const std::string folder = folderOf(file), root = machineRootOf(folder);
+        const std::string machine = root != folder || isMachinePerFolder ? root : "";
+        auto run = ContainerReader(input, file).read();
         if (!run)
             continue;
-        findMounts(reading, root, run->container.volumes);
+        resolveQuadletMounts(input, root, run->container.volumes);
         Quadlets& quadlets = byMachine[machine];
         quadlets.machine = "Podman of " + (machine.empty() ? "." : machine);
         quadlets.runs.push_back(std::move(*run));
     }
-    for (const auto& [name, text] : reading.files) {
-        const auto found = byMachine.find(rootOf(folderOf(name)));
+    for (const auto& [name, text] : input.files) {
+        const auto found = byMachine.find(machineRootOf(folderOf(name)));
         if (!name.ends_with(".network") || text.find("[Network]") == std::string::npos)
             continue;
-        const UnitFile file(reading, name);
-        const std::string driver = file.textOr("Network", "Driver", "bridge");
+        const UnitFile file(input, name);
+        const std::string driver = file.valueOr("Network", "Driver", "bridge");
         Quadlets* quadlets = found != byMachine.end() ? &found->second
             : byMachine.contains("")                  ? &byMachine.at("")
                                                       : nullptr;
         if (quadlets != nullptr)
-            quadlets->networks[file.textOr("Network", "NetworkName", "systemd-" + file.unit())] = {
-                .isInternal = file.textOr("Network", "Internal", "false") == "true",
-                .subnet = file.textOr("Network", "Subnet", ""),
-                .endsAtMachine = driver == "bridge"};
+            quadlets->networks[file.valueOr("Network", "NetworkName", "systemd-" + file.unit())] = {
+                .isInternal = file.valueOr("Network", "Internal", "false") == "true",
+                .subnet = file.valueOr("Network", "Subnet", ""),
+                .isHostLocal = driver == "bridge"};
     }
     std::vector<Quadlets> out;
     out.reserve(byMachine.size());

@@ -19,6 +19,6 @@ struct Quadlets {
 };
 
 /// Returns the Quadlet units in the input, grouped by machine.
-std::vector<Quadlets> readQuadlets(Reading& reading);
+std::vector<Quadlets> readQuadlets(DeploymentInput& input);
 
 } // namespace halab::deploy::systemd

@@ -20,17 +20,17 @@ public:
     {
     }
 
-    Environment read()
+    UnitEnvironment read()
     {
-        while (m_at < m_text.size())
-            assignment();
-        return std::move(m_out);
+        while (m_offset < m_text.size())
+            parseAssignment();
+        return std::move(m_environment);
     }
 
 private:
-    char next()
+    char nextChar()
     {
-        const char c = m_text[m_at++];
+        const char c = m_text[m_offset++];
         ++m_column;
         if (c == '\n') {
             ++m_line;
@@ -39,68 +39,68 @@ private:
         return c;
     }
 
-    void assignment()
+    void parseAssignment()
     {
-        const auto end = std::min(m_text.find('\n', m_at), m_text.size());
-        const auto line = trimmed(m_text.substr(m_at, end - m_at), lineSpace);
-        const auto equals = m_text.find('=', m_at);
+        const auto end = std::min(m_text.find('\n', m_offset), m_text.size());
+        const auto line = trimmed(m_text.substr(m_offset, end - m_offset), lineSpace);
+        const auto equals = m_text.find('=', m_offset);
         if (line.empty() || line.front() == '#' || line.front() == ';' || equals >= end) {
-            while (m_at < m_text.size() && next() != '\n') { }
+            while (m_offset < m_text.size() && nextChar() != '\n') { }
             return;
         }
-        const std::string name(trimmed(m_text.substr(m_at, equals - m_at), lineSpace));
-        m_value = {};
-        m_value.text.place = {.file = m_file, .line = m_line, .column = m_column};
-        while (m_at <= equals)
-            next();
-        value();
-        m_out[name] = std::move(m_value);
+        const std::string name(trimmed(m_text.substr(m_offset, equals - m_offset), lineSpace));
+        m_currentValue = {};
+        m_currentValue.text.location = {.file = m_file, .line = m_line, .column = m_column};
+        while (m_offset <= equals)
+            nextChar();
+        parseValue();
+        m_environment[name] = std::move(m_currentValue);
     }
 
-    void value()
+    void parseValue()
     {
         char quote = '\0';
         m_isInWord = false;
         m_wordQuote = '\0';
-        while (m_at < m_text.size()) {
-            const Place place{.file = m_file, .line = m_line, .column = m_column};
-            char c = next();
-            if (c == '\\' && quote != '\'' && m_at < m_text.size()) {
-                c = next();
+        while (m_offset < m_text.size()) {
+            const SourceLocation location{.file = m_file, .line = m_line, .column = m_column};
+            char c = nextChar();
+            if (c == '\\' && quote != '\'' && m_offset < m_text.size()) {
+                c = nextChar();
                 if (c != '\n')
-                    add(c, place);
+                    appendToValue(c, location);
             } else if (quote != '\0' ? c == quote : c == '"' || c == '\'') {
                 quote = quote == '\0' ? c : '\0';
             } else if (c == '\n' && quote == '\0') {
                 break;
             } else {
-                add(c, place);
+                appendToValue(c, location);
             }
         }
-        auto& all = m_value.text.value;
+        auto& text = m_currentValue.text.value;
         if (quote == '\0')
-            all = trimmed(all, lineSpace);
+            text = trimmed(text, lineSpace);
     }
 
-    void add(char c, const Place& place)
+    void appendToValue(char c, const SourceLocation& location)
     {
-        m_value.text.value += c;
-        const bool isBlank = m_wordQuote == '\0' && (c == ' ' || c == '\t' || c == '\n' || c == '\r');
-        if (!isBlank && !m_isInWord)
-            m_value.words.push_back({.value = {}, .place = place});
-        m_isInWord = !isBlank;
+        m_currentValue.text.value += c;
+        const bool isSeparator = m_wordQuote == '\0' && (c == ' ' || c == '\t' || c == '\n' || c == '\r');
+        if (!isSeparator && !m_isInWord)
+            m_currentValue.words.push_back({.value = {}, .location = location});
+        m_isInWord = !isSeparator;
         if (m_wordQuote != '\0' ? c == m_wordQuote : c == '"' || c == '\'')
             m_wordQuote = m_wordQuote == '\0' ? c : '\0'; // quotes inside the value prevent word splitting
-        else if (!isBlank)
-            m_value.words.back().value += c;
+        else if (!isSeparator)
+            m_currentValue.words.back().value += c;
     }
 
     std::string_view m_text;
     const std::string& m_file;
-    std::size_t m_at = 0;
+    std::size_t m_offset = 0;
     int m_line = 1, m_column = 1;
-    Environment m_out;
-    Value m_value;
+    UnitEnvironment m_environment;
+    UnitVariable m_currentValue;
     bool m_isInWord = false;
     /// The open quote character inside the value, or 0.
     char m_wordQuote = '\0';
@@ -108,51 +108,51 @@ private:
 
 } // namespace
 
-Environment readEnvironment(std::string_view text, const std::string& file)
+UnitEnvironment readEnvironment(std::string_view text, const std::string& file)
 {
     return EnvironmentReader(text, file).read();
 }
 
-std::vector<Entry> readEntries(std::string_view text, const std::string& file)
+std::vector<UnitEntry> readEntries(std::string_view text, const std::string& file)
 {
-    std::vector<Entry> out;
+    std::vector<UnitEntry> out;
     std::string section;
     int line = 0;
     while (!text.empty()) {
         const int first = ++line;
-        std::string whole;
-        bool goesOn = true;
-        while (goesOn && !text.empty()) {
+        std::string logicalLine;
+        bool isContinued = true;
+        while (isContinued && !text.empty()) {
             auto part = trimmed(text.substr(0, text.find('\n')), lineSpace);
             text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
-            goesOn = part.ends_with('\\');
-            if (goesOn) {
+            isContinued = part.ends_with('\\');
+            if (isContinued) {
                 part.remove_suffix(1);
                 ++line;
             }
-            whole += part;
-            whole += goesOn ? " " : "";
+            logicalLine += part;
+            logicalLine += isContinued ? " " : "";
         }
-        const auto equals = whole.find('=');
-        if (whole.starts_with('['))
-            section = whole.substr(1, whole.find(']') - 1);
-        else if (!whole.starts_with('#') && !whole.starts_with(';') && equals != std::string::npos)
+        const auto equals = logicalLine.find('=');
+        if (logicalLine.starts_with('['))
+            section = logicalLine.substr(1, logicalLine.find(']') - 1);
+        else if (!logicalLine.starts_with('#') && !logicalLine.starts_with(';') && equals != std::string::npos)
             out.push_back({.section = section,
-                .key = std::string(trimmed(std::string_view(whole).substr(0, equals), lineSpace)),
-                .value = {.value = std::string(trimmed(std::string_view(whole).substr(equals + 1), lineSpace)),
-                    .place = {.file = file, .line = first, .column = 1}}});
+                .key = std::string(trimmed(std::string_view(logicalLine).substr(0, equals), lineSpace)),
+                .value = {.value = std::string(trimmed(std::string_view(logicalLine).substr(equals + 1), lineSpace)),
+                    .location = {.file = file, .line = first, .column = 1}}});
     }
     return out;
 }
 
-void readUnit(std::string_view text, const std::string& file, Unit& unit)
+void readUnit(std::string_view text, const std::string& file, ServiceUnit& unit)
 {
     for (const auto& [section, key, value] : readEntries(text, file)) {
-        const auto addTo = [&value = value](std::vector<Text>& all) {
+        const auto addTo = [&value = value](std::vector<SourceValue>& values) {
             if (value.value.empty())
-                all.clear();
+                values.clear();
             else
-                all.push_back(value);
+                values.push_back(value);
         };
         if (key == "ExecStart")
             unit.command = value;
@@ -163,20 +163,21 @@ void readUnit(std::string_view text, const std::string& file, Unit& unit)
     }
 }
 
-std::vector<Text> readCommand(const Text& command, const Environment& environment, bool isAll)
+std::vector<SourceValue> expandExecLine(
+    const SourceValue& command, const UnitEnvironment& environment, bool isEnvironmentComplete)
 {
-    Variables variables;
+    VariableMap variables;
     for (const auto& [name, value] : environment)
         variables[name] = value.text;
-    std::vector<Text> out;
-    for (const Text& word : shell::splitWords(command)) {
-        const bool isOne =
+    std::vector<SourceValue> out;
+    for (const SourceValue& word : shell::splitWords(command)) {
+        const bool isBareVariable =
             word.value.starts_with('$') && !word.value.starts_with("${") && !word.value.starts_with("$$");
-        const auto found = isOne ? environment.find(word.value.substr(1)) : environment.end();
+        const auto found = isBareVariable ? environment.find(word.value.substr(1)) : environment.end();
         if (found != environment.end())
             out.insert(out.end(), found->second.words.begin(), found->second.words.end());
-        else if (!isOne || !isAll)
-            out.push_back(withVariables(word.value, word.place, variables));
+        else if (!isBareVariable || !isEnvironmentComplete)
+            out.push_back(interpolateVariables(word.value, word.location, variables));
     }
     if (!out.empty()) // strip ExecStart prefixes such as "-" (ignore failure)
         out.front().value.erase(0, std::min(out.front().value.find_first_not_of("-@:+!"), out.front().value.size()));

@@ -12,36 +12,37 @@
 namespace halab::deploy::systemd {
 
 /// The value of a variable, and the words that $NAME expands to in a command line.
-struct Value {
-    Text text;
-    std::vector<Text> words;
+struct UnitVariable {
+    SourceValue text;
+    std::vector<SourceValue> words;
 };
 
-using Environment = std::map<std::string, Value, std::less<>>;
+using UnitEnvironment = std::map<std::string, UnitVariable, std::less<>>;
 
 /// Parses an EnvironmentFile=: NAME="value" lines with quotes, comments and backslash continuations.
-Environment readEnvironment(std::string_view text, const std::string& file);
+UnitEnvironment readEnvironment(std::string_view text, const std::string& file);
 
 /// A KEY=VALUE line of a unit file, with the [Section] that it is in.
-struct Entry {
+struct UnitEntry {
     std::string section, key;
-    Text value;
+    SourceValue value;
 };
 
-std::vector<Entry> readEntries(std::string_view text, const std::string& file);
+std::vector<UnitEntry> readEntries(std::string_view text, const std::string& file);
 
 /// The settings of a service unit that determine its command line.
-struct Unit {
-    Text command; ///< The ExecStart= value; empty if no available file sets it.
-    std::vector<Text> environment; ///< The Environment= values, such as "NAME=value".
-    std::vector<Text> environmentFiles;
+struct ServiceUnit {
+    SourceValue command; ///< The ExecStart= value; empty if no available file sets it.
+    std::vector<SourceValue> environment; ///< The Environment= values, such as "NAME=value".
+    std::vector<SourceValue> environmentFiles;
 };
 
 /// Merges a unit file or drop-in into `unit`. An empty assignment clears the earlier values.
-void readUnit(std::string_view text, const std::string& file, Unit& unit);
+void readUnit(std::string_view text, const std::string& file, ServiceUnit& unit);
 
 /// Splits a command line into words and expands variables: $NAME may become several words, while ${NAME} stays within
 /// its word. If `isEnvironmentComplete`, an unset $NAME is dropped instead of becoming unknown.
-std::vector<Text> readCommand(const Text& command, const Environment& environment, bool isAll);
+std::vector<SourceValue> expandExecLine(
+    const SourceValue& command, const UnitEnvironment& environment, bool isEnvironmentComplete);
 
 } // namespace halab::deploy::systemd

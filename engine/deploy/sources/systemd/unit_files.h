@@ -14,28 +14,29 @@ namespace halab::deploy::systemd {
 
 /// The defaults of a Debian package: unit name, executable, the flag that sets the data directory, and its default
 /// value.
-struct Package {
-    std::string_view unit, program, dataFlag, data;
+struct DebianPackage {
+    std::string_view unit, program, dataFlag, dataPath;
 };
 
 /// Returns the Debian package that provides `unit`, or nullptr.
-const Package* packageOf(std::string_view unit);
+const DebianPackage* packageOf(std::string_view unit);
 
 /// The files of one unit on one machine.
 struct UnitFiles {
-    std::string unit; ///< Path of the .service file; empty if it is not in the input.
+    std::string unitFile; ///< Path of the .service file; empty if it is not in the input.
     std::vector<std::string> dropIns;
-    std::string variables; ///< Path of the /etc/default/NAME file; empty if it is not in the input.
+    std::string defaultsFile; ///< Path of the /etc/default/NAME file; empty if it is not in the input.
 };
 
 /// Identifies one unit on one machine.
 struct UnitKey {
-    std::string etc; ///< The input folder that represents /etc, or "-" for a standalone unit, which is in `folder`.
+    /// The input folder that represents /etc, or "-" for a standalone unit, which is in `folder`.
+    std::string etcFolder;
     std::string folder, name;
 
     auto operator<=>(const UnitKey&) const = default;
 };
 
-std::map<UnitKey, UnitFiles> findUnits(const Reading& reading);
+std::map<UnitKey, UnitFiles> findUnits(const DeploymentInput& input);
 
 } // namespace halab::deploy::systemd

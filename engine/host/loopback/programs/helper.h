@@ -8,6 +8,6 @@ namespace halab::loopback {
 
 /// Main loop of the helper. Executes commands (helper_protocol.h) from `socket` until the other end closes, then exits,
 /// which also kills its programs. Call in a freshly forked process.
-[[noreturn]] void runHelper(int socket);
+[[noreturn]] void runNamespaceHelper(int socket);
 
 } // namespace halab::loopback

@@ -16,7 +16,7 @@ namespace halab::loopback {
 
 namespace {
 
-constexpr char notAllowed[] =
+constexpr char namespacesForbiddenMessage[] =
     "this system does not let you run programs in namespaces of their own (%1). On Debian, allow it with "
     "“sudo sysctl kernel.unprivileged_userns_clone=1”. On Ubuntu, give HA Lab an AppArmor profile with the rule "
     "“userns,”, as docs/real-programs.md shows; “sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0” works, "
@@ -24,23 +24,25 @@ constexpr char notAllowed[] =
     "but turns this protection off for all programs. Or use --runtime=loopback";
 
 /// See namespaces(7): each kind has a per-user limit, and 0 disables it.
-constexpr char noMore[] =
+constexpr char namespaceLimitMessage[] =
     "this system allows you no more namespaces (%1). “sysctl user” shows the limits. If user.max_user_namespaces is 0, "
     "raise it with “sudo sysctl user.max_user_namespaces=10000”, and likewise the limit of any other kind. Or use "
     "--runtime=loopback";
 
-constexpr char noCards[] =
+constexpr char tunUnavailableMessage[] =
     "cannot %1. Real programs need it for their network: allow it with “sudo modprobe tun && sudo chmod "
     "666 /dev/net/tun”, or use --runtime=loopback";
 
-Error refusal(const Report& report)
+Error toHelperError(const HelperStatus& status)
 {
-    const auto why = std::string(report.step) + ": " + errnoText(report.error);
-    if (std::string_view(report.step) == "open /dev/net/tun")
-        return {.kind = ErrorKind::Unsupported, .message = filled(noCards, {why}), .file = {}};
-    const bool isForbidden = report.error == EPERM || report.error == EACCES;
-    const char* text = report.error == ENOSPC ? noMore : isForbidden ? notAllowed : "cannot %1";
-    return {.kind = ErrorKind::Unsupported, .message = filled(text, {why}), .file = {}};
+    const auto detail = std::string(status.step) + ": " + errnoText(status.error);
+    if (std::string_view(status.step) == "open /dev/net/tun")
+        return {.kind = ErrorKind::Unsupported, .message = formatText(tunUnavailableMessage, {detail}), .file = {}};
+    const bool isForbidden = status.error == EPERM || status.error == EACCES;
+    const char* text = status.error == ENOSPC ? namespaceLimitMessage
+        : isForbidden                         ? namespacesForbiddenMessage
+                                              : "cannot %1";
+    return {.kind = ErrorKind::Unsupported, .message = formatText(text, {detail}), .file = {}};
 }
 
 /// Starts the helper with a double fork, so that this process never has to reap it.
@@ -49,7 +51,7 @@ bool forkHelper(int socket)
     const auto child = ::fork();
     if (child == 0) {
         if (::fork() == 0)
-            runHelper(socket);
+            runNamespaceHelper(socket);
         ::_exit(0);
     }
     if (child > 0)
@@ -57,7 +59,7 @@ bool forkHelper(int socket)
     return child > 0;
 }
 
-std::string asTexts(const std::vector<std::string>& texts)
+std::string joinNullTerminated(const std::vector<std::string>& texts)
 {
     std::string out;
     for (const auto& text : texts)
@@ -67,38 +69,38 @@ std::string asTexts(const std::vector<std::string>& texts)
 
 } // namespace
 
-Status Namespaces::begin()
+Status NamespaceManager::start()
 {
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0)
         return fail(ErrorKind::Io, "cannot open a socket: " + errnoText(errno));
-    m_helper.reset(ends[0]);
-    const Descriptor theirs(ends[1]);
-    if (!forkHelper(theirs.get()))
+    m_helperSocket.reset(ends[0]);
+    const Descriptor helperEnd(ends[1]);
+    if (!forkHelper(helperEnd.get()))
         return fail(ErrorKind::Io, "cannot start a process: " + errnoText(errno));
-    const auto answer = hear();
-    if (answer.report.error != 0)
-        return tl::unexpected(refusal(answer.report));
+    const auto reply = receiveReply();
+    if (reply.status.error != 0)
+        return tl::unexpected(toHelperError(reply.status));
     return {};
 }
 
-Namespaces::Answer Namespaces::hear()
+NamespaceManager::Reply NamespaceManager::receiveReply()
 {
-    Answer out;
-    iovec part{.iov_base = &out.report, .iov_len = sizeof out.report};
+    Reply out;
+    iovec part{.iov_base = &out.status, .iov_len = sizeof out.status};
     alignas(cmsghdr) std::array<char, CMSG_SPACE(2 * sizeof(int))> control{};
     msghdr message{};
     message.msg_iov = &part;
     message.msg_iovlen = 1;
     message.msg_control = control.data();
     message.msg_controllen = control.size();
-    ssize_t got = 0;
+    ssize_t received = 0;
     do
-        got = ::recvmsg(m_helper.get(), &message, MSG_CMSG_CLOEXEC);
-    while (got < 0 && errno == EINTR);
-    if (got != static_cast<ssize_t>(sizeof out.report)) {
-        out.report.error = got < 0 ? errno : EPIPE;
-        std::strcpy(out.report.step, "hear the helper");
+        received = ::recvmsg(m_helperSocket.get(), &message, MSG_CMSG_CLOEXEC);
+    while (received < 0 && errno == EINTR);
+    if (received != static_cast<ssize_t>(sizeof out.status)) {
+        out.status.error = received < 0 ? errno : EPIPE;
+        std::strcpy(out.status.step, "hear the helper");
         return out;
     }
     const auto* header = CMSG_FIRSTHDR(&message);
@@ -111,52 +113,53 @@ Namespaces::Answer Namespaces::hear()
     return out;
 }
 
-Namespaces::Answer Namespaces::ask(const Order& order, const std::string& texts)
+NamespaceManager::Reply NamespaceManager::sendCommand(const HelperCommand& command, const std::string& payload)
 {
-    std::string bytes(reinterpret_cast<const char*>(&order), sizeof order);
-    bytes += texts;
-    Answer out;
-    if (bytes.size() > orderBytesMax)
-        out.report.error = E2BIG;
-    else if (::send(m_helper.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL) < 0)
-        out.report.error = errno;
+    std::string bytes(reinterpret_cast<const char*>(&command), sizeof command);
+    bytes += payload;
+    Reply out;
+    if (bytes.size() > commandBytesMax)
+        out.status.error = E2BIG;
+    else if (::send(m_helperSocket.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL) < 0)
+        out.status.error = errno;
     else
-        return hear();
-    std::strcpy(out.report.step, "tell the helper");
+        return receiveReply();
+    std::strcpy(out.status.step, "tell the helper");
     return out;
 }
 
-Result<Descriptor> Namespaces::addHost(HostNumber host, const IpAddress& address)
+Result<Descriptor> NamespaceManager::addHost(HostNumber host, const IpAddress& address)
 {
-    Order order{.what = Order::What::AddHost, .host = host};
-    std::memcpy(&order.address, address.bytes().data(), sizeof order.address);
-    auto answer = ask(order);
-    if (answer.report.error != 0)
-        return tl::unexpected(refusal(answer.report));
-    return std::move(answer.descriptors[0]);
+    HelperCommand command{.kind = HelperCommand::Kind::AddHost, .host = host};
+    std::memcpy(&command.address, address.bytes().data(), sizeof command.address);
+    auto reply = sendCommand(command);
+    if (reply.status.error != 0)
+        return tl::unexpected(toHelperError(reply.status));
+    return std::move(reply.descriptors[0]);
 }
 
-Descriptor Namespaces::openSocket(HostNumber host, int family, int type)
+Descriptor NamespaceManager::openSocket(HostNumber host, int family, int type)
 {
-    auto answer = ask({.what = Order::What::OpenSocket, .host = host, .family = family, .type = type});
-    errno = answer.report.error;
-    return std::move(answer.descriptors[0]);
+    auto reply = sendCommand({.kind = HelperCommand::Kind::OpenSocket, .host = host, .family = family, .type = type});
+    errno = reply.status.error;
+    return std::move(reply.descriptors[0]);
 }
 
-Result<Namespaces::Process> Namespaces::run(HostNumber host, const Call& call)
+Result<NamespaceManager::Process> NamespaceManager::run(HostNumber host, const LaunchRequest& request)
 {
-    std::vector<std::string> places{call.program, call.folder, call.name};
-    for (const auto& [folder, place] : call.folders)
-        places.insert(places.end(), {folder, place});
-    const Order order{.what = Order::What::Run,
+    std::vector<std::string> strings{request.program, request.rootFolder, request.hostName};
+    for (const auto& [folder, mountPoint] : request.bindMounts)
+        strings.insert(strings.end(), {folder, mountPoint});
+    const HelperCommand command{.kind = HelperCommand::Kind::Run,
         .host = host,
-        .folders = static_cast<std::uint32_t>(2 * call.folders.size()),
-        .arguments = static_cast<std::uint32_t>(call.arguments.size()),
-        .variables = static_cast<std::uint32_t>(call.variables.size())};
-    auto answer = ask(order, asTexts(places) + asTexts(call.arguments) + asTexts(call.variables));
-    if (answer.report.error != 0)
-        return tl::unexpected(refusal(answer.report));
-    return Process{.log = std::move(answer.descriptors[0]), .process = std::move(answer.descriptors[1])};
+        .mountPathCount = static_cast<std::uint32_t>(2 * request.bindMounts.size()),
+        .argumentCount = static_cast<std::uint32_t>(request.arguments.size()),
+        .variableCount = static_cast<std::uint32_t>(request.environment.size())};
+    auto reply = sendCommand(command,
+        joinNullTerminated(strings) + joinNullTerminated(request.arguments) + joinNullTerminated(request.environment));
+    if (reply.status.error != 0)
+        return tl::unexpected(toHelperError(reply.status));
+    return Process{.logPipe = std::move(reply.descriptors[0]), .pidFd = std::move(reply.descriptors[1])};
 }
 
 } // namespace halab::loopback

@@ -20,10 +20,10 @@ namespace halab::loopback {
 using HostNumber = std::uint32_t;
 
 /// Starts the helper process and sends it commands. All calls block until it replies.
-class Namespaces {
+class NamespaceManager {
 public:
     /// Starts the helper. An error explains what the system forbids, and how to allow it.
-    Status begin();
+    Status start();
 
     /// Creates a host with this address, and returns its TUN descriptor. Each read yields one IP packet that the host
     /// sent, and each write delivers one to it.
@@ -31,29 +31,29 @@ public:
     /// Opens a socket in the host's namespace. On failure, returns an invalid descriptor and sets errno.
     Descriptor openSocket(HostNumber host, int family, int type);
 
-    struct Call {
-        std::string program, folder, name;
+    struct LaunchRequest {
+        std::string program, rootFolder, hostName;
         /// Pairs of a folder on the machine and its mount point in the host.
-        std::vector<std::pair<std::string, std::string>> folders;
+        std::vector<std::pair<std::string, std::string>> bindMounts;
         /// `arguments` starts with the program name. `environment` has "NAME=value" entries.
-        std::vector<std::string> arguments, variables;
+        std::vector<std::string> arguments, environment;
     };
     struct Process {
-        Descriptor log; ///< Read end of the pipe for standard output and standard error.
-        Descriptor process; ///< Becomes readable when the process exits.
+        Descriptor logPipe; ///< Read end of the pipe for standard output and standard error.
+        Descriptor pidFd; ///< Becomes readable when the process exits.
     };
-    Result<Process> run(HostNumber host, const Call& call);
+    Result<Process> run(HostNumber host, const LaunchRequest& request);
 
 private:
-    struct Answer {
-        Report report;
+    struct Reply {
+        HelperStatus status;
         std::array<Descriptor, 2> descriptors;
     };
 
-    Answer ask(const Order& order, const std::string& texts = {});
-    Answer hear();
+    Reply sendCommand(const HelperCommand& command, const std::string& payload = {});
+    Reply receiveReply();
 
-    Descriptor m_helper;
+    Descriptor m_helperSocket;
 };
 
 } // namespace halab::loopback

@@ -7,30 +7,30 @@
 
 namespace halab::loopback {
 
-struct Order {
-    enum class What : std::uint32_t {
+struct HelperCommand {
+    enum class Kind : std::uint32_t {
         AddHost, ///< Creates a network namespace. The reply carries its TUN descriptor.
         OpenSocket, ///< Opens a socket in a host. The reply carries the socket.
         Run, ///< Starts a program. The reply carries its log pipe and its pidfd.
     };
 
-    What what = What::AddHost;
+    Kind kind = Kind::AddHost;
     std::uint32_t host = 0; ///< Host number, starting at 0.
     std::uint32_t address = 0; ///< For AddHost: the IPv4 address in network byte order.
     std::int32_t family = 0, type = 0; ///< For OpenSocket: the arguments of socket().
     // For Run. Null-terminated strings follow this struct: the program's path, the host's root folder and the host
     // name; then alternating mount sources and mount points; the arguments, including the program name; and the
     // environment.
-    std::uint32_t folders = 0, arguments = 0, variables = 0;
+    std::uint32_t mountPathCount = 0, argumentCount = 0, variableCount = 0;
 };
 
 /// The helper's reply to a command.
-struct Report {
+struct HelperStatus {
     std::int32_t error = 0; ///< an errno, or 0
     char step[60] = {}; ///< The operation that failed, such as "open /dev/net/tun".
 };
 
-constexpr std::size_t orderBytesMax = 128 * 1024;
+constexpr std::size_t commandBytesMax = 128 * 1024;
 constexpr std::size_t hostsMax = 1024;
 
 } // namespace halab::loopback

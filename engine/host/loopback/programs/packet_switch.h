@@ -21,20 +21,20 @@ public:
     PacketSwitch(const PacketSwitch&) = delete;
     PacketSwitch& operator=(const PacketSwitch&) = delete;
 
-    void plug(const std::string& host, const IpAddress& address, Descriptor card);
+    void attach(const std::string& host, const IpAddress& address, Descriptor tun);
     /// Drops all further packets from and to the host's current interface.
-    void unplug(const std::string& host);
+    void detach(const std::string& host);
 
 private:
     /// A switch port, to which one host's interface is attached.
     struct Port {
         std::string host; ///< Empty once detached.
-        Descriptor card;
-        std::uint64_t watch = 0;
+        Descriptor tun;
+        std::uint64_t watchId = 0;
     };
 
-    void take(const Port& from);
-    void pass(const Port& from, std::string_view packet);
+    void readPackets(const Port& from);
+    void forwardPacket(const Port& from, std::string_view packet);
 
     WallTimeline& m_timeline;
     const LinkTable& m_links;

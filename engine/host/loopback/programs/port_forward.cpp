@@ -6,7 +6,7 @@ namespace halab::loopback {
 
 namespace {
 
-constexpr Duration dialWithin = std::chrono::seconds{5};
+constexpr Duration upstreamDialTimeout = std::chrono::seconds{5};
 
 } // namespace
 
@@ -22,40 +22,40 @@ void PortForward::accept(std::unique_ptr<Stream> stream)
     if (m_connections.size() >= connectionsMax)
         return;
     const auto connection = m_connections.emplace(m_connections.end());
-    connection->outside = std::move(stream);
-    connection->dial = m_network.dial(
-        {m_network.ownAddress(), m_port}, dialWithin, [this, connection](Result<std::unique_ptr<Stream>> inside) {
+    connection->client = std::move(stream);
+    connection->dial = m_network.dial({m_network.ownAddress(), m_port}, upstreamDialTimeout,
+        [this, connection](Result<std::unique_ptr<Stream>> upstream) {
             const auto call = std::move(connection->dial); // keep it alive until this callback returns
-            if (!inside)
-                return end(connection);
-            connection->inside = std::move(*inside);
-            join(connection);
+            if (!upstream)
+                return closeConnection(connection);
+            connection->upstream = std::move(*upstream);
+            startRelaying(connection);
         });
 }
 
 /// Copies data in both directions until either side closes.
-void PortForward::join(Place connection)
+void PortForward::startRelaying(ConnectionIterator connection)
 {
-    for (const bool isOutside : {true, false}) {
-        auto& from = isOutside ? connection->outside : connection->inside;
-        auto& to = isOutside ? connection->inside : connection->outside;
+    for (const bool isFromClient : {true, false}) {
+        auto& from = isFromClient ? connection->client : connection->upstream;
+        auto& to = isFromClient ? connection->upstream : connection->client;
         from->listen({.data =
                           [this, connection, &to](std::string_view bytes) {
                               if (to->unsentBytes() > unsentBytesMax)
-                                  return end(connection);
+                                  return closeConnection(connection);
                               to->write(std::string(bytes));
                           },
             .closed =
                 [this, connection, &to](const std::optional<Error>& /*error*/) {
                     to->close(); // flushes pending data first
-                    end(connection);
+                    closeConnection(connection);
                 }});
     }
 }
 
-void PortForward::end(Place connection)
+void PortForward::closeConnection(ConnectionIterator connection)
 {
-    const auto gone = std::move(*connection); // we may be inside a callback of its streams
+    const auto closing = std::move(*connection); // we may be inside a callback of its streams
     m_connections.erase(connection);
 }
 

@@ -20,14 +20,14 @@ private:
     static constexpr std::size_t unsentBytesMax = 64 * 1024 * 1024;
 
     struct Connection {
-        std::unique_ptr<Stream> outside, inside;
+        std::unique_ptr<Stream> client, upstream;
         Call dial;
     };
-    using Place = std::list<Connection>::iterator;
+    using ConnectionIterator = std::list<Connection>::iterator;
 
     void accept(std::unique_ptr<Stream> stream);
-    void join(Place connection);
-    void end(Place connection);
+    void startRelaying(ConnectionIterator connection);
+    void closeConnection(ConnectionIterator connection);
 
     SocketNetwork& m_network;
     std::uint16_t m_port;

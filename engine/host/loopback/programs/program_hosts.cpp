@@ -14,7 +14,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int versionWithinMilliseconds = 30'000; ///< Generous, because the machine may be busy.
+constexpr int versionTimeoutMs = 30'000; ///< Generous, because the machine may be busy.
 
 /// The machine's folders that a program needs for its executable, libraries, time zones and certificates.
 constexpr std::array mountedFolders{
@@ -23,17 +23,17 @@ constexpr std::array mountedFolders{
 using Mounts = std::vector<std::pair<std::string, std::string>>; ///< Pairs of source folder and mount point.
 
 /// Creates mount points for the machine's folders under `root`, and returns the mounts to perform.
-Mounts makePlaces(const fs::path& root)
+Mounts createMountPoints(const fs::path& root)
 {
     Mounts out;
     std::error_code ignored; // the program itself reports anything that is missing
     fs::create_directories(root / "tmp", ignored);
     for (const std::string folder : mountedFolders) {
-        const auto place = root / folder.substr(1);
+        const auto mountPoint = root / folder.substr(1);
         if (fs::is_symlink(folder, ignored)) { // "/bin" is "/usr/bin" on most systems
-            fs::copy_symlink(folder, place, ignored);
+            fs::copy_symlink(folder, mountPoint, ignored);
         } else if (fs::is_directory(folder, ignored)) {
-            fs::create_directories(place, ignored);
+            fs::create_directories(mountPoint, ignored);
             out.emplace_back(folder, folder.substr(1));
         }
     }
@@ -41,21 +41,21 @@ Mounts makePlaces(const fs::path& root)
 }
 
 /// Maps a loopback address to a private one, as containers have: 127.90.0.3 → 10.90.0.3.
-IpAddress insideOf(const IpAddress& outside)
+IpAddress internalAddressOf(const IpAddress& externalAddress)
 {
-    auto bytes = outside.bytes();
+    auto bytes = externalAddress.bytes();
     bytes[0] = 10;
     return *IpAddress::fromBytes(bytes);
 }
 
 /// Extracts the release: "prometheus, version 3.5.3+ds1 (branch: …" → "3.5.3".
-std::string releaseIn(const std::string& text)
+std::string parseVersionOutput(const std::string& text)
 {
-    constexpr std::string_view before = "version ";
-    const auto at = text.find(before);
+    constexpr std::string_view marker = "version ";
+    const auto at = text.find(marker);
     if (at == std::string::npos)
         return {};
-    const auto from = at + before.size();
+    const auto from = at + marker.size();
     const auto end = std::min(text.find_first_not_of("0123456789.", from), text.size());
     return text.substr(from, end - from);
 }
@@ -63,104 +63,104 @@ std::string releaseIn(const std::string& text)
 } // namespace
 
 ProgramHosts::ProgramHosts(WallTimeline& timeline, const LinkTable& links, Random& random,
-    std::vector<std::string> folders, std::function<SocketHost*(const std::string&)> find)
+    std::vector<std::string> searchFolders, std::function<SocketHost*(const std::string&)> findHost)
     : m_timeline(timeline)
     , m_switch(timeline, links, random)
-    , m_folders(std::move(folders))
-    , m_find(std::move(find))
+    , m_searchFolders(std::move(searchFolders))
+    , m_findHost(std::move(findHost))
 {
 }
 
-Status ProgramHosts::begin()
+Status ProgramHosts::start()
 {
-    HALAB_TRY(m_namespaces.begin());
+    HALAB_TRY(m_namespaces.start());
     // Create an unused host, to detect missing permissions before the lab starts.
-    const auto card = m_namespaces.addHost(m_next++, IpAddress::v4(10, 90, 255, 254));
-    HALAB_TRY(card);
+    const auto tun = m_namespaces.addHost(m_nextHostNumber++, IpAddress::v4(10, 90, 255, 254));
+    HALAB_TRY(tun);
     return {};
 }
 
-void ProgramHosts::join(Place& place, const std::vector<HostAlias>& aliases)
+void ProgramHosts::addHost(Place& node, const std::vector<HostAlias>& aliases)
 {
-    const auto number = m_next++;
-    const auto outside = place.own;
-    if (auto card = m_namespaces.addHost(number, insideOf(outside)))
-        m_switch.plug(place.name, insideOf(outside), std::move(*card));
-    auto& member = m_members[place.name];
-    member.names = {place.name};
+    const auto number = m_nextHostNumber++;
+    const auto externalAddress = node.own;
+    if (auto tun = m_namespaces.addHost(number, internalAddressOf(externalAddress)))
+        m_switch.attach(node.name, internalAddressOf(externalAddress), std::move(*tun));
+    auto& entry = m_hosts[node.name];
+    entry.names = {node.name};
     for (const auto& alias : aliases) {
-        const bool isPlain = alias.inside == 0 || alias.inside == alias.port;
+        const bool keepsPort = alias.inside == 0 || alias.inside == alias.port;
         const std::string name = alias.name.substr(0, alias.name.find('@')); // all programs share one hosts file
-        if (isPlain && !IpAddress::parse(name) && std::ranges::find(member.names, name) == member.names.end())
-            member.names.push_back(name);
+        if (keepsPort && !IpAddress::parse(name) && std::ranges::find(entry.names, name) == entry.names.end())
+            entry.names.push_back(name);
     }
-    settle(place, number, outside);
+    assignNamespace(node, number, externalAddress);
 }
 
-Status ProgramHosts::renumber(Place& place, const IpAddress& outside)
+Status ProgramHosts::changeAddress(Place& node, const IpAddress& externalAddress)
 {
-    auto card = m_namespaces.addHost(m_next, insideOf(outside));
-    HALAB_TRY(card);
-    m_switch.unplug(place.name);
-    m_switch.plug(place.name, insideOf(outside), std::move(*card));
-    settle(place, m_next++, outside);
+    auto tun = m_namespaces.addHost(m_nextHostNumber, internalAddressOf(externalAddress));
+    HALAB_TRY(tun);
+    m_switch.detach(node.name);
+    m_switch.attach(node.name, internalAddressOf(externalAddress), std::move(*tun));
+    assignNamespace(node, m_nextHostNumber++, externalAddress);
     return {};
 }
 
-void ProgramHosts::settle(Place& place, HostNumber number, const IpAddress& outside)
+void ProgramHosts::assignNamespace(Place& node, HostNumber number, const IpAddress& externalAddress)
 {
-    place.outside = outside;
-    place.own = insideOf(outside);
-    place.makeSocket = [this, number](int family, int type) { return m_namespaces.openSocket(number, family, type); };
-    auto& member = m_members[place.name];
-    member.number = number;
-    member.address = place.own;
+    node.outside = externalAddress;
+    node.own = internalAddressOf(externalAddress);
+    node.makeSocket = [this, number](int family, int type) { return m_namespaces.openSocket(number, family, type); };
+    auto& entry = m_hosts[node.name];
+    entry.number = number;
+    entry.address = node.own;
     for (const auto& [host, program] : m_running)
         if (!program.expired())
-            (void)m_find(host)->fileDisk.replace("/etc/hosts", hostsFile());
+            (void)m_findHost(host)->fileDisk.replace("/etc/hosts", hostsFile());
 }
 
 std::string ProgramHosts::hostsFile() const
 {
     std::string out = "127.0.0.1 localhost\n";
-    for (const auto& [host, member] : m_members) {
-        out += member.address.toString();
-        for (const auto& name : member.names)
+    for (const auto& [host, entry] : m_hosts) {
+        out += entry.address.toString();
+        for (const auto& name : entry.names)
             out += " " + name;
         out += "\n";
     }
     return out;
 }
 
-void ProgramHosts::pause(const std::string& host, bool on)
+void ProgramHosts::setPaused(const std::string& host, bool isPaused)
 {
     const auto found = m_running.find(host);
     if (const auto program = found == m_running.end() ? nullptr : found->second.lock())
-        (*program)->pause(on);
+        (*program)->setPaused(isPaused);
 }
 
 const std::string& ProgramHosts::releaseOf(const std::string& program)
 {
-    const auto [known, isNew] = m_releases.try_emplace(program);
+    const auto [cached, isNew] = m_releases.try_emplace(program);
     if (!isNew)
-        return known->second;
-    QProcess asked;
-    asked.setProcessChannelMode(QProcess::MergedChannels);
-    asked.start(QString::fromStdString(program), {QStringLiteral("--version")});
-    if (asked.waitForFinished(versionWithinMilliseconds))
-        known->second = releaseIn(asked.readAll().toStdString());
-    return known->second;
+        return cached->second;
+    QProcess process;
+    process.setProcessChannelMode(QProcess::MergedChannels);
+    process.start(QString::fromStdString(program), {QStringLiteral("--version")});
+    if (process.waitForFinished(versionTimeoutMs))
+        cached->second = parseVersionOutput(process.readAll().toStdString());
+    return cached->second;
 }
 
-std::vector<FoundProgram> ProgramHosts::find(const std::vector<std::string>& names)
+std::vector<InstalledProgram> ProgramHosts::find(const std::vector<std::string>& names)
 {
-    std::vector<FoundProgram> out;
+    std::vector<InstalledProgram> out;
     const auto add = [&](const std::string& name, const QStringList& folders) {
         const auto path = QStandardPaths::findExecutable(QString::fromStdString(name), folders).toStdString();
-        if (!path.empty() && std::ranges::find(out, path, &FoundProgram::path) == out.end())
+        if (!path.empty() && std::ranges::find(out, path, &InstalledProgram::path) == out.end())
             out.push_back({.path = path, .release = releaseOf(path)});
     };
-    for (const auto& folder : m_folders)
+    for (const auto& folder : m_searchFolders)
         for (const auto& name : names)
             add(name, {QString::fromStdString(folder)});
     for (const auto& name : names)
@@ -168,35 +168,35 @@ std::vector<FoundProgram> ProgramHosts::find(const std::vector<std::string>& nam
     return out;
 }
 
-Result<std::unique_ptr<Program>> ProgramHosts::run(const std::string& host, ProgramSpec spec)
+Result<std::unique_ptr<ProgramHandle>> ProgramHosts::run(const std::string& host, ProgramSpec spec)
 {
-    auto* place = m_find(host);
-    auto* owner = m_find(spec.disk.empty() ? host : spec.disk);
-    const auto member = m_members.find(host);
-    if (place == nullptr || owner == nullptr || member == m_members.end())
+    auto* socketHost = m_findHost(host);
+    auto* diskOwner = m_findHost(spec.diskHost.empty() ? host : spec.diskHost);
+    const auto entry = m_hosts.find(host);
+    if (socketHost == nullptr || diskOwner == nullptr || entry == m_hosts.end())
         return fail(ErrorKind::NotFound, "there is no host “" + host + "”");
-    auto& disk = owner->fileDisk;
+    auto& disk = diskOwner->fileDisk;
     HALAB_TRY(disk.replace("/etc/hosts", hostsFile()));
     HALAB_TRY(disk.replace("/etc/nsswitch.conf", "hosts: files\n"));
-    Namespaces::Call call{.program = spec.path,
-        .folder = fs::absolute(disk.root()).string(),
-        .name = host,
-        .folders = makePlaces(disk.root()),
+    NamespaceManager::LaunchRequest request{.program = spec.path,
+        .rootFolder = fs::absolute(disk.root()).string(),
+        .hostName = host,
+        .bindMounts = createMountPoints(disk.root()),
         .arguments = {fs::path(spec.path).filename().string()},
-        .variables = {"PATH=/usr/bin:/bin", "HOME=/", "HOSTNAME=" + host}};
+        .environment = {"PATH=/usr/bin:/bin", "HOME=/", "HOSTNAME=" + host}};
     for (const auto& folder : spec.ownFolders) {
         std::error_code ignored; // the program itself reports a missing folder
         fs::create_directories(disk.root() + folder, ignored);
-        call.folders.emplace_back(fs::absolute(place->fileDisk.root() + folder).string(), folder.substr(1));
+        request.bindMounts.emplace_back(fs::absolute(socketHost->fileDisk.root() + folder).string(), folder.substr(1));
     }
-    call.arguments.insert(call.arguments.end(), spec.arguments.begin(), spec.arguments.end());
+    request.arguments.insert(request.arguments.end(), spec.arguments.begin(), spec.arguments.end());
     for (const auto& [name, value] : spec.environment)
-        call.variables.push_back(std::string(name).append("=").append(value));
-    auto process = m_namespaces.run(member->second.number, call);
+        request.environment.push_back(std::string(name).append("=").append(value));
+    auto process = m_namespaces.run(entry->second.number, request);
     HALAB_TRY(process);
     auto program = std::make_unique<RunningProgram>(
-        m_timeline.reactor(), static_cast<SocketNetwork&>(place->network()), std::move(*process), std::move(spec));
-    m_running[host] = program->self();
+        m_timeline.reactor(), static_cast<SocketNetwork&>(socketHost->network()), std::move(*process), std::move(spec));
+    m_running[host] = program->weakHandle();
     return program;
 }
 

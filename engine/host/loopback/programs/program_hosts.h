@@ -19,45 +19,45 @@
 
 namespace halab::loopback {
 
-class ProgramHosts final : public Programs {
+class ProgramHosts final : public ProgramLauncher {
 public:
     /// `searchFolders` are searched for programs before the PATH. `findHost` returns a host of the world by name.
-    ProgramHosts(WallTimeline& timeline, const LinkTable& links, Random& random, std::vector<std::string> folders,
-        std::function<SocketHost*(const std::string&)> find);
+    ProgramHosts(WallTimeline& timeline, const LinkTable& links, Random& random, std::vector<std::string> searchFolders,
+        std::function<SocketHost*(const std::string&)> findHost);
 
     /// Starts the namespace helper and checks that it works. Error messages tell the user how to fix the problem.
-    Status begin();
+    Status start();
     /// Creates a network namespace for the host, with an internal address derived from its loopback address.
-    void join(Place& place, const std::vector<HostAlias>& aliases);
+    void addHost(Place& node, const std::vector<HostAlias>& aliases);
     /// Moves the host into a new network namespace. `externalAddress` is its new loopback address on the machine.
-    Status renumber(Place& place, const IpAddress& outside);
+    Status changeAddress(Place& node, const IpAddress& externalAddress);
     /// Suspends or resumes the program that runs on `host`, if any.
-    void pause(const std::string& host, bool on);
+    void setPaused(const std::string& host, bool isPaused);
 
-    std::vector<FoundProgram> find(const std::vector<std::string>& names) override;
-    Result<std::unique_ptr<Program>> run(const std::string& host, ProgramSpec spec) override;
+    std::vector<InstalledProgram> find(const std::vector<std::string>& names) override;
+    Result<std::unique_ptr<ProgramHandle>> run(const std::string& host, ProgramSpec spec) override;
 
 private:
-    struct Member {
+    struct HostEntry {
         HostNumber number = 0;
         IpAddress address;
         std::vector<std::string> names;
     };
 
     /// Records the host's namespace and addresses, and updates /etc/hosts for all running programs.
-    void settle(Place& place, HostNumber number, const IpAddress& outside);
+    void assignNamespace(Place& node, HostNumber number, const IpAddress& externalAddress);
     /// Returns the content of /etc/hosts, which lists all hosts.
     std::string hostsFile() const;
     /// Returns the cached version that `program --version` reports, or an empty string.
     const std::string& releaseOf(const std::string& program);
 
     WallTimeline& m_timeline;
-    Namespaces m_namespaces;
+    NamespaceManager m_namespaces;
     PacketSwitch m_switch;
-    std::vector<std::string> m_folders;
-    std::function<SocketHost*(const std::string&)> m_find;
-    std::map<std::string, Member> m_members;
-    HostNumber m_next = 0;
+    std::vector<std::string> m_searchFolders;
+    std::function<SocketHost*(const std::string&)> m_findHost;
+    std::map<std::string, HostEntry> m_hosts;
+    HostNumber m_nextHostNumber = 0;
     std::map<std::string, std::weak_ptr<RunningProgram*>> m_running; ///< By host name.
     std::map<std::string, std::string> m_releases; ///< Cache of releaseOf(), by program path.
 };

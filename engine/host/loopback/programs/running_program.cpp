@@ -14,73 +14,74 @@ namespace halab::loopback {
 namespace {
 
 constexpr std::size_t lineBytesMax = 256 * 1024; ///< Longer lines are split.
-constexpr int logReadsInARow = 16;
-constexpr int goneWithinMilliseconds = 5000; ///< How long to wait for the exit after SIGKILL.
+constexpr int logReadsPerWakeupMax = 16;
+constexpr int killTimeoutMs = 5000; ///< How long to wait for the exit after SIGKILL.
 
 } // namespace
 
-RunningProgram::RunningProgram(Reactor& reactor, SocketNetwork& network, Namespaces::Process process, ProgramSpec spec)
+RunningProgram::RunningProgram(
+    Reactor& reactor, SocketNetwork& network, NamespaceManager::Process process, ProgramSpec spec)
     : m_reactor(reactor)
-    , m_log(std::move(process.log))
-    , m_process(std::move(process.process))
+    , m_logPipe(std::move(process.logPipe))
+    , m_pidFd(std::move(process.pidFd))
     , m_spec(std::move(spec))
 {
-    ::fcntl(m_log.get(), F_SETFL, O_NONBLOCK);
-    m_logWatch = reactor.watch(m_log.get(), EPOLLIN, [this](std::uint32_t) { readLog(); });
-    m_endWatch = reactor.watch(m_process.get(), EPOLLIN, [this](std::uint32_t) { hasEnded(); });
-    for (const auto port : m_spec.ports)
-        m_ports.push_back(std::make_unique<PortForward>(network, port));
+    ::fcntl(m_logPipe.get(), F_SETFL, O_NONBLOCK);
+    m_logWatchId = reactor.watch(m_logPipe.get(), EPOLLIN, [this](std::uint32_t) { readLog(); });
+    m_exitWatchId = reactor.watch(m_pidFd.get(), EPOLLIN, [this](std::uint32_t) { onProcessExited(); });
+    for (const auto port : m_spec.publishedPorts)
+        m_portForwards.push_back(std::make_unique<PortForward>(network, port));
 }
 
 RunningProgram::~RunningProgram()
 {
-    m_reactor.unwatch(m_logWatch);
-    m_reactor.unwatch(m_endWatch);
+    m_reactor.unwatch(m_logWatchId);
+    m_reactor.unwatch(m_exitWatchId);
     kill(SIGKILL);
-    pollfd end{.fd = m_process.get(), .events = POLLIN, .revents = 0};
-    ::poll(&end, 1, goneWithinMilliseconds); // a restart needs the ports and the lock file to be free
+    pollfd end{.fd = m_pidFd.get(), .events = POLLIN, .revents = 0};
+    ::poll(&end, 1, killTimeoutMs); // a restart needs the ports and the lock file to be free
 }
 
-void RunningProgram::kill(int signal) const { ::syscall(SYS_pidfd_send_signal, m_process.get(), signal, nullptr, 0); }
+void RunningProgram::kill(int signal) const { ::syscall(SYS_pidfd_send_signal, m_pidFd.get(), signal, nullptr, 0); }
 
-void RunningProgram::send(Signal signal) { kill(signal == Signal::Terminate ? SIGTERM : SIGHUP); }
+void RunningProgram::sendSignal(Signal signal) { kill(signal == Signal::Terminate ? SIGTERM : SIGHUP); }
 
-void RunningProgram::pause(bool on) { kill(on ? SIGSTOP : SIGCONT); }
+void RunningProgram::setPaused(bool isPaused) { kill(isPaused ? SIGSTOP : SIGCONT); }
 
 void RunningProgram::readLog()
 {
     static thread_local std::array<char, 65536> buffer;
-    for (int i = 0; i < logReadsInARow; ++i) {
-        const auto got = ::read(m_log.get(), buffer.data(), buffer.size());
-        if (got == 0) // end of file
-            return m_reactor.unwatch(std::exchange(m_logWatch, 0));
-        if (got < 0)
+    for (int i = 0; i < logReadsPerWakeupMax; ++i) {
+        const auto bytesRead = ::read(m_logPipe.get(), buffer.data(), buffer.size());
+        if (bytesRead == 0) // end of file
+            return m_reactor.unwatch(std::exchange(m_logWatchId, 0));
+        if (bytesRead < 0)
             return;
-        m_line.append(buffer.data(), static_cast<std::size_t>(got));
+        m_partialLine.append(buffer.data(), static_cast<std::size_t>(bytesRead));
         std::size_t from = 0;
-        for (auto end = m_line.find('\n'); end != std::string::npos; end = m_line.find('\n', from)) {
-            takeLine(std::string_view(m_line).substr(from, end - from));
+        for (auto end = m_partialLine.find('\n'); end != std::string::npos; end = m_partialLine.find('\n', from)) {
+            emitLine(std::string_view(m_partialLine).substr(from, end - from));
             from = end + 1;
         }
-        m_line.erase(0, from);
-        if (m_line.size() > lineBytesMax)
-            takeLine(std::exchange(m_line, {}));
+        m_partialLine.erase(0, from);
+        if (m_partialLine.size() > lineBytesMax)
+            emitLine(std::exchange(m_partialLine, {}));
     }
 }
 
-void RunningProgram::takeLine(std::string_view line) const
+void RunningProgram::emitLine(std::string_view line) const
 {
-    if (m_spec.logged && !line.empty())
-        m_spec.logged(line);
+    if (m_spec.onOutputLine && !line.empty())
+        m_spec.onOutputLine(line);
 }
 
-void RunningProgram::hasEnded()
+void RunningProgram::onProcessExited()
 {
-    m_reactor.unwatch(std::exchange(m_endWatch, 0));
+    m_reactor.unwatch(std::exchange(m_exitWatchId, 0));
     readLog();
-    takeLine(std::exchange(m_line, {}));
-    if (const auto ended = std::exchange(m_spec.ended, nullptr))
-        ended(); // may destroy this
+    emitLine(std::exchange(m_partialLine, {}));
+    if (const auto onExited = std::exchange(m_spec.onExited, nullptr))
+        onExited(); // may destroy this
 }
 
 } // namespace halab::loopback

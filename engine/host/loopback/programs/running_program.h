@@ -12,30 +12,30 @@
 namespace halab::loopback {
 
 /// A process that runs in a host's container. Reports its output line by line, and its exit after the last line.
-class RunningProgram final : public Program {
+class RunningProgram final : public ProgramHandle {
 public:
-    RunningProgram(Reactor& reactor, SocketNetwork& network, Namespaces::Process process, ProgramSpec spec);
+    RunningProgram(Reactor& reactor, SocketNetwork& network, NamespaceManager::Process process, ProgramSpec spec);
     ~RunningProgram() override;
     RunningProgram(const RunningProgram&) = delete;
     RunningProgram& operator=(const RunningProgram&) = delete;
 
-    void send(Signal signal) override;
-    void pause(bool on);
+    void sendSignal(Signal signal) override;
+    void setPaused(bool isPaused);
     /// Returns a pointer that expires when this object is destroyed.
-    std::weak_ptr<RunningProgram*> self() const { return m_self; }
+    std::weak_ptr<RunningProgram*> weakHandle() const { return m_self; }
 
 private:
     void kill(int signal) const;
     void readLog();
-    void takeLine(std::string_view line) const;
-    void hasEnded();
+    void emitLine(std::string_view line) const;
+    void onProcessExited();
 
     Reactor& m_reactor;
-    Descriptor m_log, m_process;
+    Descriptor m_logPipe, m_pidFd;
     ProgramSpec m_spec;
-    std::string m_line; ///< Output after the last newline.
-    std::uint64_t m_logWatch = 0, m_endWatch = 0;
-    std::vector<std::unique_ptr<PortForward>> m_ports;
+    std::string m_partialLine; ///< Output after the last newline.
+    std::uint64_t m_logWatchId = 0, m_exitWatchId = 0;
+    std::vector<std::unique_ptr<PortForward>> m_portForwards;
     std::shared_ptr<RunningProgram*> m_self = std::make_shared<RunningProgram*>(this);
 };
 

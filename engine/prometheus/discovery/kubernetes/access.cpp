@@ -11,31 +11,31 @@ namespace halab::prometheus::kubernetes {
 
 namespace {
 
-constexpr char serviceAccount[] = "/var/run/secrets/kubernetes.io/serviceaccount/";
+constexpr char serviceAccountDirectory[] = "/var/run/secrets/kubernetes.io/serviceaccount/";
 
 tl::unexpected<Error> accessError(std::string text) { return fail(ErrorKind::InvalidInput, std::move(text)); }
 
-std::string variable(const std::map<std::string, std::string>& environment, const char* name)
+std::string environmentValue(const std::map<std::string, std::string>& environment, const char* name)
 {
     const auto found = environment.find(name);
     return found == environment.end() ? "" : found->second;
 }
 
-Result<Access> accessInPod(
+Result<ApiServerAccess> inClusterAccess(
     const KubernetesDiscovery& config, const Disk& disk, const std::map<std::string, std::string>& environment)
 {
-    const std::string host = variable(environment, "KUBERNETES_SERVICE_HOST");
-    const std::string port = variable(environment, "KUBERNETES_SERVICE_PORT");
+    const std::string host = environmentValue(environment, "KUBERNETES_SERVICE_HOST");
+    const std::string port = environmentValue(environment, "KUBERNETES_SERVICE_PORT");
     if (host.empty() || port.empty())
         return accessError("unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and "
                            "KUBERNETES_SERVICE_PORT must be defined");
-    const std::string folder = serviceAccount;
+    const std::string folder = serviceAccountDirectory;
     if (const auto token = disk.read(folder + "token"); !token)
         return tl::unexpected(token.error());
     const bool isV6 = host.find(':') != std::string::npos;
     auto server = parseUrl("https://" + (isV6 ? "[" + host + "]" : host) + ":" + port);
     HALAB_TRY(server);
-    Access access{.server = std::move(*server), .client = {}, .ownNamespace = {}};
+    ApiServerAccess access{.server = std::move(*server), .client = {}, .ownNamespace = {}};
     access.client.authorization.emplace().credentials.file = folder + "token";
     access.client.tls.emplace().ca.file = folder + "ca.crt";
     if (config.ownNamespace) {
@@ -59,48 +59,48 @@ public:
     }
 
     /// Returns the access settings of the current context.
-    Result<Access> access() const
+    Result<ApiServerAccess> access() const
     {
-        const std::string context = text(m_root, "current-context");
-        const yaml::Node* names = find("contexts", context, "context");
-        if (!names)
+        const std::string context = scalarAt(m_root, "current-context");
+        const yaml::Node* contextNode = findNamedEntry("contexts", context, "context");
+        if (!contextNode)
             return accessError("invalid configuration: context was not found for specified context: " + context);
-        const yaml::Node* cluster = find("clusters", text(*names, "cluster"), "cluster");
-        if (!cluster || text(*cluster, "server").empty())
+        const yaml::Node* cluster = findNamedEntry("clusters", scalarAt(*contextNode, "cluster"), "cluster");
+        if (!cluster || scalarAt(*cluster, "server").empty())
             return accessError(
-                "invalid configuration: no server found for cluster " + goQuote(text(*names, "cluster")));
-        auto server = parseUrl(text(*cluster, "server"));
+                "invalid configuration: no server found for cluster " + goQuote(scalarAt(*contextNode, "cluster")));
+        auto server = parseUrl(scalarAt(*cluster, "server"));
         HALAB_TRY(server);
-        Access access{.server = std::move(*server), .client = {}, .ownNamespace = {}};
+        ApiServerAccess access{.server = std::move(*server), .client = {}, .ownNamespace = {}};
         readCluster(*cluster, access.client);
-        if (const yaml::Node* user = find("users", text(*names, "user"), "user"))
+        if (const yaml::Node* user = findNamedEntry("users", scalarAt(*contextNode, "user"), "user"))
             HALAB_TRY(readUser(*user, access.client));
         return access;
     }
 
 private:
-    static std::string text(const yaml::Node& map, std::string_view key)
+    static std::string scalarAt(const yaml::Node& map, std::string_view key)
     {
         const yaml::Node* value = map.find(key);
         return value && value->kind == yaml::Node::Kind::Scalar ? value->scalar : "";
     }
 
-    const yaml::Node* find(std::string_view list, const std::string& name, std::string_view inside) const
+    const yaml::Node* findNamedEntry(std::string_view listKey, const std::string& name, std::string_view innerKey) const
     {
-        const yaml::Node* items = m_root.find(list);
+        const yaml::Node* items = m_root.find(listKey);
         for (std::size_t i = 0; items && i < items->items.size(); ++i)
-            if (text(items->items[i], "name") == name)
-                return items->items[i].find(inside);
+            if (scalarAt(items->items[i], "name") == name)
+                return items->items[i].find(innerKey);
         return nullptr;
     }
 
     /// Returns the decoded Base64 content of KEY-data if there is any, otherwise the file path in KEY.
-    outbound::Text fileOrData(const yaml::Node& map, const std::string& key) const
+    outbound::ValueOrFile fileOrData(const yaml::Node& map, const std::string& key) const
     {
-        outbound::Text out;
-        if (const auto data = base64Decode(text(map, key + "-data")); data && !data->empty())
+        outbound::ValueOrFile out;
+        if (const auto data = base64Decode(scalarAt(map, key + "-data")); data && !data->empty())
             out.value = *data;
-        else if (const std::string file = text(map, key); !file.empty())
+        else if (const std::string file = scalarAt(map, key); !file.empty())
             out.file = relativeTo(m_file, file);
         return out;
     }
@@ -109,9 +109,9 @@ private:
     {
         outbound::TlsConfig& tls = client.tls.emplace();
         tls.ca = fileOrData(cluster, "certificate-authority");
-        tls.serverName = text(cluster, "tls-server-name");
-        tls.insecureSkipVerify = text(cluster, "insecure-skip-tls-verify") == "true";
-        client.proxy.url = text(cluster, "proxy-url");
+        tls.serverName = scalarAt(cluster, "tls-server-name");
+        tls.insecureSkipVerify = scalarAt(cluster, "insecure-skip-tls-verify") == "true";
+        client.proxy.url = scalarAt(cluster, "proxy-url");
     }
 
     Status readUser(const yaml::Node& user, outbound::ClientConfig& client) const
@@ -124,14 +124,14 @@ private:
                         "certificate");
         client.tls->cert = fileOrData(user, "client-certificate");
         client.tls->key = fileOrData(user, "client-key");
-        const std::string token = text(user, "token"), file = text(user, "tokenFile");
+        const std::string token = scalarAt(user, "token"), file = scalarAt(user, "tokenFile");
         if (!file.empty())
             client.authorization.emplace().credentials.file = relativeTo(m_file, file);
         else if (!token.empty())
             client.authorization.emplace().credentials.value = token;
-        if (const std::string name = text(user, "username"); !name.empty()) {
+        if (const std::string name = scalarAt(user, "username"); !name.empty()) {
             client.basicAuth.emplace().username.value = name;
-            client.basicAuth->password.value = text(user, "password");
+            client.basicAuth->password.value = scalarAt(user, "password");
         }
         return {};
     }
@@ -142,7 +142,7 @@ private:
 
 } // namespace
 
-Result<Access> accessOf(
+Result<ApiServerAccess> resolveApiAccess(
     const KubernetesDiscovery& config, const Disk& disk, const std::map<std::string, std::string>& environment)
 {
     if (!config.kubeconfigFile.empty()) {
@@ -153,10 +153,10 @@ Result<Access> accessOf(
         return KubeConfig(*root, config.kubeconfigFile).access();
     }
     if (config.apiServer.empty())
-        return accessInPod(config, disk, environment);
+        return inClusterAccess(config, disk, environment);
     auto server = parseUrl(config.apiServer);
     HALAB_TRY(server);
-    return Access{.server = std::move(*server), .client = config.client, .ownNamespace = {}};
+    return ApiServerAccess{.server = std::move(*server), .client = config.client, .ownNamespace = {}};
 }
 
 } // namespace halab::prometheus::kubernetes

@@ -12,7 +12,7 @@
 
 namespace halab::prometheus::kubernetes {
 
-struct Access {
+struct ApiServerAccess {
     Url server;
     outbound::ClientConfig client;
     std::string ownNamespace; ///< The namespace of the pod that this server runs in. Empty unless own_namespace is set.
@@ -20,7 +20,7 @@ struct Access {
 
 /// Returns the access settings from the kubeconfig file, from `api_server`, or else from the pod's service account.
 /// Errors use the messages of Prometheus' client if it has one.
-Result<Access> accessOf(
+Result<ApiServerAccess> resolveApiAccess(
     const KubernetesDiscovery& config, const Disk& disk, const std::map<std::string, std::string>& environment);
 
 } // namespace halab::prometheus::kubernetes

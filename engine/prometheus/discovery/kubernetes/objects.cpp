@@ -10,13 +10,13 @@ namespace halab::prometheus::kubernetes {
 
 namespace {
 
-constexpr std::array<std::string_view, 22> ballast{"affinity", "args", "command", "env", "envFrom", "images",
+constexpr std::array<std::string_view, 22> unusedFields{"affinity", "args", "command", "env", "envFrom", "images",
     "lastState", "lifecycle", "livenessProbe", "managedFields", "readinessProbe", "resources", "securityContext",
     "startupProbe", "state", "terminationMessagePath", "tolerations", "volumeDevices", "volumeMounts", "volumes",
     "volumesAttached", "volumesInUse"};
 
 /// Maps with user-defined keys, from which nothing may be stripped.
-constexpr std::array<std::string_view, 3> texts{"annotations", "deprecatedTopology", "labels"};
+constexpr std::array<std::string_view, 3> userKeyedFields{"annotations", "deprecatedTopology", "labels"};
 
 } // namespace
 
@@ -26,21 +26,21 @@ ObjectKey keyOf(const json::Value& object)
     return {metadata["namespace"].text(), metadata["name"].text()};
 }
 
-json::Value withoutBallast(const json::Value& value)
+json::Value stripUnusedFields(const json::Value& value)
 {
     if (const auto* items = value.array()) {
         json::Value::Array out;
         out.reserve(items->size());
         for (const json::Value& item : *items)
-            out.push_back(withoutBallast(item));
+            out.push_back(stripUnusedFields(item));
         return json::Value(std::move(out));
     }
     if (const auto* members = value.object()) {
         json::Value::Object out;
         out.reserve(members->size());
         for (const auto& [name, member] : *members)
-            if (!containsValue(ballast, name))
-                out.emplace_back(name, containsValue(texts, name) ? member : withoutBallast(member));
+            if (!containsValue(unusedFields, name))
+                out.emplace_back(name, containsValue(userKeyedFields, name) ? member : stripUnusedFields(member));
         return json::Value(std::move(out));
     }
     return value;

@@ -19,10 +19,10 @@ struct ObjectKey {
     auto operator<=>(const ObjectKey&) const = default;
 };
 
-using Objects = std::map<ObjectKey, json::Value>;
+using ObjectCache = std::map<ObjectKey, json::Value>;
 
 ObjectKey keyOf(const json::Value& object);
 /// Returns a copy without environment variables, volumes, probes and similar fields, which make up most of a pod.
-json::Value withoutBallast(const json::Value& value);
+json::Value stripUnusedFields(const json::Value& value);
 
 } // namespace halab::prometheus::kubernetes

@@ -16,22 +16,23 @@ std::string containerId(const json::Value& statuses, const std::string& name)
     return {};
 }
 
-void addContainers(const json::Value& list, const json::Value& statuses, bool isInit, std::vector<Container>& out)
+void addContainers(
+    const json::Value& list, const json::Value& statuses, bool isInit, std::vector<DiscoveredContainer>& out)
 {
     for (std::size_t i = 0; i < list.size(); ++i) {
         const json::Value& item = list.at(i);
         const std::string name = item["name"].text();
-        Container container{name, item["image"].text(), containerId(statuses, name), isInit, {}};
+        DiscoveredContainer container{name, item["image"].text(), containerId(statuses, name), isInit, {}};
         const json::Value& ports = item["ports"];
         container.ports.reserve(ports.size());
         for (std::size_t j = 0; j < ports.size(); ++j)
-            container.ports.push_back(
-                {portIn(ports.at(j)["containerPort"]), ports.at(j)["name"].text(), ports.at(j)["protocol"].text()});
+            container.ports.push_back({toPortNumber(ports.at(j)["containerPort"]), ports.at(j)["name"].text(),
+                ports.at(j)["protocol"].text()});
         out.push_back(std::move(container));
     }
 }
 
-std::string readiness(const json::Value& conditions)
+std::string readyConditionStatus(const json::Value& conditions)
 {
     for (std::size_t i = 0; i < conditions.size(); ++i)
         if (conditions.at(i)["type"].text() == "Ready")
@@ -41,19 +42,19 @@ std::string readiness(const json::Value& conditions)
 
 } // namespace
 
-std::uint16_t portIn(const json::Value& value)
+std::uint16_t toPortNumber(const json::Value& value)
 {
     const double number = value.numberOr(0);
     const bool isPort = number > 0 && number <= std::numeric_limits<std::uint16_t>::max();
     return isPort ? static_cast<std::uint16_t>(number) : 0;
 }
 
-std::vector<Container> containersOf(const json::Value& pod, bool withInit)
+std::vector<DiscoveredContainer> containersOf(const json::Value& pod, bool includeInitContainers)
 {
-    std::vector<Container> out;
+    std::vector<DiscoveredContainer> out;
     const json::Value &spec = pod["spec"], &status = pod["status"];
     addContainers(spec["containers"], status["containerStatuses"], false, out);
-    if (withInit)
+    if (includeInitContainers)
         addContainers(spec["initContainers"], status["initContainerStatuses"], true, out);
     return out;
 }
@@ -66,7 +67,7 @@ MetaLabels podLabels(const json::Value& pod)
     labels.set("pod_ip", status["podIP"].text());
     labels.set("pod_host_ip", status["hostIP"].text());
     labels.set("pod_phase", status["phase"].text());
-    labels.set("pod_ready", readiness(status["conditions"]));
+    labels.set("pod_ready", readyConditionStatus(status["conditions"]));
     labels.set("pod_node_name", pod["spec"]["nodeName"].text());
     labels.set("pod_uid", metadata["uid"].text());
     for (std::size_t i = 0; i < metadata["ownerReferences"].size(); ++i)
@@ -78,7 +79,7 @@ MetaLabels podLabels(const json::Value& pod)
     return labels;
 }
 
-MetaLabels containerLabels(const Container& container)
+MetaLabels containerLabels(const DiscoveredContainer& container)
 {
     MetaLabels labels;
     labels.set("pod_container_name", container.name);
@@ -86,7 +87,7 @@ MetaLabels containerLabels(const Container& container)
     return labels;
 }
 
-MetaLabels portLabels(const ContainerPort& port)
+MetaLabels portLabels(const DiscoveredPort& port)
 {
     MetaLabels labels;
     labels.set("pod_container_port_name", port.name);

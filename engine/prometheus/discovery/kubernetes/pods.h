@@ -10,24 +10,24 @@
 
 namespace halab::prometheus::kubernetes {
 
-struct ContainerPort {
+struct DiscoveredPort {
     std::uint16_t number = 0;
     std::string name, protocol;
 };
 
-struct Container {
+struct DiscoveredContainer {
     std::string name, image, id;
     bool isInit = false; ///< an init container, which may be a sidecar
-    std::vector<ContainerPort> ports;
+    std::vector<DiscoveredPort> ports;
 };
 
-std::vector<Container> containersOf(const json::Value& pod, bool withInit);
+std::vector<DiscoveredContainer> containersOf(const json::Value& pod, bool includeInitContainers);
 
 MetaLabels podLabels(const json::Value& pod);
-MetaLabels containerLabels(const Container& container);
-MetaLabels portLabels(const ContainerPort& port);
+MetaLabels containerLabels(const DiscoveredContainer& container);
+MetaLabels portLabels(const DiscoveredPort& port);
 
 /// Returns `value` as a port number, or 0 if it is not a valid port.
-std::uint16_t portIn(const json::Value& value);
+std::uint16_t toPortNumber(const json::Value& value);
 
 } // namespace halab::prometheus::kubernetes

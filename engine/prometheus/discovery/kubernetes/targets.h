@@ -12,21 +12,21 @@
 namespace halab::prometheus::kubernetes {
 
 /// The cached objects of a cluster. The kinds that the role does not need are empty.
-struct Cluster {
-    Objects nodes, namespaces, services, pods, endpoints, endpointSlices, ingresses;
+struct WatchedObjects {
+    ObjectCache nodes, namespaces, services, pods, endpoints, endpointSlices, ingresses;
 };
 
-struct RoleRules {
+struct RoleOptions {
     std::string role;
     /// The attach_metadata settings: whether targets get the labels of their node and of their namespace.
     bool attachesNode = false, attachesNamespace = false;
     /// Whether the endpoints and endpointslice roles include init containers, as they do since 3.0. The pod role always
     /// does.
-    bool knowsInitContainers = false;
+    bool includesInitContainers = false;
     /// Namespaces whose initial lists are incomplete. Their objects are skipped.
-    std::set<std::string> waitingNamespaces{};
+    std::set<std::string> unsyncedNamespaces{};
 };
 
-std::vector<TargetGroup> targetsOf(const Cluster& cluster, const RoleRules& rules);
+std::vector<TargetGroup> buildTargets(const WatchedObjects& cluster, const RoleOptions& options);
 
 } // namespace halab::prometheus::kubernetes

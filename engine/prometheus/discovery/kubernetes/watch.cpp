@@ -9,35 +9,35 @@ namespace {
 constexpr std::size_t objectsMax = 200'000;
 constexpr std::size_t pageBytesMax = 256UL * 1024 * 1024;
 constexpr std::size_t eventBytesMax = 16UL * 1024 * 1024;
-constexpr char pageObjects[] = "500";
-constexpr Duration listTime = std::chrono::seconds{60};
-constexpr std::chrono::seconds watchTime{300}; ///< the server then ends the watch, and we start a new one
+constexpr char objectsPerPage[] = "500";
+constexpr Duration listTimeout = std::chrono::seconds{60};
+constexpr std::chrono::seconds watchTimeout{300}; ///< the server then ends the watch, and we start a new one
 /// How much longer than watchTimeout the client waits for the server to end a watch.
 constexpr Duration watchGrace = std::chrono::seconds{30};
-constexpr Duration patienceMin = std::chrono::seconds{1}, patienceMax = std::chrono::seconds{30};
+constexpr Duration backoffMin = std::chrono::seconds{1}, backoffMax = std::chrono::seconds{30};
 constexpr int goneStatus = 410; ///< HTTP 410 Gone: the resource version is too old to watch from
 
-std::string statusText(const http::Response& answer)
+std::string apiErrorMessage(const http::Response& response)
 {
-    const auto body = json::parse(answer.body);
-    const std::string said = body ? (*body)["message"].text() : "";
-    return said.empty() ? "the server answered " + answer.statusLine : said;
+    const auto body = json::parse(response.body);
+    const std::string message = body ? (*body)["message"].text() : "";
+    return message.empty() ? "the server answered " + response.statusLine : message;
 }
 
 } // namespace
 
-Watch::Watch(
-    Services& services, outbound::Client& client, Url server, Resource resource, Objects& into, Listener listener)
+ResourceWatch::ResourceWatch(Services& services, outbound::Client& client, Url server, WatchedResource resource,
+    ObjectCache& cache, Listener listener)
     : m_services(services)
     , m_client(client)
     , m_server(std::move(server))
     , m_resource(std::move(resource))
-    , m_objects(into)
+    , m_objects(cache)
     , m_listener(std::move(listener))
 {
 }
 
-http::ClientRequest Watch::request(QueryValues query) const
+http::ClientRequest ResourceWatch::makeRequest(QueryValues query) const
 {
     if (!m_resource.labelSelector.empty())
         query.emplace_back("labelSelector", m_resource.labelSelector);
@@ -48,7 +48,7 @@ http::ClientRequest Watch::request(QueryValues query) const
     request.url = m_server;
     while (request.url.path.ends_with('/'))
         request.url.path.pop_back();
-    request.url.path += m_resource.group;
+    request.url.path += m_resource.apiPath;
     if (!m_resource.nameSpace.empty())
         request.url.path += "/namespaces/" + pathEscape(m_resource.nameSpace);
     request.url.path += "/" + m_resource.plural;
@@ -59,118 +59,120 @@ http::ClientRequest Watch::request(QueryValues query) const
     return request;
 }
 
-void Watch::list(const std::string& next)
+void ResourceWatch::requestListPage(const std::string& continueToken)
 {
-    if (next.empty())
-        m_listing.clear();
-    QueryValues query{{"limit", pageObjects}};
-    if (!next.empty())
-        query.emplace_back("continue", next);
-    auto wanted = request(std::move(query));
-    wanted.timeout = listTime;
-    m_listedAt = m_services.host.clock().elapsed();
-    m_call = m_client.send(std::move(wanted), [this](const Result<http::Response>& answer) { listed(answer); });
+    if (continueToken.empty())
+        m_listedObjects.clear();
+    QueryValues query{{"limit", objectsPerPage}};
+    if (!continueToken.empty())
+        query.emplace_back("continue", continueToken);
+    auto httpRequest = makeRequest(std::move(query));
+    httpRequest.timeout = listTimeout;
+    m_listStartedAt = m_services.host.clock().elapsed();
+    m_pendingRequest = m_client.send(
+        std::move(httpRequest), [this](const Result<http::Response>& response) { onListResponse(response); });
 }
 
 /// `startedAt` is in elapsed time.
-void Watch::count(const Result<http::Response>& answer, Duration began) const
+void ResourceWatch::recordRequestMetrics(const Result<http::Response>& response, Duration startedAt) const
 {
     auto& metrics = m_services.metrics;
     metrics
         .counter("prometheus_sd_kubernetes_http_request_total",
             "Total number of HTTP requests to the Kubernetes API by status code.", {"status_code"},
-            {answer ? std::to_string(answer->status) : "<error>"})
+            {response ? std::to_string(response->status) : "<error>"})
         .add();
     metrics
         .summary("prometheus_sd_kubernetes_http_request_duration_seconds",
             "Summary of latencies for HTTP requests to the Kubernetes API by endpoint.", {}, {"endpoint"},
-            {m_resource.group + "/" + m_resource.plural})
-        .observe(seconds(m_services.host.clock().elapsed() - began));
+            {m_resource.apiPath + "/" + m_resource.plural})
+        .observe(seconds(m_services.host.clock().elapsed() - startedAt));
 }
 
-void Watch::listed(const Result<http::Response>& answer)
+void ResourceWatch::onListResponse(const Result<http::Response>& response)
 {
-    count(answer, m_listedAt);
-    if (!answer)
-        return failWith(answer.error().message);
-    if (answer->status != 200)
-        return failWith(statusText(*answer));
-    if (answer->bodyError)
-        return failWith(answer->bodyError->message);
-    const auto page = json::parse(answer->body);
+    recordRequestMetrics(response, m_listStartedAt);
+    if (!response)
+        return failAndRetry(response.error().message);
+    if (response->status != 200)
+        return failAndRetry(apiErrorMessage(*response));
+    if (response->bodyError)
+        return failAndRetry(response->bodyError->message);
+    const auto page = json::parse(response->body);
     if (!page)
-        return failWith(page.error().message);
+        return failAndRetry(page.error().message);
     const json::Value& items = (*page)["items"];
     for (std::size_t i = 0; i < items.size(); ++i)
-        m_listing[keyOf(items.at(i))] = withoutBallast(items.at(i));
-    if (m_listing.size() > objectsMax)
-        return failWith("more than " + std::to_string(objectsMax) + " " + m_resource.plural);
-    m_version = (*page)["metadata"]["resourceVersion"].text();
-    if (const std::string next = (*page)["metadata"]["continue"].text(); !next.empty())
-        return list(next);
-    replace();
-    watch();
+        m_listedObjects[keyOf(items.at(i))] = stripUnusedFields(items.at(i));
+    if (m_listedObjects.size() > objectsMax)
+        return failAndRetry("more than " + std::to_string(objectsMax) + " " + m_resource.plural);
+    m_resourceVersion = (*page)["metadata"]["resourceVersion"].text();
+    if (const std::string continueToken = (*page)["metadata"]["continue"].text(); !continueToken.empty())
+        return requestListPage(continueToken);
+    applyListToCache();
+    startWatch();
 }
 
-void Watch::replace()
+void ResourceWatch::applyListToCache()
 {
     std::erase_if(m_objects, [this](const auto& object) {
-        const bool isOurs = m_resource.nameSpace.empty() || object.first.nameSpace == m_resource.nameSpace;
-        const bool isGone = isOurs && !m_listing.contains(object.first);
+        const bool isInOurNamespace = m_resource.nameSpace.empty() || object.first.nameSpace == m_resource.nameSpace;
+        const bool isGone = isInOurNamespace && !m_listedObjects.contains(object.first);
         if (isGone)
-            m_listener.changed("delete");
+            m_listener.onChange("delete");
         return isGone;
     });
-    for (auto& [key, object] : m_listing) {
-        const auto [known, isNew] = m_objects.try_emplace(key);
+    for (auto& [key, object] : m_listedObjects) {
+        const auto [entry, isNew] = m_objects.try_emplace(key);
         if (isNew ||
-            known->second["metadata"]["resourceVersion"].text() != object["metadata"]["resourceVersion"].text())
-            m_listener.changed(isNew ? "add" : "update");
-        known->second = std::move(object);
+            entry->second["metadata"]["resourceVersion"].text() != object["metadata"]["resourceVersion"].text())
+            m_listener.onChange(isNew ? "add" : "update");
+        entry->second = std::move(object);
     }
-    m_listing.clear();
-    m_patience = {};
-    if (!std::exchange(m_isComplete, true))
-        m_listener.changed("list"); // even if the list is empty
+    m_listedObjects.clear();
+    m_backoff = {};
+    if (!std::exchange(m_hasSynced, true))
+        m_listener.onChange("list"); // even if the list is empty
 }
 
-void Watch::watch()
+void ResourceWatch::startWatch()
 {
-    auto wanted = request({{"watch", "true"}, {"allowWatchBookmarks", "true"}, {"resourceVersion", m_version},
-        {"timeoutSeconds", std::to_string(watchTime.count())}});
-    wanted.timeout = watchTime + watchGrace;
-    wanted.received = [this](const std::string& bytes) { heard(bytes); };
+    auto httpRequest = makeRequest({{"watch", "true"}, {"allowWatchBookmarks", "true"},
+        {"resourceVersion", m_resourceVersion}, {"timeoutSeconds", std::to_string(watchTimeout.count())}});
+    httpRequest.timeout = watchTimeout + watchGrace;
+    httpRequest.received = [this](const std::string& bytes) { onWatchData(bytes); };
     m_buffer.clear();
-    m_isOutdated = false;
-    m_watchedAt = m_services.host.clock().elapsed();
-    m_call = m_client.send(std::move(wanted), [this](const Result<http::Response>& answer) { ended(answer); });
+    m_needsRelist = false;
+    m_watchStartedAt = m_services.host.clock().elapsed();
+    m_pendingRequest = m_client.send(
+        std::move(httpRequest), [this](const Result<http::Response>& response) { onWatchEnded(response); });
 }
 
-void Watch::heard(const std::string& bytes)
+void ResourceWatch::onWatchData(const std::string& bytes)
 {
-    if (m_isOutdated)
+    if (m_needsRelist)
         return;
     m_buffer += bytes;
     std::size_t begin = 0;
-    for (auto end = m_buffer.find('\n'); end != std::string::npos && !m_isOutdated; end = m_buffer.find('\n', begin)) {
-        m_isOutdated = !heardEvent(std::string_view(m_buffer).substr(begin, end - begin));
+    for (auto end = m_buffer.find('\n'); end != std::string::npos && !m_needsRelist; end = m_buffer.find('\n', begin)) {
+        m_needsRelist = !applyEvent(std::string_view(m_buffer).substr(begin, end - begin));
         begin = end + 1;
     }
     m_buffer.erase(0, begin);
     if (m_buffer.size() > eventBytesMax)
-        m_isOutdated = true;
-    if (m_isOutdated)
-        listSoon();
+        m_needsRelist = true;
+    if (m_needsRelist)
+        scheduleRelist();
 }
 
-void Watch::listSoon()
+void ResourceWatch::scheduleRelist()
 {
-    const Duration lasted = m_services.host.clock().elapsed() - m_watchedAt;
-    m_again =
-        m_services.host.clock().after(lasted < patienceMin ? patienceMin : Duration::zero(), [this] { list({}); });
+    const Duration watchDuration = m_services.host.clock().elapsed() - m_watchStartedAt;
+    m_retryTimer = m_services.host.clock().after(
+        watchDuration < backoffMin ? backoffMin : Duration::zero(), [this] { requestListPage({}); });
 }
 
-bool Watch::heardEvent(std::string_view line)
+bool ResourceWatch::applyEvent(std::string_view line)
 {
     const auto event = json::parse(line);
     if (!event)
@@ -179,43 +181,44 @@ bool Watch::heardEvent(std::string_view line)
     const json::Value& object = (*event)["object"];
     if (type == "ERROR")
         return false;
-    m_version = object["metadata"]["resourceVersion"].text();
+    m_resourceVersion = object["metadata"]["resourceVersion"].text();
     if (type == "DELETED") {
         if (m_objects.erase(keyOf(object)) > 0)
-            m_listener.changed("delete");
+            m_listener.onChange("delete");
     } else if (type == "ADDED" || type == "MODIFIED") {
         if (m_objects.size() >= objectsMax)
             return false;
-        const auto [known, isNew] = m_objects.insert_or_assign(keyOf(object), withoutBallast(object));
-        m_listener.changed(isNew ? "add" : "update");
+        const auto [entry, isNew] = m_objects.insert_or_assign(keyOf(object), stripUnusedFields(object));
+        m_listener.onChange(isNew ? "add" : "update");
     }
     return true;
 }
 
-void Watch::ended(const Result<http::Response>& answer)
+void ResourceWatch::onWatchEnded(const Result<http::Response>& response)
 {
-    count(answer, m_watchedAt);
-    if (m_isOutdated)
+    recordRequestMetrics(response, m_watchStartedAt);
+    if (m_needsRelist)
         return;
-    if (!answer)
-        return failWith(answer.error().message);
-    if (answer->status == goneStatus)
-        return listSoon();
-    if (answer->status != 200)
-        return failWith(statusText(*answer));
-    heard(answer->body);
-    if (m_isOutdated)
+    if (!response)
+        return failAndRetry(response.error().message);
+    if (response->status == goneStatus)
+        return scheduleRelist();
+    if (response->status != 200)
+        return failAndRetry(apiErrorMessage(*response));
+    onWatchData(response->body);
+    if (m_needsRelist)
         return;
     // Avoid a busy loop if the server ends every watch immediately.
-    const Duration lasted = m_services.host.clock().elapsed() - m_watchedAt;
-    m_again = m_services.host.clock().after(lasted < patienceMin ? patienceMin : Duration::zero(), [this] { watch(); });
+    const Duration watchDuration = m_services.host.clock().elapsed() - m_watchStartedAt;
+    m_retryTimer = m_services.host.clock().after(
+        watchDuration < backoffMin ? backoffMin : Duration::zero(), [this] { startWatch(); });
 }
 
-void Watch::failWith(const std::string& error)
+void ResourceWatch::failAndRetry(const std::string& error)
 {
-    m_patience = std::clamp(2 * m_patience, patienceMin, patienceMax);
-    m_again = m_services.host.clock().after(m_patience, [this] { list({}); });
-    m_listener.failed(error);
+    m_backoff = std::clamp(2 * m_backoff, backoffMin, backoffMax);
+    m_retryTimer = m_services.host.clock().after(m_backoff, [this] { requestListPage({}); });
+    m_listener.onError(error);
 }
 
 } // namespace halab::prometheus::kubernetes

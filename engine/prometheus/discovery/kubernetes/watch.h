@@ -13,62 +13,62 @@
 namespace halab::prometheus::kubernetes {
 
 /// Selects the objects to list and watch.
-struct Resource {
-    std::string group; ///< "/api/v1", "/apis/discovery.k8s.io/v1"
+struct WatchedResource {
+    std::string apiPath; ///< "/api/v1", "/apis/discovery.k8s.io/v1"
     std::string plural; ///< "pods"
     std::string nameSpace; ///< empty = all
     std::string labelSelector, fieldSelector;
 };
 
-class Watch {
+class ResourceWatch {
 public:
     struct Listener {
         /// Called with "add", "update" or "delete" for each change, and once with "list" when the first list is
         /// complete.
-        std::function<void(const char* what)> changed;
-        std::function<void(const std::string& error)> failed;
+        std::function<void(const char* event)> onChange;
+        std::function<void(const std::string& error)> onError;
     };
 
     /// `cache` may be shared with the watches of other namespaces. All references must outlive the watch.
-    Watch(
-        Services& services, outbound::Client& client, Url server, Resource resource, Objects& into, Listener listener);
+    ResourceWatch(Services& services, outbound::Client& client, Url server, WatchedResource resource,
+        ObjectCache& cache, Listener listener);
 
-    void begin() { list({}); }
+    void start() { requestListPage({}); }
     /// Returns true once the first list is complete.
-    bool isComplete() const { return m_isComplete; }
+    bool hasSynced() const { return m_hasSynced; }
     const std::string& nameSpace() const { return m_resource.nameSpace; }
 
 private:
-    http::ClientRequest request(QueryValues query) const;
-    void count(const Result<http::Response>& answer, Duration began) const;
-    void list(const std::string& next);
-    void listed(const Result<http::Response>& answer);
-    void replace();
+    http::ClientRequest makeRequest(QueryValues query) const;
+    void recordRequestMetrics(const Result<http::Response>& response, Duration startedAt) const;
+    void requestListPage(const std::string& continueToken);
+    void onListResponse(const Result<http::Response>& response);
+    void applyListToCache();
     /// Lists again from the event loop, outside the current response callback. Waits first if the watch ended almost
     /// immediately.
-    void listSoon();
-    void watch();
-    void heard(const std::string& bytes);
+    void scheduleRelist();
+    void startWatch();
+    void onWatchData(const std::string& bytes);
     /// Applies one watch event to the cache. Returns false if the objects must be listed again.
-    bool heardEvent(std::string_view line);
-    void ended(const Result<http::Response>& answer);
+    bool applyEvent(std::string_view line);
+    void onWatchEnded(const Result<http::Response>& response);
     /// Reports the error and lists again, with exponential backoff.
-    void failWith(const std::string& error);
+    void failAndRetry(const std::string& error);
 
     Services& m_services;
     outbound::Client& m_client;
     Url m_server;
-    Resource m_resource;
-    Objects& m_objects;
+    WatchedResource m_resource;
+    ObjectCache& m_objects;
     Listener m_listener;
-    Objects m_listing; ///< from the pages received so far
-    std::string m_version; ///< of the latest known change
+    ObjectCache m_listedObjects; ///< from the pages received so far
+    std::string m_resourceVersion; ///< of the latest known change
     std::string m_buffer; ///< a partly received event
-    bool m_isComplete = false, m_isOutdated = false;
-    Duration m_patience{};
-    Duration m_listedAt{}, m_watchedAt{}; ///< in elapsed time
-    Timer m_again;
-    Call m_call;
+    bool m_hasSynced = false, m_needsRelist = false;
+    Duration m_backoff{};
+    Duration m_listStartedAt{}, m_watchStartedAt{}; ///< in elapsed time
+    Timer m_retryTimer;
+    Call m_pendingRequest;
 };
 
 } // namespace halab::prometheus::kubernetes

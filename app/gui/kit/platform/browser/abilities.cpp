@@ -2,6 +2,6 @@
 
 namespace halab::app {
 
-bool can(Ability /*ability*/) { return false; }
+bool hasCapability(Capability /*ability*/) { return false; }
 
 } // namespace halab::app

@@ -7,14 +7,14 @@
 
 namespace halab::app {
 
-void workAside(std::function<void()> work) { QTimer::singleShot(0, qApp, std::move(work)); }
+void runAsync(std::function<void()> work) { QTimer::singleShot(0, qApp, std::move(work)); }
 
-void workAsideInSteps(std::function<bool()> step)
+void runAsyncInSteps(std::function<bool()> step)
 {
-    constexpr int twoFrames = 35; // About two frames.
-    QTimer::singleShot(twoFrames, qApp, [step = std::move(step)]() mutable {
+    constexpr int stepDelayMs = 35; // About two frames.
+    QTimer::singleShot(stepDelayMs, qApp, [step = std::move(step)]() mutable {
         if (step())
-            workAsideInSteps(std::move(step));
+            runAsyncInSteps(std::move(step));
     });
 }
 

@@ -4,6 +4,6 @@
 
 namespace halab::app {
 
-std::unique_ptr<ChartDrawing> makeChartDrawing() { return std::make_unique<PaintedChart>(); }
+std::unique_ptr<ChartRenderer> makeChartRenderer() { return std::make_unique<PaintedChart>(); }
 
 } // namespace halab::app

@@ -109,7 +109,7 @@ EM_JS(void, halab_download, (const char* name, const char* bytes, int size), {
 
 namespace halab::app {
 
-namespace files_detail {
+namespace {
 
 /// Limits on the total size and the number of files in one selection or drop.
 constexpr double bytesMax = 256.0 * 1024 * 1024;
@@ -121,33 +121,33 @@ struct FilesText {
 };
 
 /// A file dialog or drop target that waits for the browser to copy files into `folder`.
-struct Question {
+struct UploadRequest {
     QPointer<QWidget> parent;
     QString folder;
-    TakeFiles chosen;
+    PathListCallback onChosen;
 };
 
 /// Returns the open file dialogs, by request ID.
-std::map<int, Question>& questions()
+std::map<int, UploadRequest>& questions()
 {
-    static std::map<int, Question> all;
-    return all;
+    static std::map<int, UploadRequest> requests;
+    return requests;
 }
 
 /// Returns the registered recipient of dropped files.
-Question& dropped()
+UploadRequest& dropped()
 {
-    static Question one;
+    static UploadRequest one;
     return one;
 }
 
 /// Converts the first filter for an HTML file input: "Logs (*.log *.txt);;All files (*)" → ".log,.txt". Empty, which
 /// accepts all files, if it has no suffixes.
-QString endingsOf(const QString& kinds)
+QString endingsOf(const QString& filters)
 {
-    static const QRegularExpression ending(QStringLiteral("\\*(\\.\\w+)"));
+    static const QRegularExpression suffix(QStringLiteral("\\*(\\.\\w+)"));
     QStringList out;
-    for (auto found = ending.globalMatch(kinds.section(QStringLiteral(";;"), 0, 0)); found.hasNext();)
+    for (auto found = suffix.globalMatch(filters.section(QStringLiteral(";;"), 0, 0)); found.hasNext();)
         out << found.next().captured(1);
     return out.join(u',');
 }
@@ -162,17 +162,17 @@ QString newFolder(const QString& parent)
 }
 
 /// Opens the browser's picker for one file, `many` files, or a folder.
-void ask(QWidget* parent, const FileQuestion& question, bool many, bool folders, const TakeFiles& chosen)
+void ask(QWidget* parent, const FileDialogOptions& question, bool many, bool folders, const PathListCallback& onChosen)
 {
     static int last = 0;
     const auto folder = newFolder(QDir::temp().filePath(QStringLiteral("chosen")));
-    questions()[++last] = {.parent = parent, .folder = folder, .chosen = chosen};
-    halab_choose_files(last, endingsOf(question.kinds).toUtf8().constData(), many ? 1 : 0, folders ? 1 : 0,
+    questions()[++last] = {.parent = parent, .folder = folder, .onChosen = onChosen};
+    halab_choose_files(last, endingsOf(question.filters).toUtf8().constData(), many ? 1 : 0, folders ? 1 : 0,
         folder.toUtf8().constData(), bytesMax, filesMax);
 }
 
 /// Passes the top-level entries of the request's folder to its callback. A chosen folder is one such entry.
-void answer(const Question& question)
+void answer(const UploadRequest& question)
 {
     QStringList paths;
     const auto found =
@@ -180,7 +180,7 @@ void answer(const Question& question)
     for (const auto& one : found)
         paths << one.absoluteFilePath();
     if (question.parent && !paths.isEmpty())
-        question.chosen(paths);
+        question.onChosen(paths);
 }
 
 /// Shows a message that the chosen files exceed the limits.
@@ -195,10 +195,10 @@ void refuse(QWidget* parent)
 }
 
 /// Passes `path` to the callback from the event loop, as a dialog would.
-void later(QWidget* parent, const QString& path, const TakeFile& chosen)
+void later(QWidget* parent, const QString& path, const PathCallback& onChosen)
 {
     QMetaObject::invokeMethod(
-        parent, [path, chosen] { chosen(path); }, Qt::QueuedConnection);
+        parent, [path, onChosen] { onChosen(path); }, Qt::QueuedConnection);
 }
 
 /// Returns the file's content, or an empty array if it cannot be read.
@@ -216,61 +216,59 @@ std::string zipOfFolder(const QString& path)
         const auto file = files.next();
         entries.push_back({.name = root.relativeFilePath(file).toStdString(),
             .bytes = bytesOf(file).toStdString(),
-            .isProgram = QFileInfo(file).isExecutable()});
+            .isExecutable = QFileInfo(file).isExecutable()});
     }
-    return zipOf(entries);
+    return makeZipArchive(entries);
 }
 
-} // namespace files_detail
+} // namespace
 
-void chooseFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    files_detail::ask(parent, question, false, false, [chosen](const QStringList& paths) { chosen(paths.front()); });
+    ask(parent, options, false, false, [onChosen](const QStringList& paths) { onChosen(paths.front()); });
 }
 
-void chooseFiles(QWidget* parent, const FileQuestion& question, const TakeFiles& chosen)
+void chooseFiles(QWidget* parent, const FileDialogOptions& options, const PathListCallback& onChosen)
 {
-    files_detail::ask(parent, question, true, false, chosen);
+    ask(parent, options, true, false, onChosen);
 }
 
-void chooseFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    files_detail::ask(parent, question, false, true, [chosen](const QStringList& paths) { chosen(paths.front()); });
+    ask(parent, options, false, true, [onChosen](const QStringList& paths) { onChosen(paths.front()); });
 }
 
-void takeDropped(QWidget* window, const TakeFiles& dropped)
+void setDropHandler(QWidget* window, const PathListCallback& onDropped)
 {
-    using namespace files_detail;
     const auto folder = QDir::temp().filePath(QStringLiteral("dropped"));
-    if (files_detail::dropped().folder.isEmpty())
+    if (dropped().folder.isEmpty())
         halab_take_dropped(folder.toUtf8().constData(), bytesMax, filesMax);
-    files_detail::dropped() = {.parent = window, .folder = folder, .chosen = dropped};
+    dropped() = {.parent = window, .folder = folder, .onChosen = onDropped};
 }
 
 /// Shows no dialog: the browser decides where the download goes.
-void chooseNewFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    using namespace files_detail;
     const auto folder = newFolder(QDir::temp().filePath(QStringLiteral("written")));
-    later(parent, folder + u'/' + QFileInfo(question.place).fileName(), chosen);
+    later(parent, folder + u'/' + QFileInfo(options.initialPath).fileName(), onChosen);
 }
 
-void chooseNewFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    using namespace files_detail;
-    const bool isKept = QFileInfo(question.place).isAbsolute();
-    const auto proposed =
-        isKept ? question.place : newFolder(QDir::temp().filePath(QStringLiteral("written"))) + u'/' + question.place;
+    const bool isPersistent = QFileInfo(options.initialPath).isAbsolute();
+    const auto proposed = isPersistent
+        ? options.initialPath
+        : newFolder(QDir::temp().filePath(QStringLiteral("written"))) + u'/' + options.initialPath;
     auto path = proposed;
     for (int number = 2; QFileInfo::exists(path); ++number)
         path = proposed + u'-' + QString::number(number);
-    later(parent, path, chosen);
+    later(parent, path, onChosen);
 }
 
-void handOver(const QString& path)
+void deliverSavedFile(const QString& path)
 {
     const QFileInfo info(path);
-    const auto bytes = info.isDir() ? files_detail::zipOfFolder(path) : files_detail::bytesOf(path).toStdString();
+    const auto bytes = info.isDir() ? zipOfFolder(path) : bytesOf(path).toStdString();
     const auto name = info.fileName() + (info.isDir() ? QStringLiteral(".zip") : QString());
     halab_download(name.toUtf8().constData(), bytes.data(), int(bytes.size()));
 }
@@ -280,7 +278,7 @@ void handOver(const QString& path)
 /// Called from JavaScript when file dialog `number` has closed. `fits` is 0 if the files exceed the limits.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_chosen(int number, int fits)
 {
-    using namespace halab::app::files_detail;
+    using namespace halab::app;
     const auto question = questions().extract(number);
     if (question.empty())
         return;
@@ -293,7 +291,7 @@ extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_chosen(int number, int fits)
 /// Called from JavaScript after a drop into subfolder `number`. `fits` is 0 if the files exceed the limits.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_dropped(int number, int fits)
 {
-    using namespace halab::app::files_detail;
+    using namespace halab::app;
     auto question = dropped();
     question.folder += u'/' + QString::number(number);
     if (fits == 0 && question.parent)

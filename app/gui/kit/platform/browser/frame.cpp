@@ -11,16 +11,16 @@ EM_JS(void, halab_watch_frame, (), {
 
 namespace halab::app {
 
-namespace frame_detail {
+namespace {
 
 /// Returns the callback stored by setFrameEnteredHandler().
 std::function<void(bool)>& enter()
 {
-    static std::function<void(bool)> kept;
-    return kept;
+    static std::function<void(bool)> handler;
+    return handler;
 }
 
-} // namespace frame_detail
+} // namespace
 
 bool isEmbedded()
 {
@@ -28,20 +28,17 @@ bool isEmbedded()
     return isOn;
 }
 
-void openWholePage() { emscripten::val::global("embedding").call<void>("openWholePage"); }
+void openFullPage() { emscripten::val::global("embedding").call<void>("openWholePage"); }
 
 bool leaveFrame() { return emscripten::val::global("keyboard").call<bool>("leave"); }
 
-void whenFrameIsEntered(const std::function<void(bool)>& enter)
+void setFrameEnteredHandler(const std::function<void(bool)>& handler)
 {
-    frame_detail::enter() = enter;
+    enter() = handler;
     halab_watch_frame();
 }
 
 } // namespace halab::app
 
 // NOLINTNEXTLINE(readability-identifier-naming): JavaScript calls it by this name
-extern "C" EMSCRIPTEN_KEEPALIVE void halab_frame_entered(int isForward)
-{
-    halab::app::frame_detail::enter()(isForward != 0);
-}
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_frame_entered(int isForward) { halab::app::enter()(isForward != 0); }

@@ -4,7 +4,7 @@
 
 namespace halab::app {
 
-QKeySequence keysHere(const QKeySequence& usual) { return browserKeys(usual); }
-QString keysHere(const QString& text) { return browserKeys(text); }
+QKeySequence platformKeys(const QKeySequence& desktopKeys) { return mapKeysForBrowser(desktopKeys); }
+QString platformKeys(const QString& text) { return mapKeysForBrowser(text); }
 
 } // namespace halab::app

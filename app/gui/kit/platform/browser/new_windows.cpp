@@ -13,34 +13,37 @@
 
 namespace halab::app {
 
-namespace new_windows_detail {
+namespace {
 
-bool isDialog(const QWidget& window) { return window.windowType() == Qt::Dialog || window.windowType() == Qt::Sheet; }
+bool isDialogWindow(const QWidget& window)
+{
+    return window.windowType() == Qt::Dialog || window.windowType() == Qt::Sheet;
+}
 
-void fitTheScreen(QWidget& dialog)
+void fitToScreen(QWidget& dialog)
 {
     if (dialog.isVisible())
-        fitInto(dialog, dialog.screen()->availableGeometry() - dialog.windowHandle()->frameMargins());
+        fitDialogInto(dialog, dialog.screen()->availableGeometry() - dialog.windowHandle()->frameMargins());
 }
 
 /// Fits the dialog after Qt has given it a size and position.
-void fitSoon(QWidget& dialog)
+void fitToScreenLater(QWidget& dialog)
 {
     QMetaObject::invokeMethod(
-        &dialog, [&dialog] { fitTheScreen(dialog); }, Qt::QueuedConnection);
+        &dialog, [&dialog] { fitToScreen(dialog); }, Qt::QueuedConnection);
 }
 
-void receive(QWidget& dialog)
+void onDialogShown(QWidget& dialog)
 {
-    dressFrames();
-    fitTheScreen(dialog);
-    fitSoon(dialog);
-    QObject::connect(dialog.screen(), &QScreen::availableGeometryChanged, &dialog, [&dialog] { fitTheScreen(dialog); });
+    styleDialogFrames();
+    fitToScreen(dialog);
+    fitToScreenLater(dialog);
+    QObject::connect(dialog.screen(), &QScreen::availableGeometryChanged, &dialog, [&dialog] { fitToScreen(dialog); });
 }
 
-} // namespace new_windows_detail
+} // namespace
 
-bool NewWindows::eventFilter(QObject* watched, QEvent* event)
+bool NewWindowFilter::eventFilter(QObject* watched, QEvent* event)
 {
     const auto type = event->type();
     if ((type != QEvent::WindowActivate && type != QEvent::Show && type != QEvent::Polish &&
@@ -50,22 +53,22 @@ bool NewWindows::eventFilter(QObject* watched, QEvent* event)
     auto& window = *static_cast<QWidget*>(watched);
     if (!window.isWindow())
         return false;
-    const bool isDialog = new_windows_detail::isDialog(window);
+    const bool isDialog = isDialogWindow(window);
     if (isDialog && type == QEvent::Polish)
-        sayTitleOnce(window);
+        hideDuplicateTitle(window);
     if (isDialog && type == QEvent::LayoutRequest)
-        new_windows_detail::fitSoon(window);
+        fitToScreenLater(window);
     if (type == QEvent::Polish || type == QEvent::LayoutRequest)
         return false;
     if (type == QEvent::WindowActivate) {
         if (!window.isVisible())
-            m_chosen = window.focusWidget();
+            m_initialFocus = window.focusWidget();
         return false;
     }
     if (isDialog)
-        new_windows_detail::receive(window);
-    if (m_chosen && m_chosen->window() == &window)
-        std::exchange(m_chosen, nullptr)->setFocus(Qt::ActiveWindowFocusReason);
+        onDialogShown(window);
+    if (m_initialFocus && m_initialFocus->window() == &window)
+        std::exchange(m_initialFocus, nullptr)->setFocus(Qt::ActiveWindowFocusReason);
     // A new window's canvas takes the browser's focus. Give it back to the separate element that receives text input.
     if (window.isActiveWindow())
         QMetaObject::invokeMethod(

@@ -12,7 +12,7 @@ namespace halab::app {
 /// so that text typed right away would be lost. The filter restores the focus.
 ///
 /// Size and style: it fits dialogs to the screen, even a phone's, and styles their frames to match the theme.
-class NewWindows : public QObject {
+class NewWindowFilter : public QObject {
     Q_OBJECT
 
 public:
@@ -23,7 +23,7 @@ protected:
 
 private:
     /// The widget to focus again once its window is shown.
-    QPointer<QWidget> m_chosen;
+    QPointer<QWidget> m_initialFocus;
 };
 
 } // namespace halab::app

@@ -4,7 +4,7 @@
 
 namespace halab::app {
 
-QString ownAddress()
+QString currentPageUrl()
 {
     const auto location = emscripten::val::global("location");
     return QString::fromStdString(location["origin"].as<std::string>() + location["pathname"].as<std::string>());

@@ -6,14 +6,14 @@ namespace halab::app {
 
 std::string packedCourse() { return emscripten::val::global("packing").call<std::string>("course"); }
 
-LearningRecord earlierLearning()
+LearningRecord loadLearningRecord()
 {
     const auto earlier = emscripten::val::global("packing")["earlier"];
     const auto text = [&](const char* name) { return QString::fromStdString(earlier[name].as<std::string>()); };
     return {.status = {}, .score = 0, .location = text("location"), .data = text("data")};
 }
 
-void reportLearning(const LearningRecord& record)
+void saveLearningRecord(const LearningRecord& record)
 {
     emscripten::val::global("packing").call<void>(
         "report", record.status.toStdString(), record.score, record.location.toStdString(), record.data.toStdString());

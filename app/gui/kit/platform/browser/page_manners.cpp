@@ -32,10 +32,10 @@ EM_JS(void, halab_leave_zoom, (), {
 
 namespace halab::app {
 
-namespace page_manners_detail {
+namespace {
 
 /// Drops input method events for read-only widgets, and forwards them to an open menu as key presses.
-class TypedLetters : public QObject {
+class TextInputFilter : public QObject {
 public:
     using QObject::QObject;
 
@@ -54,9 +54,9 @@ public:
     }
 };
 
-} // namespace page_manners_detail
+} // namespace
 
-void dressFrames()
+void styleDialogFrames()
 {
     const auto& theme = Theme::instance();
     const auto rules = QStringLiteral(
@@ -74,6 +74,6 @@ void dressFrames()
 
 void leaveZoomToBrowser() { halab_leave_zoom(); }
 
-void aimTypedLetters() { qApp->installEventFilter(new page_manners_detail::TypedLetters(qApp)); }
+void installTextInputFilter() { qApp->installEventFilter(new TextInputFilter(qApp)); }
 
 } // namespace halab::app

@@ -5,11 +5,11 @@
 namespace halab::app {
 
 /// Applies the theme's colours and font to the frames that Qt draws around dialogs, and removes Qt's logo.
-void dressFrames();
+void styleDialogFrames();
 /// Lets the browser handle Ctrl with +, − or 0, so that they zoom the page as usual.
 void leaveZoomToBrowser();
 /// Keeps Qt from typing into a focused text that is read-only or behind an open menu. An open menu gets the keys
 /// instead.
-void aimTypedLetters();
+void installTextInputFilter();
 
 } // namespace halab::app

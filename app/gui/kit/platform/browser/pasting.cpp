@@ -29,21 +29,21 @@ EM_JS(void, halab_take_pasted, (const char* path), {
 
 namespace halab::app {
 
-namespace pasting_detail {
+namespace {
 
 /// The file through which JavaScript passes pasted text.
 constexpr char path[] = "/tmp/pasted";
 
-} // namespace pasting_detail
+} // namespace
 
-void takePastedText() { halab_take_pasted(pasting_detail::path); }
+void installPasteHandler() { halab_take_pasted(path); }
 
 } // namespace halab::app
 
 /// Called from JavaScript on a paste. Puts the text on Qt's clipboard and sends Ctrl+V to the focused widget.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_pasted()
 {
-    QFile file(QString::fromLatin1(halab::app::pasting_detail::path));
+    QFile file(QString::fromLatin1(halab::app::path));
     if (!file.open(QIODevice::ReadOnly))
         return;
     QGuiApplication::clipboard()->setText(QString::fromUtf8(file.readAll()));

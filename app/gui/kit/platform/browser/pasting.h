@@ -6,6 +6,6 @@ namespace halab::app {
 
 /// Makes pasting from other programs work as on the desktop. With Qt's own handling, Chromium pastes nothing into a
 /// page served without TLS, such as that of a class. Call it before creating the first window.
-void takePastedText();
+void installPasteHandler();
 
 } // namespace halab::app

@@ -2,10 +2,11 @@
 
 namespace halab::app {
 
-void runAnotherWindow(const QStringList& /*arguments*/, QObject* /*owner*/,
-    const std::function<void(bool isDone, const QString& complaint)>& ended)
+void runHeadlessInstance(const QStringList& /*arguments*/, QObject* /*owner*/,
+    const std::function<void(bool isDone, const QString& complaint)>& onFinished)
 {
-    ended(false, QStringLiteral("a browser starts no programs")); // Not reached: callers check Capability::Programs.
+    // Not reached: callers check Capability::Programs.
+    onFinished(false, QStringLiteral("a browser starts no programs"));
 }
 
 } // namespace halab::app

@@ -25,16 +25,16 @@ EM_JS(void, halab_ask_before_leaving, (), {
 
 namespace halab::app {
 
-namespace running_detail {
+namespace {
 
 /// Returns the stored callback that reports whether leaving the page would lose work.
-std::function<bool()>& hasWork()
+std::function<bool()>& unsavedWorkCallback()
 {
-    static std::function<bool()> asked;
-    return asked;
+    static std::function<bool()> callback;
+    return callback;
 }
 
-} // namespace running_detail
+} // namespace
 
 bool hasDisplay() { return true; }
 
@@ -47,10 +47,10 @@ std::unique_ptr<QApplication> makeApplication()
     auto application = std::make_unique<QApplication>(argc, argv);
     for (QDirIterator fonts(QStringLiteral("/fonts"), QDir::Files); fonts.hasNext();)
         QFontDatabase::addApplicationFont(fonts.next());
-    application->installEventFilter(new NewWindows(application.get()));
-    takePastedText();
+    application->installEventFilter(new NewWindowFilter(application.get()));
+    installPasteHandler();
     leaveZoomToBrowser();
-    aimTypedLetters();
+    installTextInputFilter();
     return application;
 }
 
@@ -58,20 +58,20 @@ void quitOnSignals() { }
 
 void askBeforeLeaving(const std::function<bool()>& hasWork)
 {
-    if (!std::exchange(running_detail::hasWork(), hasWork))
+    if (!std::exchange(unsavedWorkCallback(), hasWork))
         halab_ask_before_leaving();
 }
 
 /// Shows the window exactly once. If it is shown, hidden and shown again, Qt no longer treats it as the active window
 /// and it receives no key events.
-void showAtFirst(QWidget& window)
+void showMainWindow(QWidget& window)
 {
     window.setWindowFlag(Qt::FramelessWindowHint); // the tab has a title already
     window.showMaximized();
 }
 
 /// Leaks both objects on purpose: main() returns to the browser, whose event loop keeps the application running.
-int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window)
+int runApplication(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window)
 {
     static_cast<void>(window.release());
     static_cast<void>(application.release());
@@ -83,6 +83,6 @@ int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> 
 /// Called from JavaScript before the page unloads. Returns 1 if there is unsaved work.
 extern "C" EMSCRIPTEN_KEEPALIVE int halab_has_work()
 {
-    const auto& hasWork = halab::app::running_detail::hasWork();
+    const auto& hasWork = halab::app::unsavedWorkCallback();
     return hasWork && hasWork() ? 1 : 0;
 }

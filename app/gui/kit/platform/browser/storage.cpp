@@ -14,47 +14,47 @@ EM_JS(void, halab_watch_storage, (), {
 
 namespace halab::app {
 
-namespace storage_detail {
+namespace {
 
 /// Returns the stored callback for storage errors.
-std::function<void(StorageTrouble)>& watcher()
+std::function<void(BrowserStorageError)>& watcher()
 {
-    static std::function<void(StorageTrouble)> one;
-    return one;
+    static std::function<void(BrowserStorageError)> callback;
+    return callback;
 }
 
 /// Returns the stored callback for changes made by other tabs.
 std::function<void()>& follower()
 {
-    static std::function<void()> one;
-    return one;
+    static std::function<void()> callback;
+    return callback;
 }
 
-} // namespace storage_detail
+} // namespace
 
 void syncStorage() { halab_sync_storage(); }
 
-void watchOtherTabs(const std::function<void()>& changed)
+void watchOtherTabs(const std::function<void()>& onChanged)
 {
-    storage_detail::follower() = changed;
+    follower() = onChanged;
     halab_watch_other_tabs();
 }
 
-void askForLastingStorage() { halab_ask_to_keep(); }
+void requestPersistentStorage() { halab_ask_to_keep(); }
 
-void watchStorage(const std::function<void(StorageTrouble)>& told)
+void setStorageErrorHandler(const std::function<void(BrowserStorageError)>& handler)
 {
-    storage_detail::watcher() = told;
+    watcher() = handler;
     halab_watch_storage();
 }
 
 } // namespace halab::app
 
 /// Called from JavaScript when files written by another tab have arrived.
-extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_arrived() { halab::app::storage_detail::follower()(); }
+extern "C" EMSCRIPTEN_KEEPALIVE void halab_files_arrived() { halab::app::follower()(); }
 
 /// Called from JavaScript when the browser storage fails. `kind` is the numeric value of the error enum.
 extern "C" EMSCRIPTEN_KEEPALIVE void halab_storage_troubled(int kind)
 {
-    halab::app::storage_detail::watcher()(static_cast<halab::app::StorageTrouble>(kind));
+    halab::app::watcher()(static_cast<halab::app::BrowserStorageError>(kind));
 }

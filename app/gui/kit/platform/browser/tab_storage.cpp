@@ -6,15 +6,15 @@
 
 namespace halab::app {
 
-QString keptInTab(const QString& key)
+QString readTabStorage(const QString& key)
 {
     return QString::fromStdString(emscripten::val::global("tabStorage").call<std::string>("read", key.toStdString()));
 }
 
-bool keepInTab(const QString& key, const QString& text)
+bool writeTabStorage(const QString& key, const QString& text)
 {
     return emscripten::val::global("tabStorage")
-        .call<bool>("write", key.toStdString(), text.toStdString(), text.size() <= keptInTabMax);
+        .call<bool>("write", key.toStdString(), text.toStdString(), text.size() <= tabValueLengthMax);
 }
 
 } // namespace halab::app

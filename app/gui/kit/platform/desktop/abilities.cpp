@@ -2,6 +2,6 @@
 
 namespace halab::app {
 
-bool can(Ability /*ability*/) { return true; }
+bool hasCapability(Capability /*ability*/) { return true; }
 
 } // namespace halab::app

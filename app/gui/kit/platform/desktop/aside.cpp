@@ -6,11 +6,11 @@
 
 namespace halab::app {
 
-void workAside(std::function<void()> work) { QThreadPool::globalInstance()->start(std::move(work)); }
+void runAsync(std::function<void()> work) { QThreadPool::globalInstance()->start(std::move(work)); }
 
-void workAsideInSteps(std::function<bool()> step)
+void runAsyncInSteps(std::function<bool()> step)
 {
-    workAside([step = std::move(step)]() {
+    runAsync([step = std::move(step)]() {
         while (step()) { }
     });
 }

@@ -13,10 +13,10 @@
 
 namespace halab::app {
 
-namespace charts_detail {
+namespace {
 
 /// Returns a filled circle, which is scaled down for use as a point marker.
-QImage dot(const QColor& color)
+QImage makeDotMarker(const QColor& color)
 {
     QImage image(16, 16, QImage::Format_ARGB32_Premultiplied);
     image.fill(Qt::transparent);
@@ -30,22 +30,22 @@ QImage dot(const QColor& color)
 
 /// Draws a chart with Qt Charts. Series objects are reused across updates, because creating them costs more than
 /// refilling them.
-class QtChart : public ChartDrawing {
+class QtChart : public ChartRenderer {
 public:
     QtChart()
         : m_chart(new QChart)
-        , m_across(new QCategoryAxis)
-        , m_up(new QCategoryAxis)
+        , m_xAxis(new QCategoryAxis)
+        , m_yAxis(new QCategoryAxis)
     {
         m_scene.addItem(m_chart);
         m_chart->legend()->hide(); // Qt's legend truncates long names, so we draw our own
         m_chart->setBackgroundVisible(false);
         m_chart->setAnimationOptions(QChart::NoAnimation);
-        m_chart->setMargins({left, top, right, bottom});
+        m_chart->setMargins({marginLeft, marginTop, marginRight, marginBottom});
         m_chart->layout()->setContentsMargins(0, 0, 0, 0);
-        m_chart->addAxis(m_across, Qt::AlignBottom);
-        m_chart->addAxis(m_up, Qt::AlignLeft);
-        for (auto* axis : {m_across, m_up}) {
+        m_chart->addAxis(m_xAxis, Qt::AlignBottom);
+        m_chart->addAxis(m_yAxis, Qt::AlignLeft);
+        for (auto* axis : {m_xAxis, m_yAxis}) {
             axis->setLabelsPosition(QCategoryAxis::AxisLabelsPositionOnValue);
             axis->setTruncateLabels(false);
             axis->setLineVisible(false);
@@ -53,19 +53,19 @@ public:
         }
     }
 
-    void show(const ChartContents& contents, const QSize& size) override
+    void setContents(const ChartContents& contents, const QSize& size) override
     {
         m_chart->resize(size);
         m_scene.setSceneRect(m_chart->geometry());
         if (contents.areas.size() > m_areas.size() || (m_bars == nullptr && !contents.bars.isEmpty()))
-            removeAll(); // series stack in insertion order, and areas and bars must stay below lines
-        setAxis(*m_across, contents.across, contents);
-        setAxis(*m_up, contents.up, contents);
+            removeAllSeries(); // series stack in insertion order, and areas and bars must stay below lines
+        setAxis(*m_xAxis, contents.xAxis, contents);
+        setAxis(*m_yAxis, contents.yAxis, contents);
         for (qsizetype i = 0; i < std::max(contents.areas.size(), m_areas.size()); ++i)
-            showArea(i, contents.areas.value(i));
-        showBars(contents);
+            updateArea(i, contents.areas.value(i));
+        updateBars(contents);
         for (qsizetype i = 0; i < std::max(contents.lines.size(), m_lines.size()); ++i)
-            showLine(i, contents.lines.value(i));
+            updateLine(i, contents.lines.value(i));
         m_chart->layout()->activate();
     }
 
@@ -73,7 +73,7 @@ public:
     QRectF plotArea() const override { return m_chart->plotArea(); }
 
 private:
-    void removeAll()
+    void removeAllSeries()
     {
         m_chart->removeAllSeries();
         m_areas.clear();
@@ -81,49 +81,49 @@ private:
         m_bars = nullptr;
     }
 
-    template <class Series> Series* add(Series* series)
+    template <class Series> Series* addSeries(Series* series)
     {
         m_chart->addSeries(series);
-        series->attachAxis(m_across);
-        series->attachAxis(m_up);
+        series->attachAxis(m_xAxis);
+        series->attachAxis(m_yAxis);
         return series;
     }
 
-    static void setAxis(QCategoryAxis& axis, const ChartAxis& wanted, const ChartContents& look)
+    static void setAxis(QCategoryAxis& axis, const ChartAxis& spec, const ChartContents& contents)
     {
-        axis.setLabelsColor(look.text);
-        axis.setLabelsFont(look.font);
-        axis.setGridLinePen(QPen(look.grid, 1));
-        axis.setRange(wanted.low, wanted.high);
+        axis.setLabelsColor(contents.text);
+        axis.setLabelsFont(contents.font);
+        axis.setGridLinePen(QPen(contents.gridColor, 1));
+        axis.setRange(spec.low, spec.high);
         for (const auto& label : axis.categoriesLabels())
             axis.remove(label);
-        axis.setStartValue(wanted.low - (wanted.high - wanted.low) * 1e-6); // must be below the first tick
-        for (const auto& tick : wanted.ticks)
+        axis.setStartValue(spec.low - (spec.high - spec.low) * 1e-6); // must be below the first tick
+        for (const auto& tick : spec.ticks)
             axis.append(tick.text, tick.at);
     }
 
-    void showArea(qsizetype index, const ChartArea& wanted)
+    void updateArea(qsizetype index, const ChartArea& spec)
     {
         if (index == m_areas.size()) {
             auto* area = new QAreaSeries;
             area->setUpperSeries(new QLineSeries(area));
             area->setLowerSeries(new QLineSeries(area));
             area->setPen(Qt::NoPen);
-            m_areas << add(area);
+            m_areas << addSeries(area);
         }
         auto& area = *m_areas[index];
-        area.setVisible(!wanted.upper.isEmpty());
-        area.upperSeries()->replace(wanted.upper);
-        area.lowerSeries()->replace(wanted.lower);
-        area.setBrush(wanted.brush);
+        area.setVisible(!spec.upper.isEmpty());
+        area.upperSeries()->replace(spec.upper);
+        area.lowerSeries()->replace(spec.lower);
+        area.setBrush(spec.brush);
     }
 
-    void showBars(const ChartContents& contents)
+    void updateBars(const ChartContents& contents)
     {
         if (!m_bars && contents.bars.isEmpty())
             return;
         if (!m_bars) {
-            m_bars = add(new QStackedBarSeries);
+            m_bars = addSeries(new QStackedBarSeries);
             m_bars->setBarWidth(barWidth);
         }
         m_bars->clear();
@@ -131,34 +131,34 @@ private:
             auto* set = new QBarSet(QString::number(m_bars->count()));
             set->append(bars.values);
             set->setBrush(bars.color);
-            set->setPen(QPen(contents.gap, 1));
+            set->setPen(QPen(contents.barOutline, 1));
             m_bars->append(set);
         }
     }
 
-    void showLine(qsizetype index, const ChartLine& wanted)
+    void updateLine(qsizetype index, const ChartLine& spec)
     {
         if (index == m_lines.size())
-            m_lines << add(new QLineSeries);
+            m_lines << addSeries(new QLineSeries);
         auto& line = *m_lines[index];
-        line.setVisible(!wanted.points.isEmpty());
-        line.setLightMarker(wanted.isDots ? dot(wanted.pen.color()) : QImage());
-        if (wanted.isDots)
-            line.setMarkerSize(dotWidth);
-        line.setPen(wanted.isDots ? QPen(Qt::NoPen) : wanted.pen);
-        line.replace(wanted.points);
+        line.setVisible(!spec.points.isEmpty());
+        line.setLightMarker(spec.isDots ? makeDotMarker(spec.pen.color()) : QImage());
+        if (spec.isDots)
+            line.setMarkerSize(dotDiameter);
+        line.setPen(spec.isDots ? QPen(Qt::NoPen) : spec.pen);
+        line.replace(spec.points);
     }
 
     QGraphicsScene m_scene; ///< owns the chart, which owns the axes and series
     QChart* m_chart;
-    QCategoryAxis *m_across, *m_up;
+    QCategoryAxis *m_xAxis, *m_yAxis;
     QList<QAreaSeries*> m_areas;
     QList<QLineSeries*> m_lines;
     QStackedBarSeries* m_bars = nullptr;
 };
 
-} // namespace charts_detail
+} // namespace
 
-std::unique_ptr<ChartDrawing> makeChartDrawing() { return std::make_unique<charts_detail::QtChart>(); }
+std::unique_ptr<ChartRenderer> makeChartRenderer() { return std::make_unique<QtChart>(); }
 
 } // namespace halab::app

@@ -5,81 +5,77 @@
 
 namespace halab::app {
 
-namespace files_detail {
+namespace {
 
 /// Returns the first extension in a name filter: "PDF (*.pdf)" → "pdf". Returns an empty string for an all-files
 /// filter.
-QString endingOf(const QString& kind)
+QString extensionOfFilter(const QString& nameFilter)
 {
-    static const QRegularExpression first(QStringLiteral("\\(\\*\\.(\\w+)"));
-    return first.match(kind).captured(1);
+    static const QRegularExpression firstExtension(QStringLiteral("\\(\\*\\.(\\w+)"));
+    return firstExtension.match(nameFilter).captured(1);
 }
 
-QFileDialog* make(QWidget* parent, const FileQuestion& question, QFileDialog::FileMode mode)
+QFileDialog* makeFileDialog(QWidget* parent, const FileDialogOptions& request, QFileDialog::FileMode mode)
 {
-    auto* dialog = new QFileDialog(parent, question.title, question.place, question.kinds);
+    auto* dialog = new QFileDialog(parent, request.title, request.initialPath, request.filters);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(mode);
     return dialog;
 }
 
-void open(QWidget* parent, QFileDialog* dialog, const TakeFiles& chosen)
+void openFileDialog(QWidget* parent, QFileDialog* dialog, const PathListCallback& onChosen)
 {
-    QObject::connect(dialog, &QDialog::accepted, parent, [dialog, chosen] {
+    QObject::connect(dialog, &QDialog::accepted, parent, [dialog, onChosen] {
         if (const auto paths = dialog->selectedFiles(); !paths.isEmpty())
-            chosen(paths);
+            onChosen(paths);
     });
     dialog->open();
 }
 
 /// Adapts a single-path callback so that it can be called with a list of paths.
-TakeFiles first(const TakeFile& chosen)
+PathListCallback forwardFirstPath(const PathCallback& onChosen)
 {
-    return [chosen](const QStringList& paths) { chosen(paths.front()); };
+    return [onChosen](const QStringList& paths) { onChosen(paths.front()); };
 }
 
-} // namespace files_detail
+} // namespace
 
-void chooseFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    using namespace files_detail;
-    open(parent, make(parent, question, QFileDialog::ExistingFile), first(chosen));
+    openFileDialog(parent, makeFileDialog(parent, options, QFileDialog::ExistingFile), forwardFirstPath(onChosen));
 }
 
-void chooseFiles(QWidget* parent, const FileQuestion& question, const TakeFiles& chosen)
+void chooseFiles(QWidget* parent, const FileDialogOptions& options, const PathListCallback& onChosen)
 {
-    using namespace files_detail;
-    open(parent, make(parent, question, QFileDialog::ExistingFiles), chosen);
+    openFileDialog(parent, makeFileDialog(parent, options, QFileDialog::ExistingFiles), onChosen);
 }
 
-void chooseFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    using namespace files_detail;
-    auto* dialog = make(parent, question, QFileDialog::Directory);
+    auto* dialog = makeFileDialog(parent, options, QFileDialog::Directory);
     dialog->setOption(QFileDialog::ShowDirsOnly);
-    open(parent, dialog, first(chosen));
+    openFileDialog(parent, dialog, forwardFirstPath(onChosen));
 }
 
-void chooseNewFile(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseNewFile(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    using namespace files_detail;
-    auto* dialog = make(parent, question, QFileDialog::AnyFile);
+    auto* dialog = makeFileDialog(parent, options, QFileDialog::AnyFile);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->setDefaultSuffix(endingOf(dialog->selectedNameFilter()));
+    dialog->setDefaultSuffix(extensionOfFilter(dialog->selectedNameFilter()));
     QObject::connect(dialog, &QFileDialog::filterSelected, dialog,
-        [dialog](const QString& kind) { dialog->setDefaultSuffix(endingOf(kind)); });
-    open(parent, dialog, first(chosen));
+        [dialog](const QString& nameFilter) { dialog->setDefaultSuffix(extensionOfFilter(nameFilter)); });
+    openFileDialog(parent, dialog, forwardFirstPath(onChosen));
 }
 
-void takeDropped(QWidget* /*window*/, const TakeFiles& /*dropped*/) { }
+void setDropHandler(QWidget* /*window*/, const PathListCallback& /*dropped*/) { }
 
 /// On the desktop, the user creates the folder in the dialog or picks an empty one. The suggested name is ignored
 /// because it only applies to browser downloads.
-void chooseNewFolder(QWidget* parent, const FileQuestion& question, const TakeFile& chosen)
+void chooseNewFolder(QWidget* parent, const FileDialogOptions& options, const PathCallback& onChosen)
 {
-    chooseFolder(parent, {.title = question.title}, chosen);
+    chooseFolder(parent, {.title = options.title}, onChosen);
 }
 
-void handOver(const QString& /*path*/) { }
+void deliverSavedFile(const QString& /*path*/) { }
 
 } // namespace halab::app

@@ -2,20 +2,20 @@
 
 namespace halab::app {
 
-namespace frame_detail {
+namespace {
 
-bool isOn = false;
+bool isEmbeddedMode = false;
 
-} // namespace frame_detail
+} // namespace
 
-bool isEmbedded() { return frame_detail::isOn; }
+bool isEmbedded() { return isEmbeddedMode; }
 
-void setEmbedded(bool on) { frame_detail::isOn = on; }
+void setEmbedded(bool on) { isEmbeddedMode = on; }
 
-void openWholePage() { }
+void openFullPage() { }
 
 bool leaveFrame() { return false; }
 
-void whenFrameIsEntered(const std::function<void(bool)>&) { }
+void setFrameEnteredHandler(const std::function<void(bool)>&) { }
 
 } // namespace halab::app

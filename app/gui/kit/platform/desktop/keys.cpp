@@ -2,7 +2,7 @@
 
 namespace halab::app {
 
-QKeySequence keysHere(const QKeySequence& usual) { return usual; }
-QString keysHere(const QString& text) { return text; }
+QKeySequence platformKeys(const QKeySequence& desktopKeys) { return desktopKeys; }
+QString platformKeys(const QString& text) { return text; }
 
 } // namespace halab::app

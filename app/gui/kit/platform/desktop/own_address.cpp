@@ -2,6 +2,6 @@
 
 namespace halab::app {
 
-QString ownAddress() { return {}; }
+QString currentPageUrl() { return {}; }
 
 } // namespace halab::app

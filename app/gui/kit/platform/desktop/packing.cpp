@@ -4,8 +4,8 @@ namespace halab::app {
 
 std::string packedCourse() { return {}; }
 
-LearningRecord earlierLearning() { return {}; }
+LearningRecord loadLearningRecord() { return {}; }
 
-void reportLearning(const LearningRecord&) { }
+void saveLearningRecord(const LearningRecord&) { }
 
 } // namespace halab::app

@@ -7,8 +7,8 @@
 
 namespace halab::app {
 
-void runAnotherWindow(const QStringList& arguments, QObject* owner,
-    const std::function<void(bool isDone, const QString& complaint)>& ended)
+void runHeadlessInstance(const QStringList& arguments, QObject* owner,
+    const std::function<void(bool isDone, const QString& complaint)>& onFinished)
 {
     auto* process = new QProcess(owner);
     auto environment = QProcessEnvironment::systemEnvironment();
@@ -16,15 +16,15 @@ void runAnotherWindow(const QStringList& arguments, QObject* owner,
     process->setProcessEnvironment(environment);
     process->setProgram(QString::fromStdString(programFolder()) + QStringLiteral("/halab-window"));
     process->setArguments(arguments);
-    QObject::connect(process, &QProcess::finished, owner, [process, ended](int code) {
+    QObject::connect(process, &QProcess::finished, owner, [process, onFinished](int code) {
         process->deleteLater();
-        ended(code == 0, QString::fromUtf8(process->readAllStandardError()).trimmed());
+        onFinished(code == 0, QString::fromUtf8(process->readAllStandardError()).trimmed());
     });
-    QObject::connect(process, &QProcess::errorOccurred, owner, [process, ended](QProcess::ProcessError error) {
+    QObject::connect(process, &QProcess::errorOccurred, owner, [process, onFinished](QProcess::ProcessError error) {
         if (error != QProcess::FailedToStart)
             return;
         process->deleteLater();
-        ended(false, process->errorString());
+        onFinished(false, process->errorString());
     });
     process->start();
 }

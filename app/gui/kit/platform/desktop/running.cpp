@@ -29,9 +29,9 @@ std::unique_ptr<QApplication> makeApplication()
 
 void askBeforeLeaving(const std::function<bool()>& /*hasWork*/) { } // the window asks in its close event instead
 
-void showAtFirst(QWidget& window) { window.show(); }
+void showMainWindow(QWidget& window) { window.show(); }
 
-int runWith(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window)
+int runApplication(std::unique_ptr<QApplication> application, std::unique_ptr<QWidget> window)
 {
     const int code = QApplication::exec();
     window.reset();

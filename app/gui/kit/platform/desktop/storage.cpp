@@ -6,8 +6,8 @@ void syncStorage() { }
 
 void watchOtherTabs(const std::function<void()>& /*changed*/) { }
 
-void askForLastingStorage() { }
+void requestPersistentStorage() { }
 
-void watchStorage(const std::function<void(StorageTrouble)>& /*told*/) { }
+void setStorageErrorHandler(const std::function<void(BrowserStorageError)>& /*told*/) { }
 
 } // namespace halab::app

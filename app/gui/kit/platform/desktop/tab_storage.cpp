@@ -4,24 +4,24 @@
 
 namespace halab::app {
 
-namespace tab_storage_detail {
+namespace {
 
-QHash<QString, QString>& texts()
+QHash<QString, QString>& tabStorageEntries()
 {
-    static QHash<QString, QString> all;
-    return all;
+    static QHash<QString, QString> entries;
+    return entries;
 }
 
-} // namespace tab_storage_detail
+} // namespace
 
-QString keptInTab(const QString& key) { return tab_storage_detail::texts().value(key); }
+QString readTabStorage(const QString& key) { return tabStorageEntries().value(key); }
 
 /// Always stores the text, since a desktop window is never reloaded. Returns false only if the text exceeds the size
 /// limit of a browser tab.
-bool keepInTab(const QString& key, const QString& text)
+bool writeTabStorage(const QString& key, const QString& text)
 {
-    tab_storage_detail::texts().insert(key, text);
-    return text.size() <= keptInTabMax;
+    tabStorageEntries().insert(key, text);
+    return text.size() <= tabValueLengthMax;
 }
 
 } // namespace halab::app
